@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -101,10 +102,8 @@ func (c *Peer) buildAlarmDigests() []pending.AlarmDigest {
 	out := make([]pending.AlarmDigest, 0, len(cells))
 	for id := range cells {
 		l := pending.AlarmDigest{Cell: id, Follows: c.followedRecord(id) != nil}
-		for _, in := range c.maybeOpenAlarms(id) {
-			if i := c.view(id, in); alarmIsOpen(i) {
-				l.Open = append(l.Open, c.alarmEvents(id, i)...)
-			}
+		for _, i := range c.openAlarms(id) {
+			l.Open = append(l.Open, c.alarmEvents(id, i)...)
 		}
 		if !l.Follows {
 			l.Unconfirmed = c.unconfirmed(id)
@@ -114,21 +113,18 @@ func (c *Peer) buildAlarmDigests() []pending.AlarmDigest {
 	return out
 }
 
-// maybeOpenAlarms returns a cell's incidents whose alarm may be open.
-func (c *Peer) maybeOpenAlarms(cell alerts.CellID) []alerts.IncidentID {
-	out := c.set.Incidents(cell)
-	seen := map[alerts.IncidentID]bool{}
-	for _, in := range out {
-		seen[in] = true
-	}
-	c.Read(cell, func(s *alerts.State) {
-		for _, i := range s.OpenAlarms() {
-			if !seen[i.ID] {
-				out = append(out, i.ID)
-			}
+// openAlarms returns a cell's incidents whose alarm is open, as known here.
+func (c *Peer) openAlarms(cell alerts.CellID) (open []*alerts.Incident) {
+	changing := map[alerts.IncidentID]bool{}
+	for _, in := range c.set.Incidents(cell) {
+		changing[in] = true
+		if i := c.view(cell, in); alarmIsOpen(i) {
+			open = append(open, i)
 		}
-	})
-	return out
+	}
+	var recorded []*alerts.Incident
+	c.Read(cell, func(s *alerts.State) { recorded = s.OpenAlarms() })
+	return append(open, slices.DeleteFunc(recorded, func(i *alerts.Incident) bool { return changing[i.ID] })...)
 }
 
 // alarmEvents returns an incident's alarm-priority events that are known here.
@@ -141,7 +137,8 @@ func (c *Peer) alarmEvents(cell alerts.CellID, i *alerts.Incident) []pending.Raw
 			out = append(out, pending.RawEvent{ID: id, Incident: i.ID, Raw: raw})
 		}
 	}
-	for _, l := range i.Log {
+	for k := range i.Log {
+		l := &i.Log[k]
 		if !alerts.Countywide(l.Event.Kind) {
 			continue
 		}

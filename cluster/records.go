@@ -313,7 +313,7 @@ func (c *Peer) openRecord(id alerts.CellID, as recordRole) error {
 		IsMember: func(s alerts.StationID) bool { return c.CellOf(s) == c.Directory().CurrentCell(id) }, FollowOnly: as != roleVoter,
 		TargetVoters: func() int { e, _ := c.Directory().Cell(id); return e.Voters },
 		Rules:        c.cfg.Rules, ActorContext: c.cfg.ActorContext,
-		Pending: func() []alerts.Event { return c.set.List(id) }, Requeue: c.restorePending, OnDirectory: directory,
+		Pending: func() []alerts.Event { return c.set.List(id) }, PendingEvent: c.set.Event, Requeue: c.restorePending, OnDirectory: directory,
 		Links: profile(c.cfg.Mixed), Disk: c.disk, Draining: c.draining.Load, Log: c.log.Named("record"),
 	})
 	if err != nil {
@@ -382,10 +382,8 @@ func (c *Peer) onReset(id alerts.CellID) {
 // and its alarms over.
 func (c *Peer) closeRecord(id alerts.CellID) error {
 	if c.started.Load() {
-		for _, in := range c.maybeOpenAlarms(id) {
-			if i := c.view(id, in); alarmIsOpen(i) {
-				c.keepAlarm(id, c.alarmEvents(id, i))
-			}
+		for _, i := range c.openAlarms(id) {
+			c.keepAlarm(id, c.alarmEvents(id, i))
 		}
 	}
 	r := c.record(id)

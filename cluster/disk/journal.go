@@ -54,9 +54,10 @@ type Journal struct {
 	db      *DB
 	f       *os.File
 	id      uint64
-	blocks  uint64        // size of the ring
-	settled atomic.Uint64 // the file has the batches before this block
-	end     uint64        // the next batch begins here
+	blocks  uint64             // size of the ring
+	settled atomic.Uint64      // the file has the batches before this block
+	end     uint64             // the next batch begins here
+	block   [journalBlock]byte // scratch memory of encode
 }
 
 // NewJournal starts an empty journal in the file path. What that held is void.
@@ -228,9 +229,13 @@ func blocksFor(data int) uint64 { return uint64(batchHeaderSize+data+journalBloc
 
 func (j *Journal) offset(block uint64) int64 { return int64(block % j.blocks * journalBlock) }
 
-// encode returns the next batch, padded to whole blocks.
+// encode returns the next batch, padded to whole blocks. It is valid until the next call.
 func (j *Journal) encode(data []byte) []byte {
-	b := make([]byte, blocksFor(len(data))*journalBlock)
+	b := j.block[:] // most batches fit it
+	if n := blocksFor(len(data)); n > 1 {
+		b = make([]byte, n*journalBlock)
+	}
+	clear(b)
 	binary.BigEndian.PutUint32(b[4:], uint32(len(data)))
 	binary.BigEndian.PutUint64(b[8:], j.end)
 	copy(b[batchHeaderSize:], data)

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/hashicorp/raft"
 	"go.uber.org/zap"
@@ -37,6 +38,7 @@ type Config struct {
 	Rules        func() *alerts.Rules                         // rules in force
 	ActorContext func(alerts.Event) alerts.ActorContext       // may read the record
 	Pending      func() []alerts.Event                        // pending events of this cell
+	PendingEvent wire.Decoded                                 // one of them, which need not be decoded again in its entry; may be nil
 	Requeue      func([]alerts.Event) error                   // puts events of dropped entries back into the pending set; returns after the fsync
 	// OnDirectory is called with the county's directory in this record, before that state can be read. May be nil. It
 	// must not block.
@@ -105,6 +107,7 @@ type Cell struct {
 	source       alerts.StationID               // station that we follow
 	leaderStatus leaderStatus                   // as source last sent it
 	signedHead   *signedHead                    // latest head signed by a leader
+	signedAt     time.Time                      // when this station last signed one
 	verified     verification                   // how far voters have confirmed this copy
 	followers    map[alerts.StationID]*follower // stations that follow us
 	querying     map[alerts.StationID]bool      // stations whose epoch is being queried
@@ -142,7 +145,7 @@ func Open(h *Host, cfg Config) (_ *Cell, err error) {
 	}
 	c.undurable.reset(c.store.DurableIndex())
 	c.fold.Watch(c.undurable.add)
-	c.fold.requeue = cfg.Requeue
+	c.fold.requeue, c.fold.pendingEvent = cfg.Requeue, cfg.PendingEvent
 	c.fold.OnDirectory(cfg.OnDirectory)
 	if err := c.fold.RequeueDropped(); err != nil {
 		c.log.Warn("events of dropped entries not requeued yet", zap.Error(err))

@@ -140,7 +140,7 @@ func (c *testCluster) start(s alerts.StationID) *testStation {
 		ActorContext: func(alerts.Event) alerts.ActorContext {
 			return alerts.ActorContext{Roles: []alerts.Role{alerts.Officer}, Kind: alerts.PolicePost}
 		},
-		Disk: disk.WithFaults(c.disks[s].Faults()), Pending: b.list, Requeue: b.requeue, Links: c.links, Log: zap.NewNop(),
+		Disk: disk.WithFaults(c.disks[s].Faults()), Pending: b.list, PendingEvent: b.event, Requeue: b.requeue, Links: c.links, Log: zap.NewNop(),
 	})
 	if err != nil {
 		c.t.Fatal(err)
@@ -180,6 +180,13 @@ func (b *testStation) list() []alerts.Event {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return slices.Collect(maps.Values(b.pending))
+}
+
+func (b *testStation) event(id alerts.Hash) (alerts.Event, bool) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	e, ok := b.pending[id]
+	return e, ok
 }
 
 func (b *testStation) requeue(events []alerts.Event) error {

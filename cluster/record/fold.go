@@ -35,6 +35,8 @@ type fold struct {
 	// requeue puts the events of dropped entries back into the pending set and returns when they are on disk.
 	requeue func([]alerts.Event) error
 
+	pendingEvent wire.Decoded // may be nil
+
 	onDirectory func(*alerts.Directory) // called under mu with the directory in state whenever that may have changed
 
 	mu         sync.RWMutex // guards the rest; never held during disk access or while a watcher runs
@@ -117,7 +119,7 @@ func (f *fold) decode(list [][]byte) ([]alerts.Entry, error) {
 	head, ep := f.Head(), f.Epoch()
 	out := make([]alerts.Entry, len(list))
 	for i, b := range list {
-		e, err := wire.DecodeEntry(b)
+		e, err := wire.DecodeEntryOf(b, f.pendingEvent)
 		if err != nil {
 			return nil, err
 		}

@@ -241,7 +241,7 @@ func stamp(e alerts.Entry) (alerts.Entry, []byte, error) {
 	if err != nil {
 		return e, nil, err
 	}
-	e, err = wire.DecodeEntry(raw)
+	e, err = wire.DecodeEntryOf(raw, func(alerts.Hash) (alerts.Event, bool) { return e.Event, true })
 	return e, raw, err
 }
 

@@ -167,11 +167,11 @@ func (s *store) Read(from uint64, most, size int) (out []Raw, err error) {
 			return out, nil
 		}
 	}
-	for _, r := range queue {
-		if next := from + uint64(len(out)); r.Index < next || full {
-			continue
-		} else if r.Index > next || !take(r) {
-			break
+	if next := from + uint64(len(out)); !full && len(queue) > 0 && next >= queue[0].Index {
+		for _, r := range queue[min(next-queue[0].Index, uint64(len(queue))):] {
+			if !take(r) {
+				break
+			}
 		}
 	}
 	return out, nil

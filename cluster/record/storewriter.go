@@ -17,7 +17,7 @@ import (
 const (
 	// gatherTime is how long appended entries wait for more, to be written with one fsync. raft's log has them on disk
 	// at a majority already, and the pending set keeps their events until they are written.
-	gatherTime = 50 * time.Millisecond
+	gatherTime = 100 * time.Millisecond
 	// maxQueueEntries and maxQueueBytes limit what waits in memory for a slow or broken disk: some minutes of a busy
 	// cell. Beyond that the record stops growing here; alarms do not need it.
 	maxQueueEntries = 4096

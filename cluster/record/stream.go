@@ -19,6 +19,9 @@ const (
 	heartbeatInterval = time.Second      // a frame is sent at least this often
 	maxSendBytes      = 512 << 10        // of entries in a frame
 	sendTimeout       = 10 * time.Second // a follower that takes no frame for this long is dropped
+	// signInterval is how often at most a leader signs its head. A signature covers all entries before it, and checking
+	// one costs each follower more than applying an entry. The last entries get theirs with the next heartbeat.
+	signInterval = heartbeatInterval / 2
 )
 
 // signedHead is a head signed by a leader, so that it can be trusted whoever relays it.
@@ -188,14 +191,16 @@ func (c *Cell) nextFrame(at uint64, chain alerts.Hash) (frame, error) {
 	return f, err
 }
 
-// latestSignedHead returns the head here, signed, if this station leads, else the latest one received.
+// latestSignedHead returns a recent head of the record here, signed, if this station leads, else the latest one received.
 func (c *Cell) latestSignedHead() (*signedHead, error) {
 	lead, head, voters := c.isLeader(), c.fold.Head(), c.raftVoters()
 	slices.Sort(voters)
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if !lead || c.signedHead != nil && c.signedHead.By == c.cfg.Self && c.signedHead.Index == head.Index && slices.Equal(c.signedHead.Voters, voters) {
-		return c.signedHead, nil
+	last := c.signedHead
+	ours := last != nil && last.By == c.cfg.Self && last.Epoch == head.Epoch && slices.Equal(last.Voters, voters)
+	if !lead || ours && (last.Index == head.Index || time.Since(c.signedAt) < signInterval) {
+		return last, nil
 	}
 	v := signedHead{By: c.cfg.Self, Epoch: head.Epoch, Index: head.Index, Chain: head.Chain, Voters: voters}
 	b, err := v.signedBytes(c.cfg.Cell)
@@ -203,7 +208,7 @@ func (c *Cell) latestSignedHead() (*signedHead, error) {
 		return nil, err
 	}
 	v.Sig = c.cfg.Identity.SignBytes(b)
-	c.signedHead = &v
+	c.signedHead, c.signedAt = &v, time.Now()
 	return c.signedHead, nil
 }
 

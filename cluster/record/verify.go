@@ -19,8 +19,8 @@ import (
 // dropped entries are requeued.
 
 const (
-	// verifyAfter is how long a follower's head may be ahead of the last confirmed entry before a voter is asked.
-	// Signed heads come with the entries, so usually none is.
+	// verifyAfter is how long an entry of a follower may stay unconfirmed before a voter is asked.
+	// Signed heads follow the entries within two heartbeats, so usually none is.
 	verifyAfter = 10 * time.Second
 	// untrustedBackoff is how long a source of wrong entries is avoided. It may have been deceived itself.
 	untrustedBackoff = time.Minute
@@ -36,7 +36,8 @@ var errUntrustedSource = errors.New("this copy is suspect and the source is not 
 type verification struct {
 	index           uint64      // last entry confirmed by a voter, and with it all before
 	epochID         alerts.Hash // epoch of that entry
-	unverifiedSince time.Time   // since when the head has been ahead of index; zero: it is not
+	unverifiedSince time.Time   // since when awaited has been ahead of index; zero: the head is not
+	awaited         uint64      // the head at that time. In a busy cell the latest one is always ahead of the signed ones
 	asking          bool
 }
 
@@ -132,8 +133,8 @@ func (c *Cell) verifyWithVoters() {
 	switch {
 	case sure && p.epochID == ep.id && head.Index <= p.index, head.Index < ep.Base.Index:
 		p.unverifiedSince = time.Time{}
-	case p.unverifiedSince.IsZero():
-		p.unverifiedSince = time.Now()
+	case p.unverifiedSince.IsZero(), sure && p.epochID == ep.id && p.awaited <= p.index:
+		p.unverifiedSince, p.awaited = time.Now(), head.Index
 	case time.Since(p.unverifiedSince) >= verifyAfter && !p.asking && !c.closed:
 		p.unverifiedSince, p.asking = time.Now(), true
 		c.wg.Go(func() {

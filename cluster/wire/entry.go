@@ -36,11 +36,30 @@ func EncodeEntry(e alerts.Entry) ([]byte, error) {
 }
 
 // DecodeEntry decodes what EncodeEntry returned; Chain stays empty. Errors wrap ErrMalformed.
-func DecodeEntry(b []byte) (alerts.Entry, error) { return decodeEntry(b, untrusted) }
+func DecodeEntry(b []byte) (alerts.Entry, error) { return decodeEntry(b, untrusted, nil) }
+
+// Decoded returns an event that was decoded before, by its id.
+type Decoded func(id alerts.Hash) (alerts.Event, bool)
+
+// DecodeEntryOf is DecodeEntry that does not decode an event again which known has with the same bytes: that is two
+// thirds of the work, and the event of a new entry is nearly always pending. known may be nil.
+func DecodeEntryOf(b []byte, known Decoded) (alerts.Entry, error) {
+	return decodeEntry(b, untrusted, known)
+}
+
+// find returns the event whose envelope is raw.
+func (known Decoded) find(raw []byte) (alerts.Event, bool) {
+	var v envelope
+	if known == nil || Strict.Unmarshal(raw, &v) != nil {
+		return alerts.Event{}, false
+	}
+	e, ok := known(EventID(v.Signed))
+	return e, ok && bytes.Equal(e.Raw, raw)
+}
 
 // DecodeStored decodes what DecodeEntry has accepted before, in half the time: bytes that the running hash vouches for.
 func DecodeStored(b []byte, chain alerts.Hash) (alerts.Entry, error) {
-	e, err := decodeEntry(b, trusted)
+	e, err := decodeEntry(b, trusted, nil)
 	e.Chain = chain
 	return e, err
 }
@@ -53,7 +72,7 @@ const (
 	trusted   origin = true // encoded by this process, or checked by it before
 )
 
-func decodeEntry(b []byte, from origin) (alerts.Entry, error) {
+func decodeEntry(b []byte, from origin, known Decoded) (alerts.Entry, error) {
 	if len(b) > MaxEntry {
 		return alerts.Entry{}, fmt.Errorf("%w: entry of %d bytes, at most %d are taken", ErrMalformed, len(b), MaxEntry)
 	}
@@ -69,9 +88,12 @@ func decodeEntry(b []byte, from origin) (alerts.Entry, error) {
 			return alerts.Entry{}, fmt.Errorf("%w: entry is not deterministic CBOR", ErrMalformed)
 		}
 	}
-	event, _, _, err := openEvent(f.Event, from)
-	if err != nil {
-		return alerts.Entry{}, fmt.Errorf("entry %d: %w", f.Index, err)
+	event, ok := known.find(f.Event)
+	if !ok {
+		var err error
+		if event, _, _, err = openEvent(f.Event, from); err != nil {
+			return alerts.Entry{}, fmt.Errorf("entry %d: %w", f.Index, err)
+		}
 	}
 	return alerts.Entry{
 		Epoch: f.Epoch, Index: f.Index, Event: event,

@@ -43,16 +43,29 @@ func ReadFrameMax(r *bufio.Reader, v any, limit int) error {
 	if n > int64(limit) {
 		return fmt.Errorf("%w: frame of %d bytes, at most %d are taken", ErrMalformed, n, limit)
 	}
-	// Grows as data arrives: a length alone must not allocate memory.
-	var b bytes.Buffer
-	if _, err := io.CopyN(&b, r, n); err != nil {
-		if err == io.EOF {
-			err = io.ErrUnexpectedEOF
-		}
+	b, err := readBody(r, int(n))
+	if err == io.EOF {
+		return io.ErrUnexpectedEOF
+	}
+	if err != nil {
 		return err
 	}
-	if err := Strict.Unmarshal(b.Bytes(), v); err != nil {
+	if err := Strict.Unmarshal(b, v); err != nil { // copies what it keeps
 		return fmt.Errorf("%w: frame: %w", ErrMalformed, err)
 	}
 	return nil
+}
+
+// readBody returns the next n bytes. They are valid until r is read again.
+func readBody(r *bufio.Reader, n int) ([]byte, error) {
+	if n > r.Size() {
+		var b bytes.Buffer // grows as data arrives: a length alone must not allocate memory
+		_, err := io.CopyN(&b, r, int64(n))
+		return b.Bytes(), err
+	}
+	b, err := r.Peek(n)
+	if err == nil {
+		_, err = r.Discard(n)
+	}
+	return b, err
 }

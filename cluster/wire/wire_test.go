@@ -176,6 +176,33 @@ func TestEntryComesBackAsItWas(t *testing.T) {
 	}
 }
 
+// An event that is known saves its decoding, and only if the entry has its very bytes: the same id may come with another
+// signature.
+func TestEntryOfAKnownEvent(t *testing.T) {
+	want, err := wire.DecodeEntry(sampleEntry(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	known, err := wire.DecodeEvent(sampleRaw(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	resigned := known
+	resigned.Raw = bytes.Replace(known.Raw, bytes.Repeat([]byte{7}, 64), bytes.Repeat([]byte{8}, 64), 1)
+	for name, c := range map[string]struct {
+		have   alerts.Event
+		shared bool
+	}{"the same": {known, true}, "another signature": {resigned, false}, "unknown": {alerts.Event{}, false}} {
+		got, err := wire.DecodeEntryOf(sampleEntry(t), func(id alerts.Hash) (alerts.Event, bool) { return c.have, id == c.have.ID })
+		if diff := cmp.Diff(want, got); err != nil || diff != "" {
+			t.Errorf("%s: %v\n%s", name, err, diff)
+		}
+		if shared := got.Event.Body == known.Body; shared != c.shared {
+			t.Errorf("%s: the known event was used: %t", name, shared)
+		}
+	}
+}
+
 func TestBadBytesAreRefused(t *testing.T) {
 	raw := sampleRaw(t)
 	long := append(bytes.Clone(raw), make([]byte, wire.MaxEvent)...)
