@@ -40,6 +40,9 @@ func (p *problems) bad(wrong bool, format string, a ...any) {
 }
 
 func (p *problems) text(field, s string, most int) {
+	if len(s) <= most && utf8.ValidString(s) { // nearly always; the arguments below would be allocated
+		return
+	}
 	p.bad(!utf8.ValidString(s), "%s is not UTF-8", field)
 	p.bad(utf8.RuneCountInString(s) > most, "%s has %d characters, at most %d are taken", field, utf8.RuneCountInString(s), most)
 }
@@ -89,9 +92,11 @@ func (e Event) Check() error {
 	p.bad(e.Body == nil, "body is missing")
 	p.bad(e.Body != nil && e.Body.Kind() != e.Kind, "kind is %.40q, the body that of %.40q", e.Kind, kindOf(e.Body))
 	p.year("at", e.At)
-	for field, s := range map[string]string{"station": string(e.Station), "cell": string(e.Cell), "actor": string(e.Actor), "kind": string(e.Kind), "client": e.Client} {
-		p.text(field, s, maxID)
-	}
+	p.text("station", string(e.Station), maxID)
+	p.text("cell", string(e.Cell), maxID)
+	p.text("actor", string(e.Actor), maxID)
+	p.text("kind", string(e.Kind), maxID)
+	p.text("client", e.Client, maxID)
 	p.bad(len(e.Prev) > maxPrev, "prev names %d events, at most %d are taken", len(e.Prev), maxPrev)
 	p.bad(e.Kind == KindRaised && len(e.Prev) > 0, "a raising event has no predecessor")
 	p.bad(e.Kind != KindRaised && e.Kind != KindMigrated && !InDirectory(e.Kind) && len(e.Prev) == 0, "prev is empty: only a raising event has no predecessor")

@@ -1,6 +1,7 @@
 package alerts
 
 import (
+	"cmp"
 	"slices"
 	"time"
 )
@@ -45,7 +46,7 @@ func (c Clock) Overdue(now time.Time) bool { return c.Elapsed(now) > c.Limit }
 func (r *Rules) Clocks(i *Incident) []Clock {
 	limits := r.limits(i)
 	t := i.times()
-	var out []Clock
+	out := make([]Clock, 0, 4) // so many run while nobody is sent
 	add := func(name ClockName, limit time.Duration, began, stopped time.Time) {
 		if limit <= 0 || began.IsZero() {
 			return
@@ -55,7 +56,7 @@ func (r *Rules) Clocks(i *Incident) []Clock {
 		}
 		c := Clock{Name: name, Began: began, Limit: limit}
 		if !stopped.IsZero() {
-			c.Stopped = &stopped
+			c.Stopped = new(stopped)
 		}
 		out = append(out, c)
 	}
@@ -79,14 +80,9 @@ func (r *Rules) Clocks(i *Incident) []Clock {
 // limits returns the category's limits, and the grade's where the category has none.
 func (r *Rules) limits(i *Incident) Clocks {
 	c, own := r.Clocked[i.Grade], r.Categories[i.Raised.Category].Clocks
-	for _, at := range []struct{ of, from *time.Duration }{
-		{&c.Answer, &own.Answer}, {&c.Dispatch, &own.Dispatch}, {&c.Arrive, &own.Arrive}, {&c.Feedback, &own.Feedback},
-		{&c.Close, &own.Close}, {&c.Verify, &own.Verify}, {&c.FollowUp, &own.FollowUp}, {&c.Department, &own.Department},
-	} {
-		if *at.from > 0 {
-			*at.of = *at.from
-		}
-	}
+	or := func(own, grades time.Duration) time.Duration { return cmp.Or(max(own, 0), grades) }
+	c.Answer, c.Dispatch, c.Arrive, c.Feedback = or(own.Answer, c.Answer), or(own.Dispatch, c.Dispatch), or(own.Arrive, c.Arrive), or(own.Feedback, c.Feedback)
+	c.Close, c.Verify, c.FollowUp, c.Department = or(own.Close, c.Close), or(own.Verify, c.Verify), or(own.FollowUp, c.FollowUp), or(own.Department, c.Department)
 	return c
 }
 

@@ -11,14 +11,15 @@ import (
 // judge them now. It returns nil if the raising event is unknown.
 func (r *Rules) View(s *State, id IncidentID, pending []Event, actorOf func(Event) ActorContext, now time.Time) *Incident {
 	i, known := s.Incident(id)
-	if len(pending) == 0 {
+	waits := func(e Event) bool { return e.Incident == id && e.Cell == s.Cell && !s.Has(e.Incident, e.ID) }
+	if !slices.ContainsFunc(pending, waits) { // an event stays pending until its entry is on disk
 		return i
 	}
 	if known {
 		i = i.scratch()
 	}
 	for _, e := range InOrder(pending) {
-		if e.Incident != id || e.Cell != s.Cell || s.Has(e.Incident, e.ID) {
+		if !waits(e) {
 			continue
 		}
 		by := actorOf(e)

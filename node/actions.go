@@ -41,7 +41,7 @@ func (n *Node) Raise(ctx context.Context, by alerts.Subject, clientID string, r 
 	}
 	made, err := n.makeLocked(alerts.Event{Cell: cell, Incident: id, Actor: by.Person, Client: clientID, Kind: alerts.KindRaised, Body: &r})
 	n.eventMu.UnlockForAlarm()
-	if i, ok := n.buildIncident(cell, id); ok && duplicateOf(err) != nil {
+	if i, ok := n.raisedBefore(cell, id, err); ok {
 		if !n.sameRaise(i.Raised, r) {
 			return web.Submitted{}, &web.Refusal{
 				Event: i.First, Incident: id, Code: alerts.Conflict, Reason: "the id belongs to another alert that you raised",
@@ -54,6 +54,14 @@ func (n *Node) Raise(ctx context.Context, by alerts.Subject, clientID string, r 
 		return web.Submitted{}, err
 	}
 	return n.await(ctx, made)
+}
+
+// raisedBefore returns the incident if err says that it was raised already.
+func (n *Node) raisedBefore(cell alerts.CellID, id alerts.IncidentID, err error) (*alerts.Incident, bool) {
+	if duplicateOf(err) == nil {
+		return nil, false
+	}
+	return n.buildIncident(cell, id)
 }
 
 // duplicateOf returns the earlier event if err says that the same action was already accepted, here or at another

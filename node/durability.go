@@ -1,6 +1,7 @@
 package node
 
 import (
+	"slices"
 	"sync"
 	"time"
 
@@ -24,15 +25,15 @@ type durabilityTracker struct {
 
 type eventDurability struct {
 	synced   bool
-	copies   map[alerts.StationID]bool
+	copies   []alerts.StationID
 	index    uint64
 	recorded bool
 	refused  alerts.Code // set if the record refused the event
 
-	unsynced  map[alerts.Hash]bool // its attachments that are not on disk here
-	attached  bool                 // it is nothing but its attachment: a copy is what has that, too
-	texts     bool                 // some of what was written is in attachments
-	elsewhere bool                 // another station has one of them on disk
+	unsynced  []alerts.Hash // its attachments that are not on disk here
+	attached  bool          // it is nothing but its attachment: a copy is what has that, too
+	texts     bool          // some of what was written is in attachments
+	elsewhere bool          // another station has one of them on disk
 }
 
 type durabilityExpiry struct {
@@ -52,11 +53,11 @@ func (k *durabilityTracker) track(e alerts.Event, added []newAttachment) {
 	if k.events[e.ID] != nil {
 		return
 	}
-	unsynced := map[alerts.Hash]bool{}
+	var unsynced []alerts.Hash
 	for _, a := range added {
-		unsynced[a.hash] = true
+		unsynced = append(unsynced, a.hash)
 	}
-	k.events[e.ID] = &eventDurability{copies: map[alerts.StationID]bool{}, unsynced: unsynced, attached: attached, texts: len(added) > 0 && !attached}
+	k.events[e.ID] = &eventDurability{unsynced: unsynced, attached: attached, texts: len(added) > 0 && !attached}
 }
 
 func (k *durabilityTracker) setSynced(id alerts.Hash, fsynced bool) {
@@ -66,20 +67,22 @@ func (k *durabilityTracker) setSynced(id alerts.Hash, fsynced bool) {
 func (k *durabilityTracker) addCopy(id alerts.Hash, by alerts.StationID) {
 	k.update(id, nil, func(e *eventDurability) {
 		if !e.attached {
-			e.copies[by] = true
+			e.addCopy(by)
 		}
 	})
 }
 
 // attachmentSynced notes that an attachment of an event is on this station's disk, attachmentCopied that it is on another's.
 func (k *durabilityTracker) attachmentSynced(id, attachment alerts.Hash) {
-	k.update(id, nil, func(e *eventDurability) { delete(e.unsynced, attachment) })
+	k.update(id, nil, func(e *eventDurability) {
+		e.unsynced = slices.DeleteFunc(e.unsynced, func(h alerts.Hash) bool { return h == attachment })
+	})
 }
 
 func (k *durabilityTracker) attachmentCopied(id alerts.Hash, by alerts.StationID) {
 	k.update(id, nil, func(e *eventDurability) {
 		if e.elsewhere = true; e.attached {
-			e.copies[by] = true
+			e.addCopy(by)
 		}
 	})
 }
@@ -131,6 +134,12 @@ func (k *durabilityTracker) kept(id alerts.Hash) (web.Kept, bool) {
 		return web.Kept{}, false
 	}
 	return e.kept(), true
+}
+
+func (e *eventDurability) addCopy(by alerts.StationID) {
+	if !slices.Contains(e.copies, by) {
+		e.copies = append(e.copies, by)
+	}
 }
 
 func (e *eventDurability) kept() web.Kept {

@@ -106,8 +106,8 @@ func (x *incidentIndex) reorder(order []*incidentEntry) {
 	if slices.IsSortedFunc(order, func(a, b *incidentEntry) int { return cmp.Compare(a.sight, b.sight) }) {
 		return
 	}
-	for _, e := range order {
-		x.unlink(e)
+	for _, t := range []*entryTree{x.inOrder, x.changed, x.open, x.unsure, x.linked, x.due, x.checks} {
+		t.Clear(false)
 	}
 	x.last = 0
 	for _, e := range order {

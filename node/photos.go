@@ -65,7 +65,8 @@ func (p *photos) close() error {
 func (p *photos) incidentChanged(i *alerts.Incident) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for _, l := range i.Log {
+	for k := range i.Log {
+		l := &i.Log[k]
 		for _, h := range alerts.MediaIn(l.Event.Body) {
 			if slices.Contains(p.named[h], i.ID) || p.n.attachments.expired(i, h) {
 				continue
