@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 )
 
 // The index finds text by bigrams: a run of Chinese characters 走失老人 is stored as 走失 失老 老人 人, so that two or more of them in
@@ -26,8 +27,10 @@ func runs(text string, run func(chars []rune, chinese bool)) {
 		open = nil
 	}
 	for _, c := range text {
-		c = unicode.ToLower(narrow(c))
-		if !unicode.IsLetter(c) && !unicode.IsDigit(c) {
+		if !commonHan(c) {
+			c = unicode.ToLower(narrow(c))
+		}
+		if !inWord(c) {
 			end()
 			continue
 		}
@@ -50,8 +53,11 @@ func narrow(c rune) rune {
 
 // ideographic reports whether c belongs to a script that is written without spaces.
 func ideographic(c rune) bool {
-	return unicode.In(c, unicode.Han, unicode.Hiragana, unicode.Katakana)
+	return commonHan(c) || unicode.In(c, unicode.Han, unicode.Hiragana, unicode.Katakana)
 }
+
+// commonHan reports whether c is in the block of nearly all Chinese text, which spares the search in Unicode's tables.
+func commonHan(c rune) bool { return c >= 0x4E00 && c <= 0x9FFF }
 
 // textRun is one run of runs.
 type textRun struct {
@@ -87,7 +93,9 @@ func split(text string) (parts, whole []textRun) {
 	return parts, whole
 }
 
-func inWord(c rune) bool { return unicode.IsLetter(narrow(c)) || unicode.IsDigit(narrow(c)) }
+func inWord(c rune) bool {
+	return commonHan(c) || unicode.IsLetter(narrow(c)) || unicode.IsDigit(narrow(c))
+}
 
 const (
 	// joiners are the characters that people write within plates, numbers and names.
@@ -126,15 +134,16 @@ const partLength = 4
 
 // tokens returns what is indexed of a text.
 func tokens(text string) string {
-	var out []string
+	out := make([]string, 0, len(text)/3) // one for each Chinese character
 	add := func(run textRun) {
-		chars := []rune(run.chars)
 		if !run.chinese {
 			out = append(out, run.chars)
 			return
 		}
-		for k := range chars {
-			out = append(out, string(chars[k:min(k+2, len(chars))]))
+		for k, c := range run.chars {
+			next := k + utf8.RuneLen(c)
+			_, size := utf8.DecodeRuneInString(run.chars[next:])
+			out = append(out, run.chars[k:next+size])
 		}
 	}
 	parts, whole := split(text)

@@ -159,3 +159,36 @@ func inTx(ctx context.Context, db *sql.DB, o *sql.TxOptions, f func(*sql.Tx) err
 	}
 	return tx.Commit()
 }
+
+// preparedTx is a transaction that compiles each statement once: for one row that takes longer than running it.
+type preparedTx struct {
+	tx         *sql.Tx
+	statements map[string]*sql.Stmt // closed with the transaction
+}
+
+func prepared(tx *sql.Tx) *preparedTx { return &preparedTx{tx, map[string]*sql.Stmt{}} }
+
+func (p *preparedTx) statement(query string) (s *sql.Stmt, err error) {
+	if s = p.statements[query]; s == nil {
+		s, err = p.tx.Prepare(query)
+		p.statements[query] = s
+	}
+	return s, err
+}
+
+func (p *preparedTx) exec(query string, args ...any) (sql.Result, error) {
+	s, err := p.statement(query)
+	if err != nil {
+		return nil, err
+	}
+	return s.Exec(args...)
+}
+
+// scan reads the one row of a query; sql.ErrNoRows: it has none.
+func (p *preparedTx) scan(into []any, query string, args ...any) error {
+	s, err := p.statement(query)
+	if err != nil {
+		return err
+	}
+	return s.QueryRow(args...).Scan(into...)
+}

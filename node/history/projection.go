@@ -18,9 +18,9 @@ import (
 )
 
 const (
-	// debounce is how long the projection waits after a change for more of them: an incident that ten people change within a
-	// second is written once.
-	debounce = 200 * time.Millisecond
+	// debounce is how long the projection waits after a change for more of them, unless a query waits: an incident that ten
+	// people change in that time is written once, and a burst of alarms shares its transactions.
+	debounce = time.Second
 	// maxTxTime bounds one transaction: queries, and others who need the processor, wait no longer.
 	maxTxTime = 20 * time.Millisecond
 	// retryAfter is the pause after a failure. A full disk fails every time.
@@ -68,9 +68,10 @@ type Projection struct {
 	completed   uint64
 	progress    chan struct{} // closed and replaced whenever completed grows
 
-	wake chan struct{}
-	stop chan struct{}
-	done chan struct{}
+	wake  chan struct{}
+	hurry chan struct{} // somebody waits
+	stop  chan struct{}
+	done  chan struct{}
 }
 
 type key struct {
@@ -84,7 +85,7 @@ func New(path string, source Source, tables func() Tables, log *zap.Logger) *Pro
 	return &Projection{
 		source: source, tables: tables, log: log, file: dbFile{path: path},
 		changed: map[key]*alerts.Incident{}, changedUpTo: map[alerts.CellID]position{}, stale: map[alerts.CellID]bool{}, forgotten: map[alerts.IncidentID]uint64{},
-		progress: make(chan struct{}), wake: make(chan struct{}, 1), stop: make(chan struct{}), done: make(chan struct{}),
+		progress: make(chan struct{}), wake: make(chan struct{}, 1), hurry: make(chan struct{}, 1), stop: make(chan struct{}), done: make(chan struct{}),
 		requested: 1, // the first look at the record
 	}
 }
@@ -138,9 +139,11 @@ func (k *Projection) TablesChanged() {
 	k.wakeUp()
 }
 
-func (k *Projection) wakeUp() {
+func (k *Projection) wakeUp() { signal(k.wake) }
+
+func signal(ch chan struct{}) {
 	select {
-	case k.wake <- struct{}{}:
+	case ch <- struct{}{}:
 	default:
 	}
 }
@@ -164,6 +167,7 @@ func (k *Projection) Wait(ctx context.Context) error {
 		if written >= until {
 			return nil
 		}
+		signal(k.hurry)
 		select {
 		case <-news:
 		case <-ctx.Done():
@@ -184,6 +188,7 @@ var errStopped = errors.New("history is closed")
 func (k *Projection) Run() {
 	defer close(k.done)
 	k.wakeUp()
+	signal(k.hurry)    // the file is opened at once
 	var version string // of the tables that the open file was built with; empty: no file is open
 	for {
 		select {
@@ -191,8 +196,11 @@ func (k *Projection) Run() {
 			return
 		case <-k.wake:
 		}
-		if !k.sleep(debounce) {
+		select {
+		case <-k.stop:
 			return
+		case <-k.hurry:
+		case <-time.After(debounce):
 		}
 		err := k.sync(&version)
 		switch {
@@ -352,9 +360,10 @@ func (k *Projection) write(t Tables, changed map[key]*alerts.Incident, reached m
 			return errStopped
 		}
 		err := k.commit(func(tx *sql.Tx) error {
+			rows := prepared(tx)
 			for begun := time.Now(); len(list) > 0 && time.Since(begun) < maxTxTime; list = list[1:] {
 				r := newRow(t, changed[list[0]])
-				if err := upsert(tx, &r); err != nil {
+				if err := upsert(rows, &r); err != nil {
 					return err
 				}
 			}

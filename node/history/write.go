@@ -60,23 +60,23 @@ func millis(t time.Time) any {
 }
 
 // upsert writes one incident and its new events. It does nothing if the file has a later state of it.
-func upsert(tx *sql.Tx, r *row) error {
+func upsert(tx *preparedTx, r *row) error {
 	var id, last int64
-	err := tx.QueryRow("SELECT id, last FROM matter WHERE cell = ? AND incident = ?", string(r.Cell), string(r.ID)).Scan(&id, &last)
+	err := tx.scan([]any{&id, &last}, "SELECT id, last FROM matter WHERE cell = ? AND incident = ?", string(r.Cell), string(r.ID))
 	switch known := err == nil; {
 	case err != nil && !errors.Is(err, sql.ErrNoRows):
 		return err
 	case known && last > int64(r.Last):
 		return nil
 	case known:
-		if _, err := tx.Exec("DELETE FROM words WHERE rowid = ?", id); err != nil {
+		if _, err := tx.exec("DELETE FROM words WHERE rowid = ?", id); err != nil {
 			return err
 		}
-		if _, err := tx.Exec("UPDATE matter SET ("+columns+") = ("+placeholders+") WHERE id = ?", append(r.values(), id)...); err != nil {
+		if _, err := tx.exec("UPDATE matter SET ("+columns+") = ("+placeholders+") WHERE id = ?", append(r.values(), id)...); err != nil {
 			return err
 		}
 	default:
-		done, err := tx.Exec("INSERT INTO matter ("+columns+") VALUES ("+placeholders+")", r.values()...)
+		done, err := tx.exec("INSERT INTO matter ("+columns+") VALUES ("+placeholders+")", r.values()...)
 		if err != nil {
 			return err
 		}
@@ -85,27 +85,27 @@ func upsert(tx *sql.Tx, r *row) error {
 		}
 		last = 0
 	}
-	if _, err := tx.Exec("INSERT INTO words (rowid, text) VALUES (?, ?)", id, r.words); err != nil {
+	if _, err := tx.exec("INSERT INTO words (rowid, text) VALUES (?, ?)", id, r.words); err != nil {
 		return err
 	}
 	return r.insertDetails(tx, id, last)
 }
 
 // insertDetails writes the events after last, and the stations reached.
-func (r *row) insertDetails(tx *sql.Tx, id, last int64) error {
+func (r *row) insertDetails(tx *preparedTx, id, last int64) error {
 	for k := range r.lines {
 		l := &r.lines[k]
 		if int64(l.Index) <= last {
 			continue
 		}
-		_, err := tx.Exec("INSERT OR REPLACE INTO event VALUES (?, ?, ?, ?, ?, ?, ?)",
+		_, err := tx.exec("INSERT OR REPLACE INTO event VALUES (?, ?, ?, ?, ?, ?, ?)",
 			id, int64(l.Epoch), int64(l.Index), string(l.Event.Kind), string(l.Verdict.Code), string(l.Event.Station), l.At.UnixMilli())
 		if err != nil {
 			return err
 		}
 	}
 	for _, s := range r.Reached {
-		if _, err := tx.Exec("INSERT OR IGNORE INTO reached VALUES (?, ?)", id, string(s)); err != nil {
+		if _, err := tx.exec("INSERT OR IGNORE INTO reached VALUES (?, ?)", id, string(s)); err != nil {
 			return err
 		}
 	}
