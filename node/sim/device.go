@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -196,7 +197,7 @@ func (d *device) connect() error {
 	}
 	host := d.w.net.Host(string(at))
 	dialer := websocket.Dialer{
-		Subprotocols:   []string{"hive.v1"},
+		Subprotocols:   []string{d.subprotocol()},
 		NetDialContext: func(ctx context.Context, _, addr string) (net.Conn, error) { return host.Dial(ctx, addr) },
 	}
 	ctx, cancel := context.WithTimeout(d.w.ctx, patience)
@@ -258,7 +259,9 @@ func (d *device) read() {
 		if err != nil {
 			break
 		}
-		d.handleFrame(at, raw)
+		for _, f := range unjoined(raw) {
+			d.handleFrame(at, f)
+		}
 	}
 	conn.Close()
 	d.mu.Lock()
@@ -271,6 +274,23 @@ func (d *device) read() {
 		d.w.h.Connections[link].To = time.Now()
 		d.w.h.mu.Unlock()
 	}
+}
+
+// subprotocol is that of today's screens for phones, and the earlier one for kiosks, so that both are checked.
+func (d *device) subprotocol() string {
+	if d.kiosk {
+		return "hive.v1"
+	}
+	return "hive.v2"
+}
+
+// unjoined returns a frame as it is or, if it is an alarm that contains the frame of its incident, both.
+func unjoined(raw []byte) [][]byte {
+	at := bytes.Index(raw, []byte(`,"state":{"type":"incident"`)) // within a text the quotes would be escaped
+	if at < 0 {
+		return [][]byte{raw}
+	}
+	return [][]byte{append(raw[:at:at], '}'), raw[at+len(`,"state":`) : len(raw)-1]}
 }
 
 // handleFrame stores what a frame says, and lets the person react.

@@ -3,6 +3,7 @@ package web
 import (
 	"context"
 	"net/http"
+	"slices"
 	"time"
 
 	"hivemesh/alerts"
@@ -79,8 +80,8 @@ func (h *hub) recordDeliveryLocked(s *socket, in alerts.IncidentID, wave int, m 
 		h.deliveries = map[alerts.IncidentID][]DeliveryUpdate{}
 	}
 	list := h.deliveries[in]
-	if list == nil {
-		list = make([]DeliveryUpdate, 0, 1+len(h.fanOut.sounding)) // a wave for ten thousand adds one for each
+	if len(list) == cap(list) && len(list) > headStart {
+		list = slices.Grow(list, len(h.fanOut.order)) // a wave for ten thousand adds one for each
 	}
 	h.deliveries[in] = append(list, DeliveryUpdate{Person: s.who.Person, Wave: wave, Rung: m.rung(), At: time.Now()})
 }

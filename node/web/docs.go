@@ -34,7 +34,7 @@ func serverFrames() []frameDoc {
 		{"welcome", "Answers hello. Alarms, stand-downs and then history follow.", WelcomeFrame{}},
 		{"alarm", "Sound an alarm now. Sent once per device and wave, before the incident itself.", AlarmFrame{}},
 		{"stood_down", "Stop the alarm: the incident ended for this person. After the receipt `released` the device may forget the wave.", StoodDownFrame{}},
-		{"incident", "An incident as this person may see it. It replaces the previous state.", IncidentFrame{}},
+		{"incident", "An incident as this person may see it. It replaces the previous state. After a new alarm it waits up to 100 ms for the record.", IncidentFrame{}},
 		{"kept", "How an event that you added is stored now: at this station, at n others, recorded.", KeptFrame{}},
 		{"receipts", "How many devices a wave reached, over all stations. For those who work the incident, and whoever raised it.", ReceiptsFrame{}},
 		{"roll", "Who was called to an incident and how far the alarm got with each; at most once a second. For its dispatchers, until it is archived.", DeliveryFrame{}},
@@ -49,6 +49,7 @@ func serverFrames() []frameDoc {
 }
 
 const liveDoc = "Websocket at /v1/live, subprotocol hive.v1. Every frame is one JSON object with `type`. " +
+	"With subprotocol hive.v2 an alarm may contain the frame of its incident, as `state`; all else is the same. " +
 	"The client sends hello first; the token is part of it, or of the upgrade request as bearer token or cookie. " +
 	"The server pings every 10 seconds and drops a connection that was silent for 25. " +
 	"Store the cursor of the last incident frame of each cell and the alarms that the device has heard, and send both in the next hello, " +

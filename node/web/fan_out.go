@@ -1,237 +1,117 @@
 package web
 
 import (
-	"cmp"
-	"math"
 	"slices"
+	"time"
 
 	"hivemesh/alerts"
 )
 
-// encoded are the frames of one incident's current view, each encoded once.
-type encoded struct {
-	view      *alerts.Incident
-	incident  map[string]*frame // by disclosure class
-	alarm     map[alarmKey]*frame
-	actions   map[string]string // rest of the incident frame, by what the viewer may do
-	standDown *item
-	merged    *item // the stood_down frame sent last for a merged incident
-	mergedAs  StoodDownFrame
-}
-
-type alarmKey struct {
-	class   string
-	wave    int
-	support alerts.Hash
-	anew    bool
-}
-
-// maxClasses bounds the classes cached per incident: some classes belong to one person.
-const maxClasses = 64
-
-// encodedLocked returns the cached frames of i, and drops those of an older view.
-func (h *hub) encodedLocked(i *alerts.Incident) *encoded {
-	e := h.frames[i.ID]
-	if e == nil || e.view != i {
-		e = &encoded{view: i, incident: map[string]*frame{}, alarm: map[alarmKey]*frame{}, actions: map[string]string{}}
-		h.frames[i.ID] = e
-	}
-	return e
-}
-
-// incidentFrameLocked is i as w may see it; nil if w may not know of it. Only this and alarmFrameLocked encode an
-// incident's content for websockets, and both redact it.
-func (h *hub) incidentFrameLocked(w *principal, class string, e *encoded) *frame {
-	noteListed(h.station, w.Subject, class, e.view)
-	if f, ok := e.incident[class]; ok {
-		return f
-	}
-	shown, ok := h.station.Rules().Show(w.Subject, e.view, h.station.Responder, h.station.Router())
-	if !ok {
-		return nil
-	}
-	f := newPartialFrame("incident", IncidentFrame{Type: "incident", Cell: e.view.Cell, Incident: shown})
-	if hasActions(class) {
-		f.body = f.body[:len(f.body)-1] // actionsTailLocked adds the end
-	}
-	f.topic = string(e.view.ID)
-	if len(e.incident) < maxClasses {
-		e.incident[class] = f
-	}
-	return f
-}
-
-func (h *hub) alarmFrameLocked(w *principal, class string, e *encoded, a alerts.Alarm) *frame {
-	key := alarmKey{class: class, wave: a.Wave, anew: a.CalledAgain}
-	if a.Support != nil {
-		key.support = a.Support.Event
-	}
-	if f, ok := e.alarm[key]; ok {
-		return f
-	}
-	shown, ok := h.station.Rules().Redact(w.Subject, e.view)
-	if !ok {
-		return nil
-	}
-	f := AlarmFrame{
-		Type: "alarm", Incident: e.view.ID, Wave: a.Wave, Card: shown.Card, Category: shown.Category, Grade: shown.Grade,
-		Place: shown.Place, Provisional: a.Provisional, Drill: shown.Drill, Description: shown.Description,
-	}
-	if a.Support != nil {
-		f.Support = &a.Support.Event
-		if a.Support.Place != nil {
-			f.Place = *a.Support.Place
-		}
-	}
-	for _, wave := range e.view.Waves {
-		if wave.Number == a.Wave {
-			f.Named, f.Skills, f.Repeat = len(wave.To) > 0, wave.Skills, wave.Repeat
-			f.Continues = wave.Continues || f.Named || len(f.Skills) > 0 || f.Repeat || a.CalledAgain
-		}
-	}
-	out := newPartialFrame("alarm", f)
-	if len(e.alarm) < maxClasses {
-		e.alarm[key] = out
-	}
-	return out
-}
-
-// alarmDelivery is a socket and the alarms that it has to sound: a range of fanOut.alarms.
-type alarmDelivery struct {
-	to        *socket
-	from, end int
-	near      float64 // metres to the nearest of them; see alerts.Alarm.Distance
-}
-
 // fanOut is scratch memory, reused by every fan-out.
 type fanOut struct {
 	incidents []*alerts.Incident // changed incidents whose alarms may start or end
-	alarms    []alerts.Alarm
-	sounding  []alarmDelivery
-	quiet     []*socket
-	near      []float64
+	order     []nearSocket
 	items     []item
 	ready     [2][]*socket // sockets with queued frames, by queue of the writers
 	frames    map[string]int
 }
 
-// fanOutLocked sends changed incidents to the sockets: alarms first, the nearest people first, then the new state of
-// the incident. Each socket gets its frames of a batch together. Of incidents in early, whose changes are still
-// waiting, it sends only alarms and stand-downs.
-func (h *hub) fanOutLocked(changes []Change, early []*alerts.Incident) {
-	for _, c := range changes {
-		early = append(early, c.Incident)
+// batch is what one fan-out sends.
+type batch struct {
+	changes []Change
+	early   []*alerts.Incident // their changes are still waiting: only alarms and stand-downs are sent
+	calling []*alerts.Incident // those of both with a new wave or call for support
+	began   time.Time
+}
+
+// add adds later changes, and keeps each incident once. It reuses the memory of early.
+func (b *batch) add(changes []Change, early []*alerts.Incident) {
+	seen := make(map[alerts.IncidentID]bool, len(changes)+len(early))
+	see := func(i *alerts.Incident) (before bool) {
+		before, seen[i.ID] = seen[i.ID], true
+		return before
 	}
-	for _, i := range early {
+	for _, c := range changes {
+		seen[c.Incident.ID] = true
+	}
+	b.changes = append(slices.DeleteFunc(b.changes, func(c Change) bool { return see(c.Incident) }), changes...)
+	b.early = slices.DeleteFunc(append(early, b.early...), see)
+}
+
+const (
+	// flushEvery is how many sockets are handed to the writers at a time, which write while the next are prepared.
+	flushEvery = 50
+	// giveWayFor is how long after its start a fan-out to a crowd is begun anew when further changes arrive: usually the
+	// record of its alarm, or the rest of a burst. A socket then gets all of them in one write, and writes are most of the work.
+	giveWayFor = 50 * time.Millisecond
+	// giveWayBelow is from how many incidents on it does not: the next batch is added, and all must fit a socket's queue.
+	giveWayBelow = batchIncidents
+)
+
+// fanOutLocked sends changed incidents to the sockets: to the nearest people first, and to each its alarms before the
+// new state of the incidents. Each socket gets its frames of a batch together. false: it gave way to further changes
+// before all had it, and is to be called again with them. No alarm is sent twice by that, since alarms follow from what a
+// device has heard, and a state that is sent twice changes nothing.
+func (h *hub) fanOutLocked(b *batch) (sent bool) {
+	if len(b.changes)+len(b.early) == 0 {
+		return true
+	}
+	sp := &h.fanOut
+	sp.incidents = slices.Clone(b.early)
+	for _, c := range b.changes {
+		sp.incidents = append(sp.incidents, c.Incident)
+	}
+	called := len(b.calling)
+	for _, i := range sp.incidents {
+		if was := h.openIncidents[i.ID]; !i.Status.Closed() && callsOf(i) > callsOf(was) {
+			b.calling = append(b.calling, i)
+		}
 		h.trackLocked(i)
-		h.encodedLocked(i)
 		h.makers.addPending(i)
 	}
-	sp := &h.fanOut
-	sp.incidents = early
-	for _, s := range h.sockets {
-		if d, ok := h.newAlarmsLocked(s); ok {
-			sp.sounding = append(sp.sounding, d)
-		} else {
-			sp.quiet = append(sp.quiet, s)
-		}
-	}
-	lead, rest := h.splitNearestLocked(sp.sounding)
-	h.writeNearestLocked(lead)
-	for _, d := range lead {
-		sp.quiet = append(sp.quiet, d.to) // they get the rest together with everybody else
-	}
-	tails := make([]string, len(changes))
-	for n, c := range changes {
-		tails[n] = cursorTail(c.Cursor)
-	}
-	slices.SortFunc(rest, nearestFirst)
-	h.deliverLocked(rest, changes, tails)
-	for _, s := range sp.quiet {
-		h.enqueueLocked(s, h.appendUpdatesLocked(s, changes, tails, sp.items[:0]))
-	}
+	h.soundNearestLocked(b.calling[called:])
+	sent = h.sendToAllLocked(b)
 	h.flushLocked()
 	h.metrics.delivered(sp.frames)
-	sp.incidents, sp.alarms, sp.sounding, sp.quiet = nil, reset(sp.alarms), reset(sp.sounding), reset(sp.quiet)
+	sp.incidents, sp.order = nil, reset(sp.order)
+	return sent
 }
 
-// newAlarmsLocked lists the alarms among the changes that s has not sounded yet.
-func (h *hub) newAlarmsLocked(s *socket) (d alarmDelivery, ok bool) {
+// callsOf counts the waves and calls for support of an incident, which may be nil.
+func callsOf(i *alerts.Incident) int {
+	if i == nil {
+		return 0
+	}
+	return len(i.Waves) + len(i.Support)
+}
+
+// sendToAllLocked queues a batch for each socket; false: it gave way.
+func (h *hub) sendToAllLocked(b *batch) bool {
 	sp := &h.fanOut
-	d = alarmDelivery{to: s, from: len(sp.alarms), near: math.MaxFloat64}
-	for _, i := range sp.incidents {
+	tails := make([]string, len(b.changes))
+	for n, c := range b.changes {
+		tails[n] = cursorTail(c.Cursor)
+	}
+	for n, to := range h.orderLocked(b.calling) {
+		if n%flushEvery == 0 && len(h.sockets) > flushEvery {
+			if h.flushLocked(); len(sp.incidents) < giveWayBelow && time.Since(b.began) < giveWayFor && h.inbox.hasIncidents() {
+				return false
+			}
+		}
+		items := h.appendAlarmsLocked(to.s, sp.incidents, sp.items[:0])
+		h.enqueueLocked(to.s, h.appendUpdatesLocked(to.s, b.changes, tails, items))
+	}
+	return true
+}
+
+// appendAlarmsLocked adds the alarms of incidents that s has not sounded yet.
+func (h *hub) appendAlarmsLocked(s *socket, list []*alerts.Incident, items []item) []item {
+	for _, i := range list {
 		for _, a := range h.unheardAlarmsLocked(s, i) {
-			sp.alarms = append(sp.alarms, a)
-			d.near = min(d.near, a.Distance(s.who.Subject, s.lastPlace()))
+			items = h.appendAlarmLocked(s, a, items)
 		}
 	}
-	d.end = len(sp.alarms)
-	return d, d.end > d.from
-}
-
-// nearestFirst sorts by alerts.Alarm.Distance.
-func nearestFirst(a, b alarmDelivery) int { return cmp.Compare(a.near, b.near) }
-
-// headStart is how many of the nearest sockets are written before anything is prepared for the others: more people than
-// any incident wants, and few enough to be written in half a millisecond.
-const headStart = 50
-
-// splitNearestLocked returns the nearest sockets in order, and the rest in any order.
-func (h *hub) splitNearestLocked(list []alarmDelivery) (lead, rest []alarmDelivery) {
-	if len(list) > headStart {
-		near := h.fanOut.near[:0] // the smallest distances so far, ascending
-		for _, d := range list {
-			if len(near) == headStart && d.near >= near[headStart-1] {
-				continue
-			}
-			at, _ := slices.BinarySearch(near, d.near)
-			near = slices.Insert(near, at, d.near)
-			near = near[:min(len(near), headStart)]
-		}
-		h.fanOut.near = near
-		n := 0
-		for k := range list {
-			if list[k].near <= near[headStart-1] {
-				list[n], list[k] = list[k], list[n]
-				n++
-			}
-		}
-		list, rest = list[:n], list[n:]
-	}
-	slices.SortFunc(list, nearestFirst)
-	return list, rest
-}
-
-// writeNearestLocked writes the alarms of the nearest sockets on this goroutine, without waking another one first.
-func (h *hub) writeNearestLocked(list []alarmDelivery) {
-	for _, d := range list {
-		items := h.fanOut.items[:0]
-		for _, a := range h.fanOut.alarms[d.from:d.end] {
-			items = h.appendAlarmLocked(d.to, a, items)
-		}
-		h.enqueueLocked(d.to, items)
-	}
-	for at, list := range h.fanOut.ready {
-		for _, s := range list {
-			h.direct.serve(s, at)
-		}
-		h.fanOut.ready[at] = reset(list)
-	}
-}
-
-// deliverLocked queues alarms and incidents for each socket. It flushes in small groups, so that the first sockets are
-// written while the last are prepared.
-func (h *hub) deliverLocked(list []alarmDelivery, changes []Change, tails []string) {
-	for n, d := range list {
-		items := h.fanOut.items[:0]
-		for _, a := range h.fanOut.alarms[d.from:d.end] {
-			items = h.appendAlarmLocked(d.to, a, items)
-		}
-		h.enqueueLocked(d.to, h.appendUpdatesLocked(d.to, changes, tails, items))
-		if n%headStart == headStart-1 {
-			h.flushLocked()
-		}
-	}
+	return items
 }
 
 // enqueueLocked queues items for a socket, and remembers to flush it.
@@ -245,8 +125,24 @@ func (h *hub) enqueueLocked(s *socket, items []item) {
 	}
 }
 
-// flushLocked hands the sockets with queued frames to the writers.
+// writeLocked writes to the sockets with queued frames on this goroutine.
+func (h *hub) writeLocked() {
+	for at, list := range h.fanOut.ready {
+		for _, s := range list {
+			h.direct.serve(s, at)
+		}
+		h.fanOut.ready[at] = reset(list)
+	}
+}
+
+// directWrites is up to how many writes take less time than waking a writer.
+const directWrites = 4
+
+// flushLocked hands the sockets with queued frames to the writers, unless they are few.
 func (h *hub) flushLocked() {
+	if len(h.fanOut.ready[urgentQueue])+len(h.fanOut.ready[otherQueue]) <= directWrites {
+		h.writeLocked()
+	}
 	for at, list := range h.fanOut.ready {
 		if len(list) > 0 {
 			h.writers.add(at, list...)
@@ -275,7 +171,8 @@ func (h *hub) unheardAlarmsLocked(s *socket, i *alerts.Incident) []alerts.Alarm 
 // appendAlarmLocked adds the frame of an alarm, and marks it as heard by s.
 func (h *hub) appendAlarmLocked(s *socket, a alerts.Alarm, items []item) []item {
 	i := a.Incident
-	f := h.alarmFrameLocked(s.who, h.station.Rules().ClassOf(s.who.Subject, i), h.encodedLocked(i), a)
+	e := h.encodedLocked(i)
+	f := h.alarmFrameLocked(s.who, e.classOf(h.station.Rules(), s.who), e, a)
 	if f == nil {
 		return items
 	}
@@ -321,15 +218,16 @@ func (h *hub) appendIncidentLocked(s *socket, c Change, tail string, items []ite
 	if s.pendingHistory != nil || i.SilentAt(s.who.Subject) {
 		return items // the pending history will include this change
 	}
-	class := h.station.Rules().ClassOf(s.who.Subject, i)
+	e := h.encodedLocked(i)
+	class := e.classOf(h.station.Rules(), s.who)
 	if class == "" {
 		return items
 	}
 	if _, late := s.isBehind(i.Cell, c.Cursor); late || h.clientAheadLocked(s, i) {
 		return items
 	}
-	if f := h.incidentFrameLocked(s.who, class, h.encodedLocked(i)); f != nil {
-		items = append(items, item{f, h.actionsTailLocked(s.who, class, h.encodedLocked(i)) + tail})
+	if f := h.incidentFrameLocked(s.who, class, e); f != nil {
+		items = append(items, item{f, h.actionsTailLocked(s.who, class, e) + tail})
 	}
 	return items
 }

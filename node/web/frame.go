@@ -24,6 +24,7 @@ type frame struct {
 	priority alerts.Priority
 	kind     string // type of the frame
 	topic    string // a later frame with the same topic replaces this one; empty: never replaced
+	alarmOf  string // for an alarm: the topic of its incident's frames
 	body     []byte
 }
 
@@ -37,18 +38,27 @@ func (it item) size() int { return len(it.f.body) + len(it.tail) }
 
 // appendTo appends the item as one unmasked websocket frame.
 func (it item) appendTo(dst []byte) []byte {
-	n := it.size()
+	return append(append(appendHeader(dst, it.f.op, it.size()), it.f.body...), it.tail...)
+}
+
+// appendJoined appends an alarm with its incident's frame as AlarmFrame.State.
+func appendJoined(dst []byte, alarm, state item) []byte {
+	const key = `,"state":`
+	dst = appendHeader(dst, opText, alarm.size()+len(key)+state.size())
+	dst = append(append(dst, alarm.f.body...), strings.TrimSuffix(alarm.tail, "}")...)
+	dst = append(append(append(dst, key...), state.f.body...), state.tail...)
+	return append(dst, '}')
+}
+
+// appendHeader begins an unmasked websocket frame of n bytes.
+func appendHeader(dst []byte, op byte, n int) []byte {
 	switch {
 	case n < 126:
-		dst = append(dst, 0x80|it.f.op, byte(n))
+		return append(dst, 0x80|op, byte(n))
 	case n < 1<<16:
-		dst = append(dst, 0x80|it.f.op, 126)
-		dst = binary.BigEndian.AppendUint16(dst, uint16(n))
-	default:
-		dst = append(dst, 0x80|it.f.op, 127)
-		dst = binary.BigEndian.AppendUint64(dst, uint64(n))
+		return binary.BigEndian.AppendUint16(append(dst, 0x80|op, 126), uint16(n))
 	}
-	return append(append(dst, it.f.body...), it.tail...)
+	return binary.BigEndian.AppendUint64(append(dst, 0x80|op, 127), uint64(n))
 }
 
 // WelcomeFrame answers hello.
@@ -82,6 +92,8 @@ type AlarmFrame struct {
 
 	Description *alerts.Description `json:"description,omitempty" doc:"whom or what to look for, if already known; later descriptions come with incident frames"`
 	Bearing     *float64            `json:"bearing,omitempty" doc:"degrees clockwise from north"`
+
+	State *IncidentFrame `json:"state,omitempty" doc:"with subprotocol hive.v2 only: the incident frame that would have come next; handle it after the alarm"`
 }
 
 // IncidentFrame is an incident as this person may see it. It replaces the previous state.

@@ -18,6 +18,8 @@ import (
 
 const (
 	subprotocol = "hive.v1"
+	// joinedSubprotocol differs in one thing: an alarm frame may contain the frame of its incident.
+	joinedSubprotocol = "hive.v2"
 	// helloWait is how long a websocket may stay open without a hello.
 	helloWait = 5 * time.Second
 	// maxHello is the size limit of a hello: a thousand heard waves of about 80 bytes, and a reserve.
@@ -74,15 +76,16 @@ func (s *Server) live(w http.ResponseWriter, r *http.Request) {
 			"open the page at one of the county's stations").at("header.Origin").write(w)
 		return
 	}
-	if asked := websocket.Subprotocols(r); len(asked) > 0 && !slices.Contains(asked, subprotocol) {
+	known := []string{joinedSubprotocol, subprotocol} // the preferred one first
+	if asked := websocket.Subprotocols(r); len(asked) > 0 && !slices.Contains(asked, subprotocol) && !slices.Contains(asked, joinedSubprotocol) {
 		p := problem(http.StatusBadRequest, "subprotocol", "none of the offered subprotocols is supported", "offer hive.v1").at("header.Sec-WebSocket-Protocol")
-		p.Known = []string{subprotocol}
+		p.Known = known
 		p.write(w)
 		return
 	}
 	up := websocket.Upgrader{
 		ReadBufferSize: readBuffer, WriteBufferSize: writeBuffer, WriteBufferPool: handshakeBuffers,
-		Subprotocols: []string{subprotocol}, HandshakeTimeout: helloWait,
+		Subprotocols: known, HandshakeTimeout: helloWait,
 		CheckOrigin: func(*http.Request) bool { return true }, // checked above
 		Error: func(w http.ResponseWriter, _ *http.Request, status int, reason error) {
 			s.metrics.bad("upgrade")
@@ -99,7 +102,7 @@ func (s *Server) live(w http.ResponseWriter, r *http.Request) {
 
 // open starts the reader of a new socket. The request's goroutine, whose stack and buffers are large, ends after it.
 func (h *hub) open(ws *websocket.Conn, token string) {
-	s := &socket{hub: h, ws: ws, conn: ws.NetConn(), slot: -1}
+	s := &socket{hub: h, ws: ws, conn: ws.NetConn(), joins: ws.Subprotocol() == joinedSubprotocol, slot: -1}
 	if c, ok := s.conn.(syscall.Conn); ok {
 		s.raw, _ = c.SyscallConn()
 	}
@@ -357,6 +360,7 @@ func (h *hub) resolveHomesLocked() {
 			continue
 		}
 		if s.home = h.homePlace(s.who); s.home != nil && s.position == nil {
+			h.places.update(s)
 			h.offerAlarmsLocked(s)
 		}
 	}

@@ -26,11 +26,13 @@ const (
 	freeMemoryAfter = 500
 	// maxSockets bounds the websockets of one station. The design goal is 10,000.
 	maxSockets = 20_000
+	// fewSockets is up to how many a change is sent by the goroutine that reports it: half a millisecond of work at most.
+	fewSockets = 50
 )
 
-// hub holds the websockets of a station. One goroutine (run) applies the station's changes; socket readers and HTTP
-// handlers call in. mu guards everything except the sockets' queues. Methods that need it held have names that end in
-// Locked.
+// hub holds the websockets of a station. Its goroutine (run) applies the station's changes; with few sockets whoever
+// reports a change may do it (onChange). Socket readers and HTTP handlers call in. mu guards everything except the
+// sockets' queues. Methods that need it held have names that end in Locked.
 type hub struct {
 	station     Station
 	sessions    *sessions
@@ -49,7 +51,9 @@ type hub struct {
 	closing        bool
 	awaitingHello  map[*socket]struct{} // connected, but no hello yet
 	sockets        []*socket
+	places         placeIndex // the sockets by where their people are
 	devices        map[deviceKey]*device
+	freeNumbers    []int // of devices that were dropped
 	people         map[alerts.PersonID][]*socket
 	watchers       int // number of sockets of dispatchers
 	watching       bool
@@ -59,10 +63,12 @@ type hub struct {
 	openIncidents  map[alerts.IncidentID]*alerts.Incident // latest view of every open incident
 	frames         map[alerts.IncidentID]*encoded
 	tallies        map[waveKey]*tally
+	changedTallies []*tally                               // since the last report
 	deliveries     map[alerts.IncidentID][]DeliveryUpdate // delivery updates since the last report
 	makers         eventMakers
 	waiters        map[alerts.Hash][]chan outcome
 	fanOut         fanOut
+	withheld       withheld
 	historyQueue   []*socket // sockets that wait for their history, in order of their hellos
 	ticks          int
 	handshakes     int // since memory was last freed
@@ -78,13 +84,13 @@ type deviceKey struct {
 // device counts receipts for one person on one device.
 type device struct {
 	sockets []*socket // oldest first
-	inUse   bool      // set by sweepDevicesLocked
+	number  int       // small, and that of no other device: a tally has one byte for each
 }
 
 func newHub(st Station, ss *sessions, used *rateLimits, log *zap.Logger) *hub {
 	return &hub{
 		station: st, sessions: ss, rateLimits: used, log: log.Named("hub"), inbox: newInbox(), done: make(chan struct{}), receiptsDue: make(chan struct{}, 1), historyDue: make(chan struct{}, 1),
-		writers: newWriters(), direct: newDirectWriter(), fanOut: fanOut{frames: map[string]int{}},
+		writers: newWriters(), direct: newDirectWriter(), fanOut: fanOut{frames: map[string]int{}}, places: placeIndex{}, withheld: newWithheld(),
 		awaitingHello: map[*socket]struct{}{}, devices: map[deviceKey]*device{}, people: map[alerts.PersonID][]*socket{},
 		openIncidents: map[alerts.IncidentID]*alerts.Incident{}, frames: map[alerts.IncidentID]*encoded{},
 		tallies: map[waveKey]*tally{}, makers: newEventMakers(), waiters: map[alerts.Hash][]chan outcome{},
@@ -94,7 +100,7 @@ func newHub(st Station, ss *sessions, used *rateLimits, log *zap.Logger) *hub {
 // start subscribes before it loads the open incidents, so that no change is missed.
 func (h *hub) start(m *metrics) {
 	h.metrics = m
-	stop := h.station.Watch(h.inbox.put)
+	stop := h.station.Watch(h.onChange)
 	h.mu.Lock()
 	for _, i := range h.station.Open() {
 		h.trackLocked(i)
@@ -126,6 +132,8 @@ func (h *hub) run(stop func()) {
 			return
 		case <-h.inbox.wake:
 			h.applyChanges()
+		case <-h.withheld.timer.C:
+			h.applyChanges()
 		case <-h.historyDue:
 			h.applyChanges() // before histories, which would otherwise repeat these changes
 			h.sendHistories()
@@ -142,21 +150,43 @@ func (h *hub) run(stop func()) {
 	}
 }
 
+// onChange is the callback of Station.Watch. Where there is little to do it does not wake the hub's goroutine, which would
+// take as long as the work.
+func (h *hub) onChange(c Change) {
+	h.inbox.put(c)
+	if c.Alone && h.mu.TryLock() {
+		defer h.mu.Unlock()
+		if !h.closing && len(h.sockets) <= fewSockets {
+			h.applyChangesLocked()
+			return
+		}
+	}
+	h.inbox.signal()
+}
+
 // applyChanges sends one batch of changes to the sockets.
 func (h *hub) applyChanges() {
-	incidents, early, rest, more := h.inbox.take()
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if len(incidents) > 0 {
-		h.loadCurrentLocked(incidents, early)
-		h.fanOutLocked(incidents, early)
-		h.shareChangedLocked(incidents)
+	h.applyChangesLocked()
+}
+
+// applyChangesLocked keeps the lock while a fan-out starts over: under load it would take longer to get it again than to
+// finish.
+func (h *hub) applyChangesLocked() {
+	b, others := batch{began: time.Now()}, []Change(nil)
+	for sent := false; !sent; {
+		incidents, early, rest, more := h.inbox.take()
+		b.add(h.withholdLocked(incidents, early))
+		h.loadCurrentLocked(b.changes, b.early)
+		sent, others = h.fanOutLocked(&b), append(others, rest...)
+		if more {
+			h.inbox.signal()
+		}
 	}
-	for _, c := range rest {
+	h.shareChangedLocked(b.changes)
+	for _, c := range others {
 		h.handleChangeLocked(c)
-	}
-	if more {
-		h.inbox.signal()
 	}
 }
 
@@ -295,11 +325,8 @@ func (h *hub) attachLocked(s *socket) {
 	s.slot = len(h.sockets)
 	s.pingTick = uint8(s.slot % int(heartbeat/tick))
 	h.sockets = append(h.sockets, s)
-	key := deviceKey{s.who.Person, s.deviceName}
-	if h.devices[key] == nil {
-		h.devices[key] = &device{}
-	}
-	s.device = h.devices[key]
+	h.places.update(s)
+	s.device = h.deviceLocked(deviceKey{s.who.Person, s.deviceName})
 	s.device.sockets = append(s.device.sockets, s)
 	h.people[s.who.Person] = append(h.people[s.who.Person], s)
 	h.updateWatchingLocked(s)
@@ -320,6 +347,7 @@ func (h *hub) detach(s *socket) {
 	h.sockets[len(h.sockets)-1] = nil
 	h.sockets = h.sockets[:len(h.sockets)-1]
 	s.slot = -1
+	h.places.remove(s)
 	if s.watches {
 		s.watches = false
 		h.watchers--

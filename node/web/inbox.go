@@ -2,6 +2,7 @@ package web
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"sync"
 
@@ -64,6 +65,7 @@ func (l *latestQueue) compact() {
 
 // take appends up to n changes to dst, oldest first.
 func (l *latestQueue) take(dst []Change, n int) []Change {
+	dst = slices.Grow(dst, min(n, len(l.latest)))
 	used := 0
 	for _, t := range l.order {
 		if n == 0 {
@@ -80,9 +82,10 @@ func (l *latestQueue) take(dst []Change, n int) []Change {
 	return dst
 }
 
-// put implements the callback of Station.Watch.
+// put queues a change. It wakes nobody.
 func (b *inbox) put(c Change) {
 	b.mu.Lock()
+	defer b.mu.Unlock()
 	switch {
 	case c.Incident != nil:
 		b.incidents.put(string(c.Incident.ID), c)
@@ -102,8 +105,13 @@ func (b *inbox) put(c Change) {
 	case c.Stations:
 		b.counts.put("s", c)
 	}
-	b.mu.Unlock()
-	b.signal()
+}
+
+// hasIncidents reports whether changes of incidents wait.
+func (b *inbox) hasIncidents() bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return len(b.incidents.latest) > 0
 }
 
 func (b *inbox) signal() {

@@ -68,7 +68,7 @@ func (h *hub) sendKeptLocked(event alerts.Hash, k Kept) {
 		delete(h.waiters, event)
 	}
 	o := h.makers.byEvent[event]
-	if o == nil {
+	if o == nil || len(h.people[o.person]) == 0 {
 		return
 	}
 	h.sendToPersonLocked(o.person, newItem("kept", KeptFrame{Type: "kept", Event: event, Incident: o.incident, Kept: k}))

@@ -325,7 +325,7 @@ func TestNobodyIsShownWhatWasBefore(t *testing.T) {
 		v.act("hancun-post", dispatcher, taken.Incident, `{"kind":"note","words":"later"}`)
 		v.record()
 		p := v.connect("hancun-post", "dispatcher", "d1")
-		v.ports["hancun-post"].server.hub.inbox.put(Change{Incident: before})
+		v.ports["hancun-post"].server.hub.onChange(Change{Incident: before})
 		lines := func(f map[string]any) int { return len(f["incident"].(map[string]any)["timeline"].([]any)) }
 		synctest.Wait()
 		all := p.got("incident")

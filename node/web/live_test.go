@@ -46,6 +46,8 @@ func TestAlarmSoundsWhereItIsNearAndSaysProvisional(t *testing.T) {
 		neighbour.count(t, "alarm", 0) // 1.3 km: outside the first ring of 1 km
 		far.count(t, "alarm", 0)
 		dispatcher.count(t, "alarm", 1) // dispatchers hear every alarm
+		time.Sleep(withholdFor)
+		volunteer.count(t, "incident", 1)
 		kinds := volunteer.kinds()
 		if len(kinds) < 3 || kinds[1] != "alarm" || kinds[2] != "incident" {
 			t.Errorf("the alarm comes before the incident: %v", kinds)
@@ -162,6 +164,7 @@ func TestOffDutyHearsNothingUntilOnDuty(t *testing.T) {
 	inTown(t, func(t *testing.T, v *town) {
 		p := v.connect("xinzhuang", "volunteer", "d1", `"duty":false`)
 		v.raise("xinzhuang", v.signIn("xinzhuang", "kiosk"), abduction)
+		time.Sleep(withholdFor)
 		p.count(t, "alarm", 0)
 		p.count(t, "incident", 1)
 		p.say(`{"type":"duty","duty":true}`)

@@ -82,6 +82,7 @@ func (h *hub) setPositionLocked(s *socket, p *alerts.Point) {
 		return
 	}
 	s.position, s.positionAt = p, time.Now()
+	h.places.update(s)
 	h.offerAlarmsLocked(s)
 	h.sharePositionLocked(s)
 }

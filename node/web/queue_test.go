@@ -69,11 +69,11 @@ func TestInboxLetsAlarmsThrough(t *testing.T) {
 }
 
 func TestNearestHearFirstAndSupportBeforeAll(t *testing.T) {
-	list := []alarmDelivery{{near: 800}, {near: math.MaxFloat64}, {near: 20}, {near: -1}, {near: 300}}
+	list := []nearSocket{{metres: 800}, {metres: math.MaxFloat64}, {metres: 20}, {metres: -1}, {metres: 300}}
 	slices.SortFunc(list, nearestFirst)
 	var got []float64
 	for _, d := range list {
-		got = append(got, d.near)
+		got = append(got, d.metres)
 	}
 	if want := []float64{-1, 20, 300, 800, math.MaxFloat64}; !slices.Equal(got, want) {
 		t.Errorf("order %v, want %v", got, want)

@@ -41,8 +41,12 @@ func (h *hub) countReceiptLocked(s *socket, in alerts.IncidentID, wave int, m ma
 		i, known = h.station.Incident(in)
 	}
 	own := known && i.RaisedBy == s.who.Person // the reporter's own device does not show that anybody else was reached
-	if !h.tallyLocked(in, wave).add(s.device, m, own) {
+	t := h.tallyLocked(in, wave)
+	if !t.add(s.device, m, own) {
 		return
+	}
+	if !own && !t.changed {
+		t.changed, h.changedTallies = true, append(h.changedTallies, t)
 	}
 	h.recordDeliveryLocked(s, in, wave, m)
 	select {
@@ -63,9 +67,10 @@ const (
 
 // tally counts the devices of this station for one wave.
 type tally struct {
-	marks   map[*device]mark
+	key     waveKey
+	marks   []mark // by device.number
 	n       Counts
-	changed bool
+	changed bool // it is in hub.changedTallies
 	endedAt time.Time
 }
 
@@ -73,7 +78,7 @@ func (h *hub) tallyLocked(in alerts.IncidentID, wave int) *tally {
 	key := waveKey{in, wave}
 	t := h.tallies[key]
 	if t == nil {
-		t = &tally{marks: make(map[*device]mark, len(h.fanOut.sounding))}
+		t = &tally{key: key}
 		h.tallies[key] = t
 	}
 	return t
@@ -82,7 +87,10 @@ func (h *hub) tallyLocked(in alerts.IncidentID, wave int) *tally {
 // add counts each state of a device once, and reports whether any is new. Opened implies reached. Devices of the
 // reporter are not counted.
 func (t *tally) add(of *device, m mark, own bool) bool {
-	had := t.marks[of]
+	if lacking := of.number + 1 - len(t.marks); lacking > 0 {
+		t.marks = append(t.marks, make([]mark, lacking)...)
+	}
+	had := t.marks[of.number]
 	add := m
 	if m == markOpened {
 		add |= markReached
@@ -91,7 +99,7 @@ func (t *tally) add(of *device, m mark, own bool) bool {
 	if add == 0 {
 		return false
 	}
-	t.marks[of] = had | add
+	t.marks[of.number] = had | add
 	if own {
 		return true
 	}
@@ -105,7 +113,6 @@ func (t *tally) add(of *device, m mark, own bool) bool {
 	t.n.Reached += one(markReached)
 	t.n.Opened += one(markOpened)
 	t.n.Released += one(markReleased)
-	t.changed = true
 	return true
 }
 
@@ -117,12 +124,11 @@ func (h *hub) reportReceipts() {
 	}
 	var list []news
 	h.mu.Lock()
-	for key, t := range h.tallies {
-		if t.changed {
-			t.changed = false
-			list = append(list, news{key, t.n})
-		}
+	for _, t := range h.changedTallies {
+		t.changed = false
+		list = append(list, news{t.key, t.n})
 	}
+	h.changedTallies = reset(h.changedTallies)
 	called := h.deliveries
 	h.deliveries = nil
 	h.mu.Unlock()
@@ -163,15 +169,29 @@ func (h *hub) sweepDevicesLocked() {
 	if h.ticks%60 != 0 {
 		return
 	}
+	counted := make([]mark, len(h.devices)+len(h.freeNumbers))
 	for _, t := range h.tallies {
-		for d := range t.marks {
-			d.inUse = true
+		for n, m := range t.marks {
+			counted[n] |= m
 		}
 	}
 	for key, d := range h.devices {
-		if !d.inUse && len(d.sockets) == 0 {
+		if counted[d.number] == 0 && len(d.sockets) == 0 {
 			delete(h.devices, key)
+			h.freeNumbers = append(h.freeNumbers, d.number)
 		}
-		d.inUse = false
 	}
+}
+
+// deviceLocked returns the device of a key, a new one if there is none.
+func (h *hub) deviceLocked(key deviceKey) *device {
+	if d := h.devices[key]; d != nil {
+		return d
+	}
+	d := &device{number: len(h.devices)}
+	if last := len(h.freeNumbers) - 1; last >= 0 {
+		d.number, h.freeNumbers = h.freeNumbers[last], h.freeNumbers[:last]
+	}
+	h.devices[key] = d
+	return d
 }

@@ -39,6 +39,8 @@ type socket struct {
 	conn net.Conn        // for writing only
 	raw  syscall.RawConn // for writes that do not block; nil if unsupported, as in memory
 
+	joins bool // speaks joinedSubprotocol
+
 	// Set at hello, under hub.mu.
 	slot            int // index in hub.sockets; -1 before hello and after detach
 	who             *principal
@@ -47,6 +49,8 @@ type socket struct {
 	position        *alerts.Point // last known position; nil: use home
 	positionAt      time.Time     // when the person was there
 	home            *alerts.Point
+	square          square // where hub.places has it
+	squareSlot      int    // index there, plus 1; 0: it is not in the index
 	duty            bool
 	shared          bool // other stations know the position
 	heard           alerts.Heard
@@ -100,6 +104,7 @@ func (s *socket) enqueue(items ...item) (at int, ok bool) {
 			return s.writerQueueLocked()
 		}
 	}
+	s.queue = slices.Grow(s.queue, len(items))
 	for _, it := range items {
 		n := len(s.queue)
 		for n > 0 && s.queue[n-1].f.priority > it.f.priority {
@@ -229,11 +234,11 @@ func (s *socket) beginWrite(at int, b []byte) (_ []byte, last bool) {
 // writer.
 func (s *socket) gatherLocked(b []byte) (_ []byte, last bool) {
 	n := 0
-	for n < len(s.queue) && (n == 0 || len(b)+s.queue[n].size() < writeChunk) {
-		b = s.queue[n].appendTo(b)
+	for size := len(b); n < len(s.queue) && (n == 0 || size+s.queue[n].size() < writeChunk); n++ {
+		size += s.queue[n].size()
 		last = s.queue[n].f.op == opClose
-		n++
 	}
+	b = s.appendFrames(b, s.queue[:n])
 	rest := copy(s.queue, s.queue[n:])
 	clear(s.queue[rest:])
 	s.queue = s.queue[:rest]
@@ -244,6 +249,27 @@ func (s *socket) gatherLocked(b []byte) (_ []byte, last bool) {
 		s.queue = nil
 	}
 	return b, last
+}
+
+// appendFrames appends items in their order. Where the client takes it, an alarm and the frame of its incident become one,
+// if no other frame of the incident's priority is overtaken by that: no cursor may pass the incidents before it.
+func (s *socket) appendFrames(b []byte, items []item) []byte {
+	urgent := 0
+	for s.joins && urgent < len(items) && items[urgent].f.priority == alerts.PriorityAlarm {
+		urgent++
+	}
+	rest := items[urgent:]
+	for _, it := range items[:urgent] {
+		if len(rest) > 0 && it.f.alarmOf != "" && it.f.alarmOf == rest[0].f.topic {
+			b, rest = appendJoined(b, it, rest[0]), rest[1:]
+		} else {
+			b = it.appendTo(b)
+		}
+	}
+	for _, it := range rest {
+		b = it.appendTo(b)
+	}
+	return b
 }
 
 // endWrite ends the caller's turn as writer, and reschedules the socket if frames are waiting.

@@ -303,8 +303,10 @@ type Position struct {
 	Step   alerts.Kind     `json:"step,omitempty"` // latest answer to the open incident that the person works on
 }
 
-// Change is one change at this station. Exactly one group of fields is set.
+// Change is one change at this station. Exactly one group of fields is set, besides Alone.
 type Change struct {
+	Alone bool // no other change waits, and the caller holds no lock: a watcher may do brief work before it returns
+
 	Incident *alerts.Incident // its new view; Cursor is the record's position
 	Cursor   Cursor
 	Urgent   bool // it may start or end an alarm, and precedes other changes

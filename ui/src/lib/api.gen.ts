@@ -766,6 +766,7 @@ export interface AlarmFrame {
    * the alarm calls people nearby with one of these skills, including this person
    */
   skills?: string[];
+  state?: IncidentFrame;
   /**
    * set for a call for support, which sounds above every alarm
    */
@@ -792,58 +793,242 @@ export interface Description {
    */
   photo?: string;
 }
-export interface AllSimilarResponse {
+export interface IncidentFrame {
+  cell: string;
   /**
-   * by incident; those without possible duplicates are absent
+   * store it, and send it as after in the next hello, at any station; absent if this station does not follow the cell
    */
-  similar: {
-    [k: string]: SimilarIncident[] | null;
-  };
+  cursor?: string;
+  incident: Shown;
+  type: 'incident';
 }
-export interface SimilarIncident {
+export interface Shown {
+  acknowledged?: ShownRef;
+  alarm: ShownAlarm;
+  answers?: ShownAnswer[];
+  appointment?: ShownAppointment;
+  assigned?: ShownAssignment[];
+  called?: EmergencyCalled[];
+  caller?: Caller;
   /**
-   * seconds between the two reports
+   * follow-up calls in this round that reached nobody
    */
-  apart: number;
+  calls?: number;
+  cancel_asked?: ShownRef;
+  /**
+   * found, mistake, or words
+   */
+  cancel_reason?: string;
+  card: Card;
   category: string;
   /**
-   * if it is another cell, transfer the incident before merging
+   * the cell whose record holds it
    */
   cell: string;
-  incident: string;
+  chase?: ShownChase;
   /**
-   * distance between the two places
+   * people who checked it and may not check it again
    */
-  metres: number;
+  checkers?: string[];
   /**
-   * the number on receipts
+   * the resolution code proposed by a handler
    */
-  number: string;
+  claimed?: string;
   /**
-   * combined uncertainty of the two places in metres
+   * the clocks that have started
    */
-  unsure: number;
-}
-export interface BeginKeyRequest {
-  login: string;
-}
-export interface BoardFrame {
-  desks: ShownDesk[];
-  type: 'board';
-  units: Unit[];
-}
-export interface ShownDesk {
-  held?: ShownRef;
-  incoming?: ShownRef;
+  clocks?: ShownClock[];
+  coming: number;
   /**
-   * who is on duty now according to the roster
+   * the departments that deal with it, in the order in which they were asked
    */
-  on: ShownSlot[];
-  post: string;
+  departments?: ShownReferral[];
+  description?: Description;
+  drill: boolean;
   /**
-   * note given at the last hand-over
+   * an end of the alarm was refused: the search continues
    */
-  words?: string;
+  end_refused?: boolean;
+  evidence?: Evidence[];
+  /**
+   * the reporter says that the person was found; the search goes on until a dispatcher ends it
+   */
+  found_said?: boolean;
+  grade: 1 | 2 | 3 | 4;
+  /**
+   * people who handled it and may not check it or follow up
+   */
+  handlers?: string[];
+  id: string;
+  /**
+   * its own village settles it first; it goes to the township by itself if nobody there takes it
+   */
+  in_village?: boolean;
+  judgement?: ShownJudgement;
+  /**
+   * what the category requires before it can be resolved
+   */
+  lacks?: string[];
+  /**
+   * by field, the decision that the next one must name in saw
+   */
+  latest?: {
+    [k: string]: string;
+  };
+  /**
+   * who handles it
+   */
+  level?: 'village' | 'township' | 'county';
+  /**
+   * event kinds that the viewer may add now; absent for people called to an alarm who have not taken part yet: they may answer it and add clues
+   */
+  may?: (
+    | 'raised'
+    | 'receipts'
+    | 'handed_over'
+    | 'escalated'
+    | 'incident_read'
+    | 'emergency_called'
+    | 'registered'
+    | 'graded'
+    | 'wave'
+    | 'accepted'
+    | 'declined'
+    | 'en_route'
+    | 'on_scene'
+    | 'released'
+    | 'support_requested'
+    | 'clue'
+    | 'card_updated'
+    | 'assigned'
+    | 'note'
+    | 'cancel_requested'
+    | 'resolved'
+    | 'cancelled'
+    | 'stood_down'
+    | 'acknowledged'
+    | 'asked'
+    | 'returned'
+    | 'level_changed'
+    | 'feedback'
+    | 'referred'
+    | 'replied'
+    | 'stepped'
+    | 'wished'
+    | 'appointed'
+    | 'supervised'
+    | 'verified'
+    | 'followed_up'
+    | 'affected'
+    | 'rated'
+    | 'judged'
+    | 'reopened'
+    | 'archived'
+    | 'merged'
+    | 'unmerged'
+    | 'confirmed'
+    | 'transferred'
+    | 'briefed'
+    | 'taken_on'
+    | 'described'
+    | 'caller_given'
+  )[];
+  merged_into?: string;
+  mine?: ShownMine;
+  /**
+   * the cell it is moving to, until the move is complete
+   */
+  moved_to?: string;
+  note?: string;
+  /**
+   * the incident during which it was found
+   */
+  of?: string;
+  /**
+   * the viewer's village may settle it: whoever accepts it does the work and says in feedback how it was done
+   */
+  offered?: boolean;
+  on_scene: number;
+  outside_number?: string;
+  /**
+   * parties that may give a verdict besides the reporter
+   */
+  parties?: string[];
+  /**
+   * for a department: the reporter's photos
+   */
+  photos?: string[];
+  place: PlaceForm;
+  /**
+   * something shown is not recorded yet
+   */
+  provisional: boolean;
+  raised_at: string;
+  raised_by?: string;
+  /**
+   * hidden from handlers until they are counted
+   */
+  ratings?: ShownRating[];
+  /**
+   * the people counted by coming
+   */
+  responders?: ShownResponder[];
+  /**
+   * how often it was reopened
+   */
+  round?: number;
+  short?: ShownShort;
+  silent?: boolean;
+  source?: 'kiosk' | 'patrol' | 'phone' | 'counter';
+  station?: string;
+  status:
+    | 'reported'
+    | 'registered'
+    | 'graded'
+    | 'returned'
+    | 'reopened'
+    | 'dispatched'
+    | 'handling'
+    | 'resolved'
+    | 'void'
+    | 'cancelled'
+    | 'merged'
+    | 'verified'
+    | 'followed_up'
+    | 'judged'
+    | 'archived';
+  /**
+   * steps done in this round, in order
+   */
+  steps?: ShownStep[];
+  supervision?: ShownSupervision;
+  support?: ShownSupport[];
+  /**
+   * what those who work on it said, the oldest first; with full access it is in timeline
+   */
+  thread?: ShownWord[];
+  timeline?: ShownLine[];
+  /**
+   * answers to the guided questions, by question
+   */
+  told?: {
+    [k: string]: string;
+  };
+  /**
+   * whose turn in the village it was, and will be if nobody takes it
+   */
+  turns?: ShownTurn[];
+  /**
+   * reported from a resident's phone, and nobody in charge has said yet that it is true
+   */
+  unconfirmed?: boolean;
+  /**
+   * the work has ended, and the viewer may do this next step
+   */
+  waiting?: 'verify' | 'follow_up';
+  wanted: number;
+  waves: ShownWave[];
+  wish?: ShownAppointment;
 }
 export interface ShownRef {
   at: string;
@@ -900,6 +1085,507 @@ export interface ShownRef {
     | 'described'
     | 'caller_given';
 }
+export interface ShownAlarm {
+  ended_at?: string;
+  ended_by_kind?:
+    | 'raised'
+    | 'receipts'
+    | 'handed_over'
+    | 'escalated'
+    | 'incident_read'
+    | 'emergency_called'
+    | 'registered'
+    | 'graded'
+    | 'wave'
+    | 'accepted'
+    | 'declined'
+    | 'en_route'
+    | 'on_scene'
+    | 'released'
+    | 'support_requested'
+    | 'clue'
+    | 'card_updated'
+    | 'assigned'
+    | 'note'
+    | 'cancel_requested'
+    | 'resolved'
+    | 'cancelled'
+    | 'stood_down'
+    | 'acknowledged'
+    | 'asked'
+    | 'returned'
+    | 'level_changed'
+    | 'feedback'
+    | 'referred'
+    | 'replied'
+    | 'stepped'
+    | 'wished'
+    | 'appointed'
+    | 'supervised'
+    | 'verified'
+    | 'followed_up'
+    | 'affected'
+    | 'rated'
+    | 'judged'
+    | 'reopened'
+    | 'archived'
+    | 'merged'
+    | 'unmerged'
+    | 'confirmed'
+    | 'transferred'
+    | 'briefed'
+    | 'taken_on'
+    | 'described'
+    | 'caller_given';
+  open: boolean;
+}
+export interface ShownAnswer {
+  at: string;
+  person: string;
+  provisional?: boolean;
+  reason?: string;
+  step: 'accepted' | 'declined' | 'en_route' | 'on_scene' | 'released';
+}
+export interface ShownAppointment {
+  at: string;
+  until?: string;
+  words?: string;
+}
+export interface ShownAssignment {
+  at: string;
+  by: string;
+  person: string;
+  provisional?: boolean;
+  words?: string;
+}
+export interface EmergencyCalled {
+  number?: string;
+  service: string;
+}
+export interface Caller {
+  /**
+   * known, but not stored at this station
+   */
+  elsewhere?: boolean;
+  name?: string;
+  number?: string;
+}
+export interface ShownChase {
+  /**
+   * when
+   */
+  at: string;
+  /**
+   * the clue with that sighting, otherwise the raising event
+   */
+  event: string;
+  from: Point;
+  /**
+   * where to look first; the ring does not depend on it
+   */
+  heading?: string;
+  marks?: ShownMark[];
+  /**
+   * metres of the ring at that time; it grows by speed from then on
+   */
+  radius: number;
+  /**
+   * no sighting yet: from is where the incident was raised
+   */
+  raise?: boolean;
+  /**
+   * metres a second
+   */
+  speed: number;
+  /**
+   * travel is from a clue, not the category's default
+   */
+  told?: boolean;
+  towards?: string;
+  travel: 'slow_foot' | 'foot' | 'bicycle' | 'e_trike' | 'car';
+}
+export interface ShownMark {
+  at: string;
+  /**
+   * too far from the other sightings to be plausible
+   */
+  doubtful?: boolean;
+  event: string;
+  place: Point;
+  /**
+   * metres; if not seen, the searched radius
+   */
+  radius?: number;
+  seen: boolean;
+  /**
+   * searched since the last sighting: excluded from the ring, shrinking at speed
+   */
+  since?: boolean;
+}
+export interface ShownClock {
+  began: string;
+  /**
+   * seconds
+   */
+  limit: number;
+  name: 'answer' | 'dispatch' | 'arrive' | 'feedback' | 'department' | 'close' | 'due' | 'verify' | 'follow_up';
+  /**
+   * absent: still running
+   */
+  stopped?: string;
+}
+export interface ShownReferral {
+  /**
+   * when it was referred
+   */
+  at: string;
+  department: string;
+  /**
+   * the outcome that its answer proposes
+   */
+  done?: string;
+  evidence?: Evidence[];
+  /**
+   * its answer counts; the others assist
+   */
+  leads?: boolean;
+  /**
+   * the viewer is of this department
+   */
+  mine?: boolean;
+  /**
+   * before the incident was opened again
+   */
+  past?: boolean;
+  /**
+   * why it was referred; for the desk and departments
+   */
+  reason?: string;
+  /**
+   * absent: it has not reacted yet
+   */
+  step?: 'accepted' | 'answered' | 'returned';
+  /**
+   * what it replied; for the desk and departments
+   */
+  words?: string;
+}
+export interface ShownJudgement {
+  at: string;
+  no_opinion: number;
+  partly: number;
+  round: number;
+  satisfied: number;
+  unsatisfied: number;
+}
+export interface ShownMine {
+  appointment?: ShownAppointment;
+  assigned?: boolean;
+  at?: string;
+  /**
+   * if the viewer raised it: calls to 110 and other services
+   */
+  called?: EmergencyCalled[];
+  /**
+   * if the viewer asked to cancel it: found, mistake, or words
+   */
+  cancel_reason?: string;
+  /**
+   * the incident it was merged into
+   */
+  merged_into?: string;
+  /**
+   * the report, for assigned handlers of everyday incidents
+   */
+  note?: string;
+  /**
+   * those that the viewer added
+   */
+  photos?: string[];
+  raised?: boolean;
+  /**
+   * the viewer raised it and has given a verdict
+   */
+  rated?: boolean;
+  reason?: string;
+  step?: 'accepted' | 'declined' | 'en_route' | 'on_scene' | 'released';
+  /**
+   * the viewer's own calls for support
+   */
+  support?: ShownSupport[];
+  /**
+   * voice messages that the viewer added
+   */
+  voices?: string[];
+  wish?: ShownAppointment;
+}
+export interface ShownSupport {
+  at: string;
+  by: string;
+  event: string;
+  place?: PlaceForm;
+  provisional?: boolean;
+  /**
+   * who comes to help
+   */
+  responders?: ShownResponder[];
+  words?: string;
+}
+export interface ShownResponder {
+  /**
+   * estimated arrival; absent: on scene, or unknown
+   */
+  due?: string;
+  /**
+   * of people in office; of everybody with full access only
+   */
+  name?: string;
+  /**
+   * with full access only
+   */
+  person?: string;
+  /**
+   * the role in which they come
+   */
+  role?: string;
+  step: 'accepted' | 'en_route' | 'on_scene';
+}
+export interface ShownRating {
+  at: string;
+  party: string;
+  satisfaction: 'satisfied' | 'partly' | 'unsatisfied' | 'no_opinion';
+  words?: string;
+}
+export interface ShownShort {
+  /**
+   * the level that it was escalated to
+   */
+  level?: 'township' | 'county';
+  since: string;
+  steps: number;
+}
+export interface ShownStep {
+  at: string;
+  by?: string;
+  due?: string;
+  evidence?: Evidence[];
+  provisional?: boolean;
+  result?: string;
+  step: string;
+  words?: string;
+}
+export interface ShownSupervision {
+  at: string;
+  /**
+   * absent: automatic
+   */
+  by?: string;
+  due?: string;
+  reason: string;
+}
+export interface ShownWord {
+  at: string;
+  /**
+   * the fields of this kind
+   */
+  body: {
+    [k: string]: unknown;
+  };
+  event: string;
+  kind: 'note' | 'clue' | 'feedback';
+  /**
+   * of people in office
+   */
+  name?: string;
+  /**
+   * the viewer's own
+   */
+  own?: boolean;
+  provisional?: boolean;
+  /**
+   * the role in which they work on it; absent for whoever raised the incident
+   */
+  role?: string;
+}
+export interface ShownLine {
+  /**
+   * the leader's time; the maker's while provisional
+   */
+  at: string;
+  /**
+   * the fields of this kind
+   */
+  body: {
+    [k: string]: unknown;
+  };
+  /**
+   * absent: the station itself
+   */
+  by?: string;
+  event: string;
+  /**
+   * the cell from which it migrated
+   */
+  from?: string;
+  /**
+   * in the cell's record; absent while provisional
+   */
+  index?: number;
+  kind:
+    | 'raised'
+    | 'receipts'
+    | 'handed_over'
+    | 'escalated'
+    | 'incident_read'
+    | 'emergency_called'
+    | 'registered'
+    | 'graded'
+    | 'wave'
+    | 'accepted'
+    | 'declined'
+    | 'en_route'
+    | 'on_scene'
+    | 'released'
+    | 'support_requested'
+    | 'clue'
+    | 'card_updated'
+    | 'assigned'
+    | 'note'
+    | 'cancel_requested'
+    | 'resolved'
+    | 'cancelled'
+    | 'stood_down'
+    | 'acknowledged'
+    | 'asked'
+    | 'returned'
+    | 'level_changed'
+    | 'feedback'
+    | 'referred'
+    | 'replied'
+    | 'stepped'
+    | 'wished'
+    | 'appointed'
+    | 'supervised'
+    | 'verified'
+    | 'followed_up'
+    | 'affected'
+    | 'rated'
+    | 'judged'
+    | 'reopened'
+    | 'archived'
+    | 'merged'
+    | 'unmerged'
+    | 'confirmed'
+    | 'transferred'
+    | 'briefed'
+    | 'taken_on'
+    | 'described'
+    | 'caller_given';
+  lost?: ShownRef;
+  /**
+   * for the verdict lacking: what the category requires
+   */
+  missing?: string[];
+  provisional?: boolean;
+  station: string;
+  /**
+   * by the maker's clock
+   */
+  told_at: string;
+  verdict: string;
+}
+export interface ShownTurn {
+  /**
+   * from when on they are asked
+   */
+  at: string;
+  /**
+   * the village was told then; every other turn follows one in which nobody took it
+   */
+  first?: boolean;
+  /**
+   * the mediator whom the reporter chose, who is asked alone
+   */
+  person?: string;
+  roles: string[];
+}
+export interface ShownWave {
+  around?: Point;
+  at: string;
+  continues?: boolean;
+  /**
+   * it called people by name
+   */
+  named?: boolean;
+  number: number;
+  provisional?: boolean;
+  /**
+   * it sounded again for people who had not answered
+   */
+  repeat?: boolean;
+  /**
+   * metres
+   */
+  ring: number;
+  /**
+   * it called only people with one of these skills
+   */
+  skills?: string[];
+  wide?: boolean;
+}
+export interface AllSimilarResponse {
+  /**
+   * by incident; those without possible duplicates are absent
+   */
+  similar: {
+    [k: string]: SimilarIncident[] | null;
+  };
+}
+export interface SimilarIncident {
+  /**
+   * seconds between the two reports
+   */
+  apart: number;
+  category: string;
+  /**
+   * if it is another cell, transfer the incident before merging
+   */
+  cell: string;
+  incident: string;
+  /**
+   * distance between the two places
+   */
+  metres: number;
+  /**
+   * the number on receipts
+   */
+  number: string;
+  /**
+   * combined uncertainty of the two places in metres
+   */
+  unsure: number;
+}
+export interface BeginKeyRequest {
+  login: string;
+}
+export interface BoardFrame {
+  desks: ShownDesk[];
+  type: 'board';
+  units: Unit[];
+}
+export interface ShownDesk {
+  held?: ShownRef;
+  incoming?: ShownRef;
+  /**
+   * who is on duty now according to the roster
+   */
+  on: ShownSlot[];
+  post: string;
+  /**
+   * note given at the last hand-over
+   */
+  words?: string;
+}
 export interface ShownSlot {
   duty: 'dispatcher' | 'duty_officer' | 'patrol';
   from: string;
@@ -939,14 +1625,6 @@ export interface BoardRow {
    * empty: incidents at places in no township
    */
   township: string;
-}
-export interface Caller {
-  /**
-   * known, but not stored at this station
-   */
-  elsewhere?: boolean;
-  name?: string;
-  number?: string;
 }
 export interface CallerGiven {
   name?: string;
@@ -1281,58 +1959,6 @@ export interface ChaseResponse {
    */
   ring: number;
 }
-export interface ShownChase {
-  /**
-   * when
-   */
-  at: string;
-  /**
-   * the clue with that sighting, otherwise the raising event
-   */
-  event: string;
-  from: Point;
-  /**
-   * where to look first; the ring does not depend on it
-   */
-  heading?: string;
-  marks?: ShownMark[];
-  /**
-   * metres of the ring at that time; it grows by speed from then on
-   */
-  radius: number;
-  /**
-   * no sighting yet: from is where the incident was raised
-   */
-  raise?: boolean;
-  /**
-   * metres a second
-   */
-  speed: number;
-  /**
-   * travel is from a clue, not the category's default
-   */
-  told?: boolean;
-  towards?: string;
-  travel: 'slow_foot' | 'foot' | 'bicycle' | 'e_trike' | 'car';
-}
-export interface ShownMark {
-  at: string;
-  /**
-   * too far from the other sightings to be plausible
-   */
-  doubtful?: boolean;
-  event: string;
-  place: Point;
-  /**
-   * metres; if not seen, the searched radius
-   */
-  radius?: number;
-  seen: boolean;
-  /**
-   * searched since the last sighting: excluded from the ring, shrinking at speed
-   */
-  since?: boolean;
-}
 export interface ChaseSpot {
   /**
    * when the search area reaches it
@@ -1569,10 +2195,6 @@ export interface DueView {
   step?: string;
   task: 'wish' | 'appointment' | 'step' | 'due' | 'department' | 'close' | 'verify' | 'follow_up';
   until?: string;
-}
-export interface EmergencyCalled {
-  number?: string;
-  service: string;
 }
 export interface EndAccessRequest {
   /**
@@ -1937,618 +2559,6 @@ export interface HandoverIncident {
    * note added to the acknowledgement
    */
   words?: string;
-}
-export interface Shown {
-  acknowledged?: ShownRef;
-  alarm: ShownAlarm;
-  answers?: ShownAnswer[];
-  appointment?: ShownAppointment;
-  assigned?: ShownAssignment[];
-  called?: EmergencyCalled[];
-  caller?: Caller;
-  /**
-   * follow-up calls in this round that reached nobody
-   */
-  calls?: number;
-  cancel_asked?: ShownRef;
-  /**
-   * found, mistake, or words
-   */
-  cancel_reason?: string;
-  card: Card;
-  category: string;
-  /**
-   * the cell whose record holds it
-   */
-  cell: string;
-  chase?: ShownChase;
-  /**
-   * people who checked it and may not check it again
-   */
-  checkers?: string[];
-  /**
-   * the resolution code proposed by a handler
-   */
-  claimed?: string;
-  /**
-   * the clocks that have started
-   */
-  clocks?: ShownClock[];
-  coming: number;
-  /**
-   * the departments that deal with it, in the order in which they were asked
-   */
-  departments?: ShownReferral[];
-  description?: Description;
-  drill: boolean;
-  /**
-   * an end of the alarm was refused: the search continues
-   */
-  end_refused?: boolean;
-  evidence?: Evidence[];
-  /**
-   * the reporter says that the person was found; the search goes on until a dispatcher ends it
-   */
-  found_said?: boolean;
-  grade: 1 | 2 | 3 | 4;
-  /**
-   * people who handled it and may not check it or follow up
-   */
-  handlers?: string[];
-  id: string;
-  /**
-   * its own village settles it first; it goes to the township by itself if nobody there takes it
-   */
-  in_village?: boolean;
-  judgement?: ShownJudgement;
-  /**
-   * what the category requires before it can be resolved
-   */
-  lacks?: string[];
-  /**
-   * by field, the decision that the next one must name in saw
-   */
-  latest?: {
-    [k: string]: string;
-  };
-  /**
-   * who handles it
-   */
-  level?: 'village' | 'township' | 'county';
-  /**
-   * event kinds that the viewer may add now; absent for people called to an alarm who have not taken part yet: they may answer it and add clues
-   */
-  may?: (
-    | 'raised'
-    | 'receipts'
-    | 'handed_over'
-    | 'escalated'
-    | 'incident_read'
-    | 'emergency_called'
-    | 'registered'
-    | 'graded'
-    | 'wave'
-    | 'accepted'
-    | 'declined'
-    | 'en_route'
-    | 'on_scene'
-    | 'released'
-    | 'support_requested'
-    | 'clue'
-    | 'card_updated'
-    | 'assigned'
-    | 'note'
-    | 'cancel_requested'
-    | 'resolved'
-    | 'cancelled'
-    | 'stood_down'
-    | 'acknowledged'
-    | 'asked'
-    | 'returned'
-    | 'level_changed'
-    | 'feedback'
-    | 'referred'
-    | 'replied'
-    | 'stepped'
-    | 'wished'
-    | 'appointed'
-    | 'supervised'
-    | 'verified'
-    | 'followed_up'
-    | 'affected'
-    | 'rated'
-    | 'judged'
-    | 'reopened'
-    | 'archived'
-    | 'merged'
-    | 'unmerged'
-    | 'confirmed'
-    | 'transferred'
-    | 'briefed'
-    | 'taken_on'
-    | 'described'
-    | 'caller_given'
-  )[];
-  merged_into?: string;
-  mine?: ShownMine;
-  /**
-   * the cell it is moving to, until the move is complete
-   */
-  moved_to?: string;
-  note?: string;
-  /**
-   * the incident during which it was found
-   */
-  of?: string;
-  /**
-   * the viewer's village may settle it: whoever accepts it does the work and says in feedback how it was done
-   */
-  offered?: boolean;
-  on_scene: number;
-  outside_number?: string;
-  /**
-   * parties that may give a verdict besides the reporter
-   */
-  parties?: string[];
-  /**
-   * for a department: the reporter's photos
-   */
-  photos?: string[];
-  place: PlaceForm;
-  /**
-   * something shown is not recorded yet
-   */
-  provisional: boolean;
-  raised_at: string;
-  raised_by?: string;
-  /**
-   * hidden from handlers until they are counted
-   */
-  ratings?: ShownRating[];
-  /**
-   * the people counted by coming
-   */
-  responders?: ShownResponder[];
-  /**
-   * how often it was reopened
-   */
-  round?: number;
-  short?: ShownShort;
-  silent?: boolean;
-  source?: 'kiosk' | 'patrol' | 'phone' | 'counter';
-  station?: string;
-  status:
-    | 'reported'
-    | 'registered'
-    | 'graded'
-    | 'returned'
-    | 'reopened'
-    | 'dispatched'
-    | 'handling'
-    | 'resolved'
-    | 'void'
-    | 'cancelled'
-    | 'merged'
-    | 'verified'
-    | 'followed_up'
-    | 'judged'
-    | 'archived';
-  /**
-   * steps done in this round, in order
-   */
-  steps?: ShownStep[];
-  supervision?: ShownSupervision;
-  support?: ShownSupport[];
-  /**
-   * what those who work on it said, the oldest first; with full access it is in timeline
-   */
-  thread?: ShownWord[];
-  timeline?: ShownLine[];
-  /**
-   * answers to the guided questions, by question
-   */
-  told?: {
-    [k: string]: string;
-  };
-  /**
-   * whose turn in the village it was, and will be if nobody takes it
-   */
-  turns?: ShownTurn[];
-  /**
-   * reported from a resident's phone, and nobody in charge has said yet that it is true
-   */
-  unconfirmed?: boolean;
-  /**
-   * the work has ended, and the viewer may do this next step
-   */
-  waiting?: 'verify' | 'follow_up';
-  wanted: number;
-  waves: ShownWave[];
-  wish?: ShownAppointment;
-}
-export interface ShownAlarm {
-  ended_at?: string;
-  ended_by_kind?:
-    | 'raised'
-    | 'receipts'
-    | 'handed_over'
-    | 'escalated'
-    | 'incident_read'
-    | 'emergency_called'
-    | 'registered'
-    | 'graded'
-    | 'wave'
-    | 'accepted'
-    | 'declined'
-    | 'en_route'
-    | 'on_scene'
-    | 'released'
-    | 'support_requested'
-    | 'clue'
-    | 'card_updated'
-    | 'assigned'
-    | 'note'
-    | 'cancel_requested'
-    | 'resolved'
-    | 'cancelled'
-    | 'stood_down'
-    | 'acknowledged'
-    | 'asked'
-    | 'returned'
-    | 'level_changed'
-    | 'feedback'
-    | 'referred'
-    | 'replied'
-    | 'stepped'
-    | 'wished'
-    | 'appointed'
-    | 'supervised'
-    | 'verified'
-    | 'followed_up'
-    | 'affected'
-    | 'rated'
-    | 'judged'
-    | 'reopened'
-    | 'archived'
-    | 'merged'
-    | 'unmerged'
-    | 'confirmed'
-    | 'transferred'
-    | 'briefed'
-    | 'taken_on'
-    | 'described'
-    | 'caller_given';
-  open: boolean;
-}
-export interface ShownAnswer {
-  at: string;
-  person: string;
-  provisional?: boolean;
-  reason?: string;
-  step: 'accepted' | 'declined' | 'en_route' | 'on_scene' | 'released';
-}
-export interface ShownAppointment {
-  at: string;
-  until?: string;
-  words?: string;
-}
-export interface ShownAssignment {
-  at: string;
-  by: string;
-  person: string;
-  provisional?: boolean;
-  words?: string;
-}
-export interface ShownClock {
-  began: string;
-  /**
-   * seconds
-   */
-  limit: number;
-  name: 'answer' | 'dispatch' | 'arrive' | 'feedback' | 'department' | 'close' | 'due' | 'verify' | 'follow_up';
-  /**
-   * absent: still running
-   */
-  stopped?: string;
-}
-export interface ShownReferral {
-  /**
-   * when it was referred
-   */
-  at: string;
-  department: string;
-  /**
-   * the outcome that its answer proposes
-   */
-  done?: string;
-  evidence?: Evidence[];
-  /**
-   * its answer counts; the others assist
-   */
-  leads?: boolean;
-  /**
-   * the viewer is of this department
-   */
-  mine?: boolean;
-  /**
-   * before the incident was opened again
-   */
-  past?: boolean;
-  /**
-   * why it was referred; for the desk and departments
-   */
-  reason?: string;
-  /**
-   * absent: it has not reacted yet
-   */
-  step?: 'accepted' | 'answered' | 'returned';
-  /**
-   * what it replied; for the desk and departments
-   */
-  words?: string;
-}
-export interface ShownJudgement {
-  at: string;
-  no_opinion: number;
-  partly: number;
-  round: number;
-  satisfied: number;
-  unsatisfied: number;
-}
-export interface ShownMine {
-  appointment?: ShownAppointment;
-  assigned?: boolean;
-  at?: string;
-  /**
-   * if the viewer raised it: calls to 110 and other services
-   */
-  called?: EmergencyCalled[];
-  /**
-   * if the viewer asked to cancel it: found, mistake, or words
-   */
-  cancel_reason?: string;
-  /**
-   * the incident it was merged into
-   */
-  merged_into?: string;
-  /**
-   * the report, for assigned handlers of everyday incidents
-   */
-  note?: string;
-  /**
-   * those that the viewer added
-   */
-  photos?: string[];
-  raised?: boolean;
-  /**
-   * the viewer raised it and has given a verdict
-   */
-  rated?: boolean;
-  reason?: string;
-  step?: 'accepted' | 'declined' | 'en_route' | 'on_scene' | 'released';
-  /**
-   * the viewer's own calls for support
-   */
-  support?: ShownSupport[];
-  /**
-   * voice messages that the viewer added
-   */
-  voices?: string[];
-  wish?: ShownAppointment;
-}
-export interface ShownSupport {
-  at: string;
-  by: string;
-  event: string;
-  place?: PlaceForm;
-  provisional?: boolean;
-  /**
-   * who comes to help
-   */
-  responders?: ShownResponder[];
-  words?: string;
-}
-export interface ShownResponder {
-  /**
-   * estimated arrival; absent: on scene, or unknown
-   */
-  due?: string;
-  /**
-   * of people in office; of everybody with full access only
-   */
-  name?: string;
-  /**
-   * with full access only
-   */
-  person?: string;
-  /**
-   * the role in which they come
-   */
-  role?: string;
-  step: 'accepted' | 'en_route' | 'on_scene';
-}
-export interface ShownRating {
-  at: string;
-  party: string;
-  satisfaction: 'satisfied' | 'partly' | 'unsatisfied' | 'no_opinion';
-  words?: string;
-}
-export interface ShownShort {
-  /**
-   * the level that it was escalated to
-   */
-  level?: 'township' | 'county';
-  since: string;
-  steps: number;
-}
-export interface ShownStep {
-  at: string;
-  by?: string;
-  due?: string;
-  evidence?: Evidence[];
-  provisional?: boolean;
-  result?: string;
-  step: string;
-  words?: string;
-}
-export interface ShownSupervision {
-  at: string;
-  /**
-   * absent: automatic
-   */
-  by?: string;
-  due?: string;
-  reason: string;
-}
-export interface ShownWord {
-  at: string;
-  /**
-   * the fields of this kind
-   */
-  body: {
-    [k: string]: unknown;
-  };
-  event: string;
-  kind: 'note' | 'clue' | 'feedback';
-  /**
-   * of people in office
-   */
-  name?: string;
-  /**
-   * the viewer's own
-   */
-  own?: boolean;
-  provisional?: boolean;
-  /**
-   * the role in which they work on it; absent for whoever raised the incident
-   */
-  role?: string;
-}
-export interface ShownLine {
-  /**
-   * the leader's time; the maker's while provisional
-   */
-  at: string;
-  /**
-   * the fields of this kind
-   */
-  body: {
-    [k: string]: unknown;
-  };
-  /**
-   * absent: the station itself
-   */
-  by?: string;
-  event: string;
-  /**
-   * the cell from which it migrated
-   */
-  from?: string;
-  /**
-   * in the cell's record; absent while provisional
-   */
-  index?: number;
-  kind:
-    | 'raised'
-    | 'receipts'
-    | 'handed_over'
-    | 'escalated'
-    | 'incident_read'
-    | 'emergency_called'
-    | 'registered'
-    | 'graded'
-    | 'wave'
-    | 'accepted'
-    | 'declined'
-    | 'en_route'
-    | 'on_scene'
-    | 'released'
-    | 'support_requested'
-    | 'clue'
-    | 'card_updated'
-    | 'assigned'
-    | 'note'
-    | 'cancel_requested'
-    | 'resolved'
-    | 'cancelled'
-    | 'stood_down'
-    | 'acknowledged'
-    | 'asked'
-    | 'returned'
-    | 'level_changed'
-    | 'feedback'
-    | 'referred'
-    | 'replied'
-    | 'stepped'
-    | 'wished'
-    | 'appointed'
-    | 'supervised'
-    | 'verified'
-    | 'followed_up'
-    | 'affected'
-    | 'rated'
-    | 'judged'
-    | 'reopened'
-    | 'archived'
-    | 'merged'
-    | 'unmerged'
-    | 'confirmed'
-    | 'transferred'
-    | 'briefed'
-    | 'taken_on'
-    | 'described'
-    | 'caller_given';
-  lost?: ShownRef;
-  /**
-   * for the verdict lacking: what the category requires
-   */
-  missing?: string[];
-  provisional?: boolean;
-  station: string;
-  /**
-   * by the maker's clock
-   */
-  told_at: string;
-  verdict: string;
-}
-export interface ShownTurn {
-  /**
-   * from when on they are asked
-   */
-  at: string;
-  /**
-   * the village was told then; every other turn follows one in which nobody took it
-   */
-  first?: boolean;
-  /**
-   * the mediator whom the reporter chose, who is asked alone
-   */
-  person?: string;
-  roles: string[];
-}
-export interface ShownWave {
-  around?: Point;
-  at: string;
-  continues?: boolean;
-  /**
-   * it called people by name
-   */
-  named?: boolean;
-  number: number;
-  provisional?: boolean;
-  /**
-   * it sounded again for people who had not answered
-   */
-  repeat?: boolean;
-  /**
-   * metres
-   */
-  ring: number;
-  /**
-   * it called only people with one of these skills
-   */
-  skills?: string[];
-  wide?: boolean;
 }
 export interface HandoverNote {
   at: string;
@@ -3226,15 +3236,6 @@ export interface WaveReceipts {
   reached: number;
   sent: number;
   wave: number;
-}
-export interface IncidentFrame {
-  cell: string;
-  /**
-   * store it, and send it as after in the next hello, at any station; absent if this station does not follow the cell
-   */
-  cursor?: string;
-  incident: Shown;
-  type: 'incident';
 }
 export interface IncidentsResponse {
   /**

@@ -11,6 +11,9 @@ export const connectTimeout = 5_000;
 /** While connected to another station, how often the page checks whether its own is back, in ms. */
 export const homeCheckEvery = 30_000;
 
+/** With hive.v2 an alarm may contain its incident's frame. A station with an earlier program chooses hive.v1. */
+const subprotocols = ['hive.v2', 'hive.v1'];
+
 /** The station's websocket close codes. */
 export const closed = {
   slow: 4000,
@@ -33,7 +36,7 @@ export interface FeedParts {
   onSessionEnded(): void;
   /** The station rejected the hello. */
   onBadHello(): void;
-  Socket?: new (url: string, protocol: string) => WebSocket;
+  Socket?: new (url: string, protocols: string[]) => WebSocket;
   random?: () => number;
 }
 
@@ -156,7 +159,7 @@ export class Feed {
   #dial(): void {
     const url = this.base.replace(/^http/, 'ws') + '/v1/live';
     const Socket = this.parts.Socket ?? WebSocket;
-    const socket = new Socket(url, 'hive.v1');
+    const socket = new Socket(url, subprotocols);
     this.#socket = socket;
     this.#setDeadline(connectTimeout);
     socket.onopen = () => socket.send(JSON.stringify(this.parts.hello()));
@@ -177,7 +180,10 @@ export class Feed {
     if (frame.type === 'welcome') this.#onUp(frame.spread_ms);
     if (this.state === 'up') this.#setDeadline(deadAfter);
     this.lastMessageAt = Date.now();
-    this.parts.onFrame(frame);
+    if (frame.type !== 'alarm' || !frame.state) return this.parts.onFrame(frame);
+    const { state, ...alarm } = frame;
+    this.parts.onFrame(alarm);
+    this.parts.onFrame(state);
   }
 
   #onUp(spread: number): void {

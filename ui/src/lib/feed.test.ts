@@ -16,7 +16,7 @@ class FakeSocket {
 
   constructor(
     readonly url: string,
-    readonly protocol: string,
+    readonly protocols: string[],
   ) {
     FakeSocket.made.push(this);
   }
@@ -58,7 +58,7 @@ function feed(stations = ['http://a'], random = 0): { feed: Feed; frames: Server
     onFrame: (f) => frames.push(f),
     onSessionEnded,
     onBadHello,
-    Socket: FakeSocket as unknown as new (url: string, protocol: string) => WebSocket,
+    Socket: FakeSocket as unknown as new (url: string, protocols: string[]) => WebSocket,
     random: () => random,
   });
   open.push(made);
@@ -96,13 +96,23 @@ describe('feed', () => {
     const { feed: f, frames } = feed();
     f.open();
     expect(last().url).toBe('ws://a/v1/live');
-    expect(last().protocol).toBe('hive.v1');
+    expect(last().protocols).toEqual(['hive.v2', 'hive.v1']);
     last().open();
     expect(last().sent).toEqual([expect.objectContaining({ type: 'hello', after: { yongqing: '1.2' } })]);
     expect(f.state).toBe('connecting');
     last().welcome();
     expect(f.state).toBe('up');
     expect(frames.map((x) => x.type)).toEqual(['welcome']);
+  });
+
+  it('passes on the incident in an alarm as a frame of its own, after the alarm', () => {
+    const { feed: f, frames } = feed();
+    f.open();
+    last().welcome();
+    const alarm = { type: 'alarm', incident: 'i', wave: 1 };
+    const state = { type: 'incident', cell: 'yongqing', incident: { id: 'i' }, cursor: '1.2' };
+    last().say({ ...alarm, state } as ServerFrame);
+    expect(frames.slice(1)).toEqual([alarm, state]);
   });
 
   it('sends queued frames once after a reconnect', () => {

@@ -1,0 +1,109 @@
+package web
+
+import "hivemesh/alerts"
+
+// encoded are the frames of one incident's current view, each encoded once.
+type encoded struct {
+	view      *alerts.Incident
+	incident  map[string]*frame // by disclosure class
+	alarm     map[alarmKey]*frame
+	actions   map[string]string // rest of the incident frame, by what the viewer may do
+	standDown *item
+	merged    *item // the stood_down frame sent last for a merged incident
+	mergedAs  StoodDownFrame
+
+	lastViewer viewer // whose class was asked for last: a socket's alarm and incident are prepared one after the other
+	lastClass  string
+}
+
+// viewer is what a disclosure class depends on, besides the view. Neither is ever changed.
+type viewer struct {
+	rules *alerts.Rules
+	who   *principal
+}
+
+// classOf returns the disclosure class of w.
+func (e *encoded) classOf(rules *alerts.Rules, w *principal) string {
+	if v := (viewer{rules, w}); v != e.lastViewer {
+		e.lastViewer, e.lastClass = v, rules.ClassOf(w.Subject, e.view)
+	}
+	return e.lastClass
+}
+
+type alarmKey struct {
+	class   string
+	wave    int
+	support alerts.Hash
+	anew    bool
+}
+
+// maxClasses bounds the classes cached per incident: some classes belong to one person.
+const maxClasses = 64
+
+// encodedLocked returns the cached frames of i, and drops those of an older view.
+func (h *hub) encodedLocked(i *alerts.Incident) *encoded {
+	e := h.frames[i.ID]
+	if e == nil || e.view != i {
+		e = &encoded{view: i, incident: map[string]*frame{}, alarm: map[alarmKey]*frame{}, actions: map[string]string{}}
+		h.frames[i.ID] = e
+	}
+	return e
+}
+
+// incidentFrameLocked is i as w may see it; nil if w may not know of it. Only this and alarmFrameLocked encode an
+// incident's content for websockets, and both redact it.
+func (h *hub) incidentFrameLocked(w *principal, class string, e *encoded) *frame {
+	noteListed(h.station, w.Subject, class, e.view)
+	if f, ok := e.incident[class]; ok {
+		return f
+	}
+	shown, ok := h.station.Rules().Show(w.Subject, e.view, h.station.Responder, h.station.Router())
+	if !ok {
+		return nil
+	}
+	f := newPartialFrame("incident", IncidentFrame{Type: "incident", Cell: e.view.Cell, Incident: shown})
+	if hasActions(class) {
+		f.body = f.body[:len(f.body)-1] // actionsTailLocked adds the end
+	}
+	f.topic = string(e.view.ID)
+	if len(e.incident) < maxClasses {
+		e.incident[class] = f
+	}
+	return f
+}
+
+func (h *hub) alarmFrameLocked(w *principal, class string, e *encoded, a alerts.Alarm) *frame {
+	key := alarmKey{class: class, wave: a.Wave, anew: a.CalledAgain}
+	if a.Support != nil {
+		key.support = a.Support.Event
+	}
+	if f, ok := e.alarm[key]; ok {
+		return f
+	}
+	shown, ok := h.station.Rules().Redact(w.Subject, e.view)
+	if !ok {
+		return nil
+	}
+	f := AlarmFrame{
+		Type: "alarm", Incident: e.view.ID, Wave: a.Wave, Card: shown.Card, Category: shown.Category, Grade: shown.Grade,
+		Place: shown.Place, Provisional: a.Provisional, Drill: shown.Drill, Description: shown.Description,
+	}
+	if a.Support != nil {
+		f.Support = &a.Support.Event
+		if a.Support.Place != nil {
+			f.Place = *a.Support.Place
+		}
+	}
+	for _, wave := range e.view.Waves {
+		if wave.Number == a.Wave {
+			f.Named, f.Skills, f.Repeat = len(wave.To) > 0, wave.Skills, wave.Repeat
+			f.Continues = wave.Continues || f.Named || len(f.Skills) > 0 || f.Repeat || a.CalledAgain
+		}
+	}
+	out := newPartialFrame("alarm", f)
+	out.alarmOf = string(e.view.ID)
+	if len(e.alarm) < maxClasses {
+		e.alarm[key] = out
+	}
+	return out
+}
