@@ -86,7 +86,8 @@ func (c *Peer) wakeReconcile() {
 	}
 }
 
-func (c *Peer) onPendingChange(e alerts.Event, added bool) {
+func (c *Peer) onPendingChange(e alerts.Event, ch pending.Change) {
+	added := ch != pending.Removed
 	c.remoteAlarms.changes.Add(1)
 	r := c.record(e.Cell)
 	if r != nil && added {
@@ -98,7 +99,7 @@ func (c *Peer) onPendingChange(e alerts.Event, added bool) {
 		c.replication.mu.Unlock()
 	}
 	if added || c.followedRecord(e.Cell) == nil || c.IsRevoked(e.Station) { // a removed event of a followed cell is in the record, which onRecorded has reported
-		c.cfg.Events.Pending(e)
+		c.cfg.Events.Pending(e, ch)
 	}
 }
 

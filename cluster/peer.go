@@ -55,9 +55,10 @@ type Cell struct {
 	Founders []alerts.StationID
 }
 
-// Events are callbacks. Each is called in order, by one goroutine at a time per cause. None may block.
+// Events are callbacks. Each is called in order, by one goroutine at a time per cause. None may block; see
+// pending.Set.Watch for what Pending may do.
 type Events struct {
-	Pending   func(e alerts.Event)                                // entered the pending set or, for a cell that is not followed, left it
+	Pending   func(e alerts.Event, c pending.Change)              // entered the pending set or, for a cell that is not followed, left it
 	Recorded  func(cell alerts.CellID, c alerts.Change)           // is in the record
 	Reset     func(cell alerts.CellID)                            // a newer epoch dropped entries: read the whole cell anew
 	KeptHere  func(event alerts.Hash, kept bool)                  // an event is on disk here, or a damaged disk lost it again

@@ -49,14 +49,17 @@ func (n *Node) gossipHints() gossip.Hints {
 // clusterEvents connects the cluster's events to the parts of the station.
 func (n *Node) clusterEvents() cluster.Events {
 	return cluster.Events{
-		Pending: func(e alerts.Event) {
+		Pending: func(e alerts.Event, c pending.Change) {
 			if e.Kind == alerts.KindAccessEnded {
 				n.registry.directoryChanged() // a revocation counts before it is recorded
 			}
-			if alerts.InDirectory(e.Kind) {
-				return
+			switch {
+			case alerts.InDirectory(e.Kind):
+			case c == pending.Flashed && e.Priority() == alerts.PriorityAlarm:
+				n.view.showAlarm(e.Cell, e.Incident)
+			default:
+				n.view.markDirty(e.Cell, e.Incident, e.Priority())
 			}
-			n.view.markDirty(e.Cell, e.Incident, e.Priority())
 		},
 		Recorded: func(cell alerts.CellID, c alerts.Change) {
 			e := c.Entry.Event

@@ -33,19 +33,19 @@ type view struct {
 	actorContext    func(alerts.Event) alerts.ActorContext
 	wall            func() time.Time                        // this machine's clock, which may be wrong
 	withAttachments func(*alerts.Incident) *alerts.Incident // adds attachments to an incident; nil at the start
+	hasAttachments  func(*alerts.Incident) bool             // whether those of a closed incident are still in memory; nil at the start
 
-	mu          sync.RWMutex
-	incidents   *incidentIndex
-	archived    map[alerts.IncidentID]*alerts.Incident    // last state of incidents archived a moment ago, to be published once
-	cellsOf     map[alerts.IncidentID][]alerts.CellID     // cells that know an incident, where that is not the one that it shows; see cellsOfLocked
-	mergedFrom  map[alerts.IncidentID][]alerts.IncidentID // incidents merged into one
-	cursors     map[alerts.CellID]web.Cursor
-	shownTo     map[alerts.CellID]web.Cursor // latest entry contained in a rebuilt incident
-	unsaved     int                          // closed incidents that were built since headersFile was written
-	restored    []alerts.IncidentID          // were not built when the view was filled; see visitRestored
-	filledBy    *rulesVersion                // in force when the view was filled; set before it runs
-	watchers    map[int]func(web.Change)
-	nextWatcher int
+	mu         sync.RWMutex
+	incidents  *incidentIndex
+	archived   map[alerts.IncidentID]*alerts.Incident    // last state of incidents archived a moment ago, to be published once
+	cellsOf    map[alerts.IncidentID][]alerts.CellID     // cells that know an incident, where that is not the one that it shows; see cellsOfLocked
+	mergedFrom map[alerts.IncidentID][]alerts.IncidentID // incidents merged into one
+	cursors    map[alerts.CellID]web.Cursor
+	shownTo    map[alerts.CellID]web.Cursor // latest entry contained in a rebuilt incident
+	unsaved    int                          // closed incidents that were built since headersFile was written
+	restored   []alerts.IncidentID          // were not built when the view was filled; see visitRestored
+	filledBy   *rulesVersion                // in force when the view was filled; set before it runs
+	watchers   []*func(web.Change)          // replaced, never changed
 
 	running  bool                         // run has started: new incidents may now be held back
 	heldBack map[incidentKey]heldIncident // incidents held back after a partition
@@ -58,6 +58,7 @@ type view struct {
 	recordedTo   map[alerts.CellID]web.Cursor // entries up to here are marked dirty
 	otherChanges []web.Change                 // published after the incidents marked before them
 	wake         chan struct{}
+	idle         chan struct{} // holds a token while the view runs and nobody refreshes it. A mutex would stop virtual time while the disk hangs
 	stop         chan struct{}
 	done         chan struct{}
 }
@@ -79,12 +80,11 @@ func newView(rules func() *alerts.Rules, from sources, actorContext func(alerts.
 		mergedFrom: map[alerts.IncidentID][]alerts.IncidentID{},
 		cursors:    map[alerts.CellID]web.Cursor{},
 		shownTo:    map[alerts.CellID]web.Cursor{},
-		watchers:   map[int]func(web.Change){},
 		heldBack:   map[incidentKey]heldIncident{},
 		dirtySet:   map[incidentKey]bool{},
 		urgentSet:  map[incidentKey]bool{},
 		recordedTo: map[alerts.CellID]web.Cursor{},
-		wake:       make(chan struct{}, 1), stop: make(chan struct{}), done: make(chan struct{}),
+		wake:       make(chan struct{}, 1), idle: make(chan struct{}, 1), stop: make(chan struct{}), done: make(chan struct{}),
 	}
 }
 
@@ -95,10 +95,13 @@ func (v *view) run() {
 	v.running = true
 	v.mu.Unlock()
 	for {
+		v.idle <- struct{}{}
 		select {
 		case <-v.stop:
+			<-v.idle
 			return
 		case <-v.wake:
+			<-v.idle
 			v.refresh()
 		}
 	}
@@ -151,12 +154,14 @@ func (v *view) refresh() {
 		last[c.Incident.Cell] = c
 	}
 	v.advanceCursors(reached)
+	alone := len(dirty)+len(other) == 1
 	for _, cell := range slices.Sorted(maps.Keys(last)) {
 		c := last[cell]
-		c.Cursor = v.cursor(cell)
+		c.Cursor, c.Alone = v.cursor(cell), alone
 		v.publish(c)
 	}
 	for _, c := range other {
+		c.Alone = alone
 		v.publish(c)
 	}
 }
@@ -324,26 +329,21 @@ func (v *view) cellsOfLocked(in alerts.IncidentID) []alerts.CellID {
 
 func (v *view) publish(c web.Change) {
 	v.mu.RLock()
-	watchers := make([]func(web.Change), 0, len(v.watchers))
-	for _, f := range v.watchers {
-		watchers = append(watchers, f)
-	}
+	watchers := v.watchers
 	v.mu.RUnlock()
 	for _, f := range watchers {
-		f(c)
+		(*f)(c)
 	}
 }
 
 func (v *view) watch(f func(web.Change)) (stop func()) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	id := v.nextWatcher
-	v.nextWatcher++
-	v.watchers[id] = f
+	v.watchers = append(slices.Clip(v.watchers), &f)
 	return func() {
 		v.mu.Lock()
 		defer v.mu.Unlock()
-		delete(v.watchers, id)
+		v.watchers = slices.DeleteFunc(slices.Clone(v.watchers), func(other *func(web.Change)) bool { return other == &f })
 	}
 }
 

@@ -5,7 +5,8 @@ import (
 	"hivemesh/node/web"
 )
 
-// Whoever learns of a change marks the incident, and never waits for the view: it rebuilds what is marked when it gets to it.
+// Whoever learns of a change marks the incident, and never waits for its turn: the view rebuilds what is marked when it
+// gets to it.
 
 // markDirty schedules the rebuild of an incident whose pending events changed. It never blocks.
 func (v *view) markDirty(cell alerts.CellID, in alerts.IncidentID, priority alerts.Priority) {
@@ -14,8 +15,37 @@ func (v *view) markDirty(cell alerts.CellID, in alerts.IncidentID, priority aler
 
 // markRecorded schedules the rebuild of an incident after a recorded entry at a cursor. Entries must come in order.
 func (v *view) markRecorded(cell alerts.CellID, in alerts.IncidentID, priority alerts.Priority, at web.Cursor) {
-	t := incidentKey{cell, in}
+	v.mark(incidentKey{cell, in}, priority, at)
+	v.wakeUp()
+}
+
+// showAlarm is markDirty for an alarm, but builds and publishes it on the caller's goroutine if the view has nothing else
+// to do: waking another goroutine takes as long as the work. The caller must hold no lock.
+func (v *view) showAlarm(cell alerts.CellID, in alerts.IncidentID) {
+	closed := v.isClosed(in) // building it may have to wait for the disk
+	if alone := v.mark(incidentKey{cell, in}, alerts.PriorityAlarm, web.Cursor{}); alone && !closed {
+		select {
+		case <-v.idle:
+			v.refresh()
+			v.idle <- struct{}{}
+			return
+		default:
+		}
+	}
+	v.wakeUp()
+}
+
+func (v *view) isClosed(in alerts.IncidentID) bool {
+	v.mu.RLock()
+	defer v.mu.RUnlock()
+	e := v.incidents.entries[in]
+	return e != nil && e.incident == nil
+}
+
+// mark queues an incident, and reports whether no other one waits.
+func (v *view) mark(t incidentKey, priority alerts.Priority, at web.Cursor) (alone bool) {
 	v.dirtyMu.Lock()
+	defer v.dirtyMu.Unlock()
 	if priority == alerts.PriorityAlarm && !v.urgentSet[t] {
 		v.urgentSet[t] = true
 		v.urgent = append(v.urgent, t)
@@ -24,11 +54,10 @@ func (v *view) markRecorded(cell alerts.CellID, in alerts.IncidentID, priority a
 		v.dirtySet[t] = true
 		v.dirty = append(v.dirty, t)
 	}
-	if v.recordedTo[cell].Before(at) {
-		v.recordedTo[cell] = at
+	if v.recordedTo[t.cell].Before(at) {
+		v.recordedTo[t.cell] = at
 	}
-	v.dirtyMu.Unlock()
-	v.wakeUp()
+	return len(v.dirty) == 1
 }
 
 // entryRecorded handles a recorded entry. An archived incident leaves the record's state, so its last state is kept

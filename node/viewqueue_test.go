@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"runtime"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"hivemesh/alerts"
@@ -95,4 +96,57 @@ func TestAReaderNeverSeesAnOlderState(t *testing.T) {
 	if shown != 4 || told == nil || len(told.Log) < shown {
 		t.Errorf("somebody was shown %d lines, and then %d", shown, len(told.Log))
 	}
+}
+
+// An alarm is published before showAlarm returns if the view has nothing else to do. A busy view is not waited for, and
+// one that is closed publishes nothing.
+func TestAnAlarmIsShownByWhoeverBringsIt(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const cell = "yongqing"
+		rules, err := LoadRules("")
+		if err != nil {
+			t.Fatal(err)
+		}
+		s := alerts.NewState(cell)
+		for n, id := range []alerts.IncidentID{"first", "slow", "second", "late"} {
+			e := alerts.Event{ID: alerts.Hash{byte(n + 1)}, Cell: cell, Incident: id, At: time.Now(), Kind: alerts.KindRaised, Body: &alerts.Raised{Category: "fire"}}
+			s.Apply(alerts.Entry{Epoch: 1, Index: uint64(n + 1), Verdict: alerts.Verdict{Code: alerts.Accepted}, At: time.Now(), Event: e})
+		}
+		v := newView(func() *alerts.Rules { return rules }, aRecord{s}, func(alerts.Event) alerts.ActorContext { return alerts.ActorContext{} }, time.Now)
+		told := make(chan web.Change, 4)
+		v.watch(func(c web.Change) {
+			if c.Incident.ID == "slow" {
+				time.Sleep(time.Second)
+			}
+			told <- c
+		})
+		go v.run()
+		synctest.Wait()
+
+		v.showAlarm(cell, "first")
+		if len(told) != 1 {
+			t.Fatal("an idle view left the alarm to its goroutine")
+		}
+		if c := <-told; !c.Alone || !c.Urgent {
+			t.Errorf("published as %+v", c)
+		}
+
+		v.markDirty(cell, "slow", alerts.PriorityDecision)
+		synctest.Wait()
+		began := time.Now()
+		v.showAlarm(cell, "second")
+		if waited := time.Since(began); waited > 0 {
+			t.Errorf("waited %v for a busy view", waited)
+		}
+		if a, b := <-told, <-told; a.Incident.ID != "slow" || b.Incident.ID != "second" {
+			t.Errorf("published %s, then %s", a.Incident.ID, b.Incident.ID)
+		}
+
+		if err := v.close(); err != nil {
+			t.Fatal(err)
+		}
+		if v.showAlarm(cell, "late"); len(told) != 0 {
+			t.Error("a closed view published an alarm")
+		}
+	})
 }

@@ -245,7 +245,7 @@ func TestFlashOverRealSockets(t *testing.T) {
 		m.on[s] = m.open(trust.OS(), "127.0.0.1:0", s)
 	}
 	heard := make(chan time.Time, 1)
-	m.on["post"].set.Watch(func(alerts.Event, bool) { heard <- time.Now() })
+	m.on["post"].set.Watch(func(alerts.Event, pending.Change) { heard <- time.Now() })
 	m.meet()
 	defer m.close()
 	village := m.on["xinzhuang"]

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"hivemesh/alerts"
+	"hivemesh/cluster/pending"
 	"hivemesh/cluster/trust"
 )
 
@@ -50,7 +51,7 @@ func BenchmarkFlash(b *testing.B) {
 		m.on[s] = m.open(trust.OS(), "127.0.0.1:0", s)
 	}
 	heard := make(chan struct{}, 1)
-	m.on["post"].set.Watch(func(alerts.Event, bool) { heard <- struct{}{} })
+	m.on["post"].set.Watch(func(alerts.Event, pending.Change) { heard <- struct{}{} })
 	m.meet()
 	defer m.close()
 	village := m.on["xinzhuang"]

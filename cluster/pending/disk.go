@@ -20,6 +20,9 @@ const (
 	// retryEvery is how often a failed write is retried. It is short, so that a full disk is used soon after it was
 	// cleared.
 	retryEvery = time.Second
+	// copyWithin is how long another station's event waits for more, to be written with one fsync. Its maker writes it at
+	// once, and only "kept near" waits for this copy; meanwhile the processor belongs to the alarm.
+	copyWithin = 20 * time.Millisecond
 	// removeWithin is how long removals wait for the next event, to be written with its fsync. After a crash meanwhile
 	// the record says again that it has them.
 	removeWithin = 100 * time.Millisecond
@@ -46,6 +49,15 @@ func signal(ch chan struct{}) {
 	}
 }
 
+// drained takes a signal that waits in ch, and returns ch.
+func drained(ch chan struct{}) chan struct{} {
+	select {
+	case <-ch:
+	default:
+	}
+	return ch
+}
+
 // run is the only writer, and the only one to touch the files. All changes that wait are written together, with one
 // fsync.
 func (s *Set) run() {
@@ -54,21 +66,24 @@ func (s *Set) run() {
 	defer scrub.Stop()
 	settle := time.NewTicker(settleEvery)
 	defer settle.Stop()
-	var retry, removals <-chan time.Time
+	var retry, copies, removals <-chan time.Time
 	if s.db == nil {
 		retry = time.After(retryEvery)
 	}
+	flashed, removed := s.flashed, s.removed // nil while their timer runs: further changes wake nobody
 	for {
 		due := false
 		select {
 		case <-settle.C:
 			due = true
 		case <-s.wake:
-		case <-s.removed:
-			if removals == nil {
-				removals = time.After(removeWithin)
-			}
+		case <-flashed:
+			flashed, copies = nil, time.After(copyWithin)
 			continue
+		case <-removed:
+			removed, removals = nil, time.After(removeWithin)
+			continue
+		case <-copies:
 		case <-removals:
 		case <-retry:
 		case <-scrub.C:
@@ -78,7 +93,8 @@ func (s *Set) run() {
 			s.closeErr = s.closeFiles()
 			return
 		}
-		retry, removals = nil, nil
+		retry, copies, removals = nil, nil, nil
+		flashed, removed = drained(s.flashed), drained(s.removed)
 		written := s.flush()
 		if written && (due || s.journal.HalfFull()) {
 			_ = s.commit(nil) // while the disk is full the journal still has room: writes fail when that is full, too

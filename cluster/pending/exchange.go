@@ -305,7 +305,7 @@ func (d *side) want(n eventList, out *message) {
 func (d *side) receive(raws [][]byte, purged []alerts.StationID, out *message) {
 	var all []receivedEvent
 	for _, raw := range raws {
-		k, unknown, ok := d.s.intake.event(raw, d.peer, purged)
+		k, unknown, ok := d.s.intake.event(raw, d.peer, purged, d.s.cfg.Set.Put)
 		switch {
 		case ok:
 			all = append(all, k)

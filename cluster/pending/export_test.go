@@ -16,6 +16,9 @@ import (
 	"hivemesh/cluster/wire"
 )
 
+// CopyWithin is how soon another station's event is written.
+const CopyWithin = copyWithin
+
 // Commits returns the number of bbolt's transactions. The writer must be idle.
 func (s *Set) Commits(t *testing.T) int {
 	t.Helper()
@@ -48,7 +51,7 @@ func Reader(ring *trust.Keyring, set *Set) func(t *testing.T, b []byte) {
 	s := &Sync{cfg: SyncConfig{Keyring: ring, Set: set, Heads: func() []Head { return []Head{{Cell: "yongqing"}} }}, intake: l.intake}
 	s.ctx = context.Background()
 	return func(t *testing.T, b []byte) {
-		in := &inbound{l: l, peer: "thief", uncertified: uncertified{t: l.intake}, acks: make(chan *receivedEvent, 1), asks: make(chan alerts.StationID, 1)}
+		in := &inbound{l: l, peer: "thief", r: bufio.NewReader(bytes.NewReader(nil)), uncertified: uncertified{t: l.intake}, acks: make(chan *receivedEvent, 1), asks: make(chan alerts.StationID, 1)}
 		reads(t, b, maxFrame, func(f frame) { in.handle(f) })
 		if in.uncertified.size > maxUncertified {
 			t.Errorf("%d events wait for certificates", in.uncertified.size)

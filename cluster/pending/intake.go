@@ -49,10 +49,13 @@ type receivedEvent struct {
 	added bool
 }
 
-// event checks an event and puts it into the set. purged is the list that the peer sent with it, for
+// putFunc is one of the set's ways to add an event.
+type putFunc func(alerts.Event) (kept <-chan error, added bool)
+
+// event checks an event and adds it to the set with put. purged is the list that the peer sent with it, for
 // trust.Keyring.Admits. unknown is the maker, if its certificate is missing. ok is false if the event was rejected and
 // counted.
-func (t *intake) event(raw []byte, from alerts.StationID, purged []alerts.StationID) (_ receivedEvent, unknown alerts.StationID, ok bool) {
+func (t *intake) event(raw []byte, from alerts.StationID, purged []alerts.StationID, put putFunc) (_ receivedEvent, unknown alerts.StationID, ok bool) {
 	if t.ready != nil {
 		t.ready()
 	}
@@ -79,7 +82,7 @@ func (t *intake) event(raw []byte, from alerts.StationID, purged []alerts.Statio
 		done := make(chan error, 1)
 		done <- nil
 		k.kept = done
-	} else if k.kept, k.added = t.set.Put(e); k.added {
+	} else if k.kept, k.added = put(e); k.added {
 		admitted := t.keyring.Admits(e.Station, from, purged)
 		if !admitted || t.recorded(e.Cell, e.Incident, e.ID) {
 			t.set.Remove(e.Cell, []alerts.Hash{e.ID}) // the maker was expelled or the event recorded after the first check: nobody else would remove it

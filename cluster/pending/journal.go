@@ -28,7 +28,12 @@ type changes map[alerts.Hash][]byte
 
 // encode returns a batch of the journal: of each change the event's name (32 bytes), the length of the envelope (4; 0:
 // deleted) and the envelope.
-func (c changes) encode() (b []byte) {
+func (c changes) encode() []byte {
+	size := 0
+	for id, raw := range c {
+		size += len(id) + 4 + len(raw)
+	}
+	b := make([]byte, 0, size)
 	for id, raw := range c {
 		b = append(binary.BigEndian.AppendUint32(append(b, id[:]...), uint32(len(raw))), raw...)
 	}

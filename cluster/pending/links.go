@@ -50,7 +50,6 @@ type LinksConfig struct {
 	Wants func(peer alerts.StationID, e alerts.Event) bool
 	// Recorded reports whether an event is in its cell's record already; nil: none is.
 	Recorded func(cell alerts.CellID, incident alerts.IncidentID, id alerts.Hash) bool
-	OnEvent  func(e alerts.Event, from alerts.StationID)            // a new event was received; may be nil
 	OnKept   func(event alerts.Hash, by alerts.StationID)           // another station has the event on disk; may be nil
 	OnCast   func(topic string, from alerts.StationID, body []byte) // may be nil
 	// OnExpelled is called with a peer that sent an event of an expelled station; may be nil. Such events are accepted

@@ -204,11 +204,15 @@ func TestFlashIsHeardAtOnceAndKeptNear(t *testing.T) {
 				t.Errorf("%s has not heard", s.id.Station)
 			}
 		}
-		if n := m.on["xinzhuang"].near(e); n != 2 {
-			t.Errorf("kept near by %d, want 2", n)
-		}
 		if d := time.Since(start); d != 0 {
 			t.Errorf("it took a timer of %v", d)
+		}
+		if n := m.on["xinzhuang"].near(e); n != 0 || m.on["post"].set.Kept(e.ID) {
+			t.Errorf("kept near by %d before any copy was due", n)
+		}
+		settle(pending.CopyWithin)
+		if n := m.on["xinzhuang"].near(e); n != 2 {
+			t.Errorf("kept near by %d, want 2", n)
 		}
 		if s := m.on["post"].links.Stats(); s.In != 2 || s.Out != 2 || s.Received != 1 || len(s.Bad) != 0 {
 			t.Errorf("post counts %+v", s)
@@ -225,7 +229,7 @@ func TestAnAlarmLeavesBeforeAnybodyIsWoken(t *testing.T) {
 		village := m.on["xinzhuang"]
 		written := func() int { return int(village.port.Traffic()[trust.ProtoMesh].Out) }
 		before, woken := written(), 0
-		village.set.Watch(func(alerts.Event, bool) { woken = written() - before })
+		village.set.Watch(func(alerts.Event, pending.Change) { woken = written() - before })
 		e := signed(t, village.id, alerts.Event{Kind: alerts.KindStoodDown, Body: &alerts.StoodDown{Reason: "x"}}, 1)
 		sent := 0
 		village.set.PutAndSend(e, func() {
@@ -237,7 +241,7 @@ func TestAnAlarmLeavesBeforeAnybodyIsWoken(t *testing.T) {
 		if sent != 2 || woken < 2*len(e.Raw) {
 			t.Errorf("sent to %d stations, want 2; %d bytes were written when the first was woken, want %d at least", sent, woken, 2*len(e.Raw))
 		}
-		synctest.Wait()
+		settle(pending.CopyWithin)
 		if n := village.near(e); n != 2 {
 			t.Errorf("kept near by %d, want 2", n)
 		}
@@ -344,7 +348,7 @@ func TestWhatIsRecordedIsNotTakenAgain(t *testing.T) {
 		post, village := m.on["post"], m.on["xinzhuang"]
 		e := sign(t, village.id, 1, "x")
 		post.recorded[e.ID], post.index = true, 7
-		post.set.Watch(func(alerts.Event, bool) { t.Error("a recorded event was shown as pending") })
+		post.set.Watch(func(alerts.Event, pending.Change) { t.Error("a recorded event was shown as pending") })
 		village.set.Put(e)
 		village.links.Flash(e)
 		settle(10 * time.Second)
@@ -394,7 +398,7 @@ func TestUnknownMakerIsAskedFor(t *testing.T) {
 				} else {
 					village.sync.Poke("post")
 				}
-				synctest.Wait()
+				settle(pending.CopyWithin)
 				if !village.set.Has(e.ID) || !village.keyring.Has("burnt-down") || post.near(e) != 1 {
 					t.Error("the event of a station that is gone was not taken")
 				}

@@ -30,7 +30,7 @@ func OpenSet(d *disk.Disk, path string, decode func(raw []byte) (alerts.Event, e
 	s := &Set{
 		log: log, disk: d, path: path, decode: decode,
 		items: map[alerts.Hash]*item{}, cells: map[alerts.CellID]*cell{}, dirty: map[alerts.Hash]struct{}{},
-		wake: make(chan struct{}, 1), removed: make(chan struct{}, 1), stop: make(chan struct{}), done: make(chan struct{}),
+		wake: make(chan struct{}, 1), flashed: make(chan struct{}, 1), removed: make(chan struct{}, 1), stop: make(chan struct{}), done: make(chan struct{}),
 	}
 	read, err := s.load()
 	s.addLoaded(read)
@@ -165,7 +165,7 @@ func (s *Set) addLoaded(read []alerts.Event) {
 	}
 	s.mu.Unlock()
 	for _, e := range shown {
-		s.notify(e, true)
+		s.notify(e, Added)
 	}
 }
 

@@ -76,6 +76,7 @@ func TestAnAlarmIsHandedOnWhereNotAllHaveStreams(t *testing.T) {
 		if l := m.lacking(note); len(l) != 9 {
 			t.Errorf("%d have not got the note, which is not handed on, want 9", len(l))
 		}
+		settle(pending.CopyWithin)
 		if n := m.on["s0"].near(e); n != 2 {
 			t.Errorf("kept near by %d, want the two that s0 sent it to", n)
 		}
@@ -115,6 +116,7 @@ func TestAnAlarmGoesStraightToWhoIsInItsRing(t *testing.T) {
 		if l := m.lacking(e); len(l) != 8 || slices.Contains(l, "s7") {
 			t.Errorf("%v have not heard: want all but s0, s1, s2 and s7", l)
 		}
+		settle(pending.CopyWithin)
 		if n := m.on["s0"].near(e); n != 3 {
 			t.Errorf("kept near by %d, want 3: s7 says so too", n)
 		}

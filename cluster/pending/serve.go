@@ -20,6 +20,7 @@ type inbound struct {
 	l           *Links
 	peer        alerts.StationID
 	conn        net.Conn
+	r           *bufio.Reader
 	uncertified uncertified
 	acks        chan *receivedEvent // events that wait for the disk, in order. Pointers, since a station has many streams and most have no events waiting
 	asks        chan alerts.StationID
@@ -34,16 +35,15 @@ func (l *Links) serve(peer alerts.StationID, c net.Conn) {
 	}
 	defer l.leave(peer, c)
 	in := &inbound{
-		l: l, peer: peer, conn: c, uncertified: uncertified{t: l.intake},
+		l: l, peer: peer, conn: c, r: bufio.NewReaderSize(c, streamBuffer), uncertified: uncertified{t: l.intake},
 		acks: make(chan *receivedEvent, maxAcks), asks: make(chan alerts.StationID, maxUncertified),
 		ended: make(chan struct{}),
 	}
 	var wg sync.WaitGroup
 	wg.Go(in.answer)
-	r := bufio.NewReaderSize(c, streamBuffer)
 	for {
 		var f frame
-		if err := wire.ReadFrameMax(r, &f, maxFrame); err != nil {
+		if err := wire.ReadFrameMax(in.r, &f, maxFrame); err != nil {
 			l.countBadFrame(err)
 			break
 		}
@@ -100,7 +100,15 @@ func (in *inbound) event(raw []byte, hops uint64) {
 		in.l.intake.count(func(s *Stats) { s.Received, s.Duplicates = s.Received+1, s.Duplicates+1 })
 		return
 	}
-	k, unknown, ok := in.l.intake.event(raw, in.peer, nil) // events from before an expulsion arrive by Sync, not here
+	relay := func(e alerts.Event) {
+		if e.Countywide() && in.l.seen.add(sum) {
+			in.l.relay(e, in.peer, hops)
+		}
+	}
+	put := func(e alerts.Event) (<-chan error, bool) {
+		return in.l.cfg.Set.putCopy(e, func() { relay(e) }, in.arrival())
+	}
+	k, unknown, ok := in.l.intake.event(raw, in.peer, nil, put) // events from before an expulsion arrive by Sync, not here
 	if unknown != "" {
 		if in.uncertified.hold(unknown, raw) {
 			select {
@@ -114,11 +122,8 @@ func (in *inbound) event(raw []byte, hops uint64) {
 	if !ok {
 		return
 	}
-	if k.added && in.l.cfg.OnEvent != nil {
-		in.l.cfg.OnEvent(k.e, in.peer)
-	}
-	if k.e.Countywide() && in.l.seen.add(sum) {
-		in.l.relay(k.e, in.peer, hops)
+	if !k.added {
+		relay(k.e) // it came by the record first, which others may not follow
 	}
 	if hops > 0 {
 		return // the relaying peer does not count acknowledgements
@@ -127,6 +132,15 @@ func (in *inbound) event(raw []byte, hops uint64) {
 	case in.acks <- &k:
 	default:
 	}
+}
+
+// arrival is what watchers are told of the event that was just read. Of a burst only the last is Flashed, so that they
+// can handle all of it at once.
+func (in *inbound) arrival() Change {
+	if in.r.Buffered() > 0 {
+		return Added
+	}
+	return Flashed
 }
 
 // answer writes replies: acknowledgements when events are on disk, and requests for certificates, which do not wait for

@@ -32,7 +32,7 @@ type Set struct {
 	closing sync.WaitGroup // waits for damaged files to be closed
 
 	mu          sync.RWMutex
-	watches     []func(alerts.Event, bool)
+	watches     []func(alerts.Event, Change)
 	keptWatches []func(alerts.Hash, bool)
 	onReload    func()
 	closed      bool
@@ -43,7 +43,8 @@ type Set struct {
 	dirty       map[alerts.Hash]struct{} // events that may differ between memory and disk
 
 	wake    chan struct{} // signals the writer that dirty has grown
-	removed chan struct{} // the same for a removal, which can wait
+	flashed chan struct{} // the same for another station's event, which can wait a little
+	removed chan struct{} // the same for a removal, which can wait longer
 	stop    chan struct{}
 	done    chan struct{}
 }
@@ -63,10 +64,20 @@ type cell struct {
 	incidents map[alerts.IncidentID]map[alerts.Hash]*item
 }
 
-// Watch calls f for every event that entered (added) or left the set, before the fsync. Several goroutines call it, so
-// of an event that leaves at once f may hear in either order: the set says what is in it. f must not block and must not
-// change the set. Call it before the set is in use.
-func (s *Set) Watch(f func(e alerts.Event, added bool)) {
+// Change is what happened to an event.
+type Change int
+
+// The changes.
+const (
+	Added   Change = iota
+	Flashed        // added by the reader of a peer's stream, which holds no lock and has nothing else to read
+	Removed
+)
+
+// Watch calls f for every event that entered or left the set, before the fsync. Several goroutines call it, so of an
+// event that leaves at once f may hear in either order: the set says what is in it. f must not change the set, and must
+// return at once, except that it may do the work for a Flashed event itself. Call it before the set is in use.
+func (s *Set) Watch(f func(alerts.Event, Change)) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.watches = append(s.watches, f)
@@ -98,6 +109,18 @@ func (s *Set) Put(e alerts.Event) (kept <-chan error, added bool) {
 // PutAndSend is Put for an event that others wait for: send is called when the event is visible, before watchers and
 // the disk are woken, which compete for the processor.
 func (s *Set) PutAndSend(e alerts.Event, send func()) (kept <-chan error, added bool) {
+	defer s.poke()
+	return s.put(e, send, Added)
+}
+
+// putCopy is PutAndSend for an event that a peer has just sent. It is written within copyWithin.
+func (s *Set) putCopy(e alerts.Event, send func(), c Change) (kept <-chan error, added bool) {
+	defer signal(s.flashed)
+	return s.put(e, send, c)
+}
+
+// put adds an event and tells watchers of it as c. It does not wake the writer.
+func (s *Set) put(e alerts.Event, send func(), c Change) (kept <-chan error, added bool) {
 	wait := make(chan error, 1)
 	s.mu.Lock()
 	if s.closed {
@@ -119,9 +142,8 @@ func (s *Set) PutAndSend(e alerts.Event, send func()) (kept <-chan error, added 
 	s.mu.Unlock()
 	send()
 	if !known {
-		s.notify(e, true)
+		s.notify(e, c)
 	}
-	s.poke()
 	return wait, !known
 }
 
@@ -144,7 +166,7 @@ func (s *Set) Remove(c alerts.CellID, ids []alerts.Hash) {
 	}
 	s.mu.Unlock()
 	for _, e := range gone {
-		s.notify(e, false)
+		s.notify(e, Removed)
 	}
 }
 
@@ -247,12 +269,12 @@ func (s *Set) event(id alerts.Hash) (alerts.Event, bool) {
 	return it.e, true
 }
 
-func (s *Set) notify(e alerts.Event, added bool) {
+func (s *Set) notify(e alerts.Event, c Change) {
 	s.mu.RLock()
 	watches := s.watches
 	s.mu.RUnlock()
 	for _, f := range watches {
-		f(e, added)
+		f(e, c)
 	}
 }
 

@@ -91,8 +91,8 @@ func TestSetShowsAtOnceAndForgetsOnlyWhatIsRemoved(t *testing.T) {
 	path, id := filepath.Join(t.TempDir(), "pending.db"), identity(t, authority(t), "xinzhuang")
 	s := openSet(t, path)
 	var heard []string
-	s.Watch(func(e alerts.Event, added bool) {
-		heard = append(heard, fmt.Sprintf("%s %t", e.Body.(*alerts.Note).Words, added))
+	s.Watch(func(e alerts.Event, c pending.Change) {
+		heard = append(heard, fmt.Sprintf("%s %t", e.Body.(*alerts.Note).Words, c != pending.Removed))
 	})
 	a, b, c := sign(t, id, 1, "a"), sign(t, id, 1, "b"), sign(t, id, 2, "c")
 	for _, e := range []alerts.Event{a, b, c} {

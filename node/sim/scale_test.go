@@ -23,6 +23,7 @@ import (
 	"hivemesh/cluster/disk"
 	"hivemesh/cluster/gossip"
 	"hivemesh/cluster/memnet"
+	"hivemesh/cluster/pending"
 	"hivemesh/cluster/trust"
 	"hivemesh/node"
 )
@@ -154,7 +155,7 @@ func (l *large) open(i int, dir string, founders []alerts.StationID, rules *aler
 		}
 	}
 	l.rings = append(l.rings, ring)
-	saw := func(e alerts.Event) { l.hears(e.ID, i) }
+	saw := func(e alerts.Event, _ pending.Change) { l.hears(e.ID, i) }
 	l.on[i] = cluster.New(cluster.Config{
 		Identity: id, Keyring: ring, Network: host, Listen: host.Addr(9080), Dir: dir, GossipKeys: keys, Seeds: seeds,
 		Hints: gossip.Hints{Name: string(id.Station), Cell: "yongqing", Kind: id.Kind, Mesh: host.Addr(9080), Point: &l.at[i], Wired: i < 3, Battery: i < 3},
@@ -164,7 +165,7 @@ func (l *large) open(i int, dir string, founders []alerts.StationID, rules *aler
 			return alerts.ActorContext{Roles: []alerts.Role{alerts.KioskRole}, Kind: kind, Version: rules.Version}
 		},
 		Events: cluster.Events{
-			Pending: saw, Recorded: func(_ alerts.CellID, c alerts.Change) { saw(c.Entry.Event) },
+			Pending: saw, Recorded: func(_ alerts.CellID, c alerts.Change) { saw(c.Entry.Event, pending.Added) },
 			Reset: func(alerts.CellID) {}, KeptHere: func(alerts.Hash, bool) {}, KeptBy: func(alerts.Hash, alerts.StationID) {},
 			Opened: func(alerts.CellID) {}, Member: func(gossip.Member) {}, Cast: func(string, alerts.StationID, []byte) {},
 		},
