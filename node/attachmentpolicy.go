@@ -18,10 +18,14 @@ func (a *attachments) obsolete(i *alerts.Incident, h alerts.Hash, w *storedAttac
 	if name := nameOf(h, w.Attachment); a.expired(i, name) {
 		return true
 	}
+	holds := a.mayHold(self, i, ref)
+	if holds && i.Status.Closed() {
+		return false // and it is not offered again after each start: a post that lacks it asks
+	}
 	if w.Texts != nil && (!named || !a.replicated(h, ref)) {
 		return false
 	}
-	return !a.mayHold(self, i, ref)
+	return !holds
 }
 
 // replicated reports whether a post has a copy of texts. Texts taken here that no post has are replicated again.
@@ -106,6 +110,7 @@ func (n *Node) standsInVillage(station alerts.StationID, p alerts.Place) bool {
 
 // mayTransfer reports whether a peer may fetch or deliver the named attachment.
 func (a *attachments) mayTransfer(peer alerts.StationID, d documents.Name) bool {
+	a.n.view.incident(alerts.IncidentID(d.Of)) // brings back what a closed one names
 	ref, named := a.refsOf(alerts.IncidentID(d.Of))[d.Hash]
 	return named && a.mayHave(peer, d.Hash, ref)
 }

@@ -50,7 +50,7 @@ func (a *attachments) messages(i *alerts.Incident, e alerts.Event, added []newAt
 	for _, d := range added {
 		a.mu.Lock()
 		if w := a.stored[d.hash]; w != nil {
-			w.event, w.write = e.ID, d.diskWrite
+			w.event = e.ID
 		}
 		a.mu.Unlock()
 		public := i != nil && a.isPublic(i, attachmentRef{kind: e.Kind, holders: d.holders})
@@ -138,6 +138,9 @@ func (a *attachments) claimEarly(i *alerts.Incident, refs map[alerts.Hash]attach
 func (a *attachments) keepLater(d sentAttachment) {
 	a.mu.Lock()
 	a.unkept = append(a.unkept, d)
+	if w := a.stored[d.hash]; w != nil {
+		w.unkept = true
+	}
 	a.mu.Unlock()
 	select {
 	case a.keepWake <- struct{}{}:
@@ -198,7 +201,7 @@ func (a *attachments) keepAll(ctx context.Context, list []sentAttachment) error 
 	}
 	kept := map[alerts.StationID][]byte{}
 	for _, d := range list {
-		if a.find(d.hash) == nil { // deleted while it was written
+		if !a.noteKept(d.hash) { // deleted while it was written
 			a.tasks.schedule(d.hash, 0, func(context.Context) error { return a.n.peer.Attachments().Delete(string(d.of), d.hash) })
 			continue
 		}
@@ -211,6 +214,17 @@ func (a *attachments) keepAll(ctx context.Context, list []sentAttachment) error 
 		a.n.peer.Send(alerts.PriorityNote, pending.Message{Topic: textKeptTopic, Body: hashes, To: func(peer alerts.StationID) bool { return peer == from }})
 	}
 	return nil
+}
+
+// noteKept notes that an attachment from another station is on disk; false: it is not stored any more.
+func (a *attachments) noteKept(h alerts.Hash) bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	w := a.stored[h]
+	if w != nil {
+		w.unkept = false
+	}
+	return w != nil
 }
 
 // keptElsewhere notes that a post or centre has attachments on disk that were sent to it.

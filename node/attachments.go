@@ -2,6 +2,8 @@ package node
 
 import (
 	"context"
+	"crypto/sha256"
+	"errors"
 	"maps"
 	mathrand "math/rand/v2"
 	"reflect"
@@ -9,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/google/uuid"
 	"go.uber.org/zap"
 	"golang.org/x/sync/singleflight"
 
@@ -47,6 +50,8 @@ type attachments struct {
 	of     map[alerts.IncidentID]map[alerts.Hash]*storedAttachment // the same, by incident
 	refs   map[alerts.IncidentID]map[alerts.Hash]attachmentRef     // what the events that are shown here name
 
+	residence residence // stored, of and refs lack most closed incidents
+
 	ordersSeen map[alerts.Hash]bool // orders to erase that have been carried out since the start
 
 	early      map[alerts.Hash]sentAttachment // sent here before the events that name them
@@ -64,6 +69,7 @@ type storedAttachment struct {
 	since          time.Time
 	replicated     bool // a post has a copy, or it came from another station
 	photoRequested bool // the fetch of its photo has been scheduled
+	unkept         bool // it came from another station, and is still to be written
 
 	// Of an attachment that was taken here:
 	event  alerts.Hash // that names it
@@ -81,11 +87,21 @@ type attachmentRef struct {
 	at      time.Time        // of what was said of a shift: when that was recorded
 }
 
-// newAttachments loads the stored attachments and subscribes to the view. Fetching begins when tasks is started.
+// newAttachments lists the stored attachments and subscribes to the view. Fetching begins when tasks is started.
 func newAttachments(n *Node) *attachments {
-	a := &attachments{n: n, tasks: newRetryQueue(attachmentParallel, attachmentRetryMin, attachmentRetryMax, attachmentTimeout), stored: map[alerts.Hash]*storedAttachment{}, of: map[alerts.IncidentID]map[alerts.Hash]*storedAttachment{}, refs: map[alerts.IncidentID]map[alerts.Hash]attachmentRef{}, ordersSeen: map[alerts.Hash]bool{}, early: map[alerts.Hash]sentAttachment{}, keepWake: make(chan struct{}, 1), keepDone: make(chan struct{})}
-	a.tasks.cleanup = a.sweep
-	a.loadAll()
+	a := &attachments{
+		n: n, tasks: newRetryQueue(attachmentParallel, attachmentRetryMin, attachmentRetryMax, attachmentTimeout),
+		stored: map[alerts.Hash]*storedAttachment{}, of: map[alerts.IncidentID]map[alerts.Hash]*storedAttachment{},
+		refs:       map[alerts.IncidentID]map[alerts.Hash]attachmentRef{},
+		residence:  residence{spared: closedInMemory, lastUse: map[alerts.IncidentID]time.Time{}, evicted: map[uuid.UUID]bool{}},
+		ordersSeen: map[alerts.Hash]bool{}, early: map[alerts.Hash]sentAttachment{}, keepWake: make(chan struct{}, 1), keepDone: make(chan struct{}),
+	}
+	a.tasks.cleanup = func() {
+		a.sweep()
+		a.sweepEvicted()
+	}
+	a.listStored()
+	n.view.hasAttachments = a.inMemory
 	n.view.withAttachments = func(i *alerts.Incident) *alerts.Incident {
 		a.noteRefs(i)
 		return n.Rules().WithAttachments(i, a.finder(i))
@@ -96,21 +112,6 @@ func newAttachments(n *Node) *attachments {
 		}
 	})
 	return a
-}
-
-// loadAll loads the attachments on disk that are not in memory yet. Those of archived incidents stay on disk.
-func (a *attachments) loadAll() {
-	store := a.n.peer.Attachments()
-	for _, in := range store.Incidents() {
-		if _, archived := a.n.Archived(alerts.IncidentID(in)); archived {
-			continue
-		}
-		for h, d := range store.Of(in) {
-			if a.find(h) == nil && !a.tasks.has(h) { // a scheduled task is deleting it
-				a.load(h, d.Document, d.Since, false)
-			}
-		}
-	}
 }
 
 // start begins to exchange attachments with other stations.
@@ -195,22 +196,31 @@ func (a *attachments) same(x, y alerts.Body) bool {
 // noteRefs remembers which attachments the events of an incident name. The view replaces the references by their texts.
 func (a *attachments) noteRefs(i *alerts.Incident) {
 	for _, m := range append(slices.Clone(i.MergedIncidents), i) {
-		refs := map[alerts.Hash]attachmentRef{}
-		for _, l := range a.n.Rules().Attachments(m) {
-			refs[l.Event.Body.(*alerts.Attached).SHA256] = attachmentRef{kind: l.Event.Kind, cell: m.Cell, in: m.ID, taker: l.Event.Station}
+		if !a.recall(m.ID) {
+			a.checkLater(m)
 		}
-		for _, l := range m.Log {
-			for h, holders := range a.n.Rules().TextAttachments(m.Raised.Category, l.Event) {
-				refs[h] = attachmentRef{kind: l.Event.Kind, holders: holders, cell: m.Cell, in: m.ID, taker: l.Event.Station}
-			}
-		}
-		if len(refs) > 0 {
+		if refs := a.namedIn(m); len(refs) > 0 {
 			a.mu.Lock()
 			a.refs[m.ID] = refs
 			a.mu.Unlock()
 			a.claimEarly(m, refs)
 		}
+		a.noteIfClosed(m)
 	}
+}
+
+// namedIn returns the attachments that the events of an incident name, whose references are not replaced yet.
+func (a *attachments) namedIn(i *alerts.Incident) map[alerts.Hash]attachmentRef {
+	refs := map[alerts.Hash]attachmentRef{}
+	for _, l := range a.n.Rules().Attachments(i) {
+		refs[l.Event.Body.(*alerts.Attached).SHA256] = attachmentRef{kind: l.Event.Kind, cell: i.Cell, in: i.ID, taker: l.Event.Station}
+	}
+	for _, l := range i.Log {
+		for h, holders := range a.n.Rules().TextAttachments(i.Raised.Category, l.Event) {
+			refs[h] = attachmentRef{kind: l.Event.Kind, holders: holders, cell: i.Cell, in: i.ID, taker: l.Event.Station}
+		}
+	}
+	return refs
 }
 
 // refsOf returns the attachments that the events of an incident name. The map is never changed.
@@ -228,6 +238,11 @@ func (a *attachments) incidentChanged(i *alerts.Incident) {
 }
 
 func (a *attachments) checkIncident(i *alerts.Incident) {
+	if !a.recall(i.ID) {
+		a.checkLater(i)
+		return
+	}
+	defer a.noteIfClosed(i)
 	self, refs := a.n.identity.Station, a.refsOf(i.ID)
 	for h, ref := range refs {
 		a.mu.Lock()
@@ -257,6 +272,30 @@ func (a *attachments) checkIncident(i *alerts.Incident) {
 		a.mu.Lock()
 		delete(a.refs, i.ID)
 		a.mu.Unlock()
+	}
+}
+
+// checkLater checks an incident, and shows it anew, once the disk gives its attachments.
+func (a *attachments) checkLater(i *alerts.Incident) {
+	a.tasks.schedule(checkKey(i.ID), attachmentRetryMin, func(context.Context) error {
+		if !a.recall(i.ID) {
+			return errors.New("the disk does not give the attachments")
+		}
+		if i.Status == alerts.StatusArchived { // it is not shown any more
+			a.checkIncident(i)
+		}
+		a.showAnew(i.Cell, i.ID)
+		return nil
+	})
+}
+
+// checkKey names the task of checkLater.
+func checkKey(in alerts.IncidentID) alerts.Hash { return sha256.Sum256([]byte(in)) }
+
+// showAnew has the view build the incidents that show an incident's attachments.
+func (a *attachments) showAnew(cell alerts.CellID, in alerts.IncidentID) {
+	for _, id := range a.shownIn(in) {
+		a.n.view.markDirty(cell, id, alerts.PriorityDecision)
 	}
 }
 
@@ -302,9 +341,7 @@ func (a *attachments) arrived(h alerts.Hash, doc []byte) {
 		return // desks are read anew with every look at them
 	}
 	ref := a.refsOf(w.Incident)[h]
-	for _, id := range a.shownIn(w.Incident) {
-		a.n.view.markDirty(ref.cell, id, alerts.PriorityDecision)
-	}
+	a.showAnew(ref.cell, w.Incident)
 	if a.n.history == nil || w.Texts == nil {
 		return
 	}

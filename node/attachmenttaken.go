@@ -57,8 +57,20 @@ func (a *attachments) add(content *alerts.Attachment) (newAttachment, error) {
 		return newAttachment{}, fmt.Errorf("%w: its texts have %d bytes, at most %d are taken", alerts.ErrEvent, len(doc), documents.MaxAttachment)
 	}
 	h := alerts.Hash(sha256.Sum256(doc))
+	a.use(content.Incident)
 	a.load(h, doc, time.Now(), false)
-	return newAttachment{hash: h, doc: doc, diskWrite: a.write(content.Incident, doc)}, nil
+	write := a.write(content.Incident, doc)
+	a.noteWrite(h, write)
+	return newAttachment{hash: h, doc: doc, diskWrite: write}, nil
+}
+
+// noteWrite notes the latest attempt to write an attachment that was taken here. It stays in memory until one succeeds.
+func (a *attachments) noteWrite(h alerts.Hash, write *diskWrite) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if w := a.stored[h]; w != nil {
+		w.write = write
+	}
 }
 
 func (a *attachments) write(in alerts.IncidentID, doc []byte) *diskWrite {
@@ -104,6 +116,7 @@ func (a *attachments) replicate(h alerts.Hash, doc []byte, write *diskWrite, aft
 		if !write.succeeded() {
 			if write.failed() {
 				write = a.write(w.Incident, doc)
+				a.noteWrite(h, write)
 			}
 			return errors.Join(err, errors.New("not on this station's disk"))
 		}

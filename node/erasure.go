@@ -50,14 +50,15 @@ func (n *Node) erasable(ctx context.Context, in alerts.IncidentID) (names []aler
 	if !i.Status.Closed() {
 		return nil, 0, web.ErrIncidentOpen
 	}
-	n.read(i.Cell, func(s *alerts.State) {
-		if recorded, is := s.Incident(in); is { // the view has texts in the place of references
-			for _, l := range recorded.Log {
-				signed += n.textsInside(i.Raised.Category, l.Event)
-			}
+	var recorded *alerts.Incident // the view has texts in the place of references
+	n.read(i.Cell, func(s *alerts.State) { recorded, _ = s.Incident(in) })
+	names = slices.Collect(maps.Keys(n.attachments.refsOf(in))) // those of pending events, too
+	if recorded != nil {
+		names = slices.AppendSeq(names, maps.Keys(n.attachments.namedIn(recorded)))
+		for _, l := range recorded.Log {
+			signed += n.textsInside(i.Raised.Category, l.Event)
 		}
-	})
-	names = slices.Collect(maps.Keys(n.attachments.refsOf(in)))
+	}
 	for _, l := range i.Log {
 		names = append(names, alerts.MediaIn(l.Event.Body)...)
 	}

@@ -25,7 +25,7 @@ func (v *view) incident(id alerts.IncidentID) (*alerts.Incident, bool) {
 	case s.incident != nil:
 		return s.incident, true
 	}
-	if i := s.released.Value(); i != nil {
+	if i := s.released.Value(); i != nil && (v.hasAttachments == nil || v.hasAttachments(i)) {
 		return i, true
 	}
 	i := v.assemble(cellsOf, id)

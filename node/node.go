@@ -204,16 +204,16 @@ func (n *Node) loadState() {
 	n.watchCertificate()
 	n.countyConfig.applyInForce()
 	n.registry.rebuild()
-	if n.history != nil {
-		go n.history.Run()
-		n.onClose(n.history.Close)
-	}
 	n.attachments = newAttachments(n)
 	n.photos = newPhotos(n)
 	n.attachmentsReady.Store(n.attachments) // from now on peers ask it, which opens incidents
 	n.fillView()
 	n.attachments.sweep() // those that expired while this station was down
 	n.erasureOrdered()
+	if n.history != nil { // last: it reads attachments, and can wait until alarms work
+		go n.history.Run()
+		n.onClose(n.history.Close)
+	}
 }
 
 // startFetching begins to fetch missing photos and attachments.
@@ -265,13 +265,23 @@ func (n *Node) fillView() {
 	n.view.refresh()
 	n.view.sortByRecord()
 	if n.view.count() > manyIncidents {
-		debug.FreeOSMemory()
+		keepLittleGarbage()
 	}
 }
 
 // manyIncidents is from how many incidents on a start leaves tens of megabytes of garbage. The collector alone would
 // return them to the system minutes later.
 const manyIncidents = 10_000
+
+// keepLittleGarbage returns garbage to the system now, and has it collected twice as often from now on, unless GOGC says
+// otherwise. The collector lets garbage grow to the size of all that is in use, and most of that is closed incidents.
+func keepLittleGarbage() {
+	const usual, little = 100, 50
+	if was := debug.SetGCPercent(little); was != usual {
+		debug.SetGCPercent(was)
+	}
+	debug.FreeOSMemory()
+}
 
 // fillViewFrom marks all known incidents of a cell to be built, except those that are in saved.
 func (n *Node) fillViewFrom(cell alerts.CellID, saved *savedHeaders) {

@@ -85,7 +85,7 @@ func (a *attachments) notePhoto(i *alerts.Incident, photo alerts.Hash) error {
 // sweep deletes attachments that no incident here needs: their incident was archived or dropped while the station was
 // down, or a crash came between attachment and event.
 func (a *attachments) sweep() {
-	a.loadAll()
+	archived := a.loadForSweep()
 	a.mu.Lock()
 	here := maps.Clone(a.stored)
 	a.mu.Unlock()
@@ -94,7 +94,23 @@ func (a *attachments) sweep() {
 			a.remove(h)
 		}
 	}
-	a.sweepArchived()
+	for _, in := range archived {
+		a.sweepArchivedIncident(in)
+	}
+}
+
+// evictedPerSweep is how many closed incidents whose attachments are on disk alone are checked with each sweep: a third
+// of a second of work. It finds what a changed territory has made obsolete, and what a damaged disk has lost.
+const evictedPerSweep = 1000
+
+func (a *attachments) sweepEvicted() {
+	for _, in := range a.someEvicted(evictedPerSweep) {
+		if i, shown := a.n.view.incident(in); shown {
+			a.incidentChanged(i)
+		} else if !a.n.view.unread(in) {
+			a.loadFromDisk(in) // it is gone; the next sweep finds what is left of it
+		}
+	}
 }
 
 func (a *attachments) unneeded(h alerts.Hash, w *storedAttachment) bool {
@@ -112,7 +128,7 @@ func (a *attachments) unneeded(h alerts.Hash, w *storedAttachment) bool {
 		return false
 	}
 	if _, archived := a.n.Archived(w.Incident); archived {
-		return w.Texts == nil && w.Photo == nil // sweepArchived knows when those go
+		return w.Texts == nil && w.Photo == nil // sweepArchivedIncident knows when those go
 	}
 	if w.Photo != nil {
 		return false // evidence of an incident whose record may still arrive
@@ -121,21 +137,19 @@ func (a *attachments) unneeded(h alerts.Hash, w *storedAttachment) bool {
 	return age > orphanTTL || age > sweepEvery && (w.replicated || w.Described != nil)
 }
 
-// sweepArchived deletes what is stored of archived incidents and has been kept long enough, or is to be erased.
-func (a *attachments) sweepArchived() {
-	for _, in := range a.n.peer.Attachments().Incidents() {
-		a.sweepArchivedIncident(alerts.IncidentID(in))
-	}
-}
-
+// sweepArchivedIncident deletes what is stored of an archived incident and has been kept long enough, or is to be erased.
 func (a *attachments) sweepArchivedIncident(in alerts.IncidentID) {
 	by, archived := a.n.Archived(in)
 	orders := a.n.peer.Directory()
 	if !archived || !orders.HasErased(in) && a.n.peer.Wall().Before(by.At.AddDate(1, 0, 0)) {
 		return // a year is the shortest time that rules can give
 	}
+	list, err := a.n.peer.Attachments().Of(string(in))
+	if err != nil {
+		a.n.log.Warn("attachments cannot be read", zap.Error(err))
+	}
 	deleted := 0
-	for h, d := range a.n.peer.Attachments().Of(string(in)) {
+	for h, d := range list {
 		var w alerts.Attachment
 		deleting := a.find(h) == nil && a.tasks.has(h)
 		if deleting || wire.Tolerant.Unmarshal(d.Document, &w) != nil {
@@ -189,9 +203,7 @@ func (a *attachments) erase(in alerts.IncidentID) error {
 	if !shown {
 		return nil // sweep deletes what is here of it
 	}
-	for _, id := range a.shownIn(in) {
-		a.n.view.markDirty(i.Cell, id, alerts.PriorityDecision)
-	}
+	a.showAnew(i.Cell, in)
 	if a.n.history == nil {
 		return nil
 	}

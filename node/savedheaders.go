@@ -8,6 +8,7 @@ import (
 	"math"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/fxamacker/cbor/v2"
@@ -29,8 +30,9 @@ const (
 	// headersBehind is how many incidents may be missing in it before it is written anew: that many are built in a tenth
 	// of a second.
 	headersBehind = 1000
-	// visitPause is between two incidents that were not built at the start: a month of them takes some minutes.
-	visitPause = 10 * time.Millisecond
+	// visitPause is between two incidents that were not built at the start: under a hundredth of a core, and a
+	// county's month of them takes some minutes.
+	visitPause = 100 * time.Millisecond
 )
 
 // savedHeaders is the file's content: entries of closed incidents, by column.
@@ -220,7 +222,7 @@ func (n *Node) visitRestored() (stop func() error) {
 		defer close(done)
 		tick := time.NewTicker(visitPause)
 		defer tick.Stop()
-		for _, in := range list {
+		for _, in := range slices.Backward(list) { // the latest are the likeliest to lack something
 			select {
 			case <-end:
 				return

@@ -23,25 +23,35 @@ import (
 	"hivemesh/configs"
 )
 
-// A station with many closed incidents starts again: it shows what it showed without building them anew, and each can
-// still be opened and written to.
-func TestClosedIncidentsAreNotBuiltAtAStart(t *testing.T) {
-	const closed = headersBehind + 300
+// postWithClosed makes a county of one post whose record has so many closed incidents.
+func postWithClosed(t *testing.T, closed int) Config {
+	t.Helper()
 	cfg := Config{Dir: t.TempDir(), HTTP: "127.0.0.1:0", Mesh: "127.0.0.1:0", Links: LinksLAN, Log: "error"}.withDefaults()
 	who := trust.Who{County: "yongqing", Cell: "yongqing", Kind: alerts.PolicePost, Station: "hancun-post", Name: "post"}
 	if err := Init(Founding{Who: who, Config: cfg, Tables: Tables{County: configs.County, Rules: configs.Rules}}); err != nil {
 		t.Fatal(err)
 	}
 	fillRecord(t, cfg.Dir, closed)
-	open := func() *Node {
-		n, err := Open(cfg, zap.NewNop())
-		if err != nil {
-			t.Fatal(err)
-		}
-		t.Cleanup(func() { _ = n.Close() })
-		return n
+	return cfg
+}
+
+// openPost starts it on this machine's own network and clock.
+func openPost(t *testing.T, cfg Config) *Node {
+	t.Helper()
+	n, err := Open(cfg, zap.NewNop())
+	if err != nil {
+		t.Fatal(err)
 	}
-	n := open()
+	t.Cleanup(func() { _ = n.Close() })
+	return n
+}
+
+// A station with many closed incidents starts again: it shows what it showed without building them anew, and each can
+// still be opened and written to.
+func TestClosedIncidentsAreNotBuiltAtAStart(t *testing.T) {
+	const closed = headersBehind + 300
+	cfg := postWithClosed(t, closed)
+	n := openPost(t, cfg)
 	in := n.view.headers()[7].ID
 	by := alerts.Subject{Person: "disp-li", Roles: []alerts.Role{alerts.Dispatcher}}
 	write := func(n *Node, lines int) {
@@ -64,7 +74,7 @@ func TestClosedIncidentsAreNotBuiltAtAStart(t *testing.T) {
 	if err := n.Close(); err != nil {
 		t.Fatal(err)
 	}
-	n = open()
+	n = openPost(t, cfg)
 	n.view.mu.RLock()
 	built := n.view.unsaved
 	n.view.mu.RUnlock()
@@ -103,12 +113,7 @@ func TestClosedIncidentsAreNotBuiltAtAStart(t *testing.T) {
 // The disk fails for a moment while attachments that belong to nothing are looked for. Those of closed incidents, which
 // cannot be read then, stay.
 func TestTextsStayWhileTheirIncidentCannotBeRead(t *testing.T) {
-	cfg := Config{Dir: t.TempDir(), HTTP: "127.0.0.1:0", Mesh: "127.0.0.1:0", Links: LinksLAN, Log: "error"}.withDefaults()
-	who := trust.Who{County: "yongqing", Cell: "yongqing", Kind: alerts.PolicePost, Station: "hancun-post", Name: "post"}
-	if err := Init(Founding{Who: who, Config: cfg, Tables: Tables{County: configs.County, Rules: configs.Rules}}); err != nil {
-		t.Fatal(err)
-	}
-	fillRecord(t, cfg.Dir, wire.Packing.Recent+20)
+	cfg := postWithClosed(t, wire.Packing.Recent+20)
 	bad := &disk.FaultInjector{}
 	n, err := OpenIn(Environment{Network: trust.OS(), Listen: net.Listen, Disk: bad.Faults()}, cfg, zap.NewNop())
 	if err != nil {

@@ -73,6 +73,7 @@ func (s *scheduler) run() {
 			s.n.sharePositions()
 			s.updateDeliveries()
 			s.n.sharePresence()
+			s.n.attachments.evict(evictPerTick)
 		}
 	}
 }

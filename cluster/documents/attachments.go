@@ -37,7 +37,10 @@ const (
 
 var attachmentsBucket = []byte("attachments")
 
-var errClosed = errors.New("the store of attachments is closed")
+var (
+	errClosed  = errors.New("the store of attachments is closed")
+	errNotOpen = errors.New("the file of attachments cannot be opened")
+)
 
 // Attachments keeps what people wrote of incidents in one file. Changes that arrive while a transaction runs share the next one. It is
 // safe for concurrent use.
@@ -282,7 +285,10 @@ func (s *Attachments) Document(of string, h alerts.Hash) (doc []byte, whole bool
 }
 
 // Of returns the attachments of an incident.
-func (s *Attachments) Of(of string) map[alerts.Hash]Stored {
+func (s *Attachments) Of(of string) (map[alerts.Hash]Stored, error) {
+	if !s.isOpen() {
+		return nil, errNotOpen
+	}
 	out := map[alerts.Hash]Stored{}
 	prefix := []byte(of + "/")
 	err := s.view(func(b *bbolt.Bucket) error {
@@ -297,16 +303,17 @@ func (s *Attachments) Of(of string) map[alerts.Hash]Stored {
 		}
 		return nil
 	})
-	if err != nil {
-		s.log.Warn("attachments cannot be read", zap.Error(err))
-	}
-	return out
+	return out, err
 }
 
 // Each calls f with every attachment.
 func (s *Attachments) Each(f func(doc []byte) error) error {
 	for _, in := range s.Incidents() {
-		for _, d := range s.Of(in) {
+		list, err := s.Of(in)
+		if err != nil {
+			return err
+		}
+		for _, d := range list {
 			if err := f(d.Document); err != nil {
 				return err
 			}
@@ -330,6 +337,12 @@ func (s *Attachments) Incidents() (out []string) {
 		s.log.Warn("attachments cannot be read", zap.Error(err))
 	}
 	return out
+}
+
+func (s *Attachments) isOpen() bool {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	return s.db != nil
 }
 
 func (s *Attachments) view(f func(*bbolt.Bucket) error) error {
