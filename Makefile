@@ -13,8 +13,9 @@ help: ## list the targets
 run: build ## build everything and run the demo county on this machine
 	bin/hive demo
 
+# Without cgo, like the packages: see relaxTimers.
 build: ui ## build bin/hive with its screens
-	go build -buildvcs=auto -o bin/hive ./cmd/hive
+	CGO_ENABLED=0 go build -trimpath -buildvcs=auto -o bin/hive ./cmd/hive
 
 ui: ui/node_modules/.package-lock.json ## build the screens into ui/dist/app
 	cd ui && npm run --silent build
@@ -95,7 +96,7 @@ fuzz: ## fuzz every decoder there is, each for TIME (10s), two at a time
 
 # The peer that the stations are measured against.
 NATS = github.com/nats-io/nats-server/v2@v2.15.3
-bench: build ## measure three stations beside the raw limits of this machine and beside NATS
+bench: build ## measure three stations beside the raw limits of this machine and beside NATS; a quarter of an hour
 	GOBIN=$(CURDIR)/bin go install $(NATS)
 	bin/hive bench --nats bin/nats-server
 

@@ -61,6 +61,7 @@ func (c serveCmd) Run(ctx context.Context, to console) (err error) {
 		}
 		defer func() { err = errors.Join(err, stop()) }()
 	}
+	relaxTimers()
 	s, err := start(cfg, log, collector)
 	if err != nil {
 		return err
