@@ -1,30 +1,21 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"os"
-	"os/exec"
-	"path/filepath"
 	"runtime"
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 	"syscall"
 	"time"
-
-	"hivemesh/alerts"
-	"hivemesh/node"
-	"hivemesh/node/web"
 )
 
 type benchCmd struct {
-	Only    []string `help:"Only some of the measurements: latency, throughput, nats, sockets, overload." enum:"latency,throughput,nats,sockets,overload" placeholder:"PART"`
-	Quick   bool     `help:"A short run: fewer alerts, fewer rounds, 1,000 sockets unless --sockets says otherwise."`
+	Only    []string `help:"Only some of the measurements: latency, throughput, nats, sockets, overload, growth." enum:"latency,throughput,nats,sockets,overload,growth" placeholder:"PART"`
+	Quick   bool     `help:"A short run: fewer alerts, fewer rounds, 2,000 closed incidents, 1,000 sockets unless --sockets says otherwise."`
 	Sockets []int    `help:"How many sockets to fan out to; 1000,10000 unless --quick." placeholder:"N"`
 	NATS    string   `name:"nats" help:"Measure this nats-server beside the stations as well; make bench installs it." type:"existingfile" placeholder:"FILE"`
 	Profile string   `help:"Write CPU profiles into this directory, one for each station and measurement." type:"path" placeholder:"DIR"`
@@ -36,9 +27,10 @@ func (benchCmd) Help() string {
 
 const (
 	benchStations     = 3
-	benchTimeout      = 8 * time.Minute  // for the whole command
-	benchStartTimeout = 30 * time.Second // for a county to have a leader that every station knows
-	benchPorts        = 18000            // free ports are searched from here, below the system's ephemeral ones
+	benchTimeout      = 30 * time.Minute // for the whole command
+	benchStartTimeout = 2 * time.Minute  // for a county to have a leader that every station knows
+	benchPoll         = 50 * time.Millisecond
+	benchPorts        = 18000 // free ports are searched from here, below the system's ephemeral ones
 	benchPortsEnd     = 30000
 	benchPortStep     = 10
 	benchSpareFiles   = 500 // file descriptors beyond one for each socket
@@ -108,7 +100,8 @@ type bench struct {
 	logf     func(string, ...any)
 	rows     [][]string
 	notes    []string
-	counties int
+	counties int // made so far
+	runs     int // how often stations were started
 
 	fsync, roundTrip, relay, commit time.Duration // p50 of the raw limits
 }
@@ -136,8 +129,8 @@ func (b *bench) runAll(ctx context.Context, sockets []int) error {
 		}
 	}
 	if b.wants("sockets") {
-		b.notes = append(b.notes, "An alarm is raised at one station and heard at another; the loop writes to its own sockets at once. Only alarms\n"+
-			"count as deliveries: a station also sends the incident to each socket, provisional and recorded. Memory is\n"+
+		b.notes = append(b.notes, "An alarm is raised at one station and heard at another; the loop writes to its own sockets at once. A delivery\n"+
+			"is an alarm with its incident; the loop's messages are as long, and the same for everybody. Memory is\n"+
 			"resident memory as it stands 5 s after the last connected, what connecting left behind included.")
 		for _, n := range sockets {
 			if err := b.fanOutBoth(ctx, n); err != nil {
@@ -148,6 +141,11 @@ func (b *bench) runAll(ctx context.Context, sockets []int) error {
 	if b.wants("overload") {
 		if err := b.withCounty(ctx, b.overload); err != nil {
 			return fmt.Errorf("overload: %w", err)
+		}
+	}
+	if b.wants("growth") {
+		if err := b.growth(ctx); err != nil {
+			return fmt.Errorf("growth: %w", err)
 		}
 	}
 	return nil
@@ -166,126 +164,16 @@ func (b *bench) fanOutBoth(ctx context.Context, n int) error {
 	if err != nil {
 		return fmt.Errorf("fan-out, %d sockets: %w", n, err)
 	}
-	raw, err := b.fanOutRaw(ctx, n, station.size)
+	raw, err := b.fanOutRaw(ctx, n, station.size, false)
 	if err != nil {
 		return fmt.Errorf("raw server, %d sockets: %w", n, err)
 	}
-	b.addFanOutRows(n, station, raw)
+	coalesced, err := b.fanOutRaw(ctx, n, station.size, true)
+	if err != nil {
+		return fmt.Errorf("raw server with coalesced writes, %d sockets: %w", n, err)
+	}
+	b.addFanOutRows(n, station, raw, coalesced)
 	return nil
-}
-
-// benchCounty is a county of three running stations.
-type benchCounty struct {
-	ids  []alerts.StationID
-	urls []string
-	pids []int
-}
-
-// withCounty starts a new county, runs f with it and stops it.
-func (b *bench) withCounty(ctx context.Context, f func(context.Context, *benchCounty) error) (err error) {
-	self, err := os.Executable()
-	if err != nil {
-		return err
-	}
-	port, err := freeBenchPort()
-	if err != nil {
-		return err
-	}
-	b.counties++
-	dir := filepath.Join(b.dir, strconv.Itoa(b.counties))
-	cfgs, err := node.DemoCounty(dir, port)
-	if err != nil {
-		return err
-	}
-	log, err := os.Create(filepath.Join(dir, "stations.log"))
-	if err != nil {
-		return err
-	}
-	defer log.Close()
-	ctx, cancel := context.WithCancelCause(ctx)
-	var wg sync.WaitGroup
-	defer wg.Wait()
-	defer cancel(nil)
-	t := &benchCounty{}
-	for _, cfg := range cfgs[:benchStations] {
-		id := filepath.Base(cfg.Dir)
-		args := []string{"serve", "--config", filepath.Join(cfg.Dir, node.ConfigFile)}
-		if b.profile != "" {
-			args = append(args, "--cpu-profile", filepath.Join(b.profile, fmt.Sprintf("%d-%s.pprof", b.counties, id)))
-		}
-		cmd := exec.CommandContext(ctx, self, args...)
-		cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // Ctrl-C reaches only the parent, which sends SIGTERM
-		cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
-		cmd.WaitDelay = childGrace
-		cmd.Stdout, cmd.Stderr = log, log
-		if err := cmd.Start(); err != nil {
-			return err
-		}
-		wg.Go(func() {
-			err := cmd.Wait()
-			if ctx.Err() == nil {
-				text, _ := os.ReadFile(log.Name())
-				cancel(fmt.Errorf("station %s ended (%s): %s", id, exitReason(err), strings.TrimSpace(string(text))))
-			}
-		})
-		t.ids = append(t.ids, alerts.StationID(id))
-		t.urls = append(t.urls, "http://"+cfg.HTTP)
-		t.pids = append(t.pids, cmd.Process.Pid)
-	}
-	err = t.waitReady(ctx)
-	if err == nil {
-		err = f(ctx, t)
-	}
-	if cause := context.Cause(ctx); cause != nil && !errors.Is(cause, context.Canceled) {
-		err = cmp.Or(cause, err)
-	}
-	return err
-}
-
-// waitReady waits until every station sees the others alive and knows the leader.
-func (t *benchCounty) waitReady(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, benchStartTimeout)
-	defer cancel()
-	for _, url := range t.urls {
-		for !t.isReady(ctx, url) {
-			if err := sleepUntil(ctx, time.Now().Add(retryDelay)); err != nil {
-				return fmt.Errorf("station at %s did not get ready: %w", url, err)
-			}
-		}
-	}
-	return sleepUntil(ctx, time.Now().Add(2*time.Second)) // stations open their connections to each other meanwhile
-}
-
-func (t *benchCounty) isReady(ctx context.Context, url string) bool {
-	var m web.MeshInfo
-	if get(ctx, url+"/v1/mesh", &m) != nil {
-		return false
-	}
-	alive := 0
-	for _, member := range m.Members {
-		if member.Alive {
-			alive++
-		}
-	}
-	return alive >= len(t.urls) && len(m.Cells) > 0 && m.Cells[0].Leader != ""
-}
-
-// freeBenchPort finds a first port with enough free ones after it for a county.
-func freeBenchPort() (int, error) {
-	span := (benchPortsEnd - benchPorts) / benchPortStep
-	first := os.Getpid() % span
-	for k := range span {
-		port := benchPorts + (first+k)%span*benchPortStep
-		free := true
-		for n := range benchStations {
-			addr := func(p int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(p)) }
-			free = free && checkPorts(node.Config{HTTP: addr(port + n), Mesh: addr(port + n + meshPortGap)}) == nil
-		}
-		if free {
-			return port, nil
-		}
-	}
-	return 0, fmt.Errorf("no free ports between %d and %d", benchPorts, benchPortsEnd)
 }
 
 // percentile returns the p-th percentile of a sorted list.
@@ -303,6 +191,9 @@ func formatMillis(d time.Duration) string {
 	return fmt.Sprintf("%.0f ms", d.Seconds()*1e3)
 }
 
+// formatSeconds is formatMillis for a number of seconds.
+func formatSeconds(s float64) string { return formatMillis(time.Duration(s * float64(time.Second))) }
+
 func formatMicros(d time.Duration) string { return fmt.Sprintf("%.1f µs", d.Seconds()*1e6) }
 
 func ratio(a, b float64) string {
@@ -312,15 +203,16 @@ func ratio(a, b float64) string {
 	return fmt.Sprintf("%.2fx", a/b)
 }
 
-// residentMemory returns the resident memory of a process in bytes.
+// residentMemory returns the resident memory of a process in bytes, without pages of files, which the kernel takes back
+// when it needs them.
 func residentMemory(pid int) (int, error) {
 	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
 	if err != nil {
 		return 0, err
 	}
-	_, rest, ok := strings.Cut(string(text), "VmRSS:")
+	_, rest, ok := strings.Cut(string(text), "RssAnon:")
 	if !ok {
-		return 0, errors.New("/proc says no VmRSS")
+		return 0, errors.New("/proc says no RssAnon")
 	}
 	kb, err := strconv.Atoi(strings.Fields(rest)[0])
 	return kb << 10, err

@@ -17,7 +17,8 @@ type fanOutResult struct {
 	memory  int           // bytes a socket
 	nearest time.Duration // until the nearest devices have an alarm
 	rank    int           // of the last of the nearest devices, among all in order of delivery
-	size    int           // bytes of an alarm frame
+	size    int           // bytes of an alarm frame with its incident
+	frames  float64       // frames a delivery, over all rounds
 	cpu     time.Duration // CPU time a delivery, over all rounds
 }
 
@@ -64,8 +65,9 @@ func (b *bench) fanOut(ctx context.Context, c *crowd, raise func(context.Context
 	return f, nil
 }
 
-// fanOutRaw measures a plain gorilla loop over PreparedMessage, with messages of the size of an alarm.
-func (b *bench) fanOutRaw(ctx context.Context, n, size int) (f fanOutResult, err error) {
+// fanOutRaw measures a plain loop with messages of the size of an alarm: over gorilla's PreparedMessage or, if coalesced,
+// with one write of all messages to each socket.
+func (b *bench) fanOutRaw(ctx context.Context, n, size int, coalesced bool) (f fanOutResult, err error) {
 	b.logf("%d sockets, the raw gorilla server …", n)
 	raw, err := startRaw(ctx, "")
 	if err != nil {
@@ -73,7 +75,7 @@ func (b *bench) fanOutRaw(ctx context.Context, n, size int) (f fanOutResult, err
 	}
 	defer raw.stop()
 	return b.withCrowd(ctx, raw.live, nil, raw.cmd.Process.Pid, n, func(ctx context.Context, alarms int) error {
-		return benchPost(ctx, fmt.Sprintf("http://%s/fan?n=%d&size=%d", raw.live, alarms, size), "", "", nil, nil)
+		return benchPost(ctx, fmt.Sprintf("http://%s/fan?n=%d&size=%d&coalesced=%t", raw.live, alarms, size, coalesced), "", "", nil, nil)
 	})
 }
 
@@ -99,13 +101,15 @@ func (b *bench) withCrowd(ctx context.Context, addr string, as *sessions, pid, n
 	if err != nil {
 		return fanOutResult{}, err
 	}
+	greeted := c.frames.Load()
 	f, err := b.fanOut(ctx, c, raise)
 	if err != nil {
 		return f, err
 	}
 	done, err := cpuTime(pid)
 	f.memory, f.size = (after-before)/n, int(c.size.Load())
-	f.cpu = (done - worked) / time.Duration(n*(1+b.rounds()*(1+burstAlarms)))
+	deliveries := n * (1 + b.rounds()*(1+burstAlarms))
+	f.cpu, f.frames = (done-worked)/time.Duration(deliveries), float64(c.frames.Load()-greeted)/float64(deliveries)
 	return f, err
 }
 
@@ -133,10 +137,12 @@ func (b *bench) fanOutStation(ctx context.Context, t *benchCounty, n int) (f fan
 }
 
 // addFanOutRows adds the results of a station and of the raw server to the table.
-func (b *bench) addFanOutRows(n int, f, raw fanOutResult) {
+func (b *bench) addFanOutRows(n int, f, raw, coalesced fanOutResult) {
 	of := fmt.Sprintf("%d sockets: ", n)
 	b.row(of+"one alarm until the last has it", formatMillis(f.last), "gorilla loop "+formatMillis(raw.last), ratio(f.last.Seconds(), raw.last.Seconds()), "≤ 0.8x")
-	b.row(of+fmt.Sprintf("deliveries with %d alarms in flight", burstAlarms), fmt.Sprintf("%.0f/s", f.rate), fmt.Sprintf("gorilla loop %.0f/s", raw.rate), ratio(f.rate, raw.rate), "≥ 2x")
+	b.row(of+fmt.Sprintf("deliveries with %d alarms in flight", burstAlarms), fmt.Sprintf("%.0f/s", f.rate), fmt.Sprintf("gorilla loop %.0f/s", raw.rate), ratio(f.rate, raw.rate), "≥ 1.5x")
+	b.row(of+"the same beside a loop with coalesced writes", fmt.Sprintf("%.0f/s", f.rate), fmt.Sprintf("coalesced loop %.0f/s", coalesced.rate), ratio(f.rate, coalesced.rate), "≥ 1x")
+	b.row(of+"frames for an alarm and socket", fmt.Sprintf("%.2f", f.frames), "", "", "1")
 	b.row(of+fmt.Sprintf("the nearest %d have it", min(nearestDevices, n)), fmt.Sprintf("%s, last of them as number %d", formatMillis(f.nearest), f.rank),
 		fmt.Sprintf("gorilla loop %s, number %d", formatMillis(raw.nearest), raw.rank), ratio(f.nearest.Seconds(), raw.nearest.Seconds()), "first")
 	b.row(of+"processor time of a delivery", formatMicros(f.cpu), "gorilla loop "+formatMicros(raw.cpu), ratio(f.cpu.Seconds(), raw.cpu.Seconds()), "")

@@ -105,8 +105,9 @@ type arrival struct{ alarm, recorded time.Time }
 // showed the incident as recorded.
 type latencies struct {
 	first, recorded           []time.Duration
-	firstNoted, recordedNoted []time.Duration // of alerts with a note
-	cpu                       time.Duration   // processor time of all stations for one alert
+	firstNoted, recordedNoted []time.Duration     // of alerts with a note
+	cpu                       time.Duration       // processor time of all stations for one alert
+	raised                    []alerts.IncidentID // all of them, still open
 }
 
 // latency times alerts at a steady rate.
@@ -178,9 +179,11 @@ func (t *benchCounty) latencies(ctx context.Context, n int, notes bool) (l laten
 	defer func() { ws.Close(); <-ended }()
 	// Warm-up, not measured: it opens the connections.
 	for range 20 {
-		if _, err := t.raise(ctx, kiosk, "", ""); err != nil {
+		taken, err := t.raise(ctx, kiosk, "", "")
+		if err != nil {
 			return l, err
 		}
+		l.raised = append(l.raised, taken.Incident)
 	}
 	worked, err := cpuTimes(t.pids)
 	if err != nil {
@@ -216,6 +219,7 @@ func (t *benchCounty) latencies(ctx context.Context, n int, notes bool) (l laten
 	mu.Lock()
 	defer mu.Unlock()
 	for k := range taken {
+		l.raised = append(l.raised, taken[k].Incident)
 		first, recorded := &l.first, &l.recorded
 		if notes && k%2 == 1 {
 			first, recorded = &l.firstNoted, &l.recordedNoted

@@ -235,12 +235,11 @@ func (b *bench) besideNATS(ctx context.Context) error {
 		rate.add(ourRate, theirs.rate)
 		cpu.add(ours.cpu.Seconds(), theirs.cpu.Seconds())
 	}
-	millis := func(s float64) string { return formatMillis(time.Duration(s * float64(time.Second))) }
 	perSecond := func(n float64) string { return fmt.Sprintf("%.0f/s", n) }
-	b.row("first sight at another station, p50", first.ours(millis), "NATS core "+first.theirs(millis), first.ratio(), "≤ 2x")
-	b.row("on the record there, p50", recorded.ours(millis), "JetStream "+recorded.theirs(millis), recorded.ratio(), "≤ 2x")
+	b.row("first sight at another station, p50", first.ours(formatSeconds), "NATS core "+first.theirs(formatSeconds), first.ratio(), "≤ 2x")
+	b.row("on the record there, p50", recorded.ours(formatSeconds), "JetStream "+recorded.theirs(formatSeconds), recorded.ratio(), "≤ 2x")
 	b.row(fmt.Sprintf("on the record, %d in flight", benchInFlight), rate.ours(perSecond), "JetStream "+rate.theirs(perSecond), rate.ratio(), "≥ 0.5x")
-	b.row("processor time of one, all three stations", cpu.ours(millis), "JetStream "+cpu.theirs(millis), cpu.ratio(), "≤ 2 ms")
+	b.row("processor time of one, all three stations", cpu.ours(formatSeconds), "JetStream "+cpu.theirs(formatSeconds), cpu.ratio(), "≤ 2 ms")
 	b.notes = append(b.notes, fmt.Sprintf("NATS: three servers, streams of three replicas that sync each write. Median of each figure; each round (%d) measured both in turn.", rounds))
 	return nil
 }

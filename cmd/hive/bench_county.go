@@ -1,0 +1,164 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"sync"
+	"syscall"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/node"
+	"hivemesh/node/web"
+)
+
+// benchCounty is a county of three running stations.
+type benchCounty struct {
+	ids  []alerts.StationID
+	urls []string
+	pids []int
+
+	launched time.Time
+	start    time.Duration // from then until all stations answered
+}
+
+// withCounty starts a new county, runs f with it and stops it.
+func (b *bench) withCounty(ctx context.Context, f func(context.Context, *benchCounty) error) error {
+	cfgs, err := b.newCounty()
+	if err != nil {
+		return err
+	}
+	return b.runCounty(ctx, cfgs, f)
+}
+
+// newCounty makes the directories of a county's stations.
+func (b *bench) newCounty() ([]node.Config, error) {
+	port, err := freeBenchPort()
+	if err != nil {
+		return nil, err
+	}
+	b.counties++
+	cfgs, err := node.DemoCounty(filepath.Join(b.dir, strconv.Itoa(b.counties)), port)
+	if err != nil {
+		return nil, err
+	}
+	return cfgs[:benchStations], nil
+}
+
+// runCounty starts stations, runs f with them and stops them.
+func (b *bench) runCounty(ctx context.Context, cfgs []node.Config, f func(context.Context, *benchCounty) error) error {
+	self, err := os.Executable()
+	if err != nil {
+		return err
+	}
+	b.runs++
+	log, err := os.Create(filepath.Join(b.dir, fmt.Sprintf("stations-%d.log", b.runs)))
+	if err != nil {
+		return err
+	}
+	defer log.Close()
+	ctx, cancel := context.WithCancelCause(ctx)
+	var wg sync.WaitGroup
+	defer wg.Wait()
+	defer cancel(nil)
+	t := &benchCounty{launched: time.Now()}
+	for _, cfg := range cfgs {
+		id := filepath.Base(cfg.Dir)
+		args := []string{"serve", "--config", filepath.Join(cfg.Dir, node.ConfigFile)}
+		if b.profile != "" {
+			args = append(args, "--cpu-profile", filepath.Join(b.profile, fmt.Sprintf("%d-%s.pprof", b.runs, id)))
+		}
+		cmd := exec.CommandContext(ctx, self, args...)
+		cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // Ctrl-C reaches only the parent, which sends SIGTERM
+		cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
+		cmd.WaitDelay = childGrace
+		cmd.Stdout, cmd.Stderr = log, log
+		if err := cmd.Start(); err != nil {
+			return err
+		}
+		wg.Go(func() {
+			err := cmd.Wait()
+			if ctx.Err() == nil {
+				text, _ := os.ReadFile(log.Name())
+				cancel(fmt.Errorf("station %s ended (%s): %s", id, exitReason(err), strings.TrimSpace(string(text))))
+			}
+		})
+		t.ids = append(t.ids, alerts.StationID(id))
+		t.urls = append(t.urls, "http://"+cfg.HTTP)
+		t.pids = append(t.pids, cmd.Process.Pid)
+	}
+	err = t.waitReady(ctx)
+	if err == nil {
+		err = f(ctx, t)
+	}
+	if cause := context.Cause(ctx); cause != nil && !errors.Is(cause, context.Canceled) {
+		err = cmp.Or(cause, err)
+	}
+	return err
+}
+
+// waitReady waits until every station sees the others alive and knows the leader.
+func (t *benchCounty) waitReady(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, benchStartTimeout)
+	defer cancel()
+	if err := t.waitUntil(ctx, func(url string) bool { return get(ctx, url+"/healthz", &struct{}{}) == nil }); err != nil {
+		return err
+	}
+	t.start = time.Since(t.launched)
+	if err := t.waitUntil(ctx, func(url string) bool { return t.isReady(ctx, url) }); err != nil {
+		return err
+	}
+	return sleepUntil(ctx, time.Now().Add(2*time.Second)) // stations open their connections to each other meanwhile
+}
+
+// waitUntil asks each station until it says yes.
+func (t *benchCounty) waitUntil(ctx context.Context, yes func(url string) bool) error {
+	for _, url := range t.urls {
+		for !yes(url) {
+			if err := sleepUntil(ctx, time.Now().Add(benchPoll)); err != nil {
+				return fmt.Errorf("station at %s did not get ready: %w", url, err)
+			}
+		}
+	}
+	return nil
+}
+
+func (t *benchCounty) isReady(ctx context.Context, url string) bool {
+	var m web.MeshInfo
+	if get(ctx, url+"/v1/mesh", &m) != nil {
+		return false
+	}
+	alive := 0
+	for _, member := range m.Members {
+		if member.Alive {
+			alive++
+		}
+	}
+	return alive >= len(t.urls) && len(m.Cells) > 0 && m.Cells[0].Leader != ""
+}
+
+// freeBenchPort finds a first port with enough free ones after it for a county.
+func freeBenchPort() (int, error) {
+	span := (benchPortsEnd - benchPorts) / benchPortStep
+	first := os.Getpid() % span
+	for k := range span {
+		port := benchPorts + (first+k)%span*benchPortStep
+		free := true
+		for n := range benchStations {
+			addr := func(p int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(p)) }
+			free = free && checkPorts(node.Config{HTTP: addr(port + n), Mesh: addr(port + n + meshPortGap)}) == nil
+		}
+		if free {
+			return port, nil
+		}
+	}
+	return 0, fmt.Errorf("no free ports between %d and %d", benchPorts, benchPortsEnd)
+}
