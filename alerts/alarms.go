@@ -6,10 +6,13 @@ import "slices"
 // only on the incident and on what the device has heard, never on when an event arrived: a device that reconnects
 // gets the same answer.
 func (r *Rules) AlarmsFor(i *Incident, who Listener, h Heard) []Alarm {
+	return r.appendAlarms(make([]Alarm, 0, 1), i, &who, h) // inlined, so that the usual one alarm needs no allocation
+}
+
+func (r *Rules) appendAlarms(out []Alarm, i *Incident, who *Listener, h Heard) []Alarm {
 	if !who.Duty {
-		return nil
+		return out
 	}
-	var out []Alarm
 	if i.callsSupport(who.Roles) {
 		for k := range i.Support {
 			s := &i.Support[k]
@@ -33,24 +36,16 @@ func (i *Incident) callsSupport(roles []Role) bool {
 // waveFor returns the wave a device must sound for, or nil. heard is the highest wave it has heard. A "search
 // continues" comes first, then a call by name or skill, a repeat, or any wave after a rule released the person as
 // surplus. A device that has heard nothing gets the first wave that reaches it.
-func (r *Rules) waveFor(i *Incident, who Listener, heard int) *Wave {
+func (r *Rules) waveFor(i *Incident, who *Listener, heard int) *Wave {
 	if !i.AlarmOpen() || i.mutedFor(who) {
 		return nil
 	}
-	answered, releasedByRule := i.answeredAt(who.Person), i.Answers[who.Person].releasedByRule()
-	_, spare := i.ReleasedAsSurplus(who.Person)
 	for k := range slices.Backward(i.Waves) {
-		w := &i.Waves[k]
-		switch {
-		case w.Number <= heard || !r.reaches(i, w, who):
-		case w.Continues && i.calledSince(w, who.Person):
+		if w := &i.Waves[k]; w.Number > heard && i.insists(w, who.Person, heard) && r.reaches(i, w, who) {
 			return w
-		case !answered.IsZero() && !(releasedByRule && i.calledSince(w, who.Person)):
-		case len(w.To) > 0 || len(w.Skills) > 0 || w.Repeat && heard > 0 || spare:
-			return w // called by name or skill, repeated for lack of answers, or needed again after a release
 		}
 	}
-	if heard > 0 || !answered.IsZero() {
+	if heard > 0 || !i.Answers[who.Person].Event.IsZero() {
 		return nil
 	}
 	for k := range i.Waves {
@@ -61,18 +56,28 @@ func (r *Rules) waveFor(i *Incident, who Listener, heard int) *Wave {
 	return nil
 }
 
+// insists reports whether a wave sounds for a person whom it reaches, even if the device has heard an earlier one.
+func (i *Incident) insists(w *Wave, p PersonID, heard int) bool {
+	answer, spare := i.ReleasedAsSurplus(p)
+	switch {
+	case w.Continues && i.calledSince(w, p):
+		return true
+	case !answer.Event.IsZero() && !(answer.releasedByRule() && i.calledSince(w, p)):
+		return false
+	}
+	// Called by name or skill, repeated for lack of answers, or needed again after a release.
+	return len(w.To) > 0 || len(w.Skills) > 0 || w.Repeat && heard > 0 || spare
+}
+
 // mutedFor reports whether the device must stay silent: an alert raised under coercion makes no sound or light at the
 // raising station, nor for the person who raised it.
-func (i *Incident) mutedFor(who Listener) bool {
+func (i *Incident) mutedFor(who *Listener) bool {
 	return i.Raised.Silent && (who.Person == i.RaisedBy || who.Station == i.Station && hasAnyRole(who.Roles, kioskRoles))
 }
 
-// answeredAt returns the event of the person's latest answer, or zero.
-func (i *Incident) answeredAt(p PersonID) Hash { return i.Answers[p].Event }
-
 // reaches reports whether a wave is meant for the listener, by role and place. Dispatchers hear every alarm in the
 // county. The uncertainty of the incident's place widens the ring.
-func (r *Rules) reaches(i *Incident, w *Wave, who Listener) bool {
+func (r *Rules) reaches(i *Incident, w *Wave, who *Listener) bool {
 	if len(w.To) > 0 && !slices.Contains(w.To, who.Person) {
 		return false
 	}

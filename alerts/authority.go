@@ -144,9 +144,10 @@ func (r *Rules) ClassOf(who Subject, i *Incident) string {
 		return classFull
 	case r.own(who.Person, i), len(r.Departments(who, i)) > 0:
 		return classCard + ":" + string(who.Person)
-	case r.toldVillage(who, i) && i.spoke(who.Person):
-		return classCard + ":" + string(who.Person) // the thread marks their own words
 	case r.toldVillage(who, i):
+		if i.spoke(who.Person) {
+			return classCard + ":" + string(who.Person) // the thread marks their own words
+		}
 		return classVillage
 	case len(i.Waves) > 0 && hasAnyRole(who.Roles, dispatchRoles), i.callsSupport(who.Roles):
 		return classCard // outside their area or duties; without the card their device would not sound
@@ -159,9 +160,9 @@ func (r *Rules) ClassOf(who Subject, i *Incident) string {
 // full reports whether any of the roles sees the whole incident. Auxiliary police see alarms; other incidents only
 // when assigned. Admins maintain stations and do not need sealed incidents.
 func (r *Rules) full(roles []Role, i *Incident) bool {
-	c := r.Categories[i.Raised.Category]
-	return hasAnyRole(roles, fullRoles) || slices.Contains(roles, AuxiliaryPolice) && (len(c.Rings) > 0 || len(i.Waves) > 0) ||
-		slices.Contains(roles, Admin) && !c.Sealed
+	return hasAnyRole(roles, fullRoles) ||
+		slices.Contains(roles, AuxiliaryPolice) && (len(i.Waves) > 0 || len(r.Categories[i.Raised.Category].Rings) > 0) ||
+		slices.Contains(roles, Admin) && !r.Categories[i.Raised.Category].Sealed
 }
 
 // verdictsHiddenFrom reports whether the person handled the incident and some verdicts on it are not counted yet.

@@ -112,7 +112,7 @@ func (r *Rules) TestSheet(i *Incident, of []Listener, fresh []TestReceipt) []Tes
 			said, reached = true, true
 		}
 		row := TestRow{Person: who.Person, Home: who.Station, Reached: reached, Answered: said}
-		if row.Reached || slices.ContainsFunc(i.Waves, func(w Wave) bool { return r.reaches(i, &w, who) }) {
+		if row.Reached || slices.ContainsFunc(i.Waves, func(w Wave) bool { return r.reaches(i, &w, &who) }) {
 			out = append(out, row)
 		}
 	}

@@ -35,16 +35,16 @@ func (r DeliveryStatus) Rank() int {
 // OwedWave returns the first wave meant for the listener, or the latest "search continues", whatever the device has
 // heard; 0: none. It tells who should have been reached. Dispatchers are left out: they hear every alarm.
 func (r *Rules) OwedWave(i *Incident, who Listener) int {
-	if hasAnyRole(who.Roles, dispatchRoles) || i.mutedFor(who) {
+	if hasAnyRole(who.Roles, dispatchRoles) || i.mutedFor(&who) {
 		return 0
 	}
 	for _, w := range slices.Backward(i.Waves) {
-		if w.Continues && r.reaches(i, &w, who) {
+		if w.Continues && r.reaches(i, &w, &who) {
 			return w.Number // replaces all earlier waves
 		}
 	}
 	for k := range i.Waves {
-		if w := &i.Waves[k]; r.reaches(i, w, who) { // by ring or by name
+		if w := &i.Waves[k]; r.reaches(i, w, &who) { // by ring or by name
 			return w.Number
 		}
 	}

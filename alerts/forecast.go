@@ -93,5 +93,5 @@ func (r *Rules) WouldCall(category string, at Place, w Wave, who Listener) bool 
 	if hasAnyRole(who.Roles, dispatchRoles) || hasAnyRole(who.Roles, kioskRoles) || !who.Duty {
 		return false
 	}
-	return r.reaches(&Incident{Raised: Raised{Category: category, Place: at}}, &w, who)
+	return r.reaches(&Incident{Raised: Raised{Category: category, Place: at}}, &w, &who)
 }

@@ -69,11 +69,11 @@ func (i *Incident) CalledByName(who PersonID) int {
 
 // CalledAgainWave returns the latest wave that calls a person who had been released as surplus, or 0.
 func (r *Rules) CalledAgainWave(i *Incident, who Listener) int {
-	if _, spare := i.ReleasedAsSurplus(who.Person); !spare || i.mutedFor(who) {
+	if _, spare := i.ReleasedAsSurplus(who.Person); !spare || i.mutedFor(&who) {
 		return 0
 	}
 	for _, w := range slices.Backward(i.Waves) {
-		if i.calledSince(&w, who.Person) && r.reaches(i, &w, who) {
+		if i.calledSince(&w, who.Person) && r.reaches(i, &w, &who) {
 			return w.Number
 		}
 	}

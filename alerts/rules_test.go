@@ -308,10 +308,10 @@ func TestSupportSoundsAtPoliceAboveAlarms(t *testing.T) {
 	if len(got) != 2 || got[0].Support == nil || got[1].Wave != 1 {
 		t.Fatalf("dispatch gets %+v", got)
 	}
-	if got := s.rules.AlarmsFor(s.now(), at("officer", 0, Officer), Heard{Waves: map[IncidentID]int{inc: 1}}); got != nil {
+	if got := s.rules.AlarmsFor(s.now(), at("officer", 0, Officer), Heard{Waves: map[IncidentID]int{inc: 1}}); len(got) > 0 {
 		t.Errorf("who asked hears himself: %+v", got)
 	}
-	if got := s.rules.AlarmsFor(s.now(), at("other", 0, Officer), Heard{Waves: map[IncidentID]int{inc: 1}, Support: map[Hash]bool{call.ID: true}}); got != nil {
+	if got := s.rules.AlarmsFor(s.now(), at("other", 0, Officer), Heard{Waves: map[IncidentID]int{inc: 1}, Support: map[Hash]bool{call.ID: true}}); len(got) > 0 {
 		t.Errorf("heard, and again: %+v", got)
 	}
 	if got := s.hears(s.now(), at("vol", 100, Volunteer), 0); !cmp.Equal(got, []int{1}) {

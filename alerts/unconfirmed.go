@@ -73,8 +73,11 @@ func (i *Incident) heldBack(w *Wave, roles []Role) bool {
 // checkingRing is how far those who can go and look hear a resident's report at once, in metres: the first ring of many
 // categories calls neighbours only, and those wait. 0: no further than others.
 func (r *Rules) checkingRing(i *Incident, roles []Role) float64 {
+	if !i.Raised.Unconfirmed || !hasAnyRole(roles, firstRoles) {
+		return 0
+	}
 	rings := r.Categories[i.Raised.Category].Rings
-	if !i.Raised.Unconfirmed || len(rings) == 0 || !hasAnyRole(roles, firstRoles) {
+	if len(rings) == 0 {
 		return 0
 	}
 	return rings[min(automaticRings, len(rings))-1]

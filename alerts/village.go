@@ -51,7 +51,7 @@ func (i *Incident) sentToVillage() bool {
 // toldVillage reports whether who is one of those in the incident's village who settle it: it was raised at their own
 // station, lies in a grid of theirs, or its reporter chose them.
 func (r *Rules) toldVillage(who Subject, i *Incident) bool {
-	return hasAnyRole(who.Roles, r.Categories[i.Raised.Category].Villagers()) && r.villageKnows(i) &&
+	return r.villageKnows(i) && hasAnyRole(who.Roles, r.Categories[i.Raised.Category].Villagers()) &&
 		(who.Home != "" && who.Home == i.Station || who.Owns(i.Raised.Place) || who.Person != "" && who.Person == r.chosen(i))
 }
 

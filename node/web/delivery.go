@@ -71,19 +71,22 @@ func (h *hub) sendDeliveryLocked(in alerts.IncidentID, r DeliveryStatus) {
 	}
 }
 
-// recordDeliveryLocked notes how far a wave got with the socket's person. reportReceipts passes it on.
-func (h *hub) recordDeliveryLocked(s *socket, in alerts.IncidentID, wave int, m mark) {
-	if wave < 1 {
+// deliveriesAtOnce is how many updates are passed on in one call: few enough to stay in the processor's cache.
+const deliveriesAtOnce = 256
+
+// reportDeliveries tells the station how far a wave has got with each person.
+func (h *hub) reportDeliveries(t tally) {
+	if t.key.wave < 1 {
 		return // calls for support are only counted
 	}
-	if h.deliveries == nil {
-		h.deliveries = map[alerts.IncidentID][]DeliveryUpdate{}
+	rows := make([]DeliveryUpdate, 0, min(len(t.unreported), deliveriesAtOnce))
+	for some := range slices.Chunk(t.unreported, deliveriesAtOnce) {
+		rows = rows[:0]
+		for _, d := range some {
+			rows = append(rows, DeliveryUpdate{Person: d.of.person, Wave: t.key.wave, Rung: d.m.rung(), At: t.since})
+		}
+		h.station.ReportDelivery(t.key.incident, rows)
 	}
-	list := h.deliveries[in]
-	if len(list) == cap(list) && len(list) > headStart {
-		list = slices.Grow(list, len(h.fanOut.order)) // a wave for ten thousand adds one for each
-	}
-	h.deliveries[in] = append(list, DeliveryUpdate{Person: s.who.Person, Wave: wave, Rung: m.rung(), At: time.Now()})
 }
 
 type deliveryOutput struct {

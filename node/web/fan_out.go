@@ -9,8 +9,9 @@ import (
 
 // fanOut is scratch memory, reused by every fan-out.
 type fanOut struct {
-	incidents []*alerts.Incident // changed incidents whose alarms may start or end
+	incidents []*encoded // changed incidents whose alarms may start or end
 	order     []nearSocket
+	tails     tails
 	items     []item
 	ready     [2][]*socket // sockets with queued frames, by queue of the writers
 	frames    map[string]int
@@ -20,7 +21,6 @@ type fanOut struct {
 type batch struct {
 	changes []Change
 	early   []*alerts.Incident // their changes are still waiting: only alarms and stand-downs are sent
-	calling []*alerts.Incident // those of both with a new wave or call for support
 	began   time.Time
 }
 
@@ -57,23 +57,28 @@ func (h *hub) fanOutLocked(b *batch) (sent bool) {
 		return true
 	}
 	sp := &h.fanOut
-	sp.incidents = slices.Clone(b.early)
+	for _, i := range b.early {
+		sp.incidents = append(sp.incidents, h.encodedLocked(i))
+	}
 	for _, c := range b.changes {
-		sp.incidents = append(sp.incidents, c.Incident)
+		sp.incidents = append(sp.incidents, h.encodedLocked(c.Incident))
 	}
-	called := len(b.calling)
-	for _, i := range sp.incidents {
-		if was := h.openIncidents[i.ID]; !i.Status.Closed() && callsOf(i) > callsOf(was) {
-			b.calling = append(b.calling, i)
+	var calling []*encoded // those with a new wave or call for support
+	for _, e := range sp.incidents {
+		if i := e.view; !i.Status.Closed() && callsOf(i) > callsOf(h.openIncidents[i.ID]) {
+			calling = append(calling, e)
 		}
-		h.trackLocked(i)
-		h.makers.addPending(i)
+		h.trackLocked(e.view)
+		h.makers.addPending(e.view)
 	}
-	h.soundNearestLocked(b.calling[called:])
+	h.soundNearestLocked(calling)
+	h.orderLocked(calling)
 	sent = h.sendToAllLocked(b)
 	h.flushLocked()
 	h.metrics.delivered(sp.frames)
-	sp.incidents, sp.order = nil, reset(sp.order)
+	if sp.incidents = reset(sp.incidents); sent {
+		sp.order = reset(sp.order)
+	}
 	return sent
 }
 
@@ -88,27 +93,29 @@ func callsOf(i *alerts.Incident) int {
 // sendToAllLocked queues a batch for each socket; false: it gave way.
 func (h *hub) sendToAllLocked(b *batch) bool {
 	sp := &h.fanOut
-	tails := make([]string, len(b.changes))
-	for n, c := range b.changes {
-		tails[n] = cursorTail(c.Cursor)
-	}
-	for n, to := range h.orderLocked(b.calling) {
+	updates := h.updatesLocked(b.changes)
+	for n, to := range sp.order {
 		if n%flushEvery == 0 && len(h.sockets) > flushEvery {
 			if h.flushLocked(); len(sp.incidents) < giveWayBelow && time.Since(b.began) < giveWayFor && h.inbox.hasIncidents() {
 				return false
 			}
 		}
 		items := h.appendAlarmsLocked(to.s, sp.incidents, sp.items[:0])
-		h.enqueueLocked(to.s, h.appendUpdatesLocked(to.s, b.changes, tails, items))
+		h.enqueueLocked(to.s, h.appendUpdatesLocked(to.s, updates, items))
 	}
 	return true
 }
 
 // appendAlarmsLocked adds the alarms of incidents that s has not sounded yet.
-func (h *hub) appendAlarmsLocked(s *socket, list []*alerts.Incident, items []item) []item {
-	for _, i := range list {
-		for _, a := range h.unheardAlarmsLocked(s, i) {
-			items = h.appendAlarmLocked(s, a, items)
+func (h *hub) appendAlarmsLocked(s *socket, list []*encoded, items []item) []item {
+	rules, who := h.station.Rules(), s.listener()
+	for _, e := range list {
+		if hasEnded(e.view) {
+			continue
+		}
+		delete(s.standDownSent, e.view.ID)
+		for _, a := range rules.AlarmsFor(e.view, who, s.heard) {
+			items = h.appendAlarmLocked(s, e, a, items)
 		}
 	}
 	return items
@@ -156,40 +163,44 @@ func reset[T any](s []T) []T {
 	return s[:0]
 }
 
-// unheardAlarmsLocked lists the alarms of i that s still has to sound.
-func (h *hub) unheardAlarmsLocked(s *socket, i *alerts.Incident) []alerts.Alarm {
-	if i.Ended != nil || i.Status.Closed() {
-		return nil
-	}
-	delete(s.standDownSent, i.ID)
-	if list := h.station.Rules().AlarmsFor(i, s.listener(), s.heard); len(list) > 0 && h.isNewestLocked(s) {
-		return list
-	}
-	return nil
-}
+// hasEnded reports whether the alarm of i, if it had one, is over.
+func hasEnded(i *alerts.Incident) bool { return i.Ended != nil || i.Status.Closed() }
 
 // appendAlarmLocked adds the frame of an alarm, and marks it as heard by s.
-func (h *hub) appendAlarmLocked(s *socket, a alerts.Alarm, items []item) []item {
-	i := a.Incident
-	e := h.encodedLocked(i)
+func (h *hub) appendAlarmLocked(s *socket, e *encoded, a alerts.Alarm, items []item) []item {
 	f := h.alarmFrameLocked(s.who, e.classOf(h.station.Rules(), s.who), e, a)
 	if f == nil {
 		return items
 	}
-	s.markHeard(i.ID, a.Wave, a.Support)
-	h.countReceiptLocked(s, i.ID, a.Wave, markSent)
-	return append(items, item{f, alarmTail(s.lastPlace(), a.Place())})
+	s.markHeard(e.view.ID, a.Wave, a.Support)
+	h.countLocked(h.tallyLocked(e.view.ID, a.Wave), s, markSent, e.view.RaisedBy)
+	return append(items, item{f, h.fanOut.tails.ofAlarm(s.lastPlace(), a.Place())})
+}
+
+// newState is the new state of an incident, with what is the same for all sockets.
+type newState struct {
+	*encoded
+	cursor Cursor
+	tail   string // of the cursor
+}
+
+func (h *hub) updatesLocked(changes []Change) []newState {
+	list := make([]newState, len(changes))
+	for n, c := range changes {
+		list[n] = newState{h.encodedLocked(c.Incident), c.Cursor, cursorTail(c.Cursor)}
+	}
+	return list
 }
 
 // appendUpdatesLocked adds stand-downs and the new state of incidents.
-func (h *hub) appendUpdatesLocked(s *socket, changes []Change, tails []string, items []item) []item {
-	for _, i := range h.fanOut.incidents {
-		items = h.appendEndLocked(s, i, items)
+func (h *hub) appendUpdatesLocked(s *socket, updates []newState, items []item) []item {
+	for _, e := range h.fanOut.incidents {
+		items = h.appendEndLocked(s, e.view, items)
 	}
-	items, caught := h.appendCaughtUpLocked(s, changes, items)
-	for n, c := range changes {
-		if !slices.Contains(caught, c.Incident.Cell) {
-			items = h.appendIncidentLocked(s, c, tails[n], items)
+	items, caught := h.appendCaughtUpLocked(s, updates, items)
+	for _, u := range updates {
+		if !slices.Contains(caught, u.view.Cell) {
+			items = h.appendIncidentLocked(s, u, items)
 		}
 	}
 	return items
@@ -198,13 +209,13 @@ func (h *hub) appendUpdatesLocked(s *socket, changes []Change, tails []string, i
 // appendCaughtUpLocked adds what the client missed in cells whose records were behind the client's cursor and have now
 // caught up. It includes the changes of these cells in their latest state; sending them as well could show an incident
 // in an earlier state.
-func (h *hub) appendCaughtUpLocked(s *socket, changes []Change, items []item) (_ []item, cells []alerts.CellID) {
+func (h *hub) appendCaughtUpLocked(s *socket, updates []newState, items []item) (_ []item, cells []alerts.CellID) {
 	if len(s.stationBehind) == 0 || s.pendingHistory != nil {
 		return items, nil
 	}
-	for _, c := range changes {
-		cell := c.Incident.Cell
-		if known, late := s.isBehind(cell, c.Cursor); late && !c.Cursor.Before(known.Furthest()) {
+	for _, u := range updates {
+		cell := u.view.Cell
+		if known, late := s.isBehind(cell, u.cursor); late && !u.cursor.Before(known.Furthest()) {
 			delete(s.stationBehind, cell)
 			items, cells = append(items, h.missedSinceLocked(s, cell, known)...), append(cells, cell)
 		}
@@ -213,27 +224,26 @@ func (h *hub) appendCaughtUpLocked(s *socket, changes []Change, items []item) (_
 }
 
 // appendIncidentLocked adds the new state of an incident, if s may see it.
-func (h *hub) appendIncidentLocked(s *socket, c Change, tail string, items []item) []item {
-	i := c.Incident
+func (h *hub) appendIncidentLocked(s *socket, u newState, items []item) []item {
+	i := u.view
 	if s.pendingHistory != nil || i.SilentAt(s.who.Subject) {
 		return items // the pending history will include this change
 	}
-	e := h.encodedLocked(i)
-	class := e.classOf(h.station.Rules(), s.who)
+	class := u.classOf(h.station.Rules(), s.who)
 	if class == "" {
 		return items
 	}
-	if _, late := s.isBehind(i.Cell, c.Cursor); late || h.clientAheadLocked(s, i) {
+	if _, late := s.isBehind(i.Cell, u.cursor); late || h.clientAheadLocked(s, i) {
 		return items
 	}
-	if f := h.incidentFrameLocked(s.who, class, e); f != nil {
-		items = append(items, item{f, h.actionsTailLocked(s.who, class, e) + tail})
+	if f := h.incidentFrameLocked(s.who, class, u.encoded); f != nil {
+		items = append(items, item{f, h.actionsTailLocked(s.who, class, u.encoded) + u.tail})
 	}
 	return items
 }
 
-// isNewestLocked: of several sockets of one device only the newest sounds alarms, so that the device sounds once.
-func (h *hub) isNewestLocked(s *socket) bool {
+// isNewest: of several sockets of one device only the newest sounds alarms, so that the device sounds once.
+func (s *socket) isNewest() bool {
 	list := s.device.sockets
 	return len(list) > 0 && list[len(list)-1] == s
 }
@@ -245,8 +255,9 @@ func (s *socket) lastPlace() *alerts.Point {
 	return s.home
 }
 
+// listener is who hears alarms on this socket: nobody, if the device has a newer one.
 func (s *socket) listener() alerts.Listener {
-	return alerts.Listener{Subject: s.who.Subject, Skills: s.who.skills, At: s.lastPlace(), Duty: s.duty}
+	return alerts.Listener{Subject: s.who.Subject, Skills: s.who.skills, At: s.lastPlace(), Duty: s.duty && s.isNewest()}
 }
 
 // markHeard notes that the device sounds for a wave or call for support.
@@ -271,9 +282,7 @@ func (h *hub) offerAlarmsLocked(s *socket) {
 		if i.Ended != nil {
 			items = h.appendStandDownLocked(s, i, items)
 		}
-		for _, a := range h.unheardAlarmsLocked(s, i) {
-			items = h.appendAlarmLocked(s, a, items)
-		}
+		items = h.appendAlarmsLocked(s, []*encoded{h.encodedLocked(i)}, items)
 	}
 	h.sendAllLocked(s, items)
 }

@@ -35,6 +35,19 @@ func TestANewAlarmIsShownOnceWhenItsRecordIsQuick(t *testing.T) {
 	})
 }
 
+// An alert is answered while the hub is busy. Its maker is told afterwards how it is kept.
+func TestAnAnswerDoesNotWaitForTheHub(t *testing.T) {
+	inTown(t, func(t *testing.T, v *town) {
+		screen, kiosk, h := v.connect("xinzhuang", "kiosk", "k1"), v.signIn("xinzhuang", "kiosk"), v.ports["xinzhuang"].server.hub
+		h.mu.Lock()
+		taken := v.raise("xinzhuang", kiosk, abduction)
+		h.mu.Unlock()
+		if f := screen.last(t, "kept"); f["event"] != taken.Event.String() || f["here"] != true {
+			t.Errorf("kept %v", f)
+		}
+	})
+}
+
 // gathering connects more volunteers than have a head start, the k-th of them k metres north of the place, and in no order.
 func (v *town) gathering() []*phone {
 	list := make([]*phone, 2*headStart+1)

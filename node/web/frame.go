@@ -213,8 +213,11 @@ func encode(v any) []byte {
 	return b
 }
 
-// alarmTail is the end of an alarm frame for somebody at p; nil: position unknown.
-func alarmTail(p *alerts.Point, to *alerts.Point) string {
+// tails makes the ends of alarm frames, many in one allocation.
+type tails struct{ made strings.Builder }
+
+// ofAlarm is the end of an alarm frame for somebody at p; nil: position unknown.
+func (t *tails) ofAlarm(p *alerts.Point, to *alerts.Point) string {
 	if p == nil || to == nil {
 		return "}"
 	}
@@ -223,7 +226,13 @@ func alarmTail(p *alerts.Point, to *alerts.Point) string {
 	out = strconv.AppendInt(out, int64(p.Distance(*to)+0.5), 10)
 	out = append(out, `,"bearing":`...)
 	out = strconv.AppendInt(out, int64(p.Bearing(*to)+0.5)%360, 10)
-	return string(append(out, '}'))
+	out = append(out, '}')
+	if t.made.Len()+len(out) > t.made.Cap() {
+		t.made.Reset()
+		t.made.Grow(64 * len(b))
+	}
+	t.made.Write(out)
+	return t.made.String()[t.made.Len()-len(out):]
 }
 
 // cursorTail is the end of an incident frame. A cursor needs no escaping.

@@ -381,7 +381,7 @@ func (h *hub) sendMissedEndsLocked(s *socket) {
 		switch {
 		case !ok, i.Migrated != nil: // it moved to a cell that this station does not follow
 			unknown = append(unknown, id)
-		case i.Ended != nil || i.Status.Closed():
+		case hasEnded(i):
 			items = h.appendStandDownLocked(s, i, items)
 		}
 	}

@@ -63,8 +63,7 @@ type hub struct {
 	openIncidents  map[alerts.IncidentID]*alerts.Incident // latest view of every open incident
 	frames         map[alerts.IncidentID]*encoded
 	tallies        map[waveKey]*tally
-	changedTallies []*tally                               // since the last report
-	deliveries     map[alerts.IncidentID][]DeliveryUpdate // delivery updates since the last report
+	changedTallies []*tally // since the last report
 	makers         eventMakers
 	waiters        map[alerts.Hash][]chan outcome
 	fanOut         fanOut
@@ -83,6 +82,7 @@ type deviceKey struct {
 
 // device counts receipts for one person on one device.
 type device struct {
+	person  alerts.PersonID
 	sockets []*socket // oldest first
 	number  int       // small, and that of no other device: a tally has one byte for each
 }
@@ -211,6 +211,8 @@ func (h *hub) handleChangeLocked(c Change) {
 	switch {
 	case c.Refused != nil:
 		h.sendRefusedLocked(c.Refused)
+	case c.maker != nil:
+		h.trackEventLocked(c)
 	case !c.Event.IsZero():
 		h.sendKeptLocked(c.Event, c.Kept)
 	case c.ReceiptsOf != "":

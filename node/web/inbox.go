@@ -94,6 +94,8 @@ func (b *inbox) put(c Change) {
 		}
 	case c.Refused != nil:
 		b.others.put("r"+string(c.Refused.Event[:]), c)
+	case c.maker != nil:
+		b.others.put("m"+string(c.Event[:]), c)
 	case !c.Event.IsZero():
 		b.others.put("k"+string(c.Event[:]), c)
 	case c.ReceiptsOf != "":

@@ -47,16 +47,25 @@ func (o *eventMakers) addPending(i *alerts.Incident) {
 	}
 }
 
-// trackEvent remembers who added an event at this station, and sends the first kept frame.
+// trackEvent remembers who added an event at this station, and sends the first kept frame. It does not wait for a busy hub:
+// a fan-out to a crowd, or of all that a station has missed, takes longer than the answer to an alert may.
 func (h *hub) trackEvent(t Submitted, p alerts.PersonID) {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	h.makers.add(t.Event, t.Incident, p)
-	k := t.Kept
-	if now, ok := h.station.Kept(t.Event); ok {
-		k = now
+	c := Change{Event: t.Event, Kept: t.Kept, maker: &eventMaker{person: p, incident: t.Incident}}
+	if !h.mu.TryLock() {
+		h.inbox.put(c)
+		h.inbox.signal()
+		return
 	}
-	h.sendKeptLocked(t.Event, k)
+	defer h.mu.Unlock()
+	h.trackEventLocked(c)
+}
+
+func (h *hub) trackEventLocked(c Change) {
+	h.makers.add(c.Event, c.maker.incident, c.maker.person)
+	if now, ok := h.station.Kept(c.Event); ok {
+		c.Kept = now
+	}
+	h.sendKeptLocked(c.Event, c.Kept)
 }
 
 // sendKeptLocked tells an event's maker how it is stored now.

@@ -26,12 +26,13 @@ func nearestFirst(a, b nearSocket) int { return cmp.Compare(a.metres, b.metres) 
 
 // soundNearestLocked writes the alarms of incidents that have begun to call to the people nearest to them, on this
 // goroutine, without waking another one first.
-func (h *hub) soundNearestLocked(calling []*alerts.Incident) {
+func (h *hub) soundNearestLocked(calling []*encoded) {
 	var sounding []nearSocket
+	rules := h.station.Rules()
 	for _, s := range h.socketsNearLocked(calling) {
 		near, sounds := nearSocket{s, math.MaxFloat64}, false
-		for _, i := range calling {
-			for _, a := range h.unheardAlarmsLocked(s, i) {
+		for _, e := range calling {
+			for _, a := range rules.AlarmsFor(e.view, s.listener(), s.heard) {
 				near.metres, sounds = min(near.metres, a.Distance(s.who.Subject, s.lastPlace())), true
 			}
 		}
@@ -47,7 +48,7 @@ func (h *hub) soundNearestLocked(calling []*alerts.Incident) {
 }
 
 // socketsNearLocked returns at most nearSockets sockets, each once: all there are, or the nearest to the first incidents.
-func (h *hub) socketsNearLocked(list []*alerts.Incident) []*socket {
+func (h *hub) socketsNearLocked(list []*encoded) []*socket {
 	if len(list) == 0 {
 		return nil
 	}
@@ -56,8 +57,8 @@ func (h *hub) socketsNearLocked(list []*alerts.Incident) []*socket {
 	}
 	var near []*socket
 	list = list[:min(len(list), nearSockets/headStart)]
-	for _, i := range list {
-		if at := i.Raised.Place.Point; at != nil {
+	for _, e := range list {
+		if at := e.view.Raised.Place.Point; at != nil {
 			near = append(near, h.places.nearest(*at, nearSockets/len(list))...)
 		}
 	}
@@ -65,16 +66,21 @@ func (h *hub) socketsNearLocked(list []*alerts.Incident) []*socket {
 	return slices.Compact(near)
 }
 
-// orderLocked returns all sockets, the nearest to any of the incidents first.
-func (h *hub) orderLocked(calling []*alerts.Incident) []nearSocket {
+// orderLocked puts all sockets into fanOut.order, the nearest to any of the incidents first. After a fan-out that gave way,
+// its incidents count as well.
+func (h *hub) orderLocked(calling []*encoded) {
 	sp := &h.fanOut
-	for _, s := range h.sockets {
-		near := nearSocket{s, math.MaxFloat64}
-		for _, i := range calling {
-			near.metres = min(near.metres, alerts.Alarm{Incident: i}.Distance(s.who.Subject, s.lastPlace()))
+	for _, s := range h.sockets[len(sp.order):] {
+		sp.order = append(sp.order, nearSocket{s, math.MaxFloat64})
+	}
+	if len(calling) == 0 {
+		return
+	}
+	for k := range sp.order {
+		near := &sp.order[k]
+		for _, e := range calling {
+			near.metres = min(near.metres, alerts.Alarm{Incident: e.view}.Distance(near.s.who.Subject, near.s.lastPlace()))
 		}
-		sp.order = append(sp.order, near)
 	}
 	slices.SortFunc(sp.order, nearestFirst)
-	return sp.order
 }

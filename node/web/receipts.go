@@ -30,29 +30,31 @@ func (h *hub) receipt(s *socket, f ReceiptFrame) (string, error) {
 	for _, other := range s.device.sockets { // all pages on the device
 		other.markHeard(f.Incident, wave, support)
 	}
-	h.countReceiptLocked(s, f.Incident, wave, mark)
+	var reporter alerts.PersonID
+	if i, known := h.station.Incident(f.Incident); known {
+		reporter = i.RaisedBy
+	}
+	h.countLocked(h.tallyLocked(f.Incident, wave), s, mark, reporter)
 	return "", nil
 }
 
-// countReceiptLocked counts what happened to a wave on the socket's device.
-func (h *hub) countReceiptLocked(s *socket, in alerts.IncidentID, wave int, m mark) {
-	i, known := h.openIncidents[in]
-	if !known {
-		i, known = h.station.Incident(in)
-	}
-	own := known && i.RaisedBy == s.who.Person // the reporter's own device does not show that anybody else was reached
-	t := h.tallyLocked(in, wave)
+// countLocked counts what happened to a wave on the socket's device.
+func (h *hub) countLocked(t *tally, s *socket, m mark, reporter alerts.PersonID) {
+	own := s.who.Person == reporter // the reporter's own device does not show that anybody else was reached
 	if !t.add(s.device, m, own) {
 		return
 	}
-	if !own && !t.changed {
-		t.changed, h.changedTallies = true, append(h.changedTallies, t)
+	if len(t.unreported) == 0 {
+		t.since, h.changedTallies = time.Now(), append(h.changedTallies, t)
+		select {
+		case h.receiptsDue <- struct{}{}:
+		default:
+		}
 	}
-	h.recordDeliveryLocked(s, in, wave, m)
-	select {
-	case h.receiptsDue <- struct{}{}:
-	default:
+	if len(t.unreported) == cap(t.unreported) && len(t.unreported) > headStart {
+		t.unreported = slices.Grow(t.unreported, len(h.fanOut.order)) // a wave for ten thousand adds one for each
 	}
+	t.unreported = append(t.unreported, deviceMark{s.device, m})
 }
 
 // mark is the set of states of one wave on one device.
@@ -70,8 +72,17 @@ type tally struct {
 	key     waveKey
 	marks   []mark // by device.number
 	n       Counts
-	changed bool // it is in hub.changedTallies
 	endedAt time.Time
+
+	unreported []deviceMark // if there are any, the tally is in hub.changedTallies
+	since      time.Time    // when the first of them was counted
+	reported   Counts
+}
+
+// deviceMark is a state that a wave reached on a device.
+type deviceMark struct {
+	of *device
+	m  mark
 }
 
 func (h *hub) tallyLocked(in alerts.IncidentID, wave int) *tally {
@@ -116,28 +127,22 @@ func (t *tally) add(of *device, m mark, own bool) bool {
 	return true
 }
 
-// reportReceipts passes changed counts on to the station.
+// reportReceipts passes on to the station whom waves have reached, and the counts that changed.
 func (h *hub) reportReceipts() {
-	type news struct {
-		key waveKey
-		n   Counts
-	}
-	var list []news
 	h.mu.Lock()
-	for _, t := range h.changedTallies {
-		t.changed = false
-		list = append(list, news{t.key, t.n})
+	changed := make([]tally, len(h.changedTallies))
+	for n, t := range h.changedTallies {
+		changed[n] = *t
+		t.unreported, t.reported = nil, t.n
 	}
 	h.changedTallies = reset(h.changedTallies)
-	called := h.deliveries
-	h.deliveries = nil
 	h.mu.Unlock()
-	for _, in := range sortedKeys(called) {
-		h.station.ReportDelivery(in, called[in])
-	}
-	slices.SortFunc(list, func(a, b news) int { return a.key.compare(b.key) })
-	for _, n := range list {
-		h.station.ReportReceipts(n.key.incident, n.key.wave, n.n)
+	slices.SortFunc(changed, func(a, b tally) int { return a.key.compare(b.key) })
+	for _, t := range changed {
+		h.reportDeliveries(t)
+		if t.n != t.reported {
+			h.station.ReportReceipts(t.key.incident, t.key.wave, t.n)
+		}
 	}
 }
 
@@ -188,7 +193,7 @@ func (h *hub) deviceLocked(key deviceKey) *device {
 	if d := h.devices[key]; d != nil {
 		return d
 	}
-	d := &device{number: len(h.devices)}
+	d := &device{person: key.person, number: len(h.devices)}
 	if last := len(h.freeNumbers) - 1; last >= 0 {
 		d.number, h.freeNumbers = h.freeNumbers[last], h.freeNumbers[:last]
 	}

@@ -55,7 +55,7 @@ func isPendingEvent(i *alerts.Incident, event alerts.Hash) bool {
 
 // appendEndLocked adds the frame that ends the person's part in i, if any.
 func (h *hub) appendEndLocked(s *socket, i *alerts.Incident, items []item) []item {
-	if i.Ended != nil || i.Status.Closed() {
+	if hasEnded(i) {
 		return h.appendStandDownLocked(s, i, items)
 	}
 	return s.appendRelease(i, items)

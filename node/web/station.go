@@ -313,6 +313,7 @@ type Change struct {
 
 	Event alerts.Hash // an event whose Kept changed
 	Kept  Kept
+	maker *eventMaker // set by the hub itself: Event has just been made here
 
 	Refused *Refusal // an event made here was refused
 
