@@ -74,15 +74,16 @@ func (w *chaosRun) checkAnswerTime() (broken []history.Violation) {
 	return broken
 }
 
-// slowest returns the slowest answers with the faults active at that time.
-func (r *recorder) slowest(n int) (out []string) {
+// slowest returns the slowest answers, with the second of the run and the faults active at that time.
+func (r *recorder) slowest(n int, begun time.Time) (out []string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	list := slices.Clone(r.answers)
 	slices.SortFunc(list, func(a, b answer) int { return cmp.Compare(b.took, a.took) })
 	for _, a := range list[:min(n, len(list))] {
 		if a.took > answerBy {
-			out = append(out, fmt.Sprintf("%s after %v (silent %v) while: %s", a.station, a.took.Round(time.Millisecond), a.silent, cmp.Or(a.under, "nothing")))
+			out = append(out, fmt.Sprintf("at %.1f s %s after %v (silent %v) while: %s",
+				a.at.Sub(begun).Seconds(), a.station, a.took.Round(time.Millisecond), a.silent, cmp.Or(a.under, "nothing")))
 		}
 	}
 	return out
@@ -196,7 +197,7 @@ func (w *chaosRun) report(to io.Writer) error {
 	row("whole again after mending", sorted(slices.Clone(w.heals)).String())
 	row("frames between stations, read", fmt.Sprintf("%d, %.1f MB", frames, float64(size)/1e6))
 	row("most memory, files, goroutines", fmt.Sprintf("%.0f MB, %.0f, %.0f", most.memory/1e6, most.files, most.goroutines))
-	for _, s := range w.rec.slowest(5) {
+	for _, s := range w.rec.slowest(5, w.begun) {
 		row("slow answer", s)
 	}
 	for _, check := range slices.Sorted(maps.Keys(count)) {
