@@ -93,7 +93,7 @@ func callsOf(i *alerts.Incident) int {
 // sendToAllLocked queues a batch for each socket; false: it gave way.
 func (h *hub) sendToAllLocked(b *batch) bool {
 	sp := &h.fanOut
-	updates := h.updatesLocked(b.changes)
+	states := h.newStatesLocked(b.changes)
 	for n, to := range sp.order {
 		if n%flushEvery == 0 && len(h.sockets) > flushEvery {
 			if h.flushLocked(); len(sp.incidents) < giveWayBelow && time.Since(b.began) < giveWayFor && h.inbox.hasIncidents() {
@@ -101,7 +101,7 @@ func (h *hub) sendToAllLocked(b *batch) bool {
 			}
 		}
 		items := h.appendAlarmsLocked(to.s, sp.incidents, sp.items[:0])
-		h.enqueueLocked(to.s, h.appendUpdatesLocked(to.s, updates, items))
+		h.enqueueLocked(to.s, h.appendUpdatesLocked(to.s, states, items))
 	}
 	return true
 }
@@ -184,7 +184,7 @@ type newState struct {
 	tail   string // of the cursor
 }
 
-func (h *hub) updatesLocked(changes []Change) []newState {
+func (h *hub) newStatesLocked(changes []Change) []newState {
 	list := make([]newState, len(changes))
 	for n, c := range changes {
 		list[n] = newState{h.encodedLocked(c.Incident), c.Cursor, cursorTail(c.Cursor)}
@@ -193,12 +193,12 @@ func (h *hub) updatesLocked(changes []Change) []newState {
 }
 
 // appendUpdatesLocked adds stand-downs and the new state of incidents.
-func (h *hub) appendUpdatesLocked(s *socket, updates []newState, items []item) []item {
+func (h *hub) appendUpdatesLocked(s *socket, states []newState, items []item) []item {
 	for _, e := range h.fanOut.incidents {
 		items = h.appendEndLocked(s, e.view, items)
 	}
-	items, caught := h.appendCaughtUpLocked(s, updates, items)
-	for _, u := range updates {
+	items, caught := h.appendCaughtUpLocked(s, states, items)
+	for _, u := range states {
 		if !slices.Contains(caught, u.view.Cell) {
 			items = h.appendIncidentLocked(s, u, items)
 		}
@@ -209,11 +209,11 @@ func (h *hub) appendUpdatesLocked(s *socket, updates []newState, items []item) [
 // appendCaughtUpLocked adds what the client missed in cells whose records were behind the client's cursor and have now
 // caught up. It includes the changes of these cells in their latest state; sending them as well could show an incident
 // in an earlier state.
-func (h *hub) appendCaughtUpLocked(s *socket, updates []newState, items []item) (_ []item, cells []alerts.CellID) {
+func (h *hub) appendCaughtUpLocked(s *socket, states []newState, items []item) (_ []item, cells []alerts.CellID) {
 	if len(s.stationBehind) == 0 || s.pendingHistory != nil {
 		return items, nil
 	}
-	for _, u := range updates {
+	for _, u := range states {
 		cell := u.view.Cell
 		if known, late := s.isBehind(cell, u.cursor); late && !u.cursor.Before(known.Furthest()) {
 			delete(s.stationBehind, cell)

@@ -175,7 +175,7 @@ func TestWhoIsCaughtUpWithIsNotShownThePast(t *testing.T) {
 		defer h.mu.Unlock()
 		s := h.sockets[0]
 		s.stationBehind = map[alerts.CellID]Cursor{before.Cell: {Epoch: 1}}
-		items := h.appendUpdatesLocked(s, h.updatesLocked([]Change{{Incident: before, Cursor: incidentCursor(before)}}), nil)
+		items := h.appendUpdatesLocked(s, h.newStatesLocked([]Change{{Incident: before, Cursor: incidentCursor(before)}}), nil)
 		if len(items) != 1 || h.frames[in].view != now {
 			t.Errorf("%d frames, the last of what is on the record up to %v, want one up to %v", len(items), incidentCursor(h.frames[in].view), incidentCursor(now))
 		}

@@ -30,12 +30,19 @@ func (h *hub) receipt(s *socket, f ReceiptFrame) (string, error) {
 	for _, other := range s.device.sockets { // all pages on the device
 		other.markHeard(f.Incident, wave, support)
 	}
-	var reporter alerts.PersonID
-	if i, known := h.station.Incident(f.Incident); known {
-		reporter = i.RaisedBy
-	}
-	h.countLocked(h.tallyLocked(f.Incident, wave), s, mark, reporter)
+	h.countLocked(h.tallyLocked(f.Incident, wave), s, mark, h.reporterLocked(f.Incident))
 	return "", nil
+}
+
+// reporterLocked returns who raised an incident; nobody, if it is not known here.
+func (h *hub) reporterLocked(in alerts.IncidentID) alerts.PersonID {
+	if i := h.openIncidents[in]; i != nil {
+		return i.RaisedBy
+	}
+	if i, known := h.station.Incident(in); known {
+		return i.RaisedBy
+	}
+	return ""
 }
 
 // countLocked counts what happened to a wave on the socket's device.
