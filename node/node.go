@@ -210,6 +210,9 @@ func (n *Node) loadState() {
 	n.fillView()
 	n.attachments.sweep() // those that expired while this station was down
 	n.erasureOrdered()
+	if n.view.count() > manyIncidents {
+		keepLittleGarbage()
+	}
 	if n.history != nil { // last: it reads attachments, and can wait until alarms work
 		go n.history.Run()
 		n.onClose(n.history.Close)
@@ -264,9 +267,6 @@ func (n *Node) fillView() {
 	saved = nil
 	n.view.refresh()
 	n.view.sortByRecord()
-	if n.view.count() > manyIncidents {
-		keepLittleGarbage()
-	}
 }
 
 // manyIncidents is from how many incidents on a start leaves tens of megabytes of garbage. The collector alone would
