@@ -28,7 +28,7 @@ func (benchCmd) Help() string {
 const (
 	benchStations     = 3
 	benchTimeout      = 30 * time.Minute // for the whole command
-	benchStartTimeout = 2 * time.Minute  // for a county to have a leader that every station knows
+	benchStartTimeout = 2 * time.Minute  // for a station to answer, and again to know the others and a leader
 	benchPoll         = 50 * time.Millisecond
 	benchPorts        = 18000 // free ports are searched from here, below the system's ephemeral ones
 	benchPortsEnd     = 30000

@@ -26,8 +26,7 @@ type benchCounty struct {
 	urls []string
 	pids []int
 
-	launched time.Time
-	start    time.Duration // from then until all stations answered
+	start time.Duration // the longest that a station took from its launch until it answered
 }
 
 // withCounty starts a new county, runs f with it and stops it.
@@ -53,7 +52,8 @@ func (b *bench) newCounty() ([]node.Config, error) {
 	return cfgs[:benchStations], nil
 }
 
-// runCounty starts stations, runs f with them and stops them.
+// runCounty starts stations, runs f with them and stops them. They start in turn, so that each has the machine for its start, as
+// in a county.
 func (b *bench) runCounty(ctx context.Context, cfgs []node.Config, f func(context.Context, *benchCounty) error) error {
 	self, err := os.Executable()
 	if err != nil {
@@ -69,7 +69,7 @@ func (b *bench) runCounty(ctx context.Context, cfgs []node.Config, f func(contex
 	var wg sync.WaitGroup
 	defer wg.Wait()
 	defer cancel(nil)
-	t := &benchCounty{launched: time.Now()}
+	t := &benchCounty{}
 	for _, cfg := range cfgs {
 		id := filepath.Base(cfg.Dir)
 		args := []string{"serve", "--config", filepath.Join(cfg.Dir, node.ConfigFile)}
@@ -81,6 +81,7 @@ func (b *bench) runCounty(ctx context.Context, cfgs []node.Config, f func(contex
 		cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
 		cmd.WaitDelay = childGrace
 		cmd.Stdout, cmd.Stderr = log, log
+		launched := time.Now()
 		if err := cmd.Start(); err != nil {
 			return err
 		}
@@ -94,8 +95,14 @@ func (b *bench) runCounty(ctx context.Context, cfgs []node.Config, f func(contex
 		t.ids = append(t.ids, alerts.StationID(id))
 		t.urls = append(t.urls, "http://"+cfg.HTTP)
 		t.pids = append(t.pids, cmd.Process.Pid)
+		if err = waitForStation(ctx, "http://"+cfg.HTTP, isAlive); err != nil {
+			break
+		}
+		t.start = max(t.start, time.Since(launched))
 	}
-	err = t.waitReady(ctx)
+	if err == nil {
+		err = t.waitReady(ctx)
+	}
 	if err == nil {
 		err = f(ctx, t)
 	}
@@ -107,28 +114,28 @@ func (b *bench) runCounty(ctx context.Context, cfgs []node.Config, f func(contex
 
 // waitReady waits until every station sees the others alive and knows the leader.
 func (t *benchCounty) waitReady(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, benchStartTimeout)
-	defer cancel()
-	if err := t.waitUntil(ctx, func(url string) bool { return get(ctx, url+"/healthz", &struct{}{}) == nil }); err != nil {
-		return err
-	}
-	t.start = time.Since(t.launched)
-	if err := t.waitUntil(ctx, func(url string) bool { return t.isReady(ctx, url) }); err != nil {
-		return err
+	for _, url := range t.urls {
+		if err := waitForStation(ctx, url, t.isReady); err != nil {
+			return err
+		}
 	}
 	return sleepUntil(ctx, time.Now().Add(2*time.Second)) // stations open their connections to each other meanwhile
 }
 
-// waitUntil asks each station until it says yes.
-func (t *benchCounty) waitUntil(ctx context.Context, yes func(url string) bool) error {
-	for _, url := range t.urls {
-		for !yes(url) {
-			if err := sleepUntil(ctx, time.Now().Add(benchPoll)); err != nil {
-				return fmt.Errorf("station at %s did not get ready: %w", url, err)
-			}
+// waitForStation asks a station until it says yes.
+func waitForStation(ctx context.Context, url string, yes func(ctx context.Context, url string) bool) error {
+	ctx, cancel := context.WithTimeout(ctx, benchStartTimeout)
+	defer cancel()
+	for !yes(ctx, url) {
+		if err := sleepUntil(ctx, time.Now().Add(benchPoll)); err != nil {
+			return fmt.Errorf("station at %s did not get ready: %w", url, err)
 		}
 	}
 	return nil
+}
+
+func isAlive(ctx context.Context, url string) bool {
+	return get(ctx, url+"/healthz", &struct{}{}) == nil
 }
 
 func (t *benchCounty) isReady(ctx context.Context, url string) bool {

@@ -69,7 +69,7 @@ func (b *bench) fanOut(ctx context.Context, c *crowd, raise func(context.Context
 // with one write of all messages to each socket.
 func (b *bench) fanOutRaw(ctx context.Context, n, size int, coalesced bool) (f fanOutResult, err error) {
 	b.logf("%d sockets, the raw gorilla server …", n)
-	raw, err := startRaw(ctx, "")
+	raw, err := startRaw(ctx)
 	if err != nil {
 		return f, err
 	}

@@ -61,7 +61,7 @@ func (b *bench) growth(ctx context.Context) error {
 	}
 	of, megabytes := fmt.Sprintf("%d closed incidents: ", closed), func(n float64) string { return fmt.Sprintf("%.0f MB", n/1e6) }
 	b.row(of+"first sight, p99", p99.ours(formatSeconds), "none "+p99.theirs(formatSeconds), p99.ratio(), "≤ 1.5x")
-	b.row(of+"all three stations start at once", start.ours(formatSeconds), "none "+start.theirs(formatSeconds), start.ratio(), "≤ 3 s")
+	b.row(of+"the slowest start of a station", start.ours(formatSeconds), "none "+start.theirs(formatSeconds), start.ratio(), "≤ 3 s")
 	b.row(of+"memory of a station then", memory.ours(megabytes), "none "+memory.theirs(megabytes), memory.ratio(), "≤ 100 MB")
 	return nil
 }

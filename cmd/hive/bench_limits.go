@@ -24,7 +24,7 @@ func (b *bench) measureRawLimits(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	raw, err := startRaw(ctx, "")
+	raw, err := startRaw(ctx)
 	if err != nil {
 		return err
 	}
@@ -33,7 +33,7 @@ func (b *bench) measureRawLimits(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	relays, err := relayTimes(ctx, times)
+	relays, err := relayTimes(ctx, times, false)
 	if err != nil {
 		return fmt.Errorf("the bare relay: %w", err)
 	}

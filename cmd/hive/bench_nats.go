@@ -204,7 +204,7 @@ func (b *bench) besideNATS(ctx context.Context) error {
 	if b.quick {
 		n, rounds = alertRate, 1
 	}
-	var first, recorded, rate, cpu comparison
+	var first, least, recorded, rate, cpu comparison
 	for k := range rounds {
 		b.logf("beside NATS, round %d of %d …", k+1, rounds)
 		var ours latencies
@@ -230,6 +230,11 @@ func (b *bench) besideNATS(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
+		relayed, err := relayTimes(ctx, n, true)
+		if err != nil {
+			return fmt.Errorf("the signed relay: %w", err)
+		}
+		least.add(percentile(relayed, 50).Seconds(), percentile(theirs.core, 50).Seconds())
 		first.add(percentile(ours.first, 50).Seconds(), percentile(theirs.core, 50).Seconds())
 		recorded.add(percentile(ours.recorded, 50).Seconds(), percentile(theirs.stream, 50).Seconds())
 		rate.add(ourRate, theirs.rate)
@@ -237,6 +242,7 @@ func (b *bench) besideNATS(ctx context.Context) error {
 	}
 	perSecond := func(n float64) string { return fmt.Sprintf("%.0f/s", n) }
 	b.row("first sight at another station, p50", first.ours(formatSeconds), "NATS core "+first.theirs(formatSeconds), first.ratio(), "≤ 2x")
+	b.row("the least for that: a bare relay that signs and checks", least.ours(formatSeconds), "NATS core "+least.theirs(formatSeconds), least.ratio(), "")
 	b.row("on the record there, p50", recorded.ours(formatSeconds), "JetStream "+recorded.theirs(formatSeconds), recorded.ratio(), "≤ 2x")
 	b.row(fmt.Sprintf("on the record, %d in flight", benchInFlight), rate.ours(perSecond), "JetStream "+rate.theirs(perSecond), rate.ratio(), "≥ 0.5x")
 	b.row("processor time of one, all three stations", cpu.ours(formatSeconds), "JetStream "+cpu.theirs(formatSeconds), cpu.ratio(), "≤ 2 ms")

@@ -24,7 +24,8 @@ import (
 // benchRawCmd is the raw limit as a process of its own: an echo server, and a websocket server on gorilla alone.
 // It ends when its standard input does, so it never outlives the process that started it.
 type benchRawCmd struct {
-	To string `help:"Hand what POST /pass brings to the relay at this address." placeholder:"ADDR"`
+	To     string `help:"Hand what POST /pass brings to the relay at this address." placeholder:"ADDR"`
+	Signed bool   `help:"Sign what is handed on, and check what is handed in."`
 }
 
 const (
@@ -67,9 +68,9 @@ func (c benchRawCmd) Run(ctx context.Context, to console) error {
 		return err
 	}
 	defer relayListener.Close()
-	go r.serveRelay(relayListener)
+	go r.serveRelay(relayListener, c.Signed)
 	if c.To != "" {
-		on, err := dialRelay(c.To)
+		on, err := dialRelay(c.To, c.Signed)
 		if err != nil {
 			return err
 		}
@@ -169,13 +170,13 @@ type rawProcess struct {
 	echo, live, relay string
 }
 
-// startRaw starts a benchRawCmd; with to set it forwards requests to the relay at that address.
-func startRaw(ctx context.Context, to string) (*rawProcess, error) {
+// startRaw starts a benchRawCmd.
+func startRaw(ctx context.Context, flags ...string) (*rawProcess, error) {
 	self, err := os.Executable()
 	if err != nil {
 		return nil, err
 	}
-	cmd := exec.CommandContext(ctx, self, "bench-raw", "--to="+to)
+	cmd := exec.CommandContext(ctx, self, append([]string{"bench-raw"}, flags...)...)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	cmd.WaitDelay = childGrace
 	in, err := cmd.StdinPipe()

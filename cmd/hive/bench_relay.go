@@ -14,6 +14,7 @@ import (
 	"net"
 	"net/http"
 	"slices"
+	"strconv"
 	"sync"
 	"time"
 
@@ -21,7 +22,8 @@ import (
 )
 
 // The bare relay is the least that a program costs which takes a request in one process and passes it on in another:
-// HTTP in, a TLS connection between the two, a gorilla websocket out; no rules, signatures or disk.
+// HTTP in, a TLS connection between the two, a gorilla websocket out; no rules or disk. A signed one also signs each
+// message and checks the signature, as stations must.
 
 const (
 	// relaySize is about the size of an alert between stations, and of an alarm frame.
@@ -31,14 +33,19 @@ const (
 
 // relay takes requests and forwards their bodies to the other process.
 type relay struct {
+	signed bool
+
 	mu sync.Mutex
 	to net.Conn
 }
 
-func dialRelay(addr string) (*relay, error) {
+// relayKey signs what relays forward. It is the same in each process, and protects nothing.
+var relayKey = sync.OnceValue(func() ed25519.PrivateKey { return ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize)) })
+
+func dialRelay(addr string, signed bool) (*relay, error) {
 	// No identity to verify: the listener is a child process of the same benchmark, on loopback.
 	c, err := tls.Dial("tcp", addr, &tls.Config{MinVersion: tls.VersionTLS13, InsecureSkipVerify: true})
-	return &relay{to: c}, err
+	return &relay{to: c, signed: signed}, err
 }
 
 func (r *relay) forward(w http.ResponseWriter, req *http.Request) {
@@ -46,6 +53,9 @@ func (r *relay) forward(w http.ResponseWriter, req *http.Request) {
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)
 		return
+	}
+	if r.signed {
+		b = append(ed25519.Sign(relayKey(), b), b...)
 	}
 	r.mu.Lock()
 	_, err = r.to.Write(append(binary.BigEndian.AppendUint32(nil, uint32(len(b))), b...))
@@ -58,7 +68,8 @@ func (r *relay) forward(w http.ResponseWriter, req *http.Request) {
 }
 
 // serveRelay writes what relays forward to every socket, until l closes.
-func (r *rawServer) serveRelay(l net.Listener) {
+func (r *rawServer) serveRelay(l net.Listener, signed bool) {
+	key := ed25519.PublicKey(relayKey()[ed25519.SeedSize:])
 	for {
 		c, err := l.Accept()
 		if err != nil {
@@ -73,6 +84,9 @@ func (r *rawServer) serveRelay(l net.Listener) {
 				}
 				b := make([]byte, min(binary.BigEndian.Uint32(head), maxLogLine))
 				if _, err := io.ReadFull(in, b); err != nil {
+					return
+				}
+				if signed && (len(b) < ed25519.SignatureSize || !ed25519.Verify(key, b[ed25519.SignatureSize:], b[:ed25519.SignatureSize])) {
 					return
 				}
 				r.mu.Lock()
@@ -100,13 +114,14 @@ func listenRelay() (net.Listener, error) {
 }
 
 // relayTimes sends n messages through two raw processes at the rate of the alerts and times each.
-func relayTimes(ctx context.Context, n int) ([]time.Duration, error) {
-	out, err := startRaw(ctx, "")
+func relayTimes(ctx context.Context, n int, signed bool) ([]time.Duration, error) {
+	signing := "--signed=" + strconv.FormatBool(signed)
+	out, err := startRaw(ctx, signing)
 	if err != nil {
 		return nil, err
 	}
 	defer out.stop()
-	in, err := startRaw(ctx, out.relay)
+	in, err := startRaw(ctx, signing, "--to="+out.relay)
 	if err != nil {
 		return nil, err
 	}
