@@ -1,6 +1,9 @@
 # make alone lists the targets.
 
 STATICCHECK = honnef.co/go/tools/cmd/staticcheck@v0.8.2
+# Every target compiles as the packages are compiled, so that one build of the dependencies serves all. Without cgo: see relaxTimers.
+export CGO_ENABLED = 0
+export GOFLAGS := $(shell go env GOFLAGS) -trimpath
 # What git knows or would add: gofmt walks into node_modules otherwise.
 GO_FILES    = $(shell git ls-files -co --exclude-standard '*.go')
 
@@ -13,9 +16,8 @@ help: ## list the targets
 run: build ## build everything and run the demo county on this machine
 	bin/hive demo
 
-# Without cgo, like the packages: see relaxTimers.
 build: ui ## build bin/hive with its screens
-	CGO_ENABLED=0 go build -trimpath -buildvcs=auto -o bin/hive ./cmd/hive
+	go build -buildvcs=auto -o bin/hive ./cmd/hive
 
 ui: ui/node_modules/.package-lock.json ## build the screens into ui/dist/app
 	cd ui && npm run --silent build
@@ -68,9 +70,9 @@ package: ui ## .deb and .tar.gz for amd64 and arm64, into bin/packages
 	@rm -rf $(PACKAGES) && mkdir -p $(PACKAGES)
 	@for arch in $(ARCHS); do \
 		at=$(PACKAGES)/hive-$(VERSION)-linux-$$arch; mkdir -p $$at && \
-		CGO_ENABLED=0 GOARCH=$$arch go build -trimpath -buildvcs=auto -ldflags '-s -w' -o $$at/hive ./cmd/hive && \
+		GOARCH=$$arch go build -buildvcs=auto -ldflags '-s -w' -o $$at/hive ./cmd/hive && \
 		cp configs/station.yaml configs/package/hive.service configs/package/completion configs/package/alerts.yaml configs/package/dashboard.json $$at/ && \
-		CGO_ENABLED=0 go run -trimpath -ldflags '-s -w' ./cmd/hive man >$$at/hive.1 && gzip -9n $$at/hive.1 && \
+		go run -ldflags '-s -w' ./cmd/hive man >$$at/hive.1 && gzip -9n $$at/hive.1 && \
 		SOURCE_DATE_EPOCH=$$(git log -1 --format=%ct) ARCH=$$arch VERSION=$(VERSION) BUILT=$$at \
 			go run $(NFPM) package -f configs/package/nfpm.yaml -p deb -t $(PACKAGES)/ && \
 		tar -C $(PACKAGES) --sort=name --owner=0 --group=0 --numeric-owner --mtime=@$$(git log -1 --format=%ct) -czf $$at.tar.gz $$(basename $$at) && \
