@@ -21,6 +21,7 @@ type fsm struct {
 	epochID      alerts.Hash // of the replica's epoch
 	applied      Head
 	appliedIndex atomic.Uint64 // applied.Index, for other goroutines
+	snapshotAt   atomic.Uint64 // applied.Index at the latest snapshot
 	onlyVoter    func() bool   // whether no other station votes
 }
 
@@ -88,6 +89,7 @@ func (m *fsm) Snapshot() (raft.FSMSnapshot, error) {
 	if !m.upToDate() {
 		return nil, fmt.Errorf("%w: raft has applied entry %d", errGap, m.applied.Index)
 	}
+	m.snapshotAt.Store(m.applied.Index)
 	return snapshot{m.fold, m.applied, m.onlyVoter()}, nil
 }
 
@@ -152,6 +154,7 @@ func (m *fsm) Restore(from io.ReadCloser) error {
 	}
 	m.applied = to
 	m.appliedIndex.Store(to.Index)
+	m.snapshotAt.Store(to.Index)
 	return m.Verify(to)
 }
 

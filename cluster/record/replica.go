@@ -72,6 +72,7 @@ func (c *Cell) openReplica() *replica {
 		r.tasks.Go(newAutopilot(r).run)
 		r.tasks.Go(r.watchLeaderExit)
 		r.tasks.Go(r.detectSlowLinks)
+		r.tasks.Go(r.snapshotAfterBursts)
 	}
 	return r
 }

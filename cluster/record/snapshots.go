@@ -26,7 +26,29 @@ const (
 
 	// scrubSnapshotRounds is how often, in scrub rounds, the snapshots are read: every hour.
 	scrubSnapshotRounds = 60
+
+	// snapshotEntries is after how many entries a snapshot is due: a start then reads some five megabytes of raft's log.
+	snapshotEntries = 8192
+	snapshotCheck   = 5 * time.Second
 )
+
+// snapshotAfterBursts takes a snapshot when one is due. At a start raft reads all logs since the last one into memory, and by
+// itself it counts logs every few minutes; in a burst each holds many entries. A single voter is left to raft: its snapshot is a
+// copy of the whole record.
+func (r *replica) snapshotAfterBursts() {
+	tick := time.NewTicker(snapshotCheck)
+	defer tick.Stop()
+	for {
+		select {
+		case <-r.ctx.Done():
+			return
+		case <-tick.C:
+		}
+		if m := r.fsm; r.Err() == nil && m.appliedIndex.Load() >= m.snapshotAt.Load()+snapshotEntries && m.upToDate() && !m.onlyVoter() {
+			_ = r.raft.Snapshot().Error() // raft logs a failure; the logs stay until one succeeds
+		}
+	}
+}
 
 // snapshotStore is raft's file snapshot store, but it lists only snapshots with valid metadata. An unfinished one is
 // no loss: raft drops logs only after a snapshot is complete.
