@@ -12,6 +12,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/hashicorp/go-hclog"
@@ -309,6 +310,23 @@ func TestRestartDetectsDuplicates(t *testing.T) {
 		t.Fatalf("%v; at %d", err, again.Head().Index)
 	}
 	knowsAll(t, again, list, "disk")
+}
+
+// An event stays pending until the record is on disk, and other stations offer it for longer.
+func TestAnEventThatComesAgainIsRecordedOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newTestCluster(t, three)
+		leader := c.stations[c.leader()]
+		e := c.raise("post")
+		c.eventually(10*time.Second, "recorded", c.allRecorded(three...))
+		c.must(leader.requeue([]alerts.Event{e}))
+		leader.cell.PendingChanged()
+		time.Sleep(time.Second)
+		if n := leader.cell.Status().Index; n != 1 {
+			t.Errorf("%d entries for one event", n)
+		}
+		c.stopAndWait()
+	})
 }
 
 // knowsAll applies each entry again and expects a duplicate.
