@@ -104,7 +104,8 @@ test('a security key replaces the password at a desk', { timeout: 300_000 }, asy
   await page.getByText('已连接').waitFor();
 
   await page.getByRole('button', { name: '换人' }).click();
-  await page.getByRole('button', { name: '马军 退出登录' }).click();
+  // The dialog has a field of the same name, and signing out loads the page anew.
+  await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: '马军 退出登录' }).click()]);
   await page.getByLabel('登录名或电话').fill('majun');
   await shot(page, 'key-door');
   await page.getByRole('button', { name: '用安全钥匙登录' }).click();
