@@ -205,15 +205,15 @@ func (b *testStation) onChange(ch alerts.Change) {
 	b.recorded = append(b.recorded, ch.Entry)
 }
 
+// put makes an event pending, unless it is recorded. It looks and adds in one reading, so that onChange comes after both.
 func (b *testStation) put(e alerts.Event) {
-	recorded := false
-	b.cell.Read(func(s *alerts.State) { recorded = s.Has(e.Incident, e.ID) })
-	if recorded {
-		return
-	}
-	b.mu.Lock()
-	b.pending[e.ID] = e
-	b.mu.Unlock()
+	b.cell.Read(func(s *alerts.State) {
+		if !s.Has(e.Incident, e.ID) {
+			b.mu.Lock()
+			defer b.mu.Unlock()
+			b.pending[e.ID] = e
+		}
+	})
 	b.cell.PendingChanged()
 }
 

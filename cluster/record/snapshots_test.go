@@ -1,12 +1,9 @@
 package record
 
 import (
-	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
-
-	"hivemesh/alerts"
 )
 
 // A burst fits into far fewer logs than raft would take a snapshot for.
@@ -16,9 +13,7 @@ func TestEveryVoterTakesOneSnapshotAfterABurst(t *testing.T) {
 		c.leader()
 		snapshots := func(want int) {
 			t.Helper()
-			c.eventually(time.Minute, "recorded", func() bool {
-				return !slices.ContainsFunc(three, func(s alerts.StationID) bool { return c.stations[s].cell.Status().Index != uint64(len(c.events)) })
-			})
+			c.eventually(time.Minute, "recorded", c.allRecorded(three...))
 			time.Sleep(2 * snapshotCheck)
 			for s, b := range c.stations {
 				if list, err := b.cell.replica().snapshots.List(); err != nil || len(list) != want {
