@@ -160,13 +160,13 @@ func (f *FS) syncNames(dir string) {
 	f.nameChanges = slices.DeleteFunc(f.nameChanges, func(c nameChange) bool { return slices.Contains(c.dirs, dir) })
 }
 
-// removeIfThere undoes the creation of a file. If it is gone, it lay in a folder whose new name was fsynced: a
-// journal that keeps the name keeps the content.
-func removeIfThere(path string) error {
-	if err := os.Remove(path); !errors.Is(err, os.ErrNotExist) {
-		return err
+// unlessFolderGone is the result of undoing the creation or removal of a file. If its path is gone, the renaming or
+// removal of its folder was fsynced: a journal that keeps that keeps what was done in the folder before.
+func unlessFolderGone(err error) error {
+	if errors.Is(err, os.ErrNotExist) {
+		return nil
 	}
-	return nil
+	return err
 }
 
 // hide links a file that is about to lose its name elsewhere, and returns the function that restores it.
@@ -178,5 +178,5 @@ func (f *FS) hide(path string) (back func() error, err error) {
 	} else if err != nil {
 		return nil, err
 	}
-	return func() error { return os.Rename(aside, real) }, nil
+	return func() error { return unlessFolderGone(os.Rename(aside, real)) }, nil
 }

@@ -103,6 +103,20 @@ func TestPowerCutAfterFolderRename(t *testing.T) {
 	}
 }
 
+// A folder whose removal was fsynced stays away with its files, though their removal was not: raft drops old snapshots so.
+func TestPowerCutAfterFolderRemoval(t *testing.T) {
+	f, below, at := mount(t, nil)
+	must(t, os.Mkdir(filepath.Join(at, "x"), 0o700))
+	must(t, os.WriteFile(filepath.Join(at, "x", "state"), nil, 0o600))
+	syncDir(t, filepath.Join(at, "x"))
+	must(t, os.RemoveAll(filepath.Join(at, "x")))
+	syncDir(t, at)
+	must(t, f.CutPower())
+	if _, err := os.Stat(filepath.Join(below, "x")); !errors.Is(err, os.ErrNotExist) {
+		t.Errorf("the folder: %v", err)
+	}
+}
+
 // An fsync that failed has lost what it was to save: the next one, which works, does not bring it back.
 func TestFailedSyncLosesData(t *testing.T) {
 	syncs := 0

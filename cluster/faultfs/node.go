@@ -76,7 +76,7 @@ func (n *node) Create(ctx context.Context, name string, flags, mode uint32, out 
 		if err != nil {
 			return fs.ToErrno(err)
 		}
-		n.f.noteNameChange(func() error { return removeIfThere(real) }, path)
+		n.f.noteNameChange(func() error { return unlessFolderGone(os.Remove(real)) }, path)
 		if _, err = n.f.contentLocked(file); err != nil { // none of its content is durable yet
 			return fs.ToErrno(errors.Join(err, file.Close()))
 		}
