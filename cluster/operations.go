@@ -48,10 +48,9 @@ func (c *Peer) Entries(cell alerts.CellID, from uint64, most int) ([]alerts.Entr
 	raws, err := r.Entries(from, most)
 	out := make([]alerts.Entry, len(raws))
 	for k, raw := range raws {
-		if out[k], err = wire.DecodeEntry(raw.Bytes); err != nil {
+		if out[k], err = wire.DecodeStored(raw.Bytes, raw.Chain); err != nil {
 			return nil, fmt.Errorf("entry %d of cell %s: %w", raw.Index, cell, err)
 		}
-		out[k].Chain = raw.Chain
 	}
 	return out, err
 }
