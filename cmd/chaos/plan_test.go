@@ -108,6 +108,7 @@ func TestARunThatProvesNothingIsVoid(t *testing.T) {
 	}
 	for name, spoil := range map[string]func(w *chaosRun, t *traffic){
 		"a fault never bit":     func(w *chaosRun, _ *traffic) { w.effects[cutOff] = &tally{made: 2} },
+		"it broke off":          func(w *chaosRun, _ *traffic) { w.closed = 0 },
 		"no fault":              func(w *chaosRun, _ *traffic) { clear(w.effects) },
 		"hardly an alert":       func(_ *chaosRun, t *traffic) { t.answered = 10 },
 		"nobody heard anything": func(_ *chaosRun, t *traffic) { t.sounds = 0 },

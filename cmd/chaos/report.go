@@ -136,6 +136,9 @@ func (w *chaosRun) traffic() (t traffic) {
 
 // void says why the run proves nothing; empty: it counts.
 func (w *chaosRun) void(t traffic) (why []string) {
+	if w.closed == 0 {
+		why = append(why, "it broke off before its last round")
+	}
 	for _, kind := range slices.Sorted(maps.Keys(w.effects)) {
 		if b := w.effects[kind]; b.effective == 0 {
 			why = append(why, fmt.Sprintf("%q was made %d times and never bit", kind, b.made))

@@ -94,7 +94,7 @@ type chaosRun struct {
 	reported map[history.Violation]bool
 	heals    []time.Duration
 	whyLate  string        // what was missing when the last recovery took long
-	closed   time.Duration // duration of the run
+	closed   time.Duration // duration of the run; 0: it broke off
 }
 
 // tally counts one kind of fault: how often it was injected, how often that had an effect, and how many effects in
