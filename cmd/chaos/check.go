@@ -21,7 +21,6 @@ const (
 	healMost = 90 * time.Second // when waiting for a recovery is given up
 	lastTry  = 5 * time.Second  // for clients to get their last answers after the faults
 	reachBy  = 10 * time.Second // a device connected for this long has received every alarm it should
-	foldWait = 2 * time.Minute  // for hashes of the state: all stations read their whole record at once, on one machine
 	pageSize = 500
 )
 
@@ -130,7 +129,7 @@ func (w *chaosRun) replicas(ctx context.Context, since time.Time) (at []history.
 			err = w.each(func(k int, s *station) error { return s.head(ctx, &at[k]) })
 		}
 		// A wave that falls due meanwhile adds an entry: ask again.
-		if err == nil && len(history.SameFold(at)) == 0 || time.Since(begin) > foldWait || ctx.Err() != nil {
+		if err == nil && len(history.SameFold(at)) == 0 || time.Since(begin) > healBy || ctx.Err() != nil {
 			return at, err
 		}
 		pause(ctx, time.Second)

@@ -211,7 +211,7 @@ func (s *station) meshInfo(ctx context.Context, fold bool) (web.MeshInfo, error)
 	var m web.MeshInfo
 	path, within := "/v1/mesh", askWait
 	if fold {
-		path, within = path+"?fold=true", foldWait
+		path, within = path+"?fold=true", healBy
 	}
 	_, err := s.send(ctx, within, 0, "GET", path, "", nil, &m)
 	return m, err
