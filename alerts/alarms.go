@@ -87,7 +87,7 @@ func (r *Rules) reaches(i *Incident, w *Wave, who *Listener) bool {
 	if hasAnyRole(who.Roles, dispatchRoles) || w.Continues && i.Expects(who.Person) { // somebody who was told that the alarm ended must hear that it goes on
 		return true
 	}
-	if !r.Categories[i.Raised.Category].calls(who.Roles, w.Wide) || i.heldBack(w, who.Roles) {
+	if !r.CategoryOf(i).calls(who.Roles, w.Wide) || i.heldBack(w, who.Roles) {
 		return false
 	}
 	if w.Ring >= CountyRing || len(w.To) > 0 {

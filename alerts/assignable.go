@@ -4,9 +4,11 @@ import "slices"
 
 // HandlerRoles returns the roles that may handle incidents of the category: those its template names, otherwise all
 // that may send feedback. Dispatchers may always be assigned as well.
-func (r *Rules) HandlerRoles(category string) []Role {
-	if some := r.Categories[category].Handles; len(some) > 0 {
-		return some
+func (r *Rules) HandlerRoles(category string) []Role { return r.handlersOf(r.Categories[category]) }
+
+func (r *Rules) handlersOf(c Category) []Role {
+	if len(c.Handles) > 0 {
+		return c.Handles
 	}
 	return r.Moves[KindFeedback].By
 }
@@ -35,10 +37,16 @@ func (r *Rules) MayBeAssigned(category string, roles []Role) bool {
 // unsuitedReason returns who may handle the incident if the assignee may not, and nil otherwise. If the assignee's
 // roles are not known here, the dispatcher decides.
 func (r *Rules) unsuitedReason(i *Incident, by ActorContext) []string {
-	if len(by.AssigneeRoles) == 0 || r.MayBeAssigned(i.Raised.Category, by.AssigneeRoles) {
+	if len(by.AssigneeRoles) == 0 || r.suits(i, by.AssigneeRoles) {
 		return nil
 	}
-	return []string{"handles: " + join(r.HandlerRoles(i.Raised.Category))}
+	return []string{"handles: " + join(r.handlersOf(r.CategoryOf(i)))}
+}
+
+// suits is MayBeAssigned for an incident, whose category may have changed since it was raised.
+func (r *Rules) suits(i *Incident, roles []Role) bool {
+	some := r.handlersOf(r.CategoryOf(i))
+	return len(some) == 0 || hasAnyRole(roles, some) || hasAnyRole(roles, dispatchRoles)
 }
 
 // ValidAnswers returns the answers that fit the category's guided questions: a screen may still show questions of an
@@ -57,7 +65,7 @@ func (r *Rules) ValidAnswers(category string, answers map[string]string) map[str
 // RolesCalledInstead returns the roles that a wave of the incident calls if it calls none of the given ones, and nil
 // if it does. The format is that of Requirements.
 func (r *Rules) RolesCalledInstead(i *Incident, wide bool, roles []Role) []string {
-	c := r.Categories[i.Raised.Category]
+	c := r.CategoryOf(i)
 	if hasAnyRole(roles, dispatchRoles) || c.calls(roles, wide) {
 		return nil
 	}

@@ -74,8 +74,8 @@ func (r *Rules) denied(k Kind, actor PersonID, by ActorContext, in *Incident) *D
 	if !own && !hasAnyRole(by.Roles, move.By) || len(move.At) > 0 && !slices.Contains(move.At, by.Kind) {
 		return &Denied{r.describeMove(k), r.moveRequirements(k)}
 	}
-	if in != nil && !handles(r.Categories[in.Raised.Category].Handles, k, by.Roles) {
-		some := join(r.Categories[in.Raised.Category].Handles)
+	if in != nil && !handles(r.CategoryOf(in).Handles, k, by.Roles) {
+		some := join(r.CategoryOf(in).Handles)
 		return &Denied{fmt.Sprintf("%s in incidents of category %s is for %s", k, in.Raised.Category, some), []string{"roles: " + some}}
 	}
 	return nil
@@ -161,8 +161,8 @@ func (r *Rules) ClassOf(who Subject, i *Incident) string {
 // when assigned. Admins maintain stations and do not need sealed incidents.
 func (r *Rules) full(roles []Role, i *Incident) bool {
 	return hasAnyRole(roles, fullRoles) ||
-		slices.Contains(roles, AuxiliaryPolice) && (len(i.Waves) > 0 || len(r.Categories[i.Raised.Category].Rings) > 0) ||
-		slices.Contains(roles, Admin) && !r.Categories[i.Raised.Category].Sealed
+		slices.Contains(roles, AuxiliaryPolice) && (len(i.Waves) > 0 || len(r.CategoryOf(i).Rings) > 0) ||
+		slices.Contains(roles, Admin) && !r.Sealed(i)
 }
 
 // verdictsHiddenFrom reports whether the person handled the incident and some verdicts on it are not counted yet.
@@ -183,7 +183,7 @@ func Full(class string) bool {
 func (r *Rules) own(p PersonID, i *Incident) bool {
 	_, answered := i.Answers[p]
 	worked := answered || participationOf(i.Handlers, p) != nil // also after it was opened again
-	return p != "" && (r.reports(p, i) || worked && !r.Categories[i.Raised.Category].Sealed ||
+	return p != "" && (r.reports(p, i) || worked && !r.Sealed(i) ||
 		slices.ContainsFunc(i.Assigned, func(a Assignment) bool { return a.Person == p }))
 }
 
@@ -199,7 +199,7 @@ func (r *Rules) sent(who Subject, i *Incident) bool {
 
 // assignedToWork reports whether a person who was assigned needs the details to do the work.
 func (r *Rules) assignedToWork(p PersonID, roles []Role, i *Incident) bool {
-	c := r.Categories[i.Raised.Category]
+	c := r.CategoryOf(i)
 	everyday := len(c.Handles) == 0 && len(c.Rings) == 0 && !c.Sealed && len(i.Waves) == 0
 	again := len(i.Reopened) > 0 && participationOf(i.Handlers, p) != nil // whoever worked on it knows it already
 	return (everyday || hasAnyRole(roles, c.Handles)) && (again || slices.ContainsFunc(i.Assigned, func(a Assignment) bool { return a.Person == p }))
@@ -208,13 +208,13 @@ func (r *Rules) assignedToWork(p PersonID, roles []Role, i *Incident) bool {
 // speaks reports whether a person may write in the thread because of the work, whatever the role: the judge knows nobody's
 // village, and the station that takes the note has checked it.
 func (r *Rules) speaks(p PersonID, roles []Role, i *Incident) bool {
-	settles := hasAnyRole(roles, r.Categories[i.Raised.Category].Villagers()) && r.villageKnows(i) && (r.offered(i) || i.InHand(p))
+	settles := hasAnyRole(roles, r.CategoryOf(i).Villagers()) && r.villageKnows(i) && (r.offered(i) || i.InHand(p))
 	return settles || r.assignedToWork(p, roles, i)
 }
 
 // wakes reports whether any of the roles may be called to i, by its category or by a dispatcher's wide wave.
 func (r *Rules) wakes(i *Incident, roles []Role) bool {
-	c := r.Categories[i.Raised.Category]
+	c := r.CategoryOf(i)
 	return c.calls(roles, i.wide()) ||
 		!c.PoliceOnly() && slices.ContainsFunc(i.MergedIncidents, func(m *Incident) bool { return r.wakes(m, roles) }) // responders of a merged incident keep their access
 }

@@ -110,7 +110,7 @@ const maxRoadLookups = 300
 // RankCandidates returns the people who could be assigned to i, best first, and the open requirements of its run
 // card. on may be nil.
 func (r *Rules) RankCandidates(i *Incident, from []Candidate, on Roads) (best []Choice, lacks []Need) {
-	suits := func(p Candidate) bool { return r.MayBeAssigned(i.Raised.Category, p.Roles) }
+	suits := func(p Candidate) bool { return r.suits(i, p.Roles) }
 	best, lacks = slices.SortedFunc(r.choices(i, from, suits), compareChoices), r.unfilledNeeds(i, from)
 	if first := best[:min(len(best), maxRoadLookups)]; on != nil {
 		for k := range first {
@@ -127,7 +127,7 @@ func (r *Rules) RankCandidates(i *Incident, from []Candidate, on Roads) (best []
 // was not called by name before or has been released by rule since. Reachability is not required, since a leader does
 // not know it for most people.
 func (r *Rules) nextToCall(i *Incident, from []Candidate) (next PersonID, ok bool) {
-	category, wide := r.Categories[i.Raised.Category], i.wide()
+	category, wide := r.CategoryOf(i), i.wide()
 	var best Choice
 	withheld := i.withheld()
 	hears := func(p Candidate) bool {

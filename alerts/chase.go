@@ -92,7 +92,7 @@ func (r *Rules) sightings(i *Incident) []Sighting {
 	}
 	out := append([]Sighting{raise(i)}, i.clues()...)
 	for _, m := range i.MergedIncidents {
-		if r.Categories[m.Raised.Category].Sealed && !r.Categories[i.Raised.Category].Sealed {
+		if r.Sealed(m) && !r.sealedItself(i) {
 			continue // the public sees the ring, which must not reveal where the victim of a sealed incident went
 		}
 		if r.Categories[m.Raised.Category].Witnessed && m.Raised.Place.Point != nil {

@@ -34,7 +34,7 @@ func (r *Rules) Next(who Subject, i *Incident) ShownNext {
 	}
 	by := ActorContext{Roles: who.Roles, Kind: who.Kind, Bounds: who.Bounds}
 	for _, k := range AddableKinds() {
-		if k == KindDescribed && !r.Categories[i.Raised.Category].Describes() {
+		if k == KindDescribed && !r.CategoryOf(i).Describes() {
 			continue
 		}
 		if k == KindReturned && !r.MayReturn(who, i) {

@@ -161,7 +161,7 @@ func (d *Directory) ListReads(yield func(Line, ListReader) bool) {
 // IsReading reports whether it is recorded that who is shown i in this class: where somebody else than the reporter sees a sealed
 // incident in full. Drills are nobody's.
 func (r *Rules) IsReading(who Subject, class string, i *Incident) bool {
-	return Full(class) && r.Categories[i.Raised.Category].Sealed && !i.Raised.Drill && i.RaisedBy != who.Person
+	return Full(class) && r.Sealed(i) && !i.Raised.Drill && i.RaisedBy != who.Person
 }
 
 // ReadReasonOf returns why who reads i, where its state says so, and whether the reading is recorded at all.

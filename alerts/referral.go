@@ -13,7 +13,7 @@ func (r *Rules) IsDepartment(role Role) bool { return r.Roles[role].As == Depart
 
 // referable reports whether the incident may become known to a department: never a sealed or silent one, nor a drill.
 func (r *Rules) referable(i *Incident) bool {
-	return !r.Categories[i.Raised.Category].Sealed && !i.Raised.Silent && !i.Raised.Drill
+	return !r.Sealed(i) && !i.Raised.Silent && !i.Raised.Drill
 }
 
 // judgeReferral checks who refers an incident, and who speaks for a department. A desk refers, at a post or centre: it looks
@@ -72,7 +72,7 @@ func (r *Rules) asks(who Subject, i *Incident) bool {
 // tellsDepartment reports whether a department reads what was reported. What its own village may not know, it may not either:
 // then it has the clue card, the place, and the reason that the desk gives.
 func (r *Rules) tellsDepartment(i *Incident) bool {
-	c := r.Categories[i.Raised.Category]
+	c := r.CategoryOf(i)
 	return r.referable(i) && len(c.Rings) == 0 && len(i.Waves) == 0 && !c.PoliceOnly() && (len(c.Village) == 0 || r.villageKnows(i))
 }
 

@@ -24,6 +24,8 @@ type Rules struct {
 	// Neither counts for history: its index is built anew when the JSON of the rules changes.
 	Controller *Controller `yaml:"controller" json:"-"` // who answers for what is kept about people; nil: not filled in
 	Board      *bool       `yaml:"board" json:"-"`      // whether everybody may see the public board; nil: no
+
+	earlier func() *Rules // the version before; nil: none is known. See After
 }
 
 // Category is one row of the category table.

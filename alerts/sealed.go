@@ -1,4 +1,151 @@
 package alerts
 
-// Sealed reports whether i is hidden from the public side, and what is written of it kept at posts only.
-func (r *Rules) Sealed(i *Incident) bool { return r.Categories[i.Raised.Category].Sealed }
+import (
+	"iter"
+	"slices"
+)
+
+// How closely an incident is held is decided here, for every screen, route and disk. It follows from the incident's own events and
+// from every version of the rules that has been in force since it was raised. The strictest version counts, so that new rules
+// can loosen only what is reported under them.
+
+// sealedMark is Event.Sealed of a raising event whose category was sealed where it was made. That station may be cut off, and the
+// county may have other rules by the time the event is recorded. Older programs relay the field unread.
+const sealedMark = 1
+
+// answerUnknown is the choice of a reporter who cannot tell. It counts until somebody who can tell answers again.
+const answerUnknown = "unknown"
+
+// After returns r as the successor of other rules. earlier is called whenever an incident from before r is looked at.
+func (r *Rules) After(earlier func() *Rules) *Rules {
+	next := *r
+	next.earlier = earlier
+	return &next
+}
+
+// since yields the versions of the rules that have been in force since i was raised, the latest first.
+func (r *Rules) since(i *Incident) iter.Seq[*Rules] {
+	return func(yield func(*Rules) bool) {
+		for v := r; yield(v) && v.earlier != nil && len(i.Log) > 0 && v.Version > i.Log[0].By.Version; {
+			v = v.earlier()
+		}
+	}
+}
+
+// MarkSealed marks e, before it is signed, if it raises an incident of a sealed category.
+func (r *Rules) MarkSealed(e *Event) {
+	if b, ok := e.Body.(*Raised); ok && r.Categories[b.Category].Sealed {
+		e.Sealed = []byte{sealedMark}
+	}
+}
+
+// Sealed reports whether i is hidden from the public side and from admins, and what is written of it kept at posts only. So is an
+// incident of a category that this station does not know, and one into which a sealed one was merged.
+func (r *Rules) Sealed(i *Incident) bool {
+	return r.sealedItself(i) || slices.ContainsFunc(i.MergedIncidents, r.sealedItself)
+}
+
+func (r *Rules) sealedItself(i *Incident) bool {
+	known := false
+	for v := range r.since(i) {
+		c, has := v.Categories[i.Raised.Category]
+		if c.Sealed {
+			return true
+		}
+		known = known || has
+	}
+	return !known || len(i.Log) > 0 && slices.Equal(i.Log[0].Event.Sealed, []byte{sealedMark})
+}
+
+// CategoryOf returns the category that says who is called to i, who handles it and who may know of it: the latest version of its
+// category, or for a sealed incident the latest that was sealed.
+func (r *Rules) CategoryOf(i *Incident) Category {
+	sealed := r.Sealed(i)
+	for v := range r.since(i) {
+		if c, has := v.Categories[i.Raised.Category]; has && c.Sealed == sealed {
+			return c
+		}
+	}
+	c := r.Categories[i.Raised.Category]
+	c.Sealed, c.Wakes, c.Handles, c.Village = true, slices.Concat(policeRoles, dispatchRoles), policeRoles, nil
+	return c
+}
+
+// Confidential reports whether i is kept from its own village for good: it is sealed or silent, or an answer has named the post.
+// Taking the answer back changes nothing: whoever stands at the kiosk next may be the one who was reported.
+func (r *Rules) Confidential(i *Incident) bool {
+	return i.Raised.Silent || r.Sealed(i) || r.namedPost(i) || slices.ContainsFunc(i.MergedIncidents, r.Confidential)
+}
+
+func (r *Rules) namedPost(i *Incident) bool {
+	if len(i.GuidedAnswers) == 0 {
+		return false
+	}
+	for v := range r.since(i) {
+		for _, q := range v.Categories[i.Raised.Category].Asks {
+			names := func(l Line) bool {
+				b, ok := l.Event.Body.(*Asked)
+				return ok && l.Verdict.Accepted() && b.Answers[q.ID] != answerUnknown && slices.Contains(q.Post, b.Answers[q.ID])
+			}
+			if len(q.Post) > 0 && slices.ContainsFunc(i.Log, names) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// openToVillage reports whether the village's people may be told of i, once its answers allow that.
+func (r *Rules) openToVillage(i *Incident) bool {
+	for v := range r.since(i) {
+		if len(v.Categories[i.Raised.Category].Village) == 0 {
+			return false
+		}
+	}
+	return !r.Confidential(i)
+}
+
+// HoldersOf returns who may keep a text, photo or voice message of i that the rules would leave to h. Until a reporter has answered
+// whether the village may know, it does not hold his words either, unless the desk gives the work to somebody there.
+func (r *Rules) HoldersOf(i *Incident, h Holders) Holders {
+	switch {
+	case r.Sealed(i):
+		return HeldByPosts
+	case h == HeldEverywhere && len(i.Waves) > 0:
+		return h // the clue card and the place: those who are called need them
+	case r.Confidential(i), r.awaitsAnswer(i) && !i.assignedToPublic():
+		return HeldByPosts
+	}
+	return h
+}
+
+// awaitsAnswer reports whether a question that may name the post is still to be answered.
+func (r *Rules) awaitsAnswer(i *Incident) bool {
+	return !i.sentToVillage() && slices.ContainsFunc(r.CategoryOf(i).Asks, func(q Question) bool {
+		return len(q.Post) > 0 && (i.GuidedAnswers[q.ID] == "" || slices.Contains(q.Post, i.GuidedAnswers[q.ID]))
+	})
+}
+
+// assignedToPublic reports whether a desk ever assigned somebody of the public side.
+func (i *Incident) assignedToPublic() bool {
+	return slices.ContainsFunc(i.Log, func(l Line) bool {
+		return l.Event.Kind == KindAssigned && l.Verdict.Accepted() && len(l.By.AssigneeRoles) > 0 && PublicSide(l.By.AssigneeRoles)
+	})
+}
+
+// AttachmentsOf returns the attachments that hold the texts of an event of i, each with the fewest holders that the rules have
+// named for it since i was raised. HoldersOf may name fewer.
+func (r *Rules) AttachmentsOf(i *Incident, e Event) (out map[Hash]Holders) {
+	for v := range r.since(i) {
+		if out == nil {
+			out = v.TextAttachments(i.Raised.Category, e)
+			continue
+		}
+		for h, held := range v.TextAttachments(i.Raised.Category, e) {
+			if held.fewer(out[h]) {
+				out[h] = held
+			}
+		}
+	}
+	return out
+}

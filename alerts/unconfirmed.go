@@ -97,7 +97,7 @@ func (r *Rules) reports(p PersonID, i *Incident) bool {
 	if i.RaisedBy == p {
 		return true
 	}
-	return i.RaisedBy.Resident() && !i.Raised.Silent && !r.Categories[i.Raised.Category].Sealed && p == PersonID("kiosk:"+i.Home())
+	return i.RaisedBy.Resident() && !i.Raised.Silent && !r.Sealed(i) && p == PersonID("kiosk:"+i.Home())
 }
 
 // NeedsFormatUnconfirmed reports whether the rules use anything that stations before FormatUnconfirmed cannot read.

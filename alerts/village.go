@@ -28,7 +28,7 @@ func (r *Rules) ForVillage(i *Incident) bool {
 // villageKnows reports whether the village was told of the incident. That does not end when somebody else deals with it.
 func (r *Rules) villageKnows(i *Incident) bool {
 	c := r.Categories[i.Raised.Category]
-	if len(c.Village) == 0 || c.Sealed || i.Raised.Silent {
+	if !r.openToVillage(i) {
 		return false
 	}
 	for _, q := range c.Asks {

@@ -39,7 +39,7 @@ func (r *Rules) MayGetMedia(who Subject, i *Incident, file Hash) bool {
 // MayFindByNumber reports whether who may look i up by the number on its receipt. A kiosk finds what was raised there, but
 // nothing silent or sealed: whoever finds the receipt may be the one who was reported.
 func (r *Rules) MayFindByNumber(who Subject, i *Incident) bool {
-	return !who.Has(KioskRole) || r.reports(who.Person, i) && !i.Raised.Silent && !r.Categories[i.Raised.Category].Sealed
+	return !who.Has(KioskRole) || r.reports(who.Person, i) && !i.Raised.Silent && !r.Sealed(i)
 }
 
 // SilentAt reports whether i must not show at all where who is: an alert raised under coercion makes neither sound nor light

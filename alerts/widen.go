@@ -40,7 +40,7 @@ func (r *Rules) DueWave(i *Incident, sinceWave time.Duration) (*WaveCalled, bool
 	if i.Grade != Grade1 || !i.Short() || sinceWave < WidenAfter {
 		return nil, false
 	}
-	rings := r.Categories[i.Raised.Category].Rings
+	rings := r.CategoryOf(i).Rings
 	wider := slices.IndexFunc(rings, func(m float64) bool { return m > i.placeRing() })
 	if wider < 0 || wider >= automaticRings && i.dispatcherActed() {
 		return nil, false

@@ -236,6 +236,7 @@ func (n *Node) signLocked(e alerts.Event) (_ alerts.Event, texts []newAttachment
 	}
 	e.At = n.peer.Wall().UTC()
 	e.Station = n.identity.Station
+	n.Rules().MarkSealed(&e)
 	if err := e.Check(); err != nil {
 		return e, nil, err
 	}

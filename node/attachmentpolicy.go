@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"slices"
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/documents"
@@ -22,7 +23,7 @@ func (a *attachments) obsolete(i *alerts.Incident, h alerts.Hash, w *storedAttac
 	if holds && i.Status.Closed() {
 		return false // and it is not offered again after each start: a post that lacks it asks
 	}
-	if w.Texts != nil && (!named || !a.replicated(h, ref)) {
+	if (w.Texts != nil || w.Caller != nil && i.Status != alerts.StatusArchived) && (!named || !a.replicated(h, ref)) {
 		return false
 	}
 	return !holds
@@ -78,17 +79,31 @@ func (a *attachments) mayHold(peer alerts.StationID, i *alerts.Incident, ref att
 		return false
 	case kind.Trusted():
 		return true
-	case ref.holders == alerts.HeldByPosts:
+	case ref.holders == alerts.HeldByPosts, i != nil && a.n.Rules().Confidential(a.workedOnAs(i)):
 		return false
-	case ref.home != "" && a.n.currentHome(ref.home) == peer:
+	case peer == ref.taker, a.n.currentHome(ref.taker) == peer:
 		return true
+	case ref.holders == "" || a.n.Rules().HoldersOf(a.workedOnAs(i), ref.holders) == alerts.HeldByPosts:
+		return false
 	}
-	return peer == ref.taker || a.n.currentHome(ref.taker) == peer || ref.holders != "" && a.n.standsInVillage(peer, i.Raised.Place)
+	return ref.home != "" && a.n.currentHome(ref.home) == peer || a.n.standsInVillage(peer, i.Raised.Place)
+}
+
+// workedOnAs returns i together with the incident that it was merged into, and all others that were: they are held alike.
+func (a *attachments) workedOnAs(i *alerts.Incident) *alerts.Incident {
+	into := i.MergeTarget(a.n.view.incident)
+	if slices.ContainsFunc(into.MergedIncidents, func(m *alerts.Incident) bool { return m.ID == i.ID }) {
+		return into
+	}
+	if into.ID == i.ID {
+		return i
+	}
+	return into.WithMerged([]*alerts.Incident{i}) // the view has not built it anew yet
 }
 
 // isPublic reports whether every station may hold an attachment of i now.
 func (a *attachments) isPublic(i *alerts.Incident, ref attachmentRef) bool {
-	return (ref.kind == alerts.KindDescribed || ref.holders == alerts.HeldEverywhere && len(i.Waves) > 0) && !a.searchOver(i)
+	return (ref.kind == alerts.KindDescribed || ref.holders == alerts.HeldEverywhere && len(i.Waves) > 0) && !a.n.Rules().Sealed(i) && !a.searchOver(i)
 }
 
 // standsInVillage reports whether a station is in the same village as a place.

@@ -217,7 +217,7 @@ func (a *attachments) namedIn(i *alerts.Incident) map[alerts.Hash]attachmentRef 
 		refs[l.Event.Body.(*alerts.Attached).SHA256] = attachmentRef{kind: l.Event.Kind, cell: i.Cell, in: i.ID, taker: l.Event.Station}
 	}
 	for _, l := range i.Log {
-		for h, holders := range a.n.Rules().TextAttachments(i.Raised.Category, l.Event) {
+		for h, holders := range a.n.Rules().AttachmentsOf(i, l.Event) {
 			ref := attachmentRef{kind: l.Event.Kind, holders: holders, cell: i.Cell, in: i.ID, taker: l.Event.Station}
 			if l.Event.Actor.Resident() {
 				ref.home = i.Home()

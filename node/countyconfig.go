@@ -157,6 +157,8 @@ func (c *countyConfig) applyRules(d *alerts.Directory) (changed bool) {
 	if err != nil {
 		next.text, next.rules, next.fault = now.text, now.rules, err
 		c.n.log.Error("recorded rules are unreadable for this program; the previous version stays in force", zap.Uint64("version", set.Version), zap.Error(err))
+	} else {
+		next.rules = withEarlierRules(next.rules, d, c.ownRules.rules)
 	}
 	c.rules.Store(next)
 	return true

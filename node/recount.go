@@ -80,13 +80,14 @@ func (r *recount) readTables() error {
 	if err := textfile.YAML(r.head.County, &c); err != nil {
 		return fmt.Errorf("%s: %w", countyYAML, err)
 	}
-	text, recorded, territory := r.head.Rules, false, c.territory()
+	var recorded *alerts.Directory // that sets rules
+	text, territory := r.head.Rules, c.territory()
 	for _, cell := range r.cells {
 		var err error
 		cell.check.Read(func(s *alerts.State) {
 			if p, set := s.Directory().Config(alerts.KindRulesSet); set {
 				text, err = s.Directory().ConfigText(p)
-				recorded = true
+				recorded = s.Directory()
 			}
 			if p, set := s.Directory().Config(alerts.KindTerritorySet); set && err == nil {
 				var drawn []byte
@@ -99,9 +100,12 @@ func (r *recount) readTables() error {
 			return err
 		}
 	}
-	rules, err := parseRules(text, recorded)
+	rules, err := parseRules(text, recorded != nil)
 	if err != nil {
 		return fmt.Errorf("%s: %w", rulesYAML, err)
+	}
+	if own, err := parseRules(r.head.Rules, true); recorded != nil && err == nil {
+		rules = withEarlierRules(rules, recorded, own)
 	}
 	r.tables = HistoryTables(&c, rules, territory)
 	r.names = web.Names{Rules: rules, Stations: map[alerts.StationID]string{}}

@@ -147,7 +147,7 @@ func (s *Server) checkAction(w *principal, d *action, i *alerts.Incident) error 
 			return problem(http.StatusUnprocessableEntity, "invalid", fmt.Sprintf("wave %d: the next one is %d", b.Number, i.NextWave()), "omit the number").at("body.wave")
 		}
 		rules := s.station.Rules()
-		if b.Wide && rules.Categories[i.Raised.Category].PoliceOnly() {
+		if b.Wide && rules.CategoryOf(i).PoliceOnly() {
 			return problem(http.StatusUnprocessableEntity, "police_alone", "alarms of this category never call the public", "omit wide").at("body.wide")
 		}
 		for _, skill := range b.Skills {

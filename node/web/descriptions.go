@@ -32,7 +32,7 @@ func (s *Server) splitPublicAnswers(i *alerts.Incident, d *action) (beside *aler
 // checkDescription refuses a description that nobody could see, or answers that the category does not have.
 func (s *Server) checkDescription(i *alerts.Incident, b *alerts.Described) error {
 	rules := s.station.Rules()
-	category := rules.Categories[i.Raised.Category]
+	category := rules.CategoryOf(i)
 	if !category.Describes() {
 		return problem(http.StatusUnprocessableEntity, "not_public", "the public is never called to incidents of this category, so there is no public description",
 			"add a note instead").at("body.kind")
