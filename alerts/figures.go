@@ -50,8 +50,10 @@ type Span struct {
 	Station  StationID
 	Village  string
 	Township string
-	Sealed   bool // whether the reader may see figures of sealed categories
+	Sealed   bool // whether the reader may see figures of sealed incidents
 	Public   bool // whether anybody may read them: no category counts that the rules have no longer, since it may have been sealed
+
+	Scope *Scope // the areas to which the reader is limited; nil: none
 }
 
 // Contains reports whether the incident is in the span, sealed or not.
@@ -153,16 +155,16 @@ type Placed struct {
 // Count computes the report of a span from incidents in any order. It is the reference for all other implementations:
 // an auditor compares a station's report with this one, computed from the record.
 func (r *Rules) Count(matters []IncidentSummary, span Span, stations []Placed) Report {
-	sealed := r.SealedCategories()
+	sealed, sealedIDs := r.SealedCategories(), sealedAmong(matters)
 	out := Report{Groupings: []Grouping{}, Coverage: []Cover{}, Few: []Few{}}
 	var counted []*IncidentSummary
 	hidden := map[string]int{}
 	for k := range matters {
 		m := &matters[k]
-		closed := !span.Sealed && slices.Contains(sealed, m.Category)
+		closed := !span.showsSealed(m.Area) && (sealedIDs[m.ID] || slices.Contains(sealed, m.Category))
 		_, known := r.Categories[m.Category]
 		switch {
-		case !span.Contains(m) || m.MigratedTo != "" || span.Public && !known:
+		case !span.Contains(m) || !span.reaches(m.Area) || m.MigratedTo != "" || span.Public && !known:
 		case closed && m.Counts():
 			hidden[m.Category]++
 		case closed:
@@ -174,7 +176,7 @@ func (r *Rules) Count(matters []IncidentSummary, span Span, stations []Placed) R
 			counted = append(counted, m)
 		}
 	}
-	if !span.Sealed {
+	if span.HidesSealed() {
 		out.Few = FewOf(sealed, span, hidden)
 	}
 	out.All = r.figuresOf(counted)
@@ -200,10 +202,16 @@ func (r *Rules) Count(matters []IncidentSummary, span Span, stations []Placed) R
 	return out
 }
 
-// FewOf returns the counts of sealed categories that a reader without access to them may see.
+// FewOf returns the counts of sealed incidents that a reader without access to them may see. A category that is not
+// sealed today has a row only from FewSealed on: the row alone would tell of a case.
 func FewOf(sealed []string, span Span, counts map[string]int) []Few {
-	out := []Few{}
-	for _, c := range sealed {
+	out, listed := []Few{}, slices.Clone(sealed)
+	for _, c := range slices.Sorted(maps.Keys(counts)) {
+		if counts[c] >= FewSealed && !slices.Contains(sealed, c) {
+			listed = append(listed, c)
+		}
+	}
+	for _, c := range listed {
 		if span.Category != "" && span.Category != c {
 			continue
 		}
@@ -233,7 +241,7 @@ func CoverageOf(stations []Placed, span Span, raised, reached map[StationID]bool
 		}
 	}
 	for _, s := range stations {
-		if span.Township != "" && s.Township != span.Township {
+		if span.Township != "" && s.Township != span.Township || span.Scope != nil && !slices.Contains(span.Scope.Townships, s.Township) {
 			continue
 		}
 		row := rows[s.Township]

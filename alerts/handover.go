@@ -115,8 +115,8 @@ type Desk struct {
 	Incoming *Ref   `json:",omitempty"` // who is taking it over now
 }
 
-// judgeDesk allows one hand-over at a time, and completes it only when every open incident of the cell is
-// acknowledged.
+// judgeDesk allows one hand-over at a time, and completes it only when every open incident of the cell that lies in
+// the next holder's area is acknowledged.
 func (d *Directory) judgeDesk(s *State, e Event, by ActorContext) Verdict {
 	switch b := e.Body.(type) {
 	case *DeskAsked:
@@ -141,7 +141,7 @@ func (d *Directory) judgeDesk(s *State, e Event, by ActorContext) Verdict {
 		case in.Event != b.Taking:
 			return Verdict{Code: Stale, Lost: in}
 		}
-		if missing := unacknowledged(s, b.Taking, e.Actor); len(missing) > 0 {
+		if missing := unacknowledged(s, b.Taking, e.Actor, by); len(missing) > 0 {
 			return Verdict{Code: Lacking, Missing: missing}
 		}
 	}
@@ -152,12 +152,13 @@ func (d *Directory) judgeDesk(s *State, e Event, by ActorContext) Verdict {
 const maxMissing = 10
 
 // unacknowledged returns the open incidents that the next dispatcher has not acknowledged, in the format of
-// Verdict.Missing.
-func unacknowledged(s *State, taking Hash, by PersonID) (missing []string) {
+// Verdict.Missing. Those outside his area are not his to acknowledge.
+func unacknowledged(s *State, taking Hash, next PersonID, by ActorContext) (missing []string) {
 	more := 0
 	for _, i := range s.Open() {
 		switch {
-		case !i.InHandover() || i.AcknowledgedBy(taking, by) != nil:
+		case !i.InHandover() || i.AcknowledgedBy(taking, next) != nil:
+		case hasAnyRole(by.Roles, dispatchRoles) && !hasAnyRole(by.Bounds.Within(by.Roles, i.Raised.Place), dispatchRoles):
 		case len(missing) == maxMissing:
 			more++
 		default:

@@ -23,6 +23,9 @@ type IncidentSummary struct {
 	Verdicts
 	Reached []StationID // stations where an alarm reached at least one device, sorted
 	Last    uint64      // index of the latest entry
+
+	Sealed bool         // by Rules.Sealed; in the results of a search also if a sealed incident was merged into it
+	Joined []IncidentID // the incidents into which it was ever merged; its seal passes to them
 }
 
 // Locality is the area in which an incident is counted; empty values are unknown.
@@ -30,6 +33,7 @@ type Locality struct {
 	Grid     string
 	Village  string
 	Township string
+	Area     string // id of the smallest area of its place, which decides whose it is
 }
 
 // Counts reports whether the incident is included in statistics: no drill, and not counted elsewhere.
@@ -56,13 +60,16 @@ func (r *Rules) Summary(i *Incident, at Locality) IncidentSummary {
 	m := IncidentSummary{
 		Cell: i.Cell, ID: i.ID, Category: i.Raised.Category, Grade: i.Grade, Level: r.LevelOf(i), Status: i.Status,
 		Station: i.Home(), Locality: at, Place: i.Raised.Place.Words, Drill: i.Raised.Drill, MigratedTo: i.MigratedTo, MergedInto: i.MergedInto,
-		Rounds: len(i.Reopened), Milestones: i.Milestones(), Verdicts: i.CountedVerdicts(),
+		Rounds: len(i.Reopened), Milestones: i.Milestones(), Verdicts: i.CountedVerdicts(), Sealed: r.Sealed(i),
 	}
 	for _, l := range i.Log {
 		if m.Entry == 0 {
 			m.Entry = l.Index
 		}
 		m.Last = max(m.Last, l.Index)
+		if b, ok := l.Event.Body.(*Merged); ok && l.Verdict.Accepted() {
+			m.Joined = append(m.Joined, b.Into)
+		}
 	}
 	for s, waves := range i.Receipts {
 		for _, w := range waves {

@@ -126,7 +126,10 @@ func HistoryTables(c *CountyFile, r *alerts.Rules, territory *alerts.Territory) 
 // locality returns the village and township an incident counts for: by the area of its place, or by the raising
 // station if the place is in no area. If villages are grids, the grid's name is the village.
 func (c *CountyFile) locality(territory *alerts.Territory, i *alerts.Incident) (l alerts.Locality) {
-	for _, a := range territory.Enclosing(territory.AreaOf(i.Raised.Place)) {
+	for k, a := range territory.Enclosing(territory.AreaOf(i.Raised.Place)) {
+		if k == 0 {
+			l.Area = a.ID
+		}
 		switch a.Kind {
 		case alerts.AreaGrid:
 			l.Grid, l.Village = a.ID, a.Name

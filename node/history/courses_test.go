@@ -86,9 +86,9 @@ func (c *county) tables() Tables {
 func locality(i *alerts.Incident) alerts.Locality {
 	switch g := i.Raised.Place.Grid; g {
 	case "xinzhuang":
-		return alerts.Locality{Grid: g, Village: "辛屯村", Township: "韩村镇"}
+		return alerts.Locality{Grid: g, Village: "辛屯村", Township: "韩村镇", Area: g}
 	case "beicaojiawu":
-		return alerts.Locality{Grid: g, Village: "北曹家务村", Township: "曹家务乡"}
+		return alerts.Locality{Grid: g, Village: "北曹家务村", Township: "曹家务乡", Area: g}
 	}
 	return alerts.Locality{}
 }

@@ -51,6 +51,9 @@ func spans(start time.Time) []alerts.Span {
 	return []alerts.Span{
 		{Sealed: true}, {}, {Public: true}, {Sealed: true, From: start.Add(24 * time.Hour), To: start.Add(96 * time.Hour)}, {Sealed: true, Cell: next},
 		{Sealed: true, Township: "韩村镇"}, {Category: "domestic_violence"}, {Sealed: true, Grade: 2, Level: alerts.LevelTownship}, {Sealed: true, Station: "works", Village: "辛屯村"},
+		{Sealed: true, Scope: &alerts.Scope{Areas: []string{"xinzhuang"}, Sealed: []string{"xinzhuang"}, Townships: []string{"韩村镇"}}},
+		{Sealed: true, Scope: &alerts.Scope{Areas: []string{"beicaojiawu", "xinzhuang"}, Sealed: []string{"xinzhuang"}, Townships: []string{"曹家务乡", "韩村镇"}}},
+		{Scope: &alerts.Scope{Areas: []string{"beicaojiawu"}, Townships: []string{"曹家务乡"}}},
 	}
 }
 
@@ -73,7 +76,7 @@ func (c *county) agree(k *Projection, when string) {
 	}
 }
 
-// forgetsCategory: rules from which a sealed category was deleted no longer say that it was sealed.
+// forgetsCategory: rules from which a sealed category was deleted no longer say that it was sealed; the rows do.
 func (c *county) forgetsCategory(k *Projection) {
 	c.t.Helper()
 	before := c.rules
@@ -82,14 +85,17 @@ func (c *county) forgetsCategory(k *Projection) {
 	rules.Categories = maps.Clone(rules.Categories)
 	delete(rules.Categories, "domestic_violence")
 	c.rules = &rules
-	c.agree(k, "with a category deleted")
 	everybody, err := k.Report(c.t.Context(), alerts.Span{Public: true})
 	if err != nil {
 		c.t.Fatal(err)
 	}
 	signedIn, err := k.Report(c.t.Context(), alerts.Span{})
-	if err != nil || everybody.All.Incidents >= signedIn.All.Incidents {
+	if err != nil || everybody.All.Incidents != signedIn.All.Incidents {
 		c.t.Errorf("%d incidents are public, %d known to who is signed in (%v)", everybody.All.Incidents, signedIn.All.Incidents, err)
+	}
+	found, _, err := k.Find(c.t.Context(), alerts.Search{Span: alerts.Span{Category: "domestic_violence"}, Limit: 10})
+	if err != nil || len(found) > 0 {
+		c.t.Errorf("an admin finds %d incidents of the deleted category (%v)", len(found), err)
 	}
 }
 

@@ -9,7 +9,6 @@ import (
 	"maps"
 	"os"
 	"slices"
-	"strings"
 
 	"hivemesh/alerts"
 )
@@ -107,7 +106,7 @@ func (w condition) and(text string, args ...any) condition {
 	return condition{w.text + " AND " + text, slices.Concat(w.args, args)}
 }
 
-// spanCondition selects the incidents of a span, sealed ones included.
+// spanCondition selects the incidents of a span within the reader's scope, sealed ones included.
 func spanCondition(s alerts.Span) condition {
 	w := condition{"1", nil}
 	for _, c := range []struct {
@@ -125,24 +124,10 @@ func spanCondition(s alerts.Span) condition {
 			w = w.and(c.text, c.arg)
 		}
 	}
+	if s.Scope != nil {
+		w = w.and(inAreas(s.Scope.Areas))
+	}
 	return w
-}
-
-// excluding leaves out categories, among all others.
-func (w condition) excluding(categories []string) condition {
-	return w.byCategory("NOT IN", categories)
-}
-func (w condition) among(categories []string) condition { return w.byCategory("IN", categories) }
-
-func (w condition) byCategory(operator string, categories []string) condition {
-	if len(categories) == 0 {
-		return w
-	}
-	args := make([]any, len(categories))
-	for k, c := range categories {
-		args[k] = c
-	}
-	return w.and("category "+operator+" (?"+strings.Repeat(", ?", len(args)-1)+")", args...)
 }
 
 func report(ctx context.Context, tx *sql.Tx, t Tables, span alerts.Span) (alerts.Report, error) {
@@ -152,14 +137,16 @@ func report(ctx context.Context, tx *sql.Tx, t Tables, span alerts.Span) (alerts
 		return out, err
 	}
 	all := query{ctx, tx, spanCondition(span).and("moved_to = ''")}
-	if !span.Sealed {
-		if err := all.countSealed(&out, t, span); err != nil {
+	if span.Public {
+		all.condition = all.and(oneOf("category", slices.Sorted(maps.Keys(t.Rules.Categories))))
+	}
+	if span.HidesSealed() {
+		hidden := hidden(span, sealedExpression(t.Rules))
+		counts, err := all.countHidden(hidden)
+		if err != nil {
 			return out, err
 		}
-		all.condition = all.excluding(t.Rules.SealedCategories())
-	}
-	if span.Public {
-		all.condition = all.among(slices.Sorted(maps.Keys(t.Rules.Categories)))
+		out.Few, all.condition = alerts.FewOf(t.Rules.SealedCategories(), span, counts), all.without(hidden)
 	}
 	if out.Drills, err = all.count("drill = 1"); err != nil {
 		return out, err
@@ -206,18 +193,18 @@ func columnOf(by alerts.Dimension) string {
 	return string(by)
 }
 
-func (c query) countSealed(out *alerts.Report, t Tables, span alerts.Span) error {
+// countHidden counts by category the sealed incidents that the reader may not see.
+func (c query) countHidden(hidden string) (map[string]int, error) {
 	counts := map[string]int{}
-	sealed := t.Rules.SealedCategories()
-	for _, category := range sealed {
-		n, err := query{c.ctx, c.tx, c.and("category = ?", category)}.count("drill = 0 AND merged_into = ''")
-		if err != nil {
-			return err
-		}
+	c.condition = c.and(hidden + " AND drill = 0 AND merged_into = ''")
+	err := c.each("SELECT category, COUNT(*) FROM matter WHERE "+c.text+" GROUP BY 1", func(scan func(...any) error) error {
+		var category string
+		var n int
+		err := scan(&category, &n)
 		counts[category] = n
-	}
-	out.Few = alerts.FewOf(sealed, span, counts)
-	return nil
+		return err
+	})
+	return counts, err
 }
 
 func (c query) count(which string) (n int, err error) {
@@ -287,21 +274,14 @@ func (c query) groups(column string, took map[string]*durations, tallies []alert
 
 // tallyCondition returns the SQL expression for an incident that a tally counts.
 func tallyCondition(t alerts.Tally) string {
-	list := func(column, operator string, values []string) string {
-		if len(values) == 0 {
-			return "1"
-		}
-		literals := make([]string, len(values))
-		for k, v := range values {
-			literals[k] = quoted(v)
-		}
-		return column + " " + operator + " (" + strings.Join(literals, ", ") + ")"
-	}
-	which := list("code", "IN", t.Codes)
+	which := oneOf("code", t.Codes)
 	if len(t.Codes) == 0 {
-		which = "outcome NOT IN ('void', 'cancelled') AND " + list("code", "NOT IN", t.Except)
+		which = "outcome NOT IN ('void', 'cancelled') AND NOT " + oneOf("code", t.Except)
 	}
-	return list("category", "IN", t.Categories) + " AND " + which
+	if len(t.Categories) == 0 {
+		return which
+	}
+	return oneOf("category", t.Categories) + " AND " + which
 }
 
 // durations are the times to answer, dispatch, arrival and closing of a group's incidents, in milliseconds.

@@ -1,7 +1,7 @@
 package history
 
 // schemaVersion changes with the tables below and with what is written into them. Files of other versions are rebuilt.
-const schemaVersion = 4
+const schemaVersion = 5
 
 // Times are Unix milliseconds by the leader's clock; NULL: not reached. No column names a person.
 const schema = `
@@ -14,10 +14,16 @@ CREATE TABLE matter (
 	raised INTEGER NOT NULL, answered INTEGER, registered INTEGER, graded INTEGER, dispatched INTEGER, arrived INTEGER,
 	resolved INTEGER, verified INTEGER, followed_up INTEGER, judged INTEGER, closed INTEGER, void INTEGER NOT NULL, code TEXT NOT NULL,
 	satisfied INTEGER NOT NULL, partly INTEGER NOT NULL, unsatisfied INTEGER NOT NULL, no_opinion INTEGER NOT NULL,
+	area TEXT NOT NULL, sealed INTEGER NOT NULL,
 	UNIQUE (cell, incident)
 );
 CREATE INDEX matter_raised ON matter (raised DESC, incident DESC, cell DESC);
 CREATE INDEX matter_incident ON matter (incident);
+CREATE INDEX matter_sealed ON matter (incident) WHERE sealed = 1;
+CREATE TABLE joined (
+	incident TEXT NOT NULL, target TEXT NOT NULL,
+	PRIMARY KEY (incident, target)
+) WITHOUT ROWID;
 CREATE TABLE event (
 	matter INTEGER NOT NULL, epoch INTEGER NOT NULL, number INTEGER NOT NULL, kind TEXT NOT NULL, verdict TEXT NOT NULL,
 	station TEXT NOT NULL, at INTEGER NOT NULL,

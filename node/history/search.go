@@ -10,7 +10,8 @@ import (
 )
 
 // Find returns incidents, newest first, and whether there are older ones. Sealed incidents are found only by those who may
-// count them, whatever the search text. A text without letters and digits finds nothing.
+// count them, whatever the search text, and none outside the reader's scope.
+// A text without letters and digits finds nothing.
 func (k *Projection) Find(ctx context.Context, s alerts.Search) (list []alerts.FoundIncident, more bool, err error) {
 	// An incident that moved to another cell is found there, and in its old cell only if the new one is not followed here.
 	w := spanCondition(s.Span).and("(moved_to = '' OR NOT EXISTS (SELECT 1 FROM matter o WHERE o.incident = matter.incident AND o.moved_to = ''))")
@@ -21,9 +22,8 @@ func (k *Projection) Find(ctx context.Context, s alerts.Search) (list []alerts.F
 		}
 		w = w.and("id IN (SELECT rowid FROM words WHERE words MATCH ?)", text)
 	}
-	if !s.Sealed {
-		w = w.excluding(k.tables().Rules.SealedCategories())
-	}
+	sealed := sealedExpression(k.tables().Rules)
+	w = w.without(hidden(s.Span, sealed))
 	if s.Status != "" {
 		w = w.and("status = ?", string(s.Status))
 	}
@@ -38,7 +38,7 @@ func (k *Projection) Find(ctx context.Context, s alerts.Search) (list []alerts.F
 	}
 	err = k.file.read(ctx, func(tx *sql.Tx) error {
 		c := query{ctx, tx, condition{w.text + " ORDER BY raised DESC, incident DESC, cell DESC LIMIT ?", slices.Concat(w.args, []any{s.Limit + 1})}}
-		return c.each("SELECT "+columns+" FROM matter WHERE "+c.text, func(scan func(...any) error) error {
+		return c.each("SELECT "+selection(sealed)+" FROM matter WHERE "+c.text, func(scan func(...any) error) error {
 			f, err := scanFound(scan)
 			list = append(list, f)
 			return err
@@ -50,7 +50,7 @@ func (k *Projection) Find(ctx context.Context, s alerts.Search) (list []alerts.F
 	return list, more, k.noteCorruption(err)
 }
 
-// scanFound reads the columns that values writes.
+// scanFound reads the columns of selection.
 func scanFound(scan func(...any) error) (f alerts.FoundIncident, err error) {
 	var entry, last, raised int64
 	var outcome string
@@ -58,7 +58,7 @@ func scanFound(scan func(...any) error) (f alerts.FoundIncident, err error) {
 	m := &f.IncidentSummary
 	err = scan(&m.Cell, &m.ID, &entry, &last, &m.Category, &m.Grade, &m.Level, &m.Status, &outcome, &m.Station, &m.Grid, &m.Village,
 		&m.Township, &m.Place, &f.Excerpt, &m.Drill, &m.MigratedTo, &m.MergedInto, &m.Rounds, &raised, &at[0], &at[1], &at[2], &at[3], &at[4],
-		&at[5], &at[6], &at[7], &at[8], &at[9], &m.Void, &m.Code, &m.Satisfied, &m.Partly, &m.Unsatisfied, &m.NoOpinion)
+		&at[5], &at[6], &at[7], &at[8], &at[9], &m.Void, &m.Code, &m.Satisfied, &m.Partly, &m.Unsatisfied, &m.NoOpinion, &m.Area, &m.Sealed)
 	m.Entry, m.Last = uint64(entry), uint64(last)
 	m.Raised = time.UnixMilli(raised).UTC()
 	for k, to := range []*time.Time{&m.Answered, &m.Registered, &m.Graded, &m.Dispatched, &m.Arrived, &m.Resolved, &m.Verified, &m.FollowedUp, &m.Judged, &m.Closed} {

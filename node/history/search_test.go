@@ -155,3 +155,43 @@ func TestPagesLeaveNothingOut(t *testing.T) {
 		t.Error("not newest first")
 	}
 }
+
+// A merge is recorded in the merged incident only. Its seal passes to the one that remains, through others, and stays
+// when the merge is undone.
+func TestASealPassesThroughMerges(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newCounty(t, 1)
+		k := c.keep(filepath.Join(t.TempDir(), "history.db"))
+		defer shut(t, k)
+		raise := func(category string) alerts.IncidentID {
+			return c.raise(home, alerts.Raised{Category: category, Note: "吵架", Source: alerts.FromKiosk, Place: alerts.Place{Grid: "xinzhuang"}})
+		}
+		beaten, second, third, other := raise("domestic_violence"), raise("dispute"), raise("dispute"), raise("dispute")
+		for _, step := range []struct {
+			in   alerts.IncidentID
+			body alerts.Body
+		}{{beaten, &alerts.Merged{Into: second}}, {second, &alerts.Merged{Into: third}}, {second, &alerts.Unmerged{Reason: "不是一回事"}}} {
+			c.force(step.in, step.body)
+		}
+		wait(t, k)
+		if found, _, err := k.Find(t.Context(), alerts.Search{Limit: 10}); err != nil || len(found) != 1 || found[0].ID != other {
+			t.Errorf("an admin finds %+v (%v)", found, err)
+		}
+		if f, _, ok, err := k.Steps(t.Context(), third, true); err != nil || !ok || !f.Sealed {
+			t.Errorf("a dispatcher is shown %+v (%v)", f, err)
+		}
+		c.agree(k, "after merges")
+	})
+}
+
+// force records a dispatcher's event as accepted, whatever today's judge would say: an old record may have it.
+func (c *county) force(in alerts.IncidentID, b alerts.Body) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.n++
+	s := c.states[home]
+	e := alerts.Event{ID: alerts.Hash{1, byte(c.n)}, Station: "post", Cell: home, Incident: in, Actor: "li", Kind: b.Kind(), At: c.clock, Body: b}
+	entry := alerts.Entry{Epoch: 1, Index: s.Index + 1, Event: e, Verdict: alerts.Verdict{Code: alerts.Accepted}, At: c.clock, Chain: e.ID}
+	c.entries[home] = append(c.entries[home], entry)
+	c.tell(home, s.Apply(entry))
+}

@@ -13,12 +13,10 @@ import (
 // read from its present cell, which has all of its events. Ratings are left out until they are counted, since whoever
 // handled the incident may be the one who asks. sealed: the reader may see sealed incidents.
 func (k *Projection) Steps(ctx context.Context, in alerts.IncidentID, sealed bool) (f alerts.FoundIncident, list []alerts.EventSummary, ok bool, err error) {
-	w := condition{"incident = ?", []any{string(in)}}
-	if !sealed {
-		w = w.excluding(k.tables().Rules.SealedCategories())
-	}
+	isSealed := sealedExpression(k.tables().Rules)
+	w := condition{"incident = ?", []any{string(in)}}.without(hidden(alerts.Span{Sealed: sealed}, isSealed))
 	err = k.file.read(ctx, func(tx *sql.Tx) error {
-		row := tx.QueryRowContext(ctx, "SELECT "+columns+" FROM matter WHERE "+w.text+" ORDER BY moved_to <> '' LIMIT 1", w.args...)
+		row := tx.QueryRowContext(ctx, "SELECT "+selection(isSealed)+" FROM matter WHERE "+w.text+" ORDER BY moved_to <> '' LIMIT 1", w.args...)
 		if f, err = scanFound(row.Scan); err != nil {
 			return err
 		}

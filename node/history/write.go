@@ -39,7 +39,7 @@ func newRow(t Tables, i *alerts.Incident) row {
 // columns of the table matter, in the order of values.
 const columns = `cell, incident, entry, last, category, grade, level, status, outcome, station, grid, village, township, place, said,
 	drill, moved_to, merged_into, rounds, raised, answered, registered, graded, dispatched, arrived, resolved, verified,
-	followed_up, judged, closed, void, code, satisfied, partly, unsatisfied, no_opinion`
+	followed_up, judged, closed, void, code, satisfied, partly, unsatisfied, no_opinion, area, sealed`
 
 func (r *row) values() []any {
 	return []any{
@@ -47,7 +47,7 @@ func (r *row) values() []any {
 		string(r.Outcome()), string(r.Station), r.Grid, r.Village, r.Township, r.Place, r.excerpt,
 		r.Drill, string(r.MigratedTo), string(r.MergedInto), r.Rounds, r.Raised.UnixMilli(), millis(r.Answered), millis(r.Registered),
 		millis(r.Graded), millis(r.Dispatched), millis(r.Arrived), millis(r.Resolved), millis(r.Verified), millis(r.FollowedUp),
-		millis(r.Judged), millis(r.Closed), r.Void, r.Code, r.Satisfied, r.Partly, r.Unsatisfied, r.NoOpinion,
+		millis(r.Judged), millis(r.Closed), r.Void, r.Code, r.Satisfied, r.Partly, r.Unsatisfied, r.NoOpinion, r.Area, r.Sealed,
 	}
 }
 
@@ -91,7 +91,7 @@ func upsert(tx *preparedTx, r *row) error {
 	return r.insertDetails(tx, id, last)
 }
 
-// insertDetails writes the events after last, and the stations reached.
+// insertDetails writes the events after last, the merges, and the stations reached.
 func (r *row) insertDetails(tx *preparedTx, id, last int64) error {
 	for k := range r.lines {
 		l := &r.lines[k]
@@ -101,6 +101,11 @@ func (r *row) insertDetails(tx *preparedTx, id, last int64) error {
 		_, err := tx.exec("INSERT OR REPLACE INTO event VALUES (?, ?, ?, ?, ?, ?, ?)",
 			id, int64(l.Epoch), int64(l.Index), string(l.Event.Kind), string(l.Verdict.Code), string(l.Event.Station), l.At.UnixMilli())
 		if err != nil {
+			return err
+		}
+	}
+	for _, target := range r.Joined {
+		if _, err := tx.exec("INSERT OR IGNORE INTO joined VALUES (?, ?)", string(r.ID), string(target)); err != nil {
 			return err
 		}
 	}
@@ -120,6 +125,7 @@ func deleteCell(tx *sql.Tx, cell alerts.CellID) error {
 		"DELETE FROM words WHERE rowid IN (SELECT id FROM matter WHERE cell = ?)",
 		"DELETE FROM event WHERE matter IN (SELECT id FROM matter WHERE cell = ?)",
 		"DELETE FROM reached WHERE matter IN (SELECT id FROM matter WHERE cell = ?)",
+		"DELETE FROM joined WHERE incident IN (SELECT incident FROM matter GROUP BY incident HAVING MIN(cell = ?))",
 		"DELETE FROM matter WHERE cell = ?", "DELETE FROM cell WHERE cell = ?",
 	} {
 		if _, err := tx.Exec(statement, string(cell)); err != nil {

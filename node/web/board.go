@@ -88,6 +88,14 @@ func (h *hub) openIncidentsLocked() []*alerts.Incident {
 	return slices.Collect(maps.Values(h.openIncidents))
 }
 
+// boardItem encodes a board, stores it in last, and reports whether it differs from the one before.
+func boardItem(units []alerts.Unit, desks []ShownDesk, last *[]byte) (it item, changed bool) {
+	it = newItem("board", BoardFrame{Type: "board", Units: units, Desks: desks})
+	it.f.topic = "board"
+	changed, *last = !bytes.Equal(it.f.body, *last), it.f.body
+	return it, changed
+}
+
 // sendBoardLocked sends the unit board to dispatchers if it changed. It runs once a second.
 func (h *hub) sendBoardLocked() {
 	if h.watchers == 0 {
@@ -103,15 +111,20 @@ func (h *hub) sendBoardLocked() {
 			linked[u] = true
 		}
 	}
-	it := newItem("board", BoardFrame{
-		Type: "board", Units: alerts.Units(h.board.people, h.openIncidentsLocked(), linked), Desks: desksOf(h.station, postsOf(h.station), h.sessions.now()),
-	})
-	it.f.topic = "board"
-	changed := !bytes.Equal(it.f.body, h.board.last)
-	h.board.last = it.f.body
+	open := h.openIncidentsLocked()
+	units, desks := alerts.Units(h.board.people, open, linked), desksOf(h.station, postsOf(h.station), h.sessions.now())
+	whole, wholeChanged := boardItem(units, desks, &h.board.last)
 	for _, s := range h.sockets {
+		if !s.watches {
+			continue
+		}
+		it, changed := whole, wholeChanged
+		if s.limited != nil {
+			o := h.outlookOf(s.who.Subject)
+			it, changed = boardItem(o.units(units, open), o.desks(desks), &s.limited.board)
+		}
 		switch {
-		case !s.watches || !changed && !s.needsBoard:
+		case !changed && !s.needsBoard:
 		case s.hasQueued("board"):
 			s.needsBoard = true // a slow client gets the next board once its queue is empty
 		default:

@@ -4,6 +4,7 @@ import (
 	"context"
 	"math"
 	"net/http"
+	"time"
 
 	"hivemesh/alerts"
 )
@@ -44,11 +45,11 @@ func (s *Server) candidates(ctx context.Context, c *call, in *incidentInput) (*c
 	if !ok || rules.ClassOf(c.who.Subject, i) == "" {
 		return nil, unknownIncident()
 	}
-	if rules.May(c.who.Subject, alerts.Action(alerts.KindAssigned), i) != nil {
+	if rules.May(c.who.Within(i.Raised.Place), alerts.Action(alerts.KindAssigned), i) != nil {
 		return nil, problem(http.StatusForbidden, "forbidden", "only dispatchers of the incident may list candidates", "ask a dispatcher").at("path.id")
 	}
 	s.hub.watchBriefly() // other stations report presence only while somebody needs it
-	best, lacks := rules.RankCandidates(i, s.station.Candidates(i), s.roadsTo(ctx, i))
+	best, lacks := rules.RankCandidates(i, s.candidatesFor(c.who.Subject, i), s.roadsTo(ctx, i))
 	out := &candidatesOutput{}
 	out.Body.Wanted, out.Body.Coming, out.Body.Lacks = i.Raised.Wanted, i.Coming(), emptyIfNil(lacks)
 	out.Body.People = []CandidateView{}
@@ -56,6 +57,19 @@ func (s *Server) candidates(ctx context.Context, c *call, in *incidentInput) (*c
 		out.Body.People = append(out.Body.People, candidateView(p, s.station.Responder(p.Person).Name))
 	}
 	return out, nil
+}
+
+// candidatesFor includes the people of other areas, since help may come from there, but as if they were at their home
+// stations: distances from a few incidents would tell where they are.
+func (s *Server) candidatesFor(who alerts.Subject, i *alerts.Incident) []alerts.Candidate {
+	all, follows := s.station.Candidates(i), s.hub.outlookOf(who).follows(s.station.Open())
+	for k := range all {
+		if c := &all[k]; !c.Seen.IsZero() && !follows(c.Person) {
+			p, _ := s.station.Person(c.Person)
+			c.At, c.Seen = s.station.PlaceOf(p.Home), time.Time{}
+		}
+	}
+	return all
 }
 
 // roadsTo searches the roads to the incident, for cars and for e-trikes.

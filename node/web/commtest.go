@@ -54,7 +54,11 @@ func (s *Server) testSheet(_ context.Context, c *call, in *incidentInput) (*test
 	s.hub.watchBriefly() // other stations report delivery only while somebody needs it
 	out := &testOutput{}
 	out.Body.Open, out.Body.Began, out.Body.Stations = i.AlarmOpen(), alerts.Stamp(i.RaisedAt), []TestStation{}
+	rules, o := s.station.Rules(), s.hub.outlookOf(c.who.Subject)
 	for _, row := range s.station.TestSheet(i) {
+		if rules.MayReadReports(c.who.Within(i.Raised.Place)) != nil && rules.MayReadReports(o.among(row.Home)) != nil {
+			continue // of another area's test he sees his own stations
+		}
 		if n := len(out.Body.Stations); n == 0 || out.Body.Stations[n-1].Station != row.Home {
 			out.Body.Stations = append(out.Body.Stations, TestStation{Station: row.Home, People: []TestPerson{}})
 		}

@@ -47,13 +47,18 @@ type erasuresOutput struct {
 	}
 }
 
-func (s *Server) erasures(_ context.Context, c *call, _ *struct{}) (*erasuresOutput, error) {
+func (s *Server) erasures(ctx context.Context, c *call, _ *struct{}) (*erasuresOutput, error) {
 	if !c.who.Has(alerts.Admin, alerts.Auditor) {
 		return nil, needsAdmin("only admins and auditors may list orders to erase texts")
 	}
 	out := &erasuresOutput{}
 	out.Body.Erasures = []ErasureView{}
+	o := s.oversightOf(c.who.Subject)
+	limited := o.limited()
 	for _, e := range s.station.Directory().Erasures() {
+		if limited && !o.covers(ctx, e.Of) {
+			continue
+		}
 		out.Body.Erasures = append(out.Body.Erasures, ErasureView{e.Of, alerts.Number(e.Of), e.Reason, e.Ref.By, alerts.Stamp(e.Ref.At)})
 	}
 	return out, nil

@@ -30,8 +30,6 @@ type ShownDesk struct {
 	On       []ShownSlot      `json:"on" doc:"who is on duty now according to the roster"`
 }
 
-func (s *Server) shownDesks(now time.Time) []ShownDesk { return desksOf(s.station, s.posts(), now) }
-
 func desksOf(st Station, posts []alerts.StationID, now time.Time) []ShownDesk {
 	desks, d := st.Desks(), st.Directory()
 	out := []ShownDesk{}
@@ -62,7 +60,7 @@ func (s *Server) desks(_ context.Context, c *call, _ *struct{}) (*desksOutput, e
 		return nil, err
 	}
 	out := &desksOutput{}
-	out.Body.Desks = s.shownDesks(s.hub.sessions.now())
+	out.Body.Desks = s.hub.outlookOf(c.who.Subject).desks(desksOf(s.station, s.posts(), s.hub.sessions.now()))
 	return out, nil
 }
 
@@ -78,6 +76,9 @@ type startHandoverInput struct {
 func (s *Server) startHandover(ctx context.Context, c *call, in *startHandoverInput) (*submittedOutput, error) {
 	if err := s.knownPost(in.Post); err != nil {
 		return nil, err
+	}
+	if c.who.Dispatches() && !in.Body.Withdrawn && !s.hub.outlookOf(c.who.Subject).among(in.Post).Dispatches() {
+		return nil, problem(http.StatusForbidden, "forbidden", "this desk is outside your area", "take the desk of your own post, or ask an admin to widen your area").at("path.post")
 	}
 	return s.govern(ctx, c, in.Prefer, in.Body.ID, &alerts.DeskAsked{Post: in.Post, Withdrawn: in.Body.Withdrawn})
 }
@@ -150,11 +151,11 @@ func (s *Server) handover(_ context.Context, c *call, in *handoverInput) (*hando
 	}
 	out := &handoverOutput{}
 	now := s.hub.sessions.now()
-	out.Body.At, out.Body.Desk = alerts.Stamp(now), desksOf(s.station, []alerts.StationID{in.Post}, now)[0]
+	out.Body.At, out.Body.Desk = alerts.Stamp(now), s.hub.outlookOf(c.who.Subject).desks(desksOf(s.station, []alerts.StationID{in.Post}, now))[0]
 	out.Body.Incidents = []HandoverIncident{}
 	desk, cell := s.station.Desks()[in.Post], s.cellOf(in.Post)
 	for _, i := range s.station.Open() {
-		if i.Cell != cell || !i.InHandover() {
+		if i.Cell != cell || !i.InHandover() || alerts.MayReadHandover(c.who.Within(i.Raised.Place)) != nil {
 			continue
 		}
 		shown, ok := s.station.Rules().Show(c.who.Subject, i, s.station.Responder, s.station.Router())

@@ -110,7 +110,7 @@ func (s *Server) span(c *call, in *SpanInput) (alerts.Span, error) {
 	}
 	span := alerts.Span{
 		Cell: in.Cell, Category: in.Category, Grade: alerts.Grade(in.Grade), Level: alerts.Level(in.Level), Station: in.Station, Village: in.Village,
-		Township: in.Township, Sealed: rules.MayCountSealed(c.who.Subject),
+		Township: in.Township, Sealed: rules.MayCountSealed(c.who.Subject), Scope: rules.ScopeOf(c.who.Subject),
 	}
 	var err error
 	if span.From, err = ParseDayOrTime(in.From, 0); err != nil {
@@ -201,10 +201,9 @@ func (s *Server) findHistory(ctx context.Context, c *call, in *historyInput) (*h
 // withoutSealedWords removes what was said of sealed incidents from a list: it is shown to who opens one. Both are recorded, since who
 // searches for a word learns where it stands.
 func (s *Server) withoutSealedWords(who *principal, list []alerts.FoundIncident) {
-	rules := s.station.Rules()
 	var listed []alerts.IncidentID
 	for k := range list {
-		if f := &list[k]; rules.Categories[f.Category].Sealed && !f.Drill {
+		if f := &list[k]; f.Sealed && !f.Drill {
 			f.Excerpt = ""
 			listed = append(listed, f.ID)
 		}
@@ -234,22 +233,22 @@ type historyStepsOutput struct {
 }
 
 func (s *Server) historySteps(ctx context.Context, c *call, in *historyStepsInput) (*historyStepsOutput, error) {
-	rules := s.station.Rules()
-	if err := rules.MayReadReports(c.who.Subject); err != nil {
+	all, err := s.span(c, &SpanInput{})
+	if err != nil {
 		return nil, err
 	}
 	past, err := s.requireHistory()
 	if err != nil {
 		return nil, err
 	}
-	f, list, ok, err := past.Steps(ctx, in.ID, rules.MayCountSealed(c.who.Subject))
+	f, list, ok, err := past.Steps(ctx, in.ID, all.Sealed)
 	if err != nil {
 		return nil, err
 	}
-	if !ok {
+	if !ok || !all.Shows(&f.IncidentSummary) {
 		return nil, unknownIncident()
 	}
-	if rules.Categories[f.Category].Sealed && !f.Drill {
+	if f.Sealed && !f.Drill {
 		s.recordRead(c.who.Subject, alerts.EntryRead{Incident: in.ID, Why: reasonOr(in.Why, alerts.ReadUnstated)})
 	}
 	out := &historyStepsOutput{}

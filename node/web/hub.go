@@ -60,6 +60,7 @@ type hub struct {
 	watchUntil     time.Time // a request needs presence and positions until then
 	lastPos        map[alerts.PersonID]positionKey
 	board          board
+	areas          areaFinder
 	openIncidents  map[alerts.IncidentID]*alerts.Incident // latest view of every open incident
 	frames         map[alerts.IncidentID]*encoded
 	tallies        map[waveKey]*tally

@@ -83,8 +83,12 @@ func (s *Server) people(_ context.Context, c *call, _ *struct{}) (*peopleOutput,
 	if c.who == nil {
 		return nil, unauthorized("not_signed_in", "only the county's people may list them")
 	}
+	o := s.hub.outlookOf(c.who.Subject)
 	for _, p := range s.station.People() {
 		if v, ok := s.visibleTo(c.who, p); ok {
+			if v.Phone != "" && alerts.PublicSide(p.Roles) && alerts.DisclosePerson(o.among(p.Home), c.who.home, p) < alerts.PersonContact {
+				v.Phone = "" // he may send people of other areas, and needs their names; their own desk calls them
+			}
 			out.Body.People = append(out.Body.People, v)
 		}
 	}

@@ -3,6 +3,7 @@ package web
 import (
 	"errors"
 	"maps"
+	"slices"
 	"time"
 
 	"hivemesh/alerts"
@@ -14,11 +15,29 @@ type positionKey struct {
 	step alerts.Kind
 }
 
+// limitedWatch is what was last sent to a dispatcher with an area. All others share their frames.
+type limitedWatch struct {
+	positions map[alerts.PersonID]positionKey
+	board     []byte
+}
+
 // updateWatchingLocked updates what the socket is sent after its roles changed: positions and the unit board are for
 // dispatchers.
 func (h *hub) updateWatchingLocked(s *socket) {
 	sees := s.who.Dispatches()
 	s.seesFull = alerts.WorksIncidents(s.who.Roles)
+	switch limited := sees && s.who.Bounds != nil; {
+	case limited && s.limited == nil:
+		s.limited = &limitedWatch{}
+		if s.watches { // the people of other areas must leave his map, and the rest are sent again
+			s.limited.positions = map[alerts.PersonID]positionKey{}
+			for p := range h.lastPos {
+				s.limited.positions[p] = positionKey{}
+			}
+		}
+	case !limited && s.limited != nil:
+		s.limited, s.missedPositions, s.needsBoard = nil, sees, sees
+	}
 	if sees == s.watches {
 		return
 	}
@@ -167,32 +186,17 @@ func (h *hub) sendPositionsLocked() {
 		}
 		return
 	}
-	now := map[alerts.PersonID]positionKey{}
 	all := h.station.Positions()
-	var news, entire []PositionView
-	for _, p := range all {
-		key := positionKey{p.At.UnixMilli(), p.Step}
-		now[p.Person] = key
-		point := p.Point
-		view := PositionView{Person: p.Person, Place: &point, At: alerts.Stamp(p.At), Step: p.Step}
-		entire = append(entire, view)
-		if h.lastPos[p.Person] != key {
-			news = append(news, view)
-		}
-	}
-	for _, p := range sortedKeys(h.lastPos) {
-		if _, ok := now[p]; !ok {
-			news = append(news, PositionView{Person: p, At: alerts.Stamp(time.Now()), Gone: true})
-		}
-	}
+	now, news, entire := positionNews(all, h.lastPos)
 	h.lastPos = now
-	delta := newItem("positions", PositionsFrame{Type: "positions", Positions: emptyIfNil(news)})
-	full := newItem("positions", PositionsFrame{Type: "positions", Positions: emptyIfNil(entire)})
+	delta, full := positionsItem(news), positionsItem(entire)
 	for _, s := range h.sockets {
 		switch {
 		case !s.watches:
 		case s.hasQueued("positions"):
 			s.missedPositions = true // a slow client gets all positions once its queue is empty
+		case s.limited != nil:
+			h.sendOwnPositionsLocked(s, all)
 		case s.missedPositions:
 			s.missedPositions = false
 			s.push(full)
@@ -200,4 +204,40 @@ func (h *hub) sendPositionsLocked() {
 			s.push(delta)
 		}
 	}
+}
+
+// sendOwnPositionsLocked sends a dispatcher with an area what changed among the people whom he follows.
+func (h *hub) sendOwnPositionsLocked(s *socket, all []Position) {
+	follows := h.outlookOf(s.who.Subject).follows(h.openIncidentsLocked())
+	own := slices.DeleteFunc(slices.Clone(all), func(p Position) bool { return !follows(p.Person) })
+	now, news, _ := positionNews(own, s.limited.positions)
+	if len(news) > 0 || s.missedPositions {
+		s.push(positionsItem(news))
+	}
+	s.limited.positions, s.missedPositions = now, false
+}
+
+// positionNews compares positions with those that were sent last.
+func positionNews(all []Position, last map[alerts.PersonID]positionKey) (now map[alerts.PersonID]positionKey, news, entire []PositionView) {
+	now = map[alerts.PersonID]positionKey{}
+	for _, p := range all {
+		key := positionKey{p.At.UnixMilli(), p.Step}
+		now[p.Person] = key
+		point := p.Point
+		view := PositionView{Person: p.Person, Place: &point, At: alerts.Stamp(p.At), Step: p.Step}
+		entire = append(entire, view)
+		if last[p.Person] != key {
+			news = append(news, view)
+		}
+	}
+	for _, p := range sortedKeys(last) {
+		if _, ok := now[p]; !ok {
+			news = append(news, PositionView{Person: p, At: alerts.Stamp(time.Now()), Gone: true})
+		}
+	}
+	return now, news, entire
+}
+
+func positionsItem(list []PositionView) item {
+	return newItem("positions", PositionsFrame{Type: "positions", Positions: emptyIfNil(list)})
 }

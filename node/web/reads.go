@@ -131,7 +131,7 @@ func (s *Server) reads(ctx context.Context, c *call, in *readsInput) (*readsOutp
 	if err != nil {
 		return nil, err
 	}
-	list, err := past.Reads(ctx, from, to, min(in.Limit, maxReads))
+	list, err := s.readsFor(ctx, c.who.Subject, past, from, to, min(in.Limit, maxReads))
 	if err != nil {
 		return nil, err
 	}
@@ -150,6 +150,21 @@ func (s *Server) reads(ctx context.Context, c *call, in *readsInput) (*readsOutp
 		out.Body.Reads = append(out.Body.Reads, v)
 	}
 	return out, nil
+}
+
+// readsFor returns the latest readings that concern the areas of who. It looks further back as needed, since those of other
+// areas may be most of them.
+func (s *Server) readsFor(ctx context.Context, who alerts.Subject, past History, from, to time.Time, most int) ([]Read, error) {
+	o := s.oversightOf(who)
+	if !o.limited() {
+		return past.Reads(ctx, from, to, most)
+	}
+	for page := maxReads; ; page *= 4 {
+		all, err := past.Reads(ctx, from, to, page)
+		if own := o.reads(ctx, all); err != nil || len(own) >= most || len(all) < page {
+			return own[:min(len(own), most)], err
+		}
+	}
 }
 
 // readView shows the reader as far as who asks may know him.

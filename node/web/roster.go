@@ -76,7 +76,8 @@ func (s *Server) roster(_ context.Context, c *call, in *rosterInput) (*rosterOut
 	out := &rosterOutput{}
 	out.Body.From, out.Body.Until = alerts.Stamp(in.From), alerts.Stamp(in.Until)
 	out.Body.Slots, out.Body.Flaws = []ShownSlot{}, []ShownFlaw{}
-	out.Body.Posts = s.posts()
+	o := s.hub.outlookOf(c.who.Subject)
+	out.Body.Posts = slices.DeleteFunc(s.posts(), func(post alerts.StationID) bool { return alerts.MayReadRoster(o.among(post)) != nil })
 	for _, post := range out.Body.Posts {
 		if in.Post != "" && post != in.Post {
 			continue

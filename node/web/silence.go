@@ -66,7 +66,7 @@ func (s *Server) silence(ctx context.Context, c *call, in *silenceInput) (*silen
 	s.silenceCache.mu.Lock()
 	defer s.silenceCache.mu.Unlock()
 	if b, ok := s.silenceCache.last[in.Category]; ok && now.Sub(time.Time(b.At)).Abs() < silenceEvery {
-		return &silenceOutput{Body: b}, nil
+		return s.silenceFor(c.who.Subject, b), nil
 	}
 	b := s.silenceOf(in.Category, cat)
 	b.At = alerts.Stamp(now)
@@ -74,7 +74,14 @@ func (s *Server) silence(ctx context.Context, c *call, in *silenceInput) (*silen
 		s.silenceCache.last = map[string]SilenceMap{}
 	}
 	s.silenceCache.last[in.Category] = b
-	return &silenceOutput{Body: b}, nil
+	return s.silenceFor(c.who.Subject, b), nil
+}
+
+// silenceFor leaves the places in the areas of who.
+func (s *Server) silenceFor(who alerts.Subject, b SilenceMap) *silenceOutput {
+	o := s.hub.outlookOf(who)
+	b.Spots = slices.DeleteFunc(slices.Clone(b.Spots), func(x SilentSpot) bool { return alerts.MayReadSilence(o.near(x.Place)) != nil })
+	return &silenceOutput{Body: b}
 }
 
 // silenceWait is how long a request waits for reports of other stations. They start within two seconds after somebody

@@ -63,6 +63,7 @@ type socket struct {
 	watches         bool                              // is sent positions and the unit board
 	missedPositions bool                              // the next positions frame must be complete
 	needsBoard      bool                              // the unit board has not been sent
+	limited         *limitedWatch                     // set while an area limits what it is sent of positions and the unit board
 	frameBucket     bucket                            // this and the next four belong to the reader
 	pingBucket      bucket
 	mistakes        int

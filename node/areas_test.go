@@ -1,0 +1,141 @@
+package node
+
+import (
+	"encoding/json"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"hivemesh/alerts"
+)
+
+// withHistory is inCounty with posts that keep a history. prepare may change the mesh before the stations start.
+func withHistory(t *testing.T, prepare, f func(m *mesh)) {
+	inVirtualTime(t, func(t *testing.T) {
+		m := newMesh(t)
+		m.history = true
+		m.found(LinksLAN)
+		prepare(m)
+		defer m.end()
+		for _, s := range allStations {
+			m.start(s)
+		}
+		m.eventually(30*time.Second, "every station follows a leader", m.settled)
+		f(m)
+	})
+}
+
+// hire registers a person with these grants, and waits until every station knows.
+func (m *mesh) hire(home, name string, grants ...alerts.Grant) string {
+	m.t.Helper()
+	admin := m.signIn(post, map[string]any{"person": "admin-yu"})
+	id := m.must(http.StatusAccepted, post, "/v1/people", admin, map[string]any{"home": home, "name": name, "grants": grants})["person"].(string)
+	m.everywhere(name+" is known", alerts.PersonID(id), func(p alerts.Person, known bool) bool { return known && len(p.Roles) > 0 })
+	return id
+}
+
+// sent returns the frames of a type that the screen got, as JSON.
+func (s *screen) sent(kind string) (out []string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, f := range s.frames {
+		if b, err := json.Marshal(f); err == nil && (kind == "" || f["type"] == kind) {
+			out = append(out, string(b))
+		}
+	}
+	return out
+}
+
+// A dispatcher of 曹家务乡 once got the history, figures, hand-over notes, positions and unit board of the whole county, and
+// could not take over his own desk, since another township's incidents were not acknowledged.
+func TestAnAreaLimitsEveryOutlet(t *testing.T) {
+	withHistory(t, func(*mesh) {}, func(m *mesh) {
+		t := m.t
+		const township = "曹家务乡"
+		his := m.hire(caojiawu, "曹调度", alerts.Grant{Role: alerts.Dispatcher, Area: township})
+		auditor := m.hire(caojiawu, "曹督察", alerts.Grant{Role: alerts.Auditor, Area: township})
+		also := m.hire(caojiawu, "曹管理", alerts.Grant{Role: alerts.Dispatcher, Area: township}, alerts.Grant{Role: alerts.Admin})
+		raise := func(at, category, grid string) string {
+			id, _, _ := m.raise(at, scene(category, grid, category+grid))
+			m.known(post, id)
+			m.known(caojiawu, id)
+			return id
+		}
+		own, ownSealed := raise(works, "dispute", "beicaojiawu"), raise(works, "domestic_violence", "beicaojiawu")
+		other, otherSealed := raise(xinzhuang, "dispute", "xinzhuang"), raise(xinzhuang, "domestic_violence", "xinzhuang")
+		m.ask(post, "disp-li", "/v1/incidents/"+ownSealed)
+		m.ask(post, "disp-li", "/v1/incidents/"+otherSealed)
+		time.Sleep(5 * time.Second)
+
+		names := func(person, path string, want ...string) {
+			t.Helper()
+			_, text := m.ask(caojiawu, person, path)
+			for _, id := range []string{own, ownSealed, other, otherSealed} {
+				if strings.Contains(text, id) != slices.Contains(want, id) {
+					t.Errorf("%s at %s: %s is listed: %v", person, path, id, !slices.Contains(want, id))
+				}
+			}
+		}
+		for _, path := range []string{"/v1/history", "/v1/history.csv", "/v1/desks/hancun-post/handover"} {
+			names(his, path, own, ownSealed)
+			names("disp-li", path, own, ownSealed, other, otherSealed)
+		}
+		names(also, "/v1/history", own, ownSealed, other)
+		names(his, "/v1/history/"+own, own)
+		names(his, "/v1/history/"+other)
+		names(also, "/v1/history/"+otherSealed)
+		names(auditor, "/v1/reads", ownSealed)
+		names("auditor-jin", "/v1/reads", ownSealed, otherSealed)
+		if r := m.figures(caojiawu, his, ""); r.All.Incidents != 2 || len(r.Coverage) != 1 || r.Coverage[0].Township != township || len(r.Few) != 0 {
+			t.Errorf("his figures: %+v", r)
+		}
+		if r := m.figures(caojiawu, also, ""); r.All.Incidents != 3 || len(r.Few) == 0 {
+			t.Errorf("the figures of who is the county's admin as well: %+v", r)
+		}
+
+		desk := m.screen(his, caojiawu, nil)
+		m.screen("officer-ma", caojiawu, []float64{116.572, 39.296})
+		m.screen("officer-wang", post, []float64{116.55, 39.31})
+		m.eventually(10*time.Second, "both positions are here", func() bool { return len(m.nodes[caojiawu].Positions()) == 2 })
+		follows := func(person string, want bool) {
+			t.Helper()
+			time.Sleep(3 * time.Second)
+			for _, kind := range []string{"positions", "board"} {
+				if got := strings.Contains(strings.Join(desk.sent(kind), ""), `"`+person+`"`); got != want {
+					t.Errorf("%s is in his %s: %v", person, kind, got)
+				}
+			}
+		}
+		follows("officer-ma", true)
+		follows("officer-wang", false)
+		if _, text := m.ask(caojiawu, his, "/v1/incidents/"+ownSealed+"/candidates"); !strings.Contains(text, "officer-wang") || strings.Count(text, `"seen"`) != 1 {
+			t.Errorf("he may send an officer of the next township, without learning where he is: %s", text)
+		}
+		m.must(http.StatusAccepted, caojiawu, "/v1/incidents/"+ownSealed+"/events", m.signIn(caojiawu, map[string]any{"person": his}), map[string]any{"kind": "assigned", "person": "officer-wang"})
+		follows("officer-wang", true)
+
+		takeOver := func(person, at, words string, incidents ...string) {
+			t.Helper()
+			token := m.signIn(at, map[string]any{"person": person})
+			taking := m.must(http.StatusAccepted, at, "/v1/desks/"+at+"/ask", token, map[string]any{})["event"]
+			for _, id := range incidents {
+				m.must(http.StatusAccepted, at, "/v1/incidents/"+id+"/events", token, map[string]any{"kind": "taken_on", "taking": taking})
+			}
+			m.eventually(5*time.Second, "one record everywhere", m.agreed)
+			m.must(http.StatusAccepted, at, "/v1/desks/"+at+"/take", token, map[string]any{"taking": taking, "words": words})
+			m.eventually(time.Minute, "the desk is taken", func() bool { return m.nodes[caojiawu].Desks()[alerts.StationID(at)].Words == words })
+		}
+		takeOver(his, caojiawu, "曹家务夜里平静", own, ownSealed)
+		takeOver("disp-li", post, "韩村夜里有事", own, ownSealed, other, otherSealed)
+		time.Sleep(3 * time.Second)
+		_, desks := m.ask(caojiawu, his, "/v1/desks")
+		for where, text := range map[string]string{"the list of desks": desks, "the board": strings.Join(desk.sent("board"), "")} {
+			if !strings.Contains(text, "曹家务夜里平静") || strings.Contains(text, "韩村夜里有事") {
+				t.Errorf("%s: %.2000s", where, text)
+			}
+		}
+		m.must(http.StatusForbidden, caojiawu, "/v1/desks/hancun-post/ask", m.signIn(caojiawu, map[string]any{"person": his}), map[string]any{})
+	})
+}
