@@ -19,7 +19,7 @@ const maxErrors = 20
 
 type geoCollection struct {
 	Type     string       `json:"type"`
-	Version  uint64       `json:"version,omitempty"`
+	Version  *uint64      `json:"version,omitempty"`
 	Note     string       `json:"note,omitempty"`
 	CRS      *geoCRS      `json:"crs,omitempty"`
 	Features []geoFeature `json:"features"`
@@ -77,7 +77,10 @@ func parseTerritory(text []byte, as *Reading) (*Territory, error) {
 	if in.CRS != nil && !in.CRS.degrees() {
 		p.bad(true, "crs is %.60q: export in WGS-84 (EPSG:4326)", in.CRS.Properties.Name)
 	}
-	t := &Territory{Version: in.Version, Note: in.Note}
+	t := &Territory{Note: in.Note}
+	if in.Version != nil {
+		t.Version, t.Numbered = *in.Version, *in.Version == 0
+	}
 	for k, f := range in.Features {
 		t.addFeature(&p, k+1, f)
 	}
@@ -237,7 +240,11 @@ func (t *Territory) GeoJSON() ([]byte, error) {
 			Geometry: geometryOf("Point", [2]float64{m.Point.Lon, m.Point.Lat}),
 		})
 	}
-	head, err := json.Marshal(geoCollection{Type: "FeatureCollection", Version: t.Version, Note: t.Note, Features: []geoFeature{}})
+	all := geoCollection{Type: "FeatureCollection", Note: t.Note, Features: []geoFeature{}}
+	if t.Version > 0 || t.Numbered {
+		all.Version = &t.Version
+	}
+	head, err := json.Marshal(all)
 	if err != nil {
 		return nil, err
 	}

@@ -30,6 +30,7 @@ type countyConfig struct {
 
 	ownRules     *rulesVersion // from the station's files
 	ownTerritory *territoryVersion
+	former       formerNames
 	wake         chan struct{}
 	stop         chan struct{}
 	done         chan struct{}
@@ -59,6 +60,7 @@ func openCountyConfig(n *Node) (*countyConfig, error) {
 	p := &countyConfig{n: n, ownRules: &rulesVersion{text: text, rules: rules}, wake: make(chan struct{}, 1), stop: make(chan struct{}), done: make(chan struct{})}
 	p.rules.Store(p.ownRules)
 	p.ownTerritory = &territoryVersion{territory: n.countyFile.territory()}
+	p.ownTerritory.territory.Numbered = true // so that an export of it is stale once a territory was imported
 	if p.ownTerritory.text, err = p.ownTerritory.territory.GeoJSON(); err != nil {
 		return nil, err
 	}
@@ -222,26 +224,35 @@ func addEnglishCards(r, shipped *alerts.Rules) {
 // versionLine matches the line that says which version a rules file is based on.
 var versionLine = regexp.MustCompile(`(?m)^version:[ \t]*[0-9]+`)
 
-// SetConfig implements web.Station.
+// SetConfig implements web.Station. It does not ask what the change takes away: callers do, with ConfigLosses.
 func (n *Node) SetConfig(ctx context.Context, by alerts.Subject, clientID string, which alerts.Kind, text []byte) (web.Submitted, error) {
-	read, err := textfile.Strict(text) // the upload may have been converted to another encoding
-	if err != nil {
-		return web.Submitted{}, &web.ConfigError{Detail: err.Error()}
-	}
-	text = []byte(read)
-	var version uint64
-	switch which {
-	case alerts.KindRulesSet:
-		text, version, err = n.nextRules(text)
-	case alerts.KindTerritorySet:
-		text, version, err = n.nextTerritory(text)
-	default:
-		err = fmt.Errorf("%w: there is no configuration %q", alerts.ErrConfig, which)
-	}
+	next, err := n.nextConfig(which, text)
 	if err != nil {
 		return web.Submitted{}, err
 	}
-	return n.putConfig(ctx, by, clientID, which, version, text)
+	return n.putConfig(ctx, by, clientID, which, next.version, next.text)
+}
+
+// proposedConfig is the next version of either the rules or the territory: checked, and not recorded yet.
+type proposedConfig struct {
+	version   uint64
+	text      []byte
+	rules     *alerts.Rules
+	territory *alerts.Territory
+}
+
+func (n *Node) nextConfig(which alerts.Kind, text []byte) (*proposedConfig, error) {
+	read, err := textfile.Strict(text) // the upload may have been converted to another encoding
+	if err != nil {
+		return nil, &web.ConfigError{Detail: err.Error()}
+	}
+	switch which {
+	case alerts.KindRulesSet:
+		return n.nextRules([]byte(read))
+	case alerts.KindTerritorySet:
+		return n.nextTerritory([]byte(read))
+	}
+	return nil, fmt.Errorf("%w: there is no configuration %q", alerts.ErrConfig, which)
 }
 
 // newerKeys are keys of the rules that stations before a format version cannot read.
@@ -258,34 +269,34 @@ var newerKeys = []struct {
 
 // nextRules checks new rules and numbers them as the next version. The version they are based on must be the one in
 // force: otherwise they would undo changes that their author never saw.
-func (n *Node) nextRules(text []byte) ([]byte, uint64, error) {
+func (n *Node) nextRules(text []byte) (*proposedConfig, error) {
 	r, err := parseRules(text, false)
 	if err == nil {
 		err = r.CheckPlausible()
 	}
 	if err != nil {
-		return nil, 0, &web.ConfigError{Detail: err.Error()}
+		return nil, &web.ConfigError{Detail: err.Error()}
 	}
 	if older, why := n.peer.StationsBelowFormat(alerts.FormatAttachments), olderProgramsMisread(text, r); why != "" && len(older) > 0 {
-		return nil, 0, &web.ConfigError{Detail: fmt.Sprintf("stations %v run an older program, which %s; or upgrade them first", older, why)}
+		return nil, &web.ConfigError{Detail: fmt.Sprintf("stations %v run an older program, which %s; or upgrade them first", older, why)}
 	}
 	for _, newer := range newerKeys {
 		if older := n.peer.StationsBelowFormat(newer.format); len(older) > 0 && newer.used(r) {
-			return nil, 0, &web.ConfigError{Detail: fmt.Sprintf("stations %v run an older program, which cannot read %s and would keep the previous rules: leave that out, or upgrade them first", older, newer.keys)}
+			return nil, &web.ConfigError{Detail: fmt.Sprintf("stations %v run an older program, which cannot read %s and would keep the previous rules: leave that out, or upgrade them first", older, newer.keys)}
 		}
 	}
 	if older := n.peer.StationsBelowFormat(alerts.FormatUnconfirmed); len(older) > 0 && r.NeedsFormatUnconfirmed() {
-		return nil, 0, &web.ConfigError{Detail: fmt.Sprintf("stations %v run an older program, which cannot read moves.confirmed and would keep the previous rules: leave it out, or upgrade them first", older)}
+		return nil, &web.ConfigError{Detail: fmt.Sprintf("stations %v run an older program, which cannot read moves.confirmed and would keep the previous rules: leave it out, or upgrade them first", older)}
 	}
 	present, err := n.versionInForce(alerts.KindRulesSet, n.countyConfig.ownRules.rules.Version, r.Version)
 	if err != nil {
-		return nil, 0, err
+		return nil, err
 	}
 	next := versionLine.ReplaceAll(text, []byte("version: "+strconv.FormatUint(present+1, 10)))
 	if again, err := parseRules(next, false); err != nil || again.Version != present+1 || bytes.Equal(next, text) {
-		return nil, 0, &web.ConfigError{Detail: "version: write it on a line of its own that begins with version:"}
+		return nil, &web.ConfigError{Detail: "version: write it on a line of its own that begins with version:"}
 	}
-	return next, present + 1, nil
+	return &proposedConfig{version: present + 1, text: next, rules: r}, nil
 }
 
 // olderProgramsMisread says why stations with a program before FormatAttachments would read these rules differently,
@@ -323,25 +334,25 @@ func (n *Node) versionInForce(which alerts.Kind, own, made uint64) (uint64, erro
 
 // nextTerritory checks a new territory and numbers it as the next version. A file exported by a mapping tool names no
 // version and counts as based on the one in force.
-func (n *Node) nextTerritory(text []byte) ([]byte, uint64, error) {
+func (n *Node) nextTerritory(text []byte) (*proposedConfig, error) {
 	t, err := alerts.ReadTerritory(text, alerts.Reading{})
 	if err == nil {
 		err = t.CheckPlausible(n.territoryReference())
 	}
 	if err != nil {
-		return nil, 0, &web.ConfigError{Detail: err.Error()}
+		return nil, &web.ConfigError{Detail: err.Error()}
 	}
 	made := t.Version
-	if set, recorded := n.peer.Directory().Config(alerts.KindTerritorySet); recorded && made == 0 {
+	if set, recorded := n.peer.Directory().Config(alerts.KindTerritorySet); recorded && made == 0 && !t.Numbered {
 		made = set.Version
 	}
 	present, err := n.versionInForce(alerts.KindTerritorySet, 0, made)
 	if err != nil {
-		return nil, 0, err
+		return nil, err
 	}
 	t.Version = present + 1
 	next, err := t.GeoJSON()
-	return next, t.Version, err
+	return &proposedConfig{version: t.Version, text: next, territory: t}, err
 }
 
 // territoryReference is what a new territory is checked against.

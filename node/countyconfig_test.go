@@ -12,10 +12,21 @@ import (
 	"hivemesh/configs"
 )
 
-// setRules uploads rules as an admin and waits until they are recorded.
+// setRules uploads rules as an admin, who accepts whatever they take away.
 func (m *mesh) setRules(at, admin string, text []byte) (status int, out map[string]any) {
 	m.t.Helper()
-	return m.call(at, "POST", "/v1/rules", m.signIn(at, map[string]any{"person": admin}), map[string]any{"text": string(text)})
+	return m.setConfig(at, admin, "/v1/rules", text)
+}
+
+// setConfig is setRules for either route.
+func (m *mesh) setConfig(at, admin, path string, text []byte) (status int, out map[string]any) {
+	m.t.Helper()
+	token := m.signIn(at, map[string]any{"person": admin})
+	status, out = m.call(at, "POST", path, token, map[string]any{"text": string(text)})
+	if out["code"] == "takes_away" {
+		return m.call(at, "POST", path, token, map[string]any{"text": string(text), "confirm": out["confirm"]})
+	}
+	return status, out
 }
 
 func edited(t *testing.T, text []byte, old, now string) []byte {

@@ -47,13 +47,14 @@ var allowedImports = map[string][]string{
 	"node/basemap/roads":    {"alerts", "node/basemap/mercator", "node/basemap/pmtiles", "node/basemap/tiles"},
 	"node/history":          {"alerts"},
 	"node/access":           {"alerts"},
-	"node/web":              {"alerts", "node/access", "node/basemap", "node/basemap/roads", "node/sheet", "node/textfile"},
+	"node/web":              {"alerts", "node/access", "node/basemap", "node/basemap/roads", "node/internal/losses", "node/sheet", "node/textfile"},
 	"node": {"alerts", "node/access", "node/basemap", "node/basemap/pmtiles", "node/basemap/roads", "node/notifiers", "node/history", "cluster", "cluster/wire", "cluster/trust", "cluster/disk", "cluster/gossip", "cluster/mapfile", "cluster/media", "cluster/pending", "cluster/documents", "cluster/record",
-		"configs", "node/internal/acme", "node/sheet", "node/textfile", "node/internal/phones", "node/web", "ui"},
+		"configs", "node/internal/acme", "node/internal/losses", "node/sheet", "node/textfile", "node/internal/phones", "node/web", "ui"},
 
 	"node/internal/acme":          {"cluster/disk", "node/textfile"},
 	"node/internal/acme/acmetest": {},
 
+	"node/internal/losses": {"alerts"},
 	"node/internal/phones": {"alerts"},
 
 	"node/month":       {"alerts", "node/textfile"},

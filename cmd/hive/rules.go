@@ -32,7 +32,10 @@ which step. An admin changes them at a police post or centre, while everything r
     hive rules set rules.yaml --as admin-yu
 
 Once recorded the file is the next version, and every station applies it from then on; earlier decisions stay as they are.
-If somebody else changed the rules meanwhile, yours are refused, and the error names who did and when.`
+If somebody else changed the rules meanwhile, yours are refused, and the error names who did and when.
+
+Rules that take something away (a role that people have, the category of an open incident, a seal) are listed first, and
+take effect only when you accept that: at the prompt, or with --yes. --dry-run only prints the list.`
 }
 
 type rulesShowCmd struct {
@@ -89,7 +92,8 @@ func (c rulesCheckCmd) Run(to console) error {
 
 type rulesSetCmd struct {
 	sessionFlags `embed:""`
-	File         string `arg:"" type:"existingfile" help:"The rules as YAML, changed from the version in force."`
+	lossFlags
+	File string `arg:"" type:"existingfile" help:"The rules as YAML, changed from the version in force."`
 }
 
 func (c rulesSetCmd) Run(ctx context.Context, to console) error {
@@ -97,7 +101,7 @@ func (c rulesSetCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
-	return c.setConfigPart(ctx, to, "/v1/rules", text, "the rules of "+c.File)
+	return c.setConfigPart(ctx, to, c.lossFlags, "/v1/rules", text, "the rules of "+c.File)
 }
 
 func readRules(file string) (*alerts.Rules, string, error) {
@@ -116,24 +120,45 @@ func readRules(file string) (*alerts.Rules, string, error) {
 }
 
 // setConfigPart posts the text of rules or territory and waits until it is recorded.
-func (b sessionFlags) setConfigPart(ctx context.Context, to console, path, text, done string) error {
-	ctx, cancel := context.WithTimeout(ctx, recordTimeout+statusWait)
+func (b sessionFlags) setConfigPart(ctx context.Context, to console, f lossFlags, path, text, done string) error {
+	if f.DryRun {
+		return b.printConfigLosses(ctx, to, path, text)
+	}
+	signing, cancel := context.WithTimeout(ctx, statusWait)
 	defer cancel()
-	at, err := b.signInForChange(ctx, to)
+	at, err := b.signInForChange(signing, to)
 	if err != nil {
 		return err
 	}
 	var t web.Submitted
-	err = at.post(ctx, path, map[string]any{"id": uuid.NewString(), "text": text}, &t)
-	if p := (*web.Problem)(nil); errors.As(err, &p) && p.Code == string(alerts.Stale) && p.Lost != nil {
-		return fmt.Errorf("%w (%s set it at %s)", err, p.Lost.By, time.Time(p.Lost.At).In(alerts.ChinaTime).Format(time.DateTime))
+	form := map[string]any{"id": uuid.NewString(), "text": text}
+	post := func() error { // with a deadline of its own: the admin may read for long
+		ctx, cancel := context.WithTimeout(ctx, recordTimeout+statusWait)
+		defer cancel()
+		return at.post(ctx, path, form, &t)
+	}
+	err = post()
+	if p := (*web.Problem)(nil); errors.As(err, &p) && p.Code == web.CodeTakesAway {
+		if err := f.accept(to, p.Losses); err != nil {
+			return err
+		}
+		form["confirm"] = p.Confirm
+		err = post()
 	}
 	if err != nil {
-		return err
+		return explainStale(err)
 	}
 	if !t.Kept.Recorded {
 		return fmt.Errorf("not recorded within %s: the home cell may have no leader in reach. The change is kept and takes effect once it is recorded", recordTimeout)
 	}
 	fmt.Fprintf(to.out, "%s: in force, on the record as entry %d; each station applies it once it has that entry.\n", done, t.Kept.Index)
 	return nil
+}
+
+// explainStale adds who was first to the refusal of a text that was made from an older version.
+func explainStale(err error) error {
+	if p := (*web.Problem)(nil); errors.As(err, &p) && p.Code == string(alerts.Stale) && p.Lost != nil {
+		return fmt.Errorf("%w (%s set it at %s)", err, p.Lost.By, time.Time(p.Lost.At).In(alerts.ChinaTime).Format(time.DateTime))
+	}
+	return err
 }

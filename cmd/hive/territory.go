@@ -38,6 +38,9 @@ Other properties are ignored. If a file uses other names for these, give them:
     hive territory check territory.geojson
     hive territory import territory.geojson --as admin-yu
 
+Roles, rounds and incidents name areas by id, so keep the ids. If the file takes something away from them, import lists
+it and goes on only when you accept that: at the prompt, or with --yes. --dry-run only prints the list.
+
 configs/territory.geojson of HiveMesh is an example.`
 }
 
@@ -199,6 +202,7 @@ func (f geoJSONFlags) read(to console, file string) (t *alerts.Territory, text s
 type territoryImportCmd struct {
 	sessionFlags `embed:""`
 	geoJSONFlags
+	lossFlags
 	File string `arg:"" type:"existingfile" help:"GeoJSON."`
 }
 
@@ -207,7 +211,7 @@ func (c territoryImportCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
-	return c.setConfigPart(ctx, to, "/v1/territory", text, "the territory of "+c.File)
+	return c.setConfigPart(ctx, to, c.lossFlags, "/v1/territory", text, "the territory of "+c.File)
 }
 
 type territoryExportCmd struct {

@@ -22,18 +22,20 @@ func (e *ConfigError) problem() *Problem {
 const configEscaping = 2
 
 // configPaths are the routes that accept such a text.
-var configPaths = []string{"/v1/rules", "/v1/territory"}
+var configPaths = []string{"/v1/rules", "/v1/rules/check", "/v1/territory", "/v1/territory/check"}
 
 const setRulesDoc = "Requires an admin at a police post or centre. `text` is YAML as GET /v1/rules/text returns it; its `version` " +
 	"is the version that it was edited from. Once recorded it is the next version, and every station applies it; " +
 	"earlier judgements stand. If the text was edited from an older version, the answer is 409, and `lost` says who set " +
-	"the current one, and when."
+	"the current one, and when." + lossesDoc
 
 type setConfigInput struct {
 	Prefer string `header:"Prefer" maxLength:"100" doc:"wait=N waits up to N seconds (20 at most) until the event is recorded"`
 	Body   struct {
 		ID   string `json:"id,omitempty" maxLength:"64" doc:"client-generated id; a retry with the same id makes no second change"`
 		Text string `json:"text" minLength:"1" maxLength:"4194304"`
+
+		Confirm string `json:"confirm,omitempty" maxLength:"64" doc:"accepts what the change takes away: confirm of the answer that listed it"`
 	}
 }
 
@@ -42,8 +44,12 @@ func (s *Server) setRules(ctx context.Context, c *call, in *setConfigInput) (*su
 }
 
 func (s *Server) setConfig(ctx context.Context, c *call, in *setConfigInput, which alerts.Kind, at string) (*submittedOutput, error) {
-	if err := s.station.Rules().May(c.who.Subject, alerts.Action(which), nil); err != nil {
+	lost, err := s.configLosses(c, which, in.Body.Text)
+	if err != nil {
 		return nil, err
+	}
+	if len(lost.Losses) > 0 && in.Body.Confirm != lost.Confirm {
+		return nil, lost.problem()
 	}
 	id := in.Body.ID
 	if id == "" {

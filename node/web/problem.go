@@ -24,6 +24,8 @@ type Problem struct {
 	Lost    *Lost    `json:"lost,omitempty" doc:"the decision that came first"`
 	Missing []string `json:"missing,omitempty" doc:"what is required, each as what: which: steps and evidence, roles and stations that may do it, or statuses in which it is possible"`
 	Errors  []Fault  `json:"errors,omitempty" doc:"all mistakes, if there are several"`
+	Losses  []Loss   `json:"losses,omitempty" doc:"what new rules or a new territory would take away"`
+	Confirm string   `json:"confirm,omitempty" doc:"send it with the same text to accept the losses"`
 
 	header http.Header // additional headers, such as Retry-After
 }

@@ -84,7 +84,9 @@ func (s *Server) mesh(_ context.Context, _ *call, in *meshInput) (*meshOutput, e
 type gridsOutput struct{ Body Territory }
 
 func (s *Server) grids(context.Context, *call, *struct{}) (*gridsOutput, error) {
-	return &gridsOutput{Body: territoryView(s.station.Territory())}, nil
+	out := &gridsOutput{Body: territoryView(s.station.Territory())}
+	out.Body.Former = s.formerNames(alerts.KindTerritorySet)
+	return out, nil
 }
 
 // CategoryView is one category of the rules.
@@ -155,13 +157,14 @@ type rulesOutput struct {
 		Skills     []alerts.Coded `json:"skills" doc:"skills that people can have"`
 		Roles      []RoleView     `json:"roles" doc:"roles of the county's own, besides the shipped ones"`
 		Tallies    []TallyView    `json:"tallies" doc:"results that reports count besides"`
+		Former     []alerts.Coded `json:"former,omitempty" doc:"categories that only earlier versions had; incidents from then still name them"`
 	}
 }
 
 func (s *Server) rules(context.Context, *call, *struct{}) (*rulesOutput, error) {
 	r := s.station.Rules()
 	out := &rulesOutput{}
-	out.Body.Version = r.Version
+	out.Body.Version, out.Body.Former = r.Version, s.formerNames(alerts.KindRulesSet)
 	out.Body.Categories = []CategoryView{}
 	for _, id := range sortedKeys(r.Categories) {
 		c := r.Categories[id]

@@ -100,12 +100,18 @@ func (s *Server) routes(mux *http.ServeMux) {
 	setRules := post("/v1/rules", "set-rules", "Replace the rules", 202, "county")
 	setRules.Description, setRules.MaxBodyBytes = setRulesDoc, maxConfigBody
 	add(s, signedIn, setRules, s.setRules)
+	checkRules := post("/v1/rules/check", "check-rules", "Say what new rules would take away", 200, "county")
+	checkRules.Description, checkRules.MaxBodyBytes = checkConfigDoc, maxConfigBody
+	add(s, signedIn, checkRules, s.checkRules)
 	add(s, anyone, get("/v1/rules/text", "get-rules-text", "Get the rules as YAML", "county"), s.rulesText)
 	add(s, localOrSignedIn, get("/v1/mediators", mediatorsID, "List the mediators whom a reporter may choose here", "county"), s.mediators)
 	add(s, anyone, get("/v1/grids", "list-grids", "Get the territory as maps draw it", "county"), s.grids)
 	setTerritory := post("/v1/territory", "set-territory", "Replace the territory", 202, "county")
 	setTerritory.Description, setTerritory.MaxBodyBytes = setTerritoryDoc, maxConfigBody
 	add(s, signedIn, setTerritory, s.setTerritory)
+	checkTerritory := post("/v1/territory/check", "check-territory", "Say what a new territory would take away", 200, "county")
+	checkTerritory.Description, checkTerritory.MaxBodyBytes = checkConfigDoc, maxConfigBody
+	add(s, signedIn, checkTerritory, s.checkTerritory)
 	add(s, localOrSignedIn, get("/v1/territory", "get-territory", "Get the territory as GeoJSON", "county"), s.territoryText)
 	s.mapRoutes(get, post)
 	add(s, anyone, get("/v1/stations", "list-stations", "List all known stations", "county"), s.stations)

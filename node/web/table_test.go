@@ -157,6 +157,8 @@ func routeTable() map[string]routeRow {
 		"GET /v1/territory":                 same("", signed),
 		"GET /v1/mesh":                      same("", signed),
 		"POST /v1/rules":                    same(`{"text":"x"}`, admins),
+		"POST /v1/rules/check":              same(`{"text":"x"}`, admins),
+		"POST /v1/territory/check":          same(`{"text":"x"}`, admins),
 		"POST /v1/territory":                same(`{"text":"x"}`, admins),
 		"POST /v1/cells":                    same(`{"cell":"new"}`, admins),
 		"POST /v1/cells/{cell}/merge":       same(`{"into":"yongqing"}`, admins),

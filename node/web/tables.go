@@ -18,10 +18,12 @@ import (
 type Names struct {
 	Rules    *alerts.Rules
 	Stations map[alerts.StationID]string
+
+	former []alerts.Coded // categories that Rules no longer has
 }
 
 func (s *Server) names() Names {
-	n := Names{Rules: s.station.Rules(), Stations: map[alerts.StationID]string{}}
+	n := Names{Rules: s.station.Rules(), Stations: map[alerts.StationID]string{}, former: s.formerNames(alerts.KindRulesSet)}
 	for _, i := range s.station.Stations() {
 		n.Stations[i.ID] = i.Name
 	}
@@ -48,6 +50,9 @@ func (n Names) name(by alerts.Dimension, key string) string {
 	switch by {
 	case alerts.ByCategory:
 		name = n.Rules.Categories[key].Name.Zh
+		if k := slices.IndexFunc(n.former, func(c alerts.Coded) bool { return c.ID == key }); k >= 0 {
+			name = n.former[k].Name.Zh
+		}
 	case alerts.ByGrade:
 		name = gradeNames[key]
 	case alerts.ByLevel:

@@ -13,6 +13,8 @@ type Territory struct {
 	Landmarks []Landmark `json:"landmarks"`
 	Outlines  []Outline  `json:"outlines" doc:"of all areas that have one, largest first"`
 	Note      string     `json:"note"` // says that positions are schematic
+
+	Former []alerts.Coded `json:"former,omitempty" doc:"areas that only earlier versions had; incidents from then still name them"`
 }
 
 // Grid is one grid (网格): its centre, and the radius in metres that covers it.
@@ -82,7 +84,7 @@ func ringsOf(a *alerts.Area) (out [][][2]float64) {
 
 const setTerritoryDoc = "Requires an admin at a police post or centre. The territory as GeoJSON: areas (county, township, village, grid, " +
 	"street) as polygons or as points with a radius, and landmarks. It replaces the whole territory. `version` " +
-	"is the version that it was edited from; if another one is in force, the answer is 409."
+	"is the version that it was edited from; if another one is in force, the answer is 409." + lossesDoc
 
 func (s *Server) setTerritory(ctx context.Context, c *call, in *setConfigInput) (*submittedOutput, error) {
 	return s.setConfig(ctx, c, in, alerts.KindTerritorySet, "/v1/territory")

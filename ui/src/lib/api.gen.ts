@@ -1976,6 +1976,9 @@ export interface ChaseSpot {
    */
   seconds: number;
 }
+export interface CheckConfigRequest {
+  text: string;
+}
 export interface HelloFrame {
   /**
    * per cell, the cursor of the last incident frame received
@@ -2051,6 +2054,55 @@ export interface ConfigFrame {
    */
   territory: number;
   type: 'papers';
+}
+export interface ConfigLosses {
+  /**
+   * send it with the same text to accept these losses; absent: there are none
+   */
+  confirm?: string;
+  losses: Loss[];
+  /**
+   * the version that the text would become
+   */
+  version: number;
+}
+export interface Loss {
+  do: Text;
+  /**
+   * of the role, category, area and so on
+   */
+  id?: string;
+  /**
+   * numbers of unfinished incidents; never of sealed ones
+   */
+  incidents?: string[];
+  kind:
+    | 'role'
+    | 'skill'
+    | 'action'
+    | 'category'
+    | 'question'
+    | 'seal'
+    | 'texts'
+    | 'keep'
+    | 'area'
+    | 'bounds'
+    | 'workers'
+    | 'township'
+    | 'station'
+    | 'round'
+    | 'orphaned'
+    | 'sealed'
+    | 'unchecked';
+  people?: Loser[];
+  what: Text;
+}
+export interface Loser {
+  id: string;
+  /**
+   * for admins only
+   */
+  name?: string;
 }
 export interface ConfigView {
   /**
@@ -3734,6 +3786,10 @@ export interface Problem {
    */
   code: string;
   /**
+   * send it with the same text to accept the losses
+   */
+  confirm?: string;
+  /**
    * what is wrong
    */
   detail: string;
@@ -3749,6 +3805,10 @@ export interface Problem {
    * the valid values
    */
   known?: string[];
+  /**
+   * what new rules or a new territory would take away
+   */
+  losses?: Loss[];
   lost?: Lost;
   /**
    * what is required, each as what: which: steps and evidence, roles and stations that may do it, or statuses in which it is possible
@@ -3939,6 +3999,10 @@ export interface Route {
 }
 export interface RulesResponse {
   categories: CategoryView[];
+  /**
+   * categories that only earlier versions had; incidents from then still name them
+   */
+  former?: Coded[];
   moves: MoveView[];
   /**
    * roles of the county's own, besides the shipped ones
@@ -4082,6 +4146,10 @@ export interface StationView {
 }
 export interface SetConfigRequest {
   /**
+   * accepts what the change takes away: confirm of the answer that listed it
+   */
+  confirm?: string;
+  /**
    * client-generated id; a retry with the same id makes no second change
    */
   id?: string;
@@ -4188,6 +4256,10 @@ export interface Submitted {
   sent: number;
 }
 export interface Territory {
+  /**
+   * areas that only earlier versions had; incidents from then still name them
+   */
+  former?: Coded[];
   grids: Grid[];
   landmarks: Landmark[];
   note: string;

@@ -24,6 +24,7 @@ import { Problem } from './client';
 import { clock } from './clock.svelte';
 import type { ReadReason } from './reads';
 import { learnCards } from '../words/cards.svelte';
+import { learnFormer } from '../words/former.svelte';
 import { learnRoles } from '../words/roles.svelte';
 import { say } from '../words/words.svelte';
 import { readJSON, device, writeJSON } from './storage';
@@ -130,12 +131,13 @@ export class County {
   /** Loads the tables that frames do not carry. Incidents arrive by frames. */
   async load(from: Getter): Promise<void> {
     const [rules, grids] = await Promise.all([
-      from.get<{ categories: Category[]; skills: Coded[]; roles?: RoleOfCounty[] }>('/v1/rules'),
+      from.get<{ categories: Category[]; skills: Coded[]; roles?: RoleOfCounty[]; former?: Coded[] }>('/v1/rules'),
       from.get<Grids>('/v1/grids'),
     ]);
     this.categories = [...rules.categories].sort((a, b) => (a.order || 99) - (b.order || 99));
     learnCards(this.categories);
     learnRoles(rules.roles);
+    learnFormer(rules.former, grids.former);
     this.skills = rules.skills;
     this.grids = grids;
     writeJSON(device, tablesKey, { categories: this.categories, skills: this.skills, grids } satisfies Tables);

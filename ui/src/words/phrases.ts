@@ -2,6 +2,7 @@ import type { Category, Cell, Coded, Line, Place, Point, StationInfo, Text } fro
 import { bearing, compassOf, distance, nearest, pointOf } from '../lib/geo';
 import { shortNumber } from '../lib/number';
 import { daysBetween, hourOf, weekdayOf } from '../lib/times';
+import { formerWords } from './former.svelte';
 import { roleName, roleWords } from './roles.svelte';
 import { isMissing } from './texts';
 import { levelReason } from './village';
@@ -29,11 +30,17 @@ export function fromWords(what: string, from: Point, to: Point): string {
   return say('geo.from', { what, distance: distanceWords(metres), bearing: bearingWords(bearing(from, to)) });
 }
 
+/** A grid's name; its last one if the territory no longer has it, and gridName therefore returns its id. */
+export function gridWords(id: string, gridName: (id: string) => string): string {
+  const name = gridName(id);
+  return name === id ? formerWords('area', id) : name;
+}
+
 /** A place in words: its grid and its own description. */
 export function placeWords(place: Place | undefined, gridName: (id: string) => string): string {
   if (!place) return say('geo.unknown');
   const words = place.words ?? '';
-  const own = [place.grid ? gridName(place.grid) : '', isMissing(words) ? '' : words].filter(Boolean).join(' ');
+  const own = [place.grid ? gridWords(place.grid, gridName) : '', isMissing(words) ? '' : words].filter(Boolean).join(' ');
   return own || (pointOf(place) ? '' : say('geo.unknown'));
 }
 
@@ -70,7 +77,7 @@ export function spanWords(at: string, until: string | undefined, now: number): s
 }
 
 export function categoryWords(c: Category | undefined, id: string): string {
-  return c ? c.name[chosen.language] : id;
+  return c ? c.name[chosen.language] : formerWords('category', id);
 }
 
 /** A cell by its townships; the home cell has all that belong to no other cell. */

@@ -1,7 +1,7 @@
 import type { Shown } from '../../lib/api';
 import type { Desk } from '../../lib/desk.svelte';
 import { shortNumber } from '../../lib/number';
-import { categoryWords, placeWords, stationWords } from '../../words/phrases';
+import { categoryWords, gridWords, placeWords, stationWords } from '../../words/phrases';
 
 /** The title of dialogs about an incident: category, place and number. */
 export function titleWords(desk: Desk, i: Shown): string {
@@ -12,5 +12,5 @@ export function titleWords(desk: Desk, i: Shown): string {
 /** The shortest description of the place: its village, or else its words. */
 export function whereWords(desk: Desk, i: Shown): string {
   const grid = (id: string): string => desk.county.grids.grids.find((g) => g.id === id)?.name ?? id;
-  return (i.place.grid && grid(i.place.grid)) || placeWords(i.place, grid) || stationWords(i.place, desk.county.stations);
+  return (i.place.grid && gridWords(i.place.grid, grid)) || placeWords(i.place, grid) || stationWords(i.place, desk.county.stations);
 }

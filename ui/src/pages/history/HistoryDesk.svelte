@@ -1,9 +1,11 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import type { Category, Client, Grids, HistoryIncident, HistoryPage, Report, StationInfo, Tally } from './types';
+  import type { Coded } from '../../lib/api';
   import { has, type Session } from '../../lib/session.svelte';
   import PageButtons from '../../parts/PageButtons.svelte';
   import { keepFile } from '../../lib/file';
+  import { learnFormer } from '../../words/former.svelte';
   import { loadRoles } from '../../words/roles.svelte';
   import { say } from '../../words/words.svelte';
   import { reason } from './reason';
@@ -74,10 +76,11 @@
   onMount(async () => {
     void loadRoles(client);
     const [rules, known, territory] = await Promise.all([
-      client.get<{ categories: Category[]; tallies?: Tally[] }>('/v1/rules').catch(() => ({ categories: [], tallies: [] })),
+      client.get<{ categories: Category[]; tallies?: Tally[]; former?: Coded[] }>('/v1/rules').catch(() => ({ categories: [], tallies: [], former: [] })),
       client.get<{ stations: StationInfo[] }>('/v1/stations').catch(() => ({ stations: [] })),
       client.get<Grids>('/v1/grids').catch(() => ({ grids: [] as Grids['grids'] })),
     ]);
+    learnFormer(rules.former);
     [categories, tallies, stations, grids] = [rules.categories, rules.tallies ?? [], known.stations, territory.grids];
     await ask();
   });

@@ -1,0 +1,69 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+
+	"hivemesh/node/web"
+)
+
+// lossFlags say what happens if new rules or a new territory take something away.
+type lossFlags struct {
+	Yes    bool `xor:"losses" help:"Accept what the change takes away. Without it you are asked at a terminal, and a script is refused."`
+	DryRun bool `xor:"losses" help:"Print what the change would take away, and change nothing."`
+}
+
+// namedInPrompt is how many people and incidents of one loss are printed before a change; --dry-run prints all.
+const namedInPrompt = 30
+
+func printLosses(w io.Writer, list []web.Loss, most int) {
+	fmt.Fprintln(w, "这次更改会带来以下损失 · this change takes away:")
+	for _, l := range list {
+		fmt.Fprintln(w, l.Describe(most))
+	}
+}
+
+// accept prints the losses and returns nil if the admin accepts them.
+func (f lossFlags) accept(to console, list []web.Loss) error {
+	printLosses(to.err, list, namedInPrompt)
+	if f.Yes {
+		return nil
+	}
+	refused := errors.New("未更改。请修改文件，或加 --yes 接受这些损失 · nothing was changed: correct the file, or accept these losses with --yes")
+	ask := newPrompter(to)
+	if !ask.interactive {
+		return refused
+	}
+	if yes, err := ask.confirm("仍要更改吗？Change it all the same?"); err != nil || !yes {
+		return errors.Join(refused, err)
+	}
+	return nil
+}
+
+// printConfigLosses prints what the text of rules or territory would take away.
+func (b sessionFlags) printConfigLosses(ctx context.Context, to console, path, text string) error {
+	ctx, cancel := context.WithTimeout(ctx, recordTimeout+statusWait)
+	defer cancel()
+	at, err := b.signIn(ctx)
+	if err != nil {
+		return err
+	}
+	var lost web.ConfigLosses
+	err = at.post(ctx, path+"/check", map[string]any{"text": text}, &lost)
+	if p := (*web.Problem)(nil); errors.As(err, &p) && (p.Status == http.StatusNotFound || p.Status == http.StatusMethodNotAllowed) {
+		return fmt.Errorf("%s runs an older program, which cannot say what a change takes away: upgrade it, or name another post with --url", at.url)
+	}
+	if err != nil {
+		return explainStale(err)
+	}
+	if len(lost.Losses) == 0 {
+		fmt.Fprintln(to.out, "这次更改没有损失 · this change takes nothing away")
+	} else {
+		printLosses(to.out, lost.Losses, 0)
+	}
+	fmt.Fprintln(to.out, "未更改 · nothing was changed (--dry-run)")
+	return nil
+}

@@ -1,0 +1,225 @@
+// Package losses says what new rules or a new territory would take away: from people, stations, rounds and unfinished
+// incidents.
+//
+// It only compares: it reads no clock and no disk, and changes nothing. An incident that is sealed, or that the admin may not
+// read, is never listed, and no other line of the result depends on it: all of them are counted in one line.
+package losses
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"hivemesh/alerts"
+)
+
+// County is what a change is compared with.
+type County struct {
+	Rules     *alerts.Rules
+	Territory *alerts.Territory
+	Admin     alerts.Subject // who makes the change, and reads the result
+	Now       time.Time
+	People    []Person
+	Stations  []Station
+	Cells     []Cell
+	Incidents []*alerts.Incident // open, or waiting for the check or the follow-up call
+}
+
+// Person is somebody of a register, with the grants that were not revoked.
+type Person struct {
+	ID     alerts.PersonID
+	Name   string
+	Grants []alerts.Grant
+	Skills []string
+}
+
+// Station is a station of the county.
+type Station struct {
+	Name     string
+	Township string // by name
+	Place    *alerts.Point
+	Older    bool // its program decides by the rules in force alone whether an incident is sealed
+}
+
+// Cell is a cell that has not been merged into another.
+type Cell struct {
+	ID        alerts.CellID
+	Townships []string // by name
+	Followed  bool     // its incidents are among County.Incidents
+}
+
+// Loss is one thing that a change takes away.
+type Loss struct {
+	Kind      string      `json:"kind" enum:"role,skill,action,category,question,seal,texts,keep,area,bounds,workers,township,station,round,orphaned,sealed,unchecked"`
+	ID        string      `json:"id,omitempty" doc:"of the role, category, area and so on"`
+	What      alerts.Text `json:"what"`
+	Do        alerts.Text `json:"do" doc:"how to avoid the loss"`
+	People    []Loser     `json:"people,omitempty"`
+	Incidents []string    `json:"incidents,omitempty" doc:"numbers of unfinished incidents; never of sealed ones"`
+}
+
+// Loser is a person who loses something.
+type Loser struct {
+	ID   alerts.PersonID `json:"id"`
+	Name string          `json:"name,omitempty" doc:"for admins only"`
+}
+
+// Describe returns the loss as lines for people to read, with at most so many people and incidents; 0: all.
+func (l Loss) Describe(most int) string {
+	lines := []string{"- " + l.What.Zh, "  " + l.What.En}
+	if len(l.People) > 0 {
+		names := make([]string, len(l.People))
+		for k, p := range l.People {
+			names[k] = string(p.ID)
+			if p.Name != "" {
+				names[k] = fmt.Sprintf("%s (%s)", p.Name, p.ID)
+			}
+		}
+		lines = append(lines, "    人员 people: "+shorten(names, most))
+	}
+	if len(l.Incidents) > 0 {
+		lines = append(lines, "    事件 incidents: "+shorten(l.Incidents, most))
+	}
+	return strings.Join(append(lines, "    → "+l.Do.Zh, "    → "+l.Do.En), "\n")
+}
+
+func shorten(list []string, most int) string {
+	if most == 0 || len(list) <= most {
+		return strings.Join(list, ", ")
+	}
+	return fmt.Sprintf("%s … (+%d)", strings.Join(list[:most], ", "), len(list)-most)
+}
+
+// Confirmation returns the code with which an admin accepts these losses of this text. It changes with the things and people
+// named, but not with the incidents: in a busy county those change faster than anybody reads.
+func Confirmation(text []byte, list []Loss) string {
+	h := sha256.New()
+	h.Write(text)
+	for _, l := range list {
+		fmt.Fprintf(h, "\n%q %q", l.Kind, l.ID)
+		for _, p := range l.People {
+			fmt.Fprintf(h, " %q", p.ID)
+		}
+	}
+	return hex.EncodeToString(h.Sum(nil)[:8])
+}
+
+// comparison collects the losses of one change.
+type comparison struct {
+	County
+	rules     *alerts.Rules     // after the change
+	territory *alerts.Territory // after the change
+
+	list     []Loss
+	sealed   map[*alerts.Incident]bool // those that may not be listed; true: counted as affected
+	removals bool                      // something disappears that an incident may name
+}
+
+func compare(c County, rules *alerts.Rules, territory *alerts.Territory) *comparison {
+	x := &comparison{County: c, rules: rules, territory: territory, sealed: map[*alerts.Incident]bool{}}
+	for _, i := range c.Incidents {
+		if c.Rules.Sealed(i) || !alerts.Full(c.Rules.ClassOf(c.Admin, i)) {
+			x.sealed[i] = false
+		}
+	}
+	return x
+}
+
+// text formats both languages with the same arguments; an alerts.Text among them gives each its own.
+func text(zh, en string, args ...any) alerts.Text {
+	zhArgs, enArgs := slices.Clone(args), slices.Clone(args)
+	for k, a := range args {
+		if t, ok := a.(alerts.Text); ok {
+			zhArgs[k], enArgs[k] = t.Zh, t.En
+		}
+	}
+	return alerts.Text{Zh: fmt.Sprintf(zh, zhArgs...), En: fmt.Sprintf(en, enArgs...)}
+}
+
+func (x *comparison) add(l Loss) { x.list = append(x.list, l) }
+
+// addIfFelt adds a loss only if it names somebody or something.
+func (x *comparison) addIfFelt(l Loss) {
+	if len(l.People)+len(l.Incidents) > 0 {
+		x.add(l)
+	}
+}
+
+// people returns those who lose something, by id. People whose roles are all over lose nothing.
+func (x *comparison) people(loses func(Person) bool) (out []Loser) {
+	for _, p := range x.People {
+		if loses(p) && x.holds(p, func(alerts.Grant) bool { return true }) {
+			one := Loser{ID: p.ID}
+			if x.Admin.Has(alerts.Admin) {
+				one.Name = p.Name
+			}
+			out = append(out, one)
+		}
+	}
+	slices.SortFunc(out, func(a, b Loser) int { return cmp.Compare(a.ID, b.ID) })
+	return out
+}
+
+// holds reports whether p has such a grant, now or from a later day on.
+func (x *comparison) holds(p Person, is func(alerts.Grant) bool) bool {
+	return slices.ContainsFunc(p.Grants, func(g alerts.Grant) bool { return (g.Until.IsZero() || g.Until.After(x.Now)) && is(g) })
+}
+
+func (x *comparison) holders(is func(alerts.Grant) bool) []Loser {
+	return x.people(func(p Person) bool { return x.holds(p, is) })
+}
+
+// incidents returns the numbers of the affected incidents, and counts the sealed ones instead.
+func (x *comparison) incidents(affected func(*alerts.Incident) bool) (numbers []string) {
+	for _, i := range x.Incidents {
+		if !affected(i) {
+			continue
+		}
+		if _, sealed := x.sealed[i]; sealed {
+			x.sealed[i] = true
+		} else {
+			numbers = append(numbers, alerts.Number(i.ID))
+		}
+	}
+	return numbers
+}
+
+// result ends the list with what cannot be named.
+func (x *comparison) result() []Loss {
+	sealed := 0
+	for _, affected := range x.sealed {
+		if affected {
+			sealed++
+		}
+	}
+	if sealed > 0 {
+		x.add(Loss{
+			Kind: "sealed",
+			What: text("另有 %d 起未办完的保密事件可能受影响，不予列出", "unfinished sealed incidents that may be affected, and are not listed: %d", sealed),
+			Do:   text("请调度员在更改后查看这些事件", "ask a dispatcher to look at them after the change"),
+		})
+	}
+	var unseen []string
+	for _, c := range x.Cells {
+		if !c.Followed {
+			unseen = append(unseen, string(c.ID))
+		}
+	}
+	if len(unseen) > 0 && (x.removals || len(x.list) > 0) {
+		x.add(Loss{
+			Kind: "unchecked",
+			What: text("本站没有片区 %s 的事件，未能核对", "this station does not hold the incidents of the cells %s, so they were not checked", strings.Join(unseen, ", ")),
+			Do:   text("请在县指挥中心的站点更改", "make the change at the county centre's station"),
+		})
+	}
+	return x.list
+}
+
+// keepID is the remedy for something that only got another id.
+func keepID(old, now string) alerts.Text {
+	return text("看来只是编号改成了 %[2]s：请在文件中保留原编号 %[1]s，名称可以改", "only its id seems to have changed, to %[2]s: keep the id %[1]s in the file; its name may change", old, now)
+}

@@ -1,0 +1,112 @@
+package losses
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"hivemesh/alerts"
+)
+
+// staff is who may do what under one version of rules and territory. It has one person for each set of grants.
+type staff struct {
+	rules  *alerts.Rules
+	byRole map[alerts.Role][]alerts.Subject
+}
+
+func (x *comparison) staff(rules *alerts.Rules, territory *alerts.Territory) staff {
+	s, seen := staff{rules, map[alerts.Role][]alerts.Subject{}}, map[string]bool{}
+	for _, p := range x.People {
+		var key strings.Builder
+		var held []alerts.Grant
+		for _, g := range p.Grants {
+			if g.At(x.Now) {
+				held = append(held, g)
+				fmt.Fprintf(&key, "%s %q ", g.Role, g.Area)
+			}
+		}
+		if seen[key.String()] {
+			continue
+		}
+		seen[key.String()] = true
+		held = rules.Effective(held)
+		who := alerts.Subject{Person: p.ID, Bounds: alerts.BoundsOf(held, territory)}
+		for _, g := range held {
+			who.Roles = append(who.Roles, g.Role)
+		}
+		for _, role := range who.Roles {
+			s.byRole[role] = append(s.byRole[role], who)
+		}
+	}
+	return s
+}
+
+// can reports whether somebody may make an event of kind k in i, at some station; i is nil for what belongs to no incident.
+func (s staff) can(k alerts.Kind, i *alerts.Incident) bool {
+	move := s.rules.MoveOf(k)
+	if i != nil && len(move.From) > 0 && !slices.Contains(move.From, i.Status) {
+		return false
+	}
+	for _, role := range move.By {
+		for _, who := range s.byRole[role] {
+			if who.Kind = alerts.PolicePost; len(move.At) > 0 {
+				who.Kind = move.At[0]
+			}
+			if s.rules.May(who, alerts.Action(k), i) == nil {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// canStep reports whether everything that i needs before it is resolved has somebody who may do it.
+func (s staff) canStep(i *alerts.Incident) bool {
+	missing := s.rules.MissingForResolution(i)
+	return !slices.ContainsFunc(s.rules.Categories[i.Raised.Category].Steps, func(row alerts.StepRow) bool {
+		return len(row.By) > 0 && slices.Contains(missing, "step: "+row.ID) &&
+			!slices.ContainsFunc(row.By, func(role alerts.Role) bool { return len(s.byRole[role]) > 0 })
+	})
+}
+
+// nextKinds returns the events that take an incident of this status further.
+func nextKinds(status alerts.Status) []alerts.Kind {
+	switch status {
+	case alerts.StatusResolved:
+		return []alerts.Kind{alerts.KindVerified}
+	case alerts.StatusVerified:
+		return []alerts.Kind{alerts.KindFollowedUp}
+	case alerts.StatusFollowedUp:
+		return []alerts.Kind{alerts.KindJudged}
+	}
+	return []alerts.Kind{alerts.KindAssigned, alerts.KindResolved}
+}
+
+// orphans adds the incidents whose next step somebody can take today, and nobody afterwards.
+func (x *comparison) orphans() {
+	before, after := x.staff(x.Rules, x.Territory), x.staff(x.rules, x.territory)
+	x.addIfFelt(Loss{
+		Kind: "orphaned",
+		What: text("名册中将没有人能看到这些事件或办理它们的下一步", "nobody in the register will be able to see these incidents or take their next step"),
+		Do:   text("先把所需角色给一个人，且不限区域，或先办完这些事件", "first give somebody the role that this takes, for the whole county, or finish these incidents"),
+		Incidents: x.incidents(func(i *alerts.Incident) bool {
+			return slices.ContainsFunc(nextKinds(i.Status), func(k alerts.Kind) bool { return !after.can(k, i) && before.can(k, i) }) ||
+				!i.Status.Closed() && !after.canStep(i) && before.canStep(i)
+		}),
+	})
+}
+
+// actions adds what somebody may do today, and nobody afterwards. That may be changing the rules again.
+func (x *comparison) actions() {
+	before, after := x.staff(x.Rules, x.Territory), x.staff(x.rules, x.territory)
+	for _, k := range x.Rules.PersonKinds() {
+		if !before.can(k, nil) || after.can(k, nil) {
+			continue
+		}
+		what := text("名册中将没有人具备 moves.%s 所需的角色", "nobody in the register will have a role that moves.%s asks for", k)
+		if k == alerts.KindRulesSet || k == alerts.KindConfigPart {
+			what = text("%s：没有人能再修改规则", "%s: nobody could change the rules again", what)
+		}
+		x.add(Loss{Kind: "action", ID: string(k), What: what, Do: text("在它的 by 中保留一个有人担任的角色", "keep a role that somebody has under its by")})
+	}
+}

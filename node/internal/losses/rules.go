@@ -1,0 +1,203 @@
+package losses
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"hivemesh/alerts"
+)
+
+// OfRules returns what the county loses if next replaces its rules.
+func OfRules(c County, next *alerts.Rules) []Loss {
+	next = next.After(func() *alerts.Rules { return c.Rules }) // as it would be in force
+	next.Version = c.Rules.Version + 1
+	x := compare(c, next, c.Territory)
+	x.roles()
+	x.skills()
+	for _, id := range slices.Sorted(maps.Keys(c.Rules.Categories)) {
+		x.category(id)
+	}
+	x.texts()
+	x.rounds()
+	x.actions()
+	x.orphans()
+	return x.result()
+}
+
+// remedy is keepID if a row that is new has the name of the one that is gone, and otherwise other.
+func remedy[K ~string, V any](id K, old, next map[K]V, name func(V) alerts.Text, other alerts.Text) alerts.Text {
+	for _, k := range slices.Sorted(maps.Keys(next)) {
+		if _, known := old[k]; !known && name(next[k]).Zh == name(old[id]).Zh {
+			return keepID(string(id), string(k))
+		}
+	}
+	return other
+}
+
+func (x *comparison) roles() {
+	for _, id := range slices.Sorted(maps.Keys(x.Rules.Roles)) {
+		old := x.Rules.Roles[id]
+		now, stays := x.rules.Roles[id]
+		if now.As == old.As {
+			continue
+		}
+		l := Loss{Kind: "role", ID: string(id), People: x.holders(func(g alerts.Grant) bool { return g.Role == id })}
+		if stays {
+			l.What = text("角色 %s（%s）不再算作 %s，改为 %s", "the role %s (%s) no longer counts as %s, but as %s", old.Name, id, old.As, now.As)
+		} else {
+			l.What = text("角色 %s（%s）被删除；没有其他角色的人将无法登录", "the role %s (%s) disappears; whoever has no other role cannot sign in", old.Name, id)
+		}
+		l.Do = remedy(id, x.Rules.Roles, x.rules.Roles, func(r alerts.RoleRow) alerts.Text { return r.Name },
+			text("先给这些人别的角色，并把转给该部门的事件另行转办", "first give these people another role, and refer its incidents to another department"))
+		if x.Rules.IsDepartment(id) {
+			x.removals = true
+			l.Incidents = x.incidents(func(i *alerts.Incident) bool { return waitsFor(i, id) })
+		}
+		x.addIfFelt(l)
+	}
+}
+
+// waitsFor reports whether a department still owes an answer in i.
+func waitsFor(i *alerts.Incident, department alerts.Role) bool {
+	return !i.Status.Closed() && slices.ContainsFunc(i.Referrals, func(r alerts.Referral) bool {
+		return r.Department == department && !r.Past && (r.Reply == nil || r.Reply.Step == alerts.ReplyAccepted)
+	})
+}
+
+func (x *comparison) skills() {
+	for _, id := range slices.Sorted(maps.Keys(x.Rules.Skills)) {
+		if _, stays := x.rules.Skills[id]; stays {
+			continue
+		}
+		x.addIfFelt(Loss{
+			Kind: "skill", ID: id, People: x.people(func(p Person) bool { return slices.Contains(p.Skills, id) }),
+			What: text("技能 %s（%s）被删除；不能再按它呼叫人员", "the skill %s (%s) disappears; nobody can be called by it", x.Rules.Skills[id], id),
+			Do: remedy(id, x.Rules.Skills, x.rules.Skills, func(name alerts.Text) alerts.Text { return name },
+				text("保留该技能，或先从这些人名下去掉", "keep the skill, or first take it from these people")),
+		})
+	}
+}
+
+func (x *comparison) category(id string) {
+	old := x.Rules.Categories[id]
+	now, stays := x.rules.Categories[id]
+	do := func(other alerts.Text) alerts.Text {
+		if stays {
+			return other
+		}
+		return remedy(id, x.Rules.Categories, x.rules.Categories, func(c alerts.Category) alerts.Text { return c.Name }, other)
+	}
+	if old.Sealed && !now.Sealed {
+		x.seal(id, stays, do(text("保留该类别及其 sealed: true", "keep the category, with sealed: true")))
+	}
+	if stays {
+		for _, q := range old.Asks {
+			x.question(id, q, now.Asks)
+		}
+		return
+	}
+	x.removals = true
+	x.addIfFelt(Loss{
+		Kind: "category", ID: id, Incidents: x.incidents(func(i *alerts.Incident) bool { return i.Raised.Category == id }),
+		What: text("类别 %s（%s）被删除；屏幕不再为它的事件列出问题、步骤和结果，只能由调度台派人办结",
+			"the category %s (%s) disappears; screens no longer offer its questions, steps and outcomes, and a desk has to finish its incidents", old.Name, id),
+		Do: do(text("等这些事件办完再删除", "keep the category until these incidents are finished")),
+	})
+}
+
+// seal adds that a category is no longer sealed.
+func (x *comparison) seal(id string, stays bool, do alerts.Text) {
+	name := x.Rules.Categories[id].Name
+	what := text("类别 %s（%s）不再保密：今后的上报管理员可以看到，文字也可能存到村里的站点", "the category %s (%s) is no longer sealed: admins will read new reports, and village stations may hold their words", name, id)
+	if !stays {
+		what = text("保密类别 %s（%s）被删除", "the sealed category %s (%s) disappears", name, id)
+	}
+	var older []string
+	for _, s := range x.Stations {
+		if s.Older {
+			older = append(older, s.Name)
+		}
+	}
+	if len(older) == 0 {
+		what = text("%s；已上报的事件仍然保密", "%s; incidents already reported stay sealed", what)
+	} else {
+		what = text("%s；站点 %s 的程序较旧，已上报的事件在那里也将不再保密，请先升级", "%s; the stations %s run an older program and would also unseal incidents already reported: upgrade them first", what, shorten(older, 10))
+	}
+	x.add(Loss{Kind: "seal", ID: id, What: what, Do: do})
+}
+
+// question adds answers that can no longer be read, and those that no longer keep an incident from its village.
+func (x *comparison) question(category string, old alerts.Question, asks []alerts.Question) {
+	var now alerts.Question
+	if k := slices.IndexFunc(asks, func(q alerts.Question) bool { return q.ID == old.ID }); k >= 0 {
+		now = asks[k]
+	}
+	name, id := x.Rules.Categories[category].Name, category+"."+old.ID
+	gone := func(answer string) bool { return now.ID == "" || offers(old, answer) && !offers(now, answer) }
+	if now.ID == "" || slices.ContainsFunc(old.Choices, func(c alerts.Coded) bool { return gone(c.ID) }) {
+		x.removals = true
+		x.addIfFelt(Loss{
+			Kind: "question", ID: id,
+			What: text("%s的问题“%s”（%s）或它的选项被删除；已有的回答不再有名称", "%s: the question “%s” (%s) or a choice of it disappears; answers already given lose their name", name, old.Name, id),
+			Do:   text("等这些事件办完再删除；只改措辞时请保留编号", "keep it until these incidents are finished; to reword it, keep its id"),
+			Incidents: x.incidents(func(i *alerts.Incident) bool {
+				answer := i.GuidedAnswers[old.ID]
+				return i.Raised.Category == category && answer != "" && gone(answer)
+			}),
+		})
+	}
+	told := slices.DeleteFunc(slices.Clone(old.Post), func(answer string) bool { return slices.Contains(now.Post, answer) })
+	if len(told) > 0 && len(x.rules.Categories[category].Village) > 0 {
+		x.add(Loss{
+			Kind: "seal", ID: id,
+			What: text("%s：对“%s”（%s）回答 %s 后，不再对村里保密", "%s: answering “%s” (%s) with %s no longer keeps an incident from its village", name, old.Name, id, strings.Join(told, ", ")),
+			Do:   text("保留该问题，并把这些选项留在 post 中", "keep the question, with these choices under post"),
+		})
+	}
+}
+
+func offers(q alerts.Question, answer string) bool {
+	return slices.ContainsFunc(q.Choices, func(c alerts.Coded) bool { return c.ID == answer })
+}
+
+// texts adds the categories whose words would be held by more stations, or deleted sooner.
+func (x *comparison) texts() {
+	widest := []alerts.Holders{alerts.HeldEverywhere, alerts.HeldByVillage, alerts.HeldByPosts}
+	fields := alerts.TextFields()
+	var wider, sooner []string
+	for _, id := range slices.Sorted(maps.Keys(x.Rules.Categories)) {
+		old := x.Rules.Categories[id]
+		if !old.Sealed && slices.ContainsFunc(fields, func(f alerts.TextField) bool { // a lost seal has a line of its own
+			return slices.Index(widest, x.rules.TextHolders(id, f)) < slices.Index(widest, x.Rules.TextHolders(id, f))
+		}) {
+			wider = append(wider, id)
+		}
+		if x.rules.YearsKept(id) < x.Rules.YearsKept(id) {
+			sooner = append(sooner, id)
+		}
+	}
+	if len(wider) > 0 {
+		x.add(Loss{
+			Kind: "texts", ID: strings.Join(wider, ","),
+			What: text("这些类别的文字将存到更多站点：%s", "more stations will hold what people write of: %s", x.categoryNames(wider)),
+			Do:   text("保留原来的 texts；hive rules explain 列出谁存什么", "leave texts as it was; hive rules explain shows who holds what"),
+		})
+	}
+	if len(sooner) > 0 {
+		x.add(Loss{
+			Kind: "keep", ID: strings.Join(sooner, ","),
+			What: text("这些类别已归档事件的文字和照片将提前删除，无法恢复：%s", "words and photos of archived incidents will be deleted sooner, for good, of: %s", x.categoryNames(sooner)),
+			Do:   text("保留这些类别原来的 keep", "leave these categories their keep"),
+		})
+	}
+}
+
+func (x *comparison) categoryNames(ids []string) alerts.Text {
+	var zh, en []string
+	for _, id := range ids {
+		name := x.Rules.Categories[id].Name
+		zh, en = append(zh, name.Zh), append(en, name.En)
+	}
+	return alerts.Text{Zh: strings.Join(zh, "、"), En: strings.Join(en, ", ")}
+}

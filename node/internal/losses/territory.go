@@ -1,0 +1,174 @@
+package losses
+
+import (
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
+
+	"hivemesh/alerts"
+)
+
+// OfTerritory returns what the county loses if next replaces its territory.
+func OfTerritory(c County, next *alerts.Territory) []Loss {
+	x := compare(c, c.Rules, next)
+	for k := range c.Territory.Areas {
+		x.area(&c.Territory.Areas[k])
+	}
+	x.bounds()
+	x.townships()
+	x.stations()
+	x.rounds()
+	x.orphans()
+	// All or none: otherwise trying one village after the other would tell where a sealed incident is.
+	for i := range x.sealed {
+		x.sealed[i] = x.removals || len(x.list) > 0
+	}
+	return x.result()
+}
+
+// byID returns an area by its id alone, as grants name it.
+func byID(t *alerts.Territory, id string) *alerts.Area {
+	if a := t.Area(id); a != nil && a.ID == id {
+		return a
+	}
+	return nil
+}
+
+func (x *comparison) area(old *alerts.Area) {
+	own := func(p Person) bool { return slices.Contains(old.People, p.ID) }
+	if now := byID(x.territory, old.ID); now != nil {
+		if len(old.People) == 0 {
+			return
+		}
+		x.addIfFelt(Loss{
+			Kind: "workers", ID: old.ID, People: x.people(func(p Person) bool { return own(p) && !slices.Contains(now.People, p.ID) }),
+			What: text("这些人不再负责 %s（%s），不再最先得知那里的事", "these people are no longer responsible for %s (%s), and no longer hear first of what happens there", old.Name, old.ID),
+			Do:   text("把他们的编号写在该区域的 people 属性中", "list their ids in the area's property people"),
+		})
+		return
+	}
+	l := Loss{
+		Kind: "area", ID: old.ID,
+		What: text("区域 %s（%s）被删除；限于该区域的角色将看不到那里的事件，那里的事件也不再归它的网格员",
+			"the area %s (%s) disappears; roles that are limited to it no longer see its incidents, and these no longer belong to its grid workers", old.Name, old.ID),
+		Do: text("保留该区域，或更改后立即给这些人别的区域（hive people）", "keep the area, or give these people another one right after the change (hive people)"),
+	}
+	var kept []alerts.PersonID
+	if now := x.successor(old); now != nil {
+		l.Do, kept = keepID(old.ID, now.ID), now.People
+	}
+	l.People = x.people(func(p Person) bool {
+		return own(p) && !slices.Contains(kept, p.ID) || x.holds(p, func(g alerts.Grant) bool { return g.Area == old.ID })
+	})
+	if old.Centre != nil { // an area without a place is named by no incident
+		x.removals = true
+		l.Incidents = x.incidents(func(i *alerts.Incident) bool { return i.Raised.Place.Grid == old.ID })
+	}
+	x.addIfFelt(l)
+}
+
+// successor returns the new area that is old under another id: of its kind, and with its shape or else its name. A county has
+// several villages of one name, so among those the nearest counts.
+func (x *comparison) successor(old *alerts.Area) (found *alerts.Area) {
+	for k := range x.territory.Areas {
+		a := &x.territory.Areas[k]
+		if a.Kind != old.Kind || byID(x.Territory, a.ID) != nil {
+			continue
+		}
+		placed := a.Centre != nil && old.Centre != nil
+		if placed && *a.Centre == *old.Centre && a.Radius == old.Radius && reflect.DeepEqual(a.Outline, old.Outline) {
+			return a
+		}
+		if a.Name == old.Name && (found == nil || placed && found.Centre != nil && a.Centre.Distance(*old.Centre) < found.Centre.Distance(*old.Centre)) {
+			found = a
+		}
+	}
+	return found
+}
+
+// bounds adds the areas that stay, but no longer have all their grids: a village went to another township.
+func (x *comparison) bounds() {
+	left := map[string][]string{} // names of grids, by the id of the area that they leave
+	for _, g := range x.Territory.Grids() {
+		now := x.territory.Enclosing(x.territory.AreaOf(alerts.Place{Grid: g.ID, Point: g.Centre}))
+		for _, over := range x.Territory.Enclosing(g)[1:] {
+			if len(now) > 0 && !slices.ContainsFunc(now, func(a *alerts.Area) bool { return a.ID == over.ID }) && byID(x.territory, over.ID) != nil {
+				left[over.ID] = append(left[over.ID], g.Name)
+			}
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(left)) {
+		x.addIfFelt(Loss{
+			Kind: "bounds", ID: id, People: x.holders(func(g alerts.Grant) bool { return g.Area == id }),
+			What: text("%s（%s）不再包含 %s；限于该区域的角色将看不到那里的事件", "%s (%s) no longer contains %s; roles that are limited to it no longer see the incidents there",
+				x.Territory.Area(id).Name, id, shorten(left[id], 10)),
+			Do: text("检查 parent 属性；确属调整的，可另给这些人该区域", "check the property parent; if the move is meant, these people can be given that area as well"),
+		})
+	}
+}
+
+// townships adds names that disappear: stations and cells know their townships by name.
+func (x *comparison) townships() {
+	for _, old := range x.Territory.Areas {
+		same := func(a alerts.Area) bool { return a.Kind == alerts.AreaTownship && a.Name == old.Name }
+		if old.Kind != alerts.AreaTownship || slices.ContainsFunc(x.territory.Areas, same) {
+			continue
+		}
+		var users []string
+		for _, c := range x.Cells {
+			if slices.Contains(c.Townships, old.Name) {
+				users = append(users, string(c.ID))
+			}
+		}
+		for _, s := range x.Stations {
+			if s.Township == old.Name {
+				users = append(users, s.Name)
+			}
+		}
+		if len(users) > 0 {
+			x.add(Loss{
+				Kind: "township", ID: old.ID,
+				What: text("不再有名为 %s 的乡镇，但这些片区和站点按名称归属于它：%s", "no township is called %s any more, but these cells and stations belong to it by that name: %s", old.Name, shorten(users, 10)),
+				Do:   text("保留原名称，或更改后把新名称分给片区（hive cells）", "keep the name, or give the new one to its cell after the change (hive cells)"),
+			})
+		}
+	}
+}
+
+// stations adds those that stood in a village or grid, and then stand in none.
+func (x *comparison) stations() {
+	inVillage := func(t *alerts.Territory, at alerts.Point) bool {
+		a := t.AreaAt(at)
+		return a != nil && (a.Kind == alerts.AreaGrid || a.Kind == alerts.AreaVillage)
+	}
+	var outside []string
+	for _, s := range x.Stations {
+		if s.Place != nil && inVillage(x.Territory, *s.Place) && !inVillage(x.territory, *s.Place) {
+			outside = append(outside, s.Name)
+		}
+	}
+	if len(outside) > 0 {
+		slices.Sort(outside)
+		x.add(Loss{
+			Kind: "station", ID: strings.Join(outside, ","),
+			What: text("这些站点将不在任何村或网格内，在那里上报的事不归任何网格员：%s", "these stations will stand in no village or grid, so what is reported there belongs to no grid worker: %s", shorten(outside, 30)),
+			Do:   text("把它们所在的网格加入文件；导入会替换整个辖区", "add their grids to the file: an import replaces the whole territory"),
+		})
+	}
+}
+
+// rounds adds those that can no longer be raised, because their grid is unknown.
+func (x *comparison) rounds() {
+	placed := func(t *alerts.Territory, grid string) bool { a := t.Area(grid); return a != nil && a.Centre != nil }
+	for _, round := range x.rules.Rounds {
+		ran := slices.ContainsFunc(x.Rules.Rounds, func(old alerts.Round) bool { return old.ID == round.ID && placed(x.Territory, old.Grid) })
+		if ran && !placed(x.territory, round.Grid) {
+			x.add(Loss{
+				Kind: "round", ID: round.ID,
+				What: text("巡查 %s 不再发起：辖区中没有网格 %s", "the round %s is no longer raised: the territory has no grid %s", round.ID, round.Grid),
+				Do:   text("保留该网格，或在规则的 rounds 中改用别的网格", "keep the grid, or name another one under rounds in the rules"),
+			})
+		}
+	}
+}

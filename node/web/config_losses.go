@@ -1,0 +1,88 @@
+package web
+
+import (
+	"context"
+	"net/http"
+	"strings"
+
+	"hivemesh/alerts"
+	"hivemesh/node/internal/losses"
+)
+
+// ConfigChanges is a Station that knows what changes of the rules and the territory take away.
+type ConfigChanges interface {
+	// ConfigLosses says what SetConfig would take away with this text, and changes nothing. It refuses an invalid or stale
+	// text as SetConfig does.
+	ConfigLosses(by alerts.Subject, which alerts.Kind, text []byte) (ConfigLosses, error)
+	// FormerNames are the categories (KindRulesSet) or areas (KindTerritorySet) that only earlier versions had.
+	FormerNames(which alerts.Kind) []alerts.Coded
+}
+
+// Loss is one thing that new rules or a new territory take away.
+type Loss = losses.Loss
+
+// ConfigLosses is what new rules or a new territory would take away.
+type ConfigLosses struct {
+	Version uint64 `json:"version" doc:"the version that the text would become"`
+	Losses  []Loss `json:"losses"`
+	Confirm string `json:"confirm,omitempty" doc:"send it with the same text to accept these losses; absent: there are none"`
+}
+
+// CodeTakesAway is the code of the problem that refuses a change until its losses are confirmed.
+const CodeTakesAway = "takes_away"
+
+// namedInDetail is how many people and incidents of one loss the detail of a problem names.
+const namedInDetail = 30
+
+const lossesDoc = " A text that takes something away from people, stations, rounds or unfinished incidents is refused with 409 " +
+	"`takes_away`, which lists the `losses`; send it again with that answer's `confirm` to accept them."
+
+const checkConfigDoc = "Takes the same text as the route that replaces it, from the same people, and changes nothing."
+
+// problem has the whole list in its detail too, because older programs print nothing else.
+func (c ConfigLosses) problem() *Problem {
+	lines := []string{"未更改：这次更改会带来以下损失 · nothing was changed, because this change takes something away:"}
+	for _, l := range c.Losses {
+		lines = append(lines, l.Describe(namedInDetail))
+	}
+	const do = "correct the text; or accept the losses: send it again with confirm from this answer, or use --yes with a current hive"
+	p := problem(http.StatusConflict, CodeTakesAway, strings.Join(append(lines, do), "\n"), do).at("body.text")
+	p.Losses, p.Confirm = c.Losses, c.Confirm
+	return p
+}
+
+// configLosses checks that the caller may make the change, and says what it takes away.
+func (s *Server) configLosses(c *call, which alerts.Kind, text string) (ConfigLosses, error) {
+	if err := s.station.Rules().May(c.who.Subject, alerts.Action(which), nil); err != nil {
+		return ConfigLosses{}, err
+	}
+	if changes, ok := s.station.(ConfigChanges); ok {
+		return changes.ConfigLosses(c.who.Subject, which, []byte(text))
+	}
+	return ConfigLosses{Losses: []Loss{}}, nil
+}
+
+func (s *Server) formerNames(which alerts.Kind) []alerts.Coded {
+	if changes, ok := s.station.(ConfigChanges); ok {
+		return changes.FormerNames(which)
+	}
+	return nil
+}
+
+type checkConfigInput struct {
+	Body struct {
+		Text string `json:"text" minLength:"1" maxLength:"4194304"`
+	}
+}
+
+type checkConfigOutput struct{ Body ConfigLosses }
+
+func (s *Server) checkRules(_ context.Context, c *call, in *checkConfigInput) (*checkConfigOutput, error) {
+	lost, err := s.configLosses(c, alerts.KindRulesSet, in.Body.Text)
+	return &checkConfigOutput{lost}, err
+}
+
+func (s *Server) checkTerritory(_ context.Context, c *call, in *checkConfigInput) (*checkConfigOutput, error) {
+	lost, err := s.configLosses(c, alerts.KindTerritorySet, in.Body.Text)
+	return &checkConfigOutput{lost}, err
+}
