@@ -57,6 +57,7 @@ type Shown struct {
 // ShownFull is visible only with full access.
 type ShownFull struct {
 	Silent        bool              `json:"silent,omitempty"`
+	Sealed        bool              `json:"sealed,omitempty" doc:"whatever the rules in force say of its category"`
 	Note          string            `json:"note,omitempty"`
 	Source        Source            `json:"source,omitempty"`
 	Outside       string            `json:"outside_number,omitempty"`
@@ -206,6 +207,7 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 	}
 	if Full(class) {
 		s.ShownFull = i.full(class == classBlind)
+		s.Sealed = r.Sealed(i)
 		s.Short, s.Acked, s.MigratedTo = i.shownShort(), i.Acked.shown(), i.MigratedTo
 		s.ShownCourse = r.course(i, class != classFull)
 		if class == classDiscreet {

@@ -44,8 +44,8 @@ func TestATerritoryThatTakesAnAreaAwayWaitsToBeConfirmed(t *testing.T) {
 	})
 }
 
-// The category and the grid of two incidents get other ids; one of them is raised at a station that is cut off meanwhile. A desk
-// still takes both to their end, and screens get the old names, also after a restart.
+// The categories and the grid of three incidents get other ids; one of them is raised at a station that is cut off meanwhile. A desk
+// still takes all to their end, and screens get the old names, also after a restart.
 func TestIncidentsOutliveTheirCategoryAndArea(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
 		rename := func(text []byte, old, now string) []byte { return bytes.ReplaceAll(text, []byte(old), []byte(now)) }
@@ -74,7 +74,7 @@ func TestIncidentsOutliveTheirCategoryAndArea(t *testing.T) {
 		m.setConfig(post, "admin-yu", "/v1/territory", rename(exported, `"nanshi"`, `"0107"`))
 		inForce(3, 1)
 		third, _ := m.nodes[post].ConfigText(alerts.KindRulesSet)
-		m.setRules(post, "admin-yu", rename(third, "facility", "works"))
+		m.setRules(post, "admin-yu", rename(rename(third, "facility", "works"), "domestic_violence", "family"))
 		inForce(4, 1)
 		m.net.Heal()
 		m.stop(post)
@@ -86,7 +86,7 @@ func TestIncidentsOutliveTheirCategoryAndArea(t *testing.T) {
 
 		desk := m.signIn(post, map[string]any{"person": "disp-li"})
 		for path, want := range map[string]string{
-			"/v1/rules": "[map[id:facility name:map[en:Public facility zh:公共设施]] map[id:public_facility name:map[en:Public facility zh:公共设施]]]",
+			"/v1/rules": "[map[id:domestic_violence name:map[en:Domestic violence zh:家庭暴力]] map[id:facility name:map[en:Public facility zh:公共设施]] map[id:public_facility name:map[en:Public facility zh:公共设施]]]",
 			"/v1/grids": "[map[id:nanshi name:map[en:南石村 zh:南石村]]]",
 		} {
 			_, out := m.call(post, "GET", path, desk, nil)
@@ -94,13 +94,14 @@ func TestIncidentsOutliveTheirCategoryAndArea(t *testing.T) {
 				t.Errorf("%s: the former names are %s", path, got)
 			}
 		}
-		for _, id := range []string{early, late} {
+		for _, id := range []string{early, late, sealed} {
 			m.decide(id, map[string]any{"kind": "assigned", "person": "officer-wang"})
 			m.decide(id, map[string]any{"kind": "resolved", "code": "repaired", "words": "已修好"})
 			m.do(post, "auditor-jin", id, map[string]any{"kind": "verified", "passed": true})
 			m.eventually(20*time.Second, "recorded", m.agreed)
-			if status, out := m.call(post, "GET", "/v1/incidents/"+id, desk, nil); status != http.StatusOK || out["status"] != "verified" {
-				t.Errorf("at the desk: %d %v", status, out["status"])
+			// The late one is recorded under rules without its category, and an unknown category counts as sealed.
+			if status, out := m.call(post, "GET", "/v1/incidents/"+id, desk, nil); status != http.StatusOK || out["status"] != "verified" || (out["sealed"] == true) != (id != early) {
+				t.Errorf("at the desk: %d %v, sealed %v", status, out["status"], out["sealed"])
 			}
 		}
 	})

@@ -977,6 +977,10 @@ export interface Shown {
    * how often it was reopened
    */
   round?: number;
+  /**
+   * whatever the rules in force say of its category
+   */
+  sealed?: boolean;
   short?: ShownShort;
   silent?: boolean;
   source?: 'kiosk' | 'patrol' | 'phone' | 'counter';
@@ -3160,6 +3164,10 @@ export interface IncidentDetail {
    * how often it was reopened
    */
   round?: number;
+  /**
+   * whatever the rules in force say of its category
+   */
+  sealed?: boolean;
   short?: ShownShort;
   silent?: boolean;
   source?: 'kiosk' | 'patrol' | 'phone' | 'counter';

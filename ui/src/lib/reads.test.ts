@@ -18,6 +18,10 @@ describe('the reason of opening a sealed incident', () => {
     expect(q.asks(incident(), sealed, 'li')).toBe(true);
   });
 
+  it('is asked for although the rules no longer have its category', () => {
+    expect(new ReadQuestions().asks(incident({ sealed: true }), undefined, 'li')).toBe(true);
+  });
+
   it('never holds up an alarm, nor who was sent', () => {
     const q = new ReadQuestions();
     expect(q.asks(incident({ alarm: { open: true } }), sealed, 'li')).toBe(false);

@@ -13,7 +13,7 @@ export class ReadQuestions {
 
   /** Whether to ask before i is shown. An open alarm is a reason, and so is being sent. */
   asks(i: Shown | undefined, c: Category | undefined, me: string | undefined): boolean {
-    if (!i || !c?.sealed || i.drill || i.raised_by === me) return false;
+    if (!i || !(i.sealed || c?.sealed) || i.drill || i.raised_by === me) return false;
     const sent = i.assigned?.some((a) => a.person === me) || i.answers?.some((a) => a.person === me && a.step !== 'declined');
     return !i.alarm.open && !sent && Date.now() - (this.#openedAt.get(i.id) ?? 0) >= askEvery;
   }

@@ -31,7 +31,7 @@
   const fresh = $derived(isClosed(i) ? 0 : unseen(i, desk.session.person?.id, desk.county));
   const unanswered = $derived(isUnanswered(i));
   /** The words of a sealed incident wait until it is opened, which is recorded. */
-  const hidden = $derived(Boolean(category?.sealed) && !i.alarm?.open && !i.drill);
+  const hidden = $derived(Boolean(i.sealed || category?.sealed) && !i.alarm?.open && !i.drill);
   const line = $derived(hidden ? '' : descriptionOf(i, category)[0] ?? i.note ?? (i.place.grid ? i.place.words : '') ?? '');
   const share = $derived(i.wanted ? Math.min(1, (i.coming ?? 0) / i.wanted) : 0);
 </script>

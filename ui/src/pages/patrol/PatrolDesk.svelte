@@ -48,7 +48,7 @@
   function choose(id: string): void {
     chosenID = id;
     const i = desk.county.incidents.get(id);
-    if (!i || desk.county.category(i.category)?.sealed) void desk.county.loadIncident(desk.client, id).catch(() => undefined);
+    if (!i || i.sealed || desk.county.category(i.category)?.sealed) void desk.county.loadIncident(desk.client, id).catch(() => undefined);
   }
 
   /** Incidents that need this person: alarms, and assignments that still need a report. */
