@@ -132,6 +132,9 @@ const (
 // ClassOf returns the disclosure class of who for i. People of one class see the same, so each update is encoded once
 // per class. Empty: who may not know that the incident exists.
 func (r *Rules) ClassOf(who Subject, i *Incident) string {
+	if r.KeptFromDevice(who, i) {
+		return classHidden
+	}
 	here := who.Bounds.Within(who.Roles, i.Raised.Place)
 	switch {
 	case r.full(here, i), i.Status.Closed() && hasAnyRole(here, callerRoles):

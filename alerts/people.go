@@ -1,6 +1,9 @@
 package alerts
 
-import "slices"
+import (
+	"slices"
+	"time"
+)
 
 // Person is a person of the directory.
 type Person struct {
@@ -35,6 +38,7 @@ type Subject struct {
 	Kind    StationKind // kind of that station
 	Grids   []string    // areas for which the person is responsible
 	Bounds  *Bounds     // where Roles count; nil: everywhere
+	LetIn   time.Time   // when this device was let in, see newdevice.go; zero: no limit
 }
 
 // Owns reports whether the person is responsible for the place's grid.

@@ -19,7 +19,7 @@ func (s Subject) Dispatches() bool { return hasAnyRole(s.Roles, dispatchRoles) }
 // MaySeeReceipts reports whether who may see how many devices a wave of i reached: those who work the incident, and whoever
 // raised it.
 func (r *Rules) MaySeeReceipts(who Subject, i *Incident) bool {
-	return r.reports(who.Person, i) || Full(r.ClassOf(who, i))
+	return r.reports(who.Person, i) && !r.KeptFromDevice(who, i) || Full(r.ClassOf(who, i))
 }
 
 // MaySeeDelivery reports whether who may see which persons an alarm reached: those who may send people to the incident,
@@ -33,7 +33,7 @@ func (r *Rules) MaySeeDelivery(who Subject, i *Incident) bool {
 func (r *Rules) MayGetMedia(who Subject, i *Incident, file Hash) bool {
 	shown, ok := r.Redact(who, i)
 	photos, voices := i.mediaBy(who.Person)
-	return ok && shown.Shows(file) || slices.Contains(photos, file) || slices.Contains(voices, file)
+	return ok && shown.Shows(file) || (slices.Contains(photos, file) || slices.Contains(voices, file)) && !r.KeptFromDevice(who, i)
 }
 
 // MayFindByNumber reports whether who may look i up by the number on its receipt. A kiosk finds what was raised there, but
@@ -99,7 +99,7 @@ func DisclosePerson(who Subject, home StationID, p Person) PersonDisclosure {
 		return PersonHidden
 	case len(p.Roles) > 0 && who.Dispatches():
 		return PersonContact
-	case p.ID == who.Person, p.Home == home && p.Home == who.Station:
+	case p.ID == who.Person, p.Home == home && p.Home == who.Station, MayInvite(who, home, p):
 		return PersonByName
 	case PublicSide(p.Roles):
 		return PersonHidden

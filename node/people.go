@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/sheet"
 	"hivemesh/node/web"
 )
 
@@ -147,6 +148,7 @@ func (n *Node) Contact(id alerts.PersonID) (alerts.Contact, bool) {
 		return alerts.Contact{}, false
 	}
 	c := reg.contact(id)
+	c.Phone = sheet.PlainPhone(c.Phone) // the register has it as it was typed
 	return c, c.ID == id
 }
 
@@ -183,6 +185,7 @@ func (n *Node) registerOf(id alerts.PersonID) *register {
 // Credentials implements web.Registry.
 func (n *Node) Credentials(login string) (alerts.Secret, bool) {
 	var byLogin, byPhone, byName []alerts.Secret
+	number := sheet.PlainPhone(login)
 	for _, reg := range n.registry.current.Load().registers {
 		for _, s := range reg.secrets.People {
 			if s.Password == "" && len(s.Keys) == 0 {
@@ -192,7 +195,7 @@ func (n *Node) Credentials(login string) (alerts.Secret, bool) {
 			case login == "":
 			case s.Login == login:
 				byLogin = append(byLogin, s)
-			case c.Phone == login:
+			case c.Phone != "" && sheet.PlainPhone(c.Phone) == number:
 				byPhone = append(byPhone, s)
 			case c.Name == login:
 				byName = append(byName, s)

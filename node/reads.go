@@ -134,6 +134,9 @@ func (n *Node) HeldOf(ctx context.Context, p alerts.PersonID) ([]web.HeldInciden
 				h.Category, h.Silent = n.categoryHeld(ctx, id, part.Event)
 				of[id] = h
 			}
+			if b, ok := part.Event.Body.(*alerts.Raised); ok { // the incident itself may be archived
+				h.Sealed = h.Sealed || rules.Sealed(&alerts.Incident{Raised: *b, Log: []alerts.Line{{Entry: alerts.Entry{Event: part.Event, By: e.By}}}})
+			}
 			h.Raised, h.Sent = h.Raised || part.Raised, h.Sent || part.Sent
 			if part.Event.Actor != p || slices.ContainsFunc(h.Wrote, func(w web.HeldText) bool { return w.Event == part.Event.ID }) {
 				return // somebody else's words, or the same event in the record that the incident moved to

@@ -121,6 +121,9 @@ func (n *Node) changeRegister(ctx context.Context, by alerts.Subject, clientID s
 		return web.Submitted{}, &web.RegisterError{Detail: err.Error()}
 	}
 	set := &alerts.RegisterSet{Station: home, Version: version, Lifts: lifts}
+	if err := n.keepsAdminLocked(changes, *next, *set); err != nil {
+		return web.Submitted{}, err
+	}
 	if err := n.distributeDocuments(ctx, next, now.registers[home], set); err != nil {
 		return web.Submitted{}, err
 	}
@@ -248,6 +251,13 @@ func (r *register) drop(who map[alerts.PersonID]bool) {
 func (n *Node) EndAccess(ctx context.Context, by alerts.Subject, clientID string, e alerts.AccessEnded, passOver ...alerts.StationID) (web.Submitted, error) {
 	if err := n.mayChange(alerts.KindAccessEnded, by, e.Roles, passOver); err != nil {
 		return web.Submitted{}, err
+	}
+	if (e.Whole() || len(e.Roles) > 0) && n.isAdmin(e.Person) { // no other revocation waits for a change of people
+		n.registry.changeMu.Lock()
+		defer n.registry.changeMu.Unlock()
+		if err := n.keepsAdminAfterLocked(e); err != nil {
+			return web.Submitted{}, err
+		}
 	}
 	return n.Govern(ctx, by, clientID, &e)
 }

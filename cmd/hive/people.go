@@ -106,13 +106,7 @@ func (c *client) findPerson(ctx context.Context, query string) (web.PersonView, 
 }
 
 // samePhone compares telephone numbers in any spelling.
-func samePhone(a, b string) bool {
-	plain := func(s string) string {
-		s, _ = sheet.Phone(s)
-		return strings.TrimPrefix(s, "+86")
-	}
-	return plain(a) == plain(b)
-}
+func samePhone(a, b string) bool { return sheet.PlainPhone(a) == sheet.PlainPhone(b) }
 
 type peopleListCmd struct {
 	sessionFlags `embed:""`

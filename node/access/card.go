@@ -2,6 +2,7 @@ package access
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/ecdsa"
 	"crypto/elliptic"
 	"crypto/sha256"
@@ -48,6 +49,10 @@ type Card struct {
 	Device  string           `json:"device"`          // DeviceID(Key)
 	Issued  int64            `json:"issued"`          // Unix milliseconds
 	Until   int64            `json:"until"`           // Unix milliseconds
+
+	// First is when the device's first card was issued, in Unix milliseconds; 0: this is the first. Older programs ignore it,
+	// and leave it out when they renew a card: the device then counts as newer than it is, and is shown less.
+	First int64 `json:"first,omitempty"`
 }
 
 // NewCard makes a card for a key; the station signs its SignedBytes. Errors: ErrKey.
@@ -114,6 +119,15 @@ func ReadCard(signed []byte) (Card, error) {
 
 // IssuedAt returns when the card was issued.
 func (c Card) IssuedAt() time.Time { return time.UnixMilli(c.Issued) }
+
+// LetIn returns when the device was let in. Renewals do not change it.
+func (c Card) LetIn() time.Time { return time.UnixMilli(cmp.Or(c.First, c.Issued)) }
+
+// Renewed returns the card that replaces c.
+func (c Card) Renewed(now time.Time) Card {
+	c.First, c.Issued, c.Until = c.LetIn().UnixMilli(), now.UnixMilli(), now.Add(CardLife).UnixMilli()
+	return c
+}
 
 // ExpiresAt returns when the card stops being valid.
 func (c Card) ExpiresAt() time.Time { return time.UnixMilli(c.Until) }

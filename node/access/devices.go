@@ -74,7 +74,7 @@ func OpenDevices(dir string, write Write) (*Devices, error) {
 func (d *Devices) MarkSeen(who alerts.PersonID, c Card, name string, now time.Time) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	is := Device{Person: who, ID: c.Device, Name: truncateName(name), Issued: c.IssuedAt().UTC(), Seen: now.UTC().Truncate(seenResolution)}
+	is := Device{Person: who, ID: c.Device, Name: truncateName(name), Issued: c.LetIn().UTC(), Seen: now.UTC().Truncate(seenResolution)}
 	if is.Seen.Before(is.Issued) {
 		is.Seen = is.Issued
 	}

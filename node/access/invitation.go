@@ -61,6 +61,9 @@ type Redemption struct {
 // ForFirstAdmin reports whether the invitation is for a new admin, who is not in the register yet.
 func (i Invitation) ForFirstAdmin() bool { return i.Person == "" }
 
+// MadeAt returns when an invitation for a person was made.
+func (i Invitation) MadeAt() time.Time { return i.Until.Add(-InvitationLife) }
+
 // Codes are the secrets of a new invitation. They are returned once and stored only as hashes.
 type Codes struct {
 	Link   string // 128 bits

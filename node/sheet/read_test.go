@@ -128,6 +128,22 @@ func TestTelephoneNumbersAsPeopleTypeThem(t *testing.T) {
 	}
 }
 
+func TestOneNumberHasOneSpelling(t *testing.T) {
+	for want, typed := range map[string][]string{
+		"13800138000": {"１３８００１３８０００", "＋８６\u3000１３８－００１３－８０００", "0086 138–0013–8000", "8613800138000", "\u202d+86 138\u00a00013 8000\u202c"},
+		"03161234567": {"（0316）123 4567", "+86 316 1234567", "+86 (0)316 1234567"},
+		"86123456":    {"8612 3456"},
+		"+4930123456": {"+49 30 123456"},
+		"li-2":        {"li-2"},
+	} {
+		for _, text := range typed {
+			if got := PlainPhone(text); got != want {
+				t.Errorf("%q is %q, want %q", text, got, want)
+			}
+		}
+	}
+}
+
 func FuzzRead(f *testing.F) {
 	f.Add([]byte("姓名,站点\n林晓,x\n"))
 	f.Add([]byte("\xFF\xFEa\x00"))

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
 )
 
 // Spreadsheets count days from the end of 1899. A number that means a day from 2000 to 2100 is taken for a date that lost
@@ -59,11 +60,11 @@ func Phone(text string) (string, error) {
 		return "", fmt.Errorf("the number %s was cut short by the spreadsheet; format that column as text, and type it again", text)
 	}
 	var digits strings.Builder
-	for k, c := range text {
+	for _, c := range text {
 		switch {
-		case c >= '0' && c <= '9', c == '+' && digits.Len() == 0 && k <= 1:
+		case c >= '0' && c <= '9', c == '+' && digits.Len() == 0:
 			digits.WriteRune(c)
-		case strings.ContainsRune(" -.()", c):
+		case strings.ContainsRune(".()", c), unicode.In(c, unicode.White_Space, unicode.Dash, unicode.Cf): // Cf: invisible, in what is copied from a phone's contacts
 		default:
 			return "", fmt.Errorf("%.40q is not a telephone number; write one in each cell, digits only", text)
 		}
@@ -72,6 +73,25 @@ func Phone(text string) (string, error) {
 		return "", fmt.Errorf("%.40q has %d digits; a telephone number has %d to %d", text, n, minDigits, maxDigits)
 	}
 	return digits.String(), nil
+}
+
+// PlainPhone returns the one spelling of a telephone number: its digits as they are dialled within China. A text that is no
+// number is returned as it is.
+func PlainPhone(text string) string {
+	number, err := Phone(text)
+	if err != nil {
+		return text
+	}
+	for _, china := range []string{"+86", "0086", "86"} {
+		switch rest, ok := strings.CutPrefix(number, china); {
+		case !ok || rest == "":
+		case len(rest) == 11 && rest[0] == '1': // a mobile
+			return rest
+		case china != "86": // a landline, whose area code is given without its 0 from abroad
+			return "0" + strings.TrimPrefix(rest, "0")
+		}
+	}
+	return number
 }
 
 // Short numbers within a county's own network have 3 digits; E.164 allows at most 15.

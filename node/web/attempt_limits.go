@@ -32,8 +32,6 @@ var (
 	allRecoveriesRate = rateLimit{perSecond: 1, burst: 60}
 	smsRate           = rateLimit{perSecond: 1. / 900, burst: 2}
 	allSMSRate        = rateLimit{perSecond: 1. / 30, burst: 10}
-	// kioskPhoneRate bounds phone numbers entered at a kiosk that belong to nobody there.
-	kioskPhoneRate = rateLimit{perSecond: 1. / 300, burst: 5}
 )
 
 // maxAttempts is how many buckets are kept; beyond it, arbitrary ones are dropped.

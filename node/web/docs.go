@@ -43,6 +43,7 @@ func serverFrames() []frameDoc {
 		{"board", "The whole unit board, when it changed, at most once a second. For dispatchers.", BoardFrame{}},
 		{"papers", "Rules, territory or base map changed: load them again.", ConfigFrame{}},
 		{"stations", "The list of stations changed: where to connect if this one fails.", StationsFrame{}},
+		{"new_device", "Another device was let in as this person within 30 days, and has signed in at this station. For the person's earlier devices; repeated after every hello.", NewDeviceFrame{}},
 		{"error", "A frame was invalid, or history is incomplete. The connection stays open.", ErrorFrame{}},
 		{"pong", "Answers ping.", PongFrame{}},
 	}

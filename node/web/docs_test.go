@@ -10,8 +10,10 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/access"
 )
 
 // Both documents are made from the Go types. All their references resolve, and neither they nor the page load anything
@@ -131,9 +133,11 @@ func TestEveryFrameIsDescribed(t *testing.T) {
 		v.record()
 		v.act("hancun-post", v.signIn("hancun-post", "dispatcher"), taken.Incident, `{"kind":"stood_down"}`)
 		v.at("hancun-post").county.tellStations()
+		carded := v.listenWith("xinzhuang", v.claim("xinzhuang", claims{Person: "worker", Method: AuthCard, Since: 1}), "d2")
+		v.ports["xinzhuang"].server.noteDevice(access.Card{Person: "worker", Device: "new", Issued: time.Now().UnixMilli()}, "手机")
 		sleepTicks()
 		seen := map[string]bool{}
-		for _, raw := range strings.Split(p.everything(), "\n") {
+		for _, raw := range strings.Split(p.everything()+"\n"+carded.everything(), "\n") {
 			var f map[string]json.RawMessage
 			if err := json.Unmarshal([]byte(raw), &f); err != nil {
 				t.Fatal(err)

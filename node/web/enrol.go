@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -23,7 +24,7 @@ func (s *Server) enrolRoutes(post postOperation) {
 	add(s, anyone, post("/v1/enrolments/look", "look-at-invitation", "Get what an invitation is for, without using it", 200, "session"), s.showInvitation)
 	add(s, anyone, withDoc(post("/v1/enrolments", "enrol", "Use an invitation", 200, "session"), enrolDoc), s.enrol)
 	add(s, anyone, withDoc(post("/v1/enrolments/lost", "lost-key", "Request a new invitation by SMS", 202, "session"), recoverBySMSDoc), s.recoverBySMS)
-	add(s, anyone, withDoc(post("/v1/enrolments/kiosk", "lost-key-kiosk", "Request a new invitation at the kiosk", 200, "session"), recoverAtKioskDoc), s.recoverAtKiosk)
+	add(s, anyone, withDoc(post("/v1/enrolments/kiosk", "lost-key-kiosk", "Get how to enrol a new phone", 200, "session"), recoverAtKioskDoc), s.recoverAtKiosk)
 }
 
 const (
@@ -31,7 +32,7 @@ const (
 		"police posts and centres: sets them and returns a session; the first admin also gives name and phone. " +
 		"The same request may be repeated within a minute, in case the answer was lost."
 	recoverBySMSDoc   = "The answer does not tell whether the number is known. A code is sent if it is, and if this station has a modem."
-	recoverAtKioskDoc = "Only through the kiosk's own listener, for people of the station's public side, by their registered phone number."
+	recoverAtKioskDoc = "Only through the kiosk's own listener. A phone number proves nothing: the answer is the same for every number, and has no invitation."
 )
 
 type invitationCodeInput struct {
@@ -128,7 +129,31 @@ func (s *Server) findInvitation(from, code string) (access.Invitation, error) {
 		return i, invitationNotFound()
 	}
 	s.attempts.refund(uses...)
+	if !s.stillStands(i) {
+		return access.Invitation{}, invitationNotFound()
+	}
 	return i, nil
+}
+
+// stillStands reports whether an invitation could be made again now: its maker has the right to invite, for the roles that
+// the invited person has by now, and neither was signed out of all devices since.
+func (s *Server) stillStands(i access.Invitation) bool {
+	if i.ForFirstAdmin() {
+		return true
+	}
+	p, _ := s.station.Person(i.Person)
+	if kiosk, ok := kioskStation(i.Person); ok {
+		p = alerts.Person{Roles: []alerts.Role{alerts.KioskRole}, Home: kiosk}
+	}
+	if !s.station.Admits(i.Person, "", i.MadeAt()) || !s.station.Admits(i.By, "", i.MadeAt()) {
+		return false
+	}
+	if i.By == bySMS {
+		return alerts.PublicSide(p.Roles)
+	}
+	maker, _ := s.station.Person(i.By) // nobody, for one that an older program's kiosk gave for a telephone number
+	as := alerts.Subject{Person: maker.ID, Roles: maker.Roles, Home: maker.Home, Grids: maker.Grids, Bounds: maker.Bounds}
+	return alerts.MayInvite(as, maker.Home, p)
 }
 
 type enrolInput struct {
@@ -220,13 +245,18 @@ func badKey(err error) *Problem {
 	return problem(http.StatusUnprocessableEntity, "bad_key", err.Error(), "make the key with WebCrypto: ECDSA, namedCurve P-256").at("body.key")
 }
 
-// noteDevice adds a device to the list that its owner sees.
+// noteDevice adds a device to the list that its owner sees, and tells the owner's other devices if it was not there yet.
 func (s *Server) noteDevice(card access.Card, name string) {
 	owner := card.Person
 	if card.Kiosk != "" {
 		owner = KioskPerson(card.Kiosk)
 	}
+	same := func(d access.Device) bool { return d.ID == card.Device }
+	known := slices.ContainsFunc(s.access.Devices.Of(owner), same)
 	s.logNotSaved(s.access.Devices.MarkSeen(owner, card, name, s.sessions.now()))
+	if !known {
+		s.hub.tellOfNewDevices(owner, s.access.Devices.Of(owner))
+	}
 }
 
 // logNotSaved logs that a change was not written to disk and will be lost at the next restart.

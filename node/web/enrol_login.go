@@ -56,7 +56,7 @@ func (s *Server) enrolLogin(ctx context.Context, c *call, i access.Invitation, i
 	if err := s.awaitPassword(ctx, change.ID, *change.Password); err != nil {
 		return nil, err
 	}
-	opened, err := s.startSession(c, claims{Person: change.ID, Method: AuthPassword})
+	opened, err := s.startSession(c, deskClaims(alerts.Secret{ID: change.ID, Password: *change.Password}, AuthPassword))
 	if err != nil {
 		return nil, err
 	}
@@ -76,6 +76,9 @@ func (s *Server) loginChange(i access.Invitation, in *enrolInput) (PersonChange,
 		p, ok := s.station.Person(i.Person)
 		if !ok || len(p.Roles) == 0 {
 			return change, "", invitationNotFound()
+		}
+		if maker, _ := s.station.Person(i.By); !maker.Has(alerts.Admin) { // a password would outlast the end of every device
+			return change, "", problem(http.StatusForbidden, "forbidden", "this invitation enrols a device only", "give key, or ask an admin for an invitation").at("body.password")
 		}
 		return change, p.Home, nil
 	}

@@ -9,13 +9,13 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
+	"hivemesh/node/sheet"
 )
 
-// Invitations that are not made by a person.
-const (
-	bySMS   alerts.PersonID = "sms"
-	byKiosk alerts.PersonID = "kiosk"
-)
+// bySMS is the maker of invitations that are sent to a person's registered number.
+const bySMS alerts.PersonID = "sms"
+
+const recoveryRemedy = "ask your grid leader or a village cadre for an invitation, face to face, or request a code by SMS at a police post's /enrol"
 
 type phoneInput struct {
 	Body struct {
@@ -31,7 +31,7 @@ func (s *Server) recoverBySMS(_ context.Context, c *call, in *phoneInput) (*stru
 	}
 	phone := normalizePhone(in.Body.Phone)
 	if wait := s.attempts.take(time.Now(), attempt{"lost", c.from, recoveryRate}, attempt{"losts", "", allRecoveriesRate}, attempt{"text", phone, smsRate}); wait > 0 {
-		return nil, tooManyAttempts(wait, "too many requests for a code by SMS", "or use your village's kiosk, or ask whoever invited you")
+		return nil, tooManyAttempts(wait, "too many requests for a code by SMS", "or ask your grid leader or a village cadre for an invitation")
 	}
 	s.background.Go(func() { s.textInvitation(phone) })
 	return nil, nil
@@ -75,32 +75,33 @@ func (s *Server) byPhone(phone string, ok func(alerts.Person) bool) (found alert
 	return found
 }
 
-// normalizePhone removes separators and China's country code.
-func normalizePhone(number string) string {
-	digits := strings.Map(func(r rune) rune {
+// normalizePhone returns the number in a text, which may have a remark beside it.
+func normalizePhone(text string) string {
+	return sheet.PlainPhone(strings.Map(func(r rune) rune {
 		if r >= '0' && r <= '9' || r == '+' {
 			return r
 		}
 		return -1
-	}, number)
-	digits = strings.TrimPrefix(strings.TrimPrefix(digits, "+86"), "0086")
-	return digits
+	}, sheet.Narrow(text)))
 }
 
-func (s *Server) recoverAtKiosk(_ context.Context, c *call, in *phoneInput) (*invitationOutput, error) {
+type remedyOutput struct {
+	Body struct {
+		Remedy string `json:"remedy" doc:"how to get an invitation"`
+
+		Link    string        `json:"link,omitempty" doc:"never given; older programs answered with an invitation"`
+		Digits  string        `json:"digits,omitempty" doc:"never given"`
+		Until   *alerts.Stamp `json:"until,omitempty" doc:"never given"`
+		Inviter *StationName  `json:"inviter,omitempty" doc:"never given"`
+	}
+}
+
+// recoverAtKiosk does not look the number up: anybody can know it.
+func (s *Server) recoverAtKiosk(_ context.Context, c *call, _ *phoneInput) (*remedyOutput, error) {
 	if s.demo || !c.kiosk {
-		return nil, problem(http.StatusForbidden, "not_the_kiosk", "this is only possible at the station's own kiosk", "use your village's kiosk, or ask whoever invited you").at("body")
+		return nil, problem(http.StatusForbidden, "not_the_kiosk", "this is only possible at the station's own kiosk", recoveryRemedy).at("body")
 	}
-	uses := attempt{"kiosk", "", kioskPhoneRate}
-	if wait := s.attempts.take(time.Now(), uses); wait > 0 {
-		return nil, tooManyAttempts(wait, "too many unknown phone numbers were tried", "or ask whoever invited you")
-	}
-	self := s.station.Self().ID
-	who := s.byPhone(normalizePhone(in.Body.Phone), func(p alerts.Person) bool { return p.Home == self && alerts.PublicSide(p.Roles) })
-	if who == "" {
-		return nil, problem(http.StatusNotFound, "unknown_phone", "this number is registered for nobody of this station, or for several people",
-			"ask the village office for an invitation; police and dispatchers get theirs at their post").at("body.phone")
-	}
-	s.attempts.refund(uses)
-	return s.invite(who, byKiosk)
+	out := &remedyOutput{}
+	out.Body.Remedy = "a telephone number alone opens nothing: " + recoveryRemedy
+	return out, nil
 }

@@ -157,8 +157,8 @@ func TestTheFirstAdmin(t *testing.T) {
 	})
 }
 
-// The answer does not reveal whether a number is known. The public side gets an SMS; the village's own kiosk shows
-// invitations to its own people.
+// The answer does not reveal whether a number is known. The public side gets an SMS; a kiosk gives no invitation for a
+// number, as it once did to anybody who typed it.
 func TestALostKey(t *testing.T) {
 	inOwnCounty(t, func(t *testing.T, v *town) {
 		v.register()
@@ -169,7 +169,7 @@ func TestALostKey(t *testing.T) {
 		ask := func(path, number, from string) answer {
 			return v.post("hancun-post", path, "", map[string]string{"phone": number}, map[string]string{"X-Forwarded-For": from})
 		}
-		unknown, officer, known := ask("/v1/enrolments/lost", "13999999999", "10.0.0.1"), ask("/v1/enrolments/lost", phone("officer"), "10.0.0.2"), ask("/v1/enrolments/lost", "+86 "+phone("volunteer"), "10.0.0.3")
+		unknown, officer, known := ask("/v1/enrolments/lost", "13999999999", "10.0.0.1"), ask("/v1/enrolments/lost", phone("officer"), "10.0.0.2"), ask("/v1/enrolments/lost", "＋８６ "+strings.Replace(phone("volunteer"), "138", "１３８－", 1), "10.0.0.3")
 		if unknown.status != 202 || unknown.body != known.body || known.status != 202 || officer.status != 202 {
 			t.Errorf("got %+v, %+v, %+v", unknown, officer, known)
 		}
@@ -188,22 +188,73 @@ func TestALostKey(t *testing.T) {
 			t.Errorf("from the network: %d", a.status)
 		}
 		v.atKiosk("xinzhuang", func() {
-			here := func(id string) answer {
-				return v.post("xinzhuang", "/v1/enrolments/kiosk", "", map[string]string{"phone": phone(id)})
+			here := func(number string) answer {
+				return v.post("xinzhuang", "/v1/enrolments/kiosk", "", map[string]string{"phone": number})
 			}
-			if a := here("volunteer"); a.status != 200 || !strings.Contains(a.body, "/enrol#") {
-				t.Errorf("at the kiosk: %d %s", a.status, a.body)
-			}
-			if a := here("neighbour"); a.status != 404 {
-				t.Errorf("somebody of another village: %d %s", a.status, a.body)
-			}
-			var last answer
-			for range 6 {
-				last = v.post("xinzhuang", "/v1/enrolments/kiosk", "", map[string]string{"phone": "13900000000"})
-			}
-			if last.status != 429 {
-				t.Errorf("who tries numbers: %d", last.status)
+			known, unknown := here(phone("volunteer")), here("13900000000")
+			if known.status != 200 || known.body != unknown.body || !strings.Contains(known.body, recoveryRemedy) || strings.Contains(known.body, `"link"`) {
+				t.Errorf("at the kiosk: %+v, and for nobody's number %+v", known, unknown)
 			}
 		})
+		if a := v.post("hancun-post", "/v1/enrolments", "", map[string]string{"code": code, "login": "he", "password": goodPassword}); a.status != 403 {
+			t.Errorf("the text sets a password: %d %s", a.status, a.body)
+		}
+	})
+}
+
+// An invitation is worth what its maker may invite when it is used.
+func TestAnInvitationDiesWithTheRightToMakeIt(t *testing.T) {
+	grants := func(r alerts.Role) map[string]any { return map[string]any{"grants": []alerts.Grant{{Role: r}}} }
+	for name, c := range map[string]struct {
+		path string
+		body map[string]any
+		want int
+	}{
+		"the maker has a new name":       {"worker", map[string]any{"name": "新名"}, 200},
+		"the maker was ended":            {"worker/end", map[string]any{}, 404},
+		"the maker was signed out":       {"worker/end", map[string]any{"sign_out": true}, 404},
+		"the maker was removed":          {"worker", map[string]any{"remove": true}, 404},
+		"the maker's role is over":       {"worker", grants(alerts.Volunteer), 404},
+		"the maker moved":                {"worker", map[string]any{"home": "zhangyong"}, 404},
+		"the person is police now":       {"volunteer", grants(alerts.Officer), 404},
+		"the person is a guard now":      {"volunteer", grants(alerts.Guard), 200},
+		"she was signed out at one post": {"volunteer/end", map[string]any{"sign_out": true}, 404},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inOwnCounty(t, func(t *testing.T, v *town) {
+				v.register()
+				admin := v.deskToken("caojiawu-post", "admin")
+				v.post("caojiawu-post", "/v1/people/worker", admin, grants(alerts.GridLeader))
+				if a := v.ask("hancun-post", request{method: "GET", path: "/v1/people", token: v.deskToken("hancun-post", "worker")}); !strings.Contains(a.body, "姓名-volunteer") || strings.Contains(a.body, "姓名-neighbour") {
+					t.Errorf("at a post, the leader chooses among %s", a.body)
+				}
+				code, _ := v.invite("hancun-post", "worker", "volunteer")
+				if a := v.post("caojiawu-post", "/v1/people/"+c.path, admin, c.body); a.status != 202 {
+					t.Fatalf("change: %d %s", a.status, a.body)
+				}
+				for _, path := range []string{"/v1/enrolments/look", "/v1/held"} {
+					if a := v.post("hancun-post", path, "", map[string]string{"code": code}); a.status != c.want {
+						t.Errorf("%s: %d %s", path, a.status, a.body)
+					}
+				}
+				if a := v.post("hancun-post", "/v1/enrolments", "", map[string]any{"code": code, "key": newHandset(t).spki}); a.status != c.want {
+					t.Errorf("enrol: %d %s", a.status, a.body)
+				}
+			})
+		})
+	}
+}
+
+// An older program gave invitations for a telephone number at its kiosk. Those that are still open are void.
+func TestAnInvitationOfTheKioskIsVoid(t *testing.T) {
+	inOwnCounty(t, func(t *testing.T, v *town) {
+		v.register()
+		codes, err := v.ports["xinzhuang"].server.access.Invitations.Invite("volunteer", "kiosk", time.Now())
+		if err != nil {
+			t.Fatal(err)
+		}
+		if a := v.post("xinzhuang", "/v1/enrolments", "", map[string]any{"code": codes.Link, "key": newHandset(t).spki}); a.status != 404 {
+			t.Errorf("got %d %s", a.status, a.body)
+		}
 	})
 }

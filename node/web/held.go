@@ -15,6 +15,7 @@ type HeldIncident struct {
 	Category string    // empty: unknown at this station
 	At       time.Time // of the person's first event in it
 	Silent   bool
+	Sealed   bool // by how it was raised, whatever the rules say of its category today
 	Raised   bool
 	Sent     bool
 	Wrote    []HeldText
@@ -108,7 +109,10 @@ func (s *Server) heldBy(ctx context.Context, who *principal, public bool) (*held
 	rules := s.station.Rules()
 	b.Incidents, b.Reads = []HeldIncidentView{}, []ReadView{}
 	for _, h := range list {
-		if c, known := rules.Categories[h.Category]; public && (h.Silent || c.Sealed || !known) {
+		if c, known := rules.Categories[h.Category]; (public || who.Predates(h.At)) && (h.Silent || h.Sealed || c.Sealed || !known) {
+			continue
+		}
+		if i, here := s.station.Incident(h.ID); here && (public && rules.Confidential(i) || rules.KeptFromDevice(who.Subject, i)) {
 			continue
 		}
 		if public {

@@ -14,6 +14,7 @@ import (
 	"github.com/gorilla/websocket"
 
 	"hivemesh/alerts"
+	"hivemesh/node/access"
 )
 
 const (
@@ -228,8 +229,13 @@ func (h *hub) welcome(s *socket, w *principal, f *HelloFrame) {
 		return
 	}
 	at := h.loadChanged(s.pendingHistory.after)
+	var devices []access.Device
+	if w.method == AuthCard {
+		devices = h.devicesOf(w.Person)
+	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
+	h.tellOfNewDevicesLocked(s, devices)
 	s.pendingHistory.loaded = at
 	h.historyQueue = append(h.historyQueue, s)
 	h.signalHistory()

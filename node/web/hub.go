@@ -9,6 +9,7 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
+	"hivemesh/node/access"
 )
 
 const (
@@ -46,6 +47,8 @@ type hub struct {
 	writers     *writers
 	direct      *directWriter  // writes from the hub's goroutine, under mu
 	wg          sync.WaitGroup // run, and the sockets' readers
+
+	devicesOf func(alerts.PersonID) []access.Device // those that this station has seen
 
 	mu             sync.Mutex
 	closing        bool

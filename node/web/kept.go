@@ -80,12 +80,16 @@ func (h *hub) sendKeptLocked(event alerts.Hash, k Kept) {
 	if o == nil || len(h.people[o.person]) == 0 {
 		return
 	}
-	h.sendToPersonLocked(o.person, newItem("kept", KeptFrame{Type: "kept", Event: event, Incident: o.incident, Kept: k}))
+	h.sendToMakerLocked(o, newItem("kept", KeptFrame{Type: "kept", Event: event, Incident: o.incident, Kept: k}))
 }
 
-func (h *hub) sendToPersonLocked(p alerts.PersonID, it item) {
-	for _, s := range h.people[p] {
-		s.push(it)
+// sendToMakerLocked sends news of an event to its maker's devices, except those that may not know of its incident.
+func (h *hub) sendToMakerLocked(o *eventMaker, it item) {
+	i, known := h.station.Incident(o.incident)
+	for _, s := range h.people[o.person] {
+		if !known || !h.station.Rules().KeptFromDevice(s.who.Subject, i) {
+			s.push(it)
+		}
 	}
 }
 
@@ -112,7 +116,7 @@ func (h *hub) sendRefusedLocked(r *Refusal) {
 	var maker alerts.PersonID
 	if o := h.makers.byEvent[r.Event]; o != nil {
 		o.refused, maker = r, o.person
-		h.sendToPersonLocked(maker, it)
+		h.sendToMakerLocked(o, it)
 	}
 	if !known {
 		return

@@ -38,7 +38,7 @@ func (s *Server) peopleRoutes(get getOperation, post postOperation) {
 
 const (
 	peopleDoc = "In the demo: everybody who can sign in, for clients on this machine. Otherwise it requires a session. Dispatchers and admins see everybody's name and phone; " +
-		"others see the names of people at their own station, and staff of other stations by role only. " +
+		"others see the names of people at their own station and of those whom they may invite, and staff of other stations by role only. " +
 		"Admins also see grants."
 	changeDoc = "Requires an admin at a police post or centre. Creates the next version of the register of the person's station; it " +
 		"completes when enough other stations have stored it."
@@ -125,7 +125,7 @@ type personPath struct {
 type DeviceView struct {
 	Device  string           `json:"device"`
 	Name    string           `json:"name,omitempty"`
-	Issued  alerts.Stamp     `json:"issued" doc:"when its card was issued"`
+	Issued  alerts.Stamp     `json:"issued" doc:"when its first card was issued"`
 	SeenAt  alerts.Stamp     `json:"seen_at" doc:"last sign-in at this station, to the hour"`
 	Station alerts.StationID `json:"station" doc:"the station that lists it: each lists its own"`
 	This    bool             `json:"this,omitempty" doc:"the device that sent this request"`

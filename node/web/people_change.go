@@ -90,6 +90,8 @@ func changeProblem(err error) error {
 	switch {
 	case errors.As(err, &wrong):
 		return problem(http.StatusUnprocessableEntity, "invalid", wrong.Detail, "correct what is named").at("body")
+	case errors.Is(err, ErrLastAdmin):
+		return lastAdmin()
 	case errors.As(err, &older):
 		p := problem(http.StatusConflict, "older_stations", older.Error(), "hive status lists the stations; use pass_over for those that are gone for good").at("body.pass_over")
 		for _, st := range older.Stations {

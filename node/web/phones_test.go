@@ -67,7 +67,7 @@ func TestWhichPostAnInvitationNames(t *testing.T) {
 				}
 				box := v.ports["xinzhuang"].server
 				box.phones = publicPosts{"hancun-post", "caojiawu-post"}
-				out, err := box.invite("volunteer", byKiosk)
+				out, err := box.invite("volunteer", "admin")
 				if err != nil {
 					t.Fatal(err)
 				}

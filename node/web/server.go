@@ -108,6 +108,7 @@ func New(cfg Config) *Server {
 	s.api = newAPI(mux, cfg.Station.Mesh().Version)
 	s.rateLimits = newRateLimits()
 	s.hub = newHub(cfg.Station, s.sessions, s.rateLimits, s.log)
+	s.hub.devicesOf = s.access.Devices.Of
 	s.metrics = newMetrics(cfg.Registry, s.hub)
 	s.hub.start(s.metrics)
 	s.routes(mux)

@@ -19,7 +19,8 @@ import (
 // sessionLife is how long a token is valid: one long shift.
 const sessionLife = 12 * time.Hour
 
-// claims are the content of a session token, signed by the station that issued it.
+// claims are the content of a session token, signed by the station that issued it. Older programs refuse a token with a field
+// that they do not know.
 type claims struct {
 	Version int              `json:"v"`
 	Person  alerts.PersonID  `json:"person,omitempty"`
@@ -32,8 +33,8 @@ type claims struct {
 
 	// Not set in the demo.
 	Method AuthMethod       `json:"way,omitempty"`
-	Device string           `json:"device,omitempty"` // id of the device that the card belongs to
-	Since  int64            `json:"since,omitempty"`  // Unix milliseconds: when the proof of identity was made; for a card, when it was issued
+	Device string           `json:"device,omitempty"` // id of the card's device; at a desk, see deskClaims
+	Since  int64            `json:"since,omitempty"`  // Unix milliseconds: when the proof of identity was made; for a card, when its device was let in
 	Card   alerts.StationID `json:"card,omitempty"`   // the station that issued the card
 }
 
@@ -66,6 +67,7 @@ type principal struct {
 
 	method     AuthMethod
 	device     string
+	nonce      string
 	provenAt   time.Time        // when the proof of identity was made
 	cardIssuer alerts.StationID // the station that issued the card
 	issuer     alerts.StationID // the station that signed the token
@@ -155,7 +157,7 @@ func (s *sessions) identifyForAlarms(token string, now time.Time) (*principal, *
 	}
 	w := &principal{
 		key: key, began: time.Unix(c.Issued, 0), expires: time.Unix(c.Expires, 0), kiosk: c.Kiosk != "", resident: c.Resident != "",
-		method: c.Method, device: c.Device, provenAt: time.UnixMilli(c.Since), cardIssuer: c.Card, issuer: c.issuer,
+		method: c.Method, device: c.Device, nonce: c.Nonce, provenAt: time.UnixMilli(c.Since), cardIssuer: c.Card, issuer: c.issuer,
 	}
 	if !now.Before(w.alarmsUntil()) {
 		return nil, sessionExpired(w, now)
@@ -237,6 +239,10 @@ func (s *sessions) refresh(w *principal, self StationInfo) bool {
 	}
 	w.name, w.home, w.Home, w.Station = p.Name, p.Home, p.Home, self.ID
 	w.Roles, w.Grids, w.skills, w.Bounds = p.Roles, p.Grids, p.Skills, p.Bounds
+	w.LetIn = time.Time{}
+	if w.method == AuthCard || w.method.atDesk() && alerts.PublicSide(p.Roles) { // their password came by an invitation too
+		w.LetIn = w.provenAt
+	}
 	return true
 }
 

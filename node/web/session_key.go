@@ -190,5 +190,5 @@ func (s *Server) signInKey(c *call, f *signInForm) (*sessionOutput, error) {
 	if err := s.access.Challenges.Use(challenge); err != nil {
 		return nil, wrongKey()
 	}
-	return s.startSession(c, claims{Person: secret.ID, Method: AuthKey})
+	return s.startSession(c, deskClaims(secret, AuthKey))
 }

@@ -107,6 +107,9 @@ func (s *sessions) mayContinue(w *principal, p alerts.Person, self StationInfo) 
 	if !w.kiosk && len(p.Roles) == 0 || !s.station.Admits(w.Person, w.device, w.provenAt) {
 		return false
 	}
+	if s.ended(w) {
+		return false
+	}
 	if w.method != AuthCard {
 		return true
 	}

@@ -243,8 +243,9 @@ type signOutOutput struct {
 	SetCookie http.Cookie `header:"Set-Cookie"`
 }
 
-func (s *Server) signOut(_ context.Context, c *call, _ *struct{}) (*signOutOutput, error) {
+func (s *Server) signOut(ctx context.Context, c *call, _ *struct{}) (*signOutOutput, error) {
 	s.sessions.close(c.who, s.sessions.now())
 	s.hub.closeSession(c.who.key)
+	s.endEverywhere(ctx, c.who)
 	return &signOutOutput{SetCookie: s.cookie("", -time.Second)}, nil
 }

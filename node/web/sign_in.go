@@ -9,6 +9,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/access"
+	"hivemesh/node/sheet"
 )
 
 // browserPrefix starts the signed cookie of a browser in which a person has signed in with a password. Failed attempts
@@ -65,10 +66,10 @@ func (s *Server) signInPassword(ctx context.Context, c *call, f *signInForm) (*s
 	}
 	secret, _ := s.station.Credentials(f.Login)
 	browser := s.knownBrowserOf(c.cookies, secret.ID)
-	if err := s.checkPassword(ctx, c, f.Login, browser, secret.Password, f.Password); err != nil {
+	if err := s.checkPassword(ctx, c, sheet.PlainPhone(f.Login), browser, secret.Password, f.Password); err != nil {
 		return nil, err
 	}
-	out, err := s.startSession(c, claims{Person: secret.ID, Method: AuthPassword})
+	out, err := s.startSession(c, deskClaims(secret, AuthPassword))
 	if err != nil {
 		return nil, err
 	}
@@ -139,13 +140,13 @@ func (s *Server) signInCard(c *call, f *signInForm) (*sessionOutput, error) {
 
 // startCardSession opens a session for a card that the station by issued.
 func (s *Server) startCardSession(c *call, card access.Card, by alerts.StationID) (*sessionOutput, error) {
-	return s.startSession(c, claims{Person: card.Person, Kiosk: card.Kiosk, Method: AuthCard, Device: card.Device, Since: card.Issued, Card: by})
+	return s.startSession(c, claims{Person: card.Person, Kiosk: card.Kiosk, Method: AuthCard, Device: card.Device, Since: card.LetIn().UnixMilli(), Card: by})
 }
 
 // readCard checks a card's signature and validity.
 func (s *Server) readCard(text string) (access.Card, alerts.StationID, *Problem) {
 	refuse := func(detail string) *Problem {
-		return problem(http.StatusUnauthorized, "bad_card", detail, "get a new invitation: at your village's kiosk, from whoever invited you, or by SMS at a police post").at("body.card")
+		return problem(http.StatusUnauthorized, "bad_card", detail, recoveryRemedy).at("body.card")
 	}
 	said, by, err := s.station.Verify(text)
 	if err != nil {
@@ -167,8 +168,7 @@ func (s *Server) renewCard(old access.Card) (string, error) {
 	if !old.NeedsRenewal(now) || !s.mayIssueCard(old.Person, old.Kiosk) {
 		return "", nil
 	}
-	_, text, err := s.newCard(old.Person, old.Kiosk, old.Key, now)
-	return text, err
+	return s.signCard(old.Renewed(now))
 }
 
 // mayIssueCard reports whether other stations accept a card from this station for the person or kiosk.
@@ -186,12 +186,16 @@ func (s *Server) newCard(person alerts.PersonID, kiosk alerts.StationID, key []b
 	if err != nil {
 		return card, "", badKey(err)
 	}
+	text, err := s.signCard(card)
+	return card, text, err
+}
+
+func (s *Server) signCard(card access.Card) (string, error) {
 	said, err := card.SignedBytes()
 	if err != nil {
-		return card, "", err
+		return "", err
 	}
-	text, err := s.station.Sign(said)
-	return card, text, err
+	return s.station.Sign(said)
 }
 
 func (s *Server) signInKiosk(c *call, f *signInForm) (*sessionOutput, error) {

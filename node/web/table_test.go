@@ -291,6 +291,8 @@ func frameTable() map[string]frameRow {
 		"refused":   {atDesk, none},
 		"kept":      {"dispatcher", none}, // for events that are not recorded yet
 		"positions": both(atDesk), "board": both(atDesk),
+
+		"new_device": both(none), // for the person's own devices
 	}
 }
 

@@ -79,17 +79,17 @@ test("a village's codes open the post", async () => {
   await sheet.context().close();
 });
 
-test("a phone that the village's kiosk invited enrols at the post, and hears the village's alarm there", async () => {
+test("a phone that was invited at the village's box enrols at the post, and hears the village's alarm there", async () => {
   await invite(admin, { name: '林晓', station: '辛屯村站', role: '志愿者', phone: '13800000002' });
-  // The kiosk takes few unknown numbers. Its station has her entry once it lists the mediator who was added after her.
   await invite(admin, { name: '帮大姐', station: '辛屯村站', role: '人民调解员' });
   await until(async () => (await (await fetch(county.kiosk('xinzhuang').replace('/kiosk', '/v1/mediators'))).text()).includes('帮大姐'));
+  // The kiosk asks for no number. It names the ways to an invitation.
   await kiosk.getByRole('button', { name: '换了手机' }).click();
-  await kiosk.getByLabel(/^登记过的电话号码/).fill('13800000002');
-  await kiosk.getByRole('button', { name: '显示二维码' }).click();
-  await kiosk.getByText(`打开 ${new URL(county.at('hancun-post', '')).host}/enrol，选“辛屯村站”`).waitFor();
-  await shot(kiosk, 'invitation');
-  const digits = await kiosk.getByText(/^\d{4} \d{4}$/).textContent();
+  await kiosk.getByText(/网格长或村干部/).waitFor();
+  await showsCode(kiosk.getByRole('dialog'), county.at('hancun-post', '/enrol?lost'));
+  assert.equal(await kiosk.getByRole('dialog').getByRole('textbox').count(), 0);
+  await shot(kiosk, 'new-phone');
+  const { digits } = await county.invitation('xinzhuang', '林晓');
 
   const volunteer = await at(phone, county.at('hancun-post', '/enrol'));
   await volunteer.getByLabel('发出邀请的站点').selectOption({ label: '辛屯村站' });

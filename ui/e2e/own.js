@@ -1,6 +1,7 @@
 // A real county, created by the same commands that an operator uses: nobody signs in by name. Browsers open its stations
 // over HTTPS and trust the county's web authority.
 import { execFile, spawn } from 'node:child_process';
+import { generateKeyPairSync, sign } from 'node:crypto';
 import { appendFile, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -27,6 +28,7 @@ export class OwnCounty {
   #output = new Map();
   #people = new Map();
   #token;
+  #handset;
   #unnamed;
   /** The link with which the first admin signs in. */
   first = '';
@@ -71,7 +73,7 @@ export class OwnCounty {
    * invitation in this browser, with a device key for a phone's page and a password for a desk's.
    */
   async enter(page, station, path, person) {
-    await page.goto(await this.#invite(station, await this.#add(person)));
+    await page.goto((await this.#invite(station, await this.#add(person))).link);
     if (path === '/patrol') await agree(page);
     else await choosePassword(page, person);
     await page.goto(this.at(station, path));
@@ -106,24 +108,45 @@ export class OwnCounty {
     const skills = field('skills') ? [field('skills')] : [];
     const body = { name: field('name'), home: field('home'), grants: [{ role: field('roles') }], skills, phone };
     const { person } = await this.#post(this.#api(this.stations[0], '/v1/people'), body, await this.#admin());
-    this.#people.set(id, { person, phone });
-    return this.#people.get(id);
+    this.#people.set(id, person);
+    return person;
   }
 
-  /** At a post the admin invites. A village's own people are invited by its kiosk, which knows their numbers. */
-  async #invite(station, { person, phone }) {
-    const ask = async () =>
-      posts.includes(station)
-        ? this.#post(this.#api(station, `/v1/people/${person}/invitation`), {}, await this.#admin())
-        : this.#post(this.kiosk(station).replace('/kiosk', '/v1/enrolments/kiosk'), { phone });
+  /** The admin, who has set a password in a browser, invites somebody at a station; returns the link and the digits. */
+  async invitation(station, name) {
+    const api = (path) => this.#api(this.stations[0], path);
+    this.#token ??= this.#post(api('/v1/session'), { login: 'yu', password }).then((a) => a.token);
+    const { people } = await (await fetch(api('/v1/people'), { headers: { Authorization: `Bearer ${await this.#token}` } })).json();
+    return this.#invite(station, people.find((p) => p.name === name).id);
+  }
+
+  async #invite(station, person) {
     // A person added at one station is known at the others a moment later.
     for (const deadline = Date.now() + patience; ; await wait(500)) {
       try {
-        return (await ask()).link;
+        return await this.#post(this.#api(station, `/v1/people/${person}/invitation`), {}, await (posts.includes(station) ? this.#admin() : this.#adminIn(station)));
       } catch (e) {
-        if (Date.now() > deadline || !/"unknown_p(hone|erson)"/.test(String(e))) throw e;
+        if (Date.now() > deadline || !/"(unknown_person|access_ended)"/.test(String(e))) throw e;
       }
     }
+  }
+
+  /** A village takes no password: the admin signs in there with a phone's card. */
+  async #adminIn(station) {
+    this.#handset ??= this.#enrolAdmin();
+    const { card, privateKey } = await this.#handset;
+    const { challenge } = await (await fetch(this.#api(station, '/v1/entry'))).json();
+    const signature = sign('sha256', Buffer.from(`hivemesh sign-in\0${station}\0${challenge}`), { key: privateKey, dsaEncoding: 'ieee-p1363' });
+    return (await this.#post(this.#api(station, '/v1/session'), { card, challenge, signature: signature.toString('base64') })).token;
+  }
+
+  async #enrolAdmin() {
+    const api = (path) => this.#api(this.stations[0], path);
+    const { person } = await (await fetch(api('/v1/session'), { headers: { Authorization: `Bearer ${await this.#admin()}` } })).json();
+    const { link } = await this.#invite(this.stations[0], person.id);
+    const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+    const key = publicKey.export({ type: 'spki', format: 'der' }).toString('base64');
+    return { ...(await this.#post(api('/v1/enrolments'), { code: link.split('#')[1], key })), privateKey };
   }
 
   #flags(station) {

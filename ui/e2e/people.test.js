@@ -122,14 +122,9 @@ test('all phones of one person stop together; a shared phone asks who goes', { t
   const first = await at(mobile);
   await enrolPhone(first, xu.link);
 
-  // The second phone enrols at the village's kiosk with the registered number.
+  // The second phone is invited in the village. The same digits prove who asks what is held about her, and stay good for it.
+  const { digits } = await county.invitation('zhangyong', '徐芳');
   const kiosk = await at(desk, county.kiosk('zhangyong'));
-  await kiosk.getByRole('button', { name: '换了手机' }).click();
-  await kiosk.getByLabel(/^登记过的电话号码/).fill('138 0000 0002');
-  await kiosk.getByRole('button', { name: '显示二维码' }).click();
-  const digits = await kiosk.getByText(/^\d{4} \d{4}$/).textContent();
-  // The same digits prove who asks what is held about her, and stay good for the phone.
-  await kiosk.getByRole('button', { name: '完成' }).click();
   await kiosk.getByRole('button', { name: '我的资料' }).click();
   await kiosk.getByLabel(/^邀请里的 8 位数字/).fill(digits);
   await kiosk.getByRole('button', { name: '显示', exact: true }).click();
@@ -162,6 +157,23 @@ test('all phones of one person stop together; a shared phone asks who goes', { t
   await shot(first, 'ended');
   await second.getByText('已连接').waitFor();
   await Promise.all([first, second].map((p) => p.context().close()));
+});
+
+test('a grid leader at a post vouches for a neighbour, whose other phone is told and shuts the new one out', { timeout: 300_000 }, async () => {
+  const [hers, leader, other] = [await at(mobile), await at(mobile), await at(mobile)];
+  await enrolPhone(hers, (await invite(admin, { name: '任秀英', station: '张永村站', role: '志愿者' })).link);
+  await enrolPhone(leader, (await invite(admin, { name: '张建国', station: '张永村站', role: '网格长' })).link);
+  for (const name of [/^张建国/, '帮人登记新手机']) await leader.getByRole('button', { name }).click();
+  await leader.getByLabel('是哪一位？').selectOption({ label: '任秀英 · 志愿者' });
+  await leader.getByRole('button', { name: '显示邀请' }).click();
+  const digits = await leader.getByText(/^\d{4} \d{4}$/).textContent();
+  await shot(leader, 'vouch');
+  await enrolPhone(other, county.at('hancun-post', `/enrol#${digits.replace(' ', '')}`));
+  await hers.getByText(/另一台设备.*任秀英/).waitFor();
+  await shot(hers, 'new-device');
+  await hers.getByRole('button', { name: '不是我，停用它' }).click();
+  await other.getByText('本机的登记已失效。').waitFor();
+  await Promise.all([hers, leader, other].map((p) => p.context().close()));
 });
 
 test('axe reports no violations on the pages for signing in, in both languages', { timeout: 300_000 }, async () => {

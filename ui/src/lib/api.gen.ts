@@ -635,6 +635,7 @@ export type ServerFrame =
   | BoardFrame
   | ConfigFrame
   | StationsFrame
+  | NewDeviceFrame
   | ErrorFrame
   | PongFrame;
 
@@ -2190,7 +2191,7 @@ export interface DesksResponse {
 export interface DeviceView {
   device: string;
   /**
-   * when its card was issued
+   * when its first card was issued
    */
   issued: string;
   name?: string;
@@ -3693,6 +3694,15 @@ export interface MoveView {
 export interface MySlotsResponse {
   slots: ShownSlot[];
 }
+export interface NewDeviceFrame {
+  /**
+   * to end it at POST /v1/people/{person}/end
+   */
+  device: string;
+  let_in: string;
+  name?: string;
+  type: 'new_device';
+}
 export interface Outline {
   id: string;
   kind: 'county' | 'township' | 'village' | 'grid' | 'street';
@@ -3936,6 +3946,25 @@ export interface RefusedFrame {
   missing?: string[];
   reason: string;
   type: 'refused';
+}
+export interface RemedyResponse {
+  /**
+   * never given
+   */
+  digits?: string;
+  inviter?: StationName;
+  /**
+   * never given; older programs answered with an invitation
+   */
+  link?: string;
+  /**
+   * how to get an invitation
+   */
+  remedy: string;
+  /**
+   * never given
+   */
+  until?: string;
 }
 export interface Report {
   all: Figures;

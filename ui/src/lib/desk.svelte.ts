@@ -6,6 +6,7 @@ import { deciding } from './decisions';
 import { forgetDrafts } from './draft.svelte';
 import { Feed } from './feed.svelte';
 import { deviceID, newID } from './ids';
+import { NewDevices } from './newdevices.svelte';
 import { enclosing, incidentOf, Outbox, type Item } from './outbox.svelte';
 import { OwnStatus } from './ownstatus.svelte';
 import { Photos } from './photos.svelte';
@@ -52,6 +53,7 @@ export class Desk {
   readonly alarms: Alarms;
   readonly own: OwnStatus;
   readonly renewal = new Renewal();
+  readonly newDevices = new NewDevices();
   notices = $state<Notice[]>([]);
   /** One device id for each person and kind of page: five roles in one browser are five devices. */
   readonly #device: string;
@@ -225,6 +227,9 @@ export class Desk {
       case 'stood_down':
         // Somebody who was only released may still see the description; dispatchers keep it for their work.
         if (frame.kind !== 'released' && this.page === 'patrol') for (const hash of this.county.removeDescription(frame.incident)) this.photos.drop(hash);
+        break;
+      case 'new_device':
+        this.newDevices.add(frame);
         break;
       case 'kept':
         this.outbox.kept(frame.event, frame);

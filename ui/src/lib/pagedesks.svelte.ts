@@ -118,7 +118,7 @@ export class PageDesks {
     const card = this.here.find((c) => c.id === desk.session.person?.id);
     if (card) {
       await this.cards.drop(card.id);
-      await endAt(desk.session, card).catch(() => undefined);
+      await deviceOf(card.keys).then((device) => endDevice(desk.session, device), () => undefined);
     }
     await desk.leave();
   }
@@ -185,9 +185,8 @@ export class PageDesks {
   }
 }
 
-/** Revokes a device's card at the first post or centre that answers: village stations do not accept this. */
-async function endAt(session: Session, card: Card): Promise<void> {
-  const device = await deviceOf(card.keys);
+/** Revokes a device's card at the first post or centre that answers: village stations do not accept this. false: none did. */
+export async function endDevice(session: Session, device: string): Promise<boolean> {
   for (const base of session.bases().filter((b) => session.stations.trusted(b)).slice(0, maxPosts)) {
     try {
       await session.ensureToken(base);
@@ -195,12 +194,13 @@ async function endAt(session: Session, card: Card): Promise<void> {
         () => base,
         () => session.tokenFor(base),
       );
-      await post.change(`/v1/people/${card.id}/end`, { device });
-      return;
+      await post.change(`/v1/people/${session.person?.id ?? ''}/end`, { device });
+      return true;
     } catch {
       // try the next one
     }
   }
+  return false;
 }
 
 const words = (e: unknown): string => (e instanceof Error ? e.message : String(e));

@@ -36,7 +36,7 @@
 {:else if front.at === 'lookup'}
   <Lookup {desk} {visit} />
 {:else if front.at === 'phone'}
-  <NewPhone {desk} {visit} />
+  <NewPhone {visit} />
 {:else if front.at === 'held'}
   <HeldSheet {desk} {visit} />
 {:else if front.at === 'notice'}

@@ -6,6 +6,8 @@
   import VillageWifi from '../../parts/VillageWifi.svelte';
   import { roleWords } from '../../words/roles.svelte';
   import { say } from '../../words/words.svelte';
+  import VouchDialog from './VouchDialog.svelte';
+  import { vouchesFor } from './vouch';
 
   // Who uses this phone, and how to remove them. Several people may share it.
   const { desk, pageDesks, close }: { desk: Desk; pageDesks: PageDesks; close: () => void } = $props();
@@ -13,6 +15,8 @@
   const name = $derived(desk.session.person?.name ?? '');
   const others = $derived(pageDesks.desks.filter((d) => d !== desk));
   const carded = $derived(desk.session.way === 'card');
+  const neighbours = $derived(vouchesFor(desk.session.person, desk.county.people));
+  let vouching = $state(false);
   let ending = $state(false);
   let held = $state(false);
   let busy = $state(false);
@@ -30,6 +34,8 @@
 
 {#if held}
   <HeldDialog {desk} {close} />
+{:else if vouching}
+  <VouchDialog {desk} people={neighbours} {close} />
 {:else}
   <Dialog title={say('device.title')} {close}>
     {#if ending}
@@ -43,6 +49,7 @@
       {/each}
       <button type="button" onclick={() => (held = true)}>{say('held.title')}</button>
       {#if carded}
+        {#if neighbours.length > 0}<button type="button" onclick={() => (vouching = true)}>{say('vouch.title')}</button>{/if}
         <VillageWifi base={desk.session.stations.villageOf(desk.session.person)} />
         <a href="/enrol">{say('device.more')}</a>
         <p class="quiet">{say('device.more.means')}</p>

@@ -25,6 +25,7 @@
   import IncidentSheet from './IncidentSheet.svelte';
   import NewAlarm from './NewAlarm.svelte';
   import OthersDialog from './OthersDialog.svelte';
+  import NewDeviceBar from './NewDeviceBar.svelte';
   import ReportBar from './ReportBar.svelte';
   import ReportForm from './ReportForm.svelte';
   import SupportScreen from './SupportScreen.svelte';
@@ -125,6 +126,7 @@
     </div>
     <main class="sheet">
       <Notices {desk} />
+      {#each pageDesks.desks as d (d)}<NewDeviceBar desk={d} />{/each}
       {#if waiting}<p>{say('patrol.waiting', { n: waiting })}</p>{/if}
       <DueToday {desk} select={choose} />
       {#if department}<AskedList {desk} select={choose} />{/if}

@@ -111,7 +111,7 @@ export const enEnrol = {
   'lost.send': 'Send me an SMS',
   'lost.sent': 'If {phone} is known, an SMS with eight digits arrives within a few minutes.',
   'lost.else': 'No SMS?',
-  'lost.else.means': `Touch "New phone" at your village's kiosk, or ask whoever invited you for another invitation.`,
+  'lost.else.means': 'Ask your grid leader or a village cadre for an invitation, face to face. Police and dispatchers ask their admin.',
 
   'ready.steps': 'Step {at} of {of}',
   'ready.sound': 'First, the sound',

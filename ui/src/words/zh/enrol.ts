@@ -111,7 +111,7 @@ export const zhEnrol = {
   'lost.send': '发短信给我',
   'lost.sent': '如果 {phone} 登记过，几分钟内会收到一条带 8 位数字的短信。',
   'lost.else': '收不到短信？',
-  'lost.else.means': '到您村的站点屏上点“换了手机”，或请邀请过您的人重新邀请。',
+  'lost.else.means': '请当面找本村的网格长或村干部重新邀请；民警和调度员请找管理员。',
 
   'ready.steps': '第 {at} 步，共 {of} 步',
   'ready.sound': '先试试声音',

@@ -1,0 +1,27 @@
+<script lang="ts">
+  import { clock, timeOf } from '../../lib/clock.svelte';
+  import type { Desk } from '../../lib/desk.svelte';
+  import { endDevice } from '../../lib/pagedesks.svelte';
+  import Bar from '../../parts/Bar.svelte';
+  import { say } from '../../words/words.svelte';
+
+  // Asks whether a device that was let in as this person is hers.
+  const { desk }: { desk: Desk } = $props();
+  let failed = $state(false);
+
+  async function end(device: string): Promise<void> {
+    failed = !(await endDevice(desk.session, device));
+    if (!failed) desk.newDevices.answered(device);
+  }
+</script>
+
+{#each desk.newDevices.list as d (d.device)}
+  <Bar kind="stale">
+    <span>
+      {say('device.new', { person: desk.session.person?.name ?? '', device: d.name ?? d.device, at: timeOf(d.let_in, clock.now) })}
+      {#if failed}{say('device.new.failed')}{/if}
+    </span>
+    <button type="button" onclick={() => desk.newDevices.answered(d.device)}>{say('device.new.mine')}</button>
+    <button type="button" onclick={() => void end(d.device)}>{say('device.new.end')}</button>
+  </Bar>
+{/each}
