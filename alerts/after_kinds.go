@@ -39,7 +39,7 @@ func (b *Verified) apply(i *Incident, l Line, ref Ref) {
 type FollowedUp struct {
 	Reached bool   `cbor:"1,keyasint" json:"reached"`
 	GivenUp bool   `cbor:"2,keyasint,omitempty" json:"given_up,omitempty"`
-	Words   string `cbor:"3,keyasint,omitempty" json:"words,omitempty" held:"village"`
+	Words   string `cbor:"3,keyasint,omitempty" json:"words,omitempty" held:"posts"`
 }
 
 // Kind names the body's kind.
@@ -104,7 +104,7 @@ func (s Satisfaction) Valid() bool {
 type Rated struct {
 	Party        string       `cbor:"1,keyasint" json:"party"`
 	Satisfaction Satisfaction `cbor:"2,keyasint" json:"satisfaction"`
-	Words        string       `cbor:"3,keyasint,omitempty" json:"words,omitempty" held:"village"`
+	Words        string       `cbor:"3,keyasint,omitempty" json:"words,omitempty" held:"posts"`
 }
 
 // Kind names the body's kind.
@@ -136,7 +136,7 @@ func (*Judged) apply(i *Incident, _ Line, ref Ref) { i.countVerdicts(ref) }
 
 // Reopened (重办) reopens an incident whose work had ended.
 type Reopened struct {
-	Reason string `cbor:"1,keyasint" json:"reason" held:"village"`
+	Reason string `cbor:"1,keyasint" json:"reason" held:"posts"`
 }
 
 // Kind names the body's kind.

@@ -29,23 +29,53 @@ func (i *Incident) handledInPerson(p PersonID) bool {
 	}) || slices.ContainsFunc(i.MergedIncidents, func(m *Incident) bool { return m.handledInPerson(p) })
 }
 
+// complains reports whether what is written in events of a kind may be a complaint about the handlers.
+func complains(k Kind) bool { return k == KindRated || k == KindFollowedUp || k == KindReopened }
+
+// Complaints returns the events of i that may complain about its handlers. Only posts and centres hold what was said in them,
+// whatever the rules say: a village's box stands in the office of those who are complained about.
+func (i *Incident) Complaints() (events map[Hash]bool) {
+	over := false
+	for k := range i.Log {
+		l := &i.Log[k]
+		if l.Verdict.Accepted() {
+			over = i.closedAfter(l.Event.ID, l.Event.Body, over)
+		}
+		if complains(l.Event.Kind) || over && remarks(l.Event.Body) && !i.handledInPerson(l.Event.Actor) {
+			if events == nil {
+				events = map[Hash]bool{}
+			}
+			events[l.Event.ID] = true
+		}
+	}
+	return events
+}
+
+// remarks reports whether b is one in which a reporter can still say something after the work has ended.
+func remarks(b Body) bool {
+	switch b.(type) {
+	case *Note, *Asked, *CancelRequested:
+		return true
+	}
+	return false
+}
+
 // withoutComplaints returns the history without what was said about the handlers.
 func (i *Incident) withoutComplaints(lines []ShownLine) []ShownLine {
 	out := make([]ShownLine, 0, len(lines))
 	over := false
 	for _, l := range lines {
 		if l.Verdict == Accepted {
-			over = i.closedAfter(l, over)
+			over = i.closedAfter(l.Event, l.Body, over)
+		}
+		if remarks(l.Body) && (over || l.Verdict == Same) && !i.handledInPerson(l.By) { // a repetition may stand after a reopening
+			continue
 		}
 		switch b := l.Body.(type) {
 		case *Rated, *Affected:
 			continue
 		case *Briefed:
 			continue // notes from one shift to the next
-		case *Note, *Asked, *CancelRequested:
-			if (over || l.Verdict == Same) && !i.handledInPerson(l.By) { // a repetition may stand after a reopening
-				continue
-			}
 		case *FollowedUp:
 			l.Body = &FollowedUp{Reached: b.Reached, GivenUp: b.GivenUp}
 		case *Reopened:
@@ -56,12 +86,12 @@ func (i *Incident) withoutComplaints(lines []ShownLine) []ShownLine {
 	return out
 }
 
-// closedAfter reports whether the work had ended after l; over says whether it had ended before.
-func (i *Incident) closedAfter(l ShownLine, over bool) bool {
-	if slices.ContainsFunc(i.Reopened, func(r Ref) bool { return r.Event == l.Event }) {
+// closedAfter reports whether the work had ended after an event; over says whether it had ended before.
+func (i *Incident) closedAfter(event Hash, body Body, over bool) bool {
+	if slices.ContainsFunc(i.Reopened, func(r Ref) bool { return r.Event == event }) {
 		return false
 	}
-	switch b := l.Body.(type) {
+	switch b := body.(type) {
 	case *Resolved, *Cancelled, *Merged:
 		return true
 	case *Unmerged:

@@ -36,6 +36,25 @@ func MediaIn(b Body) (out []Hash) {
 	return out
 }
 
+// MediaHolders returns who keeps the photos and voice messages of an event of i: those who keep the words beside them, by the
+// strictest rules since i was raised. Complaints and HoldersOf may name fewer.
+func (r *Rules) MediaHolders(i *Incident, l *Line) Holders {
+	f := TextField{string(l.Event.Kind) + ".words", HeldByVillage}
+	if l.Event.Kind == KindCardUpdated {
+		f = TextField{string(l.Event.Kind) + ".card.what", HeldEverywhere}
+	}
+	held := HeldEverywhere
+	for v := range r.since(i) {
+		if h := v.TextHolders(i.Raised.Category, f); h.fewer(held) {
+			held = h
+		}
+	}
+	if held == HeldEverywhere && !l.Verdict.Accepted() {
+		return HeldByVillage // nobody was shown it
+	}
+	return held
+}
+
 // Shows reports whether a photo or voice message is part of what the viewer sees of the incident, and may therefore be
 // downloaded. Those in clues are only for those who work on the incident, until the desk puts a photo on the card.
 func (s Shown) Shows(file Hash) bool {

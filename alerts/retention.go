@@ -66,7 +66,9 @@ func (r *Rules) heldBy(field string) Holders {
 // TextHolders returns who keeps what is written in a field of an incident's events.
 func (r *Rules) TextHolders(category string, f TextField) Holders {
 	c := r.Categories[category]
-	switch {
+	switch kind, _, _ := strings.Cut(f.Name, "."); {
+	case complains(Kind(kind)):
+		return HeldByPosts
 	case c.Texts != "":
 		return c.Texts
 	case c.Sealed:

@@ -47,6 +47,7 @@ type Config struct {
 	Invitations  func(from alerts.StationID, request []byte) []byte                 // answers stations at which an invitation of this one is used; nil: none
 	MayHold      MayHold                                                            // decides who may have which part of a register; nil: nobody
 	Attachments  documents.Policy                                                   // decides who may hold an attachment of an incident, and hears of those that arrive
+	Photos       media.Policy                                                       // decides who may have a photo, and hears of those that are offered
 	Faults       *disk.Faults                                                       // a faulty disk, in tests; nil in production
 	Log          *zap.Logger
 }
@@ -176,7 +177,7 @@ func (c *Peer) Open() (err error) {
 	c.openLinks()
 	c.openLeave()
 	c.photos = media.OpenStore(c.disk, cfg.Dir, cfg.Log.Named("media"))
-	c.photoExchange = media.OpenExchange(c.port, c.photos, cfg.Log.Named("media"))
+	c.photoExchange = media.OpenExchangeWith(c.port, c.photos, cfg.Photos, cfg.Log.Named("media"))
 	c.openPeople()
 	c.openAttachments()
 	c.openMap()

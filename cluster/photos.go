@@ -31,6 +31,19 @@ func (c *Peer) DropPhoto(h alerts.Hash) error { return c.photos.Drop(h) }
 // DeletePhoto deletes a photo, whoever references it.
 func (c *Peer) DeletePhoto(h alerts.Hash) error { return c.photos.Delete(h) }
 
+// ReferencedPhotos lists the photos that this station keeps for good.
+func (c *Peer) ReferencedPhotos() []alerts.Hash { return c.photos.Referenced() }
+
+// OfferPhoto offers a photo to posts and centres, those in first before the rest. It returns nil once one of them keeps it on
+// disk, and media.ErrNotHere until then.
+func (c *Peer) OfferPhoto(ctx context.Context, h alerts.Hash, first ...alerts.StationID) error {
+	return c.photoExchange.Offer(ctx, h, slices.DeleteFunc(c.holders(first), func(at media.Holder) bool {
+		kind, _ := c.cfg.Keyring.Kind(at.Station)
+		_, gone := c.cfg.Keyring.Revocation(at.Station)
+		return gone || !kind.Trusted()
+	}))
+}
+
 // Photo returns a photo from this station or another, asking the stations in first before the rest. A photo from
 // another station is not stored. media.ErrNotHere says that no reachable station has it.
 func (c *Peer) Photo(ctx context.Context, h alerts.Hash, first ...alerts.StationID) ([]byte, error) {

@@ -55,6 +55,7 @@ version: 2
 # everywhere: every station while the alarm is open, afterwards as village.
 # village: stations of the incident's own village, police posts and centres.
 # posts: police posts and centres only. So it is for all that is written of a sealed category.
+# Photos and voice messages are held like the words beside them.
 # A category's texts: replaces the table below for all that is written of it.
 # A change counts for incidents that are not archived yet.
 #
@@ -100,10 +101,10 @@ texts:
   resolved: village
   cancelled: village
   verified: village
-  reopened: village
-  followed_up: village # what was said when the parties were called
   affected: village # the names of the parties
-  rated: village
+  reopened: posts # these three may complain about the handlers: they are at posts only, whatever stands here
+  followed_up: posts # what was said when the parties were called
+  rated: posts
 # keep: years after which the texts and photos of an archived incident are deleted at every station. A category may have its own.
 #   The figures are a start: the county's archive and legal offices set theirs.
 keep: 5

@@ -27,6 +27,12 @@ func photoOf(w *alerts.Attachment) *alerts.Hash {
 	return w.Described.Photo
 }
 
+// describesWith reports whether an attachment is a stored description with that photo.
+func (a *attachments) describesWith(h, photo alerts.Hash) bool {
+	w := a.find(h)
+	return w != nil && photoOf(w) != nil && *photoOf(w) == photo
+}
+
 // incidentsShowing returns the incidents whose stored descriptions have that photo.
 func (a *attachments) incidentsShowing(photo alerts.Hash) (out []alerts.IncidentID) {
 	a.mu.Lock()

@@ -19,6 +19,9 @@ func (a *attachments) obsolete(i *alerts.Incident, h alerts.Hash, w *storedAttac
 	if name := nameOf(h, w.Attachment); a.expired(i, name) {
 		return true
 	}
+	if w.Photo != nil {
+		return false // the photo would go with it: photos.giveUp deletes that once a post has it
+	}
 	holds := a.mayHold(self, i, ref)
 	if holds && i.Status.Closed() {
 		return false // and it is not offered again after each start: a post that lacks it asks

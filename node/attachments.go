@@ -216,16 +216,25 @@ func (a *attachments) namedIn(i *alerts.Incident) map[alerts.Hash]attachmentRef 
 	for _, l := range a.n.Rules().Attachments(i) {
 		refs[l.Event.Body.(*alerts.Attached).SHA256] = attachmentRef{kind: l.Event.Kind, cell: i.Cell, in: i.ID, taker: l.Event.Station}
 	}
+	complaints := i.Complaints()
 	for _, l := range i.Log {
 		for h, holders := range a.n.Rules().AttachmentsOf(i, l.Event) {
-			ref := attachmentRef{kind: l.Event.Kind, holders: holders, cell: i.Cell, in: i.ID, taker: l.Event.Station}
-			if l.Event.Actor.Resident() {
-				ref.home = i.Home()
-			}
-			refs[h] = ref
+			refs[h] = refIn(i, &l.Event, holders, complaints)
 		}
 	}
 	return refs
+}
+
+// refIn returns the reference to words, a photo or a voice message in an event of i. complaints are those of i.
+func refIn(i *alerts.Incident, e *alerts.Event, holders alerts.Holders, complaints map[alerts.Hash]bool) attachmentRef {
+	ref := attachmentRef{kind: e.Kind, holders: holders, cell: i.Cell, in: i.ID, taker: e.Station}
+	if complaints[e.ID] {
+		ref.holders = alerts.HeldByPosts
+	}
+	if e.Actor.Resident() {
+		ref.home = i.Home()
+	}
+	return ref
 }
 
 // refsOf returns the attachments that the events of an incident name. The map is never changed.

@@ -24,7 +24,8 @@ func (n *Node) startPeer(env Environment) error {
 		GossipKeys: n.keys, Seeds: n.cfg.Seeds, Hints: n.gossipHints(),
 		Home:  cluster.Cell{ID: cell.home(n.identity.Cell), Founders: cell.Founders},
 		Mixed: n.cfg.Links == LinksMixed, Rules: n.Rules, ActorContext: n.actorContext,
-		Events: n.clusterEvents(), Join: handler, Web: n.certificateIssuer(), Invitations: n.answerInvitation, MayHold: n.mayHold, Attachments: n.attachmentPolicy(), Log: n.log,
+		Events: n.clusterEvents(), Join: handler, Web: n.certificateIssuer(), Invitations: n.answerInvitation, MayHold: n.mayHold, Attachments: n.attachmentPolicy(),
+		Photos: n.photoPolicy(), Log: n.log,
 	})
 	if err := n.peer.Open(); err != nil {
 		return err

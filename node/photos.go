@@ -22,11 +22,13 @@ const (
 	photoTimeout = 3 * time.Minute
 	// sweepEvery is how often unreferenced photos and attachments are deleted.
 	sweepEvery = time.Hour
+	// firstPhotoSweep is how long after its start a station first looks for photos that it may not hold. It has found the posts by then.
+	firstPhotoSweep = time.Minute
 )
 
-// photos tracks which incidents name which photo. A cell's voters, posts and centres fetch each photo as soon as an
-// event names it, so that it survives the loss of the station that took it. Other stations fetch photos when somebody
-// looks at them.
+// photos tracks which incidents name which photo or voice message. The posts and centres that follow a cell fetch each one as
+// soon as an event names it, so that it survives the loss of the station that took it. Other stations fetch one when somebody
+// looks at it, if they may hold it; see photopolicy.go.
 type photos struct {
 	n            *Node
 	tasks        *retryQueue // one at a time: photos share the uplink with alarms
@@ -39,21 +41,28 @@ type photos struct {
 // newPhotos subscribes to the view. Fetching begins when tasks is started.
 func newPhotos(n *Node) *photos {
 	p := &photos{n: n, tasks: newRetryQueue(1, photoRetryMin, photoRetryMax, photoTimeout), named: map[alerts.Hash][]alerts.IncidentID{}}
-	p.tasks.cleanup = func() { n.peer.SweepPhotos(n.peer.Wall(), n.attachments.photoShown) }
+	p.tasks.cleanup = p.sweep
+	p.tasks.schedule(alerts.Hash{}, firstPhotoSweep, func(context.Context) error {
+		p.giveUpAll()
+		return nil
+	})
 	p.stopWatching = n.view.watch(func(c web.Change) {
 		if c.Incident != nil {
-			p.incidentChanged(c.Incident)
+			p.incidentChanged(c.Incident, !n.identity.Kind.Trusted())
 		}
 	})
 	// A closed incident that was not built at the start is published by nobody. Whoever opens it asks for its photos.
 	show := n.view.withAttachments
 	n.view.withAttachments = func(i *alerts.Incident) *alerts.Incident {
-		for _, m := range append(slices.Clip(i.MergedIncidents), i) {
-			p.incidentChanged(m)
-		}
+		p.incidentChanged(i, false)
 		return show(i)
 	}
 	return p
+}
+
+func (p *photos) sweep() {
+	p.n.peer.SweepPhotos(p.n.peer.Wall(), p.n.attachments.photoShown)
+	p.giveUpAll()
 }
 
 func (p *photos) close() error {
@@ -61,25 +70,39 @@ func (p *photos) close() error {
 	return p.tasks.close()
 }
 
-// incidentChanged schedules the photos that an incident newly names.
-func (p *photos) incidentChanged(i *alerts.Incident) {
+// incidentChanged schedules the photos that an incident and those merged into it newly name. With again it schedules the
+// others too: the change may have taken this station's right to hold them.
+func (p *photos) incidentChanged(shown *alerts.Incident, again bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for k := range i.Log {
-		l := &i.Log[k]
-		for _, h := range alerts.MediaIn(l.Event.Body) {
-			if slices.Contains(p.named[h], i.ID) || p.n.attachments.expired(i, h) {
-				continue
-			}
-			p.named[h] = append(p.named[h], i.ID)
-			p.tasks.schedule(h, 0, func(ctx context.Context) error {
-				if err := p.keepOrFetch(ctx, h, i.Cell, l.Event.Station); err != nil {
-					return err
+	for _, i := range append(slices.Clip(shown.MergedIncidents), shown) {
+		for k := range i.Log {
+			l := &i.Log[k]
+			for _, h := range alerts.MediaIn(l.Event.Body) {
+				known := slices.Contains(p.named[h], i.ID)
+				if known && !again || p.n.attachments.expired(i, h) {
+					continue
 				}
-				return p.n.attachments.notePhoto(i, h)
-			})
+				if !known {
+					p.named[h] = append(p.named[h], i.ID)
+				}
+				p.schedule(i, h, l.Event.Station)
+			}
 		}
 	}
+}
+
+// schedule has a photo of an incident kept, fetched or given up, as is right for this station. from is likely to have it.
+func (p *photos) schedule(i *alerts.Incident, h alerts.Hash, from alerts.StationID) {
+	p.tasks.schedule(h, 0, func(ctx context.Context) error {
+		if err := p.keepOrFetch(ctx, h, i.Cell, from); err != nil {
+			return err
+		}
+		if err := p.n.attachments.notePhoto(i, h); err != nil || !p.n.peer.HasPhoto(h) {
+			return err
+		}
+		return p.giveUp(ctx, h, p.keepers(i.Cell))
+	})
 }
 
 // release deletes a photo that an incident named, unless another one that is shown here names it too.
@@ -118,22 +141,22 @@ func (p *photos) keepOrFetch(ctx context.Context, h alerts.Hash, cell alerts.Cel
 
 // keeps reports whether this station keeps the photos of a cell.
 func (p *photos) keeps(cell alerts.CellID) bool {
-	self := p.n.identity.Station
-	status, _ := p.n.peer.Status(cell)
-	kind, _ := p.n.keyring.Kind(self)
-	return p.n.peer.Follows(self, cell) && (kind.Trusted() || slices.Contains(status.Voters, self))
+	return p.n.identity.Kind.Trusted() && p.n.peer.Follows(p.n.identity.Station, cell)
 }
 
-// holders returns the stations most likely to have a photo: where it was taken, then the cell's voters.
-func (p *photos) holders(cell alerts.CellID, maker alerts.StationID) []alerts.StationID {
-	status, _ := p.n.peer.Status(cell)
-	out := []alerts.StationID{maker}
-	for _, v := range status.Voters {
-		if v != maker && v != p.n.identity.Station {
-			out = append(out, v)
+// keepers returns the other stations that keep the photos of a cell.
+func (p *photos) keepers(cell alerts.CellID) (out []alerts.StationID) {
+	for _, m := range p.n.peer.Members() {
+		if m.Kind.Trusted() && m.Station != p.n.identity.Station && p.n.peer.Follows(m.Station, cell) {
+			out = append(out, m.Station)
 		}
 	}
 	return out
+}
+
+// holders returns the stations most likely to have a photo: where it was taken, then those that keep the cell's.
+func (p *photos) holders(cell alerts.CellID, maker alerts.StationID) []alerts.StationID {
+	return append([]alerts.StationID{maker}, p.keepers(cell)...)
 }
 
 // KeepPhoto implements web.Station.
@@ -153,6 +176,12 @@ func (n *Node) Photo(ctx context.Context, h alerts.Hash) ([]byte, error) {
 	var first []alerts.StationID
 	for _, i := range n.IncidentsWithPhoto(h) {
 		first = append(first, n.photos.holders(i.Cell, i.Station)...)
+	}
+	if !n.peer.HasPhoto(h) && !n.photos.mayHoldHere(h) {
+		if len(first) == 0 {
+			return nil, web.ErrPhotoNotHere // no event names it
+		}
+		return nil, web.ErrPhotoAtPost
 	}
 	if n.attachments.photoShown(h) {
 		if err := n.attachments.fetchPhoto(ctx, h, first); err != nil {

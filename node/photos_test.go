@@ -69,7 +69,7 @@ func snapshot(t *testing.T) []byte {
 }
 
 // TestACluesPhotoOutlivesTheStationThatTookIt: a photo is taken at a village station, which then dies. An officer
-// sees it at a post and at a station that never stored it; a volunteer only after the desk put it on the public card;
+// sees it at a post and at the station of the incident's village, which never stored it; a volunteer only after the desk put it on the public card;
 // an isolated station says that it is not there yet.
 func TestACluesPhotoOutlivesTheStationThatTookIt(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
@@ -91,7 +91,7 @@ func TestACluesPhotoOutlivesTheStationThatTookIt(t *testing.T) {
 		m.eventually(5*time.Second, "the posts know the clue", func() bool { return len(m.nodes[works].IncidentsWithPhoto(hash)) > 0 })
 		m.stop(zhangyong)
 
-		for _, at := range []string{caojiawu, works} {
+		for _, at := range []string{caojiawu, xinzhuang} {
 			status, header, body := m.fetch(at, "GET", "/v1/media/"+photo, m.signIn(at, map[string]any{"person": "officer-ma"}), nil)
 			if status != http.StatusOK || header.Get("Content-Type") != "image/jpeg" || header.Get("X-Content-Type-Options") != "nosniff" {
 				t.Fatalf("at %s: %d %v %.80s", at, status, header, body)
@@ -100,8 +100,12 @@ func TestACluesPhotoOutlivesTheStationThatTookIt(t *testing.T) {
 				t.Errorf("at %s: %v", at, err)
 			}
 		}
-		if m.nodes[works].peer.HasPhoto(hash) {
-			t.Error("the works keeps a photo that it only handed through")
+		if m.nodes[xinzhuang].peer.HasPhoto(hash) {
+			t.Error("the village keeps a photo that it only handed through")
+		}
+		ma := m.signIn(works, map[string]any{"person": "officer-ma"})
+		if status, _, body := m.fetch(works, "GET", "/v1/media/"+photo, ma, nil); status != http.StatusConflict || !bytes.Contains(body, []byte("photo_at_post")) {
+			t.Errorf("at another village's box: %d %.80s", status, body)
 		}
 		lin := m.signIn(xinzhuang, map[string]any{"person": "vol-lin"})
 		if status, _, _ := m.fetch(xinzhuang, "GET", "/v1/media/"+photo, lin, nil); status != http.StatusNotFound {
@@ -115,8 +119,11 @@ func TestACluesPhotoOutlivesTheStationThatTookIt(t *testing.T) {
 			status, _, _ := m.fetch(xinzhuang, "GET", "/v1/media/"+photo, lin, nil)
 			return status == http.StatusOK
 		})
+		m.eventually(5*time.Second, "the card's photo reaches every station", func() bool {
+			status, _, _ := m.fetch(works, "GET", "/v1/media/"+photo, ma, nil)
+			return status == http.StatusOK
+		})
 
-		ma := m.signIn(works, map[string]any{"person": "officer-ma"})
 		m.net.Isolate(works)
 		status, header, body := m.fetch(works, "GET", "/v1/media/"+photo, ma, nil)
 		if status != http.StatusServiceUnavailable || header.Get("Retry-After") == "" || !bytes.Contains(body, []byte("photo_not_here")) {

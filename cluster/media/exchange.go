@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"errors"
+	"io"
 	"net"
 	"sync"
 	"time"
@@ -41,22 +42,35 @@ var (
 	errOtherPhoto = errors.New("the received photo does not match the requested hash")
 )
 
-// request asks for a photo. The answer is empty if it is not there.
+// request asks for a photo. The answer is empty if it is not there, or not for the station that asks.
 type request struct {
 	Version uint64 `cbor:"1,keyasint"`
 	SHA256  []byte `cbor:"2,keyasint"`
+	// Offer says that the sender has the photo, and asks only whether the receiver keeps it. Programs before format 14 close
+	// the connection on it.
+	Offer bool `cbor:"3,keyasint,omitempty"`
 }
 
 type answer struct {
 	Photo []byte `cbor:"1,keyasint,omitempty"`
+	Kept  bool   `cbor:"2,keyasint,omitempty"` // answers an offer: the photo is on disk, and an event references it
+}
+
+// Policy decides what an exchange does for other stations. Its functions are called concurrently.
+type Policy struct {
+	// MayServe reports whether a station may have a photo; nil: every station of the county may.
+	MayServe func(to alerts.StationID, h alerts.Hash) bool
+	// Offered hears of a photo that another station has, and this one does not keep. It may be nil.
+	Offered func(by alerts.StationID, h alerts.Hash)
 }
 
 // Exchange sends photos to other stations, and fetches them.
 type Exchange struct {
-	port  *trust.Port
-	store *Store
-	log   *zap.Logger
-	busy  chan struct{} // one element for each photo being sent
+	port   *trust.Port
+	policy Policy
+	store  *Store
+	log    *zap.Logger
+	busy   chan struct{} // one element for each photo being sent
 
 	mu      sync.Mutex
 	running map[alerts.Hash]*fetch
@@ -68,13 +82,18 @@ type fetch struct {
 	photo []byte // nil: not found
 }
 
-// OpenExchange starts to answer at the mesh port, until that is closed.
+// OpenExchange is OpenExchangeWith for photos that every station of the county may have.
 func OpenExchange(port *trust.Port, store *Store, log *zap.Logger) *Exchange {
+	return OpenExchangeWith(port, store, Policy{}, log)
+}
+
+// OpenExchangeWith starts to answer at the mesh port, until that is closed.
+func OpenExchangeWith(port *trust.Port, store *Store, policy Policy, log *zap.Logger) *Exchange {
 	atOnce := 1
 	if port.Identity().Kind.Trusted() {
 		atOnce = maxServed
 	}
-	x := &Exchange{port: port, store: store, log: log, busy: make(chan struct{}, atOnce), running: map[alerts.Hash]*fetch{}}
+	x := &Exchange{port: port, policy: policy, store: store, log: log, busy: make(chan struct{}, atOnce), running: map[alerts.Hash]*fetch{}}
 	port.Handle(trust.ProtoMedia, x.serve)
 	return x
 }
@@ -87,7 +106,12 @@ func (x *Exchange) serve(peer alerts.StationID, c net.Conn) {
 		return
 	}
 	var s answer
-	if h := alerts.Hash(a.SHA256); x.store.Has(h) {
+	switch h := alerts.Hash(a.SHA256); {
+	case a.Offer:
+		if s.Kept = x.store.kept(h); !s.Kept && x.policy.Offered != nil {
+			x.policy.Offered(peer, h)
+		}
+	case x.store.Has(h) && (x.policy.MayServe == nil || x.policy.MayServe(peer, h)):
 		select {
 		case x.busy <- struct{}{}:
 			defer func() { <-x.busy }()
@@ -175,24 +199,48 @@ func (x *Exchange) search(ctx context.Context, h alerts.Hash, holders []Holder) 
 	return nil, errors.Join(append([]error{ErrNotHere}, errs...)...)
 }
 
+// Offer tells holders, one after the other, that this station has a photo, until one answers that it keeps it on disk.
+// ErrNotHere says that none does yet.
+func (x *Exchange) Offer(ctx context.Context, h alerts.Hash, holders []Holder) error {
+	errs := []error{ErrNotHere}
+	for _, at := range holders[:min(len(holders), MaxAsked)] {
+		s, err := x.ask(ctx, request{Version: version, SHA256: h[:], Offer: true}, at)
+		if errors.Is(err, io.EOF) { // an older program shows what it has by sending it
+			s.Photo, err = x.fetchFrom(ctx, h, at)
+		}
+		if err == nil && (s.Kept || alerts.Hash(sha256.Sum256(s.Photo)) == h) {
+			return nil
+		}
+		if errs = append(errs, err); ctx.Err() != nil {
+			break
+		}
+	}
+	return errors.Join(errs...)
+}
+
 // fetchFrom asks one station; nil: it does not have the photo.
 func (x *Exchange) fetchFrom(ctx context.Context, h alerts.Hash, at Holder) ([]byte, error) {
-	c, err := x.port.Dial(ctx, trust.ProtoMedia, at.Addr, at.Station)
+	s, err := x.ask(ctx, request{Version: version, SHA256: h[:]}, at)
 	if err != nil {
-		return nil, err
-	}
-	defer c.Close()
-	stop := context.AfterFunc(ctx, func() { c.Close() }) // unblocks reads
-	defer stop()
-	if err := wire.WriteFrame(stalling{c}, request{version, h[:]}); err != nil {
-		return nil, err
-	}
-	var s answer
-	if err := wire.ReadFrameMax(bufio.NewReader(stalling{c}), &s, MaxPhoto+maxRequest); err != nil {
 		return nil, err
 	}
 	if len(s.Photo) > 0 && alerts.Hash(sha256.Sum256(s.Photo)) != h {
 		return nil, errOtherPhoto
 	}
 	return s.Photo, nil
+}
+
+func (x *Exchange) ask(ctx context.Context, r request, at Holder) (s answer, err error) {
+	c, err := x.port.Dial(ctx, trust.ProtoMedia, at.Addr, at.Station)
+	if err != nil {
+		return s, err
+	}
+	defer c.Close()
+	stop := context.AfterFunc(ctx, func() { c.Close() }) // unblocks reads
+	defer stop()
+	if err := wire.WriteFrame(stalling{c}, r); err != nil {
+		return s, err
+	}
+	err = wire.ReadFrameMax(bufio.NewReader(stalling{c}), &s, MaxPhoto+maxRequest)
+	return s, err
 }

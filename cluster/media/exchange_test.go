@@ -111,6 +111,55 @@ func TestAStationThatSendsAnotherPhotoIsPassedOver(t *testing.T) {
 	})
 }
 
+// Whoever offers a photo deletes it on success: neither an upload that may still be swept nor a damaged file counts.
+func TestAnOfferEndsWhenThePhotoIsKept(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		list, stop := boxes(t, "post", "box")
+		defer stop()
+		post, box := list[0], list[1]
+		h, _ := post.store.Put(photo(t))
+		offer := func() error { return box.Offer(t.Context(), h, []Holder{post.holder()}) }
+		if err := offer(); !errors.Is(err, ErrNotHere) {
+			t.Errorf("no event references it there: %v", err)
+		}
+		if err := errors.Join(post.store.MarkReferenced(h), offer()); err != nil {
+			t.Error(err)
+		}
+		if err := os.WriteFile(post.store.referencedPath(h), []byte("rotten"), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		if err := offer(); !errors.Is(err, ErrNotHere) {
+			t.Errorf("it is damaged there: %v", err)
+		}
+	})
+}
+
+func TestAnOfferToAnOlderProgram(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		list, stop := boxes(t, "older", "box")
+		defer stop()
+		older, box := list[0], list[1]
+		older.port.Handle(trust.ProtoMedia, func(_ alerts.StationID, c net.Conn) {
+			defer c.Close()
+			var a struct {
+				Version uint64 `cbor:"1,keyasint"`
+				SHA256  []byte `cbor:"2,keyasint"`
+			}
+			if err := wire.ReadFrameMax(bufio.NewReader(c), &a, maxRequest); err == nil {
+				b, _ := older.store.Photo(alerts.Hash(a.SHA256))
+				wire.WriteFrame(c, answer{Photo: b})
+			}
+		})
+		h, _ := box.store.Put(photo(t))
+		if err := box.Offer(t.Context(), h, []Holder{older.holder()}); !errors.Is(err, ErrNotHere) {
+			t.Errorf("before it has the photo: %v", err)
+		}
+		if err := errors.Join(older.store.Keep(photo(t)), box.Offer(t.Context(), h, []Holder{older.holder()})); err != nil {
+			t.Error(err)
+		}
+	})
+}
+
 func TestAPhotoThatRottedIsPutAsideAndFetchedAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		list, stop := boxes(t, "a", "b")
@@ -173,7 +222,10 @@ func TestWhatNothingNamesIsDropped(t *testing.T) {
 
 // Stations of different versions exchange these frames.
 func TestForms(t *testing.T) {
-	for name, v := range map[string]any{"ask": request{version, bytes.Repeat([]byte{7}, 32)}, "said": answer{[]byte{1, 2, 3}}, "none": answer{}} {
+	for name, v := range map[string]any{
+		"ask": request{version, bytes.Repeat([]byte{7}, 32), false}, "said": answer{Photo: []byte{1, 2, 3}}, "none": answer{},
+		"offer": request{version, bytes.Repeat([]byte{7}, 32), true}, "kept": answer{Kept: true},
+	} {
 		var b bytes.Buffer
 		if err := wire.WriteFrame(&b, v); err != nil {
 			t.Fatal(err)

@@ -143,6 +143,27 @@ func (s *Store) Photo(h alerts.Hash) ([]byte, bool) {
 	return nil, false
 }
 
+// kept reports whether a photo is here for good, and undamaged.
+func (s *Store) kept(h alerts.Hash) bool {
+	if _, err := os.Stat(s.referencedPath(h)); err != nil {
+		return false
+	}
+	_, whole := s.Photo(h)
+	return whole
+}
+
+// Referenced lists the photos that are kept for good, damaged ones included.
+func (s *Store) Referenced() (out []alerts.Hash) {
+	list, _ := os.ReadDir(s.dir) // on an error there is no folder, thus no photo
+	for _, f := range list {
+		var h alerts.Hash
+		if name, _, _ := strings.Cut(f.Name(), "."); h.UnmarshalText([]byte(name)) == nil && !h.IsZero() {
+			out = append(out, h)
+		}
+	}
+	return out
+}
+
 // MarkReferenced keeps a photo for good, since an event references it. It does nothing if the photo is not here.
 func (s *Store) MarkReferenced(h alerts.Hash) error {
 	s.mu.Lock()

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"net/http"
@@ -183,7 +184,7 @@ func (s *Server) checkEvidence(ctx context.Context, b alerts.Body) error {
 	ctx, cancel := context.WithTimeout(ctx, evidenceTimeout)
 	defer cancel()
 	for _, photo := range alerts.EvidencePhotos(b) {
-		if _, err := s.station.Photo(ctx, photo); err != nil {
+		if _, err := s.station.Photo(ctx, photo); err != nil && !errors.Is(err, ErrPhotoAtPost) {
 			return problem(http.StatusConflict, "photo_not_here", ErrPhotoNotHere.Error(), "upload the photo to this station again").at("body.evidence")
 		}
 	}

@@ -40,6 +40,7 @@ var (
 	ErrPhotoTooLarge = errors.New("this picture is too large")
 	ErrNoRoom        = errors.New("this station has no space for photos now; alerts still work")
 	ErrPhotoNotHere  = errors.New("the photo is not here yet, and no reachable station has it")
+	ErrPhotoAtPost   = errors.New("this station may not hold this photo or voice message")
 )
 
 const photoDoc = "The body is a photo, as JPEG or PNG of at most 8 MiB and 25 megapixels, or a voice message, as WAV (PCM) of at most " +
@@ -49,7 +50,7 @@ const photoDoc = "The body is a photo, as JPEG or PNG of at most 8 MiB and 25 me
 	"get it."
 
 const showPhotoDoc = "A JPEG or WAV, for everybody who may see an event or clue card that names it. 503 with Retry-After: it exists, but " +
-	"no reachable station has it now."
+	"no reachable station has it now. 409 photo_at_post: this station may not hold it; police posts and centres do."
 
 // VoiceError says why a recording is not accepted.
 type VoiceError struct{ Detail string }
@@ -166,6 +167,8 @@ func photoProblem(err error) error {
 			"send at most 8 MiB and 25 megapixels; the station's own pages scale photos down first").at("body")
 	case errors.Is(err, ErrNoRoom):
 		return problem(http.StatusInsufficientStorage, "no_room", ErrNoRoom.Error(), "send the event without the photo, or upload the photo to another station")
+	case errors.Is(err, ErrPhotoAtPost):
+		return problem(http.StatusConflict, "photo_at_post", ErrPhotoAtPost.Error(), "sign in at a police post or centre, and open the incident there")
 	case errors.Is(err, ErrPhotoNotHere):
 		p := problem(http.StatusServiceUnavailable, "photo_not_here", ErrPhotoNotHere.Error(), "retry later; the rest of the incident is available")
 		p.header = http.Header{"Retry-After": {strconv.Itoa(photoRetryAfter)}}

@@ -95,7 +95,7 @@ type Station interface {
 	// ErrNotAPhoto, ErrPhotoTooLarge, *VoiceError, ErrNoRoom, those of the disk.
 	KeepPhoto(raw []byte) (alerts.Hash, error)
 	// Photo returns a JPEG or WAV, from this station or another one, as long as ctx allows; ErrPhotoNotHere if no reachable
-	// station has it. IncidentsWithPhoto are the incidents that name it.
+	// station has it, ErrPhotoAtPost if this one may not hold it. IncidentsWithPhoto are the incidents that name it.
 	Photo(ctx context.Context, photo alerts.Hash) ([]byte, error)
 	IncidentsWithPhoto(photo alerts.Hash) []*alerts.Incident
 

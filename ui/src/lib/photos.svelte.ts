@@ -2,10 +2,12 @@ import { SvelteMap } from 'svelte/reactivity';
 import { Problem } from './client';
 
 /** A photo's state on this page. */
-export type Picture = { state: 'loading' } | { state: 'shown'; url: string } | { state: 'absent' } | { state: 'gone' };
+export type Picture = { state: 'loading' } | { state: 'shown'; url: string } | { state: 'absent' | 'elsewhere' | 'gone' };
 
 /** How soon a photo that was not available is requested again, in ms. */
 const again = 10_000;
+/** The states that may pass: a photo that this station may not hold ('elsewhere') may still be put on the clue card. */
+const passing: (Picture['state'] | undefined)[] = ['absent', 'elsewhere'];
 /** How many photos a page keeps in memory, the newest ones. */
 const kept = 60;
 
@@ -26,8 +28,8 @@ export class Photos {
     let stopped = false;
     const ask = async (): Promise<void> => {
       const known = this.#seen.get(hash)?.state;
-      if (known === undefined || known === 'absent') await this.#load(hash);
-      if (!stopped && this.#seen.get(hash)?.state === 'absent') timer = setTimeout(() => void ask(), again);
+      if (known === undefined || passing.includes(known)) await this.#load(hash);
+      if (!stopped && passing.includes(this.#seen.get(hash)?.state)) timer = setTimeout(() => void ask(), again);
     };
     void ask();
     return () => {
@@ -58,7 +60,8 @@ export class Photos {
     } catch (e) {
       // A 404 also occurs while the event that names the photo is still on its way to this station.
       const never = e instanceof Problem && [401, 403, 422].includes(e.status);
-      this.#seen.set(hash, { state: never ? 'gone' : 'absent' });
+      const elsewhere = e instanceof Problem && e.body.code === 'photo_at_post';
+      this.#seen.set(hash, { state: never ? 'gone' : elsewhere ? 'elsewhere' : 'absent' });
     }
   }
 
