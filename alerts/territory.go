@@ -40,7 +40,7 @@ type Area struct {
 // queries.
 type Territory struct {
 	Version   uint64
-	Numbered  bool   // Version 0 is meant: the county file's grids. Otherwise 0 means that the text names no version
+	Numbered  bool   `json:"-"` // Version 0 is meant: the county file's grids. Otherwise 0 means that the text names no version
 	Note      string // says so if positions are schematic
 	Areas     []Area
 	Landmarks []Landmark

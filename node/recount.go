@@ -27,12 +27,12 @@ type Counted struct {
 // is an error. The station may be running. snapshot is called after the index was read, so that it is never behind
 // it.
 func Audit(ctx context.Context, dir string, span alerts.Span, snapshot func() (io.ReadCloser, error)) (shown, counted Counted, names web.Names, err error) {
+	r := recount{upto: map[alerts.CellID]uint64{}}
 	shown.Report, shown.Incidents, err = history.ReadReport(ctx, filepath.Join(dir, historyFile), span, func(upto []alerts.Standpoint) (history.Tables, error) {
 		from, err := snapshot()
 		if err != nil {
 			return history.Tables{}, err
 		}
-		r := recount{upto: map[alerts.CellID]uint64{}}
 		for _, s := range upto {
 			r.upto[s.Cell] = s.Index
 		}
@@ -44,6 +44,9 @@ func Audit(ctx context.Context, dir string, span alerts.Span, snapshot func() (i
 		names = r.names
 		return r.tables, err
 	})
+	if err == nil {
+		r.fillPlaces(counted.Incidents, shown.Incidents)
+	}
 	return shown, counted, names, err
 }
 
@@ -122,6 +125,7 @@ type recount struct {
 	tables history.Tables
 	names  web.Names
 	cells  []recountCell
+	places map[alerts.Hash]*alerts.Attachment // that have the words for an incident's place; nil values: not in the snapshot
 }
 
 type recountCell struct {
@@ -169,6 +173,3 @@ func (*recount) Pending(int, alerts.Event) error { return nil }
 
 // Document implements cluster.SnapshotReader: the report contains no people.
 func (*recount) Document([]byte) error { return nil }
-
-// Attachment implements cluster.SnapshotReader: figures need no texts.
-func (*recount) Attachment([]byte) error { return nil }

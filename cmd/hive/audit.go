@@ -38,7 +38,8 @@ type auditReportCmd struct {
 func (auditReportCmd) Help() string {
 	return `For auditors. A station's reports come from its history, which is a copy. This command recomputes them from the
 record alone: it checks every entry's running hash and folds all entries again, up to the entry at which the history
-stands. Every row is compared as well. If anything differs, the exit code is 1.
+stands. Every row is compared as well. The words for a place are beside the record: they are compared where both
+history and the station still have them. If anything differs, the exit code is 1.
 
 Sealed incidents are included: run it where an auditor may. Nothing is counted per person.`
 }

@@ -12,8 +12,9 @@ import (
 	"time"
 )
 
-// The audit finds no difference while the post runs and after it has stopped. Then an answer in the history file is
-// changed from late to early, and both the figures and the row must show it.
+// The audit finds no difference while the post runs and after it has stopped, although the record has only references to the
+// words for a place, and one incident's are erased. Then an answer in the history file is changed from late to early, and both
+// places are changed: the figures and the rows must show it.
 func TestAnAuditorFindsATamperedRow(t *testing.T) {
 	port, dir := freePorts(t), t.TempDir()
 	url := fmt.Sprintf("http://127.0.0.1:%d", port)
@@ -45,9 +46,10 @@ func TestAnAuditorFindsATamperedRow(t *testing.T) {
 		t.Fatal(err)
 	}
 	station.token = kiosk.Token
+	var raised struct{ Incident string }
 	for _, note := range []string{"东邻漏水", "=1+1"} {
-		alert := map[string]any{"category": "dispute", "place": map[string]any{"grid": "xinzhuang"}, "note": note}
-		if err := station.post(t.Context(), "/v1/alerts", alert, &struct{}{}); err != nil {
+		alert := map[string]any{"category": "dispute", "place": map[string]any{"grid": "xinzhuang", "words": "村西头"}, "note": note}
+		if err := station.post(t.Context(), "/v1/alerts", alert, &raised); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -60,16 +62,30 @@ func TestAnAuditorFindsATamperedRow(t *testing.T) {
 	if err != nil || !strings.Contains(out, "类别 矛盾纠纷 dispute 事项数 Matters") {
 		t.Errorf("%v\n%s", err, out)
 	}
+	atPost := fmt.Sprintf("http://127.0.0.1:%d", port+2)
+	if out, err := hive(t, "matters", "do", raised.Incident, "cancelled", "reason=误报", "--url", atPost, "--as", "disp-li"); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	if out, err := hive(t, "erase", raised.Incident, "--reason", "本人申请", "--url", atPost, "--as", "admin-yu"); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	db, err := sql.Open("sqlite", "file:"+filepath.Join(post, "history.db")+"?_pragma=busy_timeout(5000)")
+	if err != nil {
+		t.Fatal(err)
+	}
+	until(t, 30*time.Second, "history has the words of one place only", func() bool {
+		var n int
+		return db.QueryRow("SELECT COUNT(*) FROM matter WHERE place = '村西头'").Scan(&n) == nil && n == 1
+	})
 	end()
 	if out, err := hive(t, "audit", "report", "--dir", post); err != nil || !strings.Contains(out, "same") {
 		t.Fatalf("stopped: %v\n%s", err, out)
 	}
 
-	db, err := sql.Open("sqlite", "file:"+filepath.Join(post, "history.db"))
-	if err != nil {
+	if _, err := db.Exec("UPDATE matter SET answered = raised + 1000 WHERE entry = (SELECT MIN(entry) FROM matter)"); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := db.Exec("UPDATE matter SET answered = raised + 1000 WHERE entry = (SELECT MIN(entry) FROM matter)"); err != nil {
+	if _, err := db.Exec("UPDATE matter SET place = IIF(place = '村西头', '村东头', '没有删掉')"); err != nil {
 		t.Fatal(err)
 	}
 	if err := db.Close(); err != nil {
@@ -80,7 +96,7 @@ func TestAnAuditorFindsATamperedRow(t *testing.T) {
 	if !errors.Is(err, errDiffers) {
 		t.Fatalf("a tampered history: %v\n%s", err, out)
 	}
-	for _, want := range []string{"合计 全部 应答件数 Answered", "应答 Answered", "DIFFERENT"} {
+	for _, want := range []string{"合计 全部 应答件数 Answered", "应答 Answered", "村东头", "没有删掉", "DIFFERENT"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("it does not say %q:\n%s", want, out)
 		}
