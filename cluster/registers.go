@@ -3,6 +3,7 @@ package cluster
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -72,6 +73,16 @@ func (c *Peer) Document(h alerts.Hash) ([]byte, bool) { return c.people.Document
 // SweepDocuments deletes documents that are neither in keep nor new.
 func (c *Peer) SweepDocuments(keep map[alerts.Hash]bool) {
 	c.people.Sweep(keep, time.Now().Add(-keepUnreferenced))
+}
+
+// DropDocuments deletes these documents, however new they are.
+func (c *Peer) DropDocuments(replaced map[alerts.Hash]bool) (err error) {
+	for h := range c.people.All() {
+		if replaced[h] {
+			err = errors.Join(err, c.people.Drop(h))
+		}
+	}
+	return err
 }
 
 // FetchDocument fetches a document that the record names from another station, asking posts and centres first.

@@ -20,11 +20,11 @@ func (n *Node) EraseTexts(ctx context.Context, by alerts.Subject, clientID strin
 	if older := n.peer.StationsBelowFormat(alerts.FormatTexts); len(older) > 0 {
 		return t, 0, &web.OlderStationsError{Stations: older}
 	}
-	names, signed, err := n.erasable(ctx, in)
+	orders, signed, err := n.erasureOrders(ctx, in, reason)
 	if err != nil {
 		return t, 0, err
 	}
-	for k, order := range alerts.ErasureOrders(in, reason, names) {
+	for k, order := range orders {
 		id := clientID
 		if k > 0 {
 			id = fmt.Sprintf("%s/%d", clientID, k)
@@ -34,6 +34,56 @@ func (n *Node) EraseTexts(ctx context.Context, by alerts.Subject, clientID strin
 		}
 	}
 	return t, signed, nil
+}
+
+// erasureOrders returns the orders that erase an incident and the reports merged into it, and how many texts stand in their events.
+func (n *Node) erasureOrders(ctx context.Context, in alerts.IncidentID, reason string) (orders []*alerts.TextsErased, signed int, err error) {
+	linked, counted := n.view.linked(), true
+	all := []alerts.IncidentID{in}
+	for k := 0; k < len(all); k++ {
+		names, inside, err := n.erasable(ctx, all[k])
+		if err == nil {
+			orders = append(orders, alerts.ErasureOrders(all[k], reason, names)...)
+		} else if !errors.Is(err, web.ErrNoTexts) {
+			return nil, 0, err
+		}
+		merged, complete, err := n.mergedReports(ctx, all[k], linked)
+		if err != nil {
+			return nil, 0, err
+		}
+		signed, counted = signed+inside, counted && complete && inside != notCounted
+		all = append(all, slices.DeleteFunc(merged, func(m alerts.IncidentID) bool { return slices.Contains(all, m) })...)
+	}
+	if len(orders) == 0 {
+		return nil, 0, web.ErrNoTexts
+	}
+	if !counted {
+		signed = notCounted
+	}
+	return orders, signed, nil
+}
+
+// mergedReports returns the incidents that were merged into one directly, sorted. Only history knows those that are archived:
+// complete is false while it is being built.
+func (n *Node) mergedReports(ctx context.Context, in alerts.IncidentID, linked []alerts.IncidentHeader) (merged []alerts.IncidentID, complete bool, err error) {
+	if n.history != nil {
+		webHistory{n.history, n}.waitCurrent(ctx)
+		merged, err = n.history.MergedInto(ctx, in)
+	}
+	if err != nil && !errors.Is(err, history.ErrNotBuilt) {
+		return nil, false, err
+	}
+	merged = slices.DeleteFunc(merged, func(m alerts.IncidentID) bool { // the view knows better: the merge may be undone
+		_, archived := n.Archived(m)
+		return !archived
+	})
+	for _, h := range linked {
+		if h.MergedInto == in {
+			merged = append(merged, h.ID)
+		}
+	}
+	slices.Sort(merged)
+	return slices.Compact(merged), err == nil, nil
 }
 
 // erasable returns the attachments and photos that the events of an incident name, and how many texts stand in the events. Of an
@@ -63,7 +113,7 @@ func (n *Node) erasable(ctx context.Context, in alerts.IncidentID) (names []aler
 		names = append(names, alerts.MediaIn(l.Event.Body)...)
 	}
 	if len(names) == 0 {
-		return nil, 0, web.ErrNoTexts
+		return nil, signed, web.ErrNoTexts
 	}
 	slices.SortFunc(names, func(a, b alerts.Hash) int { return slices.Compare(a[:], b[:]) })
 	return slices.Compact(names), signed, nil

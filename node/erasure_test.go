@@ -4,11 +4,13 @@ import (
 	"bytes"
 	"net/http"
 	"slices"
+	"strconv"
 	"testing"
 	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/configs"
+	"hivemesh/node/web"
 )
 
 // secretNote is written of an incident and then erased. history keeps it as pairs of characters, secretPair among them.
@@ -166,5 +168,47 @@ func TestTextsOfArchivedIncidentsGo(t *testing.T) {
 				t.Errorf("%s deleted what is kept for ten years", at)
 			}
 		}
+	})
+}
+
+// TestErasingAnIncidentErasesTheReportsMergedIntoIt, also through another report, and also one that is archived by now.
+func TestErasingAnIncidentErasesTheReportsMergedIntoIt(t *testing.T) {
+	inHistory(t, func(m *mesh) {
+		notes := []string{"第一个人说的", "第二个人说的", "第三个人说的", "第四个人说的", "别的事情"}
+		var ids []string
+		for k, note := range notes {
+			alert := scene("fire", "xinzhuang", strconv.Itoa(k))
+			alert["note"] = note
+			id, _, _ := m.raise(post, alert)
+			ids = append(ids, id)
+		}
+		photo := m.addPhoto(post, asDesk, ids[2], 20)
+		m.photoAt(photo, post, caojiawu)
+		m.decide(ids[2], map[string]any{"kind": "merged", "into": ids[1]})
+		m.decide(ids[1], map[string]any{"kind": "merged", "into": ids[0]})
+		m.decide(ids[3], map[string]any{"kind": "merged", "into": ids[0]})
+		m.decide(ids[0], map[string]any{"kind": "cancelled", "reason": "误报"})
+		m.decide(ids[0], map[string]any{"kind": "archived"})
+		m.do(post, "disp-li", ids[3], map[string]any{"kind": "archived"}) // the station may be quicker
+		m.eventually(time.Minute, "a merged report is archived", func() bool { _, is := m.nodes[post].Archived(incidentID(ids[3])); return is })
+		if status, out := m.erase(ids[0]); status != http.StatusAccepted || out["signed"] != 0.0 {
+			t.Fatalf("erase: %d %v", status, out)
+		}
+		for _, note := range notes[:4] {
+			m.keptBy(note)
+		}
+		m.photoAt(photo)
+		m.keptBy(notes[4], post, xinzhuang, caojiawu)
+	})
+}
+
+// TestAnErasedNameLeavesTheRegistersFilesAtOnce: an earlier version of a register used to stay until it was an hour old.
+func TestAnErasedNameLeavesTheRegistersFilesAtOnce(t *testing.T) {
+	inCounty(t, LinksLAN, func(m *mesh) {
+		const name = "龘小梅"
+		m.change(post, "xinzhuang", web.PersonChange{ID: "p-new", Name: text(name), Grants: roles(alerts.Volunteer)})
+		m.keptBy(name, post, xinzhuang, caojiawu)
+		m.change(post, "xinzhuang", web.PersonChange{ID: "p-new", Remove: true})
+		m.keptBy(name)
 	})
 }

@@ -189,15 +189,37 @@ func (r *registry) sweep() {
 	defer r.sweepMu.Unlock()
 	keep := map[alerts.Hash]bool{}
 	add := func(s alerts.RegisterSet) { keep[s.Register], keep[s.Contacts], keep[s.Secrets] = true, true, true }
-	for _, reg := range r.current.Load().registers {
+	now := r.current.Load()
+	for _, reg := range now.registers {
 		add(reg.set)
 	}
 	if d := r.n.peer.Directory(); d != nil {
 		for _, v := range d.Registers {
 			add(v.RegisterSet)
 		}
+		if err := r.n.peer.DropDocuments(now.replaced(d, keep)); err != nil {
+			r.n.log.Warn("earlier version of a register not deleted; will retry", zap.Error(err))
+		}
 	}
 	r.n.peer.SweepDocuments(keep)
+}
+
+// replaced returns the documents of versions before those in use, except those in keep. Unlike a document that the record
+// does not name, none of them is about to be put in force.
+func (p *peopleSnapshot) replaced(d *alerts.Directory, keep map[alerts.Hash]bool) map[alerts.Hash]bool {
+	out := map[alerts.Hash]bool{}
+	for k := range d.Log {
+		b, ok := d.Log[k].Event.Body.(*alerts.RegisterSet)
+		if !ok || !d.Log[k].Verdict.Accepted() {
+			continue
+		}
+		if reg := p.registers[b.Station]; reg != nil && reg.complete && reg.set.Version > b.Version {
+			for _, h := range []alerts.Hash{b.Register, b.Contacts, b.Secrets} {
+				out[h] = !keep[h]
+			}
+		}
+	}
+	return out
 }
 
 // UsePeople implements web.Registry.

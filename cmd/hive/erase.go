@@ -20,8 +20,8 @@ type eraseCmd struct {
 
 func (eraseCmd) Help() string {
 	return `An admin orders it at a police post or centre, when the work on the incident is over. Every station deletes what people
-wrote of it, its photos and voice messages; one that is off does so when it is back. Times, places, decisions and figures stay, and the record
-still verifies.
+wrote of it and of the reports merged into it, their photos and voice messages; one that is off does so when it is back. Times, places,
+decisions and figures stay, and the record still verifies.
 
 An archived incident has a number in history only: give its id, which history shows. Texts that a program before this one wrote are
 inside signed events and cannot be erased; the command says how many there are. Nor can it reach into files: delete older snapshots,
@@ -57,12 +57,12 @@ func (c eraseCmd) Run(ctx context.Context, to console) error {
 	if !t.Kept.Recorded {
 		return fmt.Errorf("not recorded within %s: the home cell may have no leader in reach. The order is kept and takes effect once it is recorded", recordTimeout)
 	}
-	fmt.Fprintf(to.out, "On the record as entry %d: every station deletes what people wrote of %s, its photos and voice messages.\n", t.Kept.Index, alerts.Number(in))
+	fmt.Fprintf(to.out, "On the record as entry %d: every station deletes what people wrote of %s and of the reports merged into it, their photos and voice messages.\n", t.Kept.Index, alerts.Number(in))
 	switch {
 	case t.Signed > 0:
 		fmt.Fprintf(to.out, "NOT erased: %d texts that an earlier program wrote into signed events. They stay in the record of every station.\n", t.Signed)
 	case t.Signed < 0:
-		fmt.Fprintln(to.out, "Texts that an earlier program wrote into signed events cannot be erased; whether there are any was not counted, because history is being made. Repeat the command later to see.")
+		fmt.Fprintln(to.out, "Texts that an earlier program wrote into signed events cannot be erased; whether there are any was not counted, because history is being made. Repeat the command later: it also erases merged reports that are archived, which only history knows.")
 	}
 	return nil
 }

@@ -21,6 +21,25 @@ func (k *Projection) Forget(in alerts.IncidentID) {
 	k.wakeUp()
 }
 
+// MergedInto returns the incidents that were merged into one directly: their texts are deleted with its own. It returns
+// ErrNotBuilt while a cell's history is missing.
+func (k *Projection) MergedInto(ctx context.Context, in alerts.IncidentID) (merged []alerts.IncidentID, err error) {
+	err = k.file.read(ctx, func(tx *sql.Tx) error {
+		at, err := standpoints(tx)
+		if err != nil {
+			return err
+		}
+		c := query{ctx, tx, condition{"", []any{string(in)}}}
+		return errors.Join(k.checkComplete(at), c.each("SELECT DISTINCT incident FROM matter WHERE merged_into = ?", func(scan func(...any) error) error {
+			var m string
+			err := scan(&m)
+			merged = append(merged, alerts.IncidentID(m))
+			return err
+		}))
+	})
+	return merged, k.noteCorruption(err)
+}
+
 // forget empties the texts of the incidents that Forget was called for, and returns them for purge.
 func (k *Projection) forget() (map[alerts.IncidentID]uint64, error) {
 	k.mu.Lock()

@@ -18,7 +18,7 @@ var (
 
 const (
 	erasuresPath = "/v1/erasures"
-	eraseDoc     = "For an admin at a police post or centre. Every station deletes what people wrote of the incident, its photos and voice messages; one " +
+	eraseDoc     = "For an admin at a police post or centre. Every station deletes what people wrote of the incident and of the reports merged into it, their photos and voice messages; one " +
 		"that is off does so when it is back. Figures, times and decisions stay, and the record still verifies. Of an incident that " +
 		"is closed and not archived, what is written later stays. The reason is recorded for good: name nobody in it."
 )
