@@ -29,9 +29,9 @@ func (cellsCmd) Help() string {
 county. Cells change while everything runs. Open incidents of a township migrate with it, and each is in one record
 afterwards. Changes need an admin at a police post or centre: sign in with hive login, or --as in a demo county.
 
-    hive cells form caojiawu --township 曹家务乡 --as admin-yu
-    hive cells move --to caojiawu --township 韩村镇 --as admin-yu
-    hive cells merge caojiawu --into yongqing --as admin-yu`
+    hive cells form caojiawu --township 曹家务乡
+    hive cells move --to caojiawu --township 韩村镇
+    hive cells merge caojiawu --into yongqing`
 }
 
 type cellsListCmd struct {

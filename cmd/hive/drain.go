@@ -18,7 +18,7 @@ type drainCmd struct {
 func (drainCmd) Help() string {
 	return `Run this on the station's machine before you stop it for a while:
 
-    hive drain --config /etc/hive/station.yaml
+    hive drain --config /var/lib/hive/station.yaml
 
 Other stations then lead the records that it led, and pages that are open here move to them. It goes on taking alerts, and
 /readyz says that it is drained. A restart ends that. The exit code is 1 if others have not taken over everything.`

@@ -34,8 +34,8 @@ func (mapCmd) Help() string {
 	return `The base map is the background of every map on a screen: roads, water and houses. Travel times by road are computed
 from it. It is one file of at most 512 MB, of which every station keeps a copy.
 
-    hive map import county.pmtiles --as admin-yu
-    hive map import 道路.geojson 水系.geojson 房屋.geojson --credit 永清县自然资源和规划局 --as admin-yu
+    hive map import county.pmtiles
+    hive map import 道路.geojson 水系.geojson 房屋.geojson --credit 永清县自然资源和规划局
     hive map
 
 The manual's page "Base map" lists sources.`

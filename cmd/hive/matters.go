@@ -25,7 +25,7 @@ type mattersCmd struct {
 func (mattersCmd) Help() string {
 	return `These commands do with an incident what the screens do. An incident has a number, which is on its receipt, and an id.
 A step is an event of a kind, with the fields of POST /v1/incidents/{id}/events in /docs. A refusal names what is missing
-and who may take the step.
+and who may take the step. These examples are for the demo county; in a real one, run hive login and leave out --as.
 
     hive matters --as disp-li
     hive matters raise dispute --as disp-li place.grid=xinzhuang place.words=村西头 note=为漏水争吵

@@ -29,7 +29,7 @@ which step. An admin changes them at a police post or centre, while everything r
     hive rules show > rules.yaml
     $EDITOR rules.yaml                 # keep version: it names the version that you changed
     hive rules check rules.yaml
-    hive rules set rules.yaml --as admin-yu
+    hive rules set rules.yaml
 
 Once recorded the file is the next version, and every station applies it from then on; earlier decisions stay as they are.
 If somebody else changed the rules meanwhile, yours are refused, and the error names who did and when.

@@ -36,7 +36,7 @@ Other properties are ignored. If a file uses other names for these, give them:
 
     hive territory export > territory.geojson
     hive territory check territory.geojson
-    hive territory import territory.geojson --as admin-yu
+    hive territory import territory.geojson
 
 Roles, rounds and incidents name areas by id, so keep the ids. If the file takes something away from them, import lists
 it and goes on only when you accept that: at the prompt, or with --yes. --dry-run only prints the list.
