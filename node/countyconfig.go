@@ -11,7 +11,6 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/goccy/go-yaml"
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
@@ -306,7 +305,7 @@ func olderProgramsMisread(text []byte, r *alerts.Rules) string {
 		return "cannot read card_en and public and would keep the previous rules: leave these out"
 	}
 	var plain alerts.Rules
-	if err := yaml.UnmarshalWithOptions(text, &plain, yaml.Strict()); err != nil || !reflect.DeepEqual(&plain, r) {
+	if err := textfile.PlainYAML(text, &plain); err != nil || !reflect.DeepEqual(&plain, r) {
 		return "reads some of these rules differently, or not at all: write times as 15s, 10m or 720h, and ids of digits in quotation marks"
 	}
 	return ""

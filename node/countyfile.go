@@ -78,6 +78,16 @@ func LoadRules(path string) (*alerts.Rules, error) {
 // ParseRules reads the text of rules that a station has in force, which may be of an earlier program.
 func ParseRules(text string) (*alerts.Rules, error) { return parseRules([]byte(text), true) }
 
+// CheckRulesText refuses a text of valid rules that no station could put in force: one that is too large for the record,
+// or whose version cannot be counted up.
+func CheckRulesText(text string) error {
+	if !versionLine.MatchString(text) {
+		return errors.New("version: write it on a line of its own, as in \"version: 1\"")
+	}
+	_, _, err := alerts.SplitConfig([]byte(text))
+	return err
+}
+
 // readRules is LoadRules and also returns the text.
 func readRules(path string) (*alerts.Rules, []byte, error) {
 	text := configs.Rules

@@ -6,12 +6,12 @@ import (
 	"io"
 	"reflect"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/goccy/go-yaml"
 	"github.com/goccy/go-yaml/ast"
-	"github.com/goccy/go-yaml/parser"
 	"github.com/goccy/go-yaml/printer"
 )
 
@@ -20,30 +20,40 @@ import (
 //
 // Where the type is text, the value stays as it was written. YAML itself would read 012345 as octal 5349 and 3.10 as 3.1,
 // which changes ids and telephone numbers.
-func YAML(b []byte, v any) (err error) {
+//
+// A text beyond the limits of size, nesting or aliases is refused before it costs much time or memory.
+func YAML(b []byte, v any) error {
 	text, err := Decode(b)
 	if err != nil {
 		return err
 	}
+	return decodeYAML(cleanPasted(text), v, true)
+}
+
+// PlainYAML decodes UTF-8 strictly and within the same limits as YAML, but as the library alone reads it. Earlier
+// programs read rules that way.
+func PlainYAML(b []byte, v any) error { return decodeYAML(string(b), v, false) }
+
+func decodeYAML(text string, v any, coerce bool) (err error) {
 	// The library panics on a few damaged documents, such as a tag without a value. No file may stop a station.
 	defer func() {
 		if recover() != nil {
 			err = errors.New("this is not valid YAML: compare it with the example in configs")
 		}
 	}()
-	text = cleanPasted(text)
-	file, err := parser.ParseBytes([]byte(text), 0)
+	file, err := parse(text)
 	if err != nil {
-		return explain(text, err)
+		return err
 	}
 	body := first(file)
 	if body == nil {
 		return nil
 	}
-	m := coercer{}
-	body = m.coerce(body, reflect.TypeOf(v).Elem(), false)
-	if m.err != nil {
-		return explain(text, m.err)
+	if coerce {
+		m := coercer{}
+		if body = m.coerce(body, reflect.TypeOf(v).Elem(), false); m.err != nil {
+			return explain(text, m.err)
+		}
 	}
 	if err := yaml.NewDecoder(strings.NewReader(""), yaml.Strict()).DecodeFromNode(body, v); err != nil && !errors.Is(err, io.EOF) {
 		return explain(text, err)
@@ -75,24 +85,36 @@ func first(file *ast.File) ast.Node {
 // explain formats an error with its line and a caret, and adds the likely cause.
 func explain(text string, err error) error {
 	if wrong := (*yaml.TypeError)(nil); errors.As(err, &wrong) {
-		return explainType(wrong)
+		return explainType(text, wrong)
 	}
 	if wrong := (*yaml.UnexpectedNodeTypeError)(nil); errors.As(err, &wrong) {
 		if is := Kind(text); is != "" && is != JSON {
 			return fmt.Errorf("%w, not YAML", &FormatError{is})
 		}
 	}
-	said := yaml.FormatError(err, false, true)
 	if wrong := yaml.Error(nil); errors.As(err, &wrong) && wrong.GetToken() != nil {
-		said += hint(text, wrong.GetToken().Position.Line)
+		line := wrong.GetToken().Position.Line
+		return errors.New(yaml.FormatError(err, false, printable(text, line)) + hint(text, line))
+	}
+	return errors.New(yaml.FormatError(err, false, false))
+}
+
+func explainType(text string, wrong *yaml.TypeError) error {
+	at := wrong.Token.Position
+	said := fmt.Sprintf("[%d:%d] this must be %s", at.Line, at.Column, typeInWords(wrong.DstType))
+	if printable(text, at.Line) {
+		var lines printer.Printer
+		said += "\n" + lines.PrintErrorToken(wrong.Token, false)
 	}
 	return errors.New(said)
 }
 
-func explainType(wrong *yaml.TypeError) error {
-	var lines printer.Printer
-	at := wrong.Token.Position
-	return fmt.Errorf("[%d:%d] this must be %s\n%s", at.Line, at.Column, typeInWords(wrong.DstType), lines.PrintErrorToken(wrong.Token, false))
+// printable reports whether the lines around a mistake are short enough to show. The library takes quadratic time to print one.
+func printable(text string, line int) bool {
+	const around, longest = 4, 4000
+	lines := strings.Split(text, "\n")
+	near := lines[min(len(lines), max(0, line-around)):min(len(lines), line+around)]
+	return !slices.ContainsFunc(near, func(l string) bool { return len(l) > longest })
 }
 
 // typeInWords says in plain words what a value of a type looks like.
