@@ -65,20 +65,21 @@ type commands struct {
 	Man       manCmd       `cmd:"" hidden:"" help:"Print the man page."`
 }
 
-// console is where a command writes; tests pass their own.
-type console struct{ out, err io.Writer }
-
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	context.AfterFunc(ctx, stop) // a second Ctrl-C kills the process
 	if err := run(ctx, os.Args[1:], console{os.Stdout, os.Stderr}); err != nil {
-		fmt.Fprintln(os.Stderr, "hive:", err)
+		printError(os.Stderr, err)
 		os.Exit(1)
 	}
 }
 
+// printError prints the error of a command, which may quote a file or a station.
+func printError(w io.Writer, err error) { fmt.Fprintln(textWriter{w}, "hive:", err) }
+
 // run parses args and runs the command.
 func run(ctx context.Context, args []string, to console) error {
+	to = to.escaping()
 	helped := false
 	k, err := kong.New(&commands{}, kong.Name("hive"), kong.Description(about),
 		kong.Writers(to.out, to.err), kong.Exit(func(int) { helped = true }),

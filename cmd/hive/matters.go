@@ -161,7 +161,7 @@ func (c mattersShowCmd) Run(ctx context.Context, to console) error {
 	if err := at.get(ctx, "/v1/incidents/"+string(id), &m); err != nil {
 		return err
 	}
-	fmt.Fprintf(to.out, "%s  %s, grade %d, %s%s\n%s  %s\n%s\n\n", displayNumber(m.ID), m.Category, m.Grade, m.Status, provisionalNote(m.Provisional), m.placeText(), m.Note, m.ID)
+	fmt.Fprintf(to.out, "%s  %s, grade %d, %s%s\n%s  %s\n%s\n\n", displayNumber(m.ID), asLine(m.Category), m.Grade, m.Status, provisionalNote(m.Provisional), m.placeText(), asLine(m.Note), m.ID)
 	names := at.personNames(ctx)
 	rows := [][]string{{"at", "event", "by", "station", "fields", ""}}
 	for _, l := range m.Timeline {

@@ -330,7 +330,7 @@ func (c peopleExportCmd) Run(ctx context.Context, to console) error {
 		return err
 	}
 	if c.Out == "" {
-		return sheet.CSV(to.out, t)
+		return sheet.CSV(to.file(), t)
 	}
 	b, err := sheet.Bytes(func(w io.Writer) error { return sheet.CSV(w, t) })
 	if err == nil {

@@ -68,7 +68,7 @@ func (a endpointFlags) showConfigPart(ctx context.Context, to console, path, wha
 	if err := at.get(ctx, path, &p); err != nil {
 		return at.noAnswer(what, err)
 	}
-	fmt.Fprint(to.out, p.Text)
+	fmt.Fprint(to.file(), p.Text)
 	since := "from the station's own file"
 	if p.At != nil {
 		since = fmt.Sprintf("set by %s at %s", p.By, time.Time(*p.At).In(alerts.ChinaTime).Format(time.DateTime))
@@ -113,7 +113,7 @@ func readRules(file string) (*alerts.Rules, string, error) {
 	if err != nil {
 		return nil, "", err
 	}
-	if err := r.CheckPlausible(); err != nil {
+	if err := errors.Join(r.CheckPlausible(), node.CheckRulesText(text)); err != nil {
 		return nil, "", fmt.Errorf("%s: %w", file, err)
 	}
 	return r, text, nil

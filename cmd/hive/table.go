@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// table prints rows in columns; Chinese characters are two columns wide.
+// table prints rows in columns, each on one line; Chinese characters are two columns wide.
 func table(w io.Writer, rows [][]string) {
 	var widths []int
 	for _, row := range rows {
@@ -14,14 +14,14 @@ func table(w io.Writer, rows [][]string) {
 			if k == len(widths) {
 				widths = append(widths, 0)
 			}
-			widths[k] = max(widths[k], columns(cell))
+			widths[k] = max(widths[k], columns(asLine(cell)))
 		}
 	}
 	for _, row := range rows {
 		var line strings.Builder
 		line.WriteString(" ")
 		for k, cell := range row {
-			line.WriteString(" " + pad(cell, widths[k]) + " ")
+			line.WriteString(" " + pad(asLine(cell), widths[k]) + " ")
 		}
 		fmt.Fprintln(w, strings.TrimRight(line.String(), " "))
 	}

@@ -50,8 +50,7 @@ func (c topCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
-	screen, live := to.out.(*os.File)
-	live = live && term.IsTerminal(int(screen.Fd()))
+	screen, live := to.terminal()
 	if live {
 		fmt.Fprint(screen, "\x1b[?1049h\x1b[?25l") // a screen of its own, without the cursor
 		defer fmt.Fprint(screen, "\x1b[?25h\x1b[?1049l")
@@ -86,7 +85,7 @@ func (c topCmd) Run(ctx context.Context, to console) error {
 // redraw replaces what the terminal shows, cut to its height.
 func redraw(screen *os.File, print func(io.Writer)) {
 	var text strings.Builder
-	print(&text)
+	print(textWriter{&text})
 	_, height, err := term.GetSize(int(screen.Fd()))
 	if err != nil || height < 2 {
 		height = topHeight
