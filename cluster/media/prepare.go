@@ -20,9 +20,11 @@ const (
 	// MaxSide is the maximum length in pixels of a stored photo's longer side: enough to read a number plate across the
 	// road.
 	MaxSide = 1600
-	// maxPixels bounds what is decoded, since a small file may claim any size. Decoding so many pixels takes a hundred
-	// megabytes, which a village box can spare.
-	maxPixels = 25_000_000
+	// maxPixels and maxLength bound what is decoded, since a small file may claim any size. No JPEG has a longer side.
+	maxPixels, maxLength = 25_000_000, 65_535
+	// maxDecoded bounds the bytes that decoding takes, to what a village box can spare. An ordinary JPEG or PNG of
+	// maxPixels stays below it; one with 16 bits a colour, or an interlaced or progressive one, does not.
+	maxDecoded = 100 << 20
 	// goodQuality is the usual JPEG quality, and roughQuality that of photos that would be too big, for example because
 	// of noise.
 	goodQuality, roughQuality = 80, 40
@@ -66,10 +68,10 @@ func Prepare(raw []byte) ([]byte, error) {
 
 // decode checks a picture's size before decoding it.
 func decode(raw []byte) (picture image.Image, turn int, err error) {
-	size, read, turn := png.DecodeConfig, png.Decode, upright
+	size, read, perPixel, turn := png.DecodeConfig, png.Decode, pngBytesPerPixel, upright
 	switch {
 	case bytes.HasPrefix(raw, []byte("\xff\xd8\xff")):
-		size, read, turn = jpeg.DecodeConfig, jpeg.Decode, orientation(raw)
+		size, read, perPixel, turn = jpeg.DecodeConfig, jpeg.Decode, jpegBytesPerPixel, orientation(raw)
 	case bytes.HasPrefix(raw, []byte("\x89PNG\r\n\x1a\n")):
 	default:
 		return nil, 0, ErrNotAPicture
@@ -80,6 +82,12 @@ func decode(raw []byte) (picture image.Image, turn int, err error) {
 	}
 	if c.Width <= 0 || c.Height <= 0 || c.Width > maxPixels/c.Height {
 		return nil, 0, fmt.Errorf("%w: %d by %d, at most %d in all are taken", ErrTooLarge, c.Width, c.Height, maxPixels)
+	}
+	if max(c.Width, c.Height) > maxLength {
+		return nil, 0, fmt.Errorf("%w: %d by %d, at most %d on a side are taken", ErrTooLarge, c.Width, c.Height, maxLength)
+	}
+	if most := int(maxDecoded / perPixel(raw, c)); c.Width*c.Height > most {
+		return nil, 0, fmt.Errorf("%w: %d by %d, at most %d in all are taken in this encoding", ErrTooLarge, c.Width, c.Height, most)
 	}
 	picture, err = read(bytes.NewReader(raw))
 	if err != nil {
@@ -97,8 +105,9 @@ func scaled(p image.Image, most int) *image.RGBA {
 	out := image.NewRGBA(image.Rect(0, 0, max(1, w*most/long), max(1, h*most/long)))
 	columns := edges(w, out.Rect.Dx())
 	rows := edges(h, out.Rect.Dy())
+	band := image.NewRGBA(image.Rect(0, 0, w, h/out.Rect.Dy()+1))
 	for y := range out.Rect.Dy() {
-		band := image.NewRGBA(image.Rect(0, 0, w, rows[y+1]-rows[y]))
+		band.Rect.Max.Y = rows[y+1] - rows[y]
 		draw.Draw(band, band.Rect, image.NewUniform(color.White), image.Point{}, draw.Src)
 		draw.Draw(band, band.Rect, p, from.Min.Add(image.Pt(0, rows[y])), draw.Over)
 		for x := range out.Rect.Dx() {

@@ -119,6 +119,38 @@ func TestASmallFileThatUnpacksToTooMuch(t *testing.T) {
 	}
 }
 
+// The number of pixels alone does not bound the memory: the encoding multiplies it by up to 24.
+func TestWhatDecodingWouldTakeIsCheckedFirst(t *testing.T) {
+	asPNG := func(w, h uint32, depth, interlace byte) []byte {
+		b := binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint32([]byte("\x89PNG\r\n\x1a\n\x00\x00\x00\x0dIHDR"), w), h)
+		b = append(b, depth, 6, 0, 0, interlace)
+		return binary.BigEndian.AppendUint32(b, crc32.ChecksumIEEE(b[12:]))
+	}
+	asJPEG := func(w, h uint16, marker, sampling byte) []byte {
+		b := append([]byte("\xff\xd8\xff\xe0\x00\x07JFIF\x00junk\xff\xff"), marker, 0, 17, 8)
+		b = binary.BigEndian.AppendUint16(binary.BigEndian.AppendUint16(b, h), w)
+		return append(b, 3, 1, sampling, 0, 2, 0x11, 1, 3, 0x11, 1)
+	}
+	for what, c := range map[string]struct {
+		header  []byte
+		refused bool
+	}{
+		"a PNG of 25 megapixels":    {asPNG(5000, 5000, 8, 0), false},
+		"with 16 bits a colour":     {asPNG(5000, 5000, 16, 0), true},
+		"interlaced":                {asPNG(5000, 5000, 8, 1), true},
+		"one long row":              {asPNG(25_000_000, 1, 8, 0), true},
+		"a JPEG of 25 megapixels":   {asJPEG(5000, 5000, 0xc0, 0x11), false},
+		"progressive":               {asJPEG(5000, 5000, 0xc2, 0x22), true},
+		"a phone's progressive one": {asJPEG(4032, 3024, 0xc2, 0x22), false},
+		"with all its colour":       {asJPEG(4032, 3024, 0xc2, 0x11), true},
+	} {
+		// A header that passes fails later, since nothing follows it.
+		if _, err := Prepare(c.header); errors.Is(err, ErrTooLarge) != c.refused {
+			t.Errorf("%s: %v", what, err)
+		}
+	}
+}
+
 // Any input results in a small JPEG without Exif, or in an error.
 func FuzzPrepare(f *testing.F) {
 	f.Add([]byte("\xff\xd8\xff\xe1\x00\x08Exif\x00\x00"))
