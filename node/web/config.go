@@ -21,9 +21,6 @@ func (e *ConfigError) problem() *Problem {
 // configEscaping is how many bytes one byte of text may take in JSON: a quote takes two.
 const configEscaping = 2
 
-// configPaths are the routes that accept such a text.
-var configPaths = []string{"/v1/rules", "/v1/rules/check", "/v1/territory", "/v1/territory/check"}
-
 const setRulesDoc = "Requires an admin at a police post or centre. `text` is YAML as GET /v1/rules/text returns it; its `version` " +
 	"is the version that it was edited from. Once recorded it is the next version, and every station applies it; " +
 	"earlier judgements stand. If the text was edited from an older version, the answer is 409, and `lost` says who set " +

@@ -128,7 +128,7 @@ func (s *Server) mapRoutes(get func(path, id, summary string, tags ...string) hu
 	s.api.OpenAPI().Paths[file.Path].Get.Responses["200"].Content = map[string]*huma.MediaType{
 		mapType: {Schema: &huma.Schema{Type: huma.TypeString, Format: "binary"}}}
 	set := post(mapPath, "set-map", "Replace the base map", 202, "county")
-	set.Description = setMapDoc
+	set.Description, set.MaxBodyBytes = setMapDoc, maxMapBody
 	add(s, signedIn, set, s.setMap)
 	s.api.OpenAPI().Paths[mapPath].Post.RequestBody = mapForm() // set after registration, or huma would read and parse the body
 	end := post(mapPath, "remove-map", "Remove the base map", 202, "county")
@@ -277,9 +277,12 @@ func readMapForm(r *http.Request, up MapUpload) (wish MapSettings, id string, er
 			}
 			continue
 		}
-		b, err := io.ReadAll(io.LimitReader(p, maxMapField))
+		b, err := io.ReadAll(io.LimitReader(p, maxMapField+1))
 		if err != nil {
 			return wish, id, err
+		}
+		if len(b) > maxMapField {
+			return wish, id, problem(http.StatusRequestEntityTooLarge, "too_large", "a text field is larger than "+byteSize(maxMapField), "shorten it; send a file with its file name").at("body")
 		}
 		switch text := strings.TrimSpace(string(b)); p.FormName() {
 		case "title":
@@ -342,7 +345,7 @@ func mapProblem(err error) error {
 		}
 		return problem(status, bad.Code, bad.Detail, bad.Do).at("body")
 	case errors.As(err, &long):
-		return problem(http.StatusRequestEntityTooLarge, "too_large", "the files are larger than 512 MB", "crop the map to the county, or drop zoom levels").at("body")
+		return problem(http.StatusRequestEntityTooLarge, "too_large", "the files are larger than "+byteSize(alerts.MaxMap), "crop the map to the county, or drop zoom levels").at("body")
 	case errors.Is(err, ErrMapBusy):
 		return problem(http.StatusConflict, "map_busy", err.Error(), "try again when it is finished")
 	case errors.As(err, &older):

@@ -144,9 +144,10 @@ func (s *Server) guard(mux *http.ServeMux) http.Handler {
 			h.Set("Access-Control-Allow-Origin", from)
 			h.Set("Access-Control-Expose-Headers", "Location, Preference-Applied, Retry-After, Hive-Left-Out")
 		}
+		_, pattern := mux.Handler(r)
 		if !came.secure {
 			r.Header.Del("Authorization")
-			if _, pattern := mux.Handler(r); !s.plainHTTP[pattern] {
+			if !s.plainHTTP[pattern] {
 				s.metrics.bad("https_needed")
 				s.refusePlainHTTP(w, r)
 				return
@@ -165,7 +166,7 @@ func (s *Server) guard(mux *http.ServeMux) http.Handler {
 				"this page does not belong to a station of the county", "open the page at one of the county's stations").at("header.Origin").write(w)
 			return
 		}
-		r.Body = http.MaxBytesReader(w, r.Body, bodyLimit(r))
+		r.Body = http.MaxBytesReader(w, r.Body, s.bodyLimit(pattern))
 		mux.ServeHTTP(w, r)
 	})
 }

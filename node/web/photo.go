@@ -24,8 +24,6 @@ const (
 	showPhotoID = "get-photo"
 	// maxPhotoBody is the size limit of a photo as cameras make it.
 	maxPhotoBody = 8 << 20
-	// photoBodyTime is how long an upload may take on a slow link.
-	photoBodyTime = 2 * time.Minute
 	// photoTimeout is how long the station searches other stations for a photo.
 	photoTimeout = 10 * time.Second
 	// photoRetryAfter is when clients may ask again for a photo that was not found, in seconds.
@@ -81,7 +79,7 @@ type showPhotoOutput struct {
 func photoOperations() (add, show huma.Operation) {
 	add = huma.Operation{
 		Method: http.MethodPost, Path: mediaPath, OperationID: photoID, Summary: "Upload a photo or voice message", Description: photoDoc,
-		DefaultStatus: http.StatusCreated, Tags: []string{"incidents"}, MaxBodyBytes: maxPhotoBody, BodyReadTimeout: photoBodyTime,
+		DefaultStatus: http.StatusCreated, Tags: []string{"incidents"}, MaxBodyBytes: maxPhotoBody,
 	}
 	show = huma.Operation{
 		Method: http.MethodGet, Path: mediaPath + "/{hash}", OperationID: showPhotoID, Summary: "Get a photo or voice message", Description: showPhotoDoc,
@@ -132,20 +130,6 @@ func (s *Server) showPhoto(ctx context.Context, c *call, in *showPhotoInput) (*s
 	return &showPhotoOutput{ContentType: kind, CacheControl: "no-store", Policy: photoPolicy, Body: photo}, nil
 }
 
-// bodyLimit is the size limit of a request's body.
-func bodyLimit(r *http.Request) int64 {
-	if r.Method == http.MethodPost && strings.TrimSuffix(r.URL.Path, "/") == mediaPath {
-		return maxPhotoBody
-	}
-	if r.Method == http.MethodPost && r.URL.Path == mapPath {
-		return maxMapBody
-	}
-	if slices.Contains(configPaths, r.URL.Path) {
-		return maxConfigBody
-	}
-	return maxBody
-}
-
 func unknownPhoto() *Problem {
 	return problem(http.StatusNotFound, "unknown_photo", "there is no such photo, or you may not see its incident",
 		"a new photo may take seconds to arrive; photos of clues are only for those who work the incident, until a dispatcher puts them on the clue card").at("path.hash")
@@ -163,8 +147,8 @@ func photoProblem(err error) error {
 	case errors.Is(err, ErrNotAPhoto):
 		return notAPhoto(ErrNotAPhoto.Error())
 	case errors.Is(err, ErrPhotoTooLarge):
-		return problem(http.StatusRequestEntityTooLarge, "photo_too_large", ErrPhotoTooLarge.Error(),
-			"send at most 8 MiB and 25 megapixels; the station's own pages scale photos down first").at("body")
+		return problem(http.StatusRequestEntityTooLarge, "photo_too_large", strings.ReplaceAll(err.Error(), "\n", ": "),
+			"scale it down, as the station's own pages do").at("body")
 	case errors.Is(err, ErrNoRoom):
 		return problem(http.StatusInsufficientStorage, "no_room", ErrNoRoom.Error(), "send the event without the photo, or upload the photo to another station")
 	case errors.Is(err, ErrPhotoAtPost):

@@ -82,9 +82,9 @@ func humaCode(status int) (code, do string) {
 	case http.StatusBadRequest:
 		return "malformed", "send one JSON object as the docs page describes it"
 	case http.StatusRequestTimeout:
-		return "too_slow", "send the body within five seconds"
+		return "too_slow", "" // nameLimit advises
 	case http.StatusRequestEntityTooLarge:
-		return "too_large", "send less: a body has at most 16 KiB"
+		return "too_large", "" // nameLimit advises
 	case http.StatusUnsupportedMediaType:
 		return "not_json", "send Content-Type: application/json"
 	case http.StatusUnprocessableEntity:

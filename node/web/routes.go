@@ -14,15 +14,6 @@ import (
 	"hivemesh/alerts"
 )
 
-const (
-	// maxEventBody is the size limit of requests with an event, which may itself have 16 KiB.
-	maxEventBody = 16 << 10
-	// maxBody is the size limit of all other requests, whether or not a route reads the body.
-	maxBody = 64 << 10
-	// maxConfigBody is the size limit of requests with the text of rules or territory, from signed-in people.
-	maxConfigBody = configEscaping * alerts.MaxConfig
-)
-
 // authLevel says who may use a route at all. What they see is up to alerts.Redact.
 type authLevel int
 
@@ -67,9 +58,7 @@ func add[I, O any](s *Server, need authLevel, op huma.Operation, h func(context.
 	if need == anyone && op.Method == http.MethodGet {
 		s.plainHTTP[op.Method+" "+op.Path] = true
 	}
-	if op.MaxBodyBytes == 0 {
-		op.MaxBodyBytes = maxEventBody
-	}
+	s.limitBody(&op)
 	huma.Register(s.api, op, func(ctx context.Context, in *I) (*O, error) {
 		c, _ := ctx.Value(callKey{}).(*call)
 		out, err := h(ctx, c, in)
@@ -188,9 +177,9 @@ func newAPI(mux *http.ServeMux, version string) huma.API {
 	config.CreateHooks = nil
 	config.RejectUnknownQueryParameters = true
 	config.Formats = map[string]huma.Format{"application/json": jsonFormat(), "json": jsonFormat()}
-	config.Transformers = []huma.Transformer{func(_ huma.Context, _ string, v any) (any, error) {
+	config.Transformers = []huma.Transformer{func(ctx huma.Context, _ string, v any) (any, error) {
 		if m, ok := v.(*huma.ErrorModel); ok {
-			return fromHuma(m), nil
+			return nameLimit(fromHuma(m), ctx.Operation()), nil
 		}
 		return v, nil
 	}}

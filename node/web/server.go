@@ -54,8 +54,9 @@ type Server struct {
 	ui              fs.FS
 	gzipped         gzipped
 	webRoot         func() []byte
-	plainHTTP       map[string]bool // patterns of routes available over plain HTTP from other machines
-	stationsVersion atomic.Uint64   // incremented when the list of stations changes
+	plainHTTP       map[string]bool  // patterns of routes available over plain HTTP from other machines
+	bodyLimits      map[string]int64 // by pattern of the route
+	stationsVersion atomic.Uint64    // incremented when the list of stations changes
 	addressCache    atomic.Pointer[addresses]
 	mapReads        mapReads
 	unwatch         func() // ends the subscription that counts them
@@ -94,8 +95,8 @@ func New(cfg Config) *Server {
 		sessions:  newSessions(cfg.Station, cfg.Demo, cfg.Now),
 		ui:        cfg.UI,
 		webRoot:   cfg.WebRoot,
-		plainHTTP: map[string]bool{},
-		mapReads:  make(mapReads, maxMapReads),
+		plainHTTP: map[string]bool{}, bodyLimits: map[string]int64{},
+		mapReads: make(mapReads, maxMapReads),
 
 		county: cfg.County, access: cfg.Access, text: cfg.Text, phones: cfg.Phones, attempts: newAttemptLimits(),
 	}

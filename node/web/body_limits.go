@@ -1,0 +1,53 @@
+package web
+
+import (
+	"fmt"
+	"net/http"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"hivemesh/alerts"
+)
+
+const (
+	// maxEventBody is the size limit of a request whose route names no other: an event may itself have 16 KiB.
+	maxEventBody = 16 << 10
+	// maxConfigBody is the size limit of requests with the text of rules or territory or a list of people, from signed-in
+	// people.
+	maxConfigBody = configEscaping * alerts.MaxConfig
+	// bodyTime is how long a client may take to send a body, and largeBodyTime one that may be larger than an event.
+	bodyTime, largeBodyTime = 5 * time.Second, 2 * time.Minute
+)
+
+// limitBody completes the limits of an operation. Its MaxBodyBytes is the only place that says how much a route takes.
+func (s *Server) limitBody(op *huma.Operation) {
+	op.BodyReadTimeout = largeBodyTime
+	if op.MaxBodyBytes == 0 {
+		op.MaxBodyBytes, op.BodyReadTimeout = maxEventBody, bodyTime
+	}
+	op.MaxBodyBytes++ // huma refuses a body of exactly this size
+	s.bodyLimits[op.Method+" "+op.Path] = op.MaxBodyBytes
+}
+
+// bodyLimit is how much of a request's body may be read, also by a route that huma does not read for.
+func (s *Server) bodyLimit(pattern string) int64 { return max(s.bodyLimits[pattern], maxEventBody) }
+
+// nameLimit makes huma's refusal of a body say the limit of its route.
+func nameLimit(p *Problem, op *huma.Operation) *Problem {
+	switch p.Status {
+	case http.StatusRequestEntityTooLarge:
+		limit := byteSize(op.MaxBodyBytes - 1)
+		p.Detail, p.Do = "the request is larger than "+limit, "send less: this route takes at most "+limit
+	case http.StatusRequestTimeout:
+		p.Do = fmt.Sprintf("send the body within %.0f seconds", op.BodyReadTimeout.Seconds())
+	}
+	return p
+}
+
+func byteSize(n int64) string {
+	if n%(1<<20) == 0 {
+		return fmt.Sprintf("%d MiB", n>>20)
+	}
+	return fmt.Sprintf("%d KiB", n>>10)
+}
