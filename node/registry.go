@@ -183,13 +183,17 @@ func (r *registry) warnings() []string {
 
 // sweep deletes documents that are neither in force nor in use: erased data must disappear.
 func (r *registry) sweep() {
-	if !r.sweepMu.TryLock() {
-		return // the previous sweep may hang on the disk
+	// The previous sweep may hang on the disk. It is not waited for: it goes on until it has seen the latest snapshot.
+	for swept := (*peopleSnapshot)(nil); swept != r.current.Load() && r.sweepMu.TryLock(); {
+		swept = r.current.Load()
+		r.sweepFor(swept)
+		r.sweepMu.Unlock()
 	}
-	defer r.sweepMu.Unlock()
+}
+
+func (r *registry) sweepFor(now *peopleSnapshot) {
 	keep := map[alerts.Hash]bool{}
 	add := func(s alerts.RegisterSet) { keep[s.Register], keep[s.Contacts], keep[s.Secrets] = true, true, true }
-	now := r.current.Load()
 	for _, reg := range now.registers {
 		add(reg.set)
 	}
