@@ -94,9 +94,9 @@ func explain(text string, err error) error {
 	}
 	if wrong := yaml.Error(nil); errors.As(err, &wrong) && wrong.GetToken() != nil {
 		line := wrong.GetToken().Position.Line
-		return errors.New(yaml.FormatError(err, false, printable(text, line)) + hint(text, line))
+		return errors.New(clipped(yaml.FormatError(err, false, printable(text, line))) + hint(text, line))
 	}
-	return errors.New(yaml.FormatError(err, false, false))
+	return errors.New(clipped(yaml.FormatError(err, false, false)))
 }
 
 func explainType(text string, wrong *yaml.TypeError) error {
@@ -106,15 +106,25 @@ func explainType(text string, wrong *yaml.TypeError) error {
 		var lines printer.Printer
 		said += "\n" + lines.PrintErrorToken(wrong.Token, false)
 	}
-	return errors.New(said)
+	return errors.New(clipped(said))
+}
+
+// maxQuoted bounds, in bytes, a line that an error shows, and the whole error: a value may be as long as the file.
+const maxQuoted = 4000
+
+func clipped(said string) string {
+	if len(said) <= maxQuoted {
+		return said
+	}
+	return strings.ToValidUTF8(said[:maxQuoted], "") + " …"
 }
 
 // printable reports whether the lines around a mistake are short enough to show. The library takes quadratic time to print one.
 func printable(text string, line int) bool {
-	const around, longest = 4, 4000
+	const around = 4
 	lines := strings.Split(text, "\n")
 	near := lines[min(len(lines), max(0, line-around)):min(len(lines), line+around)]
-	return !slices.ContainsFunc(near, func(l string) bool { return len(l) > longest })
+	return !slices.ContainsFunc(near, func(l string) bool { return len(l) > maxQuoted })
 }
 
 // typeInWords says in plain words what a value of a type looks like.

@@ -18,12 +18,15 @@ const (
 	// maxSigns bounds the line ends and punctuation, and so the tokens, of which each takes some hundred bytes. A county
 	// file of 2,000 stations, 5,000 grids and 20,000 people stays below it.
 	maxSigns = 500_000
+	// maxRun bounds the blanks and < in a row: from each tab or <, the lexer reads to the end of the run.
+	maxRun = 1000
 	// maxNesting bounds the levels of lists and mappings. The shipped rules have fewer than ten.
 	maxNesting = 32
 	// maxKeyPath bounds the bytes of the keys that lead to a value: the parser copies them into every node.
 	maxKeyPath = 500
-	// maxKeys bounds the keys of one block mapping: for each, the parser copies all that follow.
-	maxKeys = 10_000
+	// maxKeys bounds the keys of all block mappings with more than largeBlock: for each key, the parser copies all that
+	// follow in its block.
+	maxKeys, largeBlock = 10_000, 1000
 	// maxEmpty bounds the values that are left out: for each, the parser moves all tokens that follow.
 	maxEmpty = 10_000
 	// maxAliased bounds the bytes that all aliases together stand for.
@@ -50,12 +53,17 @@ func checkSize(text string) error {
 	if len(text) > maxYAML {
 		return fmt.Errorf("the text has %d bytes, and at most %d MiB (%d bytes) are taken: shorten it", len(text), maxYAML>>20, maxYAML)
 	}
-	line, signs := 1, 0
+	line, signs, run := 1, 0, 0
 	for _, c := range []byte(text) {
-		if strings.IndexByte("\n,:-?[]{}&*!'\"", c) >= 0 {
+		if strings.IndexByte("\n\t,:-?[]{}&*!%@`<'\"", c) >= 0 {
 			if signs++; signs > maxSigns {
 				return fmt.Errorf("line %d: more than %d lines and signs such as , : - [ up to here: shorten the text", line, maxSigns)
 			}
+		}
+		if run++; c != ' ' && c != '\t' && c != '<' {
+			run = 0
+		} else if run > maxRun {
+			return fmt.Errorf("line %d: more than %d blanks or < in a row: remove them", line, maxRun)
 		}
 		if c == '\n' {
 			line++
@@ -87,6 +95,7 @@ type shape struct {
 	awaited, adopted bool
 	tags             int // tags and anchors in a row
 	entryLine        int // of the last dash or key
+	keys             int // of large blocks
 	empty            int
 }
 
@@ -102,8 +111,8 @@ func checkShape(tokens token.Tokens) error {
 			return fmt.Errorf("line %d: nested more than %d levels deep: check the brackets and the indentation", line, maxNesting)
 		case at.path > maxKeyPath:
 			return fmt.Errorf("line %d: the keys that lead here have more than %d bytes together: shorten them", line, maxKeyPath)
-		case at.keys > maxKeys:
-			return fmt.Errorf("line %d: more than %d keys in one block: leave some out", line, maxKeys)
+		case s.keys > maxKeys:
+			return fmt.Errorf("line %d: more than %d keys in blocks of more than %d: leave some out", line, maxKeys, largeBlock)
 		case s.empty > maxEmpty:
 			return fmt.Errorf("line %d: more than %d keys and list items without a value: leave them out", line, maxEmpty)
 		}
@@ -182,7 +191,11 @@ func (s *shape) entry(opener token.Type, key int) {
 		}
 	}
 	if at = s.top(); opener == token.MappingValueType {
-		at.keys++
+		if at.keys++; at.keys == largeBlock+1 {
+			s.keys += at.keys
+		} else if at.keys > largeBlock {
+			s.keys++
+		}
 		at.path = s.open[len(s.open)-2].path + key
 	}
 }

@@ -26,23 +26,26 @@ func TestYAMLBeyondALimitIsRefusedWithItsLine(t *testing.T) {
 		return "a0: &a0 {k: 1}\n" + numbered(60, func(k int) string { return fmt.Sprintf(format, k+1, k) })
 	}
 	for name, c := range map[string]struct{ text, want string }{
-		"size":             {"#" + times("x", maxYAML), "at most 4 MiB"},
-		"signs":            {"a:\n  [" + times("1,", maxSigns) + "]", "line 2: more than 500000 lines and signs"},
-		"brackets":         {"a: 1\nb: " + times("[", 50_000) + times("]", 50_000), "line 2: nested more than 32"},
-		"braces":           {times("{a: ", 50_000), "line 1: nested more than 32"},
-		"dashes":           {times("- ", 50_000) + "a", "line 1: nested more than 32"},
-		"indentation":      {numbered(100, func(k int) string { return times(" ", k) + "a:\n" }), "line 33: nested more than 32"},
-		"in one column":    {times("-\na:\n", 20_000), "line 33: nested more than 32"},
-		"behind tags":      {times("a: !!map\n", 20_000), "line 33: nested more than 32"},
-		"behind anchors":   {times("&x ? 'q' ", 20_000), "line 1: nested more than 32"},
-		"a long key":       {"a:\n  " + times("k", maxKeyPath) + ": [1]", "line 2: the keys that lead here have more than 500 bytes"},
-		"keys":             {numbered(maxKeys+1, func(k int) string { return fmt.Sprintf("k%d: 1\n", k) }), "line 10001: more than 10000 keys in one block"},
-		"empty items":      {times("-\n", 2*maxEmpty), "line 10002: more than 10000 keys and list items without a value"},
-		"keys alone":       {"[" + times("{a},", 2*maxEmpty) + "]", "line 1: more than 10000 keys and list items without a value"},
-		"aliases":          {doubling("a%[1]d: &a%[1]d [*a%[2]d, *a%[2]d]\n"), "line 17: the aliases (*name) up to here stand for more than 1 MiB"},
-		"merges":           {doubling("a%[1]d: &a%[1]d {<<: [*a%[2]d, *a%[2]d]}\n"), "more than 1 MiB"},
-		"one alias, often": {"a: &a " + times("x", 100_000) + "\nb: [" + times("*a, ", 11) + "]", "line 2: the aliases"},
-		"a circle":         {"a: &x {k: 1}\nb: &y {<<: *x}\nc: &x {<<: *y}", "line 2: the aliases"},
+		"size":              {"#" + times("x", maxYAML), "at most 4 MiB"},
+		"signs":             {"a:\n  [" + times("1,", maxSigns) + "]", "line 2: more than 500000 lines and signs"},
+		"brackets":          {"a: 1\nb: " + times("[", 50_000) + times("]", 50_000), "line 2: nested more than 32"},
+		"braces":            {times("{a: ", 50_000), "line 1: nested more than 32"},
+		"dashes":            {times("- ", 50_000) + "a", "line 1: nested more than 32"},
+		"indentation":       {numbered(100, func(k int) string { return times(" ", k) + "a:\n" }), "line 33: nested more than 32"},
+		"in one column":     {times("-\na:\n", 20_000), "line 33: nested more than 32"},
+		"behind tags":       {times("a: !!map\n", 20_000), "line 33: nested more than 32"},
+		"behind anchors":    {times("&x ? 'q' ", 20_000), "line 1: nested more than 32"},
+		"a long key":        {"a:\n  " + times("k", maxKeyPath) + ": [1]", "line 2: the keys that lead here have more than 500 bytes"},
+		"keys":              {numbered(maxKeys+1, func(k int) string { return fmt.Sprintf("k%d: 1\n", k) }), "line 10001: more than 10000 keys in blocks of more than 1000"},
+		"many large blocks": {times("-\n"+numbered(2000, func(k int) string { return fmt.Sprintf(" k%d: 1\n", k) }), 6), "more than 10000 keys"},
+		"a run":             {"a: 1\nb: " + times("<", 100_000), "line 2: more than 1000 blanks or < in a row"},
+		"tabs in quotes":    {`a: "x` + times("\t ", 100_000) + `y"`, "line 1: more than 1000 blanks"},
+		"empty items":       {times("-\n", 2*maxEmpty), "line 10002: more than 10000 keys and list items without a value"},
+		"keys alone":        {"[" + times("{a},", 2*maxEmpty) + "]", "line 1: more than 10000 keys and list items without a value"},
+		"aliases":           {doubling("a%[1]d: &a%[1]d [*a%[2]d, *a%[2]d]\n"), "line 17: the aliases (*name) up to here stand for more than 1 MiB"},
+		"merges":            {doubling("a%[1]d: &a%[1]d {<<: [*a%[2]d, *a%[2]d]}\n"), "more than 1 MiB"},
+		"one alias, often":  {"a: &a " + times("x", 100_000) + "\nb: [" + times("*a, ", 11) + "]", "line 2: the aliases"},
+		"a circle":          {"a: &x {k: 1}\nb: &y {<<: *x}\nc: &x {<<: *y}", "line 2: the aliases"},
 	} {
 		for reader, read := range map[string]func([]byte, any) error{"YAML": YAML, "PlainYAML": PlainYAML} {
 			var v any
@@ -79,6 +82,13 @@ func TestAMistakeInALongLineIsNamedWithoutTheLine(t *testing.T) {
 		if err := YAML([]byte(text), &example{}); err == nil || !strings.HasPrefix(err.Error(), "[2:") || len(err.Error()) > 200 {
 			t.Errorf("%.300v", err)
 		}
+	}
+}
+
+func TestAMistakeDoesNotQuoteTheWholeFile(t *testing.T) {
+	err := YAML([]byte("unknown: 东\n"+strings.Repeat(" 村\n", 10_000)), &example{})
+	if err == nil || !strings.Contains(err.Error(), "unknown field") || len(err.Error()) > 2*maxQuoted {
+		t.Errorf("%.300v", err)
 	}
 }
 
