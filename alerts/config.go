@@ -25,7 +25,7 @@ const (
 )
 
 // ErrConfig says that a document is too large or that parts of it are missing.
-var ErrConfig = errors.New("the document is incomplete")
+var ErrConfig = errors.New("the document cannot be used")
 
 // ConfigPart is one part of a document.
 type ConfigPart struct {
@@ -99,7 +99,7 @@ func SplitConfig(text []byte) (digest Hash, parts [][]byte, err error) {
 	}
 	parts = slices.Collect(slices.Chunk(b.Bytes(), partBytes))
 	if len(parts) > maxParts {
-		return digest, nil, fmt.Errorf("%w: compressed it takes %d parts, at most %d are taken", ErrConfig, len(parts), maxParts)
+		return digest, nil, fmt.Errorf("%w: compressed it has %d bytes, at most %d are taken", ErrConfig, b.Len(), maxParts*partBytes)
 	}
 	return sha256.Sum256(b.Bytes()), parts, nil
 }
@@ -119,7 +119,7 @@ func (d *Directory) ConfigText(p ConfigVersion) ([]byte, error) {
 	parts := d.parts(p.Digest, p.Parts)
 	whole := slices.Concat(parts...)
 	if slices.ContainsFunc(parts, func(b []byte) bool { return b == nil }) || sha256.Sum256(whole) != p.Digest {
-		return nil, ErrConfig
+		return nil, fmt.Errorf("%w: parts of it are missing", ErrConfig)
 	}
 	text, err := io.ReadAll(io.LimitReader(flate.NewReader(bytes.NewReader(whole)), MaxConfig+1))
 	if err != nil {

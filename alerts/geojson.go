@@ -112,7 +112,18 @@ func jsonFault(text []byte, err error) string {
 	if at < 0 || at > int64(len(text)) {
 		return err.Error()
 	}
-	return fmt.Sprintf("line %d: %v", 1+bytes.Count(text[:at], []byte("\n")), err)
+	return fmt.Sprintf("line %d: %v", 1+bytes.Count(text[:at], []byte("\n")), NameJSONLimit(err))
+}
+
+// maxJSONDepth is the nesting at which encoding/json gives up.
+const maxJSONDepth = 10_000
+
+// NameJSONLimit rewords the error of encoding/json for text that nests too deeply, and returns any other as it is.
+func NameJSONLimit(err error) error {
+	if strings.HasSuffix(err.Error(), "exceeded max depth") {
+		return fmt.Errorf("nested more than %d levels deep: check the brackets", maxJSONDepth)
+	}
+	return err
 }
 
 // addFeature adds an area or a landmark.

@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"io"
 	"strings"
+
+	"hivemesh/alerts"
 )
 
 // errNotGeoJSON reports a file of another structure.
@@ -116,7 +118,7 @@ func readError(d *json.Decoder, err error) error {
 	case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
 		return errors.New("the file ends in the middle: was it copied or exported whole?")
 	case errors.As(err, &syntax), errors.As(err, &kind):
-		return fmt.Errorf("near character %d: %w", d.InputOffset(), err)
+		return fmt.Errorf("near character %d: %w", d.InputOffset(), alerts.NameJSONLimit(err))
 	}
 	return err
 }
