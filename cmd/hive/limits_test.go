@@ -1,0 +1,219 @@
+package main
+
+import (
+	"encoding/hex"
+	"go/ast"
+	"go/token"
+	"math"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"hivemesh/configs"
+)
+
+// limitSources names, for each row of the manual's table of limits, a folder and the declarations there that hold its
+// figures, in their order. The test reads them from the source, so that none needs to be exported.
+var limitSources = map[string]string{
+	"a note or message":                            "alerts maxWords",
+	"a reason, the name of a place":                "alerts maxLine",
+	"evidence in one step":                         "alerts maxEvidence",
+	"departments that one incident is referred to": "alerts maxReferrals",
+	"receipt numbers tried at a kiosk":             "node/web lookupRate",
+	"a photo or voice message as sent":             "node/web maxPhotoBody",
+	"pixels of a photo":                            "cluster/media maxPixels maxLength",
+	"memory to decode a photo":                     "cluster/media maxDecoded",
+	"a photo as kept":                              "cluster/media MaxSide MaxPhoto",
+	"a voice message":                              "cluster/media MaxVoice",
+	"photos and voice messages at one station":     "cluster/media MaxStore",
+	"an upload that no event names":                "cluster/media MaxUnreferenced",
+
+	"reports":                     "node/web residentLimits.raiseID",
+	"answers, notes and verdicts": "node/web residentLimits.actID",
+	"uploads":                     "node/web residentLimits.photoID",
+
+	"people of one station, and so of one list for it":            "alerts MaxPeople",
+	"a station's register":                                        "cluster/documents MaxDocument",
+	"roles of a person":                                           "alerts maxGrants",
+	"security keys of a person":                                   "alerts MaxKeys",
+	"devices that a station lists":                                "node/access maxDevicesPerPerson maxDevices",
+	"a password":                                                  "node/access MinPassword MaxPassword",
+	"wrong passwords for one login from one address":              "node/web passwordRate",
+	"open invitations at a station":                               "node/access maxInvitations",
+	"wrong invitation codes from one address":                     "node/web codeRate",
+	"unknown codes of other stations, at a post from one address": "node/web passedOnRate",
+	"one plan of a roster":                                        "alerts maxSlots maxShift maxPlanned",
+
+	"rules or territory":      "alerts MaxConfig maxParts partBytes",
+	"roles of a county's own": "alerts maxRoleRows",
+	"areas of a territory":    "alerts maxAreas",
+	"an area's outline":       "alerts maxVertices maxRings",
+	"nesting of GeoJSON":      "alerts maxJSONDepth",
+	"a base map":              "alerts MaxMap",
+	"GeoJSON for a base map":  "node/basemap MaxSource",
+
+	"size":                                "node/textfile maxYAML",
+	"lines and punctuation together":      "node/textfile maxSigns",
+	"blanks or `<` in a row":              "node/textfile maxRun",
+	"nesting":                             "node/textfile maxNesting",
+	"the keys that lead to a value":       "node/textfile maxKeyPath",
+	"keys of large blocks":                "node/textfile maxKeys largeBlock",
+	"keys and list items without a value": "node/textfile maxEmpty",
+	"what all aliases stand for":          "node/textfile maxAliased",
+
+	"a request with rules, territory or a list of people": "node/web maxConfigBody largeBodyTime",
+	"any other request but a base map":                    "node/web maxEventBody bodyTime",
+	"nesting of a request's JSON":                         "node/web maxDepth",
+	"alerts of a session":                                 "node/web alertRate",
+	"uploads of a session":                                "node/web photoRate",
+	"other requests of a session":                         "node/web requestRate",
+	"incidents in one answer":                             "node/web maxPage",
+	"incidents in one export":                             "node/web maxExport",
+	"websockets at a station":                             "node/web maxSockets maxResidentSockets",
+
+	"stations linked to one relay":                                "cluster/internal/relay maxLinks",
+	"streams that a box opens through a relay":                    "cluster/internal/relay boxStreams boxStreamsTo boxOpensASec",
+	"bytes that a box sends to a relay":                           "cluster/internal/relay boxBytesASec boxPacketsASec",
+	"data that a relay holds for a station that does not read it": "cluster/internal/relay streamWindow maxStall",
+}
+
+func TestTheManualsLimitsAreThoseOfTheCode(t *testing.T) {
+	text, err := os.ReadFile(filepath.Join(root, "ui/manual/limits.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	code := declarations{t, map[string]map[string]ast.Expr{}}
+	rows := regexp.MustCompile(`(?m)^\| ([^*|]+) \| ([^|]+) \| [^|]+ \|$`).FindAllStringSubmatch(string(text), -1)[1:] // without the header
+	for _, row := range rows {
+		names := strings.Fields(limitSources[row[1]])
+		if len(names) == 0 {
+			t.Errorf("%q: say in limitSources where the code has this limit", row[1])
+			continue
+		}
+		var want []float64
+		for _, name := range names[1:] {
+			want = append(want, code.named(names[0], name)...)
+		}
+		if got := figuresIn(row[2]); !slices.EqualFunc(got, want, func(a, b float64) bool { return math.Abs(a-b) < 1e-9 }) {
+			t.Errorf("%q: the manual says %q, which is %v; the code has %v", row[1], row[2], got, want)
+		}
+	}
+	if len(rows) != len(limitSources) {
+		t.Errorf("the table has %d rows, limitSources %d", len(rows), len(limitSources))
+	}
+}
+
+// figuresIn returns the figures of a text in bytes and seconds; "one in 5 s" is a rate a second.
+func figuresIn(text string) (out []float64) {
+	units := map[string]float64{"": 1, "KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30, "h": 3600, "days": 24 * 3600}
+	for _, m := range regexp.MustCompile(`(one in |UTF-)?(\d+(?:,\d{3})*)(?: ([KMG]iB|h|days)\b)?`).FindAllStringSubmatch(text, -1) {
+		n, _ := strconv.ParseFloat(strings.ReplaceAll(m[2], ",", ""), 64)
+		switch m[1] {
+		case "":
+			out = append(out, n*units[m[3]])
+		case "one in ":
+			out = append(out, 1/n)
+		}
+	}
+	return out
+}
+
+// declarations evaluates the constants and variables at the top of packages, by folder and name.
+type declarations struct {
+	t    *testing.T
+	read map[string]map[string]ast.Expr
+}
+
+// named returns the numbers in a declaration, or as name.key those in one entry of a map. Durations are in seconds.
+func (d declarations) named(dir, name string) []float64 {
+	if d.read[dir] == nil {
+		d.read[dir] = d.readFolder(dir)
+	}
+	name, key, keyed := strings.Cut(name, ".")
+	value := d.read[dir][name]
+	if all, is := value.(*ast.CompositeLit); is && keyed {
+		for _, e := range all.Elts {
+			if e := e.(*ast.KeyValueExpr); e.Key.(*ast.Ident).Name == key {
+				value = e.Value
+			}
+		}
+	}
+	if value == nil {
+		d.t.Fatalf("%s declares no %s", dir, name)
+	}
+	return d.numbers(dir, value)
+}
+
+func (d declarations) readFolder(dir string) map[string]ast.Expr {
+	paths, _ := filepath.Glob(filepath.Join(root, dir, "*.go"))
+	values := map[string]ast.Expr{}
+	for _, f := range parse(d.t, "", slices.DeleteFunc(paths, func(p string) bool { return strings.HasSuffix(p, "_test.go") })) {
+		ast.Inspect(f, func(n ast.Node) bool {
+			if spec, is := n.(*ast.ValueSpec); is {
+				for k, v := range spec.Values {
+					values[spec.Names[k].Name] = v
+				}
+			}
+			_, local := n.(*ast.FuncDecl)
+			return !local
+		})
+	}
+	return values
+}
+
+func (d declarations) numbers(dir string, e ast.Expr) (out []float64) {
+	switch e := e.(type) {
+	case *ast.BasicLit:
+		if n, err := strconv.ParseFloat(strings.ReplaceAll(e.Value, "_", ""), 64); err == nil {
+			return []float64{n}
+		}
+	case *ast.Ident:
+		return d.named(dir, e.Name)
+	case *ast.SelectorExpr:
+		if unit, is := map[string]time.Duration{"Second": time.Second, "Minute": time.Minute, "Hour": time.Hour}[e.Sel.Name]; is {
+			return []float64{unit.Seconds()}
+		}
+		return d.named(e.X.(*ast.Ident).Name, e.Sel.Name)
+	case *ast.KeyValueExpr:
+		return d.numbers(dir, e.Value)
+	case *ast.CompositeLit:
+		for _, part := range e.Elts {
+			out = append(out, d.numbers(dir, part)...)
+		}
+		return out
+	case *ast.BinaryExpr:
+		x, y := d.numbers(dir, e.X)[0], d.numbers(dir, e.Y)[0]
+		if n, is := map[token.Token]float64{token.MUL: x * y, token.QUO: x / y, token.SHL: x * math.Exp2(y)}[e.Op]; is {
+			return []float64{n}
+		}
+	}
+	d.t.Fatalf("%s: this test cannot evaluate a %T", dir, e)
+	return nil
+}
+
+// hive rules check once passed files that every station refused.
+func TestChecksRefuseWhatAStationRefuses(t *testing.T) {
+	rules := string(configs.Rules)
+	noise := make([]byte, 800<<10) // does not compress
+	_, _ = rand.NewChaCha8([32]byte{}).Read(noise)
+	for _, c := range []struct{ command, text, want string }{
+		{"rules", rules + "#" + strings.Repeat("x", 5_000_000), "at most 4 MiB"},
+		{"rules", rules + "#" + hex.EncodeToString(noise), "compressed it has"},
+		{"rules", strings.Replace(rules, "\nversion:", "\n'version':", 1), "on a line of its own"},
+		{"territory", strings.Repeat("[", 10_001), "line 1: nested more than 10000 levels"},
+	} {
+		file := filepath.Join(t.TempDir(), "file")
+		if err := os.WriteFile(file, []byte(c.text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := hive(t, c.command, "check", file); err == nil || !strings.Contains(err.Error(), c.want) {
+			t.Errorf("%s check: %v, want %q", c.command, err, c.want)
+		}
+	}
+}
