@@ -113,6 +113,24 @@ test('a security key replaces the password at a desk', { timeout: 300_000 }, asy
   await page.context().close();
 });
 
+// Before the next test, whose alarm would cover these phones' screens.
+test('a grid leader at a post vouches for a neighbour, whose other phone is told and shuts the new one out', { timeout: 300_000 }, async () => {
+  const [hers, leader, other] = [await at(mobile), await at(mobile), await at(mobile)];
+  await enrolPhone(hers, (await invite(admin, { name: '任秀英', station: '张永村站', role: '志愿者' })).link);
+  await enrolPhone(leader, (await invite(admin, { name: '张建国', station: '张永村站', role: '网格长' })).link);
+  for (const name of [/^张建国/, '帮人登记新手机']) await leader.getByRole('button', { name }).click();
+  await leader.getByLabel('是哪一位？').selectOption({ label: '任秀英 · 志愿者' });
+  await leader.getByRole('button', { name: '显示邀请' }).click();
+  const digits = await leader.getByText(/^\d{4} \d{4}$/).textContent();
+  await shot(leader, 'vouch');
+  await enrolPhone(other, county.at('hancun-post', `/enrol#${digits.replace(' ', '')}`));
+  await hers.getByText(/另一台设备.*任秀英/).waitFor();
+  await shot(hers, 'new-device');
+  await hers.getByRole('button', { name: '不是我，停用它' }).click();
+  await other.getByText('本机的登记已失效。').waitFor();
+  await Promise.all([hers, leader, other].map((p) => p.context().close()));
+});
+
 test('all phones of one person stop together; a shared phone asks who goes', { timeout: 300_000 }, async () => {
   const xu = await invite(admin, { name: '徐芳', station: '张永村站', role: '志愿者', phone: '13800000002' });
   // An in-app browser leaves the invitation unused.
@@ -157,23 +175,6 @@ test('all phones of one person stop together; a shared phone asks who goes', { t
   await shot(first, 'ended');
   await second.getByText('已连接').waitFor();
   await Promise.all([first, second].map((p) => p.context().close()));
-});
-
-test('a grid leader at a post vouches for a neighbour, whose other phone is told and shuts the new one out', { timeout: 300_000 }, async () => {
-  const [hers, leader, other] = [await at(mobile), await at(mobile), await at(mobile)];
-  await enrolPhone(hers, (await invite(admin, { name: '任秀英', station: '张永村站', role: '志愿者' })).link);
-  await enrolPhone(leader, (await invite(admin, { name: '张建国', station: '张永村站', role: '网格长' })).link);
-  for (const name of [/^张建国/, '帮人登记新手机']) await leader.getByRole('button', { name }).click();
-  await leader.getByLabel('是哪一位？').selectOption({ label: '任秀英 · 志愿者' });
-  await leader.getByRole('button', { name: '显示邀请' }).click();
-  const digits = await leader.getByText(/^\d{4} \d{4}$/).textContent();
-  await shot(leader, 'vouch');
-  await enrolPhone(other, county.at('hancun-post', `/enrol#${digits.replace(' ', '')}`));
-  await hers.getByText(/另一台设备.*任秀英/).waitFor();
-  await shot(hers, 'new-device');
-  await hers.getByRole('button', { name: '不是我，停用它' }).click();
-  await other.getByText('本机的登记已失效。').waitFor();
-  await Promise.all([hers, leader, other].map((p) => p.context().close()));
 });
 
 test('axe reports no violations on the pages for signing in, in both languages', { timeout: 300_000 }, async () => {
