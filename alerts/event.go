@@ -89,7 +89,7 @@ type ActorContext struct {
 	Roles         []Role      `cbor:"1,keyasint" json:"roles"`
 	Kind          StationKind `cbor:"2,keyasint" json:"station_kind"`
 	Version       uint64      `cbor:"3,keyasint" json:"policy"`
-	AssigneeRoles []Role      `cbor:"4,keyasint,omitempty" json:"sent,omitempty"` // assignments only: the roles of the person sent
+	AssigneeRoles []Role      `cbor:"4,keyasint,omitempty" json:"sent,omitempty"` // assignments and reliefs only: the roles of the person named
 
 	// Known to the judge but not recorded: where the roles count, and whether a register is still missing that may
 	// define the actor.

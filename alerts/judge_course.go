@@ -41,6 +41,8 @@ func (r *Rules) judgeCourse(i *Incident, e Event, by ActorContext, s *State, par
 		if who := r.unsuitedReason(i, by); who != nil {
 			return Verdict{Code: Unsuited, Missing: who}
 		}
+	case *Relieved:
+		return r.judgeRelieved(s, i, b, by)
 	case *Resolved:
 		if e.Actor == "" && !r.IsTest(i) && b.Code != i.Claimed {
 			return Verdict{Code: Forbidden} // a station resolves only what the village's people said

@@ -103,6 +103,7 @@ var kindTable = []kindRow{
 
 	incidentKind(KindAsked, func() incidentBody { return new(Asked) }, traits{when: whileOpen}),
 	incidentKind(KindReturned, func() incidentBody { return new(Returned) }, traits{when: whileOpen}),
+	incidentKind(KindRelieved, func() incidentBody { return new(Relieved) }, traits{maker: onlyTrusted}),
 	incidentKind(KindLevelChanged, func() incidentBody { return new(LevelChanged) }, traits{field: FieldLevel, when: whileOpen}),
 	incidentKind(KindFeedback, func() incidentBody { return new(Feedback) }, traits{when: whileOpen}),
 	incidentKind(KindReferred, func() incidentBody { return new(Referred) }, traits{when: whileOpen}),

@@ -33,6 +33,7 @@ const (
 	// Handling an incident; course.go.
 	KindAsked        Kind = "asked"         // answers to the guided questions
 	KindReturned     Kind = "returned"      // 退回
+	KindRelieved     Kind = "relieved"      // whoever had it has left; made automatically, relief.go
 	KindLevelChanged Kind = "level_changed" // 上报上级 / 下派
 	KindFeedback     Kind = "feedback"      // 反馈
 	KindReferred     Kind = "referred"      // 转交部门

@@ -108,6 +108,7 @@ type ShownReferral struct {
 	Step       ReplyStep  `json:"step,omitempty" enum:"accepted,answered,returned" doc:"absent: it has not reacted yet"`
 	At         Stamp      `json:"at" doc:"when it was referred"`
 	Past       bool       `json:"past,omitempty" doc:"before the incident was opened again"`
+	Unstaffed  bool       `json:"unstaffed,omitempty" doc:"returned automatically, because nobody of the department can deal with it"`
 	Mine       bool       `json:"mine,omitempty" doc:"the viewer is of this department"`
 	Reason     string     `json:"reason,omitempty" doc:"why it was referred; for the desk and departments"`
 	Words      string     `json:"words,omitempty" doc:"what it replied; for the desk and departments"`
@@ -126,6 +127,7 @@ func (i *Incident) shownReferrals(full bool, own []Role) (out []ShownReferral) {
 		s := ShownReferral{
 			Department: r.Department, Leads: r.Leads, Step: r.step(), At: Stamp(r.Ref.At), Past: r.Past, Mine: !full && slices.Contains(own, r.Department), // all with full access are sent the same
 		}
+		s.Unstaffed = r.ReplyRef != nil && r.ReplyRef.Kind == KindRelieved
 		if full || len(own) > 0 {
 			s.Reason = r.Reason
 			if r.Reply != nil {

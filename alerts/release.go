@@ -42,7 +42,7 @@ func (r Release) Body() *Responded { return &Responded{Step: KindReleased, Reaso
 
 // releasedByRule reports whether a rule released the person. They have not declined and may be called again.
 func (a Answer) releasedByRule() bool {
-	return a.Step == KindReleased && (a.Reason == ReasonElsewhere || a.Reason == ReasonEnough || a.Reason == ReasonOver)
+	return a.Step == KindReleased && (a.Reason == ReasonElsewhere || a.Reason == ReasonEnough || a.Reason == ReasonOver || a.Reason == ReasonLeft)
 }
 
 // releasedSince reports whether a rule released the person after a wave, which they need not answer any more.

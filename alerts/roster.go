@@ -93,6 +93,47 @@ func plan(had []Slot, b *RosterPlanned, at time.Time) []Slot {
 	return slices.Compact(out)
 }
 
+// Staffed returns the directory with only those shifts in its rosters that can be worked. grants returns a person's effective
+// roles with their periods; sure is false while his register may not have arrived, and his shifts stand. Shifts that were over at now stay
+// as they were planned.
+func (d *Directory) Staffed(now time.Time, grants func(PersonID) (held []Grant, sure bool)) *Directory {
+	if d == nil {
+		return nil
+	}
+	n := *d
+	n.Rosters = make(map[StationID][]Slot, len(d.Rosters))
+	for post, slots := range d.Rosters {
+		var kept []Slot
+		for _, s := range slots {
+			if held, sure := grants(s.Person); sure && s.Until.After(now) {
+				kept = append(kept, s.During(held)...)
+			} else {
+				kept = append(kept, s)
+			}
+		}
+		slices.SortStableFunc(kept, func(a, b Slot) int { return a.From.Compare(b.From) })
+		n.Rosters[post] = kept
+	}
+	return &n
+}
+
+// During returns the parts of the shift in which one of the grants suits its duty.
+func (s Slot) During(held []Grant) []Slot {
+	var able []Slot
+	for _, g := range held {
+		if s.Duty.Suits(Person{Roles: []Role{g.Role}}) {
+			able = append(able, Slot{From: g.From, Until: first(g.Until, s.Until)})
+		}
+	}
+	slices.SortFunc(able, func(a, b Slot) int { return a.From.Compare(b.From) })
+	all := func(Slot) bool { return true }
+	parts := uncovered(uncovered(able, s.From, s.Until, all), s.From, s.Until, all)
+	for k := range parts {
+		parts[k].Person, parts[k].Duty = s.Person, s.Duty
+	}
+	return parts
+}
+
 // Flaw is a problem in a roster.
 type Flaw struct {
 	What   FlawKind

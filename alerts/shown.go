@@ -72,6 +72,7 @@ type ShownFull struct {
 	CancelReason  string            `json:"cancel_reason,omitempty" doc:"found, mistake, or words"`
 	Continuing    bool              `json:"end_refused,omitempty" doc:"an end of the alarm was refused: the search continues"`
 	Short         *ShownShort       `json:"short,omitempty" doc:"too few are coming"`
+	Unattended    string            `json:"unattended,omitempty" enum:"left,unstaffed" doc:"nobody works on it: whoever had it has left, or its department has nobody"`
 	Acked         *ShownRef         `json:"acknowledged,omitempty" doc:"a dispatcher takes care of the shortage"`
 	Latest        map[Field]Hash    `json:"latest,omitempty" doc:"by field, the decision that the next one must name in saw"`
 	Timeline      []ShownLine       `json:"timeline,omitempty"`
@@ -264,7 +265,7 @@ func (i *Incident) full(blind bool) *ShownFull {
 	f := &ShownFull{
 		Silent: i.Raised.Silent, Note: i.Raised.Note, Source: i.Raised.Source, Outside: i.Raised.Outside, FoundDuring: i.Raised.FoundDuring,
 		RaisedBy: i.RaisedBy, Station: i.Home(), Called: i.Called, CancelRequest: i.CancelRequest.shown(), CancelReason: i.cancelReason(),
-		Continuing: len(i.Refused) > 0, Latest: map[Field]Hash{},
+		Continuing: len(i.Refused) > 0, Unattended: i.Unattended(), Latest: map[Field]Hash{},
 	}
 	for field, ref := range i.Latest {
 		f.Latest[field] = ref.Event

@@ -97,6 +97,8 @@ func (r *Rules) dueInVillage(i *Incident, now time.Time) Body {
 		return &Resolved{Code: i.Claimed}
 	case i.handedBack():
 		return &LevelChanged{Level: LevelTownship, Reason: ReasonReturned}
+	case i.Unattended() == ReasonLeft:
+		return &LevelChanged{Level: LevelTownship, Reason: ReasonLeft}
 	}
 	return &LevelChanged{Level: LevelTownship, Reason: ReasonUntaken}
 }
@@ -106,7 +108,7 @@ func (r *Rules) nextInVillage(i *Incident) time.Time {
 	if !r.offered(i) || len(i.Log) == 0 || slices.ContainsFunc(i.Log, refusedOfStation) {
 		return time.Time{}
 	}
-	if r.settled(i) || i.handedBack() {
+	if r.settled(i) || i.handedBack() || i.taken() && i.Unattended() == ReasonLeft { // the last: he left it half done
 		return i.Log[len(i.Log)-1].At
 	}
 	if limit := r.limits(i).Answer; limit > 0 && !i.taken() {

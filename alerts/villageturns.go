@@ -81,6 +81,8 @@ func (r *Rules) turnsOf(i *Incident, period []Line, until time.Time) (out []Vill
 	if who := r.chosen(i); who != "" {
 		out = append(out, VillageTurn{Roles: []Role{Mediator}, Person: who, At: at, First: true})
 		at = at.Add(tiers[0].Within)
+	} else if k := slices.IndexFunc(period, endsChoice); k >= 0 { // the first tier has its full time after him
+		at = later(at, earlier(period[k].At, at.Add(tiers[0].Within)))
 	}
 	for _, tier := range tiers {
 		if len(out) > 0 && !until.IsZero() && !at.Before(until) {
@@ -92,8 +94,14 @@ func (r *Rules) turnsOf(i *Incident, period []Line, until time.Time) (out []Vill
 	return out
 }
 
+// endsChoice reports whether the line says that the chosen mediator has left.
+func endsChoice(l Line) bool {
+	b, ok := l.Event.Body.(*Relieved)
+	return ok && b.Question != "" && l.Verdict.Accepted()
+}
+
 // endsTurns reports whether nobody else is asked after line k: somebody took the incident, gave it back or ended it. Who took
-// it by mistake and went back on it did not take it.
+// it by mistake and went back on it, or has left, did not take it.
 func endsTurns(period []Line, k int) bool {
 	l := period[k]
 	if !l.Verdict.Accepted() {
@@ -115,6 +123,9 @@ func endsTurns(period []Line, k int) bool {
 		return false
 	}
 	return !slices.ContainsFunc(period[k+1:], func(m Line) bool {
+		if b := reliefOfWork(&m); b != nil {
+			return b.Person == who
+		}
 		b, ok := m.Event.Body.(*Responded)
 		return ok && m.Verdict.Accepted() && m.Event.Actor == who && !(Answer{Step: b.Step}).Coming()
 	})

@@ -888,6 +888,7 @@ export interface Shown {
     | 'receipts'
     | 'handed_over'
     | 'escalated'
+    | 'relieved'
     | 'incident_read'
     | 'emergency_called'
     | 'registered'
@@ -1024,6 +1025,10 @@ export interface Shown {
    */
   turns?: ShownTurn[];
   /**
+   * nobody works on it: whoever had it has left, or its department has nobody
+   */
+  unattended?: 'left' | 'unstaffed';
+  /**
    * reported from a resident's phone, and nobody in charge has said yet that it is true
    */
   unconfirmed?: boolean;
@@ -1044,6 +1049,7 @@ export interface ShownRef {
     | 'receipts'
     | 'handed_over'
     | 'escalated'
+    | 'relieved'
     | 'incident_read'
     | 'emergency_called'
     | 'registered'
@@ -1097,6 +1103,7 @@ export interface ShownAlarm {
     | 'receipts'
     | 'handed_over'
     | 'escalated'
+    | 'relieved'
     | 'incident_read'
     | 'emergency_called'
     | 'registered'
@@ -1271,6 +1278,10 @@ export interface ShownReferral {
    */
   step?: 'accepted' | 'answered' | 'returned';
   /**
+   * returned automatically, because nobody of the department can deal with it
+   */
+  unstaffed?: boolean;
+  /**
    * what it replied; for the desk and departments
    */
   words?: string;
@@ -1441,6 +1452,7 @@ export interface ShownLine {
     | 'receipts'
     | 'handed_over'
     | 'escalated'
+    | 'relieved'
     | 'incident_read'
     | 'emergency_called'
     | 'registered'
@@ -2667,6 +2679,7 @@ export interface HeldText {
     | 'receipts'
     | 'handed_over'
     | 'escalated'
+    | 'relieved'
     | 'incident_read'
     | 'emergency_called'
     | 'registered'
@@ -2901,6 +2914,7 @@ export interface HistoryStep {
     | 'receipts'
     | 'handed_over'
     | 'escalated'
+    | 'relieved'
     | 'incident_read'
     | 'emergency_called'
     | 'registered'
@@ -3071,6 +3085,7 @@ export interface IncidentDetail {
     | 'receipts'
     | 'handed_over'
     | 'escalated'
+    | 'relieved'
     | 'incident_read'
     | 'emergency_called'
     | 'registered'
@@ -3210,6 +3225,10 @@ export interface IncidentDetail {
    * whose turn in the village it was, and will be if nobody takes it
    */
   turns?: ShownTurn[];
+  /**
+   * nobody works on it: whoever had it has left, or its department has nobody
+   */
+  unattended?: 'left' | 'unstaffed';
   /**
    * reported from a resident's phone, and nobody in charge has said yet that it is true
    */
@@ -3386,6 +3405,7 @@ export interface Lost {
     | 'receipts'
     | 'handed_over'
     | 'escalated'
+    | 'relieved'
     | 'incident_read'
     | 'emergency_called'
     | 'registered'
@@ -3641,6 +3661,7 @@ export interface MoveView {
     | 'receipts'
     | 'handed_over'
     | 'escalated'
+    | 'relieved'
     | 'incident_read'
     | 'emergency_called'
     | 'registered'
@@ -4103,6 +4124,7 @@ export interface StoodDownFrame {
     | 'receipts'
     | 'handed_over'
     | 'escalated'
+    | 'relieved'
     | 'incident_read'
     | 'emergency_called'
     | 'registered'
