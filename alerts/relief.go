@@ -72,6 +72,17 @@ type Staff struct {
 	Serves func(department Role, at Place) bool
 }
 
+// OfDepartments returns those who are of any department; never nil.
+func OfDepartments(people []Person) []Person {
+	out := []Person{}
+	for _, p := range people {
+		if p.Has(DepartmentDesk) {
+			out = append(out, p)
+		}
+	}
+	return out
+}
+
 // Serves reports whether the person is of a department, for incidents at a place.
 func (p Person) Serves(department Role, at Place) bool {
 	return p.Has(department) && slices.Contains(p.Bounds.Within(p.Roles, at), department)

@@ -40,6 +40,11 @@ type Slot struct {
 // At reports whether t lies in the slot.
 func (s Slot) At(t time.Time) bool { return !t.Before(s.From) && t.Before(s.Until) }
 
+// Equal reports whether o is the same shift.
+func (s Slot) Equal(o Slot) bool {
+	return s.Person == o.Person && s.Duty == o.Duty && s.From.Equal(o.From) && s.Until.Equal(o.Until)
+}
+
 // RosterPlanned replaces a post's slots that begin between From and Until. It belongs to the directory, which every
 // station follows, so that an unstaffed post is noticed whichever cell it belongs to.
 type RosterPlanned struct {

@@ -52,9 +52,6 @@ func (n *Node) Desks() map[alerts.StationID]alerts.Desk {
 	return out
 }
 
-// Directory implements web.Station.
-func (n *Node) Directory() *alerts.Directory { return n.peer.Directory() }
-
 // recordOf returns the cell that records a decision about the county: the post's cell for desk handovers, the home
 // cell for everything else.
 func (n *Node) recordOf(b alerts.Body) alerts.CellID {

@@ -38,7 +38,7 @@ func newEscalator(s *scheduler) *escalator {
 func (p *escalator) step() {
 	n, now := p.scheduler.n, time.Now()
 	cells := n.peer.Cells()
-	open := n.view.open()
+	open := p.scheduler.reliever.open()
 	var pool *candidatePool // built on demand, once for all incidents: in a disaster hundreds are open
 	candidates := func(i *alerts.Incident) []alerts.Candidate {
 		if pool == nil {
@@ -61,7 +61,7 @@ func (p *escalator) step() {
 		if k := len(i.Escalations); k > 0 {
 			latest = i.Escalations[k-1].Ref.Event
 		}
-		if e, ok := n.Rules().DueEscalation(i, p.latestSince(escalationKey{i.ID, alerts.KindEscalated}, i, latest, now)); ok && n.identity.Kind.Trusted() {
+		if e, ok := n.Rules().DueEscalation(i, p.latestSince(escalationKey{i.ID, alerts.KindEscalated}, i, latest, now)); ok && n.identity.Kind.Trusted() && p.scheduler.reliever.recordedShort(i.ID) {
 			p.decideWhenDue(i, latest, e, now)
 		}
 	}
@@ -124,7 +124,7 @@ func (n *Node) newCandidatePool(open []*alerts.Incident) *candidatePool {
 			connected[who] = true
 		}
 	}
-	off, at := n.peer.Directory().OffDuty(n.peer.Now()), n.whereabouts()
+	off, at := n.Directory().OffDuty(n.peer.Now()), n.whereabouts()
 	c.all = make([]alerts.Candidate, 0, len(n.registry.current.Load().all))
 	for _, who := range n.everybody {
 		c.all = append(c.all, alerts.Candidate{

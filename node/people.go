@@ -38,13 +38,16 @@ func (n *Node) withHome(p alerts.Person) alerts.Person {
 	return p
 }
 
-// everybody yields all people as potential listeners, connected or not: at their known position, else at their home
+// everybody yields all who have a role as potential listeners, connected or not: at their known position, else at their home
 // station. There may be tens of thousands, ordered by home, so a home's data is looked up once.
 func (n *Node) everybody(yield func(home alerts.StationID, who alerts.Listener) bool) {
 	at, territory := n.whereabouts(), n.Territory()
 	var of, home alerts.StationID
 	var there *alerts.Point
 	for _, p := range n.registry.current.Load().all { // ordered by home
+		if len(p.Roles) == 0 {
+			continue
+		}
 		if p.Home != of {
 			of, home, there = p.Home, n.currentHome(p.Home), at.home(p.Home)
 		}
@@ -134,8 +137,15 @@ func (n *Node) actorContext(e alerts.Event) alerts.ActorContext {
 	case e.Actor != "" && !isKiosk && !known:
 		st.RegisterPending = now.incomplete
 	}
-	if b, ok := e.Body.(*alerts.Assigned); ok {
-		sent, known := now.person(b.Person)
+	var named alerts.PersonID
+	switch b := e.Body.(type) {
+	case *alerts.Assigned:
+		named = b.Person
+	case *alerts.Relieved:
+		named = b.Person
+	}
+	if named != "" {
+		sent, known := now.person(named)
 		st.AssigneeRoles, st.RegisterPending = sent.Roles, st.RegisterPending || !known && now.incomplete
 	}
 	return st

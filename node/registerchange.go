@@ -33,6 +33,9 @@ func (n *Node) ChangePeople(ctx context.Context, by alerts.Subject, clientID str
 	n.registry.changeMu.Lock()
 	defer n.registry.changeMu.Unlock()
 	for range changeTries {
+		if n.outdated(by, clientID, changes) {
+			return web.Submitted{}, web.ErrPersonChanged
+		}
 		var taken web.Submitted
 		taken, err = n.changeRegister(ctx, by, clientID, n.registerHome(home), changes)
 		if r := (*web.Refusal)(nil); !errors.As(err, &r) || r.Code != alerts.Stale {
@@ -41,6 +44,24 @@ func (n *Node) ChangePeople(ctx context.Context, by alerts.Subject, clientID str
 		n.registry.rebuild() // another change came first
 	}
 	return web.Submitted{}, err
+}
+
+// outdated reports whether a change was made on a version of a person that no longer holds. A request that is sent again is
+// not outdated by its own first attempt.
+func (n *Node) outdated(by alerts.Subject, clientID string, changes []web.PersonChange) bool {
+	if d := n.peer.Directory(); d != nil && clientID != "" && slices.ContainsFunc(d.Log, func(l alerts.Line) bool {
+		return l.Event.Client == clientID && l.Event.Actor == by.Person && l.Verdict.Accepted()
+	}) {
+		return false
+	}
+	return slices.ContainsFunc(changes, func(c web.PersonChange) bool {
+		if c.Version == "" {
+			return false
+		}
+		n.registry.rebuild() // an ending of a moment ago counts
+		p, known := n.Person(c.ID)
+		return !known || web.PersonVersion(n, p) != c.Version
+	})
 }
 
 // grantedRoles returns the roles that changes give, or refuses one that the rules do not have.

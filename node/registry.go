@@ -35,6 +35,7 @@ const (
 type registry struct {
 	n         *Node
 	current   atomic.Pointer[peopleSnapshot]
+	staffed   atomic.Pointer[staffedDirectory] // cache of Node.Directory
 	wake      chan struct{}
 	changeMu  sync.Mutex // held while a register is changed here
 	sweepMu   sync.Mutex // held by sweep

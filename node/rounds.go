@@ -74,7 +74,7 @@ func (s *scheduler) sendOnRound(i *alerts.Incident, round alerts.DueRound, now, 
 		}
 		return place.Grid
 	}
-	who := s.n.Rules().WhoGoes(round, s.n.People(), s.n.peer.Directory(), countyTime, grid)
+	who := s.n.Rules().WhoGoes(round, s.n.People(), s.n.Directory(), countyTime, grid)
 	if who == "" {
 		return
 	}

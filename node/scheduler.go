@@ -31,6 +31,7 @@ type scheduler struct {
 	migrator  *migrator
 	auditor   *auditor
 	escalator *escalator
+	reliever  *reliever
 
 	ticks             int       // since the start
 	lifecyclesChecked time.Time // when deadlines were last checked
@@ -44,7 +45,7 @@ func newScheduler(n *Node) *scheduler {
 		n: n, start: time.Now(), wall: n.peer.Wall(), waveSeen: map[waveKey]time.Time{}, dueSince: map[waveKey]time.Time{}, migrator: newMigrator(n), auditor: newAuditor(n),
 		stop: make(chan struct{}), done: make(chan struct{}),
 	}
-	s.escalator = newEscalator(s)
+	s.escalator, s.reliever = newEscalator(s), newReliever(n)
 	return s
 }
 
@@ -60,6 +61,7 @@ func (s *scheduler) run() {
 			if s.n.peer.IsRevoked(s.n.identity.Station) {
 				continue // expelled or left: it gets no events, and would call people for nothing
 			}
+			s.reliever.step()
 			s.decideWaves()
 			s.escalator.step()
 			s.n.notifier.step(s)
@@ -87,7 +89,7 @@ func (s *scheduler) close() error {
 func (s *scheduler) decideWaves() {
 	now := time.Now()
 	countyTime, agreed := s.n.peer.AgreedTime() // sightings are stamped by several devices, so one station's clock is not enough
-	open := s.n.view.open()
+	open := s.reliever.open()
 	s.forget(openAlarms(open))
 	for _, i := range open {
 		if !i.AlarmOpen() {

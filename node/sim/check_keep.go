@@ -112,7 +112,7 @@ func (l *indexedHistory) phantom(e alerts.Event) string {
 		switch e.Kind {
 		case alerts.KindWave, alerts.KindReceipts, alerts.KindListsRead:
 			return ""
-		case alerts.KindEscalated, alerts.KindLevelChanged, alerts.KindResolved: // the last two: what a village settled, or did not
+		case alerts.KindEscalated, alerts.KindRelieved, alerts.KindLevelChanged, alerts.KindResolved: // the last two: what a village settled, or did not
 			if l.isTrusted(e.Station) {
 				return ""
 			}

@@ -140,9 +140,13 @@ func (s *Server) checkAction(w *principal, d *action, i *alerts.Incident) error 
 			}
 		}
 	case *alerts.Assigned:
-		if _, known := s.station.Person(b.Person); !known {
+		if p, known := s.station.Person(b.Person); !known {
 			return unknownPerson("body.person")
+		} else if len(p.Roles) == 0 {
+			return hasLeft("body.person")
 		}
+	case *alerts.Referred:
+		return s.checkStaffed(i, b.Department)
 	case *alerts.WaveCalled:
 		if !i.PlausibleWave(b.Number) {
 			return problem(http.StatusUnprocessableEntity, "invalid", fmt.Sprintf("wave %d: the next one is %d", b.Number, i.NextWave()), "omit the number").at("body.wave")

@@ -87,7 +87,7 @@ func (s *Server) invited(i access.Invitation) (PersonInfo, error) {
 		return PersonInfo{}, invitationNotFound()
 	}
 	contact, _ := s.station.Contact(p.ID)
-	return PersonInfo{ID: p.ID, Name: contact.Name, Roles: p.Roles, Home: p.Home, Skills: p.Skills}, nil
+	return PersonInfo{ID: p.ID, Name: contact.Name, Roles: emptyIfNil(p.Roles), Home: p.Home, Skills: p.Skills}, nil
 }
 
 func invitationNotFound() *Problem {

@@ -60,6 +60,8 @@ type PersonView struct {
 	Phone  string         `json:"phone,omitempty"`
 	Grants []alerts.Grant `json:"grants,omitempty" doc:"for admins: roles with area and period"`
 	Ended  bool           `json:"ended,omitempty" doc:"for admins: has no role at present"`
+
+	Version string `json:"version,omitempty" doc:"for admins: changes with the person; a change may name it"`
 }
 
 type peopleOutput struct {
@@ -76,7 +78,13 @@ func (s *Server) people(_ context.Context, c *call, _ *struct{}) (*peopleOutput,
 			return nil, err
 		}
 		for _, p := range s.station.People() {
-			out.Body.People = append(out.Body.People, PersonView{PersonInfo: infoOf(p)})
+			v := PersonView{PersonInfo: infoOf(p)}
+			if c.who != nil && c.who.Has(alerts.Admin) { // his form saves what it is given here
+				if all, ok := s.visibleTo(c.who, p); ok && all.Version != "" {
+					v = all
+				}
+			}
+			out.Body.People = append(out.Body.People, v)
 		}
 		return out, nil
 	}
@@ -96,14 +104,14 @@ func (s *Server) people(_ context.Context, c *call, _ *struct{}) (*peopleOutput,
 }
 
 func infoOf(p alerts.Person) PersonInfo {
-	return PersonInfo{ID: p.ID, Name: p.Name, Roles: p.Roles, Home: p.Home, Grids: p.Grids, Skills: p.Skills}
+	return PersonInfo{ID: p.ID, Name: p.Name, Roles: emptyIfNil(p.Roles), Home: p.Home, Grids: p.Grids, Skills: p.Skills}
 }
 
 // visibleTo is what w may see of p; false: nothing.
 func (s *Server) visibleTo(w *principal, p alerts.Person) (PersonView, bool) {
 	much := alerts.DisclosePerson(w.Subject, w.home, p)
 	if much <= alerts.PersonByRole {
-		return PersonView{PersonInfo: PersonInfo{ID: p.ID, Roles: p.Roles, Home: p.Home}}, much == alerts.PersonByRole
+		return PersonView{PersonInfo: PersonInfo{ID: p.ID, Roles: emptyIfNil(p.Roles), Home: p.Home}}, much == alerts.PersonByRole
 	}
 	v := PersonView{PersonInfo: infoOf(p)}
 	contact, _ := s.station.Contact(p.ID)
@@ -112,7 +120,7 @@ func (s *Server) visibleTo(w *principal, p alerts.Person) (PersonView, bool) {
 		v.Phone = contact.Phone
 	}
 	if much == alerts.PersonRegister {
-		v.Grants, v.Ended = s.station.Grants(p.ID), len(p.Roles) == 0
+		v.Grants, v.Ended, v.Version = s.station.Grants(p.ID), len(p.Roles) == 0, PersonVersion(s.station, p)
 	}
 	return v, true
 }
@@ -136,6 +144,7 @@ type personOutput struct {
 		PersonView
 		Login   string       `json:"login,omitempty"`
 		Devices []DeviceView `json:"devices"`
+		Work    *PersonWork  `json:"work,omitempty" doc:"for admins: what others must take over if the person leaves"`
 	}
 }
 
@@ -152,6 +161,9 @@ func (s *Server) person(_ context.Context, c *call, in *personPath) (*personOutp
 			return nil, personNotFound()
 		}
 		out.Body.PersonView, _ = s.visibleTo(c.who, p)
+		if c.who.Has(alerts.Admin) {
+			out.Body.Work = s.workOf(c.who.Subject, p)
+		}
 		if in.Person != c.who.Person {
 			s.recordRead(c.who.Subject, alerts.EntryRead{Person: in.Person, Why: alerts.ReadMaintain})
 		}

@@ -88,6 +88,8 @@ func changeProblem(err error) error {
 	var wrong *RegisterError
 	var older *OlderStationsError
 	switch {
+	case errors.Is(err, ErrPersonChanged):
+		return problem(http.StatusConflict, "person_changed", err.Error(), "get the person again, and repeat the change with the new version").at("body.version")
 	case errors.As(err, &wrong):
 		return problem(http.StatusUnprocessableEntity, "invalid", wrong.Detail, "correct what is named").at("body")
 	case errors.Is(err, ErrLastAdmin):
@@ -130,6 +132,7 @@ type changePersonInput struct {
 	Person alerts.PersonID `path:"person" maxLength:"64"`
 	Body   struct {
 		ID       string             `json:"id,omitempty" maxLength:"64" pattern:"^[A-Za-z0-9._:-]+$" doc:"client-generated id; a retry with the same id makes no second change"`
+		Version  string             `json:"version,omitempty" maxLength:"64" doc:"the person's version when the form was opened; if it is no longer, the answer is 409 person_changed"`
 		Home     alerts.StationID   `json:"home,omitempty" maxLength:"64" doc:"moves the person to another station"`
 		Name     *string            `json:"name,omitempty" minLength:"1" maxLength:"60"`
 		Phone    *string            `json:"phone,omitempty" maxLength:"20"`
@@ -164,7 +167,7 @@ func (s *Server) changePerson(ctx context.Context, c *call, in *changePersonInpu
 			return nil, loginTaken()
 		}
 	}
-	change := PersonChange{ID: p.ID, Remove: b.Remove, Name: b.Name, Phone: b.Phone, Grants: b.Grants, Skills: b.Skills, Login: b.Login, Keys: clearKeys(b.DropKeys)}
+	change := PersonChange{ID: p.ID, Version: b.Version, Remove: b.Remove, Name: b.Name, Phone: b.Phone, Grants: b.Grants, Skills: b.Skills, Login: b.Login, Keys: clearKeys(b.DropKeys)}
 	if b.Home != "" && b.Home != p.Home && !b.Remove {
 		return s.moveToStation(ctx, c.who.Subject, in.Prefer, b.ID, p, b.Home, change, b.PassOver)
 	}

@@ -140,6 +140,7 @@ type MoveView struct {
 type RoleView struct {
 	ID alerts.Role `json:"id"`
 	alerts.RoleRow
+	Unstaffed bool `json:"unstaffed,omitempty" doc:"with the parameter incident: this department has nobody for it"`
 }
 
 // TallyView is a result that reports count besides.
@@ -147,6 +148,10 @@ type TallyView struct {
 	ID   string       `json:"id"`
 	Name alerts.Text  `json:"name"`
 	None *alerts.Text `json:"none,omitempty" doc:"what villages without any are called; absent: they are not counted"`
+}
+
+type rulesInput struct {
+	Incident alerts.IncidentID `query:"incident" maxLength:"64" doc:"an incident that you may refer: marks the departments that have nobody for it"`
 }
 
 type rulesOutput struct {
@@ -161,8 +166,14 @@ type rulesOutput struct {
 	}
 }
 
-func (s *Server) rules(context.Context, *call, *struct{}) (*rulesOutput, error) {
+func (s *Server) rules(_ context.Context, c *call, in *rulesInput) (*rulesOutput, error) {
 	r := s.station.Rules()
+	var unstaffed []alerts.Role
+	if in.Incident != "" && c.who != nil {
+		if i, ok := s.station.Incident(in.Incident); ok && r.May(c.who.Subject, alerts.Action(alerts.KindReferred), i) == nil {
+			unstaffed = s.unstaffed(i)
+		}
+	}
 	out := &rulesOutput{}
 	out.Body.Version, out.Body.Former = r.Version, s.formerNames(alerts.KindRulesSet)
 	out.Body.Categories = []CategoryView{}
@@ -181,7 +192,7 @@ func (s *Server) rules(context.Context, *call, *struct{}) (*rulesOutput, error) 
 	}
 	out.Body.Roles = []RoleView{}
 	for _, id := range sortedKeys(r.Roles) {
-		out.Body.Roles = append(out.Body.Roles, RoleView{id, r.Roles[id]})
+		out.Body.Roles = append(out.Body.Roles, RoleView{id, r.Roles[id], slices.Contains(unstaffed, id)})
 	}
 	out.Body.Tallies = []TallyView{}
 	for _, t := range r.Tallies {

@@ -2,6 +2,7 @@ package web
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -34,6 +35,7 @@ type PeopleRegistry interface {
 // PersonChange changes one person of a register. Fields that are nil stay as they are.
 type PersonChange struct {
 	ID       alerts.PersonID // NewPersonID for a new person
+	Version  string          // if given, the change is refused with ErrPersonChanged unless this still is the PersonVersion
 	Remove   bool
 	Name     *string
 	Phone    *string
@@ -43,6 +45,9 @@ type PersonChange struct {
 	Password *string // argon2id hash in PHC format
 	Keys     *[][]byte
 }
+
+// ErrPersonChanged says that a person was changed after the form was opened on which a change was made.
+var ErrPersonChanged = errors.New("somebody has changed this person since the form was opened; nothing was saved")
 
 // RegisterError says what is wrong with a change of people.
 type RegisterError struct{ Detail string }

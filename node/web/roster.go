@@ -169,7 +169,15 @@ func (s *Server) planRoster(ctx context.Context, c *call, in *planRosterInput) (
 		return nil, problem(http.StatusUnprocessableEntity, "unknown_station", "the county has no station "+string(b.Post), "see GET /v1/stations").at("body.post")
 	}
 	for _, slot := range in.Body.Slots {
+		planned := alerts.Slot{Person: slot.Person, Duty: slot.Duty, From: at(slot.From), Until: at(slot.Until)}
+		b.Slots = append(b.Slots, planned)
+		if d := s.station.Directory(); d != nil && slices.ContainsFunc(d.Rosters[b.Post], planned.Equal) {
+			continue // he may have worked it before he left
+		}
 		p, known := s.station.Person(slot.Person)
+		if known && len(p.Roles) == 0 && len(planned.During(s.station.Rules().Effective(s.station.Grants(p.ID)))) == 0 {
+			return nil, hasLeft("body.slots")
+		}
 		if known && !slot.Duty.Suits(p) {
 			return nil, problem(http.StatusUnprocessableEntity, "no_dispatcher", p.Name+" is not a dispatcher, so the desk would be unattended",
 				"plan a dispatcher, or somebody of a centre; or another duty for this person").at("body.slots")
@@ -177,7 +185,6 @@ func (s *Server) planRoster(ctx context.Context, c *call, in *planRosterInput) (
 		if !known {
 			return nil, problem(http.StatusUnprocessableEntity, "unknown_person", "the county has no person "+string(slot.Person), "see GET /v1/people").at("body.slots")
 		}
-		b.Slots = append(b.Slots, alerts.Slot{Person: slot.Person, Duty: slot.Duty, From: at(slot.From), Until: at(slot.Until)})
 	}
 	return s.govern(ctx, c, in.Prefer, in.Body.ID, b)
 }

@@ -261,7 +261,7 @@ func (s *sessions) close(w *principal, now time.Time) {
 }
 
 func (w *principal) info() PersonInfo {
-	return PersonInfo{ID: w.Person, Name: w.name, Roles: w.Roles, Home: w.home, Skills: w.skills}
+	return PersonInfo{ID: w.Person, Name: w.name, Roles: emptyIfNil(w.Roles), Home: w.home, Skills: w.skills}
 }
 
 // bearer returns the token of the Authorization header, otherwise of this station's cookie.

@@ -167,23 +167,24 @@ test('a court has a document delivered and sees the receipt', { timeout: 300_000
   assert.deepEqual([strangers, failures], [[], []]);
 });
 
-test('whoever of the village has taken a broken pipe asks the water company himself', { timeout: 300_000 }, async () => {
+test('whoever of the village has taken a fallen cable asks the power company himself', { timeout: 300_000 }, async () => {
   const worker = await enter(phone, 'xinzhuang', '/patrol', 'grid-zhou');
   const kiosk = await enter(wide, 'xinzhuang', '/kiosk');
   await kiosk.getByRole('button', { name: /办事/ }).click();
   await kiosk.getByRole('button', { name: /公共设施/ }).click();
-  await kiosk.getByLabel(/^情况/).fill('路边水管漏水');
+  await kiosk.getByLabel(/^情况/).fill('路边电线掉下来了');
   await kiosk.getByRole('button', { name: '确认上报' }).click();
 
   await worker.getByRole('region', { name: '我的任务' }).getByRole('button', { name: /公共设施/ }).click();
-  await worker.getByText('路边水管漏水').waitFor();
+  await worker.getByText('路边电线掉下来了').waitFor();
   assert.equal(await worker.getByRole('button', { name: '转交部门' }).count(), 0, 'offered before he has taken it');
   await worker.getByRole('button', { name: '我来办' }).click();
   await worker.getByRole('button', { name: '转交部门' }).click();
   assert.deepEqual(await violations(worker), []);
   await worker.screenshot({ path: `${shots}department-village-390x844.png` });
-  await worker.getByRole('button', { name: '供水公司' }).click();
+  await worker.getByRole('button', { name: /供水公司.*名册里没有人/, disabled: true }).waitFor();
+  await worker.getByRole('button', { name: '供电所' }).click();
   await worker.getByRole('list', { name: '部门办理' }).getByText('已转交，等接单').waitFor();
-  await kiosk.getByRole('heading', { name: '供水公司办理中' }).waitFor();
+  await kiosk.getByRole('heading', { name: '供电所办理中' }).waitFor();
   assert.deepEqual([strangers, failures], [[], []]);
 });

@@ -1956,6 +1956,10 @@ export interface ChangePersonRequest {
    * @maxItems 32
    */
   skills?: string[];
+  /**
+   * the person's version when the form was opened; if it is no longer, the answer is 409 person_changed
+   */
+  version?: string;
 }
 export interface ChaseResponse {
   chase: ShownChase;
@@ -2770,6 +2774,10 @@ export interface PersonView {
   phone?: string;
   roles: string[];
   skills?: string[];
+  /**
+   * for admins: changes with the person; a change may name it
+   */
+  version?: string;
 }
 export interface ReadView {
   at: string;
@@ -3765,6 +3773,25 @@ export interface PersonResponse {
   phone?: string;
   roles: string[];
   skills?: string[];
+  /**
+   * for admins: changes with the person; a change may name it
+   */
+  version?: string;
+  work?: PersonWork;
+}
+export interface PersonWork {
+  /**
+   * departments that have nobody else
+   */
+  departments?: string[];
+  /**
+   * open incidents that wait for the person, of those that this station has and the asker may see
+   */
+  incidents: number;
+  /**
+   * planned shifts that are not over
+   */
+  shifts: number;
 }
 export interface PhoneRequest {
   /**
@@ -4017,6 +4044,10 @@ export interface RoleView {
   as: string;
   id: string;
   name: Text;
+  /**
+   * with the parameter incident: this department has nobody for it
+   */
+  unstaffed?: boolean;
 }
 export interface RosterResponse {
   flaws: ShownFlaw[];

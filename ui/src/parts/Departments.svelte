@@ -18,7 +18,7 @@
     <li class:past={d.past || d.step === 'returned'}>
       <strong>{roleName(d.department)}</strong>
       {#if several && !d.past && d.step !== 'returned'}<span class="quiet">{say(d.leads ? 'refer.leads' : 'refer.assists')}</span>{/if}
-      <span>{d.past ? say('refer.past') : say(`refer.step.${d.step ?? 'none'}`)}</span>
+      <span>{d.past ? say('refer.past') : say(`refer.step.${d.unstaffed ? 'unstaffed' : (d.step ?? 'none')}`)}</span>
       {#if d.done}<span>· {codedWords(category?.codes, d.done)}</span>{/if}
       {#if d.words}<p><Written text={d.words} /></p>
       {:else if d.reason}<p class="quiet"><Written text={d.reason} /></p>{/if}

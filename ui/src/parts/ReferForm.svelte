@@ -1,5 +1,6 @@
 <script lang="ts">
-  import type { Shown } from '../lib/api';
+  import { onMount } from 'svelte';
+  import type { RoleOfCounty, Shown } from '../lib/api';
   import type { Desk } from '../lib/desk.svelte';
   import { Draft } from '../lib/draft.svelte';
   import { departments } from '../words/roles.svelte';
@@ -12,6 +13,14 @@
   const draft = new Draft(`referred.${i.id}`, { reason: say('refer.please'), lead: false });
   const has = $derived((i.departments ?? []).filter((d) => !d.past && d.step !== 'returned'));
   const waits = (id: string): boolean => has.some((d) => d.department === id && d.step !== 'answered' && (d.leads || !draft.value.lead));
+
+  let unstaffed = $state.raw<string[]>([]);
+
+  // Without an answer all departments are offered: the station refuses one that has nobody.
+  onMount(async () => {
+    const rules = await desk.client.get<{ roles?: RoleOfCounty[] }>(`/v1/rules?incident=${i.id}`).catch(() => undefined);
+    unstaffed = (rules?.roles ?? []).filter((r) => r.unstaffed).map((r) => r.id);
+  });
 
   function refer(department: string): void {
     const { reason, lead } = draft.value;
@@ -26,7 +35,10 @@
   <p class="quiet" id="which">{say('refer.which')}</p>
   <div role="group" aria-labelledby="which">
     {#each departments() as d, n (d.id)}
-      <button type="button" disabled={waits(d.id)} onclick={() => refer(d.id)} data-first={n ? undefined : ''}>{d.name[chosen.language]}</button>
+      {@const empty = unstaffed.includes(d.id)}
+      <button type="button" disabled={empty || waits(d.id)} onclick={() => refer(d.id)} data-first={n ? undefined : ''}>
+        {d.name[chosen.language]}{#if empty}<small>{say('refer.unstaffed')}</small>{/if}
+      </button>
     {/each}
   </div>
 </form>
@@ -44,5 +56,8 @@
   button {
     min-height: 56px;
     padding: 4px 8px;
+  }
+  small {
+    display: block;
   }
 </style>

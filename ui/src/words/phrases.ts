@@ -131,6 +131,9 @@ export function lineWords(line: Line, personName: (id: string) => string, cellNa
       return say('kind.referred', { department: roleName(text(body['department'])) });
     case 'replied':
       return say(`kind.replied.${replyStep(body['step'])}`, { department: roleName(text(body['department'])) });
+    case 'relieved':
+      if (body['department']) return say('kind.relieved.department', { department: roleName(text(body['department'])) });
+      return say(body['question'] ? 'kind.relieved.chosen' : 'kind.relieved', { person: personName(text(body['person'])) });
     case 'supervised':
       return say(body['lifted'] ? 'kind.supervised.lifted' : 'kind.supervised');
     case 'verified':
@@ -289,7 +292,7 @@ export function headingWords(heading: string): string {
 export const declineReasons = ['far', 'busy', 'unable', 'vehicle'] as const;
 
 /** Reasons for which stations release people automatically. */
-const releaseReasons = ['elsewhere', 'enough', 'over'] as const;
+const releaseReasons = ['elsewhere', 'enough', 'over', 'left'] as const;
 
 export function reasonWords(reason: string): string {
   const known = declineReasons.find((r) => r === reason);

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import type { DeviceInfo, Grant, Member } from '../../lib/api';
+  import type { DeviceInfo, Grant, Member, MemberDetail } from '../../lib/api';
   import { chosen, say } from '../../words/words.svelte';
   import Devices from './Devices.svelte';
   import EndDialog, { type Ending } from './EndDialog.svelte';
   import Grants from './Grants.svelte';
   import InviteDialog from './InviteDialog.svelte';
-  import type { Draft, Registry } from './registry.svelte';
+  import { isOutdated, type Draft, type Registry } from './registry.svelte';
 
   // Edits a person or adds one. Only changed fields are sent.
   const {
@@ -17,15 +17,16 @@
     choose,
   }: { registry: Registry; member: Member | undefined; home: string; close: () => void; choose: (id: string) => void } = $props();
 
-  let was = $state.raw<Draft>(
-    untrack(() => ({
-      home: member?.home ?? home,
-      name: member?.name ?? '',
-      phone: member?.phone ?? '',
-      grants: member?.grants ?? (member ? member.roles.map((role) => ({ role })) : [{ role: 'volunteer' }]),
-      skills: member?.skills ?? [],
-    })),
-  );
+  const stored = (): Draft => ({
+    home: member?.home ?? home,
+    name: member?.name ?? '',
+    phone: member?.phone ?? '',
+    grants: member?.grants ?? (member ? member.roles.map((role) => ({ role })) : [{ role: 'volunteer' }]),
+    skills: member?.skills ?? [],
+  });
+  let was = $state.raw<Draft>(untrack(stored));
+  /** The version of the person that the form was filled from. */
+  let version = untrack(() => member?.version);
   const first = untrack(() => was);
   let name = $state(first.name);
   let phone = $state(first.phone);
@@ -33,6 +34,7 @@
   let grants = $state<Grant[]>(first.grants.map((g) => ({ ...g })));
   let skills = $state<string[]>([...first.skills]);
   let devices = $state.raw<DeviceInfo[]>([]);
+  let work = $state.raw<MemberDetail['work']>();
   let login = $state('');
   let inviting = $state(false);
   let ending = $state<Ending>();
@@ -45,6 +47,28 @@
   });
   const dirty = $derived(Object.keys(changed).length > 0);
 
+  // A form without unsaved changes follows the person. So does one whose own saved change has come back.
+  $effect(() => {
+    if (member?.version === version) return;
+    untrack(() => {
+      if (!dirty) refill();
+      else if (JSON.stringify(stored()) === JSON.stringify(was)) version = member?.version;
+    });
+  });
+
+  function refill(): void {
+    was = stored();
+    version = member?.version;
+    ({ name, phone, home: at } = was);
+    grants = was.grants.map((g) => ({ ...g }));
+    skills = [...was.skills];
+  }
+
+  function askToEnd(kind: 'whole' | 'remove'): void {
+    ending = { kind };
+    void loadDevices(); // with what he has to do now
+  }
+
   onMount(() => {
     heading?.focus();
     void loadDevices();
@@ -55,13 +79,15 @@
     const one = await registry.one(member.id).catch(() => undefined);
     devices = one?.devices ?? [];
     login = one?.login ?? '';
+    work = one?.work;
   }
 
   async function save(e: SubmitEvent): Promise<void> {
     e.preventDefault();
     if (member) {
       const next = $state.snapshot(now) as Draft;
-      if (await registry.change(member.id, $state.snapshot(changed) as Partial<Draft>)) was = next;
+      if (await registry.change(member.id, $state.snapshot(changed) as Partial<Draft>, version)) was = next;
+      else if (registry.outcome.state === 'refused' && isOutdated(registry.outcome.error)) refill();
       return;
     }
     const id = await registry.add($state.snapshot(now) as Draft);
@@ -109,12 +135,12 @@
   <Devices {devices} {login} stationName={(id) => registry.stationName(id)} end={(d) => (ending = { kind: 'device', device: d.device, name: d.name ?? d.device })} />
   <section class="card ends" aria-label={say('admin.end')}>
     <button type="button" onclick={() => (ending = { kind: 'sign_out' })}>{say('end.sign_out')}</button>
-    {#if !member.ended}<button type="button" onclick={() => (ending = { kind: 'whole' })}>{say('end.whole')}</button>{/if}
-    <button type="button" onclick={() => (ending = { kind: 'remove' })}>{say('end.remove')}</button>
+    {#if !member.ended}<button type="button" onclick={() => askToEnd('whole')}>{say('end.whole')}</button>{/if}
+    <button type="button" onclick={() => askToEnd('remove')}>{say('end.remove')}</button>
   </section>
 {/if}
 {#if inviting && member}<InviteDialog {registry} {member} close={() => (inviting = false)} />{/if}
-{#if ending && member}<EndDialog name={member.name} {ending} {end} close={() => (ending = undefined)} />{/if}
+{#if ending && member}<EndDialog name={member.name} {ending} {work} {end} close={() => (ending = undefined)} />{/if}
 
 <style>
   .top {

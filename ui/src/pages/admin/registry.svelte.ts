@@ -67,10 +67,11 @@ export class Registry {
     return this.#change((pass) => this.client.change(`/v1/people`, { ...draft, id, ...pass }), (m) => m !== undefined);
   }
 
-  change(id: string, fields: Partial<Draft>): Promise<string | undefined> {
+  /** Changes a person. version is the one that the form shows: the station refuses the change if it no longer holds. */
+  change(id: string, fields: Partial<Draft>, version?: string): Promise<string | undefined> {
     const change = newID();
     return this.#change(
-      (pass) => this.client.change(`/v1/people/${id}`, { ...fields, id: change, ...pass }),
+      (pass) => this.client.change(`/v1/people/${id}`, { ...fields, id: change, ...(version ? { version } : {}), ...pass }),
       (m) => m !== undefined && holds(m, fields),
     );
   }
@@ -114,6 +115,7 @@ export class Registry {
       return taken.person;
     } catch (e) {
       const stations = e instanceof Problem && e.body.code === 'older_stations' ? (e.body.known ?? []) : undefined;
+      if (isOutdated(e)) await this.load().catch(() => undefined);
       this.outcome = stations ? { state: 'older', stations } : { state: 'refused', error: e };
       this.#retry = async (over) => void (await this.#change(send, there, over));
       return undefined;
@@ -135,6 +137,9 @@ export class Registry {
     }
   }
 }
+
+/** Whether a change was refused because somebody else had changed the person. */
+export const isOutdated = (e: unknown): boolean => e instanceof Problem && e.body.code === 'person_changed';
 
 /** Whether a person has the values of a change. */
 function holds(m: Member, fields: Partial<Draft>): boolean {

@@ -22,6 +22,15 @@ describe('the list of people', () => {
 describe('a change', () => {
   const client = (change: () => Promise<unknown>): Client => ({ change, get: async () => ({ people }) }) as unknown as Client;
 
+  it('on an outdated form names its version, and loads the people again', async () => {
+    const send = vi.fn(async () => Promise.reject(new Problem(409, { code: 'person_changed' })));
+    const get = async (): Promise<unknown> => ({ people, stations: [], skills: [], outlines: [], grids: [] });
+    const registry = new Registry({ change: send, get } as unknown as Client);
+    expect(await registry.change('1', { name: '徐方' }, 'v1')).toBeUndefined();
+    expect(send).toHaveBeenCalledWith('/v1/people/1', expect.objectContaining({ version: 'v1' }));
+    expect([registry.outcome.state, registry.people]).toEqual(['refused', people]);
+  });
+
   it('blocked by older stations lists them, and can be repeated without them', async () => {
     const bodies: unknown[] = [];
     const send = vi.fn(async (_path: string, body: unknown) => {

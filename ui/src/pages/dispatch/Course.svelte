@@ -25,6 +25,7 @@
 </script>
 
 {#if i.supervision}<p class="notice" role="note"><Written text={say('course.supervised', { reason: sayName('clock', i.supervision.reason) })} /></p>{/if}
+{#if i.unattended}<p class="notice" role="note">{say(`unattended.${i.unattended}`)}</p>{/if}
 {#if i.round}<p>{say('course.round', { n: i.round })}</p>{/if}
 {#if i.claimed}<p>{say('course.claimed', { code: codedWords(category?.codes, i.claimed) })}</p>{/if}
 {#if i.appointment}<p>{say('course.appointment', { time: spanWords(i.appointment.at, i.appointment.until, clock.now) })} <Written text={i.appointment.words} /></p>{/if}

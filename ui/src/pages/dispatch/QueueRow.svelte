@@ -62,6 +62,7 @@
     {:else if !isClosed(i) && (i.coming || i.alarm?.open)}<span>{say('desk.queue.coming', { n: i.coming ?? 0, wanted: i.wanted ?? 0 })}</span>
     {:else}<span>{sayName('status', i.status)}</span>{/if}
     {#if i.appointment && !isClosed(i)}<span>{spanWords(i.appointment.at, i.appointment.until, clock.now)}</span>{/if}
+    {#if i.unattended}<span class="tag strong">{say(`unattended.${i.unattended}`)}</span>{:else if i.supervision && !isClosed(i)}<span class="tag">{say('kind.supervised')}</span>{/if}
     {#if i.unconfirmed}<span class="tag strong">{say('unconfirmed')}</span>{/if}
     {#if i.support?.length}<span class="tag strong">{say('dispatch.support')}</span>{/if}
     {#if i.short && !unanswered}<span class="tag strong">{say('escalation.short')}</span>{/if}

@@ -100,6 +100,7 @@ export const daily = {
   'village.up.why': 'Why the township? One touch hands it over',
   'village.up.other': 'Another reason',
   'village.down.why': 'Why the village? One touch sends it',
+  'village.reason.left': 'whoever had it has left',
   'village.reason.untaken': 'nobody in the village took it',
   'village.reason.returned': 'handed back by the village',
   'village.reason.beyond': 'The village cannot settle it',

@@ -96,6 +96,11 @@ export const duty = {
   'kind.taken_on': 'Acknowledged at hand-over',
   'test.seen': 'I saw it',
   'released.elsewhere': 'went to another alarm (noted by the system)',
+  'released.left': 'has left (noted by the system)',
+  'kind.relieved': '{person} has left and no longer works on it',
+  'kind.relieved.chosen': 'The chosen mediator {person} has left; the others in the village are asked',
+  'unattended.left': 'Whoever had it has left: send somebody else',
+  'why.has_left': 'This person has left, or has no role at that time; choose somebody else',
   'released.enough': 'enough are coming, need not go (told by the system)',
   'released.over': 'the alarm had ended (noted by the system)',
 };

@@ -104,6 +104,7 @@ export const history = {
   'past.unmerged': 'Unmerged',
   'past.transferred': 'Transferred',
   'past.handed_over': 'Handed over',
+  'past.relieved': 'Handler or department gone',
   'past.escalated': 'Escalated',
   'past.incident_read': 'Opened',
   'past.acknowledged': 'Dispatcher has it in hand',

@@ -52,6 +52,10 @@ export const enPeople = {
   'end.remove.means': 'Takes {person} out of the register: name and telephone number are erased at every station. The record keeps only a number.',
   'end.device': 'End {device}',
   'end.device.means': '{device} is signed out at once. Other devices of {person} go on.',
+  'end.work.incidents': 'Open incidents: {n}. Others in the village are asked, or they go back to the desk.',
+  'end.work.shifts': 'Planned shifts: {n}. They become gaps in the roster.',
+  'end.work.department': '{department} has nobody else: nothing can be referred to it afterwards.',
+  'why.person_changed': 'Somebody else has just changed this person. The form now shows the latest; check it and make your change again',
   'end.do': 'Yes',
   'end.not': 'No, keep it',
 

@@ -100,6 +100,7 @@ export const daily = {
   'village.up.why': '为什么交给乡镇？点一下就交',
   'village.up.other': '其他原因',
   'village.down.why': '为什么下派？点一下就派',
+  'village.reason.left': '经办人已离岗',
   'village.reason.untaken': '村里无人接手',
   'village.reason.returned': '村里交回',
   'village.reason.beyond': '村里解决不了',

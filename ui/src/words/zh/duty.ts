@@ -97,6 +97,11 @@ export const duty = {
   'kind.taken_on': '接班人已确认',
   'test.seen': '我看到了',
   'released.elsewhere': '已去另一起警情（系统记录）',
+  'released.left': '已离岗（系统记录）',
+  'kind.relieved': '{person} 已离岗，不再办理',
+  'kind.relieved.chosen': '所选调解员 {person} 已离岗，改问村里其他人',
+  'unattended.left': '经办人已离岗，请改派',
+  'why.has_left': '此人已离岗，或届时没有角色，请另选一人',
   'released.enough': '人手已够，不必前往（系统通知）',
   'released.over': '原告警已解除（系统记录）',
 } as const;

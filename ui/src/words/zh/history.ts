@@ -103,6 +103,7 @@ export const history = {
   'past.unmerged': '取消并案',
   'past.transferred': '移交',
   'past.handed_over': '移交完成',
+  'past.relieved': '经办人或部门已不在岗',
   'past.escalated': '升级',
   'past.incident_read': '查阅',
   'past.acknowledged': '调度已接手',

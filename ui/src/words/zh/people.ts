@@ -52,6 +52,10 @@ export const zhPeople = {
   'end.remove.means': '从名册中去掉 {person}：姓名和电话在各站点都会删除。县记录里只留下编号。',
   'end.device': '停用 {device}',
   'end.device.means': '{device} 立刻退出。{person} 的其他设备照常使用。',
+  'end.work.incidents': '手上还有 {n} 件事没办完，将改问村里其他人或退回调度。',
+  'end.work.shifts': '已排的 {n} 个班将成为空缺，请重新排班。',
+  'end.work.department': '{department}只有这一个人，之后无法再转交给该部门。',
+  'why.person_changed': '别人刚改过此人的资料。已换成最新的内容，请看过再改',
   'end.do': '确定',
   'end.not': '不，保留',
 
