@@ -3,6 +3,7 @@ package disk
 import (
 	"errors"
 	"fmt"
+	"math"
 	"os"
 	"path/filepath"
 	"runtime/debug"
@@ -28,6 +29,9 @@ var (
 	ErrInUse = errors.New("another process has it open")
 	// ErrHangs says that the disk did not answer in time.
 	ErrHangs = errors.New("the disk does not respond")
+	// ErrInDoubt says that a transaction failed and is in the file all the same, as when its last fsync fails. A power
+	// cut may still undo it. Whoever writes next must leave the file right in both cases.
+	ErrInDoubt = errors.New("a failed write may have taken effect")
 )
 
 // DB is a bbolt file. It is safe for concurrent use.
@@ -38,6 +42,7 @@ type DB struct {
 	db           *bbolt.DB
 	closeTimeout time.Duration // for Close
 	broken       atomic.Bool   // a write met an unreadable page: bbolt may hold its lock for ever
+	inDoubt      atomic.Bool   // see ErrInDoubt; until a transaction succeeds
 
 	refresh refresher
 }
@@ -148,11 +153,14 @@ func (b *DB) before(do OpKind) error {
 }
 
 // Update runs one transaction; it is on disk when nil is returned. On a full disk it releases the ballast and tries
-// again.
+// again. The error wraps ErrInDoubt if this or an earlier transaction since the last success may have taken effect.
 func (b *DB) Update(f func(*bbolt.Tx) error) error {
 	err := b.update(f)
 	if errors.Is(err, syscall.ENOSPC) && b.d.releaseBallast() {
 		err = b.update(f)
+	}
+	if err != nil && b.inDoubt.Load() {
+		return fmt.Errorf("%w: %w", ErrInDoubt, err)
 	}
 	return err
 }
@@ -163,13 +171,38 @@ func (b *DB) update(f func(*bbolt.Tx) error) error {
 	}
 	err := b.before(OpWrite)
 	if err == nil {
-		err = Guarded(func() error { return b.db.Update(f) })
+		err = b.commit(f)
 	}
 	if errors.Is(err, ErrDamaged) {
 		b.broken.Store(true)
 	}
 	b.d.countFailure(err)
 	return err
+}
+
+// commit runs a transaction, and notes whether it is in doubt.
+func (b *DB) commit(f func(*bbolt.Tx) error) error {
+	id := math.MaxInt
+	err := Guarded(func() error {
+		return b.db.Update(func(tx *bbolt.Tx) error { id = tx.ID(); return f(tx) })
+	})
+	if err == nil {
+		err = b.d.committed(b.op)
+	}
+	if err == nil {
+		b.inDoubt.Store(false)
+	} else if !errors.Is(err, ErrDamaged) && b.mayHave(id) { // nothing more is written to a damaged file
+		b.inDoubt.Store(true)
+	}
+	return err
+}
+
+// mayHave reports whether readers see a transaction, or nothing can be read.
+func (b *DB) mayHave(id int) (has bool) {
+	err := Guarded(func() error {
+		return b.db.View(func(tx *bbolt.Tx) error { has = tx.ID() >= id; return nil })
+	})
+	return has || err != nil
 }
 
 // View runs a read-only transaction.

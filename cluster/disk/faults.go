@@ -23,6 +23,9 @@ type Faults struct {
 	// with the error it returns (syscall.ENOSPC, EIO, EROFS) and hangs while it blocks. Several goroutines may call
 	// it at once.
 	Before func(Op) error
+	// Committed is called after each transaction of a bbolt file. The error it returns is that of the last fsync: the
+	// transaction fails, and is in the file all the same.
+	Committed func(Op) error
 	// Free returns the free space in bytes; nil: as the file system says.
 	Free func() uint64
 	// Ballast is the size of the ballast file; 0: BallastSize. Simulations of many stations in memory use less.
@@ -50,4 +53,12 @@ func (f *Faults) before(op Op) error {
 		return nil
 	}
 	return f.Before(op)
+}
+
+func (d *Disk) committed(op Op) error {
+	if d == nil || d.faults == nil || d.faults.Committed == nil {
+		return nil
+	}
+	op.Kind = OpWrite
+	return d.faults.Committed(op)
 }

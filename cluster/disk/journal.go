@@ -260,7 +260,11 @@ func (j *Journal) checksum(b []byte) uint32 {
 }
 
 // Append returns when the data is on disk. After an error it may be there or not, until the next one takes its place.
+// It returns ErrInDoubt while a Settle is in doubt: the bbolt file may name another journal by now.
 func (j *Journal) Append(data []byte) error {
+	if j.db.inDoubt.Load() {
+		return ErrInDoubt
+	}
 	n := blocksFor(len(data))
 	if j.end+n > j.settled.Load()+j.blocks {
 		return ErrJournalFull

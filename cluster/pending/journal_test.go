@@ -4,11 +4,16 @@ import (
 	"bytes"
 	"os"
 	"path/filepath"
+	"sync/atomic"
+	"syscall"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"go.etcd.io/bbolt"
 
 	"hivemesh/alerts"
+	"hivemesh/cluster/disk"
 )
 
 // killed returns the set's file as it is after kill -9, with its journal. The writer must be idle.
@@ -75,4 +80,42 @@ func TestKilledSetHasWhatOnlyItsJournalHad(t *testing.T) {
 			t.Errorf("%s: the latest event is not in the file after a clean stop", name)
 		}
 	}
+}
+
+// A settle whose last fsync fails has voided the journal all the same. Events were once written to that journal
+// afterwards, answered as kept, and gone after kill -9.
+func TestWhatIsKeptAfterAFailedSettleSurvives(t *testing.T) {
+	id := identity(t, authority(t), "xinzhuang")
+	events := []alerts.Event{sign(t, id, 1, "before"), sign(t, id, 2, "after")}
+	synctest.Test(t, func(t *testing.T) {
+		var fails atomic.Bool
+		path := filepath.Join(t.TempDir(), "pending.db")
+		s := openSetOn(t, disk.WithFaults(&disk.Faults{Journal: 64 << 10, Committed: func(disk.Op) error {
+			if fails.Swap(false) {
+				return syscall.EIO
+			}
+			return nil
+		}}), path)
+		defer s.Close()
+		keep := func(e alerts.Event) {
+			kept, _ := s.Put(e)
+			if err := <-kept; err != nil {
+				t.Fatal(err)
+			}
+			synctest.Wait()
+		}
+		keep(events[0])
+		fails.Store(true)
+		for fails.Load() {
+			time.Sleep(time.Second)
+		}
+		keep(events[1])
+		left := openSet(t, killed(t, path))
+		defer left.Close()
+		for k, e := range events {
+			if !left.Has(e.ID) {
+				t.Errorf("event %d was kept and is gone", k)
+			}
+		}
+	})
 }

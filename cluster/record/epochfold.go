@@ -51,13 +51,23 @@ func (f *fold) AdoptEpoch(to epoch, tail [][]byte, unconfirmed []alerts.Event) e
 	return f.truncateInto(to, keep, unconfirmed)
 }
 
+// storeEpoch changes the store to an epoch. If the file may have changed although that failed, the record stops here
+// until the station starts again: entries of the old epoch must not be appended to a file of the new one.
+func (f *fold) storeEpoch(to epoch, keep uint64, add []Raw, unconfirmed []alerts.Event) error {
+	err := f.store.AdoptEpoch(to.raw, keep, add, unconfirmed)
+	if errors.Is(err, errChangeInDoubt) {
+		return f.Stop(fmt.Errorf("%w; check the disk and restart the station", err))
+	}
+	return err
+}
+
 // enterEpoch adopts an epoch without dropping anything and appends tail.
 func (f *fold) enterEpoch(to epoch, tail [][]byte, unconfirmed []alerts.Event) error {
 	entries, err := f.decode(tail)
 	if err != nil {
 		return err
 	}
-	if err := f.store.AdoptEpoch(to.raw, f.Head().Index, toRaw(entries, tail), unconfirmed); err != nil {
+	if err := f.storeEpoch(to, f.Head().Index, toRaw(entries, tail), unconfirmed); err != nil {
 		return err
 	}
 	f.mu.Lock()
@@ -73,7 +83,7 @@ func (f *fold) enterEpoch(to epoch, tail [][]byte, unconfirmed []alerts.Event) e
 // truncateInto drops the entries beyond keep and rebuilds the state in epoch to. The dropped events are pending again
 // before the state lacks them, so no screen misses them for a moment.
 func (f *fold) truncateInto(to epoch, keep uint64, unconfirmed []alerts.Event) error {
-	if err := f.store.AdoptEpoch(to.raw, keep, nil, unconfirmed); err != nil {
+	if err := f.storeEpoch(to, keep, nil, unconfirmed); err != nil {
 		return fmt.Errorf("truncate the record to %d: %w", keep, err)
 	}
 	if back, err := f.store.DroppedEvents(); err == nil && f.requeue != nil && len(back) > 0 {

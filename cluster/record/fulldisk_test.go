@@ -2,11 +2,15 @@ package record
 
 import (
 	"errors"
+	"path/filepath"
 	"slices"
+	"sync/atomic"
 	"syscall"
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"go.uber.org/zap"
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/disk"
@@ -137,4 +141,35 @@ func TestVotingChangesWhileDiskIsFull(t *testing.T) {
 		c.checkRecords()
 		c.stopAndWait()
 	})
+}
+
+// A change of epoch whose last fsync fails has truncated the file all the same. The fold must not go on in the old epoch.
+func TestAChangeOfEpochInDoubtIsRepeatedOrStopsTheRecord(t *testing.T) {
+	for failures, adopted := range map[int32]bool{1: true, 2: false} {
+		var left atomic.Int32
+		d := disk.WithFaults(&disk.Faults{Committed: func(disk.Op) error {
+			if left.Add(-1) >= 0 {
+				return syscall.EIO
+			}
+			return nil
+		}})
+		s, err := openStore(d, cellID, filepath.Join(t.TempDir(), "record.db"), zap.NewNop(), storeHooks{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		f, err := newFold(cellID, s)
+		if err != nil {
+			t.Fatal(err)
+		}
+		next := f.Epoch()
+		next.Number++
+		left.Store(failures)
+		err = f.AdoptEpoch(next, nil, nil)
+		if (err == nil) != adopted || (f.Err() == nil) != adopted {
+			t.Errorf("%d failures: adopting says %v, and the record %v", failures, err, f.Err())
+		}
+		if err := s.Close(); err != nil {
+			t.Error(err)
+		}
+	}
 }

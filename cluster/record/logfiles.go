@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"sync/atomic"
+	"syscall"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -32,18 +33,19 @@ var bucketLogs = []byte("logs") // raft index → log
 
 // logFiles keeps raft's log: in a journal, which is fast, and then in a bbolt file.
 type logFiles struct {
-	dir      string
-	db       *disk.DB
-	journal  *disk.Journal
-	recent   recentLogs
-	damaged  func(error)
-	writing  chan struct{} // holds a token during a write to the journal. A mutex would stop virtual time while the disk hangs
-	settling chan struct{} // the same for writes to the bbolt file
-	halfFull chan struct{}
-	stop     chan struct{}
-	done     chan struct{}
-	closeErr error
-	named    atomic.Bool // the bbolt file has its last name
+	dir       string
+	db        *disk.DB
+	journal   *disk.Journal
+	recent    recentLogs
+	onFailure func(error)
+	writing   chan struct{} // holds a token during a write to the journal. A mutex would stop virtual time while the disk hangs
+	settling  chan struct{} // the same for writes to the bbolt file
+	failed    error         // of a settle; guarded by settling
+	halfFull  chan struct{}
+	stop      chan struct{}
+	done      chan struct{}
+	closeErr  error
+	named     atomic.Bool // the bbolt file has its last name
 }
 
 // noLogs reports whether dir has no log of raft, as far as the disk answers.
@@ -51,10 +53,11 @@ func noLogs(dir string) bool {
 	return missing(filepath.Join(dir, logsFile)) && missing(filepath.Join(dir, logsBehindFile))
 }
 
-// openLogFiles opens or creates the files. damaged is called if the bbolt file turns out to be damaged later.
-func openLogFiles(d *disk.Disk, cell alerts.CellID, dir string, damaged func(error)) (*logFiles, error) {
+// openLogFiles opens or creates the files. onFailure is called if a settle in the background fails, unless it only
+// found the disk full.
+func openLogFiles(d *disk.Disk, cell alerts.CellID, dir string, onFailure func(error)) (*logFiles, error) {
 	s := &logFiles{
-		dir: dir, damaged: damaged, writing: make(chan struct{}, 1), settling: make(chan struct{}, 1),
+		dir: dir, onFailure: onFailure, writing: make(chan struct{}, 1), settling: make(chan struct{}, 1),
 		halfFull: make(chan struct{}, 1), stop: make(chan struct{}), done: make(chan struct{}),
 	}
 	path, behind := filepath.Join(dir, logsFile), filepath.Join(dir, logsBehindFile)
@@ -180,16 +183,22 @@ func (s *logFiles) run() {
 			return
 		}
 		// While the disk is full the journal still has room. raft hears of the error when that is full, too.
-		if err := s.settle(); errors.Is(err, disk.ErrDamaged) {
-			s.damaged(fmt.Errorf("write raft's log from the journal: %w", err))
+		if err := s.settle(); err != nil && !onlyFull(err) {
+			s.onFailure(fmt.Errorf("write raft's log from the journal: %w", err))
 		}
 	}
 }
 
 // settle writes into the bbolt file what it lacks, and more changes.
+//
+// A settle that fails may be in the file all the same. The file then lacks logs that recent takes it to have, and the next
+// settle would leave a hole. So none follows until the files are opened again, which reads what they have.
 func (s *logFiles) settle(more ...logChange) error {
 	s.settling <- struct{}{}
 	defer func() { <-s.settling }()
+	if s.failed != nil {
+		return s.failed
+	}
 	t := s.recent.copy()
 	if s.journal.Settled(t.journaled) && len(more) == 0 {
 		return nil
@@ -200,8 +209,15 @@ func (s *logFiles) settle(more ...logChange) error {
 	err := s.journal.Settle(t.journaled, t.write)
 	if err == nil {
 		s.recent.written()
+	} else if !onlyFull(err) {
+		s.failed = err
 	}
 	return err
+}
+
+// onlyFull reports whether a transaction found the disk full and is known to have changed nothing.
+func onlyFull(err error) bool {
+	return errors.Is(err, syscall.ENOSPC) && !errors.Is(err, disk.ErrInDoubt)
 }
 
 // finish gives the bbolt file its name back if it has everything.

@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
+	"syscall"
 	"testing"
 
 	"github.com/hashicorp/raft"
@@ -120,5 +122,78 @@ func TestOnlyACompleteLogHasItsName(t *testing.T) {
 	}
 	if _, err := openTestLogs(killed, func(error) {}); !errors.Is(err, errVoterStateLost) {
 		t.Errorf("without its journal the log is old, and opening it says %v", err)
+	}
+}
+
+// A commit whose last fsync fails is in the bbolt file all the same. Closing once wrote the old tail behind a truncation
+// that had failed in this way, which left a hole.
+func TestAFailedSettleLeavesNoHole(t *testing.T) {
+	for _, errno := range []syscall.Errno{syscall.EIO, syscall.ENOSPC} {
+		var fails atomic.Bool
+		d := disk.WithFaults(&disk.Faults{Journal: 64 << 10, Committed: func(disk.Op) error {
+			if fails.Load() {
+				return errno
+			}
+			return nil
+		}})
+		dir := t.TempDir()
+		s, err := openLogFiles(d, cellID, dir, func(error) {})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := errors.Join(s.append(logs(1, 10)), s.settle()); err != nil {
+			t.Fatal(err)
+		}
+		for i := uint64(11); i <= 26; i++ { // as append does, but the background is not asked to settle
+			c, _ := s.recent.appended(logs(i, i))
+			if err := s.journal.Append(c.encode()); err != nil {
+				t.Fatal(err)
+			}
+			s.recent.apply(c, s.journal.End())
+		}
+		fails.Store(true)
+		if err := s.delete(6, 26); !errors.Is(err, errno) {
+			t.Fatalf("the truncation says %v, want %v", err, errno)
+		}
+		fails.Store(false)
+		if s.Close() == nil || !missing(filepath.Join(dir, logsFile)) {
+			t.Errorf("%v: the log is closed as if it were complete", errno)
+		}
+
+		if s, err = openLogFiles(d, cellID, dir, func(err error) { t.Error(err) }); err != nil {
+			t.Fatal(err)
+		}
+		first, last := s.recent.bounds()
+		if first != 1 || last != 5 && last != 26 {
+			t.Errorf("%v: logs %d to %d, want those before the truncation or after it", errno, first, last)
+		}
+		for i := first; i <= last; i++ {
+			if err := s.read(i, &raft.Log{}); err != nil {
+				t.Errorf("%v: log %d of %d: %v", errno, i, last, err)
+			}
+		}
+		if err := errors.Join(s.append(logs(last+1, last+1)), s.Close()); err != nil {
+			t.Errorf("%v: after opening again: %v", errno, err)
+		}
+	}
+}
+
+// A full disk that refused a transaction outright has changed nothing: raft goes on in the journal.
+func TestASettleThatFoundNoRoomIsTriedAgain(t *testing.T) {
+	var faults disk.FaultInjector
+	s, err := openLogFiles(disk.WithFaults(faults.Faults()), cellID, t.TempDir(), func(err error) { t.Error(err) })
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := s.append(logs(1, 3)); err != nil {
+		t.Fatal(err)
+	}
+	faults.Fail(syscall.ENOSPC, disk.WritesTo())
+	if err := s.settle(); !errors.Is(err, syscall.ENOSPC) {
+		t.Fatalf("settle says %v", err)
+	}
+	faults.Heal()
+	if err := errors.Join(s.append(logs(4, 4)), s.Close()); err != nil {
+		t.Error(err)
 	}
 }

@@ -29,6 +29,8 @@ const (
 	maxIOErrors = 3
 )
 
+var errChangeInDoubt = errors.New("the record's file may differ from memory")
+
 // openStore opens or creates a cell's record store. A damaged file is set aside and its valid entries copied into a
 // new one; the rest comes from other stations. While the disk is full, read-only or broken, new entries stay in
 // memory. The only error returned is that another process has the file open.
@@ -288,7 +290,8 @@ func (s *store) Sync() error {
 	}
 }
 
-// updateExclusive changes stored entries after all appended ones are on disk. Nothing may be appended meanwhile.
+// updateExclusive changes stored entries after all appended ones are on disk. Nothing may be appended meanwhile. f must
+// be idempotent. It returns errChangeInDoubt if the file may have changed although it failed.
 func (s *store) updateExclusive(f func(*bolt.Tx) error) error {
 	if err := s.Sync(); err != nil {
 		return err
@@ -296,11 +299,17 @@ func (s *store) updateExclusive(f func(*bolt.Tx) error) error {
 	s.writeMu.Lock()
 	defer s.writeMu.Unlock()
 	var last uint64
-	err := s.db.Update(func(tx *bolt.Tx) error {
+	change := func(tx *bolt.Tx) error {
 		err := f(tx)
 		last = lastIndexIn(tx.Bucket(bucketEntries))
 		return err
-	})
+	}
+	err := s.db.Update(change)
+	if errors.Is(err, disk.ErrInDoubt) {
+		if err = s.db.Update(change); err != nil {
+			return fmt.Errorf("%w: %w", errChangeInDoubt, err)
+		}
+	}
 	if err != nil {
 		return err
 	}
