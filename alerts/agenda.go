@@ -35,11 +35,8 @@ func (r *Rules) Agenda(i *Incident) []Task {
 	}
 	var out []Task
 	if !i.Status.Closed() {
-		if a := i.Appointment; a != nil {
-			out = append(out, Task{Name: TaskAppointment, At: a.At, Until: a.Until})
-		}
-		if w := i.Wish; w != nil {
-			out = append(out, Task{Name: TaskWish, At: w.At, Until: w.Until})
+		for _, m := range i.withOwnAppointments(i.MergedIncidents) {
+			out = append(out, m.appointments()...)
 		}
 	}
 	for _, c := range r.Clocks(i) {
@@ -54,6 +51,17 @@ func (r *Rules) Agenda(i *Incident) []Task {
 	}
 	out = append(out, r.stepsDue(i)...)
 	slices.SortStableFunc(out, func(a, b Task) int { return a.At.Compare(b.At) })
+	return out
+}
+
+// appointments returns the appointment and the wish that the incident's own events have set.
+func (i *Incident) appointments() (out []Task) {
+	if a := i.Appointment; a != nil {
+		out = append(out, Task{Name: TaskAppointment, At: a.At, Until: a.Until})
+	}
+	if w := i.Wish; w != nil {
+		out = append(out, Task{Name: TaskWish, At: w.At, Until: w.Until})
+	}
 	return out
 }
 
@@ -100,9 +108,10 @@ func (r *Rules) AgendaFor(who Subject, i *Incident) []Task {
 	return slices.DeleteFunc(all, func(t Task) bool {
 		switch t.Name {
 		case TaskWish, TaskAppointment:
-			return !works && !raised
+			return !works && !(raised && slices.Contains(i.appointments(), t))
 		case TaskDepartment:
-			return !slices.ContainsFunc(r.Departments(who, i), func(d Role) bool { k := i.referral(d); return k >= 0 && i.Referrals[k].asked() })
+			own := r.Departments(who, i)
+			return !slices.ContainsFunc(i.Referrals, func(o Referral) bool { return o.asked() && slices.Contains(own, o.Department) })
 		case TaskVerify, TaskFollowUp: // handlers must not check their own work
 			return true
 		}

@@ -46,6 +46,7 @@ func (c Clock) Overdue(now time.Time) bool { return c.Elapsed(now) > c.Limit }
 func (r *Rules) Clocks(i *Incident) []Clock {
 	limits := r.limits(i)
 	t := i.times()
+	t.addMerged(i)
 	out := make([]Clock, 0, 4) // so many run while nobody is sent
 	add := func(name ClockName, limit time.Duration, began, stopped time.Time) {
 		if limit <= 0 || began.IsZero() {
@@ -77,9 +78,18 @@ func (r *Rules) Clocks(i *Incident) []Clock {
 	return out
 }
 
-// limits returns the category's limits, and the grade's where the category has none.
+// limits returns the shortest limits of the incident and of those merged into it.
 func (r *Rules) limits(i *Incident) Clocks {
-	c, own := r.Clocked[i.Grade], r.Categories[i.Raised.Category].Clocks
+	c := r.limitsOf(i.Raised.Category, i.Grade)
+	for _, m := range i.MergedIncidents {
+		c = c.shorter(r.limitsOf(m.Raised.Category, i.Grade))
+	}
+	return c
+}
+
+// limitsOf returns the category's limits, and the grade's where the category has none.
+func (r *Rules) limitsOf(category string, grade Grade) Clocks {
+	c, own := r.Clocked[grade], r.Categories[category].Clocks
 	or := func(own, grades time.Duration) time.Duration { return cmp.Or(max(own, 0), grades) }
 	c.Answer, c.Dispatch, c.Arrive, c.Feedback = or(own.Answer, c.Answer), or(own.Dispatch, c.Dispatch), or(own.Arrive, c.Arrive), or(own.Feedback, c.Feedback)
 	c.Close, c.Verify, c.FollowUp, c.Department = or(own.Close, c.Close), or(own.Verify, c.Verify), or(own.FollowUp, c.FollowUp), or(own.Department, c.Department)

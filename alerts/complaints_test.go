@@ -71,6 +71,7 @@ func TestWhoIsComplainedAboutDoesNotReadIt(t *testing.T) {
 	known = nil
 	check("merged into another", other.WithMerged([]*Incident{s.now()}))
 
+	s.in(inc2, Accepted, "post", "li", &StoodDown{})
 	s.in(inc2, Accepted, "post", "li", &Merged{Into: inc}) // the reporter of the duplicate comments there
 	s.in(inc2, Accepted, "village", "villager", &Note{Words: "RUDE"})
 	two, _ := s.state.Incident(inc2)

@@ -332,7 +332,7 @@ func TestMergingSilencesNoAlarm(t *testing.T) {
 	s := newStory(t)
 	s.raise("abduction")
 	s.second(inc2, "hazard", 20, time.Minute, "villager")
-	s.lacks("post", "li", &Merged{Into: inc2}, "into: "+string(inc2)+" sounds nowhere, and this alarm is open: merge that one into this one")
+	s.lacks("post", "li", &Merged{Into: inc2}, "merge: alarm of this incident is open, and the other has none: merge that one into this one, or stand this one down first")
 	s.in(inc2, Accepted, "post", "li", &Merged{Into: inc})
 	if !s.now().AlarmOpen() {
 		t.Error("the alarm that goes on is silent")

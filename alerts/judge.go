@@ -54,6 +54,7 @@ func (r *Rules) judge(i *Incident, e Event, by ActorContext, s *State, partial b
 	if i.Migrated != nil && e.Kind != KindMigrationAcked {
 		return Verdict{Code: Forwarded, Lost: i.Migrated}
 	}
+	i = s.combined(i)
 	if r.denied(e.Kind, e.Actor, by, i) != nil && !s.isMergedReporter(i, e) {
 		return Verdict{Code: Forbidden}
 	}
@@ -73,7 +74,7 @@ func (r *Rules) judge(i *Incident, e Event, by ActorContext, s *State, partial b
 	if v := i.judgeEscalation(e, partial); !v.Accepted() {
 		return v
 	}
-	if v := s.judgeRelease(i, e, partial); !v.Accepted() {
+	if v := i.judgeRelease(e, partial); !v.Accepted() {
 		return v
 	}
 	if v := r.judgeCourse(i, e, by, s, partial); !v.Accepted() {

@@ -35,7 +35,7 @@ func (r *Rules) judgeCourse(i *Incident, e Event, by ActorContext, s *State, par
 		}
 	case *Merged:
 		if !partial {
-			return judgeMerged(i, b, s)
+			return r.judgeMerged(i, b, s)
 		}
 	case *Assigned:
 		if who := r.unsuitedReason(i, by); who != nil {
@@ -99,8 +99,8 @@ func (i *Incident) hasParty(label string) bool {
 	return false
 }
 
-// judgeMerged allows merging only into an open incident of the same record, without cycles.
-func judgeMerged(i *Incident, b *Merged, s *State) Verdict {
+// judgeMerged allows merging only into an open incident of the same record, without cycles, and where nothing is lost.
+func (r *Rules) judgeMerged(i *Incident, b *Merged, s *State) Verdict {
 	var merged *Ref // how the last incident on the path was merged
 	for id := b.Into; ; {
 		into, known := s.Incident(id)
@@ -113,9 +113,10 @@ func judgeMerged(i *Incident, b *Merged, s *State) Verdict {
 			merged = into.currentDecision(KindMerged)
 		case into.Status.Closed():
 			return Verdict{Code: Lacking, Missing: []string{"into: " + string(b.Into) + " is over: open it again first"}, Lost: into.endedBy()}
-		case i.AlarmOpen() && len(into.Waves) == 0:
-			return Verdict{Code: Lacking, Missing: []string{"into: " + string(b.Into) + " sounds nowhere, and this alarm is open: merge that one into this one"}}
 		default:
+			if lost := r.mergeLoses(i, s.combined(into)); lost != "" {
+				return Verdict{Code: Lacking, Missing: []string{lost}}
+			}
 			return Verdict{Code: Accepted}
 		}
 		id = into.MergedInto

@@ -9,8 +9,8 @@ import (
 // keeps both incidents unchanged, so that a merge can be undone. This file builds the combined view that stations
 // show and decide by.
 
-// WithMerged returns i combined with the incidents merged into it: their responders, assignments and calls for
-// support.
+// WithMerged returns i combined with the incidents merged into it: their responders, assignments, calls for
+// support, grade and referrals.
 func (i *Incident) WithMerged(merged []*Incident) *Incident {
 	if len(merged) == 0 {
 		return i
@@ -38,6 +38,7 @@ func (i *Incident) WithMerged(merged []*Incident) *Incident {
 		if ask := m.latestCancelRequest(); n.CancelRequest == nil && ask != nil {
 			n.CancelRequest = ask
 		}
+		n.addCourse(m)
 	}
 	return &n
 }
@@ -88,24 +89,13 @@ func (i *Incident) LastHeardWave(h Heard) int {
 // LastWaveBeforeMerge returns the number of i's last wave before m was merged into it, directly or through other
 // incidents.
 func (i *Incident) LastWaveBeforeMerge(m *Incident) int {
-	for n := 0; m.MergedInto != i.ID && n < len(i.MergedIncidents); n++ {
-		k := slices.IndexFunc(i.MergedIncidents, func(o *Incident) bool { return o.ID == m.MergedInto })
-		if k < 0 {
-			break
-		}
-		m = i.MergedIncidents[k]
-	}
-	ref, merged := m.mergedAt()
-	if !merged {
+	path := i.mergePath(m)
+	m = path[len(path)-1]
+	if _, merged := m.mergedAt(); !merged {
 		return 0
 	}
-	by := m.Line(ref.Event)
 	for _, w := range slices.Backward(i.Waves) {
-		before := !w.At.After(ref.At)
-		if l := i.Line(w.Event); l != nil && by != nil && l.Index > 0 && by.Index > 0 && l.Epoch == by.Epoch {
-			before = l.Index < by.Index
-		}
-		if before {
+		if !i.afterMerge(Ref{Event: w.Event, At: w.At}, m) {
 			return w.Number
 		}
 	}

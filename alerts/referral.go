@@ -53,14 +53,23 @@ func (r *Rules) Departments(who Subject, i *Incident) (out []Role) {
 	if len(i.Referrals) == 0 || !r.referable(i) {
 		return nil
 	}
-	here := who.Bounds.Within(who.Roles, i.Raised.Place)
 	for k := range i.Referrals {
 		own := &i.Referrals[k]
-		if own.step() != ReplyReturned && r.IsDepartment(own.Department) && slices.Contains(here, own.Department) && !slices.Contains(out, own.Department) {
+		if own.step() != ReplyReturned && r.IsDepartment(own.Department) && slices.Contains(who.Bounds.Within(who.Roles, i.referredAt(own)), own.Department) && !slices.Contains(out, own.Department) {
 			out = append(out, own.Department)
 		}
 	}
 	return out
+}
+
+// referredAt returns the place of the incident that was referred: i's, or that of one merged into it.
+func (i *Incident) referredAt(r *Referral) Place {
+	for _, m := range i.MergedIncidents {
+		if m.Line(r.Ref.Event) != nil {
+			return m.Raised.Place
+		}
+	}
+	return i.Raised.Place
 }
 
 // asks reports whether who asked for the work on behalf of a department, as a court does that has a document delivered: then he

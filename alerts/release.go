@@ -204,12 +204,11 @@ func needed(p Candidate, coming []Candidate, rows []Need) bool {
 }
 
 // judgeRelease refuses a surplus release if the person has arrived meanwhile or is needed again.
-func (s *State) judgeRelease(i *Incident, e Event, partial bool) Verdict {
+func (i *Incident) judgeRelease(e Event, partial bool) Verdict {
 	b, ok := e.Body.(*Responded)
 	if !ok || partial || b.Reason != ReasonEnough || !strings.HasPrefix(e.Client, enoughPrefix) {
 		return Verdict{Code: Accepted}
 	}
-	i = i.WithMerged(s.mergedInto(i))
 	if a := i.Answers[e.Actor]; !a.Coming() || a.Step == KindOnScene || i.Coming() <= i.Raised.Wanted {
 		return Verdict{Code: NotOpen}
 	}

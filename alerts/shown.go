@@ -47,7 +47,7 @@ type Shown struct {
 	Responders    []ShownResponder `json:"responders,omitempty" doc:"the people counted by coming"`
 	FoundReported bool             `json:"found_said,omitempty" doc:"the reporter says that the person was found; the search goes on until a dispatcher ends it"`
 
-	Thread []ShownWord `json:"thread,omitempty" doc:"what those who work on it said, the oldest first; with full access it is in timeline"`
+	Thread []ShownWord `json:"thread,omitempty" doc:"what those who work on it said, the oldest first; with full access it is in timeline, and only what was said in merged incidents is here"`
 
 	*ShownNext   // for one viewer; nil in the version shared by a class
 	*ShownFull   // for people with full access
@@ -210,7 +210,8 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 		s.ShownFull = i.full(class == classBlind)
 		s.Sealed = r.Sealed(i)
 		s.Short, s.Acked, s.MigratedTo = i.shownShort(), i.Acked.shown(), i.MigratedTo
-		s.ShownCourse = r.course(i, class != classFull)
+		s.ShownCourse, s.Thread = r.course(i, class != classFull), i.mergedThread("", i.MergedIncidents)
+		r.addMergedCourse(s.ShownCourse, i, i.MergedIncidents)
 		if class == classDiscreet {
 			s.Timeline, s.Parties = i.withoutComplaints(s.Timeline), nil
 			if i.Status.Closed() {
@@ -219,19 +220,18 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 		}
 	} else if class == classVillage {
 		if s.Offered = r.offered(i); s.Offered {
-			s.Mine, s.ShownCourse, s.Thread = &ShownMine{Note: i.Raised.Note}, r.course(i, true).forHandler(), i.thread("")
+			s.Mine, s.ShownCourse = &ShownMine{Note: i.Raised.Note}, r.course(i, true).forHandler()
+			r.addWords(&s, who, "", i)
 		}
 	} else if class != classCard {
 		s.Mine, s.Offered = i.mine(who.Person, r.reports(who.Person, i)), r.toldVillage(who, i) && r.offered(i)
 		if r.sent(who, i) || r.asks(who, i) || len(own) > 0 && r.tellsDepartment(i) {
 			s.Mine.Note, s.ShownCourse = i.Raised.Note, r.course(i, true).forHandler()
 		}
-		if r.sent(who, i) {
-			s.Thread = i.thread(who.Person)
-		}
 		if len(own) > 0 && r.tellsDepartment(i) {
 			s.Photos, _ = i.mediaBy(i.RaisedBy)
 		}
+		r.addWords(&s, who, who.Person, i)
 	}
 	return s, true
 }
@@ -241,7 +241,10 @@ func (i *Incident) mine(p PersonID, raised bool) *ShownMine {
 	m.Photos, m.Voices = i.mediaBy(p)
 	m.Rated = m.Raised && i.rated(ReporterParty) != nil
 	if m.Raised {
-		m.Called, m.CancelReason = i.Called, i.cancelReason()
+		m.Called = i.Called
+		if ask := i.CancelRequest; ask != nil && i.Line(ask.Event) != nil { // not that of a merged incident's reporter
+			m.CancelReason = i.cancelReason()
+		}
 	}
 	m.Assigned = slices.ContainsFunc(i.Assigned, func(a Assignment) bool { return a.Person == p })
 	m.Support = i.shownSupport(func(c Support) bool { return c.By == p })

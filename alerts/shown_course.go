@@ -90,8 +90,19 @@ type ShownClock struct {
 	Stopped *Stamp    `json:"stopped,omitempty" doc:"absent: still running"`
 }
 
-// LevelOf returns the level that handles the incident: the one set by an event, otherwise the category's.
+// LevelOf returns the level that handles the incident: the one set by an event, otherwise the category's. That of a merged
+// incident counts if it is higher, until a level is set for both.
 func (r *Rules) LevelOf(i *Incident) Level {
+	level := r.ownLevel(i)
+	for _, m := range i.MergedIncidents {
+		if !i.overruled(m, FieldLevel) {
+			level = level.higher(r.ownLevel(m))
+		}
+	}
+	return level
+}
+
+func (r *Rules) ownLevel(i *Incident) Level {
 	switch own := r.Categories[i.Raised.Category].Level; {
 	case i.Level != "":
 		return i.Level

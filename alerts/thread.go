@@ -7,14 +7,15 @@ import "slices"
 
 // ShownWord is one contribution to the thread.
 type ShownWord struct {
-	Event       Hash   `json:"event"`
-	Kind        Kind   `json:"kind" enum:"note,clue,feedback"`
-	Name        string `json:"name,omitempty" doc:"of people in office"`
-	Role        Role   `json:"role,omitempty" doc:"the role in which they work on it; absent for whoever raised the incident"`
-	Own         bool   `json:"own,omitempty" doc:"the viewer's own"`
-	At          Stamp  `json:"at"`
-	Provisional bool   `json:"provisional,omitempty"`
-	Body        Body   `json:"body"`
+	Event       Hash       `json:"event"`
+	Kind        Kind       `json:"kind" enum:"note,clue,feedback"`
+	Name        string     `json:"name,omitempty" doc:"of people in office"`
+	Role        Role       `json:"role,omitempty" doc:"the role in which they work on it; absent for whoever raised the incident"`
+	Merged      IncidentID `json:"merged,omitempty" doc:"the report in which it was said, if that was merged into this one"`
+	Own         bool       `json:"own,omitempty" doc:"the viewer's own"`
+	At          Stamp      `json:"at"`
+	Provisional bool       `json:"provisional,omitempty"`
+	Body        Body       `json:"body"`
 
 	by PersonID // for Rules.Show, which knows names; never sent
 }
@@ -23,16 +24,25 @@ type ShownWord struct {
 // said about the handlers after their work is not part of it.
 func (i *Incident) thread(viewer PersonID) (out []ShownWord) {
 	for _, l := range i.withoutComplaints(i.timeline(true)) {
-		if k := l.Kind; l.Verdict == Same || l.Verdict != Accepted && !l.Provisional || k != KindNote && k != KindClue && k != KindFeedback {
-			continue
+		if l.spoken() {
+			out = append(out, i.word(l, viewer))
 		}
-		w := ShownWord{Event: l.Event, Kind: l.Kind, Own: viewer != "" && l.By == viewer, At: l.At, Provisional: l.Provisional, Body: l.Body}
-		if l.By != i.RaisedBy {
-			w.by = l.By
-		}
-		out = append(out, w)
 	}
 	return out
+}
+
+// spoken reports whether the line is a contribution to the thread.
+func (l ShownLine) spoken() bool {
+	return l.Verdict != Same && (l.Verdict == Accepted || l.Provisional) && (l.Kind == KindNote || l.Kind == KindClue || l.Kind == KindFeedback)
+}
+
+// word returns a line of i as a contribution to the thread.
+func (i *Incident) word(l ShownLine, viewer PersonID) ShownWord {
+	w := ShownWord{Event: l.Event, Kind: l.Kind, Own: viewer != "" && l.By == viewer, At: l.At, Provisional: l.Provisional, Body: l.Body}
+	if l.By != i.RaisedBy {
+		w.by = l.By
+	}
+	return w
 }
 
 // nameThread adds who said it, as far as the public side may know: people in office by name, others by their role.
@@ -50,7 +60,8 @@ func (s *Shown) nameThread(of func(PersonID) ResponderInfo) {
 	}
 }
 
-// spoke reports whether the person wrote a note.
+// spoke reports whether the person wrote a note, here or in a merged incident.
 func (i *Incident) spoke(p PersonID) bool {
-	return p != "" && slices.ContainsFunc(i.Log, func(l Line) bool { return l.Event.Kind == KindNote && l.Event.Actor == p })
+	return p != "" && slices.ContainsFunc(i.Log, func(l Line) bool { return l.Event.Kind == KindNote && l.Event.Actor == p }) ||
+		slices.ContainsFunc(i.MergedIncidents, func(m *Incident) bool { return m.spoke(p) })
 }

@@ -22,19 +22,28 @@ const (
 // department, or with an answer that names the post. A question that may name it has to be answered first, unless a desk has
 // sent the incident to the village.
 func (r *Rules) ForVillage(i *Incident) bool {
-	return r.villageKnows(i) && len(i.Waves) == 0 && len(i.Reopened) == 0 && !i.withDepartment() && i.MergedInto == "" && r.LevelOf(i) == LevelVillage
+	return r.villageKnows(i) && i.routine() && !i.withDepartment() && i.MergedInto == "" && r.LevelOf(i) == LevelVillage
+}
+
+// routine reports whether neither the incident nor one merged into it has had an alarm or was opened again.
+func (i *Incident) routine() bool {
+	return len(i.Waves) == 0 && len(i.Reopened) == 0 && !slices.ContainsFunc(i.MergedIncidents, func(m *Incident) bool { return !m.routine() })
 }
 
 // villageKnows reports whether the village was told of the incident. That does not end when somebody else deals with it.
 func (r *Rules) villageKnows(i *Incident) bool {
-	c := r.Categories[i.Raised.Category]
 	if !r.openToVillage(i) {
 		return false
 	}
-	for _, q := range c.Asks {
-		answer := i.GuidedAnswers[q.ID]
-		if slices.Contains(q.Post, answer) || len(q.Post) > 0 && answer == "" && !i.sentToVillage() {
-			return false
+	for _, m := range append([]*Incident{i}, i.MergedIncidents...) {
+		for _, q := range r.CategoryOf(m).Asks {
+			answer := m.GuidedAnswers[q.ID]
+			if answer == "" && r.CategoryOf(i).asksLike(q, i.GuidedAnswers[q.ID]) {
+				answer = i.GuidedAnswers[q.ID]
+			}
+			if slices.Contains(q.Post, answer) || len(q.Post) > 0 && answer == "" && !i.sentToVillage() && !m.sentToVillage() {
+				return false
+			}
 		}
 	}
 	return true
@@ -49,10 +58,16 @@ func (i *Incident) sentToVillage() bool {
 }
 
 // toldVillage reports whether who is one of those in the incident's village who settle it: it was raised at their own
-// station, lies in a grid of theirs, or its reporter chose them.
+// station, lies in a grid of theirs, or its reporter chose them. Whoever has a merged incident of his own village in hand goes on
+// with the remaining one.
 func (r *Rules) toldVillage(who Subject, i *Incident) bool {
+	theirs := func(m *Incident) bool {
+		return who.Home != "" && who.Home == m.Home() || who.Owns(m.Raised.Place) || who.Person != "" && who.Person == r.chosen(m)
+	}
 	return r.villageKnows(i) && hasAnyRole(who.Roles, r.Categories[i.Raised.Category].Villagers()) &&
-		(who.Home != "" && who.Home == i.Home() || who.Owns(i.Raised.Place) || who.Person != "" && who.Person == r.chosen(i))
+		(theirs(i) || slices.ContainsFunc(i.MergedIncidents, func(m *Incident) bool {
+			return theirs(m) && r.villageKnows(m) && m.InHand(who.Person) && i.InHand(who.Person)
+		}))
 }
 
 // MayReturn reports whether who may give the incident back: whoever works on it, and a village's people what nobody of them has
