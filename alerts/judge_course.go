@@ -42,7 +42,7 @@ func (r *Rules) judgeCourse(i *Incident, e Event, by ActorContext, s *State, par
 			return Verdict{Code: Unsuited, Missing: who}
 		}
 	case *Relieved:
-		return r.judgeRelieved(s, i, b, by)
+		return r.judgeRelieved(i, b, by)
 	case *Resolved:
 		if e.Actor == "" && !r.IsTest(i) && b.Code != i.Claimed {
 			return Verdict{Code: Forbidden} // a station resolves only what the village's people said

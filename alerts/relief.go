@@ -134,7 +134,7 @@ func (r *Rules) charges(i *Incident) (out []charge) {
 			out = append(out, charge{Relieved{Person: p}, i, since})
 		}
 	}
-	for q, p := range r.Categories[i.Raised.Category].ChosenMediators(i.GuidedAnswers) {
+	for q, p := range r.CategoryOf(i).ChosenMediators(i.GuidedAnswers) {
 		in, since := i.lineWhere(func(l *Line) bool {
 			b, ok := l.Event.Body.(*Asked)
 			return ok && b.Answers[q] == string(p)
@@ -143,13 +143,9 @@ func (r *Rules) charges(i *Incident) (out []charge) {
 			out = append(out, charge{Relieved{Person: p, Question: q}, in, since})
 		}
 	}
-	for _, in := range append([]*Incident{i}, i.MergedIncidents...) {
-		for k := range in.Referrals {
-			if own := &in.Referrals[k]; own.asked() {
-				if since := in.Line(own.Ref.Event); since != nil {
-					out = append(out, charge{Relieved{Department: own.Department}, in, since})
-				}
-			}
+	for _, own := range i.Referrals {
+		if in, since := i.lineWhere(func(l *Line) bool { return l.Event.ID == own.Ref.Event }); own.asked() && since != nil {
+			out = append(out, charge{Relieved{Department: own.Department}, in, since})
 		}
 	}
 	return out
@@ -214,7 +210,7 @@ func (r *Rules) goesOn(i *Incident, c charge, roles []Role) bool {
 		if len(i.Waves) > 0 {
 			return r.wakes(i, roles) || hasAnyRole(roles, dispatchRoles) || assigned && handles
 		}
-		return handles && (assigned || r.full(roles, i) || hasAnyRole(roles, r.Categories[i.Raised.Category].Villagers()))
+		return handles && (assigned || r.full(roles, i) || hasAnyRole(roles, r.CategoryOf(i).Villagers()))
 	}
 	responds := hasAnyRole(roles, r.Moves[KindAccepted].By) || hasAnyRole(roles, r.Moves[KindFeedback].By)
 	return responds && (suit(roles) || !suit(had))
@@ -234,16 +230,12 @@ func (c charge) retryAt() (at time.Time) {
 
 // judgeRelieved accepts the end of a charge that somebody has. Of a person the leader checks by its own registers that he cannot
 // go on.
-func (r *Rules) judgeRelieved(s *State, i *Incident, b *Relieved, by ActorContext) Verdict {
+func (r *Rules) judgeRelieved(i *Incident, b *Relieved, by ActorContext) Verdict {
 	if b.Question != "" && i.GuidedAnswers[b.Question] == string(b.Person) && !slices.Contains(by.AssigneeRoles, Mediator) {
 		return Verdict{Code: Accepted}
 	}
-	if k := i.referral(b.Department); k >= 0 && i.Referrals[k].asked() {
-		return Verdict{Code: Accepted}
-	}
-	whole := i.WithMerged(s.mergedInto(i))
-	for _, c := range r.charges(whole) {
-		if c.Relieved == *b && b.Person != "" && !i.Status.Closed() && !r.goesOn(whole, c, by.AssigneeRoles) {
+	for _, c := range r.charges(i) {
+		if c.Relieved == *b && (b.Person == "" || !i.Status.Closed() && !r.goesOn(i, c, by.AssigneeRoles)) {
 			return Verdict{Code: Accepted}
 		}
 	}

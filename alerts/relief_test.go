@@ -166,8 +166,8 @@ func TestADepartmentWithNobodyHandsBack(t *testing.T) {
 	s.unattended(ReasonUnstaffed)
 }
 
-func TestLeaversOfAMergedIncidentAreRelieved(t *testing.T) {
-	s := newReferralStory(t)
+// mergeSecond merges a second report of the same, which two people and the power company have, into the story's.
+func (s *story) mergeSecond() {
 	raised := s.now().Raised
 	for _, step := range []struct {
 		by   PersonID
@@ -176,9 +176,22 @@ func TestLeaversOfAMergedIncidentAreRelieved(t *testing.T) {
 		e := s.event("post", step.by, step.body)
 		e.Incident, e.Prev, e.Saw = inc2, nil, Hash{}
 		if v := s.record(e); !v.Accepted() {
-			t.Fatalf("%s: %+v", e.Kind, v)
+			s.t.Fatalf("%s: %+v", e.Kind, v)
 		}
 	}
+}
+
+func TestADepartmentThatHasAnsweredForBothIncidentsIsNotRelieved(t *testing.T) {
+	s := newReferralStory(t)
+	s.tell(Accepted, "post", "li", &Referred{Department: "power", Reason: "x"})
+	s.mergeSecond()
+	s.tell(Accepted, "post", "shi", &Replied{Department: "power", Step: ReplyAnswered, Words: "修好了"})
+	s.relieves(staffWith(nil, "power"))
+}
+
+func TestLeaversOfAMergedIncidentAreRelieved(t *testing.T) {
+	s := newReferralStory(t)
+	s.mergeSecond()
 	s.relieves(staffWith(map[PersonID][]Role{"grid": nil, "officer": nil}, "power"), Relieved{Person: "grid"}, Relieved{Person: "officer"}, Relieved{Department: "power"})
 	if i := s.whole(); i.attended() || i.Unattended() == "" {
 		t.Errorf("attended: %v, reason: %q", i.attended(), i.Unattended())
