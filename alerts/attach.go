@@ -43,7 +43,8 @@ type Attachment struct {
 	Category  string       `cbor:"6,keyasint,omitempty"` // the incident's: it says how long the texts are kept once that is archived
 	Photo     *Hash        `cbor:"7,keyasint,omitempty"` // a photo that an event names; such a document is made at each station that has it
 
-	Erased bool `cbor:"-"` // it was here, and nobody has it any more
+	Erased  bool   `cbor:"-"` // it was here, and nobody has it any more
+	Missing string `cbor:"-"` // it is not here, and this stands for its texts: see MissingText
 }
 
 // Attached is the body of an event whose content is an attachment. The event's kind says what the attachment holds.
@@ -236,6 +237,7 @@ type Caller struct {
 	Name      string `json:"name,omitempty"`
 	Number    string `json:"number,omitempty"`
 	Elsewhere bool   `json:"elsewhere,omitempty" doc:"known, but not stored at this station"`
+	Lost      bool   `json:"lost,omitempty" doc:"it was given, and no station has it"`
 }
 
 // WithAttachments returns i with the content of its attachments, or i itself if there is none. have looks up an
@@ -257,12 +259,13 @@ func (r *Rules) WithAttachments(i *Incident, have func(Hash) *Attachment) *Incid
 	if len(d.Answers) == 0 && d.Photo == nil {
 		d = nil
 	}
+	lost := r.reportersToAskAgain(i, have)
 	i = i.WithTexts(have)
-	if d == nil && c == nil {
+	if d == nil && c == nil && lost == nil {
 		return i
 	}
 	n := *i
-	n.Description, n.Caller = d, c
+	n.Description, n.Caller, n.WordsLost = d, c, lost
 	return &n
 }
 
@@ -303,7 +306,7 @@ func updateCaller(a *Attachment, before *Caller, again bool) *Caller {
 		if again {
 			return before
 		}
-		return &Caller{Elsewhere: true}
+		return &Caller{Elsewhere: !a.isLost(), Lost: a.isLost()}
 	case a.Caller.Name == "" && a.Caller.Number == "":
 		return nil
 	}

@@ -185,6 +185,8 @@ func (r *Rules) Written(category string, e Event, have func(Hash) *Attachment) (
 		switch {
 		case a == nil:
 			return []string{TextNotHere}
+		case a.Missing != "":
+			return []string{a.Missing}
 		case a.Caller != nil:
 			return []string{a.Caller.Name, a.Caller.Number}
 		case a.Described != nil:

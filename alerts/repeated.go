@@ -25,12 +25,17 @@ func (i *Incident) OrRepeated(have func(Hash) *Attachment) func(Hash) *Attachmen
 		return have
 	}
 	return func(h Hash) *Attachment {
+		missing := MissingText(TextLost) // only if all are
 		for _, name := range append([]Hash{h}, copies[h]...) {
-			if a := have(name); a != nil {
+			a := have(name)
+			if a != nil && a.Missing == "" {
 				return a
 			}
+			if !a.isLost() {
+				missing = a
+			}
 		}
-		return nil
+		return missing
 	}
 }
 

@@ -59,6 +59,7 @@ type ShownFull struct {
 	Silent        bool              `json:"silent,omitempty"`
 	Sealed        bool              `json:"sealed,omitempty" doc:"whatever the rules in force say of its category"`
 	Note          string            `json:"note,omitempty"`
+	WordsLost     bool              `json:"words_lost,omitempty" doc:"something that the reporter said is lost, and he has not said it again: ask him"`
 	Source        Source            `json:"source,omitempty"`
 	Outside       string            `json:"outside_number,omitempty"`
 	FoundDuring   IncidentID        `json:"of,omitempty" doc:"the incident during which it was found"`
@@ -103,6 +104,7 @@ type ShownWave struct {
 type ShownMine struct {
 	Raised   bool   `json:"raised,omitempty"`
 	Rated    bool   `json:"rated,omitempty" doc:"the viewer raised it and has given a verdict"`
+	SayAgain bool   `json:"say_again,omitempty" doc:"something that the viewer said as its reporter is lost"`
 	Assigned bool   `json:"assigned,omitempty"`
 	Step     Kind   `json:"step,omitempty" enum:"accepted,declined,en_route,on_scene,released"`
 	Reason   string `json:"reason,omitempty"`
@@ -208,7 +210,7 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 	}
 	if Full(class) {
 		s.ShownFull = i.full(class == classBlind)
-		s.Sealed = r.Sealed(i)
+		s.Sealed, s.WordsLost = r.Sealed(i), len(i.WordsLost) > 0
 		s.Short, s.Acked, s.MigratedTo = i.shownShort(), i.Acked.shown(), i.MigratedTo
 		s.ShownCourse, s.Thread = r.course(i, class != classFull), i.mergedThread("", i.MergedIncidents)
 		r.addMergedCourse(s.ShownCourse, i, i.MergedIncidents)
@@ -225,6 +227,7 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 		}
 	} else if class != classCard {
 		s.Mine, s.Offered = i.mine(who.Person, r.reports(who.Person, i)), r.toldVillage(who, i) && r.offered(i)
+		s.Mine.SayAgain = r.asksAgain(who.Person, i)
 		if r.sent(who, i) || r.asks(who, i) || len(own) > 0 && r.tellsDepartment(i) {
 			s.Mine.Note, s.ShownCourse = i.Raised.Note, r.course(i, true).forHandler()
 		}

@@ -30,6 +30,8 @@ func (h Holders) Valid() bool { return h == HeldEverywhere || h == HeldByVillage
 const (
 	TextNotHere = "（文字不在本站，联通派出所站点后显示 · text not at this station yet）"
 	TextErased  = "（文字已按规定删除 · text erased）"
+	TextAwaited = "（文字尚未传到本站 · text has not arrived yet）" // at posts and centres, in the place of TextNotHere
+	TextLost    = "（文字已丢失，请重新说明 · text lost, please say it again）"
 )
 
 // TextRef is one text of an attachment.
@@ -150,6 +152,8 @@ func FillTexts[T any](v T, have func(Hash) *Attachment) T {
 			return a.Texts[ref.Number]
 		case held == HeldEverywhere:
 			return ""
+		case a != nil && a.Missing != "":
+			return a.Missing
 		}
 		return TextNotHere
 	}}

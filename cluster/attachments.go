@@ -8,6 +8,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/documents"
+	"hivemesh/cluster/gossip"
 	"hivemesh/cluster/trust"
 )
 
@@ -45,6 +46,41 @@ func (c *Peer) FetchAttachment(ctx context.Context, in alerts.IncidentID, h aler
 		}
 	}
 	return c.attachmentExchange.Fetch(ctx, documents.Name{Of: string(in), Part: documents.AttachmentPart, Hash: h}, peers[:min(len(peers), maxAttachmentPeers)])
+}
+
+// AttachmentHolding says whether other stations have an attachment. It is Lacks only if the station that took it, unless that is
+// revoked, and all posts and centres say so. The taker is asked first: it gives an attachment up only after a post has it.
+func (c *Peer) AttachmentHolding(ctx context.Context, d documents.Name, taker alerts.StationID) documents.Holding {
+	self := c.cfg.Identity.Station
+	var first, posts []gossip.Member
+	for _, m := range othersByDistance(self, c.Members()) {
+		kind, certified := c.cfg.Keyring.Kind(m.Station)
+		if !certified {
+			kind = m.Kind
+		}
+		if m.Station == taker {
+			first = append(first, m)
+		} else if kind.Trusted() {
+			posts = append(posts, m)
+		}
+	}
+	result := documents.Lacks
+	if _, gone := c.cfg.Keyring.Revocation(taker); c.gossip.Load() == nil || first == nil && taker != self && !gone {
+		return documents.Unsure
+	}
+	for _, m := range append(first, posts...) {
+		said := documents.Unsure
+		if m.Alive && m.Format >= alerts.FormatHome {
+			said = c.attachmentExchange.Holding(ctx, d, documents.Peer{Station: m.Station, Addr: m.Mesh})
+		}
+		switch {
+		case said == documents.Has, said == documents.Unsure && m.Station == taker:
+			return said
+		case said == documents.Unsure:
+			result = said
+		}
+	}
+	return result
 }
 
 // ReplicateAttachment copies an attachment to other posts and centres, the nearest first, until AttachmentCopies of them have it on

@@ -339,6 +339,11 @@ func (n *Node) Kept(id alerts.Hash) (web.Kept, bool) {
 	if kept, ok := n.durability.kept(id); ok {
 		return kept, true
 	}
+	return n.eventKept(id)
+}
+
+// eventKept says how an event is stored, without regard to its texts.
+func (n *Node) eventKept(id alerts.Hash) (web.Kept, bool) {
 	if held, fsynced := n.peer.Holds(id); held {
 		return web.Kept{Here: fsynced}, true
 	}

@@ -112,7 +112,7 @@ func TestTextsThatTheDiskDoesNotGive(t *testing.T) {
 				m.evicted(id)
 				breakDisk(m.bad[caojiawu])
 				defer m.bad[caojiawu].Heal()
-				if note := m.noteAt(caojiawu, id); note != alerts.TextNotHere {
+				if note := m.noteAt(caojiawu, id); note != alerts.TextAwaited {
 					t.Errorf("the post shows %q", note)
 				}
 				desk := m.screen("disp-zhao", caojiawu, nil)

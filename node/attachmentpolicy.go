@@ -156,6 +156,12 @@ func (n *Node) attachmentPolicy() documents.Policy {
 			a := n.attachmentsReady.Load()
 			return a != nil && n.keyring.Has(from) && a.mayTransfer(n.identity.Station, d)
 		},
+		Holding: func(d documents.Name) documents.Holding {
+			if a := n.attachmentsReady.Load(); a != nil {
+				return a.holding(d)
+			}
+			return documents.Unsure
+		},
 		OnStored: func(d documents.Name, doc []byte) { n.attachmentsReady.Load().arrived(d.Hash, doc) },
 	}
 }

@@ -49,7 +49,7 @@ type sentAttachment struct {
 func (a *attachments) messages(i *alerts.Incident, e alerts.Event, added []newAttachment) (before, after []pending.Message) {
 	for _, d := range added {
 		a.mu.Lock()
-		if w := a.stored[d.hash]; w != nil {
+		if w := a.stored[d.hash]; w != nil && w.event.IsZero() {
 			w.event = e.ID
 		}
 		a.mu.Unlock()
@@ -255,7 +255,7 @@ func (a *attachments) noteCopy(h alerts.Hash, by alerts.StationID) {
 	w.replicated = true
 	enough, event := len(w.copies) >= cluster.AttachmentCopies && w.write.succeeded(), w.event
 	a.mu.Unlock()
-	a.n.durability.attachmentCopied(event, by)
+	a.n.durability.attachmentCopied(event, h, by)
 	if enough {
 		a.n.durability.attachmentSynced(event, h)
 		a.tasks.cancel(h)

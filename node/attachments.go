@@ -52,6 +52,9 @@ type attachments struct {
 
 	residence residence // stored, of and refs lack most closed incidents
 
+	lost    map[alerts.Hash]bool                       // no station has them
+	atPosts map[alerts.IncidentID]map[alerts.Hash]bool // of open incidents: what this station may not hold, and a post has
+
 	ordersSeen map[alerts.Hash]bool // orders to erase that have been carried out since the start
 
 	early      map[alerts.Hash]sentAttachment // sent here before the events that name them
@@ -93,8 +96,9 @@ func newAttachments(n *Node) *attachments {
 	a := &attachments{
 		n: n, tasks: newRetryQueue(attachmentParallel, attachmentRetryMin, attachmentRetryMax, attachmentTimeout),
 		stored: map[alerts.Hash]*storedAttachment{}, of: map[alerts.IncidentID]map[alerts.Hash]*storedAttachment{},
-		refs:       map[alerts.IncidentID]map[alerts.Hash]attachmentRef{},
-		residence:  residence{spared: closedInMemory, lastUse: map[alerts.IncidentID]time.Time{}, evicted: map[uuid.UUID]bool{}},
+		refs:      map[alerts.IncidentID]map[alerts.Hash]attachmentRef{},
+		residence: residence{spared: closedInMemory, lastUse: map[alerts.IncidentID]time.Time{}, evicted: map[uuid.UUID]bool{}},
+		lost:      map[alerts.Hash]bool{}, atPosts: map[alerts.IncidentID]map[alerts.Hash]bool{},
 		ordersSeen: map[alerts.Hash]bool{}, early: map[alerts.Hash]sentAttachment{}, keepWake: make(chan struct{}, 1), keepDone: make(chan struct{}),
 	}
 	a.tasks.cleanup = func() {
@@ -143,6 +147,7 @@ func (a *attachments) load(h alerts.Hash, doc []byte, since time.Time, replicate
 		return
 	}
 	a.stored[h] = w
+	delete(a.lost, h)
 	if a.of[w.Incident] == nil {
 		a.of[w.Incident] = map[alerts.Hash]*storedAttachment{}
 	}
@@ -169,7 +174,7 @@ func (a *attachments) read(in alerts.IncidentID, h alerts.Hash) *alerts.Attachme
 	doc, here := a.n.peer.Attachments().Document(string(in), h)
 	out := &alerts.Attachment{}
 	if !here || wire.Tolerant.Unmarshal(doc, out) != nil {
-		return nil
+		return a.missing(h)
 	}
 	return out
 }
@@ -262,7 +267,11 @@ func (a *attachments) checkIncident(i *alerts.Incident) {
 		a.mu.Lock()
 		here := a.stored[h] != nil
 		a.mu.Unlock()
-		if here || !a.mayHold(self, i, ref) || a.expired(i, h) || a.tasks.has(h) {
+		if here || a.expired(i, h) {
+			continue
+		}
+		a.inquireLater(i, h, ref)
+		if !a.mayHold(self, i, ref) || a.tasks.has(h) {
 			continue
 		}
 		ask := func(ctx context.Context) error { return a.fetch(ctx, h, ref) }
@@ -282,9 +291,12 @@ func (a *attachments) checkIncident(i *alerts.Incident) {
 			a.tasks.schedule(*p, 0, func(ctx context.Context) error { return a.fetchPhoto(ctx, *p, []alerts.StationID{i.Station}) })
 		}
 	}
-	if i.Status == alerts.StatusArchived {
+	if i.Status.Closed() {
 		a.mu.Lock()
-		delete(a.refs, i.ID)
+		delete(a.atPosts, i.ID)
+		if i.Status == alerts.StatusArchived {
+			delete(a.refs, i.ID)
+		}
 		a.mu.Unlock()
 	}
 }
@@ -356,14 +368,9 @@ func (a *attachments) arrived(h alerts.Hash, doc []byte) {
 	}
 	ref := a.refsOf(w.Incident)[h]
 	a.showAnew(ref.cell, w.Incident)
-	if a.n.history == nil || w.Texts == nil {
-		return
+	if w.Texts != nil {
+		a.rewriteHistory(ref.cell, w.Incident)
 	}
-	a.n.read(ref.cell, func(s *alerts.State) {
-		if i, recorded := s.Incident(w.Incident); recorded {
-			a.n.history.TextsArrived(ref.cell, i)
-		}
-	})
 }
 
 // shownIn returns the incidents that show an incident's attachments: itself and those it was merged into.

@@ -73,6 +73,17 @@ func (a *attachments) noteWrite(h alerts.Hash, write *diskWrite) {
 	}
 }
 
+// countFor has attachments that were taken here count for how an earlier event is kept, which they repeat.
+func (a *attachments) countFor(event alerts.Hash, added []newAttachment) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	for _, d := range added {
+		if w := a.stored[d.hash]; w != nil {
+			w.event = event
+		}
+	}
+}
+
 func (a *attachments) write(in alerts.IncidentID, doc []byte) *diskWrite {
 	w := &diskWrite{done: make(chan struct{})}
 	go func() {

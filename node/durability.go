@@ -33,7 +33,8 @@ type eventDurability struct {
 	unsynced  []alerts.Hash // its attachments that are not on disk here
 	attached  bool          // it is nothing but its attachment: a copy is what has that, too
 	texts     bool          // some of what was written is in attachments
-	elsewhere bool          // another station has one of them on disk
+	uncopied  []alerts.Hash // its attachments that no other station has on disk
+	elsewhere bool          // other stations have them all
 }
 
 type durabilityExpiry struct {
@@ -53,11 +54,36 @@ func (k *durabilityTracker) track(e alerts.Event, added []newAttachment) {
 	if k.events[e.ID] != nil {
 		return
 	}
-	var unsynced []alerts.Hash
+	k.events[e.ID] = newEventDurability(added, attached)
+}
+
+func newEventDurability(added []newAttachment, attached bool) *eventDurability {
+	e := &eventDurability{attached: attached, texts: len(added) > 0}
 	for _, a := range added {
-		unsynced = append(unsynced, a.hash)
+		e.unsynced, e.uncopied = append(e.unsynced, a.hash), append(e.uncopied, a.hash)
 	}
-	k.events[e.ID] = &eventDurability{unsynced: unsynced, attached: attached, texts: len(added) > 0 && !attached}
+	return e
+}
+
+// trackRestored follows an event that was made elsewhere or before a restart, whose texts a repetition brings: it is kept
+// only as well as those are. stored says how the event itself is.
+func (k *durabilityTracker) trackRestored(id alerts.Hash, texts []newAttachment, stored func(alerts.Hash) (web.Kept, bool)) {
+	k.mu.Lock()
+	known := k.events[id] != nil
+	if !known {
+		k.events[id] = newEventDurability(texts, false)
+	}
+	k.mu.Unlock()
+	if known {
+		return
+	}
+	was, _ := stored(id) // after it is followed, so that no change is missed
+	if was.Here {
+		k.setSynced(id, true)
+	}
+	if was.Recorded {
+		k.setRecorded(id, was.Index, nil)
+	}
 }
 
 func (k *durabilityTracker) setSynced(id alerts.Hash, fsynced bool) {
@@ -79,9 +105,10 @@ func (k *durabilityTracker) attachmentSynced(id, attachment alerts.Hash) {
 	})
 }
 
-func (k *durabilityTracker) attachmentCopied(id alerts.Hash, by alerts.StationID) {
+func (k *durabilityTracker) attachmentCopied(id, attachment alerts.Hash, by alerts.StationID) {
 	k.update(id, nil, func(e *eventDurability) {
-		if e.elsewhere = true; e.attached {
+		e.uncopied = slices.DeleteFunc(e.uncopied, func(h alerts.Hash) bool { return h == attachment })
+		if e.elsewhere = len(e.uncopied) == 0; e.attached {
 			e.addCopy(by)
 		}
 	})

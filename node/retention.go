@@ -55,7 +55,10 @@ func (a *attachments) finder(i *alerts.Incident) func(alerts.Hash) *alerts.Attac
 			}
 		}
 		found := a.find(h)
-		if found == nil || !slices.ContainsFunc(shown, func(m *alerts.Incident) bool { return m.ID == found.Incident }) {
+		if found == nil {
+			return a.missing(h)
+		}
+		if !slices.ContainsFunc(shown, func(m *alerts.Incident) bool { return m.ID == found.Incident }) {
 			return nil
 		}
 		return found

@@ -42,7 +42,7 @@ func (a *attachments) shiftWords(words string) string {
 		case found != nil && found.Incident == alerts.DirectoryID: // words can name any attachment
 			return found
 		}
-		return nil
+		return a.missing(h)
 	})
 }
 

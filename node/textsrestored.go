@@ -24,8 +24,9 @@ func (n *Node) restoreTexts(ctx context.Context, in alerts.IncidentID, first ale
 	if e.Kind != alerts.KindRaised {
 		e.Prev = newestHeads(i.Heads)
 	}
-	made, err := n.makeRepetition(e)
+	made, err := n.makeRepetition(e, first)
 	if err == nil {
+		made.event = was // its maker waits for that one
 		_, err = n.await(ctx, made)
 	}
 	if err != nil {
@@ -52,7 +53,7 @@ func (n *Node) repetitionsOf(i *alerts.Incident, event alerts.Hash) (count int) 
 
 // makeRepetition is makeLocked for an event that the rules call the same as an earlier one. Nobody is told that it is refused:
 // its maker is answered with the earlier one.
-func (n *Node) makeRepetition(e alerts.Event) (madeEvent, error) {
+func (n *Node) makeRepetition(e alerts.Event, first alerts.Hash) (madeEvent, error) {
 	n.eventMu.LockForAlarm()
 	defer n.eventMu.UnlockForAlarm()
 	e, texts, err := n.signLocked(e)
@@ -64,5 +65,7 @@ func (n *Node) makeRepetition(e alerts.Event) (madeEvent, error) {
 		n.attachments.discard(texts)
 		return madeEvent{}, errors.New("it would not count as a repetition")
 	}
+	n.durability.trackRestored(first, texts, n.eventKept)
+	n.attachments.countFor(first, texts)
 	return n.putLocked(i, e, texts), nil
 }

@@ -56,7 +56,7 @@ func TestWordsThatWereLostComeWithTheSecondAttempt(t *testing.T) {
 		m.loseTexts(xinzhuang, id)
 		m.net.Heal(xinzhuang)
 		m.eventually(time.Minute, "one record everywhere", func() bool { return m.settled() && m.agreed() })
-		if i, clue := shown(); i.Raised.Note != alerts.TextNotHere || clue == seen {
+		if i, clue := shown(); i.Raised.Note == words || clue == seen {
 			m.t.Fatalf("the words are not lost: %q, %q", i.Raised.Note, clue)
 		}
 

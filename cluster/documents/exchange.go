@@ -57,12 +57,15 @@ type message struct {
 	Part     Part   `cbor:"3,keyasint"`
 	Hash     []byte `cbor:"4,keyasint"`
 	Document []byte `cbor:"5,keyasint,omitempty"`
+
+	OnlyHolding bool `cbor:"6,keyasint,omitempty"` // it asks whether the peer has the document
 }
 
 // answer has the document that was asked for, or says that one is on disk.
 type answer struct {
-	Document []byte `cbor:"1,keyasint,omitempty"`
-	Kept     bool   `cbor:"2,keyasint,omitempty"`
+	Document []byte  `cbor:"1,keyasint,omitempty"`
+	Kept     bool    `cbor:"2,keyasint,omitempty"`
+	Holding  Holding `cbor:"3,keyasint,omitempty"` // only if that was asked
 }
 
 // Policy says what goes where. What the record does not name is handed to nobody: a thief could ask for anything else by
@@ -71,6 +74,7 @@ type Policy struct {
 	MayServe func(to alerts.StationID, d Name) bool   // it may have that
 	MayStore func(from alerts.StationID, d Name) bool // it may have this station keep that
 	OnStored func(d Name, doc []byte)                 // this station keeps it now; nil: nobody needs to know
+	Holding  func(d Name) Holding                     // whether this station has that; nil: Unsure
 
 	Timeout time.Duration // how long one question and its answer may take; 0: as long as the longest document needs
 }
@@ -152,6 +156,12 @@ func (x *Exchange) serveNext(peer alerts.StationID, c net.Conn, r *bufio.Reader)
 
 func (x *Exchange) answer(peer alerts.StationID, m message) (a answer) {
 	d := Name{Of: m.Of, Part: m.Part, Hash: alerts.Hash(m.Hash)}
+	if m.OnlyHolding {
+		if x.policy.Holding != nil {
+			a.Holding = x.policy.Holding(d)
+		}
+		return a
+	}
 	if len(m.Document) == 0 {
 		if x.policy.MayServe(peer, d) {
 			a.Document, _ = x.store.document(d)

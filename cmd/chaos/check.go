@@ -128,31 +128,28 @@ func (w *chaosRun) replicas(ctx context.Context, since time.Time) (at []history.
 	for begin := time.Now(); ; {
 		at = make([]history.StationState, len(w.county.stations))
 		err = w.each(func(k int, s *station) error { return w.incidents(ctx, s, since, &at[k]) })
+		words := w.rec.checkWords(at, func(s alerts.StationID) bool { return w.table().KindOf(s).Trusted() })
 		w.identify(at, since)
 		if err == nil { // lists take different times, so the heads are asked for together afterwards
 			err = w.each(func(k int, s *station) error { return s.head(ctx, &at[k]) })
 		}
 		// A wave that falls due meanwhile adds an entry: ask again.
-		if err == nil && len(history.SameFold(at)) == 0 || time.Since(begin) > healBy || ctx.Err() != nil {
+		// Words follow their events, and stations ask for them ever more rarely.
+		same := err == nil && len(history.SameFold(at)) == 0
+		if waited := time.Since(begin); same && len(words) == 0 || !same && waited > healBy || waited > healMost || ctx.Err() != nil {
+			w.note(words...)
 			return at, err
 		}
 		pause(ctx, time.Second)
 	}
 }
 
-// identify says whose alert an incident is at stations that may not hold what its reporter wrote: others do.
+// identify says whose alert an incident is at stations that do not show what its reporter wrote.
 func (w *chaosRun) identify(at []history.StationState, since time.Time) {
 	for _, s := range at {
 		for id, i := range s.Incidents {
-			if i.Client != alerts.TextNotHere {
-				w.clientOf[id] = i.Client
-			}
-		}
-	}
-	for _, s := range at {
-		for id, i := range s.Incidents {
-			client, known := w.clientOf[id]
-			if i.Client != alerts.TextNotHere || !known {
+			client, known := w.rec.clientOf(id)
+			if !isMissing(i.Client) || !known {
 				continue
 			}
 			if i.Client = client; w.rec.before(client, since) {

@@ -37,8 +37,8 @@ type lab struct {
 	phones  []*device         // all devices but the kiosks'
 	police  []alerts.PersonID // who can be assigned
 	desks   []*desk
-	faults  func() string // returns the active faults, to be noted with slow answers
-	paused  atomic.Bool   // no new alerts or decisions
+	faults  func(since time.Time) string // names the faults since then, to be noted with slow answers
+	paused  atomic.Bool                  // no new alerts or decisions
 	closing sync.WaitGroup
 }
 
@@ -118,11 +118,15 @@ func (k *kiosk) try(ctx context.Context, client string, form map[string]any) boo
 		return false
 	}
 	var t web.Submitted
-	begin, under := time.Now(), k.lab.faults()
-	_, err = k.s.ask(ctx, "POST", "/v1/alerts", token, form, &t)
+	begin := time.Now()
+	timed, sent := timeSending(ctx, begin)
+	header, err := k.s.ask(timed, "POST", "/v1/alerts", token, form, &t)
 	took := time.Since(begin)
 	if ctx.Err() == nil && k.s.steady(begin) {
-		k.lab.rec.tried(answer{station: k.s.id, at: begin, took: took, silent: err != nil && codeOf(err) == "", under: under})
+		k.lab.rec.tried(answer{
+			station: k.s.id, at: begin, took: took, silent: err != nil && codeOf(err) == "", under: k.lab.faults(begin),
+			sent: sent(), inStation: stationTime(header),
+		})
 	}
 	if err != nil {
 		return false

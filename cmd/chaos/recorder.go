@@ -30,6 +30,10 @@ type recorder struct {
 	recordedAt map[alerts.Hash]time.Time // when the client was told that its event is recorded
 	refusedAt  map[alerts.Hash]time.Time // when the client was told that its event was refused
 
+	clients map[alerts.IncidentID]string // whose alert an incident is
+	safe    map[alerts.Hash]bool         // events that were answered as kept, with their words
+	lost    map[alerts.Hash]bool         // events that never were, and whose words are called lost
+
 	answers []answer
 }
 
@@ -45,13 +49,17 @@ type answer struct {
 	station alerts.StationID
 	at      time.Time
 	took    time.Duration
-	silent  bool // no response within askWait
-	under   string
+	silent  bool   // no response within askWait
+	under   string // the faults
+
+	sent      time.Duration // until the request was written
+	inStation time.Duration // as the station says
 }
 
 func newRecorder() *recorder {
 	return &recorder{
 		raises: map[string]*raise{}, actions: map[string]*history.Action{}, acks: map[alerts.Hash]history.Ack{},
+		clients: map[alerts.IncidentID]string{}, safe: map[alerts.Hash]bool{}, lost: map[alerts.Hash]bool{},
 		refusals: map[alerts.Hash]web.RefusedFrame{}, first: map[alerts.IncidentID]history.Sound{}, recordedAt: map[alerts.Hash]time.Time{}, refusedAt: map[alerts.Hash]time.Time{},
 	}
 }
@@ -61,7 +69,7 @@ func (r *recorder) raising(client, category string, at alerts.StationID) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	x := &raise{category: category, Raise: history.Raise{Client: client, Station: at, Began: time.Now()}}
-	r.raises[client] = x
+	r.raises[client], r.clients[incidentOf(client, at)] = x, client
 	r.order = append(r.order, x)
 }
 
@@ -74,11 +82,11 @@ func (r *recorder) raised(client string, t web.Submitted) {
 	r.noteKeptLocked(t.Event, t.Kept)
 }
 
-// acknowledged reports whether some station reported the alert as kept.
+// acknowledged reports whether some station reported the alert as kept, with its words.
 func (r *recorder) acknowledged(client string) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return r.acks[r.raises[client].Event].Acknowledged()
+	return r.safe[r.raises[client].Event]
 }
 
 // tried records the response time of one attempt.
@@ -113,6 +121,7 @@ func (r *recorder) kept(event alerts.Hash, k web.Kept) {
 
 // noteKeptLocked keeps the highest level.
 func (r *recorder) noteKeptLocked(event alerts.Hash, k web.Kept) {
+	r.safe[event] = r.safe[event] || k.Safe()
 	t := r.acks[event]
 	t.Here, t.Near = t.Here || k.Here, max(t.Near, k.Near)
 	if k.Recorded {

@@ -75,15 +75,15 @@ func (w *chaosRun) checkAnswerTime() (broken []history.Violation) {
 }
 
 // slowest returns the slowest answers, with the second of the run and the faults active at that time.
-func (r *recorder) slowest(n int, begun time.Time) (out []string) {
+func (r *recorder) slowest(n int, begun time.Time, onTime func(time.Time, time.Duration) bool) (out []string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	list := slices.Clone(r.answers)
 	slices.SortFunc(list, func(a, b answer) int { return cmp.Compare(b.took, a.took) })
 	for _, a := range list[:min(n, len(list))] {
 		if a.took > answerBy {
-			out = append(out, fmt.Sprintf("at %.1f s %s after %v (silent %v) while: %s",
-				a.at.Sub(begun).Seconds(), a.station, a.took.Round(time.Millisecond), a.silent, cmp.Or(a.under, "nothing")))
+			out = append(out, fmt.Sprintf("at %.1f s %s after %v (%s; machine on time %v, silent %v) while: %s",
+				a.at.Sub(begun).Seconds(), a.station, a.took.Round(time.Millisecond), a.shares(), onTime(a.at, a.took), a.silent, cmp.Or(a.under, "nothing")))
 		}
 	}
 	return out
@@ -96,6 +96,8 @@ type traffic struct {
 	sounds, actions     int
 	refused, neglected  int
 	sight, recorded     latencies
+	inStation           latencies
+	wordsLost           int
 }
 
 func (w *chaosRun) traffic() (t traffic) {
@@ -130,7 +132,13 @@ func (w *chaosRun) traffic() (t traffic) {
 			t.refused++
 		}
 	}
-	t.sight, t.recorded = sorted(sight), sorted(recorded)
+	var inStation []time.Duration
+	for _, a := range w.rec.answers {
+		if a.inStation > 0 {
+			inStation = append(inStation, a.inStation)
+		}
+	}
+	t.sight, t.recorded, t.inStation, t.wordsLost = sorted(sight), sorted(recorded), sorted(inStation), len(w.rec.lost)
 	return t
 }
 
@@ -189,18 +197,20 @@ func (w *chaosRun) report(to io.Writer) error {
 	row("alerts", fmt.Sprintf("%d raised, %d answered", t.alerts, t.answered))
 	row("acknowledged: recorded, near, here", fmt.Sprintf("%d, %d, %d", t.onecord, t.near, t.here))
 	row("lost, doubled, leaked", fmt.Sprintf("%d, %d, %d", count["NoLostAck"], count["ShownOnce"]+count["NoPhantom"], count["OnlyEligible"]+count["NoPlaintext"]))
+	row("words never kept, called lost", fmt.Sprint(t.wordsLost))
 	row("alarms heard by devices", fmt.Sprint(t.sounds))
 	row("red alarms that nobody answered", fmt.Sprint(t.neglected))
 	row("decisions, lost to another", fmt.Sprintf("%d, %d", t.actions, t.refused))
 	row("alert answered by living station", fmt.Sprintf("%v, %d silent", took, silent))
 	row("the same, machine on time", judged.String())
+	row("the same, by the station itself", t.inStation.String())
 	row("this machine itself was late by", w.late.all().String())
 	row("police alarm first heard", t.sight.String())
 	row("alert known to be on the record", t.recorded.String())
 	row("whole again after mending", sorted(slices.Clone(w.heals)).String())
 	row("frames between stations, read", fmt.Sprintf("%d, %.1f MB", frames, float64(size)/1e6))
 	row("most memory, files, goroutines", fmt.Sprintf("%.0f MB, %.0f, %.0f", most.memory/1e6, most.files, most.goroutines))
-	for _, s := range w.rec.slowest(5, w.begun) {
+	for _, s := range w.rec.slowest(10, w.begun, w.late.onTime) {
 		row("slow answer", s)
 	}
 	for _, check := range slices.Sorted(maps.Keys(count)) {

@@ -86,10 +86,8 @@ type chaosRun struct {
 
 	late *wakeLatency
 
-	clientOf map[alerts.IncidentID]string // whose alert an incident is, by what some station showed of it
-
 	mu       sync.Mutex
-	active   map[*fault]bool
+	ended    map[*fault]time.Time // zero: it is active
 	effects  map[string]*tally
 	broken   []history.Violation
 	reported map[history.Violation]bool
@@ -111,19 +109,23 @@ func newChaosRun(c *county, seed uint64) *chaosRun {
 func newChaosRunOf(l *lab) *chaosRun {
 	w := &chaosRun{
 		lab: l, watch: newWatch(l.county), late: &wakeLatency{}, begun: time.Now(),
-		clientOf: map[alerts.IncidentID]string{}, active: map[*fault]bool{}, reported: map[history.Violation]bool{}, effects: map[string]*tally{},
+		ended: map[*fault]time.Time{}, reported: map[history.Violation]bool{}, effects: map[string]*tally{},
 	}
-	l.faults = w.activeFaults
+	l.faults = w.faultsSince
 	return w
 }
 
-// activeFaults names the faults active now.
-func (w *chaosRun) activeFaults() string {
+// faultsSince names the faults that were active at some time since begin, or ended shortly before.
+func (w *chaosRun) faultsSince(begin time.Time) string {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	var names []string
-	for f := range w.active {
-		names = append(names, f.kind+" at "+f.where)
+	for f, end := range w.ended {
+		if ago := begin.Sub(end); end.IsZero() || ago <= 0 {
+			names = append(names, f.kind+" at "+f.where)
+		} else if ago < aftermath {
+			names = append(names, fmt.Sprintf("%.1f s after %s at %s", ago.Seconds(), f.kind, f.where))
+		}
 	}
 	return strings.Join(names, ", ")
 }
@@ -270,9 +272,9 @@ func (w *chaosRun) mark(f *fault, on bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if on {
-		w.active[f] = true
+		w.ended[f] = time.Time{}
 	} else {
-		delete(w.active, f)
+		w.ended[f] = time.Now()
 	}
 }
 

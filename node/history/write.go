@@ -25,7 +25,9 @@ func newRow(t Tables, i *alerts.Incident) row {
 	if t.Texts != nil {
 		i = i.WithTexts(func(h alerts.Hash) *alerts.Attachment { return t.Texts(i.ID, h) })
 	}
-	words := slices.DeleteFunc(t.Rules.Words(i), func(s string) bool { return s == alerts.TextNotHere || s == alerts.TextErased })
+	words := slices.DeleteFunc(t.Rules.Words(i), func(s string) bool {
+		return s == alerts.TextNotHere || s == alerts.TextAwaited || s == alerts.TextLost || s == alerts.TextErased
+	})
 	r := row{IncidentSummary: t.Rules.Summary(i, t.Locality(i)), words: tokens(strings.Join(words, "\n")), lines: i.Log, excerpt: i.Raised.Note}
 	if r.excerpt == "" {
 		r.excerpt = i.Raised.Card.What

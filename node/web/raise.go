@@ -79,11 +79,12 @@ type raiseInput struct {
 type submittedOutput struct {
 	Applied  string `header:"Preference-Applied"`
 	Location string `header:"Location"`
+	Timing   string `header:"Server-Timing" doc:"of an alert: total;dur=N, the milliseconds that the station took"`
 	Body     Submitted
 }
 
 func (s *Server) raise(ctx context.Context, c *call, in *raiseInput) (_ *submittedOutput, err error) {
-	until := time.Now().Add(KeepWait)
+	until := c.arrived.Add(KeepWait) // what it has waited for until the disk is asked counts, too
 	blankToEmpty(&in.Body)
 	as := s.raisesAs(c)
 	refund, err := s.limitReport(c, as.who.Person, in.Body.ID)
@@ -113,7 +114,9 @@ func (s *Server) raise(ctx context.Context, c *call, in *raiseInput) (_ *submitt
 	if err := s.station.Rules().May(c.who.raising(), alerts.Action(r.Kind()), nil); err != nil {
 		return nil, err
 	}
-	t, err := s.station.Raise(ctx, s.raiser(c.who, home.ID), id, *r)
+	keeping, cancel := context.WithDeadline(ctx, until)
+	defer cancel()
+	t, err := s.station.Raise(keeping, s.raiser(c.who, home.ID), id, *r)
 	if err != nil {
 		return nil, err
 	}
@@ -125,7 +128,11 @@ func (s *Server) raise(ctx context.Context, c *call, in *raiseInput) (_ *submitt
 		s.addEvent(ctx, c, t, id+"/110", &alerts.EmergencyCalled{Service: "110", Number: in.Body.Called.Number})
 	}
 	s.addDetails(ctx, c, t, id, in, until)
-	return s.respond(ctx, in.Prefer, t)
+	out, err := s.respond(ctx, in.Prefer, t)
+	if err == nil {
+		out.Timing = "total;dur=" + strconv.FormatFloat(time.Since(c.arrived).Seconds()*1000, 'f', 1, 64)
+	}
+	return out, err
 }
 
 // addEvent adds a second event to a new alert, which stands even if this one fails. It does not wait for the disk,

@@ -33,6 +33,7 @@ type call struct {
 	from    string // address for rate limits
 	token   string // as sent, valid or not
 	cookies string
+	arrived time.Time // when its header was read
 }
 
 type callKey struct{}

@@ -299,7 +299,7 @@ func (s *Server) cookie(token string, age time.Duration) http.Cookie {
 func (s *Server) authenticate(need authLevel, operation string) func(huma.Context, func(huma.Context)) {
 	return func(ctx huma.Context, next func(huma.Context)) {
 		r, _ := humago.Unwrap(ctx)
-		c := &call{connInfo: connInfoFrom(ctx.Context()), from: clientAddress(r), cookies: ctx.Header("Cookie")}
+		c := &call{arrived: time.Now(), connInfo: connInfoFrom(ctx.Context()), from: clientAddress(r), cookies: ctx.Header("Cookie")}
 		c.token = s.bearer(ctx.Header("Authorization"), c.cookies)
 		now, identify := s.sessions.now(), s.sessions.identify
 		if operation == raiseID || operation == signOutID {

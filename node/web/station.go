@@ -141,7 +141,7 @@ type Station interface {
 	Warnings() []string
 }
 
-// KeepWait is how long a raise waits for the disk. The whole answer must take less than 500 ms.
+// KeepWait is how long after its arrival a raise waits for the disk. The whole answer must take less than 500 ms.
 const KeepWait = 400 * time.Millisecond
 
 // StationInfo is one station of the county.
@@ -284,6 +284,9 @@ type Kept struct {
 
 	TextsHereOnly bool `json:"texts_here_only,omitempty" doc:"no other station has stored the texts of the event yet, whatever near and recorded say"`
 }
+
+// Safe reports whether the event and its texts are on some disk. Until then its maker sends it again.
+func (k Kept) Safe() bool { return k.Here || (k.Near > 0 || k.Recorded) && !k.TextsHereOnly }
 
 // Counts reports whether the event is recorded and was accepted.
 func (k Kept) Counts() bool { return k.Recorded && k.Refused == "" }

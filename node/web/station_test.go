@@ -21,9 +21,10 @@ type fakeStation struct {
 	watchers map[int]func(Change)
 	next     int
 	looking  bool
-	hung     bool   // the disk hangs: nothing is stored
-	apart    bool   // does not follow the cell's record
-	lacks    uint64 // the first format that some station of the county does not know; 0: none
+	hung     bool          // the disk hangs: nothing is stored
+	backlog  time.Duration // if set, a raise waits so long for its turn, and then in vain for the disk
+	apart    bool          // does not follow the cell's record
+	lacks    uint64        // the first format that some station of the county does not know; 0: none
 	notReady error
 	warnings []string
 	looked   func(alerts.IncidentID) // called for each incident looked up; may be nil
@@ -283,7 +284,14 @@ func (s *fakeStation) Cells() []alerts.CellID {
 	return []alerts.CellID{testCell}
 }
 
-func (s *fakeStation) Raise(_ context.Context, by alerts.Subject, clientID string, r alerts.Raised) (Submitted, error) {
+func (s *fakeStation) Raise(ctx context.Context, by alerts.Subject, clientID string, r alerts.Raised) (Submitted, error) {
+	if s.backlog > 0 {
+		time.Sleep(s.backlog)
+		select {
+		case <-ctx.Done():
+		case <-time.After(KeepWait):
+		}
+	}
 	id := incidentID(by.Person, clientID)
 	if by.Person.Resident() && by.Home != "" {
 		clientID = alerts.ClientForHome(by.Home)

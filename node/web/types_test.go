@@ -96,7 +96,7 @@ func TestTheScreensKnowMissingTexts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, state := range []string{alerts.TextNotHere, alerts.TextErased} {
+	for _, state := range []string{alerts.TextNotHere, alerts.TextAwaited, alerts.TextLost, alerts.TextErased} {
 		if !strings.Contains(string(b), "'"+state+"'") {
 			t.Errorf("texts.ts does not know %q", state)
 		}

@@ -1010,7 +1010,7 @@ export interface Shown {
   supervision?: ShownSupervision;
   support?: ShownSupport[];
   /**
-   * what those who work on it said, the oldest first; with full access it is in timeline
+   * what those who work on it said, the oldest first; with full access it is in timeline, and only what was said in merged incidents is here
    */
   thread?: ShownWord[];
   timeline?: ShownLine[];
@@ -1039,6 +1039,10 @@ export interface Shown {
   wanted: number;
   waves: ShownWave[];
   wish?: ShownAppointment;
+  /**
+   * something that the reporter said is lost, and he has not said it again: ask him
+   */
+  words_lost?: boolean;
 }
 export interface ShownRef {
   at: string;
@@ -1179,6 +1183,10 @@ export interface Caller {
    * known, but not stored at this station
    */
   elsewhere?: boolean;
+  /**
+   * it was given, and no station has it
+   */
+  lost?: boolean;
   name?: string;
   number?: string;
 }
@@ -1324,6 +1332,10 @@ export interface ShownMine {
    */
   rated?: boolean;
   reason?: string;
+  /**
+   * something that the viewer said as its reporter is lost
+   */
+  say_again?: boolean;
   step?: 'accepted' | 'declined' | 'en_route' | 'on_scene' | 'released';
   /**
    * the viewer's own calls for support
@@ -1409,6 +1421,10 @@ export interface ShownWord {
   };
   event: string;
   kind: 'note' | 'clue' | 'feedback';
+  /**
+   * the report in which it was said, if that was merged into this one
+   */
+  merged?: string;
   /**
    * of people in office
    */
@@ -3219,7 +3235,7 @@ export interface IncidentDetail {
   supervision?: ShownSupervision;
   support?: ShownSupport[];
   /**
-   * what those who work on it said, the oldest first; with full access it is in timeline
+   * what those who work on it said, the oldest first; with full access it is in timeline, and only what was said in merged incidents is here
    */
   thread?: ShownWord[];
   timeline?: ShownLine[];
@@ -3248,6 +3264,10 @@ export interface IncidentDetail {
   wanted: number;
   waves: ShownWave[];
   wish?: ShownAppointment;
+  /**
+   * something that the reporter said is lost, and he has not said it again: ask him
+   */
+  words_lost?: boolean;
 }
 export interface MergedStatus {
   /**

@@ -292,8 +292,9 @@ function markRefused(item: Item, problem: ProblemBody): void {
   restoreDraft(item.id);
 }
 
-function isKept(k: Kept | undefined): boolean {
-  return Boolean(k && (k.here || k.near > 0 || k.recorded));
+/** Whether an event and its words are on some station's disk. The event alone may be at other stations before its words are. */
+export function isKept(k: Kept | undefined): boolean {
+  return Boolean(k && (k.here || ((k.near > 0 || k.recorded) && !k.texts_here_only)));
 }
 
 function unkept(i: Item): boolean {

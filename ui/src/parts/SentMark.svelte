@@ -1,6 +1,6 @@
 <script lang="ts">
   import { clock } from '../lib/clock.svelte';
-  import { lateAfter, type Item } from '../lib/outbox.svelte';
+  import { isKept, lateAfter, type Item } from '../lib/outbox.svelte';
   import { whyWords } from '../words/phrases';
   import { say } from '../words/words.svelte';
 
@@ -17,9 +17,10 @@
       case 'refused':
         return say('kept.refused', { why: whyWords(item.problem?.code, item.problem?.detail ?? '', item.problem?.missing) });
       case 'taken':
+        if (!isKept(item.kept)) return say('kept.nothere', { n: item.sent ?? 0 });
         if (item.kept?.recorded) return say('kept.recorded');
         if (item.kept?.near) return say('kept.near', { n: item.kept.near });
-        return item.kept?.here ? say('kept.here') : say('kept.nothere', { n: item.sent ?? 0 });
+        return say('kept.here');
     }
   });
 </script>

@@ -3,6 +3,8 @@ import { say, type Key } from './words.svelte';
 /** What a station sends in the place of a text that it does not have, as in alerts/texts.go, and what the screen says. */
 const states: Record<string, Key> = {
   '（文字不在本站，联通派出所站点后显示 · text not at this station yet）': 'text.nothere',
+  '（文字尚未传到本站 · text has not arrived yet）': 'text.awaited',
+  '（文字已丢失，请重新说明 · text lost, please say it again）': 'text.lost',
   '（文字已按规定删除 · text erased）': 'text.erased',
 };
 

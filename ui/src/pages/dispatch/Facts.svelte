@@ -4,6 +4,7 @@
   import type { Desk } from '../../lib/desk.svelte';
   import AlarmPlace from '../../parts/AlarmPlace.svelte';
   import Photo from '../../parts/Photo.svelte';
+  import WordsLost from '../../parts/WordsLost.svelte';
   import Written from '../../parts/Written.svelte';
   import { cardWords } from '../../words/cards.svelte';
   import { categoryWords } from '../../words/phrases';
@@ -34,6 +35,7 @@
       <p class="what">{cardWords(i.card.what)}</p>
     {/if}
     {#if i.note}<p><Written text={i.note} /></p>{/if}
+    <WordsLost incident={i} me={desk.session.person?.id} />
     {#if describes && !lines.length}
       <button type="button" class="plain edit" onclick={() => open('describe')}>{say('desk.describe.add')}</button>
     {/if}
@@ -42,6 +44,8 @@
       {#if who}<span class="quiet">{say('desk.caller')}</span> {who}{/if}
       {#if i.caller?.number}
         <a href="tel:{i.caller.number.replace(/[^+\d]/g, '')}">{say('desk.caller.call', { number: i.caller.number })}</a>
+      {:else if i.caller?.lost}
+        <span class="quiet">{say('lost.caller')}</span>
       {:else if i.caller?.elsewhere}
         <span class="quiet">{say('desk.caller.elsewhere')}</span>
       {/if}

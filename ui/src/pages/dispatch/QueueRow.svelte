@@ -64,6 +64,7 @@
     {#if i.appointment && !isClosed(i)}<span>{spanWords(i.appointment.at, i.appointment.until, clock.now)}</span>{/if}
     {#if i.unattended}<span class="tag strong">{say(`unattended.${i.unattended}`)}</span>{:else if i.supervision && !isClosed(i)}<span class="tag">{say('kind.supervised')}</span>{/if}
     {#if i.unconfirmed}<span class="tag strong">{say('unconfirmed')}</span>{/if}
+    {#if i.words_lost}<span class="tag strong">{say('lost.tag')}</span>{/if}
     {#if i.support?.length}<span class="tag strong">{say('dispatch.support')}</span>{/if}
     {#if i.short && !unanswered}<span class="tag strong">{say('escalation.short')}</span>{/if}
     {#if i.found_said}<span class="tag strong">{say('desk.found.said')}</span>{:else if i.cancel_asked}<span class="tag">{say('kind.cancel_requested')}</span>{/if}

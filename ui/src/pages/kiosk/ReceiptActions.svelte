@@ -47,6 +47,7 @@
   </div>
 {/if}
 {#if !closed && may('note')}
+  {#if i?.mine?.say_again}<p class="notice" role="status">{say('lost.again')}</p>{/if}
   <div class="row">
     {#if i?.description?.photo}<Photo photos={desk.photos} hash={i.description.photo} onCard />{/if}
     <p>

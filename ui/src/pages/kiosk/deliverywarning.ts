@@ -1,4 +1,4 @@
-import { lateAfter, type Item } from '../../lib/outbox.svelte';
+import { isKept, lateAfter, type Item } from '../../lib/outbox.svelte';
 import { whyWords } from '../../words/phrases';
 import { say } from '../../words/words.svelte';
 
@@ -12,7 +12,7 @@ export function deliveryWarning(item: Item | undefined, now: number): string {
   if (item.state === 'refused') return say('kept.refused', { why: whyWords(problem?.code, problem?.detail ?? '', problem?.missing) });
   if (!item.durable && item.state !== 'taken') return say('kept.memory');
   if (now - item.made <= lateAfter) return '';
-  if (kept?.recorded || kept?.near) return kept.texts_here_only ? say('kept.texts') : '';
+  if (isKept(kept) && (kept?.recorded || kept?.near)) return kept.texts_here_only ? say('kept.texts') : '';
   if (item.state !== 'taken') return say('kept.late');
   return kept?.here ? say('kept.only') : say('kept.nothere', { n: item.sent ?? 0 });
 }

@@ -52,6 +52,7 @@ describe('the delivery warning', () => {
     expect(kept({ here: true }, now)).toBe(''); // still within the usual time
     expect(kept({ here: true })).toContain('只存在本站');
     expect(kept({ here: true, near: 2, texts_here_only: true })).toContain('您写的内容');
+    expect(kept({ near: 2, texts_here_only: true })).toContain('本站未能保存'); // its words are on no disk
     expect(kept({})).toContain('本站未能保存');
     expect(deliveryWarning(item({ state: 'writing', durable: false }), now)).toContain('请勿关闭页面');
   });

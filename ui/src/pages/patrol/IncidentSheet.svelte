@@ -20,6 +20,7 @@
   import Timeline from '../../parts/Timeline.svelte';
   import Unconfirmed from '../../parts/Unconfirmed.svelte';
   import Voice from '../../parts/Voice.svelte';
+  import WordsLost from '../../parts/WordsLost.svelte';
   import Written from '../../parts/Written.svelte';
   import { categoryWords } from '../../words/phrases';
   import { departments } from '../../words/roles.svelte';
@@ -55,7 +56,7 @@
   /** People with the whole history, and those who work on a small matter. Others called to an alarm have the card alone. */
   /** What is offered to a whole village says nothing of each person. An older station would refuse notes from most of them. */
   const writes = $derived((i.may?.includes('note') ?? Boolean(i.offered)) && (Boolean(i.timeline) || desk.county.knows(formatVoice)));
-  const talks = $derived(Boolean(i.timeline ?? i.thread) || (writes && (works || Boolean(i.offered))));
+  const talks = $derived(Boolean(i.timeline ?? i.thread) || (writes && (works || Boolean(i.offered) || Boolean(i.mine?.say_again))));
   const asked = $derived(Boolean(i.mine?.raised) && isOfDepartment(desk.session.person));
   const referred = $derived(referredToMe(i));
   /** Who has it in hand may ask a department, as the station says. */
@@ -89,6 +90,7 @@
       <p class="over" role="status"><strong>{endOf(i.alarm?.ended_by_kind ?? i.status).title}</strong></p>
     {:else}
       <Unconfirmed {desk} incident={i} />
+      <WordsLost incident={i} {me} />
       {#if part.assigned && !part.step}<p><strong>{say('phone.sent')}</strong></p>{/if}
       <div class="whom"><DescriptionCard {desk} category={i.category} card={i.card} incident={i} /></div>
       {#if category?.alarm}<Responders people={i.responders ?? []} wanted={(i.wanted ?? 0) - (i.coming ?? 0)} />{/if}

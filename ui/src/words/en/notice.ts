@@ -13,5 +13,13 @@ export const notice = {
   'notice.rights': 'You can',
   'notice.rights.how': 'See your data, correct it or have it deleted: ask whoever is responsible, or go to the police post.',
   'text.nothere': 'Text is at the police post; shown once connected',
+  'text.awaited': 'Text has not arrived here yet',
+  'text.lost': 'Text lost; please say it again',
+  'lost.again': 'Sorry, a station failed and some of what you wrote is lost. Your report stands. Please add it again.',
+  'lost.call': 'Some of what the reporter wrote is lost. Call back, or ask in person.',
+  'lost.sealed': 'Some of what the reporter wrote is lost. Make sure they can speak freely, then ask again.',
+  'lost.silent': 'Some of what the reporter wrote is lost. This is a silent alert: do not call back; ask on scene.',
+  'lost.tag': 'Words lost: ask again',
+  'lost.caller': 'Contact details lost',
   'text.erased': 'Text deleted as the rules require',
 } as const;

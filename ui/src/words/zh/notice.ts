@@ -13,5 +13,13 @@ export const notice = {
   'notice.rights': '您可以',
   'notice.rights.how': '查看、更正或要求删除自己的信息：请找负责单位，或到派出所。',
   'text.nothere': '文字在派出所站点，联通后显示',
+  'text.awaited': '文字尚未传到本站',
+  'text.lost': '文字已丢失，请重新说明',
+  'lost.again': '抱歉，站点发生故障，您写的部分内容已丢失。上报仍然有效，请再补充说明一次。',
+  'lost.call': '报警人写的部分内容已丢失，请回电或当面再问一次。',
+  'lost.sealed': '报警人写的部分内容已丢失。请先确认对方方便说话，再问一次。',
+  'lost.silent': '报警人写的部分内容已丢失。这是无声报警，请勿回电，到场后再问。',
+  'lost.tag': '内容丢失，需再问',
+  'lost.caller': '联系方式已丢失',
   'text.erased': '文字已按规定删除',
 } as const;
