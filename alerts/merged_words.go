@@ -31,6 +31,12 @@ func (r *Rules) readMerged(who Subject, i *Incident) (merged []*Incident, thread
 // VillageReads reports whether the people of i's village read what was said in m, which was merged into i.
 func (r *Rules) VillageReads(i, m *Incident) bool { return r.villageKnows(i) && r.villageKnows(m) }
 
+// InThread reports whether an event of m, which was merged into i, is part of i's thread. m's own events cannot tell a remark made
+// while the work went on from a complaint after it.
+func (i *Incident) InThread(m *Incident, event Hash) bool {
+	return i.ID != m.ID && slices.ContainsFunc(i.mergedThread("", []*Incident{m}), func(w ShownWord) bool { return w.Event == event })
+}
+
 // report returns what the reporter of a merged incident wrote, as a contribution to the thread of the remaining one.
 func (i *Incident) report() []ShownWord {
 	if i.Raised.Note == "" {

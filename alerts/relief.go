@@ -116,7 +116,7 @@ func (r *Rules) lapsed(i *Incident, staff Staff) (out []charge) {
 			continue // the leader may yet refuse it
 		}
 		if c.Department != "" {
-			if !r.IsDepartment(c.Department) || !r.referable(i) || !staff.Serves(c.Department, i.Raised.Place) {
+			if !r.IsDepartment(c.Department) || !r.referable(i) || !staff.Serves(c.Department, c.in.Raised.Place) {
 				out = append(out, c)
 			}
 		} else if roles, sure := staff.Roles(c.Person); sure && !r.goesOn(i, c, roles) {

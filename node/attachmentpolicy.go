@@ -73,6 +73,9 @@ func (a *attachments) mayHold(peer alerts.StationID, i *alerts.Incident, ref att
 		return false
 	}
 	kind, _ := a.n.keyring.Kind(peer)
+	if r := ref.remark; r != nil && !kind.Trusted() && a.workedOnAs(i).InThread(i, r.event) {
+		ref.holders = r.holders
+	}
 	switch {
 	case a.isPublic(i, ref):
 		return true
@@ -89,7 +92,13 @@ func (a *attachments) mayHold(peer alerts.StationID, i *alerts.Incident, ref att
 	case ref.holders == "" || a.n.Rules().HoldersOf(a.workedOnAs(i), ref.holders) == alerts.HeldByPosts:
 		return false
 	}
-	return ref.home != "" && a.n.currentHome(ref.home) == peer || a.n.standsInVillage(peer, i.Raised.Place)
+	return ref.home != "" && a.n.currentHome(ref.home) == peer || a.n.standsInVillage(peer, i.Raised.Place) || a.readsMerged(peer, i)
+}
+
+// readsMerged reports whether the people of a station's village read i, because it was merged into an incident of theirs.
+func (a *attachments) readsMerged(peer alerts.StationID, i *alerts.Incident) bool {
+	into := a.workedOnAs(i)
+	return into.ID != i.ID && a.n.Rules().VillageReads(into, i) && (a.n.currentHome(into.Home()) == peer || a.n.standsInVillage(peer, into.Raised.Place))
 }
 
 // workedOnAs returns i together with the incident that it was merged into, and all others that were: they are held alike.

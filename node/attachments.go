@@ -89,6 +89,13 @@ type attachmentRef struct {
 	taker   alerts.StationID // where it was written
 	home    alerts.StationID // of what a resident wrote: the station whose code was scanned
 	at      time.Time        // of what was said of a shift: when that was recorded
+	remark  *mergedRemark    // of what a reporter added after his report was merged
+}
+
+// mergedRemark counts as a complaint unless it is part of the remaining incident's thread.
+type mergedRemark struct {
+	event   alerts.Hash
+	holders alerts.Holders // if it is no complaint
 }
 
 // newAttachments lists the stored attachments and subscribes to the view. Fetching begins when tasks is started.
@@ -235,6 +242,9 @@ func refIn(i *alerts.Incident, e *alerts.Event, holders alerts.Holders, complain
 	ref := attachmentRef{kind: e.Kind, holders: holders, cell: i.Cell, in: i.ID, taker: e.Station}
 	if complaints[e.ID] {
 		ref.holders = alerts.HeldByPosts
+		if i.MergedInto != "" {
+			ref.remark = &mergedRemark{e.ID, holders}
+		}
 	}
 	if e.Actor.Resident() {
 		ref.home = i.Home()

@@ -92,7 +92,7 @@ func (v *view) allMergedInto(in alerts.IncidentID) (out []*alerts.Incident) {
 	v.mu.RLock()
 	ids := []alerts.IncidentID{in}
 	cellsOf := map[alerts.IncidentID][]alerts.CellID{}
-	for k := 0; k < len(ids) && k <= maxMergeDepth; k++ {
+	for k := 0; k < len(ids); k++ {
 		for _, id := range v.mergedFrom[ids[k]] {
 			if !slices.Contains(ids, id) {
 				ids = append(ids, id)
@@ -120,7 +120,7 @@ func (v *view) linkMergesLocked(before, now *incidentEntry) {
 		if v.mergedFrom[before.MergedInto] = left; len(left) == 0 {
 			delete(v.mergedFrom, before.MergedInto)
 		}
-		v.markDirty(before.Cell, before.MergedInto, alerts.PriorityDecision)
+		v.markTargetsDirtyLocked(before)
 	}
 	if now == nil || now.MergedInto == "" || before != nil && before.MergedInto == now.MergedInto && before.last() == now.last() && before.Provisional == now.Provisional {
 		return
@@ -128,11 +128,14 @@ func (v *view) linkMergesLocked(before, now *incidentEntry) {
 	if !slices.Contains(v.mergedFrom[now.MergedInto], now.id) {
 		v.mergedFrom[now.MergedInto] = append(slices.Clone(v.mergedFrom[now.MergedInto]), now.id)
 	}
-	into := now.MergedInto
-	for n := 0; n < maxMergeDepth && v.incidents.entries[into] != nil && v.incidents.entries[into].MergedInto != ""; n++ {
-		into = v.incidents.entries[into].MergedInto
+	v.markTargetsDirtyLocked(now)
+}
+
+// markTargetsDirtyLocked marks the incident that e was merged into, and those that this one was. The caller holds mu.
+func (v *view) markTargetsDirtyLocked(e *incidentEntry) {
+	for n, at := 0, e; n < maxMergeDepth && at != nil && at.MergedInto != ""; n, at = n+1, v.incidents.entries[at.MergedInto] {
+		v.markDirty(e.Cell, at.MergedInto, alerts.PriorityDecision)
 	}
-	v.markDirty(now.Cell, into, alerts.PriorityDecision)
 }
 
 // header returns an incident's header without building the incident.

@@ -2,6 +2,7 @@ package node
 
 import (
 	"net/http"
+	"strings"
 	"testing"
 	"time"
 
@@ -87,5 +88,80 @@ func TestAMergeDoesNotEndAnAlarm(t *testing.T) {
 		}
 		m.eventually(5*time.Second, "the end reaches who came by the other", func() bool { return len(xu.ends(first)) == before+1 && len(gao.ends(first)) > 0 })
 		xu.silent(first)
+	})
+}
+
+// A lamp is reported in two villages. Whoever settles the first report reads the second at his own box, with what its reporter
+// adds later, also through a third report. The box gives the words up when the reports are taken apart.
+func TestAVillageReadsAReportMergedFromAnotherVillage(t *testing.T) {
+	inCounty(t, LinksLAN, func(m *mesh) {
+		report := scene("public_facility", zhangyong, "second")
+		report["note"] = canary
+		first, _, _ := m.raise(xinzhuang, scene("public_facility", xinzhuang, "first"))
+		second, _, _ := m.raise(zhangyong, report)
+		between, _, _ := m.raise(zhangyong, scene("public_facility", zhangyong, "between"))
+		m.eventually(10*time.Second, "one record everywhere", m.agreed)
+		m.decide(second, map[string]any{"kind": "merged", "into": between})
+		m.decide(between, map[string]any{"kind": "merged", "into": first})
+
+		kiosk := m.signIn(zhangyong, map[string]any{"kiosk": true})
+		photo := m.send(zhangyong, kiosk, snapshot(t))
+		m.must(http.StatusAccepted, zhangyong, "/v1/incidents/"+second+"/events", kiosk, map[string]any{"kind": "note", "words": "电线落地", "photo": photo})
+		reads := func(words string) bool {
+			_, shown := m.ask(xinzhuang, "grid-zhou", "/v1/incidents/"+first)
+			return strings.Contains(shown, words)
+		}
+		m.eventually(time.Minute, "the grid worker reads the report", func() bool { return reads(canary) })
+		m.eventually(time.Minute, "he reads what was added", func() bool { return reads("电线落地") })
+		m.eventually(time.Minute, "he sees the photo", func() bool {
+			status, _ := m.ask(xinzhuang, "grid-zhou", "/v1/media/"+photo)
+			return status == http.StatusOK
+		})
+
+		m.do(xinzhuang, "grid-zhou", first, map[string]any{"kind": "accepted"})
+		m.decide(first, map[string]any{"kind": "resolved", "code": "repaired", "words": "修好了"})
+		m.must(http.StatusAccepted, zhangyong, "/v1/incidents/"+second+"/events", kiosk, map[string]any{"kind": "note", "words": "网格员态度差"})
+		time.Sleep(time.Minute)
+		if len(m.holds(xinzhuang, "网格员态度差")) > 0 || len(m.holds(post, "网格员态度差")) == 0 {
+			t.Error("a complaint after the work is not at the post alone")
+		}
+
+		m.decide(second, map[string]any{"kind": "unmerged", "reason": "两盏灯"})
+		m.eventually(time.Minute, "he reads it no more", func() bool { return !reads(second) })
+		if status, _ := m.ask(xinzhuang, "grid-zhou", "/v1/media/"+photo); status != http.StatusNotFound {
+			t.Errorf("the photo after the split: %d", status)
+		}
+		m.eventually(3*time.Minute, "his box has given the words up", func() bool {
+			time.Sleep(5 * time.Second)
+			return len(m.holds(xinzhuang, canary)) == 0
+		})
+	})
+}
+
+// A department answers in the remaining incident. The answer stays with the report that was referred, whose reporter is told.
+func TestADepartmentAnswersInTheRemainingIncident(t *testing.T) {
+	inCounty(t, LinksLAN, func(m *mesh) {
+		first, _, _ := m.raise(xinzhuang, scene("public_facility", xinzhuang, "first"))
+		second, _, _ := m.raise(zhangyong, scene("public_facility", zhangyong, "second"))
+		m.eventually(10*time.Second, "one record everywhere", m.agreed)
+		m.decide(second, map[string]any{"kind": "referred", "department": "power", "reason": "请处理"})
+		m.decide(second, map[string]any{"kind": "merged", "into": first})
+		m.eventually(10*time.Second, "it is in the department's list", func() bool {
+			_, list := m.ask(post, "power-shi", "/v1/incidents?open=true")
+			return strings.Contains(list, first)
+		})
+		if status, out := m.do(post, "power-shi", first, map[string]any{"kind": "replied", "department": "power", "step": "answered", "words": "已接好"}); status != http.StatusAccepted {
+			t.Fatalf("%d %v", status, out)
+		}
+		kiosk := m.signIn(zhangyong, map[string]any{"kiosk": true})
+		m.eventually(10*time.Second, "the second reporter is told", func() bool {
+			_, _, shown := m.fetch(zhangyong, "GET", "/v1/incidents/"+second, kiosk, nil)
+			_, goesOn, _ := strings.Cut(string(shown), `"goes_on"`)
+			return strings.Contains(goesOn, `"step":"answered"`)
+		})
+		m.decide(second, map[string]any{"kind": "unmerged", "reason": "两盏灯"})
+		if _, shown := m.ask(post, "disp-li", "/v1/incidents/"+second); !strings.Contains(shown, "已接好") {
+			t.Error("the answer is lost with the split")
+		}
 	})
 }

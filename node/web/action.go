@@ -89,7 +89,7 @@ func (s *Server) act(ctx context.Context, c *call, in *actionInput) (*submittedO
 	if d.ID == "" {
 		d.ID = uuid.NewString()
 	}
-	where, body := s.ratingTarget(i, d.body)
+	where, body := s.actionTarget(i, d.body)
 	t, err := s.station.Do(ctx, c.who.Subject, where, d.ID, d.Saw, body)
 	if err != nil {
 		return nil, err

@@ -111,7 +111,7 @@ func (s *Server) showPhoto(ctx context.Context, c *call, in *showPhotoInput) (*s
 	}
 	rules := s.station.Rules()
 	seen := slices.ContainsFunc(s.station.IncidentsWithPhoto(h), func(i *alerts.Incident) bool {
-		return rules.MayGetMedia(c.who.Subject, i, h)
+		return rules.MayGetMedia(c.who.Subject, i, h) || i.MergedInto != "" && rules.MayGetMedia(c.who.Subject, s.mergeTarget(i), h)
 	})
 	if !seen {
 		return nil, unknownPhoto()

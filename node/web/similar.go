@@ -93,16 +93,17 @@ func (s *Server) mergeTarget(i *alerts.Incident) *alerts.Incident {
 	return i.MergeTarget(s.station.Incident)
 }
 
-// ratingTarget is the incident that an action on i belongs to: the verdict of whoever raised a merged incident counts in the
-// one that it went into.
-func (s *Server) ratingTarget(i *alerts.Incident, b alerts.Body) (alerts.IncidentID, alerts.Body) {
-	rated, ok := b.(*alerts.Rated)
-	if !ok {
-		return i.ID, b
-	}
-	target := s.mergeTarget(i)
-	if own, moved := i.RatingFor(target, rated); moved {
-		return target.ID, own
+// actionTarget is the incident that an action on i belongs to: the verdict of whoever raised a merged incident counts in the
+// one that it went into, and a department's reply in the one that was referred to it.
+func (s *Server) actionTarget(i *alerts.Incident, b alerts.Body) (alerts.IncidentID, alerts.Body) {
+	switch b := b.(type) {
+	case *alerts.Replied:
+		return s.station.Rules().ReplyTarget(i, b), b
+	case *alerts.Rated:
+		target := s.mergeTarget(i)
+		if own, moved := i.RatingFor(target, b); moved {
+			return target.ID, own
+		}
 	}
 	return i.ID, b
 }
@@ -111,6 +112,9 @@ func (s *Server) ratingTarget(i *alerts.Incident, b alerts.Body) (alerts.Inciden
 type MergedStatus struct {
 	Status alerts.Status `json:"status"`
 	Rated  bool          `json:"rated,omitempty" doc:"the reporter's verdict has been given"`
+
+	Departments []alerts.ShownReferral   `json:"departments,omitempty" doc:"the departments that deal with it"`
+	Appointment *alerts.ShownAppointment `json:"appointment,omitempty" doc:"the one that counts for this reporter"`
 }
 
 func (s *Server) mergedStatus(i *alerts.Incident) *MergedStatus {
@@ -118,5 +122,6 @@ func (s *Server) mergedStatus(i *alerts.Incident) *MergedStatus {
 	if root == i {
 		return nil
 	}
-	return &MergedStatus{root.Status, root.HasRatingOf(i.ID)}
+	departments, appointment := s.station.Rules().ForMergedReporter(root, i)
+	return &MergedStatus{Status: root.Status, Rated: root.HasRatingOf(i.ID), Departments: departments, Appointment: appointment}
 }

@@ -3270,6 +3270,11 @@ export interface IncidentDetail {
   words_lost?: boolean;
 }
 export interface MergedStatus {
+  appointment?: ShownAppointment;
+  /**
+   * the departments that deal with it
+   */
+  departments?: ShownReferral[];
   /**
    * the reporter's verdict has been given
    */

@@ -3,7 +3,7 @@ import type { County } from './county.svelte';
 import { device, readJSON, writeJSON } from './storage';
 
 // What those who work on an incident say to each other: its notes, clues and feedback, the oldest first. People with full access
-// have them in the history, others as a list of their own.
+// have them in the history, others as a list of their own. What was said in merged reports is in that list for everybody.
 
 /** One contribution. */
 export interface Said extends Pick<Line, 'event' | 'kind' | 'at' | 'body'> {
@@ -11,19 +11,25 @@ export interface Said extends Pick<Line, 'event' | 'kind' | 'at' | 'body'> {
   name?: string;
   role?: string;
   provisional?: boolean;
+  /** The merged report in which it was said. */
+  merged?: string;
 }
 
 const spoken = ['note', 'clue', 'feedback'];
 
 export function threadOf(i: Shown, me: string | undefined, county: Pick<County, 'person' | 'nameOf'>): Said[] {
-  if (!i.timeline) return (i.thread ?? []).map((w) => ({ ...w, own: Boolean(w.own) }));
-  return i.timeline
+  const listed: Said[] = (i.thread ?? []).map((w) => ({ ...w, own: Boolean(w.own) }));
+  if (!i.timeline) return listed;
+  const said = i.timeline
     .filter((l) => spoken.includes(l.kind) && (l.provisional || !l.verdict || l.verdict === 'accepted'))
     .map((l) => {
       const by = l.by ?? l.station;
       const role = county.person(l.by)?.roles[0];
       return { event: l.event, kind: l.kind, at: l.at, body: l.body, own: l.by === me, name: county.nameOf(by), ...(role ? { role } : {}), ...(l.provisional ? { provisional: true } : {}) };
     });
+  if (listed.length === 0) return said;
+  // What is provisional has the time of its maker's clock.
+  return [...said, ...listed].sort((a, b) => Number(a.provisional ?? false) - Number(b.provisional ?? false) || a.at.localeCompare(b.at));
 }
 
 const openedKey = 'hive.threads';

@@ -4,6 +4,7 @@
   import { clock, timeOf } from '../lib/clock.svelte';
   import type { Desk } from '../lib/desk.svelte';
   import { photosOf, voicesOf } from '../lib/enclosed';
+  import { shortNumber } from '../lib/number';
   import { markSeen, threadOf } from '../lib/thread.svelte';
   import { lineDetail } from '../words/phrases';
   import { roleName } from '../words/roles.svelte';
@@ -47,6 +48,7 @@
           <p class="who quiet">
             {#if !w.own}{w.role ? roleName(w.role) : w.name ? '' : say('thread.reporter')} {w.name ?? ''}{/if}
             <time class="figures" datetime={w.at}>{timeOf(w.at, clock.now).replace(/:\d\d$/, '')}</time>
+            {#if w.merged}<span class="figures">{say('thread.merged', { n: shortNumber(w.merged) })}</span>{/if}
             {#if w.kind === 'clue'}<strong>{say('patrol.clue')}</strong>{/if}
           </p>
           <div class="said">

@@ -63,3 +63,10 @@ it('shows what was said and accepted, oneself apart, and counts what others said
   expect(unseen(i, 'wang', of)).toBe(2); // another person at the same device
   expect(unseen({ ...i, timeline: [...(i.timeline ?? []), said('e', 'zhou')] } as Shown, 'li', of)).toBe(1);
 });
+
+it('shows somebody with the whole history what was said in merged reports, in order of time', () => {
+  const of = { person: () => undefined, nameOf: () => '' } as unknown as Parameters<typeof threadOf>[2];
+  const said = (event: string, at: string, more = {}) => ({ event, kind: 'note', at, body: { words: event }, ...more });
+  const i = incident({ timeline: [said('a', '10'), said('c', '30'), said('d', '00', { provisional: true })] as never, thread: [said('b', '20', { merged: 'y' })] as never });
+  expect(threadOf(i, 'li', of).map((w) => w.event + (w.merged ?? ''))).toEqual(['a', 'by', 'c', 'd']);
+});

@@ -225,6 +225,8 @@ function takesWords(what: string, which: string): string | undefined {
       return say('lacks.department');
     case 'into':
       return say('lacks.into', { n: shortNumber(first) });
+    case 'merge':
+      return sayName('similar.loses', first);
     case 'archived':
       return say('lacks.archived', { n: shortNumber(first) });
     case 'code':

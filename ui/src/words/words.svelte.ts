@@ -53,7 +53,7 @@ export function isKey(key: string): key is Key {
 }
 
 /** The text for a value of the API, or the value itself if there is none. */
-export function sayName(family: 'role' | 'status' | 'stepped' | 'source' | 'level' | 'rating' | 'evidence' | 'clock' | 'task' | 'delivered' | 'notifier' | 'missed' | 'post' | 'reads.why', name: string): string {
+export function sayName(family: 'role' | 'status' | 'stepped' | 'source' | 'level' | 'rating' | 'evidence' | 'clock' | 'task' | 'delivered' | 'notifier' | 'missed' | 'post' | 'reads.why' | 'similar.loses', name: string): string {
   const key = `${family}.${name}` as Key;
   return key in zh ? say(key) : name;
 }

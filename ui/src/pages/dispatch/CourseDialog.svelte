@@ -11,6 +11,7 @@
   import type { CourseAction } from './decision';
   import { nextPossibleStep, isAllowedFor, isPossible } from './requiredsteps';
   import { titleWords } from './titles';
+  import { allMergedInto } from './merged';
 
   // One dialog for all workflow actions; the action decides which fields it shows.
   const {
@@ -43,7 +44,7 @@
   const category = $derived(desk.county.category(i.category));
   const steps = $derived((category?.steps ?? []).filter((s) => isAllowedFor(s, desk.session.person?.roles)));
   /** Reporters of merged incidents can rate, too. */
-  const merged = $derived([...desk.county.incidents.values()].filter((o) => o.merged_into === i.id).map((o) => `reporter:${o.id}`));
+  const merged = $derived(allMergedInto(i.id, [...desk.county.incidents.values()]));
 
   // The dialog opens anew for each action and starts with the incident's current values.
   // svelte-ignore state_referenced_locally
@@ -134,6 +135,13 @@
     {#if of === 'followed_up' && i.caller?.number}
       <a class="call" href="tel:{i.caller.number.replace(/[^+\d]/g, '')}">{say('desk.caller.call', { number: i.caller.number })}</a>
     {/if}
+    {#each of === 'followed_up' ? merged : [] as o (o.id)}
+      {@const number = o.caller?.number}
+      <p>
+        {partyWords(`reporter:${o.id}`)}
+        {#if number}<a class="call" href="tel:{number.replace(/[^+\d]/g, '')}">{say('desk.caller.call', { number })}</a>{/if}
+      </p>
+    {/each}
     {#if of === 'stepped'}
       <label>
         {say('course.which')}
@@ -178,7 +186,7 @@
       <label>
         {say('course.who')}
         <select bind:value={form.party} data-first>
-          {#each ['reporter', ...(i.parties ?? []), ...merged] as p (p)}<option value={p}>{partyWords(p)}</option>{/each}
+          {#each ['reporter', ...(i.parties ?? []), ...merged.map((o) => `reporter:${o.id}`)] as p (p)}<option value={p}>{partyWords(p)}</option>{/each}
         </select>
       </label>
       {#each ratings as r (r)}

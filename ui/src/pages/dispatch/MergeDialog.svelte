@@ -8,7 +8,7 @@
   import Dialog from '../../parts/Dialog.svelte';
   import { ageWords, categoryWords, distanceWords, placeWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
-  import { comingTo } from './merged';
+  import { comingTo, mergeLoses } from './merged';
 
   // Merges two incidents. Enter merges with the most likely duplicate; by default the older incident continues.
   const { desk, incident: i, first, close }: { desk: Desk; incident: Shown; first: string | undefined; close: () => void } = $props();
@@ -29,11 +29,16 @@
 
   const other = $derived(otherID ? desk.county.incidents.get(otherID) : undefined);
   const older = $derived(other && other.raised_at < i.raised_at ? other : i);
-  // Keep the incident whose alarm is open: merging it away would end the alarm.
-  const usual = $derived(other && other.alarm.open !== i.alarm.open ? (other.alarm.open ? other : i) : older);
-  const kept = $derived(other && keepID ? (keepID === other.id ? other : i) : usual);
+  /** Those of the two that can be kept, the older first. */
+  const keepable = $derived(other ? [older, older === i ? other : i].filter((o) => !loses(o)) : []);
+  const kept = $derived(keepable.find((o) => o.id === keepID) ?? keepable[0] ?? older);
   const gone = $derived(kept === i ? other : i);
   const coming = $derived(gone ? comingTo(gone).filter((p) => !comingTo(kept).includes(p)) : []);
+
+  /** What would be lost if this one of the two were kept. */
+  function loses(keep: Shown): ReturnType<typeof mergeLoses> {
+    return other && mergeLoses(keep.id === i.id ? other : i, keep, (o) => o.sealed ?? Boolean(desk.county.category(o.category)?.sealed));
+  }
 
   function rank(o: Shown): number {
     const at = marks.findIndex((s) => s.incident === o.id);
@@ -50,7 +55,7 @@
 
   function submit(e: SubmitEvent): void {
     e.preventDefault();
-    if (!gone) return;
+    if (!gone || keepable.length === 0) return;
     void desk.merge(gone, kept, draft.value.words.trim(), coming.filter((p) => !left.includes(p)));
     draft.clear();
     close();
@@ -78,10 +83,12 @@
       <fieldset>
         <legend>{say('similar.keep')}</legend>
         {#each [i, other] as o (o.id)}
+          {@const lost = loses(o)}
           <label class="choice">
-            <input type="radio" name="keep" value={o.id} checked={kept.id === o.id} onchange={() => (keepID = o.id)} />
+            <input type="radio" name="keep" value={o.id} checked={!lost && kept.id === o.id} disabled={Boolean(lost)} onchange={() => (keepID = o.id)} />
             {name(o)} #{shortNumber(o.id)} {#if o === older}<span class="quiet">{say('similar.keep.older')}</span>{/if}
           </label>
+          {#if lost}<p class="quiet">{say(`similar.loses.${lost}`)}</p>{/if}
         {/each}
       </fieldset>
       {#if coming.length}
@@ -100,7 +107,7 @@
         </fieldset>
       {/if}
       <label>{say('dispatch.reason')}<textarea rows="2" bind:value={draft.value.words} maxlength="200"></textarea></label>
-      <button type="submit" class="act">{say('dispatch.confirm')}</button>
+      <button type="submit" class="act" disabled={keepable.length === 0}>{say('dispatch.confirm')}</button>
     </form>
   {/if}
 </Dialog>

@@ -35,7 +35,8 @@
   // Request again only when the list may have changed, not on every frame.
   const id = $derived(i.id);
   const away = $derived(i.status === 'archived');
-  const asked = $derived(`${JSON.stringify(marks ?? [])} ${frames.length}`);
+  const waits = $derived(i.waiting === 'follow_up');
+  const asked = $derived(`${JSON.stringify(marks ?? [])} ${frames.length} ${waits}`);
 
   $effect(() => {
     void asked;
@@ -43,7 +44,11 @@
     let gone = false;
     void desk.client
       .get<SimilarFound>(`/v1/incidents/${id}/similar`)
-      .then((f) => gone || (found = f))
+      .then((f) => {
+        if (!gone) found = f;
+        // The follow-up call needs their reporters, also long after the merge.
+        if (waits) for (const m of f.merged) if (!desk.county.incidents.has(m.id)) void desk.county.loadIncident(desk.client, m.id).catch(() => undefined);
+      })
       .catch(() => undefined);
     return () => (gone = true);
   });

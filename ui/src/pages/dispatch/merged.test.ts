@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Line, Shown } from '../../lib/api';
 import { numberOf, shortNumber } from '../../lib/number';
-import { comingTo, mergedInto, linesAfterMerge } from './merged';
+import { allMergedInto, comingTo, mergedInto, mergeLoses, linesAfterMerge } from './merged';
 
 const line = (kind: Line['kind'], over: Partial<Line> = {}): Line => ({ event: kind, kind, station: 's', at: '', told_at: '', verdict: 'accepted', ...over }) as Line;
 const incident = (over: Partial<Shown>): Shown => ({ id: 'a', status: 'merged', ...over }) as Shown;
@@ -17,6 +17,23 @@ describe('a merged incident', () => {
     expect(linesAfterMerge(timeline).map((l) => l.kind)).toEqual(['clue', 'note']);
     expect(linesAfterMerge([line('raised'), line('merged', { verdict: 'lacking' }), line('clue')])).toEqual([]);
     expect(mergedInto([incident({ merged_into: 'b', timeline }), incident({ id: 'c', merged_into: 'b' }), incident({ id: 'd' })]).get('b')).toEqual({ n: 2, fresh: 2 });
+  });
+
+  it('is found through others, also in a circle', () => {
+    const all = [incident({ id: 'c', merged_into: 'b' }), incident({ id: 'b', merged_into: 'a' }), incident({ id: 'a', merged_into: 'c' }), incident({ id: 'd' })];
+    expect(allMergedInto('a', all).map((o) => o.id)).toEqual(['c', 'b']);
+  });
+
+  it('is not offered where something would be lost', () => {
+    const loses = (gone: object, kept: object) => {
+      const open = (over: object): Shown => incident({ drill: false, alarm: { open: false }, ...over });
+      return mergeLoses(open(gone), open(kept), (o) => o.category === 'domestic');
+    };
+    const [sealed, silent, asked] = [{ category: 'domestic' }, { silent: true }, { departments: [{ department: 'power' }] }];
+    expect([loses({ drill: true }, {}), loses({ alarm: { open: true } }, {}), loses(sealed, {}), loses(silent, {}), loses(asked, sealed), loses(asked, silent)]).toEqual([
+      'drill', 'alarm', 'sealed', 'silent', 'department', 'department',
+    ]);
+    expect([loses({}, sealed), loses(silent, sealed), loses(asked, {})]).toEqual([undefined, undefined, undefined]);
   });
 
   it('lists who is on the way by their latest answer', () => {

@@ -30,3 +30,22 @@ export function comingTo(i: Shown): string[] {
   const sent = (i.assigned ?? []).map((a) => a.person).filter((p) => !i.answers?.some((a) => a.person === p));
   return [...new Set([...coming, ...sent])];
 }
+
+/** The incidents that were merged into one, directly or through others. */
+export function allMergedInto(id: string, all: readonly Shown[]): Shown[] {
+  const ids = new Set([id]);
+  for (const into of ids) for (const o of all) if (o.merged_into === into) ids.add(o.id);
+  return all.filter((o) => o.id !== id && ids.has(o.id));
+}
+
+/** Why a station would refuse to merge gone into kept, as in alerts.mergeLoses; undefined if it would not. */
+export function mergeLoses(gone: Shown, kept: Shown, sealed: (i: Shown) => boolean): 'drill' | 'alarm' | 'sealed' | 'silent' | 'department' | undefined {
+  if (gone.drill !== kept.drill) return 'drill';
+  if (gone.alarm.open && !kept.alarm.open) return 'alarm';
+  if (sealed(kept)) return waitsForDepartment(gone) ? 'department' : undefined;
+  if (sealed(gone)) return 'sealed';
+  if (gone.silent && !kept.silent) return 'silent';
+  return kept.silent && waitsForDepartment(gone) ? 'department' : undefined;
+}
+
+const waitsForDepartment = (i: Shown): boolean => (i.departments ?? []).some((d) => !d.past && (!d.step || d.step === 'accepted'));

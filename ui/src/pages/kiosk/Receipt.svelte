@@ -51,6 +51,20 @@
     untrack(() => ease.aloud.say(`${title}${chosen.language === 'zh' ? '。' : '. '}${more}`));
   });
 
+  // No frame tells a merged report's reporter how the other incident goes on, and each frame replaces what was asked for.
+  const mergedEvery = 30_000;
+  const merged = $derived(Boolean(i?.mine?.merged_into));
+  const uninformed = $derived(merged && !i?.goes_on);
+  const ask = (): void => void (id && desk.county.loadIncident(desk.client, id).catch(() => undefined));
+  $effect(() => {
+    if (uninformed) untrack(ask);
+  });
+  $effect(() => {
+    if (!merged) return;
+    const timer = setInterval(ask, mergedEvery);
+    return () => clearInterval(timer);
+  });
+
   const close = (): void => open.clear();
 
   /** Reopens the form of a refused report with its input. */

@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { Category, Action, Shown } from '../../lib/api';
-  import { isClosed } from '../../lib/county.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { descriptionLines } from '../../lib/description';
   import { formatVoice } from '../../lib/voice';
   import Photo from '../../parts/Photo.svelte';
   import { say, sayName } from '../../words/words.svelte';
   import { ease } from './ease.svelte';
+  import { isOver } from './headline';
 
   // What the reporter can do now: call 110 first, then add what helpers need, then the rest.
   const {
@@ -23,7 +23,7 @@
   const may = (kind: Action['kind']): boolean => i?.may?.includes(kind) ?? false;
 
   const status = $derived(i?.goes_on?.status ?? i?.status);
-  const closed = $derived(i ? isClosed(i) && !i.mine?.merged_into : false);
+  const closed = $derived(i ? isOver(i) : false);
   const alarm = $derived(category?.alarm !== false);
   const ringing = $derived(alarm && !closed && i?.alarm.open !== false);
   const judgeable = $derived(closed && status !== 'void' && status !== 'cancelled' && !i?.mine?.rated && !i?.goes_on?.rated && may('rated'));

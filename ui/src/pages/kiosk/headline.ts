@@ -23,8 +23,19 @@ export function headlineOf(i: Shown | undefined, item: Item | undefined, categor
     return { title: say('kiosk.receipt.refused'), more: whyWords(item.problem?.code, item.problem?.detail ?? '', item.problem?.missing), unsent: true };
   if (item && (isLate(item, Date.now()) || (cut && item.state === 'saved' && item.tries > 1))) return { title: say('kiosk.unsent'), more: say('kiosk.unsent.more'), unsent: true };
   if (item && item.state !== 'taken') return { title: say('kiosk.receipt.sending'), more: '' };
+  if (i?.mine?.merged_into && i.goes_on && (category?.alarm === false || isOver(i))) {
+    const { title, more } = everyday(i, category, now);
+    if (isOver(i)) return { title, more };
+    if (i.goes_on.appointment ?? i.goes_on.departments) return { title, more: [more, say('similar.ended')].filter(Boolean).join(' · ') };
+  }
   if (i?.mine?.merged_into) return into?.coming ? { title: alarm(into, category, 0, now).title, more: say('similar.ended') } : { title: say('similar.ended'), more: '' };
   return category?.alarm === false ? everyday(i, category, now) : alarm(i, category, reached, now);
+}
+
+/** Whether the work has ended: for a merged report, that on the incident which it went into. */
+export function isOver(i: Shown): boolean {
+  if (!i.mine?.merged_into) return isClosed(i);
+  return i.goes_on !== undefined && isClosed({ ...i, status: i.goes_on.status });
 }
 
 function alarm(i: Shown | undefined, category: Category | undefined, reached: number, now: number): Headline {
@@ -42,14 +53,14 @@ function alarm(i: Shown | undefined, category: Category | undefined, reached: nu
 function everyday(i: Shown | undefined, category: Category | undefined, now: number): Headline {
   const status = i?.goes_on?.status ?? i?.status;
   const dropped = status === 'void' || status === 'cancelled';
-  if (i && isClosed(i)) return { title: say(dropped ? 'book.dropped' : 'book.over'), more: '' };
-  const { appointment, wish } = i?.mine ?? {};
+  if (i && isOver(i)) return { title: say(dropped ? 'book.dropped' : 'book.over'), more: '' };
+  const [appointment, wish] = [(i?.goes_on ?? i?.mine)?.appointment, i?.goes_on ? undefined : i?.mine?.wish];
   const wished = wish ? say('book.wish', { time: wish.words || spanWords(wish.at, wish.until, now) }) : '';
   if (appointment) {
     const time = say('book.appointed', { time: spanWords(appointment.at, appointment.until, now) });
     return { title: time, more: [appointment.words, wished].filter(Boolean).join(' · ') };
   }
-  const who = i?.departments?.find((d) => d.leads && !d.past);
+  const who = (i?.goes_on ?? i)?.departments?.find((d) => d.leads && !d.past);
   if (who) {
     const department = roleName(who.department);
     if (who.step === 'answered') return { title: say('kiosk.department.answered', { department }), more: wished };

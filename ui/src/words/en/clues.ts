@@ -20,6 +20,7 @@ export const enClues: Record<keyof typeof zhClues, string> = {
   'photo.oncard': 'On the clue card',
   'thread.title': 'Said by those who work on it',
   'thread.new': '{n} new',
+  'thread.merged': 'in merged #{n}',
   'thread.reporter': 'Reporter',
   'voice.add': 'Add a photo or say more',
   'voice.say': 'Say it',

@@ -18,6 +18,7 @@ export const zhClues = {
   'photo.oncard': '已在线索卡上',
   'thread.title': '办这件事的人说的',
   'thread.new': '{n} 条新留言',
+  'thread.merged': '并入件 #{n}',
   'thread.reporter': '上报人',
   'voice.add': '拍照或说话补充',
   'voice.say': '说一段话',
