@@ -185,6 +185,9 @@ func kindsWhere(is func(kindRow) bool) (out []Kind) {
 // attaches reports whether events of the kind keep their content in an attachment.
 func (row kindRow) attaches() bool { _, ok := row.body().(*Attached); return ok }
 
+// Kinds returns all kinds that this version knows.
+func Kinds() []Kind { return kindsWhere(func(kindRow) bool { return true }) }
+
 // AddableKinds returns the kinds that a person may add to an existing incident.
 func AddableKinds() []Kind {
 	return kindsWhere(func(row kindRow) bool {

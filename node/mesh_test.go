@@ -34,8 +34,9 @@ type mesh struct {
 	bad     map[string]*disk.FaultInjector
 	nodes   map[string]*Node
 	screens []*screen
-	history bool // posts keep a history
-	remote  bool // visitors keep their own address; otherwise all appear local
+	history bool        // posts keep a history
+	logs    *zap.Logger // if set, all stations log to it
+	remote  bool        // visitors keep their own address; otherwise all appear local
 }
 
 // The demo county's stations: three voters first.
@@ -148,6 +149,9 @@ type local struct{ net.Conn }
 func (local) RemoteAddr() net.Addr { return &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 40000} }
 
 func (m *mesh) log(name string) *zap.Logger {
+	if m.logs != nil {
+		return m.logs.Named(name)
+	}
 	return zaptest.NewLogger(m.t, zaptest.Level(zap.ErrorLevel)).Named(name)
 }
 

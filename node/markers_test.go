@@ -1,0 +1,160 @@
+package node
+
+import (
+	"bytes"
+	"net/http"
+	"testing"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/configs"
+)
+
+// The marker test writes a word that occurs nowhere else into every field for free text, and adds photos and voice messages of
+// their own. Then it looks for them wherever they could come out, and compares with the tables below. These are written by hand
+// from the manual: a table computed by the rules would agree with every fault of theirs.
+
+// topics sorts fields by who needs them. The key is a kind, or a kind and the beginning of a field; all others are "work".
+var topics = map[string]string{
+	"raised.place": "card", "card_updated": "card", "described": "description", "caller_given": "caller", "raised.note": "report",
+	"note": "thread", "clue": "thread", "feedback": "thread", "referred": "referral", "replied": "referral",
+	"rated": "complaint", "followed_up": "complaint", "reopened": "complaint", "affected": "parties",
+	"support_requested.place": "support", "appointed": "appointment",
+}
+
+// readers lists by topic the groups that may know of it; "*" stands for every topic but "caller". For all incidents:
+//   - "desk" and the disks of posts must have everything, "officer" everything but "caller".
+//   - The officer who was sent may know neither complaints nor their parties.
+//   - People may read what they wrote themselves. A kiosk is no person.
+//   - No log may have anything.
+type readers map[string]string
+
+// The groups of people are in markerPeople. The disks are "own box" (辛屯村's) and "other boxes".
+var (
+	sealedReaders   = readers{"*": "auxiliary", "card": "other police, other desk, reporter", "support": helpers}
+	ordinaryReaders = readers{
+		"*": "auxiliary, admin", "card": alerted, "description": alerted, "report": "department, own box", "referral": "department, own box",
+		"thread": "own box", "work": "own box", "caller": "own box", "parties": "own box",
+		"support": helpers + ", own box", "appointment": "reporter, department, own box",
+	}
+	// A silent alarm calls people as any other does, but the box keeps no more of it than they are shown.
+	silentReaders = readers{"*": "auxiliary, admin", "card": alerted, "description": alerted, "support": helpers}
+	// A quarrel that the village may settle has no alarm.
+	villageReaders = readers{
+		"*": "admin", "card": "reporter, village, own box", "report": "village, own box", "thread": "village, own box",
+		"work": "village, own box", "caller": "own box", "parties": "own box",
+	}
+	// The reporter of this quarrel has answered that there is violence at home.
+	violenceReaders = readers{"*": "admin", "card": "reporter"}
+	shiftReaders    = readers{"*": "auxiliary, admin"}
+)
+
+// Areas do not limit who is called to help.
+const (
+	helpers = "other police, other desk"
+	alerted = helpers + ", reporter, called, village, kiosk, other kiosk, department, own box, other boxes"
+)
+
+// closedReaders may know everything of an incident once the work on it has ended: they call its reporter.
+const closedReaders = "follow-up"
+
+// The steps of an incident. A field that a step does not give gets a marker, a photo or a voice message.
+var (
+	talkSteps = []markerStep{
+		{"note", byReporter, `{}`}, {"emergency_called", byReporter, `{"service":"110"}`}, {"caller_given", byReporter, `{}`},
+		{"wished", byReporter, `{"at":"TOMORROW"}`}, {"note", "disp-li", `{}`}, {"briefed", "disp-li", `{"post":"hancun-post"}`},
+		{"registered", "disp-li", `{}`},
+	}
+	alarmSteps = []markerStep{
+		{"graded", "disp-li", `{"grade":1}`}, {"card_updated", "disp-li", `{}`}, {"wave", "disp-li", `{"ring":20000}`},
+		{"assigned", "disp-li", `{"person":"HANDLER"}`}, {"declined", "officer-sun", `{}`}, {"accepted", byHandler, `{}`},
+		{"en_route", byHandler, `{}`}, {"on_scene", byHandler, `{}`}, {"support_requested", byHandler, `{}`},
+		{"clue", byHandler, `{"seen":true,"heading":"n"}`}, {"feedback", byHandler, `{"done":""}`},
+		{"acknowledged", "disp-li", `{}`}, {"appointed", "disp-li", `{"at":"TOMORROW"}`}, {"supervised", "township-qi", `{}`},
+		{"level_changed", "disp-li", `{"level":"county"}`}, {"accepted", "officer-sun", `{}`}, {"returned", "officer-sun", `{}`},
+	}
+	searchSteps   = []markerStep{{"described", byReporter, `{"answers":{"person":"MARKER"}}`}}
+	referralSteps = []markerStep{
+		{"referred", "disp-li", `{"department":"power"}`}, {"replied", "power-shi", `{"department":"power","step":"answered","done":""}`},
+	}
+	villageSteps = []markerStep{{"stepped", "disp-li", `{"step":"hear","result":""}`}}
+	closingSteps = []markerStep{
+		{"released", byHandler, `{}`}, {"cancel_requested", byReporter, `{}`}, {"stood_down", "disp-li", `{}`},
+		{"resolved", "disp-li", `{"code":"handed_police"}`}, {"verified", "township-qi", `{"passed":true}`}, {"affected", "caller-bai", `{}`},
+		{"followed_up", "caller-bai", `{"reached":true}`}, {"rated", byReporter, `{"party":"reporter","satisfaction":"unsatisfied"}`},
+		{"reopened", "township-qi", `{}`}, {"cancelled", "disp-li", `{}`},
+	}
+)
+
+// unmarkedKinds are the kinds that the story does not write, with their text fields. Each of these holds a code or what is public.
+var unmarkedKinds = map[alerts.Kind]string{
+	"receipts": "", "escalated": "", "test_heard": "", "judged": "", "archived": "", "confirmed": "", "carried": "", "handed_over": "",
+	"relieved": "question", "cell_changed": "", "station_placed": "", "station_expelled": "", "gossip_key_changed": "", "sealed": "",
+	"paper_part": "", "rules_set": "", "territory_set": "", "roster_planned": "", "desk_asked": "", "register_set": "",
+	"access_ended": "device", "map_set": "title credit", "texts_erased": "reason", "incident_read": "", "entry_read": "", "lists_read": "",
+}
+
+func TestMarkersAreFoundOnlyByWhoMayKnow(t *testing.T) {
+	var h *markerHunt
+	withHistory(t, func(m *mesh) { h = newMarkerHunt(m, 1) }, func(m *mesh) {
+		t := m.t
+		h.invite()
+		sealed := h.raise("sealed", sealedReaders, "villager-ren", `{"category":"domestic_violence"}`)
+		ordinary := h.raise("ordinary", ordinaryReaders, "villager-ren", `{"category":"missing"}`)
+		silent := h.raise("silent", silentReaders, byKiosk, `{"category":"missing","silent":true}`)
+		quarrel := h.raise("quarrel", villageReaders, "villager-ren", `{"category":"dispute","answers":{"blows":"no","first":"village"}}`)
+		violence := h.raise("violence", violenceReaders, "villager-ren", `{"category":"dispute","answers":{"blows":"home"}}`)
+		twice := h.raise("twice", sealedReaders, "villager-ren", `{"category":"domestic_violence"}`)
+		sealed.handler, ordinary.handler, silent.handler = markerHandlers[0], markerHandlers[1], markerHandlers[2]
+		h.play(sealed, talkSteps, alarmSteps)
+		h.play(ordinary, talkSteps, searchSteps, alarmSteps, referralSteps)
+		h.play(silent, talkSteps, searchSteps, alarmSteps)
+		h.play(quarrel, talkSteps, villageSteps)
+		h.play(violence, talkSteps)
+		h.handOver()
+		h.search("while the incidents are open")
+
+		// A merged report counts as closed, and whoever works on the other incident reads what its reporter said.
+		violence.closed, violence.readers = true, readers{"*": "admin", "card": "reporter", "report": "auxiliary", "thread": "auxiliary", "work": "auxiliary"}
+		h.play(violence, []markerStep{{"merged", "disp-li", `{"into":"` + twice.id + `"}`}})
+		rules := bytes.ReplaceAll(configs.Rules, []byte("domestic_violence"), []byte("family_violence"))
+		rules = edited(t, rules, "      - id: blows\n", "      - {id: story, name: {zh: 经过, en: What happened}}\n      - id: blows\n")
+		admin, change := m.signIn(post, map[string]any{"person": "admin-yu"}), map[string]any{"text": string(edited(t, rules, "# board: true\n\n", "board: true\n\n"))}
+		change["confirm"] = m.must(http.StatusOK, post, "/v1/rules/check", admin, change)["confirm"]
+		m.must(http.StatusAccepted, post, "/v1/rules", admin, change)
+		time.Sleep(10 * time.Second)
+		h.play(twice, []markerStep{{"note", "disp-li", `{}`}, {"note", byReporter, `{}`}})
+		h.play(quarrel, []markerStep{{"asked", byReporter, `{"answers":{"story":"MARKER"}}`}})
+		h.search("after a merge, and with the sealed category renamed")
+
+		h.play(violence, []markerStep{{"unmerged", "disp-li", `{}`}})
+		time.Sleep(10 * time.Second)
+		h.check("until the merge is undone")
+		violence.closed, violence.readers = false, violenceReaders
+		for _, c := range []*markedCase{sealed, ordinary, silent} {
+			c.closed = true
+			h.play(c, closingSteps)
+		}
+		h.search("after the work has ended")
+
+		for _, c := range []*markedCase{sealed, ordinary} {
+			if status, out := m.erase(c.id); status != http.StatusAccepted {
+				t.Fatalf("erase %s: %d %v", c.name, status, out)
+			}
+		}
+		time.Sleep(10 * time.Second)
+		h.check("until the erasure")
+		sealed.erased, ordinary.erased = true, true
+		h.search("after an erasure")
+
+		m.must(http.StatusAccepted, post, "/v1/cells", admin, map[string]any{"cell": "east", "townships": []string{"曹家务乡"}, "founders": []string{caojiawu}})
+		time.Sleep(time.Minute)
+		h.play(twice, []markerStep{{"transferred", "disp-li", `{"to":"east"}`}})
+		time.Sleep(time.Minute)
+		h.searchRoutes()
+		h.searchDisks()
+		h.check("after a transfer to another cell")
+		h.checkKinds()
+		h.checkRoutesAnswered()
+	})
+}
