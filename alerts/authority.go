@@ -145,7 +145,7 @@ func (r *Rules) ClassOf(who Subject, i *Incident) string {
 			return classBlind
 		}
 		return classFull
-	case r.own(who.Person, i), len(r.Departments(who, i)) > 0:
+	case r.own(who, i), len(r.Departments(who, i)) > 0:
 		return classCard + ":" + string(who.Person)
 	case r.toldVillage(who, i):
 		if i.spoke(who.Person) {
@@ -182,12 +182,13 @@ func Full(class string) bool {
 }
 
 // own reports whether the person takes part in the incident: raised it, was assigned, or answered. Answering gives no
-// access to sealed incidents, since any station may sign an answer.
-func (r *Rules) own(p PersonID, i *Incident) bool {
+// access to sealed incidents, since any station may sign an answer, and an assignment only for as long as his role lasts.
+func (r *Rules) own(who Subject, i *Incident) bool {
+	p := who.Person
 	_, answered := i.Answers[p]
 	worked := answered || participationOf(i.Handlers, p) != nil // also after it was opened again
 	return p != "" && (r.reports(p, i) || worked && !r.Sealed(i) ||
-		slices.ContainsFunc(i.Assigned, func(a Assignment) bool { return a.Person == p }))
+		slices.ContainsFunc(i.Assigned, func(a Assignment) bool { return a.Person == p }) && (!r.Sealed(i) || r.suits(i, who.Roles)))
 }
 
 // sent reports whether the person was assigned and needs the details to do the work: in a category with its own
@@ -205,7 +206,7 @@ func (r *Rules) assignedToWork(p PersonID, roles []Role, i *Incident) bool {
 	c := r.CategoryOf(i)
 	everyday := len(c.Handles) == 0 && len(c.Rings) == 0 && !c.Sealed && len(i.Waves) == 0
 	again := len(i.Reopened) > 0 && participationOf(i.Handlers, p) != nil // whoever worked on it knows it already
-	return (everyday || hasAnyRole(roles, c.Handles)) && (again || slices.ContainsFunc(i.Assigned, func(a Assignment) bool { return a.Person == p }))
+	return (everyday && r.suits(i, roles) || hasAnyRole(roles, c.Handles)) && (again || slices.ContainsFunc(i.Assigned, func(a Assignment) bool { return a.Person == p }))
 }
 
 // speaks reports whether a person may write in the thread because of the work, whatever the role: the judge knows nobody's

@@ -201,12 +201,15 @@ func (r *Rules) goesOn(i *Incident, c charge, roles []Role) bool {
 	if c.Question != "" {
 		return slices.Contains(roles, Mediator)
 	}
+	if r.Sealed(i) && !r.suits(i, roles) {
+		return false // a merge or new rules have sealed it, and he sees it no more
+	}
 	had, assigned := c.since.By.Roles, slices.ContainsFunc(i.Assigned, func(a Assignment) bool { return a.Person == c.Person })
 	if c.since.Event.Kind == KindAssigned {
 		had = c.since.By.AssigneeRoles
 	}
 	suit := func(roles []Role) bool {
-		handles := r.MayBeAssigned(i.Raised.Category, roles)
+		handles := r.suits(i, roles)
 		if len(i.Waves) > 0 {
 			return r.wakes(i, roles) || hasAnyRole(roles, dispatchRoles) || assigned && handles
 		}

@@ -23,11 +23,15 @@ func (r *Rules) After(earlier func() *Rules) *Rules {
 	return &next
 }
 
-// since yields the versions of the rules that have been in force since i was raised, the latest first.
+// since yields the versions of the rules that have been in force since i was raised, the latest first. If none of them has its
+// category, a cut-off station took it under earlier ones, which follow.
 func (r *Rules) since(i *Incident) iter.Seq[*Rules] {
 	return func(yield func(*Rules) bool) {
-		for v := r; yield(v) && v.earlier != nil && len(i.Log) > 0 && v.Version > i.Log[0].By.Version; {
-			v = v.earlier()
+		for v, known := r, false; yield(v) && v.earlier != nil && len(i.Log) > 0; v = v.earlier() {
+			_, has := v.Categories[i.Raised.Category]
+			if known = known || has; known && v.Version <= i.Log[0].By.Version {
+				return
+			}
 		}
 	}
 }

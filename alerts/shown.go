@@ -234,6 +234,9 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 		if len(own) > 0 && r.tellsDepartment(i) {
 			s.Photos, _ = i.mediaBy(i.RaisedBy)
 		}
+		if !r.own(who, i) && s.ShownCourse == nil { // a department that is not told what was reported
+			s.Mine.Wish, s.Mine.Appointment = nil, nil
+		}
 		r.addWords(&s, who, who.Person, i)
 	}
 	return s, true

@@ -99,8 +99,7 @@ func TestIncidentsOutliveTheirCategoryAndArea(t *testing.T) {
 			m.decide(id, map[string]any{"kind": "resolved", "code": "repaired", "words": "已修好"})
 			m.do(post, "auditor-jin", id, map[string]any{"kind": "verified", "passed": true})
 			m.eventually(20*time.Second, "recorded", m.agreed)
-			// The late one is recorded under rules without its category, and an unknown category counts as sealed.
-			if status, out := m.call(post, "GET", "/v1/incidents/"+id, desk, nil); status != http.StatusOK || out["status"] != "verified" || (out["sealed"] == true) != (id != early) {
+			if status, out := m.call(post, "GET", "/v1/incidents/"+id, desk, nil); status != http.StatusOK || out["status"] != "verified" || (out["sealed"] == true) != (id == sealed) {
 				t.Errorf("at the desk: %d %v, sealed %v", status, out["status"], out["sealed"])
 			}
 		}

@@ -1,8 +1,9 @@
 package node
 
 import (
-	"bytes"
+	"fmt"
 	"net/http"
+	"strings"
 	"testing"
 	"time"
 
@@ -32,7 +33,6 @@ func TestNewRulesUnsealNothing(t *testing.T) {
 			}
 			m.eventually(10*time.Second, "in force", func() bool { return m.nodes[post].Rules().Version == version })
 			text, _ = m.nodes[post].ConfigText(alerts.KindRulesSet)
-			text = bytes.Clone(text)
 		}
 		cutOff := report(zhangyong, "龘断线")
 		m.net.Heal(zhangyong)
@@ -69,5 +69,27 @@ func TestAQuarrelThatIsNotForTheVillageIsNotOnItsBox(t *testing.T) {
 		m.keptBy("龘在村里", post, caojiawu)
 		m.decide(plain, map[string]any{"kind": "asked", "answers": map[string]string{"blows": "home"}})
 		m.keptBy("龘邻里", post, caojiawu)
+	})
+}
+
+// Whoever stands at the kiosk next may be the one who was reported.
+func TestAKioskIsShownASealedReportOnlyDuringTheVisit(t *testing.T) {
+	inCounty(t, LinksLAN, func(m *mesh) {
+		hers := m.signIn(xinzhuang, map[string]any{"kiosk": true})
+		sealed := m.must(http.StatusAccepted, xinzhuang, "/v1/alerts", hers, map[string]any{"category": "domestic_violence"})["incident"].(string)
+		lamp := m.must(http.StatusAccepted, xinzhuang, "/v1/alerts", hers, map[string]any{"category": "public_facility"})["incident"].(string)
+		time.Sleep(time.Second)
+		lists := func(token, id string) bool {
+			_, out := m.call(xinzhuang, "GET", "/v1/incidents", token, nil)
+			return strings.Contains(fmt.Sprint(out), id)
+		}
+		next := m.signIn(xinzhuang, map[string]any{"kiosk": true})
+		if !lists(hers, sealed) || lists(next, sealed) || !lists(next, lamp) {
+			t.Errorf("her session lists it: %v; the next: %v, and the lamp: %v", lists(hers, sealed), lists(next, sealed), lists(next, lamp))
+		}
+		time.Sleep(61 * time.Minute)
+		if lists(hers, sealed) || !lists(hers, lamp) {
+			t.Errorf("after an hour the same session lists it: %v, and the lamp: %v", lists(hers, sealed), lists(hers, lamp))
+		}
 	})
 }

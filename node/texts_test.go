@@ -61,6 +61,7 @@ func TestAVillageBoxHasItsOwnVillagesWordsOnly(t *testing.T) {
 			alert := scene(id, "xinzhuang", id)
 			alert["place"] = map[string]any{"grid": "xinzhuang", "words": word(id, "place")}
 			alert["note"] = word(id, "note")
+			alert["answers"] = map[string]string{"blows": "no", "first": "village"} // otherwise a quarrel is not for its village
 			incident, _, _ := m.raise(xinzhuang, alert)
 			raised = append(raised, incident)
 			for _, action := range []map[string]any{

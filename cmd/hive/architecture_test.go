@@ -57,6 +57,8 @@ var allowedImports = map[string][]string{
 	"node/internal/losses": {"alerts"},
 	"node/internal/phones": {"alerts"},
 
+	"node/internal/promises": {},
+
 	"node/month":       {"alerts", "node/textfile"},
 	"node/sim/history": {"alerts"},
 	"node/sim/mutants": {},

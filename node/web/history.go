@@ -49,6 +49,7 @@ type HistoryIncident struct {
 	Place    string            `json:"place,omitempty" doc:"description of the place, as raised"`
 	Said     string            `json:"said,omitempty" doc:"the beginning of its description"`
 	Drill    bool              `json:"drill,omitempty"`
+	Sealed   bool              `json:"sealed,omitempty" doc:"it is opened with a reason, which is recorded"`
 	MovedTo  alerts.CellID     `json:"moved_to,omitempty"`
 	Merged   alerts.IncidentID `json:"merged_into,omitempty"`
 	Rounds   int               `json:"rounds,omitempty" doc:"how many times it was reopened"`
@@ -77,7 +78,7 @@ func NewHistoryIncident(f *alerts.FoundIncident) HistoryIncident {
 	}
 	return HistoryIncident{
 		ID: f.ID, Cell: f.Cell, Number: alerts.Number(f.ID), Entry: f.Entry, Category: f.Category, Grade: f.Grade, Level: f.Level, Status: f.Status, Outcome: f.Outcome(), Code: f.Code,
-		Station: f.Station, Grid: f.Grid, Village: f.Village, Township: f.Township, Place: f.Place, Said: f.Excerpt, Drill: f.Drill,
+		Station: f.Station, Grid: f.Grid, Village: f.Village, Township: f.Township, Place: f.Place, Said: f.Excerpt, Drill: f.Drill, Sealed: f.Sealed,
 		MovedTo: f.MigratedTo, Merged: f.MergedInto, Rounds: f.Rounds, Verdicts: f.Verdicts, RaisedAt: alerts.Stamp(f.Raised),
 		AnsweredAt: at(f.Answered), GradedAt: at(f.Graded), DispatchedAt: at(f.Dispatched), ArrivedAt: at(f.Arrived), ResolvedAt: at(f.Resolved),
 		VerifiedAt: at(f.Verified), FollowedUpAt: at(f.FollowedUp), JudgedAt: at(f.Judged), ClosedAt: at(f.Closed),

@@ -19,6 +19,9 @@ import (
 // sessionLife is how long a token is valid: one long shift.
 const sessionLife = 12 * time.Hour
 
+// kioskVisit is how long a kiosk is shown a sealed or silent report that was made in its session. Later sessions never are.
+const kioskVisit = time.Hour
+
 // claims are the content of a session token, signed by the station that issued it. Older programs refuse a token with a field
 // that they do not know.
 type claims struct {
@@ -31,7 +34,7 @@ type claims struct {
 
 	Resident string `json:"resident,omitempty"` // session of a resident's phone: the key of its person
 
-	// Not set in the demo.
+	// Not set in the demo, except for the Since of a kiosk.
 	Method AuthMethod       `json:"way,omitempty"`
 	Device string           `json:"device,omitempty"` // id of the card's device; at a desk, see deskClaims
 	Since  int64            `json:"since,omitempty"`  // Unix milliseconds: when the proof of identity was made; for a card, when its device was let in
@@ -231,6 +234,8 @@ func (s *sessions) refresh(w *principal, self StationInfo) bool {
 	}
 	if w.kiosk {
 		w.name, w.home, w.Roles = string(w.Station), w.Station, []alerts.Role{alerts.KioskRole}
+		age := min(s.now().Sub(w.provenAt), s.now().Sub(w.began), kioskVisit)
+		w.LetIn = time.Now().Add(-age).Truncate(time.Millisecond) // by this machine's own clock, as the times of its reports are
 		return s.mayContinue(w, alerts.Person{}, self)
 	}
 	p, ok := s.station.Person(w.Person)

@@ -206,7 +206,7 @@ func (s *Server) signInDemo(c *call, f *signInForm) (*sessionOutput, error) {
 // continue in the new session.
 func (s *Server) startSession(c *call, say claims) (*sessionOutput, error) {
 	now := s.sessions.now()
-	if say.Method != "" && say.Since == 0 {
+	if (say.Method != "" || say.Kiosk != "") && say.Since == 0 {
 		say.Since = now.UnixMilli()
 	}
 	token, err := s.sessions.open(say, now)

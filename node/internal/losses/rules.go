@@ -91,6 +91,15 @@ func (x *comparison) category(id string) {
 	if old.Sealed && !now.Sealed {
 		x.seal(id, stays, do(text("保留该类别及其 sealed: true", "keep the category, with sealed: true")))
 	}
+	if !old.Sealed && now.Sealed {
+		of := func(i *alerts.Incident) bool { return i.Raised.Category == id }
+		x.addIfFelt(Loss{
+			Kind: "seal", ID: id, Incidents: x.incidents(func(i *alerts.Incident) bool { return of(i) || slices.ContainsFunc(i.MergedIncidents, of) }),
+			What: text("类别 %s（%s）改为保密：它已上报的事件也将永久保密，村里和部门不能再办理",
+				"the category %s (%s) becomes sealed: so do its incidents, for good, and villages and departments can no longer work on them", old.Name, id),
+			Do: text("等这些事件办完再改，或为今后的上报另设一个保密类别", "wait until these incidents are finished, or add a sealed category for new reports"),
+		})
+	}
 	if stays {
 		for _, q := range old.Asks {
 			x.question(id, q, now.Asks)

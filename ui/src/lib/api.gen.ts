@@ -2890,6 +2890,10 @@ export interface HistoryIncident {
    */
   said?: string;
   /**
+   * it is opened with a reason, which is recorded
+   */
+  sealed?: boolean;
+  /**
    * the station where it was raised
    */
   station: string;

@@ -37,7 +37,7 @@
   async function open(id: string, why?: ReadReason): Promise<void> {
     [steps, said, trouble, opened] = [[], '', '', opened === id && !why ? '' : id];
     const found = incidents.find((m) => m.id === id);
-    sealed = !why && !found?.drill && categories.find((c) => c.id === found?.category)?.sealed ? id : '';
+    sealed = !why && found?.sealed && !found.drill ? id : '';
     if (!opened || sealed) return;
     try {
       const answer = await client.get<HistorySteps>(`/v1/history/${encodeURIComponent(id)}${why ? `?why=${why}` : ''}`);
