@@ -213,7 +213,28 @@ func (v *view) changedSince(after map[alerts.CellID]web.Cursor) (out []alerts.In
 		}
 		return true
 	})
-	return out
+	return v.withMergeTargetsLocked(out)
+}
+
+// withMergeTargetsLocked adds to changed incidents those that they are or were merged into, which have changed with them but have
+// no entry for it. The caller holds mu.
+func (v *view) withMergeTargetsLocked(changed []alerts.IncidentHeader) []alerts.IncidentHeader {
+	add := func(id alerts.IncidentID) {
+		if e := v.incidents.entries[id]; e != nil && !slices.ContainsFunc(changed, func(h alerts.IncidentHeader) bool { return h.ID == id }) {
+			changed = append(changed, e.header())
+		}
+	}
+	for k := 0; k < len(changed); k++ {
+		add(changed[k].MergedInto)
+		if i := v.incidents.entries[changed[k].ID].incident; i != nil && i.Latest[alerts.FieldDuplicate].Kind == alerts.KindUnmerged {
+			for _, l := range i.Log {
+				if b, ok := l.Event.Body.(*alerts.Merged); ok {
+					add(b.Into)
+				}
+			}
+		}
+	}
+	return changed
 }
 
 // linked returns the headers of the incidents that were found during another one or merged into it.

@@ -165,3 +165,34 @@ func TestADepartmentAnswersInTheRemainingIncident(t *testing.T) {
 		}
 	})
 }
+
+// A merge and a split add no entry to the remaining incident. A phone that was out of reach must get it anew all the same.
+func TestAPhoneThatMissedAMergeGetsTheRemainingIncident(t *testing.T) {
+	inCounty(t, LinksLAN, func(m *mesh) {
+		first, _, _ := m.raise(xinzhuang, scene("public_facility", xinzhuang, "first"))
+		second, _, _ := m.raise(xinzhuang, scene("public_facility", xinzhuang, "second"))
+		m.eventually(10*time.Second, "one record everywhere", m.agreed)
+		m.decide(second, map[string]any{"kind": "referred", "department": "power", "reason": "请处理"})
+		phone := m.screen("grid-zhou", xinzhuang, nil)
+		offered := func(want bool) func() bool {
+			return func() bool {
+				phone.mu.Lock()
+				defer phone.mu.Unlock()
+				return phone.shown[first] != nil && (phone.shown[first]["offered"] == true) == want
+			}
+		}
+		misses := func(action map[string]any) {
+			phone.leave()
+			cell := m.nodes[xinzhuang].Cells()[0]
+			phone.hello["after"] = map[alerts.CellID]string{cell: m.nodes[xinzhuang].Cursor(cell).String()}
+			m.decide(second, action)
+			time.Sleep(time.Second)
+			phone.connect(xinzhuang)
+		}
+		m.eventually(5*time.Second, "it is the village's", offered(true))
+		misses(map[string]any{"kind": "merged", "into": first})
+		m.eventually(5*time.Second, "it is the department's", offered(false))
+		misses(map[string]any{"kind": "unmerged", "reason": "两盏灯"})
+		m.eventually(5*time.Second, "it is the village's again", offered(true))
+	})
+}
