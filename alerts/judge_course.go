@@ -37,6 +37,10 @@ func (r *Rules) judgeCourse(i *Incident, e Event, by ActorContext, s *State, par
 		if !partial {
 			return r.judgeMerged(i, b, s)
 		}
+	case *Transferred:
+		if e.Actor != "" && s.HasMerged(i.ID) { // they would stay behind, and the new cell would decide without them
+			return Verdict{Code: Lacking, Missing: []string{"merged: reports were merged into this incident: undo that, transfer each, and merge them there"}}
+		}
 	case *Assigned:
 		if who := r.unsuitedReason(i, by); who != nil {
 			return Verdict{Code: Unsuited, Missing: who}

@@ -123,6 +123,9 @@ func (s *State) mergeRoot(i *Incident) *Incident {
 	return i
 }
 
+// HasMerged reports whether incidents of this record are merged into one.
+func (s *State) HasMerged(id IncidentID) bool { return len(s.mergedIDs(id)) > 0 }
+
 // mergedIntoOpen reports whether an incident was merged into one that is open, directly or through others. It loads none.
 func (s *State) mergedIntoOpen(id IncidentID) bool {
 	var has func(into IncidentID) bool

@@ -51,9 +51,10 @@ func (i *Incident) mergedThread(viewer PersonID, merged []*Incident) (out []Show
 	if len(merged) == 0 {
 		return nil
 	}
-	own := i.timeline(true)
+	merges := func(l ShownLine) bool { return l.Kind == KindMerged || l.Kind == KindUnmerged } // they end nobody's work
+	own := slices.DeleteFunc(i.timeline(true), merges)
 	for _, m := range merged {
-		lines := slices.DeleteFunc(m.timeline(true), func(l ShownLine) bool { return l.Kind == KindMerged || l.Kind == KindUnmerged })
+		lines := slices.DeleteFunc(m.timeline(true), merges)
 		lines = slices.DeleteFunc(m.withoutComplaints(lines), func(l ShownLine) bool { return !l.spoken() })
 		out = append(out, m.report()...)
 		for _, l := range i.withoutComplaints(interleave(own, lines, func(l ShownLine) (Stamp, bool) { return l.At, l.Provisional })) {

@@ -76,6 +76,8 @@ func (i *Incident) makesSense(k Kind) bool {
 		return false
 	case KindSupervised:
 		return i.Status != StatusArchived
+	case KindTransferred:
+		return len(i.MergedIncidents) == 0 && row.when.holds(i)
 	case KindConfirmed:
 		return i.Unconfirmed() && row.when.holds(i)
 	}

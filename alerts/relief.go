@@ -215,7 +215,7 @@ func (r *Rules) goesOn(i *Incident, c charge, roles []Role) bool {
 		}
 		return handles && (assigned || r.full(roles, i) || hasAnyRole(roles, r.CategoryOf(i).Villagers()))
 	}
-	responds := hasAnyRole(roles, r.Moves[KindAccepted].By) || hasAnyRole(roles, r.Moves[KindFeedback].By)
+	responds := hasAnyRole(roles, r.Moves[KindAccepted].By) || hasAnyRole(roles, r.Moves[KindFeedback].By) && r.suits(i, roles)
 	return responds && (suit(roles) || !suit(had))
 }
 

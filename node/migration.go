@@ -55,7 +55,7 @@ func (m *migrator) step() {
 }
 
 // targetCell returns the cell that an open incident belongs to: the successor of a merged cell, or its township's
-// cell, unless a person assigned it to this one.
+// cell, unless a person assigned it to this one or reports were merged into it, which would stay behind.
 func (m *migrator) targetCell(cell alerts.CellID, i *alerts.Incident) alerts.CellID {
 	d := m.n.peer.Directory()
 	if to := d.CurrentCell(cell); to != cell {
@@ -64,10 +64,14 @@ func (m *migrator) targetCell(cell alerts.CellID, i *alerts.Incident) alerts.Cel
 	if ref, given := i.Latest[alerts.FieldHome]; given && ref.By != "" || !i.MigrationComplete() {
 		return cell
 	}
-	if to, ok := d.CellOfTownship(m.n.Territory().Township(i.Raised.Place)); ok {
-		return to
+	to, ok := d.CellOfTownship(m.n.Territory().Township(i.Raised.Place))
+	if ok && to != cell {
+		m.n.read(cell, func(s *alerts.State) { ok = !s.HasMerged(i.ID) })
 	}
-	return cell
+	if !ok {
+		return cell
+	}
+	return to
 }
 
 // retransferAfter is how long a migrated incident stays before it is transferred again automatically: the sender may
