@@ -57,7 +57,7 @@ version: 2
 # posts: police posts and centres only. So it is for all that is written of a sealed category.
 # Photos and voice messages are held like the words beside them.
 # A category's texts: replaces the table below for all that is written of it.
-# A change counts for incidents that are not archived yet.
+# A change to fewer stations counts for incidents that are not archived yet; one to more stations, for new incidents only.
 #
 # Not in the table, because it is the same in every county: answers to public questions and the photo of who is searched for
 # are at every station until the alarm ends, the reporter's name and number at posts, centres and the station that took the
