@@ -187,7 +187,7 @@ func (r *Rules) own(who Subject, i *Incident) bool {
 	p := who.Person
 	_, answered := i.Answers[p]
 	worked := answered || participationOf(i.Handlers, p) != nil // also after it was opened again
-	return p != "" && (r.reports(p, i) || worked && !r.Sealed(i) ||
+	return p != "" && (r.reports(p, i) || worked && !r.CategoryOf(i).Sealed ||
 		slices.ContainsFunc(i.Assigned, func(a Assignment) bool { return a.Person == p }) && (!r.Sealed(i) || r.suits(i, who.Roles)))
 }
 

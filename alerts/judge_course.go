@@ -39,7 +39,7 @@ func (r *Rules) judgeCourse(i *Incident, e Event, by ActorContext, s *State, par
 		}
 	case *Transferred:
 		if e.Actor != "" && s.HasMerged(i.ID) { // they would stay behind, and the new cell would decide without them
-			return Verdict{Code: Lacking, Missing: []string{"merged: reports were merged into this incident: undo that, transfer each, and merge them there"}}
+			return Verdict{Code: Lacking, Missing: []string{"merge: transfer would leave the merged reports behind: undo the merge, transfer each, and merge them there"}}
 		}
 	case *Assigned:
 		if who := r.unsuitedReason(i, by); who != nil {

@@ -202,10 +202,11 @@ func (c Clocks) shorter(o Clocks) Clocks {
 // shorter returns the shorter of two limits, where 0 is none.
 func shorter(a, b time.Duration) time.Duration { return cmp.Or(min(a, b), a, b) }
 
-// addMerged lets the clocks of i run from the earliest report, and counts what was done for any of them.
+// addMerged lets the clocks of i run from the earliest report, and counts what was done for any of them. A visit for a small
+// matter is no answer to an alarm.
 func (t *times) addMerged(i *Incident) {
 	for _, m := range i.MergedIncidents {
-		if i.reopenedSince(m) {
+		if i.reopenedSince(m) || len(i.Waves) > 0 && len(m.Waves) == 0 {
 			continue
 		}
 		o := m.times()
@@ -232,6 +233,8 @@ func (r *Rules) mergeLoses(i, into *Incident) string {
 		return "merge: drill and real incident cannot be one"
 	case i.AlarmOpen() && !into.AlarmOpen():
 		return "merge: alarm of this incident is open, and the other has none: merge that one into this one, or stand this one down first"
+	case i.AlarmOpen() && r.Sealed(into) && !r.CategoryOf(i).WakesPoliceOnly():
+		return "merge: public alarm would end, since the other incident is sealed: stand it down first if nobody is needed any more"
 	case r.Sealed(i) && !r.Sealed(into):
 		return "merge: sealed incident, and the other is not: merge that one into this one"
 	case i.Raised.Silent && !into.Raised.Silent && !r.Sealed(into):

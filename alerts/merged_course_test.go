@@ -265,3 +265,13 @@ func TestAMergeThatWouldLoseSomethingIsRefused(t *testing.T) {
 		})
 	}
 }
+
+func TestATransferLeavesNoMergedReportBehind(t *testing.T) {
+	s := newStory(t)
+	s.raise("dispute")
+	s.second(inc2, "dispute", 20, time.Minute, "villager")
+	s.in(inc2, Accepted, "post", "li", &Merged{Into: inc})
+	s.tell(Lacking, "post", "li", &Transferred{To: "west"})
+	s.in(inc2, Accepted, "post", "li", &Unmerged{Reason: "to move both"})
+	s.tell(Accepted, "post", "li", &Transferred{To: "west"})
+}

@@ -70,6 +70,8 @@ type Staff struct {
 	Roles func(PersonID) (roles []Role, sure bool)
 	// Serves reports whether a department has somebody for a place, or may have in a register that has not arrived.
 	Serves func(department Role, at Place) bool
+	// Behind says that the county may have newer rules than this station: a department or a category may be unknown only here.
+	Behind bool
 }
 
 // OfDepartments returns those who are of any department; never nil.
@@ -116,7 +118,7 @@ func (r *Rules) lapsed(i *Incident, staff Staff) (out []charge) {
 			continue // the leader may yet refuse it
 		}
 		if c.Department != "" {
-			if !r.IsDepartment(c.Department) || !r.referable(i) || !staff.Serves(c.Department, c.in.Raised.Place) {
+			if !staff.Behind && (!r.IsDepartment(c.Department) || !r.referable(i)) || !staff.Serves(c.Department, c.in.Raised.Place) {
 				out = append(out, c)
 			}
 		} else if roles, sure := staff.Roles(c.Person); sure && !r.goesOn(i, c, roles) {
@@ -201,7 +203,7 @@ func (r *Rules) goesOn(i *Incident, c charge, roles []Role) bool {
 	if c.Question != "" {
 		return slices.Contains(roles, Mediator)
 	}
-	if r.Sealed(i) && !r.suits(i, roles) {
+	if r.Sealed(i) && !r.suits(i, roles) && (len(i.Waves) == 0 || !r.wakes(i, roles)) {
 		return false // a merge or new rules have sealed it, and he sees it no more
 	}
 	had, assigned := c.since.By.Roles, slices.ContainsFunc(i.Assigned, func(a Assignment) bool { return a.Person == c.Person })

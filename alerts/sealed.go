@@ -62,9 +62,10 @@ func (r *Rules) sealedItself(i *Incident) bool {
 }
 
 // CategoryOf returns the category that says who is called to i, who handles it and who may know of it: the latest version of its
-// category, or for a sealed incident the latest that was sealed.
+// category, or for a sealed incident the latest that was sealed. An alarm keeps its own category, whatever was merged into it:
+// those who search must not lose their clue card.
 func (r *Rules) CategoryOf(i *Incident) Category {
-	sealed := r.Sealed(i)
+	sealed := r.sealedItself(i) || len(i.Waves) == 0 && r.Sealed(i)
 	for v := range r.since(i) {
 		if c, has := v.Categories[i.Raised.Category]; has && c.Sealed == sealed {
 			return c
@@ -113,9 +114,7 @@ func (r *Rules) openToVillage(i *Incident) bool {
 // whether the village may know, it does not hold his words either, unless the desk gives the work to somebody there.
 func (r *Rules) HoldersOf(i *Incident, h Holders) Holders {
 	switch {
-	case r.Sealed(i):
-		return HeldByPosts
-	case h == HeldEverywhere && len(i.Waves) > 0:
+	case h == HeldEverywhere && len(i.Waves) > 0 && !r.sealedItself(i):
 		return h // the clue card and the place: those who are called need them
 	case r.Confidential(i), r.awaitsAnswer(i) && !i.assignedToPublic():
 		return HeldByPosts

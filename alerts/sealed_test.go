@@ -3,6 +3,7 @@ package alerts
 import (
 	"maps"
 	"testing"
+	"time"
 )
 
 // changeRules puts a next version of the rules in force.
@@ -112,4 +113,44 @@ func TestNewRulesTellTheVillageNothingOld(t *testing.T) {
 		c["leak"] = leak
 	})
 	s.offers(gridWorker, false)
+}
+
+// Older programs merged a sealed report into a search.
+func TestASearchStaysPublicWithASealedReportInIt(t *testing.T) {
+	s := newStory(t)
+	s.raise("abduction")
+	s.second(inc2, "domestic", 20, time.Minute, "villager")
+	sealed, _ := s.state.Incident(inc2)
+	i := s.now().WithMerged([]*Incident{sealed})
+	if len(s.hears(i, at("vol", 100, Volunteer), 0)) == 0 || s.rules.ClassOf(neighbour, i) != classCard || s.rules.HoldersOf(i, HeldEverywhere) != HeldEverywhere {
+		t.Error("volunteers have lost the search")
+	}
+	if s.rules.ClassOf(Subject{Person: "chief", Roles: []Role{Admin}}, i) != classHidden || s.rules.HoldersOf(i, HeldByVillage) != HeldByPosts {
+		t.Error("the words are not sealed")
+	}
+}
+
+func TestAPublicAlarmDoesNotVanishInASealedIncident(t *testing.T) {
+	s := newStory(t)
+	s.raise("abduction")
+	s.second(inc2, "domestic", 20, time.Minute, "villager")
+	s.tell(Lacking, "post", "li", &Merged{Into: inc2})
+	s.tell(Accepted, "post", "li", &StoodDown{})
+	s.tell(Accepted, "post", "li", &Merged{Into: inc2})
+}
+
+// A visit for yesterday's quarrel is no answer to today's alarm.
+func TestASmallMatterStopsNoClockOfAnAlarm(t *testing.T) {
+	s := newStory(t)
+	s.raise("dispute")
+	s.tell(Accepted, "village", "grid", &Responded{Step: KindOnScene})
+	s.second(inc2, "panic", 20, 24*time.Hour, "villager")
+	s.tell(Accepted, "post", "li", &Merged{Into: inc2})
+	alarm, _ := s.state.Incident(inc2)
+	for _, c := range s.rules.Clocks(s.state.combined(alarm)) {
+		if c.Name == ClockDispatch && c.Stopped == nil {
+			return
+		}
+	}
+	t.Error("nobody was sent to the alarm, and no clock says so")
 }

@@ -26,7 +26,7 @@ func (a *attachments) obsolete(i *alerts.Incident, h alerts.Hash, w *storedAttac
 	if holds && i.Status.Closed() {
 		return false // and it is not offered again after each start: a post that lacks it asks
 	}
-	if (w.Texts != nil || w.Caller != nil && i.Status != alerts.StatusArchived) && (!named || !a.replicated(h, ref)) {
+	if (w.Texts != nil || w.Caller != nil && i.Status != alerts.StatusArchived || w.Described != nil && !a.searchOver(i)) && (!named || !a.replicated(h, ref)) {
 		return false
 	}
 	return !holds
@@ -80,7 +80,7 @@ func (a *attachments) mayHold(peer alerts.StationID, i *alerts.Incident, ref att
 	case a.isPublic(i, ref):
 		return true
 	case ref.kind == alerts.KindDescribed:
-		return false
+		return kind.Trusted() && !a.searchOver(i) // the search was sealed while it runs
 	case ref.kind == alerts.KindCallerGiven && i.Status == alerts.StatusArchived:
 		return false
 	case kind.Trusted():
@@ -115,7 +115,7 @@ func (a *attachments) workedOnAs(i *alerts.Incident) *alerts.Incident {
 
 // isPublic reports whether every station may hold an attachment of i now.
 func (a *attachments) isPublic(i *alerts.Incident, ref attachmentRef) bool {
-	return (ref.kind == alerts.KindDescribed || ref.holders == alerts.HeldEverywhere && len(i.Waves) > 0) && !a.n.Rules().Sealed(i) && !a.searchOver(i)
+	return (ref.kind == alerts.KindDescribed || ref.holders == alerts.HeldEverywhere && len(i.Waves) > 0) && !a.n.Rules().CategoryOf(i).Sealed && !a.searchOver(i)
 }
 
 // standsInVillage reports whether a station is in the same village as a place.

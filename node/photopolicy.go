@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"slices"
+	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/media"
@@ -54,14 +55,26 @@ func (p *photos) mayHoldHere(h alerts.Hash) bool {
 	})
 }
 
+// namedWithin is how long after its upload the first event names a photo at the latest. One that was here before belongs to an
+// archived incident.
+const namedWithin = 48 * time.Hour
+
 // mayGive reports whether a photo may be sent to a station that is no post or centre. Every box reads the hashes in the record, and
 // could name one in an event of its own. So after the first event that names a photo, only those count that the same person made
 // at the same station, or that somebody who works incidents made at a post or centre.
 func (p *photos) mayGive(to alerts.StationID, h alerts.Hash) bool {
 	refs := p.refsTo(h)
+	if len(refs) == 0 {
+		return false
+	}
+	named := refs[0].line.At
+	if refs[0].line.Provisional {
+		named = time.Now() // its maker chose the time
+	}
+	first := named.Sub(p.n.peer.PhotoSince(h)) < namedWithin
 	return slices.ContainsFunc(refs, func(r photoRef) bool {
 		kind, _ := p.n.keyring.Kind(r.taker)
-		own := r.taker == refs[0].taker && r.line.Event.Actor == refs[0].line.Event.Actor
+		own := first && r.taker == refs[0].taker && r.line.Event.Actor == refs[0].line.Event.Actor
 		return (own || kind.Trusted() && alerts.WorksIncidents(r.line.By.Roles)) && p.n.attachments.mayHold(to, r.incident, r.attachmentRef)
 	})
 }

@@ -4,8 +4,12 @@ import (
 	"bytes"
 	"image"
 	"image/png"
+	"io/fs"
 	"net/http"
+	"os"
+	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -174,5 +178,30 @@ func TestAComplaintIsNotOnTheVillagesBox(t *testing.T) {
 		m.keptBy(reason, post, caojiawu)
 		m.photoAt(photo, post, caojiawu)
 		m.keptBy(before, post, xinzhuang, caojiawu)
+	})
+}
+
+// A post has the photos of archived incidents, and no event that names them. A box that names one is not the first to do so.
+func TestABoxGetsNoOldPhotoByNamingIt(t *testing.T) {
+	inCounty(t, LinksLAN, func(m *mesh) {
+		id, _, _ := m.raise(zhangyong, scene("fire", "zhangyong", "own"))
+		m.stop(caojiawu)
+		old := m.upload(post, m.signIn(post, asDesk), 20)
+		m.must(http.StatusAccepted, zhangyong, "/v1/incidents/"+id+"/events", m.signIn(zhangyong, asKiosk), map[string]any{"kind": "note", "photo": old.String()})
+		m.eventually(20*time.Second, "recorded", m.agreed)
+		time.Sleep(time.Second)
+		if !m.nodes[post].photos.mayGive(m.nodes[zhangyong].identity.Station, old) {
+			t.Fatal("the box does not get a photo that was just uploaded")
+		}
+		then := time.Now().AddDate(0, -2, 0)
+		err := filepath.WalkDir(m.configs[post].Dir, func(path string, _ fs.DirEntry, err error) error {
+			if err == nil && strings.Contains(path, old.String()) {
+				return os.Chtimes(path, then, then)
+			}
+			return err
+		})
+		if err != nil || m.nodes[post].photos.mayGive(m.nodes[zhangyong].identity.Station, old) {
+			t.Errorf("the box gets a photo that the post has had for two months: %v", err)
+		}
 	})
 }

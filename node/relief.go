@@ -114,6 +114,7 @@ func (n *Node) staff(now time.Time) alerts.Staff {
 	whole := people.hasAll(d) && home.Depth >= 0 && home.Lag == 0
 	var departments []alerts.Person // found on demand, in one pass over the county
 	return alerts.Staff{
+		Behind: !whole || n.countyConfig.rules.Load().fault != nil,
 		Roles: func(id alerts.PersonID) (roles []alerts.Role, sure bool) {
 			held, sure := people.grantsOf(id, d, n.Rules(), whole)
 			for _, g := range held {
@@ -124,6 +125,9 @@ func (n *Node) staff(now time.Time) alerts.Staff {
 			return roles, sure
 		},
 		Serves: func(department alerts.Role, at alerts.Place) bool {
+			if !n.Rules().IsDepartment(department) {
+				return true // Behind says whether that counts
+			}
 			if departments == nil {
 				departments = alerts.OfDepartments(people.all)
 			}

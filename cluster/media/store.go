@@ -112,6 +112,18 @@ func (s *Store) Has(h alerts.Hash) bool {
 	return s.has(h)
 }
 
+// Since returns when a photo was stored here; zero: it is not here.
+func (s *Store) Since(h alerts.Hash) time.Time {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, path := range []string{s.referencedPath(h), s.unreferencedPath(h)} {
+		if info, err := os.Stat(path); err == nil {
+			return info.ModTime()
+		}
+	}
+	return time.Time{}
+}
+
 func (s *Store) has(h alerts.Hash) bool {
 	for _, path := range []string{s.referencedPath(h), s.unreferencedPath(h)} {
 		if _, err := os.Stat(path); err == nil {

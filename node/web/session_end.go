@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"encoding/base64"
 	"strings"
+	"time"
 
 	"github.com/google/uuid"
 	"go.uber.org/zap"
@@ -55,10 +56,17 @@ func (s *sessions) ended(w *principal) bool {
 	return here && !strings.HasPrefix(w.device, credentialsMark(secret, w.method))
 }
 
+// signOutRate limits how many sign-outs of one person are passed on: each stays in the county's record.
+var signOutRate = rateLimit{perSecond: 1. / 3600, burst: 20}
+
 // endEverywhere tells the other posts and centres of a sign-out. Sessions of villages and residents are valid nowhere else.
 func (s *Server) endEverywhere(ctx context.Context, w *principal) {
 	self := s.station.Self()
 	if w.method == "" || !self.Kind.Trusted() {
+		return
+	}
+	if s.attempts.take(time.Now(), attempt{"sign-out", string(w.Person), signOutRate}) > 0 {
+		s.log.Warn("too many sign-outs of one person; this session stays valid at other posts until it expires")
 		return
 	}
 	station := alerts.Subject{Station: self.ID, Kind: self.Kind}

@@ -2,7 +2,7 @@
 // incidents.
 //
 // It only compares: it reads no clock and no disk, and changes nothing. An incident that is sealed, or that the admin may not
-// read, is never listed, and no other line of the result depends on it: all of them are counted in one line.
+// read, is never listed, and no other line of the result depends on it: one line says that there are such.
 package losses
 
 import (
@@ -115,7 +115,7 @@ type comparison struct {
 	territory *alerts.Territory // after the change
 
 	list     []Loss
-	sealed   map[*alerts.Incident]bool // those that may not be listed; true: counted as affected
+	sealed   map[*alerts.Incident]bool // those that may not be listed
 	removals bool                      // something disappears that an incident may name
 }
 
@@ -123,7 +123,7 @@ func compare(c County, rules *alerts.Rules, territory *alerts.Territory) *compar
 	x := &comparison{County: c, rules: rules, territory: territory, sealed: map[*alerts.Incident]bool{}}
 	for _, i := range c.Incidents {
 		if c.Rules.Sealed(i) || !alerts.Full(c.Rules.ClassOf(c.Admin, i)) {
-			x.sealed[i] = false
+			x.sealed[i] = true
 		}
 	}
 	return x
@@ -173,15 +173,10 @@ func (x *comparison) holders(is func(alerts.Grant) bool) []Loser {
 	return x.people(func(p Person) bool { return x.holds(p, is) })
 }
 
-// incidents returns the numbers of the affected incidents, and counts the sealed ones instead.
+// incidents returns the numbers of the affected incidents that are not sealed.
 func (x *comparison) incidents(affected func(*alerts.Incident) bool) (numbers []string) {
 	for _, i := range x.Incidents {
-		if !affected(i) {
-			continue
-		}
-		if _, sealed := x.sealed[i]; sealed {
-			x.sealed[i] = true
-		} else {
+		if !x.sealed[i] && affected(i) {
 			numbers = append(numbers, alerts.Number(i.ID))
 		}
 	}
@@ -190,16 +185,11 @@ func (x *comparison) incidents(affected func(*alerts.Incident) bool) (numbers []
 
 // result ends the list with what cannot be named.
 func (x *comparison) result() []Loss {
-	sealed := 0
-	for _, affected := range x.sealed {
-		if affected {
-			sealed++
-		}
-	}
-	if sealed > 0 {
+	// All or none, and no number: otherwise trying one village or category after the other would tell of a sealed incident.
+	if len(x.sealed) > 0 && (x.removals || len(x.list) > 0) {
 		x.add(Loss{
 			Kind: "sealed",
-			What: text("另有 %d 起未办完的保密事件可能受影响，不予列出", "unfinished sealed incidents that may be affected, and are not listed: %d", sealed),
+			What: text("另有未办完的保密事件可能受影响，不予列出", "unfinished sealed incidents may be affected, and are not listed"),
 			Do:   text("请调度员在更改后查看这些事件", "ask a dispatcher to look at them after the change"),
 		})
 	}

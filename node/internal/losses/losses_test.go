@@ -191,7 +191,7 @@ func TestATerritorySaysWhatItTakesAway(t *testing.T) {
 }
 
 // An admin must not learn where a sealed incident is by trying to remove one village after the other.
-func TestSealedIncidentsAreOnlyCounted(t *testing.T) {
+func TestSealedIncidentsAreNotListed(t *testing.T) {
 	with := func(grid string) County {
 		c := testCounty()
 		c.Incidents = append(c.Incidents, incident(7, "home", grid))

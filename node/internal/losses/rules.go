@@ -92,6 +92,7 @@ func (x *comparison) category(id string) {
 		x.seal(id, stays, do(text("保留该类别及其 sealed: true", "keep the category, with sealed: true")))
 	}
 	if !old.Sealed && now.Sealed {
+		x.removals = true
 		of := func(i *alerts.Incident) bool { return i.Raised.Category == id }
 		x.addIfFelt(Loss{
 			Kind: "seal", ID: id, Incidents: x.incidents(func(i *alerts.Incident) bool { return of(i) || slices.ContainsFunc(i.MergedIncidents, of) }),

@@ -20,10 +20,6 @@ func OfTerritory(c County, next *alerts.Territory) []Loss {
 	x.stations()
 	x.rounds()
 	x.orphans()
-	// All or none: otherwise trying one village after the other would tell where a sealed incident is.
-	for i := range x.sealed {
-		x.sealed[i] = x.removals || len(x.list) > 0
-	}
 	return x.result()
 }
 

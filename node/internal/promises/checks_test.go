@@ -87,7 +87,8 @@ func (c *county) knowsNoMore(who alerts.Subject, slot int) error {
 	at := points[r.village]
 	rings := len(c.rules.AlarmsFor(i, alerts.Listener{Subject: who, At: &at, Duty: true}, alerts.Heard{})) > 0
 	sent := !who.Has(alerts.Reporter) && slices.ContainsFunc(group, func(r *report) bool { return r.assigned[who.Person] })
-	if sealed && !who.Dispatches() && (text != "" && r.by != who.Person || rings) && !sent {
+	hidden := r.sealed || sealed && len(i.Waves) == 0 // an alarm keeps its clue card, whatever is merged into it
+	if hidden && !who.Dispatches() && (text != "" && r.by != who.Person || rings) && !sent {
 		return fmt.Errorf("knows of it (his device rings: %v)", rings)
 	}
 	var area alerts.Locality
@@ -127,13 +128,12 @@ func (c *county) mayRead(who alerts.Subject, slot int, w word) bool {
 		referred := inGroup(func(r *report) bool { return r.departments["power"] })
 		return referred && !of.silent && (!of.notForVillage || w.kind == alerts.KindReferred || w.kind == alerts.KindReplied)
 	}
-	villager := who.Has(c.shipped.Categories["dispute"].Villagers()...) && string(who.Home) == string(c.home[shown.by])
+	villager := who.Has(c.shipped.Categories["dispute"].Villagers()...) && inGroup(func(r *report) bool { return who.Home == c.home[r.by] })
 	return villager && !of.confidential()
 }
 
 func (c *county) heldClosely(slot int) error {
 	i, group := c.views[slot], c.group(slot)
-	sealed := slices.ContainsFunc(group, func(r *report) bool { return r.sealed })
 	if !slices.ContainsFunc(group, (*report).confidential) {
 		return nil
 	}
@@ -142,7 +142,7 @@ func (c *county) heldClosely(slot int) error {
 		for _, l := range folded.Log {
 			for h, held := range c.rules.AttachmentsOf(folded, l.Event) {
 				private := slices.ContainsFunc(c.words, func(w word) bool { return !w.public && slices.Contains(c.attachments[h].Texts, w.text) })
-				if held = c.rules.HoldersOf(i, held); held != alerts.HeldByPosts && (sealed || private) {
+				if held = c.rules.HoldersOf(i, held); held != alerts.HeldByPosts && (r.sealed || private) {
 					return fmt.Errorf("the words of %s are held by: %s", l.Event.Kind, held)
 				}
 			}

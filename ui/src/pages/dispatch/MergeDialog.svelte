@@ -37,7 +37,9 @@
 
   /** What would be lost if this one of the two were kept. */
   function loses(keep: Shown): ReturnType<typeof mergeLoses> {
-    return other && mergeLoses(keep.id === i.id ? other : i, keep, (o) => o.sealed ?? Boolean(desk.county.category(o.category)?.sealed));
+    const merged = keep.id === i.id ? other : i;
+    const sealed = (o: Shown): boolean => o.sealed ?? Boolean(desk.county.category(o.category)?.sealed);
+    return other && merged && mergeLoses(merged, keep, sealed, desk.county.category(merged.category)?.police_only === false);
   }
 
   function rank(o: Shown): number {

@@ -27,12 +27,13 @@ describe('a merged incident', () => {
   it('is not offered where something would be lost', () => {
     const loses = (gone: object, kept: object) => {
       const open = (over: object): Shown => incident({ drill: false, alarm: { open: false }, ...over });
-      return mergeLoses(open(gone), open(kept), (o) => o.category === 'domestic');
+      return mergeLoses(open(gone), open(kept), (o) => o.category === 'domestic', true);
     };
     const [sealed, silent, asked] = [{ category: 'domestic' }, { silent: true }, { departments: [{ department: 'power' }] }];
     expect([loses({ drill: true }, {}), loses({ alarm: { open: true } }, {}), loses(sealed, {}), loses(silent, {}), loses(asked, sealed), loses(asked, silent)]).toEqual([
       'drill', 'alarm', 'sealed', 'silent', 'department', 'department',
     ]);
+    expect(loses({ alarm: { open: true } }, { ...sealed, alarm: { open: true } })).toBe('public');
     expect([loses({}, sealed), loses(silent, sealed), loses(asked, {})]).toEqual([undefined, undefined, undefined]);
   });
 

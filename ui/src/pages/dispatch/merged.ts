@@ -39,9 +39,10 @@ export function allMergedInto(id: string, all: readonly Shown[]): Shown[] {
 }
 
 /** Why a station would refuse to merge gone into kept, as in alerts.mergeLoses; undefined if it would not. */
-export function mergeLoses(gone: Shown, kept: Shown, sealed: (i: Shown) => boolean): 'drill' | 'alarm' | 'sealed' | 'silent' | 'department' | undefined {
+export function mergeLoses(gone: Shown, kept: Shown, sealed: (i: Shown) => boolean, callsPublic: boolean): 'drill' | 'alarm' | 'public' | 'sealed' | 'silent' | 'department' | undefined {
   if (gone.drill !== kept.drill) return 'drill';
   if (gone.alarm.open && !kept.alarm.open) return 'alarm';
+  if (gone.alarm.open && callsPublic && sealed(kept) && !sealed(gone)) return 'public';
   if (sealed(kept)) return waitsForDepartment(gone) ? 'department' : undefined;
   if (sealed(gone)) return 'sealed';
   if (gone.silent && !kept.silent) return 'silent';
