@@ -27,7 +27,7 @@ func TestWhoWasSentToAMergedMatterIsBusyInTheOther(t *testing.T) {
 	for name, free := range map[string]func(s *story){
 		"over":        func(s *story) { s.tell(Accepted, "post", "li", &Cancelled{Reason: "误报"}) },
 		"let go":      func(s *story) { s.tell(Accepted, "post", "officer", &Responded{Step: KindReleased}) },
-		"transferred": func(s *story) { s.transfer("bazhou") },
+		"transferred": func(s *story) { s.tell(Accepted, "post", "", &Transferred{To: "bazhou"}) },
 		"unmerged": func(s *story) {
 			s.in(inc2, Accepted, "post", "li", &Unmerged{Reason: "两处"})
 			s.in(inc2, Accepted, "post", "li", &Cancelled{})

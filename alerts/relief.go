@@ -14,7 +14,7 @@ const FormatRelief = 14
 
 // Why an incident has nobody who works on it.
 const (
-	ReasonLeft      = "left"      // whoever had it has left, or his role is over
+	ReasonLeft      = "left"      // whoever had it has left, his role is over, or it is no longer for him
 	ReasonUnstaffed = "unstaffed" // nobody of its department can deal with it
 )
 
@@ -207,6 +207,9 @@ func (r *Rules) goesOn(i *Incident, c charge, roles []Role) bool {
 		return false // a merge or new rules have sealed it, and he sees it no more
 	}
 	had, assigned := c.since.By.Roles, slices.ContainsFunc(i.Assigned, func(a Assignment) bool { return a.Person == c.Person })
+	if len(i.Waves) == 0 && !assigned && PublicSide(roles) && r.Confidential(i) {
+		return false // he took it as a small matter, and is not told that somebody is hurt: the desk decides who goes
+	}
 	if c.since.Event.Kind == KindAssigned {
 		had = c.since.By.AssigneeRoles
 	}

@@ -245,3 +245,18 @@ func TestAShiftCountsWhileItsPersonHasTheRole(t *testing.T) {
 		t.Error("a shift that he worked before he left is gone")
 	}
 }
+
+// Otherwise he sets out for a quarrel, and nothing tells him that it has come to blows.
+func TestAVillagesPersonIsRelievedOfWhatTheVillageMayNoLongerKnow(t *testing.T) {
+	s := newVillageStory(t)
+	s.tell(Accepted, "village", "kiosk:village", &Asked{Answers: map[string]string{"blows": "no"}})
+	s.tell(Accepted, "village", "grid", &Responded{Step: KindAccepted})
+	staff := Staff{Roles: func(PersonID) ([]Role, bool) { return []Role{GridWorker}, true }}
+	if due := s.rules.Reliefs(s.now(), staff, s.clock); len(due) != 0 {
+		t.Fatalf("relieved of a small matter: %v", due)
+	}
+	s.tell(Accepted, "post", "li", &Asked{Answers: map[string]string{"blows": "yes"}})
+	if due := s.rules.Reliefs(s.now(), staff, s.clock); len(due) != 1 {
+		t.Errorf("reliefs: %v", due)
+	}
+}

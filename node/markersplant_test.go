@@ -2,6 +2,7 @@ package node
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"encoding/json"
 	"fmt"
@@ -42,6 +43,7 @@ type markedCase struct {
 	name, id, reporter, handler string
 	readers                     readers
 	closed, erased              bool
+	visit                       string // the kiosk's session in which it was raised
 }
 
 // marker is a word, a photo or a voice message that was written once.
@@ -113,6 +115,10 @@ func (h *markerHunt) as(c *markedCase, who string) writer {
 		form = map[string]any{"kiosk": true}
 	}
 	w.token = h.signIn(w.at, form)
+	if w.who == byKiosk {
+		c.visit = cmp.Or(c.visit, w.token)
+		w.token = c.visit
+	}
 	return w
 }
 

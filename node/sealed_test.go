@@ -87,6 +87,10 @@ func TestAKioskIsShownASealedReportOnlyDuringTheVisit(t *testing.T) {
 		if !lists(hers, sealed) || lists(next, sealed) || !lists(next, lamp) {
 			t.Errorf("her session lists it: %v; the next: %v, and the lamp: %v", lists(hers, sealed), lists(next, sealed), lists(next, lamp))
 		}
+		_, reloaded := m.call(xinzhuang, "POST", "/v1/session", hers, map[string]any{"kiosk": true})
+		if !lists(reloaded["token"].(string), sealed) {
+			t.Error("her receipt does not survive a reload")
+		}
 		time.Sleep(61 * time.Minute)
 		if lists(hers, sealed) || !lists(hers, lamp) {
 			t.Errorf("after an hour the same session lists it: %v, and the lamp: %v", lists(hers, sealed), lists(hers, lamp))

@@ -25,8 +25,8 @@ func (m *mesh) raiseCutOff(category string) (id string, alert map[string]any) {
 }
 
 // asksAgain reports whether the kiosk's own screen asks the reporter to repeat himself.
-func (m *mesh) asksAgain(id string) bool {
-	_, out := m.call(xinzhuang, "GET", "/v1/incidents/"+id, m.signIn(xinzhuang, map[string]any{"kiosk": true}), nil)
+func (m *mesh) asksAgain(kiosk, id string) bool {
+	_, out := m.call(xinzhuang, "GET", "/v1/incidents/"+id, kiosk, nil)
 	mine, _ := out["mine"].(map[string]any)
 	return mine["say_again"] == true
 }
@@ -41,12 +41,13 @@ func TestWordsThatNoStationHasAreCalledLost(t *testing.T) {
 	for _, category := range []string{"fire", "domestic_violence"} {
 		t.Run(category, func(t *testing.T) {
 			inCounty(t, LinksLAN, func(m *mesh) {
+				kiosk := m.signIn(xinzhuang, asKiosk)
 				id, alert := m.raiseCutOff(category)
 				m.loseTexts(xinzhuang, id)
 				m.net.Isolate(caojiawu)
 				m.net.Heal(xinzhuang)
 				time.Sleep(90 * time.Second)
-				if note := m.noteAt(post, id); note != alerts.TextAwaited || m.deskCallsBack(id) || m.asksAgain(id) {
+				if note := m.noteAt(post, id); note != alerts.TextAwaited || m.deskCallsBack(id) || m.asksAgain(kiosk, id) {
 					m.t.Fatalf("%s: while a post that may have them is cut off, the other shows %q", category, note)
 				}
 
@@ -54,8 +55,8 @@ func TestWordsThatNoStationHasAreCalledLost(t *testing.T) {
 				m.eventually(5*time.Minute, "the words are called lost", func() bool {
 					return m.noteAt(post, id) == alerts.TextLost && m.noteAt(caojiawu, id) == alerts.TextLost && m.noteAt(xinzhuang, id) == alerts.TextLost
 				})
-				if !m.deskCallsBack(id) || !m.asksAgain(id) {
-					m.t.Errorf("%s: the desk is told: %v, the reporter is asked: %v", category, m.deskCallsBack(id), m.asksAgain(id))
+				if !m.deskCallsBack(id) || !m.asksAgain(kiosk, id) {
+					m.t.Errorf("%s: the desk is told: %v, the reporter is asked: %v", category, m.deskCallsBack(id), m.asksAgain(kiosk, id))
 				}
 
 				want := lostWords
@@ -64,12 +65,12 @@ func TestWordsThatNoStationHasAreCalledLost(t *testing.T) {
 				} else {
 					want = alerts.TextLost
 					note := map[string]any{"kind": "note", "id": "again", "words": lostWords}
-					if status, out := m.call(xinzhuang, "POST", "/v1/incidents/"+id+"/events", m.signIn(xinzhuang, map[string]any{"kiosk": true}), note); status != http.StatusAccepted {
+					if status, out := m.call(xinzhuang, "POST", "/v1/incidents/"+id+"/events", kiosk, note); status != http.StatusAccepted {
 						m.t.Fatalf("note: %d %v", status, out)
 					}
 				}
 				m.eventually(10*time.Second, "nobody is asked any more", func() bool {
-					return m.noteAt(post, id) == want && !m.deskCallsBack(id) && !m.asksAgain(id)
+					return m.noteAt(post, id) == want && !m.deskCallsBack(id) && !m.asksAgain(kiosk, id)
 				})
 			})
 		})

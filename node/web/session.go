@@ -19,7 +19,8 @@ import (
 // sessionLife is how long a token is valid: one long shift.
 const sessionLife = 12 * time.Hour
 
-// kioskVisit is how long a kiosk is shown a sealed or silent report that was made in its session. Later sessions never are.
+// kioskVisit is how long a kiosk is shown a sealed or silent report that was made in its session. A later session is not, unless it
+// continues that one.
 const kioskVisit = time.Hour
 
 // claims are the content of a session token, signed by the station that issued it. Older programs refuse a token with a field
@@ -234,7 +235,7 @@ func (s *sessions) refresh(w *principal, self StationInfo) bool {
 	}
 	if w.kiosk {
 		w.name, w.home, w.Roles = string(w.Station), w.Station, []alerts.Role{alerts.KioskRole}
-		age := min(s.now().Sub(w.provenAt), s.now().Sub(w.began), kioskVisit)
+		age := min(s.now().Sub(w.provenAt), kioskVisit)
 		w.LetIn = time.Now().Add(-age).Truncate(time.Millisecond) // by this machine's own clock, as the times of its reports are
 		return s.mayContinue(w, alerts.Person{}, self)
 	}

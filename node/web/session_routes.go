@@ -206,6 +206,10 @@ func (s *Server) signInDemo(c *call, f *signInForm) (*sessionOutput, error) {
 // continue in the new session.
 func (s *Server) startSession(c *call, say claims) (*sessionOutput, error) {
 	now := s.sessions.now()
+	old, refused := s.sessions.identifyForAlarms(c.token, now)
+	if refused == nil && say.Kiosk != "" && say.Since == 0 && old.Person == KioskPerson(say.Kiosk) {
+		say.Since = old.provenAt.UnixMilli() // the page was reloaded, and its receipt goes on
+	}
 	if (say.Method != "" || say.Kiosk != "") && say.Since == 0 {
 		say.Since = now.UnixMilli()
 	}
@@ -217,7 +221,7 @@ func (s *Server) startSession(c *call, say claims) (*sessionOutput, error) {
 	if p != nil {
 		return nil, p
 	}
-	if old, p := s.sessions.identifyForAlarms(c.token, now); p == nil && say.Method != "" && old.Person == w.Person {
+	if refused == nil && say.Method != "" && old.Person == w.Person {
 		s.hub.continueSession(old.key, w)
 	}
 	out := &sessionOutput{SetCookie: []http.Cookie{s.cookie(token, sessionLife)}, Body: s.sessionInfo(w)}

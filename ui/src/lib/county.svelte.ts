@@ -244,7 +244,7 @@ export class County {
     if (id === undefined) return '';
     if (id.startsWith('resident:')) return say('source.resident');
     const kiosk = id.startsWith('kiosk:') ? this.stationOf(id.slice('kiosk:'.length)) : undefined;
-    return this.person(id)?.name ?? kiosk?.name ?? id;
+    return this.person(id)?.name ?? kiosk?.name ?? (/^[0-9a-f]{8}-/.test(id) ? say('dispatch.unlisted', { n: id.slice(0, 4) }) : id);
   }
 
   stationOf(id: string | undefined): StationInfo | undefined {

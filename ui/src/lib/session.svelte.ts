@@ -164,7 +164,8 @@ export class Session {
     const kept = (await this.cards?.all())?.find((c) => c.person.roles.includes('kiosk'));
     const keys = kept?.keys ?? (keysWork() ? await newKeys() : undefined);
     try {
-      const answer = await clientAt(own).post<SessionAnswer>('/v1/session', { kiosk: true, ...(keys ? { key: await publicKey(keys) } : {}) });
+      // With the earlier token, a sealed report's receipt survives a reload.
+      const answer = await clientAt(own, this.tokenFor(own)).post<SessionAnswer>('/v1/session', { kiosk: true, ...(keys ? { key: await publicKey(keys) } : {}) });
       if (answer.card && keys) this.#card = { id: answer.person.id, person: answer.person, card: answer.card, keys, since: Date.now() };
       if (this.#card) void this.cards?.put(this.#card).catch(() => undefined);
       this.#store('kiosk', own, answer);

@@ -109,7 +109,7 @@
     <ReceiptActions {desk} {id} {i} {category} open={(what) => (open.value.doing = what)} />
   {/if}
   <footer class="quiet">
-    {#if id}<span class="number">{say('book.number')} <strong class="figures">{readable(numberOf(id))}</strong> <small>{say('book.keep')}</small></span>{/if}
+    {#if id}<span class="number">{say('book.number')} <strong class="figures">{readable(numberOf(id))}</strong> <small>{say(category?.sealed ? 'book.keep.sealed' : 'book.keep')}</small></span>{/if}
     {#if called}<span>{say('kiosk.called.done')}{called.number ? ` · ${say('kiosk.called.as', { number: called.number })}` : ''}</span>{/if}
   </footer>
 </section>

@@ -44,6 +44,7 @@
   // thumb.
   const { desk, incident: i, close, select }: { desk: Desk; incident: Shown; close: () => void; select: (id: string) => void } = $props();
 
+  const into = $derived(desk.county.incidents.get(i.merged_into ?? i.mine?.merged_into ?? ''));
   const me = $derived(desk.session.person?.id);
   const category = $derived(desk.county.category(i.category));
   const part = $derived(participationOf(i, me));
@@ -87,7 +88,8 @@
   </header>
   <div class="body">
     {#if over}
-      <p class="over" role="status"><strong>{endOf(i.alarm?.ended_by_kind ?? i.status).title}</strong></p>
+      <p class="over" role="status"><strong>{i.status === 'merged' && !i.waves.length ? say('phone.merged') : endOf(i.alarm?.ended_by_kind ?? i.status).title}</strong></p>
+      {#if into}<button type="button" class="act" onclick={() => select(into.id)}>{say('phone.merged.show')}</button>{/if}
     {:else}
       <Unconfirmed {desk} incident={i} />
       <WordsLost incident={i} {me} />

@@ -46,6 +46,7 @@ export const daily = {
   'book.dropped': 'It was called off or not taken up',
   'book.found': 'What you booked',
   'book.number': 'Number',
+  'book.keep.sealed': 'Keep the number, to ask the police post. To keep it secret, this station does not look it up.',
   'book.keep': 'Keep the number: with it you look this up at this station.',
   'book.waiting': 'A time will be arranged: look it up by the number',
   'book.appointed': 'Agreed: {time}',

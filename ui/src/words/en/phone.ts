@@ -65,6 +65,8 @@ export const enPhone: Record<keyof typeof zhPhone, string> = {
   'phone.end.stop': 'You can stop now and go home. Thank you!',
   'phone.end.enough': 'You need not go',
   'phone.end.enough.why': 'Enough people are coming, so you need not go. Thank you!',
+  'phone.merged': 'Merged into another incident, and worked on there',
+  'phone.merged.show': 'Open that one',
   'phone.end.merged': 'Go on looking: two reports, one search',
   'phone.end.merged.why': 'Two people reported the same thing, and it is worked as one now. Please go on, do not stop.',
   'phone.end.merged.show': 'Go on',

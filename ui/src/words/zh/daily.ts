@@ -46,6 +46,7 @@ export const daily = {
   'book.dropped': '这件事已撤销或未受理',
   'book.found': '您登记的事',
   'book.number': '编号',
+  'book.keep.sealed': '请记下编号：凭它向派出所询问。为了保密，本站查不到。',
   'book.keep': '请记下编号：凭它在本站查进度。',
   'book.waiting': '工作人员会安排时间，请凭编号来查',
   'book.appointed': '约定时间：{time}',

@@ -64,6 +64,8 @@ export const zhPhone = {
   'phone.end.stop': '可以停下来了，请回吧。谢谢您！',
   'phone.end.enough': '不用去了',
   'phone.end.enough.why': '去的人已经够了，您不用去了。谢谢您！',
+  'phone.merged': '已并入另一件事，一起办',
+  'phone.merged.show': '去看那一件',
   'phone.end.merged': '继续找，两件是同一件事',
   'phone.end.merged.why': '有两个人报了同一件事，现在合在一起办。请继续，不要停。',
   'phone.end.merged.show': '接着找',
