@@ -185,8 +185,8 @@ func (w writer) fill(form map[string]any, t reflect.Type, in string) map[string]
 }
 
 func (w writer) form(kind, given string) (form map[string]any) {
-	if strings.Contains(given, "MARKER") {
-		given = strings.Replace(given, "MARKER", w.word(kind+".answers"), 1)
+	if before, after, found := strings.Cut(given, "MARKER"); found {
+		given = before + w.word(kind+".answers") + after
 	}
 	given = strings.Replace(given, "HANDLER", w.of.handler, 1)
 	given = strings.Replace(given, "TOMORROW", time.Now().Add(24*time.Hour).UTC().Format(time.RFC3339), 1)
