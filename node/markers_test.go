@@ -147,13 +147,26 @@ func TestMarkersAreFoundOnlyByWhoMayKnow(t *testing.T) {
 		sealed.erased, ordinary.erased = true, true
 		h.search("after an erasure")
 
+		// Whoever took a quarrel leaves. Then a second report says that somebody is hurt, and the village loses sight of both.
+		taken := h.raise("taken", villageReaders, "villager-ren", `{"category":"dispute","answers":{"blows":"no","first":"village"}}`)
+		hurt := h.raise("hurt", violenceReaders, "villager-ren", `{"category":"dispute","answers":{"blows":"hurt","first":"village"}}`)
+		leaver := h.hire(xinzhuang, "leaver", alerts.Grant{Role: alerts.GridWorker})
+		h.play(taken, []markerStep{{"accepted", leaver, `{}`}})
+		m.must(http.StatusAccepted, post, "/v1/people/"+leaver+"/end", admin, map[string]any{})
+		m.coming(post, taken.id, time.Minute)
+		hurt.closed = true
+		h.play(hurt, []markerStep{{"merged", "disp-li", `{"into":"` + taken.id + `"}`}})
+		time.Sleep(10 * time.Second)
+		h.check("until blows are merged into a quarrel")
+		taken.readers = violenceReaders
+
 		m.must(http.StatusAccepted, post, "/v1/cells", admin, map[string]any{"cell": "east", "townships": []string{"曹家务乡"}, "founders": []string{caojiawu}})
 		time.Sleep(time.Minute)
 		h.play(twice, []markerStep{{"transferred", "disp-li", `{"to":"east"}`}})
 		time.Sleep(time.Minute)
 		h.searchRoutes()
 		h.searchDisks()
-		h.check("after a transfer to another cell")
+		h.check("after that merge, and a transfer to another cell")
 		h.checkKinds()
 		h.checkRoutesAnswered()
 	})
