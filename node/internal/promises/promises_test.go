@@ -73,7 +73,7 @@ var often = []alerts.Kind{
 // nextStep picks a step that is likely to be accepted: mostly one that somebody's screen offers.
 func (c *county) nextStep(rng *rand.Rand) step {
 	anybody := func() alerts.PersonID { return c.everybody[rng.IntN(len(c.everybody))] }
-	s := step{who: anybody(), whom: anybody(), on: rng.IntN(slots), n: rng.IntN(1 << 20)}
+	s := step{who: anybody(), whom: anybody(), on: rng.IntN(slots), n: rng.IntN(1 << 30)}
 	i, kinds := c.views[s.on], slices.Sorted(maps.Keys(bodies))
 	switch dice := rng.IntN(20); {
 	case c.reports[s.on] == nil:

@@ -185,7 +185,7 @@ func (c *county) play(s step) (string, error) {
 
 func (p *play) raise() error {
 	who := p.subject(p.who)
-	category := pick(p, "dispute", "dispute", "public_facility", "public_facility", "domestic_violence", "fire", "fraud", "security")
+	category := pick(p, "dispute", "dispute", "dispute", "public_facility", "public_facility", "domestic_violence", "fire", "fraud", "security")
 	if _, known := p.rules.Categories[category]; !known || p.reports[p.on] != nil || len(who.Roles) == 0 || p.rules.May(who, "raised", nil) != nil {
 		return nil
 	}
@@ -201,7 +201,12 @@ func (p *play) raise() error {
 		return fmt.Errorf("no alarm fails on a detail: the report is %s", v.Code)
 	}
 	p.reports[p.on], p.county.words = r, append(p.county.words, p.words...)
-	return nil
+	if category != "dispute" || pick(p, "answers", "answers", "answers", "") == "" {
+		return nil
+	}
+	p.look()
+	p.do, p.words = alerts.KindAsked, nil
+	return p.act()
 }
 
 // act adds an event as a station does for a person.
