@@ -234,7 +234,8 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 		if len(own) > 0 && r.tellsDepartment(i) {
 			s.Photos, _ = i.mediaBy(i.RaisedBy)
 		}
-		if !r.own(who, i) && s.ShownCourse == nil { // a department that is not told what was reported
+		// A department that is not told what was reported, and whoever was taken off the incident.
+		if s.ShownCourse == nil && !s.Mine.Raised && (!r.own(who, i) || s.Mine.Reason == ReasonLeft) {
 			s.Mine.Wish, s.Mine.Appointment = nil, nil
 		}
 		r.addWords(&s, who, who.Person, i)
