@@ -234,8 +234,8 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 		if len(own) > 0 && r.tellsDepartment(i) {
 			s.Photos, _ = i.mediaBy(i.RaisedBy)
 		}
-		// A department that is not told what was reported, and whoever was taken off the incident.
-		if s.ShownCourse == nil && !s.Mine.Raised && (!r.own(who, i) || s.Mine.Reason == ReasonLeft) {
+		// Appointments are not for a department that is not told what was reported, nor for whoever no longer works on it.
+		if s.ShownCourse == nil && !s.Mine.Raised && !i.Expects(who.Person) {
 			s.Mine.Wish, s.Mine.Appointment = nil, nil
 		}
 		r.addWords(&s, who, who.Person, i)
