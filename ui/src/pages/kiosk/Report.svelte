@@ -15,18 +15,17 @@
 
   // The form belongs to one category.
   // svelte-ignore state_referenced_locally
-  const draft = new Draft(`kiosk.report.${id}`, { words: '', note: '' });
-  let silent = $state(false);
+  const draft = new Draft(`kiosk.report.${id}`, { words: '', note: '', answers: {} as Record<string, string>, silent: false });
 
   const category = $derived(desk.county.category(id));
-  const answers = $state<Record<string, string>>({});
+  const answers = $derived(draft.value.answers);
   const readers = $derived(villageReads(category, answers) ? 'seen.village' : 'seen.police');
   const station = $derived(desk.county.stationOf(desk.session.station)?.name ?? '');
 
   function submit(e: SubmitEvent): void {
     e.preventDefault();
     const [words, note] = [draft.value.words.trim(), draft.value.note.trim()];
-    draft.sent(visit.raise({ category: id, ...(words ? { place: { words } } : {}), ...(note ? { note } : {}), answers: newAnswers(answers), ...(silent ? { silent } : {}) }));
+    draft.sent(visit.raise({ category: id, ...(words ? { place: { words } } : {}), ...(note ? { note } : {}), answers: newAnswers(answers), ...(draft.value.silent ? { silent: true } : {}) }));
   }
 </script>
 
@@ -41,7 +40,7 @@
       <label>{say('kiosk.note')} <small class="quiet">{say(readers)}</small><textarea bind:value={draft.value.note} rows="2" maxlength="1000"></textarea></label>
     {/if}
     <label class="choice">
-      <input type="checkbox" bind:checked={silent} />
+      <input type="checkbox" bind:checked={draft.value.silent} />
       <span>{say('kiosk.silent')} <small class="quiet">{say('kiosk.silent.why')}</small></span>
     </label>
   </form>

@@ -15,8 +15,7 @@
 
   // The form belongs to one category.
   // svelte-ignore state_referenced_locally
-  const draft = new Draft<{ note: string; answers: Record<string, string> }>(`report.${id}`, { note: '', answers: {} });
-  let silent = $state(false);
+  const draft = new Draft(`report.${id}`, { note: '', answers: {} as Record<string, string>, silent: false });
 
   const category = $derived(desk.county.category(id));
   const readers = $derived(villageReads(category, draft.value.answers) ? 'seen.village' : 'seen.police');
@@ -27,7 +26,7 @@
     e.preventDefault();
     const note = draft.value.note.trim();
     const answers = Object.fromEntries(Object.entries(draft.value.answers).map(([q, a]) => [q, a.trim()]).filter(([, a]) => a));
-    draft.sent(reports.raise({ category: id, ...(note ? { note } : {}), ...(Object.keys(answers).length ? { answers } : {}), ...(silent ? { silent } : {}) }));
+    draft.sent(reports.raise({ category: id, ...(note ? { note } : {}), ...(Object.keys(answers).length ? { answers } : {}), ...(draft.value.silent ? { silent: true } : {}) }));
   }
 </script>
 
@@ -44,7 +43,7 @@
       </fieldset>
     {/if}
     <label class="choice">
-      <input type="checkbox" bind:checked={silent} />
+      <input type="checkbox" bind:checked={draft.value.silent} />
       <span>{say('kiosk.silent')} <small class="quiet">{say('report.silent.why')}</small></span>
     </label>
   </form>
