@@ -106,7 +106,8 @@ export class OwnCounty {
     const field = (name) => line.match(new RegExp(`${name}: \\[?([^,\\]}]+)`))?.[1];
     const phone = `1390000${String(this.#people.size).padStart(4, '0')}`;
     const skills = field('skills') ? [field('skills')] : [];
-    const body = { name: field('name'), home: field('home'), grants: [{ role: field('roles') }], skills, phone };
+    const home = this.stations.includes(field('home')) ? field('home') : this.stations[0];
+    const body = { name: field('name'), home, grants: [{ role: field('roles') }], skills, phone };
     const { person } = await this.#post(this.#api(this.stations[0], '/v1/people'), body, await this.#admin());
     this.#people.set(id, person);
     return person;
@@ -134,19 +135,41 @@ export class OwnCounty {
   /** A village takes no password: the admin signs in there with a phone's card. */
   async #adminIn(station) {
     this.#handset ??= this.#enrolAdmin();
-    const { card, privateKey } = await this.#handset;
+    return this.#signIn(station, await this.#handset);
+  }
+
+  async #enrolAdmin() {
+    const { person } = await (await fetch(this.#api(this.stations[0], '/v1/session'), { headers: { Authorization: `Bearer ${await this.#admin()}` } })).json();
+    return this.#enrol(person.id);
+  }
+
+  /** Enrols a phone without a browser at the first station; returns its card and key. */
+  async #enrol(person) {
+    const { link } = await this.#invite(this.stations[0], person);
+    const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+    const key = publicKey.export({ type: 'spki', format: 'der' }).toString('base64');
+    return { ...(await this.#post(this.#api(this.stations[0], '/v1/enrolments'), { code: link.split('#')[1], key })), privateKey };
+  }
+
+  async #signIn(station, { card, privateKey }) {
     const { challenge } = await (await fetch(this.#api(station, '/v1/entry'))).json();
     const signature = sign('sha256', Buffer.from(`hivemesh sign-in\0${station}\0${challenge}`), { key: privateKey, dsaEncoding: 'ieee-p1363' });
     return (await this.#post(this.#api(station, '/v1/session'), { card, challenge, signature: signature.toString('base64') })).token;
   }
 
-  async #enrolAdmin() {
-    const api = (path) => this.#api(this.stations[0], path);
-    const { person } = await (await fetch(api('/v1/session'), { headers: { Authorization: `Bearer ${await this.#admin()}` } })).json();
-    const { link } = await this.#invite(this.stations[0], person.id);
-    const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
-    const key = publicKey.export({ type: 'spki', format: 'der' }).toString('base64');
-    return { ...(await this.#post(api('/v1/enrolments'), { code: link.split('#')[1], key })), privateKey };
+  /**
+   * The first station's API as one of the shipped county's people, who is added if need be, or as the admin without a name.
+   * id is the person's id in this county. post waits until what it sends is recorded.
+   */
+  async as(person) {
+    const [station] = this.stations;
+    const id = person && (await this.#add(person));
+    const token = await (id ? this.#signIn(station, await this.#enrol(id)) : this.#admin());
+    return {
+      id,
+      post: (path, body) => this.#post(this.#api(station, path), body, token),
+      get: async (path) => (await fetch(this.#api(station, path), { headers: { Authorization: `Bearer ${token}` } })).json(),
+    };
   }
 
   #flags(station) {

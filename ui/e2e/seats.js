@@ -1,0 +1,94 @@
+// A real county of one post and one village, and a page for each seat in it. Sound follows Chromium's own autoplay policy.
+import assert from 'node:assert/strict';
+import { mkdir } from 'node:fs/promises';
+import { after, before, describe } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { open } from './chromium.js';
+import { OwnCounty } from './own.js';
+import { patience } from './until.js';
+
+const shots = fileURLToPath(new URL('./shots/', import.meta.url));
+
+export const wide = { viewport: { width: 1280, height: 720 } };
+export const narrow = { viewport: { width: 390, height: 844 }, hasTouch: true };
+
+/** Where the village's kiosk stands. */
+export const xinzhuang = { lon: 116.5, lat: 39.32 };
+
+/** Keeps a picture of a page for people to look at. */
+export function shot(page, name) {
+  const { width, height } = page.viewportSize();
+  return page.screenshot({ path: `${shots}${name}-${width}x${height}.png` });
+}
+
+/** Waits until a page is connected and may sound. Where the browser wants a touch for that, it gets one. */
+export async function onDuty(page) {
+  await page.getByText('已连接').first().waitFor();
+  const begin = page.getByRole('button', { name: '开始值守' });
+  if (!(await begin.isVisible())) return;
+  await begin.click({ timeout: 2000 }).then(
+    () => page.getByRole('button', { name: '听到了' }).click(),
+    () => undefined, // the browser has allowed sound meanwhile
+  );
+}
+
+class Seats {
+  /** Errors that pages threw. */
+  failures = [];
+  county;
+  browser;
+
+  /** An empty page on a device of its own; options are those of Playwright's newContext. */
+  async page(options) {
+    const context = await this.browser.newContext({ locale: 'zh-CN', timezoneId: 'Asia/Shanghai', serviceWorkers: 'block', ...options });
+    context.setDefaultTimeout(patience);
+    const page = await context.newPage();
+    page.on('pageerror', (e) => this.failures.push(`${page.url()}: ${e}`));
+    return page;
+  }
+
+  /** The desk of one of the shipped county's dispatchers. */
+  desk(person = 'disp-li', options = {}) {
+    return this.#enter('/dispatch', person, { ...wide, ...options });
+  }
+
+  /** The phone of one of the shipped county's people. With at, the device knows its position and may tell it. */
+  phone(person, { at, ...options } = {}) {
+    const position = at && { geolocation: { longitude: at.lon, latitude: at.lat, accuracy: at.accuracy ?? 10 }, permissions: ['geolocation'] };
+    return this.#enter('/patrol', person, { ...narrow, ...position, ...options });
+  }
+
+  async kiosk(options = {}) {
+    const page = await this.page({ ...wide, ...options });
+    await page.goto(this.county.kiosk('xinzhuang'));
+    return page;
+  }
+
+  async #enter(path, person, options) {
+    const page = await this.page(options);
+    await this.county.enter(page, 'hancun-post', path, person);
+    await onDuty(page);
+    return page;
+  }
+}
+
+/**
+ * The tests receive the seats, which can be taken once the before hook has run. county.as(person) calls the API, where
+ * POST /v1/alerts raises an incident. People of other stations than these two belong to the post.
+ */
+export function inSmallCounty(tests) {
+  describe('in a county of one post and one village', () => {
+    const seats = new Seats();
+    before(async () => {
+      await mkdir(shots, { recursive: true });
+      seats.county = await OwnCounty.start(['hancun-post', 'xinzhuang']);
+      seats.browser = await open(seats.county.home, ['--autoplay-policy=document-user-activation-required']);
+    });
+    after(async () => {
+      await seats.browser?.close();
+      if (seats.county) assert.equal(await seats.county.stop(), 0, 'the county stops cleanly');
+      assert.deepEqual(seats.failures, [], 'no page failed');
+    });
+    tests(seats);
+  });
+}
