@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { device } from './chromium.js';
-import { press, send } from './desk.js';
+import { press, sayWhere, send } from './desk.js';
 import { inCounty } from './incounty.js';
 
 const shots = fileURLToPath(new URL('./shots/', import.meta.url));
@@ -108,7 +108,7 @@ inCounty((here) => {
     await dispatch.getByRole('button', { name: /新建事件/ }).click();
     const form = dispatch.getByRole('dialog');
     await form.getByLabel(/^类别/).selectOption({ label: '公共设施' });
-    await form.getByLabel(/^网格/).selectOption({ index: 1 });
+    await sayWhere(form, '辛屯村');
     await form.getByRole('button', { name: '建立事件' }).click();
     const row = dispatch.getByRole('region', { name: '事件队列' }).getByRole('button', { name: /公共设施/ });
     await row.click();

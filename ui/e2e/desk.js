@@ -10,6 +10,12 @@ export async function button(page, name) {
 
 export const press = async (page, name) => (await button(page, name)).click();
 
+/** Types a place's name into a form's place field and picks the first match. */
+export async function sayWhere(form, name) {
+  await form.getByRole('combobox', { name: /^地点/ }).fill(name);
+  await form.getByRole('listbox').getByRole('option').first().click();
+}
+
 /** Finds a person by name in the assign dialog and sends them. */
 export async function send(page, name) {
   await detail(page).getByRole('button', { name: /^(派遣|选人)/ }).click();

@@ -6,7 +6,7 @@ import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
-import { button, press } from './desk.js';
+import { button, press, sayWhere } from './desk.js';
 
 const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const screen = { viewport: { width: 1440, height: 900 } };
@@ -68,7 +68,7 @@ test('a reported alarm is selected, and two keys send the best candidate', { tim
   await li.keyboard.press('n');
   const form = li.getByRole('dialog');
   await form.getByLabel(/^类别/).selectOption({ label: '火情' });
-  await form.getByLabel(/^网格/).selectOption({ label: '韩村镇 辛屯村' });
+  await sayWhere(form, '辛屯村');
   await form.getByLabel(/^回电号码/).fill('138 0000 0001');
   await form.getByLabel(/^报告人姓名/).fill('任秀英');
   await form.getByLabel(/^情况/).fill('麦秸垛起火');

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { device } from './chromium.js';
-import { button, press } from './desk.js';
+import { button, press, sayWhere } from './desk.js';
 import { inCounty } from './incounty.js';
 
 const shots = fileURLToPath(new URL('./shots/', import.meta.url));
@@ -44,7 +44,7 @@ inCounty((here) => {
     await li.getByRole('button', { name: /新建事件/ }).click();
     const form = li.getByRole('dialog');
     await form.getByLabel(/^类别/).selectOption({ label: '矛盾纠纷' });
-    await form.getByLabel(/^网格/).selectOption({ index: 1 });
+    await sayWhere(form, '辛屯村');
     await form.getByLabel(/^情况/).fill('两家为房檐滴水争吵');
     await form.getByRole('button', { name: '建立事件' }).click();
     await choose(li);

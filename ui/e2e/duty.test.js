@@ -5,6 +5,7 @@ import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
+import { sayWhere } from './desk.js';
 
 const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const desk = { viewport: { width: 1440, height: 900 } };
@@ -40,7 +41,7 @@ async function report(page, words) {
   await page.getByRole('button', { name: /新建事件/ }).click();
   const form = page.getByRole('dialog');
   await form.getByLabel(/^类别/).selectOption({ label: '矛盾纠纷' });
-  await form.getByLabel(/^网格/).selectOption({ index: 1 });
+  await sayWhere(form, '辛屯村');
   await form.getByLabel(/^情况/).fill(words);
   await form.getByRole('button', { name: '建立事件' }).click();
   await form.waitFor({ state: 'detached' });
@@ -96,7 +97,7 @@ test('a communication test asks for one tap and produces a report', { timeout: 3
   await li.getByRole('button', { name: /新建事件/ }).click();
   const form = li.getByRole('dialog');
   await form.getByLabel(/^类别/).selectOption({ label: '通信测试' });
-  await form.getByLabel(/^网格/).selectOption({ index: 1 });
+  await sayWhere(form, '辛屯村');
   await form.getByRole('button', { name: '建立事件' }).click();
 
   const alarm = phone.getByRole('alertdialog').filter({ hasText: '通信测试' });
@@ -119,7 +120,7 @@ test('a drill is marked everywhere, and places without coverage are listed', { t
   await li.getByRole('button', { name: /新建事件/ }).click();
   const form = li.getByRole('dialog');
   await form.getByLabel(/^类别/).selectOption({ label: '疑似拐骗' });
-  await form.getByLabel(/^网格/).selectOption({ index: 1 });
+  await sayWhere(form, '辛屯村');
   await form.getByLabel('这是演练').check();
   await form.getByRole('button', { name: '建立事件' }).click();
   const row = li.getByRole('region', { name: '事件队列' }).getByRole('button', { name: /演练.*疑似拐骗/ });

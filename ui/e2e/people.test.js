@@ -6,6 +6,7 @@ import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { allButColours, inChinese, inEnglish, violations } from './axe.js';
 import { device, open } from './chromium.js';
+import { sayWhere } from './desk.js';
 import { beFirst, enrolPhone, invite, inviteAgain, password, phone, setPassword } from './enrol.js';
 import { OwnCounty } from './own.js';
 
@@ -65,7 +66,7 @@ test('a dispatcher takes over a desk in one step, and the input stays', { timeou
   await page.getByRole('button', { name: /新建事件/ }).click();
   const form = page.getByRole('dialog').filter({ has: page.getByLabel(/^情况/) });
   await form.getByLabel(/^类别/).selectOption({ label: '矛盾纠纷' });
-  await form.getByLabel(/^网格/).selectOption({ index: 1 });
+  await sayWhere(form, '辛屯村');
   await form.getByLabel(/^情况/).fill('两家为房檐滴水争吵');
 
   await page.getByRole('button', { name: '换人' }).click();

@@ -11,10 +11,11 @@
   import { chosen, say } from '../words/words.svelte';
   import type { BasePainter } from './base/painter';
   import { CanvasLayer } from './canvas';
-  import { drawTerritory, labelTerritory, type TerritoryLayer } from './territory';
+  import { at, drawTerritory, labelTerritory, type TerritoryLayer } from './territory';
   import { Labels } from './labels';
   import { drawLive, hit, type Live } from './live';
   import { readPalette } from './palette';
+  import { drawPin } from './pin';
   import { drawSilence } from './silence';
 
   const {
@@ -30,6 +31,8 @@
     still = false,
     route,
     line,
+    pin,
+    label,
   }: {
     county: County;
     incidents: Shown[];
@@ -50,6 +53,10 @@
     route?: string | undefined;
     /** The route's roads as pairs of longitude and latitude. */
     line?: [lon: number, lat: number][] | undefined;
+    /** A place that is being chosen; the map goes to it unless it was tapped. */
+    pin?: Point | undefined;
+    /** The map's accessible name, if it is not the page's main map. */
+    label?: string;
   } = $props();
 
   /** The initial view before any data has arrived. */
@@ -59,6 +66,7 @@
   let map = $state.raw<L.Map>();
   /** Until somebody moves the map, it keeps fitting its contents. */
   let moved = false;
+  let tapped: Point | undefined;
 
   /** The base map's painter; without one the background is schematic. */
   let base = $state.raw<BasePainter>();
@@ -90,6 +98,7 @@
     const labels = new Labels(size);
     drawSilence(c, m, silence, datum, palette);
     drawLive(c, m, live, palette, labels);
+    if (pin) drawPin(c, at(m, pin, datum), palette, labels);
     labelTerritory(m, territory, labels);
     labels.write(c, palette);
   }, 'overlayPane');
@@ -126,8 +135,9 @@
   function click(e: L.LeafletMouseEvent): void {
     if (!map) return;
     const id = hit(map, live, e.containerPoint);
-    if (id) select(id);
-    else tap?.(fromDatum({ lon: e.latlng.lng, lat: e.latlng.lat }, datum));
+    if (id) return select(id);
+    tapped = fromDatum({ lon: e.latlng.lng, lat: e.latlng.lat }, datum);
+    tap?.(tapped);
   }
 
   onMount(() => {
@@ -198,7 +208,15 @@
   $effect(() => {
     void live;
     void silence;
+    void pin;
     above.redraw();
+  });
+
+  const pinKey = $derived(pin && `${pin.lon} ${pin.lat}`);
+  $effect(() => {
+    if (!map || !pinKey) return;
+    moved = true;
+    untrack(() => pin && pin.lon !== tapped?.lon && map?.setView(drawnAt(pin), 15, { animate: false }));
   });
 
   // Pans to an incident that was selected elsewhere, unless it is already visible.
@@ -211,7 +229,7 @@
   });
 </script>
 
-<section class="frame" class:still aria-label={say('map.label')}>
+<section class="frame" class:still aria-label={label ?? say('map.label')}>
   <div bind:this={box} class="map" lang={chosen.language === 'zh' ? 'zh-CN' : 'en'}></div>
   {#if route}<p class="way">{route}</p>{/if}
   {#if !still}

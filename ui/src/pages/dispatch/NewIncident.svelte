@@ -2,18 +2,20 @@
   import type { Grade, Place, RaiseBody } from '../../lib/api';
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
+  import { pointOf } from '../../lib/geo';
   import type { Item } from '../../lib/outbox.svelte';
   import { newAnswers } from '../../parts/questions';
   import Questions from '../../parts/Questions.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import Forecast from './Forecast.svelte';
+  import PlaceField from './PlaceField.svelte';
   import { chosen, say } from '../../words/words.svelte';
 
   // Records an incident reported by phone or at the counter. Category and place are enough.
   const { desk, raised, close }: { desk: Desk; raised: (item: Promise<Item>) => void; close: () => void } = $props();
 
   const typed = new Draft('new', {
-    category: '', grade: '', source: 'phone' as NonNullable<RaiseBody['source']>, number: '', grid: '', words: '', note: '', drill: false, carry: false,
+    category: '', grade: '', source: 'phone' as NonNullable<RaiseBody['source']>, number: '', place: {} as Place, note: '', drill: false, carry: false,
     answers: {} as Record<string, string>, caller: '', callback: '',
   });
   const draft = typed.value;
@@ -22,18 +24,13 @@
   const category = $derived(categories.find((c) => c.id === draft.category));
   // Answers for another category stay in the draft, in case the caller corrects the category, but are not sent.
   const answers = $derived(newAnswers(Object.fromEntries((category?.asks ?? []).map((q) => [q.id, draft.answers[q.id] ?? '']))));
-  const grids = $derived(desk.county.grids.grids);
-
-  function place(): Place {
-    return { grid: draft.grid || (grids[0]?.id ?? ''), ...(draft.words.trim() ? { words: draft.words.trim() } : {}) };
-  }
 
   function submit(e: SubmitEvent): void {
     e.preventDefault();
     const caller = { ...(draft.caller.trim() ? { name: draft.caller.trim() } : {}), ...(draft.callback.trim() ? { number: draft.callback.trim() } : {}) };
     const item = desk.raise({
       category: draft.category || (categories[0]?.id ?? ''),
-      place: place(),
+      place: $state.snapshot(draft.place),
       ...(draft.source ? { source: draft.source } : {}),
       ...(draft.grade ? { grade: Number(draft.grade) as Grade } : {}),
       ...(draft.number.trim() ? { outside_number: draft.number.trim() } : {}),
@@ -50,27 +47,18 @@
 
 <Dialog title={say('dispatch.new.title')} {close}>
   <form onsubmit={submit}>
-    <div class="pair">
-      <label>
-        {say('dispatch.new.category')}
-        <select bind:value={draft.category} data-first required>
-          <option value="" disabled></option>
-          {#each categories as c (c.id)}<option value={c.id}>{c.name[chosen.language]}</option>{/each}
-        </select>
-      </label>
-      <label>
-        {say('dispatch.new.grid')}
-        <select bind:value={draft.grid} required>
-          <option value="" disabled></option>
-          {#each grids as g (g.id)}<option value={g.id}>{[g.township, g.name].filter(Boolean).join(' ')}</option>{/each}
-        </select>
-      </label>
-    </div>
+    <label>
+      {say('dispatch.new.category')}
+      <select bind:value={draft.category} data-first required>
+        <option value="" disabled></option>
+        {#each categories as c (c.id)}<option value={c.id}>{c.name[chosen.language]}</option>{/each}
+      </select>
+    </label>
+    <PlaceField county={desk.county} bind:place={draft.place} />
     <div class="pair">
       <label>{say('desk.caller.number')}<input type="tel" bind:value={draft.callback} maxlength="40" autocomplete="off" /></label>
       <label>{say('desk.caller.name')}<input bind:value={draft.caller} maxlength="40" autocomplete="off" /></label>
     </div>
-    <label>{say('dispatch.new.words')} <small class="quiet">{say('seen.helpers')}</small><input bind:value={draft.words} maxlength="200" autocomplete="off" /></label>
     <label>{say('dispatch.new.note')} <small class="quiet">{say('seen.police')}</small><textarea rows="3" bind:value={draft.note} maxlength="1000"></textarea></label>
     {#if category?.asks?.length}
       <fieldset>
@@ -97,7 +85,7 @@
       {#if !category?.test}<label class="check"><input type="checkbox" bind:checked={draft.drill} /> {say('dispatch.new.drill')}</label>{/if}
       {#if draft.drill && !category?.test}<label class="check"><input type="checkbox" bind:checked={draft.carry} /> {say('drill.carry')}</label>{/if}
     </div>
-    {#if category?.alarm && draft.grid}<Forecast {desk} query={`category=${category.id}&grid=${draft.grid}`} rings={category.rings.slice(0, 1)} />{/if}
+    {#if category?.alarm && pointOf(draft.place)}<Forecast {desk} query={`category=${category.id}&lon=${draft.place.lon}&lat=${draft.place.lat}`} rings={category.rings.slice(0, 1)} />{/if}
     <button type="submit" class="act">{say('dispatch.new.send')}</button>
   </form>
 </Dialog>

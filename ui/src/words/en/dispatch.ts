@@ -16,8 +16,6 @@ export const dispatch = {
   'dispatch.new.phone': 'Phone',
   'dispatch.new.counter': 'Counter',
   'dispatch.new.number': "Outside number (such as 110's)",
-  'dispatch.new.grid': 'Grid',
-  'dispatch.new.words': 'Exactly where',
   'dispatch.new.note': 'What happened',
   'dispatch.new.drill': 'This is a drill',
   'dispatch.new.send': 'Open the incident',

@@ -17,8 +17,6 @@ export const dispatch = {
   'dispatch.new.phone': '电话',
   'dispatch.new.counter': '窗口',
   'dispatch.new.number': '外部编号（如 110 警情编号）',
-  'dispatch.new.grid': '网格',
-  'dispatch.new.words': '具体位置',
   'dispatch.new.note': '情况',
   'dispatch.new.drill': '这是演练',
   'dispatch.new.send': '建立事件',
