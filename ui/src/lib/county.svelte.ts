@@ -22,9 +22,12 @@ import type {
 import { BaseMap } from './basemap.svelte';
 import { Problem } from './client';
 import { clock } from './clock.svelte';
+import { learnNumber } from './number';
 import type { ReadReason } from './reads';
 import { learnCards } from '../words/cards.svelte';
 import { learnFormer } from '../words/former.svelte';
+import { namesOf, type Named } from '../words/people';
+import { stationName } from '../words/phrases';
 import { learnRoles } from '../words/roles.svelte';
 import { say } from '../words/words.svelte';
 import { readJSON, device, writeJSON } from './storage';
@@ -57,6 +60,14 @@ export class County {
   skills = $state<Coded[]>([]);
   grids = $state<Grids>({ version: 0, grids: [], landmarks: [], outlines: [], note: '' });
   people = $state<Person[]>([]);
+  /** People who have left; for dispatchers. */
+  #former = $state.raw<Named[]>([]);
+  readonly #byID = $derived(Object.fromEntries(this.people.map((p) => [p.id, p])));
+  readonly #names = $derived(namesOf([...this.people, ...this.#former], this.stations));
+  /** Where the people came from, and the unknown ids for which they were requested again. */
+  #peopleFrom: Getter | undefined;
+  #missed: string[] = [];
+  #missedTimer?: ReturnType<typeof setTimeout>;
   /** Cells that were not merged into another; only these accept transfers. */
   cells = $state<Cell[]>([]);
   /** The state of the mesh as the station sees it now, and at the previous request. */
@@ -224,9 +235,10 @@ export class County {
   /** Only some roles may read names; other pages work without them. */
   async loadPeople(from: Getter): Promise<void> {
     try {
-      this.people = (await from.get<{ people: Person[] }>('/v1/people')).people;
+      const { people, former = [] } = await from.get<{ people: Person[]; former?: Named[] }>('/v1/people');
+      [this.people, this.#former, this.#peopleFrom] = [people, former, from];
     } catch (e) {
-      if (e instanceof Problem) this.people = [];
+      if (e instanceof Problem) [this.people, this.#former, this.#peopleFrom] = [[], [], undefined];
     }
   }
 
@@ -236,15 +248,30 @@ export class County {
   }
 
   person(id: string | undefined): Person | undefined {
-    return this.people.find((p) => p.id === id);
+    return this.#byID[id ?? ''];
   }
 
-  /** A person's display name; a kiosk has the name of its station. */
-  nameOf(id: string | undefined): string {
-    if (id === undefined) return '';
+  /** A person's name, distinct from namesakes; a kiosk has the name of its station. given: the name that came with the id. */
+  nameOf(id: string | undefined, given?: string): string {
+    if (!id) return given ?? '';
     if (id.startsWith('resident:')) return say('source.resident');
-    const kiosk = id.startsWith('kiosk:') ? this.stationOf(id.slice('kiosk:'.length)) : undefined;
-    return this.person(id)?.name ?? kiosk?.name ?? (/^[0-9a-f]{8}-/.test(id) ? say('dispatch.unlisted', { n: id.slice(0, 4) }) : id);
+    if (id.startsWith('kiosk:')) return this.stationName(id.slice('kiosk:'.length));
+    const name = this.#names.get(id);
+    if (name === undefined) this.#miss(id);
+    return (given && !this.person(id)?.name ? given : name) ?? say('name.person');
+  }
+
+  /** Somebody may have been added since the people were loaded. */
+  #miss(id: string): void {
+    const from = this.#peopleFrom;
+    if (!from || this.#missed.includes(id)) return;
+    this.#missed.push(id);
+    clearTimeout(this.#missedTimer);
+    this.#missedTimer = setTimeout(() => void this.loadPeople(from));
+  }
+
+  stationName(id: string): string {
+    return stationName(this.stations, id);
   }
 
   stationOf(id: string | undefined): StationInfo | undefined {
@@ -267,6 +294,7 @@ export class County {
 
   #put(shown: Shown): void {
     this.#inherited.delete(shown.id);
+    learnNumber(shown.id);
     const before = this.incidents.get(shown.id);
     const whose = shown.jurisdiction ?? before?.jurisdiction; // frames do not carry it
     if (shown.status === 'archived') this.deliveryStatuses.delete(shown.id);

@@ -1,4 +1,4 @@
-import { codedWords } from '../words/phrases';
+import { answerWords } from '../words/phrases';
 import { chosen } from '../words/words.svelte';
 import type { Category } from './api';
 
@@ -11,7 +11,7 @@ export function descriptionLines(category: Category | undefined, answers: Record
   const known = asks.flatMap((q) => {
     const answer = answers[q.id];
     if (!answer) return [];
-    return sought && !q.choices?.length ? [answer] : [`${q.name[chosen.language]}${chosen.language === 'zh' ? '：' : ': '}${codedWords(q.choices, answer)}`];
+    return sought && !q.choices?.length ? [answer] : [`${q.name[chosen.language]}${chosen.language === 'zh' ? '：' : ': '}${answerWords(q, answer)}`];
   });
-  return [...known, ...Object.keys(answers).flatMap((id) => (answers[id] && !asks.some((q) => q.id === id) ? [answers[id]] : []))];
+  return [...known, ...Object.keys(answers).flatMap((id) => (answers[id] && !asks.some((q) => q.id === id) ? [answerWords(undefined, answers[id] ?? '')] : []))];
 }

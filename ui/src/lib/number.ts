@@ -1,3 +1,5 @@
+import { SvelteMap } from 'svelte/reactivity';
+
 /** The eight-digit number of an incident, derived from its id as alerts.Number does. */
 export function numberOf(id: string): string {
   const n = Number.parseInt(id.slice(0, 8), 16);
@@ -9,7 +11,17 @@ export function readable(number: string): string {
   return `${number.slice(0, 4)} ${number.slice(4)}`;
 }
 
-/** The last four digits: enough to tell the incidents on one screen apart. */
+/** The numbers of the incidents that this page has seen, by their last four digits. */
+const endings = new SvelteMap<string, readonly string[]>();
+
+export function learnNumber(id: string): void {
+  const number = numberOf(id);
+  const alike = endings.get(number.slice(4)) ?? [];
+  if (!alike.includes(number)) endings.set(number.slice(4), [...alike, number]);
+}
+
+/** The last four digits, or the whole number if the page has seen another incident that ends in them. */
 export function shortNumber(id: string): string {
-  return numberOf(id).slice(4);
+  const number = numberOf(id);
+  return endings.get(number.slice(4))?.some((other) => other !== number) ? readable(number) : number.slice(4);
 }

@@ -1,6 +1,7 @@
 import type { Line, Shown } from './api';
 import type { County } from './county.svelte';
 import { device, readJSON, writeJSON } from './storage';
+import { say } from '../words/words.svelte';
 
 // What those who work on an incident say to each other: its notes, clues and feedback, the oldest first. People with full access
 // have them in the history, others as a list of their own. What was said in merged reports is in that list for everybody.
@@ -23,9 +24,8 @@ export function threadOf(i: Shown, me: string | undefined, county: Pick<County, 
   const said = i.timeline
     .filter((l) => spoken.includes(l.kind) && (l.provisional || !l.verdict || l.verdict === 'accepted'))
     .map((l) => {
-      const by = l.by ?? l.station;
       const role = county.person(l.by)?.roles[0];
-      return { event: l.event, kind: l.kind, at: l.at, body: l.body, own: l.by === me, name: county.nameOf(by), ...(role ? { role } : {}), ...(l.provisional ? { provisional: true } : {}) };
+      return { event: l.event, kind: l.kind, at: l.at, body: l.body, own: l.by === me, name: l.by ? county.nameOf(l.by) : say('name.automatic'), ...(role ? { role } : {}), ...(l.provisional ? { provisional: true } : {}) };
     });
   if (listed.length === 0) return said;
   // What is provisional has the time of its maker's clock.

@@ -3,7 +3,7 @@
   import { readable } from '../lib/number';
   import { dayOf, hourOf } from '../lib/times';
   import Written from './Written.svelte';
-  import { categoryWords } from '../words/phrases';
+  import { categoryWords, stationName } from '../words/phrases';
   import { roleWords } from '../words/roles.svelte';
   import { isKey, say } from '../words/words.svelte';
 
@@ -11,7 +11,7 @@
   const { held, categories, stations }: { held: Held; categories: Category[]; stations: StationInfo[] } = $props();
 
   const when = (at: string): string => `${dayOf(at)} ${hourOf(at)}`;
-  const station = (id: string): string => stations.find((s) => s.id === id)?.name ?? id;
+  const station = (id: string): string => stationName(stations, id);
   const category = (id: string | undefined): string => (id ? categoryWords(categories.find((c) => c.id === id), id) : say('held.category.none'));
   const part = (i: Held['incidents'][number]): string => [i.raised && say('held.raised'), i.sent && say('held.sent')].filter(Boolean).join(' · ');
   const kind = (name: string): string => {

@@ -20,7 +20,7 @@
 
   const lentBy = $derived.by(() => {
     if (desk.feed.state !== 'up' || desk.feed.base === window.location.origin) return '';
-    return desk.county.stationOf(desk.county.station)?.name ?? desk.county.station;
+    return desk.county.stationName(desk.county.station);
   });
 
   $effect(() => {

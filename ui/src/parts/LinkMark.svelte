@@ -10,7 +10,7 @@
   const word = $derived(
     desk.feed.state === 'up' ? say('link.up') : desk.feed.state === 'connecting' ? say('link.connecting') : say('link.down'),
   );
-  const station = $derived(desk.county.stationOf(desk.county.station)?.name ?? desk.county.station);
+  const station = $derived(desk.county.stationName(desk.county.station));
   const age = $derived((clock.now, ageOf(desk.feed.lastMessageAt, Date.now())));
 </script>
 

@@ -6,6 +6,7 @@
   import { loadRoles, roleWords } from '../words/roles.svelte';
   import { say } from '../words/words.svelte';
   import PageButtons from './PageButtons.svelte';
+  import { stationName } from '../words/phrases';
 
   // Sign-in for the demo, where everybody may be anybody.
   const {
@@ -20,7 +21,7 @@
   let search = $state('');
   let trouble = $state('');
 
-  const nameOf = (station: string): string => stations.find((s) => s.id === station)?.name ?? station;
+  const nameOf = (station: string): string => stationName(stations, station);
   const suits = (p: Person): boolean => p.roles.some((r) => preferred.includes(r));
   const shown = $derived(
     people

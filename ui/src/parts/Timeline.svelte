@@ -2,7 +2,7 @@
   import type { Category, Line, Turn } from '../lib/api';
   import type { County } from '../lib/county.svelte';
   import { clock, timeOf } from '../lib/clock.svelte';
-  import { cellWords, lineDetail, lineWords } from '../words/phrases';
+  import { cellName, lineDetail, lineWords } from '../words/phrases';
   import { askedSoFar } from '../lib/village';
   import { turnWords } from '../words/village';
   import { say } from '../words/words.svelte';
@@ -37,10 +37,6 @@
   }
   const personName = (id: string): string => county.nameOf(id);
   const gridName = (id: string): string => county.grids.grids.find((g) => g.id === id)?.name ?? id;
-  function cellName(id: string): string {
-    const cell = county.cells.find((c) => c.cell === id);
-    return cell ? cellWords(cell) : id;
-  }
   const counts = (l: Line): boolean => !l.verdict || l.verdict === 'accepted' || !!l.provisional;
 </script>
 
@@ -54,9 +50,9 @@
       </li>
     {/each}
     <li class:lost={!counts(l)}>
-      <time class="figures quiet" datetime={l.told_at} title="{county.stationOf(l.station)?.name ?? l.station}{l.index ? ` #${l.index}` : ''}">{timeOf(l.told_at, clock.now)}</time>
+      <time class="figures quiet" datetime={l.told_at} title="{county.stationName(l.station)}{l.index ? ` #${l.index}` : ''}">{timeOf(l.told_at, clock.now)}</time>
       <div>
-        <p><strong>{lineWords(l, personName, cellName, county?.skills)}</strong> <span class="quiet">{l.by ? personName(l.by) : (county.stationOf(l.station)?.name ?? l.station)}</span></p>
+        <p><strong>{lineWords(l, personName, (id) => cellName(county.cells, id), county?.skills)}</strong> <span class="quiet">{l.by ? personName(l.by) : say('name.automatic')}</span></p>
         {#if detail}<p><Written text={detail} /></p>{/if}
         {#if doubtful.includes(l.event)}<p class="quiet">{say('chase.doubtful')}</p>{/if}
         {#if photosOf(l).length}

@@ -8,5 +8,5 @@ export function learnFormer(categories: readonly Coded[] = [], areas: readonly C
   [former.category, former.area] = [categories, areas];
 }
 
-/** The last name that a category or area had; its id if none is known. */
-export const formerWords = (what: 'category' | 'area', id: string): string => former[what].find((c) => c.id === id)?.name[chosen.language] ?? id;
+/** The last name that a category or area had; undefined if none is known. */
+export const formerWords = (what: 'category' | 'area', id: string): string | undefined => former[what].find((c) => c.id === id)?.name[chosen.language];

@@ -10,10 +10,10 @@ describe('reasons of refusals', () => {
     ['lacking', ['into: 1e45fc56-3bf9-56bd-9c72-5255b1a3b7db is over: open it again first'], ['已结束']],
     ['lacking', ['archived: 1e45fc56-3bf9-56bd-9c72-5255b1a3b7db'], ['归档']],
     ['lacking', ['due: by when'], ['期限']],
-    ['lacking', ["step: walk is none of the category's", 'answer: where has no choice home', "code: done is none of the category's"], ['walk', 'where', 'done']],
+    ['lacking', ["step: walk is none of the category's", 'answer: where has no choice home', "code: done is none of the category's"], ['本类已经没有了']],
   ])('%s %j is shown in Chinese', (code, missing, says) => {
     const words = whyWords(code, 'said by the station in English', missing);
     for (const s of says) expect(words).toContain(s);
-    expect(words).not.toMatch(/by the station|is none|made before|is over|roles|stations|archived:/);
+    expect(words).not.toMatch(/walk|where|done|by the station|is none|made before|is over|roles|stations|archived:/);
   });
 });

@@ -1,4 +1,4 @@
-import type { Category, Cell, Coded, Line, Place, Point, StationInfo, Text } from '../lib/api';
+import type { Category, Cell, Coded, Line, Place, Point, Question, StationInfo, Text } from '../lib/api';
 import { bearing, compassOf, distance, nearest, pointOf } from '../lib/geo';
 import { shortNumber } from '../lib/number';
 import { daysBetween, hourOf, weekdayOf } from '../lib/times';
@@ -6,7 +6,7 @@ import { formerWords } from './former.svelte';
 import { roleName, roleWords } from './roles.svelte';
 import { isMissing } from './texts';
 import { levelReason } from './village';
-import { chosen, isKey, say, sayName } from './words.svelte';
+import { chosen, isKey, say, sayName, unnamed } from './words.svelte';
 
 /** A ring of at least this radius means everybody (alerts.CountyRing), in metres. */
 const countyRing = 1e6;
@@ -30,10 +30,10 @@ export function fromWords(what: string, from: Point, to: Point): string {
   return say('geo.from', { what, distance: distanceWords(metres), bearing: bearingWords(bearing(from, to)) });
 }
 
-/** A grid's name; its last one if the territory no longer has it, and gridName therefore returns its id. */
+/** A grid's name; its last one if the territory no longer has it, and gridName therefore returns its id. Empty if none is known. */
 export function gridWords(id: string, gridName: (id: string) => string): string {
   const name = gridName(id);
-  return name === id ? formerWords('area', id) : name;
+  return name === id ? (formerWords('area', id) ?? '') : name;
 }
 
 /** A place in words: its grid and its own description. */
@@ -77,19 +77,34 @@ export function spanWords(at: string, until: string | undefined, now: number): s
 }
 
 export function categoryWords(c: Category | undefined, id: string): string {
-  return c ? c.name[chosen.language] : formerWords('category', id);
+  return c ? c.name[chosen.language] : (formerWords('category', id) ?? say('name.category'));
 }
 
 /** A cell by its townships; the home cell has all that belong to no other cell. */
 export function cellWords(c: Cell): string {
   if (c.townships.length) return c.townships.join(' · ');
-  return c.home ? say('dispatch.cell.rest') : c.cell;
+  return say(c.home ? 'dispatch.cell.rest' : 'name.cell');
 }
 
-/** The label of a code, step or result of a category; unknown ones are shown as they are. */
-export function codedWords(list: readonly { id: string; name: Text }[] | undefined, id: string): string {
-  return list?.find((c) => c.id === id)?.name[chosen.language] ?? id;
+export function cellName(cells: readonly Cell[], id: string): string {
+  const cell = cells.find((c) => c.cell === id);
+  return cell ? cellWords(cell) : say('name.cell');
 }
+
+export function stationName(stations: readonly Pick<StationInfo, 'id' | 'name'>[], id: string): string {
+  return stations.find((s) => s.id === id)?.name ?? (id && say('name.station'));
+}
+
+/** The label of a code, step or result of a category. */
+export function codedWords(list: readonly { id: string; name: Text }[] | undefined, id: string): string {
+  return list?.find((c) => c.id === id)?.name[chosen.language] ?? unnamed(id);
+}
+
+/** How an incident was resolved. Where a category has no codes, the dispatcher types one. */
+export const codeWords = (c: Category | undefined, code: string): string => (c && !c.codes?.length ? code : codedWords(c?.codes, code));
+
+/** An answer: the label of a choice, or what was typed. */
+export const answerWords = (q: Question | undefined, answer: string): string => (q && !q.choices?.length ? answer : codedWords(q?.choices, answer));
 
 const text = (v: unknown): string => (typeof v === 'string' ? v : '');
 
@@ -180,7 +195,7 @@ export function lineWords(line: Line, personName: (id: string) => string, cellNa
     case 'confirmed':
       return say(`kind.${line.kind}`);
     default:
-      return say('kind.other', { kind: String(line.kind) });
+      return say('kind.other');
   }
 }
 
@@ -234,7 +249,7 @@ function takesWords(what: string, which: string): string | undefined {
     case 'answer':
     case 'result':
     case 'party':
-      return say('lacks.unknown', { what: first });
+      return say('lacks.unknown');
   }
   return undefined;
 }
@@ -256,8 +271,8 @@ export function partyWords(party: string): string {
 export function lineDetail(line: Line, gridName: (id: string) => string, c?: Category): string {
   const body = line.body ?? {};
   const parts = [text(body['words']), text(body['note']), text(body['number']), text(body['outside_number'])];
-  if (line.kind === 'resolved') parts.unshift(codedWords(c?.codes, text(body['code'])));
-  if ((line.kind === 'feedback' || line.kind === 'replied') && body['done']) parts.unshift(codedWords(c?.codes, text(body['done'])));
+  if (line.kind === 'resolved') parts.unshift(codeWords(c, text(body['code'])));
+  if ((line.kind === 'feedback' || line.kind === 'replied') && body['done']) parts.unshift(codeWords(c, text(body['done'])));
   if (line.kind === 'stepped') {
     const step = c?.steps?.find((s) => s.id === body['step']);
     parts.unshift(codedWords(c?.steps, text(body['step'])), codedWords(step?.results, text(body['result'])));

@@ -12,6 +12,6 @@ test('a role of the county is called as its rules name it, and not by the role a
   expect(roleWords(['department_desk', 'power'])).toBe('归口部门 · 供电所');
 });
 
-test('a role that the rules no longer have is shown by its id', () => {
-  expect(roleWords(['forest'])).toBe('forest');
+test('a role that the rules no longer have is not shown by its id', () => {
+  expect(roleWords(['forest'])).toBe('其他人员');
 });

@@ -52,8 +52,11 @@ export function isKey(key: string): key is Key {
   return key in zh;
 }
 
-/** The text for a value of the API, or the value itself if there is none. */
+/** A value that has no name here. Screens never show an id; what people wrote is shown as it is. */
+export const unnamed = (value: string, instead: Key = 'name.unknown'): string => (/^[a-z][a-z0-9_.-]*$/.test(value) ? say(instead) : value);
+
+/** The text for a value of the API. */
 export function sayName(family: 'role' | 'status' | 'stepped' | 'source' | 'level' | 'rating' | 'evidence' | 'clock' | 'task' | 'delivered' | 'notifier' | 'missed' | 'post' | 'reads.why' | 'similar.loses', name: string): string {
   const key = `${family}.${name}` as Key;
-  return key in zh ? say(key) : name;
+  return key in zh ? say(key) : unnamed(name, family === 'role' ? 'name.role' : 'name.unknown');
 }

@@ -59,8 +59,8 @@ describe('texts', () => {
     expect(fill('{a} {b}', { a: 1 })).toBe('1 {b}');
   });
 
-  it('show unknown values as they are', () => {
+  it('never show the id of an unknown value', () => {
     expect(sayName('role', 'officer')).toBe('民警');
-    expect(sayName('role', 'beekeeper')).toBe('beekeeper');
+    expect(sayName('role', 'beekeeper')).toBe('其他人员');
   });
 });

@@ -90,7 +90,7 @@
           {#each people as m (m.id)}
             <li>
               <button type="button" class="person tile" aria-pressed={m.id === chosenID} onclick={() => (chosenID = m.id)}>
-                <strong>{m.name || m.id}</strong>
+                <strong>{m.name || say('name.person')}</strong>
                 <span class="quiet">{m.ended ? say('admin.ended') : roleWords(m.roles)}</span>
               </button>
             </li>

@@ -19,10 +19,10 @@
     {#each devices as d (d.device)}
       <li>
         <span>
-          <strong>{d.name || d.device}</strong>{#if d.this} · {say('devices.this')}{/if}
+          <strong>{d.name || say('name.device')}</strong>{#if d.this} · {say('devices.this')}{/if}
           <span class="quiet">{say('devices.seen', { at: when(d.seen_at), station: stationName(d.station) })}</span>
         </span>
-        <button type="button" aria-label={say('devices.end.one', { device: d.name || d.device })} onclick={() => end(d)}>{say('devices.end')}</button>
+        <button type="button" aria-label={say('devices.end.one', { device: d.name || say('name.device') })} onclick={() => end(d)}>{say('devices.end')}</button>
       </li>
     {:else}
       <li class="quiet">{say('devices.none')}</li>

@@ -106,7 +106,7 @@
 
 <div class="top">
   <button type="button" class="plain back" onclick={close}>‹ {say('app.back')}</button>
-  <h2 tabindex="-1" bind:this={heading}>{member ? member.name || member.id : say('admin.new')}</h2>
+  <h2 tabindex="-1" bind:this={heading}>{member ? member.name || say('name.person') : say('admin.new')}</h2>
   {#if member && !member.ended}<button type="button" class="act" onclick={() => (inviting = true)}>{say('admin.invite')}</button>{/if}
 </div>
 <form class="card" onsubmit={save}>
@@ -132,7 +132,7 @@
   <button type="submit" class="act" disabled={!dirty && Boolean(member)}>{say(member ? 'admin.save' : 'admin.add.do')}</button>
 </form>
 {#if member}
-  <Devices {devices} {login} stationName={(id) => registry.stationName(id)} end={(d) => (ending = { kind: 'device', device: d.device, name: d.name ?? d.device })} />
+  <Devices {devices} {login} stationName={(id) => registry.stationName(id)} end={(d) => (ending = { kind: 'device', device: d.device, name: d.name ?? say('name.device') })} />
   <section class="card ends" aria-label={say('admin.end')}>
     <button type="button" onclick={() => (ending = { kind: 'sign_out' })}>{say('end.sign_out')}</button>
     {#if !member.ended}<button type="button" onclick={() => askToEnd('whole')}>{say('end.whole')}</button>{/if}

@@ -2,6 +2,7 @@ import type { Coded, Grant, Grids, Invitation, Kept, Member, MemberDetail, RoleO
 import { Problem, type Client } from '../../lib/client';
 import { newID } from '../../lib/ids';
 import { learnRoles } from '../../words/roles.svelte';
+import { stationName } from '../../words/phrases';
 
 /** The fields of the person form. */
 export interface Draft {
@@ -98,7 +99,7 @@ export class Registry {
   }
 
   stationName(id: string): string {
-    return this.stations.find((s) => s.id === id)?.name ?? id;
+    return stationName(this.stations, id);
   }
 
   async #change(

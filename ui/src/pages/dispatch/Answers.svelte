@@ -3,7 +3,7 @@
   import { isClosed } from '../../lib/county.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import Written from '../../parts/Written.svelte';
-  import { codedWords } from '../../words/phrases';
+  import { answerWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
   import AnswersForm from './AnswersForm.svelte';
   import { may } from './buttons';
@@ -23,7 +23,7 @@
         {#each asks as q (q.id)}
           {@const answer = i.told?.[q.id]}
           <dt>{q.name[chosen.language]}</dt>
-          <dd class:quiet={!answer}><Written text={answer ? (q.chooses ? desk.county.nameOf(answer) : codedWords(q.choices, answer)) : say('asks.none')} /></dd>
+          <dd class:quiet={!answer}><Written text={answer ? (q.chooses ? desk.county.nameOf(answer) : answerWords(q, answer)) : say('asks.none')} /></dd>
         {/each}
       </dl>
     {:else}

@@ -9,7 +9,7 @@
   import { say, type Key } from '../../words/words.svelte';
   import { may } from './buttons';
   import { candidateWords, isBarred, isReady, CandidatePoller } from './candidates.svelte';
-  import { commands, isMeant, incidentAt, read, type CommandID } from './commands';
+  import { commands, hasNamesake, isMeant, incidentsAt, read, type CommandID } from './commands';
   import { digitsOf, isFound } from './find';
   import { inOrder } from './queue';
   import { titleWords } from './titles';
@@ -47,14 +47,18 @@
   if (begin) form.line = begin;
   // A page keeps its desk.
   // svelte-ignore state_referenced_locally
-  const poller = new CandidatePoller(desk.client);
+  const poller = new CandidatePoller(desk);
   let field: HTMLInputElement;
   let picked = $state<string>(); // with the arrow keys or the pointer
   let trouble = $state('');
 
   const typed = $derived(read(form.line));
   const id = $derived(typed?.command.id);
-  const incident = $derived(typed?.at ? desk.county.incidents.get(incidentAt(typed.at, order, numberOf) ?? '') : chosen);
+  /** The digits that name an incident, and the incidents that they fit. */
+  const at = $derived(id === 'merge' ? digitsOf(typed?.rest ?? '') : (typed?.at ?? ''));
+  const fitting = $derived(incidentsAt(at, order, numberOf));
+  const named = $derived(fitting.length === 1 ? fitting[0] : undefined);
+  const incident = $derived(typed?.at ? desk.county.incidents.get(named ?? '') : chosen);
   const to = $derived(id === 'send' && incident && !isClosed(incident) && may(incident, 'assigned') ? incident : undefined);
   const toID = $derived(to?.id);
   $effect(() => (toID ? poller.follow(toID) : undefined));
@@ -70,8 +74,11 @@
       : [],
   );
   const rows = $derived([...people.map((p) => p.person), ...incidents.map((i) => i.id)]);
-  /** What Enter selects. A person whose device is offline has to be picked first. */
-  const first = $derived(picked && rows.includes(picked) ? picked : (people.find(isReady)?.person ?? incidents[0]?.id));
+  const best = $derived(people.find(isReady));
+  /** Whether the name or number that was typed fits more than one. */
+  const ambiguous = $derived(id === 'find' ? incidents.length > 1 && !!digitsOf(typed?.rest ?? '') : !!typed?.rest && !!best && hasNamesake(best, people));
+  /** What Enter selects. A person whose device is offline has to be picked first, and so has what is ambiguous. */
+  const first = $derived(picked && rows.includes(picked) ? picked : ambiguous ? undefined : (best?.person ?? incidents[0]?.id));
 
   // Closed incidents are not in frames, and a receipt's number may belong to an incident that this page has never loaded.
   const finds = $derived(id === 'find');
@@ -90,14 +97,18 @@
     return () => before?.focus();
   });
 
+  const whyNoIncident = (words: string): string => say(fitting.length > 1 ? 'command.which' : 'command.no.incident', { at: words, n: fitting.length });
+  const whyNotFound = (): string => (ambiguous ? say('command.pick.one', { n: incidents.length }) : say('desk.queue.none'));
+
   /** Why nobody can be sent. */
   function whyNobody(): string {
-    if (typed?.at && !incident) return say('command.no.incident', { at: typed.at });
+    if (typed?.at && !incident) return whyNoIncident(typed.at);
     if (!incident) return say('command.choose');
     if (!to) return say('command.not.now', { what: say('command.send') });
     const one = people[0];
     if (!poller.for(to.id)) return say('desk.send.asking');
     if (!one) return say('command.no.person', { who: typed?.rest ?? '' });
+    if (ambiguous && !first) return say('command.pick.namesake');
     return say(isBarred(one) ? 'command.barred' : 'command.pick', { who: one.name, why: say(`desk.hinder.${one.why ?? 'busy'}`) });
   }
 
@@ -111,13 +122,12 @@
       if (!who || !to || isBarred(who)) return whyNobody();
       send([who], to);
     } else if (command.id === 'find' && rest) {
-      if (!first) return say('desk.queue.none');
+      if (!first) return whyNotFound();
       choose(first);
     } else if (command.id === 'merge' && rest) {
-      const other = incidentAt(rest.replace(/^#/, ''), order, numberOf);
-      if (!other || other === chosen?.id) return say('command.no.incident', { at: rest });
+      if (!named || named === chosen?.id) return whyNoIncident(rest);
       if (!chosen || !may(chosen, 'merged')) return not(false);
-      merge(other);
+      merge(named);
     } else if (command.takes === 'nothing' && rest) {
       return say('command.alone', { what: say(command.word) });
     } else {
@@ -148,7 +158,7 @@
   const hint = $derived.by((): string => {
     if (!typed) return '';
     if (id === 'send') return first && to ? say('command.enter.send', { who: people.find((p) => p.person === first)?.name ?? '', what: titleWords(desk, to) }) : whyNobody();
-    if (id === 'find' && typed.rest) return first ? '' : say('desk.queue.none');
+    if (id === 'find' && typed.rest) return first ? '' : whyNotFound();
     return say('command.enter', { what: say(typed.command.word) });
   });
   const examples: Partial<Record<CommandID, Key>> = { send: 'command.send.example', find: 'command.find.example', merge: 'command.merge.example' };

@@ -5,7 +5,7 @@
   import type { Desk } from '../../lib/desk.svelte';
   import Departments from '../../parts/Departments.svelte';
   import Written from '../../parts/Written.svelte';
-  import { ageWords, codedWords, missingWords, partyWords, spanWords } from '../../words/phrases';
+  import { ageWords, codedWords, missingWords, partyWords, spanWords, codeWords } from '../../words/phrases';
   import { say, sayName } from '../../words/words.svelte';
   import { may } from './buttons';
   import { nextPossibleStep, isAllowedFor, missingSteps } from './requiredsteps';
@@ -27,7 +27,7 @@
 {#if i.supervision}<p class="notice" role="note"><Written text={say('course.supervised', { reason: sayName('clock', i.supervision.reason) })} /></p>{/if}
 {#if i.unattended}<p class="notice" role="note">{say(`unattended.${i.unattended}`)}</p>{/if}
 {#if i.round}<p>{say('course.round', { n: i.round })}</p>{/if}
-{#if i.claimed}<p>{say('course.claimed', { code: codedWords(category?.codes, i.claimed) })}</p>{/if}
+{#if i.claimed}<p>{say('course.claimed', { code: codeWords(category, i.claimed) })}</p>{/if}
 {#if i.appointment}<p>{say('course.appointment', { time: spanWords(i.appointment.at, i.appointment.until, clock.now) })} <Written text={i.appointment.words} /></p>{/if}
 {#if i.wish && !isClosed(i)}
   <p class={i.appointment ? 'warn' : ''}>

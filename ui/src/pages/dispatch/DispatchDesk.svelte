@@ -60,7 +60,7 @@
 
   // A page keeps its desk.
   // svelte-ignore state_referenced_locally
-  const poller = new CandidatePoller(desk.client);
+  const poller = new CandidatePoller(desk);
   $effect(() => {
     if (framed && !chosenID) chosenID = order[0];
   });

@@ -32,7 +32,7 @@
   const me = $derived(desk.session.person);
   const name = (id: string | undefined): string => desk.county.nameOf(id);
   const gridName = (id: string): string => desk.county.grids.grids.find((g) => g.id === id)?.name ?? id;
-  const stationName = (id: string): string => desk.county.stationOf(id)?.name ?? id;
+  const stationName = (id: string): string => desk.county.stationName(id);
   /** Frames carry who holds the desk; the sheet is requested. */
   const now = $derived(desk.county.desks.find((d) => d.post === post));
   const incoming = $derived(now?.incoming);

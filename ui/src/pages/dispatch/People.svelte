@@ -7,7 +7,7 @@
   import { say, sayName } from '../../words/words.svelte';
 
   // Responders first, then assigned people without an answer, then those who declined or were released.
-  const { incident: i, nameOf }: { incident: Shown; nameOf: (id: string) => string } = $props();
+  const { incident: i, nameOf }: { incident: Shown; nameOf: (id: string, given?: string) => string } = $props();
 
   const coming = $derived(i.responders ?? []);
   const answered = $derived(new Set((i.answers ?? []).map((a) => a.person)));
@@ -20,7 +20,7 @@
   <ul aria-label={say('dispatch.answers')}>
     {#each coming as r, k (r.person ?? k)}
       <li>
-        <PersonChip name={r.name ?? (r.person ? nameOf(r.person) : roleName(r.role ?? ''))} state={r.step === 'on_scene' ? 'there' : 'coming'}>
+        <PersonChip name={r.person ? nameOf(r.person, r.name) : (r.name ?? roleName(r.role ?? ''))} state={r.step === 'on_scene' ? 'there' : 'coming'}>
           {#if r.step === 'on_scene'}{say('desk.responder.there')}
           {:else if r.due}{minutes(r.due) > 0 ? say('desk.send.minutes', { n: minutes(r.due) }) : say('desk.responder.late')}
           {:else}{sayName('stepped', r.step)}{/if}

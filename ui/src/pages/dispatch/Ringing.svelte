@@ -34,17 +34,20 @@
 
   // Announces each new alarm once to screen readers.
   const announced = new Set(untrack(() => desk.alarms.ringing).map(nameOf));
-  let announcement = $state('');
+  let newest = $state.raw<Ringing>();
   $effect(() => {
     for (const r of all) {
       if (announced.has(nameOf(r))) continue;
       announced.add(nameOf(r));
-      announcement = r.frame.support ? say('dispatch.support.from', { person: by(r) }) : say('desk.ringing.new', { grade: say(`grade.${r.frame.grade}`), what: what(r), where: where(r) });
+      newest = r;
     }
   });
+  // The words follow the county's names, which may come after the alarm.
+  const announce = (r: Ringing): string =>
+    r.frame.support ? say('dispatch.support.from', { person: by(r) }) : say('desk.ringing.new', { grade: say(`grade.${r.frame.grade}`), what: what(r), where: where(r) });
 </script>
 
-<div class="hidden" aria-live="assertive">{announcement}</div>
+<div class="hidden" aria-live="assertive">{newest && announce(newest)}</div>
 {#if all.length}
   <section aria-label={say('desk.ringing.title')}>
     {#each all.slice(0, maxShown) as r (nameOf(r))}

@@ -37,7 +37,7 @@
 
   const end = $derived(plusDays(monday, week));
   const name = (id: string): string => desk.county.nameOf(id);
-  const stationName = (id: string): string => desk.county.stationOf(id)?.name ?? id;
+  const stationName = (id: string): string => desk.county.stationName(id);
   const people = $derived(
     desk.county.people
       .filter((p) => (duty === 'dispatcher' ? p.roles.some((r) => dispatching.includes(r)) : !p.roles.every((r) => r === 'reporter' || r === 'kiosk')))
@@ -178,7 +178,7 @@
       {say('roster.person')}
       <select bind:value={person} required>
         <option value=""></option>
-        {#each people as p (p.id)}<option value={p.id}>{p.name}</option>{/each}
+        {#each people as p (p.id)}<option value={p.id}>{name(p.id)}</option>{/each}
       </select>
     </label>
     <label>{say('roster.day')}<input type="date" bind:value={date} min={dayOf(monday)} max={dayOf(plusDays(monday, week - 1))} required /></label>

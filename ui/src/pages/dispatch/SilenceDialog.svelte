@@ -36,7 +36,7 @@
     return () => clearInterval(timer);
   });
 
-  const name = (id: string): string => desk.county.stationOf(id)?.name ?? id;
+  const name = (id: string): string => desk.county.stationName(id);
   const count = (hearing: string): number => silence?.spots.filter((s) => s.hearing === hearing).length ?? 0;
 </script>
 

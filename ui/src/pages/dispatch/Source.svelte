@@ -17,7 +17,7 @@
     {#if i.source}<dt>{say('dispatch.source')}</dt><dd>{sayName('source', i.source)}</dd>{/if}
     {#if i.outside_number}<dt>{say('dispatch.outside')}</dt><dd class="figures">{i.outside_number}</dd>{/if}
     {#if i.raised_by}<dt>{say('dispatch.raisedby')}</dt><dd>{desk.county.nameOf(i.raised_by)}</dd>{/if}
-    {#if i.station}<dt>{say('dispatch.station')}</dt><dd>{desk.county.stationOf(i.station)?.name ?? i.station}</dd>{/if}
+    {#if i.station}<dt>{say('dispatch.station')}</dt><dd>{desk.county.stationName(i.station)}</dd>{/if}
     {#if cell && desk.county.cells.length > 1}<dt>{say('dispatch.cell')}</dt><dd>{cellWords(cell)}</dd>{/if}
     {#if i.called?.length}
       <dt>{say('dispatch.called')}</dt>

@@ -47,9 +47,9 @@
     <thead><tr><th scope="col">{say('test.who')}</th><th scope="col">{say('delivery.state')}</th></tr></thead>
     {#each sheet.stations as s (s.station)}
       <tbody>
-        <tr class="station"><th scope="rowgroup">{desk.county.stationOf(s.station)?.name ?? s.station} <span class="quiet">{say('test.screen')}</span></th><td>{words(s)}</td></tr>
+        <tr class="station"><th scope="rowgroup">{desk.county.stationName(s.station)} <span class="quiet">{say('test.screen')}</span></th><td>{words(s)}</td></tr>
         {#each s.people as p (p.person)}
-          <tr><th scope="row">{p.name}</th><td>{words(p)}</td></tr>
+          <tr><th scope="row">{desk.county.nameOf(p.person, p.name)}</th><td>{words(p)}</td></tr>
         {/each}
       </tbody>
     {/each}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { clock, timeOf } from '../../lib/clock.svelte';
   import type { County } from '../../lib/county.svelte';
-  import { cellWords } from '../../words/phrases';
+  import { cellName } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { troubles, type Trouble } from './trouble';
 
@@ -9,11 +9,6 @@
   const { county }: { county: County } = $props();
 
   const all = $derived(troubles(county.mesh, county.meshBefore, county.cells, clock.now));
-
-  function name(id: string): string {
-    const cell = county.cells.find((c) => c.cell === id);
-    return cell ? cellWords(cell) : id;
-  }
 
   function words(t: Trouble): string {
     switch (t.what) {
@@ -24,9 +19,9 @@
       case 'disk.low':
         return say('dispatch.trouble.disk.low', { n: Math.floor(t.free / 2 ** 20) });
       case 'leaderless':
-        return say('dispatch.trouble.leaderless', { cell: name(t.cell) });
+        return say('dispatch.trouble.leaderless', { cell: cellName(county.cells, t.cell) });
       case 'stands':
-        return say('dispatch.trouble.stands', { cell: name(t.cell), why: t.why });
+        return say('dispatch.trouble.stands', { cell: cellName(county.cells, t.cell), why: t.why });
     }
   }
 </script>

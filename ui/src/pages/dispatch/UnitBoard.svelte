@@ -19,7 +19,7 @@
   {#each posts as [post, units] (post)}
     <div class="post">
       <h2>
-        {desk.county.stationOf(post)?.name ?? post}
+        {desk.county.stationName(post)}
         <small class="figures">{say('board.count', { free: count(units, 'free'), out: count(units, 'out', 'on_scene'), off: count(units, 'off') })}</small>
       </h2>
       <ul>

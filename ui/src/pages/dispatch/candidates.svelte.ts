@@ -1,5 +1,5 @@
 import type { Candidate, Candidates, Coded } from '../../lib/api';
-import type { Client } from '../../lib/client';
+import type { Desk } from '../../lib/desk.svelte';
 import { codedWords } from '../../words/phrases';
 import { roleName, roleWords } from '../../words/roles.svelte';
 import { say } from '../../words/words.svelte';
@@ -15,13 +15,13 @@ export class CandidatePoller {
   /** The incident that the answer belongs to. */
   of = $state('');
 
-  constructor(private readonly client: Client) {}
+  constructor(private readonly desk: Pick<Desk, 'client' | 'county'>) {}
 
   /** Polls for one incident until the returned function is called. */
   follow(incident: string): () => void {
     let stopped = false;
     const ask = async (): Promise<void> => {
-      const answer = await this.client.get<Candidates>(`/v1/incidents/${incident}/candidates`);
+      const answer = await this.desk.client.get<Candidates>(`/v1/incidents/${incident}/candidates`);
       if (!stopped) [this.answer, this.of] = [answer, incident];
     };
     const now = (): void => void ask().catch(() => undefined);
@@ -34,9 +34,10 @@ export class CandidatePoller {
     };
   }
 
-  /** The candidates for an incident; undefined if they are not loaded. */
+  /** The candidates for an incident, named as everywhere on the desk; undefined if they are not loaded. */
   for(incident: string): Candidates | undefined {
-    return this.of === incident ? this.answer : undefined;
+    if (this.of !== incident || !this.answer) return undefined;
+    return { ...this.answer, people: this.answer.people.map((p) => ({ ...p, name: this.desk.county.nameOf(p.person, p.name) })) };
   }
 }
 

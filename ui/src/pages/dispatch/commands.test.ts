@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { commands, isMeant, incidentAt, pressed, read } from './commands';
+import { commands, hasNamesake, isMeant, incidentsAt, pressed, read } from './commands';
 
 const understood = (line: string): unknown => {
   const t = read(line);
@@ -23,6 +23,7 @@ describe('the command line', () => {
     expect(understood('ｄ　马军 ')).toEqual(['send', '', '马军']);
     expect(understood('D 12 马')).toEqual(['send', '12', '马']);
     expect(understood('D 12')).toEqual(['send', '12', '']);
+    expect(understood('D #1111 0612 马')).toEqual(['send', '11110612', '马']);
     expect(understood('D P03')).toEqual(['send', '', 'P03']);
     expect(understood('/0612')).toEqual(['find', '', '0612']);
     expect(understood('a')).toEqual(['take', '', '']);
@@ -38,10 +39,17 @@ describe('the command line', () => {
     for (const line of ['', ' ', '马军', 'abandon', 'dm', 'j', 'Q 马', '12 马', ':', '!']) expect(read(line), line).toBeUndefined();
   });
 
-  it('finds an incident by its place in the queue or the end of its number, and none if that is ambiguous', () => {
+  it('finds an incident by its place in the queue or the end of its number, and all that end alike', () => {
     const order = ['a', 'b', 'c'];
     const number = (id: string): string => ({ a: '11110612', b: '22220612', c: '33330042' })[id] ?? '';
-    expect(['2', '0042', '11110612', '0612', '0', '4', '9999'].map((d) => incidentAt(d, order, number))).toEqual(['b', 'c', 'a', undefined, undefined, undefined, undefined]);
+    expect(['2', '0042', '11110612', '0612', '0', '4', '9999'].map((d) => incidentsAt(d, order, number).join())).toEqual(['b', 'c', 'a', 'a,b', '', '', '']);
+  });
+
+  it('chooses among people of one name by what tells them apart', () => {
+    const [officer, helper] = [{ name: '王强（民警·韩村镇派出所）', person: 'a' }, { name: '王强（志愿者·辛屯村站·尾号0321）', person: 'b' }];
+    const meant = (typed: string): string => [officer, helper].filter((p) => isMeant(typed, p)).map((p) => p.person).join('');
+    expect(['王强', 'wq', '王强 民警', 'wq 0321', '王强 张永'].map(meant)).toEqual(['ab', 'ab', 'a', 'b', '']);
+    expect([hasNamesake(officer, [officer, helper]), hasNamesake(officer, [officer, { name: '王强生' }])]).toEqual([true, false]);
   });
 
   it('finds people by the start of their name, initials, id or unit', () => {

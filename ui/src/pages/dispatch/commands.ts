@@ -67,25 +67,31 @@ export function read(line: string): Typed | undefined {
   const [, letter = '', rest = ''] = /^\s*([a-z](?![a-z])|[/?])\s*(.*?)\s*$/is.exec(line.replace(/^\s*\S/u, plain)) ?? [];
   const command = commands.find((c) => c.takes && c.key === letter.toUpperCase());
   if (!command) return undefined;
-  const [, at = '', who = ''] = (command.takes === 'person' && /^([\d０-９]+)(?:\s+(.*))?$/s.exec(rest)) || [];
-  return at ? { command, at: plain(at), rest: who } : { command, at: '', rest };
+  const [, at = '', who = ''] = (command.takes === 'person' && /^[#＃]?([\d０-９]{4}\s[\d０-９]{4}|[\d０-９]+)(?:\s+(.*))?$/s.exec(rest)) || [];
+  return at ? { command, at: plain(at).replace(/\s/, ''), rest: who } : { command, at: '', rest };
 }
 
 /** From so many digits on, an input is an incident number; fewer are a place in the queue. */
 const digitsOfNumber = 4;
 
-/**
- * The incident at a place in the queue, or the only one whose number ends with the digits; undefined if there is none or
- * several.
- */
-export function incidentAt(digits: string, order: readonly string[], numberOf: (id: string) => string): string | undefined {
-  if (digits.length < digitsOfNumber) return order[Number(digits) - 1];
-  const found = order.filter((id) => numberOf(id).endsWith(digits));
-  return found.length === 1 ? found[0] : undefined;
+/** The incident at a place in the queue, or all whose number ends with the digits. */
+export function incidentsAt(digits: string, order: readonly string[], numberOf: (id: string) => string): string[] {
+  return order.filter((id, k) => (digits.length < digitsOfNumber ? k === Number(digits) - 1 : numberOf(id).endsWith(digits)));
 }
 
-/** Whether the input matches the start of a person's name, initials, id or unit. */
+/**
+ * Whether the input matches the start of a person's name, initials, id or unit. Further words choose among people of one name by
+ * what stands behind it.
+ */
 export function isMeant(typed: string, who: { name: string; person: string; unit?: string | undefined }): boolean {
-  const begin = plain(typed).toLowerCase().replace(/\s/g, '');
-  return [who.name, initials(who.name), who.person, who.unit ?? ''].some((s) => s.toLowerCase().replace(/\s/g, '').startsWith(begin));
+  const bare = (s: string): string => plain(s).toLowerCase().replace(/\s/g, '');
+  const begins = (word: string): boolean => [who.name, initials(who.name), who.person, who.unit ?? ''].some((s) => bare(s).startsWith(bare(word)));
+  const [first = '', ...more] = typed.trim().split(/\s+/);
+  return begins(typed) || (begins(first) && more.every((word) => bare(who.name).includes(bare(word))));
+}
+
+/** Whether somebody else in the list has the same name before the brackets that tell them apart. */
+export function hasNamesake(who: { name: string }, among: readonly { name: string }[]): boolean {
+  const own = (p: { name: string }): string => plain(p.name).replace(/\(.*|\s/g, '');
+  return among.filter((p) => own(p) === own(who)).length > 1;
 }

@@ -1,11 +1,11 @@
 import type { Category, Question, Shown } from '../../lib/api';
-import { codedWords } from '../../words/phrases';
+import { answerWords } from '../../words/phrases';
 
 /** The description that helpers see, one answer per line, in the order of the questions. */
 export function descriptionOf(i: Shown, c: Category | undefined): string[] {
   const answers = { ...i.told, ...i.description?.answers };
   return publicAsks(c)
-    .map((q) => (answers[q.id] ? codedWords(q.choices, answers[q.id] ?? '') : ''))
+    .map((q) => (answers[q.id] ? answerWords(q, answers[q.id] ?? '') : ''))
     .filter(Boolean);
 }
 

@@ -1,13 +1,14 @@
 import type { Category, Shown } from '../../lib/api';
 import { numberOf } from '../../lib/number';
-import { codedWords } from '../../words/phrases';
+import { answerWords } from '../../words/phrases';
 
 /** From so many digits on, an input is searched as a number. */
 const enough = 4;
 
 /** The digits of an input that is only a number; else empty. */
 export function digitsOf(typed: string): string {
-  return /^[#\d\s-]+$/.test(typed.trim()) ? typed.replace(/\D/g, '') : '';
+  const plain = typed.normalize('NFKC'); // input methods produce full-width digits
+  return /^[#\d\s-]+$/.test(plain.trim()) ? plain.replace(/\D/g, '') : '';
 }
 
 /** Whether an incident matches a search: by its number or its last digits, by telephone number, or by every word. */
@@ -22,7 +23,7 @@ export function isFound(i: Shown, typed: string, category: Category | undefined,
     i.note,
     i.outside_number,
     i.caller?.name,
-    ...Object.entries({ ...i.told, ...i.description?.answers }).map(([q, a]) => codedWords(category?.asks?.find((x) => x.id === q)?.choices, a)),
+    ...Object.entries({ ...i.told, ...i.description?.answers }).map(([q, a]) => answerWords(category?.asks?.find((x) => x.id === q), a)),
     ...(i.timeline ?? []).map((l) => (typeof l.body?.['words'] === 'string' ? l.body['words'] : '')),
   ]
     .join(' ')

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { categoryWords } from '../../words/phrases';
+  import { categoryWords, stationName } from '../../words/phrases';
   import { chosen, say, sayName } from '../../words/words.svelte';
   import { took } from './query';
   import type { Category, FigureRow, Grouping, Report, Spread, StationInfo, Tally } from './types';
@@ -11,7 +11,7 @@
     if (by === 'category') return categoryWords(categories.find((c) => c.id === key), key);
     if (by === 'grade') return say(`grade.${key as '1' | '2' | '3' | '4'}`);
     if (by === 'level' || by === 'status') return sayName(by, key);
-    if (by === 'station') return stations.find((s) => s.id === key)?.name ?? key;
+    if (by === 'station') return stationName(stations, key);
     return key;
   }
 

@@ -5,7 +5,7 @@
   import GradeMark from '../../parts/GradeMark.svelte';
   import ReadReasonForm from '../../parts/ReadReason.svelte';
   import Written from '../../parts/Written.svelte';
-  import { categoryWords } from '../../words/phrases';
+  import { categoryWords, stationName } from '../../words/phrases';
   import { isKey, say, sayName } from '../../words/words.svelte';
   import { took } from './query';
   import EraseTexts from './EraseTexts.svelte';
@@ -55,10 +55,10 @@
     from && to ? took(Math.max(0, Date.parse(to) - Date.parse(from)) / 1000) : '–';
   const kind = (name: string): string => {
     const key = `past.${name}`;
-    return isKey(key) ? say(key) : name;
+    return isKey(key) ? say(key) : say('kind.other');
   };
   const category = (id: string): string => categoryWords(categories.find((c) => c.id === id), id);
-  const station = (id: string): string => stations.find((s) => s.id === id)?.name ?? id;
+  const station = (id: string): string => stationName(stations, id);
   const verdict = (m: HistoryIncident): string =>
     (['satisfied', 'partly', 'unsatisfied', 'no_opinion'] as const)
       .filter((v) => m.verdicts[v])

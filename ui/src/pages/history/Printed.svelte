@@ -1,6 +1,6 @@
 <script lang="ts">
   import { dayOf } from '../../lib/times';
-  import { categoryWords } from '../../words/phrases';
+  import { categoryWords, stationName } from '../../words/phrases';
   import { say, sayName } from '../../words/words.svelte';
   import type { Asked } from './query';
   import type { Category, StationInfo } from './types';
@@ -12,7 +12,7 @@
     say('history.printed.span', { from: asked.from || say('history.printed.first'), to: asked.to || say('history.printed.today', { day: dayOf(new Date()) }) }),
   );
   const place = $derived(
-    [asked.township, asked.village, stations.find((s) => s.id === asked.station)?.name ?? asked.station].filter(Boolean).join(' ') || say('history.printed.everywhere'),
+    [asked.township, asked.village, stationName(stations, asked.station)].filter(Boolean).join(' ') || say('history.printed.everywhere'),
   );
   const which = $derived(
     [

@@ -7,6 +7,7 @@
   import { say } from '../../words/words.svelte';
   import { reason } from './reason';
   import type { Client, StationInfo } from './types';
+  import { stationName } from '../../words/phrases';
 
   // Who opened sealed incidents and people's entries, and who had sealed ones in lists. Looking at this list stands in it, too.
   const { client, stations }: { client: Client; stations: StationInfo[] } = $props();
@@ -29,7 +30,7 @@
   const what = (r: Reads['reads'][number]): string => {
     if (r.listed) return say('reads.listed', { numbers: r.listed.map((i) => readable(i.number)).join(say('reads.and')) });
     if (r.incident) return say('reads.incident', { number: readable(r.number ?? '') });
-    return r.person ? say('reads.person', { person: r.person_name || r.person }) : say('reads.list');
+    return r.person ? say('reads.person', { person: r.person_name || say('name.person') }) : say('reads.list');
   };
 </script>
 
@@ -56,10 +57,10 @@
       {#each list ?? [] as r (r.at + r.by + (r.incident ?? r.listed?.[0]?.incident ?? '') + (r.person ?? ''))}
         <tr>
           <td class="figures">{dayOf(r.at)} {hourOf(r.at, true)}</td>
-          <td>{r.name || r.by} <span class="quiet">{roleWords(r.roles ?? [])}</span></td>
+          <td>{r.name || say('name.person')} <span class="quiet">{roleWords(r.roles ?? [])}</span></td>
           <td>{what(r)}</td>
           <td>{say(`reads.why.${r.why}`)}</td>
-          <td>{stations.find((s) => s.id === r.station)?.name ?? r.station}</td>
+          <td>{stationName(stations, r.station)}</td>
         </tr>
       {:else}
         {#if list}<tr><td colspan="5" class="quiet">{say('reads.none')}</td></tr>{/if}

@@ -8,7 +8,7 @@
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import SentMark from '../../parts/SentMark.svelte';
   import Written from '../../parts/Written.svelte';
-  import { codedWords } from '../../words/phrases';
+  import { answerWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
 
   // What was referred to the viewer's department: what it is about, and one next step: accept, then answer with the result.
@@ -49,7 +49,7 @@
   {#if i.mine?.note}<p class="told"><Written text={i.mine.note} /></p>{/if}
   {#each Object.entries(i.told ?? {}) as [q, a] (q)}
     {@const asked = category?.asks?.find((x) => x.id === q)}
-    <p><span class="quiet">{asked?.name[chosen.language] ?? q}</span> <Written text={codedWords(asked?.choices, a)} /></p>
+    <p><span class="quiet">{asked?.name[chosen.language] ?? say('name.unknown')}</span> <Written text={answerWords(asked, a)} /></p>
   {/each}
   {#if own.reason}<p><Written text={own.reason} /></p>{/if}
   {#if i.photos?.length}

@@ -47,7 +47,7 @@
   </div>
   {#each desk.county.mySlots.slice(0, 2) as s (s.from + s.post)}
     <p class="small quiet">
-      {say('roster.mine', { time: flawTimes(s.from, s.until), post: desk.county.stationOf(s.post)?.name ?? s.post, duty: say(`duty.${s.duty}`) })}
+      {say('roster.mine', { time: flawTimes(s.from, s.until), post: desk.county.stationName(s.post), duty: say(`duty.${s.duty}`) })}
     </p>
   {/each}
 </header>

@@ -18,7 +18,7 @@
 {#each desk.newDevices.list as d (d.device)}
   <Bar kind="stale">
     <span>
-      {say('device.new', { person: desk.session.person?.name ?? '', device: d.name ?? d.device, at: timeOf(d.let_in, clock.now) })}
+      {say('device.new', { person: desk.session.person?.name ?? '', device: d.name ?? say('name.device'), at: timeOf(d.let_in, clock.now) })}
       {#if failed}{say('device.new.failed')}{/if}
     </span>
     <button type="button" onclick={() => desk.newDevices.answered(d.device)}>{say('device.new.mine')}</button>

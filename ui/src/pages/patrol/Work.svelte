@@ -5,7 +5,7 @@
   import type { Item } from '../../lib/outbox.svelte';
   import SentMark from '../../parts/SentMark.svelte';
   import Written from '../../parts/Written.svelte';
-  import { codedWords, missingWords, spanWords } from '../../words/phrases';
+  import { codedWords, missingWords, spanWords, answerWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
   import HazardForm from './HazardForm.svelte';
   import WorkForm from './WorkForm.svelte';
@@ -30,7 +30,7 @@
   {#if note}<p class="request"><Written text={note} /></p>{/if}
   {#each Object.entries(i.told ?? {}) as [q, a] (q)}
     {@const asked = category?.asks?.find((x) => x.id === q)}
-    <p><span class="quiet">{asked?.name[chosen.language] ?? q}</span> <Written text={asked?.chooses ? desk.county.nameOf(a) : codedWords(asked?.choices, a)} /></p>
+    <p><span class="quiet">{asked?.name[chosen.language] ?? say('name.unknown')}</span> <Written text={asked?.chooses ? desk.county.nameOf(a) : answerWords(asked, a)} /></p>
   {/each}
   {#if appointment}<p><strong>{say('book.appointed', { time: spanWords(appointment.at, appointment.until, clock.now) })}</strong> <Written text={appointment.words} /></p>{/if}
   {#if i.steps?.length}

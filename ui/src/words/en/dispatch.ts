@@ -72,7 +72,6 @@ export const dispatch = {
   'dispatch.trouble': 'How the county runs',
   'dispatch.trouble.expelled': '{station} was expelled at {time}: nothing it says counts, do not use it',
   'dispatch.trouble.disk.error': "This station's disk cannot be written to: alarms go out and others keep them, this station keeps nothing. Have it repaired at once",
-  'dispatch.unlisted': 'Unlisted person {n}',
   'dispatch.trouble.disk.low': "This station's disk has only {n} MB left: make room",
   'dispatch.trouble.leaderless': '{cell} has no majority in reach: alarms sound, decisions stay provisional',
   'dispatch.trouble.stands': "The record of {cell} stands still at this station: alarms sound, tell the technicians ({why})",

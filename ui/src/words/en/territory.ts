@@ -28,7 +28,7 @@ export const enTerritory: Record<keyof typeof zhTerritory, string> = {
   'lacks.due': 'by when',
   'lacks.into': '#{n} cannot be the one that is kept: it is over, was merged into this one, or is of another cell',
   'lacks.archived': 'the one that was kept, #{n}, has to be archived first',
-  'lacks.unknown': 'this category has no “{what}”: open the page anew',
+  'lacks.unknown': 'the category no longer has what was chosen: open the page again',
   'post.village': 'village station',
   'post.enterprise': 'enterprise station',
   'post.school': 'school station',

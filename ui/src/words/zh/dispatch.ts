@@ -73,7 +73,6 @@ export const dispatch = {
   'dispatch.trouble': '运行提示',
   'dispatch.trouble.expelled': '{station} 已于 {time} 被清退：它说的话一律不算，请勿再用',
   'dispatch.trouble.disk.error': '本站磁盘写不进去：告警照常发出并由别的站点保存，本站暂不保存，请立即检修',
-  'dispatch.unlisted': '名单外人员 {n}',
   'dispatch.trouble.disk.low': '本站磁盘只剩 {n} MB，请清理',
   'dispatch.trouble.leaderless': '{cell} 够不到多数站点：告警照常响，决定暂记为“待入记录”',
   'dispatch.trouble.stands': '{cell} 的记录在本站停住了：告警照常响，请报告技术人员（{why}）',

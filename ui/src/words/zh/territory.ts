@@ -27,7 +27,7 @@ export const zhTerritory = {
   'lacks.due': '期限',
   'lacks.into': '#{n} 不能作为保留的一件：已结束、已并入本件或属别的片区',
   'lacks.archived': '先归档保留的那一件 #{n}',
-  'lacks.unknown': '本类没有“{what}”这一项，请重新打开页面',
+  'lacks.unknown': '所选的一项本类已经没有了，请重新打开页面',
   'post.village': '村站点',
   'post.enterprise': '企业站点',
   'post.school': '学校站点',

@@ -1,0 +1,40 @@
+import type { StationInfo } from '../lib/api';
+import { stationName } from './phrases';
+import { roleName } from './roles.svelte';
+import { say } from './words.svelte';
+
+/** What the station tells this viewer of a person. Somebody who has left has no roles. */
+export interface Named {
+  id: string;
+  name: string;
+  roles?: readonly string[];
+  home?: string;
+  phone?: string;
+}
+
+function grouped(people: readonly Named[], key: (p: Named) => string): Named[][] {
+  const groups = new Map<string, Named[]>();
+  for (const p of people) groups.set(key(p), [...(groups.get(key(p)) ?? []), p]);
+  return [...groups.values()];
+}
+
+/**
+ * Each person's name on the screens, by id. People of one name get their role and home; if those are the same, too, the end of
+ * their telephone number, or else a count. Somebody whose name the viewer may not know is called by role.
+ */
+export function namesOf(people: readonly Named[], stations: readonly StationInfo[]): Map<string, string> {
+  const role = (p: Named): string => (p.roles?.[0] ? roleName(p.roles[0]) : say('name.left'));
+  const post = (p: Named): string => [role(p), p.home && stationName(stations, p.home)].filter(Boolean).join('·');
+  const end = (p: Named): string => (p.phone ?? '').slice(-4);
+  const names = new Map(people.map((p) => [p.id, p.name || role(p)]));
+  const namesakes = grouped(people.filter((p) => p.name), (p) => p.name.replace(/\s/g, '')).filter((same) => same.length > 1);
+  for (const same of namesakes.flatMap((all) => grouped(all, post))) {
+    same.sort((a, b) => (a.id < b.id ? -1 : 1)); // every desk counts alike
+    same.forEach((p, k) => {
+      const ownEnd = end(p) && same.every((o) => o === p || end(o) !== end(p));
+      const more = same.length === 1 ? [] : [ownEnd ? say('name.phone', { n: end(p) }) : say('name.nth', { n: k + 1 })];
+      names.set(p.id, say('name.which', { name: p.name, which: [post(p), ...more].join('·') }));
+    });
+  }
+  return names;
+}
