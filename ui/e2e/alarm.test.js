@@ -5,6 +5,7 @@ import { before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { device } from './chromium.js';
 import { press, sayWhere, send } from './desk.js';
+import { choose } from './front.js';
 import { inCounty } from './incounty.js';
 
 const shots = fileURLToPath(new URL('./shots/', import.meta.url));
@@ -52,9 +53,9 @@ inCounty((here) => {
     await queue.getByText('没有未结事件').waitFor();
     await Promise.all([shot(kiosk, 'kiosk'), shot(patrol, 'patrol-quiet')]);
 
-    // Two taps raise an alert.
-    await kiosk.getByRole('button', { name: /疑似拐骗/ }).click();
-    const confirm = kiosk.getByRole('dialog', { name: /疑似拐骗/ });
+    // Three taps raise an alert.
+    await choose(kiosk, 'abduction');
+    const confirm = kiosk.getByRole('dialog', { name: /被人带走了/ });
     await confirm.waitFor();
     await shot(kiosk, 'kiosk-confirm');
     await confirm.getByRole('button', { name: '确认上报' }).click();

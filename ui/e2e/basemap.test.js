@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { allButColours, inEnglish, violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
+import { raise } from './front.js';
 
 const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const credit = '某县自然资源局 <b>2026</b>';
@@ -79,8 +80,7 @@ test('an alarm opens its place in the map app chosen last, in the datum of that 
   const kiosk = await device(browser, { viewport: { width: 1280, height: 800 } }, strangers);
   await kiosk.goto(county.kiosk('xinzhuang'));
   await onWatch(kiosk);
-  await kiosk.getByRole('button', { name: /走失/ }).click();
-  await kiosk.getByRole('dialog').getByRole('button', { name: '确认上报' }).click();
+  await raise(kiosk, 'missing');
 
   const alarm = phone.getByRole('alertdialog', { name: /走失/ });
   const link = new URL(await alarm.getByRole('link', { name: '用高德导航' }).getAttribute('href'));

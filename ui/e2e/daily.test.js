@@ -4,6 +4,7 @@ import { before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { device } from './chromium.js';
 import { send } from './desk.js';
+import { raise } from './front.js';
 import { inCounty } from './incounty.js';
 
 const shots = fileURLToPath(new URL('./shots/', import.meta.url));
@@ -125,13 +126,11 @@ inCounty((here) => {
   test('two reports of one cart are merged by a shortcut, and responders are told of the other incident', { timeout: 300_000 }, async () => {
     const volunteer = await onWatch(here, 'xinzhuang', '/patrol', 'vol-lin');
 
-    await kiosk.getByRole('button', { name: /疑似拐骗/ }).click();
-    await kiosk.getByRole('button', { name: '确认上报' }).click();
+    await raise(kiosk, 'abduction');
     await volunteer.getByRole('alertdialog', { name: /疑似拐骗/ }).waitFor();
     await volunteer.getByRole('button', { name: '看地图' }).click();
     await kiosk.getByRole('button', { name: '完成' }).click();
-    await kiosk.getByRole('button', { name: /走失人员/ }).click();
-    await kiosk.getByRole('button', { name: '确认上报' }).click();
+    await raise(kiosk, 'missing');
     await volunteer.getByRole('alertdialog', { name: /走失人员/ }).waitFor();
     await volunteer.getByRole('alertdialog').getByRole('button', { name: '我去' }).click();
 

@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
+import { choose } from './front.js';
 
 const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
@@ -62,8 +63,7 @@ test('a street lamp is repaired by the power company, and whoever reported it se
   const court = await enter(phone, 'hancun-post', '/patrol', 'court-fang');
   const desk = await enter(wide, 'hancun-post', '/dispatch', 'disp-li');
 
-  await kiosk.getByRole('button', { name: /办事/ }).click();
-  await kiosk.getByRole('button', { name: /公共设施/ }).click();
+  await choose(kiosk, 'public_facility');
   await kiosk.getByLabel(/^情况/).fill('村口路灯三天不亮');
   await kiosk.getByRole('button', { name: '确认上报' }).click();
 
@@ -170,8 +170,7 @@ test('a court has a document delivered and sees the receipt', { timeout: 300_000
 test('whoever of the village has taken a fallen cable asks the power company himself', { timeout: 300_000 }, async () => {
   const worker = await enter(phone, 'xinzhuang', '/patrol', 'grid-zhou');
   const kiosk = await enter(wide, 'xinzhuang', '/kiosk');
-  await kiosk.getByRole('button', { name: /办事/ }).click();
-  await kiosk.getByRole('button', { name: /公共设施/ }).click();
+  await choose(kiosk, 'public_facility');
   await kiosk.getByLabel(/^情况/).fill('路边电线掉下来了');
   await kiosk.getByRole('button', { name: '确认上报' }).click();
 

@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
+import { choose, front, raise } from './front.js';
 import { until } from './until.js';
 
 const shots = fileURLToPath(new URL('./shots/', import.meta.url));
@@ -41,11 +42,6 @@ const place = async (page) => JSON.stringify(await panic(page).boundingBox());
 const receipt = (page, category) => page.getByRole('region', { name: /已收到|赶来|到场|送出/ }).filter({ hasText: category });
 const shot = (page, name) => page.screenshot({ path: `${shots}kiosk-${name}.png` });
 
-async function raise(page, category) {
-  await page.getByRole('button', { name: category }).click();
-  await page.getByRole('button', { name: '确认上报' }).click();
-}
-
 /** Sends a request through the API as one of the county's people. */
 async function as(person, path, body) {
   const ask = async (url, what, token) => {
@@ -74,7 +70,7 @@ test('holding the panic button continues while an alarm arrives and the language
     await neighbour.clock.pauseAt(Date.now() + 5_000); // a moment that is past by then would be refused
     await panic(neighbour).hover();
     await neighbour.mouse.down();
-    await raise(kiosk, /火情/);
+    await raise(kiosk, 'fire');
     await alarm(neighbour, /火情/).waitFor();
     await neighbour.getByRole('button', { name: 'English' }).dispatchEvent('click');
     await neighbour.getByText('Keep holding…').waitFor();
@@ -91,8 +87,8 @@ test('holding the panic button continues while an alarm arrives and the language
     assert.equal(await place(neighbour), before, 'beside an alarm');
     await shot(neighbour, `alarm-${name}`);
     await alarm(neighbour, /火情/).getByRole('button', { name: '我要上报' }).click();
-    await neighbour.getByRole('button', { name: /走失人员/ }).click();
-    await neighbour.getByRole('dialog', { name: /走失人员/ }).waitFor();
+    await choose(neighbour, 'missing');
+    await neighbour.getByRole('dialog', { name: /走丢了/ }).waitFor();
     assert.equal(await place(neighbour), before, 'beside a form');
 
     const open = [...(await incidents('fire')), ...(await incidents('panic'))].filter((i) => i.alarm.open);
@@ -107,7 +103,7 @@ test('holding the panic button continues while an alarm arrives and the language
 test('the reporter of a search sees who is coming, adds the description, and cancels by the number; the others see it', { timeout: 300_000 }, async () => {
   const kiosk = await at('xinzhuang');
   const neighbour = await at('zhangyong');
-  await raise(kiosk, /走失人员/);
+  await raise(kiosk, 'missing');
   await alarm(neighbour, /走失人员/).waitFor();
   const [missing] = await incidents('missing');
   const go = (person, kind) => as(person, `/v1/incidents/${missing.id}/events`, { kind });
@@ -177,7 +173,7 @@ test('without a reachable station the page opens, stores the alert, and sends it
 test('input survives a reload, an input method and a refusal, and is gone for the next person', { timeout: 300_000 }, async () => {
   const kiosk = await at('caojiawu-works');
   const note = () => kiosk.getByRole('dialog').getByLabel(/^情况/);
-  await kiosk.getByRole('button', { name: /^求助/ }).click();
+  await choose(kiosk, 'help');
   await note().fill('家在村西三排');
   await note().evaluate((e) => e.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', isComposing: true, bubbles: true, cancelable: true })));
   await kiosk.reload();
@@ -192,7 +188,7 @@ test('input survives a reload, an input method and a refusal, and is gone for th
   await kiosk.clock.install();
   await kiosk.clock.runFor(125_000);
   await kiosk.getByRole('heading', { name: /出了什么事/ }).waitFor();
-  await kiosk.getByRole('button', { name: /^求助/ }).click();
+  await choose(kiosk, 'help');
   assert.equal(await note().inputValue(), '');
   await kiosk.context().close();
 });
@@ -215,17 +211,17 @@ test('large mode enlarges and reads aloud, and ends with the next person', { tim
   await kiosk.reload();
   const before = await place(kiosk);
   const tiles = () => kiosk.locator('main li').count();
-  await kiosk.getByRole('button', { name: /^求助/ }).waitFor();
+  await front(kiosk).getByRole('button', { name: /^着火了/ }).waitFor();
   const usual = await tiles();
   await kiosk.getByRole('button', { name: /大字/ }).click();
   assert.ok((await tiles()) < usual, 'fewer things at once');
   assert.equal(await place(kiosk), before, 'the panic button stays');
   await kiosk.getByRole('button', { name: '读给我听' }).click();
   const heard = (what) => kiosk.waitForFunction((words) => window.said.some((s) => s.includes(words)), what);
-  await heard('出了什么事？求助，突发紧急');
+  await heard('出了什么事？有人病了伤了，着火了');
   await shot(kiosk, 'large');
 
-  await raise(kiosk, /^求助/);
+  for (const name of [/^别的急事/, /^要人帮忙/, '确认上报']) await kiosk.getByRole('button', { name }).click();
   await receipt(kiosk, '求助').waitFor();
   await heard('已收到您的上报');
   const [help] = (await incidents('help')).filter((i) => i.alarm.open);

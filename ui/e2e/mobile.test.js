@@ -8,6 +8,7 @@ import encodeQR from 'qr';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { agree, beFirst, choosePassword, invite, phone } from './enrol.js';
+import { raise } from './front.js';
 import { OwnCounty } from './own.js';
 import { until } from './until.js';
 
@@ -61,9 +62,8 @@ async function setUp(page) {
   await page.getByRole('heading', { name: '登记好了' }).waitFor();
 }
 
-async function raise(page, category) {
-  await page.getByRole('button', { name: category }).click();
-  await page.getByRole('button', { name: '确认上报' }).click();
+async function report(page, category) {
+  await raise(page, category);
   await page.getByRole('heading', { name: '已收到您的上报' }).waitFor();
 }
 
@@ -102,7 +102,7 @@ test("a phone that was invited at the village's box enrols at the post, and hear
   await volunteer.getByText('已连接').waitFor();
 
   await kiosk.getByRole('dialog').getByRole('button', { name: '完成' }).click();
-  await raise(kiosk, /走失人员/);
+  await report(kiosk, 'missing');
   await volunteer.getByRole('alertdialog', { name: /走失人员/ }).waitFor();
   await volunteer.context().close();
   await kiosk.context().close();
@@ -113,7 +113,7 @@ test("what is reported with that code is the village's", async () => {
   await resident.getByRole('heading', { name: '辛屯村站' }).waitFor();
   await shot(resident, 'report');
   const answered = resident.waitForResponse((r) => r.url().endsWith('/v1/alerts'));
-  await raise(resident, /火情/);
+  await report(resident, 'fire');
   const { incident } = await (await answered).json();
   await resident.context().close();
   // Only the kiosk of a report's own station is shown it as its own.

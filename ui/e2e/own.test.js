@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { device, open } from './chromium.js';
 import { send } from './desk.js';
 import { beFirst, enrolPhone, invite, phone, setPassword } from './enrol.js';
+import { raise } from './front.js';
 import { OwnCounty } from './own.js';
 
 const shots = fileURLToPath(new URL('./shots/', import.meta.url));
@@ -42,11 +43,6 @@ const shot = (page, name) => {
 const tones = (page) => page.evaluate(() => Number(document.documentElement.dataset.tones ?? 0));
 const queue = (page) => page.getByRole('region', { name: '事件队列' });
 
-async function raise(kiosk, category) {
-  await kiosk.getByRole('button', { name: category }).click();
-  await kiosk.getByRole('dialog').getByRole('button', { name: '确认上报' }).click();
-}
-
 test('people enrol in a county, handle one incident, and a phone keeps working when the post fails', { timeout: 300_000 }, async () => {
   const admin = await at(desk);
   await beFirst(admin, county.first);
@@ -73,7 +69,7 @@ test('people enrol in a county, handle one incident, and a phone keeps working w
   // A kiosk in one village raises an alert, a phone in the next village sounds, and the dispatcher sends an officer.
   const kiosk = await at(desk);
   await kiosk.goto(county.kiosk('xinzhuang'));
-  await raise(kiosk, /走失人员/);
+  await raise(kiosk, 'missing');
   const alarm = volunteer.getByRole('alertdialog', { name: /走失人员/ });
   await alarm.waitFor();
   await shot(volunteer, 'alarm');
@@ -95,7 +91,7 @@ test('people enrol in a county, handle one incident, and a phone keeps working w
   const own = await at(desk);
   await own.goto(county.kiosk('zhangyong'));
   await own.getByRole('button', { name: /^知道了/ }).click();
-  await raise(own, /火情/);
+  await raise(own, 'fire');
   await volunteer.getByRole('alertdialog', { name: /火情/ }).waitFor();
   assert.ok((await tones(volunteer)) > before, 'it sounds');
 });

@@ -8,6 +8,7 @@ import { allButColours, inChinese, inEnglish, violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { sayWhere } from './desk.js';
 import { beFirst, enrolPhone, invite, inviteAgain, password, phone, setPassword } from './enrol.js';
+import { front, raise } from './front.js';
 import { OwnCounty } from './own.js';
 
 const shots = fileURLToPath(new URL('./shots/', import.meta.url));
@@ -42,10 +43,9 @@ after(async () => {
   await county?.stop();
 });
 
-async function raise(station, category) {
+async function raiseAt(station, category) {
   const kiosk = await at(desk, county.kiosk(station));
-  await kiosk.getByRole('button', { name: category }).click();
-  await kiosk.getByRole('dialog').getByRole('button', { name: '确认上报' }).click();
+  await raise(kiosk, category);
   await kiosk.getByRole('heading', { name: '已收到您的上报' }).waitFor();
   await kiosk.context().close();
 }
@@ -157,7 +157,7 @@ test('all phones of one person stop together; a shared phone asks who goes', { t
   const guo = await invite(admin, { name: '郭平', station: '张永村站', role: '志愿者' });
   await enrolPhone(first, guo.link);
 
-  await raise('xinzhuang', /走失人员/);
+  await raiseAt('xinzhuang', 'missing');
   const [one, two] = [first, second].map((p) => p.getByRole('alertdialog', { name: /走失人员/ }));
   await Promise.all([one.waitFor(), two.waitFor()]);
   await one.getByRole('button', { name: '我去' }).click();
@@ -204,11 +204,10 @@ test('axe reports no violations on the pages for signing in, in both languages',
 test('a kiosk whose station fails continues at a neighbouring station under its own name', { timeout: 300_000 }, async () => {
   const kiosk = await at(desk, county.kiosk('xinzhuang'));
   await kiosk.getByRole('button', { name: /^知道了/ }).click(); // the missing-person alarm of the previous test is still open
-  await kiosk.getByRole('button', { name: /火情/ }).waitFor();
+  await front(kiosk).getByRole('button', { name: /^着火了/ }).waitFor();
   await county.kill('xinzhuang');
   await kiosk.getByText(/^本站不通，正由 .+ 代为服务$/).waitFor();
-  await kiosk.getByRole('button', { name: /火情/ }).click();
-  await kiosk.getByRole('dialog').getByRole('button', { name: '确认上报' }).click();
+  await raise(kiosk, 'fire');
   await kiosk.getByRole('heading', { name: '已收到您的上报' }).waitFor();
   await kiosk.getByRole('heading', { name: '辛屯村站', level: 1 }).waitFor();
   await shot(kiosk, 'kiosk-lent');

@@ -5,6 +5,7 @@ import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
+import { choose, raise } from './front.js';
 
 const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const desk = { viewport: { width: 1440, height: 900 } };
@@ -67,11 +68,9 @@ async function thumbnail(where) {
 
 // This test comes first: an alarm would cover the kiosk.
 test('a hazard is reported and resolved, with a photo each time', { timeout: 300_000 }, async () => {
-  await kiosk.getByRole('button', { name: /办事/ }).click();
-  await kiosk.getByRole('button', { name: /消防隐患/ }).click();
+  await choose(kiosk, 'fire_hazard');
   await kiosk.getByRole('button', { name: /电线电器/ }).click();
-  await kiosk.getByRole('button', { name: '随时都可以' }).click();
-  await kiosk.getByRole('button', { name: '确认预约' }).click();
+  await kiosk.getByRole('button', { name: '确认上报' }).click();
   await kiosk.getByRole('button', { name: '拍照或说话补充' }).click();
   await attach(kiosk, kiosk.locator('form'));
   await kiosk.getByRole('button', { name: '送出', exact: true }).click();
@@ -107,8 +106,7 @@ test('a hazard is reported and resolved, with a photo each time', { timeout: 300
 });
 
 test('a clue with a photo moves the ring on the map', { timeout: 300_000 }, async () => {
-  await kiosk.getByRole('button', { name: /走失人员/ }).click();
-  await kiosk.getByRole('dialog').getByRole('button', { name: '确认上报' }).click();
+  await raise(kiosk, 'missing');
 
   const officer = await at('zhangyong', '/patrol?person=grid-wu', phone);
   const sheet = officer.getByRole('main');

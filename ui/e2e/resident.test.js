@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
+import { choose, raise } from './front.js';
 import { until } from './until.js';
 
 const shots = fileURLToPath(new URL('./shots/', import.meta.url));
@@ -78,7 +79,7 @@ test('a report from a phone without an account, until its verdict; and a visit b
   await phone.getByText('您在：辛屯村3组12号').waitFor();
   assert.deepEqual(await violations(phone), []);
   await shot(phone, 'home');
-  await phone.getByRole('button', { name: /火情/ }).click();
+  await choose(phone, 'fire');
   await phone.getByLabel(/^情况/).fill('厨房冒烟');
   await phone.reload(); // what was typed survives it
   assert.equal(await phone.getByLabel(/^情况/).inputValue(), '厨房冒烟');
@@ -124,9 +125,7 @@ test('a report from a phone without an account, until its verdict; and a visit b
 
   // Who is forced leaves no trace on the screen.
   await phone.getByRole('button', { name: '完成' }).click();
-  await phone.getByRole('button', { name: /治安警情/ }).click();
-  await phone.getByRole('checkbox', { name: /静默上报/ }).check();
-  await phone.getByRole('button', { name: '确认上报' }).click();
+  await raise(phone, 'security', { silent: true });
   await phone.getByText('已登记').waitFor();
   assert.ok(await until(async () => (await as('disp-li', '/v1/incidents?category=security')).incidents.some((i) => i.silent)));
   await shot(phone, 'silent');
@@ -136,8 +135,7 @@ test('a report from a phone without an account, until its verdict; and a visit b
   assert.equal(await listed.getByRole('button').count(), 1);
 
   // A visit is booked in the same way. Without the station it waits on the phone, which says so.
-  await phone.getByRole('button', { name: /邻里矛盾/ }).click();
-  await phone.getByRole('button', { name: /入村走访/ }).click();
+  await choose(phone, 'visit');
   await phone.getByRole('button', { name: /独居老人/ }).click();
   await phone.getByRole('button', { name: '随时都可以' }).click();
   await shot(phone, 'booking');

@@ -8,6 +8,7 @@ import { allButColours, colours, inChinese, inEnglish, violations } from './axe.
 import { device, open } from './chromium.js';
 import { County } from './county.js';
 import { button, press } from './desk.js';
+import { raise } from './front.js';
 
 const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const sizes = {
@@ -74,14 +75,6 @@ async function onWatch(station, path, person) {
 }
 
 const leave = (...people) => Promise.all(people.map((p) => p.page.context().close()));
-
-async function raise(kiosk, category, { note, silent = false } = {}) {
-  await kiosk.page.getByRole('button', { name: category }).click();
-  const dialog = kiosk.page.getByRole('dialog');
-  if (note) await dialog.getByLabel('情况（可不填）').fill(note);
-  if (silent) await dialog.getByLabel('静默上报').check();
-  await dialog.getByRole('button', { name: '确认上报' }).click();
-}
 
 const queue = (dispatch) => dispatch.page.getByRole('region', { name: '事件队列' });
 const detail = (dispatch) => dispatch.page.getByRole('region', { name: '事件详情' });
@@ -168,7 +161,7 @@ test('notes reach dispatchers and never the public side; the end reaches all who
   const listeners = [neighbour, volunteer, dispatch];
   const quiet = await Promise.all(listeners.map(notes));
 
-  await raise(kiosk, /疑似拐骗/, { note: secret });
+  await raise(kiosk.page, 'abduction', { note: secret });
   await Promise.all(listeners.map((p, k) => sounds(p, quiet[k])));
   await neighbour.page.getByRole('alertdialog', { name: /疑似拐骗/ }).waitFor();
   await volunteer.page.getByRole('alertdialog', { name: /疑似拐骗/ }).waitFor();
@@ -199,7 +192,7 @@ test('a call for support takes precedence over every alarm at another station an
   const colleague = await onWatch('caojiawu-post', '/patrol', 'officer-ma');
   const dispatch = await onWatch('caojiawu-post', '/dispatch', 'disp-zhao');
 
-  await raise(kiosk, /治安警情/);
+  await raise(kiosk.page, 'security');
   await officer.page.getByRole('alertdialog', { name: /治安警情/ }).getByRole('button', { name: '我去' }).click();
   const quiet = await notes(colleague);
   await officer.page.getByRole('button', { name: /需要支援/ }).focus();
@@ -220,7 +213,7 @@ test('a call for support takes precedence over every alarm at another station an
   await idle.page.getByRole('region', { name: '附近正在处置' }).waitFor();
   const knows = () => idle.frames.some((f) => f.includes('"category":"security"'));
   while (!knows()) await once(idle.heard, 'frame');
-  assert.equal(await idle.page.getByRole('region', { name: '附近正在处置' }).getByText('治安警情').count(), 0);
+  assert.equal(await idle.page.getByRole('region', { name: '附近正在处置' }).getByText(/治安警情|偷抢/).count(), 0);
   await leave(kiosk, officer, colleague, dispatch, idle);
 });
 
@@ -231,7 +224,7 @@ test('a silent alert makes no sound and shows nothing at the station where it wa
   const quiet = await notes(dispatch);
   const still = await Promise.all([kiosk, second].map(notes));
 
-  await raise(kiosk, /走失/, { silent: true });
+  await raise(kiosk.page, 'missing', { silent: true });
   await sounds(dispatch, quiet);
   await kiosk.page.getByText('已登记').waitFor();
   await queue(dispatch).getByRole('button', { name: /走失/ }).click();
@@ -261,7 +254,7 @@ test('a dispatcher transfers an incident to another cell, which handles it to th
   const kiosk = await onWatch('xinzhuang', '/kiosk');
   const here = await onWatch('hancun-post', '/dispatch', 'disp-li');
   const there = await onWatch('caojiawu-post', '/dispatch', 'disp-zhao');
-  await raise(kiosk, /火情/);
+  await raise(kiosk.page, 'fire');
   await queue(here).getByRole('button', { name: /火情/ }).click();
   assert.equal(await (await button(here.page, '移交')).count(), 0, 'one cell: nowhere to go');
   await formCell('caojiawu', '曹家务乡');

@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
+import { choose } from './front.js';
 
 const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 
@@ -34,8 +35,7 @@ test('a quarrel is settled by the grid worker in six touches, who then reports a
 
   const kiosk = await page({ width: 1280, height: 800 });
   await kiosk.goto(county.kiosk('xinzhuang'));
-  await kiosk.getByRole('button', { name: /邻里矛盾/ }).click();
-  await kiosk.getByRole('button', { name: /矛盾纠纷/ }).click();
+  await choose(kiosk, 'dispute');
   const note = kiosk.getByLabel(/^情况/);
   await note.fill('楼上漏水，两家吵起来了');
   await kiosk.getByText('只有民警、辅警和调度能看到').last().waitFor();
@@ -128,8 +128,7 @@ test('a quarrel is settled by the grid worker in six touches, who then reports a
   await mediator.getByRole('button', { name: '听到了', exact: true }).click();
   const later = await page({ width: 1280, height: 800 });
   await later.goto(county.kiosk('xinzhuang'));
-  await later.getByRole('button', { name: /邻里矛盾/ }).click();
-  await later.getByRole('button', { name: /矛盾纠纷/ }).click();
+  await choose(later, 'dispute');
   await later.getByRole('group', { name: /动手/ }).getByRole('button', { name: '没有' }).click();
   const trusted = later.getByRole('group', { name: /哪位调解员/ });
   assert.equal(await trusted.count(), 0, 'asked before it is the village’s');

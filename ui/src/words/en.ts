@@ -192,6 +192,7 @@ export const en: Record<keyof typeof zh, string> = {
   'age.ago': '{age} ago',
 
   'seen.helpers': 'All who come to help see this: a spot, no house number, no name',
+  'seen.helpers.house': 'All who come to help see this: say which street and which house',
   'seen.village': 'Those in the village who settle it, police and dispatch see this',
   'seen.police': 'Only police and dispatch see this',
   'step.here': 'Kept at this station',

@@ -80,6 +80,18 @@ export function categoryWords(c: Category | undefined, id: string): string {
   return c ? c.name[chosen.language] : (formerWords('category', id) ?? say('name.category'));
 }
 
+/** A category as a villager would say it; the county's name for one that is not shipped. */
+export function plainWords(c: Category | undefined, id: string): string {
+  const key = `plain.${id}`;
+  return isKey(key) ? say(key) : categoryWords(c, id);
+}
+
+/** Shipped categories whose names only officials know. */
+const officialese = ['emergency', 'security', 'assistance'];
+
+/** The name of an incident's category on a public page. */
+export const publicWords = (c: Category | undefined, id: string): string => (officialese.includes(id) ? plainWords : categoryWords)(c, id);
+
 /** A cell by its townships; the home cell has all that belong to no other cell. */
 export function cellWords(c: Cell): string {
   if (c.townships.length) return c.townships.join(' · ');

@@ -40,14 +40,6 @@ export function say(key: Key, filling: Filling = {}): string {
   return fill(catalogues[chosen.language][key], filling);
 }
 
-/** The language of sayOther, for screen readers and reading aloud. */
-export const otherLanguage = (): Language => (chosen.language === 'zh' ? 'en' : 'zh');
-
-/** The same text in the other language, for screens that show both. */
-export function sayOther(key: Key, filling: Filling = {}): string {
-  return fill(catalogues[otherLanguage()][key], filling);
-}
-
 export function isKey(key: string): key is Key {
   return key in zh;
 }

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { en } from './en';
-import { chosen, fill, say, sayOther, sayName } from './words.svelte';
+import { chosen, fill, say, sayName } from './words.svelte';
 import { zh } from './zh';
 
 const marks = (text: string): string[] => [...text.matchAll(/\{(\w+)\}/g)].map((m) => m[1] ?? '').sort();
@@ -49,7 +49,6 @@ describe('catalogue', () => {
 describe('texts', () => {
   it('are Chinese by default, English on request, and set the language of the page', () => {
     expect(say('phone.go')).toBe('我去');
-    expect(sayOther('phone.go')).toBe('I am going');
     chosen.toggle();
     expect(say('phone.go')).toBe('I am going');
     expect(document.documentElement.lang).toBe('en');

@@ -192,6 +192,7 @@ export const zh = {
   'age.ago': '{age}前',
 
   'seen.helpers': '来帮忙的人都会看到：写地点，不写门牌和姓名',
+  'seen.helpers.house': '来帮忙的人都会看到：写清哪条街、哪一家',
   'seen.village': '村里来办的人、民警和调度能看到',
   'seen.police': '只有民警、辅警和调度能看到',
   'step.here': '保存在本站',

@@ -8,7 +8,7 @@
   import { readJSON, tab, writeJSON } from '../../lib/storage';
   import PageButtons from '../../parts/PageButtons.svelte';
   import QrCode from '../../parts/QrCode.svelte';
-  import { otherLanguage, say, sayOther } from '../../words/words.svelte';
+  import { say } from '../../words/words.svelte';
   import { addressesIn, maxCodes } from './addresses';
 
   // A sheet of codes to print, one for each gate or address. Everything in them is public: no sign-in is needed, and the
@@ -92,9 +92,9 @@
       {#each codes as c, n (n)}
         <li>
           <QrCode text={codeURL(via, station, c)} label={c.words || station.name} />
-          <h2>{say('codes.scan')} <small lang={otherLanguage()}>{sayOther('codes.scan')}</small></h2>
+          <h2>{say('codes.scan')}</h2>
           <p class="address">{c.words || station.name}</p>
-          <p class="danger">{say('codes.danger')} <small lang={otherLanguage()}>{sayOther('codes.danger')}</small></p>
+          <p class="danger">{say('codes.danger')}</p>
           {#if c.words && c.lon === undefined}<p class="quiet made">{say('codes.without')}</p>{/if}
         </li>
       {/each}
@@ -150,9 +150,6 @@
   small {
     font-size: 0.8125rem;
     font-weight: 400;
-  }
-  li small {
-    display: block;
   }
   .address {
     font-size: 1.125rem;

@@ -9,8 +9,8 @@
   import Photo from '../../parts/Photo.svelte';
   import Responders from '../../parts/Responders.svelte';
   import { cardWords } from '../../words/cards.svelte';
-  import { ageWords, categoryWords, distanceWords, placeWords } from '../../words/phrases';
-  import { sayOther, otherLanguage, say } from '../../words/words.svelte';
+  import { ageWords, distanceWords, placeWords, publicWords } from '../../words/phrases';
+  import { say } from '../../words/words.svelte';
   import type { Shown } from '../../lib/api';
   import ReadAloud from './ReadAloud.svelte';
   import type { Visit } from './visit.svelte';
@@ -74,7 +74,7 @@
     <p class="head">
       {#if shown.drill}<DrillMark />{/if}
       <GradeMark grade={shown.grade} />
-      <span class="badge g{shown.grade}" id="alarm-title">{categoryWords(category, shown.category)}</span>
+      <span class="badge g{shown.grade}" id="alarm-title">{publicWords(category, shown.category)}</span>
       <span class="quiet where">{where}</span>
       <!-- Reading aloud counts as an answer: the tone would drown the speech. -->
       <ReadAloud before={answer} />
@@ -100,10 +100,10 @@
       {#if thanked}<p class="thanks" role="status">{say('kiosk.alarm.thanks')}</p>{/if}
       <div class="acts">
         {#if sought && !thanked}
-          <button type="button" class="act" onclick={() => (telling = true)}>{say('kiosk.alarm.seen')} <small lang={otherLanguage()}>{sayOther('kiosk.alarm.seen')}</small></button>
+          <button type="button" class="act" onclick={() => (telling = true)}>{say('kiosk.alarm.seen')}</button>
         {/if}
-        <button type="button" class:act={!sought} onclick={leave}>{say(category?.test ? 'test.seen' : 'kiosk.alarm.ok')} <small lang={otherLanguage()}>{sayOther(category?.test ? 'test.seen' : 'kiosk.alarm.ok')}</small></button>
-        <button type="button" class="plain" onclick={leave}>{say('kiosk.alarm.report')} <small lang={otherLanguage()}>{sayOther('kiosk.alarm.report')}</small></button>
+        <button type="button" class:act={!sought} onclick={leave}>{say(category?.test ? 'test.seen' : 'kiosk.alarm.ok')}</button>
+        <button type="button" class="plain" onclick={leave}>{say('kiosk.alarm.report')}</button>
       </div>
     {/if}
   </div>
@@ -187,11 +187,6 @@
   .acts .act {
     flex: 1;
     font-size: 1.625rem;
-  }
-  small {
-    display: block;
-    font-size: 0.9375rem;
-    font-weight: 400;
   }
   @media (max-width: 600px) {
     .card {

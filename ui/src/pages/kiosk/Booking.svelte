@@ -1,14 +1,15 @@
 <script lang="ts">
+  import { isAppointment } from '../../lib/categories';
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
-  import { categoryWords } from '../../words/phrases';
-  import { sayOther, chosen, say } from '../../words/words.svelte';
+  import { plainWords } from '../../words/phrases';
+  import { chosen, say } from '../../words/words.svelte';
   import Sheet from './Sheet.svelte';
   import type { Visit } from './visit.svelte';
   import type { Wish } from './days';
   import WhenPicker from './WhenPicker.svelte';
 
-  // Books a service: one choice per page, and nothing is sent before the last tap.
+  // Books a service or reports a hazard: one choice per page, and nothing is sent before the last tap.
   interface Booked extends Record<string, unknown> {
     answers: Record<string, string>;
     /** The wished time with its words. Without a wish any time will do; null means not chosen yet. */
@@ -22,19 +23,18 @@
   const draft = new Draft<Booked>(`kiosk.booking.${id}`, { answers: {}, when: null, note: '' });
   const booked = draft.value;
 
-  const other = $derived(chosen.language === 'zh' ? 'en' : 'zh');
   const category = $derived(desk.county.category(id));
   const asked = $derived((category?.asks ?? []).filter((q) => q.choices?.length));
   const question = $derived(asked.find((q) => !booked.answers[q.id]));
-  const when = $derived(booked.when);
+  const appointment = $derived(isAppointment(category));
+  const when = $derived(appointment ? booked.when : { words: '' });
   const title = $derived(question ? question.name[chosen.language] : say(!when ? 'book.when' : 'book.check'));
-  const also = $derived(question ? question.name[other] : sayOther(!when ? 'book.when' : 'book.check'));
 
   function back(): void {
     const last = asked.filter((q) => booked.answers[q.id]).pop();
-    if (when) booked.when = null;
+    if (appointment && when) booked.when = null;
     else if (last) booked.answers = { ...booked.answers, [last.id]: '' };
-    else visit.go({ at: 'everyday' });
+    else visit.go({ at: 'choices', door: 'village' });
   }
 
   const summary = $derived(asked.map((q) => q.choices?.find((c) => c.id === booked.answers[q.id])?.name[chosen.language] ?? '').filter(Boolean));
@@ -52,13 +52,13 @@
   }
 </script>
 
-<Sheet {title} {also} close={back}>
+<Sheet {title} close={back}>
   {#if question}
     <ul>
       {#each question.choices ?? [] as c (c.id)}
         <li>
           <button type="button" onclick={() => (booked.answers = { ...booked.answers, [question.id]: c.id })}>
-            <strong>{c.name[chosen.language]}</strong><span class="quiet" lang={other}>{c.name[other]}</span>
+            <strong>{c.name[chosen.language]}</strong>
           </button>
         </li>
       {/each}
@@ -68,10 +68,10 @@
     <button type="button" onclick={() => (booked.when = { words: '' })}>{say('book.anytime')}</button>
   {:else}
     <form onsubmit={submit}>
-      <p class="big"><strong>{categoryWords(category, id)}</strong> · {summary.join(' · ')}</p>
-      <p class="big">{when.words || say('book.anytime')}</p>
-      <label>{say('book.note')} <small class="quiet">{say('book.seen')}</small><textarea bind:value={booked.note} rows="2" maxlength="500"></textarea></label>
-      <button type="submit" class="act">{say('book.send')}</button>
+      <p class="big"><strong>{plainWords(category, id)}</strong> · {summary.join(' · ')}</p>
+      {#if appointment}<p class="big">{when.words || say('book.anytime')}</p>{/if}
+      <label>{say(appointment ? 'book.note' : 'book.note.hazard')} <small class="quiet">{say('book.seen')}</small><textarea bind:value={booked.note} rows="2" maxlength="500"></textarea></label>
+      <button type="submit" class="act">{say(appointment ? 'book.send' : 'kiosk.confirm.send')}</button>
     </form>
   {/if}
 </Sheet>
@@ -99,17 +99,17 @@
     font-size: 1.2em;
     color: var(--ink);
   }
-  li .quiet {
-    font-size: 0.75em;
-    font-weight: 400;
-  }
   form {
+    flex: 1;
+    display: flex;
+    flex-direction: column;
     gap: 18px;
   }
   .big {
     font-size: 1.2em;
   }
   .act {
+    margin-top: auto;
     min-height: 84px;
     font-size: 1.3em;
   }

@@ -1,6 +1,6 @@
 <script lang="ts">
   import QrCode from '../../parts/QrCode.svelte';
-  import { sayOther, say } from '../../words/words.svelte';
+  import { say } from '../../words/words.svelte';
   import Sheet from './Sheet.svelte';
   import type { Visit } from './visit.svelte';
 
@@ -9,7 +9,7 @@
   const { visit }: { visit: Visit } = $props();
 </script>
 
-<Sheet title={say('report.code')} also={sayOther('report.code')} close={visit.home}>
+<Sheet title={say('report.code')} close={visit.home}>
   <div>
     <QrCode text={visit.code} label={say('report.code')} />
     <p>{say('report.code.how')}</p>

@@ -3,9 +3,9 @@
   import { say } from '../../words/words.svelte';
   import AlarmCard from './AlarmCard.svelte';
   import Booking from './Booking.svelte';
+  import Choices from './Choices.svelte';
   import Choose from './Choose.svelte';
   import Code from './Code.svelte';
-  import Everyday from './Everyday.svelte';
   import HeldSheet from './HeldSheet.svelte';
   import Lookup from './Lookup.svelte';
   import NewPhone from './NewPhone.svelte';
@@ -31,8 +31,8 @@
   {#key front.category}<Report {desk} {visit} id={front.category} />{/key}
 {:else if front.at === 'booking'}
   {#key front.category}<Booking {desk} {visit} id={front.category} />{/key}
-{:else if front.at === 'everyday'}
-  <Everyday {desk} {visit} />
+{:else if front.at === 'choices'}
+  <Choices {desk} {visit} door={front.door} />
 {:else if front.at === 'lookup'}
   <Lookup {desk} {visit} />
 {:else if front.at === 'phone'}

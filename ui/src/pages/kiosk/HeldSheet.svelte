@@ -3,7 +3,7 @@
   import type { Desk } from '../../lib/desk.svelte';
   import { reasonOf } from '../../lib/reason';
   import HeldPage from '../../parts/Held.svelte';
-  import { sayOther, say } from '../../words/words.svelte';
+  import { say } from '../../words/words.svelte';
   import Sheet from './Sheet.svelte';
   import type { Visit } from './visit.svelte';
 
@@ -25,7 +25,7 @@
   }
 </script>
 
-<Sheet title={say('held.title')} also={sayOther('held.title')} close={visit.home}>
+<Sheet title={say('held.title')} close={visit.home}>
   {#if held}
     <HeldPage {held} categories={desk.county.categories} stations={desk.county.stations} />
     <button type="button" class="act" onclick={visit.home}>{say('kiosk.done')}</button>

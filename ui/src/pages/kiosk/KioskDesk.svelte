@@ -7,7 +7,7 @@
   import PageButtons from '../../parts/PageButtons.svelte';
   import LinkBar from '../../parts/LinkBar.svelte';
   import MuteBar from '../../parts/MuteBar.svelte';
-  import { sayOther, otherLanguage, say } from '../../words/words.svelte';
+  import { say } from '../../words/words.svelte';
   import Ongoing from './Ongoing.svelte';
   import Front from './Front.svelte';
   import { ease } from './ease.svelte';
@@ -115,7 +115,6 @@
     <HoldButton done={() => visit.panic()}>
       {#snippet children(holding)}
         <span class="word">{say('kiosk.panic')}</span>
-        <span class="also" lang={otherLanguage()}>{sayOther('kiosk.panic')}</span>
         <span class="how">{say(holding ? 'kiosk.panic.holding' : 'kiosk.panic.hold')}</span>
       {/snippet}
     </HoldButton>
@@ -223,10 +222,6 @@
   :global(html[lang='en']) .word {
     font-size: 46px;
     letter-spacing: 0;
-  }
-  .also {
-    display: block;
-    font-weight: 400;
   }
   .how {
     display: inline-block;

@@ -3,7 +3,7 @@
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
   import { readable } from '../../lib/number';
-  import { sayOther, say } from '../../words/words.svelte';
+  import { say } from '../../words/words.svelte';
   import Sheet from './Sheet.svelte';
   import type { Visit } from './visit.svelte';
 
@@ -43,7 +43,7 @@
 
 <svelte:window onkeydown={keydown} />
 
-<Sheet title={say('book.lookup')} also={sayOther('book.lookup')} close={visit.home}>
+<Sheet title={say('book.lookup')} close={visit.home}>
   <p class="number figures" aria-live="polite">{readable(number.padEnd(digits, '·'))}</p>
   {#if why}<p role="alert">{why}</p>{/if}
   <div class="pad">

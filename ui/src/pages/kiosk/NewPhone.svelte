@@ -1,6 +1,6 @@
 <script lang="ts">
   import QrCode from '../../parts/QrCode.svelte';
-  import { sayOther, say } from '../../words/words.svelte';
+  import { say } from '../../words/words.svelte';
   import Sheet from './Sheet.svelte';
   import type { Visit } from './visit.svelte';
 
@@ -8,7 +8,7 @@
   const { visit }: { visit: Visit } = $props();
 </script>
 
-<Sheet title={say('kiosk.phone.title')} also={sayOther('kiosk.phone.title')} close={visit.home}>
+<Sheet title={say('kiosk.phone.title')} close={visit.home}>
   <p>{say('kiosk.phone.vouch')}</p>
   {#if visit.code}
     <div>

@@ -4,7 +4,7 @@
   import type { Desk } from '../../lib/desk.svelte';
   import { reasonOf } from '../../lib/reason';
   import DataNotice from '../../parts/DataNotice.svelte';
-  import { sayOther, say } from '../../words/words.svelte';
+  import { say } from '../../words/words.svelte';
   import Sheet from './Sheet.svelte';
   import type { Visit } from './visit.svelte';
 
@@ -21,6 +21,6 @@
   });
 </script>
 
-<Sheet title={say('notice.title')} also={sayOther('notice.title')} close={visit.home}>
+<Sheet title={say('notice.title')} close={visit.home}>
   {#if entry}<DataNotice {entry} />{:else}<p role="status">{trouble || say('app.loading')}</p>{/if}
 </Sheet>

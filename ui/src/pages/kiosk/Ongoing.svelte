@@ -4,8 +4,8 @@
   import DrillMark from '../../parts/DrillMark.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
   import QrCode from '../../parts/QrCode.svelte';
-  import { categoryWords } from '../../words/phrases';
-  import { otherLanguage, say, sayOther } from '../../words/words.svelte';
+  import { publicWords } from '../../words/phrases';
+  import { say } from '../../words/words.svelte';
   import { ease } from './ease.svelte';
   import type { Visit } from './visit.svelte';
 
@@ -56,7 +56,7 @@
   {#each calls.slice(0, left) as c (c.id)}
     <button type="button" class="tile own" onclick={() => visit.go({ at: 'call', id: c.id })}>
       <span class="what">
-        <strong>{categoryWords(desk.county.category(c.category), c.category)}</strong>
+        <strong>{publicWords(desk.county.category(c.category), c.category)}</strong>
         <small class="quiet figures">{say('kiosk.yours')} {c.incident ? readable(numberOf(c.incident)) : say(visit.itemOf(c)?.state === 'refused' ? 'kiosk.receipt.refused' : 'kiosk.unsent')}</small>
       </span>
       ›
@@ -67,7 +67,7 @@
       {#if i.drill}<DrillMark />{/if}
       <GradeMark grade={i.grade} />
       <span class="what">
-        <strong>{categoryWords(desk.county.category(i.category), i.category)}</strong>
+        <strong>{publicWords(desk.county.category(i.category), i.category)}</strong>
         <small class="quiet">{i.coming ? say('kiosk.coming', { n: i.coming }) : say('kiosk.coming.none')}</small>
       </span>
       ›
@@ -79,7 +79,7 @@
   {#if !count && !ended}<p class="quiet still">{front.at === 'home' ? `${say('kiosk.quiet')} · ` : ''}{say('start.beside')}</p>{/if}
   {#if code}
     <button type="button" class="tile code" onclick={() => visit.go({ at: 'code' })}>
-      <span class="what"><strong>{say('report.code')}</strong><small class="quiet" lang={otherLanguage()}>{sayOther('report.code')}</small></span>
+      <span class="what"><strong>{say('report.code')}</strong></span>
       <span class="qr"><QrCode text={code} label={say('report.code')} /></span>
     </button>
   {/if}

@@ -6,7 +6,7 @@
   import { numberOf, readable } from '../../lib/number';
   import type { Item } from '../../lib/outbox.svelte';
   import Responders from '../../parts/Responders.svelte';
-  import { categoryWords } from '../../words/phrases';
+  import { publicWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
   import { deliveryWarning } from './deliverywarning';
   import { headlineOf } from './headline';
@@ -84,7 +84,7 @@
 <section class="card" aria-labelledby="receipt">
   <header>
     <div aria-live="polite">
-      <p class="quiet">{categoryWords(category, i?.category ?? call?.category ?? '')}</p>
+      <p class="quiet">{publicWords(category, i?.category ?? call?.category ?? '')}</p>
       <h2 id="receipt">{headline.title}</h2>
       {#if headline.more}<p class="more">{headline.more}</p>{/if}
     </div>

@@ -5,7 +5,6 @@
   import { formatVoice } from '../../lib/voice';
   import Photo from '../../parts/Photo.svelte';
   import { say, sayName } from '../../words/words.svelte';
-  import { ease } from './ease.svelte';
   import { isOver } from './headline';
 
   // What the reporter can do now: call 110 first, then add what helpers need, then the rest.
@@ -76,7 +75,7 @@
       {#if i?.chase}<button type="button" onclick={() => end('found')}>{say('kiosk.found')}</button>
       {:else}<button type="button" onclick={() => end(say('kiosk.fine'))}>{say('kiosk.fine')}</button>{/if}
     {/if}
-    {#if may('note') && !ease.large}<button type="button" onclick={() => open('photo')}>{say(desk.county.knows(formatVoice) ? 'voice.add' : 'photo.add')}</button>{/if}
+    {#if may('note')}<button type="button" onclick={() => open('photo')}>{say(desk.county.knows(formatVoice) ? 'voice.add' : 'photo.add')}</button>{/if}
     {#if category?.books && may('wished')}
       <button type="button" onclick={() => open('move')}>{say('book.move')}</button>
       <button type="button" class="plain" onclick={() => open('cancel')}>{say('book.cancel')}</button>

@@ -3,14 +3,15 @@
   import { Draft } from '../../lib/draft.svelte';
   import FirstAnswers from '../../parts/FirstAnswers.svelte';
   import { newAnswers } from '../../parts/questions';
-  import { categoryWords } from '../../words/phrases';
-  import { villageReads } from '../../lib/categories';
+  import { plainWords } from '../../words/phrases';
+  import { placeHint, villageReads } from '../../lib/categories';
   import { say } from '../../words/words.svelte';
   import { ease } from './ease.svelte';
+  import Instead from './Instead.svelte';
   import Sheet from './Sheet.svelte';
   import type { Visit } from './visit.svelte';
 
-  // The second tap, which sends the report. All fields are optional, and nothing is sent automatically.
+  // The last tap, which sends the report. All fields are optional, and nothing is sent automatically.
   const { desk, visit, id }: { desk: Desk; visit: Visit; id: string } = $props();
 
   // The form belongs to one category.
@@ -29,32 +30,46 @@
   }
 </script>
 
-<Sheet title={say('kiosk.confirm', { what: categoryWords(category, id) })} close={visit.home}>
+<Sheet title={say('kiosk.confirm', { what: plainWords(category, id) })} close={visit.home}>
   <form onsubmit={submit}>
-    <p>{say('kiosk.confirm.where')}：<strong>{say('kiosk.confirm.here', { station })}</strong></p>
+    <div class="where">
+      <p>{say('kiosk.confirm.where')}：<strong>{say('kiosk.confirm.here', { station })}</strong></p>
+      <Instead {desk} {visit} {id} />
+    </div>
     <FirstAnswers {category} {answers} client={desk.client} />
-    <button type="submit" class="act">{say('kiosk.confirm.send')}</button>
-    {#if !ease.large || draft.value.words || draft.value.note}
-      <!-- In large mode the receipt asks for these, one at a time. -->
-      <label>{say('kiosk.where.words')} <small class="quiet">{say(category?.wakes.includes('kiosk') ? 'seen.helpers' : readers)}</small><input bind:value={draft.value.words} maxlength="200" autocomplete="off" /></label>
-      <label>{say('kiosk.note')} <small class="quiet">{say(readers)}</small><textarea bind:value={draft.value.note} rows="2" maxlength="1000"></textarea></label>
+    <label>{say('kiosk.where.words')} <small class="quiet">{say(placeHint(category, answers))}</small><input bind:value={draft.value.words} maxlength="200" autocomplete="off" /></label>
+    {#if !ease.large || draft.value.note}
+      <!-- In large mode the receipt asks for it, by voice or in words. -->
+      <label>{say('kiosk.note')} <small class="quiet">{say(readers)}</small><textarea bind:value={draft.value.note} rows="1" maxlength="1000"></textarea></label>
     {/if}
     <label class="choice">
       <input type="checkbox" bind:checked={draft.value.silent} />
       <span>{say('kiosk.silent')} <small class="quiet">{say('kiosk.silent.why')}</small></span>
     </label>
+    <button type="submit" class="act">{say('kiosk.confirm.send')}</button>
   </form>
 </Sheet>
 
 <style>
   form {
-    gap: 18px;
+    flex: 1;
+    display: flex;
+    flex-direction: column;
+    gap: 12px;
   }
-  /* Within reach also where questions come first. */
+  .where {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: 8px 12px;
+  }
+  /* At the foot, where the thumb is, however long or short the form. */
   .act {
     position: sticky;
     bottom: 0;
     z-index: 1;
+    margin-top: auto;
     min-height: 96px;
     font-size: 1.3em;
   }

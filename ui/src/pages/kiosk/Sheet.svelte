@@ -1,10 +1,10 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
-  import { otherLanguage, say } from '../../words/words.svelte';
+  import { say } from '../../words/words.svelte';
   import ReadAloud from './ReadAloud.svelte';
 
   // A page of the kiosk. It is not modal, so that the panic button stays usable.
-  const { title, also = '', close, children }: { title: string; also?: string; close: () => void; children: Snippet } = $props();
+  const { title, close, children }: { title: string; close: () => void; children: Snippet } = $props();
 
   const id = `sheet-${Math.random().toString(36).slice(2)}`;
   let heading: HTMLElement;
@@ -22,7 +22,7 @@
 <div class="card sheet" role="dialog" aria-labelledby={id}>
   <header>
     <button type="button" class="unsaid" onclick={close}>‹ {say('app.back')}</button>
-    <h2 {id} bind:this={heading} tabindex="-1">{title} <span class="quiet" lang={otherLanguage()}>{also}</span></h2>
+    <h2 {id} bind:this={heading} tabindex="-1">{title}</h2>
     <ReadAloud />
   </header>
   {@render children()}
@@ -52,10 +52,6 @@
   }
   h2:focus-visible {
     outline: none;
-  }
-  .quiet {
-    font-size: 1.125rem;
-    font-weight: 400;
   }
   @media (max-width: 600px) {
     .sheet {

@@ -1,18 +1,17 @@
 <script lang="ts">
-  import type { Category } from '../../lib/api';
-  import { chosen } from '../../words/words.svelte';
   import CategoryIcon from '../../parts/CategoryIcon.svelte';
+  import type { Button } from './doors';
+  import type { Visit } from './visit.svelte';
 
-  // A category as a large button: its drawing in the colour of its grade, and its name in both languages.
-  const { category: c, press, small = false }: { category: Category; press: () => void; small?: boolean } = $props();
-  const other = $derived(chosen.language === 'zh' ? 'en' : 'zh');
+  // A large button for what has happened, with a drawing in the colour of its grade.
+  const { button: b, visit, small = false }: { button: Button; visit: Visit; small?: boolean } = $props();
 </script>
 
-<button type="button" class="tile" class:small onclick={press}>
-  <span class="drawing" class:g1={c.grade === 1} class:g2={c.grade === 2}><CategoryIcon id={c.id} /></span>
+<button type="button" class="tile" class:small onclick={() => visit.go(b.to)}>
+  <span class="drawing" class:g1={b.grade === 1} class:g2={b.grade === 2}><CategoryIcon id={b.id} /></span>
   <span class="name">
-    <strong>{c.name[chosen.language]}</strong>
-    <span class="quiet" lang={other}>{c.name[other]}</span>
+    <strong>{b.title}</strong>
+    {#if b.hint}<span class="quiet unsaid">{b.hint}</span>{/if}
   </span>
 </button>
 
@@ -20,22 +19,23 @@
   .tile {
     flex: 1;
     display: flex;
-    flex-direction: column;
     align-items: center;
-    justify-content: center;
-    gap: 12px;
+    justify-content: flex-start;
+    gap: 16px;
     min-width: 0;
-    padding: 12px;
+    padding: 8px 16px;
+    text-align: left;
   }
   .drawing {
     display: grid;
     place-items: center;
     flex: none;
-    width: 4.75rem;
-    height: 4.75rem;
-    border-radius: 1.5rem;
+    width: 3em;
+    height: 3em;
+    border-radius: 0.9em;
     background: var(--chosen);
     color: var(--g3);
+    font-size: 22px;
   }
   .g1 {
     background: var(--g1-soft);
@@ -48,50 +48,47 @@
   .name {
     display: grid;
     min-width: 0;
-    text-align: center;
-    line-height: 1.3;
+    line-height: 1.25;
   }
   strong {
-    font-size: 1.75rem;
+    font-size: 1.875rem;
   }
   .quiet {
-    font-size: 1.0625rem;
-  }
-  .small {
-    flex-direction: row;
-    justify-content: flex-start;
-    padding: 10px 16px;
-  }
-  .small .name {
-    text-align: left;
+    font-size: 1rem;
+    font-weight: 400;
+    word-break: keep-all;
+    overflow-wrap: anywhere;
   }
   .small .drawing {
-    width: 3.25rem;
-    height: 3.25rem;
-    border-radius: 1rem;
-    font-size: 1rem;
+    font-size: 16px;
   }
   .small strong {
     font-size: 1.3125rem;
   }
-  .small .quiet {
-    font-size: 0.9375rem;
+  @media (orientation: portrait) {
+    .tile:not(.small) {
+      flex-direction: column;
+      justify-content: center;
+      gap: 6px;
+      text-align: center;
+    }
   }
   @media (max-width: 600px) {
+    .tile {
+      gap: 12px;
+      padding: 8px 12px;
+    }
     strong {
-      font-size: 1.25rem;
+      font-size: 1.3125rem;
+    }
+    .small strong {
+      font-size: 1.125rem;
     }
     .quiet {
       font-size: 0.8125rem;
     }
     .drawing {
-      width: 48px;
-      height: 48px;
-      border-radius: 16px;
-      font-size: 0.9375rem;
-    }
-    .small .drawing {
-      display: none;
+      font-size: 15px;
     }
   }
 </style>

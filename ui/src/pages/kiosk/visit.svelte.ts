@@ -4,13 +4,15 @@ import type { Desk } from '../../lib/desk.svelte';
 import { forgetDrafts } from '../../lib/draft.svelte';
 import { newID } from '../../lib/ids';
 import type { Item } from '../../lib/outbox.svelte';
+import type { Door } from './doors';
 import { ease } from './ease.svelte';
 import { codeURL, phoneStations } from '../../lib/placecode';
 import { readJSON, tab, writeJSON } from '../../lib/storage';
 
 /** What the area beside the panic button shows. */
 export type Front =
-  | { at: 'home' | 'everyday' | 'lookup' | 'phone' | 'held' | 'notice' | 'silent' | 'code' }
+  | { at: 'home' | 'lookup' | 'phone' | 'held' | 'notice' | 'silent' | 'code' }
+  | { at: 'choices'; door: Door }
   | { at: 'report' | 'booking'; category: string }
   | { at: 'alarm' | 'found'; incident: string }
   | { at: 'call'; id: string };

@@ -4,7 +4,7 @@
   import { Draft } from '../../lib/draft.svelte';
   import { formatVoice } from '../../lib/voice';
   import { incidentOf, type Item } from '../../lib/outbox.svelte';
-  import { firstPage, otherPages, villageReads } from '../../lib/categories';
+  import { firstPage, otherPages, placeHint, villageReads } from '../../lib/categories';
   import Dialog from '../../parts/Dialog.svelte';
   import FirstAnswers from '../../parts/FirstAnswers.svelte';
   import PhotoInput from '../../parts/PhotoInput.svelte';
@@ -64,7 +64,7 @@
       <p>{say('kiosk.confirm.where')}：<strong>{desk.here() ? say('phone.report.here') : say('phone.report.home', { station: home?.name ?? '' })}</strong></p>
       <FirstAnswers {category} {answers} client={desk.client} />
       <button type="submit" class="act" data-first>{say('kiosk.confirm.send')}</button>
-      <label>{say('kiosk.where.words')} <small class="quiet">{say(category?.wakes.includes('kiosk') ? 'seen.helpers' : readers)}</small><input bind:value={draft.value.words} maxlength="200" autocomplete="off" /></label>
+      <label>{say('kiosk.where.words')} <small class="quiet">{say(placeHint(category, answers))}</small><input bind:value={draft.value.words} maxlength="200" autocomplete="off" /></label>
       <label>{say('kiosk.note')} <small class="quiet">{say(readers)}</small><textarea bind:value={draft.value.note} rows="2" maxlength="1000"></textarea></label>
       <div class="pair">
         <PhotoInput bind:photo />

@@ -1,12 +1,11 @@
 <script lang="ts">
   import { clock } from '../../lib/clock.svelte';
-  import { firstPage } from '../../lib/categories';
   import type { Desk } from '../../lib/desk.svelte';
   import { numberOf, readable } from '../../lib/number';
-  import { categoryWords } from '../../words/phrases';
-  import { otherLanguage, say, sayOther } from '../../words/words.svelte';
+  import { publicWords } from '../../words/phrases';
+  import { say } from '../../words/words.svelte';
+  import Doors from '../kiosk/Doors.svelte';
   import { headlineOf } from '../kiosk/headline';
-  import Tile from '../kiosk/Tile.svelte';
   import type { Call } from '../kiosk/visit.svelte';
   import type { Reports } from './reports.svelte';
 
@@ -29,7 +28,7 @@
         <li>
           <button type="button" class="tile" onclick={() => reports.go({ at: 'call', id: c.id })}>
             <span>
-              <strong>{categoryWords(desk.county.category(c.category), c.category)}</strong>
+              <strong>{publicWords(desk.county.category(c.category), c.category)}</strong>
               {headline(c)}
               {#if c.incident}<small class="quiet figures">{readable(numberOf(c.incident))}</small>{/if}
             </span> ›
@@ -38,21 +37,15 @@
       {/each}
     </ul>
   {/if}
-  <h2>{say('kiosk.choose')} <span class="quiet" lang={otherLanguage()}>{sayOther('kiosk.choose')}</span></h2>
+  <h2>{say('kiosk.choose')}</h2>
   {#if here}<p class="quiet">{say('report.here', { place: here })}</p>{/if}
-  <ul class="what">
-    {#each firstPage(desk.county.categories) as c (c.id)}
-      <li><Tile category={c} press={() => reports.go({ at: 'report', category: c.id })} /></li>
-    {/each}
-  </ul>
-  <button type="button" class="tile more" onclick={() => reports.go({ at: 'everyday' })}>
-    <strong>{say('kiosk.more')} <small class="quiet" lang={otherLanguage()}>{sayOther('kiosk.more')}</small></strong> ›
-  </button>
+  <Doors {desk} visit={reports} />
   <button type="button" class="plain" onclick={() => reports.go({ at: 'notice' })}>{say('kiosk.notice')}</button>
 </section>
 
 <style>
   section {
+    flex: 1 0 auto;
     display: flex;
     flex-direction: column;
     gap: 12px;
@@ -61,25 +54,11 @@
     font-size: 1.5rem;
     line-height: 1.3;
   }
-  h2 .quiet {
-    font-size: 0.9375rem;
-    font-weight: 500;
-  }
-  .what {
-    display: grid;
-    grid-template-columns: repeat(2, minmax(0, 1fr));
-    grid-auto-rows: minmax(112px, 1fr);
-    gap: 12px;
-  }
-  .what li {
-    display: flex;
-  }
   .mine {
     display: grid;
     gap: 8px;
   }
-  .mine button,
-  .more {
+  .mine button {
     display: flex;
     align-items: center;
     justify-content: space-between;
@@ -87,15 +66,12 @@
     width: 100%;
     padding: 10px 16px;
     text-align: left;
-  }
-  .mine button {
     background: var(--honey-soft);
   }
   .mine strong {
     margin-right: 6px;
   }
-  .mine small,
-  .more small {
+  .mine small {
     display: block;
     font-size: 0.875rem;
     font-weight: 400;

@@ -5,7 +5,7 @@
   import LinkBar from '../../parts/LinkBar.svelte';
   import { say } from '../../words/words.svelte';
   import Booking from '../kiosk/Booking.svelte';
-  import Everyday from '../kiosk/Everyday.svelte';
+  import Choices from '../kiosk/Choices.svelte';
   import Notice from '../kiosk/Notice.svelte';
   import Receipt from '../kiosk/Receipt.svelte';
   import Home from './Home.svelte';
@@ -53,8 +53,8 @@
       {#key front.category}<ReportForm {desk} {reports} id={front.category} />{/key}
     {:else if front.at === 'booking'}
       {#key front.category}<Booking {desk} visit={reports} id={front.category} />{/key}
-    {:else if front.at === 'everyday'}
-      <Everyday {desk} visit={reports} />
+    {:else if front.at === 'choices'}
+      <Choices {desk} visit={reports} door={front.door} />
     {:else if front.at === 'notice'}
       <Notice {desk} visit={reports} />
     {:else if front.at === 'silent'}

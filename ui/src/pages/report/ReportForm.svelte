@@ -4,13 +4,14 @@
   import { Draft } from '../../lib/draft.svelte';
   import FirstAnswers from '../../parts/FirstAnswers.svelte';
   import Questions from '../../parts/Questions.svelte';
-  import { categoryWords } from '../../words/phrases';
+  import { plainWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
+  import Instead from '../kiosk/Instead.svelte';
   import Sheet from '../kiosk/Sheet.svelte';
   import type { Reports } from './reports.svelte';
   import WhereForm from './WhereForm.svelte';
 
-  // The second touch, which sends the report. All fields are optional.
+  // The last touch, which sends the report. All fields are optional.
   const { desk, reports, id }: { desk: Desk; reports: Reports; id: string } = $props();
 
   // The form belongs to one category.
@@ -30,11 +31,12 @@
   }
 </script>
 
-<Sheet title={say('kiosk.confirm', { what: categoryWords(category, id) })} close={reports.home}>
+<Sheet title={say('kiosk.confirm', { what: plainWords(category, id) })} close={reports.home}>
   <form onsubmit={submit}>
     <WhereForm where={reports.where} readers={say(category?.wakes.includes('volunteer') ? 'report.where.seen' : readers)} />
     <FirstAnswers {category} answers={draft.value.answers} client={desk.client} station={reports.where.station} />
     <button type="submit" class="act">{say('kiosk.confirm.send')}</button>
+    <Instead {desk} visit={reports} {id} />
     <label>{say('kiosk.note')} <small class="quiet">{say(readers)}</small><textarea bind:value={draft.value.note} rows="2" maxlength="1000"></textarea></label>
     {#if later?.asks?.length}
       <fieldset>

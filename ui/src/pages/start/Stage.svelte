@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import type { StationInfo } from '../../lib/api';
-  import { sayOther, say, type Key } from '../../words/words.svelte';
+  import { say, type Key } from '../../words/words.svelte';
   import { steps, Story, type Screen } from './story.svelte';
 
   // The main scenario, played on three live screens of the demo.
@@ -41,7 +41,7 @@
 {#if story.possible}
   <section class="stage" aria-labelledby="stage">
     <div class="talk">
-      <h2 id="stage">{say('story.title')} <span class="quiet">{sayOther('story.title')}</span></h2>
+      <h2 id="stage">{say('story.title')}</h2>
       <p class="says" aria-live="polite">{say(step ? step.says : 'story.lead')}</p>
       {#if story.trouble}<p role="alert">{story.trouble}</p>{/if}
       <div class="go">

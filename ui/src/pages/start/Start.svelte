@@ -4,7 +4,7 @@
   import { Client } from '../../lib/client';
   import { askEntry, rememberedCounty } from '../../lib/entry';
   import PageButtons from '../../parts/PageButtons.svelte';
-  import { sayOther, say, type Key } from '../../words/words.svelte';
+  import { say, type Key } from '../../words/words.svelte';
   import Stage from './Stage.svelte';
 
   const pages: { href: string; name: Key; what: Key }[] = [
@@ -62,7 +62,7 @@
     {#each shown as p (p.href)}
       <li>
         <a class="card" href={p.href}>
-          <strong>{say(p.name)}</strong> <span class="quiet">{sayOther(p.name)}</span>
+          <strong>{say(p.name)}</strong>
           <span class="what">{say(p.what)}</span>
         </a>
       </li>

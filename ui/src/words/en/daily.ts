@@ -40,6 +40,7 @@ export const daily = {
   'book.today': 'Today',
   'book.tomorrow': 'Tomorrow',
   'book.note': 'Anything else, how to find you (optional)',
+  'book.note.hazard': 'Where it is and what you saw (optional)',
   'book.seen': 'only those who deal with it and dispatch see this',
   'book.send': 'Book it',
   'book.receipt': 'Taken down',

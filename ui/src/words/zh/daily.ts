@@ -40,6 +40,7 @@ export const daily = {
   'book.today': '今天',
   'book.tomorrow': '明天',
   'book.note': '还有什么要说明，怎么找到您（可不填）',
+  'book.note.hazard': '在哪里、什么情况（可不填）',
   'book.seen': '只有办理的人和调度能看到',
   'book.send': '确认预约',
   'book.receipt': '已登记',

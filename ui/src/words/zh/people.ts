@@ -92,7 +92,7 @@ export const zhPeople = {
   'kiosk.phone.vouch': '请当面找本村的网格长或村干部，扫一扫他手机上的邀请。',
   'kiosk.phone.text': '也可以用新手机扫这个码，让短信发到您登记过的号码。',
   'kiosk.phone.qr': '要短信的二维码',
-  'kiosk.phone.earlier': '以前封存和静默上报的事，新手机上不显示；要查请本人到派出所。',
+  'kiosk.phone.earlier': '以前保密的和悄悄报的事，新手机上不显示；要查请本人到派出所。',
   'kiosk.phone.whom': '只给本村登记过的志愿者、网格员等；民警和调度员请到派出所。',
 
   'start.invited': '我有邀请',
@@ -166,7 +166,7 @@ export const zhPeople = {
   'held.colon': '：',
   'held.years': '文字归档后存 {n} 年',
   'held.long': '名册里的资料存到您离开名册为止；谁看过资料、事件的时间和处理结果长期留在县记录里。',
-  'held.partial': '这里不显示本人写过的文字，也不显示封存和静默上报的事件。请在自己的手机上看，或本人到派出所。',
+  'held.partial': '这里不显示本人写过的文字，也不显示保密的和悄悄报的事。请在自己的手机上看，或本人到派出所。',
   'held.cells': '这里只有本站所存的。全县的在县指挥中心查。',
   'held.code': '邀请里的 8 位数字',
   'held.show': '显示',

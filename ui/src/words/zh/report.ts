@@ -16,7 +16,7 @@ export const zhReport = {
   'report.position.used': '已用这部手机的位置，误差约 {n} 米',
   'report.position.none': '定位没有成功，请写下在哪里。',
   'report.more': '再说说情况（可不填）',
-  'report.silent.why': '被人胁迫时用：这里不留回执，也不列出来',
+  'report.silent.why': '被人胁迫时用：这里不留回执，也不列出来（静默上报）',
   'report.forget': '从这部手机上删去这条（照常办理）',
   'report.code': '手机扫码上报',
   'report.code.how': '扫一扫，用自己的手机上报、查进度',

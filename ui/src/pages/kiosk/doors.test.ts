@@ -1,0 +1,68 @@
+import { describe, expect, it } from 'vitest';
+import type { Category } from '../../lib/api';
+import { isAppointment, placeHint } from '../../lib/categories';
+import { behind, buttonOf, frontOf, insteadOf, type Button } from './doors';
+
+const category = (id: string, more: Partial<Category> = {}): Category =>
+  ({ id, name: { zh: `名${id}`, en: id }, grade: 2, alarm: true, order: 0, level: 'township', wakes: [], ...more }) as Category;
+const small = (id: string, more: Partial<Category> = {}): Category => category(id, { grade: 4, alarm: false, level: 'village', ...more });
+
+const shipped = [
+  ...['abduction', 'missing', 'emergency', 'fire', 'security', 'help', 'panic', 'violence', 'domestic_violence', 'sexual_assault', 'suspicious', 'traffic'].map((id, n) => category(id, { order: n + 1 })),
+  category('fraud', { grade: 3, alarm: false }),
+  category('test', { test: true }),
+  ...['dispute', 'other', 'public_facility', 'inspection'].map((id) => small(id)),
+];
+const without = (...ids: string[]): Category[] => shipped.filter((c) => !ids.includes(c.id));
+const titles = (buttons: Button[]): string[] => buttons.map((b) => b.title);
+const ids = (categories: Category[]): string[] => categories.map((c) => c.id);
+
+/** The categories to which the first page leads. */
+function reached(all: Category[], large: boolean): string[] {
+  const buttons = Object.values(frontOf(all, large)).flat();
+  return buttons.flatMap(({ to }) => (to.at === 'choices' ? ids(behind(to.door, all, large)) : 'category' in to ? [to.category] : [])).sort();
+}
+
+describe('the first page', () => {
+  it("speaks a villager's words, and keeps what is urgent out of the village's matters", () => {
+    const { main, urgent, village } = frontOf(shipped, false);
+    expect(titles([...main, ...urgent, ...village])).toEqual(['有人病了伤了', '着火了', '人不见了', '有人打人', '偷抢、闹事', '要人帮忙', '别的急事', '村里的事']);
+    expect(ids(behind('village', shipped, false))).toEqual(['dispute', 'public_facility', 'other']);
+  });
+
+  it('leads to every category once, whichever one the rules lack and whatever they add', () => {
+    const own = [category('flood', { order: 1 }), category('boar'), small('ditch')];
+    for (const large of [false, true])
+      for (const lacking of ['', ...ids(shipped)]) {
+        const all = [...own, ...without(lacking)];
+        expect(reached(all, large), lacking).toEqual(ids(all).filter((id) => !['panic', 'test', 'inspection'].includes(id)).sort());
+      }
+  });
+
+  it("shows a county's own category under its name, where its order or its alarm puts it", () => {
+    const all = [category('flood', { order: 1 }), ...shipped, category('boar'), small('ditch')];
+    expect(frontOf(all, false).urgent[0]).toMatchObject({ title: '名flood', hint: '' });
+    expect(ids(behind('urgent', all, false))).toContain('boar');
+    expect(ids(behind('village', all, false))).toContain('ditch');
+    expect(buttonOf(category('fire'))).toMatchObject({ title: '着火了', hint: '名fire' });
+  });
+
+  it('asks no question that has one answer, and has no button that leads nowhere', () => {
+    const all = without('abduction', 'violence', 'domestic_violence', 'sexual_assault', 'traffic');
+    expect(frontOf(all, false).main.map((b) => b.to)).toEqual(['emergency', 'fire', 'missing'].map((id) => ({ at: 'report', category: id })));
+    expect(insteadOf('emergency', all)).toEqual([]);
+    expect(frontOf([], false)).toEqual({ main: [], urgent: [], village: [] });
+  });
+});
+
+describe('a form', () => {
+  it('asks for the house where helpers must find it', () => {
+    const hints = ['fire', 'emergency', 'missing'].map((id) => placeHint(category(id, { wakes: ['kiosk'] }), {}));
+    expect(hints).toEqual(['seen.helpers.house', 'seen.helpers.house', 'seen.helpers']);
+    expect(placeHint(category('fire'), {})).toBe('seen.police');
+  });
+
+  it('asks for a day for a visit, not for a hazard', () => {
+    expect(['visit', 'fire_hazard', 'security_hazard'].map((id) => isAppointment(small(id, { books: true })))).toEqual([true, false, false]);
+  });
+});
