@@ -34,7 +34,8 @@ var limitSources = map[string]string{
 	"photos and voice messages at one station":     "cluster/media MaxStore",
 	"an upload that no event names":                "cluster/media MaxUnreferenced",
 
-	"reports":                     "node/web residentLimits.raiseID",
+	"alarms":                      "node/web residentLimits.residentAlarms",
+	"other reports":               "node/web residentLimits.raiseID",
 	"answers, notes and verdicts": "node/web residentLimits.actID",
 	"uploads":                     "node/web residentLimits.photoID",
 

@@ -19,8 +19,13 @@ import (
 // maxWait bounds Prefer: wait=N, and so the time that a request is held.
 const maxWait = 20 * time.Second
 
+// maxVagueness is the radius in metres above which a device's position says less than its station does: it comes from the
+// network's address, and would wake the wrong village.
+const maxVagueness = 5_000
+
 const raiseDoc = "Raises an alert. Answers within 500 ms and says how it is stored: `here` (on this station's disk), `near` (number of other " +
 	"stations that stored it), `recorded` (in the cell's replicated record). `sent` is the number of stations it was sent to. " +
+	"`dropped` names the details that it was taken without. " +
 	"Repeating a request with the same `id`, at any station, returns the same alert with `again` set. " +
 	"`Prefer: wait=N` waits up to N seconds (20 at most) until it is recorded. An alert does not replace a call to 110."
 
@@ -56,7 +61,7 @@ type raiseInput struct {
 	Body   struct {
 		ID       string            `json:"id,omitempty" maxLength:"64" pattern:"^[A-Za-z0-9._:-]+$" doc:"client-generated id; a retry with the same id raises no second alert"`
 		Category string            `json:"category" minLength:"1" maxLength:"40" doc:"a category of GET /v1/rules"`
-		Place    *alerts.Place     `json:"place,omitempty" doc:"where help is needed; default at a kiosk and for residents: its station. A point more than 100 km from the county is replaced by the station's place"`
+		Place    *alerts.Place     `json:"place,omitempty" doc:"where help is needed; default at a kiosk and for residents: its station. A device's point more than 100 km from the county, or with a radius above 5 km, is replaced by the station's place"`
 		Note     string            `json:"note,omitempty" maxLength:"2000"`
 		Drill    bool              `json:"drill,omitempty"`
 		Notify   bool              `json:"carry,omitempty" doc:"dispatchers only: send text messages for a drill as well; otherwise a drill only reaches connected devices"`
@@ -64,7 +69,7 @@ type raiseInput struct {
 		Silent   bool              `json:"silent,omitempty" doc:"raised under coercion: no sound or light at this station"`
 		Source   alerts.Source     `json:"source,omitempty" enum:"kiosk,patrol,phone,counter,resident"`
 		Outside  string            `json:"outside_number,omitempty" maxLength:"40" doc:"dispatchers only: case number of another service"`
-		Answers  map[string]string `json:"answers,omitempty" doc:"answers to the category's guided questions, by question; invalid ones are ignored"`
+		Answers  map[string]string `json:"answers,omitempty" doc:"answers to the category's guided questions, by question; invalid ones are dropped"`
 		Grade    alerts.Grade      `json:"grade,omitempty" minimum:"1" maximum:"4" doc:"dispatchers only; default: the category's grade"`
 
 		Of     alerts.IncidentID `json:"of,omitempty" maxLength:"64" doc:"the incident during which this one was found: a round, a visit"`
@@ -87,7 +92,7 @@ func (s *Server) raise(ctx context.Context, c *call, in *raiseInput) (_ *submitt
 	until := c.arrived.Add(KeepWait) // what it has waited for until the disk is asked counts, too
 	blankToEmpty(&in.Body)
 	as := s.raisesAs(c)
-	refund, err := s.limitReport(c, as.who.Person, in.Body.ID)
+	refund, err := s.limitReport(c, as.who.Person, in.Body.ID, in.Body.Category)
 	if err != nil {
 		return nil, err
 	}
@@ -103,7 +108,8 @@ func (s *Server) raise(ctx context.Context, c *call, in *raiseInput) (_ *submitt
 		in.Body.Source = "" // the kiosk's, in whose name it is raised
 	}
 	home := s.reportingStation(c.who, in.Body.Station)
-	r, err := s.newRaised(c.who, home, in)
+	var dropped Dropped
+	r, err := s.newRaised(c.who, home, in, &dropped)
 	if err != nil {
 		return nil, err
 	}
@@ -127,7 +133,10 @@ func (s *Server) raise(ctx context.Context, c *call, in *raiseInput) (_ *submitt
 	if in.Body.Called.Yes {
 		s.addEvent(ctx, c, t, id+"/110", &alerts.EmergencyCalled{Service: "110", Number: in.Body.Called.Number})
 	}
-	s.addDetails(ctx, c, t, id, in, until)
+	s.addDetails(ctx, c, t, id, in, until, &dropped)
+	if dropped != (Dropped{}) {
+		t.Dropped = &dropped
+	}
 	out, err := s.respond(ctx, in.Prefer, t)
 	if err == nil {
 		out.Timing = "total;dur=" + strconv.FormatFloat(time.Since(c.arrived).Seconds()*1000, 'f', 1, 64)
@@ -137,8 +146,8 @@ func (s *Server) raise(ctx context.Context, c *call, in *raiseInput) (_ *submitt
 
 // addEvent adds a second event to a new alert, which stands even if this one fails. It does not wait for the disk,
 // which may hang: a refusal is sent as a frame. Attachments are the exception: they are written before the event that
-// names them, as far as ctx allows.
-func (s *Server) addEvent(ctx context.Context, c *call, t Submitted, id string, b alerts.Body) {
+// names them, as far as ctx allows. It reports whether the event was taken.
+func (s *Server) addEvent(ctx context.Context, c *call, t Submitted, id string, b alerts.Body) bool {
 	if alerts.AttachmentOf(t.Incident, b) == nil {
 		atOnce, cancel := context.WithCancel(ctx)
 		cancel()
@@ -147,14 +156,15 @@ func (s *Server) addEvent(ctx context.Context, c *call, t Submitted, id string, 
 	done, err := s.station.Do(ctx, c.who.Subject, t.Incident, id, nil, b)
 	if err != nil {
 		s.recordProblem(problemOf(err), err)
-		return
+		return false
 	}
 	s.hub.trackEvent(done, c.who.Person)
+	return true
 }
 
 // newRaised builds the first event of an incident from the request and the category's rules, so that the alarm need not
 // wait for a leader.
-func (s *Server) newRaised(by *principal, home StationInfo, in *raiseInput) (*alerts.Raised, error) {
+func (s *Server) newRaised(by *principal, home StationInfo, in *raiseInput, dropped *Dropped) (*alerts.Raised, error) {
 	b := &in.Body
 	rules := s.station.Rules()
 	cat, ok := rules.Categories[b.Category]
@@ -183,10 +193,7 @@ func (s *Server) newRaised(by *principal, home StationInfo, in *raiseInput) (*al
 			return nil, err
 		}
 	}
-	for q := range s.unknownMediators(b.Category, b.Answers) { // he may have left since the report was written
-		delete(b.Answers, q)
-	}
-	place, err := s.resolvePlace(by, home, b.Place)
+	place, err := s.resolvePlace(by, home, b.Source, b.Place, dropped)
 	if err != nil {
 		return nil, err
 	}
@@ -209,47 +216,41 @@ func (s *Server) reportingStation(by *principal, onCode alerts.StationID) Statio
 	return st
 }
 
-func (s *Server) resolvePlace(by *principal, home StationInfo, given *alerts.Place) (alerts.Place, error) {
-	if given != nil && given.Point == nil && given.Grid == "" {
-		if at, ok := s.station.Territory().ResolveLandmark(*given, s.stationGrid(home)); ok {
-			return at, nil
-		}
+// resolvePlace returns where an alert is. One from a kiosk or a phone's page is never refused for its place: whoever sent
+// it may be unable to send it again. Desks and programs are told to name one.
+func (s *Server) resolvePlace(by *principal, home StationInfo, source alerts.Source, said *alerts.Place, dropped *Dropped) (alerts.Place, error) {
+	given := *cmp.Or(said, &alerts.Place{})
+	onSite := by.kiosk || by.resident || source == alerts.FromPatrol
+	territory := s.station.Territory()
+	instead, hasInstead := s.stationPlace(home)
+	if !hasInstead {
+		instead, hasInstead = s.countyPlace()
 	}
-	if (by.kiosk || by.resident) && (given == nil || given.Point == nil && given.Grid == "") {
-		at, ok := s.stationPlace(home)
-		if !ok {
-			at, ok = s.countyPlace()
+	if onSite || !by.Dispatches() {
+		if hasInstead && given.Point != nil && (given.Radius > maxVagueness || territory.FarFromCounty(*given.Point)) {
+			given.Point, given.Radius, dropped.Position = nil, 0, true
 		}
-		if ok {
-			if given != nil && given.Words != "" {
-				at.Words = given.Words
-			}
-			return at, nil
-		}
-	}
-	if given == nil || given.Point == nil && given.Grid == "" {
-		said := "the alert has no place"
-		if given != nil && given.Words != "" {
-			said = "the place names no landmark of the county"
-		}
-		return alerts.Place{}, problem(http.StatusUnprocessableEntity, "no_place", said, "give lon and lat, or a grid or landmark of GET /v1/grids").at("body.place")
-	}
-	if !by.Dispatches() {
 		given.Radius = min(given.Radius, alerts.MaxReporterRadius)
 	}
-	if given.Point != nil {
-		if err := given.Point.Check(); err != nil {
-			return alerts.Place{}, err
-		}
-		if at, ok := s.stationPlace(home); ok && !by.Dispatches() && s.station.Territory().FarFromCounty(*given.Point) {
-			if given.Grid != "" {
-				return s.station.Locate(alerts.Place{Grid: given.Grid, Words: given.Words})
-			}
-			at.Words = cmp.Or(given.Words, at.Words)
-			return at, nil
-		}
+	// A code on a gate, or an alert in an outbox, may be older than the territory.
+	if a := territory.Area(given.Grid); given.Grid != "" && (a == nil || a.Centre == nil) && (onSite || dropped.Position || given.Point != nil) {
+		given.Grid, dropped.Position = "", given.Point == nil
 	}
-	return s.station.Locate(*given)
+	if given.Point != nil || given.Grid != "" {
+		return s.station.Locate(given)
+	}
+	if at, ok := territory.ResolveLandmark(given, s.stationGrid(home)); ok {
+		return at, nil
+	}
+	if hasInstead && (onSite || dropped.Position) {
+		instead.Words = cmp.Or(given.Words, instead.Words)
+		return instead, nil
+	}
+	why := "the alert has no place"
+	if given.Words != "" {
+		why = "the place names no landmark of the county"
+	}
+	return alerts.Place{}, problem(http.StatusUnprocessableEntity, "no_place", why, "give lon and lat, or a grid or landmark of GET /v1/grids").at("body.place")
 }
 
 // stationPlace is where a kiosk's alert is if it gives no place: in the station's grid.

@@ -30,8 +30,13 @@ const maxResidentSockets = maxSockets / 10
 // its limit is far above what one village reports at once, and still leaves room for others. Kiosks have none of these.
 type residentLimit struct{ phone, address, station rateLimit }
 
+// residentAlarms names the limit of reports that sound an alarm. It is their own, so that small matters cannot use it up.
+const residentAlarms = "alarm"
+
 var residentLimits = map[string]residentLimit{
 	// An accident brings a handful of reports from one phone: the crash, the fire, those who are hurt, a correction.
+	residentAlarms: {rateLimit{1. / 300, 10}, rateLimit{1. / 15, 60}, rateLimit{1. / 5, 150}},
+	// All other reports.
 	raiseID: {rateLimit{1. / 300, 10}, rateLimit{1. / 15, 60}, rateLimit{1. / 5, 150}},
 	// Answers, notes and verdicts: a description has some ten of them.
 	actID: {rateLimit{1. / 10, 60}, rateLimit{1, 600}, rateLimit{3, 1500}},
@@ -81,9 +86,12 @@ func (s *Server) limitResident(c *call, operation string) (refund func(), err er
 
 // limitReport is limitResident for a report. One that was taken already costs nothing: a phone that did not hear so sends it
 // again, and would otherwise tell its person that it was refused.
-func (s *Server) limitReport(c *call, by alerts.PersonID, clientID string) (refund func(), err error) {
+func (s *Server) limitReport(c *call, by alerts.PersonID, clientID, category string) (refund func(), err error) {
 	if c.who.resident && s.station.HasRaised(by, clientID) {
 		return func() {}, nil
+	}
+	if len(s.station.Rules().Categories[category].Rings) > 0 {
+		return s.limitResident(c, residentAlarms)
 	}
 	return s.limitResident(c, raiseID)
 }

@@ -42,7 +42,7 @@ type placeForm struct {
 	Lat    *float64 `json:"lat,omitempty" minimum:"-90" maximum:"90" dependentRequired:"lon" doc:"WGS-84 degrees; requires lon"`
 	Grid   string   `json:"grid,omitempty" maxLength:"64" doc:"a grid of GET /v1/grids, instead of lon and lat"`
 	Words  string   `json:"words,omitempty" maxLength:"200" doc:"description of the place"`
-	Radius float64  `json:"radius,omitempty" minimum:"0" maximum:"20000" doc:"uncertainty in metres"`
+	Radius float64  `json:"radius,omitempty" minimum:"0" doc:"uncertainty in metres"`
 }
 
 type (

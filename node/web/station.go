@@ -298,6 +298,16 @@ type Submitted struct {
 	Kept     Kept              `json:"kept"`
 	Sent     int               `json:"sent"`  // number of stations that it was sent to so far
 	Again    bool              `json:"again"` // the id was used before: no new event was made
+
+	Dropped *Dropped `json:"dropped,omitempty" doc:"of an alert: the details that it was taken without"`
+}
+
+// Dropped names the details of an alert that could not be used. The alert stands without them.
+type Dropped struct {
+	Position bool `json:"position,omitempty" doc:"too vague, far from the county, or in a grid that no longer exists"`
+	Text     bool `json:"text,omitempty" doc:"the end of a text that was too long"`
+	Answers  bool `json:"answers,omitempty" doc:"an answer that the rules do not have, or a mediator who has left"`
+	Caller   bool `json:"caller,omitempty" doc:"the caller's name and number"`
 }
 
 // Counts are numbers of devices by receipt state, each including the later ones.

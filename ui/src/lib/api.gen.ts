@@ -2240,6 +2240,24 @@ export interface DeviceView {
    */
   this?: boolean;
 }
+export interface Dropped {
+  /**
+   * an answer that the rules do not have, or a mediator who has left
+   */
+  answers?: boolean;
+  /**
+   * the caller's name and number
+   */
+  caller?: boolean;
+  /**
+   * too vague, far from the county, or in a grid that no longer exists
+   */
+  position?: boolean;
+  /**
+   * the end of a text that was too long
+   */
+  text?: boolean;
+}
 export interface DueResponse {
   due: DueView[];
   /**
@@ -2437,6 +2455,7 @@ export interface EraseRequest {
 }
 export interface EraseResponse {
   again: boolean;
+  dropped?: Dropped;
   event: string;
   incident: string;
   kept: Kept;
@@ -3775,6 +3794,7 @@ export interface PeopleResponse {
 }
 export interface PersonChangeResponse {
   again: boolean;
+  dropped?: Dropped;
   event: string;
   incident: string;
   kept: Kept;
@@ -3939,7 +3959,7 @@ export interface PublicBoard {
 }
 export interface RaiseRequest {
   /**
-   * answers to the category's guided questions, by question; invalid ones are ignored
+   * answers to the category's guided questions, by question; invalid ones are dropped
    */
   answers?: {
     [k: string]: string;
@@ -4276,6 +4296,7 @@ export interface SetConfigRequest {
 }
 export interface SetMapResponse {
   again: boolean;
+  dropped?: Dropped;
   event: string;
   imported?: Imported;
   incident: string;
@@ -4369,6 +4390,7 @@ export interface StationsResponse {
 }
 export interface Submitted {
   again: boolean;
+  dropped?: Dropped;
   event: string;
   incident: string;
   kept: Kept;

@@ -52,7 +52,7 @@ import type {
   Shown as ShownIncident,
 } from './api.gen';
 
-export type { Action, AlarmFrame, Card, ClientFrame, Description, DueView, Evidence, Grant, Grid as GridInfo, HandoverIncident, Kept, Landmark, Outline, Point, ServerFrame, Submitted, TallyView as Tally, Text, Unit } from './api.gen';
+export type { Action, AlarmFrame, Card, ClientFrame, Description, Dropped, DueView, Evidence, Grant, Grid as GridInfo, HandoverIncident, Kept, Landmark, Outline, Point, ServerFrame, Submitted, TallyView as Tally, Text, Unit } from './api.gen';
 
 export type Answer = ShownAnswer;
 /** A mediator whom a reporter may choose. */

@@ -1,7 +1,8 @@
 import { openDB, type IDBPDatabase } from 'idb';
-import type { Action, Kept, ProblemBody, RaiseBody, Submitted } from './api';
+import type { Action, Dropped, Kept, ProblemBody, RaiseBody, Submitted } from './api';
 import { wait } from './backoff';
 import { Problem } from './client';
+import { withoutDetail } from './details';
 import { restoreDraft } from './draft.svelte';
 
 export type ItemState =
@@ -33,6 +34,8 @@ export interface Item {
   /** Why a station refused the photo or voice message; the rest was sent without it. */
   photoLost?: ProblemBody;
   voiceLost?: ProblemBody;
+  /** The details that an alert was taken without. */
+  dropped?: Dropped;
 }
 
 interface Poster {
@@ -81,6 +84,8 @@ export class Outbox {
   #earlyKept = new Map<string, Kept>();
   #earlyRefused = new Map<string, ProblemBody>();
   #flushAgain = false;
+  /** Set during an upload: resolves when the alerts that were raised meanwhile have been tried. */
+  #overtaking: Promise<void> | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
@@ -141,6 +146,7 @@ export class Outbox {
   async flush(): Promise<void> {
     if (this.#running) {
       this.#flushAgain = true;
+      this.#overtake();
       return;
     }
     this.#running = true;
@@ -148,10 +154,10 @@ export class Outbox {
     try {
       do {
         this.#flushAgain = false;
-        // Items without a photo or voice message go first: uploads are slow on a weak connection.
+        // Alerts go first, so that no action holds them up; uploads go last, as they are slow on a weak connection.
         const waiting = this.items.filter((i) => (i.state === 'saved' && !i.path.includes(incidentOf(''))) || (unkept(i) && Date.now() - (i.sentAt ?? 0) >= unkeptAfter));
-        for (const item of [...waiting.filter((i) => !uploads(i)), ...waiting.filter(uploads)]) {
-          if (!(await this.#send(item))) {
+        for (const item of waiting.sort((a, b) => turnOf(a) - turnOf(b))) {
+          if (!(await (uploads(item) ? this.#sendSlow(item) : this.#send(item)))) {
             this.#retryLater(item);
             return;
           }
@@ -209,6 +215,23 @@ export class Outbox {
     void this.#erase(id);
   }
 
+  /** Sends an item with a photo or voice message. That can take a minute, which no alert may wait. */
+  async #sendSlow(item: Item): Promise<boolean> {
+    this.#overtaking = Promise.resolve();
+    this.#overtake();
+    const sent = await this.#send(item);
+    const overtaking = this.#overtaking;
+    this.#overtaking = undefined;
+    await overtaking;
+    return sent;
+  }
+
+  #overtake(): void {
+    this.#overtaking = this.#overtaking?.then(async () => {
+      for (const alert of this.items.filter((i) => i.state === 'saved' && isAlert(i) && !uploads(i))) await this.#send(alert);
+    });
+  }
+
   async #send(item: Item): Promise<boolean> {
     item.tries++;
     item.sentAt = Date.now();
@@ -220,6 +243,7 @@ export class Outbox {
       item.event = taken.event;
       item.kept = this.#earlyKept.get(taken.event) ?? taken.kept;
       item.sent = taken.sent;
+      if (taken.dropped) item.dropped = { ...item.dropped, ...taken.dropped };
       const lost = this.#earlyRefused.get(taken.event);
       item.state = 'taken';
       if (lost) markRefused(item, lost);
@@ -229,6 +253,11 @@ export class Outbox {
       return true;
     } catch (e) {
       if (!(e instanceof Problem) || !isFinal(e.status)) return false;
+      const less = isAlert(item) ? withoutDetail(item.body as RaiseBody, e.body) : undefined;
+      if (less) {
+        [item.body, item.dropped] = [less.alert, { ...item.dropped, ...less.dropped }];
+        return this.#send(item);
+      }
       markRefused(item, e.body);
       for (const i of this.#followers(item.id)) {
         markRefused(i, e.body);
@@ -306,7 +335,9 @@ function isFinal(status: number): boolean {
   return status >= 400 && status < 500 && status !== 401 && status !== 408 && status !== 425 && status !== 429;
 }
 
+const isAlert = (i: Item): boolean => i.path === '/v1/alerts';
 const uploads = (i: Item): boolean => Boolean(i.photo ?? i.voice);
+const turnOf = (i: Item): number => (uploads(i) ? 2 : isAlert(i) ? 0 : 1);
 
 /** Replaces a placeholder with the hash. */
 function withHash<T>(body: T, placeholder: string, hash: string): T {

@@ -1,6 +1,6 @@
 import 'fake-indexeddb/auto';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Submitted } from './api';
+import type { RaiseBody, Submitted } from './api';
 import { Problem, Unreachable } from './client';
 import { enclosing, incidentOf, Outbox, photoPlaceholder, unkeptAfter } from './outbox.svelte';
 
@@ -39,6 +39,38 @@ describe('outbox', () => {
     expect(item.durable).toBe(true);
     expect(item.incident).toBe('i1');
     expect(item.kept).toEqual({ here: true, near: 0, recorded: false });
+  });
+
+  it('sends an alert again without the detail that an older station refuses, and only then', async () => {
+    const post = vi.fn(async (_: string, body: unknown) => {
+      const { place, note, category } = body as RaiseBody;
+      const where = place?.radius ? 'body.place.radius' : note ? 'body.note' : category === 'ufo' ? 'body.category' : '';
+      if (where) throw new Problem(422, { code: 'invalid', where });
+      return taken();
+    });
+    const box = outbox(post);
+    const vague = await box.put('c1', '/v1/alerts', { category: 'fire', source: 'resident', place: { lon: 116, lat: 39, radius: 35_000, words: '村东' } });
+    await vi.waitFor(() => expect(vague.state).toBe('taken'));
+    expect(post).toHaveBeenLastCalledWith('/v1/alerts', { id: 'c1', category: 'fire', source: 'resident', place: { words: '村东' } });
+    expect(vague.dropped).toEqual({ position: true });
+    for (const body of [{ category: 'ufo' }, { category: 'fire', note: 'short, and still refused' }]) {
+      const item = await box.put(body.category, '/v1/alerts', body);
+      await vi.waitFor(() => expect([item.state, item.tries]).toEqual(['refused', 1]));
+    }
+  });
+
+  it('lets an alert pass an action that has to wait, and a photo that is still uploading', async () => {
+    const post = async <T>(path: string): Promise<T> => (path.includes('/busy/') ? Promise.reject(new Problem(429, {})) : (taken() as T));
+    const photo = vi.fn(() => new Promise<string>(() => undefined));
+    const [behindAction, behindPhoto] = [new Outbox(() => 'li', { post }, name), new Outbox(() => 'li', { post, photo }, `${name}-photo`)];
+    await behindAction.put('a1', '/v1/incidents/busy/events', { kind: 'note', words: '路灯' });
+    const picture = new Blob(['x']);
+    await behindPhoto.put('a2', '/v1/incidents/i1/events', enclosing(picture, undefined), picture);
+    await vi.waitFor(() => expect(photo).toHaveBeenCalled());
+    for (const box of [behindAction, behindPhoto]) {
+      const alert = await box.put('c1', '/v1/alerts', raise);
+      await vi.waitFor(() => expect(alert.state).toBe('taken'));
+    }
   });
 
   it('keeps unsent items over a reload and sends them with the same id', async () => {

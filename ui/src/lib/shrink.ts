@@ -7,8 +7,12 @@ const quality = 0.85;
  * this browser cannot decode is returned unchanged; the station decides about it.
  */
 export async function shrink(file: Blob): Promise<Blob> {
+  // An image element is upright in all supported browsers. Safari 14 lacks createImageBitmap, and its options differ by version.
+  const picture = new Image();
   try {
-    const picture = await createImageBitmap(file, { imageOrientation: 'from-image' });
+    picture.src = URL.createObjectURL(file);
+    await picture.decode().catch(() => undefined); // it may reject a very large photo that can still be drawn
+    if (!picture.naturalWidth) return file;
     const scale = Math.min(1, longest / Math.max(picture.width, picture.height));
     const canvas = document.createElement('canvas');
     canvas.width = Math.max(1, Math.round(picture.width * scale));
@@ -18,9 +22,10 @@ export async function shrink(file: Blob): Promise<Blob> {
     c.fillStyle = 'white';
     c.fillRect(0, 0, canvas.width, canvas.height);
     c.drawImage(picture, 0, 0, canvas.width, canvas.height);
-    picture.close();
     return await new Promise((resolve) => canvas.toBlob((b) => resolve(b ?? file), 'image/jpeg', quality));
   } catch {
     return file;
+  } finally {
+    URL.revokeObjectURL(picture.src);
   }
 }

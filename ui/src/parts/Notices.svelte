@@ -3,13 +3,15 @@
   import { clock, timeOf } from '../lib/clock.svelte';
   import type { Desk } from '../lib/desk.svelte';
   import type { Item } from '../lib/outbox.svelte';
+  import { droppedWords } from '../words/dropped';
   import { whyWords } from '../words/phrases';
   import { say } from '../words/words.svelte';
   import Bar from './Bar.svelte';
 
-  // Refused decisions and actions, each shown until it is dismissed.
+  // Refused decisions and actions, and alerts that lost a detail, each shown until it is dismissed.
   const { desk, again }: { desk: Desk; /** reopens the form of an item */ again?: (item: Item) => void } = $props();
   const refused = $derived(desk.outbox.items.filter((i) => i.state === 'refused' && !desk.notices.some((n) => n.id === i.event)));
+  const incomplete = $derived(desk.outbox.items.filter((i) => i.dropped && droppedWords(i, [])));
   const categoryOf = (incident: string): Category | undefined =>
     desk.county.category(desk.county.incidents.get(incident)?.category ?? '');
   /** The incident's id in the path of an action. */
@@ -32,6 +34,12 @@
     </span>
     {#if again && of}<button type="button" onclick={() => change(of)}>{say('desk.draft.again')}</button>{/if}
     <button type="button" onclick={() => desk.dismiss(n)}>{say('app.ok')}</button>
+  </Bar>
+{/each}
+{#each incomplete as i (i.id)}
+  <Bar>
+    <span>{droppedWords(i, [])}</span>
+    <button type="button" onclick={() => delete i.dropped}>{say('app.ok')}</button>
   </Bar>
 {/each}
 {#each refused as i (i.id)}

@@ -6,6 +6,7 @@
   import { numberOf, readable } from '../../lib/number';
   import type { Item } from '../../lib/outbox.svelte';
   import Responders from '../../parts/Responders.svelte';
+  import { droppedWords } from '../../words/dropped';
   import { publicWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
   import { deliveryWarning } from './deliverywarning';
@@ -36,6 +37,7 @@
   const reached = $derived([...desk.county.receipts].reduce((sum, [name, r]) => sum + (id && name.startsWith(`${id}/`) ? r.reached : 0), 0));
   const headline = $derived(headlineOf(i, item, category, reached, desk.feed.state !== 'up', clock.now, into));
   const doubt = $derived(headline.unsent ? '' : (clock.now, deliveryWarning(item, Date.now())));
+  const dropped = $derived(droppedWords(item, desk.outbox.items));
   /** The incident that responders come to. */
   const worked = $derived(into ?? i);
   const people = $derived((worked?.alarm.open && worked.responders) || []);
@@ -96,6 +98,7 @@
     <div class="bar" role="img" aria-label={say('kiosk.wanted', { n: worked.coming, of: worked.wanted })}><i style:width="{Math.min(100, (100 * worked.coming) / worked.wanted)}%"></i></div>
   {/if}
   {#if doubt}<p class="notice" role="status">{doubt}</p>{/if}
+  {#if dropped}<p class="notice" role="status">{dropped}</p>{/if}
   {#if headline.unsent}
     <p class="call">{say('kiosk.call110')} <strong>110</strong></p>
     {#if item?.state === 'refused'}

@@ -11,6 +11,7 @@
   import { newAnswers } from '../../parts/questions';
   import SentMark from '../../parts/SentMark.svelte';
   import VoiceInput from '../../parts/VoiceInput.svelte';
+  import { droppedWords } from '../../words/dropped';
   import { categoryWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
 
@@ -27,6 +28,7 @@
 
   /** The note with photo and voice message, while it is on its way. */
   const after = $derived(sent && desk.outbox.items.find((x) => (x.photo ?? x.voice) && (x.path.includes(incidentOf(sent?.id ?? '')) || x.path.includes(sent?.incident ?? '-'))));
+  const dropped = $derived(droppedWords(sent, desk.outbox.items));
   const category = $derived(desk.county.category(id));
   const all = $derived.by(() => {
     const { urgent, everyday } = otherPages(desk.county.categories);
@@ -48,6 +50,7 @@
 {#if sent}
   <Dialog title={say('phone.report.sent', { what: categoryWords(category, id) })} {close}>
     <p><SentMark item={sent} /></p>
+    {#if dropped}<p class="notice" role="status">{dropped}</p>{/if}
     {#if after}<p><SentMark item={after} /></p>{/if}
     <p>{say('phone.report.110')}</p>
     <button type="button" class="act" onclick={close}>{say('app.close')}</button>
