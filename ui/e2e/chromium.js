@@ -23,8 +23,8 @@ export const open = (home, more = []) =>
   });
 
 /**
- * Runs before the page's own code. Chromium counts Playwright's calls as user gestures, which would unlock audio without
- * a tap.
+ * Runs before the page's own code. The headless shell has Chromium's real autoplay policy, but counts every locator and
+ * evaluate of Playwright as a user gesture, which would unlock audio without a tap. untouched reads a page without one.
  */
 function silentUntilTouched() {
   let touched = false;
@@ -36,13 +36,16 @@ function silentUntilTouched() {
   };
 }
 
+/** Adds the wake lock to a context's permissions: browsers grant it without asking, but the headless shell refuses it. */
+export const mayStayAwake = (options) => ({ ...options, permissions: ['screen-wake-lock', ...(options?.permissions ?? [])] });
+
 /**
  * A browser context with its own storage. Requests to any other machine are recorded in strangers. A test that cuts a page
  * off from its station, or reads what a device keeps, asks for serviceWorkers: 'allow'; the others do without the second
  * download of every screen.
  */
 export async function device(browser, options, strangers) {
-  const context = await browser.newContext({ locale: 'zh-CN', timezoneId: 'Asia/Shanghai', serviceWorkers: 'block', ...options });
+  const context = await browser.newContext({ locale: 'zh-CN', timezoneId: 'Asia/Shanghai', serviceWorkers: 'block', ...mayStayAwake(options) });
   context.setDefaultTimeout(patience);
   await context.addInitScript(silentUntilTouched);
   const page = await context.newPage();
@@ -52,4 +55,10 @@ export async function device(browser, options, strangers) {
   page.on('request', (r) => note(r.url()));
   page.on('websocket', (s) => note(s.url()));
   return page;
+}
+
+/** Returns a function that evaluates an expression in a page without a user gesture. */
+export async function untouched(page) {
+  const session = await page.context().newCDPSession(page);
+  return async (expression) => (await session.send('Runtime.evaluate', { expression, returnByValue: true, awaitPromise: true })).result.value;
 }

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { mkdir } from 'node:fs/promises';
 import { after, before, describe } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { open } from './chromium.js';
+import { mayStayAwake, open } from './chromium.js';
 import { OwnCounty } from './own.js';
 import { patience } from './until.js';
 
@@ -40,7 +40,7 @@ class Seats {
 
   /** An empty page on a device of its own; options are those of Playwright's newContext. */
   async page(options) {
-    const context = await this.browser.newContext({ locale: 'zh-CN', timezoneId: 'Asia/Shanghai', serviceWorkers: 'block', ...options });
+    const context = await this.browser.newContext({ locale: 'zh-CN', timezoneId: 'Asia/Shanghai', serviceWorkers: 'block', ...mayStayAwake(options) });
     context.setDefaultTimeout(patience);
     const page = await context.newPage();
     page.on('pageerror', (e) => this.failures.push(`${page.url()}: ${e}`));

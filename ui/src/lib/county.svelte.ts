@@ -106,6 +106,12 @@ export class County {
     return this.stations.length > 0 && this.stations.every((s) => (s.format ?? 0) >= format);
   }
 
+  /** Whether the station that serves this page reaches none of the county's others. */
+  get cutOff(): boolean {
+    const others = this.stations.filter((s) => s.id !== this.station);
+    return others.length > 0 && others.every((s) => !s.alive);
+  }
+
   /** Applies a frame to the county's state; alarms and outbox handle the others. */
   apply(frame: ServerFrame): void {
     switch (frame.type) {

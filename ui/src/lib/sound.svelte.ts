@@ -1,5 +1,6 @@
 import { untrack } from 'svelte';
 import { stopSpeech } from './aloud.svelte';
+import { passSilentSwitch } from './audiosession';
 
 // The four alarm tones, generated with Web Audio so that no file has to load, and the rule for repeating them.
 
@@ -52,6 +53,8 @@ const audio = (): typeof AudioContext | undefined =>
 export class Sound {
   /** Browsers play nothing before a gesture. While this is true, the page shows a red bar. */
   locked = $state(true);
+  /** It is not known yet whether the browser wants a gesture; the red bar waits. */
+  starting = $state(false);
   mutedUntil = $state(0);
   muteReason = $state('');
   /** How many tones were due on this page, audible or not; for tests, and for a person at a silent desk. */
@@ -68,33 +71,27 @@ export class Sound {
    * previous page.
    */
   begin(): void {
-    const Context = audio();
-    if (!Context) return;
-    const tried = new Context();
-    // A suspended context is closed: it would start at the first tap anywhere, and the person would not be asked whether they
-    // hear it.
+    if (this.#context) return;
+    this.starting = true;
+    void this.unlock();
     setTimeout(() => {
-      if (tried.state === 'running' && !this.#context) this.#use(tried);
-      else void tried.close();
+      this.starting = false;
+      void this.unlock(); // a gesture may have come before the page listened for one
     }, startsWithin);
   }
 
-  /** Must be called from a gesture. */
+  /** Where the browser wants a gesture, it resolves only after a call from one. */
   async unlock(): Promise<void> {
     const Context = audio();
     if (!Context) return;
-    const context = this.#context ?? new Context();
-    this.#context = context;
-    await context.resume();
-    this.#use(context);
-  }
-
-  #use(context: AudioContext): void {
-    this.#context = context;
-    this.locked = context.state !== 'running';
-    context.onstatechange = () => {
+    passSilentSwitch();
+    const context = (this.#context ??= new Context());
+    const follow = (): void => {
       this.locked = context.state !== 'running';
     };
+    context.onstatechange = follow;
+    await context.resume().catch(() => undefined); // it stays locked, and the page says so
+    follow();
   }
 
   /**

@@ -1,3 +1,5 @@
+import { allowRecording } from './audiosession';
+
 // Voice messages as stations store them: WAV of 8000 samples a second, 16 bits, one channel.
 
 /** The longest voice message in seconds. */
@@ -54,25 +56,33 @@ export class Recorder {
   private constructor(
     private readonly stream: MediaStream,
     private readonly recorder: MediaRecorder,
+    private readonly restoreAudio: () => void,
     /** What was recorded, once it is over. */
     readonly done: Promise<Blob>,
   ) {}
 
   /** Asks for the microphone and starts. It throws if the person or the device refuses. */
   static async start(): Promise<Recorder> {
-    const stream = await navigator.mediaDevices.getUserMedia({ audio: true });
-    const recorder = new MediaRecorder(stream);
-    const pieces: Blob[] = [];
-    recorder.ondataavailable = (e) => pieces.push(e.data);
-    const done = new Promise<Blob>((resolve) => {
-      recorder.onstop = () => resolve(new Blob(pieces, { type: recorder.mimeType }));
-    });
-    recorder.start();
-    return new Recorder(stream, recorder, done);
+    const restoreAudio = allowRecording();
+    try {
+      const stream = await navigator.mediaDevices.getUserMedia({ audio: true });
+      const recorder = new MediaRecorder(stream);
+      const pieces: Blob[] = [];
+      recorder.ondataavailable = (e) => pieces.push(e.data);
+      const done = new Promise<Blob>((resolve) => {
+        recorder.onstop = () => resolve(new Blob(pieces, { type: recorder.mimeType }));
+      });
+      recorder.start();
+      return new Recorder(stream, recorder, restoreAudio, done);
+    } catch (e) {
+      restoreAudio();
+      throw e;
+    }
   }
 
   stop(): void {
     if (this.recorder.state !== 'inactive') this.recorder.stop();
     for (const t of this.stream.getTracks()) t.stop(); // the browser's mark for an open microphone goes off
+    this.restoreAudio();
   }
 }

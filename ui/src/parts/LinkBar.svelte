@@ -18,6 +18,9 @@
   const lost = $derived(desk.feed.state !== 'idle' && (silent || down));
   const since = $derived(desk.feed.lastMessageAt || desk.feed.downSince);
 
+  /** Said where the public reports; the desk has its own list of stations. */
+  const alone = $derived((desk.page === 'kiosk' || desk.page === 'report') && desk.feed.state === 'up' && desk.county.cutOff);
+
   const lentBy = $derived.by(() => {
     if (desk.feed.state !== 'up' || desk.feed.base === window.location.origin) return '';
     return desk.county.stationName(desk.county.station);
@@ -36,6 +39,8 @@
     <button type="button" onclick={() => desk.feed.retryNow()}>{say('link.retry')}</button>
   </Bar>
   {#if wifi && desk.session.way === 'card'}<VillageWifiBar {desk} />{/if}
+{:else if alone}
+  <Bar kind="stale"><span>{say('link.alone.more')}</span></Bar>
 {:else if lentBy}
   <Bar kind="stale"><span>{say('link.elsewhere', { station: lentBy })}</span></Bar>
 {/if}

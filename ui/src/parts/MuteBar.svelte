@@ -1,27 +1,34 @@
 <script lang="ts">
   import { framed } from '../lib/framed';
   import { clock } from '../lib/clock.svelte';
-  import { stayAwake } from '../lib/awake';
+  import { awake, type Risk } from '../lib/awake.svelte';
   import type { Sound } from '../lib/sound.svelte';
   import { ageWords } from '../words/phrases';
   import { say } from '../words/words.svelte';
   import Bar from './Bar.svelte';
 
-  // Warns in red while audio is locked, because no alarm would sound.
+  // The one bar for whatever can keep an alarm from being heard, the worst first: red while no alarm would sound.
   const { sound, mutable = true }: { sound: Sound; mutable?: boolean } = $props();
   let asking = $state(false);
+  let advising = $state(false);
+  /** The risks that the person has dealt with in the device's settings, which a page cannot read. */
+  let settled = $state<Risk[]>([]);
 
+  const risks = $derived(awake.risks.filter((r) => !settled.includes(r)));
   const left = $derived((clock.now, Math.max(0, Math.round((sound.mutedUntil - Date.now()) / 1000))));
 
   async function unlock(): Promise<void> {
     await sound.unlock();
-    void stayAwake();
     sound.play('other');
     asking = true;
   }
+
+  function settle(): void {
+    [settled, advising] = [[...settled, ...risks], false];
+  }
 </script>
 
-{#if sound.locked && !framed}
+{#if sound.locked && !sound.starting && !framed}
   <Bar kind="silent" role="alert">
     <strong>{say('sound.locked')}</strong>
     <span class="why">{say('sound.start.why')}</span>
@@ -39,4 +46,28 @@
     <span class="why">{sound.muteReason}</span>
     <button type="button" onclick={() => sound.unmute()}>{say('sound.unmute')}</button>
   </Bar>
+{:else if risks[0]}
+  <Bar>
+    <span class="risk">{say(`awake.${risks[0]}`)}</span>
+    <button type="button" class="plain" aria-expanded={advising} onclick={() => (advising = !advising)}>{say('awake.advice')}</button>
+    {#if advising}
+      <ul>
+        {#each risks as risk (risk)}<li>{say(`awake.${risk}.do`)}</li>{/each}
+      </ul>
+      <button type="button" onclick={settle}>{say('awake.settled')}</button>
+    {/if}
+  </Bar>
 {/if}
+
+<style>
+  .risk {
+    color: var(--stale);
+    font-size: 0.9em;
+    font-weight: 600;
+  }
+  ul {
+    display: grid;
+    flex-basis: 100%;
+    gap: 4px;
+  }
+</style>

@@ -1,8 +1,11 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
+  import { awake, whenAttended } from '../lib/awake.svelte';
+  import { framed } from '../lib/framed';
   import { PageDesks } from '../lib/pagedesks.svelte';
   import type { Desk, Page } from '../lib/desk.svelte';
   import { syncTones } from '../lib/tones.svelte';
+  import { isApple } from '../pages/enrol/browser';
   import { say } from '../words/words.svelte';
   import ChangePerson from './ChangePerson.svelte';
   import Entrance from './Entrance.svelte';
@@ -24,6 +27,16 @@
   onMount(() => void pageDesks.begin());
 
   $effect(() => syncTones(pageDesks.sound, pageDesks.desks));
+
+  /** Whether alarms sound here. They never do on a resident's phone, where a tone could betray a silent report. */
+  const sounds = $derived(page !== 'report' && pageDesks.desk !== undefined);
+  const onDuty = $derived(sounds && !framed && pageDesks.desks.some((d) => d.own.duty));
+  $effect(() => {
+    if (onDuty) return awake.hold(isApple());
+  });
+  $effect(() => {
+    if (sounds && !framed) return whenAttended(() => void pageDesks.sound.unlock());
+  });
 </script>
 
 {#if pageDesks.desk}

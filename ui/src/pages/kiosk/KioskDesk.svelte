@@ -25,6 +25,10 @@
   let presses: number[] = [];
 
   const station = $derived(desk.county.stationOf(desk.session.station));
+  const link = $derived.by(() => {
+    if (desk.feed.state === 'up') return desk.county.cutOff ? 'alone' : 'up';
+    return desk.feed.state === 'connecting' ? 'connecting' : 'down';
+  });
 
   function keydown(e: KeyboardEvent): void {
     visit.touch();
@@ -83,7 +87,7 @@
 <div class="kiosk">
   <header>
     <h1>{station?.name ?? desk.session.station}</h1>
-    <span class="link" class:lost={desk.feed.state !== 'up'} role="status">{say(desk.feed.state === 'up' ? 'link.up' : desk.feed.state === 'connecting' ? 'link.connecting' : 'link.down')}</span>
+    <span class="link" class:lost={link !== 'up'} role="status">{say(`link.${link}`)}</span>
     {#if desk.session.authenticated && visit.front.at === 'home'}<button type="button" class="plain phone" onclick={() => visit.go({ at: 'phone' })}>{say('kiosk.phone')}</button>{/if}
     {#if desk.session.authenticated && visit.front.at === 'home'}<button type="button" class="plain" onclick={() => visit.go({ at: 'held' })}>{say('held.button')}</button>{/if}
     <time class="figures">{hourOf(clock.now)}</time>
