@@ -86,10 +86,19 @@ func (i *Incident) isComing(p PersonID) bool {
 }
 
 // leavesFor reports whether going to one alarm means leaving the other. A drill never takes anybody away from a real
-// alarm, and an incident merged into another is the same destination.
+// alarm, and an incident merged into another is the same destination, as are the two alerts of one press.
 func leavesFor(from, to *Incident) bool {
 	joined := slices.ContainsFunc(from.MergedIncidents, func(m *Incident) bool { return m.ID == to.ID })
-	return from.ID != to.ID && !joined && len(to.Waves) > 0 && (!to.Raised.Drill || from.Raised.Drill)
+	return from.ID != to.ID && !joined && !samePress(from, to) && len(to.Waves) > 0 && (!to.Raised.Drill || from.Raised.Drill)
+}
+
+// samePress reports whether one incident is the alert that the question after a kiosk's panic button added to the other. They
+// call different people to one place, and each stands by itself.
+func samePress(a, b *Incident) bool {
+	follows := func(second, first *Incident) bool {
+		return second.Raised.Source == FromKiosk && second.Raised.FoundDuring == first.ID
+	}
+	return follows(a, b) || follows(b, a)
 }
 
 // ReleasesElsewhere returns the releases due when a person answers an alarm: from all other alarms to which they were

@@ -131,3 +131,23 @@ func TestNumbers(t *testing.T) {
 		}
 	}
 }
+
+// The question after the panic button raises a second alert at the same place. Merging the two would end one of the alarms, and
+// an officer who accepts the second must not be taken off the first.
+func TestTheTwoAlertsOfOnePressStandTogether(t *testing.T) {
+	s := newStory(t)
+	s.raise("abduction")
+	s.tell(Accepted, "post", "officer", &Responded{Step: KindAccepted})
+	two := *s.second(inc2, "abduction", 0, time.Second, "villager")
+	both := []*Incident{s.now(), &two}
+	count := func() (proposals, releases int) {
+		return len(s.rules.Similar(both[0], both)) + len(s.rules.Similar(both[1], both)), len(ReleasesElsewhere(&two, "officer", Hash{}, both))
+	}
+	if p, r := count(); p != 2 || r != 1 {
+		t.Fatalf("without the link: %d proposals and %d releases, want 2 and 1", p, r)
+	}
+	two.Raised.Source, two.Raised.FoundDuring = FromKiosk, s.now().ID
+	if p, r := count(); p != 0 || r != 0 {
+		t.Errorf("with the link: %d proposals and %d releases, want none", p, r)
+	}
+}

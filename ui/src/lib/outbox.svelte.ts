@@ -50,7 +50,7 @@ export const voicePlaceholder = 'voice-of-this-deed';
 
 /**
  * Stands in a path for the incident of an alert until a station has taken the alert and named the incident: what belongs to it
- * waits so long. Stored items contain this value.
+ * waits so long. In `of` of a later alert, which never waits, it is replaced likewise or left out. Stored items contain this value.
  */
 export const incidentOf = (alert: string): string => `of-${alert}`;
 
@@ -235,6 +235,8 @@ export class Outbox {
   async #send(item: Item): Promise<boolean> {
     item.tries++;
     item.sentAt = Date.now();
+    // Items are sent in order, so the alert that it names was refused or is lost.
+    if ('category' in item.body && item.body.of?.startsWith(incidentOf(''))) delete item.body.of;
     try {
       await this.#upload(item, 'photo');
       await this.#upload(item, 'voice');
@@ -278,6 +280,11 @@ export class Outbox {
       i.path = i.path.replace(incidentOf(alert), incident);
       await this.#write(i).catch(() => undefined);
       this.#flushAgain = true;
+    }
+    for (const i of this.items) {
+      if (!('category' in i.body) || i.body.of !== incidentOf(alert)) continue;
+      i.body.of = incident;
+      await this.#write(i).catch(() => undefined);
     }
   }
 

@@ -234,6 +234,25 @@ describe('outbox', () => {
     expect(after.items[0]?.body).toEqual({ kind: 'note', id: 'n1', photo: 'ab12' });
   });
 
+  it('names the incident of an earlier alert in a later one, over a reload between the two', async () => {
+    const bodies: unknown[] = [];
+    const once = outbox(async (_, body) => (bodies.push(body) > 1 ? Promise.reject(new Unreachable('cut off')) : taken()));
+    await Promise.all([once.put('a1', '/v1/alerts', raise), once.put('a2', '/v1/alerts', { ...raise, of: incidentOf('a1') })]);
+    await vi.waitFor(() => expect(once.items[1]?.tries).toBeGreaterThan(0));
+
+    const post = vi.fn(async () => taken());
+    await outbox(post).restore();
+    await vi.waitFor(() => expect(post.mock.calls).toEqual([['/v1/alerts', { ...raise, id: 'a2', of: 'i1' }]]));
+  });
+
+  it('sends the later alert alone if the earlier one was refused', async () => {
+    const post = vi.fn(async () => taken()).mockRejectedValueOnce(new Problem(422, { code: 'invalid' }));
+    const box = outbox(post);
+    await Promise.all([box.put('a1', '/v1/alerts', raise), box.put('a2', '/v1/alerts', { ...raise, of: incidentOf('a1') })]);
+    await vi.waitFor(() => expect(box.items.map((i) => i.state)).toEqual(['refused', 'taken']));
+    expect(post).toHaveBeenLastCalledWith('/v1/alerts', { ...raise, id: 'a2' });
+  });
+
   it('does not keep the photo of an alert that was refused', async () => {
     const box = outbox(async () => Promise.reject(new Problem(422, { code: 'invalid' })));
     const photo = new Blob(['x']);

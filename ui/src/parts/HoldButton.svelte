@@ -3,21 +3,26 @@
 
   /** How long the button has to be held, in ms. */
   const holdFor = 1500;
+  /** How long the button says that it was let go too early, in ms. */
+  const hintFor = 6000;
 
   const {
     done,
     children,
-  }: { done: () => void; children: Snippet<[boolean]> } = $props();
+  }: { done: () => void; children: Snippet<[holding: boolean, tooShort: boolean]> } = $props();
 
   // Only the person who holds the button can release it early: a dialog that opens, a change of focus, or a repaint must
   // not.
   /** The pointer id that holds it, or the keyboard. */
   let by = $state<number | 'key'>();
+  let tooShort = $state(false);
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   function press(how: number | 'key'): void {
     if (by !== undefined) return;
     by = how;
+    tooShort = false;
+    clearTimeout(timer);
     timer = setTimeout(() => {
       by = undefined;
       done();
@@ -28,6 +33,8 @@
     if (by !== how) return;
     clearTimeout(timer);
     by = undefined;
+    tooShort = true;
+    timer = setTimeout(() => (tooShort = false), hintFor);
   }
 
   function down(e: PointerEvent): void {
@@ -64,7 +71,7 @@
   oncontextmenu={(e) => e.preventDefault()}
 >
   <span class="fill" aria-hidden="true"></span>
-  <span class="face">{@render children(by !== undefined)}</span>
+  <span class="face">{@render children(by !== undefined, tooShort)}</span>
 </button>
 
 <style>

@@ -9,6 +9,7 @@
   import DrillMark from '../../parts/DrillMark.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
   import Recorded from '../../parts/Recorded.svelte';
+  import RedButtonLink from '../../parts/RedButtonLink.svelte';
   import Timeline from '../../parts/Timeline.svelte';
   import Unconfirmed from '../../parts/Unconfirmed.svelte';
   import { categoryWords } from '../../words/phrases';
@@ -80,6 +81,7 @@
 </header>
 {#if i.silent}<p class="notice" role="note">{say('dispatch.silent')}</p>{/if}
 <Unconfirmed {desk} incident={i} />
+<RedButtonLink {desk} incident={i} {show} />
 <InVillage {desk} incident={i} />
 {#if !closed}<CancelAsked {desk} incident={i} {open} />{/if}
 

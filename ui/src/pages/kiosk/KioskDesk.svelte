@@ -60,6 +60,10 @@
   });
   $effect(() => visit.save());
   $effect(() => visit.sync());
+  $effect(() => visit.adopt());
+  $effect(() => {
+    if (desk.feed.state === 'up') untrack(() => void visit.load());
+  });
   $effect(() => {
     void desk.county.stations;
     if (desk.feed.state === 'up') untrack(() => void visit.loadCode());
@@ -117,9 +121,10 @@
   </main>
   <aside aria-label={say('kiosk.panic')}>
     <HoldButton done={() => visit.panic()}>
-      {#snippet children(holding)}
+      {#snippet children(holding, tooShort)}
         <span class="word">{say('kiosk.panic')}</span>
-        <span class="how">{say(holding ? 'kiosk.panic.holding' : 'kiosk.panic.hold')}</span>
+        <span class="whom">{say('kiosk.panic.police')}</span>
+        <span class="how" class:short={tooShort}>{say(holding ? 'kiosk.panic.holding' : tooShort ? 'kiosk.panic.short' : 'kiosk.panic.hold')}</span>
       {/snippet}
     </HoldButton>
   </aside>
@@ -227,12 +232,20 @@
     font-size: 46px;
     letter-spacing: 0;
   }
+  .whom {
+    display: block;
+    font-size: 28px;
+  }
   .how {
     display: inline-block;
     margin-top: 22px;
     padding: 8px 22px;
     border-radius: 999px;
     background: rgba(255, 255, 255, 0.18);
+  }
+  .how.short {
+    background: var(--on-panic);
+    color: var(--panic);
   }
   .notice {
     font-size: 0.8em;
@@ -281,6 +294,9 @@
     .word,
     :global(html[lang='en']) .word {
       font-size: 38px;
+    }
+    .whom {
+      font-size: 20px;
     }
     .how {
       margin-top: 6px;

@@ -7,7 +7,7 @@
   import { publicWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { ease } from './ease.svelte';
-  import type { Visit } from './visit.svelte';
+  import type { Call, Visit } from './visit.svelte';
 
   // This kiosk's own calls and the alarms nearby, each one tap away. The row is always there, so that a new alarm moves no
   // button.
@@ -23,7 +23,7 @@
   // The bar of a muted kiosk takes the code's room.
   const code = $derived(front.at === 'home' && !ease.large && !desk.sound.locked ? visit.code : '');
   const fits = $derived(code ? besideCode : room);
-  const calls = $derived(visit.calls.filter((c) => !(front.at === 'call' && front.id === c.id)));
+  const calls = $derived(visit.receipts.filter((c) => !(front.at === 'call' && front.id === c.id)));
   // Anybody passing can read this row: incidents that only the police may see are left out.
   const going = $derived(
     [...desk.county.incidents.values()].filter(
@@ -35,9 +35,16 @@
         !visit.calls.some((c) => c.incident === i.id),
     ),
   );
+  /** An alarm that was raised here is open, listed or not. The kiosk is never told of a silent one. */
+  const calling = $derived([...desk.county.incidents.values()].some((i) => i.mine?.raised && i.alarm?.open && !visit.isSealed(i.category)));
   const count = $derived(calls.length + going.length);
   const left = $derived(all ? Infinity : count > fits ? fits - 1 : fits);
   const ended = $derived(desk.alarms.ended.find((e) => !visit.calls.some((c) => c.incident === e.incident)));
+
+  function stateOf(c: Call): string {
+    if (!c.incident) return `${say('kiosk.yours')} ${say(visit.itemOf(c)?.state === 'refused' ? 'kiosk.receipt.refused' : 'kiosk.unsent')}`;
+    return `${say('kiosk.yours')} ${visit.waits(c) ? say('kiosk.waits') : readable(numberOf(c.incident))}`;
+  }
 
   $effect(() => {
     if (!ended) return;
@@ -54,10 +61,12 @@
     </button>
   {/if}
   {#each calls.slice(0, left) as c (c.id)}
+    {@const shown = visit.shownOf(c)}
     <button type="button" class="tile own" onclick={() => visit.go({ at: 'call', id: c.id })}>
+      {#if shown && visit.waits(c)}<GradeMark grade={shown.grade} />{/if}
       <span class="what">
         <strong>{publicWords(desk.county.category(c.category), c.category)}</strong>
-        <small class="quiet figures">{say('kiosk.yours')} {c.incident ? readable(numberOf(c.incident)) : say(visit.itemOf(c)?.state === 'refused' ? 'kiosk.receipt.refused' : 'kiosk.unsent')}</small>
+        <small class="quiet figures">{stateOf(c)}</small>
       </span>
       ›
     </button>
@@ -76,7 +85,7 @@
   {#if count > fits && !all}
     <button type="button" class="tile" onclick={() => (all = true)}>{say('kiosk.others', { n: count - left })}</button>
   {/if}
-  {#if !count && !ended}<p class="quiet still">{front.at === 'home' ? `${say('kiosk.quiet')} · ` : ''}{say('start.beside')}</p>{/if}
+  {#if !count && !ended}<p class="quiet still">{front.at === 'home' && !calling ? `${say('kiosk.quiet')} · ` : ''}{say('start.beside')}</p>{/if}
   {#if code}
     <button type="button" class="tile code" onclick={() => visit.go({ at: 'code' })}>
       <span class="what"><strong>{say('report.code')}</strong></span>

@@ -5,14 +5,18 @@
   import { Draft } from '../../lib/draft.svelte';
   import { numberOf, readable } from '../../lib/number';
   import type { Item } from '../../lib/outbox.svelte';
+  import { servicesFor } from '../../lib/services';
   import Responders from '../../parts/Responders.svelte';
   import { droppedWords } from '../../words/dropped';
   import { publicWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
-  import { deliveryWarning } from './deliverywarning';
+  import { deliveryWarning, secondWarning } from './deliverywarning';
   import { headlineOf } from './headline';
   import type { Shown } from '../../lib/api';
   import { ease } from './ease.svelte';
+  import Numbers from './Numbers.svelte';
+  import { callsOf, isSettled, secondLeads, withResponders } from './press';
+  import ReceiptQuestion from './ReceiptQuestion.svelte';
   import ReceiptActions from './ReceiptActions.svelte';
   import ReadAloud from './ReadAloud.svelte';
   import ReceiptForm from './ReceiptForm.svelte';
@@ -20,28 +24,42 @@
   import type { Call, Visit } from './visit.svelte';
 
   // The receipt for a reported incident: who is coming, what to do now, and more. It opens after reporting, and later by
-  // its number.
-  const { desk, visit, id, item, call }: { desk: Desk; visit: Visit; id?: string | undefined; item?: Item | undefined; call?: Call } = $props();
+  // its number. After the red button it also asks the one question, and follows the second alert that the answer raised.
+  const { desk, visit, id: firstID, item: firstItem, call }: { desk: Desk; visit: Visit; id?: string | undefined; item?: Item | undefined; call?: Call } = $props();
 
-  // The receipt belongs to one incident.
+  // The receipt belongs to one report.
   // svelte-ignore state_referenced_locally
-  const open = new Draft(`kiosk.receipt.${call?.id ?? id}`, { doing: '' });
+  const open = new Draft(`kiosk.receipt.${call?.id ?? firstID}`, { doing: '' });
 
-  const i = $derived(desk.county.incidents.get(id ?? '') as Shown | undefined);
+  const first = $derived(desk.county.incidents.get(firstID ?? '') as Shown | undefined);
+  const secondCall = $derived(call && visit.secondOf(call));
+  const secondItem = $derived(secondCall && visit.itemOf(secondCall));
+  const second = $derived(secondCall && visit.shownOf(secondCall));
+  const swapped = $derived(secondLeads(first, second));
+  /** The incident that the buttons act on, and the other one of the same press. */
+  const [i, other] = $derived(swapped ? [second, first] : [first, second]);
+  const id = $derived(swapped ? second?.id : firstID);
+  const item = $derived(swapped ? secondItem : firstItem);
   const into = $derived(desk.county.incidents.get(i?.mine?.merged_into ?? ''));
   const category = $derived(desk.county.category(i?.category ?? call?.category ?? ''));
+  const names = $derived([secondCall?.category, first?.category ?? call?.category].flatMap((c) => (c ? [publicWords(desk.county.category(c), c)] : [])));
   /**
    * How many devices the alarm has reached. The waves can be added up, because each one calls only people not called
    * before.
    */
   const reached = $derived([...desk.county.receipts].reduce((sum, [name, r]) => sum + (id && name.startsWith(`${id}/`) ? r.reached : 0), 0));
-  const headline = $derived(headlineOf(i, item, category, reached, desk.feed.state !== 'up', clock.now, into));
-  const doubt = $derived(headline.unsent ? '' : (clock.now, deliveryWarning(item, Date.now())));
   const dropped = $derived(droppedWords(item, desk.outbox.items));
   /** The incident that responders come to. */
-  const worked = $derived(into ?? i);
+  const worked = $derived(withResponders(into ?? i, other));
+  const headline = $derived(headlineOf(into ? i : worked, item, category, reached, desk.feed.state !== 'up', clock.now, into && worked));
+  const doubt = $derived(headline.unsent ? '' : (clock.now, deliveryWarning(item, Date.now()) || (swapped ? '' : secondWarning(secondItem, second, first, Date.now()))));
   const people = $derived((worked?.alarm.open && worked.responders) || []);
-  const called = $derived(i?.mine?.called?.find((c) => c.number) ?? i?.mine?.called?.[0]);
+  const asking = $derived(Boolean(call && visit.asks(call)));
+
+  /** Calls to emergency numbers, with those that are still on their way to the station. */
+  const called = $derived(callsOf([first, second], desk.outbox.items));
+  const services = $derived(servicesFor([secondCall && !isSettled(second) ? desk.county.category(secondCall.category) : undefined, category]));
+  const uncalled = $derived(services.filter((s) => !called.some((c) => c.service === s)));
 
   /** Incidents that only the police may see are read aloud only on request: the person concerned may stand nearby. */
   const sayable = $derived(category?.alarm === false || call?.category === 'panic' || category?.wakes.includes('kiosk'));
@@ -50,7 +68,7 @@
     const sounding = desk.alarms.ringing.some((r) => !r.aside);
     if (!ease.large || !sayable || !call || sounding || (!id && !unsent) || call.said === title) return;
     call.said = title;
-    untrack(() => ease.aloud.say(`${title}${chosen.language === 'zh' ? '。' : '. '}${more}`));
+    untrack(() => ease.aloud.say(`${title}${chosen.language === 'zh' ? '。' : '. '}${more}${asking ? ` ${say('press.question')}` : ''}`));
   });
 
   // No frame tells a merged report's reporter how the other incident goes on, and each frame replaces what was asked for.
@@ -86,34 +104,36 @@
 <section class="card" aria-labelledby="receipt">
   <header>
     <div aria-live="polite">
-      <p class="quiet">{publicWords(category, i?.category ?? call?.category ?? '')}</p>
+      <p class="quiet">{names.join(' · ')}</p>
       <h2 id="receipt">{headline.title}</h2>
       {#if headline.more}<p class="more">{headline.more}</p>{/if}
     </div>
     <ReadAloud />
     <button type="button" class="plain" onclick={done}>{say('kiosk.done')}</button>
   </header>
-  {#if people.length && worked?.wanted && !open.value.doing}
+  <!-- While the question is open the headline alone says who comes: its buttons must not move under a finger. -->
+  {#if people.length && worked?.wanted && !open.value.doing && !asking}
     <div class="people"><Responders {people} /></div>
     <div class="bar" role="img" aria-label={say('kiosk.wanted', { n: worked.coming, of: worked.wanted })}><i style:width="{Math.min(100, (100 * worked.coming) / worked.wanted)}%"></i></div>
   {/if}
   {#if doubt}<p class="notice" role="status">{doubt}</p>{/if}
   {#if dropped}<p class="notice" role="status">{dropped}</p>{/if}
+  {#if call && asking && !open.value.doing}<ReceiptQuestion categories={desk.county.categories} answer={(a) => visit.answer(call, a)} />{/if}
   {#if headline.unsent}
-    <p class="call">{say('kiosk.call110')} <strong>110</strong></p>
+    <div class="call" class:alone={!asking}><Numbers {services} dials={desk.page === 'report'} /></div>
     {#if item?.state === 'refused'}
       <button type="button" onclick={again}>{say('kiosk.again')}</button>
     {/if}
   {:else if id && open.value.doing === 'add'}
     <DetailsForm {desk} {id} {i} {category} {close} />
   {:else if id && open.value.doing}
-    <ReceiptForm {desk} {id} doing={open.value.doing} shown={category?.asks?.some((q) => q.public) ?? false} {close} />
+    <ReceiptForm {desk} {id} doing={open.value.doing} services={uncalled} shown={category?.asks?.some((q) => q.public) ?? false} {close} />
   {:else if id}
-    <ReceiptActions {desk} {id} {i} {category} open={(what) => (open.value.doing = what)} />
+    <ReceiptActions {desk} {id} {i} {other} {category} services={uncalled} brief={asking} open={(what) => (open.value.doing = what)} />
   {/if}
   <footer class="quiet">
     {#if id}<span class="number">{say('book.number')} <strong class="figures">{readable(numberOf(id))}</strong> <small>{say(category?.sealed ? 'book.keep.sealed' : 'book.keep')}</small></span>{/if}
-    {#if called}<span>{say('kiosk.called.done')}{called.number ? ` · ${say('kiosk.called.as', { number: called.number })}` : ''}</span>{/if}
+    {#each called as c (c.service)}<span>{say('kiosk.called.done', { service: c.service })}{c.number ? ` · ${say('kiosk.called.as', { number: c.number })}` : ''}</span>{/each}
   </footer>
 </section>
 
@@ -158,15 +178,14 @@
   }
   .call {
     flex: 1;
-    display: grid;
-    align-content: center;
-    justify-items: center;
+    display: flex;
     font-size: 1.75rem;
+    --numbers-label: 100%;
+    text-align: center;
+    --numbers-size: 5rem;
   }
-  .call strong {
-    font-size: 9.375rem;
-    line-height: 1.1;
-    letter-spacing: 0.04em;
+  .alone {
+    --numbers-size: 7.5rem;
   }
   footer {
     display: flex;
@@ -190,8 +209,8 @@
     .more {
       font-size: 1.125rem;
     }
-    .call strong {
-      font-size: 6.25rem;
+    .call {
+      --numbers-size: 5rem;
     }
   }
 </style>

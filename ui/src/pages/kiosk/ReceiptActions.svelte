@@ -2,19 +2,37 @@
   import type { Category, Action, Shown } from '../../lib/api';
   import type { Desk } from '../../lib/desk.svelte';
   import { descriptionLines } from '../../lib/description';
+  import type { Service } from '../../lib/services';
   import { formatVoice } from '../../lib/voice';
   import Photo from '../../parts/Photo.svelte';
   import { say, sayName } from '../../words/words.svelte';
   import { isOver } from './headline';
+  import Numbers from './Numbers.svelte';
+  import { isSettled } from './press';
 
-  // What the reporter can do now: call 110 first, then add what helpers need, then the rest.
+  // What the reporter can do now: call an emergency number first, then add what helpers need, then the rest.
   const {
     desk,
     id,
     i,
+    other,
     category,
+    services,
+    brief,
     open,
-  }: { desk: Desk; id: string; i: Shown | undefined; category: Category | undefined; open: (what: string) => void } = $props();
+  }: {
+    desk: Desk;
+    id: string;
+    i: Shown | undefined;
+    /** The other alert of the same press of the red button. */
+    other: Shown | undefined;
+    category: Category | undefined;
+    /** The numbers that have not been called yet. */
+    services: Service[];
+    /** A question stands above: details can wait. */
+    brief: boolean;
+    open: (what: string) => void;
+  } = $props();
 
   const ratings = ['satisfied', 'partly', 'unsatisfied'] as const;
 
@@ -31,21 +49,25 @@
   /** Actions sent from this page, until the station shows them. */
   const sent = $derived(desk.outbox.items.filter((x) => x.incident === id || x.path.includes(id)).map((x) => ('kind' in x.body ? x.body : undefined)));
   const asked = $derived(i?.mine?.cancel_reason ?? sent.find((b) => b?.kind === 'cancel_requested')?.reason);
-  const called = $derived(i?.mine?.called?.length || sent.some((b) => b?.kind === 'emergency_called'));
   const rated = $derived(sent.some((b) => b?.kind === 'rated'));
   const phoned = $derived(sent.some((b) => b?.kind === 'caller_given'));
 
   const end = (reason: string): void => void desk.do(id, { kind: 'cancel_requested', reason });
+  /** "All is well" holds for both alerts of a press. A mistake may be the answer alone, so it leaves the other alert standing. */
+  function allWell(): void {
+    if (other?.may?.includes('cancel_requested') && !isSettled(other)) void desk.do(other.id, { kind: 'cancel_requested', reason: say('kiosk.fine') });
+    end(say('kiosk.fine'));
+  }
   const rate = (satisfaction: (typeof ratings)[number]): void => void desk.do(id, { kind: 'rated', party: 'reporter', satisfaction });
 </script>
 
-{#if ringing && !called && may('emergency_called')}
+{#if ringing && services.length && may('emergency_called')}
   <div class="row first">
-    <p><strong class="figures">110</strong> {say('kiosk.call110')}</p>
+    <Numbers {services} dials={desk.page === 'report'} />
     <button type="button" onclick={() => open('called')}>{say('kiosk.called')}</button>
   </div>
 {/if}
-{#if !closed && may('note')}
+{#if !closed && !brief && may('note')}
   {#if i?.mine?.say_again}<p class="notice" role="status">{say('lost.again')}</p>{/if}
   <div class="row">
     {#if i?.description?.photo}<Photo photos={desk.photos} hash={i.description.photo} onCard />{/if}
@@ -73,7 +95,7 @@
   {:else if !closed}
     {#if !asked && alarm && may('cancel_requested')}
       {#if i?.chase}<button type="button" onclick={() => end('found')}>{say('kiosk.found')}</button>
-      {:else}<button type="button" onclick={() => end(say('kiosk.fine'))}>{say('kiosk.fine')}</button>{/if}
+      {:else}<button type="button" onclick={allWell}>{say('kiosk.fine')}</button>{/if}
     {/if}
     {#if may('note')}<button type="button" onclick={() => open('photo')}>{say(desk.county.knows(formatVoice) ? 'voice.add' : 'photo.add')}</button>{/if}
     {#if category?.books && may('wished')}
@@ -112,15 +134,6 @@
   }
   .first {
     background: var(--honey-soft);
-  }
-  .first p {
-    display: flex;
-    align-items: center;
-    gap: 14px;
-  }
-  .first strong {
-    font-size: 2.75rem;
-    line-height: 1.1;
   }
   .fine {
     color: var(--fine);

@@ -3,6 +3,7 @@
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
   import { enclosing, photoPlaceholder, type Item } from '../../lib/outbox.svelte';
+  import type { Service } from '../../lib/services';
   import { formatVoice } from '../../lib/voice';
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import VoiceInput from '../../parts/VoiceInput.svelte';
@@ -10,7 +11,7 @@
   import WhenPicker from './WhenPicker.svelte';
 
   // Adds one thing to a reported incident. Each field states who will read it.
-  const { desk, id, doing, shown, close }: { desk: Desk; id: string; doing: string; shown: boolean; close: () => void } = $props();
+  const { desk, id, doing, services, shown, close }: { desk: Desk; id: string; doing: string; services: Service[]; shown: boolean; close: () => void } = $props();
 
   // The form belongs to one incident.
   // svelte-ignore state_referenced_locally
@@ -31,16 +32,24 @@
     } else if (doing === 'phone') {
       const [number, name] = [caller.value.number.trim(), caller.value.name.trim()];
       caller.sent(tell({ kind: 'caller_given', number, ...(name ? { name } : {}) }));
-    } else if (doing === 'called') {
-      const number = police.value.number.trim();
-      police.sent(tell({ kind: 'emergency_called', service: '110', ...(number ? { number } : {}) }));
     } else if (doing === 'cancel') {
       void tell({ kind: 'cancel_requested' });
     }
   }
 
+  function called(service: Service): void {
+    const number = police.value.number.trim();
+    police.sent(tell({ kind: 'emergency_called', service, ...(number ? { number } : {}) }));
+    close();
+  }
+
   function submit(e: SubmitEvent): void {
     e.preventDefault();
+    if (doing === 'called') {
+      // Enter in the field: with several numbers, only a button can say which was called.
+      if (services[0] && !services[1]) called(services[0]);
+      return;
+    }
     send();
     close();
   }
@@ -70,7 +79,11 @@
       <label>{say('kiosk.called.number')}<input bind:value={police.value.number} maxlength="40" autocomplete="off" /></label>
     {/if}
     <div class="pair">
-      <button type="submit" class="act" disabled={doing === 'photo' && !photo && !voice}>{say(doing === 'called' ? 'kiosk.called.yes' : doing === 'cancel' ? 'book.cancel.yes' : 'kiosk.add.send')}</button>
+      {#if doing === 'called'}
+        {#each services as service (service)}<button type="button" class="act" onclick={() => called(service)}>{say('kiosk.called.yes', { service })}</button>{/each}
+      {:else}
+        <button type="submit" class="act" disabled={doing === 'photo' && !photo && !voice}>{say(doing === 'cancel' ? 'book.cancel.yes' : 'kiosk.add.send')}</button>
+      {/if}
       <button type="button" onclick={close}>{say('app.back')}</button>
     </div>
   </form>
@@ -81,11 +94,14 @@
     gap: 14px;
   }
   .pair {
-    display: grid;
-    grid-template-columns: 2fr 1fr;
+    display: flex;
     gap: 12px;
   }
   .pair button {
+    flex: 1 1 0;
     min-height: 76px;
+  }
+  .pair .act {
+    flex-grow: 2;
   }
 </style>

@@ -1,6 +1,8 @@
+import type { Shown } from '../../lib/api';
 import { isKept, lateAfter, type Item } from '../../lib/outbox.svelte';
 import { whyWords } from '../../words/phrases';
 import { say } from '../../words/words.svelte';
+import { isSettled } from './press';
 
 /** Whether no station has accepted the item within the usual time. */
 export const isLate = (item: Item, now: number): boolean => (item.state === 'writing' || item.state === 'saved') && now - item.made > lateAfter;
@@ -15,4 +17,11 @@ export function deliveryWarning(item: Item | undefined, now: number): string {
   if (isKept(kept) && (kept?.recorded || kept?.near)) return kept.texts_here_only ? say('kept.texts') : '';
   if (item.state !== 'taken') return say('kept.late');
   return kept?.here ? say('kept.only') : say('kept.nothere', { n: item.sent ?? 0 });
+}
+
+/** Says why the village is not being called although the red button's question was answered; empty if it is, or soon will be. */
+export function secondWarning(item: Item | undefined, second: Shown | undefined, first: Shown | undefined, now: number): string {
+  if (item?.state === 'refused') return say('press.refused');
+  if (item && isLate(item, now)) return say('press.unsent');
+  return isSettled(second) && !isSettled(first) ? say('press.stands') : '';
 }

@@ -10,7 +10,7 @@ import { isLate } from './deliverywarning';
 export interface Headline {
   title: string;
   more: string;
-  /** No station has it yet: the receipt shows the number 110 first. */
+  /** No station has it yet: the receipt shows the emergency numbers first. */
   unsent?: boolean;
 }
 

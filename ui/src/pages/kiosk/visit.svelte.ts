@@ -1,11 +1,14 @@
 import type { Ringing } from '../../lib/alarms.svelte';
-import type { Place, RaiseBody, StationInfo } from '../../lib/api';
+import type { Place, RaiseBody, Shown, StationInfo } from '../../lib/api';
+import { Problem } from '../../lib/client';
 import type { Desk } from '../../lib/desk.svelte';
 import { forgetDrafts } from '../../lib/draft.svelte';
 import { newID } from '../../lib/ids';
-import type { Item } from '../../lib/outbox.svelte';
+import { incidentOf, type Item } from '../../lib/outbox.svelte';
+import { dangerNote } from '../../lib/redbutton';
 import type { Door } from './doors';
 import { ease } from './ease.svelte';
+import { isSettled, secondOf, wakesVillage, type Second } from './press';
 import { codeURL, phoneStations } from '../../lib/placecode';
 import { readJSON, tab, writeJSON } from '../../lib/storage';
 
@@ -27,7 +30,14 @@ export interface Call {
   incident?: string;
   /** The headline read aloud last. */
   said?: string;
+  /** The question after the red button has been answered. */
+  answered?: boolean;
+  /** Its category is sealed, or once was. */
+  sealed?: boolean;
 }
+
+/** An answer to the question after the red button. */
+export type Answer = Second | 'danger' | 'other';
 
 interface Kept {
   front: Front;
@@ -38,12 +48,14 @@ interface Kept {
 
 /** After so many ms without a touch the screen is cleared of input: the person has left. */
 export const abandonedAfter = 2 * 60_000;
-/** After so many ms without a touch a receipt closes, for the next person. */
+/** After so many ms without a touch a receipt closes, for the next person; not while its call waits for an answer. */
 const receiptStays = 5 * 60_000;
 /** For so many ms after a touch somebody may be reading or typing: an alarm does not take the screen. */
 const readingTime = 30_000;
 /** Holding the panic button twice within so many ms raises one alert. */
 const panicAgain = 10_000;
+
+const isUnanswered = (i: Shown): boolean => i.alarm.open && !i.coming;
 
 /** Visit is the current use of the kiosk: what is shown, and what was raised. */
 export class Visit {
@@ -81,7 +93,7 @@ export class Visit {
     this.#abandoned = false;
     const { front } = this;
     const call = front.at === 'call' ? this.calls.find((c) => c.id === front.id) : undefined;
-    if (call) call.seen = this.#touchedAt;
+    if (call) for (const c of this.#alertsOf(call)) c.seen = this.#touchedAt;
     this.save();
   }
 
@@ -97,6 +109,40 @@ export class Visit {
     else void this.raise({ category: 'panic' });
   }
 
+  /** Whether the question after the red button is open. */
+  asks(call: Call): boolean {
+    return call.category === 'panic' && !call.answered && !this.secondOf(call) && this.itemOf(call)?.state !== 'refused' && !isSettled(this.shownOf(call));
+  }
+
+  /** Takes the answer to that question. The police alarm stands, whatever it is. */
+  answer(call: Call, answer: Answer): void {
+    if (!this.asks(call)) return;
+    call.answered = true;
+    const of = call.incident ?? this.itemOf(call)?.incident ?? incidentOf(call.id);
+    if (answer === 'danger') void this.desk.do(of, { kind: 'note', words: dangerNote });
+    else if (answer !== 'other') void this.#put(secondOf(call.id), { category: answer, of });
+  }
+
+  /** The alert that the answer to a press has raised. It shares the receipt of the press. */
+  secondOf(call: Call): Call | undefined {
+    return this.calls.find((c) => c.id === secondOf(call.id));
+  }
+
+  /** The calls that have a receipt of their own; those that wait for an answer come first. */
+  get receipts(): Call[] {
+    const own = this.calls.filter((c) => !this.#pressOf(c));
+    return [...own.filter((c) => this.waits(c)), ...own.filter((c) => !this.waits(c))];
+  }
+
+  /** Whether an alarm of this receipt is open and nobody has answered it. A sealed one never counts: it must not stay. */
+  waits(call: Call): boolean {
+    return this.#alertsOf(call).some((c) => {
+      if (c.sealed || this.itemOf(c)?.state === 'refused' || this.desk.county.category(c.category)?.alarm === false) return false;
+      const i = this.shownOf(c);
+      return !i || isUnanswered(this.desk.county.incidents.get(i.mine?.merged_into ?? '') ?? i);
+    });
+  }
+
   /** The station whose alerts these are. */
   get station(): string {
     return this.desk.session.station;
@@ -104,13 +150,18 @@ export class Visit {
 
   /** Raises an alert in this village. The receipt opens at once, before any response. */
   raise(more: Partial<RaiseBody> & { category: string }): Promise<Item> {
+    const id = newID();
+    const raised = this.#put(id, more);
+    this.go(more.silent ? { at: 'silent' } : { at: 'call', id });
+    return raised;
+  }
+
+  #put(id: string, more: Partial<RaiseBody> & { category: string }): Promise<Item> {
     const { desk } = this;
     // Without coordinates the station uses its own village.
     const place: Place = more.place ?? { words: desk.county.stationOf(this.station)?.name ?? this.station };
-    const id = newID();
     const raised = desk.outbox.put(id, '/v1/alerts', { source: 'kiosk', ...more, place });
     if (!more.silent) this.calls = [...this.calls, { id, category: more.category, made: Date.now(), seen: Date.now() }];
-    this.go(more.silent ? { at: 'silent' } : { at: 'call', id });
     return raised;
   }
 
@@ -130,21 +181,55 @@ export class Visit {
     return this.desk.outbox.items.find((i) => i.id === call.id);
   }
 
-  /** Updates the calls from the outbox. */
+  shownOf(call: Call): Shown | undefined {
+    return this.desk.county.incidents.get(call.incident ?? '');
+  }
+
+  /** Updates the calls from the outbox, and from their incidents, whose category the desk may correct. */
   sync(): void {
     for (const item of this.desk.outbox.items) {
       const call = this.calls.find((c) => c.id === item.id);
       if (call && item.incident && call.incident !== item.incident) call.incident = item.incident;
       // Alerts that an earlier page could not send are listed again.
-      if (!call && item.path === '/v1/alerts' && item.state === 'saved' && 'category' in item.body && !item.body.silent)
+      if (!call && item.path === '/v1/alerts' && item.state === 'saved' && 'category' in item.body && !item.body.silent && !this.isSealed(item.body.category))
         this.calls.push({ id: item.id, category: item.body.category, made: item.made, seen: Date.now() });
+    }
+    for (const call of this.calls) {
+      call.category = this.shownOf(call)?.category ?? call.category;
+      if (this.isSealed(call.category)) call.sealed = true;
+    }
+  }
+
+  /** Lists unanswered presses of this station's red button that the page does not know, as after a restart of the browser. */
+  adopt(): void {
+    // The frame of an incident may arrive before the response that names it.
+    if (this.calls.some((c) => c.category === 'panic' && !c.incident && this.itemOf(c)?.state !== 'refused')) return;
+    for (const i of this.desk.county.incidents.values()) {
+      if (i.category !== 'panic' || !i.mine?.raised || !isUnanswered(i) || this.isSealed(i.category) || this.calls.some((c) => c.incident === i.id)) continue;
+      // The question may have been answered on the other page.
+      this.calls.push({ id: i.id, incident: i.id, category: i.category, made: 0, seen: Date.now(), answered: true });
+    }
+  }
+
+  /** Loads what frames do not carry: reports that were closed while the page was. Archived ones leave the list. */
+  async load(): Promise<void> {
+    const { client, county } = this.desk;
+    for (const c of this.calls) {
+      if (!c.incident || county.incidents.has(c.incident)) continue;
+      try {
+        await county.loadIncident(client, c.incident);
+      } catch (e) {
+        if (e instanceof Problem && (e.status === 404 || e.status === 410)) this.calls = this.calls.filter((x) => x !== c);
+      }
     }
   }
 
   /** Called every second: clears the screen after somebody has left. */
   tick(now: number): void {
     if (now - this.#touchedAt > abandonedAfter && !this.#abandoned) this.#reset();
-    const stay = this.calls.filter((c) => now - c.seen < receiptStays || this.#isUnsent(c));
+    for (const c of this.calls) if (this.waits(c)) c.seen = now;
+    const stays = (c: Call): boolean => (c.sealed ? now - c.seen < abandonedAfter : now - c.seen < receiptStays || this.#isUnsent(c));
+    const stay = this.calls.filter((c) => stays(c.sealed ? c : (this.#pressOf(c) ?? c)));
     if (stay.length < this.calls.length) this.calls = stay;
     const { front } = this;
     if (front.at === 'call' && !this.calls.some((c) => c.id === front.id)) this.home();
@@ -164,10 +249,32 @@ export class Visit {
     return items.some((i) => i.state === 'saved' && 'category' in i.body && i.body.category === r.frame.category && r.at >= (i.sentAt ?? Infinity));
   }
 
-  /** Closes a receipt. An alert that is not sent yet stays listed. */
+  /**
+   * Closes a receipt. What is not sent yet stays listed, and so does a call for help that waits. Of what only the police hear, that
+   * holds for the red button alone: whoever was reported may pass by.
+   */
   dismiss(id: string): void {
-    this.calls = this.calls.filter((c) => c.id !== id || this.#isUnsent(c));
+    const call = this.calls.find((c) => c.id === id);
+    const alerts = call ? this.#alertsOf(call) : [];
+    const open = (c: Call): boolean => c.category === 'panic' || wakesVillage(this.desk.county.category(c.category));
+    const stays = !call?.sealed && alerts.some((c) => this.#isUnsent(c) || (open(c) && this.waits(c)));
+    if (!stays) this.calls = this.calls.filter((c) => !alerts.includes(c));
     this.home();
+  }
+
+  #alertsOf(call: Call): Call[] {
+    return this.calls.filter((c) => c.id === call.id || c.id === secondOf(call.id));
+  }
+
+  #pressOf(second: Call): Call | undefined {
+    return this.calls.find((c) => secondOf(c.id) === second.id);
+  }
+
+  /** A category that the county's rules lack counts as sealed, as it does at a station. */
+  isSealed(category: string): boolean {
+    const { county } = this.desk;
+    const known = county.category(category);
+    return known ? Boolean(known.sealed) : county.categories.length > 0;
   }
 
   #isUnsent(c: Call): boolean {

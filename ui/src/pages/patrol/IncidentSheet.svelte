@@ -14,6 +14,7 @@
   import GradeMark from '../../parts/GradeMark.svelte';
   import Navigate from '../../parts/Navigate.svelte';
   import Photo from '../../parts/Photo.svelte';
+  import RedButtonLink from '../../parts/RedButtonLink.svelte';
   import Responders from '../../parts/Responders.svelte';
   import Say from '../../parts/Say.svelte';
   import Thread from '../../parts/Thread.svelte';
@@ -97,6 +98,7 @@
       <div class="whom"><DescriptionCard {desk} category={i.category} card={i.card} incident={i} /></div>
       {#if category?.alarm}<Responders people={i.responders ?? []} wanted={(i.wanted ?? 0) - (i.coming ?? 0)} />{/if}
     {/if}
+    <RedButtonLink {desk} incident={i} show={select} />
     {#if referred && !over}{#key referred.department}<DepartmentWork {desk} incident={i} own={referred} />{/key}
     {:else if i.departments?.length}<div class="card whose"><Departments list={i.departments} {category} photos={desk.photos} /></div>{/if}
     {#if asked}<AskedWork {desk} incident={i} />{/if}

@@ -12,7 +12,7 @@
   import ReportForm from './ReportForm.svelte';
   import { Reports } from './reports.svelte';
 
-  // The page behind a code for reporting. 110 stands at the same place in every state, as the panic button does at a kiosk.
+  // The page behind a code for reporting. The emergency numbers stand at the same place in every state, as the panic button does at a kiosk.
   const { desk }: { desk: Desk } = $props();
 
   // A page keeps its desk.
@@ -68,7 +68,8 @@
     {#if desk.trouble && desk.feed.state === 'up'}<p role="alert" class="notice">{say('app.trouble', { why: desk.trouble })}</p>{/if}
   </main>
   <footer>
-    <a class="sos" href="tel:110"><strong>110</strong><span>{say('report.call')} <small>{say('report.call.more')}</small></span></a>
+    <a class="sos" href="tel:110"><strong>110</strong><span>{say('report.call')}</span></a>
+    {#each ['119', '120'] as const as s (s)}<a class="service" href="tel:{s}"><strong>{s}</strong> {say(`service.${s}`)}</a>{/each}
   </footer>
 </div>
 
@@ -134,28 +135,33 @@
     gap: 24px;
     color: var(--quiet);
   }
-  .sos {
+  footer {
     display: flex;
-    align-items: center;
-    gap: 16px;
+    gap: 8px;
     margin: 0 16px 12px;
-    padding: 8px 22px;
+  }
+  footer a {
+    flex: 1 1 auto;
+    padding: 6px 10px 8px;
     border-radius: 20px;
-    background: linear-gradient(180deg, #c4001f, #a1001c);
-    color: var(--on-panic);
-    font-size: 1.1875rem;
+    font-size: 0.9375rem;
     font-weight: 700;
     line-height: 1.25;
+    text-align: center;
     text-decoration: none;
   }
-  .sos strong {
-    font-size: 3rem;
-    line-height: 1.1;
-    letter-spacing: 0.02em;
-  }
-  .sos small {
+  footer strong {
     display: block;
-    font-size: 0.9375rem;
-    font-weight: 400;
+    font-size: 2.25rem;
+    line-height: 1.1;
+  }
+  .sos {
+    background: linear-gradient(180deg, #c4001f, #a1001c);
+    color: var(--on-panic);
+  }
+  .service {
+    background: var(--panel);
+    box-shadow: inset 0 0 0 2px var(--line);
+    color: var(--ink);
   }
 </style>

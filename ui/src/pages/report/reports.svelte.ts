@@ -1,5 +1,4 @@
 import type { RaiseBody } from '../../lib/api';
-import { Problem } from '../../lib/client';
 import type { Desk } from '../../lib/desk.svelte';
 import type { Item } from '../../lib/outbox.svelte';
 import { device, readJSON, writeJSON } from '../../lib/storage';
@@ -27,7 +26,7 @@ export class Reports extends Visit {
 
   override save(): void {
     super.save();
-    const sealed = (c: Call): boolean => this.desk.county.category(c.category)?.sealed ?? true;
+    const sealed = (c: Call): boolean => c.sealed ?? this.desk.county.category(c.category)?.sealed ?? true;
     // Without the county's tables nobody knows what is sealed: the list stays as it is.
     if (this.desk.county.categories.length) writeJSON(device, key, this.calls.filter((c) => !sealed(c)));
   }
@@ -53,18 +52,5 @@ export class Reports extends Visit {
   forget(id: string): void {
     this.calls = this.calls.filter((c) => c.id !== id);
     this.home();
-  }
-
-  /** Loads what frames do not carry: reports that were closed while the page was. Archived ones leave the list. */
-  async load(): Promise<void> {
-    const { client, county } = this.desk;
-    for (const c of this.calls) {
-      if (!c.incident || county.incidents.has(c.incident)) continue;
-      try {
-        await county.loadIncident(client, c.incident);
-      } catch (e) {
-        if (e instanceof Problem && (e.status === 404 || e.status === 410)) this.calls = this.calls.filter((x) => x !== c);
-      }
-    }
   }
 }

@@ -2,7 +2,6 @@
 export const enReport = {
   'report.title': 'Report',
   'report.call': 'In danger? Call first',
-  'report.call.more': 'Touch here to dial',
   'report.mine': 'Reported from this phone',
   'report.here': 'You are at: {place}',
   'report.station': 'Near this station',

@@ -2,7 +2,6 @@
 export const zhReport = {
   'report.title': '上报',
   'report.call': '有危险，先打电话',
-  'report.call.more': '按这里拨打',
   'report.mine': '我报过的',
   'report.here': '您在：{place}',
   'report.station': '本站附近',

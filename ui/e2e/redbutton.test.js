@@ -1,0 +1,195 @@
+// The red button in a real county: it alerts the police at once, asks one question, and may then wake the village as well.
+import assert from 'node:assert/strict';
+import { afterEach, before, test } from 'node:test';
+import { violations } from './axe.js';
+import { inSmallCounty, narrow, onDuty, shot, xinzhuang } from './seats.js';
+import { until } from './until.js';
+
+inSmallCounty((seats) => {
+  let li, kiosk, lin;
+  before(async () => {
+    li = await seats.county.as('disp-li');
+    lin = await seats.phone('vol-lin', { at: xinzhuang });
+    kiosk = await seats.kiosk();
+    await kiosk.clock.install();
+    await onDuty(kiosk);
+  });
+
+  const button = (name, page = kiosk) => page.getByRole('button', { name });
+  const red = () => button(/直接报给民警/);
+  const question = () => kiosk.getByRole('group', { name: '是什么事？' });
+  const answer = (name) => question().getByRole('button', { name });
+  const listed = () => kiosk.getByRole('region', { name: '附近正在处置' });
+  const one = (id) => li.get(`/v1/incidents/${id}`);
+  const ringing = async () => (await li.get('/v1/incidents?limit=100')).incidents.filter((i) => i.alarm.open);
+  const raised = (category) => until(async () => (await ringing()).find((i) => i.category === category));
+  const end = (i) => li.post(`/v1/incidents/${i.id}/events`, { kind: 'stood_down', reason: '测试完毕' });
+
+  async function press() {
+    await red().hover();
+    await kiosk.mouse.down();
+    await question().waitFor();
+    await kiosk.mouse.up();
+  }
+
+  /** Nobody touches the kiosk for so many minutes. */
+  async function idle(minutes) {
+    await kiosk.clock.fastForward(minutes * 60_000);
+    await kiosk.clock.runFor(1_100);
+  }
+
+  afterEach(async () => {
+    for (const i of await ringing()) await end(i);
+    await kiosk.context().close();
+    kiosk = await seats.kiosk();
+    await kiosk.clock.install();
+    await onDuty(kiosk);
+  });
+
+  test('a tap says to hold; "ill" wakes the first-aider, and the police alarm stands, linked to it', async () => {
+    const [desk, wang] = [await seats.desk(), await seats.phone('officer-wang', { at: xinzhuang })];
+    await red().click();
+    await kiosk.getByText('太短了，请按住别松手').waitFor();
+    await shot(kiosk, 'red-tapped');
+    assert.deepEqual(await ringing(), []);
+
+    await press();
+    const panic = await raised('panic');
+    await button('已经打了').waitFor();
+    await shot(kiosk, 'red-question');
+    assert.deepEqual(await violations(kiosk), []);
+    await button('我去', wang).click();
+    await kiosk.getByRole('heading', { name: '1 人正在赶来' }).waitFor();
+    assert.equal(await button('我去', lin).count(), 0, 'the village has not heard');
+
+    await answer(/有人病了伤了/).evaluate((b) => (b.click(), b.click()));
+    await button('我去', lin).click();
+    await kiosk.reload();
+    await kiosk.getByRole('heading', { name: '2 人正在赶来' }).waitFor();
+    assert.equal(await question().count(), 0);
+    assert.deepEqual((await ringing()).map((i) => i.category).sort(), ['emergency', 'panic']);
+    const ill = await raised('emergency');
+    assert.equal(ill.of, panic.id);
+    assert.deepEqual((await li.get('/v1/similar')).similar, {});
+    const toVillage = JSON.stringify(await (await seats.county.as('vol-lin')).get('/v1/incidents'));
+    assert.ok(toVillage.includes(ill.id) && !toVillage.includes(panic.id) && !toVillage.includes('panic'));
+    assert.equal(await lin.getByText(/同一人|紧急求助/).count(), 0);
+
+    await kiosk.getByText('120', { exact: true }).waitFor();
+    await onDuty(kiosk);
+    await shot(kiosk, 'red-both');
+    await button('已经打了').click();
+    await button('已拨打 120').click();
+    await kiosk.getByText('120 已知晓').waitFor();
+    await kiosk.getByText('110', { exact: true }).waitFor();
+    assert.deepEqual(await until(async () => (await one(ill.id)).called), [{ service: '120' }]);
+
+    await desk.getByRole('main').getByText('紧急求助').first().click();
+    await button(/同一人又报了/, desk).click();
+    await button(/同一人先按了：紧急求助/, desk).waitFor();
+    await shot(desk, 'red-link');
+    await button('我去', wang).click();
+    await button(/同一人先按了/, wang).click();
+    await button(/同一人又报了/, wang).waitFor();
+    await shot(wang, 'red-link');
+    await until(async () => (await one(ill.id)).coming === 2);
+
+    await button('没事了').click();
+    for (const i of [panic, ill]) await until(async () => (await one(i.id)).cancel_asked);
+    await kiosk.getByText(/已告诉调度员/).waitFor();
+    assert.equal((await one(panic.id)).coming, 1, 'the officer who accepted both is still coming to the first');
+    await kiosk.getByRole('heading', { name: '2 人正在赶来' }).waitFor(); // and counts once
+    await Promise.all([desk, wang].map((page) => page.context().close()));
+  });
+
+  test('"fire" without a link is sent once, later; taking it back leaves the police alarm', async () => {
+    await kiosk.route('**/v1/alerts', (route) => route.abort());
+    await press();
+    await kiosk.getByRole('heading', { name: '还没有送出' }).waitFor();
+    await shot(kiosk, 'red-unsent-question');
+    await answer(/着火了/).click();
+    await kiosk.getByText('119', { exact: true }).waitFor();
+    await shot(kiosk, 'red-unsent');
+    await kiosk.reload();
+    await kiosk.getByText('119', { exact: true }).waitFor();
+    assert.equal(await question().count(), 0);
+    await kiosk.unroute('**/v1/alerts');
+    const [panic, fire] = [await raised('panic'), await raised('fire')];
+    assert.equal(fire.of, panic.id);
+    assert.equal((await ringing()).length, 2);
+
+    await kiosk.getByText(/说说情况，帮忙的人会看到/).waitFor();
+    await kiosk.setViewportSize(narrow.viewport);
+    await shot(kiosk, 'red-fire');
+    await button('报错了').click();
+    await kiosk.getByText('报给民警的这条还在。').waitFor();
+    assert.equal((await one(fire.id)).cancel_reason, 'mistake');
+    assert.equal((await one(panic.id)).cancel_asked, undefined);
+  });
+
+  test('"in danger" tells the desk and nobody else, and the call stays on the kiosk until it has ended', async () => {
+    await press();
+    await answer(/我有危险/).click();
+    const panic = await raised('panic');
+    const desk = await seats.desk();
+    await desk.getByRole('main').getByText('紧急求助').first().click();
+    await desk.getByRole('note').filter({ hasText: '按红按钮的人说：我有危险' }).waitFor();
+    await desk.context().close();
+    assert.equal((await ringing()).length, 1);
+
+    await idle(10);
+    await kiosk.reload();
+    await kiosk.getByRole('heading', { name: '已收到您的上报' }).waitFor();
+    await button('完成').click();
+    await idle(10);
+    const waiting = () => listed().getByRole('button', { name: /紧急求助.*还在等人应答/ });
+    await waiting().waitFor();
+
+    // A browser that was started again has forgotten what it showed.
+    await kiosk.context().close();
+    kiosk = await seats.kiosk();
+    await kiosk.clock.install();
+    await onDuty(kiosk);
+    await waiting().waitFor();
+    assert.equal(await kiosk.getByText('附近没有告警').count(), 0);
+    await shot(kiosk, 'red-waiting');
+    await end(panic);
+    await waiting().waitFor({ state: 'detached' });
+    await idle(6);
+    await kiosk.getByText('附近没有告警').waitFor();
+  });
+
+  test('an unanswered sealed or silent report is gone for the next person', async () => {
+    await button(/^有人打人/).click();
+    await button(/^家里人打人/).click();
+    await button('确认上报').click();
+    await raised('domestic_violence');
+    await kiosk.getByRole('heading', { name: '已收到您的上报' }).waitFor();
+    await idle(3);
+    await kiosk.getByText('附近没有告警').waitFor();
+    assert.equal(await listed().getByText('家里人打人').count(), 0);
+
+    await button(/^着火了/).click();
+    await kiosk.getByRole('checkbox').check();
+    await button('确认上报').click();
+    await raised('fire');
+    await idle(3);
+    await kiosk.getByText('附近没有告警').waitFor();
+  });
+
+  test('a phone dials 119 and 120 beside 110, and its receipt for a fire names 119', async () => {
+    const phone = await seats.page(narrow);
+    await phone.goto(seats.county.at('hancun-post', '/report'));
+    for (const n of ['110', '119', '120']) assert.equal(await phone.getByRole('link', { name: n }).getAttribute('href'), `tel:${n}`);
+    await button(/着火了/, phone).click();
+    await button('确认上报', phone).click();
+    await phone.getByRole('main').getByRole('link', { name: '119' }).waitFor();
+    await shot(phone, 'red-report');
+    assert.deepEqual(await violations(phone), []);
+    await button('已经打了', phone).click();
+    await button('已拨打 119', phone).click();
+    const fire = await raised('fire');
+    assert.deepEqual(await until(async () => (await one(fire.id)).called), [{ service: '119' }]);
+    await phone.context().close();
+  });
+});
