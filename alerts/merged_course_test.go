@@ -73,6 +73,10 @@ func TestAQuarrelIsNotTheVillagesOnceBlowsAreMergedIntoIt(t *testing.T) {
 	if shown := s.shownTo(gridWorker); shown.Offered || shown.ShownCourse != nil || len(shown.Thread) > 0 {
 		t.Errorf("the village is shown %+v", shown)
 	}
+	desk := Subject{Person: "li", Roles: []Role{Dispatcher}}
+	if diff := cmp.Diff([]ShownForPost{{"leak", "blows", "yes"}}, s.shownTo(desk).ForPost); diff != "" {
+		t.Errorf("the answers that the desk is shown (-want +got):\n%s", diff)
+	}
 	if desk := s.shownTo(deskMan); desk.InVillage || desk.GuidedAnswers["blows"] != "yes" {
 		t.Errorf("the desk is shown %+v", desk.ShownCourse)
 	}

@@ -11,6 +11,7 @@ type ShownCourse struct {
 	InVillage     bool              `json:"in_village,omitempty" doc:"its own village settles it first; it goes to the township by itself if nobody there takes it"`
 	Turns         []ShownTurn       `json:"turns,omitempty" doc:"whose turn in the village it was, and will be if nobody takes it"`
 	GuidedAnswers map[string]string `json:"told,omitempty" doc:"answers to the guided questions, by question"`
+	ForPost       []ShownForPost    `json:"for_post,omitempty" doc:"answers that leave it to a police post, also those of merged reports"`
 	Steps         []ShownStep       `json:"steps,omitempty" doc:"steps done in this round, in order"`
 	Lacks         []string          `json:"lacks,omitempty" doc:"what the category requires before it can be resolved"`
 	Evidence      []Evidence        `json:"evidence,omitempty"`
@@ -35,6 +36,26 @@ type ShownTurn struct {
 	Person PersonID `json:"person,omitempty" doc:"the mediator whom the reporter chose, who is asked alone"`
 	At     Stamp    `json:"at" doc:"from when on they are asked"`
 	First  bool     `json:"first,omitempty" doc:"the village was told then; every other turn follows one in which nobody took it"`
+}
+
+// ShownForPost is an answer after which the village is not told.
+type ShownForPost struct {
+	Category string `json:"category" doc:"of the report that gave the answer"`
+	Question string `json:"question"`
+	Answer   string `json:"answer"`
+}
+
+// forPost returns such answers of the incident and of those merged into it, each once.
+func (r *Rules) forPost(i *Incident) (out []ShownForPost) {
+	for _, m := range append([]*Incident{i}, i.MergedIncidents...) {
+		for _, q := range r.CategoryOf(m).Asks {
+			a := ShownForPost{m.Raised.Category, q.ID, m.GuidedAnswers[q.ID]}
+			if slices.Contains(q.Post, a.Answer) && !slices.Contains(out, a) {
+				out = append(out, a)
+			}
+		}
+	}
+	return out
 }
 
 // ShownStep is a completed step.
@@ -124,7 +145,7 @@ func (r *Rules) course(i *Incident, blind bool) *ShownCourse {
 	c := &ShownCourse{
 		Level: r.LevelOf(i), InVillage: r.offered(i), GuidedAnswers: i.guidedAnswers(), Evidence: i.Evidence, Claimed: i.Claimed, Wish: i.Wish.shown(),
 		Appointment: i.Appointment.shown(), Calls: i.Calls, Parties: i.Parties, Round: len(i.Reopened), MergedInto: i.MergedInto,
-		Handlers: persons(i.Handlers), Checkers: persons(i.Checkers),
+		Handlers: persons(i.Handlers), Checkers: persons(i.Checkers), ForPost: r.forPost(i),
 	}
 	if !i.Status.Closed() {
 		c.Lacks = r.MissingForResolution(i)
@@ -155,6 +176,7 @@ func (r *Rules) course(i *Incident, blind bool) *ShownCourse {
 // forHandler removes the other people involved and the public's verdicts.
 func (c *ShownCourse) forHandler() *ShownCourse {
 	c.Handlers, c.Checkers, c.Parties, c.Ratings, c.Judgement, c.InVillage = nil, nil, nil, nil, nil, false
+	c.ForPost = nil // it may be what another reporter said
 	for k := range c.Steps {
 		c.Steps[k].By = ""
 	}

@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
+import { select } from './desk.js';
 import { choose } from './front.js';
 
 const shots = fileURLToPath(new URL('./shots/', import.meta.url));
@@ -55,7 +56,6 @@ async function attach(page, form) {
 }
 
 const detail = (page) => page.getByRole('region', { name: '事件详情' });
-const queued = (page, name) => page.getByRole('region', { name: '事件队列' }).getByRole('button', { name });
 
 test('a street lamp is repaired by the power company, and whoever reported it sees where it is', { timeout: 300_000 }, async () => {
   const kiosk = await enter(wide, 'xinzhuang', '/kiosk');
@@ -67,7 +67,7 @@ test('a street lamp is repaired by the power company, and whoever reported it se
   await kiosk.getByLabel(/^情况/).fill('村口路灯三天不亮');
   await kiosk.getByRole('button', { name: '确认上报' }).click();
 
-  await queued(desk, /公共设施/).click();
+  await select(desk, /公共设施/);
   let touches = 0;
   const touch = async (what) => {
     await what.click();
@@ -157,7 +157,7 @@ test('a court has a document delivered and sees the receipt', { timeout: 300_000
   await court.screenshot({ path: `${shots}department-delivered-390x844.png` });
 
   const desk = await enter(wide, 'hancun-post', '/dispatch', 'disp-li');
-  await queued(desk, /协助/).click();
+  await select(desk, /协助/);
   await detail(desk).getByRole('button', { name: /^办结/ }).click();
   const end = desk.getByRole('dialog');
   await end.getByLabel(/^\s*结果/).selectOption({ label: '已送达' });

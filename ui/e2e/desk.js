@@ -1,4 +1,6 @@
 // Helpers for tests of the dispatcher's desk.
+import { until } from './until.js';
+
 const detail = (page) => page.getByRole('region', { name: '事件详情' });
 
 /** A button of the incident that is open at a desk; less frequent ones are behind "more". */
@@ -6,6 +8,17 @@ export async function button(page, name) {
   const more = detail(page).getByRole('button', { name: '更多', expanded: false });
   if (await more.count()) await more.click();
   return detail(page).getByRole('button', { name: new RegExp(`^${name}( [A-Z])?$`) });
+}
+
+/** Selects an incident in the queue, also if its village is settling it. */
+export async function select(page, name) {
+  const queue = page.getByRole('region', { name: '事件队列' });
+  const [row, fold] = [queue.getByRole('button', { name }), queue.getByRole('button', { name: /^村里自己在办/, expanded: false })];
+  await until(async () => {
+    if (await fold.count()) await fold.dispatchEvent('click');
+    return row.count();
+  });
+  await row.click();
 }
 
 export const press = async (page, name) => (await button(page, name)).click();

@@ -5,6 +5,7 @@ import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
+import { select } from './desk.js';
 import { choose, raise } from './front.js';
 
 const shots = fileURLToPath(new URL('./shots/', import.meta.url));
@@ -77,7 +78,7 @@ test('a hazard is reported and resolved, with a photo each time', { timeout: 300
   await kiosk.screenshot({ path: `${shots}kiosk-photo-1440x900.png` });
   await kiosk.getByRole('button', { name: '完成' }).click();
 
-  await queued(li, /消防隐患/).click();
+  await select(li, /消防隐患/);
   await thumbnail(detail(li));
   const step = async (name, fill) => {
     await detail(li).getByRole('button', { name: '记一步', exact: true }).click();

@@ -6,6 +6,7 @@ import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
+import { select } from './desk.js';
 
 const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
@@ -75,7 +76,7 @@ test('a report, the village and the desk talk about one lamp', { timeout: 300_00
   await zhou.screenshot({ path: `${shots}thread-390x844.png` });
 
   const li = await at('hancun-post', '/dispatch?person=disp-li', { viewport: { width: 1440, height: 900 } });
-  await li.getByRole('region', { name: '事件队列' }).getByRole('button', { name: /公共设施/ }).click();
+  await select(li, /公共设施/);
   await thread(li).getByText('周敏').waitFor();
   await hear(thread(li).getByRole('listitem').filter({ hasText: '桥头那盏' }));
   await composer(li).getByRole('textbox').fill('电工下午到');

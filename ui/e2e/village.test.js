@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
+import { select } from './desk.js';
 import { choose } from './front.js';
 
 const shots = fileURLToPath(new URL('./shots/', import.meta.url));
@@ -103,7 +104,7 @@ test('a quarrel is settled by the grid worker in six touches, who then reports a
   await county.enter(desk, 'hancun-post', '/dispatch', 'disp-li');
   await desk.getByRole('button', { name: '开始值守' }).click();
   await desk.getByRole('button', { name: '听到了', exact: true }).click();
-  await desk.getByRole('region', { name: '事件队列' }).getByRole('button', { name: /公共设施/ }).click();
+  await select(desk, /公共设施/);
   await desk.getByRole('note').getByText(passed).waitFor(); // it need not send anybody yet
   const timeline = desk.getByRole('region', { name: '时间线' });
   await timeline.getByText(passed).waitFor();

@@ -852,6 +852,10 @@ export interface Shown {
   end_refused?: boolean;
   evidence?: Evidence[];
   /**
+   * answers that leave it to a police post, also those of merged reports
+   */
+  for_post?: ShownForPost[];
+  /**
    * the reporter says that the person was found; the search goes on until a dispatcher ends it
    */
   found_said?: boolean;
@@ -1293,6 +1297,14 @@ export interface ShownReferral {
    * what it replied; for the desk and departments
    */
   words?: string;
+}
+export interface ShownForPost {
+  answer: string;
+  /**
+   * of the report that gave the answer
+   */
+  category: string;
+  question: string;
 }
 export interface ShownJudgement {
   at: string;
@@ -3088,6 +3100,10 @@ export interface IncidentDetail {
    */
   end_refused?: boolean;
   evidence?: Evidence[];
+  /**
+   * answers that leave it to a police post, also those of merged reports
+   */
+  for_post?: ShownForPost[];
   /**
    * the reporter says that the person was found; the search goes on until a dispatcher ends it
    */

@@ -5,7 +5,7 @@
   import Dialog from '../../parts/Dialog.svelte';
   import { distanceWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
-  import { candidateWords, isBarred, isReady, lacking } from './candidates.svelte';
+  import { candidateWords, isBarred, isProposed, isReady, lacking } from './candidates.svelte';
   import { isMeant } from './commands';
   import { titleWords } from './titles';
 
@@ -41,7 +41,7 @@
   );
   const ready = $derived(found.filter(isReady));
   const others = $derived(found.filter((p) => !isReady(p)));
-  const going = $derived(ticked.length ? people.filter((p) => ticked.includes(p.person) && !isBarred(p)) : ready.slice(0, 1));
+  const going = $derived(ticked.length ? people.filter((p) => ticked.includes(p.person) && !isBarred(p)) : ready.filter((p) => search.trim() || isProposed(p, i)).slice(0, 1));
 
   function submit(e: SubmitEvent): void {
     e.preventDefault();

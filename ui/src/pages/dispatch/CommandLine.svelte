@@ -8,7 +8,7 @@
   import { placeWords } from '../../words/phrases';
   import { say, type Key } from '../../words/words.svelte';
   import { may } from './buttons';
-  import { candidateWords, isBarred, isReady, CandidatePoller } from './candidates.svelte';
+  import { candidateWords, isBarred, isProposed, isReady, CandidatePoller } from './candidates.svelte';
   import { commands, hasNamesake, isMeant, incidentsAt, read, type CommandID } from './commands';
   import { digitsOf, isFound } from './find';
   import { inOrder } from './queue';
@@ -74,7 +74,7 @@
       : [],
   );
   const rows = $derived([...people.map((p) => p.person), ...incidents.map((i) => i.id)]);
-  const best = $derived(people.find(isReady));
+  const best = $derived(people.find((p) => isReady(p) && (typed?.rest || (to && isProposed(p, to)))));
   /** Whether the name or number that was typed fits more than one. */
   const ambiguous = $derived(id === 'find' ? incidents.length > 1 && !!digitsOf(typed?.rest ?? '') : !!typed?.rest && !!best && hasNamesake(best, people));
   /** What Enter selects. A person whose device is offline has to be picked first, and so has what is ambiguous. */
@@ -107,6 +107,7 @@
     if (!to) return say('command.not.now', { what: say('command.send') });
     const one = people[0];
     if (!poller.for(to.id)) return say('desk.send.asking');
+    if (!typed?.rest && one && isReady(one)) return say('desk.send.pick');
     if (!one) return say('command.no.person', { who: typed?.rest ?? '' });
     if (ambiguous && !first) return say('command.pick.namesake');
     return say(isBarred(one) ? 'command.barred' : 'command.pick', { who: one.name, why: say(`desk.hinder.${one.why ?? 'busy'}`) });

@@ -30,6 +30,7 @@
   import TestSheet from './TestSheet.svelte';
   import Answers from './Answers.svelte';
   import { may, type IncidentDialog, type ActionButton } from './buttons';
+  import type { Stuck } from './settling';
   import { textsHere } from '../../words/texts';
   import { whereWords } from './titles';
 
@@ -38,6 +39,7 @@
     desk,
     incident: i,
     candidates,
+    stuck,
     act,
     send,
     merge,
@@ -48,6 +50,7 @@
     desk: Desk;
     incident: Shown;
     candidates: Candidates | undefined;
+    stuck: Stuck | undefined;
     act: (does: ActionButton['does']) => void;
     send: (p: Candidate[]) => void;
     merge: (other: string) => void;
@@ -82,7 +85,7 @@
 {#if i.silent}<p class="notice" role="note">{say('dispatch.silent')}</p>{/if}
 <Unconfirmed {desk} incident={i} />
 <RedButtonLink {desk} incident={i} {show} />
-<InVillage {desk} incident={i} />
+<InVillage {desk} incident={i} {stuck} />
 {#if !closed}<CancelAsked {desk} incident={i} {open} />{/if}
 
 <Facts {desk} incident={i} {open} />

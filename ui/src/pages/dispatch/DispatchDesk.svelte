@@ -1,8 +1,10 @@
 <script lang="ts">
+  import { tick } from 'svelte';
   import type { Candidate, Shown } from '../../lib/api';
+  import { clock } from '../../lib/clock.svelte';
   import { isClosed } from '../../lib/county.svelte';
   import type { Desk } from '../../lib/desk.svelte';
-  import { appendToDraft } from '../../lib/draft.svelte';
+  import { appendToDraft, draftOf } from '../../lib/draft.svelte';
   import { framed } from '../../lib/framed';
   import type { Item } from '../../lib/outbox.svelte';
   import { ReadQuestions, type ReadReason } from '../../lib/reads';
@@ -31,6 +33,7 @@
   import { keyOf, pressed, type CommandID } from './commands';
   import { formOf } from './forms';
   import type { Listed } from './queue';
+  import { reachOf, whyStuck } from './settling';
 
   const { desk }: { desk: Desk } = $props();
 
@@ -42,7 +45,9 @@
   let sealedID = $state<string>();
   const questions = new ReadQuestions();
   let dialog = $state<IncidentDialog>();
-  let deskDialog = $state<'new' | 'keys'>();
+  let helping = $state(false);
+  /** The call form stands in place of the selected incident. */
+  let calling = $state(false);
   /** The open dialog about staffing. */
   let dutyDialog = $state<DutyDialog>();
   /** The command line's initial text; undefined while it is closed. */
@@ -57,6 +62,7 @@
   let raised = $state<Item>();
   let queue = $state<ReturnType<typeof Queue>>();
   let detail = $state<HTMLElement>();
+  let side = $state<HTMLElement>();
 
   // A page keeps its desk.
   // svelte-ignore state_referenced_locally
@@ -67,7 +73,28 @@
   const chosen = $derived<Shown | undefined>(chosenID && chosenID !== sealedID ? desk.county.incidents.get(chosenID) : undefined);
   const shown = $derived(order.map((id) => desk.county.incidents.get(id)).filter((i): i is Shown => i !== undefined));
 
+  const reaches = $derived(reachOf(desk.county.people));
+  const unfinished = $derived(!calling && draftOf('new') !== undefined);
+
+  /** On a narrow screen the side column lies below the queue. */
+  function showSide(): void {
+    void tick().then(() => side && side.offsetLeft === 0 && side.scrollIntoView());
+  }
+
+  function call(): void {
+    close();
+    calling = true;
+    showSide();
+  }
+
+  /** Shows an incident. A call form that is open gives way and keeps its draft. */
   function choose(id: string, why?: ReadReason): void {
+    calling = false;
+    select(id, why);
+    showSide();
+  }
+
+  function select(id: string, why?: ReadReason): void {
     raised = undefined;
     close();
     chosenID = id;
@@ -82,7 +109,7 @@
 
   $effect(() => {
     const id = raised?.incident;
-    if (id && desk.county.incidents.has(id)) choose(id);
+    if (id && desk.county.incidents.has(id)) select(id);
   });
 
   function follow(item: Promise<Item>): void {
@@ -153,12 +180,13 @@
     const form = formOf(item);
     if (!form) return;
     if (form.incident) choose(form.incident);
-    if (form.dialog === 'new') deskDialog = 'new';
+    if (form.dialog === 'new') call();
     else dialog = form.dialog;
   }
 
   function close(): void {
-    dialog = otherID = stepID = deskDialog = dutyDialog = undefined;
+    dialog = otherID = stepID = dutyDialog = undefined;
+    helping = false;
   }
 
   // Requested again when an incident appears, closes or is merged, not on each event.
@@ -204,7 +232,7 @@
         return sends !== '';
       case 'new':
         if (words) appendToDraft('new', 'note', words);
-        deskDialog = 'new';
+        call();
         return true;
       case 'handover':
       case 'roster':
@@ -220,10 +248,11 @@
         line = '';
         return true;
       case 'help':
-        deskDialog = 'keys';
+        helping = true;
         return true;
       case 'close':
-        chosenID = undefined;
+        if (calling) calling = false;
+        else chosenID = undefined;
         return true;
       default:
         return press(id, words);
@@ -232,12 +261,13 @@
 
   function keydown(e: KeyboardEvent): void {
     const at = e.target as HTMLElement;
-    if (dialog || deskDialog || dutyDialog || line !== undefined || desk.changing || e.isComposing || e.ctrlKey || e.altKey || e.metaKey || e.repeat) return;
+    if (dialog || helping || dutyDialog || line !== undefined || desk.changing || e.isComposing || e.ctrlKey || e.altKey || e.metaKey || e.repeat) return;
     if (/^(INPUT|SELECT|TEXTAREA)$/.test(at.tagName)) return;
     // Enter on a focused button activates that button.
     if (e.key === 'Enter' && /^(BUTTON|A|SUMMARY)$/.test(at.tagName) && !at.closest('[data-queue]')) return;
     const id = pressed(e.key);
-    if (!id) return;
+    // During a call, letters that miss the form must not act on the incident behind it.
+    if (!id || (calling && id !== 'close' && id !== 'find')) return;
     e.preventDefault();
     // A single key must not mute the desk: it opens the command line, and Enter confirms.
     if (id === 'mute') line = keyOf(id);
@@ -248,22 +278,27 @@
 <svelte:window onkeydown={keydown} />
 
 <div class="dispatch">
-  <Header {desk} create={() => ([dialog, deskDialog] = [undefined, 'new'])} help={() => ([dialog, deskDialog] = [undefined, 'keys'])} show={(w) => (dutyDialog = w)} {choose} />
+  <Header {desk} create={call} help={() => ([dialog, helping] = [undefined, true])} show={(w) => (dutyDialog = w)} {choose} />
   <main>
-    <Queue bind:this={queue} {desk} {chosenID} {choose} numbered={line !== undefined} bind:list bind:order />
+    <Queue bind:this={queue} {desk} {chosenID} {choose} {reaches} numbered={line !== undefined} bind:list bind:order />
     <CountyMap county={desk.county} incidents={shown} selected={chosenID} names select={choose} />
-    <div class="side">
-      <section class="detail" aria-label={say('dispatch.detail')} tabindex="-1" bind:this={detail}>
-        {#if sealedID && sealedID === chosenID}
-          <ReadReasonForm answer={(why) => sealedID && choose(sealedID, why)} />
-        {:else if chosen}
-          <Detail {desk} incident={chosen} {candidates} {act} {send} {merge} {unmerge} {step} show={choose} />
-        {:else}
-          <p class="quiet none">{say('dispatch.detail.none')}</p>
+    <div class="side" bind:this={side}>
+      {#if calling}
+        <NewIncident {desk} raised={follow} close={() => (calling = false)} />
+      {:else}
+        {#if unfinished}<button type="button" class="resume" onclick={call}>{say('dispatch.new.resume')} <kbd>N</kbd></button>{/if}
+        <section class="detail" aria-label={say('dispatch.detail')} tabindex="-1" bind:this={detail}>
+          {#if sealedID && sealedID === chosenID}
+            <ReadReasonForm answer={(why) => sealedID && choose(sealedID, why)} />
+          {:else if chosen}
+            <Detail {desk} incident={chosen} {candidates} stuck={whyStuck(chosen, clock.now, reaches)} {act} {send} {merge} {unmerge} {step} show={choose} />
+          {:else}
+            <p class="quiet none">{say('dispatch.detail.none')}</p>
+          {/if}
+        </section>
+        {#if chosen && !isClosed(chosen) && may(chosen, 'note')}
+          {#key chosen.id}<Composer {desk} incident={chosen} />{/key}
         {/if}
-      </section>
-      {#if chosen && !isClosed(chosen) && may(chosen, 'note')}
-        {#key chosen.id}<Composer {desk} incident={chosen} />{/key}
       {/if}
     </div>
   </main>
@@ -281,9 +316,7 @@
   {/if}
 </div>
 
-{#if deskDialog === 'new'}
-  <NewIncident {desk} raised={follow} {close} />
-{:else if deskDialog === 'keys'}
+{#if helping}
   <KeysDialog {close} />
 {:else if dialog && chosen}
   <IncidentDialogs {desk} incident={chosen} {dialog} {candidates} other={otherID} step={stepID} open={step} {send} {close} />
@@ -334,6 +367,12 @@
     color: var(--quiet);
     cursor: pointer;
   }
+  .resume {
+    flex: none;
+    margin: 8px 18px 0;
+    background: var(--honey-soft);
+    color: var(--ink);
+  }
   .none {
     padding: 40px 0;
     text-align: center;
@@ -356,6 +395,20 @@
     main > :global(.frame) {
       height: 45vh;
       flex: none;
+      order: 1;
+    }
+    .side {
+      border-top: 1px solid var(--line);
+      border-left: 0;
+      scroll-margin-top: 60px; /* below the alarms, which stay at the top */
+    }
+    .none {
+      padding: 0;
+    }
+    .bars {
+      position: sticky;
+      bottom: 0;
+      z-index: 1400;
     }
   }
 </style>

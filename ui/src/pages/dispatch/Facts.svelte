@@ -10,7 +10,7 @@
   import { categoryWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { may, type IncidentDialog } from './buttons';
-  import { descriptionOf, publicAsks } from './facts';
+  import { descriptionOf, forPostOf, publicAsks } from './facts';
 
   // What happened, where, and who can be called back.
   const { desk, incident: i, open }: { desk: Desk; incident: Shown; open: (w: IncidentDialog) => void } = $props();
@@ -34,6 +34,9 @@
     {:else if i.card?.what && cardWords(i.card.what) !== categoryWords(category, i.category)}
       <p class="what">{cardWords(i.card.what)}</p>
     {/if}
+    {#each forPostOf(i, desk.county) as a (a.answer)}
+      <p class="grave">{a.telling ? a.answer : say('desk.answered', { question: a.question, answer: a.answer })}</p>
+    {/each}
     {#if i.note}<p><Written text={i.note} /></p>{/if}
     <WordsLost incident={i} me={desk.session.person?.id} />
     {#if describes && !lines.length}
@@ -80,6 +83,10 @@
     align-items: center;
     gap: 0 14px;
     font-size: 17px;
+    font-weight: 700;
+  }
+  .grave {
+    color: var(--g2);
     font-weight: 700;
   }
   .caller {

@@ -22,17 +22,19 @@
 
   const now = $derived(desk.county.desks.find((d) => d.post === desk.county.station));
   let height = $state(0);
+  /** On a narrow screen the alarms are the header's last line, and only that line stays at the top. */
+  let alarms = $state(0);
   $effect(() => {
     document.documentElement.style.setProperty('--above', `${height}px`);
     return () => document.documentElement.style.removeProperty('--above');
   });
 </script>
 
-<header bind:offsetHeight={height}>
+<header bind:offsetHeight={height} class:rings={alarms > 0} style:--scrolls="{alarms ? alarms + 13 - height : -height}px">
   <h1>{say('dispatch.title')}</h1>
   <span class="name">{desk.session.person?.name}</span>
   <LinkMark {desk} />
-  <div class="ringing"><Ringing {desk} show={choose} /></div>
+  <div class="ringing" bind:offsetHeight={alarms}><Ringing {desk} show={choose} /></div>
   <DueStrip {desk} show={choose} />
   {#if now}
     <button type="button" class="plain" onclick={() => show('handover')}>
@@ -110,13 +112,18 @@
       position: absolute;
       clip: rect(0 0 0 0);
     }
-    header :global(.mark .at) {
+    header :global(.mark .at),
+    .rings :global(.mark.up .quiet) {
       display: none;
     }
   }
   @media (max-width: 1100px) {
     header {
+      position: sticky;
+      top: var(--scrolls);
       flex-wrap: wrap;
+      gap: 0 8px;
+      padding: 6px 12px;
     }
     .ringing {
       flex-basis: 100%;

@@ -6,9 +6,10 @@
   import { askedWords, downReasons, levelReason } from '../../words/village';
   import { say } from '../../words/words.svelte';
   import { may } from './buttons';
+  import type { Stuck } from './settling';
 
   // Whom the village is asked to settle the incident by. What came up from there can be sent back with one reason.
-  const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
+  const { desk, incident: i, stuck }: { desk: Desk; incident: Shown; stuck: Stuck | undefined } = $props();
 
   let sending = $state(false);
   const cameUp = $derived(!isClosed(i) && !i.in_village && i.level !== 'village' && Boolean(i.turns?.length) && !i.waves?.length && !i.round && may(i, 'level_changed'));
@@ -19,7 +20,9 @@
   }
 </script>
 
-{#if i.in_village}
+{#if stuck}
+  <p class="notice" role="note">{say(`desk.stuck.${stuck}`)}</p>
+{:else if i.in_village}
   <p class="notice" role="note">{i.coming || i.claimed ? say('village.desk.taken') : say('village.desk', { who: askedWords(i, clock.now, (id) => desk.county.nameOf(id)) })}</p>
 {:else if cameUp}
   <div class="row" role="group" aria-label={say('village.down')}>

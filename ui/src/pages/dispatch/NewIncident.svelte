@@ -6,9 +6,9 @@
   import type { Item } from '../../lib/outbox.svelte';
   import { newAnswers } from '../../parts/questions';
   import Questions from '../../parts/Questions.svelte';
-  import Dialog from '../../parts/Dialog.svelte';
   import Forecast from './Forecast.svelte';
   import PlaceField from './PlaceField.svelte';
+  import SidePanel from './SidePanel.svelte';
   import { chosen, say } from '../../words/words.svelte';
 
   // Records an incident reported by phone or at the counter. Category and place are enough.
@@ -45,7 +45,7 @@
   }
 </script>
 
-<Dialog title={say('dispatch.new.title')} {close}>
+<SidePanel title={say('dispatch.new.title')} {close}>
   <form onsubmit={submit}>
     <label>
       {say('dispatch.new.category')}
@@ -86,14 +86,18 @@
       {#if draft.drill && !category?.test}<label class="check"><input type="checkbox" bind:checked={draft.carry} /> {say('drill.carry')}</label>{/if}
     </div>
     {#if category?.alarm && pointOf(draft.place)}<Forecast {desk} query={`category=${category.id}&lon=${draft.place.lon}&lat=${draft.place.lat}`} rings={category.rings.slice(0, 1)} />{/if}
-    <button type="submit" class="act">{say('dispatch.new.send')}</button>
+    <div class="foot">
+      <button type="submit" class="act">{say('dispatch.new.send')}</button>
+      <button type="button" class="plain" onclick={() => typed.clear()}>{say('dispatch.new.clear')}</button>
+    </div>
   </form>
-</Dialog>
+</SidePanel>
 
 <style>
   .pair {
     display: grid;
     grid-template-columns: 1fr 1fr;
+    align-items: end;
     gap: 12px;
   }
   fieldset {
@@ -103,6 +107,20 @@
     margin: 0;
     padding: 8px 12px 12px;
     border: 1px solid var(--line);
+  }
+  .foot {
+    position: sticky;
+    bottom: 0;
+    z-index: 1100; /* above a map in the form */
+    display: flex;
+    gap: 8px;
+    padding: 10px 0 12px;
+    background: var(--ground);
+  }
+  .foot .act {
+    flex: 1;
+    min-height: 48px;
+    font-size: 17px;
   }
   .check {
     display: flex;

@@ -1,18 +1,21 @@
 <script lang="ts">
   import type { Shown } from '../../lib/api';
+  import { clock } from '../../lib/clock.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { placeWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { digitsOf, isFound } from './find';
   import { mergedInto } from './merged';
   import QueueRow from './QueueRow.svelte';
-  import { inOrder, listed, settle, type Listed } from './queue';
+  import { hold, inOrder, listed, type Listed, type Rows } from './queue';
+  import { isSettling, whyStuck } from './settling';
 
   let {
     desk,
     chosenID,
     choose,
     numbered,
+    reaches,
     list = $bindable(),
     order = $bindable(),
   }: {
@@ -21,30 +24,54 @@
     choose: (id: string) => void;
     /** Each row shows its place in the queue and keeps it. */
     numbered: boolean;
+    /** Whether anybody in its village is asked to take a matter. */
+    reaches: (i: Shown) => boolean;
     list: Listed;
-    /** The rows as shown; shortcuts move in this order. */
+    /** The rows as shown, then the folded ones; shortcuts move in this order. */
     order: string[];
   } = $props();
 
   let held = $state(false);
   let typed = $state('');
+  let unfolded = $state(false);
   let field: HTMLInputElement;
 
   const all = $derived([...desk.county.incidents.values()]);
   const gridName = (id: string): string => desk.county.grids.grids.find((g) => g.id === id)?.name ?? id;
-  const wanted = $derived(
-    all
-      .filter((i) => (typed.trim() ? isFound(i, typed, desk.county.category(i.category), placeWords(i.place, gridName)) : listed(i, list)))
-      .sort(inOrder)
-      .map((i) => i.id),
+  const found = $derived(
+    all.filter((i) => (typed.trim() ? isFound(i, typed, desk.county.category(i.category), placeWords(i.place, gridName)) : listed(i, list))).sort(inOrder),
   );
-  const rows = $derived(settle(order, wanted, held || numbered));
+  const settling = $derived(new Set(all.filter((i) => isSettling(i, clock.now, reaches)).map((i) => i.id)));
+  const wanted = $derived.by((): Rows => {
+    const ids = found.map((i) => i.id);
+    const folds = (id: string): boolean => list === 'open' && !typed.trim() && settling.has(id);
+    return { own: ids.filter((id) => !folds(id)), folded: ids.filter(folds) };
+  });
+
+  // What a search finds is never held back.
+  const holds = $derived((held || numbered) && !typed.trim());
+  let before: Rows & { of?: Listed } = { own: [], folded: [] };
+  const rows = $derived.by(() => {
+    const now = holds && before.of === list && before.own.length + before.folded.length > 0 ? hold(before, wanted) : { ...wanted, waiting: 0 };
+    before = typed.trim() ? { own: [], folded: [] } : { ...now, of: list };
+    return now;
+  });
+
+  /** The selected row shows below the closed fold, and stays while the pointer is over the queue. */
+  let peek = $state<string>();
+  $effect(() => {
+    if (chosenID && rows.folded.includes(chosenID)) peek = chosenID;
+    else if (!held) peek = undefined;
+  });
+  const below = $derived(rows.folded.filter((id) => unfolded || id === peek));
+
   const merged = $derived(mergedInto(all));
-  const count = (of: Listed): number => all.filter((i) => listed(i, of)).length;
+  const count = (of: Listed): number => all.filter((i) => listed(i, of) && !settling.has(i.id)).length;
   const lists = $derived((['open', 'verify', 'follow_up'] as const).filter((l) => l === 'open' || l === list || count(l) > 0));
 
   $effect(() => {
-    if (rows.rows.join() !== order.join()) order = rows.rows;
+    const ids = [...rows.own, ...rows.folded];
+    if (ids.join() !== order.join()) order = ids;
   });
 
   // Frames carry no closed incidents.
@@ -53,7 +80,7 @@
     if (deep) void desk.county.loadIncidents(desk.client).catch(() => undefined);
   });
   // A receipt's number may belong to an incident that this page has never loaded.
-  const whole = $derived(digitsOf(typed).length === 8 && wanted.length === 0 ? digitsOf(typed) : '');
+  const whole = $derived(digitsOf(typed).length === 8 && found.length === 0 ? digitsOf(typed) : '');
   $effect(() => {
     if (whole) void desk.county.loadByNumber(desk.client, whole).catch(() => undefined);
   });
@@ -69,7 +96,7 @@
   }
 
   function keydown(e: KeyboardEvent): void {
-    const first = rows.rows[0];
+    const first = rows.own[0];
     if (e.key === 'Escape') typed = '';
     else if (e.key !== 'Enter') return;
     else if (typed.trim() && first) choose(first);
@@ -78,8 +105,26 @@
     field.blur();
   }
 
+  const none = $derived(typed.trim() ? 'desk.queue.none' : rows.folded.length ? 'desk.queue.calm' : 'dispatch.queue.empty');
   const card = (id: string): Shown | undefined => desk.county.incidents.get(id);
 </script>
+
+{#snippet row(id: string)}
+  {@const incident = card(id)}
+  {#if incident}
+    <li id="row-{id}">
+      <QueueRow
+        {desk}
+        {incident}
+        place={numbered ? order.indexOf(id) + 1 : undefined}
+        merged={merged.get(id)}
+        stuck={whyStuck(incident, clock.now, reaches)}
+        chosen={id === chosenID}
+        choose={() => choose(id)}
+      />
+    </li>
+  {/if}
+{/snippet}
 
 <section class="queue" aria-label={say('dispatch.queue')} data-queue>
   <div class="lists" role="group" aria-label={say('desk.queue.lists')}>
@@ -94,16 +139,26 @@
       <button type="button" class="act" onclick={() => (held = false)}>{say('dispatch.queue.new', { n: rows.waiting })}</button>
     {/if}
   </div>
-  <ul onpointerenter={() => (held = true)} onpointerleave={() => (held = false)}>
-    {#each rows.rows as id, k (id)}
-      {@const incident = card(id)}
-      {#if incident}
-        <li id="row-{id}"><QueueRow {desk} {incident} place={numbered ? k + 1 : undefined} merged={merged.get(id)} chosen={id === chosenID} choose={() => choose(id)} /></li>
+  <div class="rows" role="presentation" onpointerenter={() => (held = true)} onpointerleave={() => (held = false)}>
+    <ul class="own">
+      {#each rows.own as id (id)}
+        {@render row(id)}
+      {:else}
+        <li class="none quiet">{say(none)}</li>
+      {/each}
+    </ul>
+    {#if rows.folded.length}
+      <button type="button" class="plain fold" aria-expanded={unfolded} onclick={() => (unfolded = !unfolded)}>
+        {say('desk.queue.village', { n: wanted.folded.length })}
+        <svg viewBox="0 0 16 16" aria-hidden="true"><path d="m3 6 5 5 5-5" /></svg>
+      </button>
+      {#if below.length}
+        <ul class="below" class:unfolded>
+          {#each below as id (id)}{@render row(id)}{/each}
+        </ul>
       {/if}
-    {:else}
-      <li class="none quiet">{say(typed.trim() ? 'desk.queue.none' : 'dispatch.queue.empty')}</li>
-    {/each}
-  </ul>
+    {/if}
+  </div>
 </section>
 
 <style>
@@ -139,14 +194,56 @@
     right: 12px;
     left: 12px;
   }
-  ul {
+  .rows {
     flex: 1;
     min-height: 0;
+    display: flex;
+    flex-direction: column;
+  }
+  /* The desk's rows scroll by themselves, so that the fold is always in view. */
+  ul {
+    position: relative;
+    min-height: 0;
     overflow-y: auto;
-    padding: 0 10px 10px;
+    padding: 0 10px;
+  }
+  .below {
+    flex: none;
+  }
+  .unfolded {
+    flex: 1 0 55%;
+  }
+  .fold {
+    flex: none;
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    padding: 8px 24px;
+    border-top: 1px solid var(--line);
+    border-radius: 0;
+    outline-offset: -3px;
+    color: var(--quiet);
+    font-weight: 500;
+  }
+  svg {
+    width: 16px;
+    height: 16px;
+    fill: none;
+    stroke: currentColor;
+    stroke-width: 2;
+  }
+  [aria-expanded='true'] svg {
+    transform: scaleY(-1);
   }
   .none {
     padding: 24px;
     text-align: center;
+  }
+  @media (max-width: 1100px) {
+    ul,
+    .unfolded {
+      flex: none;
+      max-height: 52vh;
+    }
   }
 </style>

@@ -11,9 +11,10 @@
   import Written from '../../parts/Written.svelte';
   import { ageWords, categoryWords, distanceWords, spanWords } from '../../words/phrases';
   import { say, sayName } from '../../words/words.svelte';
-  import { descriptionOf } from './facts';
+  import { descriptionOf, forPostOf } from './facts';
   import type { MergedIn } from './merged';
   import { isUnanswered } from './queue';
+  import type { Stuck } from './settling';
   import { whereWords } from './titles';
 
   // One incident in the queue: category, place, age, one fact, and how many are coming.
@@ -22,9 +23,10 @@
     incident: i,
     place,
     merged,
+    stuck,
     chosen,
     choose,
-  }: { desk: Desk; incident: Shown; place: number | undefined; merged: MergedIn | undefined; chosen: boolean; choose: () => void } = $props();
+  }: { desk: Desk; incident: Shown; place: number | undefined; merged: MergedIn | undefined; stuck: Stuck | undefined; chosen: boolean; choose: () => void } = $props();
 
   const category = $derived(desk.county.category(i.category));
   const same = $derived(isClosed(i) ? undefined : desk.county.similar[i.id]?.[0]);
@@ -33,6 +35,8 @@
   /** The words of a sealed incident wait until it is opened, which is recorded. */
   const hidden = $derived(Boolean(i.sealed || category?.sealed) && !i.alarm?.open && !i.drill);
   const line = $derived(hidden ? '' : descriptionOf(i, category)[0] ?? i.note ?? (i.place.grid ? i.place.words : '') ?? '');
+  const grave = $derived(hidden || isClosed(i) ? [] : forPostOf(i, desk.county).filter((a) => a.telling));
+  const handlers = $derived((i.responders ?? []).flatMap((r) => r.name ?? []).join(say('village.and')));
   const share = $derived(i.wanted ? Math.min(1, (i.coming ?? 0) / i.wanted) : 0);
 </script>
 
@@ -53,14 +57,18 @@
     <span class="quiet figures">{ageWords(ageOf(i.raised_at, clock.now))}</span>
   </span>
   {#if line}<span class="words"><Written text={line} /></span>{/if}
-  {#if !isClosed(i) && i.alarm?.open && share}
+  {#if !isClosed(i) && i.alarm?.open}
     <span class="bar" class:full={share === 1}><i style:width="{share * 100}%"></i></span>
   {/if}
   <span class="line small">
     {#if unanswered}<strong class="strong">{say('dispatch.unanswered')}</strong>
+    {:else if stuck}<strong class="strong">{say(`desk.stuck.${stuck}`)}</strong>
+    {:else if !isClosed(i) && !i.waves?.length && handlers}<span>{say('desk.queue.handles', { who: handlers })}</span>
+    {:else if i.in_village && !i.assigned?.length && i.status === 'reported'}<span>{say('desk.queue.asked')}</span>
     {:else if !isClosed(i) && i.on_scene && i.on_scene >= (i.wanted ?? 0)}<span>{say('desk.queue.there', { n: i.on_scene })}</span>
-    {:else if !isClosed(i) && (i.coming || i.alarm?.open)}<span>{say('desk.queue.coming', { n: i.coming ?? 0, wanted: i.wanted ?? 0 })}</span>
+    {:else if !isClosed(i) && i.waves?.length && (i.coming || i.alarm?.open)}<span>{say('desk.queue.coming', { n: i.coming ?? 0, wanted: i.wanted ?? 0 })}</span>
     {:else}<span>{sayName('status', i.status)}</span>{/if}
+    {#each grave as a (a.answer)}<span class="tag strong">{a.answer}</span>{/each}
     {#if i.appointment && !isClosed(i)}<span>{spanWords(i.appointment.at, i.appointment.until, clock.now)}</span>{/if}
     {#if i.unattended}<span class="tag strong">{say(`unattended.${i.unattended}`)}</span>{:else if i.supervision && !isClosed(i)}<span class="tag">{say('kind.supervised')}</span>{/if}
     {#if i.unconfirmed}<span class="tag strong">{say('unconfirmed')}</span>{/if}

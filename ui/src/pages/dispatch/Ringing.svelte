@@ -1,23 +1,47 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import type { Ringing } from '../../lib/alarms.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { isHandledElsewhere } from '../../lib/tones.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
   import { categoryWords, placeWords, stationWords } from '../../words/phrases';
-  import { say } from '../../words/words.svelte';
+  import { chosen, say } from '../../words/words.svelte';
+  import { headerOrder } from './headerorder';
+  import { whereWords } from './titles';
 
-  // Ringing alarms in the header, which no dialog covers: calls for support first, then by severity.
+  // Ringing alarms in the header, which no dialog covers. As many as fit are named in full; the others are counted.
   const { desk, show }: { desk: Desk; show: (id: string) => void } = $props();
 
-  /** How many alarms are shown side by side; the others are counted. */
-  const maxShown = 2;
+  /** More than so many side by side are not read at a glance. */
+  const maxShown = 5;
 
   const all = $derived(desk.alarms.ringing.filter((r) => r.frame.support || !isHandledElsewhere(desk, r)));
   const gridName = (id: string): string => desk.county.grids.grids.find((g) => g.id === id)?.name ?? id;
   const what = (r: Ringing): string => categoryWords(desk.county.category(r.frame.category), r.frame.category);
   const where = (r: Ringing): string => placeWords(r.frame.place, gridName) || stationWords(r.frame.place, desk.county.stations);
   const nameOf = (r: Ringing): string => r.frame.support ?? `${r.frame.incident}/${r.frame.wave}`;
+
+  const raised = (r: Ringing): number => Date.parse(desk.county.incidents.get(r.frame.incident)?.raised_at ?? '') || r.at;
+  const named = $derived(headerOrder(all, raised));
+  const village = (r: Ringing): string => whereWords(desk, r.frame);
+
+  let box = $state<HTMLElement>();
+  let width = $state(0);
+  let room = $state(maxShown);
+  const labels = $derived(`${chosen.language} ${all.length} ${named.order.slice(0, maxShown).map((r) => what(r) + village(r))}`);
+  $effect(() => {
+    void [width, labels];
+    untrack(() => void fit());
+  });
+
+  let fitting = 0;
+  async function fit(): Promise<void> {
+    const turn = ++fitting;
+    for (room = maxShown; room > named.least; room--) {
+      await tick();
+      if (turn !== fitting || !box || box.scrollWidth <= box.clientWidth) return;
+    }
+  }
 
   function by(r: Ringing): string {
     const support = desk.county.incidents.get(r.frame.incident)?.support?.find((s) => s.event === r.frame.support);
@@ -49,23 +73,24 @@
 
 <div class="hidden" aria-live="assertive">{newest && announce(newest)}</div>
 {#if all.length}
-  <section aria-label={say('desk.ringing.title')}>
-    {#each all.slice(0, maxShown) as r (nameOf(r))}
+  <section aria-label={say('desk.ringing.title')} bind:this={box} bind:clientWidth={width}>
+    {#each named.order.slice(0, room) as r (nameOf(r))}
       {#if r.frame.support}
         <div class="support" role="alert">
-          <strong>{say('dispatch.support.from', { person: by(r) })}</strong>
-          <span class="where">{what(r)} · {where(r)}</span>
+          <span class="said">
+            <strong>{say('dispatch.support.from', { person: by(r) })}</strong>
+            <span class="where">{what(r)} · {village(r)}</span>
+          </span>
           <button type="button" onclick={() => openAlarm(r)}>{say('dispatch.support.show')}</button>
         </div>
       {:else}
         <button type="button" class="alarm g{r.frame.grade}" onclick={() => openAlarm(r)}>
           <GradeMark grade={r.frame.grade} />
-          <strong>{what(r)}</strong>
-          <span class="where">{where(r)}</span>
+          <span class="said"><strong>{what(r)}</strong> <span class="where">{village(r)}</span></span>
         </button>
       {/if}
     {/each}
-    {#if all.length > maxShown}<span class="figures">{say('desk.ringing.more', { n: all.length - maxShown })}</span>{/if}
+    {#if all.length > room}<span class="more figures">{say('desk.ringing.more', { n: all.length - room })}</span>{/if}
   </section>
 {/if}
 
@@ -73,19 +98,18 @@
   section {
     display: flex;
     align-items: center;
-    gap: 8px;
+    gap: 6px;
     min-width: 0;
   }
   .alarm,
   .support {
     display: flex;
     align-items: center;
-    gap: 8px;
-    flex: 0 1 auto;
-    min-width: 0;
-    overflow: hidden;
-    padding: 4px 14px 4px 8px;
-    border-radius: 999px;
+    gap: 6px;
+    flex: none;
+    height: 44px;
+    padding: 0 10px 0 6px;
+    border-radius: 14px;
     white-space: nowrap;
   }
   .alarm {
@@ -106,20 +130,30 @@
     --edge: var(--g4);
   }
   .support {
-    padding: 2px 4px 2px 16px;
+    padding: 0 2px 0 12px;
     background: var(--panic);
     color: var(--on-panic);
   }
   .support button {
     min-height: 40px;
-    border-radius: 999px;
+    border-radius: 12px;
     background: #fff;
     color: #b00020;
   }
-  strong,
+  .said {
+    display: grid;
+    line-height: 1.2;
+    text-align: left;
+  }
   .where {
-    min-width: 0;
+    max-width: 11em;
     overflow: hidden;
+    font-size: 12px;
+    font-weight: 400;
     text-overflow: ellipsis;
+  }
+  .more {
+    flex: none;
+    font-size: 13px;
   }
 </style>

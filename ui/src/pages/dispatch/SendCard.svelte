@@ -3,7 +3,7 @@
   import type { Desk } from '../../lib/desk.svelte';
   import PersonChip from '../../parts/PersonChip.svelte';
   import { say } from '../../words/words.svelte';
-  import { candidateWords, isReady, lacking } from './candidates.svelte';
+  import { candidateWords, isProposed, isReady, lacking } from './candidates.svelte';
 
   // How many responders are missing, the candidates, and a button that sends the best one.
   const {
@@ -20,8 +20,9 @@
   const settleFor = 2000;
 
   const missing = $derived(Math.max(0, (i.wanted ?? 0) - (i.coming ?? 0)));
-  const ready = $derived((candidates?.people ?? []).filter(isReady));
-  const others = $derived((candidates?.people ?? []).filter((p) => p.why && p.why !== 'not_allowed').slice(0, ready.length ? 1 : maxShown));
+  const people = $derived((candidates?.people ?? []).filter((p) => isProposed(p, i)));
+  const ready = $derived(people.filter(isReady));
+  const others = $derived(people.filter((p) => p.why && p.why !== 'not_allowed').slice(0, ready.length ? 1 : maxShown));
 
   let held = $state(false);
   let sent = $state<Candidate>();

@@ -1,4 +1,4 @@
-import type { Candidate, Candidates, Coded } from '../../lib/api';
+import type { Candidate, Candidates, Coded, Shown } from '../../lib/api';
 import type { Desk } from '../../lib/desk.svelte';
 import { codedWords } from '../../words/phrases';
 import { roleName, roleWords } from '../../words/roles.svelte';
@@ -43,6 +43,9 @@ export class CandidatePoller {
 
 /** Whether the person is free and online: only then can they be sent without being picked. */
 export const isReady = (p: Candidate): boolean => !p.why;
+
+/** Whether the desk proposes the person by itself. For what an answer leaves to the police post, it proposes police only. */
+export const isProposed = (p: Candidate, i: Shown): boolean => !i.for_post?.length || p.roles.some((r) => r === 'officer' || r === 'auxiliary_police');
 
 /** Whether the station would refuse to assign the person. */
 export const isBarred = (p: Candidate): boolean => p.why === 'busy' || p.why === 'not_allowed';

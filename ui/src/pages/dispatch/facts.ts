@@ -1,5 +1,7 @@
 import type { Category, Question, Shown } from '../../lib/api';
-import { answerWords } from '../../words/phrases';
+import type { County } from '../../lib/county.svelte';
+import { answerWords, codedWords } from '../../words/phrases';
+import { chosen } from '../../words/words.svelte';
 
 /** The description that helpers see, one answer per line, in the order of the questions. */
 export function descriptionOf(i: Shown, c: Category | undefined): string[] {
@@ -7,6 +9,18 @@ export function descriptionOf(i: Shown, c: Category | undefined): string[] {
   return publicAsks(c)
     .map((q) => (answers[q.id] ? answerWords(q, answers[q.id] ?? '') : ''))
     .filter(Boolean);
+}
+
+/**
+ * The answers that leave an incident to the police post, also those of reports merged into it, in words. telling: the answer
+ * says something without its question.
+ */
+export function forPostOf(i: Shown, county: Pick<County, 'category'>): { question: string; answer: string; telling: boolean }[] {
+  const all = (i.for_post ?? []).flatMap((a) => {
+    const q = county.category(a.category)?.asks?.find((x) => x.id === a.question);
+    return q ? [{ question: q.name[chosen.language], answer: codedWords(q.choices, a.answer), telling: a.answer !== 'unknown' }] : [];
+  });
+  return all.filter((a, k) => all.findIndex((b) => b.answer === a.answer) === k);
 }
 
 export const publicAsks = (c: Category | undefined): Question[] => (c?.asks ?? []).filter((q) => q.public);

@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import type { Ringing } from '../../lib/alarms.svelte';
 import type { Shown } from '../../lib/api';
-import { inOrder, settle } from './queue';
+import { headerOrder } from './headerorder';
+import { hold, inOrder } from './queue';
+import { isSettling, reachOf, whyStuck } from './settling';
 
 const incident = (id: string, over: Partial<Shown> = {}): Shown => ({
   id,
@@ -22,21 +25,72 @@ const incident = (id: string, over: Partial<Shown> = {}): Shown => ({
 });
 
 describe('queue', () => {
-  it('sorts unanswered alarms first, then by grade and age, with closed incidents last', () => {
+  it('sorts alarms first, the unanswered on top, then by grade and age, with closed incidents last', () => {
     const rows = [
       incident('closed', { status: 'resolved', grade: 1 }),
       incident('answered red', { grade: 1, coming: 2 }),
       incident('dull', { grade: 4, alarm: { open: false } }),
+      incident('stood down', { grade: 1, alarm: { open: false } }),
+      incident('answered blue', { grade: 3, coming: 1 }),
       incident('younger', { raised_at: '2026-01-01T00:05:00.000Z' }),
       incident('older'),
       incident('red', { grade: 1 }),
     ];
-    expect(rows.sort(inOrder).map((i) => i.id)).toEqual(['red', 'older', 'younger', 'answered red', 'dull', 'closed']);
+    expect(rows.sort(inOrder).map((i) => i.id)).toEqual(['red', 'older', 'younger', 'answered red', 'answered blue', 'stood down', 'dull', 'closed']);
   });
 
   it('moves no row while the pointer is over the list, and counts those waiting', () => {
-    expect(settle(['a', 'b'], ['new', 'b', 'a'], true)).toEqual({ rows: ['a', 'b'], waiting: 1 });
-    expect(settle(['a', 'b'], ['b'], true)).toEqual({ rows: ['b'], waiting: 0 });
-    expect(settle(['a', 'b'], ['new', 'b', 'a'], false)).toEqual({ rows: ['new', 'b', 'a'], waiting: 0 });
+    const shown = { own: ['a', 'b'], folded: ['v', 'w'] };
+    expect(hold(shown, { own: ['new', 'b', 'a'], folded: ['v', 'w'] })).toEqual({ ...shown, waiting: 1 });
+    expect(hold(shown, { own: ['b'], folded: ['w'] }), 'rows that have ended').toEqual({ ...shown, waiting: 0 });
+    expect(hold(shown, { own: ['v', 'b'], folded: ['a', 'w'] }), 'rows that cross the fold').toEqual({ ...shown, waiting: 1 });
+    expect(hold(shown, { own: ['a', 'b'], folded: ['x', 'v', 'w'] })).toEqual({ own: ['a', 'b'], folded: ['v', 'w', 'x'], waiting: 0 });
+  });
+});
+
+describe('what a village is settling', () => {
+  const began = '2026-01-01T00:00:00.000Z';
+  const now = Date.parse(began) + 60_000;
+  const reaches = reachOf([
+    { id: 'zhou', name: 'Zhou', roles: ['grid_worker'], home: 'xinzhuang', grids: ['nanshi'] },
+    { id: 'lin', name: 'Lin', roles: ['volunteer'], home: 'zhangyong' },
+  ]);
+  const lamp = (over: Partial<Shown> = {}): Shown =>
+    incident('lamp', { alarm: { open: false }, in_village: true, station: 'xinzhuang', turns: [{ roles: ['informant', 'grid_worker'], at: began }], ...over });
+  const feedback = (at: number): Partial<Shown> => ({
+    claimed: 'repaired',
+    timeline: [{ kind: 'feedback', at: new Date(at).toISOString(), told_at: began, body: {}, event: 'e', station: 'xinzhuang', verdict: 'accepted' }],
+  });
+
+  it.each<[string, Partial<Shown>]>([
+    ['somebody of its station is asked', {}],
+    ['somebody is responsible for its grid', { station: 'post', place: { grid: 'nanshi' } }],
+    ['the reporter chose a mediator', { station: 'post', turns: [{ roles: ['mediator'], person: 'song', at: began }] }],
+    ['somebody from elsewhere has it', { station: 'post', coming: 1 }],
+    ['its clocks run or were stopped', { clocks: [{ name: 'close', began, limit: 61 }, { name: 'answer', began, limit: 1, stopped: began }] }],
+    ['a station is about to resolve it', feedback(now - 1000)],
+  ])('is folded while %s', (_, over) => expect(isSettling(lamp(over), now, reaches)).toBe(true));
+
+  it.each<[string, Partial<Shown>, string | undefined]>([
+    ['it came back', { in_village: false }, undefined],
+    ['its handler has left', { unattended: 'left' }, undefined],
+    ['it is supervised', { supervision: { reason: 'close', at: began } }, undefined],
+    ['its village has nobody of the roles', { station: 'zhangyong', place: { grid: 'zhangyong' } }, 'nobody'],
+    ['it is overdue', { clocks: [{ name: 'close', began, limit: 59 }] }, 'overdue'],
+    ['no station resolves what is done', feedback(now - 31_000), 'claimed'],
+  ])('is work of the desk when %s', (_, over, why) => {
+    expect([isSettling(lamp(over), now, reaches), whyStuck(lamp(over), now, reaches)]).toEqual([false, why]);
+  });
+
+  it('stays folded until the people are loaded', () => expect(isSettling(lamp(), now, reachOf([]))).toBe(true));
+});
+
+describe('the header', () => {
+  const ring = (id: string, grade: number, at: number, support?: string): Ringing => ({ frame: { incident: id, grade, support }, at }) as Ringing;
+
+  it('always names a call for support and the newest alarm, whatever its grade', () => {
+    const all = [ring('call', 1, 1, 'a'), ring('call 2', 1, 2, 'b'), ring('old red', 1, 3), ring('red', 1, 4), ring('orange', 2, 5), ring('newest', 3, 6)];
+    const { order, least } = headerOrder(all, (r) => r.at);
+    expect([order.map((r) => r.frame.incident), least]).toEqual([['call', 'newest', 'call 2', 'red', 'old red', 'orange'], 2]);
   });
 });

@@ -14,10 +14,13 @@ export function isUnanswered(i: Shown): boolean {
   return !isClosed(i) && !!i.alarm?.open && !i.coming;
 }
 
-/** Unanswered alarms first, then by grade and age; closed incidents last. */
+const hasAlarm = (i: Shown): boolean => !isClosed(i) && !!i.alarm?.open;
+
+/** Alarms first, the unanswered ones on top; then by grade and age; closed incidents last. */
 export function inOrder(a: Shown, b: Shown): number {
   return (
     Number(isClosed(a)) - Number(isClosed(b)) ||
+    Number(hasAlarm(b)) - Number(hasAlarm(a)) ||
     Number(isUnanswered(b)) - Number(isUnanswered(a)) ||
     a.grade - b.grade ||
     a.raised_at.localeCompare(b.raised_at) ||
@@ -25,12 +28,18 @@ export function inOrder(a: Shown, b: Shown): number {
   );
 }
 
+/** The ids of the queue's rows: the desk's own, and those behind the fold, which the villages are settling. */
+export interface Rows {
+  own: string[];
+  folded: string[];
+}
+
 /**
- * The rows to show. While held (the pointer is over the queue), existing rows keep their place and new ones wait behind a
- * button, so that no row moves under the pointer.
+ * The rows to show while the pointer is over the queue. Every row keeps its place, also one that has ended, so that none
+ * moves under the pointer. New work of the desk is counted as waiting; what is new in the villages goes to the end.
  */
-export function settle(shown: string[], wanted: string[], held: boolean): { rows: string[]; waiting: number } {
-  if (!held) return { rows: wanted, waiting: 0 };
-  const rows = shown.filter((id) => wanted.includes(id));
-  return { rows, waiting: wanted.length - rows.length };
+export function hold(shown: Rows, wanted: Rows): Rows & { waiting: number } {
+  const own = new Set(shown.own);
+  const folded = new Set([...shown.folded, ...wanted.folded.filter((id) => !own.has(id))]);
+  return { own: shown.own, folded: [...folded], waiting: wanted.own.filter((id) => !own.has(id)).length };
 }

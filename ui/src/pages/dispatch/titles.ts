@@ -10,7 +10,7 @@ export function titleWords(desk: Desk, i: Shown): string {
 }
 
 /** The shortest description of the place: its village, or else its words. */
-export function whereWords(desk: Desk, i: Shown): string {
+export function whereWords(desk: Desk, i: Pick<Shown, 'place'>): string {
   const grid = (id: string): string => desk.county.grids.grids.find((g) => g.id === id)?.name ?? id;
   return (i.place.grid && gridWords(i.place.grid, grid)) || placeWords(i.place, grid) || stationWords(i.place, desk.county.stations);
 }

@@ -9,6 +9,8 @@ export const dispatch = {
   'dispatch.coming': '{n} coming, {wanted} wanted',
   'dispatch.new': 'New incident',
   'dispatch.new.title': 'An incident by phone or at the counter',
+  'dispatch.new.resume': 'Go on with the unfinished call',
+  'dispatch.new.clear': 'Clear',
   'dispatch.new.category': 'Category',
   'dispatch.new.grade': 'Grade',
   'dispatch.new.grade.usual': "The category's own",

@@ -10,6 +10,8 @@ export const dispatch = {
   'dispatch.coming': '赶赴 {n} 人，需 {wanted} 人',
   'dispatch.new': '新建事件',
   'dispatch.new.title': '电话或窗口来的事件',
+  'dispatch.new.resume': '来电还没记完，接着填',
+  'dispatch.new.clear': '清空',
   'dispatch.new.category': '类别',
   'dispatch.new.grade': '级别',
   'dispatch.new.grade.usual': '按类别默认',

@@ -1,0 +1,12 @@
+import type { Ringing } from '../../lib/alarms.svelte';
+
+/**
+ * The order in which the header names what rings: a call for support, the newest alarm, then the others by severity and
+ * the newer first. The first `least` of them are named however narrow the header is. raised returns a time in ms.
+ */
+export function headerOrder(all: readonly Ringing[], raised: (r: Ringing) => number): { order: Ringing[]; least: number } {
+  const calls = all.filter((r) => r.frame.support);
+  const alarms = all.filter((r) => !r.frame.support).sort((a, b) => raised(b) - raised(a));
+  const first = [...calls.slice(0, 1), ...alarms.slice(0, 1)];
+  return { order: [...first, ...calls.slice(1), ...alarms.slice(1).sort((a, b) => a.frame.grade - b.frame.grade)], least: first.length };
+}

@@ -1,0 +1,39 @@
+import type { Person, Shown } from '../../lib/api';
+
+// What a village settles by itself is folded away at the desk, as long as the desk has nothing to do about it.
+
+/** Why a matter of the village's needs the desk. */
+export type Stuck = 'nobody' | 'overdue' | 'claimed';
+
+/** A station resolves what the village has settled within so many ms; later it is left to a desk. */
+const resolvedWithin = 30_000;
+
+/** Tells whether anybody in the register is asked to take a matter: the same people as in alerts.toldVillage. */
+export function reachOf(people: readonly Person[]): (i: Shown) => boolean {
+  if (!people.length) return () => true; // not loaded yet
+  const staffed = new Set(people.flatMap((p) => p.roles.flatMap((r) => [`${r} at ${p.home}`, ...(p.grids ?? []).map((g) => `${r} in ${g}`)])));
+  return (i) => (i.turns ?? []).some((t) => t.person ?? t.roles.some((r) => staffed.has(`${r} at ${i.station}`) || staffed.has(`${r} in ${i.place.grid}`)));
+}
+
+const isTaken = (i: Shown): boolean => Boolean(i.coming || i.assigned?.length || i.steps?.length || i.claimed);
+
+const isOverdue = (i: Shown, now: number): boolean => (i.clocks ?? []).some((c) => !c.stopped && Date.parse(c.began) + c.limit * 1000 < now);
+
+function awaitsResolving(i: Shown, now: number): boolean {
+  const said = i.claimed ? i.timeline?.filter((l) => l.kind === 'feedback').pop() : undefined;
+  return said !== undefined && Date.parse(said.at) + resolvedWithin < now;
+}
+
+/** Why a matter that is the village's needs the desk all the same; undefined if it does not, or is not the village's. */
+export function whyStuck(i: Shown, now: number, reaches: (i: Shown) => boolean): Stuck | undefined {
+  if (!i.in_village) return undefined;
+  if (!isTaken(i) && !reaches(i)) return 'nobody';
+  if (awaitsResolving(i, now)) return 'claimed';
+  return isOverdue(i, now) ? 'overdue' : undefined;
+}
+
+/** Whether the village is settling the matter, and nobody waits for a decision of the desk. */
+export function isSettling(i: Shown, now: number, reaches: (i: Shown) => boolean): boolean {
+  const waits = i.unattended ?? i.supervision ?? i.cancel_asked ?? i.support?.[0];
+  return Boolean(i.in_village) && !waits && !whyStuck(i, now, reaches);
+}
