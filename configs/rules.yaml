@@ -9,7 +9,7 @@ version: 2
 #   police incident, but never to a sealed one, nor to one that handles leaves to others: violence is for the police alone.
 # sealed: the public side learns nothing of it.
 # texts, keep: who holds what people write of it, and for how many years, if not as for all (see texts and keep below).
-# order: position among a kiosk's buttons.
+# order: position among the buttons. The first six stand on a kiosk's first page, beside those for illness, fire, a missing person and violence.
 # chase: somebody is searched for, who travels in this way.
 # witnessed: whoever raises it has just seen the person there. If left out, the person was only missed there, and a
 #   sighting from before the report counts for more than the place of the report.
@@ -243,11 +243,11 @@ categories:
     needs: {1: [{skills: [first_aid], n: 1}, {roles: [officer, auxiliary_police], n: 1}]}
     wakes: *everyone
     card:
-      what: 附近发生紧急情况
-      do: 在安全的前提下前往协助，到场后报告
+      what: 附近有人病了、伤了或遇到危险
+      do: 在安全的前提下前去帮忙，到场后报告
       dont: 不要进入危险区域，不要围观拍摄
     card_en:
-      what: An emergency nearby
+      what: 'Somebody nearby is ill, hurt or in danger'
       do: 'Help if it is safe, report when you are there'
       dont: 'Do not enter the danger area, do not stand and film'
     order: 3

@@ -70,6 +70,8 @@ inSmallCounty((seats) => {
       await choose(page, 'security_hazard');
       await button(sheet, '沟井无盖').click();
       assert.equal(await sent(page, () => button(sheet, '确认上报').click()), 'security_hazard', 'without a day');
+      await button(page, '报错了').waitFor();
+      assert.equal(await page.getByText(/安排时间|改时间|取消预约/).count(), 0);
       await button(page, '完成').click();
 
       await button(page, 'English').click();
@@ -77,6 +79,21 @@ inSmallCounty((seats) => {
       await shot(page, `buttons-${name}-english`);
       await page.context().close();
     });
+
+  test('English is gone for the next person at a kiosk, and the public board shows it on request', { timeout: 300_000 }, async () => {
+    const page = await seats.kiosk();
+    await button(page, 'English').click();
+    await button(page, '中文').waitFor();
+    await page.clock.install();
+    await page.clock.fastForward(125_000);
+    await button(page, 'English').waitFor();
+
+    await page.goto(seats.county.kiosk('xinzhuang').replace('/kiosk', '/board'));
+    assert.deepEqual(await english(page), []);
+    await page.getByRole('link', { name: 'English' }).click();
+    await page.getByText('In an emergency call 110.').waitFor();
+    await page.context().close();
+  });
 
   for (const [name, size] of [['lying', {}], ['upright', upright]])
     test(`large mode, ${name}, keeps place, photo and voice, and sends from the foot of the form`, { timeout: 300_000 }, async () => {
@@ -96,6 +113,7 @@ inSmallCounty((seats) => {
       const [form, box] = [await kiosk.getByRole('dialog').boundingBox(), await send.boundingBox()];
       assert.ok(form.y + form.height - box.y - box.height < 60, 'the button is at the foot');
       await send.click();
+      await kiosk.getByRole('region').getByText('有人病了伤了').first().waitFor();
       await button(kiosk, '拍照或说话补充').click();
       await kiosk.locator('form .voice').getByRole('button').first().waitFor();
       await kiosk.locator('form .photo').getByRole('button').first().waitFor();

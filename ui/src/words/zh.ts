@@ -139,7 +139,7 @@ export const zh = {
   'dropped.voice': '录音没有收下。',
   'kept.refused': '未被接受：{why}',
   'mark.provisional': '待入记录',
-  'mark.recorded': '已入记录',
+  'mark.recorded': '县里已记下',
   'mark.lost': '未生效',
 
   'grade.1': '特别重大',

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Grade, Place, RaiseBody } from '../../lib/api';
+  import { placeHint } from '../../lib/categories';
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
   import { pointOf } from '../../lib/geo';
@@ -54,7 +55,7 @@
         {#each categories as c (c.id)}<option value={c.id}>{c.name[chosen.language]}</option>{/each}
       </select>
     </label>
-    <PlaceField county={desk.county} bind:place={draft.place} />
+    <PlaceField county={desk.county} bind:place={draft.place} hint={placeHint(category ?? categories[0], answers)} />
     <div class="pair">
       <label>{say('desk.caller.number')}<input type="tel" bind:value={draft.callback} maxlength="40" autocomplete="off" /></label>
       <label>{say('desk.caller.name')}<input bind:value={draft.caller} maxlength="40" autocomplete="off" /></label>

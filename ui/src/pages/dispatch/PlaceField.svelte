@@ -4,7 +4,7 @@
   import type { County } from '../../lib/county.svelte';
   import { pointOf } from '../../lib/geo';
   import CountyMap from '../../map/CountyMap.svelte';
-  import { say } from '../../words/words.svelte';
+  import { say, type Key } from '../../words/words.svelte';
   import { certain, completed, matches, namedAt, namedPlaces, nameWords, positionOf, positionWords, textOf, withWords, type Named } from './places';
 
   // Where something is: by the name of a village, landmark or station, or by a pin. The form around the field cannot be
@@ -12,10 +12,13 @@
   let {
     county,
     place = $bindable(),
+    hint = 'kiosk.seen',
   }: {
     county: County;
     /** Position (WGS-84), grid and words, as a station accepts them; {} while nothing is chosen. */
     place: Place;
+    /** Who will read the words, and what to write. */
+    hint?: Key;
   } = $props();
 
   const id = $props.id();
@@ -96,7 +99,7 @@
 </script>
 
 <div class="field">
-  <label for="{id}-text">{say('where.label')} <small class="quiet">{say('seen.helpers')}</small></label>
+  <label for="{id}-text">{say('where.label')} <small class="quiet">{say(hint)}</small></label>
   <div class="row">
     <input
       bind:this={input}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Category, Action, Shown } from '../../lib/api';
+  import { isAppointment } from '../../lib/categories';
   import type { Desk } from '../../lib/desk.svelte';
   import { descriptionLines } from '../../lib/description';
   import type { Service } from '../../lib/services';
@@ -98,7 +99,7 @@
       {:else}<button type="button" onclick={allWell}>{say('kiosk.fine')}</button>{/if}
     {/if}
     {#if may('note')}<button type="button" onclick={() => open('photo')}>{say(desk.county.knows(formatVoice) ? 'voice.add' : 'photo.add')}</button>{/if}
-    {#if category?.books && may('wished')}
+    {#if isAppointment(category) && may('wished')}
       <button type="button" onclick={() => open('move')}>{say('book.move')}</button>
       <button type="button" class="plain" onclick={() => open('cancel')}>{say('book.cancel')}</button>
     {:else if !asked && may('cancel_requested')}

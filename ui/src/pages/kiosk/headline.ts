@@ -1,4 +1,5 @@
 import type { Category, Shown } from '../../lib/api';
+import { isAppointment } from '../../lib/categories';
 import { isClosed } from '../../lib/county.svelte';
 import type { Item } from '../../lib/outbox.svelte';
 import { spanWords, whyWords } from '../../words/phrases';
@@ -66,5 +67,5 @@ function everyday(i: Shown | undefined, category: Category | undefined, now: num
     if (who.step === 'answered') return { title: say('kiosk.department.answered', { department }), more: wished };
     return { title: say('kiosk.department', { department }), more: [who.step ? '' : say('kiosk.department.asked', { department }), wished].filter(Boolean).join(' · ') };
   }
-  return { title: say('book.receipt'), more: [say(category?.books ? 'book.waiting' : 'kiosk.coming.office'), wished].filter(Boolean).join(' · ') };
+  return { title: say('book.receipt'), more: [say(isAppointment(category) ? 'book.waiting' : 'kiosk.coming.office'), wished].filter(Boolean).join(' · ') };
 }

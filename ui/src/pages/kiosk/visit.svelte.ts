@@ -11,6 +11,7 @@ import { ease } from './ease.svelte';
 import { isSettled, secondOf, wakesVillage, type Second } from './press';
 import { codeURL, phoneStations } from '../../lib/placecode';
 import { readJSON, tab, writeJSON } from '../../lib/storage';
+import { chosen } from '../../words/words.svelte';
 
 /** What the area beside the panic button shows. */
 export type Front =
@@ -233,8 +234,12 @@ export class Visit {
     if (stay.length < this.calls.length) this.calls = stay;
     const { front } = this;
     if (front.at === 'call' && !this.calls.some((c) => c.id === front.id)) this.home();
-    // The next person starts in normal mode; somebody waiting beside their receipt keeps large mode.
-    if (ease.large && now - this.#touchedAt > abandonedAfter && this.front.at !== 'call') ease.large = false;
+    // The next person starts in normal mode and in Chinese; somebody waiting beside their receipt keeps both. The demo,
+    // which is read more than touched, keeps its language.
+    if (now - this.#touchedAt > abandonedAfter && this.front.at !== 'call') {
+      ease.large = false;
+      if (chosen.language === 'en' && this.desk.session.authenticated) chosen.toggle();
+    }
   }
 
   /** Whether an alarm may take the screen, because nobody is using it. */

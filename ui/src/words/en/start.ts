@@ -10,7 +10,7 @@ export const start = {
   'story.phone': 'Xu Fang, volunteer in Zhangyong',
   'story.desk': 'Li Jing, Hancun police post',
   'story.seen': 'Three in the afternoon, west end of the village: a young woman, dazed, is led onto a red three-wheeler.',
-  'story.raised': 'A villager presses "suspected abduction" at the station, and calls 110.',
+  'story.raised': 'A villager presses "Somebody is gone", then "Taken away" at the station, and calls 110.',
   'story.heard': 'Everyone near hears it at once: a phone rings in the next village. It says whom to look for and what to do, no more.',
   'story.accepted': 'Xu Fang and the grid worker Zhou Min answer: I am going.',
   'story.registered': 'Li Jing at the police post takes it on, grade one.',

@@ -10,7 +10,7 @@ export const start = {
   'story.phone': '志愿者徐芳，张永村',
   'story.desk': '李静，韩村镇派出所',
   'story.seen': '下午三点，村西头，一名神情恍惚的年轻女子被人领上一辆红色三轮车。',
-  'story.raised': '村民在站点按下“疑似拐骗”，同时拨打了 110。',
+  'story.raised': '村民在站点按下“人不见了”，选“被人带走了”，同时拨打了 110。',
   'story.heard': '附近的人马上听到：邻村徐芳的手机响了，上面只有该找谁、该做什么。',
   'story.accepted': '徐芳和网格员周敏点了“我去”。',
   'story.registered': '派出所的李静受理，定为一级。',
