@@ -31,6 +31,6 @@
     </select>
   </label>
   <label>{say('found.what')} <textarea rows="2" bind:value={v.words} required maxlength="1000"></textarea></label>
-  <label>{say('dispatch.new.words')} <input bind:value={v.where} maxlength="200" autocomplete="off" /></label>
+  <label>{say('kiosk.where.words')} <input bind:value={v.where} maxlength="200" autocomplete="off" /></label>
   <button type="submit" class="act">{say('found.send')}</button>
 </form>
