@@ -183,7 +183,7 @@ func (r *Rules) Surplus(i *Incident, from func() []Candidate) (out []Release) {
 	}
 	coming := slices.DeleteFunc(slices.Clone(from()), func(p Candidate) bool { return !i.Answers[p.Person].Coming() })
 	due := func(p Candidate) *Stamp {
-		return r.arrival(i, i.Answers[p.Person], ResponderInfo{Roles: p.Roles, At: p.At, Seen: p.Seen}, nil)
+		return r.arrival(i, i.Answers[p.Person], ResponderInfo{Roles: p.Roles, At: p.At, Seen: p.Seen})
 	}
 	slices.SortFunc(coming, func(a, b Candidate) int { return cmp.Or(compareDue(due(b), due(a)), cmp.Compare(b.Person, a.Person)) })
 	rows := r.Categories[i.Raised.Category].Needs[i.Grade]

@@ -207,7 +207,7 @@ func TestWhoIsComingIsShown(t *testing.T) {
 		"grid": {Name: "周敏", Roles: []Role{GridWorker}},
 	}
 	s.tell(Accepted, "village", "grid", &Responded{Step: KindOnScene})
-	accepted := s.tell(Accepted, "village", "officer", &Responded{Step: KindAccepted, At: &Place{Point: near}})
+	accepted := s.tell(Accepted, "village", "officer", &Responded{Step: KindEnRoute, At: &Place{Point: near}})
 	call := s.tell(Accepted, "village", "grid", &SupportRequested{})
 	s.tell(Accepted, "village", "vol", &Responded{Step: KindEnRoute})
 	show := func(who PersonID, roles ...Role) Shown {
@@ -223,14 +223,14 @@ func TestWhoIsComingIsShown(t *testing.T) {
 		}
 	}
 	desk := show("li", Dispatcher)
-	if r := desk.Responders; r[0].Person != "grid" || r[0].Due != nil || r[1].Person != "vol" || r[1].Name != "林晓" {
+	if r := desk.Responders; r[0].Person != "grid" || r[0].Due != nil || r[2].Person != "vol" || r[2].Name != "林晓" {
 		t.Errorf("the desk is shown %+v", r)
 	}
-	officer := desk.Responders[2]
+	officer := desk.Responders[1]
 	if need := time.Time(*officer.Due).Sub(accepted.At); need < 2*time.Minute || need > 3*time.Minute { // 1.7 km by car
 		t.Errorf("the officer needs %v", need)
 	}
-	if due := time.Time(*desk.Responders[1].Due); !due.After(people["vol"].Seen) {
+	if due := time.Time(*desk.Responders[2].Due); !due.After(people["vol"].Seen) {
 		t.Errorf("she was seen later, and is to be there at %v", due)
 	}
 	for who, calls := range map[string][]ShownSupport{"desk": desk.Support, "caller": show("grid", GridWorker).Mine.Support} {

@@ -12,7 +12,7 @@ type ShownResponder struct {
 	Name   string   `json:"name,omitempty" doc:"of people in office; of everybody with full access only"`
 	Role   Role     `json:"role,omitempty" doc:"the role in which they come"`
 	Step   Kind     `json:"step" enum:"accepted,en_route,on_scene"`
-	Due    *Stamp   `json:"due,omitempty" doc:"estimated arrival; absent: on scene, or unknown"`
+	Due    *Stamp   `json:"due,omitempty" doc:"estimated arrival; absent: on scene, not set off yet, or without a fresh and exact position"`
 }
 
 // ResponderInfo is what a station knows about a responder.
@@ -21,6 +21,23 @@ type ResponderInfo struct {
 	Roles []Role
 	At    *Point    // last position, or the home station; nil: unknown
 	Seen  time.Time // when At was reported; zero: it is the home station
+
+	Accuracy float64 // of At, in metres; 0: not given
+	ByHand   bool    // At was set on the map
+	Stale    bool    // At is older than PositionFreshFor
+}
+
+const (
+	// PositionFreshFor is how long a position says where somebody is. Pages confirm theirs every 20 seconds.
+	PositionFreshFor = 2 * time.Minute
+	// coarseFrom is the accuracy, in metres, beyond which a position gives no minutes. A phone that knows only its
+	// radio cell may be in the next village.
+	coarseFrom = 300
+)
+
+// Located reports whether At is good enough to count minutes from: reported by the person, fresh, and not coarse.
+func (p ResponderInfo) Located() bool {
+	return p.At != nil && !p.Seen.IsZero() && !p.Stale && p.Accuracy <= coarseFrom
 }
 
 // officeRoles are held by officials, whom the public sees by name. The order decides which role is shown.
@@ -63,8 +80,9 @@ func (r *Rules) Route(on Roads, by Travel, from, to Point) (metres float64, need
 	return metres, took(metres * roadFactor), false
 }
 
-// arrival returns when the person who gave answer a should arrive, or nil if that is unknown.
-func (r *Rules) arrival(i *Incident, a Answer, who ResponderInfo, on Roads) *Stamp {
+// arrival guesses when the person who gave answer a could arrive, from the home station if nothing else is known; nil:
+// unknown. It ranks people and is never shown.
+func (r *Rules) arrival(i *Incident, a Answer, who ResponderInfo) *Stamp {
 	to := i.Raised.Place.Point
 	if to == nil || a.Step == KindOnScene {
 		return nil
@@ -81,9 +99,56 @@ func (r *Rules) arrival(i *Incident, a Answer, who ResponderInfo, on Roads) *Sta
 	if from == nil {
 		return nil
 	}
-	_, needs, _ := r.Route(on, TravelOf(who.Roles), *from, *to)
-	at := Stamp(since.Add(needs))
+	at := Stamp(since.Add(r.TravelTime(who.Roles, *from, *to)))
 	return &at
+}
+
+// expected returns the arrival that screens show for the person who gave answer a, or nil. Only somebody who has set
+// off has one. It counts from the position that they share or, at a station that is not sent it, from where they set off.
+func (r *Rules) expected(i *Incident, a Answer, who ResponderInfo, on Roads) *Stamp {
+	to := i.Raised.Place.Point
+	if to == nil || a.Step != KindEnRoute {
+		return nil
+	}
+	if who.Seen.Before(a.At.Add(-PositionFreshFor)) {
+		who = i.setOffFrom(a, who.Roles)
+	}
+	if !who.Located() {
+		return nil
+	}
+	_, needs, _ := r.Route(on, TravelOf(who.Roles), *who.At, *to)
+	if a.At.After(who.Seen) {
+		who.Seen = a.At
+	}
+	at := Stamp(who.Seen.Add(needs))
+	return &at
+}
+
+// setOffFrom returns the position that was sent with answer a, if any.
+func (i *Incident) setOffFrom(a Answer, roles []Role) ResponderInfo {
+	if l := i.Line(a.Event); l != nil {
+		if b, ok := l.Event.Body.(*Responded); ok && b.At != nil {
+			return ResponderInfo{Roles: roles, At: b.At.Point, Seen: a.At, Accuracy: b.At.Radius}
+		}
+	}
+	return ResponderInfo{}
+}
+
+// ExpectedArrivals returns when the people who have set off should arrive, by the straight line. It leaves out those
+// for whom Show gives no time.
+func (r *Rules) ExpectedArrivals(i *Incident, of func(PersonID) ResponderInfo) (due map[PersonID]time.Time) {
+	for id, a := range i.Answers {
+		if a.Step != KindEnRoute {
+			continue
+		}
+		if at := r.expected(i, a, of(id), nil); at != nil {
+			if due == nil {
+				due = map[PersonID]time.Time{}
+			}
+			due[id] = time.Time(*at)
+		}
+	}
+	return due
 }
 
 // Show is Redact plus who speaks in the thread, and the responders to the incident and to each call for support. of looks up a person; on may be
@@ -133,7 +198,7 @@ func (r *Rules) responders(i *Incident, full bool, of func(PersonID) ResponderIn
 			continue
 		}
 		p := of(id)
-		s := ShownResponder{Step: a.Step, Due: r.arrival(i, a, p, on), Role: displayRole(p.Roles)}
+		s := ShownResponder{Step: a.Step, Due: r.expected(i, a, p, on), Role: displayRole(p.Roles)}
 		if full || slices.Contains(officeRoles, s.Role) {
 			s.Name = p.Name
 		}

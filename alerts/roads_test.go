@@ -45,9 +45,11 @@ func TestWhoIsThereFirstByRoad(t *testing.T) {
 		t.Errorf("called by name is %s", next)
 	}
 
-	i.Answers = map[PersonID]Answer{"beyond": {Step: KindAccepted, At: time.Unix(0, 0)}}
+	i.Answers = map[PersonID]Answer{"beyond": {Step: KindEnRoute, At: time.Unix(0, 0)}}
 	due := func(on Roads) time.Duration {
-		of := func(PersonID) ResponderInfo { return ResponderInfo{Roles: []Role{Volunteer}, At: people[0].At} }
+		of := func(PersonID) ResponderInfo {
+			return ResponderInfo{Roles: []Role{Volunteer}, At: people[0].At, Seen: time.Unix(0, 0)}
+		}
 		return time.Time(*r.responders(i, true, of, on, func(PersonID) bool { return true })[0].Due).Sub(time.Unix(0, 0))
 	}
 	if due(nil) > time.Minute || due(by) < 20*time.Minute {

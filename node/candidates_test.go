@@ -38,8 +38,8 @@ func TestTheFirstToSendCanBeReached(t *testing.T) {
 			}
 		}
 		m.eventually(5*time.Second, "the officer who can be reached is first", func() bool { ask(); return first["person"] == "officer-sun" })
-		if first["why"] != nil || first["minutes"] == nil || first["name"] != "孙磊" {
-			t.Errorf("he is %v", first)
+		if first["why"] != nil || first["minutes"] != nil || first["metres"] == nil || first["name"] != "孙磊" {
+			t.Errorf("ranked by his home station, and so without minutes, he is %v", first)
 		}
 		for who, why := range map[string]string{"leader-zhang": "unreachable", "officer-wang": "busy", "grid-zhou": "declined", "caller-bai": "not_allowed"} {
 			if all[who]["why"] != why {

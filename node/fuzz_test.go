@@ -149,7 +149,7 @@ func FuzzCast(f *testing.F) {
 	p := newPositions()
 	p.moved("li", &web.Position{Person: "li", Point: alerts.Point{Lon: 116.5, Lat: 39.3}, At: time.UnixMilli(1700000000000)})
 	p.moved("zhao", nil)
-	f.Add(p.batch()[0])
+	f.Add(p.batch(formatFixes)[0])
 	r := newReceipts("xinzhuang")
 	k := waveKey{"0b9d3f0e-5c0f-5b5e-9b43-8f7f5d1f2a11", 1}
 	r.update(k, "xinzhuang", web.Counts{Sent: 3, Reached: 2, Opened: 1}, nil)

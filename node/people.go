@@ -70,7 +70,8 @@ func (n *Node) Responder(id alerts.PersonID) alerts.ResponderInfo {
 	contact, _ := n.Contact(id)
 	who := alerts.ResponderInfo{Name: cmp.Or(p.Name, contact.Name), Roles: p.Roles}
 	if at, known := n.positions.of(id); known {
-		who.At, who.Seen = &at.Point, at.At
+		who.At, who.Seen, who.Accuracy = &at.Point, at.At, float64(at.Accuracy)
+		who.ByHand, who.Stale = at.ByHand, time.Since(at.At) > alerts.PositionFreshFor
 	} else if p.Home != "" {
 		who.At = n.PlaceOf(p.Home)
 	}

@@ -18,6 +18,10 @@ const (
 	forgetPositionAfter = 10 * time.Minute
 	// positionsPerCast keeps one message within a frame.
 	positionsPerCast = 200
+	// formatFixes is the format from which stations take the keys of positionForm from 6 on. Older ones drop the message.
+	formatFixes = 14
+	// silentAfter is when a device that has not confirmed its position gives way to another one of the same person.
+	silentAfter = 45 * time.Second
 )
 
 // positions holds the positions of people on duty: soft state in memory, latest wins, never recorded.
@@ -36,6 +40,10 @@ type positionForm struct {
 	Lat    float64 `cbor:"3,keyasint"`
 	At     int64   `cbor:"4,keyasint"`
 	Gone   bool    `cbor:"5,keyasint,omitempty"`
+
+	Accuracy uint32 `cbor:"6,keyasint,omitempty"` // metres
+	ByHand   bool   `cbor:"7,keyasint,omitempty"`
+	Still    int64  `cbor:"8,keyasint,omitempty"` // milliseconds
 }
 
 func newPositions() *positions {
@@ -53,9 +61,9 @@ func (p *positions) moved(who alerts.PersonID, at *web.Position) {
 		return
 	}
 	delete(p.gone, who)
-	// Keep a newer position from another device of the person, unless its time is in the future: then that clock is
+	// Keep a better position from another device of the person, unless its time is in the future: then that clock is
 	// wrong.
-	if have, known := p.known[who]; known && have.At.After(at.At) && !have.At.After(time.Now()) {
+	if have, known := p.known[who]; known && outweighs(have, *at) && !have.At.After(time.Now()) {
 		have.Step = at.Step
 		p.known[who] = have
 		return
@@ -63,14 +71,31 @@ func (p *positions) moved(who alerts.PersonID, at *web.Position) {
 	p.known[who] = *at
 }
 
-// batch returns what changed here since the last call, in messages that fit a frame.
-func (p *positions) batch() [][]byte {
+// outweighs reports whether the position that is known stays when another is reported. Of two devices that both
+// report, the one that moved last is with the person. A report of the same point always counts: it corrects the age.
+func outweighs(have, next web.Position) bool {
+	if have.Point == next.Point {
+		return false
+	}
+	if next.At.Sub(have.At) > silentAfter {
+		return false
+	}
+	return have.At.Sub(next.At) > silentAfter || have.At.Add(-have.Still).After(next.At.Add(-next.Still))
+}
+
+// batch returns what changed here since the last call, in messages that fit a frame. format is the oldest among the
+// stations that get them.
+func (p *positions) batch(format uint64) [][]byte {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	var forms []positionForm
 	for who := range p.changed {
 		if at, ok := p.known[who]; ok {
-			forms = append(forms, positionForm{Person: string(who), Lon: at.Point.Lon, Lat: at.Point.Lat, At: at.At.UnixMilli()})
+			f := positionForm{Person: string(who), Lon: at.Point.Lon, Lat: at.Point.Lat, At: at.At.UnixMilli()}
+			if format >= formatFixes {
+				f.Accuracy, f.ByHand, f.Still = uint32(at.Accuracy), at.ByHand, at.Still.Milliseconds()
+			}
+			forms = append(forms, f)
 		} else {
 			forms = append(forms, positionForm{Person: string(who), At: p.gone[who].UnixMilli(), Gone: true})
 		}
@@ -95,13 +120,17 @@ func (p *positions) merge(b []byte) error {
 	defer p.mu.Unlock()
 	for _, f := range forms {
 		who, at := alerts.PersonID(f.Person), time.UnixMilli(f.At).UTC()
-		point := alerts.Point{Lon: f.Lon, Lat: f.Lat}
+		next := web.Position{
+			Person: who, Point: alerts.Point{Lon: f.Lon, Lat: f.Lat}, At: at,
+			Accuracy: int(f.Accuracy), ByHand: f.ByHand, Still: time.Duration(f.Still) * time.Millisecond,
+		}
 		switch have, ok := p.known[who]; {
-		case ok && have.At.After(at):
+		case ok && f.Gone && have.At.After(at):
 		case f.Gone:
 			delete(p.known, who)
-		case point.Check() == nil:
-			p.known[who] = web.Position{Person: who, Point: point, At: at}
+		case ok && outweighs(have, next):
+		case next.Point.Check() == nil:
+			p.known[who] = next
 		}
 	}
 	return nil

@@ -319,12 +319,13 @@ func (n *Node) sharePositions() {
 		return
 	}
 	var to []alerts.StationID
+	format := uint64(formatFixes)
 	for _, m := range n.peer.Members() {
 		if m.WantsPositions && m.Alive && m.Station != n.identity.Station {
-			to = append(to, m.Station)
+			to, format = append(to, m.Station), min(format, m.Format)
 		}
 	}
-	for k, b := range n.positions.batch() {
+	for k, b := range n.positions.batch(format) {
 		if len(to) > 0 {
 			n.peer.Cast(alerts.PriorityPosition, fmt.Sprintf("%s/%d", positionsTopic, k), b, to...)
 		}

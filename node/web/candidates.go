@@ -23,11 +23,15 @@ type CandidateView struct {
 	Skills  []string         `json:"skills,omitempty"`
 	Why     alerts.Hindrance `json:"why,omitempty" enum:"unreachable,off_duty,busy,declined,not_allowed" doc:"why others come first; absent: available and reachable"`
 	Fills   bool             `json:"fills,omitempty" doc:"fills a gap of the run card"`
-	Minutes *int             `json:"minutes,omitempty" doc:"travel time; absent: position unknown"`
-	Metres  *int             `json:"metres,omitempty"`
+	Minutes *int             `json:"minutes,omitempty" doc:"travel time; absent: no fresh and exact position is known"`
+	Metres  *int             `json:"metres,omitempty" doc:"from the position or, without seen, from the home station"`
 	Road    bool             `json:"road,omitempty" doc:"minutes and metres are by road; otherwise estimated from the straight line"`
 	Seen    *alerts.Stamp    `json:"seen,omitempty" doc:"time of the position used; absent: the home station is used"`
 	Text    bool             `json:"text,omitempty" doc:"can be reached by text message"`
+
+	Accuracy int  `json:"accuracy,omitempty" doc:"of the position, in metres; absent: not given"`
+	ByHand   bool `json:"by_hand,omitempty" doc:"the person set the position on the map"`
+	Untold   bool `json:"untold,omitempty" doc:"with unreachable: a device may be connected, but stations do not say so of volunteers until an alarm reaches them"`
 }
 
 type candidatesOutput struct {
@@ -54,7 +58,7 @@ func (s *Server) candidates(ctx context.Context, c *call, in *incidentInput) (*c
 	out.Body.Wanted, out.Body.Coming, out.Body.Lacks = i.Raised.Wanted, i.Coming(), emptyIfNil(lacks)
 	out.Body.People = []CandidateView{}
 	for _, p := range best[:min(len(best), maxCandidates)] {
-		out.Body.People = append(out.Body.People, candidateView(p, s.station.Responder(p.Person).Name))
+		out.Body.People = append(out.Body.People, candidateView(p, s.station.Responder(p.Person)))
 	}
 	return out, nil
 }
@@ -84,15 +88,18 @@ func (s *Server) roadsTo(ctx context.Context, i *alerts.Incident) alerts.Roads {
 	return router
 }
 
-func candidateView(p alerts.Choice, name string) CandidateView {
-	v := CandidateView{Person: p.Person, Name: name, Roles: emptyIfNil(p.Roles), Skills: p.Skills, Why: p.Hindrance, Fills: p.Fills, Road: p.ByRoad, Text: p.Text}
+func candidateView(p alerts.Choice, who alerts.ResponderInfo) CandidateView {
+	v := CandidateView{Person: p.Person, Name: who.Name, Roles: emptyIfNil(p.Roles), Skills: p.Skills, Why: p.Hindrance, Fills: p.Fills, Road: p.ByRoad, Text: p.Text}
+	v.Untold = p.Hindrance == alerts.HinderedUnreachable && !alerts.ReportedByName(p.Roles)
 	if p.Metres >= 0 {
 		metres, minutes := int(math.Round(p.Metres)), int(math.Ceil(p.Travel.Minutes()))
-		v.Metres, v.Minutes = &metres, &minutes
+		if v.Metres = &metres; !p.Seen.IsZero() && who.Located() {
+			v.Minutes = &minutes
+		}
 	}
 	if !p.Seen.IsZero() {
 		at := alerts.Stamp(p.Seen)
-		v.Seen = &at
+		v.Seen, v.Accuracy, v.ByHand = &at, int(who.Accuracy), who.ByHand
 	}
 	return v
 }

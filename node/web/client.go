@@ -19,6 +19,24 @@ const maxMistakes = 20
 type PositionFrame struct {
 	Type  string    `json:"type" enum:"position"`
 	Place PointForm `json:"place"`
+
+	Accuracy int  `json:"accuracy,omitempty" minimum:"0" maximum:"1000000" doc:"metres, as the device reports it"`
+	Age      int  `json:"age,omitempty" minimum:"0" maximum:"1000000" doc:"seconds since the person was known to be there; repeat a position that still holds every 20 seconds"`
+	ByHand   bool `json:"by_hand,omitempty" doc:"the person set it on the map"`
+}
+
+// maxFixFigure bounds the accuracy and the age of a position.
+const maxFixFigure = 1_000_000
+
+func (f *PositionFrame) fix() (*fix, error) {
+	p, err := f.Place.point()
+	if err != nil {
+		return nil, err
+	}
+	if min(f.Accuracy, f.Age) < 0 || max(f.Accuracy, f.Age) > maxFixFigure {
+		return nil, fmt.Errorf("accuracy (metres) and age (seconds) must be within 0 to %d", maxFixFigure)
+	}
+	return &fix{point: *p, at: time.Now().Add(-time.Duration(f.Age) * time.Second), accuracy: f.Accuracy, byHand: f.ByHand}, nil
 }
 
 // DutyFrame reports whether the person is on duty or willing to be called.
@@ -77,7 +95,7 @@ func (s *socket) handleFrame(b []byte) (code string, err error) {
 		if err := decodeStrict(b, &f); err != nil {
 			return "malformed", err
 		}
-		p, err := f.Place.point()
+		p, err := f.fix()
 		if err != nil {
 			return "out_of_range", err
 		}

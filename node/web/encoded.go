@@ -1,6 +1,10 @@
 package web
 
-import "hivemesh/alerts"
+import (
+	"time"
+
+	"hivemesh/alerts"
+)
 
 // encoded are the frames of one incident's current view, each encoded once.
 type encoded struct {
@@ -11,6 +15,7 @@ type encoded struct {
 	standDown *item
 	merged    *item // the stood_down frame sent last for a merged incident
 	mergedAs  StoodDownFrame
+	arrivals  map[alerts.PersonID]time.Time // as expected when the incident frames were sent
 
 	lastViewer viewer // whose class was asked for last: a socket's alarm and incident are prepared one after the other
 	lastClass  string
@@ -45,6 +50,7 @@ func (h *hub) encodedLocked(i *alerts.Incident) *encoded {
 	e := h.frames[i.ID]
 	if e == nil || e.view != i {
 		e = &encoded{view: i, incident: map[string]*frame{}, alarm: map[alarmKey]*frame{}, actions: map[string]string{}}
+		e.arrivals = h.station.Rules().ExpectedArrivals(i, h.station.Responder)
 		h.frames[i.ID] = e
 	}
 	return e

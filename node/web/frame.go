@@ -70,6 +70,7 @@ type WelcomeFrame struct {
 	Cursors map[alerts.CellID]string `json:"cursors" doc:"per cell, the cursor that the following incident frames resume from; a cell that is missing starts from the beginning"`
 	Server  alerts.Stamp             `json:"server_time"`
 	Spread  int                      `json:"spread_ms" doc:"if this connection fails, wait a random time of up to this many milliseconds before reconnecting, so that not everybody does at once"`
+	Fixes   bool                     `json:"fixes,omitempty" doc:"position frames may have accuracy, age and by_hand; older stations refuse them"`
 }
 
 // AlarmFrame tells a device to sound now. A device gets it once per wave and incident.
@@ -88,7 +89,7 @@ type AlarmFrame struct {
 	Skills      []string          `json:"skills,omitempty" doc:"the alarm calls people nearby with one of these skills, including this person"`
 	Repeat      bool              `json:"repeat,omitempty" doc:"nobody answered; it sounds again for people who heard it"`
 	Drill       bool              `json:"drill"`
-	Distance    *float64          `json:"distance,omitempty" doc:"metres from your last known position"`
+	Distance    *float64          `json:"distance,omitempty" doc:"metres from your last known position, or else from your home station"`
 
 	Description *alerts.Description `json:"description,omitempty" doc:"whom or what to look for, if already known; later descriptions come with incident frames"`
 	Bearing     *float64            `json:"bearing,omitempty" doc:"degrees clockwise from north"`
@@ -158,6 +159,9 @@ type PositionView struct {
 	At     alerts.Stamp    `json:"at"`
 	Step   alerts.Kind     `json:"step,omitempty" enum:"accepted,declined,en_route,on_scene,released" doc:"latest answer to the open incident that the person works on"`
 	Gone   bool            `json:"gone,omitempty" doc:"no longer shared"`
+
+	Accuracy int  `json:"accuracy,omitempty" doc:"metres; absent: not given"`
+	ByHand   bool `json:"by_hand,omitempty" doc:"the person set it on the map"`
 }
 
 // StationsFrame says that the list of stations changed.

@@ -254,6 +254,8 @@ func (h *hub) admit(s *socket, w *principal, f *HelloFrame) bool {
 	s.home = h.homePlace(w)
 	if f.Position != nil && !w.kiosk && !w.resident {
 		s.position, _ = f.Position.point()
+		s.fix = fix{point: *s.position, at: time.Now()}
+		s.movedAt = s.fix.at
 	}
 	for _, heard := range f.Heard {
 		var support *alerts.Support
@@ -265,7 +267,7 @@ func (h *hub) admit(s *socket, w *principal, f *HelloFrame) bool {
 	h.attachLocked(s)
 	hello := WelcomeFrame{
 		Type: "welcome", Station: h.station.Self().ID, Session: w.info(), Kiosk: w.kiosk,
-		Cursors: map[alerts.CellID]string{}, Server: alerts.Stamp(time.Now()), Spread: reconnectSpread(len(h.sockets)),
+		Cursors: map[alerts.CellID]string{}, Server: alerts.Stamp(time.Now()), Spread: reconnectSpread(len(h.sockets)), Fixes: true,
 	}
 	after, errs := h.resumeCursorsLocked(s, f.After, hello.Cursors)
 	s.push(newItem("welcome", hello))

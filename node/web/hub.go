@@ -274,6 +274,7 @@ func (h *hub) onTick(now time.Time) {
 	h.reportWatchingLocked()
 	h.sendPositionsLocked()
 	h.sendBoardLocked()
+	h.sendArrivalsLocked()
 	for _, s := range h.sockets { // last, because positions are only sent while nothing else waits
 		if s.pingTick == turn {
 			s.push(pingItem)

@@ -148,19 +148,19 @@ func TestAFloodOfPositionsIsOneASecond(t *testing.T) {
 	h := stillHub(c)
 	s := comes(h, "volunteer", alerts.Volunteer)
 	far := alerts.Point{Lon: xinzhuang.Lon + 1, Lat: xinzhuang.Lat}
-	if _, err := h.setPosition(s, &far); err != nil {
+	if _, err := h.setPosition(s, &fix{point: far}); err != nil {
 		t.Fatal(err)
 	}
 	near := xinzhuang
 	for range 10 {
-		if _, err := h.setPosition(s, &far); err != nil {
+		if _, err := h.setPosition(s, &fix{point: far}); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if _, err := h.setPosition(s, &near); err != nil {
+	if _, err := h.setPosition(s, &fix{point: near}); err != nil {
 		t.Fatal(err)
 	}
-	if later := s.delayedPosition.Load(); *s.position != far || later == nil || *later != near {
+	if later := s.delayedPosition.Load(); *s.position != far || later == nil || later.point != near {
 		t.Fatalf("within half a second: at %v, later %v", s.position, later)
 	}
 	h.mu.Lock()

@@ -9,6 +9,14 @@ import (
 	"hivemesh/alerts"
 )
 
+// fix is a position as a device reported it.
+type fix struct {
+	point    alerts.Point
+	at       time.Time // when the person was there
+	accuracy int       // metres; 0: not given
+	byHand   bool
+}
+
 // positionKey identifies a version of a person's position.
 type positionKey struct {
 	at   int64
@@ -71,7 +79,7 @@ func (h *hub) watchBriefly() {
 }
 
 // setPosition sets a person's position, which may bring them within range of an alarm.
-func (h *hub) setPosition(s *socket, p *alerts.Point) (string, error) {
+func (h *hub) setPosition(s *socket, p *fix) (string, error) {
 	if s.who.kiosk {
 		return "fixed", errors.New("a kiosk has the position of its station")
 	}
@@ -96,11 +104,14 @@ func (h *hub) setPosition(s *socket, p *alerts.Point) (string, error) {
 const positionEvery = tick / 2
 
 // setPositionLocked applies a position.
-func (h *hub) setPositionLocked(s *socket, p *alerts.Point) {
+func (h *hub) setPositionLocked(s *socket, p *fix) {
 	if s.slot < 0 {
 		return
 	}
-	s.position, s.positionAt = p, time.Now()
+	if s.position == nil || *s.position != p.point {
+		s.movedAt = p.at
+	}
+	s.position, s.fix = &p.point, *p
 	h.places.update(s)
 	h.offerAlarmsLocked(s)
 	h.sharePositionLocked(s)
@@ -122,17 +133,27 @@ func (h *hub) sharePositionLocked(s *socket) {
 		return
 	}
 	latest := alerts.LatestAnswer(s.who.Person, maps.Values(h.openIncidents))
-	if !alerts.SharesPosition(s.who.Roles, s.duty, latest) {
+	if !alerts.SharesPosition(s.who.Roles, s.duty, alerts.LatestAnswer(s.who.Person, h.openAlarmsLocked)) {
 		if s.shared {
 			s.shared = false
 			h.station.SharePosition(s.who.Person, nil)
 		}
 		return
 	}
-	if !s.shared { // whoever accepts an alarm is at the last known position now
-		s.shared, s.positionAt = true, time.Now()
+	s.shared = true
+	h.station.SharePosition(s.who.Person, &Position{
+		Person: s.who.Person, Point: *s.position, At: s.fix.at, Step: latest.Step,
+		Accuracy: s.fix.accuracy, ByHand: s.fix.byHand, Still: max(0, s.fix.at.Sub(s.movedAt)),
+	})
+}
+
+// openAlarmsLocked yields the incidents whose alarm is open. Taking on a small matter shares nobody's position.
+func (h *hub) openAlarmsLocked(yield func(*alerts.Incident) bool) {
+	for _, i := range h.openIncidents {
+		if i.AlarmOpen() && !yield(i) {
+			return
+		}
 	}
-	h.station.SharePosition(s.who.Person, &Position{Person: s.who.Person, Point: *s.position, At: s.positionAt, Step: latest.Step})
 }
 
 // shareChangedLocked updates sharing for the people who answered changed incidents.
@@ -224,7 +245,7 @@ func positionNews(all []Position, last map[alerts.PersonID]positionKey) (now map
 		key := positionKey{p.At.UnixMilli(), p.Step}
 		now[p.Person] = key
 		point := p.Point
-		view := PositionView{Person: p.Person, Place: &point, At: alerts.Stamp(p.At), Step: p.Step}
+		view := PositionView{Person: p.Person, Place: &point, At: alerts.Stamp(p.At), Step: p.Step, Accuracy: p.Accuracy, ByHand: p.ByHand}
 		entire = append(entire, view)
 		if last[p.Person] != key {
 			news = append(news, view)

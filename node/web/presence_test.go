@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"testing"
 	"time"
+
+	"hivemesh/alerts"
 )
 
 // Dispatchers see the positions of units on duty, and of everybody who is working on an incident, but not of volunteers
@@ -69,6 +71,55 @@ func TestPositionsGoToDispatchOnly(t *testing.T) {
 		dispatcher.hangUp()
 		if v.at("hancun-post").looking {
 			t.Error("nobody looks any more")
+		}
+	})
+}
+
+// Accepting an alarm once made an old position look new.
+func TestAPositionKeepsItsAgeAndAccuracy(t *testing.T) {
+	inTown(t, func(t *testing.T, v *town) {
+		dispatcher := v.connect("hancun-post", "dispatcher", "x1")
+		volunteer := v.connect("xinzhuang", "volunteer", "d2")
+		taken := v.raise("xinzhuang", v.signIn("xinzhuang", "kiosk"), abduction)
+		there := time.Now().Add(-5 * time.Minute)
+		volunteer.say(`{"type":"position","place":{"lon":116.5,"lat":39.33},"accuracy":-1}`)
+		if e := volunteer.last(t, "error"); e["code"] != "out_of_range" {
+			t.Errorf("a negative accuracy: %v", e)
+		}
+		volunteer.say(`{"type":"position","place":{"lon":116.5,"lat":39.33},"accuracy":800,"age":300,"by_hand":true}`)
+		v.act("xinzhuang", v.signIn("xinzhuang", "volunteer"), taken.Incident, `{"kind":"accepted"}`)
+		time.Sleep(2 * tick)
+		p := dispatcher.last(t, "positions")["positions"].([]any)[0].(map[string]any)
+		if at, _ := time.Parse(time.RFC3339, p["at"].(string)); at.Sub(there).Abs() > time.Second || p["accuracy"] != 800.0 || p["by_hand"] != true {
+			t.Errorf("she was there at %v, and is shown as %v", there, p)
+		}
+	})
+}
+
+// No event says that a first position has come, or that it has gone stale.
+func TestMinutesComeAndGoWithThePosition(t *testing.T) {
+	inTown(t, func(t *testing.T, v *town) {
+		dispatcher := v.connect("hancun-post", "dispatcher", "x1")
+		volunteer := v.connect("xinzhuang", "volunteer", "d2")
+		taken := v.raise("xinzhuang", v.signIn("xinzhuang", "kiosk"), abduction)
+		dueAfter := func(wait time.Duration) any {
+			time.Sleep(wait + (arrivalsEvery+1)*tick)
+			return dispatcher.last(t, "incident")["incident"].(map[string]any)["responders"].([]any)[0].(map[string]any)["due"]
+		}
+		v.act("xinzhuang", v.signIn("xinzhuang", "volunteer"), taken.Incident, `{"kind":"en_route"}`)
+		if due := dueAfter(0); due != nil {
+			t.Errorf("without a position she is due at %v", due)
+		}
+		volunteer.say(`{"type":"position","place":{"lon":116.5,"lat":39.36},"accuracy":10}`)
+		if dueAfter(0) == nil {
+			t.Error("with a position she has no time of arrival")
+		}
+		sent := len(dispatcher.got("incident"))
+		if dueAfter(time.Minute); len(dispatcher.got("incident")) != sent {
+			t.Error("the incident was sent again although nothing changed")
+		}
+		if due := dueAfter(alerts.PositionFreshFor); due != nil {
+			t.Errorf("with a stale position she is due at %v", due)
 		}
 	})
 }

@@ -47,7 +47,8 @@ type socket struct {
 	deviceName      string        // the device's id, from hello
 	device          *device       // shared by all sockets of one person on one device
 	position        *alerts.Point // last known position; nil: use home
-	positionAt      time.Time     // when the person was there
+	fix             fix           // the report of position
+	movedAt         time.Time     // since when the device has reported that point
 	home            *alerts.Point
 	square          square // where hub.places has it
 	squareSlot      int    // index there, plus 1; 0: it is not in the index
@@ -67,10 +68,10 @@ type socket struct {
 	frameBucket     bucket                            // this and the next four belong to the reader
 	pingBucket      bucket
 	mistakes        int
-	dutyAt          time.Time                    // when duty was last applied
-	positionTakenAt time.Time                    // when a position was last applied
-	delayedPosition atomic.Pointer[alerts.Point] // a position that came too soon; nil: none
-	delayedDuty     atomic.Pointer[bool]         // the same for duty
+	dutyAt          time.Time            // when duty was last applied
+	positionTakenAt time.Time            // when a position was last applied
+	delayedPosition atomic.Pointer[fix]  // a position that came too soon; nil: none
+	delayedDuty     atomic.Pointer[bool] // the same for duty
 
 	pingTick     uint8        // the tick at which this socket is pinged
 	lastRead     atomic.Int64 // Unix milliseconds

@@ -324,6 +324,10 @@ type Position struct {
 	Point  alerts.Point    `json:"place"`
 	At     time.Time       `json:"at"`
 	Step   alerts.Kind     `json:"step,omitempty"` // latest answer to the open incident that the person works on
+
+	Accuracy int           `json:"accuracy,omitempty"` // metres; 0: not given
+	ByHand   bool          `json:"by_hand,omitempty"`  // set on the map, not by the device
+	Still    time.Duration `json:"still,omitempty"`    // how long before At the device came to Point
 }
 
 // Change is one change at this station. Exactly one group of fields is set, besides Alone.

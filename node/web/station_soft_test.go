@@ -1,6 +1,10 @@
 package web
 
-import "hivemesh/alerts"
+import (
+	"time"
+
+	"hivemesh/alerts"
+)
 
 // Receipts and positions at a fake station: what no record has.
 
@@ -53,7 +57,13 @@ func (s *fakeStation) Positions() []Position {
 
 func (s *fakeStation) Responder(id alerts.PersonID) alerts.ResponderInfo {
 	p, _ := s.Person(id)
-	return alerts.ResponderInfo{Name: p.Name, Roles: p.Roles, At: s.PlaceOf(p.Home)}
+	who := alerts.ResponderInfo{Name: p.Name, Roles: p.Roles, At: s.PlaceOf(p.Home)}
+	for _, at := range s.Positions() {
+		if at.Person == id {
+			who.At, who.Seen, who.Accuracy, who.Stale = &at.Point, at.At, float64(at.Accuracy), time.Since(at.At) > alerts.PositionFreshFor
+		}
+	}
+	return who
 }
 
 func (s *fakeStation) Candidates(*alerts.Incident) (all []alerts.Candidate) {

@@ -67,7 +67,7 @@ test('a letter, the start of a name and Enter send somebody; typing alone sends 
   await detail(li).getByRole('button', { name: '派 王强 D ↵' }).waitFor();
   await li.keyboard.press(':');
   await li.keyboard.type('D wq');
-  await li.getByRole('option', { name: /王强.*分钟/, selected: true }).waitFor();
+  await li.getByRole('option', { name: /王强.*位置不明/, selected: true }).waitFor();
   await said(li).getByText(/^按 Enter 派 王强 · 火情/).waitFor();
   // While an input method is composing, Enter and Escape belong to it.
   await line(li).evaluate((e) => e.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', isComposing: true, bubbles: true, cancelable: true })));

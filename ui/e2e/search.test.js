@@ -200,6 +200,7 @@ test('a call for support shows who is coming, and input survives Escape and a re
   await wang.keyboard.up('Enter');
   await call('caojiawu-post', 'officer-ma', `/v1/incidents/${incident}/events`, { kind: 'accepted', place: { lon: 116.52, lat: 39.32 } });
   await helpers.getByText('马军').waitFor();
+  await call('caojiawu-post', 'officer-ma', `/v1/incidents/${incident}/events`, { kind: 'en_route', place: { lon: 116.52, lat: 39.32 } });
   await helpers.getByText(/\d+ 分钟/).waitFor();
   await shot(wang, 'support');
 

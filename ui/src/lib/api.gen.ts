@@ -744,7 +744,7 @@ export interface AlarmFrame {
   continues?: boolean;
   description?: Description;
   /**
-   * metres from your last known position
+   * metres from your last known position, or else from your home station
    */
   distance?: number;
   drill: boolean;
@@ -1373,7 +1373,7 @@ export interface ShownSupport {
 }
 export interface ShownResponder {
   /**
-   * estimated arrival; absent: on scene, or unknown
+   * estimated arrival; absent: on scene, not set off yet, or without a fresh and exact position
    */
   due?: string;
   /**
@@ -1677,12 +1677,23 @@ export interface CallerGiven {
 }
 export interface CandidateView {
   /**
+   * of the position, in metres; absent: not given
+   */
+  accuracy?: number;
+  /**
+   * the person set the position on the map
+   */
+  by_hand?: boolean;
+  /**
    * fills a gap of the run card
    */
   fills?: boolean;
+  /**
+   * from the position or, without seen, from the home station
+   */
   metres?: number;
   /**
-   * travel time; absent: position unknown
+   * travel time; absent: no fresh and exact position is known
    */
   minutes?: number;
   name: string;
@@ -1701,6 +1712,10 @@ export interface CandidateView {
    * can be reached by text message
    */
   text?: boolean;
+  /**
+   * with unreachable: a device may be connected, but stations do not say so of volunteers until an alarm reaches them
+   */
+  untold?: boolean;
   /**
    * why others come first; absent: available and reachable
    */
@@ -2066,6 +2081,18 @@ export interface PointForm {
   lon: number | null;
 }
 export interface PositionFrame {
+  /**
+   * metres, as the device reports it
+   */
+  accuracy?: number;
+  /**
+   * seconds since the person was known to be there; repeat a position that still holds every 20 seconds
+   */
+  age?: number;
+  /**
+   * the person set it on the map
+   */
+  by_hand?: boolean;
   place: PointForm;
   type: 'position';
 }
@@ -3895,7 +3922,15 @@ export interface PongFrame {
   type: 'pong';
 }
 export interface PositionView {
+  /**
+   * metres; absent: not given
+   */
+  accuracy?: number;
   at: string;
+  /**
+   * the person set it on the map
+   */
+  by_hand?: boolean;
   /**
    * no longer shared
    */
@@ -4192,6 +4227,10 @@ export interface WelcomeFrame {
   cursors: {
     [k: string]: string;
   };
+  /**
+   * position frames may have accuracy, age and by_hand; older stations refuse them
+   */
+  fixes?: boolean;
   kiosk: boolean;
   server_time: string;
   session: PersonInfo;

@@ -9,6 +9,7 @@ import { deviceID, newID } from './ids';
 import { NewDevices } from './newdevices.svelte';
 import { enclosing, incidentOf, Outbox, type Item } from './outbox.svelte';
 import { OwnStatus } from './ownstatus.svelte';
+import { isUnderWay } from './participation';
 import { Photos } from './photos.svelte';
 import { Renewal } from './renewal.svelte';
 import { dispatchRoles, has, type Session } from './session.svelte';
@@ -101,15 +102,18 @@ export class Desk {
       (r) => this.#receipt(r, 'reached'),
       (incident, wave) => this.feed.send({ type: 'receipt', incident, wave, state: 'released' }),
     );
-    this.own = new OwnStatus(`hive.own.${this.#device}`, (place) => this.feed.send({ type: 'position', place }));
+    this.own = new OwnStatus(`hive.own.${this.#device}`, {
+      send: (frame) => void this.feed.send(frame),
+      underWay: () => isUnderWay(this.county.incidents.values(), this.session.person?.id),
+    });
   }
 
   /** Opens the connection and sends what an earlier page left in the outbox. */
   start(): void {
     if (this.session.authenticated && this.page !== 'report') {
       this.sound.begin();
-      if (this.page === 'patrol') this.own.followAgain();
     }
+    if (this.page === 'patrol') this.own.start();
     this.feed.open();
     void this.outbox.restore();
     this.#timers.push(setInterval(() => void this.county.loadStations(this.client).catch(() => undefined), stationsEvery));
@@ -128,6 +132,7 @@ export class Desk {
   /** Another person has taken over. Pending actions are still sent in the name of the person who made them. */
   async retire(): Promise<void> {
     this.feed.close();
+    this.own.stop();
     this.#timers.forEach(clearInterval);
     clearTimeout(this.#retryTimer);
     await this.outbox.drained();
@@ -143,6 +148,8 @@ export class Desk {
   }
 
   do(incident: string, action: Action, photo?: Blob, voice?: Blob): Promise<Item> {
+    // Whoever answers an alarm is asked for the device's position. The answer does not wait for it.
+    if (this.page === 'patrol' && action.kind === 'accepted' && !this.county.incidents.get(incident)?.offered) this.own.follow();
     return this.outbox.put(newID(), `/v1/incidents/${incident}/events`, action, photo, voice);
   }
 
@@ -202,7 +209,7 @@ export class Desk {
       device: this.#device,
       after: { ...this.county.cursors },
       heard: this.alarms.heard(),
-      ...(this.own.at && this.own.duty ? { position: this.own.at } : {}),
+      ...(this.own.lastPoint ? { position: this.own.lastPoint } : {}),
       duty: this.own.duty,
     };
   }
@@ -214,6 +221,7 @@ export class Desk {
     switch (frame.type) {
       case 'welcome':
         this.#welcomed();
+        this.own.welcomed(frame.fixes ?? false);
         if (this.session.authenticated && this.feed.base === window.location.origin) void this.renewal.check();
         void this.#load();
         void this.county.dropUnseen(this.client);

@@ -1,16 +1,29 @@
 import type { Point } from './api';
 import { distance } from './geo';
 
-/** Minutes until due, rounded up; 0 if it has passed, undefined if unknown. */
-export function minutesTo(due: string | undefined, now: number): number | undefined {
-  const at = Date.parse(due ?? '');
-  return Number.isNaN(at) ? undefined : Math.max(0, Math.ceil((at - now) / 60_000));
+/** Somebody who has answered that they come. */
+export interface Coming {
+  step: string;
+  due?: string | undefined;
 }
 
-/** People on the scene first, then by time of arrival; unknown times last. */
-export function byArrival<T extends { step: string; due?: string }>(people: T[]): T[] {
-  const rank = (p: T): number => (p.step === 'on_scene' ? 0 : Date.parse(p.due ?? '') || Number.MAX_VALUE);
-  return [...people].sort((a, b) => rank(a) - rank(b));
+/** An estimate has run out so many ms after its time. Stations correct one only when it is off by half a minute. */
+const lateAfter = 60_000;
+
+/**
+ * Minutes until somebody arrives, rounded up; undefined if it is unknown or the estimate has run out. Older stations
+ * also give a time for people who have not set off.
+ */
+export function minutesLeft(p: Coming, now: number): number | undefined {
+  const left = Date.parse(p.due ?? '') - now;
+  return p.step === 'en_route' && left > -lateAfter ? Math.max(1, Math.ceil(left / 60_000)) : undefined;
+}
+
+/** People on the scene first, then by minutes left, then the others who have set off. */
+export function byArrival<T extends Coming>(people: T[], now: number): T[] {
+  const step = (p: T): number => ['on_scene', 'en_route', 'accepted'].indexOf(p.step);
+  const left = (p: T): number => minutesLeft(p, now) ?? Number.MAX_VALUE;
+  return [...people].sort((a, b) => step(a) - step(b) || left(a) - left(b));
 }
 
 /** Metres per second, and the factor from straight-line to road distance, as alerts estimates arrival times. */

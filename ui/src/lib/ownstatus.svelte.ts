@@ -1,4 +1,6 @@
-import type { Place, Point } from './api';
+import type { ClientFrame, Place, Point } from './api';
+import { clock } from './clock.svelte';
+import { type Fix, freshFor } from './fix';
 import { device, readJSON, tab, writeJSON } from './storage';
 
 const followsKey = 'hive.follows';
@@ -6,84 +8,182 @@ const followsKey = 'hive.follows';
 /** Remembers that this device may follow its position, so that the page need not ask at each start. */
 export const allowFollowing = (yes: boolean): void => writeJSON(device, followsKey, yes);
 
-export type PositionSource = 'none' | 'gps' | 'tap';
+/** How often a position that still holds is confirmed to the station, in ms. */
+const confirmEvery = 20_000;
+/** How long a position set by hand is the place of what the person reports, in ms. */
+const handHoldsFor = 10 * 60_000;
+/** The largest accuracy and age that a station takes. */
+const largest = 1_000_000;
+/** A position that is less exact than this is no place for an answer or a report, in metres. */
+const vaguest = 10_000;
+
+/** The last position. time is by the device's clock, which is the only one that a page has when it loads. */
+interface Last {
+  point: Point;
+  time: number;
+  accuracy: number;
+  byHand: boolean;
+}
+
+/** What OwnStatus needs of its desk. */
+export interface Link {
+  send(frame: ClientFrame): void;
+  /** Whether the person is on the way to an alarm or there: then the position is shared also off duty. */
+  underWay(): boolean;
+}
 
 /**
- * OwnStatus is this person's position and whether they are on duty. Geolocation needs a secure context; elsewhere, and in
- * the demo, the person taps the map.
+ * OwnStatus is this person's position and whether they are on duty. Geolocation needs a secure context; elsewhere the
+ * person can set the position on the map.
  */
 export class OwnStatus {
-  at = $state<Point>();
-  source = $state<PositionSource>('none');
-  /** The accuracy that the device reports, in metres; 0 for a tap on the map. */
-  accuracy = $state(0);
   duty = $state(true);
+  /** The device is asked for its position, whether or not it has answered. */
+  following = $state(false);
+  /** The next tap on the map sets the position. */
+  placing = $state(false);
   /** Why the device gives no position; empty if it does, or if nobody asked. */
   trouble = $state<'' | 'insecure' | 'denied' | 'unavailable'>('');
+  #last = $state.raw<Last>();
   #watch: number | undefined;
+  /** The watch has given a position. */
+  #answered = false;
+  /** The watch has given the last position, and would have told of a move since. */
+  #watched = false;
+  /** The station takes a position's accuracy and age. */
+  #detailed = false;
+  #timer?: ReturnType<typeof setInterval>;
 
   constructor(
     private readonly key: string,
-    private readonly moved: (at: Point) => void,
+    private readonly link: Link,
   ) {
-    this.at = readJSON<Point | undefined>(tab, `${key}.at`, undefined);
-    if (this.at) this.source = 'tap';
+    this.#last = readJSON<Last | undefined>(tab, `${key}.last`, undefined);
     this.duty = readJSON<boolean>(device, `${key}.duty`, true);
   }
 
-  /** Sets the position by hand, which overrides the device's until follow is called again. */
-  set(at: Point): void {
-    this.stopFollowing();
-    allowFollowing(false);
-    this.#put(at, 'tap');
+  /** The last position, however old. */
+  get fix(): Fix | undefined {
+    const last = this.#last;
+    return last && { at: clock.now - (Date.now() - last.time), accuracy: last.accuracy, by_hand: last.byHand };
+  }
+
+  /** Where the person is now; undefined if that is unknown, or the last position is too old to say. */
+  readonly at = $derived.by<Point | undefined>(() => {
+    const fix = this.fix;
+    return fix && clock.now - Number(fix.at) <= (fix.by_hand ? handHoldsFor : freshFor) ? this.#last?.point : undefined;
+  });
+
+  /** The position as an incident's place. The accuracy widens the first ring: indoors it may be a kilometre. */
+  get place(): Place | undefined {
+    const radius = this.#last?.accuracy ?? 0;
+    return this.at && radius <= vaguest ? { ...this.at, ...(radius ? { radius } : {}) } : undefined;
+  }
+
+  /** The point by which the station chooses alarms for this person: better an old one than the home station. */
+  get lastPoint(): Point | undefined {
+    return this.#wanted() ? this.#last?.point : undefined;
+  }
+
+  /** Follows the device if the person has allowed it before, and keeps the station's copy fresh. */
+  start(): void {
+    this.#timer = setInterval(this.#check, confirmEvery);
+    document.addEventListener('visibilitychange', this.#check);
+    this.#check();
+  }
+
+  stop(): void {
+    clearInterval(this.#timer);
+    document.removeEventListener('visibilitychange', this.#check);
+    this.#unwatch();
+  }
+
+  /** A station has welcomed the page. Its hello could not say how old and exact the position is. */
+  welcomed(detailed: boolean): void {
+    this.#detailed = detailed;
+    if (detailed) this.#send();
   }
 
   setDuty(duty: boolean): void {
     this.duty = duty;
     writeJSON(device, `${this.key}.duty`, duty);
-    if (!duty) this.stopFollowing();
+    this.#check();
   }
 
-  /** Follows the position if the person has allowed it before. */
-  followAgain(): void {
-    if (this.duty && readJSON<boolean>(device, followsKey, false)) this.follow();
+  /** A tap on the map sets the position only after the person asked for that. It then holds until follow is called. */
+  tapped(point: Point): void {
+    if (!this.placing) return;
+    this.placing = false;
+    this.trouble = '';
+    this.#unwatch();
+    allowFollowing(false);
+    this.#put({ point, accuracy: 0, byHand: true });
   }
 
-  /** Follows the device's position. */
+  /** Asks the device for its position, and follows it from now on. It returns at once. */
   follow(): void {
+    this.placing = false;
     if (!window.isSecureContext || !('geolocation' in navigator)) {
       this.trouble = 'insecure';
       return;
     }
-    this.stopFollowing();
+    if (this.#watched) return;
+    this.#unwatch();
     allowFollowing(true);
+    this.following = true;
     this.#watch = navigator.geolocation.watchPosition(
-      (p) => {
+      ({ coords }) => {
         this.trouble = '';
-        this.#put({ lon: p.coords.longitude, lat: p.coords.latitude }, 'gps', Math.round(p.coords.accuracy || 0));
+        this.#watched = this.#answered = true;
+        this.#put({ point: { lon: coords.longitude, lat: coords.latitude }, accuracy: Math.round(coords.accuracy || 0), byHand: false });
       },
       (e) => {
+        this.#watched = false;
         this.trouble = e.code === e.PERMISSION_DENIED ? 'denied' : 'unavailable';
+        if (this.trouble === 'denied') this.#unwatch();
       },
       { enableHighAccuracy: true, maximumAge: 10_000 },
     );
   }
 
-  stopFollowing(): void {
+  /**
+   * A watch reports only changes, so its silence confirms the position. That does not hold while the page is hidden or
+   * the phone sleeps: then a new watch has to find the position again.
+   */
+  readonly #check = (): void => {
+    const slept = this.#watched && Date.now() - (this.#last?.time ?? 0) > 3 * confirmEvery;
+    if (slept || !this.#wanted()) this.#unwatch();
+    if (document.visibilityState === 'hidden') this.#watched = false;
+    else if (this.#watched && this.#last) this.#put(this.#last);
+    else if (this.#wanted() && this.trouble !== 'denied' && readJSON<boolean>(device, followsKey, false)) this.#resume();
+  };
+
+  /** A watch that still waits for its first position, or for the person's permission, is left alone. */
+  #resume(): void {
+    if (this.#watch === undefined || this.#answered) this.follow();
+  }
+
+  #wanted(): boolean {
+    return this.duty || this.link.underWay();
+  }
+
+  #unwatch(): void {
     if (this.#watch !== undefined) navigator.geolocation.clearWatch(this.#watch);
     this.#watch = undefined;
+    this.following = this.#watched = this.#answered = false;
   }
 
-  /** The position as an incident's place. The accuracy widens the first ring: indoors it may be a kilometre. */
-  get place(): Place | undefined {
-    return this.at && (this.accuracy ? { ...this.at, radius: this.accuracy } : { ...this.at });
+  #put(last: Omit<Last, 'time'>): void {
+    this.#last = { ...last, time: Date.now() };
+    writeJSON(tab, `${this.key}.last`, this.#last);
+    this.#send();
   }
 
-  #put(at: Point, source: PositionSource, accuracy = 0): void {
-    this.at = at;
-    this.accuracy = accuracy;
-    this.source = source;
-    writeJSON(tab, `${this.key}.at`, at);
-    if (this.duty) this.moved(at);
+  #send(): void {
+    if (!this.#last || !this.#wanted()) return;
+    const { point, time, accuracy, byHand } = this.#last;
+    const age = Math.max(0, Math.floor((Date.now() - time) / 1000));
+    const details = { accuracy: Math.min(accuracy, largest), age: Math.min(age, largest), by_hand: byHand };
+    this.link.send({ type: 'position', place: point, ...(this.#detailed ? details : {}) });
   }
 }

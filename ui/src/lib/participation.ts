@@ -29,6 +29,14 @@ export function isCommitted(p: Participation): boolean {
   return p.step ? p.step !== 'declined' && p.step !== 'released' : p.assigned;
 }
 
+/** Whether the person is on the way to an open alarm, or there. Stations then share the position with dispatchers. */
+export function isUnderWay(incidents: Iterable<Shown>, person: string | undefined): boolean {
+  return [...incidents].some((i) => {
+    const { step } = participationOf(i, person);
+    return i.alarm?.open && (step === 'accepted' || step === 'en_route' || step === 'on_scene');
+  });
+}
+
 /**
  * Whether nothing more is expected of the person: the incident is closed, or its alarm has ended and they were not
  * assigned since. A department is also asked for what is left to do after an alarm.

@@ -8,6 +8,7 @@
   import { fromDatum, toDatum, type Datum } from '../lib/datum';
   import { pointOf } from '../lib/geo';
   import { distanceWords } from '../words/phrases';
+  import { markWords } from '../words/positions';
   import { chosen, say } from '../words/words.svelte';
   import type { BasePainter } from './base/painter';
   import { CanvasLayer } from './canvas';
@@ -80,7 +81,7 @@
     selected,
     people: [...county.positions.values()].map((position) => ({
       position,
-      name: names ? county.nameOf(position.person) : '',
+      name: names ? markWords(county.nameOf(position.person), position, clock.now) : '',
     })),
     me,
     meWords: say('map.me'),

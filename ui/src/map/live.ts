@@ -1,6 +1,7 @@
 import type L from 'leaflet';
 import type { Point, Position, Shown } from '../lib/api';
 import type { Datum } from '../lib/datum';
+import { isGood } from '../lib/fix';
 import { pointOf } from '../lib/geo';
 import { at, pixels } from './territory';
 import { drawChase, type MarkWords } from './chase';
@@ -24,9 +25,8 @@ export interface Live {
   datum: Datum;
 }
 
-/** A person is drawn grey after this age of the position, and dashed after dashedAfter, in ms. */
+/** A person is drawn grey after this age of the position, in ms, and dashed once it is stale or coarse. */
 const greyAfter = 30_000;
-const dashedAfter = 5 * 60_000;
 /** A ring of at least this radius means everybody and is not drawn, in metres. */
 const widestRing = 100_000;
 /** How near a tap must be to a mark, in pixels. */
@@ -152,10 +152,14 @@ function person(c: CanvasRenderingContext2D, map: L.Map, q: Position, name: stri
   const p = at(map, q.place, l.datum);
   const age = l.now - Date.parse(q.at);
   const colour = age > greyAfter ? palette.ink : palette.act;
-  c.lineWidth = 2.5;
+  c.lineWidth = 1;
   c.strokeStyle = colour;
   c.fillStyle = palette.paper;
-  c.setLineDash(age > dashedAfter ? [2, 3] : []);
+  c.setLineDash(isGood(q, l.now) ? [] : [2, 3]);
+  c.beginPath();
+  c.arc(p.x, p.y, Math.max(7, pixels(map, q.place, q.accuracy ?? 0)), 0, 2 * Math.PI); // the person is somewhere in here
+  c.stroke();
+  c.lineWidth = 2.5;
   c.beginPath();
   c.arc(p.x, p.y, 7, 0, 2 * Math.PI);
   c.fill();

@@ -45,6 +45,9 @@
     font-size: 0.85em;
     font-weight: 700;
   }
+  .name {
+    flex: none;
+  }
   .note {
     color: var(--quiet);
     font-size: 0.88em;

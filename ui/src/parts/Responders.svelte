@@ -1,6 +1,7 @@
 <script lang="ts">
   import { clock } from '../lib/clock.svelte';
-  import { byArrival, minutesTo } from '../lib/eta';
+  import { byArrival } from '../lib/eta';
+  import { arrivalWords } from '../words/positions';
   import { roleName } from '../words/roles.svelte';
   import { say } from '../words/words.svelte';
   import PersonChip from './PersonChip.svelte';
@@ -14,18 +15,12 @@
 
   /** How many are shown; the others are counted. */
   const maxShown = 6;
-  const sorted = $derived(byArrival(people));
-
-  function note(p: (typeof people)[number]): string {
-    if (p.step === 'on_scene') return say('phone.comes.there');
-    const n = minutesTo(p.due, clock.now);
-    return n === undefined ? say('phone.comes') : n ? say('phone.comes.minutes', { n }) : say('phone.comes.soon');
-  }
+  const sorted = $derived(byArrival(people, clock.now));
 </script>
 
 <ul>
   {#each sorted.slice(0, maxShown) as p, n (p.person ?? n)}
-    <li><PersonChip name={p.name ?? roleName(p.role ?? 'volunteer')} state={p.step === 'on_scene' ? 'there' : 'coming'}>{note(p)}</PersonChip></li>
+    <li><PersonChip name={p.name ?? roleName(p.role ?? 'volunteer')} state={p.step === 'on_scene' ? 'there' : 'coming'}>{arrivalWords(p, clock.now)}</PersonChip></li>
   {/each}
   {#if sorted.length > maxShown}<li class="quiet">+{sorted.length - maxShown}</li>{/if}
   {#if wanted > 0}<li class="quiet">{say('phone.wanted', { n: wanted })}</li>{/if}

@@ -3,9 +3,9 @@
   import { Draft } from '../../lib/draft.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import Dialog from '../../parts/Dialog.svelte';
-  import { distanceWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { candidateWords, isBarred, isProposed, isReady, lacking } from './candidates.svelte';
+  import HowFar from './HowFar.svelte';
   import { isMeant } from './commands';
   import { titleWords } from './titles';
 
@@ -65,10 +65,7 @@
             <strong>{p.name}</strong>
             <span class="quiet about">{candidateWords(p, desk.county.skills)}</span>
             {#if p.fills}<span class="fills">{say('desk.send.fills')}</span>{/if}
-            <span class="far figures">
-              {#if p.minutes !== undefined}<strong>{say('desk.send.minutes', { n: p.minutes })}</strong>{/if}
-              {p.metres === undefined ? say('dispatch.assign.unknown') : distanceWords(p.metres)}
-            </span>
+            <HowFar candidate={p} />
           </label>
         {/each}
       {/each}
@@ -109,8 +106,5 @@
     color: var(--on-honey);
     font-size: 13px;
     font-weight: 700;
-  }
-  .far {
-    margin-left: auto;
   }
 </style>

@@ -8,8 +8,9 @@
   import { placeWords } from '../../words/phrases';
   import { say, type Key } from '../../words/words.svelte';
   import { may } from './buttons';
-  import { candidateWords, isBarred, isProposed, isReady, CandidatePoller } from './candidates.svelte';
+  import { candidateWords, hindranceWords, isBarred, isProposed, isReady, CandidatePoller } from './candidates.svelte';
   import { commands, hasNamesake, isMeant, incidentsAt, read, type CommandID } from './commands';
+  import HowFar from './HowFar.svelte';
   import { digitsOf, isFound } from './find';
   import { inOrder } from './queue';
   import { titleWords } from './titles';
@@ -110,7 +111,7 @@
     if (!typed?.rest && one && isReady(one)) return say('desk.send.pick');
     if (!one) return say('command.no.person', { who: typed?.rest ?? '' });
     if (ambiguous && !first) return say('command.pick.namesake');
-    return say(isBarred(one) ? 'command.barred' : 'command.pick', { who: one.name, why: say(`desk.hinder.${one.why ?? 'busy'}`) });
+    return say(isBarred(one) ? 'command.barred' : 'command.pick', { who: one.name, why: hindranceWords(one) });
   }
 
   /** Executes the line; returns why it is not possible, or undefined. */
@@ -180,7 +181,7 @@
         <li id="option-{p.person}" role="option" aria-selected={first === p.person} aria-disabled={isBarred(p)} class:away={p.why} onpointerdown={() => (picked = p.person)}>
           <strong>{p.name}</strong>
           <span class="quiet about">{candidateWords(p, desk.county.skills)}</span>
-          {#if p.minutes !== undefined}<strong class="figures">{say('desk.send.minutes', { n: p.minutes })}</strong>{/if}
+          <HowFar candidate={p} />
         </li>
       {/each}
       {#each incidents as i (i.id)}

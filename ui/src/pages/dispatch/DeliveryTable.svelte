@@ -1,7 +1,9 @@
 <script lang="ts">
   import type { DeliveryStatus, Shown } from '../../lib/api';
+  import { clock } from '../../lib/clock.svelte';
   import { isClosed } from '../../lib/county.svelte';
   import type { Desk } from '../../lib/desk.svelte';
+  import { isGood } from '../../lib/fix';
   import { distanceWords } from '../../words/phrases';
   import { lastOf } from '../../lib/last';
   import { say, sayName } from '../../words/words.svelte';
@@ -48,7 +50,7 @@
         <tr class:missing={p.state === 'unreachable' || unconfirmed.includes(p)}>
           <th scope="row">
             {county.nameOf(p.person)}
-            {#if p.distance !== undefined}<span class="quiet figures">{distanceWords(p.distance)}</span>{/if}
+            {#if p.distance !== undefined && isGood(county.positions.get(p.person), clock.now)}<span class="quiet figures">{distanceWords(p.distance)}</span>{/if}
           </th>
           <td>
             {words(p)}

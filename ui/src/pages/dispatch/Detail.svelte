@@ -92,7 +92,7 @@
 {#if !closed && may(i, 'assigned') && !category?.test && !withDepartment}
   {#key i.id}<SendCard {desk} incident={i} {candidates} {send} choose={() => act('assign')} />{/key}
 {/if}
-<People incident={i} nameOf={(id, given) => desk.county.nameOf(id, given)} />
+<People incident={i} positions={desk.county.positions} nameOf={(id, given) => desk.county.nameOf(id, given)} />
 {#key i.id}<ActionButtons {desk} incident={i} {act} big={closed} />{/key}
 <Pending {desk} incident={i} />
 <Escalation {desk} incident={i} />

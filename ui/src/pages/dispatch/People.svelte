@@ -1,29 +1,30 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
+  import type { Position, Shown } from '../../lib/api';
   import { clock } from '../../lib/clock.svelte';
+  import FixNote from '../../parts/FixNote.svelte';
   import PersonChip from '../../parts/PersonChip.svelte';
   import { reasonWords } from '../../words/phrases';
+  import { arrivalWords } from '../../words/positions';
   import { roleName } from '../../words/roles.svelte';
   import { say, sayName } from '../../words/words.svelte';
 
   // Responders first, then assigned people without an answer, then those who declined or were released.
-  const { incident: i, nameOf }: { incident: Shown; nameOf: (id: string, given?: string) => string } = $props();
+  const { incident: i, nameOf, positions }: { incident: Shown; positions: ReadonlyMap<string, Position>; nameOf: (id: string, given?: string) => string } = $props();
 
   const coming = $derived(i.responders ?? []);
   const answered = $derived(new Set((i.answers ?? []).map((a) => a.person)));
   const sent = $derived((i.assigned ?? []).filter((a) => !answered.has(a.person)));
   const away = $derived((i.answers ?? []).filter((a) => a.step === 'declined' || a.step === 'released'));
-  const minutes = (due: string): number => Math.ceil((Date.parse(due) - clock.now) / 60_000);
 </script>
 
 {#if coming.length + sent.length + away.length}
   <ul aria-label={say('dispatch.answers')}>
     {#each coming as r, k (r.person ?? k)}
+      {@const fix = positions.get(r.person ?? '')}
       <li>
         <PersonChip name={r.person ? nameOf(r.person, r.name) : (r.name ?? roleName(r.role ?? ''))} state={r.step === 'on_scene' ? 'there' : 'coming'}>
           {#if r.step === 'on_scene'}{say('desk.responder.there')}
-          {:else if r.due}{minutes(r.due) > 0 ? say('desk.send.minutes', { n: minutes(r.due) }) : say('desk.responder.late')}
-          {:else}{sayName('stepped', r.step)}{/if}
+          {:else}{arrivalWords(r, clock.now)} {#if fix}<FixNote {fix} />{/if}{/if}
         </PersonChip>
       </li>
     {/each}

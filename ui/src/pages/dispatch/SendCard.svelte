@@ -4,6 +4,7 @@
   import PersonChip from '../../parts/PersonChip.svelte';
   import { say } from '../../words/words.svelte';
   import { candidateWords, isProposed, isReady, lacking } from './candidates.svelte';
+  import HowFar from './HowFar.svelte';
 
   // How many responders are missing, the candidates, and a button that sends the best one.
   const {
@@ -52,7 +53,7 @@
         <li>
           <PersonChip name={p.name} wide>
             <span>{candidateWords(p, desk.county.skills)}</span>
-            {#if p.minutes !== undefined}<strong class="figures">{say('desk.send.minutes', { n: p.minutes })}</strong>{/if}
+            <HowFar candidate={p} />
           </PersonChip>
         </li>
       {/each}
@@ -60,7 +61,7 @@
         <li>
           <PersonChip name={p.name} state="away" wide>
             <span>{candidateWords(p, desk.county.skills)}</span>
-            {#if p.minutes !== undefined}<span class="figures">{say('desk.send.minutes', { n: p.minutes })}</span>{/if}
+            <HowFar candidate={p} />
           </PersonChip>
         </li>
       {/each}
@@ -101,14 +102,6 @@
   }
   ul:empty {
     display: none;
-  }
-  li :global(strong.figures),
-  li :global(span.figures) {
-    margin-left: auto;
-    white-space: nowrap;
-  }
-  li strong {
-    color: var(--ink);
   }
   .go {
     display: flex;

@@ -50,10 +50,13 @@ export const isProposed = (p: Candidate, i: Shown): boolean => !i.for_post?.leng
 /** Whether the station would refuse to assign the person. */
 export const isBarred = (p: Candidate): boolean => p.why === 'busy' || p.why === 'not_allowed';
 
+/** Why others come first. Of a volunteer whom no alarm has reached, the desk is not told whether a device is connected. */
+export const hindranceWords = (p: Candidate): string => say(`desk.hinder.${p.untold ? 'untold' : (p.why ?? 'busy')}`);
+
 /** A candidate's roles, skills and obstacles. */
 export function candidateWords(p: Candidate, skills: readonly Coded[]): string {
   const parts = [roleWords(p.roles), ...(p.skills ?? []).map((s) => codedWords(skills, s))];
-  if (p.why) parts.push(say(`desk.hinder.${p.why}`));
+  if (p.why) parts.push(hindranceWords(p));
   if (p.why && !isBarred(p) && p.text) parts.push(say('desk.send.text'));
   return parts.join(' · ');
 }

@@ -3,9 +3,10 @@ import { isAppointment } from '../../lib/categories';
 import { isClosed } from '../../lib/county.svelte';
 import type { Item } from '../../lib/outbox.svelte';
 import { spanWords, whyWords } from '../../words/phrases';
+import { arrivalWords } from '../../words/positions';
 import { roleName } from '../../words/roles.svelte';
 import { say } from '../../words/words.svelte';
-import { byArrival, minutesTo } from '../../lib/eta';
+import { byArrival, minutesLeft } from '../../lib/eta';
 import { isLate } from './deliverywarning';
 
 export interface Headline {
@@ -42,9 +43,9 @@ export function isOver(i: Shown): boolean {
 function alarm(i: Shown | undefined, category: Category | undefined, reached: number, now: number): Headline {
   if (i?.alarm.open === false && i.alarm.ended_at) return { title: say('kiosk.ended'), more: '' };
   const coming = (i?.coming ?? 0) - (i?.on_scene ?? 0);
-  const first = byArrival(i?.responders ?? []).find((p) => p.step !== 'on_scene');
-  const n = minutesTo(first?.due, now);
-  const nearest = coming > 0 && n !== undefined ? (n ? say('kiosk.nearest', { n }) : say('kiosk.nearest.soon')) : '';
+  const first = byArrival(i?.responders ?? [], now).find((p) => p.step !== 'on_scene');
+  const n = first && minutesLeft(first, now);
+  const nearest = n ? say('kiosk.nearest', { n }) : first ? arrivalWords(first, now) : '';
   if (i?.on_scene) return { title: say('kiosk.onscene', { n: i.on_scene }), more: coming > 0 ? say('kiosk.coming', { n: coming }) : '' };
   if (i?.coming) return { title: say('kiosk.coming', { n: i.coming }), more: nearest };
   const police = category?.wakes.includes('kiosk') === false;

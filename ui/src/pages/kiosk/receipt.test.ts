@@ -18,7 +18,7 @@ const item = (over: Partial<Item>): Item => ({
   ...over,
 });
 const open = (over: Partial<Shown>): Shown => ({ alarm: { open: true }, coming: 0, on_scene: 0, status: 'reported', ...over }) as unknown as Shown;
-const due = (minutes: number): Responder => ({ step: 'accepted', due: new Date(now + minutes * 60_000).toISOString() });
+const due = (minutes: number): Responder => ({ step: 'en_route', due: new Date(now + minutes * 60_000).toISOString() });
 const title = (i: Shown | undefined, it: Item | undefined, reached = 0, cut = false): string[] => {
   const h = headlineOf(i, it, fire, reached, cut, now);
   return [h.title, h.more];
@@ -36,6 +36,8 @@ describe('the headline of a receipt', () => {
     expect(title(open({}), item({}), 4)[1]).toContain('4 台设备已响铃');
     const coming = open({ coming: 2, responders: [due(6), due(2.5)] });
     expect(title(coming, item({}), 4)).toEqual(['2 人正在赶来', '最近的约 3 分钟到']);
+    expect(title(open({ coming: 1, responders: [{ ...due(0), step: 'accepted' }] }), item({}))[1]).toBe('已接令，还没出发');
+    expect(title(open({ coming: 2, responders: [due(-5), due(4)] }), item({}))[1]).toBe('最近的约 4 分钟到');
     // People on the scene do not count as on the way.
     const there = open({ coming: 2, on_scene: 1, responders: [due(6), { step: 'on_scene' }] });
     expect(title(there, undefined)).toEqual(['1 人已到场', '1 人正在赶来']);

@@ -3,16 +3,12 @@
   import { flawTimes } from '../../lib/times';
   import PageButtons from '../../parts/PageButtons.svelte';
   import LinkMark from '../../parts/LinkMark.svelte';
-  import { say, type Key } from '../../words/words.svelte';
+  import { say } from '../../words/words.svelte';
   import { isOfDepartment } from './delivery';
+  import OwnPosition from './OwnPosition.svelte';
   import { sharedWords } from './sharing';
 
   const { desk, whose }: { desk: Desk; whose: () => void } = $props();
-
-  const position = $derived.by<Key>(() => {
-    if (desk.own.trouble) return `patrol.position.${desk.own.trouble}`;
-    return `patrol.position.${desk.own.source}`;
-  });
 </script>
 
 <header>
@@ -39,12 +35,7 @@
     </button>
     <p class="means">{say(isOfDepartment(desk.session.person) ? 'refer.duty' : desk.own.duty ? 'phone.duty.on' : 'phone.duty.off')}<br /><span class="quiet">{sharedWords(desk)}</span></p>
   </div>
-  <div class="row small quiet">
-    <span class="means">{say(position)}</span>
-    {#if desk.own.source !== 'gps'}
-      <button type="button" class="plain" onclick={() => desk.own.follow()}>{say('patrol.position.follow')}</button>
-    {/if}
-  </div>
+  <OwnPosition own={desk.own} byHand />
   {#each desk.county.mySlots.slice(0, 2) as s (s.from + s.post)}
     <p class="small quiet">
       {say('roster.mine', { time: flawTimes(s.from, s.until), post: desk.county.stationName(s.post), duty: say(`duty.${s.duty}`) })}
@@ -82,13 +73,6 @@
   .small {
     font-size: 13px;
     line-height: 1.3;
-  }
-  .small .means {
-    font-size: 13px;
-  }
-  .small button {
-    flex: none;
-    padding: 4px 0;
   }
   .name {
     font-size: 19px;

@@ -3,7 +3,7 @@
   import { doubtfulOf } from '../../lib/chase';
   import { clock } from '../../lib/clock.svelte';
   import type { Desk } from '../../lib/desk.svelte';
-  import { isCommitted, isOver, participationOf, referredToMe } from '../../lib/participation';
+  import { isCommitted, isOver, isUnderWay, participationOf, referredToMe } from '../../lib/participation';
   import { dispatchRoles, has, policeRoles } from '../../lib/session.svelte';
   import { formatVoice } from '../../lib/voice';
   import CountyMap from '../../map/CountyMap.svelte';
@@ -31,6 +31,7 @@
   import FieldForm from './FieldForm.svelte';
   import MySupport from './MySupport.svelte';
   import OpenHere from './OpenHere.svelte';
+  import OwnPosition from './OwnPosition.svelte';
   import OwnSteps from './OwnSteps.svelte';
   import { routeTo } from './route.svelte';
   import { agoWords, placeOf, whereWords } from './where';
@@ -95,6 +96,7 @@
       <Unconfirmed {desk} incident={i} />
       <WordsLost incident={i} {me} />
       {#if part.assigned && !part.step}<p><strong>{say('phone.sent')}</strong></p>{/if}
+      {#if isUnderWay([i], me)}<OwnPosition own={desk.own} />{/if}
       <div class="whom"><DescriptionCard {desk} category={i.category} card={i.card} incident={i} /></div>
       {#if category?.alarm}<Responders people={i.responders ?? []} wanted={(i.wanted ?? 0) - (i.coming ?? 0)} />{/if}
     {/if}

@@ -21,7 +21,7 @@
         <li>
           <button type="button" class="tile" onclick={() => pick(nameOf(call))}>
             <strong><GradeMark grade={f.grade} /> {categoryWords(desk.county.category(f.category), f.category)}</strong>
-            <span class="quiet">{whereWords(desk, f.place, f.distance)}</span>
+            <span class="quiet">{whereWords(desk, f.place)}</span>
           </button>
         </li>
       {/if}

@@ -121,7 +121,7 @@
         {names}
         near
         select={choose}
-        tap={(at) => desk.own.set(at)}
+        tap={(at) => desk.own.tapped(at)}
       />
     </div>
     <main class="sheet">

@@ -64,7 +64,7 @@
 {:else}
   <Dialog title={say('kiosk.confirm', { what: categoryWords(category, id) })} {close}>
     <form onsubmit={(e) => void submit(e)}>
-      <p>{say('kiosk.confirm.where')}：<strong>{desk.here() ? say('phone.report.here') : say('phone.report.home', { station: home?.name ?? '' })}</strong></p>
+      <p>{say('kiosk.confirm.where')}：<strong>{desk.here() ? say(desk.own.fix?.by_hand ? 'phone.report.hand' : 'phone.report.here') : say('phone.report.home', { station: home?.name ?? '' })}</strong></p>
       <FirstAnswers {category} {answers} client={desk.client} />
       <button type="submit" class="act" data-first>{say('kiosk.confirm.send')}</button>
       <label>{say('kiosk.where.words')} <small class="quiet">{say(placeHint(category, answers))}</small><input bind:value={draft.value.words} maxlength="200" autocomplete="off" /></label>

@@ -46,7 +46,7 @@
 <div bind:this={box} class="support" role="alertdialog" aria-modal="true" aria-labelledby="support-title" tabindex="-1">
   <header>
     <h1 id="support-title">{say('patrol.support.title')}</h1>
-    <p>{whereWords(desk, place, f.distance)}</p>
+    <p>{whereWords(desk, place)}</p>
   </header>
   <LinkBar {desk} />
   <div class="body">

@@ -1,6 +1,7 @@
 import type { Place, Point } from '../../lib/api';
 import { ageOf } from '../../lib/clock.svelte';
 import type { Desk } from '../../lib/desk.svelte';
+import { isCoarse } from '../../lib/fix';
 import { bearing, distance, pointOf } from '../../lib/geo';
 import { ageWords, bearingWords, distanceWords, placeWords, stationWords } from '../../words/phrases';
 import { say } from '../../words/words.svelte';
@@ -8,21 +9,20 @@ import { say } from '../../words/words.svelte';
 /** Below this distance the text says "near" instead of a direction, in metres. */
 export const nearMetres = 60;
 
-/** This person's position, or else that of their home station. */
-export const placeOf = (desk: Desk): Point | undefined =>
-  desk.own.at ?? desk.county.stationOf(desk.session.person?.home ?? desk.session.station)?.place;
+/** This person's position, if it is good enough to count distances and minutes from. */
+export const placeOf = (desk: Desk): Point | undefined => (desk.own.fix && !isCoarse(desk.own.fix) ? desk.own.at : undefined);
 
-/** The distance in metres; the station's own figure if this page knows no position. */
+/** The distance in metres, for sorting only: without a position it is the station's figure, perhaps from the person's home. */
 export function metresTo(desk: Desk, place: Place, reported?: number): number | undefined {
   const [me, to] = [placeOf(desk), pointOf(place)];
   return me && to ? distance(me, to) : reported;
 }
 
-/** The place in words, with its distance from this person. */
-export function whereWords(desk: Desk, place: Place, reported?: number): string {
+/** The place in words, with its distance from this person if their position is known. */
+export function whereWords(desk: Desk, place: Place): string {
   const gridName = (id: string): string => desk.county.grids.grids.find((g) => g.id === id)?.name ?? id;
   const [me, to] = [placeOf(desk), pointOf(place)];
-  const metres = metresTo(desk, place, reported);
+  const metres = metresTo(desk, place);
   const far =
     metres === undefined
       ? ''

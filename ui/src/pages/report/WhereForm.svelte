@@ -10,10 +10,7 @@
   const stands = $derived(where.place?.words ?? say(where.own ? 'report.position.on' : 'report.station'));
 
   function correct(): void {
-    if (open) {
-      where.own = undefined;
-      where.words = '';
-    }
+    if (open) where.reset();
     open = !open;
   }
 </script>

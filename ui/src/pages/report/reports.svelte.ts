@@ -37,6 +37,7 @@ export class Reports extends Visit {
 
   override raise(more: Partial<RaiseBody> & { category: string }): Promise<Item> {
     const { place, station } = this.where;
+    this.where.reset();
     return super.raise({ ...(place ? { place } : {}), ...(station ? { station } : {}), ...more, source: 'resident' });
   }
 

@@ -1,15 +1,24 @@
 import type { Place } from '../../lib/api';
+import { clock } from '../../lib/clock.svelte';
 import { placeOfCode, stationOfCode } from '../../lib/placecode';
 import { readJSON, tab, writeJSON } from '../../lib/storage';
 
 const key = 'hive.where';
 /** How long the phone may look for its position, in ms. */
 const locatedWithin = 15_000;
+/** How long the phone's position is offered for the report that is being written, in ms. */
+const holdsFor = 10 * 60_000;
 
 interface Kept {
   hash: string;
   words: string;
-  own?: Place;
+  found?: Found;
+}
+
+/** The phone's position, and when it was found by the phone's clock. */
+interface Found {
+  place: Place;
+  time: number;
 }
 
 /**
@@ -20,8 +29,7 @@ export class Where {
   code = $state<Place>();
   /** The station that the code is for; empty if it is that of the page. */
   station = $state('');
-  /** The phone's position, asked for by the person. */
-  own = $state<Place>();
+  #found = $state.raw<Found>();
   /** The place in the person's own words. */
   words = $state('');
   asking = $state(false);
@@ -40,12 +48,24 @@ export class Where {
     this.station = stationOfCode(hash);
     const kept = readJSON<Kept | null>(tab, key, null);
     const same = kept?.hash === hash;
-    this.own = same ? kept.own : undefined;
+    this.#found = same ? kept.found : undefined;
     this.words = same ? kept.words : '';
   };
 
   save(): void {
-    writeJSON(tab, key, { hash: window.location.hash, words: this.words, ...(this.own ? { own: this.own } : {}) } satisfies Kept);
+    writeJSON(tab, key, { hash: window.location.hash, words: this.words, ...(this.#found ? { found: this.#found } : {}) } satisfies Kept);
+  }
+
+  /** The phone's position, if the person has asked for it for this report and not long ago. */
+  get own(): Place | undefined {
+    void clock.now;
+    return this.#found && Math.abs(Date.now() - this.#found.time) <= holdsFor ? this.#found.place : undefined;
+  }
+
+  /** Drops the correction. It holds for one report: the next may be made somewhere else. */
+  reset(): void {
+    this.#found = undefined;
+    this.words = '';
   }
 
   /** What the report says; undefined: the station's own place. Other words than the code's are not at the code's point. */
@@ -62,13 +82,13 @@ export class Where {
     navigator.geolocation.getCurrentPosition(
       ({ coords }) => {
         this.asking = false;
-        this.own = { lon: coords.longitude, lat: coords.latitude, radius: Math.round(coords.accuracy || 0) };
+        this.#found = { place: { lon: coords.longitude, lat: coords.latitude, radius: Math.round(coords.accuracy || 0) }, time: Date.now() };
       },
       () => {
         this.asking = false;
         this.failed = true;
       },
-      { enableHighAccuracy: true, timeout: locatedWithin, maximumAge: 60_000 },
+      { enableHighAccuracy: true, timeout: locatedWithin, maximumAge: 10_000 },
     );
   }
 }

@@ -36,7 +36,7 @@ export const steps: Step[] = [
   { after: 0, says: 'story.seen', see: 'kiosk' },
   { after: 6, says: 'story.raised', see: 'kiosk', does: [{ by: 'kiosk', at: 'xinzhuang', kind: 'raised', body: { category: 'abduction', place: { grid: 'xinzhuang', words: '村西头' }, called_110: true } }, { by: 'kiosk', at: 'xinzhuang', kind: 'described', body: { answers: { person: '二十岁上下的女子，红棉袄，神情恍惚', vehicle: '红色三轮车，往南' } } }] },
   { after: 8, says: 'story.heard', see: 'phone' },
-  { after: 6, says: 'story.accepted', see: 'phone', does: [{ by: 'vol-xu', at: 'zhangyong', kind: 'accepted', body: { place: at.gate } }, { by: 'grid-zhou', at: 'xinzhuang', kind: 'accepted' }] },
+  { after: 6, says: 'story.accepted', see: 'phone', does: [{ by: 'vol-xu', at: 'zhangyong', kind: 'accepted', body: { place: at.gate } }, { by: 'vol-xu', at: 'zhangyong', kind: 'en_route', body: { place: at.gate } }, { by: 'grid-zhou', at: 'xinzhuang', kind: 'accepted' }] },
   { after: 7, says: 'story.registered', see: 'desk', does: [{ ...desk, kind: 'registered' }, { ...desk, kind: 'graded', body: { grade: 1, reason: '疑似正在发生的侵害' } }] },
   { after: 8, says: 'story.bridge', see: 'desk', does: [{ by: 'inf-he', at: 'xinzhuang', kind: 'clue', body: { seen: true, place: at.south, heading: 's', words: '红色三轮车过南桥，往南，车上一男一女' } }] },
   { after: 8, says: 'story.wider', see: 'desk', does: [{ ...desk, kind: 'wave', body: { ring: 3000, reason: '车辆已离村' } }, { ...desk, kind: 'assigned', body: { person: 'officer-wang', words: '往张永村方向' } }] },

@@ -67,7 +67,6 @@ export const enKiosk = {
   'kiosk.unsent.more': 'The station cannot be reached. It is kept here and goes out by itself as soon as it can; telephone first.',
   'kiosk.rings': '{n} devices are ringing; waiting for an answer',
   'kiosk.nearest': 'The nearest in about {n} min',
-  'kiosk.nearest.soon': 'The nearest any moment',
   'kiosk.wanted': '{n} of the {of} who are needed',
   'kiosk.call': 'Also call',
   'service.110': 'Police',

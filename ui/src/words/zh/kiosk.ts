@@ -68,7 +68,6 @@ export const zhKiosk = {
   'kiosk.unsent.more': '站点连不上。已存在本机，一接通就自动送出；请先打电话。',
   'kiosk.rings': '{n} 台设备已响铃，正在等人应答',
   'kiosk.nearest': '最近的约 {n} 分钟到',
-  'kiosk.nearest.soon': '最近的马上就到',
   'kiosk.wanted': '需要 {of} 人，已有 {n} 人',
   'kiosk.call': '请同时拨打',
   'service.110': '报警',

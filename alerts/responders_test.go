@@ -1,0 +1,38 @@
+package alerts
+
+import (
+	"testing"
+	"time"
+)
+
+// A volunteer who had only said yes was shown as arriving at any moment, counted from her home station.
+func TestNoPositionNoMinutes(t *testing.T) {
+	near := at("", 1700).At
+	for _, c := range []struct {
+		name string
+		said Responded
+		who  ResponderInfo
+		seen bool // who.At was reported when she answered
+		want bool
+	}{
+		{name: "only her home is known", said: Responded{Step: KindEnRoute}, who: ResponderInfo{At: near}},
+		{name: "she has not set off", said: Responded{Step: KindAccepted, At: &Place{Point: near}}, who: ResponderInfo{At: near}, seen: true},
+		{name: "she shares her position", said: Responded{Step: KindEnRoute}, who: ResponderInfo{At: near, Accuracy: 20}, seen: true, want: true},
+		{name: "it is coarse", said: Responded{Step: KindEnRoute}, who: ResponderInfo{At: near, Accuracy: 2000}, seen: true},
+		{name: "her phone fell silent", said: Responded{Step: KindEnRoute, At: &Place{Point: near}}, who: ResponderInfo{At: near, Stale: true}, seen: true},
+		{name: "this station knows where she set off", said: Responded{Step: KindEnRoute, At: &Place{Point: near}}, want: true},
+		{name: "but only roughly", said: Responded{Step: KindEnRoute, At: &Place{Point: near, Radius: 2000}}},
+	} {
+		s := newStory(t)
+		s.raise("abduction")
+		s.tell(Accepted, "village", "vol", &c.said)
+		if c.seen {
+			c.who.Seen = s.now().Answers["vol"].At.Add(-time.Second)
+		}
+		of := func(PersonID) ResponderInfo { return c.who }
+		shown, _ := s.rules.Show(Subject{Person: "li", Roles: []Role{Dispatcher}}, s.now(), of, nil)
+		if due := shown.Responders[0].Due; (due != nil) != c.want || (len(s.rules.ExpectedArrivals(s.now(), of)) > 0) != c.want {
+			t.Errorf("%s: she is due at %v", c.name, due)
+		}
+	}
+}

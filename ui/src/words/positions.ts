@@ -1,0 +1,24 @@
+import { ageOf } from '../lib/clock.svelte';
+import { type Coming, minutesLeft } from '../lib/eta';
+import { type Fix, isCoarse, isGood, isStale } from '../lib/fix';
+import { ageWords, distanceWords } from './phrases';
+import { say } from './words.svelte';
+
+/** A position's age and accuracy. One that is stale, coarse or set by hand is called so. */
+export function fixWords(f: Fix, now: number): string {
+  const seconds = ageOf(f.at, now);
+  const age = seconds < 60 ? say('phone.now') : say('age.ago', { age: ageWords(seconds) });
+  const within = f.accuracy ? say(isCoarse(f) ? 'fix.coarse' : 'fix.within', { distance: distanceWords(Math.max(10, f.accuracy)) }) : '';
+  return [f.by_hand ? say('fix.hand') : '', isStale(f, now) ? say('fix.stale', { age }) : age, within].filter(Boolean).join(' · ');
+}
+
+/** A person's label on the map: the name, with what makes the position doubtful. */
+export const markWords = (name: string, f: Fix, now: number): string => (isGood(f, now) && !f.by_hand ? name : `${name} · ${fixWords(f, now)}`);
+
+/** When somebody who has answered arrives, or why nobody knows. */
+export function arrivalWords(p: Coming, now: number): string {
+  if (p.step === 'on_scene') return say('phone.comes.there');
+  if (p.step !== 'en_route') return say('phone.comes.accepted');
+  const n = minutesLeft(p, now);
+  return n ? say('phone.comes.minutes', { n }) : say(p.due ? 'phone.comes.late' : 'phone.comes.unknown');
+}
