@@ -154,7 +154,6 @@ inSmallCounty((seats) => {
     await desk.getByText('请关掉省电模式').waitFor();
     await desk.getByText('单独占一个窗口').waitFor();
     assert.equal(await desk.evaluate('seen.asked'), asked + 1);
-    await desk.setViewportSize(narrow.viewport);
     await shot(desk, 'awake-advice');
     await button(desk, '已经设好').click();
     await desk.getByText(mayLock).waitFor({ state: 'detached' });
