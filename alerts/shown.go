@@ -102,13 +102,15 @@ type ShownWave struct {
 
 // ShownMine is the viewer's own part in the incident.
 type ShownMine struct {
-	Raised   bool   `json:"raised,omitempty"`
-	Rated    bool   `json:"rated,omitempty" doc:"the viewer raised it and has given a verdict"`
-	SayAgain bool   `json:"say_again,omitempty" doc:"something that the viewer said as its reporter is lost"`
-	Assigned bool   `json:"assigned,omitempty"`
-	Step     Kind   `json:"step,omitempty" enum:"accepted,declined,en_route,on_scene,released"`
-	Reason   string `json:"reason,omitempty"`
-	At       *Stamp `json:"at,omitempty"`
+	Raised     bool   `json:"raised,omitempty"`
+	Rated      bool   `json:"rated,omitempty" doc:"the viewer raised it and has given a verdict"`
+	SayAgain   bool   `json:"say_again,omitempty" doc:"something that the viewer said as its reporter is lost"`
+	Assigned   bool   `json:"assigned,omitempty"`
+	Order      *Hash  `json:"order,omitempty" doc:"the assignment that the viewer has not answered; step is then from before it"`
+	AfterAlarm bool   `json:"after_alarm,omitempty" doc:"the viewer was assigned after the alarm had ended, and is still expected"`
+	Step       Kind   `json:"step,omitempty" enum:"accepted,declined,en_route,on_scene,released"`
+	Reason     string `json:"reason,omitempty"`
+	At         *Stamp `json:"at,omitempty"`
 
 	Note string `json:"note,omitempty" doc:"the report, for assigned handlers of everyday incidents"`
 
@@ -141,6 +143,7 @@ type ShownAssignment struct {
 	By          PersonID `json:"by"`
 	At          Stamp    `json:"at"`
 	Provisional bool     `json:"provisional,omitempty"`
+	Order       *Hash    `json:"order,omitempty" doc:"the person's latest assignment, while it is not answered"`
 }
 
 // ShownSupport is a call for support.
@@ -254,6 +257,7 @@ func (i *Incident) mine(p PersonID, raised bool) *ShownMine {
 		}
 	}
 	m.Assigned = slices.ContainsFunc(i.Assigned, func(a Assignment) bool { return a.Person == p })
+	m.Order, m.AfterAlarm = i.unansweredOrder(p), i.SentAfterAlarm(p)
 	m.Support = i.shownSupport(func(c Support) bool { return c.By == p })
 	if a, ok := i.Answers[p]; ok {
 		at := Stamp(a.At)
@@ -287,7 +291,7 @@ func (i *Incident) full(blind bool) *ShownFull {
 		return cmp.Or(time.Time(a.At).Compare(time.Time(b.At)), cmp.Compare(a.Person, b.Person))
 	})
 	for _, a := range i.Assigned {
-		f.Assigned = append(f.Assigned, ShownAssignment{a.Person, a.Words, a.By, Stamp(a.At), a.Provisional})
+		f.Assigned = append(f.Assigned, ShownAssignment{a.Person, a.Words, a.By, Stamp(a.At), a.Provisional, i.unansweredOrder(a.Person)})
 	}
 	f.Support = i.shownSupport(func(Support) bool { return true })
 	f.Timeline = i.timeline(blind)

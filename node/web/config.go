@@ -111,6 +111,7 @@ func (h *hub) sendConfigLocked() {
 	for _, s := range h.sockets {
 		s.push(it)
 		h.updateWatchingLocked(s)
+		h.withdrawHiddenLocked(s)
 		h.offerAlarmsLocked(s)
 	}
 }

@@ -35,6 +35,7 @@ func serverFrames() []frameDoc {
 		{"alarm", "Sound an alarm now. Sent once per device and wave, before the incident itself.", AlarmFrame{}},
 		{"stood_down", "Stop the alarm: the incident ended for this person. After the receipt `released` the device may forget the wave.", StoodDownFrame{}},
 		{"incident", "An incident as this person may see it. It replaces the previous state. After a new alarm it waits up to 100 ms for the record.", IncidentFrame{}},
+		{"withdrawn", "This person may no longer see the incident: remove all that is held of it. For pages that were sent it, or named it in hello.", WithdrawnFrame{}},
 		{"kept", "How an event that you added is stored now: at this station, at n others, recorded.", KeptFrame{}},
 		{"receipts", "How many devices a wave reached, over all stations. For those who work the incident, and whoever raised it.", ReceiptsFrame{}},
 		{"roll", "Who was called to an incident and how far the alarm got with each; at most once a second. For its dispatchers, until it is archived.", DeliveryFrame{}},

@@ -135,9 +135,11 @@ func TestEveryFrameIsDescribed(t *testing.T) {
 		v.at("hancun-post").county.tellStations()
 		carded := v.listenWith("xinzhuang", v.claim("xinzhuang", claims{Person: "worker", Method: AuthCard, Since: 1}), "d2")
 		v.ports["xinzhuang"].server.noteDevice(access.Card{Person: "worker", Device: "new", Issued: time.Now().UnixMilli()}, "手机")
+		sealed := v.raise("xinzhuang", v.signIn("xinzhuang", "villager"), `{"category":"domestic_violence","place":{"lon":116.5,"lat":39.32}}`)
+		outdated := v.connect("xinzhuang", "volunteer", "d3", `"shows":["`+string(sealed.Incident)+`"]`)
 		sleepTicks()
 		seen := map[string]bool{}
-		for _, raw := range strings.Split(p.everything()+"\n"+carded.everything(), "\n") {
+		for _, raw := range strings.Split(p.everything()+"\n"+carded.everything()+"\n"+outdated.everything(), "\n") {
 			var f map[string]json.RawMessage
 			if err := json.Unmarshal([]byte(raw), &f); err != nil {
 				t.Fatal(err)

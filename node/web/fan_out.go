@@ -173,6 +173,7 @@ func (h *hub) appendAlarmLocked(s *socket, e *encoded, a alerts.Alarm, items []i
 		return items
 	}
 	s.markHeard(e.view.ID, a.Wave, a.Support)
+	h.shown.add(e.view.ID, s.slot)
 	h.countLocked(h.tallyLocked(e.view.ID, a.Wave), s, markSent, e.view.RaisedBy)
 	return append(items, item{f, h.fanOut.tails.ofAlarm(s.lastPlace(), a.Place())})
 }
@@ -192,10 +193,10 @@ func (h *hub) newStatesLocked(changes []Change) []newState {
 	return list
 }
 
-// appendUpdatesLocked adds stand-downs and the new state of incidents.
+// appendUpdatesLocked adds stand-downs, withdrawals and the new state of incidents.
 func (h *hub) appendUpdatesLocked(s *socket, states []newState, items []item) []item {
 	for _, e := range h.fanOut.incidents {
-		items = h.appendEndLocked(s, e.view, items)
+		items = h.appendWithdrawalLocked(s, e, h.appendEndLocked(s, e.view, items))
 	}
 	items, caught := h.appendCaughtUpLocked(s, states, items)
 	for _, u := range states {
@@ -237,6 +238,7 @@ func (h *hub) appendIncidentLocked(s *socket, u newState, items []item) []item {
 		return items
 	}
 	if f := h.incidentFrameLocked(s.who, class, u.encoded); f != nil {
+		h.shown.add(i.ID, s.slot)
 		items = append(items, item{f, h.actionsTailLocked(s.who, class, u.encoded) + u.tail})
 	}
 	return items

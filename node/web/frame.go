@@ -142,6 +142,7 @@ type StoodDownFrame struct {
 	Kind        alerts.Kind       `json:"kind,omitempty" doc:"what ended it: stood_down, resolved, cancelled or registered (void); merged: it continues as into; released: enough people are coming; absent: the person may not see the incident any more"`
 	Into        alerts.IncidentID `json:"into,omitempty" doc:"merged: the incident that the search continues as, for everybody who heard, accepted or was assigned"`
 	Wave        int               `json:"wave,omitempty" doc:"merged: treat waves of into up to this one as heard"`
+	Police      bool              `json:"police,omitempty" doc:"the police deal with it, and the person may not see it any more"`
 	Found       bool              `json:"found,omitempty" doc:"the person searched for was found"`
 	Provisional bool              `json:"provisional"`
 }

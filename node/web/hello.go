@@ -29,6 +29,8 @@ const (
 	maxFrame = 4 << 10
 	// maxHeard bounds the heard waves in a hello. There are never that many open alarms.
 	maxHeard = 1000
+	// maxShows bounds the incidents that a hello says are shown.
+	maxShows = 500
 	// maxHistory bounds the incidents sent after a hello. Older ones are available at GET /v1/incidents.
 	maxHistory = 2000
 	// readBuffer fits the header of a frame, and most frames. It is small because 10,000 sockets are idle.
@@ -44,6 +46,7 @@ type HelloFrame struct {
 	Device   string                   `json:"device" minLength:"1" maxLength:"64" doc:"a stable id of this device, the same at every station"`
 	After    map[alerts.CellID]string `json:"after,omitempty" doc:"per cell, the cursor of the last incident frame received"`
 	Heard    []HeardWave              `json:"heard,omitempty" maxItems:"1000" doc:"alarms that this device has sounded and not forgotten"`
+	Shows    []alerts.IncidentID      `json:"shows,omitempty" maxItems:"500" doc:"open incidents that the page shows: those that were hidden meanwhile are withdrawn. Stations before format 14 refuse this field"`
 	Position *PointForm               `json:"position,omitempty"`
 	Duty     *bool                    `json:"duty,omitempty" doc:"on duty or willing to be called; default: true"`
 }
@@ -185,7 +188,7 @@ func (s *socket) handleHello(b []byte, token string) {
 		return
 	}
 	if w.resident {
-		f.After, f.Heard = nil, nil // anybody can be one: no history is unpacked, and no station asked, for them
+		f.After, f.Heard, f.Shows = nil, nil, nil // anybody can be one: no history is unpacked, and no station asked, for them
 	}
 	s.hub.welcome(s, w, f)
 }
@@ -203,6 +206,8 @@ func parseHello(b []byte) (*HelloFrame, error) {
 		return nil, errors.New("device must be a stable id of 1 to 64 bytes")
 	case len(f.Heard) > maxHeard:
 		return nil, fmt.Errorf("heard has more than %d entries", maxHeard)
+	case len(f.Shows) > maxShows:
+		return nil, fmt.Errorf("shows has more than %d entries", maxShows)
 	}
 	for _, w := range f.Heard {
 		if w.Incident == "" || len(w.Incident) > 64 || w.Wave < 0 || w.Wave > 1000 {
@@ -278,14 +283,20 @@ func (h *hub) admit(s *socket, w *principal, f *HelloFrame) bool {
 	if s.position != nil {
 		h.sharePositionLocked(s)
 	}
+	h.withdrawMissedLocked(s, at)
 	return true
 }
 
 // loadHeard loads the incidents named in a hello before the hub is locked: a closed one takes some tenths of a
 // millisecond to unpack. They stay in memory while the result is referenced.
 func (h *hub) loadHeard(f *HelloFrame) (at []*alerts.Incident) {
+	named := slices.Clone(f.Shows)
 	for _, heard := range f.Heard {
-		if i, ok := h.station.Incident(heard.Incident); ok {
+		named = append(named, heard.Incident)
+	}
+	slices.Sort(named)
+	for _, id := range slices.Compact(named) {
+		if i, ok := h.station.Incident(id); ok {
 			at = append(at, i)
 		}
 	}

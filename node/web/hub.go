@@ -65,6 +65,7 @@ type hub struct {
 	board          board
 	areas          areaFinder
 	openIncidents  map[alerts.IncidentID]*alerts.Incident // latest view of every open incident
+	shown          shownTo
 	frames         map[alerts.IncidentID]*encoded
 	tallies        map[waveKey]*tally
 	changedTallies []*tally // since the last report
@@ -96,7 +97,7 @@ func newHub(st Station, ss *sessions, used *rateLimits, log *zap.Logger) *hub {
 		station: st, sessions: ss, rateLimits: used, log: log.Named("hub"), inbox: newInbox(), done: make(chan struct{}), receiptsDue: make(chan struct{}, 1), historyDue: make(chan struct{}, 1),
 		writers: newWriters(), direct: newDirectWriter(), fanOut: fanOut{frames: map[string]int{}}, places: placeIndex{}, withheld: newWithheld(),
 		awaitingHello: map[*socket]struct{}{}, devices: map[deviceKey]*device{}, people: map[alerts.PersonID][]*socket{},
-		openIncidents: map[alerts.IncidentID]*alerts.Incident{}, frames: map[alerts.IncidentID]*encoded{},
+		openIncidents: map[alerts.IncidentID]*alerts.Incident{}, shown: shownTo{}, frames: map[alerts.IncidentID]*encoded{},
 		tallies: map[waveKey]*tally{}, makers: newEventMakers(), waiters: map[alerts.Hash][]chan outcome{},
 	}
 }
@@ -310,6 +311,7 @@ func (h *hub) refreshSessionLocked(s *socket, self StationInfo) {
 	changed := fresh // fresh itself stays on the stack: this runs for every socket every second
 	s.who = &changed
 	h.updateWatchingLocked(s)
+	h.withdrawHiddenLocked(s)
 	h.offerAlarmsLocked(s)
 }
 
@@ -350,6 +352,7 @@ func (h *hub) detach(s *socket) {
 		return
 	}
 	last := h.sockets[len(h.sockets)-1]
+	h.shown.detach(s.slot, last.slot)
 	h.sockets[s.slot], last.slot = last, s.slot
 	h.sockets[len(h.sockets)-1] = nil
 	h.sockets = h.sockets[:len(h.sockets)-1]
@@ -402,6 +405,7 @@ func (h *hub) continueSession(old tokenKey, w *principal) {
 		if s.who.key == old {
 			s.who = w
 			h.updateWatchingLocked(s) // the next tick compares with w, and would not see that roles have changed
+			h.withdrawHiddenLocked(s)
 			h.offerAlarmsLocked(s)
 		}
 	}

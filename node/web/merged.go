@@ -20,7 +20,7 @@ func (h *hub) mergedFrameLocked(s *socket, i *alerts.Incident) (item, bool) {
 			f.Kind, f.Provisional = root.Ended.Kind, isPendingEvent(root, root.Ended.Event)
 		}
 	case h.station.Rules().ClassOf(s.who.Subject, root) == "":
-		f.Kind = alerts.KindStoodDown
+		f.Kind, f.Police = alerts.KindStoodDown, h.station.Rules().CategoryOf(root).PoliceOnly()
 	default:
 		f.Into, f.Wave = root.ID, max(root.LastWaveBeforeMerge(i), s.heard.Waves[root.ID])
 		s.markHeard(root.ID, f.Wave, nil) // so that its end is sent as well

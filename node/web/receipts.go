@@ -169,6 +169,11 @@ func (h *hub) forgetClosedLocked(now time.Time) {
 		}
 	}
 	h.sweepDevicesLocked()
+	for id := range h.shown {
+		if h.openIncidents[id] == nil {
+			delete(h.shown, id)
+		}
+	}
 	for id, e := range h.frames {
 		if e.view.Status.Closed() {
 			delete(h.frames, id)

@@ -134,13 +134,17 @@ func (h *hub) appendHistoryLocked(s *socket, b alerts.IncidentHeader, at Cursor,
 		return items // archived in the meantime
 	}
 	class := h.station.Rules().ClassOf(s.who.Subject, i)
-	if class == "" || i.SilentAt(s.who.Subject) || h.clientAheadLocked(s, i) {
+	if class == "" {
+		return h.appendWithdrawalLocked(s, h.encodedLocked(i), items)
+	}
+	if i.SilentAt(s.who.Subject) || h.clientAheadLocked(s, i) {
 		return items
 	}
 	f := h.incidentFrameLocked(s.who, class, h.encodedLocked(i))
 	if f == nil {
 		return items
 	}
+	h.shown.add(i.ID, s.slot)
 	items = h.appendEndLocked(s, i, items) // even if this device did not sound: it may show the incident as assigned to its person
 	// Never beyond the cursor of the list: older changes may follow.
 	if head := all.heads[i.Cell]; at.Index == 0 || head.Before(at) {

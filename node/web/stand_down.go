@@ -5,16 +5,15 @@ import "hivemesh/alerts"
 // appendStandDownLocked adds a stand-down if i has ended, and the device heard its alarm or the person is expected. It
 // is sent once, even if the person may no longer see i: the wave that called may have been refused since.
 func (h *hub) appendStandDownLocked(s *socket, i *alerts.Incident, items []item) []item {
-	_, heard := s.heard.Waves[i.ID]
-	if expected := len(i.Waves) > 0 && i.Expects(s.who.Person); !heard && !expected || s.standDownSent[i.ID] {
+	wave, heard := s.heard.Waves[i.ID]
+	if expected := len(i.Waves) > 0 && i.Expects(s.who.Person); !heard && !expected {
 		return items // there was no alarm
 	}
-	if s.standDownSent == nil {
-		s.standDownSent = map[alerts.IncidentID]bool{}
+	if wave == 0 && i.SentAfterAlarm(s.who.Person) || !s.markStoodDown(i.ID) {
+		return items
 	}
-	s.standDownSent[i.ID] = true
 	if h.station.Rules().ClassOf(s.who.Subject, i) == "" {
-		return append(items, newItem("stood_down", StoodDownFrame{Type: "stood_down", Incident: i.ID})) // without any details
+		return append(items, h.hiddenStandDownLocked(i))
 	}
 	if it, merged := h.mergedFrameLocked(s, i); merged {
 		return append(items, it)
@@ -31,10 +30,22 @@ func (h *hub) appendStandDownLocked(s *socket, i *alerts.Incident, items []item)
 	return append(items, *e.standDown)
 }
 
+// markStoodDown notes that a stand-down is sent; false: it was sent before.
+func (s *socket) markStoodDown(in alerts.IncidentID) bool {
+	if s.standDownSent[in] {
+		return false
+	}
+	if s.standDownSent == nil {
+		s.standDownSent = map[alerts.IncidentID]bool{}
+	}
+	s.standDownSent[in] = true
+	return true
+}
+
 // appendRelease tells a person that enough others are coming. Each of the person's sockets gets it once.
 func (s *socket) appendRelease(i *alerts.Incident, items []item) []item {
 	a, free := i.ReleasedAsSurplus(s.who.Person)
-	if !free || s.releaseSent[i.ID] == a.Event {
+	if !free || i.Expects(s.who.Person) || s.releaseSent[i.ID] == a.Event {
 		return items
 	}
 	if s.releaseSent == nil {

@@ -293,6 +293,7 @@ func frameTable() map[string]frameRow {
 		"positions": both(atDesk), "board": both(atDesk),
 
 		"new_device": both(none), // for the person's own devices
+		"withdrawn":  both(none), // for pages that show what becomes hidden
 	}
 }
 

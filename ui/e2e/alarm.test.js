@@ -116,6 +116,8 @@ inCounty((here) => {
     await send(dispatch, '马军');
 
     await patrol.waitForFunction(() => document.documentElement.dataset.tone === 'assigned');
+    await patrol.getByRole('alertdialog', { name: /公共设施/ }).getByRole('button', { name: '先看看' }).click();
+    await patrol.getByRole('button', { name: '返回' }).click();
     const mine = patrol.getByRole('region', { name: '我的任务' });
     await mine.getByText('已派遣').waitFor();
     await shot(patrol, 'patrol-assigned');

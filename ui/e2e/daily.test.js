@@ -91,7 +91,7 @@ inCounty((here) => {
     await shot(desk, 'dispatch-booking');
 
     // The person sent reads the request, records the result, and raises a hazard found on the way.
-    await worker.getByRole('button', { name: /入村走访/ }).first().click();
+    await worker.getByRole('alertdialog', { name: /入村走访/ }).getByRole('button', { name: '先看看' }).click();
     const work = worker.getByRole('region', { name: '办理' });
     await work.getByText('村北第二排，门口有枣树').waitFor();
     await work.getByRole('button', { name: '上报发现的问题' }).click();

@@ -148,8 +148,7 @@ test('a search, from the description to the end', { timeout: 300_000 }, async ()
 
   // An officer outside the ring is sent by name.
   await decide(second, { kind: 'assigned', person: 'officer-ma' });
-  await ma.getByRole('region', { name: '我的任务' }).getByRole('button', { name: /走失人员/ }).click();
-  await press(ma, '我去');
+  await press(alarm(ma, /走失人员/), '我去');
   await ma.getByRole('button', { name: '出发', exact: true }).waitFor();
 
   // The end reaches all three with its reason, and removes the buttons and the description.

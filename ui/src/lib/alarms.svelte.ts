@@ -1,6 +1,6 @@
 import type { AlarmFrame, Heard, ServerFrame, Shown } from './api';
 import { isClosed } from './county.svelte';
-import { isCommitted, participationOf } from './participation';
+import { isCommitted, isOver, participationOf, type Participation } from './participation';
 import { device, readJSON, writeJSON } from './storage';
 
 /** One alarm on this device, from its tone until it is answered or ends. */
@@ -12,6 +12,8 @@ export interface Ringing {
   aside: boolean;
   /** The tone key of the alarm that this one continues after a merge, so that it does not sound again. */
   tone?: string;
+  /** Set if the person is sent by name: Participation.order. If no wave has called them, the frame's wave is 0. */
+  order?: string;
 }
 
 /** What is shown once an alarm, or this person's part in it, has ended. */
@@ -31,6 +33,8 @@ interface Memory {
   over?: Record<string, number>;
   /** By incident, the kind of end shown last: stations repeat it after a reconnect. Stored under this name. */
   told?: Record<string, string>;
+  /** By incident, the order that was answered here, until a station has the answer. */
+  answered?: Record<string, string>;
   ringing: Ringing[];
 }
 
@@ -46,8 +50,8 @@ const writeInterval = 250;
 type Frame = Pick<AlarmFrame, 'incident' | 'support' | 'wave'>;
 const alarmKey = (f: Pick<Frame, 'incident' | 'support'>): string => (f.support ? `support/${f.support}` : f.incident);
 
-/** Identifies a tone: one for each wave of an incident. */
-export const toneKey = (r: Ringing): string => r.tone ?? `${r.frame.support ?? r.frame.incident}/${r.frame.wave}`;
+/** Identifies a tone: one for each wave of an incident, and for each order. */
+export const toneKey = (r: Ringing): string => r.tone ?? `${r.frame.support ?? r.frame.incident}/${r.order ?? r.frame.wave}`;
 
 /**
  * Alarms remembers over reloads and reconnects which waves this device has sounded for, so that each sounds once, and
@@ -68,6 +72,8 @@ export class Alarms {
     private readonly person: () => string | undefined,
     private readonly onNew: (r: Ringing) => void,
     private readonly onEnd: (incident: string, wave: number) => void,
+    /** Whether an assignment of the person rings like an alarm. */
+    private readonly ringsOrders = false,
   ) {
     this.#memory = readJSON<Memory>(device, key, { heard: {}, support: {}, ringing: [] });
     this.ringing = this.#memory.ringing;
@@ -81,7 +87,8 @@ export class Alarms {
   heard(): Heard[] {
     const waves = Object.entries(this.#memory.heard).map(([incident, wave]) => ({ incident, wave }));
     const support = Object.entries(this.#memory.support).map(([support, incident]) => ({ incident, wave: 0, support }));
-    const all: Heard[] = [...waves, ...support].reverse();
+    const orders = this.ringing.filter((r) => r.order && !(r.frame.incident in this.#memory.heard)).map((r) => ({ incident: r.frame.incident, wave: 0 }));
+    const all: Heard[] = [...waves, ...support, ...orders].reverse();
     if (all.length <= maxHeard) return all;
     const waiting = new Set(this.ringing.map((r) => alarmKey(r.frame)));
     const first = all.filter((h) => waiting.has(alarmKey(h)));
@@ -91,10 +98,11 @@ export class Alarms {
   apply(frame: ServerFrame): void {
     if (frame.type === 'alarm') this.#sound(frame);
     if (frame.type === 'stood_down') {
-      const { incident, kind = 'gone', found, provisional, into, wave } = frame;
+      const { incident, kind = 'gone', found, police, provisional, into, wave } = frame;
       if (kind === 'released') this.#release(incident, provisional);
-      else this.#end(incident, found ? 'found' : kind, provisional, into, wave);
+      else this.#end(incident, police ? 'police' : found ? 'found' : kind, provisional, into, wave);
     }
+    if (frame.type === 'withdrawn' && this.ringing.some((r) => r.frame.incident === frame.incident)) this.#end(frame.incident, 'gone', false);
     if (frame.type === 'incident') this.#applyIncident(frame.incident);
   }
 
@@ -115,6 +123,16 @@ export class Alarms {
 
   /** The person has answered: the incident stops ringing on this device. */
   answered(incident: string, support?: string): void {
+    const order = support ? undefined : this.#ringingFor(incident)?.order;
+    if (order) this.#memory.answered = newest({ ...this.#memory.answered, [incident]: order });
+    this.#stop(incident, support);
+  }
+
+  #ringingFor(incident: string): Ringing | undefined {
+    return this.ringing.find((r) => r.frame.incident === incident && !r.frame.support);
+  }
+
+  #stop(incident: string, support?: string): void {
     const still = this.ringing.filter((r) =>
       support ? r.frame.support !== support : r.frame.incident !== incident || r.frame.support,
     );
@@ -127,12 +145,22 @@ export class Alarms {
     this.ended = this.ended.filter((x) => x !== e);
   }
 
+  /** The person turns to something new: "go home" for an earlier incident would be taken for this one. */
+  dismissAllEnded(): void {
+    if (this.ended.length) this.ended = [];
+  }
+
   #sound(frame: AlarmFrame): void {
     if (this.#isHeard(frame)) return;
     if (frame.support) this.#memory.support[frame.support] = frame.incident;
     else this.#memory.heard[frame.incident] = frame.wave;
+    this.#ring(frame, frame.support ? undefined : this.#ringingFor(frame.incident)?.order);
+  }
+
+  #ring(frame: AlarmFrame, order?: string): void {
     this.#allowNextEnd(frame.incident);
-    const ring: Ringing = { frame, at: Date.now(), opened: false, aside: false };
+    this.dismissAllEnded();
+    const ring: Ringing = { frame, at: Date.now(), opened: false, aside: false, ...(order ? { order } : {}) };
     this.ringing = insertBySeverity(this.ringing.filter((r) => alarmKey(r.frame) !== alarmKey(frame)), ring);
     this.#scheduleWrite();
     this.onNew(ring);
@@ -142,22 +170,22 @@ export class Alarms {
   #isHeard(frame: AlarmFrame): boolean {
     const over = this.#memory.over?.[alarmKey(frame)];
     if (frame.support) return frame.support in this.#memory.support || over !== undefined;
-    const wave = this.#memory.heard[frame.incident] ?? over ?? 0;
+    const wave = this.#memory.heard[frame.incident] || (over ?? 0);
     return frame.continues ? wave >= frame.wave : wave > 0;
   }
 
   /** Enough people are coming and this person is released. The alarm continues for others. */
   #release(incident: string, provisional: boolean): void {
     const what = this.ringing.find((r) => r.frame.incident === incident)?.frame.card.what ?? '';
-    this.answered(incident);
+    this.#stop(incident);
     this.#showEnd({ incident, kind: 'released', provisional, what });
   }
 
   /** The end is sent to every participant, also to devices on which the alarm never sounded. */
   #end(incident: string, kind: string, provisional: boolean, into?: string, wave?: number): void {
-    const known = this.ringing.find((r) => r.frame.incident === incident && !r.frame.support);
+    const known = this.#ringingFor(incident);
     const heard = this.#memory.heard[incident];
-    if (known || heard !== undefined) this.onEnd(incident, heard ?? 0);
+    if (known?.frame.wave || heard) this.onEnd(incident, heard ?? 0);
     this.ringing = this.ringing.filter((r) => r.frame.incident !== incident);
     const continued = into !== undefined && this.#continueAs(incident, known, into, wave ?? 1);
     if (!continued) this.#showEnd({ incident, kind, provisional, what: known?.frame.card.what ?? '', ...(into ? { into } : {}) });
@@ -190,15 +218,41 @@ export class Alarms {
   }
 
   #applyIncident(shown: Shown): void {
-    if (shown.alarm && !shown.alarm.open && this.ringing.some((r) => r.frame.incident === shown.id)) {
-      this.#end(shown.id, shown.alarm.ended_by_kind ?? 'stood_down', shown.provisional ?? false, shown.merged_into ?? shown.mine?.merged_into);
-      return;
-    }
     const part = participationOf(shown, this.person());
+    const over = this.#ringingFor(shown.id)?.order ? isOver(shown, this.person()) : shown.alarm && !shown.alarm.open;
+    if (over && this.ringing.some((r) => r.frame.incident === shown.id)) {
+      const kind = shown.alarm.ended_by_kind ?? (isClosed(shown) ? shown.status : 'stood_down');
+      this.#end(shown.id, kind, shown.provisional ?? false, shown.merged_into ?? shown.mine?.merged_into);
+    }
+    if (this.ringsOrders) this.#applyOrder(shown, part);
+    this.#refresh(shown);
     if (isCommitted(part) && part.step) this.#committed.add(shown.id);
     else if (!isClosed(shown)) this.#committed.delete(shown.id);
-    if (part.step && part.step !== 'released') this.answered(shown.id);
+    if (part.step && part.step !== 'released') this.#stop(shown.id);
     if (!isClosed(shown) && shown.alarm?.open && isCommitted(part)) this.#allowNextEnd(shown.id);
+  }
+
+  /** Orders follow from the incident's state, so they also ring after a reload and at a station of an earlier release. */
+  #applyOrder(shown: Shown, { order, step }: Participation): void {
+    const known = this.#ringingFor(shown.id);
+    if (!order || isOver(shown, this.person())) {
+      if (this.#memory.answered?.[shown.id]) this.#memory.answered = without(this.#memory.answered, (id) => id === shown.id);
+      if (!known?.order) return;
+      this.#stop(shown.id);
+      if (!step || step === 'released') this.#showEnd({ incident: shown.id, kind: 'gone', provisional: shown.provisional, what: shown.card.what });
+    } else if (order !== known?.order && order !== this.#memory.answered?.[shown.id]) {
+      if (shown.alarm.open) this.#memory.heard[shown.id] ??= 0; // hello names it, so that its end is never missed
+      this.#ring(known?.frame ?? { type: 'alarm', incident: shown.id, wave: 0, drill: shown.drill, provisional: shown.provisional, ...factsOf(shown) }, order);
+    }
+  }
+
+  /** The desk may correct an incident while its alarm rings. */
+  #refresh(shown: Shown): void {
+    const r = this.#ringingFor(shown.id);
+    if (!r || JSON.stringify(factsOf(r.frame)) === JSON.stringify(factsOf(shown))) return;
+    r.frame = { ...r.frame, ...factsOf(shown) };
+    this.ringing = [...this.ringing].sort(bySeverity);
+    this.#scheduleWrite();
   }
 
   /**
@@ -208,7 +262,7 @@ export class Alarms {
   #forgetIncident(incident: string): void {
     const over: Record<string, number> = {};
     const wave = this.#memory.heard[incident];
-    if (wave !== undefined) over[incident] = wave;
+    if (wave) over[incident] = wave;
     for (const [support, of] of Object.entries(this.#memory.support))
       if (of === incident) over[alarmKey({ incident, support })] = 0;
     this.#memory.over = newest({ ...this.#memory.over, ...over });
@@ -234,9 +288,12 @@ export class Alarms {
   }
 }
 
-/** Calls for support first, then by grade. */
+type Facts = Pick<AlarmFrame, 'card' | 'category' | 'grade' | 'place'>;
+const factsOf = ({ card, category, grade, place }: Facts): Facts => ({ card, category, grade, place });
+
+/** Calls for support first, then by grade, and within a grade orders first. */
 export function bySeverity(a: Ringing, b: Ringing): number {
-  return Number(Boolean(b.frame.support)) - Number(Boolean(a.frame.support)) || a.frame.grade - b.frame.grade;
+  return Number(Boolean(b.frame.support)) - Number(Boolean(a.frame.support)) || a.frame.grade - b.frame.grade || Number(Boolean(b.order)) - Number(Boolean(a.order));
 }
 
 /** Inserts an alarm behind those of the same severity. */

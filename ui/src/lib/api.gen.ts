@@ -627,6 +627,7 @@ export type ServerFrame =
   | AlarmFrame
   | StoodDownFrame
   | IncidentFrame
+  | WithdrawnFrame
   | KeptFrame
   | ReceiptsFrame
   | DeliveryFrame
@@ -1174,6 +1175,10 @@ export interface ShownAppointment {
 export interface ShownAssignment {
   at: string;
   by: string;
+  /**
+   * the person's latest assignment, while it is not answered
+   */
+  order?: string;
   person: string;
   provisional?: boolean;
   words?: string;
@@ -1315,6 +1320,10 @@ export interface ShownJudgement {
   unsatisfied: number;
 }
 export interface ShownMine {
+  /**
+   * the viewer was assigned after the alarm had ended, and is still expected
+   */
+  after_alarm?: boolean;
   appointment?: ShownAppointment;
   assigned?: boolean;
   at?: string;
@@ -1334,6 +1343,10 @@ export interface ShownMine {
    * the report, for assigned handlers of everyday incidents
    */
   note?: string;
+  /**
+   * the assignment that the viewer has not answered; step is then from before it
+   */
+  order?: string;
   /**
    * those that the viewer added
    */
@@ -2065,6 +2078,12 @@ export interface HelloFrame {
    */
   heard?: HeardWave[];
   position?: PointForm;
+  /**
+   * open incidents that the page shows: those that were hidden meanwhile are withdrawn. Stations before format 14 refuse this field
+   *
+   * @maxItems 500
+   */
+  shows?: string[];
   /**
    * unless the upgrade request had a bearer token or cookie
    */
@@ -4305,12 +4324,20 @@ export interface StoodDownFrame {
     | 'taken_on'
     | 'described'
     | 'caller_given';
+  /**
+   * the police deal with it, and the person may not see it any more
+   */
+  police?: boolean;
   provisional: boolean;
   type: 'stood_down';
   /**
    * merged: treat waves of into up to this one as heard
    */
   wave?: number;
+}
+export interface WithdrawnFrame {
+  incident: string;
+  type: 'withdrawn';
 }
 export interface StationsFrame {
   stations: StationView[];

@@ -48,6 +48,9 @@ const tablesKey = 'hive.tables';
 /** How long after the list of incidents the frames for a hello have arrived as well, in ms. */
 const framesWithin = 3_000;
 
+/** The data format from which on a station takes `shows` in a hello, and how many incidents it takes. */
+const [formatShows, maxShows] = [14, 500];
+
 /** What the forms for a new alert need. Stored on the device, so that a page that opens offline can still raise one. */
 type Tables = Pick<County, 'categories' | 'skills' | 'grids'>;
 
@@ -203,6 +206,23 @@ export class County {
     const { photo, ...words } = card;
     this.incidents.set(incident, { ...rest, card: words });
     return [description?.photo, photo].filter((h) => h !== undefined);
+  }
+
+  /** Removes an incident that this person may no longer see, and returns the hashes of its photos. */
+  withdraw(incident: string): string[] {
+    const photos = [...this.removeDescription(incident), ...(this.incidents.get(incident)?.photos ?? [])];
+    this.incidents.delete(incident);
+    this.deliveryStatuses.delete(incident);
+    return photos;
+  }
+
+  /**
+   * The open incidents for a hello, so that the station withdraws those that were hidden meanwhile. Without cursors there
+   * are none: that hello is valid at every station.
+   */
+  shows(): string[] {
+    if (!this.knows(formatShows) || Object.keys(this.cursors).length === 0) return [];
+    return [...this.incidents.values()].filter((i) => !isClosed(i)).map((i) => i.id).slice(-maxShows);
   }
 
   /** Another person takes over the desk: everything must be requested again with their permissions. */

@@ -17,12 +17,16 @@ export function busyWith(desk: Who): string[] {
     .map((i) => i.id);
 }
 
+/** Whether the person is given a matter without an alarm: it must be answered, but can wait. */
+export const isSmallOrder = (desk: Who, r: Ringing): boolean => Boolean(r.order) && r.frame.grade > 2 && !desk.county.category(r.frame.category)?.alarm;
+
 /**
  * Whether an alarm is deferred because the person is responding to another one. It stays in the list and sounds once they
- * are free. Grade 1 alarms, calls by name or by skill, and calls for support are never deferred.
+ * are free. Grade 1 alarms, calls by name or by skill, calls for support and orders are never deferred, except an order
+ * for a small matter.
  */
 export function isDeferred(desk: Who, r: Ringing, busy = busyWith(desk)): boolean {
   const f = r.frame;
-  if (f.support || f.grade === 1 || f.named || f.skills?.length) return false;
+  if (f.support || f.grade === 1 || f.named || f.skills?.length || (r.order && !isSmallOrder(desk, r))) return false;
   return busy.some((id) => id !== f.incident);
 }

@@ -101,6 +101,7 @@ export class Desk {
       () => this.session.person?.id,
       (r) => this.#receipt(r, 'reached'),
       (incident, wave) => this.feed.send({ type: 'receipt', incident, wave, state: 'released' }),
+      page === 'patrol',
     );
     this.own = new OwnStatus(`hive.own.${this.#device}`, {
       send: (frame) => void this.feed.send(frame),
@@ -203,6 +204,7 @@ export class Desk {
   }
 
   #hello(): Hello {
+    const shows = this.county.shows();
     return {
       type: 'hello',
       token: this.session.tokenFor(this.feed.base),
@@ -210,6 +212,7 @@ export class Desk {
       after: { ...this.county.cursors },
       heard: this.alarms.heard(),
       ...(this.own.lastPoint ? { position: this.own.lastPoint } : {}),
+      ...(shows.length ? { shows } : {}),
       duty: this.own.duty,
     };
   }
@@ -235,6 +238,9 @@ export class Desk {
       case 'stood_down':
         // Somebody who was only released may still see the description; dispatchers keep it for their work.
         if (frame.kind !== 'released' && this.page === 'patrol') for (const hash of this.county.removeDescription(frame.incident)) this.photos.drop(hash);
+        break;
+      case 'withdrawn':
+        for (const hash of this.county.withdraw(frame.incident)) this.photos.drop(hash);
         break;
       case 'new_device':
         this.newDevices.add(frame);
@@ -302,6 +308,7 @@ export class Desk {
 
   #receipt(r: Ringing, state: 'reached' | 'opened'): void {
     const { incident, wave, support } = r.frame;
+    if (!wave && !support) return; // an order belongs to no wave
     this.feed.sendOrQueue({ type: 'receipt', incident, wave, ...(support ? { support } : {}), state });
   }
 }

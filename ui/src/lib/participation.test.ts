@@ -8,7 +8,7 @@ describe('participation', () => {
   // If an officer's own answer were not found among everybody's, the button would start again after each step.
   it('is read from `mine` on the public side', () => {
     expect(participationOf(shown({ mine: { step: 'en_route', at: '' } }), 'wang')).toEqual({ step: 'en_route', assigned: false });
-    expect(participationOf(shown({ mine: { assigned: true } }), 'wang')).toEqual({ assigned: true });
+    expect(participationOf(shown({ mine: { assigned: true } }), 'wang')).toEqual({ assigned: true, order: 'first' });
     expect(participationOf(shown({ mine: { raised: true } }), 'wang')).toEqual({ assigned: false });
   });
 
@@ -18,8 +18,12 @@ describe('participation', () => {
       assigned: [{ person: 'zhao', by: 'chen', at: '' }],
     });
     expect(participationOf(i, 'li')).toEqual({ step: 'on_scene', assigned: false });
-    expect(participationOf(i, 'zhao')).toEqual({ assigned: true });
+    expect(participationOf(i, 'zhao')).toEqual({ assigned: true, order: 'first' });
     expect(participationOf(i, 'wang')).toEqual({ assigned: false });
+  });
+
+  it('starts again for somebody who is sent after declining', () => {
+    expect(participationOf(shown({ mine: { assigned: true, step: 'declined', order: 'o2' } }), 'wang')).toEqual({ assigned: true, order: 'o2' });
   });
 
   it('commits a person from the assignment or the own answer until declined or released', () => {

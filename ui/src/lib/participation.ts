@@ -6,6 +6,8 @@ export interface Participation {
   /** The latest answer, such as accepted, declined or en_route; absent before the first. */
   step?: Step;
   assigned: boolean;
+  /** Identifies the assignment that the person has not answered. There is no step then: an earlier answer does not count. */
+  order?: string;
 }
 
 /**
@@ -15,6 +17,9 @@ export interface Participation {
 export function participationOf(i: Shown, person: string | undefined): Participation {
   const step = i.mine?.step ?? i.answers?.find((a) => a.person === person)?.step;
   const assigned = i.mine?.assigned ?? i.assigned?.some((a) => a.person === person) ?? false;
+  // A station of an earlier release does not name the order.
+  const order = i.mine?.order ?? i.assigned?.find((a) => a.person === person)?.order ?? (assigned && !step ? 'first' : undefined);
+  if (order) return { assigned, order };
   return step ? { step, assigned } : { assigned };
 }
 
@@ -44,7 +49,6 @@ export function isUnderWay(incidents: Iterable<Shown>, person: string | undefine
 export function isOver(i: Shown, person: string | undefined): boolean {
   const ended = i.alarm?.ended_at;
   if (isClosed(i)) return true;
-  if (!ended || i.alarm.open || referredToMe(i)) return false;
-  const sent = i.assigned?.find((a) => a.person === person)?.at;
-  return !sent || Date.parse(sent) <= Date.parse(ended);
+  if (!ended || i.alarm.open || referredToMe(i) || i.mine?.after_alarm) return false;
+  return !i.assigned?.some((a) => a.person === person && Date.parse(a.at) > Date.parse(ended));
 }

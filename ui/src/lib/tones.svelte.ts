@@ -3,7 +3,7 @@ import { isClosed } from './county.svelte';
 import type { Desk } from './desk.svelte';
 import { participationOf } from './participation';
 import type { Sound, Tone } from './sound.svelte';
-import { busyWith, isDeferred } from './deferral';
+import { busyWith, isDeferred, isSmallOrder } from './deferral';
 
 /**
  * Keeps the page's tones in step with its unanswered alarms and assignments. Call it in an effect. One alarm for several
@@ -19,14 +19,22 @@ export function syncTones(sound: Sound, desks: Desk[]): void {
 function collectTones(desk: Desk, due: Map<string, Tone>): void {
   const busy = busyWith(desk);
   for (const r of desk.alarms.ringing) {
-    if (r.aside || isDeferred(desk, r, busy) || isHandledElsewhere(desk, r)) continue;
-    due.set(toneKey(r), r.frame.support || r.frame.grade === 1 ? 'first' : 'other');
+    const tone = isDeferred(desk, r, busy) || isHandledElsewhere(desk, r) ? undefined : toneOf(desk, r);
+    if (tone) due.set(`${toneKey(r)}/${tone}`, tone);
   }
+  if (desk.page === 'patrol') return; // its orders ring as alarms
   const me = desk.session.person?.id;
   for (const i of desk.county.incidents.values()) {
     const part = participationOf(i, me);
     if (part.assigned && !part.step && !isClosed(i)) due.set(`assigned/${i.id}`, 'assigned');
   }
+}
+
+/** An order to an alarm goes on reminding while it is put aside: the desk counts on the person. */
+function toneOf(desk: Desk, r: Ringing): Tone | undefined {
+  if (r.aside) return r.order && !isSmallOrder(desk, r) ? 'assigned' : undefined;
+  if (r.frame.support || r.frame.grade === 1) return 'first';
+  return r.order ? 'assigned' : 'other';
 }
 
 /**

@@ -2,10 +2,10 @@
   import type { Grade } from '../lib/api';
   import { say } from '../words/words.svelte';
 
-  // A grade by shape and numeral, so that it can be read without colours.
+  // A grade by shape and numeral, so that it can be read without colours. 一 on a red octagon would look like "no entry".
   const { grade, word = false }: { grade: Grade; word?: boolean } = $props();
 
-  const numerals = { 1: '一', 2: '二', 3: '三', 4: '四' } as const;
+  const numerals = { 1: '!', 2: '二', 3: '三', 4: '四' } as const;
   const romans = { 1: 'Ⅰ', 2: 'Ⅱ', 3: 'Ⅲ', 4: 'Ⅳ' } as const;
   const name = $derived(say('grade.label', { n: romans[grade], name: say(`grade.${grade}`) }));
 </script>
@@ -21,7 +21,7 @@
     {:else}
       <circle cx="12" cy="12" r="10.5" class="open" />
     {/if}
-    <text x="12" y={grade === 2 ? 19.5 : 16.5} class:dark={grade === 4}>{numerals[grade]}</text>
+    <text x="12" y={grade === 2 ? 19.5 : grade === 1 ? 18.5 : 16.5} class:large={grade === 1} class:dark={grade === 4}>{numerals[grade]}</text>
   </svg>
   {#if word}<span aria-hidden="true">{say(`grade.${grade}`)}</span>{/if}
 </span>
@@ -44,6 +44,10 @@
     font-weight: 700;
     text-anchor: middle;
     fill: var(--on-grade);
+  }
+  text.large {
+    font-size: 18px;
+    font-weight: 900;
   }
   text.dark {
     fill: currentColor;

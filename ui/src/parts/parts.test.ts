@@ -77,6 +77,6 @@ describe('grade mark', () => {
     render(GradeMark, { grade });
     const mark = screen.getByRole('img');
     expect(mark.getAttribute('aria-label')).toMatch(/[ⅠⅡⅢⅣ]级/);
-    expect(mark.textContent).toMatch(/[一二三四]/);
+    expect(mark.textContent?.trim()).toBe('!二三四'[grade - 1]);
   });
 });

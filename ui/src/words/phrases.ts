@@ -36,11 +36,12 @@ export function gridWords(id: string, gridName: (id: string) => string): string 
   return name === id ? (formerWords('area', id) ?? '') : name;
 }
 
-/** A place in words: its grid and its own description. */
+/** A place in words: its grid, unless its own description names that, and the description. */
 export function placeWords(place: Place | undefined, gridName: (id: string) => string): string {
   if (!place) return say('geo.unknown');
   const words = place.words ?? '';
-  const own = [place.grid ? gridWords(place.grid, gridName) : '', isMissing(words) ? '' : words].filter(Boolean).join(' ');
+  const grid = place.grid ? gridWords(place.grid, gridName) : '';
+  const own = [words.includes(grid) && !isMissing(words) ? '' : grid, isMissing(words) ? '' : words].filter(Boolean).join(' ');
   return own || (pointOf(place) ? '' : say('geo.unknown'));
 }
 

@@ -62,6 +62,12 @@
     visit.home();
   }
 
+  /** Somebody needs the kiosk: no waiting alarm takes the screen. They stay in the row below. */
+  function report(): void {
+    for (const r of desk.alarms.ringing) if (!r.aside) desk.alarms.putAside(r);
+    leave();
+  }
+
   function tell(): void {
     telling = false;
     thanked = true;
@@ -103,7 +109,7 @@
           <button type="button" class="act" onclick={() => (telling = true)}>{say('kiosk.alarm.seen')}</button>
         {/if}
         <button type="button" class:act={!sought} onclick={leave}>{say(category?.test ? 'test.seen' : 'kiosk.alarm.ok')}</button>
-        <button type="button" class="plain" onclick={leave}>{say('kiosk.alarm.report')}</button>
+        <button type="button" class="plain" onclick={report}>{say('kiosk.alarm.report')}</button>
       </div>
     {/if}
   </div>

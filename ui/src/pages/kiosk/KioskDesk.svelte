@@ -31,7 +31,7 @@
   });
 
   function keydown(e: KeyboardEvent): void {
-    visit.touch();
+    touch();
     if (e.key !== 'F12') return;
     e.preventDefault();
     if (e.repeat) return;
@@ -41,7 +41,13 @@
     visit.panic();
   }
 
-  const touch = (): void => visit.touch();
+  /** The alarm on the screen opened by itself, and nobody has touched it: a worse one may replace it. */
+  let untouched = false;
+
+  function touch(): void {
+    untouched = false;
+    visit.touch();
+  }
 
   /** Rethrows the error outside the boundary, so that the console shows it. */
   function tell(error: unknown): void {
@@ -82,7 +88,10 @@
   $effect(() => {
     void clock.now;
     const { front } = visit;
-    if (next && visit.isIdle(Date.now()) && !(front.at === 'alarm' && front.incident === next.frame.incident)) visit.go({ at: 'alarm', incident: next.frame.incident });
+    if (!next || (front.at === 'alarm' && front.incident === next.frame.incident)) return;
+    if (!visit.isIdle(Date.now()) && !(front.at === 'alarm' && untouched)) return;
+    untouched = true;
+    visit.go({ at: 'alarm', incident: next.frame.incident });
   });
 </script>
 

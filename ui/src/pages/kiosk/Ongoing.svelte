@@ -24,16 +24,16 @@
   const code = $derived(front.at === 'home' && !ease.large && !desk.sound.locked ? visit.code : '');
   const fits = $derived(code ? besideCode : room);
   const calls = $derived(visit.receipts.filter((c) => !(front.at === 'call' && front.id === c.id)));
+  const rung = $derived(new Set(desk.alarms.ringing.filter((r) => !visit.isOwn(r)).map((r) => r.frame.incident)));
   // Anybody passing can read this row: incidents that only the police may see are left out.
   const going = $derived(
     [...desk.county.incidents.values()].filter(
       (i) =>
         i.alarm?.open &&
-        !i.unconfirmed &&
-        desk.county.category(i.category)?.wakes.includes('kiosk') &&
+        (rung.has(i.id) || (!i.unconfirmed && desk.county.category(i.category)?.wakes.includes('kiosk'))) &&
         !(front.at === 'alarm' && front.incident === i.id) &&
         !visit.calls.some((c) => c.incident === i.id),
-    ),
+    ).sort((a, b) => a.grade - b.grade),
   );
   /** An alarm that was raised here is open, listed or not. The kiosk is never told of a silent one. */
   const calling = $derived([...desk.county.incidents.values()].some((i) => i.mine?.raised && i.alarm?.open && !visit.isSealed(i.category)));
@@ -57,7 +57,7 @@
 <section aria-label={say('kiosk.hears')}>
   {#if ended}
     <button type="button" class="tile ended" onclick={() => desk.alarms.dismissEnded(ended)}>
-      <span class="what"><strong>{say('kiosk.ended')}</strong><small class="quiet">{say('kiosk.ended.thanks')}</small></span> ✕
+      <span class="what"><strong>{say(ended.kind === 'police' ? 'phone.end.police' : 'kiosk.ended')}</strong><small class="quiet">{say('kiosk.ended.thanks')}</small></span> ✕
     </button>
   {/if}
   {#each calls.slice(0, left) as c (c.id)}

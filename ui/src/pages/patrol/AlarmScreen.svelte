@@ -1,17 +1,21 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { clock } from '../../lib/clock.svelte';
+  import { isSmallOrder } from '../../lib/deferral';
   import type { Desk } from '../../lib/desk.svelte';
+  import { lastOf } from '../../lib/last';
   import CountyMap from '../../map/CountyMap.svelte';
+  import Bar from '../../parts/Bar.svelte';
   import DrillMark from '../../parts/DrillMark.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
   import LinkBar from '../../parts/LinkBar.svelte';
   import Navigate from '../../parts/Navigate.svelte';
   import Responders from '../../parts/Responders.svelte';
   import Unconfirmed from '../../parts/Unconfirmed.svelte';
+  import Written from '../../parts/Written.svelte';
   import { categoryWords, codedWords, declineReasons, reasonWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
-  import type { Call } from './calls';
+  import { underWay, type Call } from './calls';
   import DoDont from './DoDont.svelte';
   import QuickClue from './QuickClue.svelte';
   import { routeTo } from './route.svelte';
@@ -34,10 +38,16 @@
   const { desk, ringing } = first;
   let asking = $state<'' | 'who' | 'why' | 'clue'>('');
   let box: HTMLElement;
-  const f = $derived(ringing.frame);
+  const f = $derived((desk.alarms.ringing, ringing.frame)); // a correction replaces the frame
   const i = $derived(desk.county.incidents.get(f.incident));
   const category = $derived(desk.county.category(f.category));
   const card = $derived(i?.card ?? f.card);
+  const small = $derived(isSmallOrder(desk, ringing));
+  /** What the dispatcher said with the order, and what was reported of a small matter, as far as the person may read them. */
+  const told = $derived(
+    ringing.order ? [lastOf(i?.assigned?.filter((a) => a.person === desk.session.person?.id))?.words, small && !i?.sealed && (i?.mine?.note ?? i?.note)].filter((t) => typeof t === 'string') : [],
+  );
+  const before = $derived(calls.length === 1 ? underWay(desk, f.incident)[0] : undefined);
   const route = routeTo(() => desk, () => f.place);
 
   /** For so many ms after the alarm appears, taps are ignored: they were meant for what was there before. */
@@ -61,7 +71,7 @@
     else answer([first], 'accepted');
   }
 
-  /** Answers for the given people and stops the tone for everybody on this phone. */
+  /** Answers for the given people and stops the tone for everybody on this phone who is not sent by name. */
   function answer(by: Call[], kind: 'accepted' | 'declined', reason?: string): void {
     // Answering unmounts this screen and its props, so copy them first.
     const { incident } = f;
@@ -71,7 +81,7 @@
       void c.desk.do(incident, { kind, ...(reason ? { reason } : {}), ...(place ? { place } : {}) });
       c.desk.opened(c.ringing);
     }
-    for (const c of all) c.desk.alarms.answered(incident);
+    for (const c of all) if (!c.ringing.order || by.some((b) => b.desk === c.desk)) c.desk.alarms.answered(incident);
     if (kind === 'accepted' && by[0]) show(by[0].desk, incident);
   }
 
@@ -94,7 +104,7 @@
 
   /** Why the person is called, if it is not only that they are near. */
   const why = $derived(
-    f.named ? say('escalation.named') : f.skills?.length ? say('escalation.skills', { skills: f.skills.map((s) => codedWords(desk.county.skills, s)).join(' · ') }) : f.repeat ? say('escalation.repeat') : f.continues ? say('patrol.alarm.continues') : '',
+    ringing.order ? say(small ? 'phone.given' : 'phone.sent') : f.named ? say('escalation.named') : f.skills?.length ? say('escalation.skills', { skills: f.skills.map((s) => codedWords(desk.county.skills, s)).join(' · ') }) : f.repeat ? say('escalation.repeat') : f.continues ? say('patrol.alarm.continues') : '',
   );
 </script>
 
@@ -118,10 +128,12 @@
     {#if why}<p><strong>{why}</strong></p>{/if}
   </header>
   <LinkBar {desk} />
+  {#if before}<Bar kind="stale">{say('phone.underway', { what: categoryWords(desk.county.category(before.category), before.category), where: whereWords(desk, before.place) })}</Bar>{/if}
   {#if others}<button type="button" class="others" onclick={choose}>{say('phone.others', { n: others })} ›</button>{/if}
   <div class="body">
     {#if i}<Unconfirmed {desk} incident={i} />{/if}
     <DescriptionCard {desk} category={f.category} {card} incident={i} />
+    {#each told as text, k (k)}<p class="card told"><Written {text} /></p>{/each}
     {#if !category?.test}
       {#if i}
         <div class="card map">
@@ -131,7 +143,7 @@
         <Navigate place={f.place} />
       {/if}
       <DoDont {card} />
-      {#if i}<Responders people={i.responders ?? []} wanted={(i.wanted ?? 0) - (i.coming ?? 0)} />{/if}
+      {#if i && !small}<Responders people={i.responders ?? []} wanted={(i.wanted ?? 0) - (i.coming ?? 0)} />{/if}
     {/if}
   </div>
   <footer class:settled>
@@ -237,6 +249,11 @@
     flex-direction: column;
     gap: 14px;
     padding: 16px 18px 12px;
+  }
+  .told {
+    padding: 14px;
+    font-weight: 700;
+    overflow-wrap: anywhere;
   }
   .map {
     position: relative;

@@ -1,10 +1,11 @@
 <script lang="ts">
   import type { Desk } from '../../lib/desk.svelte';
   import { isClosed } from '../../lib/county.svelte';
-  import AlarmPlace from '../../parts/AlarmPlace.svelte';
   import Age from '../../parts/Age.svelte';
   import { categoryWords } from '../../words/phrases';
   import { progressOf } from './delivery';
+  import { happened } from './happened';
+  import { whereWords } from './where';
   import { say } from '../../words/words.svelte';
 
   // What somebody of a department has asked for, also after it was done: the receipt is read then.
@@ -33,7 +34,8 @@
           <button type="button" class="tile" onclick={() => select(i.id)}>
             <strong>{categoryWords(desk.county.category(i.category), i.category)}</strong>
             <span class="state" class:over={isClosed(i)}>{say(`deliver.${progressOf(i)}`)}</span>
-            <AlarmPlace {desk} place={i.place} />
+            <p>{happened(i, desk.county.category(i.category))}</p>
+            <p>{whereWords(desk, i.place)}</p>
             <Age at={i.raised_at} />
           </button>
         </li>

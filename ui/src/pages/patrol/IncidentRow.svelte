@@ -6,17 +6,19 @@
   import { unseen } from '../../lib/thread.svelte';
   import { isAskedOf } from '../../lib/village';
   import Age from '../../parts/Age.svelte';
-  import AlarmPlace from '../../parts/AlarmPlace.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
   import Recorded from '../../parts/Recorded.svelte';
   import { categoryWords } from '../../words/phrases';
   import { askedWords } from '../../words/village';
   import { say, sayName } from '../../words/words.svelte';
   import DrillMark from '../../parts/DrillMark.svelte';
+  import { happened } from './happened';
+  import { whereWords } from './where';
 
   const { desk, incident: i, select }: { desk: Desk; incident: Shown; select: () => void } = $props();
   const fresh = $derived(unseen(i, desk.session.person?.id, desk.county));
   const part = $derived(participationOf(i, desk.session.person?.id));
+  const what = $derived(happened(i, desk.county.category(i.category)));
   const asked = $derived(isAskedOf(i, desk.session.person, clock.now));
 </script>
 
@@ -31,7 +33,8 @@
     {#if part.step}<span class="tag">{sayName('stepped', part.step)}</span>
     {:else if i.alarm?.open}<span class="tag strong">{say('patrol.unanswered')}</span>{/if}
   </span>
-  <AlarmPlace {desk} place={i.place} />
+  {#if what}<span class="what">{what}</span>{/if}
+  <span class="turn">{whereWords(desk, i.place)}</span>
   {#if i.offered && !i.coming && !i.claimed}<span class="turn">{askedWords(i, clock.now)}</span>{/if}
   <span class="foot"><Age at={i.raised_at} /> <span>{say('dispatch.coming', { n: i.coming ?? 0, wanted: i.wanted ?? 0 })}</span> {#if fresh}<strong>{say('thread.new', { n: fresh })}</strong>{/if} <Recorded provisional={i.provisional} /></span>
 </button>
@@ -53,6 +56,14 @@
   }
   .foot {
     font-size: 14px;
+  }
+  .what {
+    display: -webkit-box;
+    overflow: hidden;
+    overflow-wrap: anywhere;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
   }
   .turn {
     display: block;

@@ -42,7 +42,7 @@
   import VillageSteps from './VillageSteps.svelte';
   import Work from './Work.svelte';
 
-  // One incident on the full screen. The description and place stay visible, and the next step is within reach of the
+  // One incident on the full screen. The category and place stay visible, and the next step is within reach of the
   // thumb.
   const { desk, incident: i, close, select }: { desk: Desk; incident: Shown; close: () => void; select: (id: string) => void } = $props();
 
@@ -97,7 +97,7 @@
       <WordsLost incident={i} {me} />
       {#if part.assigned && !part.step}<p><strong>{say('phone.sent')}</strong></p>{/if}
       {#if isUnderWay([i], me)}<OwnPosition own={desk.own} />{/if}
-      <div class="whom"><DescriptionCard {desk} category={i.category} card={i.card} incident={i} /></div>
+      <DescriptionCard {desk} category={i.category} card={i.card} incident={i} />
       {#if category?.alarm}<Responders people={i.responders ?? []} wanted={(i.wanted ?? 0) - (i.coming ?? 0)} />{/if}
     {/if}
     <RedButtonLink {desk} incident={i} show={select} />
@@ -207,12 +207,6 @@
   }
   .body > :global(*) {
     flex: none;
-  }
-  /* The description stays visible while the rest scrolls. */
-  .whom {
-    position: sticky;
-    top: -14px;
-    z-index: 1;
   }
   .over {
     font-size: 20px;

@@ -8,18 +8,20 @@
   import { dispatchRoles, has, policeRoles } from '../../lib/session.svelte';
   import { busyWith, isDeferred } from '../../lib/deferral';
   import CountyMap from '../../map/CountyMap.svelte';
+  import Bar from '../../parts/Bar.svelte';
   import LinkBar from '../../parts/LinkBar.svelte';
   import MuteBar from '../../parts/MuteBar.svelte';
   import Notices from '../../parts/Notices.svelte';
   import { say } from '../../words/words.svelte';
   import AlarmScreen from './AlarmScreen.svelte';
-  import { calling, ended as endedOf, nameOf, onTop, read } from './calls';
+  import { calling, ended as endedOf, nameOf, onTop, read, underWay } from './calls';
   import AskedList from './AskedList.svelte';
   import DeliverForm from './DeliverForm.svelte';
   import { delivers, isOfDepartment } from './delivery';
   import DeviceSheet from './DeviceSheet.svelte';
   import DueToday from './DueToday.svelte';
   import DutyBar from './DutyBar.svelte';
+  import EndedBar from './EndedBar.svelte';
   import EndedCard from './EndedCard.svelte';
   import IncidentList from './IncidentList.svelte';
   import IncidentSheet from './IncidentSheet.svelte';
@@ -73,11 +75,17 @@
   const waiting = $derived(desk.alarms.ringing.filter((r) => !r.aside && isDeferred(desk, r, busy)).length);
   const names = $derived(has(desk.session.person, [...policeRoles, ...dispatchRoles]));
   const over = $derived(endedOf(pageDesks.desks));
+  /** "Go home" is not said to somebody who has another incident in hand or before him. */
+  const goesOn = $derived.by(() => {
+    if (!over || over.ended.into) return false;
+    const { incident } = over.ended;
+    return (chosen && chosen.id !== incident && onScreen(chosen)) || pageDesks.desks.some((d) => underWay(d, incident).length > 0);
+  });
 
-  // Whoever raised an alarm is not asked whether he comes.
+  // Whoever raised an alarm is not asked whether he comes, unless he is sent.
   $effect(() => {
     for (const r of desk.alarms.ringing) {
-      if (!r.aside && !r.frame.support && desk.county.incidents.get(r.frame.incident)?.mine?.raised) desk.alarms.putAside(r);
+      if (!r.aside && !r.order && !r.frame.support && desk.county.incidents.get(r.frame.incident)?.mine?.raised) desk.alarms.putAside(r);
     }
   });
 
@@ -87,6 +95,7 @@
 
   /** Shows an incident at the desk of the person who answered. */
   function show(who: Desk, id: string): void {
+    for (const d of pageDesks.desks) d.alarms.dismissAllEnded();
     pageDesks.show(who);
     choose(id);
   }
@@ -107,6 +116,8 @@
 <div class="patrol" inert={Boolean(alarm)}>
   <LinkBar {desk} wifi />
   <MuteBar sound={desk.sound} />
+  {#if over && goesOn}<EndedBar desk={over.desk} ended={over.ended} read={readEnd} />{/if}
+  {#if waiting}<Bar>{say('patrol.waiting', { n: waiting })}</Bar>{/if}
   {#if chosen}
     {#if pageDesks.desks.length > 1}<button type="button" class="plain whose" aria-haspopup="dialog" onclick={() => (device = true)}>{desk.session.person?.name} ▾</button>{/if}
     <Notices {desk} />
@@ -127,7 +138,6 @@
     <main class="sheet">
       <Notices {desk} />
       {#each pageDesks.desks as d (d)}<NewDeviceBar desk={d} />{/each}
-      {#if waiting}<p>{say('patrol.waiting', { n: waiting })}</p>{/if}
       <DueToday {desk} select={choose} />
       {#if department}<AskedList {desk} select={choose} />{/if}
       <IncidentList {desk} incidents={open} select={choose} />
@@ -138,8 +148,8 @@
 {#if call && alarm?.frame.support}
   {#key alarm.frame.support}<SupportScreen desk={call.desk} ringing={alarm} {show} />{/key}
 {:else if call}
-  {#key `${nameOf(call)}/${call.ringing.frame.wave}`}<AlarmScreen {calls} others={all.length - 1} choose={() => (listing = true)} {show} />{/key}
-{:else if over}
+  {#key `${nameOf(call)}/${call.ringing.order ?? call.ringing.frame.wave}`}<AlarmScreen {calls} others={all.length - 1} choose={() => (listing = true)} {show} />{/key}
+{:else if over && !goesOn}
   {#key over.ended}<EndedCard desk={over.desk} ended={over.ended} read={readEnd} {show} />{/key}
 {/if}
 {#if listing && all.length}<OthersDialog {all} {pick} close={() => (listing = false)} />{/if}

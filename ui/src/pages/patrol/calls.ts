@@ -1,7 +1,9 @@
 import type { Ended, Ringing } from '../../lib/alarms.svelte';
 import { bySeverity } from '../../lib/alarms.svelte';
+import type { Shown } from '../../lib/api';
 import type { Desk } from '../../lib/desk.svelte';
 import { busyWith, isDeferred } from '../../lib/deferral';
+import { isCommitted, isOver, participationOf } from '../../lib/participation';
 import { metresTo } from './where';
 
 /** An alarm on this device for one of its people. */
@@ -14,8 +16,8 @@ export interface Call {
 export const nameOf = ({ ringing: { frame } }: Call): string => frame.support ?? frame.incident;
 
 /**
- * Groups unanswered alarms with everybody they call: calls for support first, then by severity and distance. The person
- * whose desk is open comes first in each group.
+ * Groups unanswered alarms with everybody they call: calls for support first, then by severity and distance. In each group
+ * whoever is sent by name comes first, then the person whose desk is open.
  */
 export function calling(first: Desk, all: Desk[]): Call[][] {
   const byName = new Map<string, Call[]>();
@@ -24,7 +26,7 @@ export function calling(first: Desk, all: Desk[]): Call[][] {
     for (const ringing of desk.alarms.ringing) {
       if (ringing.aside || isDeferred(desk, ringing, busy)) continue;
       const call = { desk, ringing };
-      byName.set(nameOf(call), [...(byName.get(nameOf(call)) ?? []), call]);
+      byName.set(nameOf(call), [...(byName.get(nameOf(call)) ?? []), call].sort((a, b) => bySeverity(a.ringing, b.ringing)));
     }
   }
   const far = ({ desk, ringing: { frame } }: Call): number => metresTo(desk, frame.place, frame.distance) ?? Infinity;
@@ -43,6 +45,15 @@ export function onTop(all: Call[][], chosen: string, reading: string): Call[] {
   const named = (name: string): Call[] | undefined => all.find(([c]) => c && nameOf(c) === name);
   const read = named(reading);
   return named(chosen) ?? (read?.[0] && bySeverity(read[0].ringing, first[0].ringing) <= 0 ? read : first);
+}
+
+/** The alarms, other than the given one, that the person has accepted and not finished. */
+export function underWay(desk: Desk, except: string): Shown[] {
+  const me = desk.session.person?.id;
+  return [...desk.county.incidents.values()].filter((i) => {
+    const part = participationOf(i, me);
+    return i.id !== except && i.waves.length > 0 && part.step && isCommitted(part) && !isOver(i, me);
+  });
 }
 
 /** The next end of an alarm to show. Dismissing it does so for everybody on this phone. */

@@ -10,6 +10,8 @@ export function endOf(kind: string): End {
   switch (kind) {
     case 'released':
       return { title: say('phone.end.enough'), words: say('phone.end.enough.why') };
+    case 'police':
+      return { title: say('phone.end.police'), words: say('phone.end.stop') };
     case 'merged':
       return { title: say('phone.end.merged'), words: say('phone.end.merged.why') };
     case 'found':

@@ -1,0 +1,134 @@
+// What a phone and a kiosk show when orders, several alarms and their ends meet.
+import assert from 'node:assert/strict';
+import { afterEach, test } from 'node:test';
+import { inSmallCounty, onDuty, shot, xinzhuang } from './seats.js';
+
+const timeout = 180_000;
+const alarm = (page, name) => page.getByRole('alertdialog', { name });
+const button = (within, name) => within.getByRole('button', { name, exact: true });
+const tone = (page, name) => page.waitForFunction((t) => document.documentElement.dataset.tone === t, name);
+
+inSmallCounty((seats) => {
+  let desk, phone, lin;
+  const open = [];
+  const act = (incident, body) => desk.post(`/v1/incidents/${incident}/events`, body);
+  const callOff = (incident) => act(...open.splice(open.indexOf(incident), 1), { kind: 'cancelled', reason: '测试' });
+  const send = (incident) => act(incident, { kind: 'assigned', person: lin });
+
+  async function raise(category, more = {}) {
+    const { incident } = await desk.post('/v1/alerts', { category, place: { ...xinzhuang, words: '村西头' }, ...more });
+    open.push(incident);
+    return incident;
+  }
+
+  async function start() {
+    desk ??= await seats.county.as('disp-li');
+    lin ??= (await seats.county.as('vol-lin')).id;
+    phone ??= await seats.phone('vol-lin', { at: xinzhuang });
+    await phone.reload();
+    await onDuty(phone);
+  }
+
+  afterEach(async () => {
+    await phone.goto('about:blank');
+    while (open.length) await callOff(open[0]);
+    await phone.goto(seats.county.at('hancun-post', '/patrol'));
+    await phone.getByText('现在没有告警').waitFor();
+  });
+
+  test('an order from outside the ring rings like an alarm, after a reload, and again after declining', { timeout }, async () => {
+    await start();
+    const far = await raise('fire', { place: { grid: 'chaizhuangzi' } });
+    await phone.getByRole('button', { name: /附近发生火情/ }).waitFor();
+    assert.equal(await alarm(phone, /火/).count(), 0, 'she is outside the ring');
+    await send(far);
+    await alarm(phone, /火/).getByText('派您去').waitFor();
+    await tone(phone, 'first');
+    await shot(phone, 'order');
+    await phone.reload();
+    await button(alarm(phone, /火/), '去不了').click();
+    await button(phone, '离得太远').click();
+    await phone.getByRole('button', { name: /火/ }).filter({ hasNotText: '待答复' }).waitFor(); // the station has her answer
+    await send(far);
+    await alarm(phone, /火/).getByText('派您去').waitFor();
+    await callOff(far);
+    await phone.getByRole('dialog', { name: /已撤销/ }).waitFor();
+    assert.equal(await alarm(phone, /火/).count(), 0);
+  });
+
+  test('a small matter waits on the screen with a gentle tone, for a phone that connects later', { timeout }, async () => {
+    await start();
+    await phone.goto('about:blank');
+    await send(await raise('public_facility', { note: '桥头的路灯不亮了，三天了' }));
+    await phone.goto(seats.county.at('hancun-post', '/patrol'));
+    await phone.getByRole('alertdialog').getByText('不是急事').waitFor();
+    await phone.getByRole('alertdialog').getByText('桥头的路灯不亮了').waitFor();
+    await tone(phone, 'assigned');
+    await shot(phone, 'order-small');
+    await button(phone, '先看看').click();
+    await button(phone, '返回').click();
+    await phone.getByRole('region', { name: '我的任务' }).getByRole('button', { name: /桥头的路灯不亮了/ }).waitFor();
+    await shot(phone, 'order-row');
+  });
+
+  test('"go home" never stands over a new alarm, and a second alarm names the first', { timeout }, async () => {
+    await start();
+    const first = await raise('fire');
+    await button(phone, '我去').click();
+    await button(phone, '出发').waitFor();
+    await callOff(first);
+    await phone.getByText('请回吧').waitFor();
+    await raise('emergency');
+    await button(phone.getByRole('alertdialog'), '我去').click();
+    await button(phone, '出发').click();
+    await button(phone, '到了').waitFor();
+
+    const third = await raise('fire');
+    await alarm(phone, /火/).getByText('您还有一件没办完').waitFor();
+    await shot(phone, 'order-second');
+    await callOff(third);
+    await phone.getByRole('alert').getByText('手上这件请继续').waitFor();
+    await button(phone, '到了').click({ trial: true });
+    assert.equal(await phone.getByText('请回吧').count(), 0);
+    await shot(phone, 'order-other-ended');
+  });
+
+  test('a kiosk shows the worst of three alarms, and one press frees it for a report', { timeout }, async () => {
+    await start();
+    const kiosk = await seats.kiosk();
+    await onDuty(kiosk);
+    for (const category of ['help', 'fire', 'missing']) await raise(category);
+    await phone.getByRole('button', { name: '还有 2 件告警' }).waitFor();
+    await alarm(phone, /火/).waitFor();
+    await kiosk.getByRole('region', { name: '附近正在处置' }).getByRole('button').nth(1).waitFor();
+    await shot(kiosk, 'order-kiosk');
+    await alarm(kiosk, /火/).getByRole('button', { name: /^我要上报/ }).click();
+    await kiosk.getByRole('region', { name: '附近正在处置' }).getByRole('button', { name: /火/ }).waitFor();
+    assert.equal(await kiosk.getByRole('alertdialog').count(), 0);
+    await kiosk.close();
+  });
+
+  test('an alarm that becomes sealed leaves phones and the kiosk, also a phone that was away', { timeout }, async () => {
+    await start();
+    const [kiosk, away] = [await seats.kiosk(), await seats.phone('vol-gao', { at: xinzhuang })];
+    await raise('traffic');
+    for (const page of [kiosk, away, phone]) await alarm(page, /./).getByText('附近发生交通事故').waitFor();
+    await button(phone, '我去').click();
+    await button(phone, '出发').waitFor();
+    await away.goto('about:blank');
+
+    const admin = await seats.county.as();
+    const seal = (category) => category.replace(/wakes: .*/, 'wakes: *police\n    sealed: true').replaceAll('public: true, ', '');
+    const text = (await admin.get('/v1/rules/text')).text.replace(/\n {2}traffic:(\n {4}.*)+/, seal);
+    await admin.post('/v1/rules', { text, confirm: (await admin.post('/v1/rules/check', { text })).confirm });
+    await away.goto(seats.county.at('hancun-post', '/patrol'));
+    for (const page of [kiosk, away, phone]) {
+      await page.getByText('不用去了，已由民警处理').waitFor();
+      await page.getByText('村西头').first().waitFor({ state: 'detached' });
+      await page.waitForFunction(() => !Object.values(localStorage).some((v) => v.includes('村西头')));
+      assert.equal(await page.getByRole('alertdialog').count(), 0);
+    }
+    await phone.getByText('现在没有告警').waitFor();
+    await shot(phone, 'order-withdrawn');
+  });
+});

@@ -1,0 +1,19 @@
+<script lang="ts">
+  import type { Ended } from '../../lib/alarms.svelte';
+  import type { Desk } from '../../lib/desk.svelte';
+  import Bar from '../../parts/Bar.svelte';
+  import { categoryWords } from '../../words/phrases';
+  import { say } from '../../words/words.svelte';
+  import { endOf } from './ends';
+
+  // The end of one alarm for somebody who works on another: it names the incident and covers nothing.
+  const { desk, ended, read }: { desk: Desk; ended: Ended; read: (incident: string) => void } = $props();
+
+  const incident = $derived(desk.county.incidents.get(ended.incident));
+  const what = $derived(incident ? categoryWords(desk.county.category(incident.category), incident.category) : say('phone.end.other'));
+</script>
+
+<Bar role="alert">
+  <span>{say('phone.end.other.of', { what, end: endOf(ended.kind).title })}</span>
+  <button type="button" onclick={() => read(ended.incident)}>{say('app.ok')}</button>
+</Bar>
