@@ -45,10 +45,10 @@ type baseMap struct {
 	stopFetch context.CancelFunc // cancels the running fetch
 
 	// Used by run only:
-	announced alerts.Hash   // the map that this station announces to others
-	nextCheck time.Time     // when the file is verified next
-	lastCheck time.Time     // when it was verified last
-	retryWait time.Duration // before the next attempt to fetch
+	announced alerts.MapVersion // the map that this station announces to others
+	nextCheck time.Time         // when the file is verified next
+	lastCheck time.Time         // when it was verified last
+	retryWait time.Duration     // before the next attempt to fetch
 }
 
 func newBaseMap(n *Node) *baseMap {
@@ -119,7 +119,7 @@ func (m *baseMap) ensureMap(ctx context.Context) time.Duration {
 	now, is := m.n.peer.Directory().BaseMap()
 	whole := is && m.n.peer.Maps().Has(now.SHA256)
 	if !is || whole {
-		m.mapInPlace(now.SHA256)
+		m.mapInPlace(now)
 	}
 	if !is {
 		return cluster.KeepUnusedMap
@@ -139,21 +139,23 @@ func (m *baseMap) ensureMap(ctx context.Context) time.Duration {
 	}
 	m.lastCheck, m.retryWait = time.Now(), 0
 	m.nextCheck = m.lastCheck.Add(mapCheckInterval)
-	m.mapInPlace(now.SHA256)
+	m.mapInPlace(now)
 	return cluster.KeepUnusedMap
 }
 
 // mapInPlace deletes other maps and announces the present one to screens and stations if it changed. A zero hash
 // means no map.
-func (m *baseMap) mapInPlace(h alerts.Hash) {
+func (m *baseMap) mapInPlace(now alerts.MapVersion) {
+	h := now.SHA256
 	m.fault.Store(nil)
 	if err := m.n.peer.SweepMaps(h); err != nil {
 		m.n.log.Warn("old base map not deleted", zap.Error(err))
 	}
-	if m.announced == h {
+	// The same file may be put in force again with another datum, which moves every pin.
+	if m.announced.SHA256 == h && m.announced.Datum == now.Datum && m.announced.Credit == now.Credit {
 		return
 	}
-	m.announced = h
+	m.announced = now
 	m.n.peer.AnnounceMap(h)
 	m.n.view.queueChange(web.Change{ConfigChanged: true})
 }

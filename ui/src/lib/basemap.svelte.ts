@@ -24,8 +24,8 @@ export class BaseMap {
     // Keep drawing the cached map while this station is still downloading the file.
     const drawn = map && this.info?.id === map.id && this.info.here;
     const info = map && !map.here ? (drawn ? this.info : (map.before ?? map)) : map;
-    // An unchanged answer must not cause a repaint.
-    if (info?.id !== this.info?.id || info?.here !== this.info?.here) this.info = info;
+    // An unchanged answer must not cause a repaint. The same file may come again with another datum.
+    if ((['id', 'here', 'datum', 'credit'] as const).some((k) => info?.[k] !== this.info?.[k])) this.info = info;
     writeJSON(device, key, info);
     clearTimeout(this.#timer);
     if (map && !map.here) this.#timer = setTimeout(() => void this.load(client).catch(() => undefined), again);
