@@ -11,7 +11,7 @@ import (
 // Limits within which two incidents may be duplicates.
 const (
 	// similarMetres is the length of a village street, 300 to 500 m: both reporters saw the same thing. The
-	// uncertainty of both places is added.
+	// uncertainty of the vaguer place is added.
 	similarMetres = 500
 	// similarAlarm: reports of one emergency arrive within minutes; after half an hour it is probably another one.
 	similarAlarm = 30 * time.Minute
@@ -29,8 +29,8 @@ type Similar struct {
 	Apart    time.Duration // time between the two reports, by the leaders' clocks
 }
 
-// Similar returns the possible duplicates of i, most likely first: close in place and time, and of the same category
-// or one that people confuse with it. Drills never match real incidents, and closed incidents are left out.
+// Similar returns the possible duplicates of i, most likely first: close in place and time, of the same category
+// or one that people confuse with it, and with more in common than a village. Drills never match real incidents, and closed incidents are left out.
 func (r *Rules) Similar(i *Incident, among []*Incident) []Similar {
 	if i.Status.Closed() {
 		return nil
@@ -60,7 +60,7 @@ func (r *Rules) similar(i, o *Incident) (Similar, bool) {
 		return Similar{}, false
 	}
 	s.Metres = a.Distance(*b)
-	return s, s.Metres-s.Unsure <= similarMetres
+	return s, r.likely(i, s)
 }
 
 // unlike returns a distance for sorting: 0 is the same place and time. Another category counts as much as the full

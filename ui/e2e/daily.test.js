@@ -136,7 +136,7 @@ inCounty((here) => {
 
     // The queue row marks the likely duplicate; one key and Enter merge the two.
     const row = queue(desk).getByRole('button', { name: /走失人员/ });
-    await row.getByText(/可能同一件 #\d{4}：0 米/).waitFor();
+    await row.getByText(/可能同一件 #\d{4}：同一带/).waitFor();
     await row.click();
     await detail(desk).getByRole('region', { name: '可能是同一件' }).waitFor();
     await shot(desk, 'dispatch-similar');

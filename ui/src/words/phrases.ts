@@ -19,6 +19,11 @@ export function distanceWords(metres: number): string {
   return say('geo.km', { n: Number((metres / 1000).toFixed(metres < 9950 ? 1 : 0)) });
 }
 
+/** How far apart two reports are. A distance within their uncertainty was not measured, so it is not given. */
+export function apartWords({ metres, unsure }: { metres: number; unsure: number }): string {
+  return metres <= unsure ? say('similar.area') : distanceWords(metres);
+}
+
 export function bearingWords(degrees: number): string {
   return say(`geo.${compassOf(degrees)}`);
 }

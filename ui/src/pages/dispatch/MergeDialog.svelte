@@ -6,7 +6,7 @@
   import { Draft } from '../../lib/draft.svelte';
   import { shortNumber } from '../../lib/number';
   import Dialog from '../../parts/Dialog.svelte';
-  import { ageWords, categoryWords, distanceWords, placeWords } from '../../words/phrases';
+  import { ageWords, apartWords, categoryWords, placeWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { comingTo, mergeLoses } from './merged';
 
@@ -49,7 +49,7 @@
 
   function near(o: Shown): string {
     const s = marks.find((m) => m.incident === o.id);
-    return s ? say('similar.far', { metres: distanceWords(s.metres), age: ageWords(s.apart) }) : '';
+    return s ? say('similar.far', { metres: apartWords(s), age: ageWords(s.apart) }) : '';
   }
 
   const name = (o: Shown): string => categoryWords(desk.county.category(o.category), o.category);

@@ -9,7 +9,7 @@
   import GradeMark from '../../parts/GradeMark.svelte';
   import Recorded from '../../parts/Recorded.svelte';
   import Written from '../../parts/Written.svelte';
-  import { ageWords, categoryWords, distanceWords, spanWords } from '../../words/phrases';
+  import { ageWords, apartWords, categoryWords, spanWords } from '../../words/phrases';
   import { say, sayName } from '../../words/words.svelte';
   import { descriptionOf, forPostOf } from './facts';
   import type { MergedIn } from './merged';
@@ -76,7 +76,7 @@
     {#if i.support?.length}<span class="tag strong">{say('dispatch.support')}</span>{/if}
     {#if i.short && !unanswered}<span class="tag strong">{say('escalation.short')}</span>{/if}
     {#if i.found_said}<span class="tag strong">{say('desk.found.said')}</span>{:else if i.cancel_asked}<span class="tag">{say('kind.cancel_requested')}</span>{/if}
-    {#if same}<span>{say('similar.row', { n: same.number.slice(4), metres: distanceWords(same.metres) })}</span>{/if}
+    {#if same}<span>{say('similar.row', { n: same.number.slice(4), metres: apartWords(same) })}</span>{/if}
     {#if fresh}<span>{say('thread.new', { n: fresh })}</span>{/if}
     <span class="number quiet figures">#{shortNumber(i.id)}</span>
     {#if i.provisional}<Recorded provisional />{/if}

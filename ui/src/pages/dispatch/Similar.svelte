@@ -5,7 +5,7 @@
   import { readable, numberOf, shortNumber } from '../../lib/number';
   import Timeline from '../../parts/Timeline.svelte';
   import Written from '../../parts/Written.svelte';
-  import { ageWords, categoryWords, distanceWords } from '../../words/phrases';
+  import { ageWords, apartWords, categoryWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { keyOf } from './commands';
   import { linesAfterMerge } from './merged';
@@ -68,8 +68,7 @@
         <li>
           <button type="button" class="plain" onclick={() => show(s.incident)}>
             <strong>{name(s.category)}</strong> <span class="figures">#{s.number.slice(4)}</span>
-            <span class="figures">{say('similar.far', { metres: distanceWords(s.metres), age: ageWords(s.apart) })}</span>
-            {#if s.unsure}<span class="quiet">{say('similar.unsure', { metres: distanceWords(s.unsure) })}</span>{/if}
+            <span class="figures">{say('similar.far', { metres: apartWords(s), age: ageWords(s.apart) })}</span>
           </button>
           {#if s.cell === i.cell}
             <button type="button" onclick={() => merge(s.incident)}>{say('similar.merge')}{#if k === 0}&nbsp;<kbd>{keyOf('merge')}</kbd>{/if}</button>

@@ -3,7 +3,7 @@ export const daily = {
   'similar.title': 'May be the same incident',
   'similar.row': 'Same as #{n}? {metres}',
   'similar.far': '{metres}, {age} apart',
-  'similar.unsure': 'places uncertain by about {metres}',
+  'similar.area': 'same area',
   'similar.cell': 'Of another cell: transfer it first',
   'similar.merge': 'Merge',
   'similar.merged': 'Merged into this one',

@@ -3,7 +3,7 @@ export const daily = {
   'similar.title': '可能是同一件',
   'similar.row': '可能同一件 #{n}：{metres}',
   'similar.far': '{metres}，相隔 {age}',
-  'similar.unsure': '位置误差约 {metres}',
+  'similar.area': '同一带',
   'similar.cell': '属别的片区，先移交再合并',
   'similar.merge': '合并',
   'similar.merged': '已并入本件',
