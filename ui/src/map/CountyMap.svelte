@@ -13,8 +13,11 @@
   import type { BasePainter } from './base/painter';
   import { CanvasLayer } from './canvas';
   import { at, drawTerritory, labelTerritory, type TerritoryLayer } from './territory';
+  import { drawMarks } from './incidents';
   import { Labels } from './labels';
-  import { drawLive, hit, type Live } from './live';
+  import { drawLive, type Live } from './live';
+  import MarkList from './MarkList.svelte';
+  import { isAlarm, markAt, marksOf, type Mark } from './marks';
   import { readPalette } from './palette';
   import { drawPin } from './pin';
   import { drawSilence } from './silence';
@@ -41,7 +44,7 @@
     me?: Point | undefined;
     /** Write people's names beside them: only for roles that may know them. */
     names?: boolean;
-    /** Fit the map to the selected incident and this person instead of the whole county: for small screens. */
+    /** The map is about the selected incident: it never shows the whole county instead. */
     near?: boolean;
     select: (id: string) => void;
     /** The person tapped an empty place on the map. */
@@ -62,12 +65,30 @@
 
   /** The initial view before any data has arrived. */
   const start: L.LatLngTuple = [39.32, 116.5];
+  /** The zoom at which a village fills the map. */
+  const streetZoom = 15;
 
   let box: HTMLElement;
   let map = $state.raw<L.Map>();
   /** Until somebody moves the map, it keeps fitting its contents. */
   let moved = false;
+  let steering = false;
+  /** The person asked for the whole county although an incident is selected. */
+  let overview = false;
+  /** The zoom for the selected incident; somebody who has zoomed in further is not taken back. */
+  let closest = streetZoom;
   let tapped: Point | undefined;
+  /** As drawn last. */
+  let marks: Mark[] = [];
+  /** The incidents of the merged mark that was tapped. */
+  let opened = $state.raw<string[]>([]);
+  /** How many alarms lie outside the view. */
+  let outside = $state(0);
+
+  const focus = $derived(selected ? (incidents.find((i) => i.id === selected) ?? county.incidents.get(selected)) : undefined);
+  /** The selected incident is drawn even if the page's list leaves it out. */
+  const drawn = $derived(focus && !incidents.includes(focus) ? [...incidents, focus] : incidents);
+  const listed = $derived(opened.flatMap((id) => drawn.find((i) => i.id === id) ?? []));
 
   /** The base map's painter; without one the background is schematic. */
   let base = $state.raw<BasePainter>();
@@ -77,7 +98,7 @@
 
   const territory = $derived<TerritoryLayer>({ grids: county.grids, stations: county.stations, datum });
   const live = $derived<Live>({
-    incidents,
+    incidents: drawn,
     selected,
     people: [...county.positions.values()].map((position) => ({
       position,
@@ -88,7 +109,6 @@
     route: Boolean(route),
     line: line ?? [],
     marks: { seen: say('chase.map.seen'), unseen: say('chase.map.unseen'), time: (t) => timeOf(t, clock.now), ring: (far) => say('chase.ring', { far: distanceWords(far) }) },
-    drillWords: say('app.drill'),
     now: clock.now,
     datum,
   });
@@ -99,6 +119,11 @@
     const labels = new Labels(size);
     drawSilence(c, m, silence, datum, palette);
     drawLive(c, m, live, palette, labels);
+    const every = marksOf(drawn, (i) => pixelOf(m, i), selected);
+    const inView = (p: Mark): boolean => p.x >= 0 && p.y >= 0 && p.x <= size.x && p.y <= size.y;
+    marks = every.filter(inView);
+    outside = every.filter((p) => !p.from && !inView(p)).flatMap((p) => p.all).filter(isAlarm).length;
+    drawMarks(c, marks, selected, say('app.drill'), palette, labels);
     if (pin) drawPin(c, at(m, pin, datum), palette, labels);
     labelTerritory(m, territory, labels);
     labels.write(c, palette);
@@ -109,36 +134,51 @@
     return [lat, lon];
   }
 
+  /** Moves the map on the page's behalf, which does not count as the person's move. */
+  function steer(move: () => void): void {
+    steering = true;
+    move();
+    steering = false;
+  }
+
   function fit(): void {
-    const chosen = near ? (incidents.find((i) => i.id === selected) ?? county.incidents.get(selected ?? '')) : undefined;
-    const all = chosen
-      ? [pointOf(chosen.place), chosen.chase?.from]
+    const close = focus && (near || !overview);
+    const places = close
+      ? [pointOf(focus.place), focus.chase?.from]
       : [...county.stations.map((s) => s.place), ...county.grids.grids.map((g) => g.place), ...incidents.map((i) => pointOf(i.place))];
-    const points = [...all, me].filter((p): p is Point => p !== undefined);
-    if (!map || !points.length) return;
-    map.fitBounds(
-      points.map(drawnAt),
-      // The tools cover the top of the map.
-      still ? { paddingTopLeft: [44, 30], paddingBottomRight: [44, 58], maxZoom: 16, animate: false } : { paddingTopLeft: [52, 60], paddingBottomRight: [52, 36], maxZoom: 14, animate: false },
-    );
+    const points = [...places, me].filter((p): p is Point => p !== undefined);
+    if (!points.length) return;
+    // The tools cover the top of the map.
+    const options: L.FitBoundsOptions = still
+      ? { paddingTopLeft: [44, 30], paddingBottomRight: [44, 58], maxZoom: 16 }
+      : { paddingTopLeft: [52, 60], paddingBottomRight: [52, close ? 60 : 36], maxZoom: close ? closest : 14 };
+    steer(() => map?.fitBounds(points.map(drawnAt), { ...options, animate: false }));
   }
 
   function all(): void {
     moved = false;
+    overview = true;
     fit();
   }
 
-  function zoom(by: number): void {
-    moved = true;
-    map?.setZoom(map.getZoom() + by);
+  function pixelOf(m: L.Map, i: Shown): L.Point | undefined {
+    const place = pointOf(i.place);
+    return place && at(m, place, datum);
   }
 
   function click(e: L.LeafletMouseEvent): void {
-    if (!map) return;
-    const id = hit(map, live, e.containerPoint);
-    if (id) return select(id);
+    const mark = markAt(marks, e.containerPoint);
+    const wasOpen = listed.length > 0;
+    opened = mark && mark.all.length > 1 ? mark.all.map((i) => i.id) : [];
+    if (mark?.all.length === 1) select(mark.incident.id);
+    if (mark || wasOpen) return;
     tapped = fromDatum({ lon: e.latlng.lng, lat: e.latlng.lat }, datum);
     tap?.(tapped);
+  }
+
+  function pick(id: string): void {
+    opened = [];
+    select(id);
   }
 
   onMount(() => {
@@ -159,11 +199,10 @@
     below.addTo(made);
     above.addTo(made);
     if (!still) made.on('click', click);
-    made.on('dragstart', () => (moved = true));
-    box.addEventListener('wheel', () => (moved = true), { passive: true });
+    made.on('movestart', () => (moved ||= !steering));
     map = made;
     const resized = new ResizeObserver(() => {
-      made.invalidateSize({ animate: false });
+      steer(() => made.invalidateSize({ animate: false }));
       if (!moved) fit();
     });
     resized.observe(box);
@@ -213,20 +252,27 @@
     above.redraw();
   });
 
-  const pinKey = $derived(pin && `${pin.lon} ${pin.lat}`);
+  // Choosing an incident goes to it. Afterwards the map follows its place only until the person moves the map.
+  const chosenID = $derived(selected);
   $effect(() => {
-    if (!map || !pinKey) return;
-    moved = true;
-    untrack(() => pin && pin.lon !== tapped?.lon && map?.setView(drawnAt(pin), 15, { animate: false }));
+    if (!map || !chosenID) return;
+    closest = Math.max(streetZoom, moved ? map.getZoom() : 0);
+    moved = overview = false;
+    untrack(fit);
   });
 
-  // Pans to an incident that was selected elsewhere, unless it is already visible.
+  const followed = $derived(`${focus?.place.lon} ${focus?.place.lat} ${Boolean(me)}`);
   $effect(() => {
-    const place = pointOf(county.incidents.get(selected ?? '')?.place);
-    if (map && place && !map.getBounds().contains(drawnAt(place))) {
-      moved = true;
-      map.panTo(drawnAt(place), { animate: false });
-    }
+    void followed;
+    if (!moved) untrack(fit);
+  });
+
+  // The datum changes once the base map has loaded, and the pin's place on the map with it.
+  const pinned = $derived(pin && `${pin.lon} ${pin.lat} ${datum}`);
+  $effect(() => {
+    if (!map || !pinned) return;
+    moved = true;
+    untrack(() => pin && pin.lon !== tapped?.lon && map?.setView(drawnAt(pin), streetZoom, { animate: false }));
   });
 </script>
 
@@ -238,10 +284,12 @@
       <svg viewBox="0 0 20 28"><path d="M10 1 17 22l-7-5-7 5z" /></svg>{say('map.north')}
     </div>
     <div class="tools">
-      <button type="button" aria-label="+" onclick={() => zoom(1)}>＋</button>
-      <button type="button" aria-label="−" onclick={() => zoom(-1)}>－</button>
+      <button type="button" aria-label="+" onclick={() => map?.zoomIn()}>＋</button>
+      <button type="button" aria-label="−" onclick={() => map?.zoomOut()}>－</button>
       <button type="button" onclick={all}>{say('map.fit')}</button>
     </div>
+    {#if outside && !near}<button type="button" class="outside" onclick={all}>{say('map.outside', { n: outside })}</button>{/if}
+    {#if listed.length}{#key opened}<MarkList {county} incidents={listed} select={pick} close={() => (opened = [])} />{/key}{/if}
   {/if}
   {#if base && info}<p class="note">{info.credit || info.title}</p>
   {:else if !still}<p class="note">{say(info ? 'map.fetching' : 'map.schematic')}</p>{/if}
@@ -296,6 +344,15 @@
   .tools button {
     padding: 4px 10px;
     font-weight: 700;
+  }
+  .outside {
+    position: absolute;
+    top: 58px;
+    right: 8px;
+    z-index: 500;
+    background: var(--panel);
+    box-shadow: var(--lift);
+    color: var(--ink);
   }
   .way {
     position: absolute;

@@ -20,7 +20,6 @@ export interface Live {
   /** The route's roads; empty for a straight line. */
   line: [lon: number, lat: number][];
   marks: MarkWords;
-  drillWords: string;
   now: number;
   datum: Datum;
 }
@@ -29,11 +28,8 @@ export interface Live {
 const greyAfter = 30_000;
 /** A ring of at least this radius means everybody and is not drawn, in metres. */
 const widestRing = 100_000;
-/** How near a tap must be to a mark, in pixels. */
-const reach = 24;
 
-const numerals = { 1: '一', 2: '二', 3: '三', 4: '四' } as const;
-
+/** Draws what lies below the incidents' marks: rings, route and people. */
 export function drawLive(c: CanvasRenderingContext2D, map: L.Map, l: Live, palette: Palette, labels: Labels): void {
   for (const i of l.incidents) {
     if (i.id !== l.selected) continue;
@@ -42,20 +38,7 @@ export function drawLive(c: CanvasRenderingContext2D, map: L.Map, l: Live, palet
   }
   if (l.route) route(c, map, l, palette);
   for (const p of l.people) person(c, map, p.position, p.name, l, palette, labels);
-  if (l.me) me(c, map, l.me, l, palette, labels); // below the incidents, so that those on the spot stay visible
-  for (const i of l.incidents) incident(c, map, i, l, palette, labels);
-}
-
-/** The incident under the pointer. */
-export function hit(map: L.Map, l: Live, point: L.Point): string | undefined {
-  let best: { id: string; far: number } | undefined;
-  for (const i of l.incidents) {
-    const place = pointOf(i.place);
-    if (!place) continue;
-    const far = at(map, place, l.datum).distanceTo(point);
-    if (far <= reach && (!best || far < best.far)) best = { id: i.id, far };
-  }
-  return best?.id;
+  if (l.me) me(c, map, l.me, l, palette, labels);
 }
 
 function rings(c: CanvasRenderingContext2D, map: L.Map, i: Shown, datum: Datum, palette: Palette): void {
@@ -93,57 +76,6 @@ function route(c: CanvasRenderingContext2D, map: L.Map, l: Live, palette: Palett
   c.stroke();
   c.setLineDash([]);
   c.lineCap = 'butt';
-}
-
-function incident(c: CanvasRenderingContext2D, map: L.Map, i: Shown, l: Live, palette: Palette, labels: Labels): void {
-  const place = pointOf(i.place);
-  if (!place) return;
-  const p = at(map, place, l.datum);
-  const colour = palette.grades[i.grade];
-  const r = i.id === l.selected ? 15 : 12;
-  shape(c, i.grade, p.x, p.y, r);
-  c.lineWidth = 2;
-  c.strokeStyle = palette.paper;
-  c.fillStyle = i.grade === 4 ? palette.paper : colour;
-  c.fill();
-  c.stroke();
-  if (i.grade === 4) {
-    c.strokeStyle = colour;
-    c.stroke();
-  }
-  c.fillStyle = i.grade === 4 ? colour : palette.paper;
-  c.font = `700 ${r}px ${palette.font}`;
-  c.textAlign = 'center';
-  c.textBaseline = 'middle';
-  c.fillText(numerals[i.grade], p.x, p.y + (i.grade === 2 ? r * 0.3 : 1));
-  c.textBaseline = 'alphabetic';
-  labels.keep(p, i.id === l.selected ? r + 8 : r);
-  if (i.drill) labels.add(l.drillWords, [...around(p, r + 8, 13)].reverse(), 13, true);
-  if (i.id !== l.selected) return;
-  c.beginPath();
-  c.arc(p.x, p.y, r + 6, 0, 2 * Math.PI);
-  c.strokeStyle = palette.text;
-  c.lineWidth = 2.5;
-  c.stroke();
-}
-
-function shape(c: CanvasRenderingContext2D, grade: number, x: number, y: number, r: number): void {
-  c.beginPath();
-  if (grade === 4) {
-    c.arc(x, y, r, 0, 2 * Math.PI);
-    return;
-  }
-  const corners = grade === 1 ? 8 : grade === 2 ? 3 : 4;
-  const turn = grade === 2 ? -Math.PI / 2 : Math.PI / corners;
-  const radius = grade === 2 ? r * 1.35 : r * 1.1;
-  for (let k = 0; k < corners; k++) {
-    const a = turn + (2 * Math.PI * k) / corners;
-    const px = x + radius * Math.cos(a);
-    const py = y + radius * Math.sin(a);
-    if (k) c.lineTo(px, py);
-    else c.moveTo(px, py);
-  }
-  c.closePath();
 }
 
 // The fill shows a person's state: outline for free, half for on the way, full for on the scene; dashed for an old

@@ -11,6 +11,7 @@
   import { dispatchRoles, has } from '../../lib/session.svelte';
   import { longestMute } from '../../lib/sound.svelte';
   import CountyMap from '../../map/CountyMap.svelte';
+  import { isAlarm } from '../../map/marks';
   import LinkBar from '../../parts/LinkBar.svelte';
   import MuteBar from '../../parts/MuteBar.svelte';
   import Notices from '../../parts/Notices.svelte';
@@ -71,7 +72,8 @@
     if (framed && !chosenID) chosenID = order[0];
   });
   const chosen = $derived<Shown | undefined>(chosenID && chosenID !== sealedID ? desk.county.incidents.get(chosenID) : undefined);
-  const shown = $derived(order.map((id) => desk.county.incidents.get(id)).filter((i): i is Shown => i !== undefined));
+  /** The map follows the queue, but no filter and no held row takes an alarm off it. */
+  const shown = $derived([...desk.county.incidents.values()].filter((i) => isAlarm(i) || order.includes(i.id)));
 
   const reaches = $derived(reachOf(desk.county.people));
   const unfinished = $derived(!calling && draftOf('new') !== undefined);

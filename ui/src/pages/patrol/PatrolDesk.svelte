@@ -130,7 +130,6 @@
         incidents={open}
         me={desk.own.at}
         {names}
-        near
         select={choose}
         tap={(at) => desk.own.tapped(at)}
       />

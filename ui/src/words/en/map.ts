@@ -5,6 +5,8 @@ export const enMap: Record<keyof typeof zhMap, string> = {
   'map.schematic': 'Schematic; positions are not surveyed',
   'map.fetching': 'This station is still fetching the base map; schematic until then',
   'map.fit': 'Show all',
+  'map.here': '{n} incidents here',
+  'map.outside': 'Alarms outside this view: {n}',
   'map.north': 'N',
   'map.me': 'My position',
   'where.label': 'Place',

@@ -4,6 +4,8 @@ export const zhMap = {
   'map.schematic': '示意图，位置并非实测',
   'map.fetching': '本站正在取底图，先看示意图',
   'map.fit': '显示全部',
+  'map.here': '这里有 {n} 件',
+  'map.outside': '图外还有 {n} 起告警',
   'map.north': '北',
   'map.me': '我的位置',
   'where.label': '地点',
