@@ -124,7 +124,7 @@ inSmallCounty((seats) => {
     assert.deepEqual(order.map((name, k) => (listed[k].includes(name) ? name : listed[k])), order);
     assert.equal(listed.length, 12);
     await row(desk, '桥栏杆').getByText('村里没有人可接').waitFor();
-    await row(desk, '宅基地').waitFor();
+    await row(desk, '宅基地').getByText('村里转来').waitFor();
 
     await fold(desk).click();
     await until(async () => (await rows(desk).count()) === 60);
@@ -132,6 +132,8 @@ inSmallCounty((seats) => {
     const all = await rows(desk).allTextContents();
     assert.deepEqual(all.filter((t) => t.includes(names.dispute) && t.includes('赶来')), []);
     assert.equal(all.filter((t) => /(周敏|吴桂兰)在办/.test(t)).length, 16);
+    const numbers = await rows(desk).getByText(/^#[\d ]+$/).allTextContents();
+    assert.equal(new Set(numbers).size, 60, 'no two rows have one number');
     await fold(desk).click();
     await showsNoIDs(desk);
   });
@@ -173,6 +175,7 @@ inSmallCounty((seats) => {
     await desk.keyboard.press('Escape');
     assert.doesNotMatch(await card.textContent(), /田守业/);
     await shot(desk, 'busy-injury');
+    await rows(desk).last().scrollIntoViewIfNeeded();
     await cadre.context().close();
   });
 
@@ -199,6 +202,7 @@ inSmallCounty((seats) => {
     await shot(desk, 'busy-call');
     for (const name of alarmNames()) assert.ok(await inView(ringing(desk).getByRole('button', { name })), `${name} is named in full`);
     assert.ok(await inView(form(desk).getByRole('button', { name: '建立事件' })));
+    assert.ok(await inView(row(desk, '82 岁奶奶').getByText('无人应答')), 'the queue shows the newest alarm');
     assert.deepEqual(await violations(desk), []);
 
     // The queue is in use during the call, and the form waits.

@@ -129,5 +129,8 @@
       flex-basis: 100%;
       order: 9;
     }
+    .rings .ringing {
+      margin-top: 6px;
+    }
   }
 </style>

@@ -7,7 +7,7 @@
   import { digitsOf, isFound } from './find';
   import { mergedInto } from './merged';
   import QueueRow from './QueueRow.svelte';
-  import { hold, inOrder, listed, type Listed, type Rows } from './queue';
+  import { hold, inOrder, isUnanswered, listed, type Listed, type Rows } from './queue';
   import { isSettling, whyStuck } from './settling';
 
   let {
@@ -35,6 +35,7 @@
   let typed = $state('');
   let unfolded = $state(false);
   let field: HTMLInputElement;
+  let own: HTMLElement;
 
   const all = $derived([...desk.county.incidents.values()]);
   const gridName = (id: string): string => desk.county.grids.grids.find((g) => g.id === id)?.name ?? id;
@@ -83,6 +84,15 @@
   const whole = $derived(digitsOf(typed).length === 8 && found.length === 0 ? digitsOf(typed) : '');
   $effect(() => {
     if (whole) void desk.county.loadByNumber(desk.client, whole).catch(() => undefined);
+  });
+
+  // A new alarm is scrolled into view. Under the pointer it waits, and so has no row yet.
+  let known = new Set<string>();
+  $effect(() => {
+    const alarm = found.find((i) => isUnanswered(i) && !known.has(i.id) && rows.own.includes(i.id));
+    known = new Set(rows.own);
+    const at = alarm && document.getElementById(`row-${alarm.id}`);
+    if (at) own.scrollTop = Math.max(0, at.offsetTop + at.offsetHeight - own.clientHeight);
   });
 
   $effect(() => {
@@ -140,7 +150,7 @@
     {/if}
   </div>
   <div class="rows" role="presentation" onpointerenter={() => (held = true)} onpointerleave={() => (held = false)}>
-    <ul class="own">
+    <ul bind:this={own}>
       {#each rows.own as id (id)}
         {@render row(id)}
       {:else}
@@ -240,6 +250,9 @@
     text-align: center;
   }
   @media (max-width: 1100px) {
+    .queue {
+      border-right: 0;
+    }
     ul,
     .unfolded {
       flex: none;

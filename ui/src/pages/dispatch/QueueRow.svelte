@@ -37,6 +37,7 @@
   const line = $derived(hidden ? '' : descriptionOf(i, category)[0] ?? i.note ?? (i.place.grid ? i.place.words : '') ?? '');
   const grave = $derived(hidden || isClosed(i) ? [] : forPostOf(i, desk.county).filter((a) => a.telling));
   const handlers = $derived((i.responders ?? []).flatMap((r) => r.name ?? []).join(say('village.and')));
+  const handedUp = $derived(!isClosed(i) && i.level !== 'village' && Boolean(i.turns?.length) && !i.assigned?.length && !i.departments?.length);
   const share = $derived(i.wanted ? Math.min(1, (i.coming ?? 0) / i.wanted) : 0);
 </script>
 
@@ -57,16 +58,19 @@
     <span class="quiet figures">{ageWords(ageOf(i.raised_at, clock.now))}</span>
   </span>
   {#if line}<span class="words"><Written text={line} /></span>{/if}
-  {#if !isClosed(i) && i.alarm?.open}
+  {#if !isClosed(i) && i.alarm?.open && share}
     <span class="bar" class:full={share === 1}><i style:width="{share * 100}%"></i></span>
   {/if}
-  <span class="line small">
+  <span class="small">
+    <span class="number quiet figures">#{shortNumber(i.id)}</span>
     {#if unanswered}<strong class="strong">{say('dispatch.unanswered')}</strong>
     {:else if stuck}<strong class="strong">{say(`desk.stuck.${stuck}`)}</strong>
     {:else if !isClosed(i) && !i.waves?.length && handlers}<span>{say('desk.queue.handles', { who: handlers })}</span>
     {:else if i.in_village && !i.assigned?.length && i.status === 'reported'}<span>{say('desk.queue.asked')}</span>
     {:else if !isClosed(i) && i.on_scene && i.on_scene >= (i.wanted ?? 0)}<span>{say('desk.queue.there', { n: i.on_scene })}</span>
     {:else if !isClosed(i) && i.waves?.length && (i.coming || i.alarm?.open)}<span>{say('desk.queue.coming', { n: i.coming ?? 0, wanted: i.wanted ?? 0 })}</span>
+    {:else if handedUp}<span>{say('desk.queue.up')}</span>
+    {:else if i.status === 'reported'}<span>{say('desk.queue.reported')}</span>
     {:else}<span>{sayName('status', i.status)}</span>{/if}
     {#each grave as a (a.answer)}<span class="tag strong">{a.answer}</span>{/each}
     {#if i.appointment && !isClosed(i)}<span>{spanWords(i.appointment.at, i.appointment.until, clock.now)}</span>{/if}
@@ -78,25 +82,23 @@
     {#if i.found_said}<span class="tag strong">{say('desk.found.said')}</span>{:else if i.cancel_asked}<span class="tag">{say('kind.cancel_requested')}</span>{/if}
     {#if same}<span>{say('similar.row', { n: same.number.slice(4), metres: apartWords(same) })}</span>{/if}
     {#if fresh}<span>{say('thread.new', { n: fresh })}</span>{/if}
-    <span class="number quiet figures">#{shortNumber(i.id)}</span>
     {#if i.provisional}<Recorded provisional />{/if}
-  </span>
-  {#if merged}
-    <span class="line small">
+    {#if merged}
       <span class="tag">{say('similar.merged.row', { n: merged.n })}</span>
       {#if merged.fresh}<strong class="strong">{say('similar.fresh', { n: merged.fresh })}</strong>{/if}
-    </span>
-  {/if}
+    {/if}
+  </span>
 </button>
 
 <style>
   .row {
     --edge: var(--g4);
+    position: relative;
     display: grid;
-    gap: 4px;
+    gap: 2px;
     width: 100%;
-    margin-bottom: 4px;
-    padding: 9px 12px;
+    margin-bottom: 2px;
+    padding: 7px 12px 9px;
     border: 2px solid transparent;
     border-radius: 14px;
     background: transparent;
@@ -121,12 +123,8 @@
   }
   .line {
     display: flex;
-    flex-wrap: wrap;
     align-items: center;
-    gap: 2px 8px;
-  }
-  .line:first-child {
-    flex-wrap: nowrap;
+    gap: 8px;
   }
   .what {
     flex: 1;
@@ -140,9 +138,13 @@
     -webkit-line-clamp: 2;
     line-clamp: 2;
   }
+  /* In the row's padding: the rows below do not move when it appears. */
   .bar {
-    height: 5px;
-    margin: 3px 0;
+    position: absolute;
+    right: 12px;
+    bottom: 2px;
+    left: 12px;
+    height: 4px;
     border-radius: 3px;
     background: var(--line);
     overflow: hidden;
@@ -159,6 +161,10 @@
     font-size: 13px;
     color: var(--quiet);
   }
+  .small > :global(*) {
+    display: inline-block;
+    margin-right: 4px;
+  }
   .strong {
     color: var(--g2);
   }
@@ -168,7 +174,8 @@
     box-shadow: inset 0 0 0 1px currentColor;
     font-weight: 700;
   }
-  .number {
-    margin-left: auto;
+  .small > .number {
+    float: right;
+    margin-right: 0;
   }
 </style>

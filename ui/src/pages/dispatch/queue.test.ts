@@ -32,11 +32,12 @@ describe('queue', () => {
       incident('dull', { grade: 4, alarm: { open: false } }),
       incident('stood down', { grade: 1, alarm: { open: false } }),
       incident('answered blue', { grade: 3, coming: 1 }),
+      incident('injury', { grade: 4, alarm: { open: false }, for_post: [{ category: 'dispute', question: 'blows', answer: 'hurt' }] }),
       incident('younger', { raised_at: '2026-01-01T00:05:00.000Z' }),
       incident('older'),
       incident('red', { grade: 1 }),
     ];
-    expect(rows.sort(inOrder).map((i) => i.id)).toEqual(['red', 'older', 'younger', 'answered red', 'answered blue', 'stood down', 'dull', 'closed']);
+    expect(rows.sort(inOrder).map((i) => i.id)).toEqual(['red', 'older', 'younger', 'answered red', 'answered blue', 'stood down', 'injury', 'dull', 'closed']);
   });
 
   it('moves no row while the pointer is over the list, and counts those waiting', () => {

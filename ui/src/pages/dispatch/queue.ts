@@ -16,13 +16,14 @@ export function isUnanswered(i: Shown): boolean {
 
 const hasAlarm = (i: Shown): boolean => !isClosed(i) && !!i.alarm?.open;
 
-/** Alarms first, the unanswered ones on top; then by grade and age; closed incidents last. */
+/** Alarms first, the unanswered ones on top; then by grade, what is left to the police post, and age; closed incidents last. */
 export function inOrder(a: Shown, b: Shown): number {
   return (
     Number(isClosed(a)) - Number(isClosed(b)) ||
     Number(hasAlarm(b)) - Number(hasAlarm(a)) ||
     Number(isUnanswered(b)) - Number(isUnanswered(a)) ||
     a.grade - b.grade ||
+    Number(!!b.for_post?.length) - Number(!!a.for_post?.length) ||
     a.raised_at.localeCompare(b.raised_at) ||
     a.id.localeCompare(b.id)
   );

@@ -12,6 +12,8 @@ export const desk = {
   'desk.queue.village': 'Villages are settling {n}',
   'desk.queue.calm': 'Nothing for this desk to do',
   'desk.queue.asked': 'The village is asked',
+  'desk.queue.up': 'From the village',
+  'desk.queue.reported': 'To register',
   'desk.queue.handles': 'With {who}',
   'desk.stuck.nobody': 'The village has nobody to take it: send somebody',
   'desk.stuck.overdue': 'Overdue in the village',

@@ -12,6 +12,8 @@ export const desk = {
   'desk.queue.village': '村里自己在办 {n}',
   'desk.queue.calm': '没有要本席处理的事',
   'desk.queue.asked': '等村里接手',
+  'desk.queue.up': '村里转来',
+  'desk.queue.reported': '等受理',
   'desk.queue.handles': '{who}在办',
   'desk.stuck.nobody': '村里没有人可接，请派人',
   'desk.stuck.overdue': '村里已超时',
