@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Category } from '../../lib/api';
   import CategoryIcon from '../../parts/CategoryIcon.svelte';
-  import { publicWords } from '../../words/phrases';
+  import { plainWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { offeredSeconds } from './press';
   import type { Answer } from './visit.svelte';
@@ -18,7 +18,7 @@
   <div class="answers">
     {#each offeredSeconds(categories) as id (id)}
       <button type="button" class="act" onclick={() => answer(id)}>
-        <CategoryIcon {id} /><span>{publicWords(categories.find((c) => c.id === id), id)} <small>{say('press.village')}</small></span>
+        <CategoryIcon {id} /><span>{plainWords(categories.find((c) => c.id === id), id)} <small>{say('press.village')}</small></span>
       </button>
     {/each}
     <button type="button" class="act" onclick={() => answer('danger')}>

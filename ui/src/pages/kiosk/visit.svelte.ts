@@ -68,6 +68,8 @@ export class Visit {
   #phoneStations = $state.raw<StationInfo[]>([]);
   #touchedAt = Date.now();
   #abandoned = false;
+  /** The calls whose incident this page has been shown. */
+  readonly #shown = new WeakSet<Call>();
 
   /** name: under which the tab stores what is shown. */
   constructor(
@@ -198,7 +200,11 @@ export class Visit {
     for (const call of this.calls) {
       call.category = this.shownOf(call)?.category ?? call.category;
       if (this.isSealed(call.category)) call.sealed = true;
+      if (this.shownOf(call)) this.#shown.add(call);
     }
+    // The station has withdrawn it from this page.
+    const withdrawn = this.calls.filter((c) => this.#shown.has(c) && !this.shownOf(c));
+    if (withdrawn.length) this.calls = this.calls.filter((c) => !withdrawn.includes(c));
   }
 
   /** Lists unanswered presses of this station's red button that the page does not know, as after a restart of the browser. */
