@@ -78,7 +78,7 @@ func (i *Incident) mutedFor(who *Listener) bool {
 // reaches reports whether a wave is meant for the listener, by role and place. Dispatchers hear every alarm in the
 // county. The uncertainty of the incident's place widens the ring.
 func (r *Rules) reaches(i *Incident, w *Wave, who *Listener) bool {
-	if len(w.To) > 0 && !slices.Contains(w.To, who.Person) {
+	if w.Past || len(w.To) > 0 && !slices.Contains(w.To, who.Person) {
 		return false
 	}
 	if len(w.Skills) > 0 && !hasAnySkill(who.Skills, w.Skills) {

@@ -124,7 +124,7 @@ func (a *Attachment) Check() error {
 // likeMoves names, for kinds that earlier rules have no row for, the kind whose permissions then count.
 var likeMoves = map[Kind]Kind{
 	KindDescribed: KindAsked, KindCallerGiven: KindAsked,
-	KindReferred: KindAssigned, KindReplied: KindFeedback,
+	KindReferred: KindAssigned, KindReplied: KindFeedback, KindCorrected: KindGraded,
 }
 
 // moveOf returns the permissions for k. Rules from before unconfirmed reports have no row for confirming one.
@@ -219,6 +219,8 @@ func endsSearch(b Body) bool {
 	switch b := b.(type) {
 	case *Registered:
 		return b.Void
+	case *Corrected:
+		return b.endsAlarm()
 	case *StoodDown, *Resolved, *Cancelled:
 		return true
 	}

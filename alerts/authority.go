@@ -145,6 +145,8 @@ func (r *Rules) ClassOf(who Subject, i *Incident) string {
 			return classBlind
 		}
 		return classFull
+	case r.correctedAway(i, who.Person, who.Roles) && !r.reports(who.Person, i):
+		return classHidden
 	case r.own(who, i), len(r.Departments(who, i)) > 0:
 		return classCard + ":" + string(who.Person)
 	case r.toldVillage(who, i):
@@ -236,5 +238,5 @@ func (c Category) PoliceOnly() bool {
 
 // wide reports whether a dispatcher has lifted the police-only restriction.
 func (i *Incident) wide() bool {
-	return slices.ContainsFunc(i.Waves, func(w Wave) bool { return w.Wide })
+	return slices.ContainsFunc(i.Waves, func(w Wave) bool { return w.Wide && !w.Past })
 }

@@ -269,7 +269,7 @@ func (i *Incident) waveCentre(w *Wave) Place {
 // covers reports whether a wave calls everybody within so many metres of a place.
 func (i *Incident) covers(w *Wave, at Point, metres float64) bool {
 	m := i.waveCentre(w)
-	if len(w.To) > 0 {
+	if len(w.To) > 0 || w.Past {
 		return false
 	}
 	return w.Ring >= CountyRing || m.Point != nil && m.Point.Distance(at)+metres <= w.Ring+m.Radius
@@ -289,7 +289,7 @@ func (i *Incident) placeRing() float64 {
 func (i *Incident) calledRing() float64 {
 	ring := i.placeRing()
 	for _, w := range i.Waves {
-		if at := i.Raised.Place.Point; w.Around != nil && at != nil {
+		if at := i.Raised.Place.Point; w.Around != nil && at != nil && !w.Past {
 			ring = max(ring, at.Distance(*w.Around)+w.Ring)
 		}
 	}

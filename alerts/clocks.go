@@ -114,7 +114,7 @@ func (i *Incident) times() times {
 			continue
 		}
 		t.note(l)
-		if i.reopens(l) {
+		if i.reopens(l) || l.Event.Kind == KindCorrected && len(i.Waves) > 0 && i.Waves[0].Event == l.Event.ID { // or it has become an alarm
 			t = times{opened: l.At, answered: l.At}
 		}
 	}

@@ -112,7 +112,7 @@ func (i *Incident) LatestRingWave() int {
 func (i *Incident) LatestCall() (h Hash) {
 	for _, l := range slices.Backward(i.Log) {
 		switch b := l.Event.Body.(type) {
-		case *Raised, *WaveCalled:
+		case *Raised, *WaveCalled, *Corrected:
 		case *Assigned:
 			if _, answered := i.Answers[b.Person]; answered {
 				continue

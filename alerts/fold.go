@@ -65,6 +65,10 @@ func (i *Incident) silencedBy(l Line) bool {
 		if !b.Void {
 			return false
 		}
+	case *Corrected:
+		if b.Category == "" {
+			return false
+		}
 	case *Resolved, *Cancelled, *StoodDown, *Merged:
 	default:
 		return false

@@ -70,12 +70,15 @@ type Incident struct {
 	RaisedBy PersonID
 	RaisedAt time.Time // by the raising station's clock
 	First    Hash      // the raising event
-	Raised   Raised    // as raised; Grade and Card below are the current ones
+	Raised   Raised    // as raised, or as the desk has corrected it; Grade and Card below are the current ones
+
+	Original    *Raised      `json:",omitempty"` // before the first correction; nil: there was none
+	Corrections []Correction `json:",omitempty"` // of the category, in order
 
 	Status        Status
 	Grade         Grade
 	Card          Card
-	Waves         []Wave // sorted by number; wave 1 is the raising event
+	Waves         []Wave // sorted by number; wave 1 is the raising event, or the correction that made it an alarm
 	Answers       map[PersonID]Answer
 	Assigned      []Assignment
 	Receipts      map[StationID]map[int]Receipts // by station and wave
@@ -130,6 +133,7 @@ type Wave struct {
 	To          []PersonID `json:",omitempty"` // if not empty, only these people are called
 	Skills      []string   `json:",omitempty"` // if not empty, only people with one of these skills are called
 	Repeat      bool       `json:",omitempty"` // sounds again for those who heard an earlier one and have not answered
+	Past        bool       `json:",omitempty"` // of a category that was corrected since: it calls nobody any more
 	Around      *Point     `json:",omitempty"` // centre of the ring; nil: the incident's place
 	Event       Hash
 	By          PersonID // empty: sent automatically by a station

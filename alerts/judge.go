@@ -89,7 +89,7 @@ func (r *Rules) judge(i *Incident, e Event, by ActorContext, s *State, partial b
 func (r *Rules) judgeRaised(i *Incident, e Event, by ActorContext) Verdict {
 	if i != nil {
 		first := &Ref{Event: i.First, By: i.RaisedBy, At: i.Log[0].At, Kind: KindRaised}
-		if b, ok := e.Body.(*Raised); ok && e.Actor == i.RaisedBy && b.Same(i.Raised) {
+		if b, ok := e.Body.(*Raised); ok && e.Actor == i.RaisedBy && b.Same(i.AsRaised()) {
 			return Verdict{Code: Same, Lost: first}
 		}
 		return Verdict{Code: Conflict, Lost: first}
@@ -147,6 +147,8 @@ func (i *Incident) waveRef(wave int) *Ref {
 			kind := KindWave
 			if w.Event == i.First {
 				kind = KindRaised
+			} else if i.isCorrection(w.Event) {
+				kind = KindCorrected
 			}
 			return &Ref{Event: w.Event, By: w.By, At: w.At, Kind: kind}
 		}

@@ -91,6 +91,7 @@ var kindTable = []kindRow{
 	incidentKind(KindSupportRequested, func() incidentBody { return new(SupportRequested) }, traits{when: whileOpen, countywide: true}),
 	incidentKind(KindClue, func() incidentBody { return new(Clue) }, traits{}),
 	incidentKind(KindCardUpdated, func() incidentBody { return new(CardUpdated) }, traits{field: FieldCard, when: whileOpen}),
+	incidentKind(KindCorrected, func() incidentBody { return new(Corrected) }, traits{field: FieldReport, when: whileOpen, countywide: true}),
 	incidentKind(KindAssigned, func() incidentBody { return new(Assigned) }, traits{field: FieldAssignment, when: whileOpen}),
 	incidentKind(KindNote, func() incidentBody { return new(Note) }, traits{}),
 	incidentKind(KindCancelRequested, func() incidentBody { return new(CancelRequested) }, traits{when: whileOpen}),

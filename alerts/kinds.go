@@ -20,6 +20,7 @@ const (
 	KindSupportRequested Kind = "support_requested"
 	KindClue             Kind = "clue"
 	KindCardUpdated      Kind = "card_updated"
+	KindCorrected        Kind = "corrected"
 	KindAssigned         Kind = "assigned"
 	KindNote             Kind = "note"
 	KindEscalated        Kind = "escalated"    // too few responders; made automatically
@@ -103,6 +104,7 @@ const (
 	FieldRegistration Field = "registration"
 	FieldGrade        Field = "grade"
 	FieldAssignment   Field = "assignment"
+	FieldReport       Field = "report" // category and place
 	FieldCard         Field = "card"
 	FieldOutcome      Field = "outcome" // resolved or cancelled
 	FieldAlarm        Field = "alarm"   // stood down

@@ -44,8 +44,8 @@ func (r *Rules) MediaHolders(i *Incident, l *Line) Holders {
 		f = TextField{string(l.Event.Kind) + ".card.what", HeldEverywhere}
 	}
 	held := HeldEverywhere
-	for v := range r.since(i) {
-		if h := v.TextHolders(i.Raised.Category, f); h.fewer(held) {
+	for v, category := range r.ever(i) {
+		if h := v.TextHolders(category, f); h.fewer(held) {
 			held = h
 		}
 	}

@@ -60,7 +60,7 @@ func (i *Incident) ReleasedAsSurplus(who PersonID) (Answer, bool) {
 func (i *Incident) CalledByName(who PersonID) int {
 	a, answered := i.Answers[who]
 	for _, w := range slices.Backward(i.Waves) {
-		if slices.Contains(w.To, who) && (!answered || a.releasedByRule() && i.calledSince(&w, who)) {
+		if !w.Past && slices.Contains(w.To, who) && (!answered || a.releasedByRule() && i.calledSince(&w, who)) {
 			return w.Number
 		}
 	}
@@ -165,7 +165,7 @@ func (i *Incident) stepAt(who PersonID) time.Time {
 // from is called only when somebody may have to be released, since it is expensive.
 func (r *Rules) Surplus(i *Incident, from func() []Candidate) (out []Release) {
 	over := i.Coming() - i.Raised.Wanted
-	byHand := func(w Wave) bool { return w.Number > 1 && w.By != "" }
+	byHand := func(w Wave) bool { return w.byDispatcher() && !w.Past && !i.isCorrection(w.Event) }
 	if over <= 0 || i.Raised.Wanted == 0 || !i.AlarmOpen() || i.Migrated != nil || i.Acked != nil || len(i.Support) > 0 || slices.ContainsFunc(i.Waves, byHand) {
 		return nil
 	}

@@ -206,6 +206,9 @@ func (r *Rules) goesOn(i *Incident, c charge, roles []Role) bool {
 	if r.Sealed(i) && !r.suits(i, roles) && (len(i.Waves) == 0 || !r.wakes(i, roles)) {
 		return false // a merge or new rules have sealed it, and he sees it no more
 	}
+	if r.correctedAway(i, c.Person, roles) {
+		return false
+	}
 	had, assigned := c.since.By.Roles, slices.ContainsFunc(i.Assigned, func(a Assignment) bool { return a.Person == c.Person })
 	if len(i.Waves) == 0 && !assigned && PublicSide(roles) && r.Confidential(i) {
 		return false // he took it as a small matter, and is not told that somebody is hurt: the desk decides who goes

@@ -49,8 +49,11 @@ func appendTextFields(out []TextField, t reflect.Type, name string) []TextField 
 }
 
 // heldBy returns what the table of texts says about a field: the row of the field itself, or of what contains it. Empty: there is
-// no such row.
+// no such row. What a correction says is held like the same field of the report.
 func (r *Rules) heldBy(field string) Holders {
+	if part, is := strings.CutPrefix(field, string(KindCorrected)+"."); is {
+		field = string(KindRaised) + "." + part
+	}
 	for {
 		if held := r.Texts[field]; held != "" {
 			return held
@@ -66,8 +69,8 @@ func (r *Rules) heldBy(field string) Holders {
 // TextHolders returns who keeps what is written in a field of an incident's events.
 func (r *Rules) TextHolders(category string, f TextField) Holders {
 	c := r.Categories[category]
-	switch kind, _, _ := strings.Cut(f.Name, "."); {
-	case complains(Kind(kind)):
+	switch {
+	case complains(kindOfField(f.Name)):
 		return HeldByPosts
 	case c.Texts != "":
 		return c.Texts
@@ -78,6 +81,12 @@ func (r *Rules) TextHolders(category string, f TextField) Holders {
 		return own
 	}
 	return f.Held
+}
+
+// kindOfField returns the kind of event that has a field such as clue.words.
+func kindOfField(name string) Kind {
+	kind, _, _ := strings.Cut(name, ".")
+	return Kind(kind)
 }
 
 // fewer reports whether fewer stations hold the texts of h than those of other.
@@ -121,6 +130,7 @@ func (p *problems) retention(r *Rules) {
 			return f.Name == name || strings.HasPrefix(f.Name, name+".") || strings.HasPrefix(name, f.Name+".")
 		})
 		p.bad(!known, "texts.%.80s: people write nothing there; 'hive rules explain' lists the fields", name)
+		p.bad(kindOfField(name) == KindCorrected, "texts.%.80s: a correction is held like the report; change the rows of raised", name)
 		p.bad(!held.Valid(), "texts.%.80s: %.40q is not everywhere, village or posts", name, held)
 	}
 	for id, c := range r.Categories {

@@ -6,8 +6,8 @@ import (
 )
 
 // How closely an incident is held is decided here, for every screen, route and disk. It follows from the incident's own events and
-// from every version of the rules that has been in force since it was raised. The strictest version counts, so that new rules
-// can loosen only what is reported under them.
+// from every version of the rules that has been in force since it was raised. The strictest version and category count: new
+// rules can loosen only what is reported under them, and a correction loosens nothing.
 
 // sealedMark is Event.Sealed of a raising event whose category was sealed where it was made. That station may be cut off, and the
 // county may have other rules by the time the event is recorded. Older programs relay the field unread.
@@ -23,14 +23,49 @@ func (r *Rules) After(earlier func() *Rules) *Rules {
 	return &next
 }
 
-// since yields the versions of the rules that have been in force since i was raised, the latest first. If none of them has its
-// category, a cut-off station took it under earlier ones, which follow.
-func (r *Rules) since(i *Incident) iter.Seq[*Rules] {
+// categories yields every category that i has had, the present one first, as the corrections that would have given it.
+func (i *Incident) categories(yield func(Correction) bool) {
+	for _, c := range slices.Backward(i.Corrections) {
+		if !yield(c) {
+			return
+		}
+	}
+	first := Correction{Category: i.AsRaised().Category}
+	if len(i.Log) > 0 {
+		first.Version, first.Sealed = i.Log[0].By.Version, slices.Equal(i.Log[0].Event.Sealed, []byte{sealedMark})
+	}
+	yield(first)
+}
+
+// category returns the present one of i's categories.
+func (i *Incident) category() (present Correction) {
+	for present = range i.categories {
+		break
+	}
+	return present
+}
+
+// since yields the versions of the rules that have been in force since i got a category, the latest first. If none of them has
+// that category, a cut-off station took it under earlier ones, which follow.
+func (r *Rules) since(i *Incident, c Correction) iter.Seq[*Rules] {
 	return func(yield func(*Rules) bool) {
 		for v, known := r, false; yield(v) && v.earlier != nil && len(i.Log) > 0; v = v.earlier() {
-			_, has := v.Categories[i.Raised.Category]
-			if known = known || has; known && v.Version <= i.Log[0].By.Version {
+			_, has := v.Categories[c.Category]
+			if known = known || has; known && v.Version <= c.Version {
 				return
+			}
+		}
+	}
+}
+
+// ever yields each category that i has had with each version of the rules since.
+func (r *Rules) ever(i *Incident) iter.Seq2[*Rules, string] {
+	return func(yield func(*Rules, string) bool) {
+		for c := range i.categories {
+			for v := range r.since(i, c) {
+				if !yield(v, c.Category) {
+					return
+				}
 			}
 		}
 	}
@@ -50,15 +85,20 @@ func (r *Rules) Sealed(i *Incident) bool {
 }
 
 func (r *Rules) sealedItself(i *Incident) bool {
-	known := false
-	for v := range r.since(i) {
-		c, has := v.Categories[i.Raised.Category]
-		if c.Sealed {
+	for had := range i.categories {
+		known := false
+		for v := range r.since(i, had) {
+			c, has := v.Categories[had.Category]
+			if c.Sealed {
+				return true
+			}
+			known = known || has
+		}
+		if !known || had.Sealed {
 			return true
 		}
-		known = known || has
 	}
-	return !known || len(i.Log) > 0 && slices.Equal(i.Log[0].Event.Sealed, []byte{sealedMark})
+	return false
 }
 
 // CategoryOf returns the category that says who is called to i, who handles it and who may know of it: the latest version of its
@@ -66,7 +106,7 @@ func (r *Rules) sealedItself(i *Incident) bool {
 // those who search must not lose their clue card.
 func (r *Rules) CategoryOf(i *Incident) Category {
 	sealed := r.sealedItself(i) || len(i.Waves) == 0 && r.Sealed(i)
-	for v := range r.since(i) {
+	for v := range r.since(i, i.category()) {
 		if c, has := v.Categories[i.Raised.Category]; has && c.Sealed == sealed {
 			return c
 		}
@@ -83,11 +123,11 @@ func (r *Rules) Confidential(i *Incident) bool {
 }
 
 func (r *Rules) namedPost(i *Incident) bool {
-	if len(i.GuidedAnswers) == 0 {
+	if len(i.GuidedAnswers) == 0 && len(i.Corrections) == 0 {
 		return false
 	}
-	for v := range r.since(i) {
-		for _, q := range v.Categories[i.Raised.Category].Asks {
+	for v, category := range r.ever(i) {
+		for _, q := range v.Categories[category].Asks {
 			names := func(l Line) bool {
 				b, ok := l.Event.Body.(*Asked)
 				return ok && l.Verdict.Accepted() && b.Answers[q.ID] != answerUnknown && slices.Contains(q.Post, b.Answers[q.ID])
@@ -102,9 +142,16 @@ func (r *Rules) namedPost(i *Incident) bool {
 
 // openToVillage reports whether the village's people may be told of i, once its answers allow that.
 func (r *Rules) openToVillage(i *Incident) bool {
-	for v := range r.since(i) {
+	for v := range r.since(i, i.category()) {
 		if len(v.Categories[i.Raised.Category].Village) == 0 {
 			return false
+		}
+	}
+	if len(i.Corrections) > 0 {
+		for v, category := range r.ever(i) {
+			if len(i.Waves) > 0 || v.Categories[category].Texts == HeldByPosts { // it was said for the police to hear
+				return false
+			}
 		}
 	}
 	return !r.Confidential(i)
@@ -139,12 +186,12 @@ func (i *Incident) assignedToPublic() bool {
 // AttachmentsOf returns the attachments that hold the texts of an event of i, each with the fewest holders that the rules have
 // named for it since i was raised. HoldersOf may name fewer.
 func (r *Rules) AttachmentsOf(i *Incident, e Event) (out map[Hash]Holders) {
-	for v := range r.since(i) {
+	for v, category := range r.ever(i) {
 		if out == nil {
-			out = v.TextAttachments(i.Raised.Category, e)
+			out = v.TextAttachments(category, e)
 			continue
 		}
-		for h, held := range v.TextAttachments(i.Raised.Category, e) {
+		for h, held := range v.TextAttachments(category, e) {
 			if held.fewer(out[h]) {
 				out[h] = held
 			}

@@ -30,6 +30,7 @@ type Shown struct {
 	Drill       bool            `json:"drill"`
 	Unconfirmed bool            `json:"unconfirmed,omitempty" doc:"reported from a resident's phone, and nobody in charge has said yet that it is true"`
 	RaisedAt    Stamp           `json:"raised_at"`
+	CorrectedAt *Stamp          `json:"corrected_at,omitempty" doc:"when the desk last corrected its category or place"`
 	Provisional bool            `json:"provisional" doc:"something shown is not recorded yet"`
 	Alarm       ShownAlarm      `json:"alarm"`
 	Waves       []ShownWave     `json:"waves"`
@@ -208,8 +209,15 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 		s.Departments = i.shownReferrals(Full(class), own)
 	}
 	s.Chase = r.ChaseOf(i).shown(Full(class))
-	if i.AlarmOpen() {
+	if i.AlarmOpen() && (Full(class) || !r.CategoryOf(i).Sealed) {
 		s.Description = i.Description
+	}
+	if i.Original != nil {
+		if at := Stamp(correctedAt(i.Log)); Full(class) || !r.Sealed(i) || who.Has(policeRoles...) || who.Dispatches() || r.sent(who, i) {
+			s.CorrectedAt = &at
+		} else {
+			i.shownAsRaised(&s)
+		}
 	}
 	if Full(class) {
 		s.ShownFull = i.full(class == classBlind)

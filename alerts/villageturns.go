@@ -132,7 +132,7 @@ func endsTurns(period []Line, k int) bool {
 }
 
 // toldSince returns when the village was told in a period that began with the report or a change of level: at once, or when
-// the last question was answered that may leave the incident to the post. Zero: never.
+// the last question was answered that may leave the incident to the post. A correction tells it anew. Zero: never.
 func (r *Rules) toldSince(i *Incident, period []Line) time.Time {
 	open := map[string]bool{}
 	if period[0].Event.Kind != KindLevelChanged {
@@ -149,7 +149,7 @@ func (r *Rules) toldSince(i *Incident, period []Line) time.Time {
 			}
 		}
 		if len(open) == 0 {
-			return l.At
+			return later(l.At, correctedAt(period))
 		}
 	}
 	return time.Time{}

@@ -45,7 +45,7 @@ func (n *Node) Raise(ctx context.Context, by alerts.Subject, clientID string, r 
 	made, err := n.makeLocked(alerts.Event{Cell: cell, Incident: id, Actor: by.Person, Client: clientID, Kind: alerts.KindRaised, Body: &r})
 	n.eventMu.UnlockForAlarm()
 	if i, ok := n.raisedBefore(cell, id, err); ok {
-		if !n.sameRaise(i.Raised, r) {
+		if !n.sameRaise(i.AsRaised(), r) {
 			return web.Submitted{}, &web.Refusal{
 				Event: i.First, Incident: id, Code: alerts.Conflict, Reason: "the id belongs to another alert that you raised",
 				Lost: &alerts.Ref{Event: i.First, By: i.RaisedBy, At: i.RaisedAt, Kind: alerts.KindRaised},
@@ -92,6 +92,11 @@ func (n *Node) Do(ctx context.Context, by alerts.Subject, in alerts.IncidentID, 
 	if _, refers := b.(*alerts.Referred); refers {
 		if older := n.peer.StationsBelowFormat(alerts.FormatRoles); len(older) > 0 { // they could neither judge it nor show where the incident is
 			return web.Submitted{}, &web.Refusal{Incident: in, Code: alerts.Unknown, Reason: fmt.Sprintf("stations %v run an older program, which knows no departments; upgrade them first", older)}
+		}
+	}
+	if _, corrects := b.(*alerts.Corrected); corrects {
+		if older := n.peer.StationsBelowFormat(alerts.FormatCorrection); len(older) > 0 { // they would go on calling the wrong people
+			return web.Submitted{}, &web.Refusal{Incident: in, Code: alerts.Unknown, Reason: fmt.Sprintf("stations %v run an older program, which knows no corrections; raise a new incident and merge or cancel this one, or upgrade them first", older)}
 		}
 	}
 	return n.do(ctx, by, in, clientID, saw, b)
@@ -154,8 +159,8 @@ func (n *Node) makeActionLocked(by alerts.Subject, in alerts.IncidentID, clientI
 	return m, nil, err
 }
 
-// sameBody reports whether two bodies say the same, ignoring what the station fills in: the number of a wave and the
-// time of a sighting reported as now.
+// sameBody reports whether two bodies say the same, ignoring what the station fills in: the number of a wave, the
+// time of a sighting reported as now, and what a corrected category says.
 func sameBody(a, b alerts.Body) bool {
 	plain := func(b alerts.Body) alerts.Body {
 		switch b := b.(type) {
@@ -167,6 +172,8 @@ func sameBody(a, b alerts.Body) bool {
 			c := *b
 			c.Number = 0
 			return &c
+		case *alerts.Corrected:
+			return &alerts.Corrected{Category: b.Category, Place: b.Place, Reason: b.Reason}
 		}
 		return b
 	}

@@ -264,6 +264,7 @@ var newerKeys = []struct {
 	{alerts.FormatVillage, "village, post, chooses, and on, roster and turn of rounds", (*alerts.Rules).NeedsFormatVillage},
 	{alerts.FormatRoles, "roles, the clock department, and referred and replied under moves", (*alerts.Rules).NeedsFormatRoles},
 	{alerts.FormatTallies, "tallies", func(r *alerts.Rules) bool { return len(r.Tallies) > 0 }},
+	{alerts.FormatCorrection, "corrected under moves", (*alerts.Rules).NeedsFormatCorrection},
 }
 
 // nextRules checks new rules and numbers them as the next version. The version they are based on must be the one in

@@ -105,8 +105,15 @@ func (n *Node) erasable(ctx context.Context, in alerts.IncidentID) (names []aler
 	names = slices.Collect(maps.Keys(n.attachments.refsOf(in))) // those of pending events, too
 	if recorded != nil {
 		names = slices.AppendSeq(names, maps.Keys(n.attachments.namedIn(recorded)))
+		category := recorded.AsRaised().Category
 		for _, l := range recorded.Log {
-			signed += n.textsInside(i.Raised.Category, l.Event)
+			made := category
+			if b, ok := l.Event.Body.(*alerts.Corrected); ok && b.Category != "" {
+				if made = b.Category; l.Verdict.Accepted() {
+					category = made
+				}
+			}
+			signed += n.textsInside(made, l.Event)
 		}
 	}
 	for _, l := range i.Log {

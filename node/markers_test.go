@@ -16,7 +16,7 @@ import (
 
 // topics sorts fields by who needs them. The key is a kind, or a kind and the beginning of a field; all others are "work".
 var topics = map[string]string{
-	"raised.place": "card", "card_updated": "card", "described": "description", "caller_given": "caller", "raised.note": "report",
+	"raised.place": "card", "corrected.place": "card", "card_updated": "card", "described": "description", "caller_given": "caller", "raised.note": "report",
 	"note": "thread", "clue": "thread", "feedback": "thread", "referred": "referral", "replied": "referral",
 	"rated": "complaint", "followed_up": "complaint", "reopened": "complaint", "affected": "parties",
 	"support_requested.place": "support", "appointed": "appointment",
@@ -66,7 +66,7 @@ var (
 		{"registered", "disp-li", `{}`},
 	}
 	alarmSteps = []markerStep{
-		{"graded", "disp-li", `{"grade":1}`}, {"card_updated", "disp-li", `{}`}, {"wave", "disp-li", `{"ring":20000}`},
+		{"corrected", "disp-li", `{"category":""}`}, {"graded", "disp-li", `{"grade":1}`}, {"card_updated", "disp-li", `{}`}, {"wave", "disp-li", `{"ring":20000}`},
 		{"assigned", "disp-li", `{"person":"HANDLER"}`}, {"declined", "officer-sun", `{}`}, {"accepted", byHandler, `{}`},
 		{"en_route", byHandler, `{}`}, {"on_scene", byHandler, `{}`}, {"support_requested", byHandler, `{}`},
 		{"clue", byHandler, `{"seen":true,"heading":"n"}`}, {"feedback", byHandler, `{"done":""}`},
@@ -159,6 +159,17 @@ func TestMarkersAreFoundOnlyByWhoMayKnow(t *testing.T) {
 		time.Sleep(10 * time.Second)
 		h.check("until blows are merged into a quarrel")
 		taken.readers = violenceReaders
+
+		// An alarm that every phone and box has had turns out to be violence at home. A second correction takes nothing back.
+		wrong := h.raise("wrong", ordinaryReaders, "villager-ren", `{"category":"missing"}`)
+		h.play(wrong, talkSteps, searchSteps)
+		time.Sleep(10 * time.Second)
+		h.check("until the desk corrects it")
+		h.play(wrong, []markerStep{{"corrected", "disp-li", `{"category":"family_violence","place":null}`}})
+		time.Sleep(10 * time.Second)
+		h.check("until it is withdrawn")
+		wrong.readers = sealedReaders
+		h.play(wrong, []markerStep{{"corrected", "disp-li", `{"category":"emergency","place":null}`}, {"note", byReporter, `{}`}})
 
 		m.must(http.StatusAccepted, post, "/v1/cells", admin, map[string]any{"cell": "east", "townships": []string{"曹家务乡"}, "founders": []string{caojiawu}})
 		time.Sleep(time.Minute)

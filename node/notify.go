@@ -3,6 +3,7 @@ package node
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -49,7 +50,8 @@ type contactNotifier struct {
 	firstStep       time.Time // when the scheduler first called step
 	strangersLogged bool
 	tried           map[notificationKey]time.Time
-	seen            map[waveKey]time.Time // when this station first saw a wave
+	toldOf          map[notificationKey]string // without the wave: how the latest text named the incident
+	seen            map[waveKey]time.Time      // when this station first saw a wave
 }
 
 // notificationKey is one person to be notified of one wave by one notifier.
@@ -66,7 +68,7 @@ func (n *Node) startNotifiers() (err error) {
 	if cfg.Contacts == "" && len(cfg.Loudspeaker) == 0 {
 		return nil
 	}
-	c := &contactNotifier{n: n, tried: map[notificationKey]time.Time{}, seen: map[waveKey]time.Time{}}
+	c := &contactNotifier{n: n, tried: map[notificationKey]time.Time{}, toldOf: map[notificationKey]string{}, seen: map[waveKey]time.Time{}}
 	start := func(one notifiers.Notifier) *notifiers.Queue {
 		q := notifiers.Start(one, n.log.Named(notifiersLog), c.alarmOpen, c.recordOutcome)
 		n.onClose(q.Close)
@@ -157,6 +159,9 @@ func (c *contactNotifier) step(s *scheduler) {
 	open := c.n.view.open()
 	c.notifyEnded(openAlarms(open))
 	for _, i := range open {
+		if i.AlarmOpen() && len(i.Corrections) > 0 {
+			c.tellEnd(i, func(who alerts.PersonID) bool { return c.mayNotKnow(who, i) })
+		}
 		if !i.AlarmOpen() || i.Grade > alerts.Grade2 || i.Migrated != nil || i.Raised.Drill && !i.Raised.TestNotifiers {
 			continue // less urgent alarms and drills do not ring phones, unless the drill asks for it
 		}
@@ -228,7 +233,7 @@ func (c *contactNotifier) notify(i *alerts.Incident, wave int, who alerts.Person
 			}
 			continue
 		}
-		c.tried[k] = now
+		c.tried[k], c.toldOf[notificationKey{i.ID, 0, who, q.Name()}] = now, c.incidentName(i)
 		if slices.ContainsFunc(rows, func(r web.DeliveryUpdate) bool { return r.Person == who && r.Wave == wave && r.Notifier == q.Name() }) {
 			continue // another station has done it
 		}
@@ -271,21 +276,29 @@ func (c *contactNotifier) notifyEnd(i *alerts.Incident) {
 			delete(c.seen, k)
 		}
 	}
-	notified := map[notificationKey]bool{}
-	for k := range c.tried {
-		if k.incident != i.ID {
+	maps.DeleteFunc(c.tried, func(k notificationKey, _ time.Time) bool { return k.incident == i.ID })
+	c.tellEnd(i, func(alerts.PersonID) bool { return true })
+}
+
+// tellEnd tells those who were notified of the alarm, and for whom it is over, to go back. It names the incident as their text
+// did: they may have been notified of several, and may not learn what the desk has corrected it to.
+func (c *contactNotifier) tellEnd(i *alerts.Incident, over func(alerts.PersonID) bool) {
+	for k, name := range c.toldOf {
+		if k.incident != i.ID || !over(k.person) {
 			continue
 		}
-		delete(c.tried, k)
-		notified[notificationKey{i.ID, 0, k.person, k.notifier}] = true
-	}
-	for k := range notified {
+		delete(c.toldOf, k)
 		for _, q := range c.queuesToPeople {
 			if to := c.people[k.person][q.Name()]; q.Name() == k.notifier && to != "" {
-				c.enqueue(q, notifiers.Message{To: to, Person: string(k.person), Incident: string(i.ID), Text: c.overText(i), Ended: true})
+				c.enqueue(q, notifiers.Message{To: to, Person: string(k.person), Incident: string(i.ID), Text: markOf(i) + name + endedText, Ended: true})
 			}
 		}
 	}
+}
+
+func (c *contactNotifier) mayNotKnow(who alerts.PersonID, i *alerts.Incident) bool {
+	p, _ := c.n.Person(who)
+	return c.n.Rules().ClassOf(alerts.Subject{Person: who, Roles: p.Roles, Grids: p.Grids, Bounds: p.Bounds}, i) == ""
 }
 
 // mergedAlarmOpen reports whether the alarm is open, following merges.
@@ -347,11 +360,6 @@ func (c *contactNotifier) text(i *alerts.Incident) string {
 		}
 	}
 	return text + answerRequest
-}
-
-// overText names the incident as text did, since a person may have been notified of several.
-func (c *contactNotifier) overText(i *alerts.Incident) string {
-	return markOf(i) + c.incidentName(i) + endedText
 }
 
 func (c *contactNotifier) incidentName(i *alerts.Incident) string {

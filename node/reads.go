@@ -131,10 +131,11 @@ func (n *Node) HeldOf(ctx context.Context, p alerts.PersonID) ([]web.HeldInciden
 			h := of[id]
 			if h == nil {
 				h = &web.HeldIncident{ID: id, At: part.At}
-				h.Category, h.Silent = n.categoryHeld(ctx, id, part.Event)
+				h.Category, h.Silent, h.Sealed = n.categoryHeld(ctx, id)
 				of[id] = h
 			}
 			if b, ok := part.Event.Body.(*alerts.Raised); ok { // the incident itself may be archived
+				h.Category, h.Silent = b.Category, b.Silent // what he reported, whatever the desk has corrected it to
 				h.Sealed = h.Sealed || rules.Sealed(&alerts.Incident{Raised: *b, Log: []alerts.Line{{Entry: alerts.Entry{Event: part.Event, By: e.By}}}})
 			}
 			h.Raised, h.Sent = h.Raised || part.Raised, h.Sent || part.Sent
@@ -158,19 +159,16 @@ func (n *Node) HeldOf(ctx context.Context, p alerts.PersonID) ([]web.HeldInciden
 	return out, nil
 }
 
-// categoryHeld finds an incident's category: in the event that raised it, in the view, or of an archived one in history. It is
-// empty where this station keeps none; then nobody can tell whether the incident is sealed.
-func (n *Node) categoryHeld(ctx context.Context, in alerts.IncidentID, e alerts.Event) (category string, silent bool) {
-	if b, ok := e.Body.(*alerts.Raised); ok {
-		return b.Category, b.Silent
-	}
+// categoryHeld finds an incident's category: in the view, or of an archived one in history. It is empty where this station
+// keeps none; then nobody can tell whether the incident is sealed.
+func (n *Node) categoryHeld(ctx context.Context, in alerts.IncidentID) (category string, silent, sealed bool) {
 	if i, ok := n.Incident(in); ok {
-		return i.Raised.Category, i.Raised.Silent
+		return i.Raised.Category, i.Raised.Silent, n.Rules().Sealed(i)
 	}
 	if n.history != nil {
 		if f, _, ok, err := n.history.Steps(ctx, in, true); err == nil && ok {
-			return f.Category, false
+			return f.Category, false, f.Sealed
 		}
 	}
-	return "", false
+	return "", false, false
 }

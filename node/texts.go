@@ -58,6 +58,9 @@ func (n *Node) categoryOf(e *alerts.Event) string {
 	if b, ok := e.Body.(*alerts.Raised); ok {
 		return b.Category
 	}
+	if b, ok := e.Body.(*alerts.Corrected); ok && b.Category != "" {
+		return b.Category
+	}
 	if h, known := n.view.header(e.Incident); known { // the disk may not give a closed incident
 		return h.Category
 	}

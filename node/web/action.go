@@ -213,6 +213,12 @@ func (s *Server) checkVoice(b alerts.Body) error {
 		"write it, or upgrade them first").at("body.voice")
 }
 
+func unknownCategory(rules *alerts.Rules, id string) *Problem {
+	p := problem(http.StatusUnprocessableEntity, "unknown_category", "no category "+strconv.Quote(id), "use one of the known categories")
+	p.Known = sortedKeys(rules.Categories)
+	return p
+}
+
 func unknownPerson(where string) *Problem {
 	return problem(http.StatusUnprocessableEntity, "unknown_person", "the county has no such person", "use an id of GET /v1/people").at(where)
 }
@@ -307,11 +313,29 @@ func (s *Server) complete(d *action, i *alerts.Incident) error {
 		if err := s.knownCell(b.To); err != nil {
 			return err.at("body.to")
 		}
+	case *alerts.Corrected:
+		return s.completeCorrected(b, i, locate)
 	case *alerts.Responded:
 		return locate(b.At)
 	case *alerts.SupportRequested:
 		return locate(b.Place)
 	}
+	return nil
+}
+
+// completeCorrected adds the point of a named place, and what the new category says.
+func (s *Server) completeCorrected(b *alerts.Corrected, i *alerts.Incident, locate func(*alerts.Place) error) error {
+	rules := s.station.Rules()
+	if _, known := rules.Categories[b.Category]; !known && b.Category != "" {
+		return unknownCategory(rules, b.Category).at("body.category")
+	}
+	if err := locate(b.Place); err != nil {
+		return err
+	}
+	if at := b.Place; at != nil && (at.Point == nil || s.station.Territory().FarFromCounty(*at.Point)) {
+		return problem(http.StatusUnprocessableEntity, "no_place", "the place is none of the county's", "give lon and lat, or a grid or landmark of GET /v1/grids").at("body.place")
+	}
+	rules.CompleteCorrected(b, i)
 	return nil
 }
 

@@ -3,7 +3,6 @@ package web
 import (
 	"context"
 	"net/http"
-	"strconv"
 
 	"hivemesh/alerts"
 )
@@ -52,9 +51,7 @@ func (s *Server) forecast(ctx context.Context, c *call, in *forecastInput) (*for
 	rules := s.station.Rules()
 	cat, known := rules.Categories[in.Category]
 	if !known {
-		p := problem(http.StatusUnprocessableEntity, "unknown_category", "no category "+strconv.Quote(in.Category), "use one of the known categories").at("query.category")
-		p.Known = sortedKeys(rules.Categories)
-		return nil, p
+		return nil, unknownCategory(rules, in.Category).at("query.category")
 	}
 	place := alerts.Place{Grid: in.Grid}
 	if in.Grid == "" {

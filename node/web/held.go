@@ -15,7 +15,7 @@ type HeldIncident struct {
 	Category string    // empty: unknown at this station
 	At       time.Time // of the person's first event in it
 	Silent   bool
-	Sealed   bool // by how it was raised, whatever the rules say of its category today
+	Sealed   bool // by its own events, whatever the rules say of its category today
 	Raised   bool
 	Sent     bool
 	Wrote    []HeldText
@@ -117,6 +117,9 @@ func (s *Server) heldBy(ctx context.Context, who *principal, public bool) (*held
 		}
 		if public {
 			h.Wrote = nil
+		}
+		if h.Sealed && !h.Raised && alerts.PublicSide(p.Roles) {
+			h.Category = "" // he was called before the desk found what it is
 		}
 		b.Incidents = append(b.Incidents, HeldIncidentView{
 			ID: h.ID, Number: alerts.Number(h.ID), Category: h.Category, At: alerts.Stamp(h.At), Raised: h.Raised, Sent: h.Sent,

@@ -105,9 +105,7 @@ func (s *Server) span(c *call, in *SpanInput) (alerts.Span, error) {
 		return alerts.Span{}, err
 	}
 	if _, known := rules.Categories[in.Category]; in.Category != "" && !known {
-		p := problem(http.StatusUnprocessableEntity, "unknown_category", "no category "+strconv.Quote(in.Category), "use one of the known categories").at("query.category")
-		p.Known = sortedKeys(rules.Categories)
-		return alerts.Span{}, p
+		return alerts.Span{}, unknownCategory(rules, in.Category).at("query.category")
 	}
 	span := alerts.Span{
 		Cell: in.Cell, Category: in.Category, Grade: alerts.Grade(in.Grade), Level: alerts.Level(in.Level), Station: in.Station, Village: in.Village,

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"slices"
 	"strings"
 
 	"hivemesh/alerts"
@@ -24,7 +25,7 @@ func (h *hub) actionsTailLocked(w *principal, class string, e *encoded) string {
 		return tail
 	}
 	tail := "}"
-	if b := encode(rules.Next(w.Subject, e.view)); len(b) > len("{}") {
+	if b := encode(nextAt(h.station, w, e.view)); len(b) > len("{}") {
 		tail = "," + string(b[1:])
 	}
 	if shared && len(e.actions) < maxClasses {
@@ -34,9 +35,17 @@ func (h *hub) actionsTailLocked(w *principal, class string, e *encoded) string {
 }
 
 // addActions adds what the asker may do to an incident.
-func addActions(rules *alerts.Rules, w *principal, i *alerts.Incident, shown *alerts.Shown) {
-	if hasActions(rules.ClassOf(w.Subject, i)) {
-		next := rules.Next(w.Subject, i)
-		shown.ShownNext = &next
+func addActions(at Station, w *principal, i *alerts.Incident, shown *alerts.Shown) {
+	if hasActions(at.Rules().ClassOf(w.Subject, i)) {
+		shown.ShownNext = new(nextAt(at, w, i))
 	}
+}
+
+// nextAt returns what w may do in i, without what older stations of the county keep him from.
+func nextAt(at Station, w *principal, i *alerts.Incident) alerts.ShownNext {
+	next := at.Rules().Next(w.Subject, i)
+	if k := slices.Index(next.May, alerts.KindCorrected); k >= 0 && !at.Understands(alerts.FormatCorrection) {
+		next.May = slices.Delete(next.May, k, k+1)
+	}
+	return next
 }

@@ -169,9 +169,7 @@ func (s *Server) newRaised(by *principal, home StationInfo, in *raiseInput, drop
 	rules := s.station.Rules()
 	cat, ok := rules.Categories[b.Category]
 	if !ok {
-		p := problem(http.StatusUnprocessableEntity, "unknown_category", "no category "+strconv.Quote(b.Category), "use one of the known categories").at("body.category")
-		p.Known = sortedKeys(rules.Categories)
-		return nil, p
+		return nil, unknownCategory(rules, b.Category).at("body.category")
 	}
 	r := &alerts.Raised{
 		Category: b.Category, Grade: b.Grade, Note: b.Note, Source: b.Source, Outside: b.Outside, Drill: b.Drill, TestNotifiers: b.Notify,

@@ -7,7 +7,6 @@ import (
 	"maps"
 	"net/http"
 	"slices"
-	"strconv"
 	"strings"
 
 	"hivemesh/alerts"
@@ -261,9 +260,7 @@ func (s *Server) latestFirst(before alerts.IncidentID, open bool) iter.Seq[alert
 func (s *Server) incidents(_ context.Context, c *call, in *incidentsInput) (*incidentsOutput, error) {
 	rules := s.station.Rules()
 	if _, known := rules.Categories[in.Category]; in.Category != "" && !known {
-		p := problem(http.StatusUnprocessableEntity, "unknown_category", "no category "+strconv.Quote(in.Category), "use one of the known categories").at("query.category")
-		p.Known = sortedKeys(rules.Categories)
-		return nil, p
+		return nil, unknownCategory(rules, in.Category).at("query.category")
 	}
 	if in.Number != "" {
 		if err := s.limitNumberLookup(c.who); err != nil {
@@ -298,7 +295,7 @@ func (s *Server) incidents(_ context.Context, c *call, in *incidentsInput) (*inc
 		if !ok {
 			continue
 		}
-		addActions(rules, c.who, i, &shown)
+		addActions(s.station, c.who, i, &shown)
 		if in.Waiting && (shown.ShownNext == nil || shown.Waiting == "") {
 			continue
 		}
@@ -353,7 +350,7 @@ func (s *Server) incident(_ context.Context, c *call, in *openIncidentInput) (*i
 		return nil, unknownIncident()
 	}
 	s.recordIncidentRead(c.who.Subject, i, in.Why)
-	addActions(rules, c.who, i, &shown)
+	addActions(s.station, c.who, i, &shown)
 	out := &incidentOutput{Body: IncidentDetail{Shown: shown}}
 	out.Body.Jurisdiction = s.jurisdiction(c.who, i)
 	if rules.MaySeeReceipts(c.who.Subject, i) {

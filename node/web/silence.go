@@ -2,9 +2,7 @@ package web
 
 import (
 	"context"
-	"net/http"
 	"slices"
-	"strconv"
 	"sync"
 	"time"
 
@@ -56,9 +54,7 @@ func (s *Server) silence(ctx context.Context, c *call, in *silenceInput) (*silen
 	}
 	cat, known := s.station.Rules().Categories[in.Category]
 	if !known {
-		p := problem(http.StatusUnprocessableEntity, "unknown_category", "no category "+strconv.Quote(in.Category), "use one of the known categories").at("query.category")
-		p.Known = sortedKeys(s.station.Rules().Categories)
-		return nil, p
+		return nil, unknownCategory(s.station.Rules(), in.Category).at("query.category")
 	}
 	s.hub.watchBriefly()
 	s.awaitPresence(ctx)

@@ -128,7 +128,7 @@ func (c *county) mayRead(who alerts.Subject, slot int, w word) bool {
 		referred := inGroup(func(r *report) bool { return r.departments["power"] })
 		return referred && !of.silent && (!of.notForVillage || w.kind == alerts.KindReferred || w.kind == alerts.KindReplied)
 	}
-	villager := who.Has(c.shipped.Categories["dispute"].Villagers()...) && inGroup(func(r *report) bool { return who.Home == c.home[r.by] })
+	villager := who.Has(c.shipped.Categories["dispute"].Villagers()...) && inGroup(func(r *report) bool { return who.Home == c.home[r.by] || slices.Contains(r.lay, string(who.Home)) })
 	return villager && !of.confidential()
 }
 
@@ -166,6 +166,9 @@ func (c *county) notOrphaned(present []alerts.Subject, i *alerts.Incident) error
 	for _, p := range c.everybody {
 		if who := c.subject(p); i.Expects(p) && !c.may(who, i, alerts.KindFeedback, alerts.KindReleased) {
 			return fmt.Errorf("it waits for %s, who has the roles %v and can do nothing", p, who.Roles)
+		}
+		if who := c.subject(p); i.Expects(p) && len(i.Corrections) > 0 && alerts.PublicSide(who.Roles) && i.Raised.Category == "violence" {
+			return fmt.Errorf("%s of the public side is on his way to violence", p)
 		}
 		working = working || i.Expects(p)
 	}

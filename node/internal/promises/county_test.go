@@ -48,6 +48,7 @@ type county struct {
 type report struct {
 	id                 alerts.IncidentID
 	category, village  string
+	former, lay        []string // the categories that were corrected, and the villages to which it was
 	by                 alerts.PersonID
 	version            uint64
 	sealed, silent     bool

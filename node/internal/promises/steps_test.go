@@ -71,6 +71,14 @@ var bodies = map[alerts.Kind]func(p *play) alerts.Body{
 		return &alerts.Registered{Void: pick(p, false, false, true), Reason: p.word()}
 	},
 	alerts.KindGraded: func(p *play) alerts.Body { return &alerts.Graded{Grade: pick[alerts.Grade](p, 1, 2, 3, 4)} },
+	alerts.KindCorrected: func(p *play) alerts.Body {
+		b := &alerts.Corrected{Category: pick(p, "", "dispute", "public_facility", "domestic_violence", "violence", "fire", "security"), Reason: p.word()}
+		if _, known := p.rules.Categories[b.Category]; !known {
+			b.Category, b.Place = "", &alerts.Place{Point: new(points[pick(p, villages...)]), Words: p.write(true)}
+		}
+		p.rules.CompleteCorrected(b, p.views[p.on])
+		return b
+	},
 	alerts.KindWave: func(p *play) alerts.Body {
 		return &alerts.WaveCalled{Number: p.views[p.on].NextWave(), Ring: alerts.CountyRing, Continues: true, Wide: pick(p, false, true), Reason: p.word()}
 	},
@@ -242,6 +250,14 @@ func (p *play) act() error {
 		r.answered[p.who] = true
 	case *alerts.Referred:
 		r.departments[b.Department] = true
+	case *alerts.Corrected:
+		if b.Place != nil {
+			r.village = villages[slices.IndexFunc(villages, func(v string) bool { return points[v] == *b.Place.Point })]
+			r.lay = append(r.lay, r.village)
+			break
+		}
+		r.former, r.category, r.version = append(r.former, r.category), b.Category, p.rules.Version
+		r.sealed = r.sealed || p.rules.Categories[b.Category].Sealed
 	case *alerts.Graded:
 		r.regraded = r.regraded || len(i.MergedIncidents) > 0
 	case *alerts.Asked:
@@ -305,7 +321,7 @@ func (p *play) changeRules() error {
 	}
 	for _, r := range p.reports {
 		if r != nil {
-			r.sealed = r.sealed || next.Categories[r.category].Sealed
+			r.sealed = r.sealed || slices.ContainsFunc(append(r.former, r.category), func(id string) bool { return next.Categories[id].Sealed })
 		}
 	}
 	return p.putInForce(next.After(func() *alerts.Rules { return before }), p.township)

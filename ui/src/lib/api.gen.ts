@@ -179,6 +179,28 @@ export type Action =
       saw?: string;
     }
   | {
+      card?: Card1;
+      /**
+       * a category of GET /v1/rules; absent: it stays
+       */
+      category?: string;
+      grade?: 1 | 2 | 3 | 4;
+      /**
+       * client-generated id; a retry with the same id adds no second event
+       */
+      id?: string;
+      kind: 'corrected';
+      place?: PlaceForm;
+      reason?: string;
+      ring?: number;
+      /**
+       * the latest decision on the same field that the client has seen
+       */
+      saw?: string;
+      sealed?: boolean;
+      wanted?: number;
+    }
+  | {
       /**
        * client-generated id; a retry with the same id adds no second event
        */
@@ -672,6 +694,12 @@ export interface Card {
   photo?: string;
   what: string;
 }
+export interface Card1 {
+  do?: string;
+  dont?: string;
+  photo?: string;
+  what: string;
+}
 export interface Evidence {
   kind: 'words' | 'photo' | 'document' | 'agreement' | 'receipt' | 'voice';
   sha256?: string;
@@ -842,6 +870,10 @@ export interface Shown {
   clocks?: ShownClock[];
   coming: number;
   /**
+   * when the desk last corrected its category or place
+   */
+  corrected_at?: string;
+  /**
    * the departments that deal with it, in the order in which they were asked
    */
   departments?: ShownReferral[];
@@ -907,6 +939,7 @@ export interface Shown {
     | 'support_requested'
     | 'clue'
     | 'card_updated'
+    | 'corrected'
     | 'assigned'
     | 'note'
     | 'cancel_requested'
@@ -1072,6 +1105,7 @@ export interface ShownRef {
     | 'support_requested'
     | 'clue'
     | 'card_updated'
+    | 'corrected'
     | 'assigned'
     | 'note'
     | 'cancel_requested'
@@ -1126,6 +1160,7 @@ export interface ShownAlarm {
     | 'support_requested'
     | 'clue'
     | 'card_updated'
+    | 'corrected'
     | 'assigned'
     | 'note'
     | 'cancel_requested'
@@ -1507,6 +1542,7 @@ export interface ShownLine {
     | 'support_requested'
     | 'clue'
     | 'card_updated'
+    | 'corrected'
     | 'assigned'
     | 'note'
     | 'cancel_requested'
@@ -2790,6 +2826,7 @@ export interface HeldText {
     | 'support_requested'
     | 'clue'
     | 'card_updated'
+    | 'corrected'
     | 'assigned'
     | 'note'
     | 'cancel_requested'
@@ -3033,6 +3070,7 @@ export interface HistoryStep {
     | 'support_requested'
     | 'clue'
     | 'card_updated'
+    | 'corrected'
     | 'assigned'
     | 'note'
     | 'cancel_requested'
@@ -3136,6 +3174,10 @@ export interface IncidentDetail {
   clocks?: ShownClock[];
   coming: number;
   /**
+   * when the desk last corrected its category or place
+   */
+  corrected_at?: string;
+  /**
    * the departments that deal with it, in the order in which they were asked
    */
   departments?: ShownReferral[];
@@ -3208,6 +3250,7 @@ export interface IncidentDetail {
     | 'support_requested'
     | 'clue'
     | 'card_updated'
+    | 'corrected'
     | 'assigned'
     | 'note'
     | 'cancel_requested'
@@ -3537,6 +3580,7 @@ export interface Lost {
     | 'support_requested'
     | 'clue'
     | 'card_updated'
+    | 'corrected'
     | 'assigned'
     | 'note'
     | 'cancel_requested'
@@ -3793,6 +3837,7 @@ export interface MoveView {
     | 'support_requested'
     | 'clue'
     | 'card_updated'
+    | 'corrected'
     | 'assigned'
     | 'note'
     | 'cancel_requested'
@@ -4292,6 +4337,7 @@ export interface StoodDownFrame {
     | 'support_requested'
     | 'clue'
     | 'card_updated'
+    | 'corrected'
     | 'assigned'
     | 'note'
     | 'cancel_requested'

@@ -129,6 +129,7 @@ export type Position = PositionView & { place: NonNullable<PositionView['place']
 
 /** The fields that decisions set. */
 export type Field =
+  | 'report'
   | 'registration'
   | 'grade'
   | 'assignment'

@@ -4,6 +4,7 @@ import type { Action, Field, Kind, Shown } from './api';
 const fields: Partial<Record<Kind, Field>> = {
   registered: 'registration',
   graded: 'grade',
+  corrected: 'report',
   assigned: 'assignment',
   card_updated: 'card',
   resolved: 'outcome',

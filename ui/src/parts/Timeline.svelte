@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Category, Line, Turn } from '../lib/api';
+  import { categoriesOf } from '../lib/corrections';
   import type { County } from '../lib/county.svelte';
   import { clock, timeOf } from '../lib/clock.svelte';
   import { cellName, lineDetail, lineWords } from '../words/phrases';
@@ -29,6 +30,7 @@
   } = $props();
 
   const newest = $derived(lines.filter((l) => l.kind !== 'receipts').reverse());
+  const categories = $derived(categoriesOf(lines, (id) => county.category(id), category));
   const asked = $derived(askedSoFar({ turns }, clock.now).reverse());
   /** The turns that began after a line and before the next newer one; without a line: before the oldest. */
   function askedAfter(k: number): typeof asked {
@@ -42,7 +44,7 @@
 
 <ol>
   {#each newest as l, k (l.event)}
-    {@const detail = lineDetail(l, gridName, category)}
+    {@const detail = lineDetail(l, gridName, categories.get(l.event))}
     {#each askedAfter(k) as a (a.now.at)}
       <li>
         <time class="figures quiet" datetime={a.now.at}>{timeOf(a.now.at, clock.now)}</time>

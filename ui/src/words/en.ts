@@ -170,6 +170,7 @@ export const en: Record<keyof typeof zh, string> = {
   'kind.confirmed': 'Confirmed as true',
   'kind.void': 'Declared void',
   'kind.graded': 'Graded',
+  'kind.corrected': 'Corrected',
   'kind.wave': 'Wave {n}, {ring}',
   'kind.wave.continues': 'Search continues: sounds again, {ring}',
   'kind.receipts': 'Receipts counted',

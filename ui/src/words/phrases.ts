@@ -197,6 +197,7 @@ export function lineWords(line: Line, personName: (id: string) => string, cellNa
     case 'unmerged':
     case 'raised':
     case 'graded':
+    case 'corrected':
     case 'receipts':
     case 'support_requested':
     case 'card_updated':
@@ -304,6 +305,7 @@ export function lineDetail(line: Line, gridName: (id: string) => string, c?: Cat
     parts.push(text(body['towards']), travelWords(text(body['travel'])), text(body['vehicle']));
     parts.push(placeWords(body['place'] as Place, gridName));
   }
+  if (line.kind === 'corrected') parts.unshift(body['category'] ? categoryWords(c, text(body['category'])) : '', body['place'] ? placeWords(body['place'], gridName) : '');
   const card = body['card'] as { what?: string } | undefined;
   if (line.kind === 'card_updated') parts.push(text(card?.what));
   return parts.filter(Boolean).join(' · ');

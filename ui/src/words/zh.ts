@@ -170,6 +170,7 @@ export const zh = {
   'kind.confirmed': '核实属实',
   'kind.void': '不予受理',
   'kind.graded': '定级',
+  'kind.corrected': '更正',
   'kind.wave': '第 {n} 波告警，{ring}',
   'kind.wave.continues': '继续搜寻：再次告警，{ring}',
   'kind.receipts': '送达统计',

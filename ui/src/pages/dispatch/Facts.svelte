@@ -42,7 +42,10 @@
     {#if describes && !lines.length}
       <button type="button" class="plain edit" onclick={() => open('describe')}>{say('desk.describe.add')}</button>
     {/if}
-    <AlarmPlace {desk} place={i.place} />
+    <div class="where">
+      <AlarmPlace {desk} place={i.place} />
+      {#if i.may?.includes('corrected')}<button type="button" class="plain edit" onclick={() => open('correct')}>{say('correct.button')}</button>{/if}
+    </div>
     <p class="caller">
       {#if who}<span class="quiet">{say('desk.caller')}</span> {who}{/if}
       {#if i.caller?.number}
@@ -60,6 +63,12 @@
 </div>
 
 <style>
+  .where {
+    display: flex;
+    align-items: flex-start;
+    justify-content: space-between;
+    gap: 8px;
+  }
   .facts {
     display: flex;
     align-items: flex-start;

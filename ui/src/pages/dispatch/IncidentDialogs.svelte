@@ -7,6 +7,7 @@
   import { say } from '../../words/words.svelte';
   import AssignDialog from './AssignDialog.svelte';
   import CallerDialog from './CallerDialog.svelte';
+  import CorrectDialog from './CorrectDialog.svelte';
   import CourseDialog from './CourseDialog.svelte';
   import DecisionDialog from './DecisionDialog.svelte';
   import DescribeDialog from './DescribeDialog.svelte';
@@ -46,6 +47,8 @@
   <Dialog title={say('patrol.clue')} {close}><ClueForm {desk} incident={i} secondHand done={close} /></Dialog>
 {:else if dialog === 'assign'}
   <AssignDialog {desk} incident={i} {candidates} {send} {close} />
+{:else if dialog === 'correct'}
+  <CorrectDialog {desk} incident={i} {close} />
 {:else if dialog === 'transfer'}
   <TransferDialog {desk} incident={i} {close} />
 {:else if dialog === 'merge'}

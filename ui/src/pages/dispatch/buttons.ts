@@ -7,7 +7,7 @@ import type { CourseAction, Decision } from './decision';
 import { foundCodes } from './facts';
 
 /** The dialogs about the selected incident. */
-export type IncidentDialog = 'clue' | 'assign' | 'transfer' | 'merge' | 'describe' | 'caller' | 'found' | 'refer' | Decision | CourseAction;
+export type IncidentDialog = 'clue' | 'correct' | 'assign' | 'transfer' | 'merge' | 'describe' | 'caller' | 'found' | 'refer' | Decision | CourseAction;
 
 /** A button of the desk: what it opens or does, its label, and the command that triggers it. */
 export interface ActionButton {
@@ -48,6 +48,7 @@ function going(i: Shown, c: Category | undefined, rings: boolean, elsewhere: boo
   add(true, 'resolved', 'resolved', 'dispatch.resolve', search ? undefined : 'end');
   add(!c?.alarm && departments().length, 'referred', 'refer', 'refer.button');
   add(i.alarm?.open, 'stood_down', 'stood_down', 'dispatch.standdown');
+  add(i.may, 'corrected', 'correct', 'correct.title');
   add(true, 'graded', 'graded', 'dispatch.grade');
   add(true, 'note', 'note', 'dispatch.addnote', 'note');
   add(true, 'feedback', 'feedback', 'course.feedback');

@@ -20,6 +20,8 @@ function dialogOf(kind: string, body: { void?: boolean; code?: string }): Incide
       return body.code?.startsWith('found') ? 'found' : 'resolved';
     case 'assigned':
       return 'assign';
+    case 'corrected':
+      return 'correct';
     case 'transferred':
       return 'transfer';
     case 'described':

@@ -64,6 +64,7 @@ export const history = {
   'past.confirmed': 'Confirmed as true',
   'past.registered': 'Registered, or void',
   'past.graded': 'Graded',
+  'past.corrected': 'Category or place corrected',
   'past.wave': 'Alarm sent or widened',
   'past.receipts': 'Receipts',
   'past.test_heard': 'Result of a communication test',

@@ -63,6 +63,7 @@ export const history = {
   'past.confirmed': '核实属实',
   'past.registered': '受理登记',
   'past.graded': '定级',
+  'past.corrected': '更正类别或地点',
   'past.wave': '发出告警',
   'past.receipts': '送达统计',
   'past.test_heard': '通信测试回执',

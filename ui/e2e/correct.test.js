@@ -1,0 +1,74 @@
+// The desk corrects category and place in a real county, and the phones follow.
+import assert from 'node:assert/strict';
+import { before, test } from 'node:test';
+import { violations } from './axe.js';
+import { send } from './desk.js';
+import { raise } from './front.js';
+import { inSmallCounty, onDuty, shot, xinzhuang } from './seats.js';
+import { until } from './until.js';
+
+inSmallCounty((seats) => {
+  let li, desk, lin;
+  before(async () => {
+    li = await seats.county.as('disp-li');
+    [desk, lin] = [await seats.desk(), await seats.phone('vol-lin', { at: xinzhuang })];
+  });
+
+  const detail = () => desk.getByRole('region', { name: '事件详情' });
+  const form = () => desk.getByRole('dialog', { name: '改类别、地点' });
+  const open = (name) => desk.getByRole('region', { name: '事件队列' }).getByRole('button', { name }).first().click();
+  const one = (id) => li.get(`/v1/incidents/${id}`);
+
+  async function correct({ category, place }, follows) {
+    await detail().getByRole('button', { name: '更正', exact: true }).click();
+    if (category) await form().getByLabel(/^类别/).selectOption({ label: category });
+    if (place) await form().getByRole('combobox', { name: /^地点/ }).fill(place);
+    await form().getByText(follows).waitFor();
+  }
+  const confirm = () => form().getByRole('button', { name: '确认更正' }).click();
+
+  test('a call for help turns out to be illness: the first-aider hears it, is sent, and gets the corrected place', async () => {
+    const { incident } = await li.post('/v1/alerts', { category: 'panic', place: xinzhuang });
+    await open(/紧急求助/);
+    await correct({ category: '突发紧急' }, '附近的群众会立即听到告警');
+    await desk.reload();
+    await onDuty(desk);
+    await open(/紧急求助/);
+    await correct({}, '附近的群众会立即听到告警'); // what she chose is still there
+    await shot(desk, 'correct-form');
+    assert.deepEqual(await violations(desk), []);
+    assert.equal(await lin.getByRole('alertdialog').count(), 0);
+    await confirm();
+    const alarm = lin.getByRole('alertdialog');
+    await alarm.waitFor();
+    await send(desk, '林晓');
+    await until(async () => (await one(incident)).assigned?.length);
+    await alarm.getByRole('button', { name: '我去' }).click();
+
+    await correct({ place: '韩村集市' }, '已在路上的人会收到新地点');
+    await confirm();
+    await lin.getByRole('alert').getByText(/调度台更正了这件事.*韩村集市/).waitFor();
+    await Promise.all([shot(desk, 'correct-done'), shot(lin, 'correct-told')]);
+    assert.equal((await one(incident)).place.grid, 'hancun');
+    await li.post(`/v1/incidents/${incident}/events`, { kind: 'cancelled', reason: '测试完毕' });
+  });
+
+  test('a fire turns out to be violence at home: it leaves the phone and the kiosk, and stays sealed', async () => {
+    const kiosk = await seats.kiosk();
+    await raise(kiosk, 'fire', { note: '有人哭喊' });
+    await lin.getByRole('alertdialog', { name: /火情/ }).getByRole('button', { name: '我去' }).click();
+    await open(/火情/);
+    await correct({ category: '家庭暴力' }, '以后不能解除保密');
+    await confirm();
+    await lin.getByText(/不用去了/).first().waitFor();
+    await Promise.all([shot(lin, 'correct-withdrawn'), shot(kiosk, 'correct-kiosk')]);
+    await correct({ category: '突发紧急' }, '这件事仍然保密');
+    await confirm();
+    await until(async () => (await li.get('/v1/incidents?open=true')).incidents.some((i) => i.category === 'emergency' && i.sealed && i.coming === 0));
+    for (const page of [lin, kiosk]) {
+      await page.reload();
+      await onDuty(page);
+      assert.doesNotMatch(await page.locator('body').innerText(), /家庭暴力|有人哭喊|附近发生/);
+    }
+  });
+});

@@ -1,0 +1,69 @@
+<script lang="ts">
+  import type { Place, Shown } from '../../lib/api';
+  import type { Desk } from '../../lib/desk.svelte';
+  import { Draft } from '../../lib/draft.svelte';
+  import Dialog from '../../parts/Dialog.svelte';
+  import { categoryWords } from '../../words/phrases';
+  import { chosen, say } from '../../words/words.svelte';
+  import Forecast from './Forecast.svelte';
+  import PlaceField from './PlaceField.svelte';
+  import { calls, consequences, moved } from './correction';
+
+  // Corrects an incident's category and place, and says what follows before it is sent.
+  const { desk, incident: i, close }: { desk: Desk; incident: Shown; close: () => void } = $props();
+
+  /** The incident as the dispatcher saw it: if another desk corrects it meanwhile, she is told. */
+  // svelte-ignore state_referenced_locally
+  const seen = i;
+  /** Holds only what she has changed. */
+  const draft = new Draft(`corrected.${seen.id}`, { category: '', place: null as Place | null, words: '' });
+  let place = $state(draft.value.place ?? seen.place);
+  $effect(() => {
+    draft.value.place = moved(seen.place, place) ? $state.snapshot(place) : null;
+  });
+
+  const from = $derived(desk.county.category(seen.category));
+  const others = $derived(desk.county.categories.filter((c) => !c.test && c.id !== seen.category));
+  const to = $derived(others.find((c) => c.id === draft.value.category));
+
+  function submit(e: SubmitEvent): void {
+    e.preventDefault();
+    const { place, words } = $state.snapshot(draft.value);
+    const reason = words.trim();
+    draft.sent(desk.decide(seen, { kind: 'corrected', ...(to ? { category: to.id } : {}), ...(place ? { place } : {}), ...(reason ? { reason } : {}) }));
+    close();
+  }
+</script>
+
+<Dialog title={say('correct.title')} {close}>
+  <form onsubmit={submit}>
+    <label>
+      {say('dispatch.new.category')}
+      <select bind:value={draft.value.category} data-first>
+        <option value="">{say('correct.same', { category: categoryWords(from, seen.category) })}</option>
+        {#each others as c (c.id)}<option value={c.id}>{c.name[chosen.language]}</option>{/each}
+      </select>
+    </label>
+    <PlaceField county={desk.county} bind:place />
+    <label>{say('dispatch.reason')}<input bind:value={draft.value.words} maxlength="200" autocomplete="off" /></label>
+    <div class="follows" aria-live="polite">
+      {#if to}
+        <p>{say('correct.grade', { grade: say(`grade.${to.grade}`) })}</p>
+        {#each consequences(i, from, to) as key (key)}<p><strong>{say(key)}</strong></p>{/each}
+      {:else if draft.value.place && i.alarm?.open}
+        <p>{say('correct.moves')}</p>
+      {/if}
+    </div>
+    {#if to && calls(i, to) && !i.sealed && place.lon !== undefined}
+      <Forecast {desk} query={`category=${to.id}&lon=${place.lon}&lat=${place.lat}`} rings={to.rings.slice(0, 1)} />
+    {/if}
+    <button type="submit" class="act" disabled={!to && !draft.value.place}>{say('correct.send')}</button>
+  </form>
+</Dialog>
+
+<style>
+  .follows {
+    display: grid;
+    gap: 4px;
+  }
+</style>
