@@ -56,7 +56,6 @@ const inView = (what) =>
 
 inSmallCounty((seats) => {
   let desk;
-  let phone;
   let zhao;
   let resident;
   /** The names of the categories by id, and the ids of everything that has a name. */
@@ -107,7 +106,7 @@ inSmallCounty((seats) => {
     await (await seats.county.as('officer-sun')).post(`/v1/incidents/${accident}/events`, { kind: 'accepted' });
     await zhao.post(`/v1/incidents/${accident}/events`, { kind: 'registered' });
     await raise(resident, 'security', { grid: 'nancaojiawu', words: '超市' }, { note: '有人醉酒砸门' });
-    await raise(resident, 'suspicious', { grid: 'beicaojiawu', words: '小学门口' }, { note: '一辆面包车停了一上午' });
+    await raise(zhao, 'security', { grid: 'nancaojiawu', words: '超市' }, { source: 'phone', note: '醉酒的人在超市闹事' });
     for (const grid of ['hancun', 'xianrenqiao']) await raise(resident, 'panic', { grid });
   }
 
@@ -120,18 +119,21 @@ inSmallCounty((seats) => {
     assert.ok(await inView(fold(desk)));
 
     const listed = await rows(desk).allTextContents();
-    const order = ['panic', 'panic', 'security', 'suspicious', 'traffic', 'fraud'].map((id) => names[id]);
+    const order = ['panic', 'panic', 'security', 'security', 'traffic', 'fraud'].map((id) => names[id]);
     assert.deepEqual(order.map((name, k) => (listed[k].includes(name) ? name : listed[k])), order);
     assert.equal(listed.length, 12);
     await row(desk, '桥栏杆').getByText('村里没有人可接').waitFor();
     await row(desk, '宅基地').getByText('村里转来').waitFor();
 
+    // Two callers told of one drunk at the supermarket; all the others are different matters.
+    await row(desk, '醉酒砸门').getByText('可能同一件').waitFor();
     await fold(desk).click();
     await until(async () => (await rows(desk).count()) === 60);
     await shot(desk, 'busy-unfolded');
     const all = await rows(desk).allTextContents();
     assert.deepEqual(all.filter((t) => t.includes(names.dispute) && t.includes('赶来')), []);
     assert.equal(all.filter((t) => /(周敏|吴桂兰)在办/.test(t)).length, 16);
+    assert.deepEqual(all.filter((t) => t.includes('可能同一件') && !t.includes('醉酒')), []);
     const numbers = await rows(desk).getByText(/^#[\d ]+$/).allTextContents();
     assert.equal(new Set(numbers).size, 60, 'no two rows have one number');
     await fold(desk).click();
@@ -180,7 +182,7 @@ inSmallCounty((seats) => {
   });
 
   test('three alarms during a call are named at the desk and ring on a phone, also after reloads', long, async () => {
-    phone = await seats.phone('vol-lin', { at: xinzhuang });
+    const phone = await seats.phone('vol-lin', { at: xinzhuang });
     await desk.mouse.move(640, 360);
     await desk.keyboard.press('n');
     await form(desk).getByLabel(/^类别/).selectOption({ label: names.missing });
@@ -205,6 +207,18 @@ inSmallCounty((seats) => {
     assert.ok(await inView(row(desk, '82 岁奶奶').getByText('无人应答')), 'the queue shows the newest alarm');
     assert.deepEqual(await violations(desk), []);
 
+    const alarm = phone.getByRole('alertdialog');
+    await alarm.getByRole('button', { name: /^还有 2 件/ }).waitFor();
+    await shot(phone, 'busy-phone');
+    await phone.reload();
+    await alarm.getByRole('button', { name: /^还有 2 件/ }).click();
+    await phone.getByRole('dialog').getByText(names.missing).first().waitFor();
+    const told = await phone.evaluate(() => document.body.innerText);
+    assert.deepEqual(alarmNames().filter((name) => !told.includes(name)), []);
+    await shot(phone, 'busy-phone-alarms');
+    await showsNoIDs(phone);
+    await phone.context().close();
+
     // The queue is in use during the call, and the form waits.
     await row(desk, '麦秸垛').getByRole('button').click();
     await detail(desk).getByRole('heading', { name: names.fire }).waitFor();
@@ -220,18 +234,6 @@ inSmallCounty((seats) => {
     assert.equal(await form(desk).getByLabel(/^回电号码/).inputValue(), '138 0000 0042');
     await form(desk).getByRole('button', { name: '建立事件' }).click();
     await detail(desk).getByText('孩子在集上走散了').first().waitFor();
-
-    const alarm = phone.getByRole('alertdialog');
-    await alarm.getByRole('button', { name: /2/ }).waitFor();
-    await shot(phone, 'busy-phone');
-    await phone.reload();
-    await alarm.getByRole('button', { name: /2/ }).click();
-    await phone.getByRole('dialog').getByText(names.missing).first().waitFor();
-    const told = await phone.evaluate(() => document.body.innerText);
-    assert.deepEqual(alarmNames().filter((name) => !told.includes(name)), []);
-    await shot(phone, 'busy-phone-alarms');
-    await showsNoIDs(phone);
-    await phone.context().close();
   });
 
   test('the desk works on a narrow screen', long, async () => {
