@@ -37,6 +37,11 @@
     padding: 12px 14px;
     text-align: left;
   }
+  strong {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+  }
   span {
     display: block;
   }
