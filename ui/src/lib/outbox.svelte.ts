@@ -228,7 +228,9 @@ export class Outbox {
 
   #overtake(): void {
     this.#overtaking = this.#overtaking?.then(async () => {
-      for (const alert of this.items.filter((i) => i.state === 'saved' && isAlert(i) && !uploads(i))) await this.#send(alert);
+      for (const alert of this.items.filter((i) => i.state === 'saved' && isAlert(i) && !uploads(i))) {
+        if (!(await this.#send(alert))) return; // a later alert may name this one
+      }
     });
   }
 
