@@ -159,6 +159,15 @@ inSmallCounty((seats) => {
     await kiosk.getByText('附近没有告警').waitFor();
   });
 
+  test('the receipt follows a correction by the desk', async () => {
+    await press();
+    await li.post(`/v1/incidents/${(await raised('panic')).id}/events`, { kind: 'corrected', category: 'emergency' });
+    await kiosk.getByText('120', { exact: true }).waitFor();
+    assert.equal(await question().count(), 0, 'the village is called already');
+    await button('完成').click();
+    await listed().getByRole('button', { name: /有人病了伤了.*还在等人应答/ }).waitFor();
+  });
+
   test('an unanswered sealed or silent report is gone for the next person', async () => {
     await button(/^有人打人/).click();
     await button(/^家里人打人/).click();
