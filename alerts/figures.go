@@ -144,6 +144,7 @@ type Report struct {
 	Groupings  []Grouping   `json:"groupings"`
 	Coverage   []Cover      `json:"coverage"`
 	Few        []Few        `json:"few" doc:"sealed categories, if the reader has no access to them; not included in other figures"`
+	Limited    bool         `json:"limited,omitempty" doc:"the reader is limited to areas, and only those are counted"`
 }
 
 // Placed is a station with its township.

@@ -5,13 +5,34 @@ import "time"
 // Search selects incidents from history. Empty fields do not restrict it.
 type Search struct {
 	Span
+	Figure Figure // only the incidents behind this figure of the span's report
+	Tally  string // with FigureTally: its id
 	Status Status
 	Grid   string
+	Lacks  Dimension // ByTownship or ByVillage: only incidents for which that is unknown
 	Drill  *bool
 	Text   string     // all of its words must occur in the incident's texts
 	After  PageCursor // last result of the previous page; zero: first page
 	Limit  int
 }
+
+// Figure names a number of a report, so that a search can list the incidents behind it.
+type Figure string
+
+// The figures that have a list.
+const (
+	FigureAll       Figure = "matters"
+	FigureOpen      Figure = "open"
+	FigureResolved  Figure = "resolved"
+	FigureVoid      Figure = "void"
+	FigureCancelled Figure = "cancelled"
+	FigureReopened  Figure = "reopened"
+	FigureMerged    Figure = "duplicates"
+	FigureAnswered  Figure = "answered"  // those whose time to an answer was measured
+	FigureRated     Figure = "rated"     // those with a verdict that has an opinion
+	FigureSatisfied Figure = "satisfied" // those with a satisfied verdict
+	FigureTally     Figure = "tally"
+)
 
 // PageCursor is the position of a result; the newest come first.
 type PageCursor struct {

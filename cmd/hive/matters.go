@@ -113,10 +113,14 @@ func provisionalNote(provisional bool) string {
 // incidents fetches those that the person may see.
 func (c *client) incidents(ctx context.Context, query url.Values) (list []incidentView, more bool, err error) {
 	var page struct {
-		Incidents []incidentView
-		More      bool
+		Incidents  []incidentView
+		More       bool
+		Incomplete bool
 	}
 	err = c.get(ctx, "/v1/incidents?"+query.Encode(), &page)
+	if page.Incomplete {
+		err = errors.New("the station's disk did not give all closed incidents in time; try again, or ask another station")
+	}
 	return page.Incidents, page.More, err
 }
 

@@ -30,6 +30,12 @@ func (k *Projection) Find(ctx context.Context, s alerts.Search) (list []alerts.F
 	if s.Grid != "" {
 		w = w.and("grid = ?", s.Grid)
 	}
+	if s.Figure != "" {
+		w = w.and(figureCondition(k.tables().Rules, s))
+	}
+	if s.Lacks == alerts.ByTownship || s.Lacks == alerts.ByVillage {
+		w = w.and(columnOf(s.Lacks) + " = ''")
+	}
 	if s.Drill != nil {
 		w = w.and("drill = ?", *s.Drill)
 	}
@@ -48,6 +54,35 @@ func (k *Projection) Find(ctx context.Context, s alerts.Search) (list []alerts.F
 		list, more = list[:s.Limit], true
 	}
 	return list, more, k.noteCorruption(err)
+}
+
+// figureCondition returns the SQL expression for the rows that Report counts in a figure. An unknown figure has none.
+func figureCondition(r *alerts.Rules, s alerts.Search) string {
+	const own = "moved_to = '' AND drill = 0 AND "
+	const counted = own + "merged_into = ''"
+	switch s.Figure {
+	case alerts.FigureAll:
+		return counted
+	case alerts.FigureMerged:
+		return own + "merged_into <> ''"
+	case alerts.FigureOpen:
+		return counted + " AND outcome = ''"
+	case alerts.FigureResolved, alerts.FigureVoid, alerts.FigureCancelled:
+		return counted + " AND outcome = " + quoted(string(s.Figure))
+	case alerts.FigureReopened:
+		return counted + " AND rounds > 0"
+	case alerts.FigureAnswered:
+		return counted + " AND answered IS NOT NULL"
+	case alerts.FigureRated:
+		return counted + " AND satisfied + partly + unsatisfied > 0"
+	case alerts.FigureSatisfied:
+		return counted + " AND satisfied > 0"
+	case alerts.FigureTally:
+		if k := slices.IndexFunc(r.Tallies, func(t alerts.Tally) bool { return t.ID == s.Tally }); k >= 0 {
+			return counted + " AND " + tallyCondition(r.Tallies[k])
+		}
+	}
+	return "0"
 }
 
 // scanFound reads the columns of selection.

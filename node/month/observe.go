@@ -50,17 +50,26 @@ func Observe(ctx context.Context, s *Script, c Environment) (*Observed, error) {
 		return nil, err
 	}
 	out := &Observed{}
-	for before := ""; ; {
+	const slowReads = 50 // incomplete pages until the disk counts as broken
+	for before, slow := "", 0; ; {
 		path := "/v1/incidents?limit=" + page
 		if before != "" {
 			path += "&before=" + before
 		}
 		var list struct {
-			Incidents []json.RawMessage `json:"incidents"`
-			More      bool              `json:"more"`
+			Incidents  []json.RawMessage `json:"incidents"`
+			More       bool              `json:"more"`
+			Incomplete bool              `json:"incomplete"`
 		}
 		if err := read(ctx, c, by, path, token, &list); err != nil {
 			return nil, err
+		}
+		if list.Incomplete {
+			if slow++; slow == slowReads {
+				return nil, fmt.Errorf("%s at %s: the disk does not give all closed incidents in time", path, by.Station)
+			}
+			time.Sleep(firstAgain)
+			continue
 		}
 		for _, text := range list.Incidents {
 			var m ObservedIncident

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -104,7 +105,7 @@ func (s *Server) span(c *call, in *SpanInput) (alerts.Span, error) {
 	if err := rules.MayReadReports(c.who.Subject); err != nil {
 		return alerts.Span{}, err
 	}
-	if _, known := rules.Categories[in.Category]; in.Category != "" && !known {
+	if _, known := rules.Categories[in.Category]; in.Category != "" && !known && !s.hadCategory(in.Category) {
 		return alerts.Span{}, unknownCategory(rules, in.Category).at("query.category")
 	}
 	span := alerts.Span{
@@ -119,6 +120,11 @@ func (s *Server) span(c *call, in *SpanInput) (alerts.Span, error) {
 		return span, problem(http.StatusUnprocessableEntity, "invalid", err.Error(), "give a day, such as 2026-03-01, or a time").at("query.to")
 	}
 	return span, nil
+}
+
+// hadCategory reports whether earlier rules had a category: reports still count its incidents.
+func (s *Server) hadCategory(id string) bool {
+	return slices.ContainsFunc(s.formerNames(alerts.KindRulesSet), func(c alerts.Coded) bool { return c.ID == id })
 }
 
 // ParseDayOrTime reads a time, or the beginning of the day that is later days after a given one. Empty text is the zero
@@ -141,13 +147,19 @@ type SearchInput struct {
 	SpanInput
 	Status string `query:"status" enum:"reported,registered,graded,returned,reopened,dispatched,handling,resolved,void,cancelled,merged,verified,followed_up,judged,archived" doc:"current status"`
 	Grid   string `query:"grid" maxLength:"64"`
+	Figure string `query:"figure" enum:"matters,open,resolved,void,cancelled,reopened,duplicates,answered,rated,satisfied,tally" doc:"only the incidents behind this figure of /v1/reports/figures; rated and satisfied: those with such a verdict"`
+	Tally  string `query:"tally" maxLength:"64" doc:"with the figure tally: its id in the rules"`
+	Lacks  string `query:"lacks" enum:"township,village" doc:"only incidents for which this is unknown"`
 	Drill  string `query:"drill" enum:"without,with,only" default:"without"`
 	Q      string `query:"q" maxLength:"100" doc:"words to find in the description; Chinese text needs no spaces, one character is enough"`
 }
 
 func (s *Server) search(c *call, in *SearchInput) (alerts.Search, error) {
 	span, err := s.span(c, &in.SpanInput)
-	out := alerts.Search{Span: span, Status: alerts.Status(in.Status), Grid: in.Grid, Text: strings.TrimSpace(in.Q)}
+	out := alerts.Search{
+		Span: span, Status: alerts.Status(in.Status), Grid: in.Grid, Text: strings.TrimSpace(in.Q),
+		Figure: alerts.Figure(in.Figure), Tally: in.Tally, Lacks: alerts.Dimension(in.Lacks),
+	}
 	if in.Drill != "with" {
 		only := in.Drill == "only"
 		out.Drill = &only

@@ -59,3 +59,23 @@ func TestAReceiptIsFoundByItsNumber(t *testing.T) {
 		}
 	})
 }
+
+// A closed incident that the disk does not give in time was left out of the list as if it had been archived.
+func TestAListThatIsCutShortSaysSo(t *testing.T) {
+	inTown(t, func(t *testing.T, v *town) {
+		in := v.raise("xinzhuang", v.signIn("xinzhuang", "kiosk"), abduction).Incident
+		v.record()
+		desk := v.signIn("hancun-post", "dispatcher")
+		for _, slow := range []alerts.IncidentID{in, ""} {
+			v.at("hancun-post").unread = slow
+			var list struct {
+				Incidents  []struct{ ID alerts.IncidentID }
+				Incomplete bool
+			}
+			v.ask("hancun-post", request{method: "GET", path: "/v1/incidents", token: desk}).json(t, &list)
+			if cut := slow != ""; list.Incomplete != cut || (len(list.Incidents) == 0) != cut {
+				t.Errorf("with a slow disk %v: %+v", cut, list)
+			}
+		}
+	})
+}

@@ -66,8 +66,16 @@ type PersonView struct {
 
 type peopleOutput struct {
 	Body struct {
-		People []PersonView `json:"people"`
+		People []PersonView   `json:"people"`
+		Former []FormerPerson `json:"former,omitempty" doc:"for dispatchers: people of the register who have no role at present; incidents and rosters still name them"`
 	}
+}
+
+// FormerPerson is somebody who has left, and was not removed from the register.
+type FormerPerson struct {
+	ID   alerts.PersonID  `json:"id"`
+	Name string           `json:"name"`
+	Home alerts.StationID `json:"home,omitempty"`
 }
 
 func (s *Server) people(_ context.Context, c *call, _ *struct{}) (*peopleOutput, error) {
@@ -98,6 +106,9 @@ func (s *Server) people(_ context.Context, c *call, _ *struct{}) (*peopleOutput,
 				v.Phone = "" // he may send people of other areas, and needs their names; their own desk calls them
 			}
 			out.Body.People = append(out.Body.People, v)
+		} else if len(p.Roles) == 0 && c.who.Dispatches() {
+			contact, _ := s.station.Contact(p.ID)
+			out.Body.Former = append(out.Body.Former, FormerPerson{p.ID, contact.Name, p.Home})
 		}
 	}
 	return out, nil

@@ -76,6 +76,23 @@ func TestTheEndedPhone(t *testing.T) {
 	})
 }
 
+// Incidents still name somebody who has left. Dispatchers learn his name, but not his number; others learn nothing.
+func TestDispatchersKnowTheNameOfWhoHasLeft(t *testing.T) {
+	inOwnCounty(t, func(t *testing.T, v *town) {
+		v.register()
+		if a := v.post("hancun-post", "/v1/people/officer/end", v.deskToken("hancun-post", "admin"), map[string]any{}); a.status != 202 {
+			t.Fatalf("%d %s", a.status, a.body)
+		}
+		for who, want := range map[string]int{"dispatcher": 1, "worker": 0} {
+			var out struct{ Former []PersonView }
+			v.ask("hancun-post", request{method: "GET", path: "/v1/people", token: v.deskToken("hancun-post", who)}).json(t, &out)
+			if len(out.Former) != want || want == 1 && (out.Former[0].Name != "姓名-officer" || out.Former[0].Phone != "") {
+				t.Errorf("%s is told %+v", who, out.Former)
+			}
+		}
+	})
+}
+
 // People see the names that their role needs. Phone numbers are for dispatchers and admins.
 func TestWhoIsTold(t *testing.T) {
 	inOwnCounty(t, func(t *testing.T, v *town) {

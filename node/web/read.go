@@ -230,9 +230,10 @@ type incidentsInput struct {
 
 type incidentsOutput struct {
 	Body struct {
-		Incidents []alerts.Shown           `json:"incidents"`
-		Cursor    map[alerts.CellID]string `json:"cursor" doc:"per cell, the cursor of this answer; pass it as after in hello"`
-		More      bool                     `json:"more" doc:"there are older incidents: ask again with before"`
+		Incidents  []alerts.Shown           `json:"incidents"`
+		Cursor     map[alerts.CellID]string `json:"cursor" doc:"per cell, the cursor of this answer; pass it as after in hello"`
+		More       bool                     `json:"more" doc:"there are older incidents: ask again with before"`
+		Incomplete bool                     `json:"incomplete,omitempty" doc:"closed incidents are missing because the disk did not give them in time: ask again"`
 	}
 }
 
@@ -286,7 +287,9 @@ func (s *Server) incidents(_ context.Context, c *call, in *incidentsInput) (*inc
 		}
 		i, ok := s.station.Incident(b.ID)
 		if !ok {
-			continue // archived in the meantime
+			_, archived := s.station.Archived(b.ID) // in the meantime
+			out.Body.Incomplete = out.Body.Incomplete || !archived
+			continue
 		}
 		if number != "" && !rules.MayFindByNumber(c.who.Subject, i) {
 			continue

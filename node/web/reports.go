@@ -32,7 +32,9 @@ func (s *Server) report(ctx context.Context, c *call, in *SpanInput) (alerts.Rep
 	if err != nil {
 		return alerts.Report{}, err
 	}
-	return past.Report(ctx, span)
+	r, err := past.Report(ctx, span)
+	r.Limited = span.Scope != nil
+	return r, err
 }
 
 // fileOutput is a file to download.

@@ -27,6 +27,7 @@ type fakeStation struct {
 	lacks    uint64        // the first format that some station of the county does not know; 0: none
 	notReady error
 	warnings []string
+	unread   alerts.IncidentID       // the disk does not give this one in time
 	looked   func(alerts.IncidentID) // called for each incident looked up; may be nil
 }
 
@@ -153,7 +154,7 @@ func (s *fakeStation) Incident(id alerts.IncidentID) (*alerts.Incident, bool) {
 	s.county.mu.Lock()
 	defer s.county.mu.Unlock()
 	i, ok := s.county.views[id]
-	return i, ok
+	return i, ok && id != s.unread
 }
 
 func (s *fakeStation) QueryAlarms([]alerts.IncidentID) {}

@@ -2727,6 +2727,11 @@ export interface RingForecast {
    */
   ring: number;
 }
+export interface FormerPerson {
+  home?: string;
+  id: string;
+  name: string;
+}
 export interface Grid {
   id: string;
   name: string;
@@ -3487,6 +3492,10 @@ export interface IncidentsResponse {
   };
   incidents: Shown[];
   /**
+   * closed incidents are missing because the disk did not give them in time: ask again
+   */
+  incomplete?: boolean;
+  /**
    * there are older incidents: ask again with before
    */
   more: boolean;
@@ -3897,6 +3906,10 @@ export interface Outline {
   rings: (([number, number] | null)[] | null)[];
 }
 export interface PeopleResponse {
+  /**
+   * for dispatchers: people of the register who have no role at present; incidents and rosters still name them
+   */
+  former?: FormerPerson[];
   people: PersonView[];
 }
 export interface PersonChangeResponse {
@@ -4195,6 +4208,10 @@ export interface Report {
    */
   few: Few[];
   groupings: Grouping[];
+  /**
+   * the reader is limited to areas, and only those are counted
+   */
+  limited?: boolean;
 }
 export interface Standpoint {
   cell: string;

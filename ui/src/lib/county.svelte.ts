@@ -42,6 +42,15 @@ export interface DeliveryStatuses {
   more: number;
 }
 
+interface IncidentList {
+  incidents: Shown[];
+  more: boolean;
+  incomplete?: boolean;
+}
+
+/** How soon a list that lacks closed incidents is requested again, in ms. */
+const diskRetry = 1_000;
+
 const stationsKey = 'hive.stations';
 const tablesKey = 'hive.tables';
 
@@ -79,6 +88,9 @@ export class County {
   /** Possible duplicates by incident; for dispatchers. */
   similar = $state.raw<Record<string, Similar[]>>({});
   incidents = new SvelteMap<string, Shown>();
+  /** Whether the station has older incidents than it listed, and whether closed ones were missing from the last list. */
+  hasOlder = $state(false);
+  incomplete = $state(false);
   positions = new SvelteMap<string, Position>();
   /** The people on duty by post, with what they are doing; for dispatchers. */
   units = $state<Unit[]>([]);
@@ -184,18 +196,31 @@ export class County {
 
   /** Loads the newest incidents, including closed ones: frames carry only open and changed ones. */
   async loadIncidents(from: Getter): Promise<void> {
-    const page = await from.get<{ incidents: Shown[] }>('/v1/incidents?limit=200');
+    const page = await this.#list(from, 'limit=200');
+    this.hasOlder = page.more;
     for (const i of page.incidents) if (!this.incidents.has(i.id) || this.#inherited.has(i.id)) this.#put(i);
   }
 
   /** Loads closed incidents that wait for this person to verify them or call the reporter. */
   async loadWaiting(from: Getter): Promise<void> {
-    for (const i of (await from.get<{ incidents: Shown[] }>('/v1/incidents?waiting=true&limit=200')).incidents) this.#put(i);
+    for (const i of (await this.#list(from, 'waiting=true&limit=200')).incidents) this.#put(i);
   }
 
   /** Loads an incident by its eight-digit number. */
   async loadByNumber(from: Getter, number: string): Promise<void> {
-    for (const i of (await from.get<{ incidents: Shown[] }>(`/v1/incidents?number=${number}`)).incidents) this.#put(i);
+    for (const i of (await this.#list(from, `number=${number}`)).incidents) this.#put(i);
+  }
+
+  /** Requests a list, and once more if the station's disk was too slow for it. */
+  async #list(from: Getter, query: string): Promise<IncidentList> {
+    let page = await from.get<IncidentList>(`/v1/incidents?${query}`);
+    if (page.incomplete) {
+      await new Promise((resolve) => setTimeout(resolve, diskRetry));
+      const again = await from.get<IncidentList>(`/v1/incidents?${query}`);
+      page = { ...again, incidents: [...page.incidents, ...again.incidents] };
+    }
+    this.incomplete = page.incomplete ?? false;
+    return page;
   }
 
   /** An alarm has ended: removes the description of the person searched for, and returns the hashes of their photos. */

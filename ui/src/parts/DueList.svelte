@@ -4,6 +4,7 @@
   import type { County } from '../lib/county.svelte';
   import { categoryWords, codedWords, placeWords, spanWords } from '../words/phrases';
   import { say, sayName } from '../words/words.svelte';
+  import { shortNumber } from '../lib/number';
 
   // The tasks due today, the earliest first. It shows incidents and times, never who was how fast.
   const { county, list, select }: { county: County; list: DueView[]; select: (id: string) => void } = $props();
@@ -25,7 +26,7 @@
           {spans(d) ? spanWords(d.at, d.until, clock.now) : say('due.by', { time: spanWords(d.at, undefined, clock.now) })}
         </span>
         <span class="quiet">
-          {categoryWords(county.category(d.category), d.category)} #{d.number.slice(4)} · {placeWords(d.place, grid)} · {sayName('status', d.status)}
+          {categoryWords(county.category(d.category), d.category)} #{shortNumber(d.incident)} · {placeWords(d.place, grid)} · {sayName('status', d.status)}
         </span>
       </button>
     </li>

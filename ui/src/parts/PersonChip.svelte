@@ -10,9 +10,11 @@
   }: { name: string; state?: 'coming' | 'there' | 'away'; wide?: boolean; children?: Snippet } = $props();
 
   const first = $derived(Array.from(name.trim())[0] ?? '');
+  /** A longer name, such as a namesake's with role and home, gets a line of its own. */
+  const maxBeside = 8;
 </script>
 
-<span class="chip {state}" class:wide>
+<span class="chip {state}" class:wide class:long={name.length > maxBeside}>
   <span class="face" aria-hidden="true">{first}</span>
   <span class="name">{name}</span>
   {#if children}<span class="note">{@render children()}</span>{/if}
@@ -57,6 +59,17 @@
     flex: 1;
     display: flex;
     gap: 8px;
+  }
+  .long {
+    flex-wrap: wrap;
+    row-gap: 0;
+    border-radius: 18px;
+  }
+  .long .name {
+    flex: 1 1 calc(100% - 3em);
+  }
+  .long .note {
+    margin-left: 2.5em;
   }
   .there {
     background: var(--fine-soft);

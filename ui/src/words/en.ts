@@ -54,6 +54,8 @@ export const en: Record<keyof typeof zh, string> = {
   'app.ok': 'Got it',
   'app.leave': 'Sign out',
   'app.drill': 'Drill',
+  'app.incomplete': 'The station’s disk is slow: some closed incidents are missing. Try again shortly.',
+  'app.newest': 'Only the newest incidents are listed. For older ones give the whole number, or search the history.',
   'name.unknown': 'Name unknown',
   'name.category': 'Incident',
   'name.station': 'A station',

@@ -54,6 +54,8 @@ export const zh = {
   'app.ok': '知道了',
   'app.leave': '退出登录',
   'app.drill': '演练',
+  'app.incomplete': '站点读盘慢，有些已结束的事件没能列出，请稍后再查。',
+  'app.newest': '只列出最近的事件；更早的请输入完整编号，或到“历史与统计”查找。',
   'name.unknown': '名称不详',
   'name.category': '事件',
   'name.station': '某站点',

@@ -2,6 +2,7 @@
   import type { Shown } from '../../lib/api';
   import { clock } from '../../lib/clock.svelte';
   import type { Desk } from '../../lib/desk.svelte';
+  import CutShort from '../../parts/CutShort.svelte';
   import { placeWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { digitsOf, isFound } from './find';
@@ -106,7 +107,7 @@
   }
 
   function keydown(e: KeyboardEvent): void {
-    const first = rows.own[0];
+    const first = digitsOf(typed) && rows.own.length > 1 ? undefined : rows.own[0]; // a number that fits several opens none
     if (e.key === 'Escape') typed = '';
     else if (e.key !== 'Enter') return;
     else if (typed.trim() && first) choose(first);
@@ -149,6 +150,7 @@
       <button type="button" class="act" onclick={() => (held = false)}>{say('dispatch.queue.new', { n: rows.waiting })}</button>
     {/if}
   </div>
+  {#if deep}<CutShort county={desk.county} older={list === 'all' || !found.length} />{/if}
   <div class="rows" role="presentation" onpointerenter={() => (held = true)} onpointerleave={() => (held = false)}>
     <ul bind:this={own}>
       {#each rows.own as id (id)}

@@ -36,7 +36,7 @@
   const hidden = $derived(Boolean(i.sealed || category?.sealed) && !i.alarm?.open && !i.drill);
   const line = $derived(hidden ? '' : descriptionOf(i, category)[0] ?? i.note ?? (i.place.grid ? i.place.words : '') ?? '');
   const grave = $derived(hidden || isClosed(i) ? [] : forPostOf(i, desk.county).filter((a) => a.telling));
-  const handlers = $derived((i.responders ?? []).flatMap((r) => r.name ?? []).join(say('village.and')));
+  const handlers = $derived((i.responders ?? []).flatMap((r) => (r.name ? desk.county.nameOf(r.person, r.name) : [])).join(say('village.and')));
   const handedUp = $derived(!isClosed(i) && i.level !== 'village' && Boolean(i.turns?.length) && !i.assigned?.length && !i.departments?.length);
   const share = $derived(i.wanted ? Math.min(1, (i.coming ?? 0) / i.wanted) : 0);
 </script>
@@ -80,7 +80,7 @@
     {#if i.support?.length}<span class="tag strong">{say('dispatch.support')}</span>{/if}
     {#if i.short && !unanswered}<span class="tag strong">{say('escalation.short')}</span>{/if}
     {#if i.found_said}<span class="tag strong">{say('desk.found.said')}</span>{:else if i.cancel_asked}<span class="tag">{say('kind.cancel_requested')}</span>{/if}
-    {#if same}<span>{say('similar.row', { n: same.number.slice(4), metres: apartWords(same) })}</span>{/if}
+    {#if same}<span>{say('similar.row', { n: shortNumber(same.incident), metres: apartWords(same) })}</span>{/if}
     {#if fresh}<span>{say('thread.new', { n: fresh })}</span>{/if}
     {#if i.provisional}<Recorded provisional />{/if}
     {#if merged}

@@ -67,7 +67,7 @@
       {#each every ? found.similar : found.similar.slice(0, 1) as s, k (s.incident)}
         <li>
           <button type="button" class="plain" onclick={() => show(s.incident)}>
-            <strong>{name(s.category)}</strong> <span class="figures">#{s.number.slice(4)}</span>
+            <strong>{name(s.category)}</strong> <span class="figures">#{shortNumber(s.incident)}</span>
             <span class="figures">{say('similar.far', { metres: apartWords(s), age: ageWords(s.apart) })}</span>
           </button>
           {#if s.cell === i.cell}

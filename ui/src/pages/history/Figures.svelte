@@ -1,10 +1,13 @@
 <script lang="ts">
-  import { categoryWords, stationName } from '../../words/phrases';
+  import type { Cell } from '../../lib/api';
+  import { categoryWords, stationName, cellName } from '../../words/phrases';
   import { chosen, say, sayName } from '../../words/words.svelte';
   import { took } from './query';
   import type { Category, FigureRow, Grouping, Report, Spread, StationInfo, Tally } from './types';
 
-  const { report, categories, tallies, stations }: { report: Report; categories: Category[]; tallies: Tally[]; stations: StationInfo[] } = $props();
+  const {
+    report, categories, tallies, stations, cells,
+  }: { report: Report; categories: Category[]; tallies: Tally[]; stations: StationInfo[]; cells: Cell[] } = $props();
 
   function named(by: Grouping['by'], key: string): string {
     if (!key) return say('history.nowhere');
@@ -21,49 +24,64 @@
       .filter((g) => g.groups.length)
       .map((g) => ({ head: say(`history.${g.by}`), rows: g.groups.map((x): [string, FigureRow] => [named(g.by, x.key), x.figures]) })),
   ]);
-  const counts = ['matters', 'open', 'resolved', 'void', 'cancelled', 'reopened', 'verified', 'followed_up', 'judged'] as const;
-  const ratings = ['satisfied', 'partly', 'unsatisfied', 'no_opinion'] as const;
+
+  interface Column {
+    head: string;
+    value: (f: FigureRow) => number | string;
+  }
+
   const spreads = ['answer', 'dispatch', 'arrival', 'closing'] as const;
-  const half = (s: Spread): string => (s.n ? took(s.p50) : '–');
-  const most = (s: Spread): string => (s.n ? took(s.p90) : '–');
+  const count = (c: 'matters' | 'open' | 'resolved' | 'void' | 'cancelled' | 'reopened' | 'verified' | 'followed_up' | 'judged'): Column => ({ head: say(`history.n.${c}`), value: (f) => f[c] });
+  const rating = (r: keyof FigureRow['verdicts']): Column => ({ head: sayName('rating', r), value: (f) => f.verdicts[r] });
+  const time = (s: Spread, seconds: number): string => (s.n ? took(seconds) : '–');
+  const spread = (s: (typeof spreads)[number]): Column[] => [
+    { head: say('history.spread.n'), value: (f) => f[s].n },
+    { head: 'P50', value: (f) => time(f[s], f[s].p50) },
+    { head: 'P90', value: (f) => time(f[s], f[s].p90) },
+  ];
+
+  /** The columns in sets that fit on a screen. One set is shown; paper gets all. */
+  const sets = $derived(
+    [
+      { id: 'counts' as const, columns: (['matters', 'open', 'resolved', 'void', 'cancelled', 'reopened'] as const).map(count) },
+      { id: 'verdicts' as const, columns: [...(['verified', 'followed_up', 'judged'] as const).map(count), ...(['satisfied', 'partly', 'unsatisfied', 'no_opinion'] as const).map(rating)] },
+      { id: 'times' as const, columns: spreads.flatMap(spread) },
+      { id: 'results' as const, columns: tallies.map((a): Column => ({ head: a.name[chosen.language], value: (f) => f.tallies?.[a.id] ?? 0 })) },
+    ].filter((set) => set.columns.length),
+  );
+  let shown = $state('counts');
 </script>
 
 <p class="quiet">
   {say('history.left', { drills: report.drills, duplicates: report.duplicates })}
-  {#each report.as_of as a (a.cell)}<span>{say('history.asof', { cell: a.cell, n: a.index })}</span> {/each}
+  {#if report.limited}{say('history.limited')}{/if}
+  {#each report.as_of as a (a.cell)}<span>{say('history.asof', { cell: cells.length > 1 ? cellName(cells, a.cell) : say('month.county'), n: a.index })}</span> {/each}
 </p>
-<p class="quiet">{say('history.spread.why')}</p>
-{#each tables as t (t.head)}
-  <h2>{t.head}</h2>
-  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="scroll" role="region" tabindex="0" aria-label={t.head}>
-    <table>
-      <thead>
-        <tr>
-          <th scope="col" rowspan="2">{t.head}</th>
-          {#each counts as c (c)}<th scope="col" rowspan="2">{say(`history.n.${c}`)}</th>{/each}
-          {#each ratings as r (r)}<th scope="col" rowspan="2">{sayName('rating', r)}</th>{/each}
-          {#each spreads as s (s)}<th scope="colgroup" colspan="3">{say(`history.${s}`)}</th>{/each}
-          {#each tallies as a (a.id)}<th scope="col" rowspan="2">{a.name[chosen.language]}</th>{/each}
-        </tr>
-        <tr>
-          {#each spreads as s (s)}<th scope="col">{say('history.spread.n')}</th><th scope="col">P50</th><th scope="col">P90</th>{/each}
-        </tr>
-      </thead>
-      <tbody>
-        {#each t.rows as [name, f] (name)}
-          <tr>
-            <th scope="row">{name}</th>
-            {#each counts as c (c)}<td class="figures">{f[c]}</td>{/each}
-            {#each ratings as r (r)}<td class="figures">{f.verdicts[r]}</td>{/each}
-            {#each spreads as s (s)}
-              <td class="figures">{f[s].n}</td><td class="figures">{half(f[s])}</td><td class="figures">{most(f[s])}</td>
+<div class="sets" role="group" aria-label={say('history.columns')}>
+  {#each sets as { id } (id)}<button type="button" aria-pressed={id === shown} onclick={() => (shown = id)}>{say(`history.columns.${id}`)}</button>{/each}
+</div>
+{#each sets as { id, columns } (id)}
+  <div class={id} class:other={id !== shown}>
+    {#if id === 'times'}<p class="quiet">{say('history.spread.why')}</p>{/if}
+    {#each tables as t (t.head)}
+      <h2>{t.head}</h2>
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+      <div class="scroll" role="region" tabindex="0" aria-label={t.head}>
+        <table>
+          <thead>
+            {#if id === 'times'}
+              <tr><td></td>{#each spreads as s (s)}<th scope="colgroup" colspan="3">{say(`history.${s}`)}</th>{/each}</tr>
+            {/if}
+            <tr><th scope="col" class="first">{t.head}</th>{#each columns as c, k (k)}<th scope="col" class="number">{c.head}</th>{/each}</tr>
+          </thead>
+          <tbody>
+            {#each t.rows as [name, f], row (row)}
+              <tr><th scope="row">{name}</th>{#each columns as c, k (k)}<td class="figures">{c.value(f)}</td>{/each}</tr>
             {/each}
-            {#each tallies as a (a.id)}<td class="figures">{f.tallies?.[a.id] ?? 0}</td>{/each}
-          </tr>
-        {/each}
-      </tbody>
-    </table>
+          </tbody>
+        </table>
+      </div>
+    {/each}
   </div>
 {/each}
 {#if report.few.length}
@@ -101,5 +119,55 @@
   h2 {
     margin: 18px 0 6px;
     font-size: 1.1em;
+  }
+  .sets {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px;
+    margin: 10px 0;
+  }
+  button[aria-pressed='true'] {
+    background: var(--act);
+    color: var(--on-act);
+  }
+  table {
+    min-width: 0;
+  }
+  thead th {
+    white-space: nowrap;
+  }
+  .first {
+    width: 14em;
+  }
+  .number {
+    text-align: right;
+  }
+  .results .number {
+    min-width: 6em;
+    white-space: normal;
+  }
+  @media (max-width: 700px) {
+    th,
+    td {
+      padding: 6px 4px;
+    }
+    .first {
+      position: sticky;
+      left: 0;
+    }
+    th[scope='row'] {
+      min-width: 5em;
+      white-space: normal;
+    }
+  }
+  @media screen {
+    .other {
+      display: none;
+    }
+  }
+  @media print {
+    .sets {
+      display: none;
+    }
   }
 </style>

@@ -16,7 +16,7 @@
   ];
   const sorted = (list: (string | undefined)[]): string[] => [...new Set(list.filter((x): x is string => !!x))].sort();
   const townships = $derived(sorted([...grids.map((g) => g.township), ...stations.map((s) => s.township)]));
-  const villages = $derived(sorted(grids.filter((g) => !asked.township || g.township === asked.township).map((g) => g.name)));
+  const villages = $derived(sorted(grids.filter((g) => !asked.township || g.township === asked.township).map((g) => g.village ?? g.name)));
 </script>
 
 <form

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import type { Category, Client, Grids, HistoryIncident, HistoryPage, Report, StationInfo, Tally } from './types';
-  import type { Coded } from '../../lib/api';
+  import type { Cell, Coded } from '../../lib/api';
   import { has, type Session } from '../../lib/session.svelte';
   import PageButtons from '../../parts/PageButtons.svelte';
   import { keepFile } from '../../lib/file';
@@ -31,6 +31,9 @@
   let categories = $state.raw<Category[]>([]);
   let tallies = $state.raw<Tally[]>([]);
   let stations = $state.raw<StationInfo[]>([]);
+  let cells = $state.raw<Cell[]>([]);
+  /** Whether the county's names have come, or failed to. */
+  let named = $state(false);
   let grids = $state.raw<Grids['grids']>([]);
 
   async function doing(what: () => Promise<void>): Promise<void> {
@@ -75,13 +78,15 @@
 
   onMount(async () => {
     void loadRoles(client);
-    const [rules, known, territory] = await Promise.all([
+    const [rules, known, territory, all] = await Promise.all([
       client.get<{ categories: Category[]; tallies?: Tally[]; former?: Coded[] }>('/v1/rules').catch(() => ({ categories: [], tallies: [], former: [] })),
       client.get<{ stations: StationInfo[] }>('/v1/stations').catch(() => ({ stations: [] })),
       client.get<Grids>('/v1/grids').catch(() => ({ grids: [] as Grids['grids'] })),
+      client.get<{ cells: Cell[] }>('/v1/cells').catch(() => ({ cells: [] })),
     ]);
     learnFormer(rules.former);
     [categories, tallies, stations, grids] = [rules.categories, rules.tallies ?? [], known.stations, territory.grids];
+    [cells, named] = [all.cells, true];
     await ask();
   });
 </script>
@@ -109,7 +114,7 @@
   {#if trouble}<p role="alert" class="notice">{say('history.trouble', { why: trouble })}</p>{/if}
   {#if cut}<p role="alert" class="notice">{say('history.file.cut', { name: cut })}</p>{/if}
   {#if view === 'month'}
-    <Month {client} {session} {categories} {tallies} {stations} {grids} />
+    {#if named}<Month {client} {session} {categories} {tallies} {stations} {grids} />{/if}
   {:else if view === 'reads'}
     <Reads {client} {stations} />
   {:else if view === 'find'}
@@ -124,7 +129,7 @@
       <button type="button" onclick={() => save(coveragePath(shown), 'coverage.csv')}>{say('history.file.coverage')}</button>
       <button type="button" onclick={() => save(figuresPath(shown, '.xlsx'), 'figures.xlsx')}>{say('history.file', { kind: 'xlsx' })}</button>
     </p>
-    <Figures {report} {categories} {tallies} {stations} />
+    <Figures {report} {categories} {tallies} {stations} {cells} />
   {/if}
 </main>
 

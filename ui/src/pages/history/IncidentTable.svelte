@@ -87,7 +87,7 @@
       </tr>
     </thead>
     <tbody>
-      {#each incidents as m (m.cell + m.id)}
+      {#each incidents as m, k (`${m.id}/${k}`)}
         <tr>
           <th scope="row" class="figures">
             <button type="button" class="plain" aria-expanded={opened === m.id} onclick={() => open(m.id)}>{readable(m.number)}</button>

@@ -1,10 +1,13 @@
 <script lang="ts">
+  import { tick } from 'svelte';
   import { clock } from '../../lib/clock.svelte';
   import { keepFile } from '../../lib/file';
   import type { Session } from '../../lib/session.svelte';
-  import { categoryWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
-  import { asked, grown, inVillage, monthOf, numbers, places, results, stepped, type Number as Figure } from './month';
+  import Count from './Count.svelte';
+  import { asked, behind, earlier, listed, monthOf, numbers, opensEarlier, places, results, stepped, type Listed, type Number as Figure, type Sheet } from './month';
+  import MonthList from './MonthList.svelte';
+  import MonthSummary from './MonthSummary.svelte';
   import PlaceTable from './PlaceTable.svelte';
   import { figuresPath, took } from './query';
   import { reason } from './reason';
@@ -17,31 +20,52 @@
 
   let month = $state(monthOf(clock.now));
   let place = $state<string>();
-  let reports = $state.raw<{ of: string; now: Report; before: Report }>();
+  let reports = $state.raw<{ sheet: Sheet; now: Report; before: Report }>();
+  /** The figure whose list is open, and its button. */
+  let list = $state.raw<Listed>();
+  let opener: HTMLElement | null = null;
+  /** Whether the month is still to be chosen by what there is to show. */
+  let opening = true;
   let trouble = $state('');
 
   const townships = $derived([...new Set(grids.map((g) => g.township))].sort((a, b) => a.localeCompare(b, 'zh')));
   const own = $derived(session.person?.roles.includes('county_centre') ? '' : (stations.find((s) => s.id === session.person?.home)?.township ?? ''));
   const township = $derived(place ?? own);
-  const name = $derived(new Intl.DateTimeFormat(chosen.language === 'zh' ? 'zh-CN' : 'en', { year: 'numeric', month: 'long', timeZone: 'UTC' }).format(new Date(`${month}-01T00:00:00Z`)));
-  const title = $derived(`${township || say('month.county')} · ${name}`);
+  const everywhere = $derived(say(reports?.now.limited ? 'month.mine' : 'month.county'));
 
-  $effect(() => {
-    const of = `${month} ${township}`;
-    const [now, before] = [asked(month, township), asked(stepped(month, -1), township)].map((a) => client.get<Report>(figuresPath(a)));
-    Promise.all([now, before]).then(
-      ([n, b]) => {
-        if (of === `${month} ${township}` && n && b) reports = { of, now: n, before: b };
-        trouble = '';
-      },
-      (e: unknown) => (trouble = reason(e)),
-    );
-  });
+  function title(of: Sheet): string {
+    const format = new Intl.DateTimeFormat(chosen.language === 'zh' ? 'zh-CN' : 'en', { year: 'numeric', month: 'long', timeZone: 'UTC' });
+    return `${of.township || everywhere} · ${format.format(new Date(`${of.month}-01T00:00:00Z`))}`;
+  }
 
-  const all = $derived(reports?.now.all);
-  const more = $derived(reports && grown(reports.now, reports.before));
-  const rows = $derived(reports ? places(reports.now, reports.before, township, grids, stations) : []);
-  const outcomes = $derived(reports ? results(tallies, reports.now, reports.before, township, grids) : []);
+  async function load(sheet: Sheet): Promise<void> {
+    const report = (of: Sheet): Promise<Report> => client.get<Report>(figuresPath(asked(of.month, of.township)));
+    try {
+      const [now, before] = await Promise.all([report(sheet), report(earlier(sheet))]);
+      if (sheet.month !== month || sheet.township !== township) return;
+      if (opening && month === monthOf(clock.now) && opensEarlier(clock.now, now, before)) month = stepped(month, -1);
+      else reports = { sheet, now, before };
+      [opening, trouble] = [false, ''];
+    } catch (e) {
+      trouble = reason(e);
+    }
+  }
+
+  $effect(() => void load({ month, township }));
+
+  function open(of: Listed): void {
+    [list, opener] = [of, document.activeElement as HTMLElement | null];
+  }
+
+  async function close(): Promise<void> {
+    list = undefined;
+    await tick();
+    opener?.focus();
+    await load({ month, township }); // the list was newer than the figures
+  }
+
+  const rows = $derived(reports ? places(reports.now, reports.before, reports.sheet.township, grids, stations) : []);
+  const outcomes = $derived(reports ? results(tallies, reports.now, reports.before, reports.sheet.township, grids) : []);
   /** How many of the busiest places, and of those without a station, are listed; the table has all. */
   const longest = 6;
   const busiest = $derived(rows.filter((v) => v.now?.matters).slice(0, longest));
@@ -65,14 +89,15 @@
   const better = (n: Figure): boolean => !!n.change && n.change > 0 === n.more;
 </script>
 
-<section class="month" aria-labelledby="month">
+{#if list}<MonthList {client} of={list} heading={title(list.sheet)} {categories} {stations} {close} />{/if}
+<section class="month" aria-labelledby="month" hidden={!!list}>
   <div class="head">
-    <h2 id="month">{title}</h2>
+    <h2 id="month">{title(reports?.sheet ?? { month, township })}</h2>
     <div class="choose">
       <button type="button" aria-label={say('month.earlier')} onclick={() => (month = stepped(month, -1))}>‹</button>
       <button type="button" aria-label={say('month.later')} disabled={month >= monthOf(clock.now)} onclick={() => (month = stepped(month, 1))}>›</button>
       <select aria-label={say('history.township')} value={township} onchange={(e) => (place = e.currentTarget.value)}>
-        <option value="">{say('month.county')}</option>
+        <option value="">{everywhere}</option>
         {#each townships as t (t)}<option value={t}>{t}</option>{/each}
       </select>
       <button type="button" onclick={() => window.print()}>{say('history.print')}</button>
@@ -80,30 +105,40 @@
     </div>
   </div>
   {#if trouble}<p role="alert">{say('history.trouble', { why: trouble })}</p>{/if}
-  {#if reports && all}
-    <p class="sentence" aria-live="polite">
-      {#if all.matters === 0}{say('month.nothing')}
-      {:else}
-        {say('month.all', { n: all.matters })} <strong>{say('month.resolved', { n: all.resolved })}</strong>{#if inVillage(reports.now)}{say('month.village', { n: inVillage(reports.now) })}{/if}{say('month.stop')}
-        {#if all.open}{say('month.open', { n: all.open })}{/if}
-        {#if all.reopened}{say('month.reopened', { n: all.reopened })}{/if}
-        {#if more}{say('month.grown', { what: categoryWords(categories.find((c) => c.id === more.category), more.category), n: more.by })}{/if}
-      {/if}
-    </p>
+  {#if reports}
+    {@const { sheet, now, before } = reports}
+    <MonthSummary {sheet} {now} {before} {categories} {open} />
     <ul class="numbers">
-      {#each numbers(reports.now, reports.before) as n (n.name)}
+      {#each numbers(sheet, now, before) as n (n.name)}
         <li class="card">
           <span class="quiet">{say(`month.${n.name}`)}</span>
           <strong class="figures">{shown(n)}</strong>
-          <span class:better={better(n)} class="quiet figures">{#if n.of && n.of[1]}{n.of[0]} / {n.of[1]} · {/if}{changed(n)}</span>
+          {#if n.value !== undefined}
+            <span class="parts quiet figures">
+              {#each n.of as of, k (of.figure)}{k ? '/' : ''}<Count {of} text={say(n.name === 'satisfied' ? 'month.verdicts' : 'history.count', { n: of.n })} {open} />{/each}
+            </span>
+          {/if}
+          <span class:better={better(n)} class="quiet figures">{changed(n)}</span>
         </li>
       {/each}
     </ul>
     {#if outcomes.length}
       <ul class="card results" aria-label={say('month.results')}>
         {#each outcomes as r (r.id)}
-          <li><span>{r.name[chosen.language]}</span> <strong class="figures">{r.now}</strong> <span class="quiet figures">{say('month.was', { n: r.before })}</span></li>
-          {#if r.none}<li><span>{r.none.name[chosen.language]}</span> <strong class="figures">{r.none.villages}</strong></li>{/if}
+          {@const name = r.name[chosen.language]}
+          <li>
+            <span>{name}</span>
+            <strong class="figures"><Count of={listed(sheet, 'tally', r.now, { tally: r.id }, name)} {open} /></strong>
+            <span class="quiet figures"><Count of={listed(earlier(sheet), 'tally', r.before, { tally: r.id }, name)} text={say('month.was', { n: r.before })} {open} /></span>
+          </li>
+          {#if r.none}
+            <li>
+              <details>
+                <summary><span>{r.none.name[chosen.language]}</span> <strong class="figures">{r.none.villages.length}</strong></summary>
+                <ul>{#each r.none.villages as village (village)}<li>{village}</li>{/each}</ul>
+              </details>
+            </li>
+          {/if}
         {/each}
       </ul>
     {/if}
@@ -115,7 +150,7 @@
           <li>
             <span class="where">{v.name}</span>
             <span class="track"><span class="bar" style="width:{(100 * n) / most}%"><i style="width:{(100 * done) / Math.max(1, n)}%"></i></span></span>
-            <span class="figures">{n} · {done}</span>
+            <span class="figures pair"><Count of={behind(sheet, v, v.now, 'matters')} {open} /><Count of={behind(sheet, v, v.now, 'resolved')} {open} /></span>
           </li>
         {/each}
       </ul>
@@ -123,7 +158,7 @@
     </div>
     <div class="card places">
       <h3>{say('month.places')}</h3>
-      <PlaceTable places={rows} {all} before={reports.before.all} {tallies} {head} name="{month}.csv" open={township ? undefined : (t) => (place = t)} />
+      <PlaceTable {sheet} places={rows} all={now.all} before={before.all} {tallies} {head} list={open} open={township ? undefined : (t) => (place = t)} />
     </div>
   {/if}
 </section>
@@ -151,10 +186,6 @@
   select {
     width: auto;
   }
-  .sentence {
-    margin: 12px 0 22px;
-    font-size: 1.25em;
-  }
   .numbers {
     display: grid;
     grid-template-columns: repeat(4, minmax(0, 1fr));
@@ -179,6 +210,28 @@
   .results strong {
     margin: 0 4px;
     font-size: 1.3em;
+  }
+  .results > li {
+    line-height: 44px;
+  }
+  .results :global(button),
+  details li {
+    line-height: 1.5;
+  }
+  summary {
+    cursor: pointer;
+  }
+  .pair {
+    display: grid;
+    grid-template-columns: 44px 44px;
+    align-items: center;
+    text-align: right;
+  }
+  .parts {
+    flex-wrap: wrap;
+    display: flex;
+    align-items: center;
+    gap: 4px;
   }
   .better {
     color: var(--fine);
@@ -254,10 +307,6 @@
     h2 {
       font-size: 20px;
     }
-    .sentence {
-      margin: 6px 0 10px;
-      font-size: 15px;
-    }
     .numbers {
       grid-template-columns: repeat(4, minmax(0, 1fr));
       gap: 8px;
@@ -274,6 +323,12 @@
       margin-top: 8px;
       padding: 6px 10px;
       font-size: 13px;
+    }
+    .results > li {
+      line-height: inherit;
+    }
+    summary {
+      display: block;
     }
     .card {
       border: 1px solid #999;

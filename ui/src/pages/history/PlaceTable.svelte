@@ -1,15 +1,16 @@
 <script lang="ts">
   import { keepFile } from '../../lib/file';
   import { chosen, say } from '../../words/words.svelte';
-  import { cell, csv, inOrder, type Column, type Place } from './month';
+  import Count from './Count.svelte';
+  import { behind, cell, csv, earlier, inOrder, listed, type Column, type Listed, type Place, type Sheet } from './month';
   import { took } from './query';
   import type { FigureRow, Tally } from './types';
 
   // The places of a month compared with the previous month, to sort, print and download.
   const {
-    places, all, before, tallies, head, name, open,
+    sheet, places, all, before, tallies, head, list, open,
   }: {
-    places: Place[]; all: FigureRow; before: FigureRow; /** results in columns of their own, of this month */ tallies: Tally[]; /** heading of the first column */ head: string; /** the file's name */ name: string; /** opens a place that has a report of its own */ open?: ((place: string) => void) | undefined;
+    sheet: Sheet; places: Place[]; all: FigureRow; before: FigureRow; /** results in columns of their own, of this month */ tallies: Tally[]; /** heading of the first column */ head: string; list: (of: Listed) => void; /** opens a place that has a report of its own */ open?: ((place: string) => void) | undefined;
   } = $props();
 
   /** How many rows fit on an A4 sheet below the summary. */
@@ -34,7 +35,7 @@
   }
 
   function file(): Blob {
-    const row = (p: Omit<Place, 'uncovered'>): (string | number | undefined)[] => [
+    const row = (p: Pick<Place, 'name' | 'now' | 'before'>): (string | number | undefined)[] => [
       p.name, ...columns.flatMap((c) => [cell(p.now, c), cell(p.before, c)]), ...tallies.map((t) => p.now?.tallies?.[t.id] ?? 0),
     ];
     const heads = columns.flatMap((c) => [`${say(words[c])} ${say('month.this')}`, `${say(words[c])} ${say('month.before')}`]);
@@ -42,9 +43,14 @@
   }
 </script>
 
-{#snippet figures(now: FigureRow | undefined, was: FigureRow | undefined)}
-  {#each columns as c (c)}<td class="figures">{shown(now, c)}</td><td class="figures quiet">{shown(was, c)}</td>{/each}
-  {#each tallies as t (t.id)}<td class="figures">{now?.tallies?.[t.id] ?? 0}</td>{/each}
+{#snippet figures(p: Omit<Place, 'uncovered'>)}
+  {#each columns as c (c)}
+    <td class="figures"><Count of={behind(sheet, p, p.now, c)} text={shown(p.now, c)} open={list} /></td>
+    <td class="figures quiet"><Count of={behind(earlier(sheet), p, p.before, c)} text={shown(p.before, c)} open={list} /></td>
+  {/each}
+  {#each tallies as t (t.id)}
+    <td class="figures"><Count of={listed(sheet, 'tally', p.now?.tallies?.[t.id] ?? 0, { ...p.only, tally: t.id }, `${p.name} ${t.name[chosen.language]}`.trim())} open={list} /></td>
+  {/each}
 {/snippet}
 {#snippet sorter(c: Column, word: string)}
   <button type="button" class="plain" onclick={() => sort(c)}>{word}<span aria-hidden="true">{c === by ? (down ? ' ↓' : ' ↑') : ''}</span></button>
@@ -62,21 +68,21 @@
       <tr>{#each columns as c (c)}<th scope="col">{say('month.this')}</th><th scope="col">{say('month.before')}</th>{/each}</tr>
     </thead>
     <tbody>
-      <tr class="sum"><th scope="row">{say('month.sum')}</th>{@render figures(all, before)}</tr>
+      <tr class="sum"><th scope="row">{say('month.sum')}</th>{@render figures({ name: '', only: {}, now: all, before })}</tr>
       {#each rows as p, k (p.name)}
         <tr class:beyond={k >= onPaper}>
           <th scope="row">
-            {#if open}<button type="button" class="plain place" onclick={() => open(p.name)}>{p.name}</button>{:else}{p.name}{/if}
+            {#if open && !p.only.lacks}<button type="button" class="plain place" onclick={() => open(p.name)}>{p.name}</button>{:else}{p.name}{/if}
             {#if p.uncovered}<span class="quiet">{say('month.nostation')}</span>{/if}
           </th>
-          {@render figures(p.now, p.before)}
+          {@render figures(p)}
         </tr>
       {/each}
     </tbody>
   </table>
 </div>
 {#if rows.length > onPaper}<p class="more">{say('month.more', { n: rows.length - onPaper })}</p>{/if}
-<button type="button" class="file" onclick={() => keepFile(file(), name)}>{say('history.file', { kind: 'CSV' })}</button>
+<button type="button" class="file" onclick={() => keepFile(file(), `${sheet.month}.csv`)}>{say('history.file', { kind: 'CSV' })}</button>
 
 <style>
   table {
@@ -84,7 +90,7 @@
   }
   th,
   td {
-    padding: 4px 10px;
+    padding: 0 8px;
     border: 0;
     border-bottom: 1px solid var(--line);
     background: none;
@@ -115,7 +121,6 @@
   }
   .place {
     min-width: 0;
-    min-height: 32px;
     padding: 0;
   }
   .sum > * {

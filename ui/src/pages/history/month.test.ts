@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { asked, csv, grown, inOrder, monthOf, numbers, places, results, stepped } from './month';
-import type { FigureRow, Report, StationInfo } from './types';
+import { asked, csv, grown, inOrder, listed, listPath, monthOf, numbers, opensEarlier, places, results, rowsOf, stepped } from './month';
+import type { FigureRow, HistoryIncident, Report, StationInfo } from './types';
 
 const figures = (f: Partial<FigureRow>): FigureRow => ({
   matters: 0, open: 0, resolved: 0, void: 0, cancelled: 0, reopened: 0, verified: 0, followed_up: 0, judged: 0,
@@ -13,7 +13,29 @@ const report = (all: Partial<FigureRow>, by: Partial<Record<'category' | 'villag
   groupings: (['category', 'village'] as const).map((d) => ({ by: d, groups: Object.entries(by[d] ?? {}).map(([key, f]) => ({ key, figures: figures(f) })) })),
 });
 
+const sheet = { month: '2026-11', township: '韩村镇' };
+
 describe('the monthly report', () => {
+  it('opens on the month before during the first days and while nothing has happened, if that has something to show', () => {
+    const [some, none] = [report({ matters: 3 }), report({})];
+    const [fifth, sixth] = [Date.parse('2026-12-05T15:59:00Z'), Date.parse('2026-12-05T16:00:00Z')];
+    expect([opensEarlier(fifth, some, some), opensEarlier(sixth, some, some), opensEarlier(sixth, none, some), opensEarlier(fifth, some, none)]).toEqual([true, false, true, false]);
+  });
+
+  it('has a row for incidents in no village, and none for villages outside the area of the reader', () => {
+    const grids = [{ id: 'a', name: '东营村', township: '韩村镇', place: { lon: 116, lat: 39 }, radius: 500 }];
+    const now = { ...report({}, { village: { '': { matters: 2 } } }), limited: true };
+    const rows = places(now, report({}), '韩村镇', grids, []);
+    expect(rows.map((p) => [p.name, p.now?.matters])).toEqual([['未定位', 2]]);
+    const query = new URL(listPath(listed(sheet, 'open', 2, rows[0]?.only)), 'http://x').searchParams;
+    expect(Object.fromEntries(query)).toMatchObject({ from: '2026-11-01', to: '2026-11-30', township: '韩村镇', figure: 'open', lacks: 'village' });
+  });
+
+  it('lists each verdict where a figure counts verdicts', () => {
+    const quarrel = { verdicts: { satisfied: 2, partly: 0, unsatisfied: 1, no_opinion: 1 } } as HistoryIncident;
+    expect((['matters', 'rated', 'satisfied'] as const).map((figure) => rowsOf({ figure }, [quarrel]).length)).toEqual([1, 3, 2]);
+  });
+
   it('covers a month in the time zone of the county', () => {
     expect(monthOf('2026-11-30T16:30:00Z')).toBe('2026-12');
     expect([stepped('2026-12', 1), stepped('2026-01', -1), stepped('2026-01', 1)]).toEqual(['2027-01', '2025-12', '2026-02']);
@@ -23,14 +45,14 @@ describe('the monthly report', () => {
   it('is compared with the previous month, without values for what was not counted', () => {
     const now = report({ matters: 10, resolved: 8, answer: { n: 3, p50: 38.2, p90: 60 } }, { category: { dispute: { matters: 4, resolved: 3 } } });
     const before = report({ matters: 10, resolved: 7, answer: { n: 3, p50: 50, p90: 60 } });
-    expect(numbers(now, before).map((n) => [n.name, n.value, n.change])).toEqual([
+    expect(numbers(sheet, now, before).map((n) => [n.name, n.value, n.change])).toEqual([
       ['done', 80, 10], ['answer', 38, -12], ['disputes', 75, undefined], ['satisfied', undefined, undefined],
     ]);
   });
 
   it('names the category with the largest increase, except small ones and in the first month', () => {
     const now = report({ matters: 9 }, { category: { dispute: { matters: 6 }, fire: { matters: 3 } } });
-    expect(grown(now, report({ matters: 4 }, { category: { dispute: { matters: 2 }, fire: { matters: 2 } } }))).toEqual({ category: 'dispute', by: 4 });
+    expect(grown(now, report({ matters: 4 }, { category: { dispute: { matters: 2 }, fire: { matters: 2 } } }))).toEqual({ category: 'dispute', n: 6, by: 4 });
     expect(grown(now, report({ matters: 8 }, { category: { dispute: { matters: 5 }, fire: { matters: 3 } } }))).toBeUndefined();
     expect(grown(now, report({}))).toBeUndefined();
   });
@@ -53,13 +75,13 @@ describe('the monthly report', () => {
     const now = report({ tallies: { court: 2 } }, { village: { 辛屯村: { tallies: { court: 2 } }, 东营村: { matters: 3 } } });
     const court = { id: 'court', name: { zh: '引导诉讼', en: 'Sent to court' }, none: { zh: '无诉讼村街', en: 'No lawsuit' } };
     expect(results([court], now, report({ tallies: { court: 1 } }), '韩村镇', grids)).toEqual([
-      { id: 'court', name: court.name, now: 2, before: 1, none: { name: court.none, villages: 1 } },
+      { id: 'court', name: court.name, now: 2, before: 1, none: { name: court.none, villages: ['东营村'] } },
     ]);
-    expect(results([court], now, report({}), '', grids)[0]).toMatchObject({ before: 0, none: { villages: 2 } });
+    expect(results([court], now, report({}), '', grids)[0]).toMatchObject({ before: 0, none: { villages: ['东营村', '北曹家务村'] } });
   });
 
   it('is sorted by a column, with missing values last in both directions', () => {
-    const place = (name: string, n: number, p50: number) => ({ name, uncovered: false, now: figures({ answer: { n, p50, p90: 0 } }) });
+    const place = (name: string, n: number, p50: number) => ({ name, only: {}, uncovered: false, now: figures({ answer: { n, p50, p90: 0 } }) });
     const list = [place('a', 0, 0), place('b', 1, 40), place('c', 1, 20)];
     expect([true, false].map((down) => [...list].sort(inOrder('answer', down)).map((p) => p.name).join(''))).toEqual(['bca', 'cba']);
   });

@@ -1,7 +1,8 @@
 import { distance } from '../../lib/geo';
 import { dayOf, fromInput, plusDays } from '../../lib/times';
-import { nothing, type Asked } from './query';
-import type { FigureRow, Grids, Report, StationInfo, Tally, Text } from './types';
+import { say } from '../../words/words.svelte';
+import { findPath, nothing, type Asked } from './query';
+import type { FigureRow, Grids, HistoryIncident, Report, StationInfo, Tally, Text } from './types';
 
 // The monthly report: a summary, four figures compared with the previous month, and the places.
 
@@ -20,6 +21,58 @@ export function asked(month: string, township: string): Asked {
   return { ...nothing, township, from: `${month}-01`, to: dayOf(plusDays(firstOf(stepped(month, 1)), -1)) };
 }
 
+/** Up to this day of a month, the report opens on the month before. */
+const firstDays = 5;
+
+/** Whether the report opens on the month before: the running one has just begun or is empty, and that one has something to show. */
+export function opensEarlier(at: number, now: Report, before: Report): boolean {
+  return before.all.matters > 0 && (now.all.matters === 0 || +dayOf(at).slice(8) <= firstDays);
+}
+
+/** The month and township of a report; no township: the county. */
+export interface Sheet {
+  month: string;
+  township: string;
+}
+
+export const earlier = (sheet: Sheet): Sheet => ({ ...sheet, month: stepped(sheet.month, -1) });
+
+/** The figures that have a list, named as in the API. */
+export type Figure = 'matters' | 'open' | 'resolved' | 'void' | 'cancelled' | 'reopened' | 'duplicates' | 'answered' | 'rated' | 'satisfied' | 'tally';
+
+/** Parameters of the search that narrow a figure down. */
+type Only = Partial<Record<'category' | 'level' | 'township' | 'village' | 'lacks' | 'tally', string>>;
+
+/** A figure with what it takes to list it. */
+export interface Listed {
+  sheet: Sheet;
+  figure: Figure;
+  n: number;
+  only: Only;
+  title: string;
+}
+
+/** which says in words what only selects. */
+export function listed(sheet: Sheet, figure: Figure, n: number, only: Only = {}, which = ''): Listed {
+  return { sheet, figure, n, only, title: [which, say(`month.of.${figure}`)].filter(Boolean).join(' · ') };
+}
+
+/** The largest page that a station gives. */
+const perPage = '500';
+
+export function listPath({ sheet, figure, only }: Listed, after = ''): string {
+  const query = { ...asked(sheet.month, sheet.township), ...only, figure, limit: perPage };
+  return findPath(query, after);
+}
+
+/** The rows of a list. A figure that counts verdicts has a row for each, since an incident may have several. */
+export function rowsOf({ figure }: Pick<Listed, 'figure'>, incidents: HistoryIncident[]): HistoryIncident[] {
+  if (figure !== 'rated' && figure !== 'satisfied') return incidents;
+  const counted = figure === 'rated' ? (['satisfied', 'partly', 'unsatisfied'] as const) : (['satisfied'] as const);
+  const none = { satisfied: 0, partly: 0, unsatisfied: 0, no_opinion: 0 };
+  return incidents.flatMap((m) => counted.flatMap((v) => Array.from({ length: m.verdicts[v] }, () => ({ ...m, verdicts: { ...none, [v]: 1 } }))));
+}
+
 /** One of the four figures; value is undefined if nothing was counted. */
 export interface Number {
   name: 'done' | 'answer' | 'disputes' | 'satisfied';
@@ -28,8 +81,8 @@ export interface Number {
   change: number | undefined;
   /** Whether a higher value is better. */
   more: boolean;
-  /** Numerator and denominator of a share. */
-  of?: [number, number];
+  /** Numerator and denominator of a share, or what was measured. */
+  of: Listed[];
 }
 
 const groups = (r: Report, by: string): { key: string; figures: FigureRow }[] => r.groupings.find((g) => g.by === by)?.groups ?? [];
@@ -39,26 +92,21 @@ const share = (n: number, all: number): number | undefined => (all > 0 ? Math.ro
 /** How many incidents were resolved at village level. */
 export const inVillage = (r: Report): number => of(r, 'level', 'village')?.resolved ?? 0;
 
-export function numbers(now: Report, before: Report): Number[] {
-  const make = (name: Number['name'], more: boolean, value: (r: Report) => number | undefined, parts?: (r: Report) => [number, number]): Number => {
+const rated = ({ verdicts: v }: FigureRow): number => v.satisfied + v.partly + v.unsatisfied;
+
+export function numbers(sheet: Sheet, now: Report, before: Report): Number[] {
+  const make = (name: Number['name'], more: boolean, value: (r: Report) => number | undefined, parts: Listed[]): Number => {
     const [is, was] = [value(now), value(before)];
-    const change = is !== undefined && was !== undefined ? is - was : undefined;
-    return { name, more, value: is, change, ...(parts ? { of: parts(now) } : {}) };
+    return { name, more, value: is, change: is !== undefined && was !== undefined ? is - was : undefined, of: parts };
   };
-  const done = (r: Report): [number, number] => [r.all.resolved, r.all.matters];
-  const disputes = (r: Report): [number, number] => {
-    const f = of(r, 'category', 'dispute');
-    return [f?.resolved ?? 0, f?.matters ?? 0];
-  };
-  const judged = (r: Report): [number, number] => {
-    const v = r.all.verdicts;
-    return [v.satisfied, v.satisfied + v.partly + v.unsatisfied];
-  };
+  const done = (f: FigureRow | undefined): number | undefined => f && share(f.resolved, f.matters);
+  const disputes = (r: Report): FigureRow | undefined => of(r, 'category', 'dispute');
+  const outcomes = ['resolved', 'matters'] as const;
   return [
-    make('done', true, (r) => share(...done(r)), done),
-    make('answer', false, (r) => (r.all.answer.n ? Math.round(r.all.answer.p50) : undefined)),
-    make('disputes', true, (r) => share(...disputes(r)), disputes),
-    make('satisfied', true, (r) => share(...judged(r)), judged),
+    make('done', true, (r) => done(r.all), outcomes.map((figure) => listed(sheet, figure, now.all[figure]))),
+    make('answer', false, (r) => cell(r.all, 'answer'), [listed(sheet, 'answered', now.all.answer.n)]),
+    make('disputes', true, (r) => done(disputes(r)), outcomes.map((figure) => listed(sheet, figure, disputes(now)?.[figure] ?? 0, { category: 'dispute' }, say('month.dispute')))),
+    make('satisfied', true, (r) => cell(r.all, 'satisfied'), [listed(sheet, 'satisfied', now.all.verdicts.satisfied), listed(sheet, 'rated', rated(now.all))]),
   ];
 }
 
@@ -68,15 +116,15 @@ export interface Result {
   name: Text;
   now: number;
   before: number;
-  /** Villages without any, if they are counted. */
-  none?: { name: Text; villages: number } | undefined;
+  /** Villages without any, if they are counted. A reader who is limited to an area cannot tell. */
+  none?: { name: Text; villages: string[] } | undefined;
 }
 
 export function results(tallies: Tally[], now: Report, before: Report, township: string, grids: Grids['grids']): Result[] {
   const villages = new Set(grids.filter((g) => !township || g.township === township).map((g) => g.village ?? g.name));
-  const without = (id: string): number => [...villages].filter((v) => !of(now, 'village', v)?.tallies?.[id]).length;
+  const without = (id: string): string[] => [...villages].filter((v) => !of(now, 'village', v)?.tallies?.[id]);
   return tallies.map(({ id, name, none }) => ({
-    id, name, now: now.all.tallies?.[id] ?? 0, before: before.all.tallies?.[id] ?? 0, none: none && { name: none, villages: without(id) },
+    id, name, now: now.all.tallies?.[id] ?? 0, before: before.all.tallies?.[id] ?? 0, none: none && !now.limited ? { name: none, villages: without(id) } : undefined,
   }));
 }
 
@@ -84,8 +132,8 @@ export function results(tallies: Tally[], now: Report, before: Report, township:
 const worthAWord = 2;
 
 /** The category with the largest increase, if it is worth mentioning. */
-export function grown(now: Report, before: Report): { category: string; by: number } | undefined {
-  const all = groups(now, 'category').map((g) => ({ category: g.key, by: g.figures.matters - (of(before, 'category', g.key)?.matters ?? 0) }));
+export function grown(now: Report, before: Report): { category: string; n: number; by: number } | undefined {
+  const all = groups(now, 'category').map((g) => ({ category: g.key, n: g.figures.matters, by: g.figures.matters - (of(before, 'category', g.key)?.matters ?? 0) }));
   const most = all.sort((a, b) => b.by - a.by)[0];
   return before.all.matters > 0 && most && most.by >= worthAWord ? most : undefined;
 }
@@ -93,12 +141,14 @@ export function grown(now: Report, before: Report): { category: string; by: numb
 /** A place in this and the previous month. It is uncovered if no station is near enough to hear an alert from there. */
 export interface Place {
   name: string;
+  /** What selects its incidents. */
+  only: Only;
   now?: FigureRow | undefined;
   before?: FigureRow | undefined;
   uncovered: boolean;
 }
 
-/** The villages of a township, or the townships of the county. */
+/** The villages of a township, or the townships of the county, and the incidents that lie in none: the rows add up to the total. */
 export function places(now: Report, before: Report, township: string, grids: Grids['grids'], stations: StationInfo[]): Place[] {
   const near = (g: Grids['grids'][number]): boolean => stations.some((s) => s.place && distance(s.place, g.place) <= g.radius);
   const by = township ? 'village' : 'township';
@@ -106,10 +156,15 @@ export function places(now: Report, before: Report, township: string, grids: Gri
   for (const g of grids) {
     if (township && g.township !== township) continue;
     const name = township ? (g.village ?? g.name) : g.township;
-    out.set(name, { name, uncovered: !near(g) && (out.get(name)?.uncovered ?? true) });
+    out.set(name, { name, only: { [by]: name }, uncovered: !near(g) && (out.get(name)?.uncovered ?? true) });
   }
-  for (const { key } of [...groups(now, by), ...groups(before, by)]) if (key && !out.has(key)) out.set(key, { name: key, uncovered: false });
-  return [...out.values()].map((p) => ({ ...p, now: of(now, by, p.name), before: of(before, by, p.name) })).sort(inOrder('matters', true));
+  for (const { key } of [...groups(now, by), ...groups(before, by)]) {
+    if (!out.has(key)) out.set(key, { name: key || say('history.nowhere'), only: key ? { [by]: key } : { lacks: by }, uncovered: false });
+  }
+  return [...out]
+    .map(([key, p]) => ({ ...p, now: of(now, by, key), before: of(before, by, key) }))
+    .filter((p) => !now.limited || (p.now ?? p.before)) // a place outside the reader's area has no 0
+    .sort(inOrder('matters', true));
 }
 
 export type Column = 'name' | 'matters' | 'resolved' | 'answer' | 'satisfied';
@@ -117,8 +172,15 @@ export type Column = 'name' | 'matters' | 'resolved' | 'answer' | 'satisfied';
 /** The value of a column: answers in seconds, satisfaction in %. Undefined if nothing was counted. */
 export function cell(f: FigureRow | undefined, column: Exclude<Column, 'name'>): number | undefined {
   if (column === 'answer') return f?.answer.n ? Math.round(f.answer.p50) : undefined;
-  if (column === 'satisfied') return f && share(f.verdicts.satisfied, f.verdicts.satisfied + f.verdicts.partly + f.verdicts.unsatisfied);
+  if (column === 'satisfied') return f && share(f.verdicts.satisfied, rated(f));
   return f?.[column] ?? 0;
+}
+
+/** The list behind a cell of the table of places. */
+export function behind(sheet: Sheet, place: Pick<Place, 'name' | 'only'>, f: FigureRow | undefined, column: Exclude<Column, 'name'>): Listed {
+  const list = (figure: Figure, n = 0): Listed => listed(sheet, figure, n, place.only, place.name);
+  if (column === 'answer') return list('answered', f?.answer.n);
+  return column === 'satisfied' ? list('rated', f && rated(f)) : list(column, f?.[column]);
 }
 
 /** Sorts by a column; places without a value come last in both directions. */

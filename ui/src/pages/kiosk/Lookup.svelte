@@ -21,10 +21,10 @@
     typed.value.number = next;
     if (next.length < digits) return;
     try {
-      const page = await desk.client.get<{ incidents: Shown[] }>(`/v1/incidents?number=${next}`);
+      const page = await desk.client.get<{ incidents: Shown[]; incomplete?: boolean }>(`/v1/incidents?number=${next}`);
       const own = page.incidents.find((i) => i.mine?.raised);
       if (!own) {
-        why = say('book.none');
+        why = say(page.incomplete ? 'app.incomplete' : 'book.none');
         return;
       }
       await desk.county.loadIncident(desk.client, own.id);

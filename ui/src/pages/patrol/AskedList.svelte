@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Desk } from '../../lib/desk.svelte';
   import { isClosed } from '../../lib/county.svelte';
+  import CutShort from '../../parts/CutShort.svelte';
   import Age from '../../parts/Age.svelte';
   import { categoryWords } from '../../words/phrases';
   import { progressOf } from './delivery';
@@ -41,6 +42,7 @@
         </li>
       {/each}
     </ul>
+    <CutShort county={desk.county} />
   </section>
 {/if}
 

@@ -1,0 +1,86 @@
+package history
+
+import (
+	"path/filepath"
+	"testing"
+	"testing/synctest"
+
+	"hivemesh/alerts"
+)
+
+// The list behind a figure has as many rows as the figure says, for every kind of reader, and the outcomes add up.
+func TestEachFigureHasItsList(t *testing.T) { synctest.Test(t, figuresHaveLists) }
+
+func figuresHaveLists(t *testing.T) {
+	c := newCounty(t, 4)
+	k := c.keep(filepath.Join(t.TempDir(), "history.db"))
+	defer shut(t, k)
+	c.live(1500)
+	for _, verdict := range []alerts.Satisfaction{alerts.Satisfied, alerts.Partly, alerts.NoOpinion} { // random events rarely get so far
+		in := c.raise(home, alerts.Raised{Category: "dispute", Source: alerts.FromKiosk, Place: alerts.Place{Grid: "xinzhuang"}})
+		c.record(home, in, "post", "li", &alerts.Registered{})
+		c.record(home, in, "post", "officer", &alerts.Stepped{Step: "hear"})
+		c.record(home, in, "post", "li", &alerts.Resolved{Code: "withdrawn", Words: "撤回"})
+		c.record(home, in, "post", "zhao", &alerts.Verified{Passed: true})
+		c.record(home, in, "post", "caller", &alerts.FollowedUp{Reached: true})
+		c.record(home, in, "post", "caller", &alerts.Rated{Party: alerts.ReporterParty, Satisfaction: verdict, Words: "还行"})
+		c.record(home, in, "post", "caller", &alerts.Judged{})
+	}
+	wait(t, k)
+	seen := map[alerts.Figure]int{}
+	for reader, span := range map[string]alerts.Span{
+		"auditor": {Sealed: true}, "without sealed ones": {}, "of one area": {Sealed: true, Scope: &alerts.Scope{Areas: []string{"xinzhuang"}}},
+	} {
+		r, err := k.Report(t.Context(), span)
+		if err != nil {
+			t.Fatal(err)
+		}
+		check := func(s alerts.Search, want int) {
+			s.Span, s.Limit = span, 10_000
+			list, _, err := k.Find(t.Context(), s)
+			got := 0
+			for _, f := range list {
+				switch s.Figure {
+				case alerts.FigureRated:
+					got += f.Satisfied + f.Partly + f.Unsatisfied
+				case alerts.FigureSatisfied:
+					got += f.Satisfied
+				default:
+					got++
+				}
+			}
+			if seen[s.Figure] += got; err != nil || got != want {
+				t.Errorf("%s: %s %s %s lists %d, the report says %d (%v)", reader, s.Figure, s.Tally, s.Lacks, got, want, err)
+			}
+		}
+		a, v := r.All, r.All.Verdicts
+		if a.Open+a.Resolved+a.Void+a.Cancelled != a.Incidents {
+			t.Errorf("%s: the outcomes do not add up: %+v", reader, a)
+		}
+		for figure, want := range map[alerts.Figure]int{
+			alerts.FigureAll: a.Incidents, alerts.FigureOpen: a.Open, alerts.FigureResolved: a.Resolved, alerts.FigureVoid: a.Void,
+			alerts.FigureCancelled: a.Cancelled, alerts.FigureReopened: a.Reopened, alerts.FigureMerged: r.Duplicates, alerts.FigureAnswered: a.Answer.N,
+			alerts.FigureRated: v.Satisfied + v.Partly + v.Unsatisfied, alerts.FigureSatisfied: v.Satisfied,
+		} {
+			check(alerts.Search{Figure: figure}, want)
+		}
+		for _, tally := range c.tables().Rules.Tallies {
+			check(alerts.Search{Figure: alerts.FigureTally, Tally: tally.ID}, a.Tallies[tally.ID])
+		}
+		check(alerts.Search{Figure: alerts.FigureTally, Tally: "gone"}, 0)
+		for _, g := range r.Groupings {
+			if g.By == alerts.ByTownship || g.By == alerts.ByVillage {
+				unplaced := 0
+				if len(g.Groups) > 0 && g.Groups[0].Key == "" {
+					unplaced = g.Groups[0].Incidents
+				}
+				check(alerts.Search{Figure: alerts.FigureAll, Lacks: g.By}, unplaced)
+			}
+		}
+	}
+	for figure, n := range seen {
+		if n == 0 {
+			t.Errorf("the county had nothing of %s", figure)
+		}
+	}
+}

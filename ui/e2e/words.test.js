@@ -1,0 +1,167 @@
+// Screens show no ids; a name or a number names one; and the month's figures add up and open their lists.
+import assert from 'node:assert/strict';
+import { createHash, randomUUID } from 'node:crypto';
+import { test } from 'node:test';
+import { violations } from './axe.js';
+import { inSmallCounty, narrow, onDuty, shot, wide } from './seats.js';
+
+const ids = /\b(fire|other|hancun|xinzhuang|yongqing|p-[a-z0-9]{20})\b|名单外/;
+
+const uuid5 = (space, name) => {
+  const hash = createHash('sha1').update(space).update(name).digest().subarray(0, 16);
+  [hash[6], hash[8]] = [(hash[6] & 0x0f) | 0x50, (hash[8] & 0x3f) | 0x80];
+  return hash;
+};
+
+/** Two client ids whose incidents' numbers end alike, derived as node.IncidentIDFor does. */
+function endingAlike(person) {
+  const incidents = uuid5(Buffer.from('6ba7b8119dad11d180b400c04fd430c8', 'hex'), 'hive://incident');
+  for (const seen = new Map(); ; ) {
+    const id = randomUUID();
+    const number = String(uuid5(incidents, `${person}|${id}`).readUInt32BE() % 1e8).padStart(8, '0');
+    const one = { id, end: number.slice(4), shown: `#${number.slice(0, 4)} ${number.slice(4)}` };
+    if (seen.has(one.end)) return [seen.get(one.end), one];
+    seen.set(one.end, one);
+  }
+}
+
+inSmallCounty((seats) => {
+  let api;
+  let desk;
+  /** The number of the incident that is open at the desk. */
+  let chosen;
+  const raise = async (category, grid, id = randomUUID()) => (await api.post('/v1/alerts', { id, category, place: { grid }, source: 'phone' })).incident;
+  const act = (incident, action) => api.post(`/v1/incidents/${incident}/events`, { id: randomUUID(), ...action });
+  const detail = () => desk.getByRole('region', { name: '事件详情' });
+  const said = () => desk.getByRole('form', { name: '命令行' }).getByRole('status');
+
+  async function command(text) {
+    const line = desk.getByRole('combobox', { name: '命令行' });
+    if (!(await line.isVisible())) await desk.keyboard.press(':');
+    await line.fill(text);
+  }
+
+  async function history(person) {
+    const page = await seats.page(wide);
+    await seats.county.enter(page, 'hancun-post', '/history', person);
+    return page;
+  }
+
+  test('an alarm that comes before the names is shown without ids, and then announced by name', { timeout: 300_000 }, async () => {
+    api = await seats.county.as('township-qi');
+    desk = await seats.desk();
+    let release;
+    const held = new Promise((resolve) => (release = resolve));
+    await desk.route(/\/v1\/(rules|grids)$/, async (route) => held.then(() => route.continue()));
+    await desk.addInitScript(() => localStorage.removeItem('hive.tables'));
+    await desk.reload();
+    await onDuty(desk);
+    await raise('fire', 'hancun');
+    const announced = desk.locator('[aria-live=assertive]');
+    await announced.filter({ hasText: '新告警' }).waitFor({ state: 'attached' });
+    assert.doesNotMatch(await desk.locator('#app').textContent(), ids);
+    release();
+    await announced.filter({ hasText: /火情.*韩村/ }).waitFor({ state: 'attached' });
+  });
+
+  test('two incidents whose numbers end alike are told apart, and the four digits still find both', { timeout: 300_000 }, async () => {
+    const [first, second] = endingAlike(api.id);
+    await raise('other', 'xinzhuang', first.id);
+    await command(`/${first.end}`);
+    await desk.getByRole('option', { name: `#${first.end}`, selected: true }).waitFor();
+    await raise('other', 'xinzhuang', second.id);
+    for (const { shown } of [first, second]) await desk.getByRole('option', { name: shown }).waitFor();
+    await desk.keyboard.press('Enter');
+    await said().getByText('有 2 件对得上').waitFor();
+    assert.doesNotMatch(await desk.locator('#app').textContent(), new RegExp(`#${first.end}(?! \\d{4})`));
+    await shot(desk, 'words-numbers');
+    chosen = second.shown;
+    await command(`/${chosen}`);
+    await desk.keyboard.press('Enter');
+    await detail().getByText(second.shown).first().waitFor();
+  });
+
+  test('people of one name, added after the page loaded, are told apart, also when one has left', { timeout: 300_000 }, async () => {
+    const admin = await seats.county.as();
+    const add = async (home, phone) => (await admin.post('/v1/people', { name: '王强', home, phone, grants: [{ role: 'officer' }] })).person;
+    const leaver = await add('hancun-post', '13000000321');
+    await add('hancun-post', '13000000654');
+    await add('xinzhuang', '13000000987');
+    await command('D 王强');
+    for (const name of ['民警·韩村镇派出所·尾号0321', '民警·韩村镇派出所·尾号0654', '民警·辛屯村站']) await desk.getByRole('option', { name: `王强（${name}）` }).waitFor();
+    await shot(desk, 'words-namesakes');
+    await command('D 王强 0321');
+    await desk.keyboard.press('ArrowDown');
+    await desk.keyboard.press('Enter');
+    await detail().getByText('派遣 王强（民警·韩村镇派出所·尾号0321）').waitFor({ state: 'attached' });
+    await shot(desk, 'words-sent');
+
+    await admin.post(`/v1/people/${leaver}/end`, {});
+    await desk.reload();
+    await onDuty(desk);
+    await command(`/${chosen}`);
+    await desk.getByRole('option', { selected: true, name: chosen }).waitFor();
+    await desk.keyboard.press('Enter');
+    await detail().getByText('派遣 王强（不在岗·韩村镇派出所）').waitFor({ state: 'attached' });
+    // The station takes him off the incident by itself.
+    await detail().getByRole('listitem', { includeHidden: true }).filter({ hasText: '系统自动' }).first().waitFor({ state: 'attached' });
+    assert.doesNotMatch(await desk.locator('#app').textContent(), ids);
+    await desk.context().close();
+  });
+
+  /** Opens each figure of the sentences, and counts the rows of its list. */
+  async function listsMatch(page, figures) {
+    for (const name of figures) {
+      await page.getByRole('button', { name }).click();
+      const n = Number(/\d+/.exec(name)[0]);
+      await page.getByRole('status').getByText(`${n} 件`, { exact: true }).waitFor();
+      assert.equal(await page.getByRole('region', { name: '查找' }).getByRole('rowheader').count(), n, name);
+      await shot(page, 'words-list');
+      await page.getByRole('button', { name: '返回月报' }).click();
+    }
+  }
+
+  test('the figures of the month add up and open their lists, for every reader', { timeout: 300_000 }, async () => {
+    const [done, refused, calledOff, twice] = [await raise('other', 'hancun'), await raise('other', 'hancun'), await raise('other', 'xinzhuang'), await raise('other', 'hancun')];
+    await act(twice, { kind: 'merged', into: done });
+    await act(done, { kind: 'resolved', code: '已处理' });
+    await act(refused, { kind: 'registered', void: true, reason: '不属实' });
+    await act(calledOff, { kind: 'cancelled', reason: '误报' });
+    await raise('domestic_violence', 'hancun');
+
+    const auditor = await history('auditor-jin');
+    await listsMatch(auditor, ['7 件事里', '1 件已办结', '4 件还在办', '1 件不予受理', '1 件已撤销', '另有 1 件重复上报']);
+    assert.equal(await auditor.getByText('涉密事件').count(), 0);
+    await auditor.getByRole('row', { name: /^辛屯村/ }).getByRole('button', { name: '3', exact: true }).click();
+    await auditor.getByRole('status').getByText('3 件', { exact: true }).waitFor();
+    await auditor.getByRole('button', { name: '返回月报' }).click();
+    assert.deepEqual(await violations(auditor), []);
+    for (const size of [wide, narrow]) {
+      await auditor.setViewportSize(size.viewport);
+      await auditor.getByRole('button', { name: '月报', exact: true }).click();
+      await auditor.getByRole('button', { name: '7 件事里' }).waitFor();
+      await shot(auditor, 'words-month');
+      await auditor.getByRole('button', { name: '统计', exact: true }).click();
+      for (const set of ['件数', '核查与评判', '办成的事', '用时']) {
+        await auditor.getByRole('button', { name: set }).click();
+        const heads = auditor.getByRole('region', { name: '合计' }).getByRole('columnheader');
+        for (const head of await heads.all()) assert.ok((await head.boundingBox()).height < 64, `a heading of ${set} takes two lines at most`);
+        await heads.first().evaluate((e) => e.scrollIntoView({ block: 'center' }));
+        await shot(auditor, `words-figures-${set}`);
+      }
+      assert.ok(await auditor.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'only tables scroll sideways');
+    }
+    assert.doesNotMatch(await auditor.locator('#app').textContent(), ids);
+    assert.deepEqual(await violations(auditor), []);
+
+    const admin = await history('admin-yu');
+    await admin.getByText('涉密事件中您无权查看的，不在这些数字和清单里').waitFor();
+    await listsMatch(admin, ['6 件事里', '3 件还在办']);
+
+    const { id } = await seats.county.as('disp-zhao');
+    await (await seats.county.as()).post(`/v1/people/${id}`, { grants: [{ role: 'dispatcher', area: 'xinzhuang' }] });
+    const limited = await history('disp-zhao');
+    await limited.getByText('只统计您辖区内的事件').waitFor();
+    await listsMatch(limited, ['3 件事里', '2 件还在办', '1 件已撤销']);
+  });
+});
