@@ -1,6 +1,6 @@
 import type { ClientFrame, Place, Point } from './api';
 import { clock } from './clock.svelte';
-import { type Fix, freshFor } from './fix';
+import { type Fix, freshFor, isCoarse } from './fix';
 import { device, readJSON, tab, writeJSON } from './storage';
 
 const followsKey = 'hive.follows';
@@ -73,6 +73,9 @@ export class OwnStatus {
     const fix = this.fix;
     return fix && clock.now - Number(fix.at) <= (fix.by_hand ? handHoldsFor : freshFor) ? this.#last?.point : undefined;
   });
+
+  /** Where the person is now, if it is exact enough to count distances and minutes from. */
+  readonly exact = $derived.by<Point | undefined>(() => (this.fix && !isCoarse(this.fix) ? this.at : undefined));
 
   /** The position as an incident's place. The accuracy widens the first ring: indoors it may be a kilometre. */
   get place(): Place | undefined {

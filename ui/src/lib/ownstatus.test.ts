@@ -48,6 +48,7 @@ afterEach(() => {
 it('reports the accuracy, except to a station that would refuse it', () => {
   find(849.6);
   expect(own.place).toEqual({ lon, lat, radius: 850 });
+  expect(own.exact).toBeUndefined();
   expect(sent.pop()).toMatchObject({ accuracy: 850, age: 0 });
   own.welcomed(false);
   find();

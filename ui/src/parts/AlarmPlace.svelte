@@ -14,7 +14,7 @@
   }: { desk: Desk; place: Place; distance?: number | undefined; bearing?: number | undefined } = $props();
 
   const to = $derived(pointOf(place));
-  const me = $derived(desk.own.at);
+  const me = $derived(desk.own.exact);
   const metres = $derived(to && me ? far(me, to) : distance);
   const degrees = $derived(to && me ? toward(me, to) : bearing);
   const gridName = (id: string): string => desk.county.grids.grids.find((g) => g.id === id)?.name ?? id;

@@ -39,7 +39,7 @@
     // svelte-ignore state_referenced_locally
     `clue.${i.id}`,
     // svelte-ignore state_referenced_locally
-    { where: secondHand ? 'other' : here || desk.own.at ? 'me' : 'place', spot: '', heading: '', towards: '', travel: '', vehicle: '', ago: 0, searched: 100, words: '' },
+    { where: secondHand ? 'other' : here || desk.own.place ? 'me' : 'place', spot: '', heading: '', towards: '', travel: '', vehicle: '', ago: 0, searched: 100, words: '' },
   );
   const v = draft.value;
   // svelte-ignore state_referenced_locally

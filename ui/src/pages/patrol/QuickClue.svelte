@@ -16,7 +16,7 @@
   // svelte-ignore state_referenced_locally
   let more = $state(draftOf(`clue.${i.id}`) !== undefined);
   const at = $derived<Place>(desk.here() ?? pointOf(i.place) ?? { ...i.place });
-  const says = $derived(say(`phone.clue.${seen ? 'seen' : 'unseen'}.${desk.own.at ? 'here' : 'place'}`, { n: searched }));
+  const says = $derived(say(`phone.clue.${seen ? 'seen' : 'unseen'}.${desk.here() ? 'here' : 'place'}`, { n: searched }));
 
   function done(): void {
     close();

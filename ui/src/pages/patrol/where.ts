@@ -1,7 +1,6 @@
 import type { Place, Point } from '../../lib/api';
 import { ageOf } from '../../lib/clock.svelte';
 import type { Desk } from '../../lib/desk.svelte';
-import { isCoarse } from '../../lib/fix';
 import { bearing, distance, pointOf } from '../../lib/geo';
 import { ageWords, bearingWords, distanceWords, placeWords, stationWords } from '../../words/phrases';
 import { say } from '../../words/words.svelte';
@@ -10,7 +9,7 @@ import { say } from '../../words/words.svelte';
 export const nearMetres = 60;
 
 /** This person's position, if it is good enough to count distances and minutes from. */
-export const placeOf = (desk: Desk): Point | undefined => (desk.own.fix && !isCoarse(desk.own.fix) ? desk.own.at : undefined);
+export const placeOf = (desk: Desk): Point | undefined => desk.own.exact;
 
 /** The distance in metres, for sorting only: without a position it is the station's figure, perhaps from the person's home. */
 export function metresTo(desk: Desk, place: Place, reported?: number): number | undefined {
