@@ -32,6 +32,7 @@ async function clickAt(map, { x, y }) {
 inSmallCounty((seats) => {
   let api;
   let desk;
+  let fire;
   const raise = async (category, grid, note) => (await api.post('/v1/alerts', { category, place: { grid }, note })).incident;
 
   async function call(category, where) {
@@ -54,7 +55,7 @@ inSmallCounty((seats) => {
   });
 
   test('small matters merge into the fire at their place, and a click reaches each of them', async () => {
-    await raise('fire', 'xinzhuang');
+    fire = await raise('fire', 'xinzhuang');
     await raise('public_facility', 'xinzhuang', '路灯不亮');
     await raise('dispute', 'xinzhuang', '两家为房檐滴水争吵');
     await raise('public_facility', 'xinzhuang', '井盖丢了');
@@ -90,6 +91,18 @@ inSmallCounty((seats) => {
     await outside.click();
     await outside.waitFor({ state: 'detached' });
     await shot(desk, 'map-all');
+  });
+
+  test('the map follows a corrected place, unless it was moved', async () => {
+    const move = (place) => api.post(`/v1/incidents/${fire}/events`, { kind: 'corrected', place });
+    await row(desk, /火情/).click();
+    await redAt(desk, 0, 0);
+    await move({ grid: 'zhangyong' });
+    await row(desk, /火情 · 张永村/).waitFor();
+    await redAt(desk, 0, 0);
+    await mapOf(desk).getByRole('button', { name: '−' }).click();
+    await move({ grid: 'xinzhuang' });
+    await redAt(desk, 149, -95); // 1,100 m east and 700 m north, at 7.4 m a pixel
   });
 
   test('a phone shows the fire over the search at its place, and zooms to the one chosen', async () => {

@@ -36,7 +36,7 @@
     route,
     line,
     pin,
-    label,
+    picking = false,
   }: {
     county: County;
     incidents: Shown[];
@@ -59,8 +59,8 @@
     line?: [lon: number, lat: number][] | undefined;
     /** A place that is being chosen; the map goes to it unless it was tapped. */
     pin?: Point | undefined;
-    /** The map's accessible name, if it is not the page's main map. */
-    label?: string;
+    /** A small map for setting a pin: its tools leave more of it free. */
+    picking?: boolean;
   } = $props();
 
   /** The initial view before any data has arrived. */
@@ -276,7 +276,7 @@
   });
 </script>
 
-<section class="frame" class:still aria-label={label ?? say('map.label')}>
+<section class="frame" class:still class:picking aria-label={say(picking ? 'where.map.label' : 'map.label')}>
   <div bind:this={box} class="map" lang={chosen.language === 'zh' ? 'zh-CN' : 'en'}></div>
   {#if route}<p class="way">{route}</p>{/if}
   {#if !still}
@@ -286,7 +286,7 @@
     <div class="tools">
       <button type="button" aria-label="+" onclick={() => map?.zoomIn()}>＋</button>
       <button type="button" aria-label="−" onclick={() => map?.zoomOut()}>－</button>
-      <button type="button" onclick={all}>{say('map.fit')}</button>
+      {#if !picking}<button type="button" onclick={all}>{say('map.fit')}</button>{/if}
     </div>
     {#if outside && !near}<button type="button" class="outside" onclick={all}>{say('map.outside', { n: outside })}</button>{/if}
     {#if listed.length}{#key opened}<MarkList {county} incidents={listed} select={pick} close={() => (opened = [])} />{/key}{/if}
@@ -340,6 +340,9 @@
     z-index: 500;
     display: flex;
     gap: 6px;
+  }
+  .picking .tools {
+    flex-direction: column;
   }
   .tools button {
     padding: 4px 10px;

@@ -130,7 +130,7 @@
   </div>
   <p id="{id}-chosen" class:quiet={!chosenWords} class:chosen={chosenWords} aria-live="polite">{chosenWords ? say('where.chosen', { place: chosenWords }) : say('where.missing')}</p>
   {#if mapOpen}
-    <div class="map"><CountyMap {county} incidents={[]} label={say('where.map.label')} pin={pointOf(place)} tap={pin} select={() => undefined} /></div>
+    <div class="map"><CountyMap {county} incidents={[]} picking pin={pointOf(place)} tap={pin} select={() => undefined} /></div>
   {/if}
 </div>
 
