@@ -24,13 +24,13 @@
   const code = $derived(front.at === 'home' && !ease.large && !desk.sound.locked ? visit.code : '');
   const fits = $derived(code ? besideCode : room);
   const calls = $derived(visit.receipts.filter((c) => !(front.at === 'call' && front.id === c.id)));
-  const rung = $derived(new Set(desk.alarms.ringing.filter((r) => !visit.isOwn(r)).map((r) => r.frame.incident)));
+  const rung = $derived(new Set(desk.alarms.ringing.map((r) => r.frame.incident)));
   // Anybody passing can read this row: incidents that only the police may see are left out.
   const going = $derived(
     [...desk.county.incidents.values()].filter(
       (i) =>
         i.alarm?.open &&
-        (rung.has(i.id) || (!i.unconfirmed && desk.county.category(i.category)?.wakes.includes('kiosk'))) &&
+        ((rung.has(i.id) && !i.mine?.raised) || (!i.unconfirmed && desk.county.category(i.category)?.wakes.includes('kiosk'))) &&
         !(front.at === 'alarm' && front.incident === i.id) &&
         !visit.calls.some((c) => c.incident === i.id),
     ).sort((a, b) => a.grade - b.grade),
