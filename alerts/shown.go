@@ -108,6 +108,7 @@ type ShownMine struct {
 	SayAgain   bool   `json:"say_again,omitempty" doc:"something that the viewer said as its reporter is lost"`
 	Assigned   bool   `json:"assigned,omitempty"`
 	Order      *Hash  `json:"order,omitempty" doc:"the assignment that the viewer has not answered; step is then from before it"`
+	Routine    bool   `json:"routine,omitempty" doc:"the schedule of rounds assigned the viewer, not a person"`
 	AfterAlarm bool   `json:"after_alarm,omitempty" doc:"the viewer was assigned after the alarm had ended, and is still expected"`
 	Step       Kind   `json:"step,omitempty" enum:"accepted,declined,en_route,on_scene,released"`
 	Reason     string `json:"reason,omitempty"`
@@ -264,7 +265,9 @@ func (i *Incident) mine(p PersonID, raised bool) *ShownMine {
 			m.CancelReason = i.cancelReason()
 		}
 	}
-	m.Assigned = slices.ContainsFunc(i.Assigned, func(a Assignment) bool { return a.Person == p })
+	if a := i.lastAssignment(p); a != nil {
+		m.Assigned, m.Routine = true, a.By == ""
+	}
 	m.Order, m.AfterAlarm = i.unansweredOrder(p), i.SentAfterAlarm(p)
 	m.Support = i.shownSupport(func(c Support) bool { return c.By == p })
 	if a, ok := i.Answers[p]; ok {

@@ -1,6 +1,6 @@
 import type { AlarmFrame, Heard, ServerFrame, Shown } from './api';
 import { isClosed } from './county.svelte';
-import { isCommitted, isOver, participationOf, type Participation } from './participation';
+import { isCommitted, isOver, isRoutine, participationOf, type Participation } from './participation';
 import { device, readJSON, writeJSON } from './storage';
 
 /** One alarm on this device, from its tone until it is answered or ends. */
@@ -224,7 +224,7 @@ export class Alarms {
       const kind = shown.alarm.ended_by_kind ?? (isClosed(shown) ? shown.status : 'stood_down');
       this.#end(shown.id, kind, shown.provisional ?? false, shown.merged_into ?? shown.mine?.merged_into);
     }
-    if (this.ringsOrders) this.#applyOrder(shown, part);
+    if (this.ringsOrders && !isRoutine(shown, this.person())) this.#applyOrder(shown, part);
     this.#refresh(shown);
     if (isCommitted(part) && part.step) this.#committed.add(shown.id);
     else if (!isClosed(shown)) this.#committed.delete(shown.id);

@@ -38,6 +38,11 @@ it('names an order without an alarm in hello, so that its end arrives after a re
   expect(orders(phone({ type: 'stood_down', incident: 'i1', provisional: false }))).toEqual([]);
 });
 
+it('takes a scheduled round for no order', () => {
+  expect(orders(phone(state({ mine: { assigned: true, order: 'o1', routine: true } })))).toEqual([]);
+  expect(orders(phone(state({ assigned: [{ person: 'li', by: '', at: '', order: 'o1' }] })))).toEqual([]);
+});
+
 it('stops an order that is taken back, and says so', () => {
   const a = phone(sent('o1'), state({}));
   expect([orders(a), a.ended.map((e) => e.kind)]).toEqual([[], ['gone']]);

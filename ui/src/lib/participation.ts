@@ -23,6 +23,12 @@ export function participationOf(i: Shown, person: string | undefined): Participa
   return step ? { step, assigned } : { assigned };
 }
 
+/** Whether only the schedule of rounds assigned the person: that is the day's work, and no order. */
+export function isRoutine(i: Shown, person: string | undefined): boolean {
+  const own = i.assigned?.filter((a) => a.person === person) ?? [];
+  return i.mine?.routine ?? (own.length > 0 && own.every((a) => !a.by));
+}
+
 /** What was referred to the person's department and is not past; the one that still waits for its answer first. */
 export function referredToMe(i: Shown): Referral | undefined {
   const own = (i.departments ?? []).filter((d) => d.mine && !d.past);

@@ -1,7 +1,7 @@
 import { toneKey, type Ringing } from './alarms.svelte';
 import { isClosed } from './county.svelte';
 import type { Desk } from './desk.svelte';
-import { participationOf } from './participation';
+import { isRoutine, participationOf } from './participation';
 import type { Sound, Tone } from './sound.svelte';
 import { busyWith, isDeferred, isSmallOrder } from './deferral';
 
@@ -22,11 +22,11 @@ function collectTones(desk: Desk, due: Map<string, Tone>): void {
     const tone = isDeferred(desk, r, busy) || isHandledElsewhere(desk, r) ? undefined : toneOf(desk, r);
     if (tone) due.set(`${toneKey(r)}/${tone}`, tone);
   }
-  if (desk.page === 'patrol') return; // its orders ring as alarms
   const me = desk.session.person?.id;
   for (const i of desk.county.incidents.values()) {
     const part = participationOf(i, me);
-    if (part.assigned && !part.step && !isClosed(i)) due.set(`assigned/${i.id}`, 'assigned');
+    const rings = desk.page === 'patrol' && !isRoutine(i, me); // as an alarm, above
+    if (part.order && !rings && !isClosed(i)) due.set(`assigned/${i.id}`, 'assigned');
   }
 }
 
