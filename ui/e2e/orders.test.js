@@ -16,7 +16,7 @@ inSmallCounty((seats) => {
   const send = (incident) => act(incident, { kind: 'assigned', person: lin });
 
   async function raise(category, more = {}) {
-    const { incident } = await desk.post('/v1/alerts', { category, place: { ...xinzhuang, words: '村西头' }, ...more });
+    const { incident } = await desk.post('/v1/alerts', { category, place: { ...xinzhuang, words: '老槐树下' }, ...more });
     open.push(incident);
     return incident;
   }
@@ -124,8 +124,8 @@ inSmallCounty((seats) => {
     await away.goto(seats.county.at('hancun-post', '/patrol'));
     for (const page of [kiosk, away, phone]) {
       await page.getByText('不用去了，已由民警处理').waitFor();
-      await page.getByText('村西头').first().waitFor({ state: 'detached' });
-      await page.waitForFunction(() => !Object.values(localStorage).some((v) => v.includes('村西头')));
+      await page.getByText('老槐树下').first().waitFor({ state: 'detached' });
+      await page.waitForFunction(() => !Object.values(localStorage).some((v) => v.includes('老槐树下')));
       assert.equal(await page.getByRole('alertdialog').count(), 0);
     }
     await phone.getByText('现在没有告警').waitFor();

@@ -1393,6 +1393,10 @@ export interface ShownMine {
   rated?: boolean;
   reason?: string;
   /**
+   * the schedule of rounds assigned the viewer, not a person
+   */
+  routine?: boolean;
+  /**
    * something that the viewer said as its reporter is lost
    */
   say_again?: boolean;
