@@ -36,8 +36,17 @@ function silentUntilTouched() {
   };
 }
 
-/** Adds the wake lock to a context's permissions: browsers grant it without asking, but the headless shell refuses it. */
-export const mayStayAwake = (options) => ({ ...options, permissions: ['screen-wake-lock', ...(options?.permissions ?? [])] });
+/**
+ * Grants the wake lock to a page's context: browsers do so without asking, but the headless shell refuses it. Playwright's own
+ * list of permissions would deny all others. The grant lasts as long as the session, which ends with the browser.
+ */
+export async function mayStayAwake(page) {
+  const own = await page.context().newCDPSession(page);
+  const { browserContextId } = (await own.send('Target.getTargetInfo')).targetInfo;
+  await own.detach();
+  const session = await page.context().browser().newBrowserCDPSession();
+  await session.send('Browser.setPermission', { browserContextId, permission: { name: 'screen-wake-lock' }, setting: 'granted' });
+}
 
 /**
  * A browser context with its own storage. Requests to any other machine are recorded in strangers. A test that cuts a page
@@ -45,10 +54,11 @@ export const mayStayAwake = (options) => ({ ...options, permissions: ['screen-wa
  * download of every screen.
  */
 export async function device(browser, options, strangers) {
-  const context = await browser.newContext({ locale: 'zh-CN', timezoneId: 'Asia/Shanghai', serviceWorkers: 'block', ...mayStayAwake(options) });
+  const context = await browser.newContext({ locale: 'zh-CN', timezoneId: 'Asia/Shanghai', serviceWorkers: 'block', ...options });
   context.setDefaultTimeout(patience);
   await context.addInitScript(silentUntilTouched);
   const page = await context.newPage();
+  await mayStayAwake(page);
   const note = (url) => {
     if (/^(https?|wss?):/.test(url) && !isHere(new URL(url))) strangers.push(url);
   };

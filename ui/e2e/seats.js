@@ -40,9 +40,10 @@ class Seats {
 
   /** An empty page on a device of its own; options are those of Playwright's newContext. */
   async page(options) {
-    const context = await this.browser.newContext({ locale: 'zh-CN', timezoneId: 'Asia/Shanghai', serviceWorkers: 'block', ...mayStayAwake(options) });
+    const context = await this.browser.newContext({ locale: 'zh-CN', timezoneId: 'Asia/Shanghai', serviceWorkers: 'block', ...options });
     context.setDefaultTimeout(patience);
     const page = await context.newPage();
+    await mayStayAwake(page);
     page.on('pageerror', (e) => this.failures.push(`${page.url()}: ${e}`));
     return page;
   }
