@@ -16,6 +16,7 @@
   import AlarmScreen from './AlarmScreen.svelte';
   import { calling, ended as endedOf, nameOf, onTop, read, underWay } from './calls';
   import AskedList from './AskedList.svelte';
+  import CorrectedBar from './CorrectedBar.svelte';
   import DeliverForm from './DeliverForm.svelte';
   import { delivers, isOfDepartment } from './delivery';
   import DeviceSheet from './DeviceSheet.svelte';
@@ -117,6 +118,7 @@
   <LinkBar {desk} wifi />
   <MuteBar sound={desk.sound} />
   {#if over && goesOn}<EndedBar desk={over.desk} ended={over.ended} read={readEnd} />{/if}
+  {#each open as i (i.id)}<CorrectedBar {desk} incident={i} />{/each}
   {#if waiting}<Bar>{say('patrol.waiting', { n: waiting })}</Bar>{/if}
   {#if chosen}
     {#if pageDesks.desks.length > 1}<button type="button" class="plain whose" aria-haspopup="dialog" onclick={() => (device = true)}>{desk.session.person?.name} ▾</button>{/if}

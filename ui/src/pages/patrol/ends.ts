@@ -24,6 +24,7 @@ export function endOf(kind: string): End {
     case 'void':
       return { title: say('phone.end.registered'), words: say('phone.end.stop') };
     case 'stood_down':
+    case 'corrected':
       return { title: say('phone.end.stood_down'), words: say('phone.end.stop') };
   }
   return { title: say('phone.end.gone'), words: say('phone.end.stop') };
