@@ -2,6 +2,7 @@ package alerts
 
 import (
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -180,6 +181,36 @@ func (r *Rules) correctedAway(i *Incident, p PersonID, roles []Role) bool {
 func (i *Incident) shownAsRaised(s *Shown) {
 	b := i.AsRaised()
 	s.Category, s.Grade, s.Place, s.Card = b.Category, b.Grade, b.Place, b.Card
+}
+
+// AnswersAsNote returns answers to the questions of a category that i no longer has as a note; nil: they are no such answers.
+// Their form was open while the desk corrected it, or their reporter is still shown what he reported. An answer that would have
+// kept the incident from the village is not made a note that the village reads.
+func (r *Rules) AnswersAsNote(i *Incident, answers map[string]string) *Note {
+	fit := func(c Category) bool { return len(c.missingAnswers(&Asked{Answers: answers})) == 0 }
+	if len(i.Corrections) == 0 || fit(r.Categories[i.Raised.Category]) {
+		return nil
+	}
+	for v, category := range r.ever(i) {
+		if !fit(v.Categories[category]) {
+			continue
+		}
+		var lines []string
+		for _, q := range v.Categories[category].Asks {
+			answer := answers[q.ID]
+			if slices.Contains(q.Post, answer) && r.openToVillage(i) {
+				return nil
+			}
+			if k := slices.IndexFunc(q.Choices, func(c Coded) bool { return c.ID == answer }); k >= 0 {
+				answer = q.Choices[k].Name.Zh
+			}
+			if answer != "" {
+				lines = append(lines, q.Name.Zh+"："+answer)
+			}
+		}
+		return &Note{Words: strings.Join(lines, "；")}
+	}
+	return nil
 }
 
 // NeedsFormatCorrection reports whether the rules use anything that stations before FormatCorrection cannot read.

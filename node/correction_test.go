@@ -46,12 +46,17 @@ func TestACorrectionIntoASealedCategoryLeavesTheBoxes(t *testing.T) {
 			t.Fatalf("%d %v", status, out)
 		}
 		m.coming(post, id, time.Minute)
+		late := map[string]any{"kind": "described", "answers": map[string]string{"inside": "yes", "burning": "龘被褥"}}
+		if status, out := m.do(post, "disp-li", id, late); status != http.StatusAccepted {
+			t.Errorf("answers to the questions about a fire are lost: %d %v", status, out)
+		}
 		m.net.Heal(zhangyong)
 		m.eventually(2*time.Minute, "agreed", m.agreed)
 		m.stop(xinzhuang)
 		m.start(xinzhuang)
 		m.keptBy("龘李家", post, caojiawu)
 		m.keptBy("龘哭喊", post, caojiawu)
+		m.keptBy("里面有没有人：有；什么着火：龘被褥", post, caojiawu)
 		for _, who := range []string{"vol-lin", "admin-yu"} {
 			if status, _ := m.call(post, "GET", "/v1/incidents/"+id, m.signIn(post, map[string]any{"person": who}), nil); status != http.StatusNotFound {
 				t.Errorf("%s gets %d", who, status)

@@ -64,6 +64,7 @@ func (s *Server) act(ctx context.Context, c *call, in *actionInput) (*submittedO
 	if err := s.complete(d, i); err != nil {
 		return nil, err
 	}
+	s.keepOutdatedAnswers(i, d)
 	described := s.splitPublicAnswers(i, d)
 	if err := s.station.Rules().May(c.who.Subject, alerts.Action(d.Kind), i); err != nil {
 		return nil, err

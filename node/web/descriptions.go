@@ -10,6 +10,22 @@ import (
 	"hivemesh/alerts"
 )
 
+// keepOutdatedAnswers turns answers that a correction has overtaken into a note: what somebody typed is not lost.
+func (s *Server) keepOutdatedAnswers(i *alerts.Incident, d *action) {
+	var note *alerts.Note
+	switch b := d.body.(type) {
+	case *alerts.Asked:
+		note = s.station.Rules().AnswersAsNote(i, b.Answers)
+	case *alerts.Described:
+		if note = s.station.Rules().AnswersAsNote(i, b.Answers); note != nil && b.Photo != nil && !b.Photo.IsZero() {
+			note.Photo = b.Photo
+		}
+	}
+	if note != nil {
+		d.Kind, d.body = alerts.KindNote, note
+	}
+}
+
 // splitPublicAnswers separates answers to public questions from the others. They become a description, which is never
 // recorded. If nothing else remains, the action itself becomes the description and the result is nil.
 func (s *Server) splitPublicAnswers(i *alerts.Incident, d *action) (beside *alerts.Described) {

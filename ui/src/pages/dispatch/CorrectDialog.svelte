@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Place, Shown } from '../../lib/api';
+  import { placeHint } from '../../lib/categories';
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
   import Dialog from '../../parts/Dialog.svelte';
@@ -44,7 +45,7 @@
         {#each others as c (c.id)}<option value={c.id}>{c.name[chosen.language]}</option>{/each}
       </select>
     </label>
-    <PlaceField county={desk.county} bind:place />
+    <PlaceField county={desk.county} bind:place hint={placeHint(to ?? from, {})} />
     <label>{say('dispatch.reason')}<input bind:value={draft.value.words} maxlength="200" autocomplete="off" /></label>
     <div class="follows" aria-live="polite">
       {#if to}

@@ -65,8 +65,7 @@
 <style>
   .where {
     display: flex;
-    align-items: flex-start;
-    justify-content: space-between;
+    align-items: baseline;
     gap: 8px;
   }
   .facts {

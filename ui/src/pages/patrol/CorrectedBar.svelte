@@ -19,7 +19,7 @@
 </script>
 
 {#if unread}
-  <Bar role="alert">
+  <Bar kind="stale" role="alert">
     <span>{say('correct.told', { what: categoryWords(desk.county.category(i.category), i.category), place: placeWords(i.place, gridName) })}</span>
     <button type="button" onclick={() => (read = unread)}>{say('app.ok')}</button>
   </Bar>

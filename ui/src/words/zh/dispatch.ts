@@ -52,7 +52,7 @@ export const dispatch = {
   'correct.seals': '这件事将保密，立即从群众的手机和村里的站点撤回。以后不能解除保密。',
   'correct.stays': '这件事仍然保密，不会叫群众。需要村里人帮忙，请另建一件。',
   'correct.police': '已经叫到的群众会被告知不用去了。',
-  'correct.calls.all': '附近的群众会立即听到告警。现场有暴力或危险时，不要改成这一类。',
+  'correct.calls.all': '附近的群众会立即听到告警。现场有人行凶时，不要改成这一类。',
   'correct.calls.police': '告警只叫民警和辅警。',
   'correct.ends': '这一类没有告警：现在的告警将解除。',
   'correct.moves': '新地点附近的人会立即听到告警，已在路上的人会收到新地点。',
