@@ -238,7 +238,7 @@ export class Outbox {
     item.tries++;
     item.sentAt = Date.now();
     // Items are sent in order, so the alert that it names was refused or is lost.
-    if ('category' in item.body && item.body.of?.startsWith(incidentOf(''))) delete item.body.of;
+    if (!('kind' in item.body) && item.body.of?.startsWith(incidentOf(''))) delete item.body.of;
     try {
       await this.#upload(item, 'photo');
       await this.#upload(item, 'voice');
@@ -284,7 +284,7 @@ export class Outbox {
       this.#flushAgain = true;
     }
     for (const i of this.items) {
-      if (!('category' in i.body) || i.body.of !== incidentOf(alert)) continue;
+      if ('kind' in i.body || i.body.of !== incidentOf(alert)) continue;
       i.body.of = incident;
       await this.#write(i).catch(() => undefined);
     }

@@ -194,7 +194,7 @@ export class Visit {
       const call = this.calls.find((c) => c.id === item.id);
       if (call && item.incident && call.incident !== item.incident) call.incident = item.incident;
       // Alerts that an earlier page could not send are listed again.
-      if (!call && item.path === '/v1/alerts' && item.state === 'saved' && 'category' in item.body && !item.body.silent && !this.isSealed(item.body.category))
+      if (!call && item.path === '/v1/alerts' && item.state === 'saved' && !('kind' in item.body) && !item.body.silent && !this.isSealed(item.body.category))
         this.calls.push({ id: item.id, category: item.body.category, made: item.made, seen: Date.now() });
     }
     for (const call of this.calls) {
@@ -257,7 +257,7 @@ export class Visit {
   isOwn(r: Ringing): boolean {
     const { items } = this.desk.outbox;
     if (this.calls.some((c) => c.incident === r.frame.incident) || items.some((i) => i.path === '/v1/alerts' && i.incident === r.frame.incident)) return true;
-    return items.some((i) => i.state === 'saved' && 'category' in i.body && i.body.category === r.frame.category && r.at >= (i.sentAt ?? Infinity));
+    return items.some((i) => i.state === 'saved' && !('kind' in i.body) && i.body.category === r.frame.category && r.at >= (i.sentAt ?? Infinity));
   }
 
   /**
