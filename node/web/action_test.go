@@ -2,6 +2,7 @@ package web
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"hivemesh/alerts"
@@ -52,6 +53,21 @@ func TestACallForSupportSentAgain(t *testing.T) {
 				t.Errorf("%s: %d %s", c.id, a.status, a.body)
 			}
 			v.record()
+		}
+	})
+}
+
+// An older station would go on calling the wrong people, so a correction is refused while there is one.
+func TestACorrectionIsOfferedOnlyWhenEveryStationKnowsIt(t *testing.T) {
+	inTown(t, func(t *testing.T, v *town) {
+		dispatcher := v.signIn("hancun-post", "dispatcher")
+		in := v.raise("xinzhuang", v.signIn("xinzhuang", "villager"), abduction)
+		for lacks, want := range map[uint64]bool{0: true, alerts.FormatCorrection: false} {
+			v.at("hancun-post").lacks = lacks
+			a := v.ask("hancun-post", request{method: "GET", path: "/v1/incidents/" + string(in.Incident), token: dispatcher})
+			if got := strings.Contains(string(a.body), `"corrected"`); got != want {
+				t.Errorf("a station lacks format %d: offered is %v", lacks, got)
+			}
 		}
 	})
 }
