@@ -201,6 +201,7 @@ inSmallCounty((seats) => {
     await newest.waitFor();
     await desk.keyboard.type('走散了');
     assert.equal(await words.inputValue(), '孩子在集上走散了', 'the alarms take neither the words nor the focus');
+    await desk.getByRole('button', { name: /^图外还有/ }).waitFor({ state: 'detached' });
     await shot(desk, 'busy-call');
     for (const name of alarmNames()) assert.ok(await inView(ringing(desk).getByRole('button', { name })), `${name} is named in full`);
     assert.ok(await inView(form(desk).getByRole('button', { name: '建立事件' })));

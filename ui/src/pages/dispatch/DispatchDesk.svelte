@@ -283,7 +283,7 @@
   <Header {desk} create={call} help={() => ([dialog, helping] = [undefined, true])} show={(w) => (dutyDialog = w)} {choose} />
   <main>
     <Queue bind:this={queue} {desk} {chosenID} {choose} {reaches} numbered={line !== undefined} bind:list bind:order />
-    <CountyMap county={desk.county} incidents={shown} selected={chosenID} names select={choose} />
+    <CountyMap county={desk.county} incidents={shown} selected={calling ? undefined : chosenID} names select={choose} />
     <div class="side" bind:this={side}>
       {#if calling}
         <NewIncident {desk} raised={follow} close={() => (calling = false)} />
