@@ -71,6 +71,7 @@ export class County {
   categories = $state<Category[]>([]);
   skills = $state<Coded[]>([]);
   grids = $state<Grids>({ version: 0, grids: [], landmarks: [], outlines: [], note: '' });
+  readonly #gridNames = $derived(Object.fromEntries(this.grids.grids.map((g) => [g.id, g.name])));
   people = $state<Person[]>([]);
   /** People who have left; for dispatchers. */
   #former = $state.raw<Named[]>([]);
@@ -320,6 +321,9 @@ export class County {
     clearTimeout(this.#missedTimer);
     this.#missedTimer = setTimeout(() => void this.loadPeople(from));
   }
+
+  /** A grid's name; its id if the territory does not have it. Bound, so that it can be passed to placeWords. */
+  readonly gridName = (id: string): string => this.#gridNames[id] ?? id;
 
   stationName(id: string): string {
     return stationName(this.stations, id);

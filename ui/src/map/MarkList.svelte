@@ -11,7 +11,6 @@
   const { county, incidents, select, close }: { county: County; incidents: Shown[]; select: (id: string) => void; close: () => void } = $props();
 
   const title = $derived(say('map.here', { n: incidents.length }));
-  const gridName = (id: string): string => county.grids.grids.find((g) => g.id === id)?.name ?? id;
   const nameOf = (i: Shown): string => [i.drill ? say('app.drill') : '', categoryWords(county.category(i.category), i.category)].filter(Boolean).join(' ');
 
   let list: HTMLElement;
@@ -35,7 +34,7 @@
         <button type="button" class="plain" onclick={() => select(i.id)} onkeydown={keydown}>
           <GradeMark grade={i.grade} />
           <strong>{nameOf(i)}</strong>
-          <span class="quiet where">{placeWords(i.place, gridName)}</span>
+          <span class="quiet where">{placeWords(i.place, county.gridName)}</span>
           <span class="quiet figures">{timeOf(i.raised_at, clock.now)}</span>
         </button>
       </li>

@@ -17,11 +17,10 @@
   const me = $derived(desk.own.exact);
   const metres = $derived(to && me ? far(me, to) : distance);
   const degrees = $derived(to && me ? toward(me, to) : bearing);
-  const gridName = (id: string): string => desk.county.grids.grids.find((g) => g.id === id)?.name ?? id;
 </script>
 
 <p class="where">
-  <strong>{placeWords(place, gridName)}</strong>
+  <strong>{placeWords(place, desk.county.gridName)}</strong>
   {#if metres !== undefined}
     <span class="figures">
       {#if degrees !== undefined && metres >= 60}

@@ -9,7 +9,6 @@
   // The tasks due today, the earliest first. It shows incidents and times, never who was how fast.
   const { county, list, select }: { county: County; list: DueView[]; select: (id: string) => void } = $props();
 
-  const grid = (id: string): string => county.grids.grids.find((g) => g.id === id)?.name ?? id;
   const step = (d: DueView): string => (d.step ? codedWords(county.category(d.category)?.steps, d.step) : '');
   const spans = (d: DueView): boolean => d.task === 'wish' || d.task === 'appointment';
 </script>
@@ -26,7 +25,7 @@
           {spans(d) ? spanWords(d.at, d.until, clock.now) : say('due.by', { time: spanWords(d.at, undefined, clock.now) })}
         </span>
         <span class="quiet">
-          {categoryWords(county.category(d.category), d.category)} #{shortNumber(d.incident)} · {placeWords(d.place, grid)} · {sayName('status', d.status)}
+          {categoryWords(county.category(d.category), d.category)} #{shortNumber(d.incident)} · {placeWords(d.place, county.gridName)} · {sayName('status', d.status)}
         </span>
       </button>
     </li>

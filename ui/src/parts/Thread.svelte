@@ -23,7 +23,6 @@
   const me = $derived(desk.session.person?.id);
   const thread = $derived(threadOf(i, me, desk.county));
   const category = $derived(desk.county.category(i.category));
-  const gridName = (id: string): string => desk.county.grids.grids.find((g) => g.id === id)?.name ?? id;
 
   $effect(() => {
     const [now, of] = [thread, i];
@@ -43,7 +42,7 @@
   <div class="frame" bind:this={frame} tabindex="0">
     <ol bind:clientHeight={height} aria-label={say('thread.title')}>
       {#each thread as w (w.event)}
-        {@const text = lineDetail({ ...w, verdict: 'accepted', station: '', told_at: w.at }, gridName, category)}
+        {@const text = lineDetail({ ...w, verdict: 'accepted', station: '', told_at: w.at }, desk.county.gridName, category)}
         <li class:own={w.own}>
           <p class="who quiet">
             {#if !w.own}{w.role ? roleName(w.role) : w.name ? '' : say('thread.reporter')} {w.name ?? ''}{/if}

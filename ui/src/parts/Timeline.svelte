@@ -38,13 +38,12 @@
     return asked.filter(({ now: t }) => (from === undefined || Date.parse(t.at) >= from) && (until === undefined || Date.parse(t.at) < until));
   }
   const personName = (id: string): string => county.nameOf(id);
-  const gridName = (id: string): string => county.grids.grids.find((g) => g.id === id)?.name ?? id;
   const counts = (l: Line): boolean => !l.verdict || l.verdict === 'accepted' || !!l.provisional;
 </script>
 
 <ol>
   {#each newest as l, k (l.event)}
-    {@const detail = lineDetail(l, gridName, categories.get(l.event))}
+    {@const detail = lineDetail(l, county.gridName, categories.get(l.event))}
     {#each askedAfter(k) as a (a.now.at)}
       <li>
         <time class="figures quiet" datetime={a.now.at}>{timeOf(a.now.at, clock.now)}</time>

@@ -68,10 +68,9 @@
   const people = $derived(
     (toID && poller.for(toID)?.people.filter((p) => isMeant(typed?.rest ?? '', { ...p, unit: unit(p.person) }))) || [],
   );
-  const grid = (g: string): string => desk.county.grids.grids.find((x) => x.id === g)?.name ?? g;
   const incidents = $derived(
     id === 'find' && typed?.rest
-      ? [...desk.county.incidents.values()].filter((i) => isFound(i, typed.rest, desk.county.category(i.category), placeWords(i.place, grid))).sort(inOrder)
+      ? [...desk.county.incidents.values()].filter((i) => isFound(i, typed.rest, desk.county.category(i.category), placeWords(i.place, desk.county.gridName))).sort(inOrder)
       : [],
   );
   const rows = $derived([...people.map((p) => p.person), ...incidents.map((i) => i.id)]);

@@ -31,7 +31,6 @@
 
   const me = $derived(desk.session.person);
   const name = (id: string | undefined): string => desk.county.nameOf(id);
-  const gridName = (id: string): string => desk.county.grids.grids.find((g) => g.id === id)?.name ?? id;
   const stationName = (id: string): string => desk.county.stationName(id);
   /** Frames carry who holds the desk; the sheet is requested. */
   const now = $derived(desk.county.desks.find((d) => d.post === post));
@@ -146,7 +145,7 @@
               <GradeMark grade={i.grade} />
               <strong>{categoryWords(desk.county.category(i.category), i.category)}</strong>
               <span>{sayName('status', i.status)}</span>
-              <span>{placeWords(i.place, gridName)}</span>
+              <span>{placeWords(i.place, desk.county.gridName)}</span>
               <time class="figures">{timeOf(i.raised_at, clock.now)}</time>
             </p>
             {#if i.note}<p><Written text={i.note} /></p>{/if}

@@ -53,7 +53,6 @@
   }
 
   const name = (o: Shown): string => categoryWords(desk.county.category(o.category), o.category);
-  const grid = (id: string): string => desk.county.grids.grids.find((g) => g.id === id)?.name ?? id;
 
   function submit(e: SubmitEvent): void {
     e.preventDefault();
@@ -77,7 +76,7 @@
             <input type="radio" name="other" value={o.id} bind:group={otherID} data-first={o.id === otherID ? '' : undefined} />
             <span>
               <strong>{name(o)}</strong> <span class="figures">#{shortNumber(o.id)} {timeOf(o.raised_at, clock.now)}</span>
-              <span class="quiet">{[near(o), placeWords(o.place, grid)].filter(Boolean).join(' · ')}</span>
+              <span class="quiet">{[near(o), placeWords(o.place, desk.county.gridName)].filter(Boolean).join(' · ')}</span>
             </span>
           </label>
         {/each}

@@ -39,9 +39,8 @@
   let own: HTMLElement;
 
   const all = $derived([...desk.county.incidents.values()]);
-  const gridName = (id: string): string => desk.county.grids.grids.find((g) => g.id === id)?.name ?? id;
   const found = $derived(
-    all.filter((i) => (typed.trim() ? isFound(i, typed, desk.county.category(i.category), placeWords(i.place, gridName)) : listed(i, list))).sort(inOrder),
+    all.filter((i) => (typed.trim() ? isFound(i, typed, desk.county.category(i.category), placeWords(i.place, desk.county.gridName)) : listed(i, list))).sort(inOrder),
   );
   const settling = $derived(new Set(all.filter((i) => isSettling(i, clock.now, reaches)).map((i) => i.id)));
   const wanted = $derived.by((): Rows => {

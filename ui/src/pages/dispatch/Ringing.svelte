@@ -16,9 +16,8 @@
   const maxShown = 5;
 
   const all = $derived(desk.alarms.ringing.filter((r) => r.frame.support || !isHandledElsewhere(desk, r)));
-  const gridName = (id: string): string => desk.county.grids.grids.find((g) => g.id === id)?.name ?? id;
   const what = (r: Ringing): string => categoryWords(desk.county.category(r.frame.category), r.frame.category);
-  const where = (r: Ringing): string => placeWords(r.frame.place, gridName) || stationWords(r.frame.place, desk.county.stations);
+  const where = (r: Ringing): string => placeWords(r.frame.place, desk.county.gridName) || stationWords(r.frame.place, desk.county.stations);
   const nameOf = (r: Ringing): string => r.frame.support ?? `${r.frame.incident}/${r.frame.wave}`;
 
   const raised = (r: Ringing): number => Date.parse(desk.county.incidents.get(r.frame.incident)?.raised_at ?? '') || r.at;

@@ -37,13 +37,12 @@
   const photo = $derived(description?.photo ?? shown?.card.photo);
 
   const home = $derived(desk.county.stationOf(desk.session.station)?.place);
-  const gridName = (grid: string): string => desk.county.grids.grids.find((g) => g.id === grid)?.name ?? grid;
   const where = $derived.by(() => {
     const [from, to] = [pointOf(home), pointOf(shown?.place)];
     const metres = from && to ? distance(from, to) : ringing?.frame.distance;
     const far = metres === undefined ? '' : metres < here ? say('kiosk.alarm.here') : say('kiosk.alarm.far', { distance: distanceWords(metres) });
     const when = i ? say('age.ago', { age: ageWords(ageOf(i.raised_at, clock.now)) }) : '';
-    return [placeWords(shown?.place, gridName), far, when].filter(Boolean).join(' · ');
+    return [placeWords(shown?.place, desk.county.gridName), far, when].filter(Boolean).join(' · ');
   });
 
   // The description must disappear when the alarm ends.

@@ -11,7 +11,6 @@
 
   let read = $state<string>();
   const unread = $derived(correctedSinceAnswer(i, desk.session.person?.id) && i.corrected_at !== read ? i.corrected_at : undefined);
-  const gridName = (id: string): string => desk.county.grids.grids.find((g) => g.id === id)?.name ?? id;
 
   $effect(() => {
     if (unread) desk.sound.play('assigned');
@@ -20,7 +19,7 @@
 
 {#if unread}
   <Bar kind="stale" role="alert">
-    <span>{say('correct.told', { what: categoryWords(desk.county.category(i.category), i.category), place: placeWords(i.place, gridName) })}</span>
+    <span>{say('correct.told', { what: categoryWords(desk.county.category(i.category), i.category), place: placeWords(i.place, desk.county.gridName) })}</span>
     <button type="button" onclick={() => (read = unread)}>{say('app.ok')}</button>
   </Bar>
 {/if}

@@ -10,8 +10,7 @@
   const words = $derived.by(() => {
     if (!newest) return '';
     const { desk, ringing: { frame: f } } = newest;
-    const gridName = (id: string): string => desk.county.grids.grids.find((g) => g.id === id)?.name ?? id;
-    return say('phone.new', { what: `${categoryWords(desk.county.category(f.category), f.category)} ${placeWords(f.place, gridName)}`.trim() });
+    return say('phone.new', { what: `${categoryWords(desk.county.category(f.category), f.category)} ${placeWords(f.place, desk.county.gridName)}`.trim() });
   });
 </script>
 

@@ -19,7 +19,6 @@ export function metresTo(desk: Desk, place: Place, reported?: number): number | 
 
 /** The place in words, with its distance from this person if their position is known. */
 export function whereWords(desk: Desk, place: Place): string {
-  const gridName = (id: string): string => desk.county.grids.grids.find((g) => g.id === id)?.name ?? id;
   const [me, to] = [placeOf(desk), pointOf(place)];
   const metres = metresTo(desk, place);
   const far =
@@ -28,7 +27,7 @@ export function whereWords(desk: Desk, place: Place): string {
       : metres < nearMetres
         ? say('phone.you.near')
         : say('phone.you.far', { distance: distanceWords(metres), bearing: me && to ? bearingWords(bearing(me, to)) : '' }).trim();
-  return [placeWords(place, gridName) || (far ? '' : stationWords(place, desk.county.stations)), far].filter(Boolean).join(' · ');
+  return [placeWords(place, desk.county.gridName) || (far ? '' : stationWords(place, desk.county.stations)), far].filter(Boolean).join(' · ');
 }
 
 /** A time's age in whole minutes. */
