@@ -56,6 +56,19 @@ inSmallCounty((seats) => {
     assert.equal(await alarm(phone, /火/).count(), 0);
   });
 
+  test('no dialog covers an order, and it follows one correction after another', { timeout }, async () => {
+    await start();
+    await phone.getByRole('button', { name: /▾/ }).click();
+    await phone.getByRole('dialog').waitFor();
+    const far = await raise('fire', { place: { grid: 'chaizhuangzi' } });
+    await send(far);
+    await button(alarm(phone, /火/), '我去').click({ trial: true });
+    for (const words of ['磨坊门口', '小学后面']) {
+      await act(far, { kind: 'corrected', place: { ...xinzhuang, words } });
+      await alarm(phone, /火/).getByText(words).waitFor();
+    }
+  });
+
   test('a small matter waits on the screen with a gentle tone, for a phone that connects later', { timeout }, async () => {
     await start();
     await phone.goto('about:blank');

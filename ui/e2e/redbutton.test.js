@@ -127,9 +127,13 @@ inSmallCounty((seats) => {
     assert.equal((await one(panic.id)).cancel_asked, undefined);
   });
 
-  test('"in danger" tells the desk and nobody else, and the call stays on the kiosk until it has ended', async () => {
+  test('"in danger" tells the desk and the police and nobody else, and the call stays on the kiosk until it has ended', async () => {
+    const wang = await seats.phone('officer-wang', { at: xinzhuang });
     await press();
     await answer(/我有危险/).click();
+    await wang.getByRole('alertdialog').getByText('按红按钮的人说：我有危险').waitFor();
+    await shot(wang, 'red-danger');
+    await wang.context().close();
     const panic = await raised('panic');
     const desk = await seats.desk();
     await desk.getByRole('main').getByText('紧急求助').first().click();

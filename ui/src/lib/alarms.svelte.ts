@@ -123,12 +123,13 @@ export class Alarms {
 
   /** The person has answered: the incident stops ringing on this device. */
   answered(incident: string, support?: string): void {
-    const order = support ? undefined : this.#ringingFor(incident)?.order;
+    const order = support ? undefined : this.ringingFor(incident)?.order;
     if (order) this.#memory.answered = newest({ ...this.#memory.answered, [incident]: order });
     this.#stop(incident, support);
   }
 
-  #ringingFor(incident: string): Ringing | undefined {
+  /** The incident's unanswered alarm or order. */
+  ringingFor(incident: string): Ringing | undefined {
     return this.ringing.find((r) => r.frame.incident === incident && !r.frame.support);
   }
 
@@ -154,7 +155,7 @@ export class Alarms {
     if (this.#isHeard(frame)) return;
     if (frame.support) this.#memory.support[frame.support] = frame.incident;
     else this.#memory.heard[frame.incident] = frame.wave;
-    this.#ring(frame, frame.support ? undefined : this.#ringingFor(frame.incident)?.order);
+    this.#ring(frame, frame.support ? undefined : this.ringingFor(frame.incident)?.order);
   }
 
   #ring(frame: AlarmFrame, order?: string): void {
@@ -183,7 +184,7 @@ export class Alarms {
 
   /** The end is sent to every participant, also to devices on which the alarm never sounded. */
   #end(incident: string, kind: string, provisional: boolean, into?: string, wave?: number): void {
-    const known = this.#ringingFor(incident);
+    const known = this.ringingFor(incident);
     const heard = this.#memory.heard[incident];
     if (known?.frame.wave || heard) this.onEnd(incident, heard ?? 0);
     this.ringing = this.ringing.filter((r) => r.frame.incident !== incident);
@@ -219,7 +220,7 @@ export class Alarms {
 
   #applyIncident(shown: Shown): void {
     const part = participationOf(shown, this.person());
-    const over = this.#ringingFor(shown.id)?.order ? isOver(shown, this.person()) : shown.alarm && !shown.alarm.open;
+    const over = this.ringingFor(shown.id)?.order ? isOver(shown, this.person()) : shown.alarm && !shown.alarm.open;
     if (over && this.ringing.some((r) => r.frame.incident === shown.id)) {
       const kind = shown.alarm.ended_by_kind ?? (isClosed(shown) ? shown.status : 'stood_down');
       this.#end(shown.id, kind, shown.provisional ?? false, shown.merged_into ?? shown.mine?.merged_into);
@@ -234,7 +235,7 @@ export class Alarms {
 
   /** Orders follow from the incident's state, so they also ring after a reload and at a station of an earlier release. */
   #applyOrder(shown: Shown, { order, step }: Participation): void {
-    const known = this.#ringingFor(shown.id);
+    const known = this.ringingFor(shown.id);
     if (!order || isOver(shown, this.person())) {
       if (this.#memory.answered?.[shown.id]) this.#memory.answered = without(this.#memory.answered, (id) => id === shown.id);
       if (!known?.order) return;
@@ -248,7 +249,7 @@ export class Alarms {
 
   /** The desk may correct an incident while its alarm rings. */
   #refresh(shown: Shown): void {
-    const r = this.#ringingFor(shown.id);
+    const r = this.ringingFor(shown.id);
     if (!r || JSON.stringify(factsOf(r.frame)) === JSON.stringify(factsOf(shown))) return;
     r.frame = { ...r.frame, ...factsOf(shown) };
     this.ringing = [...this.ringing].sort(bySeverity);

@@ -1,4 +1,4 @@
-import type { Action, Hello, Place, RaiseBody, ServerFrame, Shown } from './api';
+import type { Action, Hello, Place, RaiseBody, ServerFrame, Shown, Step } from './api';
 import { Alarms, type Ringing } from './alarms.svelte';
 import { Client, Problem } from './client';
 import { County } from './county.svelte';
@@ -152,6 +152,12 @@ export class Desk {
     // Whoever answers an alarm is asked for the device's position. The answer does not wait for it.
     if (this.page === 'patrol' && action.kind === 'accepted' && !this.county.incidents.get(incident)?.offered) this.own.follow();
     return this.outbox.put(newID(), `/v1/incidents/${incident}/events`, action, photo, voice);
+  }
+
+  /** Sends this person's own step. The record does not learn where somebody is who does not come. */
+  respond(incident: string, kind: Step, reason?: string): Promise<Item> {
+    const place = kind === 'declined' ? undefined : this.here();
+    return this.do(incident, { kind, ...(reason ? { reason } : {}), ...(place ? { place } : {}) });
   }
 
   /** Sends an action that may be a decision, with the earlier decision that the person has seen. */

@@ -21,7 +21,7 @@ class Welcoming {
 
 const tables: Record<string, unknown> = {
   '/v1/rules': { categories: [{ id: 'help', name: { zh: '求助', en: 'Help' } }], skills: [] },
-  '/v1/grids': { version: 1, grids: [], landmarks: [], outlines: [], note: '' },
+  '/v1/grids': { version: 1, grids: [{ id: 'nanshi', name: '南石村' }], landmarks: [], outlines: [], note: '' },
   '/v1/stations': { stations: [] },
   '/v1/people': { people: [] },
 };
@@ -30,6 +30,17 @@ beforeEach(() => vi.useFakeTimers());
 afterEach(() => {
   vi.useRealTimers();
   vi.unstubAllGlobals();
+});
+
+it('sends the position with an answer, unless the person does not come', () => {
+  const desk = new Desk('patrol', new Session('patrol'));
+  const put = vi.spyOn(desk.outbox, 'put').mockReturnValue(new Promise(() => undefined));
+  const place = { lon: 116.5, lat: 39.32 };
+  desk.own.placing = true;
+  desk.own.tapped(place);
+  void desk.respond('i1', 'en_route');
+  void desk.respond('i1', 'declined', 'far');
+  expect(put.mock.calls.map((c) => c[2])).toEqual([{ kind: 'en_route', place }, { kind: 'declined', reason: 'far' }]);
 });
 
 // A single lost request leaves the connection up, and without tables nobody can raise an alert.
@@ -45,6 +56,7 @@ it('requests the tables again after a station was too slow', async () => {
   expect(desk.trouble).not.toBe('');
   await vi.advanceTimersByTimeAsync(3000);
   expect(desk.county.categories.map((c) => c.id)).toEqual(['help']);
+  expect(['nanshi', 'gone'].map(desk.county.gridName)).toEqual(['南石村', 'gone']);
   expect(desk.trouble).toBe('');
   desk.feed.close();
 });

@@ -72,8 +72,9 @@
     if (framed && !chosenID) chosenID = order[0];
   });
   const chosen = $derived<Shown | undefined>(chosenID && chosenID !== sealedID ? desk.county.incidents.get(chosenID) : undefined);
+  const queued = $derived(new Set(order));
   /** The map follows the queue, but no filter and no held row takes an alarm off it. */
-  const shown = $derived([...desk.county.incidents.values()].filter((i) => isAlarm(i) || order.includes(i.id)));
+  const shown = $derived([...desk.county.incidents.values()].filter((i) => isAlarm(i) || queued.has(i.id)));
 
   const reaches = $derived(reachOf(desk.county.people));
   const unfinished = $derived(!calling && draftOf('new') !== undefined);
@@ -191,8 +192,8 @@
     helping = false;
   }
 
-  // Requested again when an incident appears, closes or is merged, not on each event.
-  const open = $derived([...desk.county.incidents.values()].map((i) => `${i.id} ${i.merged_into ?? ''} ${isClosed(i)}`).join());
+  // Requested again when an incident appears, closes, is merged or corrected, not on each event.
+  const open = $derived([...desk.county.incidents.values()].map((i) => `${i.id} ${i.merged_into ?? ''} ${i.corrected_at ?? ''} ${isClosed(i)}`).join());
   $effect(() => {
     if (!open) return;
     const timer = setTimeout(() => void desk.county.loadSimilar(desk.client).catch(() => undefined), settleFor);
@@ -206,7 +207,7 @@
 
   // The candidates depend on who responds to this incident and to others.
   const sends = $derived(chosen && !isClosed(chosen) && may(chosen, 'assigned') ? chosen.id : '');
-  const moves = $derived(`${chosen?.coming} ${chosen?.assigned?.length} ${chosen?.answers?.length} ${chosen?.grade}`);
+  const moves = $derived(`${chosen?.coming} ${chosen?.assigned?.length} ${chosen?.answers?.length} ${chosen?.grade} ${chosen?.corrected_at}`);
   $effect(() => {
     void moves;
     return sends ? poller.follow(sends) : undefined;

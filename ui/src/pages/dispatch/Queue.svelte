@@ -86,12 +86,14 @@
     if (whole) void desk.county.loadByNumber(desk.client, whole).catch(() => undefined);
   });
 
-  // A new alarm is scrolled into view. Under the pointer it waits, and so has no row yet.
+  // A new alarm is scrolled into view, also one that a correction has made of an old row. Under the pointer it waits.
   let known = new Set<string>();
   $effect(() => {
-    const alarm = found.find((i) => isUnanswered(i) && !known.has(i.id) && rows.own.includes(i.id));
-    known = new Set(rows.own);
-    const at = alarm && document.getElementById(`row-${alarm.id}`);
+    if (holds) return;
+    const alarms = found.filter(isUnanswered).map((i) => i.id);
+    const alarm = alarms.find((id) => !known.has(id));
+    known = new Set(alarms);
+    const at = alarm && document.getElementById(`row-${alarm}`);
     if (at) own.scrollTop = Math.max(0, at.offsetTop + at.offsetHeight - own.clientHeight);
   });
 

@@ -6,7 +6,7 @@
   import GradeMark from '../../parts/GradeMark.svelte';
   import { categoryWords, placeWords, stationWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
-  import { headerOrder } from './headerorder';
+  import { alarmedAt, headerOrder } from './headerorder';
   import { whereWords } from './titles';
 
   // Ringing alarms in the header, which no dialog covers. As many as fit are named in full; the others are counted.
@@ -20,8 +20,7 @@
   const where = (r: Ringing): string => placeWords(r.frame.place, desk.county.gridName) || stationWords(r.frame.place, desk.county.stations);
   const nameOf = (r: Ringing): string => r.frame.support ?? `${r.frame.incident}/${r.frame.wave}`;
 
-  const raised = (r: Ringing): number => Date.parse(desk.county.incidents.get(r.frame.incident)?.raised_at ?? '') || r.at;
-  const named = $derived(headerOrder(all, raised));
+  const named = $derived(headerOrder(all, (r) => alarmedAt(desk.county.incidents.get(r.frame.incident)) ?? r.at));
   const village = (r: Ringing): string => whereWords(desk, r.frame);
 
   let box = $state<HTMLElement>();

@@ -1,4 +1,8 @@
 import type { Ringing } from '../../lib/alarms.svelte';
+import type { Shown } from '../../lib/api';
+
+/** Since when the incident is the alarm that it is now, in ms: a correction may have made it one. */
+export const alarmedAt = (i: Pick<Shown, 'raised_at' | 'corrected_at'> | undefined): number | undefined => i && Date.parse(i.corrected_at ?? i.raised_at);
 
 /**
  * The order in which the header names what rings: a call for support, the newest alarm, then the others by severity and

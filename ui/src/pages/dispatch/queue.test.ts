@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Ringing } from '../../lib/alarms.svelte';
 import type { Shown } from '../../lib/api';
-import { headerOrder } from './headerorder';
+import { alarmedAt, headerOrder } from './headerorder';
 import { hold, inOrder } from './queue';
 import { isSettling, reachOf, whyStuck } from './settling';
 
@@ -93,5 +93,10 @@ describe('the header', () => {
     const all = [ring('call', 1, 1, 'a'), ring('call 2', 1, 2, 'b'), ring('old red', 1, 3), ring('red', 1, 4), ring('orange', 2, 5), ring('newest', 3, 6)];
     const { order, least } = headerOrder(all, (r) => r.at);
     expect([order.map((r) => r.frame.incident), least]).toEqual([['call', 'newest', 'call 2', 'red', 'old red', 'orange'], 2]);
+  });
+
+  it('takes an old report that was just corrected for the newest alarm', () => {
+    const corrected = incident('a', { corrected_at: '2026-01-01T02:00:00.000Z' });
+    expect(alarmedAt(corrected)).toBeGreaterThan(alarmedAt(incident('b', { raised_at: '2026-01-01T01:00:00.000Z' })) ?? Infinity);
   });
 });

@@ -4,6 +4,7 @@
   import { isSmallOrder } from '../../lib/deferral';
   import type { Desk } from '../../lib/desk.svelte';
   import { lastOf } from '../../lib/last';
+  import { saidDanger } from '../../lib/redbutton';
   import CountyMap from '../../map/CountyMap.svelte';
   import Bar from '../../parts/Bar.svelte';
   import DrillMark from '../../parts/DrillMark.svelte';
@@ -35,10 +36,12 @@
   // Answering empties `calls` while this screen is still mounted, so it keeps the initial value.
   // svelte-ignore state_referenced_locally
   const [first] = calls as [Call, ...Call[]];
-  const { desk, ringing } = first;
+  const { desk } = first;
+  /** A later wave replaces an order's entry, and a correction its frame. */
+  const ringing = $derived({ ...(desk.alarms.ringingFor(first.ringing.frame.incident) ?? first.ringing) });
   let asking = $state<'' | 'who' | 'why' | 'clue'>('');
   let box: HTMLElement;
-  const f = $derived((desk.alarms.ringing, ringing.frame)); // a correction replaces the frame
+  const f = $derived(ringing.frame);
   const i = $derived(desk.county.incidents.get(f.incident));
   const category = $derived(desk.county.category(f.category));
   const card = $derived(i?.card ?? f.card);
@@ -62,13 +65,13 @@
 
   function touched(): void {
     // If several people are called, only the answer shows who has seen it.
-    if (calls.length === 1) desk.opened(ringing);
+    if (calls.length === 1) for (const c of calls) c.desk.opened(c.ringing);
     if (desk.sound.locked) void desk.sound.unlock(); // this screen covers the bar that asks for it
   }
 
   function accept(): void {
     if (calls.length > 1) asking = 'who';
-    else answer([first], 'accepted');
+    else answer([...calls], 'accepted');
   }
 
   /** Answers for the given people and stops the tone for everybody on this phone who is not sent by name. */
@@ -77,8 +80,7 @@
     const { incident } = f;
     const all = [...calls];
     for (const c of by) {
-      const place = c.desk.here();
-      void c.desk.do(incident, { kind, ...(reason ? { reason } : {}), ...(place ? { place } : {}) });
+      void c.desk.respond(incident, kind, reason);
       c.desk.opened(c.ringing);
     }
     for (const c of all) if (!c.ringing.order || by.some((b) => b.desk === c.desk)) c.desk.alarms.answered(incident);
@@ -131,6 +133,7 @@
   {#if before}<Bar kind="stale">{say('phone.underway', { what: categoryWords(desk.county.category(before.category), before.category), where: whereWords(desk, before.place) })}</Bar>{/if}
   {#if others}<button type="button" class="others" onclick={choose}>{say('phone.others', { n: others })} ›</button>{/if}
   <div class="body">
+    {#if i && saidDanger(i)}<p class="notice" role="note"><strong>{say('press.said.danger')}</strong></p>{/if}
     {#if i}<Unconfirmed {desk} incident={i} />{/if}
     <DescriptionCard {desk} category={f.category} {card} incident={i} />
     {#each told as text, k (k)}<p class="card told"><Written {text} /></p>{/each}

@@ -64,8 +64,8 @@
   const referred = $derived(referredToMe(i));
   /** Who has it in hand may ask a department, as the station says. */
   const refers = $derived(!i.timeline && isCommitted(part) && Boolean(i.may?.includes('referred')) && departments().length > 0);
-  /** What somebody asked for on behalf of his own department, or what a department has, is not for him to answer. */
-  const answers = $derived(!referred && !(i.departments ?? []).some((d) => !d.past && !i.alarm?.open) && (i.may?.includes('accepted') ?? true));
+  /** What somebody asked for on behalf of his own department, or what a department has, is not for him to answer, unless he is sent. */
+  const answers = $derived((Boolean(part.order) || (!referred && !(i.departments ?? []).some((d) => !d.past && !i.alarm?.open))) && (i.may?.includes('accepted') ?? true));
   const names = $derived(has(desk.session.person, [...policeRoles, ...dispatchRoles]));
   const route = routeTo(() => desk, () => (over ? undefined : i.place));
   let working = $state(false);

@@ -53,10 +53,9 @@
   }
 
   function go(kind: Step, reason?: string): void {
-    const place = desk.here();
     declining = thanked = false;
     desk.alarms.answered(i.id);
-    void desk.do(i.id, { kind, ...(reason ? { reason } : {}), ...(place ? { place } : {}) });
+    void desk.respond(i.id, kind, reason);
   }
 
   /** Goes back one step; from the first step the person is released. */

@@ -90,6 +90,11 @@
     }
   });
 
+  // Left open, the list of alarms would cover the next one.
+  $effect(() => {
+    if (!all.length) listing = false;
+  });
+
   function endReport(): void {
     [reporting, reported] = [undefined, undefined];
   }
@@ -156,10 +161,11 @@
 {#if listing && all.length}<OthersDialog {all} {pick} close={() => (listing = false)} />{/if}
 {#if reporting !== undefined && !alarm}<ReportForm {desk} id={reporting} choose={(category) => (reporting = category)} close={endReport} bind:sent={reported} />{/if}
 {#if delivering && !alarm}<DeliverForm {desk} close={() => (delivering = false)} />{/if}
-{#if device}<DeviceSheet {desk} {pageDesks} close={() => (device = false)} />{/if}
+{#if device && !alarm}<DeviceSheet {desk} {pageDesks} close={() => (device = false)} />{/if}
 
 <style>
   .patrol {
+    isolation: isolate; /* its dialogs stay below an alarm */
     display: flex;
     flex-direction: column;
     height: 100vh;

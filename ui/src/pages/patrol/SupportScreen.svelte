@@ -34,11 +34,10 @@
     const { incident, support: call } = f;
     desk.opened(ringing);
     desk.alarms.answered(incident, call);
-    const place = desk.here();
     const i = desk.county.incidents.get(incident);
     const { step } = i ? participationOf(i, desk.session.person?.id) : {};
     const already = step === 'accepted' || step === 'en_route' || step === 'on_scene';
-    if (going && !already) void desk.do(incident, { kind: 'accepted', ...(place ? { place } : {}) });
+    if (going && !already) void desk.respond(incident, 'accepted');
     show(desk, incident);
   }
 </script>
