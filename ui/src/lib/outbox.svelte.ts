@@ -9,7 +9,7 @@ export type ItemState =
   | 'writing' // not yet on this device's disk
   | 'saved' // on this device's disk
   | 'taken' // a station accepted it; `kept` says where it is stored
-  | 'refused'; // a station refused it; it is not sent again
+  | 'refused'; // a station refused it; it is not sent again. A silent alert stays 'saved' instead
 
 /** One alert or action on its way to a station. */
 export interface Item {
@@ -65,7 +65,7 @@ export const lateAfter = 5_000;
 const writtenWithin = 1_000;
 /** How long to wait until an item is on the record, in ms: a network partition may last. */
 const recordedWithin = 15_000;
-/** After so many ms an item that a station accepted but could not store is sent again: the station may have failed. */
+/** After so many ms an item that a station accepted but could not store is sent again: the station may have failed. So is a refused silent alert. */
 export const unkeptAfter = 10_000;
 /** How often drained checks the items, in ms. */
 const drainedEvery = 1_000;
@@ -78,6 +78,8 @@ const maxFinished = 50;
  */
 export class Outbox {
   items = $state<Item[]>([]);
+  /** Whether what an earlier page left has been listed. */
+  restored = $state(false);
   #db: Promise<IDBPDatabase | undefined>;
   #running = false;
   /** Frames about events whose request has not returned yet: where they are stored, and why they were refused. */
@@ -107,6 +109,7 @@ export class Outbox {
     const mine = kept.filter((i) => i.person === this.person() && !this.items.some((j) => j.id === i.id));
     mine.sort((a, b) => a.made - b.made);
     this.items = [...mine.map((i) => ({ ...i, state: 'saved' as const })), ...this.items];
+    this.restored = true;
     void this.flush();
   }
 
@@ -155,15 +158,21 @@ export class Outbox {
       do {
         this.#flushAgain = false;
         // Alerts go first, so that no action holds them up; uploads go last, as they are slow on a weak connection.
-        const waiting = this.items.filter((i) => (i.state === 'saved' && !i.path.includes(incidentOf(''))) || (unkept(i) && Date.now() - (i.sentAt ?? 0) >= unkeptAfter));
+        const waiting = this.items.filter((i) => (isRepeated(i) ? Date.now() - (i.sentAt ?? 0) >= unkeptAfter : i.state === 'saved' && !i.path.includes(incidentOf(''))));
         for (const item of waiting.sort((a, b) => turnOf(a) - turnOf(b))) {
-          if (!(await (uploads(item) ? this.#sendSlow(item) : this.#send(item)))) {
+          const sent = await (uploads(item) ? this.#sendSlow(item) : this.#send(item));
+          // An alert that was raised meanwhile waits neither for the other actions nor for the next try of this one.
+          if (!isAlert(item) && this.items.some((i) => isAlert(i) && i.state === 'saved' && !i.tries)) {
+            this.#flushAgain = true;
+            break;
+          }
+          if (!sent) {
             this.#retryLater(item);
             return;
           }
         }
       } while (this.#flushAgain);
-      if (this.items.some(unkept)) this.#timer = setTimeout(() => void this.flush(), unkeptAfter);
+      if (this.items.some(isRepeated)) this.#timer = setTimeout(() => void this.flush(), unkeptAfter);
     } finally {
       this.#running = false;
       this.#earlyKept.clear();
@@ -200,6 +209,7 @@ export class Outbox {
     for (const i of this.items) {
       if (i.event !== event) continue;
       markRefused(i, problem);
+      if (i.state === 'saved') void this.#write(i).catch(() => undefined).then(() => this.flush());
     }
   }
 
@@ -228,7 +238,7 @@ export class Outbox {
 
   #overtake(): void {
     this.#overtaking = this.#overtaking?.then(async () => {
-      for (const alert of this.items.filter((i) => i.state === 'saved' && isAlert(i) && !uploads(i))) {
+      for (const alert of this.items.filter((i) => i.state === 'saved' && isAlert(i) && !uploads(i) && !isRepeated(i))) {
         if (!(await this.#send(alert))) return; // a later alert may name this one
       }
     });
@@ -250,7 +260,9 @@ export class Outbox {
       if (taken.dropped) item.dropped = { ...item.dropped, ...taken.dropped };
       const lost = this.#earlyRefused.get(taken.event);
       item.state = 'taken';
+      delete item.problem;
       if (lost) markRefused(item, lost);
+      if (lost && isSilent(item)) return true;
       await this.#follow(item.id, taken.incident);
       // If the station stored it nowhere, keep it on this disk.
       if (isKept(item.kept)) await this.#erase(item.id);
@@ -263,6 +275,7 @@ export class Outbox {
         return this.#send(item);
       }
       markRefused(item, e.body);
+      if (isSilent(item)) return true;
       for (const i of this.#followers(item.id)) {
         markRefused(i, e.body);
         await this.#erase(i.id);
@@ -323,11 +336,14 @@ export class Outbox {
   }
 }
 
-/** The station refused the item: restore the form's input for a correction. */
+/**
+ * The station refused the item: restore the form's input for a correction. The sender of a silent alert cannot be told, and
+ * the next person must not find it in the form: it is sent again.
+ */
 function markRefused(item: Item, problem: ProblemBody): void {
-  item.state = 'refused';
+  item.state = isSilent(item) ? 'saved' : 'refused';
   item.problem = problem;
-  restoreDraft(item.id);
+  if (!isSilent(item)) restoreDraft(item.id);
 }
 
 /** Whether an event and its words are on some station's disk. The event alone may be at other stations before its words are. */
@@ -335,8 +351,9 @@ export function isKept(k: Kept | undefined): boolean {
   return Boolean(k && (k.here || ((k.near > 0 || k.recorded) && !k.texts_here_only)));
 }
 
-function unkept(i: Item): boolean {
-  return i.state === 'taken' && !isKept(i.kept);
+/** Whether a station has answered, and the item is sent again all the same, without holding up the others. */
+function isRepeated(i: Item): boolean {
+  return i.state === 'taken' ? !isKept(i.kept) : i.state === 'saved' && i.problem !== undefined;
 }
 
 /** Whether a retry with the same request cannot succeed. */
@@ -345,6 +362,7 @@ function isFinal(status: number): boolean {
 }
 
 const isAlert = (i: Item): boolean => i.path === '/v1/alerts';
+const isSilent = (i: Item): boolean => !('kind' in i.body) && Boolean(i.body.silent);
 const uploads = (i: Item): boolean => Boolean(i.photo ?? i.voice);
 const turnOf = (i: Item): number => (uploads(i) ? 2 : isAlert(i) ? 0 : 1);
 

@@ -2,7 +2,9 @@ import 'fake-indexeddb/auto';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type { RaiseBody, Submitted } from './api';
 import { Problem, Unreachable } from './client';
+import { draftOf } from './draft.svelte';
 import { enclosing, incidentOf, Outbox, photoPlaceholder, unkeptAfter } from './outbox.svelte';
+import { tab, writeJSON } from './storage';
 
 const taken = (over: Partial<Submitted> = {}): Submitted => ({
   incident: 'i1',
@@ -71,6 +73,41 @@ describe('outbox', () => {
       const alert = await box.put('c1', '/v1/alerts', raise);
       await vi.waitFor(() => expect(alert.state).toBe('taken'));
     }
+  });
+
+  it.each(['is taken', 'fails'])('sends an alert right after the action on its way that %s, before the other actions', async (end) => {
+    const paths: string[] = [];
+    let answer = (): void => undefined;
+    const box = outbox(async (path) => {
+      if (paths.push(path) > 1) return taken();
+      await new Promise<void>((resolve) => (answer = resolve));
+      if (end === 'fails') throw new Problem(503, {});
+      return taken();
+    });
+    for (const id of ['first', 'second']) box.items.push({ id, person: 'li', path: `/${id}`, body: { kind: 'note' }, made: 0, state: 'saved', durable: true, tries: 0 });
+    const flushed = box.flush();
+    await box.put('c1', '/v1/alerts', raise);
+    answer();
+    await flushed;
+    expect(paths.slice(0, 2)).toEqual(['/first', '/v1/alerts']);
+    expect(box.items.map((i) => i.state)).toEqual(['taken', 'taken', 'taken']);
+  });
+
+  it('keeps trying a refused silent alert, holds up nothing for it, and leaves it out of the form', async () => {
+    writeJSON(tab, 'hive.drafts.sent', [{ item: 's1', name: 'form', value: { silent: true } }]);
+    const box = outbox(async (_, body) => ((body as RaiseBody).silent ? Promise.reject(new Problem(403, { code: 'forbidden' })) : taken()));
+    const silent = await box.put('s1', '/v1/alerts', { ...raise, silent: true });
+    const next = await box.put('c1', '/v1/alerts', raise);
+    await vi.waitFor(() => expect(next.state).toBe('taken'));
+    expect([silent.state, silent.tries, draftOf('form')]).toEqual(['saved', 1, undefined]);
+    const now = vi.spyOn(Date, 'now').mockReturnValue(Date.now() + unkeptAfter);
+    await box.flush();
+    now.mockRestore();
+    await vi.waitFor(() => expect(silent.tries).toBe(2));
+
+    const after = outbox(async () => taken());
+    await after.restore();
+    await vi.waitFor(() => expect(after.items.find((i) => i.id === 's1')?.state).toBe('taken'));
   });
 
   it('keeps unsent items over a reload and sends them with the same id', async () => {

@@ -202,9 +202,11 @@ export class Visit {
       if (this.isSealed(call.category)) call.sealed = true;
       if (this.shownOf(call)) this.#shown.add(call);
     }
-    // The station has withdrawn it from this page.
-    const withdrawn = this.calls.filter((c) => this.#shown.has(c) && !this.shownOf(c));
-    if (withdrawn.length) this.calls = this.calls.filter((c) => !withdrawn.includes(c));
+    const withdrawn = (c: Call): boolean => this.#shown.has(c) && !this.shownOf(c);
+    // Refused before a reload, or never stored: its receipt would say that it was received, and wait for ever.
+    const lost = (c: Call): boolean => this.desk.outbox.restored && !c.incident && !this.itemOf(c);
+    const left = this.calls.filter((c) => !withdrawn(c) && !lost(c));
+    if (left.length < this.calls.length) this.calls = left;
   }
 
   /** Lists unanswered presses of this station's red button that the page does not know, as after a restart of the browser. */
@@ -257,7 +259,7 @@ export class Visit {
   isOwn(r: Ringing): boolean {
     const { items } = this.desk.outbox;
     if (this.calls.some((c) => c.incident === r.frame.incident) || items.some((i) => i.path === '/v1/alerts' && i.incident === r.frame.incident)) return true;
-    return items.some((i) => i.state === 'saved' && !('kind' in i.body) && i.body.category === r.frame.category && r.at >= (i.sentAt ?? Infinity));
+    return items.some((i) => i.state === 'saved' && !('kind' in i.body) && !i.body.silent && i.body.category === r.frame.category && r.at >= (i.sentAt ?? Infinity));
   }
 
   /**
