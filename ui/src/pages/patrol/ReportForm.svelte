@@ -21,8 +21,8 @@
     desk: Desk; id: string; choose: (category: string) => void; close: () => void; /** what was sent from it */ sent: Item | undefined;
   } = $props();
 
-  const draft = new Draft('phone.report', { words: '', note: '' });
-  const answers = $state<Record<string, string>>({});
+  const draft = new Draft('phone.report', { words: '', note: '', answers: {} as Record<string, string> });
+  const answers = $derived(draft.value.answers);
   let photo = $state<Blob>();
   let voice = $state<Blob>();
 
@@ -41,7 +41,9 @@
     e.preventDefault();
     const [words, note] = [draft.value.words.trim(), draft.value.note.trim()];
     const place: Place = { ...(desk.here() ?? home?.place), ...(words ? { words } : {}) };
-    const item = desk.raise({ category: id, place, source: 'patrol', ...(note ? { note } : {}), answers: newAnswers(answers) }, photo, voice);
+    // The draft may have been begun for another category.
+    const asked = Object.entries(newAnswers(answers)).filter(([id]) => category?.asks?.some((q) => q.id === id));
+    const item = desk.raise({ category: id, place, source: 'patrol', ...(note ? { note } : {}), answers: Object.fromEntries(asked) }, photo, voice);
     draft.sent(item);
     sent = await item;
   }
