@@ -85,7 +85,7 @@ inCounty((here) => {
     await row.getByText('1 / 3 人赶来').waitFor();
     const detail = dispatch.getByRole('region', { name: '事件详情' });
     await detail.getByRole('listitem').filter({ hasText: '徐芳' }).filter({ hasText: '已接令' }).first().waitFor();
-    await kiosk.getByText('1 人正在赶来').waitFor();
+    await kiosk.getByText('1 人已应答').waitFor();
     await Promise.all([shot(patrol, 'patrol-accepted'), shot(dispatch, 'dispatch-accepted'), shot(kiosk, 'kiosk-receipt')]);
 
     // In another tab, the device does not sound again for the same wave.

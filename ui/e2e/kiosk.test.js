@@ -39,7 +39,7 @@ async function at(station, options = landscape) {
 
 const panic = (page) => page.getByRole('button', { name: /紧急求助|Help me now/ }).last();
 const place = async (page) => JSON.stringify(await panic(page).boundingBox());
-const receipt = (page, category) => page.getByRole('region', { name: /已收到|赶来|到场|送出/ }).filter({ hasText: category });
+const receipt = (page, category) => page.getByRole('region', { name: /已收到|应答|赶来|到场|送出/ }).filter({ hasText: category });
 const shot = (page, name) => page.screenshot({ path: `${shots}kiosk-${name}.png` });
 
 /** Sends a request through the API as one of the county's people. */
@@ -109,7 +109,7 @@ test('the reporter of a search sees who is coming, adds the description, and can
   const go = (person, kind) => as(person, `/v1/incidents/${missing.id}/events`, { kind });
   await go('grid-zhou', 'accepted');
   await go('aux-chen', 'accepted');
-  await kiosk.getByRole('heading', { name: '2 人正在赶来' }).waitFor();
+  await kiosk.getByRole('heading', { name: '2 人已应答' }).waitFor();
   await kiosk.getByText(/^周敏/).waitFor();
   await kiosk.getByText('已接令，还没出发').first().waitFor();
   await as('aux-chen', `/v1/incidents/${missing.id}/events`, { kind: 'en_route', place: { lon: 116.52, lat: 39.32 } });
@@ -140,7 +140,7 @@ test('the reporter of a search sees who is coming, adds the description, and can
   await kiosk.getByRole('button', { name: '完成' }).click();
   await kiosk.getByRole('button', { name: /查进度/ }).click();
   await kiosk.keyboard.type(number);
-  await kiosk.getByRole('heading', { name: '2 人正在赶来' }).waitFor();
+  await kiosk.getByRole('heading', { name: '1 人正在赶来' }).waitFor();
   await kiosk.getByRole('button', { name: '找到了' }).click();
   await kiosk.getByText(/您说人找到了/).waitFor();
   await neighbour.getByText('Whoever reported it says they are found', { exact: false }).waitFor();
@@ -167,7 +167,7 @@ test('without a reachable station the page opens, stores the alert, and sends it
   await kiosk.getByRole('heading', { name: '还没有送出' }).waitFor();
 
   await county.begin();
-  await kiosk.getByRole('heading', { name: /已收到|赶来/ }).waitFor();
+  await kiosk.getByRole('heading', { name: /已收到|应答|赶来/ }).waitFor();
   assert.equal((await incidents('panic')).filter((i) => i.alarm.open).length, 1);
   await kiosk.context().close();
 });
@@ -228,7 +228,7 @@ test('large mode enlarges and reads aloud, and ends with the next person', { tim
   await heard('已收到您的上报');
   const [help] = (await incidents('help')).filter((i) => i.alarm.open);
   await as('grid-zhou', `/v1/incidents/${help.id}/events`, { kind: 'accepted' });
-  await heard('1 人正在赶来');
+  await heard('1 人已应答');
   await shot(kiosk, 'large-receipt');
   assert.deepEqual(await violations(kiosk), []);
   assert.equal(await kiosk.evaluate(() => window.said.filter((s) => s.includes('已收到')).length), 1, 'each step is said once');

@@ -59,13 +59,13 @@ inSmallCounty((seats) => {
     await shot(kiosk, 'red-question');
     assert.deepEqual(await violations(kiosk), []);
     await button('我去', wang).click();
-    await kiosk.getByRole('heading', { name: '1 人正在赶来' }).waitFor();
+    await kiosk.getByRole('heading', { name: '1 人已应答' }).waitFor();
     assert.equal(await button('我去', lin).count(), 0, 'the village has not heard');
 
     await answer(/有人病了伤了/).evaluate((b) => (b.click(), b.click()));
     await button('我去', lin).click();
     await kiosk.reload();
-    await kiosk.getByRole('heading', { name: '2 人正在赶来' }).waitFor();
+    await kiosk.getByRole('heading', { name: '2 人已应答' }).waitFor();
     assert.equal(await question().count(), 0);
     assert.deepEqual((await ringing()).map((i) => i.category).sort(), ['emergency', 'panic']);
     const ill = await raised('emergency');
@@ -98,7 +98,7 @@ inSmallCounty((seats) => {
     for (const i of [panic, ill]) await until(async () => (await one(i.id)).cancel_asked);
     await kiosk.getByText(/已告诉调度员/).waitFor();
     assert.equal((await one(panic.id)).coming, 1, 'the officer who accepted both is still coming to the first');
-    await kiosk.getByRole('heading', { name: '2 人正在赶来' }).waitFor(); // and counts once
+    await kiosk.getByRole('heading', { name: '2 人已应答' }).waitFor(); // and counts once
     await Promise.all([desk, wang].map((page) => page.context().close()));
   });
 

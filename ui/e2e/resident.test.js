@@ -99,7 +99,7 @@ test('a report from a phone without an account, until its verdict; and a visit b
   await alarm(officer).getByRole('button', { name: '我去' }).click();
 
   // The phone follows it, also after the page was closed, and the kiosk finds it by its number.
-  await phone.getByRole('heading', { name: '1 人正在赶来' }).waitFor();
+  await phone.getByRole('heading', { name: '1 人已应答' }).waitFor();
   assert.deepEqual(await violations(phone), []);
   await shot(phone, 'receipt');
   const number = (await phone.locator('.number strong').textContent()).replace(/\D/g, '');
@@ -112,7 +112,7 @@ test('a report from a phone without an account, until its verdict; and a visit b
   await kiosk.getByRole('button', { name: /完成|返回/ }).first().click({ timeout: 2_000 }).catch(() => undefined);
   await kiosk.getByRole('button', { name: /查进度/ }).click();
   await kiosk.keyboard.type(number);
-  await kiosk.getByRole('heading', { name: '1 人正在赶来' }).waitFor();
+  await kiosk.getByRole('heading', { name: '1 人已应答' }).waitFor();
 
   await as('disp-li', `/v1/incidents/${fire.id}/events`, { kind: 'resolved', code: 'dealt_with', evidence: [{ kind: 'words', words: '已扑灭' }] });
   await phone.goto(gate);

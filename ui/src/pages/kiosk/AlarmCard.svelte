@@ -12,6 +12,7 @@
   import { ageWords, distanceWords, placeWords, publicWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import type { Shown } from '../../lib/api';
+  import { comingWords } from './headline';
   import ReadAloud from './ReadAloud.svelte';
   import type { Visit } from './visit.svelte';
 
@@ -94,7 +95,7 @@
           <p class="quiet">{cardWords(shown.card.dont) || say('card.observe')}</p>
           {#if i?.found_said}<p class="found">{say('kiosk.alarm.found')}</p>{/if}
           {#if i?.responders?.length}<Responders people={i.responders} />
-          {:else if i}<p class="quiet">{i.coming ? say('kiosk.coming', { n: i.coming }) : say('kiosk.coming.none')}</p>{/if}
+          {:else if i}<p class="quiet">{comingWords(i)[0] ?? say('kiosk.coming.none')}</p>{/if}
         {/if}
       </div>
     </div>

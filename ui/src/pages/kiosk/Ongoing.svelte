@@ -7,6 +7,7 @@
   import { publicWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { ease } from './ease.svelte';
+  import { comingWords } from './headline';
   import type { Call, Visit } from './visit.svelte';
 
   // This kiosk's own calls and the alarms nearby, each one tap away. The row is always there, so that a new alarm moves no
@@ -77,7 +78,7 @@
       <GradeMark grade={i.grade} />
       <span class="what">
         <strong>{publicWords(desk.county.category(i.category), i.category)}</strong>
-        <small class="quiet">{i.coming ? say('kiosk.coming', { n: i.coming }) : say('kiosk.coming.none')}</small>
+        <small class="quiet">{comingWords(i)[0] ?? say('kiosk.coming.none')}</small>
       </span>
       ›
     </button>

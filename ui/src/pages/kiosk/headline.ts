@@ -40,14 +40,20 @@ export function isOver(i: Shown): boolean {
   return i.goes_on !== undefined && isClosed({ ...i, status: i.goes_on.status });
 }
 
+/** How many are there, have set off, and have only answered; the furthest step first. */
+export function comingWords(i: Shown): string[] {
+  const moving = i.responders?.filter((p) => p.step === 'en_route').length ?? 0;
+  const counts = [['kiosk.onscene', i.on_scene], ['kiosk.coming', moving], ['kiosk.answered', i.coming - i.on_scene - moving]] as const;
+  return counts.filter(([, n]) => n > 0).map(([key, n]) => say(key, { n }));
+}
+
 function alarm(i: Shown | undefined, category: Category | undefined, reached: number, now: number): Headline {
   if (i?.alarm.open === false && i.alarm.ended_at) return { title: say('kiosk.ended'), more: '' };
-  const coming = (i?.coming ?? 0) - (i?.on_scene ?? 0);
   const first = byArrival(i?.responders ?? [], now).find((p) => p.step !== 'on_scene');
   const n = first && minutesLeft(first, now);
   const nearest = n ? say('kiosk.nearest', { n }) : first ? arrivalWords(first, now) : '';
-  if (i?.on_scene) return { title: say('kiosk.onscene', { n: i.on_scene }), more: coming > 0 ? say('kiosk.coming', { n: coming }) : '' };
-  if (i?.coming) return { title: say('kiosk.coming', { n: i.coming }), more: nearest };
+  const [title, ...others] = i ? comingWords(i) : [];
+  if (title) return { title, more: [i?.on_scene ? '' : nearest, ...others].filter(Boolean).join(' · ') };
   const police = category?.wakes.includes('kiosk') === false;
   return { title: say('kiosk.receipt'), more: reached ? say('kiosk.rings', { n: reached }) : say(police ? 'kiosk.coming.police' : 'kiosk.coming.none') };
 }

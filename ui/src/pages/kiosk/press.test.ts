@@ -26,6 +26,8 @@ describe('the receipt of two alerts', () => {
     const second = open({ responders: [volunteer, volunteer, { name: 'Wang', step: 'accepted' }] });
     const first = open({ responders: [{ name: 'Wang', step: 'on_scene' }, { name: 'Chen', step: 'en_route' }] });
     expect(withResponders(second, first)).toMatchObject({ coming: 4, on_scene: 1 });
+    const setOff: Responder = { name: 'Wang', step: 'en_route' };
+    expect(withResponders(second, open({ responders: [setOff] }))?.responders).toContain(setOff);
     const officer: Responder = { role: 'officer', step: 'accepted' };
     expect(withResponders(open({ responders: [volunteer, officer] }), open({ responders: [officer, officer] }))?.coming).toBe(3);
     expect(withResponders(second, { ...first, alarm: { open: false } })).toBe(second);

@@ -40,7 +40,7 @@ export function withResponders(i: Shown | undefined, other: Shown | undefined): 
   const own = (i.responders ?? []).map((p) => {
     const at = unpaired.findIndex((q) => (q.name ?? q.role) === (p.name ?? p.role));
     const [twin] = at < 0 ? [] : unpaired.splice(at, 1);
-    return twin && there(twin) ? twin : p;
+    return twin && (there(twin) || p.step === 'accepted') ? twin : p;
   });
   const responders = [...own, ...unpaired];
   return { ...i, responders, coming: responders.length, on_scene: responders.filter(there).length };

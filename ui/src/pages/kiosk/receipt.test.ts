@@ -36,7 +36,10 @@ describe('the headline of a receipt', () => {
     expect(title(open({}), item({}), 4)[1]).toContain('4 台设备已响铃');
     const coming = open({ coming: 2, responders: [due(6), due(2.5)] });
     expect(title(coming, item({}), 4)).toEqual(['2 人正在赶来', '最近的约 3 分钟到']);
-    expect(title(open({ coming: 1, responders: [{ ...due(0), step: 'accepted' }] }), item({}))[1]).toBe('已接令，还没出发');
+    // Who has only accepted is not on the way.
+    const accepted: Responder = { ...due(0), step: 'accepted' };
+    expect(title(open({ coming: 2, responders: [accepted, accepted] }), item({}))).toEqual(['2 人已应答', '已接令，还没出发']);
+    expect(title(open({ coming: 2, responders: [accepted, due(4)] }), item({}))).toEqual(['1 人正在赶来', '最近的约 4 分钟到 · 1 人已应答']);
     expect(title(open({ coming: 2, responders: [due(-5), due(4)] }), item({}))[1]).toBe('最近的约 4 分钟到');
     // People on the scene do not count as on the way.
     const there = open({ coming: 2, on_scene: 1, responders: [due(6), { step: 'on_scene' }] });

@@ -97,6 +97,7 @@ export const enKiosk = {
   'kiosk.false': 'It was a mistake',
   'kiosk.false.done': 'A dispatcher is told and confirms it. Nothing is deleted.',
   'kiosk.done': 'Done',
+  'kiosk.answered': '{n} answered',
   'kiosk.coming': '{n} coming',
   'kiosk.onscene': '{n} on scene',
   'kiosk.coming.none': 'Telling people nearby',

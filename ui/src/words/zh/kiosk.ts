@@ -98,6 +98,7 @@ export const zhKiosk = {
   'kiosk.false': '报错了',
   'kiosk.false.done': '已告诉调度员，等他确认。上报不会被删除。',
   'kiosk.done': '完成',
+  'kiosk.answered': '{n} 人已应答',
   'kiosk.coming': '{n} 人正在赶来',
   'kiosk.onscene': '{n} 人已到场',
   'kiosk.coming.none': '正在通知附近的人',
