@@ -84,7 +84,10 @@ func (r *Rules) reaches(i *Incident, w *Wave, who *Listener) bool {
 	if len(w.Skills) > 0 && !hasAnySkill(who.Skills, w.Skills) {
 		return false
 	}
-	if hasAnyRole(who.Roles, dispatchRoles) || w.Continues && i.Expects(who.Person) { // somebody who was told that the alarm ended must hear that it goes on
+	if hasAnyRole(who.Roles, dispatchRoles) {
+		return true
+	}
+	if w.Continues && i.Expects(who.Person) && !r.correctedAway(i, who.Person, who.Roles) { // somebody who was told that the alarm ended must hear that it goes on
 		return true
 	}
 	if !r.CategoryOf(i).calls(who.Roles, w.Wide) || i.heldBack(w, who.Roles) {

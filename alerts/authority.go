@@ -76,7 +76,7 @@ func (r *Rules) denied(k Kind, actor PersonID, by ActorContext, in *Incident) *D
 	}
 	if in != nil && !handles(r.CategoryOf(in).Handles, k, by.Roles) {
 		some := join(r.CategoryOf(in).Handles)
-		return &Denied{fmt.Sprintf("%s in incidents of category %s is for %s", k, in.Raised.Category, some), []string{"roles: " + some}}
+		return &Denied{fmt.Sprintf("%s in incidents of this category is for %s", k, some), []string{"roles: " + some}}
 	}
 	return nil
 }

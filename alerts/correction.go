@@ -95,23 +95,24 @@ func (b *Corrected) apply(i *Incident, l Line, ref Ref) {
 	if i.Level == LevelVillage {
 		i.Level = ""
 	}
+	// An end, or an earlier correction, has sent people home: their devices must sound again.
+	again := len(i.Waves) > 0 && (i.Ended != nil || i.Waves[0].Past)
+	i.Waves = slices.Clone(i.Waves)
+	for k := range i.Waves {
+		i.Waves[k].Past = true // the wide ring of a call for the police must not wake every village inside it
+	}
 	switch {
 	case b.endsAlarm() && i.AlarmOpen():
 		i.Ended = &ref
-	case !b.endsAlarm() && (i.Ended == nil || i.Ended.Kind == KindCorrected): // an alarm that the desk has stood down stays so
-		i.callAnew(b.Ring, l, ref)
+	case b.endsAlarm():
+	case len(i.Waves) == 0, i.Ended == nil, i.Ended.Kind == KindCorrected: // an alarm that the desk has stood down stays so
+		i.callAnew(Wave{Number: i.NextWave(), Ring: b.Ring, Continues: again, Event: ref.Event, By: ref.By, At: l.At, Provisional: l.Provisional}, ref)
 	}
 }
 
-// callAnew starts the alarm again from the first ring of its new category. The wide ring of a call for the police must not wake
-// every village inside it.
-func (i *Incident) callAnew(ring float64, l Line, ref Ref) {
-	w := Wave{Number: i.NextWave(), Ring: ring, Continues: i.Ended != nil, Event: ref.Event, By: ref.By, At: l.At, Provisional: l.Provisional}
-	i.Waves = slices.Clone(i.Waves)
-	for k := range i.Waves {
-		i.Waves[k].Past = true
-	}
-	if i.Waves = append(i.Waves, w); w.Continues {
+// callAnew starts the alarm from w, the first ring of its new category.
+func (i *Incident) callAnew(w Wave, ref Ref) {
+	if i.Waves = append(i.Waves, w); w.Continues && i.Ended != nil {
 		i.releaseComing()
 	}
 	i.Ended, i.Acked = nil, nil
@@ -176,11 +177,20 @@ func (r *Rules) correctedAway(i *Incident, p PersonID, roles []Role) bool {
 	return c.PoliceOnly() || len(c.Rings) > 0 && !r.wakes(i, roles) && !slices.ContainsFunc(i.Assigned, sent)
 }
 
-// shownAsRaised puts back what was reported, for a reporter who may not learn what the desk has found: the neighbour who heard
-// a quarrel is not told that it was a sexual assault, nor where.
-func (i *Incident) shownAsRaised(s *Shown) {
-	b := i.AsRaised()
-	s.Category, s.Grade, s.Place, s.Card = b.Category, b.Grade, b.Place, b.Card
+// hidesCorrection reports whether who may not learn what the desk has found: the neighbour who heard a quarrel is not told that
+// it was a sexual assault, nor where. An alarm that still calls the public does not hide its place, whatever was merged into it.
+func (r *Rules) hidesCorrection(who Subject, i *Incident) bool {
+	return i.Original != nil && r.CategoryOf(i).Sealed && !who.Has(policeRoles...) && !who.Dispatches() && !Full(r.ClassOf(who, i)) && !r.sent(who, i)
+}
+
+// KnownAs returns the report with the category, grade and place that who is shown.
+func (r *Rules) KnownAs(who Subject, i *Incident) Raised {
+	if r.hidesCorrection(who, i) {
+		return *i.Original
+	}
+	b := i.Raised
+	b.Grade = i.Grade
+	return b
 }
 
 // AnswersAsNote returns answers to the questions of a category that i no longer has as a note; nil: they are no such answers.

@@ -135,3 +135,71 @@ func TestWhoMayCorrectWhat(t *testing.T) {
 	s.tell(Accepted, "post", "li", &Cancelled{Reason: "x"})
 	s.correct(Ended, Corrected{Category: "panic"})
 }
+
+func TestAReopenedMatterCanBecomeAnAlarm(t *testing.T) {
+	s := newStory(t)
+	s.raise("dispute")
+	s.tell(Accepted, "post", "li", &Resolved{Code: "settled"})
+	s.tell(Accepted, "post", "li", &Reopened{Reason: "x"})
+	s.correct(Accepted, Corrected{Category: "abduction"})
+	s.wantHeard(at("vol", 100, Volunteer), 1)
+	if i := s.now(); !i.AlarmOpen() || i.Waves[0].Continues {
+		t.Errorf("the waves are %+v, want a first alarm", i.Waves)
+	}
+}
+
+func TestACorrectionThatIsTakenBackCallsThoseWhoWereSentHome(t *testing.T) {
+	s := newStory(t)
+	s.raise("abduction")
+	s.tell(Accepted, "village", "officer", &Responded{Step: KindAccepted})
+	s.correct(Accepted, Corrected{Category: "panic"})
+	s.correct(Accepted, Corrected{Category: "abduction"})
+	if got := s.hears(s.now(), at("vol", 100, Volunteer), 1); !slices.Equal(got, []int{3}) {
+		t.Errorf("a villager who was told not to go hears %v", got)
+	}
+	if s.now().Coming() != 1 {
+		t.Error("the officer is no longer coming")
+	}
+}
+
+func TestARestartedAlarmDoesNotCallTheRingsOfItsFormerCategory(t *testing.T) {
+	s := newStory(t)
+	s.raise("panic")
+	s.tell(Accepted, "post", "li", &StoodDown{})
+	s.correct(Accepted, Corrected{Category: "abduction"})
+	s.tell(Accepted, "post", "li", &WaveCalled{Number: 2, Ring: 1000, Continues: true})
+	s.wantHeard(at("vol", 100, Volunteer), 2)
+	s.wantHeard(at("vol2", 5000, Volunteer))
+}
+
+// Whoever is owed a wave gets a text message with the clue card and the village.
+func TestASealedAlarmThatGoesOnIsNotOwedToAVillagerWhoWasSent(t *testing.T) {
+	s := newStory(t)
+	s.raise("abduction")
+	s.tell(Accepted, "post", "li", &Assigned{Person: "vol"})
+	s.correct(Accepted, Corrected{Category: "dispute"})
+	s.correct(Accepted, Corrected{Category: "domestic"})
+	if wave := s.rules.OwedWave(s.now(), at("vol", 100, Volunteer)); wave != 0 {
+		t.Errorf("he is owed wave %d", wave)
+	}
+}
+
+func TestOnlyASealedIncidentHidesItsCorrection(t *testing.T) {
+	s := newStory(t)
+	c := s.rules.Categories["abduction"]
+	c.Chase = "foot"
+	s.rules.Categories["abduction"] = c
+	s.raise("abduction")
+	s.correct(Accepted, Corrected{Place: &Place{Point: &scene, Words: "集市"}})
+	sealed := &Incident{ID: inc2, Raised: Raised{Category: "domestic"}, Status: StatusMerged}
+	merged := *s.now()
+	merged.MergedIncidents = []*Incident{sealed} // as after new rules
+	if at := s.rules.KnownAs(at("vol", 100, Volunteer).Subject, &merged).Place; at.Words != "集市" {
+		t.Errorf("those who search are sent to %q", at.Words)
+	}
+	s.correct(Accepted, Corrected{Category: "domestic"})
+	s.correct(Accepted, Corrected{Category: "abduction"})
+	if shown, _ := s.rules.Redact(Subject{Person: "kiosk:village", Roles: []Role{KioskRole}}, s.now()); shown.Chase != nil {
+		t.Errorf("the reporter finds the corrected place in %+v", shown.Chase)
+	}
+}

@@ -213,12 +213,10 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 	if i.AlarmOpen() && (Full(class) || !r.CategoryOf(i).Sealed) {
 		s.Description = i.Description
 	}
-	if i.Original != nil {
-		if at := Stamp(correctedAt(i.Log)); Full(class) || !r.Sealed(i) || who.Has(policeRoles...) || who.Dispatches() || r.sent(who, i) {
-			s.CorrectedAt = &at
-		} else {
-			i.shownAsRaised(&s)
-		}
+	if b := i.Original; r.hidesCorrection(who, i) {
+		s.Category, s.Grade, s.Place, s.Card, s.Chase = b.Category, b.Grade, b.Place, b.Card, nil
+	} else if b != nil {
+		s.CorrectedAt = new(Stamp(correctedAt(i.Log)))
 	}
 	if Full(class) {
 		s.ShownFull = i.full(class == classBlind)

@@ -261,7 +261,7 @@ func (c *Peer) cleanUpAlarm(k remoteIncident, now time.Time) {
 	}
 }
 
-// isMilestone reports whether e began, ended or transferred the incident.
+// isMilestone reports whether e began, ended, transferred or corrected the incident. Without a correction it would no longer be sealed.
 func isMilestone(i *alerts.Incident, e alerts.Event) bool {
 	if i == nil {
 		return false
@@ -269,7 +269,7 @@ func isMilestone(i *alerts.Incident, e alerts.Event) bool {
 	if c, ok := e.Body.(*alerts.Migrated); ok {
 		e = c.Event
 	}
-	return e.ID == i.First || i.Ended != nil && e.ID == i.Ended.Event || e.Kind == alerts.KindTransferred
+	return e.ID == i.First || i.Ended != nil && e.ID == i.Ended.Event || e.Kind == alerts.KindTransferred || e.Kind == alerts.KindCorrected
 }
 
 // keepAlarm copies an open alarm into the pending set before its cell's record is closed here, with what is known to be

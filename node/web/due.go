@@ -66,7 +66,7 @@ func (s *Server) due(_ context.Context, c *call, in *dueInput) (*dueOutput, erro
 		}
 		for _, t := range rules.AgendaFor(c.who.Subject, i) {
 			if !t.At.After(until) {
-				out.Body.Due = append(out.Body.Due, dueView(i, t, now, mine))
+				out.Body.Due = append(out.Body.Due, dueView(rules, c.who.Subject, i, t, now, mine))
 			}
 		}
 	}
@@ -77,10 +77,11 @@ func (s *Server) due(_ context.Context, c *call, in *dueInput) (*dueOutput, erro
 	return out, nil
 }
 
-func dueView(i *alerts.Incident, t alerts.Task, now time.Time, mine bool) DueView {
+func dueView(rules *alerts.Rules, who alerts.Subject, i *alerts.Incident, t alerts.Task, now time.Time, mine bool) DueView {
+	known := rules.KnownAs(who, i)
 	v := DueView{
-		Incident: i.ID, Number: alerts.Number(i.ID), Category: i.Raised.Category, Grade: i.Grade, Status: i.Status,
-		Place: i.Raised.Place, Task: t.Name, Step: t.Step, At: alerts.Stamp(t.At), Mine: mine,
+		Incident: i.ID, Number: alerts.Number(i.ID), Category: known.Category, Grade: known.Grade, Status: i.Status,
+		Place: known.Place, Task: t.Name, Step: t.Step, At: alerts.Stamp(t.At), Mine: mine,
 	}
 	end := t.At
 	if t.Until != nil {
@@ -105,7 +106,7 @@ func (s *Server) relatedTo(who alerts.Subject, i *alerts.Incident) (out []Relate
 			continue
 		}
 		if found, ok := s.station.Incident(o.ID); ok && s.station.Rules().ClassOf(who, found) != "" {
-			out = append(out, RelatedIncident{o.ID, alerts.Number(o.ID), o.Category, o.Status})
+			out = append(out, RelatedIncident{o.ID, alerts.Number(o.ID), s.station.Rules().KnownAs(who, found).Category, o.Status})
 		}
 	}
 	return out

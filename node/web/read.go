@@ -295,7 +295,7 @@ func (s *Server) incidents(_ context.Context, c *call, in *incidentsInput) (*inc
 			continue
 		}
 		shown, ok := rules.Show(c.who.Subject, i, s.station.Responder, s.station.Router())
-		if !ok {
+		if !ok || in.Category != "" && shown.Category != in.Category { // the filter must not tell what a correction has sealed
 			continue
 		}
 		addActions(s.station, c.who, i, &shown)
