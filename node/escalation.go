@@ -57,7 +57,7 @@ func (p *escalator) step() {
 		if w, ok := n.Rules().DueCall(i, p.latestSince(escalationKey{i.ID, alerts.KindWave}, i, asked, now), from); ok {
 			p.decideWhenDue(i, asked, w, now)
 		}
-		latest := i.First
+		latest := i.Waves[0].Event
 		if k := len(i.Escalations); k > 0 {
 			latest = i.Escalations[k-1].Ref.Event
 		}

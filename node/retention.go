@@ -6,6 +6,7 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"sync"
 	"time"
 
 	"go.uber.org/zap"
@@ -151,6 +152,11 @@ func (a *attachments) sweepArchivedIncident(in alerts.IncidentID) {
 	if err != nil {
 		a.n.log.Warn("attachments cannot be read", zap.Error(err))
 	}
+	// The desk may have corrected the incident into a category that is kept for longer than the one a text was written under.
+	overAsCorrected := sync.OnceValue(func() bool {
+		category, _, _ := a.n.categoryHeld(context.Background(), in)
+		return category == "" || a.yearsOver(category, by.At)
+	})
 	deleted := 0
 	for h, d := range list {
 		var w alerts.Attachment
@@ -158,7 +164,7 @@ func (a *attachments) sweepArchivedIncident(in alerts.IncidentID) {
 		if deleting || wire.Tolerant.Unmarshal(d.Document, &w) != nil {
 			continue
 		}
-		if orders.IsErased(in, nameOf(h, &w)) || a.yearsOver(w.Category, by.At) {
+		if orders.IsErased(in, nameOf(h, &w)) || a.yearsOver(w.Category, by.At) && overAsCorrected() {
 			a.load(h, d.Document, d.Since, true)
 			a.remove(h)
 			deleted++

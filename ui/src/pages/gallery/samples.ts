@@ -15,7 +15,8 @@ export const names = { li: '李静', ma: '马军', chen: '陈亮', lin: '林晓'
 
 export const county = {
   station: 'hancun',
-  stationOf: () => ({ name: '韩村镇派出所' }),
+  stationName: () => '韩村镇派出所',
+  gridName: (id: string) => id,
   nameOf: (id: keyof typeof names) => names[id] ?? id,
   category: () => undefined,
   grids: { grids: [] },
