@@ -1,6 +1,6 @@
 import L from 'leaflet';
 import { around, type Labels } from './labels';
-import type { Mark } from './marks';
+import { countOf, type Mark } from './marks';
 import type { Palette } from './palette';
 
 const numerals = { 1: '!', 2: '二', 3: '三', 4: '四' } as const;
@@ -14,7 +14,7 @@ export function drawMarks(c: CanvasRenderingContext2D, marks: Mark[], selected: 
     if (chosen) ring(c, m, r + 6, palette);
     grade(c, m, r, palette);
     labels.keep(p, chosen ? r + 8 : r);
-    if (m.all.length > 1) count(c, p.add([r + 2, -r - 2]), m.all.length, palette, labels);
+    if (countOf(m) > 1) count(c, p.add([r + 2, -r - 2]), countOf(m), palette, labels);
     if (m.incident.drill) labels.add(drillWords, [...around(p, r + 8, 13)].reverse(), 13, true);
   }
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Shown } from '../lib/api';
-import { markAt, marksOf, type Pixel } from './marks';
+import { countOf, markAt, marksOf, type Pixel } from './marks';
 
 /** An incident whose coordinates are pixels. */
 const at = (id: string, grade: number, x: number, more: object = {}): Shown =>
@@ -19,6 +19,12 @@ describe('marks', () => {
   it('put no drill, ended alarm or closed incident over an alarm', () => {
     const all = [at('closed', 1, 100, { status: 'resolved' }), at('drill', 1, 100, { ...ringing, drill: true }), at('ended', 1, 100), at('lamp', 4, 100), at('help', 3, 100, ringing)];
     expect(merged(all)).toEqual([['help', 'ended', 'drill', 'lamp', 'closed']]);
+  });
+
+  it('count only the alarms where there are any', () => {
+    const small = [at('lamp', 4, 100), at('lid', 4, 100), at('drill', 1, 100, { ...ringing, drill: true })];
+    const alarms = [at('fire', 1, 100, ringing), at('missing', 2, 100, ringing)];
+    expect([0, 1, 2].flatMap((n) => marksOf([...small, ...alarms.slice(0, n)], pixelOf).map(countOf))).toEqual([3, 1, 2]);
   });
 
   it('show a chosen small matter beside the alarm, clear of other marks', () => {

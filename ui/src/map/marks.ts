@@ -29,6 +29,9 @@ const apart = (p: Pixel, q: Pixel): number => Math.hypot(p.x - q.x, p.y - q.y);
 /** Whether a real alarm is open. */
 export const isAlarm = (i: Shown): boolean => !isClosed(i) && !i.drill && Boolean(i.alarm?.open);
 
+/** The number on a mark. On an alarm it reads as so many alarms, so nothing else is counted there. */
+export const countOf = (m: Mark): number => m.all.filter(isAlarm).length || m.all.length;
+
 /** Real alarms first and closed incidents last; then by grade, real before drill, unanswered before answered, and age. */
 function worstFirst(a: Shown, b: Shown): number {
   return (
