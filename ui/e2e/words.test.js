@@ -131,7 +131,8 @@ inSmallCounty((seats) => {
 
     const auditor = await history('auditor-jin');
     await listsMatch(auditor, ['7 件事里', '1 件已办结', '4 件还在办', '1 件不予受理', '1 件已撤销', '另有 1 件重复上报']);
-    assert.equal(await auditor.getByText('涉密事件').count(), 0);
+    await auditor.getByRole('listitem').filter({ hasText: '上报到有人应答' }).getByText(/^另有 \d 件没有应答记录$/).waitFor();
+    assert.equal(await auditor.getByText('保密事件').count(), 0);
     await auditor.getByRole('row', { name: /^辛屯村/ }).getByRole('button', { name: '3', exact: true }).click();
     await auditor.getByRole('status').getByText('3 件', { exact: true }).waitFor();
     await auditor.getByRole('button', { name: '返回月报' }).click();
@@ -155,7 +156,7 @@ inSmallCounty((seats) => {
     assert.deepEqual(await violations(auditor), []);
 
     const admin = await history('admin-yu');
-    await admin.getByText('涉密事件中您无权查看的，不在这些数字和清单里').waitFor();
+    await admin.getByText('保密事件中您无权查看的，不在这些数字和清单里').waitFor();
     await listsMatch(admin, ['6 件事里', '3 件还在办']);
 
     const { id } = await seats.county.as('disp-zhao');

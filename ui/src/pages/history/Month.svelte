@@ -5,7 +5,7 @@
   import type { Session } from '../../lib/session.svelte';
   import { chosen, say } from '../../words/words.svelte';
   import Count from './Count.svelte';
-  import { asked, behind, earlier, listed, monthOf, numbers, opensEarlier, places, results, stepped, type Listed, type Number as Figure, type Sheet } from './month';
+  import { asked, behind, earlier, listed, monthOf, numbers, opensEarlier, places, results, stepped, unanswered, type Listed, type Number as Figure, type Sheet } from './month';
   import MonthList from './MonthList.svelte';
   import MonthSummary from './MonthSummary.svelte';
   import PlaceTable from './PlaceTable.svelte';
@@ -118,6 +118,7 @@
               {#each n.of as of, k (of.figure)}{k ? '/' : ''}<Count {of} text={say(n.name === 'satisfied' ? 'month.verdicts' : 'history.count', { n: of.n })} {open} />{/each}
             </span>
           {/if}
+          {#if n.name === 'answer' && unanswered(now)}<span class="quiet figures">{say('month.unanswered', { n: unanswered(now) })}</span>{/if}
           <span class:better={better(n)} class="quiet figures">{changed(n)}</span>
         </li>
       {/each}

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { asked, csv, grown, inOrder, listed, listPath, monthOf, numbers, opensEarlier, places, results, rowsOf, stepped } from './month';
+import { asked, csv, grown, inOrder, listed, listPath, monthOf, numbers, opensEarlier, places, results, rowsOf, stepped, unanswered } from './month';
 import type { FigureRow, HistoryIncident, Report, StationInfo } from './types';
 
 const figures = (f: Partial<FigureRow>): FigureRow => ({
@@ -45,6 +45,7 @@ describe('the monthly report', () => {
   it('is compared with the previous month, without values for what was not counted', () => {
     const now = report({ matters: 10, resolved: 8, answer: { n: 3, p50: 38.2, p90: 60 } }, { category: { dispute: { matters: 4, resolved: 3 } } });
     const before = report({ matters: 10, resolved: 7, answer: { n: 3, p50: 50, p90: 60 } });
+    expect(unanswered(now)).toBe(7);
     expect(numbers(sheet, now, before).map((n) => [n.name, n.value, n.change])).toEqual([
       ['done', 80, 10], ['answer', 38, -12], ['disputes', 75, undefined], ['satisfied', undefined, undefined],
     ]);

@@ -92,6 +92,9 @@ const share = (n: number, all: number): number | undefined => (all > 0 ? Math.ro
 /** How many incidents were resolved at village level. */
 export const inVillage = (r: Report): number => of(r, 'level', 'village')?.resolved ?? 0;
 
+/** How many incidents the time to answer leaves out. */
+export const unanswered = (r: Report): number => r.all.matters - r.all.answer.n;
+
 const rated = ({ verdicts: v }: FigureRow): number => v.satisfied + v.partly + v.unsatisfied;
 
 export function numbers(sheet: Sheet, now: Report, before: Report): Number[] {

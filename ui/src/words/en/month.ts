@@ -33,6 +33,7 @@ export const month = {
   'month.reopened': '{n} were reopened, such as for an unsatisfied party',
   'month.grown': ', {n} more than the month before.',
   'month.answer': 'Until somebody answered',
+  'month.unanswered': '{n} more with no answer recorded',
   'month.disputes': 'Disputes resolved',
   'month.verdicts': '{n}',
   'month.dispute': 'Disputes',

@@ -134,7 +134,7 @@ export const history = {
   'history.n.verified': '核查',
   'history.n.followed_up': '回访',
   'history.n.judged': '评判',
-  'history.few': '涉密类别未计入以上各表：',
+  'history.few': '保密类别未计入以上各表：',
   'history.few.under': '少于 5 件',
   'history.coverage': '站点覆盖',
   'history.cover.stations': '站点数',
