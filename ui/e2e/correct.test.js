@@ -41,6 +41,7 @@ inSmallCounty((seats) => {
     await confirm();
     const alarm = lin.getByRole('alertdialog');
     await alarm.waitFor();
+    await detail().getByRole('button', { name: /^派 林晓 D/ }).waitFor();
     await send(desk, '林晓');
     await until(async () => (await one(incident)).assigned?.length);
     await alarm.getByRole('button', { name: '我去' }).click();
@@ -50,7 +51,35 @@ inSmallCounty((seats) => {
     await lin.getByRole('alert').getByText(/调度台更正了这件事.*韩村集市/).waitFor();
     await Promise.all([shot(desk, 'correct-done'), shot(lin, 'correct-told')]);
     assert.equal((await one(incident)).place.grid, 'hancun');
+
+    await detail().getByRole('button', { name: '更正', exact: true }).click();
+    await form().getByRole('button', { name: '地图上标' }).click();
+    await form().getByRole('region', { name: '点一下，标出地点' }).click({ position: { x: 40, y: 120 } }); // 800 m west
+    await form().getByText('已在路上的人会收到新地点').waitFor();
+    await shot(desk, 'correct-pin');
+    const { y, height } = await form().getByRole('button', { name: '确认更正' }).boundingBox();
+    assert.ok(y + height < 700, 'the button is in view below the map');
+    await confirm();
+    await until(async () => (await one(incident)).place.lon < 116.515);
+    assert.doesNotMatch((await one(incident)).place.words ?? '', /韩村集市/);
     await li.post(`/v1/incidents/${incident}/events`, { kind: 'cancelled', reason: '测试完毕' });
+  });
+
+  test('the card and the open dialog name the same person when a correction changes who comes first', async () => {
+    const officer = await seats.phone('officer-wang');
+    const { incident } = await li.post('/v1/alerts', { category: 'panic', place: xinzhuang });
+    const act = (event) => li.post(`/v1/incidents/${incident}/events`, event);
+    await open(/紧急求助/);
+    await detail().getByRole('button', { name: /^派 王强 D/ }).waitFor();
+    await desk.keyboard.press('d');
+    const whom = desk.getByRole('dialog', { name: /^派谁去/ });
+    await whom.getByRole('button', { name: '派 王强' }).waitFor();
+    await act({ kind: 'corrected', category: 'emergency' });
+    await detail().getByRole('button', { name: /^派 林晓 D/ }).waitFor();
+    assert.equal(await whom.getByRole('button', { name: /^派 / }).innerText(), '派 林晓');
+    await whom.getByRole('button', { name: '关闭' }).click();
+    await act({ kind: 'cancelled', reason: '测试完毕' });
+    await officer.context().close();
   });
 
   test('a fire turns out to be violence at home: it leaves the phone and the kiosk, and stays sealed', async () => {

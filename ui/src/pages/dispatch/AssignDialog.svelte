@@ -41,7 +41,9 @@
   );
   const ready = $derived(found.filter(isReady));
   const others = $derived(found.filter((p) => !isReady(p)));
-  const going = $derived(ticked.length ? people.filter((p) => ticked.includes(p.person) && !isBarred(p)) : ready.filter((p) => search.trim() || isProposed(p, i)).slice(0, 1));
+  /** By the station's latest ranking, as on the card, and not by the order of the rows. */
+  const best = $derived(people.filter((p) => ready.includes(p) && (search.trim() || isProposed(p, i))).slice(0, 1));
+  const going = $derived(ticked.length ? people.filter((p) => ticked.includes(p.person) && !isBarred(p)) : best);
 
   function submit(e: SubmitEvent): void {
     e.preventDefault();

@@ -47,22 +47,37 @@
     </label>
     <PlaceField county={desk.county} bind:place hint={placeHint(to ?? from, {})} />
     <label>{say('dispatch.reason')}<input bind:value={draft.value.words} maxlength="200" autocomplete="off" /></label>
-    <div class="follows" aria-live="polite">
-      {#if to}
-        <p>{say('correct.grade', { grade: say(`grade.${to.grade}`) })}</p>
-        {#each consequences(i, from, to) as key (key)}<p><strong>{say(key)}</strong></p>{/each}
-      {:else if draft.value.place && i.alarm?.open}
-        <p>{say('correct.moves')}</p>
-      {/if}
-    </div>
     {#if to && calls(i, to) && !i.sealed && place.lon !== undefined}
       <Forecast {desk} query={`category=${to.id}&lon=${place.lon}&lat=${place.lat}`} rings={to.rings.slice(0, 1)} />
     {/if}
-    <button type="submit" class="act" disabled={!to && !draft.value.place}>{say('correct.send')}</button>
+    <div class="foot">
+      <div class="follows" aria-live="polite">
+        {#if to}
+          <p>{say('correct.grade', { grade: say(`grade.${to.grade}`) })}</p>
+          {#each consequences(i, from, to) as key (key)}<p><strong>{say(key)}</strong></p>{/each}
+        {:else if draft.value.place && i.alarm?.open}
+          <p>{say('correct.moves')}</p>
+        {/if}
+      </div>
+      <button type="submit" class="act" disabled={!to && !draft.value.place}>{say('correct.send')}</button>
+    </div>
   </form>
 </Dialog>
 
 <style>
+  /* What follows and the button stay in view when the map makes the form scroll. They cover the dialog's padding. */
+  .foot {
+    position: sticky;
+    bottom: -20px;
+    display: grid;
+    gap: 8px;
+    margin: -6px -20px -20px;
+    padding: 6px 20px 20px;
+    background: var(--ground);
+  }
+  input {
+    scroll-margin-bottom: 160px; /* clear of the foot when it gets the focus */
+  }
   .follows {
     display: grid;
     gap: 4px;

@@ -5,7 +5,7 @@
   import { pointOf } from '../../lib/geo';
   import CountyMap from '../../map/CountyMap.svelte';
   import { say, type Key } from '../../words/words.svelte';
-  import { certain, completed, matches, namedAt, namedPlaces, nameWords, positionOf, positionWords, textOf, withWords, type Named } from './places';
+  import { certain, completed, fitted, matches, namedAt, namedPlaces, nameWords, positionOf, positionWords, textOf, withWords, type Named } from './places';
 
   // Where something is: by the name of a village, landmark or station, or by a pin. The form around the field cannot be
   // submitted until the place has a position.
@@ -64,12 +64,9 @@
   }
 
   function pin(at: Point): void {
-    const position = positionOf(at, county.grids);
-    // The bare name of the place that was chosen before would contradict the pin.
-    const before = namedAt(place, all);
-    if (before && text.trim() === before.name && (before.village || position.grid !== place.grid)) text = '';
+    text = fitted(text, at, all, county.grids);
     source = 'pin';
-    set(position);
+    set(positionOf(at, county.grids));
   }
 
   function keydown(e: KeyboardEvent): void {
@@ -176,6 +173,7 @@
     font-weight: 700;
   }
   .map {
+    isolation: isolate;
     height: 260px;
     overflow: hidden;
     border: 1px solid var(--line);

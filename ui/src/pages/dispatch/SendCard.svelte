@@ -25,19 +25,16 @@
   const ready = $derived(people.filter(isReady));
   const others = $derived(people.filter((p) => p.why && p.why !== 'not_allowed').slice(0, ready.length ? 1 : maxShown));
 
-  let held = $state(false);
+  let held = $state<string>();
   let sent = $state<Candidate>();
-  let kept = $state.raw<Candidate>();
-  /** While the pointer is over the button, its person does not change. */
-  const best = $derived(held && kept ? kept : ready[0]);
-  $effect(() => {
-    if (!held) kept = ready[0];
-  });
+  /** While the pointer is over the button, its person does not change, as long as they can be sent. */
+  const best = $derived(ready.find((p) => p.person === held) ?? ready[0]);
 
   function press(): void {
     if (!best || sent) return;
     sent = best;
-    send([best]);
+    held = undefined; // the button is replaced, so the pointer never leaves it
+    send([sent]);
     setTimeout(() => (sent = undefined), settleFor);
   }
 </script>
@@ -76,8 +73,9 @@
     {#if sent}
       <button type="button" class="act" disabled>✓ {say('desk.send.sent', { who: sent.name })}</button>
     {:else if best && (missing || candidates?.lacks.length)}
-      <button type="button" class="act" onclick={press} onpointerenter={() => (held = true)} onpointerleave={() => (held = false)}>
-        {say('desk.send.whom', { who: best.name })} <kbd>D ↵</kbd>
+      <button type="button" class="act" onclick={press} onpointerenter={() => (held = best.person)} onpointerleave={() => (held = undefined)}>
+        {say('desk.send.whom', { who: best.name })}
+        {#if best === ready[0]}<kbd>D ↵</kbd>{/if}
       </button>
     {/if}
     <button type="button" onclick={choose}>{say(best && missing ? 'desk.send.more' : 'dispatch.assign')}{#if !(best && missing)}&nbsp;<kbd>D</kbd>{/if}</button>

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Grids, StationInfo } from '../../lib/api';
 import { offset } from '../../lib/geo';
-import { certain, completed, gridAt, matches, namedPlaces, nameWords, positionOf, positionWords, textOf, withWords } from './places';
+import { certain, completed, fitted, gridAt, matches, namedPlaces, nameWords, positionOf, positionWords, textOf, withWords } from './places';
 
 const xintun = { lon: 116.5, lat: 39.32 };
 const grids: Grids = {
@@ -63,6 +63,17 @@ describe('a typed place', () => {
 
 describe('a pin', () => {
   it('is described from its village', () => expect(positionWords(positionOf(offset(xintun, 212, 212), grids), all, grids)).toBe('距辛屯村 300 米 东北'));
+
+  it.each([
+    ['辛屯村站', 100, '辛屯村站'],
+    ['辛屯村站', 250, ''],
+    ['辛屯村站后面的麦地', 250, '辛屯村站后面的麦地'],
+    ['辛屯村站 红铁门', 800, '红铁门'],
+    ['韩村集市', 0, ''],
+    ['辛屯村', 100, ''],
+    ['辛屯村 老王家', 300, '辛屯村 老王家'],
+    ['辛屯村 老王家', 3000, '老王家'],
+  ])('leaves of %s, %i m west of the station, "%s"', (text, west, left) => expect(fitted(text, offset(xintun, -west, 0), all, grids)).toBe(left));
 
   it('has no village far from all of them', () => expect(positionOf(offset(xintun, -3000, 0), grids).grid).toBeUndefined());
 

@@ -20,6 +20,8 @@ export interface Named {
 const besideLandmark = 150;
 /** As in alerts/landmark.go: a village's lands reach this far from its centre, in radii. */
 const landsAround = 2;
+/** How far further words may lead from a landmark, in metres: the field behind the school. */
+const aroundLandmark = 500;
 const maxMatches = 6;
 
 export function namedPlaces(grids: Grids, stations: StationInfo[]): Named[] {
@@ -113,6 +115,14 @@ export function positionOf(at: Named | Point, grids: Grids): Place {
 export function namedAt(place: Place, all: Named[]): Named | undefined {
   const here = all.filter((n) => n.place.lon === place.lon && n.place.lat === place.lat);
   return here.find((n) => !n.village && place.words?.includes(n.name)) ?? here.find((n) => n.village && n.village.radius === place.radius) ?? here.find((n) => !n.village);
+}
+
+/** The text without the names that a pin contradicts. The other words stay: they may tell the house. */
+export function fitted(typed: string, pin: Point, all: Named[], grids: Grids): string {
+  const named = all.filter((n) => n.name && typed.includes(n.name)).sort((a, b) => b.name.length - a.name.length);
+  const bare = typed.trim() === named[0]?.name;
+  const fitting = named.filter((n) => (n.village ? !bare && n.village.id === gridAt(pin, grids)?.id : distance(pin, n.place) <= (bare ? besideLandmark : aroundLandmark)));
+  return named.reduce((text, n) => (fitting.some((f) => f.name.includes(n.name)) ? text : text.split(n.name).join('')), typed).trim();
 }
 
 /** A position with the typed words. Screens write the village before the words, so it is not repeated in them. */
