@@ -31,6 +31,7 @@ version: 2
 # asks: guided questions. post: choices after which the village is not told; until such a question is answered, it is not
 #   told either. With public, responders see the answer while the alarm is open (whom to look for, what is
 #   dangerous there). The record does not hold it, and every station deletes it when the alarm ends.
+#   where, if public, is what a receipt asks when the alarm has no better place than its station.
 #   chooses: mediator: the answer is one of the mediators of the village by name; he is asked first, alone, for the time of the
 #   first row of village, and the others so much later. Whoever reports need not choose.
 # codes: outcomes with which it may be resolved; needs: steps that must be done first, or have one of the results after
@@ -252,6 +253,7 @@ categories:
       dont: 'Do not enter the danger area, do not stand and film'
     order: 3
     asks:
+      - {id: where, public: true, name: {zh: 人在哪里, en: Where is the person}}
       - {id: hurt, public: true, name: {zh: 有没有人受伤，几个人, en: 'Is anybody hurt, how many'}}
       - {id: danger, public: true, name: {zh: 现在还有没有危险, en: Is it still dangerous}, choices: &yes_no [{id: 'yes', name: {zh: 有, en: 'Yes'}}, {id: 'no', name: {zh: 没有, en: 'No'}}, {id: unknown, name: {zh: 不清楚, en: Not known}}]}
     codes: &scene
@@ -277,6 +279,7 @@ categories:
       dont: 'Do not go into the fire, do not use lifts'
     order: 4
     asks:
+      - {id: where, public: true, name: {zh: 哪里着火, en: Where is the fire}}
       - {id: inside, public: true, name: {zh: 里面有没有人, en: Is anybody inside}, choices: *yes_no}
       - {id: burning, public: true, name: {zh: 什么着火, en: What is burning}}
     codes: *scene

@@ -237,6 +237,9 @@ func (s *Server) resolvePlace(by *principal, home StationInfo, source alerts.Sou
 	if given.Point != nil || given.Grid != "" {
 		return s.station.Locate(given)
 	}
+	if at, ok := placeInVillage(territory, given, instead); ok && onSite {
+		return s.station.Locate(at)
+	}
 	if at, ok := territory.ResolveLandmark(given, s.stationGrid(home)); ok {
 		return at, nil
 	}

@@ -70,7 +70,7 @@ inCounty((here) => {
 
     // The receipt reports only what has happened: here, how many devices were reached.
     await kiosk.getByRole('heading', { name: '已收到您的上报' }).waitFor();
-    await kiosk.getByText(/[1-9] 台设备已响铃/).waitFor();
+    await kiosk.getByText(/已通知 [1-9] 处/).waitFor();
 
     const row = queue.getByRole('button', { name: /疑似拐骗/ });
     await row.waitFor();

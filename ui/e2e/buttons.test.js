@@ -5,7 +5,7 @@ import { violations } from './axe.js';
 import { choose, front, raise } from './front.js';
 import { inSmallCounty, narrow, onDuty, shot } from './seats.js';
 
-const upright = { viewport: { width: 800, height: 1280 } };
+const upright = { viewport: { width: 720, height: 1280 } };
 const button = (page, name) => page.getByRole('button', { name });
 const titles = (part) => part.locator('button strong').allInnerTexts();
 const english = async (page) => (await page.locator('body').innerText()).replace('English', '').match(/[A-Za-z]{3,}/g) ?? [];
@@ -67,6 +67,16 @@ inSmallCounty((seats) => {
         await button(page, '完成').click();
       }
 
+      if (name === 'report') await page.reload();
+      await choose(page, 'emergency');
+      await sheet.getByRole('checkbox').check();
+      await button(sheet, /^改报/).click();
+      await sheet.getByRole('heading', { name: /车祸/ }).waitFor();
+      assert.ok(await sheet.getByRole('checkbox').isChecked(), 'the report stays silent');
+      assert.ok((await sheet.getByRole('checkbox').boundingBox()).y < (await button(sheet, '确认上报').boundingBox()).y);
+      await button(sheet, /返回/).click();
+      assert.equal(await button(page, /^(家庭暴力|家里人打人)/).count(), 0);
+
       await choose(page, 'security_hazard');
       await button(sheet, '沟井无盖').click();
       assert.equal(await sent(page, () => button(sheet, '确认上报').click()), 'security_hazard', 'without a day');
@@ -103,6 +113,7 @@ inSmallCounty((seats) => {
       await kiosk.addLocatorHandler(kiosk.getByRole('alertdialog'), () => button(kiosk, '知道了').click(), { noWaitAfter: true });
       await button(kiosk, '大字').click();
       await shot(kiosk, 'buttons-large');
+      assert.deepEqual(await kiosk.getByRole('banner').locator('h1, button.plain').evaluateAll((all) => all.filter((e) => e.scrollWidth > e.clientWidth).map((e) => e.innerText)), []);
       await inSight(button(front(kiosk), /^村里的事/));
       await choose(kiosk, 'emergency');
       await kiosk.getByLabel(/^具体位置.*哪一家/).fill('村北第二排 12 号');
@@ -114,6 +125,9 @@ inSmallCounty((seats) => {
       assert.ok(form.y + form.height - box.y - box.height < 60, 'the button is at the foot');
       await send.click();
       await kiosk.getByRole('region').getByText('有人病了伤了').first().waitFor();
+      await button(kiosk, '拍照或说话补充').waitFor();
+      await shot(kiosk, 'buttons-large-receipt');
+      await inSight(kiosk.locator('.number'));
       await button(kiosk, '拍照或说话补充').click();
       await kiosk.locator('form .voice').getByRole('button').first().waitFor();
       await kiosk.locator('form .photo').getByRole('button').first().waitFor();

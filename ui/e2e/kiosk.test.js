@@ -111,7 +111,7 @@ test('the reporter of a search sees who is coming, adds the description, and can
   await go('aux-chen', 'accepted');
   await kiosk.getByRole('heading', { name: '2 人已应答' }).waitFor();
   await kiosk.getByText(/^周敏/).waitFor();
-  await kiosk.getByText('已接令，还没出发').first().waitFor();
+  await kiosk.getByText('答应了，还没出发').first().waitFor();
   await as('aux-chen', `/v1/incidents/${missing.id}/events`, { kind: 'en_route', place: { lon: 116.52, lat: 39.32 } });
   await kiosk.getByText(/最近的约 \d+ 分钟到/).waitFor();
 

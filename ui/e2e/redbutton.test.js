@@ -56,6 +56,7 @@ inSmallCounty((seats) => {
     await press();
     const panic = await raised('panic');
     await button('已经打了').waitFor();
+    const number = await kiosk.locator('.number').innerText();
     await shot(kiosk, 'red-question');
     assert.deepEqual(await violations(kiosk), []);
     await button('我去', wang).click();
@@ -78,6 +79,11 @@ inSmallCounty((seats) => {
     await kiosk.getByText('120', { exact: true }).waitFor();
     await onDuty(kiosk);
     await shot(kiosk, 'red-both');
+    assert.equal(await kiosk.locator('.number').innerText(), number);
+    await kiosk.getByLabel(/^人在哪里？/).fill('村北第二排 12 号');
+    await button('送出').click();
+    await lin.getByText('人在哪里：村北第二排 12 号').waitFor();
+    await button('留电话').waitFor();
     await button('已经打了').click();
     await button('已拨打 120').click();
     await kiosk.getByText('120 已知晓').waitFor();
@@ -163,6 +169,21 @@ inSmallCounty((seats) => {
     await kiosk.getByText('附近没有告警').waitFor();
   });
 
+  test('another alarm leaves the receipt on the screen, which says that somebody has been there', async () => {
+    await button(/^有人病了伤了/).click();
+    await button('确认上报').click();
+    const [ill, helper] = [await raised('emergency'), await seats.county.as('vol-lin')];
+    const step = (kind) => helper.post(`/v1/incidents/${ill.id}/events`, { kind });
+    await step('accepted');
+    await step('on_scene');
+    await kiosk.getByRole('heading', { name: '1 人已到场' }).waitFor();
+    await li.post('/v1/alerts', { category: 'fire', place: { grid: 'xinzhuang' } });
+    await listed().getByRole('button', { name: /火情/ }).waitFor();
+    await idle(1);
+    await step('released');
+    await kiosk.getByRole('heading', { name: '已经有人来过了' }).waitFor();
+  });
+
   test('the receipt follows a correction by the desk', async () => {
     await press();
     await li.post(`/v1/incidents/${(await raised('panic')).id}/events`, { kind: 'corrected', category: 'emergency' });
@@ -195,6 +216,9 @@ inSmallCounty((seats) => {
     await phone.goto(seats.county.at('hancun-post', '/report'));
     for (const n of ['110', '119', '120']) assert.equal(await phone.getByRole('link', { name: n }).getAttribute('href'), `tel:${n}`);
     await button(/着火了/, phone).click();
+    await phone.getByLabel(/^在哪个村/).waitFor();
+    await shot(phone, 'red-village');
+    assert.deepEqual(await violations(phone), []);
     await button('确认上报', phone).click();
     await phone.getByRole('main').getByRole('link', { name: '119' }).waitFor();
     await shot(phone, 'red-report');
@@ -203,6 +227,17 @@ inSmallCounty((seats) => {
     await button('已拨打 119', phone).click();
     const fire = await raised('fire');
     assert.deepEqual(await until(async () => (await one(fire.id)).called), [{ service: '119' }]);
+    assert.equal(fire.place.words, '没说在哪个村');
+
+    for (const say of [() => phone.getByLabel(/^在哪个村/).selectOption('xinzhuang'), () => phone.getByLabel('在哪里', { exact: true }).fill('辛屯村3组12号')]) {
+      await button('完成', phone).click();
+      await button(/^要人帮忙/, phone).last().click();
+      await say();
+      await button('确认上报', phone).click();
+      const help = await raised('help');
+      assert.deepEqual([help.place.grid, help.place.lon], ['xinzhuang', 116.5]);
+      await end(help);
+    }
     await phone.context().close();
   });
 });

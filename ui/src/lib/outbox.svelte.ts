@@ -274,6 +274,12 @@ export class Outbox {
         [item.body, item.dropped] = [less.alert, { ...item.dropped, ...less.dropped }];
         return this.#send(item);
       }
+      // Its sender cannot choose again, and is in danger: the police are called.
+      if (isSilent(item) && e.body.code === 'unknown_category' && !('kind' in item.body) && item.body.category !== 'panic') {
+        item.body.category = 'panic';
+        delete item.body.answers;
+        return this.#send(item);
+      }
       markRefused(item, e.body);
       if (isSilent(item)) return true;
       for (const i of this.#followers(item.id)) {

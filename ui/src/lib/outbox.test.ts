@@ -110,6 +110,14 @@ describe('outbox', () => {
     await vi.waitFor(() => expect(after.items.find((i) => i.id === 's1')?.state).toBe('taken'));
   });
 
+  it('sends a silent alert whose category is gone as a call for the police, and no other alert', async () => {
+    const box = outbox(async (_, body) => ((body as RaiseBody).category === 'panic' ? taken() : Promise.reject(new Problem(422, { code: 'unknown_category' }))));
+    const silent = await box.put('s1', '/v1/alerts', { category: 'gone', silent: true, note: '后院' });
+    const loud = await box.put('c1', '/v1/alerts', { category: 'gone' });
+    await vi.waitFor(() => expect([silent.state, loud.state]).toEqual(['taken', 'refused']));
+    expect(silent.body).toEqual({ id: 's1', category: 'panic', silent: true, note: '后院' });
+  });
+
   it('keeps unsent items over a reload and sends them with the same id', async () => {
     const cut = outbox(async () => Promise.reject(new Unreachable('cut off')));
     const item = await cut.put('c1', '/v1/alerts', raise);

@@ -7,10 +7,12 @@
   import PersonChip from './PersonChip.svelte';
 
   // Who is coming, by time of arrival, and how many more are needed. Volunteers are shown by role.
-  const { people, wanted = 0 }: {
+  const { people, wanted = 0, plain = false }: {
     people: { person?: string; name?: string; role?: string; step: string; due?: string }[];
     /** How many more are needed. */
     wanted?: number;
+    /** In a villager's words. */
+    plain?: boolean;
   } = $props();
 
   /** How many are shown; the others are counted. */
@@ -20,7 +22,7 @@
 
 <ul>
   {#each sorted.slice(0, maxShown) as p, n (p.person ?? n)}
-    <li><PersonChip name={p.name ?? roleName(p.role ?? 'volunteer')} state={p.step === 'on_scene' ? 'there' : 'coming'}>{arrivalWords(p, clock.now)}</PersonChip></li>
+    <li><PersonChip name={p.name ?? roleName(p.role ?? 'volunteer')} state={p.step === 'on_scene' ? 'there' : 'coming'}>{arrivalWords(p, clock.now, plain)}</PersonChip></li>
   {/each}
   {#if sorted.length > maxShown}<li class="quiet">+{sorted.length - maxShown}</li>{/if}
   {#if wanted > 0}<li class="quiet">{say('phone.wanted', { n: wanted })}</li>{/if}

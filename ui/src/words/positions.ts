@@ -15,10 +15,10 @@ export function fixWords(f: Fix, now: number): string {
 /** A person's label on the map: the name, with what makes the position doubtful. */
 export const markWords = (name: string, f: Fix, now: number): string => (isGood(f, now) && !f.by_hand ? name : `${name} · ${fixWords(f, now)}`);
 
-/** When somebody who has answered arrives, or why nobody knows. */
-export function arrivalWords(p: Coming, now: number): string {
+/** When somebody who has answered arrives, or why nobody knows. plain: for villagers. */
+export function arrivalWords(p: Coming, now: number, plain = false): string {
   if (p.step === 'on_scene') return say('phone.comes.there');
-  if (p.step !== 'en_route') return say('phone.comes.accepted');
+  if (p.step !== 'en_route') return say(plain ? 'kiosk.agreed' : 'phone.comes.accepted');
   const n = minutesLeft(p, now);
   return n ? say('phone.comes.minutes', { n }) : say(p.due ? 'phone.comes.late' : 'phone.comes.unknown');
 }

@@ -94,7 +94,7 @@
           {#if shown.card.do}<p>{cardWords(shown.card.do)}</p>{/if}
           <p class="quiet">{cardWords(shown.card.dont) || say('card.observe')}</p>
           {#if i?.found_said}<p class="found">{say('kiosk.alarm.found')}</p>{/if}
-          {#if i?.responders?.length}<Responders people={i.responders} />
+          {#if i?.responders?.length}<Responders people={i.responders} plain />
           {:else if i}<p class="quiet">{comingWords(i)[0] ?? say('kiosk.coming.none')}</p>{/if}
         {/if}
       </div>

@@ -68,7 +68,10 @@
   form {
     gap: 14px;
   }
+  /* Within reach, however many questions there are. */
   .pair {
+    position: sticky;
+    bottom: 0;
     display: grid;
     grid-template-columns: 2fr 1fr;
     gap: 12px;

@@ -171,6 +171,9 @@
     font-size: 1.625rem;
     text-overflow: ellipsis;
   }
+  header :global(button) {
+    flex: none;
+  }
   .link {
     flex: 1;
     color: var(--quiet);
@@ -275,6 +278,15 @@
       bottom: 342px;
     }
   }
+  @media (orientation: portrait) and (max-width: 900px) {
+    time,
+    :global(.large) .link:not(.lost) {
+      display: none;
+    }
+    :global(.large) h1 {
+      margin-right: auto;
+    }
+  }
   @media (max-width: 600px) {
     .kiosk {
       grid-template-rows: 60px minmax(0, 1fr) 150px;
@@ -289,8 +301,7 @@
       margin: -8px -16px -12px;
       padding: 8px 16px 12px;
     }
-    h1,
-    time {
+    h1 {
       font-size: 1.25rem;
     }
     .link {

@@ -11,7 +11,7 @@
   import { publicWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
   import { deliveryWarning, secondWarning } from './deliverywarning';
-  import { headlineOf } from './headline';
+  import { attendedHeadline, headlineOf } from './headline';
   import type { Shown } from '../../lib/api';
   import { ease } from './ease.svelte';
   import Numbers from './Numbers.svelte';
@@ -51,7 +51,7 @@
   const dropped = $derived(droppedWords(item, desk.outbox.items));
   /** The incident that responders come to. */
   const worked = $derived(withResponders(into ?? i, other));
-  const headline = $derived(headlineOf(into ? i : worked, item, category, reached, desk.feed.state !== 'up', clock.now, into && worked));
+  const headline = $derived(attendedHeadline(worked, call?.attended ?? secondCall?.attended) ?? headlineOf(into ? i : worked, item, category, reached, desk.feed.state !== 'up', clock.now, into && worked));
   const doubt = $derived(headline.unsent ? '' : (clock.now, deliveryWarning(item, Date.now()) || (swapped ? '' : secondWarning(secondItem, second, first, Date.now()))));
   const people = $derived((worked?.alarm.open && worked.responders) || []);
   const asking = $derived(Boolean(call && visit.asks(call)));
@@ -104,16 +104,19 @@
 <section class="card" aria-labelledby="receipt">
   <header>
     <div aria-live="polite">
-      <p class="quiet">{names.join(' · ')}</p>
+      <p class="quiet what">
+        <span>{names.join(' · ')}</span>
+        {#if firstID}<span class="number">{say('book.number')} <strong class="figures">{readable(numberOf(firstID))}</strong></span>{/if}
+      </p>
       <h2 id="receipt">{headline.title}</h2>
       {#if headline.more}<p class="more">{headline.more}</p>{/if}
     </div>
     <ReadAloud />
-    <button type="button" class="plain" onclick={done}>{say('kiosk.done')}</button>
+    <button type="button" class="plain done" onclick={done}>{say('kiosk.done')} <small>{say('kiosk.done.home')}</small></button>
   </header>
   <!-- While the question is open the headline alone says who comes: its buttons must not move under a finger. -->
   {#if people.length && worked?.wanted && !open.value.doing && !asking}
-    <div class="people"><Responders {people} /></div>
+    <div class="people"><Responders {people} plain /></div>
     <div class="bar" role="img" aria-label={say('kiosk.wanted', { n: worked.coming, of: worked.wanted })}><i style:width="{Math.min(100, (100 * worked.coming) / worked.wanted)}%"></i></div>
   {/if}
   {#if doubt}<p class="notice" role="status">{doubt}</p>{/if}
@@ -129,10 +132,10 @@
   {:else if id && open.value.doing}
     <ReceiptForm {desk} {id} doing={open.value.doing} services={uncalled} shown={category?.asks?.some((q) => q.public) ?? false} {close} />
   {:else if id}
-    <ReceiptActions {desk} {id} {i} {other} {category} services={uncalled} brief={asking} open={(what) => (open.value.doing = what)} />
+    <ReceiptActions {desk} {id} {i} {other} {category} station={desk.county.stationOf(visit.station)?.name ?? visit.station} services={uncalled} brief={asking} open={(what) => (open.value.doing = what)} />
   {/if}
   <footer class="quiet">
-    {#if id}<span class="number">{say('book.number')} <strong class="figures">{readable(numberOf(id))}</strong> <small>{say(category?.sealed ? 'book.keep.sealed' : 'book.keep')}</small></span>{/if}
+    {#if firstID}<small>{say(category?.sealed ? 'book.keep.sealed' : 'book.keep')}</small>{/if}
     {#each called as c (c.service)}<span>{say('kiosk.called.done', { service: c.service })}{c.number ? ` · ${say('kiosk.called.as', { number: c.number })}` : ''}</span>{/each}
   </footer>
 </section>
@@ -153,6 +156,23 @@
   header div {
     flex: 1;
     min-width: 0;
+  }
+  .what {
+    display: flex;
+    flex-wrap: wrap;
+    column-gap: 18px;
+  }
+  .done {
+    line-height: 1.2;
+  }
+  .done small {
+    display: block;
+    font-weight: 400;
+  }
+  :global(.large) section {
+    gap: 8px;
+    padding-top: 10px;
+    padding-bottom: 10px;
   }
   h2 {
     font-size: 2.625rem;
@@ -195,9 +215,12 @@
     margin-top: auto;
     font-size: 1.125rem;
   }
+  /* Above the headline, whose type reaches into this line. */
+  .number {
+    position: relative;
+  }
   .number strong {
     color: var(--ink);
-    font-size: 1.375rem;
   }
   @media (max-width: 600px) {
     section {

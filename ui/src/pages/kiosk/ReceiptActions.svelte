@@ -10,6 +10,8 @@
   import { isOver } from './headline';
   import Numbers from './Numbers.svelte';
   import { isSettled } from './press';
+  import { lacksPlace } from './whereabouts';
+  import WhereRow from './WhereRow.svelte';
 
   // What the reporter can do now: call an emergency number first, then add what helpers need, then the rest.
   const {
@@ -18,6 +20,7 @@
     i,
     other,
     category,
+    station,
     services,
     brief,
     open,
@@ -28,6 +31,8 @@
     /** The other alert of the same press of the red button. */
     other: Shown | undefined;
     category: Category | undefined;
+    /** The name of the station at which it was raised. */
+    station: string;
     /** The numbers that have not been called yet. */
     services: Service[];
     /** A question stands above: details can wait. */
@@ -48,10 +53,12 @@
   const described = $derived(descriptionLines(category, i?.description?.answers, Boolean(i?.chase)));
   const helpersSee = $derived(category?.asks?.some((q) => q.public) ?? false);
   /** Actions sent from this page, until the station shows them. */
-  const sent = $derived(desk.outbox.items.filter((x) => x.incident === id || x.path.includes(id)).map((x) => ('kind' in x.body ? x.body : undefined)));
+  const sent = $derived(desk.outbox.items.filter((x) => x.state !== 'refused' && (x.incident === id || x.path.includes(id))).map((x) => ('kind' in x.body ? x.body : undefined)));
   const asked = $derived(i?.mine?.cancel_reason ?? sent.find((b) => b?.kind === 'cancel_requested')?.reason);
   const rated = $derived(sent.some((b) => b?.kind === 'rated'));
   const phoned = $derived(sent.some((b) => b?.kind === 'caller_given'));
+  const answers = $derived(sent.reduce<Record<string, string>>((all, b) => (b?.kind === 'described' ? { ...all, ...b.answers } : all), i?.description?.answers ?? {}));
+  const unplaced = $derived(lacksPlace(i, category, station, answers));
 
   const end = (reason: string): void => void desk.do(id, { kind: 'cancel_requested', reason });
   /** "All is well" holds for both alerts of a press. A mistake may be the answer alone, so it leaves the other alert standing. */
@@ -69,6 +76,7 @@
   </div>
 {/if}
 {#if !closed && !brief && may('note')}
+  {#if unplaced}{#key id}<WhereRow {desk} {id} {category} {station} {answers} />{/key}{/if}
   {#if i?.mine?.say_again}<p class="notice" role="status">{say('lost.again')}</p>{/if}
   <div class="row">
     {#if i?.description?.photo}<Photo photos={desk.photos} hash={i.description.photo} onCard />{/if}
@@ -80,7 +88,8 @@
   </div>
   {#if phoned}
     <p class="fine" role="status">{say('kiosk.callback.done')}</p>
-  {:else}
+  {:else if !unplaced || desk.page === 'report'}
+    <!-- A kiosk has room for one of the two questions. -->
     <div class="row">
       <p><strong>{say('kiosk.callback')}</strong></p>
       <button type="button" onclick={() => open('phone')}>{say('kiosk.callback.give')}</button>

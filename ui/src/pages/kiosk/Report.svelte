@@ -34,7 +34,7 @@
   <form onsubmit={submit}>
     <div class="where">
       <p>{say('kiosk.confirm.where')}：<strong>{say('kiosk.confirm.here', { station })}</strong></p>
-      <Instead {desk} {visit} {id} />
+      <Instead {desk} {visit} {id} drafts="kiosk.report" />
     </div>
     <FirstAnswers {category} {answers} client={desk.client} />
     <label>{say('kiosk.where.words')} <small class="quiet">{say(placeHint(category, answers))}</small><input bind:value={draft.value.words} maxlength="200" autocomplete="off" /></label>

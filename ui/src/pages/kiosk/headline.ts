@@ -47,11 +47,16 @@ export function comingWords(i: Shown): string[] {
   return counts.filter(([, n]) => n > 0).map(([key, n]) => say(key, { n }));
 }
 
+/** The headline of an open alarm that somebody has been to, while nobody else is coming. */
+export function attendedHeadline(i: Shown | undefined, attended: boolean | undefined): Headline | undefined {
+  return attended && i?.alarm.open && !i.coming ? { title: say('kiosk.attended'), more: say('kiosk.attended.more') } : undefined;
+}
+
 function alarm(i: Shown | undefined, category: Category | undefined, reached: number, now: number): Headline {
   if (i?.alarm.open === false && i.alarm.ended_at) return { title: say('kiosk.ended'), more: '' };
   const first = byArrival(i?.responders ?? [], now).find((p) => p.step !== 'on_scene');
   const n = first && minutesLeft(first, now);
-  const nearest = n ? say('kiosk.nearest', { n }) : first ? arrivalWords(first, now) : '';
+  const nearest = n ? say('kiosk.nearest', { n }) : first ? arrivalWords(first, now, true) : '';
   const [title, ...others] = i ? comingWords(i) : [];
   if (title) return { title, more: [i?.on_scene ? '' : nearest, ...others].filter(Boolean).join(' · ') };
   const police = category?.wakes.includes('kiosk') === false;

@@ -3,6 +3,7 @@ import type { Category, Responder, Shown } from '../../lib/api';
 import type { Item } from '../../lib/outbox.svelte';
 import { deliveryWarning } from './deliverywarning';
 import { headlineOf } from './headline';
+import { lacksPlace, placeAnswers } from './whereabouts';
 
 const now = Date.now();
 const fire = { id: 'fire', alarm: true, wakes: ['kiosk'] } as unknown as Category;
@@ -33,18 +34,26 @@ describe('the headline of a receipt', () => {
 
   it('says who is coming and when the nearest arrives, or else how many devices ring', () => {
     expect(title(open({}), item({}), 0)).toEqual(['已收到您的上报', '正在通知附近的人']);
-    expect(title(open({}), item({}), 4)[1]).toContain('4 台设备已响铃');
+    expect(title(open({}), item({}), 4)[1]).toContain('已通知 4 处');
     const coming = open({ coming: 2, responders: [due(6), due(2.5)] });
     expect(title(coming, item({}), 4)).toEqual(['2 人正在赶来', '最近的约 3 分钟到']);
     // Who has only accepted is not on the way.
     const accepted: Responder = { ...due(0), step: 'accepted' };
-    expect(title(open({ coming: 2, responders: [accepted, accepted] }), item({}))).toEqual(['2 人已应答', '已接令，还没出发']);
+    expect(title(open({ coming: 2, responders: [accepted, accepted] }), item({}))).toEqual(['2 人已应答', '答应了，还没出发']);
     expect(title(open({ coming: 2, responders: [accepted, due(4)] }), item({}))).toEqual(['1 人正在赶来', '最近的约 4 分钟到 · 1 人已应答']);
     expect(title(open({ coming: 2, responders: [due(-5), due(4)] }), item({}))[1]).toBe('最近的约 4 分钟到');
     // People on the scene do not count as on the way.
     const there = open({ coming: 2, on_scene: 1, responders: [due(6), { step: 'on_scene' }] });
     expect(title(there, undefined)).toEqual(['1 人已到场', '1 人正在赶来']);
   });
+});
+
+it('asks for the place in the first public question that takes words, if the rules have none for it', () => {
+  const old = { ...fire, asks: [{ id: 'inside', public: true, choices: [{}] }, { id: 'burning', public: true }] } as unknown as Category;
+  const lacks = (words: string, answers: Record<string, string>): boolean => lacksPlace(open({ place: { words } }), old, '辛屯村站', answers);
+  const answers = placeAnswers(old, '村北', { burning: '柴垛' });
+  expect(answers).toEqual({ burning: '位置：村北；柴垛' });
+  expect([lacks('辛屯村站', { burning: '柴垛' }), lacks('辛屯村站', answers), lacks('村东头', {})]).toEqual([true, false, false]);
 });
 
 describe('the delivery warning', () => {

@@ -35,6 +35,8 @@ export interface Call {
   answered?: boolean;
   /** Its category is sealed, or once was. */
   sealed?: boolean;
+  /** Somebody has been on the scene. */
+  attended?: boolean;
 }
 
 /** An answer to the question after the red button. */
@@ -140,7 +142,7 @@ export class Visit {
   /** Whether an alarm of this receipt is open and nobody has answered it. A sealed one never counts: it must not stay. */
   waits(call: Call): boolean {
     return this.#alertsOf(call).some((c) => {
-      if (c.sealed || this.itemOf(c)?.state === 'refused' || this.desk.county.category(c.category)?.alarm === false) return false;
+      if (c.sealed || c.attended || this.itemOf(c)?.state === 'refused' || this.desk.county.category(c.category)?.alarm === false) return false;
       const i = this.shownOf(c);
       return !i || isUnanswered(this.desk.county.incidents.get(i.mine?.merged_into ?? '') ?? i);
     });
@@ -200,6 +202,7 @@ export class Visit {
     for (const call of this.calls) {
       call.category = this.shownOf(call)?.category ?? call.category;
       if (this.isSealed(call.category)) call.sealed = true;
+      if (this.shownOf(call)?.on_scene) call.attended = true;
       if (this.shownOf(call)) this.#shown.add(call);
     }
     const withdrawn = (c: Call): boolean => this.#shown.has(c) && !this.shownOf(c);
@@ -250,9 +253,12 @@ export class Visit {
     }
   }
 
-  /** Whether an alarm may take the screen, because nobody is using it. */
+  /** Whether an alarm may take the screen, because nobody is using it. The receipt of an open alarm is in use, touched or not. */
   isIdle(now: number): boolean {
-    return this.front.at === 'home' || now - this.#touchedAt > readingTime;
+    const { front } = this;
+    const call = front.at === 'call' ? this.calls.find((c) => c.id === front.id) : undefined;
+    if (call && (this.waits(call) || this.#alertsOf(call).some((c) => this.shownOf(c)?.alarm.open))) return false;
+    return front.at === 'home' || now - this.#touchedAt > readingTime;
   }
 
   /** Whether the alarm was raised here, or is just being raised: then its receipt is shown instead of a clue card. */

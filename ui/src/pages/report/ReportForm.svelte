@@ -8,6 +8,7 @@
   import { say } from '../../words/words.svelte';
   import Instead from '../kiosk/Instead.svelte';
   import Sheet from '../kiosk/Sheet.svelte';
+  import { whereQuestion } from '../kiosk/whereabouts';
   import type { Reports } from './reports.svelte';
   import WhereForm from './WhereForm.svelte';
 
@@ -20,23 +21,27 @@
 
   const category = $derived(desk.county.category(id));
   const readers = $derived(villageReads(category, draft.value.answers) ? 'seen.village' : 'seen.police');
-  /** The questions that decide who is told first stand above the button. */
-  const later = $derived(category && { ...category, asks: category.asks?.filter((q) => !q.post?.length) ?? [] });
+  /** The questions that decide who is told first stand above the button, and so does the place. */
+  const later = $derived(category && { ...category, asks: category.asks?.filter((q) => !q.post?.length && !(q.public && q.id === whereQuestion)) ?? [] });
 
   function submit(e: SubmitEvent): void {
     e.preventDefault();
     const note = draft.value.note.trim();
     const answers = Object.fromEntries(Object.entries(draft.value.answers).map(([q, a]) => [q, a.trim()]).filter(([, a]) => a));
-    draft.sent(reports.raise({ category: id, ...(note ? { note } : {}), ...(Object.keys(answers).length ? { answers } : {}), ...(draft.value.silent ? { silent: true } : {}) }));
+    draft.sent(reports.raise({ category: id, ...reports.unplaced, ...(note ? { note } : {}), ...(Object.keys(answers).length ? { answers } : {}), ...(draft.value.silent ? { silent: true } : {}) }));
   }
 </script>
 
 <Sheet title={say('kiosk.confirm', { what: plainWords(category, id) })} close={reports.home}>
   <form onsubmit={submit}>
-    <WhereForm where={reports.where} readers={say(category?.wakes.includes('volunteer') ? 'report.where.seen' : readers)} />
+    <WhereForm {desk} {reports} readers={say(category?.wakes.includes('volunteer') ? 'report.where.seen' : readers)} />
     <FirstAnswers {category} answers={draft.value.answers} client={desk.client} station={reports.where.station} />
+    <label class="choice">
+      <input type="checkbox" bind:checked={draft.value.silent} />
+      <span>{say('kiosk.silent')} <small class="quiet">{say('report.silent.why')}</small></span>
+    </label>
     <button type="submit" class="act">{say('kiosk.confirm.send')}</button>
-    <Instead {desk} visit={reports} {id} />
+    <Instead {desk} visit={reports} {id} drafts="report" />
     <label>{say('kiosk.note')} <small class="quiet">{say(readers)}</small><textarea bind:value={draft.value.note} rows="2" maxlength="1000"></textarea></label>
     {#if later?.asks?.length}
       <fieldset>
@@ -44,10 +49,6 @@
         <Questions category={later} answers={draft.value.answers} change={(q, a) => (draft.value.answers[q] = a)} />
       </fieldset>
     {/if}
-    <label class="choice">
-      <input type="checkbox" bind:checked={draft.value.silent} />
-      <span>{say('kiosk.silent')} <small class="quiet">{say('report.silent.why')}</small></span>
-    </label>
   </form>
 </Sheet>
 

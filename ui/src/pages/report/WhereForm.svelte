@@ -1,13 +1,19 @@
 <script lang="ts">
+  import type { Desk } from '../../lib/desk.svelte';
   import { say } from '../../words/words.svelte';
-  import type { Where } from './where.svelte';
+  import type { Reports } from './reports.svelte';
 
-  // The place of the report: one line, and its correction on request.
-  const { where, readers }: { where: Where; readers: string } = $props();
+  // The place of the report: one line, and its correction on request. The page of a post asks for the village instead.
+  const { desk, reports, readers }: { desk: Desk; reports: Reports; readers: string } = $props();
   // svelte-ignore state_referenced_locally
+  const { where } = reports;
   let open = $state(Boolean(where.own || where.words));
 
-  const stands = $derived(where.place?.words ?? say(where.own ? 'report.position.on' : 'report.station'));
+  const station = $derived(desk.county.stationOf(reports.station));
+  const stands = $derived(where.place?.words ?? (where.own ? say('report.position.on') : say('report.station', { station: station?.name ?? '' })));
+  const grids = $derived(desk.county.grids.grids);
+  /** The station's own township comes first. */
+  const townships = $derived([...new Set([station?.township, ...grids.map((g) => g.township)])].filter((t) => grids.some((g) => g.township === t)));
 
   function correct(): void {
     if (open) where.reset();
@@ -15,11 +21,25 @@
   }
 </script>
 
-<div class="where">
-  <p>{say('kiosk.confirm.where')}：<strong>{stands}</strong> <small class="quiet">{readers}</small></p>
-  <button type="button" aria-expanded={open} onclick={correct}>{say(open ? 'report.asbefore' : 'report.elsewhere')}</button>
-</div>
-{#if open}
+{#if !reports.asksVillage}
+  <div class="where">
+    <p>{say('kiosk.confirm.where')}：<strong>{stands}</strong> <small class="quiet">{readers}</small></p>
+    <button type="button" aria-expanded={open} onclick={correct}>{say(open ? 'report.asbefore' : 'report.elsewhere')}</button>
+  </div>
+{:else if !where.own}
+  <label>
+    <span><strong>{say('report.village')}</strong> <small class="quiet">{readers}</small></span>
+    <select bind:value={where.grid}>
+      <option value="">{say('report.village.none')}</option>
+      {#each townships as township (township)}
+        <optgroup label={township}>
+          {#each grids.filter((g) => g.township === township) as g (g.id)}<option value={g.id}>{g.name}</option>{/each}
+        </optgroup>
+      {/each}
+    </select>
+  </label>
+{/if}
+{#if open || reports.asksVillage}
   <label>{say('report.where')}<input bind:value={where.words} maxlength="200" autocomplete="off" /></label>
   {#if where.own}
     <p class="fine" role="status">{say('report.position.used', { n: where.own.radius ?? 0 })}</p>

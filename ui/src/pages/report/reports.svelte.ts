@@ -1,17 +1,19 @@
-import type { RaiseBody } from '../../lib/api';
+import type { Place, RaiseBody } from '../../lib/api';
 import type { Desk } from '../../lib/desk.svelte';
 import type { Item } from '../../lib/outbox.svelte';
 import { device, readJSON, writeJSON } from '../../lib/storage';
 import { Visit, type Call } from '../kiosk/visit.svelte';
+import { unplacedWords } from '../kiosk/whereabouts';
 import { Where } from './where.svelte';
 
+const offices = ['police_post', 'township_centre', 'county_centre'];
 const key = 'hive.reports';
 /** How long a phone lists a report, in ms: the follow-up call and the verdict come within weeks. */
 const keptFor = 90 * 24 * 3600_000;
 
 /**
  * Reports are what was reported from this phone. Unlike a kiosk it belongs to one person: nothing is cleared when nobody
- * touches it, and reports stay listed. What is sealed is listed only until the page closes, since others may hold the phone
+ * touches it, and reports stay listed. What is sealed is listed only until its receipt or the page closes, since others may hold the phone
  * later; what is silent is never listed.
  */
 export class Reports extends Visit {
@@ -35,6 +37,22 @@ export class Reports extends Visit {
     return this.where.station || this.desk.session.station;
   }
 
+  /** Whether the page is that of a post or centre and has no code: its place says nothing about the reporter's. */
+  get asksVillage(): boolean {
+    const { county } = this.desk;
+    return !this.where.code && offices.includes(county.stationOf(this.station)?.kind ?? '') && county.grids.grids.length > 0;
+  }
+
+  /** If the village was asked for in vain: a place that says so, or the post would pass for the scene. */
+  get unplaced(): { place?: Place } {
+    const { grids, landmarks } = this.desk.county.grids;
+    const { words = '', grid, lon } = this.where.place ?? {};
+    // People leave out the last character of a village's name.
+    const villages = grids.map((g) => g.village ?? g.name).map((name) => name.slice(0, Math.max(2, name.length - 1)));
+    const named = [...villages, ...landmarks.map((l) => l.name)].some((name) => words.includes(name));
+    return !this.asksVillage || grid || lon !== undefined || named ? {} : { place: { words: [words, unplacedWords].filter(Boolean).join(' · ') } };
+  }
+
   override raise(more: Partial<RaiseBody> & { category: string }): Promise<Item> {
     const { place, station } = this.where;
     this.where.reset();
@@ -45,8 +63,9 @@ export class Reports extends Visit {
     // Nobody else comes after this person.
   }
 
-  override dismiss(): void {
-    this.home();
+  override dismiss(id: string): void {
+    if (this.calls.some((c) => c.id === id && c.sealed)) this.forget(id);
+    else this.home();
   }
 
   /** Removes a report from this phone; the incident goes on. */

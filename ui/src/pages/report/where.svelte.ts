@@ -12,6 +12,7 @@ const holdsFor = 10 * 60_000;
 interface Kept {
   hash: string;
   words: string;
+  grid?: string;
   found?: Found;
 }
 
@@ -32,6 +33,8 @@ export class Where {
   #found = $state.raw<Found>();
   /** The place in the person's own words. */
   words = $state('');
+  /** The grid that the person chose. */
+  grid = $state('');
   asking = $state(false);
   failed = $state(false);
   /** Browsers give no position on plain HTTP. */
@@ -50,10 +53,11 @@ export class Where {
     const same = kept?.hash === hash;
     this.#found = same ? kept.found : undefined;
     this.words = same ? kept.words : '';
+    this.grid = same ? (kept.grid ?? '') : '';
   };
 
   save(): void {
-    writeJSON(tab, key, { hash: window.location.hash, words: this.words, ...(this.#found ? { found: this.#found } : {}) } satisfies Kept);
+    writeJSON(tab, key, { hash: window.location.hash, words: this.words, grid: this.grid, ...(this.#found ? { found: this.#found } : {}) } satisfies Kept);
   }
 
   /** The phone's position, if the person has asked for it for this report and not long ago. */
@@ -66,12 +70,14 @@ export class Where {
   reset(): void {
     this.#found = undefined;
     this.words = '';
+    this.grid = '';
   }
 
   /** What the report says; undefined: the station's own place. Other words than the code's are not at the code's point. */
   get place(): Place | undefined {
     const words = this.words.trim();
     if (this.own) return { ...this.own, ...(words ? { words } : {}) };
+    if (this.grid) return { grid: this.grid, ...(words ? { words } : {}) };
     if (words && words !== this.code?.words) return { words };
     return this.code;
   }
