@@ -48,9 +48,14 @@ inSmallCounty((seats) => {
 
     await correct({ place: '韩村集市' }, '已在路上的人会收到新地点');
     await confirm();
-    await lin.getByRole('alert').getByText(/调度台更正了这件事.*韩村集市/).waitFor();
+    await lin.getByRole('alert').getByText(/调度台更正了这件事.*韩村集市.*离您/).waitFor();
     await Promise.all([shot(desk, 'correct-done'), shot(lin, 'correct-told')]);
     assert.equal((await one(incident)).place.grid, 'hancun');
+    await lin.getByRole('alert').filter({ hasText: '调度台更正了' }).getByRole('button').click();
+    await lin.reload();
+    await onDuty(lin);
+    await lin.getByRole('button', { name: /韩村集市/ }).first().waitFor();
+    assert.equal(await lin.getByText('调度台更正了').count(), 0);
 
     await detail().getByRole('button', { name: '更正', exact: true }).click();
     await form().getByRole('button', { name: '地图上标' }).click();
@@ -62,6 +67,7 @@ inSmallCounty((seats) => {
     await confirm();
     await until(async () => (await one(incident)).place.lon < 116.515);
     assert.doesNotMatch((await one(incident)).place.words ?? '', /韩村集市/);
+    await lin.getByRole('alert').getByText(/调度台更正了这件事.*离您/).waitFor();
     await li.post(`/v1/incidents/${incident}/events`, { kind: 'cancelled', reason: '测试完毕' });
   });
 

@@ -1,7 +1,9 @@
 // What a phone and a kiosk show when orders, several alarms and their ends meet.
 import assert from 'node:assert/strict';
 import { afterEach, test } from 'node:test';
+import { untouched } from './chromium.js';
 import { inSmallCounty, onDuty, shot, xinzhuang } from './seats.js';
+import { until } from './until.js';
 
 const timeout = 180_000;
 const alarm = (page, name) => page.getByRole('alertdialog', { name });
@@ -67,6 +69,57 @@ inSmallCounty((seats) => {
       await act(far, { kind: 'corrected', place: { ...xinzhuang, words } });
       await alarm(phone, /火/).getByText(words).waitFor();
     }
+  });
+
+  test('an officer reads the report on the alarm and on the task, a sealed one once he opens it', { timeout }, async () => {
+    await start();
+    const wang = await seats.phone('officer-wang', { at: xinzhuang });
+    const task = (words) => wang.getByRole('main').getByText(words).first();
+    const fire = await raise('fire', { note: '屋里有煤气罐' });
+    await act(fire, { kind: 'assigned', person: (await seats.county.as('officer-wang')).id });
+    await alarm(wang, /火/).getByText('屋里有煤气罐').waitFor();
+    await alarm(phone, /火/).waitFor();
+    assert.equal(await phone.getByText('屋里有煤气罐').count(), 0);
+    await act(fire, { kind: 'wave', wave: 2, ring: 3000, continues: true });
+    await alarm(phone, /火/).getByText('再次告警').waitFor();
+    await shot(wang, 'order-words');
+    await button(wang, '我去').click();
+    await task('屋里有煤气罐').waitFor();
+    await callOff(fire);
+
+    await raise('domestic_violence', { note: '丈夫打我，拿着刀' });
+    await alarm(wang, /家庭暴力/).getByText('报警人留了话').waitFor();
+    assert.equal(await wang.getByText('拿着刀').count(), 0);
+    const opened = wang.waitForRequest(/\/v1\/incidents\/[^/]+$/);
+    await button(wang, '我去').click();
+    await Promise.all([opened, task('拿着刀').waitFor()]);
+    await shot(wang, 'order-sealed');
+    await wang.context().close();
+  });
+
+  test('an untouched phone says that it is mute, also on an alarm', { timeout }, async () => {
+    await start();
+    const fresh = await phone.context().newPage();
+    const read = await untouched(fresh);
+    const shows = (part, words) => until(() => read(`document.querySelector('${part}')?.innerText.includes('${words}')`));
+    await phone.goto('about:blank');
+    await fresh.goto(seats.county.at('hancun-post', '/patrol'));
+    await shows('header', '现在不响');
+    await send(await raise('fire'));
+    await shows('[role=alertdialog]', '静音：告警不会响铃');
+    await fresh.close();
+  });
+
+  test('somebody on the way has one figure for her minutes, and is not called anew when she is done', { timeout }, async () => {
+    await start();
+    await raise('fire', { place: { lon: xinzhuang.lon, lat: xinzhuang.lat + 0.004 } });
+    for (const step of ['我去', '出发']) await button(phone, step).click();
+    await phone.getByRole('listitem').getByText('已出发', { exact: true }).waitFor();
+    assert.equal((await phone.getByRole('main').innerText()).match(/\d+ 分钟/g).length, 1);
+    for (const step of ['到了', '办完了']) await button(phone, step).click();
+    await button(phone, '我再去一趟').waitFor();
+    assert.equal(await phone.getByRole('button', { name: /^(我去|去不了)$/ }).count(), 0);
+    await shot(phone, 'order-done');
   });
 
   test('a small matter waits on the screen with a gentle tone, for a phone that connects later', { timeout }, async () => {

@@ -94,6 +94,9 @@ inSmallCounty((seats) => {
     await button(/同一人又报了/, desk).click();
     await button(/同一人先按了：紧急求助/, desk).waitFor();
     await shot(desk, 'red-link');
+    await wang.getByRole('alertdialog').getByText('是同一次求助。同一人先按了：紧急求助').waitFor();
+    assert.equal(await wang.getByText('您还有一件没办完').count(), 0);
+    await shot(wang, 'red-same');
     await button('我去', wang).click();
     await button(/同一人先按了/, wang).click();
     await button(/同一人又报了/, wang).waitFor();
@@ -106,6 +109,16 @@ inSmallCounty((seats) => {
     assert.equal((await one(panic.id)).coming, 1, 'the officer who accepted both is still coming to the first');
     await kiosk.getByRole('heading', { name: '2 人已应答' }).waitFor(); // and counts once
     await Promise.all([desk, wang].map((page) => page.context().close()));
+  });
+
+  test('a police alarm that still rings says what was answered', async () => {
+    const wang = await seats.phone('officer-wang', { at: xinzhuang });
+    await press();
+    const alarm = wang.getByRole('alertdialog', { name: /紧急求助/ });
+    await alarm.waitFor();
+    await answer(/有人病了伤了/).click();
+    await alarm.getByText('是同一次求助。同一人又报了：突发紧急').waitFor();
+    await wang.context().close();
   });
 
   test('"fire" without a link is sent once, later; taking it back leaves the police alarm', async () => {

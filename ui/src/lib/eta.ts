@@ -26,6 +26,13 @@ export function byArrival<T extends Coming>(people: T[], now: number): T[] {
   return [...people].sort((a, b) => step(a) - step(b) || left(a) - left(b));
 }
 
+/** Which of those on the way is this person, who has set off; undefined if several are shown alike, by role alone. */
+export function ownAmong<T extends Coming & { person?: string; name?: string }>(people: T[], me: { id: string; name: string } | undefined): T | undefined {
+  const going = people.filter((p) => p.step === 'en_route');
+  const unnamed = going.filter((p) => !p.name);
+  return going.find((p) => (p.person ? p.person === me?.id : p.name === me?.name)) ?? (unnamed.length === 1 ? unnamed[0] : undefined);
+}
+
 /** Metres per second, and the factor from straight-line to road distance, as alerts estimates arrival times. */
 const speeds = { foot: 1.4, ride: 7, drive: 17 } as const;
 const detour = 1.4;

@@ -12,3 +12,6 @@ export const saidDanger = (i: Shown): boolean =>
 
 /** The police alarm that this alert followed. A kiosk names another incident for no other reason. */
 export const pressOf = (i: Shown): string | undefined => (i.source === 'kiosk' ? i.of : undefined);
+
+/** The other alert of the same press: the police alarm before this one, or the one that followed it. */
+export const otherOfPress = (i: Shown, all: Iterable<Shown>): string | undefined => pressOf(i) ?? [...all].find((o) => pressOf(o) === i.id)?.id;

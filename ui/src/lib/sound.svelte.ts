@@ -1,6 +1,7 @@
 import { untrack } from 'svelte';
 import { stopSpeech } from './aloud.svelte';
 import { passSilentSwitch } from './audiosession';
+import { framed } from './framed';
 
 // The four alarm tones, generated with Web Audio so that no file has to load, and the rule for repeating them.
 
@@ -65,6 +66,11 @@ export class Sound {
   #repeats = new Map<Tone, ReturnType<typeof setInterval>>();
   /** When the last scheduled tone ends, in the audio context's time. */
   #over = 0;
+
+  /** Whether the page must say that no alarm would sound. */
+  get unheard(): boolean {
+    return this.locked && !this.starting && !framed;
+  }
 
   /**
    * Unlocks audio without a gesture where the browser allows it: at a kiosk with that setting, or after a gesture on the

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { framed } from '../lib/framed';
   import { clock } from '../lib/clock.svelte';
   import { awake, type Risk } from '../lib/awake.svelte';
   import type { Sound } from '../lib/sound.svelte';
@@ -28,7 +27,7 @@
   }
 </script>
 
-{#if sound.locked && !sound.starting && !framed}
+{#if sound.unheard}
   <Bar kind="silent" role="alert">
     <strong>{say('sound.locked')}</strong>
     <span class="why">{say('sound.start.why')}</span>

@@ -2,7 +2,7 @@
   import type { Shown } from '../lib/api';
   import type { Desk } from '../lib/desk.svelte';
   import { shortNumber } from '../lib/number';
-  import { pressOf, saidDanger } from '../lib/redbutton';
+  import { otherOfPress, pressOf, saidDanger } from '../lib/redbutton';
   import { categoryWords } from '../words/phrases';
   import { say, sayName } from '../words/words.svelte';
 
@@ -11,7 +11,7 @@
   const { desk, incident: i, show }: { desk: Desk; incident: Shown; show: (id: string) => void } = $props();
 
   const first = $derived(pressOf(i));
-  const id = $derived(first ?? [...desk.county.incidents.values()].find((o) => pressOf(o) === i.id)?.id);
+  const id = $derived(otherOfPress(i, desk.county.incidents.values()));
   const other = $derived(desk.county.incidents.get(id ?? ''));
   const what = $derived(other ? categoryWords(desk.county.category(other.category), other.category) : say('kiosk.panic'));
 

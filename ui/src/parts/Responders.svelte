@@ -7,12 +7,14 @@
   import PersonChip from './PersonChip.svelte';
 
   // Who is coming, by time of arrival, and how many more are needed. Volunteers are shown by role.
-  const { people, wanted = 0, plain = false }: {
+  const { people, wanted = 0, plain = false, own }: {
     people: { person?: string; name?: string; role?: string; step: string; due?: string }[];
     /** How many more are needed. */
     wanted?: number;
     /** In a villager's words. */
     plain?: boolean;
+    /** The one of people who is shown without minutes: the viewer, who has them elsewhere. */
+    own?: object | undefined;
   } = $props();
 
   /** How many are shown; the others are counted. */
@@ -22,7 +24,7 @@
 
 <ul>
   {#each sorted.slice(0, maxShown) as p, n (p.person ?? n)}
-    <li><PersonChip name={p.name ?? roleName(p.role ?? 'volunteer')} state={p.step === 'on_scene' ? 'there' : 'coming'}>{arrivalWords(p, clock.now, plain)}</PersonChip></li>
+    <li><PersonChip name={p.name ?? roleName(p.role ?? 'volunteer')} state={p.step === 'on_scene' ? 'there' : 'coming'}>{p === own ? say('phone.comes.own') : arrivalWords(p, clock.now, plain)}</PersonChip></li>
   {/each}
   {#if sorted.length > maxShown}<li class="quiet">+{sorted.length - maxShown}</li>{/if}
   {#if wanted > 0}<li class="quiet">{say('phone.wanted', { n: wanted })}</li>{/if}

@@ -50,7 +50,7 @@ export const refused = {
 } as unknown as Desk;
 
 const sound = (more: object): Sound => ({ locked: false, mutedUntil: 0, muteReason: '', unlock: nothing, unmute: nothing, play: nothing, ...more }) as unknown as Sound;
-export const silent = sound({ locked: true });
+export const silent = sound({ locked: true, unheard: true });
 export const muted = sound({ mutedUntil: now + 8 * minute, muteReason: '李静' });
 
 const item = (state: ItemState, more: object = {}): Item => ({ id: state, person: '', path: '', body: { kind: 'note' }, made: now + 60 * minute, state, durable: true, tries: 0, ...more }) as Item;

@@ -4,7 +4,7 @@
   import { isSmallOrder } from '../../lib/deferral';
   import type { Desk } from '../../lib/desk.svelte';
   import { lastOf } from '../../lib/last';
-  import { saidDanger } from '../../lib/redbutton';
+  import { otherOfPress, pressOf, saidDanger } from '../../lib/redbutton';
   import CountyMap from '../../map/CountyMap.svelte';
   import Bar from '../../parts/Bar.svelte';
   import DrillMark from '../../parts/DrillMark.svelte';
@@ -20,6 +20,7 @@
   import DoDont from './DoDont.svelte';
   import QuickClue from './QuickClue.svelte';
   import { routeTo } from './route.svelte';
+  import Unheard from './Unheard.svelte';
   import { agoWords, placeOf, whereWords } from './where';
   import DescriptionCard from './DescriptionCard.svelte';
 
@@ -46,11 +47,15 @@
   const category = $derived(desk.county.category(f.category));
   const card = $derived(i?.card ?? f.card);
   const small = $derived(isSmallOrder(desk, ringing));
-  /** What the dispatcher said with the order, and what was reported of a small matter, as far as the person may read them. */
+  /** The words of a sealed report wait until it is opened, which is recorded. */
+  const sealed = $derived(Boolean(i?.sealed || category?.sealed));
+  /** What was reported, and what the dispatcher said with the order, as far as the person may read them. */
   const told = $derived(
-    ringing.order ? [lastOf(i?.assigned?.filter((a) => a.person === desk.session.person?.id))?.words, small && !i?.sealed && (i?.mine?.note ?? i?.note)].filter((t) => typeof t === 'string') : [],
+    [!sealed && (i?.mine?.note ?? i?.note), ringing.order ? lastOf(i?.assigned?.filter((a) => a.person === desk.session.person?.id))?.words : undefined].filter((t) => typeof t === 'string'),
   );
-  const before = $derived(calls.length === 1 ? underWay(desk, f.incident)[0] : undefined);
+  const twin = $derived(i && desk.county.incidents.get(otherOfPress(i, desk.county.incidents.values()) ?? ''));
+  const same = $derived(i && twin && say(pressOf(i) ? 'press.link.first' : 'press.link.second', { what: categoryWords(desk.county.category(twin.category), twin.category) }));
+  const before = $derived(calls.length === 1 ? underWay(desk, f.incident).find((o) => o.id !== twin?.id) : undefined);
   const route = routeTo(() => desk, () => f.place);
 
   /** For so many ms after the alarm appears, taps are ignored: they were meant for what was there before. */
@@ -106,7 +111,7 @@
 
   /** Why the person is called, if it is not only that they are near. */
   const why = $derived(
-    ringing.order ? say(small ? 'phone.given' : 'phone.sent') : f.named ? say('escalation.named') : f.skills?.length ? say('escalation.skills', { skills: f.skills.map((s) => codedWords(desk.county.skills, s)).join(' · ') }) : f.repeat ? say('escalation.repeat') : f.continues ? say('patrol.alarm.continues') : '',
+    ringing.order ? say(small ? 'phone.given' : 'phone.sent') : f.named ? say('escalation.named') : f.skills?.length ? say('escalation.skills', { skills: f.skills.map((s) => codedWords(desk.county.skills, s)).join(' · ') }) : f.repeat ? say('escalation.repeat') : f.continues ? say(i?.chase ? 'patrol.alarm.continues' : 'patrol.alarm.again') : '',
   );
 </script>
 
@@ -134,9 +139,11 @@
   {#if others}<button type="button" class="others" onclick={choose}>{say('phone.others', { n: others })} ›</button>{/if}
   <div class="body">
     {#if i && saidDanger(i)}<p class="notice" role="note"><strong>{say('press.said.danger')}</strong></p>{/if}
+    {#if same}<p class="notice" role="status"><strong>{say('phone.same', { link: same })}</strong></p>{/if}
     {#if i}<Unconfirmed {desk} incident={i} />{/if}
     <DescriptionCard {desk} category={f.category} {card} incident={i} />
     {#each told as text, k (k)}<p class="card told"><Written {text} /></p>{/each}
+    {#if sealed && i?.note}<p class="notice">{say('phone.sealed')}</p>{/if}
     {#if !category?.test}
       {#if i}
         <div class="card map">
@@ -150,6 +157,7 @@
     {/if}
   </div>
   <footer class:settled>
+    <Unheard sound={desk.sound} />
     {#if category?.test}
       <button type="button" class="act" onclick={heard}>{say('test.seen')}</button>
     {:else if asking === 'who'}

@@ -9,6 +9,12 @@
   import { sharedWords } from './sharing';
 
   const { desk, whose }: { desk: Desk; whose: () => void } = $props();
+
+  const means = $derived.by(() => {
+    if (isOfDepartment(desk.session.person)) return say('refer.duty');
+    if (!desk.own.duty) return say('phone.duty.off');
+    return say(desk.sound.unheard ? 'phone.duty.unheard' : 'phone.duty.on');
+  });
 </script>
 
 <header>
@@ -33,7 +39,7 @@
       <span class="knob" aria-hidden="true"></span>
       {say(desk.own.duty ? 'patrol.duty.on' : 'patrol.duty.off')}
     </button>
-    <p class="means">{say(isOfDepartment(desk.session.person) ? 'refer.duty' : desk.own.duty ? 'phone.duty.on' : 'phone.duty.off')}<br /><span class="quiet">{sharedWords(desk)}</span></p>
+    <p class="means">{means}<br /><span class="quiet">{sharedWords(desk)}</span></p>
   </div>
   <OwnPosition own={desk.own} byHand />
   {#each desk.county.mySlots.slice(0, 2) as s (s.from + s.post)}

@@ -3,6 +3,7 @@
   import { doubtfulOf } from '../../lib/chase';
   import { clock } from '../../lib/clock.svelte';
   import type { Desk } from '../../lib/desk.svelte';
+  import { ownAmong } from '../../lib/eta';
   import { isCommitted, isOver, isUnderWay, participationOf, referredToMe } from '../../lib/participation';
   import { dispatchRoles, has, policeRoles } from '../../lib/session.svelte';
   import { formatVoice } from '../../lib/voice';
@@ -68,6 +69,10 @@
   const answers = $derived((Boolean(part.order) || (!referred && !(i.departments ?? []).some((d) => !d.past && !i.alarm?.open))) && (i.may?.includes('accepted') ?? true));
   const names = $derived(has(desk.session.person, [...policeRoles, ...dispatchRoles]));
   const route = routeTo(() => desk, () => (over ? undefined : i.place));
+  /** For people with full access. Work without an alarm has the report in its own card. */
+  const reported = $derived(works || referred ? undefined : i.note);
+  /** The map has this person's minutes, so the station's estimate is left out. */
+  const own = $derived(route.words && part.step === 'en_route' ? ownAmong(i.responders ?? [], desk.session.person) : undefined);
   let working = $state(false);
   let referring = $state(false);
 </script>
@@ -98,7 +103,8 @@
       {#if part.assigned && !part.step}<p><strong>{say('phone.sent')}</strong></p>{/if}
       {#if isUnderWay([i], me)}<OwnPosition own={desk.own} />{/if}
       <DescriptionCard {desk} category={i.category} card={i.card} incident={i} />
-      {#if category?.alarm}<Responders people={i.responders ?? []} wanted={(i.wanted ?? 0) - (i.coming ?? 0)} />{/if}
+      {#if reported}<p class="card told"><Written text={reported} /></p>{/if}
+      {#if category?.alarm}<Responders people={i.responders ?? []} {own} wanted={(i.wanted ?? 0) - (i.coming ?? 0)} />{/if}
     {/if}
     <RedButtonLink {desk} incident={i} show={select} />
     {#if referred && !over}{#key referred.department}<DepartmentWork {desk} incident={i} own={referred} />{/key}
@@ -218,6 +224,7 @@
   .told {
     padding: 14px;
     font-weight: 700;
+    overflow-wrap: anywhere;
   }
   .talk {
     display: flex;

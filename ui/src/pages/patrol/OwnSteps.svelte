@@ -88,13 +88,14 @@
         {#if undoLeft > 0}<button type="button" class="plain figures" onclick={undo}>{say('patrol.undo', { n: undoLeft })}</button>{/if}
       </p>
     {/if}
-    {#if next}<button type="button" class="act" onclick={() => next && go(next)}>{say(`phone.next.${next}`)}</button>{/if}
+    {#if mine === 'released'}<button type="button" class="plain" onclick={() => go('accepted')}>{say('phone.again')}</button>
+    {:else if next}<button type="button" class="act" onclick={() => next && go(next)}>{say(`phone.next.${next}`)}</button>{/if}
     <div class="pair">
       {#if i.chase}
         <button type="button" onclick={() => (clue = true)}>{say(under ? 'phone.clue.seen' : 'phone.saw')}</button>
         {#if under}<button type="button" onclick={() => (clue = false)}>{say('phone.clue.unseen')}</button>{/if}
       {/if}
-      {#if !under && mine !== 'declined'}<button type="button" class="plain" onclick={() => (declining = true)}>{say('phone.cannot')}</button>{/if}
+      {#if !mine}<button type="button" class="plain" onclick={() => (declining = true)}>{say('phone.cannot')}</button>{/if}
       {#if under && supported}
         <HoldButton done={support}>
           {#snippet children(holding)}{say('patrol.support')}<br /><small>{say(holding ? 'kiosk.panic.holding' : 'phone.support.hold')}</small>{/snippet}

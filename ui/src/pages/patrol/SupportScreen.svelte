@@ -11,6 +11,7 @@
   import { say } from '../../words/words.svelte';
   import { routeTo } from './route.svelte';
   import Written from '../../parts/Written.svelte';
+  import Unheard from './Unheard.svelte';
   import { whereWords } from './where';
 
   // A colleague's call for support takes precedence over every alarm.
@@ -59,6 +60,7 @@
     <Responders people={support?.responders ?? []} />
   </div>
   <footer>
+    <Unheard sound={desk.sound} />
     <button type="button" class="act" onclick={() => answer(true)}>{say('patrol.support.going')}</button>
     <button type="button" class="plain" onclick={() => answer(false)}>{say('patrol.support.seen')}</button>
   </footer>

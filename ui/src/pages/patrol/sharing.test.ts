@@ -4,7 +4,7 @@ import { sharedWords } from './sharing';
 
 const phone = (role: string, duty: boolean, step?: string, open = true): Desk =>
   ({
-    own: { duty },
+    own: { duty, at: { lon: 116.5, lat: 39.3 } },
     session: { person: { id: 'me', roles: [role] } },
     county: { incidents: new Map([['x', { id: 'x', alarm: { open }, mine: step ? { step } : {} }]]) },
   }) as unknown as Desk;
@@ -16,5 +16,6 @@ it.each([
   ['a volunteer who went off duty on the way', phone('volunteer', false, 'accepted'), '调度员现在看得到您在哪里，办完就停'],
   ['a volunteer after the alarm', phone('volunteer', true, 'on_scene', false), '现在没有人看得到您在哪里'],
   ['an officer on duty', phone('officer', true), '值守时调度员看得到您在哪里'],
+  ['a volunteer on the way without a position', { ...phone('volunteer', true, 'accepted'), own: { duty: true } } as Desk, '有了定位，调度员才看得到您在哪里'],
   ['an officer off duty', phone('officer', false), '也没有人看得到您在哪里'],
 ])('shows %s who sees the position', (_, desk, words) => expect(sharedWords(desk)).toBe(words));

@@ -5,7 +5,9 @@ import { say } from '../../words/words.svelte';
 
 /** Who sees this person's position now, by the station's rule (node/web/presence.go). */
 export function sharedWords(desk: Desk): string {
-  if (isUnderWay(desk.county.incidents.values(), desk.session.person?.id)) return say('phone.shared.under');
-  if (!desk.own.duty) return say('phone.shared.off');
-  return say(has(desk.session.person, policeRoles) ? 'phone.shared.duty' : 'phone.shared.idle');
+  const under = isUnderWay(desk.county.incidents.values(), desk.session.person?.id);
+  if (!under && !desk.own.duty) return say('phone.shared.off');
+  if (!under && !has(desk.session.person, policeRoles)) return say('phone.shared.idle');
+  if (!desk.own.at) return say('phone.shared.unknown');
+  return say(under ? 'phone.shared.under' : 'phone.shared.duty');
 }
