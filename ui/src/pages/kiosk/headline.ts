@@ -79,5 +79,5 @@ function everyday(i: Shown | undefined, category: Category | undefined, now: num
     if (who.step === 'answered') return { title: say('kiosk.department.answered', { department }), more: wished };
     return { title: say('kiosk.department', { department }), more: [who.step ? '' : say('kiosk.department.asked', { department }), wished].filter(Boolean).join(' · ') };
   }
-  return { title: say('book.receipt'), more: [say(isAppointment(category) ? 'book.waiting' : 'kiosk.coming.office'), wished].filter(Boolean).join(' · ') };
+  return { title: say('book.receipt'), more: [say(isAppointment(category) ? 'book.waiting' : i?.coming ? 'kiosk.taken' : 'kiosk.coming.office'), wished].filter(Boolean).join(' · ') };
 }

@@ -48,6 +48,11 @@ describe('the headline of a receipt', () => {
   });
 });
 
+it('says that somebody has taken an everyday matter', () => {
+  const more = (coming: number): string => headlineOf(open({ coming }), undefined, { ...fire, alarm: false }, 0, false, now).more;
+  expect([more(0), more(1)]).toEqual(['已转工作人员办理', '已有人接手，正在办理']);
+});
+
 it('asks for the place in the first public question that takes words, if the rules have none for it', () => {
   const old = { ...fire, asks: [{ id: 'inside', public: true, choices: [{}] }, { id: 'burning', public: true }] } as unknown as Category;
   const lacks = (words: string, answers: Record<string, string>): boolean => lacksPlace(open({ place: { words } }), old, '辛屯村站', answers);

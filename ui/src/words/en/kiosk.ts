@@ -112,6 +112,7 @@ export const enKiosk = {
   'kiosk.coming.none': 'Telling people nearby',
   'kiosk.coming.police': 'Telling the police',
   'kiosk.coming.office': 'Passed to the staff who deal with it',
+  'kiosk.taken': 'Somebody has taken it on',
   'kiosk.ended': 'The alarm has ended',
   'kiosk.ended.thanks': 'Thank you all',
   'kiosk.hears': 'Going on nearby',

@@ -113,6 +113,7 @@ export const zhKiosk = {
   'kiosk.coming.none': '正在通知附近的人',
   'kiosk.coming.police': '正在通知民警',
   'kiosk.coming.office': '已转工作人员办理',
+  'kiosk.taken': '已有人接手，正在办理',
   'kiosk.ended': '告警已解除',
   'kiosk.ended.thanks': '谢谢大家',
   'kiosk.hears': '附近正在处置',
