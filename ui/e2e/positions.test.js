@@ -80,7 +80,7 @@ inSmallCounty((seats) => {
     await press(page, '用这部手机的位置');
     await page.getByText(/^已用这部手机的位置/).waitFor();
     assert.equal((await send()).lat, north(1).latitude);
-    await press(page, '完成');
+    await press(page, '完成 回首页');
     await fire();
     assert.equal((await send()).lat, undefined);
   });
