@@ -10,13 +10,6 @@ import (
 // An attachment is personal information kept as a document beside the record. The event holds only its hash, so that
 // the document can be deleted while the record stays complete. A salt prevents guessing the content from the hash.
 
-// FormatAttachments is the format version that introduced attachments. Stations that announce a lower one relay these
-// events without reading them, and refuse rules with public questions.
-const FormatAttachments = 3
-
-// FormatTexts is the format from which on all that people write is in attachments.
-const FormatTexts = 5
-
 // MaxDescriptions limits the descriptions of one incident, since every station holds them while the alarm is open. A
 // desk that corrects one every minute stays below it for hours.
 const MaxDescriptions = 200

@@ -10,9 +10,6 @@ import (
 // goes on as if it had been reported so: Incident.Raised is the corrected report. Only how closely it is held also follows from
 // every category that it has had (sealed.go).
 
-// FormatCorrection is the format version that introduced Corrected.
-const FormatCorrection = 14
-
 // Corrected changes the category of an incident, its place, or both. As in Raised, the station copies what the category says
 // into the event, so that the fold needs no rules.
 type Corrected struct {

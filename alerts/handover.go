@@ -34,9 +34,6 @@ func (b *DeskAsked) change(d *Directory, _ Line, ref Ref) {
 	d.Desks[b.Post] = desk
 }
 
-// FormatShiftTexts is the format version from which on the words of DeskTaken are in an attachment, and ListsRead is known.
-const FormatShiftTexts = 8
-
 // DeskTaken completes a hand-over. Words are notes about the shift as a whole.
 type DeskTaken struct {
 	Post   StationID `cbor:"1,keyasint" json:"post"`

@@ -5,10 +5,6 @@ import "strings"
 // A phone on the mobile network cannot reach its village's box, so that the village's code opens a post. What a resident
 // reports there is the village's all the same.
 
-// FormatHome is the format version that introduced this, and invitations that are used at another station than the one that
-// issued them.
-const FormatHome = 14
-
 // homePrefix begins Event.Client of such a report, and the village's station follows. No device can choose an id with it,
 // and a report needs none: the incident's id is made from the device's. A key of Raised would make the record unreadable
 // for a station that goes back to an older program.

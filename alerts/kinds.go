@@ -29,7 +29,7 @@ const (
 	KindResolved         Kind = "resolved"
 	KindCancelled        Kind = "cancelled"
 	KindStoodDown        Kind = "stood_down"
-	KindTestHeard        Kind = "test_heard" // who received a communication test at one station; commtest.go
+	KindTestHeard        Kind = "test_heard" // who received a communication test at one station; communication_tests.go
 
 	// Handling an incident; course.go.
 	KindAsked        Kind = "asked"         // answers to the guided questions
@@ -80,7 +80,7 @@ const (
 	KindRegisterSet Kind = "register_set"
 	KindAccessEnded Kind = "access_ended"
 
-	// The base map; basemap.go. In the home cell.
+	// The base map; base_map.go. In the home cell.
 	KindMapSet Kind = "map_set"
 
 	// What people wrote, erased on an order; erasure.go. In the home cell.

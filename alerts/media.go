@@ -2,10 +2,6 @@ package alerts
 
 import "slices"
 
-// FormatVoice is the format version that introduced voice messages. An event may have one only when every station announces
-// at least this version: others refuse the whole event.
-const FormatVoice = 12
-
 // VoicesIn returns the hashes of the voice messages in a body.
 func VoicesIn(b Body) (out []Hash) {
 	c := b.contents()

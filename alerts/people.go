@@ -38,7 +38,7 @@ type Subject struct {
 	Kind    StationKind // kind of that station
 	Grids   []string    // areas for which the person is responsible
 	Bounds  *Bounds     // where Roles count; nil: everywhere
-	LetIn   time.Time   // when this device was let in, see newdevice.go; zero: no limit
+	LetIn   time.Time   // when this device was let in, see new_device.go; zero: no limit
 }
 
 // Owns reports whether the person is responsible for the place's grid.

@@ -10,9 +10,6 @@ import (
 // person's entry in a register, and why. A station makes these events for whoever reads, one an hour for each reader and
 // thing.
 
-// FormatReads is the format version that introduced them.
-const FormatReads = 6
-
 // ReadReason says why somebody reads. It is a code, so that nobody's story gets into the record.
 type ReadReason string
 

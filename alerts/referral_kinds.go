@@ -2,7 +2,7 @@ package alerts
 
 import "slices"
 
-// A department (供电所, 供水公司 …) is a role of the county's own that counts as department_desk; rolerows.go. An incident is
+// A department (供电所, 供水公司 …) is a role of the county's own that counts as department_desk; role_rows.go. An incident is
 // referred to it with a reason. Its people see just those incidents, accept, and answer with the result, or hand it back.
 // Several may work on one incident. One of them leads (主办): its answer is proposed as the outcome.
 

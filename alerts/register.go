@@ -10,10 +10,6 @@ import (
 // station may hold all of them; the home cell's record has only their hashes. A salt in each prevents guessing names
 // or numbers from the hash.
 
-// FormatPeople is the format version that introduced registers. Registers are created only when every station
-// announces at least this version.
-const FormatPeople = 2
-
 // Limits of a register.
 const (
 	// MaxPeople limits the people of one register: a county centre may start with a whole township in its own.

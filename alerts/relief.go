@@ -9,9 +9,6 @@ import (
 // Somebody who has left cannot give his work back: an event in his name would be refused. A post's or centre's station does it
 // for him, and for a department that has nobody left. The incident then goes on as if he had withdrawn.
 
-// FormatRelief is the format version that introduced Relieved.
-const FormatRelief = 14
-
 // Why an incident has nobody who works on it.
 const (
 	ReasonLeft      = "left"      // whoever had it has left, his role is over, or it is no longer for him

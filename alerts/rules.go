@@ -8,7 +8,7 @@ type Rules struct {
 	Version    uint64              `yaml:"version"`
 	Categories map[string]Category `yaml:"categories"`
 	Moves      map[Kind]Move       `yaml:"moves"`
-	Roles      map[Role]RoleRow    `yaml:"roles" json:",omitempty"` // roles of the county's own; rolerows.go
+	Roles      map[Role]RoleRow    `yaml:"roles" json:",omitempty"` // roles of the county's own; role_rows.go
 	Skills     map[string]Text     `yaml:"skills"`                  // skills people may have, by id
 	Clocked    map[Grade]Clocks    `yaml:"clocks"`                  // time limits by grade, for categories without their own
 	Archive    time.Duration       `yaml:"archive"`                 // a finished incident is archived after this time; 0: never

@@ -5,9 +5,6 @@ import (
 	"slices"
 )
 
-// FormatTallies is the format version that introduced Rules.Tallies.
-const FormatTallies = 13
-
 // maxTallies is how many results a report counts: more columns than these fit on no sheet of paper.
 const maxTallies = 12
 

@@ -9,9 +9,6 @@ import (
 // somebody in charge says that it is true. Its alarm calls those at once who can go and look; other people of the public
 // side neither hear nor see it before it is confirmed, a dispatcher calls them, or nobody in charge has answered.
 
-// FormatUnconfirmed is the format version that introduced this.
-const FormatUnconfirmed = 11
-
 // firstRoles hear an unconfirmed alarm at once, beside dispatchers, who hear every alarm.
 var firstRoles = []Role{GridLeader, AuxiliaryPolice, Officer}
 

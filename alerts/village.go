@@ -6,11 +6,8 @@ import (
 )
 
 // A small matter is settled in its own village: the category names the people there who hear of it at once, quietly, and are
-// asked one tier after the other (villageturns.go). One takes it, does the work and says in feedback how it came out; a post's
+// asked one tier after the other (village_turns.go). One takes it, does the work and says in feedback how it came out; a post's
 // or centre's station then resolves it by itself. What nobody takes in time, or somebody gives back, goes to the township.
-
-// FormatVillage is the format version that introduced this.
-const FormatVillage = 7
 
 // Why a station passes an incident on to the township.
 const (

@@ -12,7 +12,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/wire"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // maxPrev limits how many predecessors an event made here names. The newest heads are enough to order it after
@@ -29,7 +29,7 @@ func IncidentIDFor(by alerts.PersonID, clientID string) alerts.IncidentID {
 }
 
 // Raise implements web.Station.
-func (n *Node) Raise(ctx context.Context, by alerts.Subject, clientID string, r alerts.Raised) (web.Submitted, error) {
+func (n *Node) Raise(ctx context.Context, by alerts.Subject, clientID string, r alerts.Raised) (api.Submitted, error) {
 	if clientID == "" {
 		clientID = uuid.NewString()
 	}
@@ -46,7 +46,7 @@ func (n *Node) Raise(ctx context.Context, by alerts.Subject, clientID string, r 
 	n.eventMu.UnlockForAlarm()
 	if i, ok := n.raisedBefore(cell, id, err); ok {
 		if !n.sameRaise(i.AsRaised(), r) {
-			return web.Submitted{}, &web.Refusal{
+			return api.Submitted{}, &api.Refusal{
 				Event: i.First, Incident: id, Code: alerts.Conflict, Reason: "the id belongs to another alert that you raised",
 				Lost: &alerts.Ref{Event: i.First, By: i.RaisedBy, At: i.RaisedAt, Kind: alerts.KindRaised},
 			}
@@ -55,7 +55,7 @@ func (n *Node) Raise(ctx context.Context, by alerts.Subject, clientID string, r 
 		return n.repeatedRaise(i), nil
 	}
 	if err != nil {
-		return web.Submitted{}, err
+		return api.Submitted{}, err
 	}
 	return n.await(ctx, made)
 }
@@ -71,7 +71,7 @@ func (n *Node) raisedBefore(cell alerts.CellID, id alerts.IncidentID, err error)
 // duplicateOf returns the earlier event if err says that the same action was already accepted, here or at another
 // station. The maker then gets that event as the answer instead of a refusal.
 func duplicateOf(err error) *alerts.Hash {
-	var r *web.Refusal
+	var r *api.Refusal
 	if errors.As(err, &r) && r.Code == alerts.Same && r.Lost != nil {
 		return &r.Lost.Event
 	}
@@ -79,31 +79,31 @@ func duplicateOf(err error) *alerts.Hash {
 }
 
 // repeatedRaise answers a repeated raise with the event of the first one.
-func (n *Node) repeatedRaise(i *alerts.Incident) web.Submitted {
+func (n *Node) repeatedRaise(i *alerts.Incident) api.Submitted {
 	kept, _ := n.Kept(i.First)
-	return web.Submitted{Incident: i.ID, Event: i.First, Kept: kept, Again: true}
+	return api.Submitted{Incident: i.ID, Event: i.First, Kept: kept, Again: true}
 }
 
 // Do implements web.Station.
-func (n *Node) Do(ctx context.Context, by alerts.Subject, in alerts.IncidentID, clientID string, saw *alerts.Hash, b alerts.Body) (web.Submitted, error) {
+func (n *Node) Do(ctx context.Context, by alerts.Subject, in alerts.IncidentID, clientID string, saw *alerts.Hash, b alerts.Body) (api.Submitted, error) {
 	if content := alerts.AttachmentOf(in, b); content != nil {
 		return n.makeAttached(ctx, by, in, clientID, content, b.Kind())
 	}
 	if _, refers := b.(*alerts.Referred); refers {
 		if older := n.peer.StationsBelowFormat(alerts.FormatRoles); len(older) > 0 { // they could neither judge it nor show where the incident is
-			return web.Submitted{}, &web.Refusal{Incident: in, Code: alerts.Unknown, Reason: fmt.Sprintf("stations %v run an older program, which knows no departments; upgrade them first", older)}
+			return api.Submitted{}, &api.Refusal{Incident: in, Code: alerts.Unknown, Reason: fmt.Sprintf("stations %v run an older program, which knows no departments; upgrade them first", older)}
 		}
 	}
 	if _, corrects := b.(*alerts.Corrected); corrects {
 		if older := n.peer.StationsBelowFormat(alerts.FormatCorrection); len(older) > 0 { // they would go on calling the wrong people
-			return web.Submitted{}, &web.Refusal{Incident: in, Code: alerts.Unknown, Reason: fmt.Sprintf("stations %v run an older program, which knows no corrections; raise a new incident and merge or cancel this one, or upgrade them first", older)}
+			return api.Submitted{}, &api.Refusal{Incident: in, Code: alerts.Unknown, Reason: fmt.Sprintf("stations %v run an older program, which knows no corrections; raise a new incident and merge or cancel this one, or upgrade them first", older)}
 		}
 	}
 	return n.do(ctx, by, in, clientID, saw, b)
 }
 
 // do makes an event that names the attachments.
-func (n *Node) do(ctx context.Context, by alerts.Subject, in alerts.IncidentID, clientID string, saw *alerts.Hash, b alerts.Body, added ...newAttachment) (web.Submitted, error) {
+func (n *Node) do(ctx context.Context, by alerts.Subject, in alerts.IncidentID, clientID string, saw *alerts.Hash, b alerts.Body, added ...newAttachment) (api.Submitted, error) {
 	n.eventMu.Lock()
 	made, again, err := n.makeActionLocked(by, in, clientID, saw, b, added)
 	if err == nil && again == nil {
@@ -128,12 +128,12 @@ func (n *Node) do(ctx context.Context, by alerts.Subject, in alerts.IncidentID, 
 func (n *Node) makeActionLocked(by alerts.Subject, in alerts.IncidentID, clientID string, saw *alerts.Hash, b alerts.Body, added []newAttachment) (_ madeEvent, again *alerts.Hash, err error) {
 	i, ok := n.latestIncident(in)
 	if !ok {
-		return madeEvent{}, nil, web.ErrUnknownIncident
+		return madeEvent{}, nil, api.ErrUnknownIncident
 	}
 	for _, line := range i.Log {
 		if clientID != "" && line.Event.Client == clientID && line.Event.Actor == by.Person && line.Event.Kind == b.Kind() {
 			if !n.sameAction(line.Event.Body, b) {
-				return madeEvent{}, nil, &web.Refusal{Code: alerts.Conflict, Reason: "the client id was already used for another action in this incident", Lost: &alerts.Ref{Event: line.Event.ID, Kind: line.Event.Kind, By: line.Event.Actor, At: line.At}}
+				return madeEvent{}, nil, &api.Refusal{Code: alerts.Conflict, Reason: "the client id was already used for another action in this incident", Lost: &alerts.Ref{Event: line.Event.ID, Kind: line.Event.Kind, By: line.Event.Actor, At: line.At}}
 			}
 			return madeEvent{}, &line.Event.ID, nil
 		}
@@ -197,12 +197,12 @@ func (n *Node) latestIncident(in alerts.IncidentID) (*alerts.Incident, bool) {
 }
 
 // repeatedAction answers a repeated action with the event of the first one.
-func (n *Node) repeatedAction(in alerts.IncidentID, event *alerts.Hash) web.Submitted {
+func (n *Node) repeatedAction(in alerts.IncidentID, event *alerts.Hash) api.Submitted {
 	if event == nil {
-		return web.Submitted{}
+		return api.Submitted{}
 	}
 	kept, _ := n.Kept(*event)
-	return web.Submitted{Incident: in, Event: *event, Kept: kept, Again: true}
+	return api.Submitted{Incident: in, Event: *event, Kept: kept, Again: true}
 }
 
 func newestHeads(heads []alerts.Hash) []alerts.Hash {
@@ -239,7 +239,7 @@ func (n *Node) makeLocked(e alerts.Event, added ...newAttachment) (madeEvent, er
 // signLocked makes e this station's event, with its texts in attachments. The caller holds eventMu.
 func (n *Node) signLocked(e alerts.Event) (_ alerts.Event, texts []newAttachment, err error) {
 	if n.leaving {
-		return e, nil, web.ErrLeaving
+		return e, nil, api.ErrLeaving
 	}
 	e.At = n.peer.Wall().UTC()
 	e.Station = n.identity.Station
@@ -289,7 +289,7 @@ func (n *Node) assignedElsewhere(who alerts.PersonID, e alerts.Event) *alerts.Re
 
 // wouldRefuse judges e on top of the incident as known here. It returns that incident, nil where it is not known, and the refusal, if
 // any. Events that another cell judges are not refused here.
-func (n *Node) wouldRefuse(e alerts.Event) (*alerts.Incident, *web.Refusal) {
+func (n *Node) wouldRefuse(e alerts.Event) (*alerts.Incident, *api.Refusal) {
 	i := incidentIn(n.Rules(), n, n.actorContext, e.Cell, e.Incident, e)
 	if i == nil {
 		return nil, nil
@@ -298,7 +298,7 @@ func (n *Node) wouldRefuse(e alerts.Event) (*alerts.Incident, *web.Refusal) {
 	if line != nil && !line.Provisional && line.Verdict.Accepted() {
 		// The same event was sent twice within a millisecond and is recorded by now. Put into the pending set again,
 		// it would wait there for a record that already has it.
-		return i, &web.Refusal{Event: e.ID, Incident: e.Incident, Code: alerts.Same, Lost: &alerts.Ref{Event: e.ID, By: e.Actor, At: line.At, Kind: e.Kind}}
+		return i, &api.Refusal{Event: e.ID, Incident: e.Incident, Code: alerts.Same, Lost: &alerts.Ref{Event: e.ID, By: e.Actor, At: line.At, Kind: e.Kind}}
 	}
 	if line == nil || line.Verdict.Code == alerts.Forwarded {
 		return i, nil
@@ -315,9 +315,9 @@ func (n *Node) wouldRefuse(e alerts.Event) (*alerts.Incident, *web.Refusal) {
 	return i, n.refusal(judged)
 }
 
-// await waits for the fsync, at most web.KeepWait. An event that is not durable by then is reported as not kept yet.
-func (n *Node) await(ctx context.Context, m madeEvent) (web.Submitted, error) {
-	ctx, cancel := context.WithTimeout(ctx, web.KeepWait)
+// await waits for the fsync, at most api.KeepWait. An event that is not durable by then is reported as not kept yet.
+func (n *Node) await(ctx context.Context, m madeEvent) (api.Submitted, error) {
+	ctx, cancel := context.WithTimeout(ctx, api.KeepWait)
 	defer cancel()
 	var failed error
 	select {
@@ -333,16 +333,16 @@ func (n *Node) await(ctx context.Context, m madeEvent) (web.Submitted, error) {
 		case <-ctx.Done():
 		}
 	}
-	taken := web.Submitted{Incident: m.event.Incident, Event: m.event.ID, Sent: m.sent}
+	taken := api.Submitted{Incident: m.event.Incident, Event: m.event.ID, Sent: m.sent}
 	taken.Kept, _ = n.Kept(m.event.ID)
 	if failed != nil && m.sent == 0 {
-		return taken, fmt.Errorf("%w: %w", web.ErrNotKept, failed)
+		return taken, fmt.Errorf("%w: %w", api.ErrNotKept, failed)
 	}
 	return taken, nil
 }
 
 // Kept implements web.Station.
-func (n *Node) Kept(id alerts.Hash) (web.Kept, bool) {
+func (n *Node) Kept(id alerts.Hash) (api.Kept, bool) {
 	if kept, ok := n.durability.kept(id); ok {
 		return kept, true
 	}
@@ -350,16 +350,16 @@ func (n *Node) Kept(id alerts.Hash) (web.Kept, bool) {
 }
 
 // eventKept says how an event is stored, without regard to its texts.
-func (n *Node) eventKept(id alerts.Hash) (web.Kept, bool) {
+func (n *Node) eventKept(id alerts.Hash) (api.Kept, bool) {
 	if held, fsynced := n.peer.Holds(id); held {
-		return web.Kept{Here: fsynced}, true
+		return api.Kept{Here: fsynced}, true
 	}
 	for _, cell := range n.peer.Cells() {
 		if at, found := n.findEntry(cell, id); found {
-			return web.Kept{Here: true, Recorded: true, Index: at.Index, Refused: refusedCode(at.Verdict)}, true
+			return api.Kept{Here: true, Recorded: true, Index: at.Index, Refused: refusedCode(at.Verdict)}, true
 		}
 	}
-	return web.Kept{}, false
+	return api.Kept{}, false
 }
 
 // findPage is how many incidents are searched at once: some tens of microseconds, for which new entries wait.
@@ -376,8 +376,8 @@ func (n *Node) findEntry(cell alerts.CellID, id alerts.Hash) (at alerts.Entry, f
 }
 
 // refusal explains to an event's maker why the event was refused.
-func (n *Node) refusal(e alerts.Entry) *web.Refusal {
-	return &web.Refusal{
+func (n *Node) refusal(e alerts.Entry) *api.Refusal {
+	return &api.Refusal{
 		Event: e.Event.ID, Incident: e.Event.Incident, Code: e.Verdict.Code, Lost: e.Verdict.Lost,
 		Reason: n.Rules().Explain(e.Event, e.Verdict), Missing: n.Rules().Requirements(e.Event, e.Verdict),
 	}

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // checkWeb lists the mistakes in the keys url, certificate and kiosk.
@@ -118,8 +118,8 @@ func (n *Node) kioskURL() string {
 	return ""
 }
 
-func (n *Node) meshWeb() web.MeshWeb {
-	w := web.MeshWeb{URL: n.URL(), Kiosk: n.kioskURL()}
+func (n *Node) meshWeb() api.MeshWeb {
+	w := api.MeshWeb{URL: n.URL(), Kiosk: n.kioskURL()}
 	if shown := n.certificate.shown.Load(); shown != nil {
 		until := alerts.Stamp(shown.Leaf.NotAfter)
 		w.Until = &until

@@ -10,7 +10,7 @@ import (
 
 	"hivemesh/cluster"
 	"hivemesh/cluster/gossip"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // advertised returns the key advertise as host:port, with the mesh's port if it names none; "" if it is not set.
@@ -63,9 +63,9 @@ func JoinAddresses(dir string, cfg Config) ([]string, error) {
 func reachOf(m gossip.Member) string {
 	switch m.Reach {
 	case gossip.ReachDirect:
-		return web.ReachDirect
+		return api.ReachDirect
 	case gossip.ReachRelayed:
-		return web.ReachRelayed
+		return api.ReachRelayed
 	}
-	return web.ReachUnchecked
+	return api.ReachUnchecked
 }

@@ -17,7 +17,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/wire"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 const (
@@ -118,7 +118,7 @@ func newAttachments(n *Node) *attachments {
 		a.noteRefs(i)
 		return n.Rules().WithAttachments(i, a.finder(i))
 	}
-	a.stopWatching = n.view.watch(func(c web.Change) {
+	a.stopWatching = n.view.watch(func(c api.Change) {
 		if c.Incident != nil {
 			a.incidentChanged(c.Incident)
 		}

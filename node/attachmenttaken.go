@@ -12,7 +12,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/documents"
 	"hivemesh/cluster/wire"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // What a person writes here is an attachment at once, on disk a moment later, and then at posts and centres.
@@ -94,13 +94,13 @@ func (a *attachments) write(in alerts.IncidentID, doc []byte) *diskWrite {
 }
 
 // makeAttached makes an event whose whole content is an attachment.
-func (n *Node) makeAttached(ctx context.Context, by alerts.Subject, in alerts.IncidentID, clientID string, content *alerts.Attachment, kind alerts.Kind) (web.Submitted, error) {
+func (n *Node) makeAttached(ctx context.Context, by alerts.Subject, in alerts.IncidentID, clientID string, content *alerts.Attachment, kind alerts.Kind) (api.Submitted, error) {
 	if err := content.Check(); err != nil {
-		return web.Submitted{}, err
+		return api.Submitted{}, err
 	}
 	added, err := n.attachments.add(content)
 	if err != nil {
-		return web.Submitted{}, err
+		return api.Submitted{}, err
 	}
 	return n.do(ctx, by, in, clientID, nil, &alerts.Attached{AttachedKind: kind, SHA256: added.hash}, added)
 }

@@ -9,7 +9,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // auditor records in the home cell what the county's authority decided outside the record: expulsions and changes of
@@ -69,16 +69,16 @@ func (a *auditor) put(what alerts.Hash, b alerts.Body) {
 
 // authorityDecisions lists expelled and replaced stations and the gossip key's generation, with their entries in the
 // record.
-func (n *Node) authorityDecisions() ([]web.MeshGone, web.MeshKey) {
+func (n *Node) authorityDecisions() ([]api.MeshGone, api.MeshKey) {
 	d := n.peer.Directory()
-	gone := []web.MeshGone{}
+	gone := []api.MeshGone{}
 	for _, notice := range n.keyring.Revocations() {
 		listed, _ := n.countyFile.Station(notice.Station)
-		gone = append(gone, web.MeshGone{
+		gone = append(gone, api.MeshGone{
 			Station: notice.Station, Name: listed.Name, Why: notice.Reason.String(), At: alerts.Stamp(time.Unix(notice.At, 0)),
 			Entry: d.ExpulsionIndex(notice.Station, notice.Signed()),
 		})
 	}
 	generation, _, _ := n.keys.Latest()
-	return gone, web.MeshKey{Generation: generation, Entry: d.KeyChangeIndex(generation)}
+	return gone, api.MeshKey{Generation: generation, Entry: d.KeyChangeIndex(generation)}
 }

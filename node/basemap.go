@@ -15,7 +15,7 @@ import (
 	"hivemesh/cluster"
 	"hivemesh/cluster/gossip"
 	"hivemesh/cluster/mapfile"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 const (
@@ -157,7 +157,7 @@ func (m *baseMap) mapInPlace(now alerts.MapVersion) {
 	}
 	m.announced = now
 	m.n.peer.AnnounceMap(h)
-	m.n.view.queueChange(web.Change{ConfigChanged: true})
+	m.n.view.queueChange(api.Change{ConfigChanged: true})
 }
 
 func (m *baseMap) fetch(ctx context.Context, s alerts.MapSet) (int, error) {
@@ -210,7 +210,7 @@ func (m *baseMap) warnings() []string {
 func (n *Node) OpenMap(h alerts.Hash) (*os.File, error) { return n.peer.Maps().Open(h) }
 
 // BaseMap implements web.Station.
-func (n *Node) BaseMap() *web.MapView {
+func (n *Node) BaseMap() *api.MapView {
 	d := n.peer.Directory()
 	now, is := d.BaseMap()
 	if !is {
@@ -229,8 +229,8 @@ func (n *Node) BaseMap() *web.MapView {
 	return v
 }
 
-func (n *Node) mapView(m alerts.MapVersion) *web.MapView {
-	return &web.MapView{
+func (n *Node) mapView(m alerts.MapVersion) *api.MapView {
+	return &api.MapView{
 		ID: m.SHA256, Title: m.Title, Credit: m.Credit, Datum: m.Datum, Type: m.Type, MinZoom: m.MinZoom, MaxZoom: m.MaxZoom, Bounds: m.Bounds,
 		Bytes: m.Bytes, Here: n.peer.Maps().Has(m.SHA256), By: m.Ref.By, At: alerts.Stamp(m.Ref.At), Version: m.Version,
 		Stations: n.countMapHolders(m.SHA256),

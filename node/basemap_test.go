@@ -16,7 +16,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // bringMap sends invented files as an admin's page does.
@@ -69,10 +69,10 @@ func (m *mesh) bringMap(at, person string, fields map[string]string, files ...st
 }
 
 // baseMap returns the map in force as a station shows it.
-func (m *mesh) baseMap(at string) *web.MapView {
+func (m *mesh) baseMap(at string) *api.MapView {
 	m.t.Helper()
 	_, _, b := m.fetch(at, http.MethodGet, "/v1/map", "", nil)
-	var out web.MapInForce
+	var out api.MapInForce
 	if err := json.Unmarshal(b, &out); err != nil {
 		m.t.Fatalf("%s: %v: %s", at, err, b)
 	}

@@ -8,7 +8,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/gossip"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // foundersOfCell is how many of a new cell's stations must be reachable, if it has as many, so that its founders are
@@ -16,11 +16,11 @@ import (
 const foundersOfCell = 3
 
 // CellViews implements web.Station.
-func (n *Node) CellViews() []web.CellView {
+func (n *Node) CellViews() []api.CellView {
 	d, home := n.peer.Directory(), n.peer.HomeCell()
-	var out []web.CellView
+	var out []api.CellView
 	add := func(e alerts.CellEntry) {
-		v := web.CellView{
+		v := api.CellView{
 			Cell: e.ID, Home: e.ID == home, Epoch: e.Epoch, Townships: notNil(e.Townships), Stations: []alerts.StationID{},
 			Voters: e.Voters, Into: e.Into, Followed: slices.Contains(n.peer.Cells(), e.ID),
 		}
@@ -53,11 +53,11 @@ func notNil[T any](list []T) []T {
 }
 
 // Govern implements web.Station.
-func (n *Node) Govern(ctx context.Context, by alerts.Subject, clientID string, b alerts.Body) (web.Submitted, error) {
+func (n *Node) Govern(ctx context.Context, by alerts.Subject, clientID string, b alerts.Body) (api.Submitted, error) {
 	if change, ok := b.(*alerts.CellChanged); ok {
 		whole, err := n.completeCellChange(*change)
 		if err != nil {
-			return web.Submitted{}, err
+			return api.Submitted{}, err
 		}
 		b = whole
 	}
@@ -65,7 +65,7 @@ func (n *Node) Govern(ctx context.Context, by alerts.Subject, clientID string, b
 	made, err := n.governLocked(by, clientID, b)
 	n.eventMu.Unlock()
 	if err != nil {
-		return web.Submitted{}, err
+		return api.Submitted{}, err
 	}
 	return n.await(ctx, made)
 }
@@ -118,7 +118,7 @@ func (n *Node) completeCellChange(b alerts.CellChanged) (*alerts.CellChanged, er
 	}
 	alive := slices.DeleteFunc(slices.Clone(b.Stations), func(s alerts.StationID) bool { return !n.alive(s) })
 	if still := slices.DeleteFunc(slices.Clone(b.Stations), n.peer.IsRevoked); len(alive) < foundersOfCell && len(still) >= foundersOfCell {
-		return nil, &web.TooFewStationsError{Alive: alive, Wanted: foundersOfCell}
+		return nil, &api.TooFewStationsError{Alive: alive, Wanted: foundersOfCell}
 	}
 	if b.Founders = n.peer.ChooseFounders(alive); len(b.Founders) == 0 && len(alive) > 0 {
 		return nil, fmt.Errorf("%w: every reachable station of the new cell has voter: never; change that at one of them, or name a founder", alerts.ErrEvent)

@@ -11,7 +11,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/configs"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // A county of ten stations in three townships and a centre. West and east touch: w2 and e2 are 860 m apart.
@@ -166,7 +166,7 @@ func (m *mesh) agree() bool {
 			}
 		}
 		for _, c := range n.Mesh().Cells {
-			if c.Role == web.Arriving {
+			if c.Role == api.Arriving {
 				return false
 			}
 			head := fmt.Sprint(c.Index, c.Chain, n.CellState(c.Cell).Hash())

@@ -7,7 +7,7 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 const (
@@ -94,7 +94,7 @@ func (n *Node) TestSheet(i *alerts.Incident) []alerts.TestRow {
 	for _, s := range n.Stations() {
 		places[s.ID] = s.Place
 		of = append(of, alerts.Listener{
-			Subject: alerts.Subject{Person: web.KioskPerson(s.ID), Roles: []alerts.Role{alerts.KioskRole}, Station: s.ID}, At: s.Place,
+			Subject: alerts.Subject{Person: api.KioskPerson(s.ID), Roles: []alerts.Role{alerts.KioskRole}, Station: s.ID}, At: s.Place,
 		})
 	}
 	for home, who := range n.everybody {

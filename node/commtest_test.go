@@ -7,7 +7,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/configs"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // The daily communication test starts by itself, sounds as a drill, and ends after ten minutes. Every station, also
@@ -56,7 +56,7 @@ func TestTheCommunicationTestOfTheDay(t *testing.T) {
 				for _, row := range m.nodes[s].TestSheet(i) {
 					rows[row.Person] = row
 				}
-				_, kiosk := rows[web.KioskPerson(alerts.StationID(zhangyong))]
+				_, kiosk := rows[api.KioskPerson(alerts.StationID(zhangyong))]
 				_, reporter := rows["villager-ren"]
 				return i.Heard["vol-lin"] && rows["vol-lin"].Answered && rows["vol-gao"].Reached && !rows["vol-gao"].Answered && !rows["vol-xu"].Reached && rows["vol-xu"].Home == alerts.StationID(zhangyong) && kiosk && !reporter
 			})

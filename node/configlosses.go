@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/internal/losses"
 	"hivemesh/node/web"
 )
@@ -13,12 +14,12 @@ import (
 var _ web.ConfigChanges = (*Node)(nil)
 
 // ConfigLosses implements web.ConfigChanges.
-func (n *Node) ConfigLosses(by alerts.Subject, which alerts.Kind, text []byte) (web.ConfigLosses, error) {
+func (n *Node) ConfigLosses(by alerts.Subject, which alerts.Kind, text []byte) (api.ConfigLosses, error) {
 	next, err := n.nextConfig(which, text)
 	if err != nil {
-		return web.ConfigLosses{}, err
+		return api.ConfigLosses{}, err
 	}
-	out := web.ConfigLosses{Version: next.version}
+	out := api.ConfigLosses{Version: next.version}
 	if next.rules != nil {
 		out.Losses = losses.OfRules(n.countyFor(by), next.rules)
 	} else {

@@ -10,7 +10,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/configs"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // A township gets its statistical code as id. Its dispatcher would no longer see its incidents, so the import names him and
@@ -18,7 +18,7 @@ import (
 func TestATerritoryThatTakesAnAreaAwayWaitsToBeConfirmed(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
 		name, grants := "界某", []alerts.Grant{{Role: alerts.Dispatcher, Area: "韩村镇"}}
-		m.change(post, alerts.StationID(post), web.PersonChange{ID: "disp-jie", Name: &name, Grants: &grants})
+		m.change(post, alerts.StationID(post), api.PersonChange{ID: "disp-jie", Name: &name, Grants: &grants})
 		m.everywhere("he is known", "disp-jie", func(_ alerts.Person, known bool) bool { return known })
 		exported, _ := m.nodes[post].ConfigText(alerts.KindTerritorySet)
 		text := strings.NewReplacer(`"id":"韩村镇"`, `"id":"131023901"`, `"parent":"韩村镇"`, `"parent":"131023901"`).Replace(string(exported))

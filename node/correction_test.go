@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 func TestTheDeskSendsAFirstAiderOnceItHasCorrectedACallForHelp(t *testing.T) {
@@ -63,7 +63,7 @@ func TestACorrectionIntoASealedCategoryLeavesTheBoxes(t *testing.T) {
 			}
 		}
 		held, err := m.nodes[post].HeldOf(m.t.Context(), "vol-lin")
-		if err != nil || !slices.ContainsFunc(held, func(h web.HeldIncident) bool { return h.Sealed }) {
+		if err != nil || !slices.ContainsFunc(held, func(h api.HeldIncident) bool { return h.Sealed }) {
 			t.Errorf("what is held of the volunteer is not marked as sealed: %v %v", held, err)
 		}
 	})

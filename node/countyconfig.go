@@ -15,8 +15,8 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/configs"
+	"hivemesh/node/api"
 	"hivemesh/node/textfile"
-	"hivemesh/node/web"
 )
 
 // countyConfig holds the rules and the territory in force: the versions that the county's directory names, or the
@@ -97,7 +97,7 @@ func (c *countyConfig) directoryChanged() {
 // apply puts the directory's versions in force and updates everything that depends on them.
 func (c *countyConfig) apply() {
 	if c.applyInForce() {
-		c.n.view.queueChange(web.Change{ConfigChanged: true})
+		c.n.view.queueChange(api.Change{ConfigChanged: true})
 		c.n.registry.directoryChanged() // roles are bound to areas of the territory
 		if c.n.history != nil {
 			c.n.history.TablesChanged()
@@ -224,10 +224,10 @@ func addEnglishCards(r, shipped *alerts.Rules) {
 var versionLine = regexp.MustCompile(`(?m)^version:[ \t]*[0-9]+`)
 
 // SetConfig implements web.Station. It does not ask what the change takes away: callers do, with ConfigLosses.
-func (n *Node) SetConfig(ctx context.Context, by alerts.Subject, clientID string, which alerts.Kind, text []byte) (web.Submitted, error) {
+func (n *Node) SetConfig(ctx context.Context, by alerts.Subject, clientID string, which alerts.Kind, text []byte) (api.Submitted, error) {
 	next, err := n.nextConfig(which, text)
 	if err != nil {
-		return web.Submitted{}, err
+		return api.Submitted{}, err
 	}
 	return n.putConfig(ctx, by, clientID, which, next.version, next.text)
 }
@@ -243,7 +243,7 @@ type proposedConfig struct {
 func (n *Node) nextConfig(which alerts.Kind, text []byte) (*proposedConfig, error) {
 	read, err := textfile.Strict(text) // the upload may have been converted to another encoding
 	if err != nil {
-		return nil, &web.ConfigError{Detail: err.Error()}
+		return nil, &api.ConfigError{Detail: err.Error()}
 	}
 	switch which {
 	case alerts.KindRulesSet:
@@ -275,18 +275,18 @@ func (n *Node) nextRules(text []byte) (*proposedConfig, error) {
 		err = r.CheckPlausible()
 	}
 	if err != nil {
-		return nil, &web.ConfigError{Detail: err.Error()}
+		return nil, &api.ConfigError{Detail: err.Error()}
 	}
 	if older, why := n.peer.StationsBelowFormat(alerts.FormatAttachments), olderProgramsMisread(text, r); why != "" && len(older) > 0 {
-		return nil, &web.ConfigError{Detail: fmt.Sprintf("stations %v run an older program, which %s; or upgrade them first", older, why)}
+		return nil, &api.ConfigError{Detail: fmt.Sprintf("stations %v run an older program, which %s; or upgrade them first", older, why)}
 	}
 	for _, newer := range newerKeys {
 		if older := n.peer.StationsBelowFormat(newer.format); len(older) > 0 && newer.used(r) {
-			return nil, &web.ConfigError{Detail: fmt.Sprintf("stations %v run an older program, which cannot read %s and would keep the previous rules: leave that out, or upgrade them first", older, newer.keys)}
+			return nil, &api.ConfigError{Detail: fmt.Sprintf("stations %v run an older program, which cannot read %s and would keep the previous rules: leave that out, or upgrade them first", older, newer.keys)}
 		}
 	}
 	if older := n.peer.StationsBelowFormat(alerts.FormatUnconfirmed); len(older) > 0 && r.NeedsFormatUnconfirmed() {
-		return nil, &web.ConfigError{Detail: fmt.Sprintf("stations %v run an older program, which cannot read moves.confirmed and would keep the previous rules: leave it out, or upgrade them first", older)}
+		return nil, &api.ConfigError{Detail: fmt.Sprintf("stations %v run an older program, which cannot read moves.confirmed and would keep the previous rules: leave it out, or upgrade them first", older)}
 	}
 	present, err := n.versionInForce(alerts.KindRulesSet, n.countyConfig.ownRules.rules.Version, r.Version)
 	if err != nil {
@@ -294,7 +294,7 @@ func (n *Node) nextRules(text []byte) (*proposedConfig, error) {
 	}
 	next := versionLine.ReplaceAll(text, []byte("version: "+strconv.FormatUint(present+1, 10)))
 	if again, err := parseRules(next, false); err != nil || again.Version != present+1 || bytes.Equal(next, text) {
-		return nil, &web.ConfigError{Detail: "version: write it on a line of its own that begins with version:"}
+		return nil, &api.ConfigError{Detail: "version: write it on a line of its own that begins with version:"}
 	}
 	return &proposedConfig{version: present + 1, text: next, rules: r}, nil
 }
@@ -322,7 +322,7 @@ func (n *Node) versionInForce(which alerts.Kind, own, made uint64) (uint64, erro
 	if made == own {
 		return own, nil
 	}
-	refusal := &web.Refusal{
+	refusal := &api.Refusal{
 		Incident: alerts.DirectoryID, Code: alerts.Stale,
 		Reason: fmt.Sprintf("the file was made from version %d, and version %d is in force; take that, make the change again and set it", made, own),
 	}
@@ -340,7 +340,7 @@ func (n *Node) nextTerritory(text []byte) (*proposedConfig, error) {
 		err = t.CheckPlausible(n.territoryReference())
 	}
 	if err != nil {
-		return nil, &web.ConfigError{Detail: err.Error()}
+		return nil, &api.ConfigError{Detail: err.Error()}
 	}
 	made := t.Version
 	if set, recorded := n.peer.Directory().Config(alerts.KindTerritorySet); recorded && made == 0 && !t.Numbered {
@@ -367,17 +367,17 @@ func (n *Node) territoryReference() *alerts.CountyReference {
 }
 
 // putConfig records a new version: its parts, and the decision that names them.
-func (n *Node) putConfig(ctx context.Context, by alerts.Subject, clientID string, which alerts.Kind, version uint64, text []byte) (web.Submitted, error) {
+func (n *Node) putConfig(ctx context.Context, by alerts.Subject, clientID string, which alerts.Kind, version uint64, text []byte) (api.Submitted, error) {
 	digest, parts, err := alerts.SplitConfig(text)
 	if err != nil {
-		return web.Submitted{}, &web.ConfigError{Detail: err.Error()}
+		return api.Submitted{}, &api.ConfigError{Detail: err.Error()}
 	}
 	set := &alerts.ConfigSet{Config: which, Version: version, Digest: digest, Parts: len(parts)}
 	n.eventMu.Lock()
 	decided, err := n.putConfigLocked(by, clientID, set, parts)
 	n.eventMu.Unlock()
 	if err != nil {
-		return web.Submitted{}, err
+		return api.Submitted{}, err
 	}
 	return n.await(ctx, decided)
 }
@@ -388,7 +388,7 @@ func (n *Node) putConfigLocked(by alerts.Subject, clientID string, set *alerts.C
 		id := fmt.Sprintf("%s/%d", clientID, k)
 		m, err := n.governLocked(by, id, &alerts.ConfigPart{Digest: set.Digest, Part: k, Bytes: b})
 		if duplicateOf(err) == nil && err != nil {
-			var same *web.Refusal
+			var same *api.Refusal
 			if !errors.As(err, &same) || same.Code != alerts.Same { // a previous attempt has recorded this part
 				return madeEvent{}, err
 			}

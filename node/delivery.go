@@ -11,7 +11,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/wire"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 const (
@@ -50,12 +50,12 @@ type deliveryTracker struct {
 
 // incidentDelivery is the delivery status of one incident.
 type incidentDelivery struct {
-	rows    map[alerts.StationID]map[deliveryKey]web.DeliveryUpdate
+	rows    map[alerts.StationID]map[deliveryKey]api.DeliveryUpdate
 	changed bool // own rows changed since they were sent
 	backlog bool // not yet sent to a desk that began to watch
 	stale   bool // may differ from what was published
 	last    time.Time
-	shown   web.DeliveryStatus
+	shown   api.DeliveryStatus
 }
 
 type deliveryKey struct {
@@ -85,17 +85,17 @@ func newDeliveryTracker(self alerts.StationID) *deliveryTracker {
 }
 
 // update merges rows from one station. A row's state only advances: late and repeated rows change nothing.
-func (r *deliveryTracker) update(in alerts.IncidentID, from alerts.StationID, rows []web.DeliveryUpdate) {
+func (r *deliveryTracker) update(in alerts.IncidentID, from alerts.StationID, rows []api.DeliveryUpdate) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	one := r.incidents[in]
 	if one == nil {
-		one = &incidentDelivery{rows: map[alerts.StationID]map[deliveryKey]web.DeliveryUpdate{}}
+		one = &incidentDelivery{rows: map[alerts.StationID]map[deliveryKey]api.DeliveryUpdate{}}
 		r.incidents[in] = one
 	}
 	of := one.rows[from]
 	if of == nil {
-		of = map[deliveryKey]web.DeliveryUpdate{}
+		of = map[deliveryKey]api.DeliveryUpdate{}
 		one.rows[from] = of
 	}
 	for _, row := range rows {
@@ -113,7 +113,7 @@ func (r *deliveryTracker) update(in alerts.IncidentID, from alerts.StationID, ro
 
 // incidentChanged marks the delivery status of a changed incident as stale: people may have answered or no longer be
 // called.
-func (r *deliveryTracker) incidentChanged(c web.Change) {
+func (r *deliveryTracker) incidentChanged(c api.Change) {
 	if c.Incident == nil {
 		return
 	}
@@ -145,14 +145,14 @@ func (r *deliveryTracker) delivered() []alerts.IncidentID {
 }
 
 // rows returns all rows of an incident from all stations.
-func (r *deliveryTracker) rows(in alerts.IncidentID) []web.DeliveryUpdate {
+func (r *deliveryTracker) rows(in alerts.IncidentID) []api.DeliveryUpdate {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	one := r.incidents[in]
 	if one == nil {
 		return nil
 	}
-	var out []web.DeliveryUpdate
+	var out []api.DeliveryUpdate
 	for _, of := range one.rows {
 		for _, row := range of {
 			out = append(out, row)
@@ -163,7 +163,7 @@ func (r *deliveryTracker) rows(in alerts.IncidentID) []web.DeliveryUpdate {
 
 // dueToSend returns own rows to send now: changed ones, from time to time those of recent or open alarms in case a
 // message was lost, and step by step all of them when a desk begins to watch.
-func (r *deliveryTracker) dueToSend(now time.Time, wanting []string, alarmOpen func(alerts.IncidentID) bool) map[alerts.IncidentID][]web.DeliveryUpdate {
+func (r *deliveryTracker) dueToSend(now time.Time, wanting []string, alarmOpen func(alerts.IncidentID) bool) map[alerts.IncidentID][]api.DeliveryUpdate {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	begins := slices.ContainsFunc(wanting, func(s string) bool { return !r.sentTo[s] })
@@ -175,7 +175,7 @@ func (r *deliveryTracker) dueToSend(now time.Time, wanting []string, alarmOpen f
 	if again {
 		r.sentAt = now
 	}
-	out, backlog := map[alerts.IncidentID][]web.DeliveryUpdate{}, 0
+	out, backlog := map[alerts.IncidentID][]api.DeliveryUpdate{}, 0
 	for in, one := range r.incidents {
 		one.backlog = one.backlog || begins
 		switch {
@@ -205,23 +205,23 @@ func (r *deliveryTracker) forget(keep func(in alerts.IncidentID, last time.Time)
 }
 
 // updateShown stores the published status and reports whether it changed.
-func (r *deliveryTracker) updateShown(in alerts.IncidentID, now web.DeliveryStatus) bool {
+func (r *deliveryTracker) updateShown(in alerts.IncidentID, now api.DeliveryStatus) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	one := r.incidents[in]
 	if one == nil {
-		one = &incidentDelivery{rows: map[alerts.StationID]map[deliveryKey]web.DeliveryUpdate{}, last: time.Now()}
+		one = &incidentDelivery{rows: map[alerts.StationID]map[deliveryKey]api.DeliveryUpdate{}, last: time.Now()}
 		r.incidents[in] = one
 	}
-	if one.shown.More == now.More && slices.EqualFunc(one.shown.People, now.People, web.DeliveryRow.Equal) {
+	if one.shown.More == now.More && slices.EqualFunc(one.shown.People, now.People, api.DeliveryRow.Equal) {
 		return false
 	}
 	one.shown = now
 	return true
 }
 
-func encodeDelivery(in alerts.IncidentID, rows []web.DeliveryUpdate) (out [][]byte) {
-	slices.SortFunc(rows, func(a, b web.DeliveryUpdate) int {
+func encodeDelivery(in alerts.IncidentID, rows []api.DeliveryUpdate) (out [][]byte) {
+	slices.SortFunc(rows, func(a, b api.DeliveryUpdate) int {
 		return cmp.Or(cmp.Compare(a.Person, b.Person), cmp.Compare(a.Wave, b.Wave), cmp.Compare(a.Notifier, b.Notifier))
 	})
 	for part := range slices.Chunk(rows, rowsPerCast) {
@@ -237,14 +237,14 @@ func encodeDelivery(in alerts.IncidentID, rows []web.DeliveryUpdate) (out [][]by
 }
 
 // decodeDelivery decodes a message of encodeDelivery. Errors wrap wire.ErrMalformed.
-func decodeDelivery(b []byte) (alerts.IncidentID, []web.DeliveryUpdate, error) {
+func decodeDelivery(b []byte) (alerts.IncidentID, []api.DeliveryUpdate, error) {
 	var f deliveryRows
 	if err := wire.Strict.Unmarshal(b, &f); err != nil {
 		return "", nil, fmt.Errorf("%w: delivery status: %w", wire.ErrMalformed, err)
 	}
-	var rows []web.DeliveryUpdate
+	var rows []api.DeliveryUpdate
 	for _, row := range f.Rows {
-		c := web.DeliveryUpdate{
+		c := api.DeliveryUpdate{
 			Person: alerts.PersonID(row.Person), Wave: row.Wave, Rung: alerts.DeliveryStatus(row.Rung), At: time.UnixMilli(row.At).UTC(),
 			Notifier: row.Carrier, Reason: row.Reason,
 		}

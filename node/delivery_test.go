@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // The dispatcher sees for everybody around the village how far the alarm came: who got it, who has no device on, and,
@@ -18,7 +18,7 @@ func TestTheDeskSeesWhoWasReached(t *testing.T) {
 		lin := m.screen("vol-lin", xinzhuang, nil)
 		id, _, _ := m.raise(xinzhuang, scene("abduction", xinzhuang, "led-away"))
 		lin.hears(id, 2*time.Second)
-		row := func(person alerts.PersonID) (of web.DeliveryRow) {
+		row := func(person alerts.PersonID) (of api.DeliveryRow) {
 			for _, r := range m.nodes[post].DeliveryStatus(alerts.IncidentID(id)).People {
 				if r.Person == person {
 					of = r
@@ -64,7 +64,7 @@ func TestDeliveryStatusOnlyAdvances(t *testing.T) {
 	const in = alerts.IncidentID("0b9d3f0e-5c0f-5b5e-9b43-8f7f5d1f2a11")
 	at := time.Date(2026, 3, 1, 8, 0, 0, 0, time.UTC)
 	r := newDeliveryTracker("post")
-	for _, b := range encodeDelivery(in, []web.DeliveryUpdate{
+	for _, b := range encodeDelivery(in, []api.DeliveryUpdate{
 		{Person: "lin", Wave: 1, Rung: alerts.DeliveryOpened, At: at},
 		{Person: "gao", Wave: 2, Rung: alerts.DeliveryUnreachable, At: at, Notifier: "sms", Reason: "carrier_failed"},
 	}) {
@@ -74,7 +74,7 @@ func TestDeliveryStatusOnlyAdvances(t *testing.T) {
 		}
 		r.update(of, "xinzhuang", rows)
 	}
-	r.update(in, "xinzhuang", []web.DeliveryUpdate{{Person: "lin", Wave: 1, Rung: alerts.DeliverySent, At: at}})
+	r.update(in, "xinzhuang", []api.DeliveryUpdate{{Person: "lin", Wave: 1, Rung: alerts.DeliverySent, At: at}})
 	for _, row := range r.rows(in) {
 		if row.Person == "lin" && row.Rung != alerts.DeliveryOpened {
 			t.Errorf("lin went down to %s", row.Rung)
@@ -83,8 +83,8 @@ func TestDeliveryStatusOnlyAdvances(t *testing.T) {
 			t.Errorf("gao came as %+v", row)
 		}
 	}
-	for _, bad := range []web.DeliveryUpdate{{Person: "x", Wave: 0, Rung: alerts.DeliverySent}, {Person: "x", Wave: 1, Rung: "counted"}} {
-		if _, _, err := decodeDelivery(encodeDelivery(in, []web.DeliveryUpdate{bad})[0]); err == nil {
+	for _, bad := range []api.DeliveryUpdate{{Person: "x", Wave: 0, Rung: alerts.DeliverySent}, {Person: "x", Wave: 1, Rung: "counted"}} {
+		if _, _, err := decodeDelivery(encodeDelivery(in, []api.DeliveryUpdate{bad})[0]); err == nil {
 			t.Errorf("%+v was taken", bad)
 		}
 	}
@@ -98,7 +98,7 @@ func TestUnchangedDeliveryStatusIsNotSentAgain(t *testing.T) {
 		const day = 3 * deliveryBacklogPerTick
 		name := func(n int) alerts.IncidentID { return alerts.IncidentID(fmt.Sprint("alarm-", n)) }
 		for n := range day {
-			r.update(name(n), "xinzhuang", []web.DeliveryUpdate{{Person: "lin", Wave: 1, Rung: alerts.DeliverySent, At: time.Now()}})
+			r.update(name(n), "xinzhuang", []api.DeliveryUpdate{{Person: "lin", Wave: 1, Rung: alerts.DeliverySent, At: time.Now()}})
 		}
 		ringing := func(in alerts.IncidentID) bool { return in == name(7) }
 		due := func(to ...string) int { return len(r.dueToSend(time.Now(), to, ringing)) }
@@ -109,7 +109,7 @@ func TestUnchangedDeliveryStatusIsNotSentAgain(t *testing.T) {
 		if told, shown := due(looking...), len(r.takeStale()); told != 1 || shown != 0 {
 			t.Errorf("later %d were told again and %d shown, want the one that rings and none", told, shown)
 		}
-		r.incidentChanged(web.Change{Incident: &alerts.Incident{ID: name(9)}})
+		r.incidentChanged(api.Change{Incident: &alerts.Incident{ID: name(9)}})
 		if stale := r.takeStale(); len(stale) != 1 || !stale[name(9)] {
 			t.Errorf("after a change to one matter those to show are %v", stale)
 		}

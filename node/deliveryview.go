@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 const (
@@ -26,7 +26,7 @@ const (
 )
 
 // ReportDelivery implements web.Station.
-func (n *Node) ReportDelivery(in alerts.IncidentID, rows []web.DeliveryUpdate) {
+func (n *Node) ReportDelivery(in alerts.IncidentID, rows []api.DeliveryUpdate) {
 	n.deliveries.update(in, n.identity.Station, rows)
 }
 
@@ -58,7 +58,7 @@ func (s *scheduler) updateDeliveries() {
 	}
 	for in := range stale {
 		if r := n.DeliveryStatus(in); n.deliveries.updateShown(in, r) {
-			n.view.queueChange(web.Change{DeliveryOf: in, Delivery: r})
+			n.view.queueChange(api.Change{DeliveryOf: in, Delivery: r})
 		}
 	}
 }
@@ -102,12 +102,12 @@ func (n *Node) shareDeliveries() {
 }
 
 // DeliveryStatus implements web.Station.
-func (n *Node) DeliveryStatus(in alerts.IncidentID) web.DeliveryStatus {
+func (n *Node) DeliveryStatus(in alerts.IncidentID) api.DeliveryStatus {
 	i, ok := n.view.incident(in)
 	if !ok || i.Status == alerts.StatusArchived {
-		return web.DeliveryStatus{}
+		return api.DeliveryStatus{}
 	}
-	best := map[alerts.PersonID]web.DeliveryUpdate{}
+	best := map[alerts.PersonID]api.DeliveryUpdate{}
 	for _, row := range n.deliveries.rows(in) {
 		if had, ok := best[row.Person]; !ok || further(row, had) {
 			best[row.Person] = row
@@ -117,9 +117,9 @@ func (n *Node) DeliveryStatus(in alerts.IncidentID) web.DeliveryStatus {
 	if i.AlarmOpen() {
 		n.addUnreached(i, at.alive, best)
 	}
-	var out web.DeliveryStatus
+	var out api.DeliveryStatus
 	for who, row := range best {
-		line := web.DeliveryRow{Person: who, Wave: row.Wave, State: row.Rung, At: alerts.Stamp(row.At), Notifier: row.Notifier, Reason: row.Reason, Answer: i.Answers[who].Step}
+		line := api.DeliveryRow{Person: who, Wave: row.Wave, State: row.Rung, At: alerts.Stamp(row.At), Notifier: row.Notifier, Reason: row.Reason, Answer: i.Answers[who].Step}
 		if p, ok := n.Person(who); ok {
 			line.Home = p.Home
 		}
@@ -129,7 +129,7 @@ func (n *Node) DeliveryStatus(in alerts.IncidentID) web.DeliveryStatus {
 		}
 		out.People = append(out.People, line)
 	}
-	slices.SortFunc(out.People, func(a, b web.DeliveryRow) int {
+	slices.SortFunc(out.People, func(a, b api.DeliveryRow) int {
 		return cmp.Or(cmp.Compare(metresOf(a), metresOf(b)), cmp.Compare(a.Person, b.Person))
 	})
 	if more := len(out.People) - maxDeliveryRows; more > 0 {
@@ -138,7 +138,7 @@ func (n *Node) DeliveryStatus(in alerts.IncidentID) web.DeliveryStatus {
 	return out
 }
 
-func metresOf(r web.DeliveryRow) float64 {
+func metresOf(r api.DeliveryRow) float64 {
 	if r.Distance == nil {
 		return math.MaxFloat64
 	}
@@ -147,12 +147,12 @@ func metresOf(r web.DeliveryRow) float64 {
 
 // further reports whether a says more about a person than b: the later wave, then the more advanced state, then the
 // earlier time.
-func further(a, b web.DeliveryUpdate) bool {
+func further(a, b api.DeliveryUpdate) bool {
 	return cmp.Or(cmp.Compare(a.Wave, b.Wave), cmp.Compare(a.Rung.Rank(), b.Rung.Rank()), b.At.Compare(a.At)) > 0
 }
 
 // addUnreached adds people whom a wave called unreachedAfter ago and whom no station reported as reached.
-func (n *Node) addUnreached(i *alerts.Incident, alive map[alerts.StationID]bool, best map[alerts.PersonID]web.DeliveryUpdate) {
+func (n *Node) addUnreached(i *alerts.Incident, alive map[alerts.StationID]bool, best map[alerts.PersonID]api.DeliveryUpdate) {
 	now, rules := n.peer.Wall(), n.Rules()
 	for home, who := range n.everybody {
 		if _, known := best[who.Person]; known || i.RaisedBy == who.Person {
@@ -175,6 +175,6 @@ func (n *Node) addUnreached(i *alerts.Incident, alive map[alerts.StationID]bool,
 		if !alive[home] {
 			why = stationSilent
 		}
-		best[who.Person] = web.DeliveryUpdate{Person: who.Person, Wave: wave, Rung: alerts.DeliveryUnreachable, At: since.Add(unreachedAfter), Reason: why}
+		best[who.Person] = api.DeliveryUpdate{Person: who.Person, Wave: wave, Rung: alerts.DeliveryUnreachable, At: since.Add(unreachedAfter), Reason: why}
 	}
 }

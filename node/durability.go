@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // durabilityTTL is how long details about a recorded event made here are kept: longer than the screen that made it
@@ -16,7 +16,7 @@ const durabilityTTL = 15 * time.Minute
 // durabilityTracker tracks how durable the events made at this station are: fsynced here, copied to other stations,
 // recorded.
 type durabilityTracker struct {
-	publish func(web.Change) // must not block
+	publish func(api.Change) // must not block
 
 	mu       sync.Mutex
 	events   map[alerts.Hash]*eventDurability
@@ -42,7 +42,7 @@ type durabilityExpiry struct {
 	until time.Time
 }
 
-func newDurabilityTracker(publish func(web.Change)) *durabilityTracker {
+func newDurabilityTracker(publish func(api.Change)) *durabilityTracker {
 	return &durabilityTracker{publish: publish, events: map[alerts.Hash]*eventDurability{}}
 }
 
@@ -67,7 +67,7 @@ func newEventDurability(added []newAttachment, attached bool) *eventDurability {
 
 // trackRestored follows an event that was made elsewhere or before a restart, whose texts a repetition brings: it is kept
 // only as well as those are. stored says how the event itself is.
-func (k *durabilityTracker) trackRestored(id alerts.Hash, texts []newAttachment, stored func(alerts.Hash) (web.Kept, bool)) {
+func (k *durabilityTracker) trackRestored(id alerts.Hash, texts []newAttachment, stored func(alerts.Hash) (api.Kept, bool)) {
 	k.mu.Lock()
 	known := k.events[id] != nil
 	if !known {
@@ -115,7 +115,7 @@ func (k *durabilityTracker) attachmentCopied(id, attachment alerts.Hash, by aler
 }
 
 // setRecorded notes that an event is recorded and, if it was refused, why.
-func (k *durabilityTracker) setRecorded(id alerts.Hash, index uint64, refused *web.Refusal) {
+func (k *durabilityTracker) setRecorded(id alerts.Hash, index uint64, refused *api.Refusal) {
 	k.update(id, refused, func(e *eventDurability) {
 		if e.recorded {
 			return
@@ -135,7 +135,7 @@ func (k *durabilityTracker) setRecorded(id alerts.Hash, index uint64, refused *w
 // update changes an event's state and publishes what is new under the lock: otherwise two concurrent changes could be
 // published in the wrong order, and a client waiting for the record would wait forever. A refusal is published before
 // the recorded state, so that such a client sees the refusal.
-func (k *durabilityTracker) update(id alerts.Hash, refused *web.Refusal, f func(*eventDurability)) {
+func (k *durabilityTracker) update(id alerts.Hash, refused *api.Refusal, f func(*eventDurability)) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	e, ok := k.events[id]
@@ -145,20 +145,20 @@ func (k *durabilityTracker) update(id alerts.Hash, refused *web.Refusal, f func(
 	before := e.kept()
 	f(e)
 	if refused != nil {
-		k.publish(web.Change{Refused: refused})
+		k.publish(api.Change{Refused: refused})
 	}
 	if now := e.kept(); now != before {
-		k.publish(web.Change{Event: id, Kept: now})
+		k.publish(api.Change{Event: id, Kept: now})
 	}
 }
 
 // kept returns how durable an event is; false if it was not made here or was recorded long ago.
-func (k *durabilityTracker) kept(id alerts.Hash) (web.Kept, bool) {
+func (k *durabilityTracker) kept(id alerts.Hash) (api.Kept, bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	e, ok := k.events[id]
 	if !ok {
-		return web.Kept{}, false
+		return api.Kept{}, false
 	}
 	return e.kept(), true
 }
@@ -169,8 +169,8 @@ func (e *eventDurability) addCopy(by alerts.StationID) {
 	}
 }
 
-func (e *eventDurability) kept() web.Kept {
-	return web.Kept{
+func (e *eventDurability) kept() api.Kept {
+	return api.Kept{
 		Here: e.synced && len(e.unsynced) == 0, Near: len(e.copies), Recorded: e.recorded, Index: e.index, Refused: e.refused,
 		TextsHereOnly: e.texts && !e.elsewhere,
 	}

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // TestDurabilityIsPublishedInOrder: an event is recorded while another station's copy is being published; the last
@@ -16,10 +16,10 @@ func TestDurabilityIsPublishedInOrder(t *testing.T) {
 		id       = alerts.Hash{1}
 		k        *durabilityTracker
 		mu       sync.Mutex
-		last     web.Kept
+		last     api.Kept
 		recorded sync.WaitGroup
 	)
-	k = newDurabilityTracker(func(c web.Change) {
+	k = newDurabilityTracker(func(c api.Change) {
 		if !c.Kept.Recorded {
 			recorded.Go(func() { k.setRecorded(id, 7, nil) })
 			for range 10_000 { // gives the other goroutine every chance to interleave
@@ -33,16 +33,16 @@ func TestDurabilityIsPublishedInOrder(t *testing.T) {
 	k.track(alerts.Event{ID: id}, nil)
 	k.addCopy(id, "a")
 	recorded.Wait()
-	if want := (web.Kept{Near: 1, Recorded: true, Index: 7}); last != want {
+	if want := (api.Kept{Near: 1, Recorded: true, Index: 7}); last != want {
 		t.Fatalf("told last: %+v, and it is kept as %+v", last, want)
 	}
 }
 
 // TestARefusalIsPublishedBeforeTheRecordedState: a request that waits for the record returns on the first of the two.
 func TestARefusalIsPublishedBeforeTheRecordedState(t *testing.T) {
-	id, why := alerts.Hash{1}, &web.Refusal{Code: alerts.Conflict}
-	var told []web.Change
-	k := newDurabilityTracker(func(c web.Change) { told = append(told, c) })
+	id, why := alerts.Hash{1}, &api.Refusal{Code: alerts.Conflict}
+	var told []api.Change
+	k := newDurabilityTracker(func(c api.Change) { told = append(told, c) })
 	k.track(alerts.Event{ID: id}, nil)
 	k.setRecorded(id, 7, why)
 	if len(told) != 2 || told[0].Refused != why || !told[1].Kept.Recorded {

@@ -8,17 +8,17 @@ import (
 	"slices"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/history"
-	"hivemesh/node/web"
 )
 
 // notCounted says that this station keeps no history to count an archived incident's texts in.
 const notCounted = -1
 
 // EraseTexts implements web.Station.
-func (n *Node) EraseTexts(ctx context.Context, by alerts.Subject, clientID string, in alerts.IncidentID, reason string) (t web.Submitted, signed int, err error) {
+func (n *Node) EraseTexts(ctx context.Context, by alerts.Subject, clientID string, in alerts.IncidentID, reason string) (t api.Submitted, signed int, err error) {
 	if older := n.peer.StationsBelowFormat(alerts.FormatTexts); len(older) > 0 {
-		return t, 0, &web.OlderStationsError{Stations: older}
+		return t, 0, &api.OlderStationsError{Stations: older}
 	}
 	orders, signed, err := n.erasureOrders(ctx, in, reason)
 	if err != nil {
@@ -44,7 +44,7 @@ func (n *Node) erasureOrders(ctx context.Context, in alerts.IncidentID, reason s
 		names, inside, err := n.erasable(ctx, all[k])
 		if err == nil {
 			orders = append(orders, alerts.ErasureOrders(all[k], reason, names)...)
-		} else if !errors.Is(err, web.ErrNoTexts) {
+		} else if !errors.Is(err, api.ErrNoTexts) {
 			return nil, 0, err
 		}
 		merged, complete, err := n.mergedReports(ctx, all[k], linked)
@@ -55,7 +55,7 @@ func (n *Node) erasureOrders(ctx context.Context, in alerts.IncidentID, reason s
 		all = append(all, slices.DeleteFunc(merged, func(m alerts.IncidentID) bool { return slices.Contains(all, m) })...)
 	}
 	if len(orders) == 0 {
-		return nil, 0, web.ErrNoTexts
+		return nil, 0, api.ErrNoTexts
 	}
 	if !counted {
 		signed = notCounted
@@ -92,13 +92,13 @@ func (n *Node) erasable(ctx context.Context, in alerts.IncidentID) (names []aler
 	i, shown := n.view.incident(in)
 	if !shown {
 		if _, archived := n.Archived(in); !archived {
-			return nil, 0, web.ErrUnknownIncident
+			return nil, 0, api.ErrUnknownIncident
 		}
 		signed, err := n.signedTexts(ctx, in)
 		return nil, signed, err
 	}
 	if !i.Status.Closed() {
-		return nil, 0, web.ErrIncidentOpen
+		return nil, 0, api.ErrIncidentOpen
 	}
 	var recorded *alerts.Incident // the view has texts in the place of references
 	n.read(i.Cell, func(s *alerts.State) { recorded, _ = s.Incident(in) })
@@ -120,7 +120,7 @@ func (n *Node) erasable(ctx context.Context, in alerts.IncidentID) (names []aler
 		names = append(names, alerts.MediaIn(l.Event.Body)...)
 	}
 	if len(names) == 0 {
-		return nil, signed, web.ErrNoTexts
+		return nil, signed, api.ErrNoTexts
 	}
 	slices.SortFunc(names, func(a, b alerts.Hash) int { return slices.Compare(a[:], b[:]) })
 	return slices.Compact(names), signed, nil

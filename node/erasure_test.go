@@ -10,7 +10,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/configs"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // secretNote is written of an incident and then erased. history keeps it as pairs of characters, secretPair among them.
@@ -206,9 +206,9 @@ func TestErasingAnIncidentErasesTheReportsMergedIntoIt(t *testing.T) {
 func TestAnErasedNameLeavesTheRegistersFilesAtOnce(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
 		const name = "龘小梅"
-		m.change(post, "xinzhuang", web.PersonChange{ID: "p-new", Name: text(name), Grants: roles(alerts.Volunteer)})
+		m.change(post, "xinzhuang", api.PersonChange{ID: "p-new", Name: text(name), Grants: roles(alerts.Volunteer)})
 		m.keptBy(name, post, xinzhuang, caojiawu)
-		m.change(post, "xinzhuang", web.PersonChange{ID: "p-new", Remove: true})
+		m.change(post, "xinzhuang", api.PersonChange{ID: "p-new", Remove: true})
 		m.keptBy(name)
 	})
 }

@@ -13,7 +13,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/wire"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 const (
@@ -51,9 +51,9 @@ type forecastReply struct {
 const maxRings = 16
 
 // Forecast implements web.Station.
-func (n *Node) Forecast(ctx context.Context, a web.ForecastQuery) web.Forecast {
+func (n *Node) Forecast(ctx context.Context, a api.ForecastQuery) api.Forecast {
 	past := alerts.AcceptanceHistoryOf(n.view.headersWhere(func(b *alerts.IncidentHeader) bool { return b.Category == a.Category }), a.Category, n.peer.Now().In(alerts.ChinaTime))
-	f := web.Forecast{Asked: 1, Answered: 1, Alarms: past.Alarms, Hours: past.Hours, Within: alerts.AcceptWithin.Seconds()}
+	f := api.Forecast{Asked: 1, Answered: 1, Alarms: past.Alarms, Hours: past.Hours, Within: alerts.AcceptWithin.Seconds()}
 	reachable := n.reachable(a)
 	for _, reply := range n.askForecasts(ctx, a, &f) {
 		for k := range reachable {
@@ -61,7 +61,7 @@ func (n *Node) Forecast(ctx context.Context, a web.ForecastQuery) web.Forecast {
 		}
 	}
 	for k, ring := range a.Rings {
-		r := web.RingForecast{Ring: ring}
+		r := api.RingForecast{Ring: ring}
 		for _, who := range n.everybody {
 			if n.Rules().WouldCall(a.Category, a.Place, alerts.Wave{Ring: ring, Wide: a.Wide}, who) {
 				r.People++
@@ -78,7 +78,7 @@ func (n *Node) Forecast(ctx context.Context, a web.ForecastQuery) web.Forecast {
 }
 
 // reachable counts people at this station.
-func (n *Node) reachable(a web.ForecastQuery) []int {
+func (n *Node) reachable(a api.ForecastQuery) []int {
 	if w := n.serving.Load(); w != nil {
 		return w.Reachable(a)
 	}
@@ -86,7 +86,7 @@ func (n *Node) reachable(a web.ForecastQuery) []int {
 }
 
 // askForecasts asks the nearest stations and collects the answers until forecastTimeout.
-func (n *Node) askForecasts(ctx context.Context, a web.ForecastQuery, f *web.Forecast) (all []forecastReply) {
+func (n *Node) askForecasts(ctx context.Context, a api.ForecastQuery, f *api.Forecast) (all []forecastReply) {
 	at := *a.Place.Point
 	type other struct {
 		id       alerts.StationID
@@ -154,7 +154,7 @@ func (n *Node) answerForecast(topic string, from alerts.StationID, b []byte) {
 	if p.Check() != nil {
 		return
 	}
-	answer := forecastReply{n.reachable(web.ForecastQuery{Category: f.Category, Place: alerts.Place{Point: &p, Radius: f.Radius}, Rings: f.Rings, Wide: f.Wide})}
+	answer := forecastReply{n.reachable(api.ForecastQuery{Category: f.Category, Place: alerts.Place{Point: &p, Radius: f.Radius}, Rings: f.Rings, Wide: f.Wide})}
 	reply, err := wire.Canonical.Marshal(answer)
 	if err != nil {
 		return // cannot happen: numbers always encode

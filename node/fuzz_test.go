@@ -12,7 +12,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/wire"
 	"hivemesh/configs"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // slow limits the time to read or refuse a file of a few kilobytes.
@@ -147,12 +147,12 @@ func FuzzWelcome(f *testing.F) {
 // FuzzCast: soft state from any peer leaves only valid positions and plausible counts.
 func FuzzCast(f *testing.F) {
 	p := newPositions()
-	p.moved("li", &web.Position{Person: "li", Point: alerts.Point{Lon: 116.5, Lat: 39.3}, At: time.UnixMilli(1700000000000)})
+	p.moved("li", &api.Position{Person: "li", Point: alerts.Point{Lon: 116.5, Lat: 39.3}, At: time.UnixMilli(1700000000000)})
 	p.moved("zhao", nil)
 	f.Add(p.batch(formatFixes)[0])
 	r := newReceipts("xinzhuang")
 	k := waveKey{"0b9d3f0e-5c0f-5b5e-9b43-8f7f5d1f2a11", 1}
-	r.update(k, "xinzhuang", web.Counts{Sent: 3, Reached: 2, Opened: 1}, nil)
+	r.update(k, "xinzhuang", api.Counts{Sent: 3, Reached: 2, Opened: 1}, nil)
 	b, err := r.encode(k)
 	if err != nil {
 		f.Fatal(err)

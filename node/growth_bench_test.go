@@ -24,7 +24,7 @@ import (
 	"hivemesh/cluster/trust"
 	"hivemesh/cluster/wire"
 	"hivemesh/configs"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // BenchmarkGrowth measures what incidents that are over cost a post: its memory, its start, and how soon an alarm shows
@@ -85,7 +85,7 @@ func benchmarkGrowth(b *testing.B, closed int) {
 	}
 	var waiting atomic.Pointer[alarm]
 	seen := make(chan time.Duration, 1)
-	defer n.view.watch(func(c web.Change) {
+	defer n.view.watch(func(c api.Change) {
 		a := waiting.Load()
 		if a != nil && c.Incident != nil && c.Incident.Log[0].Event.Client == a.client && waiting.CompareAndSwap(a, nil) {
 			seen <- time.Since(a.raised)

@@ -11,6 +11,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/disk"
+	"hivemesh/node/api"
 	"hivemesh/node/history"
 	"hivemesh/node/web"
 )
@@ -67,7 +68,7 @@ func (p webHistory) waitCurrent(ctx context.Context) {
 
 func historyError(err error) error {
 	if errors.Is(err, history.ErrNotBuilt) {
-		return fmt.Errorf("%w: %w", web.ErrNoHistory, err)
+		return fmt.Errorf("%w: %w", api.ErrNoHistory, err)
 	}
 	return err
 }

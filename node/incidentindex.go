@@ -8,7 +8,7 @@ import (
 	"github.com/google/btree"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // incidentIndex holds the view's incidents. Most of them are over: whoever looks for the open, changed or due ones
@@ -139,7 +139,7 @@ func until(t *entryTree, at time.Time, timeOf func(*incidentEntry) moment) (out 
 }
 
 // changedAfter returns a cell's entries whose last recorded entry is after a cursor, in the order of the record.
-func (x *incidentIndex) changedAfter(cell alerts.CellID, c web.Cursor) []*incidentEntry {
+func (x *incidentIndex) changedAfter(cell alerts.CellID, c api.Cursor) []*incidentEntry {
 	return x.changedFrom(cell, alerts.EntryPosition{Epoch: c.Epoch, Index: c.Index + 1})
 }
 

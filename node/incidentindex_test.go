@@ -11,7 +11,7 @@ import (
 	gocmp "github.com/google/go-cmp/cmp"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // After any changes, each question about the view's incidents has the answer of a walk over all of them.
@@ -84,13 +84,13 @@ func TestTheIndexFindsWhatAWalkFinds(t *testing.T) {
 		if want := walk(func(h alerts.IncidentHeader) bool { return !h.Status.Closed() }); !slices.Equal(open, want) || v.countOpen() != len(want) {
 			t.Fatalf("step %d: open are %v, want %v", step, open, want)
 		}
-		at, c := day(1+random.IntN(4)), web.Cursor{Epoch: 1 + uint64(random.IntN(2)), Index: uint64(random.IntN(50))}
+		at, c := day(1+random.IntN(4)), api.Cursor{Epoch: 1 + uint64(random.IntN(2)), Index: uint64(random.IntN(50))}
 		same("due", v.dueBefore(at), walk(func(h alerts.IncidentHeader) bool { return !h.Due.IsZero() && !h.Due.After(at) }))
 		same("deadlines", v.checksBefore(at), walk(func(h alerts.IncidentHeader) bool { return !h.NextCourseCheck.IsZero() && !h.NextCourseCheck.After(at) }))
 		same("linked", v.linked(), walk(func(h alerts.IncidentHeader) bool { return h.FoundDuring != "" }))
-		same("changed", v.changedSince(map[alerts.CellID]web.Cursor{"cell 1": c}), walk(func(h alerts.IncidentHeader) bool {
+		same("changed", v.changedSince(map[alerts.CellID]api.Cursor{"cell 1": c}), walk(func(h alerts.IncidentHeader) bool {
 			if h.Cell == "cell 1" {
-				return h.Provisional || c.Before(web.HeaderCursor(h))
+				return h.Provisional || c.Before(api.HeaderCursor(h))
 			}
 			return !h.Status.Closed()
 		}))

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 func (v *view) incident(id alerts.IncidentID) (*alerts.Incident, bool) {
@@ -191,7 +191,7 @@ func (v *view) headersBefore(in alerts.IncidentID, open bool, most int) (out []a
 
 // changedSince returns the headers of the incidents that changed after the cursors of their cells. Where a cell has no
 // cursor, those that are not closed count.
-func (v *view) changedSince(after map[alerts.CellID]web.Cursor) (out []alerts.IncidentHeader) {
+func (v *view) changedSince(after map[alerts.CellID]api.Cursor) (out []alerts.IncidentHeader) {
 	v.mu.RLock()
 	defer v.mu.RUnlock()
 	for cell, c := range after {

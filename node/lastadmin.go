@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // No change of people brings the day nearer from which the county has no admin. The station that takes the change checks it,
@@ -18,9 +18,9 @@ func (n *Node) isAdmin(id alerts.PersonID) bool {
 	return p.Has(alerts.Admin)
 }
 
-// keepsAdminLocked refuses the next version of a register with web.ErrLastAdmin. The caller holds changeMu.
-func (n *Node) keepsAdminLocked(changes []web.PersonChange, next register, set alerts.RegisterSet) error {
-	if !slices.ContainsFunc(changes, func(c web.PersonChange) bool { return (c.Remove || c.Grants != nil) && n.isAdmin(c.ID) }) {
+// keepsAdminLocked refuses the next version of a register with api.ErrLastAdmin. The caller holds changeMu.
+func (n *Node) keepsAdminLocked(changes []api.PersonChange, next register, set alerts.RegisterSet) error {
+	if !slices.ContainsFunc(changes, func(c api.PersonChange) bool { return (c.Remove || c.Grants != nil) && n.isAdmin(c.ID) }) {
 		return nil
 	}
 	next.set, next.at = set, endOfTime
@@ -28,7 +28,7 @@ func (n *Node) keepsAdminLocked(changes []web.PersonChange, next register, set a
 	return n.keepsAdmin(func(p *peopleSnapshot) { p.registers[set.Station] = &next })
 }
 
-// keepsAdminAfterLocked refuses a revocation with web.ErrLastAdmin. The caller holds changeMu.
+// keepsAdminAfterLocked refuses a revocation with api.ErrLastAdmin. The caller holds changeMu.
 func (n *Node) keepsAdminAfterLocked(e alerts.AccessEnded) error {
 	return n.keepsAdmin(func(p *peopleSnapshot) {
 		p.endings[e.Person] = append(slices.Clip(p.endings[e.Person]), alerts.Ending{AccessEnded: e})
@@ -40,7 +40,7 @@ func (n *Node) keepsAdmin(change func(*peopleSnapshot)) error {
 	before := people.adminsUntil(now, rules)
 	change(people)
 	if people.adminsUntil(now, rules).Before(before) {
-		return web.ErrLastAdmin
+		return api.ErrLastAdmin
 	}
 	return nil
 }

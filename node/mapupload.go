@@ -15,15 +15,15 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/mapfile"
+	"hivemesh/node/api"
 	"hivemesh/node/basemap"
 	"hivemesh/node/basemap/pmtiles"
-	"hivemesh/node/web"
 )
 
 // mapStep is how many bytes are written between checks of the free disk space.
 const mapStep = 4 << 20
 
-// mapUpload implements web.MapUpload. It stores the uploaded files beside the station's maps until a map is made of
+// mapUpload implements api.MapUpload. It stores the uploaded files beside the station's maps until a map is made of
 // them.
 type mapUpload struct {
 	n     *Node
@@ -33,20 +33,20 @@ type mapUpload struct {
 }
 
 // NewMap implements web.Station.
-func (n *Node) NewMap(size int64) (web.MapUpload, error) {
+func (n *Node) NewMap(size int64) (api.MapUpload, error) {
 	if older := n.peer.StationsBelowFormat(alerts.FormatMap); len(older) > 0 {
-		return nil, &web.OlderStationsError{Stations: older}
+		return nil, &api.OlderStationsError{Stations: older}
 	}
 	if err := n.peer.Maps().Room(max(size, 0)); err != nil {
 		return nil, mapError(err)
 	}
 	if !n.baseMap.importing.TryLock() {
-		return nil, web.ErrMapBusy
+		return nil, api.ErrMapBusy
 	}
 	return &mapUpload{n: n}, nil
 }
 
-// Add implements web.MapUpload.
+// Add implements api.MapUpload.
 func (u *mapUpload) Add(name string, from io.Reader) error {
 	f, err := u.n.peer.Maps().New()
 	if err != nil {
@@ -70,12 +70,12 @@ func (u *mapUpload) Add(name string, from io.Reader) error {
 		u.tiles = true
 	}
 	if u.tiles && len(u.files) > 1 {
-		return &web.MapError{Code: "bad_map", Detail: "a PMTiles file is a whole map by itself, and came with others", Do: "send the PMTiles file alone, or GeoJSON files"}
+		return &api.MapError{Code: "bad_map", Detail: "a PMTiles file is a whole map by itself, and came with others", Do: "send the PMTiles file alone, or GeoJSON files"}
 	}
 	return nil
 }
 
-// Close implements web.MapUpload.
+// Close implements api.MapUpload.
 func (u *mapUpload) Close() {
 	for _, f := range u.files {
 		u.n.peer.Maps().Discard(f)
@@ -86,8 +86,8 @@ func (u *mapUpload) Close() {
 	u.n.baseMap.importing.Unlock()
 }
 
-// Set implements web.MapUpload.
-func (u *mapUpload) Set(ctx context.Context, by alerts.Subject, clientID string, as web.MapSettings) (t web.Submitted, imported *basemap.Imported, err error) {
+// Set implements api.MapUpload.
+func (u *mapUpload) Set(ctx context.Context, by alerts.Subject, clientID string, as api.MapSettings) (t api.Submitted, imported *basemap.Imported, err error) {
 	if as.Datum == "" {
 		as.Datum = alerts.WGS84
 	}
@@ -113,7 +113,7 @@ func (u *mapUpload) Set(ctx context.Context, by alerts.Subject, clientID string,
 		set.Credit = as.Credit
 	}
 	if set.Credit == "" {
-		return t, nil, &web.MapError{Code: "credit_needed", Detail: "nobody said whose data the map is, and the file does not either",
+		return t, nil, &api.MapError{Code: "credit_needed", Detail: "nobody said whose data the map is, and the file does not either",
 			Do: "give credit, as © OpenStreetMap contributors or the land bureau's name: licences want it on the map"}
 	}
 	name, err := u.n.peer.Maps().Keep(f)
@@ -126,23 +126,23 @@ func (u *mapUpload) Set(ctx context.Context, by alerts.Subject, clientID string,
 }
 
 // check refuses bad settings before any file is read.
-func (u *mapUpload) check(as web.MapSettings) error {
+func (u *mapUpload) check(as api.MapSettings) error {
 	switch {
 	case len(u.files) == 0:
-		return &web.MapError{Code: "bad_map", Detail: "no file was sent", Do: "send a PMTiles file, or GeoJSON files, as file"}
+		return &api.MapError{Code: "bad_map", Detail: "no file was sent", Do: "send a PMTiles file, or GeoJSON files, as file"}
 	case !slices.Contains([]alerts.Datum{alerts.WGS84, alerts.GCJ02, alerts.BD09}, as.Datum):
-		return &web.MapError{Code: "bad_map", Detail: fmt.Sprintf("there is no datum %.40q", as.Datum), Do: "wgs84, gcj02 and bd09 are known"}
+		return &api.MapError{Code: "bad_map", Detail: fmt.Sprintf("there is no datum %.40q", as.Datum), Do: "wgs84, gcj02 and bd09 are known"}
 	case u.tiles && as.Datum == alerts.BD09:
-		return &web.MapError{Code: "bad_map", Detail: "a PMTiles file in BD-09 cannot be drawn", Do: "make it of WGS-84 or GCJ-02 data; GeoJSON files in BD-09 are taken"}
+		return &api.MapError{Code: "bad_map", Detail: "a PMTiles file in BD-09 cannot be drawn", Do: "make it of WGS-84 or GCJ-02 data; GeoJSON files in BD-09 are taken"}
 	case as.Credit == "" && !u.tiles:
-		return &web.MapError{Code: "credit_needed", Detail: "nobody said whose data the map is",
+		return &api.MapError{Code: "credit_needed", Detail: "nobody said whose data the map is",
 			Do: "give credit, as © OpenStreetMap contributors or the land bureau's name: licences want it on the map"}
 	}
 	return nil
 }
 
 // make imports the GeoJSON files as one map.
-func (u *mapUpload) make(as web.MapSettings) (*os.File, *basemap.Imported, error) {
+func (u *mapUpload) make(as api.MapSettings) (*os.File, *basemap.Imported, error) {
 	out, err := u.n.peer.Maps().New()
 	if err != nil {
 		return nil, nil, err
@@ -169,18 +169,18 @@ func readMap(f *os.File) (alerts.MapSet, error) {
 
 // mapError translates an error into the API's error for uploads.
 func mapError(err error) error {
-	var bad *web.MapError
+	var bad *api.MapError
 	var long *http.MaxBytesError
 	var disk *fs.PathError
 	switch {
 	case err == nil, errors.As(err, &bad), errors.As(err, &long), errors.Is(err, io.ErrUnexpectedEOF), errors.Is(err, os.ErrDeadlineExceeded):
 		return err
 	case errors.Is(err, mapfile.ErrNoRoom), errors.Is(err, syscall.ENOSPC):
-		return &web.MapError{Code: "no_room", Detail: err.Error(), Do: "make room on this station's disk, or bring the map to another post; the map before stays in force"}
+		return &api.MapError{Code: "no_room", Detail: err.Error(), Do: "make room on this station's disk, or bring the map to another post; the map before stays in force"}
 	case errors.As(err, &disk):
 		return err
 	case errors.Is(err, pmtiles.ErrFormat):
-		return &web.MapError{Code: "bad_map", Detail: err.Error(), Do: "PMTiles of version 3 are taken, and GeoJSON"}
+		return &api.MapError{Code: "bad_map", Detail: err.Error(), Do: "PMTiles of version 3 are taken, and GeoJSON"}
 	}
-	return &web.MapError{Code: "bad_map", Detail: err.Error(), Do: "correct what is named, and send it again; the map before stays in force"}
+	return &api.MapError{Code: "bad_map", Detail: err.Error(), Do: "correct what is named, and send it again; the map before stays in force"}
 }

@@ -15,7 +15,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 var boxes = []string{xinzhuang, zhangyong, works}
@@ -52,7 +52,7 @@ func inNATCounty(t *testing.T, links string, change, f func(m *mesh)) {
 			return m.settled() && !slices.ContainsFunc(allStations, func(at string) bool {
 				return slices.ContainsFunc(allStations, func(s string) bool {
 					x := m.member(at, s)
-					return x.Reach == web.ReachUnchecked || x.Reach == web.ReachRelayed && len(x.Via) == 0
+					return x.Reach == api.ReachUnchecked || x.Reach == api.ReachRelayed && len(x.Via) == 0
 				})
 			})
 		})
@@ -68,13 +68,13 @@ func (m *mesh) configure(name string, change func(*Config)) {
 }
 
 // member returns how one station sees another.
-func (m *mesh) member(at, s string) web.MeshMember {
+func (m *mesh) member(at, s string) api.MeshMember {
 	for _, x := range m.nodes[at].Mesh().Members {
 		if string(x.Station) == s {
 			return x
 		}
 	}
-	return web.MeshMember{}
+	return api.MeshMember{}
 }
 
 // neverDown fails the test if a running station shows another one as down before the returned function is called.
@@ -110,7 +110,7 @@ func TestACountyBehindRoutersDoesItsWholeJob(t *testing.T) {
 		defer m.neverDown(allStations...)()
 		for _, at := range allStations {
 			for _, s := range allStations {
-				x, want := m.member(at, s), fmt.Sprint(web.ReachDirect, " ", m.net.Host(s).PublicAddr(7000))
+				x, want := m.member(at, s), fmt.Sprint(api.ReachDirect, " ", m.net.Host(s).PublicAddr(7000))
 				got := fmt.Sprint(x.Reach, " ", x.Mesh)
 				if slices.Contains(boxes, s) {
 					got, want = fmt.Sprint(x.Reach, x.Via), "relayed[caojiawu-post hancun-post]"
@@ -273,7 +273,7 @@ func TestAStationThatNobodyReachesNamesTheRemedy(t *testing.T) {
 			return func() bool { return strings.Contains(strings.Join(m.nodes[at].Warnings(), "\n"), text) }
 		}
 		m.eventually(time.Second, "the post names the port", warns(caojiawu, "cannot dial this one at caojiawu-post:7000"))
-		if x := m.member(zhangyong, caojiawu); x.Reach != web.ReachRelayed || fmt.Sprint(x.Via) != "[hancun-post]" {
+		if x := m.member(zhangyong, caojiawu); x.Reach != api.ReachRelayed || fmt.Sprint(x.Via) != "[hancun-post]" {
 			m.t.Errorf("the post without a forwarded port is reached: %s %v", x.Reach, x.Via)
 		}
 		m.stop(post)
@@ -281,7 +281,7 @@ func TestAStationThatNobodyReachesNamesTheRemedy(t *testing.T) {
 
 		m.net.NAT(caojiawu, "192.168.8.2", 7000)
 		m.eventually(2*time.Minute, "with the port forwarded it is a relay", func() bool {
-			return m.member(zhangyong, caojiawu).Reach == web.ReachDirect && !warns(caojiawu, "advertise")() && !warns(zhangyong, "nobody")()
+			return m.member(zhangyong, caojiawu).Reach == api.ReachDirect && !warns(caojiawu, "advertise")() && !warns(zhangyong, "nobody")()
 		})
 	})
 }
@@ -368,7 +368,7 @@ func TestARoutedCountyKeepsNoLinks(t *testing.T) {
 			if _, linked := m.nodes[at].peer.Traffic()[trust.ProtoRelay]; linked {
 				m.t.Errorf("%s has had a link", at)
 			}
-			if x := m.member(post, at); x.Reach != web.ReachDirect || x.Mesh != m.configs[at].Mesh {
+			if x := m.member(post, at); x.Reach != api.ReachDirect || x.Mesh != m.configs[at].Mesh {
 				m.t.Errorf("%s is reached: %s, at %s", at, x.Reach, x.Mesh)
 			}
 		}

@@ -19,6 +19,7 @@ import (
 	"hivemesh/cluster"
 	"hivemesh/cluster/disk"
 	"hivemesh/cluster/trust"
+	"hivemesh/node/api"
 	"hivemesh/node/basemap/roads"
 	"hivemesh/node/history"
 	"hivemesh/node/internal/acme"
@@ -30,7 +31,7 @@ import (
 const (
 	headerTimeout = 5 * time.Second
 	idleTimeout   = 2 * time.Minute
-	closeTimeout  = 3 * time.Second // for requests in progress at shutdown; longer than web.KeepWait
+	closeTimeout  = 3 * time.Second // for requests in progress at shutdown; longer than api.KeepWait
 )
 
 // Node is one running station. Its fields stand in the order in which OpenIn fills them.
@@ -292,9 +293,9 @@ func keepLittleGarbage() {
 func (n *Node) fillViewFrom(cell alerts.CellID, saved *savedHeaders) {
 	n.readDesks(cell)
 	known := n.view.incidentsOf(cell)
-	var at web.Cursor
+	var at api.Cursor
 	n.read(cell, func(s *alerts.State) {
-		at = web.Cursor{Epoch: s.Epoch, Index: s.Index}
+		at = api.Cursor{Epoch: s.Epoch, Index: s.Index}
 		if saved != nil {
 			known = append(known, n.view.restore(saved, s)...)
 		} else {

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/notifiers"
-	"hivemesh/node/web"
 )
 
 const (
@@ -141,11 +141,11 @@ func (c *contactNotifier) recordOutcome(by string, o notifiers.Outcome) {
 	if o.Ended || o.Incident == "" {
 		return // nobody knows whether it was read: the person stays unconfirmed
 	}
-	row := web.DeliveryUpdate{Person: alerts.PersonID(o.Person), Wave: o.Wave, Rung: alerts.DeliverySent, At: time.Now(), Notifier: by}
+	row := api.DeliveryUpdate{Person: alerts.PersonID(o.Person), Wave: o.Wave, Rung: alerts.DeliverySent, At: time.Now(), Notifier: by}
 	if o.Err != nil {
 		row.Rung, row.Reason = alerts.DeliveryUnreachable, notifierFailed
 	}
-	c.n.deliveries.update(alerts.IncidentID(o.Incident), c.n.identity.Station, []web.DeliveryUpdate{row})
+	c.n.deliveries.update(alerts.IncidentID(o.Incident), c.n.identity.Station, []api.DeliveryUpdate{row})
 }
 
 // step notifies everybody who is due, and those notified before when the alarm ends.
@@ -177,7 +177,7 @@ func (c *contactNotifier) step(s *scheduler) {
 
 // waveToNotify returns the wave to notify a person of, or 0. A person is notified if the wave calls him, he has not
 // answered since, and no device of his confirmed it.
-func (c *contactNotifier) waveToNotify(i *alerts.Incident, who alerts.PersonID, at func(alerts.PersonID) *alerts.Point, rows []web.DeliveryUpdate) int {
+func (c *contactNotifier) waveToNotify(i *alerts.Incident, who alerts.PersonID, at func(alerts.PersonID) *alerts.Point, rows []api.DeliveryUpdate) int {
 	p, known := c.n.Person(who)
 	if !known || i.RaisedBy == who {
 		return 0
@@ -192,7 +192,7 @@ func (c *contactNotifier) waveToNotify(i *alerts.Incident, who alerts.PersonID, 
 	if wave == 0 {
 		return 0
 	}
-	if slices.ContainsFunc(rows, func(r web.DeliveryUpdate) bool {
+	if slices.ContainsFunc(rows, func(r api.DeliveryUpdate) bool {
 		return r.Person == who && r.Wave >= wave && r.Rung.Rank() >= alerts.DeliveryReached.Rank()
 	}) {
 		return 0
@@ -220,7 +220,7 @@ func (c *contactNotifier) isDue(s *scheduler, i *alerts.Incident, wave int, now 
 }
 
 // notify uses the person's next notifier that was not tried; one every notifyAfter.
-func (c *contactNotifier) notify(i *alerts.Incident, wave int, who alerts.PersonID, rows []web.DeliveryUpdate, now time.Time) {
+func (c *contactNotifier) notify(i *alerts.Incident, wave int, who alerts.PersonID, rows []api.DeliveryUpdate, now time.Time) {
 	for _, q := range c.queuesToPeople {
 		to := c.people[who][q.Name()]
 		if to == "" {
@@ -234,7 +234,7 @@ func (c *contactNotifier) notify(i *alerts.Incident, wave int, who alerts.Person
 			continue
 		}
 		c.tried[k], c.toldOf[notificationKey{i.ID, 0, who, q.Name()}] = now, c.incidentName(i)
-		if slices.ContainsFunc(rows, func(r web.DeliveryUpdate) bool { return r.Person == who && r.Wave == wave && r.Notifier == q.Name() }) {
+		if slices.ContainsFunc(rows, func(r api.DeliveryUpdate) bool { return r.Person == who && r.Wave == wave && r.Notifier == q.Name() }) {
 			continue // another station has done it
 		}
 		c.enqueue(q, notifiers.Message{To: to, Person: string(who), Incident: string(i.ID), Wave: wave, Text: c.text(i)})
@@ -244,8 +244,8 @@ func (c *contactNotifier) notify(i *alerts.Incident, wave int, who alerts.Person
 
 func (c *contactNotifier) enqueue(q *notifiers.Queue, m notifiers.Message) {
 	if err := q.Put(m); err != nil && !m.Ended {
-		row := web.DeliveryUpdate{Person: alerts.PersonID(m.Person), Wave: m.Wave, Rung: alerts.DeliveryUnreachable, At: time.Now(), Notifier: q.Name(), Reason: notifierFull}
-		c.n.deliveries.update(alerts.IncidentID(m.Incident), c.n.identity.Station, []web.DeliveryUpdate{row})
+		row := api.DeliveryUpdate{Person: alerts.PersonID(m.Person), Wave: m.Wave, Rung: alerts.DeliveryUnreachable, At: time.Now(), Notifier: q.Name(), Reason: notifierFull}
+		c.n.deliveries.update(alerts.IncidentID(m.Incident), c.n.identity.Station, []api.DeliveryUpdate{row})
 	}
 }
 
@@ -315,12 +315,12 @@ func (c *contactNotifier) mergedAlarmOpen(i *alerts.Incident) bool {
 
 // soundLoudspeaker sounds the village's loudspeaker once for each wave of a grade I alarm that calls this station, if
 // somebody who lives here was not reached. Not for drills: a tone cannot say that it is one.
-func (c *contactNotifier) soundLoudspeaker(s *scheduler, i *alerts.Incident, at func(alerts.PersonID) *alerts.Point, rows []web.DeliveryUpdate, now time.Time) {
+func (c *contactNotifier) soundLoudspeaker(s *scheduler, i *alerts.Incident, at func(alerts.PersonID) *alerts.Point, rows []api.DeliveryUpdate, now time.Time) {
 	self := c.n.identity.Station
 	if c.loudspeaker == nil || i.Grade != alerts.Grade1 || i.Raised.Drill {
 		return
 	}
-	screen := web.KioskPerson(self)
+	screen := api.KioskPerson(self)
 	wave := c.n.Rules().OwedWave(i, alerts.Listener{
 		Subject: alerts.Subject{Person: screen, Roles: []alerts.Role{alerts.KioskRole}, Station: self}, At: c.n.PlaceOf(self), Duty: true,
 	})

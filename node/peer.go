@@ -5,7 +5,7 @@ import (
 	"hivemesh/cluster"
 	"hivemesh/cluster/gossip"
 	"hivemesh/cluster/pending"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // startPeer joins the county's network and opens the records.
@@ -39,7 +39,7 @@ func (n *Node) gossipHints() gossip.Hints {
 	h := gossip.Hints{
 		Name: n.identity.Name, Cell: n.identity.Cell, Kind: n.identity.Kind,
 		Mesh: n.cfg.Mesh, HTTP: n.URL(), PID: pid(),
-		Wired: n.cfg.Links == LinksLAN, Battery: n.cfg.Power == PowerBattery, Format: alerts.FormatHome,
+		Wired: n.cfg.Links == LinksLAN, Battery: n.cfg.Power == PowerBattery, Format: alerts.FormatCurrent,
 		Voter: n.cfg.candidacy(),
 	}
 	if s, ok := n.countyFile.Place(n.identity.Station); ok {
@@ -65,7 +65,7 @@ func (n *Node) clusterEvents() cluster.Events {
 		},
 		Recorded: func(cell alerts.CellID, c alerts.Change) {
 			e := c.Entry.Event
-			at := web.Cursor{Epoch: c.Entry.Epoch, Index: c.Entry.Index}
+			at := api.Cursor{Epoch: c.Entry.Epoch, Index: c.Entry.Index}
 			if c.Directory != nil {
 				n.desks.note(cell, c.Directory)
 				if e.Kind == alerts.KindDeskTaken {
@@ -92,7 +92,7 @@ func (n *Node) clusterEvents() cluster.Events {
 		},
 		Opened: func(cell alerts.CellID) {
 			n.fillViewFrom(cell, nil)
-			n.view.queueChange(web.Change{Stations: true}) // stations may have changed their cell
+			n.view.queueChange(api.Change{Stations: true}) // stations may have changed their cell
 			if n.history != nil {
 				n.history.Opened(cell)
 			}
@@ -112,7 +112,7 @@ func (n *Node) clusterEvents() cluster.Events {
 		KeptBy:   n.durability.addCopy,
 		Member: func(m gossip.Member) {
 			n.baseMap.memberChanged(m)
-			n.view.queueChange(web.Change{Stations: true})
+			n.view.queueChange(api.Change{Stations: true})
 		},
 		Cast:       n.receiveCast,
 		MapDamaged: n.baseMap.reportDamage,
@@ -120,7 +120,7 @@ func (n *Node) clusterEvents() cluster.Events {
 }
 
 // refusalFor returns the refusal for an entry's maker, or nil if the entry was accepted or is judged by another cell.
-func (n *Node) refusalFor(e alerts.Entry) *web.Refusal {
+func (n *Node) refusalFor(e alerts.Entry) *api.Refusal {
 	if e.Verdict.Accepted() || e.Verdict.Code == alerts.Forwarded {
 		return nil
 	}

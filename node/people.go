@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/sheet"
 	"hivemesh/node/web"
 )
@@ -126,7 +127,7 @@ func (n *Node) actorContext(e alerts.Event) alerts.ActorContext {
 	now := n.registry.current.Load()
 	p, known := now.person(e.Actor)
 	st.Roles, st.Bounds = p.Roles, p.Bounds
-	kiosk, isKiosk := strings.CutPrefix(string(e.Actor), string(web.KioskPerson("")))
+	kiosk, isKiosk := strings.CutPrefix(string(e.Actor), string(api.KioskPerson("")))
 	switch {
 	case isKiosk && n.keyring.Has(alerts.StationID(kiosk)): // a kiosk whose own station is down uses another one
 		st.Roles = []alerts.Role{alerts.KioskRole}

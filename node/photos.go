@@ -11,7 +11,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/media"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 const (
@@ -46,7 +46,7 @@ func newPhotos(n *Node) *photos {
 		p.giveUpAll()
 		return nil
 	})
-	p.stopWatching = n.view.watch(func(c web.Change) {
+	p.stopWatching = n.view.watch(func(c api.Change) {
 		if c.Incident != nil {
 			p.incidentChanged(c.Incident, !n.identity.Kind.Trusted())
 		}
@@ -179,9 +179,9 @@ func (n *Node) Photo(ctx context.Context, h alerts.Hash) ([]byte, error) {
 	}
 	if !n.peer.HasPhoto(h) && !n.photos.mayHoldHere(h) {
 		if len(first) == 0 {
-			return nil, web.ErrPhotoNotHere // no event names it
+			return nil, api.ErrPhotoNotHere // no event names it
 		}
-		return nil, web.ErrPhotoAtPost
+		return nil, api.ErrPhotoAtPost
 	}
 	if n.attachments.photoShown(h) {
 		if err := n.attachments.fetchPhoto(ctx, h, first); err != nil {
@@ -205,11 +205,11 @@ func (n *Node) IncidentsWithPhoto(h alerts.Hash) (out []*alerts.Incident) {
 // photoError translates an error into the API's error for photos and voice messages.
 func photoError(err error) error {
 	if errors.Is(err, media.ErrNotAVoice) || errors.Is(err, media.ErrTooLong) {
-		return &web.VoiceError{Detail: err.Error()}
+		return &api.VoiceError{Detail: err.Error()}
 	}
 	for from, to := range map[error]error{
-		media.ErrTooHeavy: web.ErrPhotoTooLarge, media.ErrTooLarge: web.ErrPhotoTooLarge, media.ErrNotAPicture: web.ErrNotAPhoto,
-		media.ErrNoRoom: web.ErrNoRoom, media.ErrNotHere: web.ErrPhotoNotHere,
+		media.ErrTooHeavy: api.ErrPhotoTooLarge, media.ErrTooLarge: api.ErrPhotoTooLarge, media.ErrNotAPicture: api.ErrNotAPhoto,
+		media.ErrNoRoom: api.ErrNoRoom, media.ErrNotHere: api.ErrPhotoNotHere,
 	} {
 		if errors.Is(err, from) {
 			return errors.Join(to, err)

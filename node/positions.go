@@ -9,7 +9,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/wire"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 const (
@@ -27,7 +27,7 @@ const (
 // positions holds the positions of people on duty: soft state in memory, latest wins, never recorded.
 type positions struct {
 	mu      sync.Mutex
-	known   map[alerts.PersonID]web.Position
+	known   map[alerts.PersonID]api.Position
 	changed map[alerts.PersonID]bool // changed at this station since the last batch
 	gone    map[alerts.PersonID]time.Time
 }
@@ -47,11 +47,11 @@ type positionForm struct {
 }
 
 func newPositions() *positions {
-	return &positions{known: map[alerts.PersonID]web.Position{}, changed: map[alerts.PersonID]bool{}, gone: map[alerts.PersonID]time.Time{}}
+	return &positions{known: map[alerts.PersonID]api.Position{}, changed: map[alerts.PersonID]bool{}, gone: map[alerts.PersonID]time.Time{}}
 }
 
 // moved stores a position reported at this station; nil means that it is no longer shared.
-func (p *positions) moved(who alerts.PersonID, at *web.Position) {
+func (p *positions) moved(who alerts.PersonID, at *api.Position) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.changed[who] = true
@@ -73,7 +73,7 @@ func (p *positions) moved(who alerts.PersonID, at *web.Position) {
 
 // outweighs reports whether the position that is known stays when another is reported. Of two devices that both
 // report, the one that moved last is with the person. A report of the same point always counts: it corrects the age.
-func outweighs(have, next web.Position) bool {
+func outweighs(have, next api.Position) bool {
 	if have.Point == next.Point {
 		return false
 	}
@@ -120,7 +120,7 @@ func (p *positions) merge(b []byte) error {
 	defer p.mu.Unlock()
 	for _, f := range forms {
 		who, at := alerts.PersonID(f.Person), time.UnixMilli(f.At).UTC()
-		next := web.Position{
+		next := api.Position{
 			Person: who, Point: alerts.Point{Lon: f.Lon, Lat: f.Lat}, At: at,
 			Accuracy: int(f.Accuracy), ByHand: f.ByHand, Still: time.Duration(f.Still) * time.Millisecond,
 		}
@@ -137,7 +137,7 @@ func (p *positions) merge(b []byte) error {
 }
 
 // of returns a person's position unless it is too old.
-func (p *positions) of(who alerts.PersonID) (web.Position, bool) {
+func (p *positions) of(who alerts.PersonID) (api.Position, bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	at, known := p.known[who]
@@ -145,10 +145,10 @@ func (p *positions) of(who alerts.PersonID) (web.Position, bool) {
 }
 
 // all returns the current positions, ordered by person.
-func (p *positions) all() []web.Position {
+func (p *positions) all() []api.Position {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	out := make([]web.Position, 0, len(p.known))
+	out := make([]api.Position, 0, len(p.known))
 	for who, at := range p.known {
 		if time.Since(at.At) > forgetPositionAfter {
 			delete(p.known, who)
@@ -156,6 +156,6 @@ func (p *positions) all() []web.Position {
 		}
 		out = append(out, at)
 	}
-	slices.SortFunc(out, func(a, b web.Position) int { return cmp.Compare(a.Person, b.Person) })
+	slices.SortFunc(out, func(a, b api.Position) int { return cmp.Compare(a.Person, b.Person) })
 	return out
 }

@@ -6,23 +6,23 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/wire"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // An officer left a tablet at the post. Its repeated position must not move him back there.
 func TestWhereSomebodyIsSaysTheLatestDevice(t *testing.T) {
 	p, now := newPositions(), time.Now()
 	road, post := alerts.Point{Lon: 116.52, Lat: 39.31}, alerts.Point{Lon: 116.5, Lat: 39.32}
-	p.moved("officer", &web.Position{Person: "officer", Point: road, At: now})
-	p.moved("officer", &web.Position{Person: "officer", Point: post, At: now.Add(-time.Minute), Step: alerts.KindOnScene})
+	p.moved("officer", &api.Position{Person: "officer", Point: road, At: now})
+	p.moved("officer", &api.Position{Person: "officer", Point: post, At: now.Add(-time.Minute), Step: alerts.KindOnScene})
 	if at, _ := p.of("officer"); at.Point != road || at.Step != alerts.KindOnScene {
 		t.Errorf("he is shown as %+v", at)
 	}
-	p.moved("officer", &web.Position{Person: "officer", Point: post, At: now.Add(20 * time.Second), Still: time.Hour})
+	p.moved("officer", &api.Position{Person: "officer", Point: post, At: now.Add(20 * time.Second), Still: time.Hour})
 	if at, _ := p.of("officer"); at.Point != road {
 		t.Errorf("the tablet confirmed that it lies still, and he is shown as %+v", at)
 	}
-	p.moved("officer", &web.Position{Person: "officer", Point: post, At: now.Add(time.Minute), Still: time.Hour})
+	p.moved("officer", &api.Position{Person: "officer", Point: post, At: now.Add(time.Minute), Still: time.Hour})
 	if at, _ := p.of("officer"); at.Point != post {
 		t.Errorf("his phone has fallen silent, and he is shown as %+v", at)
 	}
@@ -30,7 +30,7 @@ func TestWhereSomebodyIsSaysTheLatestDevice(t *testing.T) {
 
 func TestAccuracyTravelsOnlyToStationsThatTakeIt(t *testing.T) {
 	here, there := newPositions(), newPositions()
-	at := web.Position{Person: "officer", Point: alerts.Point{Lon: 116.5, Lat: 39.32}, At: time.Now().Truncate(time.Second).UTC(), Accuracy: 800, ByHand: true, Still: time.Minute}
+	at := api.Position{Person: "officer", Point: alerts.Point{Lon: 116.5, Lat: 39.32}, At: time.Now().Truncate(time.Second).UTC(), Accuracy: 800, ByHand: true, Still: time.Minute}
 	here.moved(at.Person, &at)
 	if err := there.merge(here.batch(formatFixes)[0]); err != nil {
 		t.Fatal(err)

@@ -10,7 +10,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/wire"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 const (
@@ -30,7 +30,7 @@ type presenceTable struct {
 	self alerts.StationID
 
 	mu         sync.Mutex
-	known      map[alerts.StationID]web.Presence
+	known      map[alerts.StationID]api.Presence
 	lastSent   []byte // encoded announcement sent last
 	lastSentAt time.Time
 }
@@ -50,11 +50,11 @@ type groupForm struct {
 }
 
 func newPresenceTable(self alerts.StationID) *presenceTable {
-	return &presenceTable{self: self, known: map[alerts.StationID]web.Presence{}}
+	return &presenceTable{self: self, known: map[alerts.StationID]api.Presence{}}
 }
 
 // updateOwn stores who is connected here and returns the announcement to send, or nil if none is due.
-func (p *presenceTable) updateOwn(c web.Presence) []byte {
+func (p *presenceTable) updateOwn(c api.Presence) []byte {
 	c.Station, c.At = p.self, time.Now()
 	b, err := encodePresence(c)
 	if err != nil {
@@ -70,7 +70,7 @@ func (p *presenceTable) updateOwn(c web.Presence) []byte {
 	return b
 }
 
-func encodePresence(c web.Presence) ([]byte, error) {
+func encodePresence(c api.Presence) ([]byte, error) {
 	var f presenceForm
 	for _, u := range c.Units[:min(len(c.Units), maxUnits)] {
 		f.Units = append(f.Units, string(u))
@@ -94,7 +94,7 @@ func (p *presenceTable) merge(from alerts.StationID, b []byte) error {
 	if len(f.Units) > maxUnits || len(f.Groups) > maxGroups {
 		return fmt.Errorf("%w: presence: %d units, %d groups", wire.ErrMalformed, len(f.Units), len(f.Groups))
 	}
-	c := web.Presence{Station: from, At: time.Now()}
+	c := api.Presence{Station: from, At: time.Now()}
 	for _, u := range f.Units {
 		c.Units = append(c.Units, alerts.PersonID(u))
 	}
@@ -116,10 +116,10 @@ func (p *presenceTable) merge(from alerts.StationID, b []byte) error {
 }
 
 // all returns the current announcements, ordered by station.
-func (p *presenceTable) all() []web.Presence {
+func (p *presenceTable) all() []api.Presence {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	out := make([]web.Presence, 0, len(p.known))
+	out := make([]api.Presence, 0, len(p.known))
 	for s, c := range p.known {
 		if time.Since(c.At) > presenceTTL { // also this station's own: it is updated only while somebody watches
 			delete(p.known, s)
@@ -127,7 +127,7 @@ func (p *presenceTable) all() []web.Presence {
 		}
 		out = append(out, c)
 	}
-	slices.SortFunc(out, func(a, b web.Presence) int { return cmp.Compare(a.Station, b.Station) })
+	slices.SortFunc(out, func(a, b api.Presence) int { return cmp.Compare(a.Station, b.Station) })
 	return out
 }
 
@@ -150,4 +150,4 @@ func (n *Node) sharePresence() {
 }
 
 // Presences implements web.Station.
-func (n *Node) Presences() []web.Presence { return n.presence.all() }
+func (n *Node) Presences() []api.Presence { return n.presence.all() }

@@ -10,13 +10,14 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/web"
 )
 
 func TestPresenceIsSharedAndExpires(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		post, village := newPresenceTable("post"), newPresenceTable("village")
-		here := web.Presence{
+		here := api.Presence{
 			Units:     []alerts.PersonID{"chen"},
 			Listeners: []alerts.ListenerCount{{At: alerts.Square(alerts.Point{Lon: 116.5, Lat: 39.32}), Roles: []alerts.Role{alerts.Volunteer}, N: 3}},
 		}

@@ -12,7 +12,7 @@ import (
 	"github.com/google/uuid"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // readGuard remembers what was recorded as read in this hour, so that a page that asks again makes no second event.
@@ -62,7 +62,7 @@ func (n *Node) RecordRead(ctx context.Context, by alerts.Subject, r alerts.Entry
 	} else {
 		_, err = n.Govern(ctx, by, client, &r)
 	}
-	var refused *web.Refusal
+	var refused *api.Refusal
 	if errors.As(err, &refused) && (refused.Code == alerts.Same || refused.Code == alerts.Conflict) {
 		return nil // recorded in this hour, perhaps for another reason
 	}
@@ -73,13 +73,13 @@ func (n *Node) RecordRead(ctx context.Context, by alerts.Subject, r alerts.Entry
 }
 
 // Reads implements web.History.
-func (p webHistory) Reads(ctx context.Context, from, to time.Time, most int) ([]web.Read, error) {
+func (p webHistory) Reads(ctx context.Context, from, to time.Time, most int) ([]api.Read, error) {
 	p.waitCurrent(ctx)
 	incidents, err := p.Projection.Reads(ctx, from, to, most)
 	if err != nil {
 		return nil, historyError(err)
 	}
-	var out []web.Read
+	var out []api.Read
 	for _, r := range incidents {
 		entries, err := p.n.peer.Entries(r.Cell, r.Entry, 1)
 		if err != nil {
@@ -91,7 +91,7 @@ func (p webHistory) Reads(ctx context.Context, from, to time.Time, most int) ([]
 				by, at = c.Event, c.At
 			}
 			if b, ok := by.Body.(*alerts.IncidentRead); ok {
-				out = append(out, web.Read{By: by.Actor, Station: by.Station, At: at, EntryRead: alerts.EntryRead{Incident: r.Incident, Why: b.Why}})
+				out = append(out, api.Read{By: by.Actor, Station: by.Station, At: at, EntryRead: alerts.EntryRead{Incident: r.Incident, Why: b.Why}})
 			}
 		}
 	}
@@ -100,7 +100,7 @@ func (p webHistory) Reads(ctx context.Context, from, to time.Time, most int) ([]
 			break
 		}
 		if l.At.Before(to) {
-			out = append(out, web.Read{By: r.Person, Station: l.Event.Station, At: l.At, EntryRead: alerts.EntryRead{Why: alerts.ReadListed}, Listed: r.Incidents})
+			out = append(out, api.Read{By: r.Person, Station: l.Event.Station, At: l.At, EntryRead: alerts.EntryRead{Why: alerts.ReadListed}, Listed: r.Incidents})
 		}
 	}
 	for l, b := range p.n.Directory().Reads {
@@ -108,18 +108,18 @@ func (p webHistory) Reads(ctx context.Context, from, to time.Time, most int) ([]
 			break
 		}
 		if l.At.Before(to) {
-			out = append(out, web.Read{By: l.Event.Actor, Station: l.Event.Station, At: l.At, EntryRead: *b})
+			out = append(out, api.Read{By: l.Event.Actor, Station: l.Event.Station, At: l.At, EntryRead: *b})
 		}
 	}
-	slices.SortStableFunc(out, func(a, b web.Read) int { return b.At.Compare(a.At) })
+	slices.SortStableFunc(out, func(a, b api.Read) int { return b.At.Compare(a.At) })
 	return out[:min(len(out), most)], nil
 }
 
 // HeldOf implements web.Station.
-func (n *Node) HeldOf(ctx context.Context, p alerts.PersonID) ([]web.HeldIncident, error) {
+func (n *Node) HeldOf(ctx context.Context, p alerts.PersonID) ([]api.HeldIncident, error) {
 	n.reads.searching.Lock()
 	defer n.reads.searching.Unlock()
-	of := map[alerts.IncidentID]*web.HeldIncident{}
+	of := map[alerts.IncidentID]*api.HeldIncident{}
 	rules := n.Rules()
 	for _, cell := range n.Cells() {
 		err := n.peer.EntriesNaming(ctx, cell, string(p), func(e alerts.Entry) {
@@ -130,7 +130,7 @@ func (n *Node) HeldOf(ctx context.Context, p alerts.PersonID) ([]web.HeldInciden
 			id := part.Event.Incident
 			h := of[id]
 			if h == nil {
-				h = &web.HeldIncident{ID: id, At: part.At}
+				h = &api.HeldIncident{ID: id, At: part.At}
 				h.Category, h.Silent, h.Sealed = n.categoryHeld(ctx, id)
 				of[id] = h
 			}
@@ -139,23 +139,23 @@ func (n *Node) HeldOf(ctx context.Context, p alerts.PersonID) ([]web.HeldInciden
 				h.Sealed = h.Sealed || rules.Sealed(&alerts.Incident{Raised: *b, Log: []alerts.Line{{Entry: alerts.Entry{Event: part.Event, By: e.By}}}})
 			}
 			h.Raised, h.Sent = h.Raised || part.Raised, h.Sent || part.Sent
-			if part.Event.Actor != p || slices.ContainsFunc(h.Wrote, func(w web.HeldText) bool { return w.Event == part.Event.ID }) {
+			if part.Event.Actor != p || slices.ContainsFunc(h.Wrote, func(w api.HeldText) bool { return w.Event == part.Event.ID }) {
 				return // somebody else's words, or the same event in the record that the incident moved to
 			}
 			have := func(a alerts.Hash) *alerts.Attachment { return n.attachments.read(id, a) }
 			if texts := rules.Written(h.Category, part.Event, have); len(texts) > 0 {
-				h.Wrote = append(h.Wrote, web.HeldText{Event: part.Event.ID, Kind: part.Event.Kind, At: alerts.Stamp(part.At), Texts: texts})
+				h.Wrote = append(h.Wrote, api.HeldText{Event: part.Event.ID, Kind: part.Event.Kind, At: alerts.Stamp(part.At), Texts: texts})
 			}
 		})
 		if err != nil {
 			return nil, err
 		}
 	}
-	out := make([]web.HeldIncident, 0, len(of))
+	out := make([]api.HeldIncident, 0, len(of))
 	for _, h := range of {
 		out = append(out, *h)
 	}
-	slices.SortFunc(out, func(a, b web.HeldIncident) int { return cmp.Or(b.At.Compare(a.At), cmp.Compare(a.ID, b.ID)) })
+	slices.SortFunc(out, func(a, b api.HeldIncident) int { return cmp.Or(b.At.Compare(a.At), cmp.Compare(a.ID, b.ID)) })
 	return out, nil
 }
 

@@ -9,7 +9,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/wire"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // receiptsTopic is the topic under which stations exchange receipts.
@@ -31,9 +31,9 @@ type receipts struct {
 	self alerts.StationID
 
 	mu           sync.Mutex
-	counts       map[waveKey]map[alerts.StationID]web.Counts
+	counts       map[waveKey]map[alerts.StationID]api.Counts
 	first        map[waveKey]time.Time      // when this station first counted
-	lastRecorded map[waveKey]web.Counts     // this station's counts recorded last
+	lastRecorded map[waveKey]api.Counts     // this station's counts recorded last
 	unrecorded   map[waveKey]bool           // where this station's counts differ from lastRecorded
 	absent       map[alerts.IncidentID]bool // not in the view at the last forget
 }
@@ -68,7 +68,7 @@ func (r *receipts) dropLocked(k waveKey) {
 }
 
 // recordHasAll reports whether the recorded counts include all reported ones.
-func recordHasAll(reported, recorded map[alerts.StationID]web.Counts) bool {
+func recordHasAll(reported, recorded map[alerts.StationID]api.Counts) bool {
 	for s, n := range reported {
 		if maxCounts(n, recorded[s]) != recorded[s] {
 			return false
@@ -89,19 +89,19 @@ type receiptsForm struct {
 
 func newReceipts(self alerts.StationID) *receipts {
 	return &receipts{
-		self: self, counts: map[waveKey]map[alerts.StationID]web.Counts{},
-		first: map[waveKey]time.Time{}, lastRecorded: map[waveKey]web.Counts{}, unrecorded: map[waveKey]bool{},
+		self: self, counts: map[waveKey]map[alerts.StationID]api.Counts{},
+		first: map[waveKey]time.Time{}, lastRecorded: map[waveKey]api.Counts{}, unrecorded: map[waveKey]bool{},
 	}
 }
 
 // update stores one station's counts of a wave of i (nil if unknown here). It returns the sum over all stations and
 // whether the station's counts grew.
-func (r *receipts) update(k waveKey, from alerts.StationID, n web.Counts, i *alerts.Incident) (web.Counts, bool) {
+func (r *receipts) update(k waveKey, from alerts.StationID, n api.Counts, i *alerts.Incident) (api.Counts, bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	of := r.counts[k]
 	if of == nil {
-		of = map[alerts.StationID]web.Counts{}
+		of = map[alerts.StationID]api.Counts{}
 		r.counts[k] = of
 	}
 	before := recordedCounts(i, k.wave)
@@ -118,14 +118,14 @@ func (r *receipts) update(k waveKey, from alerts.StationID, n web.Counts, i *ale
 }
 
 // total returns the sum over all stations.
-func (r *receipts) total(k waveKey, i *alerts.Incident) web.Counts {
+func (r *receipts) total(k waveKey, i *alerts.Incident) api.Counts {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.sumLocked(k, recordedCounts(i, k.wave))
 }
 
 // sumLocked adds up the higher of the reported and the recorded counts of each station. The caller holds mu.
-func (r *receipts) sumLocked(k waveKey, recorded map[alerts.StationID]web.Counts) (t web.Counts) {
+func (r *receipts) sumLocked(k waveKey, recorded map[alerts.StationID]api.Counts) (t api.Counts) {
 	for station, n := range r.counts[k] {
 		recorded[station] = maxCounts(recorded[station], n)
 	}
@@ -139,21 +139,21 @@ func (r *receipts) sumLocked(k waveKey, recorded map[alerts.StationID]web.Counts
 }
 
 // recordedCounts returns the recorded counts of a wave, by station.
-func recordedCounts(i *alerts.Incident, wave int) map[alerts.StationID]web.Counts {
-	all := map[alerts.StationID]web.Counts{}
+func recordedCounts(i *alerts.Incident, wave int) map[alerts.StationID]api.Counts {
+	all := map[alerts.StationID]api.Counts{}
 	if i == nil {
 		return all
 	}
 	for station, waves := range i.Receipts {
 		if n, ok := waves[wave]; ok {
-			all[station] = web.Counts{Sent: n.Sent, Reached: n.Reached, Opened: n.Opened, Released: n.Released}
+			all[station] = api.Counts{Sent: n.Sent, Reached: n.Reached, Opened: n.Opened, Released: n.Released}
 		}
 	}
 	return all
 }
 
-func maxCounts(a, b web.Counts) web.Counts {
-	return web.Counts{
+func maxCounts(a, b api.Counts) api.Counts {
+	return api.Counts{
 		Sent: max(a.Sent, b.Sent), Reached: max(a.Reached, b.Reached),
 		Opened: max(a.Opened, b.Opened), Released: max(a.Released, b.Released),
 	}
@@ -167,7 +167,7 @@ func (r *receipts) dueForRecord(ended func(alerts.IncidentID) bool) []dueCounts 
 	var out []dueCounts
 	for k := range r.unrecorded {
 		mine, noted := r.counts[k][r.self], r.lastRecorded[k]
-		if over := ended(k.incident); over || (noted == web.Counts{} && time.Since(r.first[k]) >= recordReceiptsAfter) {
+		if over := ended(k.incident); over || (noted == api.Counts{} && time.Since(r.first[k]) >= recordReceiptsAfter) {
 			r.lastRecorded[k] = mine
 			delete(r.unrecorded, k)
 			out = append(out, dueCounts{k, mine})
@@ -181,7 +181,7 @@ func (r *receipts) dueForRecord(ended func(alerts.IncidentID) bool) []dueCounts 
 
 type dueCounts struct {
 	waveKey
-	n web.Counts
+	n api.Counts
 }
 
 func (r *receipts) encode(k waveKey) ([]byte, error) {
@@ -192,15 +192,15 @@ func (r *receipts) encode(k waveKey) ([]byte, error) {
 }
 
 // decodeReceipts decodes a message of encode. Errors wrap wire.ErrMalformed.
-func decodeReceipts(b []byte) (waveKey, web.Counts, error) {
+func decodeReceipts(b []byte) (waveKey, api.Counts, error) {
 	var f receiptsForm
 	if err := wire.Strict.Unmarshal(b, &f); err != nil {
-		return waveKey{}, web.Counts{}, fmt.Errorf("%w: receipts: %w", wire.ErrMalformed, err)
+		return waveKey{}, api.Counts{}, fmt.Errorf("%w: receipts: %w", wire.ErrMalformed, err)
 	}
 	n := alerts.Receipts{Wave: f.Wave, Sent: f.Sent, Reached: f.Reached, Opened: f.Opened, Released: f.Released}
 	if err := n.Check(); err != nil {
-		return waveKey{}, web.Counts{}, fmt.Errorf("%w: receipts: %w", wire.ErrMalformed, err)
+		return waveKey{}, api.Counts{}, fmt.Errorf("%w: receipts: %w", wire.ErrMalformed, err)
 	}
 	return waveKey{alerts.IncidentID(f.Incident), f.Wave},
-		web.Counts{Sent: f.Sent, Reached: f.Reached, Opened: f.Opened, Released: f.Released}, nil
+		api.Counts{Sent: f.Sent, Reached: f.Reached, Opened: f.Opened, Released: f.Released}, nil
 }

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // A restarted station counts from zero. Its recorded and reported counts stay valid everywhere: no screen shows a
@@ -15,21 +15,21 @@ func TestReceiptsNeverGoDown(t *testing.T) {
 		"xinzhuang": {1: {Wave: 1, Sent: 9, Reached: 8, Opened: 5}}, "post": {1: {Wave: 1, Sent: 2}},
 	}}
 	r := newReceipts("xinzhuang") // restarted: only the record has the old counts
-	if got, news := r.update(k, "xinzhuang", web.Counts{Sent: 1, Opened: 6}, i); !news || got != (web.Counts{Sent: 11, Reached: 8, Opened: 6}) {
+	if got, news := r.update(k, "xinzhuang", api.Counts{Sent: 1, Opened: 6}, i); !news || got != (api.Counts{Sent: 11, Reached: 8, Opened: 6}) {
 		t.Errorf("after the restart: %+v, %t", got, news)
 	}
-	if got, news := r.update(k, "xinzhuang", web.Counts{Sent: 2, Opened: 6}, i); news || got.Sent != 11 {
+	if got, news := r.update(k, "xinzhuang", api.Counts{Sent: 2, Opened: 6}, i); news || got.Sent != 11 {
 		t.Errorf("fewer than the record has: %+v, %t", got, news)
 	}
-	r.update(k, "post", web.Counts{Sent: 7, Reached: 7}, i)
-	if got, _ := r.update(k, "post", web.Counts{Sent: 1}, i); got != (web.Counts{Sent: 16, Reached: 15, Opened: 6}) { // post restarted
+	r.update(k, "post", api.Counts{Sent: 7, Reached: 7}, i)
+	if got, _ := r.update(k, "post", api.Counts{Sent: 1}, i); got != (api.Counts{Sent: 16, Reached: 15, Opened: 6}) { // post restarted
 		t.Errorf("after the other's restart: %+v", got)
 	}
-	if got := r.total(k, nil); got != (web.Counts{Sent: 16, Reached: 15, Opened: 6}) {
+	if got := r.total(k, nil); got != (api.Counts{Sent: 16, Reached: 15, Opened: 6}) {
 		t.Errorf("before the record is read: %+v", got)
 	}
 	due := r.dueForRecord(func(alerts.IncidentID) bool { return true })
-	if len(due) != 1 || due[0].n != (web.Counts{Sent: 9, Reached: 8, Opened: 6}) {
+	if len(due) != 1 || due[0].n != (api.Counts{Sent: 9, Reached: 8, Opened: 6}) {
 		t.Errorf("for the record: %+v", due)
 	}
 	if due := r.dueForRecord(func(alerts.IncidentID) bool { return true }); due != nil {
@@ -42,11 +42,11 @@ func TestReceiptsNeverGoDown(t *testing.T) {
 func TestReceiptsOfWhatIsGoneAreForgotten(t *testing.T) {
 	r := newReceipts("post")
 	gone, here := waveKey{"gone", 1}, waveKey{"here", 1}
-	r.update(gone, "post", web.Counts{Sent: 1}, nil)
-	r.update(here, "post", web.Counts{Sent: 1}, nil)
+	r.update(gone, "post", api.Counts{Sent: 1}, nil)
+	r.update(here, "post", api.Counts{Sent: 1}, nil)
 	over, short := waveKey{"over", 1}, waveKey{"short", 1}
-	r.update(over, "post", web.Counts{Sent: 3, Reached: 2}, nil)
-	r.update(short, "post", web.Counts{Sent: 3, Reached: 3}, nil)
+	r.update(over, "post", api.Counts{Sent: 3, Reached: 2}, nil)
+	r.update(short, "post", api.Counts{Sent: 3, Reached: 3}, nil)
 	has := &alerts.Incident{Receipts: map[alerts.StationID]map[int]alerts.Receipts{"post": {1: {Wave: 1, Sent: 3, Reached: 2}}}}
 	known := func(id alerts.IncidentID) (bool, *alerts.Incident) {
 		if id == "over" || id == "short" {

@@ -10,69 +10,70 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster"
 	"hivemesh/cluster/documents"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // changeTries limits how often a change is retried because another station changed the same register meanwhile.
 const changeTries = 4
 
 // ChangePeople implements web.Registry.
-func (n *Node) ChangePeople(ctx context.Context, by alerts.Subject, clientID string, home alerts.StationID, changes []web.PersonChange, passOver ...alerts.StationID) (web.Submitted, error) {
+func (n *Node) ChangePeople(ctx context.Context, by alerts.Subject, clientID string, home alerts.StationID, changes []api.PersonChange, passOver ...alerts.StationID) (api.Submitted, error) {
 	roles, err := grantedRoles(n.Rules(), changes)
 	if err != nil {
-		return web.Submitted{}, err
+		return api.Submitted{}, err
 	}
 	if err := n.mayChange(alerts.KindRegisterSet, by, roles, passOver); err != nil {
-		return web.Submitted{}, err
+		return api.Submitted{}, err
 	}
 	if !n.keyring.Has(home) {
 		if _, listed := n.countyFile.Station(home); !listed {
-			return web.Submitted{}, &web.RegisterError{Detail: fmt.Sprintf("there is no station %s", home)}
+			return api.Submitted{}, &api.RegisterError{Detail: fmt.Sprintf("there is no station %s", home)}
 		}
 	}
 	n.registry.changeMu.Lock()
 	defer n.registry.changeMu.Unlock()
 	for range changeTries {
 		if n.outdated(by, clientID, changes) {
-			return web.Submitted{}, web.ErrPersonChanged
+			return api.Submitted{}, api.ErrPersonChanged
 		}
-		var taken web.Submitted
+		var taken api.Submitted
 		taken, err = n.changeRegister(ctx, by, clientID, n.registerHome(home), changes)
-		if r := (*web.Refusal)(nil); !errors.As(err, &r) || r.Code != alerts.Stale {
+		if r := (*api.Refusal)(nil); !errors.As(err, &r) || r.Code != alerts.Stale {
 			return taken, err
 		}
 		n.registry.rebuild() // another change came first
 	}
-	return web.Submitted{}, err
+	return api.Submitted{}, err
 }
 
 // outdated reports whether a change was made on a version of a person that no longer holds. A request that is sent again is
 // not outdated by its own first attempt.
-func (n *Node) outdated(by alerts.Subject, clientID string, changes []web.PersonChange) bool {
+func (n *Node) outdated(by alerts.Subject, clientID string, changes []api.PersonChange) bool {
 	if d := n.peer.Directory(); d != nil && clientID != "" && slices.ContainsFunc(d.Log, func(l alerts.Line) bool {
 		return l.Event.Client == clientID && l.Event.Actor == by.Person && l.Verdict.Accepted()
 	}) {
 		return false
 	}
-	return slices.ContainsFunc(changes, func(c web.PersonChange) bool {
+	return slices.ContainsFunc(changes, func(c api.PersonChange) bool {
 		if c.Version == "" {
 			return false
 		}
 		n.registry.rebuild() // an ending of a moment ago counts
 		p, known := n.Person(c.ID)
-		return !known || web.PersonVersion(n, p) != c.Version
+		contact, _ := n.Contact(p.ID)
+		return !known || api.PersonVersion(p, contact, n.Grants(p.ID)) != c.Version
 	})
 }
 
 // grantedRoles returns the roles that changes give, or refuses one that the rules do not have.
-func grantedRoles(rules *alerts.Rules, changes []web.PersonChange) (roles []alerts.Role, err error) {
+func grantedRoles(rules *alerts.Rules, changes []api.PersonChange) (roles []alerts.Role, err error) {
 	for _, c := range changes {
 		if c.Grants == nil {
 			continue
 		}
 		for _, g := range *c.Grants {
 			if err := rules.CheckRole(g.Role); err != nil {
-				return nil, &web.RegisterError{Detail: err.Error()}
+				return nil, &api.RegisterError{Detail: err.Error()}
 			}
 			roles = append(roles, g.Role)
 		}
@@ -102,7 +103,7 @@ func (n *Node) mayChange(kind alerts.Kind, by alerts.Subject, roles []alerts.Rol
 		by.Kind = n.identity.Kind
 		var d *alerts.Denied
 		if err := n.Rules().May(by, alerts.Action(kind), nil); errors.As(err, &d) && kind == alerts.KindRegisterSet {
-			return &web.Refusal{Incident: alerts.DirectoryID, Code: alerts.Forbidden, Reason: d.Reason, Missing: d.Requirements}
+			return &api.Refusal{Incident: alerts.DirectoryID, Code: alerts.Forbidden, Reason: d.Reason, Missing: d.Requirements}
 		}
 	}
 	format := uint64(alerts.FormatPeople)
@@ -113,13 +114,13 @@ func (n *Node) mayChange(kind alerts.Kind, by alerts.Subject, roles []alerts.Rol
 	}
 	older := slices.DeleteFunc(n.peer.StationsBelowFormat(format), func(s alerts.StationID) bool { return slices.Contains(passOver, s) })
 	if len(older) > 0 {
-		return &web.OlderStationsError{Stations: older}
+		return &api.OlderStationsError{Stations: older}
 	}
 	return nil
 }
 
 // changeRegister writes the next version of a register, copies it to other stations, and records it as in force.
-func (n *Node) changeRegister(ctx context.Context, by alerts.Subject, clientID string, home alerts.StationID, changes []web.PersonChange) (web.Submitted, error) {
+func (n *Node) changeRegister(ctx context.Context, by alerts.Subject, clientID string, home alerts.StationID, changes []api.PersonChange) (api.Submitted, error) {
 	now := n.registry.current.Load()
 	var present alerts.RegisterVersion
 	if d := n.peer.Directory(); d != nil {
@@ -128,7 +129,7 @@ func (n *Node) changeRegister(ctx context.Context, by alerts.Subject, clientID s
 	next := &register{}
 	if reg := now.registers[home]; reg != nil {
 		if (!reg.complete || reg.set.Version != present.Version) && n.partsMayArrive(home) {
-			return web.Submitted{}, &web.RegisterError{Detail: fmt.Sprintf("the register of %s in force has not arrived at this station yet; try again in a moment, or at another post", home)}
+			return api.Submitted{}, &api.RegisterError{Detail: fmt.Sprintf("the register of %s in force has not arrived at this station yet; try again in a moment, or at another post", home)}
 		}
 		next = reg.clone()
 	}
@@ -136,23 +137,23 @@ func (n *Node) changeRegister(ctx context.Context, by alerts.Subject, clientID s
 	version := present.Version + 1
 	lifts, err := next.change(changes, now.endings)
 	if err != nil {
-		return web.Submitted{}, err
+		return api.Submitted{}, err
 	}
 	if err := next.members.Check(); err != nil {
-		return web.Submitted{}, &web.RegisterError{Detail: err.Error()}
+		return api.Submitted{}, &api.RegisterError{Detail: err.Error()}
 	}
 	set := &alerts.RegisterSet{Station: home, Version: version, Lifts: lifts}
 	if err := n.keepsAdminLocked(changes, *next, *set); err != nil {
-		return web.Submitted{}, err
+		return api.Submitted{}, err
 	}
 	if err := n.distributeDocuments(ctx, next, now.registers[home], set); err != nil {
-		return web.Submitted{}, err
+		return api.Submitted{}, err
 	}
 	n.eventMu.Lock()
 	made, err := n.governLocked(by, clientID, set, lifts...) // ordered after the revocations it lifts
 	n.eventMu.Unlock()
 	if err != nil {
-		return web.Submitted{}, err
+		return api.Submitted{}, err
 	}
 	return n.await(ctx, made)
 }
@@ -169,7 +170,7 @@ func (n *Node) distributeDocuments(ctx context.Context, r, before *register, set
 	r.members.Version = set.Version
 	docs, err := r.documents()
 	if err != nil {
-		return &web.RegisterError{Detail: err.Error()}
+		return &api.RegisterError{Detail: err.Error()}
 	}
 	same := r.unchangedParts(before, set.Version)
 	for part, into := range map[documents.Part]*alerts.Hash{documents.Register: &set.Register, documents.Contacts: &set.Contacts, documents.Secrets: &set.Secrets} {
@@ -208,12 +209,12 @@ func (r *register) unchangedParts(before *register, version uint64) map[document
 
 // change applies the changes and returns the revocations that they lift: whoever gives a person a role again means
 // it. Each person may appear once.
-func (r *register) change(changes []web.PersonChange, endings map[alerts.PersonID][]alerts.Ending) (lifts []alerts.Hash, err error) {
+func (r *register) change(changes []api.PersonChange, endings map[alerts.PersonID][]alerts.Ending) (lifts []alerts.Hash, err error) {
 	r.sort()
 	was, named := *r, make(map[alerts.PersonID]bool, len(changes))
 	for _, c := range changes {
 		if c.ID == "" || named[c.ID] {
-			return nil, &web.RegisterError{Detail: "a person without an id, or named twice"}
+			return nil, &api.RegisterError{Detail: "a person without an id, or named twice"}
 		}
 		named[c.ID] = true
 	}
@@ -269,15 +270,15 @@ func (r *register) drop(who map[alerts.PersonID]bool) {
 }
 
 // EndAccess implements web.Registry.
-func (n *Node) EndAccess(ctx context.Context, by alerts.Subject, clientID string, e alerts.AccessEnded, passOver ...alerts.StationID) (web.Submitted, error) {
+func (n *Node) EndAccess(ctx context.Context, by alerts.Subject, clientID string, e alerts.AccessEnded, passOver ...alerts.StationID) (api.Submitted, error) {
 	if err := n.mayChange(alerts.KindAccessEnded, by, e.Roles, passOver); err != nil {
-		return web.Submitted{}, err
+		return api.Submitted{}, err
 	}
 	if (e.Whole() || len(e.Roles) > 0) && n.isAdmin(e.Person) { // no other revocation waits for a change of people
 		n.registry.changeMu.Lock()
 		defer n.registry.changeMu.Unlock()
 		if err := n.keepsAdminAfterLocked(e); err != nil {
-			return web.Submitted{}, err
+			return api.Submitted{}, err
 		}
 	}
 	return n.Govern(ctx, by, clientID, &e)

@@ -15,7 +15,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
 	"hivemesh/configs"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // BenchmarkPeople measures what the county's people cost a post: raising an alarm, finding everybody it is for (done
@@ -60,10 +60,10 @@ func benchmarkPeople(b *testing.B, registers, each int) {
 		if _, err := n.keyring.Add(id.Cert.Raw); err != nil {
 			b.Fatal(err)
 		}
-		var changes []web.PersonChange
+		var changes []api.PersonChange
 		for range each {
 			name, phone := uuid.NewString()[:8], "138"+strconv.Itoa(10_000_000+len(changes))
-			changes = append(changes, web.PersonChange{ID: alerts.PersonID(uuid.NewString()), Name: &name, Phone: &phone, Grants: roles(alerts.Volunteer)})
+			changes = append(changes, api.PersonChange{ID: alerts.PersonID(uuid.NewString()), Name: &name, Phone: &phone, Grants: roles(alerts.Volunteer)})
 		}
 		began := time.Now()
 		if _, err := n.ChangePeople(ctx, admin, uuid.NewString(), home, changes); err != nil {

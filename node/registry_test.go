@@ -11,6 +11,7 @@ import (
 	"github.com/google/uuid"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/web"
 )
 
@@ -51,7 +52,7 @@ func roles(list ...alerts.Role) *[]alerts.Grant {
 
 func TestOneChangedPersonIsKnownEverywhere(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
-		m.change(post, "xinzhuang", web.PersonChange{ID: "p-new", Name: text("韩梅"), Phone: text("13800000001"), Grants: roles(alerts.Volunteer)})
+		m.change(post, "xinzhuang", api.PersonChange{ID: "p-new", Name: text("韩梅"), Phone: text("13800000001"), Grants: roles(alerts.Volunteer)})
 		m.everywhere("the newcomer is known", "p-new", func(p alerts.Person, known bool) bool {
 			return known && p.Has(alerts.Volunteer) && p.Home == "xinzhuang"
 		})
@@ -79,7 +80,7 @@ func TestOneChangedPersonIsKnownEverywhere(t *testing.T) {
 
 func TestARevocationCountsAtOnce(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
-		m.change(post, "xinzhuang", web.PersonChange{ID: "vol-lin", Phone: text("13800000002")})
+		m.change(post, "xinzhuang", api.PersonChange{ID: "vol-lin", Phone: text("13800000002")})
 		// No leader is reachable: the revocation counts all the same.
 		for _, s := range []string{xinzhuang, caojiawu} {
 			m.stop(s)
@@ -99,10 +100,10 @@ func TestARevocationCountsAtOnce(t *testing.T) {
 			m.start(s)
 		}
 		// A change of another person in the same register does not lift the revocation; a new role does.
-		m.change(post, "xinzhuang", web.PersonChange{ID: "vol-lin", Phone: text("13800000003")})
+		m.change(post, "xinzhuang", api.PersonChange{ID: "vol-lin", Phone: text("13800000003")})
 		m.eventually(30*time.Second, "the change is on the record", m.agreed)
 		m.everywhere("he still has none", "vol-gao", func(p alerts.Person, _ bool) bool { return len(p.Roles) == 0 })
-		m.change(post, "xinzhuang", web.PersonChange{ID: "vol-gao", Grants: roles(alerts.Informant)})
+		m.change(post, "xinzhuang", api.PersonChange{ID: "vol-gao", Grants: roles(alerts.Informant)})
 		m.everywhere("he has the new role alone", "vol-gao", func(p alerts.Person, _ bool) bool { return slices.Equal(p.Roles, []alerts.Role{alerts.Informant}) })
 	})
 }
@@ -126,7 +127,7 @@ func TestARevocationDuringAPartitionCountsAfterwards(t *testing.T) {
 
 func TestAMissingRegisterSilencesNoAlarm(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
-		m.change(post, "zhangyong", web.PersonChange{ID: "p-new", Name: text("韩梅"), Grants: roles(alerts.Volunteer)})
+		m.change(post, "zhangyong", api.PersonChange{ID: "p-new", Name: text("韩梅"), Grants: roles(alerts.Volunteer)})
 		m.everywhere("the newcomer is known", "p-new", func(_ alerts.Person, known bool) bool { return known })
 		for _, n := range m.nodes { // as if her register had not arrived at the others, including the leader
 			if n.identity.Station == "zhangyong" {
@@ -168,12 +169,12 @@ func TestAMissingRegisterSilencesNoAlarm(t *testing.T) {
 
 func TestOnlyPostsChangePeople(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
-		_, err := m.nodes[zhangyong].ChangePeople(m.t.Context(), m.admin(), "one", "zhangyong", []web.PersonChange{{ID: "thief", Grants: roles(alerts.Admin)}})
-		var refused *web.Refusal
+		_, err := m.nodes[zhangyong].ChangePeople(m.t.Context(), m.admin(), "one", "zhangyong", []api.PersonChange{{ID: "thief", Grants: roles(alerts.Admin)}})
+		var refused *api.Refusal
 		if !errors.As(err, &refused) || refused.Code != alerts.Forbidden {
 			m.t.Errorf("a village box made an admin: %v", err)
 		}
-		_, err = m.nodes[post].ChangePeople(m.t.Context(), alerts.Subject{Person: "vol-lin", Roles: []alerts.Role{alerts.Volunteer}}, "one", "zhangyong", []web.PersonChange{{ID: "thief", Grants: roles(alerts.Admin)}})
+		_, err = m.nodes[post].ChangePeople(m.t.Context(), alerts.Subject{Person: "vol-lin", Roles: []alerts.Role{alerts.Volunteer}}, "one", "zhangyong", []api.PersonChange{{ID: "thief", Grants: roles(alerts.Admin)}})
 		if !errors.As(err, &refused) || refused.Code != alerts.Forbidden {
 			m.t.Errorf("a volunteer made an admin: %v", err)
 		}
@@ -184,7 +185,7 @@ func TestOnlyPostsChangePeople(t *testing.T) {
 func TestARevocationCountsWhileARegisterIsFetched(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
 		m.stop(works)
-		m.change(post, "xinzhuang", web.PersonChange{ID: "p-new", Name: text("韩梅"), Grants: roles(alerts.Volunteer)})
+		m.change(post, "xinzhuang", api.PersonChange{ID: "p-new", Name: text("韩梅"), Grants: roles(alerts.Volunteer)})
 		m.everywhere("the newcomer is known", "p-new", func(_ alerts.Person, known bool) bool { return known })
 		documents, err := filepath.Glob(filepath.Join(m.configs[zhangyong].Dir, "people", "*"))
 		if err != nil || len(documents) == 0 {
@@ -215,7 +216,7 @@ func TestARevocationCountsWhileARegisterIsFetched(t *testing.T) {
 // A county centre's register has half a megabyte, and two thousand stations store it, many over metered links.
 func TestAPartThatStaysTheSameIsNotSentAgain(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
-		m.change(post, "xinzhuang", web.PersonChange{ID: "vol-lin", Phone: text("13800000002")})
+		m.change(post, "xinzhuang", api.PersonChange{ID: "vol-lin", Phone: text("13800000002")})
 		inForce := func(version uint64) (r alerts.RegisterVersion) {
 			m.eventually(10*time.Second, "the version is in force and here", func() bool {
 				if d := m.nodes[post].peer.Directory(); d != nil {
@@ -227,12 +228,12 @@ func TestAPartThatStaysTheSameIsNotSentAgain(t *testing.T) {
 			return r
 		}
 		was := inForce(1)
-		m.change(post, "xinzhuang", web.PersonChange{ID: "vol-lin", Login: text("lin")})
+		m.change(post, "xinzhuang", api.PersonChange{ID: "vol-lin", Login: text("lin")})
 		is := inForce(2)
 		if is.Register != was.Register || is.Contacts != was.Contacts || is.Secrets == was.Secrets {
 			m.t.Errorf("a new login made it %+v of %+v", is, was)
 		}
-		m.change(post, "xinzhuang", web.PersonChange{ID: "vol-lin", Grants: roles(alerts.Informant)})
+		m.change(post, "xinzhuang", api.PersonChange{ID: "vol-lin", Grants: roles(alerts.Informant)})
 		if last := inForce(3); last.Register == is.Register || last.Contacts != is.Contacts || last.Secrets != is.Secrets {
 			m.t.Errorf("a new role made it %+v of %+v", last, is)
 		}
@@ -253,7 +254,7 @@ func TestOnlyARoleThatIsGivenUndoesItsEnd(t *testing.T) {
 	} {
 		c.ended.Person = "p"
 		endings := map[alerts.PersonID][]alerts.Ending{"p": {{AccessEnded: c.ended}}}
-		lifts, err := (&register{}).change([]web.PersonChange{{ID: "p", Grants: c.grants}}, endings)
+		lifts, err := (&register{}).change([]api.PersonChange{{ID: "p", Grants: c.grants}}, endings)
 		if err != nil || (len(lifts) > 0) != c.lifted {
 			t.Errorf("%s: undone %v, %v", name, len(lifts) > 0, err)
 		}

@@ -13,7 +13,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/configs"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // releases are counties stored by released programs: the demo with some incidents, a second cell and changed rules,
@@ -63,7 +63,7 @@ func TestACountyOfAReleaseOpensWhole(t *testing.T) {
 				if r := m.nodes[works].Rules(); r.Calls != 4 {
 					t.Errorf("the tables that the county set are not in force: %d calls", r.Calls)
 				}
-				m.change(post, "xinzhuang", web.PersonChange{ID: "vol-lin", Grants: roles(alerts.Informant)})
+				m.change(post, "xinzhuang", api.PersonChange{ID: "vol-lin", Grants: roles(alerts.Informant)})
 				m.everywhere("its people can be changed", "vol-lin", func(p alerts.Person, _ bool) bool { return p.Has(alerts.Informant) && !p.Has(alerts.Volunteer) })
 			})
 		})

@@ -10,7 +10,7 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // reliefInterval is how often open incidents are checked for people who have left. A relief must be due twice in a row: a
@@ -159,7 +159,7 @@ func (p *peopleSnapshot) inUse(station alerts.StationID, d *alerts.Directory) bo
 func (p *peopleSnapshot) grantsOf(id alerts.PersonID, d *alerts.Directory, rules *alerts.Rules, whole bool) (held []alerts.Grant, sure bool) {
 	who, known := p.person(id)
 	if !known {
-		return nil, whole && !id.Resident() && !strings.HasPrefix(string(id), string(web.KioskPerson("")))
+		return nil, whole && !id.Resident() && !strings.HasPrefix(string(id), string(api.KioskPerson("")))
 	}
 	reg := p.registers[who.Home]
 	m, _ := reg.member(id)

@@ -11,13 +11,13 @@ import (
 	"github.com/google/uuid"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // employ adds a person and waits until every station knows him.
 func (m *mesh) employ(id alerts.PersonID, home alerts.StationID, grants ...alerts.Grant) {
 	m.t.Helper()
-	m.change(post, home, web.PersonChange{ID: id, Name: text("离某"), Grants: &grants})
+	m.change(post, home, api.PersonChange{ID: id, Name: text("离某"), Grants: &grants})
 	m.everywhere("he is known", id, func(p alerts.Person, _ bool) bool { return len(p.Roles) > 0 })
 }
 
@@ -49,7 +49,7 @@ func (m *mesh) lamp() string {
 func TestTheWorkOfSomebodyWhoLeavesIsFreed(t *testing.T) {
 	for name, leave := range map[string]func(m *mesh){
 		"ended":         func(m *mesh) { m.dismiss("p-new") },
-		"removed":       func(m *mesh) { m.change(post, "xinzhuang", web.PersonChange{ID: "p-new", Remove: true}) },
+		"removed":       func(m *mesh) { m.change(post, "xinzhuang", api.PersonChange{ID: "p-new", Remove: true}) },
 		"last day over": func(*mesh) { time.Sleep(90 * time.Second) },
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -10,9 +10,9 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/basemap/pmtiles"
 	"hivemesh/node/basemap/roads"
-	"hivemesh/node/web"
 )
 
 const (
@@ -43,7 +43,7 @@ type roadSource struct {
 func startRoads(n *Node) (end func() error) {
 	w := &roadLoader{n: n, wake: make(chan struct{}, 1)}
 	ctx, cancel := context.WithCancel(context.Background())
-	unwatch := n.view.watch(func(c web.Change) {
+	unwatch := n.view.watch(func(c api.Change) {
 		if c.ConfigChanged {
 			select {
 			case w.wake <- struct{}{}:
@@ -96,7 +96,7 @@ func (w *roadLoader) update(ctx context.Context) {
 }
 
 // mapHere returns the base map that this station has complete and screens draw, or nil.
-func (n *Node) mapHere() *web.MapView {
+func (n *Node) mapHere() *api.MapView {
 	now := n.BaseMap()
 	if now != nil && !now.Here {
 		return now.Before
@@ -105,7 +105,7 @@ func (n *Node) mapHere() *web.MapView {
 }
 
 // read loads a map's roads into the router; false means that it may be retried. A map without roads is valid.
-func (w *roadLoader) read(ctx context.Context, m *web.MapView) bool {
+func (w *roadLoader) read(ctx context.Context, m *api.MapView) bool {
 	began := time.Now()
 	g, err := w.n.readRoads(ctx, m)
 	log := w.n.log.Named("roads")
@@ -125,7 +125,7 @@ func (w *roadLoader) read(ctx context.Context, m *web.MapView) bool {
 	return true
 }
 
-func (n *Node) readRoads(ctx context.Context, m *web.MapView) (*roads.Graph, error) {
+func (n *Node) readRoads(ctx context.Context, m *api.MapView) (*roads.Graph, error) {
 	f, err := n.OpenMap(m.ID)
 	if err != nil {
 		return nil, err

@@ -17,7 +17,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/disk"
 	"hivemesh/cluster/record"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // What the view keeps of closed incidents is saved, so that a start need not build tens of thousands of them from the
@@ -205,7 +205,7 @@ func (v *view) restore(t *savedHeaders, s *alerts.State) (rest []alerts.Incident
 		}
 		v.incidents.put(e)
 		v.restored = append(v.restored, in)
-		if c := (web.Cursor{Epoch: e.LastEpoch, Index: last}); v.shownTo[e.Cell].Before(c) {
+		if c := (api.Cursor{Epoch: e.LastEpoch, Index: last}); v.shownTo[e.Cell].Before(c) {
 			v.shownTo[e.Cell] = c
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // scene is an alert about an incident in the kiosk's own village.
@@ -46,7 +46,7 @@ func TestAnAlertSoundsElsewhereAndIsOnTheRecord(t *testing.T) {
 func TestANewIncidentIsKnownAtOnce(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
 		n, at := m.nodes[zhangyong], alerts.Point{Lon: 116.48722, Lat: 39.31369}
-		by := alerts.Subject{Person: web.KioskPerson(alerts.StationID(zhangyong)), Roles: []alerts.Role{alerts.KioskRole}}
+		by := alerts.Subject{Person: api.KioskPerson(alerts.StationID(zhangyong)), Roles: []alerts.Role{alerts.KioskRole}}
 		for k := range 300 {
 			taken, err := n.Raise(m.t.Context(), by, fmt.Sprint(k), alerts.Raised{
 				Category: "fire", Grade: alerts.Grade1, Place: alerts.Place{Point: &at}, Ring: 3000, Wanted: 3, Card: alerts.Card{What: "火情"}, Source: alerts.FromKiosk,

@@ -22,6 +22,7 @@ import (
 	"hivemesh/cluster/record"
 	"hivemesh/cluster/trust"
 	"hivemesh/cluster/wire"
+	"hivemesh/node/api"
 	"hivemesh/node/web"
 )
 
@@ -124,7 +125,7 @@ type SnapshotReport struct {
 	Attachments int `json:"attachments"` // documents with what people wrote of incidents
 	Erasures    int `json:"erasures"`    // orders to erase that the record has
 
-	Later []web.ErasureView `json:"later,omitempty"` // those that were given after it was made, of the list that came with it
+	Later []api.ErasureView `json:"later,omitempty"` // those that were given after it was made, of the list that came with it
 }
 
 // SnapshotCellReport describes one cell in a snapshot.
@@ -154,7 +155,7 @@ func InspectSnapshot(from io.Reader, erased ...web.ErasureView) (SnapshotReport,
 }
 
 type inspector struct {
-	erased []web.ErasureView // those that no record read so far has
+	erased []api.ErasureView // those that no record read so far has
 	report SnapshotReport
 	check  map[int]*record.CopyChecker
 }
@@ -210,9 +211,9 @@ func (i *inspector) end(cell int) error {
 }
 
 // laterErasures returns the orders that a directory does not have.
-func laterErasures(list []web.ErasureView, d *alerts.Directory) []web.ErasureView {
+func laterErasures(list []api.ErasureView, d *alerts.Directory) []api.ErasureView {
 	orders := d.Erasures()
-	return slices.DeleteFunc(slices.Clone(list), func(e web.ErasureView) bool {
+	return slices.DeleteFunc(slices.Clone(list), func(e api.ErasureView) bool {
 		return slices.ContainsFunc(orders, func(o alerts.Erasure) bool {
 			return o.Of == e.Incident && o.Ref.At.Truncate(time.Second).Equal(time.Time(e.At).Truncate(time.Second))
 		})
@@ -273,7 +274,7 @@ type restorer struct {
 	cells  []*record.Restorer
 	set    *pending.Set
 
-	erased   []web.ErasureView // as given; report.Later has those that count
+	erased   []api.ErasureView // as given; report.Later has those that count
 	texts    *documents.Attachments
 	mayHold  bool           // the texts in the snapshot are for stations of this kind
 	textPuts errgroup.Group // writes under way, which share transactions
@@ -345,7 +346,7 @@ func (r *restorer) Attachment(doc []byte) error {
 		return fmt.Errorf("%w: an attachment: %w", cluster.ErrSnapshot, err)
 	}
 	r.findLater() // the records come before the attachments
-	erased := slices.ContainsFunc(r.report.Later, func(e web.ErasureView) bool { return e.Incident == w.Incident })
+	erased := slices.ContainsFunc(r.report.Later, func(e api.ErasureView) bool { return e.Incident == w.Incident })
 	if erased || !r.mayHold || w.Photo != nil { // photos are in no snapshot
 		return nil
 	}

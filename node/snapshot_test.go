@@ -13,7 +13,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster"
 	"hivemesh/cluster/trust"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // The whole county is lost. Its snapshot is restored at a new station beside the county's authority, and the county
@@ -25,7 +25,7 @@ func TestACountyIsRestoredFromASnapshot(t *testing.T) {
 			id, _, _ := m.raise(zhangyong, map[string]any{"category": "abduction", "place": map[string]any{"grid": "zhangyong"}})
 			ids = append(ids, id)
 		}
-		m.change(post, "xinzhuang", web.PersonChange{ID: "p-new", Name: text("韩梅"), Grants: roles(alerts.Volunteer)})
+		m.change(post, "xinzhuang", api.PersonChange{ID: "p-new", Name: text("韩梅"), Grants: roles(alerts.Volunteer)})
 		m.everywhere("a newcomer is known", "p-new", func(_ alerts.Person, known bool) bool { return known })
 		m.eventually(20*time.Second, "recorded everywhere", m.agreed)
 		m.net.Isolate(works)
@@ -212,13 +212,13 @@ func TestACountyOfThreeCellsIsRestored(t *testing.T) {
 		for _, s := range []string{"w-post", "w1", "w2"} {
 			m.start(s)
 		}
-		of := func(s string) web.MeshCell {
+		of := func(s string) api.MeshCell {
 			for _, c := range m.nodes[s].Mesh().Cells {
 				if c.Cell == west {
 					return c
 				}
 			}
-			return web.MeshCell{}
+			return api.MeshCell{}
 		}
 		m.eventually(40*time.Minute, "the west's own stations vote there, and the new one no longer", func() bool {
 			c := of("rebuilt")

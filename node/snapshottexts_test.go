@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // TestARestoredCountyErasesAgain: a county is lost and restored from a snapshot with what people wrote. What was ordered to be erased
@@ -37,7 +37,7 @@ func TestARestoredCountyErasesAgain(t *testing.T) {
 		}
 		m.eventually(time.Minute, "recorded and erased", func() bool { return m.agreed() && len(m.keeping("要删的话写在这里")) == 0 })
 		status, text := m.ask(post, "admin-yu", "/v1/erasures")
-		var list struct{ Erasures []web.ErasureView }
+		var list struct{ Erasures []api.ErasureView }
 		if err := json.Unmarshal([]byte(text), &list); err != nil || status != http.StatusOK || len(list.Erasures) != 1 {
 			t.Fatalf("the list of orders: %d %s", status, text)
 		}

@@ -12,20 +12,21 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster"
+	"hivemesh/node/api"
 	"hivemesh/node/web"
 )
 
 func pid() int { return os.Getpid() }
 
 // Self implements web.Station.
-func (n *Node) Self() web.StationInfo { return n.Stations()[0] }
+func (n *Node) Self() api.StationInfo { return n.Stations()[0] }
 
 // Stations implements web.Station.
-func (n *Node) Stations() []web.StationInfo {
+func (n *Node) Stations() []api.StationInfo {
 	members := n.peer.Members()
-	out := make([]web.StationInfo, 0, len(members))
+	out := make([]api.StationInfo, 0, len(members))
 	for _, m := range members {
-		out = append(out, web.StationInfo{
+		out = append(out, api.StationInfo{
 			ID: m.Station, Name: m.Name, Kind: m.Kind, Cell: n.peer.CellOf(m.Station), Township: m.Township, Place: m.Point,
 			URL: m.HTTP, Alive: m.Alive, Self: m.Station == n.identity.Station, SeenAt: m.Since, Format: m.Format,
 		})
@@ -47,12 +48,12 @@ func (n *Node) PlaceOf(id alerts.StationID) *alerts.Point {
 }
 
 // Mesh implements web.Station.
-func (n *Node) Mesh() web.MeshInfo {
-	info := web.MeshInfo{Station: n.identity.Station, Version: Version(), PID: pid(), Disk: n.meshDisk(), Held: n.meshHeld(), Web: n.meshWeb(), Warnings: n.Warnings()}
+func (n *Node) Mesh() api.MeshInfo {
+	info := api.MeshInfo{Station: n.identity.Station, Version: Version(), PID: pid(), Disk: n.meshDisk(), Held: n.meshHeld(), Web: n.meshWeb(), Warnings: n.Warnings()}
 	info.Gone, info.Key = n.authorityDecisions()
 	inForce, _ := n.peer.Directory().BaseMap()
 	for _, m := range n.peer.Members() {
-		info.Members = append(info.Members, web.MeshMember{
+		info.Members = append(info.Members, api.MeshMember{
 			Station: m.Station, Name: m.Name, Alive: m.Alive, Mesh: m.Mesh, HTTP: m.HTTP, PID: m.PID, Map: cluster.AdvertisesMap(m, inForce.SHA256),
 			Reach: reachOf(m), Via: n.peer.Via(m.Station),
 		})
@@ -62,13 +63,13 @@ func (n *Node) Mesh() web.MeshInfo {
 	}
 	for _, id := range n.peer.Arriving() {
 		cell := n.meshCell(id)
-		cell.Role = web.Arriving
+		cell.Role = api.Arriving
 		info.Cells = append(info.Cells, cell)
 	}
 	traffic := n.peer.Traffic()
 	for _, proto := range slices.Sorted(maps.Keys(traffic)) {
 		f := traffic[proto]
-		info.Traffic = append(info.Traffic, web.MeshTraffic{Protocol: proto, In: f.In, Out: f.Out, Rate: f.Rate})
+		info.Traffic = append(info.Traffic, api.MeshTraffic{Protocol: proto, In: f.In, Out: f.Out, Rate: f.Rate})
 	}
 	return info
 }
@@ -92,9 +93,9 @@ func (n *Node) CellState(cell alerts.CellID) (still *alerts.State) {
 	})
 }
 
-func (n *Node) meshCell(id alerts.CellID) web.MeshCell {
+func (n *Node) meshCell(id alerts.CellID) api.MeshCell {
 	s, pending := n.peer.Status(id)
-	c := web.MeshCell{
+	c := api.MeshCell{
 		Cell: id, Role: string(s.Role), Leader: s.Leader, Voters: s.Voters, Epoch: s.Epoch, Index: s.Index,
 		Chain: s.Chain.String(), Lag: s.Lag, Source: s.Source, Depth: s.Depth, Feeds: s.Followers, Pending: pending,
 	}
@@ -168,7 +169,7 @@ func (n *Node) Locate(p alerts.Place) (alerts.Place, error) {
 		for _, g := range territory.Grids() {
 			known = append(known, g.ID)
 		}
-		return p, &web.GridError{Grid: p.Grid, Known: known}
+		return p, &api.GridError{Grid: p.Grid, Known: known}
 	}
 	p.Grid = a.ID
 	if p.Point == nil {
@@ -210,7 +211,7 @@ func (n *Node) HeadersBefore(in alerts.IncidentID, open bool, most int) []alerts
 }
 
 // ChangedSince implements web.Station.
-func (n *Node) ChangedSince(after map[alerts.CellID]web.Cursor) []alerts.IncidentHeader {
+func (n *Node) ChangedSince(after map[alerts.CellID]api.Cursor) []alerts.IncidentHeader {
 	return n.view.changedSince(after)
 }
 
@@ -221,23 +222,23 @@ func (n *Node) Linked() []alerts.IncidentHeader { return n.view.linked() }
 func (n *Node) DueBefore(at time.Time) []alerts.IncidentHeader { return n.view.dueBefore(at) }
 
 // Cursor implements web.Station.
-func (n *Node) Cursor(cell alerts.CellID) web.Cursor { return n.view.cursor(cell) }
+func (n *Node) Cursor(cell alerts.CellID) api.Cursor { return n.view.cursor(cell) }
 
 // Cells implements web.Station.
 func (n *Node) Cells() []alerts.CellID { return n.peer.Cells() }
 
 // Watch implements web.Station.
-func (n *Node) Watch(f func(web.Change)) (stop func()) { return n.view.watch(f) }
+func (n *Node) Watch(f func(api.Change)) (stop func()) { return n.view.watch(f) }
 
 // ReportReceipts implements web.Station.
-func (n *Node) ReportReceipts(in alerts.IncidentID, wave int, c web.Counts) {
+func (n *Node) ReportReceipts(in alerts.IncidentID, wave int, c api.Counts) {
 	k := waveKey{in, wave}
 	i, ok := n.view.incident(in)
 	total, changed := n.receipts.update(k, n.identity.Station, c, i)
 	if !changed {
 		return
 	}
-	n.view.queueChange(web.Change{ReceiptsOf: in, Wave: wave, Counts: total})
+	n.view.queueChange(api.Change{ReceiptsOf: in, Wave: wave, Counts: total})
 	if !ok {
 		return
 	}
@@ -267,16 +268,16 @@ func (n *Node) receiptSubscribers(i *alerts.Incident) []alerts.StationID {
 }
 
 // Receipts implements web.Station.
-func (n *Node) Receipts(in alerts.IncidentID, wave int) web.Counts {
+func (n *Node) Receipts(in alerts.IncidentID, wave int) api.Counts {
 	i, _ := n.view.incident(in)
 	return n.receipts.total(waveKey{in, wave}, i)
 }
 
 // SharePosition implements web.Station.
-func (n *Node) SharePosition(p alerts.PersonID, at *web.Position) { n.positions.moved(p, at) }
+func (n *Node) SharePosition(p alerts.PersonID, at *api.Position) { n.positions.moved(p, at) }
 
 // Positions implements web.Station.
-func (n *Node) Positions() []web.Position {
+func (n *Node) Positions() []api.Position {
 	all := n.positions.all()
 	steps := map[alerts.PersonID]alerts.Kind{}
 	for _, i := range n.view.open() {
@@ -298,19 +299,19 @@ func (n *Node) WatchPositions(yes bool) {
 	n.peer.SetWantsPositions(yes || n.notifier.reachesPeople())
 }
 
-func (n *Node) meshDisk() web.MeshDisk {
+func (n *Node) meshDisk() api.MeshDisk {
 	space, err := n.peer.Disk()
-	d := web.MeshDisk{Level: string(space.Level), Free: space.Free, Ballast: space.Ballast, Failed: space.Failed}
+	d := api.MeshDisk{Level: string(space.Level), Free: space.Free, Ballast: space.Ballast, Failed: space.Failed}
 	if err != nil {
 		d.Error = err.Error()
 	}
 	return d
 }
 
-func (n *Node) meshHeld() web.MeshHeld {
+func (n *Node) meshHeld() api.MeshHeld {
 	memory := []metrics.Sample{{Name: "/memory/classes/heap/objects:bytes"}}
 	metrics.Read(memory)
-	return web.MeshHeld{Incidents: n.view.count(), Open: n.view.countOpen(), Memory: memory[0].Value.Uint64()}
+	return api.MeshHeld{Incidents: n.view.count(), Open: n.view.countOpen(), Memory: memory[0].Value.Uint64()}
 }
 
 // sharePositions sends changed positions to the stations where a dispatcher is watching.
@@ -342,7 +343,7 @@ func (n *Node) receiveCast(topic string, from alerts.StationID, b []byte) {
 		}
 		i, _ := n.view.incident(k.incident)
 		if total, changed := n.receipts.update(k, from, c, i); changed {
-			n.view.queueChange(web.Change{ReceiptsOf: k.incident, Wave: k.wave, Counts: total})
+			n.view.queueChange(api.Change{ReceiptsOf: k.incident, Wave: k.wave, Counts: total})
 		}
 	case forecastAskTopic:
 		n.answerForecast(topic, from, b)

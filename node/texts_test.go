@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // wordsIn says which of these words stand in any file of a station's folder.
@@ -140,7 +140,7 @@ func TestATextComesWithItsAlert(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
 		var mu sync.Mutex
 		shown := map[alerts.IncidentID][]string{} // the note in each state that the post's screens are sent
-		stop := m.nodes[post].view.watch(func(c web.Change) {
+		stop := m.nodes[post].view.watch(func(c api.Change) {
 			if c.Incident != nil {
 				mu.Lock()
 				defer mu.Unlock()

@@ -10,7 +10,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/disk"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // work has nearby volunteers answer an incident and a dispatcher grade it.
@@ -351,7 +351,7 @@ func TestARecordedIncidentStaysRecordedDuringMigration(t *testing.T) {
 		var mu sync.Mutex
 		for _, name := range []string{"centre", "w-post", "e-post"} {
 			most, n := 0, m.nodes[name]
-			stop := n.Watch(func(c web.Change) {
+			stop := n.Watch(func(c api.Change) {
 				if c.Incident == nil || c.Incident.ID != incidentID(id) || !slices.Contains(n.Cells(), c.Incident.Cell) {
 					return
 				}

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // sources is what the view is built from.
@@ -40,12 +40,12 @@ type view struct {
 	archived   map[alerts.IncidentID]*alerts.Incident    // last state of incidents archived a moment ago, to be published once
 	cellsOf    map[alerts.IncidentID][]alerts.CellID     // cells that know an incident, where that is not the one that it shows; see cellsOfLocked
 	mergedFrom map[alerts.IncidentID][]alerts.IncidentID // incidents merged into one
-	cursors    map[alerts.CellID]web.Cursor
-	shownTo    map[alerts.CellID]web.Cursor // latest entry contained in a rebuilt incident
+	cursors    map[alerts.CellID]api.Cursor
+	shownTo    map[alerts.CellID]api.Cursor // latest entry contained in a rebuilt incident
 	unsaved    int                          // closed incidents that were built since headersFile was written
 	restored   []alerts.IncidentID          // were not built when the view was filled; see visitRestored
 	filledBy   *rulesVersion                // in force when the view was filled; set before it runs
-	watchers   []*func(web.Change)          // replaced, never changed
+	watchers   []*func(api.Change)          // replaced, never changed
 
 	running  bool                         // run has started: new incidents may now be held back
 	heldBack map[incidentKey]heldIncident // incidents held back after a partition
@@ -55,8 +55,8 @@ type view struct {
 	dirtySet     map[incidentKey]bool
 	urgent       []incidentKey // subset of dirty with alarm priority, rebuilt first
 	urgentSet    map[incidentKey]bool
-	recordedTo   map[alerts.CellID]web.Cursor // entries up to here are marked dirty
-	otherChanges []web.Change                 // published after the incidents marked before them
+	recordedTo   map[alerts.CellID]api.Cursor // entries up to here are marked dirty
+	otherChanges []api.Change                 // published after the incidents marked before them
 	wake         chan struct{}
 	idle         chan struct{} // holds a token while the view runs and nobody refreshes it. A mutex would stop virtual time while the disk hangs
 	stop         chan struct{}
@@ -78,12 +78,12 @@ func newView(rules func() *alerts.Rules, from sources, actorContext func(alerts.
 		archived:   map[alerts.IncidentID]*alerts.Incident{},
 		cellsOf:    map[alerts.IncidentID][]alerts.CellID{},
 		mergedFrom: map[alerts.IncidentID][]alerts.IncidentID{},
-		cursors:    map[alerts.CellID]web.Cursor{},
-		shownTo:    map[alerts.CellID]web.Cursor{},
+		cursors:    map[alerts.CellID]api.Cursor{},
+		shownTo:    map[alerts.CellID]api.Cursor{},
 		heldBack:   map[incidentKey]heldIncident{},
 		dirtySet:   map[incidentKey]bool{},
 		urgentSet:  map[incidentKey]bool{},
-		recordedTo: map[alerts.CellID]web.Cursor{},
+		recordedTo: map[alerts.CellID]api.Cursor{},
 		wake:       make(chan struct{}, 1), idle: make(chan struct{}, 1), stop: make(chan struct{}), done: make(chan struct{}),
 	}
 }
@@ -138,7 +138,7 @@ func (v *view) refresh() {
 		}
 		return 1
 	})
-	last := map[alerts.CellID]web.Change{}
+	last := map[alerts.CellID]api.Change{}
 	for n, t := range dirty {
 		if n%urgentCheckEvery == urgentCheckEvery-1 {
 			v.showUrgent(last)
@@ -169,7 +169,7 @@ func (v *view) refresh() {
 // showUrgent publishes urgent incidents that arrived during a refresh. They stay dirty and are rebuilt with their own
 // batch, which advances the cursor. A change in waits must not be older than what is published here, so it is
 // updated.
-func (v *view) showUrgent(waits map[alerts.CellID]web.Change) {
+func (v *view) showUrgent(waits map[alerts.CellID]api.Change) {
 	v.dirtyMu.Lock()
 	urgent := v.urgent
 	v.urgent = nil
@@ -192,7 +192,7 @@ func (v *view) showUrgent(waits map[alerts.CellID]web.Change) {
 }
 
 // advanceCursors sets how far everything is published. It waits while incidents are held back.
-func (v *view) advanceCursors(reached map[alerts.CellID]web.Cursor) {
+func (v *view) advanceCursors(reached map[alerts.CellID]api.Cursor) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	for cell, at := range reached {
@@ -203,7 +203,7 @@ func (v *view) advanceCursors(reached map[alerts.CellID]web.Cursor) {
 }
 
 // rebuild builds an incident anew and returns the change to publish.
-func (v *view) rebuild(t incidentKey) (web.Change, bool) {
+func (v *view) rebuild(t incidentKey) (api.Change, bool) {
 	v.mu.Lock()
 	cells, was := slices.Clone(v.cellsOfLocked(t.in)), v.incidents.entries[t.in]
 	if !slices.Contains(cells, t.cell) {
@@ -214,7 +214,7 @@ func (v *view) rebuild(t incidentKey) (web.Change, bool) {
 	i := v.assemble(cells, t.in)
 	if i == nil && v.recorded(cells, t.in) {
 		v.rebuildLater(t)
-		return web.Change{}, false
+		return api.Change{}, false
 	}
 	if i == nil {
 		return v.removeIncident(t.in)
@@ -228,10 +228,10 @@ func (v *view) rebuild(t incidentKey) (web.Change, bool) {
 		v.mu.Lock()
 	}
 	if i == nil {
-		return web.Change{}, false // gone meanwhile, and marked dirty again
+		return api.Change{}, false // gone meanwhile, and marked dirty again
 	}
 	if v.holdBackLocked(t, i) {
-		return web.Change{}, false // published later
+		return api.Change{}, false // published later
 	}
 	s := v.incidents.newEntry(v.rules(), i)
 	v.linkMergesLocked(was, s)
@@ -245,10 +245,10 @@ func (v *view) rebuild(t incidentKey) (web.Change, bool) {
 		v.cellsOf[t.in] = cells
 	}
 	delete(v.archived, t.in)
-	if at := (web.Cursor{Epoch: s.LastEpoch, Index: s.lastIndex}); v.shownTo[i.Cell].Before(at) {
+	if at := (api.Cursor{Epoch: s.LastEpoch, Index: s.lastIndex}); v.shownTo[i.Cell].Before(at) {
 		v.shownTo[i.Cell] = at
 	}
-	return web.Change{Incident: i, Cursor: v.cursorLocked(i.Cell)}, true
+	return api.Change{Incident: i, Cursor: v.cursorLocked(i.Cell)}, true
 }
 
 // recorded reports whether the record of a cell has the incident, which the disk may not give at the moment.
@@ -269,7 +269,7 @@ func (v *view) unread(in alerts.IncidentID) bool {
 
 // removeIncident drops an incident of which nothing is known any more and returns its last change: that it was
 // archived or, if its events came from an expelled station, that its alarm has ended, so that devices stop sounding.
-func (v *view) removeIncident(in alerts.IncidentID) (web.Change, bool) {
+func (v *view) removeIncident(in alerts.IncidentID) (api.Change, bool) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	before, over := v.incidents.entries[in], v.archived[in]
@@ -278,15 +278,15 @@ func (v *view) removeIncident(in alerts.IncidentID) (web.Change, bool) {
 	v.dropLocked(in) // also if only later events arrived, without the raising one
 	switch {
 	case before == nil:
-		return web.Change{}, false
+		return api.Change{}, false
 	case over == nil && (before.incident == nil || !before.incident.AlarmOpen()):
-		return web.Change{}, false
+		return api.Change{}, false
 	case over == nil:
 		i := *before.incident
 		i.Ended = &alerts.Ref{Kind: alerts.KindStoodDown, By: i.RaisedBy, At: time.Now()}
 		over = &i
 	}
-	return web.Change{Incident: over, Cursor: v.cursorLocked(over.Cell)}, true
+	return api.Change{Incident: over, Cursor: v.cursorLocked(over.Cell)}, true
 }
 
 // dropLocked forgets an archived incident, or an ended alarm of a cell that is not followed. The caller holds mu.
@@ -327,7 +327,7 @@ func (v *view) cellsOfLocked(in alerts.IncidentID) []alerts.CellID {
 	return nil
 }
 
-func (v *view) publish(c web.Change) {
+func (v *view) publish(c api.Change) {
 	v.mu.RLock()
 	watchers := v.watchers
 	v.mu.RUnlock()
@@ -336,14 +336,14 @@ func (v *view) publish(c web.Change) {
 	}
 }
 
-func (v *view) watch(f func(web.Change)) (stop func()) {
+func (v *view) watch(f func(api.Change)) (stop func()) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	v.watchers = append(slices.Clip(v.watchers), &f)
 	return func() {
 		v.mu.Lock()
 		defer v.mu.Unlock()
-		v.watchers = slices.DeleteFunc(slices.Clone(v.watchers), func(other *func(web.Change)) bool { return other == &f })
+		v.watchers = slices.DeleteFunc(slices.Clone(v.watchers), func(other *func(api.Change)) bool { return other == &f })
 	}
 }
 
@@ -379,13 +379,13 @@ func (v *view) sortByRecord() {
 	v.incidents.reorder(order)
 }
 
-func (v *view) cursor(cell alerts.CellID) web.Cursor {
+func (v *view) cursor(cell alerts.CellID) api.Cursor {
 	v.mu.RLock()
 	defer v.mu.RUnlock()
 	return v.cursorLocked(cell)
 }
 
 // cursorLocked returns the cursor that a client may store after receiving everything published. The caller holds mu.
-func (v *view) cursorLocked(cell alerts.CellID) web.Cursor {
+func (v *view) cursorLocked(cell alerts.CellID) api.Cursor {
 	return v.cursors[cell].WithSeen(v.shownTo[cell])
 }

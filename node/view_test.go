@@ -9,7 +9,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/wire"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // aRecord is a recorded state without pending events.
@@ -39,10 +39,10 @@ func TestTheCursorClaimsOnlyWhatWasShown(t *testing.T) {
 	}
 	s := alerts.NewState(cell)
 	v := newView(func() *alerts.Rules { return rules }, aRecord{s}, func(alerts.Event) alerts.ActorContext { return alerts.ActorContext{} }, time.Now)
-	var told []web.Change
-	v.watch(func(c web.Change) { told = append(told, c) })
+	var told []api.Change
+	v.watch(func(c api.Change) { told = append(told, c) })
 	for n, id := range []alerts.IncidentID{"a", "b", "c"} {
-		at := web.Cursor{Epoch: 1, Index: uint64(n + 1)}
+		at := api.Cursor{Epoch: 1, Index: uint64(n + 1)}
 		s.Apply(alerts.Entry{Epoch: at.Epoch, Index: at.Index, Verdict: alerts.Verdict{Code: alerts.Accepted}, At: time.Now(), Event: alerts.Event{
 			ID: alerts.Hash{byte(n + 1)}, Cell: cell, Incident: id, Kind: alerts.KindRaised, Body: &alerts.Raised{Category: "dispute"},
 		}})
@@ -75,7 +75,7 @@ func TestTheCursorKnowsWhatWasShown(t *testing.T) {
 	index := uint64(0)
 	put := func(id alerts.IncidentID, kind alerts.Kind, body alerts.Body) {
 		index++
-		at := web.Cursor{Epoch: 1, Index: index}
+		at := api.Cursor{Epoch: 1, Index: index}
 		s.Apply(alerts.Entry{Epoch: 1, Index: index, Verdict: alerts.Verdict{Code: alerts.Accepted}, At: time.Now(), Event: alerts.Event{
 			ID: alerts.Hash{byte(index)}, Cell: cell, Incident: id, Kind: kind, Body: body,
 		}})
@@ -83,8 +83,8 @@ func TestTheCursorKnowsWhatWasShown(t *testing.T) {
 	}
 	put("first", alerts.KindRaised, &alerts.Raised{Category: "dispute"})
 	v.refresh()
-	var told []web.Change
-	v.watch(func(c web.Change) { told = append(told, c) })
+	var told []api.Change
+	v.watch(func(c api.Change) { told = append(told, c) })
 	put("a", alerts.KindRaised, &alerts.Raised{Category: "dispute"})
 	put("b", alerts.KindRaised, &alerts.Raised{Category: "dispute"})
 	put("a", alerts.KindNote, &alerts.Note{Words: "seen"})
@@ -92,10 +92,10 @@ func TestTheCursorKnowsWhatWasShown(t *testing.T) {
 	if len(told) != 2 || told[0].Incident.ID != "a" || len(told[0].Incident.Log) != 2 {
 		t.Fatalf("%d changes, the first: %+v", len(told), told[0])
 	}
-	if want := (web.Cursor{Epoch: 1, Index: 1, Seen: 4}); told[0].Cursor != want {
+	if want := (api.Cursor{Epoch: 1, Index: 1, Seen: 4}); told[0].Cursor != want {
 		t.Errorf("shown entry 4 of one matter and nothing of another, the cursor is %v, want %v", told[0].Cursor, want)
 	}
-	if want := (web.Cursor{Epoch: 1, Index: 4}); told[1].Cursor != want {
+	if want := (api.Cursor{Epoch: 1, Index: 4}); told[1].Cursor != want {
 		t.Errorf("when all is shown it is %v, want %v", told[1].Cursor, want)
 	}
 }
@@ -111,7 +111,7 @@ func TestAnAlarmDoesNotWaitForABacklog(t *testing.T) {
 	s := alerts.NewState(cell)
 	v := newView(func() *alerts.Rules { return rules }, aRecord{s}, func(alerts.Event) alerts.ActorContext { return alerts.ActorContext{} }, time.Now)
 	put := func(n int, priority alerts.Priority) {
-		at, id := web.Cursor{Epoch: 1, Index: uint64(n)}, alerts.IncidentID(fmt.Sprint(n))
+		at, id := api.Cursor{Epoch: 1, Index: uint64(n)}, alerts.IncidentID(fmt.Sprint(n))
 		s.Apply(alerts.Entry{Epoch: at.Epoch, Index: at.Index, Verdict: alerts.Verdict{Code: alerts.Accepted}, At: time.Now(), Event: alerts.Event{
 			ID: alerts.Hash{byte(n >> 8), byte(n), 1}, Cell: cell, Incident: id, Kind: alerts.KindRaised, Body: &alerts.Raised{Category: "dispute"},
 		}})
@@ -121,7 +121,7 @@ func TestAnAlarmDoesNotWaitForABacklog(t *testing.T) {
 		put(n, alerts.PriorityNote)
 	}
 	shown, rang := 0, 0
-	v.watch(func(c web.Change) {
+	v.watch(func(c api.Change) {
 		if shown++; shown == 1 {
 			put(backlog, alerts.PriorityAlarm)
 		}
@@ -152,11 +152,11 @@ func TestAHeldBackIncidentIsAvailableOnRequest(t *testing.T) {
 	v := newView(func() *alerts.Rules { return rules }, aRecord{s}, func(alerts.Event) alerts.ActorContext { return alerts.ActorContext{} }, time.Now)
 	v.running = true
 	told := 0
-	v.watch(func(web.Change) { told++ })
+	v.watch(func(api.Change) { told++ })
 	s.Apply(alerts.Entry{Epoch: 1, Index: 1, Verdict: alerts.Verdict{Code: alerts.Accepted}, At: time.Now().Add(-time.Hour), Event: alerts.Event{
 		ID: alerts.Hash{1}, Cell: cell, Incident: "a", Kind: alerts.KindRaised, Body: &alerts.Raised{Category: "dispute"},
 	}})
-	v.markRecorded(cell, "a", alerts.PriorityDecision, web.Cursor{Epoch: 1, Index: 1})
+	v.markRecorded(cell, "a", alerts.PriorityDecision, api.Cursor{Epoch: 1, Index: 1})
 	v.refresh()
 	if i, ok := v.incident("a"); !ok || i.ID != "a" {
 		t.Error("who asks for it does not find it")
@@ -176,7 +176,7 @@ func TestIncidentsReceivedDuringTheStartSortAsNewest(t *testing.T) {
 	s := alerts.NewState(cell)
 	v := newView(func() *alerts.Rules { return rules }, aRecord{s}, func(alerts.Event) alerts.ActorContext { return alerts.ActorContext{} }, time.Now)
 	put := func(n int, priority alerts.Priority) {
-		at, id := web.Cursor{Epoch: 1, Index: uint64(n)}, alerts.IncidentID(fmt.Sprint(n))
+		at, id := api.Cursor{Epoch: 1, Index: uint64(n)}, alerts.IncidentID(fmt.Sprint(n))
 		s.Apply(alerts.Entry{Epoch: at.Epoch, Index: at.Index, Verdict: alerts.Verdict{Code: alerts.Accepted}, At: time.Unix(int64(n), 0), Event: alerts.Event{
 			ID: alerts.Hash{byte(n >> 8), byte(n), 1}, Cell: cell, Incident: id, Kind: alerts.KindRaised, Body: &alerts.Raised{Category: "dispute"},
 		}})
@@ -186,7 +186,7 @@ func TestIncidentsReceivedDuringTheStartSortAsNewest(t *testing.T) {
 		put(n, alerts.PriorityNote)
 	}
 	shown := 0
-	v.watch(func(web.Change) {
+	v.watch(func(api.Change) {
 		if shown++; shown == 1 {
 			put(backlog, alerts.PriorityAlarm)
 		}
@@ -213,8 +213,8 @@ func TestAnArchivedIncidentLeavesTheView(t *testing.T) {
 	s := alerts.NewState(cell)
 	var waits []alerts.Event
 	v := newView(func() *alerts.Rules { return rules }, aRecordAndMore{aRecord{s}, &waits}, func(alerts.Event) alerts.ActorContext { return alerts.ActorContext{} }, time.Now)
-	var told []web.Change
-	v.watch(func(c web.Change) { told = append(told, c) })
+	var told []api.Change
+	v.watch(func(c api.Change) { told = append(told, c) })
 	for n, body := range []alerts.Body{&alerts.Raised{Category: "dispute"}, &alerts.Archived{}} {
 		e := alerts.Event{ID: alerts.Hash{byte(n + 1)}, Cell: cell, Incident: "a", Kind: body.Kind(), Body: body}
 		waits = []alerts.Event{e}
@@ -340,7 +340,7 @@ func TestAnIncidentThatTheDiskDoesNotGiveIsShownLater(t *testing.T) {
 	entry("closed", &alerts.Cancelled{Reason: "误报"})
 	v.refresh()
 	var told []alerts.IncidentID
-	v.watch(func(c web.Change) { told = append(told, c.Incident.ID) })
+	v.watch(func(c api.Change) { told = append(told, c.Incident.ID) })
 	entry("closed", &alerts.Note{Words: "补记"})
 	entry("other", &alerts.Raised{Category: "dispute"})
 	broken = true
@@ -359,7 +359,7 @@ func TestAnIncidentThatTheDiskDoesNotGiveIsShownLater(t *testing.T) {
 // A station with an empty record has a cursor, too: it is behind every client that was elsewhere.
 func TestAnEmptyRecordHasACursor(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
-		if got, want := m.nodes[works].Cursor("yongqing"), (web.Cursor{Epoch: 1}); got != want {
+		if got, want := m.nodes[works].Cursor("yongqing"), (api.Cursor{Epoch: 1}); got != want {
 			t.Errorf("it stands at %+v, want %+v", got, want)
 		}
 	})

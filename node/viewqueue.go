@@ -2,7 +2,7 @@ package node
 
 import (
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // Whoever learns of a change marks the incident, and never waits for its turn: the view rebuilds what is marked when it
@@ -10,11 +10,11 @@ import (
 
 // markDirty schedules the rebuild of an incident whose pending events changed. It never blocks.
 func (v *view) markDirty(cell alerts.CellID, in alerts.IncidentID, priority alerts.Priority) {
-	v.markRecorded(cell, in, priority, web.Cursor{})
+	v.markRecorded(cell, in, priority, api.Cursor{})
 }
 
 // markRecorded schedules the rebuild of an incident after a recorded entry at a cursor. Entries must come in order.
-func (v *view) markRecorded(cell alerts.CellID, in alerts.IncidentID, priority alerts.Priority, at web.Cursor) {
+func (v *view) markRecorded(cell alerts.CellID, in alerts.IncidentID, priority alerts.Priority, at api.Cursor) {
 	v.mark(incidentKey{cell, in}, priority, at)
 	v.wakeUp()
 }
@@ -23,7 +23,7 @@ func (v *view) markRecorded(cell alerts.CellID, in alerts.IncidentID, priority a
 // to do: waking another goroutine takes as long as the work. The caller must hold no lock.
 func (v *view) showAlarm(cell alerts.CellID, in alerts.IncidentID) {
 	closed := v.isClosed(in) // building it may have to wait for the disk
-	if alone := v.mark(incidentKey{cell, in}, alerts.PriorityAlarm, web.Cursor{}); alone && !closed {
+	if alone := v.mark(incidentKey{cell, in}, alerts.PriorityAlarm, api.Cursor{}); alone && !closed {
 		select {
 		case <-v.idle:
 			v.refresh()
@@ -43,7 +43,7 @@ func (v *view) isClosed(in alerts.IncidentID) bool {
 }
 
 // mark queues an incident, and reports whether no other one waits.
-func (v *view) mark(t incidentKey, priority alerts.Priority, at web.Cursor) (alone bool) {
+func (v *view) mark(t incidentKey, priority alerts.Priority, at api.Cursor) (alone bool) {
 	v.dirtyMu.Lock()
 	defer v.dirtyMu.Unlock()
 	if priority == alerts.PriorityAlarm && !v.urgentSet[t] {
@@ -69,11 +69,11 @@ func (v *view) entryRecorded(cell alerts.CellID, c alerts.Change) {
 		v.archived[e.Incident] = c.Incident
 		v.mu.Unlock()
 	}
-	v.markRecorded(cell, e.Incident, e.Priority(), web.Cursor{Epoch: c.Entry.Epoch, Index: c.Entry.Index})
+	v.markRecorded(cell, e.Incident, e.Priority(), api.Cursor{Epoch: c.Entry.Epoch, Index: c.Entry.Index})
 }
 
 // advanceRecord advances the cursor after an entry that changes no incident.
-func (v *view) advanceRecord(cell alerts.CellID, at web.Cursor) {
+func (v *view) advanceRecord(cell alerts.CellID, at api.Cursor) {
 	v.dirtyMu.Lock()
 	if v.recordedTo[cell].Before(at) {
 		v.recordedTo[cell] = at
@@ -91,7 +91,7 @@ func (v *view) markCellDirty(cell alerts.CellID) {
 }
 
 // queueChange publishes another kind of change after the incidents marked before it.
-func (v *view) queueChange(c web.Change) {
+func (v *view) queueChange(c api.Change) {
 	v.dirtyMu.Lock()
 	v.otherChanges = append(v.otherChanges, c)
 	v.dirtyMu.Unlock()

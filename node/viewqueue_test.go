@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // aRecordThatMoves advances right after it was read.
@@ -59,7 +59,7 @@ func TestAnUrgentIncidentIsNotFollowedByAnOlderState(t *testing.T) {
 		entry(fmt.Sprint("m", k), &alerts.Raised{Category: "dispute"})
 	}
 	lines := map[alerts.IncidentID]int{}
-	v.watch(func(c web.Change) {
+	v.watch(func(c api.Change) {
 		if now := len(c.Incident.Log); now < lines[c.Incident.ID] {
 			t.Errorf("%s was shown with %d lines, and then with %d", c.Incident.ID, lines[c.Incident.ID], now)
 		} else {
@@ -79,7 +79,7 @@ func TestAReaderNeverSeesAnOlderState(t *testing.T) {
 	var then func()
 	v, entry := moving(t, &then)
 	var told *alerts.Incident
-	v.watch(func(c web.Change) { told = c.Incident })
+	v.watch(func(c api.Change) { told = c.Incident })
 	entry("a", &alerts.Raised{Category: "dispute"})
 	entry("a", &alerts.Cancelled{Reason: "误报"})
 	v.refresh()
@@ -113,8 +113,8 @@ func TestAnAlarmIsShownByWhoeverBringsIt(t *testing.T) {
 			s.Apply(alerts.Entry{Epoch: 1, Index: uint64(n + 1), Verdict: alerts.Verdict{Code: alerts.Accepted}, At: time.Now(), Event: e})
 		}
 		v := newView(func() *alerts.Rules { return rules }, aRecord{s}, func(alerts.Event) alerts.ActorContext { return alerts.ActorContext{} }, time.Now)
-		told := make(chan web.Change, 4)
-		v.watch(func(c web.Change) {
+		told := make(chan api.Change, 4)
+		v.watch(func(c api.Change) {
 			if c.Incident.ID == "slow" {
 				time.Sleep(time.Second)
 			}

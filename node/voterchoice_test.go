@@ -12,7 +12,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster"
 	"hivemesh/configs"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // onABench runs f in a county that is no demo, which one post has begun and some stations have just joined.
@@ -48,8 +48,8 @@ func (m *mesh) warnsOfVoters(at string, words ...string) {
 	}
 }
 
-func newcomer() web.PersonChange {
-	return web.PersonChange{ID: "p-new", Name: text("韩梅"), Phone: text("13800000001"), Grants: roles(alerts.Volunteer)}
+func newcomer() api.PersonChange {
+	return api.PersonChange{ID: "p-new", Name: text("韩梅"), Phone: text("13800000001"), Grants: roles(alerts.Volunteer)}
 }
 
 // Two boxes that ran for 15 s on a bench became voters, and switching them off for shipping stopped the record.

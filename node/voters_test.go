@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // A voter that moved to another cell counts until a station of the cell has its place.
@@ -127,7 +127,7 @@ func TestAPostThatStopsFollowingACell(t *testing.T) {
 		m.eventually(time.Minute, "another post follows the cell without one", follows)
 		id, _, _ := m.raise("w1", scene("abduction", "w1", "watched"))
 		m.homeIs(west, id)
-		stop := post.view.watch(func(c web.Change) {
+		stop := post.view.watch(func(c api.Change) {
 			if i := c.Incident; i != nil && i.ID == incidentID(id) && (i.Ended != nil || i.Log[0].Provisional && !post.recordedByPeers(i.First)) {
 				t.Errorf("it is shown as over, or not as recorded: %+v", i)
 			}
@@ -157,7 +157,7 @@ func TestAPostThatBeginsToFollowACell(t *testing.T) {
 			}
 			return ok && i.KnownRecorded && post.recordedByPeers(first)
 		})
-		stop := post.view.watch(func(c web.Change) {
+		stop := post.view.watch(func(c api.Change) {
 			if i := c.Incident; i != nil && i.ID == incidentID(id) && i.Log[0].Provisional && !i.KnownRecorded {
 				t.Errorf("it is shown as not recorded: %+v", i.Log)
 			}
@@ -192,7 +192,7 @@ func TestAPostThatFollowsACellOnceMore(t *testing.T) {
 		noted := func(i *alerts.Incident) bool {
 			return slices.ContainsFunc(i.Log, func(l alerts.Line) bool { return l.Event.Kind == alerts.KindNote })
 		}
-		stop := post.view.watch(func(c web.Change) {
+		stop := post.view.watch(func(c api.Change) {
 			if i := c.Incident; i != nil && i.ID == incidentID(id) && !noted(i) {
 				t.Error("it is shown as it was then")
 			}

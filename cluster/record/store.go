@@ -37,7 +37,7 @@ type Raw struct {
 }
 
 // store keeps every entry of the record from index 1 on, without gaps. Appended entries can be read at once and are
-// written to disk in the background (storewriter.go); Sync waits for that.
+// written to disk in the background (store_writer.go); Sync waits for that.
 type store struct {
 	disk *disk.Disk
 	cell alerts.CellID

@@ -15,11 +15,11 @@ import (
 	"strconv"
 	"time"
 
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // refused is a station's error response.
-type refused struct{ web.Problem }
+type refused struct{ api.Problem }
 
 func (r *refused) Error() string { return r.Problem.Error() }
 

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/sim/history"
-	"hivemesh/node/web"
 )
 
 const (
@@ -48,7 +48,7 @@ func (w *chaosRun) awaitWhole(ctx context.Context, most time.Duration) (time.Dur
 
 // whyNotWhole says why the county has not recovered; empty: it has.
 func (w *chaosRun) whyNotWhole(ctx context.Context) string {
-	var first *web.MeshCell
+	var first *api.MeshCell
 	var why []string
 	for _, s := range w.county.stations {
 		m, err := s.meshInfo(ctx, false)
@@ -62,7 +62,7 @@ func (w *chaosRun) whyNotWhole(ctx context.Context) string {
 			if !x.Alive {
 				why = append(why, fmt.Sprintf("%s believes %s dead", s.id, x.Station))
 			}
-			if w.county.cannotBeDialled(x.Station) && (x.Reach != web.ReachRelayed || len(x.Via) == 0) {
+			if w.county.cannotBeDialled(x.Station) && (x.Reach != api.ReachRelayed || len(x.Via) == 0) {
 				why = append(why, fmt.Sprintf("%s shows %s, which is behind NAT, as %s via %v", s.id, x.Station, x.Reach, x.Via))
 			}
 		}

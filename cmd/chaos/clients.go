@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/sim/history"
-	"hivemesh/node/web"
 )
 
 const (
@@ -117,7 +117,7 @@ func (k *kiosk) try(ctx context.Context, client string, form map[string]any) boo
 	if err != nil {
 		return false
 	}
-	var t web.Submitted
+	var t api.Submitted
 	begin := time.Now()
 	timed, sent := timeSending(ctx, begin)
 	header, err := k.s.ask(timed, "POST", "/v1/alerts", token, form, &t)
@@ -159,7 +159,7 @@ func (l *lab) do(ctx context.Context, d *device, s *station, client string, in a
 	if err != nil {
 		return err
 	}
-	var t web.Submitted
+	var t api.Submitted
 	header, err := s.send(ctx, askWait, wait, "POST", "/v1/incidents/"+string(in)+"/events", token, form, &t)
 	if no, ok := err.(*refused); ok {
 		l.rec.change(func() {

@@ -17,7 +17,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/configs"
 	"hivemesh/node"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 const (
@@ -232,8 +232,8 @@ func (c *county) majority(ctx context.Context) (list []*station) {
 }
 
 // meshInfo returns how a station sees the mesh; fold: with the hash of its state.
-func (s *station) meshInfo(ctx context.Context, fold bool) (web.MeshInfo, error) {
-	var m web.MeshInfo
+func (s *station) meshInfo(ctx context.Context, fold bool) (api.MeshInfo, error) {
+	var m api.MeshInfo
 	path, within := "/v1/mesh", askWait
 	if fold {
 		path, within = path+"?fold=true", healBy

@@ -17,8 +17,8 @@ import (
 	"github.com/gorilla/websocket"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/sim/history"
-	"hivemesh/node/web"
 )
 
 const (
@@ -52,7 +52,7 @@ type device struct {
 	ws    *websocket.Conn
 	where int
 	since time.Time // when it connected; zero: not connected
-	heard []web.HeardWave
+	heard []api.HeardWave
 	after map[alerts.CellID]string
 	ended []alerts.IncidentID // alarms that it was told are over
 }
@@ -131,9 +131,9 @@ func (d *device) connect(ctx context.Context, k int) error {
 func (d *device) open(ws *websocket.Conn, k int, token string) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	hello := web.HelloFrame{Type: "hello", Token: token, Device: d.name, After: d.after, Heard: slices.Clone(d.heard)}
+	hello := api.HelloFrame{Type: "hello", Token: token, Device: d.name, After: d.after, Heard: slices.Clone(d.heard)}
 	if d.at != nil {
-		hello.Position = &web.PointForm{Lon: &d.at.Lon, Lat: &d.at.Lat}
+		hello.Position = &api.PointForm{Lon: &d.at.Lon, Lat: &d.at.Lat}
 	}
 	if err := ws.WriteJSON(hello); err != nil {
 		return err
@@ -156,7 +156,7 @@ func (d *device) pings(done chan struct{}, ws *websocket.Conn) {
 		case <-done:
 			return
 		case <-tick.C:
-			_ = d.send(web.PingFrame{Type: "ping"}) // on an error the reader ends, too
+			_ = d.send(api.PingFrame{Type: "ping"}) // on an error the reader ends, too
 		}
 	}
 }
@@ -186,7 +186,7 @@ type frame struct {
 	Event     alerts.Hash     `json:"event"`
 	Code      alerts.Code     `json:"code"`
 	By        alerts.PersonID `json:"by"`
-	web.Kept
+	api.Kept
 }
 
 // take handles one frame.
@@ -218,7 +218,7 @@ func (d *device) take(ctx context.Context, s *station, b []byte) error {
 	case "kept":
 		d.lab.rec.kept(f.Event, f.Kept)
 	case "refused":
-		d.lab.rec.refused(web.RefusedFrame{Event: f.Event, Code: f.Code, By: f.By})
+		d.lab.rec.refused(api.RefusedFrame{Event: f.Event, Code: f.Code, By: f.By})
 	}
 	return nil
 }
@@ -232,7 +232,7 @@ func (d *device) alarm(ctx context.Context, s *station, f frame) error {
 	d.lab.rec.sounded(history.Sound{
 		Device: d.name, Incident: in, Wave: f.Wave, Support: f.Support, Continues: f.Continues, Station: s.id, At: time.Now(),
 	})
-	h := web.HeardWave{Incident: in, Wave: f.Wave}
+	h := api.HeardWave{Incident: in, Wave: f.Wave}
 	if f.Support != (alerts.Hash{}) {
 		h.Support = &f.Support
 	}
@@ -243,7 +243,7 @@ func (d *device) alarm(ctx context.Context, s *station, f frame) error {
 	}
 	d.mu.Unlock()
 	for _, state := range []string{"reached", "opened"} {
-		if err := d.send(web.ReceiptFrame{Type: "receipt", Incident: in, Wave: f.Wave, Support: h.Support, State: state}); err != nil {
+		if err := d.send(api.ReceiptFrame{Type: "receipt", Incident: in, Wave: f.Wave, Support: h.Support, State: state}); err != nil {
 			return err
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 type failoverCmd struct {
@@ -106,7 +106,7 @@ func (w *chaosRun) failover(ctx context.Context, n int) (x takeover, err error) 
 	probe := func(k int) {
 		begin := time.Now()
 		form := map[string]any{"id": fmt.Sprintf("failover-%d-%d", n, k), "category": "security"}
-		var t web.Submitted
+		var t api.Submitted
 		_, no := at.ask(under, "POST", "/v1/alerts", token, form, &t)
 		mu.Lock()
 		errs = append(errs, no)
@@ -160,9 +160,9 @@ func (w *chaosRun) heard(ctx context.Context, begun map[alerts.IncidentID]time.T
 }
 
 // recorded waits until the event is recorded.
-func (w *chaosRun) recorded(ctx context.Context, s *station, token string, t web.Submitted) bool {
+func (w *chaosRun) recorded(ctx context.Context, s *station, token string, t api.Submitted) bool {
 	for ctx.Err() == nil {
-		var e struct{ Kept web.Kept }
+		var e struct{ Kept api.Kept }
 		if _, err := s.ask(ctx, "GET", "/v1/events/"+t.Event.String(), token, nil, &e); err == nil && e.Kept.Recorded {
 			return true
 		}

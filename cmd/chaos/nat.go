@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 type natCmd struct {
@@ -76,7 +76,7 @@ func (c *natCounty) addSecondPost(ctx context.Context) error {
 
 // raisedAlarm is a fire that one village's kiosk reported, and that the other's must hear.
 type raisedAlarm struct {
-	web.Submitted
+	api.Submitted
 	words    string
 	at       time.Time
 	from, to *device
@@ -151,7 +151,7 @@ func (c *natCounty) addPhoto(ctx context.Context, a raisedAlarm, width, height i
 		return "", err
 	}
 	note := map[string]any{"kind": "note", "words": a.words, "photo": kept.SHA256}
-	return kept.SHA256, c.atKiosk(ctx, c.east, "/v1/incidents/"+string(a.Incident)+"/events", note, &web.Submitted{})
+	return kept.SHA256, c.atKiosk(ctx, c.east, "/v1/incidents/"+string(a.Incident)+"/events", note, &api.Submitted{})
 }
 
 // fetchPhoto gets a photo as the dispatcher, and returns its size.
@@ -196,7 +196,7 @@ func (c *natCounty) mainJob(ctx context.Context) error {
 	if _, err := c.fetchPhoto(ctx, hash); err != nil {
 		return err
 	}
-	var end web.Submitted
+	var end api.Submitted
 	form := map[string]any{"kind": alerts.KindResolved, "code": "unfounded", "words": "烧秸秆"}
 	if _, err := c.public.send(ctx, askWait, closedLinkBy, "POST", path+"/events", c.dispatcher, form, &end); err != nil {
 		return err

@@ -22,7 +22,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 const (
@@ -152,14 +152,14 @@ func (c *natCounty) awaitRelayed(ctx context.Context, posts ...*station) error {
 				return err
 			}
 			for _, s := range all {
-				if !slices.ContainsFunc(m.Members, func(x web.MeshMember) bool {
+				if !slices.ContainsFunc(m.Members, func(x api.MeshMember) bool {
 					if x.Station != s.id || !x.Alive {
 						return false
 					}
 					if s.kind.Trusted() {
-						return x.Reach == web.ReachDirect && x.Mesh == publicMesh(s)
+						return x.Reach == api.ReachDirect && x.Mesh == publicMesh(s)
 					}
-					return x.Reach == web.ReachRelayed && len(x.Via) == len(posts)
+					return x.Reach == api.ReachRelayed && len(x.Via) == len(posts)
 				}) {
 					return fmt.Errorf("%s does not show how %s is reached: %+v", by.id, s.id, m.Members)
 				}

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/sim/history"
-	"hivemesh/node/web"
 )
 
 // recorder stores what the clients did, saw and were told.
@@ -20,7 +20,7 @@ type recorder struct {
 	actions     map[string]*history.Action
 	actionOrder []*history.Action
 	acks        map[alerts.Hash]history.Ack
-	refusals    map[alerts.Hash]web.RefusedFrame
+	refusals    map[alerts.Hash]api.RefusedFrame
 	sounds      []history.Sound
 	reads       []history.Read
 	first       map[alerts.IncidentID]history.Sound // the first alarm for each incident
@@ -60,7 +60,7 @@ func newRecorder() *recorder {
 	return &recorder{
 		raises: map[string]*raise{}, actions: map[string]*history.Action{}, acks: map[alerts.Hash]history.Ack{},
 		clients: map[alerts.IncidentID]string{}, safe: map[alerts.Hash]bool{}, lost: map[alerts.Hash]bool{},
-		refusals: map[alerts.Hash]web.RefusedFrame{}, first: map[alerts.IncidentID]history.Sound{}, recordedAt: map[alerts.Hash]time.Time{}, refusedAt: map[alerts.Hash]time.Time{},
+		refusals: map[alerts.Hash]api.RefusedFrame{}, first: map[alerts.IncidentID]history.Sound{}, recordedAt: map[alerts.Hash]time.Time{}, refusedAt: map[alerts.Hash]time.Time{},
 	}
 }
 
@@ -74,7 +74,7 @@ func (r *recorder) raising(client, category string, at alerts.StationID) {
 }
 
 // raised records the response to an alert.
-func (r *recorder) raised(client string, t web.Submitted) {
+func (r *recorder) raised(client string, t api.Submitted) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	x := r.raises[client]
@@ -113,14 +113,14 @@ func (r *recorder) change(f func()) {
 }
 
 // kept records how an event is kept, as a frame says.
-func (r *recorder) kept(event alerts.Hash, k web.Kept) {
+func (r *recorder) kept(event alerts.Hash, k api.Kept) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.noteKeptLocked(event, k)
 }
 
 // noteKeptLocked keeps the highest level.
-func (r *recorder) noteKeptLocked(event alerts.Hash, k web.Kept) {
+func (r *recorder) noteKeptLocked(event alerts.Hash, k api.Kept) {
 	r.safe[event] = r.safe[event] || k.Safe()
 	t := r.acks[event]
 	t.Here, t.Near = t.Here || k.Here, max(t.Near, k.Near)
@@ -133,7 +133,7 @@ func (r *recorder) noteKeptLocked(event alerts.Hash, k web.Kept) {
 	r.acks[event] = t
 }
 
-func (r *recorder) refused(f web.RefusedFrame) {
+func (r *recorder) refused(f api.RefusedFrame) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.refusals[f.Event] = f

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/sim/history"
-	"hivemesh/node/web"
 )
 
 const (
@@ -71,7 +71,7 @@ func (w *watch) run(ctx context.Context) {
 	}
 }
 
-func (w *watch) saw(s *station, m web.MeshInfo) {
+func (w *watch) saw(s *station, m api.MeshInfo) {
 	l := observation{at: time.Now(), by: s.id, pid: s.pid(), dead: map[alerts.StationID]bool{}, alive: map[alerts.StationID]bool{}}
 	for _, x := range m.Members {
 		if x.Alive {

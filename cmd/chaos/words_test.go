@@ -8,23 +8,23 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/sim/history"
-	"hivemesh/node/web"
 )
 
 func TestWordsMayBeLostOnlyIfNeverKeptAndCalledSo(t *testing.T) {
 	for name, c := range map[string]struct {
-		answer    web.Kept
+		answer    api.Kept
 		post, box string
 		broken    bool
 	}{
-		"at the post":                      {web.Kept{Here: true}, "k-1", alerts.TextNotHere, false},
-		"never answered":                   {web.Kept{}, alerts.TextLost, alerts.TextLost, false},
-		"the answer said so":               {web.Kept{Near: 1, TextsHereOnly: true}, alerts.TextLost, alerts.TextNotHere, false},
-		"kept here":                        {web.Kept{Here: true, TextsHereOnly: true}, alerts.TextLost, alerts.TextLost, true},
-		"kept near":                        {web.Kept{Near: 1}, alerts.TextLost, alerts.TextLost, true},
-		"not called lost":                  {web.Kept{}, alerts.TextAwaited, alerts.TextNotHere, true},
-		"called lost while the box has it": {web.Kept{}, alerts.TextLost, "k-1", true},
+		"at the post":                      {api.Kept{Here: true}, "k-1", alerts.TextNotHere, false},
+		"never answered":                   {api.Kept{}, alerts.TextLost, alerts.TextLost, false},
+		"the answer said so":               {api.Kept{Near: 1, TextsHereOnly: true}, alerts.TextLost, alerts.TextNotHere, false},
+		"kept here":                        {api.Kept{Here: true, TextsHereOnly: true}, alerts.TextLost, alerts.TextLost, true},
+		"kept near":                        {api.Kept{Near: 1}, alerts.TextLost, alerts.TextLost, true},
+		"not called lost":                  {api.Kept{}, alerts.TextAwaited, alerts.TextNotHere, true},
+		"called lost while the box has it": {api.Kept{}, alerts.TextLost, "k-1", true},
 	} {
 		r, event := newRecorder(), alerts.Hash{1}
 		r.kept(event, c.answer)

@@ -47,8 +47,9 @@ var allowedImports = map[string][]string{
 	"node/basemap/roads":    {"alerts", "node/basemap/mercator", "node/basemap/pmtiles", "node/basemap/tiles"},
 	"node/history":          {"alerts"},
 	"node/access":           {"alerts"},
-	"node/web":              {"alerts", "node/access", "node/basemap", "node/basemap/roads", "node/internal/losses", "node/sheet", "node/textfile"},
-	"node": {"alerts", "node/access", "node/basemap", "node/basemap/pmtiles", "node/basemap/roads", "node/notifiers", "node/history", "cluster", "cluster/wire", "cluster/trust", "cluster/disk", "cluster/gossip", "cluster/mapfile", "cluster/media", "cluster/pending", "cluster/documents", "cluster/record",
+	"node/api":              {"alerts", "node/internal/losses"},
+	"node/web":              {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/roads", "node/internal/losses", "node/sheet", "node/textfile"},
+	"node": {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/pmtiles", "node/basemap/roads", "node/notifiers", "node/history", "cluster", "cluster/wire", "cluster/trust", "cluster/disk", "cluster/gossip", "cluster/mapfile", "cluster/media", "cluster/pending", "cluster/documents", "cluster/record",
 		"configs", "node/internal/acme", "node/internal/losses", "node/sheet", "node/textfile", "node/internal/phones", "node/web", "ui"},
 
 	"node/internal/acme":          {"cluster/disk", "node/textfile"},
@@ -62,9 +63,9 @@ var allowedImports = map[string][]string{
 	"node/month":       {"alerts", "node/textfile"},
 	"node/sim/history": {"alerts"},
 	"node/sim/mutants": {},
-	"node/sim":         {"alerts", "cluster/disk", "cluster/memnet", "cluster/trust", "configs", "node", "node/web", "node/sim/history"},
-	"cmd/chaos":        {"alerts", "cluster/faultfs", "configs", "node", "node/basemap/pmtiles", "node/web", "node/sim/history"},
-	"cmd/hive":         {"alerts", "cluster/disk", "cluster/record", "cluster/trust", "configs", "node", "node/basemap", "node/month", "node/sheet", "node/textfile", "node/web"},
+	"node/sim":         {"alerts", "cluster/disk", "cluster/memnet", "cluster/trust", "configs", "node", "node/api", "node/sim/history"},
+	"cmd/chaos":        {"alerts", "cluster/faultfs", "configs", "node", "node/basemap/pmtiles", "node/api", "node/sim/history"},
+	"cmd/hive":         {"alerts", "cluster/disk", "cluster/record", "cluster/trust", "configs", "node", "node/api", "node/basemap", "node/month", "node/sheet", "node/textfile", "node/web"},
 
 	"cluster/gossip/internal/rollcall": {"alerts"},
 }

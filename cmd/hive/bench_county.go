@@ -17,7 +17,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // benchCounty is a county of three running stations.
@@ -139,7 +139,7 @@ func isAlive(ctx context.Context, url string) bool {
 }
 
 func (t *benchCounty) isReady(ctx context.Context, url string) bool {
-	var m web.MeshInfo
+	var m api.MeshInfo
 	if get(ctx, url+"/v1/mesh", &m) != nil {
 		return false
 	}

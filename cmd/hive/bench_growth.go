@@ -9,7 +9,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 const (
@@ -91,7 +91,7 @@ func (b *bench) growthRound(ctx context.Context, cfgs []node.Config, n int) (r g
 func (t *benchCounty) fill(ctx context.Context, n int) error {
 	form := map[string]any{"category": "service", "place": map[string]any{"grid": t.ids[raisingStation]}}
 	return t.cancelEach(ctx, n, func(ctx context.Context, _ int, token string) (alerts.IncidentID, error) {
-		var taken web.Submitted
+		var taken api.Submitted
 		err := benchPost(ctx, t.urls[listeningStation]+"/v1/alerts", token, "", form, &taken)
 		return taken.Incident, err
 	})

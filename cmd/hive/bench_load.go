@@ -18,7 +18,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 const (
@@ -88,8 +88,8 @@ func (t *benchCounty) signIn(ctx context.Context, station int, person string) (s
 }
 
 // raise raises an alert; note is what somebody wrote, or empty.
-func (t *benchCounty) raise(ctx context.Context, by *sessions, prefer, note string) (web.Submitted, error) {
-	var taken web.Submitted
+func (t *benchCounty) raise(ctx context.Context, by *sessions, prefer, note string) (api.Submitted, error) {
+	var taken api.Submitted
 	form := map[string]any{"category": benchCategory}
 	if note != "" {
 		form["note"] = note
@@ -156,7 +156,7 @@ func (t *benchCounty) latencies(ctx context.Context, n int, notes bool) (l laten
 		return l, err
 	}
 	res.Body.Close()
-	if err := ws.WriteJSON(web.HelloFrame{Type: "hello", Token: desk, Device: "bench-desk"}); err != nil {
+	if err := ws.WriteJSON(api.HelloFrame{Type: "hello", Token: desk, Device: "bench-desk"}); err != nil {
 		return l, errors.Join(err, ws.Close())
 	}
 	var (
@@ -192,7 +192,7 @@ func (t *benchCounty) latencies(ctx context.Context, n int, notes bool) (l laten
 	var (
 		sending errgroup.Group
 		begun   = make([]time.Time, n)
-		taken   = make([]web.Submitted, n)
+		taken   = make([]api.Submitted, n)
 	)
 	err = paced(ctx, n, func(k int) {
 		begun[k] = time.Now()
@@ -246,7 +246,7 @@ func noteArrival(arrivals map[alerts.IncidentID]*arrival, frame []byte, now time
 		return arrivals[in]
 	}
 	if bytes.HasPrefix(frame, []byte(alarmPrefix)) {
-		var f web.AlarmFrame
+		var f api.AlarmFrame
 		if json.Unmarshal(frame, &f) == nil {
 			if s := note(f.Incident); s.alarm.IsZero() {
 				s.alarm = now

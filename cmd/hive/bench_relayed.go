@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"hivemesh/node"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // closedPort is an address that refuses connections: a station that advertises it cannot be dialled.
@@ -69,6 +69,6 @@ func (b *bench) firstSight(ctx context.Context, hidden bool) (first []time.Durat
 
 // isRelayed reports whether a station cannot be dialled and has a relay.
 func isRelayed(ctx context.Context, url string) bool {
-	var m web.MeshInfo
-	return get(ctx, url+"/v1/mesh", &m) == nil && m.Members[0].Reach == web.ReachRelayed && len(m.Members[0].Via) > 0
+	var m api.MeshInfo
+	return get(ctx, url+"/v1/mesh", &m) == nil && m.Members[0].Reach == api.ReachRelayed && len(m.Members[0].Via) > 0
 }

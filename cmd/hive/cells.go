@@ -11,7 +11,7 @@ import (
 	"github.com/google/uuid"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // recordTimeout is how long a command waits for its change to be recorded before it reports that it does not know.
@@ -40,7 +40,7 @@ type cellsListCmd struct {
 }
 
 type cellsAnswer struct {
-	Cells []web.CellView `json:"cells"`
+	Cells []api.CellView `json:"cells"`
 }
 
 func (c cellsListCmd) Run(ctx context.Context, to console) error {
@@ -57,7 +57,7 @@ func (c cellsListCmd) Run(ctx context.Context, to console) error {
 	return c.print(to, all, func() { printCells(to, all.Cells) })
 }
 
-func printCells(to console, all []web.CellView) {
+func printCells(to console, all []api.CellView) {
 	rows := [][]string{{"cell", "state", "changes", "townships", "stations", "voters wanted"}}
 	for _, x := range all {
 		state, voters := "works", "by size"
@@ -104,7 +104,7 @@ func (c cellsFormCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return at.noAnswer("cells", err)
 	}
-	if slices.ContainsFunc(all, func(x web.CellView) bool { return string(x.Cell) == c.Cell }) {
+	if slices.ContainsFunc(all, func(x api.CellView) bool { return string(x.Cell) == c.Cell }) {
 		return fmt.Errorf("the name %s is taken, perhaps by a cell that was merged: names are not used twice. hive cells lists all; hive cells move adds to an existing one", c.Cell)
 	}
 	if n := c.size(all, at.townships(ctx)); n < minStations {
@@ -119,7 +119,7 @@ func (c cellsFormCmd) Run(ctx context.Context, to console) error {
 const minStations = 3
 
 // size counts the new cell's stations, as far as the asked station knows them.
-func (c cellsFormCmd) size(all []web.CellView, townships map[alerts.StationID]string) (n int) {
+func (c cellsFormCmd) size(all []api.CellView, townships map[alerts.StationID]string) (n int) {
 	for _, x := range all {
 		for _, s := range x.Stations {
 			if slices.Contains(c.Stations, string(s)) || slices.Contains(c.Townships, townships[s]) {
@@ -132,7 +132,7 @@ func (c cellsFormCmd) size(all []web.CellView, townships map[alerts.StationID]st
 
 // townships returns the township of each station.
 func (c *client) townships(ctx context.Context) map[alerts.StationID]string {
-	var all struct{ Stations []web.StationInfo }
+	var all struct{ Stations []api.StationInfo }
 	out := map[alerts.StationID]string{}
 	if c.get(ctx, "/v1/stations", &all) == nil {
 		for _, s := range all.Stations {
@@ -185,7 +185,7 @@ func (c cellsMergeCmd) Run(ctx context.Context, to console) error {
 }
 
 // cells fetches the county's cells.
-func (c *client) cells(ctx context.Context) ([]web.CellView, error) {
+func (c *client) cells(ctx context.Context) ([]api.CellView, error) {
 	var all cellsAnswer
 	err := c.get(ctx, "/v1/cells", &all)
 	return all.Cells, err
@@ -200,7 +200,7 @@ func (b sessionFlags) changeDirectory(ctx context.Context, to console, path stri
 		return err
 	}
 	form["id"] = uuid.NewString()
-	var t web.Submitted
+	var t api.Submitted
 	if err := c.post(ctx, path, form, &t); err != nil {
 		return err
 	}

@@ -20,7 +20,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // Where commands send their requests without --url.
@@ -172,7 +172,7 @@ func (p sessionFlags) signInAs(ctx context.Context) (*client, error) {
 	c.token, c.login = "", nil
 	var s struct{ Token string }
 	err = c.post(ctx, "/v1/session", map[string]any{"person": p.As}, &s)
-	if is := (*web.Problem)(nil); errors.As(err, &is) && is.Code == "no_demo" {
+	if is := (*api.Problem)(nil); errors.As(err, &is) && is.Code == "no_demo" {
 		return nil, fmt.Errorf("--as is for a demo county, which %s is not; use hive login %s", c.url, c.url)
 	}
 	if err != nil {
@@ -210,7 +210,7 @@ func (c *client) describeCounty(ctx context.Context) string {
 	if c.get(ctx, "/v1/entry", &at) == nil && at.County != "" {
 		return fmt.Sprintf("%s, at %s (%s)", at.County, c.url, at.Station.Name)
 	}
-	var all struct{ Stations []web.StationInfo }
+	var all struct{ Stations []api.StationInfo }
 	if c.get(ctx, "/v1/stations", &all) == nil && len(all.Stations) > 0 {
 		return fmt.Sprintf("the county of %s, at %s", all.Stations[0].Name, c.url)
 	}
@@ -225,7 +225,7 @@ func (c *client) noAnswer(what string, err error) error {
 // get fetches one JSON document; a problem document becomes the error.
 func (c *client) get(ctx context.Context, path string, into any) error {
 	err := c.do(ctx, http.MethodGet, path, nil, into)
-	if p := (*web.Problem)(nil); errors.As(err, &p) && p.Status == http.StatusUnauthorized && c.url == demoURL && c.token == "" {
+	if p := (*api.Problem)(nil); errors.As(err, &p) && p.Status == http.StatusUnauthorized && c.url == demoURL && c.token == "" {
 		// A proxy's requests come from loopback, too, so a station open to the network trusts only its kiosk's address.
 		kiosk := *c
 		if kiosk.url = "http://" + node.DefaultKiosk; kiosk.do(ctx, http.MethodGet, path, nil, into) == nil {
@@ -263,7 +263,7 @@ func (c *client) do(ctx context.Context, method, path string, form, into any) er
 		}
 	}
 	err = doRequest(c.http, req, into)
-	if p := (*web.Problem)(nil); errors.As(err, &p) && p.Status == http.StatusUnauthorized && c.login != nil {
+	if p := (*api.Problem)(nil); errors.As(err, &p) && p.Status == http.StatusUnauthorized && c.login != nil {
 		return c.sessionEnded(err)
 	}
 	return err
@@ -297,7 +297,7 @@ func doRequest(by *http.Client, req *http.Request, into any) error {
 		return fmt.Errorf("%s redirects to %s://%s; use that address", req.URL.Host, to.Scheme, to.Host)
 	}
 	if res.StatusCode >= http.StatusMultipleChoices {
-		var p web.Problem
+		var p api.Problem
 		if json.Unmarshal(b, &p) == nil && p.Code != "" {
 			return &p
 		}

@@ -22,7 +22,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 type demoCmd struct {
@@ -281,7 +281,7 @@ func waitMembers(ctx context.Context, cfgs []node.Config) error {
 // checkMembers reports an error unless a station answers and sees all of them alive.
 func checkMembers(ctx context.Context, cfg node.Config, all int) error {
 	name, alive := filepath.Base(cfg.Dir), 0
-	var m web.MeshInfo
+	var m api.MeshInfo
 	if err := get(ctx, "http://"+cfg.HTTP+"/v1/mesh", &m); err != nil {
 		return fmt.Errorf("%s does not answer: %w", name, err)
 	}

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"hivemesh/node"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // After kill -9 of a demo in five processes none of its stations is left running.
@@ -59,7 +59,7 @@ func TestDemoWaitsForAllMembers(t *testing.T) {
 			t.Errorf("the addresses were printed, and station %v of 5", err)
 		}
 	}
-	var drawn web.MapInForce
+	var drawn api.MapInForce
 	if err := get(ctx, fmt.Sprintf("http://127.0.0.1:%d/v1/map", port), &drawn); err != nil || drawn.Map == nil || !drawn.Map.Here || drawn.Map.Credit != demoMapCredit {
 		t.Errorf("the demo's map is %+v (%v)", drawn.Map, err)
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/google/uuid"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 type eraseCmd struct {
@@ -48,7 +48,7 @@ func (c eraseCmd) Run(ctx context.Context, to console) error {
 		return err
 	}
 	var t struct {
-		web.Submitted
+		api.Submitted
 		Signed int
 	}
 	if err := at.post(ctx, "/v1/erasures", map[string]any{"id": uuid.NewString(), "incident": in, "reason": c.Reason}, &t); err != nil {
@@ -75,7 +75,7 @@ func (c eraseCmd) list(ctx context.Context, to console) error {
 	if c.JSON {
 		return c.printAnswer(ctx, to, at, "/v1/erasures")
 	}
-	var out struct{ Erasures []web.ErasureView }
+	var out struct{ Erasures []api.ErasureView }
 	if err := at.get(ctx, "/v1/erasures", &out); err != nil {
 		return err
 	}

@@ -15,7 +15,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // A station is expelled and the gossip key rotated on a running county of five processes.
@@ -144,7 +144,7 @@ func TestARunningStationLeaves(t *testing.T) {
 			if err != nil {
 				return // it has ended
 			}
-			var taken web.Submitted
+			var taken api.Submitted
 			err = json.NewDecoder(resp.Body).Decode(&taken)
 			resp.Body.Close()
 			if err == nil && resp.StatusCode == http.StatusAccepted && (taken.Kept.Here || taken.Kept.Recorded) {

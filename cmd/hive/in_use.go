@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"hivemesh/node"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 const (
@@ -89,11 +89,11 @@ func checkPorts(cfg node.Config) error {
 func portOwner(addr string) string {
 	ctx, cancel := context.WithTimeout(context.Background(), ownerTimeout)
 	defer cancel()
-	var m web.MeshInfo
+	var m api.MeshInfo
 	if err := get(ctx, "http://"+addr+"/v1/mesh", &m); err == nil && m.Station != "" {
 		return fmt.Sprintf("HiveMesh station %s (process %d)", m.Station, m.PID)
 	}
-	var list struct{ Stations []web.StationInfo } // a station that is open to the network shows its processes only to who signed in
+	var list struct{ Stations []api.StationInfo } // a station that is open to the network shows its processes only to who signed in
 	if err := get(ctx, "http://"+addr+"/v1/stations", &list); err == nil && len(list.Stations) > 0 {
 		return "HiveMesh station " + string(list.Stations[0].ID)
 	}

@@ -16,7 +16,7 @@ import (
 	"github.com/gorilla/websocket"
 
 	"hivemesh/node"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // childArgs makes this test binary run as hive: a test can only kill stations that are processes of their own.
@@ -151,7 +151,7 @@ func until(t *testing.T, within time.Duration, what string, ok func() bool) {
 	}
 }
 
-func (s *separate) mesh(at string) (m web.MeshInfo) {
+func (s *separate) mesh(at string) (m api.MeshInfo) {
 	s.ask("GET", s.url(at)+"/v1/mesh", "", nil, &m)
 	return m
 }
@@ -222,7 +222,7 @@ func TestKillingTheLeaderWhileAlertsFlow(t *testing.T) {
 			})
 			s.kill(killed)
 		}
-		var taken web.Submitted
+		var taken api.Submitted
 		begin := time.Now()
 		alert := map[string]any{"category": "abduction", "id": fmt.Sprint("flow-", k), "place": map[string]any{"grid": "zhangyong"}}
 		if status := s.ask("POST", s.url("caojiawu-works")+"/v1/alerts", kiosk, alert, &taken); status != http.StatusAccepted || !taken.Kept.Here && !taken.Kept.Recorded {

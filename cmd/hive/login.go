@@ -17,7 +17,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 type loginCmd struct {
@@ -261,7 +261,7 @@ func normalizeHex(s string) string {
 // sessionResponse is a station's response to a sign-in.
 type sessionResponse struct {
 	Token   string
-	Person  web.PersonInfo
+	Person  api.PersonInfo
 	Expires alerts.Stamp
 }
 
@@ -335,7 +335,7 @@ func (c loginCmd) contextName(kept logins, at string, says stationEntry) string 
 
 // isNotFound reports whether a station of an older version does not know a path.
 func isNotFound(err error) bool {
-	var p *web.Problem
+	var p *api.Problem
 	return errors.As(err, &p) && p.Status == http.StatusNotFound
 }
 
@@ -367,7 +367,7 @@ func (c logoutCmd) Run(ctx context.Context, to console) error {
 	if e := kept.save(); e != nil {
 		return e
 	}
-	if p := (*web.Problem)(nil); err != nil && !(errors.As(err, &p) && p.Status == http.StatusUnauthorized) {
+	if p := (*api.Problem)(nil); err != nil && !(errors.As(err, &p) && p.Status == http.StatusUnauthorized) {
 		fmt.Fprintf(to.err, "%s did not answer (%v): the session there ends by itself at %s\n", was.URL, err, was.Expires.In(alerts.ChinaTime).Format(time.DateTime))
 	}
 	fmt.Fprintf(to.out, "signed out of %s at %s\n", was.Name, was.URL)

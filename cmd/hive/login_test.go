@@ -24,7 +24,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // typeAnswers answers a command's questions from standard input, as a script does.
@@ -92,7 +92,7 @@ func post(t *testing.T, shows bool) (at string, root *x509.Certificate) {
 		_ = json.NewEncoder(w).Encode(v)
 	}
 	mux.HandleFunc("GET /v1/stations", func(w http.ResponseWriter, _ *http.Request) {
-		respond(w, 200, map[string]any{"stations": []web.StationInfo{{ID: "post", Name: "联合派出所"}}})
+		respond(w, 200, map[string]any{"stations": []api.StationInfo{{ID: "post", Name: "联合派出所"}}})
 	})
 	mux.HandleFunc("GET /v1/entry", func(w http.ResponseWriter, _ *http.Request) {
 		respond(w, 200, map[string]any{"county": "联合县", "station": map[string]any{"id": "post", "name": "联合派出所"}})
@@ -100,14 +100,14 @@ func post(t *testing.T, shows bool) (at string, root *x509.Certificate) {
 	mux.HandleFunc("POST /v1/session", func(w http.ResponseWriter, r *http.Request) {
 		var form struct{ Login, Password string }
 		if json.NewDecoder(r.Body).Decode(&form) != nil || form.Login != "li" || form.Password != "a long secret" {
-			respond(w, 401, web.Problem{Status: 401, Code: "wrong_password", Detail: "login or password is wrong"})
+			respond(w, 401, api.Problem{Status: 401, Code: "wrong_password", Detail: "login or password is wrong"})
 			return
 		}
-		respond(w, 200, map[string]any{"token": "t-1", "expires": alerts.Stamp(time.Now().Add(time.Hour)), "person": web.PersonInfo{ID: "p-1", Name: "李某"}})
+		respond(w, 200, map[string]any{"token": "t-1", "expires": alerts.Stamp(time.Now().Add(time.Hour)), "person": api.PersonInfo{ID: "p-1", Name: "李某"}})
 	})
 	mux.HandleFunc("GET /v1/incidents", func(w http.ResponseWriter, r *http.Request) {
 		if r.Header.Get("Authorization") != "Bearer t-1" {
-			respond(w, 401, web.Problem{Status: 401, Code: "expired", Detail: "the session ended"})
+			respond(w, 401, api.Problem{Status: 401, Code: "expired", Detail: "the session ended"})
 			return
 		}
 		respond(w, 200, map[string]any{"incidents": []any{}})

@@ -7,7 +7,7 @@ import (
 	"io"
 	"net/http"
 
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // lossFlags say what happens if new rules or a new territory take something away.
@@ -19,7 +19,7 @@ type lossFlags struct {
 // namedInPrompt is how many people and incidents of one loss are printed before a change; --dry-run prints all.
 const namedInPrompt = 30
 
-func printLosses(w io.Writer, list []web.Loss, most int) {
+func printLosses(w io.Writer, list []api.Loss, most int) {
 	fmt.Fprintln(w, "这次更改会带来以下损失 · this change takes away:")
 	for _, l := range list {
 		fmt.Fprintln(w, l.Describe(most))
@@ -27,7 +27,7 @@ func printLosses(w io.Writer, list []web.Loss, most int) {
 }
 
 // accept prints the losses and returns nil if the admin accepts them.
-func (f lossFlags) accept(to console, list []web.Loss) error {
+func (f lossFlags) accept(to console, list []api.Loss) error {
 	printLosses(to.err, list, namedInPrompt)
 	if f.Yes {
 		return nil
@@ -51,9 +51,9 @@ func (b sessionFlags) printConfigLosses(ctx context.Context, to console, path, t
 	if err != nil {
 		return err
 	}
-	var lost web.ConfigLosses
+	var lost api.ConfigLosses
 	err = at.post(ctx, path+"/check", map[string]any{"text": text}, &lost)
-	if p := (*web.Problem)(nil); errors.As(err, &p) && (p.Status == http.StatusNotFound || p.Status == http.StatusMethodNotAllowed) {
+	if p := (*api.Problem)(nil); errors.As(err, &p) && (p.Status == http.StatusNotFound || p.Status == http.StatusMethodNotAllowed) {
 		return fmt.Errorf("%s runs an older program, which cannot say what a change takes away: upgrade it, or name another post with --url", at.url)
 	}
 	if err != nil {

@@ -9,25 +9,25 @@ import (
 	"testing"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // Both commands print what they take away, and change something only with --yes.
 func TestAChangeThatTakesSomethingAwayNeedsYes(t *testing.T) {
 	var changed atomic.Bool
-	list := []web.Loss{{Kind: "area", What: alerts.Text{Zh: "区域 韩村镇 被删除"}}}
+	list := []api.Loss{{Kind: "area", What: alerts.Text{Zh: "区域 韩村镇 被删除"}}}
 	station := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		var form struct{ Confirm string }
 		_ = json.NewDecoder(r.Body).Decode(&form)
-		var answer any = web.ConfigLosses{Losses: list, Confirm: "code"}
+		var answer any = api.ConfigLosses{Losses: list, Confirm: "code"}
 		switch {
 		case r.Method == http.MethodGet, strings.HasSuffix(r.URL.Path, "/check"):
 		case form.Confirm == "code":
 			changed.Store(true)
-			answer = web.Submitted{Kept: web.Kept{Recorded: true}}
+			answer = api.Submitted{Kept: api.Kept{Recorded: true}}
 		default:
 			w.WriteHeader(http.StatusConflict)
-			answer = web.Problem{Status: http.StatusConflict, Code: web.CodeTakesAway, Losses: list, Confirm: "code"}
+			answer = api.Problem{Status: http.StatusConflict, Code: api.CodeTakesAway, Losses: list, Confirm: "code"}
 		}
 		_ = json.NewEncoder(w).Encode(answer)
 	}))

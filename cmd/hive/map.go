@@ -17,8 +17,8 @@ import (
 	"github.com/google/uuid"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/basemap"
-	"hivemesh/node/web"
 )
 
 // mapTimeout is how long sending and importing a map may take: 512 MB over an office's link of 4 Mbit/s.
@@ -56,7 +56,7 @@ func (c mapShowCmd) Run(ctx context.Context, to console) error {
 	if c.JSON {
 		return c.printAnswer(ctx, to, at, "/v1/map")
 	}
-	var now web.MapInForce
+	var now api.MapInForce
 	if err := at.get(ctx, "/v1/map", &now); err != nil {
 		return at.noAnswer("base map", err)
 	}
@@ -68,7 +68,7 @@ func (c mapShowCmd) Run(ctx context.Context, to console) error {
 	fmt.Fprintf(to.out, "%s (%s)\n", or(m.Title, "without a title"), m.Credit)
 	fmt.Fprintf(to.out, "version %d, put in force by %s at %s\n", m.Version, m.By, time.Time(m.At).In(alerts.ChinaTime).Format(time.DateTime))
 	fmt.Fprintf(to.out, "%s, zooms %d to %d, %s, %.1f MB\n", m.Type, m.MinZoom, m.MaxZoom, m.Datum, float64(m.Bytes)/1e6)
-	var mesh web.MeshInfo
+	var mesh api.MeshInfo
 	if err := at.get(ctx, "/v1/mesh", &mesh); err != nil {
 		fmt.Fprintf(to.out, "%d stations have it; after hive login this command lists them\n", m.Stations)
 		return nil
@@ -112,7 +112,7 @@ func (c mapImportCmd) Run(ctx context.Context, to console) error {
 		files = append(files, mapFile{filepath.Base(path), f})
 	}
 	a, err := at.sendMap(ctx, c.Title, c.Credit, alerts.Datum(c.Datum), files)
-	if p := (*web.Problem)(nil); errors.As(err, &p) && p.Code == "credit_needed" {
+	if p := (*api.Problem)(nil); errors.As(err, &p) && p.Code == "credit_needed" {
 		return errors.New("the map's data has no owner; licences require one on every map: --credit '© OpenStreetMap contributors', or the land bureau's name")
 	}
 	if err != nil {
@@ -153,7 +153,7 @@ func (c mapRemoveCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
-	var t web.Submitted
+	var t api.Submitted
 	if err := at.do(ctx, http.MethodDelete, "/v1/map", nil, &t); err != nil {
 		return err
 	}
@@ -169,7 +169,7 @@ type mapFile struct {
 
 // mapResponse is a station's response to an import.
 type mapResponse struct {
-	web.Submitted
+	api.Submitted
 	Imported *basemap.Imported
 }
 

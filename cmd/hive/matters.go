@@ -12,7 +12,7 @@ import (
 	"github.com/google/uuid"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 type mattersCmd struct {
@@ -248,7 +248,7 @@ func (c mattersDoCmd) Run(ctx context.Context, to console) error {
 // submit posts an event and prints how it is kept.
 func (c *client) submit(ctx context.Context, to console, path, name string, form map[string]any) error {
 	form["id"] = uuid.NewString()
-	var t web.Submitted
+	var t api.Submitted
 	if err := c.post(ctx, path, form, &t); err != nil {
 		return explainProblem(err)
 	}
@@ -262,7 +262,7 @@ func (c *client) submit(ctx context.Context, to console, path, name string, form
 
 // explainProblem adds to a refusal what is missing, which decision came first and what to do.
 func explainProblem(err error) error {
-	var p *web.Problem
+	var p *api.Problem
 	if !errors.As(err, &p) {
 		return err
 	}

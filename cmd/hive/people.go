@@ -10,8 +10,8 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node"
+	"hivemesh/node/api"
 	"hivemesh/node/sheet"
-	"hivemesh/node/web"
 )
 
 type peopleCmd struct {
@@ -44,8 +44,8 @@ do.`
 const peopleTimeout = 30 * time.Second
 
 // people fetches everybody whom the user may see.
-func (c *client) people(ctx context.Context) ([]web.PersonView, error) {
-	var all struct{ People []web.PersonView }
+func (c *client) people(ctx context.Context) ([]api.PersonView, error) {
+	var all struct{ People []api.PersonView }
 	if err := c.get(ctx, "/v1/people", &all); err != nil {
 		return nil, explainProblem(err)
 	}
@@ -54,8 +54,8 @@ func (c *client) people(ctx context.Context) ([]web.PersonView, error) {
 
 // nameRoles leaves of each person's roles those that he was given: a station also sends the shipped role as which one of the
 // county's own counts. Admins are sent the grants themselves.
-func (c *client) nameRoles(ctx context.Context, all []web.PersonView) error {
-	own := func(p web.PersonView) bool { return len(p.Grants) == 0 && alerts.NeedFormatRoles(p.Roles) }
+func (c *client) nameRoles(ctx context.Context, all []api.PersonView) error {
+	own := func(p api.PersonView) bool { return len(p.Grants) == 0 && alerts.NeedFormatRoles(p.Roles) }
 	if !slices.ContainsFunc(all, own) {
 		return nil
 	}
@@ -74,16 +74,16 @@ func (c *client) nameRoles(ctx context.Context, all []web.PersonView) error {
 }
 
 // findPerson finds somebody by id, by telephone number, or by a name that only one person has.
-func (c *client) findPerson(ctx context.Context, query string) (web.PersonView, error) {
-	if station, ok := strings.CutPrefix(query, string(web.KioskPerson(""))); ok {
-		return web.PersonView{PersonInfo: web.PersonInfo{ID: alerts.PersonID(query), Name: "the kiosk of " + station, Home: alerts.StationID(station)}}, nil
+func (c *client) findPerson(ctx context.Context, query string) (api.PersonView, error) {
+	if station, ok := strings.CutPrefix(query, string(api.KioskPerson(""))); ok {
+		return api.PersonView{PersonInfo: api.PersonInfo{ID: alerts.PersonID(query), Name: "the kiosk of " + station, Home: alerts.StationID(station)}}, nil
 	}
 	all, err := c.people(ctx)
 	if err != nil {
-		return web.PersonView{}, err
+		return api.PersonView{}, err
 	}
 	number, _ := sheet.Phone(query)
-	var same []web.PersonView
+	var same []api.PersonView
 	for _, p := range all {
 		if string(p.ID) == query {
 			return p, nil
@@ -94,7 +94,7 @@ func (c *client) findPerson(ctx context.Context, query string) (web.PersonView, 
 	}
 	switch len(same) {
 	case 0:
-		return web.PersonView{}, fmt.Errorf("nobody here is called %s; hive people lists everybody you may see", query)
+		return api.PersonView{}, fmt.Errorf("nobody here is called %s; hive people lists everybody you may see", query)
 	case 1:
 		return same[0], nil
 	}
@@ -102,7 +102,7 @@ func (c *client) findPerson(ctx context.Context, query string) (web.PersonView, 
 	for _, p := range same {
 		which = append(which, fmt.Sprintf("%s (%s, %s)", p.ID, p.Name, p.Home))
 	}
-	return web.PersonView{}, fmt.Errorf("%d people are called %s; use the id: %s", len(same), query, strings.Join(which, ", "))
+	return api.PersonView{}, fmt.Errorf("%d people are called %s; use the id: %s", len(same), query, strings.Join(which, ", "))
 }
 
 // samePhone compares telephone numbers in any spelling.
@@ -141,7 +141,7 @@ func (c peopleListCmd) Run(ctx context.Context, to console) error {
 			return err
 		}
 	}
-	some := slices.DeleteFunc(slices.Clone(all), func(p web.PersonView) bool {
+	some := slices.DeleteFunc(slices.Clone(all), func(p api.PersonView) bool {
 		return home != "" && string(p.Home) != home || role != "" && !(alerts.Person{Roles: p.Roles}).Has(role)
 	})
 	return c.print(to, map[string]any{"people": some}, func() {
@@ -155,7 +155,7 @@ func (c peopleListCmd) Run(ctx context.Context, to console) error {
 }
 
 // grantsOf returns somebody's roles with their bounds. A demo's station sends roles without any.
-func grantsOf(p web.PersonView) []alerts.Grant {
+func grantsOf(p api.PersonView) []alerts.Grant {
 	if len(p.Grants) > 0 {
 		return p.Grants
 	}
@@ -167,7 +167,7 @@ func grantsOf(p web.PersonView) []alerts.Grant {
 }
 
 // describeRoles lists somebody's roles, with areas and times where the user may see them.
-func describeRoles(p web.PersonView, v vocabulary) string {
+func describeRoles(p api.PersonView, v vocabulary) string {
 	var words []string
 	for _, g := range grantsOf(p) {
 		word := string(g.Role)
@@ -214,9 +214,9 @@ func (c peopleShowCmd) Run(ctx context.Context, to console) error {
 		return err
 	}
 	var p struct {
-		web.PersonView
+		api.PersonView
 		Login   string
-		Devices []web.DeviceView
+		Devices []api.DeviceView
 	}
 	if err := at.get(ctx, "/v1/people/"+string(who.ID), &p); err != nil {
 		return explainProblem(err)
@@ -259,7 +259,7 @@ func (c peopleInviteCmd) Run(ctx context.Context, to console) error {
 	var i struct {
 		Link, Digits string
 		Until        alerts.Stamp
-		Inviter      *web.StationName
+		Inviter      *api.StationName
 	}
 	if err := at.post(ctx, "/v1/people/"+string(who.ID)+"/invitation", map[string]any{}, &i); err != nil {
 		return explainProblem(err)

@@ -10,8 +10,8 @@ import (
 	"github.com/google/uuid"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/sheet"
-	"hivemesh/node/web"
 )
 
 // grantFlags are a person's roles and skills, with the area and time of the roles.
@@ -91,7 +91,7 @@ func (c peopleAddCmd) Run(ctx context.Context, to console) error {
 
 // changedPerson is a station's response to a change of a person.
 type changedPerson struct {
-	web.Submitted
+	api.Submitted
 	Person alerts.PersonID
 }
 
@@ -204,7 +204,7 @@ func (f grantFlags) withBounds(has []alerts.Grant, v vocabulary) ([]alerts.Grant
 }
 
 // postChange posts a change of one person.
-func (f passOverFlag) postChange(ctx context.Context, to console, at *client, who web.PersonView, form map[string]any, done string) error {
+func (f passOverFlag) postChange(ctx context.Context, to console, at *client, who api.PersonView, form map[string]any, done string) error {
 	form["id"] = uuid.NewString()
 	if len(f.PassOver) > 0 {
 		form["pass_over"] = f.PassOver

@@ -16,8 +16,8 @@ import (
 	"github.com/google/uuid"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/sheet"
-	"hivemesh/node/web"
 )
 
 // The columns of a list of people.
@@ -111,7 +111,7 @@ type listDiff struct {
 	shown          [][]string // one row for each person on the list
 }
 
-func diffList(all []*listedPerson, known []web.PersonView, v vocabulary) listDiff {
+func diffList(all []*listedPerson, known []api.PersonView, v vocabulary) listDiff {
 	d := listDiff{by: map[alerts.StationID][]personChange{}, shown: [][]string{{"line", "", "name", "roles", "station", "telephone", "skills"}}}
 	for _, p := range all {
 		change, any := p.changeFrom(known)
@@ -127,13 +127,13 @@ func diffList(all []*listedPerson, known []web.PersonView, v vocabulary) listDif
 		if any {
 			d.by[p.home] = append(d.by[p.home], change)
 		}
-		d.shown = append(d.shown, []string{strconv.Itoa(p.lines[0]), what, p.name, describeRoles(web.PersonView{Grants: p.grants}, v), string(p.home), or(sheet.FormatPhone(p.phone), "-"), joined(p.skills)})
+		d.shown = append(d.shown, []string{strconv.Itoa(p.lines[0]), what, p.name, describeRoles(api.PersonView{Grants: p.grants}, v), string(p.home), or(sheet.FormatPhone(p.phone), "-"), joined(p.skills)})
 	}
 	return d
 }
 
 // parseRows reads every row, or returns an error for each that is wrong.
-func (c peopleAddCmd) parseRows(rows []sheet.Row, v vocabulary, known []web.PersonView) ([]*listedPerson, error) {
+func (c peopleAddCmd) parseRows(rows []sheet.Row, v vocabulary, known []api.PersonView) ([]*listedPerson, error) {
 	var all []*listedPerson
 	var errs []error
 	for _, row := range rows {
@@ -200,7 +200,7 @@ func (c peopleAddCmd) parseRow(row sheet.Row, v vocabulary) (*listedPerson, erro
 
 // matchKnown sets the id of a person who is registered already. Only telephone numbers tell two people of one name and
 // station apart.
-func (p *listedPerson) matchKnown(known []web.PersonView) error {
+func (p *listedPerson) matchKnown(known []api.PersonView) error {
 	for _, k := range known {
 		switch {
 		case p.id != "" && k.ID != p.id, p.id == "" && (k.Name != p.name || k.Home != p.home):
@@ -257,8 +257,8 @@ type personChange struct {
 }
 
 // changeFrom returns what has to change for somebody to be as listed, and whether anything has.
-func (p *listedPerson) changeFrom(known []web.PersonView) (c personChange, any bool) {
-	at := slices.IndexFunc(known, func(k web.PersonView) bool { return k.ID == p.id })
+func (p *listedPerson) changeFrom(known []api.PersonView) (c personChange, any bool) {
+	at := slices.IndexFunc(known, func(k api.PersonView) bool { return k.ID == p.id })
 	if at < 0 {
 		return personChange{Name: &p.name, Phone: &p.phone, Grants: &p.grants, Skills: &p.skills}, true
 	}
@@ -297,7 +297,7 @@ func (c peopleAddCmd) send(ctx context.Context, to console, at *client, by map[a
 			form["pass_over"] = c.PassOver
 		}
 		ctx, cancel := context.WithTimeout(ctx, listTimeout)
-		var t web.Submitted
+		var t api.Submitted
 		err := at.post(ctx, "/v1/stations/"+string(home)+"/people", form, &t)
 		cancel()
 		if err != nil {

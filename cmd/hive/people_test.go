@@ -16,8 +16,8 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node"
+	"hivemesh/node/api"
 	"hivemesh/node/sheet"
-	"hivemesh/node/web"
 )
 
 // ownCounty runs a new county of one station, as hive init makes it, and signs in its first admin.
@@ -126,9 +126,9 @@ var lianheFlags = vocabulary{
 }
 
 func TestPeopleListMatchesKnownPeople(t *testing.T) {
-	known := []web.PersonView{
-		{PersonInfo: web.PersonInfo{ID: "p-1", Name: "王强", Home: "post"}, Phone: "13800138000", Grants: []alerts.Grant{{Role: alerts.Officer}}},
-		{PersonInfo: web.PersonInfo{ID: "p-2", Name: "赵海", Home: "post", Roles: []alerts.Role{alerts.Officer}}}, // as a demo tells
+	known := []api.PersonView{
+		{PersonInfo: api.PersonInfo{ID: "p-1", Name: "王强", Home: "post"}, Phone: "13800138000", Grants: []alerts.Grant{{Role: alerts.Officer}}},
+		{PersonInfo: api.PersonInfo{ID: "p-2", Name: "赵海", Home: "post", Roles: []alerts.Role{alerts.Officer}}}, // as a demo tells
 	}
 	for _, c := range []struct{ row, says string }{
 		{"王强,138 0013 8000,post,民警,", "p-1, nothing"},
@@ -165,7 +165,7 @@ func TestPeopleListMatchesKnownPeople(t *testing.T) {
 
 // Reading a list that still has somebody whose access was ended must not restore it.
 func TestPeopleListDoesNotRestoreEndedRoles(t *testing.T) {
-	known := []web.PersonView{{PersonInfo: web.PersonInfo{ID: "p-1", Name: "王强", Home: "post"}, Phone: "13800138000", Ended: true}}
+	known := []api.PersonView{{PersonInfo: api.PersonInfo{ID: "p-1", Name: "王强", Home: "post"}, Phone: "13800138000", Ended: true}}
 	rows, err := sheet.Read([]byte("编号,姓名,电话,站点,角色\np-1,王强,13900139000,post,\n"), peopleColumns)
 	if err != nil {
 		t.Fatal(err)
@@ -220,9 +220,9 @@ func TestInitCountyOfOnesOwn(t *testing.T) {
 // A response that is cut off is invalid JSON, and every command that names a person reads the list of people first.
 func TestALargeCountysPeopleAreRead(t *testing.T) {
 	const many = 50_000
-	all := make([]web.PersonView, many)
+	all := make([]api.PersonView, many)
 	for k := range all {
-		all[k].ID, all[k].Home, all[k].Name, all[k].Phone = web.NewPersonID(), "xinzhuang", "张三丰", fmt.Sprint(13_800_000_000+k)
+		all[k].ID, all[k].Home, all[k].Name, all[k].Phone = api.NewPersonID(), "xinzhuang", "张三丰", fmt.Sprint(13_800_000_000+k)
 		all[k].Roles = []alerts.Role{alerts.Volunteer, alerts.GridWorker}
 		for _, r := range all[k].Roles {
 			all[k].Grants = append(all[k].Grants, alerts.Grant{Role: r, Area: "hancun-xinzhuang"})

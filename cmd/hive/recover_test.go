@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // Two of the three voters are killed while alerts flow, and the record is recovered with the survivors, which may still
@@ -21,7 +21,7 @@ func TestRecoverAfterTwoOfThreeVotersAreKilled(t *testing.T) {
 	kiosk := s.signIn("caojiawu-works", map[string]any{"kiosk": true})
 	raise := func() {
 		t.Helper()
-		var taken web.Submitted
+		var taken api.Submitted
 		alert := map[string]any{"category": "abduction", "id": fmt.Sprint("lost-", len(raised)), "place": map[string]any{"grid": "zhangyong"}}
 		if status := s.ask("POST", s.url("caojiawu-works")+"/v1/alerts", kiosk, alert, &taken); status != http.StatusAccepted || !taken.Kept.Here && !taken.Kept.Recorded {
 			t.Fatalf("alert: %d %+v", status, taken)

@@ -14,7 +14,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // released is the commit of the release that counties are upgraded from.
@@ -51,7 +51,7 @@ func TestACountyIsUpgradedStationByStation(t *testing.T) {
 	everywhere := func() {
 		round++
 		for name := range s.stations {
-			var taken web.Submitted
+			var taken api.Submitted
 			alert := map[string]any{"category": "abduction", "id": fmt.Sprint("round-", round, "-", name), "place": map[string]any{"grid": "zhangyong"}}
 			if status := s.ask("POST", s.url(name)+"/v1/alerts", s.signIn(name, map[string]any{"kiosk": true}), alert, &taken); status != http.StatusAccepted || !taken.Kept.Here && !taken.Kept.Recorded {
 				t.Fatalf("raise at %s in round %d: %d %+v", name, round, status, taken)
@@ -70,7 +70,7 @@ func TestACountyIsUpgradedStationByStation(t *testing.T) {
 	}
 	// publish makes an answer public, which the older version's rules cannot express.
 	publish := func() (status int, output string) {
-		var now web.ConfigView
+		var now api.ConfigView
 		admin := s.signIn("hancun-post", map[string]any{"person": "admin-yu"})
 		s.ask("GET", s.url("hancun-post")+"/v1/rules/text", admin, nil, &now)
 		var out struct{ Code, Detail string }
@@ -80,7 +80,7 @@ func TestACountyIsUpgradedStationByStation(t *testing.T) {
 	}
 	// callBack reports whether the post has the number of a reporter at an upgraded station, whoever leads.
 	callBack := func(name string) {
-		var taken web.Submitted
+		var taken api.Submitted
 		alert := map[string]any{"category": "abduction", "id": "caller-" + name, "place": map[string]any{"grid": "zhangyong"}, "caller": map[string]any{"number": "139-" + name}}
 		s.ask("POST", s.url(name)+"/v1/alerts", s.signIn(name, map[string]any{"kiosk": true}), alert, &taken)
 		until(t, 20*time.Second, "the post can call back who was at "+name, func() bool {
@@ -131,12 +131,12 @@ func TestACountyIsUpgradedStationByStation(t *testing.T) {
 	for name := range s.stations {
 		s.recordedOnce(name, raised)
 		until(t, 20*time.Second, name+" has the base map", func() bool {
-			var out web.MapInForce
+			var out api.MapInForce
 			s.ask("GET", s.url(name)+"/v1/map", "", nil, &out)
 			return out.Map != nil && out.Map.Here
 		})
 		until(t, 20*time.Second, name+" knows the newcomer", func() bool {
-			var out struct{ People []web.PersonInfo }
+			var out struct{ People []api.PersonInfo }
 			s.ask("GET", s.url(name)+"/v1/people", "", nil, &out)
 			for _, p := range out.People {
 				if p.Home == "xinzhuang" && len(p.ID) == len("00000000-0000-0000-0000-000000000000") {
@@ -162,7 +162,7 @@ func TestAKilledStationGoesBackToTheReleasedVersion(t *testing.T) {
 		}
 		return len(voters) == 3
 	})
-	var taken web.Submitted
+	var taken api.Submitted
 	alert := map[string]any{"category": "abduction", "id": "before", "place": map[string]any{"grid": "zhangyong"}}
 	s.ask("POST", s.url(voters[0])+"/v1/alerts", s.signIn(voters[0], map[string]any{"kiosk": true}), alert, &taken)
 	for name := range s.stations {

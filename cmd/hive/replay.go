@@ -16,8 +16,8 @@ import (
 	"github.com/google/uuid"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/month"
-	"hivemesh/node/web"
 )
 
 type replayCmd struct {
@@ -92,8 +92,8 @@ type player struct {
 	out      io.Writer
 	run      string // prefix of the client ids: every run raises incidents of its own
 
-	stations  map[string]web.StationInfo
-	people    map[string]web.PersonInfo
+	stations  map[string]api.StationInfo
+	people    map[string]api.PersonInfo
 	tokens    map[string]string // by person or kiosk
 	devices   map[string]*device
 	listening sync.WaitGroup
@@ -189,7 +189,7 @@ func (p *player) step(ctx context.Context, k int, st step) error {
 	}
 	begin := time.Now()
 	taken, err := p.send(ctx, k, st)
-	if refusal, ok := errors.AsType[*web.Problem](err); ok {
+	if refusal, ok := errors.AsType[*api.Problem](err); ok {
 		switch {
 		case refusal.Code == st.Expect.Refused:
 			p.line("refused", fmt.Sprintf("as expected, %s: %s", refusal.Code, refusal.Detail))
@@ -226,8 +226,8 @@ func (p *player) step(ctx context.Context, k int, st step) error {
 }
 
 // send posts the event of a step.
-func (p *player) send(ctx context.Context, k int, st step) (web.Submitted, error) {
-	var taken web.Submitted
+func (p *player) send(ctx context.Context, k int, st step) (api.Submitted, error) {
+	var taken api.Submitted
 	who := st.By
 	if who == byKiosk {
 		who += ":" + st.Station
@@ -255,7 +255,7 @@ func (p *player) send(ctx context.Context, k int, st step) (web.Submitted, error
 
 // awaitRecord waits until the event is recorded and describes how it is kept.
 func (p *player) awaitRecord(ctx context.Context, d *sentEvent, begin time.Time, limit time.Duration) string {
-	var answer struct{ Kept web.Kept }
+	var answer struct{ Kept api.Kept }
 	token := p.anyToken()
 	p.eventually(ctx, limit, func() bool {
 		req, err := http.NewRequestWithContext(ctx, http.MethodGet, p.stations[d.station].URL+"/v1/events/"+d.event.String(), nil)
@@ -279,7 +279,7 @@ func (p *player) anyToken() string {
 	return ""
 }
 
-func describeKept(k web.Kept) string {
+func describeKept(k api.Kept) string {
 	var words []string
 	if k.Here {
 		words = append(words, "kept here")
@@ -297,7 +297,7 @@ func describeKept(k web.Kept) string {
 }
 
 // expect checks what a step expects.
-func (p *player) expect(ctx context.Context, st step, taken web.Submitted, begin time.Time) {
+func (p *player) expect(ctx context.Context, st step, taken api.Submitted, begin time.Time) {
 	limit := time.Duration(st.Expect.Within)
 	if limit == 0 {
 		limit = expectTimeout

@@ -12,7 +12,7 @@ import (
 	"github.com/gorilla/websocket"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // device is one person's phone, or a kiosk's screen, connected to a station by websocket.
@@ -85,12 +85,12 @@ func (d *device) connect(ctx context.Context) error {
 	}
 }
 
-func (d *device) hello() web.HelloFrame {
+func (d *device) hello() api.HelloFrame {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	h := web.HelloFrame{Type: "hello", Token: d.token, Device: "replay-" + d.id}
+	h := api.HelloFrame{Type: "hello", Token: d.token, Device: "replay-" + d.id}
 	for _, s := range d.heard {
-		h.Heard = append(h.Heard, web.HeardWave{Incident: s.incident, Wave: s.wave, Support: s.support})
+		h.Heard = append(h.Heard, api.HeardWave{Incident: s.incident, Wave: s.wave, Support: s.support})
 	}
 	return h
 }
@@ -121,7 +121,7 @@ func (d *device) handleFrame(b []byte, now time.Time) error {
 	case "alarm":
 		d.heard = append(d.heard, receivedAlarm{in, f.Wave, f.Support, f.Provisional, now})
 		for _, state := range []string{"reached", "opened"} {
-			if err := d.sendLocked(web.ReceiptFrame{Type: "receipt", Incident: in, Wave: f.Wave, Support: f.Support, State: state}); err != nil {
+			if err := d.sendLocked(api.ReceiptFrame{Type: "receipt", Incident: in, Wave: f.Wave, Support: f.Support, State: state}); err != nil {
 				return err
 			}
 		}
@@ -142,7 +142,7 @@ func (d *device) sendLocked(frame any) error {
 func (d *device) moveTo(p alerts.Point) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	return d.sendLocked(web.PositionFrame{Type: "position", Place: web.PointForm{Lon: &p.Lon, Lat: &p.Lat}})
+	return d.sendLocked(api.PositionFrame{Type: "position", Place: api.PointForm{Lon: &p.Lon, Lat: &p.Lat}})
 }
 
 func (d *device) ready() bool {

@@ -13,8 +13,8 @@ import (
 
 	"github.com/google/uuid"
 
+	"hivemesh/node/api"
 	"hivemesh/node/month"
-	"hivemesh/node/web"
 )
 
 // month plays a month against a running county, in the script's order but on the county's own clocks. It therefore checks
@@ -29,7 +29,7 @@ func (c replayCmd) month(ctx context.Context, to console, b []byte) error {
 	if err != nil {
 		return err
 	}
-	p := &player{stations: map[string]web.StationInfo{}, people: map[string]web.PersonInfo{}}
+	p := &player{stations: map[string]api.StationInfo{}, people: map[string]api.PersonInfo{}}
 	county := &monthCounty{begin: time.Now(), speed: cmp.Or(c.Speed, monthSpeed), urls: map[string]string{}}
 	if err := p.discoverUntil(ctx, c.URL, func() error { return county.missing(s, p) }); err != nil {
 		return err

@@ -13,13 +13,13 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // discover finds the county's stations and people. Stations that have just started may not know each other yet, so it
 // tries again for a while if the scenario needs more.
 func (p *player) discover(ctx context.Context, urls []string) error {
-	p.stations, p.people = map[string]web.StationInfo{}, map[string]web.PersonInfo{}
+	p.stations, p.people = map[string]api.StationInfo{}, map[string]api.PersonInfo{}
 	return p.discoverUntil(ctx, urls, p.missing)
 }
 
@@ -85,7 +85,7 @@ func (p *player) missing() error {
 func (p *player) discoverAt(ctx context.Context, url string) error {
 	ctx, cancel := context.WithTimeout(ctx, reachTimeout)
 	defer cancel()
-	var stations struct{ Stations []web.StationInfo }
+	var stations struct{ Stations []api.StationInfo }
 	if err := get(ctx, url+"/v1/stations", &stations); err != nil {
 		return err
 	}
@@ -97,7 +97,7 @@ func (p *player) discoverAt(ctx context.Context, url string) error {
 			p.stations[string(s.ID)] = s
 		}
 	}
-	var people struct{ People []web.PersonInfo }
+	var people struct{ People []api.PersonInfo }
 	if err := get(ctx, url+"/v1/people", &people); err != nil {
 		return err
 	}

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // A station answers before gossip has told it of all the others.
@@ -16,14 +16,14 @@ func TestReplayWaitsForStartingStations(t *testing.T) {
 	asked := 0
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /v1/stations", func(w http.ResponseWriter, _ *http.Request) {
-		known := []web.StationInfo{{ID: "xinzhuang", Self: true, Alive: true}}
+		known := []api.StationInfo{{ID: "xinzhuang", Self: true, Alive: true}}
 		if asked++; asked > 2 {
-			known = append(known, web.StationInfo{ID: "zhangyong", Alive: true, URL: "http://127.0.0.1:1"})
+			known = append(known, api.StationInfo{ID: "zhangyong", Alive: true, URL: "http://127.0.0.1:1"})
 		}
 		json.NewEncoder(w).Encode(map[string]any{"stations": known})
 	})
 	mux.HandleFunc("GET /v1/people", func(w http.ResponseWriter, _ *http.Request) {
-		json.NewEncoder(w).Encode(map[string]any{"people": []web.PersonInfo{{ID: "vol-xu", Roles: []alerts.Role{alerts.Volunteer}}}})
+		json.NewEncoder(w).Encode(map[string]any{"people": []api.PersonInfo{{ID: "vol-xu", Roles: []alerts.Role{alerts.Volunteer}}}})
 	})
 	county := httptest.NewServer(mux)
 	defer county.Close()
@@ -48,13 +48,13 @@ func TestReplayReportsMissingStationsOnce(t *testing.T) {
 // A county that has just started may not know them yet.
 func TestReplayWaitsForListenersStations(t *testing.T) {
 	p := &player{
-		stations: map[string]web.StationInfo{"xinzhuang": {}}, people: map[string]web.PersonInfo{"vol-lin": {Home: "xinzhuang"}, "guard-luo": {Home: "works"}},
+		stations: map[string]api.StationInfo{"xinzhuang": {}}, people: map[string]api.PersonInfo{"vol-lin": {Home: "xinzhuang"}, "guard-luo": {Home: "works"}},
 		scenario: &scenario{Steps: []step{{By: "vol-lin", Station: "xinzhuang", Expect: expectation{HeardBy: []string{"vol-lin", "guard-luo"}, Silent: []string{"kiosk:zhangyong"}}}}},
 	}
 	if got := p.missing(); got == nil || !strings.Contains(got.Error(), `no station "works"`) || !strings.Contains(got.Error(), `no station "zhangyong"`) {
 		t.Errorf("got %v", got)
 	}
-	p.stations["works"], p.stations["zhangyong"] = web.StationInfo{}, web.StationInfo{}
+	p.stations["works"], p.stations["zhangyong"] = api.StationInfo{}, api.StationInfo{}
 	if got := p.missing(); got != nil {
 		t.Error(got)
 	}

@@ -10,8 +10,8 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node"
+	"hivemesh/node/api"
 	"hivemesh/node/textfile"
-	"hivemesh/node/web"
 )
 
 type rulesCmd struct {
@@ -64,7 +64,7 @@ func (a endpointFlags) showConfigPart(ctx context.Context, to console, path, wha
 	if err != nil {
 		return err
 	}
-	var p web.ConfigView
+	var p api.ConfigView
 	if err := at.get(ctx, path, &p); err != nil {
 		return at.noAnswer(what, err)
 	}
@@ -130,7 +130,7 @@ func (b sessionFlags) setConfigPart(ctx context.Context, to console, f lossFlags
 	if err != nil {
 		return err
 	}
-	var t web.Submitted
+	var t api.Submitted
 	form := map[string]any{"id": uuid.NewString(), "text": text}
 	post := func() error { // with a deadline of its own: the admin may read for long
 		ctx, cancel := context.WithTimeout(ctx, recordTimeout+statusWait)
@@ -138,7 +138,7 @@ func (b sessionFlags) setConfigPart(ctx context.Context, to console, f lossFlags
 		return at.post(ctx, path, form, &t)
 	}
 	err = post()
-	if p := (*web.Problem)(nil); errors.As(err, &p) && p.Code == web.CodeTakesAway {
+	if p := (*api.Problem)(nil); errors.As(err, &p) && p.Code == api.CodeTakesAway {
 		if err := f.accept(to, p.Losses); err != nil {
 			return err
 		}
@@ -157,7 +157,7 @@ func (b sessionFlags) setConfigPart(ctx context.Context, to console, f lossFlags
 
 // explainStale adds who was first to the refusal of a text that was made from an older version.
 func explainStale(err error) error {
-	if p := (*web.Problem)(nil); errors.As(err, &p) && p.Code == string(alerts.Stale) && p.Lost != nil {
+	if p := (*api.Problem)(nil); errors.As(err, &p) && p.Code == string(alerts.Stale) && p.Lost != nil {
 		return fmt.Errorf("%w (%s set it at %s)", err, p.Lost.By, time.Time(p.Lost.At).In(alerts.ChinaTime).Format(time.DateTime))
 	}
 	return err

@@ -10,7 +10,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 type rulesExplainCmd struct {
@@ -68,7 +68,7 @@ func (c rulesExplainCmd) rules(ctx context.Context) (*alerts.Rules, error) {
 	if err != nil {
 		return nil, err
 	}
-	var p web.ConfigView
+	var p api.ConfigView
 	if err := at.get(ctx, "/v1/rules/text", &p); err != nil {
 		return nil, at.noAnswer("rules", err)
 	}

@@ -13,7 +13,7 @@ import (
 	"strings"
 
 	"hivemesh/node"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 type snapshotCmd struct {
@@ -112,7 +112,7 @@ type erasedFlag struct {
 }
 
 // read returns the orders in the file; none without one.
-func (f erasedFlag) read() ([]web.ErasureView, error) {
+func (f erasedFlag) read() ([]api.ErasureView, error) {
 	if f.Erased == "" {
 		return nil, nil
 	}
@@ -120,7 +120,7 @@ func (f erasedFlag) read() ([]web.ErasureView, error) {
 	if err != nil {
 		return nil, err
 	}
-	var list struct{ Erasures *[]web.ErasureView }
+	var list struct{ Erasures *[]api.ErasureView }
 	if err := json.Unmarshal(b, &list); err != nil || list.Erasures == nil {
 		return nil, fmt.Errorf("%s is not what 'hive erase --json' prints: %w", f.Erased, cmp.Or(err, errors.New("it has no erasures")))
 	}

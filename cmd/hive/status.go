@@ -9,7 +9,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 type statusCmd struct {
@@ -30,14 +30,14 @@ func (c statusCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
-	var m web.MeshInfo
+	var m api.MeshInfo
 	if err := at.get(ctx, "/v1/mesh", &m); err != nil {
 		return at.noAnswer("status", err)
 	}
 	return c.print(to, m, func() { printStatus(to, m) })
 }
 
-func printStatus(to console, m web.MeshInfo) {
+func printStatus(to console, m api.MeshInfo) {
 	fmt.Fprintf(to.out, "As station %s sees it (version %s, process %d):\n", m.Station, m.Version, m.PID)
 	for _, w := range m.Warnings {
 		fmt.Fprintf(to.out, "! %s\n", w)
@@ -86,17 +86,17 @@ func printStatus(to console, m web.MeshInfo) {
 }
 
 // howReached says in a few words how others reach a station.
-func howReached(m web.MeshMember) string {
+func howReached(m api.MeshMember) string {
 	var relays []string
 	for _, s := range m.Via {
 		relays = append(relays, string(s))
 	}
 	switch {
-	case m.Reach == web.ReachDirect && !m.Alive:
+	case m.Reach == api.ReachDirect && !m.Alive:
 		return "directly, when it is up"
-	case m.Reach == web.ReachDirect:
+	case m.Reach == api.ReachDirect:
 		return "directly"
-	case m.Reach != web.ReachRelayed:
+	case m.Reach != api.ReachRelayed:
 		return "not checked"
 	case len(relays) == 0:
 		return "cannot be dialled, has no relay"
@@ -106,7 +106,7 @@ func howReached(m web.MeshMember) string {
 
 // printAuthority prints the expelled and departed stations and the gossip key, with the entries of the home cell's record
 // that hold them.
-func printAuthority(to console, m web.MeshInfo) {
+func printAuthority(to console, m api.MeshInfo) {
 	entry := func(n uint64, none string) string {
 		if n == 0 {
 			return none
@@ -140,7 +140,7 @@ func yesNo(b bool) string {
 }
 
 // printTraffic prints the bytes a protocol: metered links are paid by the gigabyte.
-func printTraffic(to console, list []web.MeshTraffic) {
+func printTraffic(to console, list []api.MeshTraffic) {
 	fmt.Fprintln(to.out, "\nbytes over the mesh port (TLS included, the headers of TCP and IP not)")
 	rows, sum := [][]string{{"protocol", "in", "out", "a second, lately"}}, 0.0
 	for _, x := range list {

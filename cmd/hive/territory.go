@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/textfile"
-	"hivemesh/node/web"
 )
 
 type territoryCmd struct {
@@ -45,10 +45,10 @@ configs/territory.geojson of HiveMesh is an example.`
 }
 
 // territory fetches the territory in force.
-func (a endpointFlags) territory(ctx context.Context) (web.ConfigView, *alerts.Territory, error) {
+func (a endpointFlags) territory(ctx context.Context) (api.ConfigView, *alerts.Territory, error) {
 	ctx, cancel := context.WithTimeout(ctx, statusWait)
 	defer cancel()
-	var p web.ConfigView
+	var p api.ConfigView
 	at, err := a.open()
 	if err != nil {
 		return p, nil, err
@@ -146,7 +146,7 @@ func loadKnown(ctx context.Context, from endpointFlags) (*alerts.CountyReference
 	if err != nil {
 		return nil, err
 	}
-	var stations struct{ Stations []web.StationView }
+	var stations struct{ Stations []api.StationView }
 	if err := at.get(ctx, "/v1/stations", &stations); err != nil {
 		return nil, at.noAnswer("stations", err)
 	}
@@ -155,7 +155,7 @@ func loadKnown(ctx context.Context, from endpointFlags) (*alerts.CountyReference
 		return nil, err
 	}
 	k := &alerts.CountyReference{Before: before, Person: func(id alerts.PersonID) bool {
-		return slices.ContainsFunc(people, func(p web.PersonView) bool { return p.ID == id })
+		return slices.ContainsFunc(people, func(p api.PersonView) bool { return p.ID == id })
 	}}
 	for _, s := range stations.Stations {
 		if s.Place != nil {

@@ -10,7 +10,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
 	"hivemesh/node"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 type tokenCmd struct {
@@ -61,7 +61,7 @@ func (c tokenCmd) newIdentity(data *node.CountyFile) (trust.Who, error) {
 // currentCell returns the cell for the new station, from the running station: that of the station it replaces, else its
 // township's. The county file only says how the county began.
 func (c tokenCmd) currentCell(ctx context.Context, at string, township string) alerts.CellID {
-	var now struct{ Cells []web.CellView }
+	var now struct{ Cells []api.CellView }
 	if get(ctx, "http://"+at+"/v1/cells", &now) != nil {
 		return "" // the station does not run
 	}

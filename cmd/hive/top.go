@@ -20,7 +20,7 @@ import (
 	"golang.org/x/term"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 type topCmd struct {
@@ -98,13 +98,13 @@ func redraw(screen *os.File, print func(io.Writer)) {
 // county is what the stations answered at one moment.
 type county struct {
 	at       time.Time
-	seen     web.MeshInfo // by the station that was asked first
+	seen     api.MeshInfo // by the station that was asked first
 	stations []topRow
 }
 
 // topRow is one station.
 type topRow struct {
-	member  web.MeshMember
+	member  api.MeshMember
 	figures map[string]float64 // its metrics by name, summed over their labels; nil: its pages are not open to this machine
 	version string
 }
@@ -122,7 +122,7 @@ func lookAround(ctx context.Context, at *client) (county, error) {
 		voters = append(voters, c.Voters...)
 	}
 	members := slices.Clone(now.seen.Members)
-	slices.SortFunc(members, func(a, b web.MeshMember) int { // the voters are asked even in a large county
+	slices.SortFunc(members, func(a, b api.MeshMember) int { // the voters are asked even in a large county
 		return cmp.Or(trueFirst(slices.Contains(voters, a.Station), slices.Contains(voters, b.Station)), cmp.Compare(a.Station, b.Station))
 	})
 	now.stations = make([]topRow, min(len(members), topStations))
@@ -249,7 +249,7 @@ func (c county) print(w io.Writer, before county) {
 }
 
 // rate returns how many entries a second a cell's record has grown by since an earlier look.
-func (c county) rate(now county, cell web.MeshCell) string {
+func (c county) rate(now county, cell api.MeshCell) string {
 	for _, old := range c.seen.Cells {
 		if old.Cell == cell.Cell && old.Epoch == cell.Epoch && cell.Index >= old.Index {
 			return fmt.Sprintf("%.1f", float64(cell.Index-old.Index)/now.at.Sub(c.at).Seconds())

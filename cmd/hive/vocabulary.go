@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/sheet"
 	"hivemesh/node/web"
 )
@@ -113,14 +114,14 @@ type vocabulary struct {
 
 // vocabulary fetches them.
 func (c *client) vocabulary(ctx context.Context) (v vocabulary, err error) {
-	var stations struct{ Stations []web.StationInfo }
+	var stations struct{ Stations []api.StationInfo }
 	if err := c.get(ctx, "/v1/stations", &stations); err != nil {
 		return v, err
 	}
 	for _, s := range stations.Stations {
 		v.stations = append(v.stations, choice{string(s.ID), s.Name})
 	}
-	var territory web.ConfigView
+	var territory api.ConfigView
 	if err := c.get(ctx, "/v1/territory", &territory); err != nil {
 		return v, err
 	}

@@ -6,7 +6,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // indexedHistory is a history with indices that several checks need. It uses none of the rules' own functions on who may
@@ -68,7 +68,7 @@ func indexHistory(h *History) *indexedHistory {
 		l.people[p.ID] = p
 	}
 	for _, s := range h.Plan.County.allStations() {
-		id := web.KioskPerson(s.ID)
+		id := api.KioskPerson(s.ID)
 		l.people[id] = alerts.Person{ID: id, Roles: []alerts.Role{alerts.KioskRole}, Home: s.ID}
 	}
 	for _, p := range h.Pushes {

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web"
+	"hivemesh/node/api"
 )
 
 // people creates the clients: a device for each person, and a kiosk at every other station.
@@ -18,7 +18,7 @@ func (w *world) people() {
 	}
 	for k, s := range w.plan.County.allStations() {
 		if k%2 == 1 || k >= len(w.plan.County.Stations) {
-			id := web.KioskPerson(s.ID)
+			id := api.KioskPerson(s.ID)
 			w.devices[id] = newDevice(w, alerts.Person{ID: id, Roles: []alerts.Role{alerts.KioskRole}, Home: s.ID}, true)
 		}
 	}
@@ -72,7 +72,7 @@ func (w *world) raiseAtKiosk(k Work) {
 	if err != nil {
 		return // the station is down
 	}
-	w.raise(k, web.KioskPerson(k.Station), k.Station, token)
+	w.raise(k, api.KioskPerson(k.Station), k.Station, token)
 }
 
 // raiseTwice sends the same alert to two stations, as if the first had not answered.

@@ -19,6 +19,7 @@ import (
 	"github.com/google/uuid"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // actionKinds are the event kinds that POST /v1/incidents/{id}/events accepts.
@@ -120,22 +121,22 @@ func (s *Server) checkAction(w *principal, d *action, i *alerts.Incident) error 
 		return s.checkChosen(i.Raised.Category, b.Answers, "body.answers")
 	case *alerts.Returned:
 		if !s.station.Rules().MayReturn(w.Subject, i) {
-			return problem(http.StatusConflict, "not_sent", "only somebody who was assigned, or is on the way, can return an incident", "if you cannot answer an alarm, decline it").at("body.kind")
+			return api.NewProblem(http.StatusConflict, "not_sent", "only somebody who was assigned, or is on the way, can return an incident", "if you cannot answer an alarm, decline it").At("body.kind")
 		}
 	case *alerts.Rated:
 		if !s.mergeTarget(i).Status.Closed() {
-			return problem(http.StatusConflict, "not_over", "the incident is still being worked on", "rate it when the work is over").at("body.kind")
+			return api.NewProblem(http.StatusConflict, "not_over", "the incident is still being worked on", "rate it when the work is over").At("body.kind")
 		}
 	case *alerts.SupportRequested:
 		if call := i.RecentSupportCall(w.Subject, s.hub.sessions.now()); call != nil {
-			p := problem(http.StatusConflict, string(alerts.Stands), "your previous call for support is still open: all police roles and the dispatchers were called", "call again if nobody answers").at("body.kind")
-			p.Lost = &Lost{Event: call.Event, Kind: alerts.KindSupportRequested, By: call.By, At: alerts.Stamp(call.At)}
+			p := api.NewProblem(http.StatusConflict, string(alerts.Stands), "your previous call for support is still open: all police roles and the dispatchers were called", "call again if nobody answers").At("body.kind")
+			p.Lost = &api.Lost{Event: call.Event, Kind: alerts.KindSupportRequested, By: call.By, At: alerts.Stamp(call.At)}
 			return p
 		}
 	case *alerts.TakenOn:
 		for _, desk := range s.station.Desks() {
 			if in := desk.Incoming; in != nil && in.Event == b.Taking && in.By != by {
-				p := problem(http.StatusConflict, string(alerts.Stands), "somebody else is taking over this desk", "whoever takes the desk over acknowledges its incidents").at("body.taking")
+				p := api.NewProblem(http.StatusConflict, string(alerts.Stands), "somebody else is taking over this desk", "whoever takes the desk over acknowledges its incidents").At("body.taking")
 				p.Lost = lostTo(in)
 				return p
 			}
@@ -150,15 +151,15 @@ func (s *Server) checkAction(w *principal, d *action, i *alerts.Incident) error 
 		return s.checkStaffed(i, b.Department)
 	case *alerts.WaveCalled:
 		if !i.PlausibleWave(b.Number) {
-			return problem(http.StatusUnprocessableEntity, "invalid", fmt.Sprintf("wave %d: the next one is %d", b.Number, i.NextWave()), "omit the number").at("body.wave")
+			return api.NewProblem(http.StatusUnprocessableEntity, "invalid", fmt.Sprintf("wave %d: the next one is %d", b.Number, i.NextWave()), "omit the number").At("body.wave")
 		}
 		rules := s.station.Rules()
 		if b.Wide && rules.CategoryOf(i).PoliceOnly() {
-			return problem(http.StatusUnprocessableEntity, "police_alone", "alarms of this category never call the public", "omit wide").at("body.wide")
+			return api.NewProblem(http.StatusUnprocessableEntity, "police_alone", "alarms of this category never call the public", "omit wide").At("body.wide")
 		}
 		for _, skill := range b.Skills {
 			if _, known := rules.Skills[skill]; !known {
-				p := problem(http.StatusUnprocessableEntity, "unknown_skill", "the county's rules have no skill "+strconv.Quote(skill), "use one of the known skills").at("body.skills")
+				p := api.NewProblem(http.StatusUnprocessableEntity, "unknown_skill", "the county's rules have no skill "+strconv.Quote(skill), "use one of the known skills").At("body.skills")
 				p.Known = sortedKeys(rules.Skills)
 				return p
 			}
@@ -169,8 +170,8 @@ func (s *Server) checkAction(w *principal, d *action, i *alerts.Incident) error 
 				return unknownPerson("body.to")
 			}
 			if who := rules.RolesCalledInstead(i, b.Wide, who.Roles); who != nil {
-				p := problem(http.StatusUnprocessableEntity, "not_woken", "alarms of this category do not call "+string(id),
-					"call somebody with one of the roles named, or assign this person").at("body.to")
+				p := api.NewProblem(http.StatusUnprocessableEntity, "not_woken", "alarms of this category do not call "+string(id),
+					"call somebody with one of the roles named, or assign this person").At("body.to")
 				p.Missing = who
 				return p
 			}
@@ -189,8 +190,8 @@ func (s *Server) checkEvidence(ctx context.Context, b alerts.Body) error {
 	ctx, cancel := context.WithTimeout(ctx, evidenceTimeout)
 	defer cancel()
 	for _, photo := range alerts.EvidencePhotos(b) {
-		if _, err := s.station.Photo(ctx, photo); err != nil && !errors.Is(err, ErrPhotoAtPost) {
-			return problem(http.StatusConflict, "photo_not_here", ErrPhotoNotHere.Error(), "upload the photo to this station again").at("body.evidence")
+		if _, err := s.station.Photo(ctx, photo); err != nil && !errors.Is(err, api.ErrPhotoAtPost) {
+			return api.NewProblem(http.StatusConflict, "photo_not_here", api.ErrPhotoNotHere.Error(), "upload the photo to this station again").At("body.evidence")
 		}
 	}
 	return nil
@@ -201,7 +202,7 @@ func (s *Server) checkVoice(b alerts.Body) error {
 	if len(alerts.VoicesIn(b)) == 0 {
 		return nil
 	}
-	older := &OlderStationsError{}
+	older := &api.OlderStationsError{}
 	for _, st := range s.station.Stations() {
 		if st.Format < alerts.FormatVoice {
 			older.Stations = append(older.Stations, st.ID)
@@ -210,24 +211,24 @@ func (s *Server) checkVoice(b alerts.Body) error {
 	if len(older.Stations) == 0 {
 		return nil
 	}
-	return problem(http.StatusConflict, "older_stations", "stations run an older program, which knows no voice messages: "+older.names(),
-		"write it, or upgrade them first").at("body.voice")
+	return api.NewProblem(http.StatusConflict, "older_stations", "stations run an older program, which knows no voice messages: "+older.Names(),
+		"write it, or upgrade them first").At("body.voice")
 }
 
-func unknownCategory(rules *alerts.Rules, id string) *Problem {
-	p := problem(http.StatusUnprocessableEntity, "unknown_category", "no category "+strconv.Quote(id), "use one of the known categories")
+func unknownCategory(rules *alerts.Rules, id string) *api.Problem {
+	p := api.NewProblem(http.StatusUnprocessableEntity, "unknown_category", "no category "+strconv.Quote(id), "use one of the known categories")
 	p.Known = sortedKeys(rules.Categories)
 	return p
 }
 
-func unknownPerson(where string) *Problem {
-	return problem(http.StatusUnprocessableEntity, "unknown_person", "the county has no such person", "use an id of GET /v1/people").at(where)
+func unknownPerson(where string) *api.Problem {
+	return api.NewProblem(http.StatusUnprocessableEntity, "unknown_person", "the county has no such person", "use an id of GET /v1/people").At(where)
 }
 
 // parseAction reads kind, id and saw, and from the remaining fields the body of that kind.
 func parseAction(raw []byte) (*action, error) {
-	wrong := func(detail string) *Problem {
-		return problem(http.StatusBadRequest, "malformed", "the body "+detail, "send one JSON object with kind and the fields of that kind").at("body")
+	wrong := func(detail string) *api.Problem {
+		return api.NewProblem(http.StatusBadRequest, "malformed", "the body "+detail, "send one JSON object with kind and the fields of that kind").At("body")
 	}
 	if err := checkJSON(raw); err != nil {
 		return nil, wrong(err.Error())
@@ -244,16 +245,16 @@ func parseAction(raw []byte) (*action, error) {
 			continue
 		}
 		if err := json.Unmarshal(given, envelope[name]); err != nil {
-			return nil, wrong("has a bad field: " + err.Error()).at("body." + name)
+			return nil, wrong("has a bad field: " + err.Error()).At("body." + name)
 		}
 		delete(fields, name)
 	}
 	if d.ID != "" && !clientID.MatchString(d.ID) {
-		return nil, problem(http.StatusUnprocessableEntity, "invalid", "id has at most 64 letters, digits and . _ : -", "use a UUID").at("body.id")
+		return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", "id has at most 64 letters, digits and . _ : -", "use a UUID").At("body.id")
 	}
 	body, ok := alerts.NewInputBody(d.Kind)
 	if !ok || !slices.Contains(actionKinds, d.Kind) {
-		p := problem(http.StatusUnprocessableEntity, "unknown", "clients cannot add events of this kind", "use one of the known kinds").at("body.kind")
+		p := api.NewProblem(http.StatusUnprocessableEntity, "unknown", "clients cannot add events of this kind", "use one of the known kinds").At("body.kind")
 		for _, k := range actionKinds {
 			p.Known = append(p.Known, string(k))
 		}
@@ -266,8 +267,8 @@ func parseAction(raw []byte) (*action, error) {
 	dec := json.NewDecoder(bytes.NewReader(rest))
 	dec.DisallowUnknownFields()
 	if err := dec.Decode(body); err != nil {
-		return nil, problem(http.StatusUnprocessableEntity, "invalid", string(d.Kind)+": "+strings.TrimPrefix(err.Error(), "json: "),
-			"send only the fields of this kind").at("body")
+		return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", string(d.Kind)+": "+strings.TrimPrefix(err.Error(), "json: "),
+			"send only the fields of this kind").At("body")
 	}
 	blankToEmpty(body)
 	d.body = body
@@ -312,7 +313,7 @@ func (s *Server) complete(d *action, i *alerts.Incident) error {
 		return locate(&b.Place)
 	case *alerts.Transferred:
 		if err := s.knownCell(b.To); err != nil {
-			return err.at("body.to")
+			return err.At("body.to")
 		}
 	case *alerts.Corrected:
 		return s.completeCorrected(b, i, locate)
@@ -328,13 +329,13 @@ func (s *Server) complete(d *action, i *alerts.Incident) error {
 func (s *Server) completeCorrected(b *alerts.Corrected, i *alerts.Incident, locate func(*alerts.Place) error) error {
 	rules := s.station.Rules()
 	if _, known := rules.Categories[b.Category]; !known && b.Category != "" {
-		return unknownCategory(rules, b.Category).at("body.category")
+		return unknownCategory(rules, b.Category).At("body.category")
 	}
 	if err := locate(b.Place); err != nil {
 		return err
 	}
 	if at := b.Place; at != nil && (at.Point == nil || s.station.Territory().FarFromCounty(*at.Point)) {
-		return problem(http.StatusUnprocessableEntity, "no_place", "the place is none of the county's", "give lon and lat, or a grid or landmark of GET /v1/grids").at("body.place")
+		return api.NewProblem(http.StatusUnprocessableEntity, "no_place", "the place is none of the county's", "give lon and lat, or a grid or landmark of GET /v1/grids").At("body.place")
 	}
 	rules.CompleteCorrected(b, i)
 	return nil
@@ -343,8 +344,8 @@ func (s *Server) completeCorrected(b *alerts.Corrected, i *alerts.Incident, loca
 // checkNotPast refuses a time that must be a typing mistake.
 func (s *Server) checkNotPast(field string, at time.Time) error {
 	if now := s.hub.sessions.now(); alerts.LongPast(at, now) {
-		return problem(http.StatusUnprocessableEntity, "past", fmt.Sprintf("%s, %s, is long past; it is %s now", field, at.In(alerts.ChinaTime).Format(time.DateTime), now.In(alerts.ChinaTime).Format(time.DateTime)),
-			"give a time in the future").at("body." + field)
+		return api.NewProblem(http.StatusUnprocessableEntity, "past", fmt.Sprintf("%s, %s, is long past; it is %s now", field, at.In(alerts.ChinaTime).Format(time.DateTime), now.In(alerts.ChinaTime).Format(time.DateTime)),
+			"give a time in the future").At("body." + field)
 	}
 	return nil
 }
@@ -354,8 +355,8 @@ func (s *Server) checkSeenAt(i *alerts.Incident, at time.Time) error {
 	if i.PlausibleSighting(at, s.hub.sessions.now()) {
 		return nil
 	}
-	return problem(http.StatusUnprocessableEntity, "not_then", fmt.Sprintf("seen_at, %s, is in the future, or more than 30 days before the incident was raised", at.In(alerts.ChinaTime).Format(time.DateTime)),
-		"omit it if it was just now").at("body.seen_at")
+	return api.NewProblem(http.StatusUnprocessableEntity, "not_then", fmt.Sprintf("seen_at, %s, is in the future, or more than 30 days before the incident was raised", at.In(alerts.ChinaTime).Format(time.DateTime)),
+		"omit it if it was just now").At("body.seen_at")
 }
 
 const (

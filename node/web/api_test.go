@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // Each mistake gets a complete problem document, and changes nothing.
@@ -94,7 +95,7 @@ func TestBadInput(t *testing.T) {
 			}
 			before := len(v.pending)
 			a := v.ask(station, c.q)
-			var p Problem
+			var p api.Problem
 			if a.status >= 400 {
 				p = a.problem(t)
 			}
@@ -209,7 +210,7 @@ func TestPreferWaitWaitsForTheRecord(t *testing.T) {
 		}()
 		began := time.Now()
 		a := v.ask("xinzhuang", request{method: "POST", path: "/v1/alerts", token: villager, body: abduction, header: map[string]string{"Prefer": "respond-async, wait=10"}})
-		var taken Submitted
+		var taken api.Submitted
 		a.json(t, &taken)
 		if !taken.Kept.Recorded || a.header.Get("Preference-Applied") != "wait=10" {
 			t.Errorf("%d %v %s", a.status, a.header, a.body)
@@ -226,7 +227,7 @@ func TestPreferWaitWaitsForTheRecord(t *testing.T) {
 			t.Errorf("%d %v %s", a.status, a.header, a.body)
 		}
 		v.record()
-		var kept struct{ Kept Kept }
+		var kept struct{ Kept api.Kept }
 		v.ask("xinzhuang", request{method: "GET", path: "/v1/events/" + taken.Event.String(), token: villager}).json(t, &kept)
 		if !kept.Kept.Recorded {
 			t.Errorf("got %+v", kept)
@@ -372,7 +373,7 @@ func TestHealthReadinessAndTables(t *testing.T) {
 				t.Errorf("metrics hold personal data: %s", person)
 			}
 		}
-		var stations struct{ Stations []StationView }
+		var stations struct{ Stations []api.StationView }
 		get("/v1/stations").json(t, &stations)
 		if len(stations.Stations) != 4 || !stations.Stations[0].Self || stations.Stations[1].Self {
 			t.Errorf("stations %+v", stations)

@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // areaFinder remembers in which area the places of stations lie: the unit board asks every second, and each answer
@@ -113,7 +114,7 @@ func (o *outlook) units(all []alerts.Unit, open []*alerts.Incident) []alerts.Uni
 }
 
 // desks returns desks as he may see them. Of one outside his area that is who holds it, so that he knows whom to call.
-func (o *outlook) desks(all []ShownDesk) []ShownDesk {
+func (o *outlook) desks(all []api.ShownDesk) []api.ShownDesk {
 	out := slices.Clone(all)
 	for k := range out {
 		d := &out[k]
@@ -121,7 +122,7 @@ func (o *outlook) desks(all []ShownDesk) []ShownDesk {
 			d.Words = ""
 		}
 		if alerts.MayReadRoster(o.among(d.Post)) != nil {
-			d.On = []ShownSlot{}
+			d.On = []api.ShownSlot{}
 		}
 	}
 	return out
@@ -161,7 +162,7 @@ func (o *oversight) covers(ctx context.Context, in alerts.IncidentID) bool {
 }
 
 // reads returns the readings of incidents in his areas, and the other readings at stations there.
-func (o *oversight) reads(ctx context.Context, all []Read) (out []Read) {
+func (o *oversight) reads(ctx context.Context, all []api.Read) (out []api.Read) {
 	for _, r := range all {
 		var his bool
 		switch {

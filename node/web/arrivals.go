@@ -3,6 +3,8 @@ package web
 import (
 	"maps"
 	"time"
+
+	"hivemesh/node/api"
 )
 
 const (
@@ -35,7 +37,7 @@ func (h *hub) sendArrivalsLocked() {
 		clear(e.incident)
 		for _, s := range h.sockets {
 			if len(s.stationBehind) == 0 {
-				h.enqueueLocked(s, h.appendIncidentLocked(s, newState{encoded: e, tail: cursorTail(Cursor{})}, h.fanOut.items[:0]))
+				h.enqueueLocked(s, h.appendIncidentLocked(s, newState{encoded: e, tail: cursorTail(api.Cursor{})}, h.fanOut.items[:0]))
 			}
 		}
 		h.flushLocked()

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"hivemesh/node/api"
 )
 
 // Rate limits before sign-in, for each address and, where an attack could come from many, for the whole station.
@@ -108,10 +110,10 @@ func (l *attemptLimits) sweepLocked(now time.Time) {
 }
 
 // tooManyAttempts is the problem for a client that has to wait.
-func tooManyAttempts(wait time.Duration, detail, do string) *Problem {
+func tooManyAttempts(wait time.Duration, detail, do string) *api.Problem {
 	seconds := int(math.Ceil(wait.Seconds()))
-	p := problem(http.StatusTooManyRequests, "too_many_tries", detail, fmt.Sprintf("wait %d s and try again; %s", seconds, do))
-	p.header = http.Header{"Retry-After": {strconv.Itoa(seconds)}}
+	p := api.NewProblem(http.StatusTooManyRequests, "too_many_tries", detail, fmt.Sprintf("wait %d s and try again; %s", seconds, do))
+	p.Header = http.Header{"Retry-After": {strconv.Itoa(seconds)}}
 	return p
 }
 

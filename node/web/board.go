@@ -5,26 +5,10 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
-
-// Presence is who is connected to one station and on duty: units and people working on incidents by id, everybody as
-// counts by map square and roles.
-type Presence struct {
-	Station   alerts.StationID
-	At        time.Time // when this station received it
-	Units     []alerts.PersonID
-	Listeners []alerts.ListenerCount
-}
-
-// BoardFrame is the whole unit board. It is sent to dispatchers when the board changes.
-type BoardFrame struct {
-	Type  string        `json:"type" enum:"board"`
-	Units []alerts.Unit `json:"units"`
-	Desks []ShownDesk   `json:"desks"`
-}
 
 // peopleRefreshTicks is how often, in ticks, the list of people is reloaded: it may have 50,000 entries.
 const peopleRefreshTicks = 10
@@ -36,9 +20,9 @@ type board struct {
 }
 
 // LocalPresence is who is connected to this station and on duty.
-func (s *Server) LocalPresence() Presence { return s.hub.localPresence() }
+func (s *Server) LocalPresence() api.Presence { return s.hub.localPresence() }
 
-func (h *hub) localPresence() Presence {
+func (h *hub) localPresence() api.Presence {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	type key struct {
@@ -47,7 +31,7 @@ func (h *hub) localPresence() Presence {
 	}
 	groups := map[key]*alerts.ListenerCount{}
 	busy := alerts.AtWork(h.openIncidentsLocked())
-	var c Presence
+	var c api.Presence
 	for p, socks := range h.people {
 		k := slices.IndexFunc(socks, func(s *socket) bool { return s.duty })
 		if k < 0 {
@@ -89,8 +73,8 @@ func (h *hub) openIncidentsLocked() []*alerts.Incident {
 }
 
 // boardItem encodes a board, stores it in last, and reports whether it differs from the one before.
-func boardItem(units []alerts.Unit, desks []ShownDesk, last *[]byte) (it item, changed bool) {
-	it = newItem("board", BoardFrame{Type: "board", Units: units, Desks: desks})
+func boardItem(units []alerts.Unit, desks []api.ShownDesk, last *[]byte) (it item, changed bool) {
+	it = newItem("board", api.BoardFrame{Type: "board", Units: units, Desks: desks})
 	it.f.topic = "board"
 	changed, *last = !bytes.Equal(it.f.body, *last), it.f.body
 	return it, changed

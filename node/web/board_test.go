@@ -6,13 +6,14 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // telling makes every station report who is connected to it.
 func (v *town) telling() {
 	time.Sleep(tick) // each report includes earlier changes
 	synctest.Wait()
-	var all []Presence
+	var all []api.Presence
 	for id, p := range v.ports {
 		c := p.server.LocalPresence()
 		c.Station = id

@@ -8,6 +8,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 const (
@@ -34,7 +35,7 @@ func (s *Server) limitBody(op *huma.Operation) {
 func (s *Server) bodyLimit(pattern string) int64 { return max(s.bodyLimits[pattern], maxEventBody) }
 
 // nameLimit makes huma's refusal of a body say the limit of its route.
-func nameLimit(p *Problem, op *huma.Operation) *Problem {
+func nameLimit(p *api.Problem, op *huma.Operation) *api.Problem {
 	switch p.Status {
 	case http.StatusRequestEntityTooLarge:
 		limit := byteSize(op.MaxBodyBytes - 1)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 const candidatesDoc = "People who could be assigned, for dispatchers: available and reachable ones first, among them those who fill a gap of the run card, " +
@@ -50,7 +51,7 @@ func (s *Server) candidates(ctx context.Context, c *call, in *incidentInput) (*c
 		return nil, unknownIncident()
 	}
 	if rules.May(c.who.Within(i.Raised.Place), alerts.Action(alerts.KindAssigned), i) != nil {
-		return nil, problem(http.StatusForbidden, "forbidden", "only dispatchers of the incident may list candidates", "ask a dispatcher").at("path.id")
+		return nil, api.NewProblem(http.StatusForbidden, "forbidden", "only dispatchers of the incident may list candidates", "ask a dispatcher").At("path.id")
 	}
 	s.hub.watchBriefly() // other stations report presence only while somebody needs it
 	best, lacks := rules.RankCandidates(i, s.candidatesFor(c.who.Subject, i), s.roadsTo(ctx, i))

@@ -8,23 +8,12 @@ import (
 	"github.com/google/uuid"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
-
-// CellView is a cell as the directory has it.
-type CellView struct {
-	Cell      alerts.CellID      `json:"cell"`
-	Home      bool               `json:"home" doc:"the home cell: every station follows it, and its record holds the directory"`
-	Epoch     uint64             `json:"epoch" doc:"how many times the directory changed the cell"`
-	Townships []string           `json:"townships"`
-	Stations  []alerts.StationID `json:"stations" doc:"stations assigned to the cell, as far as this station knows"`
-	Voters    int                `json:"voters,omitempty" doc:"configured number of voters; absent: chosen by the number of stations"`
-	Into      alerts.CellID      `json:"merged_into,omitempty" doc:"the cell that this one was merged into"`
-	Followed  bool               `json:"followed" doc:"whether this station follows the cell's record"`
-}
 
 type cellsOutput struct {
 	Body struct {
-		Cells []CellView `json:"cells"`
+		Cells []api.CellView `json:"cells"`
 	}
 }
 
@@ -73,10 +62,10 @@ type mergeCellInput struct {
 
 func (s *Server) mergeCell(ctx context.Context, c *call, in *mergeCellInput) (*submittedOutput, error) {
 	if err := s.knownCell(in.Cell); err != nil {
-		return nil, err.at("path.cell")
+		return nil, err.At("path.cell")
 	}
 	if err := s.knownCell(in.Body.Into); err != nil {
-		return nil, err.at("body.into")
+		return nil, err.At("body.into")
 	}
 	return s.govern(ctx, c, in.Prefer, in.Body.ID, &alerts.CellChanged{Cell: in.Cell, Into: in.Body.Into})
 }
@@ -92,7 +81,7 @@ type placeStationInput struct {
 
 func (s *Server) placeStation(ctx context.Context, c *call, in *placeStationInput) (*submittedOutput, error) {
 	if err := s.knownCell(in.Body.Cell); err != nil {
-		return nil, err.at("body.cell")
+		return nil, err.At("body.cell")
 	}
 	return s.govern(ctx, c, in.Prefer, in.Body.ID, &alerts.StationPlaced{Station: in.Station, Cell: in.Body.Cell})
 }
@@ -125,7 +114,7 @@ func (s *Server) govern(ctx context.Context, c *call, prefer, id string, b alert
 }
 
 // knownCell refuses a cell that does not exist or was merged into another.
-func (s *Server) knownCell(id alerts.CellID) *Problem {
+func (s *Server) knownCell(id alerts.CellID) *api.Problem {
 	var known []string
 	for _, c := range s.station.CellViews() {
 		if c.Into == "" {
@@ -135,7 +124,7 @@ func (s *Server) knownCell(id alerts.CellID) *Problem {
 	if slices.Contains(known, string(id)) {
 		return nil
 	}
-	p := problem(http.StatusUnprocessableEntity, "unknown_cell", "the county has no such cell", "use one of the known cells")
+	p := api.NewProblem(http.StatusUnprocessableEntity, "unknown_cell", "the county has no such cell", "use one of the known cells")
 	p.Known = known
 	return p
 }

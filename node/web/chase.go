@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 const chaseDoc = "The area that the person searched for may have reached, and the stations and grids that it will reach next. " +
@@ -47,7 +48,7 @@ func (s *Server) chase(_ context.Context, c *call, in *chaseInput) (*chaseOutput
 	}
 	chase := s.station.Rules().ChaseOf(i)
 	if shown.Chase == nil || chase == nil {
-		return nil, problem(http.StatusNotFound, "no_chase", "the incident has no search, or it is over", "categories with `chase` in GET /v1/rules have one").at("path.id")
+		return nil, api.NewProblem(http.StatusNotFound, "no_chase", "the incident has no search, or it is over", "categories with `chase` in GET /v1/rules have one").At("path.id")
 	}
 	now := s.sessions.now()
 	out := &chaseOutput{}

@@ -10,26 +10,17 @@ import (
 	"github.com/gorilla/websocket"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // maxMistakes is how many invalid frames a client may send before its websocket is closed.
 const maxMistakes = 20
 
-// PositionFrame reports the person's position.
-type PositionFrame struct {
-	Type  string    `json:"type" enum:"position"`
-	Place PointForm `json:"place"`
-
-	Accuracy int  `json:"accuracy,omitempty" minimum:"0" maximum:"1000000" doc:"metres, as the device reports it"`
-	Age      int  `json:"age,omitempty" minimum:"0" maximum:"1000000" doc:"seconds since the person was known to be there; repeat a position that still holds every 20 seconds"`
-	ByHand   bool `json:"by_hand,omitempty" doc:"the person set it on the map"`
-}
-
 // maxFixFigure bounds the accuracy and the age of a position.
 const maxFixFigure = 1_000_000
 
-func (f *PositionFrame) fix() (*fix, error) {
-	p, err := f.Place.point()
+func fixOf(f *api.PositionFrame) (*fix, error) {
+	p, err := f.Place.Point()
 	if err != nil {
 		return nil, err
 	}
@@ -37,26 +28,6 @@ func (f *PositionFrame) fix() (*fix, error) {
 		return nil, fmt.Errorf("accuracy (metres) and age (seconds) must be within 0 to %d", maxFixFigure)
 	}
 	return &fix{point: *p, at: time.Now().Add(-time.Duration(f.Age) * time.Second), accuracy: f.Accuracy, byHand: f.ByHand}, nil
-}
-
-// DutyFrame reports whether the person is on duty or willing to be called.
-type DutyFrame struct {
-	Type string `json:"type" enum:"duty"`
-	Duty *bool  `json:"duty" required:"true"`
-}
-
-// ReceiptFrame reports what happened to an alarm on this device.
-type ReceiptFrame struct {
-	Type     string            `json:"type" enum:"receipt"`
-	Incident alerts.IncidentID `json:"incident" maxLength:"64"`
-	Wave     int               `json:"wave,omitempty" minimum:"0" maximum:"1000" doc:"0 or absent with support"`
-	Support  *alerts.Hash      `json:"support,omitempty"`
-	State    string            `json:"state" enum:"reached,opened,released" doc:"released: the device stopped sounding after stood_down"`
-}
-
-// PingFrame asks for a pong.
-type PingFrame struct {
-	Type string `json:"type" enum:"ping"`
 }
 
 // handshakeBuffers are gorilla's write buffers for handshakes. The hub writes all frames itself.
@@ -91,17 +62,17 @@ func (s *socket) handleFrame(b []byte) (code string, err error) {
 	}
 	switch head.Type {
 	case "position":
-		var f PositionFrame
+		var f api.PositionFrame
 		if err := decodeStrict(b, &f); err != nil {
 			return "malformed", err
 		}
-		p, err := f.fix()
+		p, err := fixOf(&f)
 		if err != nil {
 			return "out_of_range", err
 		}
 		return s.hub.setPosition(s, p)
 	case "duty":
-		var f DutyFrame
+		var f api.DutyFrame
 		if err := decodeStrict(b, &f); err != nil {
 			return "malformed", err
 		}
@@ -110,7 +81,7 @@ func (s *socket) handleFrame(b []byte) (code string, err error) {
 		}
 		s.hub.setDuty(s, *f.Duty)
 	case "receipt":
-		var f ReceiptFrame
+		var f api.ReceiptFrame
 		if err := decodeStrict(b, &f); err != nil {
 			return "malformed", err
 		}
@@ -119,7 +90,7 @@ func (s *socket) handleFrame(b []byte) (code string, err error) {
 		if s.pingBucket.take(pingRate, time.Now()) > 0 {
 			return "too_many", fmt.Errorf("more than %.0f pings a second; one in ten seconds is enough", pingRate.perSecond)
 		}
-		s.push(newItem("pong", PongFrame{Type: "pong", Server: alerts.Stamp(time.Now())}))
+		s.push(newItem("pong", api.PongFrame{Type: "pong", Server: alerts.Stamp(time.Now())}))
 	case "hello":
 		return "again", errors.New("hello was sent already; open a new websocket for another session")
 	default:

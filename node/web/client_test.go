@@ -17,6 +17,7 @@ import (
 	"github.com/gorilla/websocket"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // town is a county whose stations serve over in-memory pipes: real handlers and websockets, virtual time.
@@ -97,9 +98,9 @@ type answer struct {
 }
 
 // problem decodes a problem document, and fails if it is incomplete.
-func (a answer) problem(t *testing.T) Problem {
+func (a answer) problem(t *testing.T) api.Problem {
 	t.Helper()
-	var p Problem
+	var p api.Problem
 	if err := json.Unmarshal([]byte(a.body), &p); err != nil {
 		t.Fatalf("status %d, not a problem: %v: %s", a.status, err, a.body)
 	}
@@ -181,13 +182,13 @@ func (v *town) shortLived(person string, d time.Duration) string {
 }
 
 // raise raises an alert.
-func (v *town) raise(at alerts.StationID, token, body string) Submitted {
+func (v *town) raise(at alerts.StationID, token, body string) api.Submitted {
 	v.t.Helper()
 	a := v.ask(at, request{method: "POST", path: "/v1/alerts", token: token, body: body})
 	if a.status != 202 {
 		v.t.Fatalf("raise: %d %s", a.status, a.body)
 	}
-	var out Submitted
+	var out api.Submitted
 	a.json(v.t, &out)
 	return out
 }

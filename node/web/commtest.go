@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/sheet"
 )
 
@@ -48,8 +49,8 @@ func (s *Server) testSheet(_ context.Context, c *call, in *incidentInput) (*test
 		return nil, unknownIncident()
 	}
 	if !s.station.Rules().IsTest(i) {
-		return nil, problem(http.StatusUnprocessableEntity, "no_test", "this incident is not a communication test",
-			"see /v1/incidents/{id}/roll for who was called").at("path.id")
+		return nil, api.NewProblem(http.StatusUnprocessableEntity, "no_test", "this incident is not a communication test",
+			"see /v1/incidents/{id}/roll for who was called").At("path.id")
 	}
 	s.hub.watchBriefly() // other stations report delivery only while somebody needs it
 	out := &testOutput{}
@@ -63,7 +64,7 @@ func (s *Server) testSheet(_ context.Context, c *call, in *incidentInput) (*test
 			out.Body.Stations = append(out.Body.Stations, TestStation{Station: row.Home, People: []TestPerson{}})
 		}
 		at := &out.Body.Stations[len(out.Body.Stations)-1]
-		if row.Person == KioskPerson(row.Home) {
+		if row.Person == api.KioskPerson(row.Home) {
 			at.Reached, at.Answered = row.Reached, row.Answered
 			continue
 		}

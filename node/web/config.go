@@ -7,15 +7,11 @@ import (
 	"github.com/google/uuid"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
-// ConfigError says where the text of the rules or territory is invalid, and what to do.
-type ConfigError struct{ Detail string }
-
-func (e *ConfigError) Error() string { return e.Detail }
-
-func (e *ConfigError) problem() *Problem {
-	return problem(http.StatusUnprocessableEntity, "bad_paper", e.Detail, "correct the place named, and send the text again").at("body.text")
+func configProblem(e *api.ConfigError) *api.Problem {
+	return api.NewProblem(http.StatusUnprocessableEntity, "bad_paper", e.Detail, "correct the place named, and send the text again").At("body.text")
 }
 
 // configEscaping is how many bytes one byte of text may take in JSON: a quote takes two.
@@ -46,7 +42,7 @@ func (s *Server) setConfig(ctx context.Context, c *call, in *setConfigInput, whi
 		return nil, err
 	}
 	if len(lost.Losses) > 0 && in.Body.Confirm != lost.Confirm {
-		return nil, lost.problem()
+		return nil, lossesProblem(lost)
 	}
 	id := in.Body.ID
 	if id == "" {
@@ -64,15 +60,7 @@ func (s *Server) setConfig(ctx context.Context, c *call, in *setConfigInput, whi
 	return out, err
 }
 
-// ConfigView is the text of the rules or territory in force.
-type ConfigView struct {
-	Version uint64          `json:"version"`
-	By      alerts.PersonID `json:"by,omitempty" doc:"who set it; absent: it is from the station's own file"`
-	At      *alerts.Stamp   `json:"at,omitempty" doc:"when it was recorded, by the leader's clock"`
-	Text    string          `json:"text"`
-}
-
-type configOutput struct{ Body ConfigView }
+type configOutput struct{ Body api.ConfigView }
 
 func (s *Server) rulesText(context.Context, *call, *struct{}) (*configOutput, error) {
 	return s.configText(alerts.KindRulesSet), nil
@@ -80,7 +68,7 @@ func (s *Server) rulesText(context.Context, *call, *struct{}) (*configOutput, er
 
 func (s *Server) configText(which alerts.Kind) *configOutput {
 	text, p := s.station.ConfigText(which)
-	out := &configOutput{Body: ConfigView{Version: p.Version, Text: string(text), By: p.Ref.By}}
+	out := &configOutput{Body: api.ConfigView{Version: p.Version, Text: string(text), By: p.Ref.By}}
 	if !p.Ref.At.IsZero() {
 		at := alerts.Stamp(p.Ref.At)
 		out.Body.At = &at
@@ -88,20 +76,12 @@ func (s *Server) configText(which alerts.Kind) *configOutput {
 	return out
 }
 
-// ConfigFrame says that rules, territory or base map changed, or that the base map has arrived at this station.
-type ConfigFrame struct {
-	Type      string `json:"type" enum:"papers"`
-	Rules     uint64 `json:"rules" doc:"version of the rules in force; see GET /v1/rules"`
-	Territory uint64 `json:"territory" doc:"version of the territory in force; see GET /v1/grids and /v1/territory"`
-	Map       uint64 `json:"map,omitempty" doc:"version of the base map; absent: none is in force. See GET /v1/map"`
-}
-
 // sendConfigLocked tells every websocket that rules or territory changed, and sends the alarms that people hear under
 // the new rules.
 func (h *hub) sendConfigLocked() {
 	_, rules := h.station.ConfigText(alerts.KindRulesSet)
 	_, territory := h.station.ConfigText(alerts.KindTerritorySet)
-	f := ConfigFrame{Type: "papers", Rules: rules.Version, Territory: territory.Version}
+	f := api.ConfigFrame{Type: "papers", Rules: rules.Version, Territory: territory.Version}
 	if m, is := h.station.Directory().BaseMap(); is { // not Station.BaseMap: it reads the disk, which may hang
 		f.Map = m.Version
 	}

@@ -6,30 +6,17 @@ import (
 	"strings"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/losses"
+	"hivemesh/node/api"
 )
 
 // ConfigChanges is a Station that knows what changes of the rules and the territory take away.
 type ConfigChanges interface {
 	// ConfigLosses says what SetConfig would take away with this text, and changes nothing. It refuses an invalid or stale
 	// text as SetConfig does.
-	ConfigLosses(by alerts.Subject, which alerts.Kind, text []byte) (ConfigLosses, error)
+	ConfigLosses(by alerts.Subject, which alerts.Kind, text []byte) (api.ConfigLosses, error)
 	// FormerNames are the categories (KindRulesSet) or areas (KindTerritorySet) that only earlier versions had.
 	FormerNames(which alerts.Kind) []alerts.Coded
 }
-
-// Loss is one thing that new rules or a new territory take away.
-type Loss = losses.Loss
-
-// ConfigLosses is what new rules or a new territory would take away.
-type ConfigLosses struct {
-	Version uint64 `json:"version" doc:"the version that the text would become"`
-	Losses  []Loss `json:"losses"`
-	Confirm string `json:"confirm,omitempty" doc:"send it with the same text to accept these losses; absent: there are none"`
-}
-
-// CodeTakesAway is the code of the problem that refuses a change until its losses are confirmed.
-const CodeTakesAway = "takes_away"
 
 // namedInDetail is how many people and incidents of one loss the detail of a problem names.
 const namedInDetail = 30
@@ -39,27 +26,15 @@ const lossesDoc = " A text that takes something away from people, stations, roun
 
 const checkConfigDoc = "Takes the same text as the route that replaces it, from the same people, and changes nothing."
 
-// problem has the whole list in its detail too, because older programs print nothing else.
-func (c ConfigLosses) problem() *Problem {
-	lines := []string{"未更改：这次更改会带来以下损失 · nothing was changed, because this change takes something away:"}
-	for _, l := range c.Losses {
-		lines = append(lines, l.Describe(namedInDetail))
-	}
-	const do = "correct the text; or accept the losses: send it again with confirm from this answer, or use --yes with a current hive"
-	p := problem(http.StatusConflict, CodeTakesAway, strings.Join(append(lines, do), "\n"), do).at("body.text")
-	p.Losses, p.Confirm = c.Losses, c.Confirm
-	return p
-}
-
 // configLosses checks that the caller may make the change, and says what it takes away.
-func (s *Server) configLosses(c *call, which alerts.Kind, text string) (ConfigLosses, error) {
+func (s *Server) configLosses(c *call, which alerts.Kind, text string) (api.ConfigLosses, error) {
 	if err := s.station.Rules().May(c.who.Subject, alerts.Action(which), nil); err != nil {
-		return ConfigLosses{}, err
+		return api.ConfigLosses{}, err
 	}
 	if changes, ok := s.station.(ConfigChanges); ok {
 		return changes.ConfigLosses(c.who.Subject, which, []byte(text))
 	}
-	return ConfigLosses{Losses: []Loss{}}, nil
+	return api.ConfigLosses{Losses: []api.Loss{}}, nil
 }
 
 func (s *Server) formerNames(which alerts.Kind) []alerts.Coded {
@@ -75,7 +50,7 @@ type checkConfigInput struct {
 	}
 }
 
-type checkConfigOutput struct{ Body ConfigLosses }
+type checkConfigOutput struct{ Body api.ConfigLosses }
 
 func (s *Server) checkRules(_ context.Context, c *call, in *checkConfigInput) (*checkConfigOutput, error) {
 	lost, err := s.configLosses(c, alerts.KindRulesSet, in.Body.Text)
@@ -85,4 +60,16 @@ func (s *Server) checkRules(_ context.Context, c *call, in *checkConfigInput) (*
 func (s *Server) checkTerritory(_ context.Context, c *call, in *checkConfigInput) (*checkConfigOutput, error) {
 	lost, err := s.configLosses(c, alerts.KindTerritorySet, in.Body.Text)
 	return &checkConfigOutput{lost}, err
+}
+
+// lossesProblem has the whole list in its detail too, because older programs print nothing else.
+func lossesProblem(c api.ConfigLosses) *api.Problem {
+	lines := []string{"未更改：这次更改会带来以下损失 · nothing was changed, because this change takes something away:"}
+	for _, l := range c.Losses {
+		lines = append(lines, l.Describe(namedInDetail))
+	}
+	const do = "correct the text; or accept the losses: send it again with confirm from this answer, or use --yes with a current hive"
+	p := api.NewProblem(http.StatusConflict, api.CodeTakesAway, strings.Join(append(lines, do), "\n"), do).At("body.text")
+	p.Losses, p.Confirm = c.Losses, c.Confirm
+	return p
 }

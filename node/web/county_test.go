@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/basemap/roads"
 )
 
@@ -27,10 +28,10 @@ type county struct {
 	maps     fakeMaps
 	views    map[alerts.IncidentID]*alerts.Incident
 	order    []alerts.IncidentID
-	counts   map[waveKey]map[alerts.StationID]Counts
-	rolls    map[alerts.IncidentID]DeliveryStatus
-	spots    map[alerts.PersonID]Position
-	present  []Presence
+	counts   map[waveKey]map[alerts.StationID]api.Counts
+	rolls    map[alerts.IncidentID]api.DeliveryStatus
+	spots    map[alerts.PersonID]api.Position
+	present  []api.Presence
 	photos   map[alerts.Hash][]byte
 	words    map[alerts.Hash]*alerts.Attachment
 	expelled map[alerts.StationID]bool
@@ -53,7 +54,7 @@ func newCounty() *county {
 	c := &county{
 		ways:  roads.NewRouter(),
 		rules: testRules(), state: alerts.NewState(testCell), views: map[alerts.IncidentID]*alerts.Incident{},
-		counts: map[waveKey]map[alerts.StationID]Counts{}, spots: map[alerts.PersonID]Position{}, photos: map[alerts.Hash][]byte{}, words: map[alerts.Hash]*alerts.Attachment{},
+		counts: map[waveKey]map[alerts.StationID]api.Counts{}, spots: map[alerts.PersonID]api.Position{}, photos: map[alerts.Hash][]byte{}, words: map[alerts.Hash]*alerts.Attachment{},
 	}
 	for _, s := range []struct {
 		id   alerts.StationID
@@ -64,7 +65,7 @@ func newCounty() *county {
 		{"hancun-post", alerts.PolicePost, hancun}, {"caojiawu-post", alerts.PolicePost, caojiawu},
 	} {
 		at := s.at
-		c.stations = append(c.stations, &fakeStation{county: c, info: StationInfo{
+		c.stations = append(c.stations, &fakeStation{county: c, info: api.StationInfo{
 			ID: s.id, Name: "站 " + string(s.id), Kind: s.kind, Cell: testCell, Township: "韩村镇", Place: &at,
 			URL: "http://" + string(s.id) + ".test:8080", Alive: true, Format: alerts.FormatVoice,
 		}})
@@ -173,13 +174,13 @@ func (c *county) record() {
 		c.entries = append(c.entries, entry)
 		c.pending = c.pending[1:]
 		c.show(e.Incident)
-		kept := Kept{Here: true, Near: 2, Recorded: true, Index: n}
+		kept := api.Kept{Here: true, Near: 2, Recorded: true, Index: n}
 		if !v.Accepted() {
 			kept.Refused = v.Code
 		}
-		c.tell(Change{Event: e.ID, Kept: kept})
+		c.tell(api.Change{Event: e.ID, Kept: kept})
 		if !v.Accepted() {
-			c.tell(Change{Event: e.ID, Refused: &Refusal{Event: e.ID, Incident: e.Incident, Code: v.Code, Lost: v.Lost, Reason: "another came first"}})
+			c.tell(api.Change{Event: e.ID, Refused: &api.Refusal{Event: e.ID, Incident: e.Incident, Code: v.Code, Lost: v.Lost, Reason: "another came first"}})
 		}
 	}
 }
@@ -195,12 +196,12 @@ func (c *county) show(id alerts.IncidentID) {
 		c.order = append(c.order, id)
 	}
 	c.views[id] = i
-	c.tell(Change{Incident: i, Cursor: c.head()})
+	c.tell(api.Change{Incident: i, Cursor: c.head()})
 }
 
-func (c *county) head() Cursor { return Cursor{Epoch: 1, Index: c.state.Index} }
+func (c *county) head() api.Cursor { return api.Cursor{Epoch: 1, Index: c.state.Index} }
 
-func (c *county) tell(ch Change) {
+func (c *county) tell(ch api.Change) {
 	for _, s := range c.stations {
 		for _, f := range s.watchers {
 			f(ch)

@@ -4,64 +4,18 @@ import (
 	"context"
 	"net/http"
 	"slices"
-	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
-// DeliveryUpdate is how far one wave got with one person, at one station or by one notifier.
-type DeliveryUpdate struct {
-	Person   alerts.PersonID
-	Wave     int
-	Rung     alerts.DeliveryStatus
-	At       time.Time
-	Notifier string // empty: the websocket
-	Reason   string // for unreachable
-	Opened   bool   // the alarm had been opened, even if it is released now
-}
-
-// DeliveryStatus is who was called to an incident, and how far the alarm got with each.
-type DeliveryStatus struct {
-	People []DeliveryRow
-	More   int // number of people not listed
-}
-
-// DeliveryRow is one person of a DeliveryStatus.
-type DeliveryRow struct {
-	Person   alerts.PersonID       `json:"person"`
-	Wave     int                   `json:"wave" doc:"the latest wave that called the person"`
-	State    alerts.DeliveryStatus `json:"state" enum:"unreachable,sent,reached,opened,released" doc:"delivery of the alarm; the person's answer is in answer"`
-	At       alerts.Stamp          `json:"at"`
-	Home     alerts.StationID      `json:"home,omitempty"`
-	Notifier string                `json:"carrier,omitempty" doc:"how it was delivered; absent: by websocket"`
-	Reason   string                `json:"reason,omitempty" doc:"why the person is unreachable"`
-	Answer   alerts.Kind           `json:"answer,omitempty" enum:"accepted,declined,en_route,on_scene,released"`
-	Distance *float64              `json:"distance,omitempty" doc:"metres from the last known position, or from the home station"`
-}
-
-// Equal reports whether two rows have the same content.
-func (r DeliveryRow) Equal(o DeliveryRow) bool {
-	near := r.Distance == nil && o.Distance == nil || r.Distance != nil && o.Distance != nil && *r.Distance == *o.Distance
-	at := time.Time(r.At).Equal(time.Time(o.At))
-	r.Distance, o.Distance, r.At, o.At = nil, nil, alerts.Stamp{}, alerts.Stamp{}
-	return near && at && r == o
-}
-
-// DeliveryFrame is the whole delivery status of one incident, sent to its dispatchers at most once a second.
-type DeliveryFrame struct {
-	Type     string            `json:"type" enum:"roll"`
-	Incident alerts.IncidentID `json:"incident"`
-	People   []DeliveryRow     `json:"people"`
-	More     int               `json:"more,omitempty" doc:"number of people not listed"`
-}
-
 // sendDeliveryLocked sends a delivery status to the dispatchers of the incident.
-func (h *hub) sendDeliveryLocked(in alerts.IncidentID, r DeliveryStatus) {
+func (h *hub) sendDeliveryLocked(in alerts.IncidentID, r api.DeliveryStatus) {
 	i, ok := h.station.Incident(in)
 	if !ok || h.watchers == 0 {
 		return
 	}
-	it := newItem("roll", DeliveryFrame{Type: "roll", Incident: in, People: emptyIfNil(r.People), More: r.More})
+	it := newItem("roll", api.DeliveryFrame{Type: "roll", Incident: in, People: emptyIfNil(r.People), More: r.More})
 	it.f.topic = "roll/" + string(in)
 	rules := h.station.Rules()
 	for _, s := range h.sockets {
@@ -79,11 +33,11 @@ func (h *hub) reportDeliveries(t tally) {
 	if t.key.wave < 1 {
 		return // calls for support are only counted
 	}
-	rows := make([]DeliveryUpdate, 0, min(len(t.unreported), deliveriesAtOnce))
+	rows := make([]api.DeliveryUpdate, 0, min(len(t.unreported), deliveriesAtOnce))
 	for some := range slices.Chunk(t.unreported, deliveriesAtOnce) {
 		rows = rows[:0]
 		for _, d := range some {
-			rows = append(rows, DeliveryUpdate{Person: d.of.person, Wave: t.key.wave, Rung: d.m.rung(), At: t.since})
+			rows = append(rows, api.DeliveryUpdate{Person: d.of.person, Wave: t.key.wave, Rung: d.m.rung(), At: t.since})
 		}
 		h.station.ReportDelivery(t.key.incident, rows)
 	}
@@ -91,8 +45,8 @@ func (h *hub) reportDeliveries(t tally) {
 
 type deliveryOutput struct {
 	Body struct {
-		People []DeliveryRow `json:"people"`
-		More   int           `json:"more,omitempty" doc:"number of people not listed"`
+		People []api.DeliveryRow `json:"people"`
+		More   int               `json:"more,omitempty" doc:"number of people not listed"`
 	}
 }
 
@@ -102,8 +56,8 @@ func (s *Server) delivery(_ context.Context, c *call, in *incidentInput) (*deliv
 		return nil, unknownIncident()
 	}
 	if !s.station.Rules().MaySeeDelivery(c.who.Subject, i) {
-		return nil, problem(http.StatusForbidden, "forbidden", "only dispatchers of the incident may see who was reached, until it is archived",
-			"ask a dispatcher").at("path.id")
+		return nil, api.NewProblem(http.StatusForbidden, "forbidden", "only dispatchers of the incident may see who was reached, until it is archived",
+			"ask a dispatcher").At("path.id")
 	}
 	r := s.station.DeliveryStatus(in.ID)
 	out := &deliveryOutput{}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // Dispatchers see how far the alarm got with each person, by websocket and on request; nobody else does.
@@ -35,7 +36,7 @@ func TestTheRollIsForThoseWhoDispatch(t *testing.T) {
 			}
 		}
 		path := "/v1/incidents/" + string(taken.Incident) + "/roll"
-		var asked struct{ People []DeliveryRow }
+		var asked struct{ People []api.DeliveryRow }
 		v.ask("hancun-post", request{method: "GET", path: path, token: v.signIn("hancun-post", "dispatcher")}).json(t, &asked)
 		if len(asked.People) == 0 {
 			t.Error("the dispatcher who asks gets nobody")
@@ -58,7 +59,7 @@ func TestWhoIsAtAnotherAlarmIsNotCountedOn(t *testing.T) {
 		v.connect("xinzhuang", "volunteer", "d1")
 		v.connect("xinzhuang", "worker", "d2")
 		reachable := func() int {
-			return v.ports["xinzhuang"].server.Reachable(ForecastQuery{Category: "abduction", Place: alerts.Place{Point: &xinzhuang}, Rings: []float64{1000}})[0]
+			return v.ports["xinzhuang"].server.Reachable(api.ForecastQuery{Category: "abduction", Place: alerts.Place{Point: &xinzhuang}, Rings: []float64{1000}})[0]
 		}
 		if n := reachable(); n != 2 {
 			t.Fatalf("%d can be reached, want 2", n)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // keepOutdatedAnswers turns answers that a correction has overtaken into a note: what somebody typed is not lost.
@@ -50,29 +51,29 @@ func (s *Server) checkDescription(i *alerts.Incident, b *alerts.Described) error
 	rules := s.station.Rules()
 	category := rules.CategoryOf(i)
 	if !category.Describes() {
-		return problem(http.StatusUnprocessableEntity, "not_public", "the public is never called to incidents of this category, so there is no public description",
-			"add a note instead").at("body.kind")
+		return api.NewProblem(http.StatusUnprocessableEntity, "not_public", "the public is never called to incidents of this category, so there is no public description",
+			"add a note instead").At("body.kind")
 	}
 	if !s.mergeTarget(i).AlarmOpen() {
-		return problem(http.StatusConflict, "alarm_over", "the alarm is over, and its descriptions were deleted",
-			"add a note instead; if the search continues with a new wave, descriptions are possible again").at("body.kind")
+		return api.NewProblem(http.StatusConflict, "alarm_over", "the alarm is over, and its descriptions were deleted",
+			"add a note instead; if the search continues with a new wave, descriptions are possible again").At("body.kind")
 	}
 	if missing := category.InvalidAnswers(b.Answers); len(missing) > 0 {
-		p := problem(http.StatusUnprocessableEntity, "invalid", "these are not public questions of the category: "+strings.Join(missing, "; "),
-			"answer the public questions of GET /v1/rules").at("body.answers")
+		p := api.NewProblem(http.StatusUnprocessableEntity, "invalid", "these are not public questions of the category: "+strings.Join(missing, "; "),
+			"answer the public questions of GET /v1/rules").At("body.answers")
 		p.Missing = missing
 		return p
 	}
 	if n := len(rules.Attachments(i)); n >= alerts.MaxDescriptions {
-		return problem(http.StatusConflict, "too_many", fmt.Sprintf("the incident has %d descriptions already, and every station stores them", n),
-			"put the change on the clue card").at("body.kind")
+		return api.NewProblem(http.StatusConflict, "too_many", fmt.Sprintf("the incident has %d descriptions already, and every station stores them", n),
+			"put the change on the clue card").At("body.kind")
 	}
 	return nil
 }
 
 // addDetails adds answers and the caller's contact to a new alert. It waits for the disk until the deadline of the
 // raise, and no longer.
-func (s *Server) addDetails(ctx context.Context, c *call, t Submitted, id string, in *raiseInput, until time.Time, dropped *Dropped) {
+func (s *Server) addDetails(ctx context.Context, c *call, t api.Submitted, id string, in *raiseInput, until time.Time, dropped *api.Dropped) {
 	ctx, cancel := context.WithDeadline(ctx, until)
 	defer cancel()
 	// A repeated request may be refused for what the first one added.
@@ -94,7 +95,7 @@ const maxAnswer = 200
 
 // usableAnswers returns the answers of a report that an event takes, so that one bad answer does not cost the others. The
 // rules may have changed, and a mediator may have left, since the report was written.
-func (s *Server) usableAnswers(category string, given map[string]string, dropped *Dropped) map[string]string {
+func (s *Server) usableAnswers(category string, given map[string]string, dropped *api.Dropped) map[string]string {
 	usable := s.station.Rules().ValidAnswers(category, given)
 	for q := range s.unknownMediators(category, usable) {
 		delete(usable, q)

@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // Everybody who sees the clue card sees whom to look for while the alarm is open. The reporter's phone number is for
@@ -18,7 +19,7 @@ import (
 func TestWhoIsToldOfWhom(t *testing.T) {
 	inOwnCounty(t, func(t *testing.T, v *town) {
 		v.staffed("hancun")
-		kiosk := v.claim("xinzhuang", claims{Kiosk: "xinzhuang", Method: AuthKiosk})
+		kiosk := v.claim("xinzhuang", claims{Kiosk: "xinzhuang", Method: api.AuthKiosk})
 		in := v.raise("xinzhuang", kiosk, `{"id":"a1","category":"abduction","place":{"grid":"xinzhuang-1"},"answers":{"person":"红棉袄","seen_by":"seen"},"caller":{"number":"13900001234"}}`)
 		v.record()
 		told := func() (description, caller roleSet) {

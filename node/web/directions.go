@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 const (
@@ -85,7 +86,7 @@ func parsePoint(text, where string) (p alerts.Point, err error) {
 		ok = errs == [2]error{} && p.Check() == nil
 	}
 	if !ok {
-		return p, problem(http.StatusUnprocessableEntity, "invalid", fmt.Sprintf("%q is not a place", text), "write longitude and latitude in degrees, as 116.5,39.32").at(where)
+		return p, api.NewProblem(http.StatusUnprocessableEntity, "invalid", fmt.Sprintf("%q is not a place", text), "write longitude and latitude in degrees, as 116.5,39.32").At(where)
 	}
 	return p, nil
 }

@@ -8,6 +8,8 @@ import (
 	"sync"
 
 	"github.com/danielgtaylor/huma/v2"
+
+	"hivemesh/node/api"
 )
 
 //go:embed docs
@@ -21,32 +23,32 @@ type frameDoc struct {
 
 func clientFrames() []frameDoc {
 	return []frameDoc{
-		{"hello", "Opens the session; must arrive within 5 seconds. Carries the token, the device, the alarms it has heard, and the cursors to resume from.", HelloFrame{}},
-		{"position", "The person's position. It may bring them within range of an alarm. Dispatchers see it only while the person is on duty or on the way.", PositionFrame{}},
-		{"duty", "Whether the person is on duty or willing to be called. Off duty, no alarm sounds.", DutyFrame{}},
-		{"receipt", "What happened to an alarm on this device. Each state counts once per device and wave.", ReceiptFrame{}},
-		{"ping", "Asks for a pong, for scripts that cannot see the protocol's own pings.", PingFrame{}},
+		{"hello", "Opens the session; must arrive within 5 seconds. Carries the token, the device, the alarms it has heard, and the cursors to resume from.", api.HelloFrame{}},
+		{"position", "The person's position. It may bring them within range of an alarm. Dispatchers see it only while the person is on duty or on the way.", api.PositionFrame{}},
+		{"duty", "Whether the person is on duty or willing to be called. Off duty, no alarm sounds.", api.DutyFrame{}},
+		{"receipt", "What happened to an alarm on this device. Each state counts once per device and wave.", api.ReceiptFrame{}},
+		{"ping", "Asks for a pong, for scripts that cannot see the protocol's own pings.", api.PingFrame{}},
 	}
 }
 
 func serverFrames() []frameDoc {
 	return []frameDoc{
-		{"welcome", "Answers hello. Alarms, stand-downs and then history follow.", WelcomeFrame{}},
-		{"alarm", "Sound an alarm now. Sent once per device and wave, before the incident itself.", AlarmFrame{}},
-		{"stood_down", "Stop the alarm: the incident ended for this person. After the receipt `released` the device may forget the wave.", StoodDownFrame{}},
-		{"incident", "An incident as this person may see it. It replaces the previous state. After a new alarm it waits up to 100 ms for the record.", IncidentFrame{}},
-		{"withdrawn", "This person may no longer see the incident: remove all that is held of it. For pages that were sent it, or named it in hello.", WithdrawnFrame{}},
-		{"kept", "How an event that you added is stored now: at this station, at n others, recorded.", KeptFrame{}},
-		{"receipts", "How many devices a wave reached, over all stations. For those who work the incident, and whoever raised it.", ReceiptsFrame{}},
-		{"roll", "Who was called to an incident and how far the alarm got with each; at most once a second. For its dispatchers, until it is archived.", DeliveryFrame{}},
-		{"refused", "An event was refused: why, and in favour of which one. For whoever added it, and dispatchers.", RefusedFrame{}},
-		{"positions", "Positions that changed, at most once a second. For dispatchers.", PositionsFrame{}},
-		{"board", "The whole unit board, when it changed, at most once a second. For dispatchers.", BoardFrame{}},
-		{"papers", "Rules, territory or base map changed: load them again.", ConfigFrame{}},
-		{"stations", "The list of stations changed: where to connect if this one fails.", StationsFrame{}},
-		{"new_device", "Another device was let in as this person within 30 days, and has signed in at this station. For the person's earlier devices; repeated after every hello.", NewDeviceFrame{}},
-		{"error", "A frame was invalid, or history is incomplete. The connection stays open.", ErrorFrame{}},
-		{"pong", "Answers ping.", PongFrame{}},
+		{"welcome", "Answers hello. Alarms, stand-downs and then history follow.", api.WelcomeFrame{}},
+		{"alarm", "Sound an alarm now. Sent once per device and wave, before the incident itself.", api.AlarmFrame{}},
+		{"stood_down", "Stop the alarm: the incident ended for this person. After the receipt `released` the device may forget the wave.", api.StoodDownFrame{}},
+		{"incident", "An incident as this person may see it. It replaces the previous state. After a new alarm it waits up to 100 ms for the record.", api.IncidentFrame{}},
+		{"withdrawn", "This person may no longer see the incident: remove all that is held of it. For pages that were sent it, or named it in hello.", api.WithdrawnFrame{}},
+		{"kept", "How an event that you added is stored now: at this station, at n others, recorded.", api.KeptFrame{}},
+		{"receipts", "How many devices a wave reached, over all stations. For those who work the incident, and whoever raised it.", api.ReceiptsFrame{}},
+		{"roll", "Who was called to an incident and how far the alarm got with each; at most once a second. For its dispatchers, until it is archived.", api.DeliveryFrame{}},
+		{"refused", "An event was refused: why, and in favour of which one. For whoever added it, and dispatchers.", api.RefusedFrame{}},
+		{"positions", "Positions that changed, at most once a second. For dispatchers.", api.PositionsFrame{}},
+		{"board", "The whole unit board, when it changed, at most once a second. For dispatchers.", api.BoardFrame{}},
+		{"papers", "Rules, territory or base map changed: load them again.", api.ConfigFrame{}},
+		{"stations", "The list of stations changed: where to connect if this one fails.", api.StationsFrame{}},
+		{"new_device", "Another device was let in as this person within 30 days, and has signed in at this station. For the person's earlier devices; repeated after every hello.", api.NewDeviceFrame{}},
+		{"error", "A frame was invalid, or history is incomplete. The connection stays open.", api.ErrorFrame{}},
+		{"pong", "Answers ping.", api.PongFrame{}},
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // A phone that knew its position to 35 km only had its fire refused. The alarm is now at the station, and the answer says so.
@@ -16,7 +17,7 @@ func TestNoAlarmFailsOnItsPlace(t *testing.T) {
 	inTown(t, func(t *testing.T, v *town) {
 		senders := map[string]string{"resident": v.aPhone("xinzhuang", phoneSecret), "patrol": v.signIn("xinzhuang", "villager")}
 		for source, token := range senders {
-			for place, dropped := range map[string]*Dropped{
+			for place, dropped := range map[string]*api.Dropped{
 				`{"lon":116.7,"lat":39.4,"radius":35000}`:   {Position: true},
 				`{"lon":116.7,"lat":39.4,"radius":3000000}`: {Position: true},
 				`{"lon":0,"lat":0}`:                         {Position: true},
@@ -47,12 +48,12 @@ func TestAnAlertSaysWhichDetailsItLost(t *testing.T) {
 		}
 		for _, c := range []struct {
 			more, answer string
-			want         *Dropped
+			want         *api.Dropped
 		}{
 			{`"caller":{"number":"１３８ 0013 转 8"}`, "", nil},
-			{`"caller":{"number":"` + strings.Repeat("1", 100) + `"}`, "", &Dropped{Caller: true}},
-			{`"answers":{"gone":"yes","way":"东"}`, "东", &Dropped{Answers: true}},
-			{`"answers":{"way":"` + strings.Repeat("东", maxAnswer+1) + `"}`, strings.Repeat("东", maxAnswer), &Dropped{Text: true}},
+			{`"caller":{"number":"` + strings.Repeat("1", 100) + `"}`, "", &api.Dropped{Caller: true}},
+			{`"answers":{"gone":"yes","way":"东"}`, "东", &api.Dropped{Answers: true}},
+			{`"answers":{"way":"` + strings.Repeat("东", maxAnswer+1) + `"}`, strings.Repeat("东", maxAnswer), &api.Dropped{Text: true}},
 		} {
 			taken := v.raise("hancun-post", desk, `{"category":"abduction","place":{"grid":"xinzhuang-1"},`+c.more+`}`)
 			i, _ := v.at("hancun-post").Incident(taken.Incident)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 const dueDoc = "Tasks of all incidents that are due by `until`, earliest first: appointments, requested times, steps with a date, and deadlines " +
@@ -48,7 +49,7 @@ func (s *Server) due(_ context.Context, c *call, in *dueInput) (*dueOutput, erro
 	if in.Until != "" {
 		at, err := time.Parse(time.RFC3339, in.Until)
 		if err != nil {
-			return nil, problem(422, "invalid", "until must be a time such as 2026-03-01T15:59:59Z", "give an RFC 3339 time").at("query.until")
+			return nil, api.NewProblem(422, "invalid", "until must be a time such as 2026-03-01T15:59:59Z", "give an RFC 3339 time").At("query.until")
 		}
 		until = at
 	}
@@ -92,21 +93,13 @@ func dueView(rules *alerts.Rules, who alerts.Subject, i *alerts.Incident, t aler
 	return v
 }
 
-// RelatedIncident is an incident that was found while another was worked on.
-type RelatedIncident struct {
-	Incident alerts.IncidentID `json:"incident"`
-	Number   string            `json:"number"`
-	Category string            `json:"category"`
-	Status   alerts.Status     `json:"status"`
-}
-
-func (s *Server) relatedTo(who alerts.Subject, i *alerts.Incident) (out []RelatedIncident) {
+func (s *Server) relatedTo(who alerts.Subject, i *alerts.Incident) (out []api.RelatedIncident) {
 	for _, o := range s.station.Linked() {
 		if o.FoundDuring != i.ID {
 			continue
 		}
 		if found, ok := s.station.Incident(o.ID); ok && s.station.Rules().ClassOf(who, found) != "" {
-			out = append(out, RelatedIncident{o.ID, alerts.Number(o.ID), s.station.Rules().KnownAs(who, found).Category, o.Status})
+			out = append(out, api.RelatedIncident{Incident: o.ID, Number: alerts.Number(o.ID), Category: s.station.Rules().KnownAs(who, found).Category, Status: o.Status})
 		}
 	}
 	return out

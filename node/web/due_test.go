@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // A resident books an appointment at a kiosk. The receipt's number finds it there only; dispatchers see it among the
@@ -21,7 +22,7 @@ func TestABookingByItsNumber(t *testing.T) {
 		v.record()
 		number := alerts.Number(taken.Incident)
 
-		find := func(at alerts.StationID, token string) (list struct{ Incidents []IncidentDetail }) {
+		find := func(at alerts.StationID, token string) (list struct{ Incidents []api.IncidentDetail }) {
 			v.ask(at, request{method: "GET", path: "/v1/incidents?number=" + number, token: token}).json(t, &list)
 			return list
 		}

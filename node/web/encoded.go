@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // encoded are the frames of one incident's current view, each encoded once.
@@ -14,7 +15,7 @@ type encoded struct {
 	actions   map[string]string // rest of the incident frame, by what the viewer may do
 	standDown *item
 	merged    *item // the stood_down frame sent last for a merged incident
-	mergedAs  StoodDownFrame
+	mergedAs  api.StoodDownFrame
 	arrivals  map[alerts.PersonID]time.Time // as expected when the incident frames were sent
 
 	lastViewer viewer // whose class was asked for last: a socket's alarm and incident are prepared one after the other
@@ -67,7 +68,7 @@ func (h *hub) incidentFrameLocked(w *principal, class string, e *encoded) *frame
 	if !ok {
 		return nil
 	}
-	f := newPartialFrame("incident", IncidentFrame{Type: "incident", Cell: e.view.Cell, Incident: shown})
+	f := newPartialFrame("incident", api.IncidentFrame{Type: "incident", Cell: e.view.Cell, Incident: shown})
 	if hasActions(class) {
 		f.body = f.body[:len(f.body)-1] // actionsTailLocked adds the end
 	}
@@ -90,7 +91,7 @@ func (h *hub) alarmFrameLocked(w *principal, class string, e *encoded, a alerts.
 	if !ok {
 		return nil
 	}
-	f := AlarmFrame{
+	f := api.AlarmFrame{
 		Type: "alarm", Incident: e.view.ID, Wave: a.Wave, Card: shown.Card, Category: shown.Category, Grade: shown.Grade,
 		Place: shown.Place, Provisional: a.Provisional, Drill: shown.Drill, Description: shown.Description,
 	}

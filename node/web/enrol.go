@@ -13,6 +13,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/access"
+	"hivemesh/node/api"
 )
 
 // enrolRoutes registers the use of invitations, and account recovery.
@@ -43,7 +44,7 @@ type invitationCodeInput struct {
 
 type invitationInfoOutput struct {
 	Body struct {
-		Person   PersonInfo       `json:"person"`
+		Person   api.PersonInfo   `json:"person"`
 		Station  alerts.StationID `json:"station" doc:"the station that issued the invitation"`
 		Until    alerts.Stamp     `json:"until"`
 		Phone    bool             `json:"phone" doc:"it can enrol a device"`
@@ -66,7 +67,7 @@ func (s *Server) showInvitation(ctx context.Context, c *call, in *invitationCode
 	self, out := s.station.Self(), &invitationInfoOutput{}
 	b := &out.Body
 	b.Station, b.Until, b.First = self.ID, alerts.Stamp(i.Until), i.ForFirstAdmin()
-	b.Person = PersonInfo{Roles: []alerts.Role{alerts.Admin}, Home: self.ID}
+	b.Person = api.PersonInfo{Roles: []alerts.Role{alerts.Admin}, Home: self.ID}
 	if !i.ForFirstAdmin() {
 		if b.Person, err = s.invited(i); err != nil {
 			return nil, err
@@ -78,27 +79,27 @@ func (s *Server) showInvitation(ctx context.Context, c *call, in *invitationCode
 }
 
 // invited is the person or kiosk that an invitation is for, with current roles.
-func (s *Server) invited(i access.Invitation) (PersonInfo, error) {
+func (s *Server) invited(i access.Invitation) (api.PersonInfo, error) {
 	if kiosk, ok := kioskStation(i.Person); ok {
 		return kioskInfo(kiosk), nil
 	}
 	p, ok := s.station.Person(i.Person)
 	if !ok || len(p.Roles) == 0 {
-		return PersonInfo{}, invitationNotFound()
+		return api.PersonInfo{}, invitationNotFound()
 	}
 	contact, _ := s.station.Contact(p.ID)
-	return PersonInfo{ID: p.ID, Name: contact.Name, Roles: emptyIfNil(p.Roles), Home: p.Home, Skills: p.Skills}, nil
+	return api.PersonInfo{ID: p.ID, Name: contact.Name, Roles: emptyIfNil(p.Roles), Home: p.Home, Skills: p.Skills}, nil
 }
 
-func invitationNotFound() *Problem {
-	return problem(http.StatusNotFound, "no_invitation", access.ErrCode.Error(),
-		"check the code and the station: digits work once, for a day, at the station that issued them; whoever invited you can issue another").at("body.code")
+func invitationNotFound() *api.Problem {
+	return api.NewProblem(http.StatusNotFound, "no_invitation", access.ErrCode.Error(),
+		"check the code and the station: digits work once, for a day, at the station that issued them; whoever invited you can issue another").At("body.code")
 }
 
 // takesInvitations refuses the use of any invitation in the demo, and where others could read it.
 func (s *Server) takesInvitations(c *call) error {
 	if s.demo {
-		return problem(http.StatusNotFound, "demo", "the demo county has no invitations", "sign in as anybody of GET /v1/people")
+		return api.NewProblem(http.StatusNotFound, "demo", "the demo county has no invitations", "sign in as anybody of GET /v1/people")
 	}
 	return s.requireSecure(c)
 }
@@ -194,9 +195,9 @@ func (s *Server) enrol(ctx context.Context, c *call, in *enrolInput) (*enrolOutp
 	case len(f.Key) == 0 && f.Login != "" && f.Password != "":
 		opened, err = s.enrolLogin(ctx, c, i, in)
 	case i.ForFirstAdmin():
-		err = problem(http.StatusUnprocessableEntity, "invalid", "the first admin must set a login and password", "give login, password, name and phone").at("body")
+		err = api.NewProblem(http.StatusUnprocessableEntity, "invalid", "the first admin must set a login and password", "give login, password, name and phone").At("body")
 	default:
-		err = problem(http.StatusUnprocessableEntity, "invalid", "give either key, or login and password", "POST /v1/enrolments/look says what the invitation is for").at("body")
+		err = api.NewProblem(http.StatusUnprocessableEntity, "invalid", "give either key, or login and password", "POST /v1/enrolments/look says what the invitation is for").At("body")
 	}
 	if err != nil {
 		return nil, err
@@ -241,15 +242,15 @@ func (s *Server) redeemForDevice(i access.Invitation, key []byte, name string) (
 	return card, text, err
 }
 
-func badKey(err error) *Problem {
-	return problem(http.StatusUnprocessableEntity, "bad_key", err.Error(), "make the key with WebCrypto: ECDSA, namedCurve P-256").at("body.key")
+func badKey(err error) *api.Problem {
+	return api.NewProblem(http.StatusUnprocessableEntity, "bad_key", err.Error(), "make the key with WebCrypto: ECDSA, namedCurve P-256").At("body.key")
 }
 
 // noteDevice adds a device to the list that its owner sees, and tells the owner's other devices if it was not there yet.
 func (s *Server) noteDevice(card access.Card, name string) {
 	owner := card.Person
 	if card.Kiosk != "" {
-		owner = KioskPerson(card.Kiosk)
+		owner = api.KioskPerson(card.Kiosk)
 	}
 	same := func(d access.Device) bool { return d.ID == card.Device }
 	known := slices.ContainsFunc(s.access.Devices.Of(owner), same)
@@ -266,13 +267,13 @@ func (s *Server) logNotSaved(err error) {
 	}
 }
 
-func kioskInfo(of alerts.StationID) PersonInfo {
-	return PersonInfo{ID: KioskPerson(of), Name: string(of), Roles: []alerts.Role{alerts.KioskRole}, Home: of}
+func kioskInfo(of alerts.StationID) api.PersonInfo {
+	return api.PersonInfo{ID: api.KioskPerson(of), Name: string(of), Roles: []alerts.Role{alerts.KioskRole}, Home: of}
 }
 
 // kioskStation is the station of a kiosk's person id.
 func kioskStation(id alerts.PersonID) (alerts.StationID, bool) {
-	station, ok := strings.CutPrefix(string(id), string(KioskPerson("")))
+	station, ok := strings.CutPrefix(string(id), string(api.KioskPerson("")))
 	if !ok {
 		return "", false
 	}

@@ -12,6 +12,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/access"
+	"hivemesh/node/api"
 )
 
 // An invitation stays at the station that issued it. If phones cannot reach that station, its link names a post or centre,
@@ -43,7 +44,7 @@ type inviterAnswer struct {
 
 // enrolStation returns the station at whose address a person uses an invitation of this one. Police, desks and kiosks use
 // it here: it may set a password, and a kiosk's page has to come from its own station.
-func (s *Server) enrolStation(who alerts.PersonID) StationInfo {
+func (s *Server) enrolStation(who alerts.PersonID) api.StationInfo {
 	self := s.station.Self()
 	p, ok := s.station.Person(who)
 	if !ok || !alerts.PublicSide(p.Roles) {
@@ -53,17 +54,17 @@ func (s *Server) enrolStation(who alerts.PersonID) StationInfo {
 	if self.Kind.Trusted() && s.hasHTTPS() && !public {
 		return self
 	}
-	list = slices.DeleteFunc(list, func(st StationInfo) bool {
+	list = slices.DeleteFunc(list, func(st api.StationInfo) bool {
 		return !st.Self && (!st.Kind.Trusted() || st.Format < alerts.FormatHome)
 	})
 	if len(list) == 0 {
 		return self
 	}
-	return list[max(0, slices.IndexFunc(list, func(st StationInfo) bool { return st.Alive }))]
+	return list[max(0, slices.IndexFunc(list, func(st api.StationInfo) bool { return st.Alive }))]
 }
 
 // link is the address where an invitation is used at a station. Browsers do not send the part after # to servers.
-func (s *Server) link(at StationInfo, c access.Codes) string {
+func (s *Server) link(at api.StationInfo, c access.Codes) string {
 	if at.Self {
 		return s.url() + "/enrol#" + c.Link
 	}
@@ -106,7 +107,7 @@ func (s *Server) askInviter(ctx context.Context, c *call, inviter alerts.Station
 	}
 	if err != nil {
 		s.log.Info("the station that issued an invitation did not answer", zap.String("station", string(inviter)), zap.Error(err))
-		return a, problem(http.StatusServiceUnavailable, "inviter_unreachable", "station "+string(inviter)+", which issued the invitation, does not answer",
+		return a, api.NewProblem(http.StatusServiceUnavailable, "inviter_unreachable", "station "+string(inviter)+", which issued the invitation, does not answer",
 			"try again when it has power and its uplink, or ask for an invitation at a police post")
 	}
 	if a.Refused == "too_many_tries" {
@@ -138,7 +139,7 @@ func (s *Server) showInvitationOf(ctx context.Context, c *call, inviter alerts.S
 func (s *Server) enrolAt(ctx context.Context, c *call, inviter alerts.StationID, code string, in *enrolInput) (*enrolOutput, error) {
 	f := &in.Body
 	if len(f.Key) == 0 || f.Login != "" || f.Password != "" {
-		return nil, problem(http.StatusUnprocessableEntity, "invalid", "an invitation of another station enrols a device only", "give key").at("body")
+		return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", "an invitation of another station enrols a device only", "give key").At("body")
 	}
 	device, err := access.DeviceID(f.Key)
 	if err != nil {

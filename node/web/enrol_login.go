@@ -10,6 +10,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/access"
+	"hivemesh/node/api"
 )
 
 const (
@@ -34,7 +35,7 @@ func (s *Server) enrolLogin(ctx context.Context, c *call, i access.Invitation, i
 	}
 	done, free := s.enrolling.begin(i.ID)
 	if !free {
-		return nil, problem(http.StatusConflict, "under_way", "this invitation is being used right now", "wait a moment, then sign in with the login and password you gave")
+		return nil, api.NewProblem(http.StatusConflict, "under_way", "this invitation is being used right now", "wait a moment, then sign in with the login and password you gave")
 	}
 	defer done()
 	change, home, err := s.loginChange(i, in)
@@ -56,7 +57,7 @@ func (s *Server) enrolLogin(ctx context.Context, c *call, i access.Invitation, i
 	if err := s.awaitPassword(ctx, change.ID, *change.Password); err != nil {
 		return nil, err
 	}
-	opened, err := s.startSession(c, deskClaims(alerts.Secret{ID: change.ID, Password: *change.Password}, AuthPassword))
+	opened, err := s.startSession(c, deskClaims(alerts.Secret{ID: change.ID, Password: *change.Password}, api.AuthPassword))
 	if err != nil {
 		return nil, err
 	}
@@ -66,9 +67,9 @@ func (s *Server) enrolLogin(ctx context.Context, c *call, i access.Invitation, i
 }
 
 // loginChange is the change of the person's register entry; the first admin gets a new entry.
-func (s *Server) loginChange(i access.Invitation, in *enrolInput) (PersonChange, alerts.StationID, error) {
+func (s *Server) loginChange(i access.Invitation, in *enrolInput) (api.PersonChange, alerts.StationID, error) {
 	f := &in.Body
-	change := PersonChange{ID: i.Person, Login: &f.Login}
+	change := api.PersonChange{ID: i.Person, Login: &f.Login}
 	if other, taken := s.station.Credentials(f.Login); taken && other.ID != i.Person {
 		return change, "", loginTaken()
 	}
@@ -78,32 +79,32 @@ func (s *Server) loginChange(i access.Invitation, in *enrolInput) (PersonChange,
 			return change, "", invitationNotFound()
 		}
 		if maker, _ := s.station.Person(i.By); !maker.Has(alerts.Admin) { // a password would outlast the end of every device
-			return change, "", problem(http.StatusForbidden, "forbidden", "this invitation enrols a device only", "give key, or ask an admin for an invitation").at("body.password")
+			return change, "", api.NewProblem(http.StatusForbidden, "forbidden", "this invitation enrols a device only", "give key, or ask an admin for an invitation").At("body.password")
 		}
 		return change, p.Home, nil
 	}
 	name, phone := strings.TrimSpace(f.Name), strings.TrimSpace(f.Phone)
 	if name == "" || phone == "" {
-		return change, "", problem(http.StatusUnprocessableEntity, "invalid", "name and phone of the first admin are missing", "give name and phone").at("body")
+		return change, "", api.NewProblem(http.StatusUnprocessableEntity, "invalid", "name and phone of the first admin are missing", "give name and phone").At("body")
 	}
 	grants := []alerts.Grant{{Role: alerts.Admin}}
-	change.ID, change.Name, change.Phone, change.Grants = NewPersonID(), &name, &phone, &grants
+	change.ID, change.Name, change.Phone, change.Grants = api.NewPersonID(), &name, &phone, &grants
 	return change, s.station.Self().ID, nil
 }
 
-func loginTaken() *Problem {
-	return problem(http.StatusConflict, "login_taken", "somebody else uses this login", "choose another").at("body.login")
+func loginTaken() *api.Problem {
+	return api.NewProblem(http.StatusConflict, "login_taken", "somebody else uses this login", "choose another").At("body.login")
 }
 
 // newPassword checks a new password and adds its hash to the change.
-func (s *Server) newPassword(ctx context.Context, change *PersonChange, password string, known ...string) error {
+func (s *Server) newPassword(ctx context.Context, change *api.PersonChange, password string, known ...string) error {
 	contact, _ := s.station.Contact(change.ID)
 	known = append(known, contact.Name, contact.Phone)
 	if change.Login != nil {
 		known = append(known, *change.Login)
 	}
 	if err := access.CheckPassword(password, known...); err != nil {
-		return problem(http.StatusUnprocessableEntity, "weak_password", err.Error(), "choose another; a longer one is better").at("body.password")
+		return api.NewProblem(http.StatusUnprocessableEntity, "weak_password", err.Error(), "choose another; a longer one is better").At("body.password")
 	}
 	hash, err := s.access.Passwords.Hash(ctx, password)
 	change.Password = &hash
@@ -123,7 +124,7 @@ func (s *Server) awaitPassword(ctx context.Context, who alerts.PersonID, hash st
 		select {
 		case <-look.C:
 		case <-late.C:
-			return problem(http.StatusServiceUnavailable, "not_in_force", "the password is stored here, but not recorded yet: too few stations are connected",
+			return api.NewProblem(http.StatusServiceUnavailable, "not_in_force", "the password is stored here, but not recorded yet: too few stations are connected",
 				"sign in with it once they are; you need not set it again")
 		case <-ctx.Done():
 			return ctx.Err()

@@ -9,6 +9,7 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/sheet"
 )
 
@@ -27,7 +28,7 @@ type phoneInput struct {
 // does not reveal whether it is known.
 func (s *Server) recoverBySMS(_ context.Context, c *call, in *phoneInput) (*struct{}, error) {
 	if s.demo {
-		return nil, problem(http.StatusNotFound, "demo", "the demo county has no invitations", "sign in as anybody of GET /v1/people")
+		return nil, api.NewProblem(http.StatusNotFound, "demo", "the demo county has no invitations", "sign in as anybody of GET /v1/people")
 	}
 	phone := normalizePhone(in.Body.Phone)
 	if wait := s.attempts.take(time.Now(), attempt{"lost", c.from, recoveryRate}, attempt{"losts", "", allRecoveriesRate}, attempt{"text", phone, smsRate}); wait > 0 {
@@ -89,17 +90,17 @@ type remedyOutput struct {
 	Body struct {
 		Remedy string `json:"remedy" doc:"how to get an invitation"`
 
-		Link    string        `json:"link,omitempty" doc:"never given; older programs answered with an invitation"`
-		Digits  string        `json:"digits,omitempty" doc:"never given"`
-		Until   *alerts.Stamp `json:"until,omitempty" doc:"never given"`
-		Inviter *StationName  `json:"inviter,omitempty" doc:"never given"`
+		Link    string           `json:"link,omitempty" doc:"never given; older programs answered with an invitation"`
+		Digits  string           `json:"digits,omitempty" doc:"never given"`
+		Until   *alerts.Stamp    `json:"until,omitempty" doc:"never given"`
+		Inviter *api.StationName `json:"inviter,omitempty" doc:"never given"`
 	}
 }
 
 // recoverAtKiosk does not look the number up: anybody can know it.
 func (s *Server) recoverAtKiosk(_ context.Context, c *call, _ *phoneInput) (*remedyOutput, error) {
 	if s.demo || !c.kiosk {
-		return nil, problem(http.StatusForbidden, "not_the_kiosk", "this is only possible at the station's own kiosk", recoveryRemedy).at("body")
+		return nil, api.NewProblem(http.StatusForbidden, "not_the_kiosk", "this is only possible at the station's own kiosk", recoveryRemedy).At("body")
 	}
 	out := &remedyOutput{}
 	out.Body.Remedy = "a telephone number alone opens nothing: " + recoveryRemedy

@@ -10,6 +10,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/access"
+	"hivemesh/node/api"
 )
 
 // Looking at an invitation does not use it. The digits work at the issuing station only, the same phone may repeat the
@@ -19,7 +20,7 @@ func TestAnInvitation(t *testing.T) {
 		v.register()
 		code, digits := v.invite("xinzhuang", "admin", "volunteer")
 		var look struct {
-			Person                 PersonInfo
+			Person                 api.PersonInfo
 			Phone, Password, First bool
 		}
 		for _, c := range []string{code, digits, strings.ReplaceAll(digits, " ", "")} {
@@ -136,7 +137,7 @@ func TestTheFirstAdmin(t *testing.T) {
 		v.county.registry.older = nil
 		var out struct{ Session sessionBody }
 		a.json(t, &out)
-		if a.status != 200 || out.Session.Method != AuthPassword {
+		if a.status != 200 || out.Session.Method != api.AuthPassword {
 			t.Fatalf("enrol: %d %s", a.status, a.body)
 		}
 		if a := v.post("hancun-post", "/v1/enrolments", "", form); a.status != 200 {

@@ -8,12 +8,7 @@ import (
 	"github.com/google/uuid"
 
 	"hivemesh/alerts"
-)
-
-// ErrIncidentOpen and ErrNoTexts say why texts are not erased.
-var (
-	ErrIncidentOpen = errors.New("the work on the incident goes on, and those who do it need what was written")
-	ErrNoTexts      = errors.New("nothing that can be erased is kept of the incident")
+	"hivemesh/node/api"
 )
 
 const (
@@ -32,18 +27,9 @@ func (s *Server) erasureRoutes(get getOperation, post postOperation) {
 	add(s, signedIn, order, s.eraseTexts)
 }
 
-// ErasureView is an order to erase, as recorded.
-type ErasureView struct {
-	Incident alerts.IncidentID `json:"incident"`
-	Number   string            `json:"number" doc:"what people call the incident by"`
-	Reason   string            `json:"reason"`
-	By       alerts.PersonID   `json:"by"`
-	At       alerts.Stamp      `json:"at"`
-}
-
 type erasuresOutput struct {
 	Body struct {
-		Erasures []ErasureView `json:"erasures"`
+		Erasures []api.ErasureView `json:"erasures"`
 	}
 }
 
@@ -52,14 +38,14 @@ func (s *Server) erasures(ctx context.Context, c *call, _ *struct{}) (*erasuresO
 		return nil, needsAdmin("only admins and auditors may list orders to erase texts")
 	}
 	out := &erasuresOutput{}
-	out.Body.Erasures = []ErasureView{}
+	out.Body.Erasures = []api.ErasureView{}
 	o := s.oversightOf(c.who.Subject)
 	limited := o.limited()
 	for _, e := range s.station.Directory().Erasures() {
 		if limited && !o.covers(ctx, e.Of) {
 			continue
 		}
-		out.Body.Erasures = append(out.Body.Erasures, ErasureView{e.Of, alerts.Number(e.Of), e.Reason, e.Ref.By, alerts.Stamp(e.Ref.At)})
+		out.Body.Erasures = append(out.Body.Erasures, api.ErasureView{Incident: e.Of, Number: alerts.Number(e.Of), Reason: e.Reason, By: e.Ref.By, At: alerts.Stamp(e.Ref.At)})
 	}
 	return out, nil
 }
@@ -75,7 +61,7 @@ type eraseInput struct {
 
 type eraseOutput struct {
 	Body struct {
-		Submitted
+		api.Submitted
 		Signed int `json:"signed" doc:"texts that an earlier program wrote into signed events, and that cannot be erased; -1: not counted"`
 	}
 }
@@ -107,16 +93,16 @@ func (s *Server) eraseTexts(ctx context.Context, c *call, in *eraseInput) (*eras
 }
 
 func erasureProblem(err error) error {
-	var older *OlderStationsError
+	var older *api.OlderStationsError
 	switch {
-	case errors.Is(err, ErrUnknownIncident):
-		return problem(http.StatusNotFound, "unknown_incident", "no incident of that id is known at this station", "check the id").at("body.incident")
-	case errors.Is(err, ErrIncidentOpen):
-		return problem(http.StatusConflict, "incident_open", err.Error(), "erase it once it is closed").at("body.incident")
-	case errors.Is(err, ErrNoTexts):
-		return problem(http.StatusConflict, "no_texts", err.Error(), "what an earlier program wrote is inside signed events and stays").at("body.incident")
+	case errors.Is(err, api.ErrUnknownIncident):
+		return api.NewProblem(http.StatusNotFound, "unknown_incident", "no incident of that id is known at this station", "check the id").At("body.incident")
+	case errors.Is(err, api.ErrIncidentOpen):
+		return api.NewProblem(http.StatusConflict, "incident_open", err.Error(), "erase it once it is closed").At("body.incident")
+	case errors.Is(err, api.ErrNoTexts):
+		return api.NewProblem(http.StatusConflict, "no_texts", err.Error(), "what an earlier program wrote is inside signed events and stays").At("body.incident")
 	case errors.As(err, &older):
-		p := problem(http.StatusConflict, "older_stations", "stations run an older program, which erases no texts: "+older.names(), "upgrade them first; hive status lists the stations")
+		p := api.NewProblem(http.StatusConflict, "older_stations", "stations run an older program, which erases no texts: "+older.Names(), "upgrade them first; hive status lists the stations")
 		for _, st := range older.Stations {
 			p.Known = append(p.Known, string(st))
 		}

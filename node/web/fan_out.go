@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // fanOut is scratch memory, reused by every fan-out.
@@ -19,13 +20,13 @@ type fanOut struct {
 
 // batch is what one fan-out sends.
 type batch struct {
-	changes []Change
+	changes []api.Change
 	early   []*alerts.Incident // their changes are still waiting: only alarms and stand-downs are sent
 	began   time.Time
 }
 
 // add adds later changes, and keeps each incident once. It reuses the memory of early.
-func (b *batch) add(changes []Change, early []*alerts.Incident) {
+func (b *batch) add(changes []api.Change, early []*alerts.Incident) {
 	seen := make(map[alerts.IncidentID]bool, len(changes)+len(early))
 	see := func(i *alerts.Incident) (before bool) {
 		before, seen[i.ID] = seen[i.ID], true
@@ -34,7 +35,7 @@ func (b *batch) add(changes []Change, early []*alerts.Incident) {
 	for _, c := range changes {
 		seen[c.Incident.ID] = true
 	}
-	b.changes = append(slices.DeleteFunc(b.changes, func(c Change) bool { return see(c.Incident) }), changes...)
+	b.changes = append(slices.DeleteFunc(b.changes, func(c api.Change) bool { return see(c.Incident) }), changes...)
 	b.early = slices.DeleteFunc(append(early, b.early...), see)
 }
 
@@ -181,11 +182,11 @@ func (h *hub) appendAlarmLocked(s *socket, e *encoded, a alerts.Alarm, items []i
 // newState is the new state of an incident, with what is the same for all sockets.
 type newState struct {
 	*encoded
-	cursor Cursor
+	cursor api.Cursor
 	tail   string // of the cursor
 }
 
-func (h *hub) newStatesLocked(changes []Change) []newState {
+func (h *hub) newStatesLocked(changes []api.Change) []newState {
 	list := make([]newState, len(changes))
 	for n, c := range changes {
 		list[n] = newState{h.encodedLocked(c.Incident), c.Cursor, cursorTail(c.Cursor)}

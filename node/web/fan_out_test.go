@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // The state of a new alarm waits for its record, and for no longer than withholdFor. The alarm does not wait.
@@ -108,7 +109,7 @@ func TestAFanOutStopsGivingWay(t *testing.T) {
 		v.record()
 		synctest.Wait()
 		i, _ := v.at("xinzhuang").Incident(taken.Incident)
-		one, h := []Change{{Incident: i}}, v.ports["xinzhuang"].server.hub
+		one, h := []api.Change{{Incident: i}}, v.ports["xinzhuang"].server.hub
 		h.mu.Lock()
 		defer h.mu.Unlock()
 		h.inbox.put(one[0]) // nobody is woken for it

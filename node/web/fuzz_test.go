@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 func FuzzPrefer(f *testing.F) {
@@ -30,11 +31,11 @@ func FuzzCursor(f *testing.F) {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {
-		c, err := parseCursor(s)
+		c, err := api.ParseCursor(s)
 		if err == nil && c.String() != s {
 			t.Errorf("%q is read as %v: two texts, one cursor", s, c)
 		}
-		if again, err := parseCursor(c.String()); err != nil || again != c {
+		if again, err := api.ParseCursor(c.String()); err != nil || again != c {
 			t.Errorf("%v does not survive", c)
 		}
 	})
@@ -75,7 +76,7 @@ func FuzzHello(f *testing.F) {
 			t.Errorf("%+v became %+v, %v", h, again, err)
 		}
 		if h.Position != nil {
-			if p, err := h.Position.point(); err != nil || p.Check() != nil {
+			if p, err := h.Position.Point(); err != nil || p.Check() != nil {
 				t.Errorf("passed position %v", h.Position)
 			}
 		}
@@ -134,7 +135,7 @@ func thrower(f *testing.F, c *county, at alerts.StationID, person alerts.PersonI
 		if w.Code >= 200 && w.Code < 300 {
 			return w.Body.Bytes()
 		}
-		var p Problem
+		var p api.Problem
 		if err := json.Unmarshal(w.Body.Bytes(), &p); err != nil || w.Code < 400 || w.Code > 499 || p.Code == "" || p.Do == "" {
 			t.Errorf("%s: %d %s", path, w.Code, w.Body)
 		}
@@ -166,7 +167,7 @@ func FuzzAlert(f *testing.F) {
 		if answer == nil {
 			return
 		}
-		var taken Submitted
+		var taken api.Submitted
 		if err := json.Unmarshal(answer, &taken); err != nil {
 			t.Fatal(err)
 		}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 const (
@@ -21,21 +22,12 @@ const (
 		"For dispatchers and auditors."
 )
 
-// ShownDesk is who holds the desk of a post.
-type ShownDesk struct {
-	Post     alerts.StationID `json:"post"`
-	Held     *alerts.ShownRef `json:"held,omitempty" doc:"who took it last, and when; absent: nobody has yet"`
-	Words    string           `json:"words,omitempty" doc:"note given at the last hand-over"`
-	Incoming *alerts.ShownRef `json:"incoming,omitempty" doc:"who is taking it over; acknowledgements name this event as taking"`
-	On       []ShownSlot      `json:"on" doc:"who is on duty now according to the roster"`
-}
-
-func desksOf(st Station, posts []alerts.StationID, now time.Time) []ShownDesk {
+func desksOf(st Station, posts []alerts.StationID, now time.Time) []api.ShownDesk {
 	desks, d := st.Desks(), st.Directory()
-	out := []ShownDesk{}
+	out := []api.ShownDesk{}
 	for _, post := range posts {
 		desk := desks[post]
-		shown := ShownDesk{Post: post, Words: desk.Words, On: emptyIfNil(slotsOf(d, post, now, now.Add(1)))}
+		shown := api.ShownDesk{Post: post, Words: desk.Words, On: emptyIfNil(slotsOf(d, post, now, now.Add(1)))}
 		shown.Held, shown.Incoming = shownRef(desk.Held), shownRef(desk.Incoming)
 		out = append(out, shown)
 	}
@@ -51,7 +43,7 @@ func shownRef(r *alerts.Ref) *alerts.ShownRef {
 
 type desksOutput struct {
 	Body struct {
-		Desks []ShownDesk `json:"desks"`
+		Desks []api.ShownDesk `json:"desks"`
 	}
 }
 
@@ -78,7 +70,7 @@ func (s *Server) startHandover(ctx context.Context, c *call, in *startHandoverIn
 		return nil, err
 	}
 	if c.who.Dispatches() && !in.Body.Withdrawn && !s.hub.outlookOf(c.who.Subject).among(in.Post).Dispatches() {
-		return nil, problem(http.StatusForbidden, "forbidden", "this desk is outside your area", "take the desk of your own post, or ask an admin to widen your area").at("path.post")
+		return nil, api.NewProblem(http.StatusForbidden, "forbidden", "this desk is outside your area", "take the desk of your own post, or ask an admin to widen your area").At("path.post")
 	}
 	return s.govern(ctx, c, in.Prefer, in.Body.ID, &alerts.DeskAsked{Post: in.Post, Withdrawn: in.Body.Withdrawn})
 }
@@ -106,7 +98,7 @@ func (s *Server) knownPost(id alerts.StationID) error {
 	if slices.Contains(posts, id) {
 		return nil
 	}
-	p := problem(http.StatusUnprocessableEntity, "unknown_post", "the county has no post "+string(id)+" with a desk", "use one of the known posts").at("path.post")
+	p := api.NewProblem(http.StatusUnprocessableEntity, "unknown_post", "the county has no post "+string(id)+" with a desk", "use one of the known posts").At("path.post")
 	for _, post := range posts {
 		p.Known = append(p.Known, string(post))
 	}
@@ -135,7 +127,7 @@ type handoverInput struct {
 
 type handoverOutput struct {
 	Body struct {
-		Desk      ShownDesk          `json:"desk"`
+		Desk      api.ShownDesk      `json:"desk"`
 		Incidents []HandoverIncident `json:"matters" doc:"open incidents of the post's cell, oldest first"`
 		Left      int                `json:"left" doc:"number of incidents not acknowledged yet"`
 		At        alerts.Stamp       `json:"at"`

@@ -7,27 +7,8 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
-
-// HeldIncident is a person's part in one incident.
-type HeldIncident struct {
-	ID       alerts.IncidentID
-	Category string    // empty: unknown at this station
-	At       time.Time // of the person's first event in it
-	Silent   bool
-	Sealed   bool // by its own events, whatever the rules say of its category today
-	Raised   bool
-	Sent     bool
-	Wrote    []HeldText
-}
-
-// HeldText is what a person wrote in one event.
-type HeldText struct {
-	Event alerts.Hash  `json:"event"`
-	Kind  alerts.Kind  `json:"kind"`
-	At    alerts.Stamp `json:"at"`
-	Texts []string     `json:"texts"`
-}
 
 const (
 	heldDoc = "The entry in the register, incidents that you raised or were sent to with what you wrote, and who opened your entry. " +
@@ -47,25 +28,25 @@ type HeldIncidentView struct {
 	At       alerts.Stamp      `json:"at" doc:"when you first had to do with it"`
 	Raised   bool              `json:"raised,omitempty" doc:"you raised it"`
 	Sent     bool              `json:"sent,omitempty" doc:"you were sent, or answered the alarm"`
-	Wrote    []HeldText        `json:"wrote"`
+	Wrote    []api.HeldText    `json:"wrote"`
 	Years    int               `json:"kept_years" doc:"for how many years after the incident is archived its texts are kept"`
 }
 
 type heldOutput struct {
 	Body struct {
-		Person    PersonView         `json:"person"`
+		Person    api.PersonView     `json:"person"`
 		Station   alerts.StationID   `json:"station" doc:"that holds this"`
 		Cells     []alerts.CellID    `json:"cells" doc:"whose records were searched"`
 		At        alerts.Stamp       `json:"at"`
 		Incidents []HeldIncidentView `json:"incidents" doc:"the latest first"`
-		Reads     []ReadView         `json:"reads" doc:"who opened your entry within a year"`
+		Reads     []api.ReadView     `json:"reads" doc:"who opened your entry within a year"`
 		Partial   bool               `json:"partial" doc:"sealed and silent incidents and all texts are left out: the person's own phone and police posts show them"`
 	}
 }
 
 func (s *Server) held(ctx context.Context, c *call, _ *struct{}) (*heldOutput, error) {
 	if c.who.kiosk {
-		return nil, problem(http.StatusForbidden, "forbidden", "a kiosk is not a person", "prove who you are with an invitation's code")
+		return nil, api.NewProblem(http.StatusForbidden, "forbidden", "a kiosk is not a person", "prove who you are with an invitation's code")
 	}
 	return s.heldBy(ctx, c.who, false)
 }
@@ -103,11 +84,11 @@ func (s *Server) heldBy(ctx context.Context, who *principal, public bool) (*held
 	out := &heldOutput{}
 	b := &out.Body
 	contact, _ := s.station.Contact(p.ID)
-	b.Person = PersonView{PersonInfo: infoOf(p), Phone: contact.Phone, Grants: s.station.Grants(p.ID)}
+	b.Person = api.PersonView{PersonInfo: infoOf(p), Phone: contact.Phone, Grants: s.station.Grants(p.ID)}
 	b.Person.Name = cmp.Or(contact.Name, p.Name)
 	b.Station, b.Cells, b.At, b.Partial = s.station.Self().ID, emptyIfNil(s.station.Cells()), alerts.Stamp(s.sessions.now()), public
 	rules := s.station.Rules()
-	b.Incidents, b.Reads = []HeldIncidentView{}, []ReadView{}
+	b.Incidents, b.Reads = []HeldIncidentView{}, []api.ReadView{}
 	for _, h := range list {
 		if c, known := rules.Categories[h.Category]; (public || who.Predates(h.At)) && (h.Silent || h.Sealed || c.Sealed || !known) {
 			continue
@@ -128,7 +109,7 @@ func (s *Server) heldBy(ctx context.Context, who *principal, public bool) (*held
 	}
 	for l, r := range s.station.Directory().Reads {
 		if r.Person == p.ID {
-			b.Reads = append(b.Reads, s.readView(who, Read{EntryRead: *r, By: l.Event.Actor, Station: l.Event.Station, At: l.At}))
+			b.Reads = append(b.Reads, s.readView(who, api.Read{EntryRead: *r, By: l.Event.Actor, Station: l.Event.Station, At: l.At}))
 		}
 	}
 	return out, nil

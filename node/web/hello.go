@@ -15,6 +15,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/access"
+	"hivemesh/node/api"
 )
 
 const (
@@ -39,52 +40,19 @@ const (
 	writeBuffer = 512
 )
 
-// HelloFrame opens the session of a websocket.
-type HelloFrame struct {
-	Type     string                   `json:"type" enum:"hello"`
-	Token    string                   `json:"token,omitempty" maxLength:"2000" doc:"unless the upgrade request had a bearer token or cookie"`
-	Device   string                   `json:"device" minLength:"1" maxLength:"64" doc:"a stable id of this device, the same at every station"`
-	After    map[alerts.CellID]string `json:"after,omitempty" doc:"per cell, the cursor of the last incident frame received"`
-	Heard    []HeardWave              `json:"heard,omitempty" maxItems:"1000" doc:"alarms that this device has sounded and not forgotten"`
-	Shows    []alerts.IncidentID      `json:"shows,omitempty" maxItems:"500" doc:"open incidents that the page shows: those that were hidden meanwhile are withdrawn. Stations before format 14 refuse this field"`
-	Position *PointForm               `json:"position,omitempty"`
-	Duty     *bool                    `json:"duty,omitempty" doc:"on duty or willing to be called; default: true"`
-}
-
-// HeardWave is an alarm that a device has sounded.
-type HeardWave struct {
-	Incident alerts.IncidentID `json:"incident" maxLength:"64"`
-	Wave     int               `json:"wave,omitempty" minimum:"0" maximum:"1000"`
-	Support  *alerts.Hash      `json:"support,omitempty"`
-}
-
-// PointForm is a point in a client's frame. Pointers tell a missing coordinate from 0.
-type PointForm struct {
-	Lon *float64 `json:"lon" required:"true" minimum:"-180" maximum:"180"`
-	Lat *float64 `json:"lat" required:"true" minimum:"-90" maximum:"90"`
-}
-
-func (f *PointForm) point() (*alerts.Point, error) {
-	if f.Lon == nil || f.Lat == nil {
-		return nil, errors.New("a place needs lon and lat")
-	}
-	p := alerts.Point{Lon: *f.Lon, Lat: *f.Lat}
-	return &p, p.Check()
-}
-
 // live upgrades a request to a websocket.
 func (s *Server) live(w http.ResponseWriter, r *http.Request) {
 	if !s.allowedOrigin(r) {
 		s.metrics.bad("origin")
-		problem(http.StatusForbidden, "foreign_origin", "this page does not belong to a station of the county",
-			"open the page at one of the county's stations").at("header.Origin").write(w)
+		api.NewProblem(http.StatusForbidden, "foreign_origin", "this page does not belong to a station of the county",
+			"open the page at one of the county's stations").At("header.Origin").Write(w)
 		return
 	}
 	known := []string{joinedSubprotocol, subprotocol} // the preferred one first
 	if asked := websocket.Subprotocols(r); len(asked) > 0 && !slices.Contains(asked, subprotocol) && !slices.Contains(asked, joinedSubprotocol) {
-		p := problem(http.StatusBadRequest, "subprotocol", "none of the offered subprotocols is supported", "offer hive.v1").at("header.Sec-WebSocket-Protocol")
+		p := api.NewProblem(http.StatusBadRequest, "subprotocol", "none of the offered subprotocols is supported", "offer hive.v1").At("header.Sec-WebSocket-Protocol")
 		p.Known = known
-		p.write(w)
+		p.Write(w)
 		return
 	}
 	up := websocket.Upgrader{
@@ -93,7 +61,7 @@ func (s *Server) live(w http.ResponseWriter, r *http.Request) {
 		CheckOrigin: func(*http.Request) bool { return true }, // checked above
 		Error: func(w http.ResponseWriter, _ *http.Request, status int, reason error) {
 			s.metrics.bad("upgrade")
-			problem(status, "upgrade", strings.TrimPrefix(reason.Error(), "websocket: "), "connect with a websocket client; see /asyncapi.json").write(w)
+			api.NewProblem(status, "upgrade", strings.TrimPrefix(reason.Error(), "websocket: "), "connect with a websocket client; see /asyncapi.json").Write(w)
 		},
 	}
 	token := s.bearer(r.Header.Get("Authorization"), r.Header.Get("Cookie"))
@@ -194,8 +162,8 @@ func (s *socket) handleHello(b []byte, token string) {
 }
 
 // parseHello reads and validates a hello.
-func parseHello(b []byte) (*HelloFrame, error) {
-	var f HelloFrame
+func parseHello(b []byte) (*api.HelloFrame, error) {
+	var f api.HelloFrame
 	if err := decodeStrict(b, &f); err != nil {
 		return nil, fmt.Errorf("the first frame must be a hello: %w", err)
 	}
@@ -215,12 +183,12 @@ func parseHello(b []byte) (*HelloFrame, error) {
 		}
 	}
 	for cell, cursor := range f.After {
-		if _, err := parseCursor(cursor); err != nil {
+		if _, err := api.ParseCursor(cursor); err != nil {
 			return nil, fmt.Errorf("after %q: %w", string(cell), err)
 		}
 	}
 	if f.Position != nil {
-		if _, err := f.Position.point(); err != nil {
+		if _, err := f.Position.Point(); err != nil {
 			return nil, err
 		}
 	}
@@ -229,13 +197,13 @@ func parseHello(b []byte) (*HelloFrame, error) {
 
 // welcome adds the socket to the hub and sends what its device missed: alarms and stand-downs at once, history after
 // everybody who connected at the same time has their alarms. No change in between is lost.
-func (h *hub) welcome(s *socket, w *principal, f *HelloFrame) {
+func (h *hub) welcome(s *socket, w *principal, f *api.HelloFrame) {
 	if !h.admit(s, w, f) {
 		return
 	}
 	at := h.loadChanged(s.pendingHistory.after)
 	var devices []access.Device
-	if w.method == AuthCard {
+	if w.method == api.AuthCard {
 		devices = h.devicesOf(w.Person)
 	}
 	h.mu.Lock()
@@ -247,7 +215,7 @@ func (h *hub) welcome(s *socket, w *principal, f *HelloFrame) {
 }
 
 // admit adds the socket and sends the urgent frames. It returns false if the hub is closing.
-func (h *hub) admit(s *socket, w *principal, f *HelloFrame) bool {
+func (h *hub) admit(s *socket, w *principal, f *api.HelloFrame) bool {
 	at := h.loadHeard(f)
 	defer runtime.KeepAlive(at)
 	h.mu.Lock()
@@ -258,7 +226,7 @@ func (h *hub) admit(s *socket, w *principal, f *HelloFrame) bool {
 	s.who, s.deviceName, s.duty = w, f.Device, f.Duty == nil || *f.Duty
 	s.home = h.homePlace(w)
 	if f.Position != nil && !w.kiosk && !w.resident {
-		s.position, _ = f.Position.point()
+		s.position, _ = f.Position.Point()
 		s.fix = fix{point: *s.position, at: time.Now()}
 		s.movedAt = s.fix.at
 	}
@@ -270,7 +238,7 @@ func (h *hub) admit(s *socket, w *principal, f *HelloFrame) bool {
 		s.markHeard(heard.Incident, heard.Wave, support)
 	}
 	h.attachLocked(s)
-	hello := WelcomeFrame{
+	hello := api.WelcomeFrame{
 		Type: "welcome", Station: h.station.Self().ID, Session: w.info(), Kiosk: w.kiosk,
 		Cursors: map[alerts.CellID]string{}, Server: alerts.Stamp(time.Now()), Spread: reconnectSpread(len(h.sockets)), Fixes: true,
 	}
@@ -289,7 +257,7 @@ func (h *hub) admit(s *socket, w *principal, f *HelloFrame) bool {
 
 // loadHeard loads the incidents named in a hello before the hub is locked: a closed one takes some tenths of a
 // millisecond to unpack. They stay in memory while the result is referenced.
-func (h *hub) loadHeard(f *HelloFrame) (at []*alerts.Incident) {
+func (h *hub) loadHeard(f *api.HelloFrame) (at []*alerts.Incident) {
 	named := slices.Clone(f.Shows)
 	for _, heard := range f.Heard {
 		named = append(named, heard.Incident)
@@ -304,7 +272,7 @@ func (h *hub) loadHeard(f *HelloFrame) (at []*alerts.Incident) {
 }
 
 // loadChanged loads the incidents that changed since the client's cursors, for the same reason.
-func (h *hub) loadChanged(after map[alerts.CellID]Cursor) (at []*alerts.Incident) {
+func (h *hub) loadChanged(after map[alerts.CellID]api.Cursor) (at []*alerts.Incident) {
 	for _, b := range slices.Backward(h.history(after).list) {
 		if _, asked := after[b.Cell]; !asked {
 			continue // open: in memory already
@@ -321,7 +289,7 @@ func (h *hub) loadChanged(after map[alerts.CellID]Cursor) (at []*alerts.Incident
 
 // pendingHistory is the history that a client asked for and has not been sent.
 type pendingHistory struct {
-	after  map[alerts.CellID]Cursor
+	after  map[alerts.CellID]api.Cursor
 	loaded []*alerts.Incident // keeps the incidents of loadChanged in memory
 }
 
@@ -393,7 +361,7 @@ func (h *hub) sendMissedEndsLocked(s *socket) {
 		i, ok := h.station.Incident(id)
 		if !ok {
 			if _, archived := h.station.Archived(id); archived {
-				items = append(items, newItem("stood_down", StoodDownFrame{Type: "stood_down", Incident: id}))
+				items = append(items, newItem("stood_down", api.StoodDownFrame{Type: "stood_down", Incident: id}))
 				continue
 			}
 		}

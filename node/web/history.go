@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // History searches and counts past incidents. Its methods wait briefly for the latest entries, and return ErrNoHistory
@@ -22,11 +23,8 @@ type History interface {
 	// Steps returns one incident and its events; false if there is none.
 	Steps(ctx context.Context, in alerts.IncidentID, sealed bool) (alerts.FoundIncident, []alerts.EventSummary, bool, error)
 	// Reads returns who opened sealed incidents, people's entries and the list of reads, the latest first.
-	Reads(ctx context.Context, from, to time.Time, most int) ([]Read, error)
+	Reads(ctx context.Context, from, to time.Time, most int) ([]api.Read, error)
 }
-
-// ErrNoHistory says that history is not available yet. Everything else works.
-var ErrNoHistory = errors.New("this station is still building its history from the record")
 
 // maxExport bounds the incidents in one file to what office spreadsheets open without trouble.
 const maxExport = 50_000
@@ -106,7 +104,7 @@ func (s *Server) span(c *call, in *SpanInput) (alerts.Span, error) {
 		return alerts.Span{}, err
 	}
 	if _, known := rules.Categories[in.Category]; in.Category != "" && !known && !s.hadCategory(in.Category) {
-		return alerts.Span{}, unknownCategory(rules, in.Category).at("query.category")
+		return alerts.Span{}, unknownCategory(rules, in.Category).At("query.category")
 	}
 	span := alerts.Span{
 		Cell: in.Cell, Category: in.Category, Grade: alerts.Grade(in.Grade), Level: alerts.Level(in.Level), Station: in.Station, Village: in.Village,
@@ -114,10 +112,10 @@ func (s *Server) span(c *call, in *SpanInput) (alerts.Span, error) {
 	}
 	var err error
 	if span.From, err = ParseDayOrTime(in.From, 0); err != nil {
-		return span, problem(http.StatusUnprocessableEntity, "invalid", err.Error(), "give a day, such as 2026-03-01, or a time").at("query.from")
+		return span, api.NewProblem(http.StatusUnprocessableEntity, "invalid", err.Error(), "give a day, such as 2026-03-01, or a time").At("query.from")
 	}
 	if span.To, err = ParseDayOrTime(in.To, 1); err != nil {
-		return span, problem(http.StatusUnprocessableEntity, "invalid", err.Error(), "give a day, such as 2026-03-01, or a time").at("query.to")
+		return span, api.NewProblem(http.StatusUnprocessableEntity, "invalid", err.Error(), "give a day, such as 2026-03-01, or a time").At("query.to")
 	}
 	return span, nil
 }
@@ -186,7 +184,7 @@ func (s *Server) findHistory(ctx context.Context, c *call, in *historyInput) (*h
 		return nil, err
 	}
 	if search.After, err = parsePageToken(in.After); err != nil {
-		return nil, problem(http.StatusUnprocessableEntity, "invalid", err.Error(), "pass next of a previous answer of this station").at("query.after")
+		return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", err.Error(), "pass next of a previous answer of this station").At("query.after")
 	}
 	search.Limit = in.Limit
 	past, err := s.requireHistory()
@@ -273,7 +271,7 @@ func (s *Server) historySteps(ctx context.Context, c *call, in *historyStepsInpu
 // requireHistory is this station's history. Village stations have none: they are small and could be stolen.
 func (s *Server) requireHistory() (History, error) {
 	if s.history == nil {
-		return nil, problem(http.StatusNotFound, "no_history", "this station keeps no history; police posts and centres do", "ask there")
+		return nil, api.NewProblem(http.StatusNotFound, "no_history", "this station keeps no history; police posts and centres do", "ask there")
 	}
 	return s.history, nil
 }

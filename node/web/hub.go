@@ -10,6 +10,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/access"
+	"hivemesh/node/api"
 )
 
 const (
@@ -157,7 +158,7 @@ func (h *hub) run(stop func()) {
 
 // onChange is the callback of Station.Watch. Where there is little to do it does not wake the hub's goroutine, which would
 // take as long as the work.
-func (h *hub) onChange(c Change) {
+func (h *hub) onChange(c api.Change) {
 	h.inbox.put(c)
 	if c.Alone && h.mu.TryLock() {
 		defer h.mu.Unlock()
@@ -179,7 +180,7 @@ func (h *hub) applyChanges() {
 // applyChangesLocked keeps the lock while a fan-out starts over: under load it would take longer to get it again than to
 // finish.
 func (h *hub) applyChangesLocked() {
-	b, others := batch{began: time.Now()}, []Change(nil)
+	b, others := batch{began: time.Now()}, []api.Change(nil)
 	for sent := false; !sent; {
 		incidents, early, rest, more := h.inbox.take()
 		b.add(h.withholdLocked(incidents, early))
@@ -197,11 +198,11 @@ func (h *hub) applyChangesLocked() {
 
 // loadCurrentLocked replaces incidents by their current view. A client that has just connected may have seen it
 // already, and must not be sent an earlier one.
-func (h *hub) loadCurrentLocked(changes []Change, early []*alerts.Incident) {
+func (h *hub) loadCurrentLocked(changes []api.Change, early []*alerts.Incident) {
 	for k := range changes {
 		c := &changes[k]
 		if now, ok := h.station.Incident(c.Incident.ID); ok { // otherwise it was archived, and this is its last view
-			c.Incident, c.Cursor = now, c.Cursor.WithSeen(incidentCursor(now))
+			c.Incident, c.Cursor = now, c.Cursor.WithSeen(api.IncidentCursor(now))
 		}
 	}
 	for k, i := range early {
@@ -212,11 +213,11 @@ func (h *hub) loadCurrentLocked(changes []Change, early []*alerts.Incident) {
 }
 
 // handleChangeLocked sends changes that are not about an incident's state.
-func (h *hub) handleChangeLocked(c Change) {
+func (h *hub) handleChangeLocked(c api.Change) {
 	switch {
 	case c.Refused != nil:
 		h.sendRefusedLocked(c.Refused)
-	case c.maker != nil:
+	case c.MadeBy != "":
 		h.trackEventLocked(c)
 	case !c.Event.IsZero():
 		h.sendKeptLocked(c.Event, c.Kept)
@@ -228,7 +229,7 @@ func (h *hub) handleChangeLocked(c Change) {
 		h.sendConfigLocked()
 	case c.Stations:
 		h.resolveHomesLocked()
-		f := StationsFrame{Type: "stations"}
+		f := api.StationsFrame{Type: "stations"}
 		for _, i := range h.station.Stations() {
 			f.Stations = append(f.Stations, stationView(i))
 		}
@@ -299,7 +300,7 @@ func (h *hub) freeMemoryLocked() {
 var pingItem = item{f: &frame{op: opPing, priority: alerts.PriorityDecision, kind: "ping", topic: "ping"}}
 
 // refreshSessionLocked applies the current roles of the session's person.
-func (h *hub) refreshSessionLocked(s *socket, self StationInfo) {
+func (h *hub) refreshSessionLocked(s *socket, self api.StationInfo) {
 	fresh := *s.who
 	if !h.sessions.refresh(&fresh, self) {
 		s.close(closeEnded)

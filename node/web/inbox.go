@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // inbox queues the station's changes without blocking it. A newer change of the same thing replaces the older one and
@@ -33,7 +34,7 @@ type latestQueue struct {
 }
 
 type queuedChange struct {
-	change Change
+	change api.Change
 	seq    uint64
 }
 
@@ -44,7 +45,7 @@ type queueSlot struct {
 
 func newLatestQueue() latestQueue { return latestQueue{latest: map[string]queuedChange{}} }
 
-func (l *latestQueue) put(key string, c Change) {
+func (l *latestQueue) put(key string, c api.Change) {
 	l.seq++
 	l.latest[key] = queuedChange{c, l.seq}
 	l.order = append(l.order, queueSlot{key, l.seq})
@@ -64,7 +65,7 @@ func (l *latestQueue) compact() {
 }
 
 // take appends up to n changes to dst, oldest first.
-func (l *latestQueue) take(dst []Change, n int) []Change {
+func (l *latestQueue) take(dst []api.Change, n int) []api.Change {
 	dst = slices.Grow(dst, min(n, len(l.latest)))
 	used := 0
 	for _, t := range l.order {
@@ -83,7 +84,7 @@ func (l *latestQueue) take(dst []Change, n int) []Change {
 }
 
 // put queues a change. It wakes nobody.
-func (b *inbox) put(c Change) {
+func (b *inbox) put(c api.Change) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	switch {
@@ -94,7 +95,7 @@ func (b *inbox) put(c Change) {
 		}
 	case c.Refused != nil:
 		b.others.put("r"+string(c.Refused.Event[:]), c)
-	case c.maker != nil:
+	case c.MadeBy != "":
 		b.others.put("m"+string(c.Event[:]), c)
 	case !c.Event.IsZero():
 		b.others.put("k"+string(c.Event[:]), c)
@@ -131,7 +132,7 @@ const (
 
 // take returns the next changes, and whether more are waiting. early are incidents whose alarms may have changed and
 // whose changes are not in this batch: alarms do not wait for their turn.
-func (b *inbox) take() (incidents []Change, early []*alerts.Incident, rest []Change, more bool) {
+func (b *inbox) take() (incidents []api.Change, early []*alerts.Incident, rest []api.Change, more bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	incidents = b.incidents.take(nil, batchIncidents)

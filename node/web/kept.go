@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // maxEventMakers bounds the events whose makers are remembered; the oldest are dropped. A maker is needed until the
@@ -21,7 +22,7 @@ type eventMakers struct {
 type eventMaker struct {
 	person   alerts.PersonID
 	incident alerts.IncidentID
-	refused  *Refusal
+	refused  *api.Refusal
 }
 
 func newEventMakers() eventMakers { return eventMakers{byEvent: map[alerts.Hash]*eventMaker{}} }
@@ -49,8 +50,8 @@ func (o *eventMakers) addPending(i *alerts.Incident) {
 
 // trackEvent remembers who added an event at this station, and sends the first kept frame. It does not wait for a busy hub:
 // a fan-out to a crowd, or of all that a station has missed, takes longer than the answer to an alert may.
-func (h *hub) trackEvent(t Submitted, p alerts.PersonID) {
-	c := Change{Event: t.Event, Kept: t.Kept, maker: &eventMaker{person: p, incident: t.Incident}}
+func (h *hub) trackEvent(t api.Submitted, p alerts.PersonID) {
+	c := api.Change{Event: t.Event, Kept: t.Kept, MadeBy: p, MadeIn: t.Incident}
 	if !h.mu.TryLock() {
 		h.inbox.put(c)
 		h.inbox.signal()
@@ -60,8 +61,8 @@ func (h *hub) trackEvent(t Submitted, p alerts.PersonID) {
 	h.trackEventLocked(c)
 }
 
-func (h *hub) trackEventLocked(c Change) {
-	h.makers.add(c.Event, c.maker.incident, c.maker.person)
+func (h *hub) trackEventLocked(c api.Change) {
+	h.makers.add(c.Event, c.MadeIn, c.MadeBy)
 	if now, ok := h.station.Kept(c.Event); ok {
 		c.Kept = now
 	}
@@ -69,7 +70,7 @@ func (h *hub) trackEventLocked(c Change) {
 }
 
 // sendKeptLocked tells an event's maker how it is stored now.
-func (h *hub) sendKeptLocked(event alerts.Hash, k Kept) {
+func (h *hub) sendKeptLocked(event alerts.Hash, k api.Kept) {
 	if k.Counts() {
 		for _, w := range h.waiters[event] {
 			w <- outcome{kept: &k}
@@ -80,7 +81,7 @@ func (h *hub) sendKeptLocked(event alerts.Hash, k Kept) {
 	if o == nil || len(h.people[o.person]) == 0 {
 		return
 	}
-	h.sendToMakerLocked(o, newItem("kept", KeptFrame{Type: "kept", Event: event, Incident: o.incident, Kept: k}))
+	h.sendToMakerLocked(o, newItem("kept", api.KeptFrame{Type: "kept", Event: event, Incident: o.incident, Kept: k}))
 }
 
 // sendToMakerLocked sends news of an event to its maker's devices, except those that may not know of its incident.
@@ -94,12 +95,12 @@ func (h *hub) sendToMakerLocked(o *eventMaker, it item) {
 }
 
 // sendRefusedLocked tells an event's maker, and dispatchers who see the incident in full, that it was refused and why.
-func (h *hub) sendRefusedLocked(r *Refusal) {
+func (h *hub) sendRefusedLocked(r *api.Refusal) {
 	for _, w := range h.waiters[r.Event] {
 		w <- outcome{refused: r}
 	}
 	delete(h.waiters, r.Event)
-	f := RefusedFrame{Type: "refused", Event: r.Event, Incident: r.Incident, Code: r.Code, Reason: r.Reason, Missing: r.Missing}
+	f := api.RefusedFrame{Type: "refused", Event: r.Event, Incident: r.Incident, Code: r.Code, Reason: r.Reason, Missing: r.Missing}
 	if r.Lost != nil {
 		at := alerts.Stamp(r.Lost.At)
 		f.By, f.At, f.Lost = r.Lost.By, &at, &r.Lost.Event
@@ -129,12 +130,12 @@ func (h *hub) sendRefusedLocked(r *Refusal) {
 }
 
 // sendReceiptsLocked sends the receipt counts of a wave to those who may see them.
-func (h *hub) sendReceiptsLocked(in alerts.IncidentID, wave int, n Counts) {
+func (h *hub) sendReceiptsLocked(in alerts.IncidentID, wave int, n api.Counts) {
 	i, ok := h.station.Incident(in)
 	if !ok {
 		return
 	}
-	it := newItem("receipts", ReceiptsFrame{Type: "receipts", Incident: in, WaveReceipts: waveReceipts(i, wave, n)})
+	it := newItem("receipts", api.ReceiptsFrame{Type: "receipts", Incident: in, WaveReceipts: waveReceipts(i, wave, n)})
 	rules := h.station.Rules()
 	for _, s := range h.sockets {
 		if (s.seesFull || s.who.Person == i.RaisedBy) && rules.MaySeeReceipts(s.who.Subject, i) {
@@ -145,13 +146,13 @@ func (h *hub) sendReceiptsLocked(in alerts.IncidentID, wave int, n Counts) {
 
 // outcome is the result of an event that a request waits for.
 type outcome struct {
-	kept    *Kept
-	refused *Refusal
+	kept    *api.Kept
+	refused *api.Refusal
 }
 
 // await waits until the event is recorded or refused, at most for wait. It returns how the event is stored then, as far
 // as this station knows.
-func (h *hub) await(ctx context.Context, event alerts.Hash, wait time.Duration) (*Kept, *Refusal) {
+func (h *hub) await(ctx context.Context, event alerts.Hash, wait time.Duration) (*api.Kept, *api.Refusal) {
 	w := make(chan outcome, 1)
 	h.mu.Lock()
 	if o := h.makers.byEvent[event]; o != nil && o.refused != nil {

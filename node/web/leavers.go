@@ -1,25 +1,12 @@
 package web
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
-	"fmt"
 	"net/http"
 	"slices"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
-
-// PersonVersion identifies what an admin's form shows of a person. It changes with any of that, also when a role is ended.
-func PersonVersion(r PeopleRegistry, p alerts.Person) string {
-	contact, _ := r.Contact(p.ID)
-	text := fmt.Appendf(nil, "%q %q %q %q %q", p.ID, p.Home, contact.Name, contact.Phone, p.Skills)
-	for _, g := range r.Grants(p.ID) {
-		text = fmt.Appendf(text, " %q %q %d %d", g.Role, g.Area, g.From.Unix(), g.Until.Unix())
-	}
-	sum := sha256.Sum256(text)
-	return hex.EncodeToString(sum[:8])
-}
 
 // PersonWork is what others must take over if a person leaves.
 type PersonWork struct {
@@ -68,10 +55,10 @@ func (s *Server) checkStaffed(i *alerts.Incident, department alerts.Role) error 
 	if !slices.Contains(s.unstaffed(i), department) {
 		return nil
 	}
-	return problem(http.StatusConflict, "unstaffed", "the department "+string(department)+" has nobody in the register for this place",
-		"telephone it, or have an admin give somebody its role").at("body.department")
+	return api.NewProblem(http.StatusConflict, "unstaffed", "the department "+string(department)+" has nobody in the register for this place",
+		"telephone it, or have an admin give somebody its role").At("body.department")
 }
 
-func hasLeft(where string) *Problem {
-	return problem(http.StatusUnprocessableEntity, "has_left", "this person has left, or has no role at that time", "choose somebody else").at(where)
+func hasLeft(where string) *api.Problem {
+	return api.NewProblem(http.StatusUnprocessableEntity, "has_left", "this person has left, or has no role at that time", "choose somebody else").At(where)
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 func TestHistoryResumesByCursorAtAnyStation(t *testing.T) {
@@ -149,25 +150,25 @@ func TestAMatterThatMovesDoesNotGoBack(t *testing.T) {
 		ID: "a", Cell: "outer", Migrated: &alerts.Ref{Event: alerts.Hash{1}}, MigratedTo: "inner",
 		Log: []alerts.Line{{Entry: alerts.Entry{Epoch: 1, Index: 3, Event: alerts.Event{ID: alerts.Hash{1}}}}},
 	}
-	at := func(index uint64) Cursor { return Cursor{Epoch: 1, Index: index} }
+	at := func(index uint64) api.Cursor { return api.Cursor{Epoch: 1, Index: index} }
 	for _, c := range []struct {
 		what         string
-		inner, outer Cursor // the client's cursors; this station is at 2 in each
+		inner, outer api.Cursor // the client's cursors; this station is at 2 in each
 		shown        *alerts.Incident
 		apart        bool
 		want         bool
 	}{
-		{"saw it recorded in the old cell", Cursor{Epoch: 1, Index: 2, Seen: 4}, at(1), came, false, true},
+		{"saw it recorded in the old cell", api.Cursor{Epoch: 1, Index: 2, Seen: 4}, at(1), came, false, true},
 		{"saw of the old cell what was before it", at(3), at(1), came, false, false},
-		{"saw neither cell", Cursor{}, Cursor{}, came, false, false},
+		{"saw neither cell", api.Cursor{}, api.Cursor{}, came, false, false},
 		{"saw it recorded in the old cell, and comes to a station that follows neither", at(4), at(1), came, true, false},
 		{"saw it move, and more of the new cell", at(9), at(3), went, false, true},
 		{"saw more of the new cell, and nothing of the incident", at(9), at(2), went, false, false},
 		{"saw it move, and no more of the new cell than is here", at(2), at(3), went, false, false},
 	} {
 		h := hub{station: &fakeStation{apart: c.apart, county: &county{state: &alerts.State{Index: 2}}}}
-		s := socket{stationBehind: map[alerts.CellID]Cursor{}, initialCursors: map[alerts.CellID]Cursor{"outer": c.outer}}
-		if c.inner != (Cursor{}) {
+		s := socket{stationBehind: map[alerts.CellID]api.Cursor{}, initialCursors: map[alerts.CellID]api.Cursor{"outer": c.outer}}
+		if c.inner != (api.Cursor{}) {
 			s.stationBehind["inner"] = c.inner
 		}
 		if got := h.clientAheadLocked(&s, c.shown); got != c.want {
@@ -192,10 +193,10 @@ func TestWhoIsCaughtUpWithIsNotShownThePast(t *testing.T) {
 		h.mu.Lock()
 		defer h.mu.Unlock()
 		s := h.sockets[0]
-		s.stationBehind = map[alerts.CellID]Cursor{before.Cell: {Epoch: 1}}
-		items := h.appendUpdatesLocked(s, h.newStatesLocked([]Change{{Incident: before, Cursor: incidentCursor(before)}}), nil)
+		s.stationBehind = map[alerts.CellID]api.Cursor{before.Cell: {Epoch: 1}}
+		items := h.appendUpdatesLocked(s, h.newStatesLocked([]api.Change{{Incident: before, Cursor: api.IncidentCursor(before)}}), nil)
 		if len(items) != 1 || h.frames[in].view != now {
-			t.Errorf("%d frames, the last of what is on the record up to %v, want one up to %v", len(items), incidentCursor(h.frames[in].view), incidentCursor(now))
+			t.Errorf("%d frames, the last of what is on the record up to %v, want one up to %v", len(items), api.IncidentCursor(h.frames[in].view), api.IncidentCursor(now))
 		}
 	})
 }
@@ -343,7 +344,7 @@ func TestNobodyIsShownWhatWasBefore(t *testing.T) {
 		v.act("hancun-post", dispatcher, taken.Incident, `{"kind":"note","words":"later"}`)
 		v.record()
 		p := v.connect("hancun-post", "dispatcher", "d1")
-		v.ports["hancun-post"].server.hub.onChange(Change{Incident: before})
+		v.ports["hancun-post"].server.hub.onChange(api.Change{Incident: before})
 		lines := func(f map[string]any) int { return len(f["incident"].(map[string]any)["timeline"].([]any)) }
 		synctest.Wait()
 		all := p.got("incident")

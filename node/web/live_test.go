@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 func errorsAs(err error, target any) bool { return err != nil && errors.As(err, target) }
@@ -292,7 +293,7 @@ func TestReceiptsCountDevicesOnceAndReachTheRaiser(t *testing.T) {
 		if e := a.last(t, "error"); e["code"] != "not_heard" {
 			t.Errorf("got %v", e)
 		}
-		var d IncidentDetail
+		var d api.IncidentDetail
 		v.ask("xinzhuang", request{method: "GET", path: "/v1/incidents/" + string(taken.Incident), token: v.signIn("xinzhuang", "kiosk")}).json(t, &d)
 		if len(d.Receipts) != 1 || d.Receipts[0].Opened != 2 || d.Kept == nil || !d.Kept.Here {
 			t.Errorf("detail %+v", d)

@@ -7,6 +7,8 @@ import (
 	"net/http"
 	"strconv"
 	"time"
+
+	"hivemesh/node/api"
 )
 
 // A receipt has the incident's number, by which it can be found at the kiosk where it was raised. A kiosk does not know
@@ -27,7 +29,7 @@ func (s *Server) limitNumberLookup(w *principal) error {
 		return nil
 	}
 	seconds := int(math.Ceil(wait.Seconds()))
-	p := problem(http.StatusTooManyRequests, "too_many", "too many numbers were tried at this kiosk", fmt.Sprintf("try again in %d s, or ask the desk by telephone", seconds)).at("query.number")
-	p.header = http.Header{"Retry-After": {strconv.Itoa(seconds)}}
+	p := api.NewProblem(http.StatusTooManyRequests, "too_many", "too many numbers were tried at this kiosk", fmt.Sprintf("try again in %d s, or ask the desk by telephone", seconds)).At("query.number")
+	p.Header = http.Header{"Retry-After": {strconv.Itoa(seconds)}}
 	return p
 }

@@ -9,7 +9,6 @@ import (
 	"net/http"
 	"os"
 	"path"
-	"slices"
 	"strings"
 	"time"
 
@@ -18,6 +17,7 @@ import (
 	"github.com/google/uuid"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/basemap"
 )
 
@@ -40,72 +40,16 @@ const (
 // Maps manages the county's base map.
 type Maps interface {
 	// BaseMap is the map in force; nil: none is.
-	BaseMap() *MapView
+	BaseMap() *api.MapView
 	// OpenMap opens a map file that is complete at this station; otherwise the error wraps fs.ErrNotExist.
 	OpenMap(alerts.Hash) (*os.File, error)
 	// NewMap starts an upload of files with a total size, or -1 if unknown. Errors: *MapError, ErrMapBusy.
-	NewMap(size int64) (MapUpload, error)
-}
-
-// MapUpload converts uploaded files to the county's base map.
-type MapUpload interface {
-	// Add reads one PMTiles or GeoJSON file; its name may say which layer it is. Errors: *MapError, those of the reader
-	// and the disk.
-	Add(name string, from io.Reader) error
-	// Set builds the map and puts it in force. Errors are those of Do, *MapError and *OlderStationsError. imported is
-	// nil for a PMTiles file, which is used as it is.
-	Set(ctx context.Context, by alerts.Subject, clientID string, as MapSettings) (t Submitted, imported *basemap.Imported, err error)
-	// Close deletes temporary files.
-	Close()
-}
-
-// MapSettings are the text fields of an uploaded map.
-type MapSettings struct {
-	Title  string
-	Credit string       // empty: from the file
-	Datum  alerts.Datum // empty: WGS84
-}
-
-// MapError says what is wrong with a map, and what to do.
-type MapError struct {
-	Code   string // problem code: bad_map, credit_needed, no_room
-	Detail string
-	Do     string
-}
-
-func (e *MapError) Error() string { return e.Detail }
-
-// ErrMapBusy says that another map is being imported.
-var ErrMapBusy = errors.New("another map is being imported at this station")
-
-// MapView is a base map as GET /v1/map returns it.
-type MapView struct {
-	ID      alerts.Hash     `json:"id" doc:"SHA-256 of the file"`
-	Title   string          `json:"title"`
-	Credit  string          `json:"credit" doc:"attribution that every screen with the map must show"`
-	Datum   alerts.Datum    `json:"datum" enum:"wgs84,gcj02" doc:"coordinate system of the tiles; everything else in this API is WGS-84"`
-	Type    alerts.MapType  `json:"type" enum:"vector,raster"`
-	MinZoom int             `json:"min_zoom"`
-	MaxZoom int             `json:"max_zoom"`
-	Bounds  [4]float64      `json:"bounds" doc:"west, south, east, north in degrees"`
-	Bytes   int64           `json:"bytes"`
-	Here    bool            `json:"here" doc:"false: this station is still downloading it"`
-	By      alerts.PersonID `json:"by"`
-	At      alerts.Stamp    `json:"at"`
-	Version uint64          `json:"version" doc:"map version of the papers frame"`
-
-	Stations int      `json:"stations" doc:"number of stations that have the complete file"`
-	Before   *MapView `json:"before,omitempty" doc:"the previous map, to show until this one has been downloaded"`
-}
-
-// MapInForce is the response of GET /v1/map.
-type MapInForce struct {
-	Map *MapView `json:"map"`
+	NewMap(size int64) (api.MapUpload, error)
 }
 
 type mapOutput struct {
 	CacheControl string `header:"Cache-Control"`
-	Body         MapInForce
+	Body         api.MapInForce
 }
 
 const mapDoc = "One PMTiles file, stored at every station. null: none is in force, and screens only draw the county's outlines."
@@ -184,8 +128,8 @@ func (s *Server) mapFile(_ context.Context, _ *call, in *mapFileInput) (*huma.St
 	case s.mapReads <- struct{}{}:
 	default:
 		f.Close()
-		p := problem(http.StatusServiceUnavailable, "busy", "too many screens are loading the map", "retry in a moment")
-		p.header = http.Header{"Retry-After": {"1"}}
+		p := api.NewProblem(http.StatusServiceUnavailable, "busy", "too many screens are loading the map", "retry in a moment")
+		p.Header = http.Header{"Retry-After": {"1"}}
 		return nil, p
 	}
 	return &huma.StreamResponse{Body: func(ctx huma.Context) {
@@ -199,9 +143,9 @@ func (s *Server) mapFile(_ context.Context, _ *call, in *mapFileInput) (*huma.St
 	}}, nil
 }
 
-func mapNotHere() *Problem {
-	return problem(http.StatusNotFound, "map_not_here", "this station does not have that map, or not yet",
-		"see GET /v1/map for the map in force and whether it is here").at("path.id")
+func mapNotHere() *api.Problem {
+	return api.NewProblem(http.StatusNotFound, "map_not_here", "this station does not have that map, or not yet",
+		"see GET /v1/map for the map in force and whether it is here").At("path.id")
 }
 
 // setMapInput has no body field: huma would read the whole upload into memory.
@@ -220,7 +164,7 @@ type setMapOutput struct {
 	Applied  string `header:"Preference-Applied"`
 	Location string `header:"Location"`
 	Body     struct {
-		Submitted
+		api.Submitted
 		Imported *basemap.Imported `json:"imported,omitempty" doc:"how GeoJSON files were converted"`
 	}
 }
@@ -257,10 +201,10 @@ func (s *Server) setMap(ctx context.Context, c *call, in *setMapInput) (*setMapO
 }
 
 // readMapForm reads the form as a stream. Text fields may come before, between or after files.
-func readMapForm(r *http.Request, up MapUpload) (wish MapSettings, id string, err error) {
+func readMapForm(r *http.Request, up api.MapUpload) (wish api.MapSettings, id string, err error) {
 	of, params, err := mime.ParseMediaType(r.Header.Get("Content-Type"))
 	if err != nil || of != "multipart/form-data" || params["boundary"] == "" {
-		return wish, id, problem(http.StatusUnsupportedMediaType, "not_a_form", "send the map's files as a form", "use multipart/form-data, with the files as file").at("header.Content-Type")
+		return wish, id, api.NewProblem(http.StatusUnsupportedMediaType, "not_a_form", "send the map's files as a form", "use multipart/form-data, with the files as file").At("header.Content-Type")
 	}
 	id = uuid.NewString()
 	for parts := multipart.NewReader(r.Body, params["boundary"]); ; {
@@ -282,7 +226,7 @@ func readMapForm(r *http.Request, up MapUpload) (wish MapSettings, id string, er
 			return wish, id, err
 		}
 		if len(b) > maxMapField {
-			return wish, id, problem(http.StatusRequestEntityTooLarge, "too_large", "a text field is larger than "+byteSize(maxMapField), "shorten it; send a file with its file name").at("body")
+			return wish, id, api.NewProblem(http.StatusRequestEntityTooLarge, "too_large", "a text field is larger than "+byteSize(maxMapField), "shorten it; send a file with its file name").At("body")
 		}
 		switch text := strings.TrimSpace(string(b)); p.FormName() {
 		case "title":
@@ -294,7 +238,7 @@ func readMapForm(r *http.Request, up MapUpload) (wish MapSettings, id string, er
 		case "id":
 			id = text
 		default:
-			return wish, id, problem(http.StatusUnprocessableEntity, "invalid", "unknown form field", "known are title, credit, datum, id and file").at("body")
+			return wish, id, api.NewProblem(http.StatusUnprocessableEntity, "invalid", "unknown form field", "known are title, credit, datum, id and file").At("body")
 		}
 	}
 }
@@ -308,7 +252,7 @@ func (s *Server) removeMap(ctx context.Context, c *call, in *removeMapInput) (*s
 		return nil, aboutMaps(err)
 	}
 	if s.station.BaseMap() == nil {
-		return nil, problem(http.StatusNotFound, "no_map", "no base map is in force", "there is nothing to remove")
+		return nil, api.NewProblem(http.StatusNotFound, "no_map", "no base map is in force", "there is nothing to remove")
 	}
 	t, err := s.station.Govern(ctx, c.who.Subject, uuid.NewString(), &alerts.MapSet{})
 	if err != nil {
@@ -324,7 +268,7 @@ func (s *Server) removeMap(ctx context.Context, c *call, in *removeMapInput) (*s
 
 // aboutMaps rewords an error of mayChangePeople: the same people may change maps.
 func aboutMaps(err error) error {
-	if p := (*Problem)(nil); errors.As(err, &p) {
+	if p := (*api.Problem)(nil); errors.As(err, &p) {
 		said := *p
 		said.Detail = "only an admin may replace the base map, at a police post or centre"
 		return &said
@@ -334,8 +278,8 @@ func aboutMaps(err error) error {
 
 // mapProblem is the problem for a map that was not put in force.
 func mapProblem(err error) error {
-	var bad *MapError
-	var older *OlderStationsError
+	var bad *api.MapError
+	var older *api.OlderStationsError
 	var long *http.MaxBytesError
 	switch {
 	case errors.As(err, &bad):
@@ -343,28 +287,19 @@ func mapProblem(err error) error {
 		if bad.Code == "no_room" {
 			status = http.StatusInsufficientStorage
 		}
-		return problem(status, bad.Code, bad.Detail, bad.Do).at("body")
+		return api.NewProblem(status, bad.Code, bad.Detail, bad.Do).At("body")
 	case errors.As(err, &long):
-		return problem(http.StatusRequestEntityTooLarge, "too_large", "the files are larger than "+byteSize(alerts.MaxMap), "crop the map to the county, or drop zoom levels").at("body")
-	case errors.Is(err, ErrMapBusy):
-		return problem(http.StatusConflict, "map_busy", err.Error(), "try again when it is finished")
+		return api.NewProblem(http.StatusRequestEntityTooLarge, "too_large", "the files are larger than "+byteSize(alerts.MaxMap), "crop the map to the county, or drop zoom levels").At("body")
+	case errors.Is(err, api.ErrMapBusy):
+		return api.NewProblem(http.StatusConflict, "map_busy", err.Error(), "try again when it is finished")
 	case errors.As(err, &older):
-		p := problem(http.StatusConflict, "older_stations", "some stations run an older version, which does not support base maps: "+older.names(), "upgrade them first; hive status lists the stations")
+		p := api.NewProblem(http.StatusConflict, "older_stations", "some stations run an older version, which does not support base maps: "+older.Names(), "upgrade them first; hive status lists the stations")
 		for _, st := range older.Stations {
 			p.Known = append(p.Known, string(st))
 		}
 		return p
 	case errors.Is(err, io.ErrUnexpectedEOF), errors.Is(err, os.ErrDeadlineExceeded):
-		return problem(http.StatusBadRequest, "malformed", "the upload was incomplete", "upload them again")
+		return api.NewProblem(http.StatusBadRequest, "malformed", "the upload was incomplete", "upload them again")
 	}
 	return err
-}
-
-func (e *OlderStationsError) names() string {
-	names := make([]string, len(e.Stations))
-	for k, s := range e.Stations {
-		names[k] = string(s)
-	}
-	slices.Sort(names)
-	return strings.Join(names, ", ")
 }

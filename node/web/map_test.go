@@ -13,18 +13,19 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/basemap"
 )
 
 // fakeMaps is the county's base map, at all stations at once.
 type fakeMaps struct {
 	dir  string
-	view *MapView
-	wish MapSettings
+	view *api.MapView
+	wish api.MapSettings
 	got  []string // names and contents of the latest files
 }
 
-func (s *fakeStation) BaseMap() *MapView {
+func (s *fakeStation) BaseMap() *api.MapView {
 	s.county.mu.Lock()
 	defer s.county.mu.Unlock()
 	return s.county.maps.view
@@ -34,7 +35,7 @@ func (s *fakeStation) OpenMap(h alerts.Hash) (*os.File, error) {
 	return os.Open(filepath.Join(s.county.maps.dir, h.String()))
 }
 
-func (s *fakeStation) NewMap(int64) (MapUpload, error) { return &fakeUpload{s: s}, nil }
+func (s *fakeStation) NewMap(int64) (api.MapUpload, error) { return &fakeUpload{s: s}, nil }
 
 type fakeUpload struct {
 	s   *fakeStation
@@ -47,17 +48,17 @@ func (u *fakeUpload) Add(name string, from io.Reader) error {
 	return err
 }
 
-func (u *fakeUpload) Set(_ context.Context, by alerts.Subject, _ string, as MapSettings) (Submitted, *basemap.Imported, error) {
+func (u *fakeUpload) Set(_ context.Context, by alerts.Subject, _ string, as api.MapSettings) (api.Submitted, *basemap.Imported, error) {
 	if as.Credit == "" {
-		return Submitted{}, nil, &MapError{Code: "credit_needed", Detail: "whose data is it?", Do: "give credit"}
+		return api.Submitted{}, nil, &api.MapError{Code: "credit_needed", Detail: "whose data is it?", Do: "give credit"}
 	}
 	m := &u.s.county.maps
 	u.s.county.mu.Lock()
 	defer u.s.county.mu.Unlock()
 	m.got, m.wish = u.got, as
 	h := alerts.Hash(sha256.Sum256([]byte(u.got[1])))
-	m.view = &MapView{ID: h, Title: as.Title, Credit: as.Credit, Datum: as.Datum, Type: alerts.VectorMap, Here: true, By: by.Person, Version: 1}
-	return Submitted{Incident: alerts.DirectoryID, Kept: Kept{Here: true, Recorded: true, Index: 1}}, &basemap.Imported{Features: 3}, os.WriteFile(filepath.Join(m.dir, h.String()), []byte(u.got[1]), 0o600)
+	m.view = &api.MapView{ID: h, Title: as.Title, Credit: as.Credit, Datum: as.Datum, Type: alerts.VectorMap, Here: true, By: by.Person, Version: 1}
+	return api.Submitted{Incident: alerts.DirectoryID, Kept: api.Kept{Here: true, Recorded: true, Index: 1}}, &basemap.Imported{Features: 3}, os.WriteFile(filepath.Join(m.dir, h.String()), []byte(u.got[1]), 0o600)
 }
 
 func (u *fakeUpload) Close() {}
@@ -73,7 +74,7 @@ func TestTheMapIsServedInParts(t *testing.T) {
 	inOwnCounty(t, func(t *testing.T, v *town) {
 		v.register()
 		v.county.maps.dir = t.TempDir()
-		show := func() (out struct{ Map *MapView }) {
+		show := func() (out struct{ Map *api.MapView }) {
 			a := v.ask("xinzhuang", request{method: "GET", path: mapPath})
 			if a.json(t, &out); a.status != 200 || !strings.Contains(a.body, `"map":`) {
 				t.Errorf("%d %s", a.status, a.body)
@@ -100,7 +101,7 @@ func TestTheMapIsServedInParts(t *testing.T) {
 		if d := cmp.Diff([]string{"道路.geojson", `{"roads":1}`, "水系.geojson", "{}"}, v.county.maps.got); d != "" {
 			t.Errorf("files (-sent +came)\n%s", d)
 		}
-		if d := cmp.Diff(MapSettings{Title: "青石镇", Credit: "© 测绘局", Datum: alerts.GCJ02}, v.county.maps.wish); d != "" {
+		if d := cmp.Diff(api.MapSettings{Title: "青石镇", Credit: "© 测绘局", Datum: alerts.GCJ02}, v.county.maps.wish); d != "" {
 			t.Errorf("fields (-sent +came)\n%s", d)
 		}
 		m := show().Map

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // mediatorsID is the operation that lists mediators.
@@ -37,7 +38,7 @@ func (s *Server) mediators(_ context.Context, _ *call, in *mediatorsInput) (*med
 	return out, nil
 }
 
-func (s *Server) mediatorsAt(st StationInfo) []alerts.Person {
+func (s *Server) mediatorsAt(st api.StationInfo) []alerts.Person {
 	townships := map[alerts.StationID]bool{}
 	for _, other := range s.station.Stations() {
 		townships[other.ID] = other.Kind.Trusted() && other.Township != "" && other.Township == st.Township
@@ -59,7 +60,7 @@ func (s *Server) unknownMediators(category string, answers map[string]string) ma
 // checkChosen refuses the choice of somebody who is no mediator: whoever made it would believe that he is asked.
 func (s *Server) checkChosen(category string, answers map[string]string, where string) error {
 	for q, id := range s.unknownMediators(category, answers) {
-		no := problem(http.StatusUnprocessableEntity, "unknown_person", "there is no mediator "+strconv.Quote(string(id)), "choose one of GET /v1/mediators, or nobody").at(where + "." + q)
+		no := api.NewProblem(http.StatusUnprocessableEntity, "unknown_person", "there is no mediator "+strconv.Quote(string(id)), "choose one of GET /v1/mediators, or nobody").At(where + "." + q)
 		for _, p := range s.mediatorsAt(s.station.Self()) {
 			no.Known = append(no.Known, string(p.ID))
 		}

@@ -1,6 +1,9 @@
 package web
 
-import "hivemesh/alerts"
+import (
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+)
 
 // mergedFrameLocked tells a person involved in i, which was merged into another incident, to continue with that one. It
 // returns false if i was not merged. If the other one is over, or hidden from the person, the frame ends the alarm.
@@ -12,7 +15,7 @@ func (h *hub) mergedFrameLocked(s *socket, i *alerts.Incident) (item, bool) {
 	if root == i {
 		return item{}, false
 	}
-	f := StoodDownFrame{Type: "stood_down", Incident: i.ID, Kind: alerts.KindMerged, Provisional: isPendingEvent(i, i.Ended.Event)}
+	f := api.StoodDownFrame{Type: "stood_down", Incident: i.ID, Kind: alerts.KindMerged, Provisional: isPendingEvent(i, i.Ended.Event)}
 	switch {
 	case !root.AlarmOpen():
 		f.Kind = alerts.KindStoodDown

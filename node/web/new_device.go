@@ -5,6 +5,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/access"
+	"hivemesh/node/api"
 )
 
 // A person's devices are told of one that was let in after them, so that she can end one that is not hers. A station tells of
@@ -12,14 +13,6 @@ import (
 
 // newDeviceFor is how long a device counts as new: a phone may be switched off for weeks.
 const newDeviceFor = 30 * 24 * time.Hour
-
-// NewDeviceFrame says that another device was let in as this person.
-type NewDeviceFrame struct {
-	Type   string       `json:"type" enum:"new_device"`
-	Device string       `json:"device" doc:"to end it at POST /v1/people/{person}/end"`
-	Name   string       `json:"name,omitempty"`
-	LetIn  alerts.Stamp `json:"let_in"`
-}
 
 // tellOfNewDevices tells a person's connected devices of those that are newer than they are.
 func (h *hub) tellOfNewDevices(who alerts.PersonID, devices []access.Device) {
@@ -32,12 +25,12 @@ func (h *hub) tellOfNewDevices(who alerts.PersonID, devices []access.Device) {
 
 func (h *hub) tellOfNewDevicesLocked(s *socket, devices []access.Device) {
 	w := s.who
-	if w.method != AuthCard || w.kiosk {
+	if w.method != api.AuthCard || w.kiosk {
 		return
 	}
 	for _, d := range devices {
 		if d.ID != w.device && d.Issued.After(w.provenAt) && h.sessions.now().Sub(d.Issued) < newDeviceFor && h.station.Admits(w.Person, d.ID, d.Issued) {
-			s.push(newItem("new_device", NewDeviceFrame{Type: "new_device", Device: d.ID, Name: d.Name, LetIn: alerts.Stamp(d.Issued)}))
+			s.push(newItem("new_device", api.NewDeviceFrame{Type: "new_device", Device: d.ID, Name: d.Name, LetIn: alerts.Stamp(d.Issued)}))
 		}
 	}
 }

@@ -4,6 +4,8 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
+
+	"hivemesh/node/api"
 )
 
 // origin is the origin (scheme://host[:port]) of a URL as browsers send it; empty if invalid.
@@ -59,7 +61,7 @@ func cspSources(o string) string { return " " + o + " ws" + strings.TrimPrefix(o
 // domainWildcard replaces a station's origin by a wildcard if its host name is its id under the county's domain.
 // Hundreds of names would make the header too long for proxies, and a cached page could not connect to stations added
 // later.
-func domainWildcard(o string, st StationInfo) string {
+func domainWildcard(o string, st api.StationInfo) string {
 	if domain, ok := strings.CutPrefix(o, "https://"+strings.ToLower(string(st.ID))+"."); ok {
 		return "https://*." + domain
 	}
@@ -162,8 +164,8 @@ func (s *Server) guard(mux *http.ServeMux) http.Handler {
 		}
 		if !ok && r.Method != http.MethodGet && r.Method != http.MethodHead {
 			s.metrics.bad("origin")
-			problem(http.StatusForbidden, "foreign_origin",
-				"this page does not belong to a station of the county", "open the page at one of the county's stations").at("header.Origin").write(w)
+			api.NewProblem(http.StatusForbidden, "foreign_origin",
+				"this page does not belong to a station of the county", "open the page at one of the county's stations").At("header.Origin").Write(w)
 			return
 		}
 		r.Body = http.MaxBytesReader(w, r.Body, s.bodyLimit(pattern))

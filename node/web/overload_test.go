@@ -10,6 +10,7 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // stillHub is a hub without goroutines, so that queued frames can be inspected.
@@ -31,7 +32,7 @@ func comes(h *hub, person alerts.PersonID, role alerts.Role) *socket {
 	h.mu.Lock()
 	h.awaitingHello[s] = struct{}{}
 	h.mu.Unlock()
-	h.welcome(s, w, &HelloFrame{Type: "hello", Device: "d"})
+	h.welcome(s, w, &api.HelloFrame{Type: "hello", Device: "d"})
 	return s
 }
 
@@ -78,7 +79,7 @@ func TestAllComeBackAtOnce(t *testing.T) {
 		}
 	}
 	i, _ := h.station.Incident(c.raised(anyone))
-	h.inbox.put(Change{Incident: i, Urgent: true})
+	h.inbox.put(api.Change{Incident: i, Urgent: true})
 	h.applyChanges()
 	for paid := 0; paid < crowd; paid += historiesPerTurn {
 		h.sendHistories()
@@ -119,7 +120,7 @@ func TestPositionsAreThinnedFirst(t *testing.T) {
 	h := stillHub(c)
 	desk := comes(h, "dispatcher", alerts.Dispatcher)
 	h.sendHistories()
-	c.at("xinzhuang").SharePosition("officer", &Position{Person: "officer", Point: xinzhuang, At: time.Now()})
+	c.at("xinzhuang").SharePosition("officer", &api.Position{Person: "officer", Point: xinzhuang, At: time.Now()})
 	round := func() int {
 		h.mu.Lock()
 		defer h.mu.Unlock()

@@ -14,6 +14,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/access"
+	"hivemesh/node/api"
 )
 
 // Helpers for counties outside the demo: phones with keys, and desks with passwords.
@@ -30,17 +31,17 @@ func (v *town) sendText(phone, text string) error {
 // register gives everybody a name and a phone number, and makes admin-yu an admin.
 func (v *town) register() {
 	v.t.Helper()
-	changes := map[alerts.StationID][]PersonChange{}
+	changes := map[alerts.StationID][]api.PersonChange{}
 	for n, p := range v.people {
 		name, phone := p.Name, "1380000"+string(rune('0'+n/10))+string(rune('0'+n%10))+"00"
 		var grants []alerts.Grant
 		for _, r := range p.Roles {
 			grants = append(grants, alerts.Grant{Role: r})
 		}
-		changes[p.Home] = append(changes[p.Home], PersonChange{ID: p.ID, Name: &name, Phone: &phone, Grants: &grants})
+		changes[p.Home] = append(changes[p.Home], api.PersonChange{ID: p.ID, Name: &name, Phone: &phone, Grants: &grants})
 	}
 	name, grants := "余管理", []alerts.Grant{{Role: alerts.Admin}}
-	changes["hancun-post"] = append(changes["hancun-post"], PersonChange{ID: "admin", Name: &name, Grants: &grants})
+	changes["hancun-post"] = append(changes["hancun-post"], api.PersonChange{ID: "admin", Name: &name, Grants: &grants})
 	for home, list := range changes {
 		if _, err := v.at("hancun-post").ChangePeople(v.t.Context(), alerts.Subject{}, "", home, list); err != nil {
 			v.t.Fatal(err)
@@ -51,7 +52,7 @@ func (v *town) register() {
 // deskToken returns a session opened with a password.
 func (v *town) deskToken(at alerts.StationID, person string) string {
 	v.t.Helper()
-	return v.claim(at, claims{Person: alerts.PersonID(person), Method: AuthPassword, Since: time.Now().UnixMilli()})
+	return v.claim(at, claims{Person: alerts.PersonID(person), Method: api.AuthPassword, Since: time.Now().UnixMilli()})
 }
 
 // claim returns a token with arbitrary claims, signed by a station.

@@ -10,6 +10,8 @@ import (
 	"path"
 	"strings"
 	"time"
+
+	"hivemesh/node/api"
 )
 
 // gallery shows the user interface's components to developers, in the demo only.
@@ -33,7 +35,7 @@ func (s *Server) pages(mux *http.ServeMux) {
 	s.plainHTTP["GET /theme.js"] = true // the manual loads it as well
 	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodGet && r.Method != http.MethodHead {
-			problem(http.StatusMethodNotAllowed, "wrong_method", "pages are read-only", "the API is under /v1").write(w)
+			api.NewProblem(http.StatusMethodNotAllowed, "wrong_method", "pages are read-only", "the API is under /v1").Write(w)
 			return
 		}
 		s.serveFile(w, r, strings.TrimPrefix(path.Clean(r.URL.Path), "/"))
@@ -87,5 +89,5 @@ func (s *Server) serveBytes(w http.ResponseWriter, r *http.Request, name string,
 }
 
 func (s *Server) pageNotFound(w http.ResponseWriter) {
-	problem(http.StatusNotFound, "no_page", "there is no such page", "start at /").at("path").write(w)
+	api.NewProblem(http.StatusNotFound, "no_page", "there is no such page", "start at /").At("path").Write(w)
 }

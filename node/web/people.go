@@ -2,11 +2,10 @@ package web
 
 import (
 	"context"
-	"crypto/rand"
 	"net/http"
-	"strings"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // peopleRoutes registers the county's people, their access and invitations.
@@ -49,44 +48,22 @@ const (
 		"station only, once, within a day."
 )
 
-// NewPersonID is a random id for a new person.
-func NewPersonID() alerts.PersonID {
-	return alerts.PersonID("p-" + strings.ToLower(rand.Text()[:20]))
-}
-
-// PersonView is a person as GET /v1/people returns one.
-type PersonView struct {
-	PersonInfo
-	Phone  string         `json:"phone,omitempty"`
-	Grants []alerts.Grant `json:"grants,omitempty" doc:"for admins: roles with area and period"`
-	Ended  bool           `json:"ended,omitempty" doc:"for admins: has no role at present"`
-
-	Version string `json:"version,omitempty" doc:"for admins: changes with the person; a change may name it"`
-}
-
 type peopleOutput struct {
 	Body struct {
-		People []PersonView   `json:"people"`
-		Former []FormerPerson `json:"former,omitempty" doc:"for dispatchers: people of the register who have no role at present; incidents and rosters still name them"`
+		People []api.PersonView   `json:"people"`
+		Former []api.FormerPerson `json:"former,omitempty" doc:"for dispatchers: people of the register who have no role at present; incidents and rosters still name them"`
 	}
-}
-
-// FormerPerson is somebody who has left, and was not removed from the register.
-type FormerPerson struct {
-	ID   alerts.PersonID  `json:"id"`
-	Name string           `json:"name"`
-	Home alerts.StationID `json:"home,omitempty"`
 }
 
 func (s *Server) people(_ context.Context, c *call, _ *struct{}) (*peopleOutput, error) {
 	out := &peopleOutput{}
-	out.Body.People = []PersonView{}
+	out.Body.People = []api.PersonView{}
 	if s.demo {
 		if err := s.demoOnly(c); err != nil {
 			return nil, err
 		}
 		for _, p := range s.station.People() {
-			v := PersonView{PersonInfo: infoOf(p)}
+			v := api.PersonView{PersonInfo: infoOf(p)}
 			if c.who != nil && c.who.Has(alerts.Admin) { // his form saves what it is given here
 				if all, ok := s.visibleTo(c.who, p); ok && all.Version != "" {
 					v = all
@@ -108,30 +85,32 @@ func (s *Server) people(_ context.Context, c *call, _ *struct{}) (*peopleOutput,
 			out.Body.People = append(out.Body.People, v)
 		} else if len(p.Roles) == 0 && c.who.Dispatches() {
 			contact, _ := s.station.Contact(p.ID)
-			out.Body.Former = append(out.Body.Former, FormerPerson{p.ID, contact.Name, p.Home})
+			out.Body.Former = append(out.Body.Former, api.FormerPerson{ID: p.ID, Name: contact.Name, Home: p.Home})
 		}
 	}
 	return out, nil
 }
 
-func infoOf(p alerts.Person) PersonInfo {
-	return PersonInfo{ID: p.ID, Name: p.Name, Roles: emptyIfNil(p.Roles), Home: p.Home, Grids: p.Grids, Skills: p.Skills}
+func infoOf(p alerts.Person) api.PersonInfo {
+	return api.PersonInfo{ID: p.ID, Name: p.Name, Roles: emptyIfNil(p.Roles), Home: p.Home, Grids: p.Grids, Skills: p.Skills}
 }
 
 // visibleTo is what w may see of p; false: nothing.
-func (s *Server) visibleTo(w *principal, p alerts.Person) (PersonView, bool) {
+func (s *Server) visibleTo(w *principal, p alerts.Person) (api.PersonView, bool) {
 	much := alerts.DisclosePerson(w.Subject, w.home, p)
 	if much <= alerts.PersonByRole {
-		return PersonView{PersonInfo: PersonInfo{ID: p.ID, Roles: emptyIfNil(p.Roles), Home: p.Home}}, much == alerts.PersonByRole
+		return api.PersonView{PersonInfo: api.PersonInfo{ID: p.ID, Roles: emptyIfNil(p.Roles), Home: p.Home}}, much == alerts.PersonByRole
 	}
-	v := PersonView{PersonInfo: infoOf(p)}
+	v := api.PersonView{PersonInfo: infoOf(p)}
 	contact, _ := s.station.Contact(p.ID)
 	v.Name = contact.Name
 	if much >= alerts.PersonContact {
 		v.Phone = contact.Phone
 	}
 	if much == alerts.PersonRegister {
-		v.Grants, v.Ended, v.Version = s.station.Grants(p.ID), len(p.Roles) == 0, PersonVersion(s.station, p)
+		contact, _ := s.station.Contact(p.ID)
+		v.Grants, v.Ended = s.station.Grants(p.ID), len(p.Roles) == 0
+		v.Version = api.PersonVersion(p, contact, v.Grants)
 	}
 	return v, true
 }
@@ -140,22 +119,12 @@ type personPath struct {
 	Person alerts.PersonID `path:"person" maxLength:"64"`
 }
 
-// DeviceView is a person's device that this station knows.
-type DeviceView struct {
-	Device  string           `json:"device"`
-	Name    string           `json:"name,omitempty"`
-	Issued  alerts.Stamp     `json:"issued" doc:"when its first card was issued"`
-	SeenAt  alerts.Stamp     `json:"seen_at" doc:"last sign-in at this station, to the hour"`
-	Station alerts.StationID `json:"station" doc:"the station that lists it: each lists its own"`
-	This    bool             `json:"this,omitempty" doc:"the device that sent this request"`
-}
-
 type personOutput struct {
 	Body struct {
-		PersonView
-		Login   string       `json:"login,omitempty"`
-		Devices []DeviceView `json:"devices"`
-		Work    *PersonWork  `json:"work,omitempty" doc:"for admins: what others must take over if the person leaves"`
+		api.PersonView
+		Login   string           `json:"login,omitempty"`
+		Devices []api.DeviceView `json:"devices"`
+		Work    *PersonWork      `json:"work,omitempty" doc:"for admins: what others must take over if the person leaves"`
 	}
 }
 
@@ -165,7 +134,7 @@ func (s *Server) person(_ context.Context, c *call, in *personPath) (*personOutp
 	}
 	out := &personOutput{}
 	if kiosk, ok := kioskStation(in.Person); ok {
-		out.Body.PersonView = PersonView{PersonInfo: kioskInfo(kiosk)}
+		out.Body.PersonView = api.PersonView{PersonInfo: kioskInfo(kiosk)}
 	} else {
 		p, ok := s.station.Person(in.Person)
 		if !ok {
@@ -182,10 +151,10 @@ func (s *Server) person(_ context.Context, c *call, in *personPath) (*personOutp
 	contact, _ := s.station.Contact(in.Person)
 	secret, _ := s.station.CredentialsOf(in.Person)
 	out.Body.Phone, out.Body.Login = contact.Phone, secret.Login
-	out.Body.Devices = []DeviceView{}
+	out.Body.Devices = []api.DeviceView{}
 	for _, d := range s.access.Devices.Of(in.Person) {
 		if s.station.Admits(in.Person, d.ID, d.Issued) {
-			out.Body.Devices = append(out.Body.Devices, DeviceView{
+			out.Body.Devices = append(out.Body.Devices, api.DeviceView{
 				Device: d.ID, Name: d.Name, Issued: alerts.Stamp(d.Issued), SeenAt: alerts.Stamp(d.Seen), Station: s.station.Self().ID, This: d.ID == c.who.device,
 			})
 		}
@@ -193,10 +162,10 @@ func (s *Server) person(_ context.Context, c *call, in *personPath) (*personOutp
 	return out, nil
 }
 
-func personNotFound() *Problem {
-	return problem(http.StatusNotFound, "unknown_person", "there is no such person", "see GET /v1/people").at("path.person")
+func personNotFound() *api.Problem {
+	return api.NewProblem(http.StatusNotFound, "unknown_person", "there is no such person", "see GET /v1/people").At("path.person")
 }
 
-func needsAdmin(detail string) *Problem {
-	return problem(http.StatusForbidden, "forbidden", detail, "ask an admin")
+func needsAdmin(detail string) *api.Problem {
+	return api.NewProblem(http.StatusForbidden, "forbidden", detail, "ask an admin")
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/google/uuid"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 const changePeopleDoc = "Requires an admin at a police post or centre. All changes apply together, as one version of the station's register. People " +
@@ -38,29 +39,29 @@ func (s *Server) changeStationPeople(ctx context.Context, c *call, in *changePeo
 	if err := s.mayChangePeople(c.who); err != nil {
 		return nil, err
 	}
-	if p := (*Problem)(nil); errors.As(s.checkStation(in.Station), &p) {
-		return nil, p.at("path.station")
+	if p := (*api.Problem)(nil); errors.As(s.checkStation(in.Station), &p) {
+		return nil, p.At("path.station")
 	}
 	b := &in.Body
 	if b.ID == "" {
 		b.ID = uuid.NewString()
 	}
-	changes := make([]PersonChange, len(b.People))
+	changes := make([]api.PersonChange, len(b.People))
 	seen := map[alerts.PersonID]bool{}
 	for k, f := range b.People {
 		at := fmt.Sprintf("body.people[%d]", k)
 		switch p, known := s.station.Person(f.Person); {
 		case f.Person == "" && (f.Name == nil || f.Grants == nil || len(*f.Grants) == 0):
-			return nil, problem(http.StatusUnprocessableEntity, "invalid", "a new person needs a name and a role", "give name and grants").at(at)
+			return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", "a new person needs a name and a role", "give name and grants").At(at)
 		case f.Person == "": // derived from the request, so that a retry adds the same person
 			f.Person = alerts.PersonID(uuid.NewSHA1(uuid.NameSpaceOID, fmt.Appendf(nil, "%s\x00%s\x00%d", c.who.Person, b.ID, k)).String())
 		case !known || p.Home != in.Station:
-			return nil, problem(http.StatusUnprocessableEntity, "unknown_person", "nobody of this station has the id "+string(f.Person), "see GET /v1/people; omit person for somebody new").at(at)
+			return nil, api.NewProblem(http.StatusUnprocessableEntity, "unknown_person", "nobody of this station has the id "+string(f.Person), "see GET /v1/people; omit person for somebody new").At(at)
 		case seen[f.Person]:
-			return nil, problem(http.StatusUnprocessableEntity, "invalid", string(f.Person)+" appears twice", "combine the changes of one person").at(at)
+			return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", string(f.Person)+" appears twice", "combine the changes of one person").At(at)
 		}
 		seen[f.Person] = true
-		changes[k] = PersonChange{ID: f.Person, Name: f.Name, Phone: f.Phone, Grants: f.Grants, Skills: f.Skills}
+		changes[k] = api.PersonChange{ID: f.Person, Name: f.Name, Phone: f.Phone, Grants: f.Grants, Skills: f.Skills}
 	}
 	t, err := s.station.ChangePeople(ctx, c.who.Subject, b.ID, in.Station, changes, b.PassOver...)
 	if err != nil {

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"hivemesh/node/api"
 )
 
 // A village's list is applied completely or not at all, and a repeated one adds nobody twice.
@@ -12,7 +14,7 @@ func TestAVillagesListCountsAsAWhole(t *testing.T) {
 		v.register()
 		admin := v.deskToken("hancun-post", "admin")
 		count := func() int {
-			var all struct{ People []PersonView }
+			var all struct{ People []api.PersonView }
 			v.ask("hancun-post", request{method: "GET", path: "/v1/people", token: admin}).json(t, &all)
 			return len(all.People)
 		}

@@ -10,12 +10,13 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/access"
+	"hivemesh/node/api"
 )
 
 type personChangeOutput struct {
 	Applied string `header:"Preference-Applied"`
 	Body    struct {
-		Submitted
+		api.Submitted
 		Person alerts.PersonID `json:"person"`
 	}
 }
@@ -37,7 +38,7 @@ func (s *Server) addPerson(ctx context.Context, c *call, in *addPersonInput) (*p
 	if err := s.mayChangePeople(c.who); err != nil {
 		return nil, err
 	}
-	b, id := &in.Body, NewPersonID()
+	b, id := &in.Body, api.NewPersonID()
 	if b.ID == "" {
 		b.ID = uuid.NewString()
 	} else { // derived from the request, so that a retry adds the same person
@@ -46,7 +47,7 @@ func (s *Server) addPerson(ctx context.Context, c *call, in *addPersonInput) (*p
 	if err := s.checkStation(b.Home); err != nil {
 		return nil, err
 	}
-	change := PersonChange{ID: id, Name: &b.Name, Phone: &b.Phone, Grants: &b.Grants, Skills: &b.Skills}
+	change := api.PersonChange{ID: id, Name: &b.Name, Phone: &b.Phone, Grants: &b.Grants, Skills: &b.Skills}
 	return s.change(ctx, c.who.Subject, in.Prefer, b.ID, b.Home, change, b.PassOver)
 }
 
@@ -69,13 +70,13 @@ func (s *Server) checkStation(id alerts.StationID) error {
 		}
 		known = append(known, string(st.ID))
 	}
-	p := unknownStation(id).at("body.home")
+	p := unknownStation(id).At("body.home")
 	p.Known = known
 	return p
 }
 
-func (s *Server) change(ctx context.Context, by alerts.Subject, prefer, id string, home alerts.StationID, change PersonChange, passOver []alerts.StationID) (*personChangeOutput, error) {
-	taken, err := s.station.ChangePeople(ctx, by, id, home, []PersonChange{change}, passOver...)
+func (s *Server) change(ctx context.Context, by alerts.Subject, prefer, id string, home alerts.StationID, change api.PersonChange, passOver []alerts.StationID) (*personChangeOutput, error) {
+	taken, err := s.station.ChangePeople(ctx, by, id, home, []api.PersonChange{change}, passOver...)
 	if err != nil {
 		return nil, changeProblem(err)
 	}
@@ -85,29 +86,29 @@ func (s *Server) change(ctx context.Context, by alerts.Subject, prefer, id strin
 // changeProblem is the problem for a change that was not made. Errors that are not the request's fault mean that too
 // few stations have stored the new register.
 func changeProblem(err error) error {
-	var wrong *RegisterError
-	var older *OlderStationsError
+	var wrong *api.RegisterError
+	var older *api.OlderStationsError
 	switch {
-	case errors.Is(err, ErrPersonChanged):
-		return problem(http.StatusConflict, "person_changed", err.Error(), "get the person again, and repeat the change with the new version").at("body.version")
+	case errors.Is(err, api.ErrPersonChanged):
+		return api.NewProblem(http.StatusConflict, "person_changed", err.Error(), "get the person again, and repeat the change with the new version").At("body.version")
 	case errors.As(err, &wrong):
-		return problem(http.StatusUnprocessableEntity, "invalid", wrong.Detail, "correct what is named").at("body")
-	case errors.Is(err, ErrLastAdmin):
+		return api.NewProblem(http.StatusUnprocessableEntity, "invalid", wrong.Detail, "correct what is named").At("body")
+	case errors.Is(err, api.ErrLastAdmin):
 		return lastAdmin()
 	case errors.As(err, &older):
-		p := problem(http.StatusConflict, "older_stations", older.Error(), "hive status lists the stations; use pass_over for those that are gone for good").at("body.pass_over")
+		p := api.NewProblem(http.StatusConflict, "older_stations", older.Error(), "hive status lists the stations; use pass_over for those that are gone for good").At("body.pass_over")
 		for _, st := range older.Stations {
 			p.Known = append(p.Known, string(st))
 		}
 		return p
 	case problemOf(err).Status == http.StatusInternalServerError:
-		return problem(http.StatusServiceUnavailable, "not_changed", "nothing was changed: "+err.Error(), "try again with the same id when more stations are connected")
+		return api.NewProblem(http.StatusServiceUnavailable, "not_changed", "nothing was changed: "+err.Error(), "try again with the same id when more stations are connected")
 	}
 	return err
 }
 
 // changed responds to a change of one person.
-func (s *Server) changed(ctx context.Context, prefer string, t Submitted, who alerts.PersonID) (*personChangeOutput, error) {
+func (s *Server) changed(ctx context.Context, prefer string, t api.Submitted, who alerts.PersonID) (*personChangeOutput, error) {
 	kept, err := s.respondPeople(ctx, prefer, t)
 	if err != nil {
 		return nil, err
@@ -119,7 +120,7 @@ func (s *Server) changed(ctx context.Context, prefer string, t Submitted, who al
 
 // respondPeople is respond for changes of people: once a client is told that the change is recorded, its next request
 // sees it.
-func (s *Server) respondPeople(ctx context.Context, prefer string, t Submitted) (*submittedOutput, error) {
+func (s *Server) respondPeople(ctx context.Context, prefer string, t api.Submitted) (*submittedOutput, error) {
 	out, err := s.respond(ctx, prefer, t)
 	if out != nil && out.Body.Kept.Recorded {
 		s.station.UsePeople()
@@ -167,7 +168,7 @@ func (s *Server) changePerson(ctx context.Context, c *call, in *changePersonInpu
 			return nil, loginTaken()
 		}
 	}
-	change := PersonChange{ID: p.ID, Version: b.Version, Remove: b.Remove, Name: b.Name, Phone: b.Phone, Grants: b.Grants, Skills: b.Skills, Login: b.Login, Keys: clearKeys(b.DropKeys)}
+	change := api.PersonChange{ID: p.ID, Version: b.Version, Remove: b.Remove, Name: b.Name, Phone: b.Phone, Grants: b.Grants, Skills: b.Skills, Login: b.Login, Keys: clearKeys(b.DropKeys)}
 	if b.Home != "" && b.Home != p.Home && !b.Remove {
 		return s.moveToStation(ctx, c.who.Subject, in.Prefer, b.ID, p, b.Home, change, b.PassOver)
 	}
@@ -176,7 +177,7 @@ func (s *Server) changePerson(ctx context.Context, c *call, in *changePersonInpu
 
 // moveToStation moves a person between registers. It adds the person to the new one first, so that access is never
 // lost.
-func (s *Server) moveToStation(ctx context.Context, by alerts.Subject, prefer, id string, p alerts.Person, to alerts.StationID, change PersonChange, passOver []alerts.StationID) (*personChangeOutput, error) {
+func (s *Server) moveToStation(ctx context.Context, by alerts.Subject, prefer, id string, p alerts.Person, to alerts.StationID, change api.PersonChange, passOver []alerts.StationID) (*personChangeOutput, error) {
 	if err := s.checkStation(to); err != nil {
 		return nil, err
 	}
@@ -194,7 +195,7 @@ func (s *Server) moveToStation(ctx context.Context, by alerts.Subject, prefer, i
 	if err != nil {
 		return nil, err
 	}
-	_, err = s.change(ctx, by, prefer, id+".from", p.Home, PersonChange{ID: p.ID, Remove: true}, passOver)
+	_, err = s.change(ctx, by, prefer, id+".from", p.Home, api.PersonChange{ID: p.ID, Remove: true}, passOver)
 	return out, err
 }
 
@@ -230,7 +231,7 @@ func (s *Server) changeOwnLogin(ctx context.Context, c *call, in *changePersonIn
 	if err := s.checkPassword(ctx, c, secret.Login, "person "+string(w.Person), secret.Password, b.Current); err != nil {
 		return nil, err
 	}
-	change := PersonChange{ID: w.Person, Login: b.Login, Keys: clearKeys(b.DropKeys)}
+	change := api.PersonChange{ID: w.Person, Login: b.Login, Keys: clearKeys(b.DropKeys)}
 	if b.Login != nil {
 		if other, taken := s.station.Credentials(*b.Login); taken && other.ID != w.Person {
 			return nil, loginTaken()
@@ -268,7 +269,7 @@ func (s *Server) endAccess(ctx context.Context, c *call, in *endAccessInput) (*p
 		return nil, postsOnly("access can only be ended at police posts and centres")
 	}
 	if _, kiosk := kioskStation(in.Person); kiosk && b.Device == "" && !b.SignOut {
-		return nil, problem(http.StatusUnprocessableEntity, "invalid", "a kiosk has no roles that could be ended", "give device, or sign_out for all tablets of the kiosk").at("body")
+		return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", "a kiosk has no roles that could be ended", "give device, or sign_out for all tablets of the kiosk").At("body")
 	} else if _, known := s.station.Person(in.Person); !kiosk && !known {
 		return nil, personNotFound()
 	}
@@ -292,7 +293,7 @@ type invitationOutput struct {
 		Digits string       `json:"digits" doc:"to enter at /enrol of the link's station"`
 		Until  alerts.Stamp `json:"until"`
 
-		Inviter *StationName `json:"inviter,omitempty" doc:"this station, if the link names another one that phones can reach. There the digits are followed by _ and this id"`
+		Inviter *api.StationName `json:"inviter,omitempty" doc:"this station, if the link names another one that phones can reach. There the digits are followed by _ and this id"`
 	}
 }
 
@@ -306,7 +307,7 @@ func (s *Server) invitePerson(_ context.Context, c *call, in *personPath) (*invi
 // mayInvite refuses invitations that the asker, or this station, may not issue.
 func (s *Server) mayInvite(w *principal, id alerts.PersonID) error {
 	if s.demo {
-		return problem(http.StatusNotFound, "demo", "the demo county has no invitations", "sign in as anybody of GET /v1/people")
+		return api.NewProblem(http.StatusNotFound, "demo", "the demo county has no invitations", "sign in as anybody of GET /v1/people")
 	}
 	p := alerts.Person{Roles: []alerts.Role{alerts.KioskRole}}
 	kiosk, isKiosk := kioskStation(id)
@@ -345,7 +346,7 @@ func (s *Server) invite(who, by alerts.PersonID) (*invitationOutput, error) {
 	out.Body.Link, out.Body.Digits, out.Body.Until = s.link(at, codes), codes.Digits, alerts.Stamp(codes.Until)
 	if !at.Self {
 		self := s.station.Self()
-		out.Body.Inviter = &StationName{self.ID, self.Name, self.Kind}
+		out.Body.Inviter = &api.StationName{ID: self.ID, Name: self.Name, Kind: self.Kind}
 	}
 	return out, nil
 }

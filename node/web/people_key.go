@@ -13,6 +13,7 @@ import (
 	"github.com/google/uuid"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 const addKeyDoc = "Only for yourself, at a police post or centre with an https address. Pass `public_key` to " +
@@ -53,7 +54,7 @@ func (s *Server) ownSecurityKeys(c *call, person alerts.PersonID) (keyUser, *web
 	}
 	secret, _ := s.station.CredentialsOf(person)
 	if secret.Login == "" || secret.Password == "" {
-		return keyUser{}, nil, problem(http.StatusConflict, "no_password", "a security key is used in addition to a password, and you have none yet", "ask an admin for an invitation, and set a login and password").at("path.person")
+		return keyUser{}, nil, api.NewProblem(http.StatusConflict, "no_password", "a security key is used in addition to a password, and you have none yet", "ask an admin for an invitation, and set a login and password").At("path.person")
 	}
 	return keyUserOf(secret), rp, nil
 }
@@ -79,18 +80,18 @@ func (s *Server) addKey(ctx context.Context, c *call, in *addKeyInput) (*personC
 		return nil, err
 	}
 	if len(who.keys) >= alerts.MaxKeys {
-		return nil, problem(http.StatusConflict, "too_many_keys", "you have the maximum number of security keys", "remove them with drop_keys, and register the ones you still use").at("body")
+		return nil, api.NewProblem(http.StatusConflict, "too_many_keys", "you have the maximum number of security keys", "remove them with drop_keys, and register the ones you still use").At("body")
 	}
 	key, ok := s.verifyNewKey(rp, who, b.Credential)
 	if !ok {
-		return nil, problem(http.StatusUnprocessableEntity, "bad_key", "the security key's answer is not valid", "start again, and touch the key within a minute").at("body.credential")
+		return nil, api.NewProblem(http.StatusUnprocessableEntity, "bad_key", "the security key's answer is not valid", "start again, and touch the key within a minute").At("body.credential")
 	}
 	if b.ID == "" {
 		b.ID = uuid.NewString()
 	}
 	keys := append(slices.Clone(secret.Keys), key)
 	station := alerts.Subject{Station: c.who.Station, Kind: c.who.Kind}
-	return s.change(ctx, station, in.Prefer, b.ID, c.who.home, PersonChange{ID: in.Person, Keys: &keys}, nil)
+	return s.change(ctx, station, in.Prefer, b.ID, c.who.home, api.PersonChange{ID: in.Person, Keys: &keys}, nil)
 }
 
 // verifyNewKey checks the answer of a new security key and returns it in storable form.

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 func writeFile(path string, b []byte) error { return os.WriteFile(path, b, 0o600) }
@@ -44,7 +45,7 @@ func TestTheEndedPhone(t *testing.T) {
 		v.signInCard("zhangyong", kept, "").json(t, &in2)
 		ended, stays := v.listenWith("zhangyong", in.Token, "lost"), v.listenWith("zhangyong", in2.Token, "kept")
 
-		var one struct{ Devices []DeviceView }
+		var one struct{ Devices []api.DeviceView }
 		v.ask("xinzhuang", request{method: "GET", path: "/v1/people/volunteer", token: v.deskToken("xinzhuang", "admin")}).json(t, &one)
 		if len(one.Devices) != 2 || one.Devices[0].Name != "手机" || one.Devices[0].Station != "xinzhuang" {
 			t.Fatalf("devices %+v", one.Devices)
@@ -84,7 +85,7 @@ func TestDispatchersKnowTheNameOfWhoHasLeft(t *testing.T) {
 			t.Fatalf("%d %s", a.status, a.body)
 		}
 		for who, want := range map[string]int{"dispatcher": 1, "worker": 0} {
-			var out struct{ Former []PersonView }
+			var out struct{ Former []api.PersonView }
 			v.ask("hancun-post", request{method: "GET", path: "/v1/people", token: v.deskToken("hancun-post", who)}).json(t, &out)
 			if len(out.Former) != want || want == 1 && (out.Former[0].Name != "姓名-officer" || out.Former[0].Phone != "") {
 				t.Errorf("%s is told %+v", who, out.Former)
@@ -112,10 +113,10 @@ func TestWhoIsTold(t *testing.T) {
 			{"zhangyong", "neighbour", []string{"neighbour"}, false, []string{"officer"}, []string{"villager"}},
 		} {
 			a := v.ask(c.at, request{method: "GET", path: "/v1/people", token: v.deskToken(c.at, c.who)})
-			var out struct{ People []PersonView }
+			var out struct{ People []api.PersonView }
 			a.json(t, &out)
-			find := func(id string) *PersonView {
-				k := slices.IndexFunc(out.People, func(p PersonView) bool { return string(p.ID) == id })
+			find := func(id string) *api.PersonView {
+				k := slices.IndexFunc(out.People, func(p api.PersonView) bool { return string(p.ID) == id })
 				if k < 0 {
 					return nil
 				}

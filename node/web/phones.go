@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // A phone on the mobile network cannot reach a village box. Report codes and invitations therefore name a post or centre,
@@ -33,11 +34,11 @@ type stationPath struct {
 
 func (s *Server) listPhoneStations(_ context.Context, _ *call, in *stationPath) (*stationsOutput, error) {
 	if _, ok := s.stationInfo(in.Station); !ok {
-		return nil, unknownStation(in.Station).at("path.station")
+		return nil, unknownStation(in.Station).At("path.station")
 	}
 	list, _ := s.phoneStations(in.Station)
 	out := &stationsOutput{}
-	out.Body.Stations = []StationView{}
+	out.Body.Stations = []api.StationView{}
 	for _, st := range list[:min(len(list), maxPhoneStations)] {
 		out.Body.Stations = append(out.Body.Stations, stationView(st))
 	}
@@ -45,32 +46,32 @@ func (s *Server) listPhoneStations(_ context.Context, _ *call, in *stationPath) 
 }
 
 // phoneStations is Phones.StationsFor. In the demo every station serves its own people, on this machine.
-func (s *Server) phoneStations(home alerts.StationID) (list []StationInfo, public bool) {
+func (s *Server) phoneStations(home alerts.StationID) (list []api.StationInfo, public bool) {
 	ids := []alerts.StationID{home}
 	if !s.demo && s.phones != nil {
 		ids, public = s.phones.StationsFor(home)
 	}
 	all := s.station.Stations()
 	for _, id := range ids {
-		if k := slices.IndexFunc(all, func(st StationInfo) bool { return st.ID == id }); k >= 0 {
+		if k := slices.IndexFunc(all, func(st api.StationInfo) bool { return st.ID == id }); k >= 0 {
 			list = append(list, all[k])
 		}
 	}
 	return list, public
 }
 
-func (s *Server) stationInfo(id alerts.StationID) (StationInfo, bool) {
+func (s *Server) stationInfo(id alerts.StationID) (api.StationInfo, bool) {
 	for _, st := range s.station.Stations() {
 		if st.ID == id {
 			return st, true
 		}
 	}
-	return StationInfo{}, false
+	return api.StationInfo{}, false
 }
 
 // codeStation returns the station that a scanned code is for: the one that it names, or the one that replaced it. Without
 // a name, or with one that this station does not know, it is this one: no report fails on a detail.
-func (s *Server) codeStation(named alerts.StationID) StationInfo {
+func (s *Server) codeStation(named alerts.StationID) api.StationInfo {
 	if named == "" {
 		return s.station.Self()
 	}
@@ -83,11 +84,11 @@ func (s *Server) codeStation(named alerts.StationID) StationInfo {
 		}
 	}
 	if at := s.station.PlaceOf(named); at != nil { // its box has left the county, and the code still hangs at the gate
-		return StationInfo{ID: named, Place: at}
+		return api.StationInfo{ID: named, Place: at}
 	}
 	return s.station.Self()
 }
 
-func unknownStation(id alerts.StationID) *Problem {
-	return problem(http.StatusUnprocessableEntity, "unknown_station", "the county has no station "+string(id), "use one of GET /v1/stations")
+func unknownStation(id alerts.StationID) *api.Problem {
+	return api.NewProblem(http.StatusUnprocessableEntity, "unknown_station", "the county has no station "+string(id), "use one of GET /v1/stations")
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/textfile"
 )
 
@@ -32,15 +33,6 @@ const (
 	photoPolicy = "default-src 'none'; sandbox"
 )
 
-// Errors of Station's photo methods.
-var (
-	ErrNotAPhoto     = errors.New("this is not a supported picture")
-	ErrPhotoTooLarge = errors.New("this picture is too large")
-	ErrNoRoom        = errors.New("this station has no space for photos now; alerts still work")
-	ErrPhotoNotHere  = errors.New("the photo is not here yet, and no reachable station has it")
-	ErrPhotoAtPost   = errors.New("this station may not hold this photo or voice message")
-)
-
 const photoDoc = "The body is a photo, as JPEG or PNG of at most 8 MiB and 25 megapixels, or a voice message, as WAV (PCM) of at most " +
 	"60 seconds and 8 MiB. The station re-encodes it, a photo upright and at most 1600 pixels long, a voice message with 8000 samples " +
 	"a second of 16 bits, which removes all metadata, and returns its " +
@@ -49,11 +41,6 @@ const photoDoc = "The body is a photo, as JPEG or PNG of at most 8 MiB and 25 me
 
 const showPhotoDoc = "A JPEG or WAV, for everybody who may see an event or clue card that names it. 503 with Retry-After: it exists, but " +
 	"no reachable station has it now. 409 photo_at_post: this station may not hold it; police posts and centres do."
-
-// VoiceError says why a recording is not accepted.
-type VoiceError struct{ Detail string }
-
-func (e *VoiceError) Error() string { return e.Detail }
 
 type photoInput struct {
 	RawBody []byte `contentType:"image/jpeg"`
@@ -93,7 +80,7 @@ func (s *Server) addPhoto(_ context.Context, c *call, in *photoInput) (*photoOut
 		return nil, err
 	}
 	h, err := s.station.KeepPhoto(in.RawBody)
-	if is := textfile.Signature(in.RawBody); errors.Is(err, ErrNotAPhoto) && is != "" {
+	if is := textfile.Signature(in.RawBody); errors.Is(err, api.ErrNotAPhoto) && is != "" {
 		return nil, notAPhoto("this is " + is + ", which cannot be read")
 	}
 	if err != nil {
@@ -130,32 +117,32 @@ func (s *Server) showPhoto(ctx context.Context, c *call, in *showPhotoInput) (*s
 	return &showPhotoOutput{ContentType: kind, CacheControl: "no-store", Policy: photoPolicy, Body: photo}, nil
 }
 
-func unknownPhoto() *Problem {
-	return problem(http.StatusNotFound, "unknown_photo", "there is no such photo, or you may not see its incident",
-		"a new photo may take seconds to arrive; photos of clues are only for those who work the incident, until a dispatcher puts them on the clue card").at("path.hash")
+func unknownPhoto() *api.Problem {
+	return api.NewProblem(http.StatusNotFound, "unknown_photo", "there is no such photo, or you may not see its incident",
+		"a new photo may take seconds to arrive; photos of clues are only for those who work the incident, until a dispatcher puts them on the clue card").At("path.hash")
 }
 
-func notAPhoto(detail string) *Problem {
-	return problem(http.StatusUnsupportedMediaType, "not_a_photo", detail, "send a photo as JPEG or PNG, or a voice message as WAV").at("body")
+func notAPhoto(detail string) *api.Problem {
+	return api.NewProblem(http.StatusUnsupportedMediaType, "not_a_photo", detail, "send a photo as JPEG or PNG, or a voice message as WAV").At("body")
 }
 
 func photoProblem(err error) error {
-	var voice *VoiceError
+	var voice *api.VoiceError
 	switch {
 	case errors.As(err, &voice):
-		return problem(http.StatusUnprocessableEntity, "bad_voice", voice.Detail, "send at most 60 seconds as WAV with PCM samples").at("body")
-	case errors.Is(err, ErrNotAPhoto):
-		return notAPhoto(ErrNotAPhoto.Error())
-	case errors.Is(err, ErrPhotoTooLarge):
-		return problem(http.StatusRequestEntityTooLarge, "photo_too_large", strings.ReplaceAll(err.Error(), "\n", ": "),
-			"scale it down, as the station's own pages do").at("body")
-	case errors.Is(err, ErrNoRoom):
-		return problem(http.StatusInsufficientStorage, "no_room", ErrNoRoom.Error(), "send the event without the photo, or upload the photo to another station")
-	case errors.Is(err, ErrPhotoAtPost):
-		return problem(http.StatusConflict, "photo_at_post", ErrPhotoAtPost.Error(), "sign in at a police post or centre, and open the incident there")
-	case errors.Is(err, ErrPhotoNotHere):
-		p := problem(http.StatusServiceUnavailable, "photo_not_here", ErrPhotoNotHere.Error(), "retry later; the rest of the incident is available")
-		p.header = http.Header{"Retry-After": {strconv.Itoa(photoRetryAfter)}}
+		return api.NewProblem(http.StatusUnprocessableEntity, "bad_voice", voice.Detail, "send at most 60 seconds as WAV with PCM samples").At("body")
+	case errors.Is(err, api.ErrNotAPhoto):
+		return notAPhoto(api.ErrNotAPhoto.Error())
+	case errors.Is(err, api.ErrPhotoTooLarge):
+		return api.NewProblem(http.StatusRequestEntityTooLarge, "photo_too_large", strings.ReplaceAll(err.Error(), "\n", ": "),
+			"scale it down, as the station's own pages do").At("body")
+	case errors.Is(err, api.ErrNoRoom):
+		return api.NewProblem(http.StatusInsufficientStorage, "no_room", api.ErrNoRoom.Error(), "send the event without the photo, or upload the photo to another station")
+	case errors.Is(err, api.ErrPhotoAtPost):
+		return api.NewProblem(http.StatusConflict, "photo_at_post", api.ErrPhotoAtPost.Error(), "sign in at a police post or centre, and open the incident there")
+	case errors.Is(err, api.ErrPhotoNotHere):
+		p := api.NewProblem(http.StatusServiceUnavailable, "photo_not_here", api.ErrPhotoNotHere.Error(), "retry later; the rest of the incident is available")
+		p.Header = http.Header{"Retry-After": {strconv.Itoa(photoRetryAfter)}}
 		return p
 	}
 	return err

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // photo uploads a photo and returns its hash.
@@ -189,7 +190,7 @@ func TestAProofIsThere(t *testing.T) {
 // KeepPhoto stores everything that starts like a JPEG or WAV.
 func (s *fakeStation) KeepPhoto(raw []byte) (alerts.Hash, error) {
 	if !strings.HasPrefix(string(raw), "\xff\xd8\xff") && !strings.HasPrefix(string(raw), "RIFF") {
-		return alerts.Hash{}, ErrNotAPhoto
+		return alerts.Hash{}, api.ErrNotAPhoto
 	}
 	h := alerts.Hash(sha256.Sum256(raw))
 	s.county.mu.Lock()
@@ -204,7 +205,7 @@ func (s *fakeStation) Photo(_ context.Context, h alerts.Hash) ([]byte, error) {
 	if raw, ok := s.county.photos[h]; ok {
 		return raw, nil
 	}
-	return nil, ErrPhotoNotHere
+	return nil, api.ErrPhotoNotHere
 }
 
 func (s *fakeStation) IncidentsWithPhoto(h alerts.Hash) (out []*alerts.Incident) {

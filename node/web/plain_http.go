@@ -8,6 +8,8 @@ import (
 	"html/template"
 	"net/http"
 	"strings"
+
+	"hivemesh/node/api"
 )
 
 // Anybody on the way can read and change plain HTTP from other machines. Only public information is served over it.
@@ -28,7 +30,7 @@ func (s *Server) refusePlainHTTP(w http.ResponseWriter, r *http.Request) {
 		do = "use " + there
 	}
 	if !strings.Contains(r.Header.Get("Accept"), "text/html") {
-		problem(http.StatusForbidden, "https_needed", "plain HTTP over the network is only for monitoring: anybody on the way could read along", do).write(w)
+		api.NewProblem(http.StatusForbidden, "https_needed", "plain HTTP over the network is only for monitoring: anybody on the way could read along", do).Write(w)
 		return
 	}
 	page := struct {
@@ -56,8 +58,8 @@ func (s *Server) rootFile(form func([]byte) []byte) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		der := s.webRoot()
 		if der == nil {
-			problem(http.StatusNotFound, "no_web_authority", "the county has no web authority of its own, as far as this station knows",
-				"stations with ordinary certificates need none; otherwise see hive authority web --help").write(w)
+			api.NewProblem(http.StatusNotFound, "no_web_authority", "the county has no web authority of its own, as far as this station knows",
+				"stations with ordinary certificates need none; otherwise see hive authority web --help").Write(w)
 			return
 		}
 		h := w.Header()

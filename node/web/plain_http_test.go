@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"hivemesh/node/api"
 )
 
 const outsideURL = "https://hancun-post.yongqing.example"
@@ -172,7 +174,7 @@ func TestTheDocumentNamesTheOutsideAddress(t *testing.T) {
 func TestWhoseProofCounts(t *testing.T) {
 	s := own(t, outsideURL)
 	s.station.(*fakeStation).county.at("xinzhuang").info.URL = "https://xinzhuang.yongqing.example"
-	token, err := s.sessions.open(claims{Person: "dispatcher", Method: AuthPassword, Since: time.Now().UnixMilli()}, time.Now())
+	token, err := s.sessions.open(claims{Person: "dispatcher", Method: api.AuthPassword, Since: time.Now().UnixMilli()}, time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // fix is a position as a device reported it.
@@ -141,7 +142,7 @@ func (h *hub) sharePositionLocked(s *socket) {
 		return
 	}
 	s.shared = true
-	h.station.SharePosition(s.who.Person, &Position{
+	h.station.SharePosition(s.who.Person, &api.Position{
 		Person: s.who.Person, Point: *s.position, At: s.fix.at, Step: latest.Step,
 		Accuracy: s.fix.accuracy, ByHand: s.fix.byHand, Still: max(0, s.fix.at.Sub(s.movedAt)),
 	})
@@ -157,7 +158,7 @@ func (h *hub) openAlarmsLocked(yield func(*alerts.Incident) bool) {
 }
 
 // shareChangedLocked updates sharing for the people who answered changed incidents.
-func (h *hub) shareChangedLocked(changes []Change) {
+func (h *hub) shareChangedLocked(changes []api.Change) {
 	for _, c := range changes {
 		for who := range c.Incident.Answers {
 			for _, s := range h.people[who] {
@@ -228,9 +229,9 @@ func (h *hub) sendPositionsLocked() {
 }
 
 // sendOwnPositionsLocked sends a dispatcher with an area what changed among the people whom he follows.
-func (h *hub) sendOwnPositionsLocked(s *socket, all []Position) {
+func (h *hub) sendOwnPositionsLocked(s *socket, all []api.Position) {
 	follows := h.outlookOf(s.who.Subject).follows(h.openIncidentsLocked())
-	own := slices.DeleteFunc(slices.Clone(all), func(p Position) bool { return !follows(p.Person) })
+	own := slices.DeleteFunc(slices.Clone(all), func(p api.Position) bool { return !follows(p.Person) })
 	now, news, _ := positionNews(own, s.limited.positions)
 	if len(news) > 0 || s.missedPositions {
 		s.push(positionsItem(news))
@@ -239,13 +240,13 @@ func (h *hub) sendOwnPositionsLocked(s *socket, all []Position) {
 }
 
 // positionNews compares positions with those that were sent last.
-func positionNews(all []Position, last map[alerts.PersonID]positionKey) (now map[alerts.PersonID]positionKey, news, entire []PositionView) {
+func positionNews(all []api.Position, last map[alerts.PersonID]positionKey) (now map[alerts.PersonID]positionKey, news, entire []api.PositionView) {
 	now = map[alerts.PersonID]positionKey{}
 	for _, p := range all {
 		key := positionKey{p.At.UnixMilli(), p.Step}
 		now[p.Person] = key
 		point := p.Point
-		view := PositionView{Person: p.Person, Place: &point, At: alerts.Stamp(p.At), Step: p.Step, Accuracy: p.Accuracy, ByHand: p.ByHand}
+		view := api.PositionView{Person: p.Person, Place: &point, At: alerts.Stamp(p.At), Step: p.Step, Accuracy: p.Accuracy, ByHand: p.ByHand}
 		entire = append(entire, view)
 		if last[p.Person] != key {
 			news = append(news, view)
@@ -253,12 +254,12 @@ func positionNews(all []Position, last map[alerts.PersonID]positionKey) (now map
 	}
 	for _, p := range sortedKeys(last) {
 		if _, ok := now[p]; !ok {
-			news = append(news, PositionView{Person: p, At: alerts.Stamp(time.Now()), Gone: true})
+			news = append(news, api.PositionView{Person: p, At: alerts.Stamp(time.Now()), Gone: true})
 		}
 	}
 	return now, news, entire
 }
 
-func positionsItem(list []PositionView) item {
-	return newItem("positions", PositionsFrame{Type: "positions", Positions: emptyIfNil(list)})
+func positionsItem(list []api.PositionView) item {
+	return newItem("positions", api.PositionsFrame{Type: "positions", Positions: emptyIfNil(list)})
 }

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 const (
@@ -63,7 +64,7 @@ type boardCache struct {
 func (s *Server) readBoard(ctx context.Context) (PublicBoard, error) {
 	rules := s.station.Rules()
 	if !rules.BoardOpen() {
-		return PublicBoard{}, problem(http.StatusNotFound, "board_closed", "the county does not show a public board", "an admin sets board: true in the county's rules")
+		return PublicBoard{}, api.NewProblem(http.StatusNotFound, "board_closed", "the county does not show a public board", "an admin sets board: true in the county's rules")
 	}
 	past, err := s.requireHistory()
 	if err != nil {
@@ -106,7 +107,7 @@ func (s *Server) countBoard(ctx context.Context, past History, spans []alerts.Sp
 		}
 	}
 	b.Townships = alerts.BoardRows(townships, months)
-	b.Partial = slices.ContainsFunc(s.station.CellViews(), func(c CellView) bool { return !c.Followed && c.Into == "" })
+	b.Partial = slices.ContainsFunc(s.station.CellViews(), func(c api.CellView) bool { return !c.Followed && c.Into == "" })
 	return b, nil
 }
 
@@ -129,11 +130,11 @@ func (s *Server) serveBoardPage(w http.ResponseWriter, r *http.Request) {
 		Columns    []boardColumn
 		Board      PublicBoard
 		Controller *alerts.Controller
-		Trouble    string        // the problem's code
-		Posts      []StationInfo // which have the board, if this station has none
+		Trouble    string            // the problem's code
+		Posts      []api.StationInfo // which have the board, if this station has none
 	}{Style: template.CSS(boardStyle), Board: board, Controller: s.station.Rules().Controller}
 	status := http.StatusOK
-	var p *Problem
+	var p *api.Problem
 	if err != nil {
 		if !errors.As(err, &p) {
 			p = problemOf(err)
@@ -168,7 +169,7 @@ func columnOf(m BoardMonth) (c boardColumn) {
 func servePlainPage(w http.ResponseWriter, status int, t *template.Template, style string, page any) {
 	var b bytes.Buffer
 	if err := t.Execute(&b, page); err != nil {
-		problemOf(err).write(w)
+		problemOf(err).Write(w)
 		return
 	}
 	sum := sha256.Sum256([]byte(style))

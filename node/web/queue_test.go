@@ -7,24 +7,25 @@ import (
 	"testing"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // A newer change of an incident replaces the older one and takes the later place, so that no cursor overtakes a change
 // before it.
 func TestInboxKeepsTheLatestAtItsPlace(t *testing.T) {
 	b := newInbox()
-	at := func(id string, index uint64) Change {
-		return Change{Incident: &alerts.Incident{ID: alerts.IncidentID(id)}, Cursor: Cursor{Epoch: 1, Index: index}}
+	at := func(id string, index uint64) api.Change {
+		return api.Change{Incident: &alerts.Incident{ID: alerts.IncidentID(id)}, Cursor: api.Cursor{Epoch: 1, Index: index}}
 	}
-	b.put(Change{Event: alerts.Hash{1}, Kept: Kept{Here: true}})
+	b.put(api.Change{Event: alerts.Hash{1}, Kept: api.Kept{Here: true}})
 	for n := range 1000 {
 		b.put(at("x", uint64(2*n)))
 		b.put(at("y", uint64(2*n+1)))
 	}
 	b.put(at("x", 5000))
-	b.put(Change{Event: alerts.Hash{1}, Kept: Kept{Here: true, Recorded: true}})
-	b.put(Change{Event: alerts.Hash{1}, Refused: &Refusal{Event: alerts.Hash{1}}})
-	b.put(Change{Stations: true})
+	b.put(api.Change{Event: alerts.Hash{1}, Kept: api.Kept{Here: true, Recorded: true}})
+	b.put(api.Change{Event: alerts.Hash{1}, Refused: &api.Refusal{Event: alerts.Hash{1}}})
+	b.put(api.Change{Stations: true})
 	if n := len(b.incidents.order); n > 100 {
 		t.Errorf("%d tickets wait for two things", n)
 	}
@@ -46,11 +47,11 @@ func TestInboxKeepsTheLatestAtItsPlace(t *testing.T) {
 // Incidents whose alarms may have changed are returned at once, and again in their turn. Statistics come last.
 func TestInboxLetsAlarmsThrough(t *testing.T) {
 	b := newInbox()
-	change := func(id string, urgent bool) Change {
-		return Change{Incident: &alerts.Incident{ID: alerts.IncidentID(id)}, Urgent: urgent}
+	change := func(id string, urgent bool) api.Change {
+		return api.Change{Incident: &alerts.Incident{ID: alerts.IncidentID(id)}, Urgent: urgent}
 	}
-	b.put(Change{ReceiptsOf: "x", Wave: 1})
-	b.put(Change{Event: alerts.Hash{1}})
+	b.put(api.Change{ReceiptsOf: "x", Wave: 1})
+	b.put(api.Change{Event: alerts.Hash{1}})
 	for n := range batchIncidents {
 		b.put(change(fmt.Sprint(n), n == 0))
 	}

@@ -3,17 +3,15 @@ package web
 import (
 	"cmp"
 	"context"
-	"encoding/json"
-	"errors"
 	"net/http"
 	"strconv"
 	"strings"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
 	"github.com/google/uuid"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // maxWait bounds Prefer: wait=N, and so the time that a request is held.
@@ -29,33 +27,6 @@ const raiseDoc = "Raises an alert. Answers within 500 ms and says how it is stor
 	"Repeating a request with the same `id`, at any station, returns the same alert with `again` set. " +
 	"`Prefer: wait=N` waits up to N seconds (20 at most) until it is recorded. An alert does not replace a call to 110."
 
-// Called110 is the field called_110: true, or the case number that 110 gave.
-type Called110 struct {
-	Yes    bool
-	Number string
-}
-
-// UnmarshalJSON accepts a boolean or a string.
-func (c *Called110) UnmarshalJSON(b []byte) error {
-	if err := json.Unmarshal(b, &c.Yes); err == nil {
-		return nil
-	}
-	if err := json.Unmarshal(b, &c.Number); err != nil {
-		return errors.New("want true, false or the case number given by 110")
-	}
-	c.Yes = true
-	return nil
-}
-
-// Schema implements huma.SchemaProvider.
-func (Called110) Schema(huma.Registry) *huma.Schema {
-	length := 40
-	return &huma.Schema{
-		OneOf:       []*huma.Schema{{Type: huma.TypeBoolean}, {Type: huma.TypeString, MaxLength: &length}},
-		Description: "whether 110 was called, or the case number it gave",
-	}
-}
-
 type raiseInput struct {
 	Prefer string `header:"Prefer" maxLength:"100" doc:"wait=N waits up to N seconds until the event is recorded"`
 	Body   struct {
@@ -65,7 +36,7 @@ type raiseInput struct {
 		Note     string            `json:"note,omitempty" maxLength:"2000"`
 		Drill    bool              `json:"drill,omitempty"`
 		Notify   bool              `json:"carry,omitempty" doc:"dispatchers only: send text messages for a drill as well; otherwise a drill only reaches connected devices"`
-		Called   Called110         `json:"called_110,omitempty"`
+		Called   api.Called110     `json:"called_110,omitempty"`
 		Silent   bool              `json:"silent,omitempty" doc:"raised under coercion: no sound or light at this station"`
 		Source   alerts.Source     `json:"source,omitempty" enum:"kiosk,patrol,phone,counter,resident"`
 		Outside  string            `json:"outside_number,omitempty" maxLength:"40" doc:"dispatchers only: case number of another service"`
@@ -85,11 +56,11 @@ type submittedOutput struct {
 	Applied  string `header:"Preference-Applied"`
 	Location string `header:"Location"`
 	Timing   string `header:"Server-Timing" doc:"of an alert: total;dur=N, the milliseconds that the station took"`
-	Body     Submitted
+	Body     api.Submitted
 }
 
 func (s *Server) raise(ctx context.Context, c *call, in *raiseInput) (_ *submittedOutput, err error) {
-	until := c.arrived.Add(KeepWait) // what it has waited for until the disk is asked counts, too
+	until := c.arrived.Add(api.KeepWait) // what it has waited for until the disk is asked counts, too
 	blankToEmpty(&in.Body)
 	as := s.raisesAs(c)
 	refund, err := s.limitReport(c, as.who.Person, in.Body.ID, in.Body.Category)
@@ -108,7 +79,7 @@ func (s *Server) raise(ctx context.Context, c *call, in *raiseInput) (_ *submitt
 		in.Body.Source = "" // the kiosk's, in whose name it is raised
 	}
 	home := s.reportingStation(c.who, in.Body.Station)
-	var dropped Dropped
+	var dropped api.Dropped
 	r, err := s.newRaised(c.who, home, in, &dropped)
 	if err != nil {
 		return nil, err
@@ -134,7 +105,7 @@ func (s *Server) raise(ctx context.Context, c *call, in *raiseInput) (_ *submitt
 		s.addEvent(ctx, c, t, id+"/110", &alerts.EmergencyCalled{Service: "110", Number: in.Body.Called.Number})
 	}
 	s.addDetails(ctx, c, t, id, in, until, &dropped)
-	if dropped != (Dropped{}) {
+	if dropped != (api.Dropped{}) {
 		t.Dropped = &dropped
 	}
 	out, err := s.respond(ctx, in.Prefer, t)
@@ -147,7 +118,7 @@ func (s *Server) raise(ctx context.Context, c *call, in *raiseInput) (_ *submitt
 // addEvent adds a second event to a new alert, which stands even if this one fails. It does not wait for the disk,
 // which may hang: a refusal is sent as a frame. Attachments are the exception: they are written before the event that
 // names them, as far as ctx allows. It reports whether the event was taken.
-func (s *Server) addEvent(ctx context.Context, c *call, t Submitted, id string, b alerts.Body) bool {
+func (s *Server) addEvent(ctx context.Context, c *call, t api.Submitted, id string, b alerts.Body) bool {
 	if alerts.AttachmentOf(t.Incident, b) == nil {
 		atOnce, cancel := context.WithCancel(ctx)
 		cancel()
@@ -164,27 +135,27 @@ func (s *Server) addEvent(ctx context.Context, c *call, t Submitted, id string, 
 
 // newRaised builds the first event of an incident from the request and the category's rules, so that the alarm need not
 // wait for a leader.
-func (s *Server) newRaised(by *principal, home StationInfo, in *raiseInput, dropped *Dropped) (*alerts.Raised, error) {
+func (s *Server) newRaised(by *principal, home api.StationInfo, in *raiseInput, dropped *api.Dropped) (*alerts.Raised, error) {
 	b := &in.Body
 	rules := s.station.Rules()
 	cat, ok := rules.Categories[b.Category]
 	if !ok {
-		return nil, unknownCategory(rules, b.Category).at("body.category")
+		return nil, unknownCategory(rules, b.Category).At("body.category")
 	}
 	r := &alerts.Raised{
 		Category: b.Category, Grade: b.Grade, Note: b.Note, Source: b.Source, Outside: b.Outside, Drill: b.Drill, TestNotifiers: b.Notify,
 		Silent: b.Silent, FoundDuring: b.Of,
 	}
 	if !by.Dispatches() && r.NeedsDispatcher() {
-		return nil, problem(http.StatusForbidden, "forbidden", "grade, outside_number, carry and the sources phone and counter are for dispatchers and centres",
-			"omit them; the category sets the grade").at("body")
+		return nil, api.NewProblem(http.StatusForbidden, "forbidden", "grade, outside_number, carry and the sources phone and counter are for dispatchers and centres",
+			"omit them; the category sets the grade").At("body")
 	}
 	if cat.Test && !by.Dispatches() {
-		return nil, problem(http.StatusForbidden, "forbidden", "only dispatchers and centres may start a communication test: it calls everybody",
-			"ask a dispatcher; use another category for an emergency").at("body.category")
+		return nil, api.NewProblem(http.StatusForbidden, "forbidden", "only dispatchers and centres may start a communication test: it calls everybody",
+			"ask a dispatcher; use another category for an emergency").At("body.category")
 	}
 	if w := b.Wished; w != nil && (w.At.IsZero() || w.Until != nil && w.Until.Before(w.At)) {
-		return nil, problem(http.StatusUnprocessableEntity, "invalid", "wished has no time, or ends before it begins", "give at, and until after it").at("body.wished")
+		return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", "wished has no time, or ends before it begins", "give at, and until after it").At("body.wished")
 	}
 	if w := b.Wished; w != nil {
 		if err := s.checkNotPast("wished.at", w.At); err != nil {
@@ -205,7 +176,7 @@ func (s *Server) newRaised(by *principal, home StationInfo, in *raiseInput, drop
 
 // reportingStation returns the station whose place a report has if it gives none: the one on the scanned code, else the
 // reporter's. It has no place if this station does not know it.
-func (s *Server) reportingStation(by *principal, onCode alerts.StationID) StationInfo {
+func (s *Server) reportingStation(by *principal, onCode alerts.StationID) api.StationInfo {
 	if onCode != "" {
 		return s.codeStation(onCode)
 	}
@@ -216,7 +187,7 @@ func (s *Server) reportingStation(by *principal, onCode alerts.StationID) Statio
 
 // resolvePlace returns where an alert is. One from a kiosk or a phone's page is never refused for its place: whoever sent
 // it may be unable to send it again. Desks and programs are told to name one.
-func (s *Server) resolvePlace(by *principal, home StationInfo, source alerts.Source, said *alerts.Place, dropped *Dropped) (alerts.Place, error) {
+func (s *Server) resolvePlace(by *principal, home api.StationInfo, source alerts.Source, said *alerts.Place, dropped *api.Dropped) (alerts.Place, error) {
 	given := *cmp.Or(said, &alerts.Place{})
 	onSite := by.kiosk || by.resident || source == alerts.FromPatrol
 	territory := s.station.Territory()
@@ -251,11 +222,11 @@ func (s *Server) resolvePlace(by *principal, home StationInfo, source alerts.Sou
 	if given.Words != "" {
 		why = "the place names no landmark of the county"
 	}
-	return alerts.Place{}, problem(http.StatusUnprocessableEntity, "no_place", why, "give lon and lat, or a grid or landmark of GET /v1/grids").at("body.place")
+	return alerts.Place{}, api.NewProblem(http.StatusUnprocessableEntity, "no_place", why, "give lon and lat, or a grid or landmark of GET /v1/grids").At("body.place")
 }
 
 // stationPlace is where a kiosk's alert is if it gives no place: in the station's grid.
-func (s *Server) stationPlace(st StationInfo) (alerts.Place, bool) {
+func (s *Server) stationPlace(st api.StationInfo) (alerts.Place, bool) {
 	if st.Place == nil {
 		return alerts.Place{}, false
 	}
@@ -267,7 +238,7 @@ func (s *Server) stationPlace(st StationInfo) (alerts.Place, bool) {
 }
 
 // stationGrid is the grid of a station; empty: none.
-func (s *Server) stationGrid(st StationInfo) string {
+func (s *Server) stationGrid(st api.StationInfo) string {
 	at, _ := s.stationPlace(st)
 	return at.Grid
 }
@@ -287,7 +258,7 @@ func (s *Server) countyPlace() (alerts.Place, bool) {
 }
 
 // respond returns how an event is stored, after waiting as the client prefers.
-func (s *Server) respond(ctx context.Context, prefer string, t Submitted) (*submittedOutput, error) {
+func (s *Server) respond(ctx context.Context, prefer string, t api.Submitted) (*submittedOutput, error) {
 	out := &submittedOutput{Location: "/v1/incidents/" + string(t.Incident), Body: t}
 	wait, given := parsePrefer(prefer)
 	if !given {

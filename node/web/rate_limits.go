@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"golang.org/x/time/rate"
+
+	"hivemesh/node/api"
 )
 
 // rateLimit is a token bucket's refill rate and size.
@@ -134,10 +136,10 @@ func (l *rateLimits) take(key tokenKey, now time.Time, from func(*sessionBuckets
 }
 
 // tooMany is the problem for a session that exceeds a rate limit.
-func tooMany(wait time.Duration, operation string) *Problem {
+func tooMany(wait time.Duration, operation string) *api.Problem {
 	seconds := int(math.Ceil(wait.Seconds()))
 	again := fmt.Sprintf("wait %d s and send it again", seconds)
-	p := problem(http.StatusTooManyRequests, "too_many",
+	p := api.NewProblem(http.StatusTooManyRequests, "too_many",
 		fmt.Sprintf("this session sends more than %.0f requests a second", requestRate.perSecond), again)
 	switch operation {
 	case photoID:
@@ -146,6 +148,6 @@ func tooMany(wait time.Duration, operation string) *Problem {
 		p.Detail = fmt.Sprintf("this session raises more than %.0f alerts a second; its other requests are not affected", alertRate.perSecond)
 		p.Do = "call 110 if somebody is in danger; " + again + ", with the same id"
 	}
-	p.header = http.Header{"Retry-After": {strconv.Itoa(seconds)}}
+	p.Header = http.Header{"Retry-After": {strconv.Itoa(seconds)}}
 	return p
 }

@@ -10,27 +10,13 @@ import (
 	"strings"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 func sortedKeys[K cmp.Ordered, V any](m map[K]V) []K { return slices.Sorted(maps.Keys(m)) }
 
-// StationView is a station as GET /v1/stations returns it.
-type StationView struct {
-	ID       alerts.StationID   `json:"id"`
-	Name     string             `json:"name"`
-	Kind     alerts.StationKind `json:"kind"`
-	Cell     alerts.CellID      `json:"cell"`
-	Township string             `json:"township"`
-	Place    *alerts.Point      `json:"place,omitempty"`
-	URL      string             `json:"url" doc:"address of its pages and API"`
-	Alive    bool               `json:"alive"`
-	Self     bool               `json:"self"`
-	SeenAt   alerts.Stamp       `json:"seen_at" doc:"when its alive state last changed"`
-	Format   uint64             `json:"format,omitempty" doc:"latest data format that its program supports; a page offers what all stations support"`
-}
-
-func stationView(i StationInfo) StationView {
-	return StationView{
+func stationView(i api.StationInfo) api.StationView {
+	return api.StationView{
 		ID: i.ID, Name: i.Name, Kind: i.Kind, Cell: i.Cell, Township: i.Township, Place: i.Place,
 		URL: i.URL, Alive: i.Alive, Self: i.Self, SeenAt: alerts.Stamp(i.SeenAt), Format: i.Format,
 	}
@@ -38,12 +24,12 @@ func stationView(i StationInfo) StationView {
 
 type stationsOutput struct {
 	Body struct {
-		Stations []StationView `json:"stations"`
+		Stations []api.StationView `json:"stations"`
 	}
 }
 
-func (s *Server) stationViews() []StationView {
-	list := []StationView{}
+func (s *Server) stationViews() []api.StationView {
+	list := []api.StationView{}
 	for _, i := range s.station.Stations() {
 		list = append(list, stationView(i))
 	}
@@ -60,7 +46,7 @@ type meshInput struct {
 	Fold bool `query:"fold" doc:"include the hash of each record's folded state: equal hashes at equal indexes mean equal state. Expensive"`
 }
 
-type meshOutput struct{ Body MeshInfo }
+type meshOutput struct{ Body api.MeshInfo }
 
 func (s *Server) mesh(_ context.Context, _ *call, in *meshInput) (*meshOutput, error) {
 	out := &meshOutput{Body: s.station.Mesh()}
@@ -72,7 +58,7 @@ func (s *Server) mesh(_ context.Context, _ *call, in *meshInput) (*meshOutput, e
 		// The record advances meanwhile, so that index and chain have to match the hash.
 		if still := s.station.CellState(c.Cell); still != nil {
 			if err := alerts.Try(func() { c.Fold = still.Hash().String() }); err != nil {
-				return nil, problem(503, "unreadable", "the disk does not give all of the record: "+err.Error(), "look at /readyz, and try again later")
+				return nil, api.NewProblem(503, "unreadable", "the disk does not give all of the record: "+err.Error(), "look at /readyz, and try again later")
 			}
 			c.Index, c.Chain = still.Index, still.Chain.String()
 		}
@@ -261,7 +247,7 @@ func (s *Server) latestFirst(before alerts.IncidentID, open bool) iter.Seq[alert
 func (s *Server) incidents(_ context.Context, c *call, in *incidentsInput) (*incidentsOutput, error) {
 	rules := s.station.Rules()
 	if _, known := rules.Categories[in.Category]; in.Category != "" && !known {
-		return nil, unknownCategory(rules, in.Category).at("query.category")
+		return nil, unknownCategory(rules, in.Category).At("query.category")
 	}
 	if in.Number != "" {
 		if err := s.limitNumberLookup(c.who); err != nil {
@@ -321,26 +307,7 @@ type openIncidentInput struct {
 	Why string            `query:"why" enum:"handling,check,audit,requested" doc:"why you open it, if it is sealed: this is recorded"`
 }
 
-// IncidentDetail is an incident with what only this request returns.
-type IncidentDetail struct {
-	alerts.Shown
-	Receipts     []WaveReceipts       `json:"receipts,omitempty" doc:"for every wave; for those who work the incident, and whoever raised it"`
-	Kept         *Kept                `json:"kept,omitempty" doc:"how your own alert is stored now"`
-	LedTo        []RelatedIncident    `json:"led_to,omitempty" doc:"incidents found while working on this one; for those who work it"`
-	GoesOn       *MergedStatus        `json:"goes_on,omitempty" doc:"for the reporter: state of the incident that this one was merged into"`
-	Jurisdiction *alerts.Jurisdiction `json:"jurisdiction,omitempty" doc:"who is responsible for the place; for those who work the incident"`
-}
-
-// WaveReceipts is the number of devices that a wave reached, over all stations.
-type WaveReceipts struct {
-	Wave     int `json:"wave"`
-	Sent     int `json:"sent"`
-	Reached  int `json:"reached"`
-	Opened   int `json:"opened"`
-	Answered int `json:"answered"`
-}
-
-type incidentOutput struct{ Body IncidentDetail }
+type incidentOutput struct{ Body api.IncidentDetail }
 
 func (s *Server) incident(_ context.Context, c *call, in *openIncidentInput) (*incidentOutput, error) {
 	i, ok := s.station.Incident(in.ID)
@@ -354,7 +321,7 @@ func (s *Server) incident(_ context.Context, c *call, in *openIncidentInput) (*i
 	}
 	s.recordIncidentRead(c.who.Subject, i, in.Why)
 	addActions(s.station, c.who, i, &shown)
-	out := &incidentOutput{Body: IncidentDetail{Shown: shown}}
+	out := &incidentOutput{Body: api.IncidentDetail{Shown: shown}}
 	out.Body.Jurisdiction = s.jurisdiction(c.who, i)
 	if rules.MaySeeReceipts(c.who.Subject, i) {
 		for _, w := range i.Waves {
@@ -378,8 +345,8 @@ func (s *Server) incident(_ context.Context, c *call, in *openIncidentInput) (*i
 	return out, nil
 }
 
-func waveReceipts(i *alerts.Incident, wave int, n Counts) WaveReceipts {
-	return WaveReceipts{Wave: wave, Sent: n.Sent, Reached: n.Reached, Opened: n.Opened, Answered: i.Answered()}
+func waveReceipts(i *alerts.Incident, wave int, n api.Counts) api.WaveReceipts {
+	return api.WaveReceipts{Wave: wave, Sent: n.Sent, Reached: n.Reached, Opened: n.Opened, Answered: i.Answered()}
 }
 
 type eventInput struct {
@@ -389,7 +356,7 @@ type eventInput struct {
 type eventOutput struct {
 	Body struct {
 		Event alerts.Hash `json:"event"`
-		Kept  Kept        `json:"kept"`
+		Kept  api.Kept    `json:"kept"`
 	}
 }
 
@@ -398,11 +365,11 @@ type eventOutput struct {
 func (s *Server) event(_ context.Context, _ *call, in *eventInput) (*eventOutput, error) {
 	var h alerts.Hash
 	if err := h.UnmarshalText([]byte(in.Hash)); err != nil {
-		return nil, problem(http.StatusUnprocessableEntity, "invalid", err.Error(), "give 64 hex digits").at("path.hash")
+		return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", err.Error(), "give 64 hex digits").At("path.hash")
 	}
 	k, ok := s.station.Kept(h)
 	if !ok {
-		return nil, problem(http.StatusNotFound, "unknown_event", "this station does not know the event", "it may still be on the way; ask again").at("path.hash")
+		return nil, api.NewProblem(http.StatusNotFound, "unknown_event", "this station does not know the event", "it may still be on the way; ask again").At("path.hash")
 	}
 	out := &eventOutput{}
 	out.Body.Event, out.Body.Kept = h, k

@@ -8,6 +8,7 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // ReadLog records who reads what is not for everybody.
@@ -19,16 +20,7 @@ type ReadLog interface {
 	// for each. It never blocks.
 	NoteListed(by alerts.PersonID, list ...alerts.IncidentID)
 	// HeldOf searches the records that this station follows for a person's part in incidents, the latest first.
-	HeldOf(ctx context.Context, p alerts.PersonID) ([]HeldIncident, error)
-}
-
-// Read is one reading, as recorded.
-type Read struct {
-	alerts.EntryRead
-	By      alerts.PersonID
-	Station alerts.StationID // where
-	At      time.Time
-	Listed  []alerts.IncidentID // with ReadListed
+	HeldOf(ctx context.Context, p alerts.PersonID) ([]api.HeldIncident, error)
 }
 
 const (
@@ -79,27 +71,6 @@ func reasonOr(stated string, otherwise alerts.ReadReason) alerts.ReadReason {
 	return otherwise
 }
 
-// ReadView is one reading as the API shows it.
-type ReadView struct {
-	At       alerts.Stamp      `json:"at"`
-	By       alerts.PersonID   `json:"by"`
-	Name     string            `json:"name,omitempty" doc:"the reader's, if you may know it"`
-	Roles    []alerts.Role     `json:"roles,omitempty" doc:"the reader's now"`
-	Station  alerts.StationID  `json:"station" doc:"where it was read"`
-	Why      alerts.ReadReason `json:"why" enum:"handling,check,audit,requested,alarm,sent,maintain,unstated,listed"`
-	Incident alerts.IncidentID `json:"incident,omitempty"`
-	Number   string            `json:"number,omitempty" doc:"what people call the incident by"`
-	Person   alerts.PersonID   `json:"person,omitempty" doc:"whose entry; without incident, person and listed it was the list of reads"`
-	Of       string            `json:"person_name,omitempty"`
-	Listed   []ListedIncident  `json:"listed,omitempty" doc:"with why: listed"`
-}
-
-// ListedIncident is a sealed incident that stood in a list.
-type ListedIncident struct {
-	Incident alerts.IncidentID `json:"incident"`
-	Number   string            `json:"number" doc:"what people call it by"`
-}
-
 type readsInput struct {
 	From  string `query:"from" maxLength:"40" doc:"from this day (2026-03-01, county time) or RFC 3339 time on"`
 	To    string `query:"to" maxLength:"40" doc:"up to this day, included, or time, not included"`
@@ -108,7 +79,7 @@ type readsInput struct {
 
 type readsOutput struct {
 	Body struct {
-		Reads []ReadView `json:"reads"`
+		Reads []api.ReadView `json:"reads"`
 	}
 }
 
@@ -118,11 +89,11 @@ func (s *Server) reads(ctx context.Context, c *call, in *readsInput) (*readsOutp
 	}
 	from, err := ParseDayOrTime(in.From, 0)
 	if err != nil {
-		return nil, problem(http.StatusUnprocessableEntity, "invalid", err.Error(), "give a day, as 2026-03-01, or a time").at("query.from")
+		return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", err.Error(), "give a day, as 2026-03-01, or a time").At("query.from")
 	}
 	to, err := ParseDayOrTime(in.To, 1)
 	if err != nil {
-		return nil, problem(http.StatusUnprocessableEntity, "invalid", err.Error(), "give a day, as 2026-03-01, or a time").at("query.to")
+		return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", err.Error(), "give a day, as 2026-03-01, or a time").At("query.to")
 	}
 	if to.IsZero() {
 		to = s.sessions.now().Add(time.Hour) // the leader's clock may be fast
@@ -137,7 +108,7 @@ func (s *Server) reads(ctx context.Context, c *call, in *readsInput) (*readsOutp
 	}
 	s.recordRead(c.who.Subject, alerts.EntryRead{Why: alerts.ReadAudit})
 	out := &readsOutput{}
-	out.Body.Reads = []ReadView{}
+	out.Body.Reads = []api.ReadView{}
 	for _, r := range list {
 		v := s.readView(c.who, r)
 		v.Name = s.station.Responder(r.By).Name // whoever audits must know who it was
@@ -154,7 +125,7 @@ func (s *Server) reads(ctx context.Context, c *call, in *readsInput) (*readsOutp
 
 // readsFor returns the latest readings that concern the areas of who. It looks further back as needed, since those of other
 // areas may be most of them.
-func (s *Server) readsFor(ctx context.Context, who alerts.Subject, past History, from, to time.Time, most int) ([]Read, error) {
+func (s *Server) readsFor(ctx context.Context, who alerts.Subject, past History, from, to time.Time, most int) ([]api.Read, error) {
 	o := s.oversightOf(who)
 	if !o.limited() {
 		return past.Reads(ctx, from, to, most)
@@ -168,10 +139,10 @@ func (s *Server) readsFor(ctx context.Context, who alerts.Subject, past History,
 }
 
 // readView shows the reader as far as who asks may know him.
-func (s *Server) readView(who *principal, r Read) ReadView {
-	v := ReadView{At: alerts.Stamp(r.At), By: r.By, Station: r.Station, Why: r.Why, Incident: r.Incident, Person: r.Person}
+func (s *Server) readView(who *principal, r api.Read) api.ReadView {
+	v := api.ReadView{At: alerts.Stamp(r.At), By: r.By, Station: r.Station, Why: r.Why, Incident: r.Incident, Person: r.Person}
 	for _, in := range r.Listed {
-		v.Listed = append(v.Listed, ListedIncident{in, alerts.Number(in)})
+		v.Listed = append(v.Listed, api.ListedIncident{Incident: in, Number: alerts.Number(in)})
 	}
 	if p, ok := s.station.Person(r.By); ok {
 		v.Roles = p.Roles

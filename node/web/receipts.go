@@ -6,10 +6,11 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // receipt handles a receipt frame.
-func (h *hub) receipt(s *socket, f ReceiptFrame) (string, error) {
+func (h *hub) receipt(s *socket, f api.ReceiptFrame) (string, error) {
 	mark, ok := map[string]mark{"reached": markReached, "opened": markOpened, "released": markReleased}[f.State]
 	if !ok {
 		return "unknown_state", errors.New("state must be reached, opened or released")
@@ -78,12 +79,12 @@ const (
 type tally struct {
 	key     waveKey
 	marks   []mark // by device.number
-	n       Counts
+	n       api.Counts
 	endedAt time.Time
 
 	unreported []deviceMark // if there are any, the tally is in hub.changedTallies
 	since      time.Time    // when the first of them was counted
-	reported   Counts
+	reported   api.Counts
 }
 
 // deviceMark is a state that a wave reached on a device.

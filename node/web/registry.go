@@ -2,11 +2,10 @@ package web
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // PeopleRegistry reads and changes the registers of the county's people.
@@ -23,40 +22,11 @@ type PeopleRegistry interface {
 	// stored it. A by without a person means that this station verified the person concerned. passOver are stations
 	// with an older version that are gone for good. Errors are those of Do, *OlderStationsError, *RegisterError, and
 	// errors of distribution.
-	ChangePeople(ctx context.Context, by alerts.Subject, clientID string, home alerts.StationID, changes []PersonChange, passOver ...alerts.StationID) (Submitted, error)
+	ChangePeople(ctx context.Context, by alerts.Subject, clientID string, home alerts.StationID, changes []api.PersonChange, passOver ...alerts.StationID) (api.Submitted, error)
 	// EndAccess ends access at once. Errors are those of Do, and *OlderStationsError.
-	EndAccess(ctx context.Context, by alerts.Subject, clientID string, e alerts.AccessEnded, passOver ...alerts.StationID) (Submitted, error)
+	EndAccess(ctx context.Context, by alerts.Subject, clientID string, e alerts.AccessEnded, passOver ...alerts.StationID) (api.Submitted, error)
 	// UsePeople returns once this station applies the recorded changes of people.
 	UsePeople()
 	// Admits reports whether a device, or a session that began at issued, may still act for a person.
 	Admits(who alerts.PersonID, device string, issued time.Time) bool
-}
-
-// PersonChange changes one person of a register. Fields that are nil stay as they are.
-type PersonChange struct {
-	ID       alerts.PersonID // NewPersonID for a new person
-	Version  string          // if given, the change is refused with ErrPersonChanged unless this still is the PersonVersion
-	Remove   bool
-	Name     *string
-	Phone    *string
-	Grants   *[]alerts.Grant
-	Skills   *[]string
-	Login    *string
-	Password *string // argon2id hash in PHC format
-	Keys     *[][]byte
-}
-
-// ErrPersonChanged says that a person was changed after the form was opened on which a change was made.
-var ErrPersonChanged = errors.New("somebody has changed this person since the form was opened; nothing was saved")
-
-// RegisterError says what is wrong with a change of people.
-type RegisterError struct{ Detail string }
-
-func (e *RegisterError) Error() string { return e.Detail }
-
-// OlderStationsError says that some stations run a version that does not support the change.
-type OlderStationsError struct{ Stations []alerts.StationID }
-
-func (e *OlderStationsError) Error() string {
-	return fmt.Sprintf("stations %v run an older version and would not apply the change: upgrade them first, or pass over those that are gone for good", e.Stations)
 }

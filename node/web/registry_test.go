@@ -9,6 +9,7 @@ import (
 	"github.com/google/uuid"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // fakeRegistry has the county's registers, at all stations at once.
@@ -20,7 +21,7 @@ type fakeRegistry struct {
 	older    []alerts.StationID // stations with an older version
 }
 
-func (r *fakeRegistry) change(people []alerts.Person, home alerts.StationID, changes []PersonChange) []alerts.Person {
+func (r *fakeRegistry) change(people []alerts.Person, home alerts.StationID, changes []api.PersonChange) []alerts.Person {
 	if r.contacts == nil {
 		r.contacts, r.secrets, r.grants = map[alerts.PersonID]alerts.Contact{}, map[alerts.PersonID]alerts.Secret{}, map[alerts.PersonID][]alerts.Grant{}
 	}
@@ -99,27 +100,27 @@ func (s *fakeStation) CredentialsOf(id alerts.PersonID) (alerts.Secret, bool) {
 	return secret, ok && s.info.Kind.Trusted()
 }
 
-func (s *fakeStation) ChangePeople(_ context.Context, by alerts.Subject, _ string, home alerts.StationID, changes []PersonChange, passOver ...alerts.StationID) (Submitted, error) {
+func (s *fakeStation) ChangePeople(_ context.Context, by alerts.Subject, _ string, home alerts.StationID, changes []api.PersonChange, passOver ...alerts.StationID) (api.Submitted, error) {
 	by.Kind = s.info.Kind
 	if err := s.Rules().May(by, alerts.Action(alerts.KindRegisterSet), nil); err != nil {
-		return Submitted{}, &Refusal{Code: alerts.Forbidden, Reason: err.Error()}
+		return api.Submitted{}, &api.Refusal{Code: alerts.Forbidden, Reason: err.Error()}
 	}
 	s.county.mu.Lock()
 	defer s.county.mu.Unlock()
 	if older := s.county.registry.older; slices.ContainsFunc(older, func(o alerts.StationID) bool { return !slices.Contains(passOver, o) }) {
-		return Submitted{}, &OlderStationsError{Stations: older}
+		return api.Submitted{}, &api.OlderStationsError{Stations: older}
 	}
 	s.county.people = s.county.registry.change(s.county.people, home, changes)
-	return Submitted{Incident: alerts.DirectoryID, Kept: Kept{Here: true, Recorded: true, Index: 1}}, nil
+	return api.Submitted{Incident: alerts.DirectoryID, Kept: api.Kept{Here: true, Recorded: true, Index: 1}}, nil
 }
 
 func (*fakeStation) UsePeople() {} // changes apply at once
 
-func (s *fakeStation) EndAccess(_ context.Context, by alerts.Subject, _ string, e alerts.AccessEnded, _ ...alerts.StationID) (Submitted, error) {
+func (s *fakeStation) EndAccess(_ context.Context, by alerts.Subject, _ string, e alerts.AccessEnded, _ ...alerts.StationID) (api.Submitted, error) {
 	own := by.Person == e.Person && len(e.Roles) == 0 && !e.Whole()
 	by.Kind = s.info.Kind
 	if err := s.Rules().May(by, alerts.Action(alerts.KindAccessEnded), nil); err != nil && !own {
-		return Submitted{}, &Refusal{Code: alerts.Forbidden, Reason: err.Error()}
+		return api.Submitted{}, &api.Refusal{Code: alerts.Forbidden, Reason: err.Error()}
 	}
 	s.county.mu.Lock()
 	defer s.county.mu.Unlock()
@@ -130,7 +131,7 @@ func (s *fakeStation) EndAccess(_ context.Context, by alerts.Subject, _ string, 
 			p.Roles = slices.DeleteFunc(slices.Clone(p.Roles), func(r alerts.Role) bool { return e.Whole() || slices.Contains(e.Roles, r) })
 		}
 	}
-	return Submitted{Incident: alerts.DirectoryID, Kept: Kept{Here: true}}, nil
+	return api.Submitted{Incident: alerts.DirectoryID, Kept: api.Kept{Here: true}}, nil
 }
 
 func (s *fakeStation) Admits(who alerts.PersonID, device string, issued time.Time) bool {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // Residents report from their own phones at /report, without an account. The page makes a secret, which stands for this
@@ -58,14 +59,14 @@ func (s *Server) signInResident(c *call, f *signInForm) (*sessionOutput, error) 
 }
 
 // refreshResident reports whether the session of a resident's phone is valid here: only at the station that issued it.
-func (s *sessions) refreshResident(w *principal, self StationInfo) bool {
+func (s *sessions) refreshResident(w *principal, self api.StationInfo) bool {
 	w.home, w.Station = self.ID, self.ID
 	return w.issuer == self.ID
 }
 
 // residentRefused is the problem for a resident's phone that asks for anything but its own reports.
-func residentRefused() *Problem {
-	return problem(http.StatusForbidden, "residents", "a resident's phone only reads and adds to its own reports", "sign in as a person of the county")
+func residentRefused() *api.Problem {
+	return api.NewProblem(http.StatusForbidden, "residents", "a resident's phone only reads and adds to its own reports", "sign in as a person of the county")
 }
 
 // limitResident takes one use of an operation from a resident's phone. refund gives it back if nothing was sent. The
@@ -77,7 +78,7 @@ func (s *Server) limitResident(c *call, operation string) (refund func(), err er
 	l := residentLimits[operation]
 	uses := []attempt{{operation + " phone", string(c.who.Person), l.phone}, {operation + " address", c.from, l.address}, {operation + " station", "", l.station}}
 	if wait := s.attempts.take(time.Now(), uses...); wait > 0 {
-		p := problem(http.StatusForbidden, "too_many_reports", "more was sent from phones without an account than this station takes",
+		p := api.NewProblem(http.StatusForbidden, "too_many_reports", "more was sent from phones without an account than this station takes",
 			fmt.Sprintf("call 110 if somebody is in danger, or use the station's kiosk; from this phone again in %.0f min", math.Ceil(wait.Minutes())))
 		return nil, p
 	}
@@ -127,7 +128,7 @@ func (s *Server) raisesAs(c *call) *call {
 	}
 	as, who := *c, *c.who
 	self := s.station.Self().ID
-	who.Person, who.Station, who.Roles, who.resident, who.kiosk = KioskPerson(self), self, []alerts.Role{alerts.KioskRole}, false, true
+	who.Person, who.Station, who.Roles, who.resident, who.kiosk = api.KioskPerson(self), self, []alerts.Role{alerts.KioskRole}, false, true
 	as.who = &who
 	return &as
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // aPhone opens the session of a resident's phone and returns its token.
@@ -38,7 +39,7 @@ func TestAResidentReports(t *testing.T) {
 				if name == "demo" {
 					volunteer, officer = v.connect("xinzhuang", "volunteer", "d1"), v.connect("hancun-post", "officer", "d2")
 				}
-				kiosk := v.claim("xinzhuang", claims{Kiosk: "xinzhuang", Method: AuthKiosk})
+				kiosk := v.claim("xinzhuang", claims{Kiosk: "xinzhuang", Method: api.AuthKiosk})
 				other := v.raise("xinzhuang", kiosk, `{"id":"k1","category":"panic"}`)
 				token := v.aPhone("xinzhuang", phoneSecret)
 				in := v.raise("xinzhuang", token, `{"id":"r1","category":"abduction","drill":true,"place":{"words":"东头 3 号"},"note":"三轮车"}`)
@@ -174,7 +175,7 @@ func TestTooManyReportsFromPhones(t *testing.T) {
 		if all != limit.station.burst {
 			t.Errorf("the station: %d reports, want %d", all, limit.station.burst)
 		}
-		kiosk := v.claim("xinzhuang", claims{Kiosk: "xinzhuang", Method: AuthKiosk})
+		kiosk := v.claim("xinzhuang", claims{Kiosk: "xinzhuang", Method: api.AuthKiosk})
 		if a := report(kiosk, "10.0.0.2"); a.status != http.StatusAccepted {
 			t.Errorf("the kiosk is refused, too: %d %s", a.status, a.body)
 		}
@@ -187,7 +188,7 @@ func TestResidentsAmongOlderStations(t *testing.T) {
 		v.at("xinzhuang").lacks = alerts.FormatUnconfirmed
 		in := v.raise("xinzhuang", v.aPhone("xinzhuang", phoneSecret), `{"id":"r1","category":"abduction","source":"resident"}`)
 		i, _ := v.at("xinzhuang").Incident(in.Incident)
-		if i.RaisedBy != KioskPerson("xinzhuang") || i.Raised.Unconfirmed || i.Raised.Source != alerts.FromKiosk {
+		if i.RaisedBy != api.KioskPerson("xinzhuang") || i.Raised.Unconfirmed || i.Raised.Source != alerts.FromKiosk {
 			b, _ := json.Marshal(i.Raised)
 			t.Errorf("raised by %s as %s", i.RaisedBy, b)
 		}

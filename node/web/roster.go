@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // maxRosterSpan bounds the period of one answer.
@@ -22,15 +23,6 @@ const rosterDoc = "Shifts of a post, and gaps in the plan: times without anybody
 
 const planDoc = "Requires a dispatcher or admin, at a police post or centre. Replaces every shift that starts between `from` and `until`. " +
 	"If another plan for the post was recorded first, the answer is 409, and `lost` names it."
-
-// ShownSlot is one shift of a roster.
-type ShownSlot struct {
-	Post   alerts.StationID `json:"post"`
-	Person alerts.PersonID  `json:"person"`
-	Duty   alerts.Duty      `json:"duty" enum:"dispatcher,duty_officer,patrol"`
-	From   alerts.Stamp     `json:"from"`
-	Until  alerts.Stamp     `json:"until"`
-}
 
 // ShownFlaw is a gap or conflict in a roster.
 type ShownFlaw struct {
@@ -53,7 +45,7 @@ type rosterOutput struct {
 		From  alerts.Stamp       `json:"from"`
 		Until alerts.Stamp       `json:"until"`
 		Posts []alerts.StationID `json:"posts" doc:"posts, centres, and other stations with a roster"`
-		Slots []ShownSlot        `json:"slots"`
+		Slots []api.ShownSlot    `json:"slots"`
 		Flaws []ShownFlaw        `json:"flaws"`
 	}
 }
@@ -70,12 +62,12 @@ func (s *Server) roster(_ context.Context, c *call, in *rosterInput) (*rosterOut
 		in.Until = in.From.AddDate(0, 0, 7)
 	}
 	if !in.Until.After(in.From) || in.Until.Sub(in.From) > maxRosterSpan {
-		return nil, problem(http.StatusUnprocessableEntity, "invalid", "until must be within 62 days after from", "ask for a shorter period").at("query.until")
+		return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", "until must be within 62 days after from", "ask for a shorter period").At("query.until")
 	}
 	d := s.station.Directory()
 	out := &rosterOutput{}
 	out.Body.From, out.Body.Until = alerts.Stamp(in.From), alerts.Stamp(in.Until)
-	out.Body.Slots, out.Body.Flaws = []ShownSlot{}, []ShownFlaw{}
+	out.Body.Slots, out.Body.Flaws = []api.ShownSlot{}, []ShownFlaw{}
 	o := s.hub.outlookOf(c.who.Subject)
 	out.Body.Posts = slices.DeleteFunc(s.posts(), func(post alerts.StationID) bool { return alerts.MayReadRoster(o.among(post)) != nil })
 	for _, post := range out.Body.Posts {
@@ -91,13 +83,13 @@ func (s *Server) roster(_ context.Context, c *call, in *rosterInput) (*rosterOut
 }
 
 // slotsOf are a post's shifts that overlap the period.
-func slotsOf(d *alerts.Directory, post alerts.StationID, from, until time.Time) (out []ShownSlot) {
+func slotsOf(d *alerts.Directory, post alerts.StationID, from, until time.Time) (out []api.ShownSlot) {
 	if d == nil {
 		return nil
 	}
 	for _, s := range d.Rosters[post] {
 		if s.From.Before(until) && from.Before(s.Until) {
-			out = append(out, ShownSlot{post, s.Person, s.Duty, alerts.Stamp(s.From), alerts.Stamp(s.Until)})
+			out = append(out, api.ShownSlot{Post: post, Person: s.Person, Duty: s.Duty, From: alerts.Stamp(s.From), Until: alerts.Stamp(s.Until)})
 		}
 	}
 	return out
@@ -124,14 +116,14 @@ func postsOf(at Station) []alerts.StationID {
 
 type mySlotsOutput struct {
 	Body struct {
-		Slots []ShownSlot `json:"slots"`
+		Slots []api.ShownSlot `json:"slots"`
 	}
 }
 
 // mySlots are the asker's shifts from now on.
 func (s *Server) mySlots(_ context.Context, c *call, _ *struct{}) (*mySlotsOutput, error) {
 	out := &mySlotsOutput{}
-	out.Body.Slots = []ShownSlot{}
+	out.Body.Slots = []api.ShownSlot{}
 	now, d := s.hub.sessions.now(), s.station.Directory()
 	for _, post := range s.posts() {
 		for _, slot := range slotsOf(d, post, now, now.Add(ownSlotsAhead)) {
@@ -140,7 +132,7 @@ func (s *Server) mySlots(_ context.Context, c *call, _ *struct{}) (*mySlotsOutpu
 			}
 		}
 	}
-	slices.SortFunc(out.Body.Slots, func(a, b ShownSlot) int {
+	slices.SortFunc(out.Body.Slots, func(a, b api.ShownSlot) int {
 		return cmp.Or(time.Time(a.From).Compare(time.Time(b.From)), cmp.Compare(a.Post, b.Post))
 	})
 	return out, nil
@@ -165,8 +157,8 @@ type planRosterInput struct {
 func (s *Server) planRoster(ctx context.Context, c *call, in *planRosterInput) (*submittedOutput, error) {
 	at := func(t time.Time) time.Time { return t.UTC().Truncate(time.Second) }
 	b := &alerts.RosterPlanned{Post: in.Body.Post, From: at(in.Body.From), Until: at(in.Body.Until)}
-	if !slices.ContainsFunc(s.station.Stations(), func(st StationInfo) bool { return st.ID == b.Post }) {
-		return nil, problem(http.StatusUnprocessableEntity, "unknown_station", "the county has no station "+string(b.Post), "see GET /v1/stations").at("body.post")
+	if !slices.ContainsFunc(s.station.Stations(), func(st api.StationInfo) bool { return st.ID == b.Post }) {
+		return nil, api.NewProblem(http.StatusUnprocessableEntity, "unknown_station", "the county has no station "+string(b.Post), "see GET /v1/stations").At("body.post")
 	}
 	for _, slot := range in.Body.Slots {
 		planned := alerts.Slot{Person: slot.Person, Duty: slot.Duty, From: at(slot.From), Until: at(slot.Until)}
@@ -179,11 +171,11 @@ func (s *Server) planRoster(ctx context.Context, c *call, in *planRosterInput) (
 			return nil, hasLeft("body.slots")
 		}
 		if known && !slot.Duty.Suits(p) {
-			return nil, problem(http.StatusUnprocessableEntity, "no_dispatcher", p.Name+" is not a dispatcher, so the desk would be unattended",
-				"plan a dispatcher, or somebody of a centre; or another duty for this person").at("body.slots")
+			return nil, api.NewProblem(http.StatusUnprocessableEntity, "no_dispatcher", p.Name+" is not a dispatcher, so the desk would be unattended",
+				"plan a dispatcher, or somebody of a centre; or another duty for this person").At("body.slots")
 		}
 		if !known {
-			return nil, problem(http.StatusUnprocessableEntity, "unknown_person", "the county has no person "+string(slot.Person), "see GET /v1/people").at("body.slots")
+			return nil, api.NewProblem(http.StatusUnprocessableEntity, "unknown_person", "the county has no person "+string(slot.Person), "see GET /v1/people").At("body.slots")
 		}
 	}
 	return s.govern(ctx, c, in.Prefer, in.Body.ID, b)

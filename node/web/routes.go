@@ -12,6 +12,7 @@ import (
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // authLevel says who may use a route at all. What they see is up to alerts.Redact.
@@ -50,7 +51,7 @@ func add[I, O any](s *Server, need authLevel, op huma.Operation, h func(context.
 	op.Responses = map[string]*huma.Response{"default": {
 		Description: "A problem document (RFC 9457)",
 		Content: map[string]*huma.MediaType{"application/problem+json": {
-			Schema: s.api.OpenAPI().Components.Schemas.Schema(reflect.TypeFor[Problem](), true, "Problem"),
+			Schema: s.api.OpenAPI().Components.Schemas.Schema(reflect.TypeFor[api.Problem](), true, "Problem"),
 		}},
 	}}
 	if need != anyone {
@@ -194,9 +195,9 @@ func newAPI(mux *http.ServeMux, version string) huma.API {
 }
 
 // answer writes a problem from a middleware.
-func (s *Server) answer(ctx huma.Context, p *Problem) {
+func (s *Server) answer(ctx huma.Context, p *api.Problem) {
 	ctx.SetHeader("Content-Type", p.ContentType(""))
-	for name, values := range p.header {
+	for name, values := range p.Header {
 		ctx.SetHeader(name, values[0])
 	}
 	if p.Status == http.StatusUnauthorized {
@@ -219,12 +220,12 @@ func noRoute(mux *http.ServeMux) http.HandlerFunc {
 		}
 		if len(allow) > 0 {
 			w.Header().Set("Allow", strings.Join(allow, ", "))
-			p := problem(http.StatusMethodNotAllowed, "wrong_method", "this path does not take "+r.Method, "use one of the allowed methods")
+			p := api.NewProblem(http.StatusMethodNotAllowed, "wrong_method", "this path does not take "+r.Method, "use one of the allowed methods")
 			p.Known = allow
-			p.write(w)
+			p.Write(w)
 			return
 		}
-		problem(http.StatusNotFound, "no_route", "the API has no such path", "see /docs").at("path").write(w)
+		api.NewProblem(http.StatusNotFound, "no_route", "the API has no such path", "see /docs").At("path").Write(w)
 	}
 }
 
@@ -241,7 +242,7 @@ func (s *Server) healthz(w http.ResponseWriter, _ *http.Request) {
 // readyz says whether this station is fully in service, or why not. Alarms may work even if it is not.
 func (s *Server) readyz(w http.ResponseWriter, _ *http.Request) {
 	if err := s.station.Ready(); err != nil {
-		problem(http.StatusServiceUnavailable, "not_ready", err.Error(), "alerts can still be raised; see /v1/mesh").write(w)
+		api.NewProblem(http.StatusServiceUnavailable, "not_ready", err.Error(), "alerts can still be raised; see /v1/mesh").Write(w)
 		return
 	}
 	w.Header().Set("Content-Type", "application/json")

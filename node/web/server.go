@@ -16,6 +16,7 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/node/access"
+	"hivemesh/node/api"
 )
 
 // Config configures a Server.
@@ -100,7 +101,7 @@ func New(cfg Config) *Server {
 
 		county: cfg.County, access: cfg.Access, text: cfg.Text, phones: cfg.Phones, attempts: newAttemptLimits(),
 	}
-	s.unwatch = cfg.Station.Watch(func(c Change) {
+	s.unwatch = cfg.Station.Watch(func(c api.Change) {
 		if c.Stations {
 			s.stationsVersion.Add(1)
 		}
@@ -144,9 +145,9 @@ func (s *Server) Close() {
 }
 
 // recordProblem counts a problem. It logs those that are the station's fault.
-func (s *Server) recordProblem(p *Problem, err error) {
+func (s *Server) recordProblem(p *api.Problem, err error) {
 	s.metrics.bad(p.Code)
-	if p.Status >= http.StatusInternalServerError && p.header == nil { // with Retry-After it is a known condition
+	if p.Status >= http.StatusInternalServerError && p.Header == nil { // with Retry-After it is a known condition
 		s.log.Error("request failed", zap.String("code", p.Code), zap.Error(err))
 	}
 }
@@ -166,7 +167,7 @@ func (s *Server) instrumented(next http.Handler) http.Handler {
 				}
 				s.log.Error("handler panicked", zap.Any("panic", v), zap.Stack("stack"))
 				if sw.status == 0 {
-					problemOf(errors.New("panic")).write(sw)
+					problemOf(errors.New("panic")).Write(sw)
 				}
 			}
 			s.metrics.request(r.Pattern, sw.status, time.Since(began))

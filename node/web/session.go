@@ -14,6 +14,7 @@ import (
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // sessionLife is how long a token is valid: one long shift.
@@ -36,25 +37,11 @@ type claims struct {
 	Resident string `json:"resident,omitempty"` // session of a resident's phone: the key of its person
 
 	// Not set in the demo, except for the Since of a kiosk.
-	Method AuthMethod       `json:"way,omitempty"`
+	Method api.AuthMethod   `json:"way,omitempty"`
 	Device string           `json:"device,omitempty"` // id of the card's device; at a desk, see deskClaims
 	Since  int64            `json:"since,omitempty"`  // Unix milliseconds: when the proof of identity was made; for a card, when its device was let in
 	Card   alerts.StationID `json:"card,omitempty"`   // the station that issued the card
 }
-
-// AuthMethod is how a person or kiosk signed in.
-type AuthMethod string
-
-// The methods outside the demo.
-const (
-	AuthCard     AuthMethod = "card"
-	AuthPassword AuthMethod = "password"
-	AuthKey      AuthMethod = "key"
-	AuthKiosk    AuthMethod = "kiosk" // through the kiosk's own listener
-)
-
-// atDesk reports whether a person at a shared desk signed in, not a personal device.
-func (w AuthMethod) atDesk() bool { return w == AuthPassword || w == AuthKey }
 
 // principal is a signed-in person or kiosk. Roles are the current ones, not those at sign-in.
 type principal struct {
@@ -69,7 +56,7 @@ type principal struct {
 	began    time.Time
 	expires  time.Time
 
-	method     AuthMethod
+	method     api.AuthMethod
 	device     string
 	nonce      string
 	provenAt   time.Time        // when the proof of identity was made
@@ -79,17 +66,6 @@ type principal struct {
 
 // tokenKey is the hash of a token, for places where the token itself must not be stored.
 type tokenKey [sha256.Size]byte
-
-// PersonInfo is a person as sign-in returns one.
-type PersonInfo struct {
-	ID    alerts.PersonID  `json:"id"`
-	Name  string           `json:"name"`
-	Roles []alerts.Role    `json:"roles"`
-	Home  alerts.StationID `json:"home"`
-	Grids []string         `json:"grids,omitempty" doc:"ids of the person's own grids"`
-
-	Skills []string `json:"skills,omitempty"`
-}
 
 // sessions issues and checks tokens, and remembers which were signed out here.
 type sessions struct {
@@ -133,12 +109,12 @@ func (s *sessions) open(c claims, now time.Time) (string, error) {
 	return s.station.Sign(payload)
 }
 
-func unauthorized(code, detail string) *Problem {
-	return problem(http.StatusUnauthorized, code, detail, "sign in at POST /v1/session and send Authorization: Bearer <token>")
+func unauthorized(code, detail string) *api.Problem {
+	return api.NewProblem(http.StatusUnauthorized, code, detail, "sign in at POST /v1/session and send Authorization: Bearer <token>")
 }
 
 // identify returns who a token belongs to. It refuses expired and idle sessions.
-func (s *sessions) identify(token string, now time.Time) (*principal, *Problem) {
+func (s *sessions) identify(token string, now time.Time) (*principal, *api.Problem) {
 	w, p := s.identifyForAlarms(token, now)
 	if p == nil {
 		p = s.expiredOrIdle(w, now)
@@ -150,7 +126,7 @@ func (s *sessions) identify(token string, now time.Time) (*principal, *Problem) 
 }
 
 // identifyForAlarms also accepts sessions that are expired or idle: they still receive alarms and may raise them.
-func (s *sessions) identifyForAlarms(token string, now time.Time) (*principal, *Problem) {
+func (s *sessions) identifyForAlarms(token string, now time.Time) (*principal, *api.Problem) {
 	if token == "" {
 		return nil, unauthorized("not_signed_in", "nobody is signed in")
 	}
@@ -174,7 +150,7 @@ func (s *sessions) identifyForAlarms(token string, now time.Time) (*principal, *
 	}
 	w.Person = c.Person
 	if w.kiosk {
-		w.Person, w.Station = KioskPerson(c.Kiosk), c.Kiosk
+		w.Person, w.Station = api.KioskPerson(c.Kiosk), c.Kiosk
 	}
 	if w.resident {
 		w.Person = alerts.ResidentPerson(c.Resident)
@@ -188,13 +164,13 @@ func (s *sessions) identifyForAlarms(token string, now time.Time) (*principal, *
 	return w, nil
 }
 
-func sessionExpired(w *principal, now time.Time) *Problem {
+func sessionExpired(w *principal, now time.Time) *api.Problem {
 	return unauthorized("expired", fmt.Sprintf("the session ended at %s; this station's clock says %s",
 		w.expires.UTC().Format(time.RFC3339), now.UTC().Format(time.RFC3339)))
 }
 
 // readToken checks a token's signature and returns its claims.
-func (s *sessions) readToken(token string, key tokenKey, now time.Time) (verified, *Problem) {
+func (s *sessions) readToken(token string, key tokenKey, now time.Time) (verified, *api.Problem) {
 	s.mu.Lock()
 	known, ok := s.checked[key]
 	s.mu.Unlock()
@@ -225,10 +201,8 @@ func (s *sessions) readToken(token string, key tokenKey, now time.Time) (verifie
 	return v, nil
 }
 
-func KioskPerson(st alerts.StationID) alerts.PersonID { return alerts.PersonID("kiosk:" + st) }
-
 // refresh applies the current roles of w's person. It returns false if the session must end.
-func (s *sessions) refresh(w *principal, self StationInfo) bool {
+func (s *sessions) refresh(w *principal, self api.StationInfo) bool {
 	w.Kind = self.Kind
 	if w.resident {
 		return s.refreshResident(w, self)
@@ -246,7 +220,7 @@ func (s *sessions) refresh(w *principal, self StationInfo) bool {
 	w.name, w.home, w.Home, w.Station = p.Name, p.Home, p.Home, self.ID
 	w.Roles, w.Grids, w.skills, w.Bounds = p.Roles, p.Grids, p.Skills, p.Bounds
 	w.LetIn = time.Time{}
-	if w.method == AuthCard || w.method.atDesk() && alerts.PublicSide(p.Roles) { // their password came by an invitation too
+	if w.method == api.AuthCard || w.method.AtDesk() && alerts.PublicSide(p.Roles) { // their password came by an invitation too
 		w.LetIn = w.provenAt
 	}
 	return true
@@ -266,8 +240,8 @@ func (s *sessions) close(w *principal, now time.Time) {
 	s.signedOut[w.key] = w.alarmsUntil()
 }
 
-func (w *principal) info() PersonInfo {
-	return PersonInfo{ID: w.Person, Name: w.name, Roles: emptyIfNil(w.Roles), Home: w.home, Skills: w.skills}
+func (w *principal) info() api.PersonInfo {
+	return api.PersonInfo{ID: w.Person, Name: w.name, Roles: emptyIfNil(w.Roles), Home: w.home, Skills: w.skills}
 }
 
 // bearer returns the token of the Authorization header, otherwise of this station's cookie.

@@ -12,6 +12,7 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // A post's token is valid at every post, so each of them must be able to tell that its session is over. A desk's token names
@@ -20,15 +21,15 @@ import (
 
 // deskClaims are the claims of a session opened with a password or a security key. Its device is the mark of those
 // credentials, and a random part that is this session's own.
-func deskClaims(secret alerts.Secret, method AuthMethod) claims {
+func deskClaims(secret alerts.Secret, method api.AuthMethod) claims {
 	return claims{Person: secret.ID, Method: method, Device: credentialsMark(secret, method) + rand.Text()}
 }
 
 // credentialsMark changes with the password, and for a security key also when the keys are dropped. Keys are added at the end
 // and dropped all at once, so the first stands for all. It reveals nothing: the password's hash has a random salt.
-func credentialsMark(secret alerts.Secret, method AuthMethod) string {
+func credentialsMark(secret alerts.Secret, method api.AuthMethod) string {
 	of := []byte(secret.Password)
-	if method == AuthKey && len(secret.Keys) > 0 {
+	if method == api.AuthKey && len(secret.Keys) > 0 {
 		of = append(of, secret.Keys[0]...)
 	}
 	sum := sha256.Sum256(of)
@@ -36,7 +37,7 @@ func credentialsMark(secret alerts.Secret, method AuthMethod) string {
 }
 
 // ownDevice reports whether the session's device is its own. Desks' tokens of older programs have none.
-func (w *principal) ownDevice() bool { return w.method.atDesk() && w.device != "" }
+func (w *principal) ownDevice() bool { return w.method.AtDesk() && w.device != "" }
 
 // asDevice is the device whose end is the end of this session and of no other.
 func (w *principal) asDevice() string {

@@ -14,6 +14,7 @@ import (
 	"github.com/go-webauthn/webauthn/webauthn"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // Security keys are an alternative to passwords at desks: nothing to remember, and nothing that another site could ask
@@ -151,9 +152,9 @@ func (s *Server) beginKey(_ context.Context, c *call, in *beginKeyInput) (*secur
 	return out, nil
 }
 
-func wrongKey() *Problem {
-	return problem(http.StatusUnauthorized, "wrong_key", "the security key does not belong to this login, or the answer came too late",
-		"try again, or sign in with the password").at("body.assertion")
+func wrongKey() *api.Problem {
+	return api.NewProblem(http.StatusUnauthorized, "wrong_key", "the security key does not belong to this login, or the answer came too late",
+		"try again, or sign in with the password").At("body.assertion")
 }
 
 func (s *Server) signInKey(c *call, f *signInForm) (*sessionOutput, error) {
@@ -190,5 +191,5 @@ func (s *Server) signInKey(c *call, f *signInForm) (*sessionOutput, error) {
 	if err := s.access.Challenges.Use(challenge); err != nil {
 		return nil, wrongKey()
 	}
-	return s.startSession(c, deskClaims(secret, AuthKey))
+	return s.startSession(c, deskClaims(secret, api.AuthKey))
 }

@@ -7,6 +7,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/access"
+	"hivemesh/node/api"
 )
 
 const (
@@ -30,12 +31,12 @@ func (w *principal) alarmsUntil() time.Time {
 
 // mustClose reports whether the session's open websockets must be closed. Those of desks stay open for alarms.
 func (w *principal) mustClose(now time.Time) bool {
-	return !w.method.atDesk() && !now.Before(w.alarmsUntil())
+	return !w.method.AtDesk() && !now.Before(w.alarmsUntil())
 }
 
 // touch notes that a desk's session is used. An idle session stays idle until the password is entered.
 func (s *sessions) touch(w *principal, now time.Time) {
-	if !w.method.atDesk() || s.idle(w, now) >= idleLimit {
+	if !w.method.AtDesk() || s.idle(w, now) >= idleLimit {
 		return
 	}
 	s.mu.Lock()
@@ -67,12 +68,12 @@ func (s *sessions) idle(w *principal, now time.Time) time.Duration {
 
 // expiredOrIdle is the problem for a session that may only receive and raise alarms. While an alarm is open that its
 // person can see, the session stays usable without a password.
-func (s *sessions) expiredOrIdle(w *principal, now time.Time) *Problem {
-	var p *Problem
+func (s *sessions) expiredOrIdle(w *principal, now time.Time) *api.Problem {
+	var p *api.Problem
 	switch {
 	case !now.Before(w.expires):
 		p = sessionExpired(w, now)
-	case w.method.atDesk() && s.idle(w, now) >= idleLimit:
+	case w.method.AtDesk() && s.idle(w, now) >= idleLimit:
 		p = unauthorized("idle", fmt.Sprintf("this session was unused for %.0f hours; alarms still sound", idleLimit.Hours()))
 		p.Do = "enter the password again at POST /v1/session, with this token in Authorization, to continue"
 	default:
@@ -96,7 +97,7 @@ func (s *sessions) hasOpenAlarm(w *principal) bool {
 //
 // A village station can be stolen. Outside the demo its signature therefore makes nobody police, dispatcher or admin at
 // another station.
-func (s *sessions) mayContinue(w *principal, p alerts.Person, self StationInfo) bool {
+func (s *sessions) mayContinue(w *principal, p alerts.Person, self api.StationInfo) bool {
 	if s.demo {
 		return true
 	}
@@ -110,7 +111,7 @@ func (s *sessions) mayContinue(w *principal, p alerts.Person, self StationInfo) 
 	if s.ended(w) {
 		return false
 	}
-	if w.method != AuthCard {
+	if w.method != api.AuthCard {
 		return true
 	}
 	carded, known := s.station.Issuer(w.cardIssuer)

@@ -9,6 +9,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/access"
+	"hivemesh/node/api"
 )
 
 type (
@@ -40,14 +41,14 @@ const (
 
 type entryOutput struct {
 	Body struct {
-		County    string       `json:"county"`
-		Station   StationName  `json:"station"`
-		Demo      bool         `json:"demo" doc:"sign in as anybody of GET /v1/people, without credentials"`
-		Kiosk     bool         `json:"kiosk" doc:"this page may open the session of the station's own kiosk"`
-		Secure    bool         `json:"secure" doc:"the connection is encrypted or local; otherwise sign-in is refused"`
-		Methods   []AuthMethod `json:"ways" enum:"card,password,key"`
-		Challenge string       `json:"challenge" doc:"for the card's device to sign"`
-		Expires   alerts.Stamp `json:"expires" doc:"when the challenge expires"`
+		County    string           `json:"county"`
+		Station   api.StationName  `json:"station"`
+		Demo      bool             `json:"demo" doc:"sign in as anybody of GET /v1/people, without credentials"`
+		Kiosk     bool             `json:"kiosk" doc:"this page may open the session of the station's own kiosk"`
+		Secure    bool             `json:"secure" doc:"the connection is encrypted or local; otherwise sign-in is refused"`
+		Methods   []api.AuthMethod `json:"ways" enum:"card,password,key"`
+		Challenge string           `json:"challenge" doc:"for the card's device to sign"`
+		Expires   alerts.Stamp     `json:"expires" doc:"when the challenge expires"`
 
 		Controller *alerts.Controller `json:"controller,omitempty" doc:"who is responsible for the county's personal data; absent: the county has not filled it in"`
 		KeepYears  YearSpan           `json:"keep_years" doc:"for how many years after an incident is archived its texts are kept, by category"`
@@ -72,25 +73,18 @@ func yearsKept(r *alerts.Rules) (y YearSpan) {
 	return y
 }
 
-// StationName is what a sign-in page shows of its station.
-type StationName struct {
-	ID   alerts.StationID   `json:"id"`
-	Name string             `json:"name"`
-	Kind alerts.StationKind `json:"kind"`
-}
-
 func (s *Server) entry(_ context.Context, c *call, _ *struct{}) (*entryOutput, error) {
 	self, out := s.station.Self(), &entryOutput{}
 	b := &out.Body
-	b.County, b.Station = s.county, StationName{self.ID, self.Name, self.Kind}
-	b.Demo, b.Kiosk, b.Secure, b.Methods = s.demo, c.kiosk, c.secure, []AuthMethod{}
+	b.County, b.Station = s.county, api.StationName{ID: self.ID, Name: self.Name, Kind: self.Kind}
+	b.Demo, b.Kiosk, b.Secure, b.Methods = s.demo, c.kiosk, c.secure, []api.AuthMethod{}
 	if !s.demo {
-		b.Methods = append(b.Methods, AuthCard)
+		b.Methods = append(b.Methods, api.AuthCard)
 		if self.Kind.Trusted() {
-			b.Methods = append(b.Methods, AuthPassword)
+			b.Methods = append(b.Methods, api.AuthPassword)
 		}
 		if s.takesKeys() {
-			b.Methods = append(b.Methods, AuthKey)
+			b.Methods = append(b.Methods, api.AuthKey)
 		}
 	}
 	rules := s.station.Rules()
@@ -102,10 +96,10 @@ func (s *Server) entry(_ context.Context, c *call, _ *struct{}) (*entryOutput, e
 // demoOnly refuses requests for the demo's sign-in outside the demo, or from other machines.
 func (s *Server) demoOnly(c *call) error {
 	if !s.demo {
-		return problem(http.StatusNotFound, "no_demo", "this station has no demo sign-in", "enrol at a station of your county")
+		return api.NewProblem(http.StatusNotFound, "no_demo", "this station has no demo sign-in", "enrol at a station of your county")
 	}
 	if !c.loopback {
-		return problem(http.StatusForbidden, "loopback_only", "the demo only answers clients on this machine", "open http://127.0.0.1 on the station itself")
+		return api.NewProblem(http.StatusForbidden, "loopback_only", "the demo only answers clients on this machine", "open http://127.0.0.1 on the station itself")
 	}
 	return nil
 }
@@ -127,11 +121,11 @@ type signInForm struct {
 
 type sessionBody struct {
 	Token   string           `json:"token,omitempty" doc:"bearer token. Valid at the issuing station; those of police posts and centres also at other posts and centres, in the demo everywhere"`
-	Person  PersonInfo       `json:"person"`
+	Person  api.PersonInfo   `json:"person"`
 	Station alerts.StationID `json:"station" doc:"the station that answers"`
 	Kiosk   bool             `json:"kiosk"`
 	Expires alerts.Stamp     `json:"expires" doc:"sign in again before then; alarms continue to sound"`
-	Method  AuthMethod       `json:"way,omitempty" enum:"card,password,key,kiosk" doc:"how the session was opened; absent in the demo"`
+	Method  api.AuthMethod   `json:"way,omitempty" enum:"card,password,key,kiosk" doc:"how the session was opened; absent in the demo"`
 	Idle    int              `json:"idle_seconds,omitempty" doc:"after this time without use, the password is required again; alarms continue to sound"`
 	Card    string           `json:"card,omitempty" doc:"store it, in place of the device's previous card"`
 }
@@ -160,8 +154,8 @@ func (s *Server) signIn(ctx context.Context, c *call, in *signInInput) (*session
 	}
 	switch {
 	case ways != 1:
-		return nil, problem(http.StatusUnprocessableEntity, "invalid", "give login and password, or card, challenge and signature, or kiosk, or resident",
-			"see GET /v1/entry for the ways to sign in here").at("body")
+		return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", "give login and password, or card, challenge and signature, or kiosk, or resident",
+			"see GET /v1/entry for the ways to sign in here").At("body")
 	case f.Kiosk:
 		return s.signInKiosk(c, f)
 	case f.Resident != "":
@@ -179,8 +173,8 @@ func (s *Server) requireSecure(c *call) error {
 	if c.secure {
 		return nil
 	}
-	return problem(http.StatusForbidden, "insecure", "the connection is not encrypted, so anybody on the way could read what you type",
-		"open the station by its https:// address").at("header.Host")
+	return api.NewProblem(http.StatusForbidden, "insecure", "the connection is not encrypted, so anybody on the way could read what you type",
+		"open the station by its https:// address").At("header.Host")
 }
 
 func (s *Server) signInDemo(c *call, f *signInForm) (*sessionOutput, error) {
@@ -191,13 +185,13 @@ func (s *Server) signInDemo(c *call, f *signInForm) (*sessionOutput, error) {
 		return s.signInResident(c, f)
 	}
 	if (f.Person == "") == !f.Kiosk {
-		return nil, problem(http.StatusUnprocessableEntity, "invalid", "give either person or kiosk", "see GET /v1/people").at("body")
+		return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", "give either person or kiosk", "see GET /v1/people").At("body")
 	}
 	say := claims{Person: f.Person}
 	if f.Kiosk {
 		say.Kiosk = s.station.Self().ID
 	} else if _, ok := s.station.Person(f.Person); !ok {
-		return nil, problem(http.StatusNotFound, "unknown_person", "there is no such person in the demo county", "see GET /v1/people").at("body.person")
+		return nil, api.NewProblem(http.StatusNotFound, "unknown_person", "there is no such person in the demo county", "see GET /v1/people").At("body.person")
 	}
 	return s.startSession(c, say)
 }
@@ -207,7 +201,7 @@ func (s *Server) signInDemo(c *call, f *signInForm) (*sessionOutput, error) {
 func (s *Server) startSession(c *call, say claims) (*sessionOutput, error) {
 	now := s.sessions.now()
 	old, refused := s.sessions.identifyForAlarms(c.token, now)
-	if refused == nil && say.Kiosk != "" && say.Since == 0 && old.Person == KioskPerson(say.Kiosk) {
+	if refused == nil && say.Kiosk != "" && say.Since == 0 && old.Person == api.KioskPerson(say.Kiosk) {
 		say.Since = old.provenAt.UnixMilli() // the page was reloaded, and its receipt goes on
 	}
 	if (say.Method != "" || say.Kiosk != "") && say.Since == 0 {
@@ -231,7 +225,7 @@ func (s *Server) startSession(c *call, say claims) (*sessionOutput, error) {
 
 func (s *Server) sessionInfo(w *principal) sessionBody {
 	b := sessionBody{Person: w.info(), Station: s.station.Self().ID, Kiosk: w.kiosk, Expires: alerts.Stamp(w.expires), Method: w.method}
-	if w.method.atDesk() {
+	if w.method.AtDesk() {
 		b.Idle = int(idleLimit.Seconds())
 	}
 	return b

@@ -9,6 +9,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/access"
+	"hivemesh/node/api"
 )
 
 // An invitation becomes a card, and the card works at any station, also at one that did not know of it.
@@ -23,7 +24,7 @@ func TestAPhoneGetsIn(t *testing.T) {
 			a := v.signInCard(at, h, "")
 			var in sessionBody
 			a.json(t, &in)
-			if a.status != 200 || in.Person.ID != "volunteer" || in.Method != AuthCard {
+			if a.status != 200 || in.Person.ID != "volunteer" || in.Method != api.AuthCard {
 				t.Fatalf("at %s: %d %s", at, a.status, a.body)
 			}
 			if a := v.ask(at, request{method: "GET", path: "/v1/incidents", token: in.Token}); a.status != 200 {
@@ -115,7 +116,7 @@ func TestWhatACardWasWorth(t *testing.T) {
 		}{ // in this order: an expelled station cannot invite
 			{"promoted", "volunteer", func() {
 				grants := []alerts.Grant{{Role: alerts.Officer}}
-				if _, err := v.at("hancun-post").ChangePeople(t.Context(), alerts.Subject{}, "", "xinzhuang", []PersonChange{{ID: "volunteer", Grants: &grants}}); err != nil {
+				if _, err := v.at("hancun-post").ChangePeople(t.Context(), alerts.Subject{}, "", "xinzhuang", []api.PersonChange{{ID: "volunteer", Grants: &grants}}); err != nil {
 					t.Fatal(err)
 				}
 			}},
@@ -147,7 +148,7 @@ func TestWhatACardWasWorth(t *testing.T) {
 func (v *town) listenWith(at alerts.StationID, token, device string) *phone {
 	v.t.Helper()
 	p := v.dial(at, nil)
-	p.say(jsonOf(v.t, HelloFrame{Type: "hello", Token: token, Device: device}))
+	p.say(jsonOf(v.t, api.HelloFrame{Type: "hello", Token: token, Device: device}))
 	synctest.Wait()
 	return p
 }
@@ -161,7 +162,7 @@ func TestADeskIsNeverSilenced(t *testing.T) {
 		a := v.post("hancun-post", "/v1/session", "", signInForm{Login: "li", Password: goodPassword})
 		var in sessionBody
 		a.json(t, &in)
-		if a.status != 200 || in.Method != AuthPassword || in.Idle != int(idleLimit.Seconds()) {
+		if a.status != 200 || in.Method != api.AuthPassword || in.Idle != int(idleLimit.Seconds()) {
 			t.Fatalf("got %d %s", a.status, a.body)
 		}
 		p := v.listenWith("hancun-post", in.Token, "desk")
@@ -172,7 +173,7 @@ func TestADeskIsNeverSilenced(t *testing.T) {
 		if a := get(in.Token); a.status != 401 || a.problem(t).Code != "idle" {
 			t.Fatalf("after quiet hours: %d %s", a.status, a.body)
 		}
-		villager := v.claim("xinzhuang", claims{Kiosk: "xinzhuang", Method: AuthKiosk})
+		villager := v.claim("xinzhuang", claims{Kiosk: "xinzhuang", Method: api.AuthKiosk})
 		taken := v.raise("xinzhuang", villager, abduction)
 		p.count(t, "alarm", 1)
 		if a := get(in.Token); a.status != 200 {
@@ -194,7 +195,7 @@ func TestADeskIsNeverSilenced(t *testing.T) {
 		if a := get(renewed.Token); a.status != 401 || a.problem(t).Code != "expired" {
 			t.Errorf("after a shift: %d %s", a.status, a.body)
 		}
-		v.raise("xinzhuang", v.claim("xinzhuang", claims{Kiosk: "xinzhuang", Method: AuthKiosk}), strings.Replace(abduction, `"a1"`, `"a2"`, 1))
+		v.raise("xinzhuang", v.claim("xinzhuang", claims{Kiosk: "xinzhuang", Method: api.AuthKiosk}), strings.Replace(abduction, `"a1"`, `"a2"`, 1))
 		p.count(t, "alarm", 2)
 		v.ask("hancun-post", request{method: http.MethodDelete, path: "/v1/session", token: renewed.Token})
 		if code := p.closedWith(t); code != closeEnded.code {
@@ -237,7 +238,7 @@ func TestANewRoleCountsWhereTheLiveLinkGoesOn(t *testing.T) {
 		v.setPassword("far", "far")
 		token := v.deskToken("hancun-post", "far")
 		p := v.listenWith("hancun-post", token, "desk")
-		v.raise("xinzhuang", v.claim("xinzhuang", claims{Kiosk: "xinzhuang", Method: AuthKiosk}), `{"category":"panic","id":"p1"}`)
+		v.raise("xinzhuang", v.claim("xinzhuang", claims{Kiosk: "xinzhuang", Method: api.AuthKiosk}), `{"category":"panic","id":"p1"}`)
 		p.count(t, "alarm", 0) // panic calls police only
 		v.mu.Lock()
 		for n := range v.people {
@@ -261,7 +262,7 @@ func (v *town) setPassword(person, login string) {
 		v.t.Fatal(err)
 	}
 	p, _ := v.at("hancun-post").Person(alerts.PersonID(person))
-	change := []PersonChange{{ID: p.ID, Login: &login, Password: &hash}}
+	change := []api.PersonChange{{ID: p.ID, Login: &login, Password: &hash}}
 	if _, err := v.at("hancun-post").ChangePeople(v.t.Context(), alerts.Subject{}, "", p.Home, change); err != nil {
 		v.t.Fatal(err)
 	}
@@ -332,7 +333,7 @@ func TestTheKiosk(t *testing.T) {
 		h.card = in.Card
 		var there sessionBody
 		v.signInCard("hancun-post", h, "").json(t, &there)
-		if !there.Kiosk || there.Person.ID != KioskPerson("xinzhuang") {
+		if !there.Kiosk || there.Person.ID != api.KioskPerson("xinzhuang") {
 			t.Fatalf("at the neighbour's: %+v", there)
 		}
 		again := v.raise("hancun-post", there.Token, abduction)

@@ -9,6 +9,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/access"
+	"hivemesh/node/api"
 	"hivemesh/node/sheet"
 )
 
@@ -56,8 +57,8 @@ func (s *Server) newBrowserCookie(who alerts.PersonID, now time.Time) (http.Cook
 	return c, err
 }
 
-func postsOnly(detail string) *Problem {
-	return problem(http.StatusForbidden, "not_here", detail, "do it at a police post or centre")
+func postsOnly(detail string) *api.Problem {
+	return api.NewProblem(http.StatusForbidden, "not_here", detail, "do it at a police post or centre")
 }
 
 func (s *Server) signInPassword(ctx context.Context, c *call, f *signInForm) (*sessionOutput, error) {
@@ -69,7 +70,7 @@ func (s *Server) signInPassword(ctx context.Context, c *call, f *signInForm) (*s
 	if err := s.checkPassword(ctx, c, sheet.PlainPhone(f.Login), browser, secret.Password, f.Password); err != nil {
 		return nil, err
 	}
-	out, err := s.startSession(c, deskClaims(secret, AuthPassword))
+	out, err := s.startSession(c, deskClaims(secret, api.AuthPassword))
 	if err != nil {
 		return nil, err
 	}
@@ -110,9 +111,9 @@ func (s *Server) checkPassword(ctx context.Context, c *call, login, browser, has
 }
 
 // wrongPassword does not reveal whether the login exists.
-func wrongPassword() *Problem {
-	return problem(http.StatusUnauthorized, "wrong_password", "wrong login or password",
-		"check both; an admin can send you an invitation to set a new password").at("body")
+func wrongPassword() *api.Problem {
+	return api.NewProblem(http.StatusUnauthorized, "wrong_password", "wrong login or password",
+		"check both; an admin can send you an invitation to set a new password").At("body")
 }
 
 func (s *Server) signInCard(c *call, f *signInForm) (*sessionOutput, error) {
@@ -124,10 +125,10 @@ func (s *Server) signInCard(c *call, f *signInForm) (*sessionOutput, error) {
 		return nil, p
 	}
 	if err := card.VerifySignIn(s.station.Self().ID, f.Challenge, f.Signature); err != nil {
-		return nil, problem(http.StatusUnauthorized, "wrong_signature", err.Error(), "sign the challenge of this station's GET /v1/entry with the card's key").at("body.signature")
+		return nil, api.NewProblem(http.StatusUnauthorized, "wrong_signature", err.Error(), "sign the challenge of this station's GET /v1/entry with the card's key").At("body.signature")
 	}
 	if err := s.access.Challenges.Use(f.Challenge); err != nil {
-		return nil, problem(http.StatusUnauthorized, "wrong_challenge", err.Error(), "get a new one at GET /v1/entry").at("body.challenge")
+		return nil, api.NewProblem(http.StatusUnauthorized, "wrong_challenge", err.Error(), "get a new one at GET /v1/entry").At("body.challenge")
 	}
 	out, err := s.startCardSession(c, card, by)
 	if err != nil {
@@ -140,13 +141,13 @@ func (s *Server) signInCard(c *call, f *signInForm) (*sessionOutput, error) {
 
 // startCardSession opens a session for a card that the station by issued.
 func (s *Server) startCardSession(c *call, card access.Card, by alerts.StationID) (*sessionOutput, error) {
-	return s.startSession(c, claims{Person: card.Person, Kiosk: card.Kiosk, Method: AuthCard, Device: card.Device, Since: card.LetIn().UnixMilli(), Card: by})
+	return s.startSession(c, claims{Person: card.Person, Kiosk: card.Kiosk, Method: api.AuthCard, Device: card.Device, Since: card.LetIn().UnixMilli(), Card: by})
 }
 
 // readCard checks a card's signature and validity.
-func (s *Server) readCard(text string) (access.Card, alerts.StationID, *Problem) {
-	refuse := func(detail string) *Problem {
-		return problem(http.StatusUnauthorized, "bad_card", detail, recoveryRemedy).at("body.card")
+func (s *Server) readCard(text string) (access.Card, alerts.StationID, *api.Problem) {
+	refuse := func(detail string) *api.Problem {
+		return api.NewProblem(http.StatusUnauthorized, "bad_card", detail, recoveryRemedy).At("body.card")
 	}
 	said, by, err := s.station.Verify(text)
 	if err != nil {
@@ -200,11 +201,11 @@ func (s *Server) signCard(card access.Card) (string, error) {
 
 func (s *Server) signInKiosk(c *call, f *signInForm) (*sessionOutput, error) {
 	if !c.kiosk {
-		return nil, problem(http.StatusForbidden, "not_the_kiosk", "the kiosk's session can only be opened on the machine itself, at the kiosk's own address",
-			"open http://127.0.0.1 with the kiosk's port there, or enrol this device as a kiosk with an invitation").at("body.kiosk")
+		return nil, api.NewProblem(http.StatusForbidden, "not_the_kiosk", "the kiosk's session can only be opened on the machine itself, at the kiosk's own address",
+			"open http://127.0.0.1 with the kiosk's port there, or enrol this device as a kiosk with an invitation").At("body.kiosk")
 	}
 	self := s.station.Self().ID
-	out, err := s.startSession(c, claims{Kiosk: self, Method: AuthKiosk})
+	out, err := s.startSession(c, claims{Kiosk: self, Method: api.AuthKiosk})
 	if err == nil && len(f.Key) > 0 {
 		_, out.Body.Card, err = s.newCard("", self, f.Key, s.sessions.now())
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 const silenceDoc = "Places where a new alert of the category would reach nobody nearby: grids, landmarks and stations, the worst " +
@@ -54,7 +55,7 @@ func (s *Server) silence(ctx context.Context, c *call, in *silenceInput) (*silen
 	}
 	cat, known := s.station.Rules().Categories[in.Category]
 	if !known {
-		return nil, unknownCategory(s.station.Rules(), in.Category).at("query.category")
+		return nil, unknownCategory(s.station.Rules(), in.Category).At("query.category")
 	}
 	s.hub.watchBriefly()
 	s.awaitPresence(ctx)
@@ -92,8 +93,8 @@ func (s *Server) awaitPresence(ctx context.Context) {
 	defer look.Stop()
 	for {
 		said := s.station.Presences()
-		if !slices.ContainsFunc(s.station.Stations(), func(st StationInfo) bool {
-			return st.Alive && !slices.ContainsFunc(said, func(p Presence) bool { return p.Station == st.ID })
+		if !slices.ContainsFunc(s.station.Stations(), func(st api.StationInfo) bool {
+			return st.Alive && !slices.ContainsFunc(said, func(p api.Presence) bool { return p.Station == st.ID })
 		}) {
 			return
 		}
@@ -127,7 +128,7 @@ func (s *Server) silenceOf(id string, cat alerts.Category) SilenceMap {
 		if st.Place != nil {
 			spots = append(spots, alerts.Spot{Name: st.Name, Kind: "station", At: *st.Place})
 		}
-		if !slices.ContainsFunc(said, func(p Presence) bool { return p.Station == st.ID }) {
+		if !slices.ContainsFunc(said, func(p api.Presence) bool { return p.Station == st.ID }) {
 			mute = append(mute, alerts.SilentStation{Station: st.ID, At: st.Place})
 			b.Mute = append(b.Mute, st.ID)
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 const similarDoc = "Open incidents that may be the same one, by place, time and category, the most similar first; and the incidents that were merged " +
@@ -108,20 +109,11 @@ func (s *Server) actionTarget(i *alerts.Incident, b alerts.Body) (alerts.Inciden
 	return i.ID, b
 }
 
-// MergedStatus is the state of the incident that another one was merged into, for the latter's reporter.
-type MergedStatus struct {
-	Status alerts.Status `json:"status"`
-	Rated  bool          `json:"rated,omitempty" doc:"the reporter's verdict has been given"`
-
-	Departments []alerts.ShownReferral   `json:"departments,omitempty" doc:"the departments that deal with it"`
-	Appointment *alerts.ShownAppointment `json:"appointment,omitempty" doc:"the one that counts for this reporter"`
-}
-
-func (s *Server) mergedStatus(i *alerts.Incident) *MergedStatus {
+func (s *Server) mergedStatus(i *alerts.Incident) *api.MergedStatus {
 	root := s.mergeTarget(i)
 	if root == i {
 		return nil
 	}
 	departments, appointment := s.station.Rules().ForMergedReporter(root, i)
-	return &MergedStatus{Status: root.Status, Rated: root.HasRatingOf(i.ID), Departments: departments, Appointment: appointment}
+	return &api.MergedStatus{Status: root.Status, Rated: root.HasRatingOf(i.ID), Departments: departments, Appointment: appointment}
 }

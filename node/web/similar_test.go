@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // Two people report one incident. Dispatchers see the possible duplicate, merge it, and read both histories from the
@@ -60,7 +61,7 @@ func TestTwoWitnessesOfOneMatter(t *testing.T) {
 		if n := len(got.Merged[0].Timeline); got.Merged[0].Timeline[n-1].Kind != alerts.KindClue {
 			t.Error("what the second witness said later is not read from the one that goes on")
 		}
-		var mine IncidentDetail
+		var mine api.IncidentDetail
 		ofSecond := request{method: "GET", path: "/v1/incidents/" + string(second.Incident), token: volunteer}
 		v.ask("xinzhuang", ofSecond).json(t, &mine)
 		if mine.Mine.MergedInto != first.Incident || mine.GoesOn == nil || mine.GoesOn.Status != alerts.StatusReported {
@@ -83,7 +84,7 @@ func TestTwoWitnessesOfOneMatter(t *testing.T) {
 		if r := v.views[first.Incident].Ratings; len(r) != 1 || r[0].Party != alerts.MergedParty(second.Incident) || r[0].Satisfaction != alerts.Partly {
 			t.Errorf("counted as %+v", r)
 		}
-		var after IncidentDetail
+		var after api.IncidentDetail
 		v.ask("xinzhuang", ofSecond).json(t, &after)
 		if !after.GoesOn.Rated {
 			t.Error("who gave a verdict is asked again")

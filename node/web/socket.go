@@ -15,6 +15,7 @@ import (
 	"github.com/gorilla/websocket"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 const (
@@ -58,8 +59,8 @@ type socket struct {
 	standDownSent   map[alerts.IncidentID]bool        // incidents whose end was sent
 	releaseSent     map[alerts.IncidentID]alerts.Hash // by incident, the release that was sent
 	pendingHistory  *pendingHistory                   // history to be sent; nil: none
-	stationBehind   map[alerts.CellID]Cursor          // the client's cursors of cells where it knows more than this station
-	initialCursors  map[alerts.CellID]Cursor          // with stationBehind: the client's cursors of all other cells
+	stationBehind   map[alerts.CellID]api.Cursor      // the client's cursors of cells where it knows more than this station
+	initialCursors  map[alerts.CellID]api.Cursor      // with stationBehind: the client's cursors of all other cells
 	seesFull        bool                              // may see some incidents in full; otherwise ClassOf need not be asked
 	watches         bool                              // is sent positions and the unit board
 	missedPositions bool                              // the next positions frame must be complete
@@ -357,5 +358,5 @@ func (s *socket) readMessage(f func([]byte) bool) bool {
 
 func (s *socket) sendError(code, message string) {
 	s.hub.metrics.bad("frame_" + code)
-	s.push(newItem("error", ErrorFrame{Type: "error", Code: code, Message: message}))
+	s.push(newItem("error", api.ErrorFrame{Type: "error", Code: code, Message: message}))
 }

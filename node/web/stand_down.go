@@ -1,6 +1,9 @@
 package web
 
-import "hivemesh/alerts"
+import (
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+)
 
 // appendStandDownLocked adds a stand-down if i has ended, and the device heard its alarm or the person is expected. It
 // is sent once, even if the person may no longer see i: the wave that called may have been refused since.
@@ -20,7 +23,7 @@ func (h *hub) appendStandDownLocked(s *socket, i *alerts.Incident, items []item)
 	}
 	e := h.encodedLocked(i)
 	if e.standDown == nil {
-		f := StoodDownFrame{Type: "stood_down", Incident: i.ID}
+		f := api.StoodDownFrame{Type: "stood_down", Incident: i.ID}
 		if i.Ended != nil {
 			f.Kind, f.Found, f.Provisional = i.Ended.Kind, i.Found(), isPendingEvent(i, i.Ended.Event)
 		}
@@ -52,7 +55,7 @@ func (s *socket) appendRelease(i *alerts.Incident, items []item) []item {
 		s.releaseSent = map[alerts.IncidentID]alerts.Hash{}
 	}
 	s.releaseSent[i.ID] = a.Event
-	return append(items, newItem("stood_down", StoodDownFrame{Type: "stood_down", Incident: i.ID, Kind: alerts.KindReleased, Provisional: a.Provisional}))
+	return append(items, newItem("stood_down", api.StoodDownFrame{Type: "stood_down", Incident: i.ID, Kind: alerts.KindReleased, Provisional: a.Provisional}))
 }
 
 func isPendingEvent(i *alerts.Incident, event alerts.Hash) bool {

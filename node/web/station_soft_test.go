@@ -4,22 +4,23 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // Receipts and positions at a fake station: what no record has.
 
-func (s *fakeStation) ReportReceipts(in alerts.IncidentID, wave int, n Counts) {
+func (s *fakeStation) ReportReceipts(in alerts.IncidentID, wave int, n api.Counts) {
 	s.county.mu.Lock()
 	defer s.county.mu.Unlock()
 	key := waveKey{in, wave}
 	if s.county.counts[key] == nil {
-		s.county.counts[key] = map[alerts.StationID]Counts{}
+		s.county.counts[key] = map[alerts.StationID]api.Counts{}
 	}
 	s.county.counts[key][s.info.ID] = n
-	s.county.tell(Change{ReceiptsOf: in, Wave: wave, Counts: s.county.sum(key)})
+	s.county.tell(api.Change{ReceiptsOf: in, Wave: wave, Counts: s.county.sum(key)})
 }
 
-func (c *county) sum(key waveKey) (sum Counts) {
+func (c *county) sum(key waveKey) (sum api.Counts) {
 	for _, n := range c.counts[key] {
 		sum.Sent += n.Sent
 		sum.Reached += n.Reached
@@ -29,13 +30,13 @@ func (c *county) sum(key waveKey) (sum Counts) {
 	return sum
 }
 
-func (s *fakeStation) Receipts(in alerts.IncidentID, wave int) Counts {
+func (s *fakeStation) Receipts(in alerts.IncidentID, wave int) api.Counts {
 	s.county.mu.Lock()
 	defer s.county.mu.Unlock()
 	return s.county.sum(waveKey{in, wave})
 }
 
-func (s *fakeStation) SharePosition(p alerts.PersonID, at *Position) {
+func (s *fakeStation) SharePosition(p alerts.PersonID, at *api.Position) {
 	s.county.mu.Lock()
 	defer s.county.mu.Unlock()
 	if at == nil {
@@ -45,10 +46,10 @@ func (s *fakeStation) SharePosition(p alerts.PersonID, at *Position) {
 	s.county.spots[p] = *at
 }
 
-func (s *fakeStation) Positions() []Position {
+func (s *fakeStation) Positions() []api.Position {
 	s.county.mu.Lock()
 	defer s.county.mu.Unlock()
-	var list []Position
+	var list []api.Position
 	for _, p := range sortedKeys(s.county.spots) {
 		list = append(list, s.county.spots[p])
 	}
@@ -76,7 +77,7 @@ func (s *fakeStation) Candidates(*alerts.Incident) (all []alerts.Candidate) {
 func (s *fakeStation) WatchPositions(on bool) { s.looking = on }
 
 // Presences are the latest reports of all stations.
-func (s *fakeStation) Presences() []Presence {
+func (s *fakeStation) Presences() []api.Presence {
 	s.county.mu.Lock()
 	defer s.county.mu.Unlock()
 	return s.county.present

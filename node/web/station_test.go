@@ -11,14 +11,15 @@ import (
 	"github.com/google/uuid"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/basemap/roads"
 )
 
 // fakeStation is one station of the county.
 type fakeStation struct {
 	county   *county
-	info     StationInfo
-	watchers map[int]func(Change)
+	info     api.StationInfo
+	watchers map[int]func(api.Change)
 	next     int
 	looking  bool
 	hung     bool          // the disk hangs: nothing is stored
@@ -31,7 +32,7 @@ type fakeStation struct {
 	looked   func(alerts.IncidentID) // called for each incident looked up; may be nil
 }
 
-func (s *fakeStation) Self() StationInfo {
+func (s *fakeStation) Self() api.StationInfo {
 	i := s.info
 	i.Self = true
 	return i
@@ -50,8 +51,8 @@ func (s *fakeStation) PlaceOf(id alerts.StationID) *alerts.Point {
 	return nil
 }
 
-func (s *fakeStation) Stations() []StationInfo {
-	list := []StationInfo{s.Self()}
+func (s *fakeStation) Stations() []api.StationInfo {
+	list := []api.StationInfo{s.Self()}
 	for _, o := range s.county.stations {
 		if o != s {
 			list = append(list, o.info)
@@ -60,11 +61,11 @@ func (s *fakeStation) Stations() []StationInfo {
 	return list
 }
 
-func (s *fakeStation) ReportDelivery(in alerts.IncidentID, rows []DeliveryUpdate) {
+func (s *fakeStation) ReportDelivery(in alerts.IncidentID, rows []api.DeliveryUpdate) {
 	s.county.mu.Lock()
 	defer s.county.mu.Unlock()
 	if s.county.rolls == nil {
-		s.county.rolls = map[alerts.IncidentID]DeliveryStatus{}
+		s.county.rolls = map[alerts.IncidentID]api.DeliveryStatus{}
 	}
 	r := s.county.rolls[in]
 	r.People = slices.Clone(r.People) // others are reading it
@@ -76,23 +77,23 @@ func (s *fakeStation) ReportDelivery(in alerts.IncidentID, rows []DeliveryUpdate
 		n, known := at[c.Person]
 		if !known {
 			n = len(r.People)
-			at[c.Person], r.People = n, append(r.People, DeliveryRow{})
+			at[c.Person], r.People = n, append(r.People, api.DeliveryRow{})
 		}
-		r.People[n] = DeliveryRow{Person: c.Person, Wave: c.Wave, State: c.Rung, At: alerts.Stamp(c.At)}
+		r.People[n] = api.DeliveryRow{Person: c.Person, Wave: c.Wave, State: c.Rung, At: alerts.Stamp(c.At)}
 	}
 	s.county.rolls[in] = r
-	s.county.tell(Change{DeliveryOf: in, Delivery: r})
+	s.county.tell(api.Change{DeliveryOf: in, Delivery: r})
 }
 
-func (s *fakeStation) Forecast(_ context.Context, a ForecastQuery) Forecast {
-	f := Forecast{Asked: 1, Answered: 1}
+func (s *fakeStation) Forecast(_ context.Context, a api.ForecastQuery) api.Forecast {
+	f := api.Forecast{Asked: 1, Answered: 1}
 	for _, ring := range a.Rings {
-		f.Rings = append(f.Rings, RingForecast{Ring: ring})
+		f.Rings = append(f.Rings, api.RingForecast{Ring: ring})
 	}
 	return f
 }
 
-func (s *fakeStation) DeliveryStatus(in alerts.IncidentID) DeliveryStatus {
+func (s *fakeStation) DeliveryStatus(in alerts.IncidentID) api.DeliveryStatus {
 	s.county.mu.Lock()
 	defer s.county.mu.Unlock()
 	return s.county.rolls[in]
@@ -104,8 +105,8 @@ func (s *fakeStation) TestSheet(i *alerts.Incident) []alerts.TestRow {
 
 func (s *fakeStation) CellState(alerts.CellID) *alerts.State { return nil }
 
-func (s *fakeStation) Mesh() MeshInfo {
-	return MeshInfo{Station: s.info.ID, Version: "test", PID: 1, Members: []MeshMember{}, Cells: []MeshCell{}, Gone: []MeshGone{}}
+func (s *fakeStation) Mesh() api.MeshInfo {
+	return api.MeshInfo{Station: s.info.ID, Version: "test", PID: 1, Members: []api.MeshMember{}, Cells: []api.MeshCell{}, Gone: []api.MeshGone{}}
 }
 func (s *fakeStation) Rules() *alerts.Rules    { return s.county.rules }
 func (s *fakeStation) People() []alerts.Person { return s.county.people }
@@ -129,7 +130,7 @@ func (s *fakeStation) Locate(p alerts.Place) (alerts.Place, error) {
 		p.Point, p.Radius = a.Centre, a.Radius
 		return p, nil
 	}
-	return p, &GridError{Grid: p.Grid, Known: []string{"xinzhuang-1"}}
+	return p, &api.GridError{Grid: p.Grid, Known: []string{"xinzhuang-1"}}
 }
 
 func (s *fakeStation) Territory() *alerts.Territory { return testTerritory() }
@@ -197,10 +198,10 @@ func (s *fakeStation) HeadersBefore(in alerts.IncidentID, open bool, most int) [
 	return list[:min(most, len(list))]
 }
 
-func (s *fakeStation) ChangedSince(after map[alerts.CellID]Cursor) []alerts.IncidentHeader {
+func (s *fakeStation) ChangedSince(after map[alerts.CellID]api.Cursor) []alerts.IncidentHeader {
 	return s.headers(func(b *alerts.IncidentHeader) bool {
 		if c, ok := after[b.Cell]; ok {
-			return b.Provisional || c.Before(HeaderCursor(*b))
+			return b.Provisional || c.Before(api.HeaderCursor(*b))
 		}
 		return !b.Status.Closed()
 	})
@@ -210,36 +211,36 @@ func (s *fakeStation) DueBefore(at time.Time) []alerts.IncidentHeader {
 	return s.headers(func(b *alerts.IncidentHeader) bool { return !b.Due.IsZero() && !b.Due.After(at) })
 }
 
-func (s *fakeStation) Cursor(alerts.CellID) Cursor {
+func (s *fakeStation) Cursor(alerts.CellID) api.Cursor {
 	if s.apart {
-		return Cursor{}
+		return api.Cursor{}
 	}
 	s.county.mu.Lock()
 	defer s.county.mu.Unlock()
 	return s.county.head()
 }
-func (s *fakeStation) CellViews() []CellView {
-	return []CellView{{Cell: testCell, Home: true, Townships: []string{}, Stations: []alerts.StationID{}, Followed: true}, {Cell: "east"}}
+func (s *fakeStation) CellViews() []api.CellView {
+	return []api.CellView{{Cell: testCell, Home: true, Townships: []string{}, Stations: []alerts.StationID{}, Followed: true}, {Cell: "east"}}
 }
 
 // SetConfig is tested in package node.
-func (s *fakeStation) SetConfig(context.Context, alerts.Subject, string, alerts.Kind, []byte) (Submitted, error) {
-	return Submitted{}, &ConfigError{Detail: "line 3: no such key"}
+func (s *fakeStation) SetConfig(context.Context, alerts.Subject, string, alerts.Kind, []byte) (api.Submitted, error) {
+	return api.Submitted{}, &api.ConfigError{Detail: "line 3: no such key"}
 }
 
 func (s *fakeStation) ConfigText(alerts.Kind) ([]byte, alerts.ConfigVersion) {
 	return []byte("version: 1\n"), alerts.ConfigVersion{Version: 1}
 }
 
-func (s *fakeStation) Govern(_ context.Context, by alerts.Subject, clientID string, b alerts.Body) (Submitted, error) {
+func (s *fakeStation) Govern(_ context.Context, by alerts.Subject, clientID string, b alerts.Body) (api.Submitted, error) {
 	return s.make(alerts.Event{Station: s.info.ID, Incident: alerts.DirectoryID, Actor: by.Person, Client: clientID, Body: b})
 }
 
-func (s *fakeStation) EraseTexts(ctx context.Context, by alerts.Subject, clientID string, in alerts.IncidentID, reason string) (Submitted, int, error) {
+func (s *fakeStation) EraseTexts(ctx context.Context, by alerts.Subject, clientID string, in alerts.IncidentID, reason string) (api.Submitted, int, error) {
 	if i, ok := s.Incident(in); !ok {
-		return Submitted{}, 0, ErrUnknownIncident
+		return api.Submitted{}, 0, api.ErrUnknownIncident
 	} else if !i.Status.Closed() {
-		return Submitted{}, 0, ErrIncidentOpen
+		return api.Submitted{}, 0, api.ErrIncidentOpen
 	}
 	t, err := s.Govern(ctx, by, clientID, &alerts.TextsErased{Of: in, Reason: reason})
 	return t, 0, err
@@ -260,12 +261,12 @@ func (s *fakeStation) RecordRead(_ context.Context, by alerts.Subject, r alerts.
 	return nil
 }
 
-func (s *fakeStation) HeldOf(_ context.Context, p alerts.PersonID) (list []HeldIncident, _ error) {
+func (s *fakeStation) HeldOf(_ context.Context, p alerts.PersonID) (list []api.HeldIncident, _ error) {
 	s.county.mu.Lock()
 	defer s.county.mu.Unlock()
 	for _, i := range s.county.views {
 		if i.RaisedBy == p {
-			list = append(list, HeldIncident{ID: i.ID, Category: i.Raised.Category, At: i.RaisedAt, Silent: i.Raised.Silent, Raised: true})
+			list = append(list, api.HeldIncident{ID: i.ID, Category: i.Raised.Category, At: i.RaisedAt, Silent: i.Raised.Silent, Raised: true})
 		}
 	}
 	return list, nil
@@ -285,12 +286,12 @@ func (s *fakeStation) Cells() []alerts.CellID {
 	return []alerts.CellID{testCell}
 }
 
-func (s *fakeStation) Raise(ctx context.Context, by alerts.Subject, clientID string, r alerts.Raised) (Submitted, error) {
+func (s *fakeStation) Raise(ctx context.Context, by alerts.Subject, clientID string, r alerts.Raised) (api.Submitted, error) {
 	if s.backlog > 0 {
 		time.Sleep(s.backlog)
 		select {
 		case <-ctx.Done():
-		case <-time.After(KeepWait):
+		case <-time.After(api.KeepWait):
 		}
 	}
 	id := incidentID(by.Person, clientID)
@@ -309,11 +310,11 @@ func (s *fakeStation) HasRaised(by alerts.PersonID, clientID string) bool {
 	return there
 }
 
-func (s *fakeStation) Do(_ context.Context, by alerts.Subject, in alerts.IncidentID, clientID string, saw *alerts.Hash, b alerts.Body) (Submitted, error) {
+func (s *fakeStation) Do(_ context.Context, by alerts.Subject, in alerts.IncidentID, clientID string, saw *alerts.Hash, b alerts.Body) (api.Submitted, error) {
 	if a := alerts.AttachmentOf(in, b); a != nil {
 		said, err := json.Marshal(a)
 		if err = errors.Join(err, a.Check()); err != nil {
-			return Submitted{}, err
+			return api.Submitted{}, err
 		}
 		h := alerts.Hash(sha256.Sum256(said))
 		s.county.mu.Lock()
@@ -328,16 +329,16 @@ func (s *fakeStation) Do(_ context.Context, by alerts.Subject, in alerts.Inciden
 	return s.make(e)
 }
 
-func (s *fakeStation) make(e alerts.Event) (Submitted, error) {
+func (s *fakeStation) make(e alerts.Event) (api.Submitted, error) {
 	c := s.county
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	i, known := c.views[e.Incident]
 	if s.hung {
-		return Submitted{}, ErrNotKept
+		return api.Submitted{}, api.ErrNotKept
 	}
 	if !known && e.Body.Kind() != alerts.KindRaised {
-		return Submitted{}, ErrUnknownIncident
+		return api.Submitted{}, api.ErrUnknownIncident
 	}
 	if w, ok := e.Body.(*alerts.WaveCalled); ok && w.Number == 0 {
 		w.Number = i.NextWave()
@@ -350,43 +351,43 @@ func (s *fakeStation) make(e alerts.Event) (Submitted, error) {
 			was, _ := json.Marshal(l.Event.Body)
 			is, _ := json.Marshal(e.Body)
 			if string(was) != string(is) {
-				return Submitted{}, &Refusal{Event: l.Event.ID, Incident: e.Incident, Code: alerts.Conflict, Reason: "this id was used for something else"}
+				return api.Submitted{}, &api.Refusal{Event: l.Event.ID, Incident: e.Incident, Code: alerts.Conflict, Reason: "this id was used for something else"}
 			}
-			return Submitted{Incident: e.Incident, Event: l.Event.ID, Kept: Kept{Here: true}, Again: true}, nil
+			return api.Submitted{Incident: e.Incident, Event: l.Event.ID, Kept: api.Kept{Here: true}, Again: true}, nil
 		}
 		if v := c.judge(e); !v.Accepted() && v.Code != alerts.Parked {
-			return Submitted{}, &Refusal{Incident: e.Incident, Code: v.Code, Lost: v.Lost, Reason: "another decision came first"}
+			return api.Submitted{}, &api.Refusal{Incident: e.Incident, Code: v.Code, Lost: v.Lost, Reason: "another decision came first"}
 		}
 	}
 	e = c.putLocked(e)
-	return Submitted{Incident: e.Incident, Event: e.ID, Kept: Kept{Here: true}, Sent: len(c.stations) - 1}, nil
+	return api.Submitted{Incident: e.Incident, Event: e.ID, Kept: api.Kept{Here: true}, Sent: len(c.stations) - 1}, nil
 }
 
-func (s *fakeStation) Kept(event alerts.Hash) (Kept, bool) {
+func (s *fakeStation) Kept(event alerts.Hash) (api.Kept, bool) {
 	s.county.mu.Lock()
 	defer s.county.mu.Unlock()
 	for _, e := range s.county.pending {
 		if e.ID == event {
-			return Kept{Here: true}, true
+			return api.Kept{Here: true}, true
 		}
 	}
 	for _, e := range s.county.entries {
 		if e.Event.ID == event {
-			k := Kept{Here: true, Recorded: true, Index: e.Index}
+			k := api.Kept{Here: true, Recorded: true, Index: e.Index}
 			if !e.Verdict.Accepted() {
 				k.Refused = e.Verdict.Code
 			}
 			return k, true
 		}
 	}
-	return Kept{}, false
+	return api.Kept{}, false
 }
 
-func (s *fakeStation) Watch(f func(Change)) func() {
+func (s *fakeStation) Watch(f func(api.Change)) func() {
 	s.county.mu.Lock()
 	defer s.county.mu.Unlock()
 	if s.watchers == nil {
-		s.watchers = map[int]func(Change){}
+		s.watchers = map[int]func(api.Change){}
 	}
 	s.next++
 	n := s.next
@@ -405,6 +406,6 @@ func (s *fakeStation) Warnings() []string { return s.warnings }
 func (c *county) tellStations() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.tell(Change{Stations: true})
-	c.tell(Change{ConfigChanged: true})
+	c.tell(api.Change{Stations: true})
+	c.tell(api.Change{ConfigChanged: true})
 }

@@ -14,6 +14,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/configs"
+	"hivemesh/node/api"
 )
 
 // staffed returns a county with the shipped rules, a police post, and one person for each role, whose role applies in
@@ -25,14 +26,14 @@ func (v *town) staffed(area string) {
 		v.t.Fatal(err)
 	}
 	v.register()
-	var changes []PersonChange
+	var changes []api.PersonChange
 	for _, r := range personRoles {
 		g := alerts.Grant{Role: r, Area: area}
 		if r == alerts.Admin {
 			g.Area = "" // an admin's role has no area
 		}
 		name, grants := "R-"+string(r), []alerts.Grant{g}
-		changes = append(changes, PersonChange{ID: roleID(r), Name: &name, Grants: &grants})
+		changes = append(changes, api.PersonChange{ID: roleID(r), Name: &name, Grants: &grants})
 	}
 	if _, err := v.at("hancun-post").ChangePeople(v.t.Context(), alerts.Subject{}, "", "hancun-post", changes); err != nil {
 		v.t.Fatal(err)
@@ -58,7 +59,7 @@ func (v *town) roleToken(r alerts.Role) string {
 	case nobody:
 		return ""
 	case alerts.KioskRole:
-		return v.claim("hancun-post", claims{Kiosk: "hancun-post", Method: AuthKiosk})
+		return v.claim("hancun-post", claims{Kiosk: "hancun-post", Method: api.AuthKiosk})
 	case resident:
 		return v.claim("hancun-post", claims{Resident: "7a"})
 	}
@@ -218,7 +219,7 @@ func TestEveryRouteByRole(t *testing.T) {
 		t.Run("roles in "+area, func(t *testing.T) {
 			inOwnCounty(t, func(t *testing.T, v *town) {
 				v.staffed(area)
-				in := v.raise("xinzhuang", v.claim("xinzhuang", claims{Kiosk: "xinzhuang", Method: AuthKiosk}), `{"id":"a1","category":"abduction","place":{"grid":"xinzhuang-1"}}`)
+				in := v.raise("xinzhuang", v.claim("xinzhuang", claims{Kiosk: "xinzhuang", Method: api.AuthKiosk}), `{"id":"a1","category":"abduction","place":{"grid":"xinzhuang-1"}}`)
 				v.record()
 				paths := strings.NewReplacer("{id}", string(in.Incident), "{hash}", in.Event.String(), "{person}", "villager", "{cell}", "east", "{post}", "hancun-post", "{station}", "xinzhuang")
 				for key, row := range table {
@@ -333,7 +334,7 @@ func (v *town) framesByRole() map[string]roleSet {
 		links[r].say(fmt.Sprintf(`{"type":"hello","token":%q,"device":"d","position":{"lon":116.5,"lat":39.32}}`, v.roleToken(r)))
 	}
 	synctest.Wait() // everybody is there before the alarm
-	in := v.raise("xinzhuang", v.claim("xinzhuang", claims{Kiosk: "xinzhuang", Method: AuthKiosk}), `{"id":"a1","category":"abduction","place":{"grid":"xinzhuang-1"}}`)
+	in := v.raise("xinzhuang", v.claim("xinzhuang", claims{Kiosk: "xinzhuang", Method: api.AuthKiosk}), `{"id":"a1","category":"abduction","place":{"grid":"xinzhuang-1"}}`)
 	synctest.Wait()
 	out := map[string]roleSet{}
 	for _, frame := range []string{

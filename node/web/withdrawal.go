@@ -4,16 +4,11 @@ import (
 	"slices"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // An incident can become hidden from a page that shows it: by a correction, a merge, new rules or a lost role. Only such
 // pages are told, since everybody else may not know that it exists.
-
-// WithdrawnFrame says that the person may no longer see an incident. It is ordered with the incident frames.
-type WithdrawnFrame struct {
-	Type     string            `json:"type" enum:"withdrawn"`
-	Incident alerts.IncidentID `json:"incident"`
-}
 
 // shownTo says which sockets' pages show an open incident, by socket.slot. A set per socket would take thirty times the memory.
 type shownTo map[alerts.IncidentID][]bool
@@ -58,7 +53,7 @@ func (h *hub) appendWithdrawalLocked(s *socket, e *encoded, items []item) []item
 	if _, heard := s.heard.Waves[i.ID]; (heard || i.Expects(s.who.Person)) && s.markStoodDown(i.ID) {
 		items = append(items, h.hiddenStandDownLocked(i))
 	}
-	return append(items, newItem("withdrawn", WithdrawnFrame{Type: "withdrawn", Incident: i.ID}))
+	return append(items, newItem("withdrawn", api.WithdrawnFrame{Type: "withdrawn", Incident: i.ID}))
 }
 
 // mayBeOutdatedLocked reports whether the client knows more of i than this station. What the station lacks may be the
@@ -75,7 +70,7 @@ func (h *hub) mayBeOutdatedLocked(s *socket, i *alerts.Incident) bool {
 
 // hiddenStandDownLocked is the stand-down for somebody who may not see i: it has no details.
 func (h *hub) hiddenStandDownLocked(i *alerts.Incident) item {
-	return newItem("stood_down", StoodDownFrame{Type: "stood_down", Incident: i.ID, Police: h.station.Rules().CategoryOf(i).PoliceOnly()})
+	return newItem("stood_down", api.StoodDownFrame{Type: "stood_down", Incident: i.ID, Police: h.station.Rules().CategoryOf(i).PoliceOnly()})
 }
 
 // withdrawHiddenLocked withdraws what new rules or roles hide from s.

@@ -8,6 +8,7 @@ import (
 	"testing/synctest"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // seal puts rules in force under which a category is sealed.
@@ -20,7 +21,7 @@ func (v *town) seal(category string) {
 	c.Sealed, c.Wakes = true, next.Categories["domestic_violence"].Wakes
 	next.Categories[category] = c
 	v.rules = next
-	v.tell(Change{ConfigChanged: true})
+	v.tell(api.Change{ConfigChanged: true})
 }
 
 func TestAHiddenIncidentIsWithdrawnFromThePagesThatShowIt(t *testing.T) {

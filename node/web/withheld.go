@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // withholdFor is how long the first state of a new alarm waits for its record, which takes some milliseconds on fibre and
@@ -14,9 +15,9 @@ const withholdFor = 100 * time.Millisecond
 // pass them: a client that resumes is sent all provisional incidents.
 type withheld struct {
 	incidents map[alerts.IncidentID]*alerts.Incident
-	order     []withheldUntil          // oldest first; also those whose state was sent since
-	cursors   map[alerts.CellID]Cursor // of the latest change that was taken from the inbox
-	timer     *time.Timer              // fires when the first of order is due, or before
+	order     []withheldUntil              // oldest first; also those whose state was sent since
+	cursors   map[alerts.CellID]api.Cursor // of the latest change that was taken from the inbox
+	timer     *time.Timer                  // fires when the first of order is due, or before
 }
 
 type withheldUntil struct {
@@ -25,13 +26,13 @@ type withheldUntil struct {
 }
 
 func newWithheld() withheld {
-	w := withheld{incidents: map[alerts.IncidentID]*alerts.Incident{}, cursors: map[alerts.CellID]Cursor{}, timer: time.NewTimer(withholdFor)}
+	w := withheld{incidents: map[alerts.IncidentID]*alerts.Incident{}, cursors: map[alerts.CellID]api.Cursor{}, timer: time.NewTimer(withholdFor)}
 	w.timer.Stop()
 	return w
 }
 
 // withholdLocked moves new alarms from changes to early, and adds those to changes whose record has not come in time.
-func (h *hub) withholdLocked(changes []Change, early []*alerts.Incident) ([]Change, []*alerts.Incident) {
+func (h *hub) withholdLocked(changes []api.Change, early []*alerts.Incident) ([]api.Change, []*alerts.Incident) {
 	w, now, send := &h.withheld, time.Now(), changes[:0]
 	for _, c := range changes {
 		i := c.Incident
@@ -48,7 +49,7 @@ func (h *hub) withholdLocked(changes []Change, early []*alerts.Incident) ([]Chan
 }
 
 // takeDue returns the changes that have waited long enough, and sets the timer for the next.
-func (w *withheld) takeDue(now time.Time) (due []Change) {
+func (w *withheld) takeDue(now time.Time) (due []api.Change) {
 	for ; len(w.order) > 0; w.order = w.order[1:] {
 		first := w.order[0]
 		i := w.incidents[first.in]
@@ -57,7 +58,7 @@ func (w *withheld) takeDue(now time.Time) (due []Change) {
 			return due
 		}
 		if i != nil {
-			due = append(due, Change{Incident: i, Cursor: w.cursors[i.Cell]})
+			due = append(due, api.Change{Incident: i, Cursor: w.cursors[i.Cell]})
 			delete(w.incidents, first.in)
 		}
 	}

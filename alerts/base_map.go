@@ -8,10 +8,6 @@ import (
 // The county's base map is one large file, used as the background of every map on a screen. The record holds only its
 // hash; stations copy the file from each other.
 
-// FormatMap is the format version that introduced the base map. A map can be set only when every station announces at
-// least this version.
-const FormatMap = 4
-
 // MaxMap limits the size of a base map in bytes: every station stores it, including those with an 8 GB card.
 const MaxMap = 512 << 20
 

@@ -1,4 +1,4 @@
-package web
+package api
 
 import (
 	"errors"
@@ -8,8 +8,12 @@ import (
 	"hivemesh/alerts"
 )
 
-// errCursor says that a cursor was not issued by a station.
-var errCursor = errors.New("is not a cursor that a station gave")
+// Cursor is a position in one cell's record. Everything up to Index was shown; some incidents may have been shown up to
+// Seen, if that is greater.
+type Cursor struct {
+	Epoch, Index uint64
+	Seen         uint64
+}
 
 // String returns the cursor as clients store it. They must not interpret it.
 func (c Cursor) String() string {
@@ -31,8 +35,16 @@ func (c Cursor) WithSeen(at Cursor) Cursor {
 	return c
 }
 
-// parseCursor accepts only what String returns.
-func parseCursor(s string) (Cursor, error) {
+// Before reports whether c is an earlier position than d in the same record.
+func (c Cursor) Before(d Cursor) bool {
+	return c.Epoch < d.Epoch || c.Epoch == d.Epoch && c.Index < d.Index
+}
+
+// errCursor says that a cursor was not issued by a station.
+var errCursor = errors.New("is not a cursor that a station gave")
+
+// ParseCursor accepts only what String returns.
+func ParseCursor(s string) (Cursor, error) {
 	epoch, rest, ok := strings.Cut(s, ".")
 	index, seen, more := strings.Cut(rest, ".")
 	if !ok || len(s) > 41 { // three numbers of at most 13 digits in base 36, and two dots
@@ -57,13 +69,8 @@ func parseCursor(s string) (Cursor, error) {
 	return c, nil
 }
 
-// Before reports whether c is an earlier position than d in the same record.
-func (c Cursor) Before(d Cursor) bool {
-	return c.Epoch < d.Epoch || c.Epoch == d.Epoch && c.Index < d.Index
-}
-
-// incidentCursor is HeaderCursor for an incident.
-func incidentCursor(i *alerts.Incident) Cursor {
+// IncidentCursor is HeaderCursor for an incident.
+func IncidentCursor(i *alerts.Incident) Cursor {
 	for k := len(i.Log) - 1; k >= 0; k-- {
 		if l := &i.Log[k]; !l.Provisional {
 			return Cursor{Epoch: l.Epoch, Index: l.Index}

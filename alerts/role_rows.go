@@ -11,9 +11,6 @@ import (
 // is a row of the rules, which says what it is called and as which of the shipped roles it counts. The rules and the code go
 // on asking for shipped roles; a list in the rules may also name a row itself.
 
-// FormatRoles is the format version that introduced rows for roles.
-const FormatRoles = 10
-
 // RoleRow is a role of the county's own.
 type RoleRow struct {
 	Name Text `yaml:"name" json:"name"`

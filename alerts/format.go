@@ -1,0 +1,39 @@
+package alerts
+
+// Format versions. Every station announces the latest one that its program knows. What a version introduced is used only when
+// every station of the county announces at least that version.
+const (
+	// FormatPeople introduced registers.
+	FormatPeople = 2
+	// FormatAttachments introduced attachments. Stations that announce a lower version relay these events without reading
+	// them, and refuse rules with public questions.
+	FormatAttachments = 3
+	// FormatMap introduced the base map.
+	FormatMap = 4
+	// FormatTexts moved all that people write into attachments.
+	FormatTexts = 5
+	// FormatReads introduced the events that record who read a sealed incident or a person's entry.
+	FormatReads = 6
+	// FormatVillage introduced incidents that a village settles by itself.
+	FormatVillage = 7
+	// FormatShiftTexts moved the words of DeskTaken into an attachment, and introduced ListsRead.
+	FormatShiftTexts = 8
+	// FormatRoles introduced rows for roles in the rules.
+	FormatRoles = 10
+	// FormatUnconfirmed introduced residents' alarms that wait for confirmation.
+	FormatUnconfirmed = 11
+	// FormatVoice introduced voice messages. Stations that announce a lower version refuse the whole event.
+	FormatVoice = 12
+	// FormatTallies introduced Rules.Tallies.
+	FormatTallies = 13
+	// FormatHome introduced reports that belong to a resident's village wherever they are made, and invitations that are used
+	// at another station than the one that issued them.
+	FormatHome = 14
+	// FormatRelief introduced Relieved.
+	FormatRelief = 14
+	// FormatCorrection introduced Corrected.
+	FormatCorrection = 14
+
+	// FormatCurrent is the version that this program announces.
+	FormatCurrent = 14
+)

@@ -1,0 +1,28 @@
+package api
+
+import "hivemesh/alerts"
+
+// Change is one change at this station. Exactly one group of fields is set, besides Alone.
+type Change struct {
+	Alone bool // no other change waits, and the caller holds no lock: a watcher may do brief work before it returns
+
+	Incident *alerts.Incident // its new view; Cursor is the record's position
+	Cursor   Cursor
+	Urgent   bool // it may start or end an alarm, and precedes other changes
+
+	Event alerts.Hash // an event whose Kept changed
+	Kept  Kept
+
+	MadeBy alerts.PersonID // who has just made Event here
+	MadeIn alerts.IncidentID
+
+	Refused *Refusal // an event made here was refused
+
+	Wave          int // the wave of ReceiptsOf whose Counts changed
+	Counts        Counts
+	ReceiptsOf    alerts.IncidentID
+	DeliveryOf    alerts.IncidentID // the incident whose Delivery changed
+	Delivery      DeliveryStatus
+	Stations      bool // the list of stations changed
+	ConfigChanged bool // rules, territory or base map changed
+}

@@ -1,0 +1,32 @@
+package api
+
+import (
+	"hivemesh/alerts"
+	"hivemesh/node/internal/losses"
+)
+
+// ConfigView is the text of the rules or territory in force.
+type ConfigView struct {
+	Version uint64          `json:"version"`
+	By      alerts.PersonID `json:"by,omitempty" doc:"who set it; absent: it is from the station's own file"`
+	At      *alerts.Stamp   `json:"at,omitempty" doc:"when it was recorded, by the leader's clock"`
+	Text    string          `json:"text"`
+}
+
+// ConfigError says where the text of the rules or territory is invalid, and what to do.
+type ConfigError struct{ Detail string }
+
+func (e *ConfigError) Error() string { return e.Detail }
+
+// ConfigLosses is what new rules or a new territory would take away.
+type ConfigLosses struct {
+	Version uint64 `json:"version" doc:"the version that the text would become"`
+	Losses  []Loss `json:"losses"`
+	Confirm string `json:"confirm,omitempty" doc:"send it with the same text to accept these losses; absent: there are none"`
+}
+
+// CodeTakesAway is the code of the problem that refuses a change until its losses are confirmed.
+const CodeTakesAway = "takes_away"
+
+// Loss is one thing that new rules or a new territory take away.
+type Loss = losses.Loss

@@ -1,0 +1,73 @@
+package api
+
+import (
+	"encoding/json"
+	"net/http"
+
+	"hivemesh/alerts"
+)
+
+// Problem is an RFC 9457 problem document.
+type Problem struct {
+	Type    string   `json:"type" doc:"link to the explanation of the code"`
+	Title   string   `json:"title" doc:"the HTTP status in words"`
+	Status  int      `json:"status" doc:"the HTTP status"`
+	Code    string   `json:"code" doc:"stable code for programs"`
+	Detail  string   `json:"detail" doc:"what is wrong"`
+	Where   string   `json:"where,omitempty" doc:"the invalid field, e.g. body.place.lon"`
+	Do      string   `json:"do,omitempty" doc:"what to do about it"`
+	Known   []string `json:"known,omitempty" doc:"the valid values"`
+	Lost    *Lost    `json:"lost,omitempty" doc:"the decision that came first"`
+	Missing []string `json:"missing,omitempty" doc:"what is required, each as what: which: steps and evidence, roles and stations that may do it, or statuses in which it is possible"`
+	Errors  []Fault  `json:"errors,omitempty" doc:"all mistakes, if there are several"`
+	Losses  []Loss   `json:"losses,omitempty" doc:"what new rules or a new territory would take away"`
+	Confirm string   `json:"confirm,omitempty" doc:"send it with the same text to accept the losses"`
+
+	Header http.Header `json:"-"` // additional headers, such as Retry-After
+}
+
+// Lost is the event in whose favour another one was refused.
+type Lost struct {
+	Event alerts.Hash     `json:"event"`
+	Kind  alerts.Kind     `json:"kind"`
+	By    alerts.PersonID `json:"by"`
+	At    alerts.Stamp    `json:"at"`
+}
+
+// Fault is one of several mistakes in a request.
+type Fault struct {
+	Where   string `json:"where"`
+	Message string `json:"message"`
+}
+
+// Error implements error.
+func (p *Problem) Error() string { return p.Code + ": " + p.Detail }
+
+// GetStatus implements huma.StatusError.
+func (p *Problem) GetStatus() int { return p.Status }
+
+// GetHeaders implements huma.HeadersError.
+func (p *Problem) GetHeaders() http.Header { return p.Header }
+
+// ContentType implements huma.ContentTypeFilter.
+func (p *Problem) ContentType(string) string { return "application/problem+json" }
+
+func NewProblem(status int, code, detail, do string) *Problem {
+	return &Problem{
+		Type: "/docs#problem-" + code, Title: http.StatusText(status), Status: status,
+		Code: code, Detail: detail, Do: do,
+	}
+}
+
+func (p *Problem) At(where string) *Problem {
+	p.Where = where
+	return p
+}
+
+// Write sends the problem from a plain HTTP handler.
+func (p *Problem) Write(w http.ResponseWriter) {
+	w.Header().Set("Content-Type", p.ContentType(""))
+	w.Header().Set("Cache-Control", "no-store")
+	w.WriteHeader(p.Status)
+	_ = json.NewEncoder(w).Encode(p)
+}
