@@ -60,7 +60,7 @@ func snapshot(t *testing.T) []byte {
 	for k := range p.Pix {
 		p.Pix[k] = byte(k * 7)
 	}
-	p.Set(1, 1, color.RGBA{0, 0, 255, 255})
+	p.Set(1, 1, color.RGBA{R: 0, G: 0, B: 255, A: 255})
 	var b bytes.Buffer
 	if err := jpeg.Encode(&b, p, nil); err != nil {
 		t.Fatal(err)

@@ -11,7 +11,6 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/sheet"
-	"hivemesh/node/web"
 )
 
 // roleNames are the Chinese names of the roles; lists use the first.
@@ -109,7 +108,7 @@ const maxListedChoices = 12
 // vocabulary holds the stations, areas, skills and roles of the county's own that a list of people may name.
 type vocabulary struct {
 	stations, areas, skills []choice
-	roles                   []web.RoleView
+	roles                   []api.RoleView
 }
 
 // vocabulary fetches them.
@@ -140,7 +139,7 @@ func (c *client) vocabulary(ctx context.Context) (v vocabulary, err error) {
 	}
 	var rules struct {
 		Skills []alerts.Coded
-		Roles  []web.RoleView
+		Roles  []api.RoleView
 	}
 	if err := c.get(ctx, "/v1/rules", &rules); err != nil {
 		return v, err

@@ -34,3 +34,26 @@ type ErasureView struct {
 	By       alerts.PersonID   `json:"by"`
 	At       alerts.Stamp      `json:"at"`
 }
+
+// PhotoResponse is the answer of POST /v1/media.
+type PhotoResponse struct {
+	SHA256 alerts.Hash `json:"sha256" doc:"names the photo or voice message in events"`
+}
+
+// ErasuresResponse is the answer of GET /v1/erasures.
+type ErasuresResponse struct {
+	Erasures []ErasureView `json:"erasures"`
+}
+
+// EraseRequest is the body of POST /v1/erasures.
+type EraseRequest struct {
+	ID       string            `json:"id,omitempty" maxLength:"64" doc:"yours, so that trying again makes no second order"`
+	Incident alerts.IncidentID `json:"incident" maxLength:"64"`
+	Reason   string            `json:"reason" minLength:"1" maxLength:"200" doc:"recorded for good: name nobody in it"`
+}
+
+// EraseResponse is the answer of POST /v1/erasures.
+type EraseResponse struct {
+	Submitted
+	Signed int `json:"signed" doc:"texts that an earlier program wrote into signed events, and that cannot be erased; -1: not counted"`
+}

@@ -30,3 +30,16 @@ const CodeTakesAway = "takes_away"
 
 // Loss is one thing that new rules or a new territory take away.
 type Loss = losses.Loss
+
+// SetConfigRequest is the body of POST /v1/rules and POST /v1/territory.
+type SetConfigRequest struct {
+	ID   string `json:"id,omitempty" maxLength:"64" doc:"client-generated id; a retry with the same id makes no second change"`
+	Text string `json:"text" minLength:"1" maxLength:"4194304"`
+
+	Confirm string `json:"confirm,omitempty" maxLength:"64" doc:"accepts what the change takes away: confirm of the answer that listed it"`
+}
+
+// CheckConfigRequest is the body of POST /v1/rules/check and POST /v1/territory/check.
+type CheckConfigRequest struct {
+	Text string `json:"text" minLength:"1" maxLength:"4194304"`
+}

@@ -66,3 +66,11 @@ type MergedStatus struct {
 	Departments []alerts.ShownReferral   `json:"departments,omitempty" doc:"the departments that deal with it"`
 	Appointment *alerts.ShownAppointment `json:"appointment,omitempty" doc:"the one that counts for this reporter"`
 }
+
+// IncidentsResponse is one page of GET /v1/incidents.
+type IncidentsResponse struct {
+	Incidents  []alerts.Shown           `json:"incidents"`
+	Cursor     map[alerts.CellID]string `json:"cursor" doc:"per cell, the cursor of this answer; pass it as after in hello"`
+	More       bool                     `json:"more" doc:"there are older incidents: ask again with before"`
+	Incomplete bool                     `json:"incomplete,omitempty" doc:"closed incidents are missing because the disk did not give them in time: ask again"`
+}

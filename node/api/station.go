@@ -88,3 +88,29 @@ func (e *OlderStationsError) Names() string {
 func (e *OlderStationsError) Error() string {
 	return fmt.Sprintf("stations %v run an older version and would not apply the change: upgrade them first, or pass over those that are gone for good", e.Stations)
 }
+
+// CellsResponse is the answer of GET /v1/cells.
+type CellsResponse struct {
+	Cells []CellView `json:"cells"`
+}
+
+// ChangeCellRequest is the body of POST /v1/cells.
+type ChangeCellRequest struct {
+	ID        string             `json:"id,omitempty" maxLength:"64" doc:"client-generated id; a retry with the same id makes no second change"`
+	Cell      alerts.CellID      `json:"cell" maxLength:"63" pattern:"^[a-z0-9][a-z0-9_-]*$" doc:"a new name, or a cell of GET /v1/cells"`
+	Townships []string           `json:"townships,omitempty" maxItems:"400"`
+	Stations  []alerts.StationID `json:"stations,omitempty" maxItems:"400"`
+	Founders  []alerts.StationID `json:"founders,omitempty" maxItems:"7" doc:"stations that start the record of a new cell; absent: the most stable ones"`
+	Voters    int                `json:"voters,omitempty" minimum:"0" maximum:"7"`
+}
+
+// MergeCellRequest is the body of POST /v1/cells/{cell}/merge.
+type MergeCellRequest struct {
+	ID   string        `json:"id,omitempty" maxLength:"64" doc:"client-generated id; a retry with the same id makes no second change"`
+	Into alerts.CellID `json:"into" maxLength:"63"`
+}
+
+// StationsResponse is the answer of GET /v1/stations.
+type StationsResponse struct {
+	Stations []StationView `json:"stations"`
+}

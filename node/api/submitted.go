@@ -54,6 +54,14 @@ type Called110 struct {
 	Number string
 }
 
+// MarshalJSON writes the case number if there is one, otherwise a boolean.
+func (c Called110) MarshalJSON() ([]byte, error) {
+	if c.Number != "" {
+		return json.Marshal(c.Number)
+	}
+	return json.Marshal(c.Yes)
+}
+
 // UnmarshalJSON accepts a boolean or a string.
 func (c *Called110) UnmarshalJSON(b []byte) error {
 	if err := json.Unmarshal(b, &c.Yes); err == nil {
@@ -105,4 +113,10 @@ type GridError struct {
 
 func (e *GridError) Error() string {
 	return fmt.Sprintf("no grid %q; known are %s", e.Grid, strings.Join(e.Known, ", "))
+}
+
+// EventResponse is the answer of GET /v1/events/{hash}.
+type EventResponse struct {
+	Event alerts.Hash `json:"event"`
+	Kept  Kept        `json:"kept"`
 }

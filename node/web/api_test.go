@@ -303,7 +303,7 @@ func TestSessions(t *testing.T) {
 		if !strings.HasPrefix(cookie, "hive_xinzhuang=") || !strings.Contains(cookie, "HttpOnly") || !strings.Contains(cookie, "SameSite=Strict") {
 			t.Errorf("cookie %q", cookie)
 		}
-		var in sessionBody
+		var in api.SessionBody
 		a.json(t, &in)
 		if in.Person.ID != "officer" || in.Person.Name != "姓名-officer" || in.Station != "xinzhuang" || !slices.Contains(in.Person.Roles, "officer") {
 			t.Errorf("got %+v", in)

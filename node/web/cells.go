@@ -11,11 +11,7 @@ import (
 	"hivemesh/node/api"
 )
 
-type cellsOutput struct {
-	Body struct {
-		Cells []api.CellView `json:"cells"`
-	}
-}
+type cellsOutput struct{ Body api.CellsResponse }
 
 func (s *Server) cells(context.Context, *call, *struct{}) (*cellsOutput, error) {
 	out := &cellsOutput{}
@@ -34,14 +30,7 @@ const (
 
 type changeCellInput struct {
 	Prefer string `header:"Prefer" maxLength:"100" doc:"wait=N waits up to N seconds (20 at most) until the event is recorded"`
-	Body   struct {
-		ID        string             `json:"id,omitempty" maxLength:"64" doc:"client-generated id; a retry with the same id makes no second change"`
-		Cell      alerts.CellID      `json:"cell" maxLength:"63" pattern:"^[a-z0-9][a-z0-9_-]*$" doc:"a new name, or a cell of GET /v1/cells"`
-		Townships []string           `json:"townships,omitempty" maxItems:"400"`
-		Stations  []alerts.StationID `json:"stations,omitempty" maxItems:"400"`
-		Founders  []alerts.StationID `json:"founders,omitempty" maxItems:"7" doc:"stations that start the record of a new cell; absent: the most stable ones"`
-		Voters    int                `json:"voters,omitempty" minimum:"0" maximum:"7"`
-	}
+	Body   api.ChangeCellRequest
 }
 
 func (s *Server) changeCell(ctx context.Context, c *call, in *changeCellInput) (*submittedOutput, error) {
@@ -54,10 +43,7 @@ func (s *Server) changeCell(ctx context.Context, c *call, in *changeCellInput) (
 type mergeCellInput struct {
 	Cell   alerts.CellID `path:"cell" maxLength:"63"`
 	Prefer string        `header:"Prefer" maxLength:"100" doc:"wait=N waits up to N seconds (20 at most) until the event is recorded"`
-	Body   struct {
-		ID   string        `json:"id,omitempty" maxLength:"64" doc:"client-generated id; a retry with the same id makes no second change"`
-		Into alerts.CellID `json:"into" maxLength:"63"`
-	}
+	Body   api.MergeCellRequest
 }
 
 func (s *Server) mergeCell(ctx context.Context, c *call, in *mergeCellInput) (*submittedOutput, error) {

@@ -159,7 +159,7 @@ func (v *town) signIn(at alerts.StationID, person string) string {
 		body = `{"kiosk":true}`
 	}
 	a := v.ask(at, request{method: "POST", path: "/v1/session", body: body})
-	var out sessionBody
+	var out api.SessionBody
 	a.json(v.t, &out)
 	if a.status != 200 || out.Token == "" {
 		v.t.Fatalf("sign in %s: %d %s", person, a.status, a.body)

@@ -24,12 +24,7 @@ const setRulesDoc = "Requires an admin at a police post or centre. `text` is YAM
 
 type setConfigInput struct {
 	Prefer string `header:"Prefer" maxLength:"100" doc:"wait=N waits up to N seconds (20 at most) until the event is recorded"`
-	Body   struct {
-		ID   string `json:"id,omitempty" maxLength:"64" doc:"client-generated id; a retry with the same id makes no second change"`
-		Text string `json:"text" minLength:"1" maxLength:"4194304"`
-
-		Confirm string `json:"confirm,omitempty" maxLength:"64" doc:"accepts what the change takes away: confirm of the answer that listed it"`
-	}
+	Body   api.SetConfigRequest
 }
 
 func (s *Server) setRules(ctx context.Context, c *call, in *setConfigInput) (*submittedOutput, error) {

@@ -44,11 +44,7 @@ func (s *Server) formerNames(which alerts.Kind) []alerts.Coded {
 	return nil
 }
 
-type checkConfigInput struct {
-	Body struct {
-		Text string `json:"text" minLength:"1" maxLength:"4194304"`
-	}
-}
+type checkConfigInput struct{ Body api.CheckConfigRequest }
 
 type checkConfigOutput struct{ Body api.ConfigLosses }
 

@@ -157,26 +157,11 @@ func (s *Server) stillStands(i access.Invitation) bool {
 	return alerts.MayInvite(as, maker.Home, p)
 }
 
-type enrolInput struct {
-	Body struct {
-		Code     string `json:"code" minLength:"8" maxLength:"100"`
-		Key      []byte `json:"key,omitempty" maxLength:"400" doc:"public key of the device: ECDSA on P-256, SPKI"`
-		Device   string `json:"device_name,omitempty" maxLength:"60" doc:"a name for the device, shown in the list of devices"`
-		Login    string `json:"login,omitempty" maxLength:"40" pattern:"^[^\\s]*$"`
-		Password string `json:"password,omitempty" maxLength:"200"`
-		Name     string `json:"name,omitempty" maxLength:"60" doc:"required for the first admin"`
-		Phone    string `json:"phone,omitempty" maxLength:"20" doc:"required for the first admin"`
-
-		PassOver []alerts.StationID `json:"pass_over,omitempty" maxItems:"100" doc:"with a login: stations with an older version that are gone for good and are not waited for"`
-	}
-}
+type enrolInput struct{ Body api.EnrolRequest }
 
 type enrolOutput struct {
 	SetCookie []http.Cookie `header:"Set-Cookie"`
-	Body      struct {
-		Card    string      `json:"card,omitempty" doc:"store it on the device and sign in with it"`
-		Session sessionBody `json:"session"`
-	}
+	Body      api.EnrolResponse
 }
 
 func (s *Server) enrol(ctx context.Context, c *call, in *enrolInput) (*enrolOutput, error) {

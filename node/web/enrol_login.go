@@ -31,7 +31,7 @@ func (s *Server) enrolLogin(ctx context.Context, c *call, i access.Invitation, i
 		if i.Redeemed.By != by {
 			return nil, invitationNotFound()
 		}
-		return s.signInPassword(ctx, c, &signInForm{Login: f.Login, Password: f.Password})
+		return s.signInPassword(ctx, c, &api.SignInForm{Login: f.Login, Password: f.Password})
 	}
 	done, free := s.enrolling.begin(i.ID)
 	if !free {

@@ -135,7 +135,7 @@ func TestTheFirstAdmin(t *testing.T) {
 		form["pass_over"] = []string{"xinzhuang"}
 		a := v.post("hancun-post", "/v1/enrolments", "", form)
 		v.county.registry.older = nil
-		var out struct{ Session sessionBody }
+		var out struct{ Session api.SessionBody }
 		a.json(t, &out)
 		if a.status != 200 || out.Session.Method != api.AuthPassword {
 			t.Fatalf("enrol: %d %s", a.status, a.body)
@@ -147,7 +147,7 @@ func TestTheFirstAdmin(t *testing.T) {
 		if a := v.post("hancun-post", "/v1/enrolments", "", form); a.status != 404 {
 			t.Errorf("somebody else: %d %s", a.status, a.body)
 		}
-		if a := v.post("hancun-post", "/v1/session", "", signInForm{Login: "yu", Password: goodPassword}); a.status != 200 {
+		if a := v.post("hancun-post", "/v1/session", "", api.SignInForm{Login: "yu", Password: goodPassword}); a.status != 200 {
 			t.Errorf("signs in: %d %s", a.status, a.body)
 		}
 		add := map[string]any{"id": "one", "home": "xinzhuang", "name": "新人", "phone": "13800002222", "grants": []alerts.Grant{{Role: alerts.Volunteer}}}

@@ -27,11 +27,7 @@ func (s *Server) erasureRoutes(get getOperation, post postOperation) {
 	add(s, signedIn, order, s.eraseTexts)
 }
 
-type erasuresOutput struct {
-	Body struct {
-		Erasures []api.ErasureView `json:"erasures"`
-	}
-}
+type erasuresOutput struct{ Body api.ErasuresResponse }
 
 func (s *Server) erasures(ctx context.Context, c *call, _ *struct{}) (*erasuresOutput, error) {
 	if !c.who.Has(alerts.Admin, alerts.Auditor) {
@@ -52,19 +48,10 @@ func (s *Server) erasures(ctx context.Context, c *call, _ *struct{}) (*erasuresO
 
 type eraseInput struct {
 	Prefer string `header:"Prefer" maxLength:"100" doc:"wait=N: wait up to N seconds (at most 20) for the record"`
-	Body   struct {
-		ID       string            `json:"id,omitempty" maxLength:"64" doc:"yours, so that trying again makes no second order"`
-		Incident alerts.IncidentID `json:"incident" maxLength:"64"`
-		Reason   string            `json:"reason" minLength:"1" maxLength:"200" doc:"recorded for good: name nobody in it"`
-	}
+	Body   api.EraseRequest
 }
 
-type eraseOutput struct {
-	Body struct {
-		api.Submitted
-		Signed int `json:"signed" doc:"texts that an earlier program wrote into signed events, and that cannot be erased; -1: not counted"`
-	}
-}
+type eraseOutput struct{ Body api.EraseResponse }
 
 func (s *Server) eraseTexts(ctx context.Context, c *call, in *eraseInput) (*eraseOutput, error) {
 	switch {

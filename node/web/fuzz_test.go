@@ -189,7 +189,7 @@ func FuzzSession(f *testing.F) {
 		if answer == nil {
 			return
 		}
-		var got sessionBody
+		var got api.SessionBody
 		if err := json.Unmarshal(answer, &got); err != nil {
 			t.Fatal(err)
 		}

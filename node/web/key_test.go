@@ -16,6 +16,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // securityKey answers as the standard requires.
@@ -130,7 +131,7 @@ func TestASecurityKey(t *testing.T) {
 			return o
 		}
 		sign := func(k *securityKey, login, challenge, origin string) answer {
-			return v.post(at, "/v1/session", "", signInForm{Login: login, Assertion: k.get(challenge, origin, domain)})
+			return v.post(at, "/v1/session", "", api.SignInForm{Login: login, Assertion: k.get(challenge, origin, domain)})
 		}
 		here, elsewhere := "https://caojiawu-post."+domain, "https://caojiawu-post.yongqing.test.evil.test"
 		if one, again := begin("nobody"), begin("nobody"); one.PublicKey.AllowCredentials[0] != again.PublicKey.AllowCredentials[0] {

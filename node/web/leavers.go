@@ -8,15 +8,8 @@ import (
 	"hivemesh/node/api"
 )
 
-// PersonWork is what others must take over if a person leaves.
-type PersonWork struct {
-	Incidents   int           `json:"incidents" doc:"open incidents that wait for the person, of those that this station has and the asker may see"`
-	Shifts      int           `json:"shifts" doc:"planned shifts that are not over"`
-	Departments []alerts.Role `json:"departments,omitempty" doc:"departments that have nobody else"`
-}
-
-func (s *Server) workOf(asker alerts.Subject, p alerts.Person) *PersonWork {
-	w, rules, now := &PersonWork{}, s.station.Rules(), s.hub.sessions.now()
+func (s *Server) workOf(asker alerts.Subject, p alerts.Person) *api.PersonWork {
+	w, rules, now := &api.PersonWork{}, s.station.Rules(), s.hub.sessions.now()
 	for _, i := range s.station.Open() {
 		if rules.WaitsFor(i, p.ID) && rules.ClassOf(asker, i) != "" {
 			w.Incidents++

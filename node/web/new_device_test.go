@@ -8,6 +8,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/access"
+	"hivemesh/node/api"
 )
 
 // Whoever got hold of a woman's code could read what she had reported in secret.
@@ -69,7 +70,7 @@ func TestANewDeviceSeesNoEarlierSecretReport(t *testing.T) {
 				if other.card, err = v.ports[at].server.signCard(card.Renewed(time.Now().Add(-access.CardLife * 2 / 3))); err != nil {
 					t.Fatal(err)
 				}
-				var renewed, again sessionBody
+				var renewed, again api.SessionBody
 				v.signInCard(at, other, "").json(t, &renewed)
 				other.card = renewed.Card
 				v.signInCard(at, other, "").json(t, &again)
@@ -88,7 +89,7 @@ func TestEarlierDevicesAreToldOfANewOne(t *testing.T) {
 		connected, neighbour := v.listenWith(at, hers, "a"), v.listenWith(at, neighbours, "b")
 		time.Sleep(time.Second)
 		other, _ := v.enrolled("xinzhuang", "admin", "volunteer")
-		var his sessionBody
+		var his api.SessionBody
 		v.signInCard(at, other, "").json(t, &his)
 		v.listenWith(at, his.Token, "c").count(t, "new_device", 0)
 		neighbour.count(t, "new_device", 0)

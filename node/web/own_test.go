@@ -131,7 +131,7 @@ func (v *town) challenge(at alerts.StationID) string {
 func (v *town) signInCard(at alerts.StationID, h *handset, token string) answer {
 	v.t.Helper()
 	c := v.challenge(at)
-	return v.post(at, "/v1/session", token, signInForm{Card: h.card, Challenge: c, Signature: h.sign(v.t, at, c)})
+	return v.post(at, "/v1/session", token, api.SignInForm{Card: h.card, Challenge: c, Signature: h.sign(v.t, at, c)})
 }
 
 // invite creates an invitation.
@@ -165,7 +165,7 @@ func (v *town) enrolled(at alerts.StationID, by, person string) (*handset, strin
 	a := v.post(at, "/v1/enrolments", "", map[string]any{"code": code, "key": h.spki, "device_name": "手机"})
 	var out struct {
 		Card    string
-		Session sessionBody
+		Session api.SessionBody
 	}
 	a.json(v.t, &out)
 	if a.status != 200 || out.Card == "" || out.Session.Token == "" {

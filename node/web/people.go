@@ -48,12 +48,7 @@ const (
 		"station only, once, within a day."
 )
 
-type peopleOutput struct {
-	Body struct {
-		People []api.PersonView   `json:"people"`
-		Former []api.FormerPerson `json:"former,omitempty" doc:"for dispatchers: people of the register who have no role at present; incidents and rosters still name them"`
-	}
-}
+type peopleOutput struct{ Body api.PeopleResponse }
 
 func (s *Server) people(_ context.Context, c *call, _ *struct{}) (*peopleOutput, error) {
 	out := &peopleOutput{}
@@ -119,14 +114,7 @@ type personPath struct {
 	Person alerts.PersonID `path:"person" maxLength:"64"`
 }
 
-type personOutput struct {
-	Body struct {
-		api.PersonView
-		Login   string           `json:"login,omitempty"`
-		Devices []api.DeviceView `json:"devices"`
-		Work    *PersonWork      `json:"work,omitempty" doc:"for admins: what others must take over if the person leaves"`
-	}
-}
+type personOutput struct{ Body api.PersonResponse }
 
 func (s *Server) person(_ context.Context, c *call, in *personPath) (*personOutput, error) {
 	if !c.who.Has(alerts.Admin) && c.who.Person != in.Person {

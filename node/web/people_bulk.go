@@ -15,23 +15,10 @@ import (
 const changePeopleDoc = "Requires an admin at a police post or centre. All changes apply together, as one version of the station's register. People " +
 	"with an id are changed in the given fields; people without one are new and need name and grants."
 
-// personForm is one person of changePeopleInput.
-type personForm struct {
-	Person alerts.PersonID `json:"person,omitempty" maxLength:"64" doc:"absent: a new person"`
-	Name   *string         `json:"name,omitempty" minLength:"1" maxLength:"60"`
-	Phone  *string         `json:"phone,omitempty" maxLength:"20"`
-	Grants *[]alerts.Grant `json:"grants,omitempty" maxItems:"32" doc:"replaces all grants, and restores ended ones"`
-	Skills *[]string       `json:"skills,omitempty" maxItems:"32"`
-}
-
 type changePeopleInput struct {
 	Prefer  string           `header:"Prefer" maxLength:"100" doc:"wait=N waits up to N seconds (20 at most) until the event is recorded"`
 	Station alerts.StationID `path:"station" maxLength:"64"`
-	Body    struct {
-		ID       string             `json:"id,omitempty" maxLength:"64" pattern:"^[A-Za-z0-9._:-]+$" doc:"client-generated id; a retry with the same id adds nobody twice"`
-		People   []personForm       `json:"people" minItems:"1" maxItems:"5000"`
-		PassOver []alerts.StationID `json:"pass_over,omitempty" maxItems:"100" doc:"stations with an older version that are gone for good and are not waited for"`
-	}
+	Body    api.ChangePeopleRequest
 }
 
 // changeStationPeople changes many people of one station at once, for example from a village's list.

@@ -15,23 +15,12 @@ import (
 
 type personChangeOutput struct {
 	Applied string `header:"Preference-Applied"`
-	Body    struct {
-		api.Submitted
-		Person alerts.PersonID `json:"person"`
-	}
+	Body    api.PersonChangeResponse
 }
 
 type addPersonInput struct {
 	Prefer string `header:"Prefer" maxLength:"100" doc:"wait=N waits up to N seconds (20 at most) until the event is recorded"`
-	Body   struct {
-		ID       string             `json:"id,omitempty" maxLength:"64" pattern:"^[A-Za-z0-9._:-]+$" doc:"client-generated id; a retry with the same id adds nobody twice"`
-		Home     alerts.StationID   `json:"home" minLength:"1" maxLength:"64" doc:"the station that the person belongs to"`
-		Name     string             `json:"name" minLength:"1" maxLength:"60"`
-		Phone    string             `json:"phone,omitempty" maxLength:"20"`
-		Grants   []alerts.Grant     `json:"grants" minItems:"1" maxItems:"32"`
-		Skills   []string           `json:"skills,omitempty" maxItems:"32"`
-		PassOver []alerts.StationID `json:"pass_over,omitempty" maxItems:"100" doc:"stations with an older version that are gone for good and are not waited for"`
-	}
+	Body   api.AddPersonRequest
 }
 
 func (s *Server) addPerson(ctx context.Context, c *call, in *addPersonInput) (*personChangeOutput, error) {
@@ -131,21 +120,7 @@ func (s *Server) respondPeople(ctx context.Context, prefer string, t api.Submitt
 type changePersonInput struct {
 	Prefer string          `header:"Prefer" maxLength:"100" doc:"wait=N waits up to N seconds (20 at most) until the event is recorded"`
 	Person alerts.PersonID `path:"person" maxLength:"64"`
-	Body   struct {
-		ID       string             `json:"id,omitempty" maxLength:"64" pattern:"^[A-Za-z0-9._:-]+$" doc:"client-generated id; a retry with the same id makes no second change"`
-		Version  string             `json:"version,omitempty" maxLength:"64" doc:"the person's version when the form was opened; if it is no longer, the answer is 409 person_changed"`
-		Home     alerts.StationID   `json:"home,omitempty" maxLength:"64" doc:"moves the person to another station"`
-		Name     *string            `json:"name,omitempty" minLength:"1" maxLength:"60"`
-		Phone    *string            `json:"phone,omitempty" maxLength:"20"`
-		Grants   *[]alerts.Grant    `json:"grants,omitempty" maxItems:"32" doc:"replaces all grants, and restores ended ones"`
-		Skills   *[]string          `json:"skills,omitempty" maxItems:"32"`
-		Remove   bool               `json:"remove,omitempty" doc:"deletes the person from the register; name and phone are erased at all stations"`
-		Login    *string            `json:"login,omitempty" minLength:"1" maxLength:"40" pattern:"^[^\\s]*$"`
-		Password string             `json:"password,omitempty" maxLength:"200" doc:"a new password; only for yourself, admins send an invitation instead"`
-		Current  string             `json:"current_password,omitempty" maxLength:"200" doc:"required to change your own login or password, or with drop_keys"`
-		DropKeys bool               `json:"drop_keys,omitempty" doc:"removes all security keys of the person"`
-		PassOver []alerts.StationID `json:"pass_over,omitempty" maxItems:"100" doc:"stations with an older version that are gone for good and are not waited for"`
-	}
+	Body   api.ChangePersonRequest
 }
 
 func (s *Server) changePerson(ctx context.Context, c *call, in *changePersonInput) (*personChangeOutput, error) {
@@ -248,13 +223,7 @@ func (s *Server) changeOwnLogin(ctx context.Context, c *call, in *changePersonIn
 type endAccessInput struct {
 	Prefer string          `header:"Prefer" maxLength:"100" doc:"wait=N waits up to N seconds (20 at most) until the event is recorded"`
 	Person alerts.PersonID `path:"person" maxLength:"64"`
-	Body   struct {
-		ID       string             `json:"id,omitempty" maxLength:"64" pattern:"^[A-Za-z0-9._:-]+$" doc:"client-generated id; a retry with the same id makes no second change"`
-		Roles    []alerts.Role      `json:"roles,omitempty" maxItems:"32" doc:"end only these roles"`
-		Device   string             `json:"device,omitempty" maxLength:"64" doc:"end only this device"`
-		SignOut  bool               `json:"sign_out,omitempty" doc:"end only the current devices and sessions"`
-		PassOver []alerts.StationID `json:"pass_over,omitempty" maxItems:"100" doc:"stations with an older version that are gone for good and are not waited for"`
-	}
+	Body   api.EndAccessRequest
 }
 
 func (s *Server) endAccess(ctx context.Context, c *call, in *endAccessInput) (*personChangeOutput, error) {
@@ -287,15 +256,7 @@ func (s *Server) endAccess(ctx context.Context, c *call, in *endAccessInput) (*p
 	return s.changed(ctx, in.Prefer, taken, in.Person)
 }
 
-type invitationOutput struct {
-	Body struct {
-		Link   string       `json:"link" doc:"for the person's own phone, to show as a QR code; the secret follows the #, so that it is never sent to a server"`
-		Digits string       `json:"digits" doc:"to enter at /enrol of the link's station"`
-		Until  alerts.Stamp `json:"until"`
-
-		Inviter *api.StationName `json:"inviter,omitempty" doc:"this station, if the link names another one that phones can reach. There the digits are followed by _ and this id"`
-	}
-}
+type invitationOutput struct{ Body api.InvitationResponse }
 
 func (s *Server) invitePerson(_ context.Context, c *call, in *personPath) (*invitationOutput, error) {
 	if err := s.mayInvite(c.who, in.Person); err != nil {

@@ -40,7 +40,7 @@ func TestTheEndedPhone(t *testing.T) {
 		}
 		lost, _ := v.enrolled("xinzhuang", "admin", "volunteer")
 		kept, _ := v.enrolled("xinzhuang", "admin", "volunteer")
-		var in, in2 sessionBody
+		var in, in2 api.SessionBody
 		v.signInCard("zhangyong", lost, "").json(t, &in)
 		v.signInCard("zhangyong", kept, "").json(t, &in2)
 		ended, stays := v.listenWith("zhangyong", in.Token, "lost"), v.listenWith("zhangyong", in2.Token, "kept")
@@ -175,7 +175,7 @@ func TestChangingPeople(t *testing.T) {
 				t.Errorf("%s: %d %s, want %d %s", c.name, a.status, a.body, c.status, c.code)
 			}
 		}
-		if a := v.post("hancun-post", "/v1/session", "", signInForm{Login: "li2", Password: goodPassword}); a.status != 200 {
+		if a := v.post("hancun-post", "/v1/session", "", api.SignInForm{Login: "li2", Password: goodPassword}); a.status != 200 {
 			t.Errorf("the new login: %d %s", a.status, a.body)
 		}
 		p, _ := v.at("hancun-post").Person("officer")

@@ -46,11 +46,7 @@ type photoInput struct {
 	RawBody []byte `contentType:"image/jpeg"`
 }
 
-type photoOutput struct {
-	Body struct {
-		SHA256 alerts.Hash `json:"sha256" doc:"names the photo or voice message in events"`
-	}
-}
+type photoOutput struct{ Body api.PhotoResponse }
 
 type showPhotoInput struct {
 	Hash string `path:"hash" pattern:"^[0-9a-f]{64}$"`

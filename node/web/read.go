@@ -22,11 +22,7 @@ func stationView(i api.StationInfo) api.StationView {
 	}
 }
 
-type stationsOutput struct {
-	Body struct {
-		Stations []api.StationView `json:"stations"`
-	}
-}
+type stationsOutput struct{ Body api.StationsResponse }
 
 func (s *Server) stationViews() []api.StationView {
 	list := []api.StationView{}
@@ -74,82 +70,13 @@ func (s *Server) grids(context.Context, *call, *struct{}) (*gridsOutput, error) 
 	return out, nil
 }
 
-// CategoryView is one category of the rules.
-type CategoryView struct {
-	ID         string                         `json:"id"`
-	Name       alerts.Text                    `json:"name"`
-	Grade      alerts.Grade                   `json:"grade"`
-	Wanted     int                            `json:"wanted" doc:"number of responders wanted"`
-	Rings      []float64                      `json:"rings" doc:"radius in metres of waves 1, 2, 3 …"`
-	Order      int                            `json:"order" doc:"position among a kiosk's buttons; 0: not on the first page"`
-	Sealed     bool                           `json:"sealed"`
-	Needs      map[alerts.Grade][]alerts.Need `json:"needs,omitempty" doc:"run card: the people needed, by grade"`
-	Alarm      bool                           `json:"alarm" doc:"whether incidents of the category sound an alarm"`
-	PoliceOnly bool                           `json:"police_only" doc:"calls only police and dispatchers, until a dispatcher widens the alarm"`
-	Wakes      []alerts.Role                  `json:"wakes"`
-
-	Level    alerts.Level          `json:"level" doc:"level that handles it"`
-	Handles  []alerts.Role         `json:"handles,omitempty" doc:"roles, besides dispatchers, that may report, do the steps and return it; absent: all that the moves allow"`
-	Sends    []alerts.Role         `json:"sends" doc:"a person needs one of these roles to be assigned"`
-	Asks     []alerts.Question     `json:"asks,omitempty" doc:"guided questions"`
-	Codes    []alerts.Outcome      `json:"codes,omitempty" doc:"allowed outcomes; absent: any"`
-	Evidence []alerts.EvidenceKind `json:"evidence,omitempty" doc:"evidence required to resolve it"`
-	Steps    []alerts.StepRow      `json:"steps,omitempty" doc:"steps of the work"`
-	Books    bool                  `json:"books,omitempty" doc:"residents can book it at a kiosk, with a requested time"`
-	Village  bool                  `json:"village,omitempty" doc:"people of its own village read what was reported and may settle it, unless an answer in post leaves it to a police post"`
-	Card     CardText              `json:"card" doc:"clue card, unless a dispatcher changes it"`
-	CardEn   CardText              `json:"card_en" doc:"the same in English"`
-	Test     bool                  `json:"test,omitempty" doc:"a communication test: always a drill, raised by dispatchers, closed automatically"`
-}
-
-// CardText is the text of a clue card.
-type CardText struct {
-	What string `json:"what"`
-	Do   string `json:"do,omitempty"`
-	Dont string `json:"dont,omitempty"`
-}
-
-func cardText(c alerts.Card) CardText { return CardText{c.What, c.Do, c.Dont} }
-
-// MoveView says who may add a kind of event, and when.
-type MoveView struct {
-	Kind  alerts.Kind          `json:"kind"`
-	Field alerts.Field         `json:"field,omitempty" doc:"the field that it decides; absent: it decides nothing"`
-	By    []alerts.Role        `json:"by"`
-	At    []alerts.StationKind `json:"at,omitempty" doc:"kinds of station where it is allowed; absent: all"`
-	From  []alerts.Status      `json:"from,omitempty" doc:"statuses in which it is possible; absent: all open ones"`
-	Own   bool                 `json:"own" doc:"the reporter and the kiosk that raised it may do it, too"`
-}
-
-// RoleView is a role of the county's own.
-type RoleView struct {
-	ID alerts.Role `json:"id"`
-	alerts.RoleRow
-	Unstaffed bool `json:"unstaffed,omitempty" doc:"with the parameter incident: this department has nobody for it"`
-}
-
-// TallyView is a result that reports count besides.
-type TallyView struct {
-	ID   string       `json:"id"`
-	Name alerts.Text  `json:"name"`
-	None *alerts.Text `json:"none,omitempty" doc:"what villages without any are called; absent: they are not counted"`
-}
+func cardText(c alerts.Card) api.CardText { return api.CardText{What: c.What, Do: c.Do, Dont: c.Dont} }
 
 type rulesInput struct {
 	Incident alerts.IncidentID `query:"incident" maxLength:"64" doc:"an incident that you may refer: marks the departments that have nobody for it"`
 }
 
-type rulesOutput struct {
-	Body struct {
-		Version    uint64         `json:"version"`
-		Categories []CategoryView `json:"categories"`
-		Moves      []MoveView     `json:"moves"`
-		Skills     []alerts.Coded `json:"skills" doc:"skills that people can have"`
-		Roles      []RoleView     `json:"roles" doc:"roles of the county's own, besides the shipped ones"`
-		Tallies    []TallyView    `json:"tallies" doc:"results that reports count besides"`
-		Former     []alerts.Coded `json:"former,omitempty" doc:"categories that only earlier versions had; incidents from then still name them"`
-	}
-}
+type rulesOutput struct{ Body api.RulesResponse }
 
 func (s *Server) rules(_ context.Context, c *call, in *rulesInput) (*rulesOutput, error) {
 	r := s.station.Rules()
@@ -161,10 +88,10 @@ func (s *Server) rules(_ context.Context, c *call, in *rulesInput) (*rulesOutput
 	}
 	out := &rulesOutput{}
 	out.Body.Version, out.Body.Former = r.Version, s.formerNames(alerts.KindRulesSet)
-	out.Body.Categories = []CategoryView{}
+	out.Body.Categories = []api.CategoryView{}
 	for _, id := range sortedKeys(r.Categories) {
 		c := r.Categories[id]
-		out.Body.Categories = append(out.Body.Categories, CategoryView{
+		out.Body.Categories = append(out.Body.Categories, api.CategoryView{
 			ID: id, Name: c.Name, Grade: c.Grade, Wanted: c.Wanted, Rings: emptyIfNil(c.Rings), Needs: c.Needs, Order: c.Order,
 			Sealed: c.Sealed, Alarm: len(c.Rings) > 0, PoliceOnly: c.WakesPoliceOnly(), Wakes: emptyIfNil(c.Wakes),
 			Level: cmp.Or(c.Level, alerts.LevelTownship), Handles: c.Handles, Sends: emptyIfNil(r.AssignableRoles(id)), Asks: c.Asks, Codes: c.Codes, Evidence: c.Evidence, Steps: c.Steps, Books: c.Books, Village: len(c.Village) > 0, Test: c.Test,
@@ -175,22 +102,22 @@ func (s *Server) rules(_ context.Context, c *call, in *rulesInput) (*rulesOutput
 	for _, id := range sortedKeys(r.Skills) {
 		out.Body.Skills = append(out.Body.Skills, alerts.Coded{ID: id, Name: r.Skills[id]})
 	}
-	out.Body.Roles = []RoleView{}
+	out.Body.Roles = []api.RoleView{}
 	for _, id := range sortedKeys(r.Roles) {
-		out.Body.Roles = append(out.Body.Roles, RoleView{id, r.Roles[id], slices.Contains(unstaffed, id)})
+		out.Body.Roles = append(out.Body.Roles, api.RoleView{ID: id, RoleRow: r.Roles[id], Unstaffed: slices.Contains(unstaffed, id)})
 	}
-	out.Body.Tallies = []TallyView{}
+	out.Body.Tallies = []api.TallyView{}
 	for _, t := range r.Tallies {
-		row := TallyView{ID: t.ID, Name: t.Name}
+		row := api.TallyView{ID: t.ID, Name: t.Name}
 		if t.None != (alerts.Text{}) {
 			row.None = &t.None
 		}
 		out.Body.Tallies = append(out.Body.Tallies, row)
 	}
-	out.Body.Moves = []MoveView{}
+	out.Body.Moves = []api.MoveView{}
 	for _, k := range r.PersonKinds() {
 		m := r.MoveOf(k)
-		out.Body.Moves = append(out.Body.Moves, MoveView{Kind: k, Field: alerts.FieldOf(k), By: emptyIfNil(m.By), At: m.At, From: m.From, Own: m.Own})
+		out.Body.Moves = append(out.Body.Moves, api.MoveView{Kind: k, Field: alerts.FieldOf(k), By: emptyIfNil(m.By), At: m.At, From: m.From, Own: m.Own})
 	}
 	return out, nil
 }
@@ -214,14 +141,7 @@ type incidentsInput struct {
 	Before   alerts.IncidentID `query:"before" maxLength:"64" doc:"last id of the previous page"`
 }
 
-type incidentsOutput struct {
-	Body struct {
-		Incidents  []alerts.Shown           `json:"incidents"`
-		Cursor     map[alerts.CellID]string `json:"cursor" doc:"per cell, the cursor of this answer; pass it as after in hello"`
-		More       bool                     `json:"more" doc:"there are older incidents: ask again with before"`
-		Incomplete bool                     `json:"incomplete,omitempty" doc:"closed incidents are missing because the disk did not give them in time: ask again"`
-	}
-}
+type incidentsOutput struct{ Body api.IncidentsResponse }
 
 // headersPerRead is how many headers are read at once: an answer that needs few of them does not copy all.
 const headersPerRead = 256
@@ -353,12 +273,7 @@ type eventInput struct {
 	Hash string `path:"hash" minLength:"64" maxLength:"64" pattern:"^[0-9a-f]+$"`
 }
 
-type eventOutput struct {
-	Body struct {
-		Event alerts.Hash `json:"event"`
-		Kept  api.Kept    `json:"kept"`
-	}
-}
+type eventOutput struct{ Body api.EventResponse }
 
 // event returns how an event is stored. Only people who were given its hash can ask, and the answer says nothing about
 // the incident.

@@ -13,6 +13,8 @@ type (
 	AuthMethod          = api.AuthMethod
 	BoardFrame          = api.BoardFrame
 	Called110           = api.Called110
+	CardText            = api.CardText
+	CategoryView        = api.CategoryView
 	CellView            = api.CellView
 	Change              = api.Change
 	ConfigError         = api.ConfigError
@@ -57,6 +59,7 @@ type (
 	MeshMember          = api.MeshMember
 	MeshTraffic         = api.MeshTraffic
 	MeshWeb             = api.MeshWeb
+	MoveView            = api.MoveView
 	OlderStationsError  = api.OlderStationsError
 	PersonChange        = api.PersonChange
 	PersonInfo          = api.PersonInfo
@@ -79,6 +82,7 @@ type (
 	RegisterError       = api.RegisterError
 	RelatedIncident     = api.RelatedIncident
 	RingForecast        = api.RingForecast
+	RoleView            = api.RoleView
 	ShownDesk           = api.ShownDesk
 	ShownSlot           = api.ShownSlot
 	StationInfo         = api.StationInfo
@@ -87,10 +91,12 @@ type (
 	StationsFrame       = api.StationsFrame
 	StoodDownFrame      = api.StoodDownFrame
 	Submitted           = api.Submitted
+	TallyView           = api.TallyView
 	TooFewStationsError = api.TooFewStationsError
 	VoiceError          = api.VoiceError
 	WaveReceipts        = api.WaveReceipts
 	WelcomeFrame        = api.WelcomeFrame
+	YearSpan            = api.YearSpan
 )
 
 const (

@@ -46,7 +46,7 @@ var residentLimits = map[string]residentLimit{
 }
 
 // signInResident opens the session of a resident's phone.
-func (s *Server) signInResident(c *call, f *signInForm) (*sessionOutput, error) {
+func (s *Server) signInResident(c *call, f *api.SignInForm) (*sessionOutput, error) {
 	if wait := s.attempts.take(time.Now(), attempt{"residents", c.from, signInRate}); wait > 0 {
 		return nil, tooManyAttempts(wait, "too many sign-ins from this address", "call 110 if somebody is in danger")
 	}

@@ -16,7 +16,7 @@ import (
 func (v *town) aPhone(at alerts.StationID, secret string) string {
 	v.t.Helper()
 	a := v.post(at, "/v1/session", "", map[string]any{"resident": secret})
-	var out sessionBody
+	var out api.SessionBody
 	a.json(v.t, &out)
 	if a.status != 200 || !out.Person.ID.Resident() || len(out.Person.Roles) > 0 {
 		v.t.Fatalf("a resident's phone at %s: %d %s", at, a.status, a.body)

@@ -157,7 +157,7 @@ func wrongKey() *api.Problem {
 		"try again, or sign in with the password").At("body.assertion")
 }
 
-func (s *Server) signInKey(c *call, f *signInForm) (*sessionOutput, error) {
+func (s *Server) signInKey(c *call, f *api.SignInForm) (*sessionOutput, error) {
 	if wait := s.attempts.take(time.Now(), attempt{"cards", c.from, signInRate}); wait > 0 {
 		return nil, tooManyAttempts(wait, "too many sign-ins from this address", "others are not affected")
 	}

@@ -39,30 +39,9 @@ const (
 		"kiosk listener; `resident`, for somebody without an account, who may only report and follow the own reports. With the token of an earlier session in Authorization, its websockets continue in the new one."
 )
 
-type entryOutput struct {
-	Body struct {
-		County    string           `json:"county"`
-		Station   api.StationName  `json:"station"`
-		Demo      bool             `json:"demo" doc:"sign in as anybody of GET /v1/people, without credentials"`
-		Kiosk     bool             `json:"kiosk" doc:"this page may open the session of the station's own kiosk"`
-		Secure    bool             `json:"secure" doc:"the connection is encrypted or local; otherwise sign-in is refused"`
-		Methods   []api.AuthMethod `json:"ways" enum:"card,password,key"`
-		Challenge string           `json:"challenge" doc:"for the card's device to sign"`
-		Expires   alerts.Stamp     `json:"expires" doc:"when the challenge expires"`
+type entryOutput struct{ Body api.EntryResponse }
 
-		Controller *alerts.Controller `json:"controller,omitempty" doc:"who is responsible for the county's personal data; absent: the county has not filled it in"`
-		KeepYears  YearSpan           `json:"keep_years" doc:"for how many years after an incident is archived its texts are kept, by category"`
-		Board      bool               `json:"board,omitempty" doc:"the county shows the public board, GET /board"`
-	}
-}
-
-// YearSpan is the range of a number of years.
-type YearSpan struct {
-	Least int `json:"least"`
-	Most  int `json:"most"`
-}
-
-func yearsKept(r *alerts.Rules) (y YearSpan) {
+func yearsKept(r *alerts.Rules) (y api.YearSpan) {
 	for id := range r.Categories {
 		n := r.YearsKept(id)
 		if y.Least == 0 || n < y.Least {
@@ -104,35 +83,11 @@ func (s *Server) demoOnly(c *call) error {
 	return nil
 }
 
-type signInInput struct{ Body signInForm }
-
-type signInForm struct {
-	Person    alerts.PersonID `json:"person,omitempty" maxLength:"64" doc:"demo: id of a person of GET /v1/people"`
-	Kiosk     bool            `json:"kiosk,omitempty" doc:"open the session of this station's own kiosk"`
-	Key       []byte          `json:"key,omitempty" maxLength:"400" doc:"with kiosk: the page's public key (SPKI); the page gets a card, to use another station while this one is down"`
-	Resident  string          `json:"resident,omitempty" minLength:"32" maxLength:"64" pattern:"^[A-Za-z0-9-]+$" doc:"open the session of a resident's phone, without an account: a random secret that the phone made and keeps. The same secret finds the phone's reports again"`
-	Login     string          `json:"login,omitempty" maxLength:"64" doc:"or phone number, or a unique name"`
-	Password  string          `json:"password,omitempty" maxLength:"200"`
-	Assertion map[string]any  `json:"assertion,omitempty" doc:"with login: result of navigator.credentials.get, see POST /v1/session/key"`
-	Card      string          `json:"card,omitempty" maxLength:"4000"`
-	Challenge string          `json:"challenge,omitempty" maxLength:"100" doc:"of GET /v1/entry"`
-	Signature []byte          `json:"signature,omitempty" maxLength:"100" doc:"r and s, 64 bytes, as WebCrypto returns them"`
-}
-
-type sessionBody struct {
-	Token   string           `json:"token,omitempty" doc:"bearer token. Valid at the issuing station; those of police posts and centres also at other posts and centres, in the demo everywhere"`
-	Person  api.PersonInfo   `json:"person"`
-	Station alerts.StationID `json:"station" doc:"the station that answers"`
-	Kiosk   bool             `json:"kiosk"`
-	Expires alerts.Stamp     `json:"expires" doc:"sign in again before then; alarms continue to sound"`
-	Method  api.AuthMethod   `json:"way,omitempty" enum:"card,password,key,kiosk" doc:"how the session was opened; absent in the demo"`
-	Idle    int              `json:"idle_seconds,omitempty" doc:"after this time without use, the password is required again; alarms continue to sound"`
-	Card    string           `json:"card,omitempty" doc:"store it, in place of the device's previous card"`
-}
+type signInInput struct{ Body api.SignInForm }
 
 type sessionOutput struct {
 	SetCookie []http.Cookie `header:"Set-Cookie"`
-	Body      sessionBody
+	Body      api.SessionBody
 }
 
 func (s *Server) signIn(ctx context.Context, c *call, in *signInInput) (*sessionOutput, error) {
@@ -177,7 +132,7 @@ func (s *Server) requireSecure(c *call) error {
 		"open the station by its https:// address").At("header.Host")
 }
 
-func (s *Server) signInDemo(c *call, f *signInForm) (*sessionOutput, error) {
+func (s *Server) signInDemo(c *call, f *api.SignInForm) (*sessionOutput, error) {
 	if err := s.demoOnly(c); err != nil {
 		return nil, err
 	}
@@ -223,15 +178,15 @@ func (s *Server) startSession(c *call, say claims) (*sessionOutput, error) {
 	return out, nil
 }
 
-func (s *Server) sessionInfo(w *principal) sessionBody {
-	b := sessionBody{Person: w.info(), Station: s.station.Self().ID, Kiosk: w.kiosk, Expires: alerts.Stamp(w.expires), Method: w.method}
+func (s *Server) sessionInfo(w *principal) api.SessionBody {
+	b := api.SessionBody{Person: w.info(), Station: s.station.Self().ID, Kiosk: w.kiosk, Expires: alerts.Stamp(w.expires), Method: w.method}
 	if w.method.AtDesk() {
 		b.Idle = int(idleLimit.Seconds())
 	}
 	return b
 }
 
-type whoOutput struct{ Body sessionBody }
+type whoOutput struct{ Body api.SessionBody }
 
 func (s *Server) whoAmI(_ context.Context, c *call, _ *struct{}) (*whoOutput, error) {
 	return &whoOutput{Body: s.sessionInfo(c.who)}, nil

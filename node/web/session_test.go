@@ -22,7 +22,7 @@ func TestAPhoneGetsIn(t *testing.T) {
 		}
 		for _, at := range []alerts.StationID{"xinzhuang", "zhangyong", "hancun-post"} {
 			a := v.signInCard(at, h, "")
-			var in sessionBody
+			var in api.SessionBody
 			a.json(t, &in)
 			if a.status != 200 || in.Person.ID != "volunteer" || in.Method != api.AuthCard {
 				t.Fatalf("at %s: %d %s", at, a.status, a.body)
@@ -42,7 +42,7 @@ func TestARelayedChallenge(t *testing.T) {
 		h, _ := v.enrolled("hancun-post", "admin", "officer")
 		wanted := v.challenge("caojiawu-post")
 		answered := h.sign(t, "zhangyong", wanted)
-		form := signInForm{Card: h.card, Challenge: wanted, Signature: answered}
+		form := api.SignInForm{Card: h.card, Challenge: wanted, Signature: answered}
 		if a := v.post("caojiawu-post", "/v1/session", "", form); a.status != 401 || a.problem(t).Code != "wrong_signature" {
 			t.Errorf("relayed: %d %s", a.status, a.body)
 		}
@@ -55,11 +55,11 @@ func TestARelayedChallenge(t *testing.T) {
 		}
 		late := v.challenge("caojiawu-post")
 		time.Sleep(time.Minute)
-		if a := v.post("caojiawu-post", "/v1/session", "", signInForm{Card: h.card, Challenge: late, Signature: h.sign(t, "caojiawu-post", late)}); a.status != 401 {
+		if a := v.post("caojiawu-post", "/v1/session", "", api.SignInForm{Card: h.card, Challenge: late, Signature: h.sign(t, "caojiawu-post", late)}); a.status != 401 {
 			t.Errorf("after a minute: %d %s", a.status, a.body)
 		}
 		other := v.challenge("hancun-post")
-		if a := v.post("caojiawu-post", "/v1/session", "", signInForm{Card: h.card, Challenge: other, Signature: h.sign(t, "caojiawu-post", other)}); a.status != 401 {
+		if a := v.post("caojiawu-post", "/v1/session", "", api.SignInForm{Card: h.card, Challenge: other, Signature: h.sign(t, "caojiawu-post", other)}); a.status != 401 {
 			t.Errorf("another station's challenge: %d %s", a.status, a.body)
 		}
 	})
@@ -127,7 +127,7 @@ func TestWhatACardWasWorth(t *testing.T) {
 			}},
 		} {
 			h, _ := v.enrolled("xinzhuang", "admin", c.person)
-			var in sessionBody
+			var in api.SessionBody
 			v.signInCard("hancun-post", h, "").json(t, &in)
 			p := v.listenWith("hancun-post", in.Token, "d-"+c.person)
 			p.count(t, "welcome", 1)
@@ -159,8 +159,8 @@ func TestADeskIsNeverSilenced(t *testing.T) {
 	inOwnCounty(t, func(t *testing.T, v *town) {
 		v.register()
 		v.setPassword("dispatcher", "li")
-		a := v.post("hancun-post", "/v1/session", "", signInForm{Login: "li", Password: goodPassword})
-		var in sessionBody
+		a := v.post("hancun-post", "/v1/session", "", api.SignInForm{Login: "li", Password: goodPassword})
+		var in api.SessionBody
 		a.json(t, &in)
 		if a.status != 200 || in.Method != api.AuthPassword || in.Idle != int(idleLimit.Seconds()) {
 			t.Fatalf("got %d %s", a.status, a.body)
@@ -185,8 +185,8 @@ func TestADeskIsNeverSilenced(t *testing.T) {
 		if a := get(in.Token); a.status != 401 {
 			t.Errorf("when it is over: %d", a.status)
 		}
-		again := v.post("hancun-post", "/v1/session", in.Token, signInForm{Login: "li", Password: goodPassword})
-		var renewed sessionBody
+		again := v.post("hancun-post", "/v1/session", in.Token, api.SignInForm{Login: "li", Password: goodPassword})
+		var renewed api.SessionBody
 		again.json(t, &renewed)
 		if again.status != 200 || get(renewed.Token).status != 200 {
 			t.Fatalf("renewed: %d %s", again.status, again.body)
@@ -214,7 +214,7 @@ func TestADeskIsFamiliarToEveryShift(t *testing.T) {
 	inOwnCounty(t, func(t *testing.T, v *town) {
 		v.register()
 		v.setPassword("dispatcher", "li")
-		a := v.post("hancun-post", "/v1/session", "", signInForm{Login: "li", Password: goodPassword})
+		a := v.post("hancun-post", "/v1/session", "", api.SignInForm{Login: "li", Password: goodPassword})
 		if a.status != 200 {
 			t.Fatalf("got %d %s", a.status, a.body)
 		}
@@ -247,7 +247,7 @@ func TestANewRoleCountsWhereTheLiveLinkGoesOn(t *testing.T) {
 			}
 		}
 		v.mu.Unlock()
-		if a := v.post("hancun-post", "/v1/session", token, signInForm{Login: "far", Password: goodPassword}); a.status != 200 {
+		if a := v.post("hancun-post", "/v1/session", token, api.SignInForm{Login: "far", Password: goodPassword}); a.status != 200 {
 			t.Fatalf("signed in again: %d %s", a.status, a.body)
 		}
 		time.Sleep(2 * tick)
@@ -275,7 +275,7 @@ func TestGuessedPasswords(t *testing.T) {
 		v.register()
 		v.setPassword("dispatcher", "li")
 		sign := func(login, password, from, cookie string) answer {
-			return v.post("hancun-post", "/v1/session", "", signInForm{Login: login, Password: password}, map[string]string{"X-Forwarded-For": from, "Cookie": cookie})
+			return v.post("hancun-post", "/v1/session", "", api.SignInForm{Login: login, Password: password}, map[string]string{"X-Forwarded-For": from, "Cookie": cookie})
 		}
 		first := sign("li", goodPassword, "10.1.1.1", "")
 		var known string
@@ -310,7 +310,7 @@ func TestGuessedPasswords(t *testing.T) {
 		if a := sign("li", goodPassword, "10.1.1.2", ""); a.status != 200 {
 			t.Errorf("the dispatcher at another one: %d %s", a.status, a.body)
 		}
-		if a := v.post("xinzhuang", "/v1/session", "", signInForm{Login: "li", Password: goodPassword}); a.status != 403 || a.problem(t).Code != "not_here" {
+		if a := v.post("xinzhuang", "/v1/session", "", api.SignInForm{Login: "li", Password: goodPassword}); a.status != 403 || a.problem(t).Code != "not_here" {
 			t.Errorf("at a village: %d %s", a.status, a.body)
 		}
 	})
@@ -320,18 +320,18 @@ func TestGuessedPasswords(t *testing.T) {
 func TestTheKiosk(t *testing.T) {
 	inOwnCounty(t, func(t *testing.T, v *town) {
 		v.register()
-		if a := v.post("xinzhuang", "/v1/session", "", signInForm{Kiosk: true}); a.status != 403 || a.problem(t).Code != "not_the_kiosk" {
+		if a := v.post("xinzhuang", "/v1/session", "", api.SignInForm{Kiosk: true}); a.status != 403 || a.problem(t).Code != "not_the_kiosk" {
 			t.Fatalf("at the station's own address: %d %s", a.status, a.body)
 		}
 		h := newHandset(t)
-		var in sessionBody
-		v.atKiosk("xinzhuang", func() { v.post("xinzhuang", "/v1/session", "", signInForm{Kiosk: true, Key: h.spki}).json(t, &in) })
+		var in api.SessionBody
+		v.atKiosk("xinzhuang", func() { v.post("xinzhuang", "/v1/session", "", api.SignInForm{Kiosk: true, Key: h.spki}).json(t, &in) })
 		if !in.Kiosk || in.Card == "" {
 			t.Fatalf("got %+v", in)
 		}
 		v.raise("xinzhuang", in.Token, abduction)
 		h.card = in.Card
-		var there sessionBody
+		var there api.SessionBody
 		v.signInCard("hancun-post", h, "").json(t, &there)
 		if !there.Kiosk || there.Person.ID != api.KioskPerson("xinzhuang") {
 			t.Fatalf("at the neighbour's: %+v", there)
@@ -379,7 +379,7 @@ func TestAnOldCard(t *testing.T) {
 				t.Fatal(err)
 			}
 			a := v.signInCard(c.at, h, "")
-			var in sessionBody
+			var in api.SessionBody
 			a.json(t, &in)
 			if a.status != c.status || (in.Card != "") != c.renewed {
 				t.Errorf("%s: %d %s", c.otherwise, a.status, a.body)

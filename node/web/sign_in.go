@@ -61,7 +61,7 @@ func postsOnly(detail string) *api.Problem {
 	return api.NewProblem(http.StatusForbidden, "not_here", detail, "do it at a police post or centre")
 }
 
-func (s *Server) signInPassword(ctx context.Context, c *call, f *signInForm) (*sessionOutput, error) {
+func (s *Server) signInPassword(ctx context.Context, c *call, f *api.SignInForm) (*sessionOutput, error) {
 	if !s.station.Self().Kind.Trusted() {
 		return nil, postsOnly("passwords only work at police posts and centres")
 	}
@@ -116,7 +116,7 @@ func wrongPassword() *api.Problem {
 		"check both; an admin can send you an invitation to set a new password").At("body")
 }
 
-func (s *Server) signInCard(c *call, f *signInForm) (*sessionOutput, error) {
+func (s *Server) signInCard(c *call, f *api.SignInForm) (*sessionOutput, error) {
 	if wait := s.attempts.take(time.Now(), attempt{"cards", c.from, signInRate}); wait > 0 {
 		return nil, tooManyAttempts(wait, "too many sign-ins from this address", "others are not affected")
 	}
@@ -199,7 +199,7 @@ func (s *Server) signCard(card access.Card) (string, error) {
 	return s.station.Sign(said)
 }
 
-func (s *Server) signInKiosk(c *call, f *signInForm) (*sessionOutput, error) {
+func (s *Server) signInKiosk(c *call, f *api.SignInForm) (*sessionOutput, error) {
 	if !c.kiosk {
 		return nil, api.NewProblem(http.StatusForbidden, "not_the_kiosk", "the kiosk's session can only be opened on the machine itself, at the kiosk's own address",
 			"open http://127.0.0.1 with the kiosk's port there, or enrol this device as a kiosk with an invitation").At("body.kiosk")
