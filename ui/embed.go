@@ -9,7 +9,6 @@ package ui
 import (
 	"embed"
 	"io/fs"
-	"path"
 )
 
 //go:embed all:dist
@@ -18,14 +17,19 @@ var dist embed.FS
 //go:embed unbuilt
 var unbuilt embed.FS
 
+// sources are the pages before the build. Only their names are used.
+//
+//go:embed *.html
+var sources embed.FS
+
 //go:embed manual
 var manual embed.FS
 
 // Manual returns the manual's pages, in Markdown, and their pictures.
 func Manual() fs.FS { return sub(manual, "manual") }
 
-// Files returns the screens as a file system: index.html, kiosk.html, patrol.html, dispatch.html, history.html, enrol.html,
-// admin.html, gallery.html, report.html, codes.html, the service worker sw.js and, under assets, what they load.
+// Files returns the screens as a file system: a page for each HTML file of this folder, the service worker sw.js and,
+// under assets, what they load.
 func Files() fs.FS {
 	if Built() {
 		return sub(dist, "dist/app")
@@ -52,7 +56,7 @@ func sub(f fs.FS, dir string) fs.FS {
 type plain struct{ fs.FS }
 
 func (p plain) Open(name string) (fs.File, error) {
-	if path.Ext(name) == ".html" {
+	if info, err := fs.Stat(sources, name); err == nil && !info.IsDir() {
 		name = "index.html"
 	}
 	return p.FS.Open(name)

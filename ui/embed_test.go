@@ -2,6 +2,7 @@ package ui_test
 
 import (
 	"io/fs"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -11,7 +12,11 @@ import (
 // Whether the screens were built or not, each page is there and is a page.
 func TestEveryPageIsThere(t *testing.T) {
 	files := ui.Files()
-	for _, name := range []string{"index.html", "kiosk.html", "patrol.html", "dispatch.html", "history.html", "enrol.html", "admin.html", "gallery.html", "report.html", "codes.html"} {
+	names, err := filepath.Glob("*.html")
+	if err != nil || len(names) == 0 {
+		t.Fatalf("no pages: %v", err)
+	}
+	for _, name := range names {
 		b, err := fs.ReadFile(files, name)
 		if err != nil {
 			t.Fatalf("%s: %v", name, err)
@@ -28,7 +33,9 @@ func TestEveryPageIsThere(t *testing.T) {
 			}
 		}
 	}
-	if _, err := fs.Stat(files, "nothing.js"); err == nil {
-		t.Error("a file that is not there was found")
+	for _, name := range []string{"nothing.js", "nothing.html"} {
+		if _, err := fs.Stat(files, name); err == nil {
+			t.Errorf("%s is not there, but was found", name)
+		}
 	}
 }

@@ -1,6 +1,10 @@
+import { writeFileSync } from 'node:fs';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
+import { generated, moduleOf, pagesIn } from './scripts/pages.js';
+
+const pages = pagesIn('.');
 
 // Old kiosk computers stay in service for years; this is the oldest browser that a screen must run in.
 const oldest = ['chrome87', 'firefox78', 'safari14'];
@@ -20,8 +24,13 @@ function withoutWhere(): Plugin {
   };
 }
 
+/** Writes the module from which the screens and the service worker learn the pages. */
+function pageList(): Plugin {
+  return { name: 'page-list', apply: 'build', buildStart: () => writeFileSync(generated, moduleOf(pages)) };
+}
+
 export default defineConfig({
-  plugins: [svelte(), withoutWhere()],
+  plugins: [svelte(), withoutWhere(), pageList()],
   build: {
     target: oldest,
     cssTarget: oldest,
@@ -31,7 +40,7 @@ export default defineConfig({
     assetsInlineLimit: 0,
     rollupOptions: {
       input: {
-        ...Object.fromEntries(['index', 'kiosk', 'patrol', 'dispatch', 'history', 'enrol', 'admin', 'gallery', 'report', 'codes'].map((page) => [page, `${page}.html`])),
+        ...Object.fromEntries(pages.map((page) => [page.entry, page.file])),
         sw: 'src/worker/sw.ts',
       },
       // A service worker has one address for ever, and only what lies under its folder.
@@ -43,6 +52,6 @@ export default defineConfig({
     environment: 'jsdom',
     isolate: false,
     setupFiles: ['src/vitest.setup.ts'],
-    include: ['src/**/*.test.ts'],
+    include: ['src/**/*.test.ts', 'scripts/*.test.js'],
   },
 });

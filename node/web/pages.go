@@ -17,18 +17,9 @@ import (
 // gallery shows the user interface's components to developers, in the demo only.
 const gallery = "gallery.html"
 
-// pages serves the user interface.
+// pages serves the user interface. It keeps no list of pages: NAME.html is served at /NAME, unless a route has that path.
 func (s *Server) pages(mux *http.ServeMux) {
-	all := map[string]string{
-		"/{$}": "index.html", "/kiosk": "kiosk.html", "/patrol": "patrol.html", "/dispatch": "dispatch.html", "/history": "history.html",
-		"/enrol": "enrol.html", "/admin": "admin.html", "/report": "report.html", "/codes": "codes.html",
-	}
-	if s.demo {
-		all["/gallery"] = gallery
-	}
-	for address, file := range all {
-		mux.HandleFunc("GET "+address, func(w http.ResponseWriter, r *http.Request) { s.serveFile(w, r, file) })
-	}
+	mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, r *http.Request) { s.serveFile(w, r, "index.html") })
 	mux.HandleFunc("GET /board", s.serveBoardPage)
 	s.plainHTTP["GET /board"] = true // figures for everybody
 	mux.HandleFunc("GET /theme.js", func(w http.ResponseWriter, r *http.Request) { s.serveFile(w, r, "theme.js") })
@@ -38,18 +29,38 @@ func (s *Server) pages(mux *http.ServeMux) {
 			api.NewProblem(http.StatusMethodNotAllowed, "wrong_method", "pages are read-only", "the API is under /v1").Write(w)
 			return
 		}
+		if file, ok := s.pageAt(r.URL.Path); ok {
+			r.Pattern = "GET " + r.URL.Path // the request metrics count each page as a route
+			s.serveFile(w, r, file)
+			return
+		}
 		s.serveFile(w, r, strings.TrimPrefix(path.Clean(r.URL.Path), "/"))
 	})
+}
+
+// pageAt returns the file of the page at an address, if the user interface has one. The start page is at / only.
+func (s *Server) pageAt(address string) (file string, ok bool) {
+	name := strings.TrimPrefix(address, "/")
+	if name == "index" || strings.Contains(name, "/") {
+		return "", false
+	}
+	file = name + ".html"
+	return file, s.hasFile(file)
+}
+
+// hasFile reports whether the user interface has a file that this station serves.
+func (s *Server) hasFile(name string) bool {
+	if s.ui == nil || !fs.ValidPath(name) || name == gallery && !s.demo {
+		return false
+	}
+	info, err := fs.Stat(s.ui, name)
+	return err == nil && !info.IsDir()
 }
 
 // serveFile serves a file of the user interface. Names under assets contain a hash and are cached forever; pages are
 // revalidated on every request.
 func (s *Server) serveFile(w http.ResponseWriter, r *http.Request, name string) {
-	if s.ui == nil || !fs.ValidPath(name) || name == gallery && !s.demo {
-		s.pageNotFound(w)
-		return
-	}
-	if info, err := fs.Stat(s.ui, name); err != nil || info.IsDir() {
+	if !s.hasFile(name) {
 		s.pageNotFound(w)
 		return
 	}

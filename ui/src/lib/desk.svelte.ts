@@ -12,11 +12,10 @@ import { OwnStatus } from './ownstatus.svelte';
 import { isUnderWay } from './participation';
 import { Photos } from './photos.svelte';
 import { Renewal } from './renewal.svelte';
+import type { Page } from './pages.gen';
 import { dispatchRoles, has, type Session } from './session.svelte';
 import { Sound } from './sound.svelte';
 import { say } from '../words/words.svelte';
-
-export type Page = 'kiosk' | 'patrol' | 'dispatch' | 'start' | 'report';
 
 /** Whether both people are dispatchers and see the same incidents, so that one can take over the other's list. */
 const sameDesk = (a: Desk, session: Session): boolean => has(a.session.person, dispatchRoles) && has(session.person, dispatchRoles);

@@ -1,6 +1,7 @@
 import { Cards, deviceOf, type Card } from './cards';
 import { Client, Problem } from './client';
-import { Desk, type Page } from './desk.svelte';
+import { Desk } from './desk.svelte';
+import type { Page } from './pages.gen';
 import { registerServiceWorker } from './serviceworker';
 import { askEntry, rememberedCounty } from './entry';
 import { Session } from './session.svelte';

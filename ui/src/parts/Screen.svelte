@@ -3,7 +3,8 @@
   import { awake, whenAttended } from '../lib/awake.svelte';
   import { framed } from '../lib/framed';
   import { PageDesks } from '../lib/pagedesks.svelte';
-  import type { Desk, Page } from '../lib/desk.svelte';
+  import type { Desk } from '../lib/desk.svelte';
+  import type { Page } from '../lib/pages.gen';
   import { syncTones } from '../lib/tones.svelte';
   import { isApple } from '../pages/enrol/browser';
   import { say } from '../words/words.svelte';

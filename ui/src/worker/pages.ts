@@ -1,12 +1,10 @@
-// Which pages the browser caches, with the files that each needs. A page's copy is renewed with every good response,
+// How the browser caches pages, with the files that each needs. A page's copy is renewed with every good response,
 // after its files are cached: a copy is always complete, and files of an older version are deleted with the first visit
 // to a newer one.
+import { offlinePages } from '../lib/pages.gen';
 
 /** One cache for all versions, because its entries are renewed one by one. */
 export const cacheName = 'hive-pages';
-
-/** The pages that open while their station is down. */
-export const pages = ['/', '/patrol', '/kiosk', '/dispatch', '/enrol', '/report'];
 
 /** How long a station may take to answer before the cached copy is shown, in ms. */
 export const pageTimeout = 4_000;
@@ -47,8 +45,8 @@ async function fetchMissing(cache: Cache, get: Get, paths: string[]): Promise<st
 
 /** Deletes files that no cached page needs. */
 async function sweep(cache: Cache, fresh: string[]): Promise<void> {
-  const wanted = new Set([...pages, ...fresh]);
-  for (const page of pages) {
+  const wanted = new Set([...offlinePages, ...fresh]);
+  for (const page of offlinePages) {
     const text = await (await cache.match(page))?.text();
     for (const path of dependenciesOf(text ?? '')) {
       wanted.add(path);

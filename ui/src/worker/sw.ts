@@ -1,6 +1,7 @@
 // The service worker: opens a station's pages from the cache while the station is down or slow. It never caches /v1, so
 // that no data about incidents is outdated.
-import { copyFirst, cachePage, pages, pageTimeout, cacheName } from './pages';
+import { offlinePages } from '../lib/pages.gen';
+import { copyFirst, cachePage, pageTimeout, cacheName } from './pages';
 
 interface Extended extends Event {
   waitUntil(p: Promise<unknown>): void;
@@ -57,7 +58,7 @@ async function file(request: Request, path: string): Promise<Response> {
 }
 
 worker.addEventListener('install', (e: Extended) => {
-  e.waitUntil(Promise.all(pages.map((p) => fetchAndKeep(p).catch(() => undefined))).then(() => worker.skipWaiting()));
+  e.waitUntil(Promise.all(offlinePages.map((p) => fetchAndKeep(p).catch(() => undefined))).then(() => worker.skipWaiting()));
 });
 
 worker.addEventListener('activate', (e: Extended) => e.waitUntil(worker.clients.claim()));
@@ -66,6 +67,6 @@ worker.addEventListener('fetch', (e: Fetched) => {
   const { method, url } = e.request;
   const { origin, pathname } = new URL(url);
   if (method !== 'GET' || origin !== self.location.origin) return;
-  if (pages.includes(pathname)) e.respondWith(open(e, pathname));
+  if (offlinePages.includes(pathname)) e.respondWith(open(e, pathname));
   else if (copyFirst(pathname) || /^\/[\w-]+\.(svg|png|json)$/.test(pathname)) e.respondWith(file(e.request, pathname));
 });
