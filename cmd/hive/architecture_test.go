@@ -48,7 +48,7 @@ var allowedImports = map[string][]string{
 	"node/history":          {"alerts"},
 	"node/access":           {"alerts"},
 	"node/api":              {"alerts", "node/internal/losses"},
-	"node/web":              {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/roads", "node/internal/losses", "node/sheet", "node/textfile"},
+	"node/web":              {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/roads", "node/internal/losses", "node/internal/submit/intake", "node/sheet", "node/textfile"},
 	"node": {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/pmtiles", "node/basemap/roads", "node/notifiers", "node/history", "cluster", "cluster/wire", "cluster/trust", "cluster/disk", "cluster/gossip", "cluster/mapfile", "cluster/media", "cluster/pending", "cluster/documents", "cluster/record",
 		"configs", "node/internal/acme", "node/internal/losses", "node/sheet", "node/textfile", "node/internal/phones", "node/web", "ui"},
 
@@ -59,6 +59,8 @@ var allowedImports = map[string][]string{
 	"node/internal/phones": {"alerts"},
 
 	"node/internal/promises": {},
+
+	"node/internal/submit/intake": {"alerts", "node/api"},
 
 	"node/month":       {"alerts", "node/textfile"},
 	"node/sim/history": {"alerts"},

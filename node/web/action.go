@@ -20,6 +20,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/submit/intake"
 )
 
 // actionKinds are the event kinds that POST /v1/incidents/{id}/events accepts.
@@ -98,7 +99,7 @@ func (s *Server) act(ctx context.Context, c *call, in *actionInput) (*submittedO
 	}
 	s.hub.trackEvent(t, c.who.Person)
 	if described != nil {
-		s.addEvent(ctx, c, t, d.ID+"/described", described)
+		_, _ = trackedStation{s.station, s}.Do(ctx, c.who.Subject, t.Incident, d.ID+"/described", nil, described) // the action stands without it
 	}
 	return s.respond(ctx, in.Prefer, t)
 }
@@ -215,12 +216,6 @@ func (s *Server) checkVoice(b alerts.Body) error {
 		"write it, or upgrade them first").At("body.voice")
 }
 
-func unknownCategory(rules *alerts.Rules, id string) *api.Problem {
-	p := api.NewProblem(http.StatusUnprocessableEntity, "unknown_category", "no category "+strconv.Quote(id), "use one of the known categories")
-	p.Known = sortedKeys(rules.Categories)
-	return p
-}
-
 func unknownPerson(where string) *api.Problem {
 	return api.NewProblem(http.StatusUnprocessableEntity, "unknown_person", "the county has no such person", "use an id of GET /v1/people").At(where)
 }
@@ -295,13 +290,13 @@ func (s *Server) complete(d *action, i *alerts.Incident) error {
 	switch b := d.body.(type) {
 	case *alerts.Appointed:
 		if !b.Off {
-			return s.checkNotPast("at", b.At)
+			return intake.CheckNotPast("at", b.At, s.sessions.now())
 		}
 	case *alerts.Wished:
-		return s.checkNotPast("at", b.At)
+		return intake.CheckNotPast("at", b.At, s.sessions.now())
 	case *alerts.Stepped:
 		if b.Due != nil {
-			return s.checkNotPast("due", *b.Due)
+			return intake.CheckNotPast("due", *b.Due, s.sessions.now())
 		}
 	case *alerts.Clue:
 		if b.SeenAt.IsZero() {
@@ -329,7 +324,7 @@ func (s *Server) complete(d *action, i *alerts.Incident) error {
 func (s *Server) completeCorrected(b *alerts.Corrected, i *alerts.Incident, locate func(*alerts.Place) error) error {
 	rules := s.station.Rules()
 	if _, known := rules.Categories[b.Category]; !known && b.Category != "" {
-		return unknownCategory(rules, b.Category).At("body.category")
+		return intake.UnknownCategory(rules, b.Category).At("body.category")
 	}
 	if err := locate(b.Place); err != nil {
 		return err
@@ -338,15 +333,6 @@ func (s *Server) completeCorrected(b *alerts.Corrected, i *alerts.Incident, loca
 		return api.NewProblem(http.StatusUnprocessableEntity, "no_place", "the place is none of the county's", "give lon and lat, or a grid or landmark of GET /v1/grids").At("body.place")
 	}
 	rules.CompleteCorrected(b, i)
-	return nil
-}
-
-// checkNotPast refuses a time that must be a typing mistake.
-func (s *Server) checkNotPast(field string, at time.Time) error {
-	if now := s.hub.sessions.now(); alerts.LongPast(at, now) {
-		return api.NewProblem(http.StatusUnprocessableEntity, "past", fmt.Sprintf("%s, %s, is long past; it is %s now", field, at.In(alerts.ChinaTime).Format(time.DateTime), now.In(alerts.ChinaTime).Format(time.DateTime)),
-			"give a time in the future").At("body." + field)
-	}
 	return nil
 }
 

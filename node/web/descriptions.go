@@ -1,11 +1,9 @@
 package web
 
 import (
-	"context"
 	"fmt"
 	"net/http"
 	"strings"
-	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
@@ -69,43 +67,4 @@ func (s *Server) checkDescription(i *alerts.Incident, b *alerts.Described) error
 			"put the change on the clue card").At("body.kind")
 	}
 	return nil
-}
-
-// addDetails adds answers and the caller's contact to a new alert. It waits for the disk until the deadline of the
-// raise, and no longer.
-func (s *Server) addDetails(ctx context.Context, c *call, t api.Submitted, id string, in *raiseInput, until time.Time, dropped *api.Dropped) {
-	ctx, cancel := context.WithDeadline(ctx, until)
-	defer cancel()
-	// A repeated request may be refused for what the first one added.
-	lost := func(name string, b alerts.Body) bool { return !s.addEvent(ctx, c, t, id+name, b) && !t.Again }
-	public, others := s.station.Rules().Categories[in.Body.Category].SplitPublic(s.usableAnswers(in.Body.Category, in.Body.Answers, dropped))
-	if len(others) > 0 && lost("/asked", &alerts.Asked{Answers: others}) {
-		dropped.Answers = true
-	}
-	if len(public) > 0 && lost("/described", &alerts.Described{Answers: public}) {
-		dropped.Answers = true
-	}
-	if by := in.Body.Caller; by != nil && *by != (alerts.CallerGiven{}) {
-		dropped.Caller = lost("/caller", by)
-	}
-}
-
-// maxAnswer is how many characters of an answer an event takes.
-const maxAnswer = 200
-
-// usableAnswers returns the answers of a report that an event takes, so that one bad answer does not cost the others. The
-// rules may have changed, and a mediator may have left, since the report was written.
-func (s *Server) usableAnswers(category string, given map[string]string, dropped *api.Dropped) map[string]string {
-	usable := s.station.Rules().ValidAnswers(category, given)
-	for q := range s.unknownMediators(category, usable) {
-		delete(usable, q)
-	}
-	for q, a := range given {
-		if _, ok := usable[q]; !ok {
-			dropped.Answers = dropped.Answers || a != ""
-		} else if letters := []rune(a); len(letters) > maxAnswer {
-			usable[q], dropped.Text = string(letters[:maxAnswer]), true
-		}
-	}
-	return usable
 }

@@ -10,6 +10,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/submit/intake"
 )
 
 // A phone that knew its position to 35 km only had its fire refused. The alarm is now at the station, and the answer says so.
@@ -53,7 +54,7 @@ func TestAnAlertSaysWhichDetailsItLost(t *testing.T) {
 			{`"caller":{"number":"１３８ 0013 转 8"}`, "", nil},
 			{`"caller":{"number":"` + strings.Repeat("1", 100) + `"}`, "", &api.Dropped{Caller: true}},
 			{`"answers":{"gone":"yes","way":"东"}`, "东", &api.Dropped{Answers: true}},
-			{`"answers":{"way":"` + strings.Repeat("东", maxAnswer+1) + `"}`, strings.Repeat("东", maxAnswer), &api.Dropped{Text: true}},
+			{`"answers":{"way":"` + strings.Repeat("东", intake.MaxAnswer+1) + `"}`, strings.Repeat("东", intake.MaxAnswer), &api.Dropped{Text: true}},
 		} {
 			taken := v.raise("hancun-post", desk, `{"category":"abduction","place":{"grid":"xinzhuang-1"},`+c.more+`}`)
 			i, _ := v.at("hancun-post").Incident(taken.Incident)

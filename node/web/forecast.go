@@ -6,6 +6,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/submit/intake"
 )
 
 type forecastInput struct {
@@ -26,7 +27,7 @@ func (s *Server) forecast(ctx context.Context, c *call, in *forecastInput) (*for
 	rules := s.station.Rules()
 	cat, known := rules.Categories[in.Category]
 	if !known {
-		return nil, unknownCategory(rules, in.Category).At("query.category")
+		return nil, intake.UnknownCategory(rules, in.Category).At("query.category")
 	}
 	place := alerts.Place{Grid: in.Grid}
 	if in.Grid == "" {

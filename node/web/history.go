@@ -12,6 +12,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/submit/intake"
 )
 
 // History searches and counts past incidents. Its methods wait briefly for the latest entries, and return ErrNoHistory
@@ -104,7 +105,7 @@ func (s *Server) span(c *call, in *SpanInput) (alerts.Span, error) {
 		return alerts.Span{}, err
 	}
 	if _, known := rules.Categories[in.Category]; in.Category != "" && !known && !s.hadCategory(in.Category) {
-		return alerts.Span{}, unknownCategory(rules, in.Category).At("query.category")
+		return alerts.Span{}, intake.UnknownCategory(rules, in.Category).At("query.category")
 	}
 	span := alerts.Span{
 		Cell: in.Cell, Category: in.Category, Grade: alerts.Grade(in.Grade), Level: alerts.Level(in.Level), Station: in.Station, Village: in.Village,

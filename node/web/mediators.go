@@ -2,12 +2,12 @@ package web
 
 import (
 	"context"
-	"maps"
 	"net/http"
 	"strconv"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/submit/intake"
 )
 
 // mediatorsID is the operation that lists mediators.
@@ -43,23 +43,13 @@ func (s *Server) mediatorsAt(st api.StationInfo) []alerts.Person {
 	for _, other := range s.station.Stations() {
 		townships[other.ID] = other.Kind.Trusted() && other.Township != "" && other.Township == st.Township
 	}
-	return alerts.MediatorsAt(st.ID, s.stationGrid(st), s.station.People(), func(id alerts.StationID) bool { return townships[id] })
-}
-
-// unknownMediators returns the choices of somebody who is no mediator, by question. A station knows the roles of everybody, so
-// that a choice made at another one is known.
-func (s *Server) unknownMediators(category string, answers map[string]string) map[string]alerts.PersonID {
-	chosen := s.station.Rules().Categories[category].ChosenMediators(answers)
-	maps.DeleteFunc(chosen, func(_ string, id alerts.PersonID) bool {
-		p, known := s.station.Person(id)
-		return known && p.Has(alerts.Mediator)
-	})
-	return chosen
+	at, _ := intake.StationPlace(s.station.Territory(), st)
+	return alerts.MediatorsAt(st.ID, at.Grid, s.station.People(), func(id alerts.StationID) bool { return townships[id] })
 }
 
 // checkChosen refuses the choice of somebody who is no mediator: whoever made it would believe that he is asked.
 func (s *Server) checkChosen(category string, answers map[string]string, where string) error {
-	for q, id := range s.unknownMediators(category, answers) {
+	for q, id := range s.intake.UnknownMediators(category, answers) {
 		no := api.NewProblem(http.StatusUnprocessableEntity, "unknown_person", "there is no mediator "+strconv.Quote(string(id)), "choose one of GET /v1/mediators, or nobody").At(where + "." + q)
 		for _, p := range s.mediatorsAt(s.station.Self()) {
 			no.Known = append(no.Known, string(p.ID))

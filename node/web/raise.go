@@ -1,9 +1,7 @@
 package web
 
 import (
-	"cmp"
 	"context"
-	"net/http"
 	"strconv"
 	"strings"
 	"time"
@@ -12,14 +10,11 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/submit/intake"
 )
 
 // maxWait bounds Prefer: wait=N, and so the time that a request is held.
 const maxWait = 20 * time.Second
-
-// maxVagueness is the radius in metres above which a device's position says less than its station does: it comes from the
-// network's address, and would wake the wrong village.
-const maxVagueness = 5_000
 
 const raiseDoc = "Raises an alert. Answers within 500 ms and says how it is stored: `here` (on this station's disk), `near` (number of other " +
 	"stations that stored it), `recorded` (in the cell's replicated record). `sent` is the number of stations it was sent to. " +
@@ -40,10 +35,9 @@ type submittedOutput struct {
 }
 
 func (s *Server) raise(ctx context.Context, c *call, in *raiseInput) (_ *submittedOutput, err error) {
-	until := c.arrived.Add(api.KeepWait) // what it has waited for until the disk is asked counts, too
-	blankToEmpty(&in.Body)
-	as := s.raisesAs(c)
-	refund, err := s.limitReport(c, as.who.Person, in.Body.ID, in.Body.Category)
+	b := &in.Body
+	blankToEmpty(b)
+	refund, err := s.limitReport(c, b.ID, b.Category)
 	if err != nil {
 		return nil, err
 	}
@@ -52,41 +46,14 @@ func (s *Server) raise(ctx context.Context, c *call, in *raiseInput) (_ *submitt
 			refund()
 		}
 	}()
-	if !c.who.resident {
-		in.Body.Station = ""
+	if b.ID == "" {
+		b.ID = uuid.NewString()
 	}
-	if c = as; !c.who.resident && in.Body.Source == alerts.FromResident {
-		in.Body.Source = "" // the kiosk's, in whose name it is raised
-	}
-	home := s.reportingStation(c.who, in.Body.Station)
-	var dropped api.Dropped
-	r, err := s.newRaised(c.who, home, in, &dropped)
-	if err != nil {
-		return nil, err
-	}
-	id := in.Body.ID
-	if id == "" {
-		id = uuid.NewString()
-	}
-	if err := s.station.Rules().May(c.who.raising(), alerts.Action(r.Kind()), nil); err != nil {
-		return nil, err
-	}
-	keeping, cancel := context.WithDeadline(ctx, until)
+	keeping, cancel := context.WithDeadline(ctx, c.arrived.Add(api.KeepWait)) // what it has waited for until the disk is asked counts, too
 	defer cancel()
-	t, err := s.station.Raise(keeping, s.raiser(c.who, home.ID), id, *r)
+	t, err := s.intake.Raise(keeping, c.who.Subject, b.ID, s.reportOf(in))
 	if err != nil {
 		return nil, err
-	}
-	s.hub.trackEvent(t, c.who.Person)
-	if in.Body.Wished != nil {
-		s.addEvent(ctx, c, t, id+"/wished", in.Body.Wished)
-	}
-	if in.Body.Called.Yes {
-		s.addEvent(ctx, c, t, id+"/110", &alerts.EmergencyCalled{Service: "110", Number: in.Body.Called.Number})
-	}
-	s.addDetails(ctx, c, t, id, in, until, &dropped)
-	if dropped != (api.Dropped{}) {
-		t.Dropped = &dropped
 	}
 	out, err := s.respond(ctx, in.Prefer, t)
 	if err == nil {
@@ -95,146 +62,46 @@ func (s *Server) raise(ctx context.Context, c *call, in *raiseInput) (_ *submitt
 	return out, err
 }
 
-// addEvent adds a second event to a new alert, which stands even if this one fails. It does not wait for the disk,
-// which may hang: a refusal is sent as a frame. Attachments are the exception: they are written before the event that
-// names them, as far as ctx allows. It reports whether the event was taken.
-func (s *Server) addEvent(ctx context.Context, c *call, t api.Submitted, id string, b alerts.Body) bool {
-	if alerts.AttachmentOf(t.Incident, b) == nil {
-		atOnce, cancel := context.WithCancel(ctx)
-		cancel()
-		ctx = atOnce
-	}
-	done, err := s.station.Do(ctx, c.who.Subject, t.Incident, id, nil, b)
-	if err != nil {
-		s.recordProblem(problemOf(err), err)
-		return false
-	}
-	s.hub.trackEvent(done, c.who.Person)
-	return true
-}
-
-// newRaised builds the first event of an incident from the request and the category's rules, so that the alarm need not
-// wait for a leader.
-func (s *Server) newRaised(by *principal, home api.StationInfo, in *raiseInput, dropped *api.Dropped) (*alerts.Raised, error) {
+func (s *Server) reportOf(in *raiseInput) intake.Report {
 	b := &in.Body
-	rules := s.station.Rules()
-	cat, ok := rules.Categories[b.Category]
-	if !ok {
-		return nil, unknownCategory(rules, b.Category).At("body.category")
+	r := intake.Report{
+		Category: b.Category, Place: b.Place, Note: b.Note, Source: b.Source, Drill: b.Drill, Silent: b.Silent, FoundDuring: b.Of,
+		Grade: b.Grade, Outside: b.Outside, TestNotifiers: b.Notify,
+		Wished: b.Wished, Called: b.Called, Answers: b.Answers, Caller: b.Caller,
 	}
-	r := &alerts.Raised{
-		Category: b.Category, Grade: b.Grade, Note: b.Note, Source: b.Source, Outside: b.Outside, Drill: b.Drill, TestNotifiers: b.Notify,
-		Silent: b.Silent, FoundDuring: b.Of,
+	if b.Station != "" {
+		r.Scanned = new(s.codeStation(b.Station))
 	}
-	if !by.Dispatches() && r.NeedsDispatcher() {
-		return nil, api.NewProblem(http.StatusForbidden, "forbidden", "grade, outside_number, carry and the sources phone and counter are for dispatchers and centres",
-			"omit them; the category sets the grade").At("body")
+	return r
+}
+
+// trackedStation has the hub tell the maker of each event how it is stored.
+type trackedStation struct {
+	Station
+	server *Server
+}
+
+// Now implements intake.Station.
+func (s trackedStation) Now() time.Time { return s.server.sessions.now() }
+
+// Raise implements intake.Station.
+func (s trackedStation) Raise(ctx context.Context, by alerts.Subject, clientID string, r alerts.Raised) (api.Submitted, error) {
+	t, err := s.Station.Raise(ctx, by, clientID, r)
+	if err == nil {
+		s.server.hub.trackEvent(t, by.Person)
 	}
-	if cat.Test && !by.Dispatches() {
-		return nil, api.NewProblem(http.StatusForbidden, "forbidden", "only dispatchers and centres may start a communication test: it calls everybody",
-			"ask a dispatcher; use another category for an emergency").At("body.category")
-	}
-	if w := b.Wished; w != nil && (w.At.IsZero() || w.Until != nil && w.Until.Before(w.At)) {
-		return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", "wished has no time, or ends before it begins", "give at, and until after it").At("body.wished")
-	}
-	if w := b.Wished; w != nil {
-		if err := s.checkNotPast("wished.at", w.At); err != nil {
-			return nil, err
-		}
-	}
-	place, err := s.resolvePlace(by, home, b.Source, b.Place, dropped)
+	return t, err
+}
+
+// Do implements intake.Station. It counts a failure, since the request succeeds without this event.
+func (s trackedStation) Do(ctx context.Context, by alerts.Subject, in alerts.IncidentID, clientID string, saw *alerts.Hash, b alerts.Body) (api.Submitted, error) {
+	t, err := s.Station.Do(ctx, by, in, clientID, saw, b)
 	if err != nil {
-		return nil, err
+		s.server.recordProblem(problemOf(err), err)
+		return t, err
 	}
-	r.Place = place
-	if by.resident {
-		r.Source, r.Unconfirmed, r.Drill, r.FoundDuring = alerts.FromResident, true, false, ""
-	}
-	rules.CompleteRaised(r, by.Subject)
-	return r, nil
-}
-
-// reportingStation returns the station whose place a report has if it gives none: the one on the scanned code, else the
-// reporter's. It has no place if this station does not know it.
-func (s *Server) reportingStation(by *principal, onCode alerts.StationID) api.StationInfo {
-	if onCode != "" {
-		return s.codeStation(onCode)
-	}
-	st, _ := s.stationInfo(by.Station)
-	st.ID = by.Station
-	return st
-}
-
-// resolvePlace returns where an alert is. One from a kiosk or a phone's page is never refused for its place: whoever sent
-// it may be unable to send it again. Desks and programs are told to name one.
-func (s *Server) resolvePlace(by *principal, home api.StationInfo, source alerts.Source, said *alerts.Place, dropped *api.Dropped) (alerts.Place, error) {
-	given := *cmp.Or(said, &alerts.Place{})
-	onSite := by.kiosk || by.resident || source == alerts.FromPatrol
-	territory := s.station.Territory()
-	instead, hasInstead := s.stationPlace(home)
-	if !hasInstead {
-		instead, hasInstead = s.countyPlace()
-	}
-	if onSite || !by.Dispatches() {
-		if hasInstead && given.Point != nil && (given.Radius > maxVagueness || territory.FarFromCounty(*given.Point)) {
-			given.Point, given.Radius, dropped.Position = nil, 0, true
-		}
-		given.Radius = min(given.Radius, alerts.MaxReporterRadius)
-	}
-	// A code on a gate, or an alert in an outbox, may be older than the territory.
-	if a := territory.Area(given.Grid); given.Grid != "" && (a == nil || a.Centre == nil) && (onSite || dropped.Position || given.Point != nil) {
-		given.Grid, dropped.Position = "", given.Point == nil
-	}
-	if given.Point != nil || given.Grid != "" {
-		return s.station.Locate(given)
-	}
-	if at, ok := placeInVillage(territory, given, instead); ok && onSite {
-		return s.station.Locate(at)
-	}
-	if at, ok := territory.ResolveLandmark(given, s.stationGrid(home)); ok {
-		return at, nil
-	}
-	if hasInstead && (onSite || dropped.Position) {
-		instead.Words = cmp.Or(given.Words, instead.Words)
-		return instead, nil
-	}
-	why := "the alert has no place"
-	if given.Words != "" {
-		why = "the place names no landmark of the county"
-	}
-	return alerts.Place{}, api.NewProblem(http.StatusUnprocessableEntity, "no_place", why, "give lon and lat, or a grid or landmark of GET /v1/grids").At("body.place")
-}
-
-// stationPlace is where a kiosk's alert is if it gives no place: in the station's grid.
-func (s *Server) stationPlace(st api.StationInfo) (alerts.Place, bool) {
-	if st.Place == nil {
-		return alerts.Place{}, false
-	}
-	at := alerts.Place{Point: st.Place, Words: st.Name}
-	if g := s.station.Territory().AreaAt(*st.Place); g != nil && g.Kind == alerts.AreaGrid {
-		at.Grid, at.Radius = g.ID, g.Radius
-	}
-	return at, true
-}
-
-// stationGrid is the grid of a station; empty: none.
-func (s *Server) stationGrid(st api.StationInfo) string {
-	at, _ := s.stationPlace(st)
-	return at.Grid
-}
-
-// countyPlace covers all stations with a known place. It is used for a kiosk whose station has none: an alarm that
-// calls too many people is better than none.
-func (s *Server) countyPlace() (alerts.Place, bool) {
-	var known []alerts.Point
-	for _, st := range s.station.Stations() {
-		if st.Place != nil {
-			known = append(known, *st.Place)
-		}
-	}
-	at, ok := alerts.Surrounding(known)
-	at.Words = s.station.Self().Name
-	return at, ok
+	s.server.hub.trackEvent(t, by.Person)
+	return t, nil
 }
 
 // respond returns how an event is stored, after waiting as the client prefers.

@@ -11,6 +11,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/submit/intake"
 )
 
 func sortedKeys[K cmp.Ordered, V any](m map[K]V) []K { return slices.Sorted(maps.Keys(m)) }
@@ -167,7 +168,7 @@ func (s *Server) latestFirst(before alerts.IncidentID, open bool) iter.Seq[alert
 func (s *Server) incidents(_ context.Context, c *call, in *incidentsInput) (*incidentsOutput, error) {
 	rules := s.station.Rules()
 	if _, known := rules.Categories[in.Category]; in.Category != "" && !known {
-		return nil, unknownCategory(rules, in.Category).At("query.category")
+		return nil, intake.UnknownCategory(rules, in.Category).At("query.category")
 	}
 	if in.Number != "" {
 		if err := s.limitNumberLookup(c.who); err != nil {

@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"time"
 
-	"hivemesh/alerts"
 	"hivemesh/node/api"
 )
 
@@ -87,8 +86,8 @@ func (s *Server) limitResident(c *call, operation string) (refund func(), err er
 
 // limitReport is limitResident for a report. One that was taken already costs nothing: a phone that did not hear so sends it
 // again, and would otherwise tell its person that it was refused.
-func (s *Server) limitReport(c *call, by alerts.PersonID, clientID, category string) (refund func(), err error) {
-	if c.who.resident && s.station.HasRaised(by, clientID) {
+func (s *Server) limitReport(c *call, clientID, category string) (refund func(), err error) {
+	if c.who.resident && s.station.HasRaised(s.intake.Reporter(c.who.Subject).Person, clientID) {
 		return func() {}, nil
 	}
 	if len(s.station.Rules().Categories[category].Rings) > 0 {
@@ -107,39 +106,4 @@ func (h *hub) residents() (n int) {
 		}
 	}
 	return n
-}
-
-// raising is who reports, for the question who may: somebody without an account may report what the station's kiosk may.
-func (w *principal) raising() alerts.Subject {
-	if !w.resident {
-		return w.Subject
-	}
-	as := w.Subject
-	as.Roles = []alerts.Role{alerts.KioskRole}
-	return as
-}
-
-// raisesAs returns the call in whose name a report is raised. While some station of the county runs a program that does not
-// know unconfirmed reports, it is the station's own kiosk: everybody near enough hears the alarm, as from that kiosk, and
-// the report is followed there by its number.
-func (s *Server) raisesAs(c *call) *call {
-	if !c.who.resident || s.station.Understands(alerts.FormatUnconfirmed) {
-		return c
-	}
-	as, who := *c, *c.who
-	self := s.station.Self().ID
-	who.Person, who.Station, who.Roles, who.resident, who.kiosk = api.KioskPerson(self), self, []alerts.Role{alerts.KioskRole}, false, true
-	as.who = &who
-	return &as
-}
-
-// raiser is who reports, with Home set if a post or centre takes a resident's report for another station. While some
-// station runs an older program, the place alone says whose report it is: that one would refuse what the village's people
-// do about it.
-func (s *Server) raiser(w *principal, home alerts.StationID) alerts.Subject {
-	by := w.Subject
-	if w.resident && home != w.Station && w.Kind.Trusted() && s.station.Understands(alerts.FormatHome) {
-		by.Home = home
-	}
-	return by
 }

@@ -17,6 +17,7 @@ import (
 
 	"hivemesh/node/access"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/submit/intake"
 )
 
 // Config configures a Server.
@@ -49,6 +50,7 @@ type Server struct {
 	handler         http.Handler
 	sessions        *sessions
 	hub             *hub
+	intake          intake.Intake
 	rateLimits      *rateLimits // requests used by each session
 	metrics         *metrics
 	draining        atomic.Bool // see SetDraining
@@ -110,6 +112,7 @@ func New(cfg Config) *Server {
 	s.api = newAPI(mux, cfg.Station.Mesh().Version)
 	s.rateLimits = newRateLimits()
 	s.hub = newHub(cfg.Station, s.sessions, s.rateLimits, s.log)
+	s.intake = intake.New(trackedStation{cfg.Station, s})
 	s.hub.devicesOf = s.access.Devices.Of
 	s.metrics = newMetrics(cfg.Registry, s.hub)
 	s.hub.start(s.metrics)

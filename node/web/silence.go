@@ -8,6 +8,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/submit/intake"
 )
 
 const silenceDoc = "Places where a new alert of the category would reach nobody nearby: grids, landmarks and stations, the worst " +
@@ -55,7 +56,7 @@ func (s *Server) silence(ctx context.Context, c *call, in *silenceInput) (*silen
 	}
 	cat, known := s.station.Rules().Categories[in.Category]
 	if !known {
-		return nil, unknownCategory(s.station.Rules(), in.Category).At("query.category")
+		return nil, intake.UnknownCategory(s.station.Rules(), in.Category).At("query.category")
 	}
 	s.hub.watchBriefly()
 	s.awaitPresence(ctx)

@@ -1,0 +1,79 @@
+package intake
+
+import (
+	"cmp"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+)
+
+// maxVagueness is the radius in metres above which a device's position says less than its station does: it comes from the
+// network's address, and would wake the wrong village.
+const maxVagueness = 5_000
+
+// resolvePlace returns where an alert is. One from a kiosk or a phone's page is never refused for its place: whoever sent
+// it may be unable to send it again. Desks and programs are told to name one.
+func (in Intake) resolvePlace(by alerts.Subject, home api.StationInfo, source alerts.Source, said *alerts.Place, dropped *api.Dropped) (alerts.Place, error) {
+	given := *cmp.Or(said, &alerts.Place{})
+	onSite := by.Person == api.KioskPerson(by.Station) || by.Person.Resident() || source == alerts.FromPatrol
+	territory := in.station.Territory()
+	instead, hasInstead := StationPlace(territory, home)
+	homeGrid := instead.Grid
+	if !hasInstead {
+		instead, hasInstead = in.countyPlace()
+	}
+	if onSite || !by.Dispatches() {
+		if hasInstead && given.Point != nil && (given.Radius > maxVagueness || territory.FarFromCounty(*given.Point)) {
+			given.Point, given.Radius, dropped.Position = nil, 0, true
+		}
+		given.Radius = min(given.Radius, alerts.MaxReporterRadius)
+	}
+	// A code on a gate, or an alert in an outbox, may be older than the territory.
+	if a := territory.Area(given.Grid); given.Grid != "" && (a == nil || a.Centre == nil) && (onSite || dropped.Position || given.Point != nil) {
+		given.Grid, dropped.Position = "", given.Point == nil
+	}
+	if given.Point != nil || given.Grid != "" {
+		return in.station.Locate(given)
+	}
+	if at, ok := placeInVillage(territory, given, instead); ok && onSite {
+		return in.station.Locate(at)
+	}
+	if at, ok := territory.ResolveLandmark(given, homeGrid); ok {
+		return at, nil
+	}
+	if hasInstead && (onSite || dropped.Position) {
+		instead.Words = cmp.Or(given.Words, instead.Words)
+		return instead, nil
+	}
+	why := "the alert has no place"
+	if given.Words != "" {
+		why = "the place names no landmark of the county"
+	}
+	return alerts.Place{}, api.NewProblem(invalid, "no_place", why, "give lon and lat, or a grid or landmark of GET /v1/grids").At("body.place")
+}
+
+// StationPlace is where a kiosk's alert is if it gives no place: in the station's grid. false: the station has no place.
+func StationPlace(t *alerts.Territory, st api.StationInfo) (alerts.Place, bool) {
+	if st.Place == nil {
+		return alerts.Place{}, false
+	}
+	at := alerts.Place{Point: st.Place, Words: st.Name}
+	if g := t.AreaAt(*st.Place); g != nil && g.Kind == alerts.AreaGrid {
+		at.Grid, at.Radius = g.ID, g.Radius
+	}
+	return at, true
+}
+
+// countyPlace covers all stations with a known place. It is used for a kiosk whose station has none: an alarm that
+// calls too many people is better than none.
+func (in Intake) countyPlace() (alerts.Place, bool) {
+	var known []alerts.Point
+	for _, st := range in.station.Stations() {
+		if st.Place != nil {
+			known = append(known, *st.Place)
+		}
+	}
+	at, ok := alerts.Surrounding(known)
+	at.Words = in.station.Self().Name
+	return at, ok
+}
