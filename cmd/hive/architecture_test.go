@@ -48,7 +48,8 @@ var allowedImports = map[string][]string{
 	"node/history":          {"alerts"},
 	"node/access":           {"alerts"},
 	"node/api":              {"alerts", "node/internal/losses"},
-	"node/web":              {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/roads", "node/internal/losses", "node/internal/submit/intake", "node/sheet", "node/textfile"},
+	"node/web": {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/roads", "node/internal/losses", "node/internal/submit/intake", "node/sheet", "node/textfile",
+		"node/web/internal/disclose", "node/web/internal/live", "node/web/internal/session", "node/web/internal/strict"},
 	"node": {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/pmtiles", "node/basemap/roads", "node/notifiers", "node/history", "cluster", "cluster/wire", "cluster/trust", "cluster/disk", "cluster/gossip", "cluster/mapfile", "cluster/media", "cluster/pending", "cluster/documents", "cluster/record",
 		"configs", "node/internal/acme", "node/internal/losses", "node/sheet", "node/textfile", "node/internal/phones", "node/web", "ui"},
 
@@ -59,6 +60,12 @@ var allowedImports = map[string][]string{
 	"node/internal/phones": {"alerts"},
 
 	"node/internal/promises": {},
+
+	"node/web/internal/strict":   {},
+	"node/web/internal/disclose": {"alerts", "node/api"},
+	"node/web/internal/session":  {"alerts", "node/api", "node/access", "node/web/internal/strict"},
+	"node/web/internal/live": {"alerts", "node/api", "node/access", "node/basemap/roads",
+		"node/web/internal/disclose", "node/web/internal/session", "node/web/internal/strict"},
 
 	"node/internal/submit/intake": {"alerts", "node/api"},
 
@@ -174,20 +181,19 @@ func clockReads(f *ast.File) (names []string) {
 	return names
 }
 
-// The tests of node/web may not import cluster either: web.Station is all that they need of a station.
+// The tests of node/web and its packages may not import cluster either: web.Station is all that they need of a station.
 func TestWebKnowsNoCluster(t *testing.T) {
-	for _, p := range packages(t) {
-		if p.name() != "node/web" {
-			continue
-		}
+	web := slices.DeleteFunc(packages(t), func(p pkg) bool { return !within(p.name(), []string{"node/web"}) })
+	if len(web) == 0 {
+		t.Fatal("package node/web was not found")
+	}
+	for _, p := range web {
 		for _, path := range slices.Concat(p.Imports, p.TestImports, p.XTestImports) {
 			if within(path, []string{module + "cluster", "github.com/hashicorp/raft", "github.com/hashicorp/memberlist"}) {
-				t.Errorf("node/web imports %s", path)
+				t.Errorf("%s imports %s", p.name(), path)
 			}
 		}
-		return
 	}
-	t.Fatal("package node/web was not found")
 }
 
 func TestEachPackageHasOneComment(t *testing.T) {

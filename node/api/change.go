@@ -13,9 +13,6 @@ type Change struct {
 	Event alerts.Hash // an event whose Kept changed
 	Kept  Kept
 
-	MadeBy alerts.PersonID // who has just made Event here
-	MadeIn alerts.IncidentID
-
 	Refused *Refusal // an event made here was refused
 
 	Wave          int // the wave of ReceiptsOf whose Counts changed

@@ -21,6 +21,8 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/submit/intake"
+	"hivemesh/node/web/internal/session"
+	"hivemesh/node/web/internal/strict"
 )
 
 // actionKinds are the event kinds that POST /v1/incidents/{id}/events accepts.
@@ -97,7 +99,7 @@ func (s *Server) act(ctx context.Context, c *call, in *actionInput) (*submittedO
 	if err != nil {
 		return nil, err
 	}
-	s.hub.trackEvent(t, c.who.Person)
+	s.hub.TrackEvent(t, c.who.Person)
 	if described != nil {
 		_, _ = trackedStation{s.station, s}.Do(ctx, c.who.Subject, t.Incident, d.ID+"/described", nil, described) // the action stands without it
 	}
@@ -113,7 +115,7 @@ func (d *action) isRepeated(by alerts.PersonID, i *alerts.Incident) bool {
 
 // checkAction refuses what the rules would accept but what cannot be meant: a person or skill that the county does not
 // know, or a call to somebody whom alarms of the category never reach, so that the dispatcher would wait in vain.
-func (s *Server) checkAction(w *principal, d *action, i *alerts.Incident) error {
+func (s *Server) checkAction(w *session.Principal, d *action, i *alerts.Incident) error {
 	by := w.Person
 	switch b := d.body.(type) {
 	case *alerts.Described:
@@ -129,7 +131,7 @@ func (s *Server) checkAction(w *principal, d *action, i *alerts.Incident) error 
 			return api.NewProblem(http.StatusConflict, "not_over", "the incident is still being worked on", "rate it when the work is over").At("body.kind")
 		}
 	case *alerts.SupportRequested:
-		if call := i.RecentSupportCall(w.Subject, s.hub.sessions.now()); call != nil {
+		if call := i.RecentSupportCall(w.Subject, s.now()); call != nil {
 			p := api.NewProblem(http.StatusConflict, string(alerts.Stands), "your previous call for support is still open: all police roles and the dispatchers were called", "call again if nobody answers").At("body.kind")
 			p.Lost = &api.Lost{Event: call.Event, Kind: alerts.KindSupportRequested, By: call.By, At: alerts.Stamp(call.At)}
 			return p
@@ -225,7 +227,7 @@ func parseAction(raw []byte) (*action, error) {
 	wrong := func(detail string) *api.Problem {
 		return api.NewProblem(http.StatusBadRequest, "malformed", "the body "+detail, "send one JSON object with kind and the fields of that kind").At("body")
 	}
-	if err := checkJSON(raw); err != nil {
+	if err := strict.Check(raw); err != nil {
 		return nil, wrong(err.Error())
 	}
 	var fields map[string]json.RawMessage
@@ -290,13 +292,13 @@ func (s *Server) complete(d *action, i *alerts.Incident) error {
 	switch b := d.body.(type) {
 	case *alerts.Appointed:
 		if !b.Off {
-			return intake.CheckNotPast("at", b.At, s.sessions.now())
+			return intake.CheckNotPast("at", b.At, s.now())
 		}
 	case *alerts.Wished:
-		return intake.CheckNotPast("at", b.At, s.sessions.now())
+		return intake.CheckNotPast("at", b.At, s.now())
 	case *alerts.Stepped:
 		if b.Due != nil {
-			return intake.CheckNotPast("due", *b.Due, s.sessions.now())
+			return intake.CheckNotPast("due", *b.Due, s.now())
 		}
 	case *alerts.Clue:
 		if b.SeenAt.IsZero() {
@@ -338,7 +340,7 @@ func (s *Server) completeCorrected(b *alerts.Corrected, i *alerts.Incident, loca
 
 // checkSeenAt refuses a sighting at an impossible time, or one too old to help the search.
 func (s *Server) checkSeenAt(i *alerts.Incident, at time.Time) error {
-	if i.PlausibleSighting(at, s.hub.sessions.now()) {
+	if i.PlausibleSighting(at, s.now()) {
 		return nil
 	}
 	return api.NewProblem(http.StatusUnprocessableEntity, "not_then", fmt.Sprintf("seen_at, %s, is in the future, or more than 30 days before the incident was raised", at.In(alerts.ChinaTime).Format(time.DateTime)),

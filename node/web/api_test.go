@@ -14,6 +14,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/session"
 )
 
 // Each mistake gets a complete problem document, and changes nothing.
@@ -320,7 +321,7 @@ func TestSessions(t *testing.T) {
 		if a := v.ask("xinzhuang", request{method: "GET", path: "/v1/session", token: two}); one == two || a.status != 200 {
 			t.Errorf("the other session: %d %s", a.status, a.body)
 		}
-		if life := time.Until(time.Time(in.Expires)); life < sessionLife-time.Second || life > sessionLife {
+		if life := time.Until(time.Time(in.Expires)); life < session.Life-time.Second || life > session.Life {
 			t.Errorf("a session lasts %v", life)
 		}
 		short := v.shortLived("officer", time.Minute)

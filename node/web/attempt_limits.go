@@ -11,42 +11,46 @@ import (
 	"time"
 
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/session"
 )
 
 // Rate limits before sign-in, for each address and, where an attack could come from many, for the whole station.
 // Successful attempts are refunded, so that only failures count.
 var (
 	// signInRate must let a village's phones in at once after a power cut: they may all share one address.
-	signInRate = rateLimit{perSecond: 20, burst: 500}
+	signInRate = session.Rate{PerSecond: 20, Burst: 500}
 	// passwordRate applies to one login from one address, or to one known browser. It allows fewer than 3,000 guesses a
 	// day.
-	passwordRate = rateLimit{perSecond: 1. / 30, burst: 10}
+	passwordRate = session.Rate{PerSecond: 1. / 30, Burst: 10}
 	// addressLoginRate applies to one address over all logins. The desks of a police post may share an address.
-	addressLoginRate = rateLimit{perSecond: 1. / 5, burst: 50}
+	addressLoginRate = session.Rate{PerSecond: 1. / 5, Burst: 50}
 	// codeRate and allCodesRate bound guesses at invitation codes, by address and in total: eight digits can be
 	// guessed. Invitation links are not affected.
-	codeRate     = rateLimit{perSecond: 1. / 60, burst: 5}
-	allCodesRate = rateLimit{perSecond: 1. / 10, burst: 60}
+	codeRate     = session.Rate{PerSecond: 1. / 60, Burst: 5}
+	allCodesRate = session.Rate{PerSecond: 1. / 10, Burst: 60}
 	// recoveryRate and allRecoveriesRate bound requests for a new invitation, because each searches 50,000 phone
 	// numbers. smsRate applies to one number, allSMSRate to the station's modem, which sends some ten messages a minute
 	// and must stay free for alarms.
-	recoveryRate      = rateLimit{perSecond: 1. / 60, burst: 5}
-	allRecoveriesRate = rateLimit{perSecond: 1, burst: 60}
-	smsRate           = rateLimit{perSecond: 1. / 900, burst: 2}
-	allSMSRate        = rateLimit{perSecond: 1. / 30, burst: 10}
+	recoveryRate      = session.Rate{PerSecond: 1. / 60, Burst: 5}
+	allRecoveriesRate = session.Rate{PerSecond: 1, Burst: 60}
+	smsRate           = session.Rate{PerSecond: 1. / 900, Burst: 2}
+	allSMSRate        = session.Rate{PerSecond: 1. / 30, Burst: 10}
 )
 
 // maxAttempts is how many buckets are kept; beyond it, arbitrary ones are dropped.
 const maxAttempts = 20_000
 
+// sweepAttemptsEvery is how often full buckets are dropped.
+const sweepAttemptsEvery = time.Minute
+
 // attemptLimits are the token buckets of clients that have not signed in, by purpose and client.
 type attemptLimits struct {
 	mu    sync.Mutex
-	byKey map[string]*bucket
+	byKey map[string]*session.Bucket
 	swept time.Time
 }
 
-func newAttemptLimits() *attemptLimits { return &attemptLimits{byKey: map[string]*bucket{}} }
+func newAttemptLimits() *attemptLimits { return &attemptLimits{byKey: map[string]*session.Bucket{}} }
 
 // take uses one token of each bucket. If one is empty it uses none, and returns how long to wait.
 func (l *attemptLimits) take(now time.Time, uses ...attempt) time.Duration {
@@ -54,7 +58,7 @@ func (l *attemptLimits) take(now time.Time, uses ...attempt) time.Duration {
 	defer l.mu.Unlock()
 	l.sweepLocked(now)
 	for k, u := range uses {
-		if wait := l.bucketLocked(u).take(u.rateLimit, now); wait > 0 {
+		if wait := l.bucketLocked(u).Take(u.Rate, now); wait > 0 {
 			l.refundLocked(now, uses[:k])
 			return wait
 		}
@@ -71,17 +75,17 @@ func (l *attemptLimits) refund(uses ...attempt) {
 
 func (l *attemptLimits) refundLocked(now time.Time, uses []attempt) {
 	for _, u := range uses {
-		l.bucketLocked(u).refund(now)
+		l.bucketLocked(u).Refund(now)
 	}
 }
 
 // attempt names a token bucket and its rate.
 type attempt struct {
 	what, who string
-	rateLimit
+	session.Rate
 }
 
-func (l *attemptLimits) bucketLocked(u attempt) *bucket {
+func (l *attemptLimits) bucketLocked(u attempt) *session.Bucket {
 	key := u.what + "\x00" + u.who
 	b := l.byKey[key]
 	if b == nil {
@@ -91,19 +95,19 @@ func (l *attemptLimits) bucketLocked(u attempt) *bucket {
 			}
 			delete(l.byKey, k)
 		}
-		b = &bucket{}
+		b = &session.Bucket{}
 		l.byKey[key] = b
 	}
 	return b
 }
 
 func (l *attemptLimits) sweepLocked(now time.Time) {
-	if now.Sub(l.swept) < sweepEvery {
+	if now.Sub(l.swept) < sweepAttemptsEvery {
 		return
 	}
 	l.swept = now
 	for k, b := range l.byKey {
-		if b.idle(now) {
+		if b.Idle(now) {
 			delete(l.byKey, k)
 		}
 	}

@@ -7,11 +7,12 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/live"
 )
 
 // telling makes every station report who is connected to it.
 func (v *town) telling() {
-	time.Sleep(tick) // each report includes earlier changes
+	time.Sleep(live.Tick) // each report includes earlier changes
 	synctest.Wait()
 	var all []api.Presence
 	for id, p := range v.ports {
@@ -22,7 +23,7 @@ func (v *town) telling() {
 	v.mu.Lock()
 	v.present = all
 	v.mu.Unlock()
-	time.Sleep(2 * tick)
+	time.Sleep(2 * live.Tick)
 	synctest.Wait()
 }
 

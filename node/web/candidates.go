@@ -53,7 +53,7 @@ func (s *Server) candidates(ctx context.Context, c *call, in *incidentInput) (*c
 	if rules.May(c.who.Within(i.Raised.Place), alerts.Action(alerts.KindAssigned), i) != nil {
 		return nil, api.NewProblem(http.StatusForbidden, "forbidden", "only dispatchers of the incident may list candidates", "ask a dispatcher").At("path.id")
 	}
-	s.hub.watchBriefly() // other stations report presence only while somebody needs it
+	s.hub.WatchBriefly() // other stations report presence only while somebody needs it
 	best, lacks := rules.RankCandidates(i, s.candidatesFor(c.who.Subject, i), s.roadsTo(ctx, i))
 	out := &candidatesOutput{}
 	out.Body.Wanted, out.Body.Coming, out.Body.Lacks = i.Raised.Wanted, i.Coming(), emptyIfNil(lacks)
@@ -67,7 +67,7 @@ func (s *Server) candidates(ctx context.Context, c *call, in *incidentInput) (*c
 // candidatesFor includes the people of other areas, since help may come from there, but as if they were at their home
 // stations: distances from a few incidents would tell where they are.
 func (s *Server) candidatesFor(who alerts.Subject, i *alerts.Incident) []alerts.Candidate {
-	all, follows := s.station.Candidates(i), s.hub.outlookOf(who).follows(s.station.Open())
+	all, follows := s.station.Candidates(i), s.views.OutlookOf(who).Follows(s.station.Open())
 	for k := range all {
 		if c := &all[k]; !c.Seen.IsZero() && !follows(c.Person) {
 			p, _ := s.station.Person(c.Person)

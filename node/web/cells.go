@@ -84,7 +84,7 @@ func (s *Server) govern(ctx context.Context, c *call, prefer, id string, b alert
 	if err != nil {
 		return nil, err
 	}
-	s.hub.trackEvent(t, c.who.Person)
+	s.hub.TrackEvent(t, c.who.Person)
 	out, err := s.respond(ctx, prefer, t)
 	if out != nil {
 		switch b.(type) {

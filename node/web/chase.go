@@ -50,7 +50,7 @@ func (s *Server) chase(_ context.Context, c *call, in *chaseInput) (*chaseOutput
 	if shown.Chase == nil || chase == nil {
 		return nil, api.NewProblem(http.StatusNotFound, "no_chase", "the incident has no search, or it is over", "categories with `chase` in GET /v1/rules have one").At("path.id")
 	}
-	now := s.sessions.now()
+	now := s.now()
 	out := &chaseOutput{}
 	out.Body.Now, out.Body.Ring, out.Body.Chase = alerts.Stamp(now), chase.Radius(now), *shown.Chase
 	full := shown.ShownFull != nil

@@ -18,6 +18,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/session"
 )
 
 // town is a county whose stations serve over in-memory pipes: real handlers and websockets, virtual time.
@@ -26,8 +27,6 @@ type town struct {
 	texts []string // SMS sent: number, text
 	t     *testing.T
 	ports map[alerts.StationID]*port
-
-	subprotocols []string // that new websockets offer
 }
 
 // port is one station's server, and how to reach it.
@@ -53,7 +52,7 @@ func inOwnCounty(t *testing.T, f func(t *testing.T, v *town)) {
 func inTownOf(t *testing.T, demo bool, f func(t *testing.T, v *town)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
-		v := &town{county: newCounty(), t: t, ports: map[alerts.StationID]*port{}, subprotocols: []string{"hive.v1"}}
+		v := &town{county: newCounty(), t: t, ports: map[alerts.StationID]*port{}}
 		var stops []func()
 		defer func() {
 			for _, stop := range stops {
@@ -170,7 +169,7 @@ func (v *town) signIn(at alerts.StationID, person string) string {
 // shortLived returns a token that expires after d.
 func (v *town) shortLived(person string, d time.Duration) string {
 	v.t.Helper()
-	payload, err := json.Marshal(claims{Version: 1, Person: alerts.PersonID(person), Expires: time.Now().Add(d).Unix()})
+	payload, err := json.Marshal(session.Claims{Version: 1, Person: alerts.PersonID(person), Expires: time.Now().Add(d).Unix()})
 	if err != nil {
 		v.t.Fatal(err)
 	}
@@ -212,7 +211,7 @@ type phone struct {
 
 func (v *town) dial(at alerts.StationID, header http.Header) *phone {
 	v.t.Helper()
-	d := websocket.Dialer{Subprotocols: v.subprotocols, NetDialContext: func(context.Context, string, string) (net.Conn, error) { return v.ports[at].ln.dial() }}
+	d := websocket.Dialer{Subprotocols: []string{"hive.v1"}, NetDialContext: func(context.Context, string, string) (net.Conn, error) { return v.ports[at].ln.dial() }}
 	ws, res, err := d.Dial("ws://127.0.0.1:8080/v1/live", header)
 	if err != nil {
 		v.t.Fatalf("dial %s: %v %v", at, err, res)

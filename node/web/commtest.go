@@ -52,12 +52,12 @@ func (s *Server) testSheet(_ context.Context, c *call, in *incidentInput) (*test
 		return nil, api.NewProblem(http.StatusUnprocessableEntity, "no_test", "this incident is not a communication test",
 			"see /v1/incidents/{id}/roll for who was called").At("path.id")
 	}
-	s.hub.watchBriefly() // other stations report delivery only while somebody needs it
+	s.hub.WatchBriefly() // other stations report delivery only while somebody needs it
 	out := &testOutput{}
 	out.Body.Open, out.Body.Began, out.Body.Stations = i.AlarmOpen(), alerts.Stamp(i.RaisedAt), []TestStation{}
-	rules, o := s.station.Rules(), s.hub.outlookOf(c.who.Subject)
+	rules, o := s.station.Rules(), s.views.OutlookOf(c.who.Subject)
 	for _, row := range s.station.TestSheet(i) {
-		if rules.MayReadReports(c.who.Within(i.Raised.Place)) != nil && rules.MayReadReports(o.among(row.Home)) != nil {
+		if rules.MayReadReports(c.who.Within(i.Raised.Place)) != nil && rules.MayReadReports(o.Among(row.Home)) != nil {
 			continue // of another area's test he sees his own stations
 		}
 		if n := len(out.Body.Stations); n == 0 || out.Body.Stations[n-1].Station != row.Home {

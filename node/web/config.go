@@ -47,7 +47,7 @@ func (s *Server) setConfig(ctx context.Context, c *call, in *setConfigInput, whi
 	if err != nil {
 		return nil, err
 	}
-	s.hub.trackEvent(t, c.who.Person)
+	s.hub.TrackEvent(t, c.who.Person)
 	out, err := s.respond(ctx, in.Prefer, t)
 	if out != nil {
 		out.Location = at
@@ -69,24 +69,4 @@ func (s *Server) configText(which alerts.Kind) *configOutput {
 		out.Body.At = &at
 	}
 	return out
-}
-
-// sendConfigLocked tells every websocket that rules or territory changed, and sends the alarms that people hear under
-// the new rules.
-func (h *hub) sendConfigLocked() {
-	_, rules := h.station.ConfigText(alerts.KindRulesSet)
-	_, territory := h.station.ConfigText(alerts.KindTerritorySet)
-	f := api.ConfigFrame{Type: "papers", Rules: rules.Version, Territory: territory.Version}
-	if m, is := h.station.Directory().BaseMap(); is { // not Station.BaseMap: it reads the disk, which may hang
-		f.Map = m.Version
-	}
-	it := newItem("papers", f)
-	it.f.topic = "papers"
-	clear(h.frames) // they were encoded under the old rules
-	for _, s := range h.sockets {
-		s.push(it)
-		h.updateWatchingLocked(s)
-		h.withdrawHiddenLocked(s)
-		h.offerAlarmsLocked(s)
-	}
 }

@@ -17,6 +17,7 @@ import (
 // Rules, fold and view are the real ones.
 type county struct {
 	mu       sync.Mutex
+	infoMu   sync.RWMutex // guards the stations' info where a test changes it: the hub's tick reads it
 	rules    *alerts.Rules
 	ways     *roads.Router
 	state    *alerts.State
@@ -28,7 +29,7 @@ type county struct {
 	maps     fakeMaps
 	views    map[alerts.IncidentID]*alerts.Incident
 	order    []alerts.IncidentID
-	counts   map[waveKey]map[alerts.StationID]api.Counts
+	counts   map[countKey]map[alerts.StationID]api.Counts
 	rolls    map[alerts.IncidentID]api.DeliveryStatus
 	spots    map[alerts.PersonID]api.Position
 	present  []api.Presence
@@ -37,6 +38,11 @@ type county struct {
 	expelled map[alerts.StationID]bool
 	reads    []string // who, of what, why
 	seq      int
+}
+
+type countKey struct {
+	incident alerts.IncidentID
+	wave     int
 }
 
 const testCell alerts.CellID = "yongqing"
@@ -54,7 +60,7 @@ func newCounty() *county {
 	c := &county{
 		ways:  roads.NewRouter(),
 		rules: testRules(), state: alerts.NewState(testCell), views: map[alerts.IncidentID]*alerts.Incident{},
-		counts: map[waveKey]map[alerts.StationID]api.Counts{}, spots: map[alerts.PersonID]api.Position{}, photos: map[alerts.Hash][]byte{}, words: map[alerts.Hash]*alerts.Attachment{},
+		counts: map[countKey]map[alerts.StationID]api.Counts{}, spots: map[alerts.PersonID]api.Position{}, photos: map[alerts.Hash][]byte{}, words: map[alerts.Hash]*alerts.Attachment{},
 	}
 	for _, s := range []struct {
 		id   alerts.StationID

@@ -7,6 +7,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/live"
 )
 
 // Dispatchers see how far the alarm got with each person, by websocket and on request; nobody else does.
@@ -18,7 +19,7 @@ func TestTheRollIsForThoseWhoDispatch(t *testing.T) {
 		taken := v.raise("xinzhuang", v.signIn("xinzhuang", "kiosk"), abduction)
 		near.count(t, "alarm", 1)
 		near.say(fmt.Sprintf(`{"type":"receipt","incident":%q,"wave":1,"state":"opened"}`, taken.Incident))
-		time.Sleep(2 * tallyEvery)
+		time.Sleep(2 * live.TallyEvery)
 		state := func(f map[string]any) (of any) {
 			for _, row := range f["people"].([]any) {
 				if row := row.(map[string]any); row["person"] == "volunteer" {

@@ -12,6 +12,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/session"
 )
 
 // Everybody who sees the clue card sees whom to look for while the alarm is open. The reporter's phone number is for
@@ -19,7 +20,7 @@ import (
 func TestWhoIsToldOfWhom(t *testing.T) {
 	inOwnCounty(t, func(t *testing.T, v *town) {
 		v.staffed("hancun")
-		kiosk := v.claim("xinzhuang", claims{Kiosk: "xinzhuang", Method: api.AuthKiosk})
+		kiosk := v.claim("xinzhuang", session.Claims{Kiosk: "xinzhuang", Method: api.AuthKiosk})
 		in := v.raise("xinzhuang", kiosk, `{"id":"a1","category":"abduction","place":{"grid":"xinzhuang-1"},"answers":{"person":"红棉袄","seen_by":"seen"},"caller":{"number":"13900001234"}}`)
 		v.record()
 		told := func() (description, caller roleSet) {

@@ -10,6 +10,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/live"
 )
 
 //go:embed docs
@@ -65,15 +66,15 @@ const liveDoc = "Websocket at /v1/live, subprotocol hive.v1. Every frame is one 
 // documents serves the API description: OpenAPI for the routes, AsyncAPI for the websocket, and a page that shows both.
 // They are made from the Go types and load nothing from other hosts.
 func (s *Server) documents(mux *http.ServeMux) {
-	live := s.asyncAPI()
+	socket := s.asyncAPI()
 	serve := func(path, kind string, body func() []byte) {
 		mux.HandleFunc("GET "+path, func(w http.ResponseWriter, r *http.Request) {
 			w.Header().Set("Content-Type", kind)
 			s.serveBytes(w, r, path, body())
 		})
 	}
-	serve("/openapi.json", "application/openapi+json", s.openAPI(live))
-	serve("/asyncapi.json", "application/asyncapi+json", sync.OnceValue(func() []byte { return encode(live) }))
+	serve("/openapi.json", "application/openapi+json", s.openAPI(socket))
+	serve("/asyncapi.json", "application/asyncapi+json", sync.OnceValue(func() []byte { return document(socket) }))
 	for path, file := range map[string]string{"/docs": "docs/index.html", "/docs/page.js": "docs/page.js", "/docs/page.css": "docs/page.css"} {
 		mux.HandleFunc("GET "+path, func(w http.ResponseWriter, r *http.Request) {
 			body, err := docsFiles.ReadFile(file)
@@ -88,7 +89,7 @@ func (s *Server) documents(mux *http.ServeMux) {
 
 // openAPI returns the OpenAPI 3.1 document, with the websocket under x-websocket. It changes the schemas at once, not
 // when first asked: huma validates requests by the same schemas.
-func (s *Server) openAPI(live map[string]any) func() []byte {
+func (s *Server) openAPI(socket map[string]any) func() []byte {
 	doc := s.api.OpenAPI()
 	listsNeverNull(doc.Components.Schemas)
 	for _, ours := range []string{"ErrorModel", "ErrorDetail"} { // huma's own errors; responses are Problems
@@ -97,7 +98,7 @@ func (s *Server) openAPI(live map[string]any) func() []byte {
 	if doc.Extensions == nil {
 		doc.Extensions = map[string]any{}
 	}
-	doc.Extensions["x-websocket"] = map[string]any{"path": "/v1/live", "subprotocol": subprotocol, "description": liveDoc, "asyncapi": "/asyncapi.json", "document": live}
+	doc.Extensions["x-websocket"] = map[string]any{"path": "/v1/live", "subprotocol": live.Subprotocol, "description": liveDoc, "asyncapi": "/asyncapi.json", "document": socket}
 	var (
 		mu      sync.Mutex
 		at      string
@@ -108,14 +109,19 @@ func (s *Server) openAPI(live map[string]any) func() []byte {
 		defer mu.Unlock()
 		if now := s.url(); written == nil || now != at {
 			doc.Servers = []*huma.Server{{URL: now}}
-			b, err := json.Marshal(doc)
-			if err != nil {
-				panic("openapi: " + err.Error()) // made of our own types, and covered by a test
-			}
-			at, written = now, b
+			at, written = now, document(doc)
 		}
 		return written
 	}
+}
+
+// document encodes a description of the API.
+func document(doc any) []byte {
+	b, err := json.Marshal(doc)
+	if err != nil {
+		panic("API description: " + err.Error()) // made of our own types, and covered by a test
+	}
+	return b
 }
 
 // asyncAPI is the AsyncAPI 3.0 document of the websocket.
@@ -137,8 +143,8 @@ func (s *Server) asyncAPI() map[string]any {
 	fromClient, fromServer := list(clientFrames()), list(serverFrames())
 	listsNeverNull(registry)
 	var codes []any
-	for _, c := range closeCodes() {
-		codes = append(codes, map[string]any{"code": c.code, "reason": c.reason})
+	for _, c := range live.CloseCodes() {
+		codes = append(codes, map[string]any{"code": c.Code, "reason": c.Reason})
 	}
 	return map[string]any{
 		"asyncapi": "3.0.0",
@@ -146,7 +152,7 @@ func (s *Server) asyncAPI() map[string]any {
 		"channels": map[string]any{"live": map[string]any{
 			"address": "/v1/live", "description": liveDoc, "messages": channel,
 			"bindings":      map[string]any{"ws": map[string]any{"method": "GET"}},
-			"x-subprotocol": subprotocol, "x-close-codes": codes,
+			"x-subprotocol": live.Subprotocol, "x-close-codes": codes,
 		}},
 		"operations": map[string]any{
 			"fromClient": map[string]any{"action": "receive", "channel": ref("#/channels/live"), "messages": fromClient},

@@ -74,7 +74,7 @@ func TestSmallMattersLeaveRoomForAlarms(t *testing.T) {
 			for taken < 100 && v.post("xinzhuang", "/v1/alerts", token, map[string]any{"category": c.category}).status == http.StatusAccepted {
 				taken++
 			}
-			if want := residentLimits[c.limit].phone.burst; taken != want {
+			if want := residentLimits[c.limit].phone.Burst; taken != want {
 				t.Errorf("%s: %d reports were taken, want %d", c.category, taken, want)
 			}
 		}

@@ -125,7 +125,7 @@ func (s *Server) findInvitation(from, code string) (access.Invitation, error) {
 	if wait := s.attempts.take(time.Now(), uses...); wait > 0 {
 		return access.Invitation{}, tooManyAttempts(wait, "too many unknown codes were tried; this one was not checked", "the invitation's link works at once")
 	}
-	i, err := s.access.Invitations.Find(code, s.sessions.now())
+	i, err := s.access.Invitations.Find(code, s.now())
 	if err != nil {
 		return i, invitationNotFound()
 	}
@@ -216,7 +216,7 @@ func (s *Server) redeemForDevice(i access.Invitation, key []byte, name string) (
 	if !s.mayIssueCard(person, kiosk) {
 		return card, "", postsOnly("this station may not issue a card for this person: the roles have changed since the invitation")
 	}
-	at, err := s.access.Invitations.Redeem(i, device, s.sessions.now())
+	at, err := s.access.Invitations.Redeem(i, device, s.now())
 	if errors.Is(err, access.ErrCode) {
 		return card, "", invitationNotFound()
 	}
@@ -239,9 +239,9 @@ func (s *Server) noteDevice(card access.Card, name string) {
 	}
 	same := func(d access.Device) bool { return d.ID == card.Device }
 	known := slices.ContainsFunc(s.access.Devices.Of(owner), same)
-	s.logNotSaved(s.access.Devices.MarkSeen(owner, card, name, s.sessions.now()))
+	s.logNotSaved(s.access.Devices.MarkSeen(owner, card, name, s.now()))
 	if !known {
-		s.hub.tellOfNewDevices(owner, s.access.Devices.Of(owner))
+		s.hub.TellOfNewDevices(owner, s.access.Devices.Of(owner))
 	}
 }
 

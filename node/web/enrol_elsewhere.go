@@ -13,6 +13,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/session"
 )
 
 // An invitation stays at the station that issued it. If phones cannot reach that station, its link names a post or centre,
@@ -24,8 +25,8 @@ const inviterMark = "_"
 
 // Failed uses that are passed on cost a village box traffic on its SIM card.
 var (
-	passedOnRate    = rateLimit{perSecond: 1. / 10, burst: 20} // from one address
-	allPassedOnRate = rateLimit{perSecond: 1, burst: 60}       // to one station
+	passedOnRate    = session.Rate{PerSecond: 1. / 10, Burst: 20} // from one address
+	allPassedOnRate = session.Rate{PerSecond: 1, Burst: 60}       // to one station
 )
 
 // inviterRequest uses an invitation for a device, or without a key asks what it is for.

@@ -11,6 +11,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/session"
 )
 
 const (
@@ -49,7 +50,7 @@ func (s *Server) enrolLogin(ctx context.Context, c *call, i access.Invitation, i
 	if _, err := s.change(ctx, station, "", i.ID, home, change, f.PassOver); err != nil {
 		return nil, err
 	}
-	_, err = s.access.Invitations.Redeem(i, by, s.sessions.now())
+	_, err = s.access.Invitations.Redeem(i, by, s.now())
 	if errors.Is(err, access.ErrCode) {
 		return nil, invitationNotFound()
 	}
@@ -57,11 +58,11 @@ func (s *Server) enrolLogin(ctx context.Context, c *call, i access.Invitation, i
 	if err := s.awaitPassword(ctx, change.ID, *change.Password); err != nil {
 		return nil, err
 	}
-	opened, err := s.startSession(c, deskClaims(alerts.Secret{ID: change.ID, Password: *change.Password}, api.AuthPassword))
+	opened, err := s.startSession(c, session.DeskClaims(alerts.Secret{ID: change.ID, Password: *change.Password}, api.AuthPassword))
 	if err != nil {
 		return nil, err
 	}
-	cookie, err := s.newBrowserCookie(change.ID, s.sessions.now())
+	cookie, err := s.newBrowserCookie(change.ID, s.now())
 	opened.SetCookie = append(opened.SetCookie, cookie)
 	return opened, err
 }

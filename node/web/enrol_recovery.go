@@ -49,7 +49,7 @@ func (s *Server) textInvitation(phone string) {
 		s.log.Warn("invitation not sent by SMS: rate limit reached")
 		return
 	}
-	codes, err := s.access.Invitations.Invite(who, bySMS, s.sessions.now())
+	codes, err := s.access.Invitations.Invite(who, bySMS, s.now())
 	if err == nil {
 		err = s.text(phone, "【蜂巢】点开链接，重新登录巡防页面（24小时内有效，勿转发）："+s.link(s.enrolStation(who), codes))
 	}

@@ -68,7 +68,7 @@ func (s *Server) eraseTexts(ctx context.Context, c *call, in *eraseInput) (*eras
 	if err != nil {
 		return nil, erasureProblem(err)
 	}
-	s.hub.trackEvent(t, c.who.Person)
+	s.hub.TrackEvent(t, c.who.Person)
 	kept, err := s.respond(ctx, in.Prefer, t)
 	if err != nil {
 		return nil, err

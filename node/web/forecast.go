@@ -46,27 +46,3 @@ func (s *Server) forecast(ctx context.Context, c *call, in *forecastInput) (*for
 	}
 	return &forecastOutput{Body: s.station.Forecast(ctx, api.ForecastQuery{Category: in.Category, Place: place, Rings: rings, Wide: in.Wide})}, nil
 }
-
-// Reachable counts, for each ring, the connected people on duty whom the alarm would call. People working on another
-// alarm are not counted.
-func (s *Server) Reachable(a api.ForecastQuery) []int {
-	h := s.hub
-	out := make([]int, len(a.Rings))
-	rules, bound := h.station.Rules(), alerts.BusyOnAlarms(h.station.Open())
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	for who, socks := range h.people {
-		if bound[who] {
-			continue
-		}
-		for k, ring := range a.Rings {
-			for _, sock := range socks {
-				if rules.WouldCall(a.Category, a.Place, alerts.Wave{Ring: ring, Wide: a.Wide}, sock.listener()) {
-					out[k]++
-					break
-				}
-			}
-		}
-	}
-	return out
-}

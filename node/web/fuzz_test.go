@@ -5,13 +5,13 @@ import (
 	"encoding/json"
 	"net/http"
 	"net/http/httptest"
-	"reflect"
 	"strings"
 	"testing"
 	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/session"
 )
 
 func FuzzPrefer(f *testing.F) {
@@ -53,36 +53,6 @@ func FuzzMark(f *testing.F) {
 	})
 }
 
-func FuzzHello(f *testing.F) {
-	for _, s := range []string{
-		`{"type":"hello","device":"d","token":"x","after":{"c":"1.a"},"heard":[{"incident":"i","wave":1}],"position":{"lon":1,"lat":2},"duty":true}`,
-		`{"type":"hello","device":"d","position":{"lon":1}}`, `{"type":"hello","device":""}`, `null`, `{}`, `[]`, "\xff",
-	} {
-		f.Add([]byte(s))
-	}
-	f.Fuzz(func(t *testing.T, b []byte) {
-		h, err := parseHello(b)
-		if err != nil {
-			return
-		}
-		if h.Device == "" || len(h.Device) > 64 || len(h.Heard) > maxHeard {
-			t.Errorf("passed: %+v", h)
-		}
-		said, err := json.Marshal(h)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if again, err := parseHello(said); err != nil || !reflect.DeepEqual(again, h) {
-			t.Errorf("%+v became %+v, %v", h, again, err)
-		}
-		if h.Position != nil {
-			if p, err := h.Position.Point(); err != nil || p.Check() != nil {
-				t.Errorf("passed position %v", h.Position)
-			}
-		}
-	})
-}
-
 func FuzzAction(f *testing.F) {
 	for _, s := range []string{
 		`{"kind":"accepted"}`, `{"kind":"note","words":"x","id":"a"}`, `{"kind":"clue","seen":true,"place":{"lon":1,"lat":2},"seen_at":"2026-01-01T00:00:00Z"}`,
@@ -120,7 +90,7 @@ func server(f *testing.F, c *county, at alerts.StationID) *Server {
 func thrower(f *testing.F, c *county, at alerts.StationID, person alerts.PersonID) func(t *testing.T, path string, body []byte) []byte {
 	f.Helper()
 	s := server(f, c, at)
-	token, err := s.sessions.open(claims{Person: person}, time.Now())
+	token, err := s.sessions.Open(session.Claims{Person: person}, time.Now())
 	if err != nil {
 		f.Fatal(err)
 	}
@@ -193,8 +163,8 @@ func FuzzSession(f *testing.F) {
 		if err := json.Unmarshal(answer, &got); err != nil {
 			t.Fatal(err)
 		}
-		w, p := s.identify(got.Token, time.Now())
-		if p != nil || w.Person != got.Person.ID || w.kiosk != got.Kiosk {
+		w, p := s.Identify(got.Token, time.Now())
+		if p != nil || w.Person != got.Person.ID || w.Kiosk != got.Kiosk {
 			t.Errorf("signed in as %s, and the token is of %+v: %v", answer, w, p)
 		}
 	})
@@ -212,39 +182,15 @@ func FuzzToken(f *testing.F) {
 		f.Add(token)
 	}
 	f.Fuzz(func(t *testing.T, token string) {
-		w, p := s.identify(token, time.Now())
+		w, p := s.Identify(token, time.Now())
 		if (w == nil) == (p == nil) {
 			t.Fatalf("%+v and %+v", w, p)
 		}
 		if w == nil {
 			return
 		}
-		if _, known := c.at("xinzhuang").Person(w.Person); !known && !w.kiosk {
+		if _, known := c.at("xinzhuang").Person(w.Person); !known && !w.Kiosk {
 			t.Errorf("%q signs in %+v", token, w)
-		}
-	})
-}
-
-// FuzzFrame sends arbitrary frames after a hello.
-func FuzzFrame(f *testing.F) {
-	for _, s := range []string{
-		`{"type":"position","place":{"lon":116.5,"lat":39.3}}`, `{"type":"duty","duty":false}`, `{"type":"receipt","incident":"x","wave":1,"state":"opened"}`,
-		`{"type":"ping"}`, `{"type":"hello"}`, `{}`, `{"type":"position","place":{"lon":null}}`, "\x00", `{"type":"receipt","support":"zz"}`,
-	} {
-		f.Add([]byte(s))
-	}
-	c := newCounty()
-	s := New(Config{Station: c.at("xinzhuang"), Demo: true})
-	f.Cleanup(s.Close)
-	f.Fuzz(func(t *testing.T, b []byte) {
-		sock := &socket{hub: s.hub, slot: 0, who: &principal{}, device: &device{}, conn: pipeConn{}, writing: true}
-		sock.who.Person = "volunteer"
-		code, err := sock.handleFrame(b)
-		if (err == nil) != (code == "") {
-			t.Errorf("code %q, error %v", code, err)
-		}
-		if sock.position != nil && sock.position.Check() != nil {
-			t.Errorf("took position %v", sock.position)
 		}
 	})
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"net/http"
 	"slices"
-	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
@@ -22,25 +21,6 @@ const (
 		"For dispatchers and auditors."
 )
 
-func desksOf(st Station, posts []alerts.StationID, now time.Time) []api.ShownDesk {
-	desks, d := st.Desks(), st.Directory()
-	out := []api.ShownDesk{}
-	for _, post := range posts {
-		desk := desks[post]
-		shown := api.ShownDesk{Post: post, Words: desk.Words, On: emptyIfNil(slotsOf(d, post, now, now.Add(1)))}
-		shown.Held, shown.Incoming = shownRef(desk.Held), shownRef(desk.Incoming)
-		out = append(out, shown)
-	}
-	return out
-}
-
-func shownRef(r *alerts.Ref) *alerts.ShownRef {
-	if r == nil {
-		return nil
-	}
-	return &alerts.ShownRef{Event: r.Event, By: r.By, At: alerts.Stamp(r.At), Kind: r.Kind}
-}
-
 type desksOutput struct {
 	Body struct {
 		Desks []api.ShownDesk `json:"desks"`
@@ -52,7 +32,7 @@ func (s *Server) desks(_ context.Context, c *call, _ *struct{}) (*desksOutput, e
 		return nil, err
 	}
 	out := &desksOutput{}
-	out.Body.Desks = s.hub.outlookOf(c.who.Subject).desks(desksOf(s.station, s.posts(), s.hub.sessions.now()))
+	out.Body.Desks = s.views.OutlookOf(c.who.Subject).Desks(s.views.Desks(s.views.Posts(), s.now()))
 	return out, nil
 }
 
@@ -69,7 +49,7 @@ func (s *Server) startHandover(ctx context.Context, c *call, in *startHandoverIn
 	if err := s.knownPost(in.Post); err != nil {
 		return nil, err
 	}
-	if c.who.Dispatches() && !in.Body.Withdrawn && !s.hub.outlookOf(c.who.Subject).among(in.Post).Dispatches() {
+	if c.who.Dispatches() && !in.Body.Withdrawn && !s.views.OutlookOf(c.who.Subject).Among(in.Post).Dispatches() {
 		return nil, api.NewProblem(http.StatusForbidden, "forbidden", "this desk is outside your area", "take the desk of your own post, or ask an admin to widen your area").At("path.post")
 	}
 	return s.govern(ctx, c, in.Prefer, in.Body.ID, &alerts.DeskAsked{Post: in.Post, Withdrawn: in.Body.Withdrawn})
@@ -94,7 +74,7 @@ func (s *Server) finishHandover(ctx context.Context, c *call, in *finishHandover
 
 // knownPost refuses a station without a desk.
 func (s *Server) knownPost(id alerts.StationID) error {
-	posts := s.posts()
+	posts := s.views.Posts()
 	if slices.Contains(posts, id) {
 		return nil
 	}
@@ -142,8 +122,8 @@ func (s *Server) handover(_ context.Context, c *call, in *handoverInput) (*hando
 		return nil, err
 	}
 	out := &handoverOutput{}
-	now := s.hub.sessions.now()
-	out.Body.At, out.Body.Desk = alerts.Stamp(now), s.hub.outlookOf(c.who.Subject).desks(desksOf(s.station, []alerts.StationID{in.Post}, now))[0]
+	now := s.now()
+	out.Body.At, out.Body.Desk = alerts.Stamp(now), s.views.OutlookOf(c.who.Subject).Desks(s.views.Desks([]alerts.StationID{in.Post}, now))[0]
 	out.Body.Incidents = []HandoverIncident{}
 	desk, cell := s.station.Desks()[in.Post], s.cellOf(in.Post)
 	for _, i := range s.station.Open() {
@@ -154,7 +134,7 @@ func (s *Server) handover(_ context.Context, c *call, in *handoverInput) (*hando
 		if !ok {
 			continue
 		}
-		noteListed(s.station, c.who.Subject, s.station.Rules().ClassOf(c.who.Subject, i), i)
+		s.views.NoteListed(c.who.Subject, s.station.Rules().ClassOf(c.who.Subject, i), i)
 		m := HandoverIncident{Incident: shown, Said: []HandoverNote{}}
 		for _, l := range i.Briefings(in.Post, desk.Held) {
 			b, _ := l.Event.Body.(*alerts.Briefed)

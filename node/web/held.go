@@ -8,6 +8,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/session"
 )
 
 const (
@@ -18,7 +19,7 @@ const (
 )
 
 // heldRate: the whole record is searched for each answer.
-var heldRate = rateLimit{perSecond: 1.0 / 60, burst: 3}
+var heldRate = session.Rate{PerSecond: 1.0 / 60, Burst: 3}
 
 // HeldIncidentView is a person's part in one incident as the API shows it.
 type HeldIncidentView struct {
@@ -45,7 +46,7 @@ type heldOutput struct {
 }
 
 func (s *Server) held(ctx context.Context, c *call, _ *struct{}) (*heldOutput, error) {
-	if c.who.kiosk {
+	if c.who.Kiosk {
 		return nil, api.NewProblem(http.StatusForbidden, "forbidden", "a kiosk is not a person", "prove who you are with an invitation's code")
 	}
 	return s.heldBy(ctx, c.who, false)
@@ -63,13 +64,13 @@ func (s *Server) showHeld(ctx context.Context, c *call, in *invitationCodeInput)
 	if !ok {
 		return nil, invitationNotFound()
 	}
-	who := &principal{Subject: alerts.Subject{Person: p.ID, Station: s.station.Self().ID}, home: p.Home}
+	who := &session.Principal{Subject: alerts.Subject{Person: p.ID, Station: s.station.Self().ID}, HomeStation: p.Home}
 	// Somebody else may have come by the code: the person finds this in the list of who opened his entry.
 	s.recordRead(who.Subject, alerts.EntryRead{Person: p.ID, Why: alerts.ReadRequested})
 	return s.heldBy(ctx, who, true)
 }
 
-func (s *Server) heldBy(ctx context.Context, who *principal, public bool) (*heldOutput, error) {
+func (s *Server) heldBy(ctx context.Context, who *session.Principal, public bool) (*heldOutput, error) {
 	if wait := s.attempts.take(time.Now(), attempt{"held", string(who.Person), heldRate}); wait > 0 {
 		return nil, tooManyAttempts(wait, "what is held about you was shown a moment ago", "print or save that page")
 	}
@@ -86,7 +87,7 @@ func (s *Server) heldBy(ctx context.Context, who *principal, public bool) (*held
 	contact, _ := s.station.Contact(p.ID)
 	b.Person = api.PersonView{PersonInfo: infoOf(p), Phone: contact.Phone, Grants: s.station.Grants(p.ID)}
 	b.Person.Name = cmp.Or(contact.Name, p.Name)
-	b.Station, b.Cells, b.At, b.Partial = s.station.Self().ID, emptyIfNil(s.station.Cells()), alerts.Stamp(s.sessions.now()), public
+	b.Station, b.Cells, b.At, b.Partial = s.station.Self().ID, emptyIfNil(s.station.Cells()), alerts.Stamp(s.now()), public
 	rules := s.station.Rules()
 	b.Incidents, b.Reads = []HeldIncidentView{}, []api.ReadView{}
 	for _, h := range list {

@@ -13,6 +13,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/submit/intake"
+	"hivemesh/node/web/internal/session"
 )
 
 // History searches and counts past incidents. Its methods wait briefly for the latest entries, and return ErrNoHistory
@@ -210,7 +211,7 @@ func (s *Server) findHistory(ctx context.Context, c *call, in *historyInput) (*h
 
 // withoutSealedWords removes what was said of sealed incidents from a list: it is shown to who opens one. Both are recorded, since who
 // searches for a word learns where it stands.
-func (s *Server) withoutSealedWords(who *principal, list []alerts.FoundIncident) {
+func (s *Server) withoutSealedWords(who *session.Principal, list []alerts.FoundIncident) {
 	var listed []alerts.IncidentID
 	for k := range list {
 		if f := &list[k]; f.Sealed && !f.Drill {

@@ -92,10 +92,9 @@ func TestASecurityKey(t *testing.T) {
 		v.setPassword("dispatcher", "li")
 		const domain = "yongqing.test"
 		for _, s := range v.stations {
-			h := v.ports[s.info.ID].server.hub
-			h.mu.Lock() // its tick reads the station's address
+			v.infoMu.Lock()
 			s.info.URL = "https://" + string(s.info.ID) + "." + domain
-			h.mu.Unlock()
+			v.infoMu.Unlock()
 		}
 		li, key := v.deskToken("hancun-post", "dispatcher"), newSecurityKey(t)
 		type options struct {

@@ -9,7 +9,7 @@ import (
 )
 
 func (s *Server) workOf(asker alerts.Subject, p alerts.Person) *api.PersonWork {
-	w, rules, now := &api.PersonWork{}, s.station.Rules(), s.hub.sessions.now()
+	w, rules, now := &api.PersonWork{}, s.station.Rules(), s.now()
 	for _, i := range s.station.Open() {
 		if rules.WaitsFor(i, p.ID) && rules.ClassOf(asker, i) != "" {
 			w.Incidents++

@@ -8,8 +8,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/live"
 )
 
 func TestHistoryResumesByCursorAtAnyStation(t *testing.T) {
@@ -142,65 +142,6 @@ func TestAStationThatBeginsToFollowACell(t *testing.T) {
 	})
 }
 
-// A station may know an older state of an incident that is migrating between cells than a client saw elsewhere. It
-// shows the incident only to clients that saw less.
-func TestAMatterThatMovesDoesNotGoBack(t *testing.T) {
-	came := &alerts.Incident{ID: "a", Cell: "outer", Log: []alerts.Line{{Provisional: true, Origin: &alerts.Origin{Cell: "inner", Index: 4}}}}
-	went := &alerts.Incident{
-		ID: "a", Cell: "outer", Migrated: &alerts.Ref{Event: alerts.Hash{1}}, MigratedTo: "inner",
-		Log: []alerts.Line{{Entry: alerts.Entry{Epoch: 1, Index: 3, Event: alerts.Event{ID: alerts.Hash{1}}}}},
-	}
-	at := func(index uint64) api.Cursor { return api.Cursor{Epoch: 1, Index: index} }
-	for _, c := range []struct {
-		what         string
-		inner, outer api.Cursor // the client's cursors; this station is at 2 in each
-		shown        *alerts.Incident
-		apart        bool
-		want         bool
-	}{
-		{"saw it recorded in the old cell", api.Cursor{Epoch: 1, Index: 2, Seen: 4}, at(1), came, false, true},
-		{"saw of the old cell what was before it", at(3), at(1), came, false, false},
-		{"saw neither cell", api.Cursor{}, api.Cursor{}, came, false, false},
-		{"saw it recorded in the old cell, and comes to a station that follows neither", at(4), at(1), came, true, false},
-		{"saw it move, and more of the new cell", at(9), at(3), went, false, true},
-		{"saw more of the new cell, and nothing of the incident", at(9), at(2), went, false, false},
-		{"saw it move, and no more of the new cell than is here", at(2), at(3), went, false, false},
-	} {
-		h := hub{station: &fakeStation{apart: c.apart, county: &county{state: &alerts.State{Index: 2}}}}
-		s := socket{stationBehind: map[alerts.CellID]api.Cursor{}, initialCursors: map[alerts.CellID]api.Cursor{"outer": c.outer}}
-		if c.inner != (api.Cursor{}) {
-			s.stationBehind["inner"] = c.inner
-		}
-		if got := h.clientAheadLocked(&s, c.shown); got != c.want {
-			t.Errorf("a client that %s: %v, want %v", c.what, got, c.want)
-		}
-	}
-}
-
-// A station catches up with what a client saw elsewhere, while an incident changes. Queued changes are older than what
-// the client is shown then, and must not follow it.
-func TestWhoIsCaughtUpWithIsNotShownThePast(t *testing.T) {
-	inTown(t, func(t *testing.T, v *town) {
-		in := v.raise("xinzhuang", v.signIn("xinzhuang", "kiosk"), abduction).Incident
-		v.record()
-		p := v.connect("zhangyong", "volunteer", "d1")
-		p.count(t, "incident", 1)
-		h := v.ports["zhangyong"].server.hub
-		before, _ := h.station.Incident(in)
-		v.act("xinzhuang", v.signIn("xinzhuang", "volunteer"), in, `{"kind":"accepted"}`)
-		v.record()
-		now, _ := h.station.Incident(in)
-		h.mu.Lock()
-		defer h.mu.Unlock()
-		s := h.sockets[0]
-		s.stationBehind = map[alerts.CellID]api.Cursor{before.Cell: {Epoch: 1}}
-		items := h.appendUpdatesLocked(s, h.newStatesLocked([]api.Change{{Incident: before, Cursor: api.IncidentCursor(before)}}), nil)
-		if len(items) != 1 || h.frames[in].view != now {
-			t.Errorf("%d frames, the last of what is on the record up to %v, want one up to %v", len(items), api.IncidentCursor(h.frames[in].view), api.IncidentCursor(now))
-		}
-	})
-}
-
 func TestHeartbeatAndDeath(t *testing.T) {
 	inTown(t, func(t *testing.T, v *town) {
 		p := v.connect("xinzhuang", "volunteer", "d1")
@@ -210,10 +151,10 @@ func TestHeartbeatAndDeath(t *testing.T) {
 			t.Errorf("pong %v", f)
 		}
 		p.deaf.Store(true)
-		within(t, deadAfter+heartbeat, func() { <-p.done })
+		within(t, live.DeadAfter+live.Heartbeat, func() { <-p.done })
 		_ = p.ws.Close()
 		synctest.Wait()
-		if n := len(v.ports["xinzhuang"].server.hub.sockets); n != 0 {
+		if n := v.ports["xinzhuang"].server.Clients(); n != 0 {
 			t.Errorf("%d sockets left", n)
 		}
 	})
@@ -309,20 +250,15 @@ func TestASlowClientIsToldToResume(t *testing.T) {
 		p := v.connect("hancun-post", "officer", "o1")
 		p.hangUp()
 		slow := v.stalled("hancun-post", "officer")
-		sockets := func() int {
-			h := v.ports["hancun-post"].server.hub
-			h.mu.Lock()
-			defer h.mu.Unlock()
-			return len(h.sockets)
-		}
+		sockets := v.ports["hancun-post"].server.Clients
 		if n := sockets(); n != 1 {
 			t.Fatalf("%d sockets before", n)
 		}
-		for n := range maxQueue + 200 {
+		for n := range live.MaxQueue + 200 {
 			v.raise("xinzhuang", kiosks[n%len(kiosks)], strings.Replace(abduction, "a1", fmt.Sprint("s", n), 1))
 		}
 		synctest.Wait()
-		time.Sleep(3 * closeGrace) // before the blocked write or the silence closes the socket
+		time.Sleep(3 * live.CloseGrace) // before the blocked write or the silence closes the socket
 		if n := sockets(); n != 0 {
 			t.Errorf("%d sockets left: a client that does not read must not hold the station", n)
 		}
@@ -344,7 +280,7 @@ func TestNobodyIsShownWhatWasBefore(t *testing.T) {
 		v.act("hancun-post", dispatcher, taken.Incident, `{"kind":"note","words":"later"}`)
 		v.record()
 		p := v.connect("hancun-post", "dispatcher", "d1")
-		v.ports["hancun-post"].server.hub.onChange(api.Change{Incident: before})
+		v.tell(api.Change{Incident: before})
 		lines := func(f map[string]any) int { return len(f["incident"].(map[string]any)["timeline"].([]any)) }
 		synctest.Wait()
 		all := p.got("incident")

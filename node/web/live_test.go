@@ -3,16 +3,14 @@ package web
 import (
 	"errors"
 	"fmt"
-	"runtime"
 	"strings"
-	"sync"
 	"testing"
 	"testing/fstest"
-	"testing/synctest"
 	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/live"
 )
 
 func errorsAs(err error, target any) bool { return err != nil && errors.As(err, target) }
@@ -47,7 +45,7 @@ func TestAlarmSoundsWhereItIsNearAndSaysProvisional(t *testing.T) {
 		neighbour.count(t, "alarm", 0) // 1.3 km: outside the first ring of 1 km
 		far.count(t, "alarm", 0)
 		dispatcher.count(t, "alarm", 1) // dispatchers hear every alarm
-		time.Sleep(withholdFor)
+		time.Sleep(live.WithholdFor)
 		volunteer.count(t, "incident", 1)
 		kinds := volunteer.kinds()
 		if len(kinds) < 3 || kinds[1] != "alarm" || kinds[2] != "incident" {
@@ -165,7 +163,7 @@ func TestOffDutyHearsNothingUntilOnDuty(t *testing.T) {
 	inTown(t, func(t *testing.T, v *town) {
 		p := v.connect("xinzhuang", "volunteer", "d1", `"duty":false`)
 		v.raise("xinzhuang", v.signIn("xinzhuang", "kiosk"), abduction)
-		time.Sleep(withholdFor)
+		time.Sleep(live.WithholdFor)
 		p.count(t, "alarm", 0)
 		p.count(t, "incident", 1)
 		p.say(`{"type":"duty","duty":true}`)
@@ -281,7 +279,7 @@ func TestReceiptsCountDevicesOnceAndReachTheRaiser(t *testing.T) {
 		b.say(receipt("opened"))
 		kiosk.last(t, "alarm")
 		kiosk.say(receipt("opened")) // does not show that anybody else was reached
-		time.Sleep(2 * tallyEvery)
+		time.Sleep(2 * live.TallyEvery)
 		f := kiosk.last(t, "receipts")
 		if f["reached"] != 2.0 || f["opened"] != 2.0 || f["sent"] != 2.0 {
 			t.Errorf("receipts %v", f)
@@ -342,7 +340,7 @@ func TestRolesAreThoseOfNow(t *testing.T) {
 			}
 		}
 		v.mu.Unlock()
-		time.Sleep(2 * tick)
+		time.Sleep(2 * live.Tick)
 		p.count(t, "alarm", 1)
 		v.record()
 		if !strings.Contains(p.everything(), "密") {
@@ -352,41 +350,4 @@ func TestRolesAreThoseOfNow(t *testing.T) {
 }
 
 // sleepTicks lets the once-a-second work run, in virtual time.
-func sleepTicks() { time.Sleep(3 * tick) }
-
-// Phones reconnect that have heard hundreds of alarms. Loading each closed incident takes some tenths of a millisecond;
-// with the hub locked that would delay everybody's alarms by a second.
-func TestOldAlarmsAreLookedUpBesideTheHub(t *testing.T) {
-	inTown(t, func(t *testing.T, v *town) {
-		var heard []string
-		for k := range 20 {
-			taken := v.raise("xinzhuang", v.signIn("xinzhuang", "villager"), strings.Replace(abduction, "a1", fmt.Sprint("old-", k), 1))
-			heard = append(heard, fmt.Sprintf(`{"incident":%q,"wave":1}`, taken.Incident))
-		}
-		v.record()
-		synctest.Wait() // the hub has loaded the new incidents
-		hub, station := v.ports["xinzhuang"].server.hub, v.at("xinzhuang")
-		var mu sync.Mutex
-		seen, locked := map[alerts.IncidentID]bool{}, 0
-		station.looked = func(id alerts.IncidentID) {
-			mu.Lock()
-			defer mu.Unlock()
-			if seen[id] { // in memory now
-				return
-			}
-			seen[id] = true
-			for turn := 0; !hub.mu.TryLock(); turn++ { // until the lock is free
-				if turn == 100_000 {
-					locked++
-					return
-				}
-				runtime.Gosched()
-			}
-			hub.mu.Unlock()
-		}
-		v.connect("xinzhuang", "volunteer", "d1", `"heard":[`+strings.Join(heard, ",")+`]`).count(t, "welcome", 1)
-		if len(seen) != len(heard) || locked > 0 {
-			t.Errorf("of %d old alarms %d were looked up, %d of them under the hub's lock", len(heard), len(seen), locked)
-		}
-	})
-}
+func sleepTicks() { time.Sleep(3 * live.Tick) }

@@ -9,22 +9,19 @@ import (
 	"time"
 
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/session"
 )
 
 // A receipt has the incident's number, by which it can be found at the kiosk where it was raised. A kiosk does not know
 // who is asking: it may be somebody who found the receipt, or tries numbers.
 
-// lookupRate allows some typing errors. A village's kiosk has some thousand of a hundred million numbers, so that
-// guessing finds one in a month.
-var lookupRate = rateLimit{perSecond: 1.0 / 30, burst: 6}
-
 // limitNumberLookup applies lookupRate to all sessions of a kiosk together, since starting a new one takes a touch.
-func (s *Server) limitNumberLookup(w *principal) error {
-	if !w.kiosk {
+func (s *Server) limitNumberLookup(w *session.Principal) error {
+	if !w.Kiosk {
 		return nil
 	}
-	key := tokenKey(sha256.Sum256([]byte("numbers tried at " + string(w.Station))))
-	wait := s.rateLimits.lookup(key, time.Now())
+	key := session.Key(sha256.Sum256([]byte("numbers tried at " + string(w.Station))))
+	wait := s.rateLimits.Lookup(key, time.Now())
 	if wait == 0 {
 		return nil
 	}

@@ -190,7 +190,7 @@ func (s *Server) setMap(ctx context.Context, c *call, in *setMapInput) (*setMapO
 	if err != nil {
 		return nil, mapProblem(err)
 	}
-	s.hub.trackEvent(t, c.who.Person)
+	s.hub.TrackEvent(t, c.who.Person)
 	kept, err := s.respond(ctx, in.Prefer, t)
 	if err != nil {
 		return nil, err
@@ -258,7 +258,7 @@ func (s *Server) removeMap(ctx context.Context, c *call, in *removeMapInput) (*s
 	if err != nil {
 		return nil, err
 	}
-	s.hub.trackEvent(t, c.who.Person)
+	s.hub.TrackEvent(t, c.who.Person)
 	out, err := s.respond(ctx, in.Prefer, t)
 	if out != nil {
 		out.Location = mapPath

@@ -9,17 +9,15 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 )
 
-// metrics are for Prometheus. Labels are routes, codes and frame types, never people or places.
+// metrics are for Prometheus. Labels are routes and codes, never people or places.
 type metrics struct {
 	registry *prometheus.Registry
 	requests *prometheus.CounterVec
 	seconds  *prometheus.HistogramVec
 	refusals *prometheus.CounterVec
-	frames   *prometheus.CounterVec
-	closes   *prometheus.CounterVec
 }
 
-func newMetrics(r *prometheus.Registry, h *hub) *metrics {
+func newMetrics(r *prometheus.Registry) *metrics {
 	m := &metrics{
 		registry: r,
 		requests: prometheus.NewCounterVec(prometheus.CounterOpts{Name: "hive_http_requests_total", Help: "HTTP requests by route and status."}, []string{"route", "status"}),
@@ -27,15 +25,8 @@ func newMetrics(r *prometheus.Registry, h *hub) *metrics {
 			Name: "hive_http_request_seconds", Help: "Duration of HTTP requests in seconds.", Buckets: []float64{.001, .005, .02, .1, .4, .5, 1, 5, 20},
 		}, []string{"route"}),
 		refusals: prometheus.NewCounterVec(prometheus.CounterOpts{Name: "hive_bad_input_total", Help: "Invalid or refused requests and frames, by code."}, []string{"code"}),
-		frames:   prometheus.NewCounterVec(prometheus.CounterOpts{Name: "hive_frames_total", Help: "Incident frames queued for websockets, by type."}, []string{"type"}),
-		closes:   prometheus.NewCounterVec(prometheus.CounterOpts{Name: "hive_sockets_closed_total", Help: "Websockets closed by the server, by reason."}, []string{"reason"}),
 	}
-	sockets := prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "hive_sockets", Help: "Websockets with an open session."}, func() float64 {
-		h.mu.Lock()
-		defer h.mu.Unlock()
-		return float64(len(h.sockets))
-	})
-	r.MustRegister(m.requests, m.seconds, m.refusals, m.frames, m.closes, sockets)
+	r.MustRegister(m.requests, m.seconds, m.refusals)
 	return m
 }
 
@@ -53,14 +44,4 @@ func (m *metrics) request(route string, status int, took time.Duration) {
 	}
 }
 
-func (m *metrics) bad(code string)    { m.refusals.WithLabelValues(code).Inc() }
-func (m *metrics) closed(c closeCode) { m.closes.WithLabelValues(c.reason).Inc() }
-func (m *metrics) dead()              { m.closes.WithLabelValues("silent").Inc() }
-
-// delivered adds counts of frames by type, and clears them.
-func (m *metrics) delivered(counts map[string]int) {
-	for kind, n := range counts {
-		m.frames.WithLabelValues(kind).Add(float64(n))
-	}
-	clear(counts)
-}
+func (m *metrics) bad(code string) { m.refusals.WithLabelValues(code).Inc() }

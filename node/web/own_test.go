@@ -15,6 +15,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/session"
 )
 
 // Helpers for counties outside the demo: phones with keys, and desks with passwords.
@@ -52,13 +53,13 @@ func (v *town) register() {
 // deskToken returns a session opened with a password.
 func (v *town) deskToken(at alerts.StationID, person string) string {
 	v.t.Helper()
-	return v.claim(at, claims{Person: alerts.PersonID(person), Method: api.AuthPassword, Since: time.Now().UnixMilli()})
+	return v.claim(at, session.Claims{Person: alerts.PersonID(person), Method: api.AuthPassword, Since: time.Now().UnixMilli()})
 }
 
 // claim returns a token with arbitrary claims, signed by a station.
-func (v *town) claim(at alerts.StationID, c claims) string {
+func (v *town) claim(at alerts.StationID, c session.Claims) string {
 	v.t.Helper()
-	token, err := v.ports[at].server.sessions.open(c, time.Now())
+	token, err := v.ports[at].server.sessions.Open(c, time.Now())
 	if err != nil {
 		v.t.Fatal(err)
 	}

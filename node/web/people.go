@@ -6,6 +6,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/session"
 )
 
 // peopleRoutes registers the county's people, their access and invitations.
@@ -69,12 +70,12 @@ func (s *Server) people(_ context.Context, c *call, _ *struct{}) (*peopleOutput,
 		return out, nil
 	}
 	if c.who == nil {
-		return nil, unauthorized("not_signed_in", "only the county's people may list them")
+		return nil, session.Unauthorized("not_signed_in", "only the county's people may list them")
 	}
-	o := s.hub.outlookOf(c.who.Subject)
+	o := s.views.OutlookOf(c.who.Subject)
 	for _, p := range s.station.People() {
 		if v, ok := s.visibleTo(c.who, p); ok {
-			if v.Phone != "" && alerts.PublicSide(p.Roles) && alerts.DisclosePerson(o.among(p.Home), c.who.home, p) < alerts.PersonContact {
+			if v.Phone != "" && alerts.PublicSide(p.Roles) && alerts.DisclosePerson(o.Among(p.Home), c.who.HomeStation, p) < alerts.PersonContact {
 				v.Phone = "" // he may send people of other areas, and needs their names; their own desk calls them
 			}
 			out.Body.People = append(out.Body.People, v)
@@ -91,8 +92,8 @@ func infoOf(p alerts.Person) api.PersonInfo {
 }
 
 // visibleTo is what w may see of p; false: nothing.
-func (s *Server) visibleTo(w *principal, p alerts.Person) (api.PersonView, bool) {
-	much := alerts.DisclosePerson(w.Subject, w.home, p)
+func (s *Server) visibleTo(w *session.Principal, p alerts.Person) (api.PersonView, bool) {
+	much := alerts.DisclosePerson(w.Subject, w.HomeStation, p)
 	if much <= alerts.PersonByRole {
 		return api.PersonView{PersonInfo: api.PersonInfo{ID: p.ID, Roles: emptyIfNil(p.Roles), Home: p.Home}}, much == alerts.PersonByRole
 	}
@@ -143,7 +144,7 @@ func (s *Server) person(_ context.Context, c *call, in *personPath) (*personOutp
 	for _, d := range s.access.Devices.Of(in.Person) {
 		if s.station.Admits(in.Person, d.ID, d.Issued) {
 			out.Body.Devices = append(out.Body.Devices, api.DeviceView{
-				Device: d.ID, Name: d.Name, Issued: alerts.Stamp(d.Issued), SeenAt: alerts.Stamp(d.Seen), Station: s.station.Self().ID, This: d.ID == c.who.device,
+				Device: d.ID, Name: d.Name, Issued: alerts.Stamp(d.Issued), SeenAt: alerts.Stamp(d.Seen), Station: s.station.Self().ID, This: d.ID == c.who.Device,
 			})
 		}
 	}

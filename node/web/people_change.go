@@ -11,6 +11,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/session"
 )
 
 type personChangeOutput struct {
@@ -41,7 +42,7 @@ func (s *Server) addPerson(ctx context.Context, c *call, in *addPersonInput) (*p
 }
 
 // mayChangePeople refuses everybody except admins at police posts and centres.
-func (s *Server) mayChangePeople(w *principal) error {
+func (s *Server) mayChangePeople(w *session.Principal) error {
 	switch {
 	case !w.Has(alerts.Admin):
 		return needsAdmin("only an admin may add and change people")
@@ -217,7 +218,7 @@ func (s *Server) changeOwnLogin(ctx context.Context, c *call, in *changePersonIn
 			return nil, err
 		}
 	}
-	return s.change(ctx, alerts.Subject{Station: w.Station, Kind: w.Kind}, in.Prefer, b.ID, w.home, change, b.PassOver)
+	return s.change(ctx, alerts.Subject{Station: w.Station, Kind: w.Kind}, in.Prefer, b.ID, w.HomeStation, change, b.PassOver)
 }
 
 type endAccessInput struct {
@@ -266,7 +267,7 @@ func (s *Server) invitePerson(_ context.Context, c *call, in *personPath) (*invi
 }
 
 // mayInvite refuses invitations that the asker, or this station, may not issue.
-func (s *Server) mayInvite(w *principal, id alerts.PersonID) error {
+func (s *Server) mayInvite(w *session.Principal, id alerts.PersonID) error {
 	if s.demo {
 		return api.NewProblem(http.StatusNotFound, "demo", "the demo county has no invitations", "sign in as anybody of GET /v1/people")
 	}
@@ -283,7 +284,7 @@ func (s *Server) mayInvite(w *principal, id alerts.PersonID) error {
 			return personNotFound()
 		}
 	}
-	if !alerts.MayInvite(w.Subject, w.home, p) {
+	if !alerts.MayInvite(w.Subject, w.HomeStation, p) {
 		return needsAdmin("admins may invite anybody, dispatchers the public side, village cadres and grid leaders the public side of their own station")
 	}
 	if isKiosk {
@@ -296,7 +297,7 @@ func (s *Server) mayInvite(w *principal, id alerts.PersonID) error {
 }
 
 func (s *Server) invite(who, by alerts.PersonID) (*invitationOutput, error) {
-	codes, err := s.access.Invitations.Invite(who, by, s.sessions.now())
+	codes, err := s.access.Invitations.Invite(who, by, s.now())
 	if errors.Is(err, access.ErrFull) {
 		return nil, tooManyAttempts(time.Hour, err.Error(), "an invitation ends when it is used, or after a day")
 	}

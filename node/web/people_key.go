@@ -91,7 +91,7 @@ func (s *Server) addKey(ctx context.Context, c *call, in *addKeyInput) (*personC
 	}
 	keys := append(slices.Clone(secret.Keys), key)
 	station := alerts.Subject{Station: c.who.Station, Kind: c.who.Kind}
-	return s.change(ctx, station, in.Prefer, b.ID, c.who.home, api.PersonChange{ID: in.Person, Keys: &keys}, nil)
+	return s.change(ctx, station, in.Prefer, b.ID, c.who.HomeStation, api.PersonChange{ID: in.Person, Keys: &keys}, nil)
 }
 
 // verifyNewKey checks the answer of a new security key and returns it in storable form.
@@ -109,11 +109,11 @@ func (s *Server) verifyNewKey(rp *webauthn.WebAuthn, who keyUser, credential map
 	if err != nil {
 		return nil, false
 	}
-	_, session, err := rp.BeginRegistration(who, newKeyOptions(who, asked)) // rebuilds the session: nothing is stored between the two requests
+	_, ceremony, err := rp.BeginRegistration(who, newKeyOptions(who, asked)) // rebuilds the session: nothing is stored between the two requests
 	if err != nil {
 		return nil, false
 	}
-	key, err := rp.CreateCredential(who, *session, parsed)
+	key, err := rp.CreateCredential(who, *ceremony, parsed)
 	if err != nil || slices.ContainsFunc(who.keys, func(k webauthn.Credential) bool { return bytes.Equal(k.ID, key.ID) }) {
 		return nil, false
 	}

@@ -11,6 +11,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/live"
 )
 
 func writeFile(path string, b []byte) error { return os.WriteFile(path, b, 0o600) }
@@ -30,7 +31,7 @@ func TestTheEndedPhone(t *testing.T) {
 		out := func(p *phone, h *handset) {
 			t.Helper()
 			within(t, 2*time.Second, func() {
-				if code := p.closedWith(t); code != closeEnded.code {
+				if code := p.closedWith(t); code != live.CloseEnded.Code {
 					t.Errorf("closed with %d", code)
 				}
 			})

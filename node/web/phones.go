@@ -7,6 +7,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/disclose"
 )
 
 // A phone on the mobile network cannot reach a village box. Report codes and invitations therefore name a post or centre,
@@ -40,7 +41,7 @@ func (s *Server) listPhoneStations(_ context.Context, _ *call, in *stationPath) 
 	out := &stationsOutput{}
 	out.Body.Stations = []api.StationView{}
 	for _, st := range list[:min(len(list), maxPhoneStations)] {
-		out.Body.Stations = append(out.Body.Stations, stationView(st))
+		out.Body.Stations = append(out.Body.Stations, disclose.StationView(st))
 	}
 	return out, nil
 }

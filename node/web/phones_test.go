@@ -60,10 +60,9 @@ func TestWhichPostAnInvitationNames(t *testing.T) {
 			inOwnCounty(t, func(t *testing.T, v *town) {
 				v.register()
 				for id, format := range map[alerts.StationID]uint64{"hancun-post": c.first, "caojiawu-post": c.second} {
-					h := v.ports[id].server.hub
-					h.mu.Lock() // its tick reads the station
+					v.infoMu.Lock()
 					v.at(id).info.Format = format
-					h.mu.Unlock()
+					v.infoMu.Unlock()
 				}
 				box := v.ports["xinzhuang"].server
 				box.phones = publicPosts{"hancun-post", "caojiawu-post"}

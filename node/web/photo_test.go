@@ -11,6 +11,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/session"
 )
 
 // photo uploads a photo and returns its hash.
@@ -136,7 +137,7 @@ func TestWhatIsNoPhotoIsRefusedInWords(t *testing.T) {
 		for k := 0; ; k++ {
 			if a := send("\xff\xd8\xff" + fmt.Sprint(k)); a.status == 429 {
 				break
-			} else if a.status != 201 || k > 2*int(photoRate.burst) {
+			} else if a.status != 201 || k > 2*int(session.PhotoRate.Burst) {
 				t.Fatalf("the %dth photo: %d %s", k, a.status, a.body)
 			}
 		}

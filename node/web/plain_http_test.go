@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/session"
 )
 
 const outsideURL = "https://hancun-post.yongqing.example"
@@ -174,7 +175,7 @@ func TestTheDocumentNamesTheOutsideAddress(t *testing.T) {
 func TestWhoseProofCounts(t *testing.T) {
 	s := own(t, outsideURL)
 	s.station.(*fakeStation).county.at("xinzhuang").info.URL = "https://xinzhuang.yongqing.example"
-	token, err := s.sessions.open(claims{Person: "dispatcher", Method: api.AuthPassword, Since: time.Now().UnixMilli()}, time.Now())
+	token, err := s.sessions.Open(session.Claims{Person: "dispatcher", Method: api.AuthPassword, Since: time.Now().UnixMilli()}, time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}

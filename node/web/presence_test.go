@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/web/internal/live"
 )
 
 // Dispatchers see the positions of units on duty, and of everybody who is working on an incident, but not of volunteers
@@ -23,7 +24,7 @@ func TestPositionsGoToDispatchOnly(t *testing.T) {
 			officer.say(fmt.Sprintf(`{"type":"position","place":{"lon":116.50%d,"lat":39.32}}`, n))
 			volunteer.say(`{"type":"position","place":{"lon":116.5,"lat":39.33}}`)
 		}
-		time.Sleep(2 * tick)
+		time.Sleep(2 * live.Tick)
 		all := dispatcher.got("positions")
 		if len(all) < 1 || len(all) > 3 {
 			t.Errorf("%d frames for ten moves within a second", len(all))
@@ -50,7 +51,7 @@ func TestPositionsGoToDispatchOnly(t *testing.T) {
 			gone any
 		}{{"accepted", nil}, {"released", true}, {"en_route", nil}} {
 			v.act("xinzhuang", token, taken.Incident, fmt.Sprintf(`{"kind":%q}`, c.step))
-			time.Sleep(2 * tick)
+			time.Sleep(2 * live.Tick)
 			if p := of("volunteer"); p == nil || p["gone"] != c.gone {
 				t.Errorf("%s: the volunteer is shown as %v", c.step, p)
 			}
@@ -58,13 +59,13 @@ func TestPositionsGoToDispatchOnly(t *testing.T) {
 		seen := of("volunteer")["at"]
 		time.Sleep(5 * time.Minute)
 		v.act("xinzhuang", token, taken.Incident, `{"kind":"on_scene"}`)
-		time.Sleep(2 * tick)
+		time.Sleep(2 * live.Tick)
 		if p := of("volunteer"); seen == nil || p["at"] != seen || p["step"] != "on_scene" {
 			t.Errorf("his telephone has said nothing for 5 minutes, and he is shown as %v, before %v", p, seen)
 		}
 		officer.say(`{"type":"duty","duty":false}`)
 		v.act("hancun-post", v.signIn("hancun-post", "dispatcher"), taken.Incident, `{"kind":"cancelled","reason":"误报"}`)
-		time.Sleep(2 * tick)
+		time.Sleep(2 * live.Tick)
 		if o, w := of("officer"), of("volunteer"); o["gone"] != true || w["gone"] != true {
 			t.Errorf("off duty, and when it is over: %v, %v", o, w)
 		}
@@ -88,7 +89,7 @@ func TestAPositionKeepsItsAgeAndAccuracy(t *testing.T) {
 		}
 		volunteer.say(`{"type":"position","place":{"lon":116.5,"lat":39.33},"accuracy":800,"age":300,"by_hand":true}`)
 		v.act("xinzhuang", v.signIn("xinzhuang", "volunteer"), taken.Incident, `{"kind":"accepted"}`)
-		time.Sleep(2 * tick)
+		time.Sleep(2 * live.Tick)
 		p := dispatcher.last(t, "positions")["positions"].([]any)[0].(map[string]any)
 		if at, _ := time.Parse(time.RFC3339, p["at"].(string)); at.Sub(there).Abs() > time.Second || p["accuracy"] != 800.0 || p["by_hand"] != true {
 			t.Errorf("she was there at %v, and is shown as %v", there, p)
@@ -103,7 +104,7 @@ func TestMinutesComeAndGoWithThePosition(t *testing.T) {
 		volunteer := v.connect("xinzhuang", "volunteer", "d2")
 		taken := v.raise("xinzhuang", v.signIn("xinzhuang", "kiosk"), abduction)
 		dueAfter := func(wait time.Duration) any {
-			time.Sleep(wait + (arrivalsEvery+1)*tick)
+			time.Sleep(wait + (live.ArrivalsEvery+1)*live.Tick)
 			return dispatcher.last(t, "incident")["incident"].(map[string]any)["responders"].([]any)[0].(map[string]any)["due"]
 		}
 		v.act("xinzhuang", v.signIn("xinzhuang", "volunteer"), taken.Incident, `{"kind":"en_route"}`)

@@ -82,13 +82,13 @@ type trackedStation struct {
 }
 
 // Now implements intake.Station.
-func (s trackedStation) Now() time.Time { return s.server.sessions.now() }
+func (s trackedStation) Now() time.Time { return s.server.now() }
 
 // Raise implements intake.Station.
 func (s trackedStation) Raise(ctx context.Context, by alerts.Subject, clientID string, r alerts.Raised) (api.Submitted, error) {
 	t, err := s.Station.Raise(ctx, by, clientID, r)
 	if err == nil {
-		s.server.hub.trackEvent(t, by.Person)
+		s.server.hub.TrackEvent(t, by.Person)
 	}
 	return t, err
 }
@@ -100,7 +100,7 @@ func (s trackedStation) Do(ctx context.Context, by alerts.Subject, in alerts.Inc
 		s.server.recordProblem(problemOf(err), err)
 		return t, err
 	}
-	s.server.hub.trackEvent(t, by.Person)
+	s.server.hub.TrackEvent(t, by.Person)
 	return t, nil
 }
 
@@ -112,7 +112,7 @@ func (s *Server) respond(ctx context.Context, prefer string, t api.Submitted) (*
 		return out, nil
 	}
 	out.Applied = "wait=" + strconv.Itoa(int(wait.Seconds()))
-	k, refusal := s.hub.await(ctx, t.Event, wait)
+	k, refusal := s.hub.Await(ctx, t.Event, wait)
 	if refusal != nil {
 		return nil, refusal
 	}

@@ -12,23 +12,17 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/submit/intake"
+	"hivemesh/node/web/internal/disclose"
 )
 
 func sortedKeys[K cmp.Ordered, V any](m map[K]V) []K { return slices.Sorted(maps.Keys(m)) }
-
-func stationView(i api.StationInfo) api.StationView {
-	return api.StationView{
-		ID: i.ID, Name: i.Name, Kind: i.Kind, Cell: i.Cell, Township: i.Township, Place: i.Place,
-		URL: i.URL, Alive: i.Alive, Self: i.Self, SeenAt: alerts.Stamp(i.SeenAt), Format: i.Format,
-	}
-}
 
 type stationsOutput struct{ Body api.StationsResponse }
 
 func (s *Server) stationViews() []api.StationView {
 	list := []api.StationView{}
 	for _, i := range s.station.Stations() {
-		list = append(list, stationView(i))
+		list = append(list, disclose.StationView(i))
 	}
 	return list
 }
@@ -205,7 +199,7 @@ func (s *Server) incidents(_ context.Context, c *call, in *incidentsInput) (*inc
 		if !ok || in.Category != "" && shown.Category != in.Category { // the filter must not tell what a correction has sealed
 			continue
 		}
-		addActions(s.station, c.who, i, &shown)
+		s.views.AddActions(c.who.Subject, i, &shown)
 		if in.Waiting && (shown.ShownNext == nil || shown.Waiting == "") {
 			continue
 		}
@@ -214,7 +208,7 @@ func (s *Server) incidents(_ context.Context, c *call, in *incidentsInput) (*inc
 			break
 		}
 		out.Body.Incidents = append(out.Body.Incidents, shown)
-		noteListed(s.station, c.who.Subject, rules.ClassOf(c.who.Subject, i), i)
+		s.views.NoteListed(c.who.Subject, rules.ClassOf(c.who.Subject, i), i)
 	}
 	return out, nil
 }
@@ -241,12 +235,12 @@ func (s *Server) incident(_ context.Context, c *call, in *openIncidentInput) (*i
 		return nil, unknownIncident()
 	}
 	s.recordIncidentRead(c.who.Subject, i, in.Why)
-	addActions(s.station, c.who, i, &shown)
+	s.views.AddActions(c.who.Subject, i, &shown)
 	out := &incidentOutput{Body: api.IncidentDetail{Shown: shown}}
 	out.Body.Jurisdiction = s.jurisdiction(c.who, i)
 	if rules.MaySeeReceipts(c.who.Subject, i) {
 		for _, w := range i.Waves {
-			out.Body.Receipts = append(out.Body.Receipts, waveReceipts(i, w.Number, s.station.Receipts(i.ID, w.Number)))
+			out.Body.Receipts = append(out.Body.Receipts, disclose.WaveReceipts(i, w.Number, s.station.Receipts(i.ID, w.Number)))
 		}
 	}
 	if alerts.Full(rules.ClassOf(c.who.Subject, i)) || i.InHand(c.who.Person) {
@@ -264,10 +258,6 @@ func (s *Server) incident(_ context.Context, c *call, in *openIncidentInput) (*i
 		}
 	}
 	return out, nil
-}
-
-func waveReceipts(i *alerts.Incident, wave int, n api.Counts) api.WaveReceipts {
-	return api.WaveReceipts{Wave: wave, Sent: n.Sent, Reached: n.Reached, Opened: n.Opened, Answered: i.Answered()}
 }
 
 type eventInput struct {

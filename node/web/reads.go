@@ -9,6 +9,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/session"
 )
 
 // ReadLog records who reads what is not for everybody.
@@ -57,13 +58,6 @@ func (s *Server) recordIncidentRead(who alerts.Subject, i *alerts.Incident, stat
 	}
 }
 
-// noteListed notes that i stands in a list that who is shown, if it is sealed.
-func noteListed(at Station, who alerts.Subject, class string, i *alerts.Incident) {
-	if at.Rules().IsReading(who, class, i) {
-		at.NoteListed(who.Person, i.ID)
-	}
-}
-
 func reasonOr(stated string, otherwise alerts.ReadReason) alerts.ReadReason {
 	if stated != "" {
 		return alerts.ReadReason(stated)
@@ -96,7 +90,7 @@ func (s *Server) reads(ctx context.Context, c *call, in *readsInput) (*readsOutp
 		return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", err.Error(), "give a day, as 2026-03-01, or a time").At("query.to")
 	}
 	if to.IsZero() {
-		to = s.sessions.now().Add(time.Hour) // the leader's clock may be fast
+		to = s.now().Add(time.Hour) // the leader's clock may be fast
 	}
 	past, err := s.requireHistory()
 	if err != nil {
@@ -139,7 +133,7 @@ func (s *Server) readsFor(ctx context.Context, who alerts.Subject, past History,
 }
 
 // readView shows the reader as far as who asks may know him.
-func (s *Server) readView(who *principal, r api.Read) api.ReadView {
+func (s *Server) readView(who *session.Principal, r api.Read) api.ReadView {
 	v := api.ReadView{At: alerts.Stamp(r.At), By: r.By, Station: r.Station, Why: r.Why, Incident: r.Incident, Person: r.Person}
 	for _, in := range r.Listed {
 		v.Listed = append(v.Listed, api.ListedIncident{Incident: in, Number: alerts.Number(in)})

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/session"
 )
 
 // Residents report from their own phones at /report, without an account. The page makes a secret, which stands for this
@@ -22,26 +23,23 @@ var residentOperations = map[string]bool{
 	"get-incident": true, "get-event": true, "who-am-i": true, mediatorsID: true,
 }
 
-// maxResidentSockets bounds the websockets of residents' phones, so that there is always room for those who are called.
-const maxResidentSockets = maxSockets / 10
-
 // residentLimit limits what residents' phones send. A phone can forget its secret and be a new one, so that there is a
 // limit for its address and one for the station as well. Behind a proxy, or in a village's Wi-Fi, many share an address:
 // its limit is far above what one village reports at once, and still leaves room for others. Kiosks have none of these.
-type residentLimit struct{ phone, address, station rateLimit }
+type residentLimit struct{ phone, address, station session.Rate }
 
 // residentAlarms names the limit of reports that sound an alarm. It is their own, so that small matters cannot use it up.
 const residentAlarms = "alarm"
 
 var residentLimits = map[string]residentLimit{
 	// An accident brings a handful of reports from one phone: the crash, the fire, those who are hurt, a correction.
-	residentAlarms: {rateLimit{1. / 300, 10}, rateLimit{1. / 15, 60}, rateLimit{1. / 5, 150}},
+	residentAlarms: {session.Rate{PerSecond: 1. / 300, Burst: 10}, session.Rate{PerSecond: 1. / 15, Burst: 60}, session.Rate{PerSecond: 1. / 5, Burst: 150}},
 	// All other reports.
-	raiseID: {rateLimit{1. / 300, 10}, rateLimit{1. / 15, 60}, rateLimit{1. / 5, 150}},
+	raiseID: {session.Rate{PerSecond: 1. / 300, Burst: 10}, session.Rate{PerSecond: 1. / 15, Burst: 60}, session.Rate{PerSecond: 1. / 5, Burst: 150}},
 	// Answers, notes and verdicts: a description has some ten of them.
-	actID: {rateLimit{1. / 10, 60}, rateLimit{1, 600}, rateLimit{3, 1500}},
+	actID: {session.Rate{PerSecond: 1. / 10, Burst: 60}, session.Rate{PerSecond: 1, Burst: 600}, session.Rate{PerSecond: 3, Burst: 1500}},
 	// Each photo takes a village station a second, and its disk some hundred kilobytes.
-	photoID: {rateLimit{1. / 60, 10}, rateLimit{1. / 15, 60}, rateLimit{1. / 5, 150}},
+	photoID: {session.Rate{PerSecond: 1. / 60, Burst: 10}, session.Rate{PerSecond: 1. / 15, Burst: 60}, session.Rate{PerSecond: 1. / 5, Burst: 150}},
 }
 
 // signInResident opens the session of a resident's phone.
@@ -50,17 +48,11 @@ func (s *Server) signInResident(c *call, f *api.SignInForm) (*sessionOutput, err
 		return nil, tooManyAttempts(wait, "too many sign-ins from this address", "call 110 if somebody is in danger")
 	}
 	sum := sha256.Sum256([]byte("hivemesh resident " + f.Resident))
-	out, err := s.startSession(c, claims{Resident: hex.EncodeToString(sum[:16])})
+	out, err := s.startSession(c, session.Claims{Resident: hex.EncodeToString(sum[:16])})
 	if err == nil {
 		out.SetCookie = nil // the browser may be an officer's, who is signed in here
 	}
 	return out, err
-}
-
-// refreshResident reports whether the session of a resident's phone is valid here: only at the station that issued it.
-func (s *sessions) refreshResident(w *principal, self api.StationInfo) bool {
-	w.home, w.Station = self.ID, self.ID
-	return w.issuer == self.ID
 }
 
 // residentRefused is the problem for a resident's phone that asks for anything but its own reports.
@@ -71,7 +63,7 @@ func residentRefused() *api.Problem {
 // limitResident takes one use of an operation from a resident's phone. refund gives it back if nothing was sent. The
 // problem is final for the page (403, not 429): whoever needs help must not wait for a later attempt.
 func (s *Server) limitResident(c *call, operation string) (refund func(), err error) {
-	if !c.who.resident {
+	if !c.who.Resident {
 		return func() {}, nil
 	}
 	l := residentLimits[operation]
@@ -87,23 +79,11 @@ func (s *Server) limitResident(c *call, operation string) (refund func(), err er
 // limitReport is limitResident for a report. One that was taken already costs nothing: a phone that did not hear so sends it
 // again, and would otherwise tell its person that it was refused.
 func (s *Server) limitReport(c *call, clientID, category string) (refund func(), err error) {
-	if c.who.resident && s.station.HasRaised(s.intake.Reporter(c.who.Subject).Person, clientID) {
+	if c.who.Resident && s.station.HasRaised(s.intake.Reporter(c.who.Subject).Person, clientID) {
 		return func() {}, nil
 	}
 	if len(s.station.Rules().Categories[category].Rings) > 0 {
 		return s.limitResident(c, residentAlarms)
 	}
 	return s.limitResident(c, raiseID)
-}
-
-// residents counts the connected phones of residents.
-func (h *hub) residents() (n int) {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	for _, s := range h.sockets {
-		if s.who.resident {
-			n++
-		}
-	}
-	return n
 }

@@ -6,10 +6,10 @@ import (
 	"net/http"
 	"strings"
 	"testing"
-	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/session"
 )
 
 // aPhone opens the session of a resident's phone and returns its token.
@@ -39,7 +39,7 @@ func TestAResidentReports(t *testing.T) {
 				if name == "demo" {
 					volunteer, officer = v.connect("xinzhuang", "volunteer", "d1"), v.connect("hancun-post", "officer", "d2")
 				}
-				kiosk := v.claim("xinzhuang", claims{Kiosk: "xinzhuang", Method: api.AuthKiosk})
+				kiosk := v.claim("xinzhuang", session.Claims{Kiosk: "xinzhuang", Method: api.AuthKiosk})
 				other := v.raise("xinzhuang", kiosk, `{"id":"k1","category":"panic"}`)
 				token := v.aPhone("xinzhuang", phoneSecret)
 				in := v.raise("xinzhuang", token, `{"id":"r1","category":"abduction","drill":true,"place":{"words":"东头 3 号"},"note":"三轮车"}`)
@@ -115,21 +115,6 @@ func TestWhatAResidentsPhoneIsNot(t *testing.T) {
 	})
 }
 
-// Anybody can sign out as a resident, as often as he likes: that must not bring sessions back that people have ended.
-func TestResidentsEndNobodysSignOut(t *testing.T) {
-	inOwnCounty(t, func(t *testing.T, v *town) {
-		s, now := v.ports["hancun-post"].server.sessions, time.Now()
-		officer := &principal{key: tokenKey{1}, expires: now.Add(time.Hour)}
-		s.close(officer, now)
-		for k := range 3 {
-			s.close(&principal{key: tokenKey{2, byte(k)}, expires: now.Add(time.Hour), resident: true}, now)
-		}
-		if _, still := s.signedOut[officer.key]; !still || len(s.signedOut) != 1 {
-			t.Errorf("%d sign-outs are remembered, want the officer's", len(s.signedOut))
-		}
-	})
-}
-
 // One phone, one address and one station each have a limit; the kiosk has none of them. Only what was taken counts.
 func TestTooManyReportsFromPhones(t *testing.T) {
 	inOwnCounty(t, func(t *testing.T, v *town) {
@@ -150,15 +135,15 @@ func TestTooManyReportsFromPhones(t *testing.T) {
 			return taken
 		}
 		fixed := func(s string) func(int) string { return func(int) string { return s } }
-		fresh := func(k int) string { return v.claim("xinzhuang", claims{Resident: fmt.Sprint("p", n, "-", k)}) }
+		fresh := func(k int) string { return v.claim("xinzhuang", session.Claims{Resident: fmt.Sprint("p", n, "-", k)}) }
 		limit := residentLimits[raiseID]
 		first := v.aPhone("xinzhuang", phoneSecret)
 		if a := v.post("xinzhuang", "/v1/alerts", first, map[string]any{"category": "nonsense"}); a.status != 422 {
 			t.Errorf("no such category: %d", a.status)
 		}
 		total := untilRefused(fixed(first), fixed("10.0.0.1"))
-		if total != limit.phone.burst {
-			t.Errorf("one phone: %d reports, want %d", total, limit.phone.burst)
+		if total != limit.phone.Burst {
+			t.Errorf("one phone: %d reports, want %d", total, limit.phone.Burst)
 		}
 		for range 3 { // the phone did not hear that its last report was taken: it must not tell its person that nobody has it
 			n = total - 1
@@ -168,14 +153,14 @@ func TestTooManyReportsFromPhones(t *testing.T) {
 		}
 		n = 2 * total
 		behind := untilRefused(fresh, fixed("10.0.0.2"))
-		if behind != limit.address.burst {
-			t.Errorf("one address: %d reports, want %d", behind, limit.address.burst)
+		if behind != limit.address.Burst {
+			t.Errorf("one address: %d reports, want %d", behind, limit.address.Burst)
 		}
 		all := total + behind + untilRefused(fresh, func(k int) string { return fmt.Sprintf("10.0.1.%d", k) })
-		if all != limit.station.burst {
-			t.Errorf("the station: %d reports, want %d", all, limit.station.burst)
+		if all != limit.station.Burst {
+			t.Errorf("the station: %d reports, want %d", all, limit.station.Burst)
 		}
-		kiosk := v.claim("xinzhuang", claims{Kiosk: "xinzhuang", Method: api.AuthKiosk})
+		kiosk := v.claim("xinzhuang", session.Claims{Kiosk: "xinzhuang", Method: api.AuthKiosk})
 		if a := report(kiosk, "10.0.0.2"); a.status != http.StatusAccepted {
 			t.Errorf("the kiosk is refused, too: %d %s", a.status, a.body)
 		}

@@ -9,6 +9,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/disclose"
 )
 
 // maxRosterSpan bounds the period of one answer.
@@ -55,7 +56,7 @@ func (s *Server) roster(_ context.Context, c *call, in *rosterInput) (*rosterOut
 		return nil, err
 	}
 	if in.From.IsZero() {
-		now := s.hub.sessions.now().In(alerts.ChinaTime)
+		now := s.now().In(alerts.ChinaTime)
 		in.From = time.Date(now.Year(), now.Month(), now.Day(), 0, 0, 0, 0, alerts.ChinaTime)
 	}
 	if in.Until.IsZero() {
@@ -68,50 +69,18 @@ func (s *Server) roster(_ context.Context, c *call, in *rosterInput) (*rosterOut
 	out := &rosterOutput{}
 	out.Body.From, out.Body.Until = alerts.Stamp(in.From), alerts.Stamp(in.Until)
 	out.Body.Slots, out.Body.Flaws = []api.ShownSlot{}, []ShownFlaw{}
-	o := s.hub.outlookOf(c.who.Subject)
-	out.Body.Posts = slices.DeleteFunc(s.posts(), func(post alerts.StationID) bool { return alerts.MayReadRoster(o.among(post)) != nil })
+	o := s.views.OutlookOf(c.who.Subject)
+	out.Body.Posts = slices.DeleteFunc(s.views.Posts(), func(post alerts.StationID) bool { return alerts.MayReadRoster(o.Among(post)) != nil })
 	for _, post := range out.Body.Posts {
 		if in.Post != "" && post != in.Post {
 			continue
 		}
-		out.Body.Slots = append(out.Body.Slots, slotsOf(d, post, in.From, in.Until)...)
+		out.Body.Slots = append(out.Body.Slots, disclose.Slots(d, post, in.From, in.Until)...)
 		for _, f := range d.Flaws(post, in.From, in.Until) {
 			out.Body.Flaws = append(out.Body.Flaws, ShownFlaw{f.What, f.Post, f.Other, f.Person, alerts.Stamp(f.From), alerts.Stamp(f.Until)})
 		}
 	}
 	return out, nil
-}
-
-// slotsOf are a post's shifts that overlap the period.
-func slotsOf(d *alerts.Directory, post alerts.StationID, from, until time.Time) (out []api.ShownSlot) {
-	if d == nil {
-		return nil
-	}
-	for _, s := range d.Rosters[post] {
-		if s.From.Before(until) && from.Before(s.Until) {
-			out = append(out, api.ShownSlot{Post: post, Person: s.Person, Duty: s.Duty, From: alerts.Stamp(s.From), Until: alerts.Stamp(s.Until)})
-		}
-	}
-	return out
-}
-
-// posts are stations that can have a desk, and others with a roster.
-func (s *Server) posts() []alerts.StationID { return postsOf(s.station) }
-
-func postsOf(at Station) []alerts.StationID {
-	var out []alerts.StationID
-	for _, st := range at.Stations() {
-		if st.Kind.Trusted() {
-			out = append(out, st.ID)
-		}
-	}
-	if d := at.Directory(); d != nil {
-		for post := range d.Rosters {
-			out = append(out, post)
-		}
-	}
-	slices.Sort(out)
-	return slices.Compact(out)
 }
 
 type mySlotsOutput struct {
@@ -124,9 +93,9 @@ type mySlotsOutput struct {
 func (s *Server) mySlots(_ context.Context, c *call, _ *struct{}) (*mySlotsOutput, error) {
 	out := &mySlotsOutput{}
 	out.Body.Slots = []api.ShownSlot{}
-	now, d := s.hub.sessions.now(), s.station.Directory()
-	for _, post := range s.posts() {
-		for _, slot := range slotsOf(d, post, now, now.Add(ownSlotsAhead)) {
+	now, d := s.now(), s.station.Directory()
+	for _, post := range s.views.Posts() {
+		for _, slot := range disclose.Slots(d, post, now, now.Add(ownSlotsAhead)) {
 			if slot.Person == c.who.Person {
 				out.Body.Slots = append(out.Body.Slots, slot)
 			}

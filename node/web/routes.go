@@ -13,6 +13,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/session"
 )
 
 // authLevel says who may use a route at all. What they see is up to alerts.Redact.
@@ -29,7 +30,7 @@ const (
 
 // call is the context of a request: who asks, and how the request arrived.
 type call struct {
-	who *principal // nil: nobody is signed in
+	who *session.Principal // nil: nobody is signed in
 	connInfo
 	from    string // address for rate limits
 	token   string // as sent, valid or not
@@ -157,7 +158,7 @@ func (s *Server) routes(mux *http.ServeMux) {
 
 	s.dutyRoutes(get, post)
 
-	mux.HandleFunc("GET /v1/live", s.live)
+	mux.HandleFunc("GET /v1/live", s.serveLive)
 	for pattern, h := range map[string]http.Handler{ // for monitoring, and for clients that do not trust this station yet
 		"GET /healthz": http.HandlerFunc(s.healthz), "GET /readyz": http.HandlerFunc(s.readyz), "GET /metrics": s.metrics.handler(),
 		"GET /ca.crt": s.rootFile(asDER), "GET /ca.pem": s.rootFile(asPEM),
@@ -252,4 +253,15 @@ func (s *Server) readyz(w http.ResponseWriter, _ *http.Request) {
 		said["warnings"] = warnings
 	}
 	_ = json.NewEncoder(w).Encode(said)
+}
+
+// serveLive upgrades a request to a websocket.
+func (s *Server) serveLive(w http.ResponseWriter, r *http.Request) {
+	if !s.allowedOrigin(r) {
+		s.metrics.bad("origin")
+		api.NewProblem(http.StatusForbidden, "foreign_origin", "this page does not belong to a station of the county",
+			"open the page at one of the county's stations").At("header.Origin").Write(w)
+		return
+	}
+	s.hub.Upgrade(w, r, s.bearer(r.Header.Get("Authorization"), r.Header.Get("Cookie")))
 }

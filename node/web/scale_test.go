@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/web/internal/session"
 )
 
 // rawClient is a minimal websocket client without buffers, to measure the memory that a socket needs at the station.
@@ -94,7 +95,7 @@ func crowd(tb testing.TB, n int) (*county, *Server, []rawClient) {
 	for k := range n {
 		if k%50 == 0 { // below the limit of hellos per session
 			var err error
-			if token, err = s.sessions.open(claims{Person: "volunteer"}, time.Now()); err != nil {
+			if token, err = s.sessions.Open(session.Claims{Person: "volunteer"}, time.Now()); err != nil {
 				tb.Fatal(err)
 			}
 		}
@@ -104,10 +105,8 @@ func crowd(tb testing.TB, n int) (*county, *Server, []rawClient) {
 		}
 		list = append(list, c)
 	}
-	for attached := 0; attached < n; runtime.Gosched() {
-		s.hub.mu.Lock()
-		attached = len(s.hub.sockets)
-		s.hub.mu.Unlock()
+	for s.Clients() < n {
+		runtime.Gosched()
 	}
 	return c, s, list
 }
@@ -163,39 +162,6 @@ func memory() int64 {
 	runtime.ReadMemStats(&m)
 	return int64(m.HeapInuse + m.StackInuse)
 }
-
-// BenchmarkFan measures one change of an incident for 10,000 sockets, without the kernel.
-func BenchmarkFan(b *testing.B) {
-	c := newCounty()
-	s := New(Config{Station: c.at("xinzhuang"), Demo: true})
-	defer s.Close()
-	const n = 10_000
-	s.hub.mu.Lock()
-	for k := range n {
-		w := &principal{name: "v", home: "xinzhuang", expires: time.Now().Add(time.Hour)}
-		w.Person, w.Roles, w.Station = alerts.PersonID(fmt.Sprint("p", k)), []alerts.Role{alerts.Volunteer}, "xinzhuang"
-		near := alerts.Point{Lon: xinzhuang.Lon + float64(k)*1e-6, Lat: xinzhuang.Lat}
-		sock := &socket{hub: s.hub, conn: swallow{}, who: w, deviceName: fmt.Sprint("d", k), position: &near, duty: true}
-		sock.lastRead.Store(time.Now().UnixMilli())
-		s.hub.attachLocked(sock)
-	}
-	s.hub.mu.Unlock()
-	at := xinzhuang
-	b.ResetTimer()
-	for k := 0; b.Loop(); k++ {
-		c.put(alerts.Event{Station: "xinzhuang", Incident: alerts.IncidentID(fmt.Sprintf("11111111-1111-5111-8111-%012d", k)), Actor: "villager",
-			Body: &alerts.Raised{Category: "abduction", Grade: 1, Place: alerts.Place{Point: &at}, Source: alerts.FromKiosk, Ring: 1000, Wanted: 3, Card: alerts.Card{What: "x"}}})
-		s.hub.applyChanges()
-	}
-	b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N)/n, "ns/socket")
-}
-
-type swallow struct{ net.Conn }
-
-func (swallow) Write(b []byte) (int, error)      { return len(b), nil }
-func (swallow) Close() error                     { return nil }
-func (swallow) SetReadDeadline(time.Time) error  { return nil }
-func (swallow) SetWriteDeadline(time.Time) error { return nil }
 
 // The handshake as a plain client sees it.
 func TestUpgradeOverRealLoopback(t *testing.T) {

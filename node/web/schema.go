@@ -1,6 +1,7 @@
 package web
 
 import (
+	"encoding/json"
 	"reflect"
 	"strings"
 	"time"
@@ -8,6 +9,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"hivemesh/alerts"
+	"hivemesh/node/web/internal/strict"
 )
 
 // schemaName names a schema by its Go type; the body of an operation is its request or response.
@@ -120,5 +122,18 @@ func listsNeverNull(r huma.Registry) {
 				p.Nullable = false
 			}
 		}
+	}
+}
+
+// jsonFormat is strict JSON, the only format of the API.
+func jsonFormat() huma.Format {
+	return huma.Format{
+		Marshal: huma.DefaultJSONFormat.Marshal,
+		Unmarshal: func(data []byte, v any) error {
+			if err := strict.Check(data); err != nil {
+				return err
+			}
+			return json.Unmarshal(data, v)
+		},
 	}
 }

@@ -18,6 +18,9 @@ import (
 	"hivemesh/node/access"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/submit/intake"
+	"hivemesh/node/web/internal/disclose"
+	"hivemesh/node/web/internal/live"
+	"hivemesh/node/web/internal/session"
 )
 
 // Config configures a Server.
@@ -48,10 +51,12 @@ type Server struct {
 	log             *zap.Logger
 	api             huma.API
 	handler         http.Handler
-	sessions        *sessions
-	hub             *hub
+	sessions        *session.Store
+	hub             *live.Hub
+	views           *disclose.Views
+	now             func() time.Time
 	intake          intake.Intake
-	rateLimits      *rateLimits // requests used by each session
+	rateLimits      *session.Limits // requests used by each session
 	metrics         *metrics
 	draining        atomic.Bool // see SetDraining
 	ui              fs.FS
@@ -95,7 +100,7 @@ func New(cfg Config) *Server {
 		history:   cfg.History,
 		demo:      cfg.Demo,
 		log:       cfg.Log.Named("web"),
-		sessions:  newSessions(cfg.Station, cfg.Demo, cfg.Now),
+		sessions:  session.NewStore(cfg.Station, cfg.Demo, cfg.Now),
 		ui:        cfg.UI,
 		webRoot:   cfg.WebRoot,
 		plainHTTP: map[string]bool{}, bodyLimits: map[string]int64{},
@@ -110,12 +115,14 @@ func New(cfg Config) *Server {
 	})
 	mux := http.NewServeMux()
 	s.api = newAPI(mux, cfg.Station.Mesh().Version)
-	s.rateLimits = newRateLimits()
-	s.hub = newHub(cfg.Station, s.sessions, s.rateLimits, s.log)
+	s.rateLimits = session.NewLimits()
+	s.metrics, s.views, s.now = newMetrics(cfg.Registry), disclose.New(cfg.Station), cfg.Now
+	s.hub = live.New(live.Config{
+		Incidents: cfg.Station, County: cfg.Station, Presence: cfg.Station, Views: s.views,
+		Sessions: s.sessions, Limits: s.rateLimits, DevicesOf: cfg.Access.Devices.Of, Now: cfg.Now,
+		Registry: cfg.Registry, BadInput: s.metrics.bad,
+	})
 	s.intake = intake.New(trackedStation{cfg.Station, s})
-	s.hub.devicesOf = s.access.Devices.Of
-	s.metrics = newMetrics(cfg.Registry, s.hub)
-	s.hub.start(s.metrics)
 	s.routes(mux)
 	s.manual(mux, cfg.Manual)
 	s.handler = s.instrumented(s.guard(mux))
@@ -129,21 +136,24 @@ func (s *Server) Handler() http.Handler { return s.handler }
 // with false.
 func (s *Server) SetDraining(yes bool) {
 	if s.draining.Store(yes); yes {
-		s.hub.moveClients()
+		s.hub.MoveClients()
 	}
 }
 
 // Clients returns how many sockets said hello and are open.
-func (s *Server) Clients() int {
-	s.hub.mu.Lock()
-	defer s.hub.mu.Unlock()
-	return len(s.hub.sockets)
-}
+func (s *Server) Clients() int { return s.hub.Clients() }
+
+// LocalPresence is who is connected to this station and on duty.
+func (s *Server) LocalPresence() api.Presence { return s.hub.LocalPresence() }
+
+// Reachable counts, for each ring, the connected people on duty whom the alarm would call. People working on another
+// alarm are not counted.
+func (s *Server) Reachable(a api.ForecastQuery) []int { return s.hub.Reachable(a) }
 
 // Close closes every websocket with 4004, and waits until all goroutines have ended.
 func (s *Server) Close() {
 	s.unwatch()
-	s.hub.close()
+	s.hub.Close()
 	s.background.Wait()
 }
 

@@ -15,6 +15,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/session"
 )
 
 // Security keys are an alternative to passwords at desks: nothing to remember, and nothing that another site could ask
@@ -180,16 +181,16 @@ func (s *Server) signInKey(c *call, f *api.SignInForm) (*sessionOutput, error) {
 	if err != nil || len(who.keys) == 0 {
 		return nil, wrongKey()
 	}
-	_, session, err := rp.BeginLogin(who, webauthn.WithChallenge(asked)) // rebuilds the session: nothing is stored between the two requests
+	_, ceremony, err := rp.BeginLogin(who, webauthn.WithChallenge(asked)) // rebuilds the session: nothing is stored between the two requests
 	if err != nil {
 		return nil, wrongKey()
 	}
 	// The key's use counter is not stored: that would create a new version of the register at every sign-in.
-	if _, err := rp.ValidateLogin(who, *session, parsed); err != nil {
+	if _, err := rp.ValidateLogin(who, *ceremony, parsed); err != nil {
 		return nil, wrongKey()
 	}
 	if err := s.access.Challenges.Use(challenge); err != nil {
 		return nil, wrongKey()
 	}
-	return s.startSession(c, deskClaims(secret, api.AuthKey))
+	return s.startSession(c, session.DeskClaims(secret, api.AuthKey))
 }

@@ -6,10 +6,13 @@ import (
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
+	"github.com/google/uuid"
+	"go.uber.org/zap"
 
 	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/session"
 )
 
 type (
@@ -142,7 +145,7 @@ func (s *Server) signInDemo(c *call, f *api.SignInForm) (*sessionOutput, error) 
 	if (f.Person == "") == !f.Kiosk {
 		return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", "give either person or kiosk", "see GET /v1/people").At("body")
 	}
-	say := claims{Person: f.Person}
+	say := session.Claims{Person: f.Person}
 	if f.Kiosk {
 		say.Kiosk = s.station.Self().ID
 	} else if _, ok := s.station.Person(f.Person); !ok {
@@ -153,35 +156,35 @@ func (s *Server) signInDemo(c *call, f *api.SignInForm) (*sessionOutput, error) 
 
 // startSession opens a session. If the request has the token of an earlier one, even expired, that one's websockets
 // continue in the new session.
-func (s *Server) startSession(c *call, say claims) (*sessionOutput, error) {
-	now := s.sessions.now()
-	old, refused := s.sessions.identifyForAlarms(c.token, now)
+func (s *Server) startSession(c *call, say session.Claims) (*sessionOutput, error) {
+	now := s.now()
+	old, refused := s.sessions.IdentifyForAlarms(c.token, now)
 	if refused == nil && say.Kiosk != "" && say.Since == 0 && old.Person == api.KioskPerson(say.Kiosk) {
-		say.Since = old.provenAt.UnixMilli() // the page was reloaded, and its receipt goes on
+		say.Since = old.ProvenAt.UnixMilli() // the page was reloaded, and its receipt goes on
 	}
 	if (say.Method != "" || say.Kiosk != "") && say.Since == 0 {
 		say.Since = now.UnixMilli()
 	}
-	token, err := s.sessions.open(say, now)
+	token, err := s.sessions.Open(say, now)
 	if err != nil {
 		return nil, err
 	}
-	w, p := s.sessions.identify(token, now)
+	w, p := s.sessions.Identify(token, now)
 	if p != nil {
 		return nil, p
 	}
 	if refused == nil && say.Method != "" && old.Person == w.Person {
-		s.hub.continueSession(old.key, w)
+		s.hub.ContinueSession(old.Key, w)
 	}
-	out := &sessionOutput{SetCookie: []http.Cookie{s.cookie(token, sessionLife)}, Body: s.sessionInfo(w)}
+	out := &sessionOutput{SetCookie: []http.Cookie{s.cookie(token, session.Life)}, Body: s.sessionInfo(w)}
 	out.Body.Token = token
 	return out, nil
 }
 
-func (s *Server) sessionInfo(w *principal) api.SessionBody {
-	b := api.SessionBody{Person: w.info(), Station: s.station.Self().ID, Kiosk: w.kiosk, Expires: alerts.Stamp(w.expires), Method: w.method}
-	if w.method.AtDesk() {
-		b.Idle = int(idleLimit.Seconds())
+func (s *Server) sessionInfo(w *session.Principal) api.SessionBody {
+	b := api.SessionBody{Person: w.Info(), Station: s.station.Self().ID, Kiosk: w.Kiosk, Expires: alerts.Stamp(w.Expires), Method: w.Method}
+	if w.Method.AtDesk() {
+		b.Idle = int(session.IdleLimit.Seconds())
 	}
 	return b
 }
@@ -197,8 +200,28 @@ type signOutOutput struct {
 }
 
 func (s *Server) signOut(ctx context.Context, c *call, _ *struct{}) (*signOutOutput, error) {
-	s.sessions.close(c.who, s.sessions.now())
-	s.hub.closeSession(c.who.key)
+	s.sessions.SignOut(c.who, s.now())
+	s.hub.CloseSession(c.who.Key)
 	s.endEverywhere(ctx, c.who)
 	return &signOutOutput{SetCookie: s.cookie("", -time.Second)}, nil
+}
+
+// signOutRate limits how many sign-outs of one person are passed on: each stays in the county's record.
+var signOutRate = session.Rate{PerSecond: 1. / 3600, Burst: 20}
+
+// endEverywhere tells the other posts and centres of a sign-out. Sessions of villages and residents are valid nowhere else.
+func (s *Server) endEverywhere(ctx context.Context, w *session.Principal) {
+	self := s.station.Self()
+	if w.Method == "" || !self.Kind.Trusted() {
+		return
+	}
+	if s.attempts.take(time.Now(), attempt{"sign-out", string(w.Person), signOutRate}) > 0 {
+		s.log.Warn("too many sign-outs of one person; this session stays valid at other posts until it expires")
+		return
+	}
+	station := alerts.Subject{Station: self.ID, Kind: self.Kind}
+	end := alerts.AccessEnded{Person: w.Person, Device: w.AsDevice()}
+	if _, err := s.station.EndAccess(context.WithoutCancel(ctx), station, uuid.NewString(), end); err != nil {
+		s.log.Warn("sign-out not passed on; the session stays valid at other posts until it expires", zap.Error(err))
+	}
 }

@@ -10,6 +10,8 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/live"
+	"hivemesh/node/web/internal/session"
 )
 
 // An invitation becomes a card, and the card works at any station, also at one that did not know of it.
@@ -133,7 +135,7 @@ func TestWhatACardWasWorth(t *testing.T) {
 			p.count(t, "welcome", 1)
 			c.change()
 			within(t, 2*time.Second, func() {
-				if code := p.closedWith(t); code != closeEnded.code {
+				if code := p.closedWith(t); code != live.CloseEnded.Code {
 					t.Errorf("%s: closed with %d", c.name, code)
 				}
 			})
@@ -162,18 +164,18 @@ func TestADeskIsNeverSilenced(t *testing.T) {
 		a := v.post("hancun-post", "/v1/session", "", api.SignInForm{Login: "li", Password: goodPassword})
 		var in api.SessionBody
 		a.json(t, &in)
-		if a.status != 200 || in.Method != api.AuthPassword || in.Idle != int(idleLimit.Seconds()) {
+		if a.status != 200 || in.Method != api.AuthPassword || in.Idle != int(session.IdleLimit.Seconds()) {
 			t.Fatalf("got %d %s", a.status, a.body)
 		}
 		p := v.listenWith("hancun-post", in.Token, "desk")
 		get := func(token string) answer {
 			return v.ask("hancun-post", request{method: "GET", path: "/v1/incidents", token: token})
 		}
-		time.Sleep(idleLimit + time.Second)
+		time.Sleep(session.IdleLimit + time.Second)
 		if a := get(in.Token); a.status != 401 || a.problem(t).Code != "idle" {
 			t.Fatalf("after quiet hours: %d %s", a.status, a.body)
 		}
-		villager := v.claim("xinzhuang", claims{Kiosk: "xinzhuang", Method: api.AuthKiosk})
+		villager := v.claim("xinzhuang", session.Claims{Kiosk: "xinzhuang", Method: api.AuthKiosk})
 		taken := v.raise("xinzhuang", villager, abduction)
 		p.count(t, "alarm", 1)
 		if a := get(in.Token); a.status != 200 {
@@ -191,14 +193,14 @@ func TestADeskIsNeverSilenced(t *testing.T) {
 		if again.status != 200 || get(renewed.Token).status != 200 {
 			t.Fatalf("renewed: %d %s", again.status, again.body)
 		}
-		time.Sleep(sessionLife + time.Hour)
+		time.Sleep(session.Life + time.Hour)
 		if a := get(renewed.Token); a.status != 401 || a.problem(t).Code != "expired" {
 			t.Errorf("after a shift: %d %s", a.status, a.body)
 		}
-		v.raise("xinzhuang", v.claim("xinzhuang", claims{Kiosk: "xinzhuang", Method: api.AuthKiosk}), strings.Replace(abduction, `"a1"`, `"a2"`, 1))
+		v.raise("xinzhuang", v.claim("xinzhuang", session.Claims{Kiosk: "xinzhuang", Method: api.AuthKiosk}), strings.Replace(abduction, `"a1"`, `"a2"`, 1))
 		p.count(t, "alarm", 2)
 		v.ask("hancun-post", request{method: http.MethodDelete, path: "/v1/session", token: renewed.Token})
-		if code := p.closedWith(t); code != closeEnded.code {
+		if code := p.closedWith(t); code != live.CloseEnded.Code {
 			t.Errorf("signed out: closed with %d", code)
 		}
 		v.ask("hancun-post", request{method: http.MethodDelete, path: "/v1/session", token: v.deskToken("hancun-post", "officer")}) // which also drops old ones
@@ -238,7 +240,7 @@ func TestANewRoleCountsWhereTheLiveLinkGoesOn(t *testing.T) {
 		v.setPassword("far", "far")
 		token := v.deskToken("hancun-post", "far")
 		p := v.listenWith("hancun-post", token, "desk")
-		v.raise("xinzhuang", v.claim("xinzhuang", claims{Kiosk: "xinzhuang", Method: api.AuthKiosk}), `{"category":"panic","id":"p1"}`)
+		v.raise("xinzhuang", v.claim("xinzhuang", session.Claims{Kiosk: "xinzhuang", Method: api.AuthKiosk}), `{"category":"panic","id":"p1"}`)
 		p.count(t, "alarm", 0) // panic calls police only
 		v.mu.Lock()
 		for n := range v.people {
@@ -250,7 +252,7 @@ func TestANewRoleCountsWhereTheLiveLinkGoesOn(t *testing.T) {
 		if a := v.post("hancun-post", "/v1/session", token, api.SignInForm{Login: "far", Password: goodPassword}); a.status != 200 {
 			t.Fatalf("signed in again: %d %s", a.status, a.body)
 		}
-		time.Sleep(2 * tick)
+		time.Sleep(2 * live.Tick)
 		p.count(t, "alarm", 1)
 	})
 }

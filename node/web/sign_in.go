@@ -11,6 +11,7 @@ import (
 	"hivemesh/node/access"
 	"hivemesh/node/api"
 	"hivemesh/node/sheet"
+	"hivemesh/node/web/internal/session"
 )
 
 // browserPrefix starts the signed cookie of a browser in which a person has signed in with a password. Failed attempts
@@ -70,12 +71,12 @@ func (s *Server) signInPassword(ctx context.Context, c *call, f *api.SignInForm)
 	if err := s.checkPassword(ctx, c, sheet.PlainPhone(f.Login), browser, secret.Password, f.Password); err != nil {
 		return nil, err
 	}
-	out, err := s.startSession(c, deskClaims(secret, api.AuthPassword))
+	out, err := s.startSession(c, session.DeskClaims(secret, api.AuthPassword))
 	if err != nil {
 		return nil, err
 	}
 	if browser == "" {
-		cookie, err := s.newBrowserCookie(secret.ID, s.sessions.now())
+		cookie, err := s.newBrowserCookie(secret.ID, s.now())
 		if err != nil {
 			return nil, err
 		}
@@ -141,7 +142,7 @@ func (s *Server) signInCard(c *call, f *api.SignInForm) (*sessionOutput, error) 
 
 // startCardSession opens a session for a card that the station by issued.
 func (s *Server) startCardSession(c *call, card access.Card, by alerts.StationID) (*sessionOutput, error) {
-	return s.startSession(c, claims{Person: card.Person, Kiosk: card.Kiosk, Method: api.AuthCard, Device: card.Device, Since: card.LetIn().UnixMilli(), Card: by})
+	return s.startSession(c, session.Claims{Person: card.Person, Kiosk: card.Kiosk, Method: api.AuthCard, Device: card.Device, Since: card.LetIn().UnixMilli(), Card: by})
 }
 
 // readCard checks a card's signature and validity.
@@ -157,7 +158,7 @@ func (s *Server) readCard(text string) (access.Card, alerts.StationID, *api.Prob
 	if err != nil {
 		return card, by, refuse(err.Error())
 	}
-	if !s.sessions.now().Before(card.ExpiresAt()) {
+	if !s.now().Before(card.ExpiresAt()) {
 		return card, by, refuse("the card has expired")
 	}
 	return card, by, nil
@@ -165,7 +166,7 @@ func (s *Server) readCard(text string) (access.Card, alerts.StationID, *api.Prob
 
 // renewCard issues a new card in place of one that expires soon, if this station may.
 func (s *Server) renewCard(old access.Card) (string, error) {
-	now := s.sessions.now()
+	now := s.now()
 	if !old.NeedsRenewal(now) || !s.mayIssueCard(old.Person, old.Kiosk) {
 		return "", nil
 	}
@@ -205,9 +206,9 @@ func (s *Server) signInKiosk(c *call, f *api.SignInForm) (*sessionOutput, error)
 			"open http://127.0.0.1 with the kiosk's port there, or enrol this device as a kiosk with an invitation").At("body.kiosk")
 	}
 	self := s.station.Self().ID
-	out, err := s.startSession(c, claims{Kiosk: self, Method: api.AuthKiosk})
+	out, err := s.startSession(c, session.Claims{Kiosk: self, Method: api.AuthKiosk})
 	if err == nil && len(f.Key) > 0 {
-		_, out.Body.Card, err = s.newCard("", self, f.Key, s.sessions.now())
+		_, out.Body.Card, err = s.newCard("", self, f.Key, s.now())
 	}
 	return out, err
 }

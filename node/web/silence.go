@@ -58,9 +58,9 @@ func (s *Server) silence(ctx context.Context, c *call, in *silenceInput) (*silen
 	if !known {
 		return nil, intake.UnknownCategory(s.station.Rules(), in.Category).At("query.category")
 	}
-	s.hub.watchBriefly()
+	s.hub.WatchBriefly()
 	s.awaitPresence(ctx)
-	now := s.hub.sessions.now()
+	now := s.now()
 	s.silenceCache.mu.Lock()
 	defer s.silenceCache.mu.Unlock()
 	if b, ok := s.silenceCache.last[in.Category]; ok && now.Sub(time.Time(b.At)).Abs() < silenceEvery {
@@ -77,8 +77,8 @@ func (s *Server) silence(ctx context.Context, c *call, in *silenceInput) (*silen
 
 // silenceFor leaves the places in the areas of who.
 func (s *Server) silenceFor(who alerts.Subject, b SilenceMap) *silenceOutput {
-	o := s.hub.outlookOf(who)
-	b.Spots = slices.DeleteFunc(slices.Clone(b.Spots), func(x SilentSpot) bool { return alerts.MayReadSilence(o.near(x.Place)) != nil })
+	o := s.views.OutlookOf(who)
+	b.Spots = slices.DeleteFunc(slices.Clone(b.Spots), func(x SilentSpot) bool { return alerts.MayReadSilence(o.Near(x.Place)) != nil })
 	return &silenceOutput{Body: b}
 }
 

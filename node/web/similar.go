@@ -6,6 +6,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/session"
 )
 
 const similarDoc = "Open incidents that may be the same one, by place, time and category, the most similar first; and the incidents that were merged " +
@@ -53,7 +54,7 @@ func (s *Server) similar(_ context.Context, c *call, in *incidentInput) (*simila
 	return out, nil
 }
 
-func (s *Server) similarTo(w *principal, i *alerts.Incident, all []*alerts.Incident) []SimilarIncident {
+func (s *Server) similarTo(w *session.Principal, i *alerts.Incident, all []*alerts.Incident) []SimilarIncident {
 	rules := s.station.Rules()
 	out := []SimilarIncident{}
 	for _, o := range rules.Similar(i, all) {

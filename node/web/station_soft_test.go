@@ -12,7 +12,7 @@ import (
 func (s *fakeStation) ReportReceipts(in alerts.IncidentID, wave int, n api.Counts) {
 	s.county.mu.Lock()
 	defer s.county.mu.Unlock()
-	key := waveKey{in, wave}
+	key := countKey{in, wave}
 	if s.county.counts[key] == nil {
 		s.county.counts[key] = map[alerts.StationID]api.Counts{}
 	}
@@ -20,7 +20,7 @@ func (s *fakeStation) ReportReceipts(in alerts.IncidentID, wave int, n api.Count
 	s.county.tell(api.Change{ReceiptsOf: in, Wave: wave, Counts: s.county.sum(key)})
 }
 
-func (c *county) sum(key waveKey) (sum api.Counts) {
+func (c *county) sum(key countKey) (sum api.Counts) {
 	for _, n := range c.counts[key] {
 		sum.Sent += n.Sent
 		sum.Reached += n.Reached
@@ -33,7 +33,7 @@ func (c *county) sum(key waveKey) (sum api.Counts) {
 func (s *fakeStation) Receipts(in alerts.IncidentID, wave int) api.Counts {
 	s.county.mu.Lock()
 	defer s.county.mu.Unlock()
-	return s.county.sum(waveKey{in, wave})
+	return s.county.sum(countKey{in, wave})
 }
 
 func (s *fakeStation) SharePosition(p alerts.PersonID, at *api.Position) {
@@ -74,7 +74,11 @@ func (s *fakeStation) Candidates(*alerts.Incident) (all []alerts.Candidate) {
 	return all
 }
 
-func (s *fakeStation) WatchPositions(on bool) { s.looking = on }
+func (s *fakeStation) WatchPositions(on bool) {
+	if s.looking = on; s.whenWatched != nil {
+		s.whenWatched()
+	}
+}
 
 // Presences are the latest reports of all stations.
 func (s *fakeStation) Presences() []api.Presence {

@@ -28,11 +28,14 @@ type fakeStation struct {
 	lacks    uint64        // the first format that some station of the county does not know; 0: none
 	notReady error
 	warnings []string
-	unread   alerts.IncidentID       // the disk does not give this one in time
-	looked   func(alerts.IncidentID) // called for each incident looked up; may be nil
+	unread   alerts.IncidentID // the disk does not give this one in time
+
+	whenWatched func() // called by WatchPositions, so with the hub locked; may be nil
 }
 
 func (s *fakeStation) Self() api.StationInfo {
+	s.county.infoMu.RLock()
+	defer s.county.infoMu.RUnlock()
 	i := s.info
 	i.Self = true
 	return i
@@ -53,6 +56,8 @@ func (s *fakeStation) PlaceOf(id alerts.StationID) *alerts.Point {
 
 func (s *fakeStation) Stations() []api.StationInfo {
 	list := []api.StationInfo{s.Self()}
+	s.county.infoMu.RLock()
+	defer s.county.infoMu.RUnlock()
 	for _, o := range s.county.stations {
 		if o != s {
 			list = append(list, o.info)
@@ -149,9 +154,6 @@ func testTerritory() *alerts.Territory {
 }
 
 func (s *fakeStation) Incident(id alerts.IncidentID) (*alerts.Incident, bool) {
-	if s.looked != nil {
-		s.looked(id)
-	}
 	s.county.mu.Lock()
 	defer s.county.mu.Unlock()
 	i, ok := s.county.views[id]

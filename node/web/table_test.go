@@ -15,6 +15,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/configs"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/session"
 )
 
 // staffed returns a county with the shipped rules, a police post, and one person for each role, whose role applies in
@@ -59,9 +60,9 @@ func (v *town) roleToken(r alerts.Role) string {
 	case nobody:
 		return ""
 	case alerts.KioskRole:
-		return v.claim("hancun-post", claims{Kiosk: "hancun-post", Method: api.AuthKiosk})
+		return v.claim("hancun-post", session.Claims{Kiosk: "hancun-post", Method: api.AuthKiosk})
 	case resident:
-		return v.claim("hancun-post", claims{Resident: "7a"})
+		return v.claim("hancun-post", session.Claims{Resident: "7a"})
 	}
 	return v.deskToken("hancun-post", string(roleID(r)))
 }
@@ -219,7 +220,7 @@ func TestEveryRouteByRole(t *testing.T) {
 		t.Run("roles in "+area, func(t *testing.T) {
 			inOwnCounty(t, func(t *testing.T, v *town) {
 				v.staffed(area)
-				in := v.raise("xinzhuang", v.claim("xinzhuang", claims{Kiosk: "xinzhuang", Method: api.AuthKiosk}), `{"id":"a1","category":"abduction","place":{"grid":"xinzhuang-1"}}`)
+				in := v.raise("xinzhuang", v.claim("xinzhuang", session.Claims{Kiosk: "xinzhuang", Method: api.AuthKiosk}), `{"id":"a1","category":"abduction","place":{"grid":"xinzhuang-1"}}`)
 				v.record()
 				paths := strings.NewReplacer("{id}", string(in.Incident), "{hash}", in.Event.String(), "{person}", "villager", "{cell}", "east", "{post}", "hancun-post", "{station}", "xinzhuang")
 				for key, row := range table {
@@ -334,7 +335,7 @@ func (v *town) framesByRole() map[string]roleSet {
 		links[r].say(fmt.Sprintf(`{"type":"hello","token":%q,"device":"d","position":{"lon":116.5,"lat":39.32}}`, v.roleToken(r)))
 	}
 	synctest.Wait() // everybody is there before the alarm
-	in := v.raise("xinzhuang", v.claim("xinzhuang", claims{Kiosk: "xinzhuang", Method: api.AuthKiosk}), `{"id":"a1","category":"abduction","place":{"grid":"xinzhuang-1"}}`)
+	in := v.raise("xinzhuang", v.claim("xinzhuang", session.Claims{Kiosk: "xinzhuang", Method: api.AuthKiosk}), `{"id":"a1","category":"abduction","place":{"grid":"xinzhuang-1"}}`)
 	synctest.Wait()
 	out := map[string]roleSet{}
 	for _, frame := range []string{

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"hivemesh/alerts"
+	"hivemesh/node/web/internal/session"
 )
 
 // Territory is the county's territory as maps draw it.
@@ -95,7 +96,7 @@ func (s *Server) territoryText(context.Context, *call, *struct{}) (*configOutput
 }
 
 // jurisdiction is who is responsible for the incident's place; nil unless w sees the incident in full.
-func (s *Server) jurisdiction(w *principal, i *alerts.Incident) *alerts.Jurisdiction {
+func (s *Server) jurisdiction(w *session.Principal, i *alerts.Incident) *alerts.Jurisdiction {
 	rules := s.station.Rules()
 	if !alerts.Full(rules.ClassOf(w.Subject, i)) {
 		return nil

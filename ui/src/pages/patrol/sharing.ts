@@ -3,7 +3,7 @@ import { isUnderWay } from '../../lib/participation';
 import { has, policeRoles } from '../../lib/session.svelte';
 import { say } from '../../words/words.svelte';
 
-/** Who sees this person's position now, by the station's rule (node/web/presence.go). */
+/** Who sees this person's position now, by the station's rule (node/web/internal/live/presence.go). */
 export function sharedWords(desk: Desk): string {
   const under = isUnderWay(desk.county.incidents.values(), desk.session.person?.id);
   if (!under && !desk.own.duty) return say('phone.shared.off');

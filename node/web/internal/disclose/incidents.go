@@ -1,0 +1,51 @@
+package disclose
+
+import (
+	"slices"
+	"strings"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+)
+
+// Viewers of one disclosure class share an incident frame, but not what each may do. That part is at the end of the
+// incident, before the cursor, and is added for each viewer.
+
+// HasActions reports whether frames of a class end with what the viewer may do.
+func HasActions(class string) bool { return alerts.Full(class) || strings.Contains(class, ":") }
+
+// AddActions adds what the asker may do to an incident.
+func (v *Views) AddActions(who alerts.Subject, i *alerts.Incident, shown *alerts.Shown) {
+	if HasActions(v.station.Rules().ClassOf(who, i)) {
+		shown.ShownNext = new(v.Next(who, i))
+	}
+}
+
+// Next returns what somebody may do in i, without what older stations of the county keep him from.
+func (v *Views) Next(who alerts.Subject, i *alerts.Incident) alerts.ShownNext {
+	next := v.station.Rules().Next(who, i)
+	if k := slices.Index(next.May, alerts.KindCorrected); k >= 0 && !v.station.Understands(alerts.FormatCorrection) {
+		next.May = slices.Delete(next.May, k, k+1)
+	}
+	return next
+}
+
+// NoteListed notes that i stands in a list that who is shown, if it is sealed.
+func (v *Views) NoteListed(who alerts.Subject, class string, i *alerts.Incident) {
+	if v.station.Rules().IsReading(who, class, i) {
+		v.station.NoteListed(who.Person, i.ID)
+	}
+}
+
+// WaveReceipts is how far a wave of i got, by its counts.
+func WaveReceipts(i *alerts.Incident, wave int, n api.Counts) api.WaveReceipts {
+	return api.WaveReceipts{Wave: wave, Sent: n.Sent, Reached: n.Reached, Opened: n.Opened, Answered: i.Answered()}
+}
+
+// StationView is what everybody is shown of a station.
+func StationView(i api.StationInfo) api.StationView {
+	return api.StationView{
+		ID: i.ID, Name: i.Name, Kind: i.Kind, Cell: i.Cell, Township: i.Township, Place: i.Place,
+		URL: i.URL, Alive: i.Alive, Self: i.Self, SeenAt: alerts.Stamp(i.SeenAt), Format: i.Format,
+	}
+}
