@@ -330,7 +330,8 @@ func TestSessions(t *testing.T) {
 		if p := old.problem(t); old.status != 401 || p.Code != "expired" || old.header.Get("WWW-Authenticate") == "" {
 			t.Errorf("got %d %s", old.status, old.body)
 		}
-		v.ports["xinzhuang"].server.demo = false
+	})
+	inOwnCounty(t, func(t *testing.T, v *town) {
 		if a := v.ask("xinzhuang", request{method: "POST", path: "/v1/session", body: `{"person":"officer"}`}); a.status != 404 || a.problem(t).Code != "no_demo" {
 			t.Errorf("demo off: %d %s", a.status, a.body)
 		}

@@ -22,17 +22,17 @@ const (
 )
 
 // limitBody completes the limits of an operation. Its MaxBodyBytes is the only place that says how much a route takes.
-func (s *Server) limitBody(op *huma.Operation) {
+func (rt *router) limitBody(op *huma.Operation) {
 	op.BodyReadTimeout = largeBodyTime
 	if op.MaxBodyBytes == 0 {
 		op.MaxBodyBytes, op.BodyReadTimeout = maxEventBody, bodyTime
 	}
 	op.MaxBodyBytes++ // huma refuses a body of exactly this size
-	s.bodyLimits[op.Method+" "+op.Path] = op.MaxBodyBytes
+	rt.bodyLimits[op.Method+" "+op.Path] = op.MaxBodyBytes
 }
 
 // bodyLimit is how much of a request's body may be read, also by a route that huma does not read for.
-func (s *Server) bodyLimit(pattern string) int64 { return max(s.bodyLimits[pattern], maxEventBody) }
+func (rt *router) bodyLimit(pattern string) int64 { return max(rt.bodyLimits[pattern], maxEventBody) }
 
 // nameLimit makes huma's refusal of a body say the limit of its route.
 func nameLimit(p *api.Problem, op *huma.Operation) *api.Problem {

@@ -8,6 +8,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/disclose"
 )
 
 const candidatesDoc = "People who could be assigned, for dispatchers: available and reachable ones first, among them those who fill a gap of the run card, " +
@@ -35,6 +36,39 @@ type CandidateView struct {
 	Untold   bool `json:"untold,omitempty" doc:"with unreachable: a device may be connected, but stations do not say so of volunteers until an alarm reaches them"`
 }
 
+// dispatchServer helps to send people: who could come and by which road, whom an alarm reached, and where to search.
+type dispatchServer struct {
+	members      Members
+	county       County
+	incidents    Incidents
+	responders   Responders
+	deliveries   Deliveries
+	watchBriefly func() // makes other stations report presence
+	views        *disclose.Views
+	now          func() time.Time
+}
+
+func newDispatchServer(p *parts) *dispatchServer {
+	return &dispatchServer{
+		members: p.members, county: p.county, incidents: p.incidents, responders: p.responders, deliveries: p.deliveries,
+		watchBriefly: p.watchBriefly, views: p.views, now: p.now,
+	}
+}
+
+func (s *dispatchServer) routes(r *router) {
+	add(r, signedIn, get("/v1/forecast", "get-forecast", "Estimate how many people an alarm would reach, and how many would come", "incidents"), s.forecast)
+	add(r, signedIn, get("/v1/incidents/{id}/roll", "get-roll", "Get who was called, and how far the alarm got with each", "incidents"), s.delivery)
+	candidates := get("/v1/incidents/{id}/candidates", "list-candidates", "List people who could be assigned", "incidents")
+	candidates.Description = candidatesDoc
+	add(r, signedIn, candidates, s.candidates)
+	way := get("/v1/way", "get-way", "Get a route by road and its travel time", "county")
+	way.Description = routeDoc
+	add(r, signedIn, way, s.route)
+	chase := get("/v1/incidents/{id}/chase", "get-chase", "Get where the person searched for may be by now", "incidents")
+	chase.Description = chaseDoc
+	add(r, signedIn, chase, s.chase)
+}
+
 type candidatesOutput struct {
 	Body struct {
 		Wanted int             `json:"wanted"`
@@ -44,42 +78,42 @@ type candidatesOutput struct {
 	}
 }
 
-func (s *Server) candidates(ctx context.Context, c *call, in *incidentInput) (*candidatesOutput, error) {
-	i, ok := s.station.Incident(in.ID)
-	rules := s.station.Rules()
+func (s *dispatchServer) candidates(ctx context.Context, c *call, in *incidentInput) (*candidatesOutput, error) {
+	i, ok := s.incidents.Incident(in.ID)
+	rules := s.county.Rules()
 	if !ok || rules.ClassOf(c.who.Subject, i) == "" {
 		return nil, unknownIncident()
 	}
 	if rules.May(c.who.Within(i.Raised.Place), alerts.Action(alerts.KindAssigned), i) != nil {
 		return nil, api.NewProblem(http.StatusForbidden, "forbidden", "only dispatchers of the incident may list candidates", "ask a dispatcher").At("path.id")
 	}
-	s.hub.WatchBriefly() // other stations report presence only while somebody needs it
+	s.watchBriefly() // other stations report presence only while somebody needs it
 	best, lacks := rules.RankCandidates(i, s.candidatesFor(c.who.Subject, i), s.roadsTo(ctx, i))
 	out := &candidatesOutput{}
 	out.Body.Wanted, out.Body.Coming, out.Body.Lacks = i.Raised.Wanted, i.Coming(), emptyIfNil(lacks)
 	out.Body.People = []CandidateView{}
 	for _, p := range best[:min(len(best), maxCandidates)] {
-		out.Body.People = append(out.Body.People, candidateView(p, s.station.Responder(p.Person)))
+		out.Body.People = append(out.Body.People, candidateView(p, s.responders.Responder(p.Person)))
 	}
 	return out, nil
 }
 
 // candidatesFor includes the people of other areas, since help may come from there, but as if they were at their home
 // stations: distances from a few incidents would tell where they are.
-func (s *Server) candidatesFor(who alerts.Subject, i *alerts.Incident) []alerts.Candidate {
-	all, follows := s.station.Candidates(i), s.views.OutlookOf(who).Follows(s.station.Open())
+func (s *dispatchServer) candidatesFor(who alerts.Subject, i *alerts.Incident) []alerts.Candidate {
+	all, follows := s.responders.Candidates(i), s.views.OutlookOf(who).Follows(s.incidents.Open())
 	for k := range all {
 		if c := &all[k]; !c.Seen.IsZero() && !follows(c.Person) {
-			p, _ := s.station.Person(c.Person)
-			c.At, c.Seen = s.station.PlaceOf(p.Home), time.Time{}
+			p, _ := s.county.Person(c.Person)
+			c.At, c.Seen = s.members.PlaceOf(p.Home), time.Time{}
 		}
 	}
 	return all
 }
 
 // roadsTo searches the roads to the incident, for cars and for e-trikes.
-func (s *Server) roadsTo(ctx context.Context, i *alerts.Incident) alerts.Roads {
-	router, to := s.station.Router(), i.Raised.Place.Point
+func (s *dispatchServer) roadsTo(ctx context.Context, i *alerts.Incident) alerts.Roads {
+	router, to := s.responders.Router(), i.Raised.Place.Point
 	if to != nil {
 		ctx, cancel := context.WithTimeout(ctx, candidatesTimeout)
 		defer cancel()

@@ -5,17 +5,36 @@ import (
 	"net/http"
 	"slices"
 
-	"github.com/google/uuid"
-
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 )
 
+// cellServer shows and changes cells.
+type cellServer struct {
+	county    County
+	decisions *decisions
+}
+
+func newCellServer(p *parts) *cellServer {
+	return &cellServer{county: p.county, decisions: p.decisions}
+}
+
+func (s *cellServer) routes(r *router) {
+	add(r, anyone, get("/v1/cells", "list-cells", "List cells", "county"), s.cells)
+	form := post("/v1/cells", "change-cell", "Create a cell, or add townships and stations to it", 202, "county")
+	form.Description = cellsDoc
+	add(r, signedIn, form, s.changeCell)
+	merge := post("/v1/cells/{cell}/merge", "merge-cell", "Merge a cell into another", 202, "county")
+	merge.Description = mergeDoc
+	add(r, signedIn, merge, s.mergeCell)
+	add(r, signedIn, post("/v1/stations/{station}/cell", "place-station", "Assign a station to a cell", 202, "county"), s.placeStation)
+}
+
 type cellsOutput struct{ Body api.CellsResponse }
 
-func (s *Server) cells(context.Context, *call, *struct{}) (*cellsOutput, error) {
+func (s *cellServer) cells(context.Context, *call, *struct{}) (*cellsOutput, error) {
 	out := &cellsOutput{}
-	out.Body.Cells = s.station.CellViews()
+	out.Body.Cells = s.county.CellViews()
 	return out, nil
 }
 
@@ -33,9 +52,9 @@ type changeCellInput struct {
 	Body   api.ChangeCellRequest
 }
 
-func (s *Server) changeCell(ctx context.Context, c *call, in *changeCellInput) (*submittedOutput, error) {
+func (s *cellServer) changeCell(ctx context.Context, c *call, in *changeCellInput) (*submittedOutput, error) {
 	b := in.Body
-	return s.govern(ctx, c, in.Prefer, b.ID, &alerts.CellChanged{
+	return s.decisions.govern(ctx, c, in.Prefer, b.ID, &alerts.CellChanged{
 		Cell: b.Cell, Townships: b.Townships, Stations: b.Stations, Founders: b.Founders, Voters: b.Voters,
 	})
 }
@@ -46,14 +65,14 @@ type mergeCellInput struct {
 	Body   api.MergeCellRequest
 }
 
-func (s *Server) mergeCell(ctx context.Context, c *call, in *mergeCellInput) (*submittedOutput, error) {
-	if err := s.knownCell(in.Cell); err != nil {
+func (s *cellServer) mergeCell(ctx context.Context, c *call, in *mergeCellInput) (*submittedOutput, error) {
+	if err := knownCell(s.county, in.Cell); err != nil {
 		return nil, err.At("path.cell")
 	}
-	if err := s.knownCell(in.Body.Into); err != nil {
+	if err := knownCell(s.county, in.Body.Into); err != nil {
 		return nil, err.At("body.into")
 	}
-	return s.govern(ctx, c, in.Prefer, in.Body.ID, &alerts.CellChanged{Cell: in.Cell, Into: in.Body.Into})
+	return s.decisions.govern(ctx, c, in.Prefer, in.Body.ID, &alerts.CellChanged{Cell: in.Cell, Into: in.Body.Into})
 }
 
 type placeStationInput struct {
@@ -65,44 +84,17 @@ type placeStationInput struct {
 	}
 }
 
-func (s *Server) placeStation(ctx context.Context, c *call, in *placeStationInput) (*submittedOutput, error) {
-	if err := s.knownCell(in.Body.Cell); err != nil {
+func (s *cellServer) placeStation(ctx context.Context, c *call, in *placeStationInput) (*submittedOutput, error) {
+	if err := knownCell(s.county, in.Body.Cell); err != nil {
 		return nil, err.At("body.cell")
 	}
-	return s.govern(ctx, c, in.Prefer, in.Body.ID, &alerts.StationPlaced{Station: in.Station, Cell: in.Body.Cell})
-}
-
-// govern submits a decision about the county itself: cells, rosters, desks.
-func (s *Server) govern(ctx context.Context, c *call, prefer, id string, b alerts.Body) (*submittedOutput, error) {
-	if err := s.station.Rules().May(c.who.Subject, alerts.Action(b.Kind()), nil); err != nil {
-		return nil, err
-	}
-	if id == "" {
-		id = uuid.NewString()
-	}
-	t, err := s.station.Govern(ctx, c.who.Subject, id, b)
-	if err != nil {
-		return nil, err
-	}
-	s.hub.TrackEvent(t, c.who.Person)
-	out, err := s.respond(ctx, prefer, t)
-	if out != nil {
-		switch b.(type) {
-		case *alerts.RosterPlanned:
-			out.Location = "/v1/roster"
-		case *alerts.DeskAsked, *alerts.DeskTaken:
-			out.Location = "/v1/desks"
-		default:
-			out.Location = "/v1/cells"
-		}
-	}
-	return out, err
+	return s.decisions.govern(ctx, c, in.Prefer, in.Body.ID, &alerts.StationPlaced{Station: in.Station, Cell: in.Body.Cell})
 }
 
 // knownCell refuses a cell that does not exist or was merged into another.
-func (s *Server) knownCell(id alerts.CellID) *api.Problem {
+func knownCell(county County, id alerts.CellID) *api.Problem {
 	var known []string
-	for _, c := range s.station.CellViews() {
+	for _, c := range county.CellViews() {
 		if c.Into == "" {
 			known = append(known, string(c.Cell))
 		}

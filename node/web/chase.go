@@ -37,16 +37,16 @@ type chaseOutput struct {
 	}
 }
 
-func (s *Server) chase(_ context.Context, c *call, in *chaseInput) (*chaseOutput, error) {
-	i, ok := s.station.Incident(in.ID)
+func (s *dispatchServer) chase(_ context.Context, c *call, in *chaseInput) (*chaseOutput, error) {
+	i, ok := s.incidents.Incident(in.ID)
 	if !ok {
 		return nil, unknownIncident()
 	}
-	shown, ok := s.station.Rules().Redact(c.who.Subject, i)
+	shown, ok := s.county.Rules().Redact(c.who.Subject, i)
 	if !ok {
 		return nil, unknownIncident()
 	}
-	chase := s.station.Rules().ChaseOf(i)
+	chase := s.county.Rules().ChaseOf(i)
 	if shown.Chase == nil || chase == nil {
 		return nil, api.NewProblem(http.StatusNotFound, "no_chase", "the incident has no search, or it is over", "categories with `chase` in GET /v1/rules have one").At("path.id")
 	}
@@ -63,13 +63,13 @@ func (s *Server) chase(_ context.Context, c *call, in *chaseInput) (*chaseOutput
 }
 
 // chaseSpots are the places that a search area may reach.
-func (s *Server) chaseSpots() (out []alerts.Spot) {
-	for _, st := range s.station.Stations() {
+func (s *dispatchServer) chaseSpots() (out []alerts.Spot) {
+	for _, st := range s.members.Stations() {
 		if st.Place != nil {
 			out = append(out, alerts.Spot{Name: st.Name, Kind: "station", At: *st.Place})
 		}
 	}
-	for _, g := range s.station.Territory().Grids() {
+	for _, g := range s.county.Territory().Grids() {
 		if g.Centre != nil {
 			out = append(out, alerts.Spot{Name: g.Name, Kind: "grid", At: *g.Centre, Radius: g.Radius})
 		}

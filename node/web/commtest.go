@@ -9,6 +9,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/sheet"
+	"hivemesh/node/web/internal/disclose"
 )
 
 const testDoc = "Whom a communication test (an incident of a category with `test`) reached and who answered, by station and person, " +
@@ -32,6 +33,31 @@ type TestPerson struct {
 	Answered bool            `json:"answered"`
 }
 
+// commTestServer shows the results of communication tests.
+type commTestServer struct {
+	members      Members
+	county       County
+	incidents    Incidents
+	deliveries   Deliveries
+	changes      ConfigChanges
+	watchBriefly func() // makes other stations report presence
+	views        *disclose.Views
+}
+
+func newCommTestServer(p *parts) *commTestServer {
+	return &commTestServer{
+		members: p.members, county: p.county, incidents: p.incidents, deliveries: p.deliveries, changes: p.changes,
+		watchBriefly: p.watchBriefly, views: p.views,
+	}
+}
+
+func (s *commTestServer) routes(r *router) {
+	test := get("/v1/incidents/{id}/test", "get-test", "Get the result of a communication test", "incidents")
+	test.Description = testDoc
+	add(r, signedIn, test, s.testSheet)
+	addFile(r, "/v1/incidents/{id}/test.csv", "test-csv", "Export the result of a communication test as CSV", csvType, s.testTable)
+}
+
 type testOutput struct {
 	Body struct {
 		Open     bool          `json:"open" doc:"the test is running: more answers may come"`
@@ -40,23 +66,23 @@ type testOutput struct {
 	}
 }
 
-func (s *Server) testSheet(_ context.Context, c *call, in *incidentInput) (*testOutput, error) {
-	if err := s.station.Rules().MayReadReports(c.who.Subject); err != nil {
+func (s *commTestServer) testSheet(_ context.Context, c *call, in *incidentInput) (*testOutput, error) {
+	if err := s.county.Rules().MayReadReports(c.who.Subject); err != nil {
 		return nil, err
 	}
-	i, ok := s.station.Incident(in.ID)
+	i, ok := s.incidents.Incident(in.ID)
 	if !ok || i.Status == alerts.StatusArchived {
 		return nil, unknownIncident()
 	}
-	if !s.station.Rules().IsTest(i) {
+	if !s.county.Rules().IsTest(i) {
 		return nil, api.NewProblem(http.StatusUnprocessableEntity, "no_test", "this incident is not a communication test",
 			"see /v1/incidents/{id}/roll for who was called").At("path.id")
 	}
-	s.hub.WatchBriefly() // other stations report delivery only while somebody needs it
+	s.watchBriefly() // other stations report delivery only while somebody needs it
 	out := &testOutput{}
 	out.Body.Open, out.Body.Began, out.Body.Stations = i.AlarmOpen(), alerts.Stamp(i.RaisedAt), []TestStation{}
-	rules, o := s.station.Rules(), s.views.OutlookOf(c.who.Subject)
-	for _, row := range s.station.TestSheet(i) {
+	rules, o := s.county.Rules(), s.views.OutlookOf(c.who.Subject)
+	for _, row := range s.deliveries.TestSheet(i) {
 		if rules.MayReadReports(c.who.Within(i.Raised.Place)) != nil && rules.MayReadReports(o.Among(row.Home)) != nil {
 			continue // of another area's test he sees his own stations
 		}
@@ -69,7 +95,7 @@ func (s *Server) testSheet(_ context.Context, c *call, in *incidentInput) (*test
 			continue
 		}
 		line := TestPerson{Person: row.Person, Name: string(row.Person), Reached: row.Reached, Answered: row.Answered}
-		if p, known := s.station.Person(row.Person); known {
+		if p, known := s.county.Person(row.Person); known {
 			line.Name = p.Name
 		}
 		at.People = append(at.People, line)
@@ -78,12 +104,12 @@ func (s *Server) testSheet(_ context.Context, c *call, in *incidentInput) (*test
 }
 
 // testTable is the result as a spreadsheet.
-func (s *Server) testTable(ctx context.Context, c *call, in *incidentInput) (*fileOutput, error) {
+func (s *commTestServer) testTable(ctx context.Context, c *call, in *incidentInput) (*fileOutput, error) {
 	out, err := s.testSheet(ctx, c, in)
 	if err != nil {
 		return nil, err
 	}
-	names, yes := s.names(), map[bool]string{true: "是", false: "否"}
+	names, yes := displayNames(s.members, s.county, s.changes), map[bool]string{true: "是", false: "否"}
 	t := sheet.Table{Name: "通信测试 Test", Headers: []string{"站点 Station", "姓名 Name", "送达 Reached", "应答 Answered"}}
 	for _, at := range out.Body.Stations {
 		name := names.name(alerts.ByStation, string(at.Station))

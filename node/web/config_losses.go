@@ -18,6 +18,15 @@ type ConfigChanges interface {
 	FormerNames(which alerts.Kind) []alerts.Coded
 }
 
+// noConfigChanges stands in for a Station that is no ConfigChanges: nothing is ever taken away.
+type noConfigChanges struct{}
+
+func (noConfigChanges) ConfigLosses(alerts.Subject, alerts.Kind, []byte) (api.ConfigLosses, error) {
+	return api.ConfigLosses{Losses: []api.Loss{}}, nil
+}
+
+func (noConfigChanges) FormerNames(alerts.Kind) []alerts.Coded { return nil }
+
 // namedInDetail is how many people and incidents of one loss the detail of a problem names.
 const namedInDetail = 30
 
@@ -27,33 +36,23 @@ const lossesDoc = " A text that takes something away from people, stations, roun
 const checkConfigDoc = "Takes the same text as the route that replaces it, from the same people, and changes nothing."
 
 // configLosses checks that the caller may make the change, and says what it takes away.
-func (s *Server) configLosses(c *call, which alerts.Kind, text string) (api.ConfigLosses, error) {
-	if err := s.station.Rules().May(c.who.Subject, alerts.Action(which), nil); err != nil {
+func (s *configServer) configLosses(c *call, which alerts.Kind, text string) (api.ConfigLosses, error) {
+	if err := s.county.Rules().May(c.who.Subject, alerts.Action(which), nil); err != nil {
 		return api.ConfigLosses{}, err
 	}
-	if changes, ok := s.station.(ConfigChanges); ok {
-		return changes.ConfigLosses(c.who.Subject, which, []byte(text))
-	}
-	return api.ConfigLosses{Losses: []api.Loss{}}, nil
-}
-
-func (s *Server) formerNames(which alerts.Kind) []alerts.Coded {
-	if changes, ok := s.station.(ConfigChanges); ok {
-		return changes.FormerNames(which)
-	}
-	return nil
+	return s.changes.ConfigLosses(c.who.Subject, which, []byte(text))
 }
 
 type checkConfigInput struct{ Body api.CheckConfigRequest }
 
 type checkConfigOutput struct{ Body api.ConfigLosses }
 
-func (s *Server) checkRules(_ context.Context, c *call, in *checkConfigInput) (*checkConfigOutput, error) {
+func (s *configServer) checkRules(_ context.Context, c *call, in *checkConfigInput) (*checkConfigOutput, error) {
 	lost, err := s.configLosses(c, alerts.KindRulesSet, in.Body.Text)
 	return &checkConfigOutput{lost}, err
 }
 
-func (s *Server) checkTerritory(_ context.Context, c *call, in *checkConfigInput) (*checkConfigOutput, error) {
+func (s *configServer) checkTerritory(_ context.Context, c *call, in *checkConfigInput) (*checkConfigOutput, error) {
 	lost, err := s.configLosses(c, alerts.KindTerritorySet, in.Body.Text)
 	return &checkConfigOutput{lost}, err
 }

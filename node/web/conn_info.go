@@ -33,7 +33,7 @@ func connInfoFrom(ctx context.Context) connInfo {
 
 // connInfoOf finds out how r reached this station. Behind a reverse proxy every request comes from 127.0.0.1, so that a
 // station with an https address trusts only its kiosk listener to be local.
-func (s *Server) connInfoOf(r *http.Request) connInfo {
+func (s *site) connInfoOf(r *http.Request) connInfo {
 	here := fromLoopback(r.RemoteAddr)
 	direct := here && !isProxied(r)
 	a := connInfo{secure: r.TLS != nil || here && !forwardedOverHTTP(r)}

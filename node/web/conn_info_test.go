@@ -54,7 +54,7 @@ func TestHowARequestArrives(t *testing.T) {
 		if c.alter != nil {
 			c.alter(r)
 		}
-		if got := s.connInfoOf(r); got != c.want {
+		if got := s.router.site.connInfoOf(r); got != c.want {
 			t.Errorf("%s: got %+v, want %+v", c.name, got, c.want)
 		}
 		s.Close()

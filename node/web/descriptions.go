@@ -10,13 +10,13 @@ import (
 )
 
 // keepOutdatedAnswers turns answers that a correction has overtaken into a note: what somebody typed is not lost.
-func (s *Server) keepOutdatedAnswers(i *alerts.Incident, d *action) {
+func (s *actionServer) keepOutdatedAnswers(i *alerts.Incident, d *action) {
 	var note *alerts.Note
 	switch b := d.body.(type) {
 	case *alerts.Asked:
-		note = s.station.Rules().AnswersAsNote(i, b.Answers)
+		note = s.county.Rules().AnswersAsNote(i, b.Answers)
 	case *alerts.Described:
-		if note = s.station.Rules().AnswersAsNote(i, b.Answers); note != nil && b.Photo != nil && !b.Photo.IsZero() {
+		if note = s.county.Rules().AnswersAsNote(i, b.Answers); note != nil && b.Photo != nil && !b.Photo.IsZero() {
 			note.Photo = b.Photo
 		}
 	}
@@ -27,12 +27,12 @@ func (s *Server) keepOutdatedAnswers(i *alerts.Incident, d *action) {
 
 // splitPublicAnswers separates answers to public questions from the others. They become a description, which is never
 // recorded. If nothing else remains, the action itself becomes the description and the result is nil.
-func (s *Server) splitPublicAnswers(i *alerts.Incident, d *action) (beside *alerts.Described) {
+func (s *actionServer) splitPublicAnswers(i *alerts.Incident, d *action) (beside *alerts.Described) {
 	asked, ok := d.body.(*alerts.Asked)
 	if !ok {
 		return nil
 	}
-	public, others := s.station.Rules().Categories[i.Raised.Category].SplitPublic(asked.Answers)
+	public, others := s.county.Rules().Categories[i.Raised.Category].SplitPublic(asked.Answers)
 	switch {
 	case len(public) == 0:
 		return nil
@@ -45,14 +45,14 @@ func (s *Server) splitPublicAnswers(i *alerts.Incident, d *action) (beside *aler
 }
 
 // checkDescription refuses a description that nobody could see, or answers that the category does not have.
-func (s *Server) checkDescription(i *alerts.Incident, b *alerts.Described) error {
-	rules := s.station.Rules()
+func (s *actionServer) checkDescription(i *alerts.Incident, b *alerts.Described) error {
+	rules := s.county.Rules()
 	category := rules.CategoryOf(i)
 	if !category.Describes() {
 		return api.NewProblem(http.StatusUnprocessableEntity, "not_public", "the public is never called to incidents of this category, so there is no public description",
 			"add a note instead").At("body.kind")
 	}
-	if !s.mergeTarget(i).AlarmOpen() {
+	if !mergeTarget(s.incidents, i).AlarmOpen() {
 		return api.NewProblem(http.StatusConflict, "alarm_over", "the alarm is over, and its descriptions were deleted",
 			"add a note instead; if the search continues with a new wave, descriptions are possible again").At("body.kind")
 	}

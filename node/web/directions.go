@@ -48,7 +48,7 @@ var (
 	travelNames = map[alerts.Travel]string{alerts.OnFoot: "foot", alerts.ByETrike: "ride", alerts.ByCar: "drive"}
 )
 
-func (s *Server) route(ctx context.Context, c *call, in *routeInput) (*routeOutput, error) {
+func (s *dispatchServer) route(ctx context.Context, c *call, in *routeInput) (*routeOutput, error) {
 	from, err := parsePoint(in.From, "query.from")
 	if err != nil {
 		return nil, err
@@ -60,8 +60,8 @@ func (s *Server) route(ctx context.Context, c *call, in *routeInput) (*routeOutp
 	by := cmp.Or(in.By, travelNames[alerts.TravelFor(c.who.Roles, from.Distance(to))])
 	ctx, cancel := context.WithTimeout(ctx, routeTimeout)
 	defer cancel()
-	found := s.station.Router().Search(ctx, to, travelModes[by])
-	metres, needs, road := s.station.Rules().Route(found, travelModes[by], from, to)
+	found := s.responders.Router().Search(ctx, to, travelModes[by])
+	metres, needs, road := s.county.Rules().Route(found, travelModes[by], from, to)
 	line := []alerts.Point{from, to}
 	if road {
 		line = found.Line(from)

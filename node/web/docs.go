@@ -63,34 +63,47 @@ const liveDoc = "Websocket at /v1/live, subprotocol hive.v1. Every frame is one 
 	"Ignore frames of unknown type; the server answers unknown frames with error. " +
 	"After every close except 4001 and 4002, reconnect with exponential back-off from 0.5 to 15 seconds and full jitter, without giving up."
 
+// docServer serves the description of the API.
+type docServer struct {
+	site  *site
+	files *staticFiles
+}
+
+func newDocServer(p *parts) *docServer {
+	return &docServer{site: p.site, files: p.files}
+}
+
+func (s *docServer) routes(r *router) {
+	s.documents(r.mux, r.api.OpenAPI())
+}
+
 // documents serves the API description: OpenAPI for the routes, AsyncAPI for the websocket, and a page that shows both.
 // They are made from the Go types and load nothing from other hosts.
-func (s *Server) documents(mux *http.ServeMux) {
-	socket := s.asyncAPI()
+func (s *docServer) documents(mux *http.ServeMux, doc *huma.OpenAPI) {
+	socket := asyncAPI(doc.Info.Version)
 	serve := func(path, kind string, body func() []byte) {
 		mux.HandleFunc("GET "+path, func(w http.ResponseWriter, r *http.Request) {
 			w.Header().Set("Content-Type", kind)
-			s.serveBytes(w, r, path, body())
+			s.files.serveBytes(w, r, path, body())
 		})
 	}
-	serve("/openapi.json", "application/openapi+json", s.openAPI(socket))
+	serve("/openapi.json", "application/openapi+json", s.openAPI(doc, socket))
 	serve("/asyncapi.json", "application/asyncapi+json", sync.OnceValue(func() []byte { return document(socket) }))
 	for path, file := range map[string]string{"/docs": "docs/index.html", "/docs/page.js": "docs/page.js", "/docs/page.css": "docs/page.css"} {
 		mux.HandleFunc("GET "+path, func(w http.ResponseWriter, r *http.Request) {
 			body, err := docsFiles.ReadFile(file)
 			if err != nil {
-				s.pageNotFound(w)
+				pageNotFound(w)
 				return
 			}
-			s.serveBytes(w, r, file, body)
+			s.files.serveBytes(w, r, file, body)
 		})
 	}
 }
 
 // openAPI returns the OpenAPI 3.1 document, with the websocket under x-websocket. It changes the schemas at once, not
 // when first asked: huma validates requests by the same schemas.
-func (s *Server) openAPI(socket map[string]any) func() []byte {
-	doc := s.api.OpenAPI()
+func (s *docServer) openAPI(doc *huma.OpenAPI, socket map[string]any) func() []byte {
 	listsNeverNull(doc.Components.Schemas)
 	for _, ours := range []string{"ErrorModel", "ErrorDetail"} { // huma's own errors; responses are Problems
 		delete(doc.Components.Schemas.Map(), ours)
@@ -107,7 +120,7 @@ func (s *Server) openAPI(socket map[string]any) func() []byte {
 	return func() []byte { // built on first use, since small stations start without it, and again when the address changes
 		mu.Lock()
 		defer mu.Unlock()
-		if now := s.url(); written == nil || now != at {
+		if now := s.site.url(); written == nil || now != at {
 			doc.Servers = []*huma.Server{{URL: now}}
 			at, written = now, document(doc)
 		}
@@ -125,7 +138,7 @@ func document(doc any) []byte {
 }
 
 // asyncAPI is the AsyncAPI 3.0 document of the websocket.
-func (s *Server) asyncAPI() map[string]any {
+func asyncAPI(version string) map[string]any {
 	registry := huma.NewMapRegistry("#/components/schemas/", schemaName)
 	registerAliases(registry)
 	messages, channel := map[string]any{}, map[string]any{}
@@ -148,7 +161,7 @@ func (s *Server) asyncAPI() map[string]any {
 	}
 	return map[string]any{
 		"asyncapi": "3.0.0",
-		"info":     map[string]any{"title": "HiveMesh websocket", "version": s.api.OpenAPI().Info.Version, "description": liveDoc},
+		"info":     map[string]any{"title": "HiveMesh websocket", "version": version, "description": liveDoc},
 		"channels": map[string]any{"live": map[string]any{
 			"address": "/v1/live", "description": liveDoc, "messages": channel,
 			"bindings":      map[string]any{"ws": map[string]any{"method": "GET"}},

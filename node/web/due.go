@@ -43,7 +43,7 @@ type dueOutput struct {
 	}
 }
 
-func (s *Server) due(_ context.Context, c *call, in *dueInput) (*dueOutput, error) {
+func (s *incidentServer) due(_ context.Context, c *call, in *dueInput) (*dueOutput, error) {
 	now := time.Now()
 	until := now.Add(dueHorizon)
 	if in.Until != "" {
@@ -53,11 +53,11 @@ func (s *Server) due(_ context.Context, c *call, in *dueInput) (*dueOutput, erro
 		}
 		until = at
 	}
-	rules := s.station.Rules()
+	rules := s.county.Rules()
 	out := &dueOutput{}
 	out.Body.Due = []DueView{}
-	for _, b := range s.station.DueBefore(until) {
-		i, ok := s.station.Incident(b.ID)
+	for _, b := range s.incidents.DueBefore(until) {
+		i, ok := s.incidents.Incident(b.ID)
 		if !ok {
 			continue // archived in the meantime
 		}
@@ -93,13 +93,13 @@ func dueView(rules *alerts.Rules, who alerts.Subject, i *alerts.Incident, t aler
 	return v
 }
 
-func (s *Server) relatedTo(who alerts.Subject, i *alerts.Incident) (out []api.RelatedIncident) {
-	for _, o := range s.station.Linked() {
+func (s *incidentServer) relatedTo(who alerts.Subject, i *alerts.Incident) (out []api.RelatedIncident) {
+	for _, o := range s.incidents.Linked() {
 		if o.FoundDuring != i.ID {
 			continue
 		}
-		if found, ok := s.station.Incident(o.ID); ok && s.station.Rules().ClassOf(who, found) != "" {
-			out = append(out, api.RelatedIncident{Incident: o.ID, Number: alerts.Number(o.ID), Category: s.station.Rules().KnownAs(who, found).Category, Status: o.Status})
+		if found, ok := s.incidents.Incident(o.ID); ok && s.county.Rules().ClassOf(who, found) != "" {
+			out = append(out, api.RelatedIncident{Incident: o.ID, Number: alerts.Number(o.ID), Category: s.county.Rules().KnownAs(who, found).Category, Status: o.Status})
 		}
 	}
 	return out

@@ -4,29 +4,15 @@ import (
 	"context"
 	"errors"
 	"net/http"
-	"slices"
 	"strings"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
 )
-
-// enrolRoutes registers the use of invitations, and account recovery.
-func (s *Server) enrolRoutes(post postOperation) {
-	withDoc := func(op huma.Operation, doc string) huma.Operation {
-		op.Description = doc
-		return op
-	}
-	add(s, anyone, post("/v1/enrolments/look", "look-at-invitation", "Get what an invitation is for, without using it", 200, "session"), s.showInvitation)
-	add(s, anyone, withDoc(post("/v1/enrolments", "enrol", "Use an invitation", 200, "session"), enrolDoc), s.enrol)
-	add(s, anyone, withDoc(post("/v1/enrolments/lost", "lost-key", "Request a new invitation by SMS", 202, "session"), recoverBySMSDoc), s.recoverBySMS)
-	add(s, anyone, withDoc(post("/v1/enrolments/kiosk", "lost-key-kiosk", "Get how to enrol a new phone", 200, "session"), recoverAtKioskDoc), s.recoverAtKiosk)
-}
 
 const (
 	enrolDoc = "With `key`, the public key of a pair that the device generated: returns a card and a session. With `login` and `password`, at " +
@@ -35,6 +21,39 @@ const (
 	recoverBySMSDoc   = "The answer does not tell whether the number is known. A code is sent if it is, and if this station has a modem."
 	recoverAtKioskDoc = "Only through the kiosk's own listener. A phone number proves nothing: the answer is the same for every number, and has no invitation."
 )
+
+// enrolServer serves the use of invitations.
+type enrolServer struct {
+	members     Members
+	county      County
+	registry    PeopleRegistry
+	phones      Phones // nil: every station serves the phones of its own people
+	attempts    *attemptLimits
+	access      *access.Service
+	cards       *cardIssuer
+	starter     *sessionStarter
+	passwords   *passwords
+	invitations *invitations
+	registers   *registerWriter
+	demo        bool
+	now         func() time.Time
+	log         *zap.Logger
+
+	enrolling enrolling
+}
+
+func newEnrolServer(p *parts) *enrolServer {
+	return &enrolServer{
+		members: p.members, county: p.county, registry: p.registry, phones: p.phones, attempts: p.attempts, access: p.access,
+		cards: p.cards, starter: p.starter, passwords: p.passwords, invitations: p.invitations, registers: p.registers, demo: p.demo,
+		now: p.now, log: p.log,
+	}
+}
+
+func (s *enrolServer) routes(r *router) {
+	add(r, anyone, post("/v1/enrolments/look", "look-at-invitation", "Get what an invitation is for, without using it", 200, "session"), s.showInvitation)
+	add(r, anyone, withDoc(post("/v1/enrolments", "enrol", "Use an invitation", 200, "session"), enrolDoc), s.enrol)
+}
 
 type invitationCodeInput struct {
 	Body struct {
@@ -53,108 +72,29 @@ type invitationInfoOutput struct {
 	}
 }
 
-func (s *Server) showInvitation(ctx context.Context, c *call, in *invitationCodeInput) (*invitationInfoOutput, error) {
-	if code, inviter := s.splitCode(in.Body.Code); inviter != "" {
+func (s *enrolServer) showInvitation(ctx context.Context, c *call, in *invitationCodeInput) (*invitationInfoOutput, error) {
+	if code, inviter := s.invitations.splitCode(in.Body.Code); inviter != "" {
 		return s.showInvitationOf(ctx, c, inviter, code)
 	}
-	i, err := s.invitation(c, in.Body.Code)
+	i, err := s.invitations.invitation(c, in.Body.Code)
 	if err != nil {
 		return nil, err
 	}
 	if i.Redeemed != nil {
 		return nil, invitationNotFound()
 	}
-	self, out := s.station.Self(), &invitationInfoOutput{}
+	self, out := s.members.Self(), &invitationInfoOutput{}
 	b := &out.Body
 	b.Station, b.Until, b.First = self.ID, alerts.Stamp(i.Until), i.ForFirstAdmin()
 	b.Person = api.PersonInfo{Roles: []alerts.Role{alerts.Admin}, Home: self.ID}
 	if !i.ForFirstAdmin() {
-		if b.Person, err = s.invited(i); err != nil {
+		if b.Person, err = s.invitations.invited(i); err != nil {
 			return nil, err
 		}
 	}
 	b.Phone = !i.ForFirstAdmin()
 	b.Password = self.Kind.Trusted() && !alerts.PublicSide(b.Person.Roles)
 	return out, nil
-}
-
-// invited is the person or kiosk that an invitation is for, with current roles.
-func (s *Server) invited(i access.Invitation) (api.PersonInfo, error) {
-	if kiosk, ok := kioskStation(i.Person); ok {
-		return kioskInfo(kiosk), nil
-	}
-	p, ok := s.station.Person(i.Person)
-	if !ok || len(p.Roles) == 0 {
-		return api.PersonInfo{}, invitationNotFound()
-	}
-	contact, _ := s.station.Contact(p.ID)
-	return api.PersonInfo{ID: p.ID, Name: contact.Name, Roles: emptyIfNil(p.Roles), Home: p.Home, Skills: p.Skills}, nil
-}
-
-func invitationNotFound() *api.Problem {
-	return api.NewProblem(http.StatusNotFound, "no_invitation", access.ErrCode.Error(),
-		"check the code and the station: digits work once, for a day, at the station that issued them; whoever invited you can issue another").At("body.code")
-}
-
-// takesInvitations refuses the use of any invitation in the demo, and where others could read it.
-func (s *Server) takesInvitations(c *call) error {
-	if s.demo {
-		return api.NewProblem(http.StatusNotFound, "demo", "the demo county has no invitations", "sign in as anybody of GET /v1/people")
-	}
-	return s.requireSecure(c)
-}
-
-// invitation finds an invitation of this station by its code.
-func (s *Server) invitation(c *call, code string) (access.Invitation, error) {
-	if err := s.takesInvitations(c); err != nil {
-		return access.Invitation{}, err
-	}
-	code, inviter := s.splitCode(code)
-	if inviter != "" {
-		return access.Invitation{}, invitationNotFound()
-	}
-	return s.findInvitation(c.from, code)
-}
-
-// findInvitation finds an invitation by its code, and limits guessing by where the code came from.
-func (s *Server) findInvitation(from, code string) (access.Invitation, error) {
-	uses := []attempt{{"links", from, signInRate}} // links cannot be guessed, so they are not limited by others' failures
-	if access.IsDigits(code) {
-		uses = []attempt{{"code", from, codeRate}, {"codes", "", allCodesRate}}
-	}
-	if wait := s.attempts.take(time.Now(), uses...); wait > 0 {
-		return access.Invitation{}, tooManyAttempts(wait, "too many unknown codes were tried; this one was not checked", "the invitation's link works at once")
-	}
-	i, err := s.access.Invitations.Find(code, s.now())
-	if err != nil {
-		return i, invitationNotFound()
-	}
-	s.attempts.refund(uses...)
-	if !s.stillStands(i) {
-		return access.Invitation{}, invitationNotFound()
-	}
-	return i, nil
-}
-
-// stillStands reports whether an invitation could be made again now: its maker has the right to invite, for the roles that
-// the invited person has by now, and neither was signed out of all devices since.
-func (s *Server) stillStands(i access.Invitation) bool {
-	if i.ForFirstAdmin() {
-		return true
-	}
-	p, _ := s.station.Person(i.Person)
-	if kiosk, ok := kioskStation(i.Person); ok {
-		p = alerts.Person{Roles: []alerts.Role{alerts.KioskRole}, Home: kiosk}
-	}
-	if !s.station.Admits(i.Person, "", i.MadeAt()) || !s.station.Admits(i.By, "", i.MadeAt()) {
-		return false
-	}
-	if i.By == bySMS {
-		return alerts.PublicSide(p.Roles)
-	}
-	maker, _ := s.station.Person(i.By) // nobody, for one that an older program's kiosk gave for a telephone number
-	as := alerts.Subject{Person: maker.ID, Roles: maker.Roles, Home: maker.Home, Grids: maker.Grids, Bounds: maker.Bounds}
-	return alerts.MayInvite(as, maker.Home, p)
 }
 
 type enrolInput struct{ Body api.EnrolRequest }
@@ -164,11 +104,11 @@ type enrolOutput struct {
 	Body      api.EnrolResponse
 }
 
-func (s *Server) enrol(ctx context.Context, c *call, in *enrolInput) (*enrolOutput, error) {
-	if code, inviter := s.splitCode(in.Body.Code); inviter != "" {
+func (s *enrolServer) enrol(ctx context.Context, c *call, in *enrolInput) (*enrolOutput, error) {
+	if code, inviter := s.invitations.splitCode(in.Body.Code); inviter != "" {
 		return s.enrolAt(ctx, c, inviter, code, in)
 	}
-	i, err := s.invitation(c, in.Body.Code)
+	i, err := s.invitations.invitation(c, in.Body.Code)
 	if err != nil {
 		return nil, err
 	}
@@ -192,18 +132,18 @@ func (s *Server) enrol(ctx context.Context, c *call, in *enrolInput) (*enrolOutp
 }
 
 // enrolDevice issues a card for the device's key, and opens its session.
-func (s *Server) enrolDevice(c *call, i access.Invitation, key []byte, name string) (*sessionOutput, string, error) {
+func (s *enrolServer) enrolDevice(c *call, i access.Invitation, key []byte, name string) (*sessionOutput, string, error) {
 	card, text, err := s.redeemForDevice(i, key, name)
 	if err != nil {
 		return nil, "", err
 	}
-	opened, err := s.startCardSession(c, card, s.station.Self().ID)
+	opened, err := s.starter.startCardSession(c, card, s.members.Self().ID)
 	return opened, text, err
 }
 
 // redeemForDevice issues a card for the device's key. It redeems the invitation first, which returns the time of first
 // use: a repeated request gets the same card.
-func (s *Server) redeemForDevice(i access.Invitation, key []byte, name string) (card access.Card, text string, err error) {
+func (s *enrolServer) redeemForDevice(i access.Invitation, key []byte, name string) (card access.Card, text string, err error) {
 	device, err := access.DeviceID(key)
 	if err != nil {
 		return card, "", badKey(err)
@@ -213,42 +153,24 @@ func (s *Server) redeemForDevice(i access.Invitation, key []byte, name string) (
 	if isKiosk {
 		person = ""
 	}
-	if !s.mayIssueCard(person, kiosk) {
+	if !s.cards.mayIssueCard(person, kiosk) {
 		return card, "", postsOnly("this station may not issue a card for this person: the roles have changed since the invitation")
 	}
 	at, err := s.access.Invitations.Redeem(i, device, s.now())
 	if errors.Is(err, access.ErrCode) {
 		return card, "", invitationNotFound()
 	}
-	s.logNotSaved(err)
-	if card, text, err = s.newCard(person, kiosk, key, at); err == nil {
-		s.noteDevice(card, strings.TrimSpace(name))
+	logNotSaved(s.log, err)
+	if card, text, err = s.cards.newCard(person, kiosk, key, at); err == nil {
+		s.cards.noteDevice(card, strings.TrimSpace(name))
 	}
 	return card, text, err
 }
 
-func badKey(err error) *api.Problem {
-	return api.NewProblem(http.StatusUnprocessableEntity, "bad_key", err.Error(), "make the key with WebCrypto: ECDSA, namedCurve P-256").At("body.key")
-}
-
-// noteDevice adds a device to the list that its owner sees, and tells the owner's other devices if it was not there yet.
-func (s *Server) noteDevice(card access.Card, name string) {
-	owner := card.Person
-	if card.Kiosk != "" {
-		owner = api.KioskPerson(card.Kiosk)
-	}
-	same := func(d access.Device) bool { return d.ID == card.Device }
-	known := slices.ContainsFunc(s.access.Devices.Of(owner), same)
-	s.logNotSaved(s.access.Devices.MarkSeen(owner, card, name, s.now()))
-	if !known {
-		s.hub.TellOfNewDevices(owner, s.access.Devices.Of(owner))
-	}
-}
-
 // logNotSaved logs that a change was not written to disk and will be lost at the next restart.
-func (s *Server) logNotSaved(err error) {
+func logNotSaved(log *zap.Logger, err error) {
 	if err != nil {
-		s.log.Warn("change not written to disk; it is lost when this station restarts", zap.Error(err))
+		log.Warn("change not written to disk; it is lost when this station restarts", zap.Error(err))
 	}
 }
 

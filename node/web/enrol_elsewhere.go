@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"net/http"
-	"slices"
 	"strings"
 	"time"
 
@@ -43,52 +42,14 @@ type inviterAnswer struct {
 	Card    string          `json:"card,omitempty"`
 }
 
-// enrolStation returns the station at whose address a person uses an invitation of this one. Police, desks and kiosks use
-// it here: it may set a password, and a kiosk's page has to come from its own station.
-func (s *Server) enrolStation(who alerts.PersonID) api.StationInfo {
-	self := s.station.Self()
-	p, ok := s.station.Person(who)
-	if !ok || !alerts.PublicSide(p.Roles) {
-		return self
-	}
-	list, public := s.phoneStations(p.Home)
-	if self.Kind.Trusted() && s.hasHTTPS() && !public {
-		return self
-	}
-	list = slices.DeleteFunc(list, func(st api.StationInfo) bool {
-		return !st.Self && (!st.Kind.Trusted() || st.Format < alerts.FormatHome)
-	})
-	if len(list) == 0 {
-		return self
-	}
-	return list[max(0, slices.IndexFunc(list, func(st api.StationInfo) bool { return st.Alive }))]
-}
-
-// link is the address where an invitation is used at a station. Browsers do not send the part after # to servers.
-func (s *Server) link(at api.StationInfo, c access.Codes) string {
-	if at.Self {
-		return s.url() + "/enrol#" + c.Link
-	}
-	return origin(at.URL) + "/enrol#" + c.Link + inviterMark + string(s.station.Self().ID)
-}
-
-// splitCode returns a code without its station, and the station if it is another one.
-func (s *Server) splitCode(code string) (string, alerts.StationID) {
-	code, named, _ := strings.Cut(strings.TrimSpace(code), inviterMark)
-	if inviter := alerts.StationID(named); inviter != s.station.Self().ID {
-		return code, inviter
-	}
-	return code, ""
-}
-
 // askInviter passes the use of an invitation to the station that issued it. It believes the answer only for a person whom
 // that station may invite.
-func (s *Server) askInviter(ctx context.Context, c *call, inviter alerts.StationID, ask inviterRequest) (a inviterAnswer, err error) {
-	if err := s.takesInvitations(c); err != nil {
+func (s *enrolServer) askInviter(ctx context.Context, c *call, inviter alerts.StationID, ask inviterRequest) (a inviterAnswer, err error) {
+	if err := s.invitations.takesInvitations(c); err != nil {
 		return a, err
 	}
-	issuer, known := s.station.Issuer(inviter)
-	if !known || s.phones == nil || !s.station.Self().Kind.Trusted() {
+	issuer, known := s.members.Issuer(inviter)
+	if !known || s.phones == nil || !s.members.Self().Kind.Trusted() {
 		return a, invitationNotFound()
 	}
 	uses := []attempt{{"passed on", c.from, passedOnRate}, {"passed to", string(inviter), allPassedOnRate}}
@@ -114,7 +75,7 @@ func (s *Server) askInviter(ctx context.Context, c *call, inviter alerts.Station
 	if a.Refused == "too_many_tries" {
 		return a, tooManyAttempts(time.Minute, "too many unknown codes were tried; this one was not checked", "the invitation's link works at once")
 	}
-	if p, ok := s.station.Person(a.Person); a.Refused != "" || !ok || !alerts.PublicSide(p.Roles) || !issuer.MayIssueCard(p) {
+	if p, ok := s.county.Person(a.Person); a.Refused != "" || !ok || !alerts.PublicSide(p.Roles) || !issuer.MayIssueCard(p) {
 		return a, invitationNotFound()
 	}
 	s.attempts.refund(uses...)
@@ -122,7 +83,7 @@ func (s *Server) askInviter(ctx context.Context, c *call, inviter alerts.Station
 }
 
 // showInvitationOf is showInvitation for an invitation of another station.
-func (s *Server) showInvitationOf(ctx context.Context, c *call, inviter alerts.StationID, code string) (*invitationInfoOutput, error) {
+func (s *enrolServer) showInvitationOf(ctx context.Context, c *call, inviter alerts.StationID, code string) (*invitationInfoOutput, error) {
 	a, err := s.askInviter(ctx, c, inviter, inviterRequest{Code: code})
 	if err != nil {
 		return nil, err
@@ -130,14 +91,14 @@ func (s *Server) showInvitationOf(ctx context.Context, c *call, inviter alerts.S
 	out := &invitationInfoOutput{}
 	b := &out.Body
 	b.Station, b.Until, b.Phone = inviter, alerts.Stamp(a.Until), true
-	if b.Person, err = s.invited(access.Invitation{Person: a.Person}); err != nil {
+	if b.Person, err = s.invitations.invited(access.Invitation{Person: a.Person}); err != nil {
 		return nil, err
 	}
 	return out, nil
 }
 
 // enrolAt is enrol for an invitation of another station: that one issues the card, this one the session.
-func (s *Server) enrolAt(ctx context.Context, c *call, inviter alerts.StationID, code string, in *enrolInput) (*enrolOutput, error) {
+func (s *enrolServer) enrolAt(ctx context.Context, c *call, inviter alerts.StationID, code string, in *enrolInput) (*enrolOutput, error) {
 	f := &in.Body
 	if len(f.Key) == 0 || f.Login != "" || f.Password != "" {
 		return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", "an invitation of another station enrols a device only", "give key").At("body")
@@ -150,25 +111,25 @@ func (s *Server) enrolAt(ctx context.Context, c *call, inviter alerts.StationID,
 	if err != nil {
 		return nil, err
 	}
-	card, by, p := s.readCard(a.Card)
+	card, by, p := s.cards.readCard(a.Card)
 	if p != nil {
 		return nil, p
 	}
 	if by != inviter || card.Person != a.Person || card.Kiosk != "" || card.Device != device {
 		return nil, invitationNotFound()
 	}
-	opened, err := s.startCardSession(c, card, by)
+	opened, err := s.starter.startCardSession(c, card, by)
 	if err != nil {
 		return nil, err
 	}
-	s.noteDevice(card, strings.TrimSpace(f.Device))
+	s.cards.noteDevice(card, strings.TrimSpace(f.Device))
 	out := &enrolOutput{SetCookie: opened.SetCookie}
 	out.Body.Card, out.Body.Session = a.Card, opened.Body
 	return out, nil
 }
 
-// AnswerInvitation answers a post or centre at which a phone uses an invitation of this station.
-func (s *Server) AnswerInvitation(from alerts.StationID, request []byte) []byte {
+// answerInvitation answers a post or centre at which a phone uses an invitation of this station.
+func (s *enrolServer) answerInvitation(from alerts.StationID, request []byte) []byte {
 	a, err := s.useInvitationFrom(from, request)
 	if err != nil {
 		a = inviterAnswer{Refused: problemOf(err).Code}
@@ -177,16 +138,16 @@ func (s *Server) AnswerInvitation(from alerts.StationID, request []byte) []byte 
 	return answer
 }
 
-func (s *Server) useInvitationFrom(from alerts.StationID, request []byte) (a inviterAnswer, err error) {
+func (s *enrolServer) useInvitationFrom(from alerts.StationID, request []byte) (a inviterAnswer, err error) {
 	var ask inviterRequest
-	if asker, known := s.station.Issuer(from); s.demo || !known || !asker.Kind.Trusted() || json.Unmarshal(request, &ask) != nil {
+	if asker, known := s.members.Issuer(from); s.demo || !known || !asker.Kind.Trusted() || json.Unmarshal(request, &ask) != nil {
 		return a, invitationNotFound()
 	}
-	i, err := s.findInvitation("station "+string(from), ask.Code)
+	i, err := s.invitations.findInvitation("station "+string(from), ask.Code)
 	if err != nil {
 		return a, err
 	}
-	if p, ok := s.station.Person(i.Person); !ok || len(p.Roles) == 0 || !alerts.PublicSide(p.Roles) || len(ask.Key) == 0 && i.Redeemed != nil {
+	if p, ok := s.county.Person(i.Person); !ok || len(p.Roles) == 0 || !alerts.PublicSide(p.Roles) || len(ask.Key) == 0 && i.Redeemed != nil {
 		return a, invitationNotFound()
 	}
 	a.Person, a.Until = i.Person, i.Until

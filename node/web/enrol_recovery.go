@@ -4,11 +4,13 @@ import (
 	"context"
 	"net/http"
 	"strings"
+	"sync"
 	"time"
 
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
+	"hivemesh/node/access"
 	"hivemesh/node/api"
 	"hivemesh/node/sheet"
 )
@@ -18,6 +20,33 @@ const bySMS alerts.PersonID = "sms"
 
 const recoveryRemedy = "ask your grid leader or a village cadre for an invitation, face to face, or request a code by SMS at a police post's /enrol"
 
+// recoveryServer serves people who have lost their device.
+type recoveryServer struct {
+	county      County
+	registry    PeopleRegistry
+	attempts    *attemptLimits
+	access      *access.Service
+	cards       *cardIssuer
+	invitations *invitations
+	demo        bool
+	text        func(phone, text string) error // nil: this station has no modem
+	now         func() time.Time
+	background  *sync.WaitGroup // work that continues after a response
+	log         *zap.Logger
+}
+
+func newRecoveryServer(p *parts) *recoveryServer {
+	return &recoveryServer{
+		county: p.county, registry: p.registry, attempts: p.attempts, access: p.access, cards: p.cards, invitations: p.invitations,
+		demo: p.demo, text: p.text, now: p.now, background: p.background, log: p.log,
+	}
+}
+
+func (s *recoveryServer) routes(r *router) {
+	add(r, anyone, withDoc(post("/v1/enrolments/lost", "lost-key", "Request a new invitation by SMS", 202, "session"), recoverBySMSDoc), s.recoverBySMS)
+	add(r, anyone, withDoc(post("/v1/enrolments/kiosk", "lost-key-kiosk", "Get how to enrol a new phone", 200, "session"), recoverAtKioskDoc), s.recoverAtKiosk)
+}
+
 type phoneInput struct {
 	Body struct {
 		Phone string `json:"phone" minLength:"5" maxLength:"20" doc:"your registered phone number"`
@@ -26,7 +55,7 @@ type phoneInput struct {
 
 // recoverBySMS sends a new invitation to a known number. It answers before it looks the number up, so that the response
 // does not reveal whether it is known.
-func (s *Server) recoverBySMS(_ context.Context, c *call, in *phoneInput) (*struct{}, error) {
+func (s *recoveryServer) recoverBySMS(_ context.Context, c *call, in *phoneInput) (*struct{}, error) {
 	if s.demo {
 		return nil, api.NewProblem(http.StatusNotFound, "demo", "the demo county has no invitations", "sign in as anybody of GET /v1/people")
 	}
@@ -40,8 +69,8 @@ func (s *Server) recoverBySMS(_ context.Context, c *call, in *phoneInput) (*stru
 
 // textInvitation sends a link to somebody of the public side. Police, dispatchers and admins are invited in person
 // only: phone numbers can be taken over.
-func (s *Server) textInvitation(phone string) {
-	who := s.byPhone(phone, func(p alerts.Person) bool { return alerts.PublicSide(p.Roles) && s.mayIssueCard(p.ID, "") })
+func (s *recoveryServer) textInvitation(phone string) {
+	who := s.byPhone(phone, func(p alerts.Person) bool { return alerts.PublicSide(p.Roles) && s.cards.mayIssueCard(p.ID, "") })
 	if s.text == nil || who == "" {
 		return
 	}
@@ -51,7 +80,7 @@ func (s *Server) textInvitation(phone string) {
 	}
 	codes, err := s.access.Invitations.Invite(who, bySMS, s.now())
 	if err == nil {
-		err = s.text(phone, "【蜂巢】点开链接，重新登录巡防页面（24小时内有效，勿转发）："+s.link(s.enrolStation(who), codes))
+		err = s.text(phone, "【蜂巢】点开链接，重新登录巡防页面（24小时内有效，勿转发）："+s.invitations.link(s.invitations.enrolStation(who), codes))
 	}
 	if err != nil {
 		s.log.Warn("invitation not sent by SMS", zap.Error(err)) // the error names neither number nor person
@@ -59,12 +88,12 @@ func (s *Server) textInvitation(phone string) {
 }
 
 // byPhone is the only person accepted by ok who has this phone number; empty if there are several.
-func (s *Server) byPhone(phone string, ok func(alerts.Person) bool) (found alerts.PersonID) {
+func (s *recoveryServer) byPhone(phone string, ok func(alerts.Person) bool) (found alerts.PersonID) {
 	if phone == "" {
 		return ""
 	}
-	for _, p := range s.station.People() {
-		contact, here := s.station.Contact(p.ID)
+	for _, p := range s.county.People() {
+		contact, here := s.registry.Contact(p.ID)
 		if !here || normalizePhone(contact.Phone) != phone || len(p.Roles) == 0 || !ok(p) {
 			continue
 		}
@@ -98,7 +127,7 @@ type remedyOutput struct {
 }
 
 // recoverAtKiosk does not look the number up: anybody can know it.
-func (s *Server) recoverAtKiosk(_ context.Context, c *call, _ *phoneInput) (*remedyOutput, error) {
+func (s *recoveryServer) recoverAtKiosk(_ context.Context, c *call, _ *phoneInput) (*remedyOutput, error) {
 	if s.demo || !c.kiosk {
 		return nil, api.NewProblem(http.StatusForbidden, "not_the_kiosk", "this is only possible at the station's own kiosk", recoveryRemedy).At("body")
 	}

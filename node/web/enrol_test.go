@@ -115,7 +115,7 @@ func TestTheFirstAdmin(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		v.ports["hancun-post"].server.access = door
+		*v.ports["hancun-post"].server.enrolment.access = *door
 		codes, err := access.InviteFirstAdmin(dir, writeFile, time.Now())
 		if err != nil {
 			t.Fatal(err)
@@ -250,7 +250,7 @@ func TestAnInvitationDiesWithTheRightToMakeIt(t *testing.T) {
 func TestAnInvitationOfTheKioskIsVoid(t *testing.T) {
 	inOwnCounty(t, func(t *testing.T, v *town) {
 		v.register()
-		codes, err := v.ports["xinzhuang"].server.access.Invitations.Invite("volunteer", "kiosk", time.Now())
+		codes, err := v.ports["xinzhuang"].server.enrolment.access.Invitations.Invite("volunteer", "kiosk", time.Now())
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -18,18 +18,9 @@ const (
 		"is closed and not archived, what is written later stays. The reason is recorded for good: name nobody in it."
 )
 
-func (s *Server) erasureRoutes(get getOperation, post postOperation) {
-	list := get(erasuresPath, "list-erasures", "List orders to erase texts", "incidents")
-	list.Description = "For admins and auditors; the latest first."
-	add(s, signedIn, list, s.erasures)
-	order := post(erasuresPath, "erase-texts", "Erase the texts of an incident", 202, "incidents")
-	order.Description = eraseDoc
-	add(s, signedIn, order, s.eraseTexts)
-}
-
 type erasuresOutput struct{ Body api.ErasuresResponse }
 
-func (s *Server) erasures(ctx context.Context, c *call, _ *struct{}) (*erasuresOutput, error) {
+func (s *auditServer) erasures(ctx context.Context, c *call, _ *struct{}) (*erasuresOutput, error) {
 	if !c.who.Has(alerts.Admin, alerts.Auditor) {
 		return nil, needsAdmin("only admins and auditors may list orders to erase texts")
 	}
@@ -37,7 +28,7 @@ func (s *Server) erasures(ctx context.Context, c *call, _ *struct{}) (*erasuresO
 	out.Body.Erasures = []api.ErasureView{}
 	o := s.oversightOf(c.who.Subject)
 	limited := o.limited()
-	for _, e := range s.station.Directory().Erasures() {
+	for _, e := range s.county.Directory().Erasures() {
 		if limited && !o.covers(ctx, e.Of) {
 			continue
 		}
@@ -53,7 +44,7 @@ type eraseInput struct {
 
 type eraseOutput struct{ Body api.EraseResponse }
 
-func (s *Server) eraseTexts(ctx context.Context, c *call, in *eraseInput) (*eraseOutput, error) {
+func (s *auditServer) eraseTexts(ctx context.Context, c *call, in *eraseInput) (*eraseOutput, error) {
 	switch {
 	case !c.who.Has(alerts.Admin):
 		return nil, needsAdmin("only an admin may erase texts")
@@ -64,12 +55,12 @@ func (s *Server) eraseTexts(ctx context.Context, c *call, in *eraseInput) (*eras
 	if id == "" {
 		id = uuid.NewString()
 	}
-	t, signed, err := s.station.EraseTexts(ctx, c.who.Subject, id, in.Body.Incident, in.Body.Reason)
+	t, signed, err := s.governor.EraseTexts(ctx, c.who.Subject, id, in.Body.Incident, in.Body.Reason)
 	if err != nil {
 		return nil, erasureProblem(err)
 	}
-	s.hub.TrackEvent(t, c.who.Person)
-	kept, err := s.respond(ctx, in.Prefer, t)
+	s.tracker.TrackEvent(t, c.who.Person)
+	kept, err := respond(ctx, s.tracker, in.Prefer, t)
 	if err != nil {
 		return nil, err
 	}

@@ -20,11 +20,11 @@ type forecastInput struct {
 type forecastOutput struct{ Body api.Forecast }
 
 // forecast is for dispatchers, before they widen an alarm.
-func (s *Server) forecast(ctx context.Context, c *call, in *forecastInput) (*forecastOutput, error) {
+func (s *dispatchServer) forecast(ctx context.Context, c *call, in *forecastInput) (*forecastOutput, error) {
 	if !c.who.Dispatches() {
 		return nil, api.NewProblem(http.StatusForbidden, "forbidden", "only dispatchers may forecast an alarm", "ask a dispatcher").At("path")
 	}
-	rules := s.station.Rules()
+	rules := s.county.Rules()
 	cat, known := rules.Categories[in.Category]
 	if !known {
 		return nil, intake.UnknownCategory(rules, in.Category).At("query.category")
@@ -36,7 +36,7 @@ func (s *Server) forecast(ctx context.Context, c *call, in *forecastInput) (*for
 		}
 		place.Point = &alerts.Point{Lon: in.Lon, Lat: in.Lat}
 	}
-	place, err := s.station.Locate(place)
+	place, err := s.county.Locate(place)
 	if err != nil {
 		return nil, err
 	}
@@ -44,5 +44,5 @@ func (s *Server) forecast(ctx context.Context, c *call, in *forecastInput) (*for
 	if len(rings) == 0 {
 		return nil, api.NewProblem(http.StatusUnprocessableEntity, "no_alarm", "incidents of this category have no alarm", "choose a category with an alarm").At("query.category")
 	}
-	return &forecastOutput{Body: s.station.Forecast(ctx, api.ForecastQuery{Category: in.Category, Place: place, Rings: rings, Wide: in.Wide})}, nil
+	return &forecastOutput{Body: s.responders.Forecast(ctx, api.ForecastQuery{Category: in.Category, Place: place, Rings: rings, Wide: in.Wide})}, nil
 }

@@ -90,7 +90,7 @@ func server(f *testing.F, c *county, at alerts.StationID) *Server {
 func thrower(f *testing.F, c *county, at alerts.StationID, person alerts.PersonID) func(t *testing.T, path string, body []byte) []byte {
 	f.Helper()
 	s := server(f, c, at)
-	token, err := s.sessions.Open(session.Claims{Person: person}, time.Now())
+	token, err := s.router.sessions.Open(session.Claims{Person: person}, time.Now())
 	if err != nil {
 		f.Fatal(err)
 	}
@@ -153,7 +153,7 @@ func FuzzSession(f *testing.F) {
 		f.Add([]byte(s))
 	}
 	c := newCounty()
-	throw, s := thrower(f, c, "xinzhuang", "villager"), server(f, c, "xinzhuang").sessions
+	throw, s := thrower(f, c, "xinzhuang", "villager"), server(f, c, "xinzhuang").router.sessions
 	f.Fuzz(func(t *testing.T, b []byte) {
 		answer := throw(t, "/v1/session", b)
 		if answer == nil {
@@ -173,7 +173,7 @@ func FuzzSession(f *testing.F) {
 // FuzzToken: no unsigned text is a valid token.
 func FuzzToken(f *testing.F) {
 	c := newCounty()
-	s := server(f, c, "xinzhuang").sessions
+	s := server(f, c, "xinzhuang").router.sessions
 	for _, payload := range []string{`{"v":1,"person":"officer","iat":1,"exp":99999999999,"jti":"x"}`, `{"v":1}`, `{`, `null`} {
 		token, err := c.at("xinzhuang").Sign([]byte(payload))
 		if err != nil {

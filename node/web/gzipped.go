@@ -4,11 +4,13 @@ import (
 	"bytes"
 	"compress/gzip"
 	"crypto/sha256"
+	"encoding/hex"
 	"mime"
 	"net/http"
 	"path"
 	"strings"
 	"sync"
+	"time"
 
 	"hivemesh/alerts"
 )
@@ -82,4 +84,36 @@ func acceptsGzip(r *http.Request) bool {
 		}
 	}
 	return false
+}
+
+// staticFiles serves the files of pages and documents.
+type staticFiles struct {
+	gzipped gzipped
+}
+
+func (f *staticFiles) serveBytes(w http.ResponseWriter, r *http.Request, name string, body []byte) {
+	h := w.Header()
+	tag := ""
+	if strings.HasPrefix(name, "assets/") {
+		h.Set("Cache-Control", "public, max-age=31536000, immutable")
+	} else {
+		sum := sha256.Sum256(body)
+		tag = hex.EncodeToString(sum[:12])
+		h.Set("Cache-Control", "no-cache")
+	}
+	h.Add("Vary", "Accept-Encoding")
+	if small := f.gzipped.compress(name, body); small != nil && acceptsGzip(r) {
+		h.Set("Content-Encoding", "gzip")
+		if h.Get("Content-Type") == "" { // otherwise it would be detected from the compressed bytes
+			h.Set("Content-Type", mime.TypeByExtension(path.Ext(name)))
+		}
+		body = small
+		if tag != "" {
+			tag += "-gzip"
+		}
+	}
+	if tag != "" {
+		h.Set("ETag", `"`+tag+`"`)
+	}
+	http.ServeContent(w, r, name, time.Time{}, bytes.NewReader(body))
 }

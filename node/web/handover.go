@@ -27,7 +27,7 @@ type desksOutput struct {
 	}
 }
 
-func (s *Server) desks(_ context.Context, c *call, _ *struct{}) (*desksOutput, error) {
+func (s *dutyServer) desks(_ context.Context, c *call, _ *struct{}) (*desksOutput, error) {
 	if err := alerts.MayReadRoster(c.who.Subject); err != nil {
 		return nil, err
 	}
@@ -45,14 +45,14 @@ type startHandoverInput struct {
 	}
 }
 
-func (s *Server) startHandover(ctx context.Context, c *call, in *startHandoverInput) (*submittedOutput, error) {
+func (s *dutyServer) startHandover(ctx context.Context, c *call, in *startHandoverInput) (*submittedOutput, error) {
 	if err := s.knownPost(in.Post); err != nil {
 		return nil, err
 	}
 	if c.who.Dispatches() && !in.Body.Withdrawn && !s.views.OutlookOf(c.who.Subject).Among(in.Post).Dispatches() {
 		return nil, api.NewProblem(http.StatusForbidden, "forbidden", "this desk is outside your area", "take the desk of your own post, or ask an admin to widen your area").At("path.post")
 	}
-	return s.govern(ctx, c, in.Prefer, in.Body.ID, &alerts.DeskAsked{Post: in.Post, Withdrawn: in.Body.Withdrawn})
+	return s.decisions.govern(ctx, c, in.Prefer, in.Body.ID, &alerts.DeskAsked{Post: in.Post, Withdrawn: in.Body.Withdrawn})
 }
 
 type finishHandoverInput struct {
@@ -65,15 +65,15 @@ type finishHandoverInput struct {
 	}
 }
 
-func (s *Server) finishHandover(ctx context.Context, c *call, in *finishHandoverInput) (*submittedOutput, error) {
+func (s *dutyServer) finishHandover(ctx context.Context, c *call, in *finishHandoverInput) (*submittedOutput, error) {
 	if err := s.knownPost(in.Post); err != nil {
 		return nil, err
 	}
-	return s.govern(ctx, c, in.Prefer, in.Body.ID, &alerts.DeskTaken{Post: in.Post, Taking: in.Body.Taking, Words: in.Body.Words})
+	return s.decisions.govern(ctx, c, in.Prefer, in.Body.ID, &alerts.DeskTaken{Post: in.Post, Taking: in.Body.Taking, Words: in.Body.Words})
 }
 
 // knownPost refuses a station without a desk.
-func (s *Server) knownPost(id alerts.StationID) error {
+func (s *dutyServer) knownPost(id alerts.StationID) error {
 	posts := s.views.Posts()
 	if slices.Contains(posts, id) {
 		return nil
@@ -114,7 +114,7 @@ type handoverOutput struct {
 	}
 }
 
-func (s *Server) handover(_ context.Context, c *call, in *handoverInput) (*handoverOutput, error) {
+func (s *dutyServer) handover(_ context.Context, c *call, in *handoverInput) (*handoverOutput, error) {
 	if err := alerts.MayReadHandover(c.who.Subject); err != nil {
 		return nil, err
 	}
@@ -125,16 +125,16 @@ func (s *Server) handover(_ context.Context, c *call, in *handoverInput) (*hando
 	now := s.now()
 	out.Body.At, out.Body.Desk = alerts.Stamp(now), s.views.OutlookOf(c.who.Subject).Desks(s.views.Desks([]alerts.StationID{in.Post}, now))[0]
 	out.Body.Incidents = []HandoverIncident{}
-	desk, cell := s.station.Desks()[in.Post], s.cellOf(in.Post)
-	for _, i := range s.station.Open() {
+	desk, cell := s.county.Desks()[in.Post], cellOf(s.members, in.Post)
+	for _, i := range s.incidents.Open() {
 		if i.Cell != cell || !i.InHandover() || alerts.MayReadHandover(c.who.Within(i.Raised.Place)) != nil {
 			continue
 		}
-		shown, ok := s.station.Rules().Show(c.who.Subject, i, s.station.Responder, s.station.Router())
+		shown, ok := s.county.Rules().Show(c.who.Subject, i, s.responders.Responder, s.responders.Router())
 		if !ok {
 			continue
 		}
-		s.views.NoteListed(c.who.Subject, s.station.Rules().ClassOf(c.who.Subject, i), i)
+		s.views.NoteListed(c.who.Subject, s.county.Rules().ClassOf(c.who.Subject, i), i)
 		m := HandoverIncident{Incident: shown, Said: []HandoverNote{}}
 		for _, l := range i.Briefings(in.Post, desk.Held) {
 			b, _ := l.Event.Body.(*alerts.Briefed)
@@ -154,8 +154,8 @@ func (s *Server) handover(_ context.Context, c *call, in *handoverInput) (*hando
 	return out, nil
 }
 
-func (s *Server) cellOf(post alerts.StationID) alerts.CellID {
-	for _, st := range s.station.Stations() {
+func cellOf(members Members, post alerts.StationID) alerts.CellID {
+	for _, st := range members.Stations() {
 		if st.ID == post {
 			return st.Cell
 		}

@@ -33,6 +33,35 @@ type HeldIncidentView struct {
 	Years    int               `json:"kept_years" doc:"for how many years after the incident is archived its texts are kept"`
 }
 
+// heldServer shows people what the station holds about them.
+type heldServer struct {
+	members     Members
+	county      County
+	incidents   Incidents
+	registry    PeopleRegistry
+	readLog     ReadLog
+	attempts    *attemptLimits
+	recorder    *readRecorder
+	invitations *invitations
+	now         func() time.Time
+}
+
+func newHeldServer(p *parts) *heldServer {
+	return &heldServer{
+		members: p.members, county: p.county, incidents: p.incidents, registry: p.registry, readLog: p.readLog, attempts: p.attempts,
+		recorder: p.recorder, invitations: p.invitations, now: p.now,
+	}
+}
+
+func (s *heldServer) routes(r *router) {
+	held := get("/v1/held", "get-held", "What this station holds about you", "people")
+	held.Description = heldDoc
+	add(r, signedIn, held, s.held)
+	shown := post("/v1/held", "show-held", "What this station holds about whoever has an invitation", 200, "people")
+	shown.Description = showHeldDoc
+	add(r, anyone, shown, s.showHeld)
+}
+
 type heldOutput struct {
 	Body struct {
 		Person    api.PersonView     `json:"person"`
@@ -45,56 +74,56 @@ type heldOutput struct {
 	}
 }
 
-func (s *Server) held(ctx context.Context, c *call, _ *struct{}) (*heldOutput, error) {
+func (s *heldServer) held(ctx context.Context, c *call, _ *struct{}) (*heldOutput, error) {
 	if c.who.Kiosk {
 		return nil, api.NewProblem(http.StatusForbidden, "forbidden", "a kiosk is not a person", "prove who you are with an invitation's code")
 	}
 	return s.heldBy(ctx, c.who, false)
 }
 
-func (s *Server) showHeld(ctx context.Context, c *call, in *invitationCodeInput) (*heldOutput, error) {
-	i, err := s.invitation(c, in.Body.Code)
+func (s *heldServer) showHeld(ctx context.Context, c *call, in *invitationCodeInput) (*heldOutput, error) {
+	i, err := s.invitations.invitation(c, in.Body.Code)
 	if err != nil {
 		return nil, err
 	}
 	if _, isKiosk := kioskStation(i.Person); isKiosk || i.Redeemed != nil || i.ForFirstAdmin() {
 		return nil, invitationNotFound()
 	}
-	p, ok := s.station.Person(i.Person)
+	p, ok := s.county.Person(i.Person)
 	if !ok {
 		return nil, invitationNotFound()
 	}
-	who := &session.Principal{Subject: alerts.Subject{Person: p.ID, Station: s.station.Self().ID}, HomeStation: p.Home}
+	who := &session.Principal{Subject: alerts.Subject{Person: p.ID, Station: s.members.Self().ID}, HomeStation: p.Home}
 	// Somebody else may have come by the code: the person finds this in the list of who opened his entry.
-	s.recordRead(who.Subject, alerts.EntryRead{Person: p.ID, Why: alerts.ReadRequested})
+	s.recorder.recordRead(who.Subject, alerts.EntryRead{Person: p.ID, Why: alerts.ReadRequested})
 	return s.heldBy(ctx, who, true)
 }
 
-func (s *Server) heldBy(ctx context.Context, who *session.Principal, public bool) (*heldOutput, error) {
+func (s *heldServer) heldBy(ctx context.Context, who *session.Principal, public bool) (*heldOutput, error) {
 	if wait := s.attempts.take(time.Now(), attempt{"held", string(who.Person), heldRate}); wait > 0 {
 		return nil, tooManyAttempts(wait, "what is held about you was shown a moment ago", "print or save that page")
 	}
-	p, ok := s.station.Person(who.Person)
+	p, ok := s.county.Person(who.Person)
 	if !ok {
 		return nil, personNotFound()
 	}
-	list, err := s.station.HeldOf(ctx, who.Person)
+	list, err := s.readLog.HeldOf(ctx, who.Person)
 	if err != nil {
 		return nil, err
 	}
 	out := &heldOutput{}
 	b := &out.Body
-	contact, _ := s.station.Contact(p.ID)
-	b.Person = api.PersonView{PersonInfo: infoOf(p), Phone: contact.Phone, Grants: s.station.Grants(p.ID)}
+	contact, _ := s.registry.Contact(p.ID)
+	b.Person = api.PersonView{PersonInfo: infoOf(p), Phone: contact.Phone, Grants: s.registry.Grants(p.ID)}
 	b.Person.Name = cmp.Or(contact.Name, p.Name)
-	b.Station, b.Cells, b.At, b.Partial = s.station.Self().ID, emptyIfNil(s.station.Cells()), alerts.Stamp(s.now()), public
-	rules := s.station.Rules()
+	b.Station, b.Cells, b.At, b.Partial = s.members.Self().ID, emptyIfNil(s.county.Cells()), alerts.Stamp(s.now()), public
+	rules := s.county.Rules()
 	b.Incidents, b.Reads = []HeldIncidentView{}, []api.ReadView{}
 	for _, h := range list {
 		if c, known := rules.Categories[h.Category]; (public || who.Predates(h.At)) && (h.Silent || h.Sealed || c.Sealed || !known) {
 			continue
 		}
-		if i, here := s.station.Incident(h.ID); here && (public && rules.Confidential(i) || rules.KeptFromDevice(who.Subject, i)) {
+		if i, here := s.incidents.Incident(h.ID); here && (public && rules.Confidential(i) || rules.KeptFromDevice(who.Subject, i)) {
 			continue
 		}
 		if public {
@@ -108,9 +137,9 @@ func (s *Server) heldBy(ctx context.Context, who *session.Principal, public bool
 			Wrote: emptyIfNil(h.Wrote), Years: rules.YearsKept(h.Category),
 		})
 	}
-	for l, r := range s.station.Directory().Reads {
+	for l, r := range s.county.Directory().Reads {
 		if r.Person == p.ID {
-			b.Reads = append(b.Reads, s.readView(who, api.Read{EntryRead: *r, By: l.Event.Actor, Station: l.Event.Station, At: l.At}))
+			b.Reads = append(b.Reads, readView(s.county, s.registry, who, api.Read{EntryRead: *r, By: l.Event.Actor, Station: l.Event.Station, At: l.At}))
 		}
 	}
 	return out, nil

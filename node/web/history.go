@@ -100,8 +100,8 @@ type SpanInput struct {
 }
 
 // span checks the selection and the asker's rights.
-func (s *Server) span(c *call, in *SpanInput) (alerts.Span, error) {
-	rules := s.station.Rules()
+func (s *historyServer) span(c *call, in *SpanInput) (alerts.Span, error) {
+	rules := s.county.Rules()
 	if err := rules.MayReadReports(c.who.Subject); err != nil {
 		return alerts.Span{}, err
 	}
@@ -123,8 +123,8 @@ func (s *Server) span(c *call, in *SpanInput) (alerts.Span, error) {
 }
 
 // hadCategory reports whether earlier rules had a category: reports still count its incidents.
-func (s *Server) hadCategory(id string) bool {
-	return slices.ContainsFunc(s.formerNames(alerts.KindRulesSet), func(c alerts.Coded) bool { return c.ID == id })
+func (s *historyServer) hadCategory(id string) bool {
+	return slices.ContainsFunc(s.changes.FormerNames(alerts.KindRulesSet), func(c alerts.Coded) bool { return c.ID == id })
 }
 
 // ParseDayOrTime reads a time, or the beginning of the day that is later days after a given one. Empty text is the zero
@@ -154,7 +154,7 @@ type SearchInput struct {
 	Q      string `query:"q" maxLength:"100" doc:"words to find in the description; Chinese text needs no spaces, one character is enough"`
 }
 
-func (s *Server) search(c *call, in *SearchInput) (alerts.Search, error) {
+func (s *historyServer) search(c *call, in *SearchInput) (alerts.Search, error) {
 	span, err := s.span(c, &in.SpanInput)
 	out := alerts.Search{
 		Span: span, Status: alerts.Status(in.Status), Grid: in.Grid, Text: strings.TrimSpace(in.Q),
@@ -180,7 +180,7 @@ type historyOutput struct {
 	}
 }
 
-func (s *Server) findHistory(ctx context.Context, c *call, in *historyInput) (*historyOutput, error) {
+func (s *historyServer) findHistory(ctx context.Context, c *call, in *historyInput) (*historyOutput, error) {
 	search, err := s.search(c, &in.SearchInput)
 	if err != nil {
 		return nil, err
@@ -189,7 +189,7 @@ func (s *Server) findHistory(ctx context.Context, c *call, in *historyInput) (*h
 		return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", err.Error(), "pass next of a previous answer of this station").At("query.after")
 	}
 	search.Limit = in.Limit
-	past, err := s.requireHistory()
+	past, err := requireHistory(s.history)
 	if err != nil {
 		return nil, err
 	}
@@ -211,7 +211,7 @@ func (s *Server) findHistory(ctx context.Context, c *call, in *historyInput) (*h
 
 // withoutSealedWords removes what was said of sealed incidents from a list: it is shown to who opens one. Both are recorded, since who
 // searches for a word learns where it stands.
-func (s *Server) withoutSealedWords(who *session.Principal, list []alerts.FoundIncident) {
+func (s *historyServer) withoutSealedWords(who *session.Principal, list []alerts.FoundIncident) {
 	var listed []alerts.IncidentID
 	for k := range list {
 		if f := &list[k]; f.Sealed && !f.Drill {
@@ -219,7 +219,7 @@ func (s *Server) withoutSealedWords(who *session.Principal, list []alerts.FoundI
 			listed = append(listed, f.ID)
 		}
 	}
-	s.station.NoteListed(who.Person, listed...)
+	s.readLog.NoteListed(who.Person, listed...)
 }
 
 // HistoryStep is one event of an incident. Its actor is recorded, but not part of history.
@@ -243,12 +243,12 @@ type historyStepsOutput struct {
 	}
 }
 
-func (s *Server) historySteps(ctx context.Context, c *call, in *historyStepsInput) (*historyStepsOutput, error) {
+func (s *historyServer) historySteps(ctx context.Context, c *call, in *historyStepsInput) (*historyStepsOutput, error) {
 	all, err := s.span(c, &SpanInput{})
 	if err != nil {
 		return nil, err
 	}
-	past, err := s.requireHistory()
+	past, err := requireHistory(s.history)
 	if err != nil {
 		return nil, err
 	}
@@ -260,7 +260,7 @@ func (s *Server) historySteps(ctx context.Context, c *call, in *historyStepsInpu
 		return nil, unknownIncident()
 	}
 	if f.Sealed && !f.Drill {
-		s.recordRead(c.who.Subject, alerts.EntryRead{Incident: in.ID, Why: reasonOr(in.Why, alerts.ReadUnstated)})
+		s.recorder.recordRead(c.who.Subject, alerts.EntryRead{Incident: in.ID, Why: reasonOr(in.Why, alerts.ReadUnstated)})
 	}
 	out := &historyStepsOutput{}
 	out.Body.Incident, out.Body.Steps = NewHistoryIncident(&f), []HistoryStep{}
@@ -271,11 +271,11 @@ func (s *Server) historySteps(ctx context.Context, c *call, in *historyStepsInpu
 }
 
 // requireHistory is this station's history. Village stations have none: they are small and could be stolen.
-func (s *Server) requireHistory() (History, error) {
-	if s.history == nil {
+func requireHistory(history History) (History, error) {
+	if history == nil {
 		return nil, api.NewProblem(http.StatusNotFound, "no_history", "this station keeps no history; police posts and centres do", "ask there")
 	}
-	return s.history, nil
+	return history, nil
 }
 
 func pageToken(m alerts.PageCursor) string { return fmt.Sprintf("%d~%s~%s", m.Raised, m.ID, m.Cell) }

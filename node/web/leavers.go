@@ -8,14 +8,14 @@ import (
 	"hivemesh/node/api"
 )
 
-func (s *Server) workOf(asker alerts.Subject, p alerts.Person) *api.PersonWork {
-	w, rules, now := &api.PersonWork{}, s.station.Rules(), s.now()
-	for _, i := range s.station.Open() {
+func (s *peopleServer) workOf(asker alerts.Subject, p alerts.Person) *api.PersonWork {
+	w, rules, now := &api.PersonWork{}, s.county.Rules(), s.now()
+	for _, i := range s.incidents.Open() {
 		if rules.WaitsFor(i, p.ID) && rules.ClassOf(asker, i) != "" {
 			w.Incidents++
 		}
 	}
-	if d := s.station.Directory(); d != nil {
+	if d := s.county.Directory(); d != nil {
 		for _, slots := range d.Rosters {
 			for _, slot := range slots {
 				if slot.Person == p.ID && slot.Until.After(now) {
@@ -25,7 +25,7 @@ func (s *Server) workOf(asker alerts.Subject, p alerts.Person) *api.PersonWork {
 		}
 	}
 	for _, role := range p.Roles {
-		if rules.IsDepartment(role) && !slices.ContainsFunc(s.station.People(), func(o alerts.Person) bool { return o.ID != p.ID && o.Has(role) }) {
+		if rules.IsDepartment(role) && !slices.ContainsFunc(s.county.People(), func(o alerts.Person) bool { return o.ID != p.ID && o.Has(role) }) {
 			w.Departments = append(w.Departments, role)
 		}
 	}
@@ -33,8 +33,8 @@ func (s *Server) workOf(asker alerts.Subject, p alerts.Person) *api.PersonWork {
 }
 
 // unstaffed returns the departments that have nobody for an incident's place.
-func (s *Server) unstaffed(i *alerts.Incident) (out []alerts.Role) {
-	rules, people := s.station.Rules(), alerts.OfDepartments(s.station.People())
+func unstaffedFor(county County, i *alerts.Incident) (out []alerts.Role) {
+	rules, people := county.Rules(), alerts.OfDepartments(county.People())
 	for _, role := range sortedKeys(rules.Roles) {
 		if rules.IsDepartment(role) && !slices.ContainsFunc(people, func(p alerts.Person) bool { return p.Serves(role, i.Raised.Place) }) {
 			out = append(out, role)
@@ -44,8 +44,8 @@ func (s *Server) unstaffed(i *alerts.Incident) (out []alerts.Role) {
 }
 
 // checkStaffed refuses a referral that nobody would read.
-func (s *Server) checkStaffed(i *alerts.Incident, department alerts.Role) error {
-	if !slices.Contains(s.unstaffed(i), department) {
+func (s *actionServer) checkStaffed(i *alerts.Incident, department alerts.Role) error {
+	if !slices.Contains(unstaffedFor(s.county, i), department) {
 		return nil
 	}
 	return api.NewProblem(http.StatusConflict, "unstaffed", "the department "+string(department)+" has nobody in the register for this place",

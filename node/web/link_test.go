@@ -123,7 +123,7 @@ func TestAStationThatBeginsToFollowACell(t *testing.T) {
 			v.record()
 		}
 		raise()
-		there := v.ports["zhangyong"].server.station.(*fakeStation)
+		there := v.ports["zhangyong"].server.router.site.members.(*fakeStation)
 		there.apart = true
 		p := v.connect("zhangyong", "volunteer", "d1", `"after":{"yongqing":"1.1.3"}`)
 		p.count(t, "incident", 1) // incidents that are open elsewhere are still shown

@@ -16,7 +16,7 @@ import (
 // who is asking: it may be somebody who found the receipt, or tries numbers.
 
 // limitNumberLookup applies lookupRate to all sessions of a kiosk together, since starting a new one takes a touch.
-func (s *Server) limitNumberLookup(w *session.Principal) error {
+func (s *incidentServer) limitNumberLookup(w *session.Principal) error {
 	if !w.Kiosk {
 		return nil
 	}

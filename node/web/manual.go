@@ -33,7 +33,7 @@ var manualShell = template.Must(template.ParseFS(manualFiles, "manual/page.html"
 
 // manual serves the manual: Markdown pages and pictures, built into the program for villages without an uplink. Pages
 // link each other as "name.md", which also works where the files themselves are read.
-func (s *Server) manual(mux *http.ServeMux, files fs.FS) {
+func (s *pageServer) manual(to *router, files fs.FS) {
 	if files == nil {
 		return
 	}
@@ -45,25 +45,25 @@ func (s *Server) manual(mux *http.ServeMux, files fs.FS) {
 		return all
 	})
 	for _, pattern := range []string{"GET /manual", "GET /manual/{name...}", "GET /manual/page.css"} {
-		s.plainHTTP[pattern] = true // it explains how to get to HTTPS
+		to.plainHTTP[pattern] = true // it explains how to get to HTTPS
 	}
-	mux.Handle("GET /manual", http.RedirectHandler("/manual/", http.StatusMovedPermanently))
-	mux.HandleFunc("GET /manual/{name...}", func(w http.ResponseWriter, r *http.Request) {
+	to.mux.Handle("GET /manual", http.RedirectHandler("/manual/", http.StatusMovedPermanently))
+	to.mux.HandleFunc("GET /manual/{name...}", func(w http.ResponseWriter, r *http.Request) {
 		name := r.PathValue("name")
 		if name == "" {
 			name = manualIndex
 		}
 		if page := pages()[strings.TrimSuffix(name, ".md")]; page != nil {
-			s.serveBytes(w, r, "page.html", page)
+			s.files.serveBytes(w, r, "page.html", page)
 			return
 		}
 		if body, err := fs.ReadFile(files, name); err == nil { // a picture
-			s.serveBytes(w, r, name, body)
+			s.files.serveBytes(w, r, name, body)
 			return
 		}
-		s.pageNotFound(w)
+		pageNotFound(w)
 	})
-	mux.HandleFunc("GET /manual/page.css", func(w http.ResponseWriter, r *http.Request) {
+	to.mux.HandleFunc("GET /manual/page.css", func(w http.ResponseWriter, r *http.Request) {
 		http.ServeFileFS(w, r, manualFiles, "manual/page.css")
 	})
 }

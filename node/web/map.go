@@ -47,6 +47,39 @@ type Maps interface {
 	NewMap(size int64) (api.MapUpload, error)
 }
 
+// mapServer serves and replaces the base map.
+type mapServer struct {
+	governor Governor
+	maps     Maps
+	tracker  eventTracker
+
+	mapReads mapReads
+}
+
+func newMapServer(p *parts) *mapServer {
+	return &mapServer{governor: p.governor, maps: p.maps, tracker: p.tracker, mapReads: make(mapReads, maxMapReads)}
+}
+
+func (s *mapServer) routes(r *router) {
+	show := get(mapPath, "get-map", "Get the county's base map", "county")
+	show.Description = mapDoc
+	add(r, anyone, show, s.baseMap)
+	one := r.api.OpenAPI().Components.Schemas.Map()["MapInForce"].Properties // huma does not generate nullable references
+	one["map"] = &huma.Schema{AnyOf: []*huma.Schema{one["map"], {Type: "null"}}, Description: "null: none is in force"}
+	file := get(mapPath+"/{id}", mapFileID, "Download the base map file", "county")
+	file.Description = mapFileDoc
+	add(r, anyone, file, s.mapFile)
+	r.api.OpenAPI().Paths[file.Path].Get.Responses["200"].Content = map[string]*huma.MediaType{
+		mapType: {Schema: &huma.Schema{Type: huma.TypeString, Format: "binary"}}}
+	set := post(mapPath, "set-map", "Replace the base map", 202, "county")
+	set.Description, set.MaxBodyBytes = setMapDoc, maxMapBody
+	add(r, signedIn, set, s.setMap)
+	r.api.OpenAPI().Paths[mapPath].Post.RequestBody = mapForm() // set after registration, or huma would read and parse the body
+	end := post(mapPath, "remove-map", "Remove the base map", 202, "county")
+	end.Method, end.Description = http.MethodDelete, "Requires an admin at a police post or centre. Every station deletes the file."
+	add(r, signedIn, end, s.removeMap)
+}
+
 type mapOutput struct {
 	CacheControl string `header:"Cache-Control"`
 	Body         api.MapInForce
@@ -59,26 +92,6 @@ const mapFileDoc = "The PMTiles file. Supports range requests (RFC 9110) and nev
 const setMapDoc = "Requires an admin at a police post or centre. A form (multipart/form-data) with one PMTiles file, or with GeoJSON files that are converted to one: " +
 	"layers come from their properties, or from file names such as roads.geojson or 水系.geojson. Every station downloads the result. `credit` may be omitted " +
 	"if the PMTiles file has its own attribution."
-
-func (s *Server) mapRoutes(get func(path, id, summary string, tags ...string) huma.Operation, post func(path, id, summary string, status int, tags ...string) huma.Operation) {
-	show := get(mapPath, "get-map", "Get the county's base map", "county")
-	show.Description = mapDoc
-	add(s, anyone, show, s.baseMap)
-	one := s.api.OpenAPI().Components.Schemas.Map()["MapInForce"].Properties // huma does not generate nullable references
-	one["map"] = &huma.Schema{AnyOf: []*huma.Schema{one["map"], {Type: "null"}}, Description: "null: none is in force"}
-	file := get(mapPath+"/{id}", mapFileID, "Download the base map file", "county")
-	file.Description = mapFileDoc
-	add(s, anyone, file, s.mapFile)
-	s.api.OpenAPI().Paths[file.Path].Get.Responses["200"].Content = map[string]*huma.MediaType{
-		mapType: {Schema: &huma.Schema{Type: huma.TypeString, Format: "binary"}}}
-	set := post(mapPath, "set-map", "Replace the base map", 202, "county")
-	set.Description, set.MaxBodyBytes = setMapDoc, maxMapBody
-	add(s, signedIn, set, s.setMap)
-	s.api.OpenAPI().Paths[mapPath].Post.RequestBody = mapForm() // set after registration, or huma would read and parse the body
-	end := post(mapPath, "remove-map", "Remove the base map", 202, "county")
-	end.Method, end.Description = http.MethodDelete, "Requires an admin at a police post or centre. Every station deletes the file."
-	add(s, signedIn, end, s.removeMap)
-}
 
 const mapType = "application/vnd.pmtiles"
 
@@ -99,9 +112,9 @@ func mapForm() *huma.RequestBody {
 	}}}}
 }
 
-func (s *Server) baseMap(context.Context, *call, *struct{}) (*mapOutput, error) {
+func (s *mapServer) baseMap(context.Context, *call, *struct{}) (*mapOutput, error) {
 	out := &mapOutput{CacheControl: "no-store"}
-	out.Body.Map = s.station.BaseMap()
+	out.Body.Map = s.maps.BaseMap()
 	return out, nil
 }
 
@@ -112,12 +125,12 @@ type mapFileInput struct {
 // mapReads is a semaphore for reads of the map file.
 type mapReads chan struct{}
 
-func (s *Server) mapFile(_ context.Context, _ *call, in *mapFileInput) (*huma.StreamResponse, error) {
+func (s *mapServer) mapFile(_ context.Context, _ *call, in *mapFileInput) (*huma.StreamResponse, error) {
 	var id alerts.Hash
 	if err := id.UnmarshalText([]byte(in.ID)); err != nil {
 		return nil, mapNotHere()
 	}
-	f, err := s.station.OpenMap(id)
+	f, err := s.maps.OpenMap(id)
 	if errors.Is(err, os.ErrNotExist) {
 		return nil, mapNotHere()
 	}
@@ -169,15 +182,15 @@ type setMapOutput struct {
 	}
 }
 
-func (s *Server) setMap(ctx context.Context, c *call, in *setMapInput) (*setMapOutput, error) {
-	if err := s.mayChangePeople(c.who); err != nil {
+func (s *mapServer) setMap(ctx context.Context, c *call, in *setMapInput) (*setMapOutput, error) {
+	if err := mayChangePeople(c.who); err != nil {
 		return nil, aboutMaps(err)
 	}
 	r, _ := humago.Unwrap(in.ctx)
 	if err := in.ctx.SetReadDeadline(time.Now().Add(mapBodyTime)); err != nil && !errors.Is(err, http.ErrNotSupported) {
 		return nil, err
 	}
-	up, err := s.station.NewMap(r.ContentLength)
+	up, err := s.maps.NewMap(r.ContentLength)
 	if err != nil {
 		return nil, mapProblem(err)
 	}
@@ -190,8 +203,8 @@ func (s *Server) setMap(ctx context.Context, c *call, in *setMapInput) (*setMapO
 	if err != nil {
 		return nil, mapProblem(err)
 	}
-	s.hub.TrackEvent(t, c.who.Person)
-	kept, err := s.respond(ctx, in.Prefer, t)
+	s.tracker.TrackEvent(t, c.who.Person)
+	kept, err := respond(ctx, s.tracker, in.Prefer, t)
 	if err != nil {
 		return nil, err
 	}
@@ -247,19 +260,19 @@ type removeMapInput struct {
 	Prefer string `header:"Prefer" maxLength:"100" doc:"wait=N waits up to N seconds (20 at most) until the event is recorded"`
 }
 
-func (s *Server) removeMap(ctx context.Context, c *call, in *removeMapInput) (*submittedOutput, error) {
-	if err := s.mayChangePeople(c.who); err != nil {
+func (s *mapServer) removeMap(ctx context.Context, c *call, in *removeMapInput) (*submittedOutput, error) {
+	if err := mayChangePeople(c.who); err != nil {
 		return nil, aboutMaps(err)
 	}
-	if s.station.BaseMap() == nil {
+	if s.maps.BaseMap() == nil {
 		return nil, api.NewProblem(http.StatusNotFound, "no_map", "no base map is in force", "there is nothing to remove")
 	}
-	t, err := s.station.Govern(ctx, c.who.Subject, uuid.NewString(), &alerts.MapSet{})
+	t, err := s.governor.Govern(ctx, c.who.Subject, uuid.NewString(), &alerts.MapSet{})
 	if err != nil {
 		return nil, err
 	}
-	s.hub.TrackEvent(t, c.who.Person)
-	out, err := s.respond(ctx, in.Prefer, t)
+	s.tracker.TrackEvent(t, c.who.Person)
+	out, err := respond(ctx, s.tracker, in.Prefer, t)
 	if out != nil {
 		out.Location = mapPath
 	}

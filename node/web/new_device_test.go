@@ -64,10 +64,10 @@ func TestANewDeviceSeesNoEarlierSecretReport(t *testing.T) {
 				}
 
 				// The card is renewed as if half its life were over.
-				card, _, _ := v.ports[at].server.readCard(other.card)
+				card, _, _ := v.ports[at].server.enrolment.cards.readCard(other.card)
 				time.Sleep(time.Hour)
 				var err error
-				if other.card, err = v.ports[at].server.signCard(card.Renewed(time.Now().Add(-access.CardLife * 2 / 3))); err != nil {
+				if other.card, err = v.ports[at].server.enrolment.cards.signCard(card.Renewed(time.Now().Add(-access.CardLife * 2 / 3))); err != nil {
 					t.Fatal(err)
 				}
 				var renewed, again api.SessionBody

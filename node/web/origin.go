@@ -4,6 +4,8 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
+	"sync/atomic"
+	"time"
 
 	"hivemesh/node/api"
 )
@@ -30,14 +32,34 @@ type addresses struct {
 	connectSources string // what pages may connect to, as part of the Content-Security-Policy
 }
 
-func (s *Server) addresses() *addresses {
+// site is the addresses of this station and the others, and what follows from them for origins and cookies.
+type site struct {
+	members Members
+	demo    bool
+
+	stationsVersion atomic.Uint64 // incremented when the list of stations changes
+	addressCache    atomic.Pointer[addresses]
+}
+
+func newSite(p *parts) *site {
+	return &site{members: p.members, demo: p.demo}
+}
+
+// onChange is a callback of Incidents.Watch.
+func (s *site) onChange(c api.Change) {
+	if c.Stations {
+		s.stationsVersion.Add(1)
+	}
+}
+
+func (s *site) addresses() *addresses {
 	as := s.stationsVersion.Load()
 	if a := s.addressCache.Load(); a != nil && a.version == as {
 		return a
 	}
 	a := &addresses{version: as, origins: map[string]bool{}}
 	seen := map[string]bool{}
-	for k, st := range s.station.Stations() {
+	for k, st := range s.members.Stations() {
 		o := origin(st.URL)
 		if k == 0 {
 			a.own = o
@@ -69,14 +91,14 @@ func domainWildcard(o string, st api.StationInfo) string {
 }
 
 // url is the station's public address for links, https://name[:port]; without one, the address that it listens on.
-func (s *Server) url() string { return s.addresses().own }
+func (s *site) url() string { return s.addresses().own }
 
 // hasHTTPS reports whether the station has a public https address.
-func (s *Server) hasHTTPS() bool { return strings.HasPrefix(s.url(), "https:") }
+func (s *site) hasHTTPS() bool { return strings.HasPrefix(s.url(), "https:") }
 
 // knownHost reports whether a Host header names this machine or a station of the county. Any other name could be an
 // attacker's that resolves to this address.
-func (s *Server) knownHost(host string) bool {
+func (s *site) knownHost(host string) bool {
 	known := s.addresses().origins
 	return isLoopbackHost(host) || known[origin("http://"+host)] || known[origin("https://"+host)]
 }
@@ -84,7 +106,7 @@ func (s *Server) knownHost(host string) bool {
 // allowedOrigin reports whether a request comes from a page of the county, or from a program, which sends no Origin.
 // Outside the demo only https pages are allowed, and kiosk pages on 127.0.0.1, which switch to another station when
 // their own is down.
-func (s *Server) allowedOrigin(r *http.Request) bool {
+func (s *site) allowedOrigin(r *http.Request) bool {
 	if r.Header.Get("Origin") == "" {
 		return true
 	}
@@ -104,7 +126,7 @@ func (s *Server) allowedOrigin(r *http.Request) bool {
 // acceptsCookie reports whether the session cookie may authenticate the request. Browsers also attach it to requests
 // from other stations' pages, and such a station may be stolen: outside the demo it only counts for this station's own
 // https pages. Everybody else sends a bearer token.
-func (s *Server) acceptsCookie(r *http.Request) bool {
+func (s *site) acceptsCookie(r *http.Request) bool {
 	if s.demo {
 		return true
 	}
@@ -114,7 +136,7 @@ func (s *Server) acceptsCookie(r *http.Request) bool {
 
 // contentPolicy is the Content-Security-Policy: this station and the county's others. The requested host is named
 // because 'self' does not cover websockets in older Safari.
-func (s *Server) contentPolicy(r *http.Request) string {
+func (s *site) contentPolicy(r *http.Request) string {
 	talk := s.addresses().connectSources
 	if s.knownHost(r.Host) {
 		scheme := "http://"
@@ -132,53 +154,33 @@ func (s *Server) contentPolicy(r *http.Request) string {
 	return "default-src 'self'; connect-src 'self'" + talk + "; img-src 'self' data: blob:; media-src 'self' blob:; object-src 'none'; base-uri 'none'; form-action 'self'" + frames
 }
 
-// guard runs before every route: it checks origins and transport, sets security headers and limits the size of bodies.
-func (s *Server) guard(mux *http.ServeMux) http.Handler {
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		came := connInfoFrom(r.Context())
-		h := w.Header()
-		h.Set("X-Content-Type-Options", "nosniff")
-		h.Set("Referrer-Policy", "no-referrer")
-		h.Set("Content-Security-Policy", s.contentPolicy(r))
-		h.Add("Vary", "Origin")
-		ok := s.allowedOrigin(r)
-		if from := r.Header.Get("Origin"); from != "" && ok {
-			h.Set("Access-Control-Allow-Origin", from)
-			h.Set("Access-Control-Expose-Headers", "Location, Preference-Applied, Retry-After, Hive-Left-Out")
+// bearer returns the token of the Authorization header, otherwise of this station's cookie.
+func (s *site) bearer(header, cookies string) string {
+	if scheme, token, ok := strings.Cut(header, " "); ok && strings.EqualFold(scheme, "Bearer") {
+		return strings.TrimSpace(token)
+	}
+	if header != "" {
+		return ""
+	}
+	list, err := http.ParseCookie(cookies)
+	if err != nil {
+		return ""
+	}
+	for _, c := range list {
+		if c.Name == s.cookieName() {
+			return c.Value
 		}
-		_, pattern := mux.Handler(r)
-		if !came.secure {
-			r.Header.Del("Authorization")
-			if !s.plainHTTP[pattern] {
-				s.metrics.bad("https_needed")
-				s.refusePlainHTTP(w, r)
-				return
-			}
-		}
-		if !came.secure || !s.acceptsCookie(r) {
-			r.Header.Del("Cookie")
-		}
-		if r.Method == http.MethodOptions && r.Header.Get("Access-Control-Request-Method") != "" {
-			s.preflight(w, ok)
-			return
-		}
-		if !ok && r.Method != http.MethodGet && r.Method != http.MethodHead {
-			s.metrics.bad("origin")
-			api.NewProblem(http.StatusForbidden, "foreign_origin",
-				"this page does not belong to a station of the county", "open the page at one of the county's stations").At("header.Origin").Write(w)
-			return
-		}
-		r.Body = http.MaxBytesReader(w, r.Body, s.bodyLimit(pattern))
-		mux.ServeHTTP(w, r)
-	})
+	}
+	return ""
 }
 
-func (s *Server) preflight(w http.ResponseWriter, ok bool) {
-	if ok {
-		h := w.Header()
-		h.Set("Access-Control-Allow-Methods", "GET, POST, DELETE")
-		h.Set("Access-Control-Allow-Headers", "Authorization, Content-Type, Prefer, Range")
-		h.Set("Access-Control-Max-Age", "600")
+// cookieName includes the station, because cookies are shared between ports and the demo runs several stations on
+// 127.0.0.1.
+func (s *site) cookieName() string { return "hive_" + string(s.members.Self().ID) }
+
+func (s *site) cookie(token string, age time.Duration) http.Cookie {
+	return http.Cookie{
+		Name: s.cookieName(), Value: token, Path: "/", MaxAge: int(age.Seconds()),
+		HttpOnly: true, Secure: s.hasHTTPS(), SameSite: http.SameSiteStrictMode,
 	}
-	w.WriteHeader(http.StatusNoContent)
 }

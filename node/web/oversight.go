@@ -59,8 +59,8 @@ func (o *oversight) reads(ctx context.Context, all []api.Read) (out []api.Read) 
 	return out
 }
 
-func (s *Server) oversightOf(who alerts.Subject) *oversight {
-	return &oversight{s.views.OutlookOf(who), who, s.station.Territory(), s.station.Incident, s.history, map[alerts.IncidentID]bool{}}
+func (s *auditServer) oversightOf(who alerts.Subject) *oversight {
+	return &oversight{s.views.OutlookOf(who), who, s.county.Territory(), s.incidents.Incident, s.history, map[alerts.IncidentID]bool{}}
 }
 
 func oversees(who alerts.Subject) bool { return who.Has(alerts.Auditor, alerts.Admin) }

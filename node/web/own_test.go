@@ -59,7 +59,7 @@ func (v *town) deskToken(at alerts.StationID, person string) string {
 // claim returns a token with arbitrary claims, signed by a station.
 func (v *town) claim(at alerts.StationID, c session.Claims) string {
 	v.t.Helper()
-	token, err := v.ports[at].server.sessions.Open(c, time.Now())
+	token, err := v.ports[at].server.router.sessions.Open(c, time.Now())
 	if err != nil {
 		v.t.Fatal(err)
 	}

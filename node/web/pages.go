@@ -1,15 +1,12 @@
 package web
 
 import (
-	"bytes"
-	"crypto/sha256"
-	"encoding/hex"
 	"io/fs"
-	"mime"
 	"net/http"
 	"path"
 	"strings"
-	"time"
+
+	"go.uber.org/zap"
 
 	"hivemesh/node/api"
 )
@@ -17,14 +14,30 @@ import (
 // gallery shows the user interface's components to developers, in the demo only.
 const gallery = "gallery.html"
 
+// pageServer serves the user interface and the manual.
+type pageServer struct {
+	files    *staticFiles
+	demo     bool
+	ui       fs.FS
+	manualFS fs.FS
+	log      *zap.Logger
+}
+
+func newPageServer(p *parts) *pageServer {
+	return &pageServer{files: p.files, demo: p.demo, ui: p.ui, manualFS: p.manualFS, log: p.log}
+}
+
+func (s *pageServer) routes(r *router) {
+	s.pages(r)
+	s.manual(r, s.manualFS)
+}
+
 // pages serves the user interface. It keeps no list of pages: NAME.html is served at /NAME, unless a route has that path.
-func (s *Server) pages(mux *http.ServeMux) {
-	mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, r *http.Request) { s.serveFile(w, r, "index.html") })
-	mux.HandleFunc("GET /board", s.serveBoardPage)
-	s.plainHTTP["GET /board"] = true // figures for everybody
-	mux.HandleFunc("GET /theme.js", func(w http.ResponseWriter, r *http.Request) { s.serveFile(w, r, "theme.js") })
-	s.plainHTTP["GET /theme.js"] = true // the manual loads it as well
-	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) {
+func (s *pageServer) pages(to *router) {
+	to.mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, r *http.Request) { s.serveFile(w, r, "index.html") })
+	to.mux.HandleFunc("GET /theme.js", func(w http.ResponseWriter, r *http.Request) { s.serveFile(w, r, "theme.js") })
+	to.plainHTTP["GET /theme.js"] = true // the manual loads it as well
+	to.mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodGet && r.Method != http.MethodHead {
 			api.NewProblem(http.StatusMethodNotAllowed, "wrong_method", "pages are read-only", "the API is under /v1").Write(w)
 			return
@@ -39,7 +52,7 @@ func (s *Server) pages(mux *http.ServeMux) {
 }
 
 // pageAt returns the file of the page at an address, if the user interface has one. The start page is at / only.
-func (s *Server) pageAt(address string) (file string, ok bool) {
+func (s *pageServer) pageAt(address string) (file string, ok bool) {
 	name := strings.TrimPrefix(address, "/")
 	if name == "index" || strings.Contains(name, "/") {
 		return "", false
@@ -49,7 +62,7 @@ func (s *Server) pageAt(address string) (file string, ok bool) {
 }
 
 // hasFile reports whether the user interface has a file that this station serves.
-func (s *Server) hasFile(name string) bool {
+func (s *pageServer) hasFile(name string) bool {
 	if s.ui == nil || !fs.ValidPath(name) || name == gallery && !s.demo {
 		return false
 	}
@@ -59,46 +72,19 @@ func (s *Server) hasFile(name string) bool {
 
 // serveFile serves a file of the user interface. Names under assets contain a hash and are cached forever; pages are
 // revalidated on every request.
-func (s *Server) serveFile(w http.ResponseWriter, r *http.Request, name string) {
+func (s *pageServer) serveFile(w http.ResponseWriter, r *http.Request, name string) {
 	if !s.hasFile(name) {
-		s.pageNotFound(w)
+		pageNotFound(w)
 		return
 	}
 	body, err := fs.ReadFile(s.ui, name)
 	if err != nil {
-		s.pageNotFound(w)
+		pageNotFound(w)
 		return
 	}
-	s.serveBytes(w, r, name, body)
+	s.files.serveBytes(w, r, name, body)
 }
 
-func (s *Server) serveBytes(w http.ResponseWriter, r *http.Request, name string, body []byte) {
-	h := w.Header()
-	tag := ""
-	if strings.HasPrefix(name, "assets/") {
-		h.Set("Cache-Control", "public, max-age=31536000, immutable")
-	} else {
-		sum := sha256.Sum256(body)
-		tag = hex.EncodeToString(sum[:12])
-		h.Set("Cache-Control", "no-cache")
-	}
-	h.Add("Vary", "Accept-Encoding")
-	if small := s.gzipped.compress(name, body); small != nil && acceptsGzip(r) {
-		h.Set("Content-Encoding", "gzip")
-		if h.Get("Content-Type") == "" { // otherwise it would be detected from the compressed bytes
-			h.Set("Content-Type", mime.TypeByExtension(path.Ext(name)))
-		}
-		body = small
-		if tag != "" {
-			tag += "-gzip"
-		}
-	}
-	if tag != "" {
-		h.Set("ETag", `"`+tag+`"`)
-	}
-	http.ServeContent(w, r, name, time.Time{}, bytes.NewReader(body))
-}
-
-func (s *Server) pageNotFound(w http.ResponseWriter) {
+func pageNotFound(w http.ResponseWriter) {
 	api.NewProblem(http.StatusNotFound, "no_page", "there is no such page", "start at /").At("path").Write(w)
 }

@@ -3,38 +3,14 @@ package web
 import (
 	"context"
 	"net/http"
+	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/access"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/disclose"
 	"hivemesh/node/web/internal/session"
 )
-
-// peopleRoutes registers the county's people, their access and invitations.
-func (s *Server) peopleRoutes(get getOperation, post postOperation) {
-	list := get("/v1/people", "list-people", "List people", "people")
-	list.Description = peopleDoc
-	add(s, anyone, list, s.people)
-	add(s, signedIn, get("/v1/people/{person}", "get-person", "Get a person and their devices", "people"), s.person)
-	made := post("/v1/people", "add-person", "Add a person", 202, "people")
-	made.Description = changeDoc
-	add(s, signedIn, made, s.addPerson)
-	changed := post("/v1/people/{person}", "change-person", "Change a person", 202, "people")
-	changed.Description = changeDoc
-	add(s, signedIn, changed, s.changePerson)
-	many := post("/v1/stations/{station}/people", "change-people", "Add or change many people of one station", 202, "people")
-	many.Description, many.MaxBodyBytes = changePeopleDoc, maxConfigBody
-	add(s, signedIn, many, s.changeStationPeople)
-	key := get("/v1/people/{person}/key", "new-key", "Start registering a security key", "people")
-	key.Description = addKeyDoc
-	add(s, signedIn, key, s.newKey)
-	add(s, signedIn, post("/v1/people/{person}/key", "add-key", "Register a security key", 202, "people"), s.addKey)
-	ended := post("/v1/people/{person}/end", "end-access", "End a person's access, roles or device", 202, "people")
-	ended.Description = endDoc
-	add(s, signedIn, ended, s.endAccess)
-	invited := post("/v1/people/{person}/invitation", "invite-person", "Create an invitation", 200, "people")
-	invited.Description = inviteDoc
-	add(s, signedIn, invited, s.invitePerson)
-}
 
 const (
 	peopleDoc = "In the demo: everybody who can sign in, for clients on this machine. Otherwise it requires a session. Dispatchers and admins see everybody's name and phone; " +
@@ -49,19 +25,46 @@ const (
 		"station only, once, within a day."
 )
 
+// peopleServer shows the county's people.
+type peopleServer struct {
+	members   Members
+	county    County
+	incidents Incidents
+	registry  PeopleRegistry
+	views     *disclose.Views
+	access    *access.Service
+	recorder  *readRecorder
+	demo      bool
+	now       func() time.Time
+}
+
+func newPeopleServer(p *parts) *peopleServer {
+	return &peopleServer{
+		members: p.members, county: p.county, incidents: p.incidents, registry: p.registry, views: p.views, access: p.access,
+		recorder: p.recorder, demo: p.demo, now: p.now,
+	}
+}
+
+func (s *peopleServer) routes(r *router) {
+	list := get("/v1/people", "list-people", "List people", "people")
+	list.Description = peopleDoc
+	add(r, anyone, list, s.people)
+	add(r, signedIn, get("/v1/people/{person}", "get-person", "Get a person and their devices", "people"), s.person)
+}
+
 type peopleOutput struct{ Body api.PeopleResponse }
 
-func (s *Server) people(_ context.Context, c *call, _ *struct{}) (*peopleOutput, error) {
+func (s *peopleServer) people(_ context.Context, c *call, _ *struct{}) (*peopleOutput, error) {
 	out := &peopleOutput{}
 	out.Body.People = []api.PersonView{}
 	if s.demo {
-		if err := s.demoOnly(c); err != nil {
+		if err := demoOnly(s.demo, c); err != nil {
 			return nil, err
 		}
-		for _, p := range s.station.People() {
+		for _, p := range s.county.People() {
 			v := api.PersonView{PersonInfo: infoOf(p)}
 			if c.who != nil && c.who.Has(alerts.Admin) { // his form saves what it is given here
-				if all, ok := s.visibleTo(c.who, p); ok && all.Version != "" {
+				if all, ok := visibleTo(s.registry, c.who, p); ok && all.Version != "" {
 					v = all
 				}
 			}
@@ -73,14 +76,14 @@ func (s *Server) people(_ context.Context, c *call, _ *struct{}) (*peopleOutput,
 		return nil, session.Unauthorized("not_signed_in", "only the county's people may list them")
 	}
 	o := s.views.OutlookOf(c.who.Subject)
-	for _, p := range s.station.People() {
-		if v, ok := s.visibleTo(c.who, p); ok {
+	for _, p := range s.county.People() {
+		if v, ok := visibleTo(s.registry, c.who, p); ok {
 			if v.Phone != "" && alerts.PublicSide(p.Roles) && alerts.DisclosePerson(o.Among(p.Home), c.who.HomeStation, p) < alerts.PersonContact {
 				v.Phone = "" // he may send people of other areas, and needs their names; their own desk calls them
 			}
 			out.Body.People = append(out.Body.People, v)
 		} else if len(p.Roles) == 0 && c.who.Dispatches() {
-			contact, _ := s.station.Contact(p.ID)
+			contact, _ := s.registry.Contact(p.ID)
 			out.Body.Former = append(out.Body.Former, api.FormerPerson{ID: p.ID, Name: contact.Name, Home: p.Home})
 		}
 	}
@@ -92,20 +95,20 @@ func infoOf(p alerts.Person) api.PersonInfo {
 }
 
 // visibleTo is what w may see of p; false: nothing.
-func (s *Server) visibleTo(w *session.Principal, p alerts.Person) (api.PersonView, bool) {
+func visibleTo(registry PeopleRegistry, w *session.Principal, p alerts.Person) (api.PersonView, bool) {
 	much := alerts.DisclosePerson(w.Subject, w.HomeStation, p)
 	if much <= alerts.PersonByRole {
 		return api.PersonView{PersonInfo: api.PersonInfo{ID: p.ID, Roles: emptyIfNil(p.Roles), Home: p.Home}}, much == alerts.PersonByRole
 	}
 	v := api.PersonView{PersonInfo: infoOf(p)}
-	contact, _ := s.station.Contact(p.ID)
+	contact, _ := registry.Contact(p.ID)
 	v.Name = contact.Name
 	if much >= alerts.PersonContact {
 		v.Phone = contact.Phone
 	}
 	if much == alerts.PersonRegister {
-		contact, _ := s.station.Contact(p.ID)
-		v.Grants, v.Ended = s.station.Grants(p.ID), len(p.Roles) == 0
+		contact, _ := registry.Contact(p.ID)
+		v.Grants, v.Ended = registry.Grants(p.ID), len(p.Roles) == 0
 		v.Version = api.PersonVersion(p, contact, v.Grants)
 	}
 	return v, true
@@ -117,7 +120,7 @@ type personPath struct {
 
 type personOutput struct{ Body api.PersonResponse }
 
-func (s *Server) person(_ context.Context, c *call, in *personPath) (*personOutput, error) {
+func (s *peopleServer) person(_ context.Context, c *call, in *personPath) (*personOutput, error) {
 	if !c.who.Has(alerts.Admin) && c.who.Person != in.Person {
 		return nil, needsAdmin("only the person and admins may see this")
 	}
@@ -125,26 +128,26 @@ func (s *Server) person(_ context.Context, c *call, in *personPath) (*personOutp
 	if kiosk, ok := kioskStation(in.Person); ok {
 		out.Body.PersonView = api.PersonView{PersonInfo: kioskInfo(kiosk)}
 	} else {
-		p, ok := s.station.Person(in.Person)
+		p, ok := s.county.Person(in.Person)
 		if !ok {
 			return nil, personNotFound()
 		}
-		out.Body.PersonView, _ = s.visibleTo(c.who, p)
+		out.Body.PersonView, _ = visibleTo(s.registry, c.who, p)
 		if c.who.Has(alerts.Admin) {
 			out.Body.Work = s.workOf(c.who.Subject, p)
 		}
 		if in.Person != c.who.Person {
-			s.recordRead(c.who.Subject, alerts.EntryRead{Person: in.Person, Why: alerts.ReadMaintain})
+			s.recorder.recordRead(c.who.Subject, alerts.EntryRead{Person: in.Person, Why: alerts.ReadMaintain})
 		}
 	}
-	contact, _ := s.station.Contact(in.Person)
-	secret, _ := s.station.CredentialsOf(in.Person)
+	contact, _ := s.registry.Contact(in.Person)
+	secret, _ := s.registry.CredentialsOf(in.Person)
 	out.Body.Phone, out.Body.Login = contact.Phone, secret.Login
 	out.Body.Devices = []api.DeviceView{}
 	for _, d := range s.access.Devices.Of(in.Person) {
-		if s.station.Admits(in.Person, d.ID, d.Issued) {
+		if s.registry.Admits(in.Person, d.ID, d.Issued) {
 			out.Body.Devices = append(out.Body.Devices, api.DeviceView{
-				Device: d.ID, Name: d.Name, Issued: alerts.Stamp(d.Issued), SeenAt: alerts.Stamp(d.Seen), Station: s.station.Self().ID, This: d.ID == c.who.Device,
+				Device: d.ID, Name: d.Name, Issued: alerts.Stamp(d.Issued), SeenAt: alerts.Stamp(d.Seen), Station: s.members.Self().ID, This: d.ID == c.who.Device,
 			})
 		}
 	}

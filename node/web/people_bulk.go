@@ -22,11 +22,11 @@ type changePeopleInput struct {
 }
 
 // changeStationPeople changes many people of one station at once, for example from a village's list.
-func (s *Server) changeStationPeople(ctx context.Context, c *call, in *changePeopleInput) (*submittedOutput, error) {
-	if err := s.mayChangePeople(c.who); err != nil {
+func (s *registerServer) changeStationPeople(ctx context.Context, c *call, in *changePeopleInput) (*submittedOutput, error) {
+	if err := mayChangePeople(c.who); err != nil {
 		return nil, err
 	}
-	if p := (*api.Problem)(nil); errors.As(s.checkStation(in.Station), &p) {
+	if p := (*api.Problem)(nil); errors.As(checkStation(s.members, in.Station), &p) {
 		return nil, p.At("path.station")
 	}
 	b := &in.Body
@@ -37,7 +37,7 @@ func (s *Server) changeStationPeople(ctx context.Context, c *call, in *changePeo
 	seen := map[alerts.PersonID]bool{}
 	for k, f := range b.People {
 		at := fmt.Sprintf("body.people[%d]", k)
-		switch p, known := s.station.Person(f.Person); {
+		switch p, known := s.county.Person(f.Person); {
 		case f.Person == "" && (f.Name == nil || f.Grants == nil || len(*f.Grants) == 0):
 			return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", "a new person needs a name and a role", "give name and grants").At(at)
 		case f.Person == "": // derived from the request, so that a retry adds the same person
@@ -50,11 +50,11 @@ func (s *Server) changeStationPeople(ctx context.Context, c *call, in *changePeo
 		seen[f.Person] = true
 		changes[k] = api.PersonChange{ID: f.Person, Name: f.Name, Phone: f.Phone, Grants: f.Grants, Skills: f.Skills}
 	}
-	t, err := s.station.ChangePeople(ctx, c.who.Subject, b.ID, in.Station, changes, b.PassOver...)
+	t, err := s.registry.ChangePeople(ctx, c.who.Subject, b.ID, in.Station, changes, b.PassOver...)
 	if err != nil {
 		return nil, changeProblem(err)
 	}
-	out, err := s.respondPeople(ctx, in.Prefer, t)
+	out, err := s.registers.respondPeople(ctx, in.Prefer, t)
 	if out != nil {
 		out.Location = "/v1/people"
 	}

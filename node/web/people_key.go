@@ -1,10 +1,7 @@
 package web
 
 import (
-	"bytes"
 	"context"
-	"encoding/base64"
-	"encoding/json"
 	"net/http"
 	"slices"
 
@@ -20,12 +17,12 @@ const addKeyDoc = "Only for yourself, at a police post or centre with an https a
 	"PublicKeyCredential.parseCreationOptionsFromJSON, and POST the result of navigator.credentials.create to the same path. The key " +
 	"works at all posts whose address is their id under the county's domain, otherwise at this one only."
 
-func (s *Server) newKey(_ context.Context, c *call, in *personPath) (*securityKeyOutput, error) {
+func (s *registerServer) newKey(_ context.Context, c *call, in *personPath) (*securityKeyOutput, error) {
 	who, rp, err := s.ownSecurityKeys(c, in.Person)
 	if err != nil {
 		return nil, err
 	}
-	challenge := s.ownChallenge()
+	challenge := s.keys.ownChallenge()
 	options, _, err := rp.BeginRegistration(who, newKeyOptions(who, challenge))
 	if err != nil {
 		return nil, err
@@ -44,15 +41,15 @@ func newKeyOptions(who keyUser, challenge []byte) webauthn.RegistrationOption {
 }
 
 // ownSecurityKeys returns the asker's security keys, if they can be used here.
-func (s *Server) ownSecurityKeys(c *call, person alerts.PersonID) (keyUser, *webauthn.WebAuthn, error) {
+func (s *registerServer) ownSecurityKeys(c *call, person alerts.PersonID) (keyUser, *webauthn.WebAuthn, error) {
 	if s.demo || c.who.Person != person {
 		return keyUser{}, nil, needsAdmin("people register their own security keys")
 	}
-	rp, err := s.relyingParty()
+	rp, err := s.keys.relyingParty()
 	if err != nil {
 		return keyUser{}, nil, err
 	}
-	secret, _ := s.station.CredentialsOf(person)
+	secret, _ := s.registry.CredentialsOf(person)
 	if secret.Login == "" || secret.Password == "" {
 		return keyUser{}, nil, api.NewProblem(http.StatusConflict, "no_password", "a security key is used in addition to a password, and you have none yet", "ask an admin for an invitation, and set a login and password").At("path.person")
 	}
@@ -69,20 +66,20 @@ type addKeyInput struct {
 	}
 }
 
-func (s *Server) addKey(ctx context.Context, c *call, in *addKeyInput) (*personChangeOutput, error) {
+func (s *registerServer) addKey(ctx context.Context, c *call, in *addKeyInput) (*personChangeOutput, error) {
 	who, rp, err := s.ownSecurityKeys(c, in.Person)
 	if err != nil {
 		return nil, err
 	}
 	b := &in.Body
-	secret, _ := s.station.CredentialsOf(in.Person)
-	if err := s.checkPassword(ctx, c, secret.Login, "person "+string(in.Person), secret.Password, b.Current); err != nil {
+	secret, _ := s.registry.CredentialsOf(in.Person)
+	if err := s.passwords.checkPassword(ctx, c, secret.Login, "person "+string(in.Person), secret.Password, b.Current); err != nil {
 		return nil, err
 	}
 	if len(who.keys) >= alerts.MaxKeys {
 		return nil, api.NewProblem(http.StatusConflict, "too_many_keys", "you have the maximum number of security keys", "remove them with drop_keys, and register the ones you still use").At("body")
 	}
-	key, ok := s.verifyNewKey(rp, who, b.Credential)
+	key, ok := s.keys.verifyNewKey(rp, who, b.Credential)
 	if !ok {
 		return nil, api.NewProblem(http.StatusUnprocessableEntity, "bad_key", "the security key's answer is not valid", "start again, and touch the key within a minute").At("body.credential")
 	}
@@ -91,32 +88,5 @@ func (s *Server) addKey(ctx context.Context, c *call, in *addKeyInput) (*personC
 	}
 	keys := append(slices.Clone(secret.Keys), key)
 	station := alerts.Subject{Station: c.who.Station, Kind: c.who.Kind}
-	return s.change(ctx, station, in.Prefer, b.ID, c.who.HomeStation, api.PersonChange{ID: in.Person, Keys: &keys}, nil)
-}
-
-// verifyNewKey checks the answer of a new security key and returns it in storable form.
-func (s *Server) verifyNewKey(rp *webauthn.WebAuthn, who keyUser, credential map[string]any) ([]byte, bool) {
-	answer, err := json.Marshal(credential)
-	if err != nil {
-		return nil, false
-	}
-	parsed, err := protocol.ParseCredentialCreationResponseBytes(answer)
-	if err != nil {
-		return nil, false
-	}
-	challenge := parsed.Response.CollectedClientData.Challenge
-	asked, err := base64.RawURLEncoding.DecodeString(challenge)
-	if err != nil {
-		return nil, false
-	}
-	_, ceremony, err := rp.BeginRegistration(who, newKeyOptions(who, asked)) // rebuilds the session: nothing is stored between the two requests
-	if err != nil {
-		return nil, false
-	}
-	key, err := rp.CreateCredential(who, *ceremony, parsed)
-	if err != nil || slices.ContainsFunc(who.keys, func(k webauthn.Credential) bool { return bytes.Equal(k.ID, key.ID) }) {
-		return nil, false
-	}
-	written, err := json.Marshal(key)
-	return written, err == nil && s.access.Challenges.Use(challenge) == nil
+	return s.registers.change(ctx, station, in.Prefer, b.ID, c.who.HomeStation, api.PersonChange{ID: in.Person, Keys: &keys}, nil)
 }

@@ -2,7 +2,6 @@ package web
 
 import (
 	"context"
-	"net/http"
 	"slices"
 
 	"hivemesh/alerts"
@@ -33,11 +32,11 @@ type stationPath struct {
 	Station alerts.StationID `path:"station" maxLength:"64"`
 }
 
-func (s *Server) listPhoneStations(_ context.Context, _ *call, in *stationPath) (*stationsOutput, error) {
-	if _, ok := s.stationInfo(in.Station); !ok {
+func (s *stationServer) listPhoneStations(_ context.Context, _ *call, in *stationPath) (*stationsOutput, error) {
+	if _, ok := stationInfo(s.members, in.Station); !ok {
 		return nil, unknownStation(in.Station).At("path.station")
 	}
-	list, _ := s.phoneStations(in.Station)
+	list, _ := s.phoneDirectory.phoneStations(in.Station)
 	out := &stationsOutput{}
 	out.Body.Stations = []api.StationView{}
 	for _, st := range list[:min(len(list), maxPhoneStations)] {
@@ -46,13 +45,24 @@ func (s *Server) listPhoneStations(_ context.Context, _ *call, in *stationPath) 
 	return out, nil
 }
 
+// phoneDirectory says at which stations phones open their pages.
+type phoneDirectory struct {
+	members Members
+	phones  Phones // nil: every station serves the phones of its own people
+	demo    bool
+}
+
+func newPhoneDirectory(p *parts) *phoneDirectory {
+	return &phoneDirectory{members: p.members, phones: p.phones, demo: p.demo}
+}
+
 // phoneStations is Phones.StationsFor. In the demo every station serves its own people, on this machine.
-func (s *Server) phoneStations(home alerts.StationID) (list []api.StationInfo, public bool) {
+func (d *phoneDirectory) phoneStations(home alerts.StationID) (list []api.StationInfo, public bool) {
 	ids := []alerts.StationID{home}
-	if !s.demo && s.phones != nil {
-		ids, public = s.phones.StationsFor(home)
+	if !d.demo && d.phones != nil {
+		ids, public = d.phones.StationsFor(home)
 	}
-	all := s.station.Stations()
+	all := d.members.Stations()
 	for _, id := range ids {
 		if k := slices.IndexFunc(all, func(st api.StationInfo) bool { return st.ID == id }); k >= 0 {
 			list = append(list, all[k])
@@ -61,35 +71,22 @@ func (s *Server) phoneStations(home alerts.StationID) (list []api.StationInfo, p
 	return list, public
 }
 
-func (s *Server) stationInfo(id alerts.StationID) (api.StationInfo, bool) {
-	for _, st := range s.station.Stations() {
-		if st.ID == id {
-			return st, true
-		}
-	}
-	return api.StationInfo{}, false
-}
-
 // codeStation returns the station that a scanned code is for: the one that it names, or the one that replaced it. Without
 // a name, or with one that this station does not know, it is this one: no report fails on a detail.
-func (s *Server) codeStation(named alerts.StationID) api.StationInfo {
+func codeStation(members Members, named alerts.StationID) api.StationInfo {
 	if named == "" {
-		return s.station.Self()
+		return members.Self()
 	}
-	if st, ok := s.stationInfo(named); ok {
+	if st, ok := stationInfo(members, named); ok {
 		return st
 	}
-	if now, _ := s.station.Issuer(named); now.Station != "" {
-		if st, ok := s.stationInfo(now.Station); ok {
+	if now, _ := members.Issuer(named); now.Station != "" {
+		if st, ok := stationInfo(members, now.Station); ok {
 			return st
 		}
 	}
-	if at := s.station.PlaceOf(named); at != nil { // its box has left the county, and the code still hangs at the gate
+	if at := members.PlaceOf(named); at != nil { // its box has left the county, and the code still hangs at the gate
 		return api.StationInfo{ID: named, Place: at}
 	}
-	return s.station.Self()
-}
-
-func unknownStation(id alerts.StationID) *api.Problem {
-	return api.NewProblem(http.StatusUnprocessableEntity, "unknown_station", "the county has no station "+string(id), "use one of GET /v1/stations")
+	return members.Self()
 }

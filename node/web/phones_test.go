@@ -64,8 +64,8 @@ func TestWhichPostAnInvitationNames(t *testing.T) {
 					v.at(id).info.Format = format
 					v.infoMu.Unlock()
 				}
-				box := v.ports["xinzhuang"].server
-				box.phones = publicPosts{"hancun-post", "caojiawu-post"}
+				box := v.ports["xinzhuang"].server.enrolment.invitations
+				box.phoneDirectory.phones = publicPosts{"hancun-post", "caojiawu-post"}
 				out, err := box.invite("volunteer", "admin")
 				if err != nil {
 					t.Fatal(err)

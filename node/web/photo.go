@@ -42,6 +42,24 @@ const photoDoc = "The body is a photo, as JPEG or PNG of at most 8 MiB and 25 me
 const showPhotoDoc = "A JPEG or WAV, for everybody who may see an event or clue card that names it. 503 with Retry-After: it exists, but " +
 	"no reachable station has it now. 409 photo_at_post: this station may not hold it; police posts and centres do."
 
+// photoServer takes and serves photos and voice messages.
+type photoServer struct {
+	county    County
+	incidents Incidents
+	photos    Photos
+	attempts  *attemptLimits
+}
+
+func newPhotoServer(p *parts) *photoServer {
+	return &photoServer{county: p.county, incidents: p.incidents, photos: p.photos, attempts: p.attempts}
+}
+
+func (s *photoServer) routes(r *router) {
+	photo, shown := photoOperations()
+	add(r, signedIn, photo, s.addPhoto)
+	add(r, signedIn, shown, s.showPhoto)
+}
+
 type photoInput struct {
 	RawBody []byte `contentType:"image/jpeg"`
 }
@@ -71,11 +89,11 @@ func photoOperations() (add, show huma.Operation) {
 	return add, show
 }
 
-func (s *Server) addPhoto(_ context.Context, c *call, in *photoInput) (*photoOutput, error) {
-	if _, err := s.limitResident(c, photoID); err != nil {
+func (s *photoServer) addPhoto(_ context.Context, c *call, in *photoInput) (*photoOutput, error) {
+	if _, err := limitResident(s.attempts, c, photoID); err != nil {
 		return nil, err
 	}
-	h, err := s.station.KeepPhoto(in.RawBody)
+	h, err := s.photos.KeepPhoto(in.RawBody)
 	if is := textfile.Signature(in.RawBody); errors.Is(err, api.ErrNotAPhoto) && is != "" {
 		return nil, notAPhoto("this is " + is + ", which cannot be read")
 	}
@@ -87,21 +105,21 @@ func (s *Server) addPhoto(_ context.Context, c *call, in *photoInput) (*photoOut
 	return out, nil
 }
 
-func (s *Server) showPhoto(ctx context.Context, c *call, in *showPhotoInput) (*showPhotoOutput, error) {
+func (s *photoServer) showPhoto(ctx context.Context, c *call, in *showPhotoInput) (*showPhotoOutput, error) {
 	var h alerts.Hash
 	if err := h.UnmarshalText([]byte(in.Hash)); err != nil {
 		return nil, unknownPhoto()
 	}
-	rules := s.station.Rules()
-	seen := slices.ContainsFunc(s.station.IncidentsWithPhoto(h), func(i *alerts.Incident) bool {
-		return rules.MayGetMedia(c.who.Subject, i, h) || i.MergedInto != "" && rules.MayGetMedia(c.who.Subject, s.mergeTarget(i), h)
+	rules := s.county.Rules()
+	seen := slices.ContainsFunc(s.photos.IncidentsWithPhoto(h), func(i *alerts.Incident) bool {
+		return rules.MayGetMedia(c.who.Subject, i, h) || i.MergedInto != "" && rules.MayGetMedia(c.who.Subject, mergeTarget(s.incidents, i), h)
 	})
 	if !seen {
 		return nil, unknownPhoto()
 	}
 	ctx, cancel := context.WithTimeout(ctx, photoTimeout)
 	defer cancel()
-	photo, err := s.station.Photo(ctx, h)
+	photo, err := s.photos.Photo(ctx, h)
 	if err != nil {
 		return nil, photoProblem(err)
 	}

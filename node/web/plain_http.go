@@ -23,10 +23,10 @@ var clearStyle string
 var clearTemplate = template.Must(template.New("").Parse(clearPage))
 
 // refusePlainHTTP says where to go instead: as a page for browsers, as a problem for programs.
-func (s *Server) refusePlainHTTP(w http.ResponseWriter, r *http.Request) {
+func (rt *router) refusePlainHTTP(w http.ResponseWriter, r *http.Request) {
 	there, do := "", "set up a certificate for this station (hive status says what is missing); its own kiosk works without one"
-	if s.hasHTTPS() {
-		there = s.url()
+	if rt.site.hasHTTPS() {
+		there = rt.site.url()
 		do = "use " + there
 	}
 	if !strings.Contains(r.Header.Get("Accept"), "text/html") {
@@ -38,7 +38,7 @@ func (s *Server) refusePlainHTTP(w http.ResponseWriter, r *http.Request) {
 		Station     string
 		There, Open string // the station's https address, and the requested page there
 		Root        string
-	}{Style: template.CSS(clearStyle), Station: s.station.Self().Name, There: there, Root: fingerprint(s.webRoot())}
+	}{Style: template.CSS(clearStyle), Station: rt.members.Self().Name, There: there, Root: fingerprint(rt.webRoot())}
 	if there != "" && r.Method == http.MethodGet {
 		page.Open = there + r.URL.EscapedPath()
 	}
@@ -54,7 +54,7 @@ func asPEM(der []byte) []byte {
 }
 
 // rootFile serves the root certificate of the county's web authority, to be installed on office PCs.
-func (s *Server) rootFile(form func([]byte) []byte) http.Handler {
+func (s *healthServer) rootFile(form func([]byte) []byte) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		der := s.webRoot()
 		if der == nil {

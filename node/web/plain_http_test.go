@@ -43,7 +43,7 @@ const elsewhere = "10.0.0.9:40000"
 // Plain HTTP from other machines only serves monitoring and public files. Tokens sent that way are ignored.
 func TestPlainHTTPFromElsewhere(t *testing.T) {
 	s := own(t, outsideURL)
-	token, err := s.station.Sign([]byte(`{"v":1,"person":"dispatcher","exp":99999999999}`))
+	token, err := s.enrolment.cards.signer.Sign([]byte(`{"v":1,"person":"dispatcher","exp":99999999999}`))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -108,8 +108,8 @@ func TestTheRootsFingerprintIsTheFiles(t *testing.T) {
 // Which pages may connect to a station outside the demo, and whose cookies authenticate.
 func TestWhichPagesMayTalk(t *testing.T) {
 	s := own(t, outsideURL)
-	s.station.(*fakeStation).county.at("xinzhuang").info.URL = "https://xinzhuang.yongqing.example:8443"
-	s.station.(*fakeStation).county.at("zhangyong").info.URL = "http://10.0.0.8:8080"
+	s.router.site.members.(*fakeStation).county.at("xinzhuang").info.URL = "https://xinzhuang.yongqing.example:8443"
+	s.router.site.members.(*fakeStation).county.at("zhangyong").info.URL = "http://10.0.0.8:8080"
 	for _, c := range []struct {
 		origin string
 		may    bool
@@ -131,10 +131,10 @@ func TestWhichPagesMayTalk(t *testing.T) {
 		if c.origin != "" {
 			r.Header.Set("Origin", c.origin)
 		}
-		if got := s.allowedOrigin(r); got != c.may {
+		if got := s.router.site.allowedOrigin(r); got != c.may {
 			t.Errorf("%q may talk: %v", c.origin, got)
 		}
-		if got := s.acceptsCookie(r); got != c.cookie {
+		if got := s.router.site.acceptsCookie(r); got != c.cookie {
 			t.Errorf("the cookie of a request of %q counts: %v", c.origin, got)
 		}
 	}
@@ -143,9 +143,9 @@ func TestWhichPagesMayTalk(t *testing.T) {
 // Five hundred stations under one domain need one entry, or proxies would refuse the header.
 func TestThePolicyStaysShort(t *testing.T) {
 	s := own(t, outsideURL)
-	s.station.(*fakeStation).county.at("xinzhuang").info.URL = "https://xinzhuang.yongqing.example"
-	s.station.(*fakeStation).county.at("zhangyong").info.URL = "https://alarm.elsewhere.example:8443"
-	p := s.contentPolicy(from(elsewhere, "GET", "/", overTLS))
+	s.router.site.members.(*fakeStation).county.at("xinzhuang").info.URL = "https://xinzhuang.yongqing.example"
+	s.router.site.members.(*fakeStation).county.at("zhangyong").info.URL = "https://alarm.elsewhere.example:8443"
+	p := s.router.site.contentPolicy(from(elsewhere, "GET", "/", overTLS))
 	for _, want := range []string{" https://*.yongqing.example wss://*.yongqing.example", " https://alarm.elsewhere.example:8443 wss://alarm.elsewhere.example:8443"} {
 		if !strings.Contains(p, want) {
 			t.Errorf("%s lacks %s", p, want)
@@ -160,8 +160,8 @@ func TestThePolicyStaysShort(t *testing.T) {
 func TestTheDocumentNamesTheOutsideAddress(t *testing.T) {
 	s := own(t, "http://10.0.0.7:8080")
 	for _, url := range []string{"http://10.0.0.7:8080", outsideURL} {
-		s.station.(*fakeStation).info.URL = url
-		s.station.(*fakeStation).county.tellStations()
+		s.router.site.members.(*fakeStation).info.URL = url
+		s.router.site.members.(*fakeStation).county.tellStations()
 		w := httptest.NewRecorder()
 		s.Handler().ServeHTTP(w, from(elsewhere, "GET", "/openapi.json", overTLS))
 		if !strings.Contains(w.Body.String(), `"servers":[{"url":"`+url+`"}]`) {
@@ -174,12 +174,12 @@ func TestTheDocumentNamesTheOutsideAddress(t *testing.T) {
 // are accepted.
 func TestWhoseProofCounts(t *testing.T) {
 	s := own(t, outsideURL)
-	s.station.(*fakeStation).county.at("xinzhuang").info.URL = "https://xinzhuang.yongqing.example"
-	token, err := s.sessions.Open(session.Claims{Person: "dispatcher", Method: api.AuthPassword, Since: time.Now().UnixMilli()}, time.Now())
+	s.router.site.members.(*fakeStation).county.at("xinzhuang").info.URL = "https://xinzhuang.yongqing.example"
+	token, err := s.router.sessions.Open(session.Claims{Person: "dispatcher", Method: api.AuthPassword, Since: time.Now().UnixMilli()}, time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}
-	cookie, bearer := http.Header{"Cookie": {s.cookieName() + "=" + token}}, http.Header{"Authorization": {"Bearer " + token}}
+	cookie, bearer := http.Header{"Cookie": {s.router.site.cookieName() + "=" + token}}, http.Header{"Authorization": {"Bearer " + token}}
 	for _, c := range []struct {
 		name, origin, path string
 		proof              http.Header

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
+	"go.uber.org/zap"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
@@ -107,9 +108,9 @@ func unknownIncident() *api.Problem {
 
 // incidentGone is the problem for an incident that is not open. Only people who may read history learn that it was
 // archived.
-func (s *Server) incidentGone(who alerts.Subject, in alerts.IncidentID) *api.Problem {
-	by, gone := s.station.Archived(in)
-	if !gone || s.station.Rules().MayReadReports(who) != nil {
+func incidentGone(county County, incidents Incidents, who alerts.Subject, in alerts.IncidentID) *api.Problem {
+	by, gone := incidents.Archived(in)
+	if !gone || county.Rules().MayReadReports(who) != nil {
 		return unknownIncident()
 	}
 	p := api.NewProblem(http.StatusGone, "archived", "the incident was archived",
@@ -143,4 +144,26 @@ func lostTo(ref *alerts.Ref) *api.Lost {
 		return nil
 	}
 	return &api.Lost{Event: ref.Event, Kind: ref.Kind, By: ref.By, At: alerts.Stamp(ref.At)}
+}
+
+func postsOnly(detail string) *api.Problem {
+	return api.NewProblem(http.StatusForbidden, "not_here", detail, "do it at a police post or centre")
+}
+
+// problemLog records the problems that requests end in.
+type problemLog struct {
+	metrics *metrics
+	log     *zap.Logger
+}
+
+func newProblemLog(p *parts) *problemLog {
+	return &problemLog{metrics: p.metrics, log: p.log}
+}
+
+// record counts a problem. It logs those that are the station's fault.
+func (l *problemLog) record(p *api.Problem, err error) {
+	l.metrics.bad(p.Code)
+	if p.Status >= http.StatusInternalServerError && p.Header == nil { // with Retry-After it is a known condition
+		l.log.Error("request failed", zap.String("code", p.Code), zap.Error(err))
+	}
 }

@@ -43,9 +43,30 @@ type BoardMonth struct {
 	Until string `json:"until" format:"date" doc:"the last day that is counted"`
 }
 
+// boardServer serves the public board.
+type boardServer struct {
+	members  Members
+	county   County
+	history  History // nil: this station keeps none
+	problems *problemLog
+
+	boardCache boardCache
+}
+
+func newBoardServer(p *parts) *boardServer {
+	return &boardServer{members: p.members, county: p.county, history: p.history, problems: p.problems}
+}
+
+func (s *boardServer) routes(r *router) {
+	board := get("/v1/board", "get-board", "Get the public board", "history")
+	board.Description = publicBoardDoc
+	add(r, anyone, board, s.publicBoard)
+	r.public("GET /board", http.HandlerFunc(s.serveBoardPage))
+}
+
 type publicBoardOutput struct{ Body PublicBoard }
 
-func (s *Server) publicBoard(ctx context.Context, _ *call, _ *struct{}) (*publicBoardOutput, error) {
+func (s *boardServer) publicBoard(ctx context.Context, _ *call, _ *struct{}) (*publicBoardOutput, error) {
 	b, err := s.readBoard(ctx)
 	return &publicBoardOutput{Body: b}, err
 }
@@ -61,12 +82,12 @@ type boardCache struct {
 }
 
 // readBoard returns the public board if the county shows it.
-func (s *Server) readBoard(ctx context.Context) (PublicBoard, error) {
-	rules := s.station.Rules()
+func (s *boardServer) readBoard(ctx context.Context) (PublicBoard, error) {
+	rules := s.county.Rules()
 	if !rules.BoardOpen() {
 		return PublicBoard{}, api.NewProblem(http.StatusNotFound, "board_closed", "the county does not show a public board", "an admin sets board: true in the county's rules")
 	}
-	past, err := s.requireHistory()
+	past, err := requireHistory(s.history)
 	if err != nil {
 		return PublicBoard{}, err
 	}
@@ -89,7 +110,7 @@ func (s *Server) readBoard(ctx context.Context) (PublicBoard, error) {
 	return c.board, c.err
 }
 
-func (s *Server) countBoard(ctx context.Context, past History, spans []alerts.Span) (b PublicBoard, err error) {
+func (s *boardServer) countBoard(ctx context.Context, past History, spans []alerts.Span) (b PublicBoard, err error) {
 	var months []alerts.Report
 	for _, span := range spans {
 		r, err := past.Report(ctx, span)
@@ -100,14 +121,14 @@ func (s *Server) countBoard(ctx context.Context, past History, spans []alerts.Sp
 		b.Months = append(b.Months, BoardMonth{span.From.Format(time.DateOnly), span.To.AddDate(0, 0, -1).Format(time.DateOnly)})
 	}
 	var townships []string
-	followed := s.station.Cells()
-	for _, i := range s.station.Stations() {
+	followed := s.county.Cells()
+	for _, i := range s.members.Stations() {
 		if i.Township != "" && slices.Contains(followed, i.Cell) {
 			townships = append(townships, i.Township)
 		}
 	}
 	b.Townships = alerts.BoardRows(townships, months)
-	b.Partial = slices.ContainsFunc(s.station.CellViews(), func(c api.CellView) bool { return !c.Followed && c.Into == "" })
+	b.Partial = slices.ContainsFunc(s.county.CellViews(), func(c api.CellView) bool { return !c.Followed && c.Into == "" })
 	return b, nil
 }
 
@@ -123,7 +144,7 @@ var boardTemplate = template.Must(template.New("").Parse(boardPage))
 type boardColumn struct{ Zh, En, Until string }
 
 // serveBoardPage serves the public board as one file without scripts, which the oldest phone shows at once.
-func (s *Server) serveBoardPage(w http.ResponseWriter, r *http.Request) {
+func (s *boardServer) serveBoardPage(w http.ResponseWriter, r *http.Request) {
 	board, err := s.readBoard(r.Context())
 	page := struct {
 		Style      template.CSS
@@ -132,20 +153,20 @@ func (s *Server) serveBoardPage(w http.ResponseWriter, r *http.Request) {
 		Controller *alerts.Controller
 		Trouble    string            // the problem's code
 		Posts      []api.StationInfo // which have the board, if this station has none
-	}{Style: template.CSS(boardStyle), Board: board, Controller: s.station.Rules().Controller}
+	}{Style: template.CSS(boardStyle), Board: board, Controller: s.county.Rules().Controller}
 	status := http.StatusOK
 	var p *api.Problem
 	if err != nil {
 		if !errors.As(err, &p) {
 			p = problemOf(err)
 		}
-		s.recordProblem(p, err)
+		s.problems.record(p, err)
 		status, page.Trouble = p.Status, p.Code
 	}
 	for _, m := range board.Months {
 		page.Columns = append(page.Columns, columnOf(m))
 	}
-	for _, i := range s.station.Stations() {
+	for _, i := range s.members.Stations() {
 		if !i.Self && i.Kind.Trusted() && i.URL != "" && (board.Partial || page.Trouble == "no_history") {
 			page.Posts = append(page.Posts, i)
 		}

@@ -5,10 +5,9 @@ import (
 	"net/http"
 	"time"
 
-	"go.uber.org/zap"
-
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/disclose"
 	"hivemesh/node/web/internal/session"
 )
 
@@ -30,39 +29,37 @@ const (
 	maxReads = 500
 )
 
-func (s *Server) readRoutes(get getOperation, post postOperation) {
+// auditServer serves auditors and admins: who read what, and the erasure of texts.
+type auditServer struct {
+	county     County
+	incidents  Incidents
+	governor   Governor
+	responders Responders
+	registry   PeopleRegistry
+	history    History // nil: this station keeps none
+	tracker    eventTracker
+	views      *disclose.Views
+	recorder   *readRecorder
+	now        func() time.Time
+}
+
+func newAuditServer(p *parts) *auditServer {
+	return &auditServer{
+		county: p.county, incidents: p.incidents, governor: p.governor, responders: p.responders, registry: p.registry,
+		history: p.history, tracker: p.tracker, views: p.views, recorder: p.recorder, now: p.now,
+	}
+}
+
+func (s *auditServer) routes(r *router) {
 	reads := get("/v1/reads", "list-reads", "List who read what", "people")
 	reads.Description = readsDoc
-	add(s, signedIn, reads, s.reads)
-	held := get("/v1/held", "get-held", "What this station holds about you", "people")
-	held.Description = heldDoc
-	add(s, signedIn, held, s.held)
-	shown := post("/v1/held", "show-held", "What this station holds about whoever has an invitation", 200, "people")
-	shown.Description = showHeldDoc
-	add(s, anyone, shown, s.showHeld)
-}
-
-// recordRead records a reading without holding up the reader: an alarm may ring, and a full disk is no reason to show nothing.
-func (s *Server) recordRead(by alerts.Subject, r alerts.EntryRead) {
-	s.background.Go(func() {
-		if err := s.station.RecordRead(context.Background(), by, r); err != nil {
-			s.log.Error("who read a sealed incident or a person's entry was not recorded", zap.Error(err))
-		}
-	})
-}
-
-// recordIncidentRead records that somebody opened i, if it is sealed. stated is his reason, and may be empty.
-func (s *Server) recordIncidentRead(who alerts.Subject, i *alerts.Incident, stated string) {
-	if why, recorded := s.station.Rules().ReadReasonOf(who, i); recorded {
-		s.recordRead(who, alerts.EntryRead{Incident: i.ID, Why: reasonOr(stated, why)})
-	}
-}
-
-func reasonOr(stated string, otherwise alerts.ReadReason) alerts.ReadReason {
-	if stated != "" {
-		return alerts.ReadReason(stated)
-	}
-	return otherwise
+	add(r, signedIn, reads, s.reads)
+	list := get(erasuresPath, "list-erasures", "List orders to erase texts", "incidents")
+	list.Description = "For admins and auditors; the latest first."
+	add(r, signedIn, list, s.erasures)
+	order := post(erasuresPath, "erase-texts", "Erase the texts of an incident", 202, "incidents")
+	order.Description = eraseDoc
+	add(r, signedIn, order, s.eraseTexts)
 }
 
 type readsInput struct {
@@ -77,7 +74,7 @@ type readsOutput struct {
 	}
 }
 
-func (s *Server) reads(ctx context.Context, c *call, in *readsInput) (*readsOutput, error) {
+func (s *auditServer) reads(ctx context.Context, c *call, in *readsInput) (*readsOutput, error) {
 	if !c.who.Has(alerts.Auditor, alerts.Admin) {
 		return nil, needsAdmin("who read what is for auditors and admins")
 	}
@@ -92,7 +89,7 @@ func (s *Server) reads(ctx context.Context, c *call, in *readsInput) (*readsOutp
 	if to.IsZero() {
 		to = s.now().Add(time.Hour) // the leader's clock may be fast
 	}
-	past, err := s.requireHistory()
+	past, err := requireHistory(s.history)
 	if err != nil {
 		return nil, err
 	}
@@ -100,17 +97,17 @@ func (s *Server) reads(ctx context.Context, c *call, in *readsInput) (*readsOutp
 	if err != nil {
 		return nil, err
 	}
-	s.recordRead(c.who.Subject, alerts.EntryRead{Why: alerts.ReadAudit})
+	s.recorder.recordRead(c.who.Subject, alerts.EntryRead{Why: alerts.ReadAudit})
 	out := &readsOutput{}
 	out.Body.Reads = []api.ReadView{}
 	for _, r := range list {
-		v := s.readView(c.who, r)
-		v.Name = s.station.Responder(r.By).Name // whoever audits must know who it was
+		v := readView(s.county, s.registry, c.who, r)
+		v.Name = s.responders.Responder(r.By).Name // whoever audits must know who it was
 		if r.Incident != "" {
 			v.Number = alerts.Number(r.Incident)
 		}
 		if r.Person != "" {
-			v.Of = s.station.Responder(r.Person).Name
+			v.Of = s.responders.Responder(r.Person).Name
 		}
 		out.Body.Reads = append(out.Body.Reads, v)
 	}
@@ -119,7 +116,7 @@ func (s *Server) reads(ctx context.Context, c *call, in *readsInput) (*readsOutp
 
 // readsFor returns the latest readings that concern the areas of who. It looks further back as needed, since those of other
 // areas may be most of them.
-func (s *Server) readsFor(ctx context.Context, who alerts.Subject, past History, from, to time.Time, most int) ([]api.Read, error) {
+func (s *auditServer) readsFor(ctx context.Context, who alerts.Subject, past History, from, to time.Time, most int) ([]api.Read, error) {
 	o := s.oversightOf(who)
 	if !o.limited() {
 		return past.Reads(ctx, from, to, most)
@@ -133,14 +130,14 @@ func (s *Server) readsFor(ctx context.Context, who alerts.Subject, past History,
 }
 
 // readView shows the reader as far as who asks may know him.
-func (s *Server) readView(who *session.Principal, r api.Read) api.ReadView {
+func readView(county County, registry PeopleRegistry, who *session.Principal, r api.Read) api.ReadView {
 	v := api.ReadView{At: alerts.Stamp(r.At), By: r.By, Station: r.Station, Why: r.Why, Incident: r.Incident, Person: r.Person}
 	for _, in := range r.Listed {
 		v.Listed = append(v.Listed, api.ListedIncident{Incident: in, Number: alerts.Number(in)})
 	}
-	if p, ok := s.station.Person(r.By); ok {
+	if p, ok := county.Person(r.By); ok {
 		v.Roles = p.Roles
-		if shown, visible := s.visibleTo(who, p); visible {
+		if shown, visible := visibleTo(registry, who, p); visible {
 			v.Name = shown.Name
 		}
 	}

@@ -16,19 +16,73 @@ const figuresDoc = "Counts, percentiles and verdicts of the incidents raised in 
 	"`as_of` is the last entry counted of each cell's record: hive audit report computes the same figures from the record. " +
 	"Sealed categories are included only for those who work or audit them; others see in `few` how many there were, from five on."
 
+// historyServer searches, counts and exports past incidents.
+type historyServer struct {
+	members  Members
+	county   County
+	readLog  ReadLog
+	changes  ConfigChanges
+	history  History // nil: this station keeps none
+	recorder *readRecorder
+}
+
+func newHistoryServer(p *parts) *historyServer {
+	return &historyServer{
+		members: p.members, county: p.county, readLog: p.readLog, changes: p.changes, history: p.history, recorder: p.recorder,
+	}
+}
+
+func (s *historyServer) routes(r *router) {
+	find := get("/v1/history", "find-history", "Search past and current incidents", "history")
+	find.Description = "For dispatchers, auditors and admins. Newest first. Sealed incidents are found only by those who may see them."
+	add(r, signedIn, find, s.findHistory)
+	add(r, signedIn, get("/v1/history/{id}", "get-history", "Get an incident of history and its events", "history"), s.historySteps)
+	figures := get("/v1/reports/figures", "get-figures", "Get the figures of a period", "history")
+	figures.Description = figuresDoc
+	add(r, signedIn, figures, s.figures)
+	addFile(r, "/v1/history.csv", "history-csv", "Export a search as CSV", csvType, s.historyFile("history.csv", csvType, sheet.CSV))
+	addFile(r, "/v1/history.xlsx", "history-xlsx", "Export a search as XLSX", xlsxType,
+		s.historyFile("history.xlsx", xlsxType, func(w io.Writer, t sheet.Table) error { return sheet.Workbook(w, t) }))
+	addFile(r, "/v1/reports/figures.csv", "figures-csv", "Export the figures as CSV", csvType, func(ctx context.Context, c *call, in *SpanInput) (*fileOutput, error) {
+		report, err := s.report(ctx, c, in)
+		if err != nil {
+			return nil, err
+		}
+		return newFile("figures.csv", csvType, func(w io.Writer) error {
+			return sheet.CSV(w, FigureTable(report, displayNames(s.members, s.county, s.changes)))
+		})
+	})
+	addFile(r, "/v1/reports/coverage.csv", "coverage-csv", "Export the coverage of stations as CSV", csvType, func(ctx context.Context, c *call, in *SpanInput) (*fileOutput, error) {
+		report, err := s.report(ctx, c, in)
+		if err != nil {
+			return nil, err
+		}
+		return newFile("coverage.csv", csvType, func(w io.Writer) error { return sheet.CSV(w, CoverTable(report)) })
+	})
+	addFile(r, "/v1/reports/figures.xlsx", "figures-xlsx", "Export figures and coverage as XLSX", xlsxType, func(ctx context.Context, c *call, in *SpanInput) (*fileOutput, error) {
+		report, err := s.report(ctx, c, in)
+		if err != nil {
+			return nil, err
+		}
+		return newFile("figures.xlsx", xlsxType, func(w io.Writer) error {
+			return sheet.Workbook(w, FigureTable(report, displayNames(s.members, s.county, s.changes)), CoverTable(report))
+		})
+	})
+}
+
 type reportOutput struct{ Body alerts.Report }
 
-func (s *Server) figures(ctx context.Context, c *call, in *SpanInput) (*reportOutput, error) {
+func (s *historyServer) figures(ctx context.Context, c *call, in *SpanInput) (*reportOutput, error) {
 	r, err := s.report(ctx, c, in)
 	return &reportOutput{Body: r}, err
 }
 
-func (s *Server) report(ctx context.Context, c *call, in *SpanInput) (alerts.Report, error) {
+func (s *historyServer) report(ctx context.Context, c *call, in *SpanInput) (alerts.Report, error) {
 	span, err := s.span(c, in)
 	if err != nil {
 		return alerts.Report{}, err
 	}
-	past, err := s.requireHistory()
+	past, err := requireHistory(s.history)
 	if err != nil {
 		return alerts.Report{}, err
 	}
@@ -57,7 +111,7 @@ func newFile(name, of string, write func(io.Writer) error) (*fileOutput, error) 
 }
 
 // historyFile exports the result of a search.
-func (s *Server) historyFile(name, of string, write func(io.Writer, sheet.Table) error) func(context.Context, *call, *SearchInput) (*fileOutput, error) {
+func (s *historyServer) historyFile(name, of string, write func(io.Writer, sheet.Table) error) func(context.Context, *call, *SearchInput) (*fileOutput, error) {
 	return func(ctx context.Context, c *call, in *SearchInput) (*fileOutput, error) {
 		t, err := s.historyTable(ctx, c, in)
 		if err != nil {
@@ -72,49 +126,8 @@ func (s *Server) historyFile(name, of string, write func(io.Writer, sheet.Table)
 }
 
 // addFile registers an operation that returns a file.
-func addFile[I any](s *Server, path, id, summary, of string, h func(context.Context, *call, *I) (*fileOutput, error)) {
-	add(s, signedIn, huma.Operation{Method: http.MethodGet, Path: path, OperationID: id, Summary: summary, Tags: []string{"history"}}, h)
-	answer := s.api.OpenAPI().Paths[path].Get.Responses["200"]
+func addFile[I any](r *router, path, id, summary, of string, h func(context.Context, *call, *I) (*fileOutput, error)) {
+	add(r, signedIn, huma.Operation{Method: http.MethodGet, Path: path, OperationID: id, Summary: summary, Tags: []string{"history"}}, h)
+	answer := r.api.OpenAPI().Paths[path].Get.Responses["200"]
 	answer.Content = map[string]*huma.MediaType{of: {Schema: &huma.Schema{Type: huma.TypeString, Format: "binary"}}}
-}
-
-// historyRoutes registers history and reports.
-func (s *Server) historyRoutes() {
-	get := func(path, id, summary string) huma.Operation {
-		return huma.Operation{Method: http.MethodGet, Path: path, OperationID: id, Summary: summary, Tags: []string{"history"}}
-	}
-	find := get("/v1/history", "find-history", "Search past and current incidents")
-	find.Description = "For dispatchers, auditors and admins. Newest first. Sealed incidents are found only by those who may see them."
-	add(s, signedIn, find, s.findHistory)
-	add(s, signedIn, get("/v1/history/{id}", "get-history", "Get an incident of history and its events"), s.historySteps)
-	figures := get("/v1/reports/figures", "get-figures", "Get the figures of a period")
-	figures.Description = figuresDoc
-	add(s, signedIn, figures, s.figures)
-	board := get("/v1/board", "get-board", "Get the public board")
-	board.Description = publicBoardDoc
-	add(s, anyone, board, s.publicBoard)
-	addFile(s, "/v1/history.csv", "history-csv", "Export a search as CSV", csvType, s.historyFile("history.csv", csvType, sheet.CSV))
-	addFile(s, "/v1/history.xlsx", "history-xlsx", "Export a search as XLSX", xlsxType,
-		s.historyFile("history.xlsx", xlsxType, func(w io.Writer, t sheet.Table) error { return sheet.Workbook(w, t) }))
-	addFile(s, "/v1/reports/figures.csv", "figures-csv", "Export the figures as CSV", csvType, func(ctx context.Context, c *call, in *SpanInput) (*fileOutput, error) {
-		r, err := s.report(ctx, c, in)
-		if err != nil {
-			return nil, err
-		}
-		return newFile("figures.csv", csvType, func(w io.Writer) error { return sheet.CSV(w, FigureTable(r, s.names())) })
-	})
-	addFile(s, "/v1/reports/coverage.csv", "coverage-csv", "Export the coverage of stations as CSV", csvType, func(ctx context.Context, c *call, in *SpanInput) (*fileOutput, error) {
-		r, err := s.report(ctx, c, in)
-		if err != nil {
-			return nil, err
-		}
-		return newFile("coverage.csv", csvType, func(w io.Writer) error { return sheet.CSV(w, CoverTable(r)) })
-	})
-	addFile(s, "/v1/reports/figures.xlsx", "figures-xlsx", "Export figures and coverage as XLSX", xlsxType, func(ctx context.Context, c *call, in *SpanInput) (*fileOutput, error) {
-		r, err := s.report(ctx, c, in)
-		if err != nil {
-			return nil, err
-		}
-		return newFile("figures.xlsx", xlsxType, func(w io.Writer) error { return sheet.Workbook(w, FigureTable(r, s.names()), CoverTable(r)) })
-	})
 }

@@ -43,12 +43,12 @@ var residentLimits = map[string]residentLimit{
 }
 
 // signInResident opens the session of a resident's phone.
-func (s *Server) signInResident(c *call, f *api.SignInForm) (*sessionOutput, error) {
+func (s *sessionServer) signInResident(c *call, f *api.SignInForm) (*sessionOutput, error) {
 	if wait := s.attempts.take(time.Now(), attempt{"residents", c.from, signInRate}); wait > 0 {
 		return nil, tooManyAttempts(wait, "too many sign-ins from this address", "call 110 if somebody is in danger")
 	}
 	sum := sha256.Sum256([]byte("hivemesh resident " + f.Resident))
-	out, err := s.startSession(c, session.Claims{Resident: hex.EncodeToString(sum[:16])})
+	out, err := s.starter.startSession(c, session.Claims{Resident: hex.EncodeToString(sum[:16])})
 	if err == nil {
 		out.SetCookie = nil // the browser may be an officer's, who is signed in here
 	}
@@ -62,28 +62,28 @@ func residentRefused() *api.Problem {
 
 // limitResident takes one use of an operation from a resident's phone. refund gives it back if nothing was sent. The
 // problem is final for the page (403, not 429): whoever needs help must not wait for a later attempt.
-func (s *Server) limitResident(c *call, operation string) (refund func(), err error) {
+func limitResident(attempts *attemptLimits, c *call, operation string) (refund func(), err error) {
 	if !c.who.Resident {
 		return func() {}, nil
 	}
 	l := residentLimits[operation]
 	uses := []attempt{{operation + " phone", string(c.who.Person), l.phone}, {operation + " address", c.from, l.address}, {operation + " station", "", l.station}}
-	if wait := s.attempts.take(time.Now(), uses...); wait > 0 {
+	if wait := attempts.take(time.Now(), uses...); wait > 0 {
 		p := api.NewProblem(http.StatusForbidden, "too_many_reports", "more was sent from phones without an account than this station takes",
 			fmt.Sprintf("call 110 if somebody is in danger, or use the station's kiosk; from this phone again in %.0f min", math.Ceil(wait.Minutes())))
 		return nil, p
 	}
-	return func() { s.attempts.refund(uses...) }, nil
+	return func() { attempts.refund(uses...) }, nil
 }
 
 // limitReport is limitResident for a report. One that was taken already costs nothing: a phone that did not hear so sends it
 // again, and would otherwise tell its person that it was refused.
-func (s *Server) limitReport(c *call, clientID, category string) (refund func(), err error) {
-	if c.who.Resident && s.station.HasRaised(s.intake.Reporter(c.who.Subject).Person, clientID) {
+func (s *raiseServer) limitReport(c *call, clientID, category string) (refund func(), err error) {
+	if c.who.Resident && s.incidents.HasRaised(s.intake.Reporter(c.who.Subject).Person, clientID) {
 		return func() {}, nil
 	}
-	if len(s.station.Rules().Categories[category].Rings) > 0 {
-		return s.limitResident(c, residentAlarms)
+	if len(s.county.Rules().Categories[category].Rings) > 0 {
+		return limitResident(s.attempts, c, residentAlarms)
 	}
-	return s.limitResident(c, raiseID)
+	return limitResident(s.attempts, c, raiseID)
 }

@@ -51,7 +51,7 @@ type rosterOutput struct {
 	}
 }
 
-func (s *Server) roster(_ context.Context, c *call, in *rosterInput) (*rosterOutput, error) {
+func (s *dutyServer) roster(_ context.Context, c *call, in *rosterInput) (*rosterOutput, error) {
 	if err := alerts.MayReadRoster(c.who.Subject); err != nil {
 		return nil, err
 	}
@@ -65,7 +65,7 @@ func (s *Server) roster(_ context.Context, c *call, in *rosterInput) (*rosterOut
 	if !in.Until.After(in.From) || in.Until.Sub(in.From) > maxRosterSpan {
 		return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", "until must be within 62 days after from", "ask for a shorter period").At("query.until")
 	}
-	d := s.station.Directory()
+	d := s.county.Directory()
 	out := &rosterOutput{}
 	out.Body.From, out.Body.Until = alerts.Stamp(in.From), alerts.Stamp(in.Until)
 	out.Body.Slots, out.Body.Flaws = []api.ShownSlot{}, []ShownFlaw{}
@@ -90,10 +90,10 @@ type mySlotsOutput struct {
 }
 
 // mySlots are the asker's shifts from now on.
-func (s *Server) mySlots(_ context.Context, c *call, _ *struct{}) (*mySlotsOutput, error) {
+func (s *dutyServer) mySlots(_ context.Context, c *call, _ *struct{}) (*mySlotsOutput, error) {
 	out := &mySlotsOutput{}
 	out.Body.Slots = []api.ShownSlot{}
-	now, d := s.now(), s.station.Directory()
+	now, d := s.now(), s.county.Directory()
 	for _, post := range s.views.Posts() {
 		for _, slot := range disclose.Slots(d, post, now, now.Add(ownSlotsAhead)) {
 			if slot.Person == c.who.Person {
@@ -123,20 +123,20 @@ type planRosterInput struct {
 	}
 }
 
-func (s *Server) planRoster(ctx context.Context, c *call, in *planRosterInput) (*submittedOutput, error) {
+func (s *dutyServer) planRoster(ctx context.Context, c *call, in *planRosterInput) (*submittedOutput, error) {
 	at := func(t time.Time) time.Time { return t.UTC().Truncate(time.Second) }
 	b := &alerts.RosterPlanned{Post: in.Body.Post, From: at(in.Body.From), Until: at(in.Body.Until)}
-	if !slices.ContainsFunc(s.station.Stations(), func(st api.StationInfo) bool { return st.ID == b.Post }) {
+	if !slices.ContainsFunc(s.members.Stations(), func(st api.StationInfo) bool { return st.ID == b.Post }) {
 		return nil, api.NewProblem(http.StatusUnprocessableEntity, "unknown_station", "the county has no station "+string(b.Post), "see GET /v1/stations").At("body.post")
 	}
 	for _, slot := range in.Body.Slots {
 		planned := alerts.Slot{Person: slot.Person, Duty: slot.Duty, From: at(slot.From), Until: at(slot.Until)}
 		b.Slots = append(b.Slots, planned)
-		if d := s.station.Directory(); d != nil && slices.ContainsFunc(d.Rosters[b.Post], planned.Equal) {
+		if d := s.county.Directory(); d != nil && slices.ContainsFunc(d.Rosters[b.Post], planned.Equal) {
 			continue // he may have worked it before he left
 		}
-		p, known := s.station.Person(slot.Person)
-		if known && len(p.Roles) == 0 && len(planned.During(s.station.Rules().Effective(s.station.Grants(p.ID)))) == 0 {
+		p, known := s.county.Person(slot.Person)
+		if known && len(p.Roles) == 0 && len(planned.During(s.county.Rules().Effective(s.registry.Grants(p.ID)))) == 0 {
 			return nil, hasLeft("body.slots")
 		}
 		if known && !slot.Duty.Suits(p) {
@@ -147,5 +147,5 @@ func (s *Server) planRoster(ctx context.Context, c *call, in *planRosterInput) (
 			return nil, api.NewProblem(http.StatusUnprocessableEntity, "unknown_person", "the county has no person "+string(slot.Person), "see GET /v1/people").At("body.slots")
 		}
 	}
-	return s.govern(ctx, c, in.Prefer, in.Body.ID, b)
+	return s.decisions.govern(ctx, c, in.Prefer, in.Body.ID, b)
 }

@@ -95,7 +95,7 @@ func crowd(tb testing.TB, n int) (*county, *Server, []rawClient) {
 	for k := range n {
 		if k%50 == 0 { // below the limit of hellos per session
 			var err error
-			if token, err = s.sessions.Open(session.Claims{Person: "volunteer"}, time.Now()); err != nil {
+			if token, err = s.router.sessions.Open(session.Claims{Person: "volunteer"}, time.Now()); err != nil {
 				tb.Fatal(err)
 			}
 		}

@@ -1,23 +1,17 @@
 package web
 
 import (
-	"bufio"
-	"context"
-	"errors"
 	"io/fs"
-	"net"
 	"net/http"
 	"sync"
-	"sync/atomic"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
 	"github.com/prometheus/client_golang/prometheus"
 	"go.uber.org/zap"
 
+	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/submit/intake"
 	"hivemesh/node/web/internal/disclose"
 	"hivemesh/node/web/internal/live"
 	"hivemesh/node/web/internal/session"
@@ -41,45 +35,8 @@ type Config struct {
 	Phones Phones                         // nil: every station serves the phones of its own people
 }
 
-// Server serves a station's API, pages and websockets.
-type Server struct {
-	silenceCache    silenceCache
-	boardCache      boardCache
-	station         Station
-	history         History
-	demo            bool
-	log             *zap.Logger
-	api             huma.API
-	handler         http.Handler
-	sessions        *session.Store
-	hub             *live.Hub
-	views           *disclose.Views
-	now             func() time.Time
-	intake          intake.Intake
-	rateLimits      *session.Limits // requests used by each session
-	metrics         *metrics
-	draining        atomic.Bool // see SetDraining
-	ui              fs.FS
-	gzipped         gzipped
-	webRoot         func() []byte
-	plainHTTP       map[string]bool  // patterns of routes available over plain HTTP from other machines
-	bodyLimits      map[string]int64 // by pattern of the route
-	stationsVersion atomic.Uint64    // incremented when the list of stations changes
-	addressCache    atomic.Pointer[addresses]
-	mapReads        mapReads
-	unwatch         func() // ends the subscription that counts them
-
-	county     string
-	access     *access.Service
-	text       func(phone, text string) error
-	phones     Phones
-	attempts   *attemptLimits
-	enrolling  enrolling
-	background sync.WaitGroup // work that continues after a response
-}
-
-// New returns a running server. It opens no port: pass Handler to an http.Server, and shut that down before Close.
-func New(cfg Config) *Server {
+// withDefaults fills in what is nil and has a default.
+func (cfg Config) withDefaults() Config {
 	if cfg.Log == nil {
 		cfg.Log = zap.NewNop()
 	}
@@ -95,47 +52,63 @@ func New(cfg Config) *Server {
 	if cfg.Access == nil {
 		cfg.Access = access.NewInMemory()
 	}
-	s := &Server{
-		station:   cfg.Station,
-		history:   cfg.History,
-		demo:      cfg.Demo,
-		log:       cfg.Log.Named("web"),
-		sessions:  session.NewStore(cfg.Station, cfg.Demo, cfg.Now),
-		ui:        cfg.UI,
-		webRoot:   cfg.WebRoot,
-		plainHTTP: map[string]bool{}, bodyLimits: map[string]int64{},
-		mapReads: make(mapReads, maxMapReads),
+	return cfg
+}
 
-		county: cfg.County, access: cfg.Access, text: cfg.Text, phones: cfg.Phones, attempts: newAttemptLimits(),
+// Server serves a station's API, pages and websockets.
+type Server struct {
+	router     *router
+	hub        *live.Hub
+	health     *healthServer
+	enrolment  *enrolServer
+	unwatch    func()         // ends the subscription to changes of the stations
+	background sync.WaitGroup // work that continues after a response
+}
+
+// New returns a running server. It opens no port: pass Handler to an http.Server, and shut that down before Close.
+func New(cfg Config) *Server {
+	cfg = cfg.withDefaults()
+	s, st := &Server{}, cfg.Station
+	p := &parts{
+		members: st, health: st, county: st, incidents: st, submitter: st, governor: st, photos: st, responders: st, deliveries: st,
+		signer: st, registry: st, maps: st, readLog: st, changes: noConfigChanges{}, history: cfg.History, phones: cfg.Phones,
+		views:    disclose.New(st),
+		sessions: session.NewStore(st, cfg.Demo, cfg.Now), rateLimits: session.NewLimits(), attempts: newAttemptLimits(), access: cfg.Access,
+		demo: cfg.Demo, countyName: cfg.County, ui: cfg.UI, manualFS: cfg.Manual, webRoot: cfg.WebRoot, text: cfg.Text, now: cfg.Now,
+		background: &s.background, metrics: newMetrics(cfg.Registry), log: cfg.Log.Named("web"),
 	}
-	s.unwatch = cfg.Station.Watch(func(c api.Change) {
-		if c.Stations {
-			s.stationsVersion.Add(1)
-		}
-	})
-	mux := http.NewServeMux()
-	s.api = newAPI(mux, cfg.Station.Mesh().Version)
-	s.rateLimits = session.NewLimits()
-	s.metrics, s.views, s.now = newMetrics(cfg.Registry), disclose.New(cfg.Station), cfg.Now
+	if changes, ok := st.(ConfigChanges); ok {
+		p.changes = changes
+	}
+	p.site = newSite(p)
+	s.unwatch = st.Watch(p.site.onChange) // before the hub's, which tells clients of a new station
 	s.hub = live.New(live.Config{
-		Incidents: cfg.Station, County: cfg.Station, Presence: cfg.Station, Views: s.views,
-		Sessions: s.sessions, Limits: s.rateLimits, DevicesOf: cfg.Access.Devices.Of, Now: cfg.Now,
-		Registry: cfg.Registry, BadInput: s.metrics.bad,
+		Incidents: st, County: st, Presence: st, Views: p.views,
+		Sessions: p.sessions, Limits: p.rateLimits, DevicesOf: cfg.Access.Devices.Of, Now: cfg.Now,
+		Registry: cfg.Registry, BadInput: p.metrics.bad,
 	})
-	s.intake = intake.New(trackedStation{cfg.Station, s})
-	s.routes(mux)
-	s.manual(mux, cfg.Manual)
-	s.handler = s.instrumented(s.guard(mux))
+	p.buildShared(s.hub)
+	s.router, s.health, s.enrolment = newRouter(p), newHealthServer(p), newEnrolServer(p)
+	for _, subject := range []interface{ routes(*router) }{
+		s.health, s.enrolment,
+		newSessionServer(p), newRecoveryServer(p), newPeopleServer(p), newRegisterServer(p), newAuditServer(p),
+		newHeldServer(p), newConfigServer(p), newMapServer(p), newStationServer(p), newCellServer(p), newRaiseServer(p),
+		newActionServer(p), newIncidentServer(p), newDispatchServer(p), newCommTestServer(p), newPhotoServer(p),
+		newHistoryServer(p), newBoardServer(p), newDutyServer(p), newSilenceServer(p), newSocketServer(p), newPageServer(p),
+		newDocServer(p), // last: it describes the routes before it
+	} {
+		subject.routes(s.router)
+	}
 	return s
 }
 
 // Handler serves all routes.
-func (s *Server) Handler() http.Handler { return s.handler }
+func (s *Server) Handler() http.Handler { return s.router.handler }
 
 // SetDraining moves this station's clients to others before it stops for a while, and keeps them there until it is called
 // with false.
 func (s *Server) SetDraining(yes bool) {
-	if s.draining.Store(yes); yes {
+	if s.health.draining.Store(yes); yes {
 		s.hub.MoveClients()
 	}
 }
@@ -150,71 +123,14 @@ func (s *Server) LocalPresence() api.Presence { return s.hub.LocalPresence() }
 // alarm are not counted.
 func (s *Server) Reachable(a api.ForecastQuery) []int { return s.hub.Reachable(a) }
 
+// AnswerInvitation answers a post or centre at which a phone uses an invitation of this station.
+func (s *Server) AnswerInvitation(from alerts.StationID, request []byte) []byte {
+	return s.enrolment.answerInvitation(from, request)
+}
+
 // Close closes every websocket with 4004, and waits until all goroutines have ended.
 func (s *Server) Close() {
 	s.unwatch()
 	s.hub.Close()
 	s.background.Wait()
 }
-
-// recordProblem counts a problem. It logs those that are the station's fault.
-func (s *Server) recordProblem(p *api.Problem, err error) {
-	s.metrics.bad(p.Code)
-	if p.Status >= http.StatusInternalServerError && p.Header == nil { // with Retry-After it is a known condition
-		s.log.Error("request failed", zap.String("code", p.Code), zap.Error(err))
-	}
-}
-
-// instrumented measures requests, and turns panics into problems.
-func (s *Server) instrumented(next http.Handler) http.Handler {
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		began := time.Now()
-		// A copy of r, because guard replaces the body: net/http closes the connection after an unread body only if the
-		// request still has the original one. Otherwise it would read the rest of the body as the next request.
-		r = r.WithContext(context.WithValue(r.Context(), connInfoKey{}, s.connInfoOf(r)))
-		sw := &statusWriter{ResponseWriter: w}
-		defer func() {
-			if v := recover(); v != nil {
-				if err, ok := v.(error); ok && errors.Is(err, http.ErrAbortHandler) {
-					panic(v)
-				}
-				s.log.Error("handler panicked", zap.Any("panic", v), zap.Stack("stack"))
-				if sw.status == 0 {
-					problemOf(errors.New("panic")).Write(sw)
-				}
-			}
-			s.metrics.request(r.Pattern, sw.status, time.Since(began))
-		}()
-		next.ServeHTTP(sw, r)
-	})
-}
-
-// statusWriter remembers the status, and still supports websockets.
-type statusWriter struct {
-	http.ResponseWriter
-	status int
-}
-
-// WriteHeader ignores a second status: an aborted response has sent one.
-func (w *statusWriter) WriteHeader(status int) {
-	if w.status == 0 {
-		w.status = status
-		w.ResponseWriter.WriteHeader(status)
-	}
-}
-
-func (w *statusWriter) Write(b []byte) (int, error) {
-	if w.status == 0 {
-		w.status = http.StatusOK
-	}
-	return w.ResponseWriter.Write(b)
-}
-
-// Hijack implements http.Hijacker.
-func (w *statusWriter) Hijack() (net.Conn, *bufio.ReadWriter, error) {
-	w.status = http.StatusSwitchingProtocols
-	return http.NewResponseController(w.ResponseWriter).Hijack()
-}
-
-// Unwrap supports http.ResponseController.
-func (w *statusWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }

@@ -1,12 +1,14 @@
 package web
 
 import (
+	"bytes"
 	"context"
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/json"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
@@ -14,6 +16,7 @@ import (
 	"github.com/go-webauthn/webauthn/webauthn"
 
 	"hivemesh/alerts"
+	"hivemesh/node/access"
 	"hivemesh/node/api"
 	"hivemesh/node/web/internal/session"
 )
@@ -55,16 +58,29 @@ func keyUserOf(secret alerts.Secret) keyUser {
 	return k
 }
 
+// securityKeys holds the ceremonies of security keys.
+type securityKeys struct {
+	members    Members
+	access     *access.Service
+	site       *site
+	demo       bool
+	countyName string
+}
+
+func newSecurityKeys(p *parts) *securityKeys {
+	return &securityKeys{members: p.members, access: p.access, site: p.site, demo: p.demo, countyName: p.countyName}
+}
+
 // takesKeys reports whether security keys work here: they need https and a domain.
-func (s *Server) takesKeys() bool {
-	return !s.demo && s.station.Self().Kind.Trusted() && s.hasHTTPS() && strings.Contains(s.keyDomain(), ".")
+func (sk *securityKeys) takesKeys() bool {
+	return !sk.demo && sk.members.Self().Kind.Trusted() && sk.site.hasHTTPS() && strings.Contains(sk.keyDomain(), ".")
 }
 
 // keyDomain is the domain that security keys are registered for: the county's, if the station's host name is its id
 // under it.
-func (s *Server) keyDomain() string {
-	self := s.station.Self()
-	u, err := url.Parse(s.url())
+func (sk *securityKeys) keyDomain() string {
+	self := sk.members.Self()
+	u, err := url.Parse(sk.site.url())
 	if err != nil {
 		return ""
 	}
@@ -78,26 +94,26 @@ func (s *Server) keyDomain() string {
 // keyOrigins are the pages whose use of a security key counts here. A key signs the origin of the page, and a desk whose own
 // post is down signs in at another. Pages of villages do not count, since a box can be stolen: the kind is the one in the
 // station's certificate, and the name must be its id, whatever gossip says.
-func (s *Server) keyOrigins() []string {
-	origins, domain := []string{s.url()}, s.keyDomain()
-	for _, st := range s.station.Stations() {
+func (sk *securityKeys) keyOrigins() []string {
+	origins, domain := []string{sk.site.url()}, sk.keyDomain()
+	for _, st := range sk.members.Stations() {
 		u, err := url.Parse(origin(st.URL))
 		if err != nil || u.Scheme != "https" || u.Hostname() != strings.ToLower(string(st.ID))+"."+domain {
 			continue
 		}
-		if certified, known := s.station.Issuer(st.ID); known && certified.Kind.Trusted() {
+		if certified, known := sk.members.Issuer(st.ID); known && certified.Kind.Trusted() {
 			origins = append(origins, u.String())
 		}
 	}
 	return origins
 }
 
-func (s *Server) relyingParty() (*webauthn.WebAuthn, error) {
-	if !s.takesKeys() {
+func (sk *securityKeys) relyingParty() (*webauthn.WebAuthn, error) {
+	if !sk.takesKeys() {
 		return nil, postsOnly("security keys only work at police posts and centres with an https address")
 	}
 	return webauthn.New(&webauthn.Config{
-		RPID: s.keyDomain(), RPDisplayName: "HiveMesh " + s.county, RPOrigins: s.keyOrigins(),
+		RPID: sk.keyDomain(), RPDisplayName: "HiveMesh " + sk.countyName, RPOrigins: sk.keyOrigins(),
 		AuthenticatorSelection: protocol.AuthenticatorSelection{
 			// Keys with a PIN ask for it. One without is still safer than a password.
 			UserVerification: protocol.VerificationPreferred, ResidentKey: protocol.ResidentKeyRequirementDiscouraged,
@@ -107,8 +123,8 @@ func (s *Server) relyingParty() (*webauthn.WebAuthn, error) {
 }
 
 // ownChallenge is a challenge of this station in the library's type.
-func (s *Server) ownChallenge() protocol.URLEncodedBase64 {
-	b, _ := base64.RawURLEncoding.DecodeString(s.access.Challenges.New())
+func (sk *securityKeys) ownChallenge() protocol.URLEncodedBase64 {
+	b, _ := base64.RawURLEncoding.DecodeString(sk.access.Challenges.New())
 	return b
 }
 
@@ -126,25 +142,25 @@ type securityKeyOutput struct {
 
 // beginKey returns the security keys to ask for. For an unknown login, or one without keys, it returns a made-up key,
 // always the same, so that the answer does not reveal which logins exist.
-func (s *Server) beginKey(_ context.Context, c *call, in *beginKeyInput) (*securityKeyOutput, error) {
+func (s *sessionServer) beginKey(_ context.Context, c *call, in *beginKeyInput) (*securityKeyOutput, error) {
 	if wait := s.attempts.take(time.Now(), attempt{"cards", c.from, signInRate}); wait > 0 {
 		return nil, tooManyAttempts(wait, "too many sign-ins from this address", "others are not affected")
 	}
-	rp, err := s.relyingParty()
+	rp, err := s.keys.relyingParty()
 	if err != nil {
 		return nil, err
 	}
-	secret, _ := s.station.Credentials(in.Body.Login)
+	secret, _ := s.registry.Credentials(in.Body.Login)
 	who := keyUserOf(secret)
 	if len(who.keys) == 0 {
-		word, err := s.station.Sign([]byte("hivemesh no key " + in.Body.Login))
+		word, err := s.signer.Sign([]byte("hivemesh no key " + in.Body.Login))
 		if err != nil {
 			return nil, err
 		}
 		id := sha256.Sum256([]byte(word))
 		who = keyUser{id: "nobody", keys: []webauthn.Credential{{ID: id[:]}}}
 	}
-	options, _, err := rp.BeginLogin(who, webauthn.WithChallenge(s.ownChallenge()))
+	options, _, err := rp.BeginLogin(who, webauthn.WithChallenge(s.keys.ownChallenge()))
 	if err != nil {
 		return nil, err
 	}
@@ -158,11 +174,11 @@ func wrongKey() *api.Problem {
 		"try again, or sign in with the password").At("body.assertion")
 }
 
-func (s *Server) signInKey(c *call, f *api.SignInForm) (*sessionOutput, error) {
+func (s *sessionServer) signInKey(c *call, f *api.SignInForm) (*sessionOutput, error) {
 	if wait := s.attempts.take(time.Now(), attempt{"cards", c.from, signInRate}); wait > 0 {
 		return nil, tooManyAttempts(wait, "too many sign-ins from this address", "others are not affected")
 	}
-	rp, err := s.relyingParty()
+	rp, err := s.keys.relyingParty()
 	if err != nil {
 		return nil, err
 	}
@@ -174,7 +190,7 @@ func (s *Server) signInKey(c *call, f *api.SignInForm) (*sessionOutput, error) {
 	if err != nil {
 		return nil, wrongKey()
 	}
-	secret, _ := s.station.Credentials(f.Login)
+	secret, _ := s.registry.Credentials(f.Login)
 	who := keyUserOf(secret)
 	challenge := parsed.Response.CollectedClientData.Challenge
 	asked, err := base64.RawURLEncoding.DecodeString(challenge)
@@ -192,5 +208,32 @@ func (s *Server) signInKey(c *call, f *api.SignInForm) (*sessionOutput, error) {
 	if err := s.access.Challenges.Use(challenge); err != nil {
 		return nil, wrongKey()
 	}
-	return s.startSession(c, session.DeskClaims(secret, api.AuthKey))
+	return s.starter.startSession(c, session.DeskClaims(secret, api.AuthKey))
+}
+
+// verifyNewKey checks the answer of a new security key and returns it in storable form.
+func (sk *securityKeys) verifyNewKey(rp *webauthn.WebAuthn, who keyUser, credential map[string]any) ([]byte, bool) {
+	answer, err := json.Marshal(credential)
+	if err != nil {
+		return nil, false
+	}
+	parsed, err := protocol.ParseCredentialCreationResponseBytes(answer)
+	if err != nil {
+		return nil, false
+	}
+	challenge := parsed.Response.CollectedClientData.Challenge
+	asked, err := base64.RawURLEncoding.DecodeString(challenge)
+	if err != nil {
+		return nil, false
+	}
+	_, ceremony, err := rp.BeginRegistration(who, newKeyOptions(who, asked)) // rebuilds the session: nothing is stored between the two requests
+	if err != nil {
+		return nil, false
+	}
+	key, err := rp.CreateCredential(who, *ceremony, parsed)
+	if err != nil || slices.ContainsFunc(who.keys, func(k webauthn.Credential) bool { return bytes.Equal(k.ID, key.ID) }) {
+		return nil, false
+	}
+	written, err := json.Marshal(key)
+	return written, err == nil && sk.access.Challenges.Use(challenge) == nil
 }

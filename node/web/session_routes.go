@@ -15,24 +15,6 @@ import (
 	"hivemesh/node/web/internal/session"
 )
 
-type (
-	getOperation  func(path, id, summary string, tags ...string) huma.Operation
-	postOperation func(path, id, summary string, status int, tags ...string) huma.Operation
-)
-
-// sessionRoutes registers sign-in and sign-out.
-func (s *Server) sessionRoutes(get getOperation, post postOperation) {
-	withDoc := func(op huma.Operation, doc string) huma.Operation {
-		op.Description = doc
-		return op
-	}
-	add(s, anyone, withDoc(get("/v1/entry", "get-entry", "Get the ways to sign in", "session"), entryDoc), s.entry)
-	add(s, anyone, withDoc(post("/v1/session", "sign-in", "Sign in", 200, "session"), signInDoc), s.signIn)
-	add(s, anyone, withDoc(post("/v1/session/key", "begin-key", "Start signing in with a security key", 200, "session"), keyDoc), s.beginKey)
-	add(s, signedIn, get("/v1/session", "who-am-i", "Get the current session", "session"), s.whoAmI)
-	add(s, signedIn, huma.Operation{Method: http.MethodDelete, Path: "/v1/session", OperationID: signOutID, Summary: "Sign out", Tags: []string{"session"}}, s.signOut)
-}
-
 const (
 	entryDoc = "Returns a challenge for signing in with a card. It works once, within a minute. The device signs " +
 		"`hivemesh sign-in`, a zero byte, the id of this station, another zero byte and the challenge as text, with " +
@@ -41,6 +23,43 @@ const (
 		"with `password` or `assertion` (police posts and centres); `card`, `challenge` and `signature` (any station); `kiosk`, through the station's own " +
 		"kiosk listener; `resident`, for somebody without an account, who may only report and follow the own reports. With the token of an earlier session in Authorization, its websockets continue in the new one."
 )
+
+// sessionServer signs people in and out.
+type sessionServer struct {
+	members    Members
+	county     County
+	signer     Signer
+	registry   PeopleRegistry
+	sockets    sessionSockets
+	sessions   *session.Store
+	attempts   *attemptLimits
+	access     *access.Service
+	site       *site
+	cards      *cardIssuer
+	starter    *sessionStarter
+	passwords  *passwords
+	keys       *securityKeys
+	demo       bool
+	countyName string
+	now        func() time.Time
+	log        *zap.Logger
+}
+
+func newSessionServer(p *parts) *sessionServer {
+	return &sessionServer{
+		members: p.members, county: p.county, signer: p.signer, registry: p.registry, sockets: p.sockets, sessions: p.sessions,
+		attempts: p.attempts, access: p.access, site: p.site, cards: p.cards, starter: p.starter, passwords: p.passwords,
+		keys: p.keys, demo: p.demo, countyName: p.countyName, now: p.now, log: p.log,
+	}
+}
+
+func (s *sessionServer) routes(r *router) {
+	add(r, anyone, withDoc(get("/v1/entry", "get-entry", "Get the ways to sign in", "session"), entryDoc), s.entry)
+	add(r, anyone, withDoc(post("/v1/session", "sign-in", "Sign in", 200, "session"), signInDoc), s.signIn)
+	add(r, anyone, withDoc(post("/v1/session/key", "begin-key", "Start signing in with a security key", 200, "session"), keyDoc), s.beginKey)
+	add(r, signedIn, get("/v1/session", "who-am-i", "Get the current session", "session"), s.whoAmI)
+	add(r, signedIn, huma.Operation{Method: http.MethodDelete, Path: "/v1/session", OperationID: signOutID, Summary: "Sign out", Tags: []string{"session"}}, s.signOut)
+}
 
 type entryOutput struct{ Body api.EntryResponse }
 
@@ -55,29 +74,29 @@ func yearsKept(r *alerts.Rules) (y api.YearSpan) {
 	return y
 }
 
-func (s *Server) entry(_ context.Context, c *call, _ *struct{}) (*entryOutput, error) {
-	self, out := s.station.Self(), &entryOutput{}
+func (s *sessionServer) entry(_ context.Context, c *call, _ *struct{}) (*entryOutput, error) {
+	self, out := s.members.Self(), &entryOutput{}
 	b := &out.Body
-	b.County, b.Station = s.county, api.StationName{ID: self.ID, Name: self.Name, Kind: self.Kind}
+	b.County, b.Station = s.countyName, api.StationName{ID: self.ID, Name: self.Name, Kind: self.Kind}
 	b.Demo, b.Kiosk, b.Secure, b.Methods = s.demo, c.kiosk, c.secure, []api.AuthMethod{}
 	if !s.demo {
 		b.Methods = append(b.Methods, api.AuthCard)
 		if self.Kind.Trusted() {
 			b.Methods = append(b.Methods, api.AuthPassword)
 		}
-		if s.takesKeys() {
+		if s.keys.takesKeys() {
 			b.Methods = append(b.Methods, api.AuthKey)
 		}
 	}
-	rules := s.station.Rules()
+	rules := s.county.Rules()
 	b.Controller, b.KeepYears, b.Board = rules.Controller, yearsKept(rules), rules.BoardOpen()
 	b.Challenge, b.Expires = s.access.Challenges.New(), alerts.Stamp(time.Now().Add(access.ChallengeLife))
 	return out, nil
 }
 
 // demoOnly refuses requests for the demo's sign-in outside the demo, or from other machines.
-func (s *Server) demoOnly(c *call) error {
-	if !s.demo {
+func demoOnly(demo bool, c *call) error {
+	if !demo {
 		return api.NewProblem(http.StatusNotFound, "no_demo", "this station has no demo sign-in", "enrol at a station of your county")
 	}
 	if !c.loopback {
@@ -93,15 +112,15 @@ type sessionOutput struct {
 	Body      api.SessionBody
 }
 
-func (s *Server) signIn(ctx context.Context, c *call, in *signInInput) (*sessionOutput, error) {
+func (s *sessionServer) signIn(ctx context.Context, c *call, in *signInInput) (*sessionOutput, error) {
 	f := &in.Body
 	if s.demo {
 		return s.signInDemo(c, f)
 	}
 	if f.Person != "" {
-		return nil, s.demoOnly(c)
+		return nil, demoOnly(s.demo, c)
 	}
-	if err := s.requireSecure(c); err != nil {
+	if err := requireSecure(c); err != nil {
 		return nil, err
 	}
 	ways := 0
@@ -123,11 +142,11 @@ func (s *Server) signIn(ctx context.Context, c *call, in *signInInput) (*session
 	case f.Assertion != nil && f.Password == "":
 		return s.signInKey(c, f)
 	}
-	return s.signInPassword(ctx, c, f)
+	return s.passwords.signInPassword(ctx, c, f)
 }
 
 // requireSecure refuses credentials that somebody on the way could read.
-func (s *Server) requireSecure(c *call) error {
+func requireSecure(c *call) error {
 	if c.secure {
 		return nil
 	}
@@ -135,8 +154,8 @@ func (s *Server) requireSecure(c *call) error {
 		"open the station by its https:// address").At("header.Host")
 }
 
-func (s *Server) signInDemo(c *call, f *api.SignInForm) (*sessionOutput, error) {
-	if err := s.demoOnly(c); err != nil {
+func (s *sessionServer) signInDemo(c *call, f *api.SignInForm) (*sessionOutput, error) {
+	if err := demoOnly(s.demo, c); err != nil {
 		return nil, err
 	}
 	if f.Resident != "" && f.Person == "" && !f.Kiosk {
@@ -147,71 +166,36 @@ func (s *Server) signInDemo(c *call, f *api.SignInForm) (*sessionOutput, error) 
 	}
 	say := session.Claims{Person: f.Person}
 	if f.Kiosk {
-		say.Kiosk = s.station.Self().ID
-	} else if _, ok := s.station.Person(f.Person); !ok {
+		say.Kiosk = s.members.Self().ID
+	} else if _, ok := s.county.Person(f.Person); !ok {
 		return nil, api.NewProblem(http.StatusNotFound, "unknown_person", "there is no such person in the demo county", "see GET /v1/people").At("body.person")
 	}
-	return s.startSession(c, say)
-}
-
-// startSession opens a session. If the request has the token of an earlier one, even expired, that one's websockets
-// continue in the new session.
-func (s *Server) startSession(c *call, say session.Claims) (*sessionOutput, error) {
-	now := s.now()
-	old, refused := s.sessions.IdentifyForAlarms(c.token, now)
-	if refused == nil && say.Kiosk != "" && say.Since == 0 && old.Person == api.KioskPerson(say.Kiosk) {
-		say.Since = old.ProvenAt.UnixMilli() // the page was reloaded, and its receipt goes on
-	}
-	if (say.Method != "" || say.Kiosk != "") && say.Since == 0 {
-		say.Since = now.UnixMilli()
-	}
-	token, err := s.sessions.Open(say, now)
-	if err != nil {
-		return nil, err
-	}
-	w, p := s.sessions.Identify(token, now)
-	if p != nil {
-		return nil, p
-	}
-	if refused == nil && say.Method != "" && old.Person == w.Person {
-		s.hub.ContinueSession(old.Key, w)
-	}
-	out := &sessionOutput{SetCookie: []http.Cookie{s.cookie(token, session.Life)}, Body: s.sessionInfo(w)}
-	out.Body.Token = token
-	return out, nil
-}
-
-func (s *Server) sessionInfo(w *session.Principal) api.SessionBody {
-	b := api.SessionBody{Person: w.Info(), Station: s.station.Self().ID, Kiosk: w.Kiosk, Expires: alerts.Stamp(w.Expires), Method: w.Method}
-	if w.Method.AtDesk() {
-		b.Idle = int(session.IdleLimit.Seconds())
-	}
-	return b
+	return s.starter.startSession(c, say)
 }
 
 type whoOutput struct{ Body api.SessionBody }
 
-func (s *Server) whoAmI(_ context.Context, c *call, _ *struct{}) (*whoOutput, error) {
-	return &whoOutput{Body: s.sessionInfo(c.who)}, nil
+func (s *sessionServer) whoAmI(_ context.Context, c *call, _ *struct{}) (*whoOutput, error) {
+	return &whoOutput{Body: s.starter.sessionInfo(c.who)}, nil
 }
 
 type signOutOutput struct {
 	SetCookie http.Cookie `header:"Set-Cookie"`
 }
 
-func (s *Server) signOut(ctx context.Context, c *call, _ *struct{}) (*signOutOutput, error) {
+func (s *sessionServer) signOut(ctx context.Context, c *call, _ *struct{}) (*signOutOutput, error) {
 	s.sessions.SignOut(c.who, s.now())
-	s.hub.CloseSession(c.who.Key)
+	s.sockets.CloseSession(c.who.Key)
 	s.endEverywhere(ctx, c.who)
-	return &signOutOutput{SetCookie: s.cookie("", -time.Second)}, nil
+	return &signOutOutput{SetCookie: s.site.cookie("", -time.Second)}, nil
 }
 
 // signOutRate limits how many sign-outs of one person are passed on: each stays in the county's record.
 var signOutRate = session.Rate{PerSecond: 1. / 3600, Burst: 20}
 
 // endEverywhere tells the other posts and centres of a sign-out. Sessions of villages and residents are valid nowhere else.
-func (s *Server) endEverywhere(ctx context.Context, w *session.Principal) {
-	self := s.station.Self()
+func (s *sessionServer) endEverywhere(ctx context.Context, w *session.Principal) {
+	self := s.members.Self()
 	if w.Method == "" || !self.Kind.Trusted() {
 		return
 	}
@@ -221,7 +205,43 @@ func (s *Server) endEverywhere(ctx context.Context, w *session.Principal) {
 	}
 	station := alerts.Subject{Station: self.ID, Kind: self.Kind}
 	end := alerts.AccessEnded{Person: w.Person, Device: w.AsDevice()}
-	if _, err := s.station.EndAccess(context.WithoutCancel(ctx), station, uuid.NewString(), end); err != nil {
+	if _, err := s.registry.EndAccess(context.WithoutCancel(ctx), station, uuid.NewString(), end); err != nil {
 		s.log.Warn("sign-out not passed on; the session stays valid at other posts until it expires", zap.Error(err))
 	}
+}
+
+func (s *sessionServer) signInCard(c *call, f *api.SignInForm) (*sessionOutput, error) {
+	if wait := s.attempts.take(time.Now(), attempt{"cards", c.from, signInRate}); wait > 0 {
+		return nil, tooManyAttempts(wait, "too many sign-ins from this address", "others are not affected")
+	}
+	card, by, p := s.cards.readCard(f.Card)
+	if p != nil {
+		return nil, p
+	}
+	if err := card.VerifySignIn(s.members.Self().ID, f.Challenge, f.Signature); err != nil {
+		return nil, api.NewProblem(http.StatusUnauthorized, "wrong_signature", err.Error(), "sign the challenge of this station's GET /v1/entry with the card's key").At("body.signature")
+	}
+	if err := s.access.Challenges.Use(f.Challenge); err != nil {
+		return nil, api.NewProblem(http.StatusUnauthorized, "wrong_challenge", err.Error(), "get a new one at GET /v1/entry").At("body.challenge")
+	}
+	out, err := s.starter.startCardSession(c, card, by)
+	if err != nil {
+		return nil, err
+	}
+	s.cards.noteDevice(card, "")
+	out.Body.Card, err = s.cards.renewCard(card)
+	return out, err
+}
+
+func (s *sessionServer) signInKiosk(c *call, f *api.SignInForm) (*sessionOutput, error) {
+	if !c.kiosk {
+		return nil, api.NewProblem(http.StatusForbidden, "not_the_kiosk", "the kiosk's session can only be opened on the machine itself, at the kiosk's own address",
+			"open http://127.0.0.1 with the kiosk's port there, or enrol this device as a kiosk with an invitation").At("body.kiosk")
+	}
+	self := s.members.Self().ID
+	out, err := s.starter.startSession(c, session.Claims{Kiosk: self, Method: api.AuthKiosk})
+	if err == nil && len(f.Key) > 0 {
+		_, out.Body.Card, err = s.cards.newCard("", self, f.Key, s.now())
+	}
+	return out, err
 }

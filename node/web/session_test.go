@@ -90,7 +90,7 @@ func TestAStolenBoxsWord(t *testing.T) {
 		for person, want := range map[string]int{"admin": 401, "officer": 401, "neighbour": 401, "volunteer": 200} {
 			h := newHandset(t)
 			var err error
-			if _, h.card, err = thief.newCard(alerts.PersonID(person), "", h.spki, time.Now()); err != nil {
+			if _, h.card, err = thief.enrolment.cards.newCard(alerts.PersonID(person), "", h.spki, time.Now()); err != nil {
 				t.Fatal(err)
 			}
 			if a := v.signInCard("hancun-post", h, ""); a.status != want {
@@ -99,7 +99,7 @@ func TestAStolenBoxsWord(t *testing.T) {
 		}
 		h := newHandset(t)
 		var err error
-		if _, h.card, err = thief.newCard("", "zhangyong", h.spki, time.Now()); err != nil {
+		if _, h.card, err = thief.enrolment.cards.newCard("", "zhangyong", h.spki, time.Now()); err != nil {
 			t.Fatal(err)
 		}
 		if a := v.signInCard("hancun-post", h, ""); a.status != 401 {
@@ -226,8 +226,8 @@ func TestADeskIsFamiliarToEveryShift(t *testing.T) {
 			sent = append(sent, name)
 		}
 		cookies := strings.Join(sent, "; ")
-		s := v.ports["hancun-post"].server
-		if s.anyKnownBrowser(cookies) == "" || s.knownBrowserOf(cookies, "dispatcher") == "" || s.knownBrowserOf(cookies, "far") != "" || v.ports["caojiawu-post"].server.anyKnownBrowser(cookies) != "" {
+		s := v.ports["hancun-post"].server.enrolment.passwords
+		if s.anyKnownBrowser(cookies) == "" || s.knownBrowserOf(cookies, "dispatcher") == "" || s.knownBrowserOf(cookies, "far") != "" || v.ports["caojiawu-post"].server.enrolment.passwords.anyKnownBrowser(cookies) != "" {
 			t.Errorf("familiar by %q to %q, %q", cookies, s.knownBrowserOf(cookies, "dispatcher"), s.knownBrowserOf(cookies, "far"))
 		}
 	})
@@ -259,7 +259,7 @@ func TestANewRoleCountsWhereTheLiveLinkGoesOn(t *testing.T) {
 
 func (v *town) setPassword(person, login string) {
 	v.t.Helper()
-	hash, err := v.ports["hancun-post"].server.access.Passwords.Hash(v.t.Context(), goodPassword)
+	hash, err := v.ports["hancun-post"].server.enrolment.access.Passwords.Hash(v.t.Context(), goodPassword)
 	if err != nil {
 		v.t.Fatal(err)
 	}
@@ -377,7 +377,7 @@ func TestAnOldCard(t *testing.T) {
 			{access.CardLife, "xinzhuang", 401, false, "it has ended"},
 		} {
 			var err error
-			if _, h.card, err = v.ports["hancun-post"].server.newCard("volunteer", "", h.spki, time.Now().Add(-c.age)); err != nil {
+			if _, h.card, err = v.ports["hancun-post"].server.enrolment.cards.newCard("volunteer", "", h.spki, time.Now().Add(-c.age)); err != nil {
 				t.Fatal(err)
 			}
 			a := v.signInCard(c.at, h, "")

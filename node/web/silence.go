@@ -9,6 +9,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/submit/intake"
+	"hivemesh/node/web/internal/disclose"
 )
 
 const silenceDoc = "Places where a new alert of the category would reach nobody nearby: grids, landmarks and stations, the worst " +
@@ -38,6 +39,28 @@ type SilenceMap struct {
 	Mute     []alerts.StationID `json:"mute" doc:"stations that did not report who is connected"`
 }
 
+// silenceServer shows where an alert would reach nobody.
+type silenceServer struct {
+	members      Members
+	county       County
+	responders   Responders
+	watchBriefly func() // makes other stations report presence
+	views        *disclose.Views
+	now          func() time.Time
+
+	silenceCache silenceCache
+}
+
+func newSilenceServer(p *parts) *silenceServer {
+	return &silenceServer{
+		members: p.members, county: p.county, responders: p.responders, watchBriefly: p.watchBriefly, views: p.views, now: p.now,
+	}
+}
+
+func (s *silenceServer) routes(r *router) {
+	add(r, signedIn, withDoc(get("/v1/silence", "get-silence", "Get the places where an alert would reach nobody", "duty"), silenceDoc), s.silence)
+}
+
 type silenceInput struct {
 	Category string `query:"category" required:"true" maxLength:"40"`
 }
@@ -50,15 +73,15 @@ type silenceCache struct {
 	last map[string]SilenceMap
 }
 
-func (s *Server) silence(ctx context.Context, c *call, in *silenceInput) (*silenceOutput, error) {
+func (s *silenceServer) silence(ctx context.Context, c *call, in *silenceInput) (*silenceOutput, error) {
 	if err := alerts.MayReadSilence(c.who.Subject); err != nil {
 		return nil, err
 	}
-	cat, known := s.station.Rules().Categories[in.Category]
+	cat, known := s.county.Rules().Categories[in.Category]
 	if !known {
-		return nil, intake.UnknownCategory(s.station.Rules(), in.Category).At("query.category")
+		return nil, intake.UnknownCategory(s.county.Rules(), in.Category).At("query.category")
 	}
-	s.hub.WatchBriefly()
+	s.watchBriefly()
 	s.awaitPresence(ctx)
 	now := s.now()
 	s.silenceCache.mu.Lock()
@@ -76,7 +99,7 @@ func (s *Server) silence(ctx context.Context, c *call, in *silenceInput) (*silen
 }
 
 // silenceFor leaves the places in the areas of who.
-func (s *Server) silenceFor(who alerts.Subject, b SilenceMap) *silenceOutput {
+func (s *silenceServer) silenceFor(who alerts.Subject, b SilenceMap) *silenceOutput {
 	o := s.views.OutlookOf(who)
 	b.Spots = slices.DeleteFunc(slices.Clone(b.Spots), func(x SilentSpot) bool { return alerts.MayReadSilence(o.Near(x.Place)) != nil })
 	return &silenceOutput{Body: b}
@@ -87,14 +110,14 @@ func (s *Server) silenceFor(who alerts.Subject, b SilenceMap) *silenceOutput {
 const silenceWait = 4 * time.Second
 
 // awaitPresence waits until every connected station has reported, at most silenceWait.
-func (s *Server) awaitPresence(ctx context.Context) {
+func (s *silenceServer) awaitPresence(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, silenceWait)
 	defer cancel()
 	look := time.NewTicker(silenceWait / 20)
 	defer look.Stop()
 	for {
-		said := s.station.Presences()
-		if !slices.ContainsFunc(s.station.Stations(), func(st api.StationInfo) bool {
+		said := s.responders.Presences()
+		if !slices.ContainsFunc(s.members.Stations(), func(st api.StationInfo) bool {
 			return st.Alive && !slices.ContainsFunc(said, func(p api.Presence) bool { return p.Station == st.ID })
 		}) {
 			return
@@ -107,10 +130,10 @@ func (s *Server) awaitPresence(ctx context.Context) {
 	}
 }
 
-func (s *Server) silenceOf(id string, cat alerts.Category) SilenceMap {
+func (s *silenceServer) silenceOf(id string, cat alerts.Category) SilenceMap {
 	b := SilenceMap{Category: id, Alarm: len(cat.Rings) > 0, Spots: []SilentSpot{}, Mute: []alerts.StationID{}}
 	var spots []alerts.Spot
-	territory := s.station.Territory()
+	territory := s.county.Territory()
 	for _, g := range territory.Grids() {
 		if g.Centre != nil {
 			spots = append(spots, alerts.Spot{Name: g.Name, Kind: "grid", At: *g.Centre, Radius: g.Radius})
@@ -119,13 +142,13 @@ func (s *Server) silenceOf(id string, cat alerts.Category) SilenceMap {
 	for _, l := range territory.Landmarks {
 		spots = append(spots, alerts.Spot{Name: l.Name, Kind: "landmark", At: l.Point})
 	}
-	said := s.station.Presences()
+	said := s.responders.Presences()
 	var heard []alerts.ListenerCount
 	for _, p := range said {
 		heard = append(heard, p.Listeners...)
 	}
 	var mute []alerts.SilentStation
-	for _, st := range s.station.Stations() {
+	for _, st := range s.members.Stations() {
 		if st.Place != nil {
 			spots = append(spots, alerts.Spot{Name: st.Name, Kind: "station", At: *st.Place})
 		}

@@ -32,9 +32,9 @@ type similarOutput struct {
 }
 
 // similar is for people who see the incident in full, since it tells where other incidents are.
-func (s *Server) similar(_ context.Context, c *call, in *incidentInput) (*similarOutput, error) {
-	rules := s.station.Rules()
-	i, ok := s.station.Incident(in.ID)
+func (s *incidentServer) similar(_ context.Context, c *call, in *incidentInput) (*similarOutput, error) {
+	rules := s.county.Rules()
+	i, ok := s.incidents.Incident(in.ID)
 	if !ok || rules.ClassOf(c.who.Subject, i) == "" {
 		return nil, unknownIncident()
 	}
@@ -42,10 +42,10 @@ func (s *Server) similar(_ context.Context, c *call, in *incidentInput) (*simila
 		return nil, &alerts.Denied{Reason: "only those who work the incident may see possible duplicates"}
 	}
 	out := &similarOutput{}
-	out.Body.Similar = s.similarTo(c.who, i, s.station.Open())
+	out.Body.Similar = s.similarTo(c.who, i, s.incidents.Open())
 	out.Body.Merged = []alerts.Shown{}
-	for _, id := range alerts.MergedInto(i.ID, s.station.Linked()) {
-		if m, ok := s.station.Incident(id); ok {
+	for _, id := range alerts.MergedInto(i.ID, s.incidents.Linked()) {
+		if m, ok := s.incidents.Incident(id); ok {
 			if shown, ok := rules.Redact(c.who.Subject, m); ok {
 				out.Body.Merged = append(out.Body.Merged, shown)
 			}
@@ -54,8 +54,8 @@ func (s *Server) similar(_ context.Context, c *call, in *incidentInput) (*simila
 	return out, nil
 }
 
-func (s *Server) similarTo(w *session.Principal, i *alerts.Incident, all []*alerts.Incident) []SimilarIncident {
-	rules := s.station.Rules()
+func (s *incidentServer) similarTo(w *session.Principal, i *alerts.Incident, all []*alerts.Incident) []SimilarIncident {
+	rules := s.county.Rules()
 	out := []SimilarIncident{}
 	for _, o := range rules.Similar(i, all) {
 		if alerts.Full(rules.ClassOf(w.Subject, o.Incident)) {
@@ -75,9 +75,9 @@ type allSimilarOutput struct {
 }
 
 // allSimilar marks duplicates in a dispatcher's queue.
-func (s *Server) allSimilar(_ context.Context, c *call, _ *struct{}) (*allSimilarOutput, error) {
-	rules := s.station.Rules()
-	open := slices.DeleteFunc(s.station.Open(), func(i *alerts.Incident) bool {
+func (s *incidentServer) allSimilar(_ context.Context, c *call, _ *struct{}) (*allSimilarOutput, error) {
+	rules := s.county.Rules()
+	open := slices.DeleteFunc(s.incidents.Open(), func(i *alerts.Incident) bool {
 		return !alerts.Full(rules.ClassOf(c.who.Subject, i))
 	})
 	out := &allSimilarOutput{}
@@ -91,18 +91,18 @@ func (s *Server) allSimilar(_ context.Context, c *call, _ *struct{}) (*allSimila
 }
 
 // mergeTarget is the incident that i is worked on as: i itself unless it was merged.
-func (s *Server) mergeTarget(i *alerts.Incident) *alerts.Incident {
-	return i.MergeTarget(s.station.Incident)
+func mergeTarget(incidents Incidents, i *alerts.Incident) *alerts.Incident {
+	return i.MergeTarget(incidents.Incident)
 }
 
 // actionTarget is the incident that an action on i belongs to: the verdict of whoever raised a merged incident counts in the
 // one that it went into, and a department's reply in the one that was referred to it.
-func (s *Server) actionTarget(i *alerts.Incident, b alerts.Body) (alerts.IncidentID, alerts.Body) {
+func (s *actionServer) actionTarget(i *alerts.Incident, b alerts.Body) (alerts.IncidentID, alerts.Body) {
 	switch b := b.(type) {
 	case *alerts.Replied:
-		return s.station.Rules().ReplyTarget(i, b), b
+		return s.county.Rules().ReplyTarget(i, b), b
 	case *alerts.Rated:
-		target := s.mergeTarget(i)
+		target := mergeTarget(s.incidents, i)
 		if own, moved := i.RatingFor(target, b); moved {
 			return target.ID, own
 		}
@@ -110,11 +110,11 @@ func (s *Server) actionTarget(i *alerts.Incident, b alerts.Body) (alerts.Inciden
 	return i.ID, b
 }
 
-func (s *Server) mergedStatus(i *alerts.Incident) *api.MergedStatus {
-	root := s.mergeTarget(i)
+func (s *incidentServer) mergedStatus(i *alerts.Incident) *api.MergedStatus {
+	root := mergeTarget(s.incidents, i)
 	if root == i {
 		return nil
 	}
-	departments, appointment := s.station.Rules().ForMergedReporter(root, i)
+	departments, appointment := s.county.Rules().ForMergedReporter(root, i)
 	return &api.MergedStatus{Status: root.Status, Rated: root.HasRatingOf(i.ID), Departments: departments, Appointment: appointment}
 }

@@ -22,9 +22,10 @@ type Names struct {
 	former []alerts.Coded // categories that Rules no longer has
 }
 
-func (s *Server) names() Names {
-	n := Names{Rules: s.station.Rules(), Stations: map[alerts.StationID]string{}, former: s.formerNames(alerts.KindRulesSet)}
-	for _, i := range s.station.Stations() {
+// displayNames are the names in force, and those that earlier rules had.
+func displayNames(members Members, county County, changes ConfigChanges) Names {
+	n := Names{Rules: county.Rules(), Stations: map[alerts.StationID]string{}, former: changes.FormerNames(alerts.KindRulesSet)}
+	for _, i := range members.Stations() {
 		n.Stations[i.ID] = i.Name
 	}
 	return n
@@ -144,13 +145,13 @@ var historyHeads = []string{
 }
 
 // historyTable is the result of a search, up to maxExport incidents.
-func (s *Server) historyTable(ctx context.Context, c *call, in *SearchInput) (sheet.Table, error) {
+func (s *historyServer) historyTable(ctx context.Context, c *call, in *SearchInput) (sheet.Table, error) {
 	t := sheet.Table{Name: "历史 History", Headers: historyHeads}
 	search, err := s.search(c, in)
 	if err != nil {
 		return t, err
 	}
-	past, err := s.requireHistory()
+	past, err := requireHistory(s.history)
 	if err != nil {
 		return t, err
 	}
@@ -160,7 +161,7 @@ func (s *Server) historyTable(ctx context.Context, c *call, in *SearchInput) (sh
 		return t, err
 	}
 	s.withoutSealedWords(c.who, list)
-	return foundTable(list, more, s.names()), nil
+	return foundTable(list, more, displayNames(s.members, s.county, s.changes)), nil
 }
 
 // foundTable says in its last row if incidents are missing, for readers who count rows.

@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"hivemesh/alerts"
-	"hivemesh/node/web/internal/session"
 )
 
 // Territory is the county's territory as maps draw it.
@@ -87,20 +86,18 @@ const setTerritoryDoc = "Requires an admin at a police post or centre. The terri
 	"street) as polygons or as points with a radius, and landmarks. It replaces the whole territory. `version` " +
 	"is the version that it was edited from; if another one is in force, the answer is 409." + lossesDoc
 
-func (s *Server) setTerritory(ctx context.Context, c *call, in *setConfigInput) (*submittedOutput, error) {
+func (s *configServer) setTerritory(ctx context.Context, c *call, in *setConfigInput) (*submittedOutput, error) {
 	return s.setConfig(ctx, c, in, alerts.KindTerritorySet, "/v1/territory")
 }
 
-func (s *Server) territoryText(context.Context, *call, *struct{}) (*configOutput, error) {
+func (s *configServer) territoryText(context.Context, *call, *struct{}) (*configOutput, error) {
 	return s.configText(alerts.KindTerritorySet), nil
 }
 
-// jurisdiction is who is responsible for the incident's place; nil unless w sees the incident in full.
-func (s *Server) jurisdiction(w *session.Principal, i *alerts.Incident) *alerts.Jurisdiction {
-	rules := s.station.Rules()
-	if !alerts.Full(rules.ClassOf(w.Subject, i)) {
-		return nil
-	}
-	j := s.station.Territory().Jurisdiction(i.Raised.Place, rules.LevelOf(i))
-	return &j
+type gridsOutput struct{ Body Territory }
+
+func (s *configServer) grids(context.Context, *call, *struct{}) (*gridsOutput, error) {
+	out := &gridsOutput{Body: territoryView(s.county.Territory())}
+	out.Body.Former = s.changes.FormerNames(alerts.KindTerritorySet)
+	return out, nil
 }

@@ -147,7 +147,7 @@ func CloseCodes() []CloseCode {
 	return []CloseCode{closeSlow, CloseEnded, closeHello, CloseMany, closeDown}
 }
 
-// Clients reconnect after every code except closeEnded and closeHello.
+// Clients reconnect after every code except CloseEnded and closeHello.
 var (
 	closeSlow  = CloseCode{4000, "slow, resume"}
 	CloseEnded = CloseCode{4001, "session ended"}

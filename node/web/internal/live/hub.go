@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	// Heartbeat is how often each socket is pinged, deadAfter how long a silent one is kept (UX.md).
+	// Heartbeat is how often each socket is pinged, DeadAfter how long a silent one is kept (UX.md).
 	Heartbeat = 10 * time.Second
 	DeadAfter = 25 * time.Second
 	// Tick is the interval of pings, positions and session checks.

@@ -82,7 +82,7 @@ type tally struct {
 	n       api.Counts
 	endedAt time.Time
 
-	unreported []deviceMark // if there are any, the tally is in hub.changedTallies
+	unreported []deviceMark // if there are any, the tally is in Hub.changedTallies
 	since      time.Time    // when the first of them was counted
 	reported   api.Counts
 }

@@ -33,7 +33,7 @@ const (
 	keepBuffer = 4 << 10
 )
 
-// socket is one websocket. hub.mu guards its state, except the queue, which has its own lock; methods whose names end
+// socket is one websocket. Hub.mu guards its state, except the queue, which has its own lock; methods whose names end
 // in Locked need the latter held. One goroutine reads; the hub's writers write.
 type socket struct {
 	hub  *Hub
@@ -43,8 +43,8 @@ type socket struct {
 
 	joins bool // speaks joinedSubprotocol
 
-	// Set at hello, under hub.mu.
-	slot            int // index in hub.sockets; -1 before hello and after detach
+	// Set at hello, under Hub.mu.
+	slot            int // index in Hub.sockets; -1 before hello and after detach
 	who             *session.Principal
 	deviceName      string        // the device's id, from hello
 	device          *device       // shared by all sockets of one person on one device
@@ -52,7 +52,7 @@ type socket struct {
 	fix             fix           // the report of position
 	movedAt         time.Time     // since when the device has reported that point
 	home            *alerts.Point
-	square          square // where hub.places has it
+	square          square // where Hub.places has it
 	squareSlot      int    // index there, plus 1; 0: it is not in the index
 	duty            bool
 	shared          bool // other stations know the position
@@ -81,7 +81,7 @@ type socket struct {
 
 	mu        sync.Mutex
 	queue     []item  // by priority, then oldest first
-	extraRoom int     // frames allowed beyond maxQueue until the queue is empty
+	extraRoom int     // frames allowed beyond MaxQueue until the queue is empty
 	inQueue   [2]bool // which queues of the writers contain the socket
 	writing   bool    // a writer is active; there is only one at a time
 	closing   bool    // the close frame is queued or written; nothing else follows
@@ -134,13 +134,13 @@ func (s *socket) writerQueueLocked() (at int, ok bool) {
 	return at, true
 }
 
-// pushHistory queues the history that the client asked for, regardless of maxQueue.
+// pushHistory queues the history that the client asked for, regardless of MaxQueue.
 func (s *socket) pushHistory(items []item) {
 	s.reserve(len(items))
 	s.push(items...)
 }
 
-// reserve allows more frames than maxQueue until the queue is empty.
+// reserve allows more frames than MaxQueue until the queue is empty.
 func (s *socket) reserve(frames int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

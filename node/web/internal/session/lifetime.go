@@ -14,7 +14,7 @@ const (
 	// IdleLimit is how long a desk's session may be unused. Nobody may have anything to decide for hours at night, but
 	// an abandoned screen must not stay open for the next visitor.
 	IdleLimit = 4 * time.Hour
-	// alarmGrace is how long after sessionLife a session still receives alarms when it reconnects: long enough for the
+	// alarmGrace is how long after Life a session still receives alarms when it reconnects: long enough for the
 	// next shift to sign in. A desk's open websocket is never closed for its age.
 	alarmGrace = 12 * time.Hour
 	// maxLastUsed bounds the sessions whose last use is known.

@@ -16,7 +16,7 @@ type Rate struct {
 // Rate limits for signed-in sessions and their websockets. People stay far below them; they stop runaway programs and
 // stolen sessions without affecting others. Screens that share a kiosk have a session each.
 var (
-	// AlertRate is separate from requestRate, so that other requests never prevent an alarm. In a storm a desk raises
+	// AlertRate is separate from RequestRate, so that other requests never prevent an alarm. In a storm a desk raises
 	// one alert a second, and several times as many when a link comes back.
 	AlertRate = Rate{PerSecond: 20, Burst: 400}
 	// RequestRate: a screen loads a few lists when it opens, and an incident when it is selected.

@@ -36,7 +36,7 @@ type Claims struct {
 
 	// Not set in the demo, except for the Since of a kiosk.
 	Method api.AuthMethod   `json:"way,omitempty"`
-	Device string           `json:"device,omitempty"` // id of the card's device; at a desk, see deskClaims
+	Device string           `json:"device,omitempty"` // id of the card's device; at a desk, see DeskClaims
 	Since  int64            `json:"since,omitempty"`  // Unix milliseconds: when the proof of identity was made; for a card, when its device was let in
 	Card   alerts.StationID `json:"card,omitempty"`   // the station that issued the card
 }

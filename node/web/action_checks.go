@@ -1,0 +1,211 @@
+package web
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"strconv"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+	"hivemesh/node/internal/submit/intake"
+	"hivemesh/node/web/internal/session"
+)
+
+// checkAction refuses what the rules would accept but what cannot be meant: a person or skill that the county does not
+// know, or a call to somebody whom alarms of the category never reach, so that the dispatcher would wait in vain.
+func (s *actionServer) checkAction(w *session.Principal, d *action, i *alerts.Incident) error {
+	by := w.Person
+	switch b := d.body.(type) {
+	case *alerts.Described:
+		return s.checkDescription(i, b)
+	case *alerts.Asked:
+		return s.checkChosen(i.Raised.Category, b.Answers, "body.answers")
+	case *alerts.Returned:
+		if !s.county.Rules().MayReturn(w.Subject, i) {
+			return api.NewProblem(http.StatusConflict, "not_sent", "only somebody who was assigned, or is on the way, can return an incident", "if you cannot answer an alarm, decline it").At("body.kind")
+		}
+	case *alerts.Rated:
+		if !mergeTarget(s.incidents, i).Status.Closed() {
+			return api.NewProblem(http.StatusConflict, "not_over", "the incident is still being worked on", "rate it when the work is over").At("body.kind")
+		}
+	case *alerts.SupportRequested:
+		if call := i.RecentSupportCall(w.Subject, s.now()); call != nil {
+			p := api.NewProblem(http.StatusConflict, string(alerts.Stands), "your previous call for support is still open: all police roles and the dispatchers were called", "call again if nobody answers").At("body.kind")
+			p.Lost = &api.Lost{Event: call.Event, Kind: alerts.KindSupportRequested, By: call.By, At: alerts.Stamp(call.At)}
+			return p
+		}
+	case *alerts.TakenOn:
+		for _, desk := range s.county.Desks() {
+			if in := desk.Incoming; in != nil && in.Event == b.Taking && in.By != by {
+				p := api.NewProblem(http.StatusConflict, string(alerts.Stands), "somebody else is taking over this desk", "whoever takes the desk over acknowledges its incidents").At("body.taking")
+				p.Lost = lostTo(in)
+				return p
+			}
+		}
+	case *alerts.Assigned:
+		if p, known := s.county.Person(b.Person); !known {
+			return unknownPerson("body.person")
+		} else if len(p.Roles) == 0 {
+			return hasLeft("body.person")
+		}
+	case *alerts.Referred:
+		return s.checkStaffed(i, b.Department)
+	case *alerts.WaveCalled:
+		if !i.PlausibleWave(b.Number) {
+			return api.NewProblem(http.StatusUnprocessableEntity, "invalid", fmt.Sprintf("wave %d: the next one is %d", b.Number, i.NextWave()), "omit the number").At("body.wave")
+		}
+		rules := s.county.Rules()
+		if b.Wide && rules.CategoryOf(i).PoliceOnly() {
+			return api.NewProblem(http.StatusUnprocessableEntity, "police_alone", "alarms of this category never call the public", "omit wide").At("body.wide")
+		}
+		for _, skill := range b.Skills {
+			if _, known := rules.Skills[skill]; !known {
+				p := api.NewProblem(http.StatusUnprocessableEntity, "unknown_skill", "the county's rules have no skill "+strconv.Quote(skill), "use one of the known skills").At("body.skills")
+				p.Known = sortedKeys(rules.Skills)
+				return p
+			}
+		}
+		for _, id := range b.To {
+			who, known := s.county.Person(id)
+			if !known {
+				return unknownPerson("body.to")
+			}
+			if who := rules.RolesCalledInstead(i, b.Wide, who.Roles); who != nil {
+				p := api.NewProblem(http.StatusUnprocessableEntity, "not_woken", "alarms of this category do not call "+string(id),
+					"call somebody with one of the roles named, or assign this person").At("body.to")
+				p.Missing = who
+				return p
+			}
+		}
+	}
+	return nil
+}
+
+// evidenceTimeout is how long the station searches other stations for a photo given as evidence. It usually has the
+// photo already, since the client uploads it here.
+const evidenceTimeout = 2 * time.Second
+
+// checkEvidence refuses evidence that names a photo which no reachable station has. The answer is final (409, not 503):
+// a client that kept retrying would hold back its later requests.
+func (s *actionServer) checkEvidence(ctx context.Context, b alerts.Body) error {
+	ctx, cancel := context.WithTimeout(ctx, evidenceTimeout)
+	defer cancel()
+	for _, photo := range alerts.EvidencePhotos(b) {
+		if _, err := s.photos.Photo(ctx, photo); err != nil && !errors.Is(err, api.ErrPhotoAtPost) {
+			return api.NewProblem(http.StatusConflict, "photo_not_here", api.ErrPhotoNotHere.Error(), "upload the photo to this station again").At("body.evidence")
+		}
+	}
+	return nil
+}
+
+// checkVoice refuses a voice message while a station of the county would refuse the event because of it.
+func (s *actionServer) checkVoice(b alerts.Body) error {
+	if len(alerts.VoicesIn(b)) == 0 {
+		return nil
+	}
+	older := &api.OlderStationsError{}
+	for _, st := range s.members.Stations() {
+		if st.Format < alerts.FormatVoice {
+			older.Stations = append(older.Stations, st.ID)
+		}
+	}
+	if len(older.Stations) == 0 {
+		return nil
+	}
+	return api.NewProblem(http.StatusConflict, "older_stations", "stations run an older program, which knows no voice messages: "+older.Names(),
+		"write it, or upgrade them first").At("body.voice")
+}
+
+func unknownPerson(where string) *api.Problem {
+	return api.NewProblem(http.StatusUnprocessableEntity, "unknown_person", "the county has no such person", "use an id of GET /v1/people").At(where)
+}
+
+// complete adds what the station knows better than the client: the point of a named place, and the time of a sighting
+// reported just now.
+func (s *actionServer) complete(d *action, i *alerts.Incident) error {
+	locate := func(p *alerts.Place) error {
+		if p == nil {
+			return nil
+		}
+		if p.Point == nil && p.Grid == "" {
+			*p, _ = s.county.Territory().ResolveLandmark(*p, i.Raised.Place.Grid) // unknown names are kept as words
+			return nil
+		}
+		at, err := s.county.Locate(*p)
+		if err == nil {
+			*p = at
+		}
+		return err
+	}
+	switch b := d.body.(type) {
+	case *alerts.Appointed:
+		if !b.Off {
+			return intake.CheckNotPast("at", b.At, s.now())
+		}
+	case *alerts.Wished:
+		return intake.CheckNotPast("at", b.At, s.now())
+	case *alerts.Stepped:
+		if b.Due != nil {
+			return intake.CheckNotPast("due", *b.Due, s.now())
+		}
+	case *alerts.Clue:
+		if b.SeenAt.IsZero() {
+			b.SeenAt = time.Now()
+		} else if err := s.checkSeenAt(i, b.SeenAt); err != nil {
+			return err
+		}
+		b.SeenAt = b.SeenAt.UTC().Truncate(time.Millisecond)
+		return locate(&b.Place)
+	case *alerts.Transferred:
+		if err := knownCell(s.county, b.To); err != nil {
+			return err.At("body.to")
+		}
+	case *alerts.Corrected:
+		return s.completeCorrected(b, i, locate)
+	case *alerts.Responded:
+		return locate(b.At)
+	case *alerts.SupportRequested:
+		return locate(b.Place)
+	}
+	return nil
+}
+
+// completeCorrected adds the point of a named place, and what the new category says.
+func (s *actionServer) completeCorrected(b *alerts.Corrected, i *alerts.Incident, locate func(*alerts.Place) error) error {
+	rules := s.county.Rules()
+	if _, known := rules.Categories[b.Category]; !known && b.Category != "" {
+		return intake.UnknownCategory(rules, b.Category).At("body.category")
+	}
+	if err := locate(b.Place); err != nil {
+		return err
+	}
+	if at := b.Place; at != nil && (at.Point == nil || s.county.Territory().FarFromCounty(*at.Point)) {
+		return api.NewProblem(http.StatusUnprocessableEntity, "no_place", "the place is none of the county's", "give lon and lat, or a grid or landmark of GET /v1/grids").At("body.place")
+	}
+	rules.CompleteCorrected(b, i)
+	return nil
+}
+
+// checkSeenAt refuses a sighting at an impossible time, or one too old to help the search.
+func (s *actionServer) checkSeenAt(i *alerts.Incident, at time.Time) error {
+	if i.PlausibleSighting(at, s.now()) {
+		return nil
+	}
+	return api.NewProblem(http.StatusUnprocessableEntity, "not_then", fmt.Sprintf("seen_at, %s, is in the future, or more than 30 days before the incident was raised", at.In(alerts.ChinaTime).Format(time.DateTime)),
+		"omit it if it was just now").At("body.seen_at")
+}
+
+// checkChosen refuses the choice of somebody who is no mediator: whoever made it would believe that he is asked.
+func (s *actionServer) checkChosen(category string, answers map[string]string, where string) error {
+	for q, id := range s.intake.UnknownMediators(category, answers) {
+		no := api.NewProblem(http.StatusUnprocessableEntity, "unknown_person", "there is no mediator "+strconv.Quote(string(id)), "choose one of GET /v1/mediators, or nobody").At(where + "." + q)
+		for _, p := range mediatorsAt(s.members, s.county, s.members.Self()) {
+			no.Known = append(no.Known, string(p.ID))
+		}
+		return no
+	}
+	return nil
+}
