@@ -94,7 +94,12 @@ func (p pkg) name() string { return strings.TrimPrefix(p.ImportPath, module) }
 
 func packages(t *testing.T) []pkg {
 	t.Helper()
-	b, err := exec.Command("go", "list", "-json=ImportPath,Dir,Imports,TestImports,XTestImports,GoFiles,IgnoredGoFiles", module+"...").Output()
+	return listPackages(t, module+"...")
+}
+
+func listPackages(t *testing.T, pattern string) []pkg {
+	t.Helper()
+	b, err := exec.Command("go", "list", "-json=ImportPath,Dir,Imports,TestImports,XTestImports,GoFiles,IgnoredGoFiles", pattern).Output()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -2,8 +2,6 @@ package main
 
 import (
 	"go/ast"
-	"go/importer"
-	"go/token"
 	"go/types"
 	"path"
 	"slices"
@@ -74,7 +72,11 @@ type typeSources struct {
 
 func (s typeSources) files(at string) []*ast.File {
 	if s.parsed[at] == nil {
-		s.parsed[at] = parse(s.t, s.packages[at].Dir, s.packages[at].GoFiles)
+		p, ours := s.packages[at]
+		if !ours {
+			p = listPackages(s.t, at)[0]
+		}
+		s.parsed[at] = parse(s.t, p.Dir, p.GoFiles)
 	}
 	return s.parsed[at]
 }
@@ -107,14 +109,6 @@ func (s typeSources) methods(at string, f *ast.File, e ast.Expr) (names []string
 }
 
 func (s typeSources) methodsOfNamed(at, name string) (names []string) {
-	scope := types.Universe
-	if _, ours := s.packages[at]; !ours {
-		p, err := importer.ForCompiler(token.NewFileSet(), "source", nil).Import(at)
-		if err != nil {
-			s.t.Fatal(err)
-		}
-		scope = p.Scope()
-	}
 	for _, f := range s.files(at) {
 		for n := range ast.Preorder(f) {
 			if spec, is := n.(*ast.TypeSpec); is && spec.Name.Name == name {
@@ -122,7 +116,7 @@ func (s typeSources) methodsOfNamed(at, name string) (names []string) {
 			}
 		}
 	}
-	if o := scope.Lookup(name); o != nil {
+	if o := types.Universe.Lookup(name); o != nil {
 		for m := range types.NewMethodSet(o.Type()).Methods() {
 			names = append(names, m.Obj().Name())
 		}
