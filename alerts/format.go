@@ -33,6 +33,8 @@ const (
 	FormatRelief = 14
 	// FormatCorrection introduced Corrected.
 	FormatCorrection = 14
+	// FormatFixes added accuracy and age to the positions that stations exchange. Older stations drop such a message.
+	FormatFixes = 14
 
 	// FormatCurrent is the version that this program announces.
 	FormatCurrent = 14

@@ -121,14 +121,6 @@ func (c *Peer) openLinks() {
 // pokeSync compares the pending set with a station's at once. Links opens before Sync, but knows no peers before gossip.
 func (c *Peer) pokeSync(s alerts.StationID) { c.pendingSync.Poke(s) }
 
-// onCast delivers another station's soft state. What arrives before StartFollowing is dropped: nobody could answer it
-// yet.
-func (c *Peer) onCast(topic string, from alerts.StationID, b []byte) {
-	if c.started.Load() {
-		c.cfg.Events.Cast(topic, from, b)
-	}
-}
-
 // isRecorded reports whether the event is in its cell's record or, where that cell was sealed, in its successor's, and
 // on disk here. If so, it need not be pending any more.
 func (c *Peer) isRecorded(cell alerts.CellID, in alerts.IncidentID, id alerts.Hash) (yes bool) {

@@ -69,7 +69,7 @@ type Events struct {
 	Confirmed func(e alerts.Event, d pending.Confirmation)        // is in the record of a cell that is not followed here
 	Opened    func(cell alerts.CellID)                            // this station began or ceased to follow the cell's record
 	Member    func(m gossip.Member)                               // joined, left or changed
-	Cast      func(topic string, from alerts.StationID, b []byte) // soft state from another station
+	Cast      func(topic string, from alerts.StationID, b []byte) // soft state under a topic that has no handler; may be nil
 
 	MapDamaged func() // another station got a damaged piece of the base map from here; may be nil
 }
@@ -121,6 +121,7 @@ type Peer struct {
 	remoteAlarms   remoteAlarms
 
 	missing missing
+	topics  map[string]TopicHandler // not changed after StartFollowing
 
 	ctx    context.Context // ends at Close
 	cancel context.CancelFunc
@@ -130,7 +131,7 @@ type Peer struct {
 // New returns a Peer that is not open yet. cfg.Events may call it from the start of Open on.
 func New(cfg Config) *Peer {
 	c := &Peer{
-		cfg: cfg, log: cfg.Log, startedAt: time.Now(), directoryChanged: make(chan struct{}, 1),
+		cfg: cfg, log: cfg.Log, startedAt: time.Now(), topics: map[string]TopicHandler{}, directoryChanged: make(chan struct{}, 1),
 		cells: map[alerts.CellID]*record.Cell{}, roles: map[alerts.CellID]recordRole{}, arriving: map[alerts.CellID]*record.Cell{},
 	}
 	c.remoteAlarms.confirmed, c.remoteAlarms.ended = map[alerts.Hash]pending.Confirmation{}, map[remoteIncident]time.Time{}
@@ -142,6 +143,14 @@ func New(cfg Config) *Peer {
 	c.withoutPost.Store(&map[alerts.CellID]bool{})
 	c.ctx, c.cancel = context.WithCancel(context.Background())
 	return c
+}
+
+// GuardRegisters sets Config.MayHold before Open, for a part that uses the Peer and so is made after it.
+func (c *Peer) GuardRegisters(may MayHold) { c.cfg.MayHold = may }
+
+// GuardAttachments does the same for Config.Attachments and Config.Photos.
+func (c *Peer) GuardAttachments(texts documents.Policy, photos media.Policy) {
+	c.cfg.Attachments, c.cfg.Photos = texts, photos
 }
 
 // Open starts everything; on error it stops what it had started.

@@ -10,12 +10,10 @@ import (
 
 	"go.uber.org/zap"
 
-	"hivemesh/alerts"
 	"hivemesh/cluster/disk"
 	"hivemesh/cluster/trust"
 	"hivemesh/node/access"
-	"hivemesh/node/notifiers"
-	"hivemesh/node/web"
+	"hivemesh/node/internal/config"
 )
 
 // accessDir is the directory in which a station stores invitations and enrolled devices.
@@ -60,7 +58,7 @@ func InviteFirstAdmin(dir string) (link string, until time.Time, err error) {
 	if err != nil {
 		return "", until, err
 	}
-	id, err := trust.LoadIdentity(filepath.Join(dir, identityDir))
+	id, err := trust.LoadIdentity(filepath.Join(dir, config.IdentityDir))
 	if err != nil {
 		return "", until, err
 	}
@@ -75,7 +73,7 @@ func InviteFirstAdmin(dir string) (link string, until time.Time, err error) {
 		return "", until, err
 	}
 	codes, err := access.InviteFirstAdmin(inside, func(path string, b []byte) error {
-		return errors.Join(disk.WriteFile(path, b, 0o600), giveTo(dir, inside, path))
+		return errors.Join(disk.WriteFile(path, b, 0o600), config.GiveTo(dir, inside, path))
 	}, time.Now())
 	here := cfg.HTTP
 	if cfg.Kiosk != "" && cfg.Kiosk != NoKiosk {
@@ -93,28 +91,3 @@ func localBrowserURL(addr string) string {
 	}
 	return "http://" + addr
 }
-
-// Issuer implements web.Station.
-func (n *Node) Issuer(by alerts.StationID) (access.Issuer, bool) {
-	if notice, gone := n.keyring.Revocation(by); gone && notice.Reason == trust.Expelled {
-		return access.Issuer{}, false
-	}
-	kind, ok := n.keyring.Kind(by)
-	return access.Issuer{Station: n.currentHome(by), Kind: kind}, ok
-}
-
-// smsSender returns the function that sends an SMS to one person through this station's modem, or nil without a
-// modem.
-func (n *Node) smsSender() func(phone, text string) error {
-	if n.notifier == nil {
-		return nil
-	}
-	for _, q := range n.notifier.queuesToPeople {
-		if q.Name() == "sms" {
-			return func(phone, text string) error { return q.Put(notifiers.Message{To: phone, Text: text}) }
-		}
-	}
-	return nil
-}
-
-var _ web.PeopleRegistry = (*Node)(nil)

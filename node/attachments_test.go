@@ -200,11 +200,7 @@ func TestACallersNumberIsForThoseWhoCallBack(t *testing.T) {
 			}
 		}
 		time.Sleep(time.Minute)
-		unread := m.nodes[post].attachments
-		unread.mu.Lock()
-		clear(unread.stored) // as if the disk had returned nothing at the start
-		unread.mu.Unlock()
-		unread.sweep()
+		m.nodes[post].attachments.Sweep()
 		for at, want := range map[string]bool{post: true, caojiawu: true, xinzhuang: true, zhangyong: false, works: false} {
 			if found := m.holds(at, number); len(found) > 0 != want {
 				t.Errorf("%s has the number in %v", at, found)

@@ -9,8 +9,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
-	"strings"
 	"sync"
 	"time"
 
@@ -19,6 +17,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster"
 	"hivemesh/cluster/trust"
+	"hivemesh/node/internal/config"
 )
 
 // notifyTimeout limits how long a command waits for the stations it notifies. The others learn the decision from
@@ -37,7 +36,7 @@ type Notified struct {
 // openAuthority opens the authority in a station's directory and adds the certificates and keys that the station has
 // learned.
 func openAuthority(dir string) (*trust.Authority, error) {
-	a, err := trust.OpenAuthority(filepath.Join(dir, authorityDir))
+	a, err := trust.OpenAuthority(filepath.Join(dir, config.AuthorityDir))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("%s holds no authority; this is done where `hive init` was run, or where the authority was restored", dir)
 	}
@@ -56,15 +55,15 @@ func openAuthority(dir string) (*trust.Authority, error) {
 
 // credentials loads the identity, keyring and gossip keys of the station in dir.
 func credentials(dir string) (*trust.Identity, *trust.Keyring, *trust.GossipKeys, error) {
-	id, err := trust.LoadIdentity(filepath.Join(dir, identityDir))
+	id, err := trust.LoadIdentity(filepath.Join(dir, config.IdentityDir))
 	if err != nil {
 		return nil, nil, nil, err
 	}
-	keyring, err := trust.NewKeyring(id.Root, filepath.Join(dir, keyringDir))
+	keyring, err := trust.NewKeyring(id.Root, filepath.Join(dir, config.KeyringDir))
 	if err != nil {
 		return nil, nil, nil, err
 	}
-	keys, err := trust.OpenGossipKeys(id, filepath.Join(dir, identityDir))
+	keys, err := trust.OpenGossipKeys(id, filepath.Join(dir, config.IdentityDir))
 	return id, keyring, keys, err
 }
 
@@ -80,7 +79,7 @@ func ExpelOn(ctx context.Context, nw trust.Network, dir string, s alerts.Station
 	if err != nil {
 		return Notified{}, err
 	}
-	if id, err := trust.LoadIdentity(filepath.Join(dir, identityDir)); err == nil && id.Station == s {
+	if id, err := trust.LoadIdentity(filepath.Join(dir, config.IdentityDir)); err == nil && id.Station == s {
 		return Notified{}, fmt.Errorf("%s is this very station, which holds the authority: move that first (hive authority export, hive authority restore)", s)
 	}
 	notice, err := a.Revoke(s, trust.Expelled)
@@ -159,7 +158,7 @@ func SuccessorID(dir string, old alerts.StationID) (alerts.StationID, error) {
 		return "", fmt.Errorf("%w: %s", trust.ErrNeverIssued, old)
 	}
 	base := old
-	if first := successorOf(old); a.HasIssued(first) { // old is itself a successor; an original station named village-3 is not
+	if first := config.SuccessorOf(old); a.HasIssued(first) { // old is itself a successor; an original station named village-3 is not
 		base = first
 	}
 	for n := 2; ; n++ {
@@ -167,23 +166,6 @@ func SuccessorID(dir string, old alerts.StationID) (alerts.StationID, error) {
 			return id, nil
 		}
 	}
-}
-
-// successorOf returns the id of the station that s replaced by its name (OLD for OLD-2), or s itself.
-func successorOf(s alerts.StationID) alerts.StationID {
-	base, number, ok := cutLast(string(s), "-")
-	if n, err := strconv.Atoi(number); !ok || err != nil || n < 2 {
-		return s
-	}
-	return alerts.StationID(base)
-}
-
-func cutLast(s, sep string) (before, after string, found bool) {
-	k := strings.LastIndex(s, sep)
-	if k < 0 {
-		return s, "", false
-	}
-	return s[:k], s[k+len(sep):], true
 }
 
 // RotateKeys changes the gossip key with the authority in dir. Stations switch when all live ones have the new key,
@@ -291,14 +273,6 @@ func dialable(addr string) string {
 	return addr
 }
 
-// checkNotLeft returns an error if this station has left the county for good.
-func (n *Node) checkNotLeft() error {
-	if notice, gone := n.keyring.Revocation(n.identity.Station); gone && notice.Reason == trust.Left {
-		return fmt.Errorf("station %s has left the county for good; to come back, join in another directory with a new token", n.identity.Station)
-	}
-	return nil
-}
-
 // ExportAuthority writes the county's authority with its private key to a new file that only its owner can read.
 func ExportAuthority(dir, file, passphrase string) error {
 	a, err := openAuthority(dir)
@@ -324,12 +298,12 @@ func RestoreAuthority(file, dir, passphrase string) (county string, err error) {
 	if err != nil {
 		return "", err
 	}
-	into := filepath.Join(dir, authorityDir)
+	into := filepath.Join(dir, config.AuthorityDir)
 	a, err := trust.RestoreAuthority(b, passphrase, into)
 	if err != nil {
 		return "", err
 	}
-	id, err := trust.LoadIdentity(filepath.Join(dir, identityDir))
+	id, err := trust.LoadIdentity(filepath.Join(dir, config.IdentityDir))
 	if errors.Is(err, fs.ErrNotExist) {
 		return a.County, nil
 	}

@@ -12,6 +12,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/configs"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/config"
 )
 
 // A county of ten stations in three townships and a centre. West and east touch: w2 and e2 are 860 m apart.
@@ -69,7 +70,7 @@ func inBigCounty(t *testing.T, f func(m *mesh), changes ...func(m *mesh)) {
 			name := filepath.Base(cfg.Dir)
 			host := m.net.Host(name)
 			cfg.HTTP, cfg.Mesh, cfg.Seeds = host.Addr(80), host.Addr(7000), []string{seed}
-			cfg.County, cfg.Links = filepath.Join(cfg.Dir, countyYAML), LinksMixed
+			cfg.County, cfg.Links = filepath.Join(cfg.Dir, config.CountyFile), LinksMixed
 			m.configs[name] = cfg
 		}
 		defer m.end()
@@ -211,7 +212,7 @@ func TestACellIsNotBegunByTooFew(t *testing.T) {
 		m.stop("w-post")
 		m.stop("w1")
 		post := m.nodes["n-post"]
-		m.eventually(time.Minute, "it is known that they are down", func() bool { return !post.alive("w-post") && !post.alive("w1") })
+		m.eventually(time.Minute, "it is known that they are down", func() bool { return !post.county.Alive("w-post") && !post.county.Alive("w1") })
 		change := map[string]any{"cell": west, "townships": []string{"西乡"}}
 		status, out := m.call("n-post", "POST", "/v1/cells", m.signIn("n-post", map[string]any{"person": "chief"}), change)
 		if status != http.StatusConflict || out["code"] != "too_few_stations" {

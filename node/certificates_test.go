@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"hivemesh/node/internal/certs/certstest"
 )
 
 // The authority may be off for months, and nobody admits a station whose certificate for the mesh has expired: a station
@@ -12,7 +14,7 @@ import (
 func TestStationsRenewTheirMeshCertificate(t *testing.T) {
 	overTheNetwork(t, func(m *mesh) {
 		m.start(post)
-		first, err := m.nodes[post].ownCertificate()
+		first, err := m.nodes[post].certs.MeshCertificate()
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -25,7 +27,7 @@ func TestStationsRenewTheirMeshCertificate(t *testing.T) {
 		m.start(post)
 		m.eventually(5*time.Minute, "both have another ten years", func() bool {
 			for _, s := range []string{post, xinzhuang} {
-				if own, err := m.nodes[s].ownCertificate(); err != nil || time.Until(own.NotAfter) < 9*365*24*time.Hour {
+				if own, err := m.nodes[s].certs.MeshCertificate(); err != nil || time.Until(own.NotAfter) < 9*365*24*time.Hour {
 					return false
 				}
 			}
@@ -43,9 +45,9 @@ func TestStationsRenewTheirMeshCertificate(t *testing.T) {
 // A centre hands out certificates that another program renews: it must say when that program has stopped.
 func TestCertificatesHandedOutAreWatched(t *testing.T) {
 	overTheNetwork(t, func(m *mesh) {
-		ca, folder := newIssuer(t), t.TempDir()
+		ca, folder := certstest.NewIssuer(t), t.TempDir()
 		for name, days := range map[string]int{"xinzhuang": 150, "zhangyong": 82} {
-			ca.write(Certificate{Cert: filepath.Join(folder, name+".crt"), Key: filepath.Join(folder, name+".key")}, time.Now().AddDate(0, 0, days), name+".yongqing.example")
+			ca.Write(Certificate{Cert: filepath.Join(folder, name+".crt"), Key: filepath.Join(folder, name+".key")}, time.Now().AddDate(0, 0, days), name+".yongqing.example")
 		}
 		put(t, filepath.Join(folder, "works.crt"), []byte("<html>"))
 		time.Sleep(70 * 24 * time.Hour)

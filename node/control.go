@@ -1,27 +1,22 @@
 package node
 
 import (
-	"bytes"
-	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/subtle"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"io"
 	"io/fs"
 	"net/http"
 	"os"
 	"path/filepath"
-	"strings"
 	"syscall"
 	"time"
 
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
-	"hivemesh/cluster/record"
 )
 
 // controlFile holds the address and the secret for operator commands. It exists while the station runs; read access
@@ -41,7 +36,7 @@ const maxControl = 64 << 10
 
 // withControl adds the operator's routes, protected by the secret in the control file, to the public handler.
 func (n *Node) withControl(public http.Handler) (http.Handler, error) {
-	f := controlForm{URL: n.localURL(), Token: rand.Text()}
+	f := controlForm{URL: n.certs.LocalURL(), Token: rand.Text()}
 	b, err := json.Marshal(f)
 	if err != nil {
 		return nil, err
@@ -146,175 +141,24 @@ func handleJSON[In, Out any](w http.ResponseWriter, r *http.Request, do func(con
 	return json.NewEncoder(w).Encode(out)
 }
 
-// LeaveRequest asks the station to leave the county for good.
-type LeaveRequest struct {
-	Wait time.Duration `json:"wait"` // how long to try, in nanoseconds
+// DebugRequest asks for a bundle.
+type DebugRequest struct {
+	Profile time.Duration `json:"profile"` // how long to profile the CPU, in nanoseconds; 0: not at all
 }
 
-// LeaveResult names the station that left.
-type LeaveResult struct {
-	Station alerts.StationID `json:"station"`
+// WriteDebug writes a tar.gz by which somebody else can see how this station is. It holds no personal data: nothing of
+// incidents, people or contacts, and no keys.
+func (n *Node) WriteDebug(ctx context.Context, to io.Writer, r DebugRequest) error {
+	return n.monitor.WriteBundle(ctx, to, n.cfg, r.Profile)
 }
 
-// Survivors names the remaining stations of a cell. An empty cell means the station's own.
-type Survivors struct {
-	Cell     alerts.CellID      `json:"cell"`
-	Stations []alerts.StationID `json:"stations"`
-}
+// Certificates lists the certificates on which this station depends, and those that it hands out.
+func (n *Node) Certificates() []CertificateStatus { return n.certs.Certificates() }
 
-// Recovery asks to continue a cell with its survivors.
-type Recovery struct {
-	Survivors
-	Signature []byte `json:"signature,omitempty"` // by the authority, on a warrant
-}
+// ReadCertificate reloads the certificate files now, or has a failed ACME order repeated in the background.
+func (n *Node) ReadCertificate() { n.certs.ReadCertificate() }
 
-// Warrant is what the county's authority signs to allow a Recovery.
-type Warrant struct {
-	Bytes []byte `json:"bytes"`
-}
-
-// Survey compares the survivors' copies of a cell's record, the most advanced first.
-type Survey struct {
-	Cell     alerts.CellID          `json:"cell"`
-	Replicas []record.ReplicaStatus `json:"standings"`
-	Trouble  string                 `json:"trouble,omitempty"` // which stations did not answer
-	Heard    int                    `json:"heard"`             // live stations that this one sees, including itself
-	Known    int                    `json:"known"`             // all stations that it knows
-}
-
-// MaybeCutOff reports whether this station sees no majority: the others may be running without it.
-func (s Survey) MaybeCutOff() bool { return 2*s.Heard <= s.Known }
-
-// Survey asks the survivors for the state of their copies.
-func (n *Node) Survey(ctx context.Context, s Survivors) Survey {
-	out := Survey{Cell: cmp.Or(s.Cell, n.peer.OwnCell())}
-	for _, m := range n.peer.Members() {
-		out.Known++
-		if m.Alive {
-			out.Heard++
-		}
-	}
-	var err error
-	if out.Replicas, err = n.peer.Survey(ctx, out.Cell, s.Stations); err != nil {
-		out.Trouble = err.Error()
-	}
-	return out
-}
-
-// Recover starts a new epoch of the cell's record from this station's copy.
-func (n *Node) Recover(ctx context.Context, a Recovery) error {
-	return n.peer.Recover(ctx, cmp.Or(a.Cell, n.peer.OwnCell()), a.Stations, a.Signature)
-}
-
-// Warrant returns what the authority must sign for this station's copy.
-func (n *Node) Warrant(ctx context.Context, s Survivors) (Warrant, error) {
-	b, err := n.peer.Warrant(ctx, cmp.Or(s.Cell, n.peer.OwnCell()), s.Stations)
-	return Warrant{b}, err
-}
-
-// Operator is the client for commands to the station that runs on a directory.
-type Operator struct{ form controlForm }
-
-// OpenOperator reads the control file in dir. It returns ErrNotRunning if no station runs there.
-func OpenOperator(dir string) (Operator, error) {
-	var o Operator
-	b, err := os.ReadFile(filepath.Join(dir, controlFile))
-	if errors.Is(err, fs.ErrNotExist) {
-		return o, fmt.Errorf("%s: %w: start it with hive serve", dir, ErrNotRunning)
-	}
-	if err != nil {
-		return o, err
-	}
-	if err := json.Unmarshal(b, &o.form); err != nil {
-		return o, fmt.Errorf("%s: %w", controlFile, err)
-	}
-	return o, nil
-}
-
-// Survey implements `hive recover`'s first step; see Node.Survey.
-func (o Operator) Survey(ctx context.Context, s Survivors) (out Survey, err error) {
-	err = o.ask(ctx, "/control/survey", s, &out)
-	return out, err
-}
-
-// Recover starts a new epoch of a cell's record from this station's copy; see record.Cell.Recover.
-func (o Operator) Recover(ctx context.Context, a Recovery) (out Survey, err error) {
-	err = o.ask(ctx, "/control/recover", a, &out)
-	return out, err
-}
-
-// Warrant returns what the authority must sign.
-func (o Operator) Warrant(ctx context.Context, s Survivors) (out Warrant, err error) {
-	err = o.ask(ctx, "/control/warrant", s, &out)
-	return out, err
-}
-
-// Leave makes the station leave its county for good and stop; see Node.Leave.
-func (o Operator) Leave(ctx context.Context, l LeaveRequest) (out LeaveResult, err error) {
-	err = o.ask(ctx, "/control/leave", l, &out)
-	return out, err
-}
-
-// Certificates lists the certificates on which the station depends.
-func (o Operator) Certificates(ctx context.Context) (list []CertificateStatus, err error) {
-	err = o.ask(ctx, "/control/certificates", struct{}{}, &list)
-	return list, err
-}
-
-// Drain hands the station's work to others; see Node.Drain.
-func (o Operator) Drain(ctx context.Context, d DrainRequest) (out DrainResult, err error) {
-	err = o.ask(ctx, "/control/drain", d, &out)
-	return out, err
-}
-
-// Debug streams a bundle; see Node.WriteDebug.
-func (o Operator) Debug(ctx context.Context, r DebugRequest) (io.ReadCloser, error) {
-	b, err := json.Marshal(r)
-	if err != nil {
-		return nil, err
-	}
-	return o.send(ctx, "POST", "/control/debug", bytes.NewReader(b))
-}
-
-// StoppedWithout returns the cells whose record would stop without a station; see Node.StoppedWithout.
-func (o Operator) StoppedWithout(ctx context.Context, s alerts.StationID) (cells []alerts.CellID, err error) {
-	err = o.ask(ctx, "/control/without", s, &cells)
-	return cells, err
-}
-
-// Snapshot streams a snapshot of the station's data. Check it with InspectSnapshot: if the station stops meanwhile,
-// the stream is incomplete.
-func (o Operator) Snapshot(ctx context.Context) (io.ReadCloser, error) {
-	return o.send(ctx, "POST", "/control/snapshot", http.NoBody)
-}
-
-func (o Operator) ask(ctx context.Context, path string, in, out any) error {
-	b, err := json.Marshal(in)
-	if err != nil {
-		return err
-	}
-	body, err := o.send(ctx, "POST", path, bytes.NewReader(b))
-	if err != nil {
-		return err
-	}
-	defer body.Close()
-	return json.NewDecoder(body).Decode(out)
-}
-
-func (o Operator) send(ctx context.Context, method, path string, in io.Reader) (io.ReadCloser, error) {
-	r, err := http.NewRequestWithContext(ctx, method, o.form.URL+path, in)
-	if err != nil {
-		return nil, err
-	}
-	r.Header.Set("Authorization", "Bearer "+o.form.Token)
-	resp, err := http.DefaultClient.Do(r)
-	if err != nil {
-		return nil, fmt.Errorf("%w (it did not answer): %w", ErrNotRunning, err)
-	}
-	if resp.StatusCode != http.StatusOK {
-		defer resp.Body.Close()
-		why, _ := io.ReadAll(io.LimitReader(resp.Body, maxControl))
-		return nil, errors.New(strings.TrimSpace(string(why)))
-	}
-	return resp.Body, nil
+// SetVoter applies a new value of the key voter, which Config.Check has accepted, to the running station.
+func (n *Node) SetVoter(value string) {
+	n.peer.SetVoter(Config{Voter: value, Demo: n.cfg.Demo}.Candidacy())
 }

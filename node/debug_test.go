@@ -9,7 +9,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
+
+	"hivemesh/node/internal/config"
 )
 
 // A bundle is sent to people outside the county, so nothing that somebody said, no name, number or key may be in it.
@@ -22,7 +23,7 @@ func TestDebugBundleHasNoPersonalData(t *testing.T) {
 		n.cfg.Notifiers.Webhook = "https://sms.example/hive?token=s3cret"
 		n.cfg.Certificate.ACME, n.cfg.Certificate.ACMEEmail = "https://ca.example/directory/s3cret", "disp-li@yongqing.example"
 		n.log.Info("seen in the bundle")
-		n.log.Named(notifiersLog).Named("webhook").Warn("people.disp-li.sms")
+		n.monitor.PrivateLog().Named("webhook").Warn("people.disp-li.sms")
 		var b bytes.Buffer
 		if err := n.WriteDebug(m.t.Context(), &b, DebugRequest{}); err != nil {
 			t.Fatal(err)
@@ -39,7 +40,7 @@ func TestDebugBundleHasNoPersonalData(t *testing.T) {
 		if files["missing.txt"] != "" {
 			t.Error(files["missing.txt"])
 		}
-		key, err := os.ReadFile(filepath.Join(n.cfg.Dir, identityDir, "gossip.key"))
+		key, err := os.ReadFile(filepath.Join(n.cfg.Dir, config.IdentityDir, "gossip.key"))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -74,28 +75,5 @@ func unpackBundle(t *testing.T, from io.Reader) map[string]string {
 			t.Fatal(err)
 		}
 		files[strings.TrimPrefix(h.Name, "hive-debug/")] = string(content)
-	}
-}
-
-// The station that hangs is the one that is looked into: a part that does not end must not hold up the others.
-func TestDebugPartsEnd(t *testing.T) {
-	stuck := make(chan struct{})
-	defer close(stuck)
-	p := debugPart{"status.json", time.Millisecond, func(io.Writer) error { <-stuck; return nil }}
-	if _, err := p.run(); err == nil || !strings.Contains(err.Error(), "holds it up") {
-		t.Error(err)
-	}
-}
-
-func TestRecentLogKeepsTheLatest(t *testing.T) {
-	var r recentLog
-	for k := range recentLogLines + 1 {
-		if _, err := r.Write([]byte{byte('a' + k%2), '\n'}); err != nil {
-			t.Fatal(err)
-		}
-	}
-	var b bytes.Buffer
-	if err := r.writeTo(&b); err != nil || b.Len() != 2*recentLogLines || !strings.HasPrefix(b.String(), "b\n") || !strings.HasSuffix(b.String(), "a\n") {
-		t.Errorf("%d bytes, %v", b.Len(), err)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
 	"hivemesh/configs"
+	"hivemesh/node/internal/config"
 	"hivemesh/node/textfile"
 )
 
@@ -29,11 +30,11 @@ func DemoCounty(dir string, port int) ([]Config, error) {
 
 // MakeCounty creates all stations of the tables on this machine, as DemoCounty does.
 func MakeCounty(dir string, port int, tables Tables) ([]Config, error) {
-	var data CountyFile
+	var data config.County
 	if err := textfile.YAML(tables.County, &data); err != nil {
 		return nil, fmt.Errorf("county data: %w", err)
 	}
-	if err := data.check(); err != nil {
+	if err := data.Check(); err != nil {
 		return nil, fmt.Errorf("county data: %w", err)
 	}
 	var founders []alerts.StationID
@@ -50,7 +51,7 @@ func MakeCounty(dir string, port int, tables Tables) ([]Config, error) {
 			return nil, err
 		}
 		if k == 0 {
-			if authority, err = openOrCreateAuthority(data.Name, filepath.Join(cfg.Dir, authorityDir)); err != nil {
+			if authority, err = openOrCreateAuthority(data.Name, filepath.Join(cfg.Dir, config.AuthorityDir)); err != nil {
 				return nil, err
 			}
 		}

@@ -34,7 +34,7 @@ func TestAnAlarmOutlivesTheDisk(t *testing.T) {
 				here.hears(id, time.Second)
 				elsewhere.hears(id, time.Second)
 				m.eventually(5*time.Second, "on the record under another leader", func() bool {
-					l := m.nodes[others(at)].leader(m.nodes[at].identity.Cell)
+					l := m.nodes[others(at)].county.Leader(m.nodes[at].identity.Cell)
 					return l != "" && string(l) != at && m.recorded(others(at), id)
 				})
 				token := m.signIn(at, map[string]any{"kiosk": true})
@@ -77,10 +77,10 @@ func TestANearlyFullDiskIsReportedAndShedsPositions(t *testing.T) {
 		for want, free := range map[string]uint64{"low": disk.LowBelow - 1, "shed": disk.ShedBelow - 1, "yielding": 1} {
 			m.bad[xinzhuang].SetFree(func() uint64 { return free })
 			m.eventually(5*time.Second, "the disk is "+want, func() bool { return level() == want })
-			time.Sleep(2 * schedulerInterval)
+			time.Sleep(2 * time.Second)
 			status, out := m.call(xinzhuang, "GET", "/readyz", "", nil)
-			if shed := want != "low"; m.nodes[xinzhuang].shed.Load() != shed || (status == http.StatusOK) == shed {
-				t.Errorf("%s: sheds %v, readyz %d %v", want, m.nodes[xinzhuang].shed.Load(), status, out)
+			if shed := want != "low"; m.nodes[xinzhuang].monitor.Shedding() != shed || (status == http.StatusOK) == shed {
+				t.Errorf("%s: sheds %v, readyz %d %v", want, m.nodes[xinzhuang].monitor.Shedding(), status, out)
 			}
 			if detail, _ := out["detail"].(string); want != "low" && !strings.Contains(detail, "make room") {
 				t.Errorf("%s: %v", want, out)
@@ -90,6 +90,6 @@ func TestANearlyFullDiskIsReportedAndShedsPositions(t *testing.T) {
 		m.eventually(5*time.Second, "recorded all the same", m.agreed)
 		m.recordedOnce(id)
 		m.bad[xinzhuang].SetFree(nil)
-		m.eventually(5*time.Second, "roomy again", func() bool { return level() == "roomy" && !m.nodes[xinzhuang].shed.Load() })
+		m.eventually(5*time.Second, "roomy again", func() bool { return level() == "roomy" && !m.nodes[xinzhuang].monitor.Shedding() })
 	})
 }

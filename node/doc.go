@@ -1,11 +1,10 @@
-// Package node is one station. It assembles packages cluster, node/web and ui, keeps the view that screens show, runs
-// the scheduler that decides waves and escalations, and starts and stops everything in order.
+// Package node is one station. It assembles the rooms under node/internal, the cluster and the web server, starts and stops
+// them in order, and has the commands on a station's directory. It does none of the rooms' work, and holds no rules: package
+// alerts decides what counts, who is alerted and who may do what.
 //
-// It holds no rules: package alerts decides what counts, who is alerted and who may do what.
+// The one rule: no part holds the Node. A room is given the rooms below it, and the few methods that it needs of the cluster
+// or of a room above.
 //
-// The one rule: the view is the fold of the record plus the pending set, rebuilt from both whenever either changes,
-// and published from one place. Nothing else may tell a screen what an incident is.
-//
-// Start reading at OpenIn in node.go. An alert comes in at Raise (actions.go), reaches screens through view.go, and
-// is escalated by scheduler.go.
+// Start reading at OpenIn in node.go; assemble.go has the rooms, lowest first. An alert comes in at package submit, reaches
+// screens through package view, and is escalated by package scheduler.
 package node

@@ -9,15 +9,16 @@ import (
 	"hivemesh/cluster/record"
 	"hivemesh/cluster/trust"
 	"hivemesh/cluster/wire"
+	"hivemesh/node/internal/config"
 )
 
 // Downgrade finishes what a killed station in dir had no time for, so that the released version finds all its data. The
 // caller must keep other processes out of dir.
 func Downgrade(dir string) error {
-	if _, err := trust.LoadIdentity(filepath.Join(dir, identityDir)); err != nil {
+	if _, err := trust.LoadIdentity(filepath.Join(dir, config.IdentityDir)); err != nil {
 		return fmt.Errorf("no station in %s: %w", dir, err)
 	}
-	cells, err := os.ReadDir(filepath.Join(dir, cellsDir))
+	cells, err := os.ReadDir(filepath.Join(dir, config.CellsDir))
 	if errors.Is(err, os.ErrNotExist) { // it has not run yet
 		return nil
 	}
@@ -32,7 +33,7 @@ func Downgrade(dir string) error {
 		if !c.IsDir() {
 			continue // files about a cell, beside its directory
 		}
-		if e := record.SettleStopped(filepath.Join(dir, cellsDir, c.Name())); e != nil {
+		if e := record.SettleStopped(filepath.Join(dir, config.CellsDir, c.Name())); e != nil {
 			err = errors.Join(err, fmt.Errorf("cell %s: %w", c.Name(), e))
 		}
 	}

@@ -13,49 +13,16 @@ import (
 	"slices"
 	"time"
 
-	"go.uber.org/zap"
-
 	"hivemesh/alerts"
+	"hivemesh/cluster"
 	"hivemesh/cluster/disk"
-	"hivemesh/cluster/gossip"
 	"hivemesh/cluster/trust"
 	"hivemesh/cluster/wire"
-)
-
-// Files in a station's directory, beside the data of its cells.
-const (
-	ConfigFile   = "station.yaml"
-	countyYAML   = "county.yaml"
-	rulesYAML    = "rules.yaml"
-	cellFile     = "cell.json"
-	identityDir  = "identity"
-	keyringDir   = "ring"
-	authorityDir = "authority" // only at the station where `hive init` ran
+	"hivemesh/node/internal/config"
 )
 
 // TokenLife is how long a join token is valid by default: a day to drive to the village.
 const TokenLife = 24 * time.Hour
-
-// firstCell is the content of cell.json: the county's first cell, whose record every station follows, and its
-// founders.
-type firstCell struct {
-	Home     alerts.CellID      `json:"home,omitempty"` // "" for the station's own cell
-	Founders []alerts.StationID `json:"founders"`
-}
-
-func (c firstCell) home(own alerts.CellID) alerts.CellID { return cmp.Or(c.Home, own) }
-
-func loadFirstCell(dir string) (firstCell, error) {
-	var c firstCell
-	b, err := os.ReadFile(filepath.Join(dir, cellFile))
-	if err != nil {
-		return c, err
-	}
-	if err := json.Unmarshal(b, &c); err != nil {
-		return c, fmt.Errorf("%s: %w", cellFile, err)
-	}
-	return c, nil
-}
 
 // joinReply is what a new station receives besides its certificate.
 type joinReply struct {
@@ -67,10 +34,6 @@ type joinReply struct {
 	Home     string   `cbor:"6,keyasint"` // the founders' cell
 	Seeds    []string `cbor:"7,keyasint,omitempty"`
 }
-
-// joinSeeds is how many mesh addresses a new station receives besides those in its token: it may first start in its
-// village weeks later, when some stations have moved.
-const joinSeeds = 8
 
 // Founding describes a new county and its first station.
 type Founding struct {
@@ -91,7 +54,7 @@ func Init(f Founding) error {
 	if _, err := os.Stat(filepath.Join(dir, ConfigFile)); err == nil {
 		return fmt.Errorf("%s: %w: it holds a station already", dir, fs.ErrExist)
 	}
-	a, err := openOrCreateAuthority(f.County, filepath.Join(dir, authorityDir))
+	a, err := openOrCreateAuthority(f.County, filepath.Join(dir, config.AuthorityDir))
 	if err != nil {
 		return err
 	}
@@ -100,7 +63,7 @@ func Init(f Founding) error {
 
 // createStation creates a station on the authority's machine. An existing identity is kept.
 func createStation(a *trust.Authority, f Founding) error {
-	dir := filepath.Join(f.Config.Dir, identityDir)
+	dir := filepath.Join(f.Config.Dir, config.IdentityDir)
 	_, err := trust.LoadIdentity(dir)
 	if errors.Is(err, fs.ErrNotExist) {
 		_, err = a.CreateStation(f.Who, dir)
@@ -112,16 +75,16 @@ func createStation(a *trust.Authority, f Founding) error {
 	if len(founders) == 0 {
 		founders = []alerts.StationID{f.Station}
 	}
-	return writeStation(f.Config, firstCell{Home: cmp.Or(f.Home, f.Cell), Founders: founders}, f.Tables)
+	return writeStation(f.Config, config.FirstCell{Home: cmp.Or(f.Home, f.Cell), Founders: founders}, f.Tables)
 }
 
 // writeStation writes a station's files, the config last: it marks the station as complete.
-func writeStation(cfg Config, first firstCell, t Tables) error {
+func writeStation(cfg Config, first config.FirstCell, t Tables) error {
 	cell, err := json.Marshal(first)
 	if err != nil {
 		return err
 	}
-	for name, b := range map[string][]byte{countyYAML: t.County, rulesYAML: t.Rules, cellFile: cell} {
+	for name, b := range map[string][]byte{config.CountyFile: t.County, config.RulesFile: t.Rules, config.CellFile: cell} {
 		if err := disk.WriteFile(filepath.Join(cfg.Dir, name), b, 0o600); err != nil {
 			return err
 		}
@@ -150,7 +113,7 @@ func JoinOn(ctx context.Context, nw trust.Network, token string, wish alerts.Sta
 	if err != nil {
 		return trust.Who{}, err
 	}
-	id, blob, err := trust.Join(ctx, nw, token, filepath.Join(cfg.Dir, identityDir), wish)
+	id, blob, err := trust.Join(ctx, nw, token, filepath.Join(cfg.Dir, config.IdentityDir), wish)
 	if err != nil {
 		return trust.Who{}, err
 	}
@@ -167,75 +130,24 @@ func JoinOn(ctx context.Context, nw trust.Network, token string, wish alerts.Sta
 	for _, s := range w.Founders {
 		founders = append(founders, alerts.StationID(s))
 	}
-	return id.Who, writeStation(*cfg, firstCell{Home: alerts.CellID(w.Home), Founders: founders}, Tables{County: w.County, Rules: w.Rules})
+	return id.Who, writeStation(*cfg, config.FirstCell{Home: alerts.CellID(w.Home), Founders: founders}, Tables{County: w.County, Rules: w.Rules})
 }
 
-// joinHandler returns the handler that admits new stations, or nil if the authority is not here.
-func (n *Node) joinHandler() (func(net.Conn), error) {
-	a, err := trust.OpenAuthority(filepath.Join(n.cfg.Dir, authorityDir))
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil
+// JoinAddresses returns where a new station reaches the one in dir: through its relays, at its advertised address,
+// or where it listens. Never at an address that only other stations vouch for.
+func JoinAddresses(dir string, cfg Config) ([]string, error) {
+	relays, relayed := cluster.Relays(dir)
+	host, _, _ := net.SplitHostPort(cfg.Mesh)
+	own := host != "" && !net.ParseIP(host).IsUnspecified()
+	switch {
+	case relayed && len(relays) > 0:
+		return relays, nil
+	case cfg.Advertise != "":
+		return []string{cfg.Advertised()}, nil
+	case relayed:
+		return nil, errors.New("the station cannot be dialled, and knows no post or centre that can")
+	case own:
+		return []string{cfg.Mesh}, nil
 	}
-	if err == nil {
-		err = a.CatchUp(n.keyring, n.keys)
-	}
-	if err != nil {
-		return nil, err
-	}
-	n.authority = a
-	return func(c net.Conn) {
-		config, err := n.joinReply() // reads the files each time: new villages are added to them before they join
-		var who trust.Who
-		var der []byte
-		if err == nil {
-			who, der, err = a.Enrol(c, config)
-		}
-		if err == nil {
-			_, err = n.keyring.Add(der)
-		}
-		if err != nil && !errors.Is(err, trust.ErrNotKept) {
-			n.log.Warn("join request refused", zap.String("from", c.RemoteAddr().String()), zap.Error(err))
-			return
-		}
-		n.log.Info("station joined the county", zap.String("station", string(who.Station)))
-	}, nil
-}
-
-// seedAddresses returns mesh addresses of other live stations that can be dialled, posts and centres first.
-func (n *Node) seedAddresses(most int) (out []string) {
-	all := slices.Clone(n.peer.Members())
-	slices.SortStableFunc(all, func(x, y gossip.Member) int { return n.seedRank(x.Station) - n.seedRank(y.Station) })
-	for _, m := range all {
-		if m.Alive && m.Station != n.identity.Station && m.Mesh != "" && !m.Relayed() && len(out) < most {
-			out = append(out, m.Mesh)
-		}
-	}
-	return out
-}
-
-// seedRank puts posts and centres first: they have reliable power and staff at night.
-func (n *Node) seedRank(s alerts.StationID) int {
-	if kind, _ := n.keyring.Kind(s); kind.Trusted() {
-		return 0
-	}
-	return 1
-}
-
-// joinReply encodes what a new station receives.
-func (n *Node) joinReply() ([]byte, error) {
-	cell, err := loadFirstCell(n.cfg.Dir)
-	if err != nil {
-		return nil, err
-	}
-	w := joinReply{Links: n.cfg.Links, Demo: n.cfg.Demo, Home: string(cell.home(n.identity.Cell)), Seeds: n.seedAddresses(joinSeeds)}
-	for _, s := range cell.Founders {
-		w.Founders = append(w.Founders, string(s))
-	}
-	if w.County, err = os.ReadFile(filepath.Join(n.cfg.Dir, countyYAML)); err != nil {
-		return nil, err
-	}
-	if w.Rules, err = os.ReadFile(filepath.Join(n.cfg.Dir, rulesYAML)); err != nil {
-		return nil, err
-	}
-	return wire.Canonical.Marshal(w)
+	return nil, fmt.Errorf("the station listens on %s, which others cannot dial, and has no advertise in its %s", cfg.Mesh, ConfigFile)
 }

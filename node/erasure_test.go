@@ -159,7 +159,7 @@ func TestTextsOfArchivedIncidentsGo(t *testing.T) {
 			return true
 		})
 		for _, n := range m.nodes {
-			n.attachments.sweep() // as it does every hour
+			n.attachments.Sweep() // as it does every hour
 		}
 		m.keptBy(secretPair)
 		m.keptBy("今天就要删")

@@ -19,7 +19,7 @@ func TestNobodyAnswersARedAlert(t *testing.T) {
 		id, _, _ := m.raise(xinzhuang, scene("abduction", xinzhuang, "silence"))
 		lin.hears(id, 2*time.Second)
 		now := func() *alerts.Incident {
-			i, _ := m.nodes[works].view.incident(alerts.IncidentID(id))
+			i, _ := m.nodes[works].view.Shown(alerts.IncidentID(id))
 			return i
 		}
 		named := func() (to []alerts.PersonID) {
@@ -69,10 +69,10 @@ func TestWavesDueTogetherGetDifferentNumbers(t *testing.T) {
 			m.start(s)
 		}
 		m.eventually(time.Minute, "a wider ring and one person by name are called", func() bool {
-			i, ok := m.nodes[works].view.incident(alerts.IncidentID(id))
+			i, ok := m.nodes[works].view.Shown(alerts.IncidentID(id))
 			return ok && len(i.Waves) > 2 && !i.Provisional()
 		})
-		i, _ := m.nodes[works].view.incident(alerts.IncidentID(id))
+		i, _ := m.nodes[works].view.Shown(alerts.IncidentID(id))
 		for _, l := range i.Log {
 			if !l.Verdict.Accepted() {
 				t.Errorf("%s %+v is %s", l.Event.Kind, l.Event.Body, l.Verdict.Code)
@@ -100,7 +100,7 @@ func TestConcurrentWavesAllCount(t *testing.T) {
 			}
 		}
 		m.eventually(2*time.Second, "all are on the record", func() bool {
-			i, _ := m.nodes[works].view.incident(alerts.IncidentID(id))
+			i, _ := m.nodes[works].view.Shown(alerts.IncidentID(id))
 			return len(i.Waves) == 1+cap(made) && !i.Provisional()
 		})
 	})

@@ -37,7 +37,7 @@ func TestAForecastAsksTheOtherStations(t *testing.T) {
 		m.net.Split([]string{zhangyong}, []string{post, xinzhuang, caojiawu, works})
 		begin := time.Now()
 		_, f = ask("category=abduction&grid=xinzhuang")
-		if f["answered"] != 4.0 || ring(f, 0)["reachable"] != 1.0 || time.Since(begin) > 2*forecastTimeout {
+		if f["answered"] != 4.0 || ring(f, 0)["reachable"] != 1.0 || time.Since(begin) > 800*time.Millisecond {
 			t.Errorf("with a village cut off: %v after %v", f, time.Since(begin))
 		}
 		if status, _ := m.call(post, "GET", "/v1/forecast?category=abduction&grid=xinzhuang", m.signIn(post, map[string]any{"person": "officer-wang"}), nil); status != http.StatusForbidden {

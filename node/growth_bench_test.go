@@ -25,6 +25,7 @@ import (
 	"hivemesh/cluster/wire"
 	"hivemesh/configs"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/config"
 )
 
 // BenchmarkGrowth measures what incidents that are over cost a post: its memory, its start, and how soon an alarm shows
@@ -36,7 +37,7 @@ func BenchmarkGrowth(b *testing.B) {
 }
 
 func benchmarkGrowth(b *testing.B, closed int) {
-	cfg := Config{Dir: b.TempDir(), HTTP: "127.0.0.1:0", Mesh: "127.0.0.1:0", Links: LinksLAN, Log: "error"}.withDefaults()
+	cfg := Config{Dir: b.TempDir(), HTTP: "127.0.0.1:0", Mesh: "127.0.0.1:0", Links: LinksLAN, Log: "error"}.WithDefaults()
 	who := trust.Who{County: "yongqing", Cell: "yongqing", Kind: alerts.PolicePost, Station: "hancun-post", Name: "post"}
 	if err := Init(Founding{Who: who, Config: cfg, Tables: Tables{County: configs.County, Rules: configs.Rules}}); err != nil {
 		b.Fatal(err)
@@ -51,14 +52,14 @@ func benchmarkGrowth(b *testing.B, closed int) {
 			b.Fatal(err)
 		}
 		took := time.Since(began)
-		for n.leader("yongqing") == "" {
+		for n.county.Leader("yongqing") == "" {
 			time.Sleep(time.Millisecond)
 		}
 		return n, took
 	}
 	n, first := open()
 	// A stop leaves a checkpoint for the next start, which is that of a station whose history is complete.
-	if err := errors.Join(n.history.Wait(context.Background()), n.Close()); err != nil {
+	if err := errors.Join(n.archive.Wait(context.Background()), n.Close()); err != nil {
 		b.Fatal(err)
 	}
 	n = nil
@@ -75,7 +76,7 @@ func benchmarkGrowth(b *testing.B, closed int) {
 	started := memory()
 	runtime.GC()
 	live := memory()
-	if got := n.view.count(); got != closed {
+	if got := n.view.Count(); got != closed {
 		b.Fatalf("%d incidents, want %d", got, closed)
 	}
 	profileHeap(b, closed)
@@ -85,7 +86,7 @@ func benchmarkGrowth(b *testing.B, closed int) {
 	}
 	var waiting atomic.Pointer[alarm]
 	seen := make(chan time.Duration, 1)
-	defer n.view.watch(func(c api.Change) {
+	defer n.view.Watch(func(c api.Change) {
 		a := waiting.Load()
 		if a != nil && c.Incident != nil && c.Incident.Log[0].Event.Client == a.client && waiting.CompareAndSwap(a, nil) {
 			seen <- time.Since(a.raised)
@@ -166,11 +167,11 @@ var growthPhoto = alerts.Hash{1}
 // fillRecord gives a new station a record with that many incidents of the last four weeks, each raised and cancelled.
 func fillRecord(b testing.TB, dir string, incidents int) {
 	b.Helper()
-	id, err := trust.LoadIdentity(filepath.Join(dir, identityDir))
+	id, err := trust.LoadIdentity(filepath.Join(dir, config.IdentityDir))
 	if err != nil {
 		b.Fatal(err)
 	}
-	root, err := trust.OpenAuthority(filepath.Join(dir, authorityDir))
+	root, err := trust.OpenAuthority(filepath.Join(dir, config.AuthorityDir))
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -217,7 +218,7 @@ func fillRecord(b testing.TB, dir string, incidents int) {
 			entries, chain = append(entries, raw), wire.Chain(chain, raw)
 		}
 	}
-	cell := filepath.Join(dir, cellsDir, string(id.Cell))
+	cell := filepath.Join(dir, config.CellsDir, string(id.Cell))
 	if err := os.MkdirAll(cell, 0o700); err != nil {
 		b.Fatal(err)
 	}

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/internal/archive"
 	"hivemesh/node/web"
 )
 
@@ -128,7 +129,7 @@ func TestHistoryIsSearchedAndReported(t *testing.T) {
 		}
 
 		m.stop(post)
-		path := filepath.Join(m.configs[post].Dir, historyFile)
+		path := filepath.Join(m.configs[post].Dir, archive.File)
 		b, err := os.ReadFile(path)
 		if err != nil || !bytes.Contains(b, []byte("漏水")) {
 			t.Fatalf("history is not in its file: %v", err)

@@ -13,6 +13,7 @@ import (
 	"net/http/httptest"
 	"net/http/httputil"
 	"net/url"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -24,12 +25,16 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
 	"hivemesh/configs"
+	"hivemesh/node/internal/certs/certstest"
+	"hivemesh/node/internal/config"
 )
+
+const village = "xinzhuang.yongqing.example"
 
 // realStation opens a county's first station on real sockets with free ports.
 func realStation(t *testing.T, alter func(*Config)) *Node {
 	t.Helper()
-	cfg := Config{Dir: filepath.Join(t.TempDir(), "post"), HTTP: "127.0.0.1:0", Mesh: "127.0.0.1:0", Kiosk: "127.0.0.1:0", Links: LinksLAN, Log: defaultLog}
+	cfg := Config{Dir: filepath.Join(t.TempDir(), "post"), HTTP: "127.0.0.1:0", Mesh: "127.0.0.1:0", Kiosk: "127.0.0.1:0", Links: LinksLAN, Log: "info"}
 	if alter != nil {
 		alter(&cfg)
 	}
@@ -56,7 +61,7 @@ func browser(n *Node, roots *x509.CertPool) *http.Client {
 	return &http.Client{Transport: &http.Transport{
 		TLSClientConfig: &tls.Config{RootCAs: roots},
 		DialContext: func(ctx context.Context, network, _ string) (net.Conn, error) {
-			return (&net.Dialer{}).DialContext(ctx, network, n.addr.String())
+			return (&net.Dialer{}).DialContext(ctx, network, n.server.Addr().String())
 		},
 	}}
 }
@@ -85,21 +90,21 @@ func fetch(t *testing.T, c *http.Client, url string, header ...string) (status i
 // One port speaks TLS and plain HTTP, told apart by the first byte; a silent connection delays nobody. The kiosk has
 // its own listener.
 func TestAStationSpeaksHTTPS(t *testing.T) {
-	dir, ca := t.TempDir(), newIssuer(t)
+	dir, ca := t.TempDir(), certstest.NewIssuer(t)
 	files := Certificate{Cert: filepath.Join(dir, "web.crt"), Key: filepath.Join(dir, "web.key")}
-	ca.write(files, time.Now().AddDate(0, 2, 0), "hancun-post.yongqing.example")
+	ca.Write(files, time.Now().AddDate(0, 2, 0), "hancun-post.yongqing.example")
 	n := realStation(t, func(c *Config) { c.Certificate = files })
 	for range 3 {
-		silent, err := net.Dial("tcp", n.addr.String())
+		silent, err := net.Dial("tcp", n.server.Addr().String())
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer silent.Close()
 	}
 	roots := x509.NewCertPool()
-	roots.AddCert(ca.cert)
+	roots.AddCert(ca.Cert)
 	phone := browser(n, roots)
-	outside := "https://hancun-post.yongqing.example:" + port(n.addr.String())
+	outside := "https://hancun-post.yongqing.example:" + config.PortOf(n.server.Addr().String())
 	if n.URL() != outside {
 		t.Errorf("its address is %s, want %s", n.URL(), outside)
 	}
@@ -108,19 +113,19 @@ func TestAStationSpeaksHTTPS(t *testing.T) {
 	if err := json.Unmarshal([]byte(body), &list); err != nil || status != http.StatusOK || list.Stations[0].URL != outside {
 		t.Errorf("over TLS: %d %s", status, body)
 	}
-	if status, body := fetch(t, phone, n.localURL()+"/healthz"); status != http.StatusOK {
+	if status, body := fetch(t, phone, n.certs.LocalURL()+"/healthz"); status != http.StatusOK {
 		t.Errorf("without TLS at this machine: %d %s", status, body)
 	}
 	// A visitor from this machine may come through a proxy; only the kiosk's own listener identifies the kiosk.
-	if status, _ := fetch(t, phone, n.localURL()+"/v1/mesh"); status != http.StatusUnauthorized {
+	if status, _ := fetch(t, phone, n.certs.LocalURL()+"/v1/mesh"); status != http.StatusUnauthorized {
 		t.Errorf("a visitor of the public listener is taken for somebody at the machine: %d", status)
 	}
-	status, body = fetch(t, http.DefaultClient, n.kioskURL()+"/v1/mesh")
-	if status != http.StatusOK || !strings.Contains(body, `"certificate_until"`) || !strings.Contains(body, n.kioskURL()) {
+	status, body = fetch(t, http.DefaultClient, n.server.KioskURL()+"/v1/mesh")
+	if status != http.StatusOK || !strings.Contains(body, `"certificate_until"`) || !strings.Contains(body, n.server.KioskURL()) {
 		t.Errorf("at the kiosk: %d %s", status, body)
 	}
 	strange := &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: x509.NewCertPool()}}}
-	if _, err := strange.Get("https://" + n.addr.String()); err == nil {
+	if _, err := strange.Get("https://" + n.server.Addr().String()); err == nil {
 		t.Error("a browser that trusts nobody opened the page")
 	}
 	if status, _ := fetch(t, phone, outside+"/healthz"); status != http.StatusOK {
@@ -136,7 +141,7 @@ func TestAKiosksPortThatIsTaken(t *testing.T) {
 	}
 	defer other.Close()
 	n := realStation(t, func(c *Config) { c.Kiosk = other.Addr().String() })
-	if status, body := fetch(t, http.DefaultClient, n.localURL()+"/v1/mesh"); status != http.StatusOK || !strings.Contains(body, "kiosk: its address does not open") {
+	if status, body := fetch(t, http.DefaultClient, n.certs.LocalURL()+"/v1/mesh"); status != http.StatusOK || !strings.Contains(body, "kiosk: its address does not open") {
 		t.Errorf("%d %s", status, body)
 	}
 }
@@ -144,7 +149,7 @@ func TestAKiosksPortThatIsTaken(t *testing.T) {
 // proxied puts a reverse proxy in front of a station: a bare one, or the one from the manual.
 func proxied(t *testing.T, n *Node, bare bool) *httptest.Server {
 	t.Helper()
-	back, err := url.Parse(n.localURL())
+	back, err := url.Parse(n.certs.LocalURL())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -194,7 +199,7 @@ func TestADemoBehindAProxyLetsNobodyIn(t *testing.T) {
 		defer res.Body.Close()
 		return res.StatusCode
 	}
-	if got := signIn(n.localURL()); got != http.StatusOK {
+	if got := signIn(n.certs.LocalURL()); got != http.StatusOK {
 		t.Fatalf("at the machine: %d", got)
 	}
 	for _, bare := range []bool{true, false} {
@@ -228,7 +233,7 @@ func TestAStationBehindAProxy(t *testing.T) {
 		t.Errorf("another page's live link: %v", err)
 	}
 	// A proxy in front of the kiosk's listener by mistake must not open the kiosk to the network.
-	kiosk, err := url.Parse(n.kioskURL())
+	kiosk, err := url.Parse(n.server.KioskURL())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -236,5 +241,12 @@ func TestAStationBehindAProxy(t *testing.T) {
 	defer wrong.Close()
 	if status, _ := fetch(t, http.DefaultClient, wrong.URL+"/v1/mesh"); status != http.StatusUnauthorized {
 		t.Errorf("through the kiosk's listener: %d", status)
+	}
+}
+
+func put(t *testing.T, path string, b []byte) {
+	t.Helper()
+	if err := os.WriteFile(path, b, 0o600); err != nil {
+		t.Fatal(err)
 	}
 }

@@ -7,6 +7,10 @@ import (
 	"os"
 	"path/filepath"
 	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/cluster/trust"
+	"hivemesh/node/internal/config"
 )
 
 // leaveReadyTimeout is how long a station that was started only to leave waits until it has found the others.
@@ -19,9 +23,9 @@ var ErrLeft = errors.New("this station has left the county for good")
 // votes, and no station waits for it any more. Done then delivers ErrLeft; the station cannot be opened again. After
 // an error the station continues as before, and Leave can be retried.
 func (n *Node) Leave(ctx context.Context) error {
-	if _, err := os.Stat(filepath.Join(n.cfg.Dir, authorityDir)); err == nil {
+	if _, err := os.Stat(filepath.Join(n.cfg.Dir, config.AuthorityDir)); err == nil {
 		return errors.New("the county's authority lies here: without it nobody can join or be expelled. Move it first (hive authority export, hive authority restore at another station), then remove " +
-			filepath.Join(n.cfg.Dir, authorityDir))
+			filepath.Join(n.cfg.Dir, config.AuthorityDir))
 	}
 	for begin := time.Now(); n.peer.Ready() != nil && time.Since(begin) < leaveReadyTimeout; {
 		select {
@@ -30,9 +34,9 @@ func (n *Node) Leave(ctx context.Context) error {
 		case <-time.After(100 * time.Millisecond):
 		}
 	}
-	if err := n.peer.Leave(ctx, func() { n.setLeaving(true) }); err != nil {
+	if err := n.peer.Leave(ctx, func() { n.door.SetLeaving(true) }); err != nil {
 		if n.checkNotLeft() == nil { // otherwise its departure is announced already, and only Leave can be retried
-			n.setLeaving(false)
+			n.door.SetLeaving(false)
 		}
 		return fmt.Errorf("station %s has not left: %w", n.identity.Station, err)
 	}
@@ -40,9 +44,20 @@ func (n *Node) Leave(ctx context.Context) error {
 	return nil
 }
 
-// setLeaving stops or resumes the making of events here.
-func (n *Node) setLeaving(yes bool) {
-	n.eventMu.Lock()
-	defer n.eventMu.Unlock()
-	n.leaving = yes
+// LeaveRequest asks the station to leave the county for good.
+type LeaveRequest struct {
+	Wait time.Duration `json:"wait"` // how long to try, in nanoseconds
+}
+
+// LeaveResult names the station that left.
+type LeaveResult struct {
+	Station alerts.StationID `json:"station"`
+}
+
+// checkNotLeft returns an error if this station has left the county for good.
+func (n *Node) checkNotLeft() error {
+	if notice, gone := n.keyring.Revocation(n.identity.Station); gone && notice.Reason == trust.Left {
+		return fmt.Errorf("station %s has left the county for good; to come back, join in another directory with a new token", n.identity.Station)
+	}
+	return nil
 }

@@ -69,7 +69,7 @@ func TestOverdueIncidentsAreSupervisedAndClosedOnesArchived(t *testing.T) {
 		}
 		m.eventually(time.Minute, "shown no more anywhere", func() bool {
 			for _, n := range m.nodes {
-				if _, shown := n.view.incident(incidentID(id)); shown {
+				if _, shown := n.view.Shown(incidentID(id)); shown {
 					return false
 				}
 			}
@@ -90,7 +90,7 @@ func TestAWrongClockMakesNothingOverdue(t *testing.T) {
 		m.known(post, id)
 		m.do(post, "disp-li", id, map[string]any{"kind": "registered"})
 		time.Sleep(5 * time.Minute)
-		i, _ := m.nodes[works].view.incident(alerts.IncidentID(id))
+		i, _ := m.nodes[works].view.Shown(alerts.IncidentID(id))
 		for _, l := range i.Log {
 			if l.Event.Kind == alerts.KindSupervised || time.Until(l.At).Abs() > time.Hour {
 				t.Errorf("%s by %s at %v", l.Event.Kind, l.Event.Station, l.At)
@@ -106,7 +106,7 @@ func TestWhoIsSentMayHandleIt(t *testing.T) {
 		form["answers"] = map[string]string{"vehicle": "white van, towards the bridge", "no_such_question": "x"}
 		id, _, _ := m.raise(post, form)
 		m.eventually(10*time.Second, "the answer is known elsewhere", func() bool {
-			i, ok := m.nodes[works].view.incident(alerts.IncidentID(id))
+			i, ok := m.nodes[works].view.Shown(alerts.IncidentID(id))
 			return ok && i.Description != nil && i.Description.Answers["vehicle"] != "" && len(i.Description.Answers) == 1 && len(i.GuidedAnswers) == 0
 		})
 		id, _, _ = m.raise(xinzhuang, scene("dispute", xinzhuang, "eaves"))

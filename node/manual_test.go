@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"hivemesh/configs"
+	"hivemesh/node/internal/notify"
 	"hivemesh/ui"
 )
 
@@ -67,7 +68,7 @@ func loadExample(t *testing.T, first, text string) error {
 		_, err := LoadRules(path)
 		return err
 	case first == "people":
-		_, _, err := loadContacts(path)
+		_, _, err := notify.LoadContacts(path)
 		return err
 	}
 	_, err := LoadConfig(path)

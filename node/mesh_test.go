@@ -22,6 +22,7 @@ import (
 	"hivemesh/cluster/disk"
 	"hivemesh/cluster/memnet"
 	"hivemesh/configs"
+	"hivemesh/node/internal/config"
 )
 
 // mesh is the demo county in one process and in virtual time: real raft, memberlist, disks, TLS and handlers over a
@@ -98,7 +99,7 @@ func (m *mesh) foundIn(dir, links string, tables Tables) {
 		name := filepath.Base(cfg.Dir)
 		host := m.net.Host(name)
 		cfg.HTTP, cfg.Mesh, cfg.Links = host.Addr(80), host.Addr(7000), links
-		cfg.County, cfg.Rules = filepath.Join(cfg.Dir, countyYAML), filepath.Join(cfg.Dir, rulesYAML)
+		cfg.County, cfg.Rules = filepath.Join(cfg.Dir, config.CountyFile), filepath.Join(cfg.Dir, config.RulesFile)
 		if seed == "" {
 			seed = cfg.Mesh
 		}
@@ -210,7 +211,7 @@ func (m *mesh) settled() bool {
 func (m *mesh) leader() string {
 	m.t.Helper()
 	for name, n := range m.nodes {
-		if n.leads(n.identity.Cell) {
+		if n.county.Leads(n.identity.Cell) {
 			return name
 		}
 	}

@@ -3,16 +3,12 @@ package node
 import (
 	"testing"
 	"time"
-
-	"github.com/prometheus/client_golang/prometheus"
 )
 
 // figure returns a station's Prometheus metric, or -1 if there is none.
 func (m *mesh) figure(at, name string) float64 {
 	m.t.Helper()
-	r := prometheus.NewRegistry()
-	m.nodes[at].describe(r, nil)
-	all, err := r.Gather()
+	all, err := m.nodes[at].monitor.Metrics().Gather()
 	if err != nil {
 		m.t.Fatal(err)
 	}

@@ -34,12 +34,10 @@ func TestCluesDuringAMigrationAreMigrated(t *testing.T) {
 		id, _, _ := m.raise("w2", scene("abduction", "w2", "moves"))
 		m.homeIs(west, id)
 		old, n := m.sendHome(id), m.nodes["w2"]
-		n.eventMu.Lock()
-		_, err := n.makeLocked(alerts.Event{
-			Cell: west, Incident: old.ID, Actor: "vol-w2", Prev: newestHeads(old.Heads), Kind: alerts.KindClue,
+		_, err := n.door.Make(alerts.Event{
+			Cell: west, Incident: old.ID, Actor: "vol-w2", Prev: old.Heads, Kind: alerts.KindClue,
 			Body: &alerts.Clue{Place: old.Raised.Place, SeenAt: time.Now(), Words: "往东"},
 		})
-		n.eventMu.Unlock()
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -242,7 +242,7 @@ func TestAlarmsCrossARelayWithoutALeader(t *testing.T) {
 		m.stop(post)
 		m.stop(xinzhuang) // two of three voters
 		time.Sleep(10 * time.Second)
-		if leader := m.nodes[caojiawu].leader(m.nodes[caojiawu].identity.Cell); leader != "" {
+		if leader := m.nodes[caojiawu].county.Leader(m.nodes[caojiawu].identity.Cell); leader != "" {
 			m.t.Fatalf("%s leads", leader)
 		}
 		id, _, _ := m.raise(works, scene("abduction", "zhangyong", "leaderless"))
@@ -382,12 +382,12 @@ func TestAdvertiseAsPeopleWriteIt(t *testing.T) {
 		"https://post.example.cn": "", "post.example.cn：9080": "", "203.0.113": "", "203.0.113.700:9080": "", ":9080": "",
 		"0.0.0.0:9080": "", "fe80::1%eth0": "", "post.example.cn:0": "", "post.example.cn:90800": "", "a.cn, b.cn": "",
 	} {
-		c := Config{Dir: "d", Advertise: written}.withDefaults()
+		c := Config{Dir: "d", Advertise: written}.WithDefaults()
 		switch err := c.Check(); {
 		case want == "" && (err == nil || !strings.HasPrefix(err.Error(), "advertise: ")):
 			t.Errorf("%q: %v; want a refusal", written, err)
-		case want != "" && (err != nil || c.advertised() != want):
-			t.Errorf("%q: %s, %v; want %s", written, c.advertised(), err, want)
+		case want != "" && (err != nil || c.Advertised() != want):
+			t.Errorf("%q: %s, %v; want %s", written, c.Advertised(), err, want)
 		}
 	}
 }

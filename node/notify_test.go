@@ -33,28 +33,6 @@ func (h *hookCalls) of(person string) (all []map[string]any) {
 	return all
 }
 
-// Whoever hears a resident's report only once it is confirmed is notified then, however long it took. The others have their
-// notification already.
-func TestAConfirmedReportIsNotifiedOf(t *testing.T) {
-	start := time.Now()
-	s := &scheduler{start: start, wall: start}
-	c := &contactNotifier{seen: map[waveKey]time.Time{}}
-	i := &alerts.Incident{ID: "i", Raised: alerts.Raised{Unconfirmed: true}, Waves: []alerts.Wave{{Number: 1, At: start}}}
-	due := func(after time.Duration, want bool) {
-		t.Helper()
-		if got := c.isDue(s, i, 1, start.Add(after)); got != want {
-			t.Errorf("due after %v: %v, want %v", after, got, want)
-		}
-	}
-	due(0, false)
-	due(notifyAfter, true)
-	due(notifyWithin, false)
-	i.Confirmed = &alerts.Ref{}
-	due(notifyWithin, false)
-	due(notifyWithin+notifyAfter, true)
-	due(2*notifyWithin, false)
-}
-
 // A person without a device is notified through the post's webhook ten seconds later, with the clue card and nothing
 // more, and of the end. A person whose device has the alarm is not. A failed notification shows as unreached in the
 // delivery status.
@@ -104,13 +82,13 @@ func TestUnreachedPeopleAreNotified(t *testing.T) {
 		id, _, _ := m.raise(xinzhuang, note)
 		lin.hears(id, 2*time.Second)
 		lin.send(map[string]any{"type": "receipt", "incident": id, "wave": 1, "state": "reached"})
-		time.Sleep(notifyAfter - 2*time.Second)
+		time.Sleep(8 * time.Second)
 		if n := len(calls.of("vol-gao")); n > 0 {
 			t.Errorf("called %d times before his device had its time", n)
 		}
 		time.Sleep(6 * time.Second)
 		got := calls.of("vol-gao")
-		if len(got) != 1 || got[0]["to"] != "gao" || !strings.HasPrefix(got[0]["text"].(string), alarmMark) || !strings.Contains(got[0]["text"].(string), "辛屯村") || strings.Contains(got[0]["text"].(string), "a name") {
+		if len(got) != 1 || got[0]["to"] != "gao" || !strings.HasPrefix(got[0]["text"].(string), "【蜂巢告警】") || !strings.Contains(got[0]["text"].(string), "辛屯村") || strings.Contains(got[0]["text"].(string), "a name") {
 			t.Fatalf("vol-gao was told %v", got)
 		}
 		if n := len(calls.of("vol-lin")) + len(calls.of("guard-luo")); n > 0 {
@@ -127,7 +105,7 @@ func TestUnreachedPeopleAreNotified(t *testing.T) {
 		if rung, carrier, _ := state("vol-gao"); rung != alerts.DeliverySent || carrier != "webhook" {
 			t.Errorf("vol-gao stands as %s over %q", rung, carrier)
 		}
-		if rung, _, reason := state("vol-xu"); rung != alerts.DeliveryUnreachable || reason != notifierFailed || len(calls.of("vol-xu")) != 1 {
+		if rung, _, reason := state("vol-xu"); rung != alerts.DeliveryUnreachable || reason != "carrier_failed" || len(calls.of("vol-xu")) != 1 {
 			t.Errorf("vol-xu, whom the other side does not know, stands as %s, %q, after %d calls", rung, reason, len(calls.of("vol-xu")))
 		}
 		m.do(post, "disp-li", id, map[string]any{"kind": "stood_down"})
@@ -150,7 +128,7 @@ func TestUnreachedPeopleAreNotified(t *testing.T) {
 			t.Fatalf("%d %v", status, out)
 		}
 		time.Sleep(15 * time.Second)
-		if got := calls.of("vol-gao"); len(got) != 3 || !strings.HasPrefix(got[2]["text"].(string), drillMark) {
+		if got := calls.of("vol-gao"); len(got) != 3 || !strings.HasPrefix(got[2]["text"].(string), "【演练】") {
 			t.Errorf("of a drill he was told %v", got[2:])
 		}
 		// One of two reports is merged into the other: nobody is told of an end before that one ends.
@@ -181,41 +159,11 @@ func TestUnreachedPeopleAreNotified(t *testing.T) {
 	})
 }
 
-// Telephone numbers are accepted at posts and centres only, in files that only the station can read. Errors say what
-// to change.
+// Telephone numbers are accepted at posts and centres only.
 func TestNumbersAreKeptAtPostsOnly(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "contacts.yaml")
-	write := func(text string, mode os.FileMode) {
-		t.Helper()
-		_ = os.Remove(path)
-		if err := os.WriteFile(path, []byte(text), mode); err != nil {
-			t.Fatal(err)
-		}
-	}
-	write("people:\n  vol-gao: {sms: '+8613800138000'}\n", 0o644)
-	if _, _, err := loadContacts(path); err == nil || !strings.Contains(err.Error(), "0600") {
-		t.Errorf("readable by all: %v", err)
-	}
-	write("people:\n  vol-gao: {sms: '110;AT'}\n  vol-xu: {sms: 138 0000 0000}\n  0110: {sms: 013612345670}\n", 0o600)
-	c, wrong, err := loadContacts(path)
-	if err != nil || len(wrong) != 1 || strings.Contains(wrong[0], "110;AT") || !strings.Contains(wrong[0], "vol-gao") {
-		t.Errorf("no number: %q %v", wrong, err)
-	}
-	if c["vol-gao"]["sms"] != "" || c["vol-xu"]["sms"] != "13800000000" || c["0110"]["sms"] != "013612345670" {
-		t.Errorf("the others are %v", c)
-	}
-	write("people:\n  vol-gao: {sms: '+8613800138000', fax: 1}\n", 0o600)
-	if _, _, err := loadContacts(path); err == nil {
-		t.Error("an unknown key was taken")
-	}
-	write("people:\n  vol-gao: {sms: '+8613800138000'}\n", 0o600)
-	if c, _, err := loadContacts(path); err != nil || c["vol-gao"]["sms"] == "" {
-		t.Errorf("%v %v", c, err)
-	}
-	for what, c := range map[string]Notifiers{"no contacts": {SMS: "/dev/ttyUSB0"}, "nothing to reach them over": {Contacts: path}, "no secret": {Webhook: "https://x", Contacts: path}} {
-		if c.check() == nil {
-			t.Errorf("%s was taken", what)
-		}
+	if err := os.WriteFile(path, []byte("people:\n  vol-gao: {sms: '+8613800138000'}\n"), 0o600); err != nil {
+		t.Fatal(err)
 	}
 	inVirtualTime(t, func(t *testing.T) {
 		m := newMesh(t)

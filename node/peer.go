@@ -1,131 +1,127 @@
 package node
 
 import (
+	"os"
+
 	"hivemesh/alerts"
 	"hivemesh/cluster"
 	"hivemesh/cluster/gossip"
 	"hivemesh/cluster/pending"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/config"
 )
 
-// startPeer joins the county's network and opens the records.
-func (n *Node) startPeer(env Environment) error {
-	cell, err := loadFirstCell(n.cfg.Dir)
+// newPeer makes this station's member of the cluster. It calls nothing back before it is opened, and by then the rooms exist.
+func (n *Node) newPeer(env Environment, file *config.County) error {
+	cell, err := config.LoadFirstCell(n.cfg.Dir)
 	if err != nil {
 		return err
 	}
-	handler, err := n.joinHandler()
-	if err != nil {
-		return err
-	}
-	n.openWebAuthority()
 	n.peer = cluster.New(cluster.Config{
-		Identity: n.identity, Keyring: n.keyring, Network: env.Network, Faults: env.Disk, Listen: n.cfg.Mesh, Advertise: n.cfg.advertised(), Dir: n.cfg.Dir,
-		GossipKeys: n.keys, Seeds: n.cfg.Seeds, Hints: n.gossipHints(),
-		Home:  cluster.Cell{ID: cell.home(n.identity.Cell), Founders: cell.Founders},
-		Mixed: n.cfg.Links == LinksMixed, Rules: n.Rules, ActorContext: n.actorContext,
-		Events: n.clusterEvents(), Join: handler, Web: n.certificateIssuer(), Invitations: n.answerInvitation, MayHold: n.mayHold, Attachments: n.attachmentPolicy(),
-		Photos: n.photoPolicy(), Log: n.log,
+		Identity: n.identity, Keyring: n.keyring, Network: env.Network, Faults: env.Disk, Listen: n.cfg.Mesh, Advertise: n.cfg.Advertised(), Dir: n.cfg.Dir,
+		GossipKeys: n.keys, Seeds: n.cfg.Seeds, Hints: n.gossipHints(file), Mixed: n.cfg.Links == LinksMixed,
+		Home:         cluster.Cell{ID: cell.HomeOr(n.identity.Cell), Founders: cell.Founders},
+		Rules:        func() *alerts.Rules { return n.county.Rules() },
+		ActorContext: func(e alerts.Event) alerts.ActorContext { return n.people.ActorContext(e) },
+		Events:       n.clusterEvents(), Join: n.joinHandler(), Web: n.certs.Issuer(), Invitations: n.answerInvitation, Log: n.log,
 	})
-	if err := n.peer.Open(); err != nil {
-		return err
-	}
-	n.onClose(n.peer.Close)
+	n.monitor.Warn(n.peer.Warnings)
 	return nil
 }
 
 // gossipHints is what gossip announces about this station.
-func (n *Node) gossipHints() gossip.Hints {
+func (n *Node) gossipHints(file *config.County) gossip.Hints {
 	h := gossip.Hints{
 		Name: n.identity.Name, Cell: n.identity.Cell, Kind: n.identity.Kind,
-		Mesh: n.cfg.Mesh, HTTP: n.URL(), PID: pid(),
+		Mesh: n.cfg.Mesh, HTTP: n.URL(), PID: os.Getpid(),
 		Wired: n.cfg.Links == LinksLAN, Battery: n.cfg.Power == PowerBattery, Format: alerts.FormatCurrent,
-		Voter: n.cfg.candidacy(),
+		Voter: n.cfg.Candidacy(),
 	}
-	if s, ok := n.countyFile.Place(n.identity.Station); ok {
+	if s, ok := file.Place(n.identity.Station); ok {
 		h.Name, h.Township, h.Point = s.Name, s.Township, &s.Place
 	}
 	return h
 }
 
-// clusterEvents connects the cluster's events to the parts of the station.
+// clusterEvents connects the cluster's events to the rooms.
 func (n *Node) clusterEvents() cluster.Events {
 	return cluster.Events{
-		Pending: func(e alerts.Event, c pending.Change) {
-			if e.Kind == alerts.KindAccessEnded {
-				n.registry.directoryChanged() // a revocation counts before it is recorded
-			}
-			switch {
-			case alerts.InDirectory(e.Kind):
-			case c == pending.Flashed && e.Priority() == alerts.PriorityAlarm:
-				n.view.showAlarm(e.Cell, e.Incident)
-			default:
-				n.view.markDirty(e.Cell, e.Incident, e.Priority())
-			}
-		},
-		Recorded: func(cell alerts.CellID, c alerts.Change) {
-			e := c.Entry.Event
-			at := api.Cursor{Epoch: c.Entry.Epoch, Index: c.Entry.Index}
-			if c.Directory != nil {
-				n.desks.note(cell, c.Directory)
-				if e.Kind == alerts.KindDeskTaken {
-					n.shiftTextsNamed()
-				}
-			}
-			if c.Directory == nil {
-				n.view.entryRecorded(cell, c)
-			} else {
-				n.countyConfig.directoryChanged()
-				n.registry.directoryChanged()
-				n.baseMap.directoryChanged()
-				n.erasureOrdered()
-				n.view.advanceRecord(cell, at)
-			}
-			n.durability.setRecorded(e.ID, c.Entry.Index, n.refusalFor(c.Entry))
-			if n.history != nil {
-				n.history.Recorded(cell, c)
-			}
-		},
+		Pending:  n.onPending,
+		Recorded: n.onRecorded,
 		Confirmed: func(e alerts.Event, d pending.Confirmation) {
-			n.durability.setRecorded(e.ID, d.Index, n.refusalFor(alerts.Entry{Event: e, Verdict: alerts.Verdict{Code: d.Code}}))
-			n.view.markDirty(e.Cell, e.Incident, e.Priority())
+			n.door.Recorded(alerts.Entry{Event: e, Index: d.Index, Verdict: alerts.Verdict{Code: d.Code}})
+			n.view.MarkDirty(e.Cell, e.Incident, e.Priority())
 		},
 		Opened: func(cell alerts.CellID) {
-			n.fillViewFrom(cell, nil)
-			n.view.queueChange(api.Change{Stations: true}) // stations may have changed their cell
-			if n.history != nil {
-				n.history.Opened(cell)
-			}
+			n.readDesks(cell)
+			n.view.CellOpened(cell)
+			n.view.QueueChange(api.Change{Stations: true}) // stations may have changed their cell
+			n.archive.Opened(cell)
 		},
 		Reset: func(cell alerts.CellID) {
-			n.countyConfig.directoryChanged()
-			n.registry.directoryChanged()
-			n.baseMap.directoryChanged()
-			n.erasureOrdered()
+			n.directoryChanged()
 			n.readDesks(cell)
-			n.view.markCellDirty(cell)
-			if n.history != nil {
-				n.history.Reset(cell)
-			}
+			n.view.MarkCellDirty(cell)
+			n.archive.Reset(cell)
 		},
-		KeptHere: n.durability.setSynced,
-		KeptBy:   n.durability.addCopy,
+		KeptHere: func(event alerts.Hash, kept bool) { n.durability.SetSynced(event, kept) },
+		KeptBy:   func(event alerts.Hash, by alerts.StationID) { n.durability.AddCopy(event, by) },
 		Member: func(m gossip.Member) {
-			n.baseMap.memberChanged(m)
-			n.view.queueChange(api.Change{Stations: true})
+			n.maps.MemberChanged(m)
+			n.view.QueueChange(api.Change{Stations: true})
 		},
-		Cast:       n.receiveCast,
-		MapDamaged: n.baseMap.reportDamage,
+		MapDamaged: func() { n.maps.ReportDamage() },
 	}
 }
 
-// refusalFor returns the refusal for an entry's maker, or nil if the entry was accepted or is judged by another cell.
-func (n *Node) refusalFor(e alerts.Entry) *api.Refusal {
-	if e.Verdict.Accepted() || e.Verdict.Code == alerts.Forwarded {
-		return nil
+func (n *Node) onPending(e alerts.Event, c pending.Change) {
+	if e.Kind == alerts.KindAccessEnded {
+		n.people.DirectoryChanged() // a revocation counts before it is recorded
 	}
-	if _, attached := e.Event.Body.(*alerts.Attached); attached && e.Verdict.Code == alerts.Unknown {
-		return nil // refused by a leader with an earlier program; this one shows the attachment
+	switch {
+	case alerts.InDirectory(e.Kind):
+	case c == pending.Flashed && e.Priority() == alerts.PriorityAlarm:
+		n.view.ShowAlarm(e.Cell, e.Incident)
+	default:
+		n.view.MarkDirty(e.Cell, e.Incident, e.Priority())
 	}
-	return n.refusal(e)
+}
+
+func (n *Node) onRecorded(cell alerts.CellID, c alerts.Change) {
+	if c.Directory == nil {
+		n.view.EntryRecorded(cell, c)
+	} else {
+		n.county.NoteDirectory(cell, c.Directory)
+		if c.Entry.Event.Kind == alerts.KindDeskTaken {
+			n.attachments.ShiftsChanged()
+		}
+		n.directoryChanged()
+		n.view.AdvanceRecord(cell, api.Cursor{Epoch: c.Entry.Epoch, Index: c.Entry.Index})
+	}
+	n.door.Recorded(c.Entry)
+	n.archive.Recorded(cell, c)
+}
+
+// directoryChanged wakes the rooms that follow the county's directory.
+func (n *Node) directoryChanged() {
+	n.county.DirectoryChanged()
+	n.people.DirectoryChanged()
+	n.maps.DirectoryChanged()
+	n.attachments.ErasureOrdered()
+}
+
+// readDesks takes the desks, and what was said at their hand-overs, from records that were opened or reset.
+func (n *Node) readDesks(cells ...alerts.CellID) {
+	for _, cell := range cells {
+		n.county.ReadDirectory(cell)
+	}
+	n.attachments.ShiftsChanged()
+}
+
+// answerInvitation answers a post at which a phone uses an invitation of this station; nil while it is starting.
+func (n *Node) answerInvitation(from alerts.StationID, request []byte) []byte {
+	if w := n.serving.Load(); w != nil {
+		return w.AnswerInvitation(from, request)
+	}
+	return nil
 }

@@ -12,6 +12,7 @@ import (
 	"hivemesh/cluster/faultfs"
 	"hivemesh/cluster/trust"
 	"hivemesh/configs"
+	"hivemesh/node/internal/config"
 )
 
 // After a power cut right after `hive init` returned, the station must be there.
@@ -27,7 +28,7 @@ func TestAPowerCutLeavesTheStationThatWasMade(t *testing.T) {
 	dir := filepath.Join(at, "post")
 	made := Init(Founding{
 		Who:    trust.Who{County: "yongqing", Cell: "yongqing", Kind: alerts.PolicePost, Station: "hancun-post", Name: "韩村镇派出所"},
-		Config: Config{Dir: dir, HTTP: DefaultHTTP, Mesh: DefaultMesh, Links: LinksLAN, Log: defaultLog},
+		Config: Config{Dir: dir, HTTP: config.DefaultHTTP, Mesh: config.DefaultMesh, Links: LinksLAN, Log: "info"},
 		Tables: Tables{County: configs.County, Rules: configs.Rules},
 	})
 	if err := errors.Join(made, f.CutPower(), f.Unmount()); err != nil {
@@ -38,13 +39,13 @@ func TestAPowerCutLeavesTheStationThatWasMade(t *testing.T) {
 	if err != nil || cfg.Dir != dir {
 		t.Errorf("its config is %+v, %v", cfg, err)
 	}
-	if _, err := trust.LoadIdentity(filepath.Join(left, identityDir)); err != nil {
+	if _, err := trust.LoadIdentity(filepath.Join(left, config.IdentityDir)); err != nil {
 		t.Errorf("who it is: %v", err)
 	}
-	if _, err := trust.OpenAuthority(filepath.Join(left, authorityDir)); err != nil {
+	if _, err := trust.OpenAuthority(filepath.Join(left, config.AuthorityDir)); err != nil {
 		t.Errorf("the county's authority: %v", err)
 	}
-	for _, name := range []string{countyYAML, rulesYAML, cellFile} {
+	for _, name := range []string{config.CountyFile, config.RulesFile, config.CellFile} {
 		if b, err := os.ReadFile(filepath.Join(left, name)); err != nil || len(b) == 0 {
 			t.Errorf("%s: %d bytes, %v", name, len(b), err)
 		}

@@ -66,7 +66,7 @@ func TestWhoReadWhatIsOnRecord(t *testing.T) {
 			get("vol-lin", "/v1/incidents")
 			m.do(post, "disp-li", beaten, map[string]any{"kind": "note", "words": "又去了一次"})
 		}
-		time.Sleep(gatherListed + time.Minute)
+		time.Sleep(16 * time.Minute) // lists are recorded after a quarter of an hour
 		m.eventually(5*time.Second, "one record everywhere", m.agreed)
 		listed := map[string]int{}
 		for _, r := range get("auditor-jin", "/v1/reads")["reads"].([]any) {

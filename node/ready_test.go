@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/internal/config"
 )
 
 // A station that is its cell's only voter leads within a second. It is not ready before it has met one of its seeds
@@ -65,7 +66,7 @@ func TestAFirstStationIsReadyAlone(t *testing.T) {
 func (m *mesh) votesAlone(name, seed string) {
 	m.t.Helper()
 	cfg := m.configs[name]
-	cell, err := loadFirstCell(cfg.Dir)
+	cell, err := config.LoadFirstCell(cfg.Dir)
 	if err != nil {
 		m.t.Fatal(err)
 	}
@@ -74,7 +75,7 @@ func (m *mesh) votesAlone(name, seed string) {
 	if err != nil {
 		m.t.Fatal(err)
 	}
-	if err := os.WriteFile(filepath.Join(cfg.Dir, cellFile), b, 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(cfg.Dir, config.CellFile), b, 0o600); err != nil {
 		m.t.Fatal(err)
 	}
 	cfg.Seeds = []string{seed}

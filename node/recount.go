@@ -12,6 +12,8 @@ import (
 	"hivemesh/cluster/record"
 	"hivemesh/cluster/wire"
 	"hivemesh/node/history"
+	"hivemesh/node/internal/archive"
+	"hivemesh/node/internal/config"
 	"hivemesh/node/textfile"
 	"hivemesh/node/web"
 )
@@ -28,7 +30,7 @@ type Counted struct {
 // it.
 func Audit(ctx context.Context, dir string, span alerts.Span, snapshot func() (io.ReadCloser, error)) (shown, counted Counted, names web.Names, err error) {
 	r := recount{upto: map[alerts.CellID]uint64{}}
-	shown.Report, shown.Incidents, err = history.ReadReport(ctx, filepath.Join(dir, historyFile), span, func(upto []alerts.Standpoint) (history.Tables, error) {
+	shown.Report, shown.Incidents, err = history.ReadReport(ctx, filepath.Join(dir, archive.File), span, func(upto []alerts.Standpoint) (history.Tables, error) {
 		from, err := snapshot()
 		if err != nil {
 			return history.Tables{}, err
@@ -79,12 +81,12 @@ func (r *recount) count(upto []alerts.Standpoint, span alerts.Span) (out Counted
 
 // readTables loads the rules and territory in force by the directory, or else the station's own.
 func (r *recount) readTables() error {
-	var c CountyFile
+	var c config.County
 	if err := textfile.YAML(r.head.County, &c); err != nil {
-		return fmt.Errorf("%s: %w", countyYAML, err)
+		return fmt.Errorf("%s: %w", config.CountyFile, err)
 	}
 	var recorded *alerts.Directory // that sets rules
-	text, territory := r.head.Rules, c.territory()
+	text, territory := r.head.Rules, c.Territory()
 	for _, cell := range r.cells {
 		var err error
 		cell.check.Read(func(s *alerts.State) {
@@ -103,14 +105,14 @@ func (r *recount) readTables() error {
 			return err
 		}
 	}
-	rules, err := parseRules(text, recorded != nil)
+	rules, err := config.ParseRules(text, recorded != nil)
 	if err != nil {
-		return fmt.Errorf("%s: %w", rulesYAML, err)
+		return fmt.Errorf("%s: %w", config.RulesFile, err)
 	}
-	if own, err := parseRules(r.head.Rules, true); recorded != nil && err == nil {
-		rules = withEarlierRules(rules, recorded, own)
+	if own, err := config.ParseRules(r.head.Rules, true); recorded != nil && err == nil {
+		rules = config.WithEarlierRules(rules, recorded, own)
 	}
-	r.tables = HistoryTables(&c, rules, territory)
+	r.tables = archive.Tables(&c, rules, territory)
 	r.names = web.Names{Rules: rules, Stations: map[alerts.StationID]string{}}
 	for _, s := range c.Stations {
 		r.names.Stations[s.ID] = s.Name

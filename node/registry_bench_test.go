@@ -16,6 +16,7 @@ import (
 	"hivemesh/cluster/trust"
 	"hivemesh/configs"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/config"
 )
 
 // BenchmarkPeople measures what the county's people cost a post: raising an alarm, finding everybody it is for (done
@@ -29,12 +30,12 @@ func BenchmarkPeople(b *testing.B) {
 
 func benchmarkPeople(b *testing.B, registers, each int) {
 	ctx := context.Background()
-	cfg := Config{Dir: b.TempDir(), HTTP: "127.0.0.1:0", Mesh: "127.0.0.1:0", Links: LinksLAN, Log: "error"}.withDefaults()
+	cfg := Config{Dir: b.TempDir(), HTTP: "127.0.0.1:0", Mesh: "127.0.0.1:0", Links: LinksLAN, Log: "error"}.WithDefaults()
 	who := trust.Who{County: "yongqing", Cell: "yongqing", Kind: alerts.PolicePost, Station: "hancun-post", Name: "post"}
 	if err := Init(Founding{Who: who, Config: cfg, Tables: Tables{County: configs.County, Rules: configs.Rules}}); err != nil {
 		b.Fatal(err)
 	}
-	a, err := trust.OpenAuthority(filepath.Join(cfg.Dir, authorityDir))
+	a, err := trust.OpenAuthority(filepath.Join(cfg.Dir, config.AuthorityDir))
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -43,7 +44,7 @@ func benchmarkPeople(b *testing.B, registers, each int) {
 		if err != nil {
 			b.Fatal(err)
 		}
-		for n.leader("yongqing") == "" {
+		for n.county.Leader("yongqing") == "" {
 			time.Sleep(time.Millisecond)
 		}
 		return n
@@ -99,8 +100,8 @@ func benchmarkPeople(b *testing.B, registers, each int) {
 		}
 		b.StopTimer()
 		began := time.Now()
-		i, _ := n.latestIncident(taken.Incident)
-		n.newCandidatePool([]*alerts.Incident{i}).candidates(i)
+		i, _ := n.view.Latest(taken.Incident)
+		n.presence.NewCandidatePool([]*alerts.Incident{i}).For(i)
 		n.DeliveryStatus(taken.Incident)
 		look += time.Since(began)
 		b.StartTimer()

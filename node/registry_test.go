@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -120,50 +121,8 @@ func TestARevocationDuringAPartitionCountsAfterwards(t *testing.T) {
 			m.t.Error("the cut-off village knows")
 		}
 		m.net.Heal()
-		m.eventually(time.Minute, "it hears the post again", func() bool { return village.alive(alerts.StationID(post)) })
+		m.eventually(time.Minute, "it hears the post again", func() bool { return village.county.Alive(alerts.StationID(post)) })
 		m.eventually(10*time.Second, "he is out there too", func() bool { p, _ := village.Person("vol-xu"); return len(p.Roles) == 0 })
-	})
-}
-
-func TestAMissingRegisterSilencesNoAlarm(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
-		m.change(post, "zhangyong", api.PersonChange{ID: "p-new", Name: text("韩梅"), Grants: roles(alerts.Volunteer)})
-		m.everywhere("the newcomer is known", "p-new", func(_ alerts.Person, known bool) bool { return known })
-		for _, n := range m.nodes { // as if her register had not arrived at the others, including the leader
-			if n.identity.Station == "zhangyong" {
-				continue
-			}
-			old := *n.registry.current.Load()
-			old.byID, old.incomplete = nil, true
-			n.registry.current.Store(&old)
-		}
-		n := m.nodes[zhangyong]
-		by := alerts.Subject{Person: "p-new", Roles: []alerts.Role{alerts.Volunteer}, Station: "zhangyong", Kind: alerts.Village}
-		point := alerts.Point{Lon: 116.5, Lat: 39.32}
-		taken, err := n.Raise(m.t.Context(), by, "one", alerts.Raised{Category: "fire", Grade: alerts.Grade1, Place: alerts.Place{Point: &point}, Ring: 3000, Wanted: 3, Card: alerts.Card{What: "火情"}, Source: alerts.FromPatrol})
-		if err != nil {
-			m.t.Fatal(err)
-		}
-		m.eventually(5*time.Second, "it is on the record everywhere", func() bool {
-			for _, n := range m.nodes {
-				if i, ok := n.Incident(taken.Incident); !ok || !i.AlarmOpen() || i.Line(i.First).Provisional {
-					return false
-				}
-			}
-			return true
-		})
-		step, err := n.Do(m.t.Context(), by, taken.Incident, "two", nil, &alerts.Responded{Step: alerts.KindOnScene})
-		if err != nil {
-			m.t.Fatal(err)
-		}
-		time.Sleep(3 * time.Second)
-		if kept, _ := n.Kept(step.Event); kept.Recorded {
-			m.t.Errorf("judged without knowing who she is: %+v", kept)
-		}
-		for _, n := range m.nodes {
-			n.registry.directoryChanged()
-		}
-		m.eventually(10*time.Second, "what waited counts", func() bool { kept, _ := n.Kept(step.Event); return kept.Counts() })
 	})
 }
 
@@ -201,7 +160,9 @@ func TestARevocationCountsWhileARegisterIsFetched(t *testing.T) {
 		}
 		m.start(works)
 		village := m.nodes[works]
-		m.eventually(time.Minute, "it lacks the register", func() bool { return len(village.registry.current.Load().missing) > 0 })
+		m.eventually(time.Minute, "it lacks the register", func() bool {
+			return slices.ContainsFunc(village.Warnings(), func(w string) bool { return strings.Contains(w, "have not arrived here yet") })
+		})
 		if _, err := m.nodes[post].EndAccess(m.t.Context(), m.admin(), uuid.NewString(), alerts.AccessEnded{Person: "vol-gao"}); err != nil {
 			m.t.Fatal(err)
 		}
@@ -222,8 +183,7 @@ func TestAPartThatStaysTheSameIsNotSentAgain(t *testing.T) {
 				if d := m.nodes[post].peer.Directory(); d != nil {
 					r = d.Registers["xinzhuang"]
 				}
-				reg := m.nodes[post].registry.current.Load().registers["xinzhuang"]
-				return r.Version == version && reg != nil && reg.complete && reg.set.Version == version
+				return r.Version == version && m.nodes[post].people.InUse("xinzhuang") == version
 			})
 			return r
 		}
@@ -238,25 +198,4 @@ func TestAPartThatStaysTheSameIsNotSentAgain(t *testing.T) {
 			m.t.Errorf("a new role made it %+v of %+v", last, is)
 		}
 	})
-}
-
-func TestOnlyARoleThatIsGivenUndoesItsEnd(t *testing.T) {
-	for name, c := range map[string]struct {
-		ended  alerts.AccessEnded
-		grants *[]alerts.Grant
-		lifted bool
-	}{
-		"a role, given again":           {alerts.AccessEnded{Roles: []alerts.Role{alerts.Officer}}, roles(alerts.Officer), true},
-		"a role, and another one given": {alerts.AccessEnded{Roles: []alerts.Role{alerts.Officer}}, roles(alerts.Volunteer), false},
-		"all, and a role given":         {alerts.AccessEnded{}, roles(alerts.Volunteer), true},
-		"all, and he moves":             {alerts.AccessEnded{}, roles(), false},
-		"a phone, and a role given":     {alerts.AccessEnded{Device: "phone"}, roles(alerts.Officer), false},
-	} {
-		c.ended.Person = "p"
-		endings := map[alerts.PersonID][]alerts.Ending{"p": {{AccessEnded: c.ended}}}
-		lifts, err := (&register{}).change([]api.PersonChange{{ID: "p", Grants: c.grants}}, endings)
-		if err != nil || (len(lifts) > 0) != c.lifted {
-			t.Errorf("%s: undone %v, %v", name, len(lifts) > 0, err)
-		}
-	}
 }

@@ -83,20 +83,6 @@ func TestTheWorkOfSomebodyWhoLeavesIsFreed(t *testing.T) {
 	}
 }
 
-func TestNobodyHasLeftWhileHisRegisterIsOnItsWay(t *testing.T) {
-	d := &alerts.Directory{Registers: map[alerts.StationID]alerts.RegisterVersion{"village": {RegisterSet: alerts.RegisterSet{Version: 2}}}}
-	for version, want := range map[uint64]bool{1: false, 2: true} {
-		reg := &register{set: alerts.RegisterSet{Version: version}, members: alerts.Register{People: []alerts.Member{{ID: "p-old"}}}}
-		people := &peopleSnapshot{registers: map[alerts.StationID]*register{"village": reg}}
-		people.fill(time.Now(), nil, &alerts.Rules{})
-		for _, id := range []alerts.PersonID{"p-old", "p-unknown"} {
-			if _, sure := people.grantsOf(id, d, &alerts.Rules{}, people.hasAll(d)); sure != want {
-				t.Errorf("with version %d of 2, sure of %s: %v", version, id, sure)
-			}
-		}
-	}
-}
-
 func TestNothingStaysWithADepartmentThatHasNobody(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
 		id := m.lamp()

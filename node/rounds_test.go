@@ -42,7 +42,7 @@ func TestTheRoundOfTheDayIsRaisedOnce(t *testing.T) {
 		if n := rounds(); n != 1 {
 			t.Errorf("%d rounds of one day", n)
 		}
-		for _, i := range m.nodes[works].view.open() {
+		for _, i := range m.nodes[works].view.Open() {
 			if len(i.Assigned) != 1 || i.Assigned[0].Person != "grid-zhou" || i.Assigned[0].By != "" {
 				t.Errorf("sent on the round: %+v", i.Assigned)
 			}

@@ -210,20 +210,6 @@ func TestTheSameAlertSentToTwoStations(t *testing.T) {
 	})
 }
 
-// A device sends an alert twice within a millisecond. The first is recorded when the second is checked: put into the
-// pending set again, it would stay there for ever.
-func TestAnAlertThatIsOnTheRecordDoesNotWaitAgain(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
-		id, _, _ := m.raise(xinzhuang, scene("abduction", "xinzhuang", "tap"))
-		m.eventually(5*time.Second, "one record everywhere", m.agreed)
-		n := m.nodes[xinzhuang]
-		i, _ := n.Incident(incidentID(id))
-		if _, r := n.wouldRefuse(i.Log[0].Event); r == nil || r.Code != alerts.Same || duplicateOf(r) == nil || *duplicateOf(r) != i.First {
-			t.Errorf("it would be put again: %+v", r)
-		}
-	})
-}
-
 func TestTwoDispatchersOneDecision(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
 		loser := m.screen("disp-zhao", caojiawu, nil)

@@ -1,19 +1,15 @@
 package node
 
 import (
-	"bytes"
-	"crypto/x509"
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
 	"time"
 
 	"go.uber.org/zap"
-	"golang.org/x/sync/errgroup"
 
 	"hivemesh/alerts"
 	"hivemesh/cluster"
@@ -21,15 +17,9 @@ import (
 	"hivemesh/cluster/pending"
 	"hivemesh/cluster/record"
 	"hivemesh/cluster/trust"
-	"hivemesh/cluster/wire"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/config"
 	"hivemesh/node/web"
-)
-
-// Paths of the cluster's data in a station's directory.
-const (
-	cellsDir    = "cells"
-	pendingFile = "pending.db"
 )
 
 // Snapshot writes a snapshot of all data of this running station.
@@ -42,20 +32,20 @@ func (n *Node) Snapshot(to io.Writer) error {
 }
 
 func tablesOf(dir string) (h cluster.SnapshotHead, err error) {
-	if h.County, err = os.ReadFile(filepath.Join(dir, countyYAML)); err != nil {
+	if h.County, err = os.ReadFile(filepath.Join(dir, config.CountyFile)); err != nil {
 		return h, err
 	}
-	h.Rules, err = os.ReadFile(filepath.Join(dir, rulesYAML))
+	h.Rules, err = os.ReadFile(filepath.Join(dir, config.RulesFile))
 	return h, err
 }
 
 // SnapshotStopped writes a snapshot of the stopped station in dir. The caller must keep other processes out of dir.
 func SnapshotStopped(dir string, to io.Writer) (err error) {
-	id, err := trust.LoadIdentity(filepath.Join(dir, identityDir))
+	id, err := trust.LoadIdentity(filepath.Join(dir, config.IdentityDir))
 	if err != nil {
 		return fmt.Errorf("no station in %s: %w", dir, err)
 	}
-	keyring, err := trust.NewKeyring(id.Root, filepath.Join(dir, keyringDir))
+	keyring, err := trust.NewKeyring(id.Root, filepath.Join(dir, config.KeyringDir))
 	if err != nil {
 		return err
 	}
@@ -72,11 +62,11 @@ func SnapshotStopped(dir string, to io.Writer) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, set.Close()) }()
-	begun, err := loadFirstCell(dir)
+	begun, err := config.LoadFirstCell(dir)
 	if err != nil {
 		return err
 	}
-	found, err := os.ReadDir(filepath.Join(dir, cellsDir))
+	found, err := os.ReadDir(filepath.Join(dir, config.CellsDir))
 	if err != nil {
 		return err
 	}
@@ -86,7 +76,7 @@ func SnapshotStopped(dir string, to io.Writer) (err error) {
 			continue // files about a cell, beside its directory
 		}
 		cell := alerts.CellID(f.Name())
-		kept, e := record.OpenOffline(filepath.Join(dir, cellsDir, f.Name()), cell, zap.NewNop())
+		kept, e := record.OpenOffline(filepath.Join(dir, config.CellsDir, f.Name()), cell, zap.NewNop())
 		if e != nil {
 			return fmt.Errorf("cell %s: %w", cell, e)
 		}
@@ -104,10 +94,10 @@ func SnapshotStopped(dir string, to io.Writer) (err error) {
 
 // openStoppedSet opens the pending set of a stopped station. Files that it creates belong to the station, too.
 func openStoppedSet(dir string, decode func([]byte) (alerts.Event, error)) (*pending.Set, error) {
-	path := filepath.Join(dir, pendingFile)
+	path := filepath.Join(dir, config.PendingFile)
 	set, err := pending.OpenSet(nil, path, decode, zap.NewNop())
 	if err == nil {
-		_ = giveTo(dir, path, path+pending.JournalSuffix) // a disk that takes no writes has no new files
+		_ = config.GiveTo(dir, path, path+pending.JournalSuffix) // a disk that takes no writes has no new files
 	}
 	return set, err
 }
@@ -229,199 +219,4 @@ func (i *inspector) lacks(d *alerts.Directory) (out []alerts.CellID) {
 		}
 	}
 	return out
-}
-
-// ErrNotFresh is returned when restoring into a station that has records.
-var ErrNotFresh = errors.New("the station has records already")
-
-// RestoreSnapshot restores the records of a snapshot into the station in dir, which has not run yet. Each record
-// continues in a new epoch. The station must belong to the same county. The caller must keep other processes out of
-// dir. Texts that were erased after the snapshot was made, according to erased, are left out.
-func RestoreSnapshot(from io.Reader, dir string, erased ...web.ErasureView) (SnapshotReport, error) {
-	id, err := trust.LoadIdentity(filepath.Join(dir, identityDir))
-	if err != nil {
-		return SnapshotReport{}, fmt.Errorf("no station in %s (make one with hive init, beside the county's restored authority, or with hive join): %w", dir, err)
-	}
-	for _, name := range []string{cellsDir, pendingFile} {
-		if _, err := os.Stat(filepath.Join(dir, name)); !errors.Is(err, fs.ErrNotExist) {
-			return SnapshotReport{}, fmt.Errorf("%s: %w: %s is there; restore into one that has not run", dir, ErrNotFresh, name)
-		}
-	}
-	root, err := trust.OpenAuthority(filepath.Join(dir, authorityDir))
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return SnapshotReport{}, err
-	}
-	tmp, err := os.MkdirTemp(dir, "restoring-")
-	if err != nil {
-		return SnapshotReport{}, err
-	}
-	r := &restorer{id: id, root: root, dir: tmp, erased: erased}
-	err = cluster.ReadSnapshot(from, r)
-	err = errors.Join(err, r.close(err == nil))
-	if err == nil {
-		err = r.install(dir)
-	}
-	return r.report, errors.Join(err, os.RemoveAll(tmp))
-}
-
-// restorer is a cluster.SnapshotReader that stores what it reads in a temporary directory.
-type restorer struct {
-	id     *trust.Identity
-	root   *trust.Authority // nil if the authority is not here
-	dir    string
-	head   cluster.SnapshotHead
-	report SnapshotReport
-	cells  []*record.Restorer
-	set    *pending.Set
-
-	erased   []api.ErasureView // as given; report.Later has those that count
-	texts    *documents.Attachments
-	mayHold  bool           // the texts in the snapshot are for stations of this kind
-	textPuts errgroup.Group // writes under way, which share transactions
-}
-
-func (r *restorer) Head(h cluster.SnapshotHead) error {
-	if string(h.Root) != string(r.id.Root.Raw) {
-		return errors.New("the snapshot is of a county with another authority than the station's")
-	}
-	keyring, err := h.Keyring()
-	if err != nil {
-		return err
-	}
-	if der, known := keyring.Cert(r.id.Station); known {
-		if old, err := x509.ParseCertificate(der); err != nil || !bytes.Equal(old.RawSubjectPublicKeyInfo, r.id.Cert.RawSubjectPublicKeyInfo) {
-			return fmt.Errorf("%s was a station before, and its key was lost with its disk: make this one in another directory under an id that nobody had, such as %s-2, "+
-				"with hive authority restore and hive init", r.id.Station, r.id.Station)
-		}
-	}
-	r.head = h
-	r.report = SnapshotReport{County: keyring.County(), By: h.By, At: time.UnixMilli(h.At), Known: len(h.Certs)}
-	if r.set, err = pending.OpenSet(nil, filepath.Join(r.dir, pendingFile), keyring.Check, zap.NewNop()); err != nil {
-		return err
-	}
-	kind, _ := keyring.Kind(h.By)
-	r.mayHold = r.id.Kind.Trusted() || !kind.Trusted()
-	r.texts = documents.OpenAttachments(nil, r.dir, zap.NewNop())
-	r.textPuts.SetLimit(parallelPuts)
-	for _, c := range h.Cells {
-		if name := string(c.Cell); !filepath.IsLocal(name) || filepath.Base(name) != name {
-			return fmt.Errorf("cell %q: not a valid directory name", c.Cell)
-		}
-		dir := filepath.Join(r.dir, cellsDir, string(c.Cell))
-		if err := os.MkdirAll(dir, 0o700); err != nil {
-			return err
-		}
-		rec, err := record.NewRestorer(dir, c.Copy(), r.id, r.root, zap.NewNop())
-		if err != nil {
-			return err
-		}
-		r.cells = append(r.cells, rec)
-		r.report.Cells = append(r.report.Cells, SnapshotCellReport{Cell: c.Cell, Entries: c.Index, Chain: c.Chain})
-	}
-	return nil
-}
-
-func (r *restorer) Page(cell int, entries [][]byte) error {
-	r.report.Cells[cell].Read += uint64(len(entries))
-	return r.cells[cell].Page(entries)
-}
-
-func (r *restorer) Pending(cell int, e alerts.Event) error {
-	r.report.Cells[cell].Pending++
-	kept, _ := r.set.Put(e)
-	return <-kept
-}
-
-func (r *restorer) Document(doc []byte) error {
-	r.report.Documents++
-	return documents.AddRegister(r.dir, doc)
-}
-
-// parallelPuts is how many attachments wait for one transaction.
-const parallelPuts = 256
-
-func (r *restorer) Attachment(doc []byte) error {
-	var w alerts.Attachment
-	if err := wire.Tolerant.Unmarshal(doc, &w); err != nil {
-		return fmt.Errorf("%w: an attachment: %w", cluster.ErrSnapshot, err)
-	}
-	r.findLater() // the records come before the attachments
-	erased := slices.ContainsFunc(r.report.Later, func(e api.ErasureView) bool { return e.Incident == w.Incident })
-	if erased || !r.mayHold || w.Photo != nil { // photos are in no snapshot
-		return nil
-	}
-	r.report.Attachments++
-	r.textPuts.Go(func() error {
-		_, err := r.texts.Put(string(w.Incident), doc)
-		return err
-	})
-	return nil
-}
-
-// findLater finds which of the orders in erased the records lack.
-func (r *restorer) findLater() {
-	if len(r.erased) == 0 {
-		return
-	}
-	r.report.Later, r.erased = r.erased, nil
-	for _, c := range r.cells {
-		c.Read(func(s *alerts.State) { r.report.Later = laterErasures(r.report.Later, s.Directory()) })
-	}
-}
-
-// close closes the stores. complete says that the whole snapshot was read and verified.
-func (r *restorer) close(whole bool) (err error) {
-	r.findLater()
-	for k, c := range r.cells {
-		if !whole {
-			err = errors.Join(err, c.Close())
-			continue
-		}
-		epoch, e := c.Finish()
-		r.report.Cells[k].Epoch, r.report.Cells[k].Checked = epoch, e == nil
-		c.Read(func(s *alerts.State) {
-			r.report.Cells[k].Incidents = len(s.IDs())
-			r.report.Erasures += len(s.Directory().Erasures())
-		})
-		err = errors.Join(err, e)
-	}
-	if r.set != nil {
-		err = errors.Join(err, r.set.Close())
-	}
-	if r.texts != nil {
-		err = errors.Join(err, r.textPuts.Wait(), r.texts.Close())
-	}
-	return err
-}
-
-// install moves the restored data into place, the records last: with them the station counts as used.
-func (r *restorer) install(dir string) error {
-	keyring, err := trust.NewKeyring(r.id.Root, filepath.Join(dir, keyringDir))
-	if err != nil {
-		return err
-	}
-	for _, der := range r.head.Certs {
-		if _, err := keyring.Add(der); err != nil {
-			return err
-		}
-	}
-	for _, notice := range r.head.Revocations {
-		if _, err := keyring.ApplyRevocation(notice); err != nil {
-			return fmt.Errorf("revocation: %w", err)
-		}
-	}
-	for name, b := range map[string][]byte{countyYAML: r.head.County, rulesYAML: r.head.Rules} {
-		if err := os.WriteFile(filepath.Join(dir, name), b, 0o600); err != nil {
-			return err
-		}
-	}
-	if err := documents.EachRegister(r.dir, func(doc []byte) error { return documents.AddRegister(dir, doc) }); err != nil {
-		return fmt.Errorf("registers: %w", err)
-	}
-	for _, name := range []string{documents.AttachmentsFile, pendingFile + pending.JournalSuffix, pendingFile, cellsDir} {
-		if err := os.Rename(filepath.Join(r.dir, name), filepath.Join(dir, name)); err != nil {
-			return err
-		}
-	}
-	return nil
 }

@@ -14,6 +14,7 @@ import (
 	"hivemesh/cluster"
 	"hivemesh/cluster/trust"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/config"
 )
 
 // The whole county is lost. Its snapshot is restored at a new station beside the county's authority, and the county
@@ -59,7 +60,7 @@ func TestACountyIsRestoredFromASnapshot(t *testing.T) {
 		everyFlipIsFound(t, saved.Bytes())
 
 		// The authority was exported before that station joined, so that its id seems free.
-		if err := os.Remove(filepath.Join(m.configs[post].Dir, authorityDir, "issued", works+".crt")); err != nil {
+		if err := os.Remove(filepath.Join(m.configs[post].Dir, config.AuthorityDir, "issued", works+".crt")); err != nil {
 			t.Fatal(err)
 		}
 		again := m.newStation(works)
@@ -119,7 +120,7 @@ func everyFlipIsFound(t *testing.T, b []byte) {
 func (m *mesh) secrets() (out [][]byte) {
 	m.t.Helper()
 	for _, cfg := range m.configs {
-		for _, dir := range []string{identityDir, authorityDir} {
+		for _, dir := range []string{config.IdentityDir, config.AuthorityDir} {
 			for _, pattern := range []string{"*.key", "*key*"} {
 				files, _ := filepath.Glob(filepath.Join(cfg.Dir, dir, pattern))
 				for _, f := range files {
@@ -131,7 +132,7 @@ func (m *mesh) secrets() (out [][]byte) {
 				}
 			}
 		}
-		id, err := trust.LoadIdentity(filepath.Join(cfg.Dir, identityDir))
+		id, err := trust.LoadIdentity(filepath.Join(cfg.Dir, config.IdentityDir))
 		if err != nil {
 			m.t.Fatal(err)
 		}
@@ -268,14 +269,14 @@ func (m *mesh) newStationLike(like, name, seed string) Config {
 	cfg.Dir = filepath.Join(m.t.TempDir(), name)
 	host := m.net.Host(name)
 	cfg.HTTP, cfg.Mesh, cfg.Seeds = host.Addr(80), host.Addr(7000), []string{m.configs[seed].Mesh}
-	if err := os.CopyFS(filepath.Join(cfg.Dir, authorityDir), os.DirFS(filepath.Join(old.Dir, authorityDir))); err != nil {
+	if err := os.CopyFS(filepath.Join(cfg.Dir, config.AuthorityDir), os.DirFS(filepath.Join(old.Dir, config.AuthorityDir))); err != nil {
 		m.t.Fatal(err)
 	}
 	h, err := tablesOf(old.Dir)
 	if err != nil {
 		m.t.Fatal(err)
 	}
-	id, err := trust.LoadIdentity(filepath.Join(old.Dir, identityDir))
+	id, err := trust.LoadIdentity(filepath.Join(old.Dir, config.IdentityDir))
 	if err != nil {
 		m.t.Fatal(err)
 	}

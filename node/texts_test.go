@@ -116,21 +116,6 @@ func TestAnotherPostReadsWhatWasWritten(t *testing.T) {
 		if found := note(zhangyong); strings.Contains(found, "黑衣") {
 			t.Errorf("another village reads %q", found)
 		}
-
-		other, _, _ := m.raise(xinzhuang, scene("fire", "xinzhuang", "other"))
-		m.known(post, other)
-		n := m.nodes[post]
-		of, _ := n.Incident(alerts.IncidentID(id))
-		stranger, _ := n.Incident(alerts.IncidentID(other))
-		refs := n.attachments.refsOf(of.ID)
-		if len(refs) == 0 {
-			t.Fatal("the incident names no texts")
-		}
-		for h := range refs {
-			if n.attachments.finder(of)(h) == nil || n.attachments.finder(stranger)(h) != nil {
-				t.Error("an event that names another incident's texts shows them")
-			}
-		}
 	})
 }
 
@@ -140,7 +125,7 @@ func TestATextComesWithItsAlert(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
 		var mu sync.Mutex
 		shown := map[alerts.IncidentID][]string{} // the note in each state that the post's screens are sent
-		stop := m.nodes[post].view.watch(func(c api.Change) {
+		stop := m.nodes[post].view.Watch(func(c api.Change) {
 			if c.Incident != nil {
 				mu.Lock()
 				defer mu.Unlock()

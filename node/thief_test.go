@@ -15,6 +15,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
+	"hivemesh/node/internal/config"
 )
 
 // protocols lists all protocols of the mesh port.
@@ -81,7 +82,7 @@ func TestEveryProtocolRefusesAnExpelledStation(t *testing.T) {
 
 // knock connects with proto as a stopped station and returns what it receives within a second.
 func (m *mesh) knock(who, at, proto string) (said []byte, err error) {
-	id, err := trust.LoadIdentity(filepath.Join(m.configs[who].Dir, identityDir))
+	id, err := trust.LoadIdentity(filepath.Join(m.configs[who].Dir, config.IdentityDir))
 	if err != nil {
 		m.t.Fatal(err)
 	}

@@ -194,7 +194,7 @@ func TestATownshipMovesWhileAlertsFlowAndTheLeaderDies(t *testing.T) {
 func (m *mesh) leaderOf(cell alerts.CellID) string {
 	m.t.Helper()
 	for name, n := range m.nodes {
-		if n.leads(cell) {
+		if n.county.Leads(cell) {
 			return name
 		}
 	}
@@ -309,7 +309,7 @@ func TestOneAlertIntoTwoCellsBecomesOneIncident(t *testing.T) {
 	inBigCounty(t, func(m *mesh) {
 		m.net.Isolate("w1") // it has the old directory
 		m.govern("n-post", "/v1/cells", map[string]any{"cell": west, "townships": []string{"西乡"}})
-		m.eventually(time.Minute, "west works", func() bool { return m.nodes["w2"].leader(west) != "" })
+		m.eventually(time.Minute, "west works", func() bool { return m.nodes["w2"].county.Leader(west) != "" })
 		here, there := m.screen("vol-w1", "w1", nil), m.screen("vol-w2", "w2", []float64{116.52, 39.30})
 		alert := scene("abduction", "w1", "twice")
 		var ids []string

@@ -56,29 +56,29 @@ func TestAVillageSettlesItsOwnWhileItIsCutOff(t *testing.T) {
 		}
 		lamp, _, _ := m.raise(xinzhuang, scene("public_facility", xinzhuang, "lamp"))
 		time.Sleep(time.Minute)
-		if i, _ := m.nodes[xinzhuang].view.incident(incidentID(id)); i.Status != alerts.StatusHandling {
+		if i, _ := m.nodes[xinzhuang].view.Shown(incidentID(id)); i.Status != alerts.StatusHandling {
 			t.Errorf("cut off: %s", i.Status)
 		}
 		m.net.Heal()
 		m.eventually(5*time.Minute, "resolved everywhere", func() bool {
 			for _, n := range m.nodes {
-				if i, ok := n.view.incident(incidentID(id)); !ok || i.Status != alerts.StatusResolved || i.Provisional() {
+				if i, ok := n.view.Shown(incidentID(id)); !ok || i.Status != alerts.StatusResolved || i.Provisional() {
 					return false
 				}
 			}
 			return true
 		})
 		at := m.nodes[post]
-		i, _ := at.view.incident(incidentID(id))
+		i, _ := at.view.Shown(incidentID(id))
 		if by := i.Latest[alerts.FieldOutcome]; by.By != "" || i.Claimed != "withdrawn" {
 			t.Errorf("resolved by %q, claimed %q", by.By, i.Claimed)
 		}
 		m.eventually(10*time.Minute, "the lamp is the township's", func() bool {
-			i, ok := at.view.incident(incidentID(lamp))
+			i, ok := at.view.Shown(incidentID(lamp))
 			return ok && i.Level == alerts.LevelTownship && !i.Provisional()
 		})
 		time.Sleep(3 * time.Minute)
-		i, _ = at.view.incident(incidentID(lamp))
+		i, _ = at.view.Shown(incidentID(lamp))
 		var passed int
 		for _, l := range i.Log {
 			if l.Event.Kind == alerts.KindLevelChanged {

@@ -10,6 +10,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/config"
 )
 
 // A voter that moved to another cell counts until a station of the cell has its place.
@@ -60,7 +61,7 @@ func TestAVoterThatMissedTheSealIsRefused(t *testing.T) {
 		led := false
 		for range 60 {
 			time.Sleep(time.Second)
-			led = led || m.nodes["w1"].leads(west) || m.nodes["w2"].leads(west)
+			led = led || m.nodes["w1"].county.Leads(west) || m.nodes["w2"].county.Leads(west)
 		}
 		if led {
 			t.Error("an ended cell has a leader again")
@@ -127,8 +128,8 @@ func TestAPostThatStopsFollowingACell(t *testing.T) {
 		m.eventually(time.Minute, "another post follows the cell without one", follows)
 		id, _, _ := m.raise("w1", scene("abduction", "w1", "watched"))
 		m.homeIs(west, id)
-		stop := post.view.watch(func(c api.Change) {
-			if i := c.Incident; i != nil && i.ID == incidentID(id) && (i.Ended != nil || i.Log[0].Provisional && !post.recordedByPeers(i.First)) {
+		stop := post.view.Watch(func(c api.Change) {
+			if i := c.Incident; i != nil && i.ID == incidentID(id) && (i.Ended != nil || i.Log[0].Provisional && !post.peer.Confirmed(i.First)) {
 				t.Errorf("it is shown as over, or not as recorded: %+v", i)
 			}
 		})
@@ -155,9 +156,9 @@ func TestAPostThatBeginsToFollowACell(t *testing.T) {
 			if ok {
 				first = i.First
 			}
-			return ok && i.KnownRecorded && post.recordedByPeers(first)
+			return ok && i.KnownRecorded && post.peer.Confirmed(first)
 		})
-		stop := post.view.watch(func(c api.Change) {
+		stop := post.view.Watch(func(c api.Change) {
 			if i := c.Incident; i != nil && i.ID == incidentID(id) && i.Log[0].Provisional && !i.KnownRecorded {
 				t.Errorf("it is shown as not recorded: %+v", i.Log)
 			}
@@ -168,7 +169,7 @@ func TestAPostThatBeginsToFollowACell(t *testing.T) {
 			i, ok := post.Incident(incidentID(id))
 			return ok && slices.Contains(post.Cells(), west) && !i.Log[0].Provisional
 		})
-		if post.recordedByPeers(first) {
+		if post.peer.Confirmed(first) {
 			t.Error("others are still believed about a record that is here")
 		}
 	})
@@ -192,7 +193,7 @@ func TestAPostThatFollowsACellOnceMore(t *testing.T) {
 		noted := func(i *alerts.Incident) bool {
 			return slices.ContainsFunc(i.Log, func(l alerts.Line) bool { return l.Event.Kind == alerts.KindNote })
 		}
-		stop := post.view.watch(func(c api.Change) {
+		stop := post.view.Watch(func(c api.Change) {
 			if i := c.Incident; i != nil && i.ID == incidentID(id) && !noted(i) {
 				t.Error("it is shown as it was then")
 			}
@@ -217,7 +218,7 @@ func TestAlarmsOfAFormerCellDoNotSoundAgain(t *testing.T) {
 		}
 		m.eventually(time.Minute, "recorded", m.agree)
 		m.stop("w2")
-		if err := os.Remove(filepath.Join(m.configs["w2"].Dir, pendingFile)); err != nil { // after weeks nothing of it is pending
+		if err := os.Remove(filepath.Join(m.configs["w2"].Dir, config.PendingFile)); err != nil { // after weeks nothing of it is pending
 			t.Fatal(err)
 		}
 		m.start("w2")

@@ -14,8 +14,8 @@ import (
 
 const module = "hivemesh/"
 
-// allowedImports lists the packages of this module that each may import: cmd → node → {node/web, cluster, ui, configs} →
-// alerts. A new package needs an entry.
+// allowedImports lists the packages of this module that each may import: cmd → node → {rooms, node/web} → {cluster, node/api} →
+// alerts. A new package needs an entry here, or a place in rooms.
 var allowedImports = map[string][]string{
 	"alerts":            {},
 	"configs":           {},
@@ -47,17 +47,18 @@ var allowedImports = map[string][]string{
 	"node/basemap/roads":    {"alerts", "node/basemap/mercator", "node/basemap/pmtiles", "node/basemap/tiles"},
 	"node/history":          {"alerts"},
 	"node/access":           {"alerts"},
-	"node/api":              {"alerts", "node/internal/losses"},
+	"node/api":              {"alerts", "node/basemap", "node/internal/losses"},
 	"node/web": {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/roads", "node/internal/losses", "node/internal/submit/intake", "node/sheet", "node/textfile",
 		"node/web/internal/disclose", "node/web/internal/live", "node/web/internal/session", "node/web/internal/strict"},
-	"node": {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/pmtiles", "node/basemap/roads", "node/notifiers", "node/history", "cluster", "cluster/wire", "cluster/trust", "cluster/disk", "cluster/gossip", "cluster/mapfile", "cluster/media", "cluster/pending", "cluster/documents", "cluster/record",
-		"configs", "node/internal/acme", "node/internal/losses", "node/sheet", "node/textfile", "node/internal/phones", "node/web", "ui"},
+	"node": slices.Concat(rooms, belowRooms, []string{"node/web", "ui"}),
 
 	"node/internal/acme":          {"cluster/disk", "node/textfile"},
 	"node/internal/acme/acmetest": {},
 
 	"node/internal/losses": {"alerts"},
-	"node/internal/phones": {"alerts"},
+	"node/internal/phones": {"alerts", "cluster/gossip", "cluster/trust"},
+
+	"node/internal/certs/certstest": {"node/internal/config"},
 
 	"node/internal/promises": {},
 
@@ -126,11 +127,14 @@ func isStandard(path string) bool {
 
 func TestImportsRunOneWay(t *testing.T) {
 	all := packages(t)
-	if len(all) < len(allowedImports) {
-		t.Errorf("%d packages found, %d have a place in the order of imports", len(all), len(allowedImports))
+	if len(all) < len(allowedImports)+len(rooms) {
+		t.Errorf("%d packages found, %d have a place in the order of imports", len(all), len(allowedImports)+len(rooms))
 	}
 	for _, p := range all {
 		may, known := allowedImports[p.name()]
+		if k := slices.Index(rooms, p.name()); k >= 0 {
+			may, known = slices.Concat(rooms[:k], belowRooms), true
+		}
 		if !known {
 			t.Errorf("%s has no place in the order of imports: give it one in this test", p.name())
 			continue

@@ -1,0 +1,107 @@
+package main
+
+import (
+	"go/ast"
+	"go/types"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// rooms are the parts of a station, lowest first. Each may import those before it and belowRooms, but neither node nor node/web.
+var rooms = []string{
+	"node/internal/config",
+	"node/internal/monitor",
+	"node/internal/listen",
+	"node/internal/certs",
+	"node/internal/county",
+	"node/internal/people",
+	"node/internal/tokens",
+	"node/internal/view",
+	"node/internal/durability",
+	"node/internal/presence",
+	"node/internal/archive",
+	"node/internal/attachments",
+	"node/internal/submit",
+	"node/internal/maps",
+	"node/internal/readlog",
+	"node/internal/admin",
+	"node/internal/scheduler",
+	"node/internal/notify",
+	"node/internal/status",
+}
+
+var belowRooms = []string{
+	"alerts", "configs", "node/api",
+	"cluster", "cluster/disk", "cluster/documents", "cluster/gossip", "cluster/mapfile", "cluster/media", "cluster/pending", "cluster/record", "cluster/trust", "cluster/wire",
+	"node/access", "node/basemap", "node/basemap/pmtiles", "node/basemap/roads", "node/history", "node/notifiers", "node/sheet", "node/textfile",
+	"node/internal/acme", "node/internal/losses", "node/internal/phones", "node/internal/submit/intake",
+}
+
+// Rooms cannot import node. This keeps node's own structs from holding the whole station, and rooms from holding the whole
+// cluster: each names in an interface what it needs of that.
+func TestNoPartHoldsTheWholeStation(t *testing.T) {
+	for _, p := range packages(t) {
+		whole := "cluster.Peer"
+		if p.name() == "node" {
+			whole = "Node"
+		} else if !slices.Contains(rooms, p.name()) {
+			continue
+		}
+		for _, f := range parse(t, p.Dir, p.GoFiles) {
+			for name := range structsNaming(f, whole) {
+				t.Errorf("%s: struct %s holds a %s", p.name(), name, whole)
+			}
+		}
+	}
+}
+
+// structsNaming returns the structs in which a type occurs, by the declaration that they are part of.
+func structsNaming(f *ast.File, typ string) map[string]bool {
+	found, declared := map[string]bool{}, ""
+	ast.Inspect(f, func(n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.TypeSpec:
+			declared = n.Name.Name
+		case *ast.FuncDecl:
+			declared = "in " + n.Name.Name
+		case *ast.StructType:
+			ast.Inspect(n, func(in ast.Node) bool {
+				if e, ok := in.(ast.Expr); ok && types.ExprString(e) == typ {
+					found[declared] = true
+				}
+				return true
+			})
+		}
+		return true
+	})
+	return found
+}
+
+// An event needs the station's signature, and reaches others through the cluster's Put. Package tokens signs other things.
+func TestSubmitIsTheOnlyDoorForEvents(t *testing.T) {
+	doors := map[string]bool{}
+	for _, p := range packages(t) {
+		if p.name() != "node" && !slices.Contains(rooms, p.name()) {
+			continue
+		}
+		for _, f := range parse(t, p.Dir, p.GoFiles) {
+			ast.Inspect(f, func(n ast.Node) bool {
+				if call, ok := n.(*ast.CallExpr); ok {
+					name := types.ExprString(call.Fun)
+					if strings.HasSuffix(name, "identity.Sign") || strings.HasSuffix(name, "peer.Put") {
+						doors[p.name()] = true
+					}
+				}
+				return true
+			})
+			if len(structsNaming(f, "trust.Identity")) > 0 && p.name() != "node" && p.name() != "node/internal/tokens" {
+				doors[p.name()] = true
+			}
+		}
+	}
+	if len(doors) != 1 || !doors["node/internal/submit"] {
+		t.Errorf("events can be made in %v, want node/internal/submit alone", slices.Sorted(maps.Keys(doors)))
+	}
+}

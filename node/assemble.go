@@ -1,0 +1,157 @@
+package node
+
+import (
+	"hivemesh/cluster/trust"
+	"hivemesh/node/internal/admin"
+	"hivemesh/node/internal/archive"
+	"hivemesh/node/internal/attachments"
+	"hivemesh/node/internal/certs"
+	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/county"
+	"hivemesh/node/internal/durability"
+	"hivemesh/node/internal/listen"
+	"hivemesh/node/internal/maps"
+	"hivemesh/node/internal/notify"
+	"hivemesh/node/internal/people"
+	"hivemesh/node/internal/phones"
+	"hivemesh/node/internal/presence"
+	"hivemesh/node/internal/readlog"
+	"hivemesh/node/internal/scheduler"
+	"hivemesh/node/internal/status"
+	"hivemesh/node/internal/submit"
+	"hivemesh/node/internal/tokens"
+	"hivemesh/node/internal/view"
+	"hivemesh/node/web"
+	"hivemesh/ui"
+)
+
+// assemble makes the cluster's peer and the rooms that it calls back, lowest first. Nothing runs yet.
+func (n *Node) assemble(env Environment) error {
+	file, err := config.LoadCounty(n.cfg.County)
+	if err != nil {
+		return err
+	}
+	rules, rulesText, err := config.ReadRules(n.cfg.Rules)
+	if err != nil {
+		return err
+	}
+	if n.server, err = listen.Open(n.cfg, env.Listen, n.monitor); err != nil { // before the peer, which announces the address
+		return err
+	}
+	n.onClose(n.server.Close)
+	n.certs = certs.New(certs.Config{
+		Station: n.cfg, Self: n.identity.Who, Cert: n.identity.Cert, Addr: n.server.Addr(), Keyring: n.keyring, Authority: n.authority,
+		Wall: trust.WallOf(env.Network), Roots: env.Roots, Monitor: n.monitor,
+	})
+	if err := n.newPeer(env, file); err != nil {
+		return err
+	}
+	n.certs.SetPeer(n.peer)
+	n.county, err = county.New(county.Config{
+		Self: n.identity.Who, File: file, Rules: rules, RulesText: rulesText, Peer: n.peer, Keyring: n.keyring, Monitor: n.monitor,
+	})
+	if err != nil {
+		return err
+	}
+	n.newRooms(env)
+	return nil
+}
+
+// newRooms makes the rooms above the county.
+func (n *Node) newRooms(env Environment) {
+	self, peer := n.identity.Who, n.peer
+	n.people = people.New(people.Config{
+		Self: self, Dir: n.cfg.Dir, Peer: peer, Documents: peer, Keyring: n.keyring, County: n.county, Monitor: n.monitor,
+	})
+	n.view = view.New(view.Config{
+		Self: self.Station, Dir: n.cfg.Dir, Records: peer, Rules: n.county.Rules, RulesText: n.county.RulesText,
+		ActorContext: n.people.ActorContext, Wall: trust.WallOf(env.Network), Monitor: n.monitor,
+	})
+	n.county.OnChange(n.view.ConfigChanged)
+	n.durability = durability.New(n.view.QueueChange)
+	n.presence = presence.New(presence.Config{Self: self, Peer: peer, County: n.county, People: n.people, View: n.view, Monitor: n.monitor})
+	n.archive = archive.New(archive.Config{
+		Indexed: env.History && self.Kind.Trusted(), Dir: n.cfg.Dir, Peer: peer, County: n.county, People: n.people, View: n.view, Log: n.log,
+	})
+	n.attachments = attachments.New(attachments.Config{
+		Self: self, Peer: peer, Texts: peer, Media: peer, Keyring: n.keyring, County: n.county, View: n.view, Archive: n.archive,
+		Durability: n.durability, Log: n.log,
+	})
+	n.door = submit.New(submit.Config{
+		Identity: n.identity, Peer: peer, County: n.county, People: n.people, View: n.view, Attachments: n.attachments,
+		Durability: n.durability, Log: n.log,
+	})
+	n.maps = maps.New(maps.Config{Peer: peer, County: n.county, View: n.view, Door: n.door, Monitor: n.monitor})
+	n.reads = readlog.New(readlog.Config{
+		Peer: peer, County: n.county, View: n.view, Archive: n.archive, Attachments: n.attachments, Door: n.door, Log: n.log,
+	})
+}
+
+// newScheduler makes the scheduler and the notifiers, and says what else runs once a second.
+func (n *Node) newScheduler() (err error) {
+	self, peer := n.identity.Who, n.peer
+	n.scheduler = scheduler.New(scheduler.Config{
+		Self: self, Records: peer, Peer: peer, Keyring: n.keyring, Keys: n.keys, County: n.county, People: n.people, View: n.view,
+		Presence: n.presence, Door: n.door, Log: n.log,
+	})
+	n.notifier, err = notify.Open(notify.Config{
+		Self: self, Settings: n.cfg.Notifiers, Clock: peer, County: n.county, People: n.people, View: n.view, Presence: n.presence,
+		Monitor: n.monitor, SeenSince: n.scheduler.SeenSince,
+	})
+	if err != nil {
+		return err
+	}
+	n.onClose(n.notifier.Close)
+	n.presence.SetNotifier(n.notifier)
+	n.scheduler.EveryTick(n.notifier.Tick)
+	n.scheduler.EveryTick(func() {
+		space, _ := peer.Disk()
+		n.monitor.NoteDisk(space)
+	})
+	n.scheduler.EveryTick(n.presence.Tick)
+	n.scheduler.EveryTick(n.attachments.Tick)
+	return nil
+}
+
+// rooms is web.Station and web.ConfigChanges: each of their methods is that of one room.
+type rooms struct {
+	*county.County
+	*people.Registry
+	*view.View
+	*presence.Tracker
+	*attachments.Store
+	*submit.Door
+	*maps.Keeper
+	*readlog.Log
+	*admin.Office
+	*tokens.Signer
+	*status.Reporter
+}
+
+var _ web.ConfigChanges = rooms{}
+
+// newWeb makes the API and the screens. Nobody can reach them before serve.
+func (n *Node) newWeb() {
+	n.station = rooms{
+		n.county, n.people, n.view, n.presence, n.attachments, n.door, n.maps, n.reads,
+		admin.New(admin.Config{
+			Peer: n.peer, County: n.county, People: n.people, View: n.view, Archive: n.archive, Attachments: n.attachments, Door: n.door,
+		}),
+		tokens.New(n.identity, n.keyring, n.county),
+		status.New(status.Config{
+			Self: n.identity.Who, Version: Version(), Records: n.peer, Peer: n.peer, Keyring: n.keyring, Keys: n.keys, County: n.county,
+			View: n.view, Certs: n.certs, Server: n.server, Monitor: n.monitor,
+		}),
+	}
+	cfg := web.Config{
+		Station: n.station, Demo: n.cfg.Demo, UI: ui.Files(), Manual: ui.Manual(), Now: n.peer.Now, Log: n.log.Named("web"),
+		Registry: n.monitor.Metrics(), County: n.identity.County, WebRoot: n.certs.WebRoot, Access: n.openAccess(), Text: n.notifier.Modem(),
+		Phones: phones.Finder{Peer: n.peer, Keyring: n.keyring},
+	}
+	if n.archive.Indexed() {
+		cfg.History = n.archive
+	}
+	n.web = web.New(cfg)
+	n.presence.SetDevices(n.web)
+	n.serving.Store(n.web)
+}

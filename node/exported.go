@@ -1,0 +1,89 @@
+package node
+
+import (
+	"go.uber.org/zap/zapcore"
+
+	"hivemesh/alerts"
+	"hivemesh/node/history"
+	"hivemesh/node/internal/archive"
+	"hivemesh/node/internal/certs"
+	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/submit"
+)
+
+// The rooms are internal. These are the names of theirs that the command line and other programs use.
+
+type (
+	// Config is station.yaml. configs/station.yaml explains each key.
+	Config = config.Station
+	// Certificate says where the station's certificate for browsers comes from.
+	Certificate = config.Certificate
+	// Notifiers says how people are notified whom no connected device reaches.
+	Notifiers = config.Notifiers
+	// CountyFile is county.yaml: stations, grids, landmarks and, until enrolment, people.
+	CountyFile = config.County
+	// StationEntry is one station in county.yaml.
+	StationEntry = config.StationEntry
+	// CertificateStatus says when a certificate ends and who renews it.
+	CertificateStatus = certs.Status
+	// CertificateUse is what a certificate is for.
+	CertificateUse = certs.Use
+)
+
+// ConfigFile is the name of station.yaml in a station's directory.
+const ConfigFile = config.StationFile
+
+// Values and defaults of the keys of station.yaml.
+const (
+	LinksLAN     = config.LinksLAN
+	LinksMixed   = config.LinksMixed
+	PowerMains   = config.PowerMains
+	PowerBattery = config.PowerBattery
+	VoterAuto    = config.VoterAuto
+	VoterPrefer  = config.VoterPrefer
+	VoterNever   = config.VoterNever
+	DefaultHTTP  = config.DefaultHTTP
+	DefaultMesh  = config.DefaultMesh
+	DefaultKiosk = config.DefaultKiosk
+	NoKiosk      = config.NoKiosk
+)
+
+// The certificates on which a station depends.
+const (
+	CertificateWeb     = certs.UseWeb
+	CertificateMesh    = certs.UseMesh
+	CertificateWebRoot = certs.UseWebRoot
+	CertificateOther   = certs.UseOther
+)
+
+// LoadConfig reads station.yaml strictly. Errors name the line of an unknown key, a wrong type or an impossible value.
+func LoadConfig(path string) (Config, error) { return config.Load(path) }
+
+// ParseLog reads the key log: the least level that is logged, and json for lines of JSON.
+func ParseLog(text string) (level zapcore.Level, json bool, err error) { return config.ParseLog(text) }
+
+// LoadCounty reads county.yaml strictly, or the shipped demo county if path is empty.
+func LoadCounty(path string) (*CountyFile, error) { return config.LoadCounty(path) }
+
+// ParseCounty is LoadCounty for text that is not in a file.
+func ParseCounty(text []byte) (*CountyFile, error) { return config.ParseCounty(text) }
+
+// LoadRules reads rules.yaml strictly, or the shipped rules if path is empty.
+func LoadRules(path string) (*alerts.Rules, error) { return config.LoadRules(path) }
+
+// ParseRules reads the text of rules that a station has in force, which may be of an earlier program.
+func ParseRules(text string) (*alerts.Rules, error) { return config.ParseRules([]byte(text), true) }
+
+// CheckRulesText refuses a text of valid rules that no station could put in force.
+func CheckRulesText(text string) error { return config.CheckRulesText(text) }
+
+// HistoryTables returns the tables for the history index and its audit. Their version changes with their content.
+func HistoryTables(c *CountyFile, r *alerts.Rules, territory *alerts.Territory) history.Tables {
+	return archive.Tables(c, r, territory)
+}
+
+// IncidentIDFor derives the incident id of an alert from the person or device that raised it and the client id. A
+// retry at any station yields the same id.
+func IncidentIDFor(by alerts.PersonID, clientID string) alerts.IncidentID {
+	return submit.IncidentIDFor(by, clientID)
+}

@@ -1,0 +1,71 @@
+package admin
+
+import (
+	"context"
+	"slices"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+	"hivemesh/node/internal/county"
+	"hivemesh/node/internal/losses"
+)
+
+// SetConfig puts new rules (KindRulesSet) or a new territory (KindTerritorySet) in force. It does not ask what the change
+// takes away: callers do, with ConfigLosses.
+func (o *Office) SetConfig(ctx context.Context, by alerts.Subject, clientID string, which alerts.Kind, text []byte) (api.Submitted, error) {
+	next, err := o.propose(which, text)
+	if err != nil {
+		return api.Submitted{}, err
+	}
+	return o.door.PutConfig(ctx, by, clientID, which, next.Version, next.Text)
+}
+
+func (o *Office) propose(which alerts.Kind, text []byte) (*county.Proposal, error) {
+	return o.county.Propose(which, text, func(id alerts.PersonID) bool {
+		_, known := o.people.Person(id)
+		return known
+	})
+}
+
+// ConfigLosses says what new rules or a new territory would take away.
+func (o *Office) ConfigLosses(by alerts.Subject, which alerts.Kind, text []byte) (api.ConfigLosses, error) {
+	next, err := o.propose(which, text)
+	if err != nil {
+		return api.ConfigLosses{}, err
+	}
+	out := api.ConfigLosses{Version: next.Version}
+	if next.Rules != nil {
+		out.Losses = losses.OfRules(o.countyFor(by), next.Rules)
+	} else {
+		out.Losses = losses.OfTerritory(o.countyFor(by), next.Territory)
+	}
+	if len(out.Losses) == 0 {
+		out.Losses = []api.Loss{} // a list in JSON, not null
+	} else {
+		out.Confirm = losses.Confirmation(next.Text, out.Losses)
+	}
+	return out, nil
+}
+
+// countyFor returns all that this station knows of the county, to compare a change with.
+func (o *Office) countyFor(admin alerts.Subject) losses.County {
+	c := losses.County{Rules: o.county.Rules(), Territory: o.county.Territory(), Admin: admin, Now: o.peer.Now(), Incidents: slices.Clip(o.view.Open())}
+	for _, h := range o.view.HeadersWhere(func(h *alerts.IncidentHeader) bool { return h.Status.Waits() }) {
+		if i, ok := o.view.Incident(h.ID); ok {
+			c.Incidents = append(c.Incidents, i)
+		}
+	}
+	for _, p := range o.people.People() {
+		c.People = append(c.People, losses.Person{ID: p.ID, Name: p.Name, Grants: o.people.Grants(p.ID), Skills: p.Skills})
+	}
+	older := o.county.OlderStations(alerts.FormatHome)
+	for _, s := range o.county.Stations() {
+		c.Stations = append(c.Stations, losses.Station{Name: s.Name, Township: s.Township, Place: s.Place, Older: slices.Contains(older, s.ID)})
+	}
+	for _, cell := range o.county.CellViews() {
+		if cell.Into == "" {
+			c.Cells = append(c.Cells, losses.Cell{ID: cell.Cell, Townships: cell.Townships, Followed: cell.Followed})
+		}
+	}
+	return c
+}

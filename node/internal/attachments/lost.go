@@ -1,0 +1,129 @@
+package attachments
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"time"
+
+	"go.uber.org/zap"
+
+	"hivemesh/alerts"
+	"hivemesh/cluster/documents"
+)
+
+// An attachment is called lost when the station that took it and every post and centre have each said that they lack it. A
+// station that does not answer may have it, so a cut link never makes it lost. Nothing of this is recorded: each station that
+// would show the words finds it out for itself, again after a restart, and shows the words if they turn up.
+
+// inquireAfter is how long an attachment may be missing before its holders are asked about it. Nearly all arrive sooner.
+const inquireAfter = 3 * time.Second
+
+var errStillMissing = errors.New("the attachment is not here")
+
+// holding says whether this station has an attachment. Memory comes first: what leaves it is on disk by then.
+func (a *Store) holding(d documents.Name) documents.Holding {
+	a.mu.Lock()
+	_, early := a.early[d.Hash]
+	here := a.stored[d.Hash] != nil
+	a.mu.Unlock()
+	if early || here {
+		return documents.Has
+	}
+	list, err := a.texts.Attachments().Of(d.Of)
+	if err != nil {
+		return documents.Unsure
+	}
+	if _, here = list[d.Hash]; here {
+		return documents.Has
+	}
+	return documents.Lacks
+}
+
+// missing returns what stands for an attachment that is not here; nil: alerts.TextNotHere, which refers to a post.
+func (a *Store) missing(h alerts.Hash) *alerts.Attachment {
+	a.mu.Lock()
+	lost := a.lost[h]
+	a.mu.Unlock()
+	switch {
+	case lost:
+		return alerts.MissingText(alerts.TextLost)
+	case a.self.Kind.Trusted():
+		return alerts.MissingText(alerts.TextAwaited)
+	}
+	return nil
+}
+
+// inquireLater finds out whether an attachment of i that is not here is lost, if this station would show it or serves the
+// reporter. Of what all stations may hold, the others leave that to these.
+func (a *Store) inquireLater(i *alerts.Incident, h alerts.Hash, ref attachmentRef) {
+	self := a.self.Station
+	mayHold := a.mayHold(self, i, ref)
+	serves := (self == ref.taker || self == ref.home) && !i.Status.Closed() && ref.kind != alerts.KindDescribed
+	shows := mayHold && (a.self.Kind.Trusted() || self == ref.taker || !a.isPublic(i, ref))
+	key := sha256.Sum256(h[:])
+	a.mu.Lock()
+	atPost := a.atPosts[i.ID][h]
+	a.mu.Unlock()
+	if (shows || serves && !atPost) && !a.tasks.has(key) {
+		a.tasks.schedule(key, inquireAfter, withBackoff(func(ctx context.Context) error { return a.inquire(ctx, h, ref) }))
+	}
+}
+
+// inquire asks once. It returns nil when there is nothing more to find out.
+func (a *Store) inquire(ctx context.Context, h alerts.Hash, ref attachmentRef) error {
+	self := a.self.Station
+	name := documents.Name{Of: string(ref.in), Part: documents.AttachmentPart, Hash: h}
+	here := a.holding(name)
+	if here == documents.Has {
+		return nil
+	}
+	i, known := a.view.Shown(ref.in)
+	if _, named := a.refsOf(ref.in)[h]; !known || !named || a.expired(i, h) {
+		return nil
+	}
+	there := a.texts.AttachmentHolding(ctx, name, ref.taker)
+	if there == documents.Has || there == documents.Lacks && here == documents.Lacks {
+		a.setLost(h, ref, there == documents.Lacks)
+	}
+	switch {
+	case a.mayHold(self, i, ref):
+		return errStillMissing // whoever has it may yet be expelled
+	case i.Status.Closed():
+		return nil
+	case there != documents.Has:
+		return errStillMissing
+	}
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.atPosts[ref.in] == nil {
+		a.atPosts[ref.in] = map[alerts.Hash]bool{}
+	}
+	a.atPosts[ref.in][h] = true
+	return nil
+}
+
+func (a *Store) setLost(h alerts.Hash, ref attachmentRef, lost bool) {
+	a.mu.Lock()
+	was := a.lost[h]
+	if delete(a.lost, h); lost {
+		a.lost[h] = true
+	}
+	a.mu.Unlock()
+	if was == lost {
+		return
+	}
+	if lost {
+		a.log.Warn("words are lost: neither the station that took them nor any post has them",
+			zap.String("incident", string(ref.in)), zap.String("taken_at", string(ref.taker)), zap.String("document", h.Short()))
+	}
+	a.showAnew(ref.cell, ref.in)
+	a.archive.TextsChanged(ref.cell, ref.in)
+}
+
+// MayBeLost reports whether texts of an accepted event are not here, although they were neither erased nor have expired.
+func (a *Store) MayBeLost(i *alerts.Incident, event alerts.Hash) bool {
+	l := i.Line(event)
+	return l != nil && l.Verdict.Accepted() && i.Status != alerts.StatusArchived && !a.peer.Directory().HasErased(i.ID) &&
+		a.recall(i.ID) && alerts.LacksTexts(l.Event.Body, i.OrRepeated(a.Find))
+}

@@ -1,0 +1,60 @@
+package attachments
+
+import (
+	"context"
+
+	"hivemesh/alerts"
+)
+
+// What is said of a shift as a whole at the hand-over of a desk is in attachments as well. The directory names them in the place of an
+// incident; posts and centres keep them for as long as the texts of an incident.
+
+// ShiftsChanged updates which attachments the hand-overs on record name, and fetches those that are not here. It never blocks.
+func (a *Store) ShiftsChanged() {
+	if !a.loaded.Load() {
+		return // it is called again after Load
+	}
+	refs := map[alerts.Hash]attachmentRef{}
+	for cell, d := range a.county.Directories() {
+		for h, l := range d.ShiftTexts {
+			refs[h] = attachmentRef{kind: l.Event.Kind, holders: alerts.HeldByPosts, cell: cell, in: alerts.DirectoryID, taker: l.Event.Station, at: l.At}
+		}
+	}
+	a.mu.Lock()
+	a.refs[alerts.DirectoryID] = refs
+	a.mu.Unlock()
+	a.claimEarly(nil, refs)
+	for h, ref := range refs {
+		if a.Find(h) == nil && !a.tasks.has(h) && a.mayHave(a.self.Station, h, ref) {
+			a.tasks.schedule(h, pushGrace, withBackoff(func(ctx context.Context) error { return a.fetch(ctx, h, ref) }))
+		}
+	}
+}
+
+// Desks returns the desks of all posts, with what was said at their hand-overs. It does not block.
+func (a *Store) Desks() map[alerts.StationID]alerts.Desk {
+	desks := a.county.RecordedDesks()
+	for post, desk := range desks {
+		desk.Words = a.shiftWords(desk.Words)
+		desks[post] = desk
+	}
+	return desks
+}
+
+// shiftWords returns what was said of a shift; in the record, that is a reference.
+func (a *Store) shiftWords(words string) string {
+	return alerts.FillTexts(words, func(h alerts.Hash) *alerts.Attachment {
+		ref, named := a.refsOf(alerts.DirectoryID)[h]
+		switch found := a.Find(h); {
+		case named && a.shiftExpired(h, ref):
+			return &alerts.Attachment{Erased: true}
+		case found != nil && found.Incident == alerts.DirectoryID: // words can name any attachment
+			return found
+		}
+		return a.missing(h)
+	})
+}
+
+func (a *Store) shiftExpired(h alerts.Hash, ref attachmentRef) bool {
+	return a.peer.Directory().IsErased(alerts.DirectoryID, h) || a.yearsOver("", ref.at)
+}

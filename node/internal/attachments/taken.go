@@ -1,0 +1,162 @@
+package attachments
+
+import (
+	"context"
+	"crypto/rand"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"maps"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/cluster/documents"
+	"hivemesh/cluster/wire"
+)
+
+// What a person writes here is an attachment at once, on disk a moment later, and then at posts and centres.
+
+// Taken is an attachment that an event made here will name.
+type Taken struct {
+	Hash    alerts.Hash
+	doc     []byte
+	holders alerts.Holders // of texts
+	*diskWrite
+}
+
+// Hashes returns the hashes of attachments.
+func Hashes(list []Taken) (out []alerts.Hash) {
+	for _, d := range list {
+		out = append(out, d.Hash)
+	}
+	return out
+}
+
+// OnDisk waits for the first attempt to write the attachment, and reports whether it has succeeded before ctx ended.
+func (d Taken) OnDisk(ctx context.Context) bool {
+	select {
+	case <-d.done:
+		return d.err == nil
+	case <-ctx.Done():
+		return false
+	}
+}
+
+// saltBytes is the length of an attachment's salt, which prevents guessing a text from its hash.
+const saltBytes = 16
+
+// diskWrite is a write to this station's disk. Read err only after done is closed.
+type diskWrite struct {
+	done chan struct{}
+	err  error
+}
+
+// succeeded reports whether the document is on disk; w is nil if it was before.
+func (w *diskWrite) succeeded() bool { return w == nil || w.over() && w.err == nil }
+
+func (w *diskWrite) failed() bool { return w != nil && w.over() && w.err != nil }
+
+func (w *diskWrite) over() bool {
+	select {
+	case <-w.done:
+		return true
+	default:
+		return false
+	}
+}
+
+// Add stores what a person wrote: in memory at once, and on disk in the background.
+func (a *Store) Add(content *alerts.Attachment) (Taken, error) {
+	content.Salt = make([]byte, saltBytes)
+	rand.Read(content.Salt) // never fails
+	doc, err := wire.Canonical.Marshal(content)
+	if err != nil {
+		return Taken{}, err
+	}
+	if len(doc) > documents.MaxAttachment {
+		return Taken{}, fmt.Errorf("%w: its texts have %d bytes, at most %d are taken", alerts.ErrEvent, len(doc), documents.MaxAttachment)
+	}
+	h := alerts.Hash(sha256.Sum256(doc))
+	a.use(content.Incident)
+	a.load(h, doc, time.Now(), false)
+	write := a.write(content.Incident, doc)
+	a.noteWrite(h, write)
+	return Taken{Hash: h, doc: doc, diskWrite: write}, nil
+}
+
+// noteWrite notes the latest attempt to write an attachment that was taken here. It stays in memory until one succeeds.
+func (a *Store) noteWrite(h alerts.Hash, write *diskWrite) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if w := a.stored[h]; w != nil {
+		w.write = write
+	}
+}
+
+// CountFor has attachments that were taken here count for how an earlier event is kept, which they repeat.
+func (a *Store) CountFor(event alerts.Hash, added []Taken) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	for _, d := range added {
+		if w := a.stored[d.Hash]; w != nil {
+			w.event = event
+		}
+	}
+}
+
+func (a *Store) write(in alerts.IncidentID, doc []byte) *diskWrite {
+	w := &diskWrite{done: make(chan struct{})}
+	go func() {
+		defer close(w.done)
+		_, w.err = a.texts.Attachments().Put(string(in), doc)
+	}()
+	return w
+}
+
+// Replicate has attachments copied to the posts and centres that do not confirm what was sent along with their event.
+func (a *Store) Replicate(added []Taken) {
+	for _, d := range added {
+		a.replicate(d.Hash, d.doc, d.diskWrite, ackGrace)
+	}
+}
+
+// replicate copies an attachment taken here to posts and centres, as far as they do not have it by then, and retries the write to this
+// station's disk if that failed; write is nil when it is on disk. On a hung disk it is sent to others from memory.
+func (a *Store) replicate(h alerts.Hash, doc []byte, write *diskWrite, after time.Duration) {
+	a.tasks.schedule(h, after, func(ctx context.Context) error {
+		a.mu.Lock()
+		w := a.stored[h]
+		if w == nil {
+			a.mu.Unlock()
+			return nil // deleted meanwhile
+		}
+		had, event := maps.Clone(w.copies), w.event
+		a.mu.Unlock()
+		if had == nil {
+			had = map[alerts.StationID]bool{}
+		}
+		err := a.texts.ReplicateAttachment(ctx, w.Incident, doc, had)
+		for s := range had {
+			a.noteCopy(h, s)
+		}
+		if !write.succeeded() {
+			if write.failed() {
+				write = a.write(w.Incident, doc)
+				a.noteWrite(h, write)
+			}
+			return errors.Join(err, errors.New("not on this station's disk"))
+		}
+		a.durability.AttachmentSynced(event, h)
+		if err == nil {
+			a.dropIfObsolete(w.Incident, h)
+		}
+		return err
+	})
+}
+
+// Discard deletes attachments whose event was not made after all.
+func (a *Store) Discard(added []Taken) {
+	for _, d := range added {
+		a.remove(d.Hash)
+	}
+}

@@ -1,0 +1,95 @@
+package certs
+
+import (
+	"context"
+	"errors"
+	"math/rand/v2"
+	"time"
+
+	"go.uber.org/zap"
+
+	"hivemesh/alerts"
+	"hivemesh/cluster/trust"
+)
+
+const (
+	// identityRenewal is how long before its end a station renews its certificate for the mesh. It is long because
+	// nobody admits a station whose certificate has expired, and the authority may be off for months.
+	identityRenewal = 365 * 24 * time.Hour
+	// identityCheck is how often a station looks whether it is time, and then asks certificateAskMax stations.
+	identityCheck = time.Hour
+)
+
+var errNoAuthority = errors.New("no station with the county's authority was reached")
+
+// issueIdentity renews a station's certificate for the mesh, where the county's authority is.
+func (k *Keeper) issueIdentity(s alerts.StationID) (reply trust.WebCertResponse) {
+	if k.authority == nil {
+		reply.Error = errNoAuthority.Error()
+		return reply
+	}
+	var err error
+	if reply.Identity, err = k.authority.Renew(s, identityRenewal); err != nil {
+		reply.Error = err.Error()
+		return reply
+	}
+	k.log.Info("certificate for the mesh renewed", zap.String("station", string(s)))
+	return reply
+}
+
+// keepIdentityNew renews this station's certificate for the mesh in the last year of its life, until ctx ends.
+func (k *Keeper) keepIdentityNew(ctx context.Context) {
+	first := 0
+	for wait := time.Minute; ; wait = identityCheck { // a station that is mostly off must get to it, too
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(wait + rand.N(wait)):
+		}
+		own, err := k.MeshCertificate()
+		if err == nil && own.NotAfter.Sub(k.peer.Now()) > identityRenewal {
+			first = 0
+			continue
+		}
+		if err == nil {
+			err = k.renewIdentity(ctx, first)
+		}
+		if first += certificateAskMax; err != nil {
+			k.log.Debug("certificate for the mesh not renewed yet", zap.Error(err))
+		}
+	}
+}
+
+// renewIdentity asks this station itself, then certificateAskMax others starting at index first.
+func (k *Keeper) renewIdentity(ctx context.Context, first int) error {
+	if k.authority != nil {
+		return k.useIdentity(k.issueIdentity(k.self.Station))
+	}
+	others, err := k.certificateSources(), errNoAuthority
+	for n := range min(certificateAskMax, len(others)) {
+		reply, dial := k.peer.RequestWebCert(ctx, others[(first+n)%len(others)], trust.WebCertRequest{Identity: true})
+		if dial != nil { // most stations issue none and refuse the handshake
+			continue
+		}
+		if err = k.useIdentity(reply); err == nil {
+			return nil
+		}
+	}
+	return err
+}
+
+// useIdentity puts a renewed certificate into the keyring, from which the mesh port takes it. The keyring refuses one
+// that the authority did not sign or that is for another key.
+func (k *Keeper) useIdentity(reply trust.WebCertResponse) error {
+	if reply.Error != "" {
+		return errors.New(reply.Error)
+	}
+	s, err := k.keyring.Add(reply.Identity)
+	if err != nil {
+		return err
+	}
+	if s != k.self.Station {
+		return errors.New("the renewed certificate is another station's")
+	}
+	return nil
+}

@@ -1,0 +1,179 @@
+package certs
+
+import (
+	"cmp"
+	"context"
+	"crypto/x509"
+	"encoding/pem"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"hivemesh/alerts"
+)
+
+// Use is what a certificate is for.
+type Use string
+
+// The certificates on which a station depends.
+const (
+	UseWeb     Use = "web"     // browsers see it at this station
+	UseMesh    Use = "mesh"    // other stations know this one by it
+	UseWebRoot Use = "webroot" // office PCs trust the county's stations by it
+	UseOther   Use = "other"   // handed out to another station, for its browsers
+)
+
+// Status says when a certificate ends and who renews it.
+type Status struct {
+	Use     Use          `json:"use"`
+	Name    string       `json:"name"` // of its host or station
+	From    alerts.Stamp `json:"from"`
+	Until   alerts.Stamp `json:"until"`
+	Days    int          `json:"days"` // left by the county's time; negative: it has ended
+	Soon    bool         `json:"soon"` // it should have been renewed by now
+	Renewal string       `json:"renewal"`
+	File    string       `json:"file,omitempty"`
+	Error   string       `json:"error,omitempty"` // why the file cannot be read; the other fields are empty then
+}
+
+// handedOutRefresh is how often a centre reads the certificates that it hands out, of which there may be thousands.
+const handedOutRefresh = 10 * time.Minute
+
+// Certificates lists the certificates on which this station depends, and those that it hands out.
+func (k *Keeper) Certificates() []Status {
+	k.readHandedOut()
+	return append(k.ownCertificates(), k.handedOutCertificates()...)
+}
+
+func (k *Keeper) ownCertificates() (list []Status) {
+	now := k.peer.Now()
+	if shown := k.certificate.shown.Load(); shown != nil {
+		s := certificateStatus(UseWeb, shown.Leaf, now)
+		s.Renewal = "the county issues a new one; asked for twice a day"
+		if s.File = k.cfg.Certificate.Cert; s.File != "" {
+			s.Renewal = "whatever writes the file; read again within 10 s"
+		} else if k.acme != nil {
+			s.Renewal = "by itself, by ACME, when a third of its life is left"
+		}
+		list = append(list, s)
+	}
+	if own, err := k.MeshCertificate(); err == nil {
+		s := certificateStatus(UseMesh, own, now)
+		s.Name, s.Renewal = string(k.self.Station), "by itself, in its last year"
+		list = append(list, s)
+	}
+	if root, err := x509.ParseCertificate(k.WebRoot()); err == nil {
+		s := certificateStatus(UseWebRoot, root, now)
+		s.Renewal = "hive authority web --anew; then install it on each office PC"
+		list = append(list, s)
+	}
+	return list
+}
+
+// MeshCertificate returns the certificate by which other stations know this one.
+func (k *Keeper) MeshCertificate() (*x509.Certificate, error) {
+	der, ok := k.keyring.Cert(k.self.Station)
+	if !ok {
+		return k.firstCert, nil
+	}
+	return x509.ParseCertificate(der)
+}
+
+func certificateStatus(use Use, c *x509.Certificate, now time.Time) Status {
+	name := c.Subject.CommonName
+	if len(c.DNSNames) > 0 {
+		name = strings.Join(c.DNSNames, ",")
+	}
+	return Status{
+		Use: use, Name: name, From: alerts.Stamp(c.NotBefore), Until: alerts.Stamp(c.NotAfter), Days: daysLeft(c, now), Soon: expiresSoon(c, now),
+	}
+}
+
+// watchHandedOut reads the certificates of other stations until ctx ends. /readyz and /metrics must not: the disk may hang.
+func (k *Keeper) watchHandedOut(ctx context.Context) {
+	for k.cfg.Certificate.Others != "" {
+		k.readHandedOut()
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(handedOutRefresh):
+		}
+	}
+}
+
+// handedOutCertificates returns what readHandedOut read last.
+func (k *Keeper) handedOutCertificates() []Status {
+	if list := k.handedOut.Load(); list != nil {
+		return *list
+	}
+	return nil
+}
+
+func (k *Keeper) readHandedOut() {
+	if k.cfg.Certificate.Others == "" {
+		return
+	}
+	files, _ := filepath.Glob(filepath.Join(k.cfg.Certificate.Others, "*.crt")) // fails for a malformed pattern only
+	list := make([]Status, 0, len(files))
+	for _, file := range files {
+		s := Status{Use: UseOther}
+		if leaf, err := readLeaf(file); err != nil {
+			s.Error = err.Error()
+		} else {
+			s = certificateStatus(UseOther, leaf, k.peer.Now())
+		}
+		s.Name, s.File = strings.TrimSuffix(filepath.Base(file), ".crt"), file
+		s.Renewal = "whatever writes the file; the station fetches it twice a day"
+		list = append(list, s)
+	}
+	k.handedOut.Store(&list)
+}
+
+// readLeaf reads the first certificate of a PEM file.
+func readLeaf(path string) (*x509.Certificate, error) {
+	b, err := os.ReadFile(path)
+	if err != nil {
+		return nil, err
+	}
+	block, _ := pem.Decode(b)
+	if block == nil || block.Type != "CERTIFICATE" {
+		return nil, fmt.Errorf("%s: it does not begin with a certificate as PEM", path)
+	}
+	c, err := x509.ParseCertificate(block.Bytes)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
+	return c, nil
+}
+
+// expiryWarnings reports certificates that should have been renewed. The web certificate has warnings of its own.
+func (k *Keeper) expiryWarnings() (out []string) {
+	if k.cfg.Demo {
+		return nil
+	}
+	for _, s := range k.ownCertificates() {
+		if s.Soon && s.Use != UseWeb {
+			out = append(out, fmt.Sprintf("certificate of %s (%s): %s; renewed by: %s", s.Name, s.Use, s.end(), s.Renewal))
+		}
+	}
+	late := slices.DeleteFunc(slices.Clone(k.handedOutCertificates()), func(s Status) bool { return !s.Soon && s.Error == "" })
+	if len(late) == 0 {
+		return out
+	}
+	first := slices.MinFunc(late, func(a, b Status) int { return cmp.Compare(a.Days, b.Days) })
+	return append(out, fmt.Sprintf("certificates that this station hands out: %d were not renewed, first %s: %s. hive certs lists them", len(late), first.File, first.end()))
+}
+
+// end says when the certificate ends, or why that is unknown.
+func (s Status) end() string {
+	switch {
+	case s.Error != "":
+		return s.Error
+	case s.Days < 0:
+		return "it expired on " + time.Time(s.Until).Format(time.DateOnly)
+	}
+	return fmt.Sprintf("it expires on %s, in %d days", time.Time(s.Until).Format(time.DateOnly), s.Days)
+}

@@ -1,0 +1,261 @@
+package config
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"hivemesh/alerts"
+	"hivemesh/configs"
+)
+
+// County is county.yaml: stations, grids, landmarks and, until enrolment, people.
+type County struct {
+	Name      string          `yaml:"name"`  // a slug; part of every certificate
+	Title     string          `yaml:"title"` // as shown to people
+	Note      string          `yaml:"note"`  // for example, that positions are schematic
+	Cells     []alerts.CellID `yaml:"cells"`
+	Stations  []StationEntry  `yaml:"stations"`
+	Grids     []gridEntry     `yaml:"grids"`
+	Landmarks []landmarkEntry `yaml:"landmarks"`
+	People    []alerts.Person `yaml:"people"`
+}
+
+// StationEntry is one station in county.yaml.
+type StationEntry struct {
+	ID       alerts.StationID   `yaml:"id"`
+	Name     string             `yaml:"name"`
+	Kind     alerts.StationKind `yaml:"kind"`
+	Cell     alerts.CellID      `yaml:"cell"`
+	Township string             `yaml:"township"`
+	Place    alerts.Point       `yaml:"place"`
+}
+
+type gridEntry struct {
+	ID       string       `yaml:"id"`
+	Name     string       `yaml:"name"`
+	Township string       `yaml:"township"`
+	Place    alerts.Point `yaml:"place"`
+	Radius   float64      `yaml:"radius"` // metres
+}
+
+type landmarkEntry struct {
+	Name  string       `yaml:"name"`
+	Kind  string       `yaml:"kind"`
+	Place alerts.Point `yaml:"place"`
+}
+
+// LoadCounty reads county.yaml strictly, or the shipped demo county if path is empty.
+func LoadCounty(path string) (*County, error) {
+	var c County
+	if err := LoadYAML(path, configs.County, &c); err != nil {
+		return nil, err
+	}
+	if err := c.Check(); err != nil {
+		return nil, fmt.Errorf("county data %s: %w", path, err)
+	}
+	return &c, nil
+}
+
+// ParseCounty is LoadCounty for text that is not in a file.
+func ParseCounty(text []byte) (*County, error) {
+	var c County
+	if err := LoadYAML("", text, &c); err != nil {
+		return nil, err
+	}
+	return &c, c.Check()
+}
+
+// Check returns all mistakes in the file.
+func (c *County) Check() error {
+	var errs []error
+	bad := func(format string, a ...any) { errs = append(errs, fmt.Errorf(format, a...)) }
+	if c.Name == "" || len(c.Cells) == 0 {
+		bad("name and cells must be given")
+	}
+	seen := map[string]bool{}
+	once := func(what, id string) {
+		if id == "" || seen[what+id] {
+			bad("%s %q: the id is empty or given twice", what, id)
+		}
+		seen[what+id] = true
+	}
+	for _, s := range c.Stations {
+		once("station", string(s.ID))
+		if err := s.Place.Check(); err != nil {
+			bad("station %s: %w", s.ID, err)
+		}
+		if !s.Kind.Valid() {
+			bad("station %s: there is no kind %q of station", s.ID, s.Kind)
+		}
+		if !slices.Contains(c.Cells, s.Cell) {
+			bad("station %s: cell %q is not one of the county's", s.ID, s.Cell)
+		}
+	}
+	for _, g := range c.Grids {
+		once("grid", g.ID)
+		if err := g.Place.Check(); err != nil {
+			bad("grid %s: %w", g.ID, err)
+		}
+		if g.Radius <= 0 {
+			bad("grid %s: radius must be metres above 0", g.ID)
+		}
+	}
+	for _, p := range c.People {
+		once("person", string(p.ID))
+		if len(p.Roles) == 0 {
+			bad("person %s: no roles", p.ID)
+		}
+		for _, r := range p.Roles {
+			if !r.WellFormed() { // whether the county has it is in its rules, which may change
+				bad("person %s: there is no role %q", p.ID, r)
+			}
+		}
+		if _, ok := c.Station(p.Home); !ok {
+			bad("person %s: home %q is not one of the stations", p.ID, p.Home)
+		}
+	}
+	return errors.Join(errs...)
+}
+
+// CheckRoles refuses people with a role that neither these rules nor the shipped ones have. One that only the shipped rules
+// have is no mistake: the county's may be older. A station does not ask this when it starts: the rules in force may have
+// the role, and otherwise the registry warns that it allows nothing.
+func (c *County) CheckRoles(rules *alerts.Rules) error {
+	shipped, err := shippedRules()
+	if err != nil {
+		return err
+	}
+	var errs []error
+	for _, p := range c.People {
+		for _, r := range p.Roles {
+			if err := rules.CheckRole(r); err != nil && shipped.CheckRole(r) != nil {
+				errs = append(errs, fmt.Errorf("county data: person %s: %w", p.ID, err))
+			}
+		}
+	}
+	return errors.Join(errs...)
+}
+
+// Unplaced lists entries without a place, which would be at 0, 0 in the Gulf of Guinea: an alarm there calls nobody
+// who lives nearby. They are a warning, not a reason to refuse the start.
+func (c *County) Unplaced() (out []string) {
+	add := func(what, id string, at alerts.Point) {
+		if at == (alerts.Point{}) {
+			out = append(out, fmt.Sprintf("%s %s: place is missing; write it as place: {lon: 116.52, lat: 39.33}", what, id))
+		}
+	}
+	for _, s := range c.Stations {
+		add("station", string(s.ID), s.Place)
+	}
+	for _, g := range c.Grids {
+		add("grid", g.ID, g.Place)
+	}
+	for _, l := range c.Landmarks {
+		add("landmark", l.Name, l.Place)
+	}
+	return out
+}
+
+// Station returns the entry of a station.
+func (c *County) Station(id alerts.StationID) (StationEntry, bool) {
+	k := slices.IndexFunc(c.Stations, func(s StationEntry) bool { return s.ID == id })
+	if k < 0 {
+		return StationEntry{}, false
+	}
+	return c.Stations[k], true
+}
+
+// Place returns the entry of a station, or that of the station it replaced.
+func (c *County) Place(id alerts.StationID) (StationEntry, bool) {
+	if s, ok := c.Station(id); ok {
+		return s, true
+	}
+	return c.Station(SuccessorOf(id))
+}
+
+// Territory converts the file's grids to a territory: townships by name, grids by centre and radius. A grid belongs
+// to the grid workers whose home station lies in it.
+func (c *County) Territory() *alerts.Territory {
+	t := alerts.Territory{Note: c.Note}
+	county := alerts.Area{ID: c.Name, Name: cmp.Or(c.Title, c.Name), Kind: alerts.AreaCounty}
+	t.Areas = append(t.Areas, county)
+	for _, g := range c.Grids {
+		parent := county.ID
+		if g.Township != "" {
+			parent = g.Township
+			if !slices.ContainsFunc(t.Areas, func(a alerts.Area) bool { return a.ID == g.Township }) {
+				t.Areas = append(t.Areas, alerts.Area{ID: g.Township, Name: g.Township, Kind: alerts.AreaTownship, Parent: county.ID})
+			}
+		}
+		centre := g.Place
+		t.Areas = append(t.Areas, alerts.Area{ID: g.ID, Name: g.Name, Kind: alerts.AreaGrid, Parent: parent, Centre: &centre, Radius: g.Radius, People: c.livingIn(g)})
+	}
+	for _, l := range c.Landmarks {
+		t.Landmarks = append(t.Landmarks, alerts.Landmark{Name: l.Name, Kind: l.Kind, Point: l.Place})
+	}
+	return t.Indexed()
+}
+
+func (c *County) livingIn(g gridEntry) (own []alerts.PersonID) {
+	for _, p := range c.People {
+		home, known := c.Station(p.Home)
+		if known && p.Has(alerts.GridWorker, alerts.GridLeader) && home.Place.Distance(g.Place) <= g.Radius {
+			own = append(own, p.ID)
+		}
+	}
+	return own
+}
+
+// SuccessorOf returns the id of the station that s replaced by its name (OLD for OLD-2), or s itself.
+func SuccessorOf(s alerts.StationID) alerts.StationID {
+	base, number, ok := cutLast(string(s), "-")
+	if n, err := strconv.Atoi(number); !ok || err != nil || n < 2 {
+		return s
+	}
+	return alerts.StationID(base)
+}
+
+func cutLast(s, sep string) (before, after string, found bool) {
+	k := strings.LastIndex(s, sep)
+	if k < 0 {
+		return s, "", false
+	}
+	return s[:k], s[k+len(sep):], true
+}
+
+// Locality returns the village and township an incident counts for: by the area of its place, or by the raising
+// station if the place is in no area. If villages are grids, the grid's name is the village.
+func (c *County) Locality(territory *alerts.Territory, i *alerts.Incident) (l alerts.Locality) {
+	for k, a := range territory.Enclosing(territory.AreaOf(i.Raised.Place)) {
+		if k == 0 {
+			l.Area = a.ID
+		}
+		switch a.Kind {
+		case alerts.AreaGrid:
+			l.Grid, l.Village = a.ID, a.Name
+		case alerts.AreaVillage:
+			l.Village = a.Name
+		case alerts.AreaTownship:
+			l.Township = a.Name
+		}
+	}
+	if l.Township == "" {
+		s, _ := c.Place(i.Home())
+		l.Township = s.Township
+	}
+	return l
+}
+
+// Homes returns the stations that have people in county.yaml.
+func (c *County) Homes() (out []alerts.StationID) {
+	for _, p := range c.People {
+		if !slices.Contains(out, p.Home) {
+			out = append(out, p.Home)
+		}
+	}
+	return out
+}

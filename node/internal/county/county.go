@@ -1,0 +1,85 @@
+// Package county knows the county as it is now: the rules and the territory in force, its stations, cells and desks. It reads
+// the directory and gossip, and never makes an event: it only checks what an admin proposes.
+//
+// The rule not to break: Rules and Territory never block and never return nil. A recorded version that this program cannot
+// read leaves the previous one in force.
+package county
+
+import (
+	"sync/atomic"
+
+	"go.uber.org/zap"
+
+	"hivemesh/alerts"
+	"hivemesh/cluster/gossip"
+	"hivemesh/cluster/record"
+	"hivemesh/cluster/trust"
+	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/monitor"
+)
+
+// Peer is what this package needs of the cluster.
+type Peer interface {
+	Directory() *alerts.Directory
+	Read(alerts.CellID, func(*alerts.State)) bool
+	Status(alerts.CellID) (s record.Status, pending int)
+	Members() []gossip.Member
+	IsRevoked(alerts.StationID) bool
+	StationsBelowFormat(format uint64) []alerts.StationID
+	Cells() []alerts.CellID
+	HomeCell() alerts.CellID
+	OwnCell() alerts.CellID
+	CellOf(alerts.StationID) alerts.CellID
+	ChooseFounders([]alerts.StationID) []alerts.StationID
+}
+
+// Config is what a County is made of.
+type Config struct {
+	Self      trust.Who
+	File      *config.County
+	Rules     *alerts.Rules // from the station's file, in force until the county sets others
+	RulesText []byte
+	Peer      Peer
+	Keyring   *trust.Keyring
+	Monitor   *monitor.Monitor
+}
+
+// County is the county as this station knows it.
+type County struct {
+	self    trust.Who
+	file    *config.County
+	peer    Peer
+	keyring *trust.Keyring
+	log     *zap.Logger
+
+	rules        atomic.Pointer[rulesVersion]
+	territory    atomic.Pointer[territoryVersion]
+	ownRules     *rulesVersion // from the station's files
+	ownTerritory *territoryVersion
+	former       formerNames
+	desks        desks
+
+	onChange         []func()
+	wake, stop, done chan struct{}
+}
+
+// New returns the county of the station's own files. Load puts the recorded versions in force.
+func New(cfg Config) (_ *County, err error) {
+	c := &County{
+		self: cfg.Self, file: cfg.File, peer: cfg.Peer, keyring: cfg.Keyring, log: cfg.Monitor.Log(),
+		ownRules: &rulesVersion{text: cfg.RulesText, rules: cfg.Rules}, ownTerritory: &territoryVersion{territory: cfg.File.Territory()},
+		wake: make(chan struct{}, 1), stop: make(chan struct{}), done: make(chan struct{}),
+	}
+	c.ownTerritory.territory.Numbered = true // so that an export of it is stale once a territory was imported
+	if c.ownTerritory.text, err = c.ownTerritory.territory.GeoJSON(); err != nil {
+		return nil, err
+	}
+	c.rules.Store(c.ownRules)
+	c.territory.Store(c.ownTerritory)
+	cfg.Monitor.Warn(cfg.File.Unplaced)
+	cfg.Monitor.Warn(c.warnings)
+	return c, nil
+}
+
+// File returns county.yaml, which must not be changed.
+func (c *County) File() *config.County { return c.file }

@@ -1,0 +1,75 @@
+package county
+
+import (
+	"errors"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+)
+
+// Locate adds the centre to a place given by grid, and the grid to one given by
+// coordinates.
+func (c *County) Locate(p alerts.Place) (alerts.Place, error) {
+	territory := c.Territory()
+	if p.Point == nil {
+		p, _ = territory.ResolveLandmark(p, "")
+	}
+	if p.Grid == "" {
+		if p.Point == nil {
+			return p, errors.New("a place needs lon and lat, or a grid")
+		}
+		if err := p.Point.Check(); err != nil {
+			return p, err
+		}
+		if a := territory.AreaAt(*p.Point); a != nil && a.Kind == alerts.AreaGrid {
+			p.Grid = a.ID
+		}
+		return p, nil
+	}
+	a := territory.Area(p.Grid)
+	if a == nil || a.Centre == nil {
+		var known []string
+		for _, g := range territory.Grids() {
+			known = append(known, g.ID)
+		}
+		return p, &api.GridError{Grid: p.Grid, Known: known}
+	}
+	p.Grid = a.ID
+	if p.Point == nil {
+		centre := *a.Centre
+		p.Point, p.Radius = &centre, a.Radius
+	}
+	return p, p.Point.Check()
+}
+
+// CellOfPlace returns the cell of the place's township, the home cell if the township has none, and this station's
+// own cell if the place is in no known township.
+func (c *County) CellOfPlace(p alerts.Place) alerts.CellID {
+	township := c.Territory().Township(p)
+	if cell, ok := c.peer.Directory().CellOfTownship(township); ok {
+		return cell
+	}
+	if township != "" {
+		return c.peer.HomeCell()
+	}
+	return c.peer.OwnCell()
+}
+
+// StandsInVillage reports whether a station is in the same village as a place.
+func (c *County) StandsInVillage(station alerts.StationID, p alerts.Place) bool {
+	s, known := c.file.Place(station)
+	if !known {
+		return false
+	}
+	territory := c.Territory()
+	village := func(p alerts.Place) string {
+		for _, a := range territory.Enclosing(territory.AreaOf(p)) { // the smallest first
+			if a.Kind == alerts.AreaVillage || a.Kind == alerts.AreaGrid && (a.Parent == "" || territory.Area(a.Parent).Kind != alerts.AreaVillage) {
+				return a.ID
+			}
+		}
+		return ""
+	}
+	in := village(p)
+	return in != "" && in == village(alerts.Place{Point: &s.Place})
+}

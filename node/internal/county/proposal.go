@@ -1,0 +1,148 @@
+package county
+
+import (
+	"bytes"
+	"fmt"
+	"reflect"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+	"hivemesh/node/internal/config"
+	"hivemesh/node/textfile"
+)
+
+// Proposal is the next version of either the rules or the territory: checked, and not recorded yet.
+type Proposal struct {
+	Version   uint64
+	Text      []byte
+	Rules     *alerts.Rules
+	Territory *alerts.Territory
+}
+
+// Propose checks a text of rules or a territory, and numbers it as the next version. A territory may name only people
+// for whom isPerson is true. Errors: *api.ConfigError, and *api.Refusal for a text that was made from an older version.
+func (c *County) Propose(which alerts.Kind, text []byte, isPerson func(alerts.PersonID) bool) (*Proposal, error) {
+	read, err := textfile.Strict(text) // the upload may have been converted to another encoding
+	if err != nil {
+		return nil, &api.ConfigError{Detail: err.Error()}
+	}
+	switch which {
+	case alerts.KindRulesSet:
+		return c.nextRules([]byte(read))
+	case alerts.KindTerritorySet:
+		return c.nextTerritory([]byte(read), isPerson)
+	}
+	return nil, fmt.Errorf("%w: there is no configuration %q", alerts.ErrConfig, which)
+}
+
+// newerKeys are keys of the rules that stations before a format version cannot read.
+var newerKeys = []struct {
+	format uint64
+	keys   string
+	used   func(*alerts.Rules) bool
+}{
+	{alerts.FormatTexts, "texts, keep, controller and board", (*alerts.Rules).NeedsFormatTexts},
+	{alerts.FormatVillage, "village, post, chooses, and on, roster and turn of rounds", (*alerts.Rules).NeedsFormatVillage},
+	{alerts.FormatRoles, "roles, the clock department, and referred and replied under moves", (*alerts.Rules).NeedsFormatRoles},
+	{alerts.FormatTallies, "tallies", func(r *alerts.Rules) bool { return len(r.Tallies) > 0 }},
+	{alerts.FormatCorrection, "corrected under moves", (*alerts.Rules).NeedsFormatCorrection},
+}
+
+// nextRules checks new rules and numbers them as the next version. The version they are based on must be the one in
+// force: otherwise they would undo changes that their author never saw.
+func (c *County) nextRules(text []byte) (*Proposal, error) {
+	r, err := config.ParseRules(text, false)
+	if err == nil {
+		err = r.CheckPlausible()
+	}
+	if err != nil {
+		return nil, &api.ConfigError{Detail: err.Error()}
+	}
+	if older, why := c.peer.StationsBelowFormat(alerts.FormatAttachments), olderProgramsMisread(text, r); why != "" && len(older) > 0 {
+		return nil, &api.ConfigError{Detail: fmt.Sprintf("stations %v run an older program, which %s; or upgrade them first", older, why)}
+	}
+	for _, newer := range newerKeys {
+		if older := c.peer.StationsBelowFormat(newer.format); len(older) > 0 && newer.used(r) {
+			return nil, &api.ConfigError{Detail: fmt.Sprintf("stations %v run an older program, which cannot read %s and would keep the previous rules: leave that out, or upgrade them first", older, newer.keys)}
+		}
+	}
+	if older := c.peer.StationsBelowFormat(alerts.FormatUnconfirmed); len(older) > 0 && r.NeedsFormatUnconfirmed() {
+		return nil, &api.ConfigError{Detail: fmt.Sprintf("stations %v run an older program, which cannot read moves.confirmed and would keep the previous rules: leave it out, or upgrade them first", older)}
+	}
+	present, err := c.versionInForce(alerts.KindRulesSet, c.ownRules.rules.Version, r.Version)
+	if err != nil {
+		return nil, err
+	}
+	next := config.WithVersion(text, present+1)
+	if again, err := config.ParseRules(next, false); err != nil || again.Version != present+1 || bytes.Equal(next, text) {
+		return nil, &api.ConfigError{Detail: "version: write it on a line of its own that begins with version:"}
+	}
+	return &Proposal{Version: present + 1, Text: next, Rules: r}, nil
+}
+
+// olderProgramsMisread says why stations with a program before FormatAttachments would read these rules differently,
+// and how to write them instead; "" if they would not.
+func olderProgramsMisread(text []byte, r *alerts.Rules) string {
+	if r.NeedsFormatAttachments() {
+		return "cannot read card_en and public and would keep the previous rules: leave these out"
+	}
+	var plain alerts.Rules
+	if err := textfile.PlainYAML(text, &plain); err != nil || !reflect.DeepEqual(&plain, r) {
+		return "reads some of these rules differently, or not at all: write times as 15s, 10m or 720h, and ids of digits in quotation marks"
+	}
+	return ""
+}
+
+// versionInForce returns the number of the version in force, or own if the county never set one. It refuses a file
+// that is based on another version.
+func (c *County) versionInForce(which alerts.Kind, own, made uint64) (uint64, error) {
+	set, recorded := c.peer.Directory().Config(which) // read from the directory: the version in force here may lag behind it
+	if recorded {
+		own = set.Version
+	}
+	if made == own {
+		return own, nil
+	}
+	refusal := &api.Refusal{
+		Incident: alerts.DirectoryID, Code: alerts.Stale,
+		Reason: fmt.Sprintf("the file was made from version %d, and version %d is in force; take that, make the change again and set it", made, own),
+	}
+	if recorded {
+		refusal.Lost = &set.Ref
+	}
+	return 0, refusal
+}
+
+// nextTerritory checks a new territory and numbers it as the next version. A file exported by a mapping tool names no
+// version and counts as based on the one in force.
+func (c *County) nextTerritory(text []byte, isPerson func(alerts.PersonID) bool) (*Proposal, error) {
+	t, err := alerts.ReadTerritory(text, alerts.Reading{})
+	if err == nil {
+		err = t.CheckPlausible(c.territoryReference(isPerson))
+	}
+	if err != nil {
+		return nil, &api.ConfigError{Detail: err.Error()}
+	}
+	made := t.Version
+	if set, recorded := c.peer.Directory().Config(alerts.KindTerritorySet); recorded && made == 0 && !t.Numbered {
+		made = set.Version
+	}
+	present, err := c.versionInForce(alerts.KindTerritorySet, 0, made)
+	if err != nil {
+		return nil, err
+	}
+	t.Version = present + 1
+	next, err := t.GeoJSON()
+	return &Proposal{Version: t.Version, Text: next, Territory: t}, err
+}
+
+// territoryReference is what a new territory is checked against.
+func (c *County) territoryReference(isPerson func(alerts.PersonID) bool) *alerts.CountyReference {
+	k := &alerts.CountyReference{Before: c.Territory(), Person: isPerson}
+	for _, s := range c.file.Stations {
+		if s.Place != (alerts.Point{}) {
+			k.Places = append(k.Places, alerts.Landmark{Name: s.Name, Point: s.Place})
+		}
+	}
+	return k
+}

@@ -1,0 +1,78 @@
+package county
+
+import (
+	"slices"
+
+	"hivemesh/alerts"
+	"hivemesh/cluster/gossip"
+	"hivemesh/node/api"
+	"hivemesh/node/internal/config"
+)
+
+// Self describes this station.
+func (c *County) Self() api.StationInfo { return c.Stations()[0] }
+
+// Stations returns all known stations, this one first, including those that are down.
+func (c *County) Stations() []api.StationInfo {
+	members := c.peer.Members()
+	out := make([]api.StationInfo, 0, len(members))
+	for _, m := range members {
+		out = append(out, api.StationInfo{
+			ID: m.Station, Name: m.Name, Kind: m.Kind, Cell: c.peer.CellOf(m.Station), Township: m.Township, Place: m.Point,
+			URL: m.HTTP, Alive: m.Alive, Self: m.Station == c.self.Station, SeenAt: m.Since, Format: m.Format,
+		})
+	}
+	return out
+}
+
+// PlaceOf returns where a station is; nil: unknown. People of a removed station count at its former place.
+func (c *County) PlaceOf(id alerts.StationID) *alerts.Point {
+	for _, m := range c.peer.Members() {
+		if m.Station == id {
+			return m.Point
+		}
+	}
+	if s, listed := c.file.Place(id); listed && c.peer.IsRevoked(id) {
+		return &s.Place
+	}
+	return nil
+}
+
+// CurrentHome returns the station that took the place of home, or home itself.
+func (c *County) CurrentHome(home alerts.StationID) alerts.StationID {
+	if _, gone := c.keyring.Revocation(home); !gone {
+		return home
+	}
+	now := home
+	for _, who := range c.keyring.Stations() { // not peer.Members: events are judged while the cluster is still opening
+		if _, own := c.file.Station(who.Station); own {
+			continue // village-2 may be an original station, not the successor of village
+		}
+		if config.SuccessorOf(who.Station) == home && (now == home || who.Station > now) {
+			now = who.Station
+		}
+	}
+	return now
+}
+
+// Alive reports whether gossip believes that a station is up.
+func (c *County) Alive(s alerts.StationID) bool {
+	return slices.ContainsFunc(c.peer.Members(), func(m gossip.Member) bool { return m.Station == s && m.Alive })
+}
+
+// Understands reports whether every station runs a program that knows a format version.
+func (c *County) Understands(format uint64) bool { return len(c.peer.StationsBelowFormat(format)) == 0 }
+
+// Leader returns the known leader of a cell's record, or "".
+func (c *County) Leader(cell alerts.CellID) alerts.StationID {
+	s, _ := c.peer.Status(cell)
+	return s.Leader
+}
+
+// Leads reports whether this station leads a cell's record.
+func (c *County) Leads(cell alerts.CellID) bool { return c.Leader(cell) == c.self.Station }
+
+// OlderStations returns the stations whose program does not know a format version.
+func (c *County) OlderStations(format uint64) []alerts.StationID {
+	return c.peer.StationsBelowFormat(format)
+}

@@ -1,0 +1,160 @@
+package county
+
+import (
+	"fmt"
+
+	"go.uber.org/zap"
+
+	"hivemesh/alerts"
+	"hivemesh/node/internal/config"
+)
+
+// rulesVersion is one version of the rules, as text and parsed.
+type rulesVersion struct {
+	text    []byte
+	rules   *alerts.Rules
+	version alerts.ConfigVersion // zero for the station's own file
+	fault   error                // why a later version is not in force here
+}
+
+// territoryVersion is one version of the county's territory.
+type territoryVersion struct {
+	text      []byte // GeoJSON
+	territory *alerts.Territory
+	version   alerts.ConfigVersion
+	fault     error
+}
+
+// OnChange registers f, before Start, to be called when other rules or another territory are in force. f must not block.
+func (c *County) OnChange(f func()) { c.onChange = append(c.onChange, f) }
+
+// Start applies new versions until Close.
+func (c *County) Start() {
+	go c.run()
+	c.DirectoryChanged() // it may have changed since Load
+}
+
+func (c *County) run() {
+	defer close(c.done)
+	for {
+		select {
+		case <-c.stop:
+			return
+		case <-c.wake:
+		}
+		if c.Load() {
+			for _, f := range c.onChange {
+				f()
+			}
+		}
+	}
+}
+
+// Close ends what Start began.
+func (c *County) Close() error {
+	close(c.stop)
+	<-c.done
+	return nil
+}
+
+// DirectoryChanged wakes run after a possible change of the directory. It never blocks.
+func (c *County) DirectoryChanged() {
+	select {
+	case c.wake <- struct{}{}:
+	default:
+	}
+}
+
+// Load puts the versions in force that the directory names, and reports whether anything changed.
+func (c *County) Load() bool {
+	d := c.peer.Directory()
+	rules, territory := c.applyRules(d), c.applyTerritory(d)
+	return rules || territory
+}
+
+func (c *County) applyTerritory(d *alerts.Directory) (changed bool) {
+	now := c.territory.Load()
+	set, ok := d.Config(alerts.KindTerritorySet)
+	switch {
+	case !ok && now == c.ownTerritory, ok && set == now.version:
+		return false
+	case !ok:
+		c.territory.Store(c.ownTerritory)
+		return true
+	}
+	next := &territoryVersion{version: set}
+	text, err := d.ConfigText(set)
+	if err == nil {
+		next.text = text
+		next.territory, err = alerts.ParseTerritory(text)
+	}
+	if err != nil {
+		next.text, next.territory, next.fault = now.text, now.territory, err
+		c.log.Error("recorded territory is unreadable for this program; the previous version stays in force", zap.Uint64("version", set.Version), zap.Error(err))
+	}
+	c.territory.Store(next)
+	return true
+}
+
+func (c *County) applyRules(d *alerts.Directory) (changed bool) {
+	now := c.rules.Load()
+	set, ok := d.Config(alerts.KindRulesSet)
+	switch {
+	case !ok && now == c.ownRules, ok && set == now.version:
+		return false
+	case !ok: // the record that set it was dropped
+		c.rules.Store(c.ownRules)
+		return true
+	}
+	next := &rulesVersion{version: set}
+	text, err := d.ConfigText(set)
+	if err == nil {
+		next.text = text
+		next.rules, err = config.ParseRules(text, true)
+	}
+	if err != nil {
+		next.text, next.rules, next.fault = now.text, now.rules, err
+		c.log.Error("recorded rules are unreadable for this program; the previous version stays in force", zap.Uint64("version", set.Version), zap.Error(err))
+	} else {
+		next.rules = config.WithEarlierRules(next.rules, d, c.ownRules.rules)
+	}
+	c.rules.Store(next)
+	return true
+}
+
+// warnings lists versions that the county set and this program cannot read.
+func (c *County) warnings() (out []string) {
+	if g := c.territory.Load(); g.fault != nil {
+		out = append(out, fmt.Sprintf("version %d of the county's territory cannot be read by this version of hive: upgrade it (%v)", g.version.Version, g.fault))
+	}
+	if r := c.rules.Load(); r.fault != nil {
+		out = append(out, fmt.Sprintf("version %d of the county's rules cannot be read by this version of hive, which uses version %d: upgrade it (%v)", r.version.Version, r.rules.Version, r.fault))
+	}
+	return out
+}
+
+// ConfigText returns the text and version of the rules (KindRulesSet) or the territory (KindTerritorySet) in force.
+func (c *County) ConfigText(which alerts.Kind) ([]byte, alerts.ConfigVersion) {
+	if which == alerts.KindTerritorySet {
+		g := c.territory.Load()
+		p := g.version
+		p.Version = g.territory.Version
+		return g.text, p
+	}
+	r := c.rules.Load()
+	p := r.version
+	p.Version = r.rules.Version
+	return r.text, p
+}
+
+// Rules returns the rules in force.
+func (c *County) Rules() *alerts.Rules { return c.rules.Load().rules }
+
+// Territory returns the areas and landmarks in force.
+func (c *County) Territory() *alerts.Territory { return c.territory.Load().territory }
+
+// UnreadableRules reports whether the county has set rules that this program cannot read.
+func (c *County) UnreadableRules() bool { return c.rules.Load().fault != nil }
+
+// RulesText returns the text of the rules in force.
+func (c *County) RulesText() []byte { return c.rules.Load().text }

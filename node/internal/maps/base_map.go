@@ -1,0 +1,200 @@
+package maps
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"time"
+
+	"go.uber.org/zap"
+
+	"hivemesh/alerts"
+	"hivemesh/cluster"
+	"hivemesh/cluster/gossip"
+	"hivemesh/cluster/mapfile"
+	"hivemesh/node/api"
+)
+
+const (
+	// mapCheckInterval is how often the stored map is verified against the recorded hashes: memory cards decay.
+	mapCheckInterval = 24 * time.Hour
+	// mapCheckDelay postpones the first check after a start or a reported damage. After a power cut all stations
+	// start at once, and alarms come first.
+	mapCheckDelay = time.Minute
+	// mapCheckValid is how long a check stands, even if other stations report damage.
+	mapCheckValid = time.Hour
+	// A map that no reachable station has is requested again after retryMin; the wait doubles up to retryMax.
+	retryMin, retryMax = 2 * time.Second, 5 * time.Minute
+)
+
+func (m *Keeper) run(ctx context.Context) {
+	for {
+		timer := time.NewTimer(m.ensureMap(ctx))
+		select {
+		case <-ctx.Done():
+			timer.Stop()
+			return
+		case <-m.wake:
+		case <-timer.C:
+		}
+		timer.Stop()
+	}
+}
+
+// DirectoryChanged wakes run after a possible change of the directory. It never blocks.
+func (m *Keeper) DirectoryChanged() {
+	now, _ := m.peer.Directory().BaseMap()
+	m.mu.Lock()
+	if m.stopFetch != nil && m.fetching != now.SHA256 {
+		m.stopFetch()
+	}
+	m.mu.Unlock()
+	signal(m.wake)
+}
+
+// MemberChanged retries the fetch if the member announces the missing map.
+func (m *Keeper) MemberChanged(who gossip.Member) {
+	if lacks := m.lacking.Load(); lacks != nil && who.Alive && cluster.AdvertisesMap(who, lacks.SHA256) && m.lacking.CompareAndSwap(lacks, nil) {
+		signal(m.wake)
+	}
+}
+
+// ReportDamage schedules a check after another station received a damaged piece.
+func (m *Keeper) ReportDamage() {
+	m.damageReported.Store(true)
+	signal(m.wake)
+}
+
+// ensureMap fetches or verifies the current map and returns when to call it again.
+func (m *Keeper) ensureMap(ctx context.Context) time.Duration {
+	now, is := m.peer.Directory().BaseMap()
+	whole := is && m.peer.Maps().Has(now.SHA256)
+	if !is || whole {
+		m.mapInPlace(now)
+	}
+	if !is {
+		return cluster.KeepUnusedMap
+	}
+	if m.damageReported.Swap(false) && time.Since(m.lastCheck) > mapCheckValid {
+		m.nextCheck = time.Now().Add(min(mapCheckDelay, max(time.Until(m.nextCheck), 0)))
+	}
+	if until := time.Until(m.nextCheck); whole && until > 0 {
+		return min(until, cluster.KeepUnusedMap)
+	}
+	got, err := m.fetch(ctx, now.MapSet)
+	if err != nil {
+		return m.retryAfter(ctx, now, err)
+	}
+	if whole && got > 0 {
+		m.log.Warn("damaged base map repaired", zap.Int("pieces", got))
+	}
+	m.lastCheck, m.retryWait = time.Now(), 0
+	m.nextCheck = m.lastCheck.Add(mapCheckInterval)
+	m.mapInPlace(now)
+	return cluster.KeepUnusedMap
+}
+
+// mapInPlace deletes other maps and announces the present one to screens and stations if it changed. A zero hash
+// means no map.
+func (m *Keeper) mapInPlace(now alerts.MapVersion) {
+	h := now.SHA256
+	m.fault.Store(nil)
+	if err := m.peer.SweepMaps(h); err != nil {
+		m.log.Warn("old base map not deleted", zap.Error(err))
+	}
+	// The same file may be put in force again with another datum, which moves every pin.
+	if m.announced.SHA256 == h && m.announced.Datum == now.Datum && m.announced.Credit == now.Credit {
+		return
+	}
+	m.announced = now
+	m.peer.AnnounceMap(h)
+	m.view.QueueChange(api.Change{ConfigChanged: true})
+}
+
+func (m *Keeper) fetch(ctx context.Context, s alerts.MapSet) (int, error) {
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	m.mu.Lock()
+	m.fetching, m.stopFetch = s.SHA256, stop
+	m.mu.Unlock()
+	defer func() {
+		m.mu.Lock()
+		m.stopFetch = nil
+		m.mu.Unlock()
+	}()
+	if now, _ := m.peer.Directory().BaseMap(); now.SHA256 != s.SHA256 { // the directory changed before stopFetch was set
+		return 0, context.Canceled
+	}
+	return m.peer.FetchMap(ctx, cluster.MapName(s))
+}
+
+// retryAfter records why the fetch failed and returns the wait before the next attempt.
+func (m *Keeper) retryAfter(ctx context.Context, now alerts.MapVersion, err error) time.Duration {
+	if errors.Is(err, context.Canceled) {
+		m.retryWait = 0
+		if ctx.Err() == nil {
+			signal(m.wake) // the directory names another map
+		}
+		return retryMax
+	}
+	m.retryWait = min(max(2*m.retryWait, retryMin), retryMax)
+	text := fmt.Sprintf("the county's base map (%d MB) has not been fetched yet: %v", now.Bytes>>20+1, err)
+	if errors.Is(err, mapfile.ErrNotHere) {
+		m.lacking.Store(&now)
+		text = fmt.Sprintf("the county's base map (%d MB) is incomplete here, and no reachable station has it", now.Bytes>>20+1)
+	}
+	if m.fault.Swap(&text) == nil {
+		m.log.Warn("base map not fetched", zap.Error(err))
+	}
+	return m.retryWait
+}
+
+// warnings says why the current map is missing.
+func (m *Keeper) warnings() []string {
+	if text := m.fault.Load(); text != nil {
+		return []string{*text}
+	}
+	return nil
+}
+
+// OpenMap opens the file of a map that is complete here.
+func (m *Keeper) OpenMap(h alerts.Hash) (*os.File, error) { return m.peer.Maps().Open(h) }
+
+// BaseMap describes the map in force; nil: the county has none.
+func (m *Keeper) BaseMap() *api.MapView {
+	d := m.peer.Directory()
+	now, is := d.BaseMap()
+	if !is {
+		return nil
+	}
+	v := m.mapView(now)
+	if v.Here {
+		return v
+	}
+	for before := range d.MapsBefore() {
+		if m.peer.Maps().Has(before.SHA256) {
+			v.Before = m.mapView(before)
+			break
+		}
+	}
+	return v
+}
+
+func (m *Keeper) mapView(of alerts.MapVersion) *api.MapView {
+	return &api.MapView{
+		ID: of.SHA256, Title: of.Title, Credit: of.Credit, Datum: of.Datum, Type: of.Type, MinZoom: of.MinZoom, MaxZoom: of.MaxZoom, Bounds: of.Bounds,
+		Bytes: of.Bytes, Here: m.peer.Maps().Has(of.SHA256), By: of.Ref.By, At: alerts.Stamp(of.Ref.At), Version: of.Version,
+		Stations: m.countMapHolders(of.SHA256),
+	}
+}
+
+// countMapHolders counts the stations that announce the complete map.
+func (m *Keeper) countMapHolders(h alerts.Hash) (count int) {
+	for _, who := range m.peer.Members() {
+		if cluster.AdvertisesMap(who, h) {
+			count++
+		}
+	}
+	return count
+}

@@ -1,0 +1,61 @@
+// Package monitor collects what an operator sees of a station: its log, warnings, metrics and debug bundle. It knows no
+// other part of the station: each registers what it has to report, and what must stay out of a bundle.
+//
+// The rule not to break: a bundle goes to people outside the county, so that nothing personal and no secret may get into it.
+package monitor
+
+import (
+	"slices"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"go.uber.org/zap"
+
+	"hivemesh/alerts"
+	"hivemesh/node/internal/config"
+)
+
+// Monitor is one station's registry. Everything is registered while the station starts, by one goroutine.
+type Monitor struct {
+	station prometheus.Labels
+	metrics *prometheus.Registry
+
+	log, private *zap.Logger
+	recent       recentLog
+	shed         shedding
+
+	warnings, personal []func() []string
+	hidden             []func(*config.Station)
+	files              []debugPart
+}
+
+// New returns the monitor of a station that logs to log.
+func New(station alerts.StationID, log *zap.Logger) *Monitor {
+	m := &Monitor{station: prometheus.Labels{"station": string(station)}, metrics: prometheus.NewRegistry()}
+	m.log, m.private = m.shed.log(m.recent.logger(log)), m.shed.log(log)
+	return m
+}
+
+// Log returns the station's logger. Its latest lines are in a bundle.
+func (m *Monitor) Log() *zap.Logger { return m.log }
+
+// PrivateLog returns a logger whose lines are in no bundle, for what may name a person or hold a password.
+func (m *Monitor) PrivateLog() *zap.Logger { return m.private }
+
+// Warn registers a source of warnings for the operator. It must not block, and must name no person.
+func (m *Monitor) Warn(f func() []string) { m.warnings = append(m.warnings, f) }
+
+// WarnPersonal is Warn for warnings that may name people. They are in no bundle.
+func (m *Monitor) WarnPersonal(f func() []string) { m.personal = append(m.personal, f) }
+
+// Warnings returns all that needs the operator's attention although the station works.
+func (m *Monitor) Warnings() []string { return collect(slices.Concat(m.warnings, m.personal)) }
+
+// ImpersonalWarnings returns the warnings that may leave the county.
+func (m *Monitor) ImpersonalWarnings() []string { return collect(m.warnings) }
+
+func collect(sources []func() []string) (out []string) {
+	for _, f := range sources {
+		out = append(out, f()...)
+	}
+	return out
+}

@@ -1,0 +1,48 @@
+package notify
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"hivemesh/node/internal/config"
+)
+
+// Telephone numbers are accepted only in files that only the station can read. Errors say what
+// to change.
+func TestMistakesInTheContacts(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "contacts.yaml")
+	write := func(text string, mode os.FileMode) {
+		t.Helper()
+		_ = os.Remove(path)
+		if err := os.WriteFile(path, []byte(text), mode); err != nil {
+			t.Fatal(err)
+		}
+	}
+	write("people:\n  vol-gao: {sms: '+8613800138000'}\n", 0o644)
+	if _, _, err := LoadContacts(path); err == nil || !strings.Contains(err.Error(), "0600") {
+		t.Errorf("readable by all: %v", err)
+	}
+	write("people:\n  vol-gao: {sms: '110;AT'}\n  vol-xu: {sms: 138 0000 0000}\n  0110: {sms: 013612345670}\n", 0o600)
+	c, wrong, err := LoadContacts(path)
+	if err != nil || len(wrong) != 1 || strings.Contains(wrong[0], "110;AT") || !strings.Contains(wrong[0], "vol-gao") {
+		t.Errorf("no number: %q %v", wrong, err)
+	}
+	if c["vol-gao"]["sms"] != "" || c["vol-xu"]["sms"] != "13800000000" || c["0110"]["sms"] != "013612345670" {
+		t.Errorf("the others are %v", c)
+	}
+	write("people:\n  vol-gao: {sms: '+8613800138000', fax: 1}\n", 0o600)
+	if _, _, err := LoadContacts(path); err == nil {
+		t.Error("an unknown key was taken")
+	}
+	write("people:\n  vol-gao: {sms: '+8613800138000'}\n", 0o600)
+	if c, _, err := LoadContacts(path); err != nil || c["vol-gao"]["sms"] == "" {
+		t.Errorf("%v %v", c, err)
+	}
+	for what, c := range map[string]config.Notifiers{"no contacts": {SMS: "/dev/ttyUSB0"}, "nothing to reach them over": {Contacts: path}, "no secret": {Webhook: "https://x", Contacts: path}} {
+		if c.Check() == nil {
+			t.Errorf("%s was taken", what)
+		}
+	}
+}

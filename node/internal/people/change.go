@@ -1,0 +1,284 @@
+package people
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+
+	"hivemesh/alerts"
+	"hivemesh/cluster"
+	"hivemesh/cluster/documents"
+	"hivemesh/node/api"
+)
+
+// changeTries limits how often a change is retried because another station changed the same register meanwhile.
+const changeTries = 4
+
+// Governor submits decisions about the county; see package submit.
+type Governor interface {
+	GovernAfter(ctx context.Context, by alerts.Subject, clientID string, b alerts.Body, after ...alerts.Hash) (api.Submitted, error)
+}
+
+// Change writes the next version of a station's register, and has g put it in force; see web.PeopleRegistry.ChangePeople.
+func (r *Registry) Change(ctx context.Context, g Governor, by alerts.Subject, clientID string, home alerts.StationID, changes []api.PersonChange, passOver ...alerts.StationID) (api.Submitted, error) {
+	roles, err := grantedRoles(r.county.Rules(), changes)
+	if err != nil {
+		return api.Submitted{}, err
+	}
+	if err := r.mayChange(alerts.KindRegisterSet, by, roles, passOver); err != nil {
+		return api.Submitted{}, err
+	}
+	if !r.keyring.Has(home) {
+		if _, listed := r.county.File().Station(home); !listed {
+			return api.Submitted{}, &api.RegisterError{Detail: fmt.Sprintf("there is no station %s", home)}
+		}
+	}
+	r.changeMu.Lock()
+	defer r.changeMu.Unlock()
+	for range changeTries {
+		if r.outdated(by, clientID, changes) {
+			return api.Submitted{}, api.ErrPersonChanged
+		}
+		var taken api.Submitted
+		taken, err = r.changeRegister(ctx, g, by, clientID, r.registerHome(home), changes)
+		if refused := (*api.Refusal)(nil); !errors.As(err, &refused) || refused.Code != alerts.Stale {
+			return taken, err
+		}
+		r.rebuild() // another change came first
+	}
+	return api.Submitted{}, err
+}
+
+// outdated reports whether a change was made on a version of a person that no longer holds. A request that is sent again is
+// not outdated by its own first attempt.
+func (r *Registry) outdated(by alerts.Subject, clientID string, changes []api.PersonChange) bool {
+	if d := r.peer.Directory(); d != nil && clientID != "" && slices.ContainsFunc(d.Log, func(l alerts.Line) bool {
+		return l.Event.Client == clientID && l.Event.Actor == by.Person && l.Verdict.Accepted()
+	}) {
+		return false
+	}
+	return slices.ContainsFunc(changes, func(c api.PersonChange) bool {
+		if c.Version == "" {
+			return false
+		}
+		r.rebuild() // an ending of a moment ago counts
+		p, known := r.Person(c.ID)
+		contact, _ := r.Contact(p.ID)
+		return !known || api.PersonVersion(p, contact, r.Grants(p.ID)) != c.Version
+	})
+}
+
+// grantedRoles returns the roles that changes give, or refuses one that the rules do not have.
+func grantedRoles(rules *alerts.Rules, changes []api.PersonChange) (roles []alerts.Role, err error) {
+	for _, c := range changes {
+		if c.Grants == nil {
+			continue
+		}
+		for _, g := range *c.Grants {
+			if err := rules.CheckRole(g.Role); err != nil {
+				return nil, &api.RegisterError{Detail: err.Error()}
+			}
+			roles = append(roles, g.Role)
+		}
+	}
+	return roles, nil
+}
+
+// registerHome returns the station under whose id the register stands: for village-2, which replaced village, that is
+// village.
+func (r *Registry) registerHome(home alerts.StationID) alerts.StationID {
+	now := r.current.Load()
+	if now.registers[home] != nil {
+		return home
+	}
+	for of := range now.registers {
+		if r.county.CurrentHome(of) == home {
+			return of
+		}
+	}
+	return home
+}
+
+// mayChange refuses early, before documents are written, what the rules would refuse and what stations with older
+// programs could not read.
+func (r *Registry) mayChange(kind alerts.Kind, by alerts.Subject, roles []alerts.Role, passOver []alerts.StationID) error {
+	if by.Person != "" || !r.self.Kind.Trusted() {
+		by.Kind = r.self.Kind
+		var d *alerts.Denied
+		if err := r.county.Rules().May(by, alerts.Action(kind), nil); errors.As(err, &d) && kind == alerts.KindRegisterSet {
+			return &api.Refusal{Incident: alerts.DirectoryID, Code: alerts.Forbidden, Reason: d.Reason, Missing: d.Requirements}
+		}
+	}
+	format := uint64(alerts.FormatPeople)
+	if alerts.NeedFormatRoles(roles) {
+		format = alerts.FormatRoles
+	} else if d := r.peer.Directory(); d != nil && len(d.Registers)+len(d.Endings) > 0 {
+		return nil // the format is in use: older stations were dealt with then
+	}
+	older := slices.DeleteFunc(r.county.OlderStations(format), func(s alerts.StationID) bool { return slices.Contains(passOver, s) })
+	if len(older) > 0 {
+		return &api.OlderStationsError{Stations: older}
+	}
+	return nil
+}
+
+// changeRegister writes the next version of a register, copies it to other stations, and records it as in force.
+func (r *Registry) changeRegister(ctx context.Context, g Governor, by alerts.Subject, clientID string, home alerts.StationID, changes []api.PersonChange) (api.Submitted, error) {
+	now := r.current.Load()
+	var present alerts.RegisterVersion
+	if d := r.peer.Directory(); d != nil {
+		present = d.Registers[home]
+	}
+	next := &register{}
+	if reg := now.registers[home]; reg != nil {
+		if (!reg.complete || reg.set.Version != present.Version) && r.partsMayArrive(home) {
+			return api.Submitted{}, &api.RegisterError{Detail: fmt.Sprintf("the register of %s in force has not arrived at this station yet; try again in a moment, or at another post", home)}
+		}
+		next = reg.clone()
+	}
+	next.members.Station = home
+	version := present.Version + 1
+	lifts, err := next.change(changes, now.endings)
+	if err != nil {
+		return api.Submitted{}, err
+	}
+	if err := next.members.Check(); err != nil {
+		return api.Submitted{}, &api.RegisterError{Detail: err.Error()}
+	}
+	set := &alerts.RegisterSet{Station: home, Version: version, Lifts: lifts}
+	if err := r.keepsAdminLocked(changes, *next, *set); err != nil {
+		return api.Submitted{}, err
+	}
+	if err := r.distributeDocuments(ctx, next, now.registers[home], set); err != nil {
+		return api.Submitted{}, err
+	}
+	return g.GovernAfter(ctx, by, clientID, set, lifts...) // ordered after the revocations it lifts
+}
+
+// partsMayArrive reports whether another station may have the missing parts. After a restore from a village station's
+// snapshot none has, and the register is written anew from what is here.
+func (r *Registry) partsMayArrive(home alerts.StationID) bool {
+	return slices.ContainsFunc(r.current.Load().missing, func(d registerPart) bool { return d.of == home && r.documents.OthersHold(d.of, d.part) })
+}
+
+// distributeDocuments stores the register's parts on enough stations and sets their hashes. An unchanged part keeps
+// its document: a new password must not make 2,000 stations fetch a whole register again.
+func (r *Registry) distributeDocuments(ctx context.Context, next, before *register, set *alerts.RegisterSet) error {
+	next.members.Version = set.Version
+	docs, err := next.documents()
+	if err != nil {
+		return &api.RegisterError{Detail: err.Error()}
+	}
+	same := next.unchangedParts(before, set.Version)
+	for part, into := range map[documents.Part]*alerts.Hash{documents.Register: &set.Register, documents.Contacts: &set.Contacts, documents.Secrets: &set.Secrets} {
+		if same[part] {
+			*into = cluster.RegisterHash(before.set, part)
+			continue
+		}
+		if *into, err = r.documents.PutDocument(docs[part]); err != nil {
+			return err
+		}
+		if err := r.documents.ReplicateDocument(ctx, set.Station, part, docs[part]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// clone copies r so that it can be changed.
+func (r *register) clone() *register {
+	c := &register{members: r.members, contacts: r.contacts, secrets: r.secrets}
+	c.members.People, c.contacts.People, c.secrets.People = slices.Clone(r.members.People), slices.Clone(r.contacts.People), slices.Clone(r.secrets.People)
+	return c
+}
+
+// unchangedParts returns the parts that equal those of the previous version.
+func (r *register) unchangedParts(before *register, version uint64) map[documents.Part]bool {
+	if before == nil || !before.complete || before.set.Version == 0 || before.set.Version+1 != version {
+		return nil
+	}
+	return map[documents.Part]bool{
+		documents.Register: reflect.DeepEqual(r.members.People, before.members.People),
+		documents.Contacts: reflect.DeepEqual(r.contacts.People, before.contacts.People),
+		documents.Secrets:  reflect.DeepEqual(r.secrets.People, before.secrets.People),
+	}
+}
+
+// change applies the changes and returns the revocations that they lift: whoever gives a person a role again means
+// it. Each person may appear once.
+func (r *register) change(changes []api.PersonChange, endings map[alerts.PersonID][]alerts.Ending) (lifts []alerts.Hash, err error) {
+	r.sort()
+	was, named := *r, make(map[alerts.PersonID]bool, len(changes))
+	for _, c := range changes {
+		if c.ID == "" || named[c.ID] {
+			return nil, &api.RegisterError{Detail: "a person without an id, or named twice"}
+		}
+		named[c.ID] = true
+	}
+	r.members.People, r.contacts.People, r.secrets.People = slices.Clone(r.members.People), slices.Clone(r.contacts.People), slices.Clone(r.secrets.People)
+	r.drop(named)
+	for _, c := range changes {
+		if c.Remove {
+			continue
+		}
+		m, _ := was.member(c.ID)
+		contact := was.contact(c.ID)
+		secret, _ := was.secret(c.ID)
+		m.ID, contact.ID, secret.ID = c.ID, c.ID, c.ID
+		setIfGiven(&m.Grants, c.Grants)
+		setIfGiven(&m.Skills, c.Skills)
+		setIfGiven(&contact.Name, c.Name)
+		setIfGiven(&contact.Phone, c.Phone)
+		setIfGiven(&secret.Login, c.Login)
+		setIfGiven(&secret.Password, c.Password)
+		setIfGiven(&secret.Keys, c.Keys)
+		r.members.People, r.contacts.People = append(r.members.People, m), append(r.contacts.People, contact)
+		if secret.Login != "" || secret.Password != "" || len(secret.Keys) > 0 {
+			r.secrets.People = append(r.secrets.People, secret)
+		}
+		if c.Grants == nil {
+			continue
+		}
+		for _, e := range endings[c.ID] {
+			if e.Lifted == 0 && restoresAccess(*c.Grants, e.AccessEnded) {
+				lifts = append(lifts, e.Ref.Event)
+			}
+		}
+	}
+	return lifts, nil
+}
+
+// restoresAccess reports whether the grants give back what was revoked. Moving to another station without a role
+// restores nothing.
+func restoresAccess(grants []alerts.Grant, e alerts.AccessEnded) bool {
+	return e.Device == "" && !e.SignedOut && slices.ContainsFunc(grants, func(g alerts.Grant) bool { return e.Whole() || slices.Contains(e.Roles, g.Role) })
+}
+
+func setIfGiven[T any](field, to *T) {
+	if to != nil {
+		*field = *to
+	}
+}
+
+func (r *register) drop(who map[alerts.PersonID]bool) {
+	r.members.People = slices.DeleteFunc(r.members.People, func(m alerts.Member) bool { return who[m.ID] })
+	r.contacts.People = slices.DeleteFunc(r.contacts.People, func(c alerts.Contact) bool { return who[c.ID] })
+	r.secrets.People = slices.DeleteFunc(r.secrets.People, func(s alerts.Secret) bool { return who[s.ID] })
+}
+
+// End has g record that somebody's access has ended, unless the county would be left without an admin.
+func (r *Registry) End(ctx context.Context, g Governor, by alerts.Subject, clientID string, e alerts.AccessEnded, passOver ...alerts.StationID) (api.Submitted, error) {
+	if err := r.mayChange(alerts.KindAccessEnded, by, e.Roles, passOver); err != nil {
+		return api.Submitted{}, err
+	}
+	if (e.Whole() || len(e.Roles) > 0) && r.isAdmin(e.Person) { // no other revocation waits for a change of people
+		r.changeMu.Lock()
+		defer r.changeMu.Unlock()
+		if err := r.keepsAdminAfterLocked(e); err != nil {
+			return api.Submitted{}, err
+		}
+	}
+	return g.GovernAfter(ctx, by, clientID, &e)
+}

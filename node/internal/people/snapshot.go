@@ -1,0 +1,108 @@
+package people
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"hivemesh/alerts"
+)
+
+// snapshot is everybody at one moment. It is immutable.
+type snapshot struct {
+	all        []alerts.Person
+	byID       map[alerts.PersonID]int
+	registers  map[alerts.StationID]*register // in use here
+	endings    map[alerts.PersonID][]alerts.Ending
+	missing    []registerPart      // in force, but not here yet
+	incomplete bool                // a missing part contains roles
+	nextChange time.Time           // when a role begins or ends next; zero if none does
+	unknown    map[alerts.Role]int // roles that the rules in force here do not have, and how many people have them
+}
+
+func (p *snapshot) person(id alerts.PersonID) (alerts.Person, bool) {
+	k, ok := p.byID[id]
+	if !ok {
+		return alerts.Person{}, false
+	}
+	return p.all[k], true
+}
+
+// fill computes the list of people with their roles at this moment.
+func (p *snapshot) fill(now time.Time, territory *alerts.Territory, rules *alerts.Rules) {
+	count := 0
+	for _, reg := range p.registers {
+		count += len(reg.members.People)
+	}
+	p.all, p.byID = make([]alerts.Person, 0, count), make(map[alerts.PersonID]int, count)
+	for _, station := range slices.Sorted(maps.Keys(p.registers)) {
+		reg := p.registers[station]
+		for _, m := range reg.members.People {
+			one := alerts.Person{ID: m.ID, Name: reg.contact(m.ID).Name, Home: station, Skills: m.Skills}
+			held := p.inForce(reg, m, now)
+			p.noteUnknown(held, rules)
+			in := rules.Effective(held)
+			for _, g := range in {
+				if !slices.Contains(one.Roles, g.Role) {
+					one.Roles = append(one.Roles, g.Role)
+				}
+				if g.Area != "" && (g.Role == alerts.GridWorker || g.Role == alerts.GridLeader) {
+					one.Grids = append(one.Grids, g.Area)
+				}
+			}
+			one.Bounds = alerts.BoundsOf(in, territory)
+			if k, twice := p.byID[m.ID]; twice { // while a person moves between registers, the later decision counts
+				if reg.at.After(p.registers[p.all[k].Home].at) {
+					p.all[k] = one
+				}
+				continue
+			}
+			p.byID[m.ID] = len(p.all)
+			p.all = append(p.all, one)
+		}
+	}
+}
+
+// noteUnknown counts people with a role that the rules here do not have: those of this station may be older than the register.
+func (p *snapshot) noteUnknown(held []alerts.Grant, rules *alerts.Rules) {
+	for _, g := range held {
+		if _, known := rules.ShippedRole(g.Role); known {
+			continue
+		}
+		if p.unknown == nil {
+			p.unknown = map[alerts.Role]int{}
+		}
+		p.unknown[g.Role]++
+	}
+}
+
+// unknownRoles says who has a role that counts for nothing here.
+func (p *snapshot) unknownRoles() (out []string) {
+	for _, role := range slices.Sorted(maps.Keys(p.unknown)) {
+		out = append(out, fmt.Sprintf("%d people have the role %s, which the rules in force here do not have: here it allows nothing, and whoever has no other role cannot sign in; add it under roles: in the rules, or give these people another", p.unknown[role], role))
+	}
+	return out
+}
+
+// inForce returns the grants that are valid now, and notes when that changes.
+func (p *snapshot) inForce(reg *register, m alerts.Member, now time.Time) (out []alerts.Grant) {
+	for _, g := range m.Grants {
+		for _, t := range []time.Time{g.From, g.Until} {
+			if t.After(now) && (p.nextChange.IsZero() || t.Before(p.nextChange)) {
+				p.nextChange = t
+			}
+		}
+		if g.At(now) && !p.ended(reg, m.ID, g.Role) {
+			out = append(out, g)
+		}
+	}
+	return out
+}
+
+// ended reports whether a role was revoked and not given back by the register in use.
+func (p *snapshot) ended(reg *register, who alerts.PersonID, role alerts.Role) bool {
+	return slices.ContainsFunc(p.endings[who], func(e alerts.Ending) bool {
+		return e.Stands(reg.set.Version) && (e.Whole() || slices.Contains(e.Roles, role))
+	})
+}

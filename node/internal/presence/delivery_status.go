@@ -1,0 +1,190 @@
+package presence
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+)
+
+const (
+	// deliveryRefreshTicks is how often, in ticks, the status of open alarms is computed again: people may become
+	// unreachable without an event.
+	deliveryRefreshTicks = 5
+	// maxDeliveryRows limits the people listed for an incident, the nearest first.
+	maxDeliveryRows = 300
+)
+
+// Why a person was not reached. The values are part of the API.
+const (
+	notConnected  = "not_connected"  // none of the person's devices is connected, or he is off duty
+	stationSilent = "station_silent" // the person's station is down
+)
+
+// ReportDelivery adds how far waves got with people at this station.
+func (t *Tracker) ReportDelivery(in alerts.IncidentID, rows []api.DeliveryUpdate) {
+	t.deliveries.update(in, t.self.Station, rows)
+}
+
+func (t *Tracker) receiveDelivery(_ string, from alerts.StationID, b []byte) {
+	if in, rows, err := decodeDelivery(b); err == nil {
+		t.deliveries.update(in, from, rows)
+	}
+}
+
+// Deliveries returns all that stations have reported of an incident's waves, in no order.
+func (t *Tracker) Deliveries(in alerts.IncidentID) []api.DeliveryUpdate { return t.deliveries.rows(in) }
+
+// Delivered returns the incidents of which any delivery is known, sorted.
+func (t *Tracker) Delivered() []alerts.IncidentID { return t.deliveries.delivered() }
+
+// updateDeliveries sends delivery status to the stations that watch, publishes it here, and drops old entries.
+func (t *Tracker) updateDeliveries() {
+	t.shareDeliveries()
+	t.deliveries.forget(func(in alerts.IncidentID, last time.Time) bool {
+		i, ok := t.view.Header(in)
+		switch {
+		case !ok:
+			return time.Since(last) < unreachedAfter // the incident may still arrive
+		case i.Status == alerts.StatusArchived:
+			return false
+		}
+		return i.AlarmOpen || time.Since(last) < deliveryTTL
+	})
+	stale := t.deliveries.takeStale()
+	if !t.deliveries.looking.Load() {
+		return // a desk that begins to watch requests the status itself
+	}
+	if t.ticks%deliveryRefreshTicks == 0 {
+		for _, i := range t.view.Open() {
+			if len(i.Waves) > 0 { // responders' distances change, also after the alarm
+				stale[i.ID] = true
+			}
+		}
+	}
+	for in := range stale {
+		if r := t.DeliveryStatus(in); t.deliveries.updateShown(in, r) {
+			t.view.QueueChange(api.Change{DeliveryOf: in, Delivery: r})
+		}
+	}
+}
+
+// shareDeliveries sends own rows to stations where a dispatcher is watching and to the cell's leader, which decides
+// whom to call next. Village stations never get them: who had his phone with him is none of their business.
+func (t *Tracker) shareDeliveries() {
+	if t.monitor.Shedding() {
+		return
+	}
+	var looking []alerts.StationID
+	var processes []string
+	trusted := map[alerts.StationID]bool{}
+	for _, m := range t.peer.Members() {
+		if m.Station == t.self.Station || !m.Alive {
+			continue
+		}
+		trusted[m.Station] = m.Kind.Trusted()
+		if m.WantsPositions {
+			looking = append(looking, m.Station)
+			processes = append(processes, fmt.Sprint(m.Station, " ", m.PID))
+		}
+	}
+	alarmOpen := func(in alerts.IncidentID) bool {
+		i, _ := t.view.Header(in)
+		return i.AlarmOpen
+	}
+	for in, rows := range t.deliveries.dueToSend(time.Now(), processes, alarmOpen) {
+		i, ok := t.view.Header(in)
+		if !ok {
+			continue
+		}
+		to := looking
+		if leader := t.county.Leader(i.Cell); trusted[leader] && !slices.Contains(looking, leader) {
+			to = append(slices.Clip(looking), leader)
+		}
+		for k, b := range encodeDelivery(in, rows) {
+			t.peer.Cast(alerts.PriorityStatistic, fmt.Sprintf("%s/%s/%d", deliveryTopic, in, k), b, to...)
+		}
+	}
+}
+
+// DeliveryStatus returns who was called to an incident and whom the alarm did not reach; empty once it is archived.
+func (t *Tracker) DeliveryStatus(in alerts.IncidentID) api.DeliveryStatus {
+	i, ok := t.view.Shown(in)
+	if !ok || i.Status == alerts.StatusArchived {
+		return api.DeliveryStatus{}
+	}
+	best := map[alerts.PersonID]api.DeliveryUpdate{}
+	for _, row := range t.deliveries.rows(in) {
+		if had, ok := best[row.Person]; !ok || further(row, had) {
+			best[row.Person] = row
+		}
+	}
+	at := t.Whereabouts()
+	if i.AlarmOpen() {
+		t.addUnreached(i, at.alive, best)
+	}
+	var out api.DeliveryStatus
+	for who, row := range best {
+		line := api.DeliveryRow{Person: who, Wave: row.Wave, State: row.Rung, At: alerts.Stamp(row.At), Notifier: row.Notifier, Reason: row.Reason, Answer: i.Answers[who].Step}
+		if p, ok := t.people.Person(who); ok {
+			line.Home = p.Home
+		}
+		if from, to := at.Of(who), i.Raised.Place.Point; from != nil && to != nil {
+			metres := math.Round(from.Distance(*to))
+			line.Distance = &metres
+		}
+		out.People = append(out.People, line)
+	}
+	slices.SortFunc(out.People, func(a, b api.DeliveryRow) int {
+		return cmp.Or(cmp.Compare(metresOf(a), metresOf(b)), cmp.Compare(a.Person, b.Person))
+	})
+	if more := len(out.People) - maxDeliveryRows; more > 0 {
+		out.People, out.More = out.People[:maxDeliveryRows], more
+	}
+	return out
+}
+
+func metresOf(r api.DeliveryRow) float64 {
+	if r.Distance == nil {
+		return math.MaxFloat64
+	}
+	return *r.Distance
+}
+
+// further reports whether a says more about a person than b: the later wave, then the more advanced state, then the
+// earlier time.
+func further(a, b api.DeliveryUpdate) bool {
+	return cmp.Or(cmp.Compare(a.Wave, b.Wave), cmp.Compare(a.Rung.Rank(), b.Rung.Rank()), b.At.Compare(a.At)) > 0
+}
+
+// addUnreached adds people whom a wave called unreachedAfter ago and whom no station reported as reached.
+func (t *Tracker) addUnreached(i *alerts.Incident, alive map[alerts.StationID]bool, best map[alerts.PersonID]api.DeliveryUpdate) {
+	now, rules := t.peer.Wall(), t.county.Rules()
+	for home, who := range t.everybody {
+		if _, known := best[who.Person]; known || i.RaisedBy == who.Person {
+			continue
+		}
+		wave := rules.OwedWave(i, who)
+		if wave == 0 {
+			continue
+		}
+		since := i.RaisedAt
+		for _, w := range i.Waves {
+			if w.Number == wave && !w.At.IsZero() {
+				since = w.At
+			}
+		}
+		if now.Sub(since) < unreachedAfter {
+			continue
+		}
+		why := notConnected
+		if !alive[home] {
+			why = stationSilent
+		}
+		best[who.Person] = api.DeliveryUpdate{Person: who.Person, Wave: wave, Rung: alerts.DeliveryUnreachable, At: since.Add(unreachedAfter), Reason: why}
+	}
+}

@@ -1,0 +1,54 @@
+package readlog
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+)
+
+// HeldOf returns the incidents that a person raised or was sent to, with what he wrote, the latest first.
+func (l *Log) HeldOf(ctx context.Context, p alerts.PersonID) ([]api.HeldIncident, error) {
+	l.searching.Lock()
+	defer l.searching.Unlock()
+	of := map[alerts.IncidentID]*api.HeldIncident{}
+	rules := l.county.Rules()
+	for _, cell := range l.view.Cells() {
+		err := l.peer.EntriesNaming(ctx, cell, string(p), func(e alerts.Entry) {
+			part, ok := alerts.InvolvementOf(p, e)
+			if !ok {
+				return
+			}
+			id := part.Event.Incident
+			h := of[id]
+			if h == nil {
+				h = &api.HeldIncident{ID: id, At: part.At}
+				h.Category, h.Silent, h.Sealed = l.archive.CategoryOf(ctx, id)
+				of[id] = h
+			}
+			if b, ok := part.Event.Body.(*alerts.Raised); ok { // the incident itself may be archived
+				h.Category, h.Silent = b.Category, b.Silent // what he reported, whatever the desk has corrected it to
+				h.Sealed = h.Sealed || rules.Sealed(&alerts.Incident{Raised: *b, Log: []alerts.Line{{Entry: alerts.Entry{Event: part.Event, By: e.By}}}})
+			}
+			h.Raised, h.Sent = h.Raised || part.Raised, h.Sent || part.Sent
+			if part.Event.Actor != p || slices.ContainsFunc(h.Wrote, func(w api.HeldText) bool { return w.Event == part.Event.ID }) {
+				return // somebody else's words, or the same event in the record that the incident moved to
+			}
+			have := func(a alerts.Hash) *alerts.Attachment { return l.attachments.Read(id, a) }
+			if texts := rules.Written(h.Category, part.Event, have); len(texts) > 0 {
+				h.Wrote = append(h.Wrote, api.HeldText{Event: part.Event.ID, Kind: part.Event.Kind, At: alerts.Stamp(part.At), Texts: texts})
+			}
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+	out := make([]api.HeldIncident, 0, len(of))
+	for _, h := range of {
+		out = append(out, *h)
+	}
+	slices.SortFunc(out, func(a, b api.HeldIncident) int { return cmp.Or(b.At.Compare(a.At), cmp.Compare(a.ID, b.ID)) })
+	return out, nil
+}

@@ -1,0 +1,87 @@
+package scheduler
+
+import (
+	"time"
+
+	"hivemesh/alerts"
+)
+
+const (
+	// lifecycleInterval is how often deadlines are checked: they are counted in hours and days.
+	lifecycleInterval = time.Minute
+	// settledInterval is how often it is checked what villages have settled: whoever did so waits for its resolution.
+	settledInterval = 5 * time.Second
+)
+
+// checkLifecycles marks overdue incidents as supervised and archives closed ones. Only posts and centres may sign
+// these decisions; the leader decides first. It uses the time that several stations agree on: one clock that jumps a
+// year ahead must not make everything overdue.
+func (s *Scheduler) checkLifecycles() {
+	now := time.Now()
+	if now.Sub(s.settledChecked) < settledInterval || !s.maySignDecisions() {
+		return
+	}
+	s.settledChecked = now
+	countyTime, agreed := s.peer.AgreedTime()
+	if !agreed {
+		return
+	}
+	if now.Sub(s.lifecyclesChecked) < lifecycleInterval {
+		s.resolveSettled(now, countyTime)
+		return
+	}
+	s.lifecyclesChecked = now
+	due := map[alerts.IncidentID]bool{}
+	check := func(in alerts.IncidentID, archive bool) {
+		due[in] = true
+		if i, ok := s.view.Shown(in); ok {
+			s.checkLifecycle(i, archive, now, countyTime)
+		}
+	}
+	for _, b := range s.view.MergedIntoAbsent() {
+		if _, gone := s.view.ArchivedIn(b.MergedInto, b.Cell); gone && b.Status == alerts.StatusMerged {
+			check(b.ID, true) // a merged incident is archived with its target
+		}
+	}
+	for _, b := range s.view.ChecksBefore(countyTime) {
+		if !due[b.ID] {
+			check(b.ID, false)
+		}
+	}
+	s.timers.keepOnly(due, deadlineDue)
+	s.raiseDueRounds(now, countyTime)
+}
+
+// resolveSettled resolves what villages have settled. No clock decides that.
+func (s *Scheduler) resolveSettled(now, countyTime time.Time) {
+	for _, b := range s.view.ChecksBefore(countyTime) {
+		i, ok := s.view.Shown(b.ID)
+		if !ok {
+			continue
+		}
+		if body, due := s.county.Rules().DueCourseEvent(i, countyTime); due && body.Kind() == alerts.KindResolved {
+			s.checkLifecycle(i, false, now, countyTime)
+		}
+	}
+}
+
+func (s *Scheduler) checkLifecycle(i *alerts.Incident, archive bool, now, countyTime time.Time) {
+	if !s.records.Follows(s.self.Station, i.Cell) {
+		return
+	}
+	body, ok := s.county.Rules().DueCourseEvent(i, countyTime)
+	if archive {
+		body, ok = &alerts.Archived{}, true
+	}
+	if what := (subject{incident: i.ID}); !ok {
+		s.timers.stop(deadlineDue, what)
+	} else if s.timers.age(deadlineDue, what, now) >= s.fallbackDelay(i) {
+		s.put(decisionOf(i, body), "lifecycle decision not made")
+	}
+}
+
+// maySignDecisions reports whether this station is a police post or centre.
+func (s *Scheduler) maySignDecisions() bool {
+	kind, _ := s.keyring.Kind(s.self.Station)
+	return kind.Trusted()
+}

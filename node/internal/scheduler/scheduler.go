@@ -1,0 +1,171 @@
+// Package scheduler makes what is due by time: waves, calls by name, escalations, releases, deadlines, patrol rounds and
+// migrations. Package alerts says what is due; this one decides when it is this station's turn. It never waits for the record.
+//
+// The rule not to break: times count on this station's monotonic clock, in the one table of timers.go. The leader acts first
+// and every other station later by rank, so that nothing depends on knowing whether the leader is reachable.
+package scheduler
+
+import (
+	"time"
+
+	"go.uber.org/zap"
+
+	"hivemesh/alerts"
+	"hivemesh/cluster/gossip"
+	"hivemesh/cluster/record"
+	"hivemesh/cluster/trust"
+	"hivemesh/node/internal/county"
+	"hivemesh/node/internal/people"
+	"hivemesh/node/internal/presence"
+	"hivemesh/node/internal/submit"
+	"hivemesh/node/internal/view"
+)
+
+// interval is the scheduler's tick.
+const interval = time.Second
+
+// Records is what this package needs of the cells' records.
+type Records interface {
+	Directory() *alerts.Directory
+	Cells() []alerts.CellID
+	HomeCell() alerts.CellID
+	Follows(alerts.StationID, alerts.CellID) bool
+	Status(alerts.CellID) (s record.Status, pending int)
+	Read(alerts.CellID, func(*alerts.State)) bool
+	Pending(alerts.CellID, alerts.IncidentID) []alerts.Event
+	PendingOf(alerts.CellID) []alerts.Event
+	Confirmed(event alerts.Hash) bool
+	DropMigrated(alerts.CellID)
+}
+
+// Peer is what it needs to know of the other stations, and their clocks.
+type Peer interface {
+	Members() []gossip.Member
+	AliveStations(alerts.CellID) []alerts.StationID
+	IsRevoked(alerts.StationID) bool
+	Wall() time.Time
+	AgreedTime() (time.Time, bool)
+}
+
+// Config is what a Scheduler is made of.
+type Config struct {
+	Self     trust.Who
+	Records  Records
+	Peer     Peer
+	Keyring  *trust.Keyring
+	Keys     *trust.GossipKeys
+	County   *county.County
+	People   *people.Registry
+	View     *view.View
+	Presence *presence.Tracker
+	Door     *submit.Door
+	Log      *zap.Logger
+}
+
+// Scheduler runs once per tick, on one goroutine.
+type Scheduler struct {
+	self     trust.Who
+	records  Records
+	peer     Peer
+	keyring  *trust.Keyring
+	keys     *trust.GossipKeys
+	county   *county.County
+	people   *people.Registry
+	view     *view.View
+	presence *presence.Tracker
+	door     *submit.Door
+	log      *zap.Logger
+
+	start  time.Time
+	wall   time.Time // the machine's clock at the start
+	timers timers
+	relief relief
+	others []func() // see EveryTick
+
+	lifecyclesChecked time.Time // when deadlines were last checked
+	settledChecked    time.Time // when it was last checked what villages have settled
+
+	stop, done chan struct{}
+}
+
+// New returns a scheduler for a station whose cluster is open.
+func New(cfg Config) *Scheduler {
+	return &Scheduler{
+		self: cfg.Self, records: cfg.Records, peer: cfg.Peer, keyring: cfg.Keyring, keys: cfg.Keys, county: cfg.County, people: cfg.People,
+		view: cfg.View, presence: cfg.Presence, door: cfg.Door, log: cfg.Log,
+		start: time.Now(), wall: cfg.Peer.Wall(), stop: make(chan struct{}), done: make(chan struct{}),
+	}
+}
+
+// EveryTick registers f, before Start, to run in every tick, after the decisions on open alarms and before the others.
+func (s *Scheduler) EveryTick(f func()) { s.others = append(s.others, f) }
+
+// Start ticks until Close.
+func (s *Scheduler) Start() { go s.run() }
+
+// Close ends what Start began.
+func (s *Scheduler) Close() error {
+	close(s.stop)
+	<-s.done
+	return nil
+}
+
+func (s *Scheduler) run() {
+	defer close(s.done)
+	ticker := time.NewTicker(interval)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-s.stop:
+			return
+		case <-ticker.C:
+			if !s.peer.IsRevoked(s.self.Station) { // expelled or left: it gets no events, and would call people for nothing
+				s.tick()
+			}
+		}
+	}
+}
+
+func (s *Scheduler) tick() {
+	s.relieve()
+	s.decideWaves()
+	s.escalate()
+	for _, f := range s.others {
+		f()
+	}
+	s.migrateIncidents()
+	s.recordAuthority()
+	s.checkLifecycles()
+	s.recordTestResults()
+	s.recordReceipts()
+}
+
+// SeenSince returns since when something counts that this station first sees now: for what it found at its start, the
+// recorded time.
+func (s *Scheduler) SeenSince(at, now time.Time) time.Time {
+	if at.Before(s.wall) && now.Sub(s.start) < 2*interval {
+		return now.Add(-max(0, s.wall.Add(now.Sub(s.start)).Sub(at))) // a recorded time in the future counts as now
+	}
+	return now
+}
+
+// put makes an event of this station's own. If that fails it logs failure; what is still due is tried again.
+func (s *Scheduler) put(e alerts.Event, failure string) (alerts.Hash, bool) {
+	id, err := s.door.Make(e)
+	if err != nil {
+		s.log.Info(failure, zap.String("incident", string(e.Incident)), zap.String("kind", string(e.Kind)), zap.Error(err))
+	}
+	return id, err == nil
+}
+
+// eventOf returns the event that adds b to an incident.
+func eventOf(i *alerts.Incident, b alerts.Body) alerts.Event {
+	return alerts.Event{Cell: i.Cell, Incident: i.ID, Prev: i.Heads, Kind: b.Kind(), Body: b}
+}
+
+// decisionOf is eventOf for a decision that replaces the latest one in its field.
+func decisionOf(i *alerts.Incident, b alerts.Body) alerts.Event {
+	e := eventOf(i, b)
+	e.Saw = i.Latest[alerts.FieldOf(e.Kind)].Event
+	return e
+}

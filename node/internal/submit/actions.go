@@ -1,0 +1,161 @@
+package submit
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/google/uuid"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+	"hivemesh/node/internal/attachments"
+)
+
+// incidentNamespace is the UUIDv5 namespace of incident ids: UUIDv5(incidentNamespace, person or device | client id).
+var incidentNamespace = uuid.NewSHA1(uuid.NameSpaceURL, []byte("hive://incident"))
+
+// IncidentIDFor derives the incident id of an alert from the person or device that raised it and the client id. A
+// retry at any station yields the same id.
+func IncidentIDFor(by alerts.PersonID, clientID string) alerts.IncidentID {
+	return alerts.IncidentID(DerivedID(string(by) + "|" + clientID))
+}
+
+// DerivedID returns the UUID that every station derives from a name.
+func DerivedID(name string) string { return uuid.NewSHA1(incidentNamespace, []byte(name)).String() }
+
+// Raise submits the first event of an incident as it is given; package intake makes that of a report. It answers within
+// api.KeepWait, even if the disk has not confirmed the event by then. Errors: *api.Refusal, api.ErrLeaving, api.ErrNotKept.
+func (d *Door) Raise(ctx context.Context, by alerts.Subject, clientID string, r alerts.Raised) (api.Submitted, error) {
+	if clientID == "" {
+		clientID = uuid.NewString()
+	}
+	id := IncidentIDFor(by.Person, clientID)
+	if by.Person.Resident() && by.Home != "" {
+		clientID = alerts.ClientForHome(by.Home)
+	}
+	d.mu.LockForAlarm()
+	cell := d.county.CellOfPlace(r.Place)
+	if shown, ok := d.view.Shown(id); ok {
+		cell = shown.Cell
+	}
+	made, err := d.makeLocked(alerts.Event{Cell: cell, Incident: id, Actor: by.Person, Client: clientID, Kind: alerts.KindRaised, Body: &r})
+	d.mu.UnlockForAlarm()
+	if i, ok := d.raisedBefore(cell, id, err); ok {
+		if !d.sameRaise(i.AsRaised(), r) {
+			return api.Submitted{}, &api.Refusal{
+				Event: i.First, Incident: id, Code: alerts.Conflict, Reason: "the id belongs to another alert that you raised",
+				Lost: &alerts.Ref{Event: i.First, By: i.RaisedBy, At: i.RaisedAt, Kind: alerts.KindRaised},
+			}
+		}
+		d.restoreTexts(ctx, id, i.First, &r)
+		return d.repeatedRaise(i), nil
+	}
+	if err != nil {
+		return api.Submitted{}, err
+	}
+	return d.await(ctx, made)
+}
+
+// Do submits a person's action on an incident; a wave without a number is the next. saw is the decision that the person's screen
+// showed. Errors are those of Raise, and api.ErrUnknownIncident.
+func (d *Door) Do(ctx context.Context, by alerts.Subject, in alerts.IncidentID, clientID string, saw *alerts.Hash, b alerts.Body) (api.Submitted, error) {
+	if content := alerts.AttachmentOf(in, b); content != nil {
+		return d.makeAttached(ctx, by, in, clientID, content, b.Kind())
+	}
+	if _, refers := b.(*alerts.Referred); refers {
+		if older := d.county.OlderStations(alerts.FormatRoles); len(older) > 0 { // they could neither judge it nor show where the incident is
+			return api.Submitted{}, &api.Refusal{Incident: in, Code: alerts.Unknown, Reason: fmt.Sprintf("stations %v run an older program, which knows no departments; upgrade them first", older)}
+		}
+	}
+	if _, corrects := b.(*alerts.Corrected); corrects {
+		if older := d.county.OlderStations(alerts.FormatCorrection); len(older) > 0 { // they would go on calling the wrong people
+			return api.Submitted{}, &api.Refusal{Incident: in, Code: alerts.Unknown, Reason: fmt.Sprintf("stations %v run an older program, which knows no corrections; raise a new incident and merge or cancel this one, or upgrade them first", older)}
+		}
+	}
+	return d.do(ctx, by, in, clientID, saw, b)
+}
+
+// do makes an event that names the attachments.
+func (d *Door) do(ctx context.Context, by alerts.Subject, in alerts.IncidentID, clientID string, saw *alerts.Hash, b alerts.Body, added ...attachments.Taken) (api.Submitted, error) {
+	d.mu.Lock()
+	made, again, err := d.makeActionLocked(by, in, clientID, saw, b, added)
+	if err == nil && again == nil {
+		d.leaveOthersLocked(made.event)
+	}
+	d.mu.Unlock()
+	if first := duplicateOf(err); first != nil {
+		again, err = first, nil
+	}
+	if err != nil || again != nil {
+		d.attachments.Discard(added)
+		if again != nil {
+			d.restoreTexts(ctx, in, *again, b)
+		}
+		return d.repeatedAction(in, again), err
+	}
+	return d.await(ctx, made)
+}
+
+// makeActionLocked makes an event based on the incident as this station has it now. If the same action was made
+// before, again names that event. The caller holds mu.
+func (d *Door) makeActionLocked(by alerts.Subject, in alerts.IncidentID, clientID string, saw *alerts.Hash, b alerts.Body, added []attachments.Taken) (_ madeEvent, again *alerts.Hash, err error) {
+	i, ok := d.view.Latest(in)
+	if !ok {
+		return madeEvent{}, nil, api.ErrUnknownIncident
+	}
+	for _, line := range i.Log {
+		if clientID != "" && line.Event.Client == clientID && line.Event.Actor == by.Person && line.Event.Kind == b.Kind() {
+			if !d.sameAction(line.Event.Body, b) {
+				return madeEvent{}, nil, &api.Refusal{Code: alerts.Conflict, Reason: "the client id was already used for another action in this incident", Lost: &alerts.Ref{Event: line.Event.ID, Kind: line.Event.Kind, By: line.Event.Actor, At: line.At}}
+			}
+			return madeEvent{}, &line.Event.ID, nil
+		}
+	}
+	if w, ok := b.(*alerts.WaveCalled); ok && w.Number == 0 {
+		next := *w // the screen may not show the latest wave yet, and the dispatcher's wave would lose to it
+		next.Number = i.NextWave()
+		b = &next
+	}
+	if rated, ok := b.(*alerts.Rated); ok {
+		next := *rated
+		next.Party = d.partyInRecord(i, next.Party)
+		b = &next
+	}
+	e := alerts.Event{Cell: i.Cell, Incident: in, Prev: newestHeads(i.Heads), Actor: by.Person, Client: clientID, Kind: b.Kind(), Body: b}
+	if field := alerts.FieldOf(e.Kind); field != "" {
+		e.Saw = i.Latest[field].Event
+		if saw != nil && !i.OnlyOwnAssignmentsSince(field, *saw, by.Person) {
+			e.Saw = *saw
+		}
+	}
+	m, err := d.makeLocked(e, added...)
+	return m, nil, err
+}
+
+// makeAttached makes an event whose whole content is an attachment.
+func (d *Door) makeAttached(ctx context.Context, by alerts.Subject, in alerts.IncidentID, clientID string, content *alerts.Attachment, kind alerts.Kind) (api.Submitted, error) {
+	if err := content.Check(); err != nil {
+		return api.Submitted{}, err
+	}
+	added, err := d.attachments.Add(content)
+	if err != nil {
+		return api.Submitted{}, err
+	}
+	return d.do(ctx, by, in, clientID, nil, &alerts.Attached{AttachedKind: kind, SHA256: added.Hash}, added)
+}
+
+// partyInRecord is a party as the event has it that named it: there, what somebody wrote is a reference.
+func (d *Door) partyInRecord(i *alerts.Incident, party string) string {
+	for _, p := range i.Parties {
+		if alerts.FillTexts(p, d.attachments.Find) == party {
+			return p
+		}
+	}
+	return party
+}
+
+// HasRaised reports whether this station shows the alert that somebody raised with a client id.
+func (d *Door) HasRaised(by alerts.PersonID, clientID string) bool {
+	_, there := d.view.Header(IncidentIDFor(by, clientID))
+	return there
+}

@@ -1,0 +1,139 @@
+package submit
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"time"
+
+	"go.uber.org/zap"
+
+	"hivemesh/alerts"
+	"hivemesh/cluster/wire"
+	"hivemesh/node/api"
+	"hivemesh/node/internal/attachments"
+)
+
+// raisedBefore returns the incident if err says that it was raised already.
+func (d *Door) raisedBefore(cell alerts.CellID, id alerts.IncidentID, err error) (*alerts.Incident, bool) {
+	if duplicateOf(err) == nil {
+		return nil, false
+	}
+	return d.view.Build(cell, id)
+}
+
+// duplicateOf returns the earlier event if err says that the same action was already accepted, here or at another
+// station. The maker then gets that event as the answer instead of a refusal.
+func duplicateOf(err error) *alerts.Hash {
+	var r *api.Refusal
+	if errors.As(err, &r) && r.Code == alerts.Same && r.Lost != nil {
+		return &r.Lost.Event
+	}
+	return nil
+}
+
+// repeatedRaise answers a repeated raise with the event of the first one.
+func (d *Door) repeatedRaise(i *alerts.Incident) api.Submitted {
+	kept, _ := d.Kept(i.First)
+	return api.Submitted{Incident: i.ID, Event: i.First, Kept: kept, Again: true}
+}
+
+// repeatedAction answers a repeated action with the event of the first one.
+func (d *Door) repeatedAction(in alerts.IncidentID, event *alerts.Hash) api.Submitted {
+	if event == nil {
+		return api.Submitted{}
+	}
+	kept, _ := d.Kept(*event)
+	return api.Submitted{Incident: in, Event: *event, Kept: kept, Again: true}
+}
+
+// sameAction reports whether a person's action b says the same as one that was made, as far as its texts are here: made again,
+// it has another salt.
+func (d *Door) sameAction(made, b alerts.Body) bool {
+	if sameBody(alerts.FillTexts(made, d.attachments.Find), b) || d.attachments.Same(made, b) {
+		return true
+	}
+	return alerts.LacksTexts(made, d.attachments.Find) && sameBody(alerts.WithoutTexts(made), alerts.WithoutTexts(b))
+}
+
+// sameRaise is sameAction for an alert: the judge compares all but the texts.
+func (d *Door) sameRaise(made, r alerts.Raised) bool {
+	return alerts.LacksTexts(made, d.attachments.Find) || r.Same(alerts.FillTexts(made, d.attachments.Find))
+}
+
+// sameBody reports whether two bodies say the same, ignoring what the station fills in: the number of a wave, the
+// time of a sighting reported as now, and what a corrected category says.
+func sameBody(a, b alerts.Body) bool {
+	plain := func(b alerts.Body) alerts.Body {
+		switch b := b.(type) {
+		case *alerts.Clue:
+			c := *b
+			c.SeenAt = time.Time{}
+			return &c
+		case *alerts.WaveCalled:
+			c := *b
+			c.Number = 0
+			return &c
+		case *alerts.Corrected:
+			return &alerts.Corrected{Category: b.Category, Place: b.Place, Reason: b.Reason}
+		}
+		return b
+	}
+	x, errX := wire.Canonical.Marshal(plain(a))
+	y, errY := wire.Canonical.Marshal(plain(b))
+	return errX != nil || errY != nil || bytes.Equal(x, y)
+}
+
+// maxRepetitions bounds how often a station repeats one event. A box that may not hold the texts lacks them at every attempt.
+const maxRepetitions = 2
+
+// restoreTexts is called when somebody sends b again, which the event first has said already. If that event's texts are not
+// here, they may have been lost with the station that took them: b is then made as a repetition, which has them.
+func (d *Door) restoreTexts(ctx context.Context, in alerts.IncidentID, first alerts.Hash, b alerts.Body) {
+	i, known := d.view.Latest(in)
+	if !known || !d.attachments.MayBeLost(i, first) || d.repetitionsOf(i, first) >= maxRepetitions {
+		return
+	}
+	was := i.Line(first).Event
+	e := alerts.Event{Cell: i.Cell, Incident: in, Saw: was.Saw, Actor: was.Actor, Client: was.Client, Kind: was.Kind, Body: b}
+	if e.Kind != alerts.KindRaised {
+		e.Prev = newestHeads(i.Heads)
+	}
+	made, err := d.makeRepetition(e, first)
+	if err == nil {
+		made.event = was // its maker waits for that one
+		_, err = d.await(ctx, made)
+	}
+	if err != nil {
+		d.log.Warn("could not keep the texts of an event that was sent again", zap.String("event", first.Short()), zap.Error(err))
+	}
+}
+
+// repetitionsOf counts how often this station has repeated an event.
+func (d *Door) repetitionsOf(i *alerts.Incident, event alerts.Hash) (count int) {
+	for _, l := range i.Log {
+		if v := l.Verdict; v.Code == alerts.Same && v.Lost != nil && v.Lost.Event == event && l.Event.Station == d.identity.Station {
+			count++
+		}
+	}
+	return count
+}
+
+// makeRepetition is makeLocked for an event that the rules call the same as an earlier one. Nobody is told that it is refused:
+// its maker is answered with the earlier one.
+func (d *Door) makeRepetition(e alerts.Event, first alerts.Hash) (madeEvent, error) {
+	d.mu.LockForAlarm()
+	defer d.mu.UnlockForAlarm()
+	e, texts, err := d.signLocked(e)
+	if err != nil {
+		return madeEvent{}, err
+	}
+	i, r := d.wouldRefuse(e)
+	if r == nil || r.Code != alerts.Same {
+		d.attachments.Discard(texts)
+		return madeEvent{}, errors.New("it would not count as a repetition")
+	}
+	d.durability.TrackRestored(first, attachments.Hashes(texts), d.eventKept)
+	d.attachments.CountFor(first, texts)
+	return d.putLocked(i, e, texts), nil
+}

@@ -1,5 +1,0 @@
-//go:build !unix
-
-package node
-
-func giveTo(string, ...string) error { return nil }

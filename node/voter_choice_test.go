@@ -1,0 +1,144 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/cluster"
+	"hivemesh/configs"
+	"hivemesh/node/api"
+	"hivemesh/node/internal/config"
+)
+
+// onABench runs f in a county that is no demo, which one post has begun and some stations have just joined.
+func onABench(t *testing.T, first string, joined []string, f func(m *mesh)) {
+	inVirtualTime(t, func(t *testing.T) {
+		m := newMesh(t)
+		m.found(LinksMixed)
+		defer m.end()
+		for _, s := range append([]string{first}, joined...) {
+			cfg := m.configs[s]
+			cfg.Demo, cfg.Seeds = false, []string{m.configs[first].Mesh}
+			m.configs[s] = cfg
+			if err := writeStation(cfg, config.FirstCell{Home: home, Founders: []alerts.StationID{alerts.StationID(first)}}, Tables{County: configs.County, Rules: configs.Rules}); err != nil {
+				t.Fatal(err)
+			}
+			m.start(s)
+		}
+		m.eventually(time.Minute, "every station follows a leader", m.settled)
+		f(m)
+	})
+}
+
+func (m *mesh) votersAre(at string, want ...string) bool {
+	s, _ := m.nodes[at].peer.Status(home)
+	return len(s.Voters) == len(want) && !slices.ContainsFunc(s.Voters, func(v alerts.StationID) bool { return !slices.Contains(want, string(v)) })
+}
+
+func (m *mesh) warnsOfVoters(at string, words ...string) {
+	m.t.Helper()
+	all := strings.Join(m.nodes[at].Warnings(), "\n")
+	if strings.Contains(all, "three voters") != (len(words) > 0) || slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(all, w) }) {
+		m.t.Errorf("%s warns %q, want %q", at, all, words)
+	}
+}
+
+func newcomer() api.PersonChange {
+	return api.PersonChange{ID: "p-new", Name: text("韩梅"), Phone: text("13800000001"), Grants: roles(alerts.Volunteer)}
+}
+
+// Two boxes that ran for 15 s on a bench became voters, and switching them off for shipping stopped the record.
+func TestBoxesOnABenchDoNotVote(t *testing.T) {
+	onABench(t, post, []string{xinzhuang, zhangyong, caojiawu}, func(m *mesh) {
+		time.Sleep(2 * time.Minute)
+		if !m.votersAre(post, post) {
+			m.t.Fatalf("%v vote", m.nodes[post].Mesh().Cells[0].Voters)
+		}
+		m.warnsOfVoters(post, "a second voter waits for a third", "not yet run for a day without interruption: 2", "voter: prefer")
+		m.stop(xinzhuang)
+		m.stop(zhangyong)
+		m.change(post, "xinzhuang", newcomer())
+		m.everywhere("the record goes on", "p-new", func(_ alerts.Person, known bool) bool { return known })
+	})
+}
+
+func TestTheVoterSettingTakesEffectWhileRunning(t *testing.T) {
+	onABench(t, post, []string{xinzhuang, zhangyong}, func(m *mesh) {
+		m.nodes[xinzhuang].SetVoter(VoterPrefer)
+		m.nodes[zhangyong].SetVoter(VoterPrefer)
+		m.eventually(time.Minute, "three vote", func() bool { return m.votersAre(post, post, xinzhuang, zhangyong) })
+		m.warnsOfVoters(post)
+
+		// As in an upgraded county: boxes that vote go on voting, although they would not be chosen now.
+		m.nodes[xinzhuang].SetVoter(VoterAuto)
+		m.nodes[zhangyong].SetVoter(VoterNever)
+		time.Sleep(time.Minute)
+		if !m.votersAre(post, post, xinzhuang, zhangyong) {
+			m.t.Fatalf("%v vote", m.nodes[post].Mesh().Cells[0].Voters)
+		}
+		m.warnsOfVoters(post, "zhangyong has voter: never and votes until it is replaced")
+
+		m.nodes[xinzhuang].SetVoter(VoterNever)
+		m.eventually(time.Minute, "the post votes alone", func() bool { return m.votersAre(post, post) })
+		m.warnsOfVoters(post, "with voter: never: 2")
+	})
+}
+
+func TestTheOnlyVoterLeavesOnlyToOneThatStays(t *testing.T) {
+	onABench(t, caojiawu, []string{xinzhuang}, func(m *mesh) {
+		ctx, cancel := context.WithTimeout(m.t.Context(), time.Minute)
+		defer cancel()
+		if err := m.nodes[caojiawu].Leave(ctx); !errors.Is(err, cluster.ErrLastVoter) {
+			m.t.Fatalf("with nothing but a new box to take over: %v", err)
+		}
+		m.nodes[xinzhuang].SetVoter(VoterPrefer)
+		time.Sleep(5 * time.Second)
+		if err := m.nodes[caojiawu].Leave(ctx); err != nil || !m.votersAre(xinzhuang, xinzhuang) {
+			m.t.Errorf("%v vote: %v", m.nodes[xinzhuang].Mesh().Cells[0].Voters, err)
+		}
+	})
+}
+
+// A new cell's founders are voters from the start, so the same rule chooses them.
+func TestNewBoxesDoNotFoundACell(t *testing.T) {
+	onABench(t, post, []string{xinzhuang, zhangyong, works, caojiawu}, func(m *mesh) {
+		founders := func(stations ...alerts.StationID) string {
+			time.Sleep(5 * time.Second) // for the hints
+			b, err := m.nodes[post].county.CompleteCellChange(alerts.CellChanged{Cell: east, Stations: stations})
+			if err != nil {
+				return err.Error()
+			}
+			return fmt.Sprint(b.Founders)
+		}
+		if got := founders("xinzhuang", "zhangyong", "caojiawu-post"); got != "[caojiawu-post]" {
+			m.t.Errorf("a post and two new boxes: %s", got)
+		}
+		m.nodes[works].SetVoter(VoterNever)
+		if got := founders("xinzhuang", "zhangyong", "caojiawu-works"); got != "[xinzhuang]" {
+			m.t.Errorf("a cell without a post: %s", got)
+		}
+		if got := founders("caojiawu-works"); !strings.Contains(got, "voter: never") {
+			m.t.Errorf("a cell whose only station must not vote: %s", got)
+		}
+	})
+}
+
+// Stations that gossip believed alive and that could not be dialled were counted as needed: no person could be added.
+func TestPeopleChangeWhileHoldersCannotBeDialled(t *testing.T) {
+	onABench(t, post, []string{xinzhuang, zhangyong, caojiawu}, func(m *mesh) {
+		m.net.Isolate(post)
+		began := time.Now()
+		m.change(post, "xinzhuang", newcomer())
+		if took := time.Since(began); took > 12*time.Second {
+			m.t.Errorf("it took %v", took)
+		}
+		m.net.Heal()
+		m.everywhere("the newcomer is known", "p-new", func(_ alerts.Person, known bool) bool { return known })
+	})
+}
