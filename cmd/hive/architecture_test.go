@@ -62,6 +62,9 @@ var allowedImports = map[string][]string{
 
 	"node/internal/promises": {},
 
+	"node/internal/roomtest": {"alerts", "cluster", "cluster/disk", "cluster/documents", "cluster/gossip", "cluster/media", "cluster/pending",
+		"cluster/record", "cluster/trust", "cluster/wire", "node/internal/config", "node/internal/monitor"},
+
 	"node/web/internal/strict":   {},
 	"node/web/internal/disclose": {"alerts", "node/api"},
 	"node/web/internal/session":  {"alerts", "node/api", "node/access", "node/web/internal/strict"},
