@@ -25,7 +25,7 @@ import (
 	"hivemesh/ui"
 )
 
-// assemble makes the cluster's peer and the rooms that it calls back, lowest first. Nothing runs yet.
+// assemble makes the cluster's peer and the rooms that it calls back, lowest first. It takes the HTTP address, but nothing runs yet.
 func (n *Node) assemble(env Environment) error {
 	file, err := config.LoadCounty(n.cfg.County)
 	if err != nil {
@@ -113,7 +113,7 @@ func (n *Node) newScheduler() (err error) {
 	return nil
 }
 
-// rooms is web.Station and web.ConfigChanges: each of their methods is that of one room.
+// rooms implements station: each method is that of one room.
 type rooms struct {
 	*county.County
 	*people.Registry
@@ -127,8 +127,6 @@ type rooms struct {
 	*tokens.Signer
 	*status.Reporter
 }
-
-var _ web.ConfigChanges = rooms{}
 
 // newWeb makes the API and the screens. Nobody can reach them before serve.
 func (n *Node) newWeb() {

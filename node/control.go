@@ -6,7 +6,6 @@ import (
 	"crypto/subtle"
 	"encoding/json"
 	"errors"
-	"io"
 	"io/fs"
 	"net/http"
 	"os"
@@ -139,26 +138,4 @@ func handleJSON[In, Out any](w http.ResponseWriter, r *http.Request, do func(con
 		return err
 	}
 	return json.NewEncoder(w).Encode(out)
-}
-
-// DebugRequest asks for a bundle.
-type DebugRequest struct {
-	Profile time.Duration `json:"profile"` // how long to profile the CPU, in nanoseconds; 0: not at all
-}
-
-// WriteDebug writes a tar.gz by which somebody else can see how this station is. It holds no personal data: nothing of
-// incidents, people or contacts, and no keys.
-func (n *Node) WriteDebug(ctx context.Context, to io.Writer, r DebugRequest) error {
-	return n.monitor.WriteBundle(ctx, to, n.cfg, r.Profile)
-}
-
-// Certificates lists the certificates on which this station depends, and those that it hands out.
-func (n *Node) Certificates() []CertificateStatus { return n.certs.Certificates() }
-
-// ReadCertificate reloads the certificate files now, or has a failed ACME order repeated in the background.
-func (n *Node) ReadCertificate() { n.certs.ReadCertificate() }
-
-// SetVoter applies a new value of the key voter, which Config.Check has accepted, to the running station.
-func (n *Node) SetVoter(value string) {
-	n.peer.SetVoter(Config{Voter: value, Demo: n.cfg.Demo}.Candidacy())
 }

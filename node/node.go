@@ -9,12 +9,10 @@ import (
 	"path/filepath"
 	"runtime/debug"
 	"sync/atomic"
-	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 	"go.uber.org/zap"
 
-	"hivemesh/alerts"
 	"hivemesh/cluster"
 	"hivemesh/cluster/disk"
 	"hivemesh/cluster/trust"
@@ -37,7 +35,7 @@ import (
 	"hivemesh/node/web"
 )
 
-// Node is one running station. It has the methods of web.Station, which its rooms provide.
+// Node is one running station. It has the methods of web.Station and web.ConfigChanges, which its rooms provide.
 type Node struct {
 	station
 
@@ -73,8 +71,11 @@ type Node struct {
 	serving atomic.Pointer[web.Server] // web for the cluster's goroutines; nil until it is set
 }
 
-// station is web.Station under a name that does not export the embedded field.
-type station = web.Station
+// station is all that package web asks of a station. Without ConfigChanges it would not say what a change takes away.
+type station interface {
+	web.Station
+	web.ConfigChanges
+}
 
 // Open starts the station in cfg.Dir. collectors are process-wide metrics that the station's /metrics includes. On
 // error everything that was started is stopped again.
@@ -127,7 +128,7 @@ func OpenIn(env Environment, cfg Config, log *zap.Logger, collectors ...promethe
 
 func (n *Node) onClose(f func() error) { n.closers = append(n.closers, f) }
 
-// loadIdentity reads the identity and the keys in the station's directory.
+// loadIdentity reads the identity and the keys in the station's directory, and the county's authority if it is there.
 func (n *Node) loadIdentity() (err error) {
 	if n.identity, err = trust.LoadIdentity(filepath.Join(n.cfg.Dir, config.IdentityDir)); err != nil {
 		return fmt.Errorf("no station in %s (make one with `hive init` or `hive join`): %w", n.cfg.Dir, err)
@@ -167,7 +168,7 @@ func (n *Node) load() {
 	n.onClose(n.archive.Close)
 }
 
-// startWorkers starts the goroutines that apply configuration, publish the view, and run the scheduler.
+// startWorkers starts the goroutines that follow the directory, publish the view, and run the scheduler.
 func (n *Node) startWorkers() {
 	for _, room := range []interface {
 		Start()
@@ -225,19 +226,3 @@ func (n *Node) Close() error {
 
 // URL returns the station's public URL, or its local one if it has no public URL.
 func (n *Node) URL() string { return n.certs.URL() }
-
-// Clock returns the time that this station and its peers agree on, which leaders stamp on entries; false if no two
-// agree.
-func (n *Node) Clock() (time.Time, bool) { return n.peer.AgreedTime() }
-
-// Headers returns the headers of all incidents that this station shows, in the order in which it first saw them.
-func (n *Node) Headers() []alerts.IncidentHeader { return n.view.Headers() }
-
-// Record runs f on the state of a cell's record, for tests and simulations; false if this station does not follow the
-// cell. f must not keep the state.
-func (n *Node) Record(cell alerts.CellID, f func(*alerts.State)) bool { return n.peer.Read(cell, f) }
-
-// Entries returns up to most entries of a cell's record from an index on.
-func (n *Node) Entries(cell alerts.CellID, from uint64, most int) ([]alerts.Entry, error) {
-	return n.peer.Entries(cell, from, most)
-}

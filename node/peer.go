@@ -74,6 +74,7 @@ func (n *Node) clusterEvents() cluster.Events {
 	}
 }
 
+// onPending takes a change of the pending set. An alarm from another station may be shown on the caller's goroutine.
 func (n *Node) onPending(e alerts.Event, c pending.Change) {
 	if e.Kind == alerts.KindAccessEnded {
 		n.people.DirectoryChanged() // a revocation counts before it is recorded
@@ -87,6 +88,7 @@ func (n *Node) onPending(e alerts.Event, c pending.Change) {
 	}
 }
 
+// onRecorded takes a new entry of a cell's record.
 func (n *Node) onRecorded(cell alerts.CellID, c alerts.Change) {
 	if c.Directory == nil {
 		n.view.EntryRecorded(cell, c)

@@ -24,7 +24,7 @@ const (
 	recallTimeout = 200 * time.Millisecond
 )
 
-// residence says which incidents have their attachments in memory. attachments.mu guards it.
+// residence says which incidents have their attachments in memory. Store.mu guards it.
 type residence struct {
 	spared  int                             // closedInMemory, except in tests
 	lastUse map[alerts.IncidentID]time.Time // of closed incidents whose attachments are in memory

@@ -56,7 +56,7 @@ func (a *Store) searchOver(i *alerts.Incident) bool {
 	for k := 0; i.MergedInto != "" && k < view.MaxMergeDepth; k++ {
 		into, known := a.view.Shown(i.MergedInto)
 		if !known {
-			return false // the other incident may still arrive; otherwise sweep deletes the attachment
+			return false // the other incident may still arrive; otherwise Sweep deletes the attachment
 		}
 		i = into
 	}

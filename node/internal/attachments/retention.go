@@ -206,7 +206,7 @@ func (a *Store) erase(in alerts.IncidentID) error {
 		return errors.New("the disk does not give the incident")
 	}
 	if !shown {
-		return nil // sweep deletes what is here of it
+		return nil // Sweep deletes what is here of it
 	}
 	a.showAnew(i.Cell, in)
 	a.archive.TextsChanged(i.Cell, in)

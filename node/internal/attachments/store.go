@@ -140,7 +140,7 @@ func (a *Store) Start() {
 	go a.keep(ctx)
 }
 
-// Fill implements view.Attachments.
+// Fill implements view.Attachments. It must not be called before Load.
 func (a *Store) Fill(i *alerts.Incident) *alerts.Incident {
 	// A closed incident that was not built at the start is published by nobody. Whoever opens it asks for its photos.
 	a.photos.incidentChanged(i, false)

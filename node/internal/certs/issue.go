@@ -46,8 +46,7 @@ const (
 
 var errNoCertificateForStation = errors.New("no certificate is stored here for this station")
 
-// Issuer returns the handler for certificate requests of other stations, or nil if this station issues
-// none.
+// Issuer returns the handler for certificate requests of other stations, or nil if this station issues none.
 func (k *Keeper) Issuer() func(alerts.StationID, trust.WebCertRequest) trust.WebCertResponse {
 	if k.cfg.Demo || k.authority == nil && k.cfg.Certificate.Others == "" {
 		return nil

@@ -123,7 +123,7 @@ func (c *County) Check() error {
 
 // CheckRoles refuses people with a role that neither these rules nor the shipped ones have. One that only the shipped rules
 // have is no mistake: the county's may be older. A station does not ask this when it starts: the rules in force may have
-// the role, and otherwise the registry warns that it allows nothing.
+// the role, and otherwise package people warns that it allows nothing.
 func (c *County) CheckRoles(rules *alerts.Rules) error {
 	shipped, err := shippedRules()
 	if err != nil {

@@ -239,6 +239,7 @@ func LoadYAML(path string, shipped []byte, v any) error {
 	return nil
 }
 
+// Check returns the mistakes under the key carriers.
 func (c Notifiers) Check() error {
 	var errs []error
 	if personal := c.Webhook != "" || c.SMS != ""; personal != (c.Contacts != "") {

@@ -7,8 +7,7 @@ import (
 	"hivemesh/node/api"
 )
 
-// Locate adds the centre to a place given by grid, and the grid to one given by
-// coordinates.
+// Locate adds the centre to a place given by grid, and the grid to one given by coordinates.
 func (c *County) Locate(p alerts.Place) (alerts.Place, error) {
 	territory := c.Territory()
 	if p.Point == nil {

@@ -25,7 +25,8 @@ type territoryVersion struct {
 	fault     error
 }
 
-// OnChange registers f, before Start, to be called when other rules or another territory are in force. f must not block.
+// OnChange registers f, before Start, to be called when other rules or another territory come into force after Load. f must not
+// block.
 func (c *County) OnChange(f func()) { c.onChange = append(c.onChange, f) }
 
 // Start applies new versions until Close.

@@ -100,13 +100,14 @@ func (k *Tracker) AddCopy(id alerts.Hash, by alerts.StationID) {
 	})
 }
 
-// AttachmentSynced notes that an attachment of an event is on this station's disk, AttachmentCopied that it is on another's.
+// AttachmentSynced notes that an attachment of an event is on this station's disk.
 func (k *Tracker) AttachmentSynced(id, attachment alerts.Hash) {
 	k.update(id, nil, func(e *state) {
 		e.unsynced = slices.DeleteFunc(e.unsynced, func(h alerts.Hash) bool { return h == attachment })
 	})
 }
 
+// AttachmentCopied notes that an attachment of an event is on another station's disk.
 func (k *Tracker) AttachmentCopied(id, attachment alerts.Hash, by alerts.StationID) {
 	k.update(id, nil, func(e *state) {
 		e.uncopied = slices.DeleteFunc(e.uncopied, func(h alerts.Hash) bool { return h == attachment })

@@ -1,7 +1,7 @@
 // Package monitor collects what an operator sees of a station: its log, warnings, metrics and debug bundle. It knows no
 // other part of the station: each registers what it has to report, and what must stay out of a bundle.
 //
-// The rule not to break: a bundle goes to people outside the county, so that nothing personal and no secret may get into it.
+// The rule not to break: a bundle goes to people outside the county, so nothing personal and no secret may get into it.
 package monitor
 
 import (

@@ -26,18 +26,18 @@ type contactsFile struct {
 }
 
 // readContacts loads the configured file. One that cannot be read is no error: connected devices get their alarms all the same.
-func (c *Notifier) readContacts() (err error) {
-	if c.settings.Contacts == "" {
+func (n *Notifier) readContacts() (err error) {
+	if n.settings.Contacts == "" {
 		return nil
 	}
-	if !c.self.Kind.Trusted() {
-		return fmt.Errorf("carriers.contacts: this is a station of kind %s; people's numbers are kept at police posts and centres only", c.self.Kind)
+	if !n.self.Kind.Trusted() {
+		return fmt.Errorf("carriers.contacts: this is a station of kind %s; people's numbers are kept at police posts and centres only", n.self.Kind)
 	}
-	if c.contacts, c.problems, err = LoadContacts(c.settings.Contacts); err != nil {
-		c.problems = []string{fmt.Sprintf("carriers.contacts: nobody will be notified by SMS or webhook: %v", err)}
+	if n.contacts, n.problems, err = LoadContacts(n.settings.Contacts); err != nil {
+		n.problems = []string{fmt.Sprintf("carriers.contacts: nobody will be notified by SMS or webhook: %v", err)}
 	}
-	for _, w := range c.problems {
-		c.log.Warn(w)
+	for _, w := range n.problems {
+		n.log.Warn(w)
 	}
 	return nil
 }
@@ -52,12 +52,12 @@ func LoadContacts(path string) (people map[alerts.PersonID]map[string]string, wr
 	if info.Mode().Perm()&0o077 != 0 {
 		return nil, nil, fmt.Errorf("%s: others than its owner can read it; set its mode to 0600", path)
 	}
-	var c contactsFile
-	if err := config.LoadYAML(path, nil, &c); err != nil {
+	var n contactsFile
+	if err := config.LoadYAML(path, nil, &n); err != nil {
 		return nil, nil, err
 	}
 	people = map[alerts.PersonID]map[string]string{}
-	for who, over := range c.People {
+	for who, over := range n.People {
 		number, err := sheet.Phone(over.SMS)
 		if err == nil && number != "" {
 			err = notifiers.CheckNumber(number)
@@ -85,12 +85,12 @@ func readSecret(path string) ([]byte, error) {
 }
 
 // warnings reports contacts and notifiers that do not work.
-func (c *Notifier) warnings() []string {
-	out := slices.Clone(c.problems)
-	for _, who := range c.strangers() {
-		out = append(out, fmt.Sprintf("%s: %s is in no register of people and will not be notified", c.settings.Contacts, who))
+func (n *Notifier) warnings() []string {
+	out := slices.Clone(n.problems)
+	for _, who := range n.strangers() {
+		out = append(out, fmt.Sprintf("%s: %s is in no register of people and will not be notified", n.settings.Contacts, who))
 	}
-	for _, q := range c.queuesToPeople {
+	for _, q := range n.queuesToPeople {
 		if err := q.Fault(); err != nil {
 			out = append(out, fmt.Sprintf("%s does not work: %v", q.Name(), err))
 		}
@@ -99,9 +99,9 @@ func (c *Notifier) warnings() []string {
 }
 
 // strangers returns the contacts that are in no register of people.
-func (c *Notifier) strangers() (out []alerts.PersonID) {
-	for who := range c.contacts {
-		if _, known := c.people.Person(who); !known {
+func (n *Notifier) strangers() (out []alerts.PersonID) {
+	for who := range n.contacts {
+		if _, known := n.people.Person(who); !known {
 			out = append(out, who)
 		}
 	}
@@ -110,15 +110,15 @@ func (c *Notifier) strangers() (out []alerts.PersonID) {
 }
 
 // logStrangers logs unknown contacts once, after the registers had time to arrive.
-func (c *Notifier) logStrangers(now time.Time) {
-	if c.firstTick.IsZero() {
-		c.firstTick = now
+func (n *Notifier) logStrangers(now time.Time) {
+	if n.firstTick.IsZero() {
+		n.firstTick = now
 	}
-	if c.strangersLogged || now.Sub(c.firstTick) < notifyAfter {
+	if n.strangersLogged || now.Sub(n.firstTick) < notifyAfter {
 		return
 	}
-	c.strangersLogged = true
-	for _, who := range c.strangers() {
-		c.log.Warn("contact is in no register of people and will not be notified", zap.String("person", string(who)))
+	n.strangersLogged = true
+	for _, who := range n.strangers() {
+		n.log.Warn("contact is in no register of people and will not be notified", zap.String("person", string(who)))
 	}
 }

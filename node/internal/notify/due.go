@@ -39,13 +39,13 @@ type notificationKey struct {
 	notifier string
 }
 
-func (c *Notifier) alarmOpen(incident string) bool {
-	i, ok := c.view.Shown(alerts.IncidentID(incident))
+func (n *Notifier) alarmOpen(incident string) bool {
+	i, ok := n.view.Shown(alerts.IncidentID(incident))
 	return ok && i.AlarmOpen()
 }
 
 // recordOutcome adds the result of a notification to the delivery status.
-func (c *Notifier) recordOutcome(by string, o notifiers.Outcome) {
+func (n *Notifier) recordOutcome(by string, o notifiers.Outcome) {
 	if o.Ended || o.Incident == "" {
 		return // nobody knows whether it was read: the person stays unconfirmed
 	}
@@ -53,49 +53,49 @@ func (c *Notifier) recordOutcome(by string, o notifiers.Outcome) {
 	if o.Err != nil {
 		row.Rung, row.Reason = alerts.DeliveryUnreachable, notifierFailed
 	}
-	c.presence.ReportDelivery(alerts.IncidentID(o.Incident), []api.DeliveryUpdate{row})
+	n.presence.ReportDelivery(alerts.IncidentID(o.Incident), []api.DeliveryUpdate{row})
 }
 
 // Tick notifies everybody who is due, and those notified before when the alarm ends.
-func (c *Notifier) Tick() {
-	if !c.configured() {
+func (n *Notifier) Tick() {
+	if !n.configured() {
 		return
 	}
 	now := time.Now()
-	c.logStrangers(now)
-	at := c.presence.Whereabouts().Of
-	open := c.view.Open()
-	c.notifyEnded(open)
+	n.logStrangers(now)
+	at := n.presence.Whereabouts().Of
+	open := n.view.Open()
+	n.notifyEnded(open)
 	for _, i := range open {
 		if i.AlarmOpen() && len(i.Corrections) > 0 {
-			c.tellEnd(i, func(who alerts.PersonID) bool { return c.mayNotKnow(who, i) })
+			n.tellEnd(i, func(who alerts.PersonID) bool { return n.mayNotKnow(who, i) })
 		}
 		if !i.AlarmOpen() || i.Grade > alerts.Grade2 || i.Migrated != nil || i.Raised.Drill && !i.Raised.TestNotifiers {
 			continue // less urgent alarms and drills do not ring phones, unless the drill asks for it
 		}
-		rows := c.presence.Deliveries(i.ID)
-		for who := range c.contacts {
-			if wave := c.waveToNotify(i, who, at, rows); wave > 0 && c.isDue(i, wave, now) {
-				c.notify(i, wave, who, rows, now)
+		rows := n.presence.Deliveries(i.ID)
+		for who := range n.contacts {
+			if wave := n.waveToNotify(i, who, at, rows); wave > 0 && n.isDue(i, wave, now) {
+				n.notify(i, wave, who, rows, now)
 			}
 		}
-		c.soundLoudspeaker(i, at, rows, now)
+		n.soundLoudspeaker(i, at, rows, now)
 	}
 }
 
 // waveToNotify returns the wave to notify a person of, or 0. A person is notified if the wave calls him, he has not
 // answered since, and no device of his confirmed it.
-func (c *Notifier) waveToNotify(i *alerts.Incident, who alerts.PersonID, at func(alerts.PersonID) *alerts.Point, rows []api.DeliveryUpdate) int {
-	p, known := c.people.Person(who)
+func (n *Notifier) waveToNotify(i *alerts.Incident, who alerts.PersonID, at func(alerts.PersonID) *alerts.Point, rows []api.DeliveryUpdate) int {
+	p, known := n.people.Person(who)
 	if !known || i.RaisedBy == who {
 		return 0
 	}
 	he := alerts.Listener{Subject: alerts.Subject{Person: who, Roles: p.Roles, Grids: p.Grids, Bounds: p.Bounds}, Skills: p.Skills, At: at(who), Duty: true}
 	wave := i.CalledByName(who) // a call by name counts again
 	if _, answered := i.Answers[who]; answered {
-		wave = max(wave, c.county.Rules().CalledAgainWave(i, he))
+		wave = max(wave, n.county.Rules().CalledAgainWave(i, he))
 	} else {
-		wave = max(wave, c.county.Rules().OwedWave(i, he))
+		wave = max(wave, n.county.Rules().OwedWave(i, he))
 	}
 	if wave == 0 {
 		return 0
@@ -110,60 +110,60 @@ func (c *Notifier) waveToNotify(i *alerts.Incident, who alerts.PersonID, at func
 
 // isDue reports whether this station saw the wave between notifyAfter and notifyWithin ago. The waves of a resident's report
 // count anew when it is confirmed: most people hear them only then.
-func (c *Notifier) isDue(i *alerts.Incident, wave int, now time.Time) bool {
+func (n *Notifier) isDue(i *alerts.Incident, wave int, now time.Time) bool {
 	k := waveKey{i.ID, wave}
 	if i.Raised.Unconfirmed && !i.Unconfirmed() {
 		k.wave = -wave
 	}
-	if _, seen := c.seen[k]; !seen {
-		c.seen[k] = now
+	if _, seen := n.seen[k]; !seen {
+		n.seen[k] = now
 		for _, w := range i.Waves {
 			if w.Number == wave {
-				c.seen[k] = c.seenSince(w.At, now)
+				n.seen[k] = n.seenSince(w.At, now)
 			}
 		}
 	}
-	age := now.Sub(c.seen[k])
+	age := now.Sub(n.seen[k])
 	return age >= notifyAfter && age < notifyWithin
 }
 
 // notify uses the person's next notifier that was not tried; one every notifyAfter.
-func (c *Notifier) notify(i *alerts.Incident, wave int, who alerts.PersonID, rows []api.DeliveryUpdate, now time.Time) {
-	for _, q := range c.queuesToPeople {
-		to := c.contacts[who][q.Name()]
+func (n *Notifier) notify(i *alerts.Incident, wave int, who alerts.PersonID, rows []api.DeliveryUpdate, now time.Time) {
+	for _, q := range n.queuesToPeople {
+		to := n.contacts[who][q.Name()]
 		if to == "" {
 			continue
 		}
 		k := notificationKey{i.ID, wave, who, q.Name()}
-		if last, done := c.tried[k]; done {
+		if last, done := n.tried[k]; done {
 			if now.Sub(last) < notifyAfter {
 				return
 			}
 			continue
 		}
-		c.tried[k], c.toldOf[notificationKey{i.ID, 0, who, q.Name()}] = now, c.incidentName(i)
+		n.tried[k], n.toldOf[notificationKey{i.ID, 0, who, q.Name()}] = now, n.incidentName(i)
 		if slices.ContainsFunc(rows, func(r api.DeliveryUpdate) bool { return r.Person == who && r.Wave == wave && r.Notifier == q.Name() }) {
 			continue // another station has done it
 		}
-		c.enqueue(q, notifiers.Message{To: to, Person: string(who), Incident: string(i.ID), Wave: wave, Text: c.text(i)})
+		n.enqueue(q, notifiers.Message{To: to, Person: string(who), Incident: string(i.ID), Wave: wave, Text: n.text(i)})
 		return
 	}
 }
 
-func (c *Notifier) enqueue(q *notifiers.Queue, m notifiers.Message) {
+func (n *Notifier) enqueue(q *notifiers.Queue, m notifiers.Message) {
 	if err := q.Put(m); err != nil && !m.Ended {
 		row := api.DeliveryUpdate{Person: alerts.PersonID(m.Person), Wave: m.Wave, Rung: alerts.DeliveryUnreachable, At: time.Now(), Notifier: q.Name(), Reason: notifierFull}
-		c.presence.ReportDelivery(alerts.IncidentID(m.Incident), []api.DeliveryUpdate{row})
+		n.presence.ReportDelivery(alerts.IncidentID(m.Incident), []api.DeliveryUpdate{row})
 	}
 }
 
 // notifyEnded notifies people of ended alarms that they were notified of.
-func (c *Notifier) notifyEnded(open []*alerts.Incident) {
+func (n *Notifier) notifyEnded(open []*alerts.Incident) {
 	over := map[alerts.IncidentID]bool{}
-	for k := range c.seen {
+	for k := range n.seen {
 		over[k.incident] = true
 	}
-	for k := range c.tried {
+	for k := range n.tried {
 		over[k.incident] = true
 	}
 	for _, i := range open {
@@ -173,48 +173,48 @@ func (c *Notifier) notifyEnded(open []*alerts.Incident) {
 	}
 	for in := range over {
 		// After a merge, people are told when the target incident's alarm ends.
-		if i, ok := c.view.Shown(in); ok && !c.mergedAlarmOpen(i) {
-			c.notifyEnd(i)
+		if i, ok := n.view.Shown(in); ok && !n.mergedAlarmOpen(i) {
+			n.notifyEnd(i)
 		}
 	}
 }
 
 // notifyEnd notifies everybody who was notified of the alarm that it has ended, once, and forgets it.
-func (c *Notifier) notifyEnd(i *alerts.Incident) {
-	for k := range c.seen {
+func (n *Notifier) notifyEnd(i *alerts.Incident) {
+	for k := range n.seen {
 		if k.incident == i.ID {
-			delete(c.seen, k)
+			delete(n.seen, k)
 		}
 	}
-	maps.DeleteFunc(c.tried, func(k notificationKey, _ time.Time) bool { return k.incident == i.ID })
-	c.tellEnd(i, func(alerts.PersonID) bool { return true })
+	maps.DeleteFunc(n.tried, func(k notificationKey, _ time.Time) bool { return k.incident == i.ID })
+	n.tellEnd(i, func(alerts.PersonID) bool { return true })
 }
 
 // tellEnd tells those who were notified of the alarm, and for whom it is over, to go back. It names the incident as their text
 // did: they may have been notified of several, and may not learn what the desk has corrected it to.
-func (c *Notifier) tellEnd(i *alerts.Incident, over func(alerts.PersonID) bool) {
-	for k, name := range c.toldOf {
+func (n *Notifier) tellEnd(i *alerts.Incident, over func(alerts.PersonID) bool) {
+	for k, name := range n.toldOf {
 		if k.incident != i.ID || !over(k.person) {
 			continue
 		}
-		delete(c.toldOf, k)
-		for _, q := range c.queuesToPeople {
-			if to := c.contacts[k.person][q.Name()]; q.Name() == k.notifier && to != "" {
-				c.enqueue(q, notifiers.Message{To: to, Person: string(k.person), Incident: string(i.ID), Text: markOf(i) + name + endedText, Ended: true})
+		delete(n.toldOf, k)
+		for _, q := range n.queuesToPeople {
+			if to := n.contacts[k.person][q.Name()]; q.Name() == k.notifier && to != "" {
+				n.enqueue(q, notifiers.Message{To: to, Person: string(k.person), Incident: string(i.ID), Text: markOf(i) + name + endedText, Ended: true})
 			}
 		}
 	}
 }
 
-func (c *Notifier) mayNotKnow(who alerts.PersonID, i *alerts.Incident) bool {
-	p, _ := c.people.Person(who)
-	return c.county.Rules().ClassOf(alerts.Subject{Person: who, Roles: p.Roles, Grids: p.Grids, Bounds: p.Bounds}, i) == ""
+func (n *Notifier) mayNotKnow(who alerts.PersonID, i *alerts.Incident) bool {
+	p, _ := n.people.Person(who)
+	return n.county.Rules().ClassOf(alerts.Subject{Person: who, Roles: p.Roles, Grids: p.Grids, Bounds: p.Bounds}, i) == ""
 }
 
 // mergedAlarmOpen reports whether the alarm is open, following merges.
-func (c *Notifier) mergedAlarmOpen(i *alerts.Incident) bool {
-	for n := 0; n < view.MaxMergeDepth && i.MergedInto != ""; n++ {
-		into, ok := c.view.Shown(i.MergedInto)
+func (n *Notifier) mergedAlarmOpen(i *alerts.Incident) bool {
+	for depth := 0; depth < view.MaxMergeDepth && i.MergedInto != ""; depth++ {
+		into, ok := n.view.Shown(i.MergedInto)
 		if !ok {
 			return false
 		}
@@ -225,22 +225,22 @@ func (c *Notifier) mergedAlarmOpen(i *alerts.Incident) bool {
 
 // soundLoudspeaker sounds the village's loudspeaker once for each wave of a grade I alarm that calls this station, if
 // somebody who lives here was not reached. Not for drills: a tone cannot say that it is one.
-func (c *Notifier) soundLoudspeaker(i *alerts.Incident, at func(alerts.PersonID) *alerts.Point, rows []api.DeliveryUpdate, now time.Time) {
-	self := c.self.Station
-	if c.loudspeaker == nil || i.Grade != alerts.Grade1 || i.Raised.Drill {
+func (n *Notifier) soundLoudspeaker(i *alerts.Incident, at func(alerts.PersonID) *alerts.Point, rows []api.DeliveryUpdate, now time.Time) {
+	self := n.self.Station
+	if n.loudspeaker == nil || i.Grade != alerts.Grade1 || i.Raised.Drill {
 		return
 	}
 	screen := api.KioskPerson(self)
-	wave := c.county.Rules().OwedWave(i, alerts.Listener{
-		Subject: alerts.Subject{Person: screen, Roles: []alerts.Role{alerts.KioskRole}, Station: self}, At: c.county.PlaceOf(self), Duty: true,
+	wave := n.county.Rules().OwedWave(i, alerts.Listener{
+		Subject: alerts.Subject{Person: screen, Roles: []alerts.Role{alerts.KioskRole}, Station: self}, At: n.county.PlaceOf(self), Duty: true,
 	})
-	k := notificationKey{i.ID, wave, screen, c.loudspeaker.Name()}
-	if _, done := c.tried[k]; done || wave == 0 || !c.isDue(i, wave, now) {
+	k := notificationKey{i.ID, wave, screen, n.loudspeaker.Name()}
+	if _, done := n.tried[k]; done || wave == 0 || !n.isDue(i, wave, now) {
 		return
 	}
-	if !slices.ContainsFunc(c.people.People(), func(p alerts.Person) bool { return p.Home == self && c.waveToNotify(i, p.ID, at, rows) > 0 }) {
+	if !slices.ContainsFunc(n.people.People(), func(p alerts.Person) bool { return p.Home == self && n.waveToNotify(i, p.ID, at, rows) > 0 }) {
 		return
 	}
-	c.tried[k] = now
-	c.enqueue(c.loudspeaker, notifiers.Message{Person: string(screen), Incident: string(i.ID), Wave: wave})
+	n.tried[k] = now
+	n.enqueue(n.loudspeaker, notifiers.Message{Person: string(screen), Incident: string(i.ID), Wave: wave})
 }

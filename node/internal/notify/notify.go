@@ -70,45 +70,45 @@ type Notifier struct {
 
 // Open starts the configured notifiers.
 func Open(cfg Config) (*Notifier, error) {
-	c := &Notifier{
+	n := &Notifier{
 		self: cfg.Self, settings: cfg.Settings, county: cfg.County, people: cfg.People, view: cfg.View, presence: cfg.Presence,
 		seenSince: cfg.SeenSince, log: cfg.Monitor.PrivateLog().Named("carriers"),
 		tried: map[notificationKey]time.Time{}, toldOf: map[notificationKey]string{}, seen: map[waveKey]time.Time{},
 	}
-	cfg.Monitor.WarnPersonal(c.warnings)
+	cfg.Monitor.WarnPersonal(n.warnings)
 	cfg.Monitor.Hide(hideSecrets)
 	cfg.Monitor.Gauges("hive_messages_waiting", "Messages to people without a live link that wait to be sent or sent again, by way.", []string{"way"}, func(sample monitor.Sample) {
-		for _, q := range c.queues() {
+		for _, q := range n.queues() {
 			sample(float64(q.Waiting()), q.Name())
 		}
 	})
-	if !c.configured() {
-		return c, nil
+	if !n.configured() {
+		return n, nil
 	}
-	if err := c.readContacts(); err != nil {
+	if err := n.readContacts(); err != nil {
 		return nil, err
 	}
-	if err := c.startQueues(cfg.Clock); err != nil {
-		return nil, errors.Join(err, c.Close())
+	if err := n.startQueues(cfg.Clock); err != nil {
+		return nil, errors.Join(err, n.Close())
 	}
-	return c, nil
+	return n, nil
 }
 
-func (c *Notifier) configured() bool {
-	return c.settings.Contacts != "" || len(c.settings.Loudspeaker) > 0
+func (n *Notifier) configured() bool {
+	return n.settings.Contacts != "" || len(n.settings.Loudspeaker) > 0
 }
 
 // startQueues is the one list of the ways to notify.
-func (c *Notifier) startQueues(clock Clock) error {
+func (n *Notifier) startQueues(clock Clock) error {
 	start := func(one notifiers.Notifier) *notifiers.Queue {
-		return notifiers.Start(one, c.log, c.alarmOpen, c.recordOutcome)
+		return notifiers.Start(one, n.log, n.alarmOpen, n.recordOutcome)
 	}
-	if c.settings.Webhook != "" {
-		secret, err := readSecret(c.settings.Secret)
+	if n.settings.Webhook != "" {
+		secret, err := readSecret(n.settings.Secret)
 		if err != nil {
 			return fmt.Errorf("carriers.webhook_secret: %w", err)
 		}
-		hook, err := notifiers.NewWebhook(c.settings.Webhook, secret, func() time.Time {
+		hook, err := notifiers.NewWebhook(n.settings.Webhook, secret, func() time.Time {
 			if at, ok := clock.AgreedTime(); ok {
 				return at
 			}
@@ -117,17 +117,17 @@ func (c *Notifier) startQueues(clock Clock) error {
 		if err != nil {
 			return fmt.Errorf("carriers.%w", err)
 		}
-		c.queuesToPeople = append(c.queuesToPeople, start(hook))
+		n.queuesToPeople = append(n.queuesToPeople, start(hook))
 	}
-	if c.settings.SMS != "" {
-		c.queuesToPeople = append(c.queuesToPeople, start(notifiers.NewModem(c.settings.SMS)))
+	if n.settings.SMS != "" {
+		n.queuesToPeople = append(n.queuesToPeople, start(notifiers.NewModem(n.settings.SMS)))
 	}
-	if len(c.settings.Loudspeaker) > 0 {
-		l, err := notifiers.NewLoudspeaker(c.settings.Loudspeaker)
+	if len(n.settings.Loudspeaker) > 0 {
+		l, err := notifiers.NewLoudspeaker(n.settings.Loudspeaker)
 		if err != nil {
 			return fmt.Errorf("carriers.%w", err)
 		}
-		c.loudspeaker = start(l)
+		n.loudspeaker = start(l)
 	}
 	return nil
 }
@@ -146,29 +146,29 @@ func hideSecrets(cfg *config.Station) {
 }
 
 // Close stops the notifiers.
-func (c *Notifier) Close() (err error) {
-	for _, q := range slices.Backward(c.queues()) {
+func (n *Notifier) Close() (err error) {
+	for _, q := range slices.Backward(n.queues()) {
 		err = errors.Join(err, q.Close())
 	}
 	return err
 }
 
-func (c *Notifier) queues() []*notifiers.Queue {
-	if c.loudspeaker == nil {
-		return c.queuesToPeople
+func (n *Notifier) queues() []*notifiers.Queue {
+	if n.loudspeaker == nil {
+		return n.queuesToPeople
 	}
-	return append(slices.Clone(c.queuesToPeople), c.loudspeaker)
+	return append(slices.Clone(n.queuesToPeople), n.loudspeaker)
 }
 
 // ReachesPeople reports whether this station can notify people, not only sound a loudspeaker.
-func (c *Notifier) ReachesPeople() bool { return len(c.queuesToPeople) > 0 }
+func (n *Notifier) ReachesPeople() bool { return len(n.queuesToPeople) > 0 }
 
 // CanText reports whether this station has a person's number for SMS.
-func (c *Notifier) CanText(who alerts.PersonID) bool { return c.contacts[who]["sms"] != "" }
+func (n *Notifier) CanText(who alerts.PersonID) bool { return n.contacts[who]["sms"] != "" }
 
 // Modem returns the function that queues an SMS to any number, or nil if this station has no modem.
-func (c *Notifier) Modem() func(phone, text string) error {
-	for _, q := range c.queuesToPeople {
+func (n *Notifier) Modem() func(phone, text string) error {
+	for _, q := range n.queuesToPeople {
 		if q.Name() == "sms" {
 			return func(phone, text string) error { return q.Put(notifiers.Message{To: phone, Text: text}) }
 		}

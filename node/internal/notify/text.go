@@ -19,8 +19,8 @@ func markOf(i *alerts.Incident) string {
 
 // text is the public clue card and the name of the village or grid. It contains nothing else about the incident: a
 // text stays on the phone for ever.
-func (c *Notifier) text(i *alerts.Incident) string {
-	text := markOf(i) + c.incidentName(i) + "。"
+func (n *Notifier) text(i *alerts.Incident) string {
+	text := markOf(i) + n.incidentName(i) + "。"
 	for _, line := range []string{i.Card.Do, i.Card.Dont} {
 		if line != "" {
 			text += line + "。"
@@ -29,8 +29,8 @@ func (c *Notifier) text(i *alerts.Incident) string {
 	return text + answerRequest
 }
 
-func (c *Notifier) incidentName(i *alerts.Incident) string {
-	if a := c.county.Territory().AreaOf(i.Raised.Place); a != nil {
+func (n *Notifier) incidentName(i *alerts.Incident) string {
+	if a := n.county.Territory().AreaOf(i.Raised.Place); a != nil {
 		return i.Card.What + "（" + a.Name + "）"
 	}
 	return i.Card.What

@@ -87,8 +87,8 @@ type Registry struct {
 	running sync.WaitGroup
 }
 
-// New loads the people of county.yaml, until UsePeople reads the record. If registers are recorded, people missing from
-// county.yaml may be in one of them.
+// New returns a registry that has the people of county.yaml until UsePeople reads the record. If registers are recorded,
+// people missing from county.yaml may be in one of them.
 func New(cfg Config) *Registry {
 	r := &Registry{
 		self: cfg.Self, peer: cfg.Peer, documents: cfg.Documents, keyring: cfg.Keyring, county: cfg.County, log: cfg.Monitor.Log(),

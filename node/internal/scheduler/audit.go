@@ -35,7 +35,8 @@ func recordedKeyGeneration(d *alerts.Directory) uint64 {
 	return d.Key.Generation
 }
 
-// audit makes the event unless one of the same kind is pending.
+// audit makes the event when it is this station's turn, unless one of the same kind is pending. what names the decision, and must
+// be comparable.
 func (s *Scheduler) audit(what any, b alerts.Body) {
 	home := s.records.HomeCell()
 	if !s.isOurTurn(auditDue, home, subject{alerts.DirectoryID, what}) {

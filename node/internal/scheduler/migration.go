@@ -81,6 +81,7 @@ func (s *Scheduler) hasPending(i *alerts.Incident, kind alerts.Kind) bool {
 	return slices.ContainsFunc(s.records.Pending(i.Cell, i.ID), func(e alerts.Event) bool { return e.Kind == kind })
 }
 
+// transfer records that an incident belongs to another cell, unless that is pending.
 func (s *Scheduler) transfer(i *alerts.Incident, to alerts.CellID) {
 	if s.hasPending(i, alerts.KindTransferred) {
 		return

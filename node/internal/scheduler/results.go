@@ -4,6 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"go.uber.org/zap"
+
 	"hivemesh/alerts"
 )
 
@@ -49,7 +51,7 @@ func (s *Scheduler) testResultsRecorded(i *alerts.Incident) bool {
 func (s *Scheduler) recordReceipts() {
 	for id, counts := range s.presence.DueReceipts {
 		if i, ok := s.view.Shown(id); ok {
-			s.put(eventOf(i, counts), "receipts not recorded")
+			s.put(eventOf(i, counts), "receipts not recorded", zap.Int("wave", counts.Wave))
 		}
 	}
 }

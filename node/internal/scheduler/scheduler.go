@@ -149,11 +149,11 @@ func (s *Scheduler) SeenSince(at, now time.Time) time.Time {
 	return now
 }
 
-// put makes an event of this station's own. If that fails it logs failure; what is still due is tried again.
-func (s *Scheduler) put(e alerts.Event, failure string) (alerts.Hash, bool) {
+// put makes an event of this station's own. If that fails it logs failure, with more fields; what is still due is tried again.
+func (s *Scheduler) put(e alerts.Event, failure string, more ...zap.Field) (alerts.Hash, bool) {
 	id, err := s.door.Make(e)
 	if err != nil {
-		s.log.Info(failure, zap.String("incident", string(e.Incident)), zap.String("kind", string(e.Kind)), zap.Error(err))
+		s.log.Info(failure, append(more, zap.String("incident", string(e.Incident)), zap.String("kind", string(e.Kind)), zap.Error(err))...)
 	}
 	return id, err == nil
 }

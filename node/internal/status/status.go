@@ -1,7 +1,7 @@
 // Package status describes a running station to its operator: the mesh, the records, the disk, and whether it is ready. It
 // only reads: nothing here changes the station.
 //
-// The rule not to break: /readyz and /metrics are asked when the station is in trouble, so that they never wait for the disk.
+// The rule not to break: /readyz and /metrics are asked when the station is in trouble, so they must never wait for the disk.
 package status
 
 import (

@@ -8,9 +8,10 @@ import (
 	"hivemesh/alerts"
 )
 
-// What follows from the rules is decided by the station itself. Such an event has no actor, and nobody waits for its answer.
+// What follows from the rules is decided by the station itself. No request waits for such an event.
 
-// Make makes an event of this station's own, and returns its id. e.Prev are the heads of its incident.
+// Make makes an event of this station's own, and returns its id. Of e.Prev, the heads of its incident, the newest
+// maxPrev are kept.
 func (d *Door) Make(e alerts.Event) (alerts.Hash, error) {
 	made, err := d.make(e)
 	return made.event.ID, err

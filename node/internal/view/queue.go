@@ -19,7 +19,7 @@ func (v *View) markRecorded(cell alerts.CellID, in alerts.IncidentID, priority a
 	v.wakeUp()
 }
 
-// ShowAlarm is markDirty for an alarm, but builds and publishes it on the caller's goroutine if the view has nothing else
+// ShowAlarm is MarkDirty for an alarm, but builds and publishes it on the caller's goroutine if the view has nothing else
 // to do: waking another goroutine takes as long as the work. The caller must hold no lock.
 func (v *View) ShowAlarm(cell alerts.CellID, in alerts.IncidentID) {
 	closed := v.isClosed(in) // building it may have to wait for the disk

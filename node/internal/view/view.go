@@ -115,7 +115,7 @@ func New(cfg Config) *View {
 	return v
 }
 
-// Attach says, before Fill, where the texts of incidents are.
+// Attach says, before the cluster opens, where the texts of incidents are.
 func (v *View) Attach(a Attachments) { v.attachments = a }
 
 // Start publishes changes until Close.

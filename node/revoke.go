@@ -1,0 +1,118 @@
+package node
+
+import (
+	"context"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/cluster/trust"
+	"hivemesh/node/internal/config"
+)
+
+// aliveTimeout limits the search for a station that is to be replaced. A live one answers at once.
+const aliveTimeout = 3 * time.Second
+
+// Expel revokes a station's certificate with the authority in dir and changes the gossip key, which that station has.
+// Stations that are not reached now learn it from others.
+func Expel(ctx context.Context, dir string, s alerts.StationID) (Notified, error) {
+	return ExpelOn(ctx, trust.OS(), dir, s)
+}
+
+// ExpelOn is Expel over a given network.
+func ExpelOn(ctx context.Context, nw trust.Network, dir string, s alerts.StationID) (Notified, error) {
+	a, err := openAuthority(dir)
+	if err != nil {
+		return Notified{}, err
+	}
+	if id, err := trust.LoadIdentity(filepath.Join(dir, config.IdentityDir)); err == nil && id.Station == s {
+		return Notified{}, fmt.Errorf("%s is this very station, which holds the authority: move that first (hive authority export, hive authority restore)", s)
+	}
+	notice, err := a.Revoke(s, trust.Expelled)
+	if err != nil {
+		return Notified{}, err
+	}
+	key, _, err := a.RotateKey(true)
+	if err != nil {
+		return Notified{}, err
+	}
+	return notifyFrom(ctx, nw, dir, notice, key)
+}
+
+// Replace retires the id of a station whose disk is lost. No station waits for it any more; its signatures stay
+// valid.
+func Replace(ctx context.Context, dir string, s alerts.StationID) (Notified, error) {
+	return ReplaceOn(ctx, trust.OS(), dir, s)
+}
+
+// ReplaceOn is Replace over a given network.
+func ReplaceOn(ctx context.Context, nw trust.Network, dir string, s alerts.StationID) (Notified, error) {
+	a, err := openAuthority(dir)
+	if err != nil {
+		return Notified{}, err
+	}
+	aliveCtx, cancel := context.WithTimeout(ctx, aliveTimeout)
+	answering, err := notifyFrom(aliveCtx, nw, dir, nil, nil)
+	cancel()
+	if err != nil {
+		return Notified{}, err
+	}
+	if err := checkSilent(answering, s); err != nil {
+		return Notified{}, err
+	}
+	notice, err := a.Revoke(s, trust.Replaced)
+	if err != nil {
+		return Notified{}, err
+	}
+	return notifyFrom(ctx, nw, dir, notice, nil)
+}
+
+// checkSilent refuses to retire a station that answers.
+func checkSilent(answering Notified, s alerts.StationID) error {
+	if !slices.Contains(answering.Stations, s) {
+		return nil
+	}
+	return fmt.Errorf("%s answers: it is alive. If it is to go, run hive leave there; if it was stolen, hive expel %s", s, s)
+}
+
+// SuccessorID returns the first free id for the successor of a station: OLD-2, OLD-3, …
+func SuccessorID(dir string, old alerts.StationID) (alerts.StationID, error) {
+	a, err := openAuthority(dir)
+	if err != nil {
+		return "", err
+	}
+	if !a.HasIssued(old) {
+		return "", fmt.Errorf("%w: %s", trust.ErrNeverIssued, old)
+	}
+	base := old
+	if first := config.SuccessorOf(old); a.HasIssued(first) { // old is itself a successor; an original station named village-3 is not
+		base = first
+	}
+	for n := 2; ; n++ {
+		if id := alerts.StationID(fmt.Sprintf("%s-%d", base, n)); !a.HasIssued(id) {
+			return id, nil
+		}
+	}
+}
+
+// RotateKeys changes the gossip key with the authority in dir. Stations switch when all live ones have the new key,
+// or at once if urgent.
+func RotateKeys(ctx context.Context, dir string, urgent bool) (generation uint64, _ Notified, err error) {
+	return RotateKeysOn(ctx, trust.OS(), dir, urgent)
+}
+
+// RotateKeysOn is RotateKeys over a given network.
+func RotateKeysOn(ctx context.Context, nw trust.Network, dir string, urgent bool) (generation uint64, _ Notified, err error) {
+	a, err := openAuthority(dir)
+	if err != nil {
+		return 0, Notified{}, err
+	}
+	key, generation, err := a.RotateKey(urgent)
+	if err != nil {
+		return 0, Notified{}, err
+	}
+	notified, err := notifyFrom(ctx, nw, dir, nil, key)
+	return generation, notified, err
+}
