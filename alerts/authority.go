@@ -74,20 +74,21 @@ func (r *Rules) denied(k Kind, actor PersonID, by ActorContext, in *Incident) *D
 	if !own && !hasAnyRole(by.Roles, move.By) || len(move.At) > 0 && !slices.Contains(move.At, by.Kind) {
 		return &Denied{r.describeMove(k), r.moveRequirements(k)}
 	}
-	if in != nil && !handles(r.CategoryOf(in).Handles, k, by.Roles) {
+	if in != nil && !r.handles(in, k, by.Roles) {
 		some := join(r.CategoryOf(in).Handles)
 		return &Denied{fmt.Sprintf("%s in incidents of this category is for %s", k, some), []string{"roles: " + some}}
 	}
 	return nil
 }
 
-// handles reports whether any of roles may make events of kind k in a category restricted to some. Dispatchers always
-// may.
-func handles(some []Role, k Kind, roles []Role) bool {
-	if len(some) == 0 || k != KindFeedback && k != KindStepped && k != KindReturned {
+// handles reports whether any of roles may make events of kind k in i, whose category may restrict them to some.
+// Dispatchers always may.
+func (r *Rules) handles(i *Incident, k Kind, roles []Role) bool {
+	if k != KindFeedback && k != KindStepped && k != KindReturned {
 		return true
 	}
-	return hasAnyRole(roles, some) || hasAnyRole(roles, dispatchRoles)
+	some := r.CategoryOf(i).Handles
+	return len(some) == 0 || hasAnyRole(roles, some) || hasAnyRole(roles, dispatchRoles)
 }
 
 // describeMove returns a sentence saying who may make events of kind k, and where.
