@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
+	"reflect"
 	"slices"
 	"testing"
 	"time"
@@ -59,8 +60,8 @@ func TestFoldHoldsWhateverHappens(t *testing.T) {
 			pending := []Event{randomEvent(s, rng), randomEvent(s, rng), randomEvent(s, rng)}
 			one := s.look(pending...)
 			rng.Shuffle(len(pending), func(a, b int) { pending[a], pending[b] = pending[b], pending[a] })
-			if diff := cmp.Diff(one, s.look(pending...)); diff != "" {
-				t.Fatalf("seed %d: the listing's order shows: %s", seed, diff)
+			if other := s.look(pending...); !reflect.DeepEqual(one, other) { // cmp would take most of the test's time
+				t.Fatalf("seed %d: the listing's order shows: %s", seed, cmp.Diff(one, other))
 			}
 			fork := s.state.Fork()
 			for _, e := range pending {
