@@ -17,7 +17,7 @@ run: build ## build everything and run the demo county on this machine
 	bin/hive demo
 
 build: ui ## build bin/hive with its screens
-	go build -buildvcs=auto -o bin/hive ./cmd/hive
+	GOGC=400 go build -buildvcs=auto -o bin/hive ./cmd/hive
 
 ui: ui/node_modules/.package-lock.json ## build the screens into ui/dist/app
 	cd ui && npm run --silent build
@@ -27,10 +27,12 @@ ui/node_modules/.package-lock.json: ui/package-lock.json
 	cd ui && npm ci --no-fund --no-audit
 	@touch $@
 
-# Stations under test sync their disks thousands of times: they lie in memory where that has room for them.
-IN_MEMORY = $(shell df -Pk /dev/shm 2>/dev/null | awk 'NR == 2 && $$4 > 4000000 {print "TMPDIR=/dev/shm GOTMPDIR=/tmp"}')
+# Stations under test sync their disks thousands of times: they lie in memory if that has room and may hold programs.
+# t.TempDir prefers GOTMPDIR to TMPDIR.
+IN_MEMORY = $(shell grep -qs ' /dev/shm .*noexec' /proc/mounts || df -Pk /dev/shm 2>/dev/null | awk 'NR == 2 && $$4 > 4000000 {print "TMPDIR=/dev/shm GOTMPDIR=/dev/shm"}')
+# The longest packages start first; ./cmd/hive mostly waits, while ./node uses the cores. make check runs vet.
 test: build browser ## every test: Go, screens, and the county in a browser
-	$(IN_MEMORY) GOGC=400 go test -timeout 20m ./node ./... # the longest first
+	$(IN_MEMORY) GOGC=400 go test -vet=off -timeout 20m ./node ./cmd/hive ./cluster/record ./...
 	cd ui && npm run --silent test
 	cd ui && $(IN_MEMORY) npm run --silent e2e
 
@@ -42,7 +44,7 @@ quick: ## while you work: format, vet and short tests of what changed since the 
 	if [ -n "$$go" ]; then \
 		bad="$$(gofmt -l $$go)"; test -z "$$bad" || { echo "not gofmt-ed:"; echo "$$bad"; exit 1; }; \
 		dirs="$$(for f in $$go; do echo "./$$(dirname "$$f")"; done | sort -u)"; \
-		GOGC=400 go vet $$dirs && GOGC=400 go test -short $$dirs || exit 1; \
+		GOGC=400 go vet $$dirs && $(IN_MEMORY) GOGC=400 go test -vet=off -short $$dirs || exit 1; \
 	fi; \
 	if echo "$$files" | grep -q '^ui/src/'; then cd ui && npx --no-install vitest run --changed $(SINCE) --passWithNoTests; fi
 
@@ -57,7 +59,7 @@ check: ui ## what a contributor runs before a commit: format, vet, staticcheck, 
 	@bad="$$(gofmt -l $(GO_FILES))"; test -z "$$bad" || { echo "not gofmt-ed:"; echo "$$bad"; exit 1; }
 	GOGC=400 go vet ./...
 	GOGC=400 go run $(STATICCHECK) ./...
-	go test -run 'TestImportsRunOneWay|TestRulesArePure|TestEveryMutantCanBePlanted' ./cmd/hive ./node/sim/mutants
+	go test -vet=off -run 'TestImportsRunOneWay|TestRulesArePure|TestEveryMutantCanBePlanted' ./cmd/hive ./node/sim/mutants
 	cd ui && npm run --silent check
 	cd ui && npm run --silent lint
 
@@ -87,14 +89,18 @@ install: build ## install what was built under PREFIX, with DESTDIR before it; t
 	install -d $(DESTDIR)$(PREFIX)/share/man/man1 && bin/hive man >$(DESTDIR)$(PREFIX)/share/man/man1/hive.1
 
 # What fuzzing finds is kept by go test itself under the package's testdata/fuzz, and from then on is one of its
-# tests. That the time was over before the first input was through is none.
+# tests. That the time was over before the first input was through is none. Each package is linked once for all its targets.
 TIME = 10s
 fuzz: ## fuzz every decoder there is, each for TIME (10s), two at a time
 	@found="$$(grep -rEo --include='*_test.go' --exclude-dir=node_modules '^func Fuzz[A-Za-z]*' *)" || { echo "no fuzz targets found" >&2; exit 1; }; \
-	echo "$$found" | sort | sed 's/:func / /' | xargs -P 2 -L 1 sh -c ' \
-		said="$$(go test -run "^$$" -fuzz "^$$1$$" -fuzztime $(TIME) -fuzzminimizetime 100x -parallel 1 "./$${0%/*}" 2>&1)" || \
+	for dir in $$(echo "$$found" | sed 's,/[^/]*$$,,' | sort -u); do \
+		GOGC=400 go test -c -vet=off -fuzz . -ldflags '-s -w' -o bin/fuzz/$$dir/test ./$$dir || exit 1; \
+	done; \
+	echo "$$found" | sort | sed 's,/[^/]*:func , ,' | $(IN_MEMORY) GOGC=400 xargs -P 2 -L 1 sh -c ' \
+		said="$$(cd $$0 && "$(CURDIR)/bin/fuzz/$$0/test" -test.run "^$$" -test.fuzz "^$$1$$" -test.fuzztime $(TIME) -test.fuzzminimizetime 100x \
+			-test.parallel 1 -test.paniconexit0 -test.fuzzcachedir "$$(go env GOCACHE)/fuzz/hivemesh/$$0" 2>&1)" || \
 			echo "$$said" | grep -q "^ *context deadline exceeded" || { echo "$$said"; exit 255; }; \
-		echo "$${0%/*} $$1: $$(echo "$$said" | grep -o "execs: [0-9]*" | tail -1)"'
+		echo "$$0 $$1: $$(echo "$$said" | grep -o "execs: [0-9]*" | tail -1)"'
 
 # The peer that the stations are measured against.
 NATS = github.com/nats-io/nats-server/v2@v2.15.3
@@ -105,7 +111,7 @@ bench: build ## measure three stations beside the raw limits of this machine and
 SEEDS ?= 300
 SEED  ?= 1
 sim: ## let SEEDS counties live through their faults in virtual time, from SEED on, and check each; FAULTS=weather leaves out what people do to the county
-	go test ./node/sim -run 'TestCounty$$' -v -count=1 -timeout 0 -seeds $(SEEDS) -seed $(SEED) $(if $(FAULTS),-faults $(FAULTS))
+	go test -vet=off ./node/sim -run 'TestCounty$$' -v -count=1 -timeout 0 -seeds $(SEEDS) -seed $(SEED) $(if $(FAULTS),-faults $(FAULTS))
 
 month: ## play the scripted month of a township in virtual time: twice, and once with links cut and leaders killed
 	go test ./node/month -run 'TestTheMonth$$' -count=1 -timeout 0 -month -v
