@@ -13,6 +13,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/client"
 	"hivemesh/node/sim/history"
 )
 
@@ -175,30 +176,23 @@ func (w *chaosRun) each(ask func(k int, s *station) error) error {
 // incidents reads the incidents that one station shows to a dispatcher.
 func (w *chaosRun) incidents(ctx context.Context, s *station, since time.Time, st *history.StationState) error {
 	*st = history.StationState{Station: s.id, Incidents: map[alerts.IncidentID]history.Incident{}}
-	token, err := w.desks[0].session(ctx, s)
+	desk, err := w.desks[0].session(ctx, s)
 	if err != nil {
 		return err
 	}
-	for before, more := alerts.IncidentID(""), true; more; {
-		var page struct {
-			Incidents []shownIncident
-			More      bool
-		}
-		path := fmt.Sprintf("/v1/incidents?limit=%d", pageSize)
-		if before != "" {
-			path += "&before=" + string(before)
-		}
-		if _, err := s.send(ctx, healBy, 0, "GET", path, token, nil, &page); err != nil {
+	for page, err := range client.Pages[shownIncident](ctx, desk.WithTimeout(healBy), client.IncidentQuery{Limit: pageSize}) {
+		if err != nil {
 			return fmt.Errorf("list the incidents at %s: %w", s.id, err)
 		}
 		young := false
-		for _, i := range page.Incidents {
-			before = i.ID
+		for _, i := range page {
 			st.Incidents[i.ID] = w.asShown(i)
 			// The clocks are the same here. Alerts first tried before the round began may be recorded in it.
 			young = young || time.Time(i.RaisedAt).After(since.Add(-healBy))
 		}
-		more = page.More && young // lists are in order of arrival, so a late alert is among newer ones
+		if !young { // lists are in order of arrival, so a late alert is among newer ones
+			break
+		}
 	}
 	// Incidents of earlier rounds were checked then. Those that no client raised are kept, to be reported.
 	for id, i := range st.Incidents {

@@ -4,6 +4,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"sync"
@@ -12,6 +13,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/client"
 	"hivemesh/node/sim/history"
 )
 
@@ -73,7 +75,7 @@ func (k *kiosk) work(ctx context.Context) {
 			continue
 		}
 		k.n++
-		client := fmt.Sprintf("%s-%d", k.name, k.n)
+		id := fmt.Sprintf("%s-%d", k.name, k.n)
 		category := categories[k.rng.IntN(len(categories))]
 		if k.n%neglectEvery == 0 {
 			category = neglectedCategory
@@ -81,7 +83,7 @@ func (k *kiosk) work(ctx context.Context) {
 		k.busy.Add(1)
 		under.Go(func() {
 			defer k.busy.Add(-1)
-			k.raise(ctx, client, category)
+			k.raise(ctx, id, category)
 		})
 	}
 }
@@ -90,13 +92,13 @@ func (k *kiosk) work(ctx context.Context) {
 const unkeptAfter = 10 * time.Second
 
 // raise sends an alert until it is answered and stored: the station that answered may have died since.
-func (k *kiosk) raise(ctx context.Context, client, category string) {
-	form := map[string]any{"id": client, "category": category, "note": noteMark + client}
-	k.lab.rec.raising(client, category, k.s.id)
+func (k *kiosk) raise(ctx context.Context, id, category string) {
+	alert := api.RaiseRequest{ID: id, Category: category, Note: noteMark + id}
+	k.lab.rec.raising(id, category, k.s.id)
 	for ctx.Err() == nil {
 		wait := retryEvery
-		if k.try(ctx, client, form) {
-			if k.lab.rec.acknowledged(client) {
+		if k.try(ctx, alert) {
+			if k.lab.rec.acknowledged(id) {
 				return
 			}
 			wait = unkeptAfter
@@ -105,33 +107,32 @@ func (k *kiosk) raise(ctx context.Context, client, category string) {
 		case <-ctx.Done():
 		case <-time.After(wait):
 		}
-		if k.lab.rec.acknowledged(client) {
+		if k.lab.rec.acknowledged(id) {
 			return
 		}
 	}
 }
 
 // try sends one request; true: the station accepted the alert.
-func (k *kiosk) try(ctx context.Context, client string, form map[string]any) bool {
-	token, err := k.link.session(ctx, k.s)
+func (k *kiosk) try(ctx context.Context, alert api.RaiseRequest) bool {
+	c, err := k.link.session(ctx, k.s)
 	if err != nil {
 		return false
 	}
-	var t api.Submitted
 	begin := time.Now()
 	timed, sent := timeSending(ctx, begin)
-	header, err := k.s.ask(timed, "POST", "/v1/alerts", token, form, &t)
+	t, err := c.Raise(timed, alert)
 	took := time.Since(begin)
 	if ctx.Err() == nil && k.s.steady(begin) {
 		k.lab.rec.tried(answer{
-			station: k.s.id, at: begin, took: took, silent: err != nil && codeOf(err) == "", under: k.lab.faults(begin),
-			sent: sent(), inStation: stationTime(header),
+			station: k.s.id, at: begin, took: took, silent: err != nil && !isRefusal(err), under: k.lab.faults(begin),
+			sent: sent(), inStation: stationTime(t.Header),
 		})
 	}
 	if err != nil {
 		return false
 	}
-	k.lab.rec.raised(client, t)
+	k.lab.rec.raised(alert.ID, t.Submitted)
 	return true
 }
 
@@ -140,28 +141,23 @@ func (l *lab) answerAlarm(ctx context.Context, d *device, s *station, in alerts.
 	if d.rng.Float64() > acceptOdds || l.paused.Load() || category == neglectedCategory {
 		return
 	}
-	client := fmt.Sprintf("%s-goes-%s", d.name, in)
-	l.closing.Go(func() { _ = l.do(ctx, d, s, client, in, alerts.KindAccepted, alerts.Hash{}, 0, nil) }) // without retry
+	id := fmt.Sprintf("%s-goes-%s", d.name, in)
+	l.closing.Go(func() { _ = l.do(ctx, d, s, id, in, &alerts.Responded{Step: alerts.KindAccepted}, alerts.Hash{}, 0) }) // without retry
 }
 
 // do sends an action and records the response.
-func (l *lab) do(ctx context.Context, d *device, s *station, client string, in alerts.IncidentID, kind alerts.Kind, saw alerts.Hash, wait time.Duration, fields map[string]any) error {
-	form := map[string]any{"kind": kind, "id": clientID(client)}
-	for k, v := range fields {
-		form[k] = v
+func (l *lab) do(ctx context.Context, d *device, s *station, id string, in alerts.IncidentID, body alerts.Body, saw alerts.Hash, wait time.Duration) error {
+	action := client.Action{ID: clientID(id), Body: body}
+	if alerts.FieldOf(body.Kind()) != "" {
+		action.Saw = &saw // also if it is empty: without this field the station would fill in the latest
 	}
-	was := history.Action{Began: time.Now(), Client: client, Incident: in, Kind: kind, Saw: saw}
-	if alerts.FieldOf(kind) != "" {
-		form["saw"] = saw // also if it is empty: without this field the station would fill in the latest
-	}
-	noted := l.rec.startAction(was)
-	token, err := d.session(ctx, s)
+	noted := l.rec.startAction(history.Action{Began: time.Now(), Client: id, Incident: in, Kind: body.Kind(), Saw: saw})
+	c, err := d.session(ctx, s)
 	if err != nil {
 		return err
 	}
-	var t api.Submitted
-	header, err := s.send(ctx, askWait, wait, "POST", "/v1/incidents/"+string(in)+"/events", token, form, &t)
-	if no, ok := err.(*refused); ok {
+	t, err := c.WithWait(wait).Do(ctx, in, action)
+	if no, ok := errors.AsType[*api.Problem](err); ok {
 		l.rec.change(func() {
 			noted.Refused, noted.Settled = alerts.Code(no.Code), time.Now()
 			if no.Lost != nil {
@@ -175,7 +171,7 @@ func (l *lab) do(ctx context.Context, d *device, s *station, client string, in a
 	}
 	l.rec.change(func() {
 		noted.Event = t.Event
-		if noted.Won = header.Get("Preference-Applied") != "" && t.Kept.Counts(); noted.Won {
+		if noted.Won = t.Header.Get("Preference-Applied") != "" && t.Kept.Counts(); noted.Won {
 			noted.Settled = time.Now()
 		}
 	})
@@ -218,12 +214,12 @@ func (k *desk) work(ctx context.Context) {
 
 // open returns the open incidents, newest first.
 func (k *desk) open(ctx context.Context, s *station) ([]shownIncident, error) {
-	token, err := k.session(ctx, s)
+	c, err := k.session(ctx, s)
 	if err != nil {
 		return nil, err
 	}
-	var page struct{ Incidents []shownIncident }
-	_, err = s.ask(ctx, "GET", "/v1/incidents?open=true&limit=200", token, nil, &page)
+	var page struct{ Incidents []shownIncident } // what an incomplete page lacks is on the next round's
+	err = c.Get(ctx, client.IncidentQuery{Open: true, Limit: 200}.Path(), &page)
 	return page.Incidents, err
 }
 
@@ -236,18 +232,18 @@ func (k *desk) decide(ctx context.Context, s *station, open []shownIncident) {
 			continue
 		}
 		k.n++
-		client := fmt.Sprintf("%s-%d", k.name, k.n)
+		id := fmt.Sprintf("%s-%d", k.name, k.n)
 		switch {
 		case age > closeAfter:
-			end, how := alerts.KindResolved, map[string]any{"code": "unfounded", "words": client}
+			var end alerts.Body = &alerts.Resolved{Code: "unfounded", Words: id}
 			if i.Category == disputeCategory { // a dispute could only be resolved after steps that nobody takes here
-				end, how = alerts.KindCancelled, map[string]any{"reason": client}
+				end = &alerts.Cancelled{Reason: id}
 			}
-			g.Go(func() { _ = k.lab.do(ctx, k.device, s, client, i.ID, end, i.Latest[alerts.FieldOutcome], 0, how) })
+			g.Go(func() { _ = k.lab.do(ctx, k.device, s, id, i.ID, end, i.Latest[alerts.FieldOutcome], 0) })
 		case n < sendMost && len(i.Assigned) == 0:
 			who := k.lab.police[k.rng.IntN(len(k.lab.police))]
 			g.Go(func() {
-				_ = k.lab.do(ctx, k.device, s, client, i.ID, alerts.KindAssigned, i.Latest[alerts.FieldAssignment], deskWait, map[string]any{"person": who, "words": client})
+				_ = k.lab.do(ctx, k.device, s, id, i.ID, &alerts.Assigned{Person: who, Words: id}, i.Latest[alerts.FieldAssignment], deskWait)
 			})
 		}
 	}

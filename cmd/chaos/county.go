@@ -233,11 +233,10 @@ func (c *county) majority(ctx context.Context) (list []*station) {
 
 // meshInfo returns how a station sees the mesh; fold: with the hash of its state.
 func (s *station) meshInfo(ctx context.Context, fold bool) (api.MeshInfo, error) {
-	var m api.MeshInfo
-	path, within := "/v1/mesh", askWait
-	if fold {
-		path, within = path+"?fold=true", healBy
+	if !fold {
+		return s.endpoint.Mesh(ctx)
 	}
-	_, err := s.send(ctx, within, 0, "GET", path, "", nil, &m)
+	var m api.MeshInfo
+	err := s.endpoint.WithTimeout(healBy).Get(ctx, "/v1/mesh?fold=true", &m)
 	return m, err
 }

@@ -7,26 +7,21 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"math/rand/v2"
-	"slices"
-	"strings"
 	"sync"
 	"time"
 
-	"github.com/gorilla/websocket"
-
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/client"
 	"hivemesh/node/sim/history"
 )
 
 const (
-	// rememberHeard is how many alarms, the newest, a device lists when it connects; the screens use the same limit.
-	rememberHeard = 900
-	pingEvery     = 2 * time.Second
-	silence       = 5 * time.Second // without a frame for this long the device changes to another station
-	reconnect     = 300 * time.Millisecond
+	silence   = 5 * time.Second // without a frame for this long the device changes to another station
+	reconnect = 300 * time.Millisecond
 	// noteMark begins every alert's note. Only people who work on the incident may get it, so it must not appear in
 	// other frames, nor in plain text on the network.
 	noteMark = "chaos-note:"
@@ -43,26 +38,21 @@ type device struct {
 	stay   time.Duration // about how long it stays at one; 0: for ever
 	works  bool          // its person may see incidents in full
 	rng    *rand.Rand
-	form   map[string]any // the body of its sign-in request
-	via    *endpoint      // how it reaches its only station; nil: from the station's own host
-
-	token string
+	form   api.SignInForm // the body of its sign-in request
+	via    *client.Client // how it reaches its only station; nil: from the station's own host
 
 	mu    sync.Mutex
-	ws    *websocket.Conn
+	token string
 	where int
-	since time.Time // when it connected; zero: not connected
-	heard []api.HeardWave
-	after map[alerts.CellID]string
+	since time.Time           // when it connected; zero: not connected
 	ended []alerts.IncidentID // alarms that it was told are over
 }
 
 // live connects the device to one station after another until ctx ends.
 func (d *device) live(ctx context.Context) {
-	at := d.choice[d.rng.IntN(len(d.choice))]
+	feed := client.NewFeed(d.name, client.FeedOptions{Position: d.at, Timeout: askWait, Silence: silence})
 	for ctx.Err() == nil {
-		_ = d.connect(ctx, at) // on an error try the next station
-		at = d.choice[d.rng.IntN(len(d.choice))]
+		_ = d.connect(ctx, feed, d.choice[d.rng.IntN(len(d.choice))]) // on an error try the next station
 		select {
 		case <-ctx.Done():
 		case <-time.After(reconnect):
@@ -70,108 +60,56 @@ func (d *device) live(ctx context.Context) {
 	}
 }
 
-// session signs the device in, once: every station accepts the token.
-func (d *device) session(ctx context.Context, s *station) (string, error) {
+// session returns the device's client at a station. It signs in once: in a demo county every station accepts the token.
+func (d *device) session(ctx context.Context, s *station) (*client.Client, error) {
+	at := cmp.Or(d.via, s.endpoint)
 	d.mu.Lock()
-	t := d.token
+	token := d.token
 	d.mu.Unlock()
-	if t != "" {
-		return t, nil
+	if token != "" {
+		return at.WithToken(token), nil
 	}
-	t, err := cmp.Or(d.via, s.endpoint).signIn(ctx, d.form)
+	session, err := at.SignIn(ctx, d.form)
+	if err != nil {
+		return nil, fmt.Errorf("sign in at %s: %w", at.URL(), err)
+	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.token = t
-	return t, err
+	d.token = session.Token
+	return at.WithToken(d.token), nil
 }
 
-func (d *device) connect(ctx context.Context, k int) error {
+var errMovesOn = errors.New("the device moves on to another station")
+
+// connect listens at the k-th station until the connection fails or the device's stay is over.
+func (d *device) connect(ctx context.Context, feed *client.Feed, k int) error {
 	s := d.lab.county.stations[k]
-	token, err := d.session(ctx, s)
+	c, err := d.session(ctx, s)
 	if err != nil {
 		return err
 	}
-	at := cmp.Or(d.via, s.endpoint)
-	dialer := websocket.Dialer{Subprotocols: []string{"hive.v1"}, HandshakeTimeout: askWait, NetDialContext: at.dial, TLSClientConfig: at.tls}
-	ws, res, err := dialer.DialContext(ctx, "ws"+strings.TrimPrefix(at.url, "http")+"/v1/live", nil)
-	if err != nil {
-		return err
-	}
-	defer res.Body.Close()
-	stop := context.AfterFunc(ctx, func() { ws.Close() })
-	defer stop()
-	defer ws.Close()
-	if err := d.open(ws, k, token); err != nil {
-		return err
-	}
-	defer d.closed()
-	done := make(chan struct{})
-	defer close(done)
-	go d.pings(done, ws)
+	defer d.disconnected()
 	leave := time.Now().Add(24 * time.Hour)
 	if d.stay > 0 {
 		leave = time.Now().Add(d.stay/2 + time.Duration(d.rng.Int64N(int64(d.stay))))
 	}
-	for time.Now().Before(leave) {
-		if err := ws.SetReadDeadline(time.Now().Add(silence)); err != nil {
-			return err
+	return feed.Listen(ctx, c, func(f client.Frame) error {
+		err := d.take(ctx, feed, s, f)
+		if err == nil && time.Now().After(leave) {
+			return errMovesOn
 		}
-		_, b, err := ws.ReadMessage()
-		if err != nil {
-			return err
-		}
-		if err := d.take(ctx, s, b); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// open sends the hello frame.
-func (d *device) open(ws *websocket.Conn, k int, token string) error {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	hello := api.HelloFrame{Type: "hello", Token: token, Device: d.name, After: d.after, Heard: slices.Clone(d.heard)}
-	if d.at != nil {
-		hello.Position = &api.PointForm{Lon: &d.at.Lon, Lat: &d.at.Lat}
-	}
-	if err := ws.WriteJSON(hello); err != nil {
 		return err
-	}
-	d.ws, d.where = ws, k
-	return nil
+	})
 }
 
-func (d *device) closed() {
+func (d *device) disconnected() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.ws, d.since = nil, time.Time{}
+	d.since = time.Time{}
 }
 
-func (d *device) pings(done chan struct{}, ws *websocket.Conn) {
-	tick := time.NewTicker(pingEvery)
-	defer tick.Stop()
-	for {
-		select {
-		case <-done:
-			return
-		case <-tick.C:
-			_ = d.send(api.PingFrame{Type: "ping"}) // on an error the reader ends, too
-		}
-	}
-}
-
-func (d *device) send(frame any) error {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	if d.ws == nil {
-		return fmt.Errorf("%s is not connected", d.name)
-	}
-	_ = d.ws.SetWriteDeadline(time.Now().Add(askWait)) // an error shows at the write
-	return d.ws.WriteJSON(frame)
-}
-
-// frame has all fields that a device reads of any frame.
+// frame has all fields that a device reads of any frame. The checks read the bytes by themselves, rather than trust the
+// types of the API.
 type frame struct {
 	Type      string          `json:"type"`
 	Incident  json.RawMessage `json:"incident"`
@@ -181,8 +119,6 @@ type frame struct {
 	Support   alerts.Hash     `json:"support"`
 	Continues bool            `json:"continues"`
 	Named     bool            `json:"named"`
-	Cell      alerts.CellID   `json:"cell"`
-	Cursor    string          `json:"cursor"`
 	Event     alerts.Hash     `json:"event"`
 	Code      alerts.Code     `json:"code"`
 	By        alerts.PersonID `json:"by"`
@@ -190,7 +126,8 @@ type frame struct {
 }
 
 // take handles one frame.
-func (d *device) take(ctx context.Context, s *station, b []byte) error {
+func (d *device) take(ctx context.Context, feed *client.Feed, s *station, got client.Frame) error {
+	b := got.Raw
 	if !d.works && bytes.Contains(b, []byte(noteMark)) {
 		d.lab.rec.leaked(fmt.Sprintf("%s (%v) was shown a note by %s", d.name, d.person.Roles, s.id))
 	}
@@ -202,19 +139,22 @@ func (d *device) take(ctx context.Context, s *station, b []byte) error {
 	switch f.Type {
 	case "welcome":
 		d.mu.Lock()
-		d.since = time.Now()
+		d.where, d.since = s.k, time.Now()
 		d.mu.Unlock()
 	case "alarm":
-		return d.alarm(ctx, s, f)
+		d.lab.rec.sounded(history.Sound{
+			Device: d.name, Incident: got.Incident, Wave: f.Wave, Support: f.Support, Continues: f.Continues, Station: s.id, At: time.Now(),
+		})
+		if err := feed.Acknowledge(got); err != nil {
+			return err
+		}
+		d.lab.answerAlarm(ctx, d, s, got.Incident, f.Category)
 	case "incident":
 		return d.shown(s, f)
 	case "stood_down":
-		var in alerts.IncidentID
-		err := json.Unmarshal(f.Incident, &in)
 		d.mu.Lock()
-		defer d.mu.Unlock()
-		d.ended = append(d.ended, in)
-		return err
+		d.ended = append(d.ended, got.Incident)
+		d.mu.Unlock()
 	case "kept":
 		d.lab.rec.kept(f.Event, f.Kept)
 	case "refused":
@@ -223,44 +163,8 @@ func (d *device) take(ctx context.Context, s *station, b []byte) error {
 	return nil
 }
 
-// alarm records an alarm and sends the receipts.
-func (d *device) alarm(ctx context.Context, s *station, f frame) error {
-	var in alerts.IncidentID
-	if err := json.Unmarshal(f.Incident, &in); err != nil {
-		return err
-	}
-	d.lab.rec.sounded(history.Sound{
-		Device: d.name, Incident: in, Wave: f.Wave, Support: f.Support, Continues: f.Continues, Station: s.id, At: time.Now(),
-	})
-	h := api.HeardWave{Incident: in, Wave: f.Wave}
-	if f.Support != (alerts.Hash{}) {
-		h.Support = &f.Support
-	}
-	d.mu.Lock()
-	d.heard = append(d.heard, h)
-	if over := len(d.heard) - rememberHeard; over > 0 {
-		d.heard = slices.Clone(d.heard[over:])
-	}
-	d.mu.Unlock()
-	for _, state := range []string{"reached", "opened"} {
-		if err := d.send(api.ReceiptFrame{Type: "receipt", Incident: in, Wave: f.Wave, Support: h.Support, State: state}); err != nil {
-			return err
-		}
-	}
-	d.lab.answerAlarm(ctx, d, s, in, f.Category)
-	return nil
-}
-
 // shown records how far an incident's record has come.
 func (d *device) shown(s *station, f frame) error {
-	d.mu.Lock()
-	if d.after == nil {
-		d.after = map[alerts.CellID]string{}
-	}
-	if f.Cursor != "" {
-		d.after[f.Cell] = f.Cursor
-	}
-	d.mu.Unlock()
 	if !d.works {
 		return nil
 	}

@@ -11,6 +11,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/client"
 )
 
 type failoverCmd struct {
@@ -84,7 +85,7 @@ func (w *chaosRun) failover(ctx context.Context, n int) (x takeover, err error) 
 		return x, errors.New("there is no leader")
 	}
 	at := w.county.stations[len(w.county.stations)-1]
-	token, err := at.signIn(ctx, map[string]any{"kiosk": true})
+	kiosk, err := at.endpoint.As(ctx, api.SignInForm{Kiosk: true})
 	if err != nil {
 		return x, err
 	}
@@ -105,16 +106,14 @@ func (w *chaosRun) failover(ctx context.Context, n int) (x takeover, err error) 
 	)
 	probe := func(k int) {
 		begin := time.Now()
-		form := map[string]any{"id": fmt.Sprintf("failover-%d-%d", n, k), "category": "security"}
-		var t api.Submitted
-		_, no := at.ask(under, "POST", "/v1/alerts", token, form, &t)
+		t, no := kiosk.Raise(under, api.RaiseRequest{ID: fmt.Sprintf("failover-%d-%d", n, k), Category: "security"})
 		mu.Lock()
 		errs = append(errs, no)
 		if no == nil {
 			answers, begun[t.Incident] = append(answers, time.Since(begin)), begin
 		}
 		mu.Unlock()
-		if no == nil && w.recorded(under, at, token, t) {
+		if no == nil && awaitRecorded(under, kiosk, t.Event) {
 			once.Do(func() { x.gap = time.Since(killed); close(done) })
 		}
 	}
@@ -159,11 +158,10 @@ func (w *chaosRun) heard(ctx context.Context, begun map[alerts.IncidentID]time.T
 	}
 }
 
-// recorded waits until the event is recorded.
-func (w *chaosRun) recorded(ctx context.Context, s *station, token string, t api.Submitted) bool {
+// awaitRecorded waits until the event is recorded.
+func awaitRecorded(ctx context.Context, c *client.Client, event alerts.Hash) bool {
 	for ctx.Err() == nil {
-		var e struct{ Kept api.Kept }
-		if _, err := s.ask(ctx, "GET", "/v1/events/"+t.Event.String(), token, nil, &e); err == nil && e.Kept.Recorded {
+		if kept, err := c.Kept(ctx, event); err == nil && kept.Recorded {
 			return true
 		}
 		pause(ctx, 5*time.Millisecond)

@@ -16,6 +16,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/client"
 )
 
 type natCmd struct {
@@ -76,7 +77,7 @@ func (c *natCounty) addSecondPost(ctx context.Context) error {
 
 // raisedAlarm is a fire that one village's kiosk reported, and that the other's must hear.
 type raisedAlarm struct {
-	api.Submitted
+	client.Answer
 	words    string
 	at       time.Time
 	from, to *device
@@ -87,19 +88,25 @@ func (c *natCounty) raise(ctx context.Context, from *station) (raisedAlarm, erro
 	if from == c.east {
 		a.to = c.kioskAt[c.west]
 	}
-	err := c.atKiosk(ctx, from, "/v1/alerts", map[string]any{"category": "fire", "note": a.words}, &a.Submitted)
+	kiosk, err := c.kiosk(ctx, from)
+	if err == nil {
+		a.Answer, err = kiosk.Raise(ctx, api.RaiseRequest{Category: "fire", Note: a.words})
+	}
 	c.raised = append(c.raised, a)
 	return a, err
 }
 
-// atKiosk posts a form as a box's kiosk.
-func (c *natCounty) atKiosk(ctx context.Context, s *station, path string, form, into any) error {
-	token, err := c.kioskAt[s].session(ctx, s)
-	if err == nil {
-		_, err = s.send(ctx, stepWait, 0, "POST", path, token, form, into)
+// kiosk returns the client of a box's kiosk.
+func (c *natCounty) kiosk(ctx context.Context, s *station) (*client.Client, error) {
+	kiosk, err := c.kioskAt[s].session(ctx, s)
+	if err != nil {
+		return nil, err
 	}
-	return err
+	return kiosk.WithTimeout(stepWait), nil
 }
+
+// desk returns the client of the dispatcher, who comes from the street.
+func (c *natCounty) desk() *client.Client { return c.public.WithToken(c.dispatcher) }
 
 // soundsOf returns when a device sounded for the first wave of an alarm.
 func (r *recorder) soundsOf(d *device, in alerts.IncidentID) (at []time.Time) {
@@ -139,28 +146,31 @@ func (c *natCounty) heardWithin(ctx context.Context, a raisedAlarm, d *device, m
 }
 
 // addPhoto adds a picture of noise, which does not compress, to an alert at the east box. It returns its SHA-256.
-func (c *natCounty) addPhoto(ctx context.Context, a raisedAlarm, width, height int) (string, error) {
+func (c *natCounty) addPhoto(ctx context.Context, a raisedAlarm, width, height int) (hash alerts.Hash, err error) {
 	picture := image.NewRGBA(image.Rect(0, 0, width, height))
 	_, _ = rand.NewChaCha8([32]byte{}).Read(picture.Pix) // never fails
 	var file bytes.Buffer
 	if err := jpeg.Encode(&file, picture, &jpeg.Options{Quality: 90}); err != nil {
-		return "", err
+		return hash, err
 	}
-	var kept struct{ SHA256 string }
-	if err := c.atKiosk(ctx, c.east, "/v1/media", photo(file.Bytes()), &kept); err != nil {
-		return "", err
+	kiosk, err := c.kiosk(ctx, c.east)
+	if err != nil {
+		return hash, err
 	}
-	note := map[string]any{"kind": "note", "words": a.words, "photo": kept.SHA256}
-	return kept.SHA256, c.atKiosk(ctx, c.east, "/v1/incidents/"+string(a.Incident)+"/events", note, &api.Submitted{})
+	if hash, err = kiosk.UploadMedia(ctx, "image/jpeg", file.Bytes()); err != nil {
+		return hash, err
+	}
+	_, err = kiosk.Do(ctx, a.Incident, client.Action{Body: &alerts.Note{Words: a.words, Photo: &hash}})
+	return hash, err
 }
 
 // fetchPhoto gets a photo as the dispatcher, and returns its size.
-func (c *natCounty) fetchPhoto(ctx context.Context, hash string) (int, error) {
-	var got photo
-	if _, err := c.public.send(ctx, stepWait, 0, "GET", "/v1/media/"+hash, c.dispatcher, nil, &got); err != nil {
+func (c *natCounty) fetchPhoto(ctx context.Context, hash alerts.Hash) (int, error) {
+	got, err := c.desk().WithTimeout(stepWait).Media(ctx, hash)
+	if err != nil {
 		return 0, fmt.Errorf("the dispatcher gets no photo: %w", err)
 	}
-	if fmt.Sprintf("%x", sha256.Sum256(got)) != hash {
+	if sha256.Sum256(got) != hash {
 		return 0, errors.New("the dispatcher gets another photo")
 	}
 	return len(got), nil
@@ -178,14 +188,13 @@ func (c *natCounty) mainJob(ctx context.Context) error {
 	if err := errors.Join(c.heardWithin(ctx, a, a.to, closedLinkBy), c.heardWithin(ctx, a, c.phone, closedLinkBy)); err != nil {
 		return err
 	}
-	path := "/v1/incidents/" + string(a.Incident)
 	if err := eventually(ctx, stepWait, func() error {
-		var i shownIncident
-		if _, err := c.public.ask(ctx, "GET", path, c.dispatcher, nil, &i); err != nil {
+		i, err := readIncident(ctx, c.desk(), a.Incident)
+		if err != nil {
 			return err
 		}
 		for _, l := range i.Timeline {
-			if l.Body.Photo == hash && i.Note == a.words {
+			if l.Body.Photo == hash.String() && i.Note == a.words {
 				return nil
 			}
 		}
@@ -196,9 +205,8 @@ func (c *natCounty) mainJob(ctx context.Context) error {
 	if _, err := c.fetchPhoto(ctx, hash); err != nil {
 		return err
 	}
-	var end api.Submitted
-	form := map[string]any{"kind": alerts.KindResolved, "code": "unfounded", "words": "烧秸秆"}
-	if _, err := c.public.send(ctx, askWait, closedLinkBy, "POST", path+"/events", c.dispatcher, form, &end); err != nil {
+	end, err := c.desk().WithWait(closedLinkBy).Do(ctx, a.Incident, client.Action{Body: &alerts.Resolved{Code: "unfounded", Words: "烧秸秆"}})
+	if err != nil {
 		return err
 	}
 	if !end.Kept.Counts() {
@@ -277,8 +285,8 @@ func (c *natCounty) checkAlerts(ctx context.Context) error {
 	}
 	for _, a := range c.raised {
 		if err := eventually(ctx, stepWait, func() error {
-			var i shownIncident
-			if _, err := c.public.ask(ctx, "GET", "/v1/incidents/"+string(a.Incident), c.dispatcher, nil, &i); err != nil {
+			i, err := readIncident(ctx, c.desk(), a.Incident)
+			if err != nil {
 				return err
 			}
 			if i.Provisional || i.Note != a.words {

@@ -23,6 +23,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node"
 	"hivemesh/node/api"
+	"hivemesh/node/client"
 )
 
 const (
@@ -47,10 +48,10 @@ func natStations() []node.StationEntry {
 // forward ports.
 type natCounty struct {
 	*chaosRun
-	post, second *station  // the first post learns its public address from the tokens; the second is told
-	east, west   *station  // the village boxes
-	street       *netns    // where phones and the dispatcher's PC are
-	public       *endpoint // the first post, from the street
+	post, second *station       // the first post learns its public address from the tokens; the second is told
+	east, west   *station       // the village boxes
+	street       *netns         // where phones and the dispatcher's PC are
+	public       *client.Client // the first post, from the street
 
 	admin, dispatcher string // session tokens
 	phone             *device
@@ -203,31 +204,31 @@ func (c *natCounty) enrolAdmin(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	c.admin, err = c.enrol(ctx, link, map[string]any{"login": "yu", "password": password, "name": "于工", "phone": "13800138000"})
+	c.admin, err = c.enrol(ctx, link, api.EnrolRequest{Login: "yu", Password: password, Name: "于工", Phone: "13800138000"})
 	return err
 }
 
 var invitationCode = regexp.MustCompile(`/enrol\S*#(\w+)`)
 
 // enrol uses the invitation that a command printed, once, and returns the session's token.
-func (c *natCounty) enrol(ctx context.Context, printed []byte, form map[string]any) (string, error) {
+func (c *natCounty) enrol(ctx context.Context, printed []byte, form api.EnrolRequest) (string, error) {
 	code := invitationCode.FindSubmatch(printed)
 	if code == nil {
 		return "", fmt.Errorf("no invitation in %q", printed)
 	}
-	form["code"] = string(code[1])
-	var out struct{ Session struct{ Token string } }
-	_, err := c.public.send(ctx, stepWait, 0, "POST", "/v1/enrolments", "", form, &out)
+	form.Code = string(code[1])
+	var out api.EnrolResponse
+	err := c.public.WithTimeout(stepWait).Post(ctx, "/v1/enrolments", form, &out)
 	return out.Session.Token, err
 }
 
 // asAdmin runs a command at the first post.
 func (c *natCounty) asAdmin(args ...string) ([]byte, error) {
-	return c.post.hive(append(args, "--url", c.post.url, "--token", c.admin)...)
+	return c.post.hive(append(args, "--url", c.post.endpoint.URL(), "--token", c.admin)...)
 }
 
 // addPerson registers and invites a person, who enrols with form.
-func (c *natCounty) addPerson(ctx context.Context, name string, role alerts.Role, home *station, form map[string]any) (string, error) {
+func (c *natCounty) addPerson(ctx context.Context, name string, role alerts.Role, home *station, form api.EnrolRequest) (string, error) {
 	if _, err := c.asAdmin("people", "add", name, "--home", string(home.id), "--role", string(role)); err != nil {
 		return "", err
 	}
@@ -240,7 +241,7 @@ func (c *natCounty) addPerson(ctx context.Context, name string, role alerts.Role
 
 // connectPeople enrols a dispatcher and a volunteer, and connects the volunteer's phone and both kiosks.
 func (c *natCounty) connectPeople(ctx context.Context) (err error) {
-	if c.dispatcher, err = c.addPerson(ctx, "李静", alerts.Dispatcher, c.post, map[string]any{"login": "li", "password": password}); err != nil {
+	if c.dispatcher, err = c.addPerson(ctx, "李静", alerts.Dispatcher, c.post, api.EnrolRequest{Login: "li", Password: password}); err != nil {
 		return err
 	}
 	key, err := ecdsa.GenerateKey(elliptic.P256(), cryptorand.Reader)
@@ -252,13 +253,13 @@ func (c *natCounty) connectPeople(ctx context.Context) (err error) {
 		return err
 	}
 	c.phone = &device{name: "phone-of-lin", person: alerts.Person{Roles: []alerts.Role{alerts.Volunteer}}, choice: []int{c.post.k}, via: c.public, home: c.east.place}
-	if c.phone.token, err = c.addPerson(ctx, "林晓", alerts.Volunteer, c.east, map[string]any{"key": public}); err != nil {
+	if c.phone.token, err = c.addPerson(ctx, "林晓", alerts.Volunteer, c.east, api.EnrolRequest{Key: public}); err != nil {
 		return err
 	}
 	for _, s := range c.boxes() {
 		c.kioskAt[s] = &device{
 			name: "kiosk-of-" + string(s.id), person: alerts.Person{Roles: []alerts.Role{alerts.KioskRole}}, choice: []int{s.k},
-			works: true, form: map[string]any{"kiosk": true}, home: s.place,
+			works: true, form: api.SignInForm{Kiosk: true}, home: s.place,
 		}
 	}
 	for _, d := range []*device{c.phone, c.kioskAt[c.east], c.kioskAt[c.west]} {

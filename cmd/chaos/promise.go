@@ -51,13 +51,12 @@ func (w *chaosRun) checkNeglected(ctx context.Context) []history.Violation {
 	at := make([]history.StationState, len(w.county.stations))
 	for k, s := range w.county.stations {
 		at[k] = history.StationState{Station: s.id, Incidents: map[alerts.IncidentID]history.Incident{}}
-		token, err := w.desks[0].session(ctx, s)
+		desk, err := w.desks[0].session(ctx, s)
 		if err != nil {
 			return []history.Violation{{Check: "NoSilence", What: err.Error()}}
 		}
 		for _, id := range due {
-			var i shownIncident
-			if _, err := s.ask(ctx, "GET", "/v1/incidents/"+string(id), token, nil, &i); err == nil { // on an error it has no waves, which is reported
+			if i, err := readIncident(ctx, desk, id); err == nil { // on an error it has no waves, which is reported
 				at[k].Incidents[id] = w.asShown(i)
 			}
 		}

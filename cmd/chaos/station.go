@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -18,6 +17,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node"
+	"hivemesh/node/client"
 )
 
 const (
@@ -40,7 +40,7 @@ const (
 
 // station is a host with a hive process.
 type station struct {
-	*endpoint // for clients on its own host
+	endpoint *client.Client // for clients on its own host
 
 	k      int
 	id     alerts.StationID
@@ -67,9 +67,6 @@ func newStation(k int, s node.StationEntry, dir string, ns *netns) *station {
 		ns: ns, ip: address(k), since: time.Now(),
 	}
 }
-
-// loopback returns the endpoint of a listener for clients on the same host.
-func loopback(ns *netns, addr string) *endpoint { return newEndpoint(ns, "http://"+addr, addr, nil) }
 
 // moveBehindNAT makes the station's host a router, and gives the station a host behind it.
 func (s *station) moveBehindNAT(private string, forwarded ...string) (err error) {
@@ -193,23 +190,7 @@ func (s *station) await(ctx context.Context) error {
 	}
 }
 
-func (s *station) healthy(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, askWait)
-	defer cancel()
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, s.url+"/healthz", nil)
-	if err != nil {
-		return err
-	}
-	res, err := s.http.Do(req)
-	if err != nil {
-		return err
-	}
-	defer res.Body.Close()
-	if res.StatusCode != http.StatusOK {
-		return errors.New(res.Status)
-	}
-	return nil
-}
+func (s *station) healthy(ctx context.Context) error { return s.endpoint.Get(ctx, "/healthz", nil) }
 
 // kill ends the process with SIGKILL and waits for its end.
 func (s *station) kill() error {

@@ -4,9 +4,9 @@ package main
 
 import (
 	"bufio"
+	"bytes"
 	"context"
 	"fmt"
-	"net/http"
 	"strconv"
 	"strings"
 
@@ -27,19 +27,12 @@ type usage struct{ memory, files, goroutines float64 }
 
 // used reads a station's resource usage from its metrics.
 func (w *watch) used(ctx context.Context, s *station) {
-	ctx, cancel := context.WithTimeout(ctx, askWait)
-	defer cancel()
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, s.url+"/metrics", nil)
-	if err != nil {
-		return
-	}
-	res, err := s.http.Do(req)
-	if err != nil {
+	var metrics []byte
+	if s.endpoint.Get(ctx, "/metrics", &metrics) != nil {
 		return // read again soon
 	}
-	defer res.Body.Close()
 	now := map[string]float64{}
-	for lines := bufio.NewScanner(res.Body); lines.Scan(); {
+	for lines := bufio.NewScanner(bytes.NewReader(metrics)); lines.Scan(); {
 		name, value, _ := strings.Cut(lines.Text(), " ")
 		if v, err := strconv.ParseFloat(value, 64); err == nil {
 			now[name] = v

@@ -48,6 +48,7 @@ var allowedImports = map[string][]string{
 	"node/history":          {"alerts"},
 	"node/access":           {"alerts"},
 	"node/api":              {"alerts", "node/basemap", "node/internal/losses"},
+	"node/client":           {"alerts", "node/api"},
 	"node/web": {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/roads", "node/internal/losses", "node/internal/submit/intake", "node/sheet", "node/textfile",
 		"node/web/internal/disclose", "node/web/internal/live", "node/web/internal/session", "node/web/internal/strict"},
 	"node": slices.Concat(rooms, belowRooms, []string{"node/web", "ui"}),
@@ -73,11 +74,11 @@ var allowedImports = map[string][]string{
 
 	"node/internal/submit/intake": {"alerts", "node/api"},
 
-	"node/month":       {"alerts", "node/textfile"},
+	"node/month":       {"alerts", "node/api", "node/client", "node/textfile"},
 	"node/sim/history": {"alerts"},
 	"node/sim/mutants": {},
-	"node/sim":         {"alerts", "cluster/disk", "cluster/memnet", "cluster/trust", "configs", "node", "node/api", "node/sim/history"},
-	"cmd/chaos":        {"alerts", "cluster/faultfs", "configs", "node", "node/basemap/pmtiles", "node/api", "node/sim/history"},
+	"node/sim":         {"alerts", "cluster/disk", "cluster/memnet", "cluster/trust", "configs", "node", "node/api", "node/client", "node/sim/history"},
+	"cmd/chaos":        {"alerts", "cluster/faultfs", "configs", "node", "node/basemap/pmtiles", "node/api", "node/client", "node/sim/history"},
 	"cmd/hive":         {"alerts", "cluster/disk", "cluster/record", "cluster/trust", "configs", "node", "node/api", "node/basemap", "node/month", "node/sheet", "node/textfile", "node/web"},
 
 	"cluster/gossip/internal/rollcall": {"alerts"},

@@ -7,10 +7,11 @@ import (
 	"encoding/json"
 	"fmt"
 	"math"
-	"net/http"
 	"slices"
 	"strings"
 	"time"
+
+	"hivemesh/node/client"
 )
 
 // ObservedIncident is one incident as the county shows it to its auditor.
@@ -37,7 +38,7 @@ type ObservedIncident struct {
 // Observed is what the county shows of the month.
 type Observed struct{ Incidents []ObservedIncident }
 
-const page = "500" // incidents per request
+const pageSize = 500 // incidents per request
 
 // Observe reads all incidents from a station, as the auditor of the script's cast.
 func Observe(ctx context.Context, s *Script, c Environment) (*Observed, error) {
@@ -45,33 +46,16 @@ func Observe(ctx context.Context, s *Script, c Environment) (*Observed, error) {
 		return nil, fmt.Errorf("the cast has no auditor")
 	}
 	by := s.Cast["auditor"][0]
-	token, err := signIn(ctx, c, by)
+	auditor, err := signIn(ctx, c, by)
 	if err != nil {
 		return nil, err
 	}
 	out := &Observed{}
-	const slowReads = 50 // incomplete pages until the disk counts as broken
-	for before, slow := "", 0; ; {
-		path := "/v1/incidents?limit=" + page
-		if before != "" {
-			path += "&before=" + before
+	for page, err := range client.Pages[json.RawMessage](ctx, auditor, client.IncidentQuery{Limit: pageSize}) {
+		if err != nil {
+			return nil, fmt.Errorf("list the incidents at %s: %w", by.Station, err)
 		}
-		var list struct {
-			Incidents  []json.RawMessage `json:"incidents"`
-			More       bool              `json:"more"`
-			Incomplete bool              `json:"incomplete"`
-		}
-		if err := read(ctx, c, by, path, token, &list); err != nil {
-			return nil, err
-		}
-		if list.Incomplete {
-			if slow++; slow == slowReads {
-				return nil, fmt.Errorf("%s at %s: the disk does not give all closed incidents in time", path, by.Station)
-			}
-			time.Sleep(firstAgain)
-			continue
-		}
-		for _, text := range list.Incidents {
+		for _, text := range page {
 			var m ObservedIncident
 			if err := json.Unmarshal(text, &m); err != nil {
 				return nil, err
@@ -80,42 +64,10 @@ func Observe(ctx context.Context, s *Script, c Environment) (*Observed, error) {
 				return nil, err
 			}
 			out.Incidents = append(out.Incidents, m)
-			before = m.ID
-		}
-		if !list.More {
-			break
 		}
 	}
 	slices.SortFunc(out.Incidents, func(a, b ObservedIncident) int { return strings.Compare(a.ID, b.ID) })
 	return out, nil
-}
-
-// read makes a GET request as a person who is signed in.
-func read(ctx context.Context, c Environment, by Player, path, token string, into any) error {
-	var text json.RawMessage
-	status, err := call(ctx, c, by.Station, http.MethodGet, path, token, nil, &text)
-	if err == nil && status >= 300 {
-		err = fmt.Errorf("%d %s", status, text)
-	}
-	if err == nil {
-		err = json.Unmarshal(text, into)
-	}
-	if err != nil {
-		return fmt.Errorf("%s at %s: %w", path, by.Station, err)
-	}
-	return nil
-}
-
-func signIn(ctx context.Context, c Environment, by Player) (token string, err error) {
-	var session response
-	status, err := call(ctx, c, by.Station, http.MethodPost, "/v1/session", "", map[string]any{"person": by.Person}, &session)
-	if err == nil && status >= 300 {
-		err = fmt.Errorf("%d %s", status, session.Detail)
-	}
-	if err != nil {
-		return "", fmt.Errorf("sign in %s at %s: %w", by.Person, by.Station, err)
-	}
-	return session.Token, nil
 }
 
 // Only leaves the incidents of this replay: a county may have others.

@@ -3,11 +3,12 @@ package month
 import (
 	"bytes"
 	"context"
-	"fmt"
 	"image"
 	"image/png"
 	"maps"
-	"net/http"
+
+	"hivemesh/alerts"
+	"hivemesh/node/client"
 )
 
 // photoSide is the side in pixels of the generated images, which have room for a photo's name.
@@ -15,7 +16,7 @@ const photoSide = 8
 
 // uploadPhotos uploads the photos of an action first, as every page does. The script names photos; each name gives a
 // different image.
-func (p *runner) uploadPhotos(ctx context.Context, by Player, form map[string]any) error {
+func uploadPhotos(ctx context.Context, c *client.Client, form map[string]any) error {
 	given, _ := form["evidence"].([]any)
 	var list []any
 	for _, one := range given {
@@ -23,7 +24,7 @@ func (p *runner) uploadPhotos(ctx context.Context, by Player, form map[string]an
 		name, named := e["sha256"].(string)
 		if ok && named && e["kind"] == "photo" {
 			e = maps.Clone(e)
-			hash, err := p.uploadPhoto(ctx, by, name)
+			hash, err := uploadPhoto(ctx, c, name)
 			if err != nil {
 				return err
 			}
@@ -38,16 +39,12 @@ func (p *runner) uploadPhotos(ctx context.Context, by Player, form map[string]an
 	return nil
 }
 
-func (p *runner) uploadPhoto(ctx context.Context, by Player, name string) (hash string, err error) {
+func uploadPhoto(ctx context.Context, c *client.Client, name string) (alerts.Hash, error) {
 	picture := image.NewGray(image.Rect(0, 0, photoSide, photoSide))
 	copy(picture.Pix, name)
 	var file bytes.Buffer
 	if err := png.Encode(&file, picture); err != nil {
-		return "", err
+		return alerts.Hash{}, err
 	}
-	status, said, err := p.ask(ctx, by, http.MethodPost, "/v1/media", file.Bytes())
-	if err == nil && status != http.StatusCreated {
-		err = fmt.Errorf("photo: %d %s %s", status, said.Code, said.Detail)
-	}
-	return said.SHA256, err
+	return c.UploadMedia(ctx, "image/png", file.Bytes())
 }

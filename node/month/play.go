@@ -1,16 +1,16 @@
 package month
 
 import (
-	"bytes"
 	"container/heap"
 	"context"
-	"encoding/json"
+	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
+	"hivemesh/node/client"
 )
 
 // Environment is the county in which the month is replayed.
@@ -42,8 +42,8 @@ const (
 	// maxRedone is how often a decision is made again after the record refused it.
 	maxRedone = 5
 	// tokenLife is how long a token is used; sessions last twelve hours.
-	tokenLife      = 10 * time.Hour
-	preferRecorded = "wait=3" // seconds to wait for the record, before continuing with other incidents
+	tokenLife  = 10 * time.Hour
+	recordWait = 3 * time.Second // for the record, before continuing with other incidents
 )
 
 // Result is the outcome of a replay.
@@ -57,7 +57,7 @@ type Result struct {
 
 // Play executes the whole script. A failure ends the incident in which it happened, not the replay.
 func Play(ctx context.Context, s *Script, c Environment, o Options) (*Result, error) {
-	p := &runner{script: s, county: c, run: o.Run, out: &Result{Incidents: make([]string, len(s.Incidents)), Retries: map[string]int{}}, tokens: map[Player]session{}}
+	p := &runner{script: s, county: c, run: o.Run, out: &Result{Incidents: make([]string, len(s.Incidents)), Retries: map[string]int{}}, sessions: map[Player]session{}}
 	for k := range s.Incidents {
 		actions, err := s.Actions(k)
 		if err != nil {
@@ -84,18 +84,18 @@ func Play(ctx context.Context, s *Script, c Environment, o Options) (*Result, er
 }
 
 type session struct {
-	text string
-	at   time.Duration
+	*client.Client
+	at time.Duration
 }
 
 // runner is a replay in progress.
 type runner struct {
-	script *Script
-	county Environment
-	run    string
-	out    *Result
-	due    runQueue
-	tokens map[Player]session
+	script   *Script
+	county   Environment
+	run      string
+	out      *Result
+	due      runQueue
+	sessions map[Player]session
 }
 
 // incidentRun is one incident in progress.
@@ -104,7 +104,7 @@ type incidentRun struct {
 	actions []Action // remaining
 	at      time.Duration
 
-	event     string        // of the first action: accepted, and not in the record yet
+	event     alerts.Hash   // of the first action: accepted, and not in the record yet
 	since     time.Duration // when the first action was first tried
 	tries     int
 	redecided int
@@ -126,78 +126,68 @@ func (h *runQueue) Pop() any {
 	return last
 }
 
-// response holds the fields of a station's answers that are needed here, of success and of problems.
-type response struct {
-	Incident string `json:"incident"`
-	Event    string `json:"event"`
-	Kept     struct {
-		Recorded bool   `json:"recorded"`
-		Refused  string `json:"refused"`
-	} `json:"kept"`
-	Token   string   `json:"token"`
-	Status  any      `json:"status"` // of an incident; of a problem the number
-	Code    string   `json:"code"`
-	Detail  string   `json:"detail"`
-	Missing []string `json:"missing"`
-	SHA256  string   `json:"sha256"` // of a photo
-}
-
 // step executes the next action of an incident, or asks what became of it, and reports whether the incident continues.
 func (p *runner) step(ctx context.Context, sc *incidentRun) bool {
 	d := sc.actions[0]
-	if sc.tries == 0 && sc.event == "" {
+	if sc.tries == 0 && sc.event.IsZero() {
 		sc.since = p.county.Now()
 	}
-	var (
-		status int
-		said   response
-		err    error
-	)
-	if sc.event != "" {
-		status, said, err = p.ask(ctx, d.By, http.MethodGet, "/v1/events/"+sc.event, nil)
-	} else {
-		status, said, err = p.do(ctx, sc, d)
-	}
+	var said api.Submitted
+	err := p.as(ctx, d.By, func(c *client.Client) (err error) {
+		if sc.event.IsZero() {
+			said, err = p.do(ctx, c, sc, d)
+		} else {
+			said.Kept, err = c.Kept(ctx, sc.event)
+		}
+		return err
+	})
+	refusal, refused := errors.AsType[*api.Problem](err)
 	switch {
-	case err != nil:
-		return p.retryLater(sc, d, err.Error())
-	case status < 300 && d.Refused != "":
-		return p.fail(sc, d, "was accepted, and should have been refused: "+d.Refused)
-	case status < 300 && said.Kept.Refused != "":
-		if sc.event, sc.redecided = "", sc.redecided+1; sc.redecided > maxRedone {
-			return p.fail(sc, d, "was refused on the record again and again: "+said.Kept.Refused)
-		}
-		return p.retryLater(sc, d, "refused on the record: "+said.Kept.Refused)
-	case status < 300:
-		if sc.event == "" {
-			sc.event = said.Event
-		}
-		if d.Do == "raised" && said.Incident != "" {
-			p.out.Incidents[sc.n] = said.Incident
-		}
-		if !said.Kept.Recorded {
-			return p.retryLater(sc, d, "not on the record yet")
-		}
-		if d.Do == string(alerts.KindFeedback) && resolves(d, sc.actions) && !p.isResolved(ctx, sc, d) {
-			return p.retryLater(sc, d, "a station has not resolved it yet")
-		}
-		p.out.Accepted++
-		return p.advance(sc)
-	case said.Code == d.Refused && d.Refused != "":
+	case refused && refusal.Code == d.Refused:
 		p.out.Refused++
 		return p.advance(sc)
+	case refused:
+		sc.event = alerts.Hash{} // it may have been refused after the request had timed out
+		return p.retryLater(sc, d, fmt.Sprintf("%d %s %s %v", refusal.Status, refusal.Code, refusal.Detail, refusal.Missing))
+	case err != nil:
+		return p.retryLater(sc, d, err.Error())
+	case d.Refused != "":
+		return p.fail(sc, d, "was accepted, and should have been refused: "+d.Refused)
+	case said.Kept.Refused != "":
+		sc.event, sc.redecided = alerts.Hash{}, sc.redecided+1
+		if sc.redecided > maxRedone {
+			return p.fail(sc, d, "was refused on the record again and again: "+string(said.Kept.Refused))
+		}
+		return p.retryLater(sc, d, "refused on the record: "+string(said.Kept.Refused))
 	}
-	sc.event = "" // it may have been refused after the request had timed out
-	return p.retryLater(sc, d, fmt.Sprintf("%d %s %s %v", status, said.Code, said.Detail, said.Missing))
+	if sc.event.IsZero() {
+		sc.event = said.Event
+	}
+	if d.Do == "raised" && said.Incident != "" {
+		p.out.Incidents[sc.n] = string(said.Incident)
+	}
+	if !said.Kept.Recorded {
+		return p.retryLater(sc, d, "not on the record yet")
+	}
+	if d.Do == string(alerts.KindFeedback) && resolves(d, sc.actions) && !p.isResolved(ctx, sc, d) {
+		return p.retryLater(sc, d, "a station has not resolved it yet")
+	}
+	p.out.Accepted++
+	return p.advance(sc)
 }
 
 // isResolved reports whether the person of an action sees the incident as resolved.
 func (p *runner) isResolved(ctx context.Context, sc *incidentRun, d Action) bool {
-	status, said, err := p.ask(ctx, d.By, http.MethodGet, "/v1/incidents/"+p.out.Incidents[sc.n], nil)
-	return err == nil && status < 300 && said.Status == string(alerts.StatusResolved)
+	var shown api.IncidentDetail
+	err := p.as(ctx, d.By, func(c *client.Client) (err error) {
+		shown, err = c.Incident(ctx, alerts.IncidentID(p.out.Incidents[sc.n]))
+		return err
+	})
+	return err == nil && shown.Status == alerts.StatusResolved
 }
 
-func (p *runner) do(ctx context.Context, sc *incidentRun, d Action) (int, response, error) {
+// do sends an action with the fields that the script gives it, which the station may have to refuse.
+func (p *runner) do(ctx context.Context, c *client.Client, sc *incidentRun, d Action) (api.Submitted, error) {
 	same, other := "", ""
 	if above := p.script.original(sc.n); above >= 0 {
 		same = p.out.Incidents[above]
@@ -205,21 +195,21 @@ func (p *runner) do(ctx context.Context, sc *incidentRun, d Action) (int, respon
 	if below := p.script.duplicateOf(sc.n); below >= 0 {
 		other = p.out.Incidents[below]
 	}
-	form := fillBody(d.Body, p.county.Begin(), same, other)
+	form, path := fillBody(d.Body, p.county.Begin(), same, other), client.AlertsPath
 	form["id"] = fmt.Sprintf("%sm%d-%d-%d", p.run, sc.n+1, len(sc.actions), sc.redecided)
-	if d.Do == "raised" {
-		return p.ask(ctx, d.By, http.MethodPost, "/v1/alerts", form)
+	if d.Do != "raised" {
+		form["kind"], path = d.Do, client.EventsPath(alerts.IncidentID(p.out.Incidents[sc.n]))
+		if err := uploadPhotos(ctx, c, form); err != nil {
+			return api.Submitted{}, err
+		}
 	}
-	form["kind"] = d.Do
-	if err := p.uploadPhotos(ctx, d.By, form); err != nil {
-		return 0, response{}, err
-	}
-	return p.ask(ctx, d.By, http.MethodPost, "/v1/incidents/"+p.out.Incidents[sc.n]+"/events", form)
+	a, err := c.WithWait(recordWait).Submit(ctx, path, form)
+	return a.Submitted, err
 }
 
 func (p *runner) advance(sc *incidentRun) bool {
 	sc.actions = sc.actions[1:]
-	sc.event, sc.tries, sc.redecided = "", 0, 0
+	sc.event, sc.tries, sc.redecided = alerts.Hash{}, 0, 0
 	if len(sc.actions) == 0 {
 		return false
 	}
@@ -250,67 +240,34 @@ func (p *runner) fail(sc *incidentRun, d Action, why string) bool {
 	return false
 }
 
-// ask makes a request as a person, and signs in first where necessary.
-func (p *runner) ask(ctx context.Context, by Player, method, path string, form any) (int, response, error) {
-	t, ok := p.tokens[by]
-	if now := p.county.Now(); !ok || now-t.at > p.scaled(tokenLife) {
-		who := map[string]any{"person": by.Person}
-		if by.Person == Kiosk {
-			who = map[string]any{"kiosk": true}
-		}
-		status, said, err := p.send(ctx, by.Station, http.MethodPost, "/v1/session", "", who)
-		if err != nil || status >= 300 {
-			return status, said, err
-		}
-		t = session{said.Token, now}
-		p.tokens[by] = t
-	}
-	status, said, err := p.send(ctx, by.Station, method, path, t.text, form)
-	if status == http.StatusUnauthorized {
-		delete(p.tokens, by)
-	}
-	return status, said, err
-}
-
-func (p *runner) send(ctx context.Context, station, method, path, token string, form any) (int, response, error) {
-	var said response
-	status, err := call(ctx, p.county, station, method, path, token, form, &said)
-	return status, said, err
-}
-
-// call makes one request of the public API at a station, with a JSON form or the bytes of a photo. It returns an error if
-// the station cannot be reached or its answer is not JSON.
-func call(ctx context.Context, c Environment, station, method, path, token string, form, into any) (status int, err error) {
-	url, client := c.At(station)
-	var body io.Reader
-	sort := "application/json"
-	if photo, is := form.([]byte); is {
-		body, sort = bytes.NewReader(photo), "image/png"
-	} else if form != nil {
-		b, err := json.Marshal(form)
+// as makes requests as a person, and signs in first where necessary.
+func (p *runner) as(ctx context.Context, by Player, requests func(*client.Client) error) error {
+	s, ok := p.sessions[by]
+	if now := p.county.Now(); !ok || now-s.at > p.scaled(tokenLife) {
+		c, err := signIn(ctx, p.county, by)
 		if err != nil {
-			return 0, err
+			return err
 		}
-		body = bytes.NewReader(b)
+		s = session{c, now}
+		p.sessions[by] = s
 	}
-	req, err := http.NewRequestWithContext(ctx, method, url+path, body)
+	err := requests(s.Client)
+	if refusal, ok := errors.AsType[*api.Problem](err); ok && refusal.Status == http.StatusUnauthorized {
+		delete(p.sessions, by)
+	}
+	return err
+}
+
+// signIn returns a client with a session of a player, at the player's station.
+func signIn(ctx context.Context, county Environment, by Player) (*client.Client, error) {
+	form := api.SignInForm{Person: alerts.PersonID(by.Person)}
+	if by.Person == Kiosk {
+		form = api.SignInForm{Kiosk: true}
+	}
+	url, transport := county.At(by.Station)
+	c, err := client.New(url, client.Options{HTTP: transport}).As(ctx, form)
 	if err != nil {
-		return 0, err
+		return nil, fmt.Errorf("sign in %s at %s: %w", by.Person, by.Station, err)
 	}
-	if form != nil {
-		req.Header.Set("Content-Type", sort)
-		req.Header.Set("Prefer", preferRecorded)
-	}
-	if token != "" {
-		req.Header.Set("Authorization", "Bearer "+token)
-	}
-	resp, err := client.Do(req)
-	if err != nil {
-		return 0, err
-	}
-	defer resp.Body.Close()
-	if err := json.NewDecoder(resp.Body).Decode(into); err != nil && err != io.EOF {
-		return resp.StatusCode, err
-	}
-	return resp.StatusCode, nil
+	return c, nil
 }

@@ -152,7 +152,7 @@ func (s *Script) CheckReport(ctx context.Context, c Environment, timed bool) ([]
 		return nil, err
 	}
 	by := s.Cast["auditor"][0]
-	token, err := signIn(ctx, c, by)
+	auditor, err := signIn(ctx, c, by)
 	if err != nil {
 		return nil, err
 	}
@@ -169,8 +169,8 @@ func (s *Script) CheckReport(ctx context.Context, c Environment, timed bool) ([]
 				} `json:"groups"`
 			} `json:"groupings"`
 		}
-		if err := read(ctx, c, by, path, token, &said); err != nil {
-			return nil, err
+		if err := auditor.Get(ctx, path, &said); err != nil {
+			return nil, fmt.Errorf("%s at %s: %w", path, by.Station, err)
 		}
 		got := &Report{Duplicates: said.Duplicates, All: said.All, By: map[string]map[string]*Figures{}}
 		for _, g := range said.Groupings {

@@ -2,11 +2,10 @@ package sim
 
 import (
 	"bytes"
+	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"net"
 	"net/http"
 	"path/filepath"
@@ -14,6 +13,8 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
+	"hivemesh/node/api"
+	"hivemesh/node/client"
 )
 
 // patience is how long a client waits for an answer before it considers the station dead.
@@ -25,91 +26,58 @@ const noteMarker = "not-for-the-public"
 
 func containsNote(b []byte) bool { return bytes.Contains(b, []byte(noteMarker)) }
 
-// answer is a station's answer to a request.
-type answer struct {
-	status int
-	body   struct {
-		Token    string            `json:"token"`
-		Incident alerts.IncidentID `json:"incident"`
-		Event    alerts.Hash       `json:"event"`
-		Ack      Ack               `json:"kept"`
-		Code     string            `json:"code"`
-		Detail   string            `json:"detail"`
-	}
-}
-
-// call makes one HTTP request at a station.
-func (w *world) call(at alerts.StationID, method, path, token, prefer string, body any) (a answer, err error) {
-	b, err := json.Marshal(body)
-	if err != nil {
-		return a, err
-	}
-	ctx, cancel := context.WithTimeout(w.ctx, patience)
-	defer cancel()
+// clientAt returns a client on a station's own host, with a session unless token is empty.
+func (w *world) clientAt(at alerts.StationID, token string) *client.Client {
 	host := w.net.Host(string(at))
 	transport := &http.Transport{
 		DisableKeepAlives: true,
 		DialContext:       func(ctx context.Context, _, addr string) (net.Conn, error) { return host.Dial(ctx, addr) },
 	}
-	req, err := http.NewRequestWithContext(ctx, method, "http://"+host.Addr(httpPort)+path, bytes.NewReader(b))
-	if err != nil {
-		return a, err
-	}
-	req.Header.Set("Content-Type", "application/json")
-	if token != "" {
-		req.Header.Set("Authorization", "Bearer "+token)
-	}
-	if prefer != "" {
-		req.Header.Set("Prefer", prefer)
-	}
-	resp, err := (&http.Client{Transport: transport}).Do(req)
-	if err != nil {
-		return a, err
-	}
-	defer resp.Body.Close()
-	text, err := io.ReadAll(resp.Body)
-	if err != nil {
-		return a, err
-	}
-	a.status = resp.StatusCode
-	if err := json.Unmarshal(text, &a.body); err != nil {
-		return a, fmt.Errorf("%s %s: %w in %s", method, path, err, text)
-	}
-	return a, nil
+	return client.New("http://"+host.Addr(httpPort), client.Options{Token: token, HTTP: &http.Client{Transport: transport}}).WithTimeout(patience)
 }
-
-var errSignIn = errors.New("no session")
 
 // signIn opens a session at a station for a person, or, with an empty person, for its kiosk.
 func (w *world) signIn(at alerts.StationID, person alerts.PersonID) (string, error) {
-	body := map[string]any{"person": person}
-	if person == "" {
-		body = map[string]any{"kiosk": true}
+	session, err := w.clientAt(at, "").SignIn(w.ctx, api.SignInForm{Person: person, Kiosk: person == ""})
+	if err != nil {
+		return "", fmt.Errorf("no session for %s at %s: %w", person, at, err)
 	}
-	a, err := w.call(at, "POST", "/v1/session", "", "", body)
-	if err == nil && a.body.Token == "" {
-		err = fmt.Errorf("%w for %s at %s: %d %s", errSignIn, person, at, a.status, a.body.Detail)
-	}
-	return a.body.Token, err
+	return session.Token, nil
 }
 
-// post sends an action and adds it to the history.
-func (w *world) post(d Action, path, token, prefer string, body map[string]any) Action {
+// changeCells posts a change of the county's cells as its admin.
+func (w *world) changeCells(at alerts.StationID, path string, change any) (Ack, error) {
+	token, err := w.signIn(at, w.plan.County.withRole(alerts.Admin)[0].ID)
+	if err != nil {
+		return Ack{}, err
+	}
+	a, err := w.clientAt(at, token).Submit(w.ctx, path, change)
+	if err == nil && a.Status != http.StatusAccepted {
+		err = fmt.Errorf("%s is answered with status %d", path, a.Status)
+	}
+	return ackOf(a.Kept), err
+}
+
+func ackOf(k api.Kept) Ack {
+	return Ack{Here: k.Here, Near: k.Near, Recorded: k.Recorded, Index: k.Index}
+}
+
+// perform makes the request of an action and adds both to the history.
+func (w *world) perform(d Action, request func() (client.Answer, error)) Action {
 	life := w.runNumber(d.Station)
 	d.From, d.Begin = time.Now(), w.h.tick()
-	a, err := w.call(d.Station, "POST", path, token, prefer, body)
+	a, err := request()
 	d.To, d.End = time.Now(), w.h.tick()
 	d.Died = life == 0 || w.runNumber(d.Station) != life
-	if err == nil {
-		d.Status, d.Event, d.Ack, d.Code, d.Detail = a.status, a.body.Event, a.body.Ack, a.body.Code, a.body.Detail
-		if a.body.Incident != "" {
-			d.Incident = a.body.Incident
-		}
-		if d.Ack.Recorded || a.status == http.StatusConflict {
-			d.Settled = d.End
-		}
-	} else {
+	if p, refused := errors.AsType[*api.Problem](err); refused {
+		d.Status, d.Code, d.Detail = a.Status, p.Code, p.Detail
+	} else if err != nil {
 		d.Detail = err.Error()
+	} else {
+		d.Status, d.Event, d.Ack, d.Incident = a.Status, a.Event, ackOf(a.Kept), cmp.Or(a.Incident, d.Incident)
+	}
+	if d.Ack.Recorded || d.Status == http.StatusConflict {
+		d.Settled = d.End
 	}
 	w.h.addAction(d)
 	return d

@@ -1,18 +1,17 @@
 package sim
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"hash/fnv"
-	"net"
 	"sync"
 	"time"
 
-	"github.com/gorilla/websocket"
-
 	"hivemesh/alerts"
+	"hivemesh/node/api"
+	"hivemesh/node/client"
 	"hivemesh/node/sim/history"
 )
 
@@ -23,17 +22,14 @@ type device struct {
 	person alerts.Person // of a kiosk: without a name, at home at its station
 	name   string
 	kiosk  bool
+	feed   *client.Feed
 
 	mu           sync.Mutex
 	at           alerts.StationID
-	point        *alerts.Point
-	conn         *websocket.Conn
+	hangUp       context.CancelFunc // ends the connection to at
 	left         bool
 	offlineUntil time.Time // the phone has no network until then
 	token        string
-	heard        map[alerts.IncidentID][]int
-	support      map[string]alerts.IncidentID
-	cursors      map[alerts.CellID]string
 	incidents    map[alerts.IncidentID]incidentView
 	order        []alerts.IncidentID
 	connection   int // index in History.Connections; -1: not connected
@@ -53,7 +49,8 @@ type incidentView struct {
 	} `json:"timeline"`
 }
 
-// frame holds the fields of all types of websocket frames.
+// frame holds the fields of all types of websocket frames. The checks read the bytes by themselves, rather than trust the
+// types of the API.
 type frame struct {
 	Type      string          `json:"type"`
 	Incident  json.RawMessage `json:"incident"`
@@ -108,20 +105,19 @@ func (w *world) frame(raw []byte) (*decodedFrame, error) {
 }
 
 func newDevice(w *world, p alerts.Person, kiosk bool) *device {
-	d := &device{
-		w: w, person: p, kiosk: kiosk, at: p.Home, name: "device-of-" + string(p.ID), connection: -1,
-		heard: map[alerts.IncidentID][]int{}, support: map[string]alerts.IncidentID{},
-		cursors: map[alerts.CellID]string{}, incidents: map[alerts.IncidentID]incidentView{},
+	name := "device-of-" + string(p.ID)
+	return &device{
+		w: w, person: p, kiosk: kiosk, at: p.Home, name: name, connection: -1, hangUp: func() {},
+		// Phones speak the subprotocol of today's screens and kiosks the earlier one, so that both are checked.
+		feed:      client.NewFeed(name, client.FeedOptions{Joined: !kiosk, Timeout: patience}),
+		incidents: map[alerts.IncidentID]incidentView{},
 	}
-	return d
 }
 
 // run keeps the device connected until it leaves.
 func (d *device) run() {
 	for d.active() {
-		if err := d.connect(); err == nil {
-			d.read()
-		}
+		d.listen()
 		// As the pages do, reconnect soon, but not all devices at the same moment.
 		pause := time.Second + time.Duration(d.chance("again", 1000))*time.Millisecond
 		select {
@@ -178,94 +174,35 @@ func (d *device) session(at alerts.StationID) (string, error) {
 	return token, err
 }
 
-// sessionEnded is the close code for an expired session: the person signs in again.
-const sessionEnded = 4001
-
 func (d *device) signOut() {
 	d.mu.Lock()
 	d.token = ""
 	d.mu.Unlock()
 }
 
-func (d *device) connect() error {
-	d.mu.Lock()
-	at := d.at
-	d.mu.Unlock()
-	token, err := d.session(at)
-	if err != nil {
-		return err
-	}
-	host := d.w.net.Host(string(at))
-	dialer := websocket.Dialer{
-		Subprotocols:   []string{d.subprotocol()},
-		NetDialContext: func(ctx context.Context, _, addr string) (net.Conn, error) { return host.Dial(ctx, addr) },
-	}
-	ctx, cancel := context.WithTimeout(d.w.ctx, patience)
+// listen connects to the device's station, and handles frames until the connection ends.
+func (d *device) listen() {
+	ctx, cancel := context.WithCancel(d.w.ctx)
 	defer cancel()
-	conn, _, err := dialer.DialContext(ctx, "ws://"+host.Addr(httpPort)+"/v1/live", nil)
-	if err != nil {
-		return err
-	}
 	d.mu.Lock()
-	defer d.mu.Unlock()
-	if d.left || d.at != at {
-		return conn.Close()
-	}
-	if err := conn.WriteJSON(d.helloLocked(token)); err != nil {
-		return err
-	}
-	d.conn = conn
-	return nil
-}
-
-// helloLocked returns the hello frame with what the device has heard and knows.
-func (d *device) helloLocked(token string) map[string]any {
-	hello := map[string]any{"type": "hello", "token": token, "device": d.name}
-	heard := []map[string]any{}
-	for in, waves := range d.heard {
-		for _, wave := range waves {
-			heard = append(heard, map[string]any{"incident": in, "wave": wave})
-		}
-	}
-	for call, in := range d.support {
-		heard = append(heard, map[string]any{"incident": in, "support": call})
-	}
-	hello["heard"] = heard
-	if len(d.cursors) > 0 {
-		after := map[alerts.CellID]string{}
-		for c, cursor := range d.cursors {
-			after[c] = cursor
-		}
-		hello["after"] = after
-	}
-	if d.point != nil {
-		hello["position"] = map[string]any{"lon": d.point.Lon, "lat": d.point.Lat}
-	}
-	return hello
-}
-
-func (d *device) read() {
-	d.mu.Lock()
-	conn, at := d.conn, d.at
+	at, left := d.at, d.left
+	d.hangUp = cancel
 	d.mu.Unlock()
-	if conn == nil {
+	if left {
 		return
 	}
-	for {
-		_, raw, err := conn.ReadMessage()
-		if websocket.IsCloseError(err, sessionEnded) {
-			d.signOut()
-		}
-		if err != nil {
-			break
-		}
-		for _, f := range unjoined(raw) {
-			d.handleFrame(at, f)
-		}
+	token, err := d.session(at)
+	if err != nil {
+		return
 	}
-	conn.Close()
+	err = d.feed.Listen(ctx, d.w.clientAt(at, token), func(f client.Frame) error {
+		d.handleFrame(at, f)
+		return nil
+	})
+	if errors.Is(err, client.ErrSessionEnded) {
+		d.signOut()
+	}
 	d.mu.Lock()
-	d.conn = nil
 	link := d.connection
 	d.connection = -1
 	d.mu.Unlock()
@@ -276,26 +213,9 @@ func (d *device) read() {
 	}
 }
 
-// subprotocol is that of today's screens for phones, and the earlier one for kiosks, so that both are checked.
-func (d *device) subprotocol() string {
-	if d.kiosk {
-		return "hive.v1"
-	}
-	return "hive.v2"
-}
-
-// unjoined returns a frame as it is or, if it is an alarm that contains the frame of its incident, both.
-func unjoined(raw []byte) [][]byte {
-	at := bytes.Index(raw, []byte(`,"state":{"type":"incident"`)) // within a text the quotes would be escaped
-	if at < 0 {
-		return [][]byte{raw}
-	}
-	return [][]byte{append(raw[:at:at], '}'), raw[at+len(`,"state":`) : len(raw)-1]}
-}
-
 // handleFrame stores what a frame says, and lets the person react.
-func (d *device) handleFrame(at alerts.StationID, raw []byte) {
-	f, err := d.w.frame(raw)
+func (d *device) handleFrame(at alerts.StationID, got client.Frame) {
+	f, err := d.w.frame(got.Raw)
 	if err != nil {
 		d.w.failf("frame to %s: %v", d.name, err)
 		return
@@ -312,18 +232,13 @@ func (d *device) handleFrame(at alerts.StationID, raw []byte) {
 	case "incident":
 		d.storeIncidentLocked(&p, f)
 	}
-	if f.Type == "alarm" && f.Support != "" {
-		d.support[f.Support] = p.Incident
-	} else if f.Type == "alarm" {
-		d.heard[p.Incident] = append(d.heard[p.Incident], f.Wave)
-	}
 	d.mu.Unlock()
 	d.w.h.addPush(p)
 	if f.Type == "alarm" {
-		d.w.clients.Go(func() { d.react(p) })
+		d.w.clients.Go(func() { d.react(got) })
 	}
 	if f.Type == "stood_down" {
-		d.send(map[string]any{"type": "receipt", "incident": p.Incident, "wave": max(1, f.Wave), "state": "released"})
+		_ = d.feed.Send(api.ReceiptFrame{Type: "receipt", Incident: p.Incident, Wave: max(1, f.Wave), State: "released"}) // reading reports a broken connection
 	}
 }
 
@@ -334,9 +249,6 @@ func (d *device) storeIncidentLocked(p *Push, f *decodedFrame) {
 		d.order = append(d.order, m.ID)
 	}
 	d.incidents[m.ID] = m
-	if f.Cursor != "" {
-		d.cursors[f.Cell] = f.Cursor
-	}
 	p.Status, p.Pending = m.Status, m.Pending
 	for _, l := range m.Lines {
 		if l.Index > 0 {
@@ -359,40 +271,25 @@ func (d *device) addConnection(at alerts.StationID) {
 	h.Connections = append(h.Connections, Connection{Device: d.name, Person: d.personID(), Station: at, From: time.Now()})
 }
 
-func (d *device) send(v map[string]any) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	if d.conn != nil {
-		d.conn.WriteJSON(v) // reading reports a broken connection
-	}
-}
-
 // switchStation takes the device to another station; on the way the phone has no network.
 func (d *device) switchStation(to alerts.StationID, way time.Duration) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.at, d.offlineUntil = to, time.Now().Add(way)
-	if d.conn != nil {
-		d.conn.Close()
-	}
+	d.hangUp()
 }
 
 // walk takes the person to another place, without a change of station.
 func (d *device) walk(to alerts.Point) {
-	d.mu.Lock()
-	d.point = &to
 	d.w.h.mu.Lock()
 	d.w.h.Walks = append(d.w.h.Walks, Walk{d.personID(), time.Now(), to})
 	d.w.h.mu.Unlock()
-	d.mu.Unlock()
-	d.send(map[string]any{"type": "position", "place": map[string]any{"lon": to.Lon, "lat": to.Lat}})
+	_ = d.feed.Move(to) // without a connection the next hello says it
 }
 
 func (d *device) leave() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.left = true
-	if d.conn != nil {
-		d.conn.Close()
-	}
+	d.hangUp()
 }

@@ -3,12 +3,11 @@ package sim
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"math/rand/v2"
-	"net/http"
 	"slices"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // cellOperation changes the county's cells as an admin does (hive cells), while alerts are raised.
@@ -16,7 +15,7 @@ type cellOperation struct {
 	// fits completes the plan, or returns false if the county does not suit the operation.
 	fits func(p *Plan) bool
 	path string
-	body map[string]any
+	body any
 	done func(d *alerts.Directory) bool
 }
 
@@ -31,7 +30,7 @@ var (
 		fits: func(p *Plan) bool {
 			return !p.County.TwoCells && len(p.County.Stations) >= minForTwoCells && p.County.moveStations(founders, outerTownship)
 		},
-		path: "/v1/cells", body: map[string]any{"cell": outerCell, "townships": []string{outerTownship}},
+		path: "/v1/cells", body: api.ChangeCellRequest{Cell: outerCell, Townships: []string{outerTownship}},
 		done: func(d *alerts.Directory) bool { _, is := d.CellOfTownship(outerTownship); return is },
 	}
 	moveTownship = cellOperation{
@@ -39,12 +38,12 @@ var (
 			n := len(p.County.Stations)
 			return p.County.TwoCells && n >= minForBorder && p.County.moveStations(n-1, borderTownship)
 		},
-		path: "/v1/cells", body: map[string]any{"cell": outerCell, "townships": []string{borderTownship}},
+		path: "/v1/cells", body: api.ChangeCellRequest{Cell: outerCell, Townships: []string{borderTownship}},
 		done: func(d *alerts.Directory) bool { _, is := d.CellOfTownship(borderTownship); return is },
 	}
 	mergeCells = cellOperation{
 		fits: func(p *Plan) bool { return p.County.TwoCells },
-		path: "/v1/cells/" + string(outerCell) + "/merge", body: map[string]any{"into": cellName},
+		path: "/v1/cells/" + string(outerCell) + "/merge", body: api.MergeCellRequest{Into: cellName},
 		done: func(d *alerts.Directory) bool { return d.CurrentCell(outerCell) == cellName },
 	}
 )
@@ -68,7 +67,7 @@ func (c cellOperation) draw(p *Plan, f *Fault, r *rand.Rand) bool {
 }
 
 func (c cellOperation) do(ctx context.Context, w *world, f Fault) error {
-	admin, asked := w.plan.County.withRole(alerts.Admin)[0].ID, false
+	asked := false
 	return retry(ctx, operationTimeout, func(ctx context.Context) error {
 		n := w.node(w.authorityStation())
 		if n == nil {
@@ -82,15 +81,8 @@ func (c cellOperation) do(ctx context.Context, w *world, f Fault) error {
 		if asked {
 			return errNotYet
 		}
-		token, err := w.signIn(w.authorityStation(), admin)
-		if err != nil {
-			return err
-		}
-		a, err := w.call(w.authorityStation(), "POST", c.path, token, "", c.body)
-		if err == nil && a.status != http.StatusAccepted {
-			err = fmt.Errorf("%d %s", a.status, a.body.Detail)
-		}
-		asked = err == nil && a.body.Ack.Acknowledged()
+		ack, err := w.changeCells(w.authorityStation(), c.path, c.body)
+		asked = err == nil && ack.Acknowledged()
 		return cmp.Or(err, errNotYet)
 	})
 }

@@ -3,7 +3,6 @@ package sim
 import (
 	"cmp"
 	"context"
-	"net/http"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -14,6 +13,7 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 const (
@@ -67,19 +67,12 @@ func (w *world) open() {
 // splitCells gives the outer township a cell of its own, as an admin does, and waits until it works.
 func (w *world) splitCells() {
 	post := w.plan.County.Stations[0].ID
-	admin := w.plan.County.withRole(alerts.Admin)[0].ID
-	token, err := w.signIn(post, admin)
-	if err != nil {
-		w.failf("make a second cell: %v", err)
-		return
-	}
-	change := map[string]any{"cell": outerCell, "townships": []string{outerTownship}}
+	change := api.ChangeCellRequest{Cell: outerCell, Townships: []string{outerTownship}}
 	if up := w.runningIn(outerTownship); len(up) < founders { // others start late: name founders that run
-		change["founders"] = up[:1]
+		change.Founders = up[:1]
 	}
-	a, err := w.call(post, "POST", "/v1/cells", token, "", change)
-	if err != nil || a.status != http.StatusAccepted {
-		w.failf("make a second cell: %d %s %v", a.status, a.body.Detail, err)
+	if _, err := w.changeCells(post, "/v1/cells", change); err != nil {
+		w.failf("make a second cell: %v", err)
 		return
 	}
 	for end := time.Now().Add(settleWithin); !w.cellsSplit() || !w.settled(); time.Sleep(100 * time.Millisecond) {

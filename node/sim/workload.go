@@ -9,6 +9,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/client"
 )
 
 // people creates the clients: a device for each person, and a kiosk at every other station.
@@ -91,15 +92,18 @@ func (w *world) raise(k Work, who alerts.PersonID, at alerts.StationID, token st
 	action := Action{
 		Client: raiseID(k.Number), Person: who, Station: at, Kind: alerts.KindRaised, Category: k.Category, Place: grid.At,
 	}
-	body := map[string]any{
-		"id": raiseID(k.Number), "category": k.Category, "place": map[string]any{"grid": grid.grid()},
-		"note": fmt.Sprintf("%s-%d", noteMarker, k.Number),
+	alert := api.RaiseRequest{
+		ID: raiseID(k.Number), Category: k.Category, Place: &alerts.Place{Grid: grid.grid()},
+		Note: fmt.Sprintf("%s-%d", noteMarker, k.Number),
 	}
-	done := w.post(action, "/v1/alerts", token, "", body)
+	send := func(token string) Action {
+		return w.perform(action, func() (client.Answer, error) { return w.clientAt(at, token).Raise(w.ctx, alert) })
+	}
+	done := send(token)
 	if d := w.devices[who]; done.Status == http.StatusUnauthorized && d != nil && !d.kiosk {
 		// The session has expired by this station's clock. Sign in again once, as the pages do.
 		if token, err := w.signIn(at, who); err == nil {
-			w.post(action, "/v1/alerts", token, "", body)
+			send(token)
 		}
 	}
 }
@@ -122,115 +126,97 @@ func (d *device) openIncident(n int) (alerts.IncidentID, bool) {
 
 // decide makes a decision based on what the person's own screen shows. Every other request waits for the record.
 func (w *world) decide(d *device, in alerts.IncidentID, k Work) {
-	body := map[string]any{"kind": k.Kind}
+	d.mu.Lock()
+	saw := d.incidents[in].Latest[alerts.FieldOf(k.Kind)]
+	d.mu.Unlock()
+	var wait time.Duration
+	if k.Number%2 == 0 {
+		wait = 10 * time.Second
+	}
+	d.request(in, client.Action{Saw: saw, Body: w.decision(k)}, wait)
+}
+
+// decision returns the body of the event that a piece of work asks for.
+func (w *world) decision(k Work) alerts.Body {
 	switch k.Kind {
 	case alerts.KindAssigned:
 		officers := w.plan.County.withRole(alerts.Officer)
-		body["person"] = officers[k.Number%len(officers)].ID
+		return &alerts.Assigned{Person: officers[k.Number%len(officers)].ID}
 	case alerts.KindGraded:
-		body["grade"] = 1 + k.Number%4
+		return &alerts.Graded{Grade: alerts.Grade(1 + k.Number%4)}
 	case alerts.KindRegistered:
 		if k.Number%3 == 0 {
-			body["void"], body["reason"] = true, "not ours"
+			return &alerts.Registered{Void: true, Reason: "not ours"}
 		}
 	case alerts.KindCancelled:
-		body["reason"] = "false alarm"
+		return &alerts.Cancelled{Reason: "false alarm"}
 	case alerts.KindResolved:
-		body["code"], body["words"] = "unfounded", "looked at" // a code that is valid for every alarm
+		return &alerts.Resolved{Code: "unfounded", Words: "looked at"} // a code that is valid for every alarm
 	case alerts.KindWave:
-		body["ring"] = alerts.CountyRing
-		body["wide"] = k.Number%2 == 0
+		return &alerts.WaveCalled{Ring: alerts.CountyRing, Wide: k.Number%2 == 0}
 	case alerts.KindNote:
-		body["words"] = noteMarker
+		return &alerts.Note{Words: noteMarker}
 	}
-	d.mu.Lock()
-	if latest := d.incidents[in].Latest[alerts.FieldOf(k.Kind)]; latest != nil {
-		body["saw"] = latest
-	}
-	d.mu.Unlock()
-	prefer := ""
-	if k.Number%2 == 0 {
-		prefer = "wait=10"
-	}
-	d.request(in, k.Kind, prefer, body)
+	empty, _ := alerts.NewInputBody(k.Kind)
+	return empty
 }
 
-// request sends an event to the station where the device is.
-func (d *device) request(in alerts.IncidentID, kind alerts.Kind, prefer string, body map[string]any) Action {
+// request sends an event to the station where the device is, which may wait for the record.
+func (d *device) request(in alerts.IncidentID, a client.Action, wait time.Duration) {
 	d.mu.Lock()
 	at := d.at
 	d.requests++
-	id := fmt.Sprintf("%s.%d", d.name, d.requests)
+	a.ID = fmt.Sprintf("%s.%d", d.name, d.requests)
 	d.mu.Unlock()
-	token, err := d.session(at)
-	if err != nil {
-		return Action{}
-	}
-	body = maps.Clone(body)
-	body["id"] = id
-	action := Action{Client: id, Person: d.personID(), Station: at, Kind: kind, Incident: in}
-	if saw, ok := body["saw"].(*alerts.Hash); ok {
-		action.Saw = saw
-	}
-	path := "/v1/incidents/" + string(in) + "/events"
-	done := d.w.post(action, path, token, prefer, body)
-	if done.Status != http.StatusUnauthorized {
-		return done
-	}
-	d.signOut()
-	if token, err = d.session(at); err != nil {
-		return done
-	}
-	return d.w.post(action, path, token, prefer, body)
-}
-
-// sendReceipts reports an alarm as reached and opened, as the pages do. Some phones have two pages open, and both report.
-func (d *device) sendReceipts(r map[string]any) {
-	for range 1 + d.chance(fmt.Sprint("pages", r["incident"]), 2) {
-		for _, state := range []string{"reached", "opened"} {
-			r["state"] = state
-			d.send(r)
+	action := Action{Client: a.ID, Person: d.personID(), Station: at, Kind: a.Body.Kind(), Incident: in, Saw: a.Saw}
+	send := func() Action {
+		token, err := d.session(at)
+		if err != nil {
+			return Action{}
 		}
+		c := d.w.clientAt(at, token).WithWait(wait).WithTimeout(patience - wait)
+		return d.w.perform(action, func() (client.Answer, error) { return c.Do(d.w.ctx, in, a) })
+	}
+	if send().Status == http.StatusUnauthorized {
+		d.signOut()
+		send()
 	}
 }
 
 // react is how a person reacts to an alarm: always with receipts, in half of the cases with an answer.
-func (d *device) react(p Push) {
-	receipt := map[string]any{"type": "receipt", "incident": p.Incident, "wave": p.Wave}
-	if p.Support != "" {
-		receipt["support"] = p.Support
-		delete(receipt, "wave")
+func (d *device) react(alarm client.Frame) {
+	for range 1 + d.chance("pages"+string(alarm.Incident), 2) { // some phones have two pages open, and both report
+		_ = d.feed.Acknowledge(alarm) // reading reports a broken connection
 	}
-	d.sendReceipts(receipt)
+	answer := func(b alerts.Body) { d.request(alarm.Incident, client.Action{Body: b}, 0) }
 	pause := func(what string) bool {
 		select {
-		case <-time.After(time.Second + time.Duration(d.chance(what+string(p.Incident), 6000))*time.Millisecond):
+		case <-time.After(time.Second + time.Duration(d.chance(what+string(alarm.Incident), 6000))*time.Millisecond):
 			return d.active()
 		case <-d.w.ctx.Done():
 			return false
 		}
 	}
-	if d.w.plan.Calm || d.kiosk || p.Support != "" || len(d.person.Roles) == 0 || d.person.Has(alerts.Dispatcher) {
+	if d.w.plan.Calm || d.kiosk || alarm.Support != nil || len(d.person.Roles) == 0 || d.person.Has(alerts.Dispatcher) {
 		return
 	}
-	mood := d.chance("answer"+string(p.Incident), 10)
+	mood := d.chance("answer"+string(alarm.Incident), 10)
 	if mood >= 6 || !pause("first") {
 		return
 	}
 	if mood >= 3 {
-		d.request(p.Incident, alerts.KindDeclined, "", map[string]any{"kind": alerts.KindDeclined, "reason": "away"})
+		answer(&alerts.Responded{Step: alerts.KindDeclined, Reason: "away"})
 		return
 	}
-	d.request(p.Incident, alerts.KindAccepted, "", map[string]any{"kind": alerts.KindAccepted})
+	answer(&alerts.Responded{Step: alerts.KindAccepted})
 	if !pause("second") {
 		return
 	}
-	d.request(p.Incident, alerts.KindOnScene, "", map[string]any{"kind": alerts.KindOnScene})
+	answer(&alerts.Responded{Step: alerts.KindOnScene})
 	switch mood {
 	case 0:
-		place := map[string]any{"grid": d.person.Home}
-		d.request(p.Incident, alerts.KindClue, "", map[string]any{"kind": alerts.KindClue, "seen": true, "place": place, "words": "seen"})
+		answer(&alerts.Clue{Seen: true, Place: alerts.Place{Grid: string(d.person.Home)}, Words: "seen"})
 	case 1:
-		d.request(p.Incident, alerts.KindSupportRequested, "", map[string]any{"kind": alerts.KindSupportRequested, "words": "help"})
+		answer(&alerts.SupportRequested{Words: "help"})
 	}
 }
