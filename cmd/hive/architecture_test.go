@@ -79,7 +79,13 @@ var allowedImports = map[string][]string{
 	"node/sim/mutants": {},
 	"node/sim":         {"alerts", "cluster/disk", "cluster/memnet", "cluster/trust", "configs", "node", "node/api", "node/client", "node/sim/history"},
 	"cmd/chaos":        {"alerts", "cluster/faultfs", "configs", "node", "node/basemap/pmtiles", "node/api", "node/client", "node/sim/history"},
-	"cmd/hive":         {"alerts", "cluster/disk", "cluster/record", "cluster/trust", "configs", "node", "node/api", "node/basemap", "node/month", "node/sheet", "node/textfile", "node/web"},
+	"cmd/hive": {"alerts", "cluster/disk", "cluster/record", "cluster/trust", "configs", "node", "node/api", "node/basemap", "node/client", "node/sheet", "node/textfile", "node/web",
+		"cmd/hive/internal/bench", "cmd/hive/internal/local", "cmd/hive/internal/replay", "cmd/hive/internal/sleep"},
+
+	"cmd/hive/internal/sleep":  {},
+	"cmd/hive/internal/local":  {"node", "node/client", "cmd/hive/internal/sleep"},
+	"cmd/hive/internal/bench":  {"alerts", "cluster/record", "node", "node/api", "node/client", "cmd/hive/internal/local", "cmd/hive/internal/sleep"},
+	"cmd/hive/internal/replay": {"alerts", "configs", "node/api", "node/client", "node/month", "node/textfile", "cmd/hive/internal/sleep"},
 
 	"cluster/gossip/internal/rollcall": {"alerts"},
 }

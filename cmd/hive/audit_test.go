@@ -37,7 +37,7 @@ func TestAnAuditorFindsATamperedRow(t *testing.T) {
 	defer end()
 	until(t, 30*time.Second, "the demo starts", func() bool { _, err := hive(t, "status", "--url", url); return err == nil })
 	awaitLeader(t, url)
-	station, err := newClient(url, logins{})
+	station, err := newRemote(url, logins{})
 	if err != nil {
 		t.Fatal(err)
 	}

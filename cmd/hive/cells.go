@@ -39,10 +39,6 @@ type cellsListCmd struct {
 	jsonFlag
 }
 
-type cellsAnswer struct {
-	Cells []api.CellView `json:"cells"`
-}
-
 func (c cellsListCmd) Run(ctx context.Context, to console) error {
 	ctx, cancel := context.WithTimeout(ctx, statusWait)
 	defer cancel()
@@ -50,7 +46,7 @@ func (c cellsListCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
-	var all cellsAnswer
+	var all api.CellsResponse
 	if err := at.get(ctx, "/v1/cells", &all); err != nil {
 		return at.noAnswer("cells", err)
 	}
@@ -83,6 +79,13 @@ func joined[T ~string](list []T) string {
 	return or(strings.Join(words, ","), "-")
 }
 
+func stationIDs(names []string) (ids []alerts.StationID) {
+	for _, name := range names {
+		ids = append(ids, alerts.StationID(name))
+	}
+	return ids
+}
+
 type cellsFormCmd struct {
 	sessionFlags `embed:""`
 	Cell         string   `arg:"" help:"The new cell's name: a to z, 0 to 9, - and _."`
@@ -110,8 +113,8 @@ func (c cellsFormCmd) Run(ctx context.Context, to console) error {
 	if n := c.size(all, at.townships(ctx)); n < minStations {
 		fmt.Fprintf(to.err, "%s has %d stations: with fewer than %d its record stops whenever a voter is off. A small township is better off in a neighbour's cell (hive cells move).\n", c.Cell, n, minStations)
 	}
-	return c.changeDirectory(ctx, to, "/v1/cells", map[string]any{
-		"cell": c.Cell, "townships": c.Townships, "stations": c.Stations, "founders": c.Founders, "voters": c.Voters,
+	return c.changeDirectory(ctx, to, "/v1/cells", api.ChangeCellRequest{
+		ID: uuid.NewString(), Cell: alerts.CellID(c.Cell), Townships: c.Townships, Stations: stationIDs(c.Stations), Founders: stationIDs(c.Founders), Voters: c.Voters,
 	}, "cell "+c.Cell+" is formed")
 }
 
@@ -131,8 +134,8 @@ func (c cellsFormCmd) size(all []api.CellView, townships map[alerts.StationID]st
 }
 
 // townships returns the township of each station.
-func (c *client) townships(ctx context.Context) map[alerts.StationID]string {
-	var all struct{ Stations []api.StationInfo }
+func (c *remote) townships(ctx context.Context) map[alerts.StationID]string {
+	var all api.StationsResponse
 	out := map[alerts.StationID]string{}
 	if c.get(ctx, "/v1/stations", &all) == nil {
 		for _, s := range all.Stations {
@@ -170,8 +173,8 @@ func (c cellsMoveCmd) Run(ctx context.Context, to console) error {
 	if !slices.Contains(known, alerts.CellID(c.To)) {
 		return fmt.Errorf("there is no cell %s; there are %s (hive cells form adds one)", c.To, joined(known))
 	}
-	return c.changeDirectory(ctx, to, "/v1/cells", map[string]any{"cell": c.To, "townships": c.Townships, "stations": c.Stations},
-		joined(append(slices.Clone(c.Townships), c.Stations...))+" moved to "+c.To)
+	change := api.ChangeCellRequest{ID: uuid.NewString(), Cell: alerts.CellID(c.To), Townships: c.Townships, Stations: stationIDs(c.Stations)}
+	return c.changeDirectory(ctx, to, "/v1/cells", change, joined(append(slices.Clone(c.Townships), c.Stations...))+" moved to "+c.To)
 }
 
 type cellsMergeCmd struct {
@@ -181,25 +184,25 @@ type cellsMergeCmd struct {
 }
 
 func (c cellsMergeCmd) Run(ctx context.Context, to console) error {
-	return c.changeDirectory(ctx, to, "/v1/cells/"+c.Cell+"/merge", map[string]any{"into": c.Into}, "cell "+c.Cell+" is merged into "+c.Into)
+	merge := api.MergeCellRequest{ID: uuid.NewString(), Into: alerts.CellID(c.Into)}
+	return c.changeDirectory(ctx, to, "/v1/cells/"+c.Cell+"/merge", merge, "cell "+c.Cell+" is merged into "+c.Into)
 }
 
 // cells fetches the county's cells.
-func (c *client) cells(ctx context.Context) ([]api.CellView, error) {
-	var all cellsAnswer
+func (c *remote) cells(ctx context.Context) ([]api.CellView, error) {
+	var all api.CellsResponse
 	err := c.get(ctx, "/v1/cells", &all)
 	return all.Cells, err
 }
 
 // changeDirectory posts one change of the county's cells and waits until it is recorded.
-func (b sessionFlags) changeDirectory(ctx context.Context, to console, path string, form map[string]any, done string) error {
+func (b sessionFlags) changeDirectory(ctx context.Context, to console, path string, form any, done string) error {
 	ctx, cancel := context.WithTimeout(ctx, recordTimeout+statusWait)
 	defer cancel()
 	c, err := b.signInForChange(ctx, to)
 	if err != nil {
 		return err
 	}
-	form["id"] = uuid.NewString()
 	var t api.Submitted
 	if err := c.post(ctx, path, form, &t); err != nil {
 		return err

@@ -1,28 +1,24 @@
 package main
 
 import (
-	"bufio"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
-	"syscall"
-	"time"
 
 	"go.uber.org/zap"
 	"go.uber.org/zap/zapcore"
 	"golang.org/x/sync/errgroup"
 
 	"hivemesh/alerts"
+	"hivemesh/cmd/hive/internal/local"
 	"hivemesh/node"
-	"hivemesh/node/api"
 )
 
 type demoCmd struct {
@@ -36,13 +32,10 @@ func (demoCmd) Help() string {
 }
 
 const (
-	maxPort     = 65535
-	childGrace  = 10 * time.Second // from SIGTERM to SIGKILL
-	dirMode     = 0o700
-	fileMode    = 0o600
-	demoLog     = "demo.log"
-	maxLogLine  = 1 << 20
-	meshPortGap = 1000
+	maxPort  = 65535
+	dirMode  = 0o700
+	fileMode = 0o600
+	demoLog  = "demo.log"
 )
 
 func (c demoCmd) Run(ctx context.Context, to console) (err error) {
@@ -50,7 +43,7 @@ func (c demoCmd) Run(ctx context.Context, to console) (err error) {
 	if err != nil {
 		return err
 	}
-	if last := c.Port + len(data.Stations) - 1 + meshPortGap; c.Port < 1 || last > maxPort {
+	if last := c.Port + len(data.Stations) - 1 + local.MeshPortGap; c.Port < 1 || last > maxPort {
 		return fmt.Errorf("--port %d: ports %d to %d are needed", c.Port, c.Port, last)
 	}
 	_, err = os.Stat(c.Dir)
@@ -71,7 +64,7 @@ func (c demoCmd) Run(ctx context.Context, to console) (err error) {
 	}
 	var taken []error
 	for k, cfg := range cfgs {
-		if err := checkPorts(cfg); err != nil {
+		if err := local.CheckPorts(cfg); err != nil {
 			taken = append(taken, fmt.Errorf("station %s: %w", data.Stations[k].ID, err))
 		}
 	}
@@ -172,49 +165,14 @@ func (c demoCmd) runInProcess(ctx context.Context, to console, data *node.County
 // runProcesses runs every station as a process of its own. One that ends, killed for example, leaves the others running
 // and is started again by hand.
 func (c demoCmd) runProcesses(ctx context.Context, to console, data *node.CountyFile, cfgs []node.Config, founded bool) error {
-	self, err := os.Executable()
-	if err != nil {
-		return err
-	}
-	var (
-		wg    sync.WaitGroup
-		lines = &lineWriter{w: to.out}
-	)
+	stations := local.NewSupervisor(to.out)
 	for k, cfg := range cfgs {
-		id := string(data.Stations[k].ID)
-		config := filepath.Join(cfg.Dir, node.ConfigFile)
-		cmd := exec.CommandContext(ctx, self, "serve", "--config", config, "--until-eof")
-		cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // Ctrl-C reaches only the parent, which sends SIGTERM
-		cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
-		cmd.WaitDelay = childGrace
-		// Never written to: the pipe closes when this process ends, even by kill -9, and the station ends with it.
-		if _, err := cmd.StdinPipe(); err != nil {
+		if err := stations.Start(ctx, string(data.Stations[k].ID), filepath.Join(cfg.Dir, node.ConfigFile)); err != nil {
 			return err
 		}
-		r, w, err := os.Pipe()
-		if err != nil {
-			return err
-		}
-		cmd.Stdout, cmd.Stderr = w, w
-		if err := cmd.Start(); err != nil {
-			return errors.Join(err, r.Close(), w.Close())
-		}
-		w.Close() // the child has its own copy
-		wg.Go(func() {
-			defer r.Close()
-			lines.copy(id, r)
-		})
-		wg.Go(func() {
-			err := cmd.Wait()
-			if ctx.Err() != nil {
-				return
-			}
-			lines.print(id, fmt.Sprintf("process %d ended (%v); start it again with: %s serve --config %s", cmd.Process.Pid, exitReason(err), self, config))
-		})
-		lines.print(id, fmt.Sprintf("process %d", cmd.Process.Pid))
 	}
 	missing := waitReady(ctx, cfgs, founded)
-	lines.do(func(w io.Writer) {
+	stations.Print(func(w io.Writer) {
 		c.announce(w, data, cfgs)
 		for _, what := range missing {
 			fmt.Fprintln(w, "\n"+what)
@@ -222,30 +180,15 @@ func (c demoCmd) runProcesses(ctx context.Context, to console, data *node.County
 		fmt.Fprintln(w, "\nEach station is a process of its own: kill one and see. Ctrl-C stops all of them.")
 	})
 	<-ctx.Done()
-	lines.do(func(w io.Writer) { fmt.Fprintln(w, "stopping; the data stays in", c.Dir) })
-	wg.Wait()
+	stations.Print(func(w io.Writer) { fmt.Fprintln(w, "stopping; the data stays in", c.Dir) })
+	stations.Wait()
 	return nil
 }
-
-func exitReason(err error) string {
-	if err == nil {
-		return "by itself"
-	}
-	return err.Error()
-}
-
-const (
-	// membersTimeout is how long the demo waits for its stations to see each other before it prints their addresses: what
-	// somebody tries first should not fail. It leaves room in the ten seconds that a start may take.
-	membersTimeout = 8 * time.Second
-	// membersPoll is the pause between two checks of that.
-	membersPoll = 50 * time.Millisecond
-)
 
 // waitReady waits until the demo is ready to use and returns what is missing after the timeout. A new county gets its
 // base map.
 func waitReady(ctx context.Context, cfgs []node.Config, founded bool) (missing []string) {
-	if err := waitMembers(ctx, cfgs); err != nil {
+	if err := local.WaitMembers(ctx, cfgs); err != nil {
 		missing = append(missing, fmt.Sprint("Not all have met yet: ", err))
 	}
 	if !founded {
@@ -255,45 +198,6 @@ func waitReady(ctx context.Context, cfgs []node.Config, founded bool) (missing [
 		missing = append(missing, fmt.Sprint("The maps have no roads: ", err))
 	}
 	return missing
-}
-
-// waitMembers waits until every station sees all the others alive, and returns which of them do not.
-func waitMembers(ctx context.Context, cfgs []node.Config) error {
-	ctx, cancel := context.WithTimeout(ctx, membersTimeout)
-	defer cancel()
-	var last error
-	for {
-		var errs []error
-		for _, cfg := range cfgs {
-			if err := checkMembers(ctx, cfg, len(cfgs)); err != nil {
-				errs = append(errs, err)
-			}
-		}
-		if ctx.Err() == nil { // else the errors only say that the time is up
-			last = errors.Join(errs...)
-		}
-		if last == nil || sleepUntil(ctx, time.Now().Add(membersPoll)) != nil {
-			return last
-		}
-	}
-}
-
-// checkMembers reports an error unless a station answers and sees all of them alive.
-func checkMembers(ctx context.Context, cfg node.Config, all int) error {
-	name, alive := filepath.Base(cfg.Dir), 0
-	var m api.MeshInfo
-	if err := get(ctx, "http://"+cfg.HTTP+"/v1/mesh", &m); err != nil {
-		return fmt.Errorf("%s does not answer: %w", name, err)
-	}
-	for _, x := range m.Members {
-		if x.Alive {
-			alive++
-		}
-	}
-	if alive < all {
-		return fmt.Errorf("%s knows %d of %d", name, alive, all)
-	}
-	return nil
 }
 
 // announce prints the stations' addresses and who may sign in.
@@ -326,29 +230,4 @@ func byRole(people []alerts.Person) [][]string {
 		rows[k][1] = strings.TrimPrefix(rows[k][1]+", "+string(p.ID)+" "+p.Name+" ("+string(p.Home)+")", ", ")
 	}
 	return rows
-}
-
-// lineWriter prefixes the output of several processes and never mixes their lines.
-type lineWriter struct {
-	mu sync.Mutex
-	w  io.Writer
-}
-
-func (l *lineWriter) do(f func(io.Writer)) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	f(l.w)
-}
-
-func (l *lineWriter) print(id, line string) {
-	l.do(func(w io.Writer) { fmt.Fprintf(w, "%-14s| %s\n", id, line) })
-}
-
-func (l *lineWriter) copy(id string, r io.Reader) {
-	s := bufio.NewScanner(r)
-	s.Buffer(nil, maxLogLine)
-	for s.Scan() {
-		l.print(id, s.Text())
-	}
-	_, _ = io.Copy(io.Discard, r) // a line too long to show must not block the station
 }

@@ -4,13 +4,13 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"net/http/httptest"
 	"os"
 	"os/exec"
 	"strings"
 	"testing"
 	"time"
 
+	"hivemesh/cmd/hive/internal/local"
 	"hivemesh/node"
 	"hivemesh/node/api"
 )
@@ -55,28 +55,16 @@ func TestDemoWaitsForAllMembers(t *testing.T) {
 	until(t, 30*time.Second, "the addresses are printed", func() bool { return strings.Contains(output.String(), "/kiosk") })
 	for k := range 5 {
 		at := node.Config{Dir: fmt.Sprint(port + k), HTTP: fmt.Sprintf("127.0.0.1:%d", port+k)}
-		if err := checkMembers(ctx, at, 5); err != nil && !strings.Contains(output.String(), "Not all have met yet") {
+		if err := local.CheckMembers(ctx, at, 5); err != nil && !strings.Contains(output.String(), "Not all have met yet") {
 			t.Errorf("the addresses were printed, and station %v of 5", err)
 		}
 	}
 	var drawn api.MapInForce
-	if err := get(ctx, fmt.Sprintf("http://127.0.0.1:%d/v1/map", port), &drawn); err != nil || drawn.Map == nil || !drawn.Map.Here || drawn.Map.Credit != demoMapCredit {
+	if err := local.Client(fmt.Sprintf("127.0.0.1:%d", port)).Get(ctx, "/v1/map", &drawn); err != nil || drawn.Map == nil || !drawn.Map.Here || drawn.Map.Credit != demoMapCredit {
 		t.Errorf("the demo's map is %+v (%v)", drawn.Map, err)
 	}
 	stop()
 	if err := <-ended; err != nil {
 		t.Errorf("demo: %v", err)
-	}
-}
-
-// A station that never starts delays the addresses for a bounded time, and is named.
-func TestDemoReportsMissingStations(t *testing.T) {
-	ctx, stop := context.WithTimeout(t.Context(), 200*time.Millisecond)
-	defer stop()
-	gone := httptest.NewServer(http.NotFoundHandler())
-	at := strings.TrimPrefix(gone.URL, "http://")
-	gone.Close()
-	if err := waitMembers(ctx, []node.Config{{Dir: "x/caojiawu-works", HTTP: at}}); err == nil || !strings.Contains(err.Error(), "caojiawu-works does not answer") {
-		t.Errorf("a station that is not there: %v", err)
 	}
 }

@@ -47,11 +47,8 @@ func (c eraseCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
-	var t struct {
-		api.Submitted
-		Signed int
-	}
-	if err := at.post(ctx, "/v1/erasures", map[string]any{"id": uuid.NewString(), "incident": in, "reason": c.Reason}, &t); err != nil {
+	var t api.EraseResponse
+	if err := at.post(ctx, "/v1/erasures", api.EraseRequest{ID: uuid.NewString(), Incident: in, Reason: c.Reason}, &t); err != nil {
 		return err
 	}
 	if !t.Kept.Recorded {
@@ -75,7 +72,7 @@ func (c eraseCmd) list(ctx context.Context, to console) error {
 	if c.JSON {
 		return c.printAnswer(ctx, to, at, "/v1/erasures")
 	}
-	var out struct{ Erasures []api.ErasureView }
+	var out api.ErasuresResponse
 	if err := at.get(ctx, "/v1/erasures", &out); err != nil {
 		return err
 	}

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"hivemesh/cmd/hive/internal/local"
 	"hivemesh/node"
 )
 
@@ -164,13 +165,13 @@ func TestCheckPortsNamesEveryPortInUse(t *testing.T) {
 		}
 	}()
 	taken := l.Addr().String()
-	err = checkPorts(node.Config{HTTP: taken, Mesh: taken})
+	err = local.CheckPorts(node.Config{HTTP: taken, Mesh: taken})
 	for _, want := range []string{"http port " + taken, "mesh port " + taken, "another program"} {
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("probe: %v, want %q", err, want)
 		}
 	}
-	if err := checkPorts(node.Config{HTTP: "127.0.0.1:0", Mesh: "127.0.0.1:0"}); err != nil {
+	if err := local.CheckPorts(node.Config{HTTP: "127.0.0.1:0", Mesh: "127.0.0.1:0"}); err != nil {
 		t.Errorf("free ports: %v", err)
 	}
 }
@@ -199,7 +200,7 @@ func freePorts(t *testing.T) int {
 			continue
 		}
 		for k := range 5 {
-			free = free && checkPorts(node.Config{HTTP: at(port + k), Mesh: at(port + k + meshPortGap)}) == nil
+			free = free && local.CheckPorts(node.Config{HTTP: at(port + k), Mesh: at(port + k + local.MeshPortGap)}) == nil
 		}
 		if free {
 			t.Cleanup(func() { claim.Close() })

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"time"
 
+	"hivemesh/cmd/hive/internal/sleep"
 	"hivemesh/node"
 )
 
@@ -63,7 +64,7 @@ func (c leaveCmd) leaveRunning(ctx context.Context, op node.Operator, dir string
 		if time.Now().After(end) {
 			return fmt.Errorf("the station has left the county for good, but its process does not end: %w", err)
 		}
-		if err := sleepUntil(ctx, time.Now().Add(exitPoll)); err != nil {
+		if err := sleep.For(ctx, exitPoll); err != nil {
 			return err
 		}
 	}

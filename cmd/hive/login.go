@@ -45,17 +45,6 @@ from the county's own web authority, compare the fingerprint shown with the one 
 HIVE_URL, HIVE_PORT and --url take precedence over the saved login.`
 }
 
-// stationEntry is what a station tells before anybody signs in.
-type stationEntry struct {
-	County  string `json:"county"`
-	Station struct {
-		ID   alerts.StationID `json:"id"`
-		Name string           `json:"name"`
-	} `json:"station"`
-	Demo bool     `json:"demo"`
-	Ways []string `json:"ways"`
-}
-
 func (c loginCmd) Run(ctx context.Context, to console) error {
 	kept, err := loadLogins()
 	if err != nil {
@@ -176,7 +165,7 @@ func (c loginCmd) trust(ctx context.Context, to console, prompt *prompter, at st
 func checkReachable(ctx context.Context, at, root string) error {
 	ctx, cancel := context.WithTimeout(ctx, statusWait)
 	defer cancel()
-	station, err := newClient(at, logins{All: []login{{URL: at, Root: root}}})
+	station, err := newRemote(at, logins{All: []login{{URL: at, Root: root}}})
 	if err == nil {
 		err = station.get(ctx, "/v1/stations", &struct{}{})
 	}
@@ -258,16 +247,9 @@ func normalizeHex(s string) string {
 	return strings.ToLower(strings.NewReplacer(":", "", " ", "", "-", "").Replace(s))
 }
 
-// sessionResponse is a station's response to a sign-in.
-type sessionResponse struct {
-	Token   string
-	Person  api.PersonInfo
-	Expires alerts.Stamp
-}
-
 // signIn opens a session and saves it for the commands that follow.
 func (c loginCmd) signIn(ctx context.Context, to console, prompt *prompter, x login, kept logins) error {
-	form := map[string]any{"person": c.As}
+	form := api.SignInForm{Person: alerts.PersonID(c.As)}
 	if c.As == "" {
 		var err error
 		if form, err = c.askCredentials(prompt); err != nil {
@@ -276,16 +258,16 @@ func (c loginCmd) signIn(ctx context.Context, to console, prompt *prompter, x lo
 	}
 	ctx, cancel := context.WithTimeout(ctx, statusWait)
 	defer cancel()
-	station, err := newClient(x.URL, logins{All: []login{x}})
+	station, err := newRemote(x.URL, logins{All: []login{x}})
 	if err != nil {
 		return err
 	}
 	station.login = nil
-	var s sessionResponse
+	var s api.SessionBody
 	if err := station.post(ctx, "/v1/session", form, &s); err != nil {
 		return fmt.Errorf("not signed in at %s: %w", station.url, explainProblem(err))
 	}
-	var at stationEntry
+	var at api.EntryResponse
 	if err := station.get(ctx, "/v1/entry", &at); err != nil && !isNotFound(err) {
 		return err
 	}
@@ -301,24 +283,24 @@ func (c loginCmd) signIn(ctx context.Context, to console, prompt *prompter, x lo
 }
 
 // askCredentials reads login and password from the terminal, or from the lines of a script.
-func (c loginCmd) askCredentials(prompt *prompter) (map[string]any, error) {
+func (c loginCmd) askCredentials(prompt *prompter) (api.SignInForm, error) {
 	name := c.Login
 	if name == "" {
 		var err error
 		if name, err = prompt.line("Login: "); err != nil {
-			return nil, err
+			return api.SignInForm{}, err
 		}
 	}
 	password, err := prompt.secret("Password: ")
 	if err == nil && (name == "" || password == "") {
 		err = errors.New("login and password must both be given")
 	}
-	return map[string]any{"login": name, "password": password}, err
+	return api.SignInForm{Login: name, Password: password}, err
 }
 
 // contextName returns the name to save the login under: --name, the name it had, or the county's; where that is taken,
 // the station's id or its address.
-func (c loginCmd) contextName(kept logins, at string, says stationEntry) string {
+func (c loginCmd) contextName(kept logins, at string, says api.EntryResponse) string {
 	if c.Name != "" {
 		return c.Name
 	}
@@ -357,7 +339,7 @@ func (c logoutCmd) Run(ctx context.Context, to console) error {
 		return fmt.Errorf("there is no such login; hive login --list shows all (%s)", joined(kept.names()))
 	}
 	was := *x
-	station, err := newClient(was.URL, logins{Current: was.Name, All: []login{was}})
+	station, err := newRemote(was.URL, logins{Current: was.Name, All: []login{was}})
 	if err == nil && station.token != "" {
 		ctx, cancel := context.WithTimeout(ctx, statusWait)
 		defer cancel()

@@ -52,7 +52,7 @@ func (b sessionFlags) printConfigLosses(ctx context.Context, to console, path, t
 		return err
 	}
 	var lost api.ConfigLosses
-	err = at.post(ctx, path+"/check", map[string]any{"text": text}, &lost)
+	err = at.post(ctx, path+"/check", api.CheckConfigRequest{Text: text}, &lost)
 	if p := (*api.Problem)(nil); errors.As(err, &p) && (p.Status == http.StatusNotFound || p.Status == http.StatusMethodNotAllowed) {
 		return fmt.Errorf("%s runs an older program, which cannot say what a change takes away: upgrade it, or name another post with --url", at.url)
 	}

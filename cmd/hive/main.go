@@ -1,5 +1,6 @@
 // Command hive runs the stations of a county's alert network, and the tools around them. Each file holds one
-// subcommand. The work is done in package node; commands reach a running county only by its public API.
+// subcommand. The work is done in package node and the packages under internal; commands reach a running county only by
+// its public API, through package client.
 package main
 
 import (

@@ -19,6 +19,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/basemap"
+	"hivemesh/node/client"
 )
 
 // mapTimeout is how long sending and importing a map may take: 512 MB over an office's link of 4 Mbit/s.
@@ -174,20 +175,13 @@ type mapResponse struct {
 }
 
 // sendMap uploads a map and waits until it is recorded, for recordTimeout at most. The files are streamed.
-func (c *client) sendMap(ctx context.Context, title, credit string, datum alerts.Datum, files []mapFile) (a mapResponse, err error) {
+func (c *remote) sendMap(ctx context.Context, title, credit string, datum alerts.Datum, files []mapFile) (a mapResponse, err error) {
 	body, into := io.Pipe()
 	form := multipart.NewWriter(into)
 	go func() { into.CloseWithError(writeMap(form, title, credit, datum, files)) }()
 	defer body.Close() // ends writeMap if the station responds before it has everything
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, c.url+"/v1/map", body)
-	if err != nil {
-		return a, err
-	}
-	req.Header.Set("Content-Type", form.FormDataContentType())
-	req.Header.Set("Authorization", "Bearer "+c.token)
-	req.Header.Set("Prefer", fmt.Sprintf("wait=%d", int(recordTimeout.Seconds())))
-	req.Header.Set("Expect", "100-continue") // a request that is refused does not send its files
-	return a, doRequest(c.http, req, &a)
+	err = c.client().Post(ctx, "/v1/map", client.Upload{ContentType: form.FormDataContentType(), Content: body}, &a)
+	return a, explainTLSError(err)
 }
 
 func writeMap(form *multipart.Writer, title, credit string, datum alerts.Datum, files []mapFile) error {

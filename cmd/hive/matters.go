@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"net/url"
 	"strings"
 	"time"
 
@@ -13,6 +12,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/client"
 )
 
 type mattersCmd struct {
@@ -80,9 +80,9 @@ func (c mattersListCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
-	query := url.Values{"open": {fmt.Sprint(!c.All)}}
+	query := client.IncidentQuery{Open: !c.All}
 	if c.JSON {
-		return c.printAnswer(ctx, to, at, "/v1/incidents?"+query.Encode())
+		return c.printAnswer(ctx, to, at, query.Path())
 	}
 	list, more, err := at.incidents(ctx, query)
 	if err != nil {
@@ -111,13 +111,13 @@ func provisionalNote(provisional bool) string {
 }
 
 // incidents fetches those that the person may see.
-func (c *client) incidents(ctx context.Context, query url.Values) (list []incidentView, more bool, err error) {
+func (c *remote) incidents(ctx context.Context, query client.IncidentQuery) (list []incidentView, more bool, err error) {
 	var page struct {
 		Incidents  []incidentView
 		More       bool
 		Incomplete bool
 	}
-	err = c.get(ctx, "/v1/incidents?"+query.Encode(), &page)
+	err = c.get(ctx, query.Path(), &page)
 	if page.Incomplete {
 		err = errors.New("the station's disk did not give all closed incidents in time; try again, or ask another station")
 	}
@@ -125,11 +125,11 @@ func (c *client) incidents(ctx context.Context, query url.Values) (list []incide
 }
 
 // findIncident finds an incident by number or id. Where several have the number, the error lists their ids.
-func (c *client) findIncident(ctx context.Context, name string) (alerts.IncidentID, error) {
+func (c *remote) findIncident(ctx context.Context, name string) (alerts.IncidentID, error) {
 	if _, err := uuid.Parse(name); err == nil {
 		return alerts.IncidentID(name), nil
 	}
-	list, _, err := c.incidents(ctx, url.Values{"number": {name}})
+	list, _, err := c.incidents(ctx, client.IncidentQuery{Number: name})
 	switch {
 	case err != nil:
 		return "", err
@@ -159,10 +159,10 @@ func (c mattersShowCmd) Run(ctx context.Context, to console) error {
 		return err
 	}
 	if c.JSON {
-		return c.printAnswer(ctx, to, at, "/v1/incidents/"+string(id))
+		return c.printAnswer(ctx, to, at, client.IncidentPath(id))
 	}
 	var m incidentView
-	if err := at.get(ctx, "/v1/incidents/"+string(id), &m); err != nil {
+	if err := at.get(ctx, client.IncidentPath(id), &m); err != nil {
 		return err
 	}
 	fmt.Fprintf(to.out, "%s  %s, grade %d, %s%s\n%s  %s\n%s\n\n", displayNumber(m.ID), asLine(m.Category), m.Grade, m.Status, provisionalNote(m.Provisional), m.placeText(), asLine(m.Note), m.ID)
@@ -184,7 +184,7 @@ func (c mattersShowCmd) Run(ctx context.Context, to console) error {
 const maxReadableID = 20
 
 // personNames returns the names of people with random ids, as far as the user may see them.
-func (c *client) personNames(ctx context.Context) map[alerts.PersonID]string {
+func (c *remote) personNames(ctx context.Context) map[alerts.PersonID]string {
 	out := map[alerts.PersonID]string{}
 	all, err := c.people(ctx)
 	if err != nil {
@@ -216,7 +216,7 @@ func (c mattersRaiseCmd) Run(ctx context.Context, to console) error {
 		return err
 	}
 	form["category"] = c.Category
-	return at.submit(ctx, to, "/v1/alerts", c.Category, form)
+	return at.submit(ctx, to, client.AlertsPath, c.Category, form)
 }
 
 type mattersDoCmd struct {
@@ -242,11 +242,11 @@ func (c mattersDoCmd) Run(ctx context.Context, to console) error {
 		return err
 	}
 	form["kind"] = c.Kind
-	return at.submit(ctx, to, "/v1/incidents/"+string(id)+"/events", c.Kind, form)
+	return at.submit(ctx, to, client.EventsPath(id), c.Kind, form)
 }
 
 // submit posts an event and prints how it is kept.
-func (c *client) submit(ctx context.Context, to console, path, name string, form map[string]any) error {
+func (c *remote) submit(ctx context.Context, to console, path, name string, form map[string]any) error {
 	form["id"] = uuid.NewString()
 	var t api.Submitted
 	if err := c.post(ctx, path, form, &t); err != nil {

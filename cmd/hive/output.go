@@ -23,7 +23,7 @@ func (f jsonFlag) print(to console, v any, text func()) error {
 }
 
 // printAnswer prints what a station answers at path, with all fields that it sends.
-func (f jsonFlag) printAnswer(ctx context.Context, to console, at *client, path string) error {
+func (f jsonFlag) printAnswer(ctx context.Context, to console, at *remote, path string) error {
 	var answer json.RawMessage
 	if err := at.get(ctx, path, &answer); err != nil {
 		return explainProblem(err)

@@ -44,8 +44,8 @@ do.`
 const peopleTimeout = 30 * time.Second
 
 // people fetches everybody whom the user may see.
-func (c *client) people(ctx context.Context) ([]api.PersonView, error) {
-	var all struct{ People []api.PersonView }
+func (c *remote) people(ctx context.Context) ([]api.PersonView, error) {
+	var all api.PeopleResponse
 	if err := c.get(ctx, "/v1/people", &all); err != nil {
 		return nil, explainProblem(err)
 	}
@@ -54,7 +54,7 @@ func (c *client) people(ctx context.Context) ([]api.PersonView, error) {
 
 // nameRoles leaves of each person's roles those that he was given: a station also sends the shipped role as which one of the
 // county's own counts. Admins are sent the grants themselves.
-func (c *client) nameRoles(ctx context.Context, all []api.PersonView) error {
+func (c *remote) nameRoles(ctx context.Context, all []api.PersonView) error {
 	own := func(p api.PersonView) bool { return len(p.Grants) == 0 && alerts.NeedFormatRoles(p.Roles) }
 	if !slices.ContainsFunc(all, own) {
 		return nil
@@ -74,7 +74,7 @@ func (c *client) nameRoles(ctx context.Context, all []api.PersonView) error {
 }
 
 // findPerson finds somebody by id, by telephone number, or by a name that only one person has.
-func (c *client) findPerson(ctx context.Context, query string) (api.PersonView, error) {
+func (c *remote) findPerson(ctx context.Context, query string) (api.PersonView, error) {
 	if station, ok := strings.CutPrefix(query, string(api.KioskPerson(""))); ok {
 		return api.PersonView{PersonInfo: api.PersonInfo{ID: alerts.PersonID(query), Name: "the kiosk of " + station, Home: alerts.StationID(station)}}, nil
 	}
@@ -213,11 +213,7 @@ func (c peopleShowCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
-	var p struct {
-		api.PersonView
-		Login   string
-		Devices []api.DeviceView
-	}
+	var p api.PersonResponse
 	if err := at.get(ctx, "/v1/people/"+string(who.ID), &p); err != nil {
 		return explainProblem(err)
 	}
@@ -256,12 +252,8 @@ func (c peopleInviteCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
-	var i struct {
-		Link, Digits string
-		Until        alerts.Stamp
-		Inviter      *api.StationName
-	}
-	if err := at.post(ctx, "/v1/people/"+string(who.ID)+"/invitation", map[string]any{}, &i); err != nil {
+	var i api.InvitationResponse
+	if err := at.post(ctx, "/v1/people/"+string(who.ID)+"/invitation", struct{}{}, &i); err != nil {
 		return explainProblem(err)
 	}
 	page, _, _ := strings.Cut(i.Link, "#")

@@ -73,58 +73,70 @@ func (c peopleAddCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
-	form := map[string]any{"id": uuid.NewString(), "name": c.Name}
-	if err := c.fillForm(form, v, c.Home, c.Phone); err != nil {
+	given, err := c.parse(v, c.Home, c.Phone)
+	if err != nil {
 		return err
 	}
-	if len(c.PassOver) > 0 {
-		form["pass_over"] = c.PassOver
+	form := api.AddPersonRequest{
+		ID: uuid.NewString(), Home: given.Home, Name: c.Name, Phone: orZero(given.Phone), Grants: orZero(given.Grants), Skills: orZero(given.Skills),
+		PassOver: stationIDs(c.PassOver),
 	}
-	var t changedPerson
+	var t api.PersonChangeResponse
 	if err := at.post(ctx, "/v1/people", form, &t); err != nil {
 		return explainProblem(err)
 	}
-	t.print(to, "%s is added as %s", c.Name, t.Person)
+	printChanged(to, t.Kept, "%s is added as %s", c.Name, t.Person)
 	fmt.Fprintf(to.out, "next:  hive people invite %s\n", t.Person)
 	return nil
 }
 
-// changedPerson is a station's response to a change of a person.
-type changedPerson struct {
-	api.Submitted
-	Person alerts.PersonID
+func orZero[T any](p *T) (v T) {
+	if p != nil {
+		v = *p
+	}
+	return v
 }
 
-// print prints what was done, and whether it is in force already.
-func (t changedPerson) print(to console, done string, a ...any) {
+// printChanged prints what was done, and whether it is in force already.
+func printChanged(to console, k api.Kept, done string, a ...any) {
 	kept := "it takes effect once the county's record has it, for which too few stations are in reach now"
-	if t.Kept.Recorded {
+	if k.Recorded {
 		kept = "it counts from now on"
 	}
 	fmt.Fprintf(to.out, done+"; %s\n", append(a, kept)...)
 }
 
-// fillForm puts the given flags into a form.
-func (f grantFlags) fillForm(form map[string]any, v vocabulary, home, phone string) (err error) {
+// parse returns a change with what the flags, home and phone give; its other fields are unset.
+func (f grantFlags) parse(v vocabulary, home, phone string) (form api.ChangePersonRequest, _ error) {
 	if home != "" {
-		if form["home"], err = lookUp("station", home, v.stations); err != nil {
-			return err
+		id, err := lookUp("station", home, v.stations)
+		if err != nil {
+			return form, err
 		}
+		form.Home = alerts.StationID(id)
 	}
 	if phone != "" {
-		if form["phone"], err = sheet.Phone(phone); err != nil {
-			return err
+		number, err := sheet.Phone(phone)
+		if err != nil {
+			return form, err
 		}
+		form.Phone = &number
 	}
 	if len(f.Role) > 0 {
-		if form["grants"], err = v.parseGrants(f.grantText()); err != nil {
-			return err
+		grants, err := v.parseGrants(f.grantText())
+		if err != nil {
+			return form, err
 		}
+		form.Grants = &grants
 	}
 	if len(f.Skill) > 0 {
-		form["skills"], err = v.parseSkills(strings.Join(f.Skill, ","))
+		skills, err := v.parseSkills(strings.Join(f.Skill, ","))
+		if err != nil {
+			return form, err
+		}
+		form.Skills = &skills
 	}
-	return err
+	return form, nil
 }
 
 type peopleChangeCmd struct {
@@ -158,24 +170,30 @@ func (c peopleChangeCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
-	form := map[string]any{}
+	var bounded []alerts.Grant
 	if len(c.Role) == 0 && c.Area+c.Since+c.Until != "" {
-		if form["grants"], err = c.withBounds(grantsOf(who), v); err != nil {
+		if bounded, err = c.withBounds(grantsOf(who), v); err != nil {
 			return err
 		}
 	}
-	for field, value := range map[string]string{"name": c.Name, "login": c.Login} {
-		if value != "" {
-			form[field] = value
-		}
-	}
-	if err := c.fillForm(form, v, c.Home, c.Phone); err != nil {
+	form, err := c.parse(v, c.Home, c.Phone)
+	if err != nil {
 		return err
 	}
-	if len(form) == 0 {
+	if bounded != nil {
+		form.Grants = &bounded
+	}
+	if c.Name != "" {
+		form.Name = &c.Name
+	}
+	if c.Login != "" {
+		form.Login = &c.Login
+	}
+	if c.Name+c.Login+c.Home+c.Phone == "" && form.Grants == nil && form.Skills == nil {
 		return errors.New("nothing to change: use --name, --phone, --home, --role, --skill …")
 	}
-	return c.postChange(ctx, to, at, who, form, "changed")
+	form.ID, form.PassOver = uuid.NewString(), stationIDs(c.PassOver)
+	return at.changePerson(ctx, to, who, "", form, "changed")
 }
 
 // withBounds returns the roles with the bounds that flags give; the others stay.
@@ -203,25 +221,15 @@ func (f grantFlags) withBounds(has []alerts.Grant, v vocabulary) ([]alerts.Grant
 	return out, nil
 }
 
-// postChange posts a change of one person.
-func (f passOverFlag) postChange(ctx context.Context, to console, at *client, who api.PersonView, form map[string]any, done string) error {
-	form["id"] = uuid.NewString()
-	if len(f.PassOver) > 0 {
-		form["pass_over"] = f.PassOver
-	}
-	path := "/v1/people/" + string(who.ID)
-	if done == ended {
-		path += "/end"
-	}
-	var t changedPerson
-	if err := at.post(ctx, path, form, &t); err != nil {
+// changePerson posts a change to the path of one person, with a suffix.
+func (c *remote) changePerson(ctx context.Context, to console, who api.PersonView, suffix string, form any, done string) error {
+	var t api.PersonChangeResponse
+	if err := c.post(ctx, "/v1/people/"+string(who.ID)+suffix, form, &t); err != nil {
 		return explainProblem(err)
 	}
-	t.print(to, "%s (%s) is %s", who.Name, who.ID, done)
+	printChanged(to, t.Kept, "%s (%s) is %s", who.Name, who.ID, done)
 	return nil
 }
-
-const ended = "ended"
 
 type peopleEndCmd struct {
 	sessionFlags `embed:""`
@@ -241,25 +249,22 @@ refused. Without a flag all access ends and the person stays on the list; hive p
 func (c peopleEndCmd) Run(ctx context.Context, to console) error {
 	ctx, cancel := context.WithTimeout(ctx, recordTimeout+peopleTimeout)
 	defer cancel()
-	form := map[string]any{}
-	if len(c.Role) > 0 {
-		form["roles"] = c.Role
+	given := 0
+	for _, is := range []bool{len(c.Role) > 0, c.Device != "", c.SignOut, c.Erase} {
+		if is {
+			given++
+		}
 	}
-	if c.Device != "" {
-		form["device"] = c.Device
-	}
-	if c.SignOut {
-		form["sign_out"] = true
-	}
-	if len(form) > 1 || len(form) > 0 && c.Erase {
+	if given > 1 {
 		return errors.New("--role, --device, --sign-out and --erase cannot be combined")
 	}
 	at, err := c.signInForChange(ctx, to)
 	if err != nil {
 		return err
 	}
+	end := api.EndAccessRequest{ID: uuid.NewString(), Device: c.Device, SignOut: c.SignOut, PassOver: stationIDs(c.PassOver)}
 	if len(c.Role) > 0 {
-		if form["roles"], err = at.parseRoles(ctx, c.Role); err != nil {
+		if end.Roles, err = at.parseRoles(ctx, c.Role); err != nil {
 			return err
 		}
 	}
@@ -267,14 +272,14 @@ func (c peopleEndCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
-	if err := c.postChange(ctx, to, at, who, form, ended); err != nil || !c.Erase {
+	if err := at.changePerson(ctx, to, who, "/end", end, "ended"); err != nil || !c.Erase {
 		return err
 	}
-	return c.postChange(ctx, to, at, who, map[string]any{"remove": true}, "erased")
+	return at.changePerson(ctx, to, who, "", api.ChangePersonRequest{ID: uuid.NewString(), Remove: true, PassOver: end.PassOver}, "erased")
 }
 
 // parseRoles reads the names or ids of roles.
-func (c *client) parseRoles(ctx context.Context, words []string) (out []alerts.Role, err error) {
+func (c *remote) parseRoles(ctx context.Context, words []string) (out []alerts.Role, err error) {
 	v, err := c.vocabulary(ctx)
 	if err != nil {
 		return nil, err

@@ -106,13 +106,13 @@ func (c peopleAddCmd) addList(ctx context.Context, to console) error {
 
 // listDiff is what a list would change.
 type listDiff struct {
-	by             map[alerts.StationID][]personChange
+	by             map[alerts.StationID][]api.PersonForm
 	added, changed int
 	shown          [][]string // one row for each person on the list
 }
 
 func diffList(all []*listedPerson, known []api.PersonView, v vocabulary) listDiff {
-	d := listDiff{by: map[alerts.StationID][]personChange{}, shown: [][]string{{"line", "", "name", "roles", "station", "telephone", "skills"}}}
+	d := listDiff{by: map[alerts.StationID][]api.PersonForm{}, shown: [][]string{{"line", "", "name", "roles", "station", "telephone", "skills"}}}
 	for _, p := range all {
 		change, any := p.changeFrom(known)
 		what := "as it is"
@@ -246,21 +246,12 @@ func sameGrant(a, b alerts.Grant) bool {
 	return a.Role == b.Role && a.Area == b.Area && a.From.Equal(b.From) && a.Until.Equal(b.Until)
 }
 
-// personChange is one person in the request: of a registered one only what changes. Unchanged roles must be left out:
-// they would restore roles that were ended.
-type personChange struct {
-	Person alerts.PersonID `json:"person,omitempty"`
-	Name   *string         `json:"name,omitempty"`
-	Phone  *string         `json:"phone,omitempty"`
-	Grants *[]alerts.Grant `json:"grants,omitempty"`
-	Skills *[]string       `json:"skills,omitempty"`
-}
-
-// changeFrom returns what has to change for somebody to be as listed, and whether anything has.
-func (p *listedPerson) changeFrom(known []api.PersonView) (c personChange, any bool) {
+// changeFrom returns what has to change for somebody to be as listed, and whether anything has. Unchanged roles must be left
+// out: they would restore roles that were ended.
+func (p *listedPerson) changeFrom(known []api.PersonView) (c api.PersonForm, any bool) {
 	at := slices.IndexFunc(known, func(k api.PersonView) bool { return k.ID == p.id })
 	if at < 0 {
-		return personChange{Name: &p.name, Phone: &p.phone, Grants: &p.grants, Skills: &p.skills}, true
+		return api.PersonForm{Name: &p.name, Phone: &p.phone, Grants: &p.grants, Skills: &p.skills}, true
 	}
 	k := known[at]
 	c.Person = p.id
@@ -276,7 +267,7 @@ func (p *listedPerson) changeFrom(known []api.PersonView) (c personChange, any b
 	if !sameSet(p.skills, k.Skills, func(a, b string) bool { return a == b }) {
 		c.Skills = &p.skills
 	}
-	return c, c != personChange{Person: p.id}
+	return c, c != api.PersonForm{Person: p.id}
 }
 
 func sameSet[T any](a, b []T, same func(a, b T) bool) bool {
@@ -290,12 +281,9 @@ const listTimeout = time.Minute
 
 // send changes the registers of one station after the other. Each changes as a whole; after an error the same list can be
 // sent again, and skips what was done.
-func (c peopleAddCmd) send(ctx context.Context, to console, at *client, by map[alerts.StationID][]personChange) error {
+func (c peopleAddCmd) send(ctx context.Context, to console, at *remote, by map[alerts.StationID][]api.PersonForm) error {
 	for k, home := range slices.Sorted(maps.Keys(by)) {
-		form := map[string]any{"id": uuid.NewString(), "people": by[home]}
-		if len(c.PassOver) > 0 {
-			form["pass_over"] = c.PassOver
-		}
+		form := api.ChangePeopleRequest{ID: uuid.NewString(), People: by[home], PassOver: stationIDs(c.PassOver)}
 		ctx, cancel := context.WithTimeout(ctx, listTimeout)
 		var t api.Submitted
 		err := at.post(ctx, "/v1/stations/"+string(home)+"/people", form, &t)
@@ -303,7 +291,7 @@ func (c peopleAddCmd) send(ctx context.Context, to console, at *client, by map[a
 		if err != nil {
 			return fmt.Errorf("the people of %s: %w\n%d of %d stations are done; run the command again with the same list for the others", home, explainProblem(err), k, len(by))
 		}
-		changedPerson{Submitted: t}.print(to, "%s: %d people", home, len(by[home]))
+		printChanged(to, t.Kept, "%s: %d people", home, len(by[home]))
 	}
 	return nil
 }

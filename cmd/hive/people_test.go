@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/cmd/hive/internal/local"
 	"hivemesh/node"
 	"hivemesh/node/api"
 	"hivemesh/node/sheet"
@@ -27,7 +28,7 @@ func ownCounty(t *testing.T) (url, dir string) {
 	port, dir := freePorts(t), filepath.Join(t.TempDir(), "post")
 	out, err := hive(t, "init", "--dir", dir, "--county", "lianhe", "--title", "联合县", "--station", "lianhe-post", "--name", "联合派出所",
 		"--kind", "police_post", "--township", "联合镇", "--place", "116.52323,39.32811",
-		"--http", fmt.Sprintf("127.0.0.1:%d", port), "--mesh", fmt.Sprintf("127.0.0.1:%d", port+meshPortGap),
+		"--http", fmt.Sprintf("127.0.0.1:%d", port), "--mesh", fmt.Sprintf("127.0.0.1:%d", port+local.MeshPortGap),
 		"--kiosk", fmt.Sprintf("127.0.0.1:%d", port+100)) // the default, port-10, lies in another test's block
 	if err != nil {
 		t.Fatalf("%v\n%s", err, out)
@@ -45,11 +46,11 @@ func ownCounty(t *testing.T) (url, dir string) {
 		}
 	})
 	url = fmt.Sprintf("http://127.0.0.1:%d", port)
-	at, err := newClient(url, logins{})
+	at, err := newRemote(url, logins{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	until(t, 20*time.Second, "the station answers", func() bool { return at.get(t.Context(), "/v1/entry", &stationEntry{}) == nil })
+	until(t, 20*time.Second, "the station answers", func() bool { return at.get(t.Context(), "/v1/entry", &api.EntryResponse{}) == nil })
 	code := regexp.MustCompile(`/enrol#(\S+)`).FindStringSubmatch(out)
 	if code == nil {
 		t.Fatalf("no link for the first admin:\n%s", out)
@@ -232,7 +233,7 @@ func TestALargeCountysPeopleAreRead(t *testing.T) {
 		_ = json.NewEncoder(w).Encode(map[string]any{"people": all})
 	}))
 	defer station.Close()
-	c, err := newClient(station.URL, logins{})
+	c, err := newRemote(station.URL, logins{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -91,7 +91,7 @@ func TestACountyIsUpgradedStationByStation(t *testing.T) {
 	}
 	// draw imports a base map, which the older version does not know.
 	draw := func() error {
-		at := &client{url: s.url("hancun-post"), token: s.signIn("hancun-post", map[string]any{"person": "admin-yu"}), http: http.DefaultClient}
+		at := &remote{url: s.url("hancun-post"), token: s.signIn("hancun-post", map[string]any{"person": "admin-yu"}), http: http.DefaultClient}
 		road := `{"type":"Feature","properties":{"highway":"primary"},"geometry":{"type":"LineString","coordinates":[[116.5,39.3],[116.6,39.4]]}}`
 		_, err := at.sendMap(t.Context(), "", "invented", alerts.WGS84, []mapFile{{"roads.geojson", strings.NewReader(road)}})
 		return err

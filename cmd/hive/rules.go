@@ -131,7 +131,7 @@ func (b sessionFlags) setConfigPart(ctx context.Context, to console, f lossFlags
 		return err
 	}
 	var t api.Submitted
-	form := map[string]any{"id": uuid.NewString(), "text": text}
+	form := api.SetConfigRequest{ID: uuid.NewString(), Text: text}
 	post := func() error { // with a deadline of its own: the admin may read for long
 		ctx, cancel := context.WithTimeout(ctx, recordTimeout+statusWait)
 		defer cancel()
@@ -142,7 +142,7 @@ func (b sessionFlags) setConfigPart(ctx context.Context, to console, f lossFlags
 		if err := f.accept(to, p.Losses); err != nil {
 			return err
 		}
-		form["confirm"] = p.Confirm
+		form.Confirm = p.Confirm
 		err = post()
 	}
 	if err != nil {

@@ -15,6 +15,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/collectors"
 	"go.uber.org/zap"
 
+	"hivemesh/cmd/hive/internal/local"
 	"hivemesh/node"
 )
 
@@ -139,7 +140,7 @@ func start(cfg node.Config, log *zap.Logger, collector prometheus.Collector) (_ 
 			err = errors.Join(err, lock.release())
 		}
 	}()
-	if err := checkPorts(cfg); err != nil {
+	if err := local.CheckPorts(cfg); err != nil {
 		return nil, err
 	}
 	n, err := node.Open(cfg, log, collector, collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))

@@ -146,7 +146,7 @@ func loadKnown(ctx context.Context, from endpointFlags) (*alerts.CountyReference
 	if err != nil {
 		return nil, err
 	}
-	var stations struct{ Stations []api.StationView }
+	var stations api.StationsResponse
 	if err := at.get(ctx, "/v1/stations", &stations); err != nil {
 		return nil, at.noAnswer("stations", err)
 	}

@@ -9,8 +9,8 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
+	"hivemesh/cmd/hive/internal/local"
 	"hivemesh/node"
-	"hivemesh/node/api"
 )
 
 type tokenCmd struct {
@@ -61,16 +61,16 @@ func (c tokenCmd) newIdentity(data *node.CountyFile) (trust.Who, error) {
 // currentCell returns the cell for the new station, from the running station: that of the station it replaces, else its
 // township's. The county file only says how the county began.
 func (c tokenCmd) currentCell(ctx context.Context, at string, township string) alerts.CellID {
-	var now struct{ Cells []api.CellView }
-	if get(ctx, "http://"+at+"/v1/cells", &now) != nil {
+	cells, err := local.Client(at).Cells(ctx)
+	if err != nil {
 		return "" // the station does not run
 	}
-	for _, cell := range now.Cells {
+	for _, cell := range cells {
 		if cell.Into == "" && slices.Contains(cell.Stations, alerts.StationID(c.Replaces)) {
 			return cell.Cell
 		}
 	}
-	for _, cell := range now.Cells {
+	for _, cell := range cells {
 		if cell.Into == "" && township != "" && slices.Contains(cell.Townships, township) {
 			return cell.Cell
 		}

@@ -110,7 +110,7 @@ type topRow struct {
 }
 
 // lookAround asks a station for the others, and those for their metrics, which need no session.
-func lookAround(ctx context.Context, at *client) (county, error) {
+func lookAround(ctx context.Context, at *remote) (county, error) {
 	now := county{at: time.Now()}
 	ctx, cancel := context.WithTimeout(ctx, topWait)
 	defer cancel()
@@ -139,6 +139,9 @@ func lookAround(ctx context.Context, at *client) (county, error) {
 	return now, nil
 }
 
+// maxMetrics limits how much of a station's metrics is read.
+const maxMetrics = 64 << 20
+
 // ask reads the station's metrics. A station whose pages are open only on its own machine announces a loopback address,
 // where another one may answer here.
 func (r *topRow) ask(ctx context.Context, by *http.Client) {
@@ -152,7 +155,7 @@ func (r *topRow) ask(ctx context.Context, by *http.Client) {
 	}
 	defer resp.Body.Close()
 	parser := expfmt.NewTextParser(model.UTF8Validation)
-	families, err := parser.TextToMetricFamilies(io.LimitReader(resp.Body, maxResponse))
+	families, err := parser.TextToMetricFamilies(io.LimitReader(resp.Body, maxMetrics))
 	if err != nil || resp.StatusCode != http.StatusOK {
 		return
 	}

@@ -112,8 +112,8 @@ type vocabulary struct {
 }
 
 // vocabulary fetches them.
-func (c *client) vocabulary(ctx context.Context) (v vocabulary, err error) {
-	var stations struct{ Stations []api.StationInfo }
+func (c *remote) vocabulary(ctx context.Context) (v vocabulary, err error) {
+	var stations api.StationsResponse
 	if err := c.get(ctx, "/v1/stations", &stations); err != nil {
 		return v, err
 	}
@@ -137,10 +137,7 @@ func (c *client) vocabulary(ctx context.Context) (v vocabulary, err error) {
 			v.areas = append(v.areas, choice{f.Properties.ID, f.Properties.Name})
 		}
 	}
-	var rules struct {
-		Skills []alerts.Coded
-		Roles  []api.RoleView
-	}
+	var rules api.RulesResponse
 	if err := c.get(ctx, "/v1/rules", &rules); err != nil {
 		return v, err
 	}

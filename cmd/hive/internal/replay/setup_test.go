@@ -1,4 +1,4 @@
-package main
+package replay
 
 import (
 	"encoding/json"
@@ -16,9 +16,9 @@ func TestReplayWaitsForStartingStations(t *testing.T) {
 	asked := 0
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /v1/stations", func(w http.ResponseWriter, _ *http.Request) {
-		known := []api.StationInfo{{ID: "xinzhuang", Self: true, Alive: true}}
+		known := []api.StationView{{ID: "xinzhuang", Self: true, Alive: true}}
 		if asked++; asked > 2 {
-			known = append(known, api.StationInfo{ID: "zhangyong", Alive: true, URL: "http://127.0.0.1:1"})
+			known = append(known, api.StationView{ID: "zhangyong", Alive: true, URL: "http://127.0.0.1:1"})
 		}
 		json.NewEncoder(w).Encode(map[string]any{"stations": known})
 	})
@@ -48,13 +48,13 @@ func TestReplayReportsMissingStationsOnce(t *testing.T) {
 // A county that has just started may not know them yet.
 func TestReplayWaitsForListenersStations(t *testing.T) {
 	p := &player{
-		stations: map[string]api.StationInfo{"xinzhuang": {}}, people: map[string]api.PersonInfo{"vol-lin": {Home: "xinzhuang"}, "guard-luo": {Home: "works"}},
+		stations: map[string]api.StationView{"xinzhuang": {}}, people: map[string]api.PersonInfo{"vol-lin": {Home: "xinzhuang"}, "guard-luo": {Home: "works"}},
 		scenario: &scenario{Steps: []step{{By: "vol-lin", Station: "xinzhuang", Expect: expectation{HeardBy: []string{"vol-lin", "guard-luo"}, Silent: []string{"kiosk:zhangyong"}}}}},
 	}
 	if got := p.missing(); got == nil || !strings.Contains(got.Error(), `no station "works"`) || !strings.Contains(got.Error(), `no station "zhangyong"`) {
 		t.Errorf("got %v", got)
 	}
-	p.stations["works"], p.stations["zhangyong"] = api.StationInfo{}, api.StationInfo{}
+	p.stations["works"], p.stations["zhangyong"] = api.StationView{}, api.StationView{}
 	if got := p.missing(); got != nil {
 		t.Error(got)
 	}

@@ -1,4 +1,4 @@
-package main
+package bench
 
 import (
 	"bufio"
@@ -16,6 +16,8 @@ import (
 
 	"github.com/gorilla/websocket"
 	"golang.org/x/sync/errgroup"
+
+	"hivemesh/cmd/hive/internal/sleep"
 )
 
 // crowd is many connected sockets. It counts the alarms they get and keeps when each got its last one.
@@ -197,7 +199,7 @@ func (c *crowd) deliverAndSettle(ctx context.Context, alarms int, raise func(con
 	defer cancel()
 	for was := int64(-1); was != c.frames.Load(); {
 		was = c.frames.Load()
-		if err := sleepUntil(ctx, time.Now().Add(quietPeriod)); err != nil {
+		if err := sleep.For(ctx, quietPeriod); err != nil {
 			return 0, err
 		}
 		if c.frames.Load()-was < int64(len(c.heard)/5) { // receipts and the like go on

@@ -1,105 +1,48 @@
-package main
+package bench
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"slices"
-	"strings"
-	"sync"
 	"sync/atomic"
 	"time"
 
-	"github.com/gorilla/websocket"
 	"golang.org/x/sync/errgroup"
 
 	"hivemesh/alerts"
+	"hivemesh/cmd/hive/internal/sleep"
 	"hivemesh/node/api"
 )
 
 const (
-	benchCategory      = "help"                       // everybody near hears it, and its alarm never widens by itself
-	benchNote          = "老人在河边走失，穿灰色上衣，说话不清楚，家属在村口等" // what somebody writes in a hurry
-	benchInFlight      = 64
+	alertCategory      = "help"                       // everybody near hears it, and its alarm never widens by itself
+	alertNote          = "老人在河边走失，穿灰色上衣，说话不清楚，家属在村口等" // what somebody writes in a hurry
+	maxInFlight        = 64
 	burstAlarms        = 8
 	nearestDevices     = 50
 	quietPeriod        = 500 * time.Millisecond
 	deliveryTimeout    = 60 * time.Second // for the last socket to get an alarm
 	settleBeforeMemory = 5 * time.Second  // before memory is read
+	recordWait         = 10 * time.Second // for an event to be recorded
 	concurrentDials    = 64
 	alarmPrefix        = `{"type":"alarm",`
 	welcomePrefix      = `{"type":"welcome"`
 	deviceSpacing      = 0.1 / 111e3 // degrees of latitude between neighbouring devices: 10 cm
 )
 
-// benchClient keeps as many idle connections as there are requests in flight.
-var benchClient = &http.Client{
-	Transport: &http.Transport{MaxIdleConns: 2 * benchInFlight, MaxIdleConnsPerHost: 2 * benchInFlight},
-	Timeout:   reachTimeout + finalRecordTimeout,
+// httpClient keeps as many idle connections as there are requests in flight.
+var httpClient = &http.Client{
+	Transport: &http.Transport{MaxIdleConns: 2 * maxInFlight, MaxIdleConnsPerHost: 2 * maxInFlight},
+	Timeout:   requestTimeout,
 }
 
-func benchPost(ctx context.Context, url, token, prefer string, form, into any) error {
-	b, err := json.Marshal(form)
-	if err != nil {
-		return err
-	}
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, url, bytes.NewReader(b))
-	if err != nil {
-		return err
-	}
-	req.Header.Set("Content-Type", "application/json")
-	if token != "" {
-		req.Header.Set("Authorization", "Bearer "+token)
-	}
-	if prefer != "" {
-		req.Header.Set("Prefer", prefer)
-	}
-	res, err := benchClient.Do(req)
-	if err != nil {
-		return err
-	}
-	defer res.Body.Close()
-	text, err := io.ReadAll(io.LimitReader(res.Body, maxResponse))
-	if err != nil {
-		return err
-	}
-	if res.StatusCode >= http.StatusMultipleChoices {
-		return fmt.Errorf("%s: %s: %s", url, res.Status, text)
-	}
-	if into == nil {
-		return nil
-	}
-	return json.Unmarshal(text, into)
+// raise raises an alert; wait is how long the answer may wait for the record, note what somebody wrote, or empty.
+func (t *county) raise(ctx context.Context, by *sessions, wait time.Duration, note string) (api.Submitted, error) {
+	a, err := t.clients[raisingStation].WithToken(by.next()).WithWait(wait).Raise(ctx, api.RaiseRequest{Category: alertCategory, Note: note})
+	return a.Submitted, err
 }
-
-// signIn opens a session of a person, or of the kiosk if person is empty.
-func (t *benchCounty) signIn(ctx context.Context, station int, person string) (string, error) {
-	form := map[string]any{"person": person}
-	if person == "" {
-		form = map[string]any{"kiosk": true}
-	}
-	var s struct{ Token string }
-	err := benchPost(ctx, t.urls[station]+"/v1/session", "", "", form, &s)
-	return s.Token, err
-}
-
-// raise raises an alert; note is what somebody wrote, or empty.
-func (t *benchCounty) raise(ctx context.Context, by *sessions, prefer, note string) (api.Submitted, error) {
-	var taken api.Submitted
-	form := map[string]any{"category": benchCategory}
-	if note != "" {
-		form["note"] = note
-	}
-	err := benchPost(ctx, t.urls[raisingStation]+"/v1/alerts", by.next(), prefer, form, &taken)
-	return taken, err
-}
-
-// arrival is when the listening station sent the alarm of an incident, and when it showed the incident as recorded.
-type arrival struct{ alarm, recorded time.Time }
 
 // latencies are how long alerts took from the request on, sorted: until the other station sent the alarm, and until it
 // showed the incident as recorded.
@@ -111,7 +54,7 @@ type latencies struct {
 }
 
 // latency times alerts at a steady rate.
-func (b *bench) latency(ctx context.Context, t *benchCounty) error {
+func (b *bench) latency(ctx context.Context, t *county) error {
 	n := alertRate * 5
 	if b.quick {
 		n = alertRate * 2
@@ -141,45 +84,19 @@ func (b *bench) latency(ctx context.Context, t *benchCounty) error {
 
 // latencies raises n alerts at one station at a steady rate, every other with a note if notes, and times their arrival
 // at another.
-func (t *benchCounty) latencies(ctx context.Context, n int, notes bool) (l latencies, err error) {
+func (t *county) latencies(ctx context.Context, n int, notes bool) (l latencies, err error) {
 	kiosk, err := t.signInMany(ctx, raisingStation, "", raisingSessions)
 	if err != nil {
 		return l, err
 	}
-	desk, err := t.signIn(ctx, listeningStation, "disp-li")
+	desk, err := t.listen(ctx)
 	if err != nil {
 		return l, err
 	}
-	dialer := websocket.Dialer{Subprotocols: []string{liveSubprotocol}, HandshakeTimeout: reachTimeout}
-	ws, res, err := dialer.DialContext(ctx, "ws"+strings.TrimPrefix(t.urls[listeningStation], "http")+"/v1/live", nil)
-	if err != nil {
-		return l, err
-	}
-	res.Body.Close()
-	if err := ws.WriteJSON(api.HelloFrame{Type: "hello", Token: desk, Device: "bench-desk"}); err != nil {
-		return l, errors.Join(err, ws.Close())
-	}
-	var (
-		mu       sync.Mutex
-		arrivals = map[alerts.IncidentID]*arrival{}
-		ended    = make(chan struct{})
-	)
-	go func() {
-		defer close(ended)
-		for {
-			_, text, err := ws.ReadMessage()
-			if err != nil {
-				return
-			}
-			mu.Lock()
-			noteArrival(arrivals, text, time.Now())
-			mu.Unlock()
-		}
-	}()
-	defer func() { ws.Close(); <-ended }()
+	defer desk.stop()
 	// Warm-up, not measured: it opens the connections.
 	for range 20 {
-		taken, err := t.raise(ctx, kiosk, "", "")
+		taken, err := t.raise(ctx, kiosk, 0, "")
 		if err != nil {
 			return l, err
 		}
@@ -198,17 +115,17 @@ func (t *benchCounty) latencies(ctx context.Context, n int, notes bool) (l laten
 		begun[k] = time.Now()
 		note := ""
 		if notes && k%2 == 1 {
-			note = benchNote
+			note = alertNote
 		}
 		sending.Go(func() (err error) {
-			taken[k], err = t.raise(ctx, kiosk, "", note)
+			taken[k], err = t.raise(ctx, kiosk, 0, note)
 			return err
 		})
 	})
 	if err = errors.Join(err, sending.Wait()); err != nil {
 		return l, err
 	}
-	if err := sleepUntil(ctx, time.Now().Add(2*time.Second)); err != nil {
+	if err := sleep.For(ctx, 2*time.Second); err != nil {
 		return l, err
 	}
 	done, err := cpuTimes(t.pids)
@@ -216,15 +133,14 @@ func (t *benchCounty) latencies(ctx context.Context, n int, notes bool) (l laten
 		return l, err
 	}
 	l.cpu = (done - worked) / time.Duration(n)
-	mu.Lock()
-	defer mu.Unlock()
+	desk.stop()
 	for k := range taken {
 		l.raised = append(l.raised, taken[k].Incident)
 		first, recorded := &l.first, &l.recorded
 		if notes && k%2 == 1 {
 			first, recorded = &l.firstNoted, &l.recordedNoted
 		}
-		if s := arrivals[taken[k].Incident]; s != nil && !s.alarm.IsZero() {
+		if s := desk.arrivals[taken[k].Incident]; !s.alarm.IsZero() {
 			*first = append(*first, s.alarm.Sub(begun[k]))
 			if !s.recorded.IsZero() {
 				*recorded = append(*recorded, s.recorded.Sub(begun[k]))
@@ -237,41 +153,11 @@ func (t *benchCounty) latencies(ctx context.Context, n int, notes bool) (l laten
 	return l, nil
 }
 
-// noteArrival notes when an incident's first alarm came, and its first recorded state.
-func noteArrival(arrivals map[alerts.IncidentID]*arrival, frame []byte, now time.Time) {
-	note := func(in alerts.IncidentID) *arrival {
-		if arrivals[in] == nil {
-			arrivals[in] = &arrival{}
-		}
-		return arrivals[in]
-	}
-	if bytes.HasPrefix(frame, []byte(alarmPrefix)) {
-		var f api.AlarmFrame
-		if json.Unmarshal(frame, &f) == nil {
-			if s := note(f.Incident); s.alarm.IsZero() {
-				s.alarm = now
-			}
-		}
-	} else if bytes.HasPrefix(frame, []byte(`{"type":"incident",`)) {
-		var f struct {
-			Incident struct {
-				ID          alerts.IncidentID
-				Provisional bool
-			}
-		}
-		if json.Unmarshal(frame, &f) == nil && !f.Incident.Provisional {
-			if s := note(f.Incident.ID); s.recorded.IsZero() {
-				s.recorded = now
-			}
-		}
-	}
-}
-
 // paced calls f n times, alertRate times a second. Calls that are late follow at once.
 func paced(ctx context.Context, n int, f func(k int)) error {
 	start := time.Now()
 	for k := range n {
-		if err := sleepUntil(ctx, start.Add(time.Duration(k)*time.Second/alertRate)); err != nil {
+		if err := sleep.Until(ctx, start.Add(time.Duration(k)*time.Second/alertRate)); err != nil {
 			return err
 		}
 		f(k)
@@ -279,14 +165,14 @@ func paced(ctx context.Context, n int, f func(k int)) error {
 	return nil
 }
 
-// throughput counts the alerts recorded in a few seconds, with one request and with benchInFlight requests at a time.
-func (b *bench) throughput(ctx context.Context, t *benchCounty) error {
-	b.logf("alerts on the record, one at a time and %d in flight …", benchInFlight)
+// throughput counts the alerts recorded in a few seconds, with one request and with maxInFlight requests at a time.
+func (b *bench) throughput(ctx context.Context, t *county) error {
+	b.logf("alerts on the record, one at a time and %d in flight …", maxInFlight)
 	commits := 1 / b.commit.Seconds()
 	for _, load := range []struct {
 		what, note string
 		flight     int
-	}{{"alerts on the record, one at a time", "", 1}, {fmt.Sprintf("%d in flight", benchInFlight), "", benchInFlight}, {"with notes", benchNote, benchInFlight}} {
+	}{{"alerts on the record, one at a time", "", 1}, {fmt.Sprintf("%d in flight", maxInFlight), "", maxInFlight}, {"with notes", alertNote, maxInFlight}} {
 		rate, slowest, err := t.recordedPerSecond(ctx, load.flight, load.note, b.throughputTime())
 		if err != nil {
 			return err
@@ -304,13 +190,13 @@ func (b *bench) throughputTime() time.Duration {
 }
 
 // recordedPerSecond raises alerts for some time, so many at once, each until it is recorded.
-func (t *benchCounty) recordedPerSecond(ctx context.Context, flight int, note string, most time.Duration) (rate float64, slowest time.Duration, err error) {
+func (t *county) recordedPerSecond(ctx context.Context, flight int, note string, most time.Duration) (rate float64, slowest time.Duration, err error) {
 	kiosk, err := t.signInMany(ctx, raisingStation, "", raisingSessions)
 	if err != nil {
 		return 0, 0, err
 	}
 	return inFlight(flight, most, func() error {
-		taken, err := t.raise(ctx, kiosk, "wait=10", note)
+		taken, err := t.raise(ctx, kiosk, recordWait, note)
 		if err == nil && !taken.Kept.Recorded {
 			err = errors.New("an alert was not recorded within 10 s")
 		}

@@ -1,4 +1,4 @@
-package main
+package replay
 
 import (
 	"errors"
@@ -107,8 +107,8 @@ func (w *duration) UnmarshalYAML(unmarshal func(any) error) error {
 	return err
 }
 
-// readScenario reads a file, or the shipped scenario of that name, as UTF-8.
-func readScenario(name string) ([]byte, error) {
+// Read reads a file, or the shipped scenario of that name, as UTF-8.
+func Read(name string) ([]byte, error) {
 	text, err := textfile.ReadStrict(name)
 	b := []byte(text)
 	if errors.Is(err, fs.ErrNotExist) && !strings.ContainsAny(name, `/\`) {
@@ -118,19 +118,6 @@ func readScenario(name string) ([]byte, error) {
 		}
 	}
 	return b, err
-}
-
-// loadScenario reads a story; package month reads months.
-func loadScenario(name string) (*scenario, error) {
-	b, err := readScenario(name)
-	if err != nil {
-		return nil, err
-	}
-	s, err := parseScenario(b)
-	if err != nil {
-		return nil, fmt.Errorf("scenario %s: %w", name, err)
-	}
-	return s, nil
 }
 
 func shippedScenarios() []string {

@@ -1,4 +1,4 @@
-package main
+package bench
 
 import (
 	"context"
@@ -14,6 +14,9 @@ import (
 	"sync"
 	"syscall"
 	"time"
+
+	"hivemesh/cmd/hive/internal/local"
+	"hivemesh/cmd/hive/internal/sleep"
 )
 
 // NATS is a message broker: its core passes a message on and forgets it, JetStream keeps it with raft on several
@@ -40,7 +43,7 @@ type natsCluster struct {
 }
 
 func (b *bench) startNATS(ctx context.Context) (_ *natsCluster, err error) {
-	port, err := freeBenchPort()
+	port, err := freePort()
 	if err != nil {
 		return nil, err
 	}
@@ -49,9 +52,9 @@ func (b *bench) startNATS(ctx context.Context) (_ *natsCluster, err error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, err
 	}
-	routePort := func(n int) int { return port + n + meshPortGap }
+	routePort := func(n int) int { return port + n + local.MeshPortGap }
 	var routes []string
-	for n := range benchStations {
+	for n := range countySize {
 		routes = append(routes, fmt.Sprintf(`"nats://127.0.0.1:%d"`, routePort(n)))
 	}
 	ctx, cancel := context.WithCancel(ctx)
@@ -62,7 +65,7 @@ func (b *bench) startNATS(ctx context.Context) (_ *natsCluster, err error) {
 			c.stop()
 		}
 	}()
-	for n := range benchStations {
+	for n := range countySize {
 		conf := filepath.Join(dir, fmt.Sprintf("%d.conf", n))
 		text := fmt.Sprintf(natsConfig, n, port+n, filepath.Join(dir, strconv.Itoa(n)), routePort(n), strings.Join(routes, ", "))
 		if err := os.WriteFile(conf, []byte(text), 0o600); err != nil {
@@ -71,7 +74,7 @@ func (b *bench) startNATS(ctx context.Context) (_ *natsCluster, err error) {
 		cmd := exec.CommandContext(ctx, b.nats, "--config", conf, "--log", filepath.Join(dir, fmt.Sprintf("%d.log", n)))
 		cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 		cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
-		cmd.WaitDelay = childGrace
+		cmd.WaitDelay = local.Grace
 		if err := cmd.Start(); err != nil {
 			return nil, err
 		}
@@ -103,7 +106,7 @@ func (c *natsCluster) measure(ctx context.Context, n int, most time.Duration) (r
 	if err := to.subscribe("core", deliver); err != nil {
 		return r, err
 	}
-	if err := sleepUntil(ctx, time.Now().Add(quietPeriod)); err != nil { // until the other servers know of it
+	if err := sleep.For(ctx, quietPeriod); err != nil { // until the other servers know of it
 		return r, err
 	}
 	if r.core, err = timed(ctx, n, arrivals, func(k int) error { return from.publish("core", "", strconv.Itoa(k)+" "+body) }); err != nil {
@@ -111,11 +114,11 @@ func (c *natsCluster) measure(ctx context.Context, n int, most time.Duration) (r
 	}
 	// The servers need some seconds to elect a leader; until then they refuse.
 	for begin := time.Now(); ; {
-		err = from.api(ctx, "STREAM.CREATE."+natsStream, map[string]any{"name": natsStream, "subjects": []string{natsSubject}, "num_replicas": benchStations, "storage": "file", "retention": "limits", "discard": "old"})
+		err = from.api(ctx, "STREAM.CREATE."+natsStream, map[string]any{"name": natsStream, "subjects": []string{natsSubject}, "num_replicas": countySize, "storage": "file", "retention": "limits", "discard": "old"})
 		if err == nil || time.Since(begin) > natsStartTimeout {
 			break
 		}
-		if err := sleepUntil(ctx, time.Now().Add(retryDelay)); err != nil {
+		if err := sleep.For(ctx, retryDelay); err != nil {
 			return r, err
 		}
 	}
@@ -143,7 +146,7 @@ func (c *natsCluster) measure(ctx context.Context, n int, most time.Duration) (r
 	if err := to.unsubscribe(); err != nil {
 		return r, err
 	}
-	r.rate, _, err = inFlight(benchInFlight, most, func() error {
+	r.rate, _, err = inFlight(maxInFlight, most, func() error {
 		_, err := from.request(ctx, natsSubject, body)
 		return err
 	})
@@ -161,11 +164,11 @@ func (c *natsCluster) connect(ctx context.Context) (from, to *natsConn, err erro
 			}
 			from.close()
 		}
-		if late := sleepUntil(ctx, time.Now().Add(retryDelay)); late != nil {
+		if late := sleep.For(ctx, retryDelay); late != nil {
 			return nil, nil, errors.Join(err, late)
 		}
 	}
-	return from, to, sleepUntil(ctx, time.Now().Add(2*time.Second)) // the servers connect to each other meanwhile
+	return from, to, sleep.For(ctx, 2*time.Second) // the servers connect to each other meanwhile
 }
 
 // timed sends n messages that begin with their number, alertRate a second, and times their arrival.
@@ -208,15 +211,15 @@ func (b *bench) besideNATS(ctx context.Context) error {
 	for k := range rounds {
 		b.logf("beside NATS, round %d of %d …", k+1, rounds)
 		var ours latencies
-		if err := b.withCounty(ctx, func(ctx context.Context, t *benchCounty) (err error) {
+		if err := b.withCounty(ctx, func(ctx context.Context, t *county) (err error) {
 			ours, err = t.latencies(ctx, n, false)
 			return err
 		}); err != nil {
 			return err
 		}
 		var ourRate float64
-		if err := b.withCounty(ctx, func(ctx context.Context, t *benchCounty) (err error) {
-			ourRate, _, err = t.recordedPerSecond(ctx, benchInFlight, "", b.throughputTime())
+		if err := b.withCounty(ctx, func(ctx context.Context, t *county) (err error) {
+			ourRate, _, err = t.recordedPerSecond(ctx, maxInFlight, "", b.throughputTime())
 			return err
 		}); err != nil {
 			return err
@@ -244,7 +247,7 @@ func (b *bench) besideNATS(ctx context.Context) error {
 	b.row("first sight at another station, p50", first.ours(formatSeconds), "NATS core "+first.theirs(formatSeconds), first.ratio(), "≤ 2x")
 	b.row("the least for that: a bare relay that signs and checks", least.ours(formatSeconds), "NATS core "+least.theirs(formatSeconds), least.ratio(), "")
 	b.row("on the record there, p50", recorded.ours(formatSeconds), "JetStream "+recorded.theirs(formatSeconds), recorded.ratio(), "≤ 2x")
-	b.row(fmt.Sprintf("on the record, %d in flight", benchInFlight), rate.ours(perSecond), "JetStream "+rate.theirs(perSecond), rate.ratio(), "≥ 0.5x")
+	b.row(fmt.Sprintf("on the record, %d in flight", maxInFlight), rate.ours(perSecond), "JetStream "+rate.theirs(perSecond), rate.ratio(), "≥ 0.5x")
 	b.row("processor time of one, all three stations", cpu.ours(formatSeconds), "JetStream "+cpu.theirs(formatSeconds), cpu.ratio(), "≤ 2 ms")
 	b.notes = append(b.notes, fmt.Sprintf("NATS: three servers, streams of three replicas that sync each write. Median of each figure; each round (%d) measured both in turn.", rounds))
 	return nil

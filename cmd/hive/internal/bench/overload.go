@@ -1,4 +1,4 @@
-package main
+package bench
 
 import (
 	"context"
@@ -7,13 +7,14 @@ import (
 	"fmt"
 	"net"
 	"slices"
-	"strings"
 	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
 	"hivemesh/alerts"
+	"hivemesh/cmd/hive/internal/sleep"
+	"hivemesh/node/client"
 )
 
 const (
@@ -28,7 +29,7 @@ const (
 
 // overload measures deliveries beside sockets that do not read, under ten times the usual load, and when all devices
 // reconnect at once.
-func (b *bench) overload(ctx context.Context, t *benchCounty) error {
+func (b *bench) overload(ctx context.Context, t *county) error {
 	kiosk, err := t.signInMany(ctx, raisingStation, "", raisingSessions)
 	if err != nil {
 		return err
@@ -37,13 +38,13 @@ func (b *bench) overload(ctx context.Context, t *benchCounty) error {
 	if err != nil {
 		return err
 	}
-	addr, raised := strings.TrimPrefix(t.urls[listeningStation], "http://"), 0
+	addr, raised := t.addrs[listeningStation], 0
 	raise := func(ctx context.Context, alarms int) error {
 		raised += alarms
 		var sending errgroup.Group
 		sending.SetLimit(burstAlarms)
 		for range alarms {
-			sending.Go(func() error { _, err := t.raise(ctx, kiosk, "", ""); return err })
+			sending.Go(func() error { _, err := t.raise(ctx, kiosk, 0, ""); return err })
 		}
 		return sending.Wait()
 	}
@@ -66,12 +67,12 @@ func (b *bench) overload(ctx context.Context, t *benchCounty) error {
 	}
 	b.row(fmt.Sprintf("%d sockets beside %d that do not read: one alarm until the last has it", overloadSockets, stalledSockets),
 		formatMillis(beside), "without them "+formatMillis(calm), ratio(beside.Seconds(), calm.Seconds()), "≤ 1.1x")
-	incident, err := t.raise(ctx, kiosk, "wait=10", "")
+	incident, err := t.raise(ctx, kiosk, recordWait, "")
 	if err != nil {
 		return err
 	}
 	raised++
-	if err := sleepUntil(ctx, time.Now().Add(quietPeriod)); err != nil {
+	if err := sleep.For(ctx, quietPeriod); err != nil {
 		return err
 	}
 	flooded, moves, notes, err := b.underFlood(ctx, t, c, incident.Incident, raise)
@@ -93,7 +94,7 @@ func (c *crowd) medianDelivery(ctx context.Context, raise func(context.Context, 
 			return 0, err
 		}
 		took = append(took, one)
-		if err := sleepUntil(ctx, time.Now().Add(quietPeriod/2)); err != nil {
+		if err := sleep.For(ctx, quietPeriod/2); err != nil {
 			return 0, err
 		}
 	}
@@ -128,7 +129,7 @@ func (b *bench) withStalledReaders(ctx context.Context, c *crowd, addr string, a
 
 // underFlood measures deliveries while every device sends positions and notes are added to an incident. It returns the
 // rates of both, a second.
-func (b *bench) underFlood(ctx context.Context, t *benchCounty, c *crowd, incident alerts.IncidentID, raise func(context.Context, int) error) (took time.Duration, moves, notes float64, err error) {
+func (b *bench) underFlood(ctx context.Context, t *county, c *crowd, incident alerts.IncidentID, raise func(context.Context, int) error) (took time.Duration, moves, notes float64, err error) {
 	desk, err := t.signInMany(ctx, raisingStation, "disp-li", 4)
 	if err != nil {
 		return 0, 0, 0, err
@@ -142,7 +143,7 @@ func (b *bench) underFlood(ctx context.Context, t *benchCounty, c *crowd, incide
 	for k, conn := range c.conns {
 		flood.Go(func() error {
 			for n := 0; load.Err() == nil; n++ {
-				_ = sleepUntil(load, begun.Add(time.Duration(n)*time.Second/floodPositionRate+time.Duration(k)*time.Second/floodPositionRate/overloadSockets))
+				_ = sleep.Until(load, begun.Add(time.Duration(n)*time.Second/floodPositionRate+time.Duration(k)*time.Second/floodPositionRate/overloadSockets))
 				frame := fmt.Sprintf(`{"type":"position","place":{"lon":116.5,"lat":%.7f}}`, 39.32+float64(n%10)*deviceSpacing)
 				if err := writeMasked(conn, frame); err != nil {
 					return err
@@ -154,9 +155,9 @@ func (b *bench) underFlood(ctx context.Context, t *benchCounty, c *crowd, incide
 	}
 	flood.Go(func() error {
 		for n := 0; load.Err() == nil; n++ {
-			_ = sleepUntil(load, begun.Add(time.Duration(n)*time.Second/floodNoteRate))
-			form := map[string]any{"kind": alerts.KindNote, "words": "nothing new"}
-			if err := benchPost(load, t.urls[raisingStation]+"/v1/incidents/"+string(incident)+"/events", desk.next(), "", form, nil); err != nil && load.Err() == nil {
+			_ = sleep.Until(load, begun.Add(time.Duration(n)*time.Second/floodNoteRate))
+			note := client.Action{Body: &alerts.Note{Words: "nothing new"}}
+			if err := t.clients[raisingStation].WithToken(desk.next()).Post(load, client.EventsPath(incident), note, nil); err != nil && load.Err() == nil {
 				return err
 			}
 			noted.Add(1)

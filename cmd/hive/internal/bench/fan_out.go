@@ -1,13 +1,15 @@
-package main
+package bench
 
 import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"golang.org/x/sync/errgroup"
+
+	"hivemesh/cmd/hive/internal/sleep"
+	"hivemesh/node/client"
 )
 
 // fanOutResult is what delivering alarms to many sockets took: the median of several rounds.
@@ -74,8 +76,9 @@ func (b *bench) fanOutRaw(ctx context.Context, n, size int, coalesced bool) (f f
 		return f, err
 	}
 	defer raw.stop()
+	server := client.New("http://"+raw.live, client.Options{HTTP: httpClient})
 	return b.withCrowd(ctx, raw.live, nil, raw.cmd.Process.Pid, n, func(ctx context.Context, alarms int) error {
-		return benchPost(ctx, fmt.Sprintf("http://%s/fan?n=%d&size=%d&coalesced=%t", raw.live, alarms, size, coalesced), "", "", nil, nil)
+		return server.Post(ctx, fmt.Sprintf("/fan?n=%d&size=%d&coalesced=%t", alarms, size, coalesced), nil, nil)
 	})
 }
 
@@ -90,7 +93,7 @@ func (b *bench) withCrowd(ctx context.Context, addr string, as *sessions, pid, n
 		return fanOutResult{}, err
 	}
 	defer c.close()
-	if err := sleepUntil(ctx, time.Now().Add(settleBeforeMemory)); err != nil {
+	if err := sleep.For(ctx, settleBeforeMemory); err != nil {
 		return fanOutResult{}, err
 	}
 	after, err := residentMemory(pid)
@@ -114,7 +117,7 @@ func (b *bench) withCrowd(ctx context.Context, addr string, as *sessions, pid, n
 }
 
 // fanOutStation raises alerts at one station for sockets at another.
-func (b *bench) fanOutStation(ctx context.Context, t *benchCounty, n int) (f fanOutResult, err error) {
+func (b *bench) fanOutStation(ctx context.Context, t *county, n int) (f fanOutResult, err error) {
 	b.logf("%d sockets, a station …", n)
 	kiosk, err := t.signInMany(ctx, raisingStation, "", raisingSessions)
 	if err != nil {
@@ -124,11 +127,11 @@ func (b *bench) fanOutStation(ctx context.Context, t *benchCounty, n int) (f fan
 	if err != nil {
 		return f, err
 	}
-	return b.withCrowd(ctx, strings.TrimPrefix(t.urls[listeningStation], "http://"), crowd, t.pids[listeningStation], n, func(ctx context.Context, alarms int) error {
+	return b.withCrowd(ctx, t.addrs[listeningStation], crowd, t.pids[listeningStation], n, func(ctx context.Context, alarms int) error {
 		var sending errgroup.Group
 		for range alarms {
 			sending.Go(func() error {
-				_, err := t.raise(ctx, kiosk, "", "")
+				_, err := t.raise(ctx, kiosk, 0, "")
 				return err
 			})
 		}

@@ -1,9 +1,7 @@
-package main
+package replay
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
@@ -13,13 +11,15 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/cmd/hive/internal/sleep"
 	"hivemesh/node/api"
+	"hivemesh/node/client"
 )
 
 // discover finds the county's stations and people. Stations that have just started may not know each other yet, so it
 // tries again for a while if the scenario needs more.
 func (p *player) discover(ctx context.Context, urls []string) error {
-	p.stations, p.people = map[string]api.StationInfo{}, map[string]api.PersonInfo{}
+	p.stations, p.people = map[string]api.StationView{}, map[string]api.PersonInfo{}
 	return p.discoverUntil(ctx, urls, p.missing)
 }
 
@@ -38,7 +38,7 @@ func (p *player) discoverUntil(ctx context.Context, urls []string, missing func(
 		if missing == nil || time.Now().After(until) {
 			return missing
 		}
-		if err := sleepUntil(ctx, time.Now().Add(retryDelay)); err != nil {
+		if err := sleep.For(ctx, retryDelay); err != nil {
 			return err
 		}
 	}
@@ -85,11 +85,12 @@ func (p *player) missing() error {
 func (p *player) discoverAt(ctx context.Context, url string) error {
 	ctx, cancel := context.WithTimeout(ctx, reachTimeout)
 	defer cancel()
-	var stations struct{ Stations []api.StationInfo }
-	if err := get(ctx, url+"/v1/stations", &stations); err != nil {
+	c := clientFor(url)
+	stations, err := c.Stations(ctx)
+	if err != nil {
 		return err
 	}
-	for _, s := range stations.Stations {
+	for _, s := range stations {
 		if _, known := p.stations[string(s.ID)]; s.Self || !known && s.Alive {
 			if s.Self {
 				s.URL = url
@@ -97,12 +98,12 @@ func (p *player) discoverAt(ctx context.Context, url string) error {
 			p.stations[string(s.ID)] = s
 		}
 	}
-	var people struct{ People []api.PersonInfo }
-	if err := get(ctx, url+"/v1/people", &people); err != nil {
+	people, err := c.People(ctx)
+	if err != nil {
 		return err
 	}
-	for _, x := range people.People {
-		p.people[string(x.ID)] = x
+	for _, x := range people {
+		p.people[string(x.ID)] = x.PersonInfo
 	}
 	return nil
 }
@@ -139,69 +140,55 @@ func (p *player) addDevice(ctx context.Context, id string) error {
 	if p.devices[id] != nil {
 		return nil
 	}
-	d := &device{id: id, stoodDownAt: map[alerts.IncidentID]time.Time{}}
+	d := &device{id: id, feed: client.NewFeed("replay-"+id, client.FeedOptions{Timeout: reachTimeout}), stoodDownAt: map[alerts.IncidentID]time.Time{}}
 	if at, kiosk := strings.CutPrefix(id, byKiosk+":"); kiosk {
 		d.station, d.name = at, "kiosk"
 	} else if x, ok := p.people[id]; ok {
 		d.station, d.name = string(x.Home), x.Name
 	}
-	s, ok := p.stations[d.station]
-	if !ok {
+	if _, ok := p.stations[d.station]; !ok {
 		return fmt.Errorf("the county has no person or kiosk %q", id)
 	}
-	token, err := p.token(ctx, id, s.URL)
+	c, err := p.session(ctx, id, d.station)
 	if err != nil {
 		return err
 	}
-	d.url, d.token = s.URL, token
 	p.devices[id] = d
-	p.listening.Go(func() { d.run(ctx) })
+	p.listening.Go(func() { _ = d.feed.Run(ctx, c, d.handleFrame) }) // the expectations report a device that hears nothing
 	return nil
 }
 
-// token returns the session of a person or a kiosk, which it opens once.
-func (p *player) token(ctx context.Context, id, url string) (string, error) {
-	if t, ok := p.tokens[id]; ok {
-		return t, nil
-	}
-	form := map[string]any{"person": id}
-	if strings.HasPrefix(id, byKiosk+":") {
-		form = map[string]any{"kiosk": true}
-	}
-	var session struct {
-		Token string `json:"token"`
-	}
-	if err := p.post(ctx, url+"/v1/session", "", form, &session); err != nil {
-		return "", fmt.Errorf("sign in %s: %w", id, err)
-	}
-	p.tokens[id] = session.Token
-	return session.Token, nil
+// clientFor trusts no county's own web authority: a demo county is on this machine.
+func clientFor(url string) *client.Client {
+	return client.New(url, client.Options{HTTP: http.DefaultClient})
 }
 
-// post sends one request, again while the station cannot be reached: the client's id in the form makes that safe.
-func (p *player) post(ctx context.Context, url, token string, form, into any) error {
-	b, err := json.Marshal(form)
-	if err != nil {
-		return err
-	}
-	for until := time.Now().Add(reachTimeout); ; {
-		req, err := http.NewRequestWithContext(ctx, http.MethodPost, url, bytes.NewReader(b))
+// at returns a client for a station, without a session.
+func (p *player) at(station string) *client.Client { return clientFor(p.stations[station].URL) }
+
+// session returns a client for a station with the session of a person or a kiosk, which it opens once.
+func (p *player) session(ctx context.Context, id, station string) (*client.Client, error) {
+	c := p.at(station)
+	if _, ok := p.tokens[id]; !ok {
+		form := api.SignInForm{Person: alerts.PersonID(id)}
+		if strings.HasPrefix(id, byKiosk+":") {
+			form = api.SignInForm{Kiosk: true}
+		}
+		session, err := retry(ctx, func() (api.SessionBody, error) { return c.SignIn(ctx, form) })
 		if err != nil {
-			return err
+			return nil, fmt.Errorf("sign in %s: %w", id, err)
 		}
-		req.Header.Set("Content-Type", "application/json")
-		if token != "" {
-			req.Header.Set("Authorization", "Bearer "+token)
-		}
-		err = doRequest(http.DefaultClient, req, into) // without a county's own web authority: a demo county is on this machine
-		if !isUnreachable(err) || ctx.Err() != nil || time.Now().After(until) {
-			return err
-		}
-		time.Sleep(retryDelay)
+		p.tokens[id] = session.Token
 	}
+	return c.WithToken(p.tokens[id]), nil
 }
 
-func isUnreachable(err error) bool {
-	_, unreached := errors.AsType[*url.Error](err)
-	return unreached
+// retry makes a request, again while the station cannot be reached: the client's id in an event makes that safe.
+func retry[T any](ctx context.Context, request func() (T, error)) (T, error) {
+	for until := time.Now().Add(reachTimeout); ; time.Sleep(retryDelay) {
+		answer, err := request()
+		if _, unreached := errors.AsType[*url.Error](err); !unreached || ctx.Err() != nil || time.Now().After(until) {
+			return answer, err
+		}
+	}
 }

@@ -1,4 +1,4 @@
-package main
+package bench
 
 import (
 	"bufio"
@@ -91,7 +91,7 @@ func (c *natsConn) read(in *bufio.Reader) error {
 			return errors.New("nats-server: " + strings.TrimSpace(line))
 		case f[0] == "MSG" && len(f) >= 4: // subject, subscription, perhaps where to answer, size
 			size, err := strconv.Atoi(f[len(f)-1])
-			if err != nil || size < 0 || size > maxLogLine {
+			if err != nil || size < 0 || size > maxMessage {
 				return fmt.Errorf("nats-server sent %q", line)
 			}
 			body := make([]byte, size+len("\r\n"))

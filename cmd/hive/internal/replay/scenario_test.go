@@ -1,4 +1,4 @@
-package main
+package replay
 
 import (
 	"strings"
@@ -14,16 +14,16 @@ func TestShippedScenariosAreWellFormed(t *testing.T) {
 		t.Fatal("no scenario is shipped")
 	}
 	for _, name := range names {
-		b, err := readScenario(name)
+		b, err := Read(name)
 		if err != nil {
 			t.Fatal(err)
 		}
 		if month.IsScript(b) { // its own package reads it
 			continue
 		}
-		s, err := loadScenario(name)
+		s, err := parseScenario(b)
 		if err != nil {
-			t.Error(err)
+			t.Errorf("%s: %v", name, err)
 			continue
 		}
 		if last := time.Duration(s.Steps[len(s.Steps)-1].At); last >= 2*time.Hour {

@@ -1,8 +1,11 @@
-package main
+package bench
 
 import (
 	"context"
 	"sync/atomic"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 const (
@@ -31,14 +34,14 @@ func (s *sessions) forClient(k int) string {
 }
 
 // signInMany opens n sessions of a person, or of the kiosk if person is empty.
-func (t *benchCounty) signInMany(ctx context.Context, station int, person string, n int) (*sessions, error) {
+func (t *county) signInMany(ctx context.Context, station int, person alerts.PersonID, n int) (*sessions, error) {
 	s := &sessions{}
 	for range n {
-		token, err := t.signIn(ctx, station, person)
+		session, err := t.clients[station].SignIn(ctx, api.SignInForm{Person: person, Kiosk: person == ""})
 		if err != nil {
 			return nil, err
 		}
-		s.tokens = append(s.tokens, token)
+		s.tokens = append(s.tokens, session.Token)
 	}
 	return s, nil
 }

@@ -1,4 +1,4 @@
-package main
+package bench
 
 import (
 	"bufio"
@@ -19,6 +19,8 @@ import (
 	"time"
 
 	"github.com/gorilla/websocket"
+
+	"hivemesh/cmd/hive/internal/sleep"
 )
 
 // The bare relay is the least that a program costs which takes a request in one process and passes it on in another:
@@ -28,7 +30,8 @@ import (
 const (
 	// relaySize is about the size of an alert between stations, and of an alarm frame.
 	relaySize       = 600
-	relayHeaderSize = 4 // the length of the message
+	maxMessage      = 1 << 20 // bytes, of a relay and of NATS
+	relayHeaderSize = 4       // the length of the message
 )
 
 // relay takes requests and forwards their bodies to the other process.
@@ -49,7 +52,7 @@ func dialRelay(addr string, signed bool) (*relay, error) {
 }
 
 func (r *relay) forward(w http.ResponseWriter, req *http.Request) {
-	b, err := io.ReadAll(io.LimitReader(req.Body, maxLogLine))
+	b, err := io.ReadAll(io.LimitReader(req.Body, maxMessage))
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)
 		return
@@ -82,7 +85,7 @@ func (r *rawServer) serveRelay(l net.Listener, signed bool) {
 				if _, err := io.ReadFull(in, head); err != nil {
 					return
 				}
-				b := make([]byte, min(binary.BigEndian.Uint32(head), maxLogLine))
+				b := make([]byte, min(binary.BigEndian.Uint32(head), maxMessage))
 				if _, err := io.ReadFull(in, b); err != nil {
 					return
 				}
@@ -136,7 +139,7 @@ func relayTimes(ctx context.Context, n int, signed bool) ([]time.Duration, error
 	if err := ws.WriteMessage(websocket.TextMessage, []byte("{}")); err != nil {
 		return nil, err
 	}
-	if err := ws.SetReadDeadline(time.Now().Add(benchTimeout)); err != nil {
+	if err := ws.SetReadDeadline(time.Now().Add(runTimeout)); err != nil {
 		return nil, err
 	}
 	if _, _, err := ws.ReadMessage(); err != nil { // the welcome: from now on this socket gets what is relayed
@@ -144,7 +147,7 @@ func relayTimes(ctx context.Context, n int, signed bool) ([]time.Duration, error
 	}
 	body, list, start := bytes.Repeat([]byte("x"), relaySize), make([]time.Duration, n), time.Now()
 	for k := range list {
-		if err := sleepUntil(ctx, start.Add(time.Duration(k)*time.Second/alertRate)); err != nil {
+		if err := sleep.Until(ctx, start.Add(time.Duration(k)*time.Second/alertRate)); err != nil {
 			return nil, err
 		}
 		begin, sent := time.Now(), make(chan error, 1)
@@ -166,7 +169,7 @@ func postToRelay(ctx context.Context, url string, body []byte) error {
 	if err != nil {
 		return err
 	}
-	res, err := benchClient.Do(req)
+	res, err := httpClient.Do(req)
 	if err != nil {
 		return err
 	}

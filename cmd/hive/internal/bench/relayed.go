@@ -1,4 +1,4 @@
-package main
+package bench
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 
 	"hivemesh/node"
 	"hivemesh/node/api"
+	"hivemesh/node/client"
 )
 
 // closedPort is an address that refuses connections: a station that advertises it cannot be dialled.
@@ -54,9 +55,9 @@ func (b *bench) firstSight(ctx context.Context, hidden bool) (first []time.Durat
 			return nil, err
 		}
 	}
-	err = b.runCounty(ctx, cfgs, func(ctx context.Context, t *benchCounty) error {
+	err = b.runCounty(ctx, cfgs, func(ctx context.Context, t *county) error {
 		for _, k := range ends {
-			if err := waitForStation(ctx, t.urls[k], isRelayed); err != nil {
+			if err := waitForStation(ctx, t.clients[k], isRelayed); err != nil {
 				return err
 			}
 		}
@@ -68,7 +69,7 @@ func (b *bench) firstSight(ctx context.Context, hidden bool) (first []time.Durat
 }
 
 // isRelayed reports whether a station cannot be dialled and has a relay.
-func isRelayed(ctx context.Context, url string) bool {
-	var m api.MeshInfo
-	return get(ctx, url+"/v1/mesh", &m) == nil && m.Members[0].Reach == api.ReachRelayed && len(m.Members[0].Via) > 0
+func isRelayed(ctx context.Context, c *client.Client) bool {
+	m, err := c.Mesh(ctx)
+	return err == nil && m.Members[0].Reach == api.ReachRelayed && len(m.Members[0].Via) > 0
 }

@@ -1,4 +1,4 @@
-package main
+package bench
 
 import (
 	"cmp"
@@ -12,25 +12,27 @@ import (
 	"strconv"
 	"strings"
 	"sync"
-	"syscall"
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/cmd/hive/internal/local"
+	"hivemesh/cmd/hive/internal/sleep"
 	"hivemesh/node"
-	"hivemesh/node/api"
+	"hivemesh/node/client"
 )
 
-// benchCounty is a county of three running stations.
-type benchCounty struct {
-	ids  []alerts.StationID
-	urls []string
-	pids []int
+// county is a county of three running stations.
+type county struct {
+	ids     []alerts.StationID
+	addrs   []string         // of their HTTP listeners
+	clients []*client.Client // without a session
+	pids    []int
 
 	start time.Duration // the longest that a station took from its launch until it answered
 }
 
 // withCounty starts a new county, runs f with it and stops it.
-func (b *bench) withCounty(ctx context.Context, f func(context.Context, *benchCounty) error) error {
+func (b *bench) withCounty(ctx context.Context, f func(context.Context, *county) error) error {
 	cfgs, err := b.newCounty()
 	if err != nil {
 		return err
@@ -40,7 +42,7 @@ func (b *bench) withCounty(ctx context.Context, f func(context.Context, *benchCo
 
 // newCounty makes the directories of a county's stations.
 func (b *bench) newCounty() ([]node.Config, error) {
-	port, err := freeBenchPort()
+	port, err := freePort()
 	if err != nil {
 		return nil, err
 	}
@@ -49,16 +51,12 @@ func (b *bench) newCounty() ([]node.Config, error) {
 	if err != nil {
 		return nil, err
 	}
-	return cfgs[:benchStations], nil
+	return cfgs[:countySize], nil
 }
 
 // runCounty starts stations, runs f with them and stops them. They start in turn, so that each has the machine for its start, as
 // in a county.
-func (b *bench) runCounty(ctx context.Context, cfgs []node.Config, f func(context.Context, *benchCounty) error) error {
-	self, err := os.Executable()
-	if err != nil {
-		return err
-	}
+func (b *bench) runCounty(ctx context.Context, cfgs []node.Config, f func(context.Context, *county) error) error {
 	b.runs++
 	log, err := os.Create(filepath.Join(b.dir, fmt.Sprintf("stations-%d.log", b.runs)))
 	if err != nil {
@@ -69,17 +67,17 @@ func (b *bench) runCounty(ctx context.Context, cfgs []node.Config, f func(contex
 	var wg sync.WaitGroup
 	defer wg.Wait()
 	defer cancel(nil)
-	t := &benchCounty{}
+	t := &county{}
 	for _, cfg := range cfgs {
 		id := filepath.Base(cfg.Dir)
 		args := []string{"serve", "--config", filepath.Join(cfg.Dir, node.ConfigFile)}
 		if b.profile != "" {
 			args = append(args, "--cpu-profile", filepath.Join(b.profile, fmt.Sprintf("%d-%s.pprof", b.runs, id)))
 		}
-		cmd := exec.CommandContext(ctx, self, args...)
-		cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // Ctrl-C reaches only the parent, which sends SIGTERM
-		cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
-		cmd.WaitDelay = childGrace
+		var cmd *exec.Cmd
+		if cmd, err = local.Command(ctx, args...); err != nil {
+			return err
+		}
 		cmd.Stdout, cmd.Stderr = log, log
 		launched := time.Now()
 		if err := cmd.Start(); err != nil {
@@ -89,13 +87,14 @@ func (b *bench) runCounty(ctx context.Context, cfgs []node.Config, f func(contex
 			err := cmd.Wait()
 			if ctx.Err() == nil {
 				text, _ := os.ReadFile(log.Name())
-				cancel(fmt.Errorf("station %s ended (%s): %s", id, exitReason(err), strings.TrimSpace(string(text))))
+				cancel(fmt.Errorf("station %s ended (%s): %s", id, local.ExitReason(err), strings.TrimSpace(string(text))))
 			}
 		})
 		t.ids = append(t.ids, alerts.StationID(id))
-		t.urls = append(t.urls, "http://"+cfg.HTTP)
+		c := client.New("http://"+cfg.HTTP, client.Options{HTTP: httpClient})
+		t.addrs, t.clients = append(t.addrs, cfg.HTTP), append(t.clients, c)
 		t.pids = append(t.pids, cmd.Process.Pid)
-		if err = waitForStation(ctx, "http://"+cfg.HTTP, isAlive); err != nil {
+		if err = waitForStation(ctx, c, isAlive); err != nil {
 			break
 		}
 		t.start = max(t.start, time.Since(launched))
@@ -113,34 +112,34 @@ func (b *bench) runCounty(ctx context.Context, cfgs []node.Config, f func(contex
 }
 
 // waitReady waits until every station sees the others alive and knows the leader.
-func (t *benchCounty) waitReady(ctx context.Context) error {
-	for _, url := range t.urls {
-		if err := waitForStation(ctx, url, t.isReady); err != nil {
+func (t *county) waitReady(ctx context.Context) error {
+	for _, c := range t.clients {
+		if err := waitForStation(ctx, c, t.isReady); err != nil {
 			return err
 		}
 	}
-	return sleepUntil(ctx, time.Now().Add(2*time.Second)) // stations open their connections to each other meanwhile
+	return sleep.For(ctx, 2*time.Second) // stations open their connections to each other meanwhile
 }
 
 // waitForStation asks a station until it says yes.
-func waitForStation(ctx context.Context, url string, yes func(ctx context.Context, url string) bool) error {
-	ctx, cancel := context.WithTimeout(ctx, benchStartTimeout)
+func waitForStation(ctx context.Context, c *client.Client, yes func(ctx context.Context, c *client.Client) bool) error {
+	ctx, cancel := context.WithTimeout(ctx, startTimeout)
 	defer cancel()
-	for !yes(ctx, url) {
-		if err := sleepUntil(ctx, time.Now().Add(benchPoll)); err != nil {
-			return fmt.Errorf("station at %s did not get ready: %w", url, err)
+	for !yes(ctx, c) {
+		if err := sleep.For(ctx, startPoll); err != nil {
+			return fmt.Errorf("station at %s did not get ready: %w", c.URL(), err)
 		}
 	}
 	return nil
 }
 
-func isAlive(ctx context.Context, url string) bool {
-	return get(ctx, url+"/healthz", &struct{}{}) == nil
+func isAlive(ctx context.Context, c *client.Client) bool {
+	return c.Get(ctx, "/healthz", &struct{}{}) == nil
 }
 
-func (t *benchCounty) isReady(ctx context.Context, url string) bool {
-	var m api.MeshInfo
-	if get(ctx, url+"/v1/mesh", &m) != nil {
+func (t *county) isReady(ctx context.Context, c *client.Client) bool {
+	m, err := c.Mesh(ctx)
+	if err != nil {
 		return false
 	}
 	alive := 0
@@ -149,23 +148,23 @@ func (t *benchCounty) isReady(ctx context.Context, url string) bool {
 			alive++
 		}
 	}
-	return alive >= len(t.urls) && len(m.Cells) > 0 && m.Cells[0].Leader != ""
+	return alive >= len(t.clients) && len(m.Cells) > 0 && m.Cells[0].Leader != ""
 }
 
-// freeBenchPort finds a first port with enough free ones after it for a county.
-func freeBenchPort() (int, error) {
-	span := (benchPortsEnd - benchPorts) / benchPortStep
+// freePort finds a first port with enough free ones after it for a county.
+func freePort() (int, error) {
+	span := (lastPort - firstPort) / portStep
 	first := os.Getpid() % span
 	for k := range span {
-		port := benchPorts + (first+k)%span*benchPortStep
+		port := firstPort + (first+k)%span*portStep
 		free := true
-		for n := range benchStations {
+		for n := range countySize {
 			addr := func(p int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(p)) }
-			free = free && checkPorts(node.Config{HTTP: addr(port + n), Mesh: addr(port + n + meshPortGap)}) == nil
+			free = free && local.CheckPorts(node.Config{HTTP: addr(port + n), Mesh: addr(port + n + local.MeshPortGap)}) == nil
 		}
 		if free {
 			return port, nil
 		}
 	}
-	return 0, fmt.Errorf("no free ports between %d and %d", benchPorts, benchPortsEnd)
+	return 0, fmt.Errorf("no free ports between %d and %d", firstPort, lastPort)
 }

@@ -1,15 +1,12 @@
 package main
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"net"
 	"net/http"
 	"net/url"
@@ -21,6 +18,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node"
 	"hivemesh/node/api"
+	"hivemesh/node/client"
 )
 
 // Where commands send their requests without --url.
@@ -29,9 +27,6 @@ const (
 	urlEnv  = "HIVE_URL"
 	portEnv = "HIVE_PORT" // HTTP port of a station on this machine
 )
-
-// maxResponse limits how much of a response is read: 50,000 people with roles and numbers are about ten megabytes.
-const maxResponse = 64 << 20
 
 // endpointFlags say which station a command asks.
 type endpointFlags struct {
@@ -45,23 +40,23 @@ type sessionFlags struct {
 	Token         string `env:"HIVE_TOKEN" help:"A session token, instead of hive login and --as."`
 }
 
-// client sends a command's requests to one station. It knows which certificates to trust there and which session to
+// remote sends a command's requests to one station. It knows which certificates to trust there and which session to
 // use, and tells the user what to do when that has ended.
-type client struct {
+type remote struct {
 	url   string // without a slash at its end
 	login *login // the saved login at that address; nil: there is none
 	token string
 	http  *http.Client
 }
 
-// open returns a client for the station that flags, environment or a saved login name.
-func (a endpointFlags) open() (*client, error) {
+// open returns a remote for the station that flags, environment or a saved login name.
+func (a endpointFlags) open() (*remote, error) {
 	kept, err := loadLogins()
 	at, explicit := a.address(kept)
 	if err != nil && !explicit {
 		return nil, err
 	}
-	return newClient(at, kept)
+	return newRemote(at, kept)
 }
 
 // address returns where to ask, and whether flags or environment named it, rather than a saved login or the default.
@@ -78,13 +73,13 @@ func (a endpointFlags) address(kept logins) (at string, explicit bool) {
 	return demoURL, false
 }
 
-// newClient returns a client for an address, with the login saved for it.
-func newClient(at string, kept logins) (*client, error) {
+// newRemote returns a remote for an address, with the login saved for it.
+func newRemote(at string, kept logins) (*remote, error) {
 	at, err := stationURL(at)
 	if err != nil {
 		return nil, err
 	}
-	c := &client{url: at, login: kept.at(at)}
+	c := &remote{url: at, login: kept.at(at)}
 	root := ""
 	if c.login != nil {
 		root = c.login.Root
@@ -139,12 +134,11 @@ func httpClient(root string) (*http.Client, error) {
 		}
 		transport.TLSClientConfig = &tls.Config{RootCAs: pool}
 	}
-	// A redirect must not carry a password or token to another host.
-	return &http.Client{Transport: transport, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}, nil
+	return &http.Client{Transport: transport, CheckRedirect: client.NoRedirects}, nil
 }
 
-// signIn returns a client with a session: of --token, --as or the saved login.
-func (p sessionFlags) signIn(ctx context.Context) (*client, error) {
+// signIn returns a remote with a session: of --token, --as or the saved login.
+func (p sessionFlags) signIn(ctx context.Context) (*remote, error) {
 	if p.Token == "" && p.As != "" {
 		return p.signInAs(ctx)
 	}
@@ -164,14 +158,14 @@ func (p sessionFlags) signIn(ctx context.Context) (*client, error) {
 }
 
 // signInAs opens a session of a demo county, which asks for no proof.
-func (p sessionFlags) signInAs(ctx context.Context) (*client, error) {
+func (p sessionFlags) signInAs(ctx context.Context) (*remote, error) {
 	c, err := p.open()
 	if err != nil {
 		return nil, err
 	}
 	c.token, c.login = "", nil
-	var s struct{ Token string }
-	err = c.post(ctx, "/v1/session", map[string]any{"person": p.As}, &s)
+	var s api.SessionBody
+	err = c.post(ctx, "/v1/session", api.SignInForm{Person: alerts.PersonID(p.As)}, &s)
 	if is := (*api.Problem)(nil); errors.As(err, &is) && is.Code == "no_demo" {
 		return nil, fmt.Errorf("--as is for a demo county, which %s is not; use hive login %s", c.url, c.url)
 	}
@@ -183,7 +177,7 @@ func (p sessionFlags) signInAs(ctx context.Context) (*client, error) {
 }
 
 // signInForChange is signIn for a command that changes something: it prints which county that is.
-func (p sessionFlags) signInForChange(ctx context.Context, to console) (*client, error) {
+func (p sessionFlags) signInForChange(ctx context.Context, to console) (*remote, error) {
 	c, err := p.signIn(ctx)
 	if err != nil {
 		return nil, err
@@ -193,7 +187,7 @@ func (p sessionFlags) signInForChange(ctx context.Context, to console) (*client,
 }
 
 // announceChange prints which county is about to be changed, since it may not be the one that was meant.
-func (c *client) announceChange(ctx context.Context, to console) {
+func (c *remote) announceChange(ctx context.Context, to console) {
 	fmt.Fprintln(to.err, "changing", c.describeCounty(ctx))
 }
 
@@ -205,12 +199,12 @@ func announceChangeFrom(dir string, to console) {
 }
 
 // describeCounty names the county; a station of an older version, without /v1/entry, is named itself.
-func (c *client) describeCounty(ctx context.Context) string {
-	var at stationEntry
+func (c *remote) describeCounty(ctx context.Context) string {
+	var at api.EntryResponse
 	if c.get(ctx, "/v1/entry", &at) == nil && at.County != "" {
 		return fmt.Sprintf("%s, at %s (%s)", at.County, c.url, at.Station.Name)
 	}
-	var all struct{ Stations []api.StationInfo }
+	var all api.StationsResponse
 	if c.get(ctx, "/v1/stations", &all) == nil && len(all.Stations) > 0 {
 		return fmt.Sprintf("the county of %s, at %s", all.Stations[0].Name, c.url)
 	}
@@ -218,12 +212,12 @@ func (c *client) describeCounty(ctx context.Context) string {
 }
 
 // noAnswer wraps the error of a request for what.
-func (c *client) noAnswer(what string, err error) error {
+func (c *remote) noAnswer(what string, err error) error {
 	return fmt.Errorf("no %s from %s: %w (does a station run there? hive demo, hive serve)", what, c.url, err)
 }
 
 // get fetches one JSON document; a problem document becomes the error.
-func (c *client) get(ctx context.Context, path string, into any) error {
+func (c *remote) get(ctx context.Context, path string, into any) error {
 	err := c.do(ctx, http.MethodGet, path, nil, into)
 	if p := (*api.Problem)(nil); errors.As(err, &p) && p.Status == http.StatusUnauthorized && c.url == demoURL && c.token == "" {
 		// A proxy's requests come from loopback, too, so a station open to the network trusts only its kiosk's address.
@@ -235,81 +229,32 @@ func (c *client) get(ctx context.Context, path string, into any) error {
 	return err
 }
 
-// post sends a form as JSON; signed in, it waits until the change is recorded, for recordTimeout at most.
-func (c *client) post(ctx context.Context, path string, form, into any) error {
+// post sends a form as JSON.
+func (c *remote) post(ctx context.Context, path string, form, into any) error {
 	return c.do(ctx, http.MethodPost, path, form, into)
 }
 
-func (c *client) do(ctx context.Context, method, path string, form, into any) error {
-	var body io.Reader
-	if form != nil {
-		b, err := json.Marshal(form)
-		if err != nil {
-			return err
-		}
-		body = bytes.NewReader(b)
+// client returns the API client. Signed in, it waits until a change is recorded, for recordTimeout at most.
+func (c *remote) client() *client.Client {
+	station := client.New(c.url, client.Options{Token: c.token, HTTP: c.http})
+	if c.token == "" {
+		return station
 	}
-	req, err := http.NewRequestWithContext(ctx, method, c.url+path, body)
-	if err != nil {
-		return err
-	}
-	if form != nil {
-		req.Header.Set("Content-Type", "application/json")
-	}
-	if c.token != "" {
-		req.Header.Set("Authorization", "Bearer "+c.token)
-		if form != nil {
-			req.Header.Set("Prefer", fmt.Sprintf("wait=%d", int(recordTimeout.Seconds())))
-		}
-	}
-	err = doRequest(c.http, req, into)
+	return station.WithWait(recordTimeout)
+}
+
+// do sends one request, and adds to its error what the user can do.
+func (c *remote) do(ctx context.Context, method, path string, form, into any) error {
+	_, err := c.client().Call(ctx, method, path, form, into)
 	if p := (*api.Problem)(nil); errors.As(err, &p) && p.Status == http.StatusUnauthorized && c.login != nil {
 		return c.sessionEnded(err)
 	}
-	return err
+	return explainTLSError(err)
 }
 
 // sessionEnded tells the user how to renew a session that has ended.
-func (c *client) sessionEnded(why error) error {
+func (c *remote) sessionEnded(why error) error {
 	return fmt.Errorf("the session at %s has ended: %w\n  hive login %s opens another one", c.url, why, c.login.Name)
-}
-
-// get fetches one JSON document without a session.
-func get(ctx context.Context, url string, into any) error {
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
-	if err != nil {
-		return err
-	}
-	return doRequest(http.DefaultClient, req, into)
-}
-
-func doRequest(by *http.Client, req *http.Request, into any) error {
-	res, err := by.Do(req)
-	if err != nil {
-		return explainTLSError(err)
-	}
-	defer res.Body.Close()
-	b, err := io.ReadAll(io.LimitReader(res.Body, maxResponse))
-	if err != nil {
-		return err
-	}
-	if to, err := res.Location(); err == nil && res.StatusCode/100 == 3 {
-		return fmt.Errorf("%s redirects to %s://%s; use that address", req.URL.Host, to.Scheme, to.Host)
-	}
-	if res.StatusCode >= http.StatusMultipleChoices {
-		var p api.Problem
-		if json.Unmarshal(b, &p) == nil && p.Code != "" {
-			return &p
-		}
-		return fmt.Errorf("%s %s: %s", req.Method, req.URL, res.Status)
-	}
-	if into == nil {
-		return nil
-	}
-	if err := json.Unmarshal(b, into); err != nil {
-		return fmt.Errorf("%s %s: %w", req.Method, req.URL, err)
-	}
-	return nil
 }
 
 // explainTLSError adds what to do about a certificate that this machine does not trust.

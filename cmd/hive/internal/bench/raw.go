@@ -1,4 +1,4 @@
-package main
+package bench
 
 import (
 	"bufio"
@@ -16,26 +16,26 @@ import (
 	"strconv"
 	"strings"
 	"sync"
-	"syscall"
 
 	"github.com/gorilla/websocket"
-)
 
-// benchRawCmd is the raw limit as a process of its own: an echo server, and a websocket server on gorilla alone.
-// It ends when its standard input does, so it never outlives the process that started it.
-type benchRawCmd struct {
-	To     string `help:"Hand what POST /pass brings to the relay at this address." placeholder:"ADDR"`
-	Signed bool   `help:"Sign what is handed on, and check what is handed in."`
-}
+	"hivemesh/cmd/hive/internal/local"
+)
 
 const (
 	alertRate          = 200 // alerts a second
 	echoSize           = 64
-	maxRawMessages     = 64                            // messages in one request
+	maxRawMessages     = 64 // messages in one request
+	liveSubprotocol    = "hive.v1"
 	screenSubprotocols = "hive.v2, " + liveSubprotocol // what the screens offer
 )
 
-func (c benchRawCmd) Run(ctx context.Context, to console) error {
+// ServeRaw is the raw limit as a process of its own: an echo server, and a websocket server on gorilla alone. It prints
+// its addresses to out. Unless relayTo is empty, it hands what POST /pass brings to the relay at that address; signed:
+// with a signature, which it also checks on what is handed in.
+//
+// It ends when its standard input does, so it never outlives the process that started it.
+func ServeRaw(ctx context.Context, out io.Writer, relayTo string, signed bool) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	echo, err := net.Listen("tcp", "127.0.0.1:0")
@@ -68,9 +68,9 @@ func (c benchRawCmd) Run(ctx context.Context, to console) error {
 		return err
 	}
 	defer relayListener.Close()
-	go r.serveRelay(relayListener, c.Signed)
-	if c.To != "" {
-		on, err := dialRelay(c.To, c.Signed)
+	go r.serveRelay(relayListener, signed)
+	if relayTo != "" {
+		on, err := dialRelay(relayTo, signed)
 		if err != nil {
 			return err
 		}
@@ -80,7 +80,7 @@ func (c benchRawCmd) Run(ctx context.Context, to console) error {
 	srv := &http.Server{Handler: mux, ReadHeaderTimeout: reachTimeout}
 	go func() { _ = srv.Serve(live) }()
 	defer srv.Close()
-	fmt.Fprintln(to.out, echo.Addr(), live.Addr(), relayListener.Addr())
+	fmt.Fprintln(out, echo.Addr(), live.Addr(), relayListener.Addr())
 	go func() {
 		_, _ = io.Copy(io.Discard, os.Stdin)
 		cancel()
@@ -163,22 +163,19 @@ func (r *rawServer) writeCoalesced(n int, text []byte) error {
 	return nil
 }
 
-// rawProcess is a running benchRawCmd.
+// rawProcess is a process that runs ServeRaw.
 type rawProcess struct {
 	cmd               *exec.Cmd
 	stdin             io.Closer
 	echo, live, relay string
 }
 
-// startRaw starts a benchRawCmd.
+// startRaw starts a rawProcess.
 func startRaw(ctx context.Context, flags ...string) (*rawProcess, error) {
-	self, err := os.Executable()
+	cmd, err := local.Command(ctx, append([]string{"bench-raw"}, flags...)...)
 	if err != nil {
 		return nil, err
 	}
-	cmd := exec.CommandContext(ctx, self, append([]string{"bench-raw"}, flags...)...)
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
-	cmd.WaitDelay = childGrace
 	in, err := cmd.StdinPipe()
 	if err != nil {
 		return nil, err

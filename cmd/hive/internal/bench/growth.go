@@ -1,4 +1,4 @@
-package main
+package bench
 
 import (
 	"context"
@@ -8,8 +8,10 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"hivemesh/alerts"
+	"hivemesh/cmd/hive/internal/sleep"
 	"hivemesh/node"
 	"hivemesh/node/api"
+	"hivemesh/node/client"
 )
 
 const (
@@ -37,7 +39,7 @@ func (b *bench) growth(ctx context.Context) error {
 		return err
 	}
 	b.logf("%d incidents are raised and cancelled …", closed)
-	if err := b.runCounty(ctx, grown, func(ctx context.Context, t *benchCounty) error { return t.fill(ctx, closed) }); err != nil {
+	if err := b.runCounty(ctx, grown, func(ctx context.Context, t *county) error { return t.fill(ctx, closed) }); err != nil {
 		return err
 	}
 	var p99, start, memory comparison
@@ -68,7 +70,7 @@ func (b *bench) growth(ctx context.Context) error {
 
 // growthRound starts a county and times n alerts. It leaves none of them open.
 func (b *bench) growthRound(ctx context.Context, cfgs []node.Config, n int) (r growthRound, err error) {
-	err = b.runCounty(ctx, cfgs, func(ctx context.Context, t *benchCounty) error {
+	err = b.runCounty(ctx, cfgs, func(ctx context.Context, t *county) error {
 		r.start = t.start
 		for _, pid := range t.pids {
 			used, err := residentMemory(pid)
@@ -88,23 +90,22 @@ func (b *bench) growthRound(ctx context.Context, cfgs []node.Config, n int) (r g
 }
 
 // fill puts n incidents on the record that are over.
-func (t *benchCounty) fill(ctx context.Context, n int) error {
-	form := map[string]any{"category": "service", "place": map[string]any{"grid": t.ids[raisingStation]}}
+func (t *county) fill(ctx context.Context, n int) error {
+	alert := api.RaiseRequest{Category: "service", Place: &alerts.Place{Grid: string(t.ids[raisingStation])}}
 	return t.cancelEach(ctx, n, func(ctx context.Context, _ int, token string) (alerts.IncidentID, error) {
-		var taken api.Submitted
-		err := benchPost(ctx, t.urls[listeningStation]+"/v1/alerts", token, "", form, &taken)
+		taken, err := t.clients[listeningStation].WithToken(token).Raise(ctx, alert)
 		return taken.Incident, err
 	})
 }
 
 // cancelEach has a dispatcher cancel n incidents, and waits until the stations have nothing more to do.
-func (t *benchCounty) cancelEach(ctx context.Context, n int, incident func(ctx context.Context, k int, token string) (alerts.IncidentID, error)) error {
+func (t *county) cancelEach(ctx context.Context, n int, incident func(ctx context.Context, k int, token string) (alerts.IncidentID, error)) error {
 	desk, err := t.signInMany(ctx, listeningStation, "disp-li", raisingSessions)
 	if err != nil {
 		return err
 	}
 	sending, failed := errgroup.WithContext(ctx)
-	sending.SetLimit(benchInFlight)
+	sending.SetLimit(maxInFlight)
 	for k := 0; k < n && failed.Err() == nil; k++ {
 		sending.Go(func() error {
 			token := desk.forClient(k)
@@ -112,8 +113,8 @@ func (t *benchCounty) cancelEach(ctx context.Context, n int, incident func(ctx c
 			if err != nil {
 				return err
 			}
-			url := t.urls[listeningStation] + "/v1/incidents/" + string(in) + "/events"
-			return benchPost(failed, url, token, "wait=10", map[string]any{"kind": alerts.KindCancelled, "reason": "bench"}, nil)
+			cancelled := client.Action{Body: &alerts.Cancelled{Reason: "bench"}}
+			return t.clients[listeningStation].WithToken(token).WithWait(recordWait).Post(failed, client.EventsPath(in), cancelled, nil)
 		})
 	}
 	if err := sending.Wait(); err != nil {
@@ -123,13 +124,13 @@ func (t *benchCounty) cancelEach(ctx context.Context, n int, incident func(ctx c
 }
 
 // waitCalm waits for two seconds in which the stations do little.
-func (t *benchCounty) waitCalm(ctx context.Context) error {
+func (t *county) waitCalm(ctx context.Context) error {
 	for before := -time.Hour; ; {
 		now, err := cpuTimes(t.pids)
 		if err != nil || now-before < 2*calmCPU {
 			return err
 		}
-		if err := sleepUntil(ctx, time.Now().Add(2*time.Second)); err != nil {
+		if err := sleep.For(ctx, 2*time.Second); err != nil {
 			return err
 		}
 		before = now

@@ -1,4 +1,4 @@
-package main
+package bench
 
 import (
 	"context"
@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"hivemesh/cluster/record"
+	"hivemesh/cmd/hive/internal/sleep"
 )
 
 // measureRawLimits measures disk, loopback, relay and raft without a station.
@@ -87,7 +88,7 @@ func roundTripTimes(ctx context.Context, addr string, n int) ([]time.Duration, e
 	message, list := make([]byte, echoSize), make([]time.Duration, n)
 	start := time.Now()
 	for k := range list {
-		if err := sleepUntil(ctx, start.Add(time.Duration(k)*time.Second/alertRate)); err != nil {
+		if err := sleep.Until(ctx, start.Add(time.Duration(k)*time.Second/alertRate)); err != nil {
 			return nil, err
 		}
 		begin := time.Now()

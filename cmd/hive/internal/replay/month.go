@@ -1,4 +1,4 @@
-package main
+package replay
 
 import (
 	"cmp"
@@ -13,36 +13,31 @@ import (
 
 	"github.com/google/uuid"
 
+	"hivemesh/cmd/hive/internal/sleep"
 	"hivemesh/node/api"
 	"hivemesh/node/month"
 )
 
-// month plays a month against a running county, in the script's order but on the county's own clocks. It therefore checks
+// playMonth plays a month against a running county, in the script's order but on the county's own clocks. It therefore checks
 // how the incidents ended, not how long they took.
-func (c replayCmd) month(ctx context.Context, to console, b []byte) error {
-	s, err := month.Load(b)
-	if err != nil {
-		return fmt.Errorf("scenario %s: %w", c.Scenario, err)
-	}
+func playMonth(ctx context.Context, s *month.Script, o Options) error {
 	s = s.Untimed()
 	want, err := s.Count()
 	if err != nil {
 		return err
 	}
-	p := &player{stations: map[string]api.StationInfo{}, people: map[string]api.PersonInfo{}}
-	county := &monthCounty{begin: time.Now(), speed: cmp.Or(c.Speed, monthSpeed), urls: map[string]string{}}
-	if err := p.discoverUntil(ctx, c.URL, func() error { return county.missing(s, p) }); err != nil {
+	p := &player{stations: map[string]api.StationView{}, people: map[string]api.PersonInfo{}}
+	county := &monthCounty{begin: time.Now(), speed: cmp.Or(o.Speed, monthSpeed), urls: map[string]string{}}
+	if err := p.discoverUntil(ctx, o.URLs, func() error { return county.missing(s, p) }); err != nil {
 		return err
 	}
-	if at, err := newClient(c.URL[0], logins{}); err == nil {
-		at.announceChange(ctx, to)
-	}
-	fmt.Fprintf(to.out, "%s\n%s\n%d incidents in %d days, at %gx: in their order, on the county's own clock\n\n", s.Title, s.Note, len(s.Incidents), s.Days, county.speed)
+	o.Found()
+	fmt.Fprintf(o.Out, "%s\n%s\n%d incidents in %d days, at %gx: in their order, on the county's own clock\n\n", s.Title, s.Note, len(s.Incidents), s.Days, county.speed)
 	today := 0
 	played, err := month.Play(ctx, s, county, month.Options{Run: uuid.NewString()[:8] + "-", Before: func(at time.Duration) {
 		if d := int(at/(24*time.Hour)) + 1; d > today {
 			today = d
-			fmt.Fprintf(to.out, "day %d, after %s\n", d, time.Since(county.begin).Round(time.Second))
+			fmt.Fprintf(o.Out, "day %d, after %s\n", d, time.Since(county.begin).Round(time.Second))
 		}
 	}})
 	if err != nil {
@@ -57,18 +52,18 @@ func (c replayCmd) month(ctx context.Context, to console, b []byte) error {
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(to.out, "\nplayed in %s: %d events recorded, %d refused as expected\n", time.Since(county.begin).Round(time.Second), played.Accepted, played.Refused)
+	fmt.Fprintf(o.Out, "\nplayed in %s: %d events recorded, %d refused as expected\n", time.Since(county.begin).Round(time.Second), played.Accepted, played.Refused)
 	for _, why := range slices.Sorted(maps.Keys(played.Retries)) {
-		fmt.Fprintf(to.out, "%d retries: %s\n", played.Retries[why], why)
+		fmt.Fprintf(o.Out, "%d retries: %s\n", played.Retries[why], why)
 	}
 	for _, line := range seen.Count().Lines(false) {
-		fmt.Fprintln(to.out, line)
+		fmt.Fprintln(o.Out, line)
 	}
 	wrong := slices.Concat(played.Failures, s.Check(played, seen, false), want.Diff(seen.Count(), false), report)
 	if len(wrong) > 0 {
 		return fmt.Errorf("the county differs from the script in %d points:\n  %s", len(wrong), strings.Join(wrong, "\n  "))
 	}
-	fmt.Fprintln(to.out, "the county's figures match the script")
+	fmt.Fprintln(o.Out, "the county's figures match the script")
 	return nil
 }
 
@@ -91,7 +86,7 @@ func (m *monthCounty) Now() time.Duration {
 
 // Until implements month.County.
 func (m *monthCounty) Until(ctx context.Context, at time.Duration) error {
-	return sleepUntil(ctx, m.begin.Add(time.Duration(float64(at)/m.speed)))
+	return sleep.Until(ctx, m.begin.Add(time.Duration(float64(at)/m.speed)))
 }
 
 // Begin implements month.County.

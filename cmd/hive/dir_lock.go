@@ -1,0 +1,48 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+	"syscall"
+)
+
+const lockFile = "in-use"
+
+// dirLock reserves a directory for one process.
+type dirLock struct{ f *os.File }
+
+// lockDir locks dir for the use that is named in errors of others. The system releases it however the process dies.
+func lockDir(dir, use string) (*dirLock, error) {
+	if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) {
+		return nil, fmt.Errorf("there is no directory %s; hive init and hive join create a station", dir)
+	}
+	path := filepath.Join(dir, lockFile)
+	f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600)
+	readOnly := errors.Is(err, syscall.EROFS)
+	if readOnly { // a file system that was remounted read-only must not stop the station's alarms
+		f, err = os.Open(path)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if err := syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err != nil {
+		defer f.Close()
+		if !errors.Is(err, syscall.EWOULDBLOCK) {
+			return nil, fmt.Errorf("lock %s: %w", f.Name(), err)
+		}
+		by, _ := io.ReadAll(io.LimitReader(f, 200))
+		return nil, fmt.Errorf("directory %s is taken by %s; stop that one (Ctrl-C there), or work in another directory",
+			dir, strings.TrimSpace(string(by)))
+	}
+	if !readOnly && f.Truncate(0) == nil {
+		_, _ = fmt.Fprintf(f, "process %d (%s)\n", os.Getpid(), use) // best effort: the disk may be full
+	}
+	return &dirLock{f}, nil
+}
+
+func (l *dirLock) release() error { return l.f.Close() }
