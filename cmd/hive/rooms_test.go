@@ -88,11 +88,8 @@ func TestSubmitIsTheOnlyDoorForEvents(t *testing.T) {
 		}
 		for _, f := range parse(t, p.Dir, p.GoFiles) {
 			ast.Inspect(f, func(n ast.Node) bool {
-				if call, ok := n.(*ast.CallExpr); ok {
-					name := types.ExprString(call.Fun)
-					if strings.HasSuffix(name, "identity.Sign") || strings.HasSuffix(name, "peer.Put") {
-						doors[p.name()] = true
-					}
+				if signsOrPuts(n) {
+					doors[p.name()] = true
 				}
 				return true
 			})
@@ -104,4 +101,17 @@ func TestSubmitIsTheOnlyDoorForEvents(t *testing.T) {
 	if len(doors) != 1 || !doors["node/internal/submit"] {
 		t.Errorf("events can be made in %v, want node/internal/submit alone", slices.Sorted(maps.Keys(doors)))
 	}
+}
+
+// signsOrPuts reports whether n calls Identity.Sign or Peer.Put, or names the latter in an interface. Of a Sign it looks at
+// the arguments, not at the receiver, which may have any name.
+func signsOrPuts(n ast.Node) bool {
+	switch n := n.(type) {
+	case *ast.CallExpr:
+		name := types.ExprString(n.Fun)
+		return strings.HasSuffix(name, ".Sign") && len(n.Args) == 1 || strings.HasSuffix(name, "peer.Put")
+	case *ast.Field:
+		return len(n.Names) == 1 && n.Names[0].Name == "Put" && strings.Contains(types.ExprString(n.Type), "alerts.Event")
+	}
+	return false
 }
