@@ -65,6 +65,8 @@ var allowedImports = map[string][]string{
 
 	"node/internal/roomtest": {"alerts", "cluster", "cluster/disk", "cluster/documents", "cluster/gossip", "cluster/media", "cluster/pending",
 		"cluster/record", "cluster/trust", "cluster/wire", "node/internal/config", "node/internal/monitor"},
+	"node/internal/roomtest/lower": {"alerts", "cluster/disk", "node/internal/archive", "node/internal/attachments", "node/internal/county", "node/internal/durability",
+		"node/internal/people", "node/internal/roomtest", "node/internal/submit", "node/internal/view"},
 
 	"node/web/internal/strict":   {},
 	"node/web/internal/disclose": {"alerts", "node/api"},
