@@ -6,12 +6,14 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
 	"github.com/google/uuid"
 
 	"hivemesh/alerts"
+	"hivemesh/cluster/disk"
 	"hivemesh/node/api"
 	"hivemesh/node/web"
 )
@@ -174,28 +176,49 @@ func TestARevocationCountsWhileARegisterIsFetched(t *testing.T) {
 	})
 }
 
-// A county centre's register has half a megabyte, and two thousand stations store it, many over metered links.
-func TestAPartThatStaysTheSameIsNotSentAgain(t *testing.T) {
+// All stations but the newcomer's own, the leader among them, start with a disk that does not give her register.
+func TestAMissingRegisterSilencesNoAlarm(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
-		m.change(post, "xinzhuang", api.PersonChange{ID: "vol-lin", Phone: text("13800000002")})
-		inForce := func(version uint64) (r alerts.RegisterVersion) {
-			m.eventually(10*time.Second, "the version is in force and here", func() bool {
-				if d := m.nodes[post].peer.Directory(); d != nil {
-					r = d.Registers["xinzhuang"]
+		m.change(post, "zhangyong", api.PersonChange{ID: "p-new", Name: text("韩梅"), Grants: roles(alerts.Volunteer)})
+		m.everywhere("the newcomer is known", "p-new", func(_ alerts.Person, known bool) bool { return known })
+		others := []string{post, xinzhuang, caojiawu, works}
+		m.stop(zhangyong) // so that it does not become the leader
+		for _, name := range others {
+			m.bad[name].Fail(syscall.EIO, func(op disk.Op) bool { return op.Store == "people" && op.Kind == disk.OpRead })
+			m.stop(name)
+			m.start(name)
+		}
+		m.eventually(time.Minute, "another station leads", func() bool { return m.leader() != "" })
+		m.start(zhangyong)
+		m.eventually(time.Minute, "one record", m.agreed)
+
+		n := m.nodes[zhangyong]
+		by := alerts.Subject{Person: "p-new", Roles: []alerts.Role{alerts.Volunteer}, Station: "zhangyong", Kind: alerts.Village}
+		point := alerts.Point{Lon: 116.5, Lat: 39.32}
+		taken, err := n.Raise(m.t.Context(), by, "one", alerts.Raised{Category: "fire", Grade: alerts.Grade1, Place: alerts.Place{Point: &point}, Ring: 3000, Wanted: 3, Card: alerts.Card{What: "火情"}, Source: alerts.FromPatrol})
+		if err != nil {
+			m.t.Fatal(err)
+		}
+		m.eventually(5*time.Second, "it is on the record everywhere", func() bool {
+			for _, n := range m.nodes {
+				if i, ok := n.Incident(taken.Incident); !ok || !i.AlarmOpen() || i.Line(i.First).Provisional {
+					return false
 				}
-				return r.Version == version && m.nodes[post].people.InUse("xinzhuang") == version
-			})
-			return r
+			}
+			return true
+		})
+		step, err := n.Do(m.t.Context(), by, taken.Incident, "two", nil, &alerts.Responded{Step: alerts.KindOnScene})
+		if err != nil {
+			m.t.Fatal(err)
 		}
-		was := inForce(1)
-		m.change(post, "xinzhuang", api.PersonChange{ID: "vol-lin", Login: text("lin")})
-		is := inForce(2)
-		if is.Register != was.Register || is.Contacts != was.Contacts || is.Secrets == was.Secrets {
-			m.t.Errorf("a new login made it %+v of %+v", is, was)
+		time.Sleep(3 * time.Second)
+		if kept, _ := n.Kept(step.Event); kept.Recorded {
+			m.t.Errorf("judged without knowing who she is: %+v", kept)
 		}
-		m.change(post, "xinzhuang", api.PersonChange{ID: "vol-lin", Grants: roles(alerts.Informant)})
-		if last := inForce(3); last.Register == is.Register || last.Contacts != is.Contacts || last.Secrets != is.Secrets {
-			m.t.Errorf("a new role made it %+v of %+v", last, is)
+		for _, name := range others {
+			m.bad[name].Heal()
+			m.nodes[name].people.DirectoryChanged()
 		}
+		m.eventually(10*time.Second, "what waited counts", func() bool { kept, _ := n.Kept(step.Event); return kept.Counts() })
 	})
 }

@@ -49,3 +49,32 @@ func TestARefusalIsPublishedBeforeTheRecordedState(t *testing.T) {
 		t.Errorf("told %+v", told)
 	}
 }
+
+// An event with two texts is on disk only with both, and a station that says twice that it has it is one copy.
+func TestNoMoreIsClaimedThanWasTold(t *testing.T) {
+	id, texts := alerts.Hash{1}, []alerts.Hash{{2}, {3}}
+	k := New(func(api.Change) {})
+	k.SetSynced(id, true)
+	if kept, known := k.Kept(id); known {
+		t.Errorf("an event that was not made here is kept as %+v", kept)
+	}
+	k.Track(alerts.Event{ID: id}, texts)
+	for n, step := range []struct {
+		tell func()
+		want api.Kept
+	}{
+		{func() { k.SetSynced(id, true) }, api.Kept{TextsHereOnly: true}},
+		{func() { k.AttachmentSynced(id, texts[0]) }, api.Kept{TextsHereOnly: true}},
+		{func() { k.AttachmentSynced(id, texts[1]) }, api.Kept{Here: true, TextsHereOnly: true}},
+		{func() { k.AddCopy(id, "post") }, api.Kept{Here: true, Near: 1, TextsHereOnly: true}},
+		{func() { k.AddCopy(id, "post") }, api.Kept{Here: true, Near: 1, TextsHereOnly: true}},
+		{func() { k.AttachmentCopied(id, texts[0], "post") }, api.Kept{Here: true, Near: 1, TextsHereOnly: true}},
+		{func() { k.AttachmentCopied(id, texts[1], "post") }, api.Kept{Here: true, Near: 1}},
+		{func() { k.SetSynced(id, false) }, api.Kept{Near: 1}},
+	} {
+		step.tell()
+		if got, _ := k.Kept(id); got != step.want {
+			t.Errorf("after step %d it is kept as %+v, want %+v", n, got, step.want)
+		}
+	}
+}

@@ -154,11 +154,3 @@ func (r *Registry) Admits(who alerts.PersonID, device string, issued time.Time) 
 		return e.Device != "" && e.Device == device || e.SignedOut && !issued.After(e.At)
 	})
 }
-
-// InUse returns the version of a station's register that is complete here and in use; 0: none that was recorded.
-func (r *Registry) InUse(of alerts.StationID) uint64 {
-	if reg := r.current.Load().registers[of]; reg != nil && reg.complete {
-		return reg.set.Version
-	}
-	return 0
-}

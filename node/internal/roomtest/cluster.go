@@ -149,6 +149,15 @@ func (c *Cluster) AliveStations(alerts.CellID) (out []alerts.StationID) {
 	return out
 }
 
+// Revoke has the authority revoke a station.
+func (c *Cluster) Revoke(s alerts.StationID, why trust.Reason) {
+	c.t.Helper()
+	signed, err := c.Authority.Revoke(s, why)
+	c.must(err)
+	_, err = c.Keyring.ApplyRevocation(signed)
+	c.must(err)
+}
+
 // IsRevoked asks the keyring.
 func (c *Cluster) IsRevoked(s alerts.StationID) bool {
 	_, gone := c.Keyring.Revocation(s)

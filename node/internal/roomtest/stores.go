@@ -19,7 +19,7 @@ var errAlone = errors.New("no other station answers")
 
 func (c *Cluster) openStores() {
 	d, log := disk.WithFaults(c.Faults.Faults()), zap.NewNop()
-	c.attachments = documents.OpenAttachments(d, filepath.Join(c.Dir, "attachments"), log)
+	c.attachments = documents.OpenAttachments(d, c.Dir, log)
 	c.t.Cleanup(func() { _ = c.attachments.Close() })
 	c.registers = documents.OpenPeople(d, filepath.Join(c.Dir, "people"), log)
 	c.photos = media.OpenStore(d, filepath.Join(c.Dir, "photos"), log)
