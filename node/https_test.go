@@ -29,8 +29,6 @@ import (
 	"hivemesh/node/internal/config"
 )
 
-const village = "xinzhuang.yongqing.example"
-
 // realStation opens a county's first station on real sockets with free ports.
 func realStation(t *testing.T, alter func(*Config)) *Node {
 	t.Helper()
