@@ -130,7 +130,7 @@ type rooms struct {
 
 // newWeb makes the API and the screens. Nobody can reach them before serve.
 func (n *Node) newWeb() {
-	n.station = rooms{
+	all := rooms{
 		n.county, n.people, n.view, n.presence, n.attachments, n.door, n.maps, n.reads,
 		admin.New(admin.Config{
 			Peer: n.peer, County: n.county, People: n.people, View: n.view, Archive: n.archive, Attachments: n.attachments, Door: n.door,
@@ -141,6 +141,7 @@ func (n *Node) newWeb() {
 			View: n.view, Certs: n.certs, Server: n.server, Monitor: n.monitor,
 		}),
 	}
+	n.station, n.configChanges = all, all
 	cfg := web.Config{
 		Station: n.station, Demo: n.cfg.Demo, UI: ui.Files(), Manual: ui.Manual(), Now: n.peer.Now, Log: n.log.Named("web"),
 		Registry: n.monitor.Metrics(), County: n.identity.County, WebRoot: n.certs.WebRoot, Access: n.openAccess(), Text: n.notifier.Modem(),

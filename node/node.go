@@ -38,6 +38,7 @@ import (
 // Node is one running station. It has the methods of web.Station and web.ConfigChanges, which its rooms provide.
 type Node struct {
 	station
+	configChanges
 
 	cfg     Config
 	monitor *monitor.Monitor
@@ -71,11 +72,12 @@ type Node struct {
 	serving atomic.Pointer[web.Server] // web for the cluster's goroutines; nil until it is set
 }
 
-// station is all that package web asks of a station. Without ConfigChanges it would not say what a change takes away.
-type station interface {
-	web.Station
-	web.ConfigChanges
-}
+// Node embeds these under names that export no field. Without the second, a web.Server on a Node would not say what a change
+// takes away.
+type (
+	station       = web.Station
+	configChanges = web.ConfigChanges
+)
 
 // Open starts the station in cfg.Dir. collectors are process-wide metrics that the station's /metrics includes. On
 // error everything that was started is stopped again.
