@@ -280,3 +280,14 @@ func TestAFeedHidesNothingAndKeepsItsCursor(t *testing.T) {
 		t.Errorf("hellos %+v and %+v", first, second)
 	}
 }
+
+// Who works on an incident without full access gets a thread in place of the timeline; its bodies once failed to decode.
+func TestAThreadIsDecoded(t *testing.T) {
+	c := serve(t, func(w http.ResponseWriter, _ *http.Request) {
+		fmt.Fprint(w, `{"id":"a","thread":[{"kind":"note","body":{"words":"settled"}},{"kind":"later","body":{}}]}`)
+	})
+	got := must(c.Incident(t.Context(), "a"))(t).Thread
+	if len(got) != 2 || !cmp.Equal(got[0].Body, alerts.Body(&alerts.Note{Words: "settled"})) || got[1].Body != nil {
+		t.Errorf("got %+v", got)
+	}
+}
