@@ -188,7 +188,9 @@ func TestAMissingRegisterSilencesNoAlarm(t *testing.T) {
 			m.stop(name)
 			m.start(name)
 		}
-		m.eventually(time.Minute, "another station leads", func() bool { return m.leader() != "" })
+		m.eventually(time.Minute, "another station leads", func() bool {
+			return slices.ContainsFunc(others, func(s string) bool { return m.nodes[s].county.Leads("yongqing") })
+		})
 		m.start(zhangyong)
 		m.eventually(time.Minute, "one record", m.agreed)
 

@@ -15,7 +15,11 @@ import (
 func (m *mesh) loseTexts(at, incident string) {
 	m.t.Helper()
 	store := m.nodes[at].peer.Attachments()
-	for _, h := range m.nodes[at].attachments.Names(incidentID(incident), nil) {
+	stored, err := store.Of(incident)
+	if err != nil || len(stored) == 0 {
+		m.t.Fatalf("%d texts on disk, %v", len(stored), err)
+	}
+	for h := range stored {
 		if err := store.Delete(incident, h); err != nil {
 			m.t.Fatal(err)
 		}

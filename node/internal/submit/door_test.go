@@ -2,6 +2,7 @@ package submit
 
 import (
 	"errors"
+	"strconv"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -150,4 +151,25 @@ func TestAnAlarmDoesNotWaitForItsTexts(t *testing.T) {
 			t.Errorf("sent after %v, answered after %v: %+v, %v", sentAfter, took, taken.Kept, err)
 		}
 	})
+}
+
+// Two pending alerts are judged in the order of their hashes. A repetition that came first was not made, and its sender was
+// told that the alert was kept although its words were lost.
+func TestARepetitionOfAPendingAlertComesAfterIt(t *testing.T) {
+	d, c := doorAt(t, roomtest.Box)
+	for k := range 40 {
+		alert := c.Alert(volunteer, "fire")
+		alert.Note = "柴垛着火"
+		first, err := d.Raise(t.Context(), c.Subject(volunteer), strconv.Itoa(k), *alert)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if first.Event[0] > 0xd0 {
+			continue // few hashes are greater: maxSignings may not be enough
+		}
+		e := alerts.Event{Cell: roomtest.Cell, Incident: first.Incident, Actor: volunteer, Client: strconv.Itoa(k), Kind: alerts.KindRaised, Body: alert}
+		if _, err := d.makeRepetition(e, first.Event); err != nil {
+			t.Fatalf("alert %d: %v", k, err)
+		}
+	}
 }
