@@ -22,6 +22,9 @@ const (
 	evictPerTick = 2000
 	// recallTimeout is how long the disk is waited for. Whoever waits may hold up an alarm.
 	recallTimeout = 200 * time.Millisecond
+	// recheckArchived is for how long sweeps read the attachments of an archived incident again. What had to be deleted
+	// when it was archived is still there if the disk failed then, or the station stopped.
+	recheckArchived = 48 * time.Hour
 )
 
 // residence says which incidents have their attachments in memory. Store.mu guards it.
@@ -71,8 +74,8 @@ func (a *Store) listStored() {
 	a.loadFromDisk(alerts.DirectoryID)
 }
 
-// loadForSweep loads what is on disk, except of evicted incidents that are shown, and of archived ones that have been
-// checked since. It returns the archived incidents.
+// loadForSweep loads what is on disk, except of evicted incidents that are shown, and of those that were archived long
+// ago and have been checked since. It returns the archived incidents.
 func (a *Store) loadForSweep() (archived []alerts.IncidentID) {
 	for _, of := range a.texts.Attachments().Incidents() {
 		in := alerts.IncidentID(of)
@@ -80,14 +83,14 @@ func (a *Store) loadForSweep() (archived []alerts.IncidentID) {
 		if _, shown := a.view.Header(in); shown && evicted {
 			continue
 		}
-		_, is := a.view.Archived(in)
-		if is {
-			archived = append(archived, in)
-		}
-		if !is || evicted {
+		by, is := a.view.Archived(in)
+		if !is {
 			a.loadFromDisk(in)
+			continue
 		}
-		if is && evicted {
+		archived = append(archived, in)
+		if evicted || a.peer.Wall().Sub(by.At) < recheckArchived {
+			a.loadFromDisk(in)
 			a.noteClosed(in)
 		}
 	}

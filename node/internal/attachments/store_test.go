@@ -147,6 +147,25 @@ func TestACallersNumberIsForThoseWhoCallBack(t *testing.T) {
 	})
 }
 
+// The disk failed at the start, so the number was not in memory when its incident was archived.
+func TestASweepDeletesANumberThatArchivingMissed(t *testing.T) {
+	atPost(t, func(p post) {
+		in := p.fire()
+		number := p.record(roomtest.Box, volunteer, in, aCaller)[0]
+		doc, _ := p.cluster.Attachments().Document(string(in), number)
+		p.record(roomtest.Post, roomtest.Dispatcher, in, &alerts.Cancelled{Reason: "误报"})
+		p.record(roomtest.Post, roomtest.Dispatcher, in, &alerts.Archived{})
+		if _, err := p.cluster.Attachments().Put(string(in), doc); err != nil || !p.onDisk(in, number) {
+			p.t.Fatal("the number is not on disk:", err)
+		}
+		time.Sleep(sweepEvery)
+		p.Sweep()
+		if p.onDisk(in, number) {
+			p.t.Error("the number is kept after a sweep")
+		}
+	})
+}
+
 // Every station reads the hashes in the record, and can name any of them in an event.
 func TestAnIncidentShowsNoTextsOfAnother(t *testing.T) {
 	atPost(t, func(p post) {
