@@ -308,7 +308,11 @@ func (s *Attachments) Of(of string) (map[alerts.Hash]Stored, error) {
 
 // Each calls f with every attachment.
 func (s *Attachments) Each(f func(doc []byte) error) error {
-	for _, in := range s.Incidents() {
+	incidents, err := s.incidents()
+	if err != nil {
+		return err
+	}
+	for _, in := range incidents {
 		list, err := s.Of(in)
 		if err != nil {
 			return err
@@ -322,9 +326,17 @@ func (s *Attachments) Each(f func(doc []byte) error) error {
 	return nil
 }
 
-// Incidents lists the incidents that have attachments here.
-func (s *Attachments) Incidents() (out []string) {
-	err := s.view(func(b *bbolt.Bucket) error {
+// Incidents lists the incidents that have attachments here. If the disk fails, the list is incomplete.
+func (s *Attachments) Incidents() []string {
+	out, err := s.incidents()
+	if err != nil {
+		s.log.Warn("attachments cannot be read", zap.Error(err))
+	}
+	return out
+}
+
+func (s *Attachments) incidents() (out []string, err error) {
+	err = s.view(func(b *bbolt.Bucket) error {
 		c := b.Cursor()
 		for key, _ := c.First(); key != nil; {
 			of, _, _ := bytes.Cut(key, []byte("/"))
@@ -333,10 +345,7 @@ func (s *Attachments) Incidents() (out []string) {
 		}
 		return nil
 	})
-	if err != nil {
-		s.log.Warn("attachments cannot be read", zap.Error(err))
-	}
-	return out
+	return out, err
 }
 
 func (s *Attachments) isOpen() bool {
