@@ -181,14 +181,14 @@ func (c *County) Place(id alerts.StationID) (StationEntry, bool) {
 // to the grid workers whose home station lies in it.
 func (c *County) Territory() *alerts.Territory {
 	t := alerts.Territory{Note: c.Note}
-	county := alerts.Area{ID: c.Name, Name: cmp.Or(c.Title, c.Name), Kind: alerts.AreaCounty}
+	county := alerts.Area{ID: c.areaID(c.Name), Name: cmp.Or(c.Title, c.Name), Kind: alerts.AreaCounty}
 	t.Areas = append(t.Areas, county)
 	for _, g := range c.Grids {
 		parent := county.ID
 		if g.Township != "" {
-			parent = g.Township
-			if !slices.ContainsFunc(t.Areas, func(a alerts.Area) bool { return a.ID == g.Township }) {
-				t.Areas = append(t.Areas, alerts.Area{ID: g.Township, Name: g.Township, Kind: alerts.AreaTownship, Parent: county.ID})
+			parent = c.areaID(g.Township)
+			if !slices.ContainsFunc(t.Areas, func(a alerts.Area) bool { return a.ID == parent }) {
+				t.Areas = append(t.Areas, alerts.Area{ID: parent, Name: g.Township, Kind: alerts.AreaTownship, Parent: county.ID})
 			}
 		}
 		centre := g.Place
@@ -198,6 +198,14 @@ func (c *County) Territory() *alerts.Territory {
 		t.Landmarks = append(t.Landmarks, alerts.Landmark{Name: l.Name, Kind: l.Kind, Point: l.Place})
 	}
 	return t.Indexed()
+}
+
+// areaID returns the id of the county's or a township's area: its name, unless a grid has that id and would lie in itself.
+func (c *County) areaID(name string) string {
+	for slices.ContainsFunc(c.Grids, func(g gridEntry) bool { return g.ID == name }) {
+		name += "-area"
+	}
+	return name
 }
 
 func (c *County) livingIn(g gridEntry) (own []alerts.PersonID) {
