@@ -1,20 +1,17 @@
 package client_test
 
 import (
-	"context"
 	"errors"
 	"net"
 	"net/http"
 	"os"
 	"path/filepath"
-	"time"
 
 	"go.uber.org/zap"
 
 	"hivemesh/cluster/trust"
 	"hivemesh/configs"
 	"hivemesh/node"
-	"hivemesh/node/client"
 )
 
 const county = `
@@ -30,7 +27,8 @@ people:
   - {id: vol-lin, name: Lin, roles: [volunteer], home: hancun-post}
 `
 
-// startStation runs a demo county of one station on free ports, until stop is called.
+// startStation runs a demo county of one station on free ports, until stop is called. It has no leader at first:
+// a change that is sent WithWait waits for one.
 func startStation() (url string, stop func() error, err error) {
 	dir, err := os.MkdirTemp("", "hive-client-")
 	if err != nil {
@@ -58,18 +56,5 @@ func startStation() (url string, stop func() error, err error) {
 		http.DefaultClient.CloseIdleConnections()
 		return errors.Join(n.Close(), os.RemoveAll(dir))
 	}
-	if err := awaitLeader(client.New(url, client.Options{})); err != nil {
-		return "", nil, errors.Join(err, stop())
-	}
 	return url, stop, nil
-}
-
-func awaitLeader(c *client.Client) error {
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
-	defer cancel()
-	for ; ; time.Sleep(20 * time.Millisecond) {
-		if m, err := c.Mesh(ctx); err != nil || len(m.Cells) > 0 && m.Cells[0].Leader != "" {
-			return err
-		}
-	}
 }
