@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"fmt"
@@ -21,6 +22,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/client"
 )
 
 type topCmd struct {
@@ -139,24 +141,16 @@ func lookAround(ctx context.Context, at *remote) (county, error) {
 	return now, nil
 }
 
-// maxMetrics limits how much of a station's metrics is read.
-const maxMetrics = 64 << 20
-
 // ask reads the station's metrics. A station whose pages are open only on its own machine announces a loopback address,
 // where another one may answer here.
 func (r *topRow) ask(ctx context.Context, by *http.Client) {
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, r.member.HTTP+"/metrics", nil)
-	if err != nil {
+	var text []byte
+	if client.New(r.member.HTTP, client.Options{HTTP: by}).Get(ctx, "/metrics", &text) != nil {
 		return
 	}
-	resp, err := by.Do(req)
-	if err != nil {
-		return
-	}
-	defer resp.Body.Close()
 	parser := expfmt.NewTextParser(model.UTF8Validation)
-	families, err := parser.TextToMetricFamilies(io.LimitReader(resp.Body, maxMetrics))
-	if err != nil || resp.StatusCode != http.StatusOK {
+	families, err := parser.TextToMetricFamilies(bytes.NewReader(text))
+	if err != nil {
 		return
 	}
 	station, figures := "", map[string]float64{}

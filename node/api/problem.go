@@ -52,6 +52,7 @@ func (p *Problem) GetHeaders() http.Header { return p.Header }
 // ContentType implements huma.ContentTypeFilter.
 func (p *Problem) ContentType(string) string { return "application/problem+json" }
 
+// NewProblem returns a problem with a stable code, what happened, and what to do about it.
 func NewProblem(status int, code, detail, do string) *Problem {
 	return &Problem{
 		Type: "/docs#problem-" + code, Title: http.StatusText(status), Status: status,
@@ -59,6 +60,7 @@ func NewProblem(status int, code, detail, do string) *Problem {
 	}
 }
 
+// At names the part of the request that is wrong, and returns p.
 func (p *Problem) At(where string) *Problem {
 	p.Where = where
 	return p

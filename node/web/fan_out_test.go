@@ -9,7 +9,7 @@ import (
 	"hivemesh/node/web/internal/live"
 )
 
-// The state of a new alarm waits for its record, and for no longer than withholdFor. The alarm does not wait.
+// The state of a new alarm waits for its record, and for no longer than live.WithholdFor. The alarm does not wait.
 func TestANewAlarmIsShownOnceWhenItsRecordIsQuick(t *testing.T) {
 	inTown(t, func(t *testing.T, v *town) {
 		p, kiosk := v.connect("xinzhuang", "volunteer", "d1"), v.signIn("xinzhuang", "kiosk")

@@ -32,7 +32,7 @@ func (s *peopleServer) workOf(asker alerts.Subject, p alerts.Person) *api.Person
 	return w
 }
 
-// unstaffed returns the departments that have nobody for an incident's place.
+// unstaffedFor returns the departments that have nobody for an incident's place.
 func unstaffedFor(county County, i *alerts.Incident) (out []alerts.Role) {
 	rules, people := county.Rules(), alerts.OfDepartments(county.People())
 	for _, role := range sortedKeys(rules.Roles) {

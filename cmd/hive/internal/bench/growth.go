@@ -118,7 +118,7 @@ func (t *county) cancelEach(ctx context.Context, n int, incident func(ctx contex
 		})
 	}
 	if err := sending.Wait(); err != nil {
-		return err
+		return t.failedAt(listeningStation, err)
 	}
 	return t.waitCalm(ctx)
 }

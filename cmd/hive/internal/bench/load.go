@@ -41,7 +41,15 @@ var httpClient = &http.Client{
 // raise raises an alert; wait is how long the answer may wait for the record, note what somebody wrote, or empty.
 func (t *county) raise(ctx context.Context, by *sessions, wait time.Duration, note string) (api.Submitted, error) {
 	a, err := t.clients[raisingStation].WithToken(by.next()).WithWait(wait).Raise(ctx, api.RaiseRequest{Category: alertCategory, Note: note})
-	return a.Submitted, err
+	return a.Submitted, t.failedAt(raisingStation, err)
+}
+
+// failedAt adds the station to an error, since a refusal does not name it.
+func (t *county) failedAt(station int, err error) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("%s: %w", t.ids[station], err)
 }
 
 // latencies are how long alerts took from the request on, sorted: until the other station sent the alarm, and until it

@@ -39,7 +39,7 @@ func (t *county) signInMany(ctx context.Context, station int, person alerts.Pers
 	for range n {
 		session, err := t.clients[station].SignIn(ctx, api.SignInForm{Person: person, Kiosk: person == ""})
 		if err != nil {
-			return nil, err
+			return nil, t.failedAt(station, err)
 		}
 		s.tokens = append(s.tokens, session.Token)
 	}

@@ -94,7 +94,7 @@ func (l *Limits) Photo(key Key, now time.Time) time.Duration {
 	return l.take(key, now, func(a *sessionBuckets) time.Duration { return a.photos.Take(PhotoRate, now) })
 }
 
-// Lookup is Alert for LookupRate.
+// Lookup is Alert for lookupRate.
 func (l *Limits) Lookup(key Key, now time.Time) time.Duration {
 	return l.take(key, now, func(a *sessionBuckets) time.Duration { return a.lookups.Take(lookupRate, now) })
 }
