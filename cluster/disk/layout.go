@@ -181,6 +181,8 @@ func (s *fileLayout) walkElements(b []byte, within keyRange, bucket []byte) erro
 			bad = s.walkPage(e.page, below, bucket)
 		case e.flags&flagBucket != 0:
 			bad = s.walkBucket(e.value, e.key)
+		case bucket == nil: // bbolt would hand out a nil bucket
+			bad = fmt.Errorf("element %d is not a bucket", k)
 		case s.salvage != nil:
 			s.salvage(bucket, e.key, e.value)
 		}

@@ -10,7 +10,7 @@ import (
 	"go.etcd.io/bbolt"
 )
 
-// used is a file with two buckets, one inline, one of several levels, and pages that were freed; the same in
+// sampleFile is a file with two buckets, one inline, one of several levels, and pages that were freed; the same in
 // every process.
 func sampleFile(t testing.TB) []byte {
 	t.Helper()
@@ -103,6 +103,7 @@ func TestFileLayoutCheck(t *testing.T) {
 			return b
 		}},
 		{"a root of another kind", func(b []byte) []byte { b[s.root*4096+8] ^= 4; return b }},
+		{"a bucket that has become a value", func(b []byte) []byte { b[s.root*4096+pageHeaderSize] ^= flagBucket; return b }},
 		{"a key beyond its page", func(b []byte) []byte { b[s.root*4096+pageHeaderSize+10] = 0xff; return b }},
 		{"cut off", func(b []byte) []byte { return b[:4096*(s.pages-1)] }},
 		{"cut off in its first page", func(b []byte) []byte { return b[:100] }},
