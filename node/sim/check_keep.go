@@ -322,7 +322,7 @@ const (
 )
 
 // hubPackage is the package of the websocket hub, whose goroutines serve connected devices and writers.
-const hubPackage = "hivemesh/node/web."
+const hubPackage = "hivemesh/node/web/internal/live."
 
 // bounded checks that nothing grows with the number of faults: goroutines and files stay within what stations, pairs and
 // devices need, and nothing that has ended leaves goroutines behind. It cannot check memory, since all stations share a
@@ -338,14 +338,19 @@ func bounded(l *indexedHistory) (bad []string) {
 	if l.Peak.Goroutines > most {
 		t.addf("%d goroutines; %d stations and %d devices need at most %d", l.Peak.Goroutines, n, len(l.people), most)
 	}
+	hubSeen := false
 	for began, count := range l.Quiet.Goroutines {
 		alike := n*(n-1)*alikePerPair + n*alikePerStation
 		if strings.HasPrefix(began, hubPackage) {
+			hubSeen = true
 			alike = max(l.Quiet.Devices, n*l.Quiet.Procs) + alikeInHub
 		}
 		if count > alike {
 			t.addf("%d goroutines of %s are left when all is quiet, want at most %d", count, began, alike)
 		}
+	}
+	if l.Quiet.Devices > 0 && !hubSeen {
+		t.addf("no goroutine of %s serves the %d devices: if the hub has moved, change hubPackage", hubPackage, l.Quiet.Devices)
 	}
 	if l.Peak.Files > filesPerStation {
 		t.addf("%d files in one station's directory", l.Peak.Files)

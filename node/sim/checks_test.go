@@ -322,8 +322,9 @@ var plants = []struct {
 	}},
 	{"Bounded", "goroutines", func(h *History) { h.Peak.Goroutines = 5000 }},
 	{"Bounded", "a goroutine for every hello there was", func(h *History) {
-		h.Quiet = QuietUsage{Goroutines: map[string]int{hubPackage + "(*hub).hello.func1": 11}, Procs: 2}
+		h.Quiet = QuietUsage{Goroutines: map[string]int{hubPackage + "(*Hub).hello.func1": 11}, Procs: 2}
 	}},
+	{"Bounded", "a hub that is not where it is looked for", func(h *History) { h.Quiet.Devices = 1 }},
 	{"Bounded", "streams without end between stations", func(h *History) {
 		h.Quiet.Goroutines = map[string]int{"hivemesh/cluster/pending.(*link).run": 40}
 	}},
