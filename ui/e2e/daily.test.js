@@ -169,6 +169,17 @@ inCounty((here) => {
     await desk.getByRole('dialog').getByRole('textbox').fill('是两个人');
     await desk.getByRole('button', { name: '确定' }).click();
     await queue(desk).getByRole('button', { name: /走失人员/ }).waitFor();
+
+    // The receipt of a merged report ends with the other incident, long before the page would ask by itself.
+    const li = await here.county.as('disp-li');
+    const { incidents } = await li.get('/v1/incidents?open=true');
+    const [missing, abduction] = ['missing', 'abduction'].map((category) => incidents.find((i) => i.category === category).id);
+    await kiosk.getByText('已与另一件合并处理').waitFor({ state: 'hidden' });
+    const asked = kiosk.waitForResponse(async (r) => r.url().endsWith(`/v1/incidents/${missing}`) && Boolean((await r.json()).goes_on));
+    await li.post(`/v1/incidents/${missing}/events`, { kind: 'merged', into: abduction });
+    await asked;
+    await li.post(`/v1/incidents/${abduction}/events`, { kind: 'cancelled', reason: '测试完毕' });
+    await kiosk.getByText('这件事已撤销或未受理').waitFor({ timeout: 20_000 });
     assert.deepEqual({ strangers, failures }, { strangers: [], failures: [] });
   });
 });

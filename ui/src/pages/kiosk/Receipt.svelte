@@ -79,6 +79,11 @@
   $effect(() => {
     if (uninformed) untrack(ask);
   });
+  // Where this page sees the other incident too, it need not wait to ask.
+  const intoStatus = $derived(into?.status);
+  $effect(() => {
+    if (intoStatus) untrack(ask);
+  });
   $effect(() => {
     if (!merged) return;
     const timer = setInterval(ask, mergedEvery);
