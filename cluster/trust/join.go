@@ -133,7 +133,8 @@ func Join(ctx context.Context, nw Network, token string, dir string, requestedID
 		}
 		return saveJoined(t, resp, key, dir)
 	}
-	return nil, nil, fmt.Errorf("join county %s: no address of the token answers: %w", t.County, errors.Join(errs...))
+	return nil, nil, fmt.Errorf("join county %s: no address of the token answers: %w (the station that created the token must be running, "+
+		"and the TCP port in the token forwarded to it and open in its firewall)", t.County, errors.Join(errs...))
 }
 
 // loadOrCreateKey returns the station's key in dir, and creates it if there is none.

@@ -209,6 +209,7 @@ func (c demoCmd) announce(w io.Writer, data *node.CountyFile, cfgs []node.Config
 		rows = append(rows, []string{s.Name, string(s.ID), at + "/kiosk", at + "/patrol", at + "/dispatch", at + "/docs"})
 	}
 	table(w, rows)
+	fmt.Fprintln(w, "\nStart at http://"+cfgs[0].HTTP)
 	fmt.Fprintln(w, "\nThis demo checks nobody's identity, so it is for this machine only: put no proxy in front of it.")
 	fmt.Fprintln(w, "\nWho may sign in, at any station (choose on the page; no password in the demo):")
 	table(w, byRole(data.People))

@@ -32,7 +32,7 @@ func (c joinCmd) Run(ctx context.Context, to console) error {
 	}
 	who, err := node.Join(ctx, c.Token, alerts.StationID(c.Station), cfg)
 	if err != nil {
-		return fmt.Errorf("not joined: %w (the station that created the token must be running, and the TCP port in the token forwarded to it and open in its firewall)", err)
+		return fmt.Errorf("not joined: %w", err)
 	}
 	fmt.Fprintf(to.out, "joined county %s as %s (%s)\n\nrun it:     hive serve --config %s\n",
 		who.County, who.Station, who.Name, config)

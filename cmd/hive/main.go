@@ -10,6 +10,7 @@ import (
 	"io"
 	"os"
 	"os/signal"
+	"slices"
 	"syscall"
 
 	"github.com/alecthomas/kong"
@@ -89,8 +90,13 @@ func run(ctx context.Context, args []string, to console) error {
 	if err != nil {
 		return err
 	}
-	if len(args) == 0 {
+	switch {
+	case len(args) == 0:
 		args = []string{"--help"}
+	case args[0] == "help":
+		args = slices.Concat(args[1:], []string{"--help"})
+	case args[0] == "raise": // kong would suggest erase
+		return errors.New("there is no command raise; hive matters raise CATEGORY raises an incident")
 	}
 	c, err := k.Parse(args)
 	switch {

@@ -181,7 +181,7 @@ func (c *remote) sendMap(ctx context.Context, title, credit string, datum alerts
 	go func() { into.CloseWithError(writeMap(form, title, credit, datum, files)) }()
 	defer body.Close() // ends writeMap if the station responds before it has everything
 	err = c.client().Post(ctx, "/v1/map", client.Upload{ContentType: form.FormDataContentType(), Content: body}, &a)
-	return a, explainTLSError(err)
+	return a, explainConnection(err)
 }
 
 func writeMap(form *multipart.Writer, title, credit string, datum alerts.Datum, files []mapFile) error {

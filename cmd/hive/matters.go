@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"regexp"
 	"strings"
 	"time"
 
@@ -124,10 +125,16 @@ func (c *remote) incidents(ctx context.Context, query client.IncidentQuery) (lis
 	return page.Incidents, page.More, err
 }
 
+// wholeNumber matches an incident's number. The desk shows only its last four digits.
+var wholeNumber = regexp.MustCompile(`^\d{4} ?\d{4}$`)
+
 // findIncident finds an incident by number or id. Where several have the number, the error lists their ids.
 func (c *remote) findIncident(ctx context.Context, name string) (alerts.IncidentID, error) {
 	if _, err := uuid.Parse(name); err == nil {
 		return alerts.IncidentID(name), nil
+	}
+	if !wholeNumber.MatchString(name) {
+		return "", fmt.Errorf("%q is neither an incident's number nor its id; give all eight digits, as hive matters lists them", name)
 	}
 	list, _, err := c.incidents(ctx, client.IncidentQuery{Number: name})
 	switch {

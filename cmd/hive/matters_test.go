@@ -42,6 +42,8 @@ func TestIncidentCommands(t *testing.T) {
 		{[]string{"list"}, number},
 		{[]string{"show", number}, "为漏水争吵"},
 		{[]string{"show", "0000 0000"}, "no incident"},
+		{[]string{"show", "0216"}, "all eight digits"},
+		{[]string{"list", "--token", "junk"}, "does not accept the token"},
 		{[]string{"raise", "dispute", "here"}, "no field=value"},
 	} {
 		if out := matters("disp-li", c.args...); !strings.Contains(out, c.says) {

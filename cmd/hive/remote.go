@@ -213,7 +213,7 @@ func (c *remote) describeCounty(ctx context.Context) string {
 
 // noAnswer wraps the error of a request for what.
 func (c *remote) noAnswer(what string, err error) error {
-	return fmt.Errorf("no %s from %s: %w (does a station run there? hive demo, hive serve)", what, c.url, err)
+	return fmt.Errorf("no %s from %s: %w", what, c.url, err)
 }
 
 // get fetches one JSON document; a problem document becomes the error.
@@ -246,10 +246,13 @@ func (c *remote) client() *client.Client {
 // do sends one request, and adds to its error what the user can do.
 func (c *remote) do(ctx context.Context, method, path string, form, into any) error {
 	_, err := c.client().Call(ctx, method, path, form, into)
-	if p := (*api.Problem)(nil); errors.As(err, &p) && p.Status == http.StatusUnauthorized && c.login != nil {
+	if p := (*api.Problem)(nil); errors.As(err, &p) && p.Status == http.StatusUnauthorized && c.token != "" {
+		if c.login == nil {
+			return fmt.Errorf("%s does not accept the token: %s; without --token and HIVE_TOKEN, the session of hive login is used", c.url, p.Detail)
+		}
 		return c.sessionEnded(err)
 	}
-	return explainTLSError(err)
+	return explainConnection(err)
 }
 
 // sessionEnded tells the user how to renew a session that has ended.
@@ -257,13 +260,16 @@ func (c *remote) sessionEnded(why error) error {
 	return fmt.Errorf("the session at %s has ended: %w\n  hive login %s opens another one", c.url, why, c.login.Name)
 }
 
-// explainTLSError adds what to do about a certificate that this machine does not trust.
-func explainTLSError(err error) error {
+// explainConnection adds what to do about a certificate that this machine does not trust, or an address without an answer.
+func explainConnection(err error) error {
 	if unknown := (x509.UnknownAuthorityError{}); errors.As(err, &unknown) {
 		return fmt.Errorf("%w; if it is the county's own web authority, hive login shows it and saves it", err)
 	}
 	if alert := tls.AlertError(0); errors.As(err, &alert) {
 		return fmt.Errorf("%w: the station may have no certificate for that name yet; hive status on its machine shows it", err)
+	}
+	if unanswered := (*net.OpError)(nil); errors.As(err, &unanswered) || errors.Is(err, context.DeadlineExceeded) {
+		return fmt.Errorf("%w (does a station run there? hive demo, hive serve)", err)
 	}
 	return err
 }

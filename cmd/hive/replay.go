@@ -37,5 +37,5 @@ func (c replayCmd) Run(ctx context.Context, to console) error {
 			at.announceChange(ctx, to)
 		}
 	}
-	return explainTLSError(replay.Play(ctx, c.Scenario, text, replay.Options{URLs: c.URL, Speed: c.Speed, Out: to.out, Found: announce}))
+	return explainConnection(replay.Play(ctx, c.Scenario, text, replay.Options{URLs: c.URL, Speed: c.Speed, Out: to.out, Found: announce}))
 }
