@@ -246,11 +246,13 @@ func (c *remote) client() *client.Client {
 // do sends one request, and adds to its error what the user can do.
 func (c *remote) do(ctx context.Context, method, path string, form, into any) error {
 	_, err := c.client().Call(ctx, method, path, form, into)
-	if p := (*api.Problem)(nil); errors.As(err, &p) && p.Status == http.StatusUnauthorized && c.token != "" {
-		if c.login == nil {
-			return fmt.Errorf("%s does not accept the token: %s; without --token and HIVE_TOKEN, the session of hive login is used", c.url, p.Detail)
+	if p := (*api.Problem)(nil); errors.As(err, &p) && p.Status == http.StatusUnauthorized {
+		switch {
+		case c.login != nil:
+			return c.sessionEnded(err)
+		case c.token != "":
+			return fmt.Errorf("%s does not accept the token: %w; without --token and HIVE_TOKEN, the session of hive login is used", c.url, err)
 		}
-		return c.sessionEnded(err)
 	}
 	return explainConnection(err)
 }
@@ -265,10 +267,11 @@ func explainConnection(err error) error {
 	if unknown := (x509.UnknownAuthorityError{}); errors.As(err, &unknown) {
 		return fmt.Errorf("%w; if it is the county's own web authority, hive login shows it and saves it", err)
 	}
-	if alert := tls.AlertError(0); errors.As(err, &alert) {
+	var failed *net.OpError
+	if errors.As(err, &failed) && failed.Op == "remote error" { // how crypto/tls reports the other end's alert
 		return fmt.Errorf("%w: the station may have no certificate for that name yet; hive status on its machine shows it", err)
 	}
-	if unanswered := (*net.OpError)(nil); errors.As(err, &unanswered) || errors.Is(err, context.DeadlineExceeded) {
+	if failed != nil || errors.Is(err, context.DeadlineExceeded) {
 		return fmt.Errorf("%w (does a station run there? hive demo, hive serve)", err)
 	}
 	return err
