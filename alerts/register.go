@@ -157,8 +157,8 @@ type Ending struct {
 	Lifted uint64    `json:",omitempty"` // 0: still in force
 }
 
-// Stands reports whether the revocation applies at a station that uses this version of the register, which may be
-// older than the one that lifted it.
+// Stands reports whether the revocation applies at a station that uses this version of the register that lifted it:
+// the station may not have the later version yet.
 func (e Ending) Stands(version uint64) bool { return e.Lifted == 0 || version < e.Lifted }
 
 // deniedPeople decides who may change people's access. The rule is fixed, because somebody who edits Rules.Moves

@@ -53,7 +53,7 @@ func (r *Registry) expected() *snapshot {
 	pending := r.peer.PendingOf(r.peer.HomeCell()) // first: what is recorded meanwhile is in the rebuild
 	r.rebuild()
 	now := r.current.Load()
-	p := &snapshot{registers: maps.Clone(now.registers), endings: maps.Clone(now.endings)}
+	p := &snapshot{registers: maps.Clone(now.registers), endings: maps.Clone(now.endings), lifts: now.lifts}
 	for _, e := range pending {
 		set, ok := e.Body.(*alerts.RegisterSet)
 		if kind, _ := r.keyring.Kind(e.Station); !ok || !kind.Trusted() {

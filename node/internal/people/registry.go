@@ -277,7 +277,7 @@ func (r *Registry) rebuild() {
 		d = *at
 	}
 	old := r.current.Load()
-	next := &snapshot{registers: map[alerts.StationID]*register{}, endings: r.endings(&d)}
+	next := &snapshot{registers: map[alerts.StationID]*register{}, endings: r.endings(&d), lifts: liftsOf(&d)}
 	// In recorded order: a person who moves is added to the new station's register before leaving the old one.
 	for _, v := range slices.SortedFunc(maps.Values(d.Registers), func(a, b alerts.RegisterVersion) int { return a.Ref.At.Compare(b.Ref.At) }) {
 		station := v.Station

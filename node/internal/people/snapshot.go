@@ -16,11 +16,12 @@ type snapshot struct {
 	byID       map[alerts.PersonID]int
 	registers  map[alerts.StationID]*register // in use here
 	endings    map[alerts.PersonID][]alerts.Ending
-	missing    []registerPart      // in force, but not here yet
-	incomplete bool                // a missing part contains roles
-	nextChange time.Time           // when a role begins or ends next; zero if none does
-	unknown    map[alerts.Role]int // roles that the rules in force here do not have, and how many people have them
-	phones     func() *phoneBook   // built when it is first needed
+	lifts      map[alerts.Hash]lift // by revocation
+	missing    []registerPart       // in force, but not here yet
+	incomplete bool                 // a missing part contains roles
+	nextChange time.Time            // when a role begins or ends next; zero if none does
+	unknown    map[alerts.Role]int  // roles that the rules in force here do not have, and how many people have them
+	phones     func() *phoneBook    // built when it is first needed
 }
 
 func (p *snapshot) person(id alerts.PersonID) (alerts.Person, bool) {
@@ -106,6 +107,37 @@ func (p *snapshot) inForce(reg *register, m alerts.Member, now time.Time) (out [
 // ended reports whether a role was revoked and not given back by the register in use.
 func (p *snapshot) ended(reg *register, who alerts.PersonID, role alerts.Role) bool {
 	return slices.ContainsFunc(p.endings[who], func(e alerts.Ending) bool {
-		return e.Stands(reg.set.Version) && (e.Whole() || slices.Contains(e.Roles, role))
+		return p.stands(e, reg) && (e.Whole() || slices.Contains(e.Roles, role))
 	})
+}
+
+// lift says which register gave back what a revocation took, and when.
+type lift struct {
+	by alerts.StationID
+	at time.Time
+}
+
+func liftsOf(d *alerts.Directory) map[alerts.Hash]lift {
+	lifts := map[alerts.Hash]lift{}
+	if !slices.ContainsFunc(d.Endings, func(e alerts.Ending) bool { return e.Lifted > 0 }) {
+		return lifts
+	}
+	for k := range slices.Backward(d.Log) { // the first lift counts
+		l := &d.Log[k]
+		if set, ok := l.Event.Body.(*alerts.RegisterSet); ok && l.Verdict.Accepted() {
+			for _, ending := range set.Lifts {
+				lifts[ending] = lift{set.Station, l.At}
+			}
+		}
+	}
+	return lifts
+}
+
+// stands reports whether a revocation applies to somebody in reg. Each register counts its own versions, so for a person who has
+// moved the time of recording decides.
+func (p *snapshot) stands(e alerts.Ending, reg *register) bool {
+	if l, lifted := p.lifts[e.Ref.Event]; lifted && e.Lifted > 0 && l.by != reg.set.Station {
+		return reg.at.Before(l.at)
+	}
+	return e.Stands(reg.set.Version)
 }

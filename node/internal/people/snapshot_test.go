@@ -6,7 +6,9 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/roomtest"
 )
 
 // A register may be newer than the rules of a station: the role counts for nothing there, and the station says so.
@@ -55,4 +57,22 @@ func TestNobodyHasLeftWhileHisRegisterIsOnItsWay(t *testing.T) {
 			}
 		}
 	}
+}
+
+// Each register counts its own versions. The version that had restored her was once compared with that of her new station.
+func TestSomebodyWhoWasRestoredKeepsHerRoleWhenSheMoves(t *testing.T) {
+	atPost(t, func(p post) {
+		she := api.PersonChange{ID: "p-1", Name: new("林晓"), Grants: granting(alerts.Volunteer)}
+		p.change(she)
+		p.end(alerts.AccessEnded{Person: she.ID})
+		p.change(she)
+		time.Sleep(time.Second)
+		if err := p.try(roomtest.OtherBox, she); err != nil {
+			t.Fatal(err)
+		}
+		p.change(api.PersonChange{ID: she.ID, Remove: true})
+		if now, _ := p.Person(she.ID); now.Home != roomtest.OtherBox || !now.Has(alerts.Volunteer) {
+			t.Errorf("after the move she is %+v", now)
+		}
+	})
 }
