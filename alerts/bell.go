@@ -2,7 +2,10 @@ package alerts
 
 import (
 	"errors"
+	"fmt"
+	"maps"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -91,12 +94,22 @@ func (d *Directory) OnShift(t time.Time) map[PersonID]bool {
 	return on
 }
 
-// Summons asks one person to come to an incident: by a wave, or by an assignment.
+// SupportRing is how near, in metres, the police are whose telephones ring for a call for support. Open pages ring in the whole
+// county, but nobody is woken who could not come in time.
+const SupportRing = 10_000
+
+// Summons asks one person to come to an incident: by a wave, an assignment or a call for support.
 type Summons struct {
-	Wave     int  // of an assignment: the latest wave, 0 without an alarm
-	Assigned Hash // the assignment; zero: the wave summons
-	ByName   bool
-	ByDesk   bool // a dispatcher asks for more people, however many are coming
+	Wave    int  // with Event: the latest wave, 0 without an alarm
+	Event   Hash // the assignment or the call for support; zero: the wave summons
+	Support bool
+	ByName  bool
+	ByDesk  bool // a dispatcher asks for more people, however many are coming
+}
+
+// MaySummon reports whether i has an open alarm, or is open and has an assignment or a call for support.
+func (i *Incident) MaySummon() bool {
+	return i.AlarmOpen() || !i.Status.Closed() && len(i.Assigned)+len(i.Support) > 0
 }
 
 // RingsPhones reports whether i may ring telephones: a drill does not, unless it asks for that.
@@ -107,14 +120,19 @@ func (r *Rules) SummonsFor(i *Incident, who Listener) (s Summons, ok bool) {
 	if i.Migrated != nil || i.Status.Closed() || !i.RingsPhones() || i.mutedFor(&who) {
 		return s, false
 	}
-	if a := i.unansweredAssignment(who.Person); a != nil && r.ClassOf(who.Subject, i) != classHidden {
-		if s = (Summons{Assigned: a.Event, ByName: true, ByDesk: true}); i.AlarmOpen() {
+	if c := i.unansweredSupport(&who); c != nil {
+		s = Summons{Event: c.Event, Support: true}
+	} else if a := i.unansweredAssignment(who.Person); a != nil {
+		s = Summons{Event: a.Event, ByName: true, ByDesk: true}
+	}
+	if !s.Event.IsZero() && r.ClassOf(who.Subject, i) != classHidden {
+		if i.AlarmOpen() {
 			s.Wave = i.Waves[len(i.Waves)-1].Number
 		}
 		return s, true
 	}
 	if !i.AlarmOpen() || i.RaisedBy == who.Person {
-		return s, false
+		return Summons{}, false
 	}
 	named, wave := i.CalledByName(who.Person), r.OwedWave(i, who)
 	if _, answered := i.Answers[who.Person]; answered {
@@ -160,6 +178,63 @@ func (i *Incident) unansweredAssignment(who PersonID) *Assignment {
 		return a
 	}
 	return nil
+}
+
+// unansweredSupport returns the latest call for support, if it is for this person and he is not coming anyway. An answer or an
+// end of the alarm since then settles it.
+func (i *Incident) unansweredSupport(who *Listener) *Support {
+	if len(i.Support) == 0 || !hasAnyRole(who.Roles, policeRoles) {
+		return nil
+	}
+	c := slices.MaxFunc(i.Support, func(a, b Support) int { return a.At.Compare(b.At) }) // those of merged incidents are appended
+	since := func(event Hash, at time.Time) bool {
+		if i.Line(event) != nil && i.Line(c.Event) != nil {
+			return i.after(event, c.Event)
+		}
+		return at.After(c.At)
+	}
+	a := i.Answers[who.Person]
+	if c.By == who.Person || a.Coming() || since(a.Event, a.At) || i.Ended != nil && since(i.Ended.Event, i.Ended.At) {
+		return nil
+	}
+	at := i.Raised.Place.Point
+	if c.Place != nil && c.Place.Point != nil {
+		at = c.Place.Point
+	}
+	if who.At == nil || at == nil || who.At.Distance(*at) > SupportRing {
+		return nil
+	}
+	return &c
+}
+
+// bellClient begins the client id of an answer that was given on a telephone, without a page.
+const bellClient = "bell:"
+
+// BellClientID returns the client id of a person's nth answer on a telephone. way is push, sms or call.
+func BellClientID(way string, nth int) string { return fmt.Sprint(bellClient, way, ":", nth) }
+
+// BellWay returns how an event came that was an answer on a telephone, or "".
+func (e *Event) BellWay() string {
+	rest, ok := strings.CutPrefix(e.Client, bellClient)
+	if !ok {
+		return ""
+	}
+	way, _, _ := strings.Cut(rest, ":")
+	return way
+}
+
+// AnswerWays returns the BellWay of each answer that has one, by its event; also of those in merged incidents.
+func (i *Incident) AnswerWays() map[Hash]string {
+	ways := map[Hash]string{}
+	for k := range i.Log {
+		if e := &i.Log[k].Event; e.BellWay() != "" {
+			ways[e.ID] = e.BellWay()
+		}
+	}
+	for _, m := range i.MergedIncidents {
+		maps.Copy(ways, m.AnswerWays())
+	}
+	return ways
 }
 
 // Discreet reports whether i is sealed, silent or for the police only. It never goes to a group or a loudspeaker, and a

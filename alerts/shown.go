@@ -136,6 +136,7 @@ type ShownAnswer struct {
 	Reason      string   `json:"reason,omitempty"`
 	At          Stamp    `json:"at"`
 	Provisional bool     `json:"provisional,omitempty"`
+	Way         string   `json:"way,omitempty" doc:"push, sms or call: it was given without a page, by somebody who may know no more than the village"`
 }
 
 // ShownAssignment is an assigned person.
@@ -293,8 +294,9 @@ func (i *Incident) full(blind bool) *ShownFull {
 	for field, ref := range i.Latest {
 		f.Latest[field] = ref.Event
 	}
+	ways := i.AnswerWays()
 	for who, a := range i.Answers {
-		f.Answers = append(f.Answers, ShownAnswer{who, a.Step, a.Reason, Stamp(a.At), a.Provisional})
+		f.Answers = append(f.Answers, ShownAnswer{who, a.Step, a.Reason, Stamp(a.At), a.Provisional, ways[a.Event]})
 	}
 	slices.SortFunc(f.Answers, func(a, b ShownAnswer) int {
 		return cmp.Or(time.Time(a.At).Compare(time.Time(b.At)), cmp.Compare(a.Person, b.Person))

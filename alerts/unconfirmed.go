@@ -28,6 +28,9 @@ const lifelinePrefix = residentPrefix + "lifeline:"
 // has that number in the register.
 func LifelineCaller(key string) PersonID { return PersonID(lifelinePrefix + key) }
 
+// MissedCaller is anybody else who rings a station's number. Screens tell him from other residents by this prefix.
+func MissedCaller(key string) PersonID { return ResidentPerson("missed:" + key) }
+
 // RangForHelp reports whether p is a LifelineCaller.
 func (p PersonID) RangForHelp() bool { return strings.HasPrefix(string(p), lifelinePrefix) }
 

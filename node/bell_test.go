@@ -235,7 +235,7 @@ func TestWithEveryPageClosedAnAlarmIsAnsweredByPushTextAndKey(t *testing.T) {
 		time.Sleep(time.Second)
 		p.kioskRaises("missing")
 		time.Sleep(10 * time.Second)
-		if a.press(m.Actions[0].URL, m.Actions[0].Body, http.StatusForbidden); len(a.got) != 2 || p.nodes[post].pusher.Listening("vol-lin") {
+		if a.press(m.Actions[0].URL, m.Actions[0].Body, http.StatusForbidden); len(a.got) != 3 || p.nodes[post].pusher.Listening("vol-lin") { // alarm, receipt, end
 			p.t.Errorf("a lost phone was pushed %+v", a.got)
 		}
 	})
@@ -327,8 +327,23 @@ func TestAnOldWomanRingsForHelpAndAStrangerIsAMissedCall(t *testing.T) {
 		if len(p.gao.Inbox()) > 0 || strings.Contains(p.zhang.Inbox()[0].Text, "东街") {
 			p.t.Errorf("the volunteer got %v, the grid leader %v", p.gao.Inbox(), p.zhang.Inbox())
 		}
-		if missed.AlarmOpen() || missed.Caller == nil || missed.Caller.Number != "17000000000" {
+		if missed.AlarmOpen() || missed.Caller == nil || missed.Caller.Number != "17000000000" || missed.Raised.Place.Words != "地点不明" {
 			p.t.Errorf("the stranger's call raised %+v with %+v", missed.Raised, missed.Caller)
+		}
+	})
+}
+
+func TestACallForHelpIsAtHerVillageAfterItsStationWasRemoved(t *testing.T) {
+	inPockets(t, Notifiers{}, func(p *pockets) {
+		if s := p.nodes[caojiawu].Stations(); !slices.ContainsFunc(s, func(s api.StationInfo) bool { return string(s.ID) == post && s.Modem }) {
+			p.t.Errorf("another station does not know that the post takes calls: %+v", s)
+		}
+		p.expel(xinzhuang)
+		p.eventually(time.Minute, "the post no longer lists the village", func() bool { return len(p.nodes[post].Stations()) == 2 })
+		p.ren.Dial(modemNumbers[post])
+		p.eventually(20*time.Second, "her call raises an alarm", func() bool { return len(p.nodes[post].Open()) == 1 })
+		if at := p.nodes[post].Open()[0].Raised.Place; at.Grid != xinzhuang || at.Words != "东街12号" {
+			p.t.Errorf("it is at %+v", at)
 		}
 	})
 }

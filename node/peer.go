@@ -35,7 +35,7 @@ func (n *Node) gossipHints(file *config.County) gossip.Hints {
 		Name: n.identity.Name, Cell: n.identity.Cell, Kind: n.identity.Kind,
 		Mesh: n.cfg.Mesh, HTTP: n.URL(), PID: os.Getpid(),
 		Wired: n.cfg.Links == LinksLAN, Battery: n.cfg.Power == PowerBattery, Format: alerts.FormatCurrent,
-		Voter: n.cfg.Candidacy(),
+		Voter: n.cfg.Candidacy(), Modem: n.cfg.Notifiers.SMS != "",
 	}
 	if s, ok := file.Place(n.identity.Station); ok {
 		h.Name, h.Township, h.Point = s.Name, s.Township, &s.Place

@@ -32,6 +32,7 @@ type Hints struct {
 	Voter          Candidacy
 	Reach          Reach // whether it can be dialled
 	Admits         bool  // it holds the county's authority, and admits new stations
+	Modem          bool  // it has a modem, and takes calls
 }
 
 // Reach is what a station has found out about whether others can dial it.
@@ -79,6 +80,7 @@ type hintsForm struct {
 	Voter          uint8  `cbor:"16,keyasint,omitempty"`
 	Reach          Reach  `cbor:"17,keyasint,omitempty"`
 	Admits         bool   `cbor:"18,keyasint,omitempty"`
+	Modem          bool   `cbor:"19,keyasint,omitempty"`
 }
 
 const (
@@ -91,7 +93,7 @@ func (h Hints) encode() ([]byte, error) {
 	f := hintsForm{
 		Version: hintsVersion, Name: h.Name, Township: h.Township, Cell: string(h.Cell), Kind: string(h.Kind),
 		Mesh: h.Mesh, HTTP: h.HTTP, PID: h.PID, WantsPositions: h.WantsPositions, Wired: h.Wired, Battery: h.Battery, Trust: h.Trust, KeyGen: h.KeyGen, Format: h.Format, Map: h.Map,
-		Reach: h.Reach, Admits: h.Admits, Voter: uint8(h.Voter),
+		Reach: h.Reach, Admits: h.Admits, Modem: h.Modem, Voter: uint8(h.Voter),
 	}
 	if h.Point != nil {
 		if err := h.Point.Check(); err != nil {
@@ -153,7 +155,7 @@ func decodeHints(b []byte) (Hints, error) {
 	h := Hints{
 		Name: f.Name, Township: f.Township, Cell: alerts.CellID(f.Cell), Kind: alerts.StationKind(f.Kind),
 		Mesh: f.Mesh, HTTP: f.HTTP, PID: f.PID, WantsPositions: f.WantsPositions, Wired: f.Wired, Battery: f.Battery, Trust: f.Trust, KeyGen: f.KeyGen, Format: f.Format, Map: f.Map,
-		Reach: f.Reach, Admits: f.Admits, Voter: Candidacy(f.Voter),
+		Reach: f.Reach, Admits: f.Admits, Modem: f.Modem, Voter: Candidacy(f.Voter),
 	}
 	if len(f.Point) == 2 {
 		p := alerts.Point{Lon: float64(f.Point[0]) / micro, Lat: float64(f.Point[1]) / micro}

@@ -35,6 +35,26 @@ func (c peopleInviteCmd) invitePush(ctx context.Context, to console, at *remote,
 	})
 }
 
+// sayWhomToRing names the stations at which a lifeline works for somebody of a home station.
+func (c *remote) sayWhomToRing(ctx context.Context, to console, home alerts.StationID) {
+	var all api.StationsResponse
+	if err := c.get(ctx, "/v1/stations", &all); err != nil {
+		fmt.Fprintf(to.err, "warning: could not check which stations take the call: %v\n", err)
+		return
+	}
+	var names []string
+	for _, s := range all.Stations {
+		if s.Modem && (s.Kind.Trusted() || s.ID == home) {
+			names = append(names, cmp.Or(s.Name, string(s.ID)))
+		}
+	}
+	if len(names) == 0 {
+		fmt.Fprintf(to.err, "warning: nobody will take the call: set up a modem (carriers.sms) at a post, a centre or %s\n", home)
+		return
+	}
+	fmt.Fprintf(to.err, "Put the modem's number of one of these stations on the person's speed dial, and try it: %s\n", strings.Join(names, ", "))
+}
+
 // bellOf fetches a person's bell; nil for a kiosk, and where the station does not hold it or runs an older version.
 func (c *remote) bellOf(ctx context.Context, who alerts.PersonID) (*api.BellView, error) {
 	var bell api.BellView

@@ -28,7 +28,7 @@ func TestPeopleBellCommands(t *testing.T) {
 		return out
 	}
 	says("people add 王奶奶 --home lianhe-post --role reporter --lifeline 辛屯村西街12号", "needs a telephone number")
-	says("people add 王奶奶 --home lianhe-post --role reporter --lifeline 辛屯村西街12号 --phone 13800138001", "is added")
+	says("people add 王奶奶 --home lianhe-post --role reporter --lifeline 辛屯村西街12号 --phone 13800138001", "is added", "nobody will take the call")
 	says("people change 王奶奶 --skill first_aid", "is changed")
 	says("people show 王奶奶", `lifeline +辛屯村西街12号`, `push addresses +-`)
 	says("people change 王奶奶 --lifeline 东街 --no-lifeline", "together")

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -90,6 +91,9 @@ func (c peopleAddCmd) Run(ctx context.Context, to console) error {
 		return explainProblem(err)
 	}
 	printChanged(to, t.Kept, "%s is added as %s", c.Name, t.Person)
+	if c.Lifeline != "" {
+		at.sayWhomToRing(ctx, to, given.Home)
+	}
 	fmt.Fprintf(to.out, "next:  hive people invite %s\n", t.Person)
 	return nil
 }
@@ -202,7 +206,10 @@ func (c peopleChangeCmd) Run(ctx context.Context, to console) error {
 		return errors.New("nothing to change: use --name, --phone, --home, --role, --skill, --lifeline …")
 	}
 	form.ID, form.PassOver = uuid.NewString(), stationIDs(c.PassOver)
-	return at.changePerson(ctx, to, who, "", form, "changed")
+	if err = at.changePerson(ctx, to, who, "", form, "changed"); err == nil && c.Lifeline != "" {
+		at.sayWhomToRing(ctx, to, cmp.Or(form.Home, who.Home))
+	}
+	return err
 }
 
 // withBounds returns the roles with the bounds that flags give; the others stay.

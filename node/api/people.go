@@ -111,6 +111,9 @@ var ErrPersonChanged = errors.New("somebody has changed this person since the fo
 // ErrLastAdmin refuses a change of people after which the county would have no admin, now or from some day on.
 var ErrLastAdmin = errors.New("this would leave the county without an admin, and nobody could change people any more")
 
+// ErrLifelineTaken refuses a second lifeline for one telephone number: help would be sent to one of two homes.
+var ErrLifelineTaken = errors.New("one lifeline serves a household")
+
 // RegisterError says what is wrong with a change of people.
 type RegisterError struct{ Detail string }
 

@@ -25,6 +25,7 @@ type StationInfo struct {
 	Self     bool               `json:"self"`
 	SeenAt   time.Time          `json:"seen_at"` // when its Alive state last changed
 	Format   uint64             `json:"format"`  // latest data format that its program supports
+	Modem    bool               `json:"modem,omitempty"`
 }
 
 // StationView is a station as GET /v1/stations returns it.
@@ -40,6 +41,7 @@ type StationView struct {
 	Self     bool               `json:"self"`
 	SeenAt   alerts.Stamp       `json:"seen_at" doc:"when its alive state last changed"`
 	Format   uint64             `json:"format,omitempty" doc:"latest data format that its program supports; a page offers what all stations support"`
+	Modem    bool               `json:"modem,omitempty" doc:"it has a modem and takes calls; it knows a caller if it is a post, a centre or the caller's home"`
 }
 
 // StationName is what a sign-in page shows of its station.

@@ -38,6 +38,8 @@ func changeProblem(err error) error {
 		return api.NewProblem(http.StatusConflict, "person_changed", err.Error(), "get the person again, and repeat the change with the new version").At("body.version")
 	case errors.As(err, &wrong):
 		return api.NewProblem(http.StatusUnprocessableEntity, "invalid", wrong.Detail, "correct what is named").At("body")
+	case errors.Is(err, api.ErrLifelineTaken):
+		return api.NewProblem(http.StatusUnprocessableEntity, "lifeline_taken", err.Error(), "end the other lifeline first, or give another number").At("body.lifeline")
 	case errors.Is(err, api.ErrLastAdmin):
 		return lastAdmin()
 	case errors.As(err, &older):

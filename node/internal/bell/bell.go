@@ -25,8 +25,6 @@ import (
 const (
 	// maxAnswers limits how often a person may change his answer to one incident by telephone: each is in the record for years.
 	maxAnswers = 10
-	// clientPrefix begins the client id of such an answer.
-	clientPrefix = "bell:"
 	// pagesKeptFor is how long the address of a village's pages is remembered: finding it looks at every station.
 	pagesKeptFor = 10 * time.Second
 )
@@ -73,8 +71,8 @@ func (b *Bell) Trusted(s alerts.StationID) bool {
 
 // Key names a summons among those of its incident, alike at every station.
 func Key(s alerts.Summons) string {
-	if !s.Assigned.IsZero() {
-		return "a" + s.Assigned.Short()
+	if !s.Event.IsZero() {
+		return "a" + s.Event.Short()
 	}
 	return fmt.Sprint(s.Wave)
 }
@@ -100,8 +98,8 @@ const (
 	Done      Ending = "-" // the work is over, and he is sent nothing
 )
 
-// EndingFor returns why it is over for a person who was summoned to i, by its alarm or else by an assignment. After a merge the
-// other incident decides.
+// EndingFor returns why it is over for a person who was summoned to i, by its alarm or else by an assignment or a call for
+// support. After a merge the other incident decides.
 func (b *Bell) EndingFor(i *alerts.Incident, who alerts.Listener, alarm bool) Ending {
 	i = i.MergeTarget(b.View.Shown)
 	_, spare := i.ReleasedAsSurplus(who.Person)
@@ -110,6 +108,8 @@ func (b *Bell) EndingFor(i *alerts.Incident, who alerts.Listener, alarm bool) En
 		return StoodDown
 	case i.Status == alerts.StatusCancelled, i.Status == alerts.StatusVoid:
 		return Cancelled
+	case i.Status.Closed() && len(i.Support) > 0 && i.Answers[who.Person].Step != alerts.KindOnScene:
+		return StoodDown
 	case i.Status.Closed():
 		return Done
 	case spare:
@@ -136,9 +136,9 @@ var ErrTooOften = errors.New("the answer was changed too often")
 
 // Answer records that a person is going to an incident, or is not. Saying the same again changes nothing. way is how the answer
 // came. Errors: ErrTooOften, and those of the door.
-func (b *Bell) Answer(ctx context.Context, id alerts.PersonID, i *alerts.Incident, going bool, way string) error {
+func (b *Bell) Answer(ctx context.Context, who alerts.Listener, i *alerts.Incident, going bool, way string) error {
 	i = i.MergeTarget(b.View.Shown)
-	who, step := b.Listener(id), alerts.KindDeclined
+	id, step := who.Person, alerts.KindDeclined
 	if going {
 		step = alerts.KindAccepted
 	}
@@ -152,14 +152,14 @@ func (b *Bell) Answer(ctx context.Context, id alerts.PersonID, i *alerts.Inciden
 	}
 	before := 0
 	for _, l := range i.Log {
-		if l.Event.Actor == id && strings.HasPrefix(l.Event.Client, clientPrefix) {
+		if l.Event.Actor == id && l.Event.BellWay() != "" {
 			before++
 		}
 	}
 	if before >= maxAnswers {
 		return ErrTooOften
 	}
-	_, err := b.Door.Do(ctx, who.Subject, i.ID, fmt.Sprint(clientPrefix, way, ":", before), nil, &alerts.Responded{Step: step})
+	_, err := b.Door.Do(ctx, who.Subject, i.ID, alerts.BellClientID(way, before), nil, &alerts.Responded{Step: step})
 	return err
 }
 

@@ -15,6 +15,9 @@ const (
 	policeMatter = "警情"
 )
 
+// Going confirms that somebody's acceptance is kept. No message has the exact place.
+const Going = "已记下您前往，注意安全。具体地点请看巡防页面，或问派出所。"
+
 // Notice is what a telephone, a group or a duty number is told of an incident.
 type Notice struct {
 	Mark   string
@@ -31,7 +34,7 @@ func (b *Bell) NoticeOf(i *alerts.Incident) Notice {
 	switch {
 	case i.Raised.Drill:
 		n.Mark = drillMark
-	case len(i.Waves) == 0:
+	case len(i.Waves)+len(i.Support) == 0:
 		n.Mark = taskMark
 	}
 	if rules.Discreet(i) {
@@ -59,7 +62,9 @@ func Numbered(i *alerts.Incident) string { return "（#" + alerts.Number(i.ID)[4
 // Addressed returns the words before What that tell a person that he himself is meant.
 func Addressed(s alerts.Summons) string {
 	switch {
-	case !s.Assigned.IsZero():
+	case s.Support:
+		return "同事请求支援："
+	case !s.Event.IsZero():
 		return "派你前往："
 	case s.ByName:
 		return "点名请你："

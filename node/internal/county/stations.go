@@ -19,7 +19,7 @@ func (c *County) Stations() []api.StationInfo {
 	for _, m := range members {
 		out = append(out, api.StationInfo{
 			ID: m.Station, Name: m.Name, Kind: m.Kind, Cell: c.peer.CellOf(m.Station), Township: m.Township, Place: m.Point,
-			URL: m.HTTP, Alive: m.Alive, Self: m.Station == c.self.Station, SeenAt: m.Since, Format: m.Format,
+			URL: m.HTTP, Alive: m.Alive, Self: m.Station == c.self.Station, SeenAt: m.Since, Format: m.Format, Modem: m.Modem,
 		})
 	}
 	return out

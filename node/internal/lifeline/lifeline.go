@@ -16,6 +16,7 @@ import (
 	"golang.org/x/time/rate"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/internal/bell"
 	"hivemesh/node/internal/county"
 	"hivemesh/node/internal/submit"
@@ -40,9 +41,11 @@ var (
 )
 
 const (
-	helpNote   = "一键电话求助：登记过的号码拨了站点电话。来电号码不能证明身份，请立即回拨。"
-	missedNote = "未接来电：有人拨了站点电话，请回拨。"
+	helpNote   = "一键电话求助：登记过的号码拨了站点电话。来电号码不能证明身份，请立即回拨。地图上的位置是大概的，请按住址找。"
+	missedNote = "未接来电：有人拨了站点电话，请回拨。地图上标的是站点，不是来电人的位置。"
 	hiddenNote = "未接来电：有人拨了站点电话，号码未显示。"
+	// unknownPlace stands for the words of a missed call's place, which would else be the station's name.
+	unknownPlace = "地点不明"
 	// heard is spoken where the modem can speak.
 	heard = "您的求助已经收到，马上有人给您回电话。情况紧急请再拨幺幺零或幺二零。"
 )
@@ -77,7 +80,7 @@ func (l *Line) Ring(ctx context.Context, number string) (say string) {
 	defer l.mu.Unlock()
 	number = sheet.PlainPhone(number)
 	contact, _ := l.bell.People.ByNumber(number)
-	report, by, again := l.missedCall(contact, number), alerts.ResidentPerson(rand.Text()), missedAgainAfter
+	report, by, again := l.missedCall(contact, number), alerts.MissedCaller(rand.Text()), missedAgainAfter
 	if contact.Bell != nil && contact.Bell.Lifeline != "" {
 		report, by, again, say = l.callForHelp(contact), alerts.LifelineCaller(rand.Text()), helpAgainAfter, heard
 	}
@@ -121,14 +124,19 @@ func (l *Line) callForHelp(c alerts.Contact) intake.Report {
 	for _, s := range l.bell.County.Stations() {
 		if s.ID == home {
 			r.Scanned = &s
+			return r
 		}
+	}
+	// Her village's station was removed. She has not moved to the station that she rang.
+	if at, known := intake.StationPlace(l.bell.County.Territory(), api.StationInfo{Place: l.bell.County.PlaceOf(home)}); known {
+		at.Words, r.Place = r.Place.Words, &at
 	}
 	return r
 }
 
 // missedCall names the caller if the register has the number.
 func (l *Line) missedCall(c alerts.Contact, number string) intake.Report {
-	r := intake.Report{Category: l.category(missedCategories, false), Note: hiddenNote}
+	r := intake.Report{Category: l.category(missedCategories, false), Place: &alerts.Place{Words: unknownPlace}, Note: hiddenNote}
 	if number != "" {
 		r.Note, r.Caller = missedNote, &alerts.CallerGiven{Name: c.Name, Number: number}
 	}

@@ -39,7 +39,7 @@ type summoned struct {
 	nth    int  // in his wave, from 0
 }
 
-// urgent reports whether the waves of an incident ring telephones. Any incident rings for an assignment.
+// urgent reports whether the waves of an incident ring telephones. Any incident rings for an assignment or a call for support.
 func urgent(i *alerts.Incident) bool { return i.AlarmOpen() && i.Grade <= alerts.Grade2 }
 
 // alarmsLocked brings the alarms up to date and returns them, the most serious first.
@@ -48,16 +48,16 @@ func (n *Notifier) alarmsLocked(now time.Time) (out []*alarm) {
 	n.alarms = map[alerts.IncidentID]*alarm{}
 	var everybody []person // found when it is first needed
 	for _, i := range n.bell.View.Open() {
-		if !i.AlarmOpen() && len(i.Assigned) == 0 || !i.RingsPhones() || i.Migrated != nil {
+		if !i.MaySummon() || !i.RingsPhones() || i.Migrated != nil {
 			continue
 		}
 		a := cmp.Or(was[i.ID], &alarm{seen: map[string]time.Time{}, homes: map[alerts.StationID]bool{}})
 		changed := a.Incident != i
 		a.Incident, n.alarms[i.ID], out = i, a, append(out, a)
-		waves, assignments := n.noteSummonses(a, now)
+		nearby, assignments := n.noteSummonses(a, now)
 		switch {
 		case !changed && now.Sub(a.lookedAt) < lookEvery:
-		case waves && urgent(i):
+		case nearby:
 			if everybody == nil {
 				everybody = n.everybody()
 			}
@@ -68,14 +68,16 @@ func (n *Notifier) alarmsLocked(now time.Time) (out []*alarm) {
 			a.summoned = nil
 		}
 	}
-	slices.SortStableFunc(out, func(a, b *alarm) int { return cmp.Compare(a.Grade, b.Grade) })
+	slices.SortStableFunc(out, func(a, b *alarm) int {
+		return cmp.Or(trueFirst(len(a.Support) > 0, len(b.Support) > 0), cmp.Compare(a.Grade, b.Grade))
+	})
 	return out
 }
 
 // seenKey names a summons in alarm.seen. The waves of a resident's report count anew when it is confirmed: most people hear them
 // only then.
 func (a *alarm) seenKey(s alerts.Summons) string {
-	if a.Raised.Unconfirmed && !a.Unconfirmed() && s.Assigned.IsZero() {
+	if a.Raised.Unconfirmed && !a.Unconfirmed() && s.Event.IsZero() {
 		return bell.Key(s) + " confirmed"
 	}
 	return bell.Key(s)
@@ -86,8 +88,9 @@ func (a *alarm) age(s alerts.Summons, now time.Time) time.Duration {
 	return now.Sub(cmp.Or(a.seen[a.seenKey(s)], now))
 }
 
-// noteSummonses notes new waves and assignments, and reports whether any is young enough to ring.
-func (n *Notifier) noteSummonses(a *alarm, now time.Time) (waves, assignments bool) {
+// noteSummonses notes new summonses, and reports whether any is young enough to ring: for whoever is nearby, or for people
+// who were assigned.
+func (n *Notifier) noteSummonses(a *alarm, now time.Time) (nearby, assignments bool) {
 	young := func(s alerts.Summons, at time.Time) bool {
 		if _, seen := a.seen[a.seenKey(s)]; !seen {
 			a.seen[a.seenKey(s)] = n.seenSince(at, now)
@@ -95,12 +98,15 @@ func (n *Notifier) noteSummonses(a *alarm, now time.Time) (waves, assignments bo
 		return a.age(s, now) < notifyWithin
 	}
 	for _, w := range a.Waves {
-		waves = young(alerts.Summons{Wave: w.Number}, w.At) || waves
+		nearby = young(alerts.Summons{Wave: w.Number}, w.At) && urgent(a.Incident) || nearby
+	}
+	for _, s := range a.Support {
+		nearby = young(alerts.Summons{Event: s.Event}, s.At) || nearby
 	}
 	for _, s := range a.Assigned {
-		assignments = young(alerts.Summons{Assigned: s.Event}, s.At) || assignments
+		assignments = young(alerts.Summons{Event: s.Event}, s.At) || assignments
 	}
-	return waves, assignments
+	return nearby, assignments
 }
 
 // person is a listener with his home, which the rules must not see: they would take him to be at that station.
@@ -135,31 +141,33 @@ func (n *Notifier) assigned(i *alerts.Incident) []person {
 	return slices.Collect(maps.Values(out))
 }
 
-// look finds whom an incident summons: those called by name first, then those whom the run card needs, then the nearest.
+// look finds whom an incident summons: those called for support or by name first, then those whom the run card needs, then the
+// nearest.
 func (n *Notifier) look(a *alarm, among []person, now time.Time) {
 	rules := n.bell.County.Rules()
 	wanted := rules.Wanted(a.Incident, n.bell.Listener)
 	a.summoned, a.lookedAt = nil, now
 	for _, p := range among {
 		s, ok := rules.SummonsFor(a.Incident, p.who)
-		if !ok || s.Assigned.IsZero() && !urgent(a.Incident) {
+		if !ok || s.Event.IsZero() && !urgent(a.Incident) {
 			continue
 		}
 		one := summoned{Summons: s, who: p.who, metres: math.MaxFloat64}
 		one.who.Home, a.homes[p.home] = p.home, true
 		one.wanted, one.first = wanted(p.who)
-		one.wanted = one.wanted || s.ByName || s.ByDesk
+		one.wanted = one.wanted || s.ByName || s.ByDesk || s.Support
 		if to := a.Raised.Place.Point; p.who.At != nil && to != nil {
 			one.metres = p.who.At.Distance(*to)
 		}
 		a.summoned = append(a.summoned, one)
 	}
 	slices.SortFunc(a.summoned, func(x, y summoned) int {
-		return cmp.Or(trueFirst(x.ByName, y.ByName), trueFirst(x.first, y.first), cmp.Compare(x.metres, y.metres), cmp.Compare(x.who.Person, y.who.Person))
+		return cmp.Or(trueFirst(x.Support, y.Support), trueFirst(x.ByName, y.ByName), trueFirst(x.first, y.first),
+			cmp.Compare(x.metres, y.metres), cmp.Compare(x.who.Person, y.who.Person))
 	})
 	count, kept := map[alerts.Summons]int{}, []summoned(nil)
 	for _, s := range a.summoned {
-		wave := alerts.Summons{Wave: s.Wave, Assigned: s.Assigned}
+		wave := alerts.Summons{Wave: s.Wave, Event: s.Event}
 		if s.nth = count[wave]; s.nth < maxPerWave {
 			count[wave], kept = s.nth+1, append(kept, s)
 		}

@@ -105,7 +105,7 @@ func (c *climb) textAndCall(s summoned, number string, age time.Duration, whyNot
 		callDue = st != nil && c.now.Sub(st.At) >= callAfter || st == nil && age >= textAfter+callAfter && c.sentElsewhere(c.alarm.Incident, s, api.BySMS)
 	}
 	switch {
-	case c.alarm.Grade != alerts.Grade1 || !c.alarm.AlarmOpen():
+	case !s.Support && (c.alarm.Grade != alerts.Grade1 || !c.alarm.AlarmOpen()):
 	case callDue:
 		c.try(s, api.ByCall, whyNot, maxCalls)
 	case c.ladders[ladderKey{c.alarm.ID, s.who.Person}].took(api.ByCall, s.Summons) == nil:
@@ -123,7 +123,7 @@ func (c *climb) try(s summoned, name, whyNot string, most int) bool {
 	case whyNot != "":
 	case c.taken[place] >= most:
 		whyNot = api.BellNotNearest
-	case !c.withinBudgetLocked(name, c.alarm.AlarmOpen()):
+	case !c.withinBudgetLocked(name, c.alarm.AlarmOpen() || s.Support):
 		whyNot = api.BellBudget
 	}
 	if whyNot != "" {
@@ -147,8 +147,8 @@ func (c *climb) explain(s summoned, way, why string) {
 	}
 }
 
-// reachedBy returns a function that reports whether an open page has a person's summons. A page confirms a wave; of an
-// assignment it is only known that he is connected.
+// reachedBy returns a function that reports whether an open page has a person's summons. A page confirms a wave; of any
+// other summons it is only known that he is connected.
 func (n *Notifier) reachedBy(i *alerts.Incident) func(summoned) bool {
 	confirmed := map[alerts.PersonID]int{}
 	for _, r := range n.cfg.Presence.Deliveries(i.ID) {
@@ -157,7 +157,7 @@ func (n *Notifier) reachedBy(i *alerts.Incident) func(summoned) bool {
 		}
 	}
 	return func(s summoned) bool {
-		if s.Assigned.IsZero() {
+		if s.Event.IsZero() {
 			return confirmed[s.who.Person] >= s.Wave
 		}
 		return slices.ContainsFunc(n.cfg.Presence.Presences(), func(p api.Presence) bool { return slices.Contains(p.Units, s.who.Person) })
@@ -166,7 +166,7 @@ func (n *Notifier) reachedBy(i *alerts.Incident) func(summoned) bool {
 
 // sentElsewhere reports whether a station that is still up has sent this wave.
 func (n *Notifier) sentElsewhere(i *alerts.Incident, s summoned, way string) bool {
-	return s.Assigned.IsZero() && n.cfg.Presence.SentElsewhere(i.ID, s.who.Person, s.Wave, way)
+	return s.Event.IsZero() && n.cfg.Presence.SentElsewhere(i.ID, s.who.Person, s.Wave, way)
 }
 
 // numberOf returns a recipient's number in its plain spelling, or "". The contacts file comes before the register.

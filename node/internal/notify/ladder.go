@@ -14,7 +14,7 @@ import (
 // after a restart. It holds no number.
 type ladder struct {
 	ladderKey
-	Alarm    bool             `json:"alarm,omitempty"` // false: he was assigned to an incident without an open alarm
+	Alarm    bool             `json:"alarm,omitempty"` // false: he was summoned to an incident without an open alarm
 	Title    string           `json:"title"`           // as his messages named the incident: he may not learn what it is corrected to
 	Revision string           `json:"revision,omitempty"`
 	Code     int              `json:"code,omitempty"` // tells his replies apart; see replies.go
@@ -77,7 +77,7 @@ func (l *ladder) took(way string, s alerts.Summons) *step {
 // summonLocked hands a summons to a way that has room.
 func (n *Notifier) summonLocked(w *way, i *alerts.Incident, l *ladder, s alerts.Summons, text string) {
 	m := notifiers.Message{To: n.addressOf(l.Person, w), Person: string(l.Person), Incident: string(i.ID), Wave: s.Wave, Text: text}
-	if !s.Assigned.IsZero() {
+	if !s.Event.IsZero() {
 		m.Key = bell.Key(s)
 	}
 	if w.queue.Put(m) != nil {

@@ -178,6 +178,10 @@ func TestATextThenACallAndTheEndBothWays(t *testing.T) {
 		}
 		gao.Dial(ownNumber)
 		p.wait(10 * time.Second)
+		if heard := gao.Heard(); heard[len(heard)-1] != callReturned {
+			t.Errorf("he returned the call, and heard %q", heard)
+		}
+		p.wait(10 * time.Second)
 		p.phone("vol-lin").Dial(ownNumber)
 		p.wait(10 * time.Second)
 		if len(p.rings) != 1 || !strings.HasSuffix(<-p.rings, "13800000002") {
@@ -195,6 +199,44 @@ func TestATextThenACallAndTheEndBothWays(t *testing.T) {
 		if p.gets("vol-lin", 0); p.phone("vol-lin").Calls() > 0 {
 			t.Error("somebody whose page has the alarm was called")
 		}
+	})
+}
+
+func TestACallForSupportTextsAndCallsThePoliceNearby(t *testing.T) {
+	const support = "【蜂巢告警】同事请求支援："
+	atThePost(t, func(p *post) {
+		police := &[]alerts.Grant{{Role: alerts.AuxiliaryPolice}}
+		p.change(api.PersonChange{ID: "vol-lin", Phone: new("13800000002"), Grants: police}, api.PersonChange{ID: "inf-he", Phone: new("13800000003"), Grants: police})
+		in := p.Raise(alerts.Raised{Category: "dispute"})
+		p.desk(in, &alerts.Assigned{Person: "officer-wang"})
+		asks := func(at *alerts.Place) {
+			p.Record(roomtest.Post, "officer-wang", in, &alerts.SupportRequested{Place: at})
+		}
+		asks(&alerts.Place{Point: &alerts.Point{Lon: 116.7, Lat: 39.32}})
+		p.gets("vol-lin", time.Minute) // 17 km away
+
+		asks(nil)
+		p.gets("vol-lin", 25*time.Second, support)
+		p.gets("inf-he", 0, support)
+		p.phone("vol-lin").Send(ownNumber, "2")
+		p.wait(2 * time.Minute)
+		p.answered(in, "vol-lin", alerts.KindDeclined)
+		if declined, silent := p.phone("vol-lin").Calls(), p.phone("inf-he").Calls(); declined != 0 || silent != 1 {
+			t.Errorf("who declined was called %d times, who did not answer %d times", declined, silent)
+		}
+
+		asks(nil)
+		p.gets("vol-lin", 25*time.Second, support)
+		p.phone("vol-lin").Send(ownNumber, "2")
+		p.wait(2 * time.Minute)
+		if p.phone("vol-lin").Calls() > 0 {
+			t.Error("she declined the second call for support too, and was called")
+		}
+		p.desk(in, &alerts.Cancelled{Reason: "mistake"})
+		if got := p.gets("vol-lin", 20*time.Second, "【蜂巢告警】"); len(got) == 1 && !strings.Contains(got[0], string(bell.Cancelled)) {
+			t.Errorf("the end is %q", got)
+		}
+		p.gets("vol-gao", 0)
 	})
 }
 

@@ -150,10 +150,12 @@ func (n *Notifier) answer(ctx context.Context, k ladderKey, going bool, way stri
 	if !known {
 		return "", nil
 	}
+	who := n.bell.Listener(k.Person)
+	who.At = n.cfg.Presence.Whereabouts().Of(k.Person)
 	n.mu.Lock()
 	ending := bell.Done
 	if l := n.ladders[k]; l != nil {
-		ending = n.endingFor(i, l, n.cfg.Presence.Whereabouts().Of(k.Person))
+		ending = n.endingFor(i, l, who.At)
 	}
 	n.mu.Unlock()
 	if ending == bell.Done || ending != "" && !going {
@@ -163,14 +165,14 @@ func (n *Notifier) answer(ctx context.Context, k ladderKey, going bool, way stri
 	}
 	var denied *alerts.Denied
 	var refused *api.Refusal
-	switch err := n.bell.Answer(ctx, k.Person, i, going, way); {
+	switch err := n.bell.Answer(ctx, who, i, going, way); {
 	case errors.Is(err, bell.ErrTooOften), errors.As(err, &denied), errors.As(err, &refused):
 		return "您的回复没有记下，" + openPage, nil
 	case err != nil:
 		n.log.Warn("answer by telephone not kept", zap.String("incident", string(k.Incident)), zap.Error(err))
 		return "", err
 	case going:
-		return "已记下您前往，注意安全。具体地点请打开链接，或问派出所。", nil
+		return bell.Going, nil
 	}
 	return "", nil
 }
@@ -205,7 +207,7 @@ func (n *Notifier) onCall(ctx context.Context, from string) string {
 	}
 	n.mu.Unlock()
 	if returned {
-		return ""
+		return callReturned
 	}
 	return n.cfg.OnCall(ctx, from)
 }

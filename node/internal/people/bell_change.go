@@ -85,19 +85,19 @@ func (r *Registry) hasBells() bool {
 	return false
 }
 
-// checkLifelines refuses a change after which two people with a lifeline have the same number: help would be sent to
-// one of two homes. next is the changed register.
+// checkLifelines returns api.ErrLifelineTaken if two people with a lifeline would have the same number. next is the changed
+// register.
 func (p *snapshot) checkLifelines(next *register, changes []api.PersonChange) error {
 	changed := map[alerts.PersonID]bool{}
 	for _, c := range changes {
 		changed[c.ID] = c.Phone != nil || c.Lifeline != nil
 	}
-	owners := map[string][]alerts.PersonID{}
+	owners := map[string][]alerts.Contact{}
 	note := func(reg *register) {
 		for _, c := range reg.contacts.People {
 			if c.Lifeline() != "" {
 				number := sheet.PlainPhone(c.Phone)
-				owners[number] = append(owners[number], c.ID)
+				owners[number] = append(owners[number], c)
 			}
 		}
 	}
@@ -112,8 +112,8 @@ func (p *snapshot) checkLifelines(next *register, changes []api.PersonChange) er
 			continue
 		}
 		for _, other := range owners[sheet.PlainPhone(c.Phone)] {
-			if other != c.ID { // somebody who moves is in two registers
-				return &api.RegisterError{Detail: fmt.Sprintf("%s has a lifeline with the same telephone number; one lifeline serves a household", other)}
+			if other.ID != c.ID { // somebody who moves is in two registers
+				return fmt.Errorf("%s has a lifeline with the same telephone number; %w", other.Name, api.ErrLifelineTaken)
 			}
 		}
 	}

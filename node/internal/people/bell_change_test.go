@@ -136,7 +136,8 @@ func TestALifelineNeedsANumberOfItsOwn(t *testing.T) {
 			{"his begins", roomtest.OtherBox, api.PersonChange{ID: "p-2", Lifeline: new("东村1号")}, false},
 		} {
 			err := p.try(step.at, step.change)
-			if errors.As(err, new(*api.RegisterError)) != step.refused || err != nil && (!step.refused || strings.Contains(err.Error(), "0001")) {
+			refused := errors.As(err, new(*api.RegisterError)) || errors.Is(err, api.ErrLifelineTaken) && strings.HasPrefix(err.Error(), "王奶奶")
+			if refused != step.refused || err != nil && (!step.refused || strings.Contains(err.Error(), "0001")) {
 				p.t.Errorf("%s: %v", step.what, err)
 			}
 			p.UsePeople()

@@ -55,9 +55,7 @@ func (p *Pusher) readToken(text string) (t token, ok bool) {
 
 // outdated reports whether a token's summons is over: the incident is, or the person has been summoned anew since he answered, or
 // the alarm has ended and begun again.
-func (p *Pusher) outdated(t token, i *alerts.Incident) bool {
-	who := p.bell.Listener(t.person)
-	who.At = p.presence.Whereabouts().Of(t.person)
+func (p *Pusher) outdated(t token, who alerts.Listener, i *alerts.Incident) bool {
 	wave, err := strconv.Atoi(t.summons)
 	if p.bell.EndingFor(i, who, err == nil) != "" {
 		return true
@@ -83,13 +81,15 @@ func (p *Pusher) serveAnswer(w http.ResponseWriter, r *http.Request) {
 		api.NewProblem(http.StatusForbidden, "bad_token", "this button is not valid here", "open the patrol page and answer there").Write(w)
 		return
 	}
+	who := p.bell.Listener(t.person)
+	who.At = p.presence.Whereabouts().Of(t.person)
 	i, known := p.bell.View.Shown(t.incident)
-	if !known || p.outdated(t, i) {
+	if !known || p.outdated(t, who, i) {
 		api.NewProblem(http.StatusGone, "over", "this call is over", "see the latest notification, or the patrol page").Write(w)
 		return
 	}
 	var denied *alerts.Denied
-	switch err := p.bell.Answer(r.Context(), t.person, i, t.going, api.ByPush); {
+	switch err := p.bell.Answer(r.Context(), who, i, t.going, api.ByPush); {
 	case err == nil:
 		w.WriteHeader(http.StatusNoContent)
 	case errors.Is(err, bell.ErrTooOften), errors.As(err, &denied):

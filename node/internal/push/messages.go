@@ -102,7 +102,7 @@ func (p *Pusher) summonsMessage(i *alerts.Incident, s *subscriber, summons alert
 		Priority: sounds, Actions: p.actions(i, s, summons),
 	}
 	switch {
-	case i.Grade <= alerts.Grade2:
+	case i.Grade <= alerts.Grade2, summons.Support:
 		m.Priority = ringsOn
 	case i.Grade == alerts.Grade3:
 		m.Priority = popsUp
@@ -110,12 +110,12 @@ func (p *Pusher) summonsMessage(i *alerts.Incident, s *subscriber, summons alert
 	return m
 }
 
-// laterMessage returns the end or a correction; one without an id if there is neither. They make a sound only for somebody who
-// may be on his way.
+// laterMessage returns the end, a correction, or the receipt for a button; one without an id if there is none. The first two
+// make a sound only for somebody who may be on his way.
 func (p *Pusher) laterMessage(i *alerts.Incident, s *subscriber, had *sent) (m ntfy.Message) {
 	target := i.MergeTarget(p.bell.View.Shown)
-	ending := p.bell.EndingFor(i, s.who, had.alarm)
-	if m.Priority = silent; target.Answers[s.who.Person].Coming() || ending == bell.Enough {
+	ending, answer := p.bell.EndingFor(i, s.who, had.alarm), target.Answers[s.who.Person]
+	if m.Priority = silent; answer.Coming() || ending == bell.Enough {
 		m.Priority = popsUp
 	}
 	switch revision := bell.Revision(i); {
@@ -128,6 +128,12 @@ func (p *Pusher) laterMessage(i *alerts.Incident, s *subscriber, had *sent) (m n
 		had.title = n.Title()
 		m.ID, m.Title, m.Text = messageID(s.who.Person, i.ID, "corrected", revision), n.Correction(), "请打开巡防页面查看。"
 		m.Actions = p.viewAction(i, s)
+	case !answer.Event.IsZero() && target.AnswerWays()[answer.Event] == api.ByPush:
+		m.ID, m.Title, m.Text, m.Priority = messageID(s.who.Person, answer.Event), had.title, "已记下您去不了。", silent
+		if answer.Coming() {
+			m.Text, m.Actions = bell.Going, p.viewAction(i, s)
+		}
+		m.Text += "铃声还在响，就把告警那条通知划掉。" + bell.Numbered(i)
 	}
 	return m
 }

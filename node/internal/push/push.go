@@ -122,14 +122,14 @@ func (p *Pusher) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 // Listening reports whether an app of a person is connected to this station.
 func (p *Pusher) Listening(id alerts.PersonID) bool {
-	return slices.ContainsFunc(p.server.Keys(), func(k ntfy.Key) bool {
-		owner, _, ok := p.bell.People.ByPushAddress(k)
-		return ok && owner == id
+	contact, _ := p.bell.People.Contact(id)
+	return contact.Bell != nil && slices.ContainsFunc(contact.Bell.Push, func(a alerts.PushAddress) bool {
+		return p.server.Listens(a.Hash) && source{p}.Admits(a.Hash)
 	})
 }
 
 func (p *Pusher) onChange(c api.Change) {
-	if c.Incident == nil || len(c.Incident.Waves)+len(c.Incident.Assigned) == 0 {
+	if c.Incident == nil || len(c.Incident.Waves)+len(c.Incident.Assigned)+len(c.Incident.Support) == 0 {
 		return
 	}
 	p.changedMu.Lock()
@@ -172,8 +172,7 @@ func (p *Pusher) pushChanged() {
 // track notes an incident, and whether it may still summon anybody. Before Start or with mu held.
 func (p *Pusher) track(i *alerts.Incident) *incident {
 	one := p.recent[i.ID]
-	target := i.MergeTarget(p.bell.View.Shown)
-	summons := target.AlarmOpen() || !target.Status.Closed() && len(target.Assigned) > 0
+	summons := i.MergeTarget(p.bell.View.Shown).MaySummon()
 	if one == nil {
 		if !summons && (i.Ended == nil || p.bell.Now().Sub(i.Ended.At) > endedFor) {
 			return nil
@@ -203,6 +202,9 @@ func (p *Pusher) push(in alerts.IncidentID) {
 		return
 	}
 	for _, s := range p.subscribers {
+		if !p.server.Listens(s.key) {
+			continue // it has gone since the last refresh, and the desk must not be told that it was sent anything
+		}
 		if m, is := p.messageLocked(i, one, s, false); is {
 			p.server.Deliver(s.key, m)
 		}

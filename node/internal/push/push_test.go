@@ -105,7 +105,9 @@ func TestAButtonAnswersOneWave(t *testing.T) {
 		if i, _ := p.View.Shown(in); !i.Answers["vol-gao"].Coming() || len(i.Log) != 2 {
 			t.Errorf("two presses gave %d events and the answer %+v", len(i.Log)-1, i.Answers)
 		}
-		p.shows()
+		if receipt := p.shows(fire + " 已记下您前往")[0]; receipt.Priority != silent {
+			t.Errorf("the receipt has priority %d", receipt.Priority)
+		}
 		p.desk(in, &alerts.StoodDown{})
 		if end := p.shows(fire + " 告警已解除")[0]; end.Priority != popsUp {
 			t.Errorf("he is on his way, and the end has priority %d", end.Priority)
@@ -114,8 +116,39 @@ func TestAButtonAnswersOneWave(t *testing.T) {
 		again := p.shows(fire)[0]
 		p.press(first.Actions[1], http.StatusGone)
 		p.press(again.Actions[1], http.StatusNoContent)
+		p.shows(fire + " 已记下您去不了")
 		p.desk(in, &alerts.StoodDown{})
 		p.shows(fire + " 告警已解除")
+	})
+}
+
+func TestACallForSupportRingsThePoliceOnly(t *testing.T) {
+	atThePost(t, func(p *post) {
+		in := p.Raise(alerts.Raised{Category: "dispute"})
+		p.desk(in, &alerts.Assigned{Person: "officer-wang"})
+		p.Record(roomtest.Post, "officer-wang", in, &alerts.SupportRequested{Words: "对方有刀"})
+		p.shows()
+		p.change(api.PersonChange{Grants: &[]alerts.Grant{{Role: alerts.AuxiliaryPolice}}})
+		m := p.shows("【蜂巢告警】同事请求支援：")[0]
+		if m.Priority != ringsOn || strings.Contains(m.Title+m.Text, "刀") {
+			t.Errorf("the phone got %+v", m)
+		}
+		p.press(m.Actions[0], http.StatusNoContent)
+		i, _ := p.View.Shown(in)
+		if shown, _ := p.Rules.Redact(p.Subject("disp-li"), i); len(shown.Answers) != 1 || shown.Answers[0].Step != alerts.KindAccepted || shown.Answers[0].Way != api.ByPush {
+			t.Errorf("the desk sees the answers %+v", shown.Answers)
+		}
+	})
+}
+
+func TestTheDeskIsNotToldOfAPushToAnAppThatHasGone(t *testing.T) {
+	atThePost(t, func(p *post) {
+		p.shows() // the app asks once, and keeps no stream
+		in := p.Raise(alerts.Raised{Category: "fire"})
+		synctest.Wait()
+		if rows := p.pusher.presence.Deliveries(in); len(rows) > 0 {
+			t.Errorf("the desk is told %+v", rows)
+		}
 	})
 }
 

@@ -79,6 +79,13 @@ func (s *Server) Deliver(k Key, m ...Message) (listening bool) {
 	return listening
 }
 
+// Listens reports whether a topic has an open stream now.
+func (s *Server) Listens(k Key) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return len(s.byKey[k]) > 0
+}
+
 // Keys returns the topics that have an open stream now.
 func (s *Server) Keys() []Key {
 	s.mu.Lock()

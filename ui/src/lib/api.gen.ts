@@ -1205,6 +1205,10 @@ export interface ShownAnswer {
   provisional?: boolean;
   reason?: string;
   step: 'accepted' | 'declined' | 'en_route' | 'on_scene' | 'released';
+  /**
+   * push, sms or call: it was given without a page, by somebody who may know no more than the village
+   */
+  way?: string;
 }
 export interface ShownAppointment {
   at: string;
@@ -4593,6 +4597,10 @@ export interface StationView {
   format?: number;
   id: string;
   kind: string;
+  /**
+   * it has a modem and takes calls; it knows a caller if it is a post, a centre or the caller's home
+   */
+  modem?: boolean;
   name: string;
   place?: Point;
   /**

@@ -46,6 +46,6 @@ func WaveReceipts(i *alerts.Incident, wave int, n api.Counts) api.WaveReceipts {
 func StationView(i api.StationInfo) api.StationView {
 	return api.StationView{
 		ID: i.ID, Name: i.Name, Kind: i.Kind, Cell: i.Cell, Township: i.Township, Place: i.Place,
-		URL: i.URL, Alive: i.Alive, Self: i.Self, SeenAt: alerts.Stamp(i.SeenAt), Format: i.Format,
+		URL: i.URL, Alive: i.Alive, Self: i.Self, SeenAt: alerts.Stamp(i.SeenAt), Format: i.Format, Modem: i.Modem,
 	}
 }
