@@ -5,8 +5,10 @@ import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
+import { select } from './desk.js';
 import { beFirst, enrolUpToBell, invite, phone } from './enrol.js';
 import { OwnCounty } from './own.js';
+import { onDuty } from './seats.js';
 import { until } from './until.js';
 
 const shots = fileURLToPath(new URL('./shots/', import.meta.url));
@@ -150,8 +152,29 @@ test("a text's link opens its alarm on her phone, and nothing in another browser
   await look(other, 'link-stranger');
 });
 
+test('the desk counts a push as reached only once it is answered, and is told whom to ring with the place', async () => {
+  const office = await county.as();
+  const { person } = await office.post('/v1/people', { name: '高原', phone: '13800000003', home: 'zhangyong', grants: [{ role: 'volunteer' }] });
+  await until(async () => (await office.get('/v1/people')).people.some((p) => p.id === person));
+  const messages = await subscribe((await office.post(`/v1/people/${person}/bell/addresses`, {})).addresses[0].link);
+  const dispatch = await at(desk);
+  await county.enter(dispatch, 'hancun-post', '/dispatch', 'disp-zhao');
+  await onDuty(dispatch);
+  await (await county.as('disp-li')).post('/v1/alerts', { category: 'emergency', place: { lon: 116.4907, lat: 39.3157 } });
+  await select(dispatch, /突发紧急/);
+  await dispatch.getByText('1 人已发出，未确认').waitFor();
+
+  const going = (await until(() => messages[0])).actions[0];
+  assert.equal((await fetch(going.url, { method: 'POST', body: going.body })).status, 204);
+  assert.match((await until(() => messages[1])).message, /^已记下您前往/);
+  await dispatch.getByRole('note').filter({ hasText: '高原（推送）' }).getByRole('link', { name: '拨打 13800000003' }).waitFor();
+  await dispatch.getByText('已发出，未确认').waitFor({ state: 'detached' });
+  await look(dispatch, 'desk');
+});
+
 test('an admin signs her up for calls for help', async () => {
   await admin.getByLabel('一键电话求助').check();
+  await admin.getByText('现在打了也没有人收到').waitFor();
   await admin.getByLabel('家庭住址').fill('张永村东街 12 号');
   await press(admin, '保存');
   await admin.getByText('已生效').waitFor();

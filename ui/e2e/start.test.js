@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { after, before, test } from 'node:test';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
-import { until } from './until.js';
+import { select } from './desk.js';
 
 let county;
 let browser;
@@ -56,9 +56,8 @@ test('the simulated basic phones get a text, answer it, and ring the station for
   await gao.getByRole('button', { name: '1', exact: true }).click();
   await gao.getByRole('button', { name: '发送' }).click();
   const desk = page.locator('iframe').and(page.getByTitle(/^调度台/)).contentFrame();
-  const { token } = await ask('/v1/session', { person: 'vol-gao' });
-  const incidents = async () => (await fetch(county.at('xinzhuang', '/v1/incidents'), { headers: { Authorization: `Bearer ${token}` } })).text();
-  await until(async () => /"accepted"/.test(await incidents()));
+  await select(desk, /火情/);
+  await desk.getByText('高原（短信）').waitFor();
 
   await ren.getByRole('button', { name: '打给站点' }).click();
   await ren.getByText(/站点说/).waitFor();

@@ -6,7 +6,7 @@ import type {
   Coded,
   Grids,
   Mesh,
-  Person,
+  Member,
   Position,
   Receipts,
   RoleOfCounty,
@@ -72,7 +72,7 @@ export class County {
   skills = $state<Coded[]>([]);
   grids = $state<Grids>({ version: 0, grids: [], landmarks: [], outlines: [], note: '' });
   readonly #gridNames = $derived(Object.fromEntries(this.grids.grids.map((g) => [g.id, g.name])));
-  people = $state<Person[]>([]);
+  people = $state<Member[]>([]);
   /** People who have left; for dispatchers. */
   #former = $state.raw<Named[]>([]);
   readonly #byID = $derived(Object.fromEntries(this.people.map((p) => [p.id, p])));
@@ -287,7 +287,7 @@ export class County {
   /** Only some roles may read names; other pages work without them. */
   async loadPeople(from: Getter): Promise<void> {
     try {
-      const { people, former = [] } = await from.get<{ people: Person[]; former?: Named[] }>('/v1/people');
+      const { people, former = [] } = await from.get<{ people: Member[]; former?: Named[] }>('/v1/people');
       [this.people, this.#former, this.#peopleFrom] = [people, former, from];
     } catch (e) {
       if (e instanceof Problem) [this.people, this.#former, this.#peopleFrom] = [[], [], undefined];
@@ -299,14 +299,14 @@ export class County {
     this.mySlots = (await from.get<{ slots: RosterSlot[] }>('/v1/roster/mine')).slots;
   }
 
-  person(id: string | undefined): Person | undefined {
+  person(id: string | undefined): Member | undefined {
     return this.#byID[id ?? ''];
   }
 
   /** A person's name, distinct from namesakes; a kiosk has the name of its station. given: the name that came with the id. */
   nameOf(id: string | undefined, given?: string): string {
     if (!id) return given ?? '';
-    if (id.startsWith('resident:')) return say('source.resident');
+    if (id.startsWith('resident:')) return say(isCall(id) ? 'source.call' : 'source.resident');
     if (id.startsWith('kiosk:')) return this.stationName(id.slice('kiosk:'.length));
     const name = this.#names.get(id);
     if (name === undefined) this.#miss(id);
@@ -359,6 +359,10 @@ export class County {
 }
 
 const closed: Status[] = ['resolved', 'void', 'cancelled', 'merged', 'verified', 'followed_up', 'judged', 'archived'];
+
+/** Who rang a station's number has no id of a person, but one with these prefixes. */
+export const isMissedCall = (by: string | undefined): boolean => by?.startsWith('resident:missed:') ?? false;
+export const isCall = (by: string | undefined): boolean => isMissedCall(by) || (by?.startsWith('resident:lifeline:') ?? false);
 
 /** Whether work on the incident is finished. It may still be verified, followed up and judged. */
 export function isClosed(i: Shown): boolean {

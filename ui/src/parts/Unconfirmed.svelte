@@ -3,6 +3,7 @@
   import type { Desk } from '../lib/desk.svelte';
   import { has } from '../lib/session.svelte';
   import { say } from '../words/words.svelte';
+  import CallLink from './CallLink.svelte';
 
   // Says that a report came from a resident's phone and nobody has confirmed it, with the button that does.
   // With ringBack it offers the caller's number, which a phone is sent for a call for help by telephone.
@@ -14,7 +15,7 @@
 </script>
 
 {#if ringBack && i.caller?.number}
-  <p class="notice"><strong>{i.caller.name ?? ''}</strong> <a href="tel:{i.caller.number.replace(/[^+\d]/g, '')}">{say('desk.caller.call', { number: i.caller.number })}</a></p>
+  <p class="notice"><strong>{i.caller.name ?? ''}</strong> <CallLink number={i.caller.number} /></p>
 {/if}
 {#if i.unconfirmed}
   <div class="notice" role="note">
@@ -33,11 +34,6 @@
   p {
     flex: 1;
     min-width: 0;
-  }
-  a {
-    display: inline-block;
-    padding: 10px 0;
-    font-weight: bold;
   }
   button {
     flex: none;

@@ -282,6 +282,7 @@ export const en: Record<keyof typeof zh, string> = {
   'source.phone': 'Phone',
   'source.counter': 'Counter',
   'source.resident': "Resident's phone",
+  'source.call': 'Call to the station',
 
   'role.reporter': 'Public',
   'role.informant': 'Informant',

@@ -282,6 +282,7 @@ export const zh = {
   'source.phone': '电话',
   'source.counter': '窗口',
   'source.resident': '群众手机',
+  'source.call': '打给站点的电话',
 
   'role.reporter': '群众',
   'role.informant': '信息员',

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import type { DeviceInfo, Grant, Member, MemberDetail } from '../../lib/api';
+  import { isTrusted } from '../../lib/stationdirectory';
   import { chosen, say } from '../../words/words.svelte';
   import Devices from './Devices.svelte';
   import EndDialog, { type Ending } from './EndDialog.svelte';
@@ -48,6 +49,8 @@
     const fields = (Object.keys(was) as (keyof Draft)[]).filter((k) => JSON.stringify(was[k]) !== JSON.stringify(now[k]));
     return Object.fromEntries(fields.map((k) => [k, now[k]])) as Partial<Draft>;
   });
+  /** The stations that have a modem and know this person's number. */
+  const takeCalls = $derived(registry.stations.filter((s) => s.modem && (isTrusted(s.kind) || s.id === at)));
   const dirty = $derived(Object.keys(changed).length > 0);
 
   // A form without unsaved changes follows the person. So does one whose own saved change has come back.
@@ -139,6 +142,8 @@
     {#if signedUp}
       <label>{say('lifeline.address')}<input bind:value={address} required pattern=".*\S.*" maxlength="60" autocomplete="off" /></label>
       {#if !now.phone}<p class="notice" role="status">{say('lifeline.number')}</p>{/if}
+      {#if takeCalls.length}<p>{say('lifeline.ring', { stations: takeCalls.map((s) => s.name).join(say('village.and')) })}</p>
+      {:else}<p class="notice" role="status">{say('lifeline.nobody')}</p>{/if}
     {/if}
   </div>
   <button type="submit" class="act" disabled={!dirty && Boolean(member)}>{say(member ? 'admin.save' : 'admin.add.do')}</button>

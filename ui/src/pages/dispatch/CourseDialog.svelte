@@ -4,6 +4,7 @@
   import { Draft } from '../../lib/draft.svelte';
   import { fromInput, inputTime } from '../../lib/times';
   import { photoPlaceholder } from '../../lib/outbox.svelte';
+  import CallLink from '../../parts/CallLink.svelte';
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import { codedWords, partyWords } from '../../words/phrases';
@@ -133,13 +134,13 @@
   <form onsubmit={submit}>
     <p class="quiet">{titleWords(desk, i)}</p>
     {#if of === 'followed_up' && i.caller?.number}
-      <a class="call" href="tel:{i.caller.number.replace(/[^+\d]/g, '')}">{say('desk.caller.call', { number: i.caller.number })}</a>
+      <span class="call"><CallLink number={i.caller.number} /></span>
     {/if}
     {#each of === 'followed_up' ? merged : [] as o (o.id)}
       {@const number = o.caller?.number}
       <p>
         {partyWords(`reporter:${o.id}`)}
-        {#if number}<a class="call" href="tel:{number.replace(/[^+\d]/g, '')}">{say('desk.caller.call', { number })}</a>{/if}
+        {#if number}<span class="call"><CallLink {number} /></span>{/if}
       </p>
     {/each}
     {#if of === 'stepped'}
@@ -223,6 +224,5 @@
 <style>
   .call {
     font-size: 18px;
-    font-weight: 700;
   }
 </style>

@@ -7,7 +7,7 @@
   import { distanceWords } from '../../words/phrases';
   import { lastOf } from '../../lib/last';
   import { say } from '../../words/words.svelte';
-  import { bellWords, besideWords, stateWords } from './rung';
+  import { bellWords, besideWords, reachOf, stateWords } from './rung';
 
   // The delivery status for each person. The station deletes it when the incident is archived.
   const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
@@ -15,8 +15,8 @@
   const county = $derived(desk.county);
   const deliveries = $derived(county.deliveryStatuses.get(i.id));
   const over = $derived(i.alarm !== undefined && !i.alarm.open);
-  const called = $derived(deliveries?.people.filter((p) => p.state !== 'unreachable') ?? []);
-  const unreached = $derived(deliveries?.people.filter((p) => p.state === 'unreachable') ?? []);
+  const called = $derived(deliveries?.people.filter((p) => reachOf(p) !== 'missed') ?? []);
+  const unreached = $derived(deliveries?.people.filter((p) => reachOf(p) === 'missed') ?? []);
   const unconfirmed = $derived(over ? called.filter((p) => p.state !== 'released') : []);
 
   const ring = $derived(lastOf(i.waves)?.ring ?? 0);
@@ -42,7 +42,7 @@
     </thead>
     <tbody>
       {#each deliveries.people as p (p.person)}
-        <tr class:missing={p.state === 'unreachable' || unconfirmed.includes(p)}>
+        <tr class:missing={reachOf(p) === 'missed' || unconfirmed.includes(p)}>
           <th scope="row">
             {county.nameOf(p.person)}
             {#if p.distance !== undefined && isGood(county.positions.get(p.person), clock.now)}<span class="quiet figures">{distanceWords(p.distance)}</span>{/if}

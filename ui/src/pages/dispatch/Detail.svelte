@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Candidate, Candidates, Shown } from '../../lib/api';
   import { doubtfulOf } from '../../lib/chase';
-  import { isClosed } from '../../lib/county.svelte';
+  import { isClosed, isMissedCall } from '../../lib/county.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { shortNumber } from '../../lib/number';
   import Age from '../../parts/Age.svelte';
@@ -28,6 +28,7 @@
   import Similar from './Similar.svelte';
   import Source from './Source.svelte';
   import TestSheet from './TestSheet.svelte';
+  import WithoutPage from './WithoutPage.svelte';
   import Answers from './Answers.svelte';
   import { may, type IncidentDialog, type ActionButton } from './buttons';
   import type { Stuck } from './settling';
@@ -64,6 +65,8 @@
   const category = $derived(desk.county.category(i.category));
   /** A department that works on it needs nobody beside it; D still sends somebody. */
   const withDepartment = $derived((i.departments ?? []).some((d) => !d.past && d.step !== 'returned'));
+  /** Nobody knows what a missed call is about before the desk has rung back. */
+  const ringFirst = $derived(i.unconfirmed && isMissedCall(i.raised_by));
   const open = (w: IncidentDialog): void => act(w);
 
   /** Shows a photo to everybody who is called. */
@@ -89,10 +92,11 @@
 {#if !closed}<CancelAsked {desk} incident={i} {open} />{/if}
 
 <Facts {desk} incident={i} {open} />
-{#if !closed && may(i, 'assigned') && !category?.test && !withDepartment}
+{#if !closed && may(i, 'assigned') && !category?.test && !withDepartment && !ringFirst}
   {#key i.id}<SendCard {desk} incident={i} {candidates} {send} choose={() => act('assign')} />{/key}
 {/if}
 <People incident={i} positions={desk.county.positions} nameOf={(id, given) => desk.county.nameOf(id, given)} />
+{#if !closed}<WithoutPage county={desk.county} incident={i} />{/if}
 {#key i.id}<ActionButtons {desk} incident={i} {act} big={closed} />{/key}
 <Pending {desk} incident={i} />
 <Escalation {desk} incident={i} />

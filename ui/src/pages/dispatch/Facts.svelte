@@ -3,6 +3,7 @@
   import { isClosed } from '../../lib/county.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import AlarmPlace from '../../parts/AlarmPlace.svelte';
+  import CallLink from '../../parts/CallLink.svelte';
   import Photo from '../../parts/Photo.svelte';
   import WordsLost from '../../parts/WordsLost.svelte';
   import Written from '../../parts/Written.svelte';
@@ -49,7 +50,7 @@
     <p class="caller">
       {#if who}<span class="quiet">{say('desk.caller')}</span> {who}{/if}
       {#if i.caller?.number}
-        <a href="tel:{i.caller.number.replace(/[^+\d]/g, '')}">{say('desk.caller.call', { number: i.caller.number })}</a>
+        <CallLink number={i.caller.number} />
       {:else if i.caller?.lost}
         <span class="quiet">{say('lost.caller')}</span>
       {:else if i.caller?.elsewhere}
@@ -102,12 +103,6 @@
     flex-wrap: wrap;
     align-items: center;
     gap: 0 10px;
-  }
-  .caller a {
-    display: inline-flex;
-    align-items: center;
-    min-height: 44px;
-    font-weight: 600;
   }
   .edit {
     justify-self: start;

@@ -4,17 +4,24 @@
   import { say } from '../../words/words.svelte';
   import ReceiptTable from './ReceiptTable.svelte';
   import DeliveryTable from './DeliveryTable.svelte';
+  import { reachOf } from './rung';
 
   // Summarises the alarm's delivery in one line; waves and people are folded below.
   const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
 
   const people = $derived(desk.county.deliveryStatuses.get(i.id)?.people ?? []);
-  const missed = $derived(people.filter((p) => p.state === 'unreachable').length);
+  const count = (reach: ReturnType<typeof reachOf>): number => people.filter((p) => reachOf(p) === reach).length;
+  const sent = $derived(count('sent'));
+  const missed = $derived(count('missed'));
 </script>
 
 {#if i.waves?.length}
   <details>
-    <summary>{say('desk.more.reach', { n: people.length - missed })}{#if missed}<span class="missed"> · {say('desk.more.missed', { n: missed })}</span>{/if}</summary>
+    <summary>
+      {say('desk.more.reach', { n: count('reached') })}
+      {#if sent}· {say('desk.more.sent', { n: sent })}{/if}
+      {#if missed}<span class="missed">· {say('desk.more.missed', { n: missed })}</span>{/if}
+    </summary>
     <DeliveryTable {desk} incident={i} />
     <ReceiptTable county={desk.county} incident={i} />
   </details>

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Candidate, DeliveryStatus } from '../../lib/api';
 import { candidateWords, isReady } from './candidates.svelte';
-import { bellWords, besideWords, stateWords } from './rung';
+import { bellWords, besideWords, reachOf, stateWords } from './rung';
 
 const row = (more: Partial<DeliveryStatus>): DeliveryStatus => ({ person: 'xu', wave: 1, state: 'sent', at: '', ...more });
 const line = (p: DeliveryStatus): string[] => [stateWords(p), ...besideWords(p), ...bellWords(p)];
@@ -10,6 +10,11 @@ describe('a row of the delivery table', () => {
   it('lists the ways in the order of the ladder, each once, and calls none of them reached', () => {
     const p = row({ carrier: 'push', bell: { call: 'no_answer', sms: 'sent', push: 'sent' } });
     expect(line(p)).toEqual(['已发送', '推送：已发出', '短信：已发出', '电话：未接']);
+  });
+
+  it('counts as reached only with a receipt or an answer', () => {
+    const rows = [row({ carrier: 'push' }), row({ carrier: 'sms', answer: 'declined' }), row({ state: 'opened' }), row({ state: 'unreachable' }), row({ state: 'unreachable', answer: 'accepted' })];
+    expect(rows.map(reachOf)).toEqual(['sent', 'reached', 'reached', 'missed', 'reached']);
   });
 
   it('says once why somebody was not rung', () => {

@@ -5,6 +5,12 @@ import { isKey, say, sayName } from '../../words/words.svelte';
 const ways = ['push', 'sms', 'call', 'webhook'] as const;
 type Way = (typeof ways)[number];
 
+/** Sending proves nothing: only an answer or a page's receipt says that somebody was reached. */
+export function reachOf(p: DeliveryStatus): 'reached' | 'sent' | 'missed' {
+  if (p.answer) return 'reached';
+  return p.state === 'unreachable' ? 'missed' : p.state === 'sent' ? 'sent' : 'reached';
+}
+
 /** A release outranks the answer, and the answer outranks the delivery status. */
 export function stateWords(p: DeliveryStatus): string {
   return p.answer && p.state !== 'released' ? sayName('stepped', p.answer) : sayName('delivered', p.state);

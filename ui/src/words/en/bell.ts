@@ -109,6 +109,8 @@ export const enBell: Record<keyof typeof zhBell, string> = {
   'lifeline.means': 'A call from the number above to the station’s number raises an unconfirmed call for help with the home address, without a word spoken. The desk, the police and the grid leader get it and ring back.',
   'lifeline.address': 'Home address',
   'lifeline.number': 'Enter the person’s number first: the station knows the caller by it.',
+  'lifeline.ring': "Put the number of one of these stations on the person's speed dial, and try it: {stations}. Whoever installed the station has the number.",
+  'lifeline.nobody': "Nobody will take the call yet: no post or centre has a modem, and neither has the person's station.",
   'devices.ntfy': 'Ring when locked (ntfy)',
   'bell.why.posts': 'This needs a police post, and none answers now. Try again later.',
   'bell.why.no_https': 'No station has HTTPS yet, so ntfy cannot connect. Tell the admin.',

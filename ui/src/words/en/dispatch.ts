@@ -29,7 +29,7 @@ export const dispatch = {
   'dispatch.silent': 'Raised silently: do not call back, no sound there',
   'dispatch.answers': 'Answers',
   'dispatch.assigned': 'Assigned',
-  'dispatch.receipts': 'Receipts',
+  'dispatch.receipts': 'Receipts from pages',
   'dispatch.receipts.wave': 'Wave',
   'dispatch.receipts.sent': 'Sent',
   'dispatch.receipts.reached': 'Reached',

@@ -117,6 +117,7 @@ export const enPeople = {
   'why.not_in_force': "The password is kept and waits for the county's record. Sign in once the stations are connected; do not set it again",
   'why.under_way': 'This invitation is being used at this moment; wait a little',
   'why.last_admin': 'The county would be left without an admin. First make somebody else an admin, without an end date',
+  'why.lifeline_taken': 'Somebody with this number has a lifeline already. One serves a household',
   'why.unknown_person': 'There is no such person',
   'why.bad_card': "This device's card is good no more; enrol it again",
   'why.access_ended': "The county has ended this person's or this device's access",

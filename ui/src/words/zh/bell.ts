@@ -108,6 +108,8 @@ export const zhBell = {
   'lifeline.means': '用上面的号码拨打站点的电话，不用说话，就报出一条未核实的求助，带着家庭住址；调度员、民警和网格长收到后回电。',
   'lifeline.address': '家庭住址',
   'lifeline.number': '请先填上此人的号码：站点靠来电号码认人。',
+  'lifeline.ring': '请把其中一个站点的电话号码设为此人的快捷拨号，并试拨一次：{stations}。号码请问安装站点的人。',
+  'lifeline.nobody': '现在打了也没有人收到：派出所、中心和此人的站点都没有接电话模块。',
   'devices.ntfy': '锁屏响铃（ntfy）',
   'bell.why.posts': '这要连上派出所才能办，现在连不上。请稍后再试。',
   'bell.why.no_https': '还没有站点开通 HTTPS，ntfy 连不上。请告诉管理员。',

@@ -50,6 +50,9 @@ export const desk = {
   'desk.hinder.not_allowed': '不办这类事',
   'desk.responder.there': '到场',
   'desk.responder.sent': '已派，等答复',
+  'desk.responder.blind': '没用页面答复，可能只知道村名，请告知具体地点：',
+  'desk.responder.way': '{who}（{how}）',
+  'desk.responder.call': '拨打 {number}',
 
   'desk.describe.title': '告诉帮忙的人',
   'desk.describe.add': '补充情况，帮忙的人会看到',
@@ -82,6 +85,7 @@ export const desk = {
   'desk.say.send': '发送',
   'desk.more.facts': '来源与辖区',
   'desk.more.reach': '送达：{n} 人',
+  'desk.more.sent': '{n} 人已发出，未确认',
   'desk.more.missed': '{n} 人未达',
   'desk.draft.again': '改后再送',
   'desk.foot.people': '力量',

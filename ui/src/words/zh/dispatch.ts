@@ -30,7 +30,7 @@ export const dispatch = {
   'dispatch.silent': '静默上报：不要回拨、不要在现场响铃',
   'dispatch.answers': '应答',
   'dispatch.assigned': '已派遣',
-  'dispatch.receipts': '送达',
+  'dispatch.receipts': '页面回执',
   'dispatch.receipts.wave': '波次',
   'dispatch.receipts.sent': '发送',
   'dispatch.receipts.reached': '送达',

@@ -117,6 +117,7 @@ export const zhPeople = {
   'why.not_in_force': '密码已保存，正在等待写入县记录。站点连通后即可登录，不必再设',
   'why.under_way': '这个邀请正在使用中，请稍等再试',
   'why.last_admin': '这样全县就没有管理员了。请先把另一个人设为管理员，不设截止日期',
+  'why.lifeline_taken': '这个号码已有人登记了一键电话求助。一户登记一人即可',
   'why.unknown_person': '没有这个人',
   'why.bad_card': '本机的登记已失效，请重新登记',
   'why.access_ended': '县里已停用此人或这台设备',
