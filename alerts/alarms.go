@@ -1,6 +1,9 @@
 package alerts
 
-import "slices"
+import (
+	"slices"
+	"time"
+)
 
 // AlarmsFor returns what a device must sound for: calls for support first, then at most one wave. The result depends
 // only on the incident and on what the device has heard, never on when an event arrived: a device that reconnects
@@ -16,7 +19,7 @@ func (r *Rules) appendAlarms(out []Alarm, i *Incident, who *Listener, h Heard) [
 	if i.callsSupport(who.Roles) {
 		for k := range i.Support {
 			s := &i.Support[k]
-			if s.By != who.Person && !h.Support[s.Event] {
+			if s.By != who.Person && !h.Support[s.Event] && !i.supportEnded(s) {
 				out = append(out, Alarm{Incident: i, Support: s, Provisional: s.Provisional})
 			}
 		}
@@ -31,6 +34,33 @@ func (r *Rules) appendAlarms(out []Alarm, i *Incident, who *Listener, h Heard) [
 // callsSupport reports whether a call for support is open that is meant for any of the roles.
 func (i *Incident) callsSupport(roles []Role) bool {
 	return len(i.Support) > 0 && !i.Status.Closed() && (hasAnyRole(roles, policeRoles) || hasAnyRole(roles, dispatchRoles))
+}
+
+// SoundsSupport reports whether a call for support sounds for any of the roles. One that is made after the alarm has ended does:
+// whoever is still at the scene may need help.
+func (i *Incident) SoundsSupport(roles []Role) bool {
+	return i.callsSupport(roles) && slices.ContainsFunc(i.Support, func(s Support) bool { return !i.supportEnded(&s) })
+}
+
+// supportFreshFor is how long a call for support begins to ring at further devices, if its incident has no open alarm. A quarrel
+// stays open for days, and nothing says when the danger was over.
+const supportFreshFor = 30 * time.Minute
+
+// Fresh reports whether a call for support is still news. Until it is recorded, its time is that of a box whose clock may be wrong.
+func (s *Support) Fresh(now time.Time) bool { return s.Provisional || now.Sub(s.At) < supportFreshFor }
+
+// supportEnded reports whether the alarm was ended after a call for support.
+func (i *Incident) supportEnded(s *Support) bool {
+	return i.Ended != nil && i.afterSupport(i.Ended.Event, i.Ended.At, s)
+}
+
+// afterSupport reports whether an event came after a call for support. Events of a merged incident are not in i's log, and for
+// them the time decides.
+func (i *Incident) afterSupport(event Hash, at time.Time, s *Support) bool {
+	if i.Line(event) != nil && i.Line(s.Event) != nil {
+		return i.after(event, s.Event)
+	}
+	return at.After(s.At)
 }
 
 // waveFor returns the wave a device must sound for, or nil. heard is the highest wave it has heard. A "search

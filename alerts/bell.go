@@ -116,13 +116,14 @@ func (i *Incident) MaySummon() bool {
 func (i *Incident) RingsPhones() bool { return !i.Raised.Drill || i.Raised.TestNotifiers }
 
 // SummonsFor returns what a person has not answered yet.
-func (r *Rules) SummonsFor(i *Incident, who Listener) (s Summons, ok bool) {
+func (r *Rules) SummonsFor(i *Incident, who Listener, now time.Time) (s Summons, ok bool) {
 	if i.Migrated != nil || i.Status.Closed() || !i.RingsPhones() || i.mutedFor(&who) {
 		return s, false
 	}
-	if c := i.unansweredSupport(&who); c != nil {
+	a := i.unansweredAssignment(who.Person)
+	if c := i.unansweredSupport(&who); c != nil && c.Fresh(now) && (a == nil || !i.afterSupport(a.Event, a.At, c)) {
 		s = Summons{Event: c.Event, Support: true}
-	} else if a := i.unansweredAssignment(who.Person); a != nil {
+	} else if a != nil {
 		s = Summons{Event: a.Event, ByName: true, ByDesk: true}
 	}
 	if !s.Event.IsZero() && r.ClassOf(who.Subject, i) != classHidden {
@@ -187,14 +188,8 @@ func (i *Incident) unansweredSupport(who *Listener) *Support {
 		return nil
 	}
 	c := slices.MaxFunc(i.Support, func(a, b Support) int { return a.At.Compare(b.At) }) // those of merged incidents are appended
-	since := func(event Hash, at time.Time) bool {
-		if i.Line(event) != nil && i.Line(c.Event) != nil {
-			return i.after(event, c.Event)
-		}
-		return at.After(c.At)
-	}
 	a := i.Answers[who.Person]
-	if c.By == who.Person || a.Coming() || since(a.Event, a.At) || i.Ended != nil && since(i.Ended.Event, i.Ended.At) {
+	if c.By == who.Person || a.Coming() || i.afterSupport(a.Event, a.At, &c) || i.supportEnded(&c) {
 		return nil
 	}
 	at := i.Raised.Place.Point

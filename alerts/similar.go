@@ -51,7 +51,7 @@ func (r *Rules) similar(i, o *Incident) (Similar, bool) {
 	if o.ID == i.ID || o.Status.Closed() || o.MigratedTo != "" || o.Raised.Drill != i.Raised.Drill || !r.alike(i, o) {
 		return Similar{}, false
 	}
-	if samePress(i, o) {
+	if samePress(i, o) || unrelatedCalls(i, o) {
 		return Similar{}, false
 	}
 	s := Similar{Incident: o, Apart: i.Log[0].At.Sub(o.Log[0].At).Abs(), Unsure: i.Raised.Place.Radius + o.Raised.Place.Radius}

@@ -28,8 +28,21 @@ const lifelinePrefix = residentPrefix + "lifeline:"
 // has that number in the register.
 func LifelineCaller(key string) PersonID { return PersonID(lifelinePrefix + key) }
 
-// MissedCaller is anybody else who rings a station's number. Screens tell him from other residents by this prefix.
-func MissedCaller(key string) PersonID { return ResidentPerson("missed:" + key) }
+// missedPrefix marks any other caller. Screens know both prefixes.
+const missedPrefix = residentPrefix + "missed:"
+
+// MissedCaller is somebody who rings a station's number and has no lifeline.
+func MissedCaller(key string) PersonID { return PersonID(missedPrefix + key) }
+
+// unrelatedCalls reports whether two incidents are near each other only because a call has no place of its own: that of a
+// missed call is the station's, and two calls for help are from two homes.
+func unrelatedCalls(a, b *Incident) bool {
+	missed := func(i *Incident) bool {
+		return strings.HasPrefix(string(i.RaisedBy), missedPrefix) && i.Original == nil
+	}
+	homes := a.RaisedBy.RangForHelp() && b.RaisedBy.RangForHelp() && a.Raised.Place.Words != b.Raised.Place.Words
+	return missed(a) || missed(b) || homes
+}
 
 // RangForHelp reports whether p is a LifelineCaller.
 func (p PersonID) RangForHelp() bool { return strings.HasPrefix(string(p), lifelinePrefix) }

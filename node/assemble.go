@@ -103,9 +103,10 @@ func (n *Node) newBells(env Environment) {
 		PagesOf: phones.Finder{Peer: n.peer, Keyring: n.keyring}.PagesOf,
 	})
 	n.pusher = push.New(push.Config{Peer: n.peer, Bell: b, Presence: n.presence, Monitor: n.monitor})
+	line := lifeline.New(b, n.log)
 	n.notifier = notify.New(notify.Config{
 		Dir: n.cfg.Dir, Settings: n.cfg.Notifiers, Peer: n.peer, Bell: b, Presence: n.presence, Monitor: n.monitor,
-		OpenModem: env.Modem, OnCall: lifeline.New(b, n.log).Ring, Phrases: n.phrases.For,
+		OpenModem: env.Modem, OnCall: line.Ring, OnText: line.Text, Phrases: n.phrases.For,
 	})
 }
 

@@ -296,10 +296,12 @@ func TestAnOldWomanRingsForHelpAndAStrangerIsAMissedCall(t *testing.T) {
 			phone.Dial(modemNumbers[post])
 			time.Sleep(20 * time.Second)
 		}
+		p.ren.Dial(modemNumbers[xinzhuang])
+		time.Sleep(20 * time.Second)
 		n := p.nodes[post]
 		open := n.Open()
 		if len(open) != 2 {
-			p.t.Fatalf("two people rang twice each: %d incidents", len(open))
+			p.t.Fatalf("two people rang again and again: %d incidents", len(open))
 		}
 		help, missed := open[0], open[1]
 		if !help.Unconfirmed() || help.Grade != alerts.Grade1 || help.Raised.Place.Words != "东街12号" || help.Raised.Place.Grid != xinzhuang || len(p.ren.Heard()) == 0 {
@@ -329,6 +331,28 @@ func TestAnOldWomanRingsForHelpAndAStrangerIsAMissedCall(t *testing.T) {
 		}
 		if missed.AlarmOpen() || missed.Caller == nil || missed.Caller.Number != "17000000000" || missed.Raised.Place.Words != "地点不明" {
 			p.t.Errorf("the stranger's call raised %+v with %+v", missed.Raised, missed.Caller)
+		}
+	})
+}
+
+func TestATextFromALifelineIsACallForHelp(t *testing.T) {
+	inPockets(t, Notifiers{}, func(p *pockets) {
+		he := p.network.Phone("13800000007")
+		he.Dial(modemNumbers[post]) // a missed call, which is still open when he has been signed up
+		time.Sleep(10 * time.Second)
+		p.change(post, alerts.StationID(xinzhuang), api.PersonChange{ID: "inf-he", Phone: new("13800000007"), Lifeline: new("西街3号")})
+		time.Sleep(5 * time.Second)
+		p.network.Phone("10086").Send(modemNumbers[post], "您的余额不足")
+		he.Send(modemNumbers[post], "救命 我摔倒了")
+		p.texted(he, post, "您的求助已经收到", 20*time.Second)
+		p.ren.Dial(modemNumbers[post])
+		time.Sleep(5 * time.Second)
+		open := slices.DeleteFunc(slices.Clone(p.nodes[post].Open()), func(i *alerts.Incident) bool { return !i.AlarmOpen() })
+		if len(open) != 2 || !strings.Contains(open[0].Raised.Note, "西街3号") || !strings.Contains(open[0].Raised.Note, "我摔倒了") {
+			p.t.Fatalf("a text for help, the operator's text and a call for help raised %+v", open)
+		}
+		if same := p.nodes[post].Rules().Similar(open[0], open); len(same) > 0 {
+			p.t.Error("the desk is offered to merge the calls from two homes")
 		}
 	})
 }

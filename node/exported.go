@@ -8,6 +8,7 @@ import (
 	"hivemesh/node/internal/archive"
 	"hivemesh/node/internal/certs"
 	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/notify"
 	"hivemesh/node/internal/submit"
 )
 
@@ -58,6 +59,9 @@ const (
 
 // LoadConfig reads station.yaml strictly. Errors name the line of an unknown key, a wrong type or an impossible value.
 func LoadConfig(path string) (Config, error) { return config.Load(path) }
+
+// CheckNotifiers returns the mistakes in the files and programs that cfg names under carriers. A station starts all the same.
+func CheckNotifiers(cfg Config) []string { return notify.Check(cfg.Notifiers) }
 
 // ParseLog reads the key log: the least level that is logged, and json for lines of JSON.
 func ParseLog(text string) (level zapcore.Level, json bool, err error) { return config.ParseLog(text) }

@@ -30,6 +30,9 @@ func (c configCheckCmd) Run(to console) error {
 		return err
 	}
 	fmt.Fprintf(to.out, "%s is fine: a station in %s, pages at %s, mesh at %s\n", c.File, cfg.Dir, cfg.HTTP, cfg.Mesh)
+	for _, problem := range node.CheckNotifiers(cfg) {
+		fmt.Fprintf(to.err, "warning: %s\n", problem)
+	}
 	return nil
 }
 

@@ -3,6 +3,7 @@ package web
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -258,6 +259,39 @@ func TestSupportSoundsAboveEveryAlarm(t *testing.T) {
 		n := len(officer.got("alarm"))
 		v.record()
 		officer.count(t, "alarm", n)
+	})
+}
+
+// The child is found and the alarm ends, but whoever is still there may be attacked.
+func TestSupportSoundsAfterTheAlarmHasEnded(t *testing.T) {
+	inTown(t, func(t *testing.T, v *town) {
+		officer := v.connect("hancun-post", "officer", "o1")
+		in := v.raise("xinzhuang", v.signIn("xinzhuang", "kiosk"), abduction).Incident
+		act := func(at alerts.StationID, who, body string) {
+			t.Helper()
+			if a := v.act(at, v.signIn(at, who), in, body); a.status != 202 {
+				t.Fatalf("%s: %d %s", body, a.status, a.body)
+			}
+			v.record()
+		}
+		act("xinzhuang", "worker", `{"kind":"on_scene"}`)
+		act("hancun-post", "dispatcher", `{"kind":"stood_down","reason":"找到了"}`)
+		act("xinzhuang", "worker", `{"kind":"support_requested"}`)
+		call := officer.last(t, "alarm")["support"]
+		if officer.count(t, "stood_down", 0); call == nil {
+			t.Fatal("the call for support did not sound")
+		}
+		again := v.connect("hancun-post", "officer", "o2", fmt.Sprintf(`"heard":[{"incident":%q,"wave":0,"support":%q}]`, in, call))
+		again.count(t, "stood_down", 0)
+
+		late := v.connect("hancun-post", "officer", "o3", fmt.Sprintf(`"heard":[{"incident":%q,"wave":1}]`, in))
+		late.count(t, "alarm", 1)
+		late.count(t, "stood_down", 1)
+		if k := slices.IndexFunc(late.frames, func(f map[string]any) bool { return f["type"] == "alarm" || f["type"] == "stood_down" }); late.frames[k]["type"] != "stood_down" {
+			t.Error("the end of the alarm came after the call for support, and silences it")
+		}
+		time.Sleep(time.Hour)
+		v.connect("hancun-post", "officer", "o4").count(t, "alarm", 0)
 	})
 }
 

@@ -69,6 +69,11 @@ func (b *Bell) Trusted(s alerts.StationID) bool {
 	return kind.Trusted()
 }
 
+// SummonsFor returns what a person has not answered by now.
+func (b *Bell) SummonsFor(i *alerts.Incident, who alerts.Listener) (alerts.Summons, bool) {
+	return b.County.Rules().SummonsFor(i, who, b.Now())
+}
+
 // Key names a summons among those of its incident, alike at every station.
 func Key(s alerts.Summons) string {
 	if !s.Event.IsZero() {
@@ -103,8 +108,9 @@ const (
 func (b *Bell) EndingFor(i *alerts.Incident, who alerts.Listener, alarm bool) Ending {
 	i = i.MergeTarget(b.View.Shown)
 	_, spare := i.ReleasedAsSurplus(who.Person)
+	mayBeHidden := len(i.Corrections) > 0 || alarm && len(who.Roles) > 0 // by the desk, new rules or a merge
 	switch {
-	case alarm && !i.AlarmOpen(), len(i.Corrections) > 0 && b.County.Rules().ClassOf(who.Subject, i) == "":
+	case alarm && !i.AlarmOpen(), mayBeHidden && b.County.Rules().ClassOf(who.Subject, i) == "":
 		return StoodDown
 	case i.Status == alerts.StatusCancelled, i.Status == alerts.StatusVoid:
 		return Cancelled
@@ -113,7 +119,7 @@ func (b *Bell) EndingFor(i *alerts.Incident, who alerts.Listener, alarm bool) En
 	case i.Status.Closed():
 		return Done
 	case spare:
-		if _, again := b.County.Rules().SummonsFor(i, who); !again {
+		if _, again := b.SummonsFor(i, who); !again {
 			return Enough
 		}
 	}
@@ -145,7 +151,7 @@ func (b *Bell) Answer(ctx context.Context, who alerts.Listener, i *alerts.Incide
 	if err := b.County.Rules().May(who.Subject, alerts.Action(step), i); err != nil {
 		return err
 	}
-	if _, summoned := b.County.Rules().SummonsFor(i, who); !summoned {
+	if _, summoned := b.SummonsFor(i, who); !summoned {
 		if a := i.Answers[id]; a.Step == step || going && a.Coming() {
 			return nil
 		}

@@ -64,3 +64,17 @@ func TestRulesThatCannotBeReadLeaveThePreviousOnesInForce(t *testing.T) {
 		t.Errorf("after a readable version: %d is in force, warnings %q", c.Rules().Version, w)
 	}
 }
+
+// After a restore the villages' boxes are set up again one by one. Their people must be called meanwhile.
+func TestAStationThatHasNotJoinedIsAtItsPlaceInTheCountyFile(t *testing.T) {
+	c := roomtest.New(t, roomtest.Post)
+	at := alerts.Point{Lon: 116.51, Lat: 39.33}
+	c.File.Stations = append(c.File.Stations, config.StationEntry{ID: "dongcun", Place: at}, config.StationEntry{ID: "unplaced"})
+	k, err := New(Config{Self: c.Identity.Who, File: c.File, Rules: c.Rules, RulesText: c.RulesText, Peer: c, Keyring: c.Keyring, Monitor: c.Monitor})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := k.PlaceOf("dongcun"); got == nil || *got != at || k.PlaceOf("unplaced") != nil {
+		t.Errorf("dongcun is at %v, a station without a place at %v", got, k.PlaceOf("unplaced"))
+	}
+}

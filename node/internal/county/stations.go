@@ -25,14 +25,15 @@ func (c *County) Stations() []api.StationInfo {
 	return out
 }
 
-// PlaceOf returns where a station is; nil: unknown. People of a removed station count at its former place.
+// PlaceOf returns where a station is; nil: unknown. People of a station that was removed, or is still to be set up
+// again after a restore, count at its place in the county file.
 func (c *County) PlaceOf(id alerts.StationID) *alerts.Point {
 	for _, m := range c.peer.Members() {
 		if m.Station == id {
 			return m.Point
 		}
 	}
-	if s, listed := c.file.Place(id); listed && c.peer.IsRevoked(id) {
+	if s, listed := c.file.Place(id); listed && s.Place != (alerts.Point{}) {
 		return &s.Place
 	}
 	return nil

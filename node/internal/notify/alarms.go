@@ -144,11 +144,11 @@ func (n *Notifier) assigned(i *alerts.Incident) []person {
 // look finds whom an incident summons: those called for support or by name first, then those whom the run card needs, then the
 // nearest.
 func (n *Notifier) look(a *alarm, among []person, now time.Time) {
-	rules := n.bell.County.Rules()
+	rules, countyTime := n.bell.County.Rules(), n.bell.Now()
 	wanted := rules.Wanted(a.Incident, n.bell.Listener)
 	a.summoned, a.lookedAt = nil, now
 	for _, p := range among {
-		s, ok := rules.SummonsFor(a.Incident, p.who)
+		s, ok := rules.SummonsFor(a.Incident, p.who, countyTime)
 		if !ok || s.Event.IsZero() && !urgent(a.Incident) {
 			continue
 		}

@@ -1,7 +1,6 @@
 package notify
 
 import (
-	"bytes"
 	"fmt"
 	"os"
 	"slices"
@@ -13,7 +12,6 @@ import (
 	"hivemesh/node/internal/config"
 	"hivemesh/node/notifiers"
 	"hivemesh/node/sheet"
-	"hivemesh/node/textfile"
 )
 
 // contactsFile maps people to their addresses by notifier. They never enter a record, a message to another station, or a
@@ -23,23 +21,6 @@ type contactsFile struct {
 		Webhook string `yaml:"webhook"`
 		SMS     string `yaml:"sms"`
 	} `yaml:"people"`
-}
-
-// readContacts loads the configured file. One that cannot be read is no error: connected devices get their alarms all the same.
-func (n *Notifier) readContacts() (err error) {
-	if n.cfg.Settings.Contacts == "" {
-		return nil
-	}
-	if !n.bell.Self.Kind.Trusted() {
-		return fmt.Errorf("carriers.contacts: this is a station of kind %s; people's numbers are kept at police posts and centres only", n.bell.Self.Kind)
-	}
-	if n.contacts, n.problems, err = LoadContacts(n.cfg.Settings.Contacts); err != nil {
-		n.problems = []string{fmt.Sprintf("carriers.contacts: only the numbers in the register will be used: %v", err)}
-	}
-	for _, w := range n.problems {
-		n.log.Warn(w)
-	}
-	return nil
 }
 
 // LoadContacts reads the file strictly and refuses one that others can read. An invalid number is skipped and
@@ -70,18 +51,6 @@ func LoadContacts(path string) (people map[alerts.PersonID]map[string]string, wr
 	}
 	slices.Sort(wrong)
 	return people, wrong, nil
-}
-
-// readSecret reads a secret, also from a text file with a BOM or in UTF-16.
-func readSecret(path string) ([]byte, error) {
-	b, err := os.ReadFile(path)
-	if err != nil {
-		return nil, err
-	}
-	if text, err := textfile.Strict(b); err == nil {
-		b = []byte(text)
-	}
-	return bytes.TrimSpace(b), nil
 }
 
 // strangers returns the contacts that are in no register of people.

@@ -104,7 +104,7 @@ func (n *Notifier) correctLocked(i *alerts.Incident, l *ladder, at *alerts.Point
 	}
 	who := n.bell.Listener(l.Person)
 	who.At = at
-	s, summoned := n.bell.County.Rules().SummonsFor(i, who)
+	s, summoned := n.bell.SummonsFor(i, who)
 	var ways []*way
 	for name, st := range l.Steps {
 		if w := n.way(name); w != nil && st.OwesEnd && name != api.ByCall {

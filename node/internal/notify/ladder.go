@@ -125,7 +125,7 @@ func (n *Notifier) stillSummonsLocked(w *way, l *ladder) bool {
 	}
 	for _, s := range a.summoned {
 		if s.who.Person == l.Person && bell.Key(s.Summons) == l.Steps[w.name].Summons {
-			_, open := n.bell.County.Rules().SummonsFor(i, s.who)
+			_, open := n.bell.SummonsFor(i, s.who)
 			return open && s.wanted && a.age(s.Summons, time.Now()) < notifyWithin && !n.reachedBy(i)(s) && !n.sentElsewhere(i, s, w.name)
 		}
 	}

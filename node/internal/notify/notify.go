@@ -9,6 +9,7 @@ package notify
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"net/url"
 	"slices"
@@ -49,6 +50,8 @@ type Config struct {
 	OpenModem func(device string) (io.ReadWriteCloser, error)
 	// OnCall takes a call to the station's number that does not return one of its own, and returns what to say.
 	OnCall func(ctx context.Context, number string) string
+	// OnText takes a text from a number that the station has not texted, and returns the reply, or "".
+	OnText func(ctx context.Context, number, words string) string
 	// Phrases returns the recordings that the loudspeaker plays for an alarm; nil: it plays tones.
 	Phrases func(category string, place alerts.Place) [][]byte
 }
@@ -71,6 +74,7 @@ type Notifier struct {
 	ladders         map[ladderKey]*ladder
 	budget          budget
 	alarms          map[alerts.IncidentID]*alarm
+	ringing         ringing
 	firstTick       time.Time
 	strangersLogged bool
 
@@ -98,15 +102,19 @@ func (n *Notifier) Start(seenSince func(at, now time.Time) time.Time) error {
 			sample(float64(w.queue.Waiting()), w.name)
 		}
 	})
-	if err := n.readContacts(); err != nil {
-		return err
+	if n.cfg.Settings.Contacts != "" && !n.bell.Self.Kind.Trusted() {
+		return fmt.Errorf("carriers.contacts: this is a station of kind %s; people's numbers are kept at police posts and centres only", n.bell.Self.Kind)
+	}
+	c := readChannels(n.cfg.Settings, n.signedTime)
+	n.contacts, n.problems = c.contacts, c.problems
+	for _, w := range n.problems {
+		n.log.Warn(w)
 	}
 	n.mu.Lock() // the modem may have a text for us at once
 	defer n.mu.Unlock()
-	if err := n.openWays(); err != nil || len(n.ways) == 0 {
-		return err
+	if n.openWays(c); len(n.ways) > 0 {
+		n.loadLocked()
 	}
-	n.loadLocked()
 	return nil
 }
 
@@ -158,6 +166,7 @@ func (n *Notifier) Tick() {
 		n.climbLocked(a, now)
 		n.tellPlacesLocked(a, now)
 	}
+	n.hangUpLocked()
 	n.standInLocked(now)
 	n.followUpLocked(now)
 	n.claimLocked(now)
@@ -166,7 +175,7 @@ func (n *Notifier) Tick() {
 
 // ReachesPeople reports whether this is a post or centre that can notify people. A village is never told where people are.
 func (n *Notifier) ReachesPeople() bool {
-	return n.bell.Self.Kind.Trusted() && (n.cfg.Settings.SMS != "" || n.cfg.Settings.Webhook != "")
+	return n.bell.Self.Kind.Trusted() && (n.way(api.BySMS) != nil || n.way(api.ByWebhook) != nil)
 }
 
 // Lists reports whether the contacts file has a person's number.

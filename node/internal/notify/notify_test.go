@@ -71,6 +71,7 @@ func (p *post) start() error {
 	p.notifier = New(Config{
 		Dir: p.Dir, Settings: p.settings, Peer: peer{p.Cluster}, Bell: p.bell, Presence: p.presence, Monitor: monitor.New(p.Identity.Station, p.Monitor.Log()),
 		OpenModem: func(string) (io.ReadWriteCloser, error) { return p.module.Open() },
+		OnText:    func(context.Context, string, string) string { return "" },
 		OnCall:    func(_ context.Context, number string) string { p.rings <- number; return "" },
 	})
 	p.presence.SetNotifier(p.notifier)
@@ -237,6 +238,22 @@ func TestACallForSupportTextsAndCallsThePoliceNearby(t *testing.T) {
 			t.Errorf("the end is %q", got)
 		}
 		p.gets("vol-gao", 0)
+	})
+}
+
+func TestACallEndsWhenHeAnswersByText(t *testing.T) {
+	atThePost(t, func(p *post) {
+		p.Raise(alerts.Raised{Category: "fire"})
+		gao := p.phone("vol-gao")
+		p.wait(textAfter + callAfter + 12*time.Second)
+		if _, rings := gao.Ringing(); !rings {
+			t.Fatal("his telephone does not ring")
+		}
+		gao.Send(ownNumber, "1")
+		p.wait(8 * time.Second)
+		if _, rings := gao.Ringing(); rings {
+			t.Error("he has answered, and still holds the line")
+		}
 	})
 }
 
@@ -437,6 +454,29 @@ func TestTheContactsFileComesBeforeTheRegister(t *testing.T) {
 		if err := p.start(); err == nil || !strings.Contains(err.Error(), "posts and centres only") {
 			t.Errorf("a village with a contacts file: %v", err)
 		}
+	})
+}
+
+func TestAMistakeInOneChannelStopsNoOther(t *testing.T) {
+	atThePost(t, func(p *post) {
+		gone := p.Dir + "/gone"
+		p.settings = config.Notifiers{SMS: "modem", Robots: []string{gone}, Webhook: "https://pager.example", Secret: gone, Loudspeaker: []string{gone}}
+		p.restart()
+		if got := p.notifier.warnings(); len(got) != 3 || !slices.Equal(got, Check(p.settings)) {
+			t.Errorf("the warnings are %q", got)
+		}
+		p.Raise(alerts.Raised{Category: "fire"})
+		p.gets("vol-gao", 20*time.Second, fireText)
+	})
+}
+
+// Rules or roles have changed. His page no longer has the alarm, so he must not be sent there.
+func TestAnAlarmThatIsHiddenFromHimEndsForSomebodyWhoWasTexted(t *testing.T) {
+	atThePost(t, func(p *post) {
+		p.Raise(alerts.Raised{Category: "fire"})
+		p.gets("vol-gao", 20*time.Second, fireText)
+		p.change(api.PersonChange{ID: "vol-gao", Grants: &[]alerts.Grant{{Role: alerts.Reporter}}})
+		p.gets("vol-gao", 10*time.Second, fireOver)
 	})
 }
 

@@ -99,8 +99,17 @@ func readReply(text string) (code int, going, ok bool) {
 	return code, last == '1', true
 }
 
-// onText takes a text to the station's number. One from a number that the station has not texted is dropped.
+// onText takes a text to the station's number.
 func (n *Notifier) onText(ctx context.Context, t modem.Text) error {
+	n.mu.Lock()
+	texted := len(n.laddersOf(sheet.PlainPhone(t.From))) > 0
+	n.mu.Unlock()
+	if !texted {
+		if reply := n.cfg.OnText(ctx, t.From, t.Body); reply != "" {
+			_ = n.way(api.BySMS).queue.Put(notifiers.Message{To: t.From, Text: reply}) // if the queue is full, she is rung back all the same
+		}
+		return nil
+	}
 	l, going := n.meantBy(t)
 	if l == nil {
 		return nil

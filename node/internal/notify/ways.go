@@ -5,14 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/notifiers"
 	"hivemesh/node/notifiers/modem"
-	"hivemesh/node/notifiers/robot"
-	"hivemesh/node/notifiers/speaker"
 )
 
 const (
@@ -64,58 +63,30 @@ func (n *Notifier) addWay(name string, ahead int, c notifiers.Notifier) *way {
 }
 
 // openWays is the one list of the ways to notify.
-func (n *Notifier) openWays() error {
-	set := n.cfg.Settings
-	if set.Webhook != "" {
-		secret, err := readSecret(set.Secret)
-		if err != nil {
-			return fmt.Errorf("carriers.webhook_secret: %w", err)
-		}
-		hook, err := notifiers.NewWebhook(set.Webhook, secret, n.signedTime)
-		if err != nil {
-			return fmt.Errorf("carriers.%w", err)
-		}
-		if warning := hook.Warning(); warning != "" {
+func (n *Notifier) openWays(c channels) {
+	if c.webhook != nil {
+		if warning := c.webhook.Warning(); warning != "" {
 			n.log.Warn(warning)
 		}
-		n.addWay(api.ByWebhook, 50, hook)
+		n.addWay(api.ByWebhook, 50, c.webhook)
 	}
-	if set.SMS != "" {
-		open := modem.Serial(set.SMS)
+	if device := n.cfg.Settings.SMS; device != "" {
+		open := modem.Serial(device)
 		if n.cfg.OpenModem != nil {
-			open = func() (io.ReadWriteCloser, error) { return n.cfg.OpenModem(set.SMS) }
+			open = func() (io.ReadWriteCloser, error) { return n.cfg.OpenModem(device) }
 		}
 		n.modem = modem.New(modem.Config{Open: open, OnText: n.onText, OnCall: n.onCall})
 		n.addWay(api.BySMS, 2, sender{api.BySMS, n.sendText})
 		n.addWay(api.ByCall, 1, sender{api.ByCall, n.call})
 	}
-	for k, path := range set.Robots {
-		r, err := n.openRobot(path)
-		if err != nil {
-			return fmt.Errorf("carriers.robots: %s: %w", path, err)
+	for k, r := range c.robots {
+		if r != nil {
+			n.addWay(fmt.Sprint("robot-", k+1), 20, r).group = true
 		}
-		n.addWay(fmt.Sprint("robot-", k+1), 20, r).group = true
 	}
-	if len(set.Loudspeaker) > 0 {
-		s, err := speaker.New(set.Loudspeaker)
-		if err != nil {
-			return fmt.Errorf("carriers.%w", err)
-		}
-		n.addWay(byLoudspeaker, 1, sender{byLoudspeaker, func(ctx context.Context, m notifiers.Message) error { return s.Play(ctx, n.phrases(m)...) }})
+	if c.speaker != nil {
+		n.addWay(byLoudspeaker, 1, sender{byLoudspeaker, func(ctx context.Context, m notifiers.Message) error { return c.speaker.Play(ctx, n.phrases(m)...) }})
 	}
-	return nil
-}
-
-func (n *Notifier) openRobot(path string) (*robot.Robot, error) {
-	file, err := readSecret(path)
-	if err != nil {
-		return nil, err
-	}
-	address, secret, err := robot.Parse(file)
-	if err != nil {
-		return nil, err
-	}
-	return robot.New(address, secret, n.signedTime)
 }
 
 // signedTime is the time in signatures: receivers refuse one that is minutes off.
@@ -145,10 +116,35 @@ func (n *Notifier) sendText(ctx context.Context, m notifiers.Message) error {
 // errNoAnswer ends a call that nobody picked up. It is not tried again: the next wave may call the person by name.
 var errNoAnswer = fmt.Errorf("%w: nobody picked up", notifiers.ErrPermanent)
 
+// ringing is the modem's latest call.
+type ringing struct {
+	notifiers.Message
+	hangUp context.CancelFunc
+}
+
+// hangUpLocked ends a call to somebody who has answered meanwhile by another way: the next person is waiting for the line.
+func (n *Notifier) hangUpLocked() {
+	k := keyOf(n.ringing.Message)
+	if n.ringing.hangUp == nil || n.ringing.Ended || isPlace(k.Person) {
+		return
+	}
+	a := n.alarms[k.Incident]
+	if a != nil && !a.Answers[k.Person].Event.IsZero() && !slices.ContainsFunc(a.summoned, func(s summoned) bool { return s.who.Person == k.Person }) {
+		n.ringing.hangUp()
+	}
+}
+
 // call rings a person, and takes the key that he presses as his answer.
 func (n *Notifier) call(ctx context.Context, m notifiers.Message) error {
-	out, err := n.modem.Call(ctx, m.To, m.Text)
+	calling, hangUp := context.WithCancel(ctx)
+	defer hangUp()
+	n.mu.Lock()
+	n.ringing = ringing{m, hangUp}
+	n.mu.Unlock()
+	out, err := n.modem.Call(calling, m.To, m.Text)
 	switch {
+	case err != nil && calling.Err() != nil && ctx.Err() == nil:
+		return errNoAnswer
 	case err != nil:
 		return fromModem(err)
 	case !out.PickedUp:
@@ -179,7 +175,7 @@ func (n *Notifier) worksLocked(name string) bool {
 func (n *Notifier) warnings() []string {
 	out := append([]string(nil), n.problems...)
 	for _, who := range n.strangers() {
-		out = append(out, fmt.Sprintf("%s: %s is in no register of people and will not be notified", n.cfg.Settings.Contacts, who))
+		out = append(out, fmt.Sprintf("%s: %s is in no register of people and will not be notified; write the id that hive people list shows, not the name", n.cfg.Settings.Contacts, who))
 	}
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -194,7 +190,7 @@ func (n *Notifier) warnings() []string {
 			out = append(out, fmt.Sprintf("%s does not work: %v", w.name, err))
 		}
 		if used := n.budget.Used[w.name]; used > 0 && !n.withinBudgetLocked(w.name, true) {
-			out = append(out, fmt.Sprintf("%s: today's budget is used up after %d; it begins anew at midnight, or raise sms_per_day or calls_per_day", w.name, used))
+			out = append(out, fmt.Sprintf("%s: today's budget is used up after %d; it begins anew at midnight, or raise sms_per_day or calls_per_day and restart", w.name, used))
 		}
 	}
 	return out

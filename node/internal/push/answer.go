@@ -60,7 +60,7 @@ func (p *Pusher) outdated(t token, who alerts.Listener, i *alerts.Incident) bool
 	if p.bell.EndingFor(i, who, err == nil) != "" {
 		return true
 	}
-	now, summoned := p.bell.County.Rules().SummonsFor(i, who)
+	now, summoned := p.bell.SummonsFor(i, who)
 	if summoned && bell.Key(now) == t.summons {
 		return false
 	}

@@ -41,7 +41,7 @@ func messageID(parts ...any) string {
 // change is a new message: the app goes on ringing if a ringing one is replaced or cleared.
 func (p *Pusher) messageLocked(i *alerts.Incident, one *incident, s *subscriber, again bool) (m ntfy.Message, ok bool) {
 	had := one.sent[s.key]
-	summons, summoned := p.bell.County.Rules().SummonsFor(i, s.who)
+	summons, summoned := p.bell.SummonsFor(i, s.who)
 	if had == nil {
 		if !summoned && !p.mayHaveHad(i, s) {
 			return m, false

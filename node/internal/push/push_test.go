@@ -141,6 +141,19 @@ func TestACallForSupportRingsThePoliceOnly(t *testing.T) {
 	})
 }
 
+func TestAnOldCallForSupportRingsNobodyWhoseRestEnds(t *testing.T) {
+	atThePost(t, func(p *post) {
+		p.change(api.PersonChange{Grants: &[]alerts.Grant{{Role: alerts.AuxiliaryPolice}}, Rest: &alerts.Rest{AwayUntil: time.Now().Add(time.Hour)}})
+		in := p.Raise(alerts.Raised{Category: "other"})
+		p.desk(in, &alerts.Assigned{Person: "officer-wang"})
+		p.Record(roomtest.Post, "officer-wang", in, &alerts.SupportRequested{})
+		time.Sleep(2 * time.Hour)
+		p.shows()
+		p.desk(in, &alerts.Assigned{Person: "vol-gao"})
+		p.shows("【蜂巢告警】派你前往：")
+	})
+}
+
 func TestTheDeskIsNotToldOfAPushToAnAppThatHasGone(t *testing.T) {
 	atThePost(t, func(p *post) {
 		p.shows() // the app asks once, and keeps no stream

@@ -14,8 +14,10 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"regexp"
 	"strings"
 	"time"
+	"unicode"
 
 	"hivemesh/node/notifiers"
 	"hivemesh/node/notifiers/internal/outbound"
@@ -63,29 +65,47 @@ func New(address, secret string, now func() time.Time) (*Robot, error) {
 }
 
 // Parse reads a robot's file, already decoded: the address on the first line and, if the robot signs, the secret on the
-// second. Blank lines and blanks around a line are ignored.
+// second. It ignores blank lines, lines that begin with #, and the labels and quotes that people copy with a value.
 func Parse(file []byte) (address, secret string, err error) {
 	var lines []string
 	for line := range strings.FieldsFuncSeq(strings.TrimPrefix(string(file), "\ufeff"), func(r rune) bool { return r == '\n' || r == '\r' }) {
-		if line = strings.TrimSpace(line); line != "" {
-			lines = append(lines, line)
+		if value := valueOf(line); value != "" {
+			lines = append(lines, value)
 		}
 	}
 	const form = "put the robot's address on the first line and its signing secret, if it has one, on the second"
-	isAddress := func(line string) bool {
-		return strings.HasPrefix(line, "https://") || strings.HasPrefix(line, "http://")
-	}
 	switch {
-	case len(lines) == 0 || !isAddress(lines[0]):
+	case len(lines) == 0 || !strings.HasPrefix(lines[0], "https://") && !strings.HasPrefix(lines[0], "http://"):
 		return "", "", errors.New("robot: the file does not begin with an address: " + form)
-	case len(lines) > 2 || len(lines) == 2 && isAddress(lines[1]):
+	case len(lines) > 2 || len(lines) == 2 && addressStart.MatchString(lines[1]):
 		return "", "", errors.New("robot: a file holds one robot: " + form)
-	case len(strings.Fields(strings.Join(lines, " "))) > len(lines):
-		return "", "", errors.New("robot: a line has a blank in it: " + form)
+	case strings.ContainsFunc(lines[0], unicode.IsSpace):
+		return "", "", errors.New("robot: the address has a blank in it: " + form)
+	case len(lines) == 2 && !secretText.MatchString(lines[1]):
+		return "", "", errors.New("robot: the second line is no secret, which has only Latin letters and digits; begin a remark with #")
 	case len(lines) == 2:
 		secret = lines[1]
 	}
 	return lines[0], secret, nil
+}
+
+var (
+	addressStart = regexp.MustCompile(`https?://`)
+	label        = regexp.MustCompile(`^.*[:：]`)
+	secretText   = regexp.MustCompile(`^[A-Za-z0-9_+/=-]+$`)
+)
+
+// valueOf returns a line without its label and quotes; "" for a remark.
+func valueOf(line string) string {
+	if line = strings.TrimSpace(line); strings.HasPrefix(line, "#") {
+		return ""
+	}
+	if at := addressStart.FindStringIndex(line); at != nil {
+		line = line[at[0]:]
+	} else {
+		line = label.ReplaceAllString(line, "")
+	}
+	return strings.TrimFunc(line, func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(`"'“”‘’`, r) })
 }
 
 // Name implements notifiers.Notifier.

@@ -326,7 +326,10 @@ func TestAFileIsReadAsAClerkSavesIt(t *testing.T) {
 	for file, want := range map[string][2]string{
 		a: {a, ""},
 		"\ufeff\r\n " + a + "\u3000\r\n\r\n\t" + secret + " \r\n": {a, secret},
-		" \n": {}, secret + "\n" + a: {}, a + "\n" + a: {}, a + " " + secret: {}, a + "\n" + secret + "\n村群": {},
+		"# 东村群\nWebhook：\n“" + a + "”\n加签：" + secret:              {a, secret},
+		"Webhook: " + a + "\n\"" + secret + "\"\n#东村群":            {a, secret},
+		a + "\n东村群": {},
+		" \n":       {}, secret + "\n" + a: {}, a + "\n" + a: {}, a + " " + secret: {}, a + "\n" + secret + "\n村群": {},
 	} {
 		address, got, err := Parse([]byte(file))
 		if [2]string{address, got} != want || (err == nil) != (want[0] != "") || err != nil && strings.Contains(err.Error(), key) {

@@ -111,10 +111,12 @@ func (h *Hub) sendToAllLocked(b *batch) bool {
 func (h *Hub) appendAlarmsLocked(s *socket, list []*encoded, items []item) []item {
 	rules, who := h.county.Rules(), s.listener()
 	for _, e := range list {
-		if hasEnded(e.view) {
+		if hasEnded(e.view) && len(e.view.Support) == 0 {
 			continue
 		}
-		delete(s.standDownSent, e.view.ID)
+		if !hasEnded(e.view) {
+			delete(s.standDownSent, e.view.ID)
+		}
 		for _, a := range rules.AlarmsFor(e.view, who, s.heard) {
 			items = h.appendAlarmLocked(s, e, a, items)
 		}
@@ -169,9 +171,15 @@ func hasEnded(i *alerts.Incident) bool { return i.Ended != nil || i.Status.Close
 
 // appendAlarmLocked adds the frame of an alarm, and marks it as heard by s.
 func (h *Hub) appendAlarmLocked(s *socket, e *encoded, a alerts.Alarm, items []item) []item {
+	if a.Support != nil && !e.view.AlarmOpen() && !a.Support.Fresh(h.now()) {
+		return items
+	}
 	f := h.alarmFrameLocked(s.who, e.classOf(h.county.Rules(), s.who), e, a)
 	if f == nil {
 		return items
+	}
+	if a.Support != nil && hasEnded(e.view) {
+		items = h.appendStandDownLocked(s, e.view, items) // first, or it would silence the call
 	}
 	s.markHeard(e.view.ID, a.Wave, a.Support)
 	h.shown.add(e.view.ID, s.slot)

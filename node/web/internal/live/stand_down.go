@@ -12,7 +12,7 @@ func (h *Hub) appendStandDownLocked(s *socket, i *alerts.Incident, items []item)
 	if expected := len(i.Waves) > 0 && i.Expects(s.who.Person); !heard && !expected {
 		return items // there was no alarm
 	}
-	if wave == 0 && i.SentAfterAlarm(s.who.Person) || !s.markStoodDown(i.ID) {
+	if wave == 0 && (i.SentAfterAlarm(s.who.Person) || i.SoundsSupport(s.who.Roles)) || !s.markStoodDown(i.ID) {
 		return items
 	}
 	if h.county.Rules().ClassOf(s.who.Subject, i) == "" {

@@ -1,0 +1,80 @@
+package notify
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/node/internal/config"
+	"hivemesh/node/notifiers"
+	"hivemesh/node/notifiers/robot"
+	"hivemesh/node/notifiers/speaker"
+	"hivemesh/node/textfile"
+)
+
+// channels is what the files and programs yield that the settings name. A mistake leaves one out and is a problem, never an
+// error: it may lie unnoticed until a power cut, and the station must start and sound its alarms all the same.
+type channels struct {
+	contacts map[alerts.PersonID]map[string]string
+	webhook  *notifiers.Webhook
+	robots   []*robot.Robot // as in the settings; nil: it has a mistake
+	speaker  *speaker.Speaker
+	problems []string
+}
+
+// Check returns the mistakes in the files and programs that the settings name. It sends nothing.
+func Check(set config.Notifiers) []string { return readChannels(set, time.Now).problems }
+
+// readChannels reads the files; now is the time in signatures.
+func readChannels(set config.Notifiers, now func() time.Time) (c channels) {
+	note := func(what string, err error) {
+		if err != nil {
+			c.problems = append(c.problems, fmt.Sprintf("carriers.%s: %v", what, err))
+		}
+	}
+	var err error
+	if set.Contacts != "" {
+		c.contacts, c.problems, err = LoadContacts(set.Contacts)
+		note("contacts: only the numbers in the register will be used", err)
+	}
+	if set.Webhook != "" {
+		c.webhook, err = readWebhook(set, now)
+		note("webhook: nothing is sent there", err)
+	}
+	for _, path := range set.Robots {
+		r, err := readRobot(path, now)
+		c.robots = append(c.robots, r)
+		note("robots: "+path+": the group is told nothing", err)
+	}
+	if len(set.Loudspeaker) > 0 {
+		c.speaker, err = speaker.New(set.Loudspeaker)
+		note("loudspeaker: it stays silent", err)
+	}
+	return c
+}
+
+// readWebhook also takes a secret that was saved with a BOM or in UTF-16.
+func readWebhook(set config.Notifiers, now func() time.Time) (*notifiers.Webhook, error) {
+	secret, err := os.ReadFile(set.Secret)
+	if err != nil {
+		return nil, fmt.Errorf("webhook_secret: %w", err)
+	}
+	if text, err := textfile.Strict(secret); err == nil {
+		secret = []byte(text)
+	}
+	return notifiers.NewWebhook(set.Webhook, bytes.TrimSpace(secret), now)
+}
+
+func readRobot(path string, now func() time.Time) (*robot.Robot, error) {
+	text, err := textfile.Read(path)
+	if err != nil {
+		return nil, err
+	}
+	address, secret, err := robot.Parse([]byte(text))
+	if err != nil {
+		return nil, err
+	}
+	return robot.New(address, secret, now)
+}
