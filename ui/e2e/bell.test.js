@@ -19,6 +19,7 @@ let county;
 let browser;
 let admin;
 let xu;
+let dispatch;
 let address;
 const strangers = [];
 const failures = [];
@@ -145,6 +146,11 @@ test("a text's link opens its alarm on her phone, and nothing in another browser
   await xu.getByText('看不到告警 0000 0000：可能已经结束').waitFor();
   await look(xu, 'link-unseen');
 
+  // She enrolled at the post, and her text names her village.
+  await xu.goto(county.at('zhangyong', `/patrol#${number}`));
+  await xu.getByRole('link', { name: '在韩村镇派出所打开' }).click();
+  await xu.getByRole('main', { name: /火情/ }).waitFor();
+
   const other = await at(redmi);
   await other.goto(link);
   await other.getByText('请直接回复那条短信').waitFor();
@@ -157,19 +163,33 @@ test('the desk counts a push as reached only once it is answered, and is told wh
   const { person } = await office.post('/v1/people', { name: '高原', phone: '13800000003', home: 'zhangyong', grants: [{ role: 'volunteer' }] });
   await until(async () => (await office.get('/v1/people')).people.some((p) => p.id === person));
   const messages = await subscribe((await office.post(`/v1/people/${person}/bell/addresses`, {})).addresses[0].link);
-  const dispatch = await at(desk);
+  dispatch = await at(desk);
   await county.enter(dispatch, 'hancun-post', '/dispatch', 'disp-zhao');
   await onDuty(dispatch);
   await (await county.as('disp-li')).post('/v1/alerts', { category: 'emergency', place: { lon: 116.4907, lat: 39.3157 } });
   await select(dispatch, /突发紧急/);
-  await dispatch.getByText('1 人已发出，未确认').waitFor();
+  await dispatch.getByText('1 人已发送，未确认').waitFor();
 
   const going = (await until(() => messages[0])).actions[0];
   assert.equal((await fetch(going.url, { method: 'POST', body: going.body })).status, 204);
   assert.match((await until(() => messages[1])).message, /^已记下您前往/);
-  await dispatch.getByRole('note').filter({ hasText: '高原（推送）' }).getByRole('link', { name: '拨打 13800000003' }).waitFor();
-  await dispatch.getByText('已发出，未确认').waitFor({ state: 'detached' });
+  await dispatch.getByRole('listitem').filter({ hasText: /高原.*推送接令/s }).getByRole('link', { name: '拨打 13800000003' }).waitFor();
+  await dispatch.getByText('已发送，未确认').waitFor({ state: 'detached' });
   await look(dispatch, 'desk');
+});
+
+test('a call for support in a small matter rings at the desk, and comes first in its queue', async () => {
+  const [office, officer] = [await county.as('disp-li'), await county.as('officer-wang')];
+  const { incident } = await office.post('/v1/alerts', { category: 'dispute', place: { lon: 116.4907, lat: 39.3157 } });
+  await office.post(`/v1/incidents/${incident}/events`, { kind: 'assigned', person: officer.id });
+  for (const kind of ['accepted', 'support_requested']) await officer.post(`/v1/incidents/${incident}/events`, { kind });
+  await dispatch.mouse.move(0, 0); // no row is added or moved under the pointer
+  await select(dispatch, /矛盾纠纷/);
+  await dispatch.getByText('王强请求支援，还没有人去').waitFor();
+  await dispatch.getByRole('alert').filter({ hasText: '王强 请求支援' }).waitFor();
+  await dispatch.mouse.move(0, 0);
+  await dispatch.getByRole('region', { name: '事件队列' }).getByRole('listitem').first().filter({ hasText: '矛盾纠纷' }).waitFor();
+  await look(dispatch, 'support');
 });
 
 test('an admin signs her up for calls for help', async () => {

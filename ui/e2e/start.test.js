@@ -57,7 +57,7 @@ test('the simulated basic phones get a text, answer it, and ring the station for
   await gao.getByRole('button', { name: '发送' }).click();
   const desk = page.locator('iframe').and(page.getByTitle(/^调度台/)).contentFrame();
   await select(desk, /火情/);
-  await desk.getByText('高原（短信）').waitFor();
+  await desk.getByText('1 人没用页面答复').waitFor();
 
   await ren.getByRole('button', { name: '打给站点' }).click();
   await ren.getByText(/站点说/).waitFor();

@@ -221,7 +221,10 @@ export class Alarms {
   #applyIncident(shown: Shown): void {
     const part = participationOf(shown, this.person());
     const over = this.ringingFor(shown.id)?.order ? isOver(shown, this.person()) : shown.alarm && !shown.alarm.open;
-    if (over && this.ringing.some((r) => r.frame.incident === shown.id)) {
+    // A call for support needs no open alarm. It ends with the incident, or when a station sends the end.
+    const supports = !isClosed(shown) && this.ringing.some((r) => r.frame.incident === shown.id && r.frame.support);
+    if (over && supports) this.#stop(shown.id);
+    else if (over && this.ringing.some((r) => r.frame.incident === shown.id)) {
       const kind = shown.alarm.ended_by_kind ?? (isClosed(shown) ? shown.status : 'stood_down');
       this.#end(shown.id, kind, shown.provisional ?? false, shown.merged_into ?? shown.mine?.merged_into);
     }

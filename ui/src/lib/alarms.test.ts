@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { Alarms, toneKey, type Ringing } from './alarms.svelte';
-import type { AlarmFrame, Shown } from './api';
+import type { AlarmFrame, ServerFrame, Shown } from './api';
 
 const frame = (over: Partial<AlarmFrame> = {}): AlarmFrame => ({
   type: 'alarm',
@@ -179,6 +179,16 @@ describe('alarms', () => {
     expect(a.heard()).toContainEqual({ incident: 'i1', wave: 0, support: 's1' });
     a.answered('i1', 's1');
     expect(a.ringing.map((r) => r.frame.support)).toEqual([undefined]);
+  });
+
+  it('keep ringing for support in a matter without an alarm, until it is closed', () => {
+    const a = alarms();
+    const quarrel = { id: 'i1', status: 'handling', alarm: { open: false }, card: {} } as Shown;
+    a.apply(frame({ support: 's1', wave: 0 }));
+    a.apply({ type: 'incident', incident: quarrel } as ServerFrame);
+    expect([a.ringing.length, a.ended]).toEqual([1, []]);
+    a.apply({ type: 'incident', incident: { ...quarrel, status: 'resolved' } } as ServerFrame);
+    expect(a.ringing).toEqual([]);
   });
 
   it('put the more severe grade first', () => {

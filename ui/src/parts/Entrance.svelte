@@ -1,8 +1,9 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { Entry } from '../lib/api';
+  import type { Entry, StationInfo } from '../lib/api';
   import type { Card } from '../lib/cards';
-  import { isTrusted } from '../lib/stationdirectory';
+  import { Client } from '../lib/client';
+  import { isTrusted, type KnownStation } from '../lib/stationdirectory';
   import { askEntry, rememberedCounty } from '../lib/entry';
   import { linkedNumber, readable } from '../lib/number';
   import type { Session } from '../lib/session.svelte';
@@ -24,11 +25,21 @@
   /** A text's link often opens another browser than the one that was enrolled. */
   let linked = $state(linkedNumber(window.location.hash));
   const here = rememberedCounty();
-  const posts = $derived(session.stations.posts());
+  let posts = $state.raw<KnownStation[]>([]);
+  /** A phone's key is stored under the address at which it enrolled, and a text's link may name another. */
+  const others = $derived(posts.filter((p) => p.id !== session.stations.own));
   const password = $derived(!entry || entry.ways.includes('password') || isTrusted(entry.station.kind));
 
   onMount(async () => {
+    posts = session.stations.posts();
     entry = await askEntry().catch(() => undefined);
+    const own = new Client(
+      () => '',
+      () => '',
+    );
+    const known = await own.get<{ stations: StationInfo[] }>('/v1/stations').catch(() => undefined);
+    session.stations.learn(window.location.origin, known?.stations ?? []);
+    posts = session.stations.posts();
   });
 
   async function enter(login: string, word?: string): Promise<void> {
@@ -51,6 +62,12 @@
       <h2 id="door-linked">{say('linked.stranger', { n: readable(linked) })}</h2>
       <p class="notice"><strong>{say('linked.reply')}</strong></p>
       <p>{say('linked.home')}</p>
+      {#if others.length}
+        <p>{say('linked.elsewhere')}</p>
+        <ul>
+          {#each others as p (p.id)}<li><a href="{p.base}{window.location.pathname}#{linked}">{say('linked.at', { station: p.name })}</a></li>{/each}
+        </ul>
+      {/if}
     </section>
   {/if}
   {#if cards.length}
@@ -67,7 +84,7 @@
     <section class="card" aria-label={say('door.password.title')}>
       <PasswordForm {enter} button={say('door.enter')} />
     </section>
-  {:else}
+  {:else if !linked}
     <section class="card">
       <p>{say('door.posts')}</p>
       <ul>

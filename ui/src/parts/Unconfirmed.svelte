@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Shown } from '../lib/api';
+  import { isCall } from '../lib/county.svelte';
   import type { Desk } from '../lib/desk.svelte';
   import { has } from '../lib/session.svelte';
   import { say } from '../words/words.svelte';
@@ -15,7 +16,10 @@
 </script>
 
 {#if ringBack && i.caller?.number}
-  <p class="notice"><strong>{i.caller.name ?? ''}</strong> <CallLink number={i.caller.number} /></p>
+  <p class="notice">
+    <strong>{i.caller.name ?? ''}</strong> <CallLink number={i.caller.number} />
+    {#if !i.source || isCall(i.raised_by)}<br />{say('lifeline.rang')}{/if}
+  </p>
 {/if}
 {#if i.unconfirmed}
   <div class="notice" role="note">

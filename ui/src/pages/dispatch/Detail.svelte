@@ -28,7 +28,6 @@
   import Similar from './Similar.svelte';
   import Source from './Source.svelte';
   import TestSheet from './TestSheet.svelte';
-  import WithoutPage from './WithoutPage.svelte';
   import Answers from './Answers.svelte';
   import { may, type IncidentDialog, type ActionButton } from './buttons';
   import type { Stuck } from './settling';
@@ -66,7 +65,7 @@
   /** A department that works on it needs nobody beside it; D still sends somebody. */
   const withDepartment = $derived((i.departments ?? []).some((d) => !d.past && d.step !== 'returned'));
   /** Nobody knows what a missed call is about before the desk has rung back. */
-  const ringFirst = $derived(i.unconfirmed && isMissedCall(i.raised_by));
+  const ringFirst = $derived(i.status === 'reported' && isMissedCall(i.raised_by));
   const open = (w: IncidentDialog): void => act(w);
 
   /** Shows a photo to everybody who is called. */
@@ -95,8 +94,7 @@
 {#if !closed && may(i, 'assigned') && !category?.test && !withDepartment && !ringFirst}
   {#key i.id}<SendCard {desk} incident={i} {candidates} {send} choose={() => act('assign')} />{/key}
 {/if}
-<People incident={i} positions={desk.county.positions} nameOf={(id, given) => desk.county.nameOf(id, given)} />
-{#if !closed}<WithoutPage county={desk.county} incident={i} />{/if}
+<People incident={i} county={desk.county} />
 {#key i.id}<ActionButtons {desk} incident={i} {act} big={closed} />{/key}
 <Pending {desk} incident={i} />
 <Escalation {desk} incident={i} />

@@ -65,6 +65,11 @@
   let detail = $state<HTMLElement>();
   let side = $state<HTMLElement>();
 
+  // Each incident opens at its top, where the place and the caller are.
+  $effect(() => {
+    if (chosenID && detail) detail.scrollTop = 0;
+  });
+
   // A page keeps its desk.
   // svelte-ignore state_referenced_locally
   const poller = new CandidatePoller(desk);

@@ -1,6 +1,8 @@
 <script lang="ts">
-  import type { Position, Shown } from '../../lib/api';
+  import type { Shown } from '../../lib/api';
   import { clock } from '../../lib/clock.svelte';
+  import { isClosed, type County } from '../../lib/county.svelte';
+  import CallLink from '../../parts/CallLink.svelte';
   import FixNote from '../../parts/FixNote.svelte';
   import PersonChip from '../../parts/PersonChip.svelte';
   import { reasonWords } from '../../words/phrases';
@@ -9,38 +11,52 @@
   import { say, sayName } from '../../words/words.svelte';
 
   // Responders first, then assigned people without an answer, then those who declined or were released.
-  const { incident: i, nameOf, positions }: { incident: Shown; positions: ReadonlyMap<string, Position>; nameOf: (id: string, given?: string) => string } = $props();
+  const { incident: i, county }: { incident: Shown; county: County } = $props();
 
   const coming = $derived(i.responders ?? []);
   const answered = $derived(new Set((i.answers ?? []).map((a) => a.person)));
   const sent = $derived((i.assigned ?? []).filter((a) => !answered.has(a.person)));
   const away = $derived((i.answers ?? []).filter((a) => a.step === 'declined' || a.step === 'released'));
+  /** How those accepted who have done nothing on a page since. No push, text or call has the exact place. */
+  const ways = $derived(new Map(isClosed(i) ? [] : (i.answers ?? []).filter((a) => a.step === 'accepted' && a.way).map((a) => [a.person, a.way])));
 </script>
 
+{#snippet ring(person: string | undefined)}
+  {@const number = isClosed(i) ? '' : county.person(person)?.phone}
+  {#if number}<CallLink {number} label="desk.responder.call" />{/if}
+{/snippet}
+
+{#if ways.size && (!i.alarm.ended_at || i.support?.length)}<p class="notice" role="note">{say('desk.responder.blind', { n: ways.size })}</p>{/if}
 {#if coming.length + sent.length + away.length}
   <ul aria-label={say('dispatch.answers')}>
     {#each coming as r, k (r.person ?? k)}
-      {@const fix = positions.get(r.person ?? '')}
+      {@const fix = county.positions.get(r.person ?? '')}
+      {@const way = ways.get(r.person ?? '')}
       <li>
-        <PersonChip name={r.person ? nameOf(r.person, r.name) : (r.name ?? roleName(r.role ?? ''))} state={r.step === 'on_scene' ? 'there' : 'coming'}>
+        <PersonChip name={r.person ? county.nameOf(r.person, r.name) : (r.name ?? roleName(r.role ?? ''))} state={r.step === 'on_scene' ? 'there' : 'coming'}>
           {#if r.step === 'on_scene'}{say('desk.responder.there')}
+          {:else if way}{say('desk.responder.way', { how: sayName('notifier', way) })}
           {:else}{arrivalWords(r, clock.now)} {#if fix}<FixNote {fix} />{/if}{/if}
         </PersonChip>
+        {#if way}{@render ring(r.person)}{/if}
       </li>
     {/each}
     {#each sent as a (a.person)}
-      <li><PersonChip name={nameOf(a.person)} state="away">{say('desk.responder.sent')}</PersonChip></li>
+      <li><PersonChip name={county.nameOf(a.person)} state="away">{say('desk.responder.sent')}</PersonChip>{@render ring(a.person)}</li>
     {/each}
     {#each away as a (a.person)}
-      <li><PersonChip name={nameOf(a.person)} state="away">{sayName('stepped', a.step)}{a.reason ? ` · ${reasonWords(a.reason)}` : ''}</PersonChip></li>
+      <li><PersonChip name={county.nameOf(a.person)} state="away">{sayName('stepped', a.step)}{a.reason ? ` · ${reasonWords(a.reason)}` : ''}</PersonChip></li>
     {/each}
   </ul>
 {/if}
 
 <style>
-  ul {
+  ul,
+  li {
     display: flex;
     flex-wrap: wrap;
+    align-items: center;
     gap: 6px;
+    max-width: 100%;
   }
 </style>

@@ -5,6 +5,7 @@
   import { say } from '../../words/words.svelte';
   import { candidateWords, isProposed, isReady, lacking } from './candidates.svelte';
   import HowFar from './HowFar.svelte';
+  import { unsupported } from './queue';
 
   // How many responders are missing, the candidates, and a button that sends the best one.
   const {
@@ -20,7 +21,8 @@
   /** After a click the button stays disabled for so many ms, so that a double click does not send the next person. */
   const settleFor = 2000;
 
-  const missing = $derived(Math.max(0, (i.wanted ?? 0) - (i.coming ?? 0)));
+  const caller = $derived(unsupported(i));
+  const missing = $derived(Math.max(caller ? 1 : 0, (i.wanted ?? 0) - (i.coming ?? 0)));
   const people = $derived((candidates?.people ?? []).filter((p) => isProposed(p, i)));
   const ready = $derived(people.filter(isReady));
   const others = $derived(people.filter((p) => p.why && p.why !== 'not_allowed').slice(0, ready.length ? 1 : maxShown));
@@ -41,7 +43,8 @@
 
 <section class="card" aria-label={say('dispatch.assign')}>
   <p class="head">
-    <strong>{missing ? say('desk.send.missing', { n: missing }) : say('desk.send.enough')}</strong>
+    {#if caller}<strong class="support">{say('desk.send.support', { who: desk.county.nameOf(caller) })}</strong>
+    {:else}<strong>{missing ? say('desk.send.missing', { n: missing }) : say('desk.send.enough')}</strong>{/if}
     {#if candidates?.lacks.length}<span class="quiet">{say('desk.send.needs', { who: lacking(candidates, desk.county.skills) })}</span>{/if}
   </p>
   {#if missing || candidates?.lacks.length}
@@ -87,6 +90,9 @@
     display: grid;
     gap: 10px;
     padding: 14px 16px;
+  }
+  .support {
+    color: var(--g2);
   }
   .head {
     display: flex;

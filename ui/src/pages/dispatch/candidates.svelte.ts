@@ -58,7 +58,7 @@ export function candidateWords(p: Candidate, skills: readonly Coded[]): string {
   const parts = [roleWords(p.roles), ...(p.skills ?? []).map((s) => codedWords(skills, s))];
   if (p.why) parts.push(hindranceWords(p));
   else if (p.bell) parts.push(say('desk.send.bell'));
-  if (p.why && !isBarred(p) && p.text) parts.push(say('desk.send.text'));
+  if (p.why && !isBarred(p) && !p.resting && p.text) parts.push(say('desk.send.text'));
   return parts.join(' · ');
 }
 

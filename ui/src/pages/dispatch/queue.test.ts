@@ -100,3 +100,10 @@ describe('the header', () => {
     expect(alarmedAt(corrected)).toBeGreaterThan(alarmedAt(incident('b', { raised_at: '2026-01-01T01:00:00.000Z' })) ?? Infinity);
   });
 });
+
+it('puts a call for support above every alarm, until somebody comes or half an hour has passed', () => {
+  const quarrel = (minutes: number, more = {}): Shown =>
+    incident('quarrel', { grade: 4, alarm: { open: false }, support: [{ event: 'e', by: 'wang', at: new Date(Date.now() - minutes * 60_000).toISOString(), ...more }] });
+  const first = (i: Shown): string | undefined => [incident('fire'), i].sort(inOrder)[0]?.id;
+  expect([quarrel(1), quarrel(1, { responders: [{ step: 'accepted' }] }), quarrel(40)].map(first)).toEqual(['quarrel', 'fire', 'fire']);
+});

@@ -1,5 +1,7 @@
 import type { Shown } from '../../lib/api';
+import { clock } from '../../lib/clock.svelte';
 import { isClosed } from '../../lib/county.svelte';
+import { lastOf } from '../../lib/last';
 
 /** The queue's filters: open, waiting for verification, waiting for a follow-up call, or everything loaded. */
 export type Listed = 'open' | 'verify' | 'follow_up' | 'all';
@@ -16,10 +18,21 @@ export function isUnanswered(i: Shown): boolean {
 
 const hasAlarm = (i: Shown): boolean => !isClosed(i) && !!i.alarm?.open;
 
-/** Alarms first, the unanswered ones on top; then by grade, what is left to the police post, and age; closed incidents last. */
+/** For how many ms a call for support is urgent: its matter may stay open for days. */
+const supportFreshFor = 30 * 60_000;
+
+/** Who has just called for support, while nobody is coming to help and the alarm has not been ended since. */
+export function unsupported(i: Shown): string | undefined {
+  const call = lastOf(i.support);
+  if (!call || isClosed(i) || call.responders?.length || (i.alarm.ended_at ?? '') > call.at) return undefined;
+  return call.provisional || clock.now - Date.parse(call.at) < supportFreshFor ? call.by : undefined;
+}
+
+/** Calls for support that nobody answers first. Then alarms, the unanswered ones on top; then by grade, what is left to the police post, and age; closed incidents last. */
 export function inOrder(a: Shown, b: Shown): number {
   return (
     Number(isClosed(a)) - Number(isClosed(b)) ||
+    Number(!!unsupported(b)) - Number(!!unsupported(a)) ||
     Number(hasAlarm(b)) - Number(hasAlarm(a)) ||
     Number(isUnanswered(b)) - Number(isUnanswered(a)) ||
     a.grade - b.grade ||

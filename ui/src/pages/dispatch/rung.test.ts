@@ -29,6 +29,10 @@ describe('a row of the delivery table', () => {
     expect(words.pop()).toBe('电话：情况不明');
   });
 
+  it('does not go on waiting to ring somebody who has answered', () => {
+    expect(bellWords(row({ answer: 'accepted', bell: { sms: 'sent', call: 'waiting' } }))).toEqual(['短信：已发出']);
+  });
+
   it('names the notifier of a station that sends no steps', () => {
     expect(line(row({ carrier: 'call', answer: 'accepted' }))).toEqual(['已接令', '电话']);
   });
@@ -38,4 +42,5 @@ it('somebody whose telephone can be rung may be sent, and is marked', () => {
   const p: Candidate = { person: 'xu', name: '徐芳', roles: ['volunteer'], bell: true };
   expect([isReady(p), candidateWords(p, [])]).toEqual([true, '志愿者 · 可响铃']);
   expect(candidateWords({ ...p, why: 'busy' }, [])).not.toContain('可响铃');
+  expect(candidateWords({ ...p, why: 'unreachable', resting: true, text: true }, [])).not.toContain('可发短信');
 });

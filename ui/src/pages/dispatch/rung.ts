@@ -25,9 +25,10 @@ export function besideWords({ carrier, reason, bell }: DeliveryStatus): string[]
 }
 
 /** What became of each way that was tried. None says "reached": only a page's receipt or an answer proves that. */
-export function bellWords({ bell }: DeliveryStatus): string[] {
+export function bellWords({ bell, answer }: DeliveryStatus): string[] {
   return ways.flatMap((way) => {
     const outcome = bell?.[way];
+    if (answer && outcome === 'waiting') return []; // the answer has taken it from the queue
     return outcome ? [say('rung.step', { how: sayName('notifier', way), what: outcomeWords(way, outcome) })] : [];
   });
 }

@@ -26,6 +26,7 @@ export const desk = {
   'desk.ringing.title': 'Alarms without an answer',
 
   'desk.send.missing': '{n} more needed',
+  'desk.send.support': '{who} needs support, and nobody is coming',
   'desk.send.enough': 'Enough are coming',
   'desk.send.needs': 'Needed: {who}',
   'desk.send.whom': 'Send {who}',
@@ -50,8 +51,8 @@ export const desk = {
   'desk.hinder.not_allowed': 'not for such incidents',
   'desk.responder.there': 'there',
   'desk.responder.sent': 'sent, no answer yet',
-  'desk.responder.blind': 'Accepted without a page, and may know only the village. Give them the exact place:',
-  'desk.responder.way': '{who} ({how})',
+  'desk.responder.blind': '{n} accepted without a page and may know only the village: ring them with the place',
+  'desk.responder.way': 'accepted: {how}',
   'desk.responder.call': 'Call {number}',
 
   'desk.describe.title': 'For whoever helps',
