@@ -19,7 +19,7 @@ func (r *Rules) appendAlarms(out []Alarm, i *Incident, who *Listener, h Heard) [
 	if i.callsSupport(who.Roles) {
 		for k := range i.Support {
 			s := &i.Support[k]
-			if s.By != who.Person && !h.Support[s.Event] && !i.supportEnded(s) {
+			if s.By != who.Person && !h.Support[s.Event] {
 				out = append(out, Alarm{Incident: i, Support: s, Provisional: s.Provisional})
 			}
 		}
@@ -46,8 +46,13 @@ func (i *Incident) SoundsSupport(roles []Role) bool {
 // stays open for days, and nothing says when the danger was over.
 const supportFreshFor = 30 * time.Minute
 
-// Fresh reports whether a call for support is still news. Until it is recorded, its time is that of a box whose clock may be wrong.
-func (s *Support) Fresh(now time.Time) bool { return s.Provisional || now.Sub(s.At) < supportFreshFor }
+// fresh reports whether a call for support is still news. Until it is recorded, its time is that of a box whose clock may be wrong.
+func (s *Support) fresh(now time.Time) bool { return s.Provisional || now.Sub(s.At) < supportFreshFor }
+
+// SupportDue reports whether a device that has not heard a call for support is to begin sounding now.
+func (i *Incident) SupportDue(s *Support, now time.Time) bool {
+	return i.AlarmOpen() || !i.supportEnded(s) && s.fresh(now)
+}
 
 // supportEnded reports whether the alarm was ended after a call for support.
 func (i *Incident) supportEnded(s *Support) bool {

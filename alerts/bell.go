@@ -121,7 +121,7 @@ func (r *Rules) SummonsFor(i *Incident, who Listener, now time.Time) (s Summons,
 		return s, false
 	}
 	a := i.unansweredAssignment(who.Person)
-	if c := i.unansweredSupport(&who); c != nil && c.Fresh(now) && (a == nil || !i.afterSupport(a.Event, a.At, c)) {
+	if c := i.unansweredSupport(&who); c != nil && c.fresh(now) && (a == nil || !i.afterSupport(a.Event, a.At, c)) {
 		s = Summons{Event: c.Event, Support: true}
 	} else if a != nil {
 		s = Summons{Event: a.Event, ByName: true, ByDesk: true}

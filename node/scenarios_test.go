@@ -5,11 +5,13 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"regexp"
 	"sync"
 	"testing"
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/configs"
 	"hivemesh/node/api"
 )
 
@@ -326,7 +328,7 @@ func (m *mesh) twice(person, one, other, near string) {
 	}
 }
 
-// TestAHomeThatIsMetLater: a person's default position is known only when his home station is.
+// TestAHomeThatIsMetLater: a person's default position is known only when his home station is, unless the county file has it.
 func TestAHomeThatIsMetLater(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
 		m.stop(post)
@@ -334,6 +336,13 @@ func TestAHomeThatIsMetLater(t *testing.T) {
 		if err := os.Remove(filepath.Join(m.configs[post].Dir, "peers")); err != nil {
 			t.Fatal(err)
 		}
+		cfg := m.configs[post]
+		cfg.County = filepath.Join(cfg.Dir, "unplaced.yaml")
+		unplaced := regexp.MustCompile(`(id: caojiawu-works.*), place: \{.*?\}`).ReplaceAll(configs.County, []byte("$1"))
+		if err := os.WriteFile(cfg.County, unplaced, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		m.configs[post] = cfg
 		m.start(post)
 		guard := m.screen("guard-luo", post, nil)
 		id, _, _ := m.raise(post, map[string]any{"category": "abduction", "id": "later", "place": map[string]any{"grid": "beicaojiawu"}})

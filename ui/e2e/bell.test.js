@@ -45,6 +45,7 @@ async function at(options) {
   page.on('pageerror', (e) => failures.push(`${page.url()}: ${e}`));
   return page;
 }
+const numberOf = (incident) => String(Number.parseInt(incident.slice(0, 8), 16) % 1e8).padStart(8, '0');
 const press = (page, name) => page.getByRole('button', { name }).click();
 
 async function look(page, name) {
@@ -130,7 +131,7 @@ test('off duty she is told that the telephone still rings, rests with one touch,
 test("a text's link opens its alarm on her phone, and nothing in another browser", async () => {
   const dispatcher = await county.as('disp-li');
   const { incident } = await dispatcher.post('/v1/alerts', { category: 'fire', place: { lon: 116.4956, lat: 39.3204 } });
-  const number = String(Number.parseInt(incident.slice(0, 8), 16) % 1e8).padStart(8, '0');
+  const number = numberOf(incident);
   const link = county.at('hancun-post', `/patrol#${number}`);
   await xu.getByRole('alertdialog', { name: /火情/ }).getByRole('button', { name: '我去' }).click();
   await press(xu, '返回');
@@ -190,6 +191,23 @@ test('a call for support in a small matter rings at the desk, and comes first in
   await dispatch.mouse.move(0, 0);
   await dispatch.getByRole('region', { name: '事件队列' }).getByRole('listitem').first().filter({ hasText: '矛盾纠纷' }).waitFor();
   await look(dispatch, 'support');
+});
+
+test('somebody who is still at the scene can call for support after the alarm has ended', async () => {
+  const [office, liu] = [await county.as('disp-li'), await at(redmi)];
+  await county.enter(liu, 'hancun-post', '/patrol', 'aux-liu');
+  const { incident } = await office.post('/v1/alerts', { category: 'fire', place: { lon: 116.57, lat: 39.29 } });
+  const [events, me] = [`/v1/incidents/${incident}/events`, await county.as('aux-liu')];
+  await me.post(events, { kind: 'on_scene' });
+  await office.post(events, { kind: 'stood_down', reason: '火已扑灭' });
+  await liu.goto('about:blank');
+  await liu.goto(county.at('hancun-post', `/patrol#${numberOf(incident)}`));
+  await liu.getByRole('main', { name: /火情/ }).getByText('告警已解除').waitFor();
+  await liu.getByRole('button', { name: /需要支援/ }).waitFor();
+  await liu.screenshot({ path: `${shots}bell-after-alarm.png` });
+  await me.post(events, { kind: 'support_requested' });
+  await dispatch.getByRole('alert').filter({ hasText: '王强' }).getByRole('button', { name: '查看' }).click(); // the header names one call
+  await dispatch.getByRole('alert').filter({ hasText: '刘洋 请求支援' }).waitFor();
 });
 
 test('an admin signs her up for calls for help', async () => {

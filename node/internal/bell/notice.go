@@ -59,17 +59,17 @@ func (b *Bell) NoticeOf(i *alerts.Incident) Notice {
 // Numbered names an incident by the last digits of its number, as screens do.
 func Numbered(i *alerts.Incident) string { return "（#" + alerts.Number(i.ID)[4:] + "）" }
 
-// Addressed returns the words before What that tell a person that he himself is meant.
-func Addressed(s alerts.Summons) string {
+// For returns the notice for one summons: its mark tells a person that he himself is meant.
+func (n Notice) For(s alerts.Summons) Notice {
 	switch {
 	case s.Support:
-		return "同事请求支援："
+		n.Mark, n.Advice = n.Mark+"同事请求支援：", "" // the card's advice is for the matter, not for a colleague in danger
 	case !s.Event.IsZero():
-		return "派你前往："
+		n.Mark += "派你前往："
 	case s.ByName:
-		return "点名请你："
+		n.Mark += "点名请你："
 	}
-	return ""
+	return n
 }
 
 // Correction is the title of a message about a corrected category or place.

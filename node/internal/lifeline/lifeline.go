@@ -43,7 +43,7 @@ var (
 
 const (
 	helpNote   = "一键电话求助：%s。请立即回拨，来电号码不能证明身份。地图上的位置是大概的，请按住址找。"
-	textNote   = "短信：%.300s"
+	textNote   = "短信求助：“%.300s” "
 	missedNote = "未接来电：有人拨了站点电话，请回拨。地图上标的是站点，不是来电人的位置。"
 	hiddenNote = "未接来电：有人拨了站点电话，号码未显示。"
 	// unknownPlace stands for the words of a missed call's place, which would else be the station's name.
@@ -114,7 +114,7 @@ func (l *Line) Text(ctx context.Context, number, words string) (reply string) {
 		return ""
 	}
 	report := l.callForHelp(contact)
-	report.Note += fmt.Sprintf(textNote, words)
+	report.Note = fmt.Sprintf(textNote, words) + report.Note
 	if !l.raiseLocked(ctx, number, report, alerts.LifelineCaller(rand.Text()), helpAgainAfter) {
 		return ""
 	}

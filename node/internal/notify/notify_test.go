@@ -204,7 +204,7 @@ func TestATextThenACallAndTheEndBothWays(t *testing.T) {
 }
 
 func TestACallForSupportTextsAndCallsThePoliceNearby(t *testing.T) {
-	const support = "【蜂巢告警】同事请求支援："
+	const support = "【蜂巢告警】同事请求支援：矛盾纠纷（辛屯村）。回1我去"
 	atThePost(t, func(p *post) {
 		police := &[]alerts.Grant{{Role: alerts.AuxiliaryPolice}}
 		p.change(api.PersonChange{ID: "vol-lin", Phone: new("13800000002"), Grants: police}, api.PersonChange{ID: "inf-he", Phone: new("13800000003"), Grants: police})

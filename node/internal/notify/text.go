@@ -7,7 +7,6 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/bell"
 )
 
 const (
@@ -24,8 +23,8 @@ var spoken = strings.NewReplacer("。（", "，", "【", "", "】", "。", "（"
 
 // summonsTextLocked returns what a way tells a person.
 func (n *Notifier) summonsTextLocked(way string, i *alerts.Incident, l *ladder, s summoned) string {
-	notice := n.bell.NoticeOf(i)
-	head := notice.Mark + bell.Addressed(s.Summons) + notice.What + "。"
+	notice := n.bell.NoticeOf(i).For(s.Summons)
+	head := notice.Title() + "。"
 	switch way {
 	case api.ByCall:
 		return spoken.Replace(head) + pressKey

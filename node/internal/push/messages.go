@@ -96,9 +96,9 @@ func (p *Pusher) mayHaveHad(i *alerts.Incident, s *subscriber) bool {
 }
 
 func (p *Pusher) summonsMessage(i *alerts.Incident, s *subscriber, summons alerts.Summons) ntfy.Message {
-	n := p.bell.NoticeOf(i)
+	n := p.bell.NoticeOf(i).For(summons)
 	m := ntfy.Message{
-		ID: messageID(s.who.Person, i.ID, bell.Key(summons)), Title: n.Mark + bell.Addressed(summons) + n.What, Text: n.Advice + "请按下面的按钮答复。" + bell.Numbered(i),
+		ID: messageID(s.who.Person, i.ID, bell.Key(summons)), Title: n.Title(), Text: n.Advice + "请按下面的按钮答复。" + bell.Numbered(i),
 		Priority: sounds, Actions: p.actions(i, s, summons),
 	}
 	switch {

@@ -61,13 +61,13 @@
     <section class="card" aria-labelledby="door-linked">
       <h2 id="door-linked">{say('linked.stranger', { n: readable(linked) })}</h2>
       <p class="notice"><strong>{say('linked.reply')}</strong></p>
-      <p>{say('linked.home')}</p>
       {#if others.length}
         <p>{say('linked.elsewhere')}</p>
         <ul>
-          {#each others as p (p.id)}<li><a href="{p.base}{window.location.pathname}#{linked}">{say('linked.at', { station: p.name })}</a></li>{/each}
+          {#each others as p (p.id)}<li><a class="open" href="{p.base}{window.location.pathname}#{linked}">{say('linked.at', { station: p.name })}</a></li>{/each}
         </ul>
       {/if}
+      <p>{say('linked.home')}</p>
     </section>
   {/if}
   {#if cards.length}
@@ -112,6 +112,9 @@
     display: flex;
     align-items: center;
     min-height: 44px;
+  }
+  .open {
+    font-weight: 700;
   }
   h2 {
     margin-bottom: 10px;

@@ -171,7 +171,7 @@ func hasEnded(i *alerts.Incident) bool { return i.Ended != nil || i.Status.Close
 
 // appendAlarmLocked adds the frame of an alarm, and marks it as heard by s.
 func (h *Hub) appendAlarmLocked(s *socket, e *encoded, a alerts.Alarm, items []item) []item {
-	if a.Support != nil && !e.view.AlarmOpen() && !a.Support.Fresh(h.now()) {
+	if a.Support != nil && !e.view.SupportDue(a.Support, h.now()) {
 		return items
 	}
 	f := h.alarmFrameLocked(s.who, e.classOf(h.county.Rules(), s.who), e, a)

@@ -68,7 +68,8 @@
     {:else if !isClosed(i) && !i.waves?.length && handlers}<span>{say('desk.queue.handles', { who: handlers })}</span>
     {:else if i.in_village && !i.assigned?.length && i.status === 'reported'}<span>{say('desk.queue.asked')}</span>
     {:else if !isClosed(i) && i.on_scene && i.on_scene >= (i.wanted ?? 0)}<span>{say('desk.queue.there', { n: i.on_scene })}</span>
-    {:else if !isClosed(i) && i.waves?.length && (i.coming || i.alarm?.open)}<span>{say('desk.queue.coming', { n: i.coming ?? 0, wanted: i.wanted ?? 0 })}</span>
+    {:else if !isClosed(i) && i.alarm?.ended_at && !i.alarm.open && i.coming}<span>{say('phone.end.stood_down')}</span>
+    {:else if !isClosed(i) && i.alarm?.open}<span>{say('desk.queue.coming', { n: i.coming ?? 0, wanted: i.wanted ?? 0 })}</span>
     {:else if handedUp}<span>{say('desk.queue.up')}</span>
     {:else if i.status === 'reported'}<span>{say('desk.queue.reported')}</span>
     {:else}<span>{sayName('status', i.status)}</span>{/if}

@@ -2,6 +2,7 @@
   import type { Shown } from '../../lib/api';
   import { doubtfulOf } from '../../lib/chase';
   import { clock } from '../../lib/clock.svelte';
+  import { isClosed } from '../../lib/county.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { ownAmong } from '../../lib/eta';
   import { isCommitted, isOver, isUnderWay, participationOf, referredToMe } from '../../lib/participation';
@@ -31,6 +32,7 @@
   import { endOf } from './ends';
   import FieldForm from './FieldForm.svelte';
   import MySupport from './MySupport.svelte';
+  import SupportButton from './SupportButton.svelte';
   import OpenHere from './OpenHere.svelte';
   import OwnPosition from './OwnPosition.svelte';
   import OwnSteps from './OwnSteps.svelte';
@@ -118,7 +120,7 @@
       <button type="button" aria-expanded={referring} onclick={() => (referring = !referring)}>{say('refer.button')}</button>
       {#if referring}<ReferForm {desk} incident={i} done={() => (referring = false)} />{/if}
     {/if}
-    <MySupport {desk} incident={i} />
+    {#if !isClosed(i)}<MySupport {desk} incident={i} />{/if}
     <div class="card map">
       <CountyMap county={desk.county} incidents={[i]} selected={i.id} me={placeOf(desk)} route={over ? undefined : route.words} line={route.line} {names} near select={() => undefined} />
     </div>
@@ -139,10 +141,14 @@
       </details>
     {/if}
   </div>
-  {#if !over && answers}<footer>{#if i.offered && !part.assigned}<VillageSteps {desk} incident={i} />{:else}<OwnSteps {desk} incident={i} />{/if}</footer>{/if}
+  {#if !over && answers}<footer>{#if i.offered && !part.assigned}<VillageSteps {desk} incident={i} />{:else}<OwnSteps {desk} incident={i} />{/if}</footer>
+  {:else if part.step === 'on_scene' && !isClosed(i)}<footer class="alone"><SupportButton {desk} incident={i} /></footer>{/if}
 </main>
 
 <style>
+  .alone {
+    display: grid;
+  }
   main {
     flex: 1;
     display: flex;

@@ -6,9 +6,9 @@
   import { declineReasons, reasonWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import type { Item } from '../../lib/outbox.svelte';
-  import HoldButton from '../../parts/HoldButton.svelte';
   import SentMark from '../../parts/SentMark.svelte';
   import QuickClue from './QuickClue.svelte';
+  import SupportButton from './SupportButton.svelte';
 
   // One button for the next step: 我去 → 出发 → 到了 → 办完了. Each tap is sent at once. Undo is possible for 5 s and is an event of
   // its own: nothing is deleted.
@@ -28,8 +28,6 @@
   const undoLeft = $derived(
     (clock.now, last && last.step !== 'declined' && mine !== 'released' ? Math.max(0, Math.ceil((last.item.made + undoFor - Date.now()) / 1000)) : 0),
   );
-  /** Stations that do not list permitted actions accept this one. */
-  const supported = $derived(i.may?.includes('support_requested') ?? true);
 
   /** The steps sent from this page for this incident, oldest first. */
   function sent(): { item: Item; step: Step }[] {
@@ -63,11 +61,6 @@
     const back = mine && mine !== 'declined' ? order[order.indexOf(mine) - 1] : undefined;
     go(back ?? 'released');
   }
-
-  function support(): void {
-    const place = desk.here();
-    void desk.do(i.id, { kind: 'support_requested', ...(place ? { place } : {}) });
-  }
 </script>
 
 <div class="steps">
@@ -96,11 +89,7 @@
         {#if under}<button type="button" onclick={() => (clue = false)}>{say('phone.clue.unseen')}</button>{/if}
       {/if}
       {#if !mine}<button type="button" class="plain" onclick={() => (declining = true)}>{say('phone.cannot')}</button>{/if}
-      {#if under && supported}
-        <HoldButton done={support}>
-          {#snippet children(holding)}{say('patrol.support')}<br /><small>{say(holding ? 'kiosk.panic.holding' : 'phone.support.hold')}</small>{/snippet}
-        </HoldButton>
-      {/if}
+      {#if under}<SupportButton {desk} incident={i} />{/if}
     </div>
   {/if}
 </div>

@@ -52,7 +52,7 @@
   <div class="body">
     <section class="card">
       <p class="who">{desk.county.nameOf(support?.by)}</p>
-      <p>{categoryWords(desk.county.category(f.category), f.category)} · {cardWords(f.card.what)}</p>
+      <p>{[...new Set([categoryWords(desk.county.category(f.category), f.category), cardWords(f.card.what)])].join(' · ')}</p>
       {#if support?.words}<p><Written text={support.words} /></p>{/if}
     </section>
     {#if route.words}<p><strong>{route.words}</strong></p>{/if}

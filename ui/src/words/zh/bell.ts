@@ -6,7 +6,7 @@ export const zhBell = {
   'linked.reply': '要答复，请直接回复那条短信，回短信里写的数字；或按通知上的按钮。',
   'linked.stranger': '这个浏览器没有登记，看不到告警 {n}',
   'linked.home': '要看详情，请回到手机主屏幕，点“蜂巢”图标；或者用登记时的那个浏览器打开。',
-  'linked.elsewhere': '如果就是用这个浏览器登记的，请选登记时的站点：',
+  'linked.elsewhere': '登记过的，请选登记时的站点：',
   'linked.at': '在{station}打开',
   'bell.title': '锁屏响铃',
   'bell.state.none': '还没设置',
