@@ -200,6 +200,7 @@ test('somebody who is still at the scene can call for support after the alarm ha
   const [events, me] = [`/v1/incidents/${incident}/events`, await county.as('aux-liu')];
   await me.post(events, { kind: 'on_scene' });
   await office.post(events, { kind: 'stood_down', reason: '火已扑灭' });
+  await liu.getByRole('alertdialog', { name: '同事请求支援' }).getByRole('button', { name: '收到' }).click(); // 王强's, in the quarrel
   await liu.goto('about:blank');
   await liu.goto(county.at('hancun-post', `/patrol#${numberOf(incident)}`));
   await liu.getByRole('main', { name: /火情/ }).getByText('告警已解除').waitFor();
