@@ -60,6 +60,16 @@ func (p post) raise(t *testing.T, category string) client.Answer {
 	return must(p.kiosk.Raise(t.Context(), api.RaiseRequest{Category: category}))(t)
 }
 
+// published asks until a station shows something: it answers a change when that is recorded, and publishes it a moment later.
+func published(t *testing.T, what string, shown func() bool) {
+	t.Helper()
+	for end := time.Now().Add(10 * time.Second); !shown(); {
+		if time.Now().After(end) {
+			t.Fatalf("the station does not show %s", what)
+		}
+	}
+}
+
 func (p post) countyIsListed(t *testing.T) {
 	stations, cells, people := must(p.desk.Stations(t.Context()))(t), must(p.desk.Cells(t.Context()))(t), must(p.desk.People(t.Context()))(t)
 	if len(stations) != 1 || !stations[0].Self || len(cells) != 1 || len(people) != 2 {
@@ -102,9 +112,10 @@ func (p post) incidentIsDecodedWhole(t *testing.T) {
 	if len(must(p.desk.Media(ctx, photo))(t)) == 0 {
 		t.Error("the photo is empty")
 	}
-	if got := must(p.desk.Incident(ctx, raised.Incident))(t); !slices.ContainsFunc(got.Timeline, func(l alerts.ShownLine) bool { return cmp.Equal(l.Body, alerts.Body(note)) }) {
-		t.Errorf("the note is not in %+v", got.Timeline)
-	}
+	published(t, "the note", func() bool {
+		got := must(p.desk.Incident(ctx, raised.Incident))(t)
+		return slices.ContainsFunc(got.Timeline, func(l alerts.ShownLine) bool { return cmp.Equal(l.Body, alerts.Body(note)) })
+	})
 
 	var (
 		raw        []byte
@@ -124,6 +135,9 @@ func (p post) pagesHaveEveryIncident(t *testing.T) {
 	for range 3 {
 		want = slices.Insert(want, 0, p.raise(t, "dispute").Incident)
 	}
+	published(t, "three disputes", func() bool {
+		return len(must(p.desk.Incidents(t.Context(), client.IncidentQuery{Category: "dispute"}))(t).Incidents) == len(want)
+	})
 	q := client.IncidentQuery{Category: "dispute", Limit: 2}
 	if first := must(p.desk.Incidents(t.Context(), q))(t); len(first.Incidents) != 2 || !first.More {
 		t.Errorf("the first page has %d, more: %v", len(first.Incidents), first.More)
