@@ -1,9 +1,7 @@
 package notify
 
 import (
-	"context"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -13,146 +11,11 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/cluster"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/bell"
 	"hivemesh/node/internal/config"
 	"hivemesh/node/internal/monitor"
-	"hivemesh/node/internal/presence"
 	"hivemesh/node/internal/roomtest"
-	"hivemesh/node/internal/roomtest/lower"
-	"hivemesh/node/notifiers/modem/modemsim"
 )
-
-const (
-	ownNumber = "13900000000"
-	fire      = "【蜂巢告警】附近发生火情（辛屯村）"
-	fireText  = fire + "。拨打119，协助疏散，打开消防通道。不要进入火场，不要乘电梯。回1我去，回2去不了。https://post.example/patrol#"
-	fireOver  = fire + "：告警已解除，请返回。"
-)
-
-// post is a police post with a modem, on a simulated mobile network.
-type post struct {
-	*roomtest.Cluster
-	*lower.Rooms
-	t        *testing.T
-	settings config.Notifiers
-	network  *modemsim.Network
-	module   *modemsim.Module
-	bell     *bell.Bell
-	presence *presence.Tracker
-	notifier *Notifier
-	read     map[alerts.PersonID]int // how many texts a test has seen
-	rings    chan string             // calls that were passed on
-}
-
-// peer lets a restarted notifier register its topic again.
-type peer struct{ *roomtest.Cluster }
-
-func (peer) HandleTopic(string, cluster.TopicHandler) {}
-
-func newPost(t *testing.T, self alerts.StationID) *post {
-	p := &post{Cluster: roomtest.New(t, self), t: t, network: modemsim.NewNetwork(), read: map[alerts.PersonID]int{}, rings: make(chan string, 9)}
-	p.Rooms = lower.Open(t, p.Cluster, p.Cluster)
-	p.module, p.settings = p.network.Module(ownNumber, modemsim.Quectel), config.Notifiers{SMS: "modem"}
-	p.presence = presence.New(presence.Config{Self: p.Identity.Who, Peer: p, County: p.County, People: p.People, View: p.View, Monitor: p.Monitor})
-	p.bell = bell.New(bell.Config{
-		Self: p.Identity.Who, Now: time.Now, Keyring: p.Keyring, County: p.County, People: p.People, View: p.View, Door: p.Door,
-		PagesOf: func(alerts.StationID) string { return "https://post.example" },
-	})
-	t.Cleanup(func() { _ = p.notifier.Close() })
-	return p
-}
-
-func (p *post) start() error {
-	if p.notifier != nil {
-		_ = p.notifier.Close()
-	}
-	p.notifier = New(Config{
-		Dir: p.Dir, Settings: p.settings, Peer: peer{p.Cluster}, Bell: p.bell, Presence: p.presence, Monitor: monitor.New(p.Identity.Station, p.Monitor.Log()),
-		OpenModem: func(string) (io.ReadWriteCloser, error) { return p.module.Open() },
-		OnText:    func(context.Context, string, string) string { return "" },
-		OnCall:    func(_ context.Context, number string) string { p.rings <- number; return "" },
-	})
-	p.presence.SetNotifier(p.notifier)
-	return p.notifier.Start(func(_, now time.Time) time.Time { return now })
-}
-
-func atThePost(t *testing.T, f func(*post)) {
-	synctest.Test(t, func(t *testing.T) {
-		p := newPost(t, roomtest.Post)
-		p.restart()
-		p.change(api.PersonChange{ID: "vol-gao", Phone: new("138 0000 0001")})
-		f(p)
-	})
-}
-
-func (p *post) restart() {
-	p.t.Helper()
-	if err := p.start(); err != nil {
-		p.t.Fatal(err)
-	}
-}
-
-// GovernAfter records a change of people.
-func (p *post) GovernAfter(_ context.Context, by alerts.Subject, _ string, b alerts.Body, _ ...alerts.Hash) (api.Submitted, error) {
-	return api.Submitted{Event: p.Record(roomtest.Post, by.Person, alerts.DirectoryID, b).ID}, nil
-}
-
-// change changes people of 辛屯村.
-func (p *post) change(all ...api.PersonChange) {
-	p.t.Helper()
-	if _, err := p.People.Change(p.t.Context(), p, p.Subject("admin-yu"), "", roomtest.Box, all); err != nil {
-		p.t.Fatal(err)
-	}
-	p.People.UsePeople()
-}
-
-func (p *post) phone(who alerts.PersonID) *modemsim.Phone {
-	return p.network.Phone(p.notifier.numberOf(who))
-}
-
-func (p *post) wait(d time.Duration) {
-	for range d / time.Second {
-		time.Sleep(time.Second)
-		synctest.Wait()
-		p.Commit()
-		synctest.Wait()
-		p.notifier.Tick()
-	}
-	synctest.Wait()
-}
-
-// gets lets time pass, and checks how the texts begin that a person has got since the last look.
-func (p *post) gets(who alerts.PersonID, within time.Duration, want ...string) (got []string) {
-	p.t.Helper()
-	p.wait(within)
-	for _, m := range p.phone(who).Inbox()[p.read[who]:] {
-		got = append(got, m.Text)
-	}
-	if p.read[who] += len(got); !slices.EqualFunc(got, want, strings.HasPrefix) {
-		p.t.Errorf("%s got %q, want %q", who, got, want)
-	}
-	return got
-}
-
-func (p *post) answered(in alerts.IncidentID, who alerts.PersonID, want alerts.Kind) {
-	p.t.Helper()
-	if i, _ := p.View.Shown(in); i.Answers[who].Step != want {
-		p.t.Errorf("%s has answered %q, want %q", who, i.Answers[who].Step, want)
-	}
-}
-
-func (p *post) steps(in alerts.IncidentID, who alerts.PersonID) api.BellSteps {
-	for _, r := range p.presence.DeliveryStatus(in).People {
-		if r.Person == who {
-			return r.Bell
-		}
-	}
-	return api.BellSteps{}
-}
-
-func (p *post) desk(in alerts.IncidentID, b alerts.Body) { p.Record(roomtest.Post, "disp-li", in, b) }
 
 func TestATextThenACallAndTheEndBothWays(t *testing.T) {
 	atThePost(t, func(p *post) {
@@ -200,44 +63,6 @@ func TestATextThenACallAndTheEndBothWays(t *testing.T) {
 		if p.gets("vol-lin", 0); p.phone("vol-lin").Calls() > 0 {
 			t.Error("somebody whose page has the alarm was called")
 		}
-	})
-}
-
-func TestACallForSupportTextsAndCallsThePoliceNearby(t *testing.T) {
-	const support = "【蜂巢告警】同事请求支援：矛盾纠纷（辛屯村）。回1我去"
-	atThePost(t, func(p *post) {
-		police := &[]alerts.Grant{{Role: alerts.AuxiliaryPolice}}
-		p.change(api.PersonChange{ID: "vol-lin", Phone: new("13800000002"), Grants: police}, api.PersonChange{ID: "inf-he", Phone: new("13800000003"), Grants: police})
-		in := p.Raise(alerts.Raised{Category: "dispute"})
-		p.desk(in, &alerts.Assigned{Person: "officer-wang"})
-		asks := func(at *alerts.Place) {
-			p.Record(roomtest.Post, "officer-wang", in, &alerts.SupportRequested{Place: at})
-		}
-		asks(&alerts.Place{Point: &alerts.Point{Lon: 116.7, Lat: 39.32}})
-		p.gets("vol-lin", time.Minute) // 17 km away
-
-		asks(nil)
-		p.gets("vol-lin", 25*time.Second, support)
-		p.gets("inf-he", 0, support)
-		p.phone("vol-lin").Send(ownNumber, "2")
-		p.wait(2 * time.Minute)
-		p.answered(in, "vol-lin", alerts.KindDeclined)
-		if declined, silent := p.phone("vol-lin").Calls(), p.phone("inf-he").Calls(); declined != 0 || silent != 1 {
-			t.Errorf("who declined was called %d times, who did not answer %d times", declined, silent)
-		}
-
-		asks(nil)
-		p.gets("vol-lin", 25*time.Second, support)
-		p.phone("vol-lin").Send(ownNumber, "2")
-		p.wait(2 * time.Minute)
-		if p.phone("vol-lin").Calls() > 0 {
-			t.Error("she declined the second call for support too, and was called")
-		}
-		p.desk(in, &alerts.Cancelled{Reason: "mistake"})
-		if got := p.gets("vol-lin", 20*time.Second, "【蜂巢告警】"); len(got) == 1 && !strings.Contains(got[0], string(bell.Cancelled)) {
-			t.Errorf("the end is %q", got)
-		}
-		p.gets("vol-gao", 0)
 	})
 }
 

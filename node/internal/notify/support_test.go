@@ -1,0 +1,76 @@
+package notify
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+	"hivemesh/node/internal/bell"
+	"hivemesh/node/internal/roomtest"
+)
+
+func TestACallForSupportTextsAndCallsThePoliceNearby(t *testing.T) {
+	const support = "【蜂巢告警】同事请求支援：矛盾纠纷（辛屯村）。回1我去"
+	atThePost(t, func(p *post) {
+		police := &[]alerts.Grant{{Role: alerts.AuxiliaryPolice}}
+		p.change(api.PersonChange{ID: "vol-lin", Phone: new("13800000002"), Grants: police}, api.PersonChange{ID: "inf-he", Phone: new("13800000003"), Grants: police})
+		in := p.Raise(alerts.Raised{Category: "dispute"})
+		p.desk(in, &alerts.Assigned{Person: "officer-wang"})
+		asks := func(at *alerts.Place) {
+			p.Record(roomtest.Post, "officer-wang", in, &alerts.SupportRequested{Place: at})
+		}
+		asks(&alerts.Place{Point: &alerts.Point{Lon: 116.7, Lat: 39.32}})
+		p.gets("vol-lin", time.Minute) // 17 km away
+
+		asks(nil)
+		p.gets("vol-lin", 25*time.Second, support)
+		p.gets("inf-he", 0, support)
+		p.phone("vol-lin").Send(ownNumber, "2")
+		p.wait(2 * time.Minute)
+		p.answered(in, "vol-lin", alerts.KindDeclined)
+		if declined, silent := p.phone("vol-lin").Calls(), p.phone("inf-he").Calls(); declined != 0 || silent != 1 {
+			t.Errorf("who declined was called %d times, who did not answer %d times", declined, silent)
+		}
+
+		asks(nil)
+		p.gets("vol-lin", 25*time.Second, support)
+		p.phone("vol-lin").Send(ownNumber, "2")
+		p.wait(2 * time.Minute)
+		if p.phone("vol-lin").Calls() > 0 {
+			t.Error("she declined the second call for support too, and was called")
+		}
+		p.desk(in, &alerts.Cancelled{Reason: "mistake"})
+		if got := p.gets("vol-lin", 20*time.Second, "【蜂巢告警】"); len(got) == 1 && !strings.Contains(got[0], string(bell.Cancelled)) {
+			t.Errorf("the end is %q", got)
+		}
+		p.gets("vol-gao", 0)
+	})
+}
+
+func TestACallForSupportInASealedCaseSaysNoMore(t *testing.T) {
+	atThePost(t, func(p *post) {
+		p.change(api.PersonChange{ID: "vol-lin", Phone: new("13800000002"), Grants: &[]alerts.Grant{{Role: alerts.AuxiliaryPolice}}})
+		in := p.Raise(alerts.Raised{Category: "domestic_violence"})
+		p.Record(roomtest.Post, "officer-wang", in, &alerts.SupportRequested{Words: "对方有刀"})
+		p.gets("vol-lin", 25*time.Second, "【蜂巢告警】同事请求支援：警情。回1我去")
+		p.gets("vol-gao", 0)
+	})
+}
+
+func TestACallForSupportAfterAMergeAndTheAlarmsEndIsTextedOnce(t *testing.T) {
+	atThePost(t, func(p *post) {
+		p.change(api.PersonChange{ID: "vol-lin", Phone: new("13800000002"), Grants: &[]alerts.Grant{{Role: alerts.AuxiliaryPolice}}})
+		twin, whole := p.Raise(alerts.Raised{Category: "emergency", Grade: alerts.Grade2}), p.Raise(alerts.Raised{Category: "fire", Grade: alerts.Grade2})
+		p.desk(twin, &alerts.Merged{Into: whole})
+		p.gets("vol-lin", 25*time.Second, fire)
+		p.desk(whole, &alerts.StoodDown{})
+		p.gets("vol-lin", 15*time.Second, fireOver)
+		p.Record(roomtest.Post, "officer-wang", whole, &alerts.SupportRequested{})
+		p.gets("vol-lin", 25*time.Second, "【蜂巢告警】同事请求支援：")
+		p.phone("vol-lin").Send(ownNumber, "1")
+		p.gets("vol-lin", time.Minute, fire+"："+bell.Going)
+		p.answered(whole, "vol-lin", alerts.KindAccepted)
+	})
+}
