@@ -11,8 +11,8 @@ import (
 	"slices"
 )
 
-// Versioned configuration (the rules and the territory) applies to the whole county and changes while stations run. A
-// document is too large for one event. It is split into parts in the home cell's record, and one further event
+// Versioned configuration (such as the rules and the territory) applies to the whole county and changes while stations run.
+// A document is too large for one event. It is split into parts in the home cell's record, and one further event
 // activates it. So it changes completely or not at all.
 
 const (
@@ -50,7 +50,7 @@ func (*ConfigPart) owner() StationID { return "" }
 
 // ConfigSet activates a document whose parts are in the record.
 type ConfigSet struct {
-	Config  Kind   `cbor:"1,keyasint" json:"-"` // which document: KindRulesSet or KindTerritorySet
+	Config  Kind   `cbor:"1,keyasint" json:"-"` // which document: KindRulesSet, KindTerritorySet, KindStationsSet or KindListWordsSet
 	Version uint64 `cbor:"2,keyasint" json:"version"`
 	Digest  Hash   `cbor:"3,keyasint" json:"digest"`
 	Parts   int    `cbor:"4,keyasint" json:"parts"`

@@ -39,6 +39,8 @@ const (
 	FormatBell = 14
 	// FormatPhrases introduced PhraseSet.
 	FormatPhrases = 14
+	// FormatOffice introduced KindStationsSet and KindListWordsSet.
+	FormatOffice = 14
 
 	// FormatCurrent is the version that this program announces.
 	FormatCurrent = 14

@@ -137,6 +137,8 @@ var kindTable = []kindRow{
 	directoryKind(KindConfigPart, func() directoryBody { return new(ConfigPart) }, traits{}),
 	directoryKind(KindRulesSet, func() directoryBody { return &ConfigSet{Config: KindRulesSet} }, traits{field: FieldRules}),
 	directoryKind(KindTerritorySet, func() directoryBody { return &ConfigSet{Config: KindTerritorySet} }, traits{field: FieldTerritory}),
+	directoryKind(KindStationsSet, func() directoryBody { return &ConfigSet{Config: KindStationsSet} }, traits{field: FieldStations, maker: admins}),
+	directoryKind(KindListWordsSet, func() directoryBody { return &ConfigSet{Config: KindListWordsSet} }, traits{field: FieldListWords, maker: admins}),
 
 	directoryKind(KindRosterPlanned, func() directoryBody { return new(RosterPlanned) }, traits{field: FieldRoster}),
 	directoryKind(KindDeskAsked, func() directoryBody { return new(DeskAsked) }, traits{field: FieldDesk}),

@@ -67,6 +67,8 @@ const (
 	KindConfigPart      Kind = "paper_part"
 	KindRulesSet        Kind = "rules_set"
 	KindTerritorySet    Kind = "territory_set"
+	KindStationsSet     Kind = "stations_set"   // the county's list of villages and stations
+	KindListWordsSet    Kind = "list_words_set" // what the headers and job titles of the county's lists mean
 	KindSealed          Kind = "sealed"
 
 	// Shifts; roster.go, handover.go.
@@ -122,11 +124,13 @@ const (
 	FieldArchive      Field = "archive"
 	FieldDuplicate    Field = "duplicate" // the incident of which it is a duplicate
 
-	FieldCells     Field = "cells"     // directory: the cells' townships and stations
-	FieldRules     Field = "rules"     // directory: active version of the rules
-	FieldTerritory Field = "territory" // directory: active version of the territory
-	FieldRoster    Field = "roster"    // one for each post; see FieldIn
-	FieldDesk      Field = "desk"      // one for each post
-	FieldRegister  Field = "register"  // one for each station; see FieldIn
-	FieldMap       Field = "map"       // directory: active base map
+	FieldCells     Field = "cells"      // directory: the cells' townships and stations
+	FieldRules     Field = "rules"      // directory: active version of the rules
+	FieldTerritory Field = "territory"  // directory: active version of the territory
+	FieldStations  Field = "stations"   // directory: active version of the list of stations
+	FieldListWords Field = "list_words" // directory: active version of the words of lists
+	FieldRoster    Field = "roster"     // one for each post; see FieldIn
+	FieldDesk      Field = "desk"       // one for each post
+	FieldRegister  Field = "register"   // one for each station; see FieldIn
+	FieldMap       Field = "map"        // directory: active base map
 )

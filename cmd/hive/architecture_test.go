@@ -39,8 +39,8 @@ var allowedImports = map[string][]string{
 
 	"node/notifiers/internal/outbound": {},
 
-	"node/textfile":         {},
-	"node/sheet":            {"node/textfile"},
+	"node/textfile":         {"alerts"},
+	"node/sheet":            {"alerts", "node/textfile"},
 	"node/notifiers":        {"node/notifiers/speaker", "node/notifiers/internal/outbound", "node/notifiers/modem"},
 	"node/notifiers/ntfy":   {},
 	"node/notifiers/robot":  {"node/notifiers", "node/notifiers/internal/outbound"},

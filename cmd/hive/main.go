@@ -17,6 +17,8 @@ import (
 	"github.com/hashicorp/go-metrics"
 	promsink "github.com/hashicorp/go-metrics/prometheus"
 	"github.com/prometheus/client_golang/prometheus"
+
+	"hivemesh/alerts"
 )
 
 const about = `Alerts for a county's villages, posts and enterprises: raised at any station, heard at the others.
@@ -77,7 +79,9 @@ func main() {
 }
 
 // printError prints the error of a command, which may quote a file or a station.
-func printError(w io.Writer, err error) { fmt.Fprintln(textWriter{w}, "hive:", err) }
+func printError(w io.Writer, err error) {
+	fmt.Fprintln(textWriter{w}, "hive:", inLanguage(alerts.TextOf(err)))
+}
 
 // run parses args and runs the command.
 func run(ctx context.Context, args []string, to console) error {

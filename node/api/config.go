@@ -1,6 +1,8 @@
 package api
 
 import (
+	"cmp"
+
 	"hivemesh/alerts"
 	"hivemesh/node/internal/losses"
 )
@@ -14,7 +16,19 @@ type ConfigView struct {
 }
 
 // ConfigError says where the text of the rules or territory is invalid, and what to do.
-type ConfigError struct{ Detail string }
+type ConfigError struct {
+	Detail string
+	Zh     string // Detail in Chinese, if there is a translation
+}
+
+// NewConfigError returns the ConfigError that says err in both languages.
+func NewConfigError(err error) *ConfigError {
+	text := alerts.TextOf(err)
+	return &ConfigError{Detail: text.En, Zh: text.Zh}
+}
+
+// Chinese returns Zh, or the English text of an error without it.
+func (e *ConfigError) Chinese() string { return cmp.Or(e.Zh, e.Detail) }
 
 func (e *ConfigError) Error() string { return e.Detail }
 

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"encoding/json"
 	"net/http"
 
@@ -16,6 +17,7 @@ type Problem struct {
 	Detail  string   `json:"detail" doc:"what is wrong"`
 	Where   string   `json:"where,omitempty" doc:"the invalid field, e.g. body.place.lon"`
 	Do      string   `json:"do,omitempty" doc:"what to do about it"`
+	Zh      string   `json:"zh,omitempty" doc:"what is wrong and what to do, in Chinese"`
 	Known   []string `json:"known,omitempty" doc:"the valid values"`
 	Lost    *Lost    `json:"lost,omitempty" doc:"the decision that came first"`
 	Missing []string `json:"missing,omitempty" doc:"what is required, each as what: which: steps and evidence, roles and stations that may do it, or statuses in which it is possible"`
@@ -43,6 +45,9 @@ type Fault struct {
 // Error implements error.
 func (p *Problem) Error() string { return p.Code + ": " + p.Detail }
 
+// Chinese returns Zh, or the English text of a problem without it.
+func (p *Problem) Chinese() string { return cmp.Or(p.Zh, p.Error()) }
+
 // GetStatus implements huma.StatusError.
 func (p *Problem) GetStatus() int { return p.Status }
 
@@ -58,6 +63,14 @@ func NewProblem(status int, code, detail, do string) *Problem {
 		Type: "/docs#problem-" + code, Title: http.StatusText(status), Status: status,
 		Code: code, Detail: detail, Do: do,
 	}
+}
+
+// ProblemOf returns a problem in both languages. The error says what is wrong and what to do.
+func ProblemOf(status int, code string, err error) *Problem {
+	text := alerts.TextOf(err)
+	p := NewProblem(status, code, text.En, "")
+	p.Zh = text.Zh
+	return p
 }
 
 // At names the part of the request that is wrong, and returns p.

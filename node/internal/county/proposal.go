@@ -24,7 +24,7 @@ type Proposal struct {
 func (c *County) Propose(which alerts.Kind, text []byte, isPerson func(alerts.PersonID) bool) (*Proposal, error) {
 	read, err := textfile.Strict(text) // the upload may have been converted to another encoding
 	if err != nil {
-		return nil, &api.ConfigError{Detail: err.Error()}
+		return nil, api.NewConfigError(err)
 	}
 	switch which {
 	case alerts.KindRulesSet:
@@ -56,7 +56,7 @@ func (c *County) nextRules(text []byte) (*Proposal, error) {
 		err = r.CheckPlausible()
 	}
 	if err != nil {
-		return nil, &api.ConfigError{Detail: err.Error()}
+		return nil, api.NewConfigError(err)
 	}
 	if older, why := c.peer.StationsBelowFormat(alerts.FormatAttachments), olderProgramsMisread(text, r); why != "" && len(older) > 0 {
 		return nil, &api.ConfigError{Detail: fmt.Sprintf("stations %v run an older program, which %s; or upgrade them first", older, why)}
@@ -121,7 +121,7 @@ func (c *County) nextTerritory(text []byte, isPerson func(alerts.PersonID) bool)
 		err = t.CheckPlausible(c.territoryReference(isPerson))
 	}
 	if err != nil {
-		return nil, &api.ConfigError{Detail: err.Error()}
+		return nil, api.NewConfigError(err)
 	}
 	made := t.Version
 	if set, recorded := c.peer.Directory().Config(alerts.KindTerritorySet); recorded && made == 0 && !t.Numbered {

@@ -129,17 +129,6 @@ func compare(c County, rules *alerts.Rules, territory *alerts.Territory) *compar
 	return x
 }
 
-// text formats both languages with the same arguments; an alerts.Text among them gives each its own.
-func text(zh, en string, args ...any) alerts.Text {
-	zhArgs, enArgs := slices.Clone(args), slices.Clone(args)
-	for k, a := range args {
-		if t, ok := a.(alerts.Text); ok {
-			zhArgs[k], enArgs[k] = t.Zh, t.En
-		}
-	}
-	return alerts.Text{Zh: fmt.Sprintf(zh, zhArgs...), En: fmt.Sprintf(en, enArgs...)}
-}
-
 func (x *comparison) add(l Loss) { x.list = append(x.list, l) }
 
 // addIfFelt adds a loss only if it names somebody or something.
@@ -189,8 +178,8 @@ func (x *comparison) result() []Loss {
 	if len(x.sealed) > 0 && (x.removals || len(x.list) > 0) {
 		x.add(Loss{
 			Kind: "sealed",
-			What: text("另有未办完的保密事件可能受影响，不予列出", "unfinished sealed incidents may be affected, and are not listed"),
-			Do:   text("请调度员在更改后查看这些事件", "ask a dispatcher to look at them after the change"),
+			What: alerts.Textf("另有未办完的保密事件可能受影响，不予列出", "unfinished sealed incidents may be affected, and are not listed"),
+			Do:   alerts.Textf("请调度员在更改后查看这些事件", "ask a dispatcher to look at them after the change"),
 		})
 	}
 	var unseen []string
@@ -202,8 +191,8 @@ func (x *comparison) result() []Loss {
 	if len(unseen) > 0 && (x.removals || len(x.list) > 0) {
 		x.add(Loss{
 			Kind: "unchecked",
-			What: text("本站没有片区 %s 的事件，未能核对", "this station does not hold the incidents of the cells %s, so they were not checked", strings.Join(unseen, ", ")),
-			Do:   text("请在县指挥中心的站点更改", "make the change at the county centre's station"),
+			What: alerts.Textf("本站没有片区 %s 的事件，未能核对", "this station does not hold the incidents of the cells %s, so they were not checked", strings.Join(unseen, ", ")),
+			Do:   alerts.Textf("请在县指挥中心的站点更改", "make the change at the county centre's station"),
 		})
 	}
 	return x.list
@@ -211,5 +200,5 @@ func (x *comparison) result() []Loss {
 
 // keepID is the remedy for something that only got another id.
 func keepID(old, now string) alerts.Text {
-	return text("看来只是编号改成了 %[2]s：请在文件中保留原编号 %[1]s，名称可以改", "only its id seems to have changed, to %[2]s: keep the id %[1]s in the file; its name may change", old, now)
+	return alerts.Textf("看来只是编号改成了 %[2]s：请在文件中保留原编号 %[1]s，名称可以改", "only its id seems to have changed, to %[2]s: keep the id %[1]s in the file; its name may change", old, now)
 }

@@ -87,8 +87,8 @@ func (x *comparison) orphans() {
 	before, after := x.staff(x.Rules, x.Territory), x.staff(x.rules, x.territory)
 	x.addIfFelt(Loss{
 		Kind: "orphaned",
-		What: text("名册中将没有人能看到这些事件或办理它们的下一步", "nobody in the register will be able to see these incidents or take their next step"),
-		Do:   text("先把所需角色给一个人，且不限区域，或先办完这些事件", "first give somebody the role that this takes, for the whole county, or finish these incidents"),
+		What: alerts.Textf("名册中将没有人能看到这些事件或办理它们的下一步", "nobody in the register will be able to see these incidents or take their next step"),
+		Do:   alerts.Textf("先把所需角色给一个人，且不限区域，或先办完这些事件", "first give somebody the role that this takes, for the whole county, or finish these incidents"),
 		Incidents: x.incidents(func(i *alerts.Incident) bool {
 			return slices.ContainsFunc(nextKinds(i.Status), func(k alerts.Kind) bool { return !after.can(k, i) && before.can(k, i) }) ||
 				!i.Status.Closed() && !after.canStep(i) && before.canStep(i)
@@ -103,10 +103,10 @@ func (x *comparison) actions() {
 		if !before.can(k, nil) || after.can(k, nil) {
 			continue
 		}
-		what := text("名册中将没有人具备 moves.%s 所需的角色", "nobody in the register will have a role that moves.%s asks for", k)
+		what := alerts.Textf("名册中将没有人具备 moves.%s 所需的角色", "nobody in the register will have a role that moves.%s asks for", k)
 		if k == alerts.KindRulesSet || k == alerts.KindConfigPart {
-			what = text("%s：没有人能再修改规则", "%s: nobody could change the rules again", what)
+			what = alerts.Textf("%s：没有人能再修改规则", "%s: nobody could change the rules again", what)
 		}
-		x.add(Loss{Kind: "action", ID: string(k), What: what, Do: text("在它的 by 中保留一个有人担任的角色", "keep a role that somebody has under its by")})
+		x.add(Loss{Kind: "action", ID: string(k), What: what, Do: alerts.Textf("在它的 by 中保留一个有人担任的角色", "keep a role that somebody has under its by")})
 	}
 }

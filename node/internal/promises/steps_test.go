@@ -165,7 +165,7 @@ var (
 		alerts.KindReceipts, alerts.KindEscalated, alerts.KindTestHeard, alerts.KindDescribed, alerts.KindCallerGiven, alerts.KindIncidentRead,
 		alerts.KindCellChanged, alerts.KindStationPlaced, alerts.KindStationExpelled, alerts.KindKeyChanged, alerts.KindSealed, alerts.KindConfigPart,
 		alerts.KindRosterPlanned, alerts.KindDeskAsked, alerts.KindDeskTaken, alerts.KindMapSet, alerts.KindEntryRead, alerts.KindListsRead,
-		alerts.KindPhraseSet,
+		alerts.KindPhraseSet, alerts.KindStationsSet, alerts.KindListWordsSet,
 	}
 )
 

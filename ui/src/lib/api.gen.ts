@@ -4255,6 +4255,10 @@ export interface Problem {
    * the invalid field, e.g. body.place.lon
    */
   where?: string;
+  /**
+   * what is wrong and what to do, in Chinese
+   */
+  zh?: string;
 }
 export interface PublicBoard {
   /**

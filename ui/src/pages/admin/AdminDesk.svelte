@@ -8,9 +8,9 @@
   import { roleWords } from '../../words/roles.svelte';
   import { say } from '../../words/words.svelte';
   import OutcomeBar from './OutcomeBar.svelte';
+  import { type Part, parts, people } from './parts';
   import PersonSheet from './PersonSheet.svelte';
   import { byStation, found, maxShown, Registry } from './registry.svelte';
-  import SpeakerPart from './SpeakerPart.svelte';
 
   const { client, session }: { client: Client; session: Session } = $props();
 
@@ -22,12 +22,7 @@
   let chosenID = $state<string>();
   let trouble = $state('');
   let ready = $state(false);
-  const parts = [
-    { tab: 'basemap.people', title: 'admin.title', id: 'people' },
-    { tab: 'basemap.map', title: 'basemap.has', id: 'map' },
-    { tab: 'speaker.tab', title: 'speaker.title', id: 'speaker' },
-  ] as const;
-  let part = $state.raw<(typeof parts)[number]>(parts[0]);
+  let part = $state.raw<Part>(people);
 
   const words = (m: Member): string => `${roleWords(m.roles)} ${registry.stationName(m.home)}`;
   const all = $derived(found(registry.people, search, station, words));
@@ -58,7 +53,7 @@
     <h1>{say(part.title)}</h1>
     <span class="quiet">{session.person?.name}</span>
     <nav>
-      {#each parts as p (p.id)}
+      {#each parts as p (p.tab)}
         <button type="button" class="plain" aria-pressed={p === part} onclick={() => (part = p)}>{say(p.tab)}</button>
       {/each}
       <a href="/codes" target="_blank" rel="noopener">{say('codes.title')}</a>
@@ -69,13 +64,10 @@
   {#if trouble}
     <p role="alert" class="notice">{trouble} <button type="button" onclick={load}>{say('signin.retry')}</button></p>
   {/if}
-  {#if part.id === 'map'}
-    <!-- Loaded on demand: the map is large and rarely used here. -->
-    {#await import('./MapPart.svelte') then { default: MapPart }}<MapPart {client} />{/await}
-  {:else if part.id === 'speaker'}
-    <SpeakerPart {client} />
+  {#if part.load}
+    {#await part.load() then { default: Shown }}<Shown {client} {registry} />{/await}
   {/if}
-  <main aria-busy={!ready} hidden={part.id !== 'people'}>
+  <main aria-busy={!ready} hidden={part !== people}>
     <section class="list" aria-label={say('admin.list')}>
       <div class="tools">
         <label>
@@ -91,10 +83,10 @@
         </label>
         <button type="button" class="act" onclick={() => (chosenID = '')}>{say('admin.add')}</button>
       </div>
-      {#each groups as [home, people] (home)}
-        <h2>{registry.stationName(home)} <span class="quiet figures">{people.length}</span></h2>
+      {#each groups as [home, members] (home)}
+        <h2>{registry.stationName(home)} <span class="quiet figures">{members.length}</span></h2>
         <ul>
-          {#each people as m (m.id)}
+          {#each members as m (m.id)}
             <li>
               <button type="button" class="person tile" aria-pressed={m.id === chosenID} onclick={() => (chosenID = m.id)}>
                 <strong>{m.name || say('name.person')}</strong>

@@ -1,0 +1,20 @@
+import type { Component } from 'svelte';
+import type { Client } from '../../lib/client';
+import type { Key } from '../../words/words.svelte';
+import type { Registry } from './registry.svelte';
+
+/** A tab of the office. Its screen is loaded when it is first opened. */
+export interface Part {
+  tab: Key;
+  title: Key;
+  load?: () => Promise<{ default: Component<{ client: Client; registry: Registry }> }>;
+}
+
+/** The first tab, which AdminDesk draws itself. */
+export const people: Part = { tab: 'basemap.people', title: 'admin.title' };
+
+export const parts: Part[] = [
+  people,
+  { tab: 'basemap.map', title: 'basemap.has', load: () => import('./MapPart.svelte') },
+  { tab: 'speaker.tab', title: 'speaker.title', load: () => import('./SpeakerPart.svelte') },
+];
