@@ -83,7 +83,7 @@ func (c *remote) findPerson(ctx context.Context, query string) (api.PersonView, 
 	if err != nil {
 		return api.PersonView{}, err
 	}
-	number, _ := sheet.Phone(query)
+	number, _ := sheet.Digits(query)
 	var same []api.PersonView
 	for _, p := range all {
 		if string(p.ID) == query {

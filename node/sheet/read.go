@@ -1,235 +1,207 @@
 package sheet
 
 import (
-	"cmp"
-	"encoding/csv"
+	"bytes"
 	"errors"
-	"fmt"
-	"io"
 	"slices"
 	"strings"
-	"unicode"
 
-	"golang.org/x/text/unicode/norm"
-
+	"hivemesh/alerts"
 	"hivemesh/node/textfile"
 )
 
-// Column describes a column that a list may have.
+// Column describes a column that a list may have. The first required column says who or what a row is about.
 type Column struct {
 	Name     string   // key in Row.Cells
-	Headers  []string // accepted headers; the first is used in error messages
+	Headers  []string // accepted headers, the preferred ones first; the first is used in error messages
 	Required bool
+	// Spans says that offices merge its cells over rows (township, village). In a CSV, where the merge is lost, an empty
+	// cell takes the value above, and Row.Filled says so.
+	Spans bool
 }
 
 // List is the content of a list that somebody filled in.
 type List struct {
 	Rows    []Row
-	Ignored []string // headers of non-empty columns that are not among those asked for
+	Ignored []string      // headers of non-empty columns that are not among those asked for
+	Headers []Header      // every header, once, in order
+	Notes   []alerts.Text // sheets and lines that were skipped, and what was assumed
 }
 
-// Row is one row of a list: its trimmed cells by Column.Name.
+// Header is a header of the file.
+type Header struct {
+	Text   string
+	Column string // Column.Name; empty: ignored
+	Sample string // its first value; never an identity number
+}
+
+// Row is one row of a list: its trimmed cells by Column.Name. Cells has a key exactly for the columns that its sheet has.
 type Row struct {
-	Line  int // in the file, counted from 1
-	Cells map[string]string
+	Line   int // in the file or sheet, counted from 1
+	Cells  map[string]string
+	Sheet  string   // empty in a CSV
+	Filled []string // Column.Names of the cells that a CSV left empty and that took the value above
 }
 
-// titleRows is how far down the header row may be: above it people write what the list is, who made it and when.
-const titleRows = 20
+// Limits of a list, over all its sheets.
+const (
+	maxRows    = 200_000
+	maxColumns = 256 // later ones are not read
+	maxCells   = 4_000_000
+	maxSheets  = 1000
+)
 
-// Read reads a list as people save it: in any encoding that textfile knows, separated by commas, semicolons or tabs, with a
-// title above the headers, columns in any order and empty rows. What is ambiguous is refused with its line.
-func Read(b []byte, columns []Column) (*List, error) {
-	text, err := textfile.Decode(b)
-	if wrong := (*textfile.FormatError)(nil); errors.As(err, &wrong) && strings.HasPrefix(wrong.Is, textfile.Workbook) {
-		return nil, fmt.Errorf("%w; open it and save it as CSV (in Excel: CSV UTF-8)", err)
+// size counts what a file holds against the limits.
+type size struct{ rows, cells int }
+
+func (s *size) addRow(cells int) error {
+	if s.rows++; s.rows > maxRows {
+		return alerts.Mistakef("表格超过 %d 行。请分成几个文件", "the list has more than %d rows; split it into several files", maxRows)
 	}
-	if err != nil {
-		return nil, err
-	}
-	var best headedRows
-	var wrong error
-	for _, separator := range ",;\t" {
-		rows, err := split(text, separator)
-		if h := findHeaders(rows, columns); len(h.found) > len(best.found) {
-			best, wrong = h, err
-		}
-	}
-	if missing := best.missing(columns); len(missing) > 0 {
-		if best.at < 0 || len(best.found) == 0 {
-			return nil, fmt.Errorf("no row names the columns; above the people there must be one with %s", strings.Join(missing, ", "))
-		}
-		return nil, fmt.Errorf("line %d names the columns, and lacks %s", best.rows[best.at].line, strings.Join(missing, ", "))
-	}
-	if wrong != nil {
-		return nil, wrong
-	}
-	return best.list()
+	return s.addCells(cells)
 }
 
-// rawRow is a row of the file, before columns are assigned.
+func (s *size) addCells(cells int) error {
+	if s.cells += cells; s.cells > maxCells {
+		return alerts.Mistakef("表格超过 %d 个单元格。请删掉用不到的列，或分成几个文件", "the list has more than %d cells; delete the columns that are not needed, or split it into several files", maxCells)
+	}
+	return nil
+}
+
+// grid is a worksheet or a CSV file, before columns are assigned.
+type grid struct {
+	name   string
+	csv    bool
+	hidden bool
+	rows   []rawRow // without the empty ones
+	head   head
+}
+
+// rawRow is a row of a grid. Every cell of a merged range has the range's value.
 type rawRow struct {
-	line  int
-	cells []string
+	line   int
+	cells  []string
+	hidden bool
+	struck []int // indexes of the cells that are struck through
 }
 
-// split parses rows up to the first mistake.
-func split(text string, separator rune) (rows []rawRow, err error) {
-	r := csv.NewReader(strings.NewReader(text))
-	r.Comma, r.FieldsPerRecord = separator, -1
-	for {
-		cells, err := r.Read()
-		if errors.Is(err, io.EOF) {
-			return rows, nil
-		}
-		if wrong := (*csv.ParseError)(nil); errors.As(err, &wrong) {
-			return rows, fmt.Errorf("line %d: a quotation mark stands alone; take it out, or write it twice within a cell in quotation marks", wrong.StartLine)
-		}
-		if err != nil {
-			return rows, err
-		}
-		line, _ := r.FieldPos(0)
-		for k := range cells {
-			cells[k] = clean(cells[k])
-		}
-		rows = append(rows, rawRow{line, cells})
+// at returns a cell; those outside the row are empty.
+func (r rawRow) at(k int) string {
+	if k < 0 || k >= len(r.cells) {
+		return ""
 	}
-}
-
-// invisible are characters that are copied along from pages and chats: zero-width ones and marks of writing direction.
-const invisible = "\u200B\u2060\uFEFF\u200E\u200F\u202A\u202B\u202C\u202D\u202E"
-
-// clean removes invisible characters, and the apostrophe or ="…" by which a spreadsheet was told that a cell is text.
-func clean(cell string) string {
-	cell = strings.Map(func(c rune) rune {
-		switch {
-		case unicode.IsSpace(c):
-			return ' '
-		case strings.ContainsRune(invisible, c), unicode.IsControl(c):
-			return -1
-		}
-		return c
-	}, cell)
-	cell = strings.TrimSpace(norm.NFC.String(cell))
-	if inner, ok := strings.CutPrefix(cell, `="`); ok && strings.HasSuffix(inner, `"`) {
-		return strings.TrimSpace(strings.TrimSuffix(inner, `"`))
-	}
-	if rest, ok := strings.CutPrefix(cell, "'"); ok && rest != "" && (strings.ContainsRune(formulaStarts, []rune(rest)[0]) || rest[0] >= '0' && rest[0] <= '9') {
-		return rest
-	}
-	return cell
-}
-
-// headedRows is a file whose header row was found.
-type headedRows struct {
-	rows  []rawRow
-	at    int            // index of the header row
-	found map[int]string // index in the row → Column.Name
-}
-
-// findHeaders looks for the row that names the most columns.
-func findHeaders(rows []rawRow, columns []Column) headedRows {
-	h := headedRows{rows: rows, at: -1}
-	for k, row := range rows[:min(len(rows), titleRows)] {
-		found := map[int]string{}
-		for n, cell := range row.cells {
-			if name := columnOf(cell, columns); name != "" {
-				found[n] = name
-			}
-		}
-		if len(found) > len(h.found) {
-			h.at, h.found = k, found
-		}
-	}
-	return h
-}
-
-// columnOf returns the column that a header names: "姓名", "Name *", "姓名 Name", "姓名（必填）".
-func columnOf(head string, columns []Column) string {
-	head, _, _ = strings.Cut(strings.ReplaceAll(head, "（", "("), "(")
-	han, other := splitScripts(head)
-	for _, c := range columns {
-		for _, h := range append([]string{c.Name}, c.Headers...) {
-			h1, h2 := splitScripts(h)
-			if whole := h1 + h2; whole != "" && (whole == han+other || h2 == "" && h1 == han && sameColumn(other, c) || h1 == "" && h2 == other && sameColumn(han, c)) {
-				return c.Name
-			}
-		}
-	}
-	return ""
-}
-
-// sameColumn reports whether the other half of a bilingual header names the same column, or is empty.
-func sameColumn(half string, c Column) bool {
-	return half == "" || slices.ContainsFunc(append([]string{c.Name}, c.Headers...), func(h string) bool {
-		h1, h2 := splitScripts(h)
-		return h1 == half || h2 == half
-	})
-}
-
-// splitScripts returns the Chinese and the other letters of a header, in lower case and without separators.
-func splitScripts(head string) (han, other string) {
-	for _, c := range strings.ToLower(head) {
-		switch {
-		case unicode.Is(unicode.Han, c):
-			han += string(c)
-		case unicode.IsLetter(c), unicode.IsDigit(c):
-			other += string(c)
-		}
-	}
-	return han, other
-}
-
-// missing returns the required columns that no header names.
-func (h headedRows) missing(columns []Column) (out []string) {
-	for _, c := range columns {
-		has := false
-		for _, name := range h.found {
-			has = has || name == c.Name
-		}
-		if c.Required && !has {
-			out = append(out, cmp.Or(c.Headers[0], c.Name))
-		}
-	}
-	return out
-}
-
-// list assigns the rows below the header row to their columns.
-func (h headedRows) list() (*List, error) {
-	heads := h.rows[h.at].cells
-	var errs []error
-	by := map[string]int{}
-	for k := range heads {
-		name, ok := h.found[k]
-		if other, twice := by[name]; ok && twice {
-			errs = append(errs, fmt.Errorf("line %d: %q and %q are the same column; take one of them out", h.rows[h.at].line, heads[other], heads[k]))
-		} else if ok {
-			by[name] = k
-		}
-	}
-	out := &List{}
-	for _, row := range h.rows[h.at+1:] {
-		if blank(row.cells) || slices.Equal(row.cells, heads) { // repeated on each printed page
-			continue
-		}
-		if len(row.cells) > len(heads) && !blank(row.cells[len(heads):]) {
-			errs = append(errs, fmt.Errorf("line %d has more cells than there are columns; put a cell that holds a separator in quotation marks", row.line))
-			continue
-		}
-		r := Row{row.line, map[string]string{}}
-		for k, cell := range row.cells {
-			switch name, ok := h.found[k]; {
-			case ok:
-				r.Cells[name] = cell
-			case cell != "" && k < len(heads) && heads[k] != "" && !slices.Contains(out.Ignored, heads[k]):
-				out.Ignored = append(out.Ignored, heads[k])
-			}
-		}
-		out.Rows = append(out.Rows, r)
-	}
-	return out, errors.Join(errs...)
+	return r.cells[k]
 }
 
 func blank(cells []string) bool {
 	return !slices.ContainsFunc(cells, func(c string) bool { return c != "" })
+}
+
+// Read is ReadMapped with the accepted headers alone; a missing required column is an error.
+func Read(b []byte, columns []Column) (*List, error) {
+	names := newNaming(columns, nil)
+	grids, best, err := open(b, names)
+	if err != nil {
+		return nil, err
+	}
+	switch missing := best.head.missing(columns); {
+	case len(missing) == 0:
+		return collect(grids, best, names)
+	case best.head.known() == 0:
+		return nil, alerts.Mistakef("找不到表头。名单上方应有一行写着：%s", "no row names the columns; above the people there must be one with %s", enumerate(missing))
+	default:
+		return nil, alerts.Mistakef("%s是表头，但缺少：%s", "%s names the columns, and lacks %s", best.lines(best.rows[best.head.first].line), enumerate(missing))
+	}
+}
+
+// ReadMapped reads a list as offices keep it: a workbook (xlsx) with any number of sheets, or a CSV in any encoding that
+// textfile knows; with titles above the headers, merged cells, and totals and signatures below.
+//
+// mapped gives the Column.Name for a header, compared by HeaderKey, or "" to ignore it; it overrides Column.Headers. A missing
+// required column is no error, so that the user can map it. Errors are in both languages.
+func ReadMapped(b []byte, columns []Column, mapped map[string]string) (*List, error) {
+	names := newNaming(columns, mapped)
+	grids, best, err := open(b, names)
+	if err != nil {
+		return nil, err
+	}
+	if len(best.rows) == 0 {
+		return nil, alerts.Mistakef("文件里没有内容，或有内容的工作表都被隐藏了。请检查是否选对了文件", "the file is empty, or its sheets are hidden; check that it is the right one")
+	}
+	return collect(grids, best, names)
+}
+
+// open returns the grids of a file with their heads, and the one that looks most like the list.
+func open(b []byte, names *naming) (grids []*grid, best *grid, err error) {
+	if bytes.HasPrefix(b, []byte("PK\x03\x04")) && textfile.Signature(b) == textfile.Workbook {
+		grids, err = readWorkbook(b)
+	} else {
+		grids = make([]*grid, 1)
+		grids[0], err = readCSV(b, names)
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	best, most := &grid{}, 0
+	for _, g := range grids {
+		if len(g.rows) == 0 {
+			continue
+		}
+		at, score := names.headerRow(g.rows)
+		g.head = names.headAt(g.rows, at)
+		if len(g.head.missing(names.columns)) == 0 {
+			score += maxColumns * maxColumns
+		}
+		if score > most {
+			best, most = g, score
+		}
+	}
+	return grids, best, nil
+}
+
+// collect reads the grids that are lists, and names the others.
+func collect(grids []*grid, best *grid, names *naming) (*List, error) {
+	c := &collector{naming: names, headers: map[string]int{}}
+	complete := len(best.head.missing(names.columns)) == 0
+	var errs []error
+	for _, g := range grids {
+		missing := g.head.missing(names.columns)
+		switch known := g.head.known(); {
+		case g.hidden:
+			c.note("工作表“%s”是隐藏的，未读取", "sheet %q is hidden and was not read", shown(g.name))
+		case len(g.rows) == 0:
+		case g != best && known < min(2, max(1, best.head.known())):
+			c.note("工作表“%s”里找不到名单的表头，未读取", "sheet %q has no headers of a list and was not read", shown(g.name))
+		case complete && len(missing) > 0:
+			c.note("工作表“%s”缺少“%s”一列，未读取", "sheet %q lacks the column %s and was not read", shown(g.name), enumerate(missing))
+			c.addHeaders(g.head, g.rows[g.head.last+1:])
+		default:
+			errs = append(errs, c.addGrid(g))
+		}
+	}
+	if err := errors.Join(errs...); err != nil {
+		return nil, err
+	}
+	return &c.List, nil
+}
+
+func enumerate(words []string) alerts.Text {
+	return alerts.Text{Zh: strings.Join(words, "、"), En: strings.Join(words, ", ")}
+}
+
+// saveAsXLSX is what to do with a spreadsheet in another format.
+var saveAsXLSX = alerts.Text{Zh: "请用 Excel 或 WPS 打开，另存为 .xlsx 后再导入", En: "open it in Excel or WPS and save it as .xlsx, or save it as CSV"}
+
+// withAdvice adds to the name of a format that is not read what to do with the file.
+func withAdvice(err error, b []byte) error {
+	wrong := (*textfile.FormatError)(nil)
+	switch {
+	case !errors.As(err, &wrong):
+		return err
+	case !strings.HasPrefix(wrong.Is, textfile.Workbook):
+		return alerts.Mistakef("%s。名单应为 Excel 工作簿（.xlsx）或 CSV 文件", "%s; a list is a workbook (.xlsx) or a CSV file", err)
+	case bytes.Contains(b, []byte("E\x00n\x00c\x00r\x00y\x00p\x00t\x00e\x00d\x00P\x00")): // the stream EncryptedPackage of MS-OFFCRYPTO
+		return alerts.Mistakef("这个工作簿设了打开密码。请用 Excel 或 WPS 打开，去掉密码后另存一份再导入", "this workbook has a password; open it in Excel or WPS, and save a copy without one")
+	}
+	return alerts.Mistakef("这是旧格式的文件（.xls，或 WPS 的 .et）。%s", "this is a workbook or document in an old format (.xls, or .et of WPS); %s", saveAsXLSX)
 }

@@ -76,7 +76,6 @@ func TestAListThatCannotBeReadNamesTheLine(t *testing.T) {
 		"":                    "no row names the columns; above the people there must be one with 姓名, 站点",
 		"林晓,138,xinzhuang\n":  "no row names",
 		"名单\n姓名,电话\n林晓,138\n": "line 2 names the columns, and lacks 站点",
-		"姓名,电话,手机,站点\n林晓,1,2,x\n":     "line 1: \"电话\" and \"手机\" are the same column",
 		"姓名,站点\n林晓,x\n\n徐芳,x,,y\n":    "line 4 has more cells",
 		"姓名,站点\n林晓,x\n\"徐芳,x\n郭平,x\n": "line 3: a quotation mark",
 		"PK\x03\x04...xl/":        "save it as CSV",

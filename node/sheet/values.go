@@ -1,12 +1,14 @@
 package sheet
 
 import (
-	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 	"unicode"
+
+	"hivemesh/alerts"
 )
 
 // Spreadsheets count days from the end of 1899. A number that means a day from 2000 to 2100 is taken for a date that lost
@@ -17,99 +19,134 @@ const (
 )
 
 var (
-	dayForm      = regexp.MustCompile(`^(\d{4})\s*[-/.年]\s*(\d{1,2})\s*[-/.月]\s*(\d{1,2})\s*日?$`)
-	compactDay   = regexp.MustCompile(`^(\d{4})(\d{2})(\d{2})$`)
-	ambiguousDay = regexp.MustCompile(`^\d{1,2}[-/.]\d{1,2}[-/.]\d{1,4}$`)
+	dayForm      = regexp.MustCompile(`^(\d{4})\s*[-/.年]\s*(\d{1,2})\s*[-/.月]\s*(\d{1,2})\s*[日号.]?$|^(\d{4})(\d{2})(\d{2})$`)
+	monthForm    = regexp.MustCompile(`^(\d{4})\s*[-/.年]\s*(\d{1,2})\s*月?$|^(20\d{2})(\d{2})$`)
+	ambiguousDay = regexp.MustCompile(`^\d{1,2}[-/.]\d{1,2}[-/.]\d{1,4}$|^\d{4}\.1$`) // a spreadsheet makes 2021.1 of 2021.10
 	midnight     = regexp.MustCompile(`[ T]0?0:00(:00(\.0+)?)?$`)
-	exponential  = regexp.MustCompile(`^\d(\.\d+)?[eE]\+?\d+$`)
 )
 
 // Day parses a day as people type it: 2026-03-01, 2026/3/1, 2026年3月1日, 20260301, or the number that a spreadsheet makes of
-// it. It returns the beginning of that day in the given zone. Where day and month may be confused it returns an error.
+// it. A month, such as 2026.03, is its first day. It returns the beginning of that day in the given zone. Where day and month
+// may be confused it returns an error.
 func Day(text string, in *time.Location) (time.Time, error) {
+	first, _, err := days(text, in)
+	return first, err
+}
+
+// LastDay is Day for the end of a period: a month is its last day.
+func LastDay(text string, in *time.Location) (time.Time, error) {
+	_, last, err := days(text, in)
+	return last, err
+}
+
+// days returns the first and the last day that a text means.
+func days(text string, in *time.Location) (first, last time.Time, err error) {
 	text = midnight.ReplaceAllString(Narrow(text), "")
-	if n, err := strconv.Atoi(strings.TrimSuffix(text, ".0")); err == nil && n >= firstSerial && n <= lastSerial {
-		return time.Date(serialYear, 12, 30+n, 0, 0, 0, 0, in), nil
+	if n := atoi(strings.TrimSuffix(text, ".0")); n >= firstSerial && n <= lastSerial {
+		first = time.Date(serialYear, 12, 30+n, 0, 0, 0, 0, in)
+		return first, first, nil
 	}
-	part := dayForm.FindStringSubmatch(text)
-	if part == nil {
-		part = compactDay.FindStringSubmatch(text)
+	var year, month, day int
+	whole, part := dayForm.FindStringSubmatch(text), monthForm.FindStringSubmatch(text)
+	switch {
+	case ambiguousDay.MatchString(text):
+		return first, last, alerts.Mistakef("“%s”有两种读法。请按年、月、日写全，如 2026-03-01", "%q can be read in two ways; write the year first, as 2026-03-01", text)
+	case whole != nil:
+		year, month, day = atoi(whole[1]+whole[4]), atoi(whole[2]+whole[5]), atoi(whole[3]+whole[6])
+	case part != nil:
+		year, month, day = atoi(part[1]+part[3]), atoi(part[2]+part[4]), 1
+	default:
+		return first, last, alerts.Mistakef("“%s”不是日期。请写成 2026-03-01 这样", "%q is not a date; write it as 2026-03-01", shown(text))
 	}
-	if part == nil {
-		if ambiguousDay.MatchString(text) {
-			return time.Time{}, fmt.Errorf("%q can be read in two ways; write the year first, as 2026-03-01", text)
-		}
-		return time.Time{}, fmt.Errorf("%.40q is not a date; write it as 2026-03-01", text)
+	t := time.Date(year, time.Month(month), day, 0, 0, 0, 0, in)
+	if t.Day() != day || int(t.Month()) != month {
+		return first, last, alerts.Mistakef("没有 %s 这一天。请核对日期", "there is no day %s", text)
 	}
-	var n [3]int
-	for k := range n {
-		n[k], _ = strconv.Atoi(part[k+1]) // digits only
+	if whole == nil {
+		return t, t.AddDate(0, 1, -1), nil
 	}
-	t := time.Date(n[0], time.Month(n[1]), n[2], 0, 0, 0, 0, in)
-	if t.Day() != n[2] || int(t.Month()) != n[1] {
-		return time.Time{}, fmt.Errorf("there is no day %s", text)
-	}
-	return t, nil
+	return t, t, nil
 }
 
-// Phone parses a telephone number as people type it and returns its digits, with a + where it begins with one. A number that
-// a spreadsheet has rounded is refused: its last digits are lost.
-func Phone(text string) (string, error) {
-	text = strings.TrimSuffix(Narrow(text), ".0")
-	if exponential.MatchString(text) {
-		return "", fmt.Errorf("the number %s was cut short by the spreadsheet; format that column as text, and type it again", text)
-	}
-	var digits strings.Builder
-	for _, c := range text {
-		switch {
-		case c >= '0' && c <= '9', c == '+' && digits.Len() == 0:
-			digits.WriteRune(c)
-		case strings.ContainsRune(".()", c), unicode.In(c, unicode.White_Space, unicode.Dash, unicode.Cf): // Cf: invisible, in what is copied from a phone's contacts
-		default:
-			return "", fmt.Errorf("%.40q is not a telephone number; write one in each cell, digits only", text)
-		}
-	}
-	if n := len(strings.TrimPrefix(digits.String(), "+")); text != "" && (n < minDigits || n > maxDigits) {
-		return "", fmt.Errorf("%.40q has %d digits; a telephone number has %d to %d", text, n, minDigits, maxDigits)
-	}
-	return digits.String(), nil
+// atoi returns 0 for what is no number.
+func atoi(digits string) int {
+	n, _ := strconv.Atoi(digits)
+	return n
 }
 
-// PlainPhone returns the one spelling of a telephone number: its digits as they are dialled within China. A text that is no
-// number is returned as it is.
-func PlainPhone(text string) string {
-	number, err := Phone(text)
-	if err != nil {
+// nothing is what people write in a cell for which they have no value.
+var nothing = []string{"无", "暂无", "没有", "空", "不详", "未知", "待定", "待补", "暂缺", "n/a", "none", "null"}
+
+// Empty reports whether a cell says that there is no value: it is empty, a dash or a slash, 无, 暂无, N/A and the like.
+func Empty(cell string) bool {
+	cell = strings.Trim(Narrow(cell), `-/\_.()―─ `)
+	return cell == "" || slices.ContainsFunc(nothing, func(word string) bool { return strings.EqualFold(cell, word) })
+}
+
+var (
+	// 18 digits with a date of birth. The 15 digits of the first cards, void since 2013, look like a mobile and its short number.
+	identityNumber = regexp.MustCompile(`[1-9]\d{5}[ -]?(?:19|20)\d{2}[ -]?(?:0[1-9]|1[0-2])[0-3]\d[ -]?\d{3}[\dXx]`)
+	roundedNumber  = regexp.MustCompile(`^[1-9]\.\d+[eE]\+?17$`)
+	longNumber     = regexp.MustCompile(`\d{17,}[Xx]?`)
+)
+
+// IsIdentityNumber reports whether a cell is or holds the number of a resident's identity card, even a mistyped one.
+func IsIdentityNumber(cell string) bool { return withoutIdentityNumbers(cell) != cell }
+
+// withoutIdentityNumbers replaces identity numbers by asterisks.
+func withoutIdentityNumbers(text string) string {
+	const hidden, shortest = "******", 8
+	if len(text) < shortest {
 		return text
 	}
-	for _, china := range []string{"+86", "0086", "86"} {
-		switch rest, ok := strings.CutPrefix(number, china); {
-		case !ok || rest == "":
-		case len(rest) == 11 && rest[0] == '1': // a mobile
-			return rest
-		case china != "86": // a landline, whose area code is given without its 0 from abroad
-			return "0" + strings.TrimPrefix(rest, "0")
-		}
+	narrow := Narrow(text)
+	if roundedNumber.MatchString(narrow) {
+		return hidden
 	}
-	return number
+	out := identityNumber.ReplaceAllString(longNumber.ReplaceAllString(narrow, hidden), hidden)
+	if out == narrow {
+		return text
+	}
+	return out
 }
 
-// Short numbers within a county's own network have 3 digits; E.164 allows at most 15.
-const minDigits, maxDigits = 3, 15
+func errIdentityNumber() error {
+	return alerts.Mistakef("这一格像是身份证号，本系统不保存身份证号。请删掉它，或检查这一列是否对应错了",
+		"this looks like an identity number, and those are never stored; take it out, or check what this column stands for")
+}
 
-// FormatPhone groups the digits as people read them out. The blanks also keep a spreadsheet from taking the number for one
-// and dropping its first 0.
-func FormatPhone(phone string) string {
+// shown is a cell as a message quotes it.
+func shown(cell string) string {
+	const most = 40
+	cell = withoutIdentityNumbers(strings.TrimSpace(cell))
+	if short := cut(cell, most); short != cell {
+		return short + "…"
+	}
+	return cell
+}
+
+// Name returns a person's name as it is registered. It drops the blanks with which offices pad a Chinese name, and refuses a
+// name that has lost a character or holds an identity number.
+func Name(cell string) (string, error) {
 	switch {
-	case len(phone) == 11 && phone[0] == '1':
-		return phone[:3] + " " + phone[3:7] + " " + phone[7:]
-	case len(phone) > 7 && phone[0] == '0' && phone[1] <= '2': // 010 and 02x are the area codes of big cities
-		return phone[:3] + " " + phone[3:]
-	case len(phone) > 7 && phone[0] == '0':
-		return phone[:4] + " " + phone[4:]
+	case IsIdentityNumber(cell):
+		return "", errIdentityNumber()
+	case strings.ContainsAny(cell, "?？\uFFFD"):
+		return "", alerts.Mistakef("“%s”里有一个字在保存时丢失了（多为生僻字）。请补上这个字，再另存为 .xlsx 或“CSV UTF-8”",
+			"a character of %q was lost; type it again, and save as .xlsx or CSV UTF-8", shown(cell))
 	}
-	return phone
+	var name []rune
+	for _, word := range strings.Fields(cell) {
+		letters := []rune(word)
+		if len(name) > 0 && !(inChineseName(name[len(name)-1]) && inChineseName(letters[0])) {
+			name = append(name, ' ')
+		}
+		name = append(name, letters...)
+	}
+	return string(name), nil
 }
+
+func inChineseName(c rune) bool { return c == '·' || unicode.In(c, unicode.Han, unicode.Co) }
 
 // Narrow turns the full-width digits and signs of a Chinese keyboard into ASCII, and trims the text.
 func Narrow(text string) string {

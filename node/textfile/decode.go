@@ -2,7 +2,6 @@ package textfile
 
 import (
 	"bytes"
-	"errors"
 	"fmt"
 	"os"
 	"strings"
@@ -11,6 +10,8 @@ import (
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding/simplifiedchinese"
+
+	"hivemesh/alerts"
 )
 
 // byteOrderMark is what Windows programs write before UTF-8.
@@ -65,7 +66,7 @@ func decode(b []byte) (string, error) {
 		if low, ok := guessUTF16(b); ok {
 			return fromUTF16(b, low)
 		}
-		return "", fmt.Errorf("this is not text: line %d has a zero byte", lineAt(b, at))
+		return "", alerts.Mistakef("这不是文本文件：第 %d 行有无法显示的内容。请检查是否选对了文件", "this is not text: line %d has a zero byte", lineAt(b, at))
 	}
 	broken, damaged := broken(b)
 	if broken < 0 {
@@ -73,7 +74,8 @@ func decode(b []byte) (string, error) {
 	}
 	text, err := simplifiedchinese.GB18030.NewDecoder().Bytes(b)
 	if damaged || err != nil || bytes.ContainsRune(text, utf8.RuneError) {
-		return "", fmt.Errorf("line %d is damaged: neither UTF-8 nor GB18030; correct it, and save the file as UTF-8", lineAt(b, broken))
+		return "", alerts.Mistakef("第 %d 行有乱码。请改正后另存为 UTF-8 编码",
+			"line %d is damaged: neither UTF-8 nor GB18030; correct it, and save the file as UTF-8", lineAt(b, broken))
 	}
 	return string(text), nil
 }
@@ -137,7 +139,7 @@ func guessUTF16(b []byte) (low int, ok bool) {
 // fromUTF16 decodes pairs of bytes; low is the index of the low byte in each pair.
 func fromUTF16(b []byte, low int) (string, error) {
 	if len(b)%2 != 0 {
-		return "", errors.New("the file ends in the middle of a character; save it again as UTF-8")
+		return "", alerts.Mistakef("文件不完整，最后一个字只有一半。请重新另存为 UTF-8 编码", "the file ends in the middle of a character; save it again as UTF-8")
 	}
 	units := make([]uint16, len(b)/2)
 	for k := range units {
@@ -145,7 +147,7 @@ func fromUTF16(b []byte, low int) (string, error) {
 	}
 	text := string(utf16.Decode(units))
 	if strings.ContainsRune(text, 0) || strings.ContainsRune(text, utf8.RuneError) {
-		return "", errors.New("this is not text, or the file is damaged; save it again, as UTF-8")
+		return "", alerts.Mistakef("这不是文本文件，或文件已损坏。请重新另存为 UTF-8 编码", "this is not text, or the file is damaged; save it again, as UTF-8")
 	}
 	return text, nil
 }
@@ -160,10 +162,12 @@ func Strict(b []byte) (string, error) {
 		return "", err
 	}
 	if text != "" && !utf8.Valid(b) && !bytes.HasPrefix(b, []byte{0xFF, 0xFE}) && !bytes.HasPrefix(b, []byte{0xFE, 0xFF}) && bytes.IndexByte(b, 0) < 0 {
-		return "", errors.New("this file is not UTF-8 but GB18030 (GBK, ANSI), as a Chinese Windows saves it: save it as UTF-8 and use that file")
+		return "", alerts.Mistakef("这个文件是 GBK（ANSI）编码。请另存为 UTF-8 编码，再使用新文件",
+			"this file is not UTF-8 but GB18030 (GBK, ANSI), as a Chinese Windows saves it: save it as UTF-8 and use that file")
 	}
 	if at := strings.IndexRune(text, utf8.RuneError); at >= 0 {
-		return "", fmt.Errorf("line %d: characters were lost when the file was saved or sent; save the original as UTF-8 and use that file", strings.Count(text[:at], "\n")+1)
+		return "", alerts.Mistakef("第 %d 行有文字在保存或传送时丢失了。请把原文件另存为 UTF-8 编码，再使用新文件",
+			"line %d: characters were lost when the file was saved or sent; save the original as UTF-8 and use that file", strings.Count(text[:at], "\n")+1)
 	}
 	return text, nil
 }

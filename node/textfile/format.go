@@ -12,6 +12,31 @@ type FormatError struct {
 
 func (e *FormatError) Error() string { return "this is " + e.Is }
 
+// Chinese returns the error's text in Chinese.
+func (e *FormatError) Chinese() string {
+	if kind, ok := chineseKinds[e.Is]; ok {
+		return "这是" + kind
+	}
+	return "不支持这种文件格式"
+}
+
+// chineseKinds translates the kinds of files.
+var chineseKinds = map[string]string{
+	Workbook: "表格文件（工作簿）", KML: " KML 文件", Table: "表格文件（CSV）", JSON: " JSON 文件", Page: "网页", XML: " XML 文件",
+	Workbook + " or document of an old Office": "旧版 Office 的表格或文档",
+
+	"a PDF": " PDF 文件", "a document (RTF)": "文档（RTF）", "a document (Word)": " Word 文档",
+	"a photo (JPEG)": "照片（JPEG）", "a photo in HEIC, as iPhones keep them": "苹果手机的照片（HEIC）",
+	"a picture (PNG)": "图片（PNG）", "a picture (GIF)": "图片（GIF）", "a picture (BMP)": "图片（BMP）",
+	"a picture (TIFF)": "图片（TIFF）", "a picture (AVIF)": "图片（AVIF）", "a picture (WebP)": "图片（WebP）",
+	"a recording (MP3)": "录音（MP3）", "a recording (Ogg)": "录音（Ogg）", "a recording (AMR)": "录音（AMR）", "a recording (M4A)": "录音（M4A）",
+	"a recording or video (WebM)": "录音或视频（WebM）", "a video": "视频",
+	"a database (SQLite, GeoPackage)": "数据库文件（SQLite、GeoPackage）", "a shapefile": " Shapefile 地图文件",
+	"a shapefile in an archive": "装有 Shapefile 的压缩包", "a KML file in an archive (KMZ)": " KMZ 地图文件",
+	"an archive (gzip)": "压缩包（gzip）", "an archive (RAR)": "压缩包（RAR）", "an archive (7z)": "压缩包（7z）", "an archive (zip)": "压缩包（zip）",
+	"text in UTF-32; save it as UTF-8": " UTF-32 编码的文本，请另存为 UTF-8 编码",
+}
+
 // Kinds of files, as error messages name them.
 const (
 	Workbook = "a workbook"

@@ -39,7 +39,7 @@ func (c Notifiers) Check() error {
 	bad((c.Webhook != "") != (c.Secret != ""), "carriers: webhook and webhook_secret go together")
 	bad(c.DutyNumber != "" && c.SMS == "", "carriers: duty_number needs sms, the modem that rings it")
 	bad(c.SMSPerDay != nil && *c.SMSPerDay < 0 || c.CallsPerDay != nil && *c.CallsPerDay < 0, "carriers: sms_per_day and calls_per_day are 0 or more")
-	if _, err := sheet.Phone(c.DutyNumber); err != nil {
+	if _, err := sheet.Digits(c.DutyNumber); err != nil {
 		errs = append(errs, fmt.Errorf("carriers: duty_number: %w", err))
 	}
 	return errors.Join(errs...)

@@ -1,0 +1,99 @@
+package sheet
+
+import (
+	"encoding/csv"
+	"errors"
+	"io"
+	"regexp"
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
+
+	"hivemesh/alerts"
+	"hivemesh/node/textfile"
+)
+
+// separatorLine is the first line by which some programs tell Excel the separator.
+var separatorLine = regexp.MustCompile(`^"?(?i:sep)=(.)"?[,;\t]*\n`)
+
+// readCSV splits a text by the separator with which it names the most columns.
+func readCSV(b []byte, names *naming) (*grid, error) {
+	text, err := textfile.Decode(b)
+	if err != nil {
+		return nil, withAdvice(err, b)
+	}
+	if kind := textfile.Kind(text); kind == textfile.Page || kind == textfile.XML || strings.HasPrefix(text, "MIME-Version:") {
+		return nil, alerts.Mistakef("这个文件其实是网页或 XML（有些系统导出的 .xls 就是这样）。%s", "this is a web page or XML, as some systems export under the name .xls; %s", saveAsXLSX)
+	}
+	separators := []rune(",;\t，|")
+	if m := separatorLine.FindStringSubmatch(text); m != nil && m[1] != `"` {
+		separators, text = []rune(m[1]), text[len(m[0])-1:]
+	}
+	best, most := separators[0], 0
+	for _, separator := range separators {
+		top, _ := split(text, separator, titleRows) // a mistake is reported below, if this separator wins
+		if _, score := names.headerRow(top); score > most {
+			best, most = separator, score
+		}
+	}
+	rows, err := split(text, best, maxRows+1)
+	return &grid{csv: true, rows: rows}, err
+}
+
+// split parses up to most rows that are not empty, and stops at the first mistake.
+func split(text string, separator rune, most int) (rows []rawRow, err error) {
+	r := csv.NewReader(strings.NewReader(text))
+	r.Comma, r.FieldsPerRecord = separator, -1
+	r.TrimLeadingSpace = !unicode.IsSpace(separator)
+	var used size
+	for len(rows) < most {
+		cells, err := r.Read()
+		if errors.Is(err, io.EOF) {
+			break
+		}
+		if wrong := (*csv.ParseError)(nil); errors.As(err, &wrong) {
+			return rows, alerts.Mistakef("第 %d 行有一个不成对的英文引号（\"）。请删掉它，或把文件另存为 .xlsx",
+				"line %d: a quotation mark stands alone; take it out, or write it twice within a cell in quotation marks", wrong.StartLine)
+		}
+		if err != nil {
+			return rows, err
+		}
+		for k := range cells {
+			cells[k] = clean(cells[k])
+		}
+		if blank(cells) {
+			continue
+		}
+		if err := used.addRow(len(cells)); err != nil {
+			return rows, err
+		}
+		line, _ := r.FieldPos(0)
+		rows = append(rows, rawRow{line: line, cells: cells})
+	}
+	return rows, nil
+}
+
+// invisible are characters that are copied along from pages and chats: zero-width ones and marks of writing direction.
+const invisible = "\u200B\u2060\uFEFF\u200E\u200F\u202A\u202B\u202C\u202D\u202E"
+
+// clean removes invisible characters, and the apostrophe or ="…" by which a spreadsheet was told that a cell is text.
+func clean(cell string) string {
+	cell = strings.Map(func(c rune) rune {
+		switch {
+		case unicode.IsSpace(c):
+			return ' '
+		case strings.ContainsRune(invisible, c), unicode.IsControl(c):
+			return -1
+		}
+		return c
+	}, cell)
+	cell = strings.TrimSpace(norm.NFC.String(cell))
+	if inner, ok := strings.CutPrefix(cell, `="`); ok && strings.HasSuffix(inner, `"`) {
+		return strings.TrimSpace(strings.TrimSuffix(inner, `"`))
+	}
+	if rest, ok := strings.CutPrefix(cell, "'"); ok && rest != "" && (strings.ContainsRune(formulaStarts, []rune(rest)[0]) || rest[0] >= '0' && rest[0] <= '9') {
+		return rest
+	}
+	return cell
+}

@@ -1,0 +1,230 @@
+package sheet
+
+import (
+	"bytes"
+	"encoding/xml"
+	"errors"
+	"io"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/xuri/excelize/v2"
+)
+
+// The library streams a worksheet's values, but gives styles and merged ranges only from a tree of the whole sheet, whose size
+// follows the ranges that the file claims. It also ends a damaged sheet without an error. So a worksheet is scanned once here,
+// before the library reads its values.
+
+// layout is what a worksheet says besides its values.
+type layout struct {
+	rows   []rowLayout // those with a value
+	merged []cellRange
+}
+
+// cellRange has lines counted from 1, and columns from 0.
+type cellRange struct{ top, bottom, left, right int }
+
+type rowLayout struct {
+	line, width int
+	hidden      bool
+	cells       []cellLayout // those that are numbers, struck through, or formulas without a result
+}
+
+type cellLayout struct {
+	index            int
+	style            style
+	number, unsolved bool
+}
+
+// scanner reads a layout from the tags of a worksheet.
+type scanner struct {
+	layout
+	*workbook
+	row             rowLayout
+	cell            cellLayout
+	valued, formula bool // of cell
+	inValue         bool
+}
+
+func (w *workbook) scan(part []byte) (layout, error) {
+	s, depth := scanner{workbook: w}, 0
+	d := xml.NewDecoder(bytes.NewReader(part))
+	for {
+		token, err := d.RawToken()
+		if errors.Is(err, io.EOF) && depth == 0 && len(part) > 0 {
+			return s.layout, nil
+		}
+		if err != nil {
+			return layout{}, errDamaged()
+		}
+		switch t := token.(type) {
+		case xml.StartElement:
+			depth++
+			err = s.start(t)
+		case xml.CharData:
+			s.valued = s.valued || s.inValue
+		case xml.EndElement:
+			depth--
+			err = s.end(t.Name.Local)
+		}
+		if err != nil {
+			return layout{}, err
+		}
+	}
+}
+
+func attribute(t xml.StartElement, name string) string {
+	for _, a := range t.Attr {
+		if a.Name.Local == name {
+			return a.Value
+		}
+	}
+	return ""
+}
+
+func (s *scanner) start(t xml.StartElement) error {
+	switch t.Name.Local {
+	case "row":
+		hidden := attribute(t, "hidden")
+		s.row = rowLayout{line: max(atoi(attribute(t, "r")), s.row.line+1), hidden: hidden == "1" || hidden == "true"}
+		s.cell.index = -1
+	case "c":
+		kind := attribute(t, "t")
+		s.cell = cellLayout{index: s.cell.index + 1, number: kind == "" || kind == "n", style: s.style(atoi(attribute(t, "s")))}
+		s.valued, s.formula = kind == "str", false // "str": a formula's result, which may be empty
+		if ref := attribute(t, "r"); ref != "" {
+			column, _, err := excelize.CellNameToCoordinates(ref)
+			if err != nil {
+				return errDamaged()
+			}
+			s.cell.index = column - 1
+		}
+	case "v", "t":
+		s.inValue = true
+	case "f":
+		s.formula = true
+	case "mergeCell":
+		from, to, _ := strings.Cut(attribute(t, "ref"), ":")
+		left, top, err1 := excelize.CellNameToCoordinates(from)
+		right, bottom, err2 := excelize.CellNameToCoordinates(to)
+		if err1 == nil && err2 == nil {
+			s.merged = append(s.merged, cellRange{top, bottom, left - 1, right - 1})
+		}
+		return s.used.addCells(1)
+	}
+	return nil
+}
+
+func (s *scanner) end(name string) error {
+	s.inValue = false
+	switch {
+	case name == "c" && (s.valued || s.formula):
+		s.row.width = max(s.row.width+1, s.cell.index+1)
+		if s.cell.unsolved = !s.valued; s.cell.number || s.cell.unsolved || s.cell.style.struck {
+			s.row.cells = append(s.row.cells, s.cell)
+		}
+		if s.row.width > excelize.MaxColumns {
+			return errDamaged()
+		}
+	case name == "row" && s.row.width > 0:
+		s.rows = append(s.rows, s.row)
+		return s.used.addRow(s.row.width)
+	}
+	return nil
+}
+
+// unsolvedFormula stands for a formula whose result the file does not hold. It is not empty, so that it takes nothing away.
+const unsolvedFormula = "#公式未计算"
+
+// apply returns the row with its numbers as text.
+func (l rowLayout) apply(cells []string) rawRow {
+	row := rawRow{line: l.line, cells: cells, hidden: l.hidden}
+	for _, c := range l.cells {
+		switch {
+		case c.index >= len(cells):
+			continue
+		case c.unsolved:
+			cells[c.index] = unsolvedFormula
+		case c.number:
+			cells[c.index] = c.style.format(cells[c.index])
+		}
+		if c.style.struck && cells[c.index] != "" {
+			row.struck = append(row.struck, c.index)
+		}
+	}
+	return row
+}
+
+// style is what a cell's style means for its value.
+type style struct {
+	struck           bool
+	epoch            time.Time // of a date; zero for other numbers
+	month            bool      // a date that is shown without its day
+	digits, decimals int       // the least that are shown
+}
+
+var (
+	formatLiteral = regexp.MustCompile(`"[^"]*"|\[[^\]]*\]|[\\_*].|general|g/通用格式|;.*`)
+	zerosFormat   = regexp.MustCompile(`^(0+)(?:\.(0+))?$`)
+)
+
+func (w *workbook) style(id int) style {
+	s, known := w.styles[id]
+	if known {
+		return s
+	}
+	of, err := w.file.GetStyle(id)
+	if err != nil {
+		return s
+	}
+	code := ""
+	switch n := of.NumFmt; { // built-in formats: ECMA-376, part 1, 18.8.30, with those for zh-CN
+	case of.CustomNumFmt != nil:
+		code = strings.TrimSpace(formatLiteral.ReplaceAllString(strings.ToLower(*of.CustomNumFmt), ""))
+	case n == 2:
+		code = "0.00"
+	case n == 17, n == 27, n == 36, n == 50, n == 52, n == 57:
+		code = "ym"
+	case n >= 14 && n <= 16, n == 22, n >= 28 && n <= 31, n == 51, n == 53, n == 54, n == 58:
+		code = "ymd"
+	}
+	if m := zerosFormat.FindStringSubmatch(code); m != nil {
+		s.digits, s.decimals = min(len(m[1]), maxDigits), min(len(m[2]), maxDigits)
+	} else if strings.ContainsAny(code, "yd") {
+		s.epoch, s.month = time.Date(serialYear, 12, 30, 0, 0, 0, 0, time.UTC), !strings.Contains(code, "d")
+		if p := w.file.WorkBook.WorkbookPr; p != nil && p.Date1904 {
+			s.epoch = time.Date(1904, 1, 1, 0, 0, 0, 0, time.UTC)
+		}
+	}
+	s.struck = of.Font != nil && of.Font.Strike
+	w.styles[id] = s
+	return s
+}
+
+// format returns a stored number as text: a date as 2026-03-01, and any other with the zeros that its format adds. It never
+// rounds as the format does, which would cost a telephone number its last digits and move a station by a kilometre.
+func (s style) format(stored string) string {
+	const shownDigits, largest = 15, 1e21 // spreadsheets show 15 digits; further ones are noise of binary fractions
+	n, err := strconv.ParseFloat(stored, 64)
+	if err != nil || !(n > -largest && n < largest) {
+		return stored
+	}
+	if !s.epoch.IsZero() && n >= 1 && n <= lastSerial {
+		day := s.epoch.AddDate(0, 0, int(n))
+		if s.month && day.Day() == 1 {
+			return day.Format("2006-01")
+		}
+		return day.Format(time.DateOnly)
+	}
+	n, _ = strconv.ParseFloat(strconv.FormatFloat(n, 'g', shownDigits, 64), 64) // just formatted
+	whole, fraction, _ := strings.Cut(strconv.FormatFloat(n, 'f', -1, 64), ".")
+	if n >= 0 {
+		whole = strings.Repeat("0", max(0, s.digits-len(whole))) + whole
+	}
+	if fraction == "" {
+		return whole
+	}
+	return whole + "." + fraction + strings.Repeat("0", max(0, s.decimals-len(fraction)))
+}

@@ -1,0 +1,167 @@
+package sheet
+
+import (
+	"regexp"
+	"strings"
+	"unicode"
+
+	"hivemesh/alerts"
+)
+
+// Digits of numbers within China. A landline has its area code with the 0.
+const mobileDigits, maxLandline = 11, 12
+
+var (
+	exponential = regexp.MustCompile(`^(\d)(?:\.(\d+))?[eE]\+?(\d{1,2})$`)
+	noFraction  = regexp.MustCompile(`^(\d+)\.0{1,4}$|\.0$`)
+	likeMobile  = regexp.MustCompile(`^(?:\+86|0086|86)(1[3-9]\d{7,})$|^(1[3-9]\d{5,})$`)
+	likeLine    = regexp.MustCompile(`^0[1-9]\d{9,}$`)
+	lostZero    = regexp.MustCompile(`^[2-9]\d{9,10}$`)
+	// A run of digits, with what people write within one number.
+	numberRun = regexp.MustCompile(`[+(]*\d[\d\s().-]*`)
+	digitRun  = regexp.MustCompile(`\d+`)
+)
+
+// Phone parses a telephone number as people type it and returns its digits, with a + where it begins with one. It refuses a
+// number that a spreadsheet has rounded, and a Chinese mobile or landline number with digits that do not belong to it.
+func Phone(text string) (string, error) {
+	if IsIdentityNumber(text) {
+		return "", errIdentityNumber()
+	}
+	number, err := Digits(text)
+	if err != nil {
+		return "", err
+	}
+	if m := likeMobile.FindStringSubmatch(number); m != nil && len(m[1]+m[2]) != mobileDigits {
+		return "", alerts.Mistakef("“%s”有 %d 位数字，手机号应为 11 位。请核对号码，短号不要写在一起", "%q has %d digits; a mobile number has 11. Check it, and leave off a short number", shown(text), len(m[1]+m[2]))
+	}
+	if likeLine.MatchString(number) && len(number) > maxLandline {
+		return "", alerts.Mistakef("“%s”有 %d 位数字，座机号连区号最多 12 位。请核对号码，分机号不要写在一起", "%q has %d digits; a landline with its area code has at most 12. Check it, and leave off an extension", shown(text), len(number))
+	}
+	return number, nil
+}
+
+// Digits is Phone without its checks of Chinese numbers, for a part of a number or one that is in use already.
+func Digits(text string) (string, error) {
+	text = noFraction.ReplaceAllString(Narrow(text), "$1")
+	if m := exponential.FindStringSubmatch(text); m != nil {
+		if atoi(m[3]) != len(m[2]) {
+			return "", alerts.Mistakef("号码 %s 被表格软件改成了科学计数法，后几位已丢失。请把这一列设为“文本”格式后重新输入",
+				"the number %s was cut short by the spreadsheet; format that column as text, and type it again", shown(text))
+		}
+		text = m[1] + m[2]
+	}
+	var digits strings.Builder
+	for _, c := range text {
+		switch {
+		case c >= '0' && c <= '9', c == '+' && digits.Len() == 0:
+			digits.WriteRune(c)
+		case strings.ContainsRune(".()", c), unicode.In(c, unicode.White_Space, unicode.Dash, unicode.Cf): // Cf: invisible, in what is copied from a phone's contacts
+		default:
+			return "", alerts.Mistakef("“%s”不是电话号码。请只写一个号码，只用数字", "%q is not a telephone number; write one in each cell, digits only", shown(text))
+		}
+	}
+	if n := len(strings.TrimPrefix(digits.String(), "+")); text != "" && (n < minDigits || n > maxDigits) {
+		return "", alerts.Mistakef("“%s”有 %d 位数字，电话号码应为 %d 到 %d 位。请核对号码", "%q has %d digits; a telephone number has %d to %d", shown(text), n, minDigits, maxDigits)
+	}
+	return digits.String(), nil
+}
+
+// PhoneIn returns the telephone number in a cell of a list, as Phone does; none for a cell that is Empty. Of several numbers
+// it takes the first mobile one, or else the first; a short number, an extension or a remark is left off. The note then says
+// what was taken.
+func PhoneIn(cell string) (phone string, note alerts.Text, err error) {
+	if Empty(cell) {
+		return "", note, nil
+	}
+	if withoutIdentityNumbers(cell) != cell {
+		return "", note, errIdentityNumber()
+	}
+	text := Narrow(cell)
+	phone, err = Phone(text)
+	if err == nil && lostZero.MatchString(phone) && phone[1:3] != "00" { // 400 and 800 are service numbers
+		return "", note, alerts.Mistakef("“%s”不是完整的号码，可能是区号前的 0 被表格软件去掉了。请写成 0316-1234567 这样",
+			"%q is not a whole number; the spreadsheet may have dropped the 0 of its area code. Write it as 0316-1234567", shown(cell))
+	}
+	if err == nil || exponential.MatchString(text) {
+		return phone, note, err
+	}
+	for _, run := range numberRun.FindAllString(text, maxNumbers) {
+		for _, number := range wholeNumbers(run) {
+			if phone == "" || isMobile(number) && !isMobile(phone) {
+				phone = number
+			}
+		}
+	}
+	if phone == "" {
+		return "", note, err
+	}
+	return phone, alerts.Textf("电话一栏写的是“%s”，只取 %s", "the telephone cell has %q; only %s is taken", shown(cell), FormatPhone(phone)), nil
+}
+
+// maxNumbers is how many numbers of a cell are looked at.
+const maxNumbers = 8
+
+// wholeNumbers returns the whole numbers with which a run of digits begins. A number ends only where the writer made a gap,
+// and what follows it has at least the digits of a short number: 138 0013 8101 1 is a slip, and nobody knows where.
+func wholeNumbers(run string) (out []string) {
+	number, parts := "", digitRun.FindAllString(run, maxNumbers*maxDigits)
+	if strings.HasPrefix(strings.TrimLeft(run, "("), "+") {
+		number = "+"
+	}
+	for k, part := range parts {
+		number += part
+		if plain := withinChina(number); isMobile(plain) || likeLine.MatchString(plain) && len(plain) <= maxLandline {
+			if k+1 < len(parts) && len(parts[k+1]) < minDigits {
+				break
+			}
+			out, number = append(out, plain), ""
+		}
+	}
+	return out
+}
+
+func isMobile(number string) bool {
+	return len(number) == mobileDigits && number[0] == '1' && number[1] >= '3'
+}
+
+// PlainPhone returns the one spelling of a telephone number: its digits as they are dialled within China. A text that is no
+// number is returned as it is. It takes numbers that Phone refuses, because registers may hold them.
+func PlainPhone(text string) string {
+	number, err := Digits(text)
+	if err != nil {
+		return text
+	}
+	return withinChina(number)
+}
+
+// withinChina removes China's country code from a number.
+func withinChina(number string) string {
+	for _, china := range []string{"+86", "0086", "86"} {
+		switch rest, ok := strings.CutPrefix(number, china); {
+		case !ok || rest == "":
+		case len(rest) == 11 && rest[0] == '1': // a mobile
+			return rest
+		case china != "86": // a landline, whose area code is given without its 0 from abroad
+			return "0" + strings.TrimPrefix(rest, "0")
+		}
+	}
+	return number
+}
+
+// Short numbers within a county's own network have 3 digits; E.164 allows at most 15.
+const minDigits, maxDigits = 3, 15
+
+// FormatPhone groups the digits as people read them out. The blanks also keep a spreadsheet from taking the number for one
+// and dropping its first 0.
+func FormatPhone(phone string) string {
+	switch {
+	case len(phone) == 11 && phone[0] == '1':
+		return phone[:3] + " " + phone[3:7] + " " + phone[7:]
+	case len(phone) > 7 && phone[0] == '0' && phone[1] <= '2': // 010 and 02x are the area codes of big cities
+		return phone[:3] + " " + phone[3:]
+	case len(phone) > 7 && phone[0] == '0':
+		return phone[:4] + " " + phone[4:]
+	}
+	return phone
+}
