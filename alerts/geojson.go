@@ -90,7 +90,7 @@ func parseTerritory(text []byte, as *Reading) (*Territory, error) {
 		t.check(&p.problems)
 	}
 	if found := p.problems; len(found) > maxErrors {
-		p.problems = append(found[:maxErrors:maxErrors], fmt.Errorf("and %d more", len(found)-maxErrors))
+		p.problems = append(found[:maxErrors:maxErrors], Mistakef("另有 %d 处", "and %d more", len(found)-maxErrors))
 	}
 	if len(p.problems) > 0 {
 		return nil, fmt.Errorf("%w: %w", ErrTerritory, errors.Join(p.problems...))
@@ -148,11 +148,11 @@ func (t *Territory) addFeature(p *territoryReader, number int, f geoFeature) {
 	p.text(where+": id", a.ID, maxID)
 	p.text(where+": name", a.Name, maxLine)
 	p.bad(a.Kind.depth() < 1, "%s: kind is none of county, township, village, grid, street, landmark%s", where, p.hint("--kind", f))
-	p.bad(len(a.People) > maxAreaPeople, "%s: %d people, at most %d are taken", where, len(a.People), maxAreaPeople)
+	p.inArea(len(a.People) > maxAreaPeople, &a, "有 %d 位负责人，最多只能有 %d 位", "%d people, at most %d are taken", len(a.People), maxAreaPeople)
 	if f.Geometry != nil {
 		p.geometry(where, f.Geometry, &a)
 	} else {
-		p.bad(a.Kind.depth() > AreaTownship.depth(), "%s: it has no geometry: give its outline, or a Point and a radius in metres", where)
+		p.inArea(a.Kind.depth() > AreaTownship.depth(), &a, "没有边界：请画出边界，或给出中心点和半径", "it has no geometry: give its outline, or a Point and a radius in metres")
 	}
 	t.Areas = append(t.Areas, a)
 }
@@ -176,7 +176,8 @@ func (p *territoryReader) geometry(where string, g *geoGeometry, a *Area) {
 		}
 		a.Centre = &Point{Lon: at[0], Lat: at[1]}
 		p.point(where, *a.Centre)
-		p.bad(!within(a.Radius, 1, maxAreaRadius), "%s: an area by its centre needs a radius of 1 to %v metres in its properties", where, float64(maxAreaRadius))
+		p.inArea(!within(a.Radius, 1, maxAreaRadius), a, "只有中心点的区域要写半径，1 到 %v 米",
+			"an area by its centre needs a radius of 1 to %v metres in its properties", float64(maxAreaRadius))
 	case "Polygon", "MultiPolygon":
 		var many [][][][]float64
 		var err error
@@ -200,7 +201,7 @@ func (p *territoryReader) geometry(where string, g *geoGeometry, a *Area) {
 
 func (p *territoryReader) rings(where string, rings [][][]float64) [][]Point {
 	p.bad(len(rings) == 0, "%s: a polygon has no ring", where)
-	p.bad(len(rings) > maxRings, "%s: %d rings, at most %d are taken", where, len(rings), maxRings)
+	p.bad(len(rings) > MaxRings, "%s: %d rings, at most %d are taken", where, len(rings), MaxRings)
 	var out [][]Point
 	for k, r := range rings {
 		at := fmt.Sprintf("%s, ring %d", where, k+1)

@@ -70,22 +70,31 @@ func (r *Reading) fitted(ring []Point) []Point {
 	if r.Within > 0 {
 		out = simplified(out, r.Within)
 	}
-	for metres := 1.0; len(out) > maxVertices && metres <= borderSlack; metres *= 2 {
+	for metres := 1.0; len(out) > MaxVertices && metres <= borderSlack; metres *= 2 {
 		out = simplified(out, metres)
 	}
 	return out
 }
 
-// simplified removes points from a closed ring that are within so many metres of the simplified line (Douglas and
-// Peucker 1973). A ring that would cross itself is returned unchanged.
+// simplified is Thinned, but returns a ring unchanged that would collapse or cross itself.
 func simplified(ring []Point, metres float64) []Point {
+	out := Thinned(ring, metres)
+	if _, _, cross := Crossing(out); len(out) < 4 || cross {
+		return ring
+	}
+	return out
+}
+
+// Thinned removes points from a closed ring that are within so many metres of the remaining line (Douglas and Peucker
+// 1973). The result may cross itself.
+func Thinned(ring []Point, metres float64) []Point {
 	if len(ring) < 5 {
 		return ring
 	}
-	far := 0
+	far, farthest := 0, 0.0
 	for k, p := range ring {
-		if p.Distance(ring[0]) > ring[far].Distance(ring[0]) {
-			far = k
+		if d := p.Distance(ring[0]); d > farthest {
+			far, farthest = k, d
 		}
 	}
 	keep := make([]bool, len(ring))
@@ -110,9 +119,6 @@ func simplified(ring []Point, metres float64) []Point {
 		if keep[k] {
 			out = append(out, p)
 		}
-	}
-	if _, _, cross := crossing(out); len(out) < 4 || cross {
-		return ring
 	}
 	return out
 }

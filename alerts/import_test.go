@@ -80,7 +80,7 @@ func TestOutlinesAreMadeFit(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if kept := got.Areas[1].Outline[0][0]; len(kept) > maxVertices || len(kept) < 50 {
+	if kept := got.Areas[1].Outline[0][0]; len(kept) > MaxVertices || len(kept) < 50 {
 		t.Errorf("%d points are kept", len(kept))
 	}
 	written, err := got.GeoJSON()

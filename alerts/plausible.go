@@ -20,25 +20,25 @@ func (t *Territory) CheckPlausible(k *CountyReference) error {
 	var p problems
 	for i := range t.Areas {
 		a := &t.Areas[i]
-		where := fmt.Sprintf("feature %q (%s %s)", a.ID, a.Kind, a.Name)
 		if a.Centre != nil {
-			p.checkLocation(where, *a.Centre)
+			p.checkLocation(Textf("“%[3]s”", "feature %q (%s %s)", a.ID, a.Kind, a.Name), *a.Centre)
 		}
-		p.bad(len(a.Outline) == 0 && a.Centre != nil && a.Radius < leastRing, "%s: a radius of %v metres is too small: write 1000 for a kilometre", where, a.Radius)
+		p.inArea(len(a.Outline) == 0 && a.Centre != nil && a.Radius < leastRing, a,
+			"半径只有 %v 米，太小了：一公里请写 1000", "a radius of %v metres is too small: write 1000 for a kilometre", a.Radius)
 		if k != nil && k.Person != nil {
 			for _, who := range a.People {
-				p.bad(!k.Person(who), "%s: %s is not a person of the county: use the ids shown by hive people", where, who)
+				p.inArea(!k.Person(who), a, "负责人 %s 不是本县的人员，请从文件里去掉", "%s is not a person of the county: use the ids shown by hive people", who)
 			}
 		}
 	}
 	for _, l := range t.Landmarks {
-		p.checkLocation(fmt.Sprintf("landmark %s", l.Name), l.Point)
+		p.checkLocation(Textf("地标“%s”", "landmark %s", l.Name), l.Point)
 	}
 	if k != nil && len(p) == 0 {
 		p.checkDatum(t, k)
 	}
 	if len(p) > maxErrors {
-		p = append(p[:maxErrors:maxErrors], fmt.Errorf("and %d more", len(p)-maxErrors))
+		p = append(p[:maxErrors:maxErrors], Mistakef("另有 %d 处", "and %d more", len(p)-maxErrors))
 	}
 	if len(p) == 0 {
 		return nil
@@ -47,9 +47,14 @@ func (t *Territory) CheckPlausible(k *CountyReference) error {
 }
 
 // checkLocation refuses missing and swapped coordinates.
-func (p *problems) checkLocation(where string, at Point) {
-	p.bad(at == Point{}, "%s: it lies at 0, 0, in the Gulf of Guinea: its place is missing", where)
-	p.bad(!at.inChina() && Point{Lon: at.Lat, Lat: at.Lon}.inChina(), "%s: it lies at longitude %v, latitude %v: longitude comes first in GeoJSON; the two look swapped", where, at.Lon, at.Lat)
+func (p *problems) checkLocation(where Text, at Point) {
+	if at == (Point{}) {
+		*p = append(*p, Mistakef("%s：经纬度都是 0，位置没有填", "%s: it lies at 0, 0, in the Gulf of Guinea: its place is missing", where))
+	}
+	if !at.inChina() && (Point{Lon: at.Lat, Lat: at.Lon}).inChina() {
+		*p = append(*p, Mistakef("%s：经度 %v、纬度 %v，看来写反了，经度要写在前面",
+			"%s: it lies at longitude %v, latitude %v: longitude comes first in GeoJSON; the two look swapped", where, at.Lon, at.Lat))
+	}
 }
 
 // inChina uses a rough bounding box.
@@ -57,7 +62,8 @@ func (p Point) inChina() bool { return p.Lon > 73 && p.Lon < 136 && p.Lat > 3 &&
 
 // checkDatum detects a map in GCJ-02: more known places lie in their areas after the same shift.
 func (p *problems) checkDatum(t *Territory, k *CountyReference) {
-	here, there, first := 0, 0, ""
+	here, there := 0, 0
+	var first error
 	count := func(name string, at Point, a *Area) {
 		if a == nil || len(a.Outline) == 0 {
 			return
@@ -69,8 +75,9 @@ func (p *problems) checkDatum(t *Territory, k *CountyReference) {
 		if moved {
 			there++
 		}
-		if moved && !as && first == "" {
-			first = fmt.Sprintf("%s lies outside %s, by about 500 m, as in GCJ-02 coordinates: convert the map to WGS-84", name, a.Name)
+		if moved && !as && first == nil {
+			first = Mistakef("%s不在%s之内，偏了约 500 米，文件里像是高德地图的坐标",
+				"%s lies outside %s, by about 500 m, as in GCJ-02 coordinates: convert the map to WGS-84", name, a.Name)
 		}
 	}
 	for _, s := range k.Places {
@@ -83,7 +90,9 @@ func (p *problems) checkDatum(t *Territory, k *CountyReference) {
 			}
 		}
 	}
-	p.bad(there > here, "%s", first)
+	if there > here {
+		*p = append(*p, first)
+	}
 }
 
 // expectedArea returns the area of t in which a known place must lie: the one with the id of its present area, or one

@@ -233,6 +233,10 @@ func (b box) has(p Point) bool {
 	return p.Lon >= b.west && p.Lon <= b.east && p.Lat >= b.south && p.Lat <= b.north
 }
 
+func (b box) meets(c box) bool {
+	return b.west <= c.east && c.west <= b.east && b.south <= c.north && c.south <= b.north
+}
+
 func (b box) middle() Point { return Point{Lon: (b.west + b.east) / 2, Lat: (b.south + b.north) / 2} }
 
 // inRings reports whether a point is inside the outer ring and outside all holes. It treats degrees as a plane, which

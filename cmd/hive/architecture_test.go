@@ -67,6 +67,8 @@ var allowedImports = map[string][]string{
 	"node/internal/losses": {"alerts"},
 	"node/internal/phones": {"alerts", "cluster/gossip", "cluster/trust"},
 
+	"node/internal/territoryfile": {"alerts", "node/api", "node/internal/geofile", "node/textfile"},
+
 	"node/internal/certs/certstest": {"node/internal/config"},
 
 	"node/internal/promises": {},

@@ -57,8 +57,8 @@ var limitSources = map[string]string{
 
 	"rules or territory":      "alerts MaxConfig maxParts partBytes",
 	"roles of a county's own": "alerts maxRoleRows",
-	"areas of a territory":    "alerts maxAreas",
-	"an area's outline":       "alerts maxVertices maxRings",
+	"areas of a territory":    "alerts MaxAreas",
+	"an area's outline":       "alerts MaxVertices MaxRings",
 	"nesting of GeoJSON":      "alerts maxJSONDepth",
 	"a base map":              "alerts MaxMap",
 	"GeoJSON for a base map":  "node/basemap MaxSource",

@@ -43,6 +43,7 @@ var belowRooms = []string{
 	"node/notifiers/modem",
 	"node/notifiers/modem", "node/notifiers/ntfy", "node/notifiers/robot", "node/notifiers/speaker",
 	"node/internal/acme", "node/internal/losses", "node/internal/phones", "node/internal/submit/intake",
+	"node/internal/territoryfile",
 	"node/notifiers/speaker",
 }
 

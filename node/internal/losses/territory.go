@@ -39,16 +39,16 @@ func (x *comparison) area(old *alerts.Area) {
 		}
 		x.addIfFelt(Loss{
 			Kind: "workers", ID: old.ID, People: x.people(func(p Person) bool { return own(p) && !slices.Contains(now.People, p.ID) }),
-			What: alerts.Textf("这些人不再负责 %s（%s），不再最先得知那里的事", "these people are no longer responsible for %s (%s), and no longer hear first of what happens there", old.Name, old.ID),
-			Do:   alerts.Textf("把他们的编号写在该区域的 people 属性中", "list their ids in the area's property people"),
+			What: alerts.Textf("这些人不再负责%[1]s，不再最先得知那里的事", "these people are no longer responsible for %s (%s), and no longer hear first of what happens there", old.Name, old.ID),
+			Do:   alerts.Textf("保留该区域原有的负责人", "list their ids in the area's property people"),
 		})
 		return
 	}
 	l := Loss{
 		Kind: "area", ID: old.ID,
-		What: alerts.Textf("区域 %s（%s）被删除；限于该区域的角色将看不到那里的事件，那里的事件也不再归它的网格员",
+		What: alerts.Textf("区域“%[1]s”被删除；限于该区域的角色将看不到那里的事件，那里的事件也不再归它的网格员",
 			"the area %s (%s) disappears; roles that are limited to it no longer see its incidents, and these no longer belong to its grid workers", old.Name, old.ID),
-		Do: alerts.Textf("保留该区域，或更改后立即给这些人别的区域（hive people）", "keep the area, or give these people another one right after the change (hive people)"),
+		Do: alerts.Textf("保留该区域，或更改后立即在“人员”里给这些人别的区域", "keep the area, or give these people another one right after the change (hive people)"),
 	}
 	var kept []alerts.PersonID
 	if now := x.successor(old); now != nil {
@@ -97,9 +97,9 @@ func (x *comparison) bounds() {
 	for _, id := range slices.Sorted(maps.Keys(left)) {
 		x.addIfFelt(Loss{
 			Kind: "bounds", ID: id, People: x.holders(func(g alerts.Grant) bool { return g.Area == id }),
-			What: alerts.Textf("%s（%s）不再包含 %s；限于该区域的角色将看不到那里的事件", "%s (%s) no longer contains %s; roles that are limited to it no longer see the incidents there",
+			What: alerts.Textf("%[1]s不再包含 %[3]s；限于该区域的角色将看不到那里的事件", "%s (%s) no longer contains %s; roles that are limited to it no longer see the incidents there",
 				x.Territory.Area(id).Name, id, shorten(left[id], 10)),
-			Do: alerts.Textf("检查 parent 属性；确属调整的，可另给这些人该区域", "check the property parent; if the move is meant, these people can be given that area as well"),
+			Do: alerts.Textf("请核对它们属于哪里；确属调整的，可另给这些人该区域", "check the property parent; if the move is meant, these people can be given that area as well"),
 		})
 	}
 }
@@ -126,7 +126,7 @@ func (x *comparison) townships() {
 			x.add(Loss{
 				Kind: "township", ID: old.ID,
 				What: alerts.Textf("不再有名为 %s 的乡镇，但这些片区和站点按名称归属于它：%s", "no township is called %s any more, but these cells and stations belong to it by that name: %s", old.Name, shorten(users, 10)),
-				Do:   alerts.Textf("保留原名称，或更改后把新名称分给片区（hive cells）", "keep the name, or give the new one to its cell after the change (hive cells)"),
+				Do:   alerts.Textf("保留原名称，或更改后把新名称分给片区", "keep the name, or give the new one to its cell after the change (hive cells)"),
 			})
 		}
 	}
@@ -149,7 +149,7 @@ func (x *comparison) stations() {
 		x.add(Loss{
 			Kind: "station", ID: strings.Join(outside, ","),
 			What: alerts.Textf("这些站点将不在任何村或网格内，在那里上报的事不归任何网格员：%s", "these stations will stand in no village or grid, so what is reported there belongs to no grid worker: %s", shorten(outside, 30)),
-			Do:   alerts.Textf("把它们所在的网格加入文件；导入会替换整个辖区", "add their grids to the file: an import replaces the whole territory"),
+			Do:   alerts.Textf("把它们所在的村加入文件，或保留其余区域", "add their villages to the file, or keep the other areas"),
 		})
 	}
 }
@@ -163,7 +163,7 @@ func (x *comparison) rounds() {
 			x.add(Loss{
 				Kind: "round", ID: round.ID,
 				What: alerts.Textf("巡查 %s 不再发起：辖区中没有网格 %s", "the round %s is no longer raised: the territory has no grid %s", round.ID, round.Grid),
-				Do:   alerts.Textf("保留该网格，或在规则的 rounds 中改用别的网格", "keep the grid, or name another one under rounds in the rules"),
+				Do:   alerts.Textf("保留该网格，或在“规则”里让这项巡查改用别的网格", "keep the grid, or name another one under rounds in the rules"),
 			})
 		}
 	}
