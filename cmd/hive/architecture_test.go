@@ -64,6 +64,8 @@ var allowedImports = map[string][]string{
 	"node/notifiers/modem/modemsim": {},
 	"node/internal/demophone":       {"alerts", "node/api", "node/notifiers/modem/modemsim"},
 
+	"node/internal/geofile": {"alerts", "node/textfile"},
+
 	"node/internal/losses": {"alerts"},
 	"node/internal/phones": {"alerts", "cluster/gossip", "cluster/trust"},
 

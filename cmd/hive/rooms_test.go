@@ -42,7 +42,7 @@ var belowRooms = []string{
 	"node/access", "node/basemap", "node/basemap/pmtiles", "node/basemap/roads", "node/history", "node/notifiers", "node/notifiers/ntfy", "node/notifiers/robot", "node/sheet", "node/textfile",
 	"node/notifiers/modem",
 	"node/notifiers/modem", "node/notifiers/ntfy", "node/notifiers/robot", "node/notifiers/speaker",
-	"node/internal/acme", "node/internal/losses", "node/internal/phones", "node/internal/submit/intake",
+	"node/internal/acme", "node/internal/geofile", "node/internal/losses", "node/internal/phones", "node/internal/submit/intake",
 	"node/internal/territoryfile",
 	"node/notifiers/speaker",
 }
