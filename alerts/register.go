@@ -39,6 +39,8 @@ type Contacts struct {
 	Station StationID `cbor:"1,keyasint"`
 	Salt    []byte    `cbor:"2,keyasint"`
 	People  []Contact `cbor:"3,keyasint,omitempty"`
+
+	Edits []RegisterEdit `cbor:"4,keyasint,omitempty"` // oldest first; an older post that changes the register leaves them out
 }
 
 // Contact is a person's name and phone number.

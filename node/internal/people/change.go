@@ -161,6 +161,7 @@ func (r *Registry) changeRegister(ctx context.Context, g Governor, by alerts.Sub
 	if err := now.checkLifelines(next, changes); err != nil {
 		return api.Submitted{}, err
 	}
+	next.noteEdit(now.registers[home], version, changes, now.endings)
 	set := &alerts.RegisterSet{Station: home, Version: version, Lifts: lifts}
 	if err := r.keepsAdminLocked(changes, *next, *set); err != nil {
 		return api.Submitted{}, err
@@ -215,7 +216,7 @@ func (r *register) unchangedParts(before *register, version uint64) map[document
 	}
 	return map[documents.Part]bool{
 		documents.Register: reflect.DeepEqual(r.members.People, before.members.People),
-		documents.Contacts: reflect.DeepEqual(r.contacts.People, before.contacts.People),
+		documents.Contacts: reflect.DeepEqual(r.contacts.People, before.contacts.People) && reflect.DeepEqual(r.contacts.Edits, before.contacts.Edits),
 		documents.Secrets:  reflect.DeepEqual(r.secrets.People, before.secrets.People),
 	}
 }

@@ -136,11 +136,15 @@ func TestAPartThatStaysTheSameIsNotSentAgain(t *testing.T) {
 		if is.Version != 2 || is.Register != was.Register || is.Contacts != was.Contacts || is.Secrets == was.Secrets {
 			p.t.Errorf("a new login made it %+v of %+v", is, was)
 		}
-		last := p.change(api.PersonChange{ID: "vol-lin", Grants: granting(alerts.Informant)})
-		if last.Version != 3 || last.Register == is.Register || last.Contacts != is.Contacts || last.Secrets != is.Secrets {
-			p.t.Errorf("a new role made it %+v of %+v", last, is)
+		role := p.change(api.PersonChange{ID: "vol-lin", Grants: granting(alerts.Informant)}) // the contacts note the edit; only posts hold them
+		if role.Version != 3 || role.Register == is.Register || role.Secrets != is.Secrets {
+			p.t.Errorf("a new role made it %+v of %+v", role, is)
 		}
-		if reg := p.current.Load().registers[roomtest.Box]; !reg.complete || reg.set.Version != 3 {
+		last := p.change(api.PersonChange{ID: "vol-lin", Phone: new("13800000003")})
+		if last.Version != 4 || last.Register != role.Register || last.Contacts == role.Contacts || last.Secrets != role.Secrets {
+			p.t.Errorf("a new number made it %+v of %+v", last, role)
+		}
+		if reg := p.current.Load().registers[roomtest.Box]; !reg.complete || reg.set.Version != 4 {
 			p.t.Errorf("version %d is in use, complete: %v", reg.set.Version, reg.complete)
 		}
 	})
