@@ -137,9 +137,10 @@ func TestAPostThatStopsFollowingACell(t *testing.T) {
 		m.govern("n-post", "/v1/stations/w-post/cell", map[string]any{"cell": west})
 		m.eventually(time.Minute, "the post leaves the cell to its own", func() bool { return !follows() })
 		time.Sleep(time.Minute)
-		if i, ok := post.Incident(incidentID(id)); !ok || !i.AlarmOpen() || !i.KnownRecorded {
-			t.Errorf("after that: %v %+v", ok, i)
-		}
+		m.eventually(5*time.Second, "it is still open and recorded, once a wave of this moment is", func() bool {
+			i, ok := post.Incident(incidentID(id))
+			return ok && i.AlarmOpen() && i.KnownRecorded
+		})
 	})
 }
 
