@@ -89,8 +89,14 @@ func (c *Peer) mapHolders(h alerts.Hash) []mapfile.Peer {
 const maxMapAsked = 8
 
 // SweepMaps deletes old maps, except the one in force and those that a pending decision names.
-func (c *Peer) SweepMaps(inForce alerts.Hash) error {
-	keep := map[alerts.Hash]bool{inForce: true}
+func (c *Peer) SweepMaps(inForce alerts.Hash) error { return c.SweepMapsExcept(inForce) }
+
+// SweepMapsExcept deletes old maps, except the given ones and those that a pending decision names.
+func (c *Peer) SweepMapsExcept(wanted ...alerts.Hash) error {
+	keep := map[alerts.Hash]bool{}
+	for _, h := range wanted {
+		keep[h] = true
+	}
 	for _, e := range c.set.OfIncident(c.cfg.Home.ID, alerts.DirectoryID) {
 		if b, ok := e.Body.(*alerts.MapSet); ok {
 			keep[b.SHA256] = true

@@ -85,7 +85,7 @@ func (m *mesh) hasMap(at string, id alerts.Hash) bool {
 }
 
 // TestABaseMapReachesEveryStation: one that was off gets it later, one whose copy decays gets the piece again, and a
-// replaced map is deleted everywhere.
+// map is deleted once two others have followed.
 func TestABaseMapReachesEveryStation(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
 		m.stop(zhangyong)
@@ -147,9 +147,9 @@ func TestABaseMapReachesEveryStation(t *testing.T) {
 		for _, s := range allStations {
 			m.eventually(time.Minute, "no map is in force at "+s, func() bool { return m.baseMap(s) == nil })
 		}
-		m.eventually(3*cluster.KeepUnusedMap, "no map is left on a disk", func() bool {
+		m.eventually(3*cluster.KeepUnusedMap, "only the previous map is left on a disk", func() bool {
 			left, _ := filepath.Glob(filepath.Join(m.configs[xinzhuang].Dir, "map", "*.pmtiles"))
-			return len(left) == 0
+			return len(left) == 1 && strings.Contains(left[0], second.ID.String())
 		})
 	})
 }

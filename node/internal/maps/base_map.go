@@ -82,6 +82,9 @@ func (m *Keeper) ensureMap(ctx context.Context) time.Duration {
 	if until := time.Until(m.nextCheck); whole && until > 0 {
 		return min(until, cluster.KeepUnusedMap)
 	}
+	if !whole {
+		m.sweep() // makes room
+	}
 	got, err := m.fetch(ctx, now.MapSet)
 	if err != nil {
 		return m.retryAfter(ctx, now, err)
@@ -100,9 +103,7 @@ func (m *Keeper) ensureMap(ctx context.Context) time.Duration {
 func (m *Keeper) mapInPlace(now alerts.MapVersion) {
 	h := now.SHA256
 	m.fault.Store(nil)
-	if err := m.peer.SweepMaps(h); err != nil {
-		m.log.Warn("old base map not deleted", zap.Error(err))
-	}
+	m.sweep()
 	// The same file may be put in force again with another datum, which moves every pin.
 	if m.announced.SHA256 == h && m.announced.Datum == now.Datum && m.announced.Credit == now.Credit {
 		return
@@ -110,6 +111,23 @@ func (m *Keeper) mapInPlace(now alerts.MapVersion) {
 	m.announced = now
 	m.peer.AnnounceMap(h)
 	m.view.QueueChange(api.Change{ConfigChanged: true})
+}
+
+// sweep deletes all maps but the one in force, the one that screens draw until that has arrived, and the previous one. That
+// one gives way on a disk that is nearly full.
+func (m *Keeper) sweep() {
+	d := m.peer.Directory()
+	now, _ := d.BaseMap()
+	keep := []alerts.Hash{now.SHA256}
+	if drawn := m.mapHere(); drawn != nil {
+		keep = append(keep, drawn.ID)
+	}
+	if before := previous(d); m.peer.Maps().Room(before.Bytes) == nil {
+		keep = append(keep, before.SHA256)
+	}
+	if err := m.peer.SweepMapsExcept(keep...); err != nil {
+		m.log.Warn("old base map not deleted", zap.Error(err))
+	}
 }
 
 func (m *Keeper) fetch(ctx context.Context, s alerts.MapSet) (int, error) {

@@ -30,7 +30,7 @@ type Peer interface {
 	Members() []gossip.Member
 	Maps() *mapfile.Store
 	FetchMap(context.Context, mapfile.Name) (pieces int, err error)
-	SweepMaps(keep alerts.Hash) error
+	SweepMapsExcept(keep ...alerts.Hash) error
 	AnnounceMap(alerts.Hash)
 }
 

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/cluster"
 	"hivemesh/cluster/disk"
 	"hivemesh/cluster/mapfile"
 	"hivemesh/node/api"
@@ -40,8 +41,15 @@ func start(t *testing.T) *station {
 	return s
 }
 
-func (s *station) Maps() *mapfile.Store      { return s.store }
-func (*station) SweepMaps(alerts.Hash) error { return nil }
+func (s *station) Maps() *mapfile.Store { return s.store }
+
+func (s *station) SweepMapsExcept(wanted ...alerts.Hash) error {
+	keep := map[alerts.Hash]bool{}
+	for _, h := range wanted {
+		keep[h] = true
+	}
+	return s.store.Sweep(keep, time.Now().Add(-cluster.KeepUnusedMap))
+}
 
 func (s *station) AnnounceMap(h alerts.Hash) {
 	s.mu.Lock()
