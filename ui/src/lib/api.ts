@@ -100,6 +100,8 @@ export type DeliveryStatus = DeliveryRow;
 export type { Coded, Forecast };
 /** How a person's telephone is rung, when it is not, and a new push address. */
 export type { BellView, NewPushAddressResponse as PushAddresses, RestView as Rest } from './api.gen';
+/** What a change takes away. */
+export type { Loss } from './api.gen';
 export type { Route, SilenceMap, SilentSpot, TestResponse as TestSheet } from './api.gen';
 /** Types for the history page. */
 export type { Figures, Grouping, HistoryIncident, HistoryResponse as HistoryPage, HistoryStep, HistoryStepsResponse as HistorySteps, Report, Spread } from './api.gen';

@@ -1,4 +1,5 @@
 import { command } from './en/command';
+import { enChanges } from './en/changes';
 import { enBell } from './en/bell';
 import { enSpeaker } from './en/speaker';
 import { month } from './en/month';
@@ -24,6 +25,7 @@ import { dispatch } from './en/dispatch';
 
 export const en: Record<keyof typeof zh, string> = {
   ...month,
+  ...enChanges,
   ...enBell,
   ...enSpeaker,
   ...notice,

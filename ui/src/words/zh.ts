@@ -1,4 +1,5 @@
 import { command } from './zh/command';
+import { zhChanges } from './zh/changes';
 import { zhBell } from './zh/bell';
 import { zhSpeaker } from './zh/speaker';
 import { month } from './zh/month';
@@ -24,6 +25,7 @@ import { zhPeople } from './zh/people';
 // The Chinese texts of the screens, the default language. {name} marks a value to fill in.
 export const zh = {
   ...month,
+  ...zhChanges,
   ...zhBell,
   ...zhSpeaker,
   ...notice,

@@ -8,7 +8,7 @@
   import { roleWords } from '../../words/roles.svelte';
   import { say } from '../../words/words.svelte';
   import OutcomeBar from './OutcomeBar.svelte';
-  import { type Part, parts, people } from './parts';
+  import { addressOf, type Part, partOf, parts, people } from './parts';
   import PersonSheet from './PersonSheet.svelte';
   import { byStation, found, maxShown, Registry } from './registry.svelte';
 
@@ -22,7 +22,7 @@
   let chosenID = $state<string>();
   let trouble = $state('');
   let ready = $state(false);
-  let part = $state.raw<Part>(people);
+  let part = $state.raw(partOf(location.hash));
 
   const words = (m: Member): string => `${roleWords(m.roles)} ${registry.stationName(m.home)}`;
   const all = $derived(found(registry.people, search, station, words));
@@ -41,6 +41,11 @@
     }
   }
 
+  function open(p: Part): void {
+    part = p;
+    history.replaceState(null, '', addressOf(p)); // a reload stays at this tab
+  }
+
   function leave(): void {
     // A tab that a desk has opened shares the desk's session: close the tab instead of signing out.
     if (window.opener) window.close();
@@ -52,14 +57,14 @@
   <header>
     <h1>{say(part.title)}</h1>
     <span class="quiet">{session.person?.name}</span>
+    <PageButtons />
+    <button type="button" class="plain leave" onclick={leave}>{say('app.leave')}</button>
     <nav>
       {#each parts as p (p.tab)}
-        <button type="button" class="plain" aria-pressed={p === part} onclick={() => (part = p)}>{say(p.tab)}</button>
+        <button type="button" class="plain" aria-pressed={p === part} onclick={() => open(p)}>{say(p.tab)}</button>
       {/each}
       <a href="/codes" target="_blank" rel="noopener">{say('codes.title')}</a>
     </nav>
-    <PageButtons />
-    <button type="button" class="plain leave" onclick={leave}>{say('app.leave')}</button>
   </header>
   {#if trouble}
     <p role="alert" class="notice">{trouble} <button type="button" onclick={load}>{say('signin.retry')}</button></p>
@@ -132,6 +137,18 @@
   h1 {
     margin-right: auto;
     font-size: 1.35em;
+  }
+  nav {
+    display: flex;
+    flex: 1 0 100%;
+    flex-wrap: wrap;
+    align-items: center;
+    margin-left: -10px;
+    border-bottom: 1px solid var(--line);
+  }
+  nav button,
+  nav a {
+    padding: 8px 10px;
   }
   nav button[aria-pressed='true'] {
     box-shadow: inset 0 -3px var(--act);

@@ -18,3 +18,8 @@ export const parts: Part[] = [
   { tab: 'basemap.map', title: 'basemap.has', load: () => import('./MapPart.svelte') },
   { tab: 'speaker.tab', title: 'speaker.title', load: () => import('./SpeakerPart.svelte') },
 ];
+
+/** The fragment of the page's address that names a tab. */
+export const addressOf = (p: Part): string => `#${p.tab}`;
+
+export const partOf = (fragment: string): Part => parts.find((p) => addressOf(p) === fragment) ?? people;
