@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"regexp"
+	"strings"
 	"time"
 	"unicode/utf8"
 )
@@ -36,6 +37,16 @@ type problems []error
 func (p *problems) bad(wrong bool, format string, a ...any) {
 	if wrong {
 		*p = append(*p, fmt.Errorf(format, a...))
+	}
+}
+
+// refuse is bad for a mistake that the form of the rules can produce. The format begins with the place in the YAML and a colon,
+// and zh says the rest in Chinese.
+func (p *problems) refuse(wrong bool, zh, format string, a ...any) {
+	if wrong {
+		en := fmt.Sprintf(format, a...)
+		where, _, _ := strings.Cut(en, ": ")
+		*p = append(*p, &Mistake{Text: Text{Zh: where + "：" + zh, En: en}})
 	}
 }
 

@@ -20,7 +20,8 @@ func (r *Rules) NeedsFormatAttachments() bool {
 // Check refuses rules that a station cannot use or that would break a safety guarantee. Each error names its row.
 func (r *Rules) Check() error {
 	var p problems
-	p.bad(len(r.Categories) == 0, "categories: the table is empty")
+	p.refuse(len(r.Categories) == 0, "至少要保留一个类别",
+		"categories: the table is empty")
 	for id, c := range r.Categories {
 		p.category(id, c)
 		p.village(r, id, c)
@@ -66,7 +67,8 @@ func (r *Rules) CheckPlausible() error {
 	var p problems
 	for id, c := range r.Categories {
 		for _, ring := range c.Rings {
-			p.bad(ring < leastRing, "categories.%s.rings: rings are metres, and %v reaches nobody; write 1000 for a kilometre", id, ring)
+			p.refuse(ring < leastRing, "范围的单位是米，不到 50 米叫不到任何人",
+				"categories.%s.rings: rings are metres, and %v reaches nobody; write 1000 for a kilometre", id, ring)
 		}
 	}
 	slices.SortFunc(p, func(a, b error) int { return cmp.Compare(a.Error(), b.Error()) })
@@ -75,11 +77,14 @@ func (r *Rules) CheckPlausible() error {
 
 func (p *problems) category(id string, c Category) {
 	p.text("categories."+id, id, maxID)
-	p.bad(c.Name.Zh == "" || c.Name.En == "", "categories.%s.name: give zh and en", id)
+	p.refuse(c.Name.Zh == "" || c.Name.En == "", "请填写中文和英文名称",
+		"categories.%s.name: give zh and en", id)
 	p.bad(!c.Grade.Valid(), "categories.%s.grade: %d is not 1 to 4", id, c.Grade)
 	p.bad(c.Wanted < 0 || c.Wanted > maxWanted, "categories.%s.wanted: %d is not within 0 to %d", id, c.Wanted, maxWanted)
-	p.bad(len(c.Rings) > 0 && len(c.Wakes) == 0, "categories.%s.wakes: the alarm would call nobody", id)
-	p.bad(len(c.Rings) > 0 && c.Card.What == "", "categories.%s.card.what: an alarm needs a clue card", id)
+	p.refuse(len(c.Rings) > 0 && len(c.Wakes) == 0, "有告警范围，却不叫醒任何人。请至少选一种人员",
+		"categories.%s.wakes: the alarm would call nobody", id)
+	p.refuse(len(c.Rings) > 0 && c.Card.What == "", "会告警的类别必须写明发生了什么",
+		"categories.%s.card.what: an alarm needs a clue card", id)
 	for k, ring := range c.Rings {
 		p.bad(!within(ring, 1, CountyRing), "categories.%s.rings: %v is not within 1 to %v metres", id, ring, float64(CountyRing))
 		p.bad(k > 0 && ring <= c.Rings[k-1], "categories.%s.rings: each must be wider than the one before", id)
@@ -88,7 +93,8 @@ func (p *problems) category(id string, c Category) {
 	p.test(id, c)
 	p.template("categories."+id, c.Template)
 	for _, q := range c.Asks {
-		p.bad(q.Public && !c.Describes(), "categories.%s.asks.%s.public: alarms of the category do not call the public, so nobody would see the answer", id, q.ID)
+		p.refuse(q.Public && !c.Describes(), "这个类别上报时的回答要给赶来的群众看，所以必须保留告警范围，也不能只由警方处置",
+			"categories.%s.asks.%s.public: alarms of the category do not call the public, so nobody would see the answer", id, q.ID)
 	}
 	for at, card := range map[string]Card{"card": c.Card, "card_en": c.CardEn} {
 		p.text("categories."+id+"."+at+".what", card.What, maxLine)

@@ -125,8 +125,10 @@ func (p *problems) test(id string, c Category) {
 	if !c.Test {
 		return
 	}
-	p.bad(len(c.Rings) == 0, "categories.%s.rings: a communication test needs an alarm", id)
-	p.bad(c.Grade < Grade3, "categories.%s.grade: alarms of grade 1 and 2 call people again and by name; give a communication test 3 or 4", id)
+	p.refuse(len(c.Rings) == 0, "通信测试必须有告警范围",
+		"categories.%s.rings: a communication test needs an alarm", id)
+	p.refuse(c.Grade < Grade3, "通信测试只能是三级或四级：一、二级告警会反复点名呼叫",
+		"categories.%s.grade: alarms of grade 1 and 2 call people again and by name; give a communication test 3 or 4", id)
 	p.bad(len(c.Codes) == 0 || len(c.Codes[0].Needs) > 0, "categories.%s.codes: a communication test ends by itself with the first one, which may need no step", id)
 	p.bad(len(c.Evidence) > 0 || slices.ContainsFunc(c.Steps, func(s StepRow) bool { return s.Needed }), "categories.%s: a communication test ends by itself, and can need no step and no evidence", id)
 }

@@ -10,8 +10,10 @@ func (p *problems) controller(c *Controller) {
 	if c == nil {
 		return
 	}
-	p.bad(c.Name.Zh == "" || c.Name.En == "", "controller.name: give zh and en")
-	p.bad(c.Contact == "", "controller.contact: give the telephone number or address at which people reach the controller")
+	p.refuse(c.Name.Zh == "" || c.Name.En == "", "请填写单位的中文和英文名称",
+		"controller.name: give zh and en")
+	p.refuse(c.Contact == "", "请填写群众能联系到该单位的电话或地址",
+		"controller.contact: give the telephone number or address at which people reach the controller")
 	p.text("controller.name.zh", c.Name.Zh, maxLine)
 	p.text("controller.name.en", c.Name.En, maxLine)
 	p.text("controller.contact", c.Contact, maxLine)

@@ -97,7 +97,8 @@ func (r *Rules) Held(effective []Role) []Role {
 // roleRows refuses rows that cannot be used, and lists that name unknown roles: a misspelt one would silently never be called
 // or allowed anything.
 func (p *problems) roleRows(r *Rules) {
-	p.bad(len(r.Roles) > maxRoleRows, "roles: %d are listed, at most %d are taken", len(r.Roles), maxRoleRows)
+	p.refuse(len(r.Roles) > maxRoleRows, "部门和角色太多，请先删除不用的",
+		"roles: %d are listed, at most %d are taken", len(r.Roles), maxRoleRows)
 	for id, row := range r.Roles {
 		p.bad(id.Valid(), "roles.%s: this is a shipped role; choose another id", id)
 		p.bad(!id.WellFormed(), "roles.%.60s: write the id in small letters, digits and _, at most 40", id)
@@ -110,12 +111,14 @@ func (p *problems) roleRows(r *Rules) {
 	r.roleLists(func(where string, list []Role) {
 		for _, role := range list {
 			if _, ok := r.ShippedRole(role); !ok {
-				p.bad(true, "%s: there is no role %q; there are %s", where, role, join(r.KnownRoles()))
+				p.refuse(true, "这里还用到一个已删除或不存在的部门或角色。请取消勾选，或保留该部门",
+					"%s: there is no role %q; there are %s", where, role, join(r.KnownRoles()))
 			}
 		}
 	})
 	for id, c := range r.Categories {
-		p.bad(c.Sealed && hasAnyRole(r.shippedRoles(c.Wakes), publicRoles), "categories.%s.wakes: a sealed matter calls the public side", id)
+		p.refuse(c.Sealed && hasAnyRole(r.shippedRoles(c.Wakes), publicRoles), "保密类别不能叫醒群众一方的人员",
+			"categories.%s.wakes: a sealed matter calls the public side", id)
 	}
 }
 

@@ -92,10 +92,13 @@ func (p *problems) whoGoes(r *Rules, at string, round Round) {
 	p.text(at+".roster", string(round.Roster), maxID)
 	for _, role := range round.Turn {
 		_, known := r.ShippedRole(role)
-		p.bad(!known, "%s.turn: there is no role %q", at, role)
-		p.bad(known && !r.MayBeAssigned(round.Category, r.countsAs(role)), "%s.turn: %s may not handle %s; there are %s", at, role, round.Category, join(r.HandlerRoles(round.Category)))
+		p.refuse(!known, "其中有已删除的部门或角色，请取消勾选",
+			"%s.turn: there is no role %q", at, role)
+		p.refuse(known && !r.MayBeAssigned(round.Category, r.countsAs(role)), "其中有人员不能办理所选类别，请取消勾选",
+			"%s.turn: %s may not handle %s; there are %s", at, role, round.Category, join(r.HandlerRoles(round.Category)))
 	}
-	p.bad(round.NamesWhoGoes() && r.Categories[round.Category].Test, "%s: a communication test calls everybody; leave out roster and turn", at)
+	p.refuse(round.NamesWhoGoes() && r.Categories[round.Category].Test, "通信测试会通知所有人，不用指定由谁去",
+		"%s: a communication test calls everybody; leave out roster and turn", at)
 }
 
 // Describe says when a round comes and who goes, in a line.

@@ -49,7 +49,8 @@ func (p *problems) tallies(r *Rules) {
 			p.bad(!known, "%s.categories: there is no category %.40q", at, id)
 		}
 		for _, code := range slices.Concat(t.Codes, t.Except) {
-			p.bad(!r.hasCode(t.Categories, code), "%s: none of its categories can be resolved with %.40q", at, code)
+			p.refuse(!r.hasCode(t.Categories, code), "统计项目要用到的办结结果已不属于任何类别。请保留有这个结果的类别",
+				"%s: none of its categories can be resolved with %.40q", at, code)
 		}
 	}
 }

@@ -179,5 +179,6 @@ func (p *problems) village(r *Rules, id string, c Category) {
 		all += c.Village[0].Within
 	}
 	limit := r.VillageTime(c)
-	p.bad(limit > 0 && all >= limit, "%s: the tiers before the last take %v, but what nobody takes goes to the township after %v, the clock answer: shorten within, or lengthen the clock", at, all, limit)
+	p.refuse(limit > 0 && all >= limit, "这个类别先在村里逐级通知，所需时间已超过应答时限。请加长本类别或所属级别的应答时限",
+		"%s: the tiers before the last take %v, but what nobody takes goes to the township after %v, the clock answer: shorten within, or lengthen the clock", at, all, limit)
 }

@@ -61,7 +61,7 @@ var publicRoutes = []string{
 var invitedRoutes = []string{"/v1/held", "/v1/enrolments/look"}
 
 // previewRoutes are the POSTs that say which incidents a new text would affect, with the route that has the present one.
-var previewRoutes = map[string]string{"/v1/rules/check": "/v1/rules/text", "/v1/territory/check": "/v1/territory"}
+var previewRoutes = map[string]string{"/v1/rules/check": "/v1/rules/text", "/v1/rules/form": "/v1/rules/text", "/v1/territory/check": "/v1/territory"}
 
 // unansweredRoutes refuse everybody in this story, which has no map, recorded phrase, security key or communication test.
 var unansweredRoutes = []string{"/v1/incidents/{id}/test", "/v1/incidents/{id}/test.csv", "/v1/map/{id}", "/v1/people/{person}/key", "/v1/phrases/{phrase}"}

@@ -54,7 +54,8 @@ var allowedImports = map[string][]string{
 	"node/api":              {"alerts", "node/basemap", "node/internal/losses"},
 	"node/client":           {"alerts", "node/api"},
 	"node/web": {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/roads", "node/internal/losses", "node/internal/submit/intake", "node/sheet", "node/textfile",
-		"node/notifiers/ntfy", "node/web/internal/disclose", "node/web/internal/live", "node/web/internal/session", "node/web/internal/strict"},
+		"node/notifiers/ntfy", "node/web/internal/disclose", "node/web/internal/live", "node/web/internal/session", "node/web/internal/strict",
+		"node/internal/rulesform"},
 	"node": slices.Concat(rooms, belowRooms, []string{"node/internal/demophone", "node/web", "ui"}),
 
 	"node/internal/acme":          {"cluster/disk", "node/textfile"},
@@ -70,6 +71,8 @@ var allowedImports = map[string][]string{
 	"node/internal/phones": {"alerts", "cluster/gossip", "cluster/trust"},
 
 	"node/internal/territoryfile": {"alerts", "node/api", "node/internal/geofile", "node/textfile"},
+	"node/internal/rulesform":     {"alerts", "node/api", "node/internal/yamledit", "node/textfile"},
+	"node/internal/yamledit":      {},
 
 	"node/internal/certs/certstest": {"node/internal/config"},
 

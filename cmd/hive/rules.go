@@ -19,6 +19,8 @@ type rulesCmd struct {
 	Check rulesCheckCmd `cmd:"" help:"Check a file of rules, without a station."`
 	Set   rulesSetCmd   `cmd:"" help:"Put a file of rules in force in the whole county."`
 
+	Change  rulesChangeCmd  `cmd:"" help:"Change single values of the rules in force, as the form in /admin does."`
+	Hear    rulesHearCmd    `cmd:"" help:"Say who would hear an alarm that is raised at a place now."`
 	Explain rulesExplainCmd `cmd:"" help:"Say who holds what people write, for how long, and what each role sees."`
 }
 
@@ -86,7 +88,7 @@ func (c rulesCheckCmd) Run(to console) error {
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(to.out, "%s: in order; %d categories, changed from version %d\n", c.File, len(r.Categories), r.Version)
+	fmt.Fprintln(to.out, say("%s：没有错误；%d 个类别，根据第 %d 版修改", "%s: in order; %d categories, changed from version %d", c.File, len(r.Categories), r.Version))
 	return nil
 }
 
@@ -109,6 +111,9 @@ func readRules(file string) (*alerts.Rules, string, error) {
 	if err != nil {
 		return nil, "", err
 	}
+	if err := textfile.CheckWideCommas(text); err != nil {
+		return nil, "", fmt.Errorf("%s: %w", file, err)
+	}
 	r, err := node.LoadRules(file)
 	if err != nil {
 		return nil, "", err
@@ -130,6 +135,10 @@ func (b sessionFlags) setConfigPart(ctx context.Context, to console, f lossFlags
 	if err != nil {
 		return err
 	}
+	return postConfigPart(ctx, to, at, f, path, text, done)
+}
+
+func postConfigPart(ctx context.Context, to console, at *remote, f lossFlags, path, text, done string) error {
 	var t api.Submitted
 	form := api.SetConfigRequest{ID: uuid.NewString(), Text: text}
 	post := func() error { // with a deadline of its own: the admin may read for long
@@ -137,7 +146,7 @@ func (b sessionFlags) setConfigPart(ctx context.Context, to console, f lossFlags
 		defer cancel()
 		return at.post(ctx, path, form, &t)
 	}
-	err = post()
+	err := post()
 	if p := (*api.Problem)(nil); errors.As(err, &p) && p.Code == api.CodeTakesAway {
 		if err := f.accept(to, p.Losses); err != nil {
 			return err
@@ -149,9 +158,11 @@ func (b sessionFlags) setConfigPart(ctx context.Context, to console, f lossFlags
 		return explainStale(err)
 	}
 	if !t.Kept.Recorded {
-		return fmt.Errorf("not recorded within %s: the home cell may have no leader in reach. The change is kept and takes effect once it is recorded", recordTimeout)
+		return alerts.Mistakef("%s 内未能记入县记录，本站可能与其他站点断开了。更改已保留，记入后自动生效",
+			"not recorded within %s: the home cell may have no leader in reach. The change is kept and takes effect once it is recorded", recordTimeout)
 	}
-	fmt.Fprintf(to.out, "%s: in force, on the record as entry %d; each station applies it once it has that entry.\n", done, t.Kept.Index)
+	fmt.Fprintln(to.out, say("%s：已生效（县记录第 %d 条），各站点收到后即按此执行。",
+		"%s: in force, on the record as entry %d; each station applies it once it has that entry.", done, t.Kept.Index))
 	return nil
 }
 

@@ -106,6 +106,7 @@ func New(cfg Config) *Server {
 		newHistoryServer(p), newBoardServer(p), newDutyServer(p), newSilenceServer(p), newSocketServer(p), newPageServer(p),
 		demoPhoneServer{cfg.DemoPhones, cfg.Demo},
 		newPhraseServer(p),
+		newRulesFormServer(p),
 		newDocServer(p), // last: it describes the routes before it
 	} {
 		subject.routes(s.router)

@@ -82,7 +82,7 @@ func (s *silenceServer) silence(ctx context.Context, c *call, in *silenceInput) 
 		return nil, intake.UnknownCategory(s.county.Rules(), in.Category).At("query.category")
 	}
 	s.watchBriefly()
-	s.awaitPresence(ctx)
+	awaitPresence(ctx, s.members, s.responders)
 	now := s.now()
 	s.silenceCache.mu.Lock()
 	defer s.silenceCache.mu.Unlock()
@@ -109,22 +109,25 @@ func (s *silenceServer) silenceFor(who alerts.Subject, b SilenceMap) *silenceOut
 // asks.
 const silenceWait = 4 * time.Second
 
-// awaitPresence waits until every connected station has reported, at most silenceWait.
-func (s *silenceServer) awaitPresence(ctx context.Context) {
+// awaitPresence waits until every connected station has reported, at most silenceWait. It returns how many have not.
+func awaitPresence(ctx context.Context, members Members, responders Responders) int {
 	ctx, cancel := context.WithTimeout(ctx, silenceWait)
 	defer cancel()
 	look := time.NewTicker(silenceWait / 20)
 	defer look.Stop()
 	for {
-		said := s.responders.Presences()
-		if !slices.ContainsFunc(s.members.Stations(), func(st api.StationInfo) bool {
-			return st.Alive && !slices.ContainsFunc(said, func(p api.Presence) bool { return p.Station == st.ID })
-		}) {
-			return
+		said, missing := responders.Presences(), 0
+		for _, st := range members.Stations() {
+			if st.Alive && !slices.ContainsFunc(said, func(p api.Presence) bool { return p.Station == st.ID }) {
+				missing++
+			}
+		}
+		if missing == 0 {
+			return 0
 		}
 		select {
 		case <-ctx.Done():
-			return
+			return missing
 		case <-look.C:
 		}
 	}

@@ -165,6 +165,8 @@ func routeTable() map[string]routeRow {
 		"GET /v1/mesh":                      same("", signed),
 		"POST /v1/rules":                    same(`{"text":"x"}`, admins),
 		"POST /v1/rules/check":              same(`{"text":"x"}`, admins),
+		"POST /v1/rules/form":               same(`{}`, admins),
+		"POST /v1/rules/hearing":            same(`{"category":"fire","grid":"xinzhuang"}`, admins),
 		"POST /v1/territory/check":          same(`{"text":"x"}`, admins),
 		"POST /v1/territory":                same(`{"text":"x"}`, admins),
 		"POST /v1/cells":                    same(`{"cell":"new"}`, admins),

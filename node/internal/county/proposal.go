@@ -2,8 +2,11 @@ package county
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"reflect"
+	"slices"
+	"strings"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
@@ -39,13 +42,14 @@ func (c *County) Propose(which alerts.Kind, text []byte, isPerson func(alerts.Pe
 var newerKeys = []struct {
 	format uint64
 	keys   string
+	zh     string
 	used   func(*alerts.Rules) bool
 }{
-	{alerts.FormatTexts, "texts, keep, controller and board", (*alerts.Rules).NeedsFormatTexts},
-	{alerts.FormatVillage, "village, post, chooses, and on, roster and turn of rounds", (*alerts.Rules).NeedsFormatVillage},
-	{alerts.FormatRoles, "roles, the clock department, and referred and replied under moves", (*alerts.Rules).NeedsFormatRoles},
-	{alerts.FormatTallies, "tallies", func(r *alerts.Rules) bool { return len(r.Tallies) > 0 }},
-	{alerts.FormatCorrection, "corrected under moves", (*alerts.Rules).NeedsFormatCorrection},
+	{alerts.FormatTexts, "texts, keep, controller and board", "保存年限、个人信息负责单位和平安公示", (*alerts.Rules).NeedsFormatTexts},
+	{alerts.FormatVillage, "village, post, chooses, and on, roster and turn of rounds", "村里先办的设置，以及定期任务的“每周哪几天”和“谁去”", (*alerts.Rules).NeedsFormatVillage},
+	{alerts.FormatRoles, "roles, the clock department, and referred and replied under moves", "部门、自设角色和部门答复时限", (*alerts.Rules).NeedsFormatRoles},
+	{alerts.FormatTallies, "tallies", "统计项目", func(r *alerts.Rules) bool { return len(r.Tallies) > 0 }},
+	{alerts.FormatCorrection, "corrected under moves", "更正事件的权限", (*alerts.Rules).NeedsFormatCorrection},
 }
 
 // nextRules checks new rules and numbers them as the next version. The version they are based on must be the one in
@@ -53,21 +57,24 @@ var newerKeys = []struct {
 func (c *County) nextRules(text []byte) (*Proposal, error) {
 	r, err := config.ParseRules(text, false)
 	if err == nil {
-		err = r.CheckPlausible()
+		err = errors.Join(r.CheckPlausible(), textfile.CheckWideCommas(string(text)))
 	}
 	if err != nil {
 		return nil, api.NewConfigError(err)
 	}
 	if older, why := c.peer.StationsBelowFormat(alerts.FormatAttachments), olderProgramsMisread(text, r); why != "" && len(older) > 0 {
-		return nil, &api.ConfigError{Detail: fmt.Sprintf("stations %v run an older program, which %s; or upgrade them first", older, why)}
+		return nil, &api.ConfigError{Detail: fmt.Sprintf("stations %v run an older program, which %s; or upgrade them first", older, why),
+			Zh: c.olderCannotRead(older, "英文线索卡、公开的问题或其中一些写法")}
 	}
 	for _, newer := range newerKeys {
 		if older := c.peer.StationsBelowFormat(newer.format); len(older) > 0 && newer.used(r) {
-			return nil, &api.ConfigError{Detail: fmt.Sprintf("stations %v run an older program, which cannot read %s and would keep the previous rules: leave that out, or upgrade them first", older, newer.keys)}
+			return nil, &api.ConfigError{Detail: fmt.Sprintf("stations %v run an older program, which cannot read %s and would keep the previous rules: leave that out, or upgrade them first", older, newer.keys),
+				Zh: c.olderCannotRead(older, newer.zh)}
 		}
 	}
 	if older := c.peer.StationsBelowFormat(alerts.FormatUnconfirmed); len(older) > 0 && r.NeedsFormatUnconfirmed() {
-		return nil, &api.ConfigError{Detail: fmt.Sprintf("stations %v run an older program, which cannot read moves.confirmed and would keep the previous rules: leave it out, or upgrade them first", older)}
+		return nil, &api.ConfigError{Detail: fmt.Sprintf("stations %v run an older program, which cannot read moves.confirmed and would keep the previous rules: leave it out, or upgrade them first", older),
+			Zh: c.olderCannotRead(older, "核实群众上报的权限")}
 	}
 	present, err := c.versionInForce(alerts.KindRulesSet, c.ownRules.rules.Version, r.Version)
 	if err != nil {
@@ -75,9 +82,21 @@ func (c *County) nextRules(text []byte) (*Proposal, error) {
 	}
 	next := config.WithVersion(text, present+1)
 	if again, err := config.ParseRules(next, false); err != nil || again.Version != present+1 || bytes.Equal(next, text) {
-		return nil, &api.ConfigError{Detail: "version: write it on a line of its own that begins with version:"}
+		return nil, &api.ConfigError{Detail: "version: write it on a line of its own that begins with version:", Zh: "规则文件中的 version 必须单独占一行，并从行首写起"}
 	}
 	return &Proposal{Version: present + 1, Text: next, Rules: r}, nil
+}
+
+// olderCannotRead is the Chinese refusal of rules that have something which these stations cannot read.
+func (c *County) olderCannotRead(older []alerts.StationID, what string) string {
+	var names []string
+	for _, s := range c.Stations() {
+		if slices.Contains(older, s.ID) {
+			names = append(names, s.Name)
+		}
+	}
+	return fmt.Sprintf("没有保存：%d 个站点（%s）的程序较旧，读不懂%s，会继续用原来的规则。请先不用这些设置，或先升级这些站点",
+		len(older), strings.Join(names, "、"), what)
 }
 
 // olderProgramsMisread says why stations with a program before FormatAttachments would read these rules differently,

@@ -2880,6 +2880,87 @@ export interface HandoverResponse {
    */
   matters: HandoverIncident[];
 }
+export interface Hearers {
+  /**
+   * on duty with an open page
+   */
+  open: number;
+  /**
+   * at least so many by either way: stations report the open pages of the public side without names
+   */
+  reached: number;
+  registered: number;
+  /**
+   * their telephone can be rung now
+   */
+  rung: number;
+}
+export interface Hearing {
+  desks: Hearers;
+  /**
+   * these rules have the category
+   */
+  known: boolean;
+  /**
+   * empty: the category has no alarm
+   */
+  rings: RingHearing[];
+}
+export interface RingHearing {
+  all: Hearers;
+  name: Text;
+  /**
+   * metres
+   */
+  ring: number;
+  /**
+   * a person with several roles counts once
+   */
+  roles: RoleHearers[];
+  /**
+   * open kiosks that would sound
+   */
+  screens: number;
+}
+export interface RoleHearers {
+  /**
+   * on duty with an open page
+   */
+  open: number;
+  /**
+   * at least so many by either way: stations report the open pages of the public side without names
+   */
+  reached: number;
+  registered: number;
+  role: Coded;
+  /**
+   * their telephone can be rung now
+   */
+  rung: number;
+}
+export interface HearingRequest {
+  category: string;
+  /**
+   * instead of station
+   */
+  grid?: string;
+  /**
+   * the village or station at which the alarm is raised
+   */
+  station?: string;
+  /**
+   * rules that are not saved, to compare with those in force
+   */
+  text?: string;
+}
+export interface HearingResponse {
+  draft?: Hearing;
+  in_force: Hearing;
+  /**
+   * stations that did not say whose page is open there; those pages are not counted
+   */
+  unreported: number;
+}
 export interface HeldIncidentView {
   /**
    * when you first had to do with it
@@ -4452,6 +4533,98 @@ export interface Route {
    * false: estimated from the straight line
    */
   road: boolean;
+}
+export interface RuleEdit {
+  do: 'set' | 'add' | 'remove';
+  /**
+   * set: id or Chinese label of the field
+   */
+  field?: string;
+  /**
+   * add: the category that is copied
+   */
+  from?: string;
+  /**
+   * id of the row; add: the new one's, in small letters, digits and _
+   */
+  row: string;
+  section: 'categories' | 'clocks' | 'rounds' | 'roles' | 'retention' | 'controller';
+  /**
+   * set: as RuleField.value, or as people write it: 1.5公里, 15秒, 网格员; add: the name
+   */
+  value?: string;
+}
+export interface RuleField {
+  choices?: string;
+  /**
+   * the field that is emptied when this one is given
+   */
+  excludes?: string;
+  group?: 'alarm' | 'card' | 'clocks' | 'english' | 'when' | 'who';
+  id: string;
+  kind: 'text' | 'number' | 'duration' | 'time' | 'rings' | 'one' | 'several';
+  label: Text;
+  shown: Text;
+  /**
+   * durations as 15s, 10m, 2h, 3d; rings as 800m,3km,county; lists with commas; empty: not given
+   */
+  value: string;
+}
+export interface RuleMistake {
+  field?: string;
+  row?: string;
+  section?: string;
+  what: Text;
+  where: Text;
+}
+export interface RuleRow {
+  fields: RuleField[];
+  id: string;
+  /**
+   * what the row has besides its fields
+   */
+  notes?: Text[];
+  section: string;
+  title: Text;
+}
+export interface RulesForm {
+  /**
+   * by RuleField.choices
+   */
+  choices: {
+    [k: string]: Coded[] | null;
+  };
+  /**
+   * from the rules in force
+   */
+  differences: Text[];
+  /**
+   * if it is another version, the text cannot be saved: send the edits again without a text
+   */
+  in_force: number;
+  /**
+   * while there are any, the text must not be saved: it may lack an edit
+   */
+  mistakes: RuleMistake[];
+  rows: RuleRow[];
+  /**
+   * the YAML with the edits, for POST /v1/rules
+   */
+  text: string;
+  /**
+   * the version that the text was made from
+   */
+  version: number;
+}
+export interface RulesFormRequest {
+  /**
+   * applied in this order
+   */
+  edits?: RuleEdit[];
+  /**
+   * the YAML to edit; absent: the rules in force
+   */
+  text?: string;
 }
 export interface RulesResponse {
   categories: CategoryView[];

@@ -1,0 +1,181 @@
+package rulesform
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+	"hivemesh/node/internal/yamledit"
+)
+
+// editor applies edits to a text.
+type editor struct {
+	doc   *yamledit.Doc
+	base  *alerts.Rules // before the edits
+	names map[string][]alerts.Coded
+}
+
+var errGone = alerts.Mistakef("要修改的这一项已不存在，可能已被别人删除", "what was to be changed is not there; somebody may have removed it")
+
+// fieldID returns the id of the field that somebody names by its label.
+func fieldID(section, typed string) string {
+	for _, f := range fieldsOf[section] {
+		if short, _, _ := strings.Cut(f.label.Zh, "（年"); f.label.Zh == typed || short == typed {
+			return f.id
+		}
+	}
+	return typed
+}
+
+func (e *editor) apply(edit api.RuleEdit) error {
+	_, growing := rowKinds[edit.Section]
+	path, there := e.path(edit.Section, edit.Row)
+	k := slices.IndexFunc(fieldsOf[edit.Section], func(f field) bool { return f.id == edit.Field })
+	switch {
+	case edit.Do == "set" && there && k >= 0:
+		return e.set(path, fieldsOf[edit.Section][k], edit.Value)
+	case edit.Do == "set" && there:
+		return alerts.Mistakef("表单里没有“%s”这一项", "the form has no field %q", edit.Field)
+	case edit.Do == "set":
+		return errGone
+	case !growing:
+		return alerts.Mistakef("这一部分只能修改，不能新增或删除", "nothing can be added to this section, or removed from it")
+	case edit.Do == "remove":
+		if there {
+			e.remove(path, edit)
+		}
+		return nil
+	case there || !alerts.Role(edit.Row).WellFormed() || edit.Section == roles && alerts.Role(edit.Row).Valid():
+		return alerts.Mistakef("新增的这一项已经有了，或编号不能用", "the id %q is taken, or is not written in small letters, digits and _", edit.Row)
+	}
+	return e.add(path, edit)
+}
+
+// path returns where a row stands in the YAML, or would be added, and whether it is there.
+func (e *editor) path(section, id string) ([]any, bool) {
+	switch section {
+	case retention:
+		return nil, true
+	case controller:
+		return []any{controller}, true
+	case clocks:
+		_, known := nameIn(grades, id)
+		return []any{clocks, id}, known
+	case rounds:
+		all := e.list(rounds)
+		for k := range all {
+			if e.doc.Value(rounds, k, "id") == id {
+				return []any{rounds, k}, true
+			}
+		}
+		return []any{rounds, len(all)}, false
+	}
+	return []any{section, id}, e.doc.Value(section, id) != nil
+}
+
+func (e *editor) list(path ...any) []any {
+	items, _ := e.doc.Value(path...).([]any)
+	return slices.Clone(items)
+}
+
+func within(row []any, id string) []any {
+	path := slices.Clone(row)
+	for key := range strings.SplitSeq(id, ".") {
+		path = append(path, key)
+	}
+	return path
+}
+
+func (e *editor) set(row []any, f field, typed string) error {
+	value, err := f.parse(typed, e.names[f.choices])
+	if err != nil {
+		return err
+	}
+	path := within(row, f.id)
+	if value == nil {
+		e.doc.Remove(path...)
+		return nil
+	}
+	// The form asks for English nowhere: a name that was not translated follows the Chinese one.
+	if english := within(row, englishField.id); f.id == nameField.id && e.doc.Value(english...) == e.doc.Value(path...) {
+		defer e.doc.Set(value, english...)
+	}
+	if f.excludes != "" {
+		e.doc.Remove(within(row, f.excludes)...)
+	}
+	if chosen, ok := value.([]any); ok && f.kind == several {
+		value = inOrderOf(e.list(path...), chosen)
+	}
+	e.doc.Set(value, path...)
+	return nil
+}
+
+// inOrderOf returns the chosen items, those that were there before first and in their old order.
+func inOrderOf(before, chosen []any) []any {
+	kept := slices.DeleteFunc(before, func(item any) bool { return !slices.Contains(chosen, item) })
+	return append(kept, slices.DeleteFunc(chosen, func(item any) bool { return slices.Contains(kept, item) })...)
+}
+
+func (e *editor) add(path []any, edit api.RuleEdit) error {
+	if edit.Section == rounds {
+		e.doc.Set(yamledit.Pairs{{Key: "id", Value: edit.Row}, {Key: "category", Value: e.usualTask()}, {Key: "every", Value: 7}, {Key: "at", Value: "8h"}}, path...)
+		return nil
+	}
+	typed, err := nameField.parse(edit.Value, nil)
+	if err != nil {
+		return err
+	}
+	name := yamledit.Pairs{{Key: "zh", Value: typed}, {Key: "en", Value: typed}}
+	if edit.Section == roles {
+		e.doc.Set(yamledit.Pairs{{Key: "name", Value: name}, {Key: "as", Value: string(alerts.DepartmentDesk)}}, path...)
+		return nil
+	}
+	if e.doc.Value(categories, edit.From) == nil {
+		return alerts.Mistakef("要复制的类别已不存在", "there is no category %q to copy", edit.From)
+	}
+	e.doc.Copy(edit.From, edit.Row, categories)
+	e.doc.Set(name, within(path, "name")...)
+	e.doc.Remove(within(path, "order")...)   // the copy takes no other's place on a kiosk
+	e.doc.Remove(within(path, "card_en")...) // it would go on describing the original, unnoticed by who reads Chinese
+	return nil
+}
+
+// usualTask is the category of a new round.
+func (e *editor) usualTask() string {
+	for _, id := range append([]string{"inspection"}, categoryIDs(e.base)...) {
+		if c, known := e.base.Categories[id]; known && len(c.Rings) == 0 {
+			return id
+		}
+	}
+	return ""
+}
+
+// remove takes a category out of the lists that the form does not show, too.
+func (e *editor) remove(path []any, edit api.RuleEdit) {
+	e.doc.Remove(path...)
+	if edit.Section != categories {
+		return
+	}
+	drop := func(whole []any, list ...any) {
+		if items := e.list(list...); len(items) == 1 && items[0] == edit.Row {
+			e.doc.Remove(whole...) // a tally without categories would count all of them
+		} else if k := slices.Index(items, any(edit.Row)); k >= 0 {
+			e.doc.Remove(append(list, k)...)
+		}
+	}
+	for k := range slices.Backward(e.list("alike")) {
+		drop([]any{"alike", k}, "alike", k)
+	}
+	for k := range slices.Backward(e.list("tallies")) {
+		drop([]any{"tallies", k}, "tallies", k, categories)
+	}
+}
+
+// dropEmptyController removes a controller of whom nothing is left: an empty one is not valid.
+func (e *editor) dropEmptyController() {
+	if cmp.Or(e.doc.Value(controller, "name", "zh"), e.doc.Value(controller, "contact")) == nil {
+		e.doc.Remove(controller)
+	}
+}

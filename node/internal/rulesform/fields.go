@@ -1,0 +1,238 @@
+// Package rulesform shows the rules as a form in a clerk's words, applies edits of that form to the YAML, says how two versions
+// differ, and counts who would hear an alarm under either. It keeps no state, and saves nothing.
+//
+// The rule not to break: what is valid is decided by package alerts. The form only says it at the field that is wrong.
+package rulesform
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+
+	"hivemesh/alerts"
+)
+
+// The sections of the form. The first four are keys of the YAML too.
+const (
+	categories = "categories"
+	clocks     = "clocks"
+	rounds     = "rounds"
+	roles      = "roles"
+	controller = "controller"
+	retention  = "retention"
+)
+
+// field is one value that the form can change.
+type field struct {
+	id       string // its keys within the row, with dots
+	kind     kind
+	group    string
+	label    alerts.Text
+	most     int // characters of a text, or the greatest number
+	required bool
+	none     alerts.Text // what it means if it is left empty
+	choices  string
+	excludes string
+}
+
+// Lengths that package alerts takes, in characters.
+const (
+	maxName  = 40 // the form's own: a name stands on a button
+	maxLine  = 200
+	maxWords = 2000
+)
+
+func say(zh, en string) alerts.Text { return alerts.Text{Zh: zh, En: en} }
+
+var (
+	nameField    = field{id: "name.zh", kind: text, label: say("名称", "Name"), most: maxName, required: true}
+	englishField = field{id: "name.en", kind: text, group: "english", label: say("英文名称", "English name"), most: maxLine / 2, required: true}
+)
+
+// fieldsOf has the fields of each section's rows, in the order of the form.
+var fieldsOf = map[string][]field{
+	categories: slices.Concat([]field{
+		nameField,
+		{id: "grade", kind: one, label: say("级别", "Grade"), choices: "grades", required: true},
+		{id: "wanted", kind: number, label: say("需要人数", "Responders wanted"), most: 1000, none: say("0", "0")},
+		{id: "order", kind: number, label: say("按钮排序", "Position of its button"), most: 1000, none: say("排在最后", "last")},
+		{id: "keep", kind: number, label: say("保存年限（年）", "Years kept"), most: 100, none: say("同全县", "as for all")},
+		{id: "rings", kind: rings, group: "alarm", label: say("告警范围", "Rings"), none: say("不告警", "no alarm")},
+		{id: "wakes", kind: several, group: "alarm", label: say("叫醒谁", "Who is woken"), choices: "woken"},
+		{id: "card.what", kind: text, group: "card", label: say("发生了什么", "What happened"), most: maxLine},
+		{id: "card.do", kind: text, group: "card", label: say("要做什么", "What to do"), most: maxLine},
+		{id: "card.dont", kind: text, group: "card", label: say("不要做什么", "What not to do"), most: maxLine},
+	}, clockFields("clocks.", "clocks", say("按级别", "as its grade")), []field{
+		englishField,
+		{id: "card_en.what", kind: text, group: "english", label: say("发生了什么（英文）", "What happened, in English"), most: maxLine},
+		{id: "card_en.do", kind: text, group: "english", label: say("要做什么（英文）", "What to do, in English"), most: maxLine},
+		{id: "card_en.dont", kind: text, group: "english", label: say("不要做什么（英文）", "What not to do, in English"), most: maxLine},
+	}),
+	clocks: clockFields("", "", say("不限", "no limit")),
+	rounds: {
+		{id: "category", kind: one, label: say("任务类别", "Category"), choices: "tasks", required: true},
+		{id: "grid", kind: one, label: say("地点", "Place"), choices: "grids", required: true},
+		{id: "words", kind: text, label: say("任务内容", "What to do"), most: maxWords, required: true},
+		{id: "every", kind: number, group: "when", label: say("每隔几天", "Every so many days"), most: 366, excludes: "on"},
+		{id: "on", kind: several, group: "when", label: say("每周哪几天", "Days of the week"), choices: "days", excludes: "every"},
+		{id: "at", kind: timeOfDay, group: "when", label: say("几点发出", "Time of day")},
+		{id: "roster", kind: one, group: "who", label: say("由哪里的值班人员去", "Whoever is on duty at"), choices: "posts", excludes: "turn"},
+		{id: "turn", kind: several, group: "who", label: say("由本村哪些人轮流去", "Roles of the grid, by turn"), choices: "turns", excludes: "roster"},
+	},
+	roles: {nameField, {id: "as", kind: one, label: say("权限等同于", "Counts as"), choices: "shipped", required: true}, englishField},
+	retention: {
+		{id: "keep", kind: number, label: say("文字和照片保存年限（年）", "Years for which words and photos are kept"), most: 100,
+			none: alerts.Textf("%d（默认）", "%d (the default)", alerts.DefaultKeep)},
+		{id: "archive", kind: duration, label: say("评价后多久归档", "Archived after the verdict"), none: say("不归档", "never")},
+	},
+	controller: {
+		{id: "name.zh", kind: text, label: say("单位名称", "Name"), most: maxLine},
+		{id: "contact", kind: text, label: say("联系电话或地址", "Telephone or address"), most: maxLine},
+		{id: "name.en", kind: text, group: "english", label: englishField.label, most: maxLine},
+	},
+}
+
+func clockFields(prefix, group string, none alerts.Text) (out []field) {
+	for _, c := range [][3]string{
+		{"answer", "应答时限", "Answer within"}, {"dispatch", "派遣时限", "Dispatch within"}, {"arrive", "到场时限", "Arrive within"},
+		{"feedback", "反馈时限", "Report back within"}, {"department", "部门答复时限", "A department answers within"},
+		{"close", "办结时限", "Resolve within"}, {"verify", "核查时限", "Check within"}, {"follow_up", "回访时限", "Follow up within"},
+	} {
+		out = append(out, field{id: prefix + c[0], kind: duration, group: group, label: say(c[1], c[2]), none: none})
+	}
+	return out
+}
+
+// row is one page of the form.
+type row struct {
+	section, id string
+	title       alerts.Text
+	value       any // a struct of package alerts, in which the fields are found by their keys
+}
+
+// rowsOf returns the pages of the form, in order.
+func (p Places) rowsOf(r *alerts.Rules) (out []row) {
+	for _, id := range categoryIDs(r) {
+		out = append(out, row{categories, id, r.Categories[id].Name, r.Categories[id]})
+	}
+	for k, g := range grades {
+		out = append(out, row{clocks, g.ID, g.Name, r.Clocked[alerts.Grade(k+1)]})
+	}
+	for _, round := range r.Rounds {
+		title := cmp.Or(r.Categories[round.Category].Name, say("定期任务", "Round"))
+		if place, known := nameIn(p.Grids, round.Grid); known {
+			title = alerts.Textf("%s（%s）", "%s (%s)", title, place)
+		}
+		out = append(out, row{rounds, round.ID, title, round})
+	}
+	for _, id := range slices.Sorted(maps.Keys(r.Roles)) {
+		out = append(out, row{roles, string(id), r.Roles[id].Name, r.Roles[id]})
+	}
+	return append(out,
+		row{retention, retention, say("保存期限", "Retention"), alerts.Rules{Keep: r.Keep, Archive: r.Archive}},
+		row{controller, controller, say("个人信息负责单位", "Data controller"), *cmp.Or(r.Controller, &alerts.Controller{})})
+}
+
+// categoryIDs returns the categories in the order of their buttons.
+func categoryIDs(r *alerts.Rules) []string {
+	place := func(id string) uint { return uint(r.Categories[id].Order - 1) } // 0 comes last
+	return slices.SortedFunc(maps.Keys(r.Categories), func(a, b string) int { return cmp.Or(cmp.Compare(place(a), place(b)), cmp.Compare(a, b)) })
+}
+
+// in returns the field within a row's struct.
+func (f field) in(v reflect.Value) reflect.Value {
+	for key := range strings.SplitSeq(f.id, ".") {
+		v = v.FieldByNameFunc(func(name string) bool { return strings.EqualFold(name, strings.ReplaceAll(key, "_", "")) })
+	}
+	return v
+}
+
+// of returns the field's value in a row, as api.RuleField.Value has it.
+func (f field) of(r row) string { return f.kind.format(f.in(reflect.ValueOf(r.value))) }
+
+// Places are the county's names for what rounds refer to.
+type Places struct {
+	Grids []alerts.Coded
+	Posts []alerts.Coded // stations that have a roster
+}
+
+func coded(id, zh, en string) alerts.Coded { return alerts.Coded{ID: id, Name: say(zh, en)} }
+
+func nameIn(list []alerts.Coded, id string) (alerts.Text, bool) {
+	if k := slices.IndexFunc(list, func(c alerts.Coded) bool { return c.ID == id }); k >= 0 {
+		return list[k].Name, true
+	}
+	return alerts.Text{}, false
+}
+
+var (
+	grades = []alerts.Coded{
+		coded("1", "一级 特别重大", "Grade 1, critical"), coded("2", "二级 重大", "Grade 2, major"),
+		coded("3", "三级 较大", "Grade 3, moderate"), coded("4", "四级 一般", "Grade 4, minor"),
+	}
+	days = []alerts.Coded{
+		coded("mon", "周一", "Monday"), coded("tue", "周二", "Tuesday"), coded("wed", "周三", "Wednesday"), coded("thu", "周四", "Thursday"),
+		coded("fri", "周五", "Friday"), coded("sat", "周六", "Saturday"), coded("sun", "周日", "Sunday"),
+	}
+	shippedRoles = []alerts.Coded{
+		coded("reporter", "群众", "Public"), coded("informant", "信息员", "Informant"), coded("grid_worker", "网格员", "Grid worker"),
+		coded("grid_leader", "网格长", "Grid leader"), coded("volunteer", "志愿者", "Volunteer"), coded("guard", "物业保安", "Guard"),
+		coded("enterprise_manager", "企业负责人", "Enterprise manager"), coded("village_cadre", "村干部", "Village cadre"),
+		coded("mediator", "人民调解员", "Mediator"), coded("auxiliary_police", "辅警", "Auxiliary police"), coded("officer", "民警", "Officer"),
+		coded("dispatcher", "调度员", "Dispatcher"), coded("township_centre", "乡镇中心", "Township centre"),
+		coded("county_centre", "县指挥中心", "County centre"), coded("department_desk", "归口部门", "Department desk"),
+		coded("follow_up_caller", "回访员", "Follow-up caller"), coded("auditor", "督察", "Auditor"), coded("admin", "管理员", "Admin"),
+		coded("kiosk", "站点屏", "Kiosk"),
+	}
+)
+
+func allRoles(r *alerts.Rules) []alerts.Coded {
+	all := slices.Clone(shippedRoles)
+	for _, id := range slices.Sorted(maps.Keys(r.Roles)) {
+		all = append(all, alerts.Coded{ID: string(id), Name: r.Roles[id].Name})
+	}
+	return all
+}
+
+// names returns all that each kind of choice can name.
+func (p Places) names(r *alerts.Rules) map[string][]alerts.Coded {
+	var tasks []alerts.Coded
+	for _, id := range categoryIDs(r) {
+		tasks = append(tasks, alerts.Coded{ID: id, Name: r.Categories[id].Name})
+	}
+	all := allRoles(r)
+	return map[string][]alerts.Coded{
+		"grades": grades, "days": days, "grids": p.Grids, "posts": p.Posts, "tasks": tasks, "woken": all, "turns": all, "shipped": shippedRoles,
+	}
+}
+
+// offered returns which of the names a row may be given, and a key under which rows with the same offer share it.
+func (f field) offered(r *alerts.Rules, at row) (key string, may func(id string) bool) {
+	answers := func(id string) bool {
+		role, _ := r.ShippedRole(alerts.Role(id))
+		return role == alerts.KioskRole || slices.Contains(r.MoveOf(alerts.KindAccepted).By, role) || slices.Contains(r.MoveOf(alerts.KindAccepted).By, alerts.Role(id))
+	}
+	switch f.choices {
+	case "woken":
+		police := at.value.(alerts.Category).PoliceOnly()
+		return "woken." + strconv.FormatBool(police), func(id string) bool {
+			role, _ := r.ShippedRole(alerts.Role(id))
+			return answers(id) && (!police || alerts.Category{Wakes: []alerts.Role{role}}.WakesPoliceOnly())
+		}
+	case "turns":
+		category := at.value.(alerts.Round).Category
+		return fmt.Sprint("turns.", category), func(id string) bool {
+			role, _ := r.ShippedRole(alerts.Role(id))
+			return !r.Categories[category].Test && r.MayBeAssigned(category, []alerts.Role{alerts.Role(id), role})
+		}
+	case "tasks":
+		return f.choices, func(id string) bool { return len(r.Categories[id].Rings) == 0 || r.Categories[id].Test }
+	case "shipped":
+		return f.choices, func(id string) bool { return id != string(alerts.Admin) && id != string(alerts.KioskRole) }
+	}
+	return f.choices, func(string) bool { return true }
+}

@@ -1,0 +1,122 @@
+package web
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"net/http"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+	"hivemesh/node/internal/rulesform"
+)
+
+const (
+	rulesFormDoc = "Requires an admin at a police post or centre, and changes nothing. The answer's `text` differs from the one " +
+		"that was edited only where an edit says so; POST /v1/rules puts it in force."
+	hearingDoc = "Requires an admin at a police post or centre, and raises nothing. It counts the people whom each ring would call, " +
+		"by their last position or else their home, whether that has a box or not."
+)
+
+// rulesFormServer edits the rules by form, and tries them before they are saved.
+type rulesFormServer struct {
+	members      Members
+	county       County
+	responders   Responders
+	watchBriefly func() // makes other stations report presence
+}
+
+func newRulesFormServer(p *parts) *rulesFormServer {
+	return &rulesFormServer{members: p.members, county: p.county, responders: p.responders, watchBriefly: p.watchBriefly}
+}
+
+func (s *rulesFormServer) routes(r *router) {
+	form := withDoc(post("/v1/rules/form", "edit-rules", "Get the rules as a form, after some edits", 200, "county"), rulesFormDoc)
+	hearing := withDoc(post("/v1/rules/hearing", "try-rules", "Say who would hear an alarm that is raised now", 200, "county"), hearingDoc)
+	form.MaxBodyBytes, hearing.MaxBodyBytes = maxConfigBody, maxConfigBody
+	add(r, signedIn, form, s.form)
+	add(r, signedIn, hearing, s.hearing)
+}
+
+type rulesFormInput struct{ Body api.RulesFormRequest }
+
+type rulesFormOutput struct{ Body *api.RulesForm }
+
+func (s *rulesFormServer) form(_ context.Context, c *call, in *rulesFormInput) (*rulesFormOutput, error) {
+	if err := s.county.Rules().May(c.who.Subject, alerts.Action(alerts.KindRulesSet), nil); err != nil {
+		return nil, err
+	}
+	inForce, _ := s.county.ConfigText(alerts.KindRulesSet)
+	form, err := s.places().Fill(string(inForce), cmp.Or(in.Body.Text, string(inForce)), in.Body.Edits)
+	if err != nil {
+		return nil, api.NewConfigError(err)
+	}
+	return &rulesFormOutput{form}, nil
+}
+
+func (s *rulesFormServer) places() (p rulesform.Places) {
+	grids, named := s.county.Territory().Grids(), map[string]int{}
+	for _, g := range grids {
+		named[g.Name]++
+	}
+	for _, g := range grids {
+		name := alerts.Text{Zh: g.Name, En: g.Name}
+		if parent := s.county.Territory().Area(g.Parent); parent != nil && named[g.Name] > 1 {
+			name = alerts.Textf("%s %s", "%s %s", parent.Name, g.Name)
+		}
+		p.Grids = append(p.Grids, alerts.Coded{ID: g.ID, Name: name})
+	}
+	for _, st := range s.members.Stations() {
+		if st.Kind.Trusted() {
+			p.Posts = append(p.Posts, alerts.Coded{ID: string(st.ID), Name: alerts.Text{Zh: st.Name, En: st.Name}})
+		}
+	}
+	return p
+}
+
+type hearingInput struct{ Body api.HearingRequest }
+
+type hearingOutput struct{ Body api.HearingResponse }
+
+func (s *rulesFormServer) hearing(ctx context.Context, c *call, in *hearingInput) (*hearingOutput, error) {
+	rules := s.county.Rules()
+	if err := rules.May(c.who.Subject, alerts.Action(alerts.KindRulesSet), nil); err != nil {
+		return nil, err
+	}
+	place, err := s.placeOf(in.Body)
+	if err != nil {
+		return nil, api.ProblemOf(http.StatusUnprocessableEntity, "invalid", err).At("body.station")
+	}
+	var draft *alerts.Rules
+	if in.Body.Text != "" {
+		if draft, err = rulesform.Read(in.Body.Text); err == nil {
+			err = errors.Join(draft.Check(), draft.CheckPlausible())
+		}
+		if err != nil {
+			return nil, api.NewConfigError(err)
+		}
+	}
+	s.watchBriefly()
+	out := &hearingOutput{}
+	out.Body.Unreported = awaitPresence(ctx, s.members, s.responders)
+	all := rulesform.Audience{InForce: rules, People: s.responders.Candidates(&alerts.Incident{})}
+	for _, p := range s.responders.Presences() {
+		all.Pages = append(all.Pages, p.Listeners...)
+	}
+	if out.Body.InForce = all.Hearing(rules, in.Body.Category, place); draft != nil {
+		out.Body.Draft = new(all.Hearing(draft, in.Body.Category, place))
+	}
+	return out, nil
+}
+
+func (s *rulesFormServer) placeOf(q api.HearingRequest) (alerts.Place, error) {
+	place := alerts.Place{Grid: q.Grid}
+	if q.Grid == "" {
+		place.Point = s.members.PlaceOf(q.Station)
+	}
+	place, err := s.county.Locate(place)
+	if err != nil {
+		return place, alerts.Mistakef("不知道这个地点在哪里：请先在“村庄站点”里标出它的位置", "this place is unknown, or has no position: give it one first")
+	}
+	return place, nil
+}
