@@ -9,6 +9,8 @@ import (
 
 	"github.com/goccy/go-yaml"
 	"github.com/goccy/go-yaml/ast"
+
+	"hivemesh/alerts"
 )
 
 // coercer walks a document together with the type that it is decoded into, and turns scalars into what the type needs.
@@ -132,7 +134,7 @@ func (m *coercer) scalar(n ast.ScalarNode, t reflect.Type, clock bool) ast.Node 
 func (m *coercer) duration(n ast.ScalarNode, clock bool) ast.Node {
 	d, err := Duration(n.GetToken().Value, clock)
 	if err != nil {
-		m.err = &yaml.SyntaxError{Message: err.Error(), Token: n.GetToken()}
+		m.err = &valueError{&yaml.SyntaxError{Message: err.Error(), Token: n.GetToken()}, alerts.TextOf(err).Zh}
 		return n
 	}
 	read := ast.String(n.GetToken())

@@ -2,7 +2,9 @@ package textfile
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"strings"
 	"unicode"
@@ -25,8 +27,13 @@ func ReadStrict(path string) (string, error) { return read(path, Strict) }
 
 func read(path string, decode func([]byte) (string, error)) (string, error) {
 	b, err := os.ReadFile(path)
-	if err != nil {
-		return "", err
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		return "", alerts.Mistakef("找不到文件 %[1]s。请检查文件名和所在的文件夹", "%[2]s", path, err)
+	case errors.Is(err, fs.ErrPermission):
+		return "", alerts.Mistakef("没有权限读取文件 %[1]s", "%[2]s", path, err)
+	case err != nil:
+		return "", alerts.Mistakef("无法读取文件 %[1]s：%[2]s", "%[2]s", path, err)
 	}
 	text, err := decode(b)
 	if err != nil {

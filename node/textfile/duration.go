@@ -1,7 +1,6 @@
 package textfile
 
 import (
-	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
@@ -9,6 +8,8 @@ import (
 	"time"
 
 	"golang.org/x/text/unicode/norm"
+
+	"hivemesh/alerts"
 )
 
 const day = 24 * time.Hour
@@ -53,7 +54,8 @@ func Duration(text string, clock bool) (time.Duration, error) {
 		rest = strings.NewReplacer("点半", "时30分", "点", "时").Replace(rest)
 	}
 	if bareTime.MatchString(rest) {
-		return 0, fmt.Errorf("%s of what? write %[1]ss, %[1]sm, %[1]sh or %[1]sd for seconds, minutes, hours or days", rest)
+		return 0, alerts.Mistakef("%s 缺少单位。请写成 %[1]s秒、%[1]s分钟、%[1]s小时 或 %[1]s天",
+			"%s of what? write %[1]ss, %[1]sm, %[1]sh or %[1]sd for seconds, minutes, hours or days", rest)
 	}
 	var sum time.Duration
 	for rest != "" {
@@ -76,9 +78,9 @@ func Duration(text string, clock bool) (time.Duration, error) {
 
 func notATime(text string, clock bool) error {
 	if clock {
-		return fmt.Errorf("%.40q is not a time of day; write it as 08:00 or 8h", text)
+		return alerts.Mistakef("“%.40s”不是时刻。请写成 08:00 或 8点 这样", "%.40q is not a time of day; write it as 08:00 or 8h", text)
 	}
-	return fmt.Errorf("%.40q is not a length of time; write it as 15s, 10m, 2h or 30d", text)
+	return alerts.Mistakef("“%.40s”不是时长。请写成 15秒、10分钟、2小时 或 30天 这样", "%.40q is not a length of time; write it as 15s, 10m, 2h or 30d", text)
 }
 
 func sinceMidnight(at []string, text string) (time.Duration, error) {
@@ -87,7 +89,7 @@ func sinceMidnight(at []string, text string) (time.Duration, error) {
 		n[k], _ = strconv.Atoi(at[k+1]) // digits, or empty
 	}
 	if n[0] > 24 || n[1] > 59 || n[2] > 59 {
-		return 0, fmt.Errorf("there is no time %s", text)
+		return 0, alerts.Mistakef("没有 %s 这个时刻。请写 00:00 到 24:00 之间的时刻", "there is no time %s", text)
 	}
 	return time.Duration(n[0])*time.Hour + time.Duration(n[1])*time.Minute + time.Duration(n[2])*time.Second, nil
 }

@@ -1,13 +1,14 @@
 package textfile
 
 import (
-	"fmt"
 	"strings"
 
 	"github.com/goccy/go-yaml/ast"
 	"github.com/goccy/go-yaml/lexer"
 	"github.com/goccy/go-yaml/parser"
 	"github.com/goccy/go-yaml/token"
+
+	"hivemesh/alerts"
 )
 
 // The YAML library has no limits of its own, and several of its costs grow with the square of the input. Each limit is
@@ -51,19 +52,22 @@ func parse(text string) (*ast.File, error) {
 
 func checkSize(text string) error {
 	if len(text) > maxYAML {
-		return fmt.Errorf("the text has %d bytes, and at most %d MiB (%d bytes) are taken: shorten it", len(text), maxYAML>>20, maxYAML)
+		return alerts.Mistakef("文件有 %d 字节，最多只能有 %d MiB（%d 字节）。请删减内容",
+			"the text has %d bytes, and at most %d MiB (%d bytes) are taken: shorten it", len(text), maxYAML>>20, maxYAML)
 	}
 	line, signs, run := 1, 0, 0
 	for _, c := range []byte(text) {
 		if strings.IndexByte("\n\t,:-?[]{}&*!%@`<'\"", c) >= 0 {
 			if signs++; signs > maxSigns {
-				return fmt.Errorf("line %d: more than %d lines and signs such as , : - [ up to here: shorten the text", line, maxSigns)
+				return alerts.Mistakef("到第 %d 行为止，行数和标点合计已超过 %d 个。请删减内容",
+					"line %d: more than %d lines and signs such as , : - [ up to here: shorten the text", line, maxSigns)
 			}
 		}
 		if run++; c != ' ' && c != '\t' && c != '<' {
 			run = 0
 		} else if run > maxRun {
-			return fmt.Errorf("line %d: more than %d blanks or < in a row: remove them", line, maxRun)
+			return alerts.Mistakef("第 %d 行有连续 %d 个以上的空格或“<”。请删掉它们",
+				"line %d: more than %d blanks or < in a row: remove them", line, maxRun)
 		}
 		if c == '\n' {
 			line++
@@ -108,13 +112,17 @@ func checkShape(tokens token.Tokens) error {
 		s.next(tk)
 		switch at, line := s.top(), tk.Position.Line; {
 		case at.depth > maxNesting || s.tags > maxNesting:
-			return fmt.Errorf("line %d: nested more than %d levels deep: check the brackets and the indentation", line, maxNesting)
+			return alerts.Mistakef("第 %d 行的嵌套超过 %d 层。请检查括号和缩进",
+				"line %d: nested more than %d levels deep: check the brackets and the indentation", line, maxNesting)
 		case at.path > maxKeyPath:
-			return fmt.Errorf("line %d: the keys that lead here have more than %d bytes together: shorten them", line, maxKeyPath)
+			return alerts.Mistakef("第 %d 行的各级项目名合计超过 %d 字节。请改短一些",
+				"line %d: the keys that lead here have more than %d bytes together: shorten them", line, maxKeyPath)
 		case s.keys > maxKeys:
-			return fmt.Errorf("line %d: more than %d keys in blocks of more than %d: leave some out", line, maxKeys, largeBlock)
+			return alerts.Mistakef("到第 %[1]d 行为止，超过 %[3]d 项的段落合计已超过 %[2]d 项。请删掉一些",
+				"line %d: more than %d keys in blocks of more than %d: leave some out", line, maxKeys, largeBlock)
 		case s.empty > maxEmpty:
-			return fmt.Errorf("line %d: more than %d keys and list items without a value: leave them out", line, maxEmpty)
+			return alerts.Mistakef("到第 %d 行为止，没有填值的项目已超过 %d 个。请删掉它们",
+				"line %d: more than %d keys and list items without a value: leave them out", line, maxEmpty)
 		}
 	}
 	return nil
@@ -228,7 +236,8 @@ func checkAliases(body ast.Node) error {
 	total := 0
 	for _, n := range ast.Filter(ast.AliasType, body) {
 		if total += e.size(n.(*ast.AliasNode)); total > maxAliased {
-			return fmt.Errorf("line %d: the aliases (*name) up to here stand for more than %d MiB, or for themselves: use fewer", n.GetToken().Position.Line, maxAliased>>20)
+			return alerts.Mistakef("到第 %d 行为止，引用（*名称）展开后超过 %d MiB，或引用了自身。请少用引用",
+				"line %d: the aliases (*name) up to here stand for more than %d MiB, or for themselves: use fewer", n.GetToken().Position.Line, maxAliased>>20)
 		}
 	}
 	return nil
