@@ -12,6 +12,7 @@ import (
 	"hivemesh/node/internal/durability"
 	"hivemesh/node/internal/lifeline"
 	"hivemesh/node/internal/listen"
+	"hivemesh/node/internal/lists"
 	"hivemesh/node/internal/maps"
 	"hivemesh/node/internal/notify"
 	"hivemesh/node/internal/people"
@@ -167,10 +168,20 @@ func (n *Node) newWeb() {
 		Phones: phones.Finder{Peer: n.peer, Keyring: n.keyring}, Bell: n.pusher, Push: n.pusher, DemoPhones: n.demoPhones,
 		Phrases: n.phrases,
 	}
+	cfg.Lists, cfg.PeopleTables = n.newLists()
 	if n.archive.Indexed() {
 		cfg.History = n.archive
 	}
 	n.web = web.New(cfg)
 	n.presence.SetDevices(n.web)
 	n.serving.Store(n.web)
+}
+
+// newLists makes what imports each kind of list, and what exports people.
+func (n *Node) newLists() (*lists.Importer, lists.People) {
+	staff := lists.People{County: n.county, Registry: n.people, Door: n.door, Now: n.peer.Now}
+	kinds := map[string]lists.Kind{
+		"people": staff.Kind(),
+	}
+	return lists.New(lists.Config{Peer: n.peer, County: n.county, Door: n.door, Kinds: kinds}), staff
 }

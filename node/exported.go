@@ -8,8 +8,10 @@ import (
 	"hivemesh/node/internal/archive"
 	"hivemesh/node/internal/certs"
 	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/lists"
 	"hivemesh/node/internal/notify"
 	"hivemesh/node/internal/submit"
+	"hivemesh/node/sheet"
 )
 
 // The rooms are internal. These are the names of theirs that the command line and other programs use.
@@ -30,6 +32,12 @@ type (
 	// CertificateUse is what a certificate is for.
 	CertificateUse = certs.Use
 )
+
+// PeopleTemplate returns an empty list of people with an example to fill in.
+func PeopleTemplate() sheet.Table { return lists.People{}.PeopleTemplate() }
+
+// RoleNames returns the Chinese names of the shipped roles, the usual one first. The slices must not be changed.
+func RoleNames() map[alerts.Role][]string { return lists.RoleNames() }
 
 // ConfigFile is the name of station.yaml in a station's directory.
 const ConfigFile = config.StationFile

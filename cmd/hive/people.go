@@ -18,6 +18,7 @@ type peopleCmd struct {
 	List       peopleListCmd   `cmd:"" default:"withargs" help:"List the county's people (what 'hive people' alone does)."`
 	Show       peopleShowCmd   `cmd:"" help:"Show one person, with roles, bell and devices."`
 	Add        peopleAddCmd    `cmd:"" help:"Add a person, or everybody on a list."`
+	Import     peopleImportCmd `cmd:"" help:"Add and change people by a list, a workbook or CSV file."`
 	Change     peopleChangeCmd `cmd:"" help:"Change a person's name, telephone, station, roles, skills or lifeline."`
 	End        peopleEndCmd    `cmd:"" help:"End a person's access, at once and at every station."`
 	Invite     peopleInviteCmd `cmd:"" help:"Create a link with which a person registers a phone or sets a password, or a push address."`
@@ -35,7 +36,7 @@ func (peopleCmd) Help() string {
     hive people end 王强                             # within seconds, at every station in reach
 
     hive people export --template > people.csv       # fill it in with Excel or WPS, then
-    hive people add --from people.csv
+    hive people import people.csv
 
 People, stations, areas, roles and skills are given by id or name. /manual/people in the browser lists what each role may
 do.`

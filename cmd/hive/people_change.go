@@ -37,22 +37,12 @@ type peopleAddCmd struct {
 	sessionFlags `embed:""`
 	grantFlags   `embed:""`
 	passOverFlag `embed:""`
+	listFlags    `embed:"" group:"With --from"`
 	Name         string `arg:"" optional:"" help:"The person's name."`
 	Phone        string `help:"Telephone number."`
 	Home         string `help:"Home station." placeholder:"STATION"`
 	Lifeline     string `help:"Home address. A call from the person's number to a station's modem is then a call for help." placeholder:"ADDRESS"`
-	From         string `type:"existingfile" help:"Add everybody on this list, a CSV file." placeholder:"FILE"`
-	Check        bool   `help:"With --from: only show what would change."`
-}
-
-func (peopleAddCmd) Help() string {
-	return `A list is saved from Excel or WPS as CSV, in any encoding and with any separator. One row names the columns, in Chinese
-or English: 姓名 name, 站点 station, 角色 roles; and, if you like, 电话 telephone, 范围 area, 开始 from, 截止 until, 技能 skills.
-hive people export --template writes one to fill in.
-
---home, --role, --area, --since and --until apply to rows without a value of their own: a village's list may have names
-and numbers only. People who are registered already, by id or by name and number, are changed to match the row. If any
-row is wrong, the error names its line and nothing is changed.`
+	From         string `type:"existingfile" help:"Add everybody on this list, as hive people import does." placeholder:"FILE"`
 }
 
 func (c peopleAddCmd) Run(ctx context.Context, to console) error {
@@ -63,7 +53,7 @@ func (c peopleAddCmd) Run(ctx context.Context, to console) error {
 		return errors.New("--lifeline is for one person, not for a list")
 	}
 	if c.From != "" {
-		return c.addList(ctx, to)
+		return peopleImportCmd{c.sessionFlags, c.listFlags, c.grantFlags, c.passOverFlag, c.From, c.Home}.Run(ctx, to)
 	}
 	if c.Home == "" || len(c.Role) == 0 {
 		return errors.New("--home, the person's home station, and --role are missing")

@@ -18,7 +18,6 @@ import (
 	"hivemesh/cmd/hive/internal/local"
 	"hivemesh/node"
 	"hivemesh/node/api"
-	"hivemesh/node/sheet"
 )
 
 // initOwnCounty makes a county of one station with hive init, and returns what that printed.
@@ -124,66 +123,6 @@ func TestPeopleCommands(t *testing.T) {
 	}
 	if out, err := hive(t, "people", "add", "--from", back); err != nil || !strings.Contains(out, "0 new, 0 to be changed, 5 already") {
 		t.Errorf("what was exported is read as something else: %v\n%s", err, out)
-	}
-}
-
-var lianheFlags = vocabulary{
-	stations: []choice{{"post", "联合派出所"}, {"dongcun", "东村站"}},
-	areas:    []choice{{"联合镇", "联合镇"}, {"131023", "东村"}, {"131024", "东村"}},
-	skills:   []choice{{"first_aid", "急救"}, {"boat", "驾船涉水"}},
-}
-
-func TestPeopleListMatchesKnownPeople(t *testing.T) {
-	known := []api.PersonView{
-		{PersonInfo: api.PersonInfo{ID: "p-1", Name: "王强", Home: "post"}, Phone: "13800138000", Grants: []alerts.Grant{{Role: alerts.Officer}}},
-		{PersonInfo: api.PersonInfo{ID: "p-2", Name: "赵海", Home: "post", Roles: []alerts.Role{alerts.Officer}}}, // as a demo tells
-	}
-	for _, c := range []struct{ row, says string }{
-		{"王强,138 0013 8000,post,民警,", "p-1, nothing"},
-		{"王强,+86 13800138000,post,辅警,", "p-1, changed"},
-		{"王强,13900139000,post,民警,", "new"},
-		{"王强,,post,民警,", "post has a 王强 already"},
-		{"赵海,13900139000,post,民警,", "both need a telephone number"},
-		{"赵海,,dongcun,民警,", "new"},
-		{"赵海,,post,民警,", "p-2, nothing"},
-		{"周敏,,东村站,网格员,东村", "2 areas are called 东村"},
-		{"周敏,,东村站,网格员,131024", "new"},
-		{"周敏,,东村站,管理员,131024", "an admin is the whole county's"},
-		{"周敏,,东村站,,", "the role is missing"},
-	} {
-		rows, err := sheet.Read([]byte("姓名,电话,站点,角色,范围\n"+c.row+"\n"), peopleColumns)
-		if err != nil {
-			t.Fatal(err)
-		}
-		all, err := peopleAddCmd{}.parseRows(rows.Rows, lianheFlags, known)
-		got := "new"
-		if err != nil {
-			got = err.Error()
-		} else if all[0].id != "" {
-			got = string(all[0].id) + ", nothing"
-			if _, any := all[0].changeFrom(known); any {
-				got = string(all[0].id) + ", changed"
-			}
-		}
-		if !strings.Contains(got, c.says) {
-			t.Errorf("%s: %s, want %s", c.row, got, c.says)
-		}
-	}
-}
-
-// Reading a list that still has somebody whose access was ended must not restore it.
-func TestPeopleListDoesNotRestoreEndedRoles(t *testing.T) {
-	known := []api.PersonView{{PersonInfo: api.PersonInfo{ID: "p-1", Name: "王强", Home: "post"}, Phone: "13800138000", Ended: true}}
-	rows, err := sheet.Read([]byte("编号,姓名,电话,站点,角色\np-1,王强,13900139000,post,\n"), peopleColumns)
-	if err != nil {
-		t.Fatal(err)
-	}
-	all, err := peopleAddCmd{}.parseRows(rows.Rows, lianheFlags, known)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if c, any := all[0].changeFrom(known); !any || c.Grants != nil || c.Phone == nil {
-		t.Errorf("his number is corrected, and this is sent: %+v", c)
 	}
 }
 

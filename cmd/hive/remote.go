@@ -246,6 +246,11 @@ func (c *remote) client() *client.Client {
 // do sends one request, and adds to its error what the user can do.
 func (c *remote) do(ctx context.Context, method, path string, form, into any) error {
 	_, err := c.client().Call(ctx, method, path, form, into)
+	return c.explain(err)
+}
+
+// explain adds to the error of a request what the user can do.
+func (c *remote) explain(err error) error {
 	if p := (*api.Problem)(nil); errors.As(err, &p) && p.Status == http.StatusUnauthorized {
 		switch {
 		case c.login != nil:

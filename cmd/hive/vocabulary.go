@@ -9,31 +9,12 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node"
 	"hivemesh/node/api"
 	"hivemesh/node/sheet"
 )
 
-// roleNames are the Chinese names of the roles; lists use the first.
-var roleNames = map[alerts.Role][]string{
-	alerts.Reporter:        {"群众", "居民", "村民"},
-	alerts.Informant:       {"信息员"},
-	alerts.GridWorker:      {"网格员"},
-	alerts.GridLeader:      {"网格长"},
-	alerts.Volunteer:       {"志愿者", "义工"},
-	alerts.Guard:           {"物业保安", "保安"},
-	alerts.EnterpriseMgr:   {"企业负责人"},
-	alerts.VillageCadre:    {"村干部"},
-	alerts.Mediator:        {"人民调解员", "调解员"},
-	alerts.AuxiliaryPolice: {"辅警"},
-	alerts.Officer:         {"民警"},
-	alerts.Dispatcher:      {"调度员"},
-	alerts.TownshipCentre:  {"乡镇中心"},
-	alerts.CountyCentre:    {"县指挥中心"},
-	alerts.DepartmentDesk:  {"归口部门"},
-	alerts.FollowUpCaller:  {"回访员"},
-	alerts.Auditor:         {"督察"},
-	alerts.Admin:           {"管理员"},
-}
+var roleNames = node.RoleNames()
 
 // parseRole finds a role by its id or name: a shipped one, or one of the county's own.
 func (v vocabulary) parseRole(text string) (alerts.Role, error) {
@@ -52,19 +33,6 @@ func (v vocabulary) parseRole(text string) (alerts.Role, error) {
 		known = append(known, string(r.ID)+" "+r.Name.Zh)
 	}
 	return "", fmt.Errorf("there is no role %q; there are %s", text, strings.Join(known, ", "))
-}
-
-// roleName returns the Chinese name of a role, or its id if the county's rules no longer have it.
-func (v vocabulary) roleName(role alerts.Role) string {
-	if words := roleNames[role]; len(words) > 0 {
-		return words[0]
-	}
-	for _, r := range v.roles {
-		if r.ID == role {
-			return r.Name.Zh
-		}
-	}
-	return string(role)
 }
 
 func sortedRoles() []alerts.Role {
@@ -153,15 +121,6 @@ func nameOf(all []choice, id string) string {
 		return all[k].name
 	}
 	return id
-}
-
-// listName returns the name of a thing for a list, or its id where the name is not unique.
-func listName(all []choice, id string) string {
-	name := nameOf(all, id)
-	if found, err := lookUp("", name, all); err != nil || found != id {
-		return id
-	}
-	return name
 }
 
 // grantText is a list of roles as people write them, with one area and time for all.

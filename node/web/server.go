@@ -38,6 +38,9 @@ type Config struct {
 
 	DemoPhones DemoPhones // nil: the station has no simulated modem
 	Phrases    Phrases    // what loudspeakers say; nil: nothing can be recorded here
+
+	Lists        Lists        // nil: no list can be imported here
+	PeopleTables PeopleTables // nil: people cannot be exported here
 }
 
 // withDefaults fills in what is nil and has a default.
@@ -107,6 +110,7 @@ func New(cfg Config) *Server {
 		demoPhoneServer{cfg.DemoPhones, cfg.Demo},
 		newPhraseServer(p),
 		newRulesFormServer(p),
+		newListServer(p, cfg.Lists, cfg.PeopleTables),
 		newDocServer(p), // last: it describes the routes before it
 	} {
 		subject.routes(s.router)

@@ -23,14 +23,8 @@ type Governor interface {
 
 // Change writes the next version of a station's register, and has g put it in force; see web.PeopleRegistry.ChangePeople.
 func (r *Registry) Change(ctx context.Context, g Governor, by alerts.Subject, clientID string, home alerts.StationID, changes []api.PersonChange, passOver ...alerts.StationID) (api.Submitted, error) {
-	roles, err := grantedRoles(r.county.Rules(), changes)
+	err := r.mayChangePeople(by, changes, passOver)
 	if err != nil {
-		return api.Submitted{}, err
-	}
-	if err := r.mayChange(alerts.KindRegisterSet, by, roles, passOver); err != nil {
-		return api.Submitted{}, err
-	}
-	if err := r.mayChangeBells(changes, passOver); err != nil {
 		return api.Submitted{}, err
 	}
 	if !r.keyring.Has(home) {
@@ -54,6 +48,17 @@ func (r *Registry) Change(ctx context.Context, g Governor, by alerts.Subject, cl
 	return api.Submitted{}, err
 }
 
+func (r *Registry) mayChangePeople(by alerts.Subject, changes []api.PersonChange, passOver []alerts.StationID) error {
+	roles, err := grantedRoles(r.county.Rules(), changes)
+	if err != nil {
+		return err
+	}
+	if err := r.mayChange(alerts.KindRegisterSet, by, roles, passOver); err != nil {
+		return err
+	}
+	return r.mayChangeBells(changes, passOver)
+}
+
 // outdated reports whether a change was made on a version of a person that no longer holds. A request that is sent again is
 // not outdated by its own first attempt.
 func (r *Registry) outdated(by alerts.Subject, clientID string, changes []api.PersonChange) bool {
@@ -62,15 +67,20 @@ func (r *Registry) outdated(by alerts.Subject, clientID string, changes []api.Pe
 	}) {
 		return false
 	}
-	return slices.ContainsFunc(changes, func(c api.PersonChange) bool {
-		if c.Version == "" {
-			return false
-		}
+	if slices.ContainsFunc(changes, func(c api.PersonChange) bool { return c.Version != "" }) {
 		r.rebuild() // an ending of a moment ago counts
-		p, known := r.Person(c.ID)
-		contact, _ := r.Contact(p.ID)
-		return !known || api.PersonVersion(p, contact, r.Grants(p.ID)) != c.Version
-	})
+	}
+	return slices.ContainsFunc(changes, r.changedSince)
+}
+
+// changedSince reports whether a change names a version that the person no longer has.
+func (r *Registry) changedSince(c api.PersonChange) bool {
+	if c.Version == "" {
+		return false
+	}
+	p, known := r.Person(c.ID)
+	contact, _ := r.Contact(p.ID)
+	return !known || api.PersonVersion(p, contact, r.Grants(p.ID)) != c.Version
 }
 
 // grantedRoles returns the roles that changes give, or refuses one that the rules do not have.
@@ -138,7 +148,7 @@ func (r *Registry) changeRegister(ctx context.Context, g Governor, by alerts.Sub
 	if d := r.peer.Directory(); d != nil {
 		present = d.Registers[home]
 	}
-	if reg := r.current.Load().registers[home]; reg == nil || reg.set.Version != present.Version {
+	if reg := r.current.Load().registers[home]; reg == nil && present.Version > 0 || reg != nil && reg.set.Version != present.Version {
 		r.rebuild() // a version recorded a moment ago would otherwise be overwritten
 	}
 	now := r.current.Load()

@@ -3752,6 +3752,186 @@ export interface Landmark {
   name: string;
   place: Point;
 }
+export interface ListChoices {
+  /**
+   * the clerk accepts the losses of the preview
+   */
+  accept?: boolean;
+  /**
+   * the column that a header stands for; empty: ignore it. Remembered once the list is applied
+   */
+  columns?: {
+    [k: string]: string;
+  };
+  /**
+   * confirm of the preview that the clerk has seen
+   */
+  confirm?: string;
+  /**
+   * where coordinates came from: wgs84, gcj02 (Amap, Tencent) or bd09 (Baidu)
+   */
+  datum?: string;
+  /**
+   * by column: the value for rows that have none
+   */
+  for_all?: {
+    [k: string]: string;
+  };
+  /**
+   * client-generated id; a retry with the same id adds nothing twice
+   */
+  id?: string;
+  /**
+   * stations with an older version that are gone for good and are not waited for
+   */
+  pass_over?: string[];
+  /**
+   * apply the list without its wrong rows
+   */
+  skip_wrong?: boolean;
+  /**
+   * what unknown values stand for. Remembered once the list is applied
+   */
+  words?: ListWord[];
+}
+export interface ListWord {
+  /**
+   * empty: whichever has the word
+   */
+  column: string;
+  /**
+   * the id or name of one of the options; - for nothing
+   */
+  means: string;
+  /**
+   * as the list has it
+   */
+  word: string;
+}
+export interface ListCounts {
+  added: number;
+  changed: number;
+  /**
+   * changed rows that take something away
+   */
+  losing: number;
+  same: number;
+  skipped: number;
+  /**
+   * rows with warnings
+   */
+  warned: number;
+  wrong: number;
+}
+export interface ListHeader {
+  /**
+   * absent: ignored
+   */
+  column?: string;
+  header: string;
+  /**
+   * its first value; never an identity number
+   */
+  sample?: string;
+}
+export interface ListPreview {
+  /**
+   * what a header can stand for
+   */
+  columns: Coded[];
+  /**
+   * send it with the same file to make exactly these changes; absent: the list cannot be applied as it is
+   */
+  confirm?: string;
+  counts: ListCounts;
+  headers: ListHeader[];
+  /**
+   * values whose meaning was chosen, remembered or assumed; each can be changed
+   */
+  meanings: ListQuestion[];
+  /**
+   * required columns that no header stands for
+   */
+  missing?: string[];
+  /**
+   * about the whole file: skipped lines and sheets, assumptions
+   */
+  notes: Text[];
+  /**
+   * by column: everything that a value can stand for
+   */
+  options: {
+    [k: string]: Coded[] | null;
+  };
+  /**
+   * values that the county does not know yet
+   */
+  questions: ListQuestion[];
+  /**
+   * wrong rows first, then those that take something away, those with warnings, and the others as in the file
+   */
+  rows: ListRow[];
+}
+export interface ListQuestion {
+  column: string;
+  /**
+   * in meanings: the id of an option, or - for nothing
+   */
+  means?: string;
+  /**
+   * the likely ones; the preview has all
+   */
+  options: Coded[];
+  /**
+   * how many have it
+   */
+  rows: number;
+  word: string;
+}
+export interface ListRow {
+  /**
+   * what is added or changed
+   */
+  changes?: Text[];
+  line: number;
+  /**
+   * what is taken away
+   */
+  losses?: Text[];
+  name: string;
+  /**
+   * what was assumed; for a wrong row, what to write instead
+   */
+  notes?: Text[];
+  outcome: 'added' | 'changed' | 'same' | 'skipped' | 'wrong';
+  sheet?: string;
+  /**
+   * what deserves a second look, such as a police role
+   */
+  warnings?: Text[];
+  /**
+   * name of the station or township
+   */
+  where?: string;
+}
+export interface ListProgress {
+  /**
+   * rows that are applied so far
+   */
+  done: number;
+  failed?: Text;
+  finished?: boolean;
+  note?: Text;
+  /**
+   * of done: not in the county's record yet, and in force only when they are
+   */
+  pending?: number;
+  said?: Text;
+  /**
+   * rows that change something
+   */
+  total: number;
+}
 export interface Lost {
   at: string;
   by: string;

@@ -1,0 +1,251 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/google/uuid"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+)
+
+// listFlags are what every command that imports a list takes.
+type listFlags struct {
+	Check     bool     `help:"Only show what the list would change."`
+	Yes       bool     `help:"Accept what the list takes away. Without it you are asked at a terminal, and a script is refused."`
+	SkipWrong bool     `help:"Import the list without its wrong rows."`
+	Column    []string `sep:"none" help:"What a header of the list stands for, such as 户主=姓名; nothing after = ignores the column. The county remembers it. May be repeated." placeholder:"HEADER=COLUMN"`
+	Word      []string `sep:"none" help:"What a value of the list stands for, such as 楼长=网格员; - for nothing. The county remembers it. May be repeated." placeholder:"WORD=MEANING"`
+}
+
+// listJob is one file to import.
+type listJob struct {
+	kind    string      // as in the route
+	rows    alerts.Text // what its rows are, in the plural
+	path    string
+	choices api.ListChoices // those that listFlags do not give
+}
+
+const (
+	// listCheckTimeout is for sending the largest list over an office's link, and reading it.
+	listCheckTimeout = 3 * time.Minute
+	// maxListedRows is how many rows an error or a question names; --check names all.
+	maxListedRows = 20
+)
+
+// importList has the station check a list, shows what it would do, and has it applied.
+func (f listFlags) importList(ctx context.Context, to console, at *remote, job listJob) error {
+	file, err := readList(job.path)
+	if err == nil {
+		err = f.choose(&job.choices)
+	}
+	if err != nil {
+		return err
+	}
+	within, cancel := context.WithTimeout(ctx, listCheckTimeout)
+	defer cancel()
+	p, err := at.client().CheckList(within, job.kind, file, job.choices)
+	if err != nil {
+		return fmt.Errorf("%s: %w", job.path, at.explainList(err))
+	}
+	printAssumptions(to.err, job.path, p)
+	if p.Confirm == "" {
+		return alerts.Mistakef("%s：没有导入任何内容\n%s", "%s: nothing was changed\n%s", job.path, f.obstacles(p))
+	}
+	f.printPreview(to.out, job, p)
+	if f.Check {
+		return nil
+	}
+	if err := f.acceptLosses(to, p.Counts.Losing); err != nil {
+		return err
+	}
+	job.choices.Confirm, job.choices.Accept = p.Confirm, true
+	return at.applyList(ctx, to, job, file, p.Counts)
+}
+
+func readList(path string) ([]byte, error) {
+	if info, err := os.Stat(path); err == nil && info.Size() > api.MaxListFile {
+		return nil, alerts.Mistakef("%s 超过 %d MiB。请删掉其中的照片，或者分成几个文件。", "%s is larger than %d MiB; delete its pictures, or split it", path, api.MaxListFile>>20)
+	}
+	return os.ReadFile(path)
+}
+
+// choose adds what the flags say.
+func (f listFlags) choose(c *api.ListChoices) error {
+	c.ID, c.SkipWrong, c.Columns = uuid.NewString(), f.SkipWrong, map[string]string{}
+	for k, pair := range slices.Concat(f.Column, f.Word) {
+		word, means, ok := strings.Cut(strings.Replace(pair, "＝", "=", 1), "=")
+		switch {
+		case !ok:
+			return alerts.Mistakef("“%s”里缺少等号。请写成 --column 户主=姓名 或 --word 楼长=网格员 这样。", "%q lacks =; write it as --column 户主=姓名 or --word 楼长=网格员", pair)
+		case k < len(f.Column):
+			c.Columns[word] = means
+		default:
+			c.Words = append(c.Words, api.ListWord{Word: word, Means: or(means, api.NoMeaning)})
+		}
+	}
+	return nil
+}
+
+// explainList is explain for the routes of lists, which an older station lacks.
+func (c *remote) explainList(err error) error {
+	if p := (*api.Problem)(nil); errors.As(err, &p) && p.Code != "unknown_list" && (p.Status == http.StatusNotFound || p.Status == http.StatusMethodNotAllowed) {
+		return alerts.Mistakef("%s 的程序较旧，不能这样处理名单。请先升级它，或者用 --url 指定另一个派出所。",
+			"%s runs an older program, which does not handle lists; upgrade it, or name another post with --url", c.url)
+	}
+	return explainProblem(c.explain(err))
+}
+
+// printAssumptions says what was not read, and what words were taken for.
+func printAssumptions(w io.Writer, path string, p api.ListPreview) {
+	var ignored []string
+	for _, h := range p.Headers {
+		if h.Column == "" {
+			ignored = append(ignored, asLine(h.Header))
+		}
+	}
+	if len(ignored) > 0 {
+		fmt.Fprintln(w, say("%s：不导入的列：%s", "%s: ignored columns: %s", path, strings.Join(ignored, ", ")))
+	}
+	for _, note := range p.Notes {
+		fmt.Fprintf(w, "%s: %s\n", path, asLine(inLanguage(note)))
+	}
+	for _, m := range p.Meanings {
+		means := alerts.Text{Zh: "不导入", En: "nothing"}
+		if k := slices.IndexFunc(p.Options[m.Column], func(o alerts.Coded) bool { return o.ID == m.Means }); k >= 0 {
+			means = p.Options[m.Column][k].Name
+		}
+		fmt.Fprintln(w, say("%s：“%s”按“%s”算（%d 行）", "%s: %s stands for %s (rows: %d)", path, asLine(m.Word), means, m.Rows))
+	}
+}
+
+// obstacles says why a list cannot be applied, and which flags would help.
+func (f listFlags) obstacles(p api.ListPreview) string {
+	var lines []string
+	for _, r := range p.Rows[:f.shown(p.Counts.Wrong)] {
+		lines = append(lines, asLine(fmt.Sprintf("%s: %s: %s", lineOf(r), or(r.Name, "-"), sentences(r.Notes))))
+	}
+	if more := p.Counts.Wrong - len(lines); more > 0 {
+		lines = append(lines, say("另有 %d 行有错，--check 会全部列出", "and %d more lines, which --check lists", more))
+	}
+	for _, column := range p.Missing {
+		lines = append(lines, say("请加上：--column 表头=%s", "add: --column HEADER=%s", column))
+	}
+	for _, q := range p.Questions[:f.shown(len(p.Questions))] {
+		var options []string
+		for _, o := range q.Options {
+			options = append(options, o.ID+" "+inLanguage(o.Name))
+		}
+		line := say("可以加上：--word '%s=含义'", "you can add: --word '%s=MEANING'", q.Word)
+		if len(options) > 0 {
+			line += say("，如 %s", ", such as %s", strings.Join(options, ", "))
+		}
+		lines = append(lines, asLine(line))
+	}
+	if p.Counts.Wrong > 0 && p.Counts.Wrong < len(p.Rows) {
+		lines = append(lines, say("加上 --skip-wrong 可以先导入其余各行", "--skip-wrong imports the other rows"))
+	}
+	return strings.Join(lines, "\n")
+}
+
+func (f listFlags) shown(of int) int {
+	if f.Check {
+		return of
+	}
+	return min(of, maxListedRows)
+}
+
+func lineOf(r api.ListRow) string {
+	if r.Sheet != "" {
+		return say("“%s”第 %d 行", "sheet %s, line %d", r.Sheet, r.Line)
+	}
+	return say("第 %d 行", "line %d", r.Line)
+}
+
+func sentences(texts []alerts.Text) string {
+	var all []string
+	for _, t := range texts {
+		all = append(all, strings.TrimSuffix(inLanguage(t), "。"))
+	}
+	return strings.Join(all, say("；", "; "))
+}
+
+// printPreview prints every row for --check; otherwise the rows of which there is more to say than that they are imported.
+func (f listFlags) printPreview(w io.Writer, job listJob, p api.ListPreview) {
+	outcomes := map[string]string{
+		api.RowAdded: say("新增", "new"), api.RowChanged: say("修改", "changed"), api.RowSame: say("不变", "as it is"),
+		api.RowSkipped: say("跳过", "skipped"), api.RowWrong: say("有错", "wrong"),
+	}
+	rows := [][]string{{say("行", "line"), "", say("名称", "name"), say("所属", "where"), ""}}
+	for _, r := range p.Rows {
+		if !f.Check && len(r.Losses)+len(r.Warnings)+len(r.Notes) == 0 {
+			continue
+		}
+		what := sentences(slices.Concat(r.Losses, r.Warnings, r.Changes, r.Notes))
+		if len(r.Losses)+len(r.Warnings) > 0 {
+			what = "! " + what
+		}
+		rows = append(rows, []string{strings.TrimSpace(r.Sheet + " " + strconv.Itoa(r.Line)), outcomes[r.Outcome], r.Name, r.Where, what})
+	}
+	if len(rows) > 1 {
+		table(w, rows)
+	}
+	n := p.Counts
+	fmt.Fprint(w, say("名单上共有 %d %s：新增 %d，修改 %d，不变 %d", "%d %s on the list: %d new, %d to be changed, %d already up to date", len(p.Rows), job.rows, n.Added, n.Changed, n.Same))
+	if n.Skipped+n.Wrong > 0 {
+		fmt.Fprint(w, say("，不导入 %d", ", %d left out", n.Skipped+n.Wrong))
+	}
+	fmt.Fprintln(w)
+}
+
+func (f listFlags) acceptLosses(to console, rows int) error {
+	if rows == 0 || f.Yes {
+		return nil
+	}
+	refused := alerts.Mistakef("没有导入：有 %d 行会去掉已有的内容。请修改名单，或者加上 --yes 表示接受。",
+		"nothing was changed: the list takes something away (rows: %d); correct it, or accept that with --yes", rows)
+	ask := newPrompter(to)
+	if !ask.interactive {
+		return refused
+	}
+	if yes, err := ask.confirm(say("有 %d 行会去掉已有的内容。仍要导入吗？", "The list takes something away (rows: %d). Import it all the same?", rows)); err != nil || !yes {
+		return errors.Join(refused, err)
+	}
+	return nil
+}
+
+// applyList also sends a list that changes nothing, if the county is to remember what its words stand for.
+func (c *remote) applyList(ctx context.Context, to console, job listJob, file []byte, n api.ListCounts) error {
+	if n.Added+n.Changed+len(job.choices.Columns)+len(job.choices.Words) == 0 {
+		return nil
+	}
+	c.announceChange(ctx, to)
+	var last api.ListProgress
+	err := c.client().ApplyList(ctx, job.kind, file, job.choices, func(p api.ListProgress) {
+		if p.Note != nil {
+			fmt.Fprintln(to.err, inLanguage(*p.Note))
+		}
+		if p.Said != nil {
+			kept := say("已生效", "it counts from now on")
+			if p.Pending > last.Pending {
+				kept = say("现在能连上的站点太少，记入县记录后才生效", "it takes effect once the county's record has it, for which too few stations are in reach now")
+			}
+			fmt.Fprintln(to.out, say("%s；%s（%d/%d）", "%s; %s (%d/%d)", *p.Said, kept, p.Done, p.Total))
+		}
+		last = p
+	})
+	if err != nil && last.Total > 0 {
+		return alerts.Mistakef("%s\n已导入 %d 行，共 %d 行。请用同一份名单再运行一次，导入其余各行。",
+			"%s\n%d of %d rows are done; run the command again with the same list for the others", err, last.Done, last.Total)
+	}
+	return c.explainList(err)
+}

@@ -1,0 +1,176 @@
+package lists
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+	"hivemesh/node/internal/county"
+	"hivemesh/node/internal/people"
+	"hivemesh/node/internal/submit"
+	"hivemesh/node/sheet"
+)
+
+// The columns of a list of people. The county's glossary has these names.
+const (
+	colID       = "id"
+	colName     = "name"
+	colPhone    = "phone"
+	colTownship = "township"
+	colHome     = "station"
+	colRoles    = "roles"
+	colTitle    = "title"
+	colStanding = "standing"
+	colGrid     = "grid"
+	colArea     = "area"
+	colSince    = "from"
+	colUntil    = "until"
+	colSkills   = "skills"
+)
+
+func peopleColumns() []Column {
+	column := func(name, zh, en, headers string) Column {
+		c := sheet.Column{Name: name, Headers: strings.Fields(headers), Required: name == colName, Spans: name == colTownship || name == colHome}
+		return Column{c, alerts.Text{Zh: zh, En: en}}
+	}
+	return []Column{
+		column(colName, "姓名", "name", "姓名 名字 人员姓名 网格员姓名 志愿者姓名 信息员姓名"),
+		column(colPhone, "电话", "telephone", "电话 手机 手机号 手机号码 联系电话 联系方式 电话号码 移动电话 联系手机 本人电话 telephone mobile"),
+		column(colTownship, "乡镇", "township", "乡镇 乡镇名称 所属乡镇 所在乡镇 乡镇街道 乡镇(街道) 乡(镇) 镇街 街道"),
+		column(colHome, "村或站点", "village or station",
+			"站点 所属站点 所在站点 村 村名 村庄 村街 行政村 所在村 所属村 村社区 村(社区) 村(居) 村居 社区 所在村(社区) 所属村(社区) home village"),
+		column(colRoles, "角色", "roles", "角色 role"),
+		column(colTitle, "职务", "job title", "职务 现任职务 担任职务 岗位 职位"),
+		column(colStanding, "身份", "standing", "身份 人员类别"),
+		column(colGrid, "所属网格", "grid", "所属网格 网格 网格名称 所在网格 负责网格"),
+		column(colArea, "范围", "area", "范围 负责区域 区域"),
+		column(colSince, "开始日期", "first day", "开始 开始日期 since"),
+		column(colUntil, "截止日期", "last day", "截止 截止日期 有效期至 到期"),
+		column(colSkills, "技能", "skills", "技能 特长 skill"),
+		column(colID, "系统编号", "id", "编号 人员编号"),
+	}
+}
+
+// homesAtOnce is how many registers are written side by side. The next ones wait until these are recorded, so that an alarm never
+// queues behind more than these few small events.
+const homesAtOnce = 16
+
+// People is the county's people as a kind of list.
+type People struct {
+	County   *county.County
+	Registry *people.Registry
+	Door     *submit.Door
+	Now      func() time.Time
+}
+
+// Kind returns the kind to register.
+func (p People) Kind() Kind { return Kind{Columns: peopleColumns(), Plan: p.plan} }
+
+func (p People) vocabulary() *vocabulary {
+	var homes []place
+	for _, s := range p.County.Stations() {
+		if p.County.CurrentHome(s.ID) == s.ID { // otherwise its successor is listed too
+			homes = append(homes, place{string(s.ID), s.Name, s.Township})
+		}
+	}
+	return newVocabulary(p.County.Rules(), p.County.Territory(), homes)
+}
+
+func (p People) plan(in *Input) (*Plan, error) {
+	p.Registry.UsePeople()
+	var all []*known
+	for _, one := range p.Registry.People() {
+		contact, _ := p.Registry.Contact(one.ID)
+		all = append(all, &known{
+			Person: one, contact: contact, grants: p.Registry.Grants(one.ID),
+			ended: func(role alerts.Role) bool { return p.Registry.Ended(one.ID, role) },
+		})
+	}
+	pl := newPlanner(in, p.vocabulary(), all, p.Now())
+	plan, changes := pl.plan()
+	var err error
+	plan.Fingerprint, err = json.Marshal(changes)
+	plan.Apply = func(ctx context.Context, done func(Step)) error { return p.apply(ctx, in, pl.homes, changes, done) }
+	return plan, err
+}
+
+// apply writes the registers. Each changes as a whole, and the same list again finds only the others left to do.
+func (p People) apply(ctx context.Context, in *Input, homes *places, changes map[alerts.StationID][]api.PersonChange, done func(Step)) (failed error) {
+	defer p.Registry.UsePeople()
+	patience, giveUp := context.WithCancel(ctx) // without a record, one wait is enough
+	defer giveUp()
+	for some := range slices.Chunk(slices.Sorted(maps.Keys(changes)), homesAtOnce) {
+		batch := make([]people.HomeChange, len(some))
+		for k, home := range some {
+			batch[k] = people.HomeChange{Home: home, Changes: withIDs(changes[home])}
+		}
+		p.Registry.ChangeHomes(ctx, p.Door, in.By, batch, in.Choices.PassOver...)
+		for _, h := range batch {
+			step, name := Step{Rows: len(h.Changes)}, alerts.Text{Zh: homes.name(string(h.Home)), En: string(h.Home)}
+			if h.Err == nil {
+				step.Recorded, h.Err = Await(patience, p.Door, h.Taken)
+			}
+			if h.Err != nil {
+				failed = alerts.Mistakef("%s的人员没有导入：%s", "the people of %s: %s", name, whyNot(h.Err, homes))
+				continue
+			}
+			if !step.Recorded {
+				giveUp()
+			}
+			step.Said = alerts.Textf("%s：%d 人", "%s: %d people", name, step.Rows)
+			done(step)
+		}
+		if failed != nil {
+			return failed
+		}
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+	}
+	return nil
+}
+
+// withIDs gives new people their ids. A plan has none, so that planning again gives the same plan.
+func withIDs(changes []api.PersonChange) []api.PersonChange {
+	for k := range changes {
+		if changes[k].ID == "" {
+			changes[k].ID = api.NewPersonID()
+		}
+	}
+	return changes
+}
+
+// whyNot says why a register was not written.
+func whyNot(err error, homes *places) alerts.Text {
+	var (
+		older   *api.OlderStationsError
+		refused *api.Refusal
+		wrong   *api.RegisterError
+	)
+	zh := "能连上的站点太少，名册没能存够份数。请等站点连上后再试。"
+	switch {
+	case errors.Is(err, api.ErrPersonChanged), errors.As(err, &refused) && refused.Code == alerts.Stale:
+		return alerts.Textf("导入期间有人改动了这里的人员。", "somebody changed them meanwhile")
+	case refused != nil:
+		zh = "县记录没有接受这次更改，请确认您仍是管理员。"
+	case errors.Is(err, api.ErrLastAdmin):
+		zh = "这样全县就没有管理员了。"
+	case errors.Is(err, api.ErrLifelineTaken):
+		zh = "同一个电话号码只能开通一条求助专线。"
+	case errors.As(err, &older):
+		var names []string
+		for _, id := range older.Stations {
+			names = append(names, homes.name(string(id)))
+		}
+		zh = "这些站点还没有升级，请先升级：" + strings.Join(names, "、") + "。"
+	case errors.As(err, &wrong):
+		zh = "这里的名册还没有传到本站，或者已经太大。请稍后再试，或者换一个派出所导入。"
+	}
+	return alerts.Text{Zh: zh, En: err.Error()}
+}

@@ -1,0 +1,359 @@
+package lists
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+	"hivemesh/node/sheet"
+)
+
+// An empty cell changes nothing. These words say that there is no bound, no number or no skill.
+const (
+	countywide = "全县"
+	unlimited  = "长期"
+)
+
+var (
+	countywideWords = []string{countywide, "county"}
+	unlimitedWords  = []string{unlimited, "永久", "长期有效", "不限", "always"}
+	noneWords       = []string{"无", "none"}
+)
+
+// maxName is the length of a name in characters, as for a person who is added singly.
+const maxName = 60
+
+// entry is one person of a list. Further rows may give roles for other areas and times.
+type entry struct {
+	row   sheet.Row
+	out   api.ListRow
+	known *known // nil: a new person
+
+	name, phone string
+	home        alerts.StationID
+	township    string // of home
+	wishes      []wish
+	skills      []string
+	// Whether what the person has beyond the list is taken away.
+	onlyPhone, onlyRoles, onlySkills bool
+
+	grants []grantChange
+}
+
+// skip is the error of a row that is left out although nothing in it is wrong.
+type skip struct{ why alerts.Text }
+
+func (s skip) Error() string { return s.why.En }
+
+// cell returns the text in a column, or "" for the fillers that offices write into empty cells.
+func (e *entry) cell(column string) string {
+	if text := e.row.Cells[column]; text != "" && !sheet.Empty(text) {
+		return text
+	}
+	return ""
+}
+
+func (e *entry) hasColumn(column string) bool {
+	_, has := e.row.Cells[column]
+	return has
+}
+
+func (e *entry) saysNone(column string) bool {
+	return slices.Contains(noneWords, strings.ToLower(e.row.Cells[column]))
+}
+
+func (e *entry) note(zh, en string, args ...any) {
+	addOnce(&e.out.Notes, alerts.Textf(zh, en, args...))
+}
+
+func (e *entry) warn(zh, en string, args ...any) {
+	addOnce(&e.out.Warnings, alerts.Textf(zh, en, args...))
+}
+
+func addOnce[T comparable](to *[]T, x T) {
+	if !slices.Contains(*to, x) {
+		*to = append(*to, x)
+	}
+}
+
+// read reads a row. It goes on after an unknown village, so that all questions are asked at once.
+func (pl *planner) read(e *entry) []error {
+	if err := pl.matchID(e); err != nil {
+		return []error{err}
+	}
+	errs := slices.DeleteFunc([]error{pl.readName(e), pl.readPhone(e), pl.readHome(e)}, func(err error) bool { return err == nil })
+	if len(errs) == 0 && e.known == nil {
+		if err := pl.match(e); err != nil {
+			return []error{err}
+		}
+	}
+	pl.readSkills(e)
+	if err := pl.readRoles(e); err != nil {
+		errs = append(errs, err)
+	}
+	return errs
+}
+
+func (pl *planner) readName(e *entry) (err error) {
+	text := e.cell(colName)
+	switch {
+	case e.known != nil && (text == "" || squeezed(text) == squeezed(e.known.contact.Name)):
+		e.name = e.known.contact.Name
+	case text == "":
+		return alerts.Mistakef("没有填姓名。", "the name is missing")
+	case utf8.RuneCountInString(text) > maxName:
+		return alerts.Mistakef("姓名太长，最多 %d 个字。", "a name has at most %d characters", maxName)
+	default:
+		if e.name, err = sheet.Name(text); err != nil {
+			return err
+		}
+	}
+	e.out.Name, pl.register.names[squeezed(e.name)] = e.name, true
+	return nil
+}
+
+func (pl *planner) readPhone(e *entry) error {
+	text := e.cell(colPhone)
+	if e.onlyPhone = text != "" || e.saysNone(colPhone); text == "" {
+		return nil
+	}
+	if e.known != nil && sheet.PlainPhone(text) == e.known.contact.Phone { // as it was once accepted
+		e.phone = e.known.contact.Phone
+		return nil
+	}
+	phone, note, err := sheet.PhoneIn(text)
+	if e.phone = sheet.PlainPhone(phone); note != (alerts.Text{}) {
+		addOnce(&e.out.Notes, note)
+	}
+	return err
+}
+
+func (pl *planner) readHome(e *entry) error {
+	text, township := e.cell(colHome), e.cell(colTownship)
+	filled := slices.Contains(e.row.Filled, colHome)
+	if e.known != nil && (text == "" || filled || text == string(e.known.Home) || slices.ContainsFunc(pl.homes.find(text, "", ""), func(p place) bool { return p.id == string(e.known.Home) })) {
+		pl.setHome(e, string(e.known.Home))
+		return nil
+	}
+	if filled {
+		e.note("村名空着，按上一行算作%s。", "the village is empty, and is taken from the row above: %s", text)
+	}
+	if text == "" && pl.forAll[colHome] != "" {
+		text, township = pl.forAll[colHome], ""
+	}
+	for _, other := range []string{gridEnding.ReplaceAllString(e.cell(colGrid), ""), e.row.Sheet} {
+		if text == "" && other != "" && len(pl.homes.find(other, township, "")) > 0 {
+			text = other
+			e.note("没有填村名，按“%s”算。", "the village is taken from %q", other)
+		}
+	}
+	if text == "" {
+		return alerts.Mistakef("没有填村或站点。请补上，或者为整份名单指定一个。", "the station is missing; fill it in, or give one for all rows")
+	}
+	e.out.Where = text
+	id, err := pl.findPlace(pl.homes, colHome, text, township, e.row.Sheet)
+	switch {
+	case err != nil:
+		return err
+	case id == api.NoMeaning:
+		return skip{alerts.Textf("“%s”的人不导入。", "the people of %q are left out", text)}
+	case e.known != nil && id != string(e.known.Home):
+		return pl.livesElsewhere(e.known)
+	}
+	pl.setHome(e, id)
+	return nil
+}
+
+func (pl *planner) setHome(e *entry, id string) {
+	e.home, e.township, e.out.Where = alerts.StationID(id), pl.homes.byID[id].township, pl.homes.name(id)
+}
+
+// findPlace returns the id of a station or area, or api.NoMeaning. What it cannot decide, it asks the clerk.
+func (pl *planner) findPlace(in *places, column, text, township, hint string) (string, error) {
+	found := in.find(text, township, hint)
+	if len(found) == 1 {
+		return found[0].id, nil
+	}
+	q := Question{Column: column, Word: strings.TrimSpace(township + " " + text), Likely: func() []alerts.Coded { return coded(in.similar(text)) }}
+	if len(found) > 1 {
+		q.Once, q.Likely = true, func() []alerts.Coded { return coded(found) }
+	}
+	switch id := pl.words.Meaning(q); {
+	case id != "":
+		return id, nil
+	case len(found) > 1:
+		return "", alerts.Mistakef("有 %d 个地方叫“%.40s”。请加一列“乡镇”，或者指定是哪一个。", "%d places are called %.40q; add a column for the township, or say which is meant", len(found), text)
+	case column == colArea:
+		return "", alerts.Mistakef("辖区里没有“%.40s”。请指定它是哪个区域，或者改写这一格。", "there is no area %.40q; say which is meant, or correct the cell", q.Word)
+	}
+	return "", alerts.Mistakef("没有“%.40s”这个村或站点。请指定它是哪一个，或者先到“村庄站点”里添加。", "there is no station %.40q; say which is meant, or add the village first", q.Word)
+}
+
+// readSkills leaves out what it does not know: under 特长 people also write that they sing.
+func (pl *planner) readSkills(e *entry) {
+	text := e.cell(colSkills)
+	if e.onlySkills = e.saysNone(colSkills); e.onlySkills {
+		return
+	}
+	for _, word := range split(cmp.Or(text, pl.forAll[colSkills]), pl.skills) {
+		id := pl.skills[wordKey(word)]
+		if e.known != nil && slices.Contains(e.known.Skills, word) { // the rules may no longer have it
+			id = word
+		}
+		if id == "" {
+			id = pl.words.Meaning(Question{Column: colSkills, Word: word})
+		}
+		switch id {
+		case "":
+			e.note("规则里没有“%.40s”这项技能，不登记。", "there is no skill %.40q; it is left out", word)
+		case api.NoMeaning:
+		default:
+			e.onlySkills = text != ""
+			addOnce(&e.skills, id)
+		}
+	}
+}
+
+// readRoles reads what the row wishes. Only the column 角色 lists all of a person's roles; a job title, a standing or the role for
+// all rows adds one.
+func (pl *planner) readRoles(e *entry) error {
+	var roles []alerts.Role
+	var named, resident bool
+	for _, column := range []string{colRoles, colTitle, colStanding, ""} {
+		text := e.cell(column)
+		if column == "" {
+			text = pl.forAll[colRoles]
+		}
+		if len(roles) > 0 || text == "" {
+			continue
+		}
+		var err error
+		if roles, err = pl.findRoles(e, text); err != nil {
+			return err
+		}
+		named, e.onlyRoles = true, column == colRoles && len(roles) > 0
+		if column == colStanding && slices.Equal(roles, []alerts.Role{alerts.Reporter}) { // 群众 here means: not a party member
+			roles, resident = nil, true
+		}
+	}
+	if len(roles) == 0 && e.known == nil {
+		switch {
+		case resident:
+			roles = []alerts.Role{alerts.Reporter}
+		case named:
+			return skip{alerts.Textf("这一行的职务不对应任何角色，不导入。", "the row's title stands for no role")}
+		default:
+			return alerts.Mistakef("没有填角色或职务。请补上，或者为整份名单指定一个角色。", "the role is missing; fill it in, or give one for all rows")
+		}
+	}
+	if slices.Equal(roles, []alerts.Role{alerts.Reporter}) && (e.known == nil || e.onlyRoles) && (resident || pl.forAll[colRoles] != "") {
+		e.note("角色是“群众”：可以上报，但不会收到警报。", "a reporter can raise alerts, but hears no alarm")
+	}
+	bounds, err := pl.readBounds(e)
+	if err != nil {
+		return err
+	}
+	return pl.wishFor(e, roles, bounds)
+}
+
+func (pl *planner) findRoles(e *entry, text string) (roles []alerts.Role, err error) {
+	for _, word := range split(text, pl.roles, pl.titles) {
+		id := pl.roles[wordKey(word)]
+		if e.known != nil && slices.ContainsFunc(e.known.grants, func(g alerts.Grant) bool { return string(g.Role) == word }) {
+			id = word // the rules may no longer have it
+		}
+		if id == "" && !slices.Contains(politicalStatus, word) {
+			if id = pl.words.Meaning(Question{Column: colRoles, Word: word, Usual: pl.titles[squeezed(word)]}); id == "" {
+				err = alerts.Mistakef("不认识“%.40s”。请指定它对应哪个角色。", "there is no role %.40q; say which role it stands for", word)
+			}
+		}
+		if id != "" && id != api.NoMeaning {
+			addOnce(&roles, alerts.Role(id))
+		}
+	}
+	return roles, err
+}
+
+// wishFor gives each role the row's bounds. A row without roles sets the bounds of those that the person has.
+func (pl *planner) wishFor(e *entry, roles []alerts.Role, bounds wish) error {
+	if len(roles) == 0 && bounds != (wish{}) {
+		for _, g := range e.known.grants {
+			addOnce(&roles, g.Role)
+		}
+	}
+	for _, role := range roles {
+		w := bounds
+		if w.Role = role; role == alerts.Admin {
+			if w.Area != "" && len(roles) == 1 && e.cell(colArea) != "" {
+				return alerts.Mistakef("管理员管全县，请把“范围”清空。", "an admin is the whole county's; leave out the area")
+			}
+			w.Area, w.hasArea = "", true
+		}
+		e.wishes = append(e.wishes, w)
+	}
+	return nil
+}
+
+// readBounds reads area and time. The last day is included.
+func (pl *planner) readBounds(e *entry) (w wish, err error) {
+	if w.Area, w.hasArea, err = pl.readArea(e); err != nil {
+		return w, err
+	}
+	day := func(column string, parse func(string, *time.Location) (time.Time, error)) (_ time.Time, given bool, _ error) {
+		text := cmp.Or(e.cell(column), pl.forAll[column])
+		if text == "" || slices.Contains(unlimitedWords, text) {
+			return time.Time{}, text != "", nil
+		}
+		t, err := parse(text, alerts.ChinaTime)
+		return t, true, err
+	}
+	if w.From, w.hasFrom, err = day(colSince, sheet.Day); err != nil {
+		return w, alerts.Mistakef("开始日期：%s", "first day: %s", err)
+	}
+	if w.Until, w.hasUntil, err = day(colUntil, sheet.LastDay); err != nil {
+		return w, alerts.Mistakef("截止日期：%s", "last day: %s", err)
+	}
+	if !w.Until.IsZero() {
+		w.Until = w.Until.AddDate(0, 0, 1)
+	}
+	return w, nil
+}
+
+func (pl *planner) readArea(e *entry) (id string, given bool, err error) {
+	text := e.cell(colArea)
+	if grid := e.cell(colGrid); text == "" && grid != "" {
+		if id = pl.findGrid(e, grid); id != "" {
+			return id, true, nil
+		}
+		e.note("辖区里没有网格“%.40s”，这一格不起作用。", "the territory has no grid %.40q, so that cell is not used", grid)
+	}
+	switch text = cmp.Or(text, pl.forAll[colArea]); {
+	case text == "" || slices.Contains(countywideWords, text):
+		return "", text != "", nil
+	case e.known != nil && slices.ContainsFunc(e.known.grants, func(g alerts.Grant) bool { return g.Area == text }):
+		return text, true, nil // the territory may no longer have it
+	}
+	if id, err = pl.findPlace(pl.areas, colArea, text, "", e.township); id == api.NoMeaning {
+		return "", false, nil
+	}
+	return id, true, err
+}
+
+// findGrid returns the area that an office's name of a grid means, or "". Every village has a 第一网格.
+func (pl *planner) findGrid(e *entry, text string) string {
+	village := villageStem(e.out.Where)
+	found := slices.Concat(pl.areas.find(text, e.township, ""), pl.areas.find(village+text, e.township, ""), pl.areas.find(village+"村"+text, e.township, ""))
+	if gridEnding.ReplaceAllString(squeezed(text), "") == "" {
+		found = those(found, func(p place) bool {
+			return strings.HasPrefix(p.name, village) || villageStem(pl.areas.name(pl.territory.Area(p.id).Parent)) == village
+		})
+	}
+	if len(found) != 1 {
+		return ""
+	}
+	return found[0].id
+}

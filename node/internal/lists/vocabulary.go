@@ -1,0 +1,195 @@
+package lists
+
+import (
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/node/sheet"
+)
+
+// roleNames are the Chinese names of the shipped roles.
+var roleNames = map[alerts.Role][]string{
+	alerts.Reporter:        {"群众", "居民", "村民"},
+	alerts.Informant:       {"信息员"},
+	alerts.GridWorker:      {"网格员"},
+	alerts.GridLeader:      {"网格长"},
+	alerts.Volunteer:       {"志愿者", "义工"},
+	alerts.Guard:           {"物业保安", "保安"},
+	alerts.EnterpriseMgr:   {"企业负责人"},
+	alerts.VillageCadre:    {"村干部"},
+	alerts.Mediator:        {"人民调解员", "调解员"},
+	alerts.AuxiliaryPolice: {"辅警"},
+	alerts.Officer:         {"民警"},
+	alerts.Dispatcher:      {"调度员"},
+	alerts.TownshipCentre:  {"乡镇中心"},
+	alerts.CountyCentre:    {"县指挥中心"},
+	alerts.DepartmentDesk:  {"归口部门"},
+	alerts.FollowUpCaller:  {"回访员"},
+	alerts.Auditor:         {"督察"},
+	alerts.Admin:           {"管理员"},
+}
+
+// RoleNames returns the Chinese names of the shipped roles, the usual one first. The slices must not be changed.
+func RoleNames() map[alerts.Role][]string { return maps.Clone(roleNames) }
+
+// usualTitles are job titles that mean the same in every county. 书记, 主任 and 所长 do not, and are asked about.
+var usualTitles = map[alerts.Role]string{
+	alerts.VillageCadre: "村支书 支书 村书记 支部书记 村支部书记 党支部书记 村党支部书记 支部副书记 副支书 第一书记 驻村第一书记 村主任 村副主任 村长 村委主任 村委会主任 " +
+		"村委会副主任 村委委员 支部委员 支委 两委委员 村会计 治保主任 治保委员 民兵连长 妇联主任 妇女主任 村妇联主席 社区书记 社区主任 居委会主任",
+	alerts.GridWorker:      "专职网格员 兼职网格员 网格管理员 综治网格员",
+	alerts.Informant:       "治安信息员 综治信息员",
+	alerts.Volunteer:       "平安志愿者 治安志愿者 民兵 巡防队员 巡逻队员",
+	alerts.Guard:           "保安员 门卫",
+	alerts.Mediator:        "调解主任 调委会主任 专职调解员",
+	alerts.AuxiliaryPolice: "驻村辅警 协警 警务辅助人员",
+	alerts.Officer:         "社区民警 驻村民警 包村民警",
+}
+
+// politicalStatus is what offices write under 身份 that says nothing about anybody's work.
+var politicalStatus = []string{"党员", "中共党员", "预备党员", "中共预备党员", "团员", "共青团员"}
+
+// vocabulary is what a list of people may name.
+type vocabulary struct {
+	rules         *alerts.Rules
+	territory     *alerts.Territory
+	homes, areas  *places
+	roles, skills map[string]string // ids by squeezed id and name, in lower case
+	titles        map[string]string
+}
+
+func newVocabulary(rules *alerts.Rules, territory *alerts.Territory, homes []place) *vocabulary {
+	v := &vocabulary{
+		rules: rules, territory: territory, homes: newPlaces(homes), roles: map[string]string{}, skills: map[string]string{}, titles: map[string]string{},
+	}
+	var areas []place
+	for k := range territory.Areas {
+		a := &territory.Areas[k]
+		p := place{id: a.ID, name: a.Name}
+		for _, outer := range append(territory.Enclosing(a), a) {
+			if outer.Kind == alerts.AreaTownship {
+				p.township = outer.Name
+			}
+		}
+		areas = append(areas, p)
+	}
+	v.areas = newPlaces(areas)
+	for _, role := range slices.Backward(rules.KnownRoles()) { // a shipped role keeps its name
+		name := v.roleName(role)
+		for _, word := range append(slices.Clone(roleNames[role]), name.Zh, name.En, rules.Roles[role].Name.En) {
+			v.roles[wordKey(word)] = string(role)
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(rules.Skills)) {
+		name := rules.Skills[id]
+		v.skills[wordKey(name.Zh)], v.skills[wordKey(name.En)], v.skills[wordKey(id)] = id, id, id
+	}
+	delete(v.roles, "")
+	delete(v.skills, "")
+	for role, titles := range usualTitles {
+		for title := range strings.FieldsSeq(titles) {
+			v.titles[title] = string(role)
+		}
+	}
+	return v
+}
+
+func wordKey(word string) string { return strings.ReplaceAll(strings.ToLower(squeezed(word)), "_", "") }
+
+// roleName names a role in Chinese, and by its id as the command line does.
+func (v *vocabulary) roleName(role alerts.Role) alerts.Text {
+	name := alerts.Text{Zh: string(role), En: string(role)}
+	if words := roleNames[role]; len(words) > 0 {
+		name.Zh = words[0]
+	} else if own, ok := v.rules.Roles[role]; ok {
+		name.Zh = own.Name.Zh
+	}
+	return name
+}
+
+func (v *vocabulary) skillName(id string) alerts.Text {
+	if name, ok := v.rules.Skills[id]; ok {
+		return name
+	}
+	return alerts.Text{Zh: id, En: id}
+}
+
+func (v *vocabulary) skillNames(ids []string) alerts.Text {
+	var names []alerts.Text
+	for _, id := range ids {
+		names = append(names, v.skillName(id))
+	}
+	return joined(names)
+}
+
+// offer tells w what unknown values can stand for.
+func (v *vocabulary) offer(w *Words) {
+	var roles, skills []alerts.Coded
+	for _, role := range v.rules.KnownRoles() {
+		roles = append(roles, alerts.Coded{ID: string(role), Name: v.roleName(role)})
+	}
+	for _, id := range slices.Sorted(maps.Keys(v.rules.Skills)) {
+		skills = append(skills, alerts.Coded{ID: id, Name: v.skillName(id)})
+	}
+	w.Offer(colRoles, roles)
+	w.Offer(colSkills, skills)
+	w.Offer(colHome, coded(v.homes.all))
+	w.Offer(colArea, coded(v.areas.all))
+}
+
+// privileged reports whether a role lets its holder read what the public may not, or change people.
+func (v *vocabulary) privileged(role alerts.Role) bool {
+	shipped, _ := v.rules.ShippedRole(role)
+	return shipped == alerts.Admin || !alerts.PublicSide([]alerts.Role{shipped})
+}
+
+// bounds describes where and when a grant holds.
+func (v *vocabulary) bounds(g alerts.Grant) alerts.Text {
+	where, when := alerts.Text{Zh: countywide, En: "whole county"}, alerts.Text{Zh: unlimited, En: "no end"}
+	if g.Area != "" {
+		where = alerts.Text{Zh: v.areas.name(g.Area), En: "in " + v.areas.name(g.Area)}
+	}
+	if !g.Until.IsZero() {
+		when = alerts.Textf("至 %s", "until %s", lastDay(g.Until))
+	}
+	if !g.From.IsZero() {
+		when = alerts.Textf("%s 起，%s", "from %s, %s", firstDay(g.From), when)
+	}
+	return alerts.Text{Zh: where.Zh + "，" + when.Zh, En: where.En + ", " + when.En}
+}
+
+// grant describes a role, with its bounds if it has any or if their absence matters.
+func (v *vocabulary) grant(g alerts.Grant) alerts.Text {
+	if g == (alerts.Grant{Role: g.Role}) && !v.privileged(g.Role) {
+		return v.roleName(g.Role)
+	}
+	return alerts.Textf("%s（%s）", "%s (%s)", v.roleName(g.Role), v.bounds(g))
+}
+
+func firstDay(from time.Time) string {
+	if from.IsZero() {
+		return ""
+	}
+	return from.In(alerts.ChinaTime).Format(time.DateOnly)
+}
+
+func lastDay(until time.Time) string {
+	if until.IsZero() {
+		return ""
+	}
+	return firstDay(until.Add(-time.Nanosecond))
+}
+
+// separator is what stands between several names in a cell. 兼职 before a title is dropped with it.
+var separator = regexp.MustCompile(`[\s、,;/|+]+|兼任|兼职?`)
+
+// split returns the names in a cell. A cell that is one known name is not split: "帮大哥、帮大姐", "网 格 员".
+func split(cell string, known ...map[string]string) (words []string) {
+	if slices.ContainsFunc(known, func(m map[string]string) bool { return m[wordKey(cell)] != "" }) {
+		return []string{cell}
+	}
+	return slices.DeleteFunc(separator.Split(sheet.Narrow(cell), -1), func(w string) bool { return w == "" })
+}
