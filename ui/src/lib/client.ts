@@ -6,6 +6,8 @@ const requestTimeout = 8000;
 const changeTimeout = 30_000;
 /** For photos, in ms: they are a thousand times larger than other requests. */
 const photoTimeout = 60_000;
+/** How long an answer that comes line by line may be silent, in ms. It covers the upload, too. */
+const silenceTimeout = 180_000;
 
 /** The station refused the request. The body has the reason and, for a lost decision, the one that won. */
 export class Problem extends Error {
@@ -78,6 +80,11 @@ export class Client {
     return this.#fetch('GET', path, null, '', changeTimeout, read<T>);
   }
 
+  /** Downloads a workbook, which a station takes a while to write. */
+  workbook(path: string): Promise<Blob> {
+    return this.#fetch('GET', path, null, '', photoTimeout, blobOf);
+  }
+
   /** Downloads a photo or voice message. */
   picture(hash: string): Promise<Blob> {
     return this.#fetch('GET', `/v1/media/${hash}`, null, '', photoTimeout, blobOf);
@@ -102,6 +109,22 @@ export class Client {
     });
   }
 
+  /** Sends a form whose answer is one line of JSON for each step, and reports each as it arrives. */
+  async steps<T>(path: string, form: FormData, onStep: (step: T) => void): Promise<void> {
+    const parse = async (answer: Response, alive: () => void): Promise<void> => {
+      if (!answer.ok || !answer.body) throw new Problem(answer.status, problemOf(await answer.text()));
+      const [reader, decoder] = [answer.body.getReader(), new TextDecoder()];
+      let rest = '';
+      for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
+        alive();
+        const lines = (rest + decoder.decode(piece.value, { stream: true })).split('\n');
+        rest = lines.pop() ?? '';
+        for (const line of lines) onStep(JSON.parse(line) as T);
+      }
+    };
+    return this.#fetch('POST', path, form, '', silenceTimeout, parse);
+  }
+
   /** Downloads a byte range. */
   piece(path: string, from: number, length: number): Promise<ArrayBuffer> {
     const parse = async (answer: Response): Promise<ArrayBuffer> => {
@@ -123,19 +146,23 @@ export class Client {
     body: BodyInit | null,
     type: string,
     within: number,
-    parse: (a: Response) => Promise<T>,
+    parse: (a: Response, alive: () => void) => Promise<T>,
     credentials: RequestCredentials = 'omit',
     more: Record<string, string> = {},
   ): Promise<T> {
     const stop = new AbortController();
-    const timer = setTimeout(() => stop.abort(), within);
+    let timer = setTimeout(() => stop.abort(), within);
+    const alive = (): void => {
+      clearTimeout(timer);
+      timer = setTimeout(() => stop.abort(), within);
+    };
     const headers: Record<string, string> = { Accept: 'application/json, image/jpeg, audio/wav', ...more };
     if (this.token()) headers['Authorization'] = `Bearer ${this.token()}`;
     if (type) headers['Content-Type'] = type;
     try {
       // Nothing may stay in the browser's cache: the photo of a missing person is deleted with the alarm.
       const answer = await fetch(this.base() + path, { method, headers, body, signal: stop.signal, credentials, cache: 'no-store' });
-      return await parse(answer);
+      return await parse(answer, alive);
     } catch (e) {
       if (e instanceof Problem && e.status === 401 && headers['Authorization']) this.onUnauthorized();
       if (e instanceof Problem) throw e;

@@ -1,5 +1,6 @@
 import { command } from './en/command';
 import { enChanges } from './en/changes';
+import { enLists } from './en/lists';
 import { enBell } from './en/bell';
 import { enSpeaker } from './en/speaker';
 import { month } from './en/month';
@@ -26,6 +27,7 @@ import { dispatch } from './en/dispatch';
 export const en: Record<keyof typeof zh, string> = {
   ...month,
   ...enChanges,
+  ...enLists,
   ...enBell,
   ...enSpeaker,
   ...notice,

@@ -1,5 +1,6 @@
 import { command } from './zh/command';
 import { zhChanges } from './zh/changes';
+import { zhLists } from './zh/lists';
 import { zhBell } from './zh/bell';
 import { zhSpeaker } from './zh/speaker';
 import { month } from './zh/month';
@@ -26,6 +27,7 @@ import { zhPeople } from './zh/people';
 export const zh = {
   ...month,
   ...zhChanges,
+  ...zhLists,
   ...zhBell,
   ...zhSpeaker,
   ...notice,

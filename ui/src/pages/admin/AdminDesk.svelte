@@ -7,6 +7,7 @@
   import PageButtons from '../../parts/PageButtons.svelte';
   import { roleWords } from '../../words/roles.svelte';
   import { say } from '../../words/words.svelte';
+  import { keepLists } from './openlists';
   import OutcomeBar from './OutcomeBar.svelte';
   import { addressOf, type Part, partOf, parts, people } from './parts';
   import PersonSheet from './PersonSheet.svelte';
@@ -17,10 +18,10 @@
   // A page keeps its client.
   // svelte-ignore state_referenced_locally
   const registry = new Registry(client);
+  keepLists({});
   let search = $state('');
   let station = $state('');
   let chosenID = $state<string>();
-  let trouble = $state('');
   let ready = $state(false);
   let part = $state.raw(partOf(location.hash));
 
@@ -32,13 +33,8 @@
   onMount(load);
 
   async function load(): Promise<void> {
-    trouble = '';
-    try {
-      await registry.load();
-      ready = true;
-    } catch (e) {
-      trouble = reasonOf(e);
-    }
+    await registry.refresh();
+    ready ||= !registry.trouble;
   }
 
   function open(p: Part): void {
@@ -66,8 +62,8 @@
       <a href="/codes" target="_blank" rel="noopener">{say('codes.title')}</a>
     </nav>
   </header>
-  {#if trouble}
-    <p role="alert" class="notice">{trouble} <button type="button" onclick={load}>{say('signin.retry')}</button></p>
+  {#if registry.trouble}
+    <p role="alert" class="notice">{reasonOf(registry.trouble)} <button type="button" onclick={load}>{say('signin.retry')}</button></p>
   {/if}
   {#if part.load}
     {#await part.load() then { default: Shown }}<Shown {client} {registry} />{/await}

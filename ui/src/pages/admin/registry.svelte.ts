@@ -37,6 +37,8 @@ export class Registry {
   skills = $state.raw<Coded[]>([]);
   areas = $state.raw<{ id: string; name: string }[]>([]);
   outcome = $state.raw<Outcome>({ state: 'none' });
+  /** Why the last refresh failed. */
+  trouble = $state.raw<unknown>();
   /** Repeats the change that older stations blocked, without them. */
   #retry: ((passOver: string[]) => Promise<void>) | undefined;
   #last = 0;
@@ -58,6 +60,12 @@ export class Registry {
     const outlines = territory.outlines.filter((o) => o.kind === 'township' || o.kind === 'village');
     const all = [...outlines, ...territory.grids].map(({ id, name }) => ({ id, name }));
     this.areas = all.filter((a, k) => all.findIndex((b) => b.id === a.id) === k);
+  }
+
+  /** Loads, and keeps the error for the page to show. */
+  async refresh(): Promise<void> {
+    this.trouble = undefined;
+    await this.load().catch((e: unknown) => (this.trouble = e));
   }
 
   one(id: string): Promise<MemberDetail> {

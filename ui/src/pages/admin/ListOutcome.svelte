@@ -1,0 +1,70 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import type { ListPreview } from '../../lib/api';
+  import { chosen, say } from '../../words/words.svelte';
+  import ListRows from './ListRows.svelte';
+  import type { Run } from './openlist.svelte';
+
+  // The progress of an import, and how it ended.
+  const { run, preview, kind, check }: { run: Run; preview: ListPreview; kind: string; check: () => void } = $props();
+
+  let box: HTMLElement;
+  const { state: stage, done, total, pending } = $derived(run);
+  const { added, changed, same } = $derived(preview.counts);
+  const whole = $derived(stage === 'finished' && !pending);
+  const left = $derived(preview.rows.filter((r) => r.outcome === 'wrong' || r.outcome === 'skipped'));
+  const headline = $derived(
+    {
+      applying: say('list.applying'),
+      finished: say(pending ? 'list.finished.pending' : 'list.finished', { added, changed }),
+      failed: say(done ? 'list.failed' : 'list.failed.all', { done, left: total - done }),
+      cut: say('list.cut', { done, total }),
+    }[stage],
+  );
+
+  onMount(() => box.focus()); // the button that had the focus is gone
+</script>
+
+<div bind:this={box} class="card" tabindex="-1">
+  <div role="status"><h2 class:whole class:notice={!whole && stage !== 'applying'}>{headline}</h2></div>
+  {#if stage === 'applying'}
+    <progress aria-label={say('list.applying')} max={Math.max(1, total)} value={done}></progress>
+    <p class="figures">{say('list.progress', { done, total })} <span class="quiet">{run.said?.[chosen.language]}</span></p>
+  {:else}
+    {#if run.failed}<p>{run.failed[chosen.language]}</p>{/if}
+    {#if pending}<p>{say('list.pending', { n: pending })}</p>{/if}
+    {#each run.notes as note, k (k)}<p class="notice">{note[chosen.language]}</p>{/each}
+    {#if stage !== 'finished'}<p>{say('list.resume')}</p>{/if}
+    {#if !whole}<button type="button" class="act" onclick={check}>{say('list.check')}</button>{/if}
+    {#if stage === 'finished' && same}<p>{say('list.finished.same', { n: same })}</p>{/if}
+    {#if stage === 'finished' && left.length}
+      <p>{say('list.finished.left', { n: left.length })}</p>
+      <ListRows rows={left} {kind} />
+    {/if}
+  {/if}
+</div>
+
+<style>
+  .card {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 12px;
+    padding: 20px;
+    outline: none;
+  }
+  h2 {
+    font-size: 1.1em;
+  }
+  .whole {
+    color: var(--fine);
+  }
+  progress {
+    width: 100%;
+    height: 20px;
+    accent-color: var(--act);
+  }
+  .act {
+    justify-self: start;
+    min-width: 180px;
+  }
+</style>

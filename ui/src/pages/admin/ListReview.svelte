@@ -1,0 +1,81 @@
+<script lang="ts">
+  import type { ListPreview, Text } from '../../lib/api';
+  import { chosen, say } from '../../words/words.svelte';
+  import ListRows from './ListRows.svelte';
+  import type { OpenList } from './openlist.svelte';
+
+  // What a list would do, and the clerk's confirmation.
+  const { list, preview, kind, apply }: { list: OpenList; preview: ListPreview; kind: string; apply: () => void } = $props();
+
+  const notesShown = 4;
+  const { added, changed, losing, wrong } = $derived(preview.counts);
+  /** Answers are remembered by applying a list, even one that changes nothing. */
+  const onlyAnswers = $derived(added + changed + wrong === 0 && list.answers.words.length + Object.keys(list.answers.columns).length > 0);
+</script>
+
+{#snippet notes(some: Text[])}
+  <ul class="quiet">
+    {#each some as note, k (k)}<li>{note[chosen.language]}</li>{/each}
+  </ul>
+{/snippet}
+
+<section class="card" aria-label={say('list.preview')} aria-busy={list.checking}>
+  <h2>{say('list.preview')}</h2>
+  {#if losing}<p class="notice losing">{say('list.losing', { n: losing })}</p>{/if}
+  {#if wrong}<p class="notice">{say('list.wrong', { n: wrong })}</p>{/if}
+  {#if preview.notes.length}{@render notes(preview.notes.slice(0, notesShown))}{/if}
+  {#if preview.notes.length > notesShown}
+    <details>
+      <summary>{say('list.notes.rest', { n: preview.notes.length - notesShown })}</summary>
+      {@render notes(preview.notes.slice(notesShown))}
+    </details>
+  {/if}
+  <ListRows rows={preview.rows} {kind} />
+  <div class="confirm">
+    {#if list.refusal}<p class="notice" role="alert">{list.refusal()}</p>{/if}
+    {#if list.trouble}<p class="notice">{list.trouble()}</p>{/if}
+    <p role="status"><strong>{list.checking ? say('list.checking') : added + changed ? say('list.sum', { added, changed }) : say('list.nothing')}</strong></p>
+    {#if added + changed || onlyAnswers}
+      {#if losing}<label class="choice accept"><input type="checkbox" disabled={list.checking} bind:checked={list.accept} /> {say('list.accept', { n: losing })}</label>{/if}
+      {#if wrong}<label class="choice"><input type="checkbox" disabled={list.checking} bind:checked={list.skipWrong} /> {say('list.skip', { n: wrong })}</label>{/if}
+      <button type="button" class="act" disabled={!list.ready} onclick={apply}>{say(onlyAnswers ? 'list.remember' : 'list.apply')}</button>
+    {/if}
+  </div>
+</section>
+
+<style>
+  section,
+  .confirm {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 12px;
+  }
+  section {
+    padding: 20px;
+  }
+  h2 {
+    font-size: 1.1em;
+  }
+  .losing {
+    background: var(--g2);
+    color: var(--on-grade);
+    font-weight: 700;
+  }
+  summary {
+    color: var(--act);
+    cursor: pointer;
+  }
+  .confirm {
+    gap: 6px;
+    padding-top: 16px;
+    border-top: 1px solid var(--line);
+  }
+  .accept {
+    color: var(--g2);
+    font-weight: 700;
+  }
+  .act {
+    justify-self: start;
+    min-width: 180px;
+  }
+</style>
