@@ -174,6 +174,13 @@ func (c *Peer) SetHTTP(url string) {
 	}
 }
 
+// SetPlace announces this station's name, its township and where it stands.
+func (c *Peer) SetPlace(name, township string, at *alerts.Point) {
+	if g := c.gossip.Load(); g != nil {
+		g.SetPlace(name, township, at)
+	}
+}
+
 // RequestWebCert asks another station for this one's certificate for browsers.
 func (c *Peer) RequestWebCert(ctx context.Context, s alerts.StationID, ask trust.WebCertRequest) (trust.WebCertResponse, error) {
 	addr, ok := c.meshAddr(s)

@@ -74,6 +74,7 @@ func (n *Node) newRooms(env Environment) {
 		ActorContext: n.people.ActorContext, Wall: trust.WallOf(env.Network), Monitor: n.monitor,
 	})
 	n.county.OnChange(n.view.ConfigChanged)
+	n.county.OnChange(n.followList)
 	n.durability = durability.New(n.view.QueueChange)
 	n.presence = presence.New(presence.Config{Self: self, Peer: peer, County: n.county, People: n.people, View: n.view, Monitor: n.monitor})
 	n.archive = archive.New(archive.Config{
@@ -167,6 +168,7 @@ func (n *Node) newWeb() {
 		Registry: n.monitor.Metrics(), County: n.identity.County, WebRoot: n.certs.WebRoot, Access: n.openAccess(), Text: n.notifier.Modem(),
 		Phones: phones.Finder{Peer: n.peer, Keyring: n.keyring}, Bell: n.pusher, Push: n.pusher, DemoPhones: n.demoPhones,
 		Phrases: n.phrases,
+		Planned: n.county.Planned,
 	}
 	cfg.Lists, cfg.PeopleTables = n.newLists()
 	if n.archive.Indexed() {

@@ -169,6 +169,7 @@ func (n *Node) load() {
 	n.certs.Start()
 	n.onClose(n.certs.Close)
 	n.county.Load()
+	n.followList()
 	n.people.UsePeople()
 	n.attachments.Load()
 	n.readDesks(n.peer.KnownCells()...)

@@ -43,6 +43,13 @@ func (n *Node) gossipHints(file *config.County) gossip.Hints {
 	return h
 }
 
+// followList has gossip and the open pages follow the county's list of stations.
+func (n *Node) followList() {
+	s := n.county.Announced()
+	n.peer.SetPlace(s.Name, s.Township, s.Place)
+	n.view.QueueChange(api.Change{Stations: true})
+}
+
 // clusterEvents connects the cluster's events to the rooms.
 func (n *Node) clusterEvents() cluster.Events {
 	return cluster.Events{

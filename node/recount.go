@@ -100,6 +100,9 @@ func (r *recount) readTables() error {
 					territory, err = alerts.ParseTerritory(drawn)
 				}
 			}
+			if err == nil {
+				err = useRecordedStations(&c, s.Directory())
+			}
 		})
 		if err != nil {
 			return err
@@ -118,6 +121,23 @@ func (r *recount) readTables() error {
 		r.names.Stations[s.ID] = s.Name
 	}
 	return nil
+}
+
+// useRecordedStations gives c the stations that a directory lists, if it lists any.
+func useRecordedStations(c *config.County, d *alerts.Directory) error {
+	p, set := d.Config(alerts.KindStationsSet)
+	if !set {
+		return nil
+	}
+	text, err := d.ConfigText(p)
+	if err != nil {
+		return err
+	}
+	list, err := alerts.ParseStations(text)
+	if err == nil {
+		*c = *c.WithStations(list.Stations)
+	}
+	return err
 }
 
 // recount is a cluster.SnapshotReader that applies the entries it reads.

@@ -174,6 +174,16 @@ func (g *Gossip) SetVoter(c Candidacy) { g.change(func(h *Hints) { h.Voter = c }
 // SetHTTP announces the address of this station's pages.
 func (g *Gossip) SetHTTP(url string) { g.changeWanted(func(h *Hints) { h.HTTP = url }) }
 
+// SetPlace announces this station's name, its township and where it stands.
+func (g *Gossip) SetPlace(name, township string, at *alerts.Point) {
+	g.changeWanted(func(h *Hints) {
+		h.Name, h.Township = name, township
+		if at == nil || h.Point == nil || *at != *h.Point { // change compares pointers
+			h.Point = at
+		}
+	})
+}
+
 // SetReach announces this station's mesh address, ip:port, and whether it can be dialled there.
 func (g *Gossip) SetReach(addr string, r Reach) {
 	g.changeWanted(func(h *Hints) { h.Mesh, h.Reach = addr, r })
@@ -188,7 +198,7 @@ func (g *Gossip) changeWanted(f func(*Hints)) {
 			g.log.Warn("changed hints do not fit", zap.Error(err))
 			return
 		}
-		h.Name, h.Township, h.HTTP, h.Mesh, h.Reach = now.Name, now.Township, now.HTTP, now.Mesh, now.Reach
+		h.Name, h.Township, h.Point, h.HTTP, h.Mesh, h.Reach = now.Name, now.Township, now.Point, now.HTTP, now.Mesh, now.Reach
 	})
 }
 

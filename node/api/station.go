@@ -115,4 +115,5 @@ type MergeCellRequest struct {
 // StationsResponse is the answer of GET /v1/stations.
 type StationsResponse struct {
 	Stations []StationView `json:"stations"`
+	Planned  []StationView `json:"planned,omitempty" doc:"villages and stations that have no box yet; they can be people's homes"`
 }

@@ -66,7 +66,7 @@ func (s *bellServer) addAddress(ctx context.Context, c *call, in *pushAddressInp
 func (s *bellServer) pushStations(p alerts.Person) []api.StationInfo {
 	forPhones, public := s.phones.phoneStations(p.Home)
 	list := append([]api.StationInfo{s.invitations.enrolStation(p.ID)}, forPhones...)
-	home, known := stationInfo(s.members, p.Home)
+	home, known := s.phones.homes.find(p.Home)
 	if !public { // the county has a network of its own, in which phones reach every post
 		others := slices.DeleteFunc(slices.Clone(s.members.Stations()), func(st api.StationInfo) bool { return !st.Kind.Trusted() })
 		rank := func(st api.StationInfo) int {

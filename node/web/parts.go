@@ -37,6 +37,7 @@ type parts struct {
 	phones     Phones  // nil: every station serves the phones of its own people
 	phrases    Phrases // nil: this station keeps none
 	bell       Bell
+	homes      homes
 
 	// Alerts and websockets.
 	intake       intake.Intake

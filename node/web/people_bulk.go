@@ -26,7 +26,7 @@ func (s *registerServer) changeStationPeople(ctx context.Context, c *call, in *c
 	if err := mayChangePeople(c.who); err != nil {
 		return nil, err
 	}
-	if p := (*api.Problem)(nil); errors.As(checkStation(s.members, in.Station), &p) {
+	if p := (*api.Problem)(nil); errors.As(s.registers.homes.check(in.Station), &p) {
 		return nil, p.At("path.station")
 	}
 	b := &in.Body

@@ -77,7 +77,7 @@ func (s *registerServer) addPerson(ctx context.Context, c *call, in *addPersonIn
 	} else { // derived from the request, so that a retry adds the same person
 		id = alerts.PersonID(uuid.NewSHA1(uuid.NameSpaceOID, []byte(string(c.who.Person)+"\x00"+b.ID)).String())
 	}
-	if err := checkStation(s.members, b.Home); err != nil {
+	if err := s.registers.homes.check(b.Home); err != nil {
 		return nil, err
 	}
 	change := api.PersonChange{ID: id, Name: &b.Name, Phone: &b.Phone, Grants: &b.Grants, Skills: &b.Skills, Lifeline: trimmed(&b.Lifeline)}

@@ -33,7 +33,7 @@ type stationPath struct {
 }
 
 func (s *stationServer) listPhoneStations(_ context.Context, _ *call, in *stationPath) (*stationsOutput, error) {
-	if _, ok := stationInfo(s.members, in.Station); !ok {
+	if _, ok := s.homes.find(in.Station); !ok {
 		return nil, unknownStation(in.Station).At("path.station")
 	}
 	list, _ := s.phoneDirectory.phoneStations(in.Station)
@@ -48,12 +48,13 @@ func (s *stationServer) listPhoneStations(_ context.Context, _ *call, in *statio
 // phoneDirectory says at which stations phones open their pages.
 type phoneDirectory struct {
 	members Members
+	homes   homes
 	phones  Phones // nil: every station serves the phones of its own people
 	demo    bool
 }
 
 func newPhoneDirectory(p *parts) *phoneDirectory {
-	return &phoneDirectory{members: p.members, phones: p.phones, demo: p.demo}
+	return &phoneDirectory{members: p.members, homes: p.homes, phones: p.phones, demo: p.demo}
 }
 
 // phoneStations is Phones.StationsFor. In the demo every station serves its own people, on this machine.

@@ -11,13 +11,13 @@ import (
 
 // registerWriter changes the registers of people, and answers how the change is stored.
 type registerWriter struct {
-	members  Members
+	homes    homes
 	registry PeopleRegistry
 	tracker  eventTracker
 }
 
 func newRegisterWriter(p *parts) *registerWriter {
-	return &registerWriter{members: p.members, registry: p.registry, tracker: p.tracker}
+	return &registerWriter{homes: p.homes, registry: p.registry, tracker: p.tracker}
 }
 
 func (w *registerWriter) change(ctx context.Context, by alerts.Subject, prefer, id string, home alerts.StationID, change api.PersonChange, passOver []alerts.StationID) (*personChangeOutput, error) {
@@ -78,7 +78,7 @@ func (w *registerWriter) respondPeople(ctx context.Context, prefer string, t api
 // moveToStation moves a person between registers. It adds the person to the new one first, so that access is never
 // lost.
 func (w *registerWriter) moveToStation(ctx context.Context, by alerts.Subject, prefer, id string, p alerts.Person, to alerts.StationID, change api.PersonChange, passOver []alerts.StationID) (*personChangeOutput, error) {
-	if err := checkStation(w.members, to); err != nil {
+	if err := w.homes.check(to); err != nil {
 		return nil, err
 	}
 	contact, _ := w.registry.Contact(p.ID)

@@ -41,6 +41,8 @@ type Config struct {
 
 	Lists        Lists        // nil: no list can be imported here
 	PeopleTables PeopleTables // nil: people cannot be exported here
+
+	Planned func() []api.StationInfo // the villages and stations that have no box; nil: there are none
 }
 
 // withDefaults fills in what is nil and has a default.
@@ -83,6 +85,7 @@ func New(cfg Config) *Server {
 	p := &parts{
 		members: st, health: st, county: st, incidents: st, submitter: st, governor: st, photos: st, responders: st, deliveries: st,
 		signer: st, registry: st, maps: st, readLog: st, changes: noConfigChanges{}, history: cfg.History, phones: cfg.Phones, phrases: cfg.Phrases, bell: cfg.Bell,
+		homes:    homes{st, cfg.Planned},
 		views:    disclose.New(st),
 		sessions: session.NewStore(st, cfg.Demo, cfg.Now), rateLimits: session.NewLimits(), attempts: newAttemptLimits(), access: cfg.Access,
 		demo: cfg.Demo, countyName: cfg.County, ui: cfg.UI, manualFS: cfg.Manual, webRoot: cfg.WebRoot, text: cfg.Text, now: cfg.Now,

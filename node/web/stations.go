@@ -3,6 +3,7 @@ package web
 import (
 	"context"
 	"net/http"
+	"slices"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
@@ -12,12 +13,13 @@ import (
 // stationServer lists stations, and the mediators at one.
 type stationServer struct {
 	members        Members
+	homes          homes
 	county         County
 	phoneDirectory *phoneDirectory
 }
 
 func newStationServer(p *parts) *stationServer {
-	return &stationServer{members: p.members, county: p.county, phoneDirectory: p.phoneDirectory}
+	return &stationServer{members: p.members, homes: p.homes, county: p.county, phoneDirectory: p.phoneDirectory}
 }
 
 func (s *stationServer) routes(r *router) {
@@ -41,11 +43,42 @@ func (s *stationServer) stationViews() []api.StationView {
 func (s *stationServer) stations(context.Context, *call, *struct{}) (*stationsOutput, error) {
 	out := &stationsOutput{}
 	out.Body.Stations = s.stationViews()
+	for _, i := range s.homes.withoutBox() {
+		out.Body.Planned = append(out.Body.Planned, disclose.StationView(i))
+	}
 	return out, nil
 }
 
+// homes are the villages and stations at which people can be at home, with or without a box.
+type homes struct {
+	members Members
+	planned func() []api.StationInfo // may be nil
+}
+
+func (h homes) withoutBox() []api.StationInfo {
+	if h.planned == nil {
+		return nil
+	}
+	return h.planned()
+}
+
+func (h homes) all() []api.StationInfo { return slices.Concat(h.members.Stations(), h.withoutBox()) }
+
+func (h homes) find(id alerts.StationID) (api.StationInfo, bool) {
+	if st, ok := stationInfo(h.members, id); ok {
+		return st, true
+	}
+	return stationAmong(h.withoutBox(), id)
+}
+
+func (h homes) check(id alerts.StationID) error { return checkAmong(h.all(), id) }
+
 func stationInfo(members Members, id alerts.StationID) (api.StationInfo, bool) {
-	for _, st := range members.Stations() {
+	return stationAmong(members.Stations(), id)
+}
+
+func stationAmong(list []api.StationInfo, id alerts.StationID) (api.StationInfo, bool) {
+	for _, st := range list {
 		if st.ID == id {
 			return st, true
 		}
@@ -54,8 +87,12 @@ func stationInfo(members Members, id alerts.StationID) (api.StationInfo, bool) {
 }
 
 func checkStation(members Members, id alerts.StationID) error {
+	return checkAmong(members.Stations(), id)
+}
+
+func checkAmong(list []api.StationInfo, id alerts.StationID) error {
 	var known []string
-	for _, st := range members.Stations() {
+	for _, st := range list {
 		if st.ID == id {
 			return nil
 		}

@@ -34,9 +34,12 @@ func (o *Office) ConfigLosses(by alerts.Subject, which alerts.Kind, text []byte)
 		return api.ConfigLosses{}, err
 	}
 	out := api.ConfigLosses{Version: next.Version}
-	if next.Rules != nil {
+	switch which {
+	case alerts.KindRulesSet:
 		out.Losses = losses.OfRules(o.countyFor(by), next.Rules)
-	} else {
+	case alerts.KindStationsSet:
+		out.Losses = losses.OfStations(o.countyFor(by), o.county.Listed(), next.Stations)
+	default:
 		out.Losses = losses.OfTerritory(o.countyFor(by), next.Territory)
 	}
 	if len(out.Losses) == 0 {
@@ -56,7 +59,7 @@ func (o *Office) countyFor(admin alerts.Subject) losses.County {
 		}
 	}
 	for _, p := range o.people.People() {
-		c.People = append(c.People, losses.Person{ID: p.ID, Name: p.Name, Grants: o.people.Grants(p.ID), Skills: p.Skills})
+		c.People = append(c.People, losses.Person{ID: p.ID, Name: p.Name, Home: p.Home, Grants: o.people.Grants(p.ID), Skills: p.Skills})
 	}
 	older := o.county.OlderStations(alerts.FormatHome)
 	for _, s := range o.county.Stations() {

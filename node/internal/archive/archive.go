@@ -62,6 +62,7 @@ type Archive struct {
 	mu        sync.Mutex
 	tables    history.Tables
 	territory *alerts.Territory // that tables are made of
+	file      *config.County
 }
 
 // New returns an archive that notes changes of the records, and indexes them from Start on.
@@ -142,12 +143,13 @@ func (s source) Room() bool {
 	return space.Level == disk.Roomy || space.Level == disk.Low
 }
 
-// tablesInForce returns the tables for the rules and territory in force, which it makes once.
+// tablesInForce returns the tables for the stations, rules and territory in force, which it makes once.
 func (a *Archive) tablesInForce() history.Tables {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if rules, territory := a.county.Rules(), a.county.Territory(); rules != a.tables.Rules || territory != a.territory {
-		a.tables, a.territory = Tables(a.county.File(), rules, territory), territory
+	file, rules, territory := a.county.File(), a.county.Rules(), a.county.Territory()
+	if file != a.file || rules != a.tables.Rules || territory != a.territory {
+		a.tables, a.file, a.territory = Tables(file, rules, territory), file, territory
 		a.tables.Texts = a.texts
 	}
 	return a.tables

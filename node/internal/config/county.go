@@ -177,6 +177,28 @@ func (c *County) Place(id alerts.StationID) (StationEntry, bool) {
 	return c.Station(SuccessorOf(id))
 }
 
+// Listed returns the file's stations as a county's list has them.
+func (c *County) Listed() []alerts.ListedStation {
+	out := make([]alerts.ListedStation, len(c.Stations))
+	for k, s := range c.Stations {
+		out[k] = alerts.ListedStation{ID: s.ID, Name: s.Name, Kind: s.Kind, Township: s.Township, Cell: s.Cell}
+		if s.Place != (alerts.Point{}) {
+			out[k].Place = &s.Place
+		}
+	}
+	return out
+}
+
+// WithStations returns a copy of the file that has the stations of a county's list in place of its own.
+func (c *County) WithStations(list []alerts.ListedStation) *County {
+	next := *c
+	next.Stations = make([]StationEntry, len(list))
+	for k, s := range list {
+		next.Stations[k] = StationEntry{ID: s.ID, Name: s.Name, Kind: s.Kind, Cell: s.Cell, Township: s.Township, Place: *cmp.Or(s.Place, &alerts.Point{})}
+	}
+	return &next
+}
+
 // Territory converts the file's grids to a territory: townships by name, grids by centre and radius. A grid belongs
 // to the grid workers whose home station lies in it.
 func (c *County) Territory() *alerts.Territory {

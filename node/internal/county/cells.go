@@ -53,14 +53,9 @@ func notNil[T any](list []T) []T {
 // exist but too few are alive, it returns *api.TooFewStationsError.
 func (c *County) CompleteCellChange(b alerts.CellChanged) (*alerts.CellChanged, error) {
 	var all []alerts.StationID
-	for _, s := range c.file.Stations { // includes stations that are down or were never met
+	for _, s := range c.Listed() { // includes stations that are down or were never met
 		if slices.Contains(b.Townships, s.Township) {
 			all = append(all, s.ID)
-		}
-	}
-	for _, m := range c.peer.Members() {
-		if _, listed := c.file.Station(m.Station); !listed && slices.Contains(b.Townships, m.Township) {
-			all = append(all, m.Station)
 		}
 	}
 	all = append(all, b.Stations...)

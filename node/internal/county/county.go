@@ -47,15 +47,16 @@ type Config struct {
 // County is the county as this station knows it.
 type County struct {
 	self    trust.Who
-	file    *config.County
 	peer    Peer
 	keyring *trust.Keyring
 	log     *zap.Logger
 
 	rules        atomic.Pointer[rulesVersion]
 	territory    atomic.Pointer[territoryVersion]
+	list         atomic.Pointer[listVersion]
 	ownRules     *rulesVersion // from the station's files
 	ownTerritory *territoryVersion
+	ownList      *listVersion
 	former       formerNames
 	desks        desks
 
@@ -66,7 +67,7 @@ type County struct {
 // New returns the county of the station's own files. Load puts the recorded versions in force.
 func New(cfg Config) (_ *County, err error) {
 	c := &County{
-		self: cfg.Self, file: cfg.File, peer: cfg.Peer, keyring: cfg.Keyring, log: cfg.Monitor.Log(),
+		self: cfg.Self, peer: cfg.Peer, keyring: cfg.Keyring, log: cfg.Monitor.Log(),
 		ownRules: &rulesVersion{text: cfg.RulesText, rules: cfg.Rules}, ownTerritory: &territoryVersion{territory: cfg.File.Territory()},
 		wake: make(chan struct{}, 1), stop: make(chan struct{}), done: make(chan struct{}),
 	}
@@ -76,10 +77,20 @@ func New(cfg Config) (_ *County, err error) {
 	}
 	c.rules.Store(c.ownRules)
 	c.territory.Store(c.ownTerritory)
-	cfg.Monitor.Warn(cfg.File.Unplaced)
+	c.ownList = newListVersion(cfg.File, cfg.File.Listed(), alerts.ConfigVersion{})
+	c.list.Store(c.ownList)
+	cfg.Monitor.Warn(c.unplaced)
 	cfg.Monitor.Warn(c.warnings)
 	return c, nil
 }
 
-// File returns county.yaml, which must not be changed.
-func (c *County) File() *config.County { return c.file }
+// File returns county.yaml with the stations in force. It must not be changed, and is another one after they change.
+func (c *County) File() *config.County { return c.list.Load().file }
+
+// unplaced warns of entries without a place. The office's page shows those of a recorded list, which may be hundreds.
+func (c *County) unplaced() []string {
+	if c.list.Load() == c.ownList {
+		return c.File().Unplaced()
+	}
+	return c.File().WithStations(nil).Unplaced()
+}

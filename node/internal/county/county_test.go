@@ -25,6 +25,11 @@ func open(t *testing.T) (*County, *roomtest.Cluster) {
 // setRules records a version that an admin has set at the other post, whose program may be newer.
 func setRules(t *testing.T, peer *roomtest.Cluster, version uint64, text []byte) {
 	t.Helper()
+	setConfig(t, peer, alerts.KindRulesSet, version, text)
+}
+
+func setConfig(t *testing.T, peer *roomtest.Cluster, which alerts.Kind, version uint64, text []byte) {
+	t.Helper()
 	digest, parts, err := alerts.SplitConfig(text)
 	if err != nil {
 		t.Fatal(err)
@@ -32,7 +37,7 @@ func setRules(t *testing.T, peer *roomtest.Cluster, version uint64, text []byte)
 	for k, b := range parts {
 		peer.Record(roomtest.OtherPost, "admin-yu", alerts.DirectoryID, &alerts.ConfigPart{Digest: digest, Part: k, Bytes: b})
 	}
-	peer.Record(roomtest.OtherPost, "admin-yu", alerts.DirectoryID, &alerts.ConfigSet{Config: alerts.KindRulesSet, Version: version, Digest: digest, Parts: len(parts)})
+	peer.Record(roomtest.OtherPost, "admin-yu", alerts.DirectoryID, &alerts.ConfigSet{Config: which, Version: version, Digest: digest, Parts: len(parts)})
 }
 
 func TestRulesThatCannotBeReadLeaveThePreviousOnesInForce(t *testing.T) {

@@ -56,7 +56,7 @@ func (c *County) CellOfPlace(p alerts.Place) alerts.CellID {
 
 // StandsInVillage reports whether a station is in the same village as a place.
 func (c *County) StandsInVillage(station alerts.StationID, p alerts.Place) bool {
-	s, known := c.file.Place(station)
+	s, known := c.File().Place(station)
 	if !known {
 		return false
 	}

@@ -14,12 +14,13 @@ import (
 	"hivemesh/node/textfile"
 )
 
-// Proposal is the next version of either the rules or the territory: checked, and not recorded yet.
+// Proposal is the next version of the rules, the territory or the list of stations: checked, and not recorded yet.
 type Proposal struct {
 	Version   uint64
 	Text      []byte
 	Rules     *alerts.Rules
 	Territory *alerts.Territory
+	Stations  []alerts.ListedStation // as Listed will return them
 }
 
 // Propose checks a text of rules or a territory, and numbers it as the next version. A territory may name only people
@@ -34,6 +35,8 @@ func (c *County) Propose(which alerts.Kind, text []byte, isPerson func(alerts.Pe
 		return c.nextRules([]byte(read))
 	case alerts.KindTerritorySet:
 		return c.nextTerritory([]byte(read), isPerson)
+	case alerts.KindStationsSet:
+		return c.nextList([]byte(read))
 	}
 	return nil, fmt.Errorf("%w: there is no configuration %q", alerts.ErrConfig, which)
 }
@@ -158,7 +161,7 @@ func (c *County) nextTerritory(text []byte, isPerson func(alerts.PersonID) bool)
 // territoryReference is what a new territory is checked against.
 func (c *County) territoryReference(isPerson func(alerts.PersonID) bool) *alerts.CountyReference {
 	k := &alerts.CountyReference{Before: c.Territory(), Person: isPerson}
-	for _, s := range c.file.Stations {
+	for _, s := range c.File().Stations {
 		if s.Place != (alerts.Point{}) {
 			k.Places = append(k.Places, alerts.Landmark{Name: s.Name, Point: s.Place})
 		}

@@ -14,29 +14,31 @@ func (c *County) Self() api.StationInfo { return c.Stations()[0] }
 
 // Stations returns all known stations, this one first, including those that are down.
 func (c *County) Stations() []api.StationInfo {
-	members := c.peer.Members()
+	members, list := c.peer.Members(), c.list.Load()
 	out := make([]api.StationInfo, 0, len(members))
 	for _, m := range members {
+		s := list.describe(m)
 		out = append(out, api.StationInfo{
-			ID: m.Station, Name: m.Name, Kind: m.Kind, Cell: c.peer.CellOf(m.Station), Township: m.Township, Place: m.Point,
+			ID: m.Station, Name: s.Name, Kind: m.Kind, Cell: c.peer.CellOf(m.Station), Township: s.Township, Place: s.Place,
 			URL: m.HTTP, Alive: m.Alive, Self: m.Station == c.self.Station, SeenAt: m.Since, Format: m.Format, Modem: m.Modem,
 		})
 	}
 	return out
 }
 
-// PlaceOf returns where a station is; nil: unknown. People of a station that was removed, or is still to be set up
-// again after a restore, count at its place in the county file.
+// PlaceOf returns where a village or station is, whether or not it has a box; nil: unknown.
 func (c *County) PlaceOf(id alerts.StationID) *alerts.Point {
+	list := c.list.Load()
+	listed, _ := list.entry(id)
+	if listed.Place != nil && list != c.ownList {
+		return listed.Place
+	}
 	for _, m := range c.peer.Members() {
 		if m.Station == id {
-			return m.Point
+			return list.describe(m).Place
 		}
 	}
-	if s, listed := c.file.Place(id); listed && s.Place != (alerts.Point{}) {
-		return &s.Place
-	}
-	return nil
+	return listed.Place
 }
 
 // CurrentHome returns the station that took the place of home, or home itself.
@@ -46,7 +48,7 @@ func (c *County) CurrentHome(home alerts.StationID) alerts.StationID {
 	}
 	now := home
 	for _, who := range c.keyring.Stations() { // not peer.Members: events are judged while the cluster is still opening
-		if _, own := c.file.Station(who.Station); own {
+		if _, own := c.list.Load().byID[who.Station]; own {
 			continue // village-2 may be an original station, not the successor of village
 		}
 		if config.SuccessorOf(who.Station) == home && (now == home || who.Station > now) {

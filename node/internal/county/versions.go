@@ -25,8 +25,8 @@ type territoryVersion struct {
 	fault     error
 }
 
-// OnChange registers f, before Start, to be called when other rules or another territory come into force after Load. f must not
-// block.
+// OnChange registers f, before Start, to be called when other rules, another territory or another list of stations come
+// into force after Load. f must not block.
 func (c *County) OnChange(f func()) { c.onChange = append(c.onChange, f) }
 
 // Start applies new versions until Close.
@@ -69,8 +69,8 @@ func (c *County) DirectoryChanged() {
 // Load puts the versions in force that the directory names, and reports whether anything changed.
 func (c *County) Load() bool {
 	d := c.peer.Directory()
-	rules, territory := c.applyRules(d), c.applyTerritory(d)
-	return rules || territory
+	rules, territory, list := c.applyRules(d), c.applyTerritory(d), c.applyList(d)
+	return rules || territory || list
 }
 
 func (c *County) applyTerritory(d *alerts.Directory) (changed bool) {
@@ -128,14 +128,21 @@ func (c *County) warnings() (out []string) {
 	if g := c.territory.Load(); g.fault != nil {
 		out = append(out, fmt.Sprintf("version %d of the county's territory cannot be read by this version of hive: upgrade it (%v)", g.version.Version, g.fault))
 	}
+	if l := c.list.Load(); l.fault != nil {
+		out = append(out, fmt.Sprintf("version %d of the county's list of stations cannot be read by this version of hive: upgrade it (%v)", l.version.Version, l.fault))
+	}
 	if r := c.rules.Load(); r.fault != nil {
 		out = append(out, fmt.Sprintf("version %d of the county's rules cannot be read by this version of hive, which uses version %d: upgrade it (%v)", r.version.Version, r.rules.Version, r.fault))
 	}
 	return out
 }
 
-// ConfigText returns the text and version of the rules (KindRulesSet) or the territory (KindTerritorySet) in force.
+// ConfigText returns the text and version of the rules (KindRulesSet), the territory (KindTerritorySet) or the list of
+// stations (KindStationsSet) in force.
 func (c *County) ConfigText(which alerts.Kind) ([]byte, alerts.ConfigVersion) {
+	if which == alerts.KindStationsSet {
+		return c.listText()
+	}
 	if which == alerts.KindTerritorySet {
 		g := c.territory.Load()
 		p := g.version

@@ -1,5 +1,5 @@
-// Package losses says what new rules or a new territory would take away: from people, stations, rounds and unfinished
-// incidents.
+// Package losses says what new rules, a new territory or a new list of stations would take away: from people, stations,
+// rounds and unfinished incidents.
 //
 // It only compares: it reads no clock and no disk, and changes nothing. An incident that is sealed, or that the admin may not
 // read, is never listed, and no other line of the result depends on it: one line says that there are such.
@@ -33,6 +33,7 @@ type County struct {
 type Person struct {
 	ID     alerts.PersonID
 	Name   string
+	Home   alerts.StationID
 	Grants []alerts.Grant
 	Skills []string
 }

@@ -27,7 +27,7 @@ func (r *Registry) Change(ctx context.Context, g Governor, by alerts.Subject, cl
 	if err != nil {
 		return api.Submitted{}, err
 	}
-	if !r.keyring.Has(home) {
+	if !r.keyring.Has(home) && r.current.Load().registers[home] == nil { // people can still leave a village that was removed
 		if _, listed := r.county.File().Station(home); !listed {
 			return api.Submitted{}, &api.RegisterError{Detail: fmt.Sprintf("there is no station %s", home)}
 		}

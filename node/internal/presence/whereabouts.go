@@ -41,8 +41,8 @@ func (w *Whereabouts) Of(id alerts.PersonID) *alerts.Point {
 // Whereabouts returns where everybody is now.
 func (t *Tracker) Whereabouts() *Whereabouts {
 	w := &Whereabouts{t: t, seen: map[alerts.PersonID]*alerts.Point{}, since: map[alerts.PersonID]time.Time{}, homes: map[alerts.StationID]*alerts.Point{}, alive: map[alerts.StationID]bool{}}
-	for _, m := range t.peer.Members() {
-		w.homes[m.Station], w.alive[m.Station] = m.Point, m.Alive
+	for _, s := range t.county.Stations() {
+		w.homes[s.ID], w.alive[s.ID] = s.Place, s.Alive
 	}
 	for _, p := range t.positions.all() {
 		w.seen[p.Person], w.since[p.Person] = &p.Point, p.At

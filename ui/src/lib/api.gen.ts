@@ -5083,6 +5083,10 @@ export interface StartHandoverRequest {
   withdrawn?: boolean;
 }
 export interface StationsResponse {
+  /**
+   * villages and stations that have no box yet; they can be people's homes
+   */
+  planned?: StationView[];
   stations: StationView[];
 }
 export interface Submitted {

@@ -337,14 +337,20 @@ func (h *Hub) sendHistories() {
 // homePlace is the place of the person's home station, used while the position is unknown.
 func (h *Hub) homePlace(w *session.Principal) *alerts.Point { return h.county.PlaceOf(w.HomeStation) }
 
-// resolveHomesLocked sets the home of people whose home station was unknown when they connected, and sends the alarms
-// that they missed.
+// resolveHomesLocked sets the home of people whose home station was unknown when they connected, or has been moved since,
+// and sends the alarms that they missed.
 func (h *Hub) resolveHomesLocked() {
+	places := map[alerts.StationID]*alerts.Point{}
 	for _, s := range h.sockets {
-		if s.home != nil {
+		at, known := places[s.who.HomeStation]
+		if !known {
+			at = h.homePlace(s.who)
+			places[s.who.HomeStation] = at
+		}
+		if at == s.home || at != nil && s.home != nil && *at == *s.home {
 			continue
 		}
-		if s.home = h.homePlace(s.who); s.home != nil && s.position == nil {
+		if s.home = at; s.position == nil {
 			h.places.update(s)
 			h.offerAlarmsLocked(s)
 		}

@@ -33,6 +33,7 @@ const maxChecks = 150;
 /** Registry reads and changes the county's people for an admin. */
 export class Registry {
   people = $state.raw<Member[]>([]);
+  /** Those with a box, then the villages and stations without one. */
   stations = $state.raw<StationInfo[]>([]);
   skills = $state.raw<Coded[]>([]);
   areas = $state.raw<{ id: string; name: string }[]>([]);
@@ -49,12 +50,12 @@ export class Registry {
     const { client } = this;
     const [people, stations, rules, territory] = await Promise.all([
       client.get<{ people: Member[] }>('/v1/people'),
-      client.get<{ stations: StationInfo[] }>('/v1/stations'),
+      client.get<{ stations: StationInfo[]; planned?: StationInfo[] }>('/v1/stations'),
       client.get<{ skills: Coded[]; roles?: RoleOfCounty[] }>('/v1/rules'),
       client.get<Grids>('/v1/grids'),
     ]);
     this.people = people.people;
-    this.stations = stations.stations;
+    this.stations = [...stations.stations, ...(stations.planned ?? [])];
     this.skills = rules.skills;
     learnRoles(rules.roles);
     const outlines = territory.outlines.filter((o) => o.kind === 'township' || o.kind === 'village');

@@ -1,0 +1,56 @@
+package losses
+
+import (
+	"strings"
+
+	"hivemesh/alerts"
+)
+
+// farMove is the distance in metres from which a corrected place changes which alarms a village hears first: the first ring of
+// the shipped rules is about as wide.
+const farMove = 1000
+
+// OfStations returns what the county loses if the list of villages and stations after replaces before.
+func OfStations(c County, before, after []alerts.ListedStation) []Loss {
+	x := compare(c, c.Rules, c.Territory)
+	stays := make(map[alerts.StationID]alerts.ListedStation, len(after))
+	for _, s := range after {
+		stays[s.ID] = s
+	}
+	homes := map[alerts.StationID][]Person{}
+	for _, p := range c.People {
+		homes[p.Home] = append(homes[p.Home], p)
+	}
+	var ids, names []string // of those that are removed, and nobody's home
+	for _, old := range before {
+		x.People = homes[old.ID]
+		l := Loss{Kind: "station", ID: string(old.ID), People: x.people(func(Person) bool { return true })}
+		switch now, kept := stays[old.ID]; {
+		case !kept && len(l.People) == 0:
+			ids, names = append(ids, l.ID), append(names, old.Name)
+		case !kept:
+			l.What = alerts.Textf("%s被删除；家在那里的人没有了位置，附近出事时不再通知他们，那里的报事码也不再指向该村",
+				"%s is removed; the people whose home it is have no place, so alarms nearby no longer call them, and its report codes no longer name it", old.Name)
+			l.Do = alerts.Textf("先在“人员”里把这些人改到别的村", "give these people another home first (hive people)")
+		case old.Place == nil:
+		case now.Place == nil:
+			l.What = alerts.Textf("%s没有了位置；附近出事时不再通知家在那里的人", "%s loses its place; alarms nearby no longer call the people whose home it is", old.Name)
+			l.Do = alerts.Textf("保留它的位置", "keep its place")
+		case old.Place.Distance(*now.Place) >= farMove:
+			l.What = alerts.Textf("%s的位置移动 %.1f 公里；家在那里的人今后按新位置接到告警，原位置附近出事时可能不再通知他们",
+				"%s moves by %.1f km; the people whose home it is are called to alarms near the new place, and perhaps no longer to those near the old one", old.Name, old.Place.Distance(*now.Place)/1000)
+			l.Do = alerts.Textf("请在地图上核对新位置", "check the new place on the map")
+		}
+		if l.What != (alerts.Text{}) {
+			x.addIfFelt(l)
+		}
+	}
+	if len(ids) > 0 {
+		x.add(Loss{
+			Kind: "station", ID: strings.Join(ids, ","),
+			What: alerts.Textf("删除 %d 个村庄站点：%s。没有人的家在那里", "%d villages or stations are removed: %s. They are nobody's home", len(ids), alerts.SomeStations(names)),
+			Do:   alerts.Textf("删错了，可在“更改记录”里退回一步", "a removal can be taken back in the history of changes"),
+		})
+	}
+	return x.list // no incident depends on the list
+}
