@@ -66,6 +66,12 @@ var limitSources = map[string]string{
 	"a phrase for loudspeakers":    "node/internal/phrases maxSeconds",
 	"recorded phrases of a county": "node/internal/phrases maxRecordings",
 
+	"rows of a list, over all its sheets": "node/sheet maxRows",
+	"columns of a sheet":                  "node/sheet maxColumns",
+	"cells of a list":                     "node/sheet maxCells",
+	"sheets of a workbook":                "node/sheet maxSheets",
+	"a workbook when unpacked":            "node/sheet maxUnpacked",
+
 	"size":                                "node/textfile maxYAML",
 	"lines and punctuation together":      "node/textfile maxSigns",
 	"blanks or `<` in a row":              "node/textfile maxRun",

@@ -41,8 +41,18 @@ func readCSV(b []byte, names *naming) (*grid, error) {
 	return &grid{csv: true, rows: rows}, err
 }
 
-// split parses up to most rows that are not empty, and stops at the first mistake.
-func split(text string, separator rune, most int) (rows []rawRow, err error) {
+// split parses up to most rows that are not empty, and stops at the first mistake. It takes ="0316" without quotation marks
+// around it, as other systems export it and Excel reads it, although that is not CSV.
+func split(text string, separator rune, most int) ([]rawRow, error) {
+	rows, err := parse(text, separator, most)
+	if err != nil && strings.Contains(text, `="`) {
+		asText := regexp.MustCompile(`(?m)(^|` + regexp.QuoteMeta(string(separator)) + `)=("[^"\n]*")`)
+		return parse(asText.ReplaceAllString(text, "$1$2"), separator, most)
+	}
+	return rows, err
+}
+
+func parse(text string, separator rune, most int) (rows []rawRow, err error) {
 	r := csv.NewReader(strings.NewReader(text))
 	r.Comma, r.FieldsPerRecord = separator, -1
 	r.TrimLeadingSpace = !unicode.IsSpace(separator)

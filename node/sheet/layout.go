@@ -45,6 +45,7 @@ type scanner struct {
 	row             rowLayout
 	cell            cellLayout
 	valued, formula bool // of cell
+	textResult      bool // cell is a formula whose result is a text, which may be empty
 	inValue         bool
 }
 
@@ -93,7 +94,7 @@ func (s *scanner) start(t xml.StartElement) error {
 	case "c":
 		kind := attribute(t, "t")
 		s.cell = cellLayout{index: s.cell.index + 1, number: kind == "" || kind == "n", style: s.style(atoi(attribute(t, "s")))}
-		s.valued, s.formula = kind == "str", false // "str": a formula's result, which may be empty
+		s.valued, s.formula, s.textResult = false, false, kind == "str"
 		if ref := attribute(t, "r"); ref != "" {
 			column, _, err := excelize.CellNameToCoordinates(ref)
 			if err != nil {
@@ -102,7 +103,7 @@ func (s *scanner) start(t xml.StartElement) error {
 			s.cell.index = column - 1
 		}
 	case "v", "t":
-		s.inValue = true
+		s.inValue, s.valued = true, s.valued || s.textResult
 	case "f":
 		s.formula = true
 	case "mergeCell":
@@ -207,11 +208,12 @@ func (w *workbook) style(id int) style {
 // rounds as the format does, which would cost a telephone number its last digits and move a station by a kilometre.
 func (s style) format(stored string) string {
 	const shownDigits, largest = 15, 1e21 // spreadsheets show 15 digits; further ones are noise of binary fractions
+	const afterLastDay = 2958466          // 9999-12-31, which personnel systems write for "no end"
 	n, err := strconv.ParseFloat(stored, 64)
 	if err != nil || !(n > -largest && n < largest) {
 		return stored
 	}
-	if !s.epoch.IsZero() && n >= 1 && n <= lastSerial {
+	if !s.epoch.IsZero() && n >= 1 && n < afterLastDay {
 		day := s.epoch.AddDate(0, 0, int(n))
 		if s.month && day.Day() == 1 {
 			return day.Format("2006-01")

@@ -17,6 +17,9 @@ var (
 	likeMobile  = regexp.MustCompile(`^(?:\+86|0086|86)(1[3-9]\d{7,})$|^(1[3-9]\d{5,})$`)
 	likeLine    = regexp.MustCompile(`^0[1-9]\d{9,}$`)
 	lostZero    = regexp.MustCompile(`^[2-9]\d{9,10}$`)
+	runTogether = regexp.MustCompile(`^[1-9]\d{11,}$`)
+	withCountry = regexp.MustCompile(`^86\d{10,11}$`)
+	localNumber = regexp.MustCompile(`^[2-9]\d{6,7}$`) // a landline without its area code
 	// A run of digits, with what people write within one number.
 	numberRun = regexp.MustCompile(`[+(]*\d[\d\s().-]*`)
 	digitRun  = regexp.MustCompile(`\d+`)
@@ -35,8 +38,12 @@ func Phone(text string) (string, error) {
 	if m := likeMobile.FindStringSubmatch(number); m != nil && len(m[1]+m[2]) != mobileDigits {
 		return "", alerts.Mistakef("“%s”有 %d 位数字，手机号应为 11 位。请核对号码，短号不要写在一起", "%q has %d digits; a mobile number has 11. Check it, and leave off a short number", shown(text), len(m[1]+m[2]))
 	}
-	if likeLine.MatchString(number) && len(number) > maxLandline {
-		return "", alerts.Mistakef("“%s”有 %d 位数字，座机号连区号最多 12 位。请核对号码，分机号不要写在一起", "%q has %d digits; a landline with its area code has at most 12. Check it, and leave off an extension", shown(text), len(number))
+	if line := withinChina(number); likeLine.MatchString(line) && len(line) > maxLandline {
+		return "", alerts.Mistakef("“%s”有 %d 位数字，座机号连区号最多 12 位。请核对号码，分机号不要写在一起", "%q has %d digits; a landline with its area code has at most 12. Check it, and leave off an extension", shown(text), len(line))
+	}
+	if runTogether.MatchString(number) && !withCountry.MatchString(number) {
+		return "", alerts.Mistakef("“%s”有 %d 位数字，像是两个号码连在了一起。请只写一个；国外的号码请以 + 开头",
+			"%q has %d digits, like two numbers run together; write one, and begin a foreign number with +", shown(text), len(number))
 	}
 	return number, nil
 }
@@ -77,6 +84,9 @@ func PhoneIn(cell string) (phone string, note alerts.Text, err error) {
 	if withoutIdentityNumbers(cell) != cell {
 		return "", note, errIdentityNumber()
 	}
+	if failedFormula(cell) {
+		return "", note, errFailedFormula(cell)
+	}
 	text := Narrow(cell)
 	phone, err = Phone(text)
 	if err == nil && lostZero.MatchString(phone) && phone[1:3] != "00" { // 400 and 800 are service numbers
@@ -87,7 +97,7 @@ func PhoneIn(cell string) (phone string, note alerts.Text, err error) {
 		return phone, note, err
 	}
 	for _, run := range numberRun.FindAllString(text, maxNumbers) {
-		for _, number := range wholeNumbers(run) {
+		for _, number := range numbersIn(run) {
 			if phone == "" || isMobile(number) && !isMobile(phone) {
 				phone = number
 			}
@@ -102,13 +112,31 @@ func PhoneIn(cell string) (phone string, note alerts.Text, err error) {
 // maxNumbers is how many numbers of a cell are looked at.
 const maxNumbers = 8
 
-// wholeNumbers returns the whole numbers with which a run of digits begins. A number ends only where the writer made a gap,
-// and what follows it has at least the digits of a short number: 138 0013 8101 1 is a slip, and nobody knows where.
-func wholeNumbers(run string) (out []string) {
-	number, parts := "", digitRun.FindAllString(run, maxNumbers*maxDigits)
+// numbersIn returns the whole numbers in a run of digits. Short and local numbers may stand before them; the first local one
+// is returned if there is nothing better.
+func numbersIn(run string) []string {
+	parts := digitRun.FindAllString(run, maxNumbers*maxDigits)
 	if strings.HasPrefix(strings.TrimLeft(run, "("), "+") {
-		number = "+"
+		parts[0] = "+" + parts[0]
 	}
+	for k, part := range parts {
+		if out := wholeNumbers(parts[k:]); len(out) > 0 {
+			return out
+		}
+		if len(part) < minDigits || part[0] < '2' { // the beginning of a number that is not whole
+			break
+		}
+	}
+	if localNumber.MatchString(parts[0]) && (len(parts) == 1 || len(parts[1]) >= minDigits) {
+		return parts[:1]
+	}
+	return nil
+}
+
+// wholeNumbers returns the whole numbers with which groups of digits begin. A number ends only where the writer made a gap,
+// and what follows it has at least the digits of a short number: 138 0013 8101 1 is a slip, and nobody knows where.
+func wholeNumbers(parts []string) (out []string) {
+	number := ""
 	for k, part := range parts {
 		number += part
 		if plain := withinChina(number); isMobile(plain) || likeLine.MatchString(plain) && len(plain) <= maxLandline {

@@ -20,6 +20,9 @@ type Column struct {
 	Spans bool
 }
 
+// header returns the preferred header.
+func (c Column) header() string { return append(slices.Clip(c.Headers), c.Name)[0] }
+
 // List is the content of a list that somebody filled in.
 type List struct {
 	Rows    []Row
@@ -83,6 +86,7 @@ type rawRow struct {
 	cells  []string
 	hidden bool
 	struck []int // indexes of the cells that are struck through
+	titled bool  // the first row under the title of a section
 }
 
 // at returns a cell; those outside the row are empty.
@@ -118,7 +122,7 @@ func Read(b []byte, columns []Column) (*List, error) {
 // textfile knows; with titles above the headers, merged cells, and totals and signatures below.
 //
 // mapped gives the Column.Name for a header, compared by HeaderKey, or "" to ignore it; it overrides Column.Headers. A missing
-// required column is no error, so that the user can map it. Errors are in both languages.
+// required column is no error, so that the user can map it; a list without any headers is one. Errors are in both languages.
 func ReadMapped(b []byte, columns []Column, mapped map[string]string) (*List, error) {
 	names := newNaming(columns, mapped)
 	grids, best, err := open(b, names)
@@ -128,7 +132,19 @@ func ReadMapped(b []byte, columns []Column, mapped map[string]string) (*List, er
 	if len(best.rows) == 0 {
 		return nil, alerts.Mistakef("文件里没有内容，或有内容的工作表都被隐藏了。请检查是否选对了文件", "the file is empty, or its sheets are hidden; check that it is the right one")
 	}
+	if names.headless(best) {
+		return nil, alerts.Mistakef("找不到表头：%s像是名单内容。请在名单上方加一行，写明每一列是什么，如：%s",
+			"no row names the columns: %s looks like an entry; add a row above the list with headers such as %s", best.lines(best.rows[best.head.first].line), enumerate(exampleHeaders(columns)))
+	}
 	return collect(grids, best, names)
+}
+
+// exampleHeaders returns the preferred headers of the first columns.
+func exampleHeaders(columns []Column) (out []string) {
+	for _, c := range columns[:min(len(columns), 4)] {
+		out = append(out, c.header())
+	}
+	return out
 }
 
 // open returns the grids of a file with their heads, and the one that looks most like the list.
@@ -148,7 +164,7 @@ func open(b []byte, names *naming) (grids []*grid, best *grid, err error) {
 			continue
 		}
 		at, score := names.headerRow(g.rows)
-		g.head = names.headAt(g.rows, at)
+		g.head = names.firstHead(g.rows, names.headAt(g.rows, at))
 		if len(g.head.missing(names.columns)) == 0 {
 			score += maxColumns * maxColumns
 		}
@@ -161,7 +177,7 @@ func open(b []byte, names *naming) (grids []*grid, best *grid, err error) {
 
 // collect reads the grids that are lists, and names the others.
 func collect(grids []*grid, best *grid, names *naming) (*List, error) {
-	c := &collector{naming: names, headers: map[string]int{}}
+	c := &collector{naming: names, headers: map[string]int{}, ignored: map[string]bool{}}
 	complete := len(best.head.missing(names.columns)) == 0
 	var errs []error
 	for _, g := range grids {
@@ -170,7 +186,7 @@ func collect(grids []*grid, best *grid, names *naming) (*List, error) {
 		case g.hidden:
 			c.note("工作表“%s”是隐藏的，未读取", "sheet %q is hidden and was not read", shown(g.name))
 		case len(g.rows) == 0:
-		case g != best && known < min(2, max(1, best.head.known())):
+		case g != best && (known < min(2, max(1, best.head.known())) || names.headless(g)):
 			c.note("工作表“%s”里找不到名单的表头，未读取", "sheet %q has no headers of a list and was not read", shown(g.name))
 		case complete && len(missing) > 0:
 			c.note("工作表“%s”缺少“%s”一列，未读取", "sheet %q lacks the column %s and was not read", shown(g.name), enumerate(missing))

@@ -1,6 +1,7 @@
 package sheet
 
 import (
+	"cmp"
 	"errors"
 	"regexp"
 	"slices"
@@ -17,7 +18,8 @@ const maxNamed = 20
 type collector struct {
 	List
 	*naming
-	headers map[string]int // HeaderKey → index in Headers
+	headers map[string]int  // HeaderKey → index in Headers
+	ignored map[string]bool // what Ignored holds
 }
 
 func (c *collector) note(zh, en string, args ...any) {
@@ -46,11 +48,16 @@ func (g *grid) lines(lines ...int) alerts.Text {
 func (c *collector) addGrid(g *grid) error {
 	furniture := map[string]bool{} // titles and heads, which are repeated on each printed page
 	var left leftOut
+	for _, row := range g.rows[:g.head.first] {
+		if len(distinct(row.cells)) > 1 && !slices.ContainsFunc(row.cells, isCaption) {
+			left.above = append(left.above, row.line)
+		} else {
+			furniture[row.text()] = true
+		}
+	}
 	for h, tables := g.head, 1; ; tables++ {
-		for _, row := range g.rows[:h.last+1][max(0, h.first-titleRows):] {
-			if tables == 1 || row.line >= g.rows[h.first].line {
-				furniture[row.text()] = true
-			}
+		for _, row := range g.rows[h.first : h.last+1] {
+			furniture[row.text()] = true
 		}
 		body, next := c.body(g, h, furniture, &left)
 		if err := c.addTable(g, h, body, &left); err != nil {
@@ -74,82 +81,31 @@ func (r rawRow) text() string { return strings.TrimRight(strings.Join(r.cells, "
 
 // body returns the rows under a head without titles and totals, and the index of the next head, or -1.
 func (c *collector) body(g *grid, h head, furniture map[string]bool, left *leftOut) (body []rawRow, next int) {
-	key := h.index(c.key)
+	key, titled := h.index(c.key), false
 	for k := h.last + 1; k < len(g.rows); k++ {
 		switch row := g.rows[k]; {
 		case furniture[row.text()]:
-		case key >= 0 && slices.Contains(row.cells, h.headings[key].text) && c.named(row.cells[:min(len(row.cells), maxColumns)]) >= min(2, h.known()):
+		case key >= 0 && c.beginsTable(row, h.headings[key].text, h):
 			return body, k
+		case c.isTitle(row, key):
+			left.remarks, titled = append(left.remarks, row), true
 		case isRemark(row, key):
 			left.remarks = append(left.remarks, row)
 		default:
+			row.titled, titled = titled, false
 			body = append(body, row)
 		}
 	}
 	return body, -1
 }
 
-var (
-	total     = regexp.MustCompile(`^(?:[合总小共累]计|汇总|总人数|(?i:total))(?:$|[:(\d共])|^共?\d+[人名]$|^共\d+`)
-	signature = regexp.MustCompile(`^(?:备注|注|说明|注意|[\p{Han}]{0,8}(?:填表|填报|制表|审核|审批|负责|经办|联系|领导|单位|日期|时间|电话)[\p{Han}]{0,4}(?:\(.*\))?):|^(?:填表|填报|制表)人|签[字名章]|[盖公]章|^第\d+页|^以下空白|^[\d_]*年[\d_]*月[\d_]*日$`)
-	sentence  = regexp.MustCompile(`[:。;]|^\d+[.、)]\D.{8}`)
-)
-
-// isRemark reports whether a row is a total, a signature or a remark. Only its first cell and the one that would say who it is
-// about can tell: a person's own row may hold any remark further right.
-func isRemark(row rawRow, key int) bool {
-	squeeze := func(cell string) string { return strings.ReplaceAll(Narrow(cut(cell, maxHeader)), " ", "") }
-	at := slices.IndexFunc(row.cells, func(c string) bool { return c != "" })
-	first, who := squeeze(row.at(at)), squeeze(row.at(key))
-	switch {
-	case total.MatchString(who), signature.MatchString(who):
-		return true
-	case key >= 0 && who != "" && at > 0 && at < key || who != "" && strings.HasSuffix(first, "日"):
-		return total.MatchString(first) || signature.MatchString(first) && strings.HasSuffix(first, ":")
-	case total.MatchString(first), signature.MatchString(first):
-		return true
+// beginsTable reports whether a row under the head h, whose key has the given header, is another head.
+func (n *naming) beginsTable(row rawRow, keyHeader string, h head) bool {
+	cells := row.cells[:min(len(row.cells), maxColumns)]
+	if slices.Contains(cells, keyHeader) {
+		return n.named(cells) >= min(2, h.known())
 	}
-	same := 0
-	for _, cell := range row.cells {
-		if cell == row.at(at) {
-			same++
-		} else if cell != "" {
-			return false
-		}
-	}
-	return same > 2 || sentence.MatchString(first) // merged across the table, or alone in its row
-}
-
-// leftOut are the rows of a grid that the notes name.
-type leftOut struct {
-	remarks                      []rawRow
-	hidden, struck, partlyStruck []int
-}
-
-func (l *leftOut) report(c *collector, g *grid) {
-	var more []int
-	slices.SortFunc(l.remarks, func(a, b rawRow) int { return a.line - b.line })
-	for k, row := range l.remarks {
-		if k >= maxNamed || len(c.Notes) > maxSheets {
-			more = append(more, row.line)
-			continue
-		}
-		text := strings.Join(strings.Fields(strings.Join(slices.Compact(slices.Clone(row.cells)), " ")), " ")
-		c.note("%s不是名单内容，已跳过：%s", "%s is not an entry and was skipped: %s", g.lines(row.line), shown(text))
-	}
-	for _, n := range []struct {
-		lines  []int
-		zh, en string
-	}{
-		{more, "%s也不是名单内容，已跳过", "%s: not entries either, and skipped"},
-		{l.hidden, "%s被隐藏或筛选掉了，已跳过。如需导入，请取消隐藏和筛选", "%s: hidden or filtered out, and skipped; show them to have them read"},
-		{l.struck, "%s划了删除线，已跳过", "%s: struck through, and skipped"},
-		{l.partlyStruck, "%s有单元格划了删除线，仍照原样读取。不要的内容请删掉", "%s: a cell is struck through, and was read all the same; delete what no longer applies"},
-	} {
-		if len(n.lines) > 0 {
-			c.note(n.zh, n.en, g.lines(n.lines...))
-		}
-	}
+	return n.namesKey(row) && n.named(cells) >= 2
 }
 
 // addTable assigns the rows under a head to their columns.
@@ -166,14 +122,16 @@ func (c *collector) addTable(g *grid, h head, body []rawRow, left *leftOut) erro
 			c.noteTwice(h, all, body)
 		}
 	}
+	c.noteUnheaded(g, h, body)
 	key, above := h.index(c.key), map[string]string{}
+	var previous map[string]string
 	for _, row := range body {
-		r := Row{Line: row.line, Sheet: g.name, Cells: make(map[string]string, len(sources))}
-		content := false // besides what merged cells and row numbers put into an unused row
-		for name, all := range sources {
-			r.Cells[name] = pick(row, all)
-			content = content || !Empty(r.Cells[name]) && (name == c.key || !h.headings[all[0]].column.Spans)
+		if row.titled {
+			clear(above)
+			previous = nil
 		}
+		r, content := c.assign(row, h, sources, previous)
+		r.Sheet, previous = g.name, r.Cells
 		if g.csv {
 			r.fillDown(h, above)
 		}
@@ -187,13 +145,44 @@ func (c *collector) addTable(g *grid, h head, body []rawRow, left *leftOut) erro
 		case slices.Contains(row.struck, key):
 			left.struck = append(left.struck, row.line)
 		default:
-			if slices.ContainsFunc(row.struck, func(k int) bool { return k < len(h.headings) && h.headings[k].column.Name != "" }) {
-				left.partlyStruck = append(left.partlyStruck, row.line)
-			}
+			left.noteDoubts(row, h)
 			c.Rows = append(c.Rows, r)
 		}
 	}
 	return nil
+}
+
+// assign returns a row's cells by column; 同上 is the cell of the previous row. content reports whether the row has more than
+// what merged cells and row numbers put into an unused one.
+func (c *collector) assign(row rawRow, h head, sources map[string][]int, previous map[string]string) (r Row, content bool) {
+	r = Row{Line: row.line, Cells: make(map[string]string, len(sources))}
+	for name, all := range sources {
+		cell := pick(row, all)
+		if previous != nil && isDitto(cell) {
+			cell = previous[name]
+		}
+		r.Cells[name] = cell
+		content = content || !Empty(cell) && (name == c.key || !h.headings[all[0]].column.Spans)
+	}
+	return r, content
+}
+
+// noteUnheaded names the columns that have no header, and more in them than row numbers.
+func (c *collector) noteUnheaded(g *grid, h head, body []rawRow) {
+	var letters []string
+	var found [maxColumns]bool
+	line := 0
+	for _, row := range body {
+		for k, cell := range row.cells[:min(len(row.cells), maxColumns)] {
+			if !found[k] && (k >= len(h.headings) || h.headings[k].text == "") && !Empty(cell) && !(k == 0 && rowNumber.MatchString(cell)) {
+				found[k], letters, line = true, append(letters, column(k)), cmp.Or(line, row.line)
+			}
+		}
+	}
+	if len(letters) > 0 {
+		c.note("%s 列有内容（见%s）但没有表头，未读取。如需导入，请给它写上表头", "column %s has values (see %s) but no header, and was not read; give it one to have it read",
+			enumerate(letters[:min(len(letters), maxNamed)]), g.lines(line))
+	}
 }
 
 // fillDown gives empty cells the value above where the column spans rows. A new township ends the village to its right.
@@ -299,8 +288,8 @@ func (c *collector) addHeaders(h head, body []rawRow) {
 		if cell := body[first].at(k); c.Headers[at].Sample == "" && !IsIdentityNumber(cell) && !identityHeader.MatchString(heading.text) {
 			c.Headers[at].Sample = shown(cell)
 		}
-		if heading.column.Name == "" && !slices.Contains(c.Ignored, heading.text) {
-			c.Ignored = append(c.Ignored, heading.text)
+		if heading.column.Name == "" && !c.ignored[heading.text] {
+			c.Ignored, c.ignored[heading.text] = append(c.Ignored, heading.text), true
 		}
 	}
 }

@@ -79,12 +79,15 @@ func isText(cell any) bool {
 var numberLike = regexp.MustCompile(`^\d[\d./:eE-]*$`)
 
 // What spreadsheets change when they open a CSV file: 0312 loses its 0, 131023104208 is rounded, 1e5 is calculated, and
-// house number 3-2 becomes a date. A full date such as 2026-03-01 is left as it is.
+// house number 3-2 becomes a date, and 5%, (12), ￥500, 1,200 and TRUE become values. A full date such as 2026-03-01 is left as it is.
 var (
 	wholeDay     = regexp.MustCompile(`^\d{4}-\d{2}-\d{2}( \d{2}:\d{2}(:\d{2})?)?$`)
-	misreadForms = regexp.MustCompile(`^(0\d+|\d{12,}|\d+\.\d*0|\d[\d.]*[eE][+-]?\d+|\d{1,4}([-/:.]\d{1,4})+|(\d{4}年)?\d{1,2}月(\d{1,2}日)?|\d{1,2}[时点]\d{1,2}分?|(?i:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*[ -]?\d{1,4}|\d{1,2}[ -]?(?i:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*)$`)
+	misreadForms = regexp.MustCompile(`^(0\d+|\d{12,}|\d+\.\d*0|\d[\d.]*[eE][+-]?\d+|\d{1,4}([-/:.]\d{1,4})+|(\d{4}年)?\d{1,2}月(\d{1,2}日)?|\d{1,2}[时点]\d{1,2}分?|(?i:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*[ -]?\d{1,4}|\d{1,2}[ -]?(?i:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*|` + valueForms + `)$`)
 	decimal      = regexp.MustCompile(`^\d{1,10}\.\d{0,9}[1-9]$`)
 )
+
+// valueForms are percentages, negative numbers of accountants, sums of money, numbers with separators, and truth values.
+const valueForms = `\d[\d,.]* ?[%％]|[(（][¥￥$€£]?\d[\d,.]*[)）]|[¥￥$€£] ?\d[\d,.]*|\d{1,3}(,\d{3})+(\.\d*)?|(?i:true|false)`
 
 func misread(text string) bool {
 	return misreadForms.MatchString(text) && !wholeDay.MatchString(text) && !decimal.MatchString(text)

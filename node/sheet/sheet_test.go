@@ -49,12 +49,12 @@ func TestCodesStayText(t *testing.T) {
 
 // Text is marked only where a spreadsheet would change it.
 func TestTypedTextStaysText(t *testing.T) {
-	for _, text := range []string{"3-2", "01234567", "0312", "131023104208", "1e5", "12:30", "3/2", "3月2日", "3.10", "May 1", "1-Mar", "2026/3/1"} {
+	for _, text := range []string{"3-2", "01234567", "0312", "131023104208", "1e5", "12:30", "3/2", "3月2日", "3.10", "May 1", "1-Mar", "2026/3/1", "5%", "(12)", "￥500", "$1,200.50", "1,200", "TRUE", "false"} {
 		if got := field(text); got != `="`+text+`"` || clean(got) != text {
 			t.Errorf("%s is written %s and read as %s", text, got, clean(got))
 		}
 	}
-	for _, text := range []string{"12", "12.5", "0.05", "2026-03-01", "2026-03-01 08:00:00", "0463 4586", "138 0013 8000", "3栋2单元", "村西头", "5 people", ""} {
+	for _, text := range []string{"12", "12.5", "0.05", "2026-03-01", "2026-03-01 08:00:00", "0463 4586", "138 0013 8000", "3栋2单元", "村西头", "5 people", "(东)12", "500元", "1,2", "true story", ""} {
 		if got := field(text); got != text {
 			t.Errorf("%s is written %s", text, got)
 		}

@@ -33,9 +33,14 @@ func Day(text string, in *time.Location) (time.Time, error) {
 	return first, err
 }
 
-// LastDay is Day for the end of a period: a month is its last day.
+// LastDay is Day for the end of a period: a month is its last day. The year 9999, which personnel systems write for a period
+// without an end, is the zero time.
 func LastDay(text string, in *time.Location) (time.Time, error) {
+	const never = 9999
 	_, last, err := days(text, in)
+	if last.Year() == never {
+		return time.Time{}, nil
+	}
 	return last, err
 }
 
@@ -115,6 +120,23 @@ func errIdentityNumber() error {
 		"this looks like an identity number, and those are never stored; take it out, or check what this column stands for")
 }
 
+// formulaError matches what a spreadsheet shows for a formula that failed.
+var formulaError = regexp.MustCompile(`^#(?:N/A|[A-Z/0]+[!?]|#+)$`)
+
+func failedFormula(cell string) bool {
+	return cell == unsolvedFormula || formulaError.MatchString(cell)
+}
+
+func errFailedFormula(cell string) error {
+	return alerts.Mistakef("这一格的公式出错或没有算出结果（%s）。请用 Excel 或 WPS 打开，直接写上内容后重新保存",
+		"the formula in this cell has an error or no result (%s); open the file in Excel or WPS, type the value and save it again", shown(cell))
+}
+
+// isDitto reports whether a cell says that it is the same as the one above.
+func isDitto(cell string) bool {
+	return slices.Contains([]string{"同上", "同 上", "〃", "″"}, cell)
+}
+
 // shown is a cell as a message quotes it.
 func shown(cell string) string {
 	const most = 40
@@ -126,11 +148,15 @@ func shown(cell string) string {
 }
 
 // Name returns a person's name as it is registered. It drops the blanks with which offices pad a Chinese name, and refuses a
-// name that has lost a character or holds an identity number.
+// name that has lost a character, holds an identity number, or is what a failed formula left.
 func Name(cell string) (string, error) {
 	switch {
 	case IsIdentityNumber(cell):
 		return "", errIdentityNumber()
+	case failedFormula(cell):
+		return "", errFailedFormula(cell)
+	case isDitto(cell):
+		return "", alerts.Mistakef("“%s”的上方没有可以照抄的内容。请写全", "%q has nothing above it to repeat; write it out", cell)
 	case strings.ContainsAny(cell, "?？\uFFFD"):
 		return "", alerts.Mistakef("“%s”里有一个字在保存时丢失了（多为生僻字）。请补上这个字，再另存为 .xlsx 或“CSV UTF-8”",
 			"a character of %q was lost; type it again, and save as .xlsx or CSV UTF-8", shown(cell))

@@ -13,8 +13,8 @@ import (
 )
 
 // A workbook is a zip of a few XML parts (ECMA-376, part 1). This writes the minimum that Excel, WPS and LibreOffice open
-// without a warning: values only, one bold and frozen header row, columns as wide as their content. A library for it would
-// have added 8.4 MB to a program that is updated over metered links.
+// without a warning: values only, one bold and frozen header row, columns as wide as their content. The library that reads
+// workbooks is not used for it: its writer puts large sheets, and so people's data, into temporary files.
 
 const xlsxHead = `<?xml version="1.0" encoding="UTF-8" standalone="yes"?>` + "\n"
 
