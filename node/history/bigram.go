@@ -99,15 +99,20 @@ func inWord(c rune) bool {
 
 const (
 	// joiners are the characters that people write within plates, numbers and names.
-	joiners = "-·•‧・∙.．－–—_/ \u00A0\u3000"
-	blanks  = " \u00A0\u3000"
+	joiners  = "-·•‧・∙.．－–—_/ \u00A0\u3000"
+	blanks   = " \u00A0\u3000"
+	brackets = "()（）" // join digits only, as in (0316)6221234
 	// longestWhole bounds a joined run: a telephone number with its country code, or a long name.
 	longestWhole = 40
 )
 
 // joins reports whether next may belong to k, given the text between them.
 func (k textRun) joins(next textRun, between string) bool {
-	if between == "" || len([]rune(between)) > 3 || strings.Trim(between, joiners) != "" || k.chinese != next.chinese || len(k.chars)+len(next.chars) > longestWhole {
+	allowed := joiners
+	if hasDigit(k.chars) && hasDigit(next.chars) {
+		allowed = joiners + brackets
+	}
+	if between == "" || len([]rune(between)) > 3 || strings.Trim(between, allowed) != "" || k.chinese != next.chinese || len(k.chars)+len(next.chars) > longestWhole {
 		return false
 	}
 	if strings.Trim(between, blanks) != "" {

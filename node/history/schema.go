@@ -1,7 +1,7 @@
 package history
 
 // schemaVersion changes with the tables below and with what is written into them. Files of other versions are rebuilt.
-const schemaVersion = 5
+const schemaVersion = 6
 
 // Times are Unix milliseconds by the leader's clock; NULL: not reached. No column names a person.
 const schema = `

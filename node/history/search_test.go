@@ -44,7 +44,7 @@ func searchFinds(t *testing.T) {
 		return c.raise(home, alerts.Raised{Category: category, Note: note, Source: alerts.FromKiosk, Place: alerts.Place{Grid: "xinzhuang", Words: "村西头"}})
 	}
 	leak := raise("dispute", "东邻家漏水，泡了西墙")
-	old := raise("missing", "老人走失，穿蓝棉袄")
+	old := raise("missing", "老人走失，穿蓝棉袄，回电（0000）661234")
 	car := raise("traffic", "白色面包车 冀R12345 逃逸")
 	tall := raise("other", "找王 强，电话 138-0013-8000；同行的是阿卜杜拉·买买提，开冀R·Z1234")
 	home1 := raise("domestic_violence", "丈夫打人")
@@ -63,6 +63,7 @@ func searchFinds(t *testing.T) {
 	}
 	for text, want := range map[string][]alerts.IncidentID{
 		"漏水": {leak}, "走失": {old}, "失老": nil, "老人走失": {old}, "蓝": {old}, "12345": {car}, "2345": {car}, "345": nil, "冀R·12345": {car}, "冀 R 12345": {car}, "冀r12345": {car}, "面包": {car}, "村西头 漏水": {leak}, "村西头": {leak, old, car, home1, tall}, "王强": {tall}, "13800138000": {tall}, "+86 138 0013 8000": {tall}, "138.0013.8000": {tall}, "8000": {tall}, "阿卜杜拉买买提": {tall}, "阿卜杜拉•买买提": {tall}, "冀RZ1234": {tall}, "冀R-Z1234": {tall}, "Z1234": {tall}, "冀RZ1235": nil,
+		"0000661234": {old}, "0000-661234": {old}, "(0000) 661234": {old}, "661234": {old}, "0001661234": nil,
 		"打人": {home1}, "水漏": nil, "，": nil,
 	} {
 		slices.Sort(want)
