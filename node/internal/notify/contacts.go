@@ -24,7 +24,8 @@ type contactsFile struct {
 }
 
 // LoadContacts reads the file strictly and refuses one that others can read. An invalid number is skipped and
-// reported in wrong: one typing error must not silence the other contacts or stop the station.
+// reported in wrong: one typing error must not silence the other contacts or stop the station. wrong also names a number of
+// which only a part is used, and a file without anybody. It never quotes a number.
 func LoadContacts(path string) (people map[alerts.PersonID]map[string]string, wrong []string, err error) {
 	info, err := os.Stat(path)
 	if err != nil {
@@ -39,15 +40,20 @@ func LoadContacts(path string) (people map[alerts.PersonID]map[string]string, wr
 	}
 	people = map[alerts.PersonID]map[string]string{}
 	for who, over := range n.People {
-		number, err := sheet.Phone(over.SMS)
+		number, note, err := sheet.PhoneIn(over.SMS)
 		if err == nil && number != "" {
 			err = notifiers.CheckNumber(number)
 		}
 		if err != nil {
 			wrong = append(wrong, fmt.Sprintf("%s: people.%s.sms is not a telephone number (digits, with a + before an international one): this person gets no SMS", path, who))
 			number = ""
+		} else if note != (alerts.Text{}) {
+			wrong = append(wrong, fmt.Sprintf("%s: people.%s.sms has more than one number: only the first mobile number, or else the first, is used", path, who))
 		}
 		people[who] = map[string]string{"webhook": over.Webhook, "sms": number}
+	}
+	if len(people) == 0 {
+		wrong = append(wrong, path+": it lists nobody: only the numbers in the register will be used")
 	}
 	slices.Sort(wrong)
 	return people, wrong, nil

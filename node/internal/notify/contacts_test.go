@@ -46,3 +46,33 @@ func TestMistakesInTheContacts(t *testing.T) {
 		}
 	}
 }
+
+func contactsOf(t *testing.T, text string) config.Notifiers {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), "contacts.yaml")
+	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return config.Notifiers{Contacts: path}
+}
+
+// Texts once went to 138001380016001 and 1380013800, without a warning.
+func TestAShortNumberIsLeftOffAContact(t *testing.T) {
+	set := contactsOf(t, "people:\n  wang: {sms: \"13800138001(6001)\"}\n  zhao: {sms: 1380013800}\n")
+	c, wrong, err := LoadContacts(set.Contacts)
+	if err != nil || c["wang"]["sms"] != "13800138001" || c["zhao"]["sms"] != "" {
+		t.Errorf("%v %v", c, err)
+	}
+	said := strings.ReplaceAll(strings.Join(wrong, "\n"), set.Contacts, "")
+	if !strings.Contains(said, "wang.sms has more than one number") || !strings.Contains(said, "zhao.sms is not a telephone number") || strings.Contains(said, "138") {
+		t.Errorf("the warnings must name both people and no number:\n%s", said)
+	}
+}
+
+func TestAnEmptyFileOfContactsIsNamed(t *testing.T) {
+	for _, text := range []string{"", "# 待填\n", "people:\n"} {
+		if got := Check(contactsOf(t, text)); len(got) != 1 || !strings.Contains(got[0], "lists nobody") {
+			t.Errorf("%q: %q", text, got)
+		}
+	}
+}
