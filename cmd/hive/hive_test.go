@@ -267,7 +267,19 @@ func TestAFailedExpectationFailsTheReplay(t *testing.T) {
 		ended <- run(ctx, []string{"demo", "--port", fmt.Sprint(port), "--dir", t.TempDir()}, console{&quiet, &quiet})
 	}()
 	awaitLeader(t, url)
-	file := filepath.Join(t.TempDir(), "wrong.yaml")
+	// A scenario without people once had no session with which to ask whether its alert was recorded.
+	file := filepath.Join(t.TempDir(), "scenario.yaml")
+	kioskOnly := `title: t
+places: {here: {grid: xinzhuang}}
+steps:
+  - {at: "00:00:00", by: kiosk, station: xinzhuang, do: alert, place: here, body: {category: service}}
+`
+	if err := os.WriteFile(file, []byte(kioskOnly), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if out, err := hive(t, "replay", file, "--url", url); err != nil {
+		t.Errorf("a scenario with only a kiosk: %v\n%s", err, out)
+	}
 	wrong := `title: t
 places: {here: {grid: xinzhuang}}
 steps:

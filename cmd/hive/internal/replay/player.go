@@ -42,6 +42,7 @@ type sentEvent struct {
 	step     int
 	station  string
 	event    alerts.Hash
+	sender   *client.Client // with the session that sent it
 	recorded bool
 }
 
@@ -112,7 +113,7 @@ func (p *player) step(ctx context.Context, k int, st step) error {
 		return nil
 	}
 	begin := time.Now()
-	taken, err := p.send(ctx, k, st)
+	sender, taken, err := p.send(ctx, k, st)
 	if refusal, ok := errors.AsType[*api.Problem](err); ok {
 		switch {
 		case refusal.Code == st.Expect.Refused:
@@ -138,7 +139,7 @@ func (p *player) step(ctx context.Context, k int, st step) error {
 		p.incident = taken.Incident
 	}
 	p.line("answered", fmt.Sprintf("after %s, %s, sent to %d stations", ms(time.Since(begin)), describeKept(taken.Kept), taken.Sent))
-	done := sentEvent{step: k, station: st.Station, event: taken.Event}
+	done := sentEvent{step: k, station: st.Station, event: taken.Event, sender: sender}
 	var follow sync.WaitGroup
 	var kept string
 	follow.Go(func() { kept = p.awaitRecord(ctx, &done, begin, stepRecordTimeout) })
@@ -149,11 +150,11 @@ func (p *player) step(ctx context.Context, k int, st step) error {
 	return ctx.Err()
 }
 
-// send posts the event of a step.
-func (p *player) send(ctx context.Context, k int, st step) (api.Submitted, error) {
+// send posts the event of a step, and returns the client that did.
+func (p *player) send(ctx context.Context, k int, st step) (*client.Client, api.Submitted, error) {
 	c, err := p.actor(ctx, st)
 	if err != nil {
-		return api.Submitted{}, err
+		return nil, api.Submitted{}, err
 	}
 	form := maps.Clone(st.Body)
 	if form == nil {
@@ -168,7 +169,7 @@ func (p *player) send(ctx context.Context, k int, st step) (api.Submitted, error
 		form["kind"], path = st.Do, client.EventsPath(p.incident)
 	}
 	taken, err := retry(ctx, func() (client.Answer, error) { return c.Submit(ctx, path, form) })
-	return taken.Submitted, err
+	return c, taken.Submitted, err
 }
 
 // actor returns a client with the session of the person of a step, at its station.
@@ -183,9 +184,8 @@ func (p *player) actor(ctx context.Context, st step) (*client.Client, error) {
 // awaitRecord waits until the event is recorded and describes how it is kept.
 func (p *player) awaitRecord(ctx context.Context, d *sentEvent, begin time.Time, limit time.Duration) string {
 	var kept api.Kept
-	c := p.at(d.station).WithToken(p.anyToken())
 	p.eventually(ctx, limit, func() bool {
-		if now, err := c.Kept(ctx, d.event); err == nil {
+		if now, err := d.sender.Kept(ctx, d.event); err == nil {
 			kept, d.recorded = now, now.Recorded
 		}
 		return d.recorded
@@ -194,13 +194,6 @@ func (p *player) awaitRecord(ctx context.Context, d *sentEvent, begin time.Time,
 		return fmt.Sprintf("%s after %s", describeKept(kept), ms(time.Since(begin)))
 	}
 	return "not recorded yet: " + describeKept(kept)
-}
-
-func (p *player) anyToken() string {
-	for id := range p.devices {
-		return p.tokens[id]
-	}
-	return ""
 }
 
 func describeKept(k api.Kept) string {
