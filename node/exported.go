@@ -33,10 +33,13 @@ type (
 	CertificateUse = certs.Use
 )
 
+// OlderCounty plans and writes lists of people for a station whose program cannot.
+type OlderCounty = lists.OlderCounty
+
 // PeopleTemplate returns an empty list of people with an example to fill in.
 func PeopleTemplate() sheet.Table { return lists.People{}.PeopleTemplate() }
 
-// RoleNames returns the Chinese names of the shipped roles, the usual one first. The slices must not be changed.
+// RoleNames returns the Chinese names of the shipped roles, the usual one first.
 func RoleNames() map[alerts.Role][]string { return lists.RoleNames() }
 
 // ConfigFile is the name of station.yaml in a station's directory.

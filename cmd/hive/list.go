@@ -33,6 +33,8 @@ type listJob struct {
 	rows    alerts.Text // what its rows are, in the plural
 	path    string
 	choices api.ListChoices // those that listFlags do not give
+	// planHere plans the list for a station whose program cannot, and returns what applies it. It may be nil.
+	planHere func(file []byte, choices api.ListChoices) (api.ListPreview, func() error, error)
 }
 
 const (
@@ -54,6 +56,10 @@ func (f listFlags) importList(ctx context.Context, to console, at *remote, job l
 	within, cancel := context.WithTimeout(ctx, listCheckTimeout)
 	defer cancel()
 	p, err := at.client().CheckList(within, job.kind, file, job.choices)
+	apply := func() error { return at.applyList(ctx, to, job, file, p.Counts) }
+	if lacksLists(err) && job.planHere != nil {
+		p, apply, err = job.planHere(file, job.choices)
+	}
 	if err != nil {
 		return fmt.Errorf("%s: %w", job.path, at.explainList(err))
 	}
@@ -69,7 +75,7 @@ func (f listFlags) importList(ctx context.Context, to console, at *remote, job l
 		return err
 	}
 	job.choices.Confirm, job.choices.Accept = p.Confirm, true
-	return at.applyList(ctx, to, job, file, p.Counts)
+	return apply()
 }
 
 func readList(path string) ([]byte, error) {
@@ -96,9 +102,15 @@ func (f listFlags) choose(c *api.ListChoices) error {
 	return nil
 }
 
+// lacksLists reports whether an error is that of an older station, which has no routes of lists.
+func lacksLists(err error) bool {
+	var p *api.Problem
+	return errors.As(err, &p) && p.Code != "unknown_list" && (p.Status == http.StatusNotFound || p.Status == http.StatusMethodNotAllowed)
+}
+
 // explainList is explain for the routes of lists, which an older station lacks.
 func (c *remote) explainList(err error) error {
-	if p := (*api.Problem)(nil); errors.As(err, &p) && p.Code != "unknown_list" && (p.Status == http.StatusNotFound || p.Status == http.StatusMethodNotAllowed) {
+	if lacksLists(err) {
 		return alerts.Mistakef("%s 的程序较旧，不能这样处理名单。请先升级它，或者用 --url 指定另一个派出所。",
 			"%s runs an older program, which does not handle lists; upgrade it, or name another post with --url", c.url)
 	}

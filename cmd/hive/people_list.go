@@ -4,9 +4,14 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
+	"time"
+
+	"github.com/google/uuid"
 
 	"hivemesh/alerts"
 	"hivemesh/node"
@@ -37,12 +42,54 @@ func (c peopleImportCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
-	return c.importList(ctx, to, at, listJob{kind: "people", rows: alerts.Text{Zh: "人", En: "people"}, path: c.File, choices: api.ListChoices{
-		PassOver: stationIDs(c.PassOver),
-		ForAll: map[string]string{
-			"station": c.Home, "roles": strings.Join(c.Role, ","), "area": c.Area, "from": c.Since, "until": c.Until, "skills": strings.Join(c.Skill, ","),
-		},
-	}})
+	job := listJob{kind: "people", rows: alerts.Text{Zh: "人", En: "people"}, path: c.File}
+	job.choices = api.ListChoices{PassOver: stationIDs(c.PassOver), ForAll: map[string]string{
+		"station": c.Home, "roles": strings.Join(c.Role, ","), "area": c.Area, "from": c.Since, "until": c.Until, "skills": strings.Join(c.Skill, ","),
+	}}
+	job.planHere = func(file []byte, choices api.ListChoices) (api.ListPreview, func() error, error) {
+		county, err := at.olderCounty(ctx)
+		if err != nil {
+			return api.ListPreview{}, nil, err
+		}
+		preview, forms, err := county.Plan(file, choices)
+		return preview, func() error { return at.sendByHome(ctx, to, forms, choices.PassOver) }, err
+	}
+	return c.importList(ctx, to, at, job)
+}
+
+// olderCounty fetches what a list is set against, from a station that does not handle lists.
+func (c *remote) olderCounty(ctx context.Context) (county node.OlderCounty, err error) {
+	ctx, cancel := context.WithTimeout(ctx, peopleTimeout)
+	defer cancel()
+	for path, into := range map[string]any{"/v1/stations": &county.Stations, "/v1/territory": &county.Territory, "/v1/rules": &county.Rules} {
+		if err := c.get(ctx, path, into); err != nil {
+			return county, err
+		}
+	}
+	county.People, err = c.people(ctx)
+	return county, err
+}
+
+// homeTimeout is for the people of one station: their register must be on the disks of other stations first.
+const homeTimeout = time.Minute
+
+// sendByHome changes the registers of one station after the other, each as a whole.
+func (c *remote) sendByHome(ctx context.Context, to console, forms map[alerts.StationID][]api.PersonForm, passOver []alerts.StationID) error {
+	for k, home := range slices.Sorted(maps.Keys(forms)) {
+		if k == 0 {
+			c.announceChange(ctx, to)
+		}
+		ctx, cancel := context.WithTimeout(ctx, homeTimeout)
+		var t api.Submitted
+		err := c.post(ctx, "/v1/stations/"+string(home)+"/people", api.ChangePeopleRequest{ID: uuid.NewString(), People: forms[home], PassOver: passOver}, &t)
+		cancel()
+		if err != nil {
+			return alerts.Mistakef("%s 的人员没有导入：%s\n已完成 %d 个站点，共 %d 个。请用同一份名单再运行一次，导入其余各行。",
+				"the people of %s: %s\n%d of %d stations are done; run the command again with the same list for the others", home, explainProblem(err), k, len(forms))
+		}
+		printChanged(to, t.Kept, "%s: %d people", home, len(forms[home]))
+	}
+	return nil
 }
 
 type peopleExportCmd struct {
@@ -90,6 +137,16 @@ func (c peopleExportCmd) file(ctx context.Context, workbook bool) (file []byte, 
 	if err != nil {
 		return nil, err
 	}
-	err = at.client().Get(ctx, path, &file)
-	return file, at.explainList(err)
+	if err = at.client().Get(ctx, path, &file); !lacksLists(err) {
+		return file, at.explainList(err)
+	}
+	county, err := at.olderCounty(ctx)
+	if err != nil {
+		return nil, err
+	}
+	t, err := county.Table()
+	if err != nil {
+		return nil, err
+	}
+	return sheet.Bytes(func(w io.Writer) error { return write(w, t) })
 }

@@ -74,7 +74,7 @@ func (p People) Kind() Kind { return Kind{Columns: peopleColumns(), Plan: p.plan
 
 func (p People) vocabulary() *vocabulary {
 	var homes []place
-	for _, s := range p.County.Stations() {
+	for _, s := range p.County.Listed() {
 		if p.County.CurrentHome(s.ID) == s.ID { // otherwise its successor is listed too
 			homes = append(homes, place{string(s.ID), s.Name, s.Township})
 		}

@@ -35,7 +35,7 @@ func (v *vocabulary) table(all []api.PersonView) sheet.Table {
 		for _, part := range grantsByBounds(p) {
 			var roles []string
 			for _, g := range part {
-				roles = append(roles, written(string(g.Role), v.roleName(g.Role).Zh, v.roles))
+				roles = append(roles, written(string(g.Role), v.rules.RoleName(g.Role).Zh, v.roles))
 			}
 			g := part[0]
 			area, until := v.areas.written(g.Area, "", township), lastDay(g.Until)
@@ -59,15 +59,20 @@ func written(id, name string, ids map[string]string) string {
 	return name
 }
 
-// grantsByBounds groups a person's roles by area and time. Somebody without roles has one row.
-func grantsByBounds(p api.PersonView) (out [][]alerts.Grant) {
+// grantsOf returns a person's grants. Whoever is not an admin is told the roles only.
+func grantsOf(p api.PersonView) []alerts.Grant {
 	grants := p.Grants
 	if len(grants) == 0 {
 		for _, role := range p.Roles {
 			grants = append(grants, alerts.Grant{Role: role})
 		}
 	}
-	for _, g := range grants {
+	return grants
+}
+
+// grantsByBounds groups a person's roles by area and time. Somebody without roles has one row.
+func grantsByBounds(p api.PersonView) (out [][]alerts.Grant) {
+	for _, g := range grantsOf(p) {
 		k := slices.IndexFunc(out, func(part []alerts.Grant) bool {
 			return part[0].Area == g.Area && part[0].From.Equal(g.From) && part[0].Until.Equal(g.Until)
 		})

@@ -37,7 +37,7 @@ type grantChange struct {
 }
 
 // changeGrants lays wishes over the grants that a person holds. With only, those that no wish names are lost.
-func changeGrants(held []alerts.Grant, wishes []wish, only bool, now time.Time) []grantChange {
+func (pl *planner) changeGrants(held []alerts.Grant, wishes []wish, only bool) []grantChange {
 	out := make([]grantChange, len(held))
 	for k, g := range held {
 		out[k].was = g
@@ -66,27 +66,33 @@ func changeGrants(held []alerts.Grant, wishes []wish, only bool, now time.Time) 
 		}
 	}
 	for n, w := range wishes {
-		g := w.over(sharedBounds(held, now))
-		if !met[n] && !slices.ContainsFunc(out, func(c grantChange) bool { return c.now == g }) {
-			out = append(out, grantChange{now: g, wish: w})
+		for _, bounds := range pl.inheritedBounds(held, w.Role) {
+			if g := w.over(bounds); !met[n] && !slices.ContainsFunc(out, func(c grantChange) bool { return c.now == g }) {
+				out = append(out, grantChange{now: g, wish: w})
+			}
 		}
 	}
 	return out
 }
 
-// sharedBounds are the bounds that a new role takes over where its row gives none: an auxiliary of one township who becomes an
-// officer does not get the whole county for ever.
-func sharedBounds(held []alerts.Grant, now time.Time) (shared alerts.Grant) {
-	if len(held) == 0 {
-		return shared
+// inheritedBounds are the bounds that a new role takes over where its row gives none, one for each area: an auxiliary of two
+// townships who becomes an officer does not get the whole county for ever, even if he is a volunteer everywhere.
+func (pl *planner) inheritedBounds(held []alerts.Grant, role alerts.Role) (out []alerts.Grant) {
+	like := among(held, func(g alerts.Grant) bool { return g.Role != alerts.Admin })
+	if same := among(like, func(g alerts.Grant) bool { return pl.privileged(g.Role) == pl.privileged(role) }); len(same) > 0 {
+		like = same
 	}
-	if !slices.ContainsFunc(held, func(g alerts.Grant) bool { return g.Area != held[0].Area }) {
-		shared.Area = held[0].Area
+	until := latestEnd(like)
+	if until == endOfTime || until.Before(pl.now) && !pl.privileged(role) {
+		until = time.Time{}
 	}
-	if until := latestEnd(held); until.After(now) && until != endOfTime {
-		shared.Until = until
+	for _, g := range like {
+		addOnce(&out, alerts.Grant{Area: g.Area, Until: until})
 	}
-	return shared
+	if whole := (alerts.Grant{Until: until}); len(out) == 0 || slices.Contains(out, whole) {
+		return []alerts.Grant{whole}
+	}
+	return out
 }
 
 var endOfTime = time.Unix(1<<40, 0)
@@ -114,12 +120,12 @@ func (pl *planner) planGrants(e *entry) error {
 		}
 		e.wishes = slices.DeleteFunc(e.wishes, func(w wish) bool {
 			if e.known.ended(w.Role) {
-				e.warn("角色“%s”已被停用，名单不会恢复它。", "the role %s was ended, and a list does not restore it", pl.roleName(w.Role))
+				e.warn("角色“%s”已被停用，名单不会恢复它。", "the role %s was ended, and a list does not restore it", pl.rules.RoleName(w.Role))
 			}
 			return e.known.ended(w.Role)
 		})
 	}
-	e.grants = changeGrants(held, e.wishes, e.onlyRoles && len(e.wishes) > 0, pl.now)
+	e.grants = pl.changeGrants(held, e.wishes, e.onlyRoles && len(e.wishes) > 0)
 	after, changed := e.grantsAfter()
 	if len(after) > maxGrants {
 		return alerts.Mistakef("一个人最多 %d 个角色。", "a person has at most %d roles", maxGrants)
@@ -187,12 +193,14 @@ func (pl *planner) describeGrants(e *entry) {
 			pl.describeNew(e, c)
 		default:
 			to := &e.out.Losses
-			if was.Area == now.Area && !now.From.After(was.From) && !was.Until.IsZero() && !now.Until.Before(was.Until) {
+			putOff := now.From.After(was.From) && now.From.After(pl.now)
+			asLong := now.Until.Equal(was.Until) || !was.Until.IsZero() && now.Until.After(was.Until)
+			if was.Area == now.Area && !putOff && asLong {
 				to = &e.out.Changes
 			}
-			*to = append(*to, alerts.Textf("%s：原为“%s”，改为“%s”", "%s: was %s; becomes %s", pl.roleName(now.Role), pl.bounds(was), pl.bounds(now)))
+			*to = append(*to, alerts.Textf("%s：原为“%s”，改为“%s”", "%s: was %s; becomes %s", pl.rules.RoleName(now.Role), pl.bounds(was), pl.bounds(now)))
 			if !was.At(pl.now) && now.At(pl.now) {
-				e.warn("角色“%s”现在不在任期内，导入后立即生效。", "the role %s is not valid now, and will be at once", pl.roleName(now.Role))
+				e.warn("角色“%s”现在不在任期内，导入后立即生效。", "the role %s is not valid now, and will be at once", pl.rules.RoleName(now.Role))
 			}
 		}
 	}
@@ -207,7 +215,7 @@ func (pl *planner) describeNew(e *entry, c grantChange) {
 	say := e.note
 	if pl.privileged(g.Role) {
 		say = e.warn
-		e.warn("获得“%s”的权限，请核对。", "gets the rights of the role %s", pl.roleName(g.Role))
+		e.warn("获得“%s”的权限，请核对。", "gets the rights of the role %s", pl.rules.RoleName(g.Role))
 	}
 	if g.Area == "" && !c.wish.hasArea && pl.filledIn[colArea] {
 		say("别的行填了范围，这一行没有：按全县算。如果是合并单元格，请补上，或者直接导入 xlsx 文件。",

@@ -1,9 +1,8 @@
 package lists
 
 import (
+	"regexp"
 	"slices"
-
-	"github.com/google/uuid"
 
 	"hivemesh/alerts"
 	"hivemesh/node/sheet"
@@ -48,13 +47,16 @@ func newRegister(all []*known) *register {
 	return r
 }
 
+// madeID matches the ids that stations give to people: those of api.NewPersonID, and UUIDs.
+var madeID = regexp.MustCompile(`^(p-[a-z2-7]{20}|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})$`)
+
 // matchID finds the person of an exported row. An office's own 编号, such as 1, 2, 3, is no id.
 func (pl *planner) matchID(e *entry) error {
 	id := e.cell(colID)
 	if e.known = pl.register.byID[alerts.PersonID(id)]; e.known != nil || id == "" {
 		return nil
 	}
-	if uuid.Validate(id) == nil {
+	if madeID.MatchString(id) {
 		return alerts.Mistakef("系统里没有这个编号的人，可能已被删除。如果确实要新增，请清空“编号”。", "nobody has the id %s; leave it empty for a new person", id)
 	}
 	pl.noteOnce(alerts.Textf("“编号”一列不是本系统导出的编号，已忽略。", "the column of ids has the office's own numbers, which are ignored"))
@@ -99,8 +101,8 @@ func (pl *planner) livesElsewhere(k *known) error {
 		"this person belongs to %s; a list moves nobody: change the person's station first, or correct the row", pl.homes.name(string(k.Home)))
 }
 
-func among(all []*known, keep func(*known) bool) []*known {
-	return slices.DeleteFunc(slices.Clone(all), func(k *known) bool { return !keep(k) })
+func among[T any](all []T, keep func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(all), func(x T) bool { return !keep(x) })
 }
 
 // ending returns the last digits of a registered number. A preview shows no more of it, so it is no read of the person's entry.

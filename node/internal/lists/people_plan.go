@@ -232,19 +232,9 @@ func (pl *planner) change(e *entry) (c api.PersonChange) {
 	}
 	k := e.known
 	if k == nil {
-		k, c.Name, c.Phone = &known{}, &e.name, &e.phone
-	} else if squeezed(e.name) != squeezed(k.contact.Name) {
-		c.Name = &e.name
-		e.out.Losses = append(e.out.Losses, alerts.Textf("姓名：原为“%s”，改为“%s”", "the name %s becomes %s", k.contact.Name, e.name))
+		k = &known{}
 	}
-	if was := k.contact.Phone; e.onlyPhone && e.phone != was {
-		if c.Phone = &e.phone; e.phone != "" {
-			e.out.Changes = append(e.out.Changes, alerts.Textf("电话：%s", "telephone %s", sheet.FormatPhone(e.phone)))
-		}
-		if was != "" {
-			e.out.Losses = append(e.out.Losses, alerts.Textf("去掉原电话（尾号 %s）", "loses the number ending in %s", ending(was)))
-		}
-	}
+	c.Name, c.Phone = e.changeContact(k.contact)
 	c.Skills = pl.changeSkills(e, k.Skills)
 	switch {
 	case e.known == nil:
@@ -255,6 +245,35 @@ func (pl *planner) change(e *entry) (c api.PersonChange) {
 		e.out.Outcome, c.ID, c.Version = api.RowChanged, k.ID, api.PersonVersion(k.Person, k.contact, k.grants)
 	}
 	return c
+}
+
+// changeContact returns a person's name and number after the list, each nil if it stays. A corrected one is no loss.
+func (e *entry) changeContact(was alerts.Contact) (name, phone *string) {
+	if e.known == nil {
+		if e.phone != "" {
+			e.out.Changes = append(e.out.Changes, alerts.Textf("电话：%s", "telephone %s", sheet.FormatPhone(e.phone)))
+		}
+		return &e.name, &e.phone
+	}
+	if squeezed(e.name) != squeezed(was.Name) {
+		name = &e.name
+		e.warn("姓名：原为“%s”，改为“%s”。", "the name %s becomes %s", was.Name, e.name)
+	}
+	switch {
+	case !e.changesPhone():
+		return name, nil
+	case e.phone == "":
+		e.out.Losses = append(e.out.Losses, alerts.Textf("去掉电话（尾号 %s）", "loses the number ending in %s", ending(was.Phone)))
+	case was.Phone == "":
+		e.out.Changes = append(e.out.Changes, alerts.Textf("电话：%s", "telephone %s", sheet.FormatPhone(e.phone)))
+	default:
+		e.warn("电话：原尾号 %s，改为 %s。", "the number ending in %s becomes %s", ending(was.Phone), sheet.FormatPhone(e.phone))
+		if name != nil {
+			e.warn("姓名和电话都变了。如果是换了人，请清空“编号”，并在“人员”里停用%s，否则他的手机仍能登录。",
+				"both name and number change; if this is a successor, clear the id and end %s, whose devices would stay signed in", was.Name)
+		}
+	}
+	return name, &e.phone
 }
 
 // changeSkills returns a person's skills after the list, or nil if they stay.

@@ -348,7 +348,7 @@ func (pl *planner) findGrid(e *entry, text string) string {
 	village := villageStem(e.out.Where)
 	found := slices.Concat(pl.areas.find(text, e.township, ""), pl.areas.find(village+text, e.township, ""), pl.areas.find(village+"村"+text, e.township, ""))
 	if gridEnding.ReplaceAllString(squeezed(text), "") == "" {
-		found = those(found, func(p place) bool {
+		found = among(found, func(p place) bool {
 			return strings.HasPrefix(p.name, village) || villageStem(pl.areas.name(pl.territory.Area(p.id).Parent)) == village
 		})
 	}

@@ -90,26 +90,25 @@ func (x *places) find(text, township, hint string) []place {
 
 func (x *places) search(text, township, hint string) []place {
 	found := x.byStem[villageStem(text)]
+	if len(found) == 0 {
+		found = x.byStem[villageStem(township+text)] // 派出所, beside a column of townships
+	}
 	for _, t := range x.townships { // 永清县韩村镇辛屯村
 		if _, rest, cut := strings.Cut(squeezed(text), t); cut && len(found) == 0 {
 			found, text, township = x.byStem[villageStem(rest)], rest, t
 		}
 	}
 	if stem := townshipStem(township); slices.ContainsFunc(x.townships, func(t string) bool { return townshipStem(t) == stem }) {
-		found = those(found, func(p place) bool { return p.township == "" || townshipStem(p.township) == stem })
+		found = among(found, func(p place) bool { return p.township == "" || townshipStem(p.township) == stem })
 	}
-	if hinted := those(found, func(p place) bool { return p.township != "" && strings.Contains(hint, townshipStem(p.township)) }); len(hinted) > 0 {
+	if hinted := among(found, func(p place) bool { return p.township != "" && strings.Contains(hint, townshipStem(p.township)) }); len(hinted) > 0 {
 		found = hinted
 	}
-	exact := those(found, func(p place) bool { return squeezed(p.name) == squeezed(text) })
+	exact := among(found, func(p place) bool { return squeezed(p.name) == squeezed(text) })
 	if len(exact) == 1 && !slices.ContainsFunc(found, func(p place) bool { return p.township != exact[0].township }) {
 		return exact // 虹光村 beside 虹光社区
 	}
 	return found
-}
-
-func those(all []place, keep func(place) bool) []place {
-	return slices.DeleteFunc(slices.Clone(all), func(p place) bool { return !keep(p) })
 }
 
 // similar returns a few places whose names differ from a text in one character at most, or contain it.

@@ -11,30 +11,23 @@ import (
 	"hivemesh/node/sheet"
 )
 
-// roleNames are the Chinese names of the shipped roles.
-var roleNames = map[alerts.Role][]string{
-	alerts.Reporter:        {"群众", "居民", "村民"},
-	alerts.Informant:       {"信息员"},
-	alerts.GridWorker:      {"网格员"},
-	alerts.GridLeader:      {"网格长"},
-	alerts.Volunteer:       {"志愿者", "义工"},
-	alerts.Guard:           {"物业保安", "保安"},
-	alerts.EnterpriseMgr:   {"企业负责人"},
-	alerts.VillageCadre:    {"村干部"},
-	alerts.Mediator:        {"人民调解员", "调解员"},
-	alerts.AuxiliaryPolice: {"辅警"},
-	alerts.Officer:         {"民警"},
-	alerts.Dispatcher:      {"调度员"},
-	alerts.TownshipCentre:  {"乡镇中心"},
-	alerts.CountyCentre:    {"县指挥中心"},
-	alerts.DepartmentDesk:  {"归口部门"},
-	alerts.FollowUpCaller:  {"回访员"},
-	alerts.Auditor:         {"督察"},
-	alerts.Admin:           {"管理员"},
+// otherRoleNames are what people also call the shipped roles.
+var otherRoleNames = map[alerts.Role][]string{
+	alerts.Reporter:  {"居民", "村民"},
+	alerts.Volunteer: {"义工"},
+	alerts.Guard:     {"保安"},
+	alerts.Mediator:  {"调解员"},
 }
 
-// RoleNames returns the Chinese names of the shipped roles, the usual one first. The slices must not be changed.
-func RoleNames() map[alerts.Role][]string { return maps.Clone(roleNames) }
+// RoleNames returns the Chinese names of the shipped roles, the usual one first.
+func RoleNames() map[alerts.Role][]string {
+	var shipped alerts.Rules
+	names := map[alerts.Role][]string{}
+	for _, role := range shipped.KnownRoles() {
+		names[role] = append([]string{shipped.RoleName(role).Zh}, otherRoleNames[role]...)
+	}
+	return names
+}
 
 // usualTitles are job titles that mean the same in every county. 书记, 主任 and 所长 do not, and are asked about.
 var usualTitles = map[alerts.Role]string{
@@ -78,8 +71,8 @@ func newVocabulary(rules *alerts.Rules, territory *alerts.Territory, homes []pla
 	}
 	v.areas = newPlaces(areas)
 	for _, role := range slices.Backward(rules.KnownRoles()) { // a shipped role keeps its name
-		name := v.roleName(role)
-		for _, word := range append(slices.Clone(roleNames[role]), name.Zh, name.En, rules.Roles[role].Name.En) {
+		name := rules.RoleName(role)
+		for _, word := range append([]string{string(role), name.Zh, name.En}, otherRoleNames[role]...) {
 			v.roles[wordKey(word)] = string(role)
 		}
 	}
@@ -98,17 +91,6 @@ func newVocabulary(rules *alerts.Rules, territory *alerts.Territory, homes []pla
 }
 
 func wordKey(word string) string { return strings.ReplaceAll(strings.ToLower(squeezed(word)), "_", "") }
-
-// roleName names a role in Chinese, and by its id as the command line does.
-func (v *vocabulary) roleName(role alerts.Role) alerts.Text {
-	name := alerts.Text{Zh: string(role), En: string(role)}
-	if words := roleNames[role]; len(words) > 0 {
-		name.Zh = words[0]
-	} else if own, ok := v.rules.Roles[role]; ok {
-		name.Zh = own.Name.Zh
-	}
-	return name
-}
 
 func (v *vocabulary) skillName(id string) alerts.Text {
 	if name, ok := v.rules.Skills[id]; ok {
@@ -129,7 +111,7 @@ func (v *vocabulary) skillNames(ids []string) alerts.Text {
 func (v *vocabulary) offer(w *Words) {
 	var roles, skills []alerts.Coded
 	for _, role := range v.rules.KnownRoles() {
-		roles = append(roles, alerts.Coded{ID: string(role), Name: v.roleName(role)})
+		roles = append(roles, alerts.Coded{ID: string(role), Name: v.rules.RoleName(role)})
 	}
 	for _, id := range slices.Sorted(maps.Keys(v.rules.Skills)) {
 		skills = append(skills, alerts.Coded{ID: id, Name: v.skillName(id)})
@@ -164,9 +146,9 @@ func (v *vocabulary) bounds(g alerts.Grant) alerts.Text {
 // grant describes a role, with its bounds if it has any or if their absence matters.
 func (v *vocabulary) grant(g alerts.Grant) alerts.Text {
 	if g == (alerts.Grant{Role: g.Role}) && !v.privileged(g.Role) {
-		return v.roleName(g.Role)
+		return v.rules.RoleName(g.Role)
 	}
-	return alerts.Textf("%s（%s）", "%s (%s)", v.roleName(g.Role), v.bounds(g))
+	return alerts.Textf("%s（%s）", "%s (%s)", v.rules.RoleName(g.Role), v.bounds(g))
 }
 
 func firstDay(from time.Time) string {

@@ -1,6 +1,7 @@
 package lists
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"regexp"
@@ -48,7 +49,8 @@ type Words struct {
 
 type asked struct {
 	api.ListQuestion
-	learn bool // the clerk has answered, and the answer holds for other lists too
+	learn   bool   // the clerk has answered, and the answer holds for other lists too
+	refused string // her answer, if it names no option or several
 }
 
 func newWords(chosen []api.ListWord, remembered map[string]map[string]string) *Words {
@@ -73,6 +75,9 @@ func (w *Words) Meaning(q Question) string {
 		a = &asked{ListQuestion: api.ListQuestion{Column: q.Column, Word: q.Word, Options: []alerts.Coded{}}}
 		if a.Means = w.option(q.Column, w.chosen[key]); a.Means == "" {
 			a.Means = w.option(q.Column, w.chosen[[2]string{"", key[1]}])
+		}
+		if answer := cmp.Or(w.chosen[key], w.chosen[[2]string{"", key[1]}]); a.Means == "" {
+			a.refused = answer
 		}
 		a.learn = a.Means != "" && !q.Once
 		if a.Means == "" && !q.Once {
@@ -114,6 +119,10 @@ func (w *Words) describe(p *api.ListPreview) {
 	p.Options = w.options
 	more := 0
 	for _, a := range w.order {
+		if a.refused != "" {
+			p.Notes = append(p.Notes, alerts.Textf("为“%.40s”指定的“%.40s”不存在或不止一个，没有采用。",
+				"%.40q cannot stand for %.40q: there is no such choice, or several", a.Word, a.refused))
+		}
 		switch {
 		case a.Means != "":
 			p.Meanings = append(p.Meanings, a.ListQuestion)

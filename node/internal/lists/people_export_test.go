@@ -1,0 +1,80 @@
+package lists
+
+import (
+	"io"
+	"strings"
+	"testing"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+	"hivemesh/node/internal/roomtest"
+	"hivemesh/node/sheet"
+)
+
+// views returns everybody as an admin is told.
+func (o *office) views() (all []api.PersonView) {
+	for _, p := range o.People.People() {
+		contact, _ := o.People.Contact(p.ID)
+		info := api.PersonInfo{ID: p.ID, Name: p.Name, Roles: p.Roles, Home: p.Home, Skills: p.Skills}
+		all = append(all, api.PersonView{PersonInfo: info, Phone: contact.Phone, Grants: o.People.Grants(p.ID)})
+	}
+	return all
+}
+
+func (o *office) export(workbook bool) string {
+	return o.written(o.staff.PeopleTable(o.views()), workbook)
+}
+
+func (o *office) written(t sheet.Table, workbook bool) string {
+	o.t.Helper()
+	b, err := sheet.Bytes(func(w io.Writer) error {
+		if workbook {
+			return sheet.Workbook(w, t)
+		}
+		return sheet.CSV(w, t)
+	})
+	if err != nil {
+		o.t.Fatal(err)
+	}
+	return string(b)
+}
+
+func TestAnExportImportsAgainUnchanged(t *testing.T) {
+	inOffice(t, func(o *office) {
+		noon := time.Date(2027, 3, 1, 12, 30, 0, 0, alerts.ChinaTime)
+		for _, p := range []struct {
+			name, phone string
+			grants      []alerts.Grant
+		}{
+			{"赵春梅", "0316-6612345", []alerts.Grant{{Role: alerts.Officer, Area: "韩村镇", Until: noon}, {Role: alerts.Officer, Area: "曹家务乡"}, {Role: alerts.Admin}}},
+			{"赵春梅", "1380013810", []alerts.Grant{{Role: "power", From: noon}, {Role: "power", Until: noon.AddDate(-1, 0, 0)}}},
+			{"=1+1", "+44 20 7946 0000", []alerts.Grant{{Role: alerts.GridWorker, Area: "an area that is gone"}}},
+			{"买买提 · 艾力", "6101", []alerts.Grant{{Role: alerts.Volunteer, Until: noon.AddDate(-30, 0, 0)}}},
+			{"刘?", "", []alerts.Grant{{Role: alerts.Reporter}}},
+			{"孙立军", "13800138103", []alerts.Grant{{Role: alerts.Guard}}},
+		} {
+			o.change(roomtest.Box, api.PersonChange{ID: api.NewPersonID(), Name: &p.name, Phone: &p.phone, Grants: &p.grants, Skills: &[]string{"boat", "dog"}})
+		}
+		o.end("孙立军")
+		for _, workbook := range []bool{false, true} {
+			p := o.preview(o.export(workbook))
+			if o.counts(p, api.ListCounts{Same: len(o.People.People())}); len(p.Notes) > 0 {
+				o.t.Error(p.Notes)
+			}
+		}
+		if csv := o.export(false); !strings.Contains(csv, ",赵春梅,0316 6612345,辛屯村站,民警,韩村镇,,2027-03-01,驾船涉水、搜救犬,韩村镇") {
+			o.t.Errorf("an export has names, not ids:\n%s", csv)
+		}
+	})
+}
+
+func TestTheTemplatesExampleIsNobody(t *testing.T) {
+	inOffice(t, func(o *office) {
+		table := o.staff.PeopleTemplate()
+		row := append([]any{"", "赵春梅"}, table.Rows[0][2:]...)
+		table.Rows = append(table.Rows, row)
+		o.counts(o.bring(o.written(table, true)), api.ListCounts{Added: 1})
+		o.has("赵春梅", "xinzhuang 13800138000 volunteer first_aid")
+	})
+}
