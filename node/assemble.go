@@ -166,7 +166,7 @@ func (n *Node) newWeb() {
 	cfg := web.Config{
 		Station: n.station, Demo: n.cfg.Demo, UI: ui.Files(), Manual: ui.Manual(), Now: n.peer.Now, Log: n.log.Named("web"),
 		Registry: n.monitor.Metrics(), County: n.identity.County, WebRoot: n.certs.WebRoot, Access: n.openAccess(), Text: n.notifier.Modem(),
-		Phones: phones.Finder{Peer: n.peer, Keyring: n.keyring}, Bell: n.pusher, Push: n.pusher, DemoPhones: n.demoPhones,
+		Phones: phones.Finder{Peer: n.peer, Keyring: n.keyring}, Bell: n.pusher, Push: n.pusher, DemoPhones: n.demoPhones, Previews: n.maps,
 		Phrases: n.phrases,
 		Planned: n.county.Planned,
 	}

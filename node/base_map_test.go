@@ -34,6 +34,7 @@ func (m *mesh) bringMap(at, person string, fields map[string]string, files ...st
 		if err != nil {
 			m.t.Fatal(err)
 		}
+		b = []byte(strings.NewReplacer("[111.0", "[116.4", "[111.1", "[116.5", "[111.2", "[116.6", ",30.4", ",39.2", ",30.5", ",39.3").Replace(string(b))) // into this county
 		f, err := w.CreateFormFile("file", name)
 		if err == nil {
 			_, err = f.Write(b)

@@ -75,6 +75,7 @@ var writingRoutes = []string{
 	"/v1/people/{person}/end", "/v1/people/{person}/invitation", "/v1/stations/{station}/people", "/v1/phrases/{phrase}",
 	"/v1/people/{person}/bell", "/v1/people/{person}/bell/addresses", "/v1/people/{person}/bell/test",
 	"/v1/lists/{kind}", "/v1/lists/{kind}/check", // an admin's own file, set against the people whom he may list anyway
+	"/v1/map/check", "/v1/map/confirm",
 }
 
 // finder is a person, a disk or a log.

@@ -44,7 +44,7 @@ var allowedImports = map[string][]string{
 	"node/notifiers":        {"node/notifiers/speaker", "node/notifiers/internal/outbound", "node/notifiers/modem"},
 	"node/notifiers/ntfy":   {},
 	"node/notifiers/robot":  {"node/notifiers", "node/notifiers/internal/outbound"},
-	"node/basemap":          {"alerts", "node/textfile", "node/basemap/mercator", "node/basemap/pmtiles", "node/basemap/tiles"},
+	"node/basemap":          {"alerts", "node/internal/geofile", "node/textfile", "node/basemap/mercator", "node/basemap/pmtiles", "node/basemap/tiles"},
 	"node/basemap/mercator": {"alerts"},
 	"node/basemap/pmtiles":  {},
 	"node/basemap/tiles":    {},

@@ -63,6 +63,11 @@ var limitSources = map[string]string{
 	"a base map":              "alerts MaxMap",
 	"GeoJSON for a base map":  "node/basemap MaxSource",
 
+	"a zip or PBF file of map data": "node/internal/geofile MaxUnpacked maxZipped",
+	"OpenStreetMap":                 "node/internal/geofile MaxNodes maxOSMText",
+	"a KML document":                "node/internal/geofile maxKML",
+	"the preview of a base map":     "node/internal/maps previewTime",
+
 	"a phrase for loudspeakers":    "node/internal/phrases maxSeconds",
 	"recorded phrases of a county": "node/internal/phrases maxRecordings",
 

@@ -11,7 +11,7 @@ import (
 
 // MapUpload converts uploaded files to the county's base map.
 type MapUpload interface {
-	// Add reads one PMTiles or GeoJSON file; its name may say which layer it is. Errors: *MapError, those of the reader
+	// Add reads one file; its name may say which layer it is. Errors: *MapError, those of the reader
 	// and the disk.
 	Add(name string, from io.Reader) error
 	// Set builds the map and puts it in force. Errors are those of Do, *MapError and *OlderStationsError. imported is
@@ -21,11 +21,33 @@ type MapUpload interface {
 	Close()
 }
 
+// MapCheck is an upload that changes nothing. Add and Close are those of MapUpload.
+type MapCheck interface {
+	Add(name string, from io.Reader) error
+	// Preview builds the map and keeps it for ConfirmMap, instead of the admin's previous one.
+	Preview(ctx context.Context, by alerts.Subject, as MapSettings) (MapPreview, error)
+	Close()
+}
+
+// MapPreview is a base map that is made, and not in force.
+type MapPreview struct {
+	Map      MapView           `json:"map" doc:"this station serves its file at GET /v1/map/{id}"`
+	Imported *basemap.Imported `json:"imported,omitempty" doc:"how the files were converted; absent for PMTiles"`
+	Warnings []alerts.Text     `json:"warnings" doc:"what it would take away or lacks, and what to know about the files"`
+	Confirm  string            `json:"confirm" doc:"send it to POST /v1/map/confirm at this station"`
+	Until    alerts.Stamp      `json:"until" doc:"when the preview expires"`
+}
+
+// ConfirmMapRequest is the body of POST /v1/map/confirm.
+type ConfirmMapRequest struct {
+	Confirm string `json:"confirm" maxLength:"64" doc:"of the preview; a retry makes no second change"`
+}
+
 // MapSettings are the text fields of an uploaded map.
 type MapSettings struct {
 	Title  string
 	Credit string       // empty: from the file
-	Datum  alerts.Datum // empty: WGS84
+	Datum  alerts.Datum // empty: what the files give away, or else WGS84
 }
 
 // MapError says what is wrong with a map, and what to do.
@@ -33,6 +55,7 @@ type MapError struct {
 	Code   string // problem code: bad_map, credit_needed, no_room
 	Detail string
 	Do     string
+	Zh     string // both, in Chinese
 }
 
 func (e *MapError) Error() string { return e.Detail }

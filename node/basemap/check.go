@@ -21,7 +21,8 @@ const sampledTiles = 64
 // datum. Errors say what to do.
 func Check(r io.ReaderAt, size int64) (m alerts.MapSet, err error) {
 	if size > alerts.MaxMap {
-		return m, fmt.Errorf("%w: it has %d MB, and stations keep at most %d; cut it to the county (pmtiles extract --bbox=WEST,SOUTH,EAST,NORTH), or to fewer zooms (--maxzoom)",
+		return m, alerts.Mistakef("%v：它有 %d MB，站点最多存 %d MB。请裁剪到本县（pmtiles extract --bbox=西,南,东,北）",
+			"%v: it has %d MB, and stations keep at most %d; cut it to the county (pmtiles extract --bbox=WEST,SOUTH,EAST,NORTH), or to fewer zooms (--maxzoom)",
 			ErrTooLarge, size>>20, alerts.MaxMap>>20)
 	}
 	a, err := pmtiles.Open(r, size)

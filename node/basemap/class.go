@@ -1,9 +1,11 @@
 package basemap
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 )
 
 // Layers and kinds are named as in the Protomaps basemap schema, version 4.
@@ -112,7 +114,7 @@ type rule struct {
 	is    class
 }
 
-// rules are tried in order, so that 水田 is not water and 高速铁路 no motorway. The short codes are layer names of the national
+// Of rules that fit equally the first wins, so that 高速铁路 is no motorway. The short codes are layer names of the national
 // basic geographic data and the land survey.
 var rules = map[geometry][]rule{
 	line: {
@@ -157,14 +159,14 @@ var rules = map[geometry][]rule{
 
 // classProperties are properties (in lower case) whose value may say what a feature is, in the order in which they are
 // tried.
-var classProperties = []string{"fclass", "道路等级", "技术等级", "道路类型", "类型", "类别", "种类", "地类名称", "dlmc", "地类", "用途", "等级", "kind_detail", "class", "type", "kind", "layer"}
+var classProperties = []string{"fclass", "道路等级", "技术等级", "道路类型", "类型", "类别", "种类", "地类名称", "dlmc", "地类", "用途", "等级", "kind_detail", "class", "type", "kind", "layer", "folder"}
 
 // osmKeys are keys of OpenStreetMap, the most specific first.
 var osmKeys = []string{"highway", "railway", "waterway", "building", "natural", "water", "landuse", "leisure", "amenity", "place", "boundary"}
 
-// classify determines the class of a feature from its properties, or else from the file's name. If it finds none it returns
-// a plain line or area and false; such points are left out.
-func classify(p map[string]string, file string, as geometry) (class, bool) {
+// classify determines the class of a feature from its properties, or else from the names of its layer and file, in lower
+// case. If it finds none it returns a plain line or area and false; such points are left out.
+func classify(p map[string]string, from []string, as geometry) (class, bool) {
 	for _, key := range osmKeys {
 		if c, ok := classByValue[as][p[key]]; ok && p[key] != "" {
 			return c, true
@@ -184,8 +186,10 @@ func classify(p map[string]string, file string, as geometry) (class, bool) {
 			return c, true
 		}
 	}
-	if c, ok := byWords(strings.ToLower(file), as); ok {
-		return c, true
+	for _, name := range from {
+		if c, ok := byWords(name, as); ok {
+			return c, true
+		}
 	}
 	if as == area {
 		return plainArea, false
@@ -193,19 +197,50 @@ func classify(p map[string]string, file string, as geometry) (class, bool) {
 	return plainLine, false
 }
 
+// placeName matches what makes a word part of the name of a place: 三河市, 衡水市, 桂林市.
+var placeName = regexp.MustCompile(`[河江湖溪沟水林塘楼房街][市县镇]`)
+
+// byWords classifies by the words in a text. The last one says what the thing is, since what stands before it says where:
+// 衡水道路 is a road. A single character counts only if no longer word is there. Of lines, the last word only chooses the
+// layer: 高速公路 is a motorway.
 func byWords(text string, as geometry) (class, bool) {
 	if text == "" {
 		return class{}, false
 	}
-	alone := strings.FieldsFunc(text, func(c rune) bool { return !unicode.IsLetter(c) || c > unicode.MaxASCII })
+	text = placeName.ReplaceAllStringFunc(text, func(s string) string { return " " + s[len(s)/2:] })
+	var found []class
+	var last class
+	best := 0
 	for _, r := range rules[as] {
 		for word := range strings.FieldsSeq(r.words) {
-			if word[0] > unicode.MaxASCII && strings.Contains(text, word) || slices.Contains(alone, word) || slices.Contains(alone, word+"s") {
-				return r.is, true
+			rank := endOf(word, text)
+			if rank == 0 {
+				continue
+			}
+			if utf8.RuneCountInString(word) > 1 {
+				rank += len(text)
+			}
+			if found = append(found, r.is); rank > best {
+				best, last = rank, r.is
 			}
 		}
 	}
-	return class{}, false
+	if as == line && best > 0 {
+		last = found[slices.IndexFunc(found, func(c class) bool { return c.layer == last.layer })]
+	}
+	return last, best > 0
+}
+
+// endOf returns where a rule's word ends for the last time in a text; 0: it is not there.
+func endOf(word, text string) int {
+	letterAt := func(k int) bool { return k >= 0 && k < len(text) && text[k] >= 'a' && text[k] <= 'z' }
+	for at := strings.LastIndex(text, word); at >= 0; at = strings.LastIndex(text[:at], word) {
+		end := at + len(word)
+		if word[0] > unicode.MaxASCII || !letterAt(at-1) && (!letterAt(end) || text[end] == 's' && !letterAt(end+1)) {
+			return end
+		}
+	}
+	return 0
 }
 
 // names are properties (in lower case) that may hold a feature's name, the best first.

@@ -1,8 +1,8 @@
 package basemap
 
 import (
+	"cmp"
 	"errors"
-	"fmt"
 	"io"
 	"path/filepath"
 	"slices"
@@ -26,40 +26,84 @@ type Imported struct {
 	Layers   map[string]int `json:"layers" doc:"how many of them by layer"`
 	Plain    int            `json:"plain" doc:"of them drawn as plain lines and areas, since neither their properties nor the file's name say what they are"`
 	LeftOut  int            `json:"left_out" doc:"not on the map: points that are no places, shapes without a place or damaged"`
+	Unbuilt  int            `json:"unbuilt,omitempty" doc:"not on the map: roads that are planned, being built or given up"`
+	Warnings []alerts.Text  `json:"warnings,omitempty" doc:"what to know about the files"`
 }
 
 // collection gathers the features of all files of an import.
 type collection struct {
-	datum    alerts.Datum
+	datum    alerts.Datum // empty: what a feature gives away, or else WGS-84
 	features []mapFeature
 	classes  map[class]*class
 	all      box
+	read     int64 // bytes of GeoJSON
 	done     Imported
 }
 
-// add reads one file. It counts and leaves out shapes that cannot be drawn, and returns an error for what concerns the whole
-// file.
-func (c *collection) add(name string, r io.Reader) error {
-	stem := strings.TrimSuffix(filepath.Base(name), filepath.Ext(name))
-	err := eachFeature(newUTF8Reader(r), func(f *feature) error {
+func newCollection(datum alerts.Datum) *collection {
+	return &collection{datum: datum, classes: map[class]*class{}, done: Imported{Layers: map[string]int{}}}
+}
+
+// origin is what is known of a feature besides its shape.
+type origin struct {
+	properties map[string]string
+	from       []string // the names of its layer and file, in lower case
+	datum      alerts.Datum
+}
+
+func stemOf(name string) string {
+	return strings.ToLower(strings.TrimSuffix(filepath.Base(name), filepath.Ext(name)))
+}
+
+// add reads one layer of a file. It counts and leaves out shapes that cannot be drawn, and returns an error for what concerns
+// the whole file.
+func (c *collection) add(file, layer string, r io.Reader) error {
+	from := slices.Compact([]string{strings.ToLower(layer), stemOf(file)})
+	limited := &io.LimitedReader{R: r, N: MaxSource - c.read + 1}
+	var names nameCheck
+	var own alerts.Datum
+	err := eachFeature(newUTF8Reader(limited), func(f *feature) error {
 		if f.Geometry == nil {
 			c.done.LeftOut++
 			return nil
 		}
-		return c.addShape(f.Geometry, texts(f.Properties), stem)
+		said := ownDatum(f.Properties)
+		o := origin{properties: texts(f.Properties), from: from, datum: cmp.Or(c.datum, said)}
+		if own = cmp.Or(own, said); isDataV(f.Properties) {
+			o.from = nil // the file is named after its county: 香河 is no river
+		}
+		names.addFeature(nameOf(o.properties), f.Properties)
+		return c.addShape(f.Geometry, o)
 	})
-	if err != nil {
-		return fmt.Errorf("%s: %w", filepath.Base(name), err)
+	if c.read = MaxSource + 1 - limited.N; c.read > MaxSource {
+		return alerts.Mistakef("%v：这些文件里的图形合起来超过 %d MB。请裁剪到本县，或去掉用不着的图层",
+			"%v: the shapes have more than %d MB as GeoJSON; leave out what the map does not need, or make a PMTiles file of them with tippecanoe", ErrTooLarge, MaxSource>>20)
 	}
-	return nil
+	if err != nil {
+		return err
+	}
+	garbled, err := names.verdict()
+	c.warn(file, garbled)
+	c.warn(file, datumWarning(own, c.datum))
+	return err
+}
+
+// warn notes something about a file once, unless it is nil.
+func (c *collection) warn(file string, what *alerts.Text) {
+	if what == nil {
+		return
+	}
+	if t := alerts.Textf("%s：%s", "%s: %s", filepath.Base(file), *what); !slices.Contains(c.done.Warnings, t) {
+		c.done.Warnings = append(c.done.Warnings, t)
+	}
 }
 
 // drawnAs maps types of GeoJSON geometry to how they are drawn.
 var drawnAs = map[string]geometry{"Point": point, "MultiPoint": point, "LineString": line, "MultiLineString": line, "Polygon": area, "MultiPolygon": area}
 
-func (c *collection) addShape(s *shape, properties map[string]string, file string) error {
+func (c *collection) addShape(s *shape, o origin) error {
 	for k := range s.Geometries {
-		if err := c.addShape(&s.Geometries[k], properties, file); err != nil {
+		if err := c.addShape(&s.Geometries[k], o); err != nil {
 			return err
 		}
 	}
@@ -70,12 +114,16 @@ func (c *collection) addShape(s *shape, properties map[string]string, file strin
 		}
 		return nil
 	}
-	is, classified := classify(properties, file, as)
+	is, classified := classify(o.properties, o.from, as)
+	if is.layer == layerRoads && as == line && unbuilt(o.properties, o.from) {
+		c.done.Unbuilt++
+		return nil
+	}
 	if as == point && !classified {
 		c.done.LeftOut++
 		return nil
 	}
-	parts, err := positions(s.Type, s.Coordinates, c.datum)
+	parts, err := positions(s.Type, s.Coordinates, o.datum)
 	if err != nil && !errors.Is(err, errNoPlace) && !errors.Is(err, errShape) {
 		return err
 	}
@@ -92,7 +140,7 @@ func (c *collection) addShape(s *shape, properties map[string]string, file strin
 	if !classified {
 		c.done.Plain++
 	}
-	c.keep(mapFeature{class: c.intern(is), name: nameOf(properties), as: as, parts: parts, box: boxOf(parts)})
+	c.keep(mapFeature{class: c.intern(is), name: nameOf(o.properties), as: as, parts: parts, box: boxOf(parts)})
 	return nil
 }
 

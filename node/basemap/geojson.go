@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"io"
 	"strings"
 
@@ -12,7 +11,8 @@ import (
 )
 
 // errNotGeoJSON reports a file of another structure.
-var errNotGeoJSON = errors.New(`this is not GeoJSON: a FeatureCollection, or Features one after another, are expected`)
+var errNotGeoJSON = alerts.Mistakef("这个文件不是 GeoJSON，里面没有图形的列表。请在 QGIS 或 ArcGIS 里导出为 GeoJSON 或 Shapefile",
+	"this is not GeoJSON: a FeatureCollection, or Features one after another, are expected")
 
 // shape is a GeoJSON geometry.
 type shape struct {
@@ -37,7 +37,7 @@ func eachFeature(r io.Reader, f func(*feature) error) error {
 		case errors.Is(err, io.EOF) && n > 0:
 			return nil
 		case errors.Is(err, io.EOF):
-			return errors.New("the file is empty")
+			return alerts.Mistakef("文件是空的", "the file is empty")
 		case err != nil:
 			return readError(d, err)
 		case t != json.Delim('{'):
@@ -116,9 +116,9 @@ func readError(d *json.Decoder, err error) error {
 	var kind *json.UnmarshalTypeError
 	switch {
 	case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
-		return errors.New("the file ends in the middle: was it copied or exported whole?")
+		return alerts.Mistakef("文件不完整，中途就断了。请重新复制或导出", "the file ends in the middle: was it copied or exported whole?")
 	case errors.As(err, &syntax), errors.As(err, &kind):
-		return fmt.Errorf("near character %d: %w", d.InputOffset(), alerts.NameJSONLimit(err))
+		return alerts.Mistakef("第 %d 个字符附近%s。请重新导出", "near character %d: %s", d.InputOffset(), alerts.Text{Zh: "格式有误", En: alerts.NameJSONLimit(err).Error()})
 	}
 	return err
 }
@@ -143,8 +143,8 @@ func (s textSequence) Read(p []byte) (int, error) {
 func texts(p map[string]any) map[string]string {
 	out := make(map[string]string, len(p))
 	for k, v := range p {
-		if s, ok := v.(string); ok && s != "" {
-			out[strings.ToLower(k)] = s
+		if s, ok := v.(string); ok && strings.TrimSpace(s) != "" {
+			out[strings.ToLower(k)] = strings.TrimSpace(s)
 		}
 	}
 	return out

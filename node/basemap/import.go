@@ -1,13 +1,14 @@
 package basemap
 
 import (
-	"errors"
-	"fmt"
 	"io"
+	"path/filepath"
+	"strings"
 
 	"hivemesh/alerts"
 	"hivemesh/node/basemap/mercator"
 	"hivemesh/node/basemap/pmtiles"
+	"hivemesh/node/internal/geofile"
 )
 
 const (
@@ -17,7 +18,7 @@ const (
 )
 
 // ErrTooLarge reports a map, or files for one, beyond alerts.MaxMap or MaxSource.
-var ErrTooLarge = errors.New("too large for a base map")
+var ErrTooLarge = alerts.Mistakef("作底图太大了", "too large for a base map")
 
 // Source is one GeoJSON file.
 type Source struct {
@@ -28,20 +29,65 @@ type Source struct {
 // Import converts GeoJSON files to a vector map and writes it to the empty file out. Errors name the file and say what to
 // do.
 func Import(out io.WriterAt, from []Source, datum alerts.Datum, title, credit string) (Imported, error) {
-	c := &collection{datum: datum, classes: map[class]*class{}, done: Imported{Layers: map[string]int{}}}
-	left := int64(MaxSource)
+	c := newCollection(datum)
 	for _, s := range from {
-		r := &io.LimitedReader{R: s.From, N: left + 1}
-		err := c.add(s.Name, r)
-		if left = r.N - 1; left < 0 {
-			return c.done, fmt.Errorf("%w: the GeoJSON files have more than %d MB; leave out what the map does not need, or make a PMTiles file of them with tippecanoe", ErrTooLarge, MaxSource>>20)
+		if err := c.add(s.Name, stemOf(s.Name), s.From); err != nil {
+			return c.done, alerts.Mistakef("%s：%v", "%s: %v", filepath.Base(s.Name), err)
 		}
+	}
+	return c.write(out, title, credit)
+}
+
+// File is GeoJSON, a zipped shapefile, KML or an extract of OpenStreetMap.
+type File struct {
+	Name    string // may help to classify features
+	Content io.ReaderAt
+	Size    int64
+}
+
+// Options say how files are converted.
+type Options struct {
+	Title, Credit string
+	// Datum is that of the coordinates; empty: what a file gives away, or else WGS-84.
+	Datum alerts.Datum
+	// Within is the part that is kept of shapefiles and OpenStreetMap; the zero value: all.
+	Within pmtiles.Bounds
+}
+
+// osmCredit is what OpenStreetMap's licence asks to be shown.
+const osmCredit = "© OpenStreetMap contributors"
+
+// Convert is Import for files of all formats that are read. The error names any other format, with the way to convert it. The
+// map's metadata credit OpenStreetMap if a file is an extract of it.
+func Convert(out io.WriterAt, files []File, as Options) (Imported, error) {
+	c := newCollection(as.Datum)
+	within, cut := geofile.Box{West: as.Within.West, South: as.Within.South, East: as.Within.East, North: as.Within.North}, false
+	for _, f := range files {
+		found, err := geofile.Each(f.Name, f.Content, f.Size, within, func(layer string, r io.Reader) error { return c.add(f.Name, layer, r) })
 		if err != nil {
 			return c.done, err
 		}
+		if cut = cut || found.Cut; found.Cut {
+			c.warn(f.Name, &alerts.Text{Zh: "文件的范围很大，只留下了本县村庄站点和辖区周围的部分。村庄站点还没导入的，请导入后再传一次",
+				En: "only the part around the county's stations and areas was kept; if the villages are not listed yet, upload it again once they are"})
+		}
+		if found.OpenStreetMap && as.Datum != "" && as.Datum != alerts.WGS84 {
+			return c.done, alerts.Mistakef("%s：OpenStreetMap 的数据总是 GPS 坐标。坐标请选“自动判断”", "%s: OpenStreetMap is always in WGS-84; give no datum", f.Name)
+		}
+		if found.OpenStreetMap && !strings.Contains(as.Credit, "OpenStreetMap") {
+			as.Credit = strings.TrimSpace(as.Credit + " " + osmCredit)
+		}
 	}
+	if cut && len(c.features) == 0 {
+		return c.done, alerts.Mistakef("没有一个站点在这张图的范围里，它是别处的地图。请换成本县的数据", "no station lies within this map: it is a map of somewhere else")
+	}
+	return c.write(out, as.Title, as.Credit)
+}
+
+func (c *collection) write(out io.WriterAt, title, credit string) (Imported, error) {
 	if len(c.features) == 0 {
-		return c.done, fmt.Errorf("there is nothing in the files that a map could show (%d features without a shape or a place were left out)", c.done.LeftOut)
+		return c.done, alerts.Mistakef("文件里没有能画在图上的东西（%d 个图形没有位置或不是地名，%d 条路还没有建成）。请上传现有的道路、水系或房屋",
+			"there is nothing in the files that a map could show (%d features without a shape or a place, and %d roads that are not built, were left out)", c.done.LeftOut, c.done.Unbuilt)
 	}
 	p := &pyramid{out: pmtiles.NewWriter(out), tags: map[*class]map[string]any{}}
 	if err := p.write(c.features); err != nil {

@@ -217,8 +217,8 @@ func FuzzImport(f *testing.F) {
 		f.Add(b)
 	}
 	f.Fuzz(func(t *testing.T, b []byte) {
-		c := &collection{classes: map[class]*class{}, done: Imported{Layers: map[string]int{}}}
-		_ = c.add("a.geojson", bytes.NewReader(b))
+		c := newCollection("")
+		_ = c.add("a.geojson", "a", bytes.NewReader(b))
 		_ = visibleAt(c.features, MinZoom)
 	})
 }

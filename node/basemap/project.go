@@ -3,7 +3,6 @@ package basemap
 import (
 	"encoding/json"
 	"errors"
-	"fmt"
 	"math"
 	"slices"
 	"strconv"
@@ -93,12 +92,14 @@ func projectPosition(at [2]float64, datum alerts.Datum) (xy, error) {
 	case x == 0 && y == 0:
 		return xy{}, errNoPlace
 	case math.Abs(x) > 360 || math.Abs(y) > 360:
-		return xy{}, fmt.Errorf("its coordinates, such as %.1f, %.1f, are metres, not degrees: it is in a projected system, as CGCS2000 / EPSG:4527 is. "+
-			"Export it again in longitude and latitude (EPSG:4490 or EPSG:4326), or convert it: ogr2ogr -t_srs EPSG:4326 NEW.geojson OLD.geojson", x, y)
+		return xy{}, alerts.Mistakef("它的坐标（如 %.1f, %.1f）是米，不是经纬度。请直接上传带 .prj 的 Shapefile 压缩包，或按经纬度（EPSG:4490）重新导出",
+			"its coordinates, such as %.1f, %.1f, are metres, not degrees: it is in a projected system, as CGCS2000 / EPSG:4527 is. "+
+				"Export it again in longitude and latitude (EPSG:4490 or EPSG:4326), or convert it: ogr2ogr -t_srs EPSG:4326 NEW.geojson OLD.geojson", x, y)
 	case math.Abs(y) > 90 && math.Abs(x) <= 90:
-		return xy{}, fmt.Errorf("its coordinates, such as %v, %v, have the latitude first: GeoJSON has the longitude first. Export it again", x, y)
+		return xy{}, alerts.Mistakef("它的坐标（如 %v, %v）纬度在前，应当经度在前。请重新导出",
+			"its coordinates, such as %v, %v, have the latitude first: GeoJSON has the longitude first. Export it again", x, y)
 	case math.Abs(x) > 180 || math.Abs(y) > 90:
-		return xy{}, fmt.Errorf("%v, %v is no place on earth: longitudes are -180 to 180, latitudes -90 to 90", x, y)
+		return xy{}, alerts.Mistakef("坐标 %v, %v 不在地球上。请按经纬度重新导出", "%v, %v is no place on earth: longitudes are -180 to 180, latitudes -90 to 90", x, y)
 	}
 	return project(datum.ToWGS84(alerts.Point{Lon: x, Lat: y})), nil
 }

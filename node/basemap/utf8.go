@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 
+	"hivemesh/alerts"
 	"hivemesh/node/textfile"
 )
 
@@ -59,7 +60,7 @@ func (t *utf8Reader) next() error {
 	case whole && b.Len() == 0:
 		return io.EOF
 	case !whole && size == maxWide:
-		return fmt.Errorf("it is in UTF-16 and longer than %d MB: save it as UTF-8", maxWide>>20)
+		return alerts.Mistakef("文件是 UTF-16 编码，又超过 %d MB。请另存为 UTF-8", "it is in UTF-16 and longer than %d MB: save it as UTF-8", maxWide>>20)
 	}
 	now := b.Bytes()
 	if cut := max(bytes.LastIndexByte(now, ','), bytes.LastIndexByte(now, '\n')) + 1; !whole && cut > 0 {
@@ -67,13 +68,11 @@ func (t *utf8Reader) next() error {
 	} else if whole {
 		t.rest = nil
 	} else {
-		return errors.New("this is not GeoJSON: there is no comma in a million characters")
+		return errNotGeoJSON
 	}
-	if t.piece, err = textfile.Decode(now); err != nil && t.read == n { // first piece
-		return fmt.Errorf("%w. GeoJSON and PMTiles are accepted; convert a shapefile with: ogr2ogr -t_srs EPSG:4326 NEW.geojson OLD.shp", err)
-	}
-	if err != nil {
-		return fmt.Errorf("before byte %d: %w", t.read, err)
+	if t.piece, err = textfile.Decode(now); err != nil {
+		return &alerts.Mistake{Text: alerts.Text{Zh: "文件里的文字读不出来。请重新导出，编码选 UTF-8",
+			En: fmt.Sprintf("before byte %d: %v. Export it again in UTF-8, or convert it: ogr2ogr -t_srs EPSG:4326 NEW.geojson OLD", t.read, err)}}
 	}
 	return nil
 }

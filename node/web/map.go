@@ -47,17 +47,26 @@ type Maps interface {
 	NewMap(size int64) (api.MapUpload, error)
 }
 
+// MapPreviews shows a base map to an admin before it is in force.
+type MapPreviews interface {
+	// CheckMap is Maps.NewMap for a preview.
+	CheckMap(size int64) (api.MapCheck, error)
+	// ConfirmMap puts the admin's preview in force. It fails with an *api.Problem if that is stale, or like Governor.Govern.
+	ConfirmMap(ctx context.Context, by alerts.Subject, confirm string) (api.Submitted, error)
+}
+
 // mapServer serves and replaces the base map.
 type mapServer struct {
 	governor Governor
 	maps     Maps
+	previews MapPreviews // nil: this station makes none
 	tracker  eventTracker
 
 	mapReads mapReads
 }
 
 func newMapServer(p *parts) *mapServer {
-	return &mapServer{governor: p.governor, maps: p.maps, tracker: p.tracker, mapReads: make(mapReads, maxMapReads)}
+	return &mapServer{governor: p.governor, maps: p.maps, previews: p.mapPreviews, tracker: p.tracker, mapReads: make(mapReads, maxMapReads)}
 }
 
 func (s *mapServer) routes(r *router) {
@@ -76,8 +85,9 @@ func (s *mapServer) routes(r *router) {
 	add(r, signedIn, set, s.setMap)
 	r.api.OpenAPI().Paths[mapPath].Post.RequestBody = mapForm() // set after registration, or huma would read and parse the body
 	end := post(mapPath, "remove-map", "Remove the base map", 202, "county")
-	end.Method, end.Description = http.MethodDelete, "Requires an admin at a police post or centre. Every station deletes the file."
+	end.Method, end.Description = http.MethodDelete, "Requires an admin at a police post or centre. Stations keep the file until the next change."
 	add(r, signedIn, end, s.removeMap)
+	s.previewRoutes(r)
 }
 
 type mapOutput struct {
@@ -89,9 +99,10 @@ const mapDoc = "One PMTiles file, stored at every station. null: none is in forc
 
 const mapFileDoc = "The PMTiles file. Supports range requests (RFC 9110) and never changes. 404 until this station has downloaded it."
 
-const setMapDoc = "Requires an admin at a police post or centre. A form (multipart/form-data) with one PMTiles file, or with GeoJSON files that are converted to one: " +
-	"layers come from their properties, or from file names such as roads.geojson or 水系.geojson. Every station downloads the result. `credit` may be omitted " +
-	"if the PMTiles file has its own attribution."
+const setMapDoc = "Requires an admin at a police post or centre. A form (multipart/form-data) with one PMTiles file, or with files that are converted to one: " +
+	"GeoJSON, zipped shapefiles, KML, KMZ and extracts of OpenStreetMap. Layers come from their properties, or from file names such as roads.geojson or " +
+	"水系.zip. Every station downloads the result. `credit` may be omitted if the files name their owner. A map of somewhere else, with garbled names, or " +
+	"without a layer that screens draw is refused."
 
 const mapType = "application/vnd.pmtiles"
 
@@ -105,7 +116,7 @@ func mapForm() *huma.RequestBody {
 		Properties: map[string]*huma.Schema{
 			"title":  text("name of the map"),
 			"credit": text("attribution, such as © OpenStreetMap contributors"),
-			"datum":  text("coordinate system; default wgs84. PMTiles files: wgs84 or gcj02", "wgs84", "gcj02", "bd09"),
+			"datum":  text("coordinate system; default: what a file gives away, or else wgs84. PMTiles files: wgs84 or gcj02", "wgs84", "gcj02", "bd09"),
 			"id":     text("client-generated id; a retry with the same id makes no second change"),
 			"file":   {Type: huma.TypeArray, Items: &huma.Schema{Type: huma.TypeString, Format: "binary"}},
 		},
@@ -178,16 +189,13 @@ type setMapOutput struct {
 	Location string `header:"Location"`
 	Body     struct {
 		api.Submitted
-		Imported *basemap.Imported `json:"imported,omitempty" doc:"how GeoJSON files were converted"`
+		Imported *basemap.Imported `json:"imported,omitempty" doc:"how the files were converted"`
 	}
 }
 
 func (s *mapServer) setMap(ctx context.Context, c *call, in *setMapInput) (*setMapOutput, error) {
-	if err := mayChangePeople(c.who); err != nil {
-		return nil, aboutMaps(err)
-	}
-	r, _ := humago.Unwrap(in.ctx)
-	if err := in.ctx.SetReadDeadline(time.Now().Add(mapBodyTime)); err != nil && !errors.Is(err, http.ErrNotSupported) {
+	r, err := admitMap(c, in.ctx)
+	if err != nil {
 		return nil, err
 	}
 	up, err := s.maps.NewMap(r.ContentLength)
@@ -195,7 +203,7 @@ func (s *mapServer) setMap(ctx context.Context, c *call, in *setMapInput) (*setM
 		return nil, mapProblem(err)
 	}
 	defer up.Close()
-	wish, id, err := readMapForm(r, up)
+	wish, id, err := readMapForm(r, up.Add)
 	if err != nil {
 		return nil, mapProblem(err)
 	}
@@ -213,8 +221,20 @@ func (s *mapServer) setMap(ctx context.Context, c *call, in *setMapInput) (*setM
 	return out, nil
 }
 
+// admitMap lets an admin upload a map, with the time that it takes.
+func admitMap(c *call, ctx huma.Context) (*http.Request, error) {
+	if err := mayChangePeople(c.who); err != nil {
+		return nil, aboutMaps(err)
+	}
+	if err := ctx.SetReadDeadline(time.Now().Add(mapBodyTime)); err != nil && !errors.Is(err, http.ErrNotSupported) {
+		return nil, err
+	}
+	r, _ := humago.Unwrap(ctx)
+	return r, nil
+}
+
 // readMapForm reads the form as a stream. Text fields may come before, between or after files.
-func readMapForm(r *http.Request, up api.MapUpload) (wish api.MapSettings, id string, err error) {
+func readMapForm(r *http.Request, addFile func(name string, from io.Reader) error) (wish api.MapSettings, id string, err error) {
 	of, params, err := mime.ParseMediaType(r.Header.Get("Content-Type"))
 	if err != nil || of != "multipart/form-data" || params["boundary"] == "" {
 		return wish, id, api.NewProblem(http.StatusUnsupportedMediaType, "not_a_form", "send the map's files as a form", "use multipart/form-data, with the files as file").At("header.Content-Type")
@@ -229,7 +249,7 @@ func readMapForm(r *http.Request, up api.MapUpload) (wish api.MapSettings, id st
 			return wish, id, err
 		}
 		if p.FileName() != "" {
-			if err := up.Add(path.Base(strings.ReplaceAll(p.FileName(), `\`, "/")), p); err != nil {
+			if err := addFile(path.Base(strings.ReplaceAll(p.FileName(), `\`, "/")), p); err != nil {
 				return wish, id, err
 			}
 			continue
@@ -265,7 +285,9 @@ func (s *mapServer) removeMap(ctx context.Context, c *call, in *removeMapInput) 
 		return nil, aboutMaps(err)
 	}
 	if s.maps.BaseMap() == nil {
-		return nil, api.NewProblem(http.StatusNotFound, "no_map", "no base map is in force", "there is nothing to remove")
+		p := api.NewProblem(http.StatusNotFound, "no_map", "no base map is in force", "there is nothing to remove")
+		p.Zh = "现在没有底图，不用停用"
+		return nil, p
 	}
 	t, err := s.governor.Govern(ctx, c.who.Subject, uuid.NewString(), &alerts.MapSet{})
 	if err != nil {
@@ -283,7 +305,7 @@ func (s *mapServer) removeMap(ctx context.Context, c *call, in *removeMapInput) 
 func aboutMaps(err error) error {
 	if p := (*api.Problem)(nil); errors.As(err, &p) {
 		said := *p
-		said.Detail = "only an admin may replace the base map, at a police post or centre"
+		said.Detail, said.Zh = "only an admin may replace the base map, at a police post or centre", "只有管理员在派出所或中心才能更换底图"
 		return &said
 	}
 	return err
@@ -291,6 +313,10 @@ func aboutMaps(err error) error {
 
 // mapProblem is the problem for a map that was not put in force.
 func mapProblem(err error) error {
+	with := func(zh string, p *api.Problem) *api.Problem {
+		p.Zh = zh
+		return p
+	}
 	var bad *api.MapError
 	var older *api.OlderStationsError
 	var long *http.MaxBytesError
@@ -300,19 +326,20 @@ func mapProblem(err error) error {
 		if bad.Code == "no_room" {
 			status = http.StatusInsufficientStorage
 		}
-		return api.NewProblem(status, bad.Code, bad.Detail, bad.Do).At("body")
+		return with(bad.Zh, api.NewProblem(status, bad.Code, bad.Detail, bad.Do).At("body"))
 	case errors.As(err, &long):
-		return api.NewProblem(http.StatusRequestEntityTooLarge, "too_large", "the files are larger than "+byteSize(alerts.MaxMap), "crop the map to the county, or drop zoom levels").At("body")
+		return with("文件合起来超过 "+byteSize(alerts.MaxMap)+"。请先裁剪到本县范围",
+			api.NewProblem(http.StatusRequestEntityTooLarge, "too_large", "the files are larger than "+byteSize(alerts.MaxMap), "crop the map to the county, or drop zoom levels").At("body"))
 	case errors.Is(err, api.ErrMapBusy):
-		return api.NewProblem(http.StatusConflict, "map_busy", err.Error(), "try again when it is finished")
+		return with("本站正在制作另一张底图，请等它完成再试", api.NewProblem(http.StatusConflict, "map_busy", err.Error(), "try again when it is finished"))
 	case errors.As(err, &older):
 		p := api.NewProblem(http.StatusConflict, "older_stations", "some stations run an older version, which does not support base maps: "+older.Names(), "upgrade them first; hive status lists the stations")
 		for _, st := range older.Stations {
 			p.Known = append(p.Known, string(st))
 		}
-		return p
+		return with("有的站点程序太旧，还不支持底图。请先让管机器的人升级它们", p)
 	case errors.Is(err, io.ErrUnexpectedEOF), errors.Is(err, os.ErrDeadlineExceeded):
-		return api.NewProblem(http.StatusBadRequest, "malformed", "the upload was incomplete", "upload them again")
+		return with("文件没有传完。请再传一次", api.NewProblem(http.StatusBadRequest, "malformed", "the upload was incomplete", "upload them again"))
 	}
 	return err
 }

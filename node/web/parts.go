@@ -39,6 +39,8 @@ type parts struct {
 	bell       Bell
 	homes      homes
 
+	mapPreviews MapPreviews // nil: this station makes none
+
 	// Alerts and websockets.
 	intake       intake.Intake
 	tracked      trackedSubmitter

@@ -39,6 +39,8 @@ type Config struct {
 	DemoPhones DemoPhones // nil: the station has no simulated modem
 	Phrases    Phrases    // what loudspeakers say; nil: nothing can be recorded here
 
+	Previews MapPreviews // of base maps; nil: a map is only put in force at once
+
 	Lists        Lists        // nil: no list can be imported here
 	PeopleTables PeopleTables // nil: people cannot be exported here
 
@@ -85,6 +87,9 @@ func New(cfg Config) *Server {
 	p := &parts{
 		members: st, health: st, county: st, incidents: st, submitter: st, governor: st, photos: st, responders: st, deliveries: st,
 		signer: st, registry: st, maps: st, readLog: st, changes: noConfigChanges{}, history: cfg.History, phones: cfg.Phones, phrases: cfg.Phrases, bell: cfg.Bell,
+
+		mapPreviews: cfg.Previews,
+
 		homes:    homes{st, cfg.Planned},
 		views:    disclose.New(st),
 		sessions: session.NewStore(st, cfg.Demo, cfg.Now), rateLimits: session.NewLimits(), attempts: newAttemptLimits(), access: cfg.Access,

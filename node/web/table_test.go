@@ -195,6 +195,8 @@ func routeTable() map[string]routeRow {
 		"GET /v1/map":                           same("", anybody),
 		"GET /v1/map/{id}":                      same("", anybody),
 		"POST /v1/map":                          same("x", "admin"),
+		"POST /v1/map/check":                    same("x", "admin"),
+		"POST /v1/map/confirm":                  same(`{"confirm":"x"}`, "admin"),
 		"DELETE /v1/map":                        same("", "admin"),
 		"POST /v1/media":                        same("x", reports),
 		"GET /v1/media/{hash}":                  same("", reports),

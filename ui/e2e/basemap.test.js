@@ -35,14 +35,17 @@ async function onWatch(page) {
   await page.getByRole('button', { name: '听到了', exact: true }).click();
 }
 
-/** A road through the village of the main scenario. */
+/** A road through the village of the main scenario, and one that is only planned. */
 const roads = {
   name: '道路.geojson',
   mimeType: 'application/geo+json',
   buffer: Buffer.from(
     JSON.stringify({
       type: 'FeatureCollection',
-      features: [{ type: 'Feature', properties: { highway: 'primary', name: '韩辛路' }, geometry: { type: 'LineString', coordinates: [[116.48, 39.31], [116.5, 39.32], [116.53, 39.33]] } }],
+      features: [
+        { type: 'Feature', properties: { highway: 'primary', name: '韩辛路' }, geometry: { type: 'LineString', coordinates: [[116.48, 39.31], [116.5, 39.32], [116.53, 39.33]] } },
+        { type: 'Feature', properties: { 类型: '规划道路' }, geometry: { type: 'LineString', coordinates: [[116.5, 39.3], [116.5, 39.34]] } },
+      ],
     }),
   ),
 };
@@ -55,14 +58,43 @@ test('a base map put in force by an admin is drawn at other stations, with its c
   const drawn = [desk, phone].map((page) => page.waitForResponse(isPiece));
 
   const admin = await arrive('hancun-post', '/admin', 'admin-yu', { width: 1280, height: 900 });
-  await admin.getByRole('button', { name: '地图', exact: true }).click();
-  await admin.getByLabel('选文件', { exact: true }).locator('input').setInputFiles(roads);
+  await admin.getByRole('button', { name: '底图', exact: true }).click();
+  const click = (name) => admin.getByRole('button', { name, exact: true }).click();
+  const choose = (file) => admin.getByLabel('选文件', { exact: true }).locator('input').setInputFiles(file);
+  await choose({ name: '县图.mbtiles', mimeType: 'application/octet-stream', buffer: Buffer.from('SQLite format 3\0') });
+  await click('预览');
+  await admin.getByRole('alert').filter({ hasText: '这是 MBTiles' }).waitFor();
+  await click('去掉 县图.mbtiles');
+  await choose(roads);
   await admin.getByLabel('这张图叫什么').fill('试画底图');
-  await admin.getByRole('button', { name: '启用', exact: true }).click();
+  await click('预览');
   await admin.getByRole('alert').filter({ hasText: '还没有写明数据是谁的' }).waitFor();
   assert.equal(await admin.getByLabel('这张图叫什么').inputValue(), '试画底图', 'what was typed stays');
   await admin.getByLabel(/^数据是谁的/).fill(credit);
-  await admin.getByRole('button', { name: '启用', exact: true }).click();
+  await admin.screenshot({ path: `${shots}admin-map-form.png` });
+  await click('预览');
+  await click('不用这张');
+  await click('预览');
+  await admin.getByText('1 条规划、在建或废弃的路没有画').waitFor();
+
+  const inForce = (await (await admin.request.get(new URL('/v1/map', admin.url()).href)).json()).map.id;
+  const previewDrawn = admin.waitForResponse((answer) => isPiece(answer) && !answer.url().endsWith(inForce));
+  await admin.reload();
+  await previewDrawn;
+  const [now, next] = ['现在的底图', '新的底图'].map((name) => admin.getByRole('region', { name }));
+  await next.getByText(credit).waitFor();
+  assert.equal(await now.getByText(credit).count(), 0, 'a preview changes nothing');
+  await admin.screenshot({ path: `${shots}admin-map-preview.png` });
+  const scale = (map) => map.locator('.leaflet-control-scale-line');
+  const before = await scale(next).innerText();
+  for (let k = 0; k < 2; k++) await next.getByRole('button', { name: '+' }).click();
+  await scale(now).filter({ hasNotText: before }).waitFor();
+  assert.equal(await scale(now).innerText(), await scale(next).innerText(), 'both maps move together');
+  assert.deepEqual(await violations(admin), []);
+  await admin.setViewportSize({ width: 390, height: 844 });
+  await admin.screenshot({ path: `${shots}admin-map-preview-phone.png` });
+  await admin.setViewportSize({ width: 1280, height: 900 });
+  await click('启用');
   await admin.getByText('已启用').waitFor();
   await admin.getByRole('heading', { name: '试画底图' }).waitFor();
   await admin.screenshot({ path: `${shots}admin-map.png` });
@@ -98,7 +130,7 @@ test('an alarm opens its place in the map app chosen last, in the datum of that 
 
 test('axe reports no violations on the page for base maps, in both languages', { timeout: 300_000 }, async () => {
   const admin = await arrive('hancun-post', '/admin', 'admin-yu', { width: 1280, height: 900 });
-  await admin.getByRole('button', { name: '地图', exact: true }).click();
+  await admin.getByRole('button', { name: '底图', exact: true }).click();
   await admin.getByRole('radio').first().waitFor();
   assert.deepEqual(await violations(admin), []);
   await inEnglish(admin);

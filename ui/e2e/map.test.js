@@ -150,10 +150,11 @@ inSmallCounty((seats) => {
     const road = { type: 'Feature', properties: { highway: 'primary' }, geometry: { type: 'LineString', coordinates: [[116.49, 39.321], [116.52, 39.321]] } };
     const bring = async (name, buffer, credit, datum) => {
       await admin.reload();
-      await admin.getByRole('button', { name: '地图', exact: true }).click();
+      await admin.getByRole('button', { name: '底图', exact: true }).click();
       await admin.getByLabel('选文件', { exact: true }).locator('input').setInputFiles({ name, buffer, mimeType: 'application/octet-stream' });
       await admin.getByLabel(/^数据是谁的/).fill(credit);
       await admin.getByLabel(datum).check();
+      await admin.getByRole('button', { name: '预览', exact: true }).click();
       await admin.getByRole('button', { name: '启用', exact: true }).click();
       await admin.getByText('已启用').waitFor();
       await mapOf(desk).getByText(credit).waitFor();

@@ -113,12 +113,12 @@ func (m *Keeper) mapInPlace(now alerts.MapVersion) {
 	m.view.QueueChange(api.Change{ConfigChanged: true})
 }
 
-// sweep deletes all maps but the one in force, the one that screens draw until that has arrived, and the previous one. That
-// one gives way on a disk that is nearly full.
+// sweep deletes all maps but the one in force, the one that screens draw until that has arrived, those that admins
+// preview, and the previous one, which gives way on a disk that is nearly full.
 func (m *Keeper) sweep() {
 	d := m.peer.Directory()
 	now, _ := d.BaseMap()
-	keep := []alerts.Hash{now.SHA256}
+	keep := append(m.previewed(), now.SHA256)
 	if drawn := m.mapHere(); drawn != nil {
 		keep = append(keep, drawn.ID)
 	}

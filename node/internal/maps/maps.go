@@ -63,6 +63,7 @@ type Keeper struct {
 	mu        sync.Mutex
 	fetching  alerts.Hash
 	stopFetch context.CancelFunc // cancels the running fetch
+	previews  map[alerts.PersonID]preview
 
 	// Used by run only:
 	announced alerts.MapVersion // the map that this station announces to others
@@ -77,7 +78,7 @@ type Keeper struct {
 func New(cfg Config) *Keeper {
 	m := &Keeper{
 		peer: cfg.Peer, county: cfg.County, view: cfg.View, door: cfg.Door, log: cfg.Monitor.Log(), router: roads.NewRouter(),
-		wake: make(chan struct{}, 1), roadsWake: make(chan struct{}, 1),
+		wake: make(chan struct{}, 1), roadsWake: make(chan struct{}, 1), previews: map[alerts.PersonID]preview{},
 	}
 	cfg.Monitor.Warn(m.warnings)
 	return m

@@ -110,24 +110,34 @@ func (m *Keeper) readRoads(ctx context.Context, here *api.MapView) (*roads.Graph
 
 // roadArea returns the part of the map in which routes are needed: the map may cover a whole province.
 func (m *Keeper) roadArea(of roads.Area) roads.Area {
+	in := m.countyArea(roadMargin)
+	if in == (roads.Area{}) {
+		return of
+	}
+	return roads.Area{West: max(in.West, of.West), South: max(in.South, of.South), East: min(in.East, of.East), North: min(in.North, of.North)}
+}
+
+// countyArea returns the rectangle around the county's areas and stations, with a margin in metres. It is zero if none of them
+// has a place.
+func (m *Keeper) countyArea(margin float64) roads.Area {
 	const degree = 111_320 // metres of latitude
 	in := roads.Area{West: 180, South: 90, East: -180, North: -90}
 	add := func(p *alerts.Point, radius float64) {
 		if p == nil {
 			return
 		}
-		north := (radius + roadMargin) / degree
+		north := (radius + margin) / degree
 		east := north / math.Cos(p.Lat*math.Pi/180)
 		in = roads.Area{West: min(in.West, p.Lon-east), South: min(in.South, p.Lat-north), East: max(in.East, p.Lon+east), North: max(in.North, p.Lat+north)}
 	}
 	for _, a := range m.county.Territory().Areas {
 		add(a.Centre, a.Radius)
 	}
-	for _, s := range m.county.Stations() {
-		add(s.Place, 0)
+	for _, s := range m.placed() {
+		add(&s.at, 0)
 	}
 	if in.West > in.East {
-		return of // neither areas nor stations have a place
+		return roads.Area{}
 	}
-	return roads.Area{West: max(in.West, of.West), South: max(in.South, of.South), East: min(in.East, of.East), North: min(in.North, of.North)}
+	return in
 }

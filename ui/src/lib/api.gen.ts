@@ -2342,6 +2342,12 @@ export interface ConfigView {
   text: string;
   version: number;
 }
+export interface ConfirmMapRequest {
+  /**
+   * of the preview; a retry makes no second change
+   */
+  confirm: string;
+}
 export interface Controller {
   /**
    * telephone number or address for questions, corrections and deletion
@@ -3326,6 +3332,14 @@ export interface Imported {
    * of them drawn as plain lines and areas, since neither their properties nor the file's name say what they are
    */
   plain: number;
+  /**
+   * not on the map: roads that are planned, being built or given up
+   */
+  unbuilt?: number;
+  /**
+   * what to know about the files
+   */
+  warnings?: Text[];
 }
 export interface IncidentDetail {
   acknowledged?: ShownRef;
@@ -4035,6 +4049,22 @@ export interface MapView {
    * map version of the papers frame
    */
   version: number;
+}
+export interface MapPreview {
+  /**
+   * send it to POST /v1/map/confirm at this station
+   */
+  confirm: string;
+  imported?: Imported;
+  map: MapView;
+  /**
+   * when the preview expires
+   */
+  until: string;
+  /**
+   * what it would take away or lacks, and what to know about the files
+   */
+  warnings: Text[];
 }
 export interface MediatorView {
   id: string;

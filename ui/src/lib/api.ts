@@ -65,6 +65,7 @@ export type Mediator = MediatorView;
 export type Turn = ShownTurn;
 /** The base map in force. */
 export type BaseMapInfo = MapView;
+export type { MapPreview } from './api.gen';
 export type Phrase = PhraseView;
 export type Phrases = PhraseList;
 /** A person who could be sent; the response lists the best first. */

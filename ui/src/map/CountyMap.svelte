@@ -22,7 +22,7 @@
   import { drawPin } from './pin';
   import { drawSilence } from './silence';
 
-  const {
+  let {
     county,
     incidents,
     selected,
@@ -37,6 +37,9 @@
     line,
     pin,
     picking = false,
+    basemap,
+    label,
+    view = $bindable(),
   }: {
     county: County;
     incidents: Shown[];
@@ -61,6 +64,12 @@
     pin?: Point | undefined;
     /** A small map for setting a pin: its tools leave more of it free. */
     picking?: boolean;
+    /** Another base map than the county's. */
+    basemap?: Pick<County['basemap'], 'info' | 'read'>;
+    /** The map's name for a screen reader, where a page has several. */
+    label?: string;
+    /** Where the person has moved the map. Maps that are bound to one view move together. */
+    view?: { centre: Point; zoom: number } | undefined;
   } = $props();
 
   /** The initial view before any data has arrived. */
@@ -78,6 +87,8 @@
   /** The zoom for the selected incident; somebody who has zoomed in further is not taken back. */
   let closest = streetZoom;
   let tapped: Point | undefined;
+  /** The view that came from this map. */
+  let shared: typeof view;
   /** As drawn last. */
   let marks: Mark[] = [];
   /** The incidents of the merged mark that was tapped. */
@@ -92,7 +103,8 @@
 
   /** The base map's painter; without one the background is schematic. */
   let base = $state.raw<BasePainter>();
-  const info = $derived(county.basemap.info);
+  const source = $derived(basemap ?? county.basemap);
+  const info = $derived(source.info);
   /** Coordinates are WGS-84, drawn in the datum of the base map. */
   const datum = $derived<Datum>((base && info?.datum) ?? 'wgs84');
 
@@ -159,6 +171,14 @@
     moved = false;
     overview = true;
     fit();
+    shareView();
+  }
+
+  function shareView(): void {
+    if (!map || steering) return;
+    const { lng, lat } = map.getCenter();
+    view = { centre: fromDatum({ lon: lng, lat }, datum), zoom: map.getZoom() };
+    shared = view;
   }
 
   function pixelOf(m: L.Map, i: Shown): L.Point | undefined {
@@ -200,6 +220,7 @@
     above.addTo(made);
     if (!still) made.on('click', click);
     made.on('movestart', () => (moved ||= !steering));
+    made.on('moveend', shareView);
     map = made;
     const resized = new ResizeObserver(() => {
       steer(() => made.invalidateSize({ animate: false }));
@@ -226,7 +247,7 @@
     import('./base/painter').then(
       ({ BasePainter }) => {
         if (stopped) return;
-        base = new BasePainter(shown, (from, length) => county.basemap.read(shown.id, from, length), () => below.redraw());
+        base = new BasePainter(shown, (from, length) => source.read(shown.id, from, length), () => below.redraw());
       },
       () => undefined,
     );
@@ -267,6 +288,13 @@
     if (!moved) untrack(fit);
   });
 
+  $effect(() => {
+    const to = view;
+    if (!to || to === shared) return;
+    moved = true;
+    untrack(() => steer(() => map?.setView(drawnAt(to.centre), to.zoom, { animate: false })));
+  });
+
   // The datum changes once the base map has loaded, and the pin's place on the map with it.
   const pinned = $derived(pin && `${pin.lon} ${pin.lat} ${datum}`);
   $effect(() => {
@@ -276,7 +304,7 @@
   });
 </script>
 
-<section class="frame" class:still class:picking aria-label={say(picking ? 'where.map.label' : 'map.label')}>
+<section class="frame" class:still class:picking aria-label={label ?? say(picking ? 'where.map.label' : 'map.label')}>
   <div bind:this={box} class="map" lang={chosen.language === 'zh' ? 'zh-CN' : 'en'}></div>
   {#if route}<p class="way">{route}</p>{/if}
   {#if !still}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { Draft } from '../../lib/draft.svelte';
   import { say } from '../../words/words.svelte';
   import type { MapChange, Wish } from './mapchange.svelte';
@@ -8,16 +9,15 @@
   // Chooses the files of a new base map by button or drag and drop. The input is kept until a station has accepted it.
   const { change, first }: { change: MapChange; first: boolean } = $props();
 
-  const draft = new Draft<Wish & Record<string, unknown>>('basemap', { title: '', credit: '', datum: 'wgs84' });
+  const draft = new Draft<Wish & Record<string, unknown>>('basemap', { title: '', credit: '', datum: 'auto' });
   let files = $state.raw<File[]>([]);
-  let others = $state.raw<string[]>([]);
   let over = $state(false);
   const tiles = $derived(files.some(isTiles));
-  const data = $derived(tiles ? (['wgs84', 'gcj02'] as const) : (['wgs84', 'gcj02', 'bd09'] as const));
+  const data = $derived(tiles ? (['auto', 'wgs84', 'gcj02'] as const) : (['auto', 'wgs84', 'gcj02', 'bd09'] as const));
   const together = $derived(fitTogether(files));
 
   function add(more: FileList | null | undefined): void {
-    ({ files, others } = withFiles(files, [...(more ?? [])]));
+    files = withFiles(files, [...(more ?? [])]);
   }
 
   function drop(e: DragEvent): void {
@@ -30,14 +30,17 @@
     e.preventDefault();
     if (!files.length || !together || change.busy) return;
     const { title, credit, datum } = draft.value;
-    const taken = await change.set(files, { title, credit, datum: (data as readonly string[]).includes(datum) ? datum : 'wgs84' });
-    if (!taken) return;
-    draft.clear();
-    [files, others] = [[], []];
+    await change.check(files, { title, credit, datum: datum !== 'auto' && (data as readonly string[]).includes(datum) ? datum : '' });
   }
+
+  $effect(() => {
+    if (!change.accepted) return;
+    files = [];
+    untrack(() => draft.clear());
+  });
 </script>
 
-<form class="card" aria-labelledby="new-map" onsubmit={send}>
+<form class="card" aria-labelledby="new-map" class:aside={change.preview} onsubmit={send}>
   <h2 id="new-map">{say(first ? 'basemap.first' : 'basemap.new')}</h2>
   <div
     class="drop" class:over
@@ -55,7 +58,6 @@
       <input
         type="file"
         multiple
-        accept=".pmtiles,.geojson,.json"
         disabled={change.busy}
         onchange={(e) => {
           add(e.currentTarget.files);
@@ -75,13 +77,12 @@
       </ul>
     {/if}
   </div>
-  {#if others.length}<p role="alert">{say('basemap.other', { files: others.join('、') })}</p>{/if}
   {#if !together}<p role="alert">{say('basemap.mixed')}</p>{/if}
   <div class="asks">
     <label>{say('basemap.name.ask')}<input maxlength="80" bind:value={draft.value.title} /></label>
     <label>
       {say('basemap.credit.ask')}
-      <input maxlength="200" placeholder={tiles ? say('basemap.credit.own') : ''} bind:value={draft.value.credit} />
+      <input maxlength="200" placeholder={tiles ? say('basemap.credit.own') : say('basemap.credit.like')} bind:value={draft.value.credit} />
     </label>
   </div>
   <fieldset>
@@ -91,14 +92,18 @@
     {/each}
     <p class="quiet">{say('basemap.datum.hint')}</p>
   </fieldset>
-  <MapOutcome outcome={change.outcome} />
-  <button type="submit" class="act" disabled={!files.length || !together || change.busy}>{say('basemap.send')}</button>
+  {#if !change.preview}<MapOutcome outcome={change.outcome} />{/if}
+  <button type="submit" class="act" disabled={!files.length || !together || change.busy}>{say('basemap.check')}</button>
 </form>
 
 <style>
   form {
     gap: 16px;
     padding: 20px;
+  }
+  /* The form keeps its files while their map is looked at. */
+  .aside {
+    display: none;
   }
   h2 {
     font-size: 1.1em;

@@ -1,13 +1,13 @@
 <script lang="ts">
   import { Problem } from '../../lib/client';
   import { reasonOf } from '../../lib/reason';
-  import { isKey, say } from '../../words/words.svelte';
+  import { chosen, isKey, say } from '../../words/words.svelte';
   import type { Outcome } from './mapchange.svelte';
 
   // The progress of a base map change. A refusal shows the station's own words with what to do.
   const { outcome: o }: { outcome: Outcome } = $props();
   const problem = $derived(o.state === 'refused' && o.error instanceof Problem ? o.error.body : undefined);
-  const todo = $derived(isKey(`why.${problem?.code}`) ? '' : problem?.do);
+  const todo = $derived((problem?.zh && chosen.language === 'zh') || isKey(`why.${problem?.code}`) ? '' : problem?.do);
   const percent = $derived(o.state === 'sending' ? Math.floor(o.share * 100) : 100);
 </script>
 

@@ -7,26 +7,35 @@
   import CountyMap from '../../map/CountyMap.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import { say } from '../../words/words.svelte';
+  import MapCompare from './MapCompare.svelte';
   import { sizeWords } from './mapfiles';
   import MapForm from './MapForm.svelte';
   import { MapChange } from './mapchange.svelte';
+  import type { Registry } from './registry.svelte';
 
   // Shows the base map in force and replaces it.
-  const { client }: { client: Client } = $props();
+  const { client, registry }: { client: Client; registry: Registry } = $props();
 
   const county = new County();
   // svelte-ignore state_referenced_locally
   const change = new MapChange(client, county.basemap);
   let trouble = $state('');
   let ending = $state(false);
+  let loaded = $state(false);
   const map = $derived(county.basemap.inForce);
 
   onMount(load);
+
+  // A map is judged by the villages on it, and most of them may have no box yet.
+  $effect(() => {
+    if (loaded && registry.stations.length) county.stations = registry.stations;
+  });
 
   async function load(): Promise<void> {
     trouble = '';
     try {
       await Promise.all([county.load(client), county.basemap.load(client)]);
+      loaded = true;
     } catch (e) {
       trouble = reasonOf(e);
     }
@@ -40,11 +49,13 @@
 
 <main class="part">
   {#if trouble}<p role="alert">{trouble} <button type="button" onclick={load}>{say('signin.retry')}</button></p>{/if}
-  {#if map !== undefined}
+  {#if map !== undefined && change.preview}
+    <MapCompare {client} {county} {change} preview={change.preview} />
+  {:else if map !== undefined}
     <section class="card" aria-labelledby="in-force">
       <div class="picture"><CountyMap {county} incidents={[]} still select={() => undefined} /></div>
       <div class="facts">
-        <h2 id="in-force">{map?.title ?? say('basemap.map')}</h2>
+        <h2 id="in-force">{map?.title || say('basemap.map')}</h2>
         {#if map}
           <dl>
             <dt>{say('basemap.credit')}</dt>
@@ -66,8 +77,8 @@
         {/if}
       </div>
     </section>
-    <MapForm {change} first={!map} />
   {/if}
+  {#if map !== undefined}<MapForm {change} first={!map} />{/if}
 </main>
 {#if ending}
   <Dialog title={say('basemap.end')} close={() => (ending = false)}>

@@ -1,7 +1,7 @@
-import type { Submitted } from '../../lib/api';
+import type { MapPreview } from '../../lib/api';
 import type { BaseMap } from '../../lib/basemap.svelte';
 import type { Client } from '../../lib/client';
-import { newID } from '../../lib/ids';
+import { draftOf, saveDraft } from '../../lib/draft.svelte';
 
 /** What the admin enters about the files of a new base map. */
 export interface Wish {
@@ -15,6 +15,7 @@ export type Outcome =
   | { state: 'none' }
   | { state: 'sending'; share: number }
   | { state: 'working' } // all sent; the station is building the map
+  | { state: 'confirming' }
   | { state: 'waiting' } // accepted, but not on the record yet
   | { state: 'done' }
   | { state: 'gone' }
@@ -24,26 +25,62 @@ export type Outcome =
 const checkEvery = 2_000;
 const maxChecks = 150;
 
-/** MapChange puts a base map in force or removes it. */
+const previewDraft = 'basemap.preview';
+
+/** The preview that was open before a reload, unless it has expired. */
+function keptPreview(): MapPreview | undefined {
+  const kept = draftOf(previewDraft) as MapPreview | undefined;
+  return kept && Date.parse(kept.until) > Date.now() ? kept : undefined;
+}
+
+/** MapChange previews a base map and puts it in force, or removes the one in force. */
 export class MapChange {
   outcome = $state.raw<Outcome>({ state: 'none' });
-  readonly busy = $derived(this.outcome.state === 'sending' || this.outcome.state === 'working');
+  preview = $state.raw(keptPreview());
+  /** Counts the maps that a station has accepted. */
+  accepted = $state(0);
+  readonly busy = $derived(['sending', 'working', 'confirming'].includes(this.outcome.state));
 
   constructor(
     private readonly client: Client,
     private readonly basemap: BaseMap,
   ) {}
 
-  /** Resolves to true once a station has accepted it. */
-  async set(files: File[], wish: Wish): Promise<boolean> {
+  /** Uploads the files for a preview. */
+  async check(files: File[], wish: Wish): Promise<void> {
     const form = new FormData();
-    form.append('id', newID());
     for (const [field, text] of Object.entries(wish)) if (text.trim()) form.append(field, text.trim());
     for (const file of files) form.append('file', file);
     this.outcome = { state: 'sending', share: 0 };
-    return this.#make('done', () =>
-      this.client.form<Submitted>('/v1/map', form, (share) => (this.outcome = share < 1 ? { state: 'sending', share } : { state: 'working' })),
-    );
+    try {
+      const preview = await this.client.form<MapPreview>('/v1/map/check', form, (share) => (this.outcome = share < 1 ? { state: 'sending', share } : { state: 'working' }));
+      await this.basemap.load(this.client).catch(() => undefined); // it was compared with the map in force now
+      this.#show(preview);
+      this.outcome = { state: 'none' };
+    } catch (error) {
+      this.outcome = { state: 'refused', error };
+    }
+  }
+
+  async confirm(): Promise<void> {
+    const confirm = this.preview?.confirm;
+    this.outcome = { state: 'confirming' };
+    if (!(await this.#make('done', () => this.client.post('/v1/map/confirm', { confirm })))) {
+      await this.basemap.load(this.client).catch(() => undefined); // somebody else may have changed it
+      return;
+    }
+    this.accepted++;
+    this.#show(undefined);
+  }
+
+  discard(): void {
+    this.#show(undefined);
+    this.outcome = { state: 'none' };
+  }
+
+  #show(preview: MapPreview | undefined): void {
+    this.preview = preview;
+    saveDraft(previewDraft, preview && { ...preview });
   }
 
   end(): Promise<boolean> {

@@ -1,14 +1,8 @@
-/** A base map is one PMTiles file, or any number of GeoJSON files. */
-const taken = /\.(pmtiles|geojson|json)$/i;
-
+/** A base map is one PMTiles file, or any number of other files; the station tells their format. */
 export const isTiles = (file: File): boolean => /\.pmtiles$/i.test(file.name);
 
-/** Adds files to the selection, replacing those of the same name, and lists those that are no map files. */
-export function withFiles(chosen: File[], more: File[]): { files: File[]; others: string[] } {
-  const fit = more.filter((f) => taken.test(f.name));
-  const kept = chosen.filter((f) => !fit.some((g) => g.name === f.name));
-  return { files: [...kept, ...fit], others: more.filter((f) => !fit.includes(f)).map((f) => f.name) };
-}
+/** Adds files to the selection, replacing those of the same name. */
+export const withFiles = (chosen: File[], more: File[]): File[] => [...chosen.filter((f) => !more.some((g) => g.name === f.name)), ...more];
 
 /** Whether the files can be combined. */
 export const fitTogether = (files: File[]): boolean => files.length === 1 || !files.some(isTiles);
