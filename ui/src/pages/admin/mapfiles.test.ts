@@ -4,11 +4,9 @@ import { fitTogether, sizeWords, withFiles } from './mapfiles';
 const file = (name: string): File => new File(['x'], name);
 const names = (files: File[]): string[] => files.map((f) => f.name);
 
-it('adds map files, replaces those of the same name, and lists those that are no map files', () => {
-  const first = withFiles([], [file('道路.geojson'), file('readme.txt')]);
-  expect(names(first.files)).toEqual(['道路.geojson']);
-  expect(first.others).toEqual(['readme.txt']);
-  expect(names(withFiles(first.files, [file('水系.GEOJSON'), file('道路.geojson')]).files)).toEqual(['水系.GEOJSON', '道路.geojson']);
+it('adds files of any format, and replaces those of the same name', () => {
+  const first = withFiles([], [file('道路.geojson'), file('村界.dwg')]);
+  expect(names(withFiles(first, [file('水系.zip'), file('道路.geojson')]))).toEqual(['村界.dwg', '水系.zip', '道路.geojson']);
 });
 
 it('does not combine a finished map with source files', () => {
