@@ -19,7 +19,8 @@ var (
 	lostZero    = regexp.MustCompile(`^[2-9]\d{9,10}$`)
 	runTogether = regexp.MustCompile(`^[1-9]\d{11,}$`)
 	withCountry = regexp.MustCompile(`^86\d{10,11}$`)
-	localNumber = regexp.MustCompile(`^[2-9]\d{6,7}$`) // a landline without its area code
+	localNumber = regexp.MustCompile(`^[2-9]\d{6,7}$`)                 // a landline without its area code
+	inThousands = regexp.MustCompile(`^1[3-9](?:,\d{3}){3}(?:\.0+)?$`) // a mobile number in a column formatted for money
 	// A run of digits, with what people write within one number.
 	numberRun = regexp.MustCompile(`[+(]*\d[\d\s().-]*`)
 	digitRun  = regexp.MustCompile(`\d+`)
@@ -88,6 +89,9 @@ func PhoneIn(cell string) (phone string, note alerts.Text, err error) {
 		return "", note, errFailedFormula(cell)
 	}
 	text := Narrow(cell)
+	if inThousands.MatchString(text) {
+		text = strings.ReplaceAll(text, ",", "")
+	}
 	phone, err = Phone(text)
 	if err == nil && lostZero.MatchString(phone) && phone[1:3] != "00" { // 400 and 800 are service numbers
 		return "", note, alerts.Mistakef("“%s”不是完整的号码，可能是区号前的 0 被表格软件去掉了。请写成 0316-1234567 这样",

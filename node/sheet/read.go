@@ -16,7 +16,7 @@ type Column struct {
 	Headers  []string // accepted headers, the preferred ones first; the first is used in error messages
 	Required bool
 	// Spans says that offices merge its cells over rows (township, village). In a CSV, where the merge is lost, an empty
-	// cell takes the value above, and Row.Filled says so.
+	// cell takes the value above, and Row.Filled says so. Such columns are given from the widest to the narrowest.
 	Spans bool
 }
 

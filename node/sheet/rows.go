@@ -133,7 +133,7 @@ func (c *collector) addTable(g *grid, h head, body []rawRow, left *leftOut) erro
 		r, content := c.assign(row, h, sources, previous)
 		r.Sheet, previous = g.name, r.Cells
 		if g.csv {
-			r.fillDown(h, above)
+			r.fillDown(c.columns, above)
 		}
 		switch {
 		case !content && key >= 0:
@@ -185,12 +185,13 @@ func (c *collector) noteUnheaded(g *grid, h head, body []rawRow) {
 	}
 }
 
-// fillDown gives empty cells the value above where the column spans rows. A new township ends the village to its right.
-func (r *Row) fillDown(h head, above map[string]string) {
+// fillDown gives empty cells the value above where the column spans rows. A new township ends the village.
+func (r *Row) fillDown(columns []Column, above map[string]string) {
 	changed := false
-	for _, heading := range h.headings {
-		switch name := heading.column.Name; {
-		case !heading.column.Spans:
+	for _, c := range columns {
+		_, has := r.Cells[c.Name]
+		switch name := c.Name; {
+		case !c.Spans || !has:
 		case r.Cells[name] != "" || changed:
 			changed = changed || r.Cells[name] != above[name]
 			above[name] = r.Cells[name]

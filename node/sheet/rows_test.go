@@ -88,6 +88,7 @@ var officeLists = []struct {
 	{"ids", "编号,姓名\np-1,赵春梅", []string{"赵春梅|p-1"}, nil},
 	{"a landline and a mobile", "姓名,电话,手机\n赵春梅,0316-6221234,138 0013 8101\n钱大海,0316-6225678,无", []string{"赵春梅|138 0013 8101", "钱大海|0316-6225678"}, []string{"“电话”和“手机”都是电话"}},
 	{"the number of a relative", "姓名,电话（家属）\n赵春梅,138 0013 8101", []string{"赵春梅"}, nil},
+	{"the dots of a template", "姓名,电话\n赵春梅,\n……,", []string{"赵春梅"}, []string{"第 3 行不是名单内容"}},
 	{"a formula that failed", "姓名,村\n赵春梅,#N/A", []string{"赵春梅|#N/A"}, []string{"第 2 行有公式出错"}},
 }
 
@@ -115,6 +116,8 @@ func TestListsAsOfficesKeepThem(t *testing.T) {
 func TestACSVIsFilledDownWhereOfficesMerge(t *testing.T) {
 	reads(t, []byte("乡镇,村,范围,姓名\n韩村镇,辛屯村,韩村镇,赵春梅\n,,,钱大海\n,张永村委会,,孙立军\n曹家务乡,,,李秀英\n"),
 		[]string{"赵春梅|韩村镇|辛屯村|韩村镇", "钱大海|韩村镇^|辛屯村^", "孙立军|韩村镇^|张永村委会", "李秀英|曹家务乡"})
+	reads(t, []byte("姓名,村,乡镇\n赵春梅,辛屯村,韩村镇\n孙立军,张永村,\n李秀英,,曹家务乡\n"),
+		[]string{"赵春梅|韩村镇|辛屯村", "孙立军|韩村镇^|张永村", "李秀英|曹家务乡"})
 }
 
 func TestAVillageAloneInItsRowIsAnEntryOfAListOfVillages(t *testing.T) {
