@@ -102,7 +102,7 @@ func (n *Node) newRooms(env Environment) {
 func (n *Node) newBells(env Environment) {
 	b := bell.New(bell.Config{
 		Self: n.identity.Who, Now: n.peer.Now, Keyring: n.keyring, County: n.county, People: n.people, View: n.view, Door: n.door,
-		PagesOf: phones.Finder{Peer: n.peer, Keyring: n.keyring}.PagesOf,
+		PagesOf: n.phoneFinder().PagesOf,
 	})
 	n.pusher = push.New(push.Config{Peer: n.peer, Bell: b, Presence: n.presence, Monitor: n.monitor})
 	line := lifeline.New(b, n.log)
@@ -110,6 +110,10 @@ func (n *Node) newBells(env Environment) {
 		Dir: n.cfg.Dir, Settings: n.cfg.Notifiers, Peer: n.peer, Bell: b, Presence: n.presence, Monitor: n.monitor,
 		OpenModem: env.Modem, OnCall: line.Ring, OnText: line.Text, Phrases: n.phrases.For,
 	})
+}
+
+func (n *Node) phoneFinder() phones.Finder {
+	return phones.Finder{Peer: n.peer, Keyring: n.keyring, Entry: n.county.Entry}
 }
 
 // newScheduler makes the scheduler, starts the notifiers, and says what else runs once a second.
@@ -166,11 +170,13 @@ func (n *Node) newWeb() {
 	cfg := web.Config{
 		Station: n.station, Demo: n.cfg.Demo, UI: ui.Files(), Manual: ui.Manual(), Now: n.peer.Now, Log: n.log.Named("web"),
 		Registry: n.monitor.Metrics(), County: n.identity.County, WebRoot: n.certs.WebRoot, Access: n.openAccess(), Text: n.notifier.Modem(),
-		Phones: phones.Finder{Peer: n.peer, Keyring: n.keyring}, Bell: n.pusher, Push: n.pusher, DemoPhones: n.demoPhones, Previews: n.maps,
+		Phones: n.phoneFinder(), Bell: n.pusher, Push: n.pusher, DemoPhones: n.demoPhones, Previews: n.maps,
 		Phrases: n.phrases,
 		Planned: n.county.Planned,
 	}
-	cfg.Lists, cfg.PeopleTables = n.newLists()
+	stations := lists.Stations{County: n.county, Office: all.Office, Door: n.door}
+	cfg.StationList = stations
+	cfg.Lists, cfg.PeopleTables = n.newLists(stations)
 	if n.archive.Indexed() {
 		cfg.History = n.archive
 	}
@@ -180,10 +186,11 @@ func (n *Node) newWeb() {
 }
 
 // newLists makes what imports each kind of list, and what exports people.
-func (n *Node) newLists() (*lists.Importer, lists.People) {
+func (n *Node) newLists(stations lists.Stations) (*lists.Importer, lists.People) {
 	staff := lists.People{County: n.county, Registry: n.people, Door: n.door, Now: n.peer.Now}
 	kinds := map[string]lists.Kind{
-		"people": staff.Kind(),
+		"people":   staff.Kind(),
+		"stations": stations.Kind(),
 	}
 	return lists.New(lists.Config{Peer: n.peer, County: n.county, Door: n.door, Kinds: kinds}), staff
 }

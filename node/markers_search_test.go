@@ -49,7 +49,7 @@ var readingRoutes = []string{
 	"/v1/roster/mine", "/v1/silence?category=missing", "/v1/forecast?category=missing&grid=xinzhuang", "/v1/people", "/v1/people/{person}",
 	"/v1/mediators", "/v1/session", "/v1/mesh", "/v1/people/{person}/key", "/v1/way?from=116.5,39.32&to=116.52,39.33",
 	"/v1/phrases", "/v1/phrases/{phrase}", "/v1/announcement?category=fire&area=xinzhuang", "/v1/people/{person}/bell",
-	"/v1/lists/people.csv", "/v1/lists/people.xlsx",
+	"/v1/lists/people.csv", "/v1/lists/people.xlsx", "/v1/lists/stations.csv", "/v1/lists/stations.xlsx",
 }
 
 // publicRoutes answer everybody alike, so that they are searched once at each station. The last ones are not part of the API.
@@ -74,6 +74,7 @@ var writingRoutes = []string{
 	"/v1/enrolments", "/v1/enrolments/lost", "/v1/enrolments/kiosk", "/v1/people", "/v1/people/{person}", "/v1/people/{person}/key",
 	"/v1/people/{person}/end", "/v1/people/{person}/invitation", "/v1/stations/{station}/people", "/v1/phrases/{phrase}",
 	"/v1/people/{person}/bell", "/v1/people/{person}/bell/addresses", "/v1/people/{person}/bell/test",
+	"/v1/stations",
 	"/v1/lists/{kind}", "/v1/lists/{kind}/check", // an admin's own file, set against the people whom he may list anyway
 	"/v1/map/check", "/v1/map/confirm",
 }

@@ -49,9 +49,9 @@ func countyYAML(c *node.CountyFile) []byte {
 	var b strings.Builder
 	cell := c.Cells[0]
 	writef := func(format string, a ...any) { fmt.Fprintf(&b, format+"\n", a...) }
-	writef(`# 本县的站点和地点，由 hive init 写成，请补充。新站点加入之前先写进来（已在运行的站点重启后生效），加入时会得到一份。
-# This county's stations and places, written by hive init for you to fill in. Add a new station before it joins, and
-# restart those that run: it gets a copy of this file when it joins.
+	writef(`# 本县最初的站点和地点，由 hive init 写成。村庄站点请在网页 /admin 或用 hive stations 添加和更正；此后以县记录为准，不再看这里。
+# The stations and places with which this county begins, written by hive init. Add and correct villages and stations in
+# /admin or with hive stations: from the first such change on, the county's record has them, and not this file.
 #
 # 人员不写在这里：用网页 /admin 或 hive people。 People do not stand here: they are kept with /admin and hive people.
 `)

@@ -54,9 +54,9 @@ func (f identityFlags) identity(data *node.CountyFile) (trust.Who, error) {
 	if len(missing) > 0 {
 		var listed []string
 		for _, s := range data.Stations {
-			listed = append(listed, string(s.ID))
+			listed = append(listed, fmt.Sprintf("%s (%s)", s.ID, s.Name))
 		}
-		return w, fmt.Errorf("give %s, or as --station one that the county file lists: %s", strings.Join(missing, ", "), strings.Join(listed, ", "))
+		return w, fmt.Errorf("give %s, or as --station one that the county lists: %s", strings.Join(missing, ", "), alerts.SomeStations(listed).En)
 	}
 	return w, nil
 }

@@ -41,6 +41,8 @@ var limitSources = map[string]string{
 
 	"people of one station, and so of one list for it":            "alerts MaxPeople",
 	"a station's register":                                        "cluster/documents MaxDocument",
+	"villages and stations":                                       "alerts MaxStations",
+	"characters in the name of a station or township":             "alerts MaxStationName",
 	"roles of a person":                                           "alerts maxGrants",
 	"security keys of a person":                                   "alerts MaxKeys",
 	"devices that a station lists":                                "node/access maxDevicesPerPerson maxDevices",

@@ -51,6 +51,7 @@ type commands struct {
 	Cells     cellsCmd     `cmd:"" help:"Show, form, change and merge the county's cells."`
 	Rules     rulesCmd     `cmd:"" help:"Show, check and change the county's rules: categories, questions, codes, clocks, rings."`
 	People    peopleCmd    `cmd:"" help:"List, add, change, invite and end the county's people."`
+	Stations  stationsCmd  `cmd:"" help:"List, add, correct, import and export the county's villages and stations, with or without a box."`
 	Territory territoryCmd `cmd:"" help:"Show, check, change and export the county's territory: areas and landmarks."`
 	Map       mapCmd       `cmd:"" help:"Show, import and remove the county's base map: roads, water and houses under everything."`
 	Matters   mattersCmd   `cmd:"" help:"List, show and raise incidents, and take the steps of their course."`

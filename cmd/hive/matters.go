@@ -5,7 +5,9 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"reflect"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -288,6 +290,16 @@ func explainProblem(err error) error {
 	return err
 }
 
+// takesText reports whether a field of an alert, such as place.grid, is text. Actions use the same names.
+func takesText(name string) bool {
+	probe := `0`
+	for _, step := range slices.Backward(strings.Split(name, ".")) {
+		probe = fmt.Sprintf(`{%q:%s}`, step, probe)
+	}
+	var wrong *json.UnmarshalTypeError
+	return errors.As(json.Unmarshal([]byte(probe), new(api.RaiseRequest)), &wrong) && wrong.Type.Kind() == reflect.String
+}
+
 // parseFields reads field=value arguments; a dot in a field's name leads into an object.
 func parseFields(fields []string) (map[string]any, error) {
 	form := map[string]any{}
@@ -299,6 +311,8 @@ func parseFields(fields []string) (map[string]any, error) {
 		var value any
 		if json.Unmarshal([]byte(text), &value) != nil {
 			value = text
+		} else if _, number := value.(float64); number && takesText(name) {
+			value = text // official codes and telephone numbers are all digits
 		}
 		in, path := form, strings.Split(name, ".")
 		for _, step := range path[:len(path)-1] {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"path/filepath"
@@ -11,6 +12,7 @@ import (
 	"hivemesh/cluster/trust"
 	"hivemesh/cmd/hive/internal/local"
 	"hivemesh/node"
+	"hivemesh/node/api"
 )
 
 type tokenCmd struct {
@@ -22,7 +24,7 @@ type tokenCmd struct {
 }
 
 func (tokenCmd) Help() string {
-	return "The token names its station and pins the county's authority. Whoever has it can join as that station until it expires:\nhand it over like a key. The station with the authority must be running when it is used."
+	return "--station takes the id or the name of a village or station that hive stations lists.\n\nThe token names its station and pins the county's authority. Whoever has it can join as that station until it expires:\nhand it over like a key. The station with the authority must be running when it is used."
 }
 
 // newIdentity returns the identity that the token is for. A replacement has the cell, kind and name of the station that it
@@ -78,6 +80,24 @@ func (c tokenCmd) currentCell(ctx context.Context, at string, township string) a
 	return ""
 }
 
+// withListed adds to the county file the villages and stations that the running station lists, and returns them all.
+func withListed(ctx context.Context, at string, data *node.CountyFile) (_ *node.CountyFile, all []api.StationView) {
+	var running api.StationsResponse
+	_ = local.Client(at).Get(ctx, "/v1/stations", &running) // if it does not run, the file has to do
+	all = slices.Concat(running.Stations, running.Planned)
+	for _, s := range data.Stations {
+		if !slices.ContainsFunc(all, func(v api.StationView) bool { return v.ID == s.ID }) {
+			all = append(all, api.StationView{ID: s.ID, Name: s.Name, Kind: s.Kind, Township: s.Township, Place: &s.Place})
+		}
+	}
+	list := make([]alerts.ListedStation, len(all))
+	for k, s := range all {
+		own, _ := data.Station(s.ID)
+		list[k] = alerts.ListedStation{ID: s.ID, Name: s.Name, Kind: s.Kind, Township: s.Township, Place: s.Place, Cell: cmp.Or(own.Cell, s.Cell)}
+	}
+	return data.WithStations(list), all
+}
+
 func (c tokenCmd) Run(ctx context.Context, to console) error {
 	cfg, err := node.LoadConfig(filepath.Join(c.Dir, node.ConfigFile))
 	if err != nil {
@@ -86,6 +106,15 @@ func (c tokenCmd) Run(ctx context.Context, to console) error {
 	data, err := node.LoadCounty(filepath.Join(c.Dir, "county.yaml"))
 	if err != nil {
 		return err
+	}
+	data, all := withListed(ctx, cfg.HTTP, data)
+	if c.Station != "" && c.Name == "" && c.Replaces == "" {
+		id, err := stationNamed(all, c.Station)
+		if err != nil {
+			return alerts.Mistakef("%v\n请先运行本站，并在 /admin 的“村庄站点”里添加它；或者写上 --name 和 --kind。",
+				"%v\nrun this station and add it with hive stations add, or give --name and --kind", err)
+		}
+		c.Station = string(id)
 	}
 	who, err := c.newIdentity(data)
 	if err != nil {
@@ -114,9 +143,10 @@ func (c tokenCmd) Run(ctx context.Context, to console) error {
 		fmt.Fprintf(to.err, "%s is marked as gone; %s takes its place\n", c.Replaces, who.Station)
 		printNotified(to.err, notified)
 	}
-	if _, listed := data.Place(who.Station); !listed {
-		fmt.Fprintf(to.err, "%s is not in %s: nobody knows where it stands, and its kiosk's alarms will call people from the whole county.\n"+
-			"Add it there before it joins, with its place and township.\n", who.Station, filepath.Join(c.Dir, "county.yaml"))
+	if entry.Place == (alerts.Point{}) {
+		fmt.Fprintln(to.err, say("%s 还没有位置，在它那里报警会通知全县的人。请在 /admin 的“村庄站点”里标上位置和乡镇。",
+			"%s has no place in the county's list: nobody knows where it stands, and its kiosk's alarms will call people from the whole county.\n"+
+				"Give it a place and township in /admin or with hive stations, before or after it joins.", who.Station))
 	}
 	_, err = fmt.Fprintln(to.out, token)
 	return err

@@ -44,7 +44,8 @@ type Config struct {
 	Lists        Lists        // nil: no list can be imported here
 	PeopleTables PeopleTables // nil: people cannot be exported here
 
-	Planned func() []api.StationInfo // the villages and stations that have no box; nil: there are none
+	StationList StationList              // nil: villages and stations cannot be changed here
+	Planned     func() []api.StationInfo // the villages and stations that have no box; nil: there are none
 }
 
 // withDefaults fills in what is nil and has a default.
@@ -119,6 +120,7 @@ func New(cfg Config) *Server {
 		newPhraseServer(p),
 		newRulesFormServer(p),
 		newListServer(p, cfg.Lists, cfg.PeopleTables),
+		stationListServer{cfg.StationList},
 		newDocServer(p), // last: it describes the routes before it
 	} {
 		subject.routes(s.router)

@@ -140,13 +140,22 @@ func (c *County) CheckRoles(rules *alerts.Rules) error {
 	return errors.Join(errs...)
 }
 
-// Unplaced lists entries without a place, which would be at 0, 0 in the Gulf of Guinea: an alarm there calls nobody
+// Unplaced lists entries without a place or with half of one, which would be at 0, 0 in the Gulf of Guinea: an alarm there calls nobody
 // who lives nearby. They are a warning, not a reason to refuse the start.
 func (c *County) Unplaced() (out []string) {
 	add := func(what, id string, at alerts.Point) {
-		if at == (alerts.Point{}) {
-			out = append(out, fmt.Sprintf("%s %s: place is missing; write it as place: {lon: 116.52, lat: 39.33}", what, id))
+		var missing string
+		switch {
+		case at == alerts.Point{}:
+			missing = "place"
+		case at.Lon == 0:
+			missing = "lon"
+		case at.Lat == 0:
+			missing = "lat"
+		default:
+			return
 		}
+		out = append(out, fmt.Sprintf("%s %s: %s is missing; write it as place: {lon: 116.52, lat: 39.33}", what, id, missing))
 	}
 	for _, s := range c.Stations {
 		add("station", string(s.ID), s.Place)

@@ -114,6 +114,15 @@ func (c *County) listed(l *listVersion) []alerts.ListedStation {
 	return out
 }
 
+// Entry returns what the list in force says of a village or station; nothing if it is not listed.
+func (c *County) Entry(id alerts.StationID) alerts.ListedStation {
+	s, _ := c.list.Load().entry(id)
+	return s
+}
+
+// ListVersion returns the version of the list in force; 0 for the station's own file.
+func (c *County) ListVersion() uint64 { return c.list.Load().version.Version }
+
 // Planned returns the villages and stations that have no box.
 func (c *County) Planned() []api.StationInfo {
 	boxes := c.boxes()

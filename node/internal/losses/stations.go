@@ -29,8 +29,8 @@ func OfStations(c County, before, after []alerts.ListedStation) []Loss {
 		case !kept && len(l.People) == 0:
 			ids, names = append(ids, l.ID), append(names, old.Name)
 		case !kept:
-			l.What = alerts.Textf("%s被删除；家在那里的人没有了位置，附近出事时不再通知他们，那里的报事码也不再指向该村",
-				"%s is removed; the people whose home it is have no place, so alarms nearby no longer call them, and its report codes no longer name it", old.Name)
+			l.What = alerts.Textf("%s被删除；家在那里的人没有了位置，附近出事时不再通知他们",
+				"%s is removed; the people whose home it is have no place, so alarms nearby no longer call them", old.Name)
 			l.Do = alerts.Textf("先在“人员”里把这些人改到别的村", "give these people another home first (hive people)")
 		case old.Place == nil:
 		case now.Place == nil:

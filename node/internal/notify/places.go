@@ -53,7 +53,7 @@ func (n *Notifier) waveHere(i *alerts.Incident, township bool) int {
 	self := n.bell.County.Self()
 	kiosk := alerts.Listener{Subject: alerts.Subject{Person: api.KioskPerson(self.ID), Roles: []alerts.Role{alerts.KioskRole}, Station: self.ID}, At: self.Place, Duty: true}
 	if township && n.bell.Self.Kind.Trusted() && self.Township != "" {
-		if slices.ContainsFunc(n.bell.County.Stations(), func(s api.StationInfo) bool {
+		if slices.ContainsFunc(n.bell.County.Listed(), func(s alerts.ListedStation) bool {
 			return s.Township == self.Township && n.bell.County.StandsInVillage(s.ID, i.Raised.Place)
 		}) {
 			kiosk.At = i.Raised.Place.Point

@@ -20,13 +20,15 @@ type Peer interface {
 type Finder struct {
 	Peer
 	Keyring *trust.Keyring
+	Entry   func(alerts.StationID) alerts.ListedStation // in the county's list, which also has villages without a box
 }
 
 // StationsFor is Choose for a station, and says whether they are on the internet. Gossip's hints are kept on disk, so that it also
 // knows posts that have been down since this station started.
 func (f Finder) StationsFor(id alerts.StationID) (ids []alerts.StationID, public bool) {
 	cell := f.CellOf(id)
-	home, posts := Station{ID: id}, []Station(nil)
+	listed := f.Entry(id)
+	home, posts := Station{ID: id, Township: listed.Township, Place: listed.Place}, []Station(nil)
 	for _, m := range f.Members() {
 		kind, _ := f.Keyring.Kind(m.Station)
 		if m.Station == id {

@@ -223,7 +223,7 @@ func (t *Tracker) addUnreached(i *alerts.Incident, alive map[alerts.StationID]bo
 			continue
 		}
 		why := notConnected
-		if !alive[home] {
+		if up, hasBox := alive[home]; hasBox && !up {
 			why = stationSilent
 		}
 		best[who.Person] = api.DeliveryUpdate{Person: who.Person, Wave: wave, Rung: alerts.DeliveryUnreachable, At: since.Add(unreachedAfter), Reason: why}

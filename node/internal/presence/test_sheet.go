@@ -44,6 +44,9 @@ func (t *Tracker) TestSheet(i *alerts.Incident) []alerts.TestRow {
 			Subject: alerts.Subject{Person: api.KioskPerson(s.ID), Roles: []alerts.Role{alerts.KioskRole}, Station: s.ID}, At: s.Place,
 		})
 	}
+	for _, s := range t.county.Planned() {
+		places[s.ID] = s.Place
+	}
 	for home, who := range t.Everybody {
 		who.Station, who.Duty, who.At = home, false, places[home]
 		of = append(of, who)

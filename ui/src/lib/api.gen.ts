@@ -2148,6 +2148,44 @@ export interface ChangePersonRequest {
    */
   version?: string;
 }
+export interface ChangeStationRequest {
+  /**
+   * accepts what the change takes away: confirm of the answer that listed it
+   */
+  confirm?: string;
+  /**
+   * where place came from: wgs84, gcj02 (Amap, Tencent) or bd09 (Baidu); required with place
+   */
+  datum?: string;
+  do: 'add' | 'correct' | 'remove';
+  /**
+   * client-generated id; a retry with the same id makes no second change
+   */
+  id?: string;
+  /**
+   * for a new one, by default what its name suggests
+   */
+  kind?: string;
+  name?: string;
+  /**
+   * longitude and latitude, in degrees or in degrees, minutes and seconds
+   */
+  place?: string;
+  /**
+   * a new one gets an id if this is absent
+   */
+  station?: string;
+  township?: string;
+  was?: ListedStation;
+}
+export interface ListedStation {
+  cell?: string;
+  id: string;
+  kind: string;
+  name: string;
+  place?: Point;
+  township?: string;
+}
 export interface ChaseResponse {
   chase: ShownChase;
   /**
@@ -5111,6 +5149,13 @@ export interface StartHandoverRequest {
    */
   id?: string;
   withdrawn?: boolean;
+}
+export interface StationChanged {
+  /**
+   * false: too few stations are in reach, and the change takes effect once the record has it
+   */
+  recorded: boolean;
+  station: ListedStation;
 }
 export interface StationsResponse {
   /**

@@ -104,6 +104,7 @@ export type { Coded, Forecast };
 /** How a person's telephone is rung, when it is not, and a new push address. */
 export type { BellView, NewPushAddressResponse as PushAddresses, RestView as Rest } from './api.gen';
 /** What a change takes away. */
+export type { ChangeStationRequest, StationChanged } from './api.gen';
 export type { Loss } from './api.gen';
 export type { Route, SilenceMap, SilentSpot, TestResponse as TestSheet } from './api.gen';
 /** Types for the history page. */

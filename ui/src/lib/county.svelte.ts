@@ -67,6 +67,9 @@ type Tables = Pick<County, 'categories' | 'skills' | 'grids'>;
 export class County {
   station = $state('');
   stations = $state<StationInfo[]>(readJSON(device, stationsKey, []));
+  /** Villages and stations without a box; they can be people's homes. */
+  planned = $state.raw<StationInfo[]>([]);
+  readonly #homes = $derived([...this.stations, ...this.planned]);
   readonly basemap = new BaseMap();
   categories = $state<Category[]>([]);
   skills = $state<Coded[]>([]);
@@ -76,7 +79,7 @@ export class County {
   /** People who have left; for dispatchers. */
   #former = $state.raw<Named[]>([]);
   readonly #byID = $derived(Object.fromEntries(this.people.map((p) => [p.id, p])));
-  readonly #names = $derived(namesOf([...this.people, ...this.#former], this.stations));
+  readonly #names = $derived(namesOf([...this.people, ...this.#former], this.#homes));
   /** Where the people came from, and the unknown ids for which they were requested again. */
   #peopleFrom: Getter | undefined;
   #missed: string[] = [];
@@ -178,7 +181,9 @@ export class County {
   }
 
   async loadStations(from: Getter): Promise<void> {
-    this.#setStations((await from.get<{ stations: StationInfo[] }>('/v1/stations')).stations);
+    const { stations, planned = [] } = await from.get<{ stations: StationInfo[]; planned?: StationInfo[] }>('/v1/stations');
+    this.#setStations(stations);
+    this.planned = planned;
   }
 
   /** Loads cells and mesh state for a dispatcher's desk. */
@@ -326,7 +331,7 @@ export class County {
   readonly gridName = (id: string): string => this.#gridNames[id] ?? id;
 
   stationName(id: string): string {
-    return stationName(this.stations, id);
+    return stationName(this.#homes, id);
   }
 
   stationOf(id: string | undefined): StationInfo | undefined {

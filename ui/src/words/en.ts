@@ -1,5 +1,6 @@
 import { command } from './en/command';
 import { enChanges } from './en/changes';
+import { enVillages } from './en/villages';
 import { enLists } from './en/lists';
 import { enBell } from './en/bell';
 import { enSpeaker } from './en/speaker';
@@ -28,6 +29,7 @@ export const en: Record<keyof typeof zh, string> = {
   ...month,
   ...enChanges,
   ...enLists,
+  ...enVillages,
   ...enBell,
   ...enSpeaker,
   ...notice,

@@ -1,5 +1,6 @@
 import { command } from './zh/command';
 import { zhChanges } from './zh/changes';
+import { zhVillages } from './zh/villages';
 import { zhLists } from './zh/lists';
 import { zhBell } from './zh/bell';
 import { zhSpeaker } from './zh/speaker';
@@ -28,6 +29,7 @@ export const zh = {
   ...month,
   ...zhChanges,
   ...zhLists,
+  ...zhVillages,
   ...zhBell,
   ...zhSpeaker,
   ...notice,

@@ -16,6 +16,7 @@ export const people: Part = { tab: 'basemap.people', title: 'admin.title' };
 export const parts: Part[] = [
   people,
   { tab: 'list.tab', title: 'list.title', load: () => import('./ListPart.svelte') },
+  { tab: 'villages.tab', title: 'villages.title', load: () => import('./VillagesPart.svelte') },
   { tab: 'basemap.map', title: 'basemap.has', load: () => import('./MapPart.svelte') },
   { tab: 'speaker.tab', title: 'speaker.title', load: () => import('./SpeakerPart.svelte') },
 ];

@@ -1,0 +1,48 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+)
+
+func TestAStationIsNamedAmongHundreds(t *testing.T) {
+	all := []api.StationView{{ID: "a", Name: "董家务村", Township: "韩村镇"}, {ID: "b", Name: "董家务村", Township: "曹家务乡"}}
+	for k := range 400 {
+		all = append(all, api.StationView{ID: alerts.StationID(fmt.Sprint(131023101000 + k)), Name: fmt.Sprintf("虹光%d村", k)})
+	}
+	if id, err := stationNamed(all, "曹家务乡董家务村"); id != "b" {
+		t.Errorf("by township and name: %q, %v", id, err)
+	}
+	for text, want := range map[string]string{"董家务村": "a (韩村镇董家务村)", "虹光居委会": "131023101000 (虹光0村)"} {
+		if _, err := stationNamed(all, text); err == nil || !strings.Contains(err.Error(), want) || len(err.Error()) > 400 {
+			t.Errorf("%s: %v", text, err)
+		}
+	}
+}
+
+func TestAnOfficialCodeInAFieldStaysText(t *testing.T) {
+	form, err := parseFields([]string{"place.grid=131023101201", "place.lon=116.5", "note=110"})
+	want := map[string]any{"place": map[string]any{"grid": "131023101201", "lon": 116.5}, "note": "110"}
+	if diff := cmp.Diff(want, form); err != nil || diff != "" {
+		t.Error(err, diff)
+	}
+}
+
+func TestACountyFileWithHalfAPlaceIsRefused(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "county.yaml")
+	text := "name: lianhe\ncells: [lianhe]\nstations:\n  - {id: post, name: 联合派出所, kind: police_post, cell: lianhe, place: {lon: 116.5}}\n"
+	if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if _, _, err := loadTables(file, ""); err == nil || !strings.Contains(err.Error(), "station post: lat is missing") {
+		t.Error(err)
+	}
+}

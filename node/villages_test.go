@@ -1,0 +1,88 @@
+package node
+
+import (
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+)
+
+// changeStation changes the list at the post as its admin, and waits until every station uses it.
+func (m *mesh) changeStation(edit func([]alerts.ListedStation) []alerts.ListedStation) {
+	m.t.Helper()
+	at := m.nodes[post]
+	list := alerts.StationList{Version: at.county.ListVersion(), Stations: edit(at.county.Listed())}
+	text, err := list.JSON()
+	if err == nil {
+		_, err = at.station.SetConfig(m.t.Context(), m.admin(), "", alerts.KindStationsSet, text)
+	}
+	if err != nil {
+		m.t.Fatal(err)
+	}
+	for name, n := range m.nodes {
+		m.eventually(time.Minute, name+" uses the new list", func() bool { return n.county.ListVersion() > list.Version })
+	}
+}
+
+func TestPeopleOfAVillageWithoutABoxAreRungForAFireNearby(t *testing.T) {
+	inPockets(t, Notifiers{}, func(p *pockets) {
+		p.changeStation(func(all []alerts.ListedStation) []alerts.ListedStation {
+			return append(all,
+				alerts.ListedStation{ID: "xitou", Name: "西头村", Kind: alerts.Village, Place: &alerts.Point{Lon: 116.498, Lat: 39.32}},
+				alerts.ListedStation{ID: "yuanfang", Name: "远方村", Kind: alerts.Village, Place: &alerts.Point{Lon: 116.9, Lat: 39.32}})
+		})
+		p.change(post, "xitou", api.PersonChange{ID: "vol-han", Name: new("韩梅"), Phone: new("13800000011"), Grants: roles(alerts.Volunteer)})
+		p.change(post, "yuanfang", api.PersonChange{ID: "vol-li", Name: new("李雷"), Phone: new("13800000012"), Grants: roles(alerts.Volunteer)})
+		p.everywhere("李雷 is known", "vol-li", func(_ alerts.Person, known bool) bool { return known })
+		near, far := p.network.Phone("13800000011"), p.network.Phone("13800000012")
+
+		p.kioskRaises("fire")
+
+		p.texted(near, post, "火", time.Minute)
+		if len(far.Inbox()) > 0 {
+			t.Errorf("somebody 34 km away was texted: %v", far.Inbox())
+		}
+	})
+}
+
+func TestTheOfficeAddsCorrectsAndRemovesVillages(t *testing.T) {
+	withPublicPost(t, func(m *mesh, admin string) {
+		change := func(want int, form map[string]any) map[string]any {
+			t.Helper()
+			return m.must(want, post, "/v1/stations", admin, form)
+		}
+		added := change(http.StatusOK, map[string]any{"do": "add", "name": "南石村", "township": "韩村", "place": "116.51045,39.33712", "datum": "wgs84"})
+		nanshi := added["station"].(map[string]any)["id"].(string)
+		han := m.add(admin, nanshi, "韩梅", alerts.Volunteer)
+		if link := m.must(http.StatusOK, post, "/v1/people/"+han+"/invitation", admin, nil)["link"].(string); !strings.HasPrefix(link, postAddress) {
+			t.Errorf("she is invited to %s", link)
+		}
+		m.must(http.StatusForbidden, post, "/v1/stations", m.phoneOf(admin, han, post), map[string]any{"do": "remove", "station": nanshi})
+
+		move := map[string]any{"do": "correct", "station": xinzhuang, "name": "新屯村站", "place": "116.53,39.32", "datum": "wgs84"}
+		move["confirm"] = change(http.StatusConflict, move)["confirm"]
+		change(http.StatusOK, move)
+		moved := func() bool {
+			self := m.nodes[xinzhuang].peer.Members()[0]
+			return self.Name == "新屯村站" && self.Point.Lon == 116.53 && slices.ContainsFunc(m.nodes[caojiawu].county.Stations(),
+				func(s api.StationInfo) bool { return s.Name == self.Name && *s.Place == *self.Point })
+		}
+		m.eventually(time.Minute, "the box and another post know its new name and place", moved)
+		m.stop(xinzhuang)
+		m.start(xinzhuang)
+		m.eventually(time.Minute, "the box still knows them after a restart", moved)
+
+		remove := map[string]any{"do": "remove", "station": nanshi}
+		refused := change(http.StatusConflict, remove)
+		if detail := refused["detail"].(string); !strings.Contains(detail, "韩梅") {
+			t.Errorf("the refusal does not say whose home it is: %s", detail)
+		}
+		remove["confirm"] = refused["confirm"]
+		change(http.StatusOK, remove)
+		m.must(http.StatusAccepted, post, "/v1/people/"+han, admin, map[string]any{"home": xinzhuang})
+	})
+}

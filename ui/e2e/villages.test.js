@@ -1,0 +1,76 @@
+// The office imports villages, adds one on the map, corrects a station and removes a village, in a real county.
+import assert from 'node:assert/strict';
+import { mkdir } from 'node:fs/promises';
+import { after, before, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { allButColours, violations } from './axe.js';
+import { device, open } from './chromium.js';
+import { beFirst } from './enrol.js';
+import { OwnCounty } from './own.js';
+
+const shots = fileURLToPath(new URL('./shots/', import.meta.url));
+const failures = [];
+
+let county;
+let browser;
+before(async () => {
+  await mkdir(shots, { recursive: true });
+  county = await OwnCounty.start(['hancun-post']);
+  browser = await open(county.home);
+});
+after(async () => {
+  await browser?.close();
+  await county?.stop();
+});
+
+/** 400 villages as 高德 places them, with their township in the first row of each. */
+function villages() {
+  const rows = Array.from({ length: 400 }, (_, k) => [k + 1, k % 200 ? '' : ['韩村镇', '曹家务乡'][k / 200], `新${k % 200}村`, 116.4 + (k % 20) / 80, 39.2 + Math.floor(k / 20) / 100]);
+  return { name: '村名单.csv', mimeType: 'text/csv', buffer: Buffer.from(['序号,乡镇,村名,经度,纬度', ...rows].join('\r\n')) };
+}
+
+test('villages exist before their boxes', async () => {
+  const page = await device(browser, { viewport: { width: 1280, height: 800 } }, failures);
+  page.on('pageerror', (e) => failures.push(String(e)));
+  const click = (name) => page.getByRole('button', { name, exact: true }).click();
+  const choose = async (name) => {
+    await page.getByRole('searchbox', { name: '查找村名或乡镇' }).fill(name);
+    await page.getByRole('button', { name }).click();
+  };
+  await beFirst(page, county.first);
+  await click('村庄站点');
+
+  await click('从表格导入');
+  await page.getByLabel('选择名单文件').setInputFiles(villages());
+  await page.getByText('请先选择坐标是从哪里来的').waitFor();
+  await page.getByLabel('坐标来源').first().selectOption({ label: '高德或腾讯地图' });
+  await click('确认导入');
+  await page.getByText('导入完成：新增 400 条').waitFor();
+  await click('返回村庄站点');
+  await page.getByText('共 405 个，其中 1 个已装设备').waitFor();
+  await page.screenshot({ path: `${shots}villages.png` });
+
+  await click('添加村庄');
+  await page.getByLabel('名称').fill('南石村');
+  await page.locator('.leaflet-container').click({ position: { x: 200, y: 150 } });
+  await page.screenshot({ path: `${shots}villages-add.png` });
+  assert.deepEqual(await violations(page, allButColours), []);
+  await click('保存');
+  await page.getByText('已添加“南石村”').waitFor();
+
+  await choose('韩村镇派出所');
+  await page.getByLabel('经纬度').fill('116.56,39.33');
+  await page.getByLabel('坐标来源').selectOption({ label: '百度地图' });
+  await click('保存');
+  await page.getByRole('dialog').getByText('家在那里的人今后按新位置接到告警').waitFor();
+  await click('确定');
+  await page.getByText('已保存“韩村镇派出所”').waitFor();
+
+  await page.setViewportSize({ width: 390, height: 844 });
+  await choose('南石村');
+  await page.screenshot({ path: `${shots}villages-phone.png` });
+  await click('删除');
+  await click('确定');
+  await page.getByText('没有符合的村庄站点').waitFor();
+  assert.deepEqual(failures, []);
+});
