@@ -66,6 +66,7 @@ export type Turn = ShownTurn;
 /** The base map in force. */
 export type BaseMapInfo = MapView;
 export type { MapPreview } from './api.gen';
+export type { Hearers, Hearing, HearingResponse, RuleEdit, RuleField, RuleMistake, RuleRow, RulesForm } from './api.gen';
 export type Phrase = PhraseView;
 export type Phrases = PhraseList;
 /** A person who could be sent; the response lists the best first. */
@@ -105,7 +106,7 @@ export type { Coded, Forecast };
 export type { BellView, NewPushAddressResponse as PushAddresses, RestView as Rest } from './api.gen';
 /** What a change takes away. */
 export type { ChangeStationRequest, StationChanged } from './api.gen';
-export type { Loss } from './api.gen';
+export type { ConfigLosses, Loss } from './api.gen';
 export type { Route, SilenceMap, SilentSpot, TestResponse as TestSheet } from './api.gen';
 /** Types for the history page. */
 export type { Figures, Grouping, HistoryIncident, HistoryResponse as HistoryPage, HistoryStep, HistoryStepsResponse as HistorySteps, Report, Spread } from './api.gen';

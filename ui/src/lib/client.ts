@@ -52,6 +52,11 @@ export class Client {
     return this.#fetch<T>('POST', path, JSON.stringify(body), 'application/json', changeTimeout, read);
   }
 
+  /** Sends a change of the county's record, and waits a while for it to be recorded or refused. */
+  record<T>(path: string, body: unknown): Promise<T> {
+    return this.#fetch<T>('POST', path, JSON.stringify(body), 'application/json', changeTimeout, read, 'omit', { Prefer: 'wait=10' });
+  }
+
   /**
    * Sends credentials. The same-origin cookie identifies a browser that has signed in before, so that failed attempts by
    * strangers do not delay this person.

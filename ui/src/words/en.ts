@@ -13,6 +13,7 @@ import { enGallery } from './en/gallery';
 import { enKiosk } from './en/kiosk';
 import { enReport } from './en/report';
 import { duty } from './en/duty';
+import { enRules } from './en/rules';
 import { enReach } from './en/reach';
 import { enTerritory } from './en/territory';
 import { enMap } from './en/map';
@@ -38,6 +39,7 @@ export const en: Record<keyof typeof zh, string> = {
   ...desk,
   ...enPhone,
   ...duty,
+  ...enRules,
   ...enReach,
   ...daily,
   ...departments,

@@ -11,6 +11,7 @@ import { zhPhone } from './zh/phone';
 import { zhGallery } from './zh/gallery';
 import { zhKiosk } from './zh/kiosk';
 import { zhReport } from './zh/report';
+import { zhRules } from './zh/rules';
 import { zhReach } from './zh/reach';
 import { desk } from './zh/desk';
 import { duty } from './zh/duty';
@@ -41,6 +42,7 @@ export const zh = {
   ...zhReport,
   ...zhEnrol,
   ...zhPeople,
+  ...zhRules,
   ...zhReach,
   ...desk,
   ...zhPhone,

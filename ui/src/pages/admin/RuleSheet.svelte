@@ -1,0 +1,97 @@
+<script lang="ts">
+  import type { RuleRow, RulesForm } from '../../lib/api';
+  import type { Client } from '../../lib/client';
+  import { chosen, say } from '../../words/words.svelte';
+  import type { Registry } from './registry.svelte';
+  import RuleHearing from './RuleHearing.svelte';
+  import RuleInput from './RuleInput.svelte';
+  import type { RulesDraft } from './rulesdraft.svelte';
+
+  // The fields of one category, round, role or grade.
+  interface Props {
+    client: Client;
+    registry: Registry;
+    draft: RulesDraft;
+    form: RulesForm;
+    row: RuleRow;
+    place: string;
+    close: () => void;
+  }
+  let { client, registry, draft, form, row, place = $bindable(), close }: Props = $props();
+
+  const groups = $derived([...new Set(row.fields.map((f) => f.group))]);
+  const removable = $derived(['categories', 'rounds', 'roles'].includes(row.section));
+
+  function remove(): void {
+    void draft.remove(row);
+    close();
+  }
+</script>
+
+<article>
+  <div class="head">
+    <button type="button" class="back" onclick={close}>{say('app.back')}</button>
+    <h2 tabindex="-1">{row.title[chosen.language]}</h2>
+    {#if removable}<button type="button" class="plain" onclick={remove}>{say('rules.remove')}</button>{/if}
+  </div>
+  {#each draft.mistakes(row, '') as m, k (k)}<p role="alert" class="notice">{m.what[chosen.language]}</p>{/each}
+  {#each groups as group (group)}
+    <section class="card">
+      {#if group}
+        <h3>{say(`rules.group.${group}`)}</h3>
+        <p class="quiet">{say(`rules.group.${group}.about`)}</p>
+      {/if}
+      <div class="fields">
+        {#each row.fields.filter((f) => f.group === group) as field (field.id)}
+          <RuleInput {draft} {row} {field} choices={form.choices[field.choices ?? ''] ?? []} />
+        {/each}
+      </div>
+      {#if !group}{#each row.notes ?? [] as note, k (k)}<p class="quiet">{note[chosen.language]}</p>{/each}{/if}
+    </section>
+    {#if group === 'alarm'}<RuleHearing {client} stations={registry.stations} {draft} {form} {row} bind:place />{/if}
+  {/each}
+</article>
+
+<style>
+  article {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 14px;
+    max-width: 900px;
+  }
+  .head {
+    display: flex;
+    align-items: center;
+    gap: 12px;
+  }
+  h2 {
+    flex: 1;
+    font-size: 1.25em;
+    overflow-wrap: anywhere;
+  }
+  h2:focus-visible {
+    outline: none;
+  }
+  h3 {
+    font-size: 1.05em;
+  }
+  section {
+    display: grid;
+    gap: 6px;
+    padding: 16px 18px;
+  }
+  section > p {
+    font-size: 0.9em;
+  }
+  .fields {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(190px, 1fr));
+    gap: 14px;
+    margin: 4px 0;
+  }
+  @media (min-width: 801px) {
+    .back {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,183 @@
+<script lang="ts">
+  import { onMount, tick } from 'svelte';
+  import type { RuleMistake } from '../../lib/api';
+  import type { Client } from '../../lib/client';
+  import { reasonOf } from '../../lib/reason';
+  import { chosen, say } from '../../words/words.svelte';
+  import type { Registry } from './registry.svelte';
+  import RuleName from './RuleName.svelte';
+  import RulesBar from './RulesBar.svelte';
+  import { RulesDraft } from './rulesdraft.svelte';
+  import RulesFile from './RulesFile.svelte';
+  import RuleSheet from './RuleSheet.svelte';
+
+  // The rules as a form: a list of rows, and the fields of one.
+  const { client, registry }: { client: Client; registry: Registry } = $props();
+
+  const sections = ['categories', 'clocks', 'rounds', 'roles', 'retention'] as const;
+  type Section = (typeof sections)[number];
+  const listedIn = (section: string): Section => (section === 'controller' ? 'retention' : (section as Section));
+
+  // svelte-ignore state_referenced_locally
+  const draft = new RulesDraft(client);
+  let section = $state<Section>('categories');
+  let id = $state<string>();
+  let naming = $state(false);
+  /** Where an alarm is tried; it stays from one category to the next. */
+  let place = $state('');
+  let sheet = $state<HTMLElement>();
+  const rows = $derived(draft.form?.rows.filter((r) => listedIn(r.section) === section) ?? []);
+  const row = $derived(rows.find((r) => r.id === id));
+
+  onMount(() => void draft.check());
+  $effect(() => {
+    if (draft.saved) registry.load().catch(() => undefined); // the other tabs name the county's own roles
+  });
+
+  async function show(inSection: Section, rowID: string | undefined): Promise<void> {
+    [section, id] = [inSection, rowID];
+    await tick();
+    sheet?.querySelector('h2')?.focus();
+  }
+
+  async function add(name = '', from = ''): Promise<void> {
+    naming = false;
+    await show(section, await draft.add(section, name, from));
+  }
+
+  const visit = (m: RuleMistake): void => void (m.section && show(listedIn(m.section), m.row));
+</script>
+
+<main aria-busy={!draft.form} class:open={row}>
+  <div class="columns">
+    <section class="list" aria-label={say('rules.list')}>
+      <div class="sections">
+        {#each sections as s (s)}
+          <button type="button" class:act={s === section} aria-pressed={s === section} onclick={() => show(s, undefined)}>{say(`rules.section.${s}`)}</button>
+        {/each}
+      </div>
+      <p class="quiet">{say(`rules.about.${section}`)}</p>
+      {#if draft.form && section === 'rounds'}<button type="button" onclick={() => add()}>{say('rules.add.rounds')}</button>{/if}
+      {#if draft.form && (section === 'roles' || section === 'categories')}
+        <button type="button" onclick={() => (naming = true)}>{say(`rules.add.${section}`)}</button>
+      {/if}
+      <ul>
+        {#each rows as r (r.id)}
+          <li>
+            <button type="button" class="tile" aria-pressed={r.id === id} onclick={() => show(section, r.id)}>
+              <strong>{r.title[chosen.language]}</strong>
+              {#if draft.mistakes(r).length}<span class="mark notice">{say('rules.row.wrong')}</span>
+              {:else if draft.edited(r)}<span class="mark quiet">{say('rules.row.edited')}</span>{/if}
+            </button>
+          </li>
+        {/each}
+      </ul>
+      {#if draft.form}<RulesFile {draft} form={draft.form} />{/if}
+    </section>
+    <div class="sheet" bind:this={sheet}>
+      {#if row && draft.form}
+        {#key `${row.section}.${row.id}`}
+          <RuleSheet {client} {registry} {draft} {row} form={draft.form} bind:place close={() => (id = undefined)} />
+        {/key}
+      {:else if draft.form}
+        <p class="quiet none">{say('rules.choose')}</p>
+      {/if}
+    </div>
+  </div>
+  {#if draft.trouble}
+    <p role="alert" class="notice">{reasonOf(draft.trouble)} <button type="button" onclick={() => draft.check()}>{say('signin.retry')}</button></p>
+  {/if}
+  <RulesBar {draft} {visit} />
+</main>
+{#if naming}
+  <RuleName copies={section === 'categories' ? rows.filter((r) => !draft.mistakes(r).length) : undefined} first={id ?? ''} {add} close={() => (naming = false)} />
+{/if}
+
+<style>
+  main {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-height: 0;
+  }
+  .columns {
+    display: grid;
+    flex: 1;
+    grid-template-columns: minmax(280px, 340px) minmax(0, 1fr);
+    grid-template-rows: minmax(0, 1fr);
+    gap: 18px;
+    min-height: 0;
+    padding: 8px 18px 0;
+  }
+  .list,
+  .sheet {
+    position: relative;
+    overflow-y: auto;
+    padding: 4px 4px 24px;
+  }
+  .list {
+    display: grid;
+    gap: 12px;
+    grid-auto-rows: max-content;
+  }
+  .sections {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px;
+  }
+  .sections button {
+    flex: 1 0 auto;
+    padding: 8px 12px;
+  }
+  ul {
+    overflow: hidden;
+    border-radius: 14px;
+    background: var(--raised);
+    box-shadow: var(--lift);
+  }
+  li + li {
+    border-top: 1px solid var(--line);
+  }
+  .tile {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 12px;
+    width: 100%;
+    border-radius: 0;
+    box-shadow: none;
+    text-align: left;
+    overflow-wrap: anywhere;
+  }
+  .tile:focus-visible {
+    outline-offset: -3px;
+  }
+  .tile[aria-pressed='true'] {
+    box-shadow: inset 4px 0 var(--act);
+    background: var(--chosen);
+  }
+  .mark {
+    flex: none;
+    padding: 0 8px;
+    font-size: 0.9em;
+  }
+  .none {
+    padding: 24px 8px;
+    text-align: center;
+  }
+  main > .notice {
+    margin: 8px 18px;
+    white-space: pre-line;
+  }
+  /* A narrow screen shows either the list or the row. */
+  @media (max-width: 800px) {
+    .columns {
+      grid-template-columns: minmax(0, 1fr);
+      padding: 8px 10px 0;
+    }
+    .open .list,
+    main:not(.open) .sheet {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,186 @@
+import type { ConfigLosses, RuleEdit, RuleField, RuleMistake, RuleRow, RulesForm, Submitted } from '../../lib/api';
+import { Problem, type Client } from '../../lib/client';
+import { newID } from '../../lib/ids';
+import { readJSON, tab, writeJSON } from '../../lib/storage';
+
+/** What is not saved yet. It survives a reload. */
+interface Unsaved {
+  /** The YAML that the edits are applied to; empty: not read yet. */
+  base: string;
+  /** The name of the file that base came from. */
+  file?: string;
+  edits: RuleEdit[];
+  /** A station has taken it, but it is not in force yet. */
+  sent?: boolean;
+}
+
+const storeKey = 'hive.rules.unsaved';
+const nothing: Unsaved = { base: '', edits: [] };
+
+type Where = Pick<RuleMistake, 'section' | 'row' | 'field'>;
+const sameRow = (a: Where, b: Where): boolean => a.section === b.section && a.row === b.row;
+const sameField = (a: Where, b: Where): boolean => sameRow(a, b) && (a.field ?? '') === (b.field ?? '');
+const placeOf = (row: RuleRow, field = ''): Pick<RuleEdit, 'section' | 'row' | 'field'> => ({ section: row.section as RuleEdit['section'], row: row.id, field });
+
+/** RulesDraft holds an admin's edits of the rules. The station applies them to the YAML, and judges the result. */
+export class RulesDraft {
+  form = $state.raw<RulesForm>();
+  unsaved = $state.raw<Unsaved>(readJSON(tab, storeKey, nothing));
+  /** Why the form could not be brought up to date. */
+  trouble = $state.raw<unknown>();
+  /** The version that the last save has put in force. */
+  saved = $state<number>();
+  #asked = 0;
+
+  constructor(private readonly client: Pick<Client, 'change' | 'record'>) {}
+
+  get changed(): boolean {
+    return this.unsaved.edits.length > 0 || this.unsaved.file !== undefined;
+  }
+
+  /** Other rules have come into force since the edits began. */
+  get stale(): boolean {
+    return this.form !== undefined && this.form.version !== this.form.in_force;
+  }
+
+  /** What stands in a field: as it was typed, even if the station has refused it. */
+  value(row: RuleRow, field: RuleField): string {
+    return this.unsaved.edits.filter((e) => sameField(e, placeOf(row, field.id))).pop()?.value ?? field.value;
+  }
+
+  edited(row: RuleRow): boolean {
+    return this.unsaved.edits.some((e) => sameRow(e, placeOf(row)));
+  }
+
+  /** The mistakes of a row, or only those of one field; '' gives those of no field. */
+  mistakes(row: RuleRow, field?: string): RuleMistake[] {
+    return (this.form?.mistakes ?? []).filter((m) => (field === undefined ? sameRow : sameField)(m, placeOf(row, field)));
+  }
+
+  /** Keeps what is typed; check sends it. */
+  set(row: RuleRow, field: RuleField, value: string): void {
+    const replaced = [field.id, value ? field.excludes : undefined];
+    this.#edit({ do: 'set', ...placeOf(row, field.id), value }, (e) => e.do === 'set' && replaced.includes(e.field));
+  }
+
+  /** Adds a row, and returns its id. */
+  async add(section: RuleEdit['section'], name = '', from = ''): Promise<string> {
+    const row = `own_${newID().replace(/-/g, '').slice(-8)}`;
+    this.#edit({ do: 'add', section, row, value: name, from }, () => false);
+    await this.check();
+    return row;
+  }
+
+  remove(row: RuleRow): Promise<boolean> {
+    this.#edit({ do: 'remove', ...placeOf(row) }, (e) => e.do === 'set');
+    return this.check();
+  }
+
+  /** Appends an edit, and drops the earlier ones of its row that it replaces. Those that a copy was made with stay. */
+  #edit(edit: RuleEdit, replaces: (e: RuleEdit) => boolean): void {
+    const { edits } = this.unsaved;
+    const copied = edits.map((e) => e.from).lastIndexOf(edit.row);
+    this.#keep({ ...this.unsaved, sent: false, edits: [...edits.filter((e, k) => k < copied || !sameRow(e, edit) || !replaces(e)), edit] });
+  }
+
+  /** The edits that a mistake is about: those of its field, or all of a row that is not there. */
+  causes(m: RuleMistake): RuleEdit[] {
+    const there = this.form?.rows.some((r) => sameRow(placeOf(r), m));
+    return this.unsaved.edits.filter((e) => (there ? e.do === 'set' && sameField(e, m) : sameRow(e, m)));
+  }
+
+  takeBack(m: RuleMistake): Promise<boolean> {
+    const causes = this.causes(m);
+    return this.#begin({ ...this.unsaved, edits: this.unsaved.edits.filter((e) => !causes.includes(e)) });
+  }
+
+  undo(): Promise<boolean> {
+    return this.#begin({ ...this.unsaved, sent: false, edits: this.unsaved.edits.slice(0, -1) });
+  }
+
+  discard(): Promise<boolean> {
+    return this.#begin(nothing);
+  }
+
+  /** Makes the same edits in the rules that are in force now. */
+  redo(): Promise<boolean> {
+    return this.#begin({ base: '', edits: this.unsaved.edits });
+  }
+
+  /** Begins again from a file. It throws if the station cannot read the file, and then nothing changes. */
+  async open(file: string, text: string): Promise<void> {
+    await this.#ask({ text });
+    await this.#begin({ base: text, file, edits: [] });
+  }
+
+  #begin(unsaved: Unsaved): Promise<boolean> {
+    this.#keep(unsaved);
+    return this.check();
+  }
+
+  #keep(unsaved: Unsaved): void {
+    this.#asked++; // an answer that is on its way lacks this
+    [this.unsaved, this.saved] = [unsaved, undefined];
+    writeJSON(tab, storeKey, unsaved);
+  }
+
+  /** Asks for the form with all edits. It returns whether the form has them now. */
+  async check(): Promise<boolean> {
+    const mine = ++this.#asked;
+    const { base, sent } = this.unsaved;
+    try {
+      // Edits need a text of a known version: otherwise they would silently be made in somebody else's newer rules.
+      const first = base ? undefined : await this.#ask({});
+      const text = first?.text ?? base;
+      // A row that is there already was added by an earlier save of these edits.
+      const edits = this.unsaved.edits.filter((e) => e.do !== 'add' || !first?.rows.some((r) => sameRow(placeOf(r), e)));
+      const form = first && !edits.length ? first : await this.#ask({ text, edits });
+      if (mine !== this.#asked) return false;
+      if (form.version !== form.in_force && (!this.changed || (sent && !form.differences.length))) {
+        await this.discard();
+        this.saved = sent ? form.in_force : undefined;
+        return false;
+      }
+      if (!base) this.#keep({ ...this.unsaved, base: text, edits });
+      [this.form, this.trouble] = [form, undefined];
+      return true;
+    } catch (e) {
+      if (mine === this.#asked) this.trouble = e;
+      return false;
+    }
+  }
+
+  #ask(body: { text?: string; edits?: RuleEdit[] }): Promise<RulesForm> {
+    return this.client.change<RulesForm>('/v1/rules/form', body);
+  }
+
+  /** Asks what a text would take away. */
+  losses(text: string): Promise<ConfigLosses> {
+    return this.#unlessStale(this.client.change<ConfigLosses>('/v1/rules/check', { text }));
+  }
+
+  /** Sends a text. A second try with the same id makes no second change. */
+  async save(id: string, text: string, confirm = ''): Promise<void> {
+    await this.#unlessStale(this.client.record<Submitted>('/v1/rules', { id, text, confirm }));
+    await this.#begin({ ...this.unsaved, sent: true });
+  }
+
+  async #unlessStale<T>(answer: Promise<T>): Promise<T> {
+    try {
+      return await answer;
+    } catch (e) {
+      if (e instanceof Problem && e.body.code === 'stale') await this.check();
+      throw e;
+    }
+  }
+}
+
+/** Decodes a file of rules; undefined: it is neither UTF-8 nor UTF-16, and reading it would garble its Chinese. */
+export function textOf(bytes: Uint8Array): string | undefined {
+  const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8';
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+  } catch {
+    return undefined;
+  }
+}
