@@ -65,10 +65,13 @@ var limitSources = map[string]string{
 	"a base map":              "alerts MaxMap",
 	"GeoJSON for a base map":  "node/basemap MaxSource",
 
-	"a zip or PBF file of map data": "node/internal/geofile MaxUnpacked maxZipped",
-	"OpenStreetMap":                 "node/internal/geofile MaxNodes maxOSMText",
-	"a KML document":                "node/internal/geofile maxKML",
-	"the preview of a base map":     "node/internal/maps previewTime",
+	"a zip or PBF file of map data":               "node/internal/geofile MaxUnpacked maxZipped",
+	"OpenStreetMap":                               "node/internal/geofile MaxNodes maxOSMText",
+	"a KML document":                              "node/internal/geofile maxKML",
+	"the preview of a base map":                   "node/internal/maps previewTime",
+	"unsaved edits in the form of the rules":      "node/internal/rulesform MaxEdits",
+	"rings of a category, in the form":            "node/internal/rulesform maxRings",
+	"the name of a category or role, in the form": "node/internal/rulesform maxName",
 
 	"a phrase for loudspeakers":    "node/internal/phrases maxSeconds",
 	"recorded phrases of a county": "node/internal/phrases maxRecordings",

@@ -103,7 +103,7 @@ func (c rulesSetCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
-	return c.setConfigPart(ctx, to, c.lossFlags, "/v1/rules", text, "the rules of "+c.File)
+	return c.setConfigPart(ctx, to, c.lossFlags, "/v1/rules", text, say("%s 中的规则", "the rules of %s", c.File))
 }
 
 func readRules(file string) (*alerts.Rules, string, error) {
@@ -169,7 +169,8 @@ func postConfigPart(ctx context.Context, to console, at *remote, f lossFlags, pa
 // explainStale adds who was first to the refusal of a text that was made from an older version.
 func explainStale(err error) error {
 	if p := (*api.Problem)(nil); errors.As(err, &p) && p.Code == string(alerts.Stale) && p.Lost != nil {
-		return fmt.Errorf("%w (%s set it at %s)", err, p.Lost.By, time.Time(p.Lost.At).In(alerts.ChinaTime).Format(time.DateTime))
+		return alerts.Mistakef("没有保存：%[3]s 已有人保存了更新的版本。请在现行版本上重新修改", "%[1]v (%[2]s set it at %[3]s)",
+			err, p.Lost.By, time.Time(p.Lost.At).In(alerts.ChinaTime).Format(time.DateTime))
 	}
 	return err
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/google/uuid"
 
@@ -34,7 +35,12 @@ func (rulesChangeCmd) Help() string {
 func (c rulesChangeCmd) Run(ctx context.Context, to console) error {
 	asking, cancel := context.WithTimeout(ctx, recordTimeout+statusWait)
 	defer cancel()
-	at, err := c.signInForChange(asking, to)
+	listing := c.Row == "" || len(c.Values) == 0 && c.Add == "" && !c.Remove
+	signIn := func(ctx context.Context) (*remote, error) { return c.signInForChange(ctx, to) }
+	if listing || c.DryRun {
+		signIn = c.signIn
+	}
+	at, err := signIn(asking)
 	if err != nil {
 		return err
 	}
@@ -42,9 +48,16 @@ func (c rulesChangeCmd) Run(ctx context.Context, to console) error {
 	if err := at.post(asking, "/v1/rules/form", api.RulesFormRequest{}, &form); err != nil {
 		return err
 	}
-	if c.Row == "" || len(c.Values) == 0 && c.Add == "" && !c.Remove {
+	if listing {
 		return printRuleRows(to, form, c.Row)
 	}
+	return c.change(ctx, to, at, form)
+}
+
+// change makes the edits in the rules of form, prints the differences, and saves them.
+func (c rulesChangeCmd) change(ctx context.Context, to console, at *remote, form api.RulesForm) error {
+	asking, cancel := context.WithTimeout(ctx, recordTimeout+statusWait)
+	defer cancel()
 	edits, err := c.edits(form)
 	if err != nil {
 		return err
@@ -70,7 +83,22 @@ func (c rulesChangeCmd) Run(ctx context.Context, to console) error {
 	if c.DryRun {
 		return c.printConfigLosses(ctx, to, "/v1/rules", edited.Text)
 	}
-	return postConfigPart(ctx, to, at, c.lossFlags, "/v1/rules", edited.Text, say("新规则", "the new rules"))
+	if err := postConfigPart(ctx, to, at, c.lossFlags, "/v1/rules", edited.Text, say("新规则", "the new rules")); err != nil {
+		return err
+	}
+	awaitRulesAfter(ctx, at, edited.Version)
+	return nil
+}
+
+// awaitRulesAfter waits a little until the station serves newer rules than this version. It applies them a moment after they are
+// recorded, and a script's next change would be refused as stale if it began with the old ones.
+func awaitRulesAfter(ctx context.Context, at *remote, version uint64) {
+	ctx, cancel := context.WithTimeout(ctx, statusWait)
+	defer cancel()
+	var served api.ConfigView
+	for at.get(ctx, "/v1/rules/text", &served) == nil && served.Version <= version {
+		time.Sleep(100 * time.Millisecond)
+	}
 }
 
 func (c rulesChangeCmd) edits(form api.RulesForm) (out []api.RuleEdit, err error) {
@@ -108,7 +136,9 @@ func ruleRow(rows []api.RuleRow, typed string) (api.RuleRow, error) {
 	found := slices.DeleteFunc(slices.Clone(rows), func(r api.RuleRow) bool {
 		return r.ID != typed && r.Section+"."+r.ID != typed && !isNamed(r.Title, typed)
 	})
-	if len(found) != 1 {
+	if len(found) == 0 {
+		return api.RuleRow{}, alerts.Mistakef("规则中没有“%s”：运行 hive rules change 可查看各项", "the rules have no %q: 'hive rules change' lists what they have", typed)
+	} else if len(found) > 1 {
 		return api.RuleRow{}, alerts.Mistakef("规则中有 %d 项叫“%s”：运行 hive rules change 查看各项，用第一列的写法",
 			"%d rows of the rules are called %q: 'hive rules change' lists them; give the first column", len(found), typed)
 	}

@@ -183,17 +183,18 @@ func (x *comparison) result() []Loss {
 			Do:   alerts.Textf("请调度员在更改后查看这些事件", "ask a dispatcher to look at them after the change"),
 		})
 	}
-	var unseen []string
+	var unseen, townships []string
 	for _, c := range x.Cells {
 		if !c.Followed {
-			unseen = append(unseen, string(c.ID))
+			unseen, townships = append(unseen, string(c.ID)), append(townships, c.Townships...)
 		}
 	}
 	if len(unseen) > 0 && (x.removals || len(x.list) > 0) {
 		x.add(Loss{
 			Kind: "unchecked",
-			What: alerts.Textf("本站没有片区 %s 的事件，未能核对", "this station does not hold the incidents of the cells %s, so they were not checked", strings.Join(unseen, ", ")),
-			Do:   alerts.Textf("请在县指挥中心的站点更改", "make the change at the county centre's station"),
+			What: alerts.Textf("本站不保存%[2]s的事件，未能核对", "this station does not hold the incidents of the cells %[1]s, so they were not checked",
+				strings.Join(unseen, ", "), cmp.Or(strings.Join(townships, "、"), "其他片区")),
+			Do: alerts.Textf("请在县指挥中心的站点更改", "make the change at the county centre's station"),
 		})
 	}
 	return x.list

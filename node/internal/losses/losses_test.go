@@ -10,6 +10,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"hivemesh/alerts"
+	"hivemesh/configs"
+	"hivemesh/node/textfile"
 )
 
 var today = time.Date(2026, 3, 1, 8, 0, 0, 0, time.UTC)
@@ -137,6 +139,10 @@ func TestRulesSayWhatTheyTakeAway(t *testing.T) {
 		}, nil},
 		{"a department", func(r *alerts.Rules) { delete(r.Roles, "power") }, []string{"role power @lineman #1"}},
 		{"a department counts as something else", func(r *alerts.Rules) { r.Roles["power"] = alerts.RoleRow{As: alerts.Volunteer} }, []string{"role power @lineman #1"}},
+		{"a department removed and added again", func(r *alerts.Rules) {
+			r.Roles["own_1"] = r.Roles["power"]
+			delete(r.Roles, "power")
+		}, []string{"role power @lineman #1"}},
 		{"a skill", func(r *alerts.Rules) { delete(r.Skills, "dog") }, []string{"skill dog @worker"}},
 		{"a category", func(r *alerts.Rules) { delete(r.Categories, "lamp") }, []string{"category lamp #1"}},
 		{"a choice", func(r *alerts.Rules) { r.Categories["dispute"].Asks[0].Choices[0].ID = "field" }, []string{"question dispute.about #2"}},
@@ -155,8 +161,26 @@ func TestRulesSayWhatTheyTakeAway(t *testing.T) {
 	} {
 		next := testRules()
 		c.edit(next)
-		if diff := cmp.Diff(c.want, summary(t, OfRules(testCounty(), next))); diff != "" {
+		got := OfRules(testCounty(), next)
+		if diff := cmp.Diff(c.want, summary(t, got)); diff != "" {
 			t.Errorf("%s: (-want +got)\n%s", c.name, diff)
+		}
+		for _, l := range got {
+			if strings.ContainsAny(l.What.Zh+l.Do.Zh, "abcdefghijklmnopqrstuvwxyz") {
+				t.Errorf("%s: the clerk reads an id or a word of the YAML: %s %s", c.name, l.What.Zh, l.Do.Zh)
+			}
+		}
+	}
+}
+
+func TestEveryActionOfTheShippedRulesHasAChineseName(t *testing.T) {
+	var shipped alerts.Rules
+	if err := textfile.YAML(configs.Rules, &shipped); err != nil {
+		t.Fatal(err)
+	}
+	for _, k := range shipped.PersonKinds() {
+		if actionNames[k] == "" {
+			t.Errorf("%s has no name", k)
 		}
 	}
 }

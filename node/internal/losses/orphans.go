@@ -1,6 +1,7 @@
 package losses
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -103,10 +104,10 @@ func (x *comparison) actions() {
 		if !before.can(k, nil) || after.can(k, nil) {
 			continue
 		}
-		what := alerts.Textf("名册中将没有人具备 moves.%s 所需的角色", "nobody in the register will have a role that moves.%s asks for", k)
+		what := alerts.Textf("名册中将没有人有权%[2]s", "nobody in the register will have a role that moves.%[1]s asks for", k, cmp.Or(actionNames[k], "做某一项操作"))
 		if k == alerts.KindRulesSet || k == alerts.KindConfigPart {
-			what = alerts.Textf("%s：没有人能再修改规则", "%s: nobody could change the rules again", what)
+			what = alerts.Textf("%s：这次保存后就再也改不回来", "%s: nobody could change the rules again", what)
 		}
-		x.add(Loss{Kind: "action", ID: string(k), What: what, Do: alerts.Textf("在它的 by 中保留一个有人担任的角色", "keep a role that somebody has under its by")})
+		x.add(Loss{Kind: "action", ID: string(k), What: what, Do: alerts.Textf("让这项操作至少保留一个有人担任的角色，或先把所需的角色给一个人", "keep a role that somebody has under its by")})
 	}
 }

@@ -29,7 +29,9 @@ func OfRules(c County, next *alerts.Rules) []Loss {
 func remedy[K ~string, V any](id K, old, next map[K]V, name func(V) alerts.Text, other alerts.Text) alerts.Text {
 	for _, k := range slices.Sorted(maps.Keys(next)) {
 		if _, known := old[k]; !known && name(next[k]).Zh == name(old[id]).Zh {
-			return keepID(string(id), string(k))
+			do := keepID(string(id), string(k))
+			do.Zh = "新增的一项虽然与它同名，却不能代替它：请保留原来的那一项（规则文件中的编号不要改），在它上面修改"
+			return do
 		}
 	}
 	return other
@@ -44,9 +46,10 @@ func (x *comparison) roles() {
 		}
 		l := Loss{Kind: "role", ID: string(id), People: x.holders(func(g alerts.Grant) bool { return g.Role == id })}
 		if stays {
-			l.What = alerts.Textf("角色 %s（%s）不再算作 %s，改为 %s", "the role %s (%s) no longer counts as %s, but as %s", old.Name, id, old.As, now.As)
+			l.What = alerts.Textf("角色“%[1]s”的权限不再等同于%[5]s，改为等同于%[6]s", "the role %[1]s (%[2]s) no longer counts as %[3]s, but as %[4]s",
+				old.Name, id, old.As, now.As, x.Rules.RoleName(old.As), x.rules.RoleName(now.As))
 		} else {
-			l.What = alerts.Textf("角色 %s（%s）被删除；没有其他角色的人将无法登录", "the role %s (%s) disappears; whoever has no other role cannot sign in", old.Name, id)
+			l.What = alerts.Textf("角色“%[1]s”被删除；没有其他角色的人将无法登录", "the role %s (%s) disappears; whoever has no other role cannot sign in", old.Name, id)
 		}
 		l.Do = remedy(id, x.Rules.Roles, x.rules.Roles, func(r alerts.RoleRow) alerts.Text { return r.Name },
 			alerts.Textf("先给这些人别的角色，并把转给该部门的事件另行转办", "first give these people another role, and refer its incidents to another department"))
@@ -72,7 +75,7 @@ func (x *comparison) skills() {
 		}
 		x.addIfFelt(Loss{
 			Kind: "skill", ID: id, People: x.people(func(p Person) bool { return slices.Contains(p.Skills, id) }),
-			What: alerts.Textf("技能 %s（%s）被删除；不能再按它呼叫人员", "the skill %s (%s) disappears; nobody can be called by it", x.Rules.Skills[id], id),
+			What: alerts.Textf("技能“%[1]s”被删除；不能再按它呼叫人员", "the skill %s (%s) disappears; nobody can be called by it", x.Rules.Skills[id], id),
 			Do: remedy(id, x.Rules.Skills, x.rules.Skills, func(name alerts.Text) alerts.Text { return name },
 				alerts.Textf("保留该技能，或先从这些人名下去掉", "keep the skill, or first take it from these people")),
 		})
@@ -89,14 +92,14 @@ func (x *comparison) category(id string) {
 		return remedy(id, x.Rules.Categories, x.rules.Categories, func(c alerts.Category) alerts.Text { return c.Name }, other)
 	}
 	if old.Sealed && !now.Sealed {
-		x.seal(id, stays, do(alerts.Textf("保留该类别及其 sealed: true", "keep the category, with sealed: true")))
+		x.seal(id, stays, do(alerts.Textf("保留该类别，并让它继续保密", "keep the category, with sealed: true")))
 	}
 	if !old.Sealed && now.Sealed {
 		x.removals = true
 		of := func(i *alerts.Incident) bool { return i.Raised.Category == id }
 		x.addIfFelt(Loss{
 			Kind: "seal", ID: id, Incidents: x.incidents(func(i *alerts.Incident) bool { return of(i) || slices.ContainsFunc(i.MergedIncidents, of) }),
-			What: alerts.Textf("类别 %s（%s）改为保密：它已上报的事件也将永久保密，村里和部门不能再办理",
+			What: alerts.Textf("类别“%[1]s”改为保密：它已上报的事件也将永久保密，村里和部门不能再办理",
 				"the category %s (%s) becomes sealed: so do its incidents, for good, and villages and departments can no longer work on them", old.Name, id),
 			Do: alerts.Textf("等这些事件办完再改，或为今后的上报另设一个保密类别", "wait until these incidents are finished, or add a sealed category for new reports"),
 		})
@@ -110,7 +113,7 @@ func (x *comparison) category(id string) {
 	x.removals = true
 	x.addIfFelt(Loss{
 		Kind: "category", ID: id, Incidents: x.incidents(func(i *alerts.Incident) bool { return i.Raised.Category == id }),
-		What: alerts.Textf("类别 %s（%s）被删除；屏幕不再为它的事件列出问题、步骤和结果，只能由调度台派人办结",
+		What: alerts.Textf("类别“%[1]s”被删除；屏幕不再为它的事件列出问题、步骤和结果，只能由调度台派人办结",
 			"the category %s (%s) disappears; screens no longer offer its questions, steps and outcomes, and a desk has to finish its incidents", old.Name, id),
 		Do: do(alerts.Textf("等这些事件办完再删除", "keep the category until these incidents are finished")),
 	})
@@ -119,9 +122,9 @@ func (x *comparison) category(id string) {
 // seal adds that a category is no longer sealed.
 func (x *comparison) seal(id string, stays bool, do alerts.Text) {
 	name := x.Rules.Categories[id].Name
-	what := alerts.Textf("类别 %s（%s）不再保密：今后的上报管理员可以看到，文字也可能存到村里的站点", "the category %s (%s) is no longer sealed: admins will read new reports, and village stations may hold their words", name, id)
+	what := alerts.Textf("类别“%[1]s”不再保密：今后的上报管理员可以看到，文字也可能存到村里的站点", "the category %s (%s) is no longer sealed: admins will read new reports, and village stations may hold their words", name, id)
 	if !stays {
-		what = alerts.Textf("保密类别 %s（%s）被删除", "the sealed category %s (%s) disappears", name, id)
+		what = alerts.Textf("保密类别“%[1]s”被删除", "the sealed category %s (%s) disappears", name, id)
 	}
 	var older []string
 	for _, s := range x.Stations {
@@ -149,8 +152,8 @@ func (x *comparison) question(category string, old alerts.Question, asks []alert
 		x.removals = true
 		x.addIfFelt(Loss{
 			Kind: "question", ID: id,
-			What: alerts.Textf("%s的问题“%s”（%s）或它的选项被删除；已有的回答不再有名称", "%s: the question “%s” (%s) or a choice of it disappears; answers already given lose their name", name, old.Name, id),
-			Do:   alerts.Textf("等这些事件办完再删除；只改措辞时请保留编号", "keep it until these incidents are finished; to reword it, keep its id"),
+			What: alerts.Textf("类别“%[1]s”的问题“%[2]s”或它的选项被删除；已有的回答不再有名称", "%s: the question “%s” (%s) or a choice of it disappears; answers already given lose their name", name, old.Name, id),
+			Do:   alerts.Textf("等这些事件办完再删除；只改措辞时，规则文件中的编号不要改", "keep it until these incidents are finished; to reword it, keep its id"),
 			Incidents: x.incidents(func(i *alerts.Incident) bool {
 				answer := i.GuidedAnswers[old.ID]
 				return i.Raised.Category == category && answer != "" && gone(answer)
@@ -161,10 +164,21 @@ func (x *comparison) question(category string, old alerts.Question, asks []alert
 	if len(told) > 0 && len(x.rules.Categories[category].Village) > 0 {
 		x.add(Loss{
 			Kind: "seal", ID: id,
-			What: alerts.Textf("%s：对“%s”（%s）回答 %s 后，不再对村里保密", "%s: answering “%s” (%s) with %s no longer keeps an incident from its village", name, old.Name, id, strings.Join(told, ", ")),
-			Do:   alerts.Textf("保留该问题，并把这些选项留在 post 中", "keep the question, with these choices under post"),
+			What: alerts.Textf("类别“%[1]s”：对“%[2]s”回答%[5]s的事件，不再对村里保密", "%[1]s: answering “%[2]s” (%[3]s) with %[4]s no longer keeps an incident from its village",
+				name, old.Name, id, strings.Join(told, ", "), choiceNames(old, told)),
+			Do: alerts.Textf("保留该问题，并让这些回答仍然对村里保密", "keep the question, with these choices under post"),
 		})
 	}
+}
+
+// choiceNames returns the Chinese names of these choices of q.
+func choiceNames(q alerts.Question, ids []string) (names string) {
+	for _, c := range q.Choices {
+		if slices.Contains(ids, c.ID) {
+			names += "“" + c.Name.Zh + "”"
+		}
+	}
+	return names
 }
 
 func offers(q alerts.Question, answer string) bool {
@@ -191,14 +205,14 @@ func (x *comparison) texts() {
 		x.add(Loss{
 			Kind: "texts", ID: strings.Join(wider, ","),
 			What: alerts.Textf("这些类别的文字将存到更多站点：%s", "more stations will hold what people write of: %s", x.categoryNames(wider)),
-			Do:   alerts.Textf("保留原来的 texts；hive rules explain 列出谁存什么", "leave texts as it was; hive rules explain shows who holds what"),
+			Do:   alerts.Textf("不要改动规则文件中“文字保存在哪些站点”的设置", "leave texts as it was; hive rules explain shows who holds what"),
 		})
 	}
 	if len(sooner) > 0 {
 		x.add(Loss{
 			Kind: "keep", ID: strings.Join(sooner, ","),
 			What: alerts.Textf("这些类别已归档事件的文字和照片将提前删除，无法恢复：%s", "words and photos of archived incidents will be deleted sooner, for good, of: %s", x.categoryNames(sooner)),
-			Do:   alerts.Textf("保留这些类别原来的 keep", "leave these categories their keep"),
+			Do:   alerts.Textf("不要缩短这些类别的保存年限", "leave these categories their keep"),
 		})
 	}
 }

@@ -160,10 +160,15 @@ func (x *comparison) rounds() {
 	for _, round := range x.rules.Rounds {
 		ran := slices.ContainsFunc(x.Rules.Rounds, func(old alerts.Round) bool { return old.ID == round.ID && placed(x.Territory, old.Grid) })
 		if ran && !placed(x.territory, round.Grid) {
+			grid := "它要去的网格"
+			if a := x.Territory.Area(round.Grid); a != nil {
+				grid = "网格“" + a.Name + "”"
+			}
 			x.add(Loss{
 				Kind: "round", ID: round.ID,
-				What: alerts.Textf("巡查 %s 不再发起：辖区中没有网格 %s", "the round %s is no longer raised: the territory has no grid %s", round.ID, round.Grid),
-				Do:   alerts.Textf("保留该网格，或在“规则”里让这项巡查改用别的网格", "keep the grid, or name another one under rounds in the rules"),
+				What: alerts.Textf("定期任务“%[3]s”不再发起：辖区中没有%[4]s", "the round %[1]s is no longer raised: the territory has no grid %[2]s",
+					round.ID, round.Grid, x.rules.Categories[round.Category].Name, grid),
+				Do: alerts.Textf("保留该网格，或在“规则”里让这项任务改用别的网格", "keep the grid, or name another one under rounds in the rules"),
 			})
 		}
 	}

@@ -178,24 +178,15 @@ var (
 		coded("mon", "周一", "Monday"), coded("tue", "周二", "Tuesday"), coded("wed", "周三", "Wednesday"), coded("thu", "周四", "Thursday"),
 		coded("fri", "周五", "Friday"), coded("sat", "周六", "Saturday"), coded("sun", "周日", "Sunday"),
 	}
-	shippedRoles = []alerts.Coded{
-		coded("reporter", "群众", "Public"), coded("informant", "信息员", "Informant"), coded("grid_worker", "网格员", "Grid worker"),
-		coded("grid_leader", "网格长", "Grid leader"), coded("volunteer", "志愿者", "Volunteer"), coded("guard", "物业保安", "Guard"),
-		coded("enterprise_manager", "企业负责人", "Enterprise manager"), coded("village_cadre", "村干部", "Village cadre"),
-		coded("mediator", "人民调解员", "Mediator"), coded("auxiliary_police", "辅警", "Auxiliary police"), coded("officer", "民警", "Officer"),
-		coded("dispatcher", "调度员", "Dispatcher"), coded("township_centre", "乡镇中心", "Township centre"),
-		coded("county_centre", "县指挥中心", "County centre"), coded("department_desk", "归口部门", "Department desk"),
-		coded("follow_up_caller", "回访员", "Follow-up caller"), coded("auditor", "督察", "Auditor"), coded("admin", "管理员", "Admin"),
-		coded("kiosk", "站点屏", "Kiosk"),
-	}
+	shippedRoles = allRoles(&alerts.Rules{})
 )
 
-func allRoles(r *alerts.Rules) []alerts.Coded {
-	all := slices.Clone(shippedRoles)
-	for _, id := range slices.Sorted(maps.Keys(r.Roles)) {
-		all = append(all, alerts.Coded{ID: string(id), Name: r.Roles[id].Name})
+// allRoles returns the roles of people, and that of a kiosk, which an alarm can wake too.
+func allRoles(r *alerts.Rules) (out []alerts.Coded) {
+	for _, role := range r.KnownRoles() {
+		out = append(out, alerts.Coded{ID: string(role), Name: r.RoleName(role)})
 	}
-	return all
+	return append(out, coded(string(alerts.KioskRole), "站点屏", "Kiosk"))
 }
 
 // names returns all that each kind of choice can name.

@@ -146,14 +146,6 @@ func TestChangesOutsideTheFormAreNamed(t *testing.T) {
 	}
 }
 
-func TestTheFormNamesEveryShippedRole(t *testing.T) {
-	for _, role := range new(alerts.Rules).KnownRoles() {
-		if _, named := nameIn(shippedRoles, string(role)); !named {
-			t.Errorf("%s has no name", role)
-		}
-	}
-}
-
 func TestWhoWouldHearAFire(t *testing.T) {
 	here, next := alerts.Point{Lon: 116.5, Lat: 39.3}, alerts.Point{Lon: 116.5, Lat: 39.312} // 1.3 km apart
 	lives := func(at alerts.Point, bell bool, roles ...alerts.Role) alerts.Candidate {

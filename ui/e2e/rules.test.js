@@ -1,0 +1,138 @@
+// A clerk changes the rules by form: she sees who would hear a fire, loses nothing that she typed, and undoes nobody's change.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { allButColours, inEnglish, violations } from './axe.js';
+import { device, open } from './chromium.js';
+import { password } from './enrol.js';
+import { OwnCounty } from './own.js';
+import { shot } from './seats.js';
+
+const desk = { width: 1280, height: 800 };
+const phone = { width: 390, height: 844 };
+const long = { timeout: 300_000 };
+const strangers = [];
+const failures = [];
+
+let county;
+let browser;
+let office;
+let page;
+
+const button = (name) => page.getByRole('button', { name, exact: typeof name === 'string' });
+const firstRing = () => page.getByRole('textbox', { name: '第 1 圈', exact: true });
+const dialog = () => page.getByRole('dialog', { name: '核对这些修改' });
+const inForce = async () => (await office.get('/v1/rules/text')).text;
+
+/** Another admin saves some edits. */
+async function meanwhile(...edits) {
+  const { text } = await office.post('/v1/rules/form', { edits });
+  await office.post('/v1/rules', { id: crypto.randomUUID(), text });
+}
+
+before(async () => {
+  county = await OwnCounty.start(['hancun-post']);
+  office = await county.as();
+  await meanwhile({ do: 'add', section: 'roles', row: 'own_gas', value: '燃气公司' });
+  for (const [name, role] of [['王秀兰', 'volunteer'], ['赵大勇', 'grid_worker'], ['孙立', 'own_gas']]) {
+    await office.post('/v1/people', { name, home: 'hancun-post', grants: [{ role }] });
+  }
+  browser = await open(county.home);
+  page = await device(browser, { viewport: desk }, strangers);
+  page.on('pageerror', (e) => failures.push(String(e)));
+  await page.goto(county.at('hancun-post', '/admin'));
+  await page.getByLabel(/^登录名/).fill('yu');
+  await page.getByLabel(/^密码/).fill(password);
+  await page.getByLabel(/^密码/).press('Enter');
+  await button('规则').click();
+});
+
+after(async () => {
+  await browser?.close();
+  await county?.stop();
+});
+
+test('a wrong ring is named at its field, and who would hear a fire is shown before saving', long, async () => {
+  await button('火情').click();
+  await shot(page, 'rules-category');
+  await firstRing().fill('5');
+  await firstRing().blur();
+  await page.getByRole('alert').filter({ hasText: '第二圈必须比第一圈大' }).waitFor();
+  await shot(page, 'rules-mistake');
+  await firstRing().fill('1.5');
+  await page.getByRole('group', { name: '叫醒谁' }).getByLabel('志愿者').uncheck();
+  await page.getByLabel('选一个村庄或站点').selectOption({ label: '韩村镇派出所' });
+  const [now, then] = ['现行规则', '修改后'].map((name) => page.getByRole('group', { name }));
+  await then.getByText('第一圈 1500 米').waitFor();
+  await then.getByText('会叫 1 人，但现在没有人能听到').first().waitFor();
+  await now.getByText('会叫 2 人，但现在没有人能听到').first().waitFor();
+  await then.scrollIntoViewIfNeeded();
+  await shot(page, 'rules-hearing');
+  assert.deepEqual(await violations(page), []);
+});
+
+test('what is typed survives another tab and a reload', long, async () => {
+  await page.getByLabel('需要人数').fill('7');
+  await page.reload();
+  await button('人员').click();
+  await button('规则').click();
+  await button(/^火情\s*已改/).click();
+  assert.deepEqual([await page.getByLabel('需要人数').inputValue(), await firstRing().inputValue()], ['7', '1.5']);
+});
+
+test('a form that another admin has overtaken is refused, and redone with both changes', long, async () => {
+  await button('核对并保存').click();
+  await dialog().getByText('火情：第一圈 1 公里 → 1500 米').waitFor();
+  await button('保存并生效').waitFor();
+  await meanwhile({ do: 'set', section: 'retention', row: 'retention', field: 'keep', value: '17' });
+  await button('保存并生效').click();
+  await page.getByText('您的修改不能直接保存').waitFor();
+  await shot(page, 'rules-stale');
+  assert.doesNotMatch(await inForce(), /rings: \[1500,/);
+
+  await button('在新版上重做我的修改').click();
+  await button('核对并保存').click();
+  await dialog().getByText('火情：不再叫醒 志愿者').waitFor();
+  await button('保存并生效').click();
+  await page.getByText(/^已生效：现在是第/).waitFor();
+  for (const change of [/rings: \[1500,/, /^keep: 17/m]) assert.match(await inForce(), change);
+});
+
+test('on a phone, removing a department first says who loses it', long, async () => {
+  await page.setViewportSize(phone);
+  await firstRing().scrollIntoViewIfNeeded();
+  await shot(page, 'rules-category');
+  await button('返回').click();
+  await button('部门和角色').click();
+  await shot(page, 'rules-list');
+  await button('燃气公司').click();
+  await button('删除这一项').click();
+  await button('核对并保存').click();
+  await dialog().getByText('孙立').waitFor();
+  await shot(page, 'rules-losses');
+  assert.doesNotMatch(await dialog().innerText(), /[a-z]/, 'no id and no English');
+  assert.deepEqual(await violations(page), []);
+  await button('知道影响，仍然保存').click();
+  await page.getByText(/^已生效：现在是第/).waitFor();
+  assert.doesNotMatch(await inForce(), /燃气公司/);
+});
+
+test('a new round is saved once it has a place and a task', long, async () => {
+  await page.setViewportSize(desk);
+  await button('定期任务').click();
+  await button('新增定期任务').click();
+  await page.getByText('有 2 处错误').waitFor();
+  await shot(page, 'rules-round');
+  await page.getByLabel('地点', { exact: true }).selectOption({ index: 1 });
+  await page.getByLabel('周四').check();
+  await page.getByLabel('任务内容', { exact: true }).fill('查看消防通道');
+  await button('核对并保存').click();
+  await button('保存并生效').click();
+  await page.getByText(/^已生效：现在是第/).waitFor();
+  assert.match(await inForce(), /查看消防通道/);
+  await inEnglish(page);
+  assert.deepEqual(await violations(page, allButColours), [], 'in English');
+});
+
+test('no page failed or sent a request to another host', () => {
+  assert.deepEqual({ failures, strangers }, { failures: [], strangers: [] });
+});
