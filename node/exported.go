@@ -4,6 +4,7 @@ import (
 	"go.uber.org/zap/zapcore"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/history"
 	"hivemesh/node/internal/archive"
 	"hivemesh/node/internal/certs"
@@ -11,6 +12,7 @@ import (
 	"hivemesh/node/internal/lists"
 	"hivemesh/node/internal/notify"
 	"hivemesh/node/internal/submit"
+	"hivemesh/node/internal/territoryfile"
 	"hivemesh/node/sheet"
 )
 
@@ -91,6 +93,21 @@ func ParseRules(text string) (*alerts.Rules, error) { return config.ParseRules([
 
 // CheckRulesText refuses a text of valid rules that no station could put in force.
 func CheckRulesText(text string) error { return config.CheckRulesText(text) }
+
+type (
+	// TerritoryCounty is what a file of areas is held against.
+	TerritoryCounty = territoryfile.County
+	// TerritoryStation is a station of that county.
+	TerritoryStation = territoryfile.Station
+)
+
+// MaxTerritoryFile limits a file of areas, in bytes.
+const MaxTerritoryFile = territoryfile.MaxFile
+
+// PreviewTerritory says what a file of areas would make of a county's territory, as POST /v1/territory/preview does.
+func PreviewTerritory(c TerritoryCounty, name string, file []byte, choices api.TerritoryChoices) (*api.TerritoryPreview, error) {
+	return territoryfile.Preview(c, name, file, choices)
+}
 
 // HistoryTables returns the tables for the history index and its audit. Their version changes with their content.
 func HistoryTables(c *CountyFile, r *alerts.Rules, territory *alerts.Territory) history.Tables {

@@ -55,7 +55,7 @@ var allowedImports = map[string][]string{
 	"node/client":           {"alerts", "node/api"},
 	"node/web": {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/roads", "node/internal/losses", "node/internal/submit/intake", "node/sheet", "node/textfile",
 		"node/notifiers/ntfy", "node/web/internal/disclose", "node/web/internal/live", "node/web/internal/session", "node/web/internal/strict",
-		"node/internal/rulesform"},
+		"node/internal/rulesform", "node/internal/territoryfile"},
 	"node": slices.Concat(rooms, belowRooms, []string{"node/internal/demophone", "node/web", "ui"}),
 
 	"node/internal/acme":          {"cluster/disk", "node/textfile"},
@@ -70,7 +70,7 @@ var allowedImports = map[string][]string{
 	"node/internal/losses": {"alerts"},
 	"node/internal/phones": {"alerts", "cluster/gossip", "cluster/trust"},
 
-	"node/internal/territoryfile": {"alerts", "node/api", "node/internal/geofile", "node/textfile"},
+	"node/internal/territoryfile": {"alerts", "node/api", "node/internal/geofile"},
 	"node/internal/rulesform":     {"alerts", "node/api", "node/internal/yamledit", "node/textfile"},
 	"node/internal/yamledit":      {},
 

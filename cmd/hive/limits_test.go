@@ -61,6 +61,7 @@ var limitSources = map[string]string{
 	"roles of a county's own": "alerts maxRoleRows",
 	"areas of a territory":    "alerts MaxAreas",
 	"an area's outline":       "alerts MaxVertices MaxRings",
+	"a file of areas":         "node/internal/territoryfile MaxFile maxTolerance",
 	"nesting of GeoJSON":      "alerts maxJSONDepth",
 	"a base map":              "alerts MaxMap",
 	"GeoJSON for a base map":  "node/basemap MaxSource",
@@ -236,7 +237,7 @@ func TestChecksRefuseWhatAStationRefuses(t *testing.T) {
 		{"rules", rules + "#" + strings.Repeat("x", 5_000_000), "at most 4 MiB"},
 		{"rules", rules + "#" + hex.EncodeToString(noise), "compressed it has"},
 		{"rules", strings.Replace(rules, "\nversion:", "\n'version':", 1), "on a line of its own"},
-		{"territory", strings.Repeat("[", 10_001), "line 1: nested more than 10000 levels"},
+		{"territory", `{"features":` + strings.Repeat("[", 10_001), "line 1: nested more than 10000 levels"},
 	} {
 		file := filepath.Join(t.TempDir(), "file")
 		if err := os.WriteFile(file, []byte(c.text), 0o600); err != nil {

@@ -29,6 +29,11 @@ func printLosses(w io.Writer, list []api.Loss, most int) {
 // accept prints the losses and returns nil if the admin accepts them.
 func (f lossFlags) accept(to console, list []api.Loss) error {
 	printLosses(to.err, list, namedInPrompt)
+	return f.consent(to)
+}
+
+// consent returns nil if the admin accepts what has been printed.
+func (f lossFlags) consent(to console) error {
 	if f.Yes {
 		return nil
 	}

@@ -21,6 +21,8 @@ func TestAChangeThatTakesSomethingAwayNeedsYes(t *testing.T) {
 		_ = json.NewDecoder(r.Body).Decode(&form)
 		var answer any = api.ConfigLosses{Losses: list, Confirm: "code"}
 		switch {
+		case r.URL.Path == "/v1/people":
+			answer = json.RawMessage(`{"people":[{"id":"leader-zhang"},{"id":"grid-zhou"},{"id":"grid-wu"}]}`)
 		case r.Method == http.MethodGet, strings.HasSuffix(r.URL.Path, "/check"):
 		case form.Confirm == "code":
 			changed.Store(true)

@@ -39,9 +39,7 @@ type TerritoryPreview struct {
 	Outlines []TerritoryOutline `json:"outlines" doc:"the file's areas"`
 	Stations []TerritoryStation `json:"stations" doc:"all that have a place, with or without a box"`
 
-	Text    string `json:"text,omitempty" doc:"the new territory, for POST /v1/territory, which refuses it once another is in force"`
-	Losses  []Loss `json:"losses"`
-	Confirm string `json:"confirm,omitempty" doc:"send it with the text to accept the losses"`
+	Text string `json:"text,omitempty" doc:"the new territory, for POST /v1/territory/check and POST /v1/territory, which refuse it once another is in force"`
 }
 
 // TerritoryField is a property of the file's areas, with its first values.

@@ -117,6 +117,7 @@ func New(cfg Config) *Server {
 		newActionServer(p), newIncidentServer(p), newDispatchServer(p), newCommTestServer(p), newPhotoServer(p),
 		newHistoryServer(p), newBoardServer(p), newDutyServer(p), newSilenceServer(p), newSocketServer(p), newPageServer(p),
 		demoPhoneServer{cfg.DemoPhones, cfg.Demo},
+		newTerritoryFileServer(p),
 		newPhraseServer(p),
 		newRulesFormServer(p),
 		newListServer(p, cfg.Lists, cfg.PeopleTables),

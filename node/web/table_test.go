@@ -168,6 +168,7 @@ func routeTable() map[string]routeRow {
 		"POST /v1/rules/form":               same(`{}`, admins),
 		"POST /v1/rules/hearing":            same(`{"category":"fire","grid":"xinzhuang"}`, admins),
 		"POST /v1/territory/check":          same(`{"text":"x"}`, admins),
+		"POST /v1/territory/preview":        same("x", admins),
 		"POST /v1/territory":                same(`{"text":"x"}`, admins),
 		"POST /v1/cells":                    same(`{"cell":"new"}`, admins),
 		"POST /v1/cells/{cell}/merge":       same(`{"into":"yongqing"}`, admins),

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"hivemesh/alerts"
+	"hivemesh/node/internal/territoryfile"
 )
 
 // Territory is the county's territory as maps draw it.
@@ -70,14 +71,12 @@ func territoryView(t *alerts.Territory) Territory {
 }
 
 func ringsOf(a *alerts.Area) (out [][][2]float64) {
-	for _, rings := range a.Outline {
-		for _, ring := range rings {
-			line := make([][2]float64, len(ring))
-			for k, p := range ring {
-				line[k] = [2]float64{p.Lon, p.Lat}
-			}
-			out = append(out, line)
+	for _, ring := range territoryfile.Border(a) {
+		line := make([][2]float64, len(ring))
+		for k, p := range ring {
+			line[k] = [2]float64{p.Lon, p.Lat}
 		}
+		out = append(out, line)
 	}
 	return out
 }

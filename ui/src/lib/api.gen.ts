@@ -5189,6 +5189,87 @@ export interface Territory {
    */
   version: number;
 }
+export interface TerritoryChoices {
+  /**
+   * the field with its code; -: none
+   */
+  code?: string;
+  datum?: 'wgs84' | 'gcj02' | 'bd09';
+  /**
+   * the level of all areas
+   */
+  kind?: 'county' | 'township' | 'village' | 'grid' | 'street';
+  /**
+   * the field with its level; -: none, so codes and names tell
+   */
+  level?: string;
+  mode?: 'add' | 'replace';
+  /**
+   * the field with each area's name
+   */
+  name?: string;
+  /**
+   * the field with the name or code of the area around it; -: none
+   */
+  parent?: string;
+}
+export interface TerritoryField {
+  name: string;
+  samples: string[];
+}
+export interface TerritoryFinding {
+  kind:
+    'fields' | 'garbled' | 'shape' | 'invalid' | 'elsewhere' | 'datum' | 'outside' | 'beyond' | 'vanishing' | 'older';
+  text: Text;
+}
+export interface TerritoryOutline {
+  name: string;
+  rings: (Point[] | null)[];
+}
+export interface TerritoryPreview {
+  /**
+   * against the territory in force
+   */
+  changes: Text[];
+  choices: TerritoryChoices;
+  fields: TerritoryField[];
+  /**
+   * another datum in which more stations lie in their villages
+   */
+  fits?: 'wgs84' | 'gcj02' | 'bd09';
+  /**
+   * with any, nothing can be saved
+   */
+  mistakes: TerritoryFinding[];
+  /**
+   * what was left out, joined or simplified
+   */
+  notes: Text[];
+  /**
+   * the file's areas
+   */
+  outlines: TerritoryOutline[];
+  /**
+   * all that have a place, with or without a box
+   */
+  stations: TerritoryStation[];
+  /**
+   * the new territory, for POST /v1/territory/check and POST /v1/territory, which refuse it once another is in force
+   */
+  text?: string;
+  /**
+   * somebody has to accept them
+   */
+  warnings: TerritoryFinding[];
+}
+export interface TerritoryStation {
+  name: string;
+  /**
+   * it would lie outside its own village
+   */
+  outside?: boolean;
+  place: Point;
+}
 export interface TestPerson {
   answered: boolean;
   name: string;

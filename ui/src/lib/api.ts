@@ -107,6 +107,8 @@ export type { BellView, NewPushAddressResponse as PushAddresses, RestView as Res
 /** What a change takes away. */
 export type { ChangeStationRequest, StationChanged } from './api.gen';
 export type { ConfigLosses, Loss } from './api.gen';
+/** A file of areas before it is saved. */
+export type { TerritoryChoices, TerritoryPreview } from './api.gen';
 export type { Route, SilenceMap, SilentSpot, TestResponse as TestSheet } from './api.gen';
 /** Types for the history page. */
 export type { Figures, Grouping, HistoryIncident, HistoryResponse as HistoryPage, HistoryStep, HistoryStepsResponse as HistorySteps, Report, Spread } from './api.gen';

@@ -11,7 +11,7 @@
   import { markWords } from '../words/positions';
   import { chosen, say } from '../words/words.svelte';
   import type { BasePainter } from './base/painter';
-  import { CanvasLayer } from './canvas';
+  import { CanvasLayer, type Overlay } from './canvas';
   import { at, drawTerritory, labelTerritory, type TerritoryLayer } from './territory';
   import { drawMarks } from './incidents';
   import { Labels } from './labels';
@@ -40,6 +40,7 @@
     basemap,
     label,
     view = $bindable(),
+    overlay,
   }: {
     county: County;
     incidents: Shown[];
@@ -70,6 +71,8 @@
     label?: string;
     /** Where the person has moved the map. Maps that are bound to one view move together. */
     view?: { centre: Point; zoom: number } | undefined;
+    /** Something else to draw; the map shows its places instead of the whole county. */
+    overlay?: Overlay | undefined;
   } = $props();
 
   /** The initial view before any data has arrived. */
@@ -129,6 +132,7 @@
   const above = new CanvasLayer((c, m, size) => {
     const palette = readPalette(box);
     const labels = new Labels(size);
+    overlay?.draw(c, m, datum, palette, labels);
     drawSilence(c, m, silence, datum, palette);
     drawLive(c, m, live, palette, labels);
     const every = marksOf(drawn, (i) => pixelOf(m, i), selected);
@@ -157,7 +161,9 @@
     const close = focus && (near || !overview);
     const places = close
       ? [pointOf(focus.place), focus.chase?.from]
-      : [...county.stations.map((s) => s.place), ...county.grids.grids.map((g) => g.place), ...incidents.map((i) => pointOf(i.place))];
+      : overlay?.places.length && !overview
+        ? overlay.places
+        : [...county.stations.map((s) => s.place), ...county.grids.grids.map((g) => g.place), ...incidents.map((i) => pointOf(i.place))];
     const points = [...places, me].filter((p): p is Point => p !== undefined);
     if (!points.length) return;
     // The tools cover the top of the map.
@@ -271,6 +277,14 @@
     void silence;
     void pin;
     above.redraw();
+  });
+
+  $effect(() => {
+    void overlay;
+    above.redraw();
+    if (!map || !overlay) return;
+    moved = overview = false;
+    untrack(fit);
   });
 
   // Choosing an incident goes to it. Afterwards the map follows its place only until the person moves the map.

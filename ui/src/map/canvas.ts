@@ -1,4 +1,14 @@
 import L from 'leaflet';
+import type { Point } from '../lib/api';
+import type { Datum } from '../lib/datum';
+import type { Labels } from './labels';
+import type { Palette } from './palette';
+
+/** What one page draws on the county's map. */
+export interface Overlay {
+  places: Point[];
+  draw: (c: CanvasRenderingContext2D, map: L.Map, datum: Datum, palette: Palette, labels: Labels) => void;
+}
 
 /** Draws a layer in pixels of the map. */
 export type Draw = (c: CanvasRenderingContext2D, map: L.Map, size: L.Point) => void;

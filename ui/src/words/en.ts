@@ -15,6 +15,7 @@ import { enReport } from './en/report';
 import { duty } from './en/duty';
 import { enRules } from './en/rules';
 import { enReach } from './en/reach';
+import { enAreas } from './en/areas';
 import { enTerritory } from './en/territory';
 import { enMap } from './en/map';
 import { enClues } from './en/clues';
@@ -46,6 +47,7 @@ export const en: Record<keyof typeof zh, string> = {
   ...dispatch,
   ...history,
   ...enTerritory,
+  ...enAreas,
   ...enMap,
   ...enClues,
   ...enGallery,

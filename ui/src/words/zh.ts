@@ -19,6 +19,7 @@ import { history } from './zh/history';
 import { daily } from './zh/daily';
 import { departments } from './zh/departments';
 import { dispatch } from './zh/dispatch';
+import { zhAreas } from './zh/areas';
 import { zhTerritory } from './zh/territory';
 import { zhMap } from './zh/map';
 import { zhClues } from './zh/clues';
@@ -52,6 +53,7 @@ export const zh = {
   ...dispatch,
   ...history,
   ...zhTerritory,
+  ...zhAreas,
   ...zhMap,
   'app.name': '蜂巢 HiveMesh',
   'app.language': 'English',

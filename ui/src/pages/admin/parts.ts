@@ -18,6 +18,7 @@ export const parts: Part[] = [
   { tab: 'list.tab', title: 'list.title', load: () => import('./ListPart.svelte') },
   { tab: 'villages.tab', title: 'villages.title', load: () => import('./VillagesPart.svelte') },
   { tab: 'rules.tab', title: 'rules.title', load: () => import('./RulesPart.svelte') },
+  { tab: 'areas.tab', title: 'areas.title', load: () => import('./TerritoryPart.svelte') },
   { tab: 'basemap.map', title: 'basemap.has', load: () => import('./MapPart.svelte') },
   { tab: 'speaker.tab', title: 'speaker.title', load: () => import('./SpeakerPart.svelte') },
 ];

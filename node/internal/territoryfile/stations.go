@@ -1,0 +1,125 @@
+package territoryfile
+
+import (
+	"math"
+	"slices"
+
+	"hivemesh/alerts"
+)
+
+const (
+	// elsewhere is the distance in metres from every station at which a file is of another county.
+	elsewhere = 100_000
+	// outskirts is that at which it may be.
+	outskirts = 15_000
+)
+
+// checkPlace reports whether the file's areas lie anywhere near the county's stations.
+func (p *preview) checkPlace(entries []entry) bool {
+	nearest := math.Inf(1)
+	for k := range entries {
+		for _, s := range p.placed {
+			if entries[k].Centre != nil {
+				nearest = min(nearest, gap(&entries[k].Area, &alerts.Area{Centre: s.Place}))
+			}
+		}
+	}
+	if nearest < outskirts || math.IsInf(nearest, 1) {
+		return true
+	}
+	say := p.warn
+	if nearest > elsewhere {
+		say = p.mistake
+	}
+	say("elsewhere", "文件里的区域离本县最近的站点也有 %.0f 公里，像是别处的地图。请核对文件，或先改正站点的位置",
+		"no station lies within this territory, and the nearest is %.0f km away: it seems to be of somewhere else", nearest/1000)
+	return nearest <= elsewhere
+}
+
+// witness is a known place, with the areas of which one should contain it.
+type witness struct {
+	station int // in the preview's Stations; -1: the centre of a grid in force
+	at      point
+	own     []*alerts.Area
+}
+
+// inOwn reports whether the place would lie in its own area, had the file been read in another datum. A datum's shift is the
+// same all over a village, so it is enough to move the place.
+func (w witness) inOwn(used, other alerts.Datum) bool {
+	u, o := used.ToWGS84(w.at), other.ToWGS84(w.at)
+	at := point{Lon: w.at.Lon + (u.Lon - o.Lon), Lat: w.at.Lat + (u.Lat - o.Lat)}
+	return slices.ContainsFunc(w.own, func(a *alerts.Area) bool { return a.Contains(at) })
+}
+
+// witnesses are the stations that are named after a village that the file draws anew, and the centres of such villages.
+func (p *preview) witnesses(next *alerts.Territory, touched map[string]bool) (out []witness) {
+	was, called := byID(p.before.Areas), map[string][]*alerts.Area{}
+	drawn := func(a *alerts.Area) bool {
+		return touched[a.ID] && len(a.Outline) > 0 && (was[a.ID] == nil || !sameShape(was[a.ID], a))
+	}
+	for k := range next.Areas {
+		if a := &next.Areas[k]; a.Kind == alerts.AreaVillage || a.Kind == alerts.AreaGrid {
+			called[matchName(a)] = append(called[matchName(a)], a)
+			if old := was[a.ID]; a.Kind == alerts.AreaGrid && drawn(a) && old != nil && old.Centre != nil {
+				out = append(out, witness{station: -1, at: *old.Centre, own: []*alerts.Area{a}})
+			}
+		}
+	}
+	for k, s := range p.placed {
+		own := slices.DeleteFunc(slices.Clone(called[s.village()]), func(a *alerts.Area) bool { // a namesake in another township
+			in := townshipOf(next, a)
+			return gap(a, &alerts.Area{Centre: s.Place}) > apart && in != "" && s.Township != "" && stem(in, alerts.AreaTownship) != stem(s.Township, alerts.AreaTownship)
+		})
+		if slices.ContainsFunc(own, drawn) {
+			out = append(out, witness{station: k, at: *s.Place, own: own})
+		}
+	}
+	return out
+}
+
+func townshipOf(t *alerts.Territory, a *alerts.Area) string {
+	for k := 0; a != nil && k < 5; k, a = k+1, t.Area(a.Parent) { // parents are not checked yet, and may form a circle
+		if a.Kind == alerts.AreaTownship {
+			return a.Name
+		}
+	}
+	return ""
+}
+
+var datumNames = map[alerts.Datum]alerts.Text{
+	alerts.WGS84: {Zh: "GPS、国家 2000", En: "WGS-84 (GPS, CGCS2000)"},
+	alerts.GCJ02: {Zh: "高德、腾讯地图", En: "GCJ-02 (高德, 腾讯)"},
+	alerts.BD09:  {Zh: "百度地图", En: "BD-09 (百度)"},
+}
+
+// checkStations names the stations outside their own villages. It refuses the file if another datum brings most of them in:
+// otherwise it is their places that may be wrong.
+func (p *preview) checkStations(next *alerts.Territory, touched map[string]bool) {
+	all, used := p.witnesses(next, touched), p.Choices.Datum
+	outside := func(d alerts.Datum) []witness {
+		return slices.DeleteFunc(slices.Clone(all), func(w witness) bool { return w.inOwn(used, d) })
+	}
+	missed := outside(used)
+	fewest := len(missed)/2 + 1
+	for _, d := range []alerts.Datum{alerts.WGS84, alerts.GCJ02, alerts.BD09} {
+		if n := len(outside(d)); n < fewest && n < len(missed) {
+			p.Fits, fewest = d, n
+		}
+	}
+	if p.Fits != "" {
+		p.mistake("datum", "边界整体偏了，文件里像是%s的坐标。按这种坐标换算，站点和村就对得上",
+			"the outlines are shifted: the coordinates seem to be %s, in which stations and villages agree", datumNames[p.Fits])
+	}
+	for _, w := range missed {
+		if w.station < 0 {
+			continue
+		}
+		s := &p.Stations[w.station]
+		s.Outside = true
+		if in := next.AreaAt(w.at); in != nil && depth(in.Kind) >= depth(alerts.AreaVillage) {
+			p.warn("outside", "%s不在%s之内，在那里上报的事会算到%s", "%s lies outside %s: what is reported there would be filed under %s", s.Name, w.own[0].Name, in.Name)
+		} else {
+			p.warn("outside", "%s不在%s之内，在那里上报的事不归任何村", "%s lies outside %s: what is reported there would belong to no village", s.Name, w.own[0].Name)
+		}
+	}
+}
