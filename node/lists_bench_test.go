@@ -13,6 +13,7 @@ import (
 	"hivemesh/cluster/trust"
 	"hivemesh/configs"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/lists"
 	"hivemesh/node/sheet"
 )
 
@@ -38,23 +39,23 @@ func BenchmarkListOfPeople(b *testing.B) {
 }
 
 func importPeople(b *testing.B, n *Node, file []byte, rows int) {
-	lists, _ := n.newLists()
+	importer, _ := n.newLists(lists.Stations{})
 	admin := alerts.Subject{Person: "admin-yu", Roles: []alerts.Role{alerts.Admin}}
 	began := time.Now()
 	lap := func(unit string) {
 		b.ReportMetric(time.Since(began).Seconds(), unit)
 		began = time.Now()
 	}
-	p, err := lists.CheckList(b.Context(), admin, "people", file, api.ListChoices{})
+	p, err := importer.CheckList(b.Context(), admin, "people", file, api.ListChoices{})
 	if lap("preview-s"); err != nil {
 		b.Fatal(err)
 	}
 	var last api.ListProgress
-	err = lists.ApplyList(b.Context(), admin, "people", file, api.ListChoices{Confirm: p.Confirm}, func(p api.ListProgress) { last = p })
+	err = importer.ApplyList(b.Context(), admin, "people", file, api.ListChoices{Confirm: p.Confirm}, func(p api.ListProgress) { last = p })
 	if lap("apply-s"); err != nil || !last.Finished || last.Pending > 0 {
 		b.Fatalf("%+v, %v", last, err)
 	}
-	p, err = lists.CheckList(b.Context(), admin, "people", file, api.ListChoices{})
+	p, err = importer.CheckList(b.Context(), admin, "people", file, api.ListChoices{})
 	if lap("again-s"); err != nil || p.Counts.Same != rows {
 		b.Fatalf("%+v, %v", p, err)
 	}

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"fmt"
 	"net/http"
 	"slices"
 	"strings"
@@ -84,5 +85,42 @@ func TestTheOfficeAddsCorrectsAndRemovesVillages(t *testing.T) {
 		remove["confirm"] = refused["confirm"]
 		change(http.StatusOK, remove)
 		m.must(http.StatusAccepted, post, "/v1/people/"+han, admin, map[string]any{"home": xinzhuang})
+	})
+}
+
+// addVillage adds a village without a box, and returns its id.
+func (m *mesh) addVillage(admin, name, township, place string) string {
+	m.t.Helper()
+	form := map[string]any{"do": "add", "name": name, "township": township, "place": place, "datum": "wgs84"}
+	return m.must(http.StatusOK, post, "/v1/stations", admin, form)["station"].(map[string]any)["id"].(string)
+}
+
+func TestAReportByTheCodeOfAVillageWithoutABoxIsThatVillages(t *testing.T) {
+	withPublicPost(t, func(m *mesh, admin string) {
+		nanshi := m.addVillage(admin, "南石村", "韩村镇", "116.51045,39.33712")
+		cadre := m.phoneOf(admin, m.add(admin, nanshi, "田守业", alerts.VillageCadre), post)
+		resident := m.signIn(post, map[string]any{"resident": strings.Repeat("a", 32)})
+
+		report := map[string]any{"category": "public_facility", "station": nanshi, "note": "井盖没了"}
+		id := m.must(http.StatusAccepted, post, "/v1/alerts", resident, report)["incident"].(string)
+
+		m.eventually(time.Minute, "it is recorded at the village's place, under its name", func() bool {
+			i, ok := m.nodes[post].Incident(incidentID(id))
+			return ok && !i.Provisional() && i.Raised.Place.Words == "南石村" && i.Raised.Place.Point.Lon == 116.51045
+		})
+		if _, out := m.call(post, http.MethodGet, "/v1/incidents/"+id, cadre, nil); !strings.Contains(fmt.Sprint(out), "井盖没了") {
+			m.t.Errorf("the village's cadre reads %v", out)
+		}
+	})
+}
+
+func TestTheSilenceMapHasVillagesWithoutABox(t *testing.T) {
+	withPublicPost(t, func(m *mesh, admin string) {
+		m.addVillage(admin, "远方村", "韩村镇", "116.9,39.32")
+		m.addVillage(admin, "南石村", "韩村镇", "116.51045,39.33712") // the territory has it too
+		_, out := m.call(post, http.MethodGet, "/v1/silence?category=fire", m.phoneOf(admin, m.add(admin, post, "李静", alerts.Dispatcher), post), nil)
+		if spots := fmt.Sprint(out); strings.Count(spots, "远方村") != 1 || strings.Count(spots, "南石村") != 1 {
+			m.t.Errorf("each village should stand once in %s", spots)
+		}
 	})
 }

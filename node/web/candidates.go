@@ -41,6 +41,7 @@ type CandidateView struct {
 // dispatchServer helps to send people: who could come and by which road, whom an alarm reached, and where to search.
 type dispatchServer struct {
 	members      Members
+	homes        homes
 	county       County
 	incidents    Incidents
 	responders   Responders
@@ -52,7 +53,7 @@ type dispatchServer struct {
 
 func newDispatchServer(p *parts) *dispatchServer {
 	return &dispatchServer{
-		members: p.members, county: p.county, incidents: p.incidents, responders: p.responders, deliveries: p.deliveries,
+		members: p.members, homes: p.homes, county: p.county, incidents: p.incidents, responders: p.responders, deliveries: p.deliveries,
 		watchBriefly: p.watchBriefly, views: p.views, now: p.now,
 	}
 }

@@ -74,5 +74,5 @@ func (s *dispatchServer) chaseSpots() (out []alerts.Spot) {
 			out = append(out, alerts.Spot{Name: g.Name, Kind: "grid", At: *g.Centre, Radius: g.Radius})
 		}
 	}
-	return out
+	return append(out, s.homes.unmapped(s.county.Territory())...)
 }

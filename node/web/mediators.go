@@ -30,7 +30,7 @@ type mediatorsInput struct {
 func (s *stationServer) mediators(_ context.Context, _ *call, in *mediatorsInput) (*mediatorsOutput, error) {
 	out := &mediatorsOutput{}
 	out.Body.Mediators = []MediatorView{}
-	for _, p := range mediatorsAt(s.members, s.county, codeStation(s.members, in.Station)) {
+	for _, p := range mediatorsAt(s.members, s.county, s.homes.codeStation(in.Station)) {
 		out.Body.Mediators = append(out.Body.Mediators, MediatorView{p.ID, p.Name})
 	}
 	return out, nil

@@ -74,7 +74,8 @@ func (d *phoneDirectory) phoneStations(home alerts.StationID) (list []api.Statio
 
 // codeStation returns the station that a scanned code is for: the one that it names, or the one that replaced it. Without
 // a name, or with one that this station does not know, it is this one: no report fails on a detail.
-func codeStation(members Members, named alerts.StationID) api.StationInfo {
+func (h homes) codeStation(named alerts.StationID) api.StationInfo {
+	members := h.members
 	if named == "" {
 		return members.Self()
 	}
@@ -85,6 +86,9 @@ func codeStation(members Members, named alerts.StationID) api.StationInfo {
 		if st, ok := stationInfo(members, now.Station); ok {
 			return st
 		}
+	}
+	if st, ok := stationAmong(h.withoutBox(), named); ok {
+		return st
 	}
 	if at := members.PlaceOf(named); at != nil { // its box has left the county, and the code still hangs at the gate
 		return api.StationInfo{ID: named, Place: at}

@@ -21,6 +21,7 @@ const raiseDoc = "Raises an alert. Answers within 500 ms and says how it is stor
 // raiseServer takes alerts.
 type raiseServer struct {
 	members   Members
+	homes     homes
 	county    County
 	incidents Incidents
 	intake    intake.Intake
@@ -30,7 +31,7 @@ type raiseServer struct {
 
 func newRaiseServer(p *parts) *raiseServer {
 	return &raiseServer{
-		members: p.members, county: p.county, incidents: p.incidents, intake: p.intake, tracker: p.tracker, attempts: p.attempts,
+		members: p.members, homes: p.homes, county: p.county, incidents: p.incidents, intake: p.intake, tracker: p.tracker, attempts: p.attempts,
 	}
 }
 
@@ -81,7 +82,7 @@ func (s *raiseServer) reportOf(in *raiseInput) intake.Report {
 		Wished: b.Wished, Called: b.Called, Answers: b.Answers, Caller: b.Caller,
 	}
 	if b.Station != "" {
-		r.Scanned = new(codeStation(s.members, b.Station))
+		r.Scanned = new(s.homes.codeStation(b.Station))
 	}
 	return r
 }

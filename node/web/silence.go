@@ -42,6 +42,7 @@ type SilenceMap struct {
 // silenceServer shows where an alert would reach nobody.
 type silenceServer struct {
 	members      Members
+	homes        homes
 	county       County
 	responders   Responders
 	watchBriefly func() // makes other stations report presence
@@ -53,7 +54,7 @@ type silenceServer struct {
 
 func newSilenceServer(p *parts) *silenceServer {
 	return &silenceServer{
-		members: p.members, county: p.county, responders: p.responders, watchBriefly: p.watchBriefly, views: p.views, now: p.now,
+		members: p.members, homes: p.homes, county: p.county, responders: p.responders, watchBriefly: p.watchBriefly, views: p.views, now: p.now,
 	}
 }
 
@@ -150,6 +151,7 @@ func (s *silenceServer) silenceOf(id string, cat alerts.Category) SilenceMap {
 	for _, p := range said {
 		heard = append(heard, p.Listeners...)
 	}
+	spots = append(spots, s.homes.unmapped(territory)...)
 	var mute []alerts.SilentStation
 	for _, st := range s.members.Stations() {
 		if st.Place != nil {

@@ -71,6 +71,25 @@ func (h homes) find(id alerts.StationID) (api.StationInfo, bool) {
 	return stationAmong(h.withoutBox(), id)
 }
 
+// sameVillage is the distance in metres beyond which a grid of the same name is another village.
+const sameVillage = 3_000
+
+// unmapped returns the villages without a box that the territory does not have either.
+func (h homes) unmapped(t *alerts.Territory) (out []alerts.Spot) {
+	grids := map[string][]alerts.Point{}
+	for _, g := range t.Grids() {
+		if g.Centre != nil {
+			grids[g.Name] = append(grids[g.Name], *g.Centre)
+		}
+	}
+	for _, st := range h.withoutBox() {
+		if st.Place != nil && !slices.ContainsFunc(grids[st.Name], func(p alerts.Point) bool { return p.Distance(*st.Place) <= sameVillage }) {
+			out = append(out, alerts.Spot{Name: st.Name, Kind: "station", At: *st.Place})
+		}
+	}
+	return out
+}
+
 func (h homes) check(id alerts.StationID) error { return checkAmong(h.all(), id) }
 
 func stationInfo(members Members, id alerts.StationID) (api.StationInfo, bool) {

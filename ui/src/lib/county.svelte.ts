@@ -52,6 +52,7 @@ interface IncidentList {
 const diskRetry = 1_000;
 
 const stationsKey = 'hive.stations';
+const plannedKey = 'hive.planned';
 const tablesKey = 'hive.tables';
 
 /** How long after the list of incidents the frames for a hello have arrived as well, in ms. */
@@ -68,8 +69,9 @@ export class County {
   station = $state('');
   stations = $state<StationInfo[]>(readJSON(device, stationsKey, []));
   /** Villages and stations without a box; they can be people's homes. */
-  planned = $state.raw<StationInfo[]>([]);
-  readonly #homes = $derived([...this.stations, ...this.planned]);
+  planned = $state.raw<StationInfo[]>(readJSON(device, plannedKey, []));
+  /** Every village and station, with or without a box. */
+  readonly homes = $derived([...this.stations, ...this.planned]);
   readonly basemap = new BaseMap();
   categories = $state<Category[]>([]);
   skills = $state<Coded[]>([]);
@@ -79,7 +81,7 @@ export class County {
   /** People who have left; for dispatchers. */
   #former = $state.raw<Named[]>([]);
   readonly #byID = $derived(Object.fromEntries(this.people.map((p) => [p.id, p])));
-  readonly #names = $derived(namesOf([...this.people, ...this.#former], this.#homes));
+  readonly #names = $derived(namesOf([...this.people, ...this.#former], this.homes));
   /** Where the people came from, and the unknown ids for which they were requested again. */
   #peopleFrom: Getter | undefined;
   #missed: string[] = [];
@@ -184,6 +186,7 @@ export class County {
     const { stations, planned = [] } = await from.get<{ stations: StationInfo[]; planned?: StationInfo[] }>('/v1/stations');
     this.#setStations(stations);
     this.planned = planned;
+    writeJSON(device, plannedKey, planned);
   }
 
   /** Loads cells and mesh state for a dispatcher's desk. */
@@ -331,11 +334,11 @@ export class County {
   readonly gridName = (id: string): string => this.#gridNames[id] ?? id;
 
   stationName(id: string): string {
-    return stationName(this.#homes, id);
+    return stationName(this.homes, id);
   }
 
   stationOf(id: string | undefined): StationInfo | undefined {
-    return this.stations.find((s) => s.id === id);
+    return this.homes.find((s) => s.id === id);
   }
 
   /** The cells that an incident of this one can be transferred to. */

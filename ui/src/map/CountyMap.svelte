@@ -7,6 +7,7 @@
   import type { County } from '../lib/county.svelte';
   import { fromDatum, toDatum, type Datum } from '../lib/datum';
   import { pointOf } from '../lib/geo';
+  import { unmapped } from '../lib/unmapped';
   import { distanceWords } from '../words/phrases';
   import { markWords } from '../words/positions';
   import { chosen, say } from '../words/words.svelte';
@@ -111,7 +112,7 @@
   /** Coordinates are WGS-84, drawn in the datum of the base map. */
   const datum = $derived<Datum>((base && info?.datum) ?? 'wgs84');
 
-  const territory = $derived<TerritoryLayer>({ grids: county.grids, stations: county.stations, datum });
+  const territory = $derived<TerritoryLayer>({ grids: county.grids, stations: county.stations, unmapped: unmapped(county.planned, county.grids), datum });
   const live = $derived<Live>({
     incidents: drawn,
     selected,

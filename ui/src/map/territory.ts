@@ -2,6 +2,7 @@ import type L from 'leaflet';
 import type { Grids, Outline, Point, StationInfo } from '../lib/api';
 import { toDatum, type Datum } from '../lib/datum';
 import { offset } from '../lib/geo';
+import type { Unmapped } from '../lib/unmapped';
 import type { BasePainter } from './base/painter';
 import { around, Labels } from './labels';
 import type { Palette } from './palette';
@@ -10,12 +11,15 @@ import type { Palette } from './palette';
 export interface TerritoryLayer {
   grids: Grids;
   stations: StationInfo[];
+  unmapped: Unmapped[];
   datum: Datum;
 }
 
 /** Possible distances between grid lines in metres, and the fewest pixels between two lines. */
 const steps = [500, 1000, 2000, 5000, 10_000, 20_000];
 const minPixels = 56;
+/** The zoom from which villages that have no area are named. */
+const villagesNamed = 12;
 
 export function at(map: L.Map, p: Point, datum: Datum): L.Point {
   const s = toDatum(p, datum);
@@ -40,12 +44,13 @@ export function drawTerritory(c: CanvasRenderingContext2D, map: L.Map, size: L.P
   for (const o of g.grids.outlines ?? []) outline(c, map, o, g.datum, palette, filled);
   for (const grid of circles(g)) gridCircle(c, map, grid.place, grid.radius, g.datum, palette, filled);
   for (const mark of g.grids.landmarks ?? []) landmark(c, at(map, mark.place, g.datum), palette);
+  for (const v of g.unmapped) dot(c, at(map, v.place, g.datum), 3, palette.ink);
   for (const s of g.stations) if (s.place) station(c, at(map, s.place, g.datum), s.alive, palette);
   if (!base) return;
   const labels = new Labels(size);
   labelTerritory(map, g, labels);
   labels.reserve(c, palette);
-  base.name(map, size, labels, new Set([...g.stations, ...g.grids.grids, ...(g.grids.outlines ?? []), ...(g.grids.landmarks ?? [])].map((x) => x.name)));
+  base.name(map, size, labels, new Set([...g.stations, ...g.unmapped, ...g.grids.grids, ...(g.grids.outlines ?? []), ...(g.grids.landmarks ?? [])].map((x) => x.name)));
   labels.write(c, palette);
 }
 
@@ -63,6 +68,7 @@ export function labelTerritory(map: L.Map, g: TerritoryLayer, labels: Labels): v
     const r = pixels(map, grid.place, grid.radius);
     if (r > 16) labels.add(grid.name, around(at(map, grid.place, g.datum), r, 12).slice(0, 2), 12);
   }
+  if (map.getZoom() >= villagesNamed) for (const v of g.unmapped) labels.add(v.name, around(at(map, v.place, g.datum), 6, 12), 12);
   for (const mark of g.grids.landmarks ?? []) {
     const p = at(map, mark.place, g.datum);
     labels.keep(p, 4);
@@ -163,6 +169,13 @@ function gridCircle(c: CanvasRenderingContext2D, map: L.Map, place: Point, radiu
   c.lineWidth = 1;
   c.stroke();
   c.setLineDash([]);
+}
+
+export function dot(c: CanvasRenderingContext2D, p: L.Point, radius: number, colour: string): void {
+  c.fillStyle = colour;
+  c.beginPath();
+  c.arc(p.x, p.y, radius, 0, 2 * Math.PI);
+  c.fill();
 }
 
 function landmark(c: CanvasRenderingContext2D, p: L.Point, palette: Palette): void {

@@ -30,7 +30,7 @@
       {/if}
     </span>
   {/if}
-  <span class="quiet figures">{stationWords(place, desk.county.stations)}</span>
+  <span class="quiet figures">{stationWords(place, desk.county.homes)}</span>
 </p>
 
 <style>

@@ -62,7 +62,14 @@ func (o *Outlook) At(id alerts.StationID) alerts.Subject {
 			}
 		}
 	}
-	return o.who.In(o.areas[id])
+	area, known := o.areas[id]
+	if !known { // a village without a box
+		if at := o.views.station.PlaceOf(id); at != nil {
+			area = o.views.areas.near(o.views.station.Territory(), *at)
+		}
+		o.areas[id] = area
+	}
+	return o.who.In(area)
 }
 
 // Among returns the subject as he stands to the people of a station. At his own all his roles count: one post may

@@ -8,6 +8,7 @@ import (
 // Station is what Views reads of the station.
 type Station interface {
 	Stations() []api.StationInfo
+	PlaceOf(alerts.StationID) *alerts.Point
 	Understands(format uint64) bool
 	Rules() *alerts.Rules
 	Territory() *alerts.Territory

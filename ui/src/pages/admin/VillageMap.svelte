@@ -3,25 +3,17 @@
   import type { County } from '../../lib/county.svelte';
   import type { Overlay } from '../../map/canvas';
   import CountyMap from '../../map/CountyMap.svelte';
-  import { around } from '../../map/labels';
-  import { at } from '../../map/territory';
+  import { at, dot } from '../../map/territory';
 
   // The county's map with the villages that have no box.
   const { county, pin, tap }: { county: County; pin?: Point | undefined; tap?: (at: Point) => void } = $props();
 
   const overlay = $derived.by((): Overlay => {
-    const planned = county.planned.flatMap(({ name, place }) => (place ? [{ name, place }] : []));
+    const planned = county.planned.flatMap((s) => s.place ?? []);
     return {
-      places: [...planned, ...county.stations].flatMap((s) => s.place ?? []),
-      draw(c, map, datum, palette, labels) {
-        c.fillStyle = palette.act;
-        for (const s of planned) {
-          const p = at(map, s.place, datum);
-          c.beginPath();
-          c.arc(p.x, p.y, 4, 0, 2 * Math.PI);
-          c.fill();
-          labels.add(s.name, around(p, 8, 13), 13, false);
-        }
+      places: county.homes.flatMap((s) => s.place ?? []),
+      draw(c, map, datum, palette) {
+        for (const place of planned) dot(c, at(map, place, datum), 4, palette.act);
       },
     };
   });

@@ -17,7 +17,8 @@
   const { client, registry }: { client: Client; registry: Registry } = $props();
 
   const county = new County();
-  const all = $derived([...county.stations, ...county.planned].sort((a, b) => `${a.township} ${a.name}`.localeCompare(`${b.township} ${b.name}`, 'zh')));
+  const order = new Intl.Collator('zh', { numeric: true });
+  const all = $derived([...county.homes].sort((a, b) => order.compare(a.township, b.township) || order.compare(a.name, b.name)));
   const boxes = $derived(new Set(county.stations.map((s) => s.id)));
   const filters = {
     all: () => true,

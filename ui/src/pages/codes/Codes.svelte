@@ -36,8 +36,8 @@
 
   onMount(async () => {
     try {
-      const [known, territory] = await Promise.all([client.get<{ stations: StationInfo[] }>('/v1/stations'), client.get<Grids>('/v1/grids')]);
-      [stations, grids] = [known.stations, territory];
+      const [known, territory] = await Promise.all([client.get<{ stations: StationInfo[]; planned?: StationInfo[] }>('/v1/stations'), client.get<Grids>('/v1/grids')]);
+      [stations, grids] = [[...known.stations, ...(known.planned ?? [])], territory];
       chosen = stations.find((s) => s.self)?.id ?? '';
     } catch (e) {
       trouble = reasonOf(e);
@@ -73,7 +73,7 @@
     <p>{say('codes.lead')}</p>
     {#if trouble}<p role="alert" class="notice">{trouble}</p>{/if}
     <form onsubmit={(e) => e.preventDefault()}>
-      <label>{say('codes.station')}<select bind:value={chosen}>{#each stations as s (s.id)}<option value={s.id}>{s.name}</option>{/each}</select></label>
+      <label>{say('codes.station')}<select bind:value={chosen}>{#each stations as s (s.id)}<option value={s.id}>{stations.some((o) => o !== s && o.name === s.name) ? `${s.township} ${s.name}` : s.name}</option>{/each}</select></label>
       <label>{say('codes.list')} <small class="quiet">{say('codes.hint')}</small><textarea rows="6" bind:value={text}></textarea></label>
       {#if all.length > maxCodes}<p role="alert">{say('codes.too', { n: maxCodes })}</p>{/if}
       {#if via}

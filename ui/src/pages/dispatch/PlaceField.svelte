@@ -22,7 +22,7 @@
   } = $props();
 
   const id = $props.id();
-  const all = $derived(namedPlaces(county.grids, county.stations));
+  const all = $derived(namedPlaces(county.grids, county.stations, county.planned));
 
   let input = $state<HTMLInputElement>();
   let text = $state('');

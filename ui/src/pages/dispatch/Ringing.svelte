@@ -17,7 +17,7 @@
 
   const all = $derived(desk.alarms.ringing.filter((r) => r.frame.support || !isHandledElsewhere(desk, r)));
   const what = (r: Ringing): string => categoryWords(desk.county.category(r.frame.category), r.frame.category);
-  const where = (r: Ringing): string => placeWords(r.frame.place, desk.county.gridName) || stationWords(r.frame.place, desk.county.stations);
+  const where = (r: Ringing): string => placeWords(r.frame.place, desk.county.gridName) || stationWords(r.frame.place, desk.county.homes);
   const nameOf = (r: Ringing): string => r.frame.support ?? `${r.frame.incident}/${r.frame.wave}`;
 
   const named = $derived(headerOrder(all, (r) => alarmedAt(desk.county.incidents.get(r.frame.incident)) ?? r.at));

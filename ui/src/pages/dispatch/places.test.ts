@@ -25,6 +25,20 @@ const listed = (text: string): string[] => matches(text, all, grids).map((n) => 
 const placed = (text: string) => withWords(positionOf(certain(text, all, grids) ?? xintun, grids), text, all);
 
 describe('a typed place', () => {
+  it('may be a village without a box, which stands once if the territory has it too', () => {
+    const planned = [
+      { name: '辛屯村', township: '韩村镇', place: offset(xintun, 200, 0) },
+      { name: '韩村村', township: '刘街乡', place: { lon: 116.7, lat: 39.2 } },
+      { name: '远方村', township: '刘街乡', place: { lon: 116.9, lat: 39.32 } },
+    ] as StationInfo[];
+    const places = namedPlaces(grids, [], planned);
+    const found = (text: string): string[] => matches(text, places, grids).map((n) => nameWords(n, grids));
+    expect(certain('远方村东头', places, grids)?.place.lon).toBe(116.9);
+    expect(found('辛屯村')).toEqual(['辛屯村 · 韩村镇']);
+    expect(found('韩村村')).toEqual(['韩村村 · 韩村镇', '韩村村 · 刘街乡']);
+    expect(certain('韩村村', places, grids)).toBeUndefined();
+  });
+
   it.each([
     ['韩村集市', '韩村集市'],
     ['在韩村 集市东边第二家', '韩村集市'],

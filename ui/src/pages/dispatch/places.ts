@@ -1,6 +1,7 @@
 import type { Grids, Place, Point, StationInfo } from '../../lib/api';
 import { distance, nearest, pointOf } from '../../lib/geo';
 import { initials } from '../../lib/initials';
+import { unmapped } from '../../lib/unmapped';
 import { fromWords } from '../../words/phrases';
 import { say } from '../../words/words.svelte';
 
@@ -14,6 +15,8 @@ export interface Named {
   place: Point;
   /** Set if this is a whole village. */
   village?: Grid;
+  /** Of a village that the territory does not have. */
+  township?: string;
 }
 
 /** As in alerts/landmark.go: how far from a landmark somebody may be who names it, in metres. */
@@ -24,11 +27,12 @@ const landsAround = 2;
 const aroundLandmark = 500;
 const maxMatches = 6;
 
-export function namedPlaces(grids: Grids, stations: StationInfo[]): Named[] {
+export function namedPlaces(grids: Grids, stations: StationInfo[], planned: StationInfo[] = []): Named[] {
   return [
     ...grids.grids.map((g) => ({ name: g.name, place: g.place, village: g })),
     ...(grids.landmarks ?? []).map(({ name, place }) => ({ name, place })),
     ...stations.flatMap(({ name, place }) => (place ? [{ name, place }] : [])),
+    ...unmapped(planned, grids),
   ];
 }
 
@@ -140,7 +144,7 @@ export function textOf(place: Place, all: Named[]): string {
 
 /** "韩村集市 · 韩村村"; a village with its township, since names repeat in a county. */
 export function nameWords(n: Named, grids: Grids): string {
-  return [n.name, n.village ? n.village.township : gridAt(n.place, grids)?.name].filter(Boolean).join(' · ');
+  return [n.name, n.village ? n.village.township : n.township || gridAt(n.place, grids)?.name].filter(Boolean).join(' · ');
 }
 
 /** A position in words; empty if the place has none. */

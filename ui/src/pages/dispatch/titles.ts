@@ -10,5 +10,5 @@ export function titleWords(desk: Desk, i: Shown): string {
 
 /** The shortest description of the place: its village, or else its words. */
 export function whereWords(desk: Desk, i: Pick<Shown, 'place'>): string {
-  return (i.place.grid && gridWords(i.place.grid, desk.county.gridName)) || placeWords(i.place, desk.county.gridName) || stationWords(i.place, desk.county.stations);
+  return (i.place.grid && gridWords(i.place.grid, desk.county.gridName)) || placeWords(i.place, desk.county.gridName) || stationWords(i.place, desk.county.homes);
 }

@@ -27,7 +27,7 @@ export function whereWords(desk: Desk, place: Place): string {
       : metres < nearMetres
         ? say('phone.you.near')
         : say('phone.you.far', { distance: distanceWords(metres), bearing: me && to ? bearingWords(bearing(me, to)) : '' }).trim();
-  return [placeWords(place, desk.county.gridName) || (far ? '' : stationWords(place, desk.county.stations)), far].filter(Boolean).join(' · ');
+  return [placeWords(place, desk.county.gridName) || (far ? '' : stationWords(place, desk.county.homes)), far].filter(Boolean).join(' · ');
 }
 
 /** A time's age in whole minutes. */
