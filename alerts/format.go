@@ -41,6 +41,8 @@ const (
 	FormatPhrases = 14
 	// FormatOffice introduced KindStationsSet and KindListWordsSet.
 	FormatOffice = 14
+	// FormatJoined introduced the question which people have a device that a station has let in.
+	FormatJoined = 14
 
 	// FormatCurrent is the version that this program announces.
 	FormatCurrent = 14

@@ -50,6 +50,7 @@ var readingRoutes = []string{
 	"/v1/mediators", "/v1/session", "/v1/mesh", "/v1/people/{person}/key", "/v1/way?from=116.5,39.32&to=116.52,39.33",
 	"/v1/phrases", "/v1/phrases/{phrase}", "/v1/announcement?category=fire&area=xinzhuang", "/v1/people/{person}/bell",
 	"/v1/lists/people.csv", "/v1/lists/people.xlsx", "/v1/lists/stations.csv", "/v1/lists/stations.xlsx",
+	"/v1/slips",
 }
 
 // publicRoutes answer everybody alike, so that they are searched once at each station. The last ones are not part of the API.
@@ -58,14 +59,14 @@ var publicRoutes = []string{
 	"/v1/map", "/v1/map/{id}", "/board", "/metrics", "/healthz", "/readyz",
 }
 
-// invitedRoutes read with an invitation's code. They are not searched: the demo county, whose sign-in this test uses, has none.
-var invitedRoutes = []string{"/v1/held", "/v1/enrolments/look"}
+// invitedRoutes read with an invitation's code, or make slips. They are not searched: the demo county, whose sign-in this test uses, has none.
+var invitedRoutes = []string{"/v1/held", "/v1/enrolments/look", "/v1/slips", "/v1/slips/void"}
 
 // previewRoutes are the POSTs that say which incidents a new text would affect, with the route that has the present one.
 var previewRoutes = map[string]string{"/v1/rules/check": "/v1/rules/text", "/v1/rules/form": "/v1/rules/text", "/v1/territory/check": "/v1/territory"}
 
-// unansweredRoutes refuse everybody in this story, which has no map, recorded phrase, security key or communication test.
-var unansweredRoutes = []string{"/v1/incidents/{id}/test", "/v1/incidents/{id}/test.csv", "/v1/map/{id}", "/v1/people/{person}/key", "/v1/phrases/{phrase}"}
+// unansweredRoutes refuse everybody in this story, which has no map, recorded phrase, security key, slip or communication test.
+var unansweredRoutes = []string{"/v1/incidents/{id}/test", "/v1/incidents/{id}/test.csv", "/v1/map/{id}", "/v1/people/{person}/key", "/v1/phrases/{phrase}", "/v1/slips"}
 
 // writingRoutes change something, and answer with no more than how that went.
 var writingRoutes = []string{

@@ -10,13 +10,14 @@ import (
 	"hivemesh/cluster/wire"
 )
 
-// ProtoInvitation passes a phone's use of an invitation to the station that issued it, which the phone cannot reach: one
-// request and one answer, neither of which is read here.
+// ProtoInvitation passes a phone's use of an invitation to the station that issued it, which the phone cannot reach, or
+// asks a station who has used one: one request and one answer, neither of which is read here.
 const ProtoInvitation = "hive-invitation/1"
 
 const (
 	invitationTimeout  = 7 * time.Second // a whole exchange; the phone's page waits 8 s
-	maxInvitationFrame = 8 << 10         // bytes of either frame: a key, or a card with its station's certificate
+	maxInvitationFrame = 8 << 10         // bytes of a request: a code and a key
+	maxInviterFrame    = 512 << 10       // bytes of an answer: a card with its station's certificate, or the ids of 5,000 people
 )
 
 type invitationFrame struct {
@@ -51,6 +52,6 @@ func (p *Port) AskInviter(ctx context.Context, addr string, want alerts.StationI
 		return nil, err
 	}
 	var f invitationFrame
-	err = wire.ReadFrameMax(bufio.NewReader(c), &f, maxInvitationFrame)
+	err = wire.ReadFrameMax(bufio.NewReader(c), &f, maxInviterFrame)
 	return f.Body, err
 }

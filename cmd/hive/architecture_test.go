@@ -54,7 +54,7 @@ var allowedImports = map[string][]string{
 	"node/api":              {"alerts", "node/basemap", "node/internal/losses"},
 	"node/client":           {"alerts", "node/api"},
 	"node/web": {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/roads", "node/internal/losses", "node/internal/submit/intake", "node/sheet", "node/textfile",
-		"node/notifiers/ntfy", "node/web/internal/disclose", "node/web/internal/live", "node/web/internal/session", "node/web/internal/strict",
+		"node/notifiers/ntfy", "node/web/internal/disclose", "node/web/internal/joined", "node/web/internal/live", "node/web/internal/session", "node/web/internal/strict",
 		"node/internal/rulesform", "node/internal/territoryfile"},
 	"node": slices.Concat(rooms, belowRooms, []string{"node/internal/demophone", "node/web", "ui"}),
 
@@ -86,6 +86,7 @@ var allowedImports = map[string][]string{
 		"node/internal/people", "node/internal/roomtest", "node/internal/submit", "node/internal/view"},
 
 	"node/web/internal/strict":   {},
+	"node/web/internal/joined":   {"alerts", "node/api", "node/access"},
 	"node/web/internal/disclose": {"alerts", "node/api"},
 	"node/web/internal/session":  {"alerts", "node/api", "node/access", "node/web/internal/strict"},
 	"node/web/internal/live": {"alerts", "node/api", "node/access", "node/basemap/roads",
@@ -99,12 +100,14 @@ var allowedImports = map[string][]string{
 	"node/sim":         {"alerts", "cluster/disk", "cluster/memnet", "cluster/trust", "configs", "node", "node/api", "node/client", "node/sim/history"},
 	"cmd/chaos":        {"alerts", "cluster/faultfs", "configs", "node", "node/basemap/pmtiles", "node/api", "node/client", "node/sim/history"},
 	"cmd/hive": {"alerts", "cluster/disk", "cluster/record", "cluster/trust", "configs", "node", "node/api", "node/basemap", "node/client", "node/sheet", "node/textfile", "node/web",
-		"cmd/hive/internal/bench", "cmd/hive/internal/local", "cmd/hive/internal/replay", "cmd/hive/internal/sleep"},
+		"cmd/hive/internal/bench", "cmd/hive/internal/local", "cmd/hive/internal/replay", "cmd/hive/internal/sleep", "cmd/hive/internal/slipsheet"},
 
 	"cmd/hive/internal/sleep":  {},
 	"cmd/hive/internal/local":  {"node", "node/client", "cmd/hive/internal/sleep"},
 	"cmd/hive/internal/bench":  {"alerts", "cluster/record", "node", "node/api", "node/client", "cmd/hive/internal/local", "cmd/hive/internal/sleep"},
 	"cmd/hive/internal/replay": {"alerts", "configs", "node/api", "node/client", "node/month", "node/textfile", "cmd/hive/internal/sleep"},
+
+	"cmd/hive/internal/slipsheet": {"alerts", "node/api"},
 
 	"cluster/gossip/internal/rollcall": {"alerts"},
 }

@@ -15,15 +15,17 @@ import (
 )
 
 type peopleCmd struct {
-	List       peopleListCmd   `cmd:"" default:"withargs" help:"List the county's people (what 'hive people' alone does)."`
-	Show       peopleShowCmd   `cmd:"" help:"Show one person, with roles, bell and devices."`
-	Add        peopleAddCmd    `cmd:"" help:"Add a person, or everybody on a list."`
-	Import     peopleImportCmd `cmd:"" help:"Add and change people by a list, a workbook or CSV file."`
-	Change     peopleChangeCmd `cmd:"" help:"Change a person's name, telephone, station, roles, skills or lifeline."`
-	End        peopleEndCmd    `cmd:"" help:"End a person's access, at once and at every station."`
-	Invite     peopleInviteCmd `cmd:"" help:"Create a link with which a person registers a phone or sets a password, or a push address."`
-	Export     peopleExportCmd `cmd:"" help:"Export everybody for a spreadsheet, or an empty list to fill in."`
-	FirstAdmin firstAdminCmd   `cmd:"" help:"Create a link for the first admin, or for a new one when there is none any more."`
+	List       peopleListCmd      `cmd:"" default:"withargs" help:"List the county's people (what 'hive people' alone does)."`
+	Show       peopleShowCmd      `cmd:"" help:"Show one person, with roles, bell and devices."`
+	Add        peopleAddCmd       `cmd:"" help:"Add a person, or everybody on a list."`
+	Import     peopleImportCmd    `cmd:"" help:"Add and change people by a list, a workbook or CSV file."`
+	Change     peopleChangeCmd    `cmd:"" help:"Change a person's name, telephone, station, roles, skills or lifeline."`
+	End        peopleEndCmd       `cmd:"" help:"End a person's access, at once and at every station."`
+	Invite     peopleInviteCmd    `cmd:"" help:"Create a link with which a person registers a phone or sets a password, or a push address."`
+	Slips      peopleSlipsCmd     `cmd:"" help:"Write a sheet of invitations to print for a village, a township or the county."`
+	NotJoined  peopleNotJoinedCmd `cmd:"" help:"List the people of the public side who have no device yet, by village."`
+	Export     peopleExportCmd    `cmd:"" help:"Export everybody for a spreadsheet, or an empty list to fill in."`
+	FirstAdmin firstAdminCmd      `cmd:"" help:"Create a link for the first admin, or for a new one when there is none any more."`
 }
 
 func (peopleCmd) Help() string {
@@ -32,6 +34,7 @@ func (peopleCmd) Help() string {
     hive people add 林晓 --home xinzhuang --role volunteer --phone "138 0013 8000"
     hive people invite 林晓                          # a link for the phone
     hive people invite 林晓 --ntfy                   # an address for the ntfy app, which rings a locked phone
+    hive people slips --village 辛屯村               # invitations to print for everybody there who has not joined
     hive people change 王强 --home caojiawu-post --role officer --area 曹家务乡
     hive people end 王强                             # within seconds, at every station in reach
 

@@ -21,14 +21,14 @@ import (
 )
 
 // initOwnCounty makes a county of one station with hive init, and returns what that printed.
-func initOwnCounty(t testing.TB) (port int, dir, out string) {
+func initOwnCounty(t testing.TB, flags ...string) (port int, dir, out string) {
 	t.Helper()
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	port, dir = freePorts(t), filepath.Join(t.TempDir(), "post")
-	out, err := hive(t, "init", "--dir", dir, "--county", "lianhe", "--title", "联合县", "--station", "lianhe-post", "--name", "联合派出所",
+	out, err := hive(t, append([]string{"init", "--dir", dir, "--county", "lianhe", "--title", "联合县", "--station", "lianhe-post", "--name", "联合派出所",
 		"--kind", "police_post", "--township", "联合镇", "--place", "116.52323,39.32811",
 		"--http", fmt.Sprintf("127.0.0.1:%d", port), "--mesh", fmt.Sprintf("127.0.0.1:%d", port+local.MeshPortGap),
-		"--kiosk", fmt.Sprintf("127.0.0.1:%d", port+100)) // the default, port-10, lies in another test's block
+		"--kiosk", fmt.Sprintf("127.0.0.1:%d", port+100)}, flags...)...) // the default, port-10, lies in another test's block
 	if err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
@@ -36,9 +36,9 @@ func initOwnCounty(t testing.TB) (port int, dir, out string) {
 }
 
 // ownCounty runs a new county of one station, as hive init makes it, and signs in its first admin.
-func ownCounty(t *testing.T) (url, dir string) {
+func ownCounty(t *testing.T, flags ...string) (url, dir string) {
 	t.Helper()
-	port, dir, out := initOwnCounty(t)
+	port, dir, out := initOwnCounty(t, flags...)
 	ctx, stop := context.WithCancel(t.Context())
 	var output buffer
 	ended := make(chan error, 1)

@@ -38,8 +38,8 @@ type Device struct {
 	Seen   time.Time       `json:"seen_at"`
 }
 
-// Devices is the list of devices that a station has seen, for people who look up their own. Nothing is authorized by it: the
-// cards decide, and revocations are in the county's record.
+// Devices is the list of devices that a station has seen, for people who look up their own and to tell who has joined.
+// Nothing is authorized by it: the cards decide, and revocations are in the county's record.
 type Devices struct {
 	path  string
 	write Write
@@ -148,6 +148,13 @@ func (d *Devices) Of(who alerts.PersonID) (out []Device) {
 		}
 	}
 	return out
+}
+
+// All returns every device of the list, and whether it is full, so that some may have been dropped.
+func (d *Devices) All() (all []Device, full bool) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return slices.Clone(d.all), len(d.all) >= maxDevices
 }
 
 // truncateName cuts a name to maxDeviceName characters.

@@ -50,6 +50,7 @@ type Invitation struct {
 	Digits   []byte          `json:"digits,omitempty"` // hash of the digits; absent: there are none, or they were withdrawn
 	Wrong    int             `json:"wrong,omitempty"`  // wrong codes since the invitation was made
 	Redeemed *Redemption     `json:"spent,omitempty"`
+	Printed  time.Time       `json:"printed,omitzero"` // when it was made, if it is a slip
 }
 
 // Redemption says who used an invitation, and when.
@@ -62,7 +63,12 @@ type Redemption struct {
 func (i Invitation) ForFirstAdmin() bool { return i.Person == "" }
 
 // MadeAt returns when an invitation for a person was made.
-func (i Invitation) MadeAt() time.Time { return i.Until.Add(-InvitationLife) }
+func (i Invitation) MadeAt() time.Time {
+	if i.IsSlip() {
+		return i.Printed
+	}
+	return i.Until.Add(-InvitationLife)
+}
 
 // Codes are the secrets of a new invitation. They are returned once and stored only as hashes.
 type Codes struct {
@@ -118,9 +124,11 @@ type invitationList struct {
 
 // dropExpired removes what has expired, or was redeemed a while ago.
 func (l *invitationList) dropExpired(now time.Time) {
-	l.Open = slices.DeleteFunc(l.Open, func(i Invitation) bool {
-		return !now.Before(i.Until) || i.Redeemed != nil && now.Sub(i.Redeemed.At) >= redeemAgainFor
-	})
+	l.Open = slices.DeleteFunc(l.Open, func(i Invitation) bool { return !i.validAt(now) })
+}
+
+func (i Invitation) validAt(now time.Time) bool {
+	return now.Before(i.Until) && (i.Redeemed == nil || now.Sub(i.Redeemed.At) < redeemAgainFor)
 }
 
 func (l *invitationList) byLink(code string) int {

@@ -30,17 +30,19 @@ type Invitations struct {
 	dir   string
 	write Write
 
-	mu   sync.Mutex
-	open invitationList
+	mu    sync.Mutex
+	open  invitationList
+	slips invitationList
 }
 
 // OpenInvitations reads the open invitations of the station in dir. With an error it starts without any: people are invited
 // again.
 func OpenInvitations(dir string, write Write) (*Invitations, error) {
 	v := &Invitations{dir: dir, write: write}
-	var err error
+	var err, err2 error
 	v.open, err = readInvitationList(filepath.Join(dir, invitationsFile))
-	return v, err
+	v.slips, err2 = readInvitationList(filepath.Join(dir, slipsFile))
+	return v, errors.Join(err, err2)
 }
 
 func newInvitationList() invitationList {
@@ -126,6 +128,9 @@ func (v *Invitations) Find(code string, now time.Time) (Invitation, error) {
 	if at := v.open.byLink(code); at >= 0 {
 		return v.open.Open[at], nil
 	}
+	if at := v.slips.byLink(code); at >= 0 && v.slips.Open[at].validAt(now) {
+		return v.slips.Open[at], nil
+	}
 	first := v.firstAdminList(now)
 	if at := first.byLink(code); at >= 0 {
 		return first.Open[at], nil
@@ -144,7 +149,8 @@ func (v *Invitations) firstAdminList(now time.Time) invitationList {
 }
 
 // Redeem uses an invitation for a device or a login. The same one may redeem it again within redeemAgainFor, and gets the
-// time of the first. Errors: ErrCode, and those of the disk, after which it counts as redeemed until a restart.
+// time of the first. The person's unused slip becomes void.
+// Errors: ErrCode, and those of the disk, after which it counts as redeemed until a restart.
 func (v *Invitations) Redeem(i Invitation, by string, now time.Time) (at time.Time, err error) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -152,6 +158,8 @@ func (v *Invitations) Redeem(i Invitation, by string, now time.Time) (at time.Ti
 	if i.ForFirstAdmin() {
 		first := v.firstAdminList(now)
 		file, l = firstAdminFile, &first
+	} else if i.IsSlip() {
+		file, l = slipsFile, &v.slips
 	}
 	l.dropExpired(now)
 	k := slices.IndexFunc(l.Open, func(o Invitation) bool { return o.ID == i.ID })
@@ -165,17 +173,20 @@ func (v *Invitations) Redeem(i Invitation, by string, now time.Time) (at time.Ti
 		return s.At, nil
 	}
 	l.Open[k].Redeemed = &Redemption{At: now, By: by}
-	return now, v.save(file, *l)
+	err = v.save(file, *l)
+	_, err2 := v.voidSlipsLocked(i.Person)
+	return now, errors.Join(err, err2)
 }
 
-// Revoke withdraws a person's invitations.
+// Revoke withdraws a person's invitations and slip.
 func (v *Invitations) Revoke(person alerts.PersonID) error {
 	v.mu.Lock()
 	defer v.mu.Unlock()
+	_, err := v.voidSlipsLocked(person)
 	before := len(v.open.Open)
 	v.open.Open = slices.DeleteFunc(v.open.Open, func(i Invitation) bool { return i.Person == person })
 	if len(v.open.Open) == before {
-		return nil
+		return err
 	}
-	return v.save(invitationsFile, v.open)
+	return errors.Join(err, v.save(invitationsFile, v.open))
 }

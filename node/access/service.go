@@ -21,5 +21,5 @@ func Open(dir string, write Write) (*Service, error) {
 // NewInMemory returns a service that stores nothing: its state ends with the process.
 func NewInMemory() *Service {
 	nowhere := func(string, []byte) error { return nil }
-	return &Service{NewChallenges(), NewPasswords(), &Invitations{open: newInvitationList(), write: nowhere}, &Devices{write: nowhere}}
+	return &Service{NewChallenges(), NewPasswords(), &Invitations{open: newInvitationList(), slips: newInvitationList(), write: nowhere}, &Devices{write: nowhere}}
 }

@@ -116,7 +116,7 @@ func (s *enrolServer) enrol(ctx context.Context, c *call, in *enrolInput) (*enro
 	out := &enrolOutput{}
 	switch f := &in.Body; {
 	case len(f.Key) > 0 && f.Login == "" && f.Password == "" && !i.ForFirstAdmin():
-		opened, out.Body.Card, err = s.enrolDevice(c, i, f.Key, f.Device)
+		opened, out.Body.Card, err = s.enrolDevice(ctx, c, i, f.Key, f.Device)
 	case len(f.Key) == 0 && f.Login != "" && f.Password != "":
 		opened, err = s.enrolLogin(ctx, c, i, in)
 	case i.ForFirstAdmin():
@@ -132,8 +132,8 @@ func (s *enrolServer) enrol(ctx context.Context, c *call, in *enrolInput) (*enro
 }
 
 // enrolDevice issues a card for the device's key, and opens its session.
-func (s *enrolServer) enrolDevice(c *call, i access.Invitation, key []byte, name string) (*sessionOutput, string, error) {
-	card, text, err := s.redeemForDevice(i, key, name)
+func (s *enrolServer) enrolDevice(ctx context.Context, c *call, i access.Invitation, key []byte, name string) (*sessionOutput, string, error) {
+	card, text, err := s.redeemForDevice(ctx, i, key, name)
 	if err != nil {
 		return nil, "", err
 	}
@@ -143,7 +143,7 @@ func (s *enrolServer) enrolDevice(c *call, i access.Invitation, key []byte, name
 
 // redeemForDevice issues a card for the device's key. It redeems the invitation first, which returns the time of first
 // use: a repeated request gets the same card.
-func (s *enrolServer) redeemForDevice(i access.Invitation, key []byte, name string) (card access.Card, text string, err error) {
+func (s *enrolServer) redeemForDevice(ctx context.Context, i access.Invitation, key []byte, name string) (card access.Card, text string, err error) {
 	device, err := access.DeviceID(key)
 	if err != nil {
 		return card, "", badKey(err)
@@ -155,6 +155,11 @@ func (s *enrolServer) redeemForDevice(i access.Invitation, key []byte, name stri
 	}
 	if !s.cards.mayIssueCard(person, kiosk) {
 		return card, "", postsOnly("this station may not issue a card for this person: the roles have changed since the invitation")
+	}
+	if s.invitations.joinedElsewhere(ctx, i) {
+		_, err := s.access.Invitations.VoidSlips(person)
+		logNotSaved(s.log, err)
+		return card, "", invitationNotFound()
 	}
 	at, err := s.access.Invitations.Redeem(i, device, s.now())
 	if errors.Is(err, access.ErrCode) {

@@ -12,6 +12,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/joined"
 	"hivemesh/node/web/internal/session"
 )
 
@@ -33,6 +34,8 @@ type inviterRequest struct {
 	Code   string `json:"code"`
 	Key    []byte `json:"key,omitempty"`
 	Device string `json:"device,omitempty"`
+
+	Joined *joined.Question `json:"joined,omitempty"` // instead of all else
 }
 
 type inviterAnswer struct {
@@ -40,6 +43,7 @@ type inviterAnswer struct {
 	Person  alerts.PersonID `json:"person,omitempty"`
 	Until   time.Time       `json:"until"`
 	Card    string          `json:"card,omitempty"`
+	Joined  *joined.Answer  `json:"joined,omitempty"`
 }
 
 // askInviter passes the use of an invitation to the station that issued it. It believes the answer only for a person whom
@@ -107,7 +111,7 @@ func (s *enrolServer) enrolAt(ctx context.Context, c *call, inviter alerts.Stati
 	if err != nil {
 		return nil, badKey(err)
 	}
-	a, err := s.askInviter(ctx, c, inviter, inviterRequest{code, f.Key, f.Device})
+	a, err := s.askInviter(ctx, c, inviter, inviterRequest{Code: code, Key: f.Key, Device: f.Device})
 	if err != nil {
 		return nil, err
 	}
@@ -143,6 +147,9 @@ func (s *enrolServer) useInvitationFrom(from alerts.StationID, request []byte) (
 	if asker, known := s.members.Issuer(from); s.demo || !known || !asker.Kind.Trusted() || json.Unmarshal(request, &ask) != nil {
 		return a, invitationNotFound()
 	}
+	if ask.Joined != nil {
+		return inviterAnswer{Joined: new(s.invitations.joined.Answer(*ask.Joined))}, nil
+	}
 	i, err := s.invitations.findInvitation("station "+string(from), ask.Code)
 	if err != nil {
 		return a, err
@@ -152,7 +159,7 @@ func (s *enrolServer) useInvitationFrom(from alerts.StationID, request []byte) (
 	}
 	a.Person, a.Until = i.Person, i.Until
 	if len(ask.Key) > 0 {
-		_, a.Card, err = s.redeemForDevice(i, ask.Key, ask.Device)
+		_, a.Card, err = s.redeemForDevice(context.Background(), i, ask.Key, ask.Device)
 	}
 	return a, err
 }

@@ -88,7 +88,7 @@ func (s *heldServer) showHeld(ctx context.Context, c *call, in *invitationCodeIn
 	if err != nil {
 		return nil, err
 	}
-	if _, isKiosk := kioskStation(i.Person); isKiosk || i.Redeemed != nil || i.ForFirstAdmin() {
+	if _, isKiosk := kioskStation(i.Person); isKiosk || i.Redeemed != nil || i.ForFirstAdmin() || i.IsSlip() {
 		return nil, invitationNotFound()
 	}
 	p, ok := s.county.Person(i.Person)

@@ -10,6 +10,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/joined"
 	"hivemesh/node/web/internal/session"
 )
 
@@ -23,6 +24,7 @@ type invitations struct {
 	site           *site
 	phoneDirectory *phoneDirectory
 	cards          *cardIssuer
+	joined         joined.Finder
 	demo           bool
 	now            func() time.Time
 }
@@ -30,7 +32,7 @@ type invitations struct {
 func newInvitations(p *parts) *invitations {
 	return &invitations{
 		members: p.members, county: p.county, registry: p.registry, attempts: p.attempts, access: p.access, site: p.site,
-		phoneDirectory: p.phoneDirectory, cards: p.cards, demo: p.demo, now: p.now,
+		phoneDirectory: p.phoneDirectory, cards: p.cards, joined: newJoinedFinder(p), demo: p.demo, now: p.now,
 	}
 }
 
@@ -49,7 +51,7 @@ func (inv *invitations) invited(i access.Invitation) (api.PersonInfo, error) {
 
 func invitationNotFound() *api.Problem {
 	return api.NewProblem(http.StatusNotFound, "no_invitation", access.ErrCode.Error(),
-		"check the code and the station: digits work once, for a day, at the station that issued them; whoever invited you can issue another").At("body.code")
+		"check the code and the station: digits work once, for a day, at the station that issued them, a slip once until its last day; whoever invited you can issue another").At("body.code")
 }
 
 // takesInvitations refuses the use of any invitation in the demo, and where others could read it.
@@ -86,7 +88,7 @@ func (inv *invitations) findInvitation(from, code string) (access.Invitation, er
 		return i, invitationNotFound()
 	}
 	inv.attempts.refund(uses...)
-	if !inv.stillStands(i) {
+	if !inv.stillStands(i) || i.IsSlip() && !inv.slipStands(i) {
 		return access.Invitation{}, invitationNotFound()
 	}
 	return i, nil

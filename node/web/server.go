@@ -122,6 +122,7 @@ func New(cfg Config) *Server {
 		newRulesFormServer(p),
 		newListServer(p, cfg.Lists, cfg.PeopleTables),
 		stationListServer{cfg.StationList},
+		newSlipServer(p),
 		newDocServer(p), // last: it describes the routes before it
 	} {
 		subject.routes(s.router)

@@ -150,6 +150,10 @@ func routeTable() map[string]routeRow {
 		"POST /v1/people/{person}/bell/addresses": same("", admins+" "+atDesk),
 		"POST /v1/people/{person}/bell/test":      same(`{}`, admins+" "+atDesk),
 
+		"GET /v1/slips":       same("", admins),
+		"POST /v1/slips":      same(`{"people":["x"]}`, admins),
+		"POST /v1/slips/void": same(`{"people":["x"]}`, admins),
+
 		"GET /v1/reads": same("", admins+" auditor"),
 		"GET /v1/held":  same("", but(signed, alerts.KioskRole)),
 		"POST /v1/held": same(`{"code":"00000000"}`, anybody),

@@ -4372,6 +4372,40 @@ export interface PushLocation {
    */
   url: string;
 }
+export interface NotJoinedPerson {
+  id: string;
+  name: string;
+  phone?: string;
+  roles: string[];
+  /**
+   * the end of the person's unused slip of this station
+   */
+  slip_until?: string;
+}
+export interface NotJoinedResponse {
+  /**
+   * stations that could not name everybody whom they let in: down, running an older program, or with a full list of devices
+   */
+  unsure: StationName[];
+  /**
+   * the homes of people who have not joined, by township and in the county's order, never by number
+   */
+  villages: NotJoinedVillage[];
+}
+export interface NotJoinedVillage {
+  /**
+   * what its slips open; absent: there is no address that phones can open, and no slips are printed
+   */
+  address?: string;
+  id: string;
+  name: string;
+  people: NotJoinedPerson[];
+  /**
+   * the address is that of a station on the internet; otherwise phones may have to be in the county's own network
+   */
+  public: boolean;
+  township: string;
+}
 export interface Outline {
   id: string;
   kind: 'county' | 'township' | 'village' | 'grid' | 'street';
@@ -4533,6 +4567,22 @@ export interface PositionView {
 export interface PositionsFrame {
   positions: PositionView[];
   type: 'positions';
+}
+export interface PrintSlipsRequest {
+  /**
+   * for how many days the slips are valid, today included: 1 to 14; absent: 14
+   */
+  days?: number;
+  /**
+   * of GET /v1/slips, at most 5000
+   *
+   * @minItems 1
+   */
+  people: [string, ...string[]];
+  /**
+   * how many of them have an unused slip, which becomes void; with another number the answer is 409 slips_changed
+   */
+  voids?: number;
 }
 export interface Problem {
   /**
@@ -5143,6 +5193,36 @@ export interface SimilarResponse {
   merged: Shown[];
   similar: SimilarIncident[];
 }
+export interface Slip {
+  /**
+   * to print as a QR code; it is given only this once
+   */
+  link: string;
+  name: string;
+  person: string;
+  /**
+   * the last four digits of the telephone number, if somebody else of the village has the same name
+   */
+  phone_end?: string;
+}
+export interface SlipsResponse {
+  county: string;
+  /**
+   * as in GET /v1/slips
+   */
+  unsure: StationName[];
+  /**
+   * the midnight after the last day, in the county's time
+   */
+  until: string;
+  villages: VillageSlips[];
+}
+export interface VillageSlips {
+  id: string;
+  name: string;
+  slips: Slip[];
+  township: string;
+}
 export interface StartHandoverRequest {
   /**
    * client-generated id; a retry with the same id starts no second hand-over
@@ -5310,4 +5390,13 @@ export interface TestRingResponse {
    * an app is subscribed at this station now
    */
   listening: boolean;
+}
+export interface VoidSlipsRequest {
+  /**
+   * @minItems 1
+   */
+  people: [string, ...string[]];
+}
+export interface VoidSlipsResponse {
+  voided: number;
 }

@@ -6,7 +6,12 @@
   const quiet = 4; // modules of white border, which scanners need
 
   const rows = $derived(encodeQR(text, 'raw', { ecc: 'medium', border: quiet }));
-  const path = $derived(rows.map((row, y) => row.map((on, x) => (on ? `M${x} ${y}h1v1h-1z` : '')).join('')).join(''));
+  const path = $derived(rows.map(runs).join(''));
+
+  /** Draws each run of dark modules as one rectangle: a sheet of slips has thousands of codes. */
+  function runs(row: boolean[], y: number): string {
+    return row.map((on, x) => (on && !row[x - 1] ? `M${x} ${y}H${row.indexOf(false, x)}v1H${x}z` : '')).join('');
+  }
 </script>
 
 <svg viewBox="0 0 {rows.length} {rows.length}" role="img" aria-label={label} shape-rendering="crispEdges">

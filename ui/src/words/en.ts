@@ -3,6 +3,7 @@ import { enChanges } from './en/changes';
 import { enVillages } from './en/villages';
 import { enLists } from './en/lists';
 import { enBell } from './en/bell';
+import { enSlips } from './en/slips';
 import { enSpeaker } from './en/speaker';
 import { month } from './en/month';
 import { notice } from './en/notice';
@@ -33,6 +34,7 @@ export const en: Record<keyof typeof zh, string> = {
   ...enLists,
   ...enVillages,
   ...enBell,
+  ...enSlips,
   ...enSpeaker,
   ...notice,
   ...command,

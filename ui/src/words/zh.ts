@@ -3,6 +3,7 @@ import { zhChanges } from './zh/changes';
 import { zhVillages } from './zh/villages';
 import { zhLists } from './zh/lists';
 import { zhBell } from './zh/bell';
+import { zhSlips } from './zh/slips';
 import { zhSpeaker } from './zh/speaker';
 import { month } from './zh/month';
 import { notice } from './zh/notice';
@@ -33,6 +34,7 @@ export const zh = {
   ...zhLists,
   ...zhVillages,
   ...zhBell,
+  ...zhSlips,
   ...zhSpeaker,
   ...notice,
   ...command,

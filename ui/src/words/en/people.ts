@@ -107,7 +107,7 @@ export const enPeople = {
 
   'why.wrong_password': 'No such login, or not its password',
   'why.too_many_tries': 'Too many wrong tries; wait a while',
-  'why.no_invitation': 'No such invitation: it is good for a day, once. Check the digits and the station that issued them, or ask for another',
+  'why.no_invitation': 'No such invitation: it may be used, expired or void. If you typed digits, check them and the station that issued them; otherwise ask for another',
   'why.inviter_unreachable': 'The station that invited you does not answer. The invitation is still good: try again when it is back, or ask a police post for another',
   'why.wrong_key': 'The security key does not belong to this login, or was touched too late. Try again, or use the password',
   'why.weak_password': 'This password is easy to guess: take a longer one, without telephone number, birthday, name or characters in a row',
