@@ -17,7 +17,7 @@ const ProtoInvitation = "hive-invitation/1"
 const (
 	invitationTimeout  = 7 * time.Second // a whole exchange; the phone's page waits 8 s
 	maxInvitationFrame = 8 << 10         // bytes of a request: a code and a key
-	maxInviterFrame    = 512 << 10       // bytes of an answer: a card with its station's certificate, or the ids of 5,000 people
+	maxInviterFrame    = 2 << 20         // bytes of an answer: a card with its station's certificate, or the ids of 50,000 people
 )
 
 type invitationFrame struct {

@@ -17,12 +17,15 @@ import (
 const (
 	devicesFile = "devices.json"
 	// maxDevices and maxDevicesPerPerson bound how many devices a station remembers; the one seen longest ago is dropped
-	// first.
-	maxDevices          = 5000
+	// first. A post lets in the people of every village that has no box. A full list takes some 9 MB on disk.
+	maxDevices          = 50_000
 	maxDevicesPerPerson = 20
 	// seenResolution is how exactly the time of a device's last sign-in is kept: to the hour, so that the list is no record
 	// of anybody's movements, and the disk is not written at every sign-in.
 	seenResolution = time.Hour
+	// saveSeenEvery is how often the list is written for nothing but later sign-ins. Each write is of the whole list, so a
+	// write for every device in every hour would grow with the square of their number.
+	saveSeenEvery = 10 * time.Minute
 	// retryWriteAfter is how long writes pause after the disk failed, so that sign-ins do not wait for it each time.
 	retryWriteAfter = 10 * time.Minute
 	// maxDeviceName bounds the name that a person gives a device.
@@ -48,6 +51,7 @@ type Devices struct {
 	all      []Device  // ordered by Seen, the latest last
 	unsaved  bool      // the file lacks changes
 	writing  bool      // somebody is writing the file
+	savedAt  time.Time // when writing last succeeded
 	failedAt time.Time // when writing last failed
 }
 
@@ -79,6 +83,7 @@ func (d *Devices) MarkSeen(who alerts.PersonID, c Card, name string, now time.Ti
 		is.Seen = is.Issued
 	}
 	k := slices.IndexFunc(d.all, func(o Device) bool { return o.Person == is.Person && o.ID == is.ID })
+	canWait := false
 	if k >= 0 {
 		was := d.all[k]
 		if is.Name == "" {
@@ -87,12 +92,13 @@ func (d *Devices) MarkSeen(who alerts.PersonID, c Card, name string, now time.Ti
 		if is == was && !d.unsaved {
 			return nil
 		}
+		canWait = is.Name == was.Name && is.Issued.Equal(was.Issued) && now.Sub(d.savedAt) < saveSeenEvery
 		d.all = slices.Delete(d.all, k, k+1)
 	}
 	d.all = append(d.all, is)
 	d.trimLocked(is.Person)
-	d.unsaved = true
-	if d.writing || now.Sub(d.failedAt) < retryWriteAfter {
+	d.unsaved = d.unsaved || !canWait
+	if !d.unsaved || d.writing || now.Sub(d.failedAt) < retryWriteAfter {
 		return nil
 	}
 	for range 2 { // a second time for changes made during the first write; later ones are saved with the next call
@@ -100,6 +106,7 @@ func (d *Devices) MarkSeen(who alerts.PersonID, c Card, name string, now time.Ti
 			d.failedAt = now
 			return fmt.Errorf("save the list of devices: %w", err)
 		}
+		d.savedAt = now
 		if !d.unsaved {
 			break
 		}
@@ -107,15 +114,15 @@ func (d *Devices) MarkSeen(who alerts.PersonID, c Card, name string, now time.Ti
 	return nil
 }
 
-// saveLocked writes the list. It releases the lock while the disk is busy.
+// saveLocked writes the list. It releases the lock while the list is encoded and the disk is busy.
 func (d *Devices) saveLocked() error {
-	b, err := json.Marshal(d.all)
-	if err != nil {
-		return err
-	}
+	all := slices.Clone(d.all)
 	d.unsaved, d.writing = false, true
 	d.mu.Unlock()
-	err = d.write(d.path, b)
+	b, err := json.Marshal(all)
+	if err == nil {
+		err = d.write(d.path, b)
+	}
 	d.mu.Lock()
 	d.unsaved, d.writing = d.unsaved || err != nil, false
 	return err
