@@ -50,7 +50,7 @@ before(async () => {
   await clerk.getByLabel(/^登录名/).fill('yu');
   await clerk.getByLabel('密码', { exact: true }).fill(password);
   await clerk.keyboard.press('Enter');
-  await press('邀请');
+  await press('邀请条');
 });
 
 after(async () => {

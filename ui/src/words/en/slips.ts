@@ -1,7 +1,7 @@
 import type { zhSlips } from '../zh/slips';
 
 export const enSlips: Record<keyof typeof zhSlips, string> = {
-  'slips.tab': 'Invitations',
+  'slips.tab': 'Slips',
   'slips.title': 'Invite people',
   'slips.loading': 'Asking the stations who has joined…',
   'slips.township': 'Township',

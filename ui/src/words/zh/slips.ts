@@ -1,6 +1,6 @@
 // Who has not joined yet, and the slips that invite them.
 export const zhSlips = {
-  'slips.tab': '邀请',
+  'slips.tab': '邀请条',
   'slips.title': '邀请加入',
   'slips.loading': '正在向各站点核对谁已经加入…',
   'slips.township': '乡镇',
