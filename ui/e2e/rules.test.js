@@ -6,6 +6,7 @@ import { device, open } from './chromium.js';
 import { password } from './enrol.js';
 import { OwnCounty } from './own.js';
 import { shot } from './seats.js';
+import { until } from './until.js';
 
 const desk = { width: 1280, height: 800 };
 const phone = { width: 390, height: 844 };
@@ -23,10 +24,18 @@ const firstRing = () => page.getByRole('textbox', { name: '第 1 圈', exact: tr
 const dialog = () => page.getByRole('dialog', { name: '核对这些修改' });
 const inForce = async () => (await office.get('/v1/rules/text')).text;
 
-/** Another admin saves some edits. */
+async function save(difference) {
+  await button('核对并保存').click();
+  await dialog().getByText(difference).first().waitFor();
+  await button('保存并生效').click();
+  await page.getByText(/^已生效：现在是第/).waitFor();
+}
+
+/** Another admin saves some edits. The station applies them a moment after they are recorded. */
 async function meanwhile(...edits) {
-  const { text } = await office.post('/v1/rules/form', { edits });
+  const { text, version } = await office.post('/v1/rules/form', { edits });
   await office.post('/v1/rules', { id: crypto.randomUUID(), text });
+  await until(async () => (await office.get('/v1/rules/text')).version > version);
 }
 
 before(async () => {
@@ -36,6 +45,10 @@ before(async () => {
   for (const [name, role] of [['王秀兰', 'volunteer'], ['赵大勇', 'grid_worker'], ['孙立', 'own_gas']]) {
     await office.post('/v1/people', { name, home: 'hancun-post', grants: [{ role }] });
   }
+  const village = { do: 'add', name: '柳河村', township: '韩村镇', place: '116.62, 39.25', datum: 'wgs84' };
+  const { station } = await office.post('/v1/stations', village);
+  await office.post('/v1/people', { name: '刘满仓', home: station.id, grants: [{ role: 'volunteer' }] });
+  await office.post('/v1/stations', { do: 'add', name: '沙窝村', township: '韩村镇' });
   browser = await open(county.home);
   page = await device(browser, { viewport: desk }, strangers);
   page.on('pageerror', (e) => failures.push(String(e)));
@@ -70,6 +83,15 @@ test('a wrong ring is named at its field, and who would hear a fire is shown bef
   assert.deepEqual(await violations(page), []);
 });
 
+test('a village without a box is tried too, once it has a position', long, async () => {
+  await page.getByLabel('选一个村庄或站点').selectOption({ label: '沙窝村' });
+  await page.getByRole('alert').filter({ hasText: '标出它的位置' }).waitFor();
+  await page.getByLabel('选一个村庄或站点').selectOption({ label: '柳河村' });
+  const firstOf = (name) => page.getByRole('group', { name }).locator('div', { hasText: '第一圈' });
+  await firstOf('现行规则').getByText('志愿者 1').waitFor();
+  await firstOf('修改后').getByText('没有可叫的人').waitFor();
+});
+
 test('what is typed survives another tab and a reload', long, async () => {
   await page.getByLabel('需要人数').fill('7');
   await page.reload();
@@ -90,10 +112,7 @@ test('a form that another admin has overtaken is refused, and redone with both c
   assert.doesNotMatch(await inForce(), /rings: \[1500,/);
 
   await button('在新版上重做我的修改').click();
-  await button('核对并保存').click();
-  await dialog().getByText('火情：不再叫醒 志愿者').waitFor();
-  await button('保存并生效').click();
-  await page.getByText(/^已生效：现在是第/).waitFor();
+  await save('火情：不再叫醒 志愿者');
   for (const change of [/rings: \[1500,/, /^keep: 17/m]) assert.match(await inForce(), change);
 });
 
@@ -116,8 +135,38 @@ test('on a phone, removing a department first says who loses it', long, async ()
   assert.doesNotMatch(await inForce(), /燃气公司/);
 });
 
-test('a new round is saved once it has a place and a task', long, async () => {
+test('a new department, a category that wakes it, a clock and the retention are saved together', long, async () => {
   await page.setViewportSize(desk);
+  await button('新增部门或角色').click();
+  await page.getByRole('dialog').getByLabel('名称').fill('水上救援队');
+  await button('添加').click();
+  await page.getByLabel('权限等同于').selectOption({ label: '志愿者' });
+  await shot(page, 'rules-role');
+
+  await button('类别').click();
+  await button('新增类别').click();
+  await page.getByRole('dialog').getByLabel('名称').fill('溺水');
+  await page.getByLabel('照哪个类别来设').selectOption({ label: '突发紧急' });
+  await button('添加').click();
+  await page.getByRole('group', { name: '叫醒谁' }).getByLabel('水上救援队').check();
+
+  await button('各级时限').click();
+  await button('二级 重大').click();
+  await page.getByRole('textbox', { name: '到场时限' }).fill('13');
+  await page.getByLabel('到场时限的单位').selectOption({ label: '分钟' });
+  await shot(page, 'rules-clocks');
+
+  await button('保存期限').click();
+  await button('保存期限').last().click();
+  await page.getByLabel('文字和照片保存年限（年）').fill('19');
+  await save('新增类别：溺水');
+  const { rows } = await office.post('/v1/rules/form', {});
+  const shown = (row, field) => rows.find((r) => r.title.zh === row).fields.find((f) => f.label.zh === field).shown.zh;
+  assert.match(shown('溺水', '叫醒谁'), /水上救援队/);
+  assert.deepEqual([shown('二级 重大', '到场时限'), shown('保存期限', '文字和照片保存年限（年）')], ['13 分钟', '19']);
+});
+
+test('a new round is saved once it has a place and a task', long, async () => {
   await button('定期任务').click();
   await button('新增定期任务').click();
   await page.getByText('有 2 处错误').waitFor();
@@ -125,9 +174,7 @@ test('a new round is saved once it has a place and a task', long, async () => {
   await page.getByLabel('地点', { exact: true }).selectOption({ index: 1 });
   await page.getByLabel('周四').check();
   await page.getByLabel('任务内容', { exact: true }).fill('查看消防通道');
-  await button('核对并保存').click();
-  await button('保存并生效').click();
-  await page.getByText(/^已生效：现在是第/).waitFor();
+  await save('新增定期任务');
   assert.match(await inForce(), /查看消防通道/);
   await inEnglish(page);
   assert.deepEqual(await violations(page, allButColours), [], 'in English');
