@@ -117,15 +117,20 @@ func (x *comparison) townships() {
 				users = append(users, string(c.ID))
 			}
 		}
+		var named []string // a cell has no name that a clerk knows
+		if len(users) > 0 {
+			named = append(named, "它所在的片区")
+		}
 		for _, s := range x.Stations {
 			if s.Township == old.Name {
-				users = append(users, s.Name)
+				users, named = append(users, s.Name), append(named, s.Name)
 			}
 		}
 		if len(users) > 0 {
 			x.add(Loss{
 				Kind: "township", ID: old.ID,
-				What: alerts.Textf("不再有名为 %s 的乡镇，但这些片区和站点按名称归属于它：%s", "no township is called %s any more, but these cells and stations belong to it by that name: %s", old.Name, shorten(users, 10)),
+				What: alerts.Textf("不再有名为“%[1]s”的乡镇，但以下各处按名称归属于它：%[3]s", "no township is called %[1]s any more, but these cells and stations belong to it by that name: %[2]s",
+					old.Name, shorten(users, 10), shorten(named, 10)),
 				Do:   alerts.Textf("保留原名称，或更改后把新名称分给片区", "keep the name, or give the new one to its cell after the change (hive cells)"),
 			})
 		}

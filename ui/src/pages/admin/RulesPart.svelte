@@ -126,7 +126,7 @@
     gap: 6px;
   }
   .sections button {
-    flex: 1 0 auto;
+    flex: 1 0 30%;
     padding: 8px 12px;
   }
   ul {

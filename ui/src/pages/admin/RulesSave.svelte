@@ -94,6 +94,6 @@
     gap: 10px;
   }
   .pair > * {
-    flex: 1;
+    flex: auto;
   }
 </style>

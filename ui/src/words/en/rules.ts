@@ -27,6 +27,7 @@ export const enRules: Record<keyof typeof zhRules, string> = {
   'rules.remove': 'Remove',
   'rules.select': 'Choose',
   'rules.select.none': 'None',
+  'rules.select.grids': 'There is no village or grid to choose yet. Upload them under Territory first.',
   'rules.group.alarm': 'Alarm',
   'rules.group.alarm.about': 'The first ring is called first, and a wider one if too few people come.',
   'rules.group.card': 'What people are told',

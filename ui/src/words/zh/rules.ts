@@ -1,7 +1,7 @@
 // The rules as a form. The station names the rows and fields.
 export const zhRules = {
   'rules.tab': '规则',
-  'rules.title': '告警和办理规则',
+  'rules.title': '本县规则',
   'rules.list': '规则的各项',
   'rules.section.categories': '类别',
   'rules.section.clocks': '各级时限',
@@ -26,6 +26,7 @@ export const zhRules = {
   'rules.remove': '删除这一项',
   'rules.select': '请选择',
   'rules.select.none': '不指定',
+  'rules.select.grids': '还没有可选的村或网格。请先在“辖区”里上传。',
   'rules.group.alarm': '告警',
   'rules.group.alarm.about': '先叫第一圈；人不够时，再叫更大的一圈。',
   'rules.group.card': '告警内容',
