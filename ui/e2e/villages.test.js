@@ -5,7 +5,7 @@ import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { allButColours, violations } from './axe.js';
 import { device, open } from './chromium.js';
-import { beFirst } from './enrol.js';
+import { agree, beFirst, invite, phone } from './enrol.js';
 import { OwnCounty } from './own.js';
 
 const shots = fileURLToPath(new URL('./shots/', import.meta.url));
@@ -23,14 +23,17 @@ after(async () => {
   await county?.stop();
 });
 
-/** 400 villages as 高德 places them, with their township in the first row of each. */
+/** 400 villages as 高德 places them, with their township in the first row of each. The last is far from the post. */
 function villages() {
   const rows = Array.from({ length: 400 }, (_, k) => [k + 1, k % 200 ? '' : ['韩村镇', '曹家务乡'][k / 200], `新${k % 200}村`, 116.4 + (k % 20) / 80, 39.2 + Math.floor(k / 20) / 100]);
+  rows[399][2] = '远方村';
   return { name: '村名单.csv', mimeType: 'text/csv', buffer: Buffer.from(['序号,乡镇,村名,经度,纬度', ...rows].join('\r\n')) };
 }
 
+let page;
+
 test('villages exist before their boxes', async () => {
-  const page = await device(browser, { viewport: { width: 1280, height: 800 } }, failures);
+  page = await device(browser, { viewport: { width: 1280, height: 800 } }, failures);
   page.on('pageerror', (e) => failures.push(String(e)));
   const click = (name) => page.getByRole('button', { name, exact: true }).click();
   const choose = async (name) => {
@@ -72,5 +75,25 @@ test('villages exist before their boxes', async () => {
   await click('删除');
   await click('确定');
   await page.getByText('没有符合的村庄站点').waitFor();
+  assert.deepEqual(failures, []);
+});
+
+test('a volunteer of a village without a box hears a fire there', async () => {
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await page.getByRole('button', { name: '人员', exact: true }).click();
+  const { link } = await invite(page, { name: '韩梅', station: '远方村', role: '志愿者' });
+  const hers = await device(browser, { ...phone, permissions: [] }, failures);
+  await hers.goto(link);
+  await agree(hers);
+  await hers.goto(county.at('hancun-post', '/patrol'));
+  await hers.getByText('已连接').waitFor();
+
+  await county.invitation('hancun-post', '韩梅'); // signs the admin in for the API
+  const dispatcher = await county.as('disp-li');
+  const { place } = (await dispatcher.get('/v1/stations')).planned.find((s) => s.name === '远方村');
+  await dispatcher.post('/v1/alerts', { category: 'fire', place: { lon: place.lon + 0.003, lat: place.lat } });
+  const alarm = hers.getByRole('alertdialog', { name: /火情/ });
+  await alarm.getByText(/远方村/).first().waitFor();
+  await hers.screenshot({ path: `${shots}villages-alarm.png` });
   assert.deepEqual(failures, []);
 });

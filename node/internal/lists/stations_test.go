@@ -2,10 +2,13 @@ package lists
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/xuri/excelize/v2"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
@@ -117,5 +120,62 @@ func TestAChangeOfOneStationIsRefused(t *testing.T) {
 		if _, err := revising(twoVillages()).change(c); err == nil || !strings.Contains(alerts.TextOf(err).Zh, why) {
 			t.Errorf("want %s, got %v", why, err)
 		}
+	}
+}
+
+// villageWorkbook has 400 villages on two sheets, as a civil affairs bureau keeps them: under a title and a head of two lines,
+// with merged townships, codes as numbers, the same names in each township, and a total and a signature below.
+func villageWorkbook(t *testing.T) []byte {
+	f := excelize.NewFile()
+	must := func(err error) {
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	for s, name := range []string{"Sheet1", "南片"} {
+		_, err := f.NewSheet(name)
+		must(err)
+		rows := [][]any{{"全县行政村基本情况统计表"}, {"填报单位：民政局"}, {"序号", "乡镇（街道）", "村（社区）名称", "区划代码", "村委会坐标", nil, "户数"}, {nil, nil, nil, nil, "经度", "纬度"}}
+		for k := range 200 {
+			n := s*200 + k
+			row := []any{k + 1, nil, fmt.Sprintf("新 %c村", '甲'+k%50), 131023100000 + n, 116.4 + float64(n%20)/80, fmt.Sprint(39.2+float64(n/20)/100, " "), 120}
+			if k%50 == 0 {
+				row[1] = fmt.Sprintf("%c河镇", []rune("东南西北金银清白")[n/50])
+			}
+			rows = append(rows, row)
+		}
+		rows = append(rows, []any{"合计", nil, "200个", nil, nil, nil, 24000}, []any{"填表人：孙立军", nil, "审核人：赵春梅"})
+		for k, row := range rows {
+			must(f.SetSheetRow(name, fmt.Sprint("A", k+1), &row))
+		}
+		for _, cells := range strings.Fields("A1:G1 A3:A4 B3:B4 C3:C4 D3:D4 E3:F3 G3:G4 B5:B54 B55:B104 B105:B154 B155:B204") {
+			from, to, _ := strings.Cut(cells, ":")
+			must(f.MergeCell(name, from, to))
+		}
+	}
+	file, err := f.WriteToBuffer()
+	must(err)
+	return file.Bytes()
+}
+
+func TestAWorkbookOfFourHundredVillages(t *testing.T) {
+	r := revising(nil)
+	p, err := r.previewOf(villageWorkbook(t), "高德")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if p.Counts.Added != 400 || len(r.next.Stations) != 400 || p.Counts.Wrong > 0 {
+		t.Fatalf("%+v; columns %+v; the first row is %+v", p.Counts, p.Headers, p.Rows[:min(1, len(p.Rows))])
+	}
+	last := r.next.Stations[399]
+	if shift := last.Place.Distance(alerts.Point{Lon: 116.6375, Lat: 39.39}); last.ID != "131023100399" || last.Township != "白河镇" || shift < 400 || shift > 700 {
+		t.Errorf("the last is %+v, %.0f m from its coordinates on Amap", last, shift)
+	}
+	export, err := sheet.Bytes(func(w io.Writer) error { return sheet.Workbook(w, stationTable(r.next.Stations)) })
+	if err != nil {
+		t.Fatal(err)
+	}
+	if again, err := revising(r.next.Stations).previewOf(export, "高德"); err != nil || again.Counts.Same != 400 {
+		t.Errorf("its export: %+v, %v", again, err)
 	}
 }
