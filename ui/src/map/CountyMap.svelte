@@ -215,6 +215,7 @@
       preferCanvas: true,
       attributionControl: false,
       zoomControl: false,
+      trackResize: false, // the observer below does; Leaflet's own timer outlives the map
       fadeAnimation: false,
       zoomAnimation: false,
       zoomSnap: 0.25,
