@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -44,5 +45,26 @@ func TestACountyFileWithHalfAPlaceIsRefused(t *testing.T) {
 	}
 	if _, _, err := loadTables(file, ""); err == nil || !strings.Contains(err.Error(), "station post: lat is missing") {
 		t.Error(err)
+	}
+}
+
+func TestAVillageHasPeopleAndATokenBeforeItsBox(t *testing.T) {
+	_, dir := ownCounty(t)
+	for _, c := range []struct{ args, says string }{
+		{"stations add 南石村 --id 131023101201 --township 联合 --place 116.5166,39.3381 --datum 高德", "南石村 (131023101201): added"},
+		{"people add 韩梅 --home 南石村 --role volunteer", "韩梅 is added"},
+		{"stations correct 南石村 --name 南石各庄村", "corrected"},
+		{"people list --home 南石各庄村", "韩梅"},
+		{"stations", "116.51"},
+		{"stations remove 南石各庄村", "韩梅"},
+		{"token --dir DIR --station 联合镇南石各庄村", "hive1-"},
+	} {
+		args := strings.Fields(c.args)
+		if k := slices.Index(args, "DIR"); k >= 0 {
+			args[k] = dir
+		}
+		if out, err := hive(t, args...); !strings.Contains(fmt.Sprint(out, err), c.says) {
+			t.Fatalf("hive %s: %v\n%s", c.args, err, out)
+		}
 	}
 }

@@ -111,8 +111,8 @@ func (c tokenCmd) Run(ctx context.Context, to console) error {
 	if c.Station != "" && c.Name == "" && c.Replaces == "" {
 		id, err := stationNamed(all, c.Station)
 		if err != nil {
-			return alerts.Mistakef("%v\n请先运行本站，并在 /admin 的“村庄站点”里添加它；或者写上 --name 和 --kind。",
-				"%v\nrun this station and add it with hive stations add, or give --name and --kind", err)
+			return alerts.Mistakef("%v\n如果是新的村庄站点：请先运行本站，并在 /admin 的“村庄站点”里添加它；或者写上 --name 和 --kind。",
+				"%v\nfor a new one, run this station and add it with hive stations add, or give --name and --kind", err)
 		}
 		c.Station = string(id)
 	}

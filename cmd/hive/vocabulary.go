@@ -85,7 +85,7 @@ func (c *remote) vocabulary(ctx context.Context) (v vocabulary, err error) {
 	if err := c.get(ctx, "/v1/stations", &stations); err != nil {
 		return v, err
 	}
-	for _, s := range stations.Stations {
+	for _, s := range slices.Concat(stations.Stations, stations.Planned) {
 		v.stations = append(v.stations, choice{string(s.ID), s.Name})
 	}
 	var territory api.ConfigView
