@@ -67,13 +67,13 @@ func (f areaFileFlags) preview(to console, file string, county node.TerritoryCou
 		mistakes = append(mistakes, alerts.Mistakef("%s：%s", "%s: %s", file, m.Text))
 	}
 	if p.Fits != "" {
-		mistakes = append(mistakes, alerts.Mistakef("确是这样的话，请加 --datum %s", "if so, convert them with --datum %s", p.Fits))
+		mistakes = append(mistakes, alerts.Mistakef("要换算，请加 --datum %s", "to convert them, add --datum %s", p.Fits))
 	}
 	return p, errors.Join(mistakes...)
 }
 
-// needsConsent reports whether there is a warning that somebody has to accept. Whoever deletes areas from an export means it,
-// and is asked only if somebody loses by it.
+// needsConsent reports whether there is a warning that somebody has to accept. A script that deletes areas from an export
+// means it, and is refused only if somebody loses by it.
 func (f areaFileFlags) needsConsent(p *api.TerritoryPreview) bool {
 	return slices.ContainsFunc(p.Warnings, func(w api.TerritoryFinding) bool { return w.Kind != "vanishing" || f.Replace })
 }
@@ -88,7 +88,7 @@ func (c *remote) territoryCounty(ctx context.Context) (county node.TerritoryCoun
 		return county, inForce, c.noAnswer("stations", err)
 	}
 	for _, s := range slices.Concat(stations.Stations, stations.Planned) {
-		county.Stations = append(county.Stations, node.TerritoryStation{Name: s.Name, Township: s.Township, Place: s.Place})
+		county.Stations = append(county.Stations, node.TerritoryStation{Name: s.Name, Township: s.Township, Place: s.Place, Kind: s.Kind})
 	}
 	people, err := c.people(ctx)
 	if err != nil {
@@ -173,7 +173,7 @@ func (c territoryImportCmd) Run(ctx context.Context, to console) error {
 	if !c.Add && !c.Replace && slices.ContainsFunc(p.Warnings, func(w api.TerritoryFinding) bool { return w.Kind == "older" }) {
 		return staleExport(inForce)
 	}
-	if c.needsConsent(p) && !c.DryRun {
+	if !c.DryRun && (c.needsConsent(p) || len(p.Warnings) > 0 && newPrompter(to).interactive) {
 		if err := c.consent(to); err != nil {
 			return err
 		}

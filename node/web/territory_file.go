@@ -92,7 +92,7 @@ func (s *territoryFileServer) known() territoryfile.County {
 		return known
 	}}
 	for _, st := range s.homes.all() {
-		c.Stations = append(c.Stations, territoryfile.Station{Name: st.Name, Township: st.Township, Place: st.Place})
+		c.Stations = append(c.Stations, territoryfile.Station{Name: st.Name, Township: st.Township, Place: st.Place, Kind: st.Kind})
 	}
 	return c
 }

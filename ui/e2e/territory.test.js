@@ -47,6 +47,7 @@ test('villages from 百度 are converted and added, after another admin was firs
 
   await upload(village('辛屯村', '131023101201', 116.51233, 39.327336), village('张永村', '131023101202', 116.499669, 39.320861), village('西庄村', '131023101209', 116.4875, 39.3322));
   await page.getByText(/辛屯村站不在辛屯村之内/).waitFor();
+  await page.getByText(/张永村站不在张永村之内/).waitFor(); // it has no box
   assert.equal(await button('保存辖区').count(), 0);
   assert.deepEqual(await violations(page), []);
   await shot('shifted');
@@ -55,6 +56,7 @@ test('villages from 百度 are converted and added, after another admin was firs
 
   await page.getByLabel('文件里没有的区域').selectOption('replace');
   await page.getByText(/会被删除：.*仙人桥村/).waitFor();
+  await page.getByText(/将不在任何村或网格内.*曹家务乡派出所/).waitFor(); // nor has this
   assert.ok(await button('保存辖区').isDisabled());
   await shot('replacing');
   await page.getByLabel('文件里没有的区域').selectOption('add');

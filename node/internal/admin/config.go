@@ -62,7 +62,7 @@ func (o *Office) countyFor(admin alerts.Subject) losses.County {
 		c.People = append(c.People, losses.Person{ID: p.ID, Name: p.Name, Home: p.Home, Grants: o.people.Grants(p.ID), Skills: p.Skills})
 	}
 	older := o.county.OlderStations(alerts.FormatHome)
-	for _, s := range o.county.Stations() {
+	for _, s := range slices.Concat(o.county.Stations(), o.county.Planned()) {
 		c.Stations = append(c.Stations, losses.Station{Name: s.Name, Township: s.Township, Place: s.Place, Older: slices.Contains(older, s.ID)})
 	}
 	for _, cell := range o.county.CellViews() {

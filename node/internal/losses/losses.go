@@ -38,7 +38,7 @@ type Person struct {
 	Skills []string
 }
 
-// Station is a station of the county.
+// Station is a village or station of the county, with or without a box.
 type Station struct {
 	Name     string
 	Township string // by name

@@ -15,7 +15,7 @@ var xintun, zhangyong, newVillage = point{Lon: 116.5, Lat: 39.32}, point{Lon: 11
 
 // yongqing is the demo county with two of its stations.
 func yongqing(t testing.TB) County {
-	return County{Territory: shipped(t), Stations: []Station{{"辛屯村站", "韩村镇", &xintun}, {"张永村站", "韩村镇", &zhangyong}}}
+	return County{Territory: shipped(t), Stations: []Station{{"辛屯村站", "韩村镇", &xintun, alerts.Village}, {"张永村站", "韩村镇", &zhangyong, alerts.Village}}}
 }
 
 type properties = map[string]any

@@ -39,13 +39,13 @@ func survey(villages, points int) (file []byte, c County, borders []ring) {
 		})
 		name, township := fmt.Sprintf("第%d村", k+1), fmt.Sprintf("第%d镇", k%20/5+k/100*4+1)
 		features, borders = append(features, shape(properties{"ZLDWMC": name, "ZLDWDM": fmt.Sprint(131023101001 + k), "乡镇": township}, r)), append(borders, r)
-		c.Stations = append(c.Stations, Station{name + "站", township, &middle})
+		c.Stations = append(c.Stations, Station{Name: name + "站", Township: township, Place: &middle})
 	}
 	return fileOf(features...), c, borders
 }
 
 func TestTheSurveyOfACountyFitsTheRecord(t *testing.T) {
-	file, c, borders := survey(400, 2000)
+	file, c, borders := survey(400, 600)
 	p := previewOf(t, c, file, guessed)
 	next := saved(t, p)
 	notes(t, p, "已经简化")

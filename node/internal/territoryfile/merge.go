@@ -12,8 +12,9 @@ import (
 type merger struct {
 	before   *alerts.Territory
 	stations []Station // with a place
-	own      bool      // the file is in the station's format: its ids are the territory's, and its names and levels are meant
-	verbatim bool      // and it is the whole territory
+	unplaced []Station
+	own      bool // the file is in the station's format: its ids are the territory's, and its names and levels are meant
+	verbatim bool // and it is the whole territory
 
 	next    alerts.Territory
 	touched map[string]bool   // ids of the areas that the file has

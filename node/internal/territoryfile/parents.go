@@ -142,6 +142,20 @@ func (m *merger) townshipByStation(a *alerts.Area) (name string) {
 			name = s.Township
 		}
 	}
+	return cmp.Or(name, m.townshipByName(own))
+}
+
+// townshipByName returns the township of the village of this name that has no place yet, unless it has namesakes.
+func (m *merger) townshipByName(village string) (name string) {
+	for _, s := range m.unplaced {
+		if s.village() != village {
+			continue
+		}
+		if name != "" && name != s.Township {
+			return ""
+		}
+		name = s.Township
+	}
 	return name
 }
 

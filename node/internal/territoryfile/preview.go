@@ -28,15 +28,17 @@ type County struct {
 type Station struct {
 	Name, Township string
 	Place          *alerts.Point // nil: unknown
+	Kind           alerts.StationKind
 }
 
 // preview collects what is found.
 type preview struct {
 	api.TerritoryPreview
-	before  *alerts.Territory // never nil
-	placed  []Station
-	leftOut []string       // areas around and beside the county
-	counts  map[string]int // of findings, by kind
+	before   *alerts.Territory // never nil
+	placed   []Station
+	unplaced []Station
+	leftOut  []string       // areas around and beside the county
+	counts   map[string]int // of findings, by kind
 }
 
 // Preview returns what a file would make of the county's territory. The error, an *alerts.Mistake, says
@@ -72,6 +74,9 @@ func newPreview(c County, choices api.TerritoryChoices) *preview {
 	for _, s := range c.Stations {
 		if s.Place != nil && *s.Place != (point{}) {
 			p.placed, p.Stations = append(p.placed, s), append(p.Stations, api.TerritoryStation{Name: s.Name, Place: *s.Place})
+		} else {
+			s.Place = nil
+			p.unplaced = append(p.unplaced, s)
 		}
 	}
 	return p
@@ -109,7 +114,7 @@ func (p *preview) apply(c County, s *source) {
 	}
 	p.Choices.Mode = cmp.Or(p.Choices.Mode, api.TerritoryAdd)
 	replace := p.Choices.Mode == api.TerritoryReplace
-	m := &merger{before: p.before, stations: p.placed, own: s.own, verbatim: s.own && replace}
+	m := &merger{before: p.before, stations: p.placed, unplaced: p.unplaced, own: s.own, verbatim: s.own && replace}
 	m.merge(s, replace)
 	if !m.verbatim && c.Person != nil {
 		p.dropFormerPeople(m.next.Areas, c.Person)
@@ -137,6 +142,7 @@ func (p *preview) apply(c County, s *source) {
 	p.Text = string(text)
 	if c.Territory != nil {
 		p.sayChanges(next, m.touched)
+		p.sayVillagesWithoutArea(next)
 	}
 }
 

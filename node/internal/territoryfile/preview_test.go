@@ -2,6 +2,7 @@ package territoryfile
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -121,6 +122,13 @@ func TestANumericCodeIsAWholeNumber(t *testing.T) {
 			t.Errorf("%s is another id", code)
 		}
 	}
+}
+
+func TestCoordinatesMayBeText(t *testing.T) {
+	file := regexp.MustCompile(`\d+\.\d+`).ReplaceAll(fileOf(surveyed("辛屯村", "131023101201", xintun)), []byte(`"$0"`))
+	lies(t, saved(t, previewOf(t, County{}, file, guessed)), xintun, "全县 辛屯村")
+	file = regexp.MustCompile(`"116[.\d]+"`).ReplaceAll(file, []byte(`"无"`))
+	says(t, previewOf(t, County{}, file, guessed).Mistakes, "“辛屯村”：它的坐标不是")
 }
 
 func TestNamesakesInTwoTownshipsStayTwoVillages(t *testing.T) {

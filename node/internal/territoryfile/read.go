@@ -215,8 +215,11 @@ func (e *entry) readShape(f *feature, datum alerts.Datum) (err error) {
 	}
 	polygons := [][][][]float64{{{nil}}}
 	into, known := map[string]any{"Point": &polygons[0][0][0], "Polygon": &polygons[0], "MultiPolygon": &polygons}[f.Geometry.Type]
-	if !known || json.Unmarshal(f.Geometry.Coordinates, into) != nil {
+	if !known {
 		return alerts.Mistakef("它的图形不是一个面，请重画", "its geometry is no area: give a Polygon, or a Point and a radius")
+	}
+	if json.Unmarshal(bytes.ReplaceAll(f.Geometry.Coordinates, []byte(`"`), nil), into) != nil { // map services give numbers as text
+		return alerts.Mistakef("它的坐标不是成对的经纬度数字，请重新导出", "its coordinates are not the [longitude, latitude] numbers of a %s", f.Geometry.Type)
 	}
 	for _, rings := range polygons {
 		polygon := make([][]alerts.Point, len(rings))

@@ -12,6 +12,8 @@ const (
 	elsewhere = 100_000
 	// outskirts is that at which it may be.
 	outskirts = 15_000
+	// byChance is how many misplaced stations of a whole county another datum may happen to bring into their villages.
+	byChance = 2
 )
 
 // checkPlace reports whether the file's areas lie anywhere near the county's stations.
@@ -102,13 +104,13 @@ func (p *preview) checkStations(next *alerts.Territory, touched map[string]bool)
 	missed := outside(used)
 	fewest := len(missed)/2 + 1
 	for _, d := range []alerts.Datum{alerts.WGS84, alerts.GCJ02, alerts.BD09} {
-		if n := len(outside(d)); n < fewest && n < len(missed) {
+		if n := len(outside(d)); n < fewest && len(missed)-n > min(byChance, (len(all)-1)/2) {
 			p.Fits, fewest = d, n
 		}
 	}
 	if p.Fits != "" {
-		p.mistake("datum", "边界整体偏了，文件里像是%s的坐标。按这种坐标换算，站点和村就对得上",
-			"the outlines are shifted: the coordinates seem to be %s, in which stations and villages agree", datumNames[p.Fits])
+		p.mistake("datum", "边界整体偏了，文件里像是%s的坐标。按这种坐标换算，站点和村就对得上。文件的坐标确实没错的话，请先改正这些村庄站点的位置",
+			"the outlines are shifted: the coordinates seem to be %s, in which stations and villages agree; if the file is right, correct the stations' places first", datumNames[p.Fits])
 	}
 	for _, w := range missed {
 		if w.station < 0 {
@@ -116,10 +118,40 @@ func (p *preview) checkStations(next *alerts.Territory, touched map[string]bool)
 		}
 		s := &p.Stations[w.station]
 		s.Outside = true
-		if in := next.AreaAt(w.at); in != nil && depth(in.Kind) >= depth(alerts.AreaVillage) {
-			p.warn("outside", "%s不在%s之内，在那里上报的事会算到%s", "%s lies outside %s: what is reported there would be filed under %s", s.Name, w.own[0].Name, in.Name)
-		} else {
-			p.warn("outside", "%s不在%s之内，在那里上报的事不归任何村", "%s lies outside %s: what is reported there would belong to no village", s.Name, w.own[0].Name)
+		outside := alerts.Textf("%s不在%s之内", "%s lies outside %s", s.Name, w.own[0].Name)
+		if s.Name == w.own[0].Name {
+			outside = alerts.Textf("%s的位置不在它自己的边界之内", "the place of %s lies outside its own outline", s.Name)
 		}
+		if in := next.AreaAt(w.at); in != nil && depth(in.Kind) >= depth(alerts.AreaVillage) {
+			p.warn("outside", "%s，在那里上报的事会算到%s", "%s: what is reported there would be filed under %s", outside, in.Name)
+		} else {
+			p.warn("outside", "%s，在那里上报的事不归任何村", "%s: what is reported there would belong to no village", outside)
+		}
+	}
+}
+
+// sayVillagesWithoutArea names the county's villages that neither lie in a village or grid nor share a name with one.
+func (p *preview) sayVillagesWithoutArea(next *alerts.Territory) {
+	called := map[string]bool{}
+	for k := range next.Areas {
+		if a := &next.Areas[k]; depth(a.Kind) >= depth(alerts.AreaVillage) {
+			called[matchName(a)] = true
+		}
+	}
+	var lacking []string
+	for _, s := range slices.Concat(p.placed, p.unplaced) {
+		if s.Kind != alerts.Village || called[s.village()] {
+			continue
+		}
+		if s.Place != nil {
+			if in := next.AreaAt(*s.Place); in != nil && depth(in.Kind) >= depth(alerts.AreaVillage) {
+				continue
+			}
+		}
+		lacking = append(lacking, s.Name)
+	}
+	if len(lacking) > 0 {
+		p.note("还有 %d 个村不在辖区里，上报时选不到：%s。可以再上传它们的边界",
+			"villages that have no area yet, and cannot be chosen as the place of an alert (%d): %s", len(lacking), some(lacking))
 	}
 }
