@@ -235,11 +235,15 @@ func (c *collector) noteTwice(h head, indexes []int, body []rawRow) {
 func (c *collector) check(g *grid, h head, body []rawRow) error {
 	keys := h.indexes(c.key)
 	for _, k := range keys[min(1, len(keys)):] {
-		differ := func(r rawRow) bool { return r.at(k) != "" && r.at(k) != r.at(keys[0]) }
-		if h.headings[k].text == h.headings[keys[0]].text && slices.ContainsFunc(body, differ) {
+		if h.headings[k].text == h.headings[keys[0]].text && adds(body, k, keys[0]) {
 			return alerts.Mistakef("%s有两列“%s”。如果是左右并排的两份名单，请把右边的移到左边的下方；否则请给其中一列改名",
 				"%s has %q twice; if these are two lists side by side, move one below the other, or else rename one column", g.lines(g.rows[h.last].line), h.headings[k].text)
 		}
+	}
+	if first, second, found := c.ofTwoPeople(h, body); found {
+		return alerts.Mistakef("%s有“%s”和“%s”两列，分不清哪一列是谁的。如果一行里有几个人，请改成一人一行；否则请删掉用不着的那一列",
+			"%s has both %q and %q, and it is unclear whose each is; if a row holds several people, give each a row, or else delete the column that is not needed",
+			g.lines(g.rows[h.last].line), first, second)
 	}
 	var errs []error
 	for _, row := range body {
@@ -249,6 +253,36 @@ func (c *collector) check(g *grid, h head, body []rawRow) error {
 		}
 	}
 	return errors.Join(errs...)
+}
+
+// adds reports whether some row has a value at index k that it does not have at index to.
+func adds(body []rawRow, k, to int) bool {
+	return slices.ContainsFunc(body, func(r rawRow) bool { return !Empty(r.at(k)) && r.at(k) != r.at(to) })
+}
+
+// ofTwoPeople returns two headers for one column that stand apart and may be about different people, as in 村支书, 电话,
+// 治保主任, 电话. Taking either cell would ring one person for the other.
+func (n *naming) ofTwoPeople(h head, body []rawRow) (first, second string, found bool) {
+	if !n.persons {
+		return "", "", false
+	}
+	keys := h.indexes(n.key)
+	twoNames := slices.ContainsFunc(keys, func(k int) bool { return adds(body, k, keys[0]) })
+	lowest := func(header string) string { return header[strings.LastIndex(header, " ")+1:] } // of a head of several lines
+	for _, column := range n.columns {
+		if column.Name == n.key || column.Spans {
+			continue
+		}
+		all := slices.Sorted(slices.Values(h.indexes(column.Name)))
+		for k := 1; k < len(all); k++ {
+			left, right := all[k-1], all[k]
+			first, second = h.headings[left].text, h.headings[right].text
+			if right > left+1 && (twoNames || lowest(first) == lowest(second) && adds(body, right, left)) {
+				return first, second, true
+			}
+		}
+	}
+	return "", "", false
 }
 
 var rowNumber = regexp.MustCompile(`^\d{1,5}\.?$`)

@@ -178,3 +178,23 @@ func TestNotesRepeatNoIdentityNumber(t *testing.T) {
 func TestListsSideBySideAreRefused(t *testing.T) {
 	refuses(t, []byte("姓名,电话,姓名,电话\n赵春梅,138 0013 8101,钱大海,138 0013 8102\n"), "左右并排")
 }
+
+// With a row for each village, the grid worker who had no number was given the grid leader's.
+func TestNobodyGetsTheNumberOfAnotherPersonInTheRow(t *testing.T) {
+	for _, text := range []string{
+		"村,村支书,电话,治保主任,电话\n辛屯村,赵春梅,138 0013 8101,钱大海,138 0013 8102",
+		"姓名,联系电话,紧急联系人,联系电话\n赵春梅,,钱大海,138 0013 8102",
+		"村,网格长,,网格员,\n,姓名,电话,姓名,电话\n辛屯村,赵春梅,,钱大海,138 0013 8102",
+		"姓名,电话,名字,手机\n赵春梅,0316-6221234,钱大海,138 0013 8102",
+	} {
+		refuses(t, []byte(text), "一人一行")
+		refuses(t, newBook(t).sheet("名单", text).bytes(), "一人一行")
+	}
+	for _, text := range []string{
+		"姓名,电话,电话\n赵春梅,,138 0013 8101",
+		"姓名,电话,性别,手机\n赵春梅,,女,138 0013 8101",
+		"姓名,电话,紧急联系人,电话\n赵春梅,138 0013 8101,,",
+	} {
+		reads(t, []byte(text), []string{"赵春梅|138 0013 8101"})
+	}
+}

@@ -80,7 +80,7 @@ func atoi(digits string) int {
 }
 
 // nothing is what people write in a cell for which they have no value.
-var nothing = []string{"无", "暂无", "没有", "空", "不详", "未知", "待定", "待补", "暂缺", "n/a", "none", "null"}
+var nothing = []string{"无", "暂无", "没有", "空", "不详", "未知", "待定", "待补", "暂缺", "空缺", "n/a", "none", "null"}
 
 // Empty reports whether a cell says that there is no value: it is empty, a dash or a slash, 无, 暂无, N/A and the like.
 func Empty(cell string) bool {
