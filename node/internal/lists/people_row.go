@@ -91,6 +91,11 @@ func (pl *planner) read(e *entry) []error {
 			return []error{err}
 		}
 	}
+	if len(errs) == 0 && (e.known == nil || squeezed(e.name) != squeezed(e.known.contact.Name)) {
+		if err := e.checkNewName(); err != nil {
+			errs = append(errs, err)
+		}
+	}
 	pl.readSkills(e)
 	if err := pl.readRoles(e); err != nil {
 		errs = append(errs, err)

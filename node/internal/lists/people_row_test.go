@@ -52,6 +52,19 @@ func TestListsAsOfficesKeepThem(t *testing.T) {
 			says:    []string{"第 3 行", "第 4 行"},
 			has:     map[string]string{"赵春梅": "xinzhuang 13800138101 grid_worker"},
 		},
+		"cells that are not one name": {
+			file: "姓名,村,职务\n赵春梅、钱大海,辛屯,网格员\n孙立军138 0013 8103,辛屯,网格员\n空缺,辛屯,网格员\n",
+			says: []string{"赵春梅、钱大海 wrong #姓名一格里有不止一个人", "8103 wrong #姓名一格里有电话号码", "空缺 wrong #没有填姓名"},
+		},
+		"cells that may not be one name": {
+			file: "姓名,村,职务\n欧阳 文静,辛屯,网格员\n冯刚（大）,辛屯,网格员\n男,辛屯,网格员\n",
+			says: []string{"!“欧阳 文静”按一个人算", "!“冯刚（大）”将原样登记", "!“男”将原样登记"},
+			has:  map[string]string{"欧阳文静": "xinzhuang grid_worker", "冯刚（大）": "xinzhuang grid_worker", "男": "xinzhuang grid_worker"},
+		},
+		"titles with brackets": {
+			file: "姓名,村,职务\n赵春梅,辛屯,网格员（兼）\n钱大海,辛屯,村支书（兼网格长）\n孙立军,辛屯,网格员(专职)\n",
+			has:  map[string]string{"赵春梅": "xinzhuang grid_worker", "钱大海": "xinzhuang village_cadre grid_leader", "孙立军": "xinzhuang grid_worker"},
+		},
 		"a character that GBK lacks": {file: "姓名,站点,角色\n刘?,辛屯村站,网格员\n", says: []string{"wrong", "丢失"}},
 		"群众 as the political status": {
 			file: "姓名,身份,村\n赵春梅,群众,辛屯\n钱大海,中共党员,辛屯\n", choices: forAll(colRoles, "网格员"),

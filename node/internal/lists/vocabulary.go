@@ -168,10 +168,14 @@ func lastDay(until time.Time) string {
 // separator is what stands between several names in a cell. 兼职 before a title is dropped with it.
 var separator = regexp.MustCompile(`[\s、,;/|+]+|兼任|兼职?`)
 
+// alsoHeld matches the brackets of 网格员（专职）, 网格员（兼） and 村支书（兼网格长）.
+var alsoHeld = regexp.MustCompile(`\((?:专职|(兼[^()]*))\)`)
+
 // split returns the names in a cell. A cell that is one known name is not split: "帮大哥、帮大姐", "网 格 员".
 func split(cell string, known ...map[string]string) (words []string) {
 	if slices.ContainsFunc(known, func(m map[string]string) bool { return m[wordKey(cell)] != "" }) {
 		return []string{cell}
 	}
-	return slices.DeleteFunc(separator.Split(sheet.Narrow(cell), -1), func(w string) bool { return w == "" })
+	cell = alsoHeld.ReplaceAllString(sheet.Narrow(cell), "、$1、")
+	return slices.DeleteFunc(separator.Split(cell, -1), func(w string) bool { return w == "" })
 }
