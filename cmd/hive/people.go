@@ -137,7 +137,7 @@ func (c peopleListCmd) Run(ctx context.Context, to console) error {
 	}
 	var home, role = "", alerts.Role("")
 	if c.Home != "" {
-		if home, err = lookUp("station", c.Home, v.stations); err != nil {
+		if home, err = lookUp(aStation, c.Home, v.stations); err != nil {
 			return err
 		}
 	}

@@ -107,7 +107,7 @@ func printChanged(to console, k api.Kept, done string, a ...any) {
 // parse returns a change with what the flags, home and phone give; its other fields are unset.
 func (f grantFlags) parse(v vocabulary, home, phone string) (form api.ChangePersonRequest, _ error) {
 	if home != "" {
-		id, err := lookUp("station", home, v.stations)
+		id, err := lookUp(aStation, home, v.stations)
 		if err != nil {
 			return form, err
 		}

@@ -105,6 +105,9 @@ func TestPeopleCommands(t *testing.T) {
 		{"people list", []string{"ENDED"}},
 		{"people end 郭平 --erase", []string{"is erased"}},
 		{"people show 郭平", []string{"nobody here is called 郭平"}},
+		{"stations add 南石村 --township 联合镇", nil},
+		{"people add 周敏 --home 南石村 --role 网格员", []string{"周敏 is added"}}, // it has no box yet
+		{"people list --home 南石村", []string{"周敏", "1 of 6 people"}},
 		{"people first-admin --dir DIR", []string{"/enrol#"}},
 	} {
 		out, err := hive(t, strings.Fields(strings.NewReplacer("LIST", list, "WRONG", wrong, "DIR", dir).Replace(c.args))...)
@@ -121,7 +124,7 @@ func TestPeopleCommands(t *testing.T) {
 	if out, err := hive(t, "people", "export", "--out", back); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
-	if out, err := hive(t, "people", "add", "--from", back); err != nil || !strings.Contains(out, "0 new, 0 to be changed, 5 already") {
+	if out, err := hive(t, "people", "add", "--from", back); err != nil || !strings.Contains(out, "0 new, 0 to be changed, 6 already") {
 		t.Errorf("what was exported is read as something else: %v\n%s", err, out)
 	}
 }

@@ -188,7 +188,7 @@ func (p sessionFlags) signInForChange(ctx context.Context, to console) (*remote,
 
 // announceChange prints which county is about to be changed, since it may not be the one that was meant.
 func (c *remote) announceChange(ctx context.Context, to console) {
-	fmt.Fprintln(to.err, "changing", c.describeCounty(ctx))
+	fmt.Fprintln(to.err, say("正在更改：%s", "changing %s", c.describeCounty(ctx)))
 }
 
 // announceChangeFrom is announceChange for commands that work on a station's directory.
@@ -202,7 +202,7 @@ func announceChangeFrom(dir string, to console) {
 func (c *remote) describeCounty(ctx context.Context) string {
 	var at api.EntryResponse
 	if c.get(ctx, "/v1/entry", &at) == nil && at.County != "" {
-		return fmt.Sprintf("%s, at %s (%s)", at.County, c.url, at.Station.Name)
+		return say("%s，地址 %s（%s）", "%s, at %s (%s)", at.County, c.url, at.Station.Name)
 	}
 	var all api.StationsResponse
 	if c.get(ctx, "/v1/stations", &all) == nil && len(all.Stations) > 0 {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -14,13 +15,12 @@ import (
 	"hivemesh/node/sheet"
 )
 
-var roleNames = node.RoleNames()
-
 // parseRole finds a role by its id or name: a shipped one, or one of the county's own.
 func (v vocabulary) parseRole(text string) (alerts.Role, error) {
 	want := alerts.Role(strings.ReplaceAll(strings.ToLower(text), " ", "_"))
 	var known []string
-	for _, r := range sortedRoles() {
+	roleNames := node.RoleNames()
+	for _, r := range slices.Sorted(maps.Keys(roleNames)) {
 		if r == want || slices.Contains(roleNames[r], text) {
 			return r, nil
 		}
@@ -32,23 +32,21 @@ func (v vocabulary) parseRole(text string) (alerts.Role, error) {
 		}
 		known = append(known, string(r.ID)+" "+r.Name.Zh)
 	}
-	return "", fmt.Errorf("there is no role %q; there are %s", text, strings.Join(known, ", "))
-}
-
-func sortedRoles() []alerts.Role {
-	var all []alerts.Role
-	for r := range roleNames {
-		all = append(all, r)
-	}
-	slices.Sort(all)
-	return all
+	return "", alerts.Mistakef("没有角色“%s”，可选的有：%s", "there is no role %q; there are %s", text, strings.Join(known, ", "))
 }
 
 // choice is a station, area or skill, which people name by id or name.
 type choice struct{ id, name string }
 
+// The kinds of choice.
+var (
+	aStation = alerts.Text{Zh: "村或站点", En: "station"}
+	anArea   = alerts.Text{Zh: "区域", En: "area"}
+	aSkill   = alerts.Text{Zh: "技能", En: "skill"}
+)
+
 // lookUp finds one of several by id, or by a name that only one has.
-func lookUp(what, text string, all []choice) (string, error) {
+func lookUp(what alerts.Text, text string, all []choice) (string, error) {
 	var same, known []string
 	for _, x := range all {
 		if x.id == text {
@@ -63,11 +61,11 @@ func lookUp(what, text string, all []choice) (string, error) {
 	case len(same) == 1:
 		return same[0], nil
 	case len(same) > 1:
-		return "", fmt.Errorf("%d %ss are called %s; use the id: %s", len(same), what, text, strings.Join(same, ", "))
+		return "", alerts.Mistakef("有 %d 个%s叫“%s”，请改用编号：%s", "%d %ss are called %s; use the id: %s", len(same), what, text, strings.Join(same, ", "))
 	case len(known) > maxListedChoices:
 		known = append(known[:maxListedChoices], "…")
 	}
-	return "", fmt.Errorf("there is no %s %q; there are %s", what, text, or(strings.Join(known, ", "), "none"))
+	return "", alerts.Mistakef("没有%s“%s”，可选的有：%s", "there is no %s %q; there are %s", what, text, or(strings.Join(known, ", "), say("无", "none")))
 }
 
 // maxListedChoices is how many choices an error lists: a county may have 400 villages.
@@ -135,7 +133,7 @@ var (
 // parseBounds reads area and time. Until includes that day.
 func (v vocabulary) parseBounds(r grantText) (g alerts.Grant, err error) {
 	if r.area != "" && !slices.Contains(countywideWords, r.area) {
-		if g.Area, err = lookUp("area", r.area, v.areas); err != nil {
+		if g.Area, err = lookUp(anArea, r.area, v.areas); err != nil {
 			return g, err
 		}
 	}
@@ -151,7 +149,7 @@ func (v vocabulary) parseBounds(r grantText) (g alerts.Grant, err error) {
 		g.Until = g.Until.AddDate(0, 0, 1)
 	}
 	if !g.Until.IsZero() && !g.Until.After(g.From) {
-		return g, fmt.Errorf("it ends on %s, before it begins on %s", r.until, r.since)
+		return g, alerts.Mistakef("截止日期 %s 早于开始日期 %s", "it ends on %s, before it begins on %s", r.until, r.since)
 	}
 	return g, nil
 }
@@ -167,7 +165,7 @@ func (v vocabulary) parseGrants(r grantText) (out []alerts.Grant, err error) {
 			return nil, err
 		}
 		if g.Role == alerts.Admin && g.Area != "" {
-			return nil, fmt.Errorf("an admin is the whole county's; leave out the area %s", r.area)
+			return nil, alerts.Mistakef("管理员管全县，请去掉范围“%s”", "an admin is the whole county's; leave out the area %s", r.area)
 		}
 		out = append(out, g)
 	}
@@ -178,7 +176,7 @@ func (v vocabulary) parseGrants(r grantText) (out []alerts.Grant, err error) {
 func (v vocabulary) parseSkills(text string) ([]string, error) {
 	out := []string{}
 	for _, word := range splitList(text) {
-		s, err := lookUp("skill", word, v.skills)
+		s, err := lookUp(aSkill, word, v.skills)
 		if err != nil {
 			return nil, err
 		}
