@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"io"
+	"path/filepath"
 	"testing"
 	"time"
 
@@ -50,6 +51,9 @@ func importPeople(b *testing.B, n *Node, file []byte, rows int) {
 	if lap("preview-s"); err != nil {
 		b.Fatal(err)
 	}
+	if p.Counts.Added != rows {
+		b.Fatalf("%+v, the first row: %+v", p.Counts, p.Rows[0])
+	}
 	var last api.ListProgress
 	err = importer.ApplyList(b.Context(), admin, "people", file, api.ListChoices{Confirm: p.Confirm}, func(p api.ListProgress) { last = p })
 	if lap("apply-s"); err != nil || !last.Finished || last.Pending > 0 {
@@ -82,6 +86,7 @@ func postWithVillages(b *testing.B) *Node {
 	}
 	tables := Tables{County: bytes.Replace(configs.County, []byte("\nstations:\n"), stations, 1), Rules: configs.Rules}
 	cfg := Config{Dir: b.TempDir(), HTTP: "127.0.0.1:0", Mesh: "127.0.0.1:0", Links: LinksLAN, Log: "error"}.WithDefaults()
+	cfg.County = filepath.Join(cfg.Dir, "county.yaml")
 	who := trust.Who{County: "yongqing", Cell: "yongqing", Kind: alerts.PolicePost, Station: "hancun-post", Name: "post"}
 	if err := Init(Founding{Who: who, Config: cfg, Tables: tables}); err != nil {
 		b.Fatal(err)
