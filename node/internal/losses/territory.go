@@ -131,7 +131,7 @@ func (x *comparison) townships() {
 				Kind: "township", ID: old.ID,
 				What: alerts.Textf("不再有名为“%[1]s”的乡镇，但以下各处按名称归属于它：%[3]s", "no township is called %[1]s any more, but these cells and stations belong to it by that name: %[2]s",
 					old.Name, shorten(users, 10), shorten(named, 10)),
-				Do:   alerts.Textf("保留原名称，或更改后把新名称分给片区", "keep the name, or give the new one to its cell after the change (hive cells)"),
+				Do: alerts.Textf("保留原名称，或更改后把新名称分给片区", "keep the name, or give the new one to its cell after the change (hive cells)"),
 			})
 		}
 	}
