@@ -11,7 +11,7 @@
   import OutcomeBar from './OutcomeBar.svelte';
   import { addressOf, type Part, partOf, parts, people } from './parts';
   import PersonSheet from './PersonSheet.svelte';
-  import { byStation, found, maxShown, Registry } from './registry.svelte';
+  import { byStation, firstOf, found, maxShown, Registry } from './registry.svelte';
 
   const { client, session }: { client: Client; session: Session } = $props();
 
@@ -27,7 +27,7 @@
 
   const words = (m: Member): string => `${roleWords(m.roles)} ${registry.stationName(m.home)}`;
   const all = $derived(found(registry.people, search, station, words));
-  const groups = $derived(byStation(all.slice(0, maxShown), registry.stations));
+  const groups = $derived(firstOf(byStation(all, registry.stations), maxShown));
   const chosen = $derived(registry.people.find((m) => m.id === chosenID));
 
   onMount(load);
@@ -84,8 +84,8 @@
         </label>
         <button type="button" class="act" onclick={() => (chosenID = '')}>{say('admin.add')}</button>
       </div>
-      {#each groups as [home, members] (home)}
-        <h2>{registry.stationName(home)} <span class="quiet figures">{members.length}</span></h2>
+      {#each groups as { home, members, size } (home)}
+        <h2>{registry.stationName(home)} <span class="quiet figures">{size}</span></h2>
         <ul>
           {#each members as m (m.id)}
             <li>

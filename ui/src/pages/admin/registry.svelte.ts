@@ -43,6 +43,8 @@ export class Registry {
   /** Repeats the change that older stations blocked, without them. */
   #retry: ((passOver: string[]) => Promise<void>) | undefined;
   #last = 0;
+  /** A search looks up every person's station. */
+  #names = $derived(Object.fromEntries(this.stations.map((s) => [s.id, s.name])));
 
   constructor(private readonly client: Client) {}
 
@@ -110,7 +112,7 @@ export class Registry {
   }
 
   stationName(id: string): string {
-    return stationName(this.stations, id);
+    return this.#names[id] ?? stationName([], id);
   }
 
   async #change(
@@ -168,6 +170,7 @@ export function found(people: Member[], search: string, station: string, words: 
   const asked = search.toLowerCase().split(/\s+/).filter(Boolean);
   return people.filter((m) => {
     if (station && m.home !== station) return false;
+    if (asked.length === 0) return true;
     const text = `${m.name} ${m.phone ?? ''} ${words(m)}`.toLowerCase();
     return asked.every((w) => text.includes(w));
   });
@@ -177,6 +180,19 @@ export function found(people: Member[], search: string, station: string, words: 
 export function byStation(people: Member[], stations: Pick<StationInfo, 'id'>[]): [string, Member[]][] {
   const order = new Map(stations.map((s, k) => [s.id, k]));
   const groups = new Map<string, Member[]>();
-  for (const m of people) groups.set(m.home, [...(groups.get(m.home) ?? []), m]);
+  for (const m of people) {
+    const group = groups.get(m.home);
+    if (group) group.push(m);
+    else groups.set(m.home, [m]);
+  }
   return [...groups].sort(([a], [b]) => (order.get(a) ?? 1e9) - (order.get(b) ?? 1e9));
+}
+
+/** The first people of the groups. A group that is cut keeps its true size. */
+export function firstOf(groups: [string, Member[]][], room: number): { home: string; members: Member[]; size: number }[] {
+  return groups.flatMap(([home, all]) => {
+    const members = all.slice(0, room);
+    room -= members.length;
+    return members.length ? [{ home, members, size: all.length }] : [];
+  });
 }

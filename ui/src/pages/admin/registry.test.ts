@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { Member } from '../../lib/api';
 import { Problem, type Client } from '../../lib/client';
-import { byStation, found, Registry } from './registry.svelte';
+import { byStation, firstOf, found, Registry } from './registry.svelte';
 
 const member = (id: string, name: string, home: string, phone = ''): Member => ({ id, name, home, phone, roles: ['volunteer'] });
 const people = [member('1', '徐芳', 'b', '13800000002'), member('2', '李静', 'a'), member('3', '徐海', 'a')];
@@ -16,6 +16,10 @@ describe('the list of people', () => {
 
   it('is grouped by station in the order of the county', () => {
     expect(byStation(people, [{ id: 'a' }, { id: 'b' }]).map(([s, list]) => [s, list.length])).toEqual([['a', 2], ['b', 1]]);
+  });
+
+  it('counts all people of a station, even if it shows only the first', () => {
+    expect(firstOf(byStation(people, [{ id: 'a' }, { id: 'b' }]), 1)).toEqual([{ home: 'a', members: [people[1]], size: 2 }]);
   });
 });
 
