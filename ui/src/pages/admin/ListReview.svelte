@@ -9,6 +9,8 @@
 
   const notesShown = 4;
   const { added, changed, losing, wrong } = $derived(preview.counts);
+  /** An unknown skill is asked about too, but makes no row wrong. */
+  const asking = $derived(preview.questions.some((q) => q.column !== 'skills'));
   /** Answers are remembered by applying a list, even one that changes nothing. */
   const onlyAnswers = $derived(added + changed + wrong === 0 && list.answers.words.length + Object.keys(list.answers.columns).length > 0);
 </script>
@@ -22,7 +24,7 @@
 <section class="card" aria-label={say('list.preview')} aria-busy={list.checking}>
   <h2>{say('list.preview')}</h2>
   {#if losing}<p class="notice losing">{say('list.losing', { n: losing })}</p>{/if}
-  {#if wrong}<p class="notice">{say('list.wrong', { n: wrong })}</p>{/if}
+  {#if wrong}<p class="notice">{say(asking ? 'list.wrong.asked' : 'list.wrong', { n: wrong })}</p>{/if}
   {#if preview.notes.length}{@render notes(preview.notes.slice(0, notesShown))}{/if}
   {#if preview.notes.length > notesShown}
     <details>
