@@ -7,6 +7,7 @@ import (
 	"hivemesh/node/internal/attachments"
 	"hivemesh/node/internal/bell"
 	"hivemesh/node/internal/certs"
+	"hivemesh/node/internal/changes"
 	"hivemesh/node/internal/config"
 	"hivemesh/node/internal/county"
 	"hivemesh/node/internal/durability"
@@ -177,6 +178,7 @@ func (n *Node) newWeb() {
 	stations := lists.Stations{County: n.county, Office: all.Office, Door: n.door}
 	cfg.StationList = stations
 	cfg.Lists, cfg.PeopleTables = n.newLists(stations)
+	cfg.Changes = changes.New(changes.Config{Peer: n.peer, County: n.county, People: n.people, Office: all.Office, Maps: n.maps})
 	if n.archive.Indexed() {
 		cfg.History = n.archive
 	}

@@ -47,6 +47,7 @@ var readingRoutes = []string{
 	"/v1/history", "/v1/history?q={word}", "/v1/history/{id}", "/v1/history.csv", "/v1/history.xlsx", "/v1/board", "/v1/reports/figures",
 	"/v1/reports/figures.csv", "/v1/reports/figures.xlsx", "/v1/reports/coverage.csv", "/v1/desks", "/v1/desks/{post}/handover", "/v1/roster",
 	"/v1/roster/mine", "/v1/silence?category=missing", "/v1/forecast?category=missing&grid=xinzhuang", "/v1/people", "/v1/people/{person}",
+	"/v1/changes", "/v1/changes/{index}/undo",
 	"/v1/mediators", "/v1/session", "/v1/mesh", "/v1/people/{person}/key", "/v1/way?from=116.5,39.32&to=116.52,39.33",
 	"/v1/phrases", "/v1/phrases/{phrase}", "/v1/announcement?category=fire&area=xinzhuang", "/v1/people/{person}/bell",
 	"/v1/lists/people.csv", "/v1/lists/people.xlsx", "/v1/lists/stations.csv", "/v1/lists/stations.xlsx",
@@ -66,7 +67,7 @@ var invitedRoutes = []string{"/v1/held", "/v1/enrolments/look", "/v1/slips", "/v
 var previewRoutes = map[string]string{"/v1/rules/check": "/v1/rules/text", "/v1/rules/form": "/v1/rules/text", "/v1/territory/check": "/v1/territory"}
 
 // unansweredRoutes refuse everybody in this story, which has no map, recorded phrase, security key, slip or communication test.
-var unansweredRoutes = []string{"/v1/incidents/{id}/test", "/v1/incidents/{id}/test.csv", "/v1/map/{id}", "/v1/people/{person}/key", "/v1/phrases/{phrase}", "/v1/slips"}
+var unansweredRoutes = []string{"/v1/changes/{index}/undo", "/v1/incidents/{id}/test", "/v1/incidents/{id}/test.csv", "/v1/map/{id}", "/v1/people/{person}/key", "/v1/phrases/{phrase}", "/v1/slips"}
 
 // writingRoutes change something, and answer with no more than how that went.
 var writingRoutes = []string{
@@ -75,6 +76,7 @@ var writingRoutes = []string{
 	"/v1/enrolments", "/v1/enrolments/lost", "/v1/enrolments/kiosk", "/v1/people", "/v1/people/{person}", "/v1/people/{person}/key",
 	"/v1/territory/preview",
 	"/v1/people/{person}/end", "/v1/people/{person}/invitation", "/v1/stations/{station}/people", "/v1/phrases/{phrase}",
+	"/v1/changes/{index}/undo",
 	"/v1/people/{person}/bell", "/v1/people/{person}/bell/addresses", "/v1/people/{person}/bell/test",
 	"/v1/stations",
 	"/v1/lists/{kind}", "/v1/lists/{kind}/check", // an admin's own file, set against the people whom he may list anyway
@@ -223,7 +225,7 @@ func (h *markerHunt) request(v *viewer, method, route, path, body string) []byte
 
 // get asks a route with all that its placeholders stand for.
 func (h *markerHunt) get(v *viewer, route string) {
-	path := strings.NewReplacer("{post}", post, "{station}", xinzhuang, "{person}", "villager-ren", "{phrase}", "closing").Replace(route)
+	path := strings.NewReplacer("{post}", post, "{station}", xinzhuang, "{person}", "villager-ren", "{phrase}", "closing", "{index}", "1").Replace(route)
 	with := func(placeholder, value string) []byte {
 		return h.request(v, "GET", route, strings.Replace(path, placeholder, value, 1), "")
 	}

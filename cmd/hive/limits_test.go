@@ -43,6 +43,7 @@ var limitSources = map[string]string{
 	"a station's register":                                        "cluster/documents MaxDocument",
 	"villages and stations":                                       "alerts MaxStations",
 	"characters in the name of a station or township":             "alerts MaxStationName",
+	"changes of one village's people that the history describes":  "node/internal/people KeptEdits namedInEdit",
 	"roles of a person":                                           "alerts maxGrants",
 	"security keys of a person":                                   "alerts MaxKeys",
 	"devices that a station lists":                                "node/access maxDevicesPerPerson maxDevices",

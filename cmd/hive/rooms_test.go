@@ -29,6 +29,7 @@ var rooms = []string{
 	"node/internal/lists",
 	"node/internal/readlog",
 	"node/internal/admin",
+	"node/internal/changes",
 	"node/internal/scheduler",
 	"node/internal/bell",
 	"node/internal/push",

@@ -39,7 +39,8 @@ type Config struct {
 	DemoPhones DemoPhones // nil: the station has no simulated modem
 	Phrases    Phrases    // what loudspeakers say; nil: nothing can be recorded here
 
-	Previews MapPreviews // of base maps; nil: a map is only put in force at once
+	Previews MapPreviews   // of base maps; nil: a map is only put in force at once
+	Changes  ChangeHistory // who changed what; nil: this station does not say
 
 	Lists        Lists        // nil: no list can be imported here
 	PeopleTables PeopleTables // nil: people cannot be exported here
@@ -123,6 +124,7 @@ func New(cfg Config) *Server {
 		newListServer(p, cfg.Lists, cfg.PeopleTables),
 		stationListServer{cfg.StationList},
 		newSlipServer(p),
+		changeServer{cfg.Changes, p.tracker},
 		newDocServer(p), // last: it describes the routes before it
 	} {
 		subject.routes(s.router)

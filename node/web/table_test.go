@@ -178,6 +178,18 @@ func routeTable() map[string]routeRow {
 		"POST /v1/cells/{cell}/merge":       same(`{"into":"yongqing"}`, admins),
 		"POST /v1/stations/{station}/cell":  same(`{"cell":"east"}`, admins),
 
+		"POST /v1/lists/{kind}":       same("x", admins),
+		"POST /v1/lists/{kind}/check": same("x", admins),
+		"GET /v1/lists/people.csv":    same("", admins),
+		"GET /v1/lists/people.xlsx":   same("", admins),
+		"POST /v1/stations":           same(`{"do":"remove","station":{"id":"nowhere","name":"x","kind":"village"}}`, admins),
+		"GET /v1/lists/stations.csv":  same("", signed),
+		"GET /v1/lists/stations.xlsx": same("", signed),
+
+		"GET /v1/changes":               same("", admins+" auditor"),
+		"GET /v1/changes/{index}/undo":  same("", admins),
+		"POST /v1/changes/{index}/undo": same("{}", admins),
+
 		"GET /v1/erasures":  same("", admins+" auditor"),
 		"POST /v1/erasures": same(`{"incident":"none","reason":"x"}`, admins),
 
@@ -242,7 +254,7 @@ func TestEveryRouteByRole(t *testing.T) {
 				v.staffed(area)
 				in := v.raise("xinzhuang", v.claim("xinzhuang", session.Claims{Kiosk: "xinzhuang", Method: api.AuthKiosk}), `{"id":"a1","category":"abduction","place":{"grid":"xinzhuang-1"}}`)
 				v.record()
-				paths := strings.NewReplacer("{id}", string(in.Incident), "{hash}", in.Event.String(), "{person}", "villager", "{cell}", "east", "{post}", "hancun-post", "{station}", "xinzhuang")
+				paths := strings.NewReplacer("{id}", string(in.Incident), "{hash}", in.Event.String(), "{person}", "villager", "{cell}", "east", "{index}", "1", "{post}", "hancun-post", "{station}", "xinzhuang", "{kind}", "people")
 				for key, row := range table {
 					want := row.own
 					if area != "hancun" {

@@ -155,6 +155,17 @@ func (c *County) ConfigText(which alerts.Kind) ([]byte, alerts.ConfigVersion) {
 	return r.text, p
 }
 
+// OwnText returns the document that was in force at this station before the county recorded one of that kind.
+func (c *County) OwnText(which alerts.Kind) ([]byte, error) {
+	switch which {
+	case alerts.KindStationsSet:
+		return (&alerts.StationList{Stations: c.listed(c.ownList)}).JSON()
+	case alerts.KindTerritorySet:
+		return c.ownTerritory.text, nil
+	}
+	return c.ownRules.text, nil
+}
+
 // Rules returns the rules in force.
 func (c *County) Rules() *alerts.Rules { return c.rules.Load().rules }
 

@@ -105,9 +105,9 @@ export type DeliveryStatus = DeliveryRow;
 export type { Coded, Forecast };
 /** How a person's telephone is rung, when it is not, and a new push address. */
 export type { BellView, NewPushAddressResponse as PushAddresses, RestView as Rest } from './api.gen';
-/** What a change takes away. */
 export type { ChangeStationRequest, StationChanged } from './api.gen';
-export type { ConfigLosses, Loss } from './api.gen';
+/** Who changed what, a step back, and what a change takes away. */
+export type { ConfigLosses, CountyChange, CountyChanges, Loss, UndoPreview } from './api.gen';
 /** A file of areas before it is saved. */
 export type { TerritoryChoices, TerritoryPreview } from './api.gen';
 export type { Route, SilenceMap, SilentSpot, TestResponse as TestSheet } from './api.gen';

@@ -1,0 +1,69 @@
+package changes
+
+import (
+	"cmp"
+
+	"hivemesh/alerts"
+)
+
+// stationNames are the names of the county's villages and stations.
+type stationNames map[alerts.StationID]string
+
+func (h *History) stationNames() stationNames {
+	names := stationNames{}
+	for _, s := range h.county.Listed() {
+		names[s.ID] = s.Name
+	}
+	return names
+}
+
+func (n stationNames) of(id alerts.StationID) string { return cmp.Or(n[id], string(id)) }
+
+// describe says what one step did, or several versions of registers.
+func (h *History) describe(d *alerts.Directory, batch []step, stations stationNames) []alerts.Text {
+	s := batch[0]
+	var line alerts.Text
+	switch b := s.Event.Body.(type) {
+	case *alerts.RegisterSet:
+		return h.describeRegisters(batch, stations)
+	case *alerts.ConfigSet:
+		return h.describeDocument(d, s)
+	case *alerts.AccessEnded:
+		line = h.describeEnding(b)
+	case *alerts.MapSet:
+		before, _ := s.previous.(*alerts.MapSet)
+		line = describeMap(before, b)
+	case *alerts.StationExpelled:
+		line = alerts.Textf("%s的设备退出本县", "%s left the county or was expelled", stations.of(b.Station))
+	case *alerts.StationPlaced:
+		line = alerts.Textf("%s划入片区 %s", "%s was placed in cell %s", stations.of(b.Station), b.Cell)
+	case *alerts.CellChanged:
+		line = alerts.Textf("设立或调整片区 %s", "cell %s was formed or changed", b.Cell)
+		if b.Into != "" {
+			line = alerts.Textf("片区 %s 并入 %s", "cell %s was merged into %s", b.Cell, b.Into)
+		}
+	case *alerts.PhraseSet:
+		line = describePhrase(b)
+	}
+	return []alerts.Text{line}
+}
+
+// describeMap takes nil, and a MapSet without a hash, for no map.
+func describeMap(before, after *alerts.MapSet) alerts.Text {
+	name := func(m *alerts.MapSet) alerts.Text {
+		if m == nil || m.SHA256.IsZero() {
+			return alerts.Textf("没有底图", "no base map")
+		}
+		title := cmp.Or(m.Title, m.Credit)
+		return alerts.Textf("“%s”（%.1f MB）", "%q (%.1f MB)", title, max(float64(m.Bytes)/(1<<20), 0.1))
+	}
+	return alerts.Textf("%s → %s", "%s → %s", name(before), name(after))
+}
+
+func describePhrase(b *alerts.PhraseSet) alerts.Text {
+	name := alerts.Text{Zh: cmp.Or(b.Name, "结束语"), En: cmp.Or(b.Name, "the closing words")}
+	if b.SHA256.IsZero() {
+		return alerts.Textf("大喇叭：删除录音“%s”", "loudspeaker: the recording of %s was removed", name)
+	}
+	return alerts.Textf("大喇叭：录了“%s”", "loudspeaker: %s was recorded", name)
+}

@@ -1,0 +1,65 @@
+// An admin sees who changed the rules, and takes the change back.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { after, before, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { violations } from './axe.js';
+import { device, open } from './chromium.js';
+import { password } from './enrol.js';
+import { OwnCounty } from './own.js';
+
+const shots = fileURLToPath(new URL('./shots/', import.meta.url));
+const hive = fileURLToPath(new URL('../../bin/hive', import.meta.url));
+const post = 'hancun-post';
+
+let county;
+let browser;
+before(async () => {
+  county = await OwnCounty.start([post]);
+  browser = await open(county.home);
+});
+after(async () => {
+  await browser?.close();
+  await county?.stop();
+});
+
+test('a change of the rules is taken back on the page, and restored on the command line', { timeout: 300_000 }, async () => {
+  const admin = await county.as();
+  const rules = async () => (await admin.get('/v1/rules/text')).text;
+  await admin.post('/v1/people', { name: '<b>韩梅</b>', home: post, grants: [{ role: 'officer' }] });
+  await admin.post('/v1/rules', { text: (await rules()).replace('附近发生火情', '附近着火了') });
+
+  const [strangers, failures] = [[], []];
+  const page = await device(browser, { viewport: { width: 1280, height: 800 } }, strangers);
+  page.on('pageerror', (e) => failures.push(String(e)));
+  const press = (name) => page.getByRole('button', { name, exact: true }).click();
+  await page.goto(county.at(post, '/admin'));
+  await page.getByLabel(/^登录名/).fill('yu');
+  await page.getByLabel('密码', { exact: true }).fill(password);
+  await page.keyboard.press('Enter');
+  await press('更改记录');
+  await page.getByRole('article').filter({ hasText: '于工' }).getByText(/附近着火了/).waitFor();
+  await page.getByRole('article').getByText(/<b>韩梅<\/b>.*民警/).waitFor();
+  await page.screenshot({ path: `${shots}changes-desk.png` });
+  assert.deepEqual(await violations(page), []);
+
+  await page.setViewportSize({ width: 360, height: 780 });
+  await page.reload();
+  await press('退回一步');
+  await page.getByRole('dialog', { name: '把规则退回一步' }).getByText(/附近发生火情/).waitFor();
+  assert.deepEqual(await violations(page), []);
+  await press('确认退回');
+  await page.getByText('规则已退回。').waitFor();
+  await page.screenshot({ path: `${shots}changes-phone.png` });
+  assert.match(await rules(), /附近发生火情/);
+  assert.deepEqual([strangers, failures], [[], []]);
+
+  const env = { ...process.env, XDG_CONFIG_HOME: county.home, LC_ALL: 'zh_CN.UTF-8' };
+  const run = (args, input) => execFileSync(hive, args, { input, env, stdio: 'pipe', encoding: 'utf8' });
+  run(['login', `http://127.0.0.1:${county.base}`], `yu\n${password}\n`);
+  assert.equal(run(['changes', '--of', 'rules']).match(/规则 {2}于工/g).length, 2);
+  assert.match(run(['changes', 'undo', 'rules', '--dry-run']), /附近着火了[^]*未更改/);
+  assert.match(run(['changes', 'undo', 'rules']), /已生效/);
+  assert.match(await rules(), /附近着火了/);
+  assert.throws(() => run(['changes', 'undo', 'map']), /还没有改过/);
+});
