@@ -30,12 +30,17 @@ export class OwnCounty {
   #token;
   #handset;
   #unnamed;
+  #founding;
   /** The link with which the first admin signs in. */
   first = '';
 
-  /** Stations in unnamed get neither a name nor a certificate, like a box behind a village's router. */
-  static async start(stations = all, unnamed = []) {
+  /**
+   * Stations in unnamed get neither a name nor a certificate, like a box behind a village's router. founding are the flags
+   * of hive init for a county other than the shipped one.
+   */
+  static async start(stations = all, unnamed = [], founding = []) {
     const county = new OwnCounty();
+    county.#founding = founding;
     county.#unnamed = unnamed;
     county.stations = stations;
     county.base = await claimPorts(stations.length);
@@ -180,7 +185,7 @@ export class OwnCounty {
 
   async #found() {
     const [first, ...others] = this.stations;
-    const { stdout } = await call(hive, ['init', '--station', first, ...this.#flags(first)]);
+    const { stdout } = await call(hive, ['init', '--station', first, ...this.#founding, ...this.#flags(first)]);
     this.first = stdout.match(/https?:\S+\/enrol#\S+/)?.[0] ?? '';
     if (!this.first) throw new Error(`hive init printed no link:\n${stdout}`);
     await call(hive, ['authority', 'web', '--dir', join(this.#dir, first), '--domain', domain, '--to', join(this.#dir, 'root.pem')]);

@@ -8,7 +8,7 @@ import { spec, tap } from 'node:test/reporters';
 import { fileURLToPath } from 'node:url';
 
 /** These start first, in this order. village waits up to two minutes for its stations' deadline checks. */
-const longest = ['village', 'screens', 'people', 'redbutton', 'department', 'orders', 'correct', 'mobile', 'awake', 'own', 'duty', 'search', 'desk', 'kiosk', 'words', 'alarm', 'resident', 'daily'];
+const longest = ['village', 'screens', 'office', 'people', 'redbutton', 'department', 'orders', 'correct', 'mobile', 'awake', 'own', 'duty', 'search', 'desk', 'kiosk', 'words', 'alarm', 'resident', 'daily'];
 
 /** A file keeps one core busy, except while it waits for an election or a timer. One more file fills those gaps. */
 const concurrency = Math.min(availableParallelism() + 1, 6);
