@@ -174,6 +174,7 @@ func (n *Node) newWeb() {
 		Phones: n.phoneFinder(), Bell: n.pusher, Push: n.pusher, DemoPhones: n.demoPhones, Previews: n.maps,
 		Phrases: n.phrases,
 		Planned: n.county.Planned,
+		CatchUp: n.county.CatchUp,
 	}
 	stations := lists.Stations{County: n.county, Office: all.Office, Door: n.door}
 	cfg.StationList = stations

@@ -83,8 +83,8 @@ type parts struct {
 }
 
 // buildShared builds what several servers use, each after what it needs.
-func (p *parts) buildShared(hub *live.Hub) {
-	p.tracker, p.sockets, p.watchBriefly, p.upgrade = hub, hub, hub.WatchBriefly, hub.Upgrade
+func (p *parts) buildShared(hub *live.Hub, catchUp func()) {
+	p.tracker, p.sockets, p.watchBriefly, p.upgrade = catchingUp{hub, catchUp}, hub, hub.WatchBriefly, hub.Upgrade
 	p.problems, p.files = newProblemLog(p), &staticFiles{}
 	p.tracked = trackedSubmitter{p.submitter, p.tracker, p.problems}
 	p.intake = intake.New(intakeStation{p.members, p.county, p.tracked, p.now})

@@ -29,6 +29,17 @@ type eventTracker interface {
 	Await(ctx context.Context, event alerts.Hash, wait time.Duration) (*api.Kept, *api.Refusal)
 }
 
+// catchingUp answers only when the rules, territory or stations that an event has set are in force at this station.
+type catchingUp struct {
+	eventTracker
+	catchUp func()
+}
+
+func (t catchingUp) Await(ctx context.Context, event alerts.Hash, wait time.Duration) (*api.Kept, *api.Refusal) {
+	defer t.catchUp()
+	return t.eventTracker.Await(ctx, event, wait)
+}
+
 // respond returns how an event is stored, after waiting as the client prefers.
 func respond(ctx context.Context, tracker eventTracker, prefer string, t api.Submitted) (*submittedOutput, error) {
 	out := &submittedOutput{Location: "/v1/incidents/" + string(t.Incident), Body: t}

@@ -41,6 +41,7 @@ type Config struct {
 
 	Previews MapPreviews   // of base maps; nil: a map is only put in force at once
 	Changes  ChangeHistory // who changed what; nil: this station does not say
+	CatchUp  func()        // puts recorded rules, territory and stations in force; nil: they are as soon as they are recorded
 
 	Lists        Lists        // nil: no list can be imported here
 	PeopleTables PeopleTables // nil: people cannot be exported here
@@ -59,6 +60,9 @@ func (cfg Config) withDefaults() Config {
 	}
 	if cfg.WebRoot == nil {
 		cfg.WebRoot = func() []byte { return nil }
+	}
+	if cfg.CatchUp == nil {
+		cfg.CatchUp = func() {}
 	}
 	if cfg.Registry == nil {
 		cfg.Registry = prometheus.NewRegistry()
@@ -108,7 +112,7 @@ func New(cfg Config) *Server {
 		Sessions: p.sessions, Limits: p.rateLimits, DevicesOf: cfg.Access.Devices.Of, Now: cfg.Now,
 		Registry: cfg.Registry, BadInput: p.metrics.bad,
 	})
-	p.buildShared(s.hub)
+	p.buildShared(s.hub, cfg.CatchUp)
 	s.router, s.health, s.enrolment = newRouter(p), newHealthServer(p), newEnrolServer(p)
 	s.router.push = cfg.Push
 	for _, subject := range []interface{ routes(*router) }{

@@ -6,6 +6,7 @@
 package county
 
 import (
+	"sync"
 	"sync/atomic"
 
 	"go.uber.org/zap"
@@ -59,6 +60,9 @@ type County struct {
 	ownList      *listVersion
 	former       formerNames
 	desks        desks
+
+	loading     sync.Mutex
+	unannounced atomic.Bool // CatchUp has loaded what onChange has not been told of
 
 	onChange         []func()
 	wake, stop, done chan struct{}

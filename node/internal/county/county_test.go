@@ -83,3 +83,17 @@ func TestAStationThatHasNotJoinedIsAtItsPlaceInTheCountyFile(t *testing.T) {
 		t.Errorf("dongcun is at %v, a station without a place at %v", got, k.PlaceOf("unplaced"))
 	}
 }
+
+func TestWhoCatchesUpReadsTheRecordedRulesAndOthersAreStillTold(t *testing.T) {
+	c, peer := open(t)
+	told := make(chan struct{}, 1)
+	c.OnChange(func() { told <- struct{}{} })
+	setRules(t, peer, 3, config.WithVersion(peer.RulesText, 3))
+	c.CatchUp()
+	if got := c.Rules().Version; got != 3 {
+		t.Errorf("version %d is in force, want 3", got)
+	}
+	c.Start()
+	defer c.Close()
+	<-told
+}

@@ -43,7 +43,7 @@ func (c *County) run() {
 			return
 		case <-c.wake:
 		}
-		if c.Load() {
+		if loaded := c.Load(); c.unannounced.Swap(false) || loaded {
 			for _, f := range c.onChange {
 				f()
 			}
@@ -66,8 +66,18 @@ func (c *County) DirectoryChanged() {
 	}
 }
 
+// CatchUp puts in force at once what has been recorded, so that whoever made a change reads it back.
+func (c *County) CatchUp() {
+	if c.Load() {
+		c.unannounced.Store(true)
+		c.DirectoryChanged()
+	}
+}
+
 // Load puts the versions in force that the directory names, and reports whether anything changed.
 func (c *County) Load() bool {
+	c.loading.Lock()
+	defer c.loading.Unlock()
 	d := c.peer.Directory()
 	rules, territory, list := c.applyRules(d), c.applyTerritory(d), c.applyList(d)
 	return rules || territory || list

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/google/uuid"
 
@@ -109,7 +108,7 @@ func (s Stations) ChangeStation(ctx context.Context, by alerts.Subject, c api.Ch
 	if len(lost.Losses) > 0 && c.Confirm != lost.Confirm {
 		return out, &api.UnconfirmedError{ConfigLosses: lost}
 	}
-	out.Recorded, err = s.record(ctx, by, c.ID, text, lost.Version)
+	out.Recorded, err = s.record(ctx, by, c.ID, text)
 	return out, err
 }
 
@@ -121,14 +120,12 @@ func (s Stations) losses(by alerts.Subject, r *revision) (text []byte, lost api.
 }
 
 // record sets a version and waits until this station uses it, so that the next request finds it.
-func (s Stations) record(ctx context.Context, by alerts.Subject, id string, text []byte, version uint64) (recorded bool, _ error) {
+func (s Stations) record(ctx context.Context, by alerts.Subject, id string, text []byte) (recorded bool, _ error) {
 	t, err := s.Office.SetConfig(ctx, by, cmp.Or(id, uuid.NewString()), alerts.KindStationsSet, text)
 	if err == nil {
 		recorded, err = Await(ctx, s.Door, t)
 	}
-	for end := time.Now().Add(recordWait); recorded && s.County.ListVersion() < version && time.Now().Before(end); {
-		time.Sleep(recordPoll)
-	}
+	s.County.CatchUp()
 	return recorded, asMistake(err)
 }
 

@@ -55,7 +55,7 @@ func (s Stations) plan(in *Input) (*Plan, error) {
 	}
 	plan.Fingerprint = slices.Concat(text, []byte(lost.Confirm))
 	plan.Apply = func(ctx context.Context, done func(Step)) error {
-		recorded, err := s.record(ctx, in.By, in.Choices.ID, text, lost.Version)
+		recorded, err := s.record(ctx, in.By, in.Choices.ID, text)
 		if err == nil {
 			done(Step{Rows: changing, Recorded: recorded, Said: alerts.Textf("全县现有 %d 个村庄站点", "the county has %d villages and stations", len(r.next.Stations))})
 		}
