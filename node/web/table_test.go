@@ -180,9 +180,9 @@ func routeTable() map[string]routeRow {
 
 		"POST /v1/lists/{kind}":       same("x", admins),
 		"POST /v1/lists/{kind}/check": same("x", admins),
-		"GET /v1/lists/people.csv":    same("", admins),
-		"GET /v1/lists/people.xlsx":   same("", admins),
-		"POST /v1/stations":           same(`{"do":"remove","station":{"id":"nowhere","name":"x","kind":"village"}}`, admins),
+		"GET /v1/lists/people.csv":    same("", signed),
+		"GET /v1/lists/people.xlsx":   same("", signed),
+		"POST /v1/stations":           same(`{"do":"remove","station":"nowhere"}`, admins),
 		"GET /v1/lists/stations.csv":  same("", signed),
 		"GET /v1/lists/stations.xlsx": same("", signed),
 

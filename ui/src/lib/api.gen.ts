@@ -2393,6 +2393,40 @@ export interface Controller {
   contact: string;
   name: Text;
 }
+export interface CountyChange {
+  /**
+   * by the leader's clock
+   */
+  at: string;
+  /**
+   * absent: a station did it by itself
+   */
+  by?: string;
+  /**
+   * absent if the person was deleted
+   */
+  by_name?: string;
+  /**
+   * of its last entry in the home cell's record
+   */
+  index: number;
+  subject: 'people' | 'stations' | 'rules' | 'territory' | 'map' | 'other';
+  /**
+   * it is the version in force, and can be taken back
+   */
+  undo?: boolean;
+  what: Text[];
+}
+export interface CountyChanges {
+  /**
+   * the latest first
+   */
+  changes: CountyChange[];
+  /**
+   * before for the next page; absent: there is none
+   */
+  next?: number;
+}
 export interface Cover {
   /**
    * of these, stations where an incident was raised
@@ -5390,6 +5424,24 @@ export interface TestRingResponse {
    * an app is subscribed at this station now
    */
   listening: boolean;
+}
+export interface UndoPreview {
+  /**
+   * send it to accept these losses; absent: there are none
+   */
+  confirm?: string;
+  losses: Loss[];
+  what: Text[];
+}
+export interface UndoRequest {
+  /**
+   * accepts what the step takes away: confirm of the answer that listed it
+   */
+  confirm?: string;
+  /**
+   * client-generated id
+   */
+  id?: string;
 }
 export interface VoidSlipsRequest {
   /**
