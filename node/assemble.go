@@ -173,7 +173,7 @@ func (n *Node) newWeb() {
 		Registry: n.monitor.Metrics(), County: n.identity.County, WebRoot: n.certs.WebRoot, Access: n.openAccess(), Text: n.notifier.Modem(),
 		Phones: n.phoneFinder(), Bell: n.pusher, Push: n.pusher, DemoPhones: n.demoPhones, Previews: n.maps,
 		Phrases: n.phrases,
-		Planned: n.county.Planned,
+		Planned: n.county.Planned, CountyTitle: n.county.Title(),
 		CatchUp: n.county.CatchUp,
 	}
 	stations := lists.Stations{County: n.county, Office: all.Office, Door: n.door}

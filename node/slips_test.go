@@ -121,3 +121,28 @@ func TestWhoJoinedAtTheVillageNeedsNoSlip(t *testing.T) {
 		m.enrol(post, m.slip(post, admin, gao))
 	})
 }
+
+// A slip bears the name that the office gave the village, and never its id, not even after the village was removed.
+func TestSlipsOfAVillageWithoutABox(t *testing.T) {
+	withPublicPost(t, func(m *mesh, admin string) {
+		form := map[string]any{"do": "add", "name": "南石村", "township": "韩村", "place": "116.51045,39.33712", "datum": "wgs84"}
+		nanshi := answerAs[api.StationInfo](m, m.must(http.StatusOK, post, "/v1/stations", admin, form)["station"].(map[string]any))
+		slipOf := func(person string) api.VillageSlips {
+			return answerAs[api.SlipsResponse](m, m.must(http.StatusOK, post, "/v1/slips", admin, map[string]any{"people": []string{person}})).Villages[0]
+		}
+		han, gao := m.add(admin, string(nanshi.ID), "韩梅", alerts.Volunteer), m.add(admin, string(nanshi.ID), "高小原", alerts.Volunteer)
+		hers := slipOf(han)
+		if hers.Name != "南石村" || hers.Township == "" || hers.Township != nanshi.Township {
+			m.t.Errorf("her slip is of %q in %q", hers.Name, hers.Township)
+		}
+		m.enrol(post, hers.Slips[0].Link)
+		m.wantNotJoined(post, admin, []string{"高小原"})
+
+		remove := map[string]any{"do": "remove", "station": nanshi.ID}
+		remove["confirm"] = m.must(http.StatusConflict, post, "/v1/stations", admin, remove)["confirm"]
+		m.must(http.StatusOK, post, "/v1/stations", admin, remove)
+		if his := slipOf(gao); his.Name != "村名不详" {
+			m.t.Errorf("his slip is of %q", his.Name)
+		}
+	})
+}

@@ -47,6 +47,7 @@ type Config struct {
 	PeopleTables PeopleTables // nil: people cannot be exported here
 
 	StationList StationList              // nil: villages and stations cannot be changed here
+	CountyTitle string                   // the county's name as people write it; may be empty
 	Planned     func() []api.StationInfo // the villages and stations that have no box; nil: there are none
 }
 
@@ -127,7 +128,7 @@ func New(cfg Config) *Server {
 		newRulesFormServer(p),
 		newListServer(p, cfg.Lists, cfg.PeopleTables),
 		stationListServer{cfg.StationList},
-		newSlipServer(p),
+		newSlipServer(p, cfg.CountyTitle),
 		changeServer{cfg.Changes, p.tracker},
 		newDocServer(p), // last: it describes the routes before it
 	} {

@@ -27,6 +27,9 @@ const (
 // surveyTimeout is how long other stations may take to say who has joined. Those that are late are named.
 const surveyTimeout = 10 * time.Second
 
+// unlistedVillage stands for the name of a home that was removed from the county's list. Names of places are Chinese in every language.
+const unlistedVillage = "村名不详"
+
 // slipServer lists who has not joined, and makes slips for them.
 type slipServer struct {
 	homes       homes
@@ -34,17 +37,17 @@ type slipServer struct {
 	registry    PeopleRegistry
 	access      *access.Service
 	invitations *invitations
-	countyName  string
+	countyTitle string
 	demo        bool
 	now         func() time.Time
 
 	printing sync.Mutex // two admins must not both find that somebody has no slip yet
 }
 
-func newSlipServer(p *parts) *slipServer {
+func newSlipServer(p *parts, countyTitle string) *slipServer {
 	return &slipServer{
 		homes: p.homes, county: p.county, registry: p.registry, access: p.access, invitations: p.invitations,
-		countyName: p.countyName, demo: p.demo, now: p.now,
+		countyTitle: countyTitle, demo: p.demo, now: p.now,
 	}
 }
 
@@ -107,12 +110,13 @@ func (s *slipServer) notJoined(ctx context.Context, people []alerts.Person) ([]a
 	for k := range villages {
 		v := &villages[k]
 		v.People = byHome[v.ID]
+		slices.SortStableFunc(v.People, func(a, b api.NotJoinedPerson) int { return cmp.Compare(a.Name, b.Name) }) // a surname stays together
 		v.Address, v.Public = s.address(v.People[0].ID, v.ID)
 	}
 	return villages, unsure
 }
 
-// villages names the homes, in the county's order with each township's together. One that the county no longer lists comes last.
+// villages names the homes, with or without a box, with each township's together. One that the county no longer lists comes last.
 func (s *slipServer) villages(homes map[alerts.StationID][]api.NotJoinedPerson) (out []api.NotJoinedVillage) {
 	listed, townships := map[alerts.StationID]bool{}, map[string]int{}
 	for _, st := range s.homes.all() {
@@ -127,7 +131,7 @@ func (s *slipServer) villages(homes map[alerts.StationID][]api.NotJoinedPerson) 
 	known := len(out)
 	for home := range homes {
 		if !listed[home] {
-			out = append(out, api.NotJoinedVillage{ID: home, Name: string(home)})
+			out = append(out, api.NotJoinedVillage{ID: home, Name: unlistedVillage})
 		}
 	}
 	slices.SortFunc(out[known:], func(a, b api.NotJoinedVillage) int { return cmp.Compare(a.ID, b.ID) })
@@ -176,7 +180,7 @@ func (s *slipServer) printSlips(ctx context.Context, c *call, in *printSlipsInpu
 	if err != nil {
 		return nil, err
 	}
-	out := &slipsOutput{api.SlipsResponse{Until: alerts.Stamp(until), County: s.countyName, Unsure: emptyIfNil(unsure)}}
+	out := &slipsOutput{api.SlipsResponse{Until: alerts.Stamp(until), County: s.countyTitle, Unsure: emptyIfNil(unsure)}}
 	namesakes := s.namesakes()
 	for _, v := range villages {
 		sheet, at := api.VillageSlips{ID: v.ID, Name: v.Name, Township: v.Township}, s.invitations.enrolStation(v.People[0].ID)

@@ -68,6 +68,7 @@ test('a volunteer of a village without a box joins by her printed slip', { timeo
   await shot(clerk, 'sheet');
   assert.deepEqual(await violations(clerk), []);
   assert.equal(await slipOf(clerk, '手机尾号').count(), 2);
+  assert.equal(await slipOf(clerk, '永清县邀请您').count(), 10);
   await press('关闭');
   await clerk.getByText(/^还没有打印/).waitFor();
   assert.equal(pagesIn(await clerk.pdf({ path: `${shots}slips.pdf`, preferCSSPageSize: true })), 3);

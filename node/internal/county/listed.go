@@ -120,6 +120,9 @@ func (c *County) Entry(id alerts.StationID) alerts.ListedStation {
 	return s
 }
 
+// Title returns the county's name as people write it; empty if its file gives none.
+func (c *County) Title() string { return c.ownList.file.Title }
+
 // ListVersion returns the version of the list in force; 0 for the station's own file.
 func (c *County) ListVersion() uint64 { return c.list.Load().version.Version }
 

@@ -78,11 +78,11 @@
   .slip {
     display: grid;
     grid-template-rows: auto 1fr auto;
-    grid-template-columns: 40mm minmax(0, 1fr);
+    grid-template-columns: 38mm minmax(0, 1fr);
     align-items: center;
-    min-height: 65mm;
+    min-height: 64mm;
     margin: 0 -1px -1px 0;
-    padding: 3mm 4mm 3mm 2mm;
+    padding: 2mm 4mm 2mm 2mm;
     border: 1px dashed #555;
     overflow-wrap: anywhere;
     break-inside: avoid;

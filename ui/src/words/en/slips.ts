@@ -46,7 +46,7 @@ export const enSlips: Record<keyof typeof zhSlips, string> = {
   'slips.unprinted.close': 'Close anyway',
   'slips.page': '{township} {village} · page {n} of {of} · cut along the lines, hand over in person',
   'slips.phone': 'number ends in {digits}',
-  'slips.invites': '{county} invites you to HiveMesh, for alerts nearby',
+  'slips.invites': 'You are invited to HiveMesh, for alerts nearby. {county}',
   'slips.code': 'QR code of {name}',
   'slips.step.1': 'Scan with your own phone’s camera. From WeChat, go on to the browser.',
   'slips.step.2': 'Check your name, and agree to enrol this phone.',
