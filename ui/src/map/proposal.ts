@@ -1,6 +1,5 @@
 import type { Point, TerritoryPreview } from '../lib/api';
 import type { Overlay } from './canvas';
-import { around } from './labels';
 import { at } from './territory';
 
 /** The south-western and the north-eastern corner around some places. */
@@ -13,19 +12,17 @@ function corners(places: Point[]): [Point, Point] {
   return [low, high];
 }
 
-/** Draws the outlines of an uploaded file, and marks the stations that would lie outside their villages. The map names those with a box itself. */
-export function proposalOf(preview: TerritoryPreview, boxes: { name: string }[]): Overlay {
+/** Draws the outlines of an uploaded file, and marks the stations that would lie outside their villages. The map names them itself. */
+export function proposalOf(preview: TerritoryPreview): Overlay {
   const areas = preview.outlines.map(({ name, rings: all }) => {
     const rings = all.map((ring) => ring ?? []);
     return { name, rings, box: corners(rings.flat()) };
   });
   const outside = preview.stations.filter((s) => s.outside);
-  const unnamed = outside.filter((s) => !boxes.some((box) => box.name === s.name));
   return {
     places: [...areas.flatMap((a) => a.box), ...outside.map((s) => s.place)],
     draw(c, map, datum, palette, labels) {
       const size = map.getSize();
-      for (const s of unnamed) labels.add(s.name, around(at(map, s.place, datum), 17, 13), 13, true);
       [c.strokeStyle, c.fillStyle, c.lineWidth] = [palette.act, palette.act, 2];
       for (const { name, rings, box } of areas) {
         const [low, high] = [at(map, box[0], datum), at(map, box[1], datum)];

@@ -20,7 +20,7 @@
   const change = new TerritoryChange(client, load);
   let trouble = $state('');
   const step = $derived(change.step);
-  const overlay = $derived(change.checked && proposalOf(change.checked.preview, county.stations));
+  const overlay = $derived(change.checked && proposalOf(change.checked.preview));
   const counts = $derived({ grids: county.grids.grids.length, drawn: county.grids.outlines.filter((o) => o.kind === 'grid').length, marks: county.grids.landmarks.length });
 
   onMount(() => {
