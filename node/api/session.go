@@ -5,6 +5,7 @@ import "hivemesh/alerts"
 // EntryResponse is the answer of GET /v1/entry: the ways to sign in at a station.
 type EntryResponse struct {
 	County    string       `json:"county"`
+	Title     string       `json:"title,omitempty" doc:"what people call the county"`
 	Station   StationName  `json:"station"`
 	Demo      bool         `json:"demo" doc:"sign in as anybody of GET /v1/people, without credentials"`
 	Kiosk     bool         `json:"kiosk" doc:"this page may open the session of the station's own kiosk"`

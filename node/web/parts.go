@@ -70,16 +70,17 @@ type parts struct {
 	invitations    *invitations
 	registers      *registerWriter
 
-	demo       bool
-	countyName string
-	ui         fs.FS
-	manualFS   fs.FS
-	webRoot    func() []byte
-	text       func(phone, text string) error // nil: this station has no modem
-	now        func() time.Time
-	background *sync.WaitGroup // work that continues after a response
-	metrics    *metrics
-	log        *zap.Logger
+	demo        bool
+	countyName  string
+	countyTitle string
+	ui          fs.FS
+	manualFS    fs.FS
+	webRoot     func() []byte
+	text        func(phone, text string) error // nil: this station has no modem
+	now         func() time.Time
+	background  *sync.WaitGroup // work that continues after a response
+	metrics     *metrics
+	log         *zap.Logger
 }
 
 // buildShared builds what several servers use, each after what it needs.

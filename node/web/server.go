@@ -100,7 +100,7 @@ func New(cfg Config) *Server {
 		homes:    homes{st, cfg.Planned},
 		views:    disclose.New(st),
 		sessions: session.NewStore(st, cfg.Demo, cfg.Now), rateLimits: session.NewLimits(), attempts: newAttemptLimits(), access: cfg.Access,
-		demo: cfg.Demo, countyName: cfg.County, ui: cfg.UI, manualFS: cfg.Manual, webRoot: cfg.WebRoot, text: cfg.Text, now: cfg.Now,
+		demo: cfg.Demo, countyName: cfg.County, countyTitle: cfg.CountyTitle, ui: cfg.UI, manualFS: cfg.Manual, webRoot: cfg.WebRoot, text: cfg.Text, now: cfg.Now,
 		background: &s.background, metrics: newMetrics(cfg.Registry), log: cfg.Log.Named("web"),
 	}
 	if changes, ok := st.(ConfigChanges); ok {
@@ -128,7 +128,7 @@ func New(cfg Config) *Server {
 		newRulesFormServer(p),
 		newListServer(p, cfg.Lists, cfg.PeopleTables),
 		stationListServer{cfg.StationList},
-		newSlipServer(p, cfg.CountyTitle),
+		newSlipServer(p),
 		changeServer{cfg.Changes, p.tracker},
 		newDocServer(p), // last: it describes the routes before it
 	} {

@@ -41,6 +41,7 @@ type sessionServer struct {
 	keys       *securityKeys
 	demo       bool
 	countyName string
+	title      string
 	now        func() time.Time
 	log        *zap.Logger
 }
@@ -49,7 +50,7 @@ func newSessionServer(p *parts) *sessionServer {
 	return &sessionServer{
 		members: p.members, county: p.county, signer: p.signer, registry: p.registry, sockets: p.sockets, sessions: p.sessions,
 		attempts: p.attempts, access: p.access, site: p.site, cards: p.cards, starter: p.starter, passwords: p.passwords,
-		keys: p.keys, demo: p.demo, countyName: p.countyName, now: p.now, log: p.log,
+		keys: p.keys, demo: p.demo, countyName: p.countyName, title: p.countyTitle, now: p.now, log: p.log,
 	}
 }
 
@@ -78,6 +79,7 @@ func (s *sessionServer) entry(_ context.Context, c *call, _ *struct{}) (*entryOu
 	self, out := s.members.Self(), &entryOutput{}
 	b := &out.Body
 	b.County, b.Station = s.countyName, api.StationName{ID: self.ID, Name: self.Name, Kind: self.Kind}
+	b.Title = s.title
 	b.Demo, b.Kiosk, b.Secure, b.Methods = s.demo, c.kiosk, c.secure, []api.AuthMethod{}
 	if !s.demo {
 		b.Methods = append(b.Methods, api.AuthCard)

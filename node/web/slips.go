@@ -44,10 +44,10 @@ type slipServer struct {
 	printing sync.Mutex // two admins must not both find that somebody has no slip yet
 }
 
-func newSlipServer(p *parts, countyTitle string) *slipServer {
+func newSlipServer(p *parts) *slipServer {
 	return &slipServer{
 		homes: p.homes, county: p.county, registry: p.registry, access: p.access, invitations: p.invitations,
-		countyTitle: countyTitle, demo: p.demo, now: p.now,
+		countyTitle: p.countyTitle, demo: p.demo, now: p.now,
 	}
 }
 

@@ -8,7 +8,7 @@ import { device, open } from './chromium.js';
 import { beFirst, enrolPhone, phone } from './enrol.js';
 import { raise } from './front.js';
 import { OwnCounty } from './own.js';
-import { scan } from './slips.js';
+import { scan, slipOf } from './slips.js';
 import { workbook } from './workbook.js';
 
 const shots = fileURLToPath(new URL('./shots/', import.meta.url));
@@ -103,6 +103,7 @@ test('400 villages and 5,000 people come from workbooks, and a volunteer who sca
   await press(/^生成 \d+ 张邀请条$/);
   const volunteer = nameOf(5); // of the village beside the post, which has no box
   const link = await scan(clerk, volunteer);
+  assert.match(await slipOf(clerk, volunteer).innerText(), /赵庄村\s+联合县邀请您/);
   await reached('slips', 'slips');
 
   const [longitude, latitude] = placeOf(0, 0);

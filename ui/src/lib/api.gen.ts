@@ -2699,6 +2699,10 @@ export interface EntryResponse {
    */
   secure: boolean;
   station: StationName;
+  /**
+   * what people call the county
+   */
+  title?: string;
   ways: ('card' | 'password' | 'key')[];
 }
 export interface YearSpan {

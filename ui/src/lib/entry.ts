@@ -26,7 +26,7 @@ export async function askEntry(base = ''): Promise<Entry> {
     if (e instanceof Problem && e.status === 404) return demo;
     throw e;
   });
-  if (!base) writeJSON(device, key, { demo: entry.demo, name: entry.county, station: entry.station.name, keys: entry.ways.includes('key') } satisfies CountyInfo);
+  if (!base) writeJSON(device, key, { demo: entry.demo, name: entry.title || entry.county, station: entry.station.name, keys: entry.ways.includes('key') } satisfies CountyInfo);
   return entry;
 }
 

@@ -55,7 +55,7 @@
     <h1>{say('door.title')}</h1>
     <PageButtons />
   </header>
-  <p class="quiet">{entry?.station.name || here?.station} · {entry?.county || here?.name}</p>
+  <p class="quiet">{entry?.station.name || here?.station} · {entry?.title || entry?.county || here?.name}</p>
   {#if trouble}<p role="alert">{say('signin.failed', { why: trouble })}</p>{/if}
   {#if linked}
     <section class="card" aria-labelledby="door-linked">
