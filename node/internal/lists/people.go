@@ -32,6 +32,7 @@ const (
 	colSince    = "from"
 	colUntil    = "until"
 	colSkills   = "skills"
+	colRemark   = "remark"
 )
 
 func peopleColumns() []Column {
@@ -53,6 +54,7 @@ func peopleColumns() []Column {
 		column(colSince, "开始日期", "first day", "开始 开始日期 since"),
 		column(colUntil, "截止日期", "last day", "截止 截止日期 有效期至 到期"),
 		column(colSkills, "技能", "skills", "技能 特长 skill"),
+		column(colRemark, "备注（只核对，不保存）", "remark (checked, not stored)", "备注"),
 		column(colID, "系统编号", "id", "编号 人员编号"),
 	}
 }

@@ -2,6 +2,7 @@ package lists
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -23,6 +24,12 @@ var (
 	unlimitedWords  = []string{unlimited, "永久", "长期有效", "不限", "always"}
 	noneWords       = []string{"无", "none"}
 )
+
+// hasLeft matches what offices write beside somebody whom they keep on a list although he is gone.
+var hasLeft = regexp.MustCompile(`离职|辞职|离任|卸任|免职|辞退|解聘|退休|退出|调离|调走|迁出|去世|死亡|已故|病故`)
+
+// minLocalNumber is the length of the shortest number that can be dialled from outside a group of short numbers.
+const minLocalNumber = 7
 
 // maxName is the length of a name in characters, as for a person who is added singly.
 const maxName = 60
@@ -96,6 +103,10 @@ func (pl *planner) read(e *entry) []error {
 			errs = append(errs, err)
 		}
 	}
+	if word := hasLeft.FindString(e.cell(colRemark)); word != "" {
+		e.warn("备注里写着“%s”。这个人如果已经不在岗，请把这一行删掉；已经登记过的，请在“人员”里停用。",
+			"the remark says %q; if this person has left, delete the row, and end them if they are registered", word)
+	}
 	pl.readSkills(e)
 	if err := pl.readRoles(e); err != nil {
 		errs = append(errs, err)
@@ -133,6 +144,9 @@ func (pl *planner) readPhone(e *entry) error {
 	phone, note, err := sheet.PhoneIn(text)
 	if e.phone = sheet.PlainPhone(phone); note != (alerts.Text{}) {
 		addOnce(&e.out.Notes, note)
+	}
+	if phone != "" && len(phone) < minLocalNumber {
+		e.warn("%s 像是短号，电话和短信可能到不了。请写完整的号码。", "%s looks like a short number, which calls and texts may not reach; write the whole number", phone)
 	}
 	return err
 }

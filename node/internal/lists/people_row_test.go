@@ -61,6 +61,11 @@ func TestListsAsOfficesKeepThem(t *testing.T) {
 			says: []string{"!“欧阳 文静”按一个人算", "!“冯刚（大）”将原样登记", "!“男”将原样登记"},
 			has:  map[string]string{"欧阳文静": "xinzhuang grid_worker", "冯刚（大）": "xinzhuang grid_worker", "男": "xinzhuang grid_worker"},
 		},
+		"somebody who has left, and a short number": {
+			file: "姓名,村,职务,电话,备注\n赵春梅,辛屯,网格员,,2025年已离职\n钱大海,辛屯,网格员,6102,会开车\n",
+			says: []string{"赵春梅 added !备注里写着“离职”", "钱大海 added !6102 像是短号"},
+			has:  map[string]string{"赵春梅": "xinzhuang grid_worker", "钱大海": "xinzhuang 6102 grid_worker"},
+		},
 		"titles with brackets": {
 			file: "姓名,村,职务\n赵春梅,辛屯,网格员（兼）\n钱大海,辛屯,村支书（兼网格长）\n孙立军,辛屯,网格员(专职)\n",
 			has:  map[string]string{"赵春梅": "xinzhuang grid_worker", "钱大海": "xinzhuang village_cadre grid_leader", "孙立军": "xinzhuang grid_worker"},
