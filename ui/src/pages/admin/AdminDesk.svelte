@@ -220,6 +220,15 @@
   .notice {
     margin: 8px 18px;
   }
+  @media (max-width: 480px) {
+    h1 {
+      flex: 1 1 0;
+      font-size: 1.05em;
+    }
+    header > .quiet {
+      display: none;
+    }
+  }
   /* A narrow screen shows either the list or the person. */
   @media (max-width: 800px) {
     main:not([hidden]) {
