@@ -34,6 +34,7 @@ const pagesIn = (pdf) => pdf.toString('latin1').match(/\/Type \/Page\b/g).length
 
 async function isRefused(link) {
   const page = await at(phone, link);
+  await page.getByRole('heading', { name: '这个邀请打不开' }).waitFor();
   await page.getByText(/可能已经用过、过期或作废/).waitFor();
   await page.context().close();
 }
@@ -79,6 +80,9 @@ test('a volunteer of a village without a box joins by her printed slip', { timeo
   const mobile = await at(phone, hers);
   await mobile.getByText(/韩梅/).first().waitFor();
   await agree(mobile);
+  await mobile.goto('about:blank');
+  await mobile.goto(lost);
+  await mobile.getByText(/^这部手机已登记给韩梅。继续的话，高原也共用/).waitFor();
   await mobile.context().close();
   await isRefused(hers);
 

@@ -8,6 +8,7 @@
   // Explains what the county learns about the person, before they agree: when, who sees it, and for how long.
   const { enrolment }: { enrolment: Enrolment } = $props();
   const who = $derived(enrolment.invited?.person);
+  const others = $derived(enrolment.here.filter((c) => c.id !== who?.id).map((c) => c.person.name));
   const facts: [Key, Key][] = [
     ['consent.place', 'consent.place.means'],
     ['consent.answers', 'consent.answers.means'],
@@ -18,6 +19,7 @@
 
 <h1>{say('consent.title', { person: who?.name ?? '' })}</h1>
 <p class="quiet">{roleWords(who?.roles ?? [])}</p>
+{#if others.length}<p class="notice">{say('consent.shared', { others: others.join('、'), person: who?.name ?? '' })}</p>{/if}
 <section class="card">
   <p>{say('consent.what')}</p>
   <dl>

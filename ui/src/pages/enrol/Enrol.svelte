@@ -28,6 +28,14 @@
     <Insecure {enrolment} />
   {:else if enrolment.stage === 'code'}
     <CodeForm {enrolment} />
+  {:else if enrolment.stage === 'unusable'}
+    <h1>{say('enrol.unusable')}</h1>
+    <section class="card">
+      <Trouble said={enrolment.trouble} />
+      <button type="button" disabled={enrolment.busy} onclick={() => void enrolment.loadInvitation()}>{say('signin.retry')}</button>
+    </section>
+    {#if enrolment.here.length}<p><a class="go" href="/patrol">{say('enrol.go')}</a></p>{/if}
+    <p><a href="/enrol">{say('enrol.code.title')}</a></p>
   {:else if enrolment.stage === 'lost'}
     <Lost {enrolment} />
   {:else if enrolment.stage === 'install'}

@@ -19,6 +19,7 @@ export type Stage =
   | 'code'
   | 'lost'
   | 'looking'
+  | 'unusable' // the link's invitation could not be loaded
   | 'install' // an iPhone has to install the page first
   | 'consent'
   | 'desk'
@@ -82,7 +83,7 @@ export class Enrolment {
       this.invited = await this.#client.post<Invited>('/v1/enrolments/look', { code });
       this.stage = this.#next(this.invited);
     });
-    if (this.trouble && this.stage === 'looking') this.stage = 'code';
+    if (this.trouble && this.stage === 'looking') this.stage = 'unusable';
   }
 
   /** A post or centre also takes the digits of other stations. Without their list it still takes its own. */

@@ -53,6 +53,7 @@ export const enEnrol = {
   'enrol.demo': 'The demo county needs no enrolment',
   'enrol.other.desk': 'Set a password instead, for an office computer',
   'enrol.other.phone': 'Enrol this phone instead',
+  'enrol.unusable': 'This invitation does not open',
   'enrol.code.title': 'Enter your invitation',
   'enrol.code.inviter': 'Station that invited you',
   'enrol.code.label': 'Eight digits',
@@ -93,6 +94,7 @@ export const enEnrol = {
   'consent.never.means': 'Count your hours, score you or rank you.',
   'consent.stop': "You can go off duty at any time, and end this phone's enrolment on the phone itself.",
   'consent.agree': 'Agree and enrol this phone',
+  'consent.shared': 'This phone is enrolled for {others}. If you go on, {person} shares it and the invitation is used up. If {person} has a phone, close this page and use that one.',
   'consent.not.you': 'Not you? Close this page; the invitation stays unused.',
 
   'desk.first': "The county's first admin",

@@ -53,6 +53,7 @@ export const zhEnrol = {
   'enrol.demo': '演示县不需要登记',
   'enrol.other.desk': '改为设置密码（在办公电脑上登录）',
   'enrol.other.phone': '改为登记这部手机',
+  'enrol.unusable': '这个邀请打不开',
   'enrol.code.title': '输入邀请码',
   'enrol.code.inviter': '发出邀请的站点',
   'enrol.code.label': '8 位数字',
@@ -93,6 +94,7 @@ export const zhEnrol = {
   'consent.never.means': '不统计在线时间，不打分，不排名。',
   'consent.stop': '随时可以关掉“值守”，也可以在手机上结束登记。',
   'consent.agree': '同意，登记这部手机',
+  'consent.shared': '这部手机已登记给{others}。继续的话，{person}也共用这部手机，这个邀请就用掉了。{person}有自己手机的，请关掉本页，用那部手机扫。',
   'consent.not.you': '不是您？请关掉本页，邀请不会被用掉。',
 
   'desk.first': '设置第一位管理员',
