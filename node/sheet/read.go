@@ -15,8 +15,9 @@ type Column struct {
 	Name     string   // key in Row.Cells
 	Headers  []string // accepted headers, the preferred ones first; the first is used in error messages
 	Required bool
-	// Spans says that offices merge its cells over rows (township, village). In a CSV, where the merge is lost, an empty
-	// cell takes the value above, and Row.Filled says so. Such columns are given from the widest to the narrowest.
+	// Spans says that offices merge its cells over rows (township, village). In a CSV, where the merge is lost, and in
+	// any list of people, an empty cell takes the value above, and Row.Filled says so. Such columns are given from the widest
+	// to the narrowest.
 	Spans bool
 }
 
@@ -43,7 +44,10 @@ type Row struct {
 	Line   int // in the file or sheet, counted from 1
 	Cells  map[string]string
 	Sheet  string   // empty in a CSV
-	Filled []string // Column.Names of the cells that a CSV left empty and that took the value above
+	Filled []string // Column.Names of the cells that were empty and took the value above
+
+	Titles   []string // what stands above the headers of its sheet
+	Sections []string // the headings that it stands under, the nearest last: 一、韩村镇 and （二）辛屯村
 }
 
 // Limits of a list, over all its sheets.
@@ -78,6 +82,8 @@ type grid struct {
 	hidden bool
 	rows   []rawRow // without the empty ones
 	head   head
+
+	titles, sections []string // as in Row; sections are those of the row that was read last
 }
 
 // rawRow is a row of a grid. Every cell of a merged range has the range's value.
@@ -87,6 +93,8 @@ type rawRow struct {
 	hidden bool
 	struck []int // indexes of the cells that are struck through
 	titled bool  // the first row under the title of a section
+
+	sections []string
 }
 
 // at returns a cell; those outside the row are empty.

@@ -1,7 +1,6 @@
 package sheet
 
 import (
-	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -29,14 +28,8 @@ func isCaption(cell string) bool {
 
 // isTitle reports whether a row is the title of a section. In a CSV, which has lost the merged cells, only its words can tell.
 func (n *naming) isTitle(row rawRow, key int) bool {
-	text := ""
-	for _, cell := range row.cells {
-		if text != "" && cell != "" && cell != text {
-			return false
-		}
-		text = cmp.Or(text, cell)
-	}
-	return title.MatchString(squeeze(text)) || n.persons && row.at(key) != "" && placeName.MatchString(squeeze(text))
+	text := squeeze(row.only())
+	return title.MatchString(text) || n.persons && row.at(key) != "" && placeName.MatchString(text)
 }
 
 // isRemark reports whether a row is a total, a signature or a remark. Only its first cell and the one that would say who it is

@@ -53,6 +53,7 @@ func (c *collector) addGrid(g *grid) error {
 			left.above = append(left.above, row.line)
 		} else {
 			furniture[row.text()] = true
+			g.addTitle(row)
 		}
 	}
 	for h, tables := g.head, 1; ; tables++ {
@@ -87,12 +88,13 @@ func (c *collector) body(g *grid, h head, furniture map[string]bool, left *leftO
 		case furniture[row.text()]:
 		case key >= 0 && c.beginsTable(row, h.headings[key].text, h):
 			return body, k
-		case c.isTitle(row, key):
+		case c.isTitle(row, key) || c.mayBeTitle(row, h, key):
 			left.remarks, titled = append(left.remarks, row), true
+			g.beginSection(row.only())
 		case isRemark(row, key):
 			left.remarks = append(left.remarks, row)
 		default:
-			row.titled, titled = titled, false
+			row.titled, row.sections, titled = titled, g.sections, false
 			body = append(body, row)
 		}
 	}
@@ -131,8 +133,8 @@ func (c *collector) addTable(g *grid, h head, body []rawRow, left *leftOut) erro
 			previous = nil
 		}
 		r, content := c.assign(row, h, sources, previous)
-		r.Sheet, previous = g.name, r.Cells
-		if g.csv {
+		r.Sheet, r.Titles, r.Sections, previous = g.name, g.titles, row.sections, r.Cells
+		if g.csv || c.persons {
 			r.fillDown(c.columns, above)
 		}
 		switch {

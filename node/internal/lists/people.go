@@ -33,6 +33,8 @@ const (
 	colUntil    = "until"
 	colSkills   = "skills"
 	colRemark   = "remark"
+	colStatus   = "status"
+	colLeft     = "left"
 )
 
 func peopleColumns() []Column {
@@ -54,6 +56,10 @@ func peopleColumns() []Column {
 		column(colSince, "开始日期", "first day", "开始 开始日期 since"),
 		column(colUntil, "截止日期", "last day", "截止 截止日期 有效期至 到期"),
 		column(colSkills, "技能", "skills", "技能 特长 skill"),
+		column(colStatus, "是否在岗（只核对，不保存）", "still serving (checked, not stored)",
+			"是否在岗 是否在职 是否在任 在岗状态 在职状态 任职状态 在岗情况 在职情况 人员状态 工作状态 当前状态 状态"),
+		column(colLeft, "离职日期（只核对，不保存）", "day of leaving (checked, not stored)",
+			"离职日期 离职时间 离任日期 离任时间 离岗日期 离岗时间 退出日期 退出时间 辞职日期 辞职时间 调离日期 调离时间 解聘日期 解聘时间 是否离职 是否离任"),
 		column(colRemark, "备注（只核对，不保存）", "remark (checked, not stored)", "备注"),
 		column(colID, "系统编号", "id", "编号 人员编号"),
 	}
@@ -114,7 +120,7 @@ func (p People) apply(ctx context.Context, in *Input, homes *places, changes map
 		}
 		p.Registry.ChangeHomes(ctx, p.Door, in.By, batch, in.Choices.PassOver...)
 		for _, h := range batch {
-			step, name := Step{Rows: len(h.Changes)}, alerts.Text{Zh: homes.name(string(h.Home)), En: string(h.Home)}
+			step, name := Step{Rows: len(h.Changes)}, alerts.Text{Zh: homes.label(string(h.Home)), En: string(h.Home)}
 			if h.Err == nil {
 				step.Recorded, h.Err = Await(patience, p.Door, h.Taken)
 			}

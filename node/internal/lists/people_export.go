@@ -10,10 +10,13 @@ import (
 	"hivemesh/node/sheet"
 )
 
+// exportSheet is the name of an export's only sheet.
+const exportSheet = "人员 People"
+
 // PeopleTemplate returns an empty list of people with an example to fill in.
 func (People) PeopleTemplate() sheet.Table {
 	return sheet.Table{
-		Name:    "人员 People",
+		Name:    exportSheet,
 		Headers: []string{"编号 id", "姓名 name", "电话 phone", "站点 station", "角色 roles", "范围 area", "开始 from", "截止 until", "技能 skills", "乡镇 township"},
 		Rows:    [][]any{{"", exampleMark + "林晓", "138 0013 8000", "辛屯村", "志愿者", countywide, "", unlimited, "急救", "韩村镇"}},
 	}

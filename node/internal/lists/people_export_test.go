@@ -62,6 +62,7 @@ func TestAnExportImportsAgainUnchanged(t *testing.T) {
 			if o.counts(p, api.ListCounts{Same: len(o.People.People())}); len(p.Notes) > 0 {
 				o.t.Error(p.Notes)
 			}
+			o.says(p, "赵春梅 same #第 ") // her further rows, without the sheet's English name
 		}
 		if csv := o.export(false); !strings.Contains(csv, ",赵春梅,0316 6612345,辛屯村站,民警,韩村镇,,2027-03-01,驾船涉水、搜救犬,韩村镇") {
 			o.t.Errorf("an export has names, not ids:\n%s", csv)

@@ -115,7 +115,7 @@ func (pl *planner) planGrants(e *entry) error {
 	if e.known != nil {
 		held = e.known.grants
 		if len(e.wishes) > 0 && e.known.ended("") {
-			return skip{alerts.Textf("此人已被停用，名单不会让其恢复。如需恢复，请在“人员”里重新给角色。",
+			return skip{why: alerts.Textf("此人已被停用，名单不会让其恢复。如需恢复，请在“人员”里重新给角色。",
 				"this person was ended, and a list lets nobody back in; give the person a role singly to do that")}
 		}
 		e.wishes = slices.DeleteFunc(e.wishes, func(w wish) bool {

@@ -22,7 +22,8 @@ type register struct {
 	byID    map[alerts.PersonID]*known
 	byName  map[nameAt][]*known
 	byPhone map[string][]*known
-	names   map[string]bool // of the registers and the list
+	called  map[string][]*known // by squeezed name, in the whole county
+	names   map[string]bool     // of the registers and the list
 	size    map[alerts.StationID]int
 }
 
@@ -34,7 +35,7 @@ type nameAt struct {
 func newRegister(all []*known) *register {
 	r := &register{
 		all: all, byID: map[alerts.PersonID]*known{}, byName: map[nameAt][]*known{}, byPhone: map[string][]*known{}, names: map[string]bool{},
-		size: map[alerts.StationID]int{},
+		called: map[string][]*known{}, size: map[alerts.StationID]int{},
 	}
 	for _, k := range all {
 		at := nameAt{squeezed(k.contact.Name), k.Home}
@@ -42,6 +43,7 @@ func newRegister(all []*known) *register {
 		if k.contact.Phone != "" {
 			r.byPhone[k.contact.Phone] = append(r.byPhone[k.contact.Phone], k)
 		}
+		r.called[at.name] = append(r.called[at.name], k)
 		r.size[k.Home]++
 	}
 	return r
@@ -81,7 +83,7 @@ func (pl *planner) match(e *entry) error {
 	}
 	sharing := pl.register.byPhone[e.phone]
 	if slices.ContainsFunc(slices.Concat(namesakes, sharing), func(k *known) bool { return k.ended("") }) {
-		return skip{alerts.Textf("同名或同号码的人已被停用，名单不会让其恢复。如果是另一个人，请在“人员”里单独添加。",
+		return skip{why: alerts.Textf("同名或同号码的人已被停用，名单不会让其恢复。如果是另一个人，请在“人员”里单独添加。",
 			"somebody of this name or number was ended, and a list lets nobody back in; add another person singly")}
 	}
 	if k := slices.IndexFunc(sharing, func(k *known) bool { return squeezed(k.contact.Name) == name }); k >= 0 {
@@ -98,14 +100,14 @@ func (pl *planner) match(e *entry) error {
 
 func (pl *planner) livesElsewhere(k *known) error {
 	return alerts.Mistakef("此人已登记在%s。名单不调动人员：请先在“人员”里改所属站点，或者把本行改回去。",
-		"this person belongs to %s; a list moves nobody: change the person's station first, or correct the row", pl.homes.name(string(k.Home)))
+		"this person belongs to %s; a list moves nobody: change the person's station first, or correct the row", pl.homes.label(string(k.Home)))
 }
 
 func among[T any](all []T, keep func(T) bool) []T {
 	return slices.DeleteFunc(slices.Clone(all), func(x T) bool { return !keep(x) })
 }
 
-// ending returns the last digits of a registered number. A preview shows no more of it, so it is no read of the person's entry.
+// ending returns the last digits of a registered number. A preview never shows all of it, so it is no read of the person's entry.
 func ending(phone string) string {
 	const shown = 4
 	phone = sheet.PlainPhone(phone)

@@ -75,7 +75,7 @@ func (pl *planner) plan() (*Plan, map[alerts.StationID][]api.PersonChange) {
 
 // readAll returns an entry for each person, and for each row that is left out.
 func (pl *planner) readAll() (entries []*entry) {
-	for _, row := range pl.rows {
+	for _, row := range pl.underHeadings(pl.rows) {
 		e := &entry{row: row, out: api.ListRow{Sheet: row.Sheet, Line: row.Line, Name: shortened(row.Cells[colName])}}
 		if strings.HasPrefix(sheet.Narrow(row.Cells[colName]), sheet.Narrow(exampleMark)) {
 			continue
@@ -116,7 +116,7 @@ func shortened(name string) string {
 
 // at names the row of an entry.
 func (e *entry) at() alerts.Text {
-	if e.row.Sheet != "" {
+	if e.row.Sheet != "" && e.row.Sheet != exportSheet {
 		return alerts.Textf("“%s”第 %d 行", "sheet %s, line %d", e.row.Sheet, e.row.Line)
 	}
 	return alerts.Textf("第 %d 行", "line %d", e.row.Line)
@@ -131,7 +131,7 @@ func (e *entry) leaveOut(errs ...error) {
 	e.out.Outcome, e.out.Notes, e.out.Warnings = api.RowWrong, nil, nil
 	for _, err := range errs {
 		if s := (skip{}); errors.As(err, &s) {
-			e.out.Outcome, e.out.Notes = api.RowSkipped, []alerts.Text{s.why}
+			e.out.Outcome, e.out.Notes, e.out.Warnings = api.RowSkipped, []alerts.Text{s.why}, s.warnings
 			return
 		}
 		e.out.Notes = append(e.out.Notes, alerts.TextOf(err))
@@ -160,7 +160,7 @@ func (pl *planner) merge(e *entry) (merged bool, _ error) {
 		addOnce(&first.skills, s)
 	}
 	if len(first.wishes)+len(first.skills) == had {
-		return false, skip{alerts.Textf("和%s重复。如果是两个人，请填上各自的电话。", "repeats %s; two people need a telephone number each", first.at())}
+		return false, skip{why: alerts.Textf("和%s重复。如果是两个人，请填上各自的电话。", "repeats %s; two people need a telephone number each", first.at())}
 	}
 	first.onlyRoles, first.onlySkills = first.onlyRoles || e.onlyRoles, first.onlySkills || e.onlySkills
 	first.note("%s也是此人，已合并。", "%s is the same person", e.at())
@@ -267,13 +267,28 @@ func (e *entry) changeContact(was alerts.Contact) (name, phone *string) {
 	case was.Phone == "":
 		e.out.Changes = append(e.out.Changes, alerts.Textf("电话：%s", "telephone %s", sheet.FormatPhone(e.phone)))
 	default:
-		e.warn("电话：原尾号 %s，改为 %s。", "the number ending in %s becomes %s", ending(was.Phone), sheet.FormatPhone(e.phone))
+		addOnce(&e.out.Warnings, phoneChange(sheet.PlainPhone(was.Phone), e.phone))
 		if name != nil {
 			e.warn("姓名和电话都变了。如果是换了人，请清空“编号”，并在“人员”里停用%s，否则他的手机仍能登录。",
 				"both name and number change; if this is a successor, clear the id and end %s, whose devices would stay signed in", was.Name)
 		}
 	}
 	return name, &e.phone
+}
+
+// phoneChange describes a new number so that it differs from the old one, whose middle digits are never shown.
+func phoneChange(was, now string) alerts.Text {
+	const prefix = 3
+	end, to := ending(was), sheet.FormatPhone(now)
+	switch {
+	case end != ending(now):
+		return alerts.Textf("电话：原尾号 %s，改为 %s。", "the number ending in %s becomes %s", end, to)
+	case len(was) <= prefix+len(end):
+		return alerts.Textf("电话：改为 %s，只有尾号和原来相同。", "the number becomes %s; only its ending is as before", to)
+	case strings.HasPrefix(now, was[:prefix]):
+		return alerts.Textf("电话：原为 %s **** %s，改为 %s，中间几位不同。", "the number %s **** %s becomes %s; the middle digits differ", was[:prefix], end, to)
+	}
+	return alerts.Textf("电话：原为 %s **** %s，改为 %s。", "the number %s **** %s becomes %s", was[:prefix], end, to)
 }
 
 // changeSkills returns a person's skills after the list, or nil if they stay.

@@ -2,7 +2,6 @@ package lists
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -24,9 +23,6 @@ var (
 	unlimitedWords  = []string{unlimited, "永久", "长期有效", "不限", "always"}
 	noneWords       = []string{"无", "none"}
 )
-
-// hasLeft matches what offices write beside somebody whom they keep on a list although he is gone.
-var hasLeft = regexp.MustCompile(`离职|辞职|离任|卸任|免职|辞退|解聘|退休|退出|调离|调走|迁出|去世|死亡|已故|病故`)
 
 // minLocalNumber is the length of the shortest number that can be dialled from outside a group of short numbers.
 const minLocalNumber = 7
@@ -52,7 +48,10 @@ type entry struct {
 }
 
 // skip is the error of a row that is left out although nothing in it is wrong.
-type skip struct{ why alerts.Text }
+type skip struct {
+	why      alerts.Text
+	warnings []alerts.Text
+}
 
 func (s skip) Error() string { return s.why.En }
 
@@ -89,6 +88,12 @@ func addOnce[T comparable](to *[]T, x T) {
 
 // read reads a row. It goes on after an unknown village, so that all questions are asked at once.
 func (pl *planner) read(e *entry) []error {
+	if sign, gone := e.leaving(pl.now); gone {
+		return []error{pl.skipGone(e, sign)}
+	} else if sign != (alerts.Text{}) {
+		e.warn("%s。这个人如果已经不在岗，请把这一行删掉；已经登记过的，请在“人员”里点“停用此人”。",
+			"%s; if this person has left, delete the row, and end them if they are registered", sign)
+	}
 	if err := pl.matchID(e); err != nil {
 		return []error{err}
 	}
@@ -102,10 +107,6 @@ func (pl *planner) read(e *entry) []error {
 		if err := e.checkNewName(); err != nil {
 			errs = append(errs, err)
 		}
-	}
-	if word := hasLeft.FindString(e.cell(colRemark)); word != "" {
-		e.warn("备注里写着“%s”。这个人如果已经不在岗，请把这一行删掉；已经登记过的，请在“人员”里停用。",
-			"the remark says %q; if this person has left, delete the row, and end them if they are registered", word)
 	}
 	pl.readSkills(e)
 	if err := pl.readRoles(e); err != nil {
@@ -149,46 +150,6 @@ func (pl *planner) readPhone(e *entry) error {
 		e.warn("%s 像是短号，电话和短信可能到不了。请写完整的号码。", "%s looks like a short number, which calls and texts may not reach; write the whole number", phone)
 	}
 	return err
-}
-
-func (pl *planner) readHome(e *entry) error {
-	text, township := e.cell(colHome), e.cell(colTownship)
-	filled := slices.Contains(e.row.Filled, colHome)
-	if e.known != nil && (text == "" || filled || text == string(e.known.Home) || slices.ContainsFunc(pl.homes.find(text, "", ""), func(p place) bool { return p.id == string(e.known.Home) })) {
-		pl.setHome(e, string(e.known.Home))
-		return nil
-	}
-	if filled {
-		e.note("村名空着，按上一行算作%s。", "the village is empty, and is taken from the row above: %s", text)
-	}
-	if text == "" && pl.forAll[colHome] != "" {
-		text, township = pl.forAll[colHome], ""
-	}
-	for _, other := range []string{gridEnding.ReplaceAllString(e.cell(colGrid), ""), e.row.Sheet} {
-		if text == "" && other != "" && len(pl.homes.find(other, township, "")) > 0 {
-			text = other
-			e.note("没有填村名，按“%s”算。", "the village is taken from %q", other)
-		}
-	}
-	if text == "" {
-		return alerts.Mistakef("没有填村或站点。请补上，或者为整份名单指定一个。", "the station is missing; fill it in, or give one for all rows")
-	}
-	e.out.Where = text
-	id, err := pl.findPlace(pl.homes, colHome, text, township, e.row.Sheet)
-	switch {
-	case err != nil:
-		return err
-	case id == api.NoMeaning:
-		return skip{alerts.Textf("“%s”的人不导入。", "the people of %q are left out", text)}
-	case e.known != nil && id != string(e.known.Home):
-		return pl.livesElsewhere(e.known)
-	}
-	pl.setHome(e, id)
-	return nil
-}
-
-func (pl *planner) setHome(e *entry, id string) {
-	e.home, e.township, e.out.Where = alerts.StationID(id), pl.homes.byID[id].township, pl.homes.name(id)
 }
 
 // findPlace returns the id of a station or area, or api.NoMeaning. What it cannot decide, it asks the clerk.
@@ -264,7 +225,7 @@ func (pl *planner) readRoles(e *entry) error {
 		case resident:
 			roles = []alerts.Role{alerts.Reporter}
 		case named:
-			return skip{alerts.Textf("这一行的职务不对应任何角色，不导入。", "the row's title stands for no role")}
+			return skip{why: alerts.Textf("这一行的职务不对应任何角色，不导入。", "the row's title stands for no role")}
 		default:
 			return alerts.Mistakef("没有填角色或职务。请补上，或者为整份名单指定一个角色。", "the role is missing; fill it in, or give one for all rows")
 		}
@@ -364,7 +325,7 @@ func (pl *planner) readArea(e *entry) (id string, given bool, err error) {
 
 // findGrid returns the area that an office's name of a grid means, or "". Every village has a 第一网格.
 func (pl *planner) findGrid(e *entry, text string) string {
-	village := villageStem(e.out.Where)
+	village := villageStem(pl.homes.name(string(e.home)))
 	found := slices.Concat(pl.areas.find(text, e.township, ""), pl.areas.find(village+text, e.township, ""), pl.areas.find(village+"村"+text, e.township, ""))
 	if gridEnding.ReplaceAllString(squeezed(text), "") == "" {
 		found = among(found, func(p place) bool {

@@ -73,6 +73,15 @@ func (x *places) name(id string) string {
 	return id
 }
 
+// label is name, with the township if a place in another one is called alike.
+func (x *places) label(id string) string {
+	p := x.byID[id]
+	if p.name != "" && slices.ContainsFunc(x.byStem[villageStem(p.name)], func(other place) bool { return other.township != p.township }) {
+		return p.coded().Name.Zh
+	}
+	return x.name(id)
+}
+
 // find returns the places that a text may mean. If township is one of the county's, they lie in it. hint is a text that may
 // name the township, such as the name of a sheet; it only decides between several.
 func (x *places) find(text, township, hint string) []place {

@@ -132,7 +132,7 @@ func (v *vocabulary) privileged(role alerts.Role) bool {
 func (v *vocabulary) bounds(g alerts.Grant) alerts.Text {
 	where, when := alerts.Text{Zh: countywide, En: "whole county"}, alerts.Text{Zh: unlimited, En: "no end"}
 	if g.Area != "" {
-		where = alerts.Text{Zh: v.areas.name(g.Area), En: "in " + v.areas.name(g.Area)}
+		where = alerts.Text{Zh: v.areas.label(g.Area), En: "in " + v.areas.label(g.Area)}
 	}
 	if !g.Until.IsZero() {
 		when = alerts.Textf("至 %s", "until %s", lastDay(g.Until))

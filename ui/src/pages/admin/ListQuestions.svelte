@@ -2,6 +2,7 @@
   import type { Coded, ListHeader, ListPreview, ListQuestion } from '../../lib/api';
   import { codedWords } from '../../words/phrases';
   import { chosen, isKey, say } from '../../words/words.svelte';
+  import { headerIn } from './listrows';
   import { keyOf, type OpenList } from './openlist.svelte';
   import Paged from './Paged.svelte';
 
@@ -36,7 +37,7 @@
   <div class="asks">
     {#each some as h (h.header)}
       <label>
-        <span class="what"><strong>{h.header}</strong> {#if h.sample}<span class="quiet">{say('list.column.sample', { sample: h.sample })}</span>{/if}</span>
+        <span class="what"><strong>{h.column ? headerIn(h.header, chosen.language) : h.header}</strong> {#if h.sample}<span class="quiet">{say('list.column.sample', { sample: h.sample })}</span>{/if}</span>
         <select value={list.answers.columns[h.header] ?? h.column ?? ''} onchange={(e) => list.setColumn(h.header, e.currentTarget.value)}>
           <option value="">{say('list.column.none')}</option>
           {@render options(preview.columns)}
@@ -83,7 +84,7 @@
 <div>
   {#if knownHeaders.length}
     <details>
-      <summary>{say('list.columns.known', { n: knownHeaders.length, names: knownHeaders.map((h) => h.header).join(say('list.comma')) })}</summary>
+      <summary>{say('list.columns.known', { n: knownHeaders.length, names: knownHeaders.map((h) => headerIn(h.header, chosen.language)).join(say('list.comma')) })}</summary>
       {@render headers(knownHeaders)}
     </details>
   {/if}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ListRow } from '../../lib/api';
   import { chosen, say } from '../../words/words.svelte';
-  import { type Filter, filters, fits, gravestFirst, searched } from './listrows';
+  import { type Filter, filters, fits, gravestFirst, searched, sheetIn } from './listrows';
   import Paged from './Paged.svelte';
 
   // The rows of a preview, with their totals as filters.
@@ -50,7 +50,7 @@
                 {#each row.changes ?? [] as t, k (k)}<p class="change">{t[chosen.language]}</p>{/each}
                 {#each row.notes ?? [] as t, k (k)}<p class:quiet={row.outcome !== 'wrong'}>{t[chosen.language]}</p>{/each}
               </td>
-              <td class="line quiet figures">{row.sheet} <span>{say('list.line', { n: row.line })}</span></td>
+              <td class="line quiet figures">{sheetIn(row.sheet ?? '', chosen.language)} <span>{say('list.line', { n: row.line })}</span></td>
             </tr>
           {:else}
             <tr><td class="details quiet" colspan="4">{say('list.rows.none')}</td></tr>

@@ -27,3 +27,11 @@ export function searched(rows: ListRow[], search: string, language: Language): L
     return asked.every((w) => text.includes(w));
   });
 }
+
+const half = (text: string, both: RegExp, language: Language): string => both.exec(text)?.[language === 'zh' ? 1 : 2] ?? text;
+
+/** A recognised header in the reader's language, if it has both, as those of an export do. */
+export const headerIn = (header: string, language: Language): string => half(header, /^(\p{Script=Han}+) ([a-z]+)$/iu, language);
+
+/** The name of an export's sheet in the reader's language. An office's own names stay as they are. */
+export const sheetIn = (sheet: string, language: Language): string => half(sheet, /^(\p{Script=Han}+) (People|Stations)$/u, language);

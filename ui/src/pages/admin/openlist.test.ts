@@ -4,6 +4,8 @@ import type { ListChoices, ListPreview, ListProgress, ListRow } from '../../lib/
 import { Client } from '../../lib/client';
 import { forgetDrafts } from '../../lib/draft.svelte';
 import ListOutcome from './ListOutcome.svelte';
+import ListQuestions from './ListQuestions.svelte';
+import ListRows from './ListRows.svelte';
 import { gravestFirst } from './listrows';
 import { OpenList } from './openlist.svelte';
 
@@ -130,5 +132,27 @@ describe('a preview', () => {
     const row = (line: number, outcome: ListRow['outcome'], more = {}): ListRow => ({ line, outcome, name: '', ...more });
     const rows = [row(1, 'wrong'), row(2, 'changed', { losses: [text('去掉角色')] }), row(3, 'same'), row(4, 'added'), row(5, 'added')];
     expect(gravestFirst(rows).map((r) => r.line)).toEqual([2, 1, 4, 5, 3]);
+  });
+});
+
+describe('a preview in Chinese', () => {
+  afterEach(cleanup);
+  const ask = (some: Partial<ListPreview>, askedWords: string[] = []): string => {
+    const list = Object.assign(new OpenList({ form: vi.fn(), steps: vi.fn() }, 'people'), { askedWords });
+    return render(ListQuestions, { list, preview: { ...previewOf('a'), ...some }, forAll: ['roles'] }).container.textContent;
+  };
+
+  it('leaves out the English of an export, and keeps the names of the office', () => {
+    const headers = [{ header: '编号 id', column: 'id' }, { header: '姓名 name', column: 'name' }, { header: '联系方式 手机', column: 'phone' }];
+    expect(ask({ headers })).toContain('编号、姓名、联系方式 手机');
+    const rows = ['人员 People', '东村 old'].map((sheet): ListRow => ({ sheet, line: 2, outcome: 'same', name: '赵春梅' }));
+    expect(render(ListRows, { rows, kind: 'people' }).container.textContent).toMatch(/人员 第 2 行.*东村 old 第 2 行/s);
+  });
+
+  it('promises neither a role for everybody nor to remember a choice between namesakes', () => {
+    const questions = [{ column: 'station', word: '王庄', rows: 1, options: [] }];
+    const said = ask({ questions, options: { roles: [{ id: 'volunteer', name: text('志愿者') }] } }, ['station 王庄']);
+    expect(said).toContain('没写角色或职务的人都算作');
+    expect(said).toContain('同名的地方，每次都要选');
   });
 });

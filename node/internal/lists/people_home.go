@@ -1,0 +1,144 @@
+package lists
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+	"hivemesh/node/sheet"
+)
+
+// What a heading has besides the name of a place, as in 一、辛屯村（3人） and 2026年辛屯村网格员名单. Only known words are dropped:
+// 韩村镇名单 and 韩村派出所名单 are not about 韩村.
+var (
+	beforePlace   = regexp.MustCompile(`^(?:[一二三四五六七八九十\d]+[、.]|\([一二三四五六七八九十\d]+\)|\d{4}年度?)+`)
+	afterPlace    = regexp.MustCompile(`(?:\(?共?\d+[人名]\)?|\(续\)|:|\d{4}年度?|[专兼]职|平安|网格[员长]|志愿者|信息员?|两委|干部|[人成]员|花?名[单册]|通讯录|(?:一览|登记)?表)+$`)
+	townshipAfter = regexp.MustCompile(`^(.+)\((.+(?:[镇乡]|街道))\)$`)
+)
+
+// placeIn returns the part of a heading that may name a place.
+func placeIn(heading string) string {
+	return townshipAfter.ReplaceAllString(afterPlace.ReplaceAllString(beforePlace.ReplaceAllString(squeezed(heading), ""), ""), "$2$1")
+}
+
+// isHeading reports whether a row has a village where the name belongs, and neither a job title nor anything else. Unless its
+// cells are merged, only the county's villages tell it from a person.
+func (pl *planner) isHeading(e *entry) bool {
+	for column, cell := range e.row.Cells {
+		if (cell != "") != (column == colName) {
+			return false
+		}
+	}
+	name := e.row.Cells[colName]
+	return (e.hasColumn(colRoles) || e.hasColumn(colTitle)) && pl.forAll[colHome] == "" &&
+		!pl.register.names[squeezed(name)] && len(pl.homes.find(placeIn(name), "", "")) > 0
+}
+
+// underHeadings returns the rows without those that isHeading finds, which become the section of the rows below them.
+func (pl *planner) underHeadings(all []sheet.Row) (rows []sheet.Row) {
+	var heading *sheet.Row
+	for _, row := range all {
+		if e := (&entry{row: row}); pl.isHeading(e) {
+			heading = &row
+			pl.noteOnce(alerts.Textf("“%.40s”单独占一行，按村名算，不作为人员导入。", "%.40q is alone in its row, and is taken for a village, not a person", row.Cells[colName]))
+			continue
+		}
+		if heading != nil && heading.Sheet == row.Sheet && slices.Equal(heading.Sections, row.Sections) {
+			row.Sections = append(slices.Clip(row.Sections), heading.Cells[colName])
+		} else {
+			heading = nil
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+func (pl *planner) readHome(e *entry) (err error) {
+	text, township := e.cell(colHome), e.cell(colTownship)
+	filled := slices.Contains(e.row.Filled, colHome)
+	if e.known != nil && (text == "" || filled || text == string(e.known.Home) || slices.ContainsFunc(pl.homes.find(text, "", ""), func(p place) bool { return p.id == string(e.known.Home) })) {
+		pl.setHome(e, string(e.known.Home))
+		return nil
+	}
+	if text == "" || filled {
+		if text, township, err = pl.impliedHome(e); err != nil {
+			return err
+		}
+	}
+	e.out.Where = text
+	id, err := pl.findPlace(pl.homes, colHome, text, township, e.row.Sheet)
+	switch {
+	case err != nil:
+		return err
+	case id == api.NoMeaning:
+		return skip{why: alerts.Textf("“%s”的人不导入。", "the people of %q are left out", text)}
+	case e.known != nil && id != string(e.known.Home):
+		return pl.livesElsewhere(e.known)
+	}
+	pl.setHome(e, id)
+	return nil
+}
+
+// impliedHome returns the village of a row that has none of its own.
+func (pl *planner) impliedHome(e *entry) (text, township string, _ error) {
+	township = e.cell(colTownship)
+	section := ""
+	if n := len(e.row.Sections); n > 0 {
+		if section = e.row.Sections[n-1]; n > 1 {
+			township = cmp.Or(township, placeIn(e.row.Sections[0]))
+		}
+	}
+	names := func(other string) bool {
+		if text = other; text == "" || len(pl.homes.find(text, township, "")) == 0 {
+			return false
+		}
+		e.note("没有填村名，按“%s”算。", "the village is taken from %q", text)
+		return true
+	}
+	above, forAll := e.cell(colHome), pl.forAll[colHome]
+	switch {
+	case forAll == "" && names(gridEnding.ReplaceAllString(e.cell(colGrid), "")):
+	case above != "":
+		text = above
+		e.note("村名空着，按上一行算作%s。", "the village is empty, and is taken from the row above: %s", text)
+	case section != "" && names(placeIn(section)):
+	case forAll != "":
+		return forAll, "", nil
+	case section != "": // it may be a village that is not listed yet, so the sheet's name does not hold
+		return "", "", alerts.Mistakef("没有填村，上方的小标题“%s”也不是已登记的村。请改正小标题或加一列“村”；村还没登记的，请先到“村庄站点”里添加。",
+			"the station is missing, and the heading %q names none; correct it, add a column for the village, or add the village first", section)
+	default:
+		whole, err := pl.sheetHome(e, township)
+		if err != nil {
+			return "", "", err
+		}
+		names(whole)
+	}
+	return text, township, nil
+}
+
+// sheetHome returns the village that the name or title of a row's sheet gives. They may disagree in a sheet that was copied.
+func (pl *planner) sheetHome(e *entry, township string) (text string, _ error) {
+	var first []place
+	for _, title := range append([]string{e.row.Sheet}, e.row.Titles...) {
+		other := placeIn(title)
+		switch found := pl.homes.find(other, township, ""); {
+		case other == "" || len(found) == 0:
+		case text == "":
+			text, first = other, found
+		case !slices.ContainsFunc(found, func(p place) bool { return slices.Contains(first, p) }):
+			return "", alerts.Mistakef("没有填村，而工作表的名称和标题里有“%s”和“%s”两个村。请改成一致，或者加一列“村”。",
+				"the station is missing, and the sheet's name and title give both %q and %q; correct one, or add a column for the village", text, other)
+		}
+	}
+	if text == "" {
+		return "", alerts.Mistakef("没有填村或站点。请补上，或者为整份名单指定一个。", "the station is missing; fill it in, or give one for all rows")
+	}
+	return text, nil
+}
+
+func (pl *planner) setHome(e *entry, id string) {
+	e.home, e.township, e.out.Where = alerts.StationID(id), pl.homes.byID[id].township, pl.homes.label(id)
+}
