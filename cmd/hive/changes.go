@@ -20,7 +20,7 @@ type changesCmd struct {
 type changesListCmd struct {
 	sessionFlags `embed:""`
 	jsonFlag
-	Of     string `enum:",people,stations,rules,territory,map,other" default:"" placeholder:"SUBJECT" help:"Only changes of people, stations, rules, territory, map or other."`
+	Of     string `placeholder:"SUBJECT" help:"Only changes of people, stations, rules, territory, map or other."`
 	Before uint64 `placeholder:"N" help:"The page of changes before this number."`
 }
 
@@ -42,6 +42,9 @@ func (c changesListCmd) Run(ctx context.Context, to console) error {
 	return c.print(to, page, func() {
 		for _, change := range page.Changes {
 			subject := alerts.Text{Zh: subjectNames[change.Subject], En: string(change.Subject)}
+			if change.Back {
+				subject = alerts.Textf("%s（退回）", "%s (a step back)", subject)
+			}
 			fmt.Fprintf(to.out, "%d  %s  %s  %s\n", change.Index, formatTime(change.At), inLanguage(subject), asLine(or(change.ByName, or(string(change.By), "-"))))
 			printLines(to, change.What)
 		}
@@ -56,8 +59,13 @@ func (c changesListCmd) Run(ctx context.Context, to console) error {
 
 func (at *remote) changes(ctx context.Context, subject string, before uint64) (page api.CountyChanges, err error) {
 	query := url.Values{"before": {strconv.FormatUint(before, 10)}}
-	if subject != "" {
-		query.Set("subject", subject)
+	for id, name := range subjectNames {
+		if subject == string(id) || subject == name {
+			query.Set("subject", string(id))
+		}
+	}
+	if subject != "" && !query.Has("subject") {
+		return page, alerts.Mistakef("没有“%.40s”这一类；可选：人员、村庄站点、规则、辖区、底图、其他", "there are no changes of %.40q; use people, stations, rules, territory, map or other", subject)
 	}
 	err = at.get(ctx, "/v1/changes?"+query.Encode(), &page)
 	return page, explainProblem(err)
@@ -72,7 +80,7 @@ func printLines(to console, lines []alerts.Text) {
 type changesUndoCmd struct {
 	sessionFlags `embed:""`
 	lossFlags
-	Subject string `arg:"" enum:"rules,territory,stations,map" help:"rules, territory, stations or map."`
+	Subject string `arg:"" help:"rules, territory, stations or map."`
 }
 
 func (c changesUndoCmd) Run(ctx context.Context, to console) error {
@@ -134,4 +142,4 @@ func (c changesUndoCmd) preview(ctx context.Context, at *remote) (path string, p
 	return path, preview, explainProblem(err)
 }
 
-var errNothingToUndo = alerts.Mistakef("还没有改过，没有可以退回的", "it has never been changed, so there is nothing to take back")
+var errNothingToUndo = alerts.Mistakef("没有可以退回的：还没有改过，或者这一类不能退回", "nothing to take back: it has never been changed, or has no step back")

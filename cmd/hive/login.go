@@ -277,8 +277,8 @@ func (c loginCmd) signIn(ctx context.Context, to console, prompt *prompter, x lo
 	if err := kept.save(); err != nil {
 		return fmt.Errorf("signed in, but the login was not saved: %w", err)
 	}
-	fmt.Fprintf(to.out, "%s is signed in at %s until %s; commands use this login from now on (it is saved as %s)\n",
-		x.Person, x.URL, x.Expires.In(alerts.ChinaTime).Format(time.DateTime), x.Name)
+	fmt.Fprintln(to.out, say("%s已登录 %s，有效期到 %s；以后的命令都用这次登录（保存为 %s）", "%s is signed in at %s until %s; commands use this login from now on (it is saved as %s)",
+		x.Person, x.URL, x.Expires.In(alerts.ChinaTime).Format(time.DateTime), x.Name))
 	return nil
 }
 
@@ -287,13 +287,13 @@ func (c loginCmd) askCredentials(prompt *prompter) (api.SignInForm, error) {
 	name := c.Login
 	if name == "" {
 		var err error
-		if name, err = prompt.line("Login: "); err != nil {
+		if name, err = prompt.line(say("登录名：", "Login: ")); err != nil {
 			return api.SignInForm{}, err
 		}
 	}
-	password, err := prompt.secret("Password: ")
+	password, err := prompt.secret(say("密码：", "Password: "))
 	if err == nil && (name == "" || password == "") {
-		err = errors.New("login and password must both be given")
+		err = alerts.Mistakef("登录名和密码都要填", "login and password must both be given")
 	}
 	return api.SignInForm{Login: name, Password: password}, err
 }

@@ -91,9 +91,15 @@ func (c mattersListCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
+	var rules api.RulesResponse
+	_ = at.get(ctx, "/v1/rules", &rules) // without them, categories are shown by their ids
+	names := map[string]string{}
+	for _, c := range rules.Categories {
+		names[c.ID] = inLanguage(alerts.Text{Zh: c.Name.Zh, En: c.ID})
+	}
 	rows := [][]string{{"number", "raised", "grade", "category", "status", "where"}}
 	for _, m := range list {
-		rows = append(rows, []string{displayNumber(m.ID), formatTime(m.RaisedAt), fmt.Sprint(m.Grade), m.Category, string(m.Status) + provisionalNote(m.Provisional), m.placeText()})
+		rows = append(rows, []string{displayNumber(m.ID), formatTime(m.RaisedAt), fmt.Sprint(m.Grade), or(names[m.Category], m.Category), string(m.Status) + provisionalNote(m.Provisional), m.placeText()})
 	}
 	table(to.out, rows)
 	if more {

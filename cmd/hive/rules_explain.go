@@ -33,6 +33,9 @@ func (c rulesExplainCmd) Run(ctx context.Context, to console) error {
 	if c.Category == "" {
 		return c.print(to, explanations(r, all), func() { explainCategories(to, r) })
 	}
+	if k := slices.IndexFunc(all, func(id string) bool { return r.Categories[id].Name.Zh == c.Category }); k >= 0 {
+		c.Category = all[k]
+	}
 	if !slices.Contains(all, c.Category) {
 		return fmt.Errorf("there is no category %q; there are %s", c.Category, strings.Join(all, ", "))
 	}

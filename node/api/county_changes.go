@@ -24,6 +24,7 @@ type CountyChange struct {
 	Subject ChangeSubject   `json:"subject" enum:"people,stations,rules,territory,map,other"`
 	What    []alerts.Text   `json:"what"`
 	Undo    bool            `json:"undo,omitempty" doc:"it is the version in force, and can be taken back"`
+	Back    bool            `json:"back,omitempty" doc:"it is itself a step back"`
 }
 
 // CountyChanges is the answer of GET /v1/changes.
@@ -41,6 +42,6 @@ type UndoPreview struct {
 
 // UndoRequest is the body of POST /v1/changes/{index}/undo.
 type UndoRequest struct {
-	ID      string `json:"id,omitempty" maxLength:"64" doc:"client-generated id"`
+	ID      string `json:"id,omitempty" maxLength:"48" doc:"client-generated id"`
 	Confirm string `json:"confirm,omitempty" maxLength:"64" doc:"accepts what the step takes away: confirm of the answer that listed it"`
 }

@@ -50,6 +50,7 @@ test('a change of the rules is taken back on the page, and restored on the comma
   assert.deepEqual(await violations(page), []);
   await press('确认退回');
   await page.getByText('规则已退回。').waitFor();
+  await page.getByRole('article').getByText('退回', { exact: true }).waitFor();
   await page.screenshot({ path: `${shots}changes-phone.png` });
   assert.match(await rules(), /附近发生火情/);
   assert.deepEqual([strangers, failures], [[], []]);
@@ -57,7 +58,7 @@ test('a change of the rules is taken back on the page, and restored on the comma
   const env = { ...process.env, XDG_CONFIG_HOME: county.home, LC_ALL: 'zh_CN.UTF-8' };
   const run = (args, input) => execFileSync(hive, args, { input, env, stdio: 'pipe', encoding: 'utf8' });
   run(['login', `http://127.0.0.1:${county.base}`], `yu\n${password}\n`);
-  assert.equal(run(['changes', '--of', 'rules']).match(/规则 {2}于工/g).length, 2);
+  assert.match(run(['changes', '--of', '规则']), /规则（退回） {2}于工[^]*规则 {2}于工/);
   assert.match(run(['changes', 'undo', 'rules', '--dry-run']), /附近着火了[^]*未更改/);
   assert.match(run(['changes', 'undo', 'rules']), /已生效/);
   assert.match(await rules(), /附近着火了/);

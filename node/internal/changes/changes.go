@@ -132,7 +132,7 @@ func (h *History) Changes(subject api.ChangeSubject, before uint64) api.CountyCh
 		by, _ := h.people.Contact(s.Event.Actor)
 		out.Changes = append(out.Changes, api.CountyChange{
 			Index: s.Index, At: alerts.Stamp(s.At), By: s.Event.Actor, ByName: by.Name, Subject: s.subject,
-			What: shorten(h.describe(d, rest[:n], names)), Undo: s.canUndo(),
+			What: shorten(h.describe(d, rest[:n], names)), Undo: s.canUndo(), Back: s.isBack(),
 		})
 		rest = rest[n:]
 	}

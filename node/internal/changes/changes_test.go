@@ -100,7 +100,7 @@ func TestEachDocumentGoesOneStepBackAndForthAgain(t *testing.T) {
 				t.Fatalf("%s: the preview says %+v, %v; still in force: %v", c.which, preview, err, has())
 			}
 			o.record(o.Undo(o.t.Context(), o.yu, o.id(), made.Index))
-			if all := o.Changes(c.subject, 0).Changes; has() || len(all) != 2 || !all[0].Undo || all[1].Undo {
+			if all := o.Changes(c.subject, 0).Changes; has() || len(all) != 2 || !all[0].Undo || all[1].Undo || !all[0].Back || all[1].Back {
 				t.Fatalf("%s: after the step back it is in force: %v, and the list is %+v", c.which, has(), all)
 			}
 			var refusal *api.Problem

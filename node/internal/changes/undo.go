@@ -4,10 +4,16 @@ import (
 	"context"
 	"net/http"
 	"slices"
+	"strings"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 )
+
+// backPrefix begins the client id of a step back, by which the history knows it.
+const backPrefix = "back/"
+
+func (s step) isBack() bool { return strings.HasPrefix(s.Event.Client, backPrefix) }
 
 func (s step) canUndo() bool {
 	return s.latest && slices.Contains([]alerts.Kind{alerts.KindRulesSet, alerts.KindTerritorySet, alerts.KindStationsSet, alerts.KindMapSet}, s.Event.Kind)
@@ -57,13 +63,13 @@ func (h *History) Undo(ctx context.Context, by alerts.Subject, clientID string, 
 		return api.Submitted{}, err
 	}
 	if s.Event.Kind == alerts.KindMapSet {
-		return h.maps.RestoreMap(ctx, by, clientID, d.Map.Version)
+		return h.maps.RestoreMap(ctx, by, backPrefix+clientID, d.Map.Version)
 	}
 	_, back, err := h.textBack(d, s)
 	if err != nil {
 		return api.Submitted{}, err
 	}
-	return h.office.SetConfig(ctx, by, clientID, s.Event.Kind, back)
+	return h.office.SetConfig(ctx, by, backPrefix+clientID, s.Event.Kind, back)
 }
 
 // textBack returns the text that a step has put in force, and the text that takes it back.

@@ -2399,6 +2399,10 @@ export interface CountyChange {
    */
   at: string;
   /**
+   * it is itself a step back
+   */
+  back?: boolean;
+  /**
    * absent: a station did it by itself
    */
   by?: string;

@@ -72,6 +72,7 @@
       <article>
         <header>
           <h2>{say(`changes.of.${c.subject}`)}</h2>
+          {#if c.back}<span class="badge">{say('changes.back')}</span>{/if}
           <span>{nameOf(c)}</span>
           <time class="quiet figures" datetime={c.at}>{dayOf(c.at)} {hourOf(c.at)}</time>
           {#if c.undo && c.index !== undone?.index}<button type="button" onclick={() => (undoing = c)}>{say('changes.undo')}</button>{/if}

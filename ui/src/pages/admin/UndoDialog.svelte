@@ -23,7 +23,7 @@
     try {
       preview = await client.get<UndoPreview>(path);
     } catch (e) {
-      trouble = reasonOf(e);
+      [preview, trouble] = [undefined, reasonOf(e)];
     }
   }
 
@@ -34,8 +34,8 @@
       done();
       close();
     } catch (e) {
-      if (e instanceof Problem && e.body.losses) await look(); // more would be lost than was shown
-      else trouble = reasonOf(e);
+      if (!(e instanceof Problem && e.body.losses)) trouble = reasonOf(e);
+      if (e instanceof Problem) await look(); // more would be lost than was shown, or somebody else was first
     }
     sending = false;
   }

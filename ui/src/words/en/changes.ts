@@ -15,6 +15,7 @@ export const enChanges: Record<keyof typeof zhChanges, string> = {
   'changes.deleted': 'A deleted person',
   'changes.rest': 'Show {n} more',
   'changes.earlier': 'Earlier changes',
+  'changes.back': 'A step back',
   'changes.undo': 'One step back',
   'changes.undo.title': '{subject}: one step back',
   'changes.undo.means': 'This is what will change. The step is listed as a change of its own, and can be taken back too.',

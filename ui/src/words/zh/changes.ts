@@ -14,6 +14,7 @@ export const zhChanges = {
   'changes.deleted': '已删除的人员',
   'changes.rest': '展开其余 {n} 项',
   'changes.earlier': '更早的更改',
+  'changes.back': '退回',
   'changes.undo': '退回一步',
   'changes.undo.title': '把{subject}退回一步',
   'changes.undo.means': '退回后会有下面的变化。退回本身也记为一次更改，可以再退回。',
