@@ -75,7 +75,7 @@ test('a wrong ring is named at its field, and who would hear a fire is shown bef
   await page.getByRole('group', { name: '叫醒谁' }).getByLabel('志愿者').uncheck();
   await page.getByLabel('选一个村庄或站点').selectOption({ label: '韩村镇派出所' });
   const [now, then] = ['现行规则', '修改后'].map((name) => page.getByRole('group', { name }));
-  await then.getByText('第一圈 1500 米').waitFor();
+  await then.getByText('第一圈 1.5 公里').waitFor();
   await then.getByText('会叫 1 人，但现在没有人能听到').first().waitFor();
   await now.getByText('会叫 2 人，但现在没有人能听到').first().waitFor();
   await then.scrollIntoViewIfNeeded();
@@ -92,6 +92,17 @@ test('a village without a box is tried too, once it has a position', long, async
   await firstOf('修改后').getByText('没有可叫的人').waitFor();
 });
 
+test('numbers that lack what is being typed are not shown', long, async () => {
+  const then = page.getByRole('group', { name: '修改后' });
+  await firstRing().fill('2.5');
+  await then.getByText('刚填的还没算进来').waitFor();
+  assert.doesNotMatch(await then.innerText(), /第一圈/);
+  await shot(page, 'rules-typing');
+  await button('重新计算').click();
+  await then.getByText('第一圈 2.5 公里').waitFor();
+  await firstRing().fill('1.5');
+});
+
 test('what is typed survives another tab and a reload', long, async () => {
   await page.getByLabel('需要人数').fill('7');
   await page.reload();
@@ -103,17 +114,22 @@ test('what is typed survives another tab and a reload', long, async () => {
 
 test('a form that another admin has overtaken is refused, and redone with both changes', long, async () => {
   await button('核对并保存').click();
-  await dialog().getByText('火情：第一圈 1 公里 → 1500 米').waitFor();
+  await dialog().getByText('火情：第一圈 1 公里 → 1.5 公里').waitFor();
   await button('保存并生效').waitFor();
-  await meanwhile({ do: 'set', section: 'retention', row: 'retention', field: 'keep', value: '17' });
+  const fire = (field, value) => ({ do: 'set', section: 'categories', row: 'fire', field, value });
+  const { rows } = await office.post('/v1/rules/form', {});
+  const woken = rows.find((r) => r.id === 'fire').fields.find((f) => f.id === 'wakes').value;
+  await meanwhile({ do: 'set', section: 'retention', row: 'retention', field: 'keep', value: '17' }, fire('wakes', `${woken},律师`), fire('rings', '2km,4km,8km,county'));
   await button('保存并生效').click();
   await page.getByText('您的修改不能直接保存').waitFor();
   await shot(page, 'rules-stale');
   assert.doesNotMatch(await inForce(), /rings: \[1500,/);
 
   await button('在新版上重做我的修改').click();
-  await save('火情：不再叫醒 志愿者');
-  for (const change of [/rings: \[1500,/, /^keep: 17/m]) assert.match(await inForce(), change);
+  await page.getByText('火情 · 第 1 圈：别人也刚改了这里').waitFor();
+  await shot(page, 'rules-clash');
+  await save(/^火情：不再叫醒 志愿者$/);
+  for (const change of [/rings: \[1500, 4000,/, /wakes: .*lawyer/, /^keep: 17/m]) assert.match(await inForce(), change);
 });
 
 test('on a phone, removing a department first says who loses it', long, async () => {
@@ -146,8 +162,14 @@ test('a new department, a category that wakes it, a clock and the retention are 
   await button('类别').click();
   await button('新增类别').click();
   await page.getByRole('dialog').getByLabel('名称').fill('溺水');
-  await page.getByLabel('照哪个类别来设').selectOption({ label: '突发紧急' });
+  await page.getByLabel('照哪个类别来设').selectOption({ label: '火情' });
   await button('添加').click();
+  await page.getByText('要先点“别的急事”').waitFor();
+  await shot(page, 'rules-new');
+  assert.equal(await page.getByLabel('发生了什么', { exact: true }).inputValue(), '溺水');
+  await page.getByLabel('按钮排序').fill('5');
+  await page.getByLabel('按钮排序').blur();
+  await page.getByText('它的按钮在首页').waitFor();
   await page.getByRole('group', { name: '叫醒谁' }).getByLabel('水上救援队').check();
 
   await button('各级时限').click();
@@ -166,10 +188,23 @@ test('a new department, a category that wakes it, a clock and the retention are 
   assert.deepEqual([shown('二级 重大', '到场时限'), shown('保存期限', '文字和照片保存年限（年）')], ['13 分钟', '19']);
 });
 
+test('a fire that would wake only desks and kiosks has to be accepted', long, async () => {
+  await button('类别').click();
+  await button('火情').click();
+  for (const tick of await page.getByRole('group', { name: '叫醒谁' }).getByRole('checkbox').all()) await tick.uncheck();
+  await page.getByRole('group', { name: '叫醒谁' }).getByLabel('站点屏').check();
+  await button('核对并保存').click();
+  await dialog().getByText('不会叫醒任何能去现场的人').waitFor();
+  await shot(page, 'rules-nobody');
+  await button('知道影响，仍然保存').click();
+  await page.getByText(/^已生效：现在是第/).waitFor();
+});
+
 test('a new round is saved once it has a place and a task', long, async () => {
   await button('定期任务').click();
   await button('新增定期任务').click();
   await page.getByText('有 2 处错误').waitFor();
+  await page.getByText('请先在“辖区”里上传它的边界').waitFor();
   await shot(page, 'rules-round');
   await page.getByLabel('地点', { exact: true }).selectOption({ index: 1 });
   await page.getByLabel('周四').check();

@@ -268,3 +268,31 @@ func TestAConfirmationCoversTheTextAndThePeopleThatWereShown(t *testing.T) {
 		t.Error("it confirms the loss of somebody who was not shown")
 	}
 }
+
+func TestAnAlarmThatCallsNobodyToTheSceneIsALoss(t *testing.T) {
+	fire := func(rings []float64, wakes ...alerts.Role) *alerts.Rules {
+		r := testRules()
+		r.Roles["night_desk"] = alerts.RoleRow{Name: named("夜班台"), As: alerts.Dispatcher}
+		r.Categories["fire"] = alerts.Category{Name: named("火情"), Rings: rings, Wakes: append(wakes, alerts.Dispatcher, alerts.CountyCentre, alerts.KioskRole)}
+		return r
+	}
+	near, lost := []float64{1000}, []string{"category fire.wakes"}
+	for _, c := range []struct {
+		name          string
+		before, after *alerts.Rules
+		want          []string
+	}{
+		{"every responder unticked", fire(near, alerts.Volunteer), fire(near), lost},
+		{"a desk of the county's own is left", fire(near, alerts.Volunteer), fire(near, "night_desk"), lost},
+		{"every ring removed", fire(near, alerts.Volunteer), fire(nil, alerts.Volunteer), lost},
+		{"a new alarm for desks only", testRules(), fire(near), lost},
+		{"officers are left", fire(near, alerts.Volunteer, alerts.Officer), fire(near, alerts.Officer), nil},
+		{"accepted before", fire(near), fire(near), nil},
+	} {
+		county := testCounty()
+		county.Rules = c.before
+		if diff := cmp.Diff(c.want, summary(t, OfRules(county, c.after))); diff != "" {
+			t.Errorf("%s: (-want +got)\n%s", c.name, diff)
+		}
+	}
+}

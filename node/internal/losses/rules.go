@@ -18,6 +18,9 @@ func OfRules(c County, next *alerts.Rules) []Loss {
 	for _, id := range slices.Sorted(maps.Keys(c.Rules.Categories)) {
 		x.category(id)
 	}
+	for _, id := range slices.Sorted(maps.Keys(next.Categories)) {
+		x.responders(id)
+	}
 	x.texts()
 	x.rounds()
 	x.actions()
@@ -116,6 +119,32 @@ func (x *comparison) category(id string) {
 		What: alerts.Textf("类别“%[1]s”被删除；屏幕不再为它的事件列出问题、步骤和结果，只能由调度台派人办结",
 			"the category %s (%s) disappears; screens no longer offer its questions, steps and outcomes, and a desk has to finish its incidents", old.Name, id),
 		Do: do(alerts.Textf("等这些事件办完再删除", "keep the category until these incidents are finished")),
+	})
+}
+
+// responders adds that a category no longer calls anybody to the scene, or begins to have such an alarm.
+func (x *comparison) responders(id string) {
+	old, now := x.Rules.Categories[id], x.rules.Categories[id]
+	if callsResponders(x.rules, now) || now.Test {
+		return
+	}
+	what := alerts.Textf("“%s”的告警不会叫醒任何能去现场的人，最多只有调度台和站点屏会响", "an alarm of %s will wake nobody who can go to the scene: at most desks and kiosks will sound", now.Name)
+	if len(now.Rings) == 0 {
+		what = alerts.Textf("“%s”将不再告警，不会叫醒任何人", "%s will no longer raise an alarm, and will wake nobody", now.Name)
+	}
+	if callsResponders(x.Rules, old) || len(old.Rings) == 0 && len(now.Rings) > 0 {
+		x.add(Loss{
+			Kind: "category", ID: id + ".wakes", What: what,
+			Do: alerts.Textf("保留告警范围，并在“叫醒谁”里至少选一种能去现场的人员，如网格员、民警", "keep its rings, and wake at least one role that goes to the scene, such as grid workers or officers"),
+		})
+	}
+}
+
+// callsResponders reports whether c has an alarm that wakes somebody besides desks and kiosks.
+func callsResponders(r *alerts.Rules, c alerts.Category) bool {
+	return len(c.Rings) > 0 && slices.ContainsFunc(c.Wakes, func(role alerts.Role) bool {
+		role, _ = r.ShippedRole(role)
+		return role != alerts.KioskRole && !alerts.Subject{Roles: []alerts.Role{role}}.Dispatches()
 	})
 }
 

@@ -137,8 +137,10 @@ func (e *editor) add(path []any, edit api.RuleEdit) error {
 	}
 	e.doc.Copy(edit.From, edit.Row, categories)
 	e.doc.Set(name, within(path, "name")...)
-	e.doc.Remove(within(path, "order")...)   // the copy takes no other's place on a kiosk
-	e.doc.Remove(within(path, "card_en")...) // it would go on describing the original, unnoticed by who reads Chinese
+	e.doc.Remove(within(path, "order")...) // the copy takes no other's place on a kiosk
+	e.neutralCard(path, typed)
+	e.neutralQuestions(path)
+	e.neutralNeeds(path)
 	return nil
 }
 

@@ -115,7 +115,7 @@ func (f field) offer(all map[string][]alerts.Coded, r *alerts.Rules, at row, nam
 	return key
 }
 
-// notes say what a category has that the form cannot change, since a copy has it too.
+// notes say what a category has that the form cannot change.
 func notes(r row) (out []alerts.Text) {
 	c, _ := r.value.(alerts.Category)
 	if c.Sealed {

@@ -51,7 +51,7 @@ var aRound = []string{"add rounds r", "set rounds r grid 辛屯村", "set rounds
 
 func TestEditsAreSaidInTheClerksWords(t *testing.T) {
 	for _, c := range []struct{ edits, want []string }{
-		{[]string{"set categories fire rings １.５公里，3 km、8000，全县"}, []string{"火情：第一圈 1 公里 → 1500 米"}},
+		{[]string{"set categories fire rings １.５公里，3 km、8000，全县"}, []string{"火情：第一圈 1 公里 → 1.5 公里"}},
 		{[]string{"set categories help rings 500"}, []string{"求助：告警范围 1 公里、3 公里 → 500 米"}},
 		// Three other categories wake whom this one's anchor names.
 		{[]string{"set categories security wakes 民警,供电所,dispatcher,township_centre,county_centre"}, []string{"治安警情：增加叫醒 供电所", "治安警情：不再叫醒 辅警"}},
@@ -62,7 +62,7 @@ func TestEditsAreSaidInTheClerksWords(t *testing.T) {
 		{[]string{"remove categories abduction"}, []string{"删除类别：疑似拐骗", "容易混淆的类别：有改动"}},
 		{[]string{"remove categories dispute"}, []string{"删除类别：矛盾纠纷", "容易混淆的类别：有改动", "统计项目：有改动"}},
 		{[]string{"add categories theft 盗窃 security", "set categories theft wakes officer", "set categories theft card.do", "set categories theft card.dont"},
-			[]string{"新增类别：盗窃；级别 二级 重大；需要人数 2；告警范围 8 公里、全县；叫醒谁 民警；发生了什么 “治安警情”"}},
+			[]string{"新增类别：盗窃；级别 二级 重大；需要人数 2；告警范围 8 公里、全县；叫醒谁 民警；发生了什么 “盗窃”"}},
 		{[]string{"add roles gas 燃气公司", "remove roles water"}, []string{"新增部门或角色：燃气公司；权限等同于 归口部门", "删除部门或角色：供水公司"}},
 		{append(aRound, "set rounds r on 周一,周四", "set rounds r at 14:30", "set rounds r roster post", "set rounds r turn 网格员"),
 			[]string{"新增定期任务：巡查任务（辛屯村）；任务内容 “查看路灯”；每周哪几天 周一、周四；几点发出 14:30；由本村哪些人轮流去 网格员"}},
@@ -72,6 +72,43 @@ func TestEditsAreSaidInTheClerksWords(t *testing.T) {
 		form := fill(t, c.edits...)
 		if diff := cmp.Diff(c.want, chinese(form.Differences)); diff != "" || len(form.Mistakes) > 0 {
 			t.Errorf("%q: %v (-want +got)\n%s", c.edits, form.Mistakes, diff)
+		}
+	}
+}
+
+// A drowning that was modelled on a fire rang as a fire, asked what was burning, and called for firefighters.
+func TestANewCategoryHasNoWordsOfItsModel(t *testing.T) {
+	inForce, _ := Read(shipped)
+	for _, id := range []string{"fire", "dispute", "domestic_violence"} {
+		form, model := fill(t, "add categories new 溺水 "+id), inForce.Categories[id]
+		after, _ := Read(form.Text)
+		if len(form.Mistakes) > 0 || len(form.Differences) != 1 {
+			t.Fatalf("from %s: mistakes %v, differences %v", id, form.Mistakes, form.Differences)
+		}
+		c := after.Categories["new"]
+		card := alerts.Card{What: "溺水", Do: "注意自身安全，看到情况随时报告", Dont: "不要冒险"}
+		if model.Sealed {
+			card = model.Card
+		}
+		if c.Card != card || c.CardEn != (alerts.Card{}) || c.Sealed != model.Sealed {
+			t.Errorf("from %s: cards %v and %v, sealed %v", id, c.Card, c.CardEn, c.Sealed)
+		}
+		var asked []string
+		for _, q := range c.Asks {
+			asked = append(asked, q.Name.Zh)
+		}
+		var want []string
+		switch id {
+		case "fire":
+			want = []string{"具体在哪里", "现在是什么情况"}
+		case "dispute": // its answers keep violence from the village
+			want = []string{model.Asks[1].Name.Zh, model.Asks[2].Name.Zh, model.Asks[3].Name.Zh}
+		}
+		if !slices.Equal(asked, want) {
+			t.Errorf("from %s: asks %q, want %q", id, asked, want)
+		}
+		if id == "fire" && (!cmp.Equal(c.Needs, inForce.Categories["emergency"].Needs) || !c.Asks[0].Public) {
+			t.Errorf("from a fire: needs %v, asks %v", c.Needs, c.Asks)
 		}
 	}
 }

@@ -63,7 +63,7 @@ func ringIn(metres float64) (string, alerts.Text) {
 	switch {
 	case metres >= alerts.CountyRing:
 		return wholeCounty, say("全县", "the whole county")
-	case metres >= 1000 && math.Mod(metres, 1000) == 0:
+	case metres >= 1000:
 		return decimal(metres/1000) + "km", alerts.Textf("%s 公里", "%s km", decimal(metres/1000))
 	}
 	return decimal(metres) + "m", alerts.Textf("%s 米", "%s m", decimal(metres))

@@ -73,13 +73,18 @@
         </optgroup>
       {/each}
     </select>
-    {#if place}<button type="button" onclick={ask}>{say(busy ? 'rules.hear.busy' : 'rules.hear.again')}</button>{/if}
+    {#if place}<button type="button" onclick={() => (draft.unchecked ? draft.check() : ask())}>{say(busy ? 'rules.hear.busy' : 'rules.hear.again')}</button>{/if}
   </div>
   {#if trouble}<p role="alert" class="notice">{trouble}</p>{/if}
   <div class="versions" aria-live="polite" aria-busy={busy}>
     {#if answer}
       {@render version(say('rules.hear.now'), answer.in_force)}
-      {#if answer.draft}{@render version(say('rules.hear.then'), answer.draft)}
+      {#if draft.unchecked}
+        <div role="group" aria-label={say('rules.hear.then')} class="version">
+          <h4>{say('rules.hear.then')}</h4>
+          <p>{say('rules.hear.typing')}</p>
+        </div>
+      {:else if answer.draft}{@render version(say('rules.hear.then'), answer.draft)}
       {:else if wrong && draft.changed}<p class="quiet">{say('rules.hear.wrong')}</p>{/if}
     {/if}
   </div>

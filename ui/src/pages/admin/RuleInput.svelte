@@ -44,7 +44,7 @@
       {#if !value || field.excludes}<option value="">{say(field.excludes ? 'rules.select.none' : 'rules.select')}</option>{/if}
       {#each choices as c (c.id)}<option value={c.id}>{c.name[chosen.language]}</option>{/each}
     </select>
-    {#if field.choices === 'grids' && !choices.length}<p class="quiet">{say('rules.select.grids')}</p>{/if}
+    {#if field.id === 'grid'}<p class="quiet hint">{say(choices.length ? 'rules.select.grids.more' : 'rules.select.grids')}</p>{/if}
   {:else}
     <label for="{id}-input">{label}</label>
     <input
@@ -80,6 +80,10 @@
   .choice {
     gap: 8px;
   }
+  .hint {
+    font-size: 0.9em;
+  }
+  .hint,
   .notice {
     margin-top: 6px;
   }

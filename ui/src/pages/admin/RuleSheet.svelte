@@ -5,6 +5,7 @@
   import type { Registry } from './registry.svelte';
   import RuleHearing from './RuleHearing.svelte';
   import RuleInput from './RuleInput.svelte';
+  import { doorOf } from './rulesbutton';
   import type { RulesDraft } from './rulesdraft.svelte';
 
   // The fields of one category, round, role or grade.
@@ -21,6 +22,7 @@
 
   const groups = $derived([...new Set(row.fields.map((f) => f.group))]);
   const removable = $derived(['categories', 'rounds', 'roles'].includes(row.section));
+  const door = $derived(row.section === 'categories' ? doorOf(row.id, form.rows, registry.categories, draft.unsaved.edits) : undefined);
 
   function remove(): void {
     void draft.remove(row);
@@ -46,6 +48,12 @@
           <RuleInput {draft} {row} {field} choices={form.choices[field.choices ?? ''] ?? []} />
         {/each}
       </div>
+      {#if !group && door}
+        <p>
+          {door === 'front' ? say('rules.button.front') : say('rules.button.behind', { door: say(`door.${door}`) })}
+          {#if door === 'urgent'}{say('rules.button.forward')}{/if}
+        </p>
+      {/if}
       {#if !group}{#each row.notes ?? [] as note, k (k)}<p class="quiet">{note[chosen.language]}</p>{/each}{/if}
     </section>
     {#if group === 'alarm'}<RuleHearing {client} stations={registry.stations} {draft} {form} {row} bind:place />{/if}

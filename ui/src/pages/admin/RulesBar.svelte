@@ -2,6 +2,7 @@
   import type { RuleMistake, RulesForm } from '../../lib/api';
   import Dialog from '../../parts/Dialog.svelte';
   import { chosen, say } from '../../words/words.svelte';
+  import RuleClashes from './RuleClashes.svelte';
   import type { RulesDraft } from './rulesdraft.svelte';
   import RulesSave from './RulesSave.svelte';
 
@@ -59,6 +60,8 @@
             </li>
           {/each}
         </ul>
+      {:else}
+        <RuleClashes clashes={draft.clashes} />
       {/if}
       {#if !waiting}
         <div class="buttons">

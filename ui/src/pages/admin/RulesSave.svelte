@@ -7,6 +7,7 @@
   import Dialog from '../../parts/Dialog.svelte';
   import { chosen, say } from '../../words/words.svelte';
   import Losses from './Losses.svelte';
+  import RuleClashes from './RuleClashes.svelte';
   import type { RulesDraft } from './rulesdraft.svelte';
 
   // Says what changes and what is taken away, and puts it in force.
@@ -51,6 +52,7 @@
     <ul>
       {#each form.differences as line, k (k)}<li>{line[chosen.language]}</li>{:else}<li>{say('rules.save.same')}</li>{/each}
     </ul>
+    <RuleClashes clashes={draft.clashes} />
     {#if lost}
       <Losses losses={lost.losses} />
       <p class="quiet">{say('rules.save.means')}</p>

@@ -1,4 +1,4 @@
-import type { Coded, Grant, Grids, Invitation, Kept, Member, MemberDetail, RoleOfCounty, StationInfo, Submitted } from '../../lib/api';
+import type { Category, Coded, Grant, Grids, Invitation, Kept, Member, MemberDetail, RoleOfCounty, StationInfo, Submitted } from '../../lib/api';
 import { Problem, type Client } from '../../lib/client';
 import { newID } from '../../lib/ids';
 import { learnRoles } from '../../words/roles.svelte';
@@ -35,6 +35,7 @@ export class Registry {
   people = $state.raw<Member[]>([]);
   /** Those with a box, then the villages and stations without one. */
   stations = $state.raw<StationInfo[]>([]);
+  categories = $state.raw<Category[]>([]);
   skills = $state.raw<Coded[]>([]);
   areas = $state.raw<{ id: string; name: string }[]>([]);
   outcome = $state.raw<Outcome>({ state: 'none' });
@@ -53,11 +54,12 @@ export class Registry {
     const [people, stations, rules, territory] = await Promise.all([
       client.get<{ people: Member[] }>('/v1/people'),
       client.get<{ stations: StationInfo[]; planned?: StationInfo[] }>('/v1/stations'),
-      client.get<{ skills: Coded[]; roles?: RoleOfCounty[] }>('/v1/rules'),
+      client.get<{ categories: Category[]; skills: Coded[]; roles?: RoleOfCounty[] }>('/v1/rules'),
       client.get<Grids>('/v1/grids'),
     ]);
     this.people = people.people;
     this.stations = [...stations.stations, ...(stations.planned ?? [])];
+    this.categories = rules.categories;
     this.skills = rules.skills;
     learnRoles(rules.roles);
     const outlines = territory.outlines.filter((o) => o.kind === 'township' || o.kind === 'village');

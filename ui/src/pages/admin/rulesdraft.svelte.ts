@@ -2,6 +2,7 @@ import type { ConfigLosses, RuleEdit, RuleField, RuleMistake, RuleRow, RulesForm
 import { Problem, type Client } from '../../lib/client';
 import { newID } from '../../lib/ids';
 import { readJSON, tab, writeJSON } from '../../lib/storage';
+import { type Clash, merge } from './rulesmerge';
 
 /** What is not saved yet. It survives a reload. */
 interface Unsaved {
@@ -10,6 +11,8 @@ interface Unsaved {
   /** The name of the file that base came from. */
   file?: string;
   edits: RuleEdit[];
+  /** What the edits overrule of another admin's change. */
+  clashes?: Clash[];
   /** A station has taken it, but it is not in force yet. */
   sent?: boolean;
 }
@@ -30,6 +33,8 @@ export class RulesDraft {
   trouble = $state.raw<unknown>();
   /** The version that the last save has put in force. */
   saved = $state<number>();
+  /** The edits that the form has. */
+  #checked = $state.raw<RuleEdit[]>();
   #asked = 0;
 
   constructor(private readonly client: Pick<Client, 'change' | 'record'>) {}
@@ -41,6 +46,16 @@ export class RulesDraft {
   /** Other rules have come into force since the edits began. */
   get stale(): boolean {
     return this.form !== undefined && this.form.version !== this.form.in_force;
+  }
+
+  /** Something has been typed that the form lacks. */
+  get unchecked(): boolean {
+    return this.#checked !== this.unsaved.edits;
+  }
+
+  /** The clashes whose edits have not been taken back. */
+  get clashes(): Clash[] {
+    return (this.unsaved.clashes ?? []).filter((c) => this.unsaved.edits.some((e) => sameField(e, c)));
   }
 
   /** What stands in a field: as it was typed, even if the station has refused it. */
@@ -103,8 +118,17 @@ export class RulesDraft {
   }
 
   /** Makes the same edits in the rules that are in force now. */
-  redo(): Promise<boolean> {
-    return this.#begin({ base: '', edits: this.unsaved.edits });
+  async redo(): Promise<void> {
+    const { base: text, edits } = this.unsaved;
+    try {
+      const [old, mine, now] = await Promise.all([this.#ask({ text }), this.#ask({ text, edits }), this.#ask({})]);
+      if (edits !== this.unsaved.edits) return; // more was typed meanwhile; the offer stays
+      const merged = merge(edits, { old, mine, now });
+      const earlier = this.clashes.filter((c) => !merged.clashes.some((d) => sameField(c, d) && c.ring === d.ring));
+      await this.#begin({ base: now.text, edits: merged.edits, clashes: [...earlier, ...merged.clashes] });
+    } catch (e) {
+      this.trouble = e;
+    }
   }
 
   /** Begins again from a file. It throws if the station cannot read the file, and then nothing changes. */
@@ -127,13 +151,11 @@ export class RulesDraft {
   /** Asks for the form with all edits. It returns whether the form has them now. */
   async check(): Promise<boolean> {
     const mine = ++this.#asked;
-    const { base, sent } = this.unsaved;
+    const { base, sent, edits } = this.unsaved;
     try {
       // Edits need a text of a known version: otherwise they would silently be made in somebody else's newer rules.
       const first = base ? undefined : await this.#ask({});
       const text = first?.text ?? base;
-      // A row that is there already was added by an earlier save of these edits.
-      const edits = this.unsaved.edits.filter((e) => e.do !== 'add' || !first?.rows.some((r) => sameRow(placeOf(r), e)));
       const form = first && !edits.length ? first : await this.#ask({ text, edits });
       if (mine !== this.#asked) return false;
       if (form.version !== form.in_force && (!this.changed || (sent && !form.differences.length))) {
@@ -141,8 +163,8 @@ export class RulesDraft {
         this.saved = sent ? form.in_force : undefined;
         return false;
       }
-      if (!base) this.#keep({ ...this.unsaved, base: text, edits });
-      [this.form, this.trouble] = [form, undefined];
+      if (!base) this.#keep({ ...this.unsaved, base: text });
+      [this.form, this.trouble, this.#checked] = [form, undefined, edits];
       return true;
     } catch (e) {
       if (mine === this.#asked) this.trouble = e;
