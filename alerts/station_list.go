@@ -6,6 +6,7 @@ import (
 	"errors"
 	"math"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -137,6 +138,24 @@ func (s ListedStation) ChangesTo(after ListedStation) (out []Text) {
 	return out
 }
 
+// StationNamer returns a function that names a station so that it can be told from the others in the lists: 王庄（青河镇） if
+// another is called 王庄 too.
+func StationNamer(lists ...[]ListedStation) func(ListedStation) string {
+	last, shared := map[string]StationID{}, map[string]bool{}
+	for _, s := range slices.Concat(lists...) {
+		if id, seen := last[s.Name]; seen && id != s.ID {
+			shared[s.Name] = true
+		}
+		last[s.Name] = s.ID
+	}
+	return func(s ListedStation) string {
+		if shared[s.Name] && s.Township != "" {
+			return s.Name + "（" + s.Township + "）"
+		}
+		return s.Name
+	}
+}
+
 // stationsNamed is how many stations Differences names of those added, those changed and those removed.
 const stationsNamed = 8
 
@@ -146,22 +165,23 @@ func Differences(before, after []ListedStation) (out []Text) {
 	for _, s := range before {
 		old[s.ID] = s
 	}
+	name := StationNamer(before, after)
 	var added, removed []string
 	var changed []Text
 	for _, s := range after {
 		was, known := old[s.ID]
 		delete(old, s.ID)
 		if !known {
-			added = append(added, s.Name)
+			added = append(added, name(s))
 			continue
 		}
 		for _, c := range was.ChangesTo(s) {
-			changed = append(changed, Textf("%s：%s", "%s: %s", was.Name, c))
+			changed = append(changed, Textf("%s：%s", "%s: %s", name(was), c))
 		}
 	}
 	for _, s := range before {
 		if _, gone := old[s.ID]; gone {
-			removed = append(removed, s.Name)
+			removed = append(removed, name(s))
 		}
 	}
 	if len(added) > 0 {

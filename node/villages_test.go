@@ -78,13 +78,13 @@ func TestTheOfficeAddsCorrectsAndRemovesVillages(t *testing.T) {
 		m.eventually(time.Minute, "the box still knows them after a restart", moved)
 
 		remove := map[string]any{"do": "remove", "station": nanshi}
-		refused := change(http.StatusConflict, remove)
-		if detail := refused["detail"].(string); !strings.Contains(detail, "韩梅") {
+		if detail := change(http.StatusUnprocessableEntity, remove)["detail"].(string); !strings.Contains(detail, "韩梅") {
 			t.Errorf("the refusal does not say whose home it is: %s", detail)
 		}
-		remove["confirm"] = refused["confirm"]
-		change(http.StatusOK, remove)
 		m.must(http.StatusAccepted, post, "/v1/people/"+han, admin, map[string]any{"home": xinzhuang})
+		m.everywhere("she has moved", alerts.PersonID(han), func(p alerts.Person, _ bool) bool { return string(p.Home) == xinzhuang })
+		remove["confirm"] = change(http.StatusConflict, remove)["confirm"]
+		change(http.StatusOK, remove)
 	})
 }
 

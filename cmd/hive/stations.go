@@ -146,6 +146,11 @@ func (b sessionFlags) changeStation(ctx context.Context, to console, losses loss
 		did = say("现在能连上的站点太少，记入县记录后才生效", "it takes effect once the county's record has it, for which too few stations are in reach now")
 	}
 	_, err = fmt.Fprintln(to.out, asLine(say("%s（%s）：%s", "%s (%s): %s", done.Station.Name, done.Station.ID, did)))
+	for _, w := range done.Warnings {
+		if err == nil {
+			_, err = fmt.Fprintln(to.out, asLine(say("请留意：%s", "note: %s", inLanguage(w))))
+		}
+	}
 	return err
 }
 

@@ -33,6 +33,7 @@ var ErrStationChanged = alerts.Mistakef("没有保存：刚才有别人改动了
 type StationChanged struct {
 	Station  alerts.ListedStation `json:"station"`
 	Recorded bool                 `json:"recorded" doc:"false: too few stations are in reach, and the change takes effect once the record has it"`
+	Warnings []alerts.Text        `json:"warnings,omitempty" doc:"what looks like a mistake, although it was saved"`
 }
 
 // UnconfirmedError refuses a change until its losses are confirmed.

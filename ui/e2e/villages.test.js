@@ -78,6 +78,51 @@ test('villages exist before their boxes', async () => {
   assert.deepEqual(failures, []);
 });
 
+test('a mistyped village is pointed out, and an abandoned edit does not pass for saved', async () => {
+  const click = (name) => page.getByRole('button', { name, exact: true }).click();
+  const choose = async () => {
+    await page.getByRole('searchbox', { name: '查找村名或乡镇' }).fill('迷路村');
+    await page.getByRole('button', { name: '迷路村' }).click();
+  };
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await click('添加村庄');
+  await page.getByLabel('名称').fill('迷路村');
+  await page.getByLabel('乡镇', { exact: true }).fill('寒村镇');
+  await page.getByLabel('经纬度').fill('117.8,39.3');
+  await page.getByLabel('坐标来源').selectOption({ label: '高德或腾讯地图' });
+  await page.evaluate(() => {
+    const { fillText } = CanvasRenderingContext2D.prototype;
+    CanvasRenderingContext2D.prototype.fillText = function (words, ...at) {
+      if (words === '迷路村' && !this.canvas.closest('form')) globalThis.strayNamed = true;
+      fillText.call(this, words, ...at);
+    };
+  });
+  await click('保存');
+  await page.getByText(/已添加“迷路村”.*公里.*和“韩村镇”很像/).waitFor();
+  await page.waitForFunction(() => globalThis.strayNamed);
+  await page.screenshot({ path: `${shots}villages-stray.png` });
+
+  await choose();
+  await page.getByLabel('经纬度').fill('村东头');
+  await click('保存');
+  await page.getByText('不是一个位置').waitFor();
+  await page.reload();
+  await click('村庄站点');
+  await choose();
+  await page.getByText('未保存', { exact: true }).waitFor();
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.screenshot({ path: `${shots}villages-unsaved.png` });
+  await click('放弃修改');
+  assert.match(await page.getByLabel('经纬度').inputValue(), /^117\.79/);
+  assert.equal(await page.getByText('未保存', { exact: true }).count(), 0);
+  await click('关闭');
+
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await click('人员');
+  await page.getByRole('option', { name: '新7村（曹家务乡）' }).waitFor({ state: 'attached' });
+  assert.deepEqual(failures, []);
+});
+
 test('a volunteer of a village without a box hears a fire there', async () => {
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.getByRole('button', { name: '人员', exact: true }).click();

@@ -13,23 +13,30 @@ import (
 // SetConfig puts new rules (KindRulesSet) or a new territory (KindTerritorySet) in force. It does not ask what the change
 // takes away: callers do, with ConfigLosses.
 func (o *Office) SetConfig(ctx context.Context, by alerts.Subject, clientID string, which alerts.Kind, text []byte) (api.Submitted, error) {
-	next, err := o.propose(which, text)
+	next, err := o.propose(by, which, text)
 	if err != nil {
 		return api.Submitted{}, err
 	}
 	return o.door.PutConfig(ctx, by, clientID, which, next.Version, next.Text)
 }
 
-func (o *Office) propose(which alerts.Kind, text []byte) (*county.Proposal, error) {
-	return o.county.Propose(which, text, func(id alerts.PersonID) bool {
+func (o *Office) propose(by alerts.Subject, which alerts.Kind, text []byte) (*county.Proposal, error) {
+	next, err := o.county.Propose(which, text, func(id alerts.PersonID) bool {
 		_, known := o.people.Person(id)
 		return known
 	})
+	if err == nil && which == alerts.KindStationsSet {
+		o.people.UsePeople() // another admin may just have moved somebody there
+		if err := losses.CheckHomes(o.countyFor(by), o.county.Listed(), next.Stations); err != nil {
+			return nil, api.NewConfigError(err)
+		}
+	}
+	return next, err
 }
 
 // ConfigLosses says what new rules or a new territory would take away.
 func (o *Office) ConfigLosses(by alerts.Subject, which alerts.Kind, text []byte) (api.ConfigLosses, error) {
-	next, err := o.propose(which, text)
+	next, err := o.propose(by, which, text)
 	if err != nil {
 		return api.ConfigLosses{}, err
 	}

@@ -115,14 +115,48 @@ func TestEachDocumentGoesOneStepBackAndForthAgain(t *testing.T) {
 	}
 }
 
-func TestAStepBackSaysWhatItTakesAway(t *testing.T) {
+func TestAStepBackRemovesNobodysHome(t *testing.T) {
 	atOffice(t, func(o *office) {
 		o.edit(alerts.KindStationsSet, `"stations":[`, `"stations":[{"id":"dongcun","name":"东村","kind":"village"},`)
 		added := o.latest().Index
-		o.changePeople("dongcun", api.PersonChange{ID: "wang", Name: new("王东"), Grants: &[]alerts.Grant{{Role: alerts.Volunteer}}})
 		preview, err := o.PreviewUndo(o.yu, added)
-		if err != nil || preview.Confirm == "" || len(preview.Losses) != 1 || preview.Losses[0].People[0].Name != "王东" {
-			t.Errorf("%+v, %v", preview, err)
+		if err != nil || preview.Confirm == "" || len(preview.Losses) != 1 {
+			t.Errorf("while nobody lives there: %+v, %v", preview, err)
+		}
+
+		// Another admin registers somebody there while the dialog is open.
+		o.changePeople("dongcun", api.PersonChange{ID: "wang", Name: new("王东"), Grants: &[]alerts.Grant{{Role: alerts.Volunteer}}})
+		var refusal *api.ConfigError
+		if _, err := o.Undo(o.t.Context(), o.yu, o.id(), added); !errors.As(err, &refusal) || !strings.Contains(refusal.Zh, "不能删除东村：还有 1 人的家在那里（王东）") {
+			t.Fatalf("while he lives there: %v", err)
+		}
+
+		o.record(o.people.End(o.t.Context(), o.rooms.Door, o.yu, o.id(), alerts.AccessEnded{Person: "wang"}))
+		o.record(o.Undo(o.t.Context(), o.yu, o.id(), added))
+		if all := fmt.Sprint(o.Changes(api.ChangeOfPeople, 0)); !strings.Contains(all, "东村（已删除）") || strings.Contains(all, "dongcun") {
+			t.Errorf("after he has left and the village is removed: %s", all)
+		}
+	})
+}
+
+func TestVillagesOfOneNameAreToldApart(t *testing.T) {
+	atOffice(t, func(o *office) {
+		o.edit(alerts.KindStationsSet, `"stations":[`, `"stations":[{"id":"w1","name":"王庄","kind":"village","township":"青河镇"},`)
+		o.edit(alerts.KindStationsSet, `"stations":[`,
+			`"stations":[{"id":"w2","name":"王庄","kind":"village","township":"白塔乡"},{"id":"d","name":"东村","kind":"village","township":"白塔乡"},`)
+		added := o.latest()
+		o.changePeople("w1", api.PersonChange{ID: "wang", Name: new("王东"), Grants: &[]alerts.Grant{{Role: alerts.Volunteer}}})
+		back, err := o.PreviewUndo(o.yu, added.Index)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for want, lines := range map[string][]alerts.Text{
+			"新增 2 个：王庄（白塔乡）、东村": added.What, "删除 2 个：王庄（白塔乡）、东村": back.What,
+			"：王庄（白塔乡）、东村。": {back.Losses[0].What}, "王庄（青河镇）": o.latest().What,
+		} {
+			if !strings.Contains(chinese(lines), want) {
+				t.Errorf("want %s in %s", want, chinese(lines))
+			}
 		}
 	})
 }

@@ -6,18 +6,25 @@ import (
 	"hivemesh/alerts"
 )
 
-// stationNames are the names of the county's villages and stations.
-type stationNames map[alerts.StationID]string
+// stationNames are the names of the county's villages and stations, the removed ones too.
+type stationNames map[alerts.StationID]alerts.Text
 
 func (h *History) stationNames() stationNames {
 	names := stationNames{}
-	for _, s := range h.county.Listed() {
-		names[s.ID] = s.Name
+	for _, s := range h.county.FormerNames(alerts.KindStationsSet) {
+		names[alerts.StationID(s.ID)] = alerts.Textf("%s（已删除）", "%s (removed)", s.Name)
+	}
+	all := h.county.Listed()
+	name := alerts.StationNamer(all)
+	for _, s := range all {
+		names[s.ID] = alerts.Text{Zh: name(s), En: name(s)}
 	}
 	return names
 }
 
-func (n stationNames) of(id alerts.StationID) string { return cmp.Or(n[id], string(id)) }
+func (n stationNames) of(id alerts.StationID) alerts.Text {
+	return cmp.Or(n[id], alerts.Text{Zh: string(id), En: string(id)})
+}
 
 // describe says what one step did, or several versions of registers.
 func (h *History) describe(d *alerts.Directory, batch []step, stations stationNames) []alerts.Text {

@@ -9,7 +9,7 @@ import (
 	"hivemesh/node/internal/config"
 )
 
-// formerNames has the latest name of every category and area that a version of the rules or territory ever had. Versions are
+// formerNames has the latest name of every category, area and station that a version of its document ever had. Versions are
 // read when names are first asked for, and each only once.
 type formerNames struct {
 	mu    sync.Mutex
@@ -17,7 +17,8 @@ type formerNames struct {
 	names map[alerts.Kind]map[string]alerts.Text
 }
 
-// FormerNames returns the categories (KindRulesSet) or areas (KindTerritorySet) that only earlier versions have.
+// FormerNames returns the categories (KindRulesSet), areas (KindTerritorySet) or villages and stations (KindStationsSet) that
+// only earlier versions have.
 func (c *County) FormerNames(which alerts.Kind) (out []alerts.Coded) {
 	d := c.peer.Directory()
 	if _, set := d.Config(which); !set {
@@ -30,6 +31,7 @@ func (c *County) FormerNames(which alerts.Kind) (out []alerts.Coded) {
 		f.read = map[alerts.Kind]uint64{}
 		f.names = map[alerts.Kind]map[string]alerts.Text{
 			alerts.KindRulesSet: categoryNames(c.ownRules.rules), alerts.KindTerritorySet: areaNames(c.ownTerritory.territory),
+			alerts.KindStationsSet: stationNames(c.ownList.stations),
 		}
 	}
 	_, now := c.ConfigText(which)
@@ -43,8 +45,11 @@ func (c *County) FormerNames(which alerts.Kind) (out []alerts.Coded) {
 		f.read[which] = now.Version - 1
 	}
 	inForce := categoryNames(c.Rules())
-	if which == alerts.KindTerritorySet {
+	switch which {
+	case alerts.KindTerritorySet:
 		inForce = areaNames(c.Territory())
+	case alerts.KindStationsSet:
+		inForce = stationNames(c.list.Load().stations)
 	}
 	for _, id := range slices.Sorted(maps.Keys(f.names[which])) {
 		if _, stays := inForce[id]; !stays {
@@ -60,12 +65,19 @@ func namesIn(d *alerts.Directory, b *alerts.ConfigSet) map[string]alerts.Text {
 	if err != nil {
 		return nil
 	}
-	if b.Kind() == alerts.KindTerritorySet {
+	switch b.Kind() {
+	case alerts.KindTerritorySet:
 		if t, err := alerts.ParseTerritory(text); err == nil {
 			return areaNames(t)
 		}
-	} else if r, err := config.ParseRules(text, true); err == nil {
-		return categoryNames(r)
+	case alerts.KindStationsSet:
+		if l, err := alerts.ParseStations(text); err == nil {
+			return stationNames(l.Stations)
+		}
+	default:
+		if r, err := config.ParseRules(text, true); err == nil {
+			return categoryNames(r)
+		}
 	}
 	return nil
 }
@@ -82,6 +94,14 @@ func areaNames(t *alerts.Territory) map[string]alerts.Text {
 	names := map[string]alerts.Text{}
 	for _, a := range t.Areas {
 		names[a.ID] = alerts.Text{Zh: a.Name, En: a.Name}
+	}
+	return names
+}
+
+func stationNames(all []alerts.ListedStation) map[string]alerts.Text {
+	names, name := map[string]alerts.Text{}, alerts.StationNamer(all)
+	for _, s := range all {
+		names[string(s.ID)] = alerts.Text{Zh: name(s), En: name(s)}
 	}
 	return names
 }

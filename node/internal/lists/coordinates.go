@@ -28,6 +28,11 @@ var twoAngles = regexp.MustCompile(`^[(\[]? *` + angle + `[,;、/ ]+` + angle + 
 var errNoDatum = alerts.Mistakef("请先选择坐标是从哪里来的（高德、百度或 GPS）：同一个地方，它们给出的坐标相差几百米。",
 	"say where the coordinates came from, since they differ by hundreds of metres: the datum is gcj02 (Amap, Tencent), bd09 (Baidu) or wgs84 (GPS)")
 
+// datumWords are what to write in a cell for each datum. The screen's choices begin with the same words.
+var datumWords = map[alerts.Datum]alerts.Text{
+	alerts.GCJ02: {Zh: "高德", En: "gcj02"}, alerts.BD09: {Zh: "百度", En: "bd09"}, alerts.WGS84: {Zh: "GPS", En: "wgs84"},
+}
+
 // datumOf returns the datum that a word names, or "".
 func datumOf(word string) alerts.Datum {
 	word = strings.ToLower(squeezed(word))

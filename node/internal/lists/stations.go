@@ -67,7 +67,7 @@ func stationTable(all []alerts.ListedStation) sheet.Table {
 	for _, s := range all {
 		row := []any{sheet.Code(s.ID), cmp.Or(s.Township, "无"), s.Name, s.Kind.Name().Zh, "", "", ""} // an empty township would be filled down
 		if s.Place != nil {
-			row[4], row[5], row[6] = strconv.FormatFloat(s.Place.Lon, 'f', 6, 64), strconv.FormatFloat(s.Place.Lat, 'f', 6, 64), "WGS-84"
+			row[4], row[5], row[6] = strconv.FormatFloat(s.Place.Lon, 'f', 6, 64), strconv.FormatFloat(s.Place.Lat, 'f', 6, 64), datumWords[alerts.WGS84].Zh
 		}
 		t.Rows = append(t.Rows, row)
 	}
@@ -94,7 +94,7 @@ func (s Stations) ChangeStation(ctx context.Context, by alerts.Subject, c api.Ch
 	if err != nil {
 		return out, err
 	}
-	if out.Station, err = r.change(c); err != nil {
+	if out.Station, out.Warnings, err = r.change(c); err != nil {
 		return out, err
 	}
 	if k, known := r.index[out.Station.ID]; c.Do == api.CorrectStation && known && r.before[k].Equal(out.Station) {
@@ -142,29 +142,29 @@ func asMistake(err error) error {
 }
 
 // change makes the change of a form, and returns the station that it concerns.
-func (r *revision) change(c api.ChangeStationRequest) (s alerts.ListedStation, err error) {
+func (r *revision) change(c api.ChangeStationRequest) (s alerts.ListedStation, warnings []alerts.Text, _ error) {
 	k, known := r.index[c.Station]
 	switch {
 	case c.Do == api.AddStation && known:
-		return s, alerts.Mistakef("编号 %s 已经是%s的了。", "the id %s is that of %s", c.Station, r.before[k].Name)
+		return s, nil, alerts.Mistakef("编号 %s 已经是%s的了。", "the id %s is that of %s", c.Station, r.before[k].Name)
 	case c.Do == api.AddStation:
 		s.ID = c.Station
 	case !known:
-		return s, alerts.Mistakef("没有这个村庄站点，它可能刚被别人删除了。", "there is no such village or station; it may just have been removed")
+		return s, nil, alerts.Mistakef("没有这个村庄站点，它可能刚被别人删除了。", "there is no such village or station; it may just have been removed")
 	default:
 		s = r.before[k]
 	}
 	if was := c.Was; was != nil {
 		if was.Cell = s.Cell; !was.Equal(s) {
-			return s, api.ErrStationChanged
+			return s, nil, api.ErrStationChanged
 		}
 	}
 	if c.Do == api.RemoveStation {
 		if r.boxes[s.ID] {
-			return s, alerts.Mistakef("%s已经装了设备，不能在这里删除。设备不再使用的，请先请技术人员注销它。", "%s has a box; take that out of the county first (hive expel)", s.Name)
+			return s, nil, alerts.Mistakef("%s已经装了设备，不能在这里删除。设备不再使用的，请先请技术人员注销它。", "%s has a box; take that out of the county first (hive expel)", s.Name)
 		}
 		r.next.Stations = slices.Delete(r.next.Stations, k, k+1)
-		return s, nil
+		return s, nil, nil
 	}
 	s.Name, s.Kind = cmp.Or(strings.TrimSpace(c.Name), s.Name), cmp.Or(c.Kind, s.Kind)
 	if c.Township != nil {
@@ -173,10 +173,9 @@ func (r *revision) change(c api.ChangeStationRequest) (s alerts.ListedStation, e
 	if c.Place != "" {
 		at, _, err := readPlace(c.Place, string(c.Datum))
 		if err != nil {
-			return s, err
+			return s, nil, err
 		}
 		s.Place = &at
 	}
-	s, _, err = r.put(s)
-	return s, err
+	return r.put(s)
 }

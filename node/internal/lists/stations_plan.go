@@ -19,6 +19,8 @@ type stationRow struct {
 	says  alerts.ListedStation // empty where the row is
 	match int                  // among the stations before; -1: it is new
 	id    alerts.StationID     // once it is planned
+	// ifPlaced warns if the row gives its station another place. An export has a datum in every row, and most rows stay.
+	ifPlaced []alerts.Text
 }
 
 func (row *stationRow) note(zh, en string, args ...any) {
@@ -136,6 +138,10 @@ func (r *revision) read(in *Input, cells sheet.Row, row *stationRow) (err error)
 	if from := cell(colDatum); from != "" && datumOf(from) == "" {
 		return alerts.Mistakef("不认识坐标来源“%.40s”：请写高德、腾讯、百度或 GPS。", "the datum %.40q is not known: write gcj02, bd09 or wgs84", from)
 	}
+	if own, chosen := datumOf(cell(colDatum)), datumOf(in.Choices.Datum); own != "" && chosen != "" && own != chosen {
+		row.ifPlaced = []alerts.Text{alerts.Textf("这一行的“坐标来源”写的是“%.40[1]s”，位置就按它算了，没有按你选的“%[2]s”。如果这个坐标来自%[2]s，请把这一格改成“%[2]s”再导入，否则会偏几百米。",
+			"the place is read as %.40[1]s, as this row's datum says, and not as %[2]s, which you chose; if it is %[2]s, write that in the cell, or it will be hundreds of metres off", cell(colDatum), datumWords[chosen])}
+	}
 	at, swapped, err := readPlace(text, cmp.Or(cell(colDatum), in.Choices.Datum))
 	if s.Place = &at; swapped {
 		row.note("经度和纬度写反了，已对调。", "longitude and latitude were swapped, and are read the other way round")
@@ -231,6 +237,9 @@ func (r *revision) putRow(row *stationRow) bool {
 		return false
 	}
 	row.id, row.Name, row.Where, row.Warnings = s.ID, s.Name, s.Township, warnings
+	if s.Place != was.Place {
+		row.Warnings = append(row.Warnings, row.ifPlaced...)
+	}
 	switch {
 	case row.match < 0 && s.Place == nil:
 		row.Outcome, row.Changes = api.RowAdded, []alerts.Text{alerts.Textf("%s，还没有位置", "%s, without a place", s.Kind.Name())}

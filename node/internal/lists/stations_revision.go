@@ -18,12 +18,14 @@ type revision struct {
 	names     map[[2]string]alerts.StationID // by township and name
 	boxes     map[alerts.StationID]bool
 	townships map[string]string // by name, and by name without 镇 or 乡
+	spellings []string          // of townships, each once
+	namesakes map[string][]int  // the stations of next, by the stem of their name
 }
 
 func newRevision(list *alerts.StationList, boxes map[alerts.StationID]bool, territory *alerts.Territory) *revision {
 	r := &revision{
 		before: slices.Clone(list.Stations), next: list, boxes: boxes,
-		index: map[alerts.StationID]int{}, names: map[[2]string]alerts.StationID{}, townships: map[string]string{},
+		index: map[alerts.StationID]int{}, names: map[[2]string]alerts.StationID{}, townships: map[string]string{}, namesakes: map[string][]int{},
 	}
 	for _, a := range territory.Areas {
 		if a.Kind == alerts.AreaTownship {
@@ -33,13 +35,22 @@ func newRevision(list *alerts.StationList, boxes map[alerts.StationID]bool, terr
 	for k, s := range list.Stations {
 		r.index[s.ID], r.names[nameKey(s)] = k, s.ID
 		r.noteTownship(s.Township)
+		r.noteName(s.Name, k)
 	}
 	return r
 }
 
 func nameKey(s alerts.ListedStation) [2]string { return [2]string{s.Township, squeezed(s.Name)} }
 
+func (r *revision) noteName(name string, k int) {
+	stem := villageStem(name)
+	r.namesakes[stem] = append(r.namesakes[stem], k)
+}
+
 func (r *revision) noteTownship(name string) {
+	if r.isNewTownship(name) {
+		r.spellings = append(r.spellings, name)
+	}
 	if stem := townshipStem(name); stem != "" && r.townships[stem] == "" {
 		r.townships[stem] = name
 	}
@@ -91,8 +102,10 @@ func (r *revision) put(s alerts.ListedStation) (_ alerts.ListedStation, warnings
 	if s.Kind.Trusted() && s.Kind != was.Kind {
 		warnings = append(warnings, alerts.Textf("类型是%s：它的设备将能处置事件、保存全县人员的电话。", "as a %s, its box will decide on incidents and hold everybody's telephone numbers", s.Kind.Name()))
 	}
+	warnings = append(warnings, r.checkTyping(s, known)...)
 	if !known {
 		k, r.next.Stations = len(r.next.Stations), append(r.next.Stations, s)
+		r.noteName(s.Name, k)
 	}
 	delete(r.names, nameKey(was))
 	r.next.Stations[k], r.index[s.ID], r.names[nameKey(s)] = s, k, s.ID

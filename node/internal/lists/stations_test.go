@@ -117,7 +117,7 @@ func TestAChangeOfOneStationIsRefused(t *testing.T) {
 		"没有名称":    {Do: api.AddStation},
 		"不是一个位置":  {Do: api.AddStation, Name: "东营村", Place: "116°61′,39°18′", Datum: alerts.WGS84},
 	} {
-		if _, err := revising(twoVillages()).change(c); err == nil || !strings.Contains(alerts.TextOf(err).Zh, why) {
+		if _, _, err := revising(twoVillages()).change(c); err == nil || !strings.Contains(alerts.TextOf(err).Zh, why) {
 			t.Errorf("want %s, got %v", why, err)
 		}
 	}
@@ -177,5 +177,55 @@ func TestAWorkbookOfFourHundredVillages(t *testing.T) {
 	}
 	if again, err := revising(r.next.Stations).previewOf(export, "高德"); err != nil || again.Counts.Same != 400 {
 		t.Errorf("its export: %+v, %v", again, err)
+	}
+}
+
+// wantWarnings checks the warnings of rows, given with their cells; "" stands for none.
+func wantWarnings(t *testing.T, head, datum string, rows [][2]string) {
+	t.Helper()
+	for _, row := range rows {
+		head += "\n" + row[0]
+	}
+	p, err := revising(twoVillages()).previewOf([]byte(head), datum)
+	if err != nil || len(p.Rows) != len(rows) || p.Counts.Wrong > 0 {
+		t.Fatalf("%+v, %v", p, err)
+	}
+	for _, got := range p.Rows {
+		want, said := rows[got.Line-2], joined(got.Warnings)
+		if !strings.Contains(said.Zh, want[1]) || want[1] == "" && said.Zh != "" || strings.Contains(said.Zh+said.En, "%!") {
+			t.Errorf("%s: %v; want %q", want[0], said, want[1])
+		}
+	}
+}
+
+func TestAMistypedTownshipAddsNoTwinUnnoticed(t *testing.T) {
+	wantWarnings(t, "乡镇,村名,经度,纬度", "wgs84", [][2]string{
+		{"寒村镇,辛屯村,116.5,39.32", "已经有“韩村镇辛屯村站”，离这里只有 0 米"},
+		{"韩村街道,南石村,,", "和“韩村镇”很像"},
+		{"青河镇,东村,116.6,39.3", ""},
+		{"清河镇,西村,116.61,39.3", "和“青河镇”很像"},
+		{"白塔乡,东村,116.7,39.3", ""},
+		{"曹家务乡,东村,116.601,39.3", "已经有“青河镇东村”"},
+		{"曹务乡,北村,,", "和“曹家务乡”很像"},
+	})
+	form := api.ChangeStationRequest{Do: api.AddStation, Name: "南石村", Township: new("寒村镇")}
+	if _, warnings, err := revising(twoVillages()).change(form); err != nil || len(warnings) != 1 {
+		t.Errorf("by the form: %v, %v", warnings, err)
+	}
+}
+
+// Coordinates from Amap were pasted into an export, whose rows all say GPS.
+func TestARowsDatumThatOverrulesTheChoiceIsPointedOut(t *testing.T) {
+	const head = "乡镇,村名,经度,纬度,坐标来源"
+	wantWarnings(t, head, "gcj02", [][2]string{
+		{"韩村镇,辛屯村站,116.5,39.32,GPS", ""},
+		{"韩村镇,虹光村,116.52,39.32,GPS", "写的是“GPS”，位置就按它算了，没有按你选的“高德”"},
+		{"韩村镇,东村,116.53,39.32,WGS-84", "改成“高德”"},
+		{"韩村镇,西村,116.54,39.32,腾讯", ""},
+		{"韩村镇,北村,116.55,39.32,", ""},
+	})
+	wantWarnings(t, head, "gcj02", [][2]string{{"韩村镇,辛屯村站,116.506,39.321,GPS", "改成“高德”"}})
+	if word := stationTable(twoVillages()).Rows[0][6]; word != "GPS" {
+		t.Errorf("the export says %v, which the screen does not offer", word)
 	}
 }

@@ -5278,6 +5278,10 @@ export interface StationChanged {
    */
   recorded: boolean;
   station: ListedStation;
+  /**
+   * what looks like a mistake, although it was saved
+   */
+  warnings?: Text[];
 }
 export interface StationsResponse {
   /**

@@ -19,7 +19,7 @@ export interface TerritoryLayer {
 const steps = [500, 1000, 2000, 5000, 10_000, 20_000];
 const minPixels = 56;
 /** The zoom from which villages that have no area are named. */
-const villagesNamed = 12;
+export const villagesNamed = 12;
 
 export function at(map: L.Map, p: Point, datum: Datum): L.Point {
   const s = toDatum(p, datum);

@@ -79,7 +79,7 @@
           <span class="hidden">{say('admin.station')}</span>
           <select bind:value={station}>
             <option value="">{say('admin.station.all')}</option>
-            {#each registry.stations as s (s.id)}<option value={s.id}>{s.name}</option>{/each}
+            {#each registry.stations as s (s.id)}<option value={s.id}>{registry.stationName(s.id)}</option>{/each}
           </select>
         </label>
         <button type="button" class="act" onclick={() => (chosenID = '')}>{say('admin.add')}</button>

@@ -124,7 +124,8 @@
   <label>
     {say('person.home')}
     <select bind:value={at} required>
-      {#each registry.stations as s (s.id)}<option value={s.id}>{s.name}</option>{/each}
+      {#if member && !registry.stations.some((s) => s.id === was.home)}<option value={was.home}>{registry.stationName(was.home)}</option>{/if}
+      {#each registry.stations as s (s.id)}<option value={s.id}>{registry.stationName(s.id)}</option>{/each}
     </select>
   </label>
   <Grants bind:grants areas={registry.areas} />
@@ -142,7 +143,7 @@
     {#if signedUp}
       <label>{say('lifeline.address')}<input bind:value={address} required pattern=".*\S.*" maxlength="60" autocomplete="off" /></label>
       {#if !now.phone}<p class="notice" role="status">{say('lifeline.number')}</p>{/if}
-      {#if takeCalls.length}<p>{say('lifeline.ring', { stations: takeCalls.map((s) => s.name).join(say('village.and')) })}</p>
+      {#if takeCalls.length}<p>{say('lifeline.ring', { stations: takeCalls.map((s) => registry.stationName(s.id)).join(say('village.and')) })}</p>
       {:else}<p class="notice" role="status">{say('lifeline.nobody')}</p>{/if}
     {/if}
   </div>

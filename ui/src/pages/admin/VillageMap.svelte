@@ -1,19 +1,28 @@
 <script lang="ts">
   import type { Point } from '../../lib/api';
   import type { County } from '../../lib/county.svelte';
+  import { unmapped } from '../../lib/unmapped';
   import type { Overlay } from '../../map/canvas';
   import CountyMap from '../../map/CountyMap.svelte';
-  import { at, dot } from '../../map/territory';
+  import { around } from '../../map/labels';
+  import { at, dot, villagesNamed } from '../../map/territory';
 
   // The county's map with the villages that have no box.
   const { county, pin, tap }: { county: County; pin?: Point | undefined; tap?: (at: Point) => void } = $props();
 
   const overlay = $derived.by((): Overlay => {
     const planned = county.planned.flatMap((s) => s.place ?? []);
+    const unnamed = unmapped(county.planned, county.grids);
     return {
       places: county.homes.flatMap((s) => s.place ?? []),
-      draw(c, map, datum, palette) {
-        for (const place of planned) dot(c, at(map, place, datum), 4, palette.act);
+      draw(c, map, datum, palette, labels) {
+        for (const place of planned) {
+          const p = at(map, place, datum);
+          dot(c, p, 4, palette.act);
+          labels.keep(p, 4);
+        }
+        // Zoomed out, only villages with room around them get a name: one with wrong coordinates does.
+        if (map.getZoom() < villagesNamed) for (const v of unnamed) labels.add(v.name, around(at(map, v.place, datum), 14, 12), 12);
       },
     };
   });

@@ -8,7 +8,7 @@
   import { newID } from '../../lib/ids';
   import { reasonOf } from '../../lib/reason';
   import Dialog from '../../parts/Dialog.svelte';
-  import { say } from '../../words/words.svelte';
+  import { chosen, say } from '../../words/words.svelte';
   import DatumChoice from './DatumChoice.svelte';
   import Losses from './Losses.svelte';
   import VillageMap from './VillageMap.svelte';
@@ -43,6 +43,7 @@
   /** Only what the clerk has changed, so that another admin's correction of the other fields stays. */
   let edits = $state.raw<Partial<Fields>>(draftOf(draft) ?? {});
   const form = $derived({ ...before, ...edits });
+  const unsaved = $derived(JSON.stringify(form) !== JSON.stringify(before));
   let busy = $state(false);
   let trouble = $state('');
   let asking = $state.raw<{ change: ChangeStationRequest; losses: Loss[] }>();
@@ -54,6 +55,7 @@
     return known ? fromDatum({ lon, lat }, form.datum === 'gcj02' ? 'gcj02' : 'wgs84') : undefined;
   });
   let tapped = $state.raw<Point>();
+  let nameInput = $state<HTMLElement>();
 
   function edit(fields: Partial<Fields>): void {
     edits = { ...edits, ...fields };
@@ -63,6 +65,12 @@
   function type(place: string): void {
     // Coordinates that are pasted over ours need not be in our datum.
     edit(form.place === written(tapped) || form.place === before.place ? { place, datum: '' } : { place });
+  }
+
+  function discard(): void {
+    [edits, trouble] = [{}, ''];
+    saveDraft(draft, undefined);
+    nameInput?.focus();
   }
 
   function leave(said?: string): void {
@@ -83,7 +91,8 @@
     try {
       const done = await client.change<StationChanged>('/v1/stations', change);
       await reload();
-      leave(say(done.recorded ? `villages.done.${change.do}` : 'villages.pending', { name: done.station.name }));
+      const warnings = (done.warnings ?? []).map((w) => say('villages.warning', { what: w[chosen.language] }));
+      leave([say(done.recorded ? `villages.done.${change.do}` : 'villages.pending', { name: done.station.name }), ...warnings].join(' '));
     } catch (e) {
       const body = e instanceof Problem ? e.body : undefined;
       if (body?.losses && body.confirm) asking = { change: { ...change, confirm: body.confirm }, losses: body.losses };
@@ -103,9 +112,15 @@
 </script>
 
 <form class="card" onsubmit={save} aria-busy={busy}>
-  <h2>{station?.name ?? say('villages.add')}</h2>
+  <div class="buttons top">
+    <h2>{station?.name ?? say('villages.add')}</h2>
+    {#if unsaved}
+      <strong class="notice">{say('villages.unsaved')}</strong>
+      <button type="button" disabled={busy} onclick={discard}>{say('villages.discard')}</button>
+    {/if}
+  </div>
   <div class="fields">
-    <label>{say('villages.name')}<input use:focus maxlength="30" bind:value={() => form.name, (name) => edit({ name })} /></label>
+    <label>{say('villages.name')}<input use:focus bind:this={nameInput} maxlength="30" bind:value={() => form.name, (name) => edit({ name })} /></label>
     <label>{say('villages.township')}<input list="townships" maxlength="30" bind:value={() => form.township, (township) => edit({ township })} /></label>
     <datalist id="townships">{#each townships as name (name)}<option value={name}></option>{/each}</datalist>
     <label>
@@ -162,6 +177,14 @@
     align-items: center;
     flex-wrap: wrap;
     gap: 8px;
+  }
+  /* The fields stay in place when the mark appears. */
+  .top {
+    min-height: 48px;
+  }
+  .top .notice {
+    margin: 0;
+    padding: 4px 10px;
   }
   @media (max-width: 600px) {
     .fields {

@@ -2,7 +2,7 @@ import type { Category, Coded, Grant, Grids, Invitation, Kept, Member, MemberDet
 import { Problem, type Client } from '../../lib/client';
 import { newID } from '../../lib/ids';
 import { learnRoles } from '../../words/roles.svelte';
-import { stationName } from '../../words/phrases';
+import { say } from '../../words/words.svelte';
 
 /** The fields of the person form. */
 export interface Draft {
@@ -45,7 +45,7 @@ export class Registry {
   #retry: ((passOver: string[]) => Promise<void>) | undefined;
   #last = 0;
   /** A search looks up every person's station. */
-  #names = $derived(Object.fromEntries(this.stations.map((s) => [s.id, s.name])));
+  #names = $derived(distinctNames(this.stations));
 
   constructor(private readonly client: Client) {}
 
@@ -113,8 +113,9 @@ export class Registry {
     await this.#retry?.(stations);
   }
 
+  /** People who have left may be of a village that was removed since. */
   stationName(id: string): string {
-    return this.#names[id] ?? stationName([], id);
+    return this.#names.get(id) ?? (id && say('villages.removed'));
   }
 
   async #change(
@@ -143,7 +144,9 @@ export class Registry {
     for (let k = 0; k < maxChecks && mine === this.#last; k++) {
       const list = await this.client.get<{ people: Member[] }>('/v1/people').catch(() => undefined);
       if (list && mine === this.#last) {
+        const homes = new Set([...this.#names.keys(), ...this.people.map((m) => m.home)]);
         this.people = list.people;
+        if (list.people.some((m) => !homes.has(m.home))) void this.load().catch(() => undefined); // another admin has added a village
         if ((kept.recorded || k > 0) && there(list.people.find((m) => m.id === id))) {
           this.outcome = { state: 'done' };
           return;
@@ -152,6 +155,12 @@ export class Registry {
       await new Promise((resolve) => setTimeout(resolve, k === 0 ? checkEvery / 4 : checkEvery));
     }
   }
+}
+
+/** The names of stations by id, with the township where several have one name. */
+function distinctNames(stations: StationInfo[]): Map<string, string> {
+  const count = stations.reduce((n, s) => n.set(s.name, (n.get(s.name) ?? 0) + 1), new Map<string, number>());
+  return new Map(stations.map(({ id, name, township }) => [id, township && count.get(name) !== 1 ? say('villages.of', { name, township }) : name]));
 }
 
 /** Whether a change was refused because somebody else had changed the person. */

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import type { Member } from '../../lib/api';
+import type { Member, StationInfo } from '../../lib/api';
 import { Problem, type Client } from '../../lib/client';
 import { byStation, firstOf, found, Registry } from './registry.svelte';
 
@@ -20,6 +20,14 @@ describe('the list of people', () => {
 
   it('counts all people of a station, even if it shows only the first', () => {
     expect(firstOf(byStation(people, [{ id: 'a' }, { id: 'b' }]), 1)).toEqual([{ home: 'a', members: [people[1]], size: 2 }]);
+  });
+});
+
+describe('a home', () => {
+  it('has its township if another has its name, and is never blank', () => {
+    const registry = new Registry({} as Client);
+    registry.stations = [['a', '王庄', '青河镇'], ['b', '王庄', '白塔乡'], ['c', '东村', '白塔乡']].map(([id, name, township]) => ({ id, name, township }) as StationInfo);
+    expect(['a', 'b', 'c', 'gone'].map((id) => registry.stationName(id))).toEqual(['王庄（青河镇）', '王庄（白塔乡）', '东村', '已删除的村庄站点']);
   });
 });
 
