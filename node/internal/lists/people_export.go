@@ -30,7 +30,10 @@ func (v *vocabulary) table(all []api.PersonView) sheet.Table {
 	t := People{}.PeopleTemplate()
 	t.Rows = nil
 	for _, p := range all {
-		township := v.homes.byID[string(p.Home)].township
+		var home, township string // of a removed village, empty: that changes nobody's home
+		if at, listed := v.homes.byID[string(p.Home)]; listed {
+			home, township = v.homes.written(at.id, at.township, ""), at.township
+		}
 		var skills []string
 		for _, id := range p.Skills {
 			skills = append(skills, written(id, v.skillName(id).Zh, v.skills))
@@ -46,7 +49,7 @@ func (v *vocabulary) table(all []api.PersonView) sheet.Table {
 				area, until = cmp.Or(area, countywide), cmp.Or(until, unlimited)
 			}
 			t.Rows = append(t.Rows, []any{
-				sheet.Code(p.ID), p.Name, sheet.FormatPhone(p.Phone), sheet.Code(v.homes.written(string(p.Home), township, "")), strings.Join(roles, "、"),
+				sheet.Code(p.ID), p.Name, sheet.FormatPhone(p.Phone), sheet.Code(home), strings.Join(roles, "、"),
 				sheet.Code(area), firstDay(g.From), until, strings.Join(skills, "、"), township,
 			})
 		}

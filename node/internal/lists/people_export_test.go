@@ -1,6 +1,7 @@
 package lists
 
 import (
+	"fmt"
 	"io"
 	"strings"
 	"testing"
@@ -77,5 +78,26 @@ func TestTheTemplatesExampleIsNobody(t *testing.T) {
 		table.Rows = append(table.Rows, row)
 		o.counts(o.bring(o.written(table, true)), api.ListCounts{Added: 1})
 		o.has("赵春梅", "xinzhuang 13800138000 volunteer first_aid")
+	})
+}
+
+// A village can be removed once its people have left. They stay in the register.
+func TestSomebodyOfARemovedVillageIsExportedWithoutItsID(t *testing.T) {
+	inOffice(t, func(o *office) {
+		list := func(version uint64, more ...alerts.ListedStation) {
+			text, _ := (&alerts.StationList{Version: version, Stations: append(o.cluster.File.Listed(), more...)}).JSON()
+			o.settle(o.Door.PutConfig(o.t.Context(), o.clerk, fmt.Sprint("list-", version), alerts.KindStationsSet, version, text))
+			o.County.CatchUp()
+		}
+		list(1, alerts.ListedStation{ID: "v0a1b2c3d", Name: "小营", Kind: alerts.Village})
+		o.bring("姓名,电话,村,角色\n王东,13800000009,小营,志愿者\n")
+		o.end("王东")
+		list(2)
+
+		file := o.export(false)
+		p := o.preview(file)
+		if said := file + fmt.Sprint(p.Rows); strings.Contains(said, "v0a1b2c3d") || !strings.Contains(file, "王东") || p.Counts.Added+p.Counts.Changed+p.Counts.Wrong > 0 {
+			o.t.Errorf("%+v: %s", p.Counts, said)
+		}
 	})
 }

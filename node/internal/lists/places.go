@@ -50,6 +50,7 @@ type places struct {
 	byID      map[string]place
 	byStem    map[string][]place
 	townships []string
+	gone      string                // the label of a place that is no longer listed; "": its id
 	found     map[[3]string][]place // a list repeats the same few hundred names
 }
 
@@ -75,7 +76,10 @@ func (x *places) name(id string) string {
 
 // label is name, with the township if a place in another one is called alike.
 func (x *places) label(id string) string {
-	p := x.byID[id]
+	p, listed := x.byID[id]
+	if !listed && x.gone != "" {
+		return x.gone
+	}
 	if p.name != "" && slices.ContainsFunc(x.byStem[villageStem(p.name)], func(other place) bool { return other.township != p.township }) {
 		return p.coded().Name.Zh
 	}

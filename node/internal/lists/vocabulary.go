@@ -87,6 +87,7 @@ func newVocabulary(rules *alerts.Rules, territory *alerts.Territory, homes []pla
 			v.titles[title] = string(role)
 		}
 	}
+	v.homes.gone = "已删除的村庄站点" // names of places are Chinese in every language
 	return v
 }
 

@@ -16,13 +16,12 @@
     return {
       places: county.homes.flatMap((s) => s.place ?? []),
       draw(c, map, datum, palette, labels) {
-        for (const place of planned) {
-          const p = at(map, place, datum);
-          dot(c, p, 4, palette.act);
-          labels.keep(p, 4);
-        }
+        const dots = planned.map((place) => at(map, place, datum));
+        for (const p of dots) dot(c, p, 4, palette.act);
+        if (map.getZoom() >= villagesNamed) return;
         // Zoomed out, only villages with room around them get a name: one with wrong coordinates does.
-        if (map.getZoom() < villagesNamed) for (const v of unnamed) labels.add(v.name, around(at(map, v.place, datum), 14, 12), 12);
+        for (const p of dots) labels.keep(p, 4);
+        for (const v of unnamed) labels.add(v.name, around(at(map, v.place, datum), 14, 12), 12);
       },
     };
   });
