@@ -26,6 +26,7 @@ type stationsCmd struct {
 
 type stationsListCmd struct {
 	sessionFlags `embed:""`
+	jsonFlag
 }
 
 func (c stationsListCmd) Run(ctx context.Context, to console) error {
@@ -46,8 +47,7 @@ func (c stationsListCmd) Run(ctx context.Context, to console) error {
 		}
 		rows = append(rows, []string{string(s.ID), s.Name, s.Township, inLanguage(s.Kind.Name()), place, box})
 	}
-	table(to.out, rows)
-	return nil
+	return c.print(to, all, func() { table(to.out, rows) })
 }
 
 func (b sessionFlags) stations(ctx context.Context) (at *remote, all api.StationsResponse, err error) {
