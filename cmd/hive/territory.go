@@ -73,9 +73,9 @@ func (c territoryShowCmd) Run(ctx context.Context, to console) error {
 		return err
 	}
 	return c.print(to, json.RawMessage(part.Text), func() { // the text is GeoJSON
-		rows := [][]string{{"area", "kind", "id", "outline", "its own people"}}
+		rows := [][]string{{say("区域", "area"), say("级别", "kind"), say("代码", "id"), say("边界", "outline"), say("负责人", "its own people")}}
 		table(to.out, append(rows, areaRows(t, "", 0)...))
-		fmt.Fprintf(to.out, "version %d, %d areas, %d landmarks\n", t.Version, len(t.Areas), len(t.Landmarks))
+		fmt.Fprintln(to.out, say("第 %d 版，共 %d 个区域、%d 个地标", "version %d, %d areas, %d landmarks", t.Version, len(t.Areas), len(t.Landmarks)))
 	})
 }
 
@@ -83,11 +83,24 @@ func (c territoryShowCmd) Run(ctx context.Context, to console) error {
 func areaRows(t *alerts.Territory, parent string, depth int) (rows [][]string) {
 	for k := range t.Areas {
 		if a := &t.Areas[k]; a.Parent == parent {
-			rows = append(rows, []string{strings.Repeat("  ", depth) + a.Name, string(a.Kind), a.ID, describeOutline(a), joined(a.People)})
+			rows = append(rows, []string{strings.Repeat("  ", depth) + a.Name, describeKind(t, a), a.ID, describeOutline(a), joined(a.People)})
 			rows = append(rows, areaRows(t, a.ID, depth+1)...)
 		}
 	}
 	return rows
+}
+
+var areaKindNames = map[alerts.AreaKind]string{
+	alerts.AreaCounty: "县", alerts.AreaTownship: "乡镇", alerts.AreaVillage: "村", alerts.AreaGrid: "网格", alerts.AreaStreet: "街巷",
+}
+
+// describeKind does not tell a clerk that her village is a 网格: a village without grids is kept as one.
+func describeKind(t *alerts.Territory, a *alerts.Area) string {
+	zh := areaKindNames[a.Kind]
+	if up := t.Area(a.Parent); a.Kind == alerts.AreaGrid && (up == nil || up.Kind != alerts.AreaVillage) {
+		zh = "村或网格"
+	}
+	return inLanguage(alerts.Text{Zh: zh, En: string(a.Kind)})
 }
 
 func describeOutline(a *alerts.Area) string {
@@ -99,11 +112,11 @@ func describeOutline(a *alerts.Area) string {
 	}
 	switch {
 	case points > 0:
-		return fmt.Sprintf("%d points", points)
+		return say("%d 个点", "%d points", points)
 	case a.Centre != nil:
-		return fmt.Sprintf("within %.0f m of %.5f, %.5f", a.Radius, a.Centre.Lon, a.Centre.Lat)
+		return say("东经 %.5[2]f、北纬 %.5[3]f 周围 %.0[1]f 米", "within %.0f m of %.5f, %.5f", a.Radius, a.Centre.Lon, a.Centre.Lat)
 	}
-	return "not known"
+	return say("没有", "not known")
 }
 
 type territoryExportCmd struct {

@@ -62,6 +62,9 @@ func (f areaFileFlags) preview(to console, file string, county node.TerritoryCou
 	for _, w := range p.Warnings {
 		fmt.Fprintln(to.err, say("注意：%s", "warning: %s", w.Text))
 	}
+	if p.Choices.Mode == api.TerritoryReplace && !f.Replace && slices.ContainsFunc(p.Warnings, func(w api.TerritoryFinding) bool { return w.Kind == "vanishing" }) {
+		fmt.Fprintln(to.err, say("要保留它们，请加 --add", "to keep them, pass --add"))
+	}
 	var mistakes []error
 	for _, m := range p.Mistakes {
 		mistakes = append(mistakes, alerts.Mistakef("%s：%s", "%s: %s", file, m.Text))

@@ -59,7 +59,7 @@ test('villages from 百度 are converted and added, after another admin was firs
   await page.getByText(/将不在任何村或网格内.*曹家务乡派出所/).waitFor(); // nor has this
   assert.ok(await button('保存辖区').isDisabled());
   await shot('replacing');
-  await page.getByLabel('文件里没有的区域').selectOption('add');
+  await button('保留现有的，只添加文件里的').click();
   await page.getByText(/会被删除/).first().waitFor({ state: 'detached' });
 
   // Somebody else adds a village before she saves.

@@ -12,7 +12,7 @@ import (
 const mostNamed = 8
 
 // Differences says what changed between two territories, one line for each kind of change, with a count and the first
-// names. Areas are the same if their ids are. nil counts as a territory without areas.
+// names. Areas are the same if their ids are, or else their names, levels and places. nil counts as a territory without areas.
 func Differences(before, after *alerts.Territory) []alerts.Text {
 	d := compare(before, after)
 	var out []alerts.Text
@@ -22,6 +22,7 @@ func Differences(before, after *alerts.Territory) []alerts.Text {
 	}{
 		{"新增 %d 个区域：%s", "areas added (%d): %s", d.added},
 		{"删除 %d 个区域：%s", "areas removed (%d): %s", d.removed},
+		{"%d 个区域换了代码：%s", "areas with another id (%d): %s", d.recoded},
 		{"%d 个区域改名：%s", "areas renamed (%d): %s", d.renamed},
 		{"%d 个区域的边界有变：%s", "areas redrawn (%d): %s", d.redrawn},
 		{"%d 个区域的上级或级别有变：%s", "areas with another parent or level (%d): %s", d.moved},
@@ -39,8 +40,8 @@ func Differences(before, after *alerts.Territory) []alerts.Text {
 
 // difference holds names.
 type difference struct {
-	added, removed, renamed, redrawn, moved, staffed []string
-	marksAdded, marksRemoved, marksChanged           []string
+	added, removed, recoded, renamed, redrawn, moved, staffed []string
+	marksAdded, marksRemoved, marksChanged                    []string
 }
 
 func compare(before, after *alerts.Territory) (d difference) {
@@ -51,11 +52,13 @@ func compare(before, after *alerts.Territory) (d difference) {
 		after = &alerts.Territory{}
 	}
 	was, now := byID(before.Areas), byID(after.Areas)
+	pairRecoded(before, after, was, now)
 	kept := func(differs func(old, a *alerts.Area) bool) []*alerts.Area {
 		return areasWhere(after, func(a *alerts.Area) bool { return was[a.ID] != nil && differs(was[a.ID], a) })
 	}
 	d.added = names(areasWhere(after, func(a *alerts.Area) bool { return was[a.ID] == nil }))
 	d.removed = names(areasWhere(before, func(a *alerts.Area) bool { return now[a.ID] == nil }))
+	d.recoded = names(kept(func(old, a *alerts.Area) bool { return old.ID != a.ID }))
 	for _, a := range kept(func(old, a *alerts.Area) bool { return old.Name != a.Name }) {
 		d.renamed = append(d.renamed, was[a.ID].Name+" → "+a.Name)
 	}
@@ -65,6 +68,24 @@ func compare(before, after *alerts.Territory) (d difference) {
 	d.marksAdded, d.marksChanged = marksNotIn(after.Landmarks, before.Landmarks)
 	d.marksRemoved, _ = marksNotIn(before.Landmarks, after.Landmarks)
 	return d
+}
+
+// pairRecoded enters each area that only got another id under both of its ids.
+func pairRecoded(before, after *alerts.Territory, was, now map[string]*alerts.Area) {
+	gone := map[string][]*alerts.Area{}
+	for k := range before.Areas {
+		if old := &before.Areas[k]; now[old.ID] == nil {
+			gone[old.Name] = append(gone[old.Name], old)
+		}
+	}
+	for k := range after.Areas {
+		a := &after.Areas[k]
+		for _, old := range gone[a.Name] {
+			if _, near := nearness(a, old); near && old.Kind == a.Kind && was[a.ID] == nil && now[old.ID] == nil {
+				was[a.ID], now[old.ID] = old, a
+			}
+		}
+	}
 }
 
 func byID(areas []alerts.Area) map[string]*alerts.Area {

@@ -3,6 +3,7 @@ package territoryfile
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 
 	"hivemesh/alerts"
@@ -38,6 +39,10 @@ func (m *merger) merge(s *source, replace bool) {
 	if m.verbatim {
 		return
 	}
+	// A village that has an id already cannot take over the circle's.
+	m.next.Areas = slices.DeleteFunc(m.next.Areas, func(a alerts.Area) bool {
+		return !m.touched[a.ID] && m.isPostsCircle(&a) && slices.ContainsFunc(s.entries, func(e entry) bool { return m.supersedes(&e.Area, &a) })
+	})
 	if replace {
 		m.dropUntouched()
 	}
@@ -65,16 +70,35 @@ func (m *merger) standsFor(a *alerts.Area, kind alerts.AreaKind) bool {
 	return a.Kind == kind
 }
 
+// isPostsCircle reports whether a is the grid around a post or centre with which a new county begins. It is no part of a
+// village, and only stands in for one.
+func (m *merger) isPostsCircle(a *alerts.Area) bool {
+	return a.Kind == alerts.AreaGrid && len(a.Outline) == 0 && a.Centre != nil && levelByName(a.Name) == "" &&
+		slices.ContainsFunc(m.stations, func(s Station) bool {
+			return s.Kind != alerts.Village && (s.Name == a.Name || *s.Place == *a.Centre)
+		})
+}
+
+// supersedes reports whether e is a surveyed village or grid in which the post of this circle stands.
+func (m *merger) supersedes(e, circle *alerts.Area) bool {
+	return !m.own && (e.Kind == alerts.AreaVillage || e.Kind == alerts.AreaGrid) && len(e.Outline) > 0 && e.Contains(*circle.Centre)
+}
+
 // matches returns for each entry the index of the area in force that it is, or -1. A code counts before a name; among
-// namesakes the nearest pair is matched first.
+// namesakes the nearest pair is matched first. A new village takes over the circle of a post in it, so that the roles,
+// rounds and incidents that name the circle lose nothing.
 func (m *merger) matches(entries []entry) []int {
 	type pair struct {
 		entry, area int
 		metres      float64
 	}
 	ids, called := map[string]int{}, map[string][]int{}
+	var circles []int
 	for k, a := range m.next.Areas {
 		ids[a.ID], called[matchName(&a)] = k, append(called[matchName(&a)], k)
+		if m.isPostsCircle(&a) {
+			circles = append(circles, k)
+		}
 	}
 	var pairs []pair
 	for k := range entries {
@@ -85,6 +109,11 @@ func (m *merger) matches(entries []entry) []int {
 		for _, at := range called[matchName(e)] {
 			if metres, near := nearness(e, &m.next.Areas[at]); near && m.standsFor(&m.next.Areas[at], e.Kind) {
 				pairs = append(pairs, pair{k, at, metres})
+			}
+		}
+		for _, at := range circles {
+			if m.supersedes(e, &m.next.Areas[at]) {
+				pairs = append(pairs, pair{k, at, math.Inf(1)})
 			}
 		}
 	}

@@ -109,7 +109,8 @@ func (p *preview) clean(s *source) bool {
 
 // apply makes the next territory and checks it as the station will.
 func (p *preview) apply(c County, s *source) {
-	if p.Choices.Mode == "" && s.own {
+	unasked := p.Choices.Mode == "" && s.own
+	if unasked {
 		p.Choices.Mode = api.TerritoryReplace
 	}
 	p.Choices.Mode = cmp.Or(p.Choices.Mode, api.TerritoryAdd)
@@ -141,7 +142,8 @@ func (p *preview) apply(c County, s *source) {
 	}
 	p.Text = string(text)
 	if c.Territory != nil {
-		p.sayChanges(next, m.touched)
+		p.sayVanishing(next, unasked)
+		p.sayChanges(next, m)
 		p.sayVillagesWithoutArea(next)
 	}
 }
@@ -168,17 +170,32 @@ func (p *preview) number(next *alerts.Territory, c County, exported *uint64) {
 	}
 }
 
-func (p *preview) sayChanges(next *alerts.Territory, touched map[string]bool) {
-	p.Changes = append(p.Changes, Differences(p.before, next)...)
+// sayVanishing names what would be removed, and why if nobody asked for it.
+func (p *preview) sayVanishing(next *alerts.Territory, unasked bool) {
 	d := compare(p.before, next)
+	if unasked && len(d.removed)+len(d.marksRemoved) > 0 {
+		p.warn("vanishing", "这个文件的格式和从本系统下载的辖区一样，所以被当作完整的辖区，会替换现有的全部区域",
+			"the file is in the format of an export, so it is taken as the whole territory and replaces every area")
+	}
 	if len(d.removed) > 0 {
 		p.warn("vanishing", "有 %d 个区域不在文件里，会被删除：%s", "%d areas are not in the file and will vanish: %s", len(d.removed), some(d.removed))
 	}
 	if len(d.marksRemoved) > 0 {
 		p.warn("vanishing", "有 %d 个地标不在文件里，会被删除：%s", "%d landmarks are not in the file and will vanish: %s", len(d.marksRemoved), some(d.marksRemoved))
 	}
+}
+
+func (p *preview) sayChanges(next *alerts.Territory, m *merger) {
+	p.Changes = append(p.Changes, Differences(p.before, next)...)
+	for k := range p.before.Areas {
+		if old := &p.before.Areas[k]; !m.own && m.isPostsCircle(old) {
+			if now := next.AreaAt(*old.Centre); now != nil && len(now.Outline) > 0 && depth(now.Kind) >= depth(alerts.AreaVillage) {
+				p.note("“%s”原是没有村界时临时画的一个圆，现在由它所在的%s代替", "the circle %s only stood in for a village, and gives way to %s, in which it lies", old.Name, now.Name)
+			}
+		}
+	}
 	stray := names(areasWhere(next, func(a *alerts.Area) bool {
-		return touched[a.ID] && a.Kind == alerts.AreaGrid && townshipOf(next, a) == ""
+		return m.touched[a.ID] && a.Kind == alerts.AreaGrid && townshipOf(next, a) == ""
 	}))
 	if len(stray) > 0 {
 		p.note("有 %d 个村或网格不知道属于哪个乡镇：%s。以后上传乡镇的边界，它们会自动归入",

@@ -62,7 +62,7 @@ func (p *preview) witnesses(next *alerts.Territory, touched map[string]bool) (ou
 	for k := range next.Areas {
 		if a := &next.Areas[k]; a.Kind == alerts.AreaVillage || a.Kind == alerts.AreaGrid {
 			called[matchName(a)] = append(called[matchName(a)], a)
-			if old := was[a.ID]; a.Kind == alerts.AreaGrid && drawn(a) && old != nil && old.Centre != nil {
+			if old := was[a.ID]; a.Kind == alerts.AreaGrid && drawn(a) && old != nil && old.Centre != nil && (len(old.Outline) > 0 || matchName(old) == matchName(a)) {
 				out = append(out, witness{station: -1, at: *old.Centre, own: []*alerts.Area{a}})
 			}
 		}
@@ -130,20 +130,27 @@ func (p *preview) checkStations(next *alerts.Territory, touched map[string]bool)
 	}
 }
 
-// sayVillagesWithoutArea names the county's villages that neither lie in a village or grid nor share a name with one.
-func (p *preview) sayVillagesWithoutArea(next *alerts.Territory) {
+// villageStems returns the stems of the villages and of the areas in them.
+func villageStems(t *alerts.Territory) map[string]bool {
 	called := map[string]bool{}
-	for k := range next.Areas {
-		if a := &next.Areas[k]; depth(a.Kind) >= depth(alerts.AreaVillage) {
+	for k := range t.Areas {
+		if a := &t.Areas[k]; depth(a.Kind) >= depth(alerts.AreaVillage) {
 			called[matchName(a)] = true
 		}
 	}
+	return called
+}
+
+// sayVillagesWithoutArea names the county's villages that share a name with no village or grid. One that lies in another
+// and had no area of its own is a hamlet of that.
+func (p *preview) sayVillagesWithoutArea(next *alerts.Territory) {
+	called, had := villageStems(next), villageStems(p.before)
 	var lacking []string
 	for _, s := range slices.Concat(p.placed, p.unplaced) {
 		if s.Kind != alerts.Village || called[s.village()] {
 			continue
 		}
-		if s.Place != nil {
+		if s.Place != nil && !had[s.village()] {
 			if in := next.AreaAt(*s.Place); in != nil && depth(in.Kind) >= depth(alerts.AreaVillage) {
 				continue
 			}

@@ -29,6 +29,9 @@
   <button type="button" class="act" disabled={change.busy} onclick={() => change.choose({ datum })}>{say('areas.convert', { datum: say(`basemap.datum.${datum}`) })}</button>
 {/if}
 {@render list('areas.warnings', preview.warnings.map((w) => w.text), true)}
+{#if preview.choices.mode === 'replace' && preview.warnings.some((w) => w.kind === 'vanishing')}
+  <button type="button" class="act" disabled={change.busy} onclick={() => change.choose({ mode: 'add' })}>{say('areas.keep')}</button>
+{/if}
 <Losses losses={checked.losses} />
 {#if preview.text && !preview.changes.length}
   <p>{say('areas.same')}</p>

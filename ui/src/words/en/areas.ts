@@ -32,6 +32,7 @@ export const enAreas: Record<keyof typeof zhAreas, string> = {
   'areas.mistakes': 'This file cannot be used yet',
   'areas.convert': 'Convert from: {datum}',
   'areas.warnings': 'Check this first',
+  'areas.keep': 'Keep what is there, and only add',
   'areas.changes': 'What saving changes',
   'areas.same': 'It is the same as the territory in force; there is nothing to save.',
   'areas.accept': 'I have checked the above and still want to save',

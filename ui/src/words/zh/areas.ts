@@ -31,6 +31,7 @@ export const zhAreas = {
   'areas.mistakes': '这个文件还不能用',
   'areas.convert': '按{datum}坐标换算',
   'areas.warnings': '请先核对',
+  'areas.keep': '保留现有的，只添加文件里的',
   'areas.changes': '保存后的变化',
   'areas.same': '和现在的辖区一样，不用保存。',
   'areas.accept': '上面的问题我已核对，仍要保存',
