@@ -77,7 +77,7 @@ var writingRoutes = []string{
 	"/v1/people/{person}/end", "/v1/people/{person}/invitation", "/v1/stations/{station}/people", "/v1/phrases/{phrase}",
 	"/v1/people/{person}/bell", "/v1/people/{person}/bell/addresses", "/v1/people/{person}/bell/test",
 	"/v1/stations", "/v1/changes/{index}/undo", "/v1/territory/preview",
-	"/v1/rules/hearing", // counts of people, for an alarm that was never raised
+	"/v1/rules/hearing",                          // counts of people, for an alarm that was never raised
 	"/v1/lists/{kind}", "/v1/lists/{kind}/check", // an admin's own file, set against the people whom he may list anyway
 	"/v1/map/check", "/v1/map/confirm",
 }
