@@ -28,10 +28,8 @@ describe('catalogue', () => {
     const all = Object.values(sources).join('\n');
     const families = [...all.matchAll(/`([a-z0-9.]+)\.\$\{/g)].map((m) => `${m[1]}.`);
     const named = ['role.', 'status.', 'stepped.', 'step.', 'source.', 'level.', 'rating.', 'evidence.', 'clock.', 'task.', 'delivered.', 'notifier.', 'missed.', 'post.', 'why.'];
-    for (const key of Object.keys(zh)) {
-      const used = all.includes(`'${key}'`) || [...families, ...named].some((f) => key.startsWith(f));
-      expect(used, key).toBe(true);
-    }
+    const [quoted, prefixes] = [new Set(all.split("'")), [...families, ...named]];
+    expect(Object.keys(zh).filter((key) => !quoted.has(key) && !prefixes.some((f) => key.startsWith(f)))).toEqual([]);
   });
 
   it('is the only place with visible text: no Chinese in markup or code', () => {
