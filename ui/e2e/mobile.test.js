@@ -49,7 +49,7 @@ after(async () => {
 /** Waits until a QR code with this text is drawn inside a part of a page. */
 function showsCode(part, text) {
   const rows = encodeQR(text, 'raw', { ecc: 'medium', border: 4 });
-  const path = rows.map((row, y) => row.map((on, x) => (on ? `M${x} ${y}h1v1h-1z` : '')).join('')).join('');
+  const path = rows.map((row, y) => row.map((on, x) => (on && !row[x - 1] ? `M${x} ${y}H${row.indexOf(false, x)}v1H${x}z` : '')).join('')).join('');
   return part.locator(`path[d="${path}"]`).waitFor();
 }
 

@@ -37,9 +37,14 @@ function answerWith(steps: ListProgress[], end: 'closed' | 'broken' | 'never' = 
   vi.stubGlobal('fetch', async () => new Response(new ReadableStream({ pull }, { highWaterMark: 0 })));
 }
 
+function shown({ run, preview }: OpenList): string {
+  if (!run || !preview) throw new Error('the import has not begun');
+  return render(ListOutcome, { run, preview, kind: 'people', check: () => undefined }).container.textContent;
+}
+
 async function outcomeOf(list: OpenList): Promise<string> {
   expect(await list.apply()).toBe(true);
-  return render(ListOutcome, { run: list.run!, preview: list.preview!, kind: 'people', check: () => undefined }).container.textContent;
+  return shown(list);
 }
 
 afterEach(() => {
@@ -54,8 +59,7 @@ describe('an import', () => {
     const list = await opened();
     void list.apply();
     await vi.waitFor(() => expect(list.run?.done).toBe(12));
-    const { container } = render(ListOutcome, { run: list.run!, preview: list.preview!, kind: 'people', check: () => undefined });
-    expect(container.textContent).toContain('已完成 12 / 30 条 辛屯村：12 人');
+    expect(shown(list)).toContain('已完成 12 / 30 条 辛屯村：12 人');
     expect(screen.getByRole('progressbar')).toMatchObject({ value: 12, max: 30 });
   });
 
