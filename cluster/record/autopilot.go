@@ -109,7 +109,11 @@ func (a *autopilot) applyChange(what configChange, who raft.ServerID, prevIndex 
 	case addNonvoter:
 		return r.AddNonvoter(who, at, prevIndex, configChangeTimeout).Error()
 	case addVoter:
-		return r.AddVoter(who, at, prevIndex, configChangeTimeout).Error()
+		// raft 1.8 sends the change before it counts the new voter, and forgets an answer that comes in between. The barrier
+		// has that voter answer again; a quiet cell with a dead voter would otherwise wait for its next event.
+		added := r.AddVoter(who, at, prevIndex, configChangeTimeout)
+		r.Barrier(configChangeTimeout)
+		return added.Error()
 	case demoteVoter:
 		return r.DemoteVoter(who, prevIndex, configChangeTimeout).Error()
 	case removeServer:
