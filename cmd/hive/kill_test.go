@@ -58,7 +58,9 @@ func startSeparate(t *testing.T) *separate {
 	t.Helper()
 	s := &separate{t: t, stations: map[string]node.Config{}, running: map[string]*exec.Cmd{}, program: os.Args[0]}
 	s.findStations()
-	awaitLeader(t, s.url("zhangyong"))
+	for name := range s.stations { // gossip sees a station before it answers commands
+		awaitLeader(t, s.url(name))
+	}
 	return s
 }
 

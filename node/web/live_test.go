@@ -287,7 +287,7 @@ func TestSupportSoundsAfterTheAlarmHasEnded(t *testing.T) {
 		late := v.connect("hancun-post", "officer", "o3", fmt.Sprintf(`"heard":[{"incident":%q,"wave":1}]`, in))
 		late.count(t, "alarm", 1)
 		late.count(t, "stood_down", 1)
-		if k := slices.IndexFunc(late.frames, func(f map[string]any) bool { return f["type"] == "alarm" || f["type"] == "stood_down" }); late.frames[k]["type"] != "stood_down" {
+		if kinds := late.kinds(); slices.Index(kinds, "alarm") < slices.Index(kinds, "stood_down") {
 			t.Error("the end of the alarm came after the call for support, and silences it")
 		}
 		time.Sleep(time.Hour)
