@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/google/uuid"
 
@@ -83,22 +82,7 @@ func (c rulesChangeCmd) change(ctx context.Context, to console, at *remote, form
 	if c.DryRun {
 		return c.printConfigLosses(ctx, to, "/v1/rules", edited.Text)
 	}
-	if err := postConfigPart(ctx, to, at, c.lossFlags, "/v1/rules", edited.Text, say("新规则", "the new rules")); err != nil {
-		return err
-	}
-	awaitRulesAfter(ctx, at, edited.Version)
-	return nil
-}
-
-// awaitRulesAfter waits a little until the station serves newer rules than this version. It applies them a moment after they are
-// recorded, and a script's next change would be refused as stale if it began with the old ones.
-func awaitRulesAfter(ctx context.Context, at *remote, version uint64) {
-	ctx, cancel := context.WithTimeout(ctx, statusWait)
-	defer cancel()
-	var served api.ConfigView
-	for at.get(ctx, "/v1/rules/text", &served) == nil && served.Version <= version {
-		time.Sleep(100 * time.Millisecond)
-	}
+	return postConfigPart(ctx, to, at, c.lossFlags, "/v1/rules", edited.Text, say("新规则", "the new rules"))
 }
 
 func (c rulesChangeCmd) edits(form api.RulesForm) (out []api.RuleEdit, err error) {

@@ -6,7 +6,6 @@ import { device, open } from './chromium.js';
 import { password } from './enrol.js';
 import { OwnCounty } from './own.js';
 import { shot } from './seats.js';
-import { until } from './until.js';
 
 const desk = { width: 1280, height: 800 };
 const phone = { width: 390, height: 844 };
@@ -31,11 +30,10 @@ async function save(difference) {
   await page.getByText(/^已生效：现在是第/).waitFor();
 }
 
-/** Another admin saves some edits. The station applies them a moment after they are recorded. */
+/** Another admin saves some edits. */
 async function meanwhile(...edits) {
-  const { text, version } = await office.post('/v1/rules/form', { edits });
+  const { text } = await office.post('/v1/rules/form', { edits });
   await office.post('/v1/rules', { id: crypto.randomUUID(), text });
-  await until(async () => (await office.get('/v1/rules/text')).version > version);
 }
 
 before(async () => {
