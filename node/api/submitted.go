@@ -101,6 +101,10 @@ var ErrUnknownIncident = errors.New("this station knows no such incident")
 // ErrLeaving says that the station is about to leave the county: new events would not reach the others.
 var ErrLeaving = errors.New("this station is leaving the county and accepts nothing new")
 
+// ErrEarlierPending refuses a change of the county that would compete with one that is not recorded yet.
+var ErrEarlierPending = alerts.Mistakef("上一次更改还在等待记入县记录，所以这次的没有保存。本站可能与其他站点断开了，请等上一次的生效后再改。",
+	"not saved: an earlier change of this is not recorded yet, and this station may be cut off; make the change again when that one is in force")
+
 // ErrNotKept says that an event was neither stored nor sent. It is the only failure of a raise that is the station's
 // fault.
 var ErrNotKept = errors.New("the event could neither be stored here nor sent to another station")

@@ -196,7 +196,7 @@ func listProblem(err error) error {
 		return api.ProblemOf(http.StatusConflict, "list_losses", err).At("body.choices.accept")
 	case errors.Is(err, api.ErrListBusy):
 		return api.ProblemOf(http.StatusConflict, "list_busy", err)
-	case errors.As(err, &mistake):
+	case errors.As(err, &mistake) && !errors.Is(err, api.ErrEarlierPending):
 		return api.ProblemOf(http.StatusUnprocessableEntity, "bad_list", err).At("body.file")
 	}
 	return err

@@ -85,6 +85,8 @@ func problemOf(err error) *api.Problem {
 		return unknownIncident()
 	case errors.Is(err, api.ErrNoHistory):
 		return api.NewProblem(http.StatusServiceUnavailable, "history_not_made", err.Error(), "try again in a moment; current incidents are at /v1/incidents")
+	case errors.Is(err, api.ErrEarlierPending):
+		return api.ProblemOf(http.StatusConflict, "earlier_pending", err)
 	case errors.Is(err, api.ErrLeaving):
 		return api.NewProblem(http.StatusServiceUnavailable, "leaving", err.Error(),
 			"call 110 now; then try again with the same id at another station")

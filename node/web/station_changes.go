@@ -50,7 +50,7 @@ func (s stationListServer) change(ctx context.Context, c *call, in *changeStatio
 		return nil, lossesProblem(unconfirmed.ConfigLosses).At("body.confirm")
 	case errors.Is(err, api.ErrStationChanged):
 		return nil, api.ProblemOf(http.StatusConflict, "list_changed", err).At("body.was")
-	case errors.As(err, &mistake):
+	case errors.As(err, &mistake) && !errors.Is(err, api.ErrEarlierPending):
 		return nil, api.ProblemOf(http.StatusUnprocessableEntity, "invalid", err).At("body")
 	}
 	return &changeStationOutput{changed}, err

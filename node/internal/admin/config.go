@@ -26,12 +26,32 @@ func (o *Office) propose(by alerts.Subject, which alerts.Kind, text []byte) (*co
 		return known
 	})
 	if err == nil && which == alerts.KindStationsSet {
+		if err := o.checkNobodyMovesIn(by, next.Stations); err != nil {
+			return nil, err
+		}
 		o.people.UsePeople() // another admin may just have moved somebody there
 		if err := losses.CheckHomes(o.countyFor(by), o.county.Listed(), next.Stations); err != nil {
 			return nil, api.NewConfigError(err)
 		}
 	}
 	return next, err
+}
+
+// checkNobodyMovesIn refuses a list that lacks a village whose people have a change that is not recorded yet.
+func (o *Office) checkNobodyMovesIn(by alerts.Subject, next []alerts.ListedStation) error {
+	stays := make(map[alerts.StationID]bool, len(next))
+	for _, s := range next {
+		stays[s.ID] = true
+	}
+	for _, s := range o.county.Listed() {
+		if stays[s.ID] {
+			continue
+		}
+		if err := o.county.CheckTurn(by, "", &alerts.RegisterSet{Station: s.ID}); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // ConfigLosses says what new rules or a new territory would take away.

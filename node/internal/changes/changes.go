@@ -62,13 +62,16 @@ func New(cfg Config) *History {
 	return &History{peer: cfg.Peer, county: cfg.County, people: cfg.People, office: cfg.Office, maps: cfg.Maps}
 }
 
-// step is an accepted event that changed the county, with the one whose version it replaced.
+// step is an event that changed the county, with the one whose version it replaced; or one that lost to another change.
 type step struct {
 	*alerts.Line
 	subject  api.ChangeSubject
 	previous alerts.Body // nil: it made the first version
 	latest   bool        // no later one has replaced it
 }
+
+// lost reports whether a person's change was refused in favour of another. After a cut link nobody waits for that answer any more.
+func (s step) lost() bool { return s.Verdict.Code == alerts.Stale && s.Event.Actor != "" }
 
 // steps returns all changes, the latest first.
 func steps(d *alerts.Directory) (all []step) {
@@ -78,11 +81,11 @@ func steps(d *alerts.Directory) (all []step) {
 	last := map[alerts.Field]int{}
 	for k := range d.Log {
 		l := &d.Log[k]
-		s := step{Line: l, subject: subjectOf(l.Event.Kind), latest: true}
-		if s.subject == "" || !l.Verdict.Accepted() {
+		s := step{Line: l, subject: subjectOf(l.Event.Kind), latest: l.Verdict.Accepted()}
+		if s.subject == "" || !l.Verdict.Accepted() && !s.lost() {
 			continue
 		}
-		if field := alerts.FieldIn(l.Event.Body); field != "" {
+		if field := alerts.FieldIn(l.Event.Body); field != "" && !s.lost() {
 			if n, replaces := last[field]; replaces {
 				s.previous, all[n].latest = all[n].Event.Body, false
 			}
@@ -117,7 +120,7 @@ func subjectOf(kind alerts.Kind) api.ChangeSubject {
 func (h *History) Changes(subject api.ChangeSubject, before uint64) api.CountyChanges {
 	d := h.peer.Directory()
 	rest := slices.DeleteFunc(steps(d), func(s step) bool {
-		return subject != "" && s.subject != subject || before != 0 && s.Index >= before || h.private(s)
+		return subject != "" && s.subject != subject || before != 0 && s.Index >= before || !s.lost() && h.private(s)
 	})
 	out, names := api.CountyChanges{Changes: []api.CountyChange{}}, h.stationNames()
 	for len(rest) > 0 {
@@ -141,7 +144,7 @@ func (h *History) Changes(subject api.ChangeSubject, before uint64) api.CountyCh
 
 // sameBatch reports whether two versions of registers were made in one go, as by a list.
 func sameBatch(later, earlier step) bool {
-	return later.Event.Kind == alerts.KindRegisterSet && earlier.Event.Kind == alerts.KindRegisterSet &&
+	return later.Event.Kind == alerts.KindRegisterSet && earlier.Event.Kind == alerts.KindRegisterSet && !later.lost() && !earlier.lost() &&
 		later.Event.Actor == earlier.Event.Actor && later.At.Sub(earlier.At) <= batchGap
 }
 

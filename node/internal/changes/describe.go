@@ -29,6 +29,9 @@ func (n stationNames) of(id alerts.StationID) alerts.Text {
 // describe says what one step did, or several versions of registers.
 func (h *History) describe(d *alerts.Directory, batch []step, stations stationNames) []alerts.Text {
 	s := batch[0]
+	if s.lost() {
+		return []alerts.Text{describeLost(s, stations)}
+	}
 	var line alerts.Text
 	switch b := s.Event.Body.(type) {
 	case *alerts.RegisterSet:
@@ -53,6 +56,15 @@ func (h *History) describe(d *alerts.Directory, batch []step, stations stationNa
 		line = describePhrase(b)
 	}
 	return []alerts.Text{line}
+}
+
+func describeLost(s step, stations stationNames) alerts.Text {
+	what := alerts.Textf("这次更改", "this change")
+	if b, ok := s.Event.Body.(*alerts.RegisterSet); ok {
+		what = alerts.Textf("对%s人员的更改", "a change of the people of %s", stations.of(b.Station))
+	}
+	return alerts.Textf("%s没有生效：另一次更改先记入了县记录。请核对现在的内容，需要的话再改一次。",
+		"%s did not take effect, because another was recorded first; check what is in force, and make it again if need be", what)
 }
 
 // describeMap takes nil, and a MapSet without a hash, for no map.

@@ -24,6 +24,7 @@ type Peer interface {
 	Directory() *alerts.Directory
 	Read(alerts.CellID, func(*alerts.State)) bool
 	Status(alerts.CellID) (s record.Status, pending int)
+	PendingOf(alerts.CellID) []alerts.Event
 	Members() []gossip.Member
 	IsRevoked(alerts.StationID) bool
 	StationsBelowFormat(format uint64) []alerts.StationID

@@ -41,6 +41,24 @@ func (c *County) Propose(which alerts.Kind, text []byte, isPerson func(alerts.Pe
 	return nil, fmt.Errorf("%w: there is no configuration %q", alerts.ErrConfig, which)
 }
 
+// CheckTurn returns api.ErrEarlierPending if b replaces a document of which this station has made another version that is not
+// recorded yet: the record would take only one of the two. A request that is sent again does not wait for itself, and versions
+// from other stations do not count, since their parts may never arrive.
+func (c *County) CheckTurn(by alerts.Subject, clientID string, b alerts.Body) error {
+	switch b.(type) {
+	case *alerts.ConfigSet, *alerts.RegisterSet, *alerts.MapSet:
+	default:
+		return nil
+	}
+	for _, e := range c.peer.PendingOf(c.peer.HomeCell()) {
+		again := clientID != "" && e.Client == clientID && e.Actor == by.Person
+		if e.Station == c.self.Station && e.Kind == b.Kind() && alerts.FieldIn(e.Body) == alerts.FieldIn(b) && !again {
+			return api.ErrEarlierPending
+		}
+	}
+	return nil
+}
+
 // newerKeys are keys of the rules that stations before a format version cannot read.
 var newerKeys = []struct {
 	format uint64

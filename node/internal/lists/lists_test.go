@@ -62,10 +62,12 @@ func TestAListWithoutAMajorityIsPendingAndAddsNobodyTwice(t *testing.T) {
 	const file = "姓名,站点,角色\n赵春梅,张永,志愿者\n钱大海,辛屯,志愿者\n"
 	inOffice(t, func(o *office) {
 		o.cluster.cut = true
-		for range 2 {
-			if last, err := o.send(file, api.ListChoices{Confirm: o.preview(file).Confirm}); err != nil || last.Pending != 2 {
-				o.t.Fatalf("%+v, %v", last, err)
-			}
+		seen := api.ListChoices{Confirm: o.preview(file).Confirm}
+		if last, err := o.send(file, seen); err != nil || last.Pending != 2 {
+			o.t.Fatalf("%+v, %v", last, err)
+		}
+		if last, err := o.send(file, seen); err != nil || last.Done != 0 || last.Failed == nil || !strings.Contains(last.Failed.Zh, "还在等待记入县记录") {
+			o.t.Fatalf("sent again: %+v, %v", last, err)
 		}
 		o.has("赵春梅")
 		o.cluster.Commit()

@@ -165,6 +165,8 @@ func whyNot(err error, homes *places) alerts.Text {
 	switch {
 	case errors.Is(err, api.ErrPersonChanged), errors.As(err, &refused) && refused.Code == alerts.Stale:
 		return alerts.Textf("导入期间有人改动了这里的人员。", "somebody changed them meanwhile")
+	case errors.Is(err, api.ErrEarlierPending):
+		return alerts.TextOf(err)
 	case refused != nil:
 		zh = "县记录没有接受这次更改，请确认您仍是管理员。"
 	case errors.Is(err, api.ErrLastAdmin):

@@ -36,6 +36,9 @@ func (r *Registry) ChangeHomes(ctx context.Context, g Governor, by alerts.Subjec
 		}
 		write := func() {
 			home := r.registerHome(h.Home)
+			if h.Err = r.county.CheckTurn(by, "", &alerts.RegisterSet{Station: home}); h.Err != nil {
+				return
+			}
 			if slices.ContainsFunc(h.Changes, r.changedSince) || r.addedSince(home, h.Changes) {
 				h.Err = api.ErrPersonChanged
 				return

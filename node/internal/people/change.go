@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/cluster"
@@ -13,8 +14,13 @@ import (
 	"hivemesh/node/api"
 )
 
-// changeTries limits how often a change is retried because another station changed the same register meanwhile.
-const changeTries = 4
+const (
+	// changeTries limits how often a change is retried because another station changed the same register meanwhile.
+	changeTries = 4
+	// turnWait is how long a change waits for the one before it to be recorded: many commits, even on mobile links.
+	turnWait = 3 * time.Second
+	turnPoll = 20 * time.Millisecond
+)
 
 // Governor submits decisions about the county; see package submit.
 type Governor interface {
@@ -23,8 +29,7 @@ type Governor interface {
 
 // Change writes the next version of a station's register, and has g put it in force; see web.PeopleRegistry.ChangePeople.
 func (r *Registry) Change(ctx context.Context, g Governor, by alerts.Subject, clientID string, home alerts.StationID, changes []api.PersonChange, passOver ...alerts.StationID) (api.Submitted, error) {
-	err := r.mayChangePeople(by, changes, passOver)
-	if err != nil {
+	if err := r.mayChangePeople(by, changes, passOver); err != nil {
 		return api.Submitted{}, err
 	}
 	if !r.keyring.Has(home) && r.current.Load().registers[home] == nil { // people can still leave a village that was removed
@@ -32,8 +37,29 @@ func (r *Registry) Change(ctx context.Context, g Governor, by alerts.Subject, cl
 			return api.Submitted{}, &api.RegisterError{Detail: fmt.Sprintf("there is no station %s", home)}
 		}
 	}
+	patience := time.After(turnWait)
+	for {
+		taken, err := r.changeInTurn(ctx, g, by, clientID, home, changes)
+		if !errors.Is(err, api.ErrEarlierPending) {
+			return taken, err
+		}
+		select {
+		case <-time.After(turnPoll):
+		case <-patience:
+			return taken, err
+		case <-ctx.Done():
+			return taken, err
+		}
+	}
+}
+
+// changeInTurn makes a change, unless an earlier one of the same register is not recorded yet.
+func (r *Registry) changeInTurn(ctx context.Context, g Governor, by alerts.Subject, clientID string, home alerts.StationID, changes []api.PersonChange) (_ api.Submitted, err error) {
 	r.changeMu.Lock()
 	defer r.changeMu.Unlock()
+	if err := r.county.CheckTurn(by, clientID, &alerts.RegisterSet{Station: r.registerHome(home)}); err != nil {
+		return api.Submitted{}, err
+	}
 	for range changeTries {
 		if r.outdated(by, clientID, changes) {
 			return api.Submitted{}, api.ErrPersonChanged

@@ -36,6 +36,9 @@ func (d *Door) GovernAfter(ctx context.Context, by alerts.Subject, clientID stri
 // governLocked makes a decision about the county unless the rules refuse it on the directory as known here. The
 // caller holds mu.
 func (d *Door) governLocked(by alerts.Subject, clientID string, b alerts.Body, after ...alerts.Hash) (madeEvent, error) {
+	if err := d.county.CheckTurn(by, clientID, b); err != nil {
+		return madeEvent{}, err
+	}
 	e := alerts.Event{
 		Cell: d.county.RecordOf(b), Incident: alerts.DirectoryID, Prev: after, Actor: by.Person, Client: clientID, Kind: b.Kind(), Body: b,
 		At: time.Now().UTC(), Station: d.identity.Station,
@@ -75,6 +78,9 @@ func (d *Door) PutConfig(ctx context.Context, by alerts.Subject, clientID string
 }
 
 func (d *Door) putConfigLocked(by alerts.Subject, clientID string, set *alerts.ConfigSet, parts [][]byte) (madeEvent, error) {
+	if err := d.county.CheckTurn(by, clientID, set); err != nil { // before any part is made
+		return madeEvent{}, err
+	}
 	var slices []alerts.Hash
 	for k, b := range parts {
 		id := fmt.Sprintf("%s/%d", clientID, k)
