@@ -35,6 +35,8 @@ func TestRulesAreChangedAndTriedByName(t *testing.T) {
 		{"rules set " + shipped, true, []string{"已有人保存了更新的版本"}},
 		{"rules hear 火情 乌有村", true, []string{"没有叫“乌有村”的"}},
 		{"rules change 突发紧急 --add 溺水 发生了什么=有人落水", false, []string{"新增类别：溺水", "已生效"}},
+		{"rules change 溺水 新增问题=几个人落水 删除问题=现在是什么情况 办结结果1=已救上岸", false, []string{"新增问题“几个人落水”", "改写为“已救上岸”", "已生效"}},
+		{"rules change 溺水", false, []string{"问题2：“几个人落水”"}},
 		{"rules hear 溺水 联合派出所", false, []string{"志愿者：登记 1 人"}},
 		{"rules change 供电所 --remove", true, []string{"角色“供电所”被删除", "石永电"}},
 		{"rules change 供电所 --remove --yes", false, []string{"已生效"}},

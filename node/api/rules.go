@@ -39,6 +39,17 @@ type CategoryView struct {
 	Card     CardText              `json:"card" doc:"clue card, unless a dispatcher changes it"`
 	CardEn   CardText              `json:"card_en" doc:"the same in English"`
 	Test     bool                  `json:"test,omitempty" doc:"a communication test: always a drill, raised by dispatchers, closed automatically"`
+
+	Former []FormerWording `json:"former,omitempty" doc:"oldest first; what an incident stored at some time is named by the first that lasted beyond that time and has it, or else by the rows in force"`
+}
+
+// FormerWording is the questions, steps and outcomes of a category that a version of the rules reworded or removed, as they
+// were before.
+type FormerWording struct {
+	Until alerts.Stamp      `json:"until"`
+	Asks  []alerts.Question `json:"asks,omitempty"`
+	Steps []alerts.StepRow  `json:"steps,omitempty"`
+	Codes []alerts.Outcome  `json:"codes,omitempty"`
 }
 
 // CardText is the text of a clue card.

@@ -7,7 +7,7 @@ type RuleEdit struct {
 	Do      string `json:"do" enum:"set,add,remove"`
 	Section string `json:"section" enum:"categories,clocks,rounds,roles,retention,controller"`
 	Row     string `json:"row" maxLength:"96" doc:"id of the row; add: the new one's, in small letters, digits and _"`
-	Field   string `json:"field,omitempty" maxLength:"40" doc:"set: id or Chinese label of the field"`
+	Field   string `json:"field,omitempty" maxLength:"300" doc:"set: id or Chinese label of the field; for a list its id with .add, .remove or .up, and an item as the value"`
 	Value   string `json:"value,omitempty" maxLength:"8000" doc:"set: as RuleField.value, or as people write it: 1.5公里, 15秒, 网格员; add: the name"`
 	From    string `json:"from,omitempty" maxLength:"96" doc:"add: the category that is copied"`
 }
@@ -40,11 +40,11 @@ type RuleRow struct {
 
 // RuleField is one value of a row.
 type RuleField struct {
-	ID       string      `json:"id"`
-	Kind     string      `json:"kind" enum:"text,number,duration,time,rings,one,several"`
-	Group    string      `json:"group,omitempty" enum:"alarm,card,clocks,english,when,who"`
+	ID       string      `json:"id" doc:"an item's fields begin with the ids of its list and itself: asks.where.name.zh"`
+	Kind     string      `json:"kind" enum:"text,number,duration,time,rings,one,several,flag,list"`
+	Group    string      `json:"group,omitempty" enum:"alarm,card,asks,steps,codes,clocks,english,when,who"`
 	Label    alerts.Text `json:"label"`
-	Value    string      `json:"value" doc:"durations as 15s, 10m, 2h, 3d; rings as 800m,3km,county; lists with commas; empty: not given"`
+	Value    string      `json:"value" doc:"durations as 15s, 10m, 2h, 3d; rings as 800m,3km,county; lists with commas; a flag as true; empty: not given"`
 	Shown    alerts.Text `json:"shown" doc:"the value in words"`
 	Choices  string      `json:"choices,omitempty"`
 	Excludes string      `json:"excludes,omitempty" doc:"the field that is emptied when this one is given"`

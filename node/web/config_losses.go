@@ -16,6 +16,8 @@ type ConfigChanges interface {
 	ConfigLosses(by alerts.Subject, which alerts.Kind, text []byte) (api.ConfigLosses, error)
 	// FormerNames are the categories (KindRulesSet) or areas (KindTerritorySet) that only earlier versions had.
 	FormerNames(which alerts.Kind) []alerts.Coded
+	// FormerWordings are the questions, steps and outcomes that were reworded or removed, by category and oldest first.
+	FormerWordings() map[string][]api.FormerWording
 }
 
 // noConfigChanges stands in for a Station that is no ConfigChanges: nothing is ever taken away.
@@ -26,6 +28,8 @@ func (noConfigChanges) ConfigLosses(alerts.Subject, alerts.Kind, []byte) (api.Co
 }
 
 func (noConfigChanges) FormerNames(alerts.Kind) []alerts.Coded { return nil }
+
+func (noConfigChanges) FormerWordings() map[string][]api.FormerWording { return nil }
 
 // namedInDetail is how many people and incidents of one loss the detail of a problem names.
 const namedInDetail = 30

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/sheet"
 )
 
@@ -19,12 +20,13 @@ type Names struct {
 	Rules    *alerts.Rules
 	Stations map[alerts.StationID]string
 
-	former []alerts.Coded // categories that Rules no longer has
+	former   []alerts.Coded // categories that Rules no longer has
+	wordings map[string][]api.FormerWording
 }
 
 // displayNames are the names in force, and those that earlier rules had.
 func displayNames(members Members, county County, changes ConfigChanges) Names {
-	n := Names{Rules: county.Rules(), Stations: map[alerts.StationID]string{}, former: changes.FormerNames(alerts.KindRulesSet)}
+	n := Names{Rules: county.Rules(), Stations: map[alerts.StationID]string{}, former: changes.FormerNames(alerts.KindRulesSet), wordings: changes.FormerWordings()}
 	for _, i := range members.Stations() {
 		n.Stations[i.ID] = i.Name
 	}
@@ -72,9 +74,17 @@ func (n Names) name(by alerts.Dimension, key string) string {
 	return "未定位"
 }
 
-// codeName is the name of a resolution code; the code itself if the category has it no longer.
-func (n Names) codeName(category, code string) string {
-	for _, row := range n.Rules.Categories[category].Codes {
+// codeName is the name that a resolution code had at some time; the code itself if the category never had it.
+func (n Names) codeName(category, code string, at time.Time) string {
+	var then, before []alerts.Outcome
+	for _, w := range n.wordings[category] {
+		if time.Time(w.Until).After(at) {
+			then = append(then, w.Codes...)
+		} else {
+			before = slices.Concat(w.Codes, before) // it was chosen just as the rules changed
+		}
+	}
+	for _, row := range slices.Concat(then, n.Rules.Categories[category].Codes, before) {
 		if row.ID == code {
 			return row.Name.Zh
 		}
@@ -202,5 +212,5 @@ func historyRow(f *alerts.FoundIncident, n Names) []any {
 		}
 		row = append(row, at.In(alerts.ChinaTime))
 	}
-	return append(row, f.Satisfied, f.Partly, f.Unsatisfied, f.NoOpinion, string(f.ID), n.codeName(f.Category, f.Code))
+	return append(row, f.Satisfied, f.Partly, f.Unsatisfied, f.NoOpinion, string(f.ID), n.codeName(f.Category, f.Code, f.Resolved))
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/sheet"
 )
 
@@ -42,6 +43,19 @@ func TestReportsAreTablesForPeople(t *testing.T) {
 	m.Raised = time.Date(2026, 3, 1, 16, 0, 0, 0, time.UTC) // midnight in China
 	csvIs(t, IncidentTable([]alerts.IncidentSummary{m}, names), strings.Join(historyHeads, ","),
 		"6297 8037,yongqing,7,矛盾纠纷,Ⅳ 一般,村,处置中,韩村镇派出所,韩村镇,辛屯村,xinzhuang,'=村西头,,演练,0,2026-03-02 00:00:00,,,,,,,,,,0,0,0,0,6f0ac9f5-4a5e-5f3a-9e0f-6d1f3f7f2a11,调解成功")
+}
+
+func TestAnOutcomeIsNamedAsItWasWhenItWasChosen(t *testing.T) {
+	day := func(n int) time.Time { return time.Date(2026, 3, n, 0, 0, 0, 0, time.UTC) }
+	until := func(n int, name string) api.FormerWording {
+		return api.FormerWording{Until: alerts.Stamp(day(n)), Codes: []alerts.Outcome{{Coded: alerts.Coded{ID: "out", Name: alerts.Text{Zh: name}}}}}
+	}
+	names := Names{Rules: &alerts.Rules{}, wordings: map[string][]api.FormerWording{"fire": {until(10, "处置完毕"), until(20, "火已扑灭")}}}
+	for n, want := range map[int]string{5: "处置完毕", 15: "火已扑灭", 25: "火已扑灭"} {
+		if got := names.codeName("fire", "out", day(n)); got != want {
+			t.Errorf("resolved on day %d: %s, want %s", n, got, want)
+		}
+	}
 }
 
 func csvIs(t *testing.T, table sheet.Table, lines ...string) {

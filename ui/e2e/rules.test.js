@@ -186,6 +186,47 @@ test('a new department, a category that wakes it, a clock and the retention are 
   assert.deepEqual([shown('二级 重大', '到场时限'), shown('保存期限', '文字和照片保存年限（年）')], ['13 分钟', '19']);
 });
 
+test('a copy gets questions, steps and outcomes of its own', long, async () => {
+  const box = (name) => page.getByRole('textbox', { name, exact: true });
+  async function add(list, name) {
+    await box(`新增${list}`).fill(name);
+    await box(`新增${list}`).press('Enter');
+    await until(async () => (await box(`新增${list}`).inputValue()) === '');
+  }
+  await button('类别').click();
+  await button('溺水').click();
+  await add('问题', '人还在水里吗');
+  await page.getByText('问题3的设置').click();
+  await page.getByLabel('问题3的回答给赶来的人看').check();
+  for (const choice of ['还在水里', '已经上岸']) await add('问题3的选项', choice);
+  await button('上移问题3').click();
+  await box('问题2的选项2').waitFor();
+  await shot(page, 'rules-questions');
+  for (const step of ['救人上岸', '通知家属']) await add('步骤', step);
+  await page.getByText('步骤2的设置').click();
+  await page.getByLabel('步骤2的前一步').selectOption({ label: '救人上岸' });
+  await button('上移步骤2').click();
+  await page.getByRole('alert').filter({ hasText: '不能排在它前面' }).waitFor();
+  await shot(page, 'rules-steps');
+  await box('办结结果1').fill('已救上岸');
+  await button('删除办结结果2').click();
+  await box('办结结果4').waitFor({ state: 'detached' });
+  assert.deepEqual(await violations(page), []);
+  await page.setViewportSize(phone);
+  await box('问题2的选项1').scrollIntoViewIfNeeded();
+  await shot(page, 'rules-questions');
+  await page.setViewportSize(desk);
+
+  await meanwhile({ do: 'set', section: 'categories', row: (await office.get('/v1/rules')).categories.find((c) => c.name.zh === '溺水').id, field: '新增问题', value: '几个人' });
+  await button('核对并保存').click();
+  await button('在新版上重做我的修改').click();
+  await box('问题4').waitFor();
+  await save('溺水：删除办结结果“移交公安办理”');
+  const { asks, steps, codes } = (await office.get('/v1/rules')).categories.find((c) => c.name.zh === '溺水');
+  const names = (list) => list.map((item) => item.name.zh).join(' ');
+  assert.deepEqual([asks, asks[2].choices, steps, codes].map(names), ['具体在哪里 现在是什么情况 人还在水里吗 几个人', '还在水里 已经上岸', '救人上岸 通知家属', '已救上岸 移交消防、急救 核查属误报']);
+});
+
 test('a fire that would wake only desks and kiosks has to be accepted', long, async () => {
   await button('类别').click();
   await button('火情').click();

@@ -60,6 +60,7 @@ type County struct {
 	ownTerritory *territoryVersion
 	ownList      *listVersion
 	former       formerNames
+	wordings     formerWordings
 	desks        desks
 
 	loading     sync.Mutex

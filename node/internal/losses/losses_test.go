@@ -32,6 +32,7 @@ func testRules() *alerts.Rules {
 					{ID: "blows", Choices: []alerts.Coded{{ID: "yes"}, {ID: "no"}}, Post: []string{"yes"}},
 				},
 				Steps: []alerts.StepRow{{ID: "hear", Needed: true}},
+				Codes: []alerts.Outcome{{Coded: alerts.Coded{ID: "agreed"}}, {Coded: alerts.Coded{ID: "court"}}},
 			}},
 		},
 		Moves: map[alerts.Kind]alerts.Move{
@@ -77,7 +78,7 @@ func incident(n int, category, grid string) *alerts.Incident {
 func testCounty() County {
 	lamp, dispute := incident(1, "lamp", "a"), incident(2, "dispute", "b")
 	lamp.Referrals = []alerts.Referral{{Referred: alerts.Referred{Department: "power"}}}
-	dispute.GuidedAnswers = map[string]string{"about": "land"}
+	dispute.GuidedAnswers, dispute.Claimed = map[string]string{"about": "land"}, "agreed"
 	return County{
 		Rules: testRules(), Territory: territoryOf(testAreas()), Now: today,
 		Admin: alerts.Subject{Person: "admin", Roles: []alerts.Role{alerts.Admin}},
@@ -147,6 +148,7 @@ func TestRulesSayWhatTheyTakeAway(t *testing.T) {
 		{"a category", func(r *alerts.Rules) { delete(r.Categories, "lamp") }, []string{"category lamp #1"}},
 		{"a choice", func(r *alerts.Rules) { r.Categories["dispute"].Asks[0].Choices[0].ID = "field" }, []string{"question dispute.about #2"}},
 		{"a question", func(r *alerts.Rules) { r.Categories["dispute"].Asks[0].ID = "why" }, []string{"question dispute.about #2"}},
+		{"an outcome that a mediator has reported", func(r *alerts.Rules) { r.Categories["dispute"].Codes[0].ID = "settled" }, []string{"category dispute.codes.agreed #2"}},
 		{"an answer that named the post", func(r *alerts.Rules) { r.Categories["dispute"].Asks[1].Post = nil }, []string{"seal dispute.blows"}},
 		{"a seal", func(r *alerts.Rules) { editCategory(r, "home", func(c *alerts.Category) { c.Sealed = false }) }, []string{"seal home"}},
 		{"a sealed category", func(r *alerts.Rules) { delete(r.Categories, "home") }, []string{"seal home"}},

@@ -111,6 +111,9 @@ func (x *comparison) category(id string) {
 		for _, q := range old.Asks {
 			x.question(id, q, now.Asks)
 		}
+		for _, o := range old.Codes {
+			x.outcome(id, o, now.Codes)
+		}
 		return
 	}
 	x.removals = true
@@ -169,7 +172,24 @@ func (x *comparison) seal(id string, stays bool, do alerts.Text) {
 	x.add(Loss{Kind: "seal", ID: id, What: what, Do: do})
 }
 
-// question adds answers that can no longer be read, and those that no longer keep an incident from its village.
+// outcome adds the incidents that were reported as done with an outcome with which they can no longer be resolved.
+func (x *comparison) outcome(category string, old alerts.Outcome, codes []alerts.Outcome) {
+	if len(codes) == 0 || slices.ContainsFunc(codes, func(o alerts.Outcome) bool { return o.ID == old.ID }) {
+		return
+	}
+	x.removals = true
+	x.addIfFelt(Loss{
+		Kind: "category", ID: category + ".codes." + old.ID,
+		What: alerts.Textf("类别“%s”的办结结果“%s”被删除；已按它报告办完的事件，要由调度台另选结果办结",
+			"%s: the outcome “%s” disappears; a desk has to resolve with another what was reported as done with it", x.Rules.Categories[category].Name, old.Name),
+		Do: alerts.Textf("等这些事件办结再删除", "keep it until these incidents are resolved"),
+		Incidents: x.incidents(func(i *alerts.Incident) bool {
+			return i.Raised.Category == category && i.Claimed == old.ID && !i.Status.Closed()
+		}),
+	})
+}
+
+// question adds answers that can no longer be given, and those that no longer keep an incident from its village.
 func (x *comparison) question(category string, old alerts.Question, asks []alerts.Question) {
 	var now alerts.Question
 	if k := slices.IndexFunc(asks, func(q alerts.Question) bool { return q.ID == old.ID }); k >= 0 {
@@ -181,7 +201,7 @@ func (x *comparison) question(category string, old alerts.Question, asks []alert
 		x.removals = true
 		x.addIfFelt(Loss{
 			Kind: "question", ID: id,
-			What: alerts.Textf("类别“%[1]s”的问题“%[2]s”或它的选项被删除；已有的回答不再有名称", "%s: the question “%s” (%s) or a choice of it disappears; answers already given lose their name", name, old.Name, id),
+			What: alerts.Textf("类别“%[1]s”的问题“%[2]s”或它的选项被删除；已有的回答仍会显示，但不能再这样回答", "%s: the question “%s” (%s) or a choice of it disappears; answers already given are still shown, but cannot be given again", name, old.Name, id),
 			Do:   alerts.Textf("等这些事件办完再删除；只改措辞时，规则文件中的编号不要改", "keep it until these incidents are finished; to reword it, keep its id"),
 			Incidents: x.incidents(func(i *alerts.Incident) bool {
 				answer := i.GuidedAnswers[old.ID]

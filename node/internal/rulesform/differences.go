@@ -1,8 +1,10 @@
 package rulesform
 
 import (
+	"cmp"
 	"reflect"
 	"slices"
+	"strings"
 
 	"hivemesh/alerts"
 )
@@ -42,9 +44,9 @@ var rowKinds = map[string]alerts.Text{categories: say("类别", "category"), rou
 
 func added(r row, names map[string][]alerts.Coded) alerts.Text {
 	line := alerts.Textf("新增%s：%s", "added the %s %s", rowKinds[r.section], r.title)
-	for _, f := range fieldsOf[r.section] {
-		value := f.shown(r, names)
-		if f.of(r) != "" && value != unnamed && f.group != "english" && !slices.Contains([]string{nameField.id, "category", "grid"}, f.id) {
+	for _, f := range r.fields() {
+		value, ofItem := f.shown(r, names), strings.HasPrefix(f.id, f.group+".") && f.value.IsValid()
+		if f.of(r) != "" && !ofItem && value != unnamed && f.group != "english" && !slices.Contains([]string{nameField.id, "category", "grid"}, f.id) {
 			line = alerts.Textf("%s；%s %s", "%s; %s: %s", line, f.label, value)
 		}
 	}
@@ -52,41 +54,102 @@ func added(r row, names map[string][]alerts.Coded) alerts.Text {
 }
 
 func rowDifferences(before, after row, had, has map[string][]alerts.Coded) (out []alerts.Text) {
-	add := func(zh, en string, args ...any) {
-		out = append(out, alerts.Textf("%s：%s", "%s: %s", before.title, alerts.Textf(zh, en, args...)))
+	if reflect.DeepEqual(before.value, after.value) {
+		return nil
 	}
-	for _, f := range fieldsOf[after.section] {
-		from, to := f.shown(before, had), f.shown(after, has)
-		switch a, b := f.of(before), f.of(after); {
-		case a == b:
-		case f.kind == rings && len(split(a)) == len(split(b)):
-			for k, metres := range after.value.(alerts.Category).Rings {
-				_, from = ringIn(before.value.(alerts.Category).Rings[k])
-				if _, to = ringIn(metres); from != to {
-					add("%s %s → %s", "%s %s → %s", ringName(k), from, to)
-				}
-			}
-		case f.id == "wakes":
-			if more := without(split(b), split(a)); len(more) > 0 {
-				add("增加叫醒 %s", "also wakes %s", joined(named(more, has[f.choices])))
-			}
-			if fewer := without(split(a), split(b)); len(fewer) > 0 {
-				add("不再叫醒 %s", "no longer wakes %s", joined(named(fewer, had[f.choices])))
-			}
-		case from == to || from == unnamed || to == unnamed:
-			add("%s有改动", "%s changed", f.label)
-		default:
-			add("%s %s → %s", "%s %s → %s", f.label, from, to)
+	old, now := before.fields(), after.fields()
+	for _, f := range now {
+		was, there := fieldIn(old, f.id)
+		if !there && f.kind == text { // the name of a new item: its list says it
+			continue
+		} else if !there {
+			was = f
+			was.value, was.own = reflect.Zero(f.value.Type()), nil
+		}
+		a, b := was.sideOf(before, had), f.sideOf(after, has)
+		if a.value == b.value {
+			continue
+		}
+		if k := slices.IndexFunc(now, func(zh field) bool { return englishOf(zh.id) == f.id }); k < 0 || now[k].of(after) != b.value {
+			out = append(out, fieldDifferences(a, b)...)
+		} else if zh, _ := fieldIn(old, now[k].id); zh.of(before) != a.value && a.value != "" {
+			out = append(out, alerts.Textf("%s不再保留，英文屏幕改为显示中文", "%s is dropped: English screens show the Chinese", cmp.Or(f.said, f.label)))
 		}
 	}
-	if a, ok := uncovered(before).(alerts.Category); ok {
-		b := uncovered(after).(alerts.Category)
-		if a.Sealed != b.Sealed {
-			add("%s", "%s", map[bool]alerts.Text{true: say("改为保密", "is sealed now"), false: say("不再保密", "is no longer sealed")}[b.Sealed])
+	if a, ok := before.value.(alerts.Category); ok {
+		out = append(out, uncoveredDifferences(a, after.value.(alerts.Category))...)
+	}
+	for k := range out {
+		out[k] = alerts.Textf("%s：%s", "%s: %s", before.title, out[k])
+	}
+	return out
+}
+
+// side is a field in one version of the rules.
+type side struct {
+	field
+	row   row
+	value string
+	shown alerts.Text
+	names []alerts.Coded
+}
+
+func (f field) sideOf(r row, names map[string][]alerts.Coded) side {
+	return side{f, r, f.of(r), f.shown(r, names), f.among(names)}
+}
+
+func fieldDifferences(a, b side) (out []alerts.Text) {
+	add := func(zh, en string, args ...any) { out = append(out, alerts.Textf(zh, en, args...)) }
+	label, from, to := cmp.Or(b.said, b.label), split(a.value), split(b.value)
+	switch {
+	case b.kind == rings && len(from) == len(to):
+		for k, metres := range b.row.value.(alerts.Category).Rings {
+			_, was := ringIn(a.row.value.(alerts.Category).Rings[k])
+			if _, now := ringIn(metres); was != now {
+				add("%s %s → %s", "%s %s → %s", ringName(k), was, now)
+			}
 		}
-		if a.Sealed = b.Sealed; !same(a, b) {
-			add("表单之外的设置有改动（问题、办理步骤、办结结果等）", "settings outside the form changed (questions, steps, outcomes or others)")
+	case b.id == "wakes":
+		if more := without(to, from); len(more) > 0 {
+			add("增加叫醒 %s", "also wakes %s", joined(named(more, b.names)))
 		}
+		if fewer := without(from, to); len(fewer) > 0 {
+			add("不再叫醒 %s", "no longer wakes %s", joined(named(fewer, a.names)))
+		}
+	case b.kind == list:
+		for _, name := range named(without(from, to), a.names) {
+			add("删除%s“%s”", "removed the %s: “%s”", label, name)
+		}
+		for _, name := range named(without(to, from), b.names) {
+			add("新增%s“%s”", "added the %s: “%s”", label, name)
+		}
+		if appended := append(without(from, without(from, to)), without(to, from)...); !slices.Equal(appended, to) {
+			add("%s的顺序改为 %s", "%s: the order is now %s", label, b.shown)
+		}
+	case b.said.Zh != "" && strings.HasSuffix(b.id, nameField.id):
+		add("%s改写为%s", "%s is reworded as %s", a.said, b.shown)
+	case a.shown == b.shown || a.shown == unnamed || b.shown == unnamed:
+		add("%s有改动", "%s changed", label)
+	default:
+		add("%s %s → %s", "%s %s → %s", label, a.shown, b.shown)
+	}
+	return out
+}
+
+// uncoveredDifferences names what has changed of a category outside the form.
+func uncoveredDifferences(a, b alerts.Category) (out []alerts.Text) {
+	if a.Sealed != b.Sealed {
+		out = append(out, map[bool]alerts.Text{true: say("改为保密", "is sealed now"), false: say("不再保密", "is no longer sealed")}[b.Sealed])
+	}
+	changed := !same(uncovered(a), uncovered(b))
+	for _, q := range b.Asks {
+		changed = changed || slices.ContainsFunc(a.Asks, func(was alerts.Question) bool { return was.ID == q.ID && was.Chooses != q.Chooses })
+	}
+	for _, s := range b.Steps {
+		changed = changed || slices.ContainsFunc(a.Steps, func(was alerts.StepRow) bool { return was.ID == s.ID && (!same(was.By, s.By) || was.Dated != s.Dated) })
+	}
+	if changed {
+		out = append(out, say("表单之外的设置有改动（由谁办理、村里先办等）", "settings outside the form changed (who handles it, the village's turn or others)"))
 	}
 	return out
 }
@@ -95,14 +158,13 @@ func without(list, others []string) []string {
 	return slices.DeleteFunc(slices.Clone(list), func(id string) bool { return slices.Contains(others, id) })
 }
 
-// uncovered returns a row's value without the fields of the form.
-func uncovered(r row) any {
-	v := reflect.New(reflect.TypeOf(r.value)).Elem()
-	v.Set(reflect.ValueOf(r.value))
-	for _, f := range fieldsOf[r.section] {
-		f.in(v).SetZero()
+// uncovered returns a category without its seal, its lists and the fields of the form.
+func uncovered(c alerts.Category) alerts.Category {
+	c.Sealed, c.Asks, c.Steps, c.Codes = false, nil, nil, nil
+	for _, f := range fieldsOf[categories] {
+		f.in(reflect.ValueOf(&c).Elem()).SetZero()
 	}
-	return v.Interface()
+	return c
 }
 
 // same takes an empty table for a missing one.

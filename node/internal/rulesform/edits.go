@@ -15,29 +15,58 @@ type editor struct {
 	doc   *yamledit.Doc
 	base  *alerts.Rules // before the edits
 	names map[string][]alerts.Coded
+	edits []api.RuleEdit // all of them, with their fields by id
+}
+
+// change is a value that somebody gives a field.
+type change struct {
+	typed      string
+	translated bool // another edit gives the English for it
 }
 
 var errGone = alerts.Mistakef("要修改的这一项已不存在，可能已被别人删除", "what was to be changed is not there; somebody may have removed it")
 
-// fieldID returns the id of the field that somebody names by its label.
-func fieldID(section, typed string) string {
-	for _, f := range fieldsOf[section] {
-		if short, _, _ := strings.Cut(f.label.Zh, "（年"); f.label.Zh == typed || short == typed {
-			return f.id
+func errNoField(id string) error {
+	return alerts.Mistakef("表单里没有“%s”这一项", "the form has no field %q", id)
+}
+
+func errTaken(name string) error {
+	return alerts.Mistakef("已经有“%s”了，请换一个名称", "the name %q is taken: choose another", name)
+}
+
+// byID returns the edits with ids in the place of labels. A label such as 问题2 means the item that had this position before
+// all of them; in a copy, it means nothing until that is saved.
+func byID(edits []api.RuleEdit, rows []row) []api.RuleEdit {
+	edits = slices.Clone(edits)
+	for k, edit := range edits {
+		fields := fieldsFor(edit.Section, edit.Row, rows)
+		for _, f := range fields {
+			if short, _, _ := strings.Cut(f.label.Zh, "（年"); f.label.Zh == edit.Field || short == edit.Field {
+				edits[k].Field = f.id
+			} else if verb := listVerbs[strings.TrimSuffix(edit.Field, f.label.Zh)]; f.kind == list && verb != "" && strings.HasSuffix(edit.Field, f.label.Zh) {
+				edits[k].Field = f.id + "." + verb
+			}
 		}
 	}
-	return typed
+	return edits
+}
+
+// fieldsFor returns the fields of a row, or those of an empty one if it is not there.
+func fieldsFor(section, id string, rows []row) []field {
+	if k := slices.IndexFunc(rows, func(r row) bool { return r.section == section && r.id == id }); k >= 0 {
+		return rows[k].fields()
+	} else if section == categories {
+		return row{section: section, value: alerts.Category{}}.fields()
+	}
+	return fieldsOf[section]
 }
 
 func (e *editor) apply(edit api.RuleEdit) error {
 	_, growing := rowKinds[edit.Section]
 	path, there := e.path(edit.Section, edit.Row)
-	k := slices.IndexFunc(fieldsOf[edit.Section], func(f field) bool { return f.id == edit.Field })
 	switch {
-	case edit.Do == "set" && there && k >= 0:
-		return e.set(path, fieldsOf[edit.Section][k], edit.Value)
 	case edit.Do == "set" && there:
-		return alerts.Mistakef("表单里没有“%s”这一项", "the form has no field %q", edit.Field)
+		return e.setInRow(path, edit)
 	case edit.Do == "set":
 		return errGone
 	case !growing:
@@ -88,19 +117,34 @@ func within(row []any, id string) []any {
 	return path
 }
 
-func (e *editor) set(row []any, f field, typed string) error {
-	value, err := f.parse(typed, e.names[f.choices])
+func (e *editor) setInRow(row []any, edit api.RuleEdit) error {
+	c := change{edit.Value, slices.ContainsFunc(e.edits, func(other api.RuleEdit) bool {
+		return other.Section == edit.Section && other.Row == edit.Row && other.Field == englishOf(edit.Field) && other.Do == "set"
+	})}
+	if f, known := fieldIn(fieldsOf[edit.Section], edit.Field); known {
+		return e.set(row, f, c)
+	}
+	key, rest, _ := strings.Cut(edit.Field, ".")
+	for _, l := range categoryLists {
+		if l.key == key && edit.Section == categories {
+			return e.setInList(listAt{l, row, within(row, key)}, rest, c)
+		}
+	}
+	return errNoField(edit.Field)
+}
+
+func (e *editor) set(row []any, f field, c change) error {
+	value, err := f.parse(c.typed, f.among(e.names))
 	if err != nil {
 		return err
 	}
 	path := within(row, f.id)
+	if english := englishOf(f.id); english != "" && !c.translated && e.doc.Value(path...) != value {
+		e.untranslate(within(row, english), value, f.id == nameField.id)
+	}
 	if value == nil {
 		e.doc.Remove(path...)
 		return nil
-	}
-	// The form asks for English nowhere: a name that was not translated follows the Chinese one.
-	if english := within(row, englishField.id); f.id == nameField.id && e.doc.Value(english...) == e.doc.Value(path...) {
-		defer e.doc.Set(value, english...)
 	}
 	if f.excludes != "" {
 		e.doc.Remove(within(row, f.excludes)...)
@@ -110,6 +154,20 @@ func (e *editor) set(row []any, f field, typed string) error {
 	}
 	e.doc.Set(value, path...)
 	return nil
+}
+
+// untranslate puts new Chinese words in the place of the English for the old ones. The clerk cannot translate, and an English
+// screen must not go on saying what the county has withdrawn.
+func (e *editor) untranslate(english []any, chinese any, required bool) {
+	if chinese == nil {
+		e.doc.Remove(english...)
+	} else if required || e.doc.Value(english[:len(english)-1]...) != nil {
+		e.doc.Set(chinese, english...)
+	}
+}
+
+func untranslated(name any) yamledit.Pairs {
+	return yamledit.Pairs{{Key: "zh", Value: name}, {Key: "en", Value: name}}
 }
 
 // inOrderOf returns the chosen items, those that were there before first and in their old order.
@@ -127,7 +185,7 @@ func (e *editor) add(path []any, edit api.RuleEdit) error {
 	if err != nil {
 		return err
 	}
-	name := yamledit.Pairs{{Key: "zh", Value: typed}, {Key: "en", Value: typed}}
+	name := untranslated(typed)
 	if edit.Section == roles {
 		e.doc.Set(yamledit.Pairs{{Key: "name", Value: name}, {Key: "as", Value: string(alerts.DepartmentDesk)}}, path...)
 		return nil

@@ -37,6 +37,12 @@ type field struct {
 	none     alerts.Text // what it means if it is left empty
 	choices  string
 	excludes string
+
+	// Of a list and its items.
+	said   alerts.Text    // the label with names in the place of positions
+	value  reflect.Value  // in the rules that the field was made from
+	own    []alerts.Coded // its choices, or the items of a list
+	hidden bool           // it is empty, and could not be given a value
 }
 
 // Lengths that package alerts takes, in characters.
@@ -53,7 +59,7 @@ var (
 	englishField = field{id: "name.en", kind: text, group: "english", label: say("英文名称", "English name"), most: maxLine / 2, required: true}
 )
 
-// fieldsOf has the fields of each section's rows, in the order of the form.
+// fieldsOf has the fields that all rows of a section have, in the order of the form.
 var fieldsOf = map[string][]field{
 	categories: slices.Concat([]field{
 		nameField,
@@ -63,6 +69,7 @@ var fieldsOf = map[string][]field{
 		{id: "keep", kind: number, label: say("保存年限（年）", "Years kept"), most: 100, none: say("同全县", "as for all")},
 		{id: "rings", kind: rings, group: "alarm", label: say("告警范围", "Rings"), none: say("不告警", "no alarm")},
 		{id: "wakes", kind: several, group: "alarm", label: say("叫醒谁", "Who is woken"), choices: "woken"},
+		{id: "chase", kind: one, group: "alarm", label: say("是否寻人", "Search for a person"), choices: "travel", none: travel[0].Name},
 		{id: "card.what", kind: text, group: "card", label: say("发生了什么", "What happened"), most: maxLine},
 		{id: "card.do", kind: text, group: "card", label: say("要做什么", "What to do"), most: maxLine},
 		{id: "card.dont", kind: text, group: "card", label: say("不要做什么", "What not to do"), most: maxLine},
@@ -114,6 +121,33 @@ type row struct {
 	value       any // a struct of package alerts, in which the fields are found by their keys
 }
 
+// fields returns the fields of the row. A category's lists follow its card.
+func (r row) fields() []field {
+	all := fieldsOf[r.section]
+	if c, is := r.value.(alerts.Category); is {
+		k := slices.IndexFunc(all, func(f field) bool { return f.group == "clocks" })
+		return slices.Concat(all[:k], listFields(c), all[k:])
+	}
+	return all
+}
+
+func fieldIn(all []field, id string) (field, bool) {
+	if k := slices.IndexFunc(all, func(f field) bool { return f.id == id }); k >= 0 {
+		return all[k], true
+	}
+	return field{}, false
+}
+
+// englishOf returns the id of the field that translates another; empty: there is none.
+func englishOf(id string) string {
+	if line, is := strings.CutPrefix(id, "card."); is {
+		return "card_en." + line
+	} else if item, is := strings.CutSuffix(id, nameField.id); is {
+		return item + englishField.id
+	}
+	return ""
+}
+
 // rowsOf returns the pages of the form, in order.
 func (p Places) rowsOf(r *alerts.Rules) (out []row) {
 	for _, id := range categoryIDs(r) {
@@ -145,10 +179,27 @@ func categoryIDs(r *alerts.Rules) []string {
 
 // in returns the field within a row's struct.
 func (f field) in(v reflect.Value) reflect.Value {
+	if f.value.IsValid() {
+		return f.value
+	}
 	for key := range strings.SplitSeq(f.id, ".") {
-		v = v.FieldByNameFunc(func(name string) bool { return strings.EqualFold(name, strings.ReplaceAll(key, "_", "")) })
+		v = member(v, key)
 	}
 	return v
+}
+
+// member returns the field of a struct that has this key in the YAML.
+func member(v reflect.Value, key string) reflect.Value {
+	key = strings.ReplaceAll(key, "_", "")
+	return v.FieldByNameFunc(func(name string) bool { return strings.EqualFold(name, key) })
+}
+
+// among returns what the field's value can name.
+func (f field) among(names map[string][]alerts.Coded) []alerts.Coded {
+	if f.own != nil {
+		return f.own
+	}
+	return names[f.choices]
 }
 
 // of returns the field's value in a row, as api.RuleField.Value has it.
@@ -169,6 +220,13 @@ func nameIn(list []alerts.Coded, id string) (alerts.Text, bool) {
 	return alerts.Text{}, false
 }
 
+func idsOf(list []alerts.Coded) (out []string) {
+	for _, c := range list {
+		out = append(out, c.ID)
+	}
+	return out
+}
+
 var (
 	grades = []alerts.Coded{
 		coded("1", "一级 特别重大", "Grade 1, critical"), coded("2", "二级 重大", "Grade 2, major"),
@@ -177,6 +235,14 @@ var (
 	days = []alerts.Coded{
 		coded("mon", "周一", "Monday"), coded("tue", "周二", "Tuesday"), coded("wed", "周三", "Wednesday"), coded("thu", "周四", "Thursday"),
 		coded("fri", "周五", "Friday"), coded("sat", "周六", "Saturday"), coded("sun", "周日", "Sunday"),
+	}
+	travel = []alerts.Coded{
+		coded("", "不是寻人", "No"), coded("slow_foot", "寻人：慢走（老人、孩子）", "Somebody who walks slowly"), coded("foot", "寻人：步行", "Somebody on foot"),
+		coded("bicycle", "寻人：自行车", "Somebody on a bicycle"), coded("e_trike", "寻人：电动三轮", "Somebody on an e-trike"), coded("car", "寻人：汽车", "Somebody in a car"),
+	}
+	evidence = []alerts.Coded{
+		coded("words", "文字说明", "Words"), coded("photo", "照片", "Photo"), coded("document", "文书", "Document"),
+		coded("agreement", "协议", "Agreement"), coded("receipt", "回执", "Receipt"),
 	}
 	shippedRoles = allRoles(&alerts.Rules{})
 )
@@ -198,6 +264,7 @@ func (p Places) names(r *alerts.Rules) map[string][]alerts.Coded {
 	all := allRoles(r)
 	return map[string][]alerts.Coded{
 		"grades": grades, "days": days, "grids": p.Grids, "posts": p.Posts, "tasks": tasks, "woken": all, "turns": all, "shipped": shippedRoles,
+		"travel": travel, "evidence": evidence,
 	}
 }
 
@@ -220,6 +287,8 @@ func (f field) offered(r *alerts.Rules, at row) (key string, may func(id string)
 			role, _ := r.ShippedRole(alerts.Role(id))
 			return !r.Categories[category].Test && r.MayBeAssigned(category, []alerts.Role{alerts.Role(id), role})
 		}
+	case innerItems, earlierSteps, allSteps:
+		return at.id + "." + f.id, func(string) bool { return true }
 	case "tasks":
 		return f.choices, func(id string) bool { return len(r.Categories[id].Rings) == 0 || r.Categories[id].Test }
 	case "shipped":

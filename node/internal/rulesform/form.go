@@ -63,9 +63,8 @@ func (p Places) edit(form *api.RulesForm, base *alerts.Rules, edits []api.RuleEd
 	if err != nil {
 		return nil, err
 	}
-	e := editor{doc: yamledit.Open(strings.ReplaceAll(text, "\u00A0", " ")), base: base, names: p.names(base)}
-	for _, edit := range edits {
-		edit.Field = fieldID(edit.Section, edit.Field)
+	e := editor{doc: yamledit.Open(strings.ReplaceAll(text, "\u00A0", " ")), base: base, names: p.names(base), edits: byID(edits, p.rowsOf(base))}
+	for _, edit := range e.edits {
 		if err := e.apply(edit); err != nil {
 			form.Mistakes = append(form.Mistakes, api.RuleMistake{Section: edit.Section, Row: edit.Row, Field: edit.Field, What: alerts.TextOf(err)})
 		}
@@ -87,10 +86,13 @@ func (p Places) show(form *api.RulesForm, r *alerts.Rules, rows []row) {
 	form.Choices = map[string][]alerts.Coded{"grids": append([]alerts.Coded{}, p.Grids...)}
 	for _, at := range rows {
 		shown := api.RuleRow{Section: at.section, ID: at.id, Title: at.title, Notes: notes(at)}
-		for _, f := range fieldsOf[at.section] {
+		for _, f := range at.fields() {
+			if f.hidden {
+				continue
+			}
 			out := api.RuleField{ID: f.id, Kind: string(f.kind), Group: f.group, Label: f.label, Value: f.of(at), Shown: f.shown(at, names), Excludes: f.excludes}
 			if f.choices != "" {
-				out.Choices = f.offer(form.Choices, r, at, names[f.choices])
+				out.Choices = f.offer(form.Choices, r, at, f.among(names))
 			}
 			shown.Fields = append(shown.Fields, out)
 		}
@@ -121,19 +123,6 @@ func notes(r row) (out []alerts.Text) {
 	if c.Sealed {
 		out = append(out, say("保密类别：群众一方不会得知。", "Sealed: the public side learns nothing of it."))
 	}
-	var asks, codes []alerts.Text
-	for _, q := range c.Asks {
-		asks = append(asks, alerts.Textf("“%s”", "“%s”", q.Name))
-	}
-	for _, code := range c.Codes {
-		codes = append(codes, alerts.Textf("“%s”", "“%s”", code.Name))
-	}
-	if len(asks) > 0 {
-		out = append(out, alerts.Textf("上报时会问：%s", "Reporters are asked: %s", joined(asks)))
-	}
-	if len(codes) > 0 {
-		out = append(out, alerts.Textf("办结时可选：%s", "Outcomes: %s", joined(codes)))
-	}
 	return out
 }
 
@@ -152,8 +141,7 @@ func namedTwice(rows, before []row) (out []api.RuleMistake) {
 	}
 	for _, r := range rows {
 		if (r.section == categories || r.section == roles) && taken[key{r.section, r.title.Zh}] > 1 && had[key{r.section, r.id}] != r.title.Zh {
-			out = append(out, api.RuleMistake{Section: r.section, Row: r.id, Field: nameField.id,
-				What: alerts.Textf("已经有“%s”了，请换一个名称", "the name %q is taken: choose another", r.title.Zh)})
+			out = append(out, api.RuleMistake{Section: r.section, Row: r.id, Field: nameField.id, What: alerts.TextOf(errTaken(r.title.Zh))})
 		}
 	}
 	return out
@@ -205,8 +193,9 @@ func fieldAt(path string, rows []row) (m api.RuleMistake) {
 			continue
 		}
 		m.Section, m.Row = r.section, r.id
-		if k := slices.IndexFunc(fieldsOf[r.section], func(f field) bool { return rest != "" && strings.HasPrefix(f.id+".", rest) }); k >= 0 {
-			m.Field = fieldsOf[r.section][k].id
+		fields := r.fields()
+		if k := slices.IndexFunc(fields, func(f field) bool { return rest != "" && strings.HasPrefix(f.id+".", rest) }); k >= 0 {
+			m.Field = fields[k].id
 		}
 	}
 	return m
@@ -222,8 +211,8 @@ func locate(all []api.RuleMistake, rows []row) []api.RuleMistake {
 	for _, m := range all {
 		k := key{m.Section, m.Row, m.Field, ""}
 		m.Where = cmp.Or(titles[key{section: m.Section, row: m.Row}], say("规则", "Rules"))
-		if at := slices.IndexFunc(fieldsOf[m.Section], func(f field) bool { return f.id == m.Field }); at >= 0 {
-			m.Where = alerts.Textf("%s · %s", "%s · %s", m.Where, fieldsOf[m.Section][at].label)
+		if label, known := labelOf(m.Field, fieldsFor(m.Section, m.Row, rows)); known {
+			m.Where = alerts.Textf("%s · %s", "%s · %s", m.Where, label)
 		} else {
 			k.what = m.What.Zh
 		}
@@ -232,4 +221,14 @@ func locate(all []api.RuleMistake, rows []row) []api.RuleMistake {
 		}
 	}
 	return out
+}
+
+// labelOf names a field, or else the innermost list that it is or was a part of.
+func labelOf(id string, fields []field) (label alerts.Text, known bool) {
+	for _, f := range fields {
+		if f.id == id || f.kind == list && strings.HasPrefix(id, f.id+".") {
+			label, known = f.label, true
+		}
+	}
+	return label, known
 }

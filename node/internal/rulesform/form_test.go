@@ -56,18 +56,19 @@ func TestEditsAreSaidInTheClerksWords(t *testing.T) {
 		// Three other categories wake whom this one's anchor names.
 		{[]string{"set categories security wakes 民警,供电所,dispatcher,township_centre,county_centre"}, []string{"治安警情：增加叫醒 供电所", "治安警情：不再叫醒 辅警"}},
 		{[]string{"set categories fire grade 二级", "set categories fire card.do 快跑: #1", "set categories fire clocks.arrive 90秒"},
-			[]string{"火情：级别 一级 特别重大 → 二级 重大", "火情：要做什么 “拨打119，协助疏散，打开消防通道” → “快跑: #1”", "火情：到场时限 按级别 → 90 秒"}},
+			[]string{"火情：级别 一级 特别重大 → 二级 重大", "火情：要做什么 “拨打119，协助疏散，打开消防通道” → “快跑: #1”", "火情：到场时限 按级别 → 90 秒",
+				"火情：要做什么（英文）不再保留，英文屏幕改为显示中文"}},
 		{[]string{"set clocks 4 close 10天", "set clocks 1 arrive"}, []string{"一级 特别重大：到场时限 5 分钟 → 不限", "四级 一般：办结时限 15 天 → 10 天"}},
 		{[]string{"set retention retention 文字和照片保存年限 8"}, []string{"保存期限：文字和照片保存年限（年） 5 → 8"}},
 		{[]string{"remove categories abduction"}, []string{"删除类别：疑似拐骗", "容易混淆的类别：有改动"}},
 		{[]string{"remove categories dispute"}, []string{"删除类别：矛盾纠纷", "容易混淆的类别：有改动", "统计项目：有改动"}},
 		{[]string{"add categories theft 盗窃 security", "set categories theft wakes officer", "set categories theft card.do", "set categories theft card.dont"},
-			[]string{"新增类别：盗窃；级别 二级 重大；需要人数 2；告警范围 8 公里、全县；叫醒谁 民警；发生了什么 “盗窃”"}},
+			[]string{"新增类别：盗窃；级别 二级 重大；需要人数 2；告警范围 8 公里、全县；叫醒谁 民警；发生了什么 “盗窃”；办结结果 “现场处置完毕”、“移交公安办理”、“移交消防、急救”、“核查属误报”"}},
 		{[]string{"add roles gas 燃气公司", "remove roles water"}, []string{"新增部门或角色：燃气公司；权限等同于 归口部门", "删除部门或角色：供水公司"}},
 		{append(aRound, "set rounds r on 周一,周四", "set rounds r at 14:30", "set rounds r roster post", "set rounds r turn 网格员"),
 			[]string{"新增定期任务：巡查任务（辛屯村）；任务内容 “查看路灯”；每周哪几天 周一、周四；几点发出 14:30；由本村哪些人轮流去 网格员"}},
 		{[]string{"set controller controller name.zh 县公安局", "set controller controller contact 0316110"}, []string{
-			"个人信息负责单位：单位名称 （空） → “县公安局”", "个人信息负责单位：联系电话或地址 （空） → “0316110”", "个人信息负责单位：英文名称 （空） → “县公安局”"}},
+			"个人信息负责单位：单位名称 （空） → “县公安局”", "个人信息负责单位：联系电话或地址 （空） → “0316110”"}},
 	} {
 		form := fill(t, c.edits...)
 		if diff := cmp.Diff(c.want, chinese(form.Differences)); diff != "" || len(form.Mistakes) > 0 {
@@ -146,7 +147,7 @@ func TestMistakesStandAtTheirFieldsInChinese(t *testing.T) {
 	}{
 		{[]string{"set categories fire rings 1.5"}, "火情 · 告警范围：第一圈：不到 50 米"},
 		{[]string{"set categories fire rings 3km,800m"}, "火情 · 告警范围：第二圈必须比第一圈大"},
-		{[]string{"set categories fire rings"}, "火情：这个类别上报时的回答"},
+		{in("traffic", "rings=", "问题1的回答给赶来的人看=否"), "交通事故 · 问题2的回答给赶来的人看：这个类别上报时的回答"},
 		{[]string{"set categories fire wakes"}, "火情 · 叫醒谁：有告警范围"},
 		{[]string{"set categories fire card.what"}, "火情 · 发生了什么：会告警的类别"},
 		{[]string{"set categories fire wanted 五"}, "火情 · 需要人数：请填 0 到 1000"},
@@ -176,8 +177,9 @@ func TestMistakesStandAtTheirFieldsInChinese(t *testing.T) {
 
 func TestChangesOutsideTheFormAreNamed(t *testing.T) {
 	before, _ := Read(shipped)
-	after, _ := Read(strings.NewReplacer("version: 2", "version: 3", "calls: 3", "calls: 2", "哪里着火", "何处着火", "sealed: true", "sealed: false").Replace(shipped))
-	want := []string{"火情：表单之外的设置有改动（问题、办理步骤、办结结果等）", "家庭暴力：不再保密", "性侵害：不再保密", "回访次数：有改动"}
+	after, _ := Read(strings.NewReplacer("version: 2", "version: 3", "calls: 3", "calls: 2", "witnessed: true", "witnessed: false", "by: [mediator, village_cadre],", "by: [mediator],", "sealed: true", "sealed: false").Replace(shipped))
+	const outside = "：表单之外的设置有改动（由谁办理、村里先办等）"
+	want := []string{"疑似拐骗" + outside, "家庭暴力：不再保密", "性侵害：不再保密", "矛盾纠纷" + outside, "回访次数：有改动"}
 	if diff := cmp.Diff(want, chinese(Differences(before, after))); diff != "" {
 		t.Error(diff)
 	}

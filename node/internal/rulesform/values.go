@@ -29,6 +29,8 @@ const (
 	rings     kind = "rings"
 	one       kind = "one"
 	several   kind = "several"
+	flag      kind = "flag"
+	list      kind = "list" // of items that have fields of their own
 )
 
 const (
@@ -85,6 +87,8 @@ func (k kind) format(v reflect.Value) string {
 			ring, _ := ringIn(metres)
 			items = append(items, ring)
 		}
+	case k == list:
+		items = idsOf(namesOf(v))
 	case k == several:
 		for n := range v.Len() {
 			items = append(items, v.Index(n).String())
@@ -129,8 +133,14 @@ func (f field) shown(r row, names map[string][]alerts.Coded) alerts.Text {
 			_, name := ringIn(metres)
 			items = append(items, name)
 		}
+	case f.kind == flag:
+		return yes
+	case f.kind == list:
+		for _, item := range f.own {
+			items = append(items, alerts.Textf("“%s”", "“%s”", item.Name))
+		}
 	case f.choices != "":
-		items = named(split(value), names[f.choices])
+		items = named(split(value), f.among(names))
 	default:
 		return say(value, value)
 	}
@@ -145,9 +155,11 @@ func named(ids []string, names []alerts.Coded) (out []alerts.Text) {
 	return out
 }
 
+func oneLine(typed string) string { return strings.Join(strings.Fields(typed), " ") }
+
 // parse returns what somebody typed as a value for the YAML; nil: the key is left out. Errors are alerts.Mistakes.
 func (f field) parse(typed string, names []alerts.Coded) (any, error) {
-	typed = strings.Join(strings.Fields(typed), " ")
+	typed = oneLine(typed)
 	narrow := strings.ToLower(norm.NFKC.String(typed))
 	switch {
 	case typed == "" && (f.required || f.kind == timeOfDay):
@@ -166,6 +178,8 @@ func (f field) parse(typed string, names []alerts.Coded) (any, error) {
 		return parseTime(narrow, f.kind == timeOfDay)
 	case rings:
 		return parseRings(narrow)
+	case flag:
+		return parseFlag(narrow)
 	case one, several:
 		return f.parseChoices(typed, names)
 	}
@@ -176,6 +190,16 @@ func (f field) parse(typed string, names []alerts.Coded) (any, error) {
 }
 
 var errRequired = alerts.Mistakef("这一项必须填写", "this must be filled in")
+
+func parseFlag(typed string) (any, error) {
+	switch typed {
+	case "true", yes.Zh, yes.En:
+		return true, nil
+	case "false", no.Zh, no.En:
+		return nil, nil
+	}
+	return nil, alerts.Mistakef("请填“是”或“否”", "give yes or no")
+}
 
 // least is the smallest number. 0 years or days would silently mean something else.
 func (f field) least() int {
@@ -257,11 +281,13 @@ func (f field) parseChoices(typed string, names []alerts.Coded) (any, error) {
 		default:
 			return nil, alerts.Mistakef("没有“%.40s”，请从列出的当中选择", "there is no %.40q: choose one of those listed", item)
 		}
-		if !slices.Contains(out, any(item)) {
+		if item != "" && !slices.Contains(out, any(item)) {
 			out = append(out, item)
 		}
 	}
-	if f.choices == "grades" {
+	if len(out) == 0 {
+		return nil, nil
+	} else if f.choices == "grades" {
 		return strconv.Atoi(out[0].(string))
 	} else if f.kind == one {
 		return out[0], nil

@@ -19,7 +19,7 @@ import (
 var ErrLayout = errors.New("the layout of the YAML cannot be edited")
 
 // Doc is a text that is being edited. A path consists of keys (string) and positions in lists (int). A value is a string, an
-// int, []any or Pairs. After the first edit that fails, the others do nothing, and Text returns the error.
+// int, a bool, []any or Pairs. After the first edit that fails, the others do nothing, and Text returns the error.
 type Doc struct {
 	text string
 	root *node // of text; nil: not read yet
@@ -142,6 +142,26 @@ func (d *Doc) Copy(from, key string, path ...any) {
 		}
 		d.insert(n, quoteKey(key)+":"+written)
 		d.want = changed(d.want, append(slices.Clip(path), key), meaning(d.Value(append(slices.Clip(path), from)...)))
+	})
+}
+
+// Swap exchanges the kth item of the list at a path with the next one. A comment at the end of an item's line moves with it.
+func (d *Doc) Swap(k int, path ...any) {
+	d.attempt(func() {
+		first, second := append(slices.Clip(path), k), append(slices.Clip(path), k+1)
+		d.release(first)
+		d.release(second)
+		parent, _, _ := d.own(path)
+		var at [2]span
+		for n, e := range parent.value.entries[k : k+2] {
+			if at[n] = (span{e.start, e.value.end}); !parent.value.flow {
+				at[n].end = d.lineEnd(e.value.end)
+			}
+		}
+		a, b := at[0], at[1]
+		d.splice(span{a.start, b.end}, d.text[b.start:b.end]+d.text[a.end:b.start]+d.text[a.start:a.end])
+		items := d.Value(path...).([]any)
+		items[k], items[k+1] = items[k+1], items[k]
 	})
 }
 

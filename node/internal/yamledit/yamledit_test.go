@@ -33,6 +33,9 @@ func TestAnEditChangesNothingElse(t *testing.T) {
 			"a: # none\n  - {id: x}\n  - 2\n# - example\nb: 1"},
 		{"new keys", "a:\n    k: 1 # one\nb: {k: 1}\n", func(d *Doc) { d.Set("no", "a", "l", "m"); d.Set("0316", "b", "l") },
 			"a:\n    k: 1 # one\n    l: {m: 'no'}\nb: {k: 1, l: '0316'}\n"},
+		{"two items of lines", "a:\n- 1 # one\n- k: 2\n  l: 3\nb: 1\n", func(d *Doc) { d.Swap(0, "a") }, "a:\n- k: 2\n  l: 3\n- 1 # one\nb: 1\n"},
+		{"two items of a shared list", "a: &x [1, 2, 3]\nb: *x\n", func(d *Doc) { d.Swap(1, "a") }, "a: [1, 3, 2]\nb: &x [1, 2, 3]\n"},
+		{"an item and its alias", "a:\n- k: &x [1]\n- l: *x\nb: *x\n", func(d *Doc) { d.Swap(0, "a") }, "a:\n- l: [1]\n- k: [1]\nb: &x [1]\n"},
 		{"a block of text", "a: |\n  one\n  two\nb: 1\n", func(d *Doc) { d.Set("x", "a") }, "a: x\nb: 1\n"},
 	} {
 		d := Open(c.text)

@@ -1903,6 +1903,10 @@ export interface CategoryView {
    * evidence required to resolve it
    */
   evidence?: ('words' | 'photo' | 'document' | 'agreement' | 'receipt' | 'voice')[];
+  /**
+   * oldest first; what an incident stored at some time is named by the first that lasted beyond that time and has it, or else by the rows in force
+   */
+  former?: FormerWording[];
   grade: 1 | 2 | 3 | 4;
   /**
    * roles, besides dispatchers, that may report, do the steps and return it; absent: all that the moves allow
@@ -1984,6 +1988,12 @@ export interface Outcome {
   id: string;
   name: Text;
   needs?: string[];
+}
+export interface FormerWording {
+  asks?: Question[];
+  codes?: Outcome[];
+  steps?: StepRow[];
+  until: string;
 }
 export interface StepRow {
   after?: string;
@@ -4877,7 +4887,7 @@ export interface Route {
 export interface RuleEdit {
   do: 'set' | 'add' | 'remove';
   /**
-   * set: id or Chinese label of the field
+   * set: id or Chinese label of the field; for a list its id with .add, .remove or .up, and an item as the value
    */
   field?: string;
   /**
@@ -4900,13 +4910,16 @@ export interface RuleField {
    * the field that is emptied when this one is given
    */
   excludes?: string;
-  group?: 'alarm' | 'card' | 'clocks' | 'english' | 'when' | 'who';
+  group?: 'alarm' | 'card' | 'asks' | 'steps' | 'codes' | 'clocks' | 'english' | 'when' | 'who';
+  /**
+   * an item's fields begin with the ids of its list and itself: asks.where.name.zh
+   */
   id: string;
-  kind: 'text' | 'number' | 'duration' | 'time' | 'rings' | 'one' | 'several';
+  kind: 'text' | 'number' | 'duration' | 'time' | 'rings' | 'one' | 'several' | 'flag' | 'list';
   label: Text;
   shown: Text;
   /**
-   * durations as 15s, 10m, 2h, 3d; rings as 800m,3km,county; lists with commas; empty: not given
+   * durations as 15s, 10m, 2h, 3d; rings as 800m,3km,county; lists with commas; a flag as true; empty: not given
    */
   value: string;
 }

@@ -1,3 +1,4 @@
+import { questionAsAnswered } from '../words/former.svelte';
 import { answerWords } from '../words/phrases';
 import { chosen } from '../words/words.svelte';
 import type { Category } from './api';
@@ -7,11 +8,12 @@ import type { Category } from './api';
  * answers stand alone; all others are prefixed with their question.
  */
 export function descriptionLines(category: Category | undefined, answers: Record<string, string> = {}, sought = true): string[] {
-  const asks = category?.asks ?? [];
-  const known = asks.flatMap((q) => {
-    const answer = answers[q.id];
+  const ids = new Set([...(category?.asks ?? []).map((q) => q.id), ...Object.keys(answers)]);
+  return [...ids].flatMap((id) => {
+    const answer = answers[id];
     if (!answer) return [];
-    return sought && !q.choices?.length ? [answer] : [`${q.name[chosen.language]}${chosen.language === 'zh' ? '：' : ': '}${answerWords(q, answer)}`];
+    const q = questionAsAnswered(category, id, answer);
+    if (!q || (sought && !q.choices?.length)) return [answerWords(q, answer)];
+    return [`${q.name[chosen.language]}${chosen.language === 'zh' ? '：' : ': '}${answerWords(q, answer)}`];
   });
-  return [...known, ...Object.keys(answers).flatMap((id) => (answers[id] && !asks.some((q) => q.id === id) ? [answerWords(undefined, answers[id] ?? '')] : []))];
 }

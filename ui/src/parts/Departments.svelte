@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Category, Referral } from '../lib/api';
   import type { Photos } from '../lib/photos.svelte';
+  import { wordedAt } from '../words/former.svelte';
   import { codeWords } from '../words/phrases';
   import { roleName } from '../words/roles.svelte';
   import { say } from '../words/words.svelte';
@@ -19,7 +20,7 @@
       <strong>{roleName(d.department)}</strong>
       {#if several && !d.past && d.step !== 'returned'}<span class="quiet">{say(d.leads ? 'refer.leads' : 'refer.assists')}</span>{/if}
       <span>{d.past ? say('refer.past') : say(`refer.step.${d.unstaffed ? 'unstaffed' : (d.step ?? 'none')}`)}</span>
-      {#if d.done}<span>· {codeWords(category, d.done)}</span>{/if}
+      {#if d.done}<span>· {codeWords(wordedAt(category, d.at), d.done)}</span>{/if}
       {#if d.words}<p><Written text={d.words} /></p>
       {:else if d.reason}<p class="quiet"><Written text={d.reason} /></p>{/if}
       {#if d.evidence?.some((e) => e.sha256 && e.kind !== 'voice')}

@@ -2,7 +2,7 @@ import type { Category, Cell, Coded, Line, Place, Point, Question, StationInfo, 
 import { bearing, compassOf, distance, nearest, pointOf } from '../lib/geo';
 import { shortNumber } from '../lib/number';
 import { daysBetween, hourOf, weekdayOf } from '../lib/times';
-import { formerWords } from './former.svelte';
+import { formerWords, stepAsDone, wordedAt } from './former.svelte';
 import { roleName, roleWords } from './roles.svelte';
 import { isMissing } from './texts';
 import { levelReason } from './village';
@@ -120,6 +120,12 @@ export function codedWords(list: readonly { id: string; name: Text }[] | undefin
 
 /** How an incident was resolved. Where a category has no codes, the dispatcher types one. */
 export const codeWords = (c: Category | undefined, code: string): string => (c && !c.codes?.length ? code : codedWords(c?.codes, code));
+
+/** A step that was done, and its result. */
+export function doneWords(c: Category | undefined, s: { step: string; result?: string | undefined; at: string }): [string, string] {
+  const row = stepAsDone(c, s);
+  return [codedWords(row && [row], s.step), codedWords(row?.results, s.result ?? '')];
+}
 
 /** An answer: the label of a choice, or what was typed. */
 export const answerWords = (q: Question | undefined, answer: string): string => (q && !q.choices?.length ? answer : codedWords(q?.choices, answer));
@@ -290,12 +296,9 @@ export function partyWords(party: string): string {
 export function lineDetail(line: Line, gridName: (id: string) => string, c?: Category): string {
   const body = line.body ?? {};
   const parts = [text(body['words']), text(body['note']), text(body['number']), text(body['outside_number'])];
-  if (line.kind === 'resolved') parts.unshift(codeWords(c, text(body['code'])));
-  if ((line.kind === 'feedback' || line.kind === 'replied') && body['done']) parts.unshift(codeWords(c, text(body['done'])));
-  if (line.kind === 'stepped') {
-    const step = c?.steps?.find((s) => s.id === body['step']);
-    parts.unshift(codedWords(c?.steps, text(body['step'])), codedWords(step?.results, text(body['result'])));
-  }
+  if (line.kind === 'resolved') parts.unshift(codeWords(wordedAt(c, line.at), text(body['code'])));
+  if ((line.kind === 'feedback' || line.kind === 'replied') && body['done']) parts.unshift(codeWords(wordedAt(c, line.at), text(body['done'])));
+  if (line.kind === 'stepped') parts.unshift(...doneWords(c, { step: text(body['step']), result: text(body['result']), at: line.at }));
   if (line.kind === 'affected' || line.kind === 'rated') parts.unshift(partyWords(text(body['party'])));
   if (line.kind === 'declined' || line.kind === 'released') parts.push(reasonWords(text(body['reason'])));
   else parts.push(levelReason(text(body['reason'])));

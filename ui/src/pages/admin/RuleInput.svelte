@@ -13,7 +13,9 @@
   const wrong = $derived(draft.mistakes(row, field.id)[0]);
   const marks = $derived({ 'aria-invalid': wrong !== undefined, 'aria-describedby': wrong && id });
   const placeholder = $derived(field.value ? '' : field.shown[chosen.language]);
-  const ticked = $derived(value.split(',').filter(Boolean));
+  // A later change of a list may have removed a choice, or ticked a new one.
+  const isOffered = (choice: string): boolean => choices.some((c) => c.id === choice);
+  const ticked = $derived((draft.unchecked || wrong ? value : field.value).split(',').filter(isOffered));
 
   const type = (typed: string): void => draft.set(row, field, typed);
   const check = (): void => void draft.check();
@@ -26,7 +28,7 @@
   const tick = (choice: string, on: boolean): void => choose((on ? [...ticked, choice] : ticked.filter((c) => c !== choice)).join(','));
 </script>
 
-<div class:wide={['text', 'rings', 'several'].includes(field.kind)}>
+<div class:wide={['text', 'rings', 'several', 'flag'].includes(field.kind)}>
   {#if field.kind === 'several'}
     <fieldset aria-describedby={wrong && id}>
       <legend>{label}</legend>
@@ -36,12 +38,14 @@
         {/each}
       </div>
     </fieldset>
+  {:else if field.kind === 'flag'}
+    <label class="choice"><input type="checkbox" checked={value !== ''} {...marks} onchange={(e) => choose(e.currentTarget.checked ? 'true' : '')} />{label}</label>
   {:else if field.kind === 'rings' || field.kind === 'duration'}
     <RuleAmounts rings={field.kind === 'rings'} {label} {value} {placeholder} {marks} {type} {check} />
   {:else if field.kind === 'one'}
     <label for="{id}-input">{label}</label>
-    <select id="{id}-input" {value} {...marks} onchange={(e) => choose(e.currentTarget.value)}>
-      {#if !value || field.excludes}<option value="">{say(field.excludes ? 'rules.select.none' : 'rules.select')}</option>{/if}
+    <select id="{id}-input" value={isOffered(value) ? value : ''} {...marks} onchange={(e) => choose(e.currentTarget.value)}>
+      {#if (!value || field.excludes) && !isOffered('')}<option value="">{say(field.excludes ? 'rules.select.none' : 'rules.select')}</option>{/if}
       {#each choices as c (c.id)}<option value={c.id}>{c.name[chosen.language]}</option>{/each}
     </select>
     {#if field.id === 'grid'}<p class="quiet hint">{say(choices.length ? 'rules.select.grids.more' : 'rules.select.grids')}</p>{/if}

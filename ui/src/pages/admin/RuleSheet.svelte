@@ -1,10 +1,11 @@
 <script lang="ts">
-  import type { RuleRow, RulesForm } from '../../lib/api';
+  import type { RuleField, RuleRow, RulesForm } from '../../lib/api';
   import type { Client } from '../../lib/client';
   import { chosen, say } from '../../words/words.svelte';
   import type { Registry } from './registry.svelte';
   import RuleHearing from './RuleHearing.svelte';
   import RuleInput from './RuleInput.svelte';
+  import RuleList from './RuleList.svelte';
   import { doorOf } from './rulesbutton';
   import type { RulesDraft } from './rulesdraft.svelte';
 
@@ -23,6 +24,12 @@
   const groups = $derived([...new Set(row.fields.map((f) => f.group))]);
   const removable = $derived(['categories', 'rounds', 'roles'].includes(row.section));
   const door = $derived(row.section === 'categories' ? doorOf(row.id, form.rows, registry.categories, draft.unsaved.edits) : undefined);
+
+  /** A list shows the fields of its items itself. */
+  function fieldsOf(group: RuleField['group']): RuleField[] {
+    const all = row.fields.filter((f) => f.group === group);
+    return all[0]?.kind === 'list' ? [all[0]] : all;
+  }
 
   function remove(): void {
     void draft.remove(row);
@@ -44,8 +51,9 @@
         <p class="quiet">{say(`rules.group.${group}.about`)}</p>
       {/if}
       <div class="fields">
-        {#each row.fields.filter((f) => f.group === group) as field (field.id)}
-          <RuleInput {draft} {row} {field} choices={form.choices[field.choices ?? ''] ?? []} />
+        {#each fieldsOf(group) as field (field.id)}
+          {#if field.kind === 'list'}<RuleList {draft} {form} {row} list={field} />
+          {:else}<RuleInput {draft} {row} {field} choices={form.choices[field.choices ?? ''] ?? []} />{/if}
         {/each}
       </div>
       {#if !group && door}

@@ -1,4 +1,4 @@
-import type { ConfigLosses, RuleEdit, RuleField, RuleMistake, RuleRow, RulesForm, Submitted } from '../../lib/api';
+import type { ConfigLosses, RuleEdit, RuleField, RuleMistake, RuleRow, RulesForm, Submitted, Text } from '../../lib/api';
 import { Problem, type Client } from '../../lib/client';
 import { newID } from '../../lib/ids';
 import { readJSON, tab, writeJSON } from '../../lib/storage';
@@ -16,6 +16,8 @@ interface Unsaved {
   /** A station has taken it, but it is not in force yet. */
   sent?: boolean;
 }
+
+export type ListVerb = 'add' | 'remove' | 'up';
 
 const storeKey = 'hive.rules.unsaved';
 const nothing: Unsaved = { base: '', edits: [] };
@@ -89,6 +91,17 @@ export class RulesDraft {
   remove(row: RuleRow): Promise<boolean> {
     this.#edit({ do: 'remove', ...placeOf(row) }, (e) => e.do === 'set');
     return this.check();
+  }
+
+  /** Adds an item to a list by its name, or removes or moves one by its id. If that makes a mistake, it is taken back and returned. */
+  async changeList(row: RuleRow, list: RuleField, verb: ListVerb, value: string): Promise<Text | undefined> {
+    if (this.unchecked) await this.check();
+    const [before, known] = [this.unsaved, (this.form?.mistakes ?? []).map((m) => JSON.stringify([m.row, m.field, m.what]))];
+    this.#edit({ do: 'set', ...placeOf(row, `${list.id}.${verb}`), value }, (e) => verb === 'remove' && Boolean(e.field?.startsWith(`${list.id}.${value}.`)));
+    if (!(await this.check())) return undefined;
+    const made = this.form?.mistakes.find((m) => !known.includes(JSON.stringify([m.row, m.field, m.what])));
+    if (made) await this.#begin(before);
+    return made?.what;
   }
 
   /** Appends an edit, and drops the earlier ones of its row that it replaces. Those that a copy was made with stay. */

@@ -30,6 +30,13 @@ describe('edits that another admin has overtaken', () => {
     expect(redo('number', '5', '5', '7')).toEqual([undefined, []]);
   });
 
+  it('remove or move a question only if it is still there, and say when the order has changed', () => {
+    const edit = (verb: string): RuleEdit => ({ do: 'set', ...fire, field: `f.${verb}`, value: 'inside' });
+    expect(redo('list', 'where,inside', 'where', 'where', edit('remove'))).toEqual([undefined, []]);
+    expect(redo('list', 'where,inside', 'where', 'where,inside,smell', edit('remove'))).toEqual(['inside', []]);
+    expect(redo('list', 'where,what,inside', 'where,inside,what', 'what,where,inside', edit('up'))).toEqual(['inside', [0]]);
+  });
+
   it('name the removal of a row that the other has changed', () => {
     expect(redo('number', '5', '', '7', { do: 'remove', ...fire })[1]).toEqual([0]);
     expect(redo('number', '5', '', '5', { do: 'remove', ...fire })[1]).toEqual([]);

@@ -14,7 +14,7 @@ export interface Clash extends Pick<RuleEdit, 'section' | 'row' | 'field'> {
 const items = (value: string): string[] => value.split(',').filter(Boolean);
 const rowIn = (form: RulesForm, e: RuleEdit): RuleRow | undefined => form.rows.find((r) => r.section === e.section && r.id === e.row);
 const fieldIn = (form: RulesForm, e: RuleEdit): RuleField | undefined => rowIn(form, e)?.fields.find((f) => f.id === e.field);
-const values = (row: RuleRow | undefined): string => JSON.stringify(row?.fields.map((f) => f.value));
+const values = (row: RuleRow | undefined, prefix = ''): string => JSON.stringify(row?.fields.filter((f) => f.id.startsWith(prefix)).map((f) => f.value));
 
 /** The rings in one unit, so that 2000 m equals 2 km. */
 const widths = (value: string): string[] => amountsOf(value, true).map((a) => (a.unit === 'county' ? a.unit : String(Math.round(Number(a.number) * (a.unit === 'km' ? 1000 : 1)))));
@@ -43,6 +43,14 @@ export function merge(edits: RuleEdit[], forms: { old: RulesForm; mine: RulesFor
     if (e.do === 'add') return []; // an earlier save of these edits has added it
     const clash: Clash = { section: e.section, row: e.row, field: e.field ?? '', title: row.title };
     if (e.do === 'remove' && values(row) !== values(rowIn(forms.old, e))) clashes.push(clash);
+    const [, list, verb] = /^(.*)\.(remove|up)$/.exec(e.field ?? '') ?? [];
+    if (list) {
+      const [was, is] = [forms.old, forms.now].map((form) => fieldIn(form, { ...e, field: list }));
+      if (!was || !items(was.value).includes(typed)) return [e]; // she has added it herself
+      if (!is || !items(is.value).includes(typed)) return [];
+      const changed = verb === 'up' ? was.value !== is.value : values(rowIn(forms.old, e), `${list}.${typed}.`) !== values(row, `${list}.${typed}.`);
+      if (changed) clashes.push({ ...clash, theirs: { label: is.label, shown: is.shown } });
+    }
     if (!old || !theirs || old.value === theirs.value) return [e];
     if (theirs.kind === 'several') return [{ ...e, value: mergeTicks(items(old.value), items(typed), items(theirs.value)).join(',') }];
     clash.theirs = { label: theirs.label, shown: theirs.shown };

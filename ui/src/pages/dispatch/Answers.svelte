@@ -3,6 +3,7 @@
   import { isClosed } from '../../lib/county.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import Written from '../../parts/Written.svelte';
+  import { questionAsAnswered } from '../../words/former.svelte';
   import { answerWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
   import AnswersForm from './AnswersForm.svelte';
@@ -13,20 +14,31 @@
 
   const category = $derived(desk.county.category(i.category));
   const asks = $derived(category?.asks ?? []);
+  const editable = $derived(!isClosed(i) && may(i, 'asked'));
+  const all = $derived(
+    [...new Set([...asks.map((q) => q.id), ...Object.keys(i.told ?? {})])].flatMap((id) => {
+      const answer = i.told?.[id] ?? '';
+      const now = asks.find((q) => q.id === id);
+      const q = answer ? questionAsAnswered(category, id, answer, i) : now;
+      return q ? [{ q, answer, asBefore: q.name.zh === now?.name.zh && answerWords(q, answer) === answerWords(now, answer) }] : [];
+    }),
+  );
+  /** Beside the form stand the answers to questions that were reworded or removed since. */
+  const listed = $derived(all.filter((a) => !editable || !a.asBefore));
 </script>
 
-{#if asks.length}
+{#if all.length}
   <details>
     <summary>{say('asks.title')}</summary>
-    {#if isClosed(i) || !may(i, 'asked')}
+    {#if listed.length}
       <dl>
-        {#each asks as q (q.id)}
-          {@const answer = i.told?.[q.id]}
+        {#each listed as { q, answer } (q.id)}
           <dt>{q.name[chosen.language]}</dt>
           <dd class:quiet={!answer}><Written text={answer ? (q.chooses ? desk.county.nameOf(answer) : answerWords(q, answer)) : say('asks.none')} /></dd>
         {/each}
       </dl>
-    {:else}
+    {/if}
+    {#if editable && asks.length}
       {#key i.id}<AnswersForm {desk} incident={i} {category} />{/key}
     {/if}
   </details>

@@ -5,7 +5,8 @@
   import type { Desk } from '../../lib/desk.svelte';
   import Departments from '../../parts/Departments.svelte';
   import Written from '../../parts/Written.svelte';
-  import { ageWords, codedWords, missingWords, partyWords, spanWords, codeWords } from '../../words/phrases';
+  import { timeOfLast, wordedAt } from '../../words/former.svelte';
+  import { ageWords, codedWords, doneWords, missingWords, partyWords, spanWords, codeWords } from '../../words/phrases';
   import { say, sayName } from '../../words/words.svelte';
   import { may } from './buttons';
   import { nextPossibleStep, isAllowedFor, missingSteps } from './requiredsteps';
@@ -27,7 +28,7 @@
 {#if i.supervision}<p class="notice" role="note"><Written text={say('course.supervised', { reason: sayName('clock', i.supervision.reason) })} /></p>{/if}
 {#if i.unattended}<p class="notice" role="note">{say(`unattended.${i.unattended}`)}</p>{/if}
 {#if i.round}<p>{say('course.round', { n: i.round })}</p>{/if}
-{#if i.claimed}<p>{say('course.claimed', { code: codeWords(category, i.claimed) })}</p>{/if}
+{#if i.claimed}<p>{say('course.claimed', { code: codeWords(wordedAt(category, timeOfLast(i, (body) => body['done'])), i.claimed) })}</p>{/if}
 {#if i.appointment}<p>{say('course.appointment', { time: spanWords(i.appointment.at, i.appointment.until, clock.now) })} <Written text={i.appointment.words} /></p>{/if}
 {#if i.wish && !isClosed(i)}
   <p class={i.appointment ? 'warn' : ''}>
@@ -61,10 +62,10 @@
 {#if i.steps?.length}
   <ol>
     {#each i.steps as s (s.at + s.step)}
-      {@const row = category?.steps?.find((r) => r.id === s.step)}
+      {@const [what, result] = doneWords(category, s)}
       <li>
-        {codedWords(category?.steps, s.step)}
-        {#if s.result}· <strong>{codedWords(row?.results, s.result)}</strong>{/if}
+        {what}
+        {#if s.result}· <strong>{result}</strong>{/if}
         {#if s.due}· {say('course.due')} {when(s.due)}{/if}
         {#if s.words}<span class="quiet"><Written text={s.words} /></span>{/if}
       </li>

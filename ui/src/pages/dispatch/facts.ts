@@ -1,5 +1,6 @@
 import type { Category, Question, Shown } from '../../lib/api';
 import type { County } from '../../lib/county.svelte';
+import { questionAsAnswered } from '../../words/former.svelte';
 import { answerWords, codedWords } from '../../words/phrases';
 import { chosen } from '../../words/words.svelte';
 
@@ -7,7 +8,7 @@ import { chosen } from '../../words/words.svelte';
 export function descriptionOf(i: Shown, c: Category | undefined): string[] {
   const answers = { ...i.told, ...i.description?.answers };
   return publicAsks(c)
-    .map((q) => (answers[q.id] ? answerWords(q, answers[q.id] ?? '') : ''))
+    .map((q) => (answers[q.id] ? answerWords(questionAsAnswered(c, q.id, answers[q.id] ?? ''), answers[q.id] ?? '') : ''))
     .filter(Boolean);
 }
 

@@ -1,5 +1,6 @@
 import type { Category, Shown } from '../../lib/api';
 import { numberOf } from '../../lib/number';
+import { questionAsAnswered } from '../../words/former.svelte';
 import { answerWords } from '../../words/phrases';
 
 /** From so many digits on, an input is searched as a number. */
@@ -23,7 +24,7 @@ export function isFound(i: Shown, typed: string, category: Category | undefined,
     i.note,
     i.outside_number,
     i.caller?.name,
-    ...Object.entries({ ...i.told, ...i.description?.answers }).map(([q, a]) => answerWords(category?.asks?.find((x) => x.id === q), a)),
+    ...Object.entries({ ...i.told, ...i.description?.answers }).map(([q, a]) => answerWords(questionAsAnswered(category, q, a, i), a)),
     ...(i.timeline ?? []).map((l) => (typeof l.body?.['words'] === 'string' ? l.body['words'] : '')),
   ]
     .join(' ')

@@ -4,14 +4,14 @@
   import type { Desk } from '../../lib/desk.svelte';
   import Photo from '../../parts/Photo.svelte';
   import Written from '../../parts/Written.svelte';
-  import { codedWords } from '../../words/phrases';
+  import { doneWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { progressOf } from './delivery';
 
   // What became of a request: the steps with what proves them, such as the receipt of a document.
   const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
 
-  const steps = $derived(desk.county.category(i.category)?.steps ?? []);
+  const category = $derived(desk.county.category(i.category));
   /** What was sent beside the steps. */
   const more = $derived((i.evidence ?? []).filter((e) => e.sha256 && e.kind !== 'voice' && !i.steps?.some((s) => s.evidence?.some((x) => x.sha256 === e.sha256))));
 </script>
@@ -20,10 +20,11 @@
   {#if i.mine?.note}<p class="note"><Written text={i.mine.note} /></p>{/if}
   <p role="status"><strong>{say(`deliver.${progressOf(i)}`)}</strong></p>
   {#each i.steps ?? [] as s (s.at + s.step)}
+    {@const [what, result] = doneWords(category, s)}
     <div>
       <p>
-        {codedWords(steps, s.step)}
-        {#if s.result}· <strong>{codedWords(steps.find((r) => r.id === s.step)?.results, s.result)}</strong>{/if}
+        {what}
+        {#if s.result}· <strong>{result}</strong>{/if}
         <span class="quiet figures">{timeOf(s.at, clock.now)}</span>
       </p>
       {#if s.words}<p><Written text={s.words} /></p>{/if}

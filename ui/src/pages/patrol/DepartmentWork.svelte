@@ -8,6 +8,7 @@
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import SentMark from '../../parts/SentMark.svelte';
   import Written from '../../parts/Written.svelte';
+  import { questionAsAnswered } from '../../words/former.svelte';
   import { answerWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
 
@@ -48,7 +49,7 @@
 <section class="card" aria-label={say('refer.title')}>
   {#if i.mine?.note}<p class="told"><Written text={i.mine.note} /></p>{/if}
   {#each Object.entries(i.told ?? {}) as [q, a] (q)}
-    {@const asked = category?.asks?.find((x) => x.id === q)}
+    {@const asked = questionAsAnswered(category, q, a, i)}
     <p><span class="quiet">{asked?.name[chosen.language] ?? say('name.unknown')}</span> <Written text={answerWords(asked, a)} /></p>
   {/each}
   {#if own.reason}<p><Written text={own.reason} /></p>{/if}

@@ -5,7 +5,8 @@
   import type { Item } from '../../lib/outbox.svelte';
   import SentMark from '../../parts/SentMark.svelte';
   import Written from '../../parts/Written.svelte';
-  import { codedWords, missingWords, spanWords, answerWords } from '../../words/phrases';
+  import { questionAsAnswered } from '../../words/former.svelte';
+  import { doneWords, missingWords, spanWords, answerWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
   import HazardForm from './HazardForm.svelte';
   import WorkForm from './WorkForm.svelte';
@@ -29,16 +30,17 @@
 <section aria-label={say('patrol.work')}>
   {#if note}<p class="request"><Written text={note} /></p>{/if}
   {#each Object.entries(i.told ?? {}) as [q, a] (q)}
-    {@const asked = category?.asks?.find((x) => x.id === q)}
+    {@const asked = questionAsAnswered(category, q, a, i)}
     <p><span class="quiet">{asked?.name[chosen.language] ?? say('name.unknown')}</span> <Written text={asked?.chooses ? desk.county.nameOf(a) : answerWords(asked, a)} /></p>
   {/each}
   {#if appointment}<p><strong>{say('book.appointed', { time: spanWords(appointment.at, appointment.until, clock.now) })}</strong> <Written text={appointment.words} /></p>{/if}
   {#if i.steps?.length}
     <ol>
       {#each i.steps as s (s.at + s.step)}
+        {@const [what, result] = doneWords(category, s)}
         <li>
-          {codedWords(steps, s.step)}
-          {#if s.result}· <strong>{codedWords(steps.find((r) => r.id === s.step)?.results, s.result)}</strong>{/if}
+          {what}
+          {#if s.result}· <strong>{result}</strong>{/if}
           {#if s.due}· {say('course.due')} {spanWords(s.due, undefined, clock.now)}{/if}
           {#if s.words}<span class="quiet"><Written text={s.words} /></span>{/if}
         </li>
