@@ -1,9 +1,8 @@
 package basemap
 
 import (
-	"strings"
-
 	"hivemesh/alerts"
+	"hivemesh/node/internal/geofile"
 )
 
 // ownDatum returns the datum that a feature's properties give away; empty: none.
@@ -11,15 +10,8 @@ func ownDatum(p map[string]any) alerts.Datum {
 	if isDataV(p) {
 		return alerts.GCJ02
 	}
-	switch said, _ := p["OvCoordType"].(string); { // 奥维
-	case strings.HasPrefix(strings.ToUpper(said), "GCJ"):
-		return alerts.GCJ02
-	case strings.HasPrefix(strings.ToUpper(said), "BD"):
-		return alerts.BD09
-	case said != "":
-		return alerts.WGS84
-	}
-	return ""
+	said, _ := p[geofile.DatumProperty].(string)
+	return geofile.DatumOf(said)
 }
 
 // isDataV reports whether a feature is an outline of DataV.GeoAtlas, whose data are 高德's.

@@ -44,14 +44,9 @@ type Found struct {
 }
 
 // Layers reads all layers of a file. Errors in the file are alerts.Mistakes that begin with its name.
-func Layers(name string, file io.ReaderAt, size int64) ([]Layer, error) {
-	return LayersWithin(name, file, size, Box{})
-}
-
-// LayersWithin is Layers for a file that may cover a province. See Each for what is left out.
-func LayersWithin(name string, file io.ReaderAt, size int64, within Box) (all []Layer, err error) {
+func Layers(name string, file io.ReaderAt, size int64) (all []Layer, err error) {
 	left := int64(MaxGeoJSON)
-	_, err = Each(name, file, size, within, func(layer string, r io.Reader) error {
+	_, err = Each(name, file, size, Box{}, func(layer string, r io.Reader) error {
 		b, err := io.ReadAll(io.LimitReader(r, left+1))
 		if err != nil {
 			return damaged(err)

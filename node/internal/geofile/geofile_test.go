@@ -58,7 +58,14 @@ func gbk(text string) string { return must(simplifiedchinese.GBK.NewEncoder().St
 // features returns each feature of a file as a line: its layer, some properties, and its coordinates.
 func features(t *testing.T, content string, within Box, properties ...string) (lines []string) {
 	t.Helper()
-	layers, err := LayersWithin("upload", strings.NewReader(content), int64(len(content)), within)
+	layers, err := Layers("upload", strings.NewReader(content), int64(len(content)))
+	if within != (Box{}) {
+		layers = nil
+		_, err = Each("upload", strings.NewReader(content), int64(len(content)), within, func(name string, geoJSON io.Reader) error {
+			layers = append(layers, Layer{name, must(io.ReadAll(geoJSON))})
+			return nil
+		})
+	}
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -25,7 +25,7 @@ var errDeep = errors.New("its elements are nested too deeply")
 type placemark struct {
 	Name        string `xml:"name"`
 	Description string `xml:"description"`
-	Datum       string `xml:"OvCoordType"` // 奥维 says whether it shifted the coordinates
+	Datum       string `xml:"OvCoordType"`
 	Data        []struct {
 		Name  string `xml:"name,attr"`
 		Value string `xml:"value"`
@@ -111,6 +111,22 @@ func (r *reader) placemarks(c *collection, d *xml.Decoder) error {
 	return errDeep
 }
 
+// DatumProperty is the property in which KML of 奥维 says whether its coordinates are shifted.
+const DatumProperty = "OvCoordType"
+
+// DatumOf returns the datum that a value of DatumProperty stands for; empty for an empty one.
+func DatumOf(said string) alerts.Datum {
+	switch said = strings.ToUpper(said); {
+	case strings.HasPrefix(said, "GCJ"):
+		return alerts.GCJ02
+	case strings.HasPrefix(said, "BD"):
+		return alerts.BD09
+	case said != "":
+		return alerts.WGS84
+	}
+	return ""
+}
+
 // tableRow matches a field in the table that ArcGIS writes as a placemark's description.
 var tableRow = regexp.MustCompile(`(?i)<t[dh][^<>]*>([^<>]+)</t[dh]>\s*<td[^<>]*>([^<>]*)</td>`)
 
@@ -132,7 +148,7 @@ func (p *placemark) properties(folder string) map[string]any {
 	}
 	set("name", p.Name)
 	set("folder", folder)
-	set("OvCoordType", p.Datum)
+	set(DatumProperty, p.Datum)
 	return out
 }
 

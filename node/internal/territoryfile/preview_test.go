@@ -177,6 +177,21 @@ func TestAVillageFromKML(t *testing.T) {
 	notes(t, p, "另有 1 个点")
 }
 
+// A village that was drawn in 奥维 on 高德's map once lay 500 m off, although its file says so and the base map's import read that.
+func TestKMLThatNamesItsDatumIsConverted(t *testing.T) {
+	var line []string
+	for _, at := range square(shifted(newVillage, alerts.GCJ02), 0.003) {
+		line = append(line, fmt.Sprintf("%f,%f,0", at.Lon, at.Lat))
+	}
+	p, err := Preview(yongqing(t), "村界.kml", []byte(`<kml><Placemark><name>西庄村</name><OvCoordType>GCJ02</OvCoordType>
+<Polygon><outerBoundaryIs><LinearRing><coordinates>`+strings.Join(line, " ")+`</coordinates></LinearRing></outerBoundaryIs></Polygon></Placemark></kml>`), guessed)
+	if err != nil {
+		t.Fatal(err)
+	}
+	lies(t, saved(t, p), newVillage, "永清县 韩村镇 西庄村")
+	notes(t, p, "高德")
+}
+
 func TestAnExportChangesNothingAndAnOlderOneIsNamed(t *testing.T) {
 	c := yongqing(t)
 	c.Territory.Version = 3

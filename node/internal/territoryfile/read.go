@@ -123,11 +123,7 @@ func (p *preview) read(layers []layer) *source {
 		return nil
 	}
 	if p.Choices.Datum == "" {
-		p.Choices.Datum = alerts.WGS84
-		if fieldNamed(p.Fields, "adcode") != "" {
-			p.Choices.Datum = alerts.GCJ02
-			p.note("文件看来出自高德地图或 DataV，已按高德的坐标换算", "a file with adcode comes from 高德 or DataV, so it was converted from GCJ-02")
-		}
+		p.Choices.Datum = p.guessDatum(every)
 	}
 	s, largest := &source{own: true, version: layers[0].Version, note: layers[0].Note}, 0
 	for _, l := range layers {
@@ -147,6 +143,19 @@ func (p *preview) read(layers []layer) *source {
 		}
 	}
 	return s
+}
+
+// guessDatum returns the datum that the file gives away, or else WGS-84.
+func (p *preview) guessDatum(every []feature) alerts.Datum {
+	if fieldNamed(p.Fields, "adcode") != "" {
+		p.note("文件看来出自高德地图或 DataV，已按高德的坐标换算", "a file with adcode comes from 高德 or DataV, so it was converted from GCJ-02")
+		return alerts.GCJ02
+	}
+	datum := cmp.Or(geofile.DatumOf(every[0].text(geofile.DatumProperty)), alerts.WGS84)
+	if datum != alerts.WGS84 {
+		p.note("文件写明用的是%s的坐标，已按此换算", "the file says that it is in %s, from which it was converted", datumNames[datum])
+	}
+	return datum
 }
 
 func (p *preview) hasChosenFields() bool {
