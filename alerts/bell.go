@@ -73,7 +73,8 @@ func (b *Bell) Check() error {
 	p.bad(len(b.Rest.DaysOff) > 7 || slices.ContainsFunc(b.Rest.DaysOff, func(d time.Weekday) bool { return d < time.Sunday || d > time.Saturday }),
 		"days off are days of the week, each named once")
 	p.year("away_until", b.Rest.AwayUntil)
-	p.bad(len(b.Push) > MaxPushAddresses, "a person has at most %d push addresses: end a device that is no longer used", MaxPushAddresses)
+	p.mistake(len(b.Push) > MaxPushAddresses, fmt.Sprintf("一个人最多只能有 %d 个推送地址，请先停用不再使用的设备", MaxPushAddresses),
+		"a person has at most %d push addresses: end a device that is no longer used", MaxPushAddresses)
 	p.text("lifeline", b.Lifeline, MaxLifelineAddress)
 	return errors.Join(p...)
 }

@@ -2,6 +2,7 @@ package alerts
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"time"
 )
@@ -305,13 +306,17 @@ func (i *Incident) sighted(at Point) bool {
 }
 
 func (p *problems) chase(r *Rules) {
-	p.bad(r.Ahead < 0 || r.Ahead > maxAhead, "ahead: %v is not within 0 to %v", r.Ahead, maxAhead)
+	p.refuse(r.Ahead < 0 || r.Ahead > maxAhead, fmt.Sprintf("追踪时提前告警的时间应在 0 到 %.0f 分钟之间", maxAhead.Minutes()),
+		"ahead: %v is not within 0 to %v", r.Ahead, maxAhead)
 	for t, v := range r.Speeds {
-		p.bad(t.usual() == 0, "speeds.%s: there is no such way to travel", t)
-		p.bad(!within(v, 0.1, maxSpeed), "speeds.%s: %v is not within 0.1 to %d metres a second", t, v, maxSpeed)
+		p.refuse(t.usual() == 0, "没有“"+string(t)+"”这种出行方式",
+			"speeds.%s: there is no such way to travel", t)
+		p.refuse(!within(v, 0.1, maxSpeed), fmt.Sprintf("“%s”的速度应在每秒 0.1 到 %d 米之间", t, maxSpeed),
+			"speeds.%s: %v is not within 0.1 to %d metres a second", t, v, maxSpeed)
 	}
 	for id, c := range r.Categories {
-		p.bad(c.Chase != "" && c.Chase.usual() == 0, "categories.%s.chase: unknown way of travelling %q", id, c.Chase)
+		p.refuse(c.Chase != "" && c.Chase.usual() == 0, "没有“"+string(c.Chase)+"”这种出行方式",
+			"categories.%s.chase: unknown way of travelling %q", id, c.Chase)
 	}
 }
 

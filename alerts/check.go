@@ -40,8 +40,15 @@ func (p *problems) bad(wrong bool, format string, a ...any) {
 	}
 }
 
-// refuse is bad for a mistake that the form of the rules can produce. The format begins with the place in the YAML and a colon,
-// and zh says the rest in Chinese.
+// mistake is bad for what a clerk can get wrong; zh says the same in Chinese.
+func (p *problems) mistake(wrong bool, zh, format string, a ...any) {
+	if wrong {
+		*p = append(*p, &Mistake{Text: Text{Zh: zh, En: fmt.Sprintf(format, a...)}})
+	}
+}
+
+// refuse is mistake for the rules. The format begins with the place in the YAML and a colon, and zh says the rest. The form shows
+// zh without that place, so zh names what it is about.
 func (p *problems) refuse(wrong bool, zh, format string, a ...any) {
 	if wrong {
 		en := fmt.Sprintf(format, a...)
@@ -54,8 +61,10 @@ func (p *problems) text(field, s string, most int) {
 	if len(s) <= most && utf8.ValidString(s) { // nearly always; the arguments below would be allocated
 		return
 	}
-	p.bad(!utf8.ValidString(s), "%s is not UTF-8", field)
-	p.bad(utf8.RuneCountInString(s) > most, "%s has %d characters, at most %d are taken", field, utf8.RuneCountInString(s), most)
+	n := utf8.RuneCountInString(s)
+	p.mistake(!utf8.ValidString(s), field+"：文字里有乱码，请重新输入", "%s is not UTF-8", field)
+	p.mistake(n > most, fmt.Sprintf("%s：“%.10s…”有 %d 个字，最多只能写 %d 个", field, s, n, most),
+		"%s has %d characters, at most %d are taken", field, n, most)
 }
 
 func (p *problems) year(field string, t time.Time) {

@@ -129,6 +129,8 @@ func (p *problems) test(id string, c Category) {
 		"categories.%s.rings: a communication test needs an alarm", id)
 	p.refuse(c.Grade < Grade3, "通信测试只能是三级或四级：一、二级告警会反复点名呼叫",
 		"categories.%s.grade: alarms of grade 1 and 2 call people again and by name; give a communication test 3 or 4", id)
-	p.bad(len(c.Codes) == 0 || len(c.Codes[0].Needs) > 0, "categories.%s.codes: a communication test ends by itself with the first one, which may need no step", id)
-	p.bad(len(c.Evidence) > 0 || slices.ContainsFunc(c.Steps, func(s StepRow) bool { return s.Needed }), "categories.%s: a communication test ends by itself, and can need no step and no evidence", id)
+	p.refuse(len(c.Codes) == 0 || len(c.Codes[0].Needs) > 0, "通信测试会以第一个办结结果自动结束，所以要有办结结果，且第一个不能要求先完成步骤",
+		"categories.%s.codes: a communication test ends by itself with the first one, which may need no step", id)
+	p.refuse(len(c.Evidence) > 0 || slices.ContainsFunc(c.Steps, func(s StepRow) bool { return s.Needed }), "通信测试会自动结束，不能有必做的步骤，也不能要求凭证",
+		"categories.%s: a communication test ends by itself, and can need no step and no evidence", id)
 }

@@ -84,7 +84,7 @@ type ConfigVersion struct {
 // SplitConfig compresses a document and splits it into parts for the record.
 func SplitConfig(text []byte) (digest Hash, parts [][]byte, err error) {
 	if len(text) > MaxConfig {
-		return digest, nil, fmt.Errorf("%w: it has %d bytes, at most %d are taken", ErrConfig, len(text), MaxConfig)
+		return digest, nil, Mistakef("文件有 %[2]d 字节，最多只能有 %[3]d 字节。请删掉用不着的内容", "%v: it has %d bytes, at most %d are taken", ErrConfig, len(text), MaxConfig)
 	}
 	var b bytes.Buffer
 	w, err := flate.NewWriter(&b, flate.BestCompression)
@@ -99,7 +99,8 @@ func SplitConfig(text []byte) (digest Hash, parts [][]byte, err error) {
 	}
 	parts = slices.Collect(slices.Chunk(b.Bytes(), partBytes))
 	if len(parts) > maxParts {
-		return digest, nil, fmt.Errorf("%w: compressed it has %d bytes, at most %d are taken", ErrConfig, b.Len(), maxParts*partBytes)
+		return digest, nil, Mistakef("文件压缩后还有 %[2]d 字节，最多只能有 %[3]d 字节。请删掉用不着的内容",
+			"%v: compressed it has %d bytes, at most %d are taken", ErrConfig, b.Len(), maxParts*partBytes)
 	}
 	return sha256.Sum256(b.Bytes()), parts, nil
 }

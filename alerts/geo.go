@@ -2,7 +2,6 @@ package alerts
 
 import (
 	"errors"
-	"fmt"
 	"math"
 )
 
@@ -25,9 +24,9 @@ var ErrPlace = errors.New("place is out of range")
 func (p Point) Check() error {
 	switch {
 	case math.IsNaN(p.Lon) || p.Lon < -180 || p.Lon > 180:
-		return fmt.Errorf("%w: lon %v is not within -180 to 180 degrees", ErrPlace, p.Lon)
+		return Mistakef("经度 %[2]v 不在 -180 到 180 度之间", "%v: lon %v is not within -180 to 180 degrees", ErrPlace, p.Lon)
 	case math.IsNaN(p.Lat) || p.Lat < -90 || p.Lat > 90:
-		return fmt.Errorf("%w: lat %v is not within -90 to 90 degrees", ErrPlace, p.Lat)
+		return Mistakef("纬度 %[2]v 不在 -90 到 90 度之间，是不是和经度写反了？", "%v: lat %v is not within -90 to 90 degrees", ErrPlace, p.Lat)
 	}
 	return nil
 }

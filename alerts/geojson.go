@@ -12,7 +12,7 @@ import (
 // WGS-84, longitude first.
 
 // ErrTerritory says that GeoJSON is not a valid territory.
-var ErrTerritory = errors.New("invalid territory")
+var ErrTerritory = Mistakef("辖区有误", "invalid territory")
 
 // maxErrors limits the errors in one message: more usually have a single cause.
 const maxErrors = 20

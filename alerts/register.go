@@ -2,6 +2,7 @@ package alerts
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"time"
 )
@@ -198,13 +199,15 @@ func (d *Directory) judgeRegister(body Body) Verdict {
 func (r *Register) Check() error {
 	var p problems
 	p.stations("station", []StationID{r.Station})
-	p.bad(len(r.People) > MaxPeople, "a register takes %d people, this one has %d: give some another home", MaxPeople, len(r.People))
+	p.mistake(len(r.People) > MaxPeople, fmt.Sprintf("一个村或站点最多登记 %d 人，这样就有 %d 人了。请把一部分人登记到别处", MaxPeople, len(r.People)),
+		"a register takes %d people, this one has %d: give some another home", MaxPeople, len(r.People))
 	seen := map[PersonID]bool{}
 	for k, m := range r.People {
 		p.bad(m.ID == "" || seen[m.ID], "people.%d: the id is empty or given twice", k)
 		seen[m.ID] = true
 		p.text("id", string(m.ID), maxID)
-		p.bad(len(m.Grants) > maxGrants, "people.%d has %d roles, at most %d are taken", k, len(m.Grants), maxGrants)
+		p.mistake(len(m.Grants) > maxGrants, fmt.Sprintf("一个人最多只能有 %d 个角色", maxGrants),
+			"people.%d has %d roles, at most %d are taken", k, len(m.Grants), maxGrants)
 		for _, g := range m.Grants {
 			p.grant(k, g)
 		}
@@ -220,9 +223,11 @@ func (r *Register) Check() error {
 
 func (p *problems) grant(person int, g Grant) {
 	p.bad(!g.Role.WellFormed() || g.Role == KioskRole, "people.%d: there is no role %.40q for persons", person, g.Role)
-	p.bad(g.Role == Admin && g.Area != "", "people.%d: an admin is the whole county's; leave the area out", person)
+	p.mistake(g.Role == Admin && g.Area != "", "管理员管全县，请去掉范围",
+		"people.%d: an admin is the whole county's; leave the area out", person)
 	p.text("area", g.Area, maxID)
 	p.year("from", g.From)
 	p.year("until", g.Until)
-	p.bad(!g.Until.IsZero() && !g.Until.After(g.From), "people.%d: %s ends before it begins", person, g.Role)
+	p.mistake(!g.Until.IsZero() && !g.Until.After(g.From), "角色的截止日期早于开始日期",
+		"people.%d: %s ends before it begins", person, g.Role)
 }

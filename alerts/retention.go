@@ -1,6 +1,7 @@
 package alerts
 
 import (
+	"fmt"
 	"reflect"
 	"slices"
 	"strings"
@@ -123,19 +124,28 @@ func (r *Rules) NeedsFormatTexts() bool {
 }
 
 func (p *problems) retention(r *Rules) {
-	p.bad(r.Keep < 0 || r.Keep > maxKeep, "keep: %d is not within 1 to %d years", r.Keep, maxKeep)
+	const holders = "只能填 everywhere（所有站点）、village（本村）或 posts（派出所和中心）"
+	years := fmt.Sprintf("保存年限应在 1 到 %d 年之间", maxKeep)
+	p.refuse(r.Keep < 0 || r.Keep > maxKeep, years,
+		"keep: %d is not within 1 to %d years", r.Keep, maxKeep)
 	fields := TextFields()
 	for name, held := range r.Texts {
 		known := slices.ContainsFunc(fields, func(f TextField) bool {
 			return f.Name == name || strings.HasPrefix(f.Name, name+".") || strings.HasPrefix(name, f.Name+".")
 		})
-		p.bad(!known, "texts.%.80s: people write nothing there; 'hive rules explain' lists the fields", name)
-		p.bad(kindOfField(name) == KindCorrected, "texts.%.80s: a correction is held like the report; change the rows of raised", name)
-		p.bad(!held.Valid(), "texts.%.80s: %.40q is not everywhere, village or posts", name, held)
+		p.refuse(!known, "“"+name+"”不是有人填写文字的地方，请检查拼写",
+			"texts.%.80s: people write nothing there; 'hive rules explain' lists the fields", name)
+		p.refuse(kindOfField(name) == KindCorrected, "更正的文字和上报的文字保存在同样的地方，不能单独设置",
+			"texts.%.80s: a correction is held like the report; change the rows of raised", name)
+		p.refuse(!held.Valid(), "“"+name+"”保存在哪里，"+holders,
+			"texts.%.80s: %.40q is not everywhere, village or posts", name, held)
 	}
 	for id, c := range r.Categories {
-		p.bad(c.Texts != "" && !c.Texts.Valid(), "categories.%s.texts: %.40q is not everywhere, village or posts", id, c.Texts)
-		p.bad(c.Sealed && c.Texts.Valid() && c.Texts != HeldByPosts, "categories.%s.texts: what is written of a sealed category is for posts only", id)
-		p.bad(c.Keep < 0 || c.Keep > maxKeep, "categories.%s.keep: %d is not within 1 to %d years", id, c.Keep, maxKeep)
+		p.refuse(c.Texts != "" && !c.Texts.Valid(), "文字保存在哪里，"+holders,
+			"categories.%s.texts: %.40q is not everywhere, village or posts", id, c.Texts)
+		p.refuse(c.Sealed && c.Texts.Valid() && c.Texts != HeldByPosts, "保密类别的文字只能保存在派出所和中心",
+			"categories.%s.texts: what is written of a sealed category is for posts only", id)
+		p.refuse(c.Keep < 0 || c.Keep > maxKeep, years,
+			"categories.%s.keep: %d is not within 1 to %d years", id, c.Keep, maxKeep)
 	}
 }

@@ -1,7 +1,6 @@
 package alerts
 
 import (
-	"fmt"
 	"maps"
 	"regexp"
 	"slices"
@@ -52,7 +51,7 @@ func (r *Rules) CheckRole(role Role) error {
 	if _, ok := r.ShippedRole(role); ok && role != KioskRole {
 		return nil
 	}
-	return fmt.Errorf("there is no role %.40q for people; there are %s", role, join(r.KnownRoles()))
+	return Mistakef("没有“%.40[1]s”这个角色，它可能已从规则中删除。请另选一个", "there is no role %.40q for people; there are %s", role, join(r.KnownRoles()))
 }
 
 // Effective returns the grants by which a person is judged: after each role of the county's own follows the shipped one as
@@ -100,13 +99,18 @@ func (p *problems) roleRows(r *Rules) {
 	p.refuse(len(r.Roles) > maxRoleRows, "部门和角色太多，请先删除不用的",
 		"roles: %d are listed, at most %d are taken", len(r.Roles), maxRoleRows)
 	for id, row := range r.Roles {
-		p.bad(id.Valid(), "roles.%s: this is a shipped role; choose another id", id)
-		p.bad(!id.WellFormed(), "roles.%.60s: write the id in small letters, digits and _, at most 40", id)
-		p.bad(row.Name.Zh == "" || row.Name.En == "", "roles.%s.name: give zh and en", id)
+		p.refuse(id.Valid(), "“"+string(id)+"”是系统自带角色的编号，请换一个",
+			"roles.%s: this is a shipped role; choose another id", id)
+		p.refuse(!id.WellFormed(), "角色的编号只能用小写字母、数字和下划线，最多 40 个字符",
+			"roles.%.60s: write the id in small letters, digits and _, at most 40", id)
+		p.refuse(row.Name.Zh == "" || row.Name.En == "", "请填写中文和英文名称",
+			"roles.%s.name: give zh and en", id)
 		p.text("roles."+string(id)+".name", row.Name.Zh+row.Name.En, maxLine)
-		p.bad(!row.As.Valid(), "roles.%s.as: %.40q is no shipped role; there are %s", id, row.As, join(roles))
+		p.refuse(!row.As.Valid(), "权限只能等同于系统自带的角色，“"+string(row.As)+"”不是",
+			"roles.%s.as: %.40q is no shipped role; there are %s", id, row.As, join(roles))
 		// An admin answers for the whole county by name, and a kiosk is no person.
-		p.bad(row.As == Admin || row.As == KioskRole, "roles.%s.as: nothing counts as %s; give people that role itself", id, row.As)
+		p.refuse(row.As == Admin || row.As == KioskRole, "权限不能等同于管理员或站点屏。需要管理员的，请直接把人员设为管理员",
+			"roles.%s.as: nothing counts as %s; give people that role itself", id, row.As)
 	}
 	r.roleLists(func(where string, list []Role) {
 		for _, role := range list {

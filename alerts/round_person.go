@@ -82,13 +82,17 @@ func (i *Incident) AwaitsWhoGoes() bool {
 
 func (p *problems) whoGoes(r *Rules, at string, round Round) {
 	for _, d := range round.On {
-		p.bad(!slices.Contains(weekdays, d), "%s.on: %.20q is no day; write %s", at, d, join(weekdays))
+		p.refuse(!slices.Contains(weekdays, d), "“"+string(d)+"”不是星期几。周一到周日依次写作 mon、tue、wed、thu、fri、sat、sun",
+			"%s.on: %.20q is no day; write %s", at, d, join(weekdays))
 	}
 	for k, d := range round.On {
-		p.bad(slices.Contains(round.On[:k], d), "%s.on: %s is there twice", at, d)
+		p.refuse(slices.Contains(round.On[:k], d), "同一天写了两次，请只保留一处",
+			"%s.on: %s is there twice", at, d)
 	}
-	p.bad(len(round.On) > 0 && round.Every != 0, "%s: give every (days between) or on (days of the week), not both", at)
-	p.bad(round.Roster != "" && len(round.Turn) > 0, "%s: give roster (who is on duty there) or turn (roles of the grid, by turn), not both", at)
+	p.refuse(len(round.On) > 0 && round.Every != 0, "“每隔几天”和“每周哪几天”只能填一项",
+		"%s: give every (days between) or on (days of the week), not both", at)
+	p.refuse(round.Roster != "" && len(round.Turn) > 0, "由值班人员去，还是由网格里的人员轮流去，只能选一种",
+		"%s: give roster (who is on duty there) or turn (roles of the grid, by turn), not both", at)
 	p.text(at+".roster", string(round.Roster), maxID)
 	for _, role := range round.Turn {
 		_, known := r.ShippedRole(role)

@@ -84,7 +84,8 @@ func (p *problems) rounds(r *Rules) {
 		at := fmt.Sprintf("rounds.%s", round.ID)
 		c, known := r.Categories[round.Category]
 		p.required(at+".id", round.ID, maxID/2)
-		p.bad(seen[round.ID], "%s: is there twice", at)
+		p.refuse(seen[round.ID], "两项定期任务的编号相同，请换一个",
+			"%s: is there twice", at)
 		p.refuse(!known, "所选类别已删除。请另选类别，或删除这项任务",
 			"%s.category: there is no category %.40q", at, round.Category)
 		p.refuse(known && len(c.Rings) > 0 && !c.Test, "所选类别会发出告警，不能用于定期任务",
@@ -94,7 +95,8 @@ func (p *problems) rounds(r *Rules) {
 		p.whoGoes(r, at, round)
 		p.refuse(len(round.On) == 0 && (round.Every < 1 || round.Every > maxEvery), "请填写每隔几天（1 到 366），或选择每周哪几天",
 			"%s.every: %d is not within 1 to %d days", at, round.Every, maxEvery)
-		p.bad(round.At < 0 || round.At >= 24*time.Hour, "%s.at: %v is not within a day", at, round.At)
+		p.refuse(round.At < 0 || round.At >= 24*time.Hour, "时刻应在 00:00 到 23:59 之间",
+			"%s.at: %v is not within a day", at, round.At)
 		seen[round.ID] = true
 	}
 }

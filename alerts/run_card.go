@@ -1,6 +1,9 @@
 package alerts
 
-import "slices"
+import (
+	"fmt"
+	"slices"
+)
 
 // Need is one requirement of a run card: so many people with one of these roles or skills. A person may meet several
 // requirements.
@@ -44,10 +47,13 @@ func fills(who Candidate, rows []Need) bool {
 // runCard refuses requirements that nobody can meet.
 func (p *problems) runCard(id string, c Category) {
 	for g, rows := range c.Needs {
-		p.bad(!g.Valid(), "categories.%s.needs.%d: there is no such grade", id, g)
+		p.refuse(!g.Valid(), fmt.Sprintf("出动力量只分 1 到 4 级，没有 %d 级", g),
+			"categories.%s.needs.%d: there is no such grade", id, g)
 		for k, n := range rows {
-			p.bad(n.Count < 1 || n.Count > maxWanted, "categories.%s.needs.%d.%d.n: %d is not within 1 to %d", id, g, k, n.Count, maxWanted)
-			p.bad(len(n.Roles)+len(n.Skills) == 0, "categories.%s.needs.%d.%d: give roles or skills", id, g, k)
+			p.refuse(n.Count < 1 || n.Count > maxWanted, fmt.Sprintf("出动力量的人数应在 1 到 %d 之间", maxWanted),
+				"categories.%s.needs.%d.%d.n: %d is not within 1 to %d", id, g, k, n.Count, maxWanted)
+			p.refuse(len(n.Roles)+len(n.Skills) == 0, "出动力量的每一项都要写明角色或技能",
+				"categories.%s.needs.%d.%d: give roles or skills", id, g, k)
 		}
 	}
 }
@@ -56,14 +62,16 @@ func (p *problems) runCard(id string, c Category) {
 func (p *problems) skillTable(r *Rules) {
 	for id, name := range r.Skills {
 		p.text("skills."+id, id, maxID)
-		p.bad(id == "" || name.Zh == "" || name.En == "", "skills.%s: give zh and en", id)
+		p.refuse(id == "" || name.Zh == "" || name.En == "", "技能"+called(id, name)+"要有编号、中文名称和英文名称",
+			"skills.%s: give zh and en", id)
 	}
 	for id, c := range r.Categories {
 		for _, rows := range c.Needs {
 			for _, n := range rows {
 				for _, s := range n.Skills {
 					_, known := r.Skills[s]
-					p.bad(!known, "categories.%s.needs: there is no skill %q", id, s)
+					p.refuse(!known, "出动力量要求技能“"+s+"”，但没有这项技能",
+						"categories.%s.needs: there is no skill %q", id, s)
 				}
 			}
 		}

@@ -33,20 +33,27 @@ func (t *Tally) Includes(m *IncidentSummary) bool {
 }
 
 func (p *problems) tallies(r *Rules) {
-	p.bad(len(r.Tallies) > maxTallies, "tallies: there are %d, at most %d fit into a report", len(r.Tallies), maxTallies)
+	p.refuse(len(r.Tallies) > maxTallies, fmt.Sprintf("报表里最多只能有 %d 个统计项目", maxTallies),
+		"tallies: there are %d, at most %d fit into a report", len(r.Tallies), maxTallies)
 	seen := map[string]bool{}
 	for _, t := range r.Tallies {
-		at := fmt.Sprintf("tallies.%.40s", t.ID)
+		at, row := fmt.Sprintf("tallies.%.40s", t.ID), "统计项目"+called(t.ID, t.Name)
 		p.required(at+".id", t.ID, maxID)
-		p.bad(seen[t.ID], "%s: is there twice", at)
+		p.refuse(seen[t.ID], row+"的编号与前面的一项相同，请换一个",
+			"%s: is there twice", at)
 		seen[t.ID] = true
-		p.bad(t.Name.Zh == "" || t.Name.En == "", "%s.name: give zh and en", at)
-		p.bad((t.None.Zh == "") != (t.None.En == ""), "%s.none: give zh and en", at)
-		p.bad(len(t.Codes) == 0 && len(t.Categories) == 0, "%s: name codes or categories, otherwise it counts everything", at)
-		p.bad(len(t.Codes) > 0 && len(t.Except) > 0, "%s.except: is for rows without codes", at)
+		p.refuse(t.Name.Zh == "" || t.Name.En == "", "请填写"+row+"的中文和英文名称",
+			"%s.name: give zh and en", at)
+		p.refuse((t.None.Zh == "") != (t.None.En == ""), row+"为零时的叫法要同时有中文和英文",
+			"%s.none: give zh and en", at)
+		p.refuse(len(t.Codes) == 0 && len(t.Categories) == 0, row+"要写明统计哪些类别或办结结果，否则会把所有事件都算进去",
+			"%s: name codes or categories, otherwise it counts everything", at)
+		p.refuse(len(t.Codes) > 0 && len(t.Except) > 0, row+"已写明统计哪些办结结果，不能再写排除哪些",
+			"%s.except: is for rows without codes", at)
 		for _, id := range t.Categories {
 			_, known := r.Categories[id]
-			p.bad(!known, "%s.categories: there is no category %.40q", at, id)
+			p.refuse(!known, row+"要用到的类别“"+id+"”不存在。请保留这个类别，或把它从统计项目里去掉",
+				"%s.categories: there is no category %.40q", at, id)
 		}
 		for _, code := range slices.Concat(t.Codes, t.Except) {
 			p.refuse(!r.hasCode(t.Categories, code), "统计项目要用到的办结结果已不属于任何类别。请保留有这个结果的类别",

@@ -2,6 +2,7 @@ package alerts
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"time"
 )
@@ -158,21 +159,27 @@ func (r *Rules) toldSince(i *Incident, period []Line) time.Time {
 // village refuses tiers of whom one would never be asked, or could not finish what it takes.
 func (p *problems) village(r *Rules, id string, c Category) {
 	at := "categories." + id + ".village"
-	p.bad(len(c.Village) > maxTiers, "%s: %d tiers, at most %d", at, len(c.Village), maxTiers)
+	p.refuse(len(c.Village) > maxTiers, fmt.Sprintf("村里逐级通知最多只能有 %d 级", maxTiers),
+		"%s: %d tiers, at most %d", at, len(c.Village), maxTiers)
 	var all time.Duration
 	var told []Role
 	for k, tier := range c.Village {
-		p.bad(len(tier.Tell) == 0, "%s.%d.tell: name the roles that are asked", at, k)
+		p.refuse(len(tier.Tell) == 0, "村里逐级通知的每一级都要写明通知谁",
+			"%s.%d.tell: name the roles that are asked", at, k)
 		for _, role := range tier.Tell {
-			p.bad(slices.Contains(told, role), "%s.%d.tell: %s is there twice", at, k, role)
-			p.bad(len(c.Handles) > 0 && !hasAnyRole(r.countsAs(role), c.Handles), "%s.%d.tell: %s is not in handles, so whoever takes an incident could not finish it", at, k, role)
+			p.refuse(slices.Contains(told, role), "村里逐级通知时，"+r.RoleName(role).Zh+"出现了两次，请只保留一处",
+				"%s.%d.tell: %s is there twice", at, k, role)
+			p.refuse(len(c.Handles) > 0 && !hasAnyRole(r.countsAs(role), c.Handles), "村里逐级通知会通知"+r.RoleName(role).Zh+"，所以可以办理的人员里也要有，否则接了办不完",
+				"%s.%d.tell: %s is not in handles, so whoever takes an incident could not finish it", at, k, role)
 			told = append(told, role)
 		}
 		if k == len(c.Village)-1 {
-			p.bad(tier.Within != 0, "%s.%d.within: the last tier has until the clock answer: leave it out, or name who is asked next", at, k)
+			p.refuse(tier.Within != 0, "村里逐级通知的最后一级一直等到应答时限，不用写等多久",
+				"%s.%d.within: the last tier has until the clock answer: leave it out, or name who is asked next", at, k)
 			break
 		}
-		p.bad(tier.Within <= 0, "%s.%d.within: %v leaves nobody time to take it: write how long they are asked before the next, 1h for example", at, k, tier.Within)
+		p.refuse(tier.Within <= 0, "村里逐级通知时，除最后一级外都要写明等多久再通知下一级，如 1小时",
+			"%s.%d.within: %v leaves nobody time to take it: write how long they are asked before the next, 1h for example", at, k, tier.Within)
 		all += max(0, tier.Within)
 	}
 	if p.chooses(r, id, c) > 0 && len(c.Village) > 0 {

@@ -245,8 +245,8 @@ func loadTables(county, rules string) (node.Tables, *node.CountyFile, error) {
 	if err != nil {
 		return t, nil, err
 	}
-	if missing := data.Unplaced(); len(missing) > 0 {
-		return t, nil, fmt.Errorf("%s: %s", county, strings.Join(missing, "\n"))
+	if err := data.CheckPlaces(); err != nil {
+		return t, nil, fmt.Errorf("%s: %w", county, err)
 	}
 	r, err := node.LoadRules(rules)
 	if err == nil {

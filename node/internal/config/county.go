@@ -3,7 +3,6 @@ package config
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -55,7 +54,7 @@ func LoadCounty(path string) (*County, error) {
 		return nil, err
 	}
 	if err := c.Check(); err != nil {
-		return nil, fmt.Errorf("county data %s: %w", path, err)
+		return nil, alerts.Mistakef("县数据文件 %s：%v", "county data %s: %v", path, err)
 	}
 	return &c, nil
 }
@@ -69,53 +68,61 @@ func ParseCounty(text []byte) (*County, error) {
 	return &c, c.Check()
 }
 
+// What the file has entries of.
+var (
+	aStation  = alerts.Text{Zh: "站点", En: "station"}
+	aGrid     = alerts.Text{Zh: "网格", En: "grid"}
+	aLandmark = alerts.Text{Zh: "地标", En: "landmark"}
+	aPerson   = alerts.Text{Zh: "人员", En: "person"}
+)
+
 // Check returns all mistakes in the file.
 func (c *County) Check() error {
 	var errs []error
-	bad := func(format string, a ...any) { errs = append(errs, fmt.Errorf(format, a...)) }
+	bad := func(zh, en string, a ...any) { errs = append(errs, alerts.Mistakef(zh, en, a...)) }
 	if c.Name == "" || len(c.Cells) == 0 {
-		bad("name and cells must be given")
+		bad("请填写县的短名（name）和片区（cells）", "name and cells must be given")
 	}
 	seen := map[string]bool{}
-	once := func(what, id string) {
-		if id == "" || seen[what+id] {
-			bad("%s %q: the id is empty or given twice", what, id)
+	once := func(what alerts.Text, id string) {
+		if id == "" || seen[what.En+id] {
+			bad("%s“%s”：编号是空的，或与前面的相同", "%s %q: the id is empty or given twice", what, id)
 		}
-		seen[what+id] = true
+		seen[what.En+id] = true
 	}
 	for _, s := range c.Stations {
-		once("station", string(s.ID))
+		once(aStation, string(s.ID))
 		if err := s.Place.Check(); err != nil {
-			bad("station %s: %w", s.ID, err)
+			bad("站点 %s：%v", "station %s: %v", s.ID, err)
 		}
 		if !s.Kind.Valid() {
-			bad("station %s: there is no kind %q of station", s.ID, s.Kind)
+			bad("站点 %s：没有“%s”这种站点类型", "station %s: there is no kind %q of station", s.ID, s.Kind)
 		}
 		if !slices.Contains(c.Cells, s.Cell) {
-			bad("station %s: cell %q is not one of the county's", s.ID, s.Cell)
+			bad("站点 %s：本县没有“%s”这个片区", "station %s: cell %q is not one of the county's", s.ID, s.Cell)
 		}
 	}
 	for _, g := range c.Grids {
-		once("grid", g.ID)
+		once(aGrid, g.ID)
 		if err := g.Place.Check(); err != nil {
-			bad("grid %s: %w", g.ID, err)
+			bad("网格 %s：%v", "grid %s: %v", g.ID, err)
 		}
 		if g.Radius <= 0 {
-			bad("grid %s: radius must be metres above 0", g.ID)
+			bad("网格 %s：半径要写成大于 0 的米数", "grid %s: radius must be metres above 0", g.ID)
 		}
 	}
 	for _, p := range c.People {
-		once("person", string(p.ID))
+		once(aPerson, string(p.ID))
 		if len(p.Roles) == 0 {
-			bad("person %s: no roles", p.ID)
+			bad("人员 %s：没有写角色", "person %s: no roles", p.ID)
 		}
 		for _, r := range p.Roles {
 			if !r.WellFormed() { // whether the county has it is in its rules, which may change
-				bad("person %s: there is no role %q", p.ID, r)
+				bad("人员 %s：没有“%s”这个角色", "person %s: there is no role %q", p.ID, r)
 			}
 		}
 		if _, ok := c.Station(p.Home); !ok {
-			bad("person %s: home %q is not one of the stations", p.ID, p.Home)
+			bad("人员 %s：所属的“%s”不在站点里", "person %s: home %q is not one of the stations", p.ID, p.Home)
 		}
 	}
 	return errors.Join(errs...)
@@ -133,7 +140,7 @@ func (c *County) CheckRoles(rules *alerts.Rules) error {
 	for _, p := range c.People {
 		for _, r := range p.Roles {
 			if err := rules.CheckRole(r); err != nil && shipped.CheckRole(r) != nil {
-				errs = append(errs, fmt.Errorf("county data: person %s: %w", p.ID, err))
+				errs = append(errs, alerts.Mistakef("县数据文件：人员 %s：%v", "county data: person %s: %v", p.ID, err))
 			}
 		}
 	}
@@ -143,28 +150,39 @@ func (c *County) CheckRoles(rules *alerts.Rules) error {
 // Unplaced lists entries without a place or with half of one, which would be at 0, 0 in the Gulf of Guinea: an alarm there calls nobody
 // who lives nearby. They are a warning, not a reason to refuse the start.
 func (c *County) Unplaced() (out []string) {
-	add := func(what, id string, at alerts.Point) {
-		var missing string
+	for _, err := range c.unplaced() {
+		out = append(out, err.Error())
+	}
+	return out
+}
+
+// CheckPlaces refuses what Unplaced lists. It is for a new county.
+func (c *County) CheckPlaces() error { return errors.Join(c.unplaced()...) }
+
+func (c *County) unplaced() (out []error) {
+	add := func(what alerts.Text, id string, at alerts.Point) {
+		var missing alerts.Text
 		switch {
 		case at == alerts.Point{}:
-			missing = "place"
+			missing = alerts.Text{Zh: "位置", En: "place"}
 		case at.Lon == 0:
-			missing = "lon"
+			missing = alerts.Text{Zh: "经度", En: "lon"}
 		case at.Lat == 0:
-			missing = "lat"
+			missing = alerts.Text{Zh: "纬度", En: "lat"}
 		default:
 			return
 		}
-		out = append(out, fmt.Sprintf("%s %s: %s is missing; write it as place: {lon: 116.52, lat: 39.33}", what, id, missing))
+		out = append(out, alerts.Mistakef("%s %s：缺少%s。请写成 place: {lon: 116.52, lat: 39.33} 这样",
+			"%s %s: %s is missing; write it as place: {lon: 116.52, lat: 39.33}", what, id, missing))
 	}
 	for _, s := range c.Stations {
-		add("station", string(s.ID), s.Place)
+		add(aStation, string(s.ID), s.Place)
 	}
 	for _, g := range c.Grids {
-		add("grid", g.ID, g.Place)
+		add(aGrid, g.ID, g.Place)
 	}
 	for _, l := range c.Landmarks {
-		add("landmark", l.Name, l.Place)
+		add(aLandmark, l.Name, l.Place)
 	}
 	return out
 }

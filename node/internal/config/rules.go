@@ -2,8 +2,6 @@ package config
 
 import (
 	"bytes"
-	"errors"
-	"fmt"
 	"regexp"
 	"strconv"
 	"sync"
@@ -25,7 +23,7 @@ func ReadRules(path string) (*alerts.Rules, []byte, error) {
 	if path != "" {
 		file, err := textfile.Read(path)
 		if err != nil {
-			return nil, nil, fmt.Errorf("rules %w", err)
+			return nil, nil, alerts.Mistakef("%v", "rules %v", err)
 		}
 		text = []byte(file)
 	}
@@ -35,7 +33,7 @@ func ReadRules(path string) (*alerts.Rules, []byte, error) {
 	}
 	r, err := ParseRules(text, false)
 	if err != nil {
-		return nil, nil, fmt.Errorf("rules %s: %w", path, err)
+		return nil, nil, alerts.Mistakef("规则文件 %s：%v", "rules %s: %v", path, err)
 	}
 	addEnglishCards(r, shipped)
 	return r, text, nil
@@ -92,7 +90,7 @@ var versionLine = regexp.MustCompile(`(?m)^version:[ \t]*[0-9]+`)
 // or whose version cannot be counted up.
 func CheckRulesText(text string) error {
 	if !versionLine.MatchString(text) {
-		return errors.New("version: write it on a line of its own, as in \"version: 1\"")
+		return alerts.Mistakef("规则文件中的 version 必须单独占一行，如“version: 1”", "version: write it on a line of its own, as in \"version: 1\"")
 	}
 	_, _, err := alerts.SplitConfig([]byte(text))
 	return err
