@@ -164,7 +164,7 @@
       ? [pointOf(focus.place), focus.chase?.from]
       : overlay?.places.length && !overview
         ? overlay.places
-        : [...county.stations.map((s) => s.place), ...county.grids.grids.map((g) => g.place), ...incidents.map((i) => pointOf(i.place))];
+        : [...county.stations.map((s) => s.place), ...[...county.grids.grids, ...territory.unmapped].map((g) => g.place), ...incidents.map((i) => pointOf(i.place))];
     const points = [...places, me].filter((p): p is Point => p !== undefined);
     if (!points.length) return;
     // The tools cover the top of the map.
