@@ -57,7 +57,7 @@ func (c changesListCmd) Run(ctx context.Context, to console) error {
 	})
 }
 
-func (at *remote) changes(ctx context.Context, subject string, before uint64) (page api.CountyChanges, err error) {
+func (c *remote) changes(ctx context.Context, subject string, before uint64) (page api.CountyChanges, err error) {
 	query := url.Values{"before": {strconv.FormatUint(before, 10)}}
 	for id, name := range subjectNames {
 		if subject == string(id) || subject == name {
@@ -67,7 +67,7 @@ func (at *remote) changes(ctx context.Context, subject string, before uint64) (p
 	if subject != "" && !query.Has("subject") {
 		return page, alerts.Mistakef("没有“%.40s”这一类；可选：人员、村庄站点、规则、辖区、底图、其他", "there are no changes of %.40q; use people, stations, rules, territory, map or other", subject)
 	}
-	err = at.get(ctx, "/v1/changes?"+query.Encode(), &page)
+	err = c.get(ctx, "/v1/changes?"+query.Encode(), &page)
 	return page, explainProblem(err)
 }
 
@@ -84,6 +84,9 @@ type changesUndoCmd struct {
 }
 
 func (c changesUndoCmd) Run(ctx context.Context, to console) error {
+	if c.Subject == "" { // it would stand for all subjects
+		return alerts.Mistakef("请写明退回哪一类：规则、辖区、村庄站点或底图", "say what to take back: rules, territory, stations or map")
+	}
 	looking, cancel := context.WithTimeout(ctx, recordTimeout+statusWait)
 	defer cancel()
 	at, err := c.signIn(looking)
@@ -110,13 +113,13 @@ func (c changesUndoCmd) Run(ctx context.Context, to console) error {
 	}
 	ctx, cancel = context.WithTimeout(ctx, recordTimeout+statusWait) // anew: the admin may have read for long
 	defer cancel()
+	at.announceChange(ctx, to)
 	var t api.Submitted
 	if err := at.post(ctx, path, api.UndoRequest{ID: uuid.NewString(), Confirm: preview.Confirm}, &t); err != nil {
 		return explainProblem(err)
 	}
 	if !t.Kept.Recorded {
-		return alerts.Mistakef("%s 内没有记入县记录，可能暂时联系不上其他站点。更改已保存，记入后生效。",
-			"not recorded within %s: the home cell may have no leader in reach. The change is kept and takes effect once it is recorded", recordTimeout)
+		return notRecorded(alerts.Text{Zh: "更改", En: "change"})
 	}
 	fmt.Fprintln(to.out, say("已生效", "in force"))
 	return nil

@@ -247,11 +247,7 @@ func (c *remote) applyList(ctx context.Context, to console, job listJob, file []
 			fmt.Fprintln(to.err, inLanguage(*p.Note))
 		}
 		if p.Said != nil {
-			kept := say("已生效", "it counts from now on")
-			if p.Pending > last.Pending {
-				kept = say("现在能连上的站点太少，记入县记录后才生效", "it takes effect once the county's record has it, for which too few stations are in reach now")
-			}
-			fmt.Fprintln(to.out, say("%s；%s（%d/%d）", "%s; %s (%d/%d)", *p.Said, kept, p.Done, p.Total))
+			fmt.Fprintln(to.out, say("%s；%s（%d/%d）", "%s; %s (%d/%d)", *p.Said, whenInForce(p.Pending <= last.Pending), p.Done, p.Total))
 		}
 		last = p
 	})

@@ -134,7 +134,7 @@ func (c loginCmd) address(kept logins) (string, error) {
 		return "", err
 	}
 	if host, plain := strings.CutPrefix(at, "http://"); plain && !isLoopback(host) {
-		return "", fmt.Errorf("%s would send your password unencrypted; use the station's https address", at)
+		return "", alerts.Mistakef("%s 没有加密，密码会被人看到。请用站点 https:// 开头的地址", "%s would send your password unencrypted; use the station's https address", at)
 	}
 	return at, nil
 }
@@ -170,7 +170,7 @@ func checkReachable(ctx context.Context, at, root string) error {
 		err = station.get(ctx, "/v1/stations", &struct{}{})
 	}
 	if err != nil {
-		err = fmt.Errorf("no station answers at %s: %w", at, err)
+		err = alerts.Mistakef("连不上 %s。请检查地址和网络，以及站点是否开着（%v）", "no station answers at %s: %v", at, err)
 	}
 	return err
 }
@@ -217,19 +217,23 @@ const maxRootSize = 64 << 10
 func (c loginCmd) confirm(to console, prompt *prompter, at string, root *x509.Certificate) error {
 	sum := sha256.Sum256(root.Raw)
 	is := formatFingerprint(sum[:])
-	fmt.Fprintf(to.err, "%s has a certificate of %q, which this machine does not trust.\nSHA-256  %s\n", at, root.Subject.CommonName, is)
+	fmt.Fprintln(to.err, say("%s 的证书由“%s”签发，这台电脑还不信任它。\nSHA-256  %s",
+		"%s has a certificate of %q, which this machine does not trust.\nSHA-256  %s", at, root.Subject.CommonName, is))
 	if c.Fingerprint != "" {
 		if normalizeHex(c.Fingerprint) != hex.EncodeToString(sum[:]) {
-			return errors.New("that is not the fingerprint of --fingerprint: the connection may be intercepted. Nothing was sent")
+			return alerts.Mistakef("证书的指纹与 --fingerprint 不符，连接可能被人截获了。什么都没有发送",
+				"that is not the fingerprint of --fingerprint: the connection may be intercepted. Nothing was sent")
 		}
 		return nil
 	}
 	if !prompt.interactive {
-		return errors.New("nobody is there to compare it; use --fingerprint with what hive authority web shows at the post. Nothing was sent")
+		return alerts.Mistakef("没有人核对指纹。请用 --fingerprint 写上派出所里 hive authority web 显示的指纹。什么都没有发送",
+			"nobody is there to compare it; use --fingerprint with what hive authority web shows at the post. Nothing was sent")
 	}
-	sure, err := prompt.confirm("Is it what hive authority web shows at the post? Trust it for this county from now on?")
+	sure, err := prompt.confirm(say("它与派出所里 hive authority web 显示的指纹一样吗？以后就信任它吗？",
+		"Is it what hive authority web shows at the post? Trust it for this county from now on?"))
 	if err == nil && !sure {
-		err = errors.New("not trusted, and nothing was sent")
+		err = alerts.Mistakef("没有信任这个证书，什么都没有发送", "not trusted, and nothing was sent")
 	}
 	return err
 }
@@ -265,7 +269,7 @@ func (c loginCmd) signIn(ctx context.Context, to console, prompt *prompter, x lo
 	station.login = nil
 	var s api.SessionBody
 	if err := station.post(ctx, "/v1/session", form, &s); err != nil {
-		return fmt.Errorf("not signed in at %s: %w", station.url, explainProblem(err))
+		return alerts.Mistakef("没能登录 %s：%v", "not signed in at %s: %v", station.url, explainProblem(err))
 	}
 	var at api.EntryResponse
 	if err := station.get(ctx, "/v1/entry", &at); err != nil && !isNotFound(err) {
@@ -352,6 +356,6 @@ func (c logoutCmd) Run(ctx context.Context, to console) error {
 	if p := (*api.Problem)(nil); err != nil && !(errors.As(err, &p) && p.Status == http.StatusUnauthorized) {
 		fmt.Fprintf(to.err, "%s did not answer (%v): the session there ends by itself at %s\n", was.URL, err, was.Expires.In(alerts.ChinaTime).Format(time.DateTime))
 	}
-	fmt.Fprintf(to.out, "signed out of %s at %s\n", was.Name, was.URL)
+	fmt.Fprintln(to.out, say("已退出 %s（%s）", "signed out of %s at %s", was.Name, was.URL))
 	return nil
 }

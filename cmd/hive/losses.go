@@ -7,6 +7,7 @@ import (
 	"io"
 	"net/http"
 
+	"hivemesh/alerts"
 	"hivemesh/node/api"
 )
 
@@ -20,9 +21,9 @@ type lossFlags struct {
 const namedInPrompt = 30
 
 func printLosses(w io.Writer, list []api.Loss, most int) {
-	fmt.Fprintln(w, "这次更改会带来以下损失 · this change takes away:")
+	fmt.Fprintln(w, say("这次更改会带来以下损失：", "this change takes away:"))
 	for _, l := range list {
-		fmt.Fprintln(w, l.Describe(most))
+		fmt.Fprintln(w, inLanguage(l.Lines(most)))
 	}
 }
 
@@ -37,12 +38,12 @@ func (f lossFlags) consent(to console) error {
 	if f.Yes {
 		return nil
 	}
-	refused := errors.New("未更改。请修改文件，或加 --yes 接受这些损失 · nothing was changed: correct the file, or accept these losses with --yes")
+	refused := alerts.Mistakef("未更改。请改正后再试，或加 --yes 接受这些损失", "nothing was changed: correct the file, or accept these losses with --yes")
 	ask := newPrompter(to)
 	if !ask.interactive {
 		return refused
 	}
-	if yes, err := ask.confirm("仍要更改吗？Change it all the same?"); err != nil || !yes {
+	if yes, err := ask.confirm(say("仍要更改吗？", "Change it all the same?")); err != nil || !yes {
 		return errors.Join(refused, err)
 	}
 	return nil
@@ -59,16 +60,17 @@ func (b sessionFlags) printConfigLosses(ctx context.Context, to console, path, t
 	var lost api.ConfigLosses
 	err = at.post(ctx, path+"/check", api.CheckConfigRequest{Text: text}, &lost)
 	if p := (*api.Problem)(nil); errors.As(err, &p) && (p.Status == http.StatusNotFound || p.Status == http.StatusMethodNotAllowed) {
-		return fmt.Errorf("%s runs an older program, which cannot say what a change takes away: upgrade it, or name another post with --url", at.url)
+		return alerts.Mistakef("%s 的程序较旧，说不出更改会带来什么损失。请先升级它，或者用 --url 指定另一个派出所",
+			"%s runs an older program, which cannot say what a change takes away: upgrade it, or name another post with --url", at.url)
 	}
 	if err != nil {
 		return explainStale(err)
 	}
 	if len(lost.Losses) == 0 {
-		fmt.Fprintln(to.out, "这次更改没有损失 · this change takes nothing away")
+		fmt.Fprintln(to.out, say("这次更改没有损失", "this change takes nothing away"))
 	} else {
 		printLosses(to.out, lost.Losses, 0)
 	}
-	fmt.Fprintln(to.out, "未更改 · nothing was changed (--dry-run)")
+	fmt.Fprintln(to.out, say("未更改（--dry-run）", "nothing was changed (--dry-run)"))
 	return nil
 }

@@ -15,7 +15,7 @@ import (
 // Both commands print what they take away, and change something only with --yes.
 func TestAChangeThatTakesSomethingAwayNeedsYes(t *testing.T) {
 	var changed atomic.Bool
-	list := []api.Loss{{Kind: "area", What: alerts.Text{Zh: "区域 韩村镇 被删除"}}}
+	list := []api.Loss{{Kind: "area", What: alerts.Text{Zh: "区域 韩村镇 被删除", En: "the area 韩村镇 is removed"}}}
 	station := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		var form struct{ Confirm string }
 		_ = json.NewDecoder(r.Body).Decode(&form)

@@ -82,7 +82,7 @@ func main() {
 
 // printError prints the error of a command, which may quote a file or a station.
 func printError(w io.Writer, err error) {
-	fmt.Fprintln(textWriter{w}, "hive:", inLanguage(alerts.TextOf(err)))
+	fmt.Fprintln(textWriter{w}, "hive:", inLanguage(alerts.TextOf(explainFile(err))))
 }
 
 // run parses args and runs the command.
@@ -109,7 +109,7 @@ func run(ctx context.Context, args []string, to console) error {
 	case helped:
 		return nil
 	case err != nil:
-		return fmt.Errorf("%w (hive --help lists the commands, hive COMMAND --help its flags)", err)
+		return usageError(err)
 	}
 	if err := c.Run(); err != nil && !(errors.Is(err, context.Canceled) && ctx.Err() != nil) {
 		return err

@@ -67,7 +67,7 @@ func (c mapShowCmd) Run(ctx context.Context, to console) error {
 		return nil
 	}
 	fmt.Fprintf(to.out, "%s (%s)\n", or(m.Title, say("没有名称", "without a title")), m.Credit)
-	fmt.Fprint(to.out, say("第 %d 版，由 %s 于 %s 启用\n", "version %d, put in force by %s at %s\n", m.Version, m.By, time.Time(m.At).In(alerts.ChinaTime).Format(time.DateTime)))
+	fmt.Fprint(to.out, say("第 %d 版，由 %s 于 %s 启用\n", "version %d, put in force by %s at %s\n", m.Version, m.By, formatTime(m.At)))
 	kind := alerts.Text{Zh: map[alerts.MapType]string{alerts.VectorMap: "矢量图", alerts.RasterMap: "影像图"}[m.Type], En: string(m.Type)}
 	fmt.Fprint(to.out, say("%s，%d 至 %d 级，%s，%.1f MB\n", "%s, zooms %d to %d, %s, %.1f MB\n", kind, m.MinZoom, m.MaxZoom, m.Datum, float64(m.Bytes)/1e6))
 	var mesh api.MeshInfo
@@ -197,9 +197,7 @@ func printImported(to console, i *basemap.Imported) {
 
 func printInForce(to console, t api.Submitted) error {
 	if !t.Kept.Recorded {
-		return alerts.Mistakef("%s 之内没能写入县记录，可能和其他站点断开了。本站已收下这张图，写入后自动启用",
-			"not recorded within %s: the home cell may have no leader in reach. The map is kept and takes effect once it is recorded",
-			alerts.Text{Zh: fmt.Sprintf("%.0f 秒", recordTimeout.Seconds()), En: recordTimeout.String()})
+		return notRecorded(alerts.Text{Zh: "底图", En: "map"})
 	}
 	fmt.Fprintln(to.out, say("已启用，是县记录的第 %d 条。各站点正在取图，用 hive map 可以查看。",
 		"In force, on the record as entry %d. Stations fetch it now; hive map shows which have it.", t.Kept.Index))
@@ -249,7 +247,7 @@ func (c *remote) postMap(ctx context.Context, route string, as api.MapSettings, 
 	form := multipart.NewWriter(into)
 	go func() { into.CloseWithError(writeMap(form, as, files)) }()
 	defer body.Close() // ends writeMap if the station responds before it has everything
-	return explainConnection(c.client().Post(ctx, route, client.Upload{ContentType: form.FormDataContentType(), Content: body}, answer))
+	return c.explain(c.client().Post(ctx, route, client.Upload{ContentType: form.FormDataContentType(), Content: body}, answer))
 }
 
 func writeMap(form *multipart.Writer, as api.MapSettings, files []mapFile) error {

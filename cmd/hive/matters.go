@@ -282,15 +282,15 @@ func explainProblem(err error) error {
 		return err
 	}
 	if len(p.Missing) > 0 && !strings.Contains(p.Detail, p.Missing[0]) {
-		err = fmt.Errorf("%w\n  it takes %s", err, strings.Join(p.Missing, "; "))
+		err = alerts.Mistakef("%v\n  需要：%s", "%v\n  it takes %s", err, strings.Join(p.Missing, "; "))
 	}
 	if p.Lost != nil && p.Lost.By != "" {
-		err = fmt.Errorf("%w\n  %s was first, at %s", err, p.Lost.By, formatTime(p.Lost.At))
+		err = alerts.Mistakef("%v\n  %s 已于 %s 先作了更改", "%v\n  %s was first, at %s", err, p.Lost.By, formatTime(p.Lost.At))
 	}
 	if len(p.Known) > 0 {
-		err = fmt.Errorf("%w\n  known are %s", err, strings.Join(p.Known, ", "))
+		err = alerts.Mistakef("%v\n  可选的有：%s", "%v\n  known are %s", err, strings.Join(p.Known, ", "))
 	}
-	if p.Do != "" {
+	if p.Do != "" && inLanguage(alerts.TextOf(p)) == p.Error() {
 		err = fmt.Errorf("%w\n  %s", err, p.Do)
 	}
 	return err

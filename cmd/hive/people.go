@@ -68,12 +68,8 @@ func (c *remote) nameRoles(ctx context.Context, all []api.PersonView) error {
 	if err != nil {
 		return err
 	}
-	rules := alerts.Rules{Roles: map[alerts.Role]alerts.RoleRow{}}
-	for _, r := range v.roles {
-		rules.Roles[r.ID] = r.RoleRow
-	}
 	for k := range all {
-		all[k].Roles = rules.Held(all[k].Roles)
+		all[k].Roles = v.roles.Held(all[k].Roles)
 	}
 	return nil
 }
@@ -81,7 +77,7 @@ func (c *remote) nameRoles(ctx context.Context, all []api.PersonView) error {
 // findPerson finds somebody by id, by telephone number, or by a name that only one person has.
 func (c *remote) findPerson(ctx context.Context, query string) (api.PersonView, error) {
 	if station, ok := strings.CutPrefix(query, string(api.KioskPerson(""))); ok {
-		return api.PersonView{PersonInfo: api.PersonInfo{ID: alerts.PersonID(query), Name: "the kiosk of " + station, Home: alerts.StationID(station)}}, nil
+		return api.PersonView{PersonInfo: api.PersonInfo{ID: alerts.PersonID(query), Name: say("%s 的站点屏", "the kiosk of %s", station), Home: alerts.StationID(station)}}, nil
 	}
 	all, err := c.people(ctx)
 	if err != nil {
@@ -99,7 +95,7 @@ func (c *remote) findPerson(ctx context.Context, query string) (api.PersonView, 
 	}
 	switch len(same) {
 	case 0:
-		return api.PersonView{}, fmt.Errorf("nobody here is called %s; hive people lists everybody you may see", query)
+		return api.PersonView{}, alerts.Mistakef("没有叫“%s”的人。hive people 会列出您能看到的所有人", "nobody here is called %s; hive people lists everybody you may see", query)
 	case 1:
 		return same[0], nil
 	}
@@ -107,7 +103,7 @@ func (c *remote) findPerson(ctx context.Context, query string) (api.PersonView, 
 	for _, p := range same {
 		which = append(which, fmt.Sprintf("%s (%s, %s)", p.ID, p.Name, p.Home))
 	}
-	return api.PersonView{}, fmt.Errorf("%d people are called %s; use the id: %s", len(same), query, strings.Join(which, ", "))
+	return api.PersonView{}, alerts.Mistakef("有 %d 个人叫“%s”，请改用电话号码或编号：%s", "%d people are called %s; use the id: %s", len(same), query, strings.Join(which, ", "))
 }
 
 // samePhone compares telephone numbers in any spelling.
@@ -150,12 +146,12 @@ func (c peopleListCmd) Run(ctx context.Context, to console) error {
 		return home != "" && string(p.Home) != home || role != "" && !(alerts.Person{Roles: p.Roles}).Has(role)
 	})
 	return c.print(to, map[string]any{"people": some}, func() {
-		rows := [][]string{{"name", "roles", "station", "telephone", "id"}}
+		rows := [][]string{headings("姓名,角色,村或站点,电话,编号", "name,roles,station,telephone,id")}
 		for _, p := range some {
-			rows = append(rows, []string{or(p.Name, "-"), describeRoles(p, v), string(p.Home), or(sheet.FormatPhone(p.Phone), "-"), string(p.ID)})
+			rows = append(rows, []string{or(p.Name, "-"), describeRoles(p, v), nameOrID(nameOf(v.stations, string(p.Home)), p.Home), or(sheet.FormatPhone(p.Phone), "-"), string(p.ID)})
 		}
 		table(to.out, rows)
-		fmt.Fprintf(to.out, "%d of %d people\n", len(some), len(all))
+		fmt.Fprintln(to.out, say("列出 %d 人，共 %d 人", "%d of %d people", len(some), len(all)))
 	})
 }
 
@@ -175,21 +171,21 @@ func grantsOf(p api.PersonView) []alerts.Grant {
 func describeRoles(p api.PersonView, v vocabulary) string {
 	var words []string
 	for _, g := range grantsOf(p) {
-		word := string(g.Role)
+		word := nameOrID(v.roles.RoleName(g.Role).Zh, g.Role)
 		if g.Area != "" {
-			word += " in " + nameOf(v.areas, g.Area)
+			word += say("（%s）", " in %s", nameOf(v.areas, g.Area))
 		}
 		if !g.From.IsZero() && time.Now().Before(g.From) {
-			word += " from " + formatDay(g.From)
+			word += say(" %s 起", " from %s", formatDay(g.From))
 		}
 		if !g.Until.IsZero() {
-			word += " until " + formatLastDay(g.Until)
+			word += say(" 至 %s", " until %s", formatLastDay(g.Until))
 		}
 		words = append(words, word)
 	}
-	list := or(strings.Join(words, ", "), "none")
+	list := or(listed(words), say("无", "none"))
 	if p.Ended {
-		list = "ENDED: " + list
+		list = say("已停用：%s", "ENDED: %s", list)
 	}
 	return list
 }
@@ -233,17 +229,30 @@ func (c peopleShowCmd) Run(ctx context.Context, to console) error {
 	if err := at.get(ctx, "/v1/people/"+string(who.ID), &p); err != nil {
 		return explainProblem(err)
 	}
+	printPerson(to, p, bell, v)
+	return nil
+}
+
+func printPerson(to console, p api.PersonResponse, bell *api.BellView, v vocabulary) {
+	var skills []string
+	for _, s := range p.Skills {
+		skills = append(skills, nameOrID(nameOf(v.skills, s), s))
+	}
 	table(to.out, append([][]string{
-		{"name", or(p.Name, "-")}, {"id", string(p.ID)}, {"station", string(p.Home) + "  " + nameOf(v.stations, string(p.Home))}, {"roles", describeRoles(p.PersonView, v)},
-		{"telephone", or(sheet.FormatPhone(p.Phone), "-")}, {"login", or(p.Login, "-")}, {"skills", joined(p.Skills)},
+		{say("姓名", "name"), or(p.Name, "-")},
+		{say("编号", "id"), string(p.ID)},
+		{say("村或站点", "station"), say("%[2]s", "%s  %s", p.Home, nameOf(v.stations, string(p.Home)))},
+		{say("角色", "roles"), describeRoles(p.PersonView, v)},
+		{say("电话", "telephone"), or(sheet.FormatPhone(p.Phone), "-")},
+		{say("登录名", "login"), or(p.Login, "-")},
+		{say("技能", "skills"), or(strings.Join(skills, say("、", ",")), "-")},
 	}, bellRows(bell)...))
-	fmt.Fprintln(to.out, "\ndevices that this station knows (each station knows its own)")
-	rows := [][]string{{"device", "called", "let in", "last here"}}
+	fmt.Fprintln(to.out, say("\n本站知道的设备（每个站点只知道自己的）", "\ndevices that this station knows (each station knows its own)"))
+	rows := [][]string{headings("设备,名称,加入时间,最近使用", "device,called,let in,last here")}
 	for _, d := range p.Devices {
 		rows = append(rows, []string{d.Device, or(d.Name, "-"), formatTime(d.Issued), formatTime(d.SeenAt)})
 	}
 	table(to.out, rows)
-	return nil
 }
 
 type peopleInviteCmd struct {
@@ -283,10 +292,11 @@ func (c peopleInviteCmd) Run(ctx context.Context, to console) error {
 	}
 	page, _, _ := strings.Cut(i.Link, "#")
 	if i.Inviter != nil {
-		page += " with the station " + i.Inviter.Name
+		page += say("，站点选%s", " with the station %s", i.Inviter.Name)
 	}
 	return c.print(to, i, func() {
-		fmt.Fprintf(to.out, "for %s, once, until %s\n\nlink     %s\ndigits   %s, typed at %s\n", who.Name, formatTime(i.Until), i.Link, i.Digits, page)
+		fmt.Fprintln(to.out, say("给%s的邀请，只能用一次，有效期到 %s\n\n链接  %s\n数字  %s，输入的地址是 %s",
+			"for %s, once, until %s\n\nlink     %s\ndigits   %s, typed at %s", who.Name, formatTime(i.Until), i.Link, i.Digits, page))
 	})
 }
 
@@ -308,16 +318,19 @@ func printFirstAdminLink(to console, dir string) error {
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(to.out, "\nThe first admin, once the station runs, opens this in a browser there, until %s and once:\n\n    %s\n", until.In(alerts.ChinaTime).Format("15:04"), link)
+	fmt.Fprintln(to.out, say("\n站点运行后，请第一位管理员在这台电脑的浏览器里打开下面的链接。只能用一次，%s 前有效：\n\n    %s",
+		"\nThe first admin, once the station runs, opens this in a browser there, until %s and once:\n\n    %s", until.In(alerts.ChinaTime).Format("15:04"), link))
 	cfg, err := node.LoadConfig(filepath.Join(dir, node.ConfigFile))
 	_, code, _ := strings.Cut(link, "#")
 	switch {
 	case err != nil:
 		return err
 	case cfg.URL != "":
-		fmt.Fprintf(to.out, "\nor from another PC, once the station has its certificate:\n\n    %s/enrol#%s\n", strings.TrimRight(cfg.URL, "/"), code)
+		fmt.Fprintln(to.out, say("\n站点有了证书以后，也可以在别的电脑上打开：\n\n    %s/enrol#%s",
+			"\nor from another PC, once the station has its certificate:\n\n    %s/enrol#%s", strings.TrimRight(cfg.URL, "/"), code))
 	case !isLoopback(cfg.HTTP):
-		fmt.Fprintln(to.out, "\nor from another PC with the station's https address in place of the first part (hive status shows it).")
+		fmt.Fprintln(to.out, say("\n也可以在别的电脑上打开：把链接的开头换成站点的 https 地址（用 hive status 查看）。",
+			"\nor from another PC with the station's https address in place of the first part (hive status shows it)."))
 	}
 	return nil
 }

@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -47,16 +46,16 @@ type peopleAddCmd struct {
 
 func (c peopleAddCmd) Run(ctx context.Context, to console) error {
 	if (c.Name == "") == (c.From == "") {
-		return errors.New("a name is missing, or --from with a list")
+		return alerts.Mistakef("请写上姓名，或用 --from 指定名单", "a name is missing, or --from with a list")
 	}
 	if c.From != "" && c.Lifeline != "" {
-		return errors.New("--lifeline is for one person, not for a list")
+		return alerts.Mistakef("--lifeline 只能用于一个人，不能用于名单", "--lifeline is for one person, not for a list")
 	}
 	if c.From != "" {
 		return peopleImportCmd{c.sessionFlags, c.listFlags, c.grantFlags, c.passOverFlag, c.From, c.Home}.Run(ctx, to)
 	}
 	if c.Home == "" || len(c.Role) == 0 {
-		return errors.New("--home, the person's home station, and --role are missing")
+		return alerts.Mistakef("请用 --home 写明所属的村或站点，用 --role 写明角色", "--home, the person's home station, and --role are missing")
 	}
 	ctx, cancel := context.WithTimeout(ctx, recordTimeout+peopleTimeout)
 	defer cancel()
@@ -80,11 +79,11 @@ func (c peopleAddCmd) Run(ctx context.Context, to console) error {
 	if err := at.post(ctx, "/v1/people", form, &t); err != nil {
 		return explainProblem(err)
 	}
-	printChanged(to, t.Kept, "%s is added as %s", c.Name, t.Person)
+	printChanged(to, t.Kept, say("已添加%s，编号 %s", "%s is added as %s", c.Name, t.Person))
 	if c.Lifeline != "" {
 		at.sayWhomToRing(ctx, to, given.Home)
 	}
-	fmt.Fprintf(to.out, "next:  hive people invite %s\n", t.Person)
+	fmt.Fprintln(to.out, say("下一步：hive people invite %s", "next:  hive people invite %s", t.Person))
 	return nil
 }
 
@@ -96,12 +95,15 @@ func orZero[T any](p *T) (v T) {
 }
 
 // printChanged prints what was done, and whether it is in force already.
-func printChanged(to console, k api.Kept, done string, a ...any) {
-	kept := "it takes effect once the county's record has it, for which too few stations are in reach now"
-	if k.Recorded {
-		kept = "it counts from now on"
+func printChanged(to console, k api.Kept, done string) {
+	fmt.Fprintln(to.out, say("%s；%s", "%s; %s", done, whenInForce(k.Recorded)))
+}
+
+func whenInForce(recorded bool) string {
+	if recorded {
+		return say("已生效", "it counts from now on")
 	}
-	fmt.Fprintf(to.out, done+"; %s\n", append(a, kept)...)
+	return say("现在能连上的站点太少，记入县记录后才生效", "it takes effect once the county's record has it, for which too few stations are in reach now")
 }
 
 // parse returns a change with what the flags, home and phone give; its other fields are unset.
@@ -193,10 +195,11 @@ func (c peopleChangeCmd) Run(ctx context.Context, to console) error {
 		form.Lifeline = &c.Lifeline
 	}
 	if c.Name+c.Login+c.Home+c.Phone == "" && form.Grants == nil && form.Skills == nil && form.Lifeline == nil {
-		return errors.New("nothing to change: use --name, --phone, --home, --role, --skill, --lifeline …")
+		return alerts.Mistakef("没有说要改什么：请加上 --name、--phone、--home、--role、--skill 或 --lifeline",
+			"nothing to change: use --name, --phone, --home, --role, --skill, --lifeline …")
 	}
 	form.ID, form.PassOver = uuid.NewString(), stationIDs(c.PassOver)
-	if err = at.changePerson(ctx, to, who, "", form, "changed"); err == nil && c.Lifeline != "" {
+	if err = at.changePerson(ctx, to, who, "", form, say("已更改", "changed")); err == nil && c.Lifeline != "" {
 		at.sayWhomToRing(ctx, to, cmp.Or(form.Home, who.Home))
 	}
 	return err
@@ -209,7 +212,7 @@ func (f grantFlags) withBounds(has []alerts.Grant, v vocabulary) ([]alerts.Grant
 		return nil, err
 	}
 	if len(has) == 0 {
-		return nil, errors.New("the person has no role now; use --role too")
+		return nil, alerts.Mistakef("此人现在没有角色，请同时加上 --role", "the person has no role now; use --role too")
 	}
 	out := slices.Clone(has)
 	for k := range out {
@@ -233,7 +236,7 @@ func (c *remote) changePerson(ctx context.Context, to console, who api.PersonVie
 	if err := c.post(ctx, "/v1/people/"+string(who.ID)+suffix, form, &t); err != nil {
 		return explainProblem(err)
 	}
-	printChanged(to, t.Kept, "%s (%s) is %s", who.Name, who.ID, done)
+	printChanged(to, t.Kept, say("%s（%s）%s", "%s (%s) is %s", who.Name, who.ID, done))
 	return nil
 }
 
@@ -262,7 +265,7 @@ func (c peopleEndCmd) Run(ctx context.Context, to console) error {
 		}
 	}
 	if given > 1 {
-		return errors.New("--role, --device, --sign-out and --erase cannot be combined")
+		return alerts.Mistakef("--role、--device、--sign-out 和 --erase 一次只能用一个", "--role, --device, --sign-out and --erase cannot be combined")
 	}
 	at, err := c.signInForChange(ctx, to)
 	if err != nil {
@@ -278,14 +281,18 @@ func (c peopleEndCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
-	done := "ended"
+	done := say("已停用", "ended")
 	if c.Device != "" {
-		done = "ended on that device only"
+		done = say("的这台设备已停用", "ended on that device only")
+	} else if c.SignOut {
+		done = say("的所有设备已退出登录", "ended")
+	} else if len(c.Role) > 0 {
+		done = say("的这些角色已停用", "ended")
 	}
 	if err := at.changePerson(ctx, to, who, "/end", end, done); err != nil || !c.Erase {
 		return err
 	}
-	return at.changePerson(ctx, to, who, "", api.ChangePersonRequest{ID: uuid.NewString(), Remove: true, PassOver: end.PassOver}, "erased")
+	return at.changePerson(ctx, to, who, "", api.ChangePersonRequest{ID: uuid.NewString(), Remove: true, PassOver: end.PassOver}, say("的姓名和电话已删除", "erased"))
 }
 
 // parseRoles reads the names or ids of roles.

@@ -87,7 +87,7 @@ func (c *remote) sendByHome(ctx context.Context, to console, forms map[alerts.St
 			return alerts.Mistakef("%s 的人员没有导入：%s\n已完成 %d 个站点，共 %d 个。请用同一份名单再运行一次，导入其余各行。",
 				"the people of %s: %s\n%d of %d stations are done; run the command again with the same list for the others", home, explainProblem(err), k, len(forms))
 		}
-		printChanged(to, t.Kept, "%s: %d people", home, len(forms[home]))
+		printChanged(to, t.Kept, say("%s：%d 人", "%s: %d people", home, len(forms[home])))
 	}
 	return nil
 }

@@ -117,7 +117,7 @@ func (c peopleNotJoinedCmd) Run(ctx context.Context, to console) error {
 		return err
 	}
 	return c.print(to, list, func() {
-		rows := [][]string{strings.Split(say("乡镇,村,姓名,电话,邀请条有效至", "township,village,name,telephone,slip until"), ",")}
+		rows := [][]string{headings("乡镇,村,姓名,电话,邀请条有效至", "township,village,name,telephone,slip until")}
 		for _, v := range list.Villages {
 			for _, p := range v.People {
 				slip := "-"

@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"golang.org/x/term"
+
+	"hivemesh/alerts"
 )
 
 // prompter asks the user at the terminal, or reads one line of standard input for each question.
@@ -33,10 +35,10 @@ func (a *prompter) line(question string) (string, error) {
 	}
 	b, err := a.lines.ReadSlice('\n')
 	if errors.Is(err, bufio.ErrBufferFull) {
-		return "", fmt.Errorf("%sthe line is longer than %d bytes", question, maxLine)
+		return "", alerts.Mistakef("%s输入的内容超过 %d 字节", "%sthe line is longer than %d bytes", question, maxLine)
 	}
 	if err != nil && (len(b) == 0 || !errors.Is(err, io.EOF)) {
-		return "", fmt.Errorf("%snothing came on standard input", question)
+		return "", alerts.Mistakef("%s没有收到输入", "%snothing came on standard input", question)
 	}
 	return strings.TrimRight(string(b), "\r\n"), nil
 }
@@ -54,7 +56,7 @@ func (a *prompter) secret(question string) (string, error) {
 
 // confirm asks a question to be answered with yes or no.
 func (a *prompter) confirm(question string) (bool, error) {
-	answer, err := a.line(question + " [y/N] ")
+	answer, err := a.line(question + say("（输入 y 或“是”表示同意）", " [y/N] "))
 	answer = strings.ToLower(strings.TrimSpace(answer))
 	return answer == "y" || answer == "yes" || answer == "是", err
 }

@@ -104,10 +104,11 @@ func stationURL(at string) (string, error) {
 	}
 	u, err := url.Parse(at)
 	if err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" {
-		return "", fmt.Errorf("%q is not a station's address; examples are https://hancun-post.example and http://127.0.0.1:8080", typed)
+		return "", alerts.Mistakef("“%s”不是站点的地址。请写成 https://hancun-post.example 或 http://127.0.0.1:8080 这样",
+			"%q is not a station's address; examples are https://hancun-post.example and http://127.0.0.1:8080", typed)
 	}
 	if strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.Fragment != "" {
-		return "", fmt.Errorf("%q: a station's address ends after the name and port; use %s://%s", typed, u.Scheme, u.Host)
+		return "", alerts.Mistakef("“%s”：站点的地址写到端口为止，请改用 %s://%s", "%q: a station's address ends after the name and port; use %s://%s", typed, u.Scheme, u.Host)
 	}
 	return u.Scheme + "://" + strings.ToLower(u.Host), nil
 }
@@ -130,7 +131,7 @@ func httpClient(root string) (*http.Client, error) {
 			pool = x509.NewCertPool()
 		}
 		if !pool.AppendCertsFromPEM([]byte(root)) {
-			return nil, errors.New("the saved certificate of the county's web authority cannot be read; run hive login again")
+			return nil, alerts.Mistakef("保存的本县网站证书读不出来，请重新运行 hive login", "the saved certificate of the county's web authority cannot be read; run hive login again")
 		}
 		transport.TLSClientConfig = &tls.Config{RootCAs: pool}
 	}
@@ -150,9 +151,10 @@ func (p sessionFlags) signIn(ctx context.Context) (*remote, error) {
 		c.token, c.login = p.Token, nil
 	case c.token != "":
 	case c.login != nil:
-		return nil, c.sessionEnded(fmt.Errorf("it ended at %s", c.login.Expires.In(alerts.ChinaTime).Format(time.DateTime)))
+		return nil, c.sessionEnded(alerts.Mistakef("%s 到期", "it ended at %s", c.login.Expires.In(alerts.ChinaTime).Format(time.DateTime)))
 	default:
-		return nil, fmt.Errorf("not signed in: run hive login %s first, or use --as PERSON in a demo county, or --token", c.url)
+		return nil, alerts.Mistakef("还没有登录：请先运行 hive login %s（演示县可以加 --as 人员）",
+			"not signed in: run hive login %s first, or use --as PERSON in a demo county, or --token", c.url)
 	}
 	return c, nil
 }
@@ -167,10 +169,10 @@ func (p sessionFlags) signInAs(ctx context.Context) (*remote, error) {
 	var s api.SessionBody
 	err = c.post(ctx, "/v1/session", api.SignInForm{Person: alerts.PersonID(p.As)}, &s)
 	if is := (*api.Problem)(nil); errors.As(err, &is) && is.Code == "no_demo" {
-		return nil, fmt.Errorf("--as is for a demo county, which %s is not; use hive login %s", c.url, c.url)
+		return nil, alerts.Mistakef("--as 只能用于演示县，%s 不是。请用 hive login %s 登录", "--as is for a demo county, which %s is not; use hive login %s", c.url, c.url)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("sign in %s: %w", p.As, err)
+		return nil, alerts.Mistakef("不能以 %s 的身份登录：%v", "sign in %s: %v", p.As, err)
 	}
 	c.token = s.Token
 	return c, nil
@@ -206,14 +208,17 @@ func (c *remote) describeCounty(ctx context.Context) string {
 	}
 	var all api.StationsResponse
 	if c.get(ctx, "/v1/stations", &all) == nil && len(all.Stations) > 0 {
-		return fmt.Sprintf("the county of %s, at %s", all.Stations[0].Name, c.url)
+		return say("%s所在的县，地址 %s", "the county of %s, at %s", all.Stations[0].Name, c.url)
 	}
-	return "the county at " + c.url
+	return say("%s 所在的县", "the county at %s", c.url)
 }
+
+// documentNames are the Chinese names of what the office's commands fetch.
+var documentNames = map[string]string{"rules": "规则", "territory": "辖区", "stations": "村庄站点", "base map": "底图"}
 
 // noAnswer wraps the error of a request for what.
 func (c *remote) noAnswer(what string, err error) error {
-	return fmt.Errorf("no %s from %s: %w", what, c.url, err)
+	return alerts.Mistakef("没能从 %[2]s 取得%[1]s：%[3]v", "no %s from %s: %v", alerts.Text{Zh: cmp.Or(documentNames[what], "答复"), En: what}, c.url, err)
 }
 
 // get fetches one JSON document; a problem document becomes the error.
@@ -256,7 +261,8 @@ func (c *remote) explain(err error) error {
 		case c.login != nil:
 			return c.sessionEnded(err)
 		case c.token != "":
-			return fmt.Errorf("%s does not accept the token: %w; without --token and HIVE_TOKEN, the session of hive login is used", c.url, err)
+			return alerts.Mistakef("%s 不接受这个登录凭证：%v。去掉 --token 和 HIVE_TOKEN，就会使用 hive login 的登录",
+				"%s does not accept the token: %v; without --token and HIVE_TOKEN, the session of hive login is used", c.url, err)
 		}
 	}
 	return explainConnection(err)
@@ -264,20 +270,22 @@ func (c *remote) explain(err error) error {
 
 // sessionEnded tells the user how to renew a session that has ended.
 func (c *remote) sessionEnded(why error) error {
-	return fmt.Errorf("the session at %s has ended: %w\n  hive login %s opens another one", c.url, why, c.login.Name)
+	return alerts.Mistakef("在 %s 的登录已失效：%v\n  请用 hive login %s 重新登录", "the session at %s has ended: %v\n  hive login %s opens another one", c.url, why, c.login.Name)
 }
 
 // explainConnection adds what to do about a certificate that this machine does not trust, or an address without an answer.
 func explainConnection(err error) error {
 	if unknown := (x509.UnknownAuthorityError{}); errors.As(err, &unknown) {
-		return fmt.Errorf("%w; if it is the county's own web authority, hive login shows it and saves it", err)
+		return alerts.Mistakef("这台电脑还不信任站点的证书。如果是本县自己签发的，请用 hive login 核对并保存（%v）",
+			"%v; if it is the county's own web authority, hive login shows it and saves it", err)
 	}
 	var failed *net.OpError
 	if errors.As(err, &failed) && failed.Op == "remote error" { // how crypto/tls reports the other end's alert
-		return fmt.Errorf("%w: the station may have no certificate for that name yet; hive status on its machine shows it", err)
+		return alerts.Mistakef("站点可能还没有这个地址的证书，请技术人员在站点上用 hive status 查看（%v）",
+			"%v: the station may have no certificate for that name yet; hive status on its machine shows it", err)
 	}
 	if failed != nil || errors.Is(err, context.DeadlineExceeded) {
-		return fmt.Errorf("%w (does a station run there? hive demo, hive serve)", err)
+		return alerts.Mistakef("连不上站点。请检查地址和网络，以及站点是否开着（%v）", "%v (does a station run there? hive demo, hive serve)", err)
 	}
 	return err
 }

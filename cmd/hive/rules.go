@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"time"
 
 	"github.com/google/uuid"
 
@@ -71,11 +70,11 @@ func (a endpointFlags) showConfigPart(ctx context.Context, to console, path, wha
 		return at.noAnswer(what, err)
 	}
 	fmt.Fprint(to.file(), p.Text)
-	since := "from the station's own file"
+	since := say("来自站点自己的文件", "from the station's own file")
 	if p.At != nil {
-		since = fmt.Sprintf("set by %s at %s", p.By, time.Time(*p.At).In(alerts.ChinaTime).Format(time.DateTime))
+		since = say("由 %s 于 %s 设置", "set by %s at %s", p.By, formatTime(*p.At))
 	}
-	fmt.Fprintf(to.err, "version %d of the %s: %s\n", p.Version, what, since)
+	fmt.Fprintln(to.err, say("%[2]s第 %[1]d 版：%[3]s", "version %d of the %s: %s", p.Version, alerts.Text{Zh: documentNames[what], En: what}, since))
 	return nil
 }
 
@@ -158,19 +157,28 @@ func postConfigPart(ctx context.Context, to console, at *remote, f lossFlags, pa
 		return explainStale(err)
 	}
 	if !t.Kept.Recorded {
-		return alerts.Mistakef("%s 内未能记入县记录，本站可能与其他站点断开了。更改已保留，记入后自动生效",
-			"not recorded within %s: the home cell may have no leader in reach. The change is kept and takes effect once it is recorded", recordTimeout)
+		return notRecorded(alerts.Text{Zh: "更改", En: "change"})
 	}
 	fmt.Fprintln(to.out, say("%s：已生效（县记录第 %d 条），各站点收到后即按此执行。",
 		"%s: in force, on the record as entry %d; each station applies it once it has that entry.", done, t.Kept.Index))
 	return nil
 }
 
+// notRecorded is the error for a change or map that the station has taken, but could not record in time.
+func notRecorded(what alerts.Text) error {
+	return alerts.Mistakef("%s内没能记入县记录，本站可能和其他站点断开了。%s已保留，记入后自动生效",
+		"not recorded within %s: the home cell may have no leader in reach. The %s is kept and takes effect once it is recorded",
+		alerts.Text{Zh: fmt.Sprintf("%.0f 秒", recordTimeout.Seconds()), En: recordTimeout.String()}, what)
+}
+
 // explainStale adds who was first to the refusal of a text that was made from an older version.
 func explainStale(err error) error {
-	if p := (*api.Problem)(nil); errors.As(err, &p) && p.Code == string(alerts.Stale) && p.Lost != nil {
-		return alerts.Mistakef("没有保存：%[3]s 已有人保存了更新的版本。请在现行版本上重新修改", "%[1]v (%[2]s set it at %[3]s)",
-			err, p.Lost.By, time.Time(p.Lost.At).In(alerts.ChinaTime).Format(time.DateTime))
+	var p *api.Problem
+	switch {
+	case !errors.As(err, &p) || p.Code != string(alerts.Stale):
+		return err
+	case p.Lost == nil:
+		return alerts.Mistakef("没有保存：文件里的版本号不是现行的版本。请重新导出，在现行版本上修改%.0s", "%v", err)
 	}
-	return err
+	return alerts.Mistakef("没有保存：%[3]s 已有人保存了更新的版本。请在现行版本上重新修改", "%[1]v (%[2]s set it at %[3]s)", err, p.Lost.By, formatTime(p.Lost.At))
 }

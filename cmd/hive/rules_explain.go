@@ -37,9 +37,16 @@ func (c rulesExplainCmd) Run(ctx context.Context, to console) error {
 		c.Category = all[k]
 	}
 	if !slices.Contains(all, c.Category) {
-		return fmt.Errorf("there is no category %q; there are %s", c.Category, strings.Join(all, ", "))
+		return alerts.Mistakef("没有“%s”这个类别，可选的有：%s", "there is no category %q; there are %s", c.Category, listed(categoryNames(r, all)))
 	}
 	return c.print(to, explanations(r, []string{c.Category}), func() { explainCategory(to, r, c.Category) })
+}
+
+func categoryNames(r *alerts.Rules, ids []string) (names []string) {
+	for _, id := range ids {
+		names = append(names, nameOrID(r.Categories[id].Name.Zh, id))
+	}
+	return names
 }
 
 // explanation is what --json prints of a category.
@@ -81,54 +88,77 @@ func (c rulesExplainCmd) rules(ctx context.Context) (*alerts.Rules, error) {
 // heldBy says which stations keep the texts of each class.
 var heldBy = []struct {
 	held alerts.Holders
-	by   string
+	by   alerts.Text
 }{
-	{alerts.HeldEverywhere, "every station while the alarm is open, afterwards the incident's own village, police posts and centres"},
-	{alerts.HeldByVillage, "stations of the incident's own village, police posts and centres"},
-	{alerts.HeldByPosts, "police posts and centres only"},
+	{alerts.HeldEverywhere, alerts.Text{Zh: "告警期间所有站点都有，之后只留在事发的村、派出所和中心",
+		En: "every station while the alarm is open, afterwards the incident's own village, police posts and centres"}},
+	{alerts.HeldByVillage, alerts.Text{Zh: "事发的村的站点、派出所和中心", En: "stations of the incident's own village, police posts and centres"}},
+	{alerts.HeldByPosts, alerts.Text{Zh: "只有派出所和中心", En: "police posts and centres only"}},
 }
+
+var (
+	holderNames = map[alerts.Holders]string{alerts.HeldEverywhere: "所有站点", alerts.HeldByVillage: "本村", alerts.HeldByPosts: "派出所和中心"}
+	sightNames  = map[alerts.Sight]string{alerts.SeesNothing: "看不到", alerts.SeesCard: "线索卡", alerts.SeesReport: "上报内容", alerts.SeesAll: "全部"}
+)
 
 // explainCategories prints a line for each category, and who holds which field where a category does not say otherwise.
 func explainCategories(to console, r *alerts.Rules) {
-	rows := [][]string{{"CATEGORY", "", "TEXTS HELD BY", "KEPT"}}
+	rows := [][]string{headings("类别,,文字保存在,保存年限", "CATEGORY,,TEXTS HELD BY,KEPT")}
 	for _, id := range slices.Sorted(maps.Keys(r.Categories)) {
 		c := r.Categories[id]
-		held := "by field, as below"
+		held := say("因内容而异，见下", "by field, as below")
 		switch {
 		case c.Texts != "":
-			held = string(c.Texts)
+			held = nameOrID(holderNames[c.Texts], c.Texts)
 		case c.Sealed:
-			held = string(alerts.HeldByPosts) + " (sealed)"
+			held = say("派出所和中心（保密）", "posts (sealed)")
 		}
 		rows = append(rows, []string{id, c.Name.Zh, held, years(r.YearsKept(id))})
 	}
 	table(to.out, rows)
-	fmt.Fprintln(to.out, "\nWhat people write is deleted so long after its incident was archived, at every station.")
+	fmt.Fprintln(to.out, say("\n事件归档满保存年限后，所有站点都会删除大家写的文字。", "\nWhat people write is deleted so long after its incident was archived, at every station."))
 	explainFields(to, r, "")
 	if len(r.Roles) > 0 {
-		fmt.Fprintln(to.out, "\nRoles of the county's own:")
-		rows := [][]string{{"ROLE", "", "MAY DO AND SEE WHAT MAY"}}
+		fmt.Fprintln(to.out, say("\n本县自设的角色：", "\nRoles of the county's own:"))
+		rows := [][]string{headings("角色,,权限等同于", "ROLE,,MAY DO AND SEE WHAT MAY")}
 		for _, id := range slices.Sorted(maps.Keys(r.Roles)) {
-			rows = append(rows, []string{string(id), r.Roles[id].Name.Zh, string(r.Roles[id].As)})
+			rows = append(rows, []string{string(id), r.Roles[id].Name.Zh, roleList(r, r.Roles[id].As)})
 		}
 		table(to.out, rows)
 	}
 	if len(r.Rounds) > 0 {
-		fmt.Fprintln(to.out, "\nRounds that come again:")
+		fmt.Fprintln(to.out, say("\n定期任务：", "\nRounds that come again:"))
 		var rounds [][]string
 		for _, d := range r.Rounds {
-			rounds = append(rounds, []string{d.ID, d.Category, d.Describe()})
+			rounds = append(rounds, []string{d.ID, nameOrID(r.Categories[d.Category].Name.Zh, d.Category), describeRound(r, d)})
 		}
 		table(to.out, rounds)
 	}
-	fmt.Fprintln(to.out, "\nhive rules explain CATEGORY also says what each role sees.")
+	fmt.Fprintln(to.out, say("\n用 hive rules explain 类别 可以查看每种角色能看到什么。", "\nhive rules explain CATEGORY also says what each role sees."))
+}
+
+var dayNames = strings.NewReplacer("mon", "周一", "tue", "周二", "wed", "周三", "thu", "周四", "fri", "周五", "sat", "周六", "sun", "周日", ",", "、")
+
+func describeRound(r *alerts.Rules, d alerts.Round) string {
+	zh := fmt.Sprintf("每 %d 天", d.Every)
+	if len(d.On) > 0 {
+		zh = "每" + dayNames.Replace(joined(d.On))
+	}
+	zh += fmt.Sprintf(" %02d:%02d，地点 %s", int(d.At.Hours()), int(d.At.Minutes())%60, d.Grid)
+	switch {
+	case d.Roster != "":
+		zh += fmt.Sprintf("，由 %s 的值班人员去", d.Roster)
+	case len(d.Turn) > 0:
+		zh += "，由" + roleList(r, d.Turn...) + "轮流去"
+	}
+	return inLanguage(alerts.Text{Zh: zh, En: d.Describe()})
 }
 
 func years(n int) string {
 	if n == 1 {
-		return "1 year"
+		return say("1 年", "1 year")
 	}
-	return fmt.Sprint(n, " years")
+	return say("%d 年", "%d years", n)
 }
 
 // explainFields prints the fields in which people write under who holds them.
@@ -148,7 +178,7 @@ func explainFields(to console, r *alerts.Rules, category string) {
 		if len(kinds) == 0 {
 			continue
 		}
-		fmt.Fprintf(to.out, "\n%s: %s\n", h.held, h.by)
+		fmt.Fprintln(to.out, say("\n%s（下面是规则文件里的写法）：%s", "\n%s: %s", nameOrID(holderNames[h.held], h.held), h.by))
 		var rows [][]string
 		for _, kind := range kinds {
 			rows = append(rows, []string{kind, strings.Join(fields[kind], ", ")})
@@ -159,12 +189,13 @@ func explainFields(to console, r *alerts.Rules, category string) {
 
 func explainCategory(to console, r *alerts.Rules, id string) {
 	c := r.Categories[id]
-	fmt.Fprintf(to.out, "%s %s, %s\n", id, c.Name.Zh, c.Name.En)
+	fmt.Fprintln(to.out, say("%[2]s（%[1]s）", "%s %s, %s", id, c.Name.Zh, c.Name.En))
 	if c.Sealed {
-		fmt.Fprintln(to.out, "Sealed: the public side learns nothing of it.")
+		fmt.Fprintln(to.out, say("保密类别：群众一方不会得知。", "Sealed: the public side learns nothing of it."))
 	}
 	explainVillage(to, r, c)
-	fmt.Fprintf(to.out, "\nWhat people write, photos and voice messages are deleted %s after the incident was archived, at every station.\n", years(r.YearsKept(id)))
+	fmt.Fprintln(to.out, say("\n事件归档 %s后，所有站点都会删除文字、照片和语音。",
+		"\nWhat people write, photos and voice messages are deleted %s after the incident was archived, at every station.", years(r.YearsKept(id))))
 	explainFields(to, r, id)
 	var public []string
 	for _, q := range c.Asks {
@@ -173,9 +204,11 @@ func explainCategory(to console, r *alerts.Rules, id string) {
 		}
 	}
 	if len(public) > 0 {
-		fmt.Fprintf(to.out, "\nuntil the alarm ends, at every station: a photo of who is searched for, and the answers to\n  %s\n", strings.Join(public, "\n  "))
+		fmt.Fprintln(to.out, say("\n告警结束前，所有站点都有要找的人的照片，以及这些问题的回答：\n  %s",
+			"\nuntil the alarm ends, at every station: a photo of who is searched for, and the answers to\n  %s", strings.Join(public, "\n  ")))
 	}
-	fmt.Fprintln(to.out, "\nuntil it is archived, at posts, centres and where it was reported: the reporter's name and number")
+	fmt.Fprintln(to.out, say("\n归档前，派出所、中心和接报的站点有上报人的姓名和电话",
+		"\nuntil it is archived, at posts, centres and where it was reported: the reporter's name and number"))
 	explainSights(to, r, id)
 }
 
@@ -184,32 +217,51 @@ func explainVillage(to console, r *alerts.Rules, c alerts.Category) {
 	if len(c.Village) == 0 {
 		return
 	}
-	fmt.Fprintln(to.out, "\nIts own village settles it first. All of these see it and may take it at once; it is asked of")
+	fmt.Fprintln(to.out, say("\n先由本村处理。下面这些人都能马上看到并接办，通知的先后是：",
+		"\nIts own village settles it first. All of these see it and may take it at once; it is asked of"))
 	var rows [][]string
 	var after time.Duration
 	for _, tier := range c.Village {
-		rows = append(rows, []string{afterText(after), roleIDs(tier.Tell)})
+		rows = append(rows, []string{afterText(after), roleList(r, tier.Tell...)})
 		after += tier.Within
 	}
 	if limit := r.VillageTime(c); limit > 0 {
-		rows = append(rows, []string{afterText(limit), "the township, if nobody has taken it"})
+		rows = append(rows, []string{afterText(limit), say("仍没有人接办就交给乡镇", "the township, if nobody has taken it")})
 	}
 	table(to.out, rows)
 	for _, q := range c.Asks {
 		if q.Chooses != "" {
-			fmt.Fprintf(to.out, "Whoever reports may choose a %s, who is asked first, alone for %s; the others so much later.\n", q.Chooses, strings.TrimPrefix(afterText(c.Village[0].Within), "after "))
+			fmt.Fprintln(to.out, say("上报人可以挑选一位%s，先单独通知此人，其他人顺延 %s。",
+				"Whoever reports may choose a %s, who is asked first, alone for %s; the others so much later.", roleList(r, q.Chooses), lengthOfTime(c.Village[0].Within)))
 		}
 		if len(q.Post) > 0 {
-			fmt.Fprintf(to.out, "The village is not told before %s is answered, nor if the answer is %s.\n", q.ID, strings.Join(q.Post, " or "))
+			fmt.Fprintln(to.out, say("回答“%s”之前不通知村里；回答是“%s”的，也不通知村里。",
+				"The village is not told before %s is answered, nor if the answer is %s.", nameOrID(q.Name.Zh, q.ID), answersForThePost(q)))
 		}
 	}
 }
 
-// afterText writes a time as the rules file does: 1h, not 1h0m0s.
+func answersForThePost(q alerts.Question) alerts.Text {
+	var names []string
+	for _, c := range q.Choices {
+		if slices.Contains(q.Post, c.ID) {
+			names = append(names, c.Name.Zh)
+		}
+	}
+	return alerts.Text{Zh: strings.Join(names, "”或“"), En: strings.Join(q.Post, " or ")}
+}
+
 func afterText(d time.Duration) string {
 	if d == 0 {
-		return "at once"
+		return say("马上", "at once")
 	}
+	return say("%s后", "after %s", lengthOfTime(d))
+}
+
+var unitNames = strings.NewReplacer("ms", " 毫秒 ", "h", " 小时 ", "m", " 分钟 ", "s", " 秒 ")
+
+// lengthOfTime writes a time as the rules file does: 1h, not 1h0m0s.
+func lengthOfTime(d time.Duration) alerts.Text {
 	s := d.String()
 	if strings.HasSuffix(s, "m0s") {
 		s = strings.TrimSuffix(s, "0s")
@@ -217,28 +269,37 @@ func afterText(d time.Duration) string {
 	if strings.HasSuffix(s, "h0m") {
 		s = strings.TrimSuffix(s, "0m")
 	}
-	return "after " + s
+	return alerts.Text{Zh: strings.TrimSpace(unitNames.Replace(s)), En: s}
 }
 
-func roleIDs(roles []alerts.Role) string {
+func roleList(r *alerts.Rules, roles ...alerts.Role) string {
 	names := make([]string, len(roles))
-	for k, r := range roles {
-		names[k] = string(r)
+	for k, role := range roles {
+		names[k] = nameOrID(r.RoleName(role).Zh, role)
+		if role == alerts.KioskRole {
+			names[k] = nameOrID("站点屏", role)
+		}
 	}
-	return strings.Join(names, ", ")
+	return listed(names)
 }
 
 func explainSights(to console, r *alerts.Rules, category string) {
-	fmt.Fprintln(to.out, "\nWhat each role sees, within its area:")
-	rows := [][]string{{"ROLE", "WHILE OPEN", "IF SENT THERE", "ONCE CLOSED"}}
+	fmt.Fprintln(to.out, say("\n各种角色在自己的范围内能看到什么：", "\nWhat each role sees, within its area:"))
+	rows := [][]string{headings("角色,办理中,被派去时,办结后", "ROLE,WHILE OPEN,IF SENT THERE,ONCE CLOSED")}
+	sight := func(s alerts.Sight) string { return nameOrID(sightNames[s], s) }
 	for _, s := range r.RoleSights(category) {
-		rows = append(rows, []string{string(s.Role), string(s.Open), string(s.Sent), string(s.Done)})
+		rows = append(rows, []string{roleList(r, s.Role), sight(s.Open), sight(s.Sent), sight(s.Done)})
 	}
 	table(to.out, rows)
-	fmt.Fprint(to.out, `
+	fmt.Fprint(to.out, say(`
+线索卡：线索卡、地点，以及告警期间要找的人
+上报内容：再加上上报的内容和要做的步骤
+全部：再加上全部经过和每个人写的文字
+上报人能看到线索卡和自己写的内容。
+`, `
 card: the clue card, the place, and whom to look for while the alarm is open
 report: also what was reported, and the steps to take
 all: also the whole history, with what everybody wrote
 Whoever raised an incident sees its card and what they wrote themselves.
-`)
+`))
 }

@@ -143,7 +143,7 @@ func (b sessionFlags) changeStation(ctx context.Context, to console, losses loss
 	}
 	did := map[string]string{api.AddStation: say("已添加", "added"), api.CorrectStation: say("已更正", "corrected"), api.RemoveStation: say("已删除", "removed")}[change.Do]
 	if !done.Recorded {
-		did = say("现在能连上的站点太少，记入县记录后才生效", "it takes effect once the county's record has it, for which too few stations are in reach now")
+		did = whenInForce(false)
 	}
 	_, err = fmt.Fprintln(to.out, asLine(say("%s（%s）：%s", "%s (%s): %s", done.Station.Name, done.Station.ID, did)))
 	for _, w := range done.Warnings {

@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/node"
@@ -188,7 +187,7 @@ func (c territoryImportCmd) Run(ctx context.Context, to console) error {
 func staleExport(inForce api.ConfigView) error {
 	var by alerts.Text
 	if inForce.At != nil {
-		by = alerts.Textf("（%s 于 %s 设置）", " (%s set it at %s)", inForce.By, time.Time(*inForce.At).In(alerts.ChinaTime).Format(time.DateTime))
+		by = alerts.Textf("（%s 于 %s 设置）", " (%s set it at %s)", inForce.By, formatTime(*inForce.At))
 	}
 	return alerts.Mistakef("未更改：现在用的是第 %d 版%s。请重新导出再改，或加 --replace 盖掉它",
 		"nothing was changed: version %d is in force%s; export that and make the change again, or overwrite it with --replace", inForce.Version, by)

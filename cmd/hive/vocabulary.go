@@ -24,19 +24,20 @@ func (v vocabulary) parseRole(text string) (alerts.Role, error) {
 		if r == want || slices.Contains(roleNames[r], text) {
 			return r, nil
 		}
-		known = append(known, string(r)+" "+roleNames[r][0])
+		known = append(known, say("%[2]s", "%s %s", r, roleNames[r][0]))
 	}
-	for _, r := range v.roles {
-		if r.ID == want || r.Name.Zh == text || strings.EqualFold(r.Name.En, text) {
-			return r.ID, nil
+	for _, r := range slices.Sorted(maps.Keys(v.roles.Roles)) {
+		name := v.roles.RoleName(r)
+		if r == want || name.Zh == text || strings.EqualFold(name.En, text) {
+			return r, nil
 		}
-		known = append(known, string(r.ID)+" "+r.Name.Zh)
+		known = append(known, say("%[2]s", "%s %s", r, name.Zh))
 	}
-	return "", alerts.Mistakef("没有角色“%s”，可选的有：%s", "there is no role %q; there are %s", text, strings.Join(known, ", "))
+	return "", alerts.Mistakef("没有角色“%s”，可选的有：%s", "there is no role %q; there are %s", text, listed(known))
 }
 
 // choice is a station, area or skill, which people name by id or name.
-type choice struct{ id, name string }
+type choice struct{ id, name, township string }
 
 // The kinds of choice.
 var (
@@ -45,27 +46,30 @@ var (
 	aSkill   = alerts.Text{Zh: "技能", En: "skill"}
 )
 
-// lookUp finds one of several by id, or by a name that only one has.
+// lookUp finds one of several by id, or by a name that only one has. A station's township may stand before its name.
 func lookUp(what alerts.Text, text string, all []choice) (string, error) {
-	var same, known []string
+	var same, apart, known []string
 	for _, x := range all {
 		if x.id == text {
 			return x.id, nil
 		}
-		if x.name == text {
-			same = append(same, x.id)
+		if x.name == text || x.township+x.name == text {
+			same, apart = append(same, x.id), append(apart, x.township+x.name)
 		}
-		known = append(known, strings.TrimSpace(x.id+" "+x.name))
+		known = append(known, say("%[2]s", "%[1]s", strings.TrimSpace(x.id+" "+x.name), or(x.name, x.id)))
 	}
+	slices.Sort(apart)
 	switch {
 	case len(same) == 1:
 		return same[0], nil
+	case len(same) > 1 && !slices.Contains(apart, text) && len(slices.Compact(apart)) == len(same):
+		return "", alerts.Mistakef("有 %[1]d 个%[2]s叫“%[3]s”，请写成：%[5]s", "%d %ss are called %s; use the id: %[4]s", len(same), what, text, strings.Join(same, ", "), listed(apart))
 	case len(same) > 1:
 		return "", alerts.Mistakef("有 %d 个%s叫“%s”，请改用编号：%s", "%d %ss are called %s; use the id: %s", len(same), what, text, strings.Join(same, ", "))
 	case len(known) > maxListedChoices:
 		known = append(known[:maxListedChoices], "…")
 	}
-	return "", alerts.Mistakef("没有%s“%s”，可选的有：%s", "there is no %s %q; there are %s", what, text, or(strings.Join(known, ", "), say("无", "none")))
+	return "", alerts.Mistakef("没有%s“%s”，可选的有：%s", "there is no %s %q; there are %s", what, text, or(listed(known), say("无", "none")))
 }
 
 // maxListedChoices is how many choices an error lists: a county may have 400 villages.
@@ -74,7 +78,7 @@ const maxListedChoices = 12
 // vocabulary holds the stations, areas, skills and roles of the county's own that a list of people may name.
 type vocabulary struct {
 	stations, areas, skills []choice
-	roles                   []api.RoleView
+	roles                   *alerts.Rules // only its Roles
 }
 
 // vocabulary fetches them.
@@ -84,7 +88,7 @@ func (c *remote) vocabulary(ctx context.Context) (v vocabulary, err error) {
 		return v, err
 	}
 	for _, s := range slices.Concat(stations.Stations, stations.Planned) {
-		v.stations = append(v.stations, choice{string(s.ID), s.Name})
+		v.stations = append(v.stations, choice{string(s.ID), s.Name, s.Township})
 	}
 	var territory api.ConfigView
 	if err := c.get(ctx, "/v1/territory", &territory); err != nil {
@@ -100,7 +104,7 @@ func (c *remote) vocabulary(ctx context.Context) (v vocabulary, err error) {
 	}
 	for _, f := range areas.Features {
 		if f.Properties.Kind != "landmark" {
-			v.areas = append(v.areas, choice{f.Properties.ID, f.Properties.Name})
+			v.areas = append(v.areas, choice{id: f.Properties.ID, name: f.Properties.Name})
 		}
 	}
 	var rules api.RulesResponse
@@ -108,9 +112,12 @@ func (c *remote) vocabulary(ctx context.Context) (v vocabulary, err error) {
 		return v, err
 	}
 	for _, s := range rules.Skills {
-		v.skills = append(v.skills, choice{s.ID, s.Name.Zh})
+		v.skills = append(v.skills, choice{id: s.ID, name: s.Name.Zh})
 	}
-	v.roles = rules.Roles
+	v.roles = &alerts.Rules{Roles: map[alerts.Role]alerts.RoleRow{}}
+	for _, r := range rules.Roles {
+		v.roles.Roles[r.ID] = r.RoleRow
+	}
 	return v, nil
 }
 

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/hex"
@@ -115,7 +116,19 @@ var ErrLastAdmin = errors.New("this would leave the county without an admin, and
 var ErrLifelineTaken = errors.New("one lifeline serves a household")
 
 // RegisterError says what is wrong with a change of people.
-type RegisterError struct{ Detail string }
+type RegisterError struct {
+	Detail string
+	Zh     string // Detail in Chinese, if there is a translation
+}
+
+// NewRegisterError returns the RegisterError that says err in both languages.
+func NewRegisterError(err error) *RegisterError {
+	text := alerts.TextOf(err)
+	return &RegisterError{Detail: text.En, Zh: text.Zh}
+}
+
+// Chinese returns Zh, or the English text of an error without it.
+func (e *RegisterError) Chinese() string { return cmp.Or(e.Zh, e.Detail) }
 
 func (e *RegisterError) Error() string { return e.Detail }
 

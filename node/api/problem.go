@@ -45,8 +45,9 @@ type Fault struct {
 // Error implements error.
 func (p *Problem) Error() string { return p.Code + ": " + p.Detail }
 
-// Chinese returns Zh, or the English text of a problem without it.
-func (p *Problem) Chinese() string { return cmp.Or(p.Zh, p.Error()) }
+// Chinese returns Zh. Without it, it says what the code means, if that is one of those that the county's office meets, and
+// otherwise returns the English text.
+func (p *Problem) Chinese() string { return cmp.Or(p.Zh, codesInChinese[p.Code], p.Error()) }
 
 // GetStatus implements huma.StatusError.
 func (p *Problem) GetStatus() int { return p.Status }
@@ -76,6 +77,12 @@ func ProblemOf(status int, code string, err error) *Problem {
 // At names the part of the request that is wrong, and returns p.
 func (p *Problem) At(where string) *Problem {
 	p.Where = where
+	return p
+}
+
+// InChinese sets what is wrong and what to do in Chinese, and returns p.
+func (p *Problem) InChinese(zh string) *Problem {
+	p.Zh = zh
 	return p
 }
 

@@ -1,10 +1,9 @@
 package basemap
 
 import (
-	"errors"
-	"fmt"
 	"slices"
 
+	"hivemesh/alerts"
 	"hivemesh/node/basemap/mercator"
 	"hivemesh/node/basemap/pmtiles"
 	"hivemesh/node/basemap/tiles"
@@ -126,7 +125,8 @@ func clipToTile(pieces []piece, c pmtiles.Coord, z uint8) []piece {
 
 func (p *pyramid) tile(c pmtiles.Coord, pieces []piece) error {
 	if p.count++; p.count > maxTiles {
-		return fmt.Errorf("the files cover more than a county and its neighbours (over %d tiles): cut them to the county first", maxTiles)
+		return alerts.Mistakef("文件的范围比本县和邻县加起来还大（超过 %d 个图块）。请先裁剪到本县范围",
+			"the files cover more than a county and its neighbours (over %d tiles): cut them to the county first", maxTiles)
 	}
 	for least := int32(0); ; least = max(2*least, simplifyUnits) {
 		b, err := tiles.Encode(p.layers(c, pieces, least<<unit(c.Z)))
@@ -138,7 +138,7 @@ func (p *pyramid) tile(c pmtiles.Coord, pieces []piece) error {
 		case len(b) <= maxTile:
 			return p.out.Add(c, b)
 		case least > 1<<tileBits:
-			return errors.New("a single shape has too many points for a tile: simplify it first")
+			return alerts.Mistakef("有一个图形的点太多，画不出来。请让制图单位先做简化", "a single shape has too many points for a tile: simplify it first")
 		}
 	}
 }

@@ -40,8 +40,10 @@ func nameLimit(p *api.Problem, op *huma.Operation) *api.Problem {
 	case http.StatusRequestEntityTooLarge:
 		limit := byteSize(op.MaxBodyBytes - 1)
 		p.Detail, p.Do = "the request is larger than "+limit, "send less: this route takes at most "+limit
+		p.Zh = "内容太多，一次最多只能传 " + limit
 	case http.StatusRequestTimeout:
 		p.Do = fmt.Sprintf("send the body within %.0f seconds", op.BodyReadTimeout.Seconds())
+		p.Zh = "网络太慢，没有传完。请再试一次"
 	}
 	return p
 }

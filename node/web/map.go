@@ -313,10 +313,6 @@ func aboutMaps(err error) error {
 
 // mapProblem is the problem for a map that was not put in force.
 func mapProblem(err error) error {
-	with := func(zh string, p *api.Problem) *api.Problem {
-		p.Zh = zh
-		return p
-	}
 	var bad *api.MapError
 	var older *api.OlderStationsError
 	var long *http.MaxBytesError
@@ -326,20 +322,20 @@ func mapProblem(err error) error {
 		if bad.Code == "no_room" {
 			status = http.StatusInsufficientStorage
 		}
-		return with(bad.Zh, api.NewProblem(status, bad.Code, bad.Detail, bad.Do).At("body"))
+		return api.NewProblem(status, bad.Code, bad.Detail, bad.Do).At("body").InChinese(bad.Zh)
 	case errors.As(err, &long):
-		return with("文件合起来超过 "+byteSize(alerts.MaxMap)+"。请先裁剪到本县范围",
-			api.NewProblem(http.StatusRequestEntityTooLarge, "too_large", "the files are larger than "+byteSize(alerts.MaxMap), "crop the map to the county, or drop zoom levels").At("body"))
+		return api.NewProblem(http.StatusRequestEntityTooLarge, "too_large", "the files are larger than "+byteSize(alerts.MaxMap), "crop the map to the county, or drop zoom levels").At("body").
+			InChinese("文件合起来超过 " + byteSize(alerts.MaxMap) + "。请先裁剪到本县范围")
 	case errors.Is(err, api.ErrMapBusy):
-		return with("本站正在制作另一张底图，请等它完成再试", api.NewProblem(http.StatusConflict, "map_busy", err.Error(), "try again when it is finished"))
+		return api.NewProblem(http.StatusConflict, "map_busy", err.Error(), "try again when it is finished").InChinese("本站正在制作另一张底图，请等它完成再试")
 	case errors.As(err, &older):
 		p := api.NewProblem(http.StatusConflict, "older_stations", "some stations run an older version, which does not support base maps: "+older.Names(), "upgrade them first; hive status lists the stations")
 		for _, st := range older.Stations {
 			p.Known = append(p.Known, string(st))
 		}
-		return with("有的站点程序太旧，还不支持底图。请先让管机器的人升级它们", p)
+		return p.InChinese("有的站点程序太旧，还不支持底图。请先让管机器的人升级它们")
 	case errors.Is(err, io.ErrUnexpectedEOF), errors.Is(err, os.ErrDeadlineExceeded):
-		return with("文件没有传完。请再传一次", api.NewProblem(http.StatusBadRequest, "malformed", "the upload was incomplete", "upload them again"))
+		return api.NewProblem(http.StatusBadRequest, "malformed", "the upload was incomplete", "upload them again").InChinese("文件没有传完。请再传一次")
 	}
 	return err
 }

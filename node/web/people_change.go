@@ -193,7 +193,8 @@ func (s *registerServer) endAccess(ctx context.Context, c *call, in *endAccessIn
 		return nil, postsOnly("access can only be ended at police posts and centres")
 	}
 	if _, kiosk := kioskStation(in.Person); kiosk && b.Device == "" && !b.SignOut {
-		return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", "a kiosk has no roles that could be ended", "give device, or sign_out for all tablets of the kiosk").At("body")
+		return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", "a kiosk has no roles that could be ended", "give device, or sign_out for all tablets of the kiosk").At("body").
+			InChinese("站点屏没有可以停用的角色。请停用其中一台设备，或让所有设备退出登录")
 	} else if _, known := s.county.Person(in.Person); !kiosk && !known {
 		return nil, personNotFound()
 	}

@@ -3,6 +3,7 @@ package web
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net/http"
 
 	"hivemesh/alerts"
@@ -37,19 +38,21 @@ func changeProblem(err error) error {
 	case errors.Is(err, api.ErrPersonChanged):
 		return api.NewProblem(http.StatusConflict, "person_changed", err.Error(), "get the person again, and repeat the change with the new version").At("body.version")
 	case errors.As(err, &wrong):
-		return api.NewProblem(http.StatusUnprocessableEntity, "invalid", wrong.Detail, "correct what is named").At("body")
+		return api.NewProblem(http.StatusUnprocessableEntity, "invalid", wrong.Detail, "correct what is named").At("body").InChinese(wrong.Zh)
 	case errors.Is(err, api.ErrLifelineTaken):
 		return api.NewProblem(http.StatusUnprocessableEntity, "lifeline_taken", err.Error(), "end the other lifeline first, or give another number").At("body.lifeline")
 	case errors.Is(err, api.ErrLastAdmin):
 		return lastAdmin()
 	case errors.As(err, &older):
 		p := api.NewProblem(http.StatusConflict, "older_stations", older.Error(), "hive status lists the stations; use pass_over for those that are gone for good").At("body.pass_over")
+		p.Zh = fmt.Sprintf("未更改：这些站点的程序较旧，不会执行这次更改：%s。请先请技术人员升级这些站点（已不用的则注销）", older.Names())
 		for _, st := range older.Stations {
 			p.Known = append(p.Known, string(st))
 		}
 		return p
 	case problemOf(err).Status == http.StatusInternalServerError:
-		return api.NewProblem(http.StatusServiceUnavailable, "not_changed", "nothing was changed: "+err.Error(), "try again with the same id when more stations are connected")
+		return api.NewProblem(http.StatusServiceUnavailable, "not_changed", "nothing was changed: "+err.Error(), "try again with the same id when more stations are connected").
+			InChinese("未更改：现在能连上的站点太少，存不下这次更改。请等网络恢复后再试")
 	}
 	return err
 }

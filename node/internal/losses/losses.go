@@ -69,30 +69,47 @@ type Loser struct {
 	Name string          `json:"name,omitempty" doc:"for admins only"`
 }
 
-// Describe returns the loss as lines for people to read, with at most so many people and incidents; 0: all.
+// Lines returns the loss as lines for people to read, with at most so many people and incidents; 0: all.
+func (l Loss) Lines(most int) alerts.Text {
+	said := alerts.Textf("- %s", "- %s", l.What)
+	if len(l.People) > 0 {
+		said = alerts.Textf("%[1]s\n    人员：%[2]s", "%[1]s\n    people: %[3]s", said, shorten(l.names("%[1]s"), most), shorten(l.names("%s (%s)"), most))
+	}
+	if len(l.Incidents) > 0 {
+		said = alerts.Textf("%s\n    事件：%s", "%s\n    incidents: %s", said, shorten(l.Incidents, most))
+	}
+	return alerts.Textf("%s\n    → %s", "%s\n    → %s", said, l.Do)
+}
+
+// Describe is Lines in both languages at once, for a reader whose language is not known.
 func (l Loss) Describe(most int) string {
 	lines := []string{"- " + l.What.Zh, "  " + l.What.En}
 	if len(l.People) > 0 {
-		names := make([]string, len(l.People))
-		for k, p := range l.People {
-			names[k] = string(p.ID)
-			if p.Name != "" {
-				names[k] = fmt.Sprintf("%s (%s)", p.Name, p.ID)
-			}
-		}
-		lines = append(lines, "    人员 people: "+shorten(names, most))
+		lines = append(lines, "    人员 people: "+shorten(l.names("%s (%s)"), most).En)
 	}
 	if len(l.Incidents) > 0 {
-		lines = append(lines, "    事件 incidents: "+shorten(l.Incidents, most))
+		lines = append(lines, "    事件 incidents: "+shorten(l.Incidents, most).En)
 	}
 	return strings.Join(append(lines, "    → "+l.Do.Zh, "    → "+l.Do.En), "\n")
 }
 
-func shorten(list []string, most int) string {
-	if most == 0 || len(list) <= most {
-		return strings.Join(list, ", ")
+// names formats the name and id of each person; the id stands alone where the name is withheld.
+func (l Loss) names(format string) []string {
+	names := make([]string, len(l.People))
+	for k, p := range l.People {
+		names[k] = string(p.ID)
+		if p.Name != "" {
+			names[k] = fmt.Sprintf(format, p.Name, p.ID)
+		}
 	}
-	return fmt.Sprintf("%s … (+%d)", strings.Join(list[:most], ", "), len(list)-most)
+	return names
+}
+
+func shorten(list []string, most int) alerts.Text {
+	if most == 0 || len(list) <= most {
+		return alerts.Text{Zh: strings.Join(list, "、"), En: strings.Join(list, ", ")}
+	}
+	return alerts.Textf("%s……（另有 %d 个）", "%s … (+%d)", shorten(list[:most], 0), len(list)-most)
 }
 
 // Confirmation returns the code with which an admin accepts these losses of this text. It changes with the things and people

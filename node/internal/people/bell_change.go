@@ -27,10 +27,11 @@ func changedBell(contact alerts.Contact, c api.PersonChange, endings []alerts.En
 		return nil, nil
 	}
 	if err := next.Check(); err != nil {
-		return nil, &api.RegisterError{Detail: err.Error()}
+		return nil, api.NewRegisterError(err)
 	}
 	if next.Lifeline != "" && contact.Phone == "" {
-		return nil, &api.RegisterError{Detail: fmt.Sprintf("the lifeline of %s needs a telephone number: give one, or end the lifeline", c.ID)}
+		return nil, &api.RegisterError{Detail: fmt.Sprintf("the lifeline of %s needs a telephone number: give one, or end the lifeline", c.ID),
+			Zh: "一键电话求助要有电话号码。请填写号码，或取消一键电话求助"}
 	}
 	return next, nil
 }

@@ -34,7 +34,7 @@ func (r *Registry) Change(ctx context.Context, g Governor, by alerts.Subject, cl
 	}
 	if !r.keyring.Has(home) && r.current.Load().registers[home] == nil { // people can still leave a village that was removed
 		if _, listed := r.county.File().Station(home); !listed {
-			return api.Submitted{}, &api.RegisterError{Detail: fmt.Sprintf("there is no station %s", home)}
+			return api.Submitted{}, &api.RegisterError{Detail: fmt.Sprintf("there is no station %s", home), Zh: "没有这个村或站点，它可能刚被删除。请另选一个"}
 		}
 	}
 	patience := time.After(turnWait)
@@ -117,7 +117,7 @@ func grantedRoles(rules *alerts.Rules, changes []api.PersonChange) (roles []aler
 		}
 		for _, g := range *c.Grants {
 			if err := rules.CheckRole(g.Role); err != nil {
-				return nil, &api.RegisterError{Detail: err.Error()}
+				return nil, api.NewRegisterError(err)
 			}
 			roles = append(roles, g.Role)
 		}
@@ -181,7 +181,8 @@ func (r *Registry) changeRegister(ctx context.Context, g Governor, by alerts.Sub
 	next := &register{}
 	if reg := now.registers[home]; reg != nil {
 		if (!reg.complete || reg.set.Version != present.Version) && r.partsMayArrive(home) {
-			return api.Submitted{}, &api.RegisterError{Detail: fmt.Sprintf("the register of %s in force has not arrived at this station yet; try again in a moment, or at another post", home)}
+			return api.Submitted{}, &api.RegisterError{Detail: fmt.Sprintf("the register of %s in force has not arrived at this station yet; try again in a moment, or at another post", home),
+				Zh: "这个村或站点最新的人员名单还没传到本站。请稍后再试，或到别的派出所办理"}
 		}
 		next = reg.clone()
 	}
@@ -192,7 +193,7 @@ func (r *Registry) changeRegister(ctx context.Context, g Governor, by alerts.Sub
 		return api.Submitted{}, err
 	}
 	if err := next.members.Check(); err != nil {
-		return api.Submitted{}, &api.RegisterError{Detail: err.Error()}
+		return api.Submitted{}, api.NewRegisterError(err)
 	}
 	if err := now.checkLifelines(next, changes); err != nil {
 		return api.Submitted{}, err
@@ -220,7 +221,7 @@ func (r *Registry) distributeDocuments(ctx context.Context, next, before *regist
 	next.members.Version = set.Version
 	docs, err := next.documents()
 	if err != nil {
-		return &api.RegisterError{Detail: err.Error()}
+		return api.NewRegisterError(err)
 	}
 	same := next.unchangedParts(before, set.Version)
 	for part, into := range map[documents.Part]*alerts.Hash{documents.Register: &set.Register, documents.Contacts: &set.Contacts, documents.Secrets: &set.Secrets} {

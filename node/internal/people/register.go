@@ -3,7 +3,6 @@ package people
 import (
 	"cmp"
 	"crypto/rand"
-	"fmt"
 	"slices"
 	"time"
 
@@ -91,7 +90,8 @@ func (r *register) documents() (map[documents.Part][]byte, error) {
 			return nil, err
 		}
 		if len(doc) > documents.MaxDocument {
-			return nil, fmt.Errorf("%w: %d bytes, at most %d are taken", documents.ErrTooLong, len(doc), documents.MaxDocument)
+			return nil, alerts.Mistakef("这个村或站点的人员资料有 %[2]d 字节，最多只能有 %[3]d 字节。请把一部分人登记到别处",
+				"%v: %d bytes, at most %d are taken", documents.ErrTooLong, len(doc), documents.MaxDocument)
 		}
 		out[part] = doc
 	}

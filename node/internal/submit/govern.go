@@ -65,7 +65,7 @@ func (d *Door) governLocked(by alerts.Subject, clientID string, b alerts.Body, a
 func (d *Door) PutConfig(ctx context.Context, by alerts.Subject, clientID string, which alerts.Kind, version uint64, text []byte) (api.Submitted, error) {
 	digest, parts, err := alerts.SplitConfig(text)
 	if err != nil {
-		return api.Submitted{}, &api.ConfigError{Detail: err.Error()}
+		return api.Submitted{}, api.NewConfigError(err)
 	}
 	set := &alerts.ConfigSet{Config: which, Version: version, Digest: digest, Parts: len(parts)}
 	d.mu.Lock()

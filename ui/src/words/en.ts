@@ -433,6 +433,7 @@ export const en: Record<keyof typeof zh, string> = {
   'why.lacking': 'still missing',
   'why.involved': 'who handled an incident does not check it or call after it, and nobody checks one twice; somebody else must',
   'why.invalid': 'something is not filled in right',
+  'why.other': '{said}',
   'why.unknown_incident': 'this station knows no such incident',
   'why.archived': 'archived: look it up in history; raise a new one if there is more to say',
   'why.police_alone': 'for the police alone: nobody of the public side is called',

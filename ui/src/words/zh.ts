@@ -433,6 +433,7 @@ export const zh = {
   'why.lacking': '还缺',
   'why.involved': '经办人不能核查、回访自己的事，同一人也不能核查两次，请换人',
   'why.invalid': '填写有误',
+  'why.other': '没有办成，请再试一次。仍不行，请把这句话交给技术人员：{said}',
   'why.unknown_incident': '本站没有这件事件',
   'why.archived': '已归档，请在历史中查阅；还有情况请重新上报',
   'why.police_alone': '这类事件只通知公安，不通知群众',

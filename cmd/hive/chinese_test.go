@@ -1,0 +1,92 @@
+package main
+
+import (
+	"bytes"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"hivemesh/configs"
+)
+
+var (
+	// typed matches what is no prose: commands, flags, addresses, paths, and the system's own error in brackets.
+	typed   = regexp.MustCompile(`hive( [a-z-]+){1,2}|--[a-z-]+|\S*/\S*|（(Get|Post) .*）`)
+	english = regexp.MustCompile(`\b[A-Za-z]{2,} [a-z]{2,}\b|%!`)
+)
+
+// A clerk who reads only Chinese does a day's work on the command line, mistakes included.
+func TestTheOfficeSpeaksChinese(t *testing.T) {
+	ownCounty(t)
+	t.Setenv("LC_ALL", "zh_CN.UTF-8")
+	dir := t.TempDir()
+	for name, edit := range map[string][2]string{"grade.yaml": {"grade: 1", "grade: 7"}, "version.yaml": {"\nversion: 2", "\nversion: 9"}} {
+		if err := os.WriteFile(filepath.Join(dir, name), bytes.Replace(configs.Rules, []byte(edit[0]), []byte(edit[1]), 1), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, c := range [][2]string{
+		{"stations add 南石村 --township 韩村镇", "已添加"},
+		{"stations add 南石村 --township 曹家务乡", "已添加"},
+		{"people add 林晓 --home 南石村 --role 志愿者", "有 2 个村或站点叫“南石村”，请写成：曹家务乡南石村、韩村镇南石村"},
+		{"people add 林晓 --home 韩村镇南石村 --role 志愿者 --skill 急救 --until 2099-01-01", "已添加林晓"},
+		{"people add 石永电 --home 联合派出所 --role 供电所", "已生效"},
+		{"people add 王强", "请用 --home"},
+		{"people add 王强 --home 联合派出所 --role 所长助理", "供电所、"},
+		{"people", "志愿者 至 2099-01-01 南石村"},
+		{"people show 林晓", "技能 急救"},
+		{"people show 无名", "没有叫“无名”的人"},
+		{"people invite 林晓", "只能用一次"},
+		{"people invite 林晓 --ntfy", "推送地址"},
+		{"people change 林晓", "没有说要改什么"},
+		{"people change 林晓 --lifeline 东头第三家", "一键电话求助要有电话号码"},
+		{"people change 林晓 --phone 13800138000 --lifeline 东头第三家", "没有站点能接这个电话"},
+		{"rules change 供电所 --remove", "人员：石永电"},
+		{"rules change 供电所 --remove --dry-run", "这次更改会带来以下损失"},
+		{"people end 石永电", "已停用；已生效"},
+		{"people --role 志愿者", "列出 1 人"},
+		{"people import " + dir + "/名单.xlsx", "找不到文件"},
+		{"people export --out " + dir + "/没有/名单.xlsx", "找不到"},
+		{"people show", "后面还缺"},
+		{"people lst", "不认识“lst”"},
+		{"people --rol 民警", "没有 --rol 这个选项"},
+		{"people --role", "--role 后面缺少内容"},
+		{"people slips --all --days 十", "要写整数"},
+		{"people --token x", "不接受这个登录凭证"},
+		{"rules check " + dir + "/grade.yaml", "categories.abduction.grade：级别只能是 1 到 4"},
+		{"rules set " + dir + "/version.yaml", "不是现行的版本"},
+		{"rules set " + dir + "/version.yaml --yes --dry-run", "不能同时使用"},
+		{"rules explain 矛盾纠纷", "1 小时后"},
+		{"rules explain 吵架", "火情"},
+		{"rules explain", "派出所和中心（保密） 10 年"},
+		{"map import " + dir + "/grade.yaml --datum 高德", "不能是“高德”"},
+		{"map remove", "现在没有底图"},
+		{"changes", "林晓"},
+		{"changes undo 规则", "没有可以退回的"},
+	} {
+		out, err := hive(t, strings.Fields(c[0])...)
+		said := bytes.NewBufferString(out)
+		if err != nil {
+			printError(said, err)
+		}
+		if !strings.Contains(strings.Join(strings.Fields(said.String()), " "), c[1]) {
+			t.Errorf("hive %s does not say %q:\n%s", c[0], c[1], said)
+		}
+		if words := english.FindString(typed.ReplaceAllString(said.String(), "")); words != "" {
+			t.Errorf("hive %s says %q:\n%s", c[0], words, said)
+		}
+	}
+}
+
+// A script whose variable was not set once took back the latest change of whatever kind.
+func TestAStepBackNeedsASubject(t *testing.T) {
+	ownCounty(t)
+	if _, err := hive(t, "rules", "change", "fire", "wanted=6"); err != nil {
+		t.Fatal(err)
+	}
+	if out, err := hive(t, "changes", "undo", ""); err == nil {
+		t.Errorf("it was taken: %s", out)
+	}
+}
