@@ -47,6 +47,8 @@ func TestTheOfficeSpeaksChinese(t *testing.T) {
 		{"rules change 供电所 --remove --dry-run", "这次更改会带来以下损失"},
 		{"people end 石永电", "已停用；已生效"},
 		{"people --role 志愿者", "列出 1 人"},
+		{"people add 林晓 --home 联合派出所 --role 民警", "已添加林晓"},
+		{"people show 林晓", "（联合派出所，电话 无）"},
 		{"people import " + dir + "/名单.xlsx", "找不到文件"},
 		{"people export --out " + dir + "/没有/名单.xlsx", "找不到"},
 		{"people show", "后面还缺"},

@@ -99,11 +99,12 @@ func (c *remote) findPerson(ctx context.Context, query string) (api.PersonView, 
 	case 1:
 		return same[0], nil
 	}
+	v, _ := c.vocabulary(ctx) // without it, their homes are given by id
 	var which []string
 	for _, p := range same {
-		which = append(which, fmt.Sprintf("%s (%s, %s)", p.ID, p.Name, p.Home))
+		which = append(which, say("%[1]s（%[4]s，电话 %[5]s）", "%[1]s (%s, %s)", p.ID, p.Name, p.Home, nameOf(v.stations, string(p.Home)), or(sheet.FormatPhone(p.Phone), "无")))
 	}
-	return api.PersonView{}, alerts.Mistakef("有 %d 个人叫“%s”，请改用电话号码或编号：%s", "%d people are called %s; use the id: %s", len(same), query, strings.Join(which, ", "))
+	return api.PersonView{}, alerts.Mistakef("有 %d 个人叫“%s”，请改用电话号码或编号：%s", "%d people are called %s; use the id: %s", len(same), query, listed(which))
 }
 
 // samePhone compares telephone numbers in any spelling.
