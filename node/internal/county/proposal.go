@@ -52,11 +52,17 @@ func (c *County) CheckTurn(by alerts.Subject, clientID string, b alerts.Body) er
 	}
 	for _, e := range c.peer.PendingOf(c.peer.HomeCell()) {
 		again := clientID != "" && e.Client == clientID && e.Actor == by.Person
-		if e.Station == c.self.Station && e.Kind == b.Kind() && alerts.FieldIn(e.Body) == alerts.FieldIn(b) && !again {
+		if e.Station == c.self.Station && e.Kind == b.Kind() && alerts.FieldIn(e.Body) == alerts.FieldIn(b) && !again && !c.isRecorded(e) {
 			return api.ErrEarlierPending
 		}
 	}
 	return nil
+}
+
+// isRecorded reports whether the directory has an event. It stays pending for a moment after its maker was told so.
+func (c *County) isRecorded(e alerts.Event) bool {
+	d := c.peer.Directory()
+	return d != nil && slices.ContainsFunc(d.Log, func(l alerts.Line) bool { return l.Event.ID == e.ID })
 }
 
 // newerKeys are keys of the rules that stations before a format version cannot read.
