@@ -6,6 +6,7 @@ import { device, open } from './chromium.js';
 import { password } from './enrol.js';
 import { OwnCounty } from './own.js';
 import { shot } from './seats.js';
+import { until } from './until.js';
 
 const desk = { width: 1280, height: 800 };
 const phone = { width: 390, height: 844 };
