@@ -7,7 +7,6 @@ import (
 	"crypto/x509"
 	"encoding/json"
 	"net/http"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -139,14 +138,7 @@ func TestSlipsOfAVillageWithoutABox(t *testing.T) {
 		m.enrol(post, hers.Slips[0].Link)
 		m.wantNotJoined(post, admin, []string{"高小原"})
 
-		// Only a station that has not heard of the two yet would record this.
-		at := m.nodes[post]
-		list := alerts.StationList{Version: at.county.ListVersion() + 1, Stations: slices.DeleteFunc(at.county.Listed(), func(s alerts.ListedStation) bool { return s.ID == nanshi.ID })}
-		text, _ := list.JSON()
-		if _, err := at.door.PutConfig(m.t.Context(), m.admin(), "removal", alerts.KindStationsSet, list.Version, text); err != nil {
-			m.t.Fatal(err)
-		}
-		m.eventually(time.Minute, "the village is removed", func() bool { return at.county.ListVersion() == list.Version })
+		m.removeUnchecked(nanshi.ID)
 		if his := slipOf(gao); his.Name != "村名不详" {
 			m.t.Errorf("his slip is of %q", his.Name)
 		}

@@ -19,7 +19,7 @@ func (m *mesh) changeStation(edit func([]alerts.ListedStation) []alerts.ListedSt
 	list := alerts.StationList{Version: at.county.ListVersion(), Stations: edit(at.county.Listed())}
 	text, err := list.JSON()
 	if err == nil {
-		_, err = at.station.SetConfig(m.t.Context(), m.admin(), "", alerts.KindStationsSet, text)
+		_, err = at.station.SetConfig(m.t.Context(), m.admin(), fmt.Sprint("list-", list.Version), alerts.KindStationsSet, text)
 	}
 	if err != nil {
 		m.t.Fatal(err)
@@ -48,6 +48,61 @@ func TestPeopleOfAVillageWithoutABoxAreRungForAFireNearby(t *testing.T) {
 			t.Errorf("somebody 34 km away was texted: %v", far.Inbox())
 		}
 	})
+}
+
+// A post that has not heard of a new person can remove her village. She then had no place, and no alarm called her.
+func TestSomebodyWhoseVillageWasRemovedMeanwhileIsStillRung(t *testing.T) {
+	inPockets(t, Notifiers{}, func(p *pockets) {
+		p.changeStation(func(all []alerts.ListedStation) []alerts.ListedStation {
+			return append(all, alerts.ListedStation{ID: "xitou", Name: "西头村", Kind: alerts.Village, Place: &alerts.Point{Lon: 116.498, Lat: 39.32}})
+		})
+		p.change(post, "xitou", api.PersonChange{ID: "vol-han", Name: new("韩梅"), Phone: new("13800000011"), Grants: roles(alerts.Volunteer)})
+		p.everywhere("韩梅 is known", "vol-han", func(_ alerts.Person, known bool) bool { return known })
+		p.removeUnchecked("xitou")
+		p.changeStation(func(all []alerts.ListedStation) []alerts.ListedStation {
+			return append(all, alerts.ListedStation{ID: "yuanfang", Name: "远方村", Kind: alerts.Village})
+		})
+		for _, s := range []string{post, xinzhuang, caojiawu} {
+			p.stop(s)
+			p.start(s)
+			p.eventually(time.Minute, s+" is back", p.settled)
+		}
+		han := p.network.Phone("13800000011")
+
+		p.kioskRaises("fire")
+
+		p.texted(han, post, "火", time.Minute)
+	})
+}
+
+func TestSomebodyWhoseVillageWasRemovedMeanwhileSignsInAndCanMove(t *testing.T) {
+	withPublicPost(t, func(m *mesh, admin string) {
+		nanshi := m.addVillage(admin, "南石村", "韩村镇", "116.51045,39.33712")
+		han := m.add(admin, nanshi, "韩梅", alerts.Volunteer)
+		m.removeUnchecked(alerts.StationID(nanshi))
+
+		m.must(http.StatusAccepted, post, "/v1/alerts", m.phoneOf(admin, han, post), map[string]any{"category": "fire", "place": map[string]any{"grid": xinzhuang}})
+		if _, all := m.call(post, http.MethodGet, "/v1/people", admin, nil); !strings.Contains(fmt.Sprint(all), "韩梅") {
+			m.t.Errorf("she is not among %v", all)
+		}
+		m.must(http.StatusAccepted, post, "/v1/people/"+han, admin, map[string]any{"home": xinzhuang})
+		m.everywhere("she has moved", alerts.PersonID(han), func(p alerts.Person, _ bool) bool { return string(p.Home) == xinzhuang })
+	})
+}
+
+// removeUnchecked removes a village as a post does that has not heard of its people yet.
+func (m *mesh) removeUnchecked(id alerts.StationID) {
+	m.t.Helper()
+	at := m.nodes[post]
+	list := alerts.StationList{Version: at.county.ListVersion() + 1, Stations: slices.DeleteFunc(at.county.Listed(), func(s alerts.ListedStation) bool { return s.ID == id })}
+	text, err := list.JSON()
+	if err == nil {
+		_, err = at.door.PutConfig(m.t.Context(), m.admin(), "removal", alerts.KindStationsSet, list.Version, text)
+	}
+	if err != nil {
+		m.t.Fatal(err)
+	}
+	m.eventually(time.Minute, "the village is removed", func() bool { return at.county.ListVersion() == list.Version })
 }
 
 func TestTheOfficeAddsCorrectsAndRemovesVillages(t *testing.T) {

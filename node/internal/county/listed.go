@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 
 	"go.uber.org/zap"
 
@@ -22,10 +23,11 @@ type listVersion struct {
 	file     *config.County       // the station's own, with these stations
 	version  alerts.ConfigVersion // zero for the station's own file
 	fault    error
+	removed  *sync.Map // cache of placeOfRemoved
 }
 
 func newListVersion(file *config.County, stations []alerts.ListedStation, version alerts.ConfigVersion) *listVersion {
-	l := &listVersion{stations: stations, byID: make(map[alerts.StationID]alerts.ListedStation, len(stations)), file: file, version: version}
+	l := &listVersion{stations: stations, byID: make(map[alerts.StationID]alerts.ListedStation, len(stations)), file: file, version: version, removed: new(sync.Map)}
 	for _, s := range stations {
 		l.byID[s.ID] = s
 	}

@@ -26,10 +26,10 @@ func (c *County) Stations() []api.StationInfo {
 	return out
 }
 
-// PlaceOf returns where a village or station is, whether or not it has a box; nil: unknown.
+// PlaceOf returns where a village or station is, whether or not it has a box, or where a removed home was; nil: unknown.
 func (c *County) PlaceOf(id alerts.StationID) *alerts.Point {
 	list := c.list.Load()
-	listed, _ := list.entry(id)
+	listed, stays := list.entry(id)
 	if listed.Place != nil && list != c.ownList {
 		return listed.Place
 	}
@@ -37,6 +37,9 @@ func (c *County) PlaceOf(id alerts.StationID) *alerts.Point {
 		if m.Station == id {
 			return list.describe(m).Place
 		}
+	}
+	if !stays {
+		return c.placeOfRemoved(list, id)
 	}
 	return listed.Place
 }

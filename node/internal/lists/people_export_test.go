@@ -81,7 +81,7 @@ func TestTheTemplatesExampleIsNobody(t *testing.T) {
 	})
 }
 
-// A village can be removed once its people have left. They stay in the register.
+// A village can be removed once its people have left, or by a post that has not heard of them. They stay in the register.
 func TestSomebodyOfARemovedVillageIsExportedWithoutItsID(t *testing.T) {
 	inOffice(t, func(o *office) {
 		list := func(version uint64, more ...alerts.ListedStation) {
@@ -90,7 +90,7 @@ func TestSomebodyOfARemovedVillageIsExportedWithoutItsID(t *testing.T) {
 			o.County.CatchUp()
 		}
 		list(1, alerts.ListedStation{ID: "v0a1b2c3d", Name: "小营", Kind: alerts.Village})
-		o.bring("姓名,电话,村,角色\n王东,13800000009,小营,志愿者\n")
+		o.bring("姓名,电话,村,角色\n王东,13800000009,小营,志愿者\n韩梅,13800000008,小营,志愿者\n")
 		o.end("王东")
 		list(2)
 
@@ -99,5 +99,7 @@ func TestSomebodyOfARemovedVillageIsExportedWithoutItsID(t *testing.T) {
 		if said := file + fmt.Sprint(p.Rows); strings.Contains(said, "v0a1b2c3d") || !strings.Contains(file, "王东") || p.Counts.Added+p.Counts.Changed+p.Counts.Wrong > 0 {
 			o.t.Errorf("%+v: %s", p.Counts, said)
 		}
+		o.counts(o.bring(strings.Replace(file, "138 0000 0008", "138 0000 0007", 1)), api.ListCounts{Changed: 1, Warned: 1, Same: len(p.Rows) - 1})
+		o.has("韩梅", "v0a1b2c3d 13800000007 volunteer")
 	})
 }

@@ -84,6 +84,12 @@
         </label>
         <button type="button" class="act" onclick={() => (chosenID = '')}>{say('admin.add')}</button>
       </div>
+      {#if registry.withoutHome.length}
+        <p class="notice">
+          {say('admin.rehome', { n: registry.withoutHome.length })}
+          <button type="button" onclick={() => (chosenID = registry.withoutHome[0]?.id)}>{say('admin.rehome.open')}</button>
+        </p>
+      {/if}
       {#each groups as { home, members, size } (home)}
         <h2>{registry.stationName(home)} <span class="quiet figures">{size}</span></h2>
         <ul>
@@ -219,6 +225,9 @@
   }
   .notice {
     margin: 8px 18px;
+  }
+  .list .notice {
+    margin: 12px 0;
   }
   @media (max-width: 480px) {
     h1 {

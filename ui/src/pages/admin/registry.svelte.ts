@@ -113,6 +113,11 @@ export class Registry {
     await this.#retry?.(stations);
   }
 
+  /** Those who still serve although their village was removed, by a post that had not heard of them. */
+  get withoutHome(): Member[] {
+    return this.people.filter((m) => !m.ended && !this.#names.has(m.home));
+  }
+
   /** People who have left may be of a village that was removed since. */
   stationName(id: string): string {
     return this.#names.get(id) ?? (id && say('villages.removed'));

@@ -29,6 +29,13 @@ describe('a home', () => {
     registry.stations = [['a', '王庄', '青河镇'], ['b', '王庄', '白塔乡'], ['c', '东村', '白塔乡']].map(([id, name, township]) => ({ id, name, township }) as StationInfo);
     expect(['a', 'b', 'c', 'gone'].map((id) => registry.stationName(id))).toEqual(['王庄（青河镇）', '王庄（白塔乡）', '东村', '已删除的村庄站点']);
   });
+
+  it('that was removed needs replacing for those who have not left', () => {
+    const registry = new Registry({} as Client);
+    registry.stations = [{ id: 'a', name: '东村' } as StationInfo];
+    registry.people = [...people, { ...member('4', '王东', 'b'), ended: true }];
+    expect(registry.withoutHome.map((m) => m.name)).toEqual(['徐芳']);
+  });
 });
 
 describe('a change', () => {

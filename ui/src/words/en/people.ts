@@ -11,6 +11,8 @@ export const enPeople = {
   'admin.person': 'One person',
   'admin.choose': 'Choose somebody from the list, or add somebody new.',
   'admin.none': 'Nobody matches',
+  'admin.rehome': 'People whose village or station was removed: {n}. Give them another home.',
+  'admin.rehome.open': 'Open the next',
   'admin.more': '{n} more: narrow the search',
   'admin.ended': 'Ended',
   'admin.invite': 'Invite',

@@ -11,6 +11,8 @@ export const zhPeople = {
   'admin.person': '人员资料',
   'admin.choose': '请从名单里选一个人，或添加新人员。',
   'admin.none': '没有符合的人',
+  'admin.rehome': '有 {n} 人所属的村庄站点已被删除，请给他们改所属站点。',
+  'admin.rehome.open': '逐个修改',
   'admin.more': '还有 {n} 人，请缩小范围',
   'admin.ended': '已停用',
   'admin.invite': '邀请',
