@@ -95,3 +95,11 @@ func TestAListRestoresNoSingleRole(t *testing.T) {
 		}
 	})
 }
+
+// The second row of a person is not shown, so what it assumes must stand in the first.
+func TestAMergedRowKeepsItsNotesAndWarnings(t *testing.T) {
+	inOffice(t, func(o *office) {
+		p := o.preview("姓名,村,角色,所属网格,备注\n赵春梅,辛屯,志愿者,,\n赵春梅,辛屯,网格员,河西片,已辞职\n")
+		o.says(p, "已合并", "!备注里写着“辞职”", "#辖区里没有网格“河西片”")
+	})
+}

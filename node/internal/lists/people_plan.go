@@ -163,6 +163,12 @@ func (pl *planner) merge(e *entry) (merged bool, _ error) {
 		return false, skip{why: alerts.Textf("和%s重复。如果是两个人，请填上各自的电话。", "repeats %s; two people need a telephone number each", first.at())}
 	}
 	first.onlyRoles, first.onlySkills = first.onlyRoles || e.onlyRoles, first.onlySkills || e.onlySkills
+	for _, t := range e.out.Warnings {
+		addOnce(&first.out.Warnings, t)
+	}
+	for _, t := range e.out.Notes {
+		addOnce(&first.out.Notes, t)
+	}
 	first.note("%s也是此人，已合并。", "%s is the same person", e.at())
 	return true, nil
 }
