@@ -40,6 +40,8 @@ type listJob struct {
 const (
 	// listCheckTimeout is for sending the largest list over an office's link, and reading it.
 	listCheckTimeout = 3 * time.Minute
+	// longList is the size in bytes from which checking a file may take seconds: a workbook of some 10,000 people.
+	longList = 400 << 10
 	// maxListedRows is how many rows an error or a question names; --check names all.
 	maxListedRows = 20
 )
@@ -52,6 +54,9 @@ func (f listFlags) importList(ctx context.Context, to console, at *remote, job l
 	}
 	if err != nil {
 		return err
+	}
+	if len(file) > longList {
+		fmt.Fprintln(to.err, say("正在核对名单…", "checking the list…"))
 	}
 	within, cancel := context.WithTimeout(ctx, listCheckTimeout)
 	defer cancel()

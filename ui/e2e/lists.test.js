@@ -58,7 +58,10 @@ after(async () => {
 });
 
 test('5,000 people are imported after three answers, without the row that is wrong', { timeout: 300_000 }, async () => {
+  const held = new Promise((resolve) => page.route('**/check', resolve, { times: 1 }));
   await choose('网格员名单.csv', csv(head, ...Array.from({ length: 5000 }, (_, k) => rowOf(k)), '5001,高小满,1390000,辛屯村,网格员,'));
+  await look('checking', page.getByRole('progressbar', { name: '正在核对名单…' }));
+  await (await held).continue();
   await page.getByLabel(/^联络号/).selectOption({ label: '电话' });
   await page.getByLabel(/^护村队长/).selectOption({ label: '志愿者' });
   await page.getByLabel(/^老张家那村/).selectOption('zhangyong');

@@ -96,7 +96,7 @@ export class Client {
   }
 
   /** Uploads a form with large files and reports the share sent so far. It has no timeout. */
-  form<T>(path: string, form: FormData, onProgress: (share: number) => void): Promise<T> {
+  form<T>(path: string, form: FormData, onProgress: (share: number) => void, signal?: AbortSignal): Promise<T> {
     return new Promise((resolve, reject) => {
       // fetch reports no upload progress.
       const ask = new XMLHttpRequest();
@@ -104,7 +104,8 @@ export class Client {
       ask.setRequestHeader('Accept', 'application/json');
       if (this.token()) ask.setRequestHeader('Authorization', `Bearer ${this.token()}`);
       ask.upload.onprogress = (e) => onProgress(e.loaded / Math.max(1, e.total));
-      ask.onerror = () => reject(new Unreachable(path));
+      ask.onerror = ask.onabort = () => reject(new Unreachable(path));
+      signal?.addEventListener('abort', () => ask.abort());
       ask.onload = () => {
         if (ask.status === 401) this.onUnauthorized();
         if (ask.status >= 200 && ask.status < 300) resolve(JSON.parse(ask.responseText) as T);

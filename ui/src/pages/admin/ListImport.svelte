@@ -75,6 +75,7 @@
           <button type="button" class="plain" onclick={() => list.abandon()}>{say('list.abandon')}</button>
         </span>
       {/if}
+      {#if list.checking}<progress aria-label={say('list.checking')}></progress>{/if}
     </div>
     {#if list.trouble}<p class="notice" role="alert">{list.trouble()}</p>{/if}
     {#if list.carriedFrom && !list.run}
@@ -102,6 +103,7 @@
     padding: 20px;
   }
   .drop {
+    position: relative;
     display: flex;
     align-items: center;
     flex-wrap: wrap;
@@ -113,6 +115,15 @@
   .over {
     border-color: var(--act);
     background: var(--chosen);
+  }
+  /* It takes no room, so that the questions below stay under the pointer. */
+  progress {
+    position: absolute;
+    bottom: 1px;
+    left: 14px;
+    width: calc(100% - 28px);
+    height: 12px;
+    accent-color: var(--act);
   }
   .more {
     margin-left: auto;

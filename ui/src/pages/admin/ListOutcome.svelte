@@ -28,7 +28,7 @@
 <div bind:this={box} class="card" tabindex="-1">
   <div role="status"><h2 class:whole class:notice={!whole && stage !== 'applying'}>{headline}</h2></div>
   {#if stage === 'applying'}
-    <progress aria-label={say('list.applying')} max={Math.max(1, total)} value={done}></progress>
+    <progress aria-label={say('list.applying')} max={Math.max(1, total)} value={done || undefined}></progress>
     <p class="figures">{say('list.progress', { done, total })} <span class="quiet">{run.said?.[chosen.language]}</span></p>
   {:else}
     {#if run.failed}<p>{run.failed[chosen.language]}</p>{/if}

@@ -54,7 +54,7 @@ export class OpenList {
 
   #extra: ListChoices = {};
   #answeredFor = '';
-  #latest = 0;
+  #latest = new AbortController();
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
@@ -91,9 +91,9 @@ export class OpenList {
     this.#close();
     if (files.length > 1) return void (this.trouble = () => say('list.one'));
     if (file.size > maxMegabytes << 20) return void (this.trouble = () => say('list.large', { n: maxMegabytes }));
-    const mine = this.#latest;
+    const mine = this.#latest.signal;
     const bytes = await file.arrayBuffer().catch(() => undefined);
-    if (mine !== this.#latest) return;
+    if (mine.aborted) return;
     if (!bytes) return void (this.trouble = () => say('list.unreadable', { file: file.name }));
     this.file = new File([bytes], file.name);
     this.carriedFrom = this.answered && this.#answeredFor !== file.name ? this.#answeredFor : '';
@@ -136,12 +136,12 @@ export class OpenList {
     const mine = this.#outdate();
     [this.checking, this.run] = [true, undefined];
     try {
-      const preview = await this.client.form<ListPreview>(`/v1/lists/${this.kind}/check`, this.#form(this.file), () => undefined);
-      if (mine === this.#latest) this.#show(preview);
+      const preview = await this.client.form<ListPreview>(`/v1/lists/${this.kind}/check`, this.#form(this.file), () => undefined, mine);
+      if (!mine.aborted) this.#show(preview);
     } catch (e) {
-      if (mine === this.#latest) this.trouble = () => reasonOf(e);
+      if (!mine.aborted) this.trouble = () => reasonOf(e);
     }
-    if (mine === this.#latest) this.checking = false;
+    if (!mine.aborted) this.checking = false;
   }
 
   /** Applies the preview, and resolves to whether anything may have changed. */
@@ -195,10 +195,12 @@ export class OpenList {
     this.#timer = setTimeout(() => void this.check(), answerPause);
   }
 
-  /** Drops the checks that are planned or under way. */
-  #outdate(): number {
+  /** Drops the checks that are planned or under way. The station reads one file at a time, so the next would wait for them all. */
+  #outdate(): AbortSignal {
     clearTimeout(this.#timer);
-    return ++this.#latest;
+    this.#latest.abort();
+    this.#latest = new AbortController();
+    return this.#latest.signal;
   }
 
   #close(): void {

@@ -96,6 +96,17 @@ describe('an import', () => {
 });
 
 describe('a preview', () => {
+  it('that a further answer has outdated is withdrawn, so that the station does not work on it', async () => {
+    const client = new Client(() => '', () => 'token');
+    const form = vi.spyOn(client, 'form').mockReturnValue(new Promise(() => undefined));
+    const list = new OpenList(client, 'people');
+    void list.choose([fileOf('网格员.csv')]);
+    await vi.waitFor(() => expect(form).toHaveBeenCalled());
+    list.setColumn('联络号', 'phone');
+    void list.check();
+    expect(form.mock.calls.map(([, , , signal]) => signal?.aborted)).toEqual([true, false]);
+  });
+
   it('needs new consent when it takes away something else', async () => {
     let confirm = 'a';
     const list = await opened(() => previewOf(confirm, { losing: 1 }));
