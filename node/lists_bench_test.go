@@ -54,6 +54,10 @@ func importPeople(b *testing.B, n *Node, file []byte, rows int) {
 	if p.Counts.Added != rows {
 		b.Fatalf("%+v, the first row: %+v", p.Counts, p.Rows[0])
 	}
+	p, err = importer.CheckList(b.Context(), admin, "people", file, api.ListChoices{}) // as after each of the clerk's answers
+	if lap("answer-s"); err != nil {
+		b.Fatal(err)
+	}
 	var last api.ListProgress
 	err = importer.ApplyList(b.Context(), admin, "people", file, api.ListChoices{Confirm: p.Confirm}, func(p api.ListProgress) { last = p })
 	if lap("apply-s"); err != nil || !last.Finished || last.Pending > 0 {

@@ -70,7 +70,7 @@ func parse(text string, separator rune, most int) (rows []rawRow, err error) {
 			return rows, err
 		}
 		for k := range cells {
-			cells[k] = clean(cells[k])
+			cells[k] = strings.Clone(clean(cells[k])) // or whoever keeps a cell keeps the whole line, with its identity number
 		}
 		if blank(cells) {
 			continue

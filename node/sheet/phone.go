@@ -51,6 +51,9 @@ func Phone(text string) (string, error) {
 
 // Digits is Phone without its checks of Chinese numbers, for a part of a number or one that is in use already.
 func Digits(text string) (string, error) {
+	if isPlainMobile(text) {
+		return text, nil
+	}
 	text = noFraction.ReplaceAllString(Narrow(text), "$1")
 	if m := exponential.FindStringSubmatch(text); m != nil {
 		if atoi(m[3]) != len(m[2]) {
@@ -79,10 +82,13 @@ func Digits(text string) (string, error) {
 // it takes the first mobile one, or else the first; a short number, an extension or a remark is left off. The note then says
 // what was taken.
 func PhoneIn(cell string) (phone string, note alerts.Text, err error) {
+	if isPlainMobile(cell) {
+		return cell, note, nil
+	}
 	if Empty(cell) {
 		return "", note, nil
 	}
-	if withoutIdentityNumbers(cell) != cell {
+	if IsIdentityNumber(cell) {
 		return "", note, errIdentityNumber()
 	}
 	if failedFormula(cell) {
@@ -156,6 +162,9 @@ func wholeNumbers(parts []string) (out []string) {
 func isMobile(number string) bool {
 	return len(number) == mobileDigits && number[0] == '1' && number[1] >= '3'
 }
+
+// isPlainMobile reports whether a text is a mobile number and nothing else, as nearly every cell of a long list is.
+func isPlainMobile(text string) bool { return isMobile(text) && strings.Trim(text, "0123456789") == "" }
 
 // PlainPhone returns the one spelling of a telephone number: its digits as they are dialled within China. A text that is no
 // number is returned as it is. It takes numbers that Phone refuses, because registers may hold them.

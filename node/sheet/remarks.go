@@ -17,13 +17,18 @@ var (
 	placeName = regexp.MustCompile(`..(?:[村镇乡]|社区|街道|委会|派出所)$`)
 )
 
+// isSignature spares most names the pattern, which is slow. Each of its forms has one of these characters.
+func isSignature(text string) bool {
+	return strings.ContainsAny(text, ":人签章页白日") && signature.MatchString(text)
+}
+
 // squeeze returns the beginning of a cell without blanks and full-width signs.
 func squeeze(cell string) string { return strings.ReplaceAll(Narrow(cut(cell, maxHeader)), " ", "") }
 
 // isCaption reports whether a cell above the head says what the list is, or who made it.
 func isCaption(cell string) bool {
 	cell = squeeze(cell)
-	return strings.Contains(cell, ":") || title.MatchString(cell) || signature.MatchString(cell)
+	return strings.Contains(cell, ":") || title.MatchString(cell) || isSignature(cell)
 }
 
 // isTitle reports whether a row is the title of a section. In a CSV, which has lost the merged cells, only its words can tell.
@@ -38,11 +43,11 @@ func isRemark(row rawRow, key int) bool {
 	at := slices.IndexFunc(row.cells, func(c string) bool { return c != "" })
 	first, who := squeeze(row.at(at)), squeeze(row.at(key))
 	switch {
-	case total.MatchString(who), signature.MatchString(who):
+	case total.MatchString(who), isSignature(who):
 		return true
 	case key >= 0 && who != "" && at > 0 && at < key || who != "" && strings.HasSuffix(first, "日"):
-		return total.MatchString(first) || signature.MatchString(first) && strings.HasSuffix(first, ":")
-	case total.MatchString(first), signature.MatchString(first):
+		return total.MatchString(first) || isSignature(first) && strings.HasSuffix(first, ":")
+	case total.MatchString(first), isSignature(first):
 		return true
 	}
 	same := 0

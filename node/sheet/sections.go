@@ -30,7 +30,7 @@ func (r rawRow) only() (text string) {
 func (n *naming) mayBeTitle(row rawRow, h head, key int) bool {
 	text := row.only()
 	if words := squeeze(text); !n.persons || key < 0 || Empty(text) || !strings.ContainsFunc(text, unicode.IsLetter) ||
-		total.MatchString(words) || signature.MatchString(words) {
+		total.MatchString(words) || isSignature(words) {
 		return false
 	}
 	at := slices.Index(row.cells, text)
@@ -43,7 +43,7 @@ func (g *grid) addTitle(row rawRow) {
 	switch words := squeeze(text); {
 	case outerNumber.MatchString(words), innerNumber.MatchString(words) && len(g.sections) > 0:
 		g.beginSection(text)
-	case text != "" && !signature.MatchString(words):
+	case text != "" && !isSignature(words):
 		g.titles = append(g.titles, shown(text))
 	}
 }

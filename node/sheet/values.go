@@ -46,7 +46,9 @@ func LastDay(text string, in *time.Location) (time.Time, error) {
 
 // days returns the first and the last day that a text means.
 func days(text string, in *time.Location) (first, last time.Time, err error) {
-	text = midnight.ReplaceAllString(Narrow(text), "")
+	if text = Narrow(text); strings.Contains(text, ":") {
+		text = midnight.ReplaceAllString(text, "")
+	}
 	if n := atoi(strings.TrimSuffix(text, ".0")); n >= firstSerial && n <= lastSerial {
 		first = time.Date(serialYear, 12, 30+n, 0, 0, 0, 0, in)
 		return first, first, nil
@@ -85,7 +87,7 @@ var nothing = []string{"无", "暂无", "没有", "空", "不详", "未知", "�
 // Empty reports whether a cell says that there is no value: it is empty, a dash or a slash, 无, 暂无, N/A and the like.
 func Empty(cell string) bool {
 	cell = strings.Trim(Narrow(cell), `-/\_.()―─ `)
-	return cell == "" || slices.ContainsFunc(nothing, func(word string) bool { return strings.EqualFold(cell, word) })
+	return cell == "" || slices.ContainsFunc(nothing, func(word string) bool { return len(cell) == len(word) && strings.EqualFold(cell, word) })
 }
 
 var (
@@ -100,8 +102,8 @@ func IsIdentityNumber(cell string) bool { return withoutIdentityNumbers(cell) !=
 
 // withoutIdentityNumbers replaces identity numbers by asterisks.
 func withoutIdentityNumbers(text string) string {
-	const hidden, shortest = "******", 8
-	if len(text) < shortest {
+	const hidden, shortest, shortestWhole = "******", 8, 17
+	if len(text) < shortest || len(text) < shortestWhole && !strings.ContainsAny(text, "eEｅＥ") {
 		return text
 	}
 	narrow := Narrow(text)
@@ -124,7 +126,7 @@ func errIdentityNumber() error {
 var formulaError = regexp.MustCompile(`^#(?:N/A|[A-Z/0]+[!?]|#+)$`)
 
 func failedFormula(cell string) bool {
-	return cell == unsolvedFormula || formulaError.MatchString(cell)
+	return strings.HasPrefix(cell, "#") && (cell == unsolvedFormula || formulaError.MatchString(cell))
 }
 
 func errFailedFormula(cell string) error {

@@ -1,6 +1,6 @@
 // Package lists turns an office's spreadsheet into changes of the county. It shows row by row what a list would do, remembers
 // what the office's headers and words stand for, and applies the list. The list of people is here; other kinds are registered.
-// It never keeps the file, or a cell of a column that it does not know.
+// It never stores the file, or a cell of a column that it does not know.
 //
 // The rule not to break: a list does exactly what its preview showed, or nothing. Both come from one Plan, and Apply plans again
 // and compares.
@@ -39,7 +39,7 @@ type Kind struct {
 // Input is a list that was read. It has all required columns, and no identity number.
 type Input struct {
 	By      alerts.Subject
-	Rows    []sheet.Row
+	Rows    []sheet.Row     // not to be changed: the next preview has the same
 	Choices api.ListChoices // the keys of ForAll are names of columns
 	Words   *Words
 }
@@ -85,6 +85,7 @@ type Importer struct {
 	kinds  map[string]Kind
 
 	planning chan struct{} // one file at a time: a small station must still sound its alarms
+	reader   reader
 	applying sync.Mutex
 }
 
@@ -134,6 +135,8 @@ func (im *Importer) ApplyList(ctx context.Context, by alerts.Subject, kind strin
 	}
 	if now.Finished = err == nil; err != nil {
 		now.Failed = new(alerts.TextOf(err))
+	} else {
+		im.reader.forget()
 	}
 	report(now)
 	return nil
@@ -159,10 +162,10 @@ func (im *Importer) check(ctx context.Context, by alerts.Subject, name string, f
 		return nil, ctx.Err()
 	}
 	all, _ := im.remembered()
-	return kind.check(by, file, choices, all[name])
+	return kind.check(&im.reader, by, file, choices, all[name])
 }
 
-func (k Kind) check(by alerts.Subject, file []byte, choices api.ListChoices, known glossary) (_ *checked, err error) {
+func (k Kind) check(r *reader, by alerts.Subject, file []byte, choices api.ListChoices, known glossary) (_ *checked, err error) {
 	c := &checked{plan: &Plan{}, words: newWords(choices.Words, known.Words)}
 	if c.columns, err = k.chosenColumns(choices.Columns); err != nil {
 		return nil, err
@@ -171,20 +174,19 @@ func (k Kind) check(by alerts.Subject, file []byte, choices api.ListChoices, kno
 	maps.Copy(mapped, known.Columns)
 	maps.DeleteFunc(mapped, func(_, column string) bool { return k.column(column) == nil && column != "" }) // of a newer program
 	maps.Copy(mapped, c.columns)
-	list, err := sheet.ReadMapped(file, k.sheetColumns(choices.ForAll), mapped)
+	list, err := r.read(k, file, choices.ForAll, mapped)
 	if err != nil {
 		return nil, err
 	}
-	c.preview = k.describe(list)
+	c.preview = k.describe(list.List)
 	if len(c.preview.Missing) > 0 {
 		return c, nil
 	}
-	rows, refused := k.withoutIdentityNumbers(list.Rows)
-	if c.plan, err = k.Plan(&Input{By: by, Rows: rows, Choices: choices, Words: c.words}); err != nil {
+	if c.plan, err = k.Plan(&Input{By: by, Rows: list.Rows, Choices: choices, Words: c.words}); err != nil {
 		return nil, err
 	}
 	p := c.preview
-	p.Rows, p.Notes = append(refused, c.plan.Rows...), append(p.Notes, c.plan.Notes...)
+	p.Rows, p.Notes = slices.Concat(list.refused, c.plan.Rows), append(p.Notes, c.plan.Notes...)
 	if len(p.Rows) == 0 {
 		return nil, alerts.Mistakef("名单是空的：表头下面没有内容。", "the list is empty")
 	}

@@ -3,6 +3,7 @@ package lists
 import (
 	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"hivemesh/alerts"
@@ -12,10 +13,13 @@ import (
 // leftWords are what offices write about somebody whom they keep on a list although he is gone.
 const leftWords = `(?:离职|辞职|离任|卸任|免职|辞退|解聘|离岗|退出|调离|调出|调走|迁出|去世|死亡|已故|病故|停用|(?:不|非|不再)在[岗职任])`
 
+// retired does not say so: many volunteers are.
+const retired = "退休"
+
 var (
 	hasLeft   = regexp.MustCompile(leftWords)
-	mayBeGone = regexp.MustCompile(leftWords + `|退休`) // many volunteers are retired
-	denied    = regexp.MustCompile(`(?:[未非无除]|没有|不含|不包[括含])已?(?:` + leftWords + `|退休)`)
+	mayBeGone = regexp.MustCompile(leftWords + `|` + retired)
+	denied    = regexp.MustCompile(`(?:[未非无除]|没有|不含|不包[括含])已?(?:` + leftWords + `|` + retired + `)`)
 	serving   = regexp.MustCompile(`在[岗职任]|现任`)
 	hedged    = regexp.MustCompile(`[拟将待含请]|包括|接替|补充|以上`) // 拟离职, 含离职人员, 离职的请标红
 
@@ -26,6 +30,9 @@ var (
 
 // saysGone reads a status or a title. It returns whether it has a word for leaving, and whether it can mean nothing else.
 func saysGone(text string) (mentions, clearly bool) {
+	if !strings.ContainsAny(text, leftWords+retired) { // quicker than the patterns, and a title is read for each row under it
+		return false, false
+	}
 	text = denied.ReplaceAllString(squeezed(text), "")
 	if !mayBeGone.MatchString(text) {
 		return false, false

@@ -78,7 +78,7 @@ func (o OlderCounty) Plan(file []byte, choices api.ListChoices) (api.ListPreview
 		}
 		return plan, nil
 	}
-	c, err := Kind{Columns: peopleColumns(), Plan: plan}.check(alerts.Subject{}, file, choices, glossary{})
+	c, err := Kind{Columns: peopleColumns(), Plan: plan}.check(new(reader), alerts.Subject{}, file, choices, glossary{})
 	if err != nil {
 		return api.ListPreview{}, nil, err
 	}

@@ -1,6 +1,7 @@
 package lists
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -50,17 +51,26 @@ type places struct {
 	byID      map[string]place
 	byStem    map[string][]place
 	townships []string
+	labels    map[string]string     // by id
 	gone      string                // the label of a place that is no longer listed; "": its id
 	found     map[[3]string][]place // a list repeats the same few hundred names
 }
 
 func newPlaces(all []place) *places {
-	x := &places{all: all, byID: map[string]place{}, byStem: map[string][]place{}, found: map[[3]string][]place{}}
+	x := &places{all: all, byID: map[string]place{}, byStem: map[string][]place{}, labels: map[string]string{}, found: map[[3]string][]place{}}
 	for _, p := range all {
 		stem := villageStem(p.name)
 		x.byID[p.id], x.byStem[stem] = p, append(x.byStem[stem], p)
 		if p.township != "" && !slices.Contains(x.townships, p.township) {
 			x.townships = append(x.townships, p.township)
+		}
+	}
+	for _, alike := range x.byStem {
+		several := slices.ContainsFunc(alike, func(p place) bool { return p.township != alike[0].township })
+		for _, p := range alike {
+			if x.labels[p.id] = x.name(p.id); several && p.name != "" {
+				x.labels[p.id] = p.coded().Name.Zh
+			}
 		}
 	}
 	return x
@@ -75,16 +85,7 @@ func (x *places) name(id string) string {
 }
 
 // label is name, with the township if a place in another one is called alike.
-func (x *places) label(id string) string {
-	p, listed := x.byID[id]
-	if !listed && x.gone != "" {
-		return x.gone
-	}
-	if p.name != "" && slices.ContainsFunc(x.byStem[villageStem(p.name)], func(other place) bool { return other.township != p.township }) {
-		return p.coded().Name.Zh
-	}
-	return x.name(id)
-}
+func (x *places) label(id string) string { return cmp.Or(x.labels[id], x.gone, id) }
 
 // find returns the places that a text may mean. If township is one of the county's, they lie in it. hint is a text that may
 // name the township, such as the name of a sheet; it only decides between several.

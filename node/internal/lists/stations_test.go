@@ -34,7 +34,7 @@ func (r *revision) previewOf(file []byte, datum string) (*api.ListPreview, error
 		plan, _, err := r.plan(in)
 		return plan, err
 	}}
-	c, err := kind.check(alerts.Subject{}, file, api.ListChoices{Datum: datum}, glossary{})
+	c, err := kind.check(new(reader), alerts.Subject{}, file, api.ListChoices{Datum: datum}, glossary{})
 	if err != nil {
 		return nil, err
 	}
