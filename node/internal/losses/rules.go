@@ -119,8 +119,8 @@ func (x *comparison) category(id string) {
 	x.removals = true
 	x.addIfFelt(Loss{
 		Kind: "category", ID: id, Incidents: x.incidents(func(i *alerts.Incident) bool { return i.Raised.Category == id }),
-		What: alerts.Textf("类别“%[1]s”被删除；屏幕不再为它的事件列出问题、步骤和结果，只能由调度台派人办结",
-			"the category %s (%s) disappears; screens no longer offer its questions, steps and outcomes, and a desk has to finish its incidents", old.Name, id),
+		What: alerts.Textf("类别“%[1]s”被删除；屏幕不再为它的事件列出问题、步骤和结果，只能由调度台派人办结，它自己的办理时限也改按事件等级的算",
+			"the category %s (%s) disappears; screens no longer offer its questions, steps and outcomes, and a desk has to finish its incidents, by the clocks of their grade", old.Name, id),
 		Do: do(alerts.Textf("等这些事件办完再删除", "keep the category until these incidents are finished")),
 	})
 }
