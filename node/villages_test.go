@@ -179,3 +179,15 @@ func TestTheSilenceMapHasVillagesWithoutABox(t *testing.T) {
 		}
 	})
 }
+
+// A move writes two registers, and the power may fail in between.
+func TestWhoIsRemovedAfterHalfAMoveDoesNotComeBack(t *testing.T) {
+	withPublicPost(t, func(m *mesh, admin string) {
+		han := alerts.PersonID(m.add(admin, xinzhuang, "韩梅", alerts.Volunteer))
+		time.Sleep(time.Second)
+		m.change(post, "zhangyong", api.PersonChange{ID: han, Name: new("韩梅"), Grants: roles(alerts.Volunteer)})
+		m.everywhere("she has moved", han, func(p alerts.Person, _ bool) bool { return p.Home == "zhangyong" })
+		m.must(http.StatusAccepted, post, "/v1/people/"+string(han), admin, map[string]any{"remove": true})
+		m.everywhere("she is gone", han, func(_ alerts.Person, known bool) bool { return !known })
+	})
+}

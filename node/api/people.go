@@ -80,6 +80,7 @@ type PersonChange struct {
 	ID       alerts.PersonID // NewPersonID for a new person
 	Version  string          // if given, the change is refused with ErrPersonChanged unless this still is the PersonVersion
 	Remove   bool
+	ForGood  bool // with Remove: from every register, not as the second half of a move
 	Name     *string
 	Phone    *string
 	Grants   *[]alerts.Grant

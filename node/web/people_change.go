@@ -121,7 +121,7 @@ func (s *registerServer) changePerson(ctx context.Context, c *call, in *changePe
 			return nil, loginTaken()
 		}
 	}
-	change := api.PersonChange{ID: p.ID, Version: b.Version, Remove: b.Remove, Name: b.Name, Phone: b.Phone, Grants: b.Grants, Skills: b.Skills, Login: b.Login, Keys: clearKeys(b.DropKeys)}
+	change := api.PersonChange{ID: p.ID, Version: b.Version, Remove: b.Remove, ForGood: b.Remove, Name: b.Name, Phone: b.Phone, Grants: b.Grants, Skills: b.Skills, Login: b.Login, Keys: clearKeys(b.DropKeys)}
 	change.Lifeline = trimmed(b.Lifeline)
 	if b.Home != "" && b.Home != p.Home && !b.Remove {
 		return s.registers.moveToStation(ctx, c.who.Subject, in.Prefer, b.ID, p, b.Home, change, b.PassOver)

@@ -97,6 +97,24 @@ func TestAVillageStaysWhileSomebodyMovesIn(t *testing.T) {
 	})
 }
 
+func TestNobodyMovesIntoAVillageThatIsBeingRemoved(t *testing.T) {
+	atOffice(t, func(o *office) {
+		o.edit(alerts.KindStationsSet, `"stations":[`, `"stations":[{"id":"dongcun","name":"东村","kind":"village"},`)
+		_, err := o.Undo(o.t.Context(), o.yu, o.id(), o.latest().Index)
+		o.wantErr("its removal", err, nil)
+		o.wantErr("moving in", o.add(o.id(), "dongcun", "zhao"), api.ErrEarlierPending)
+	})
+}
+
+// A move writes the new register and then the old one. It must not begin if it cannot end.
+func TestAMoveWaitsForTheVillageThatIsLeft(t *testing.T) {
+	atOffice(t, func(o *office) {
+		o.changePeople("xinzhuang", volunteer("zhang")...)
+		o.wantErr("a neighbour", o.add(o.id(), "xinzhuang", "wang"), nil)
+		o.wantErr("the move", o.add(o.id(), "zhangyong", "zhang"), api.ErrEarlierPending)
+	})
+}
+
 // Two posts that are cut off from each other cannot know of each other's changes.
 func TestTheHistoryTellsOfAChangeThatLostToAnotherPosts(t *testing.T) {
 	atOffice(t, func(o *office) {

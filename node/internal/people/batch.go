@@ -36,7 +36,7 @@ func (r *Registry) ChangeHomes(ctx context.Context, g Governor, by alerts.Subjec
 		}
 		write := func() {
 			home := r.registerHome(h.Home)
-			if h.Err = r.county.CheckTurn(by, "", &alerts.RegisterSet{Station: home}); h.Err != nil {
+			if h.Err = r.checkTurn(by, "", h.Home, h.Changes); h.Err != nil {
 				return
 			}
 			if slices.ContainsFunc(h.Changes, r.changedSince) || r.addedSince(home, h.Changes) {

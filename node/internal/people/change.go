@@ -37,6 +37,16 @@ func (r *Registry) Change(ctx context.Context, g Governor, by alerts.Subject, cl
 			return api.Submitted{}, &api.RegisterError{Detail: fmt.Sprintf("there is no station %s", home), Zh: "没有这个村或站点，它可能刚被删除。请另选一个"}
 		}
 	}
+	for _, c := range changes {
+		if !c.ForGood {
+			continue
+		}
+		for k, other := range r.otherHomes(c.ID, r.registerHome(home)) {
+			if _, err := r.Change(ctx, g, by, fmt.Sprintf("%s.%d", clientID, k), other, []api.PersonChange{{ID: c.ID, Remove: true}}, passOver...); err != nil {
+				return api.Submitted{}, err
+			}
+		}
+	}
 	patience := time.After(turnWait)
 	for {
 		taken, err := r.changeInTurn(ctx, g, by, clientID, home, changes)
@@ -53,11 +63,22 @@ func (r *Registry) Change(ctx context.Context, g Governor, by alerts.Subject, cl
 	}
 }
 
-// changeInTurn makes a change, unless an earlier one of the same register is not recorded yet.
+// otherHomes returns the other registers that list a person, as a move that was cut short leaves them.
+func (r *Registry) otherHomes(id alerts.PersonID, but alerts.StationID) (homes []alerts.StationID) {
+	for home, reg := range r.current.Load().registers {
+		if _, listed := reg.member(id); listed && home != but {
+			homes = append(homes, home)
+		}
+	}
+	slices.Sort(homes)
+	return homes
+}
+
+// changeInTurn makes a change, unless it must wait for an earlier one.
 func (r *Registry) changeInTurn(ctx context.Context, g Governor, by alerts.Subject, clientID string, home alerts.StationID, changes []api.PersonChange) (_ api.Submitted, err error) {
 	r.changeMu.Lock()
 	defer r.changeMu.Unlock()
-	if err := r.county.CheckTurn(by, clientID, &alerts.RegisterSet{Station: r.registerHome(home)}); err != nil {
+	if err := r.checkTurn(by, clientID, home, changes); err != nil {
 		return api.Submitted{}, err
 	}
 	for range changeTries {
@@ -72,6 +93,26 @@ func (r *Registry) changeInTurn(ctx context.Context, g Governor, by alerts.Subje
 		r.rebuild() // another change came first
 	}
 	return api.Submitted{}, err
+}
+
+// checkTurn returns api.ErrEarlierPending while an earlier change is not recorded that this one depends on: of its register, of the
+// register that somebody is about to leave, or of the stations, which may remove a home without a box.
+func (r *Registry) checkTurn(by alerts.Subject, clientID string, home alerts.StationID, changes []api.PersonChange) error {
+	homes := map[alerts.StationID]bool{r.registerHome(home): true}
+	for _, c := range changes {
+		if now, listed := r.ListedHome(c.ID); listed {
+			homes[now] = true
+		}
+	}
+	for one := range homes {
+		if err := r.county.CheckTurn(by, clientID, &alerts.RegisterSet{Station: one}); err != nil {
+			return err
+		}
+	}
+	if r.keyring.Has(home) {
+		return nil
+	}
+	return r.county.CheckTurn(by, clientID, &alerts.ConfigSet{Config: alerts.KindStationsSet})
 }
 
 func (r *Registry) mayChangePeople(by alerts.Subject, changes []api.PersonChange, passOver []alerts.StationID) error {
