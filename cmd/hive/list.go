@@ -256,6 +256,11 @@ func (c *remote) applyList(ctx context.Context, to console, job listJob, file []
 		}
 		last = p
 	})
+	if err != nil && last.Pending > 0 {
+		return alerts.Mistakef("%s\n%d 行已生效，%d 行在等待记入县记录，共 %d 行。请等它们生效后，用同一份名单再运行一次，导入其余各行。",
+			"%s\n%d rows are in force and %d wait for the county's record, of %d; once it has them, run the command again with the same list for the others",
+			err, last.Done-last.Pending, last.Pending, last.Total)
+	}
 	if err != nil && last.Total > 0 {
 		return alerts.Mistakef("%s\n已导入 %d 行，共 %d 行。请用同一份名单再运行一次，导入其余各行。",
 			"%s\n%d of %d rows are done; run the command again with the same list for the others", err, last.Done, last.Total)

@@ -33,6 +33,18 @@ type CountyChanges struct {
 	Next    uint64         `json:"next,omitempty" doc:"before for the next page; absent: there is none"`
 }
 
+// WaitingChange is a change that was made at this station and is not in the county's record yet.
+type WaitingChange struct {
+	Event   alerts.Hash `json:"event"`
+	What    alerts.Text `json:"what" doc:"the thing that it changes"`
+	Seconds int         `json:"seconds" doc:"how long it has waited"`
+}
+
+// WaitingChanges is the answer of GET /v1/changes/waiting.
+type WaitingChanges struct {
+	Changes []WaitingChange `json:"changes" doc:"the oldest first"`
+}
+
 // UndoPreview is what taking a change back would do.
 type UndoPreview struct {
 	What    []alerts.Text `json:"what"`

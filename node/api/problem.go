@@ -25,6 +25,8 @@ type Problem struct {
 	Losses  []Loss   `json:"losses,omitempty" doc:"what new rules or a new territory would take away"`
 	Confirm string   `json:"confirm,omitempty" doc:"send it with the same text to accept the losses"`
 
+	Preview *MapPreview `json:"preview,omitempty" doc:"replaces a stale preview: the same map, compared with the one in force now"`
+
 	Header http.Header `json:"-"` // additional headers, such as Retry-After
 }
 

@@ -14,6 +14,7 @@ import (
 // ChangeHistory tells what admins have changed in the county, and takes a change back.
 type ChangeHistory interface {
 	Changes(subject api.ChangeSubject, before uint64) api.CountyChanges
+	Waiting() api.WaitingChanges
 	// PreviewUndo and Undo fail with an *api.Problem, or like a change of the rules.
 	PreviewUndo(by alerts.Subject, index uint64) (api.UndoPreview, error)
 	Undo(ctx context.Context, by alerts.Subject, clientID string, index uint64) (api.Submitted, error)
@@ -28,6 +29,7 @@ type changeServer struct {
 func (s changeServer) routes(r *router) {
 	const undo, who = "/v1/changes/{index}/undo", "Requires an admin at a police post or centre. "
 	add(r, signedIn, withDoc(get("/v1/changes", "list-changes", "List who changed what in the county, and when", "county"), who+"Auditors may read it too."), s.list)
+	add(r, signedIn, withDoc(get("/v1/changes/waiting", "list-waiting-changes", "List this station's changes that are not recorded yet", "county"), who+"Auditors may read it too."), s.waiting)
 	add(r, signedIn, withDoc(get(undo, "preview-undo", "Say what taking a change back would do", "county"), who+"It changes nothing."), s.preview)
 	add(r, signedIn, withDoc(post(undo, "undo-change", "Take a change back", 202, "county"),
 		who+"Puts back what was in force before the latest change of the rules, the territory, the stations or the base map, as a new version."+lossesDoc), s.undo)
@@ -62,6 +64,18 @@ func (s changeServer) list(_ context.Context, c *call, in *changesInput) (*chang
 		return nil, err
 	}
 	return &changesOutput{CacheControl: "no-store", Body: s.history.Changes(in.Subject, in.Before)}, nil
+}
+
+type waitingChangesOutput struct {
+	CacheControl string `header:"Cache-Control"`
+	Body         api.WaitingChanges
+}
+
+func (s changeServer) waiting(_ context.Context, c *call, _ *struct{}) (*waitingChangesOutput, error) {
+	if err := s.admit(c, alerts.Admin, alerts.Auditor); err != nil {
+		return nil, err
+	}
+	return &waitingChangesOutput{CacheControl: "no-store", Body: s.history.Waiting()}, nil
 }
 
 type previewUndoInput struct {

@@ -187,6 +187,7 @@ func routeTable() map[string]routeRow {
 		"GET /v1/lists/stations.xlsx": same("", signed),
 
 		"GET /v1/changes":               same("", admins+" auditor"),
+		"GET /v1/changes/waiting":       same("", admins+" auditor"),
 		"GET /v1/changes/{index}/undo":  same("", admins),
 		"POST /v1/changes/{index}/undo": same("{}", admins),
 

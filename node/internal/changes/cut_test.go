@@ -3,9 +3,12 @@ package changes
 import (
 	"bytes"
 	"errors"
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
@@ -73,6 +76,27 @@ func TestACutOffPostRefusesASecondChangeOfAVillagesPeople(t *testing.T) {
 		o.wantErr("a list for that village", list[0].Err, api.ErrEarlierPending)
 		o.wantErr("a list for another", list[1].Err, nil)
 		o.wantPeople("wu-1", "sun-2")
+	})
+}
+
+func TestACutOffPostSaysWhatIsWaiting(t *testing.T) {
+	atOffice(t, func(o *office) {
+		waiting := func() (all []string) {
+			for _, c := range o.Waiting().Changes {
+				all = append(all, fmt.Sprint(c.What.Zh, " ", c.Seconds))
+			}
+			return all
+		}
+		o.wantErr("people", o.add(o.id(), "xinzhuang", "wu-1"), nil)
+		time.Sleep(time.Minute)
+		o.wantErr("rules", o.set(o.id(), alerts.KindRulesSet, "附近发生火情", "附近着火了"), nil)
+		if got, want := waiting(), []string{"辛屯村站的人员 60", "规则 0"}; !slices.Equal(got, want) {
+			t.Errorf("waiting: %q, want %q", got, want)
+		}
+		o.wantPeople("wu-1")
+		if got := waiting(); got != nil {
+			t.Errorf("after the link is back: %q", got)
+		}
 	})
 }
 

@@ -50,13 +50,23 @@ func (c *County) CheckTurn(by alerts.Subject, clientID string, b alerts.Body) er
 	default:
 		return nil
 	}
-	for _, e := range c.peer.PendingOf(c.peer.HomeCell()) {
+	for _, e := range c.PendingHere() {
 		again := clientID != "" && e.Client == clientID && e.Actor == by.Person
-		if e.Station == c.self.Station && e.Kind == b.Kind() && alerts.FieldIn(e.Body) == alerts.FieldIn(b) && !again && !c.isRecorded(e) {
+		if e.Kind == b.Kind() && alerts.FieldIn(e.Body) == alerts.FieldIn(b) && !again && !c.isRecorded(e) {
 			return api.ErrEarlierPending
 		}
 	}
 	return nil
+}
+
+// PendingHere returns the pending events that this station has made for the cell which keeps the directory.
+func (c *County) PendingHere() (own []alerts.Event) {
+	for _, e := range c.peer.PendingOf(c.peer.HomeCell()) {
+		if e.Station == c.self.Station {
+			own = append(own, e)
+		}
+	}
+	return own
 }
 
 // isRecorded reports whether the directory has an event. It stays pending for a moment after its maker was told so.

@@ -16,7 +16,7 @@ const previewTime = time.Hour
 
 // preview is a map that an admin has uploaded and is looking at.
 type preview struct {
-	set     alerts.MapSet
+	built
 	confirm string
 	inForce uint64 // the version that it was compared with
 	until   time.Time
@@ -29,17 +29,22 @@ func (u *upload) Preview(ctx context.Context, by alerts.Subject, as api.MapSetti
 	if err != nil {
 		return api.MapPreview{}, mapError(err)
 	}
-	m := u.keeper
+	return u.keeper.compare(ctx, by, made), nil
+}
+
+// compare makes a map the admin's preview, against the one in force now.
+func (m *Keeper) compare(ctx context.Context, by alerts.Subject, made built) api.MapPreview {
 	now, _ := m.peer.Directory().BaseMap()
-	p := preview{set: made.set, confirm: rand.Text(), inForce: now.Version, until: time.Now().Add(previewTime)}
+	p := preview{built: made, confirm: rand.Text(), inForce: now.Version, until: time.Now().Add(previewTime)}
 	m.mu.Lock()
 	m.previews[by.Person] = p
 	m.mu.Unlock()
 	view := m.mapView(alerts.MapVersion{MapSet: made.set, Version: now.Version + 1, Ref: alerts.Ref{By: by.Person, At: time.Now()}})
-	return api.MapPreview{Map: *view, Imported: made.imported, Warnings: m.review(ctx, made, view), Confirm: p.confirm, Until: alerts.Stamp(p.until)}, nil
+	return api.MapPreview{Map: *view, Imported: made.imported, Warnings: m.review(ctx, made, view), Confirm: p.confirm, Until: alerts.Stamp(p.until)}
 }
 
-// ConfirmMap puts an admin's preview in force. Errors are *api.Problem and those of Door.Govern.
+// ConfirmMap puts an admin's preview in force. Errors are *api.Problem and those of Door.Govern. The refusal of a stale
+// preview carries a new one, so that the files need not be uploaded again.
 func (m *Keeper) ConfirmMap(ctx context.Context, by alerts.Subject, confirm string) (api.Submitted, error) {
 	m.mu.Lock()
 	p, ok := m.previews[by.Person]
@@ -51,7 +56,12 @@ func (m *Keeper) ConfirmMap(ctx context.Context, by alerts.Subject, confirm stri
 	if p.made != nil {
 		return *p.made, nil
 	}
-	t, err := m.replace(ctx, by, confirm, p.inForce, p.set)
+	if now, _ := m.peer.Directory().BaseMap(); now.Version != p.inForce {
+		stale := errStale()
+		stale.Preview = new(m.compare(ctx, by, p.built))
+		return api.Submitted{}, stale
+	}
+	t, err := m.door.Govern(ctx, by, confirm, &p.set)
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if err == nil && m.previews[by.Person].confirm == confirm {

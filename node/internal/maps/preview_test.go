@@ -78,6 +78,33 @@ func TestAStalePreviewIsRefused(t *testing.T) {
 	})
 }
 
+func TestAStalePreviewIsRenewed(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := start(t)
+		yu := s.Subject("admin-yu")
+		p, err := s.preview(t, "admin-yu", highway)
+		if err != nil {
+			t.Fatal(err)
+		}
+		s.offer("spring")
+		s.set("spring")
+		_, err = s.ConfirmMap(t.Context(), yu, p.Confirm)
+		stale, _ := errors.AsType[*api.Problem](err)
+		if stale == nil || stale.Preview == nil {
+			t.Fatalf("no new preview: %v", err)
+		}
+		if _, err := s.ConfirmMap(t.Context(), yu, p.Confirm); err == nil || len(s.wished()) > 0 {
+			t.Error("the old preview was accepted when it was sent again")
+		}
+		if _, err := s.ConfirmMap(t.Context(), yu, stale.Preview.Confirm); err != nil {
+			t.Fatal(err)
+		}
+		if w := s.wished(); len(w) != 1 || w[0].SHA256 != p.Map.ID {
+			t.Errorf("%+v", w)
+		}
+	})
+}
+
 func TestAPreviewSaysWhatWouldBeLost(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := start(t)

@@ -33,20 +33,15 @@ func (m *Keeper) RestoreMap(ctx context.Context, by alerts.Subject, clientID str
 			return api.Submitted{}, err
 		}
 	}
-	return m.replace(ctx, by, clientID, inForce, before)
-}
-
-// replace puts a map in force, unless another than version inForce is in force by now.
-func (m *Keeper) replace(ctx context.Context, by alerts.Subject, clientID string, inForce uint64, with alerts.MapSet) (api.Submitted, error) {
-	if now, _ := m.peer.Directory().BaseMap(); now.Version != inForce {
+	if now, _ := m.peer.Directory().BaseMap(); now.Version != inForce { // fetching takes a while
 		return api.Submitted{}, errStale()
 	}
-	return m.door.Govern(ctx, by, clientID, &with)
+	return m.door.Govern(ctx, by, clientID, &before)
 }
 
-func errStale() error {
+func errStale() *api.Problem {
 	return api.ProblemOf(http.StatusConflict, "map_changed", alerts.Mistakef(
-		"底图刚被别人改过，这次没有改动。请看过现在的底图再决定", "somebody has changed the base map meanwhile, so nothing was changed; look at the one in force first"))
+		"底图刚刚变了，所以这次没有改动。请看过现在的底图再决定", "the base map in force has changed meanwhile, so nothing was done; look at the one in force first"))
 }
 
 // previous returns what was in force before the latest change; the zero value: no map.

@@ -4670,6 +4670,7 @@ export interface Problem {
    * what is required, each as what: which: steps and evidence, roles and stations that may do it, or statuses in which it is possible
    */
   missing?: string[];
+  preview?: MapPreview;
   /**
    * the HTTP status
    */
@@ -5476,4 +5477,18 @@ export interface VoidSlipsRequest {
 }
 export interface VoidSlipsResponse {
   voided: number;
+}
+export interface WaitingChange {
+  event: string;
+  /**
+   * how long it has waited
+   */
+  seconds: number;
+  what: Text;
+}
+export interface WaitingChanges {
+  /**
+   * the oldest first
+   */
+  changes: WaitingChange[];
 }

@@ -107,7 +107,7 @@ export type { Coded, Forecast };
 export type { BellView, NewPushAddressResponse as PushAddresses, RestView as Rest } from './api.gen';
 export type { ChangeStationRequest, StationChanged } from './api.gen';
 /** Who changed what, a step back, and what a change takes away. */
-export type { ConfigLosses, CountyChange, CountyChanges, Loss, UndoPreview } from './api.gen';
+export type { ConfigLosses, CountyChange, CountyChanges, Loss, UndoPreview, WaitingChange, WaitingChanges } from './api.gen';
 /** A file of areas before it is saved. */
 export type { TerritoryChoices, TerritoryPreview } from './api.gen';
 export type { Route, SilenceMap, SilentSpot, TestResponse as TestSheet } from './api.gen';

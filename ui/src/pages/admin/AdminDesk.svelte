@@ -12,6 +12,7 @@
   import { addressOf, type Part, partOf, parts, people } from './parts';
   import PersonSheet from './PersonSheet.svelte';
   import { byStation, firstOf, found, maxShown, Registry } from './registry.svelte';
+  import WaitingLine from './WaitingLine.svelte';
 
   const { client, session }: { client: Client; session: Session } = $props();
 
@@ -62,6 +63,7 @@
       <a href="/codes" target="_blank" rel="noopener">{say('codes.title')}</a>
     </nav>
   </header>
+  <WaitingLine {session} {registry} />
   {#if registry.trouble}
     <p role="alert" class="notice">{reasonOf(registry.trouble)} <button type="button" onclick={load}>{say('signin.retry')}</button></p>
   {/if}

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { onMount } from 'svelte';
   import type { CountyChange, CountyChanges } from '../../lib/api';
   import type { Client } from '../../lib/client';
   import { reasonOf } from '../../lib/reason';
@@ -25,7 +24,8 @@
   const waiting = $derived(list?.changes.some((c) => c.undo && c.index === undone?.index) ?? false);
   let asked = 0;
 
-  onMount(() => void load());
+  // svelte-ignore state_referenced_locally
+  registry.follow(load);
   $effect(() => {
     if (!list || !undone) return;
     if (!waiting) return void registry.load().catch(() => undefined); // other tabs show what the step has changed

@@ -9,7 +9,7 @@
   const { run, preview, kind, check }: { run: Run; preview: ListPreview; kind: string; check: () => void } = $props();
 
   let box: HTMLElement;
-  const { state: stage, done, total, pending } = $derived(run);
+  const { state: stage, done, total, pending = 0 } = $derived(run);
   const { added, changed, same } = $derived(preview.counts);
   const whole = $derived(stage === 'finished' && !pending);
   const left = $derived(preview.rows.filter((r) => r.outcome === 'wrong' || r.outcome === 'skipped'));
@@ -17,8 +17,8 @@
     {
       applying: say('list.applying'),
       finished: say(pending ? 'list.finished.pending' : 'list.finished', { added, changed }),
-      failed: say(done ? 'list.failed' : 'list.failed.all', { done, left: total - done }),
-      cut: say('list.cut', { done, total }),
+      failed: say(pending ? 'list.failed.pending' : done ? 'list.failed' : 'list.failed.all', { done: done - pending, pending, left: total - done }),
+      cut: say('list.cut', { done: done - pending, total }),
     }[stage],
   );
 
@@ -32,10 +32,10 @@
     <p class="figures">{say('list.progress', { done, total })} <span class="quiet">{run.said?.[chosen.language]}</span></p>
   {:else}
     {#if run.failed}<p>{run.failed[chosen.language]}</p>{/if}
-    {#if pending}<p>{say('list.pending', { n: pending })}</p>{/if}
     {#each run.notes as note, k (k)}<p class="notice">{note[chosen.language]}</p>{/each}
-    {#if stage !== 'finished'}<p>{say('list.resume')}</p>{/if}
-    {#if !whole}<button type="button" class="act" onclick={check}>{say('list.check')}</button>{/if}
+    {#if pending}<p>{say('list.pending', { n: pending })}</p>{/if}
+    {#if stage !== 'finished'}<p>{say(pending ? 'list.resume.later' : 'list.resume')}</p>{/if}
+    {#if !whole}<button type="button" class:act={!pending} onclick={check}>{say('list.check')}</button>{/if}
     {#if stage === 'finished' && same}<p>{say('list.finished.same', { n: same })}</p>{/if}
     {#if stage === 'finished' && left.length}
       <p>{say('list.finished.left', { n: left.length })}</p>
@@ -63,7 +63,7 @@
     height: 20px;
     accent-color: var(--act);
   }
-  .act {
+  button {
     justify-self: start;
     min-width: 180px;
   }

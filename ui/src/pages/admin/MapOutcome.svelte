@@ -21,7 +21,7 @@
     <div class="notice" role="alert">
       <p><strong>{say('basemap.refused')}</strong></p>
       <p>{reasonOf(o.error)}</p>
-      {#if todo}<p>{todo}</p>{/if}
+      {#if problem?.preview}<p>{say('basemap.again')}</p>{:else if todo}<p>{todo}</p>{/if}
     </div>
   {:else if o.state !== 'none'}
     <p class:done={o.state !== 'waiting'}>{say(`basemap.${o.state}`)}</p>

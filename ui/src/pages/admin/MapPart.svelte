@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { onMount } from 'svelte';
   import type { Client } from '../../lib/client';
   import { County } from '../../lib/county.svelte';
   import { reasonOf } from '../../lib/reason';
@@ -24,7 +23,8 @@
   let loaded = $state(false);
   const map = $derived(county.basemap.inForce);
 
-  onMount(load);
+  // svelte-ignore state_referenced_locally
+  registry.follow(load);
 
   // A map is judged by the villages on it, and most of them may have no box yet.
   $effect(() => {

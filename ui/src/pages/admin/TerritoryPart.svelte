@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onMount } from 'svelte';
+  import { onDestroy } from 'svelte';
   import type { Client } from '../../lib/client';
   import { County } from '../../lib/county.svelte';
   import { keepFile } from '../../lib/file';
@@ -23,10 +23,9 @@
   const overlay = $derived(change.checked && proposalOf(change.checked.preview));
   const counts = $derived({ grids: county.grids.grids.length, drawn: county.grids.outlines.filter((o) => o.kind === 'grid').length, marks: county.grids.landmarks.length });
 
-  onMount(() => {
-    void load();
-    return () => change.close();
-  });
+  // svelte-ignore state_referenced_locally
+  registry.follow(load);
+  onDestroy(() => change.close());
 
   // The people's form offers the territory's areas.
   $effect(() => {

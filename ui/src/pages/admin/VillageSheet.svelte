@@ -11,6 +11,7 @@
   import { chosen, say } from '../../words/words.svelte';
   import DatumChoice from './DatumChoice.svelte';
   import Losses from './Losses.svelte';
+  import { reveal } from './reveal';
   import VillageMap from './VillageMap.svelte';
 
   // Adds, corrects or removes one village or station.
@@ -134,7 +135,7 @@
   </div>
   <p class="quiet" id="place-hint">{say('villages.place.hint')}</p>
   <VillageMap {county} pin={tapped && form.place === written(tapped) && form.datum === 'wgs84' ? tapped : pin} tap={(at) => edit({ place: written((tapped = at)), datum: 'wgs84' })} />
-  {#if trouble}<p class="notice" role="alert">{trouble}</p>{/if}
+  {#if trouble}<p class="notice" role="alert" use:reveal>{trouble}</p>{/if}
   <div class="buttons">
     <button class="act" disabled={busy}>{say('villages.save')}</button>
     <button type="button" onclick={() => leave()}>{say('villages.close')}</button>

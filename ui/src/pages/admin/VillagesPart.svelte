@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { onMount } from 'svelte';
   import type { StationInfo } from '../../lib/api';
   import type { Client } from '../../lib/client';
   import { County } from '../../lib/county.svelte';
@@ -48,7 +47,11 @@
   const load = (): Promise<void> => attempt(() => Promise.all([county.load(client), county.basemap.load(client)]));
   const reload = (): Promise<void> => attempt(() => Promise.all([county.loadStations(client), registry.refresh()]));
   const download = (): Promise<void> => attempt(async () => keepFile(await client.workbook('/v1/lists/stations.xlsx'), `${say('villages.export.file')}.xlsx`));
-  onMount(load);
+  // svelte-ignore state_referenced_locally
+  registry.follow(() => {
+    said = ''; // it may say that a change is waiting
+    return load();
+  });
 
   function choose(id: string | undefined, outcome = ''): void {
     [chosenID, said] = [id, outcome];

@@ -1,6 +1,6 @@
 import type { MapPreview } from '../../lib/api';
 import type { BaseMap } from '../../lib/basemap.svelte';
-import type { Client } from '../../lib/client';
+import { type Client, Problem } from '../../lib/client';
 import { draftOf, saveDraft } from '../../lib/draft.svelte';
 
 /** What the admin enters about the files of a new base map. */
@@ -65,12 +65,22 @@ export class MapChange {
   async confirm(): Promise<void> {
     const confirm = this.preview?.confirm;
     this.outcome = { state: 'confirming' };
-    if (!(await this.#make('done', () => this.client.post('/v1/map/confirm', { confirm })))) {
-      await this.basemap.load(this.client).catch(() => undefined); // somebody else may have changed it
+    if (!(await this.#make('done', () => this.#confirm(confirm)))) {
+      await this.basemap.load(this.client).catch(() => undefined); // another map may be in force by now
       return;
     }
     this.accepted++;
     this.#show(undefined);
+  }
+
+  /** The station answers a stale preview with a new one. */
+  async #confirm(confirm: string | undefined): Promise<void> {
+    try {
+      await this.client.change('/v1/map/confirm', { confirm });
+    } catch (e) {
+      if (e instanceof Problem && e.body.preview) this.#show(e.body.preview);
+      throw e;
+    }
   }
 
   discard(): void {

@@ -69,6 +69,13 @@ describe('an import', () => {
     expect(screen.getByRole('button', { name: '重新预览' })).toBeTruthy();
   });
 
+  it('at a post that is cut off does not count waiting rows as imported, and advises waiting', async () => {
+    answerWith([{ done: 12, total: 30, pending: 12, failed: text('辛屯村的人员没有导入') }]);
+    const said = await outcomeOf(await opened());
+    expect(said).toMatch(/0 条已生效，12 条在等待记入县记录，还有 18 条没有导入.*请等页面上方/s);
+    expect(said).not.toContain('已导入');
+  });
+
   it.each(['broken', 'closed'] as const)('whose answer is %s before its last line is not called finished', async (end) => {
     answerWith([{ done: 12, total: 30 }], end);
     expect(await outcomeOf(await opened())).toContain('导入可能没有完成：30 条里，确知已导入 12 条');

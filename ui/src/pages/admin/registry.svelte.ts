@@ -1,3 +1,4 @@
+import { untrack } from 'svelte';
 import type { Category, Coded, Grant, Grids, Invitation, Kept, Member, MemberDetail, RoleOfCounty, StationInfo, Submitted } from '../../lib/api';
 import { Problem, type Client } from '../../lib/client';
 import { newID } from '../../lib/ids';
@@ -41,6 +42,8 @@ export class Registry {
   outcome = $state.raw<Outcome>({ state: 'none' });
   /** Why the last refresh failed. */
   trouble = $state.raw<unknown>();
+  /** Counts the times that changes were recorded after a long wait. The open tab then reads its own data again. */
+  caughtUp = $state(0);
   /** Repeats the change that older stations blocked, without them. */
   #retry: ((passOver: string[]) => Promise<void>) | undefined;
   #last = 0;
@@ -71,6 +74,14 @@ export class Registry {
   async refresh(): Promise<void> {
     this.trouble = undefined;
     await this.load().catch((e: unknown) => (this.trouble = e));
+  }
+
+  /** Calls read now, and whenever changes were recorded after a long wait. For use while a tab is created. */
+  follow(read: () => unknown): void {
+    $effect(() => {
+      void this.caughtUp;
+      untrack(read);
+    });
   }
 
   one(id: string): Promise<MemberDetail> {

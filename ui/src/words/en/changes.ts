@@ -22,6 +22,8 @@ export const enChanges: Record<keyof typeof zhChanges, string> = {
   'changes.undo.do': 'Take it back',
   'changes.undo.not': 'Keep it',
   'changes.undo.done': '{subject}: the previous version is in force again.',
+  'changes.waiting': 'Changes at this station that wait for the county’s record ({n}): {what}',
+  'changes.waiting.many': 'Changes at this station that wait for the county’s record ({n}): {what}, …',
   'losses.title': 'This change takes away',
   'losses.comma': ', ',
   'losses.people': 'People ({n}): {names}',

@@ -76,6 +76,7 @@ export const enMap: Record<keyof typeof zhMap, string> = {
   'basemap.done': 'In force. Stations are fetching it, and screens change by themselves.',
   'basemap.gone': 'Out of force; every screen shows the schematic map again.',
   'basemap.refused': 'The base map was not changed',
+  'basemap.again': 'The comparison above is up to date now. If you still want the new map, confirm it again.',
   'basemap.end': 'Take this base map out of force',
   'basemap.end.means': 'Every screen goes back to the schematic map, and travel times go by distance. Alarms and people are not touched. The history of changes can take this back.',
 };

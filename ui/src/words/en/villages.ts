@@ -47,7 +47,7 @@ export const enVillages = {
   'villages.done.add': '{name} was added.',
   'villages.done.correct': '{name} was saved.',
   'villages.done.remove': '{name} was removed.',
-  'villages.pending': 'The change of {name} was sent, but too few stations are in reach: it takes effect once the county’s record has it. Change no other village until then, and reload this page later to check.',
+  'villages.pending': 'The change of {name} was sent, but too few stations are in reach: it takes effect once the county’s record has it. Change no other village until then.',
   'villages.lead': 'The list needs names, and should have townships and coordinates. A missing row or column changes nothing.',
   'villages.kind.village': 'Village',
   'villages.kind.enterprise': 'Enterprise',

@@ -21,6 +21,8 @@ export const zhChanges = {
   'changes.undo.do': '确认退回',
   'changes.undo.not': '不退回',
   'changes.undo.done': '{subject}已退回。',
+  'changes.waiting': '本站有 {n} 项更改在等待记入县记录：{what}',
+  'changes.waiting.many': '本站有 {n} 项更改在等待记入县记录：{what}等',
   'losses.title': '这次更改会带来以下损失',
   'losses.comma': '、',
   'losses.people': '涉及 {n} 人：{names}',

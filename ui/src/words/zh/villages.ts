@@ -47,7 +47,7 @@ export const zhVillages = {
   'villages.done.add': '已添加“{name}”。',
   'villages.done.correct': '已保存“{name}”。',
   'villages.done.remove': '已删除“{name}”。',
-  'villages.pending': '“{name}”的更改已送出，但现在能连上的站点太少，写入县记录后才生效。生效前请不要再改别的村，稍后刷新本页核对。',
+  'villages.pending': '“{name}”的更改已送出，但现在能连上的站点太少，写入县记录后才生效。生效前请不要再改别的村。',
   'villages.lead': '表里要有村名，最好还有乡镇和经纬度。表里没有的村、没有的列，都保持原样。',
   'villages.kind.village': '村',
   'villages.kind.enterprise': '企业',
