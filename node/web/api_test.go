@@ -387,7 +387,7 @@ func TestAnOversizedBodyIsNoNextRequest(t *testing.T) {
 // The station of this kiosk has no place yet. Its alert is accepted, and the alarm covers all stations.
 func TestAKioskThatNobodyKnowsThePlaceOf(t *testing.T) {
 	inTown(t, func(t *testing.T, v *town) {
-		v.stations[0].info.Place = nil
+		v.stations[0].changeInfo(func(i *api.StationInfo) { i.Place = nil })
 		at := v.stations[0].info.ID
 		taken := v.raise(at, v.signIn(at, "kiosk"), `{"category":"abduction"}`)
 		i, _ := v.stations[0].Incident(taken.Incident)

@@ -36,10 +36,8 @@ func withBells(t *testing.T, f func(t *testing.T, v *town)) {
 }
 
 func (v *town) changeStations(f func(*api.StationInfo)) {
-	v.infoMu.Lock()
-	defer v.infoMu.Unlock()
 	for _, s := range v.stations {
-		f(&s.info)
+		s.changeInfo(f)
 	}
 }
 

@@ -17,7 +17,7 @@ import (
 // Rules, fold and view are the real ones.
 type county struct {
 	mu       sync.Mutex
-	infoMu   sync.RWMutex // guards the stations' info where a test changes it: the hub's tick reads it
+	infoMu   sync.RWMutex // guards the stations' info
 	rules    *alerts.Rules
 	ways     *roads.Router
 	state    *alerts.State

@@ -92,9 +92,7 @@ func TestASecurityKey(t *testing.T) {
 		v.setPassword("dispatcher", "li")
 		const domain = "yongqing.test"
 		for _, s := range v.stations {
-			v.infoMu.Lock()
-			s.info.URL = "https://" + string(s.info.ID) + "." + domain
-			v.infoMu.Unlock()
+			s.setURL("https://" + string(s.info.ID) + "." + domain)
 		}
 		li, key := v.deskToken("hancun-post", "dispatcher"), newSecurityKey(t)
 		type options struct {

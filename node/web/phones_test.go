@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // A report for a village has the village's place in every case. It is the village's only where no station would judge it
@@ -60,9 +61,7 @@ func TestWhichPostAnInvitationNames(t *testing.T) {
 			inOwnCounty(t, func(t *testing.T, v *town) {
 				v.register()
 				for id, format := range map[alerts.StationID]uint64{"hancun-post": c.first, "caojiawu-post": c.second} {
-					v.infoMu.Lock()
-					v.at(id).info.Format = format
-					v.infoMu.Unlock()
+					v.at(id).changeInfo(func(i *api.StationInfo) { i.Format = format })
 				}
 				box := v.ports["xinzhuang"].server.enrolment.invitations
 				box.phoneDirectory.phones = publicPosts{"hancun-post", "caojiawu-post"}

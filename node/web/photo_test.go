@@ -95,11 +95,11 @@ func TestAVoiceIsHeardByWhoSeesItsNote(t *testing.T) {
 		}
 		note := fmt.Sprintf(`{"kind":"note","voice":%q}`, voice.SHA256)
 		old := v.stations[1]
-		old.info.Format--
+		old.changeInfo(func(i *api.StationInfo) { i.Format-- })
 		if a := v.act("hancun-post", officer, taken.Incident, note); a.status != 409 || a.problem(t).Code != "older_stations" || !strings.Contains(a.body, string(old.info.ID)) {
 			t.Errorf("with an older station: %d %s", a.status, a.body)
 		}
-		old.info.Format++
+		old.changeInfo(func(i *api.StationInfo) { i.Format++ })
 		if a := v.act("hancun-post", officer, taken.Incident, note); a.status != 202 {
 			t.Fatal(a.body)
 		}

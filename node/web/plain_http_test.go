@@ -20,7 +20,7 @@ const outsideURL = "https://hancun-post.yongqing.example"
 func own(t *testing.T, url string) *Server {
 	t.Helper()
 	station := newCounty().at("hancun-post")
-	station.info.URL = url
+	station.setURL(url)
 	s := New(Config{Station: station, UI: screens(), WebRoot: func() []byte { return []byte("a root") }})
 	t.Cleanup(s.Close)
 	return s
@@ -108,8 +108,8 @@ func TestTheRootsFingerprintIsTheFiles(t *testing.T) {
 // Which pages may connect to a station outside the demo, and whose cookies authenticate.
 func TestWhichPagesMayTalk(t *testing.T) {
 	s := own(t, outsideURL)
-	s.router.site.members.(*fakeStation).county.at("xinzhuang").info.URL = "https://xinzhuang.yongqing.example:8443"
-	s.router.site.members.(*fakeStation).county.at("zhangyong").info.URL = "http://10.0.0.8:8080"
+	s.router.site.members.(*fakeStation).county.at("xinzhuang").setURL("https://xinzhuang.yongqing.example:8443")
+	s.router.site.members.(*fakeStation).county.at("zhangyong").setURL("http://10.0.0.8:8080")
 	for _, c := range []struct {
 		origin string
 		may    bool
@@ -143,8 +143,8 @@ func TestWhichPagesMayTalk(t *testing.T) {
 // Five hundred stations under one domain need one entry, or proxies would refuse the header.
 func TestThePolicyStaysShort(t *testing.T) {
 	s := own(t, outsideURL)
-	s.router.site.members.(*fakeStation).county.at("xinzhuang").info.URL = "https://xinzhuang.yongqing.example"
-	s.router.site.members.(*fakeStation).county.at("zhangyong").info.URL = "https://alarm.elsewhere.example:8443"
+	s.router.site.members.(*fakeStation).county.at("xinzhuang").setURL("https://xinzhuang.yongqing.example")
+	s.router.site.members.(*fakeStation).county.at("zhangyong").setURL("https://alarm.elsewhere.example:8443")
 	p := s.router.site.contentPolicy(from(elsewhere, "GET", "/", overTLS))
 	for _, want := range []string{" https://*.yongqing.example wss://*.yongqing.example", " https://alarm.elsewhere.example:8443 wss://alarm.elsewhere.example:8443"} {
 		if !strings.Contains(p, want) {
@@ -160,7 +160,7 @@ func TestThePolicyStaysShort(t *testing.T) {
 func TestTheDocumentNamesTheOutsideAddress(t *testing.T) {
 	s := own(t, "http://10.0.0.7:8080")
 	for _, url := range []string{"http://10.0.0.7:8080", outsideURL} {
-		s.router.site.members.(*fakeStation).info.URL = url
+		s.router.site.members.(*fakeStation).setURL(url)
 		s.router.site.members.(*fakeStation).county.tellStations()
 		w := httptest.NewRecorder()
 		s.Handler().ServeHTTP(w, from(elsewhere, "GET", "/openapi.json", overTLS))
@@ -174,7 +174,7 @@ func TestTheDocumentNamesTheOutsideAddress(t *testing.T) {
 // are accepted.
 func TestWhoseProofCounts(t *testing.T) {
 	s := own(t, outsideURL)
-	s.router.site.members.(*fakeStation).county.at("xinzhuang").info.URL = "https://xinzhuang.yongqing.example"
+	s.router.site.members.(*fakeStation).county.at("xinzhuang").setURL("https://xinzhuang.yongqing.example")
 	token, err := s.router.sessions.Open(session.Claims{Person: "dispatcher", Method: api.AuthPassword, Since: time.Now().UnixMilli()}, time.Now())
 	if err != nil {
 		t.Fatal(err)

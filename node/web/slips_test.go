@@ -30,9 +30,7 @@ func withVolunteers(t *testing.T, f func(t *testing.T, o office)) {
 
 // moveTo gives the post another address.
 func (o office) moveTo(url string) {
-	o.infoMu.Lock()
-	o.at(slipPost).info.URL = url
-	o.infoMu.Unlock()
+	o.at(slipPost).setURL(url)
 	o.ports[slipPost].server.enrolment.invitations.site.onChange(api.Change{Stations: true})
 }
 

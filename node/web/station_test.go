@@ -41,6 +41,15 @@ func (s *fakeStation) Self() api.StationInfo {
 	return i
 }
 
+// changeInfo is the only safe way to change a station once its server runs: the hub reads the info at every tick.
+func (s *fakeStation) changeInfo(f func(*api.StationInfo)) {
+	s.county.infoMu.Lock()
+	defer s.county.infoMu.Unlock()
+	f(&s.info)
+}
+
+func (s *fakeStation) setURL(url string) { s.changeInfo(func(i *api.StationInfo) { i.URL = url }) }
+
 func (s *fakeStation) Understands(format uint64) bool { return s.lacks == 0 || format < s.lacks }
 
 func (s *fakeStation) Router() *roads.Router { return s.county.ways }
