@@ -326,11 +326,11 @@ func (c *testCluster) allRecorded(among ...alerts.StationID) func() bool {
 	}
 }
 
-// checkRecords compares all copies, entry by entry. It waits for them first: stations apply an entry one after another,
-// and a test may have waited for only one.
+// checkRecords compares all copies, entry by entry. It gives them a moment first: stations apply an entry one after
+// another, and a test may have waited for only one.
 func (c *testCluster) checkRecords() {
 	c.t.Helper()
-	c.eventually(10*time.Second, "every copy has the last entry", func() bool {
+	c.eventually(100*time.Millisecond, "every copy has the last entry", func() bool {
 		for _, b := range c.stations {
 			if b.cell.Status().Index < uint64(len(c.events)) {
 				return false
