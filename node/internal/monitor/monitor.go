@@ -24,6 +24,7 @@ type Monitor struct {
 	shed         shedding
 
 	warnings, personal []func() []string
+	troubles           []func() []Trouble
 	hidden             []func(*config.Station)
 	files              []debugPart
 }
