@@ -41,6 +41,7 @@ var allowedImports = map[string][]string{
 
 	"node/textfile":         {"alerts"},
 	"node/sheet":            {"alerts", "node/textfile"},
+	"node/release":          {"alerts"},
 	"node/notifiers":        {"node/notifiers/speaker", "node/notifiers/internal/outbound", "node/notifiers/modem"},
 	"node/notifiers/ntfy":   {},
 	"node/notifiers/robot":  {"node/notifiers", "node/notifiers/internal/outbound"},

@@ -41,7 +41,7 @@ var rooms = []string{
 var belowRooms = []string{
 	"alerts", "configs", "node/api",
 	"cluster", "cluster/disk", "cluster/documents", "cluster/gossip", "cluster/mapfile", "cluster/media", "cluster/pending", "cluster/record", "cluster/trust", "cluster/wire",
-	"node/access", "node/basemap", "node/basemap/pmtiles", "node/basemap/roads", "node/history", "node/notifiers", "node/notifiers/ntfy", "node/notifiers/robot", "node/sheet", "node/textfile",
+	"node/access", "node/basemap", "node/basemap/pmtiles", "node/basemap/roads", "node/history", "node/notifiers", "node/notifiers/ntfy", "node/notifiers/robot", "node/release", "node/sheet", "node/textfile",
 	"node/notifiers/modem",
 	"node/internal/rulesform",
 	"node/notifiers/modem", "node/notifiers/ntfy", "node/notifiers/robot", "node/notifiers/speaker",
