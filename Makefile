@@ -64,15 +64,17 @@ check: ui ## what a contributor runs before a commit: format, vet, staticcheck, 
 	cd ui && npm run --silent lint
 
 # Two builds of one commit give the same bytes. A release is made with its own VERSION=1.2.3; between releases the commit's time is the last digit.
+# Package and program report the same one.
 VERSION  = 0.0.$(shell git log -1 --format=%ct)
 NFPM     = github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.48.0
 PACKAGES = bin/packages
 ARCHS    = amd64 arm64
 package: ui ## .deb and .tar.gz for amd64 and arm64, into bin/packages
+	@echo '$(VERSION)' | grep -Eqx '[0-9]+(\.[0-9]+){2}(~[a-z0-9.]+)?' || { echo "VERSION=$(VERSION): write it as 1.2.3, or as 1.2.3~rc1 for a candidate" >&2; exit 1; }
 	@rm -rf $(PACKAGES) && mkdir -p $(PACKAGES)
 	@for arch in $(ARCHS); do \
 		at=$(PACKAGES)/hive-$(VERSION)-linux-$$arch; mkdir -p $$at && \
-		GOARCH=$$arch go build -buildvcs=auto -ldflags '-s -w' -o $$at/hive ./cmd/hive && \
+		GOARCH=$$arch go build -buildvcs=auto -ldflags '-s -w -X hivemesh/node.packagedVersion=$(VERSION)' -o $$at/hive ./cmd/hive && \
 		cp configs/station.yaml configs/package/hive.service configs/package/completion configs/package/alerts.yaml configs/package/dashboard.json $$at/ && \
 		go run -ldflags '-s -w' ./cmd/hive man >$$at/hive.1 && gzip -9n $$at/hive.1 && \
 		SOURCE_DATE_EPOCH=$$(git log -1 --format=%ct) ARCH=$$arch VERSION=$(VERSION) BUILT=$$at \

@@ -5,8 +5,19 @@ import (
 	"strings"
 )
 
-// Version returns the release, or the commit that the program was built from.
+// packagedVersion is set by the linker in make package, and never changes after that.
+var packagedVersion string
+
+// Version returns the version of the package that the program came in, or else what Source returns.
 func Version() string {
+	if packagedVersion != "" {
+		return packagedVersion
+	}
+	return Source()
+}
+
+// Source returns the commit that the program was built from, or its tag.
+func Source() string {
 	info, ok := debug.ReadBuildInfo()
 	if !ok {
 		return unknownVersion

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -21,10 +22,15 @@ type configCmd struct {
 }
 
 type configCheckCmd struct {
-	File string `arg:"" optional:"" default:"station.yaml" help:"The config file." placeholder:"FILE"`
+	File   string `arg:"" optional:"" help:"The config file; station.yaml if none is given." placeholder:"FILE"`
+	Config string `help:"The config file, as hive serve takes it." placeholder:"FILE"`
 }
 
 func (c configCheckCmd) Run(to console) error {
+	if c.File != "" && c.Config != "" && c.File != c.Config {
+		return fmt.Errorf("two files were given, %s and --config %s; check one at a time", c.File, c.Config)
+	}
+	c.File = cmp.Or(c.File, c.Config, "station.yaml")
 	cfg, err := node.LoadConfig(c.File)
 	if err != nil {
 		return err

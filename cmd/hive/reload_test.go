@@ -61,7 +61,7 @@ func TestSIGHUPReloadsConfig(t *testing.T) {
 	if err := os.WriteFile(file, []byte("dir: "+cfg.Dir+"\npower: steam\nvoter: always\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	for _, args := range [][]string{{"reload", "--config", file}, {"config", "check", file}} {
+	for _, args := range [][]string{{"reload", "--config", file}, {"config", "check", file}, {"config", "check", "--config", file}} {
 		if out, err := hive(t, args...); err == nil || !strings.Contains(err.Error(), "steam") || !strings.Contains(err.Error(), `voter: "always" is not one of auto, prefer, never`) {
 			t.Errorf("%v: %s %v", args, out, err)
 		}

@@ -28,7 +28,7 @@ type serveCmd struct {
 }
 
 func (c serveCmd) Help() string {
-	return "Runs until Ctrl-C; on SIGHUP it reloads its config and certificate. configs/station.yaml explains the keys. A relative dir\nin the config starts from the working directory."
+	return "Runs until Ctrl-C; on SIGHUP it reloads its config and certificate. A relative dir in the config starts from the\nworking directory. /usr/share/doc/hive/station.yaml explains the keys; the archive has that file beside the program."
 }
 
 func (c serveCmd) Run(ctx context.Context, to console) (err error) {

@@ -1,6 +1,7 @@
 name: hive
 arch: ${ARCH}
 version: ${VERSION}
+version_schema: none   # exactly what the program reports
 section: net
 priority: optional
 maintainer: HiveMesh <hive@example.invalid>
@@ -20,6 +21,7 @@ contents:
   - {src: configs/package/dashboard.json, dst: /usr/share/doc/hive/dashboard.json, file_info: {mode: 0644}}
   - {dst: /etc/hive, type: dir, file_info: {mode: 0755}}
 scripts:
+  preinstall: configs/package/preinst
   postinstall: configs/package/postinst
   preremove: configs/package/prerm
   postremove: configs/package/postrm

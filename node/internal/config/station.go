@@ -211,7 +211,7 @@ func (c Station) Save(path string) error {
 	if err != nil {
 		return err
 	}
-	head := "# One station of a county. Every key is explained in configs/station.yaml of HiveMesh.\n"
+	head := "# One station of a county. Every key is explained in /usr/share/doc/hive/station.yaml, or in the station.yaml\n# that came with the program.\n"
 	return disk.WriteFile(path, append([]byte(head), b...), 0o600)
 }
 
