@@ -60,7 +60,7 @@ func (r *Rules) denied(k Kind, actor PersonID, by ActorContext, in *Incident) *D
 		if row.maker != byPersons {
 			return &Denied{Reason: string(k) + " is for police posts and centres only"}
 		}
-		if in != nil && by.Kind.Trusted() && (k == KindResolved && (r.IsTest(in) || r.settled(in)) || k == KindLevelChanged && r.ForVillage(in) || k == KindAssigned && in.awaitsWhoGoes()) {
+		if in != nil && by.Kind.Trusted() && r.postMayDecide(k, in) {
 			return nil
 		}
 		return &Denied{Reason: string(k) + " must be done by a person"}
@@ -79,6 +79,21 @@ func (r *Rules) denied(k Kind, actor PersonID, by ActorContext, in *Incident) *D
 		return &Denied{fmt.Sprintf("%s in incidents of this category is for %s", k, some), []string{"roles: " + some}}
 	}
 	return nil
+}
+
+// postMayDecide reports whether a post or centre may make by itself a decision that is otherwise a person's.
+func (r *Rules) postMayDecide(k Kind, in *Incident) bool {
+	switch k {
+	case KindResolved:
+		return r.IsTest(in) || r.settled(in)
+	case KindLevelChanged:
+		return r.ForVillage(in)
+	case KindAssigned:
+		return in.awaitsWhoGoes()
+	case KindCancelled:
+		return in.EndsWithSilence()
+	}
+	return false
 }
 
 // handles reports whether any of roles may make events of kind k in i, whose category may restrict them to some.

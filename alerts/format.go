@@ -43,6 +43,8 @@ const (
 	FormatOffice = 14
 	// FormatJoined introduced the question which people have a device that a station has let in.
 	FormatJoined = 14
+	// FormatSilence introduced incidents about silent stations. An older leader refuses them.
+	FormatSilence = 14
 
 	// FormatCurrent is the version that this program announces.
 	FormatCurrent = 14

@@ -10,12 +10,13 @@ import "strings"
 // for a station that goes back to an older program.
 const homePrefix = "@"
 
-// ClientForHome returns Event.Client for a resident's report that belongs to another station than the one that takes it.
+// ClientForHome returns Event.Client for an incident that belongs to another station than the one that takes it.
 func ClientForHome(home StationID) string { return homePrefix + string(home) }
 
-// Home returns the station that a raising event is for: the one whose code a resident scanned, else the one that signed it.
+// Home returns the station that a raising event is for: the one whose code a resident scanned, or that is silent; else the
+// one that signed it.
 func (e *Event) Home() StationID {
-	if home, ok := strings.CutPrefix(e.Client, homePrefix); ok && e.Kind == KindRaised && e.Actor.Resident() {
+	if home, ok := strings.CutPrefix(e.Client, homePrefix); ok && e.Kind == KindRaised && (e.Actor.Resident() || e.Actor == "") {
 		return StationID(home)
 	}
 	return e.Station
@@ -24,7 +25,7 @@ func (e *Event) Home() StationID {
 // Home returns the station whose incident this is: its people are told first, and its kiosk speaks for the reporter.
 // Only a post or centre can name another station than itself.
 func (i *Incident) Home() StationID {
-	if len(i.Log) == 0 || !i.RaisedBy.Resident() || !i.Log[0].By.Kind.Trusted() {
+	if len(i.Log) == 0 || !i.Log[0].By.Kind.Trusted() {
 		return i.Station
 	}
 	return i.Log[0].Event.Home()

@@ -94,7 +94,7 @@ func (r *Rules) judgeRaised(i *Incident, e Event, by ActorContext) Verdict {
 		}
 		return Verdict{Code: Conflict, Lost: first}
 	}
-	if b, ok := e.Body.(*Raised); ok && e.Actor == "" && by.Kind.Trusted() && r.ofRound(b) {
+	if b, ok := e.Body.(*Raised); ok && e.Actor == "" && by.Kind.Trusted() && (r.ofRound(b) || r.ofSilence(b)) {
 		return Verdict{Code: Accepted}
 	}
 	if b, ok := e.Body.(*Raised); r.denied(KindRaised, e.Actor, by, nil) != nil || ok && !r.mayTest(b, by) {

@@ -23,6 +23,7 @@ import (
 	"hivemesh/node/internal/push"
 	"hivemesh/node/internal/readlog"
 	"hivemesh/node/internal/scheduler"
+	"hivemesh/node/internal/silence"
 	"hivemesh/node/internal/status"
 	"hivemesh/node/internal/submit"
 	"hivemesh/node/internal/tokens"
@@ -136,6 +137,9 @@ func (n *Node) newScheduler() error {
 	})
 	n.scheduler.EveryTick(n.presence.Tick)
 	n.scheduler.EveryTick(n.attachments.Tick)
+	n.scheduler.EveryTick(silence.New(silence.Config{
+		Self: self, Peer: peer, Keyring: n.keyring, County: n.county, View: n.view, Door: n.door, Log: n.log,
+	}).Tick)
 	return nil
 }
 

@@ -31,6 +31,7 @@ var rooms = []string{
 	"node/internal/admin",
 	"node/internal/changes",
 	"node/internal/scheduler",
+	"node/internal/silence",
 	"node/internal/bell",
 	"node/internal/push",
 	"node/internal/lifeline",

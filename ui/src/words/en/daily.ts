@@ -121,4 +121,5 @@ export const daily = {
   'visit.open': 'Still open in this village',
   'visit.none': 'Nothing that you may see',
   'source.round': 'Recurring round',
+  'source.silence': 'Silent station',
 } as const;

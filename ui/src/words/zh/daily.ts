@@ -121,4 +121,5 @@ export const daily = {
   'visit.open': '本村还没办完的事',
   'visit.none': '没有您能看到的',
   'source.round': '定期巡查',
+  'source.silence': '站点失联',
 } as const;
