@@ -19,6 +19,10 @@ contents:
   - {src: configs/station.yaml, dst: /usr/share/doc/hive/station.yaml, file_info: {mode: 0644}}
   - {src: configs/package/alerts.yaml, dst: /usr/share/doc/hive/alerts.yaml, file_info: {mode: 0644}}
   - {src: configs/package/dashboard.json, dst: /usr/share/doc/hive/dashboard.json, file_info: {mode: 0644}}
+  - {src: "${BUILT}/copyright", dst: /usr/share/doc/hive/copyright, file_info: {mode: 0644}, expand: true}
+  - {src: "${BUILT}/libraries.gz", dst: /usr/share/doc/hive/libraries.gz, file_info: {mode: 0644}, expand: true}
+  - {src: "${BUILT}/changelog.gz", dst: /usr/share/doc/hive/changelog.gz, file_info: {mode: 0644}, expand: true}
+  - {src: configs/package/lintian, dst: /usr/share/lintian/overrides/hive, file_info: {mode: 0644}}
   - {dst: /etc/hive, type: dir, file_info: {mode: 0755}}
 scripts:
   preinstall: configs/package/preinst
