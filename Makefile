@@ -75,11 +75,13 @@ package: ui ## .deb and .tar.gz for amd64 and arm64, into bin/packages
 	@for arch in $(ARCHS); do \
 		at=$(PACKAGES)/hive-$(VERSION)-linux-$$arch; mkdir -p $$at && \
 		GOARCH=$$arch go build -buildvcs=auto -ldflags '-s -w -X hivemesh/node.packagedVersion=$(VERSION)' -o $$at/hive ./cmd/hive && \
+		GOARCH=$$arch go build -ldflags '-s -w' -o $$at/hive-install ./cmd/hive-install && \
 		cp configs/station.yaml configs/package/hive.service configs/package/completion configs/package/alerts.yaml configs/package/dashboard.json $$at/ && \
 		go run -ldflags '-s -w' ./cmd/hive man >$$at/hive.1 && gzip -9n $$at/hive.1 && \
 		configs/package/documents $(VERSION) $$at && \
 		SOURCE_DATE_EPOCH=$$(git log -1 --format=%ct) ARCH=$$arch VERSION=$(VERSION) BUILT=$$at \
 			go run $(NFPM) package -f configs/package/nfpm.yaml -p deb -t $(PACKAGES)/ && \
+		rm $$at/hive-install && \
 		tar -C $(PACKAGES) --sort=name --owner=0 --group=0 --numeric-owner --mtime=@$$(git log -1 --format=%ct) -czf $$at.tar.gz $$(basename $$at) && \
 		rm -r $$at || exit 1; \
 	done; ls -l $(PACKAGES)

@@ -119,6 +119,11 @@ var limitSources = map[string]string{
 	"push subscriptions at a station":                   "node/notifiers/ntfy MaxStreams maxPerKey",
 	"a text to a group robot":                           "node/notifiers/robot maxText",
 
+	"a package in a release":                           "node/release MaxPackage",
+	"the passphrase of a release key":                  "cmd/hive minReleasePassphrase",
+	"the installer's wait for another package manager": "cmd/hive-install lockTime",
+	"disk space that the installer leaves free":        "cmd/hive-install spareSpace",
+
 	"stations linked to one relay":                                "cluster/internal/relay maxLinks",
 	"streams that a box opens through a relay":                    "cluster/internal/relay boxStreams boxStreamsTo boxOpensASec",
 	"bytes that a box sends to a relay":                           "cluster/internal/relay boxBytesASec boxPacketsASec",

@@ -28,6 +28,9 @@ const (
 	MaxFile = 4*MaxPackage + 1<<20
 )
 
+// FormatField is the field in the control file of the package hive that holds its alerts.FormatCurrent.
+const FormatField = "Hive-Format"
+
 const anyArch = "all"
 
 // Manifest says what a release consists of. Unknown fields are ignored, since the version before must read it.
@@ -95,9 +98,6 @@ func (m Manifest) Check() error {
 	if _, ok := parseVersion(m.Version); !ok {
 		return alerts.Mistakef("%.80q 不是 Debian 软件包的版本号", "%.80q is not the version of a Debian package", m.Version)
 	}
-	if m.Format < 1 {
-		return alerts.Mistakef("升级包没有注明数据格式", "the release does not name its data format")
-	}
 	for k, p := range m.Packages {
 		if err := p.check(); err != nil {
 			return err
@@ -108,6 +108,9 @@ func (m Manifest) Check() error {
 	}
 	if !slices.ContainsFunc(m.Packages, func(p Package) bool { return p.Name == Station }) {
 		return alerts.Mistakef("升级包里没有软件包 hive", "the release lacks the package hive")
+	}
+	if m.Format < 1 {
+		return alerts.Mistakef("升级包没有注明数据格式", "the release does not name its data format")
 	}
 	return nil
 }

@@ -93,8 +93,8 @@ func (s Spool) Withdraw() (bool, error) {
 	return true, s.sync()
 }
 
-// Healthy ends the trial of a version: the station runs it, is ready, and is in reach of the county. The installer removes the
-// file whenever a trial begins, so repeat the call for as long as the State says Trial.
+// Healthy ends the trial of a version: the station runs it, is ready, and is in reach of the county. The installer removes an
+// earlier trial's file before it installs.
 func (s Spool) Healthy(version string) error { return s.writeBytes(HealthyFile, []byte(version+"\n")) }
 
 // Clear empties the spool. The installer needs its packages only until it has answered.
