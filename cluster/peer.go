@@ -124,6 +124,7 @@ type Peer struct {
 	remoteAlarms   remoteAlarms
 
 	missing missing
+	pairing Pairing                 // nil: no box is paired here
 	topics  map[string]TopicHandler // not changed after StartFollowing
 
 	ctx    context.Context // ends at Close
@@ -195,6 +196,7 @@ func (c *Peer) Open() (err error) {
 	c.openMap()
 	c.openPhrases()
 	c.openJoin()
+	c.openPairing()
 	if cfg.Invitations != nil {
 		c.port.HandleInvitations(cfg.Invitations)
 	}

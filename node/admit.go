@@ -15,6 +15,7 @@ import (
 	"hivemesh/cluster/trust"
 	"hivemesh/cluster/wire"
 	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/pairing"
 )
 
 // joinSeeds is how many mesh addresses a new station receives besides those in its token: it may first start in its
@@ -55,6 +56,15 @@ func (n *Node) joinHandler() func(net.Conn) {
 		}
 		n.log.Info("station joined the county", zap.String("station", string(who.Station)))
 	}
+}
+
+// newPairing makes the room that admits boxes by their codes.
+func (n *Node) newPairing() {
+	n.pairing = pairing.New(pairing.Config{
+		Self: n.identity.Station, Station: n.cfg, Peer: n.peer, County: n.county, Person: n.people.Person, Root: n.identity.Root,
+		Keyring: n.keyring, Authority: n.authority, Welcome: n.joinReply, Log: n.log.Named("pairing"),
+	})
+	n.peer.HandlePairing(n.pairing)
 }
 
 // seedAddresses returns mesh addresses of other live stations that can be dialled, posts and centres first.

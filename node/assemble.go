@@ -61,6 +61,7 @@ func (n *Node) assemble(env Environment) error {
 		return err
 	}
 	n.newRooms(env)
+	n.newPairing()
 	n.newBells(env)
 	return nil
 }
@@ -181,7 +182,7 @@ func (n *Node) newWeb() {
 		CatchUp: n.county.CatchUp,
 	}
 	stations := lists.Stations{County: n.county, Office: all.Office, Door: n.door}
-	cfg.StationList = stations
+	cfg.StationList, cfg.Pairing = stations, n.pairing
 	cfg.Lists, cfg.PeopleTables = n.newLists(stations)
 	cfg.Changes = changes.New(changes.Config{Peer: n.peer, County: n.county, People: n.people, Office: all.Office, Maps: n.maps})
 	if n.archive.Indexed() {

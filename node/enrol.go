@@ -16,9 +16,12 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster"
 	"hivemesh/cluster/disk"
+	"hivemesh/cluster/gossip"
 	"hivemesh/cluster/trust"
 	"hivemesh/cluster/wire"
 	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/pairing"
+	"hivemesh/node/internal/unpaired"
 )
 
 // TokenLife is how long a join token is valid by default: a day to drive to the village.
@@ -117,20 +120,85 @@ func JoinOn(ctx context.Context, nw trust.Network, token string, wish alerts.Sta
 	if err != nil {
 		return trust.Who{}, err
 	}
-	var w joinReply
-	if err := wire.Tolerant.Unmarshal(blob, &w); err != nil { // a newer program may send more fields
-		return id.Who, fmt.Errorf("reply of the county: %w", err)
+	w, err := readJoinReply(blob, t.Addrs, cfg)
+	if err != nil {
+		return id.Who, err
 	}
-	known := func(addr string) bool { return slices.Contains(t.Addrs, addr) }
-	cfg.Seeds, cfg.Links, cfg.Demo = append(t.Addrs, slices.DeleteFunc(w.Seeds, known)...), w.Links, w.Demo
 	if cfg.Demo {
 		cfg.Kiosk = "" // the demo's pages serve as kiosk
 	}
+	return id.Who, w.writeStation(*cfg)
+}
+
+// readJoinReply decodes a reply, and sets the keys of cfg that the county decides. addrs are where the county was dialled.
+func readJoinReply(blob []byte, addrs []string, cfg *Config) (w joinReply, _ error) {
+	if err := wire.Tolerant.Unmarshal(blob, &w); err != nil { // a newer program may send more fields
+		return w, fmt.Errorf("reply of the county: %w", err)
+	}
+	known := func(addr string) bool { return slices.Contains(addrs, addr) }
+	cfg.Seeds, cfg.Links, cfg.Demo = slices.Concat(addrs, slices.DeleteFunc(w.Seeds, known)), w.Links, w.Demo
+	return w, nil
+}
+
+func (w joinReply) writeStation(cfg Config) error {
 	founders := make([]alerts.StationID, 0, len(w.Founders))
 	for _, s := range w.Founders {
 		founders = append(founders, alerts.StationID(s))
 	}
-	return id.Who, writeStation(*cfg, config.FirstCell{Home: alerts.CellID(w.Home), Founders: founders}, Tables{County: w.County, Rules: w.Rules})
+	return writeStation(cfg, config.FirstCell{Home: alerts.CellID(w.Home), Founders: founders}, Tables{County: w.County, Rules: w.Rules})
+}
+
+// BoxStatus is what a box shows while it waits to be paired.
+type BoxStatus = unpaired.Status
+
+// BoxConnecting is the state of the first BoxStatus.
+const BoxConnecting = unpaired.Connecting
+
+// AwaitPairing shows a pairing code at cfg.Kiosk, and returns once there is a station in cfg.Dir: an admin has typed the code, or
+// somebody has joined with a token meanwhile. report is called with each new status.
+func AwaitPairing(ctx context.Context, env Environment, county trust.Preparation, cfg Config, report func(BoxStatus)) error {
+	page, err := env.Listen("tcp", cfg.Kiosk)
+	if err != nil {
+		return fmt.Errorf("show the pairing code at the kiosk's address: %w", err)
+	}
+	return unpaired.Wait(ctx, unpaired.Config{
+		County: county, Network: env.Network, Identity: filepath.Join(cfg.Dir, config.IdentityDir), Page: page, Report: report,
+		Install: func(blob []byte) error {
+			w, err := readJoinReply(blob, county.Addresses, &cfg)
+			if err != nil {
+				return err
+			}
+			return w.writeStation(cfg)
+		},
+		Installed: func() bool {
+			_, err := os.Stat(filepath.Join(cfg.Dir, ConfigFile))
+			return err == nil
+		},
+	})
+}
+
+// Prepare returns the preparation of the county of the station in dir, which may be stopped. Without addrs it names the posts and
+// centres that this station knows to be dialable.
+func Prepare(dir string, addrs []string) (trust.Preparation, error) {
+	cfg, err := LoadConfig(filepath.Join(dir, ConfigFile))
+	if err != nil {
+		return trust.Preparation{}, err
+	}
+	id, keyring, _, err := credentials(dir)
+	if err != nil {
+		return trust.Preparation{}, err
+	}
+	if len(addrs) == 0 {
+		if id.Kind.Trusted() {
+			addrs, _ = JoinAddresses(dir, cfg) // other posts may do
+		}
+		members, _ := gossip.KnownMembers(filepath.Join(dir, cluster.PeersFile), nil) // none if the file is damaged
+		addrs = pairing.Addresses(addrs, members, keyring)
+	}
+	if len(addrs) == 0 {
+		return trust.Preparation{}, alerts.Mistakef("%v也可以写上 --addr HOST:PORT。", "%v, or give --addr HOST:PORT", pairing.ErrNoAddress)
+	}
+	return trust.NewPreparation(id.Root, addrs)
 }
 
 // JoinAddresses returns where a new station reaches the one in dir: through its relays, at its advertised address,

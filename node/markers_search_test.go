@@ -79,7 +79,7 @@ var writingRoutes = []string{
 	"/v1/stations", "/v1/changes/{index}/undo", "/v1/territory/preview",
 	"/v1/rules/hearing",                          // counts of people, for an alarm that was never raised
 	"/v1/lists/{kind}", "/v1/lists/{kind}/check", // an admin's own file, set against the people whom he may list anyway
-	"/v1/map/check", "/v1/map/confirm",
+	"/v1/map/check", "/v1/map/confirm", "/v1/pairings",
 }
 
 // finder is a person, a disk or a log.

@@ -27,6 +27,7 @@ import (
 	"hivemesh/node/internal/maps"
 	"hivemesh/node/internal/monitor"
 	"hivemesh/node/internal/notify"
+	"hivemesh/node/internal/pairing"
 	"hivemesh/node/internal/people"
 	"hivemesh/node/internal/phrases"
 	"hivemesh/node/internal/presence"
@@ -69,6 +70,7 @@ type Node struct {
 	maps        *maps.Keeper
 	phrases     *phrases.Library
 	reads       *readlog.Log
+	pairing     *pairing.Desk
 	scheduler   *scheduler.Scheduler
 	pusher      *push.Pusher
 	notifier    *notify.Notifier

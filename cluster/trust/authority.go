@@ -326,12 +326,21 @@ func (a *Authority) Redeem(text string, pub ed25519.PublicKey, requestedID alert
 }
 
 func (a *Authority) markUsedLocked(number string, u tokenUse) error {
-	f, err := os.OpenFile(filepath.Join(a.dir, usedFile), os.O_CREATE|os.O_WRONLY|os.O_APPEND, 0o600)
+	err := a.appendLocked(usedFile, fmt.Sprintf("%s %s %s .", number, u.pub, u.station))
+	if err == nil {
+		a.used[number] = u
+	}
+	return err
+}
+
+// appendLocked adds a line to a file of the authority, and waits until it is on disk.
+func (a *Authority) appendLocked(name, line string) error {
+	f, err := os.OpenFile(filepath.Join(a.dir, name), os.O_CREATE|os.O_WRONLY|os.O_APPEND, 0o600)
 	if err != nil {
 		return err
 	}
 	// The leading newline ends a line that a power failure cut off.
-	_, err = fmt.Fprintf(f, "\n%s %s %s .", number, u.pub, u.station)
+	_, err = f.WriteString("\n" + line)
 	if err == nil {
 		err = f.Sync()
 	}
@@ -340,9 +349,6 @@ func (a *Authority) markUsedLocked(number string, u tokenUse) error {
 	}
 	if err == nil {
 		err = disk.SyncDir(a.dir)
-	}
-	if err == nil {
-		a.used[number] = u
 	}
 	return err
 }

@@ -20,6 +20,9 @@ const (
 	forBytes = "hivemesh bytes v1\x00"
 	forToken = "hivemesh token v1\x00"
 	forJoin  = "hivemesh join v1\x00"
+
+	forBoxRequest = "hivemesh box request v1\x00"
+	forBoxAnswer  = "hivemesh box answer v1\x00"
 )
 
 // Identity is a station's key and the certificate that the county's authority signed for it.

@@ -28,7 +28,7 @@ const (
 	ProtoAttachments = "hive-words/1"
 	ProtoMap         = "hive-map/1"
 	ProtoPhrases     = "hive-phrases/1"
-	ProtoJoin        = "hive-join/1" // the only one without a client certificate
+	ProtoJoin        = "hive-join/1" // has no client certificate, like ProtoBox
 	ProtoRelayedJoin = "hive-relayed-join/1"
 	ProtoReach       = "hive-reach/1"
 	ProtoRelay       = "hive-relay/1"
@@ -70,6 +70,7 @@ type Port struct {
 	closed   bool
 	handlers map[string]func(alerts.StationID, net.Conn)
 	join     JoinHandler
+	boxes    func(net.Conn)
 	conns    map[*trackedConn]struct{}
 
 	meter *meter
@@ -289,10 +290,14 @@ func (p *Port) serve(t *trackedConn, handshakes <-chan struct{}) {
 	}
 	proto := c.ConnectionState().NegotiatedProtocol
 	p.mu.Lock()
-	h, join := p.handlers[proto], p.join
+	h, join, boxes := p.handlers[proto], p.join, p.boxes
 	p.mu.Unlock()
 	if proto == ProtoJoin && join != nil {
 		p.serveJoin(c, join)
+		return
+	}
+	if proto == ProtoBox && boxes != nil {
+		boxes(c)
 		return
 	}
 	peer, err := p.peer(c, t)
@@ -386,7 +391,7 @@ func (p *Port) serverConfig() *tls.Config {
 	for proto := range p.handlers {
 		protos = append(protos, proto)
 	}
-	join := p.join != nil
+	forStrangers := map[string]bool{ProtoJoin: p.join != nil, ProtoBox: p.boxes != nil}
 	p.mu.Unlock()
 	c := p.config(protos)
 	c.VerifyConnection = func(s tls.ConnectionState) error {
@@ -396,10 +401,10 @@ func (p *Port) serverConfig() *tls.Config {
 		return p.verifyPeer(s)
 	}
 	c.GetConfigForClient = func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
-		if !join || len(hello.SupportedProtos) != 1 || hello.SupportedProtos[0] != ProtoJoin {
+		if len(hello.SupportedProtos) != 1 || !forStrangers[hello.SupportedProtos[0]] {
 			return nil, nil
 		}
-		j := p.config([]string{ProtoJoin})
+		j := p.config(hello.SupportedProtos)
 		j.ClientAuth, j.VerifyConnection = tls.NoClientCert, nil
 		return j, nil
 	}

@@ -57,7 +57,7 @@ var allowedImports = map[string][]string{
 	"node/web": {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/roads", "node/internal/losses", "node/internal/submit/intake", "node/sheet", "node/textfile",
 		"node/notifiers/ntfy", "node/web/internal/disclose", "node/web/internal/joined", "node/web/internal/live", "node/web/internal/session", "node/web/internal/strict",
 		"node/internal/rulesform", "node/internal/territoryfile"},
-	"node": slices.Concat(rooms, belowRooms, []string{"node/internal/demophone", "node/web", "ui"}),
+	"node": slices.Concat(rooms, belowRooms, []string{"node/internal/demophone", "node/internal/unpaired", "node/web", "ui"}),
 
 	"node/internal/acme":          {"cluster/disk", "node/textfile"},
 	"node/internal/acme/acmetest": {},
@@ -78,6 +78,8 @@ var allowedImports = map[string][]string{
 	"node/internal/certs/certstest": {"node/internal/config"},
 
 	"node/internal/promises": {},
+
+	"node/internal/unpaired": {"alerts", "cluster/trust"},
 
 	"node/notifiers/speaker": {},
 

@@ -41,6 +41,9 @@ type commands struct {
 	Logout    logoutCmd    `cmd:"" help:"Sign out, and delete the saved login."`
 	Drain     drainCmd     `cmd:"" help:"Hand a station's lead and clients to others before maintenance."`
 	Downgrade downgradeCmd `cmd:"" help:"Prepare a station that was killed for the version before."`
+
+	Preparation preparationCmd `cmd:"" help:"Print the file with which all boxes of a county find it, to be paired by a code."`
+
 	Release   releaseCmd   `cmd:"" help:"Make the county's release key, and sign packages for upgrades over the mesh."`
 	Leave     leaveCmd     `cmd:"" help:"Take a station out of its county for good."`
 	Expel     expelCmd     `cmd:"" help:"Expel a station for good: it was stolen, or is no longer trusted."`

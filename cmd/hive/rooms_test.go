@@ -28,6 +28,7 @@ var rooms = []string{
 	"node/internal/phrases",
 	"node/internal/lists",
 	"node/internal/readlog",
+	"node/internal/pairing",
 	"node/internal/admin",
 	"node/internal/changes",
 	"node/internal/scheduler",

@@ -25,6 +25,7 @@ type serveCmd struct {
 	CPUProfile string `hidden:"" name:"cpu-profile" help:"Write a CPU profile of the whole run, for go tool pprof." placeholder:"FILE"`
 	// A station started by hive demo must end with it, also after kill -9.
 	UntilEOF bool `hidden:"" help:"Stop when standard input ends."`
+	boxFlags
 }
 
 func (c serveCmd) Help() string {
@@ -32,6 +33,23 @@ func (c serveCmd) Help() string {
 }
 
 func (c serveCmd) Run(ctx context.Context, to console) (err error) {
+	// From the start on: a SIGHUP while the station starts must not end it.
+	hangup := make(chan os.Signal, 1)
+	signal.Notify(hangup, syscall.SIGHUP)
+	defer signal.Stop(hangup)
+	if c.UntilEOF {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithCancel(ctx)
+		go func() { // ends with standard input, or with the process
+			_, _ = io.Copy(io.Discard, os.Stdin)
+			cancel()
+		}()
+	}
+	if err := c.awaitPairing(ctx, to); errors.Is(err, context.Canceled) {
+		return nil
+	} else if err != nil {
+		return err
+	}
 	cfg, err := node.LoadConfig(c.Config)
 	if errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("%w; hive init and hive join write one, and print how to run it", err)
@@ -47,10 +65,6 @@ func (c serveCmd) Run(ctx context.Context, to console) (err error) {
 		return err
 	}
 	log := format.logger(to.err)
-	// From the start on: a SIGHUP while the station starts must not end it.
-	hangup := make(chan os.Signal, 1)
-	signal.Notify(hangup, syscall.SIGHUP)
-	defer signal.Stop(hangup)
 	collector, err := processMetrics()
 	if err != nil {
 		return err
@@ -68,14 +82,6 @@ func (c serveCmd) Run(ctx context.Context, to console) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, s.Close()) }()
-	if c.UntilEOF {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithCancel(ctx)
-		go func() { // ends with standard input, or with the process
-			_, _ = io.Copy(io.Discard, os.Stdin)
-			cancel()
-		}()
-	}
 	tell := func(text string) {
 		if format.json.Load() { // systemd's journal mixes standard output with the log
 			log.Info(text)
@@ -91,7 +97,7 @@ func (c serveCmd) Run(ctx context.Context, to console) (err error) {
 	}
 	watched, unwatch := context.WithCancel(ctx)
 	defer unwatch()
-	notifySystemd(watched, s, log)
+	notifySystemd(watched, func() { s.Incident("") }, log) // blocks if the locks that every alert needs are stuck
 	for {
 		select {
 		case <-hangup:

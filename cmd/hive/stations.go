@@ -20,6 +20,7 @@ type stationsCmd struct {
 	Add     stationsAddCmd     `cmd:"" help:"Add a village or station; its box can come later."`
 	Correct stationsCorrectCmd `cmd:"" help:"Correct the name, township, kind or place of one."`
 	Remove  stationsRemoveCmd  `cmd:"" help:"Remove one that has no box."`
+	Pair    stationsPairCmd    `cmd:"" help:"Make the box that shows a code one of those that have none."`
 	Import  stationsImportCmd  `cmd:"" help:"Add and correct many from a spreadsheet."`
 	Export  stationsExportCmd  `cmd:"" help:"Write all of them as a spreadsheet that can be imported again."`
 }

@@ -9,8 +9,8 @@ import (
 )
 
 // notifySystemd reports to systemd that the station serves and, where the unit has a watchdog, that it still does, until ctx
-// ends. systemd restarts a station that hangs. Without systemd it does nothing.
-func notifySystemd(ctx context.Context, s *station, log *zap.Logger) {
+// ends. systemd restarts it if probe hangs. Without systemd it does nothing.
+func notifySystemd(ctx context.Context, probe func(), log *zap.Logger) {
 	if _, err := daemon.SdNotify(false, daemon.SdNotifyReady); err != nil {
 		log.Warn("notify systemd that the station serves", zap.Error(err))
 	}
@@ -27,7 +27,7 @@ func notifySystemd(ctx context.Context, s *station, log *zap.Logger) {
 		for {
 			select {
 			case <-tick.C:
-				s.Incident("")                                         // blocks if the locks that every alert needs are stuck
+				probe()
 				_, _ = daemon.SdNotify(false, daemon.SdNotifyWatchdog) // a failed one is followed by the next
 			case <-ctx.Done():
 				return

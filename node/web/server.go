@@ -47,6 +47,7 @@ type Config struct {
 	PeopleTables PeopleTables // nil: people cannot be exported here
 
 	StationList StationList              // nil: villages and stations cannot be changed here
+	Pairing     Pairing                  // nil: no box can be paired here
 	CountyTitle string                   // the county's name as people write it; may be empty
 	Planned     func() []api.StationInfo // the villages and stations that have no box; nil: there are none
 }
@@ -128,6 +129,7 @@ func New(cfg Config) *Server {
 		newRulesFormServer(p),
 		newListServer(p, cfg.Lists, cfg.PeopleTables),
 		stationListServer{cfg.StationList},
+		pairingServer{cfg.Pairing},
 		newSlipServer(p),
 		changeServer{cfg.Changes, p.tracker},
 		newDocServer(p), // last: it describes the routes before it

@@ -183,6 +183,8 @@ func routeTable() map[string]routeRow {
 		"GET /v1/lists/people.csv":    same("", signed),
 		"GET /v1/lists/people.xlsx":   same("", signed),
 		"POST /v1/stations":           same(`{"do":"remove","station":"nowhere"}`, admins),
+		"POST /v1/pairings":           same(`{"code":"123456789","station":"nowhere"}`, admins),
+		"GET /v1/preparation":         same("", admins),
 		"GET /v1/lists/stations.csv":  same("", signed),
 		"GET /v1/lists/stations.xlsx": same("", signed),
 

@@ -4467,6 +4467,23 @@ export interface Outline {
    */
   rings: (([number, number] | null)[] | null)[];
 }
+export interface PairRequest {
+  /**
+   * the nine digits on the box's screen; spaces, dashes and full-width digits are accepted
+   */
+  code: string;
+  /**
+   * one of those that GET /v1/stations lists as planned, but no police post or centre
+   */
+  station: string;
+}
+export interface Paired {
+  name: string;
+  /**
+   * the id under which GET /v1/stations will list the box; after an earlier box of that village it has a suffix
+   */
+  station: string;
+}
 export interface PeopleResponse {
   /**
    * for dispatchers: people of the register who have no role at present; incidents and rosters still name them

@@ -1,0 +1,156 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"net"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"go.uber.org/zap"
+
+	"hivemesh/cluster/trust"
+	"hivemesh/cmd/hive/internal/sleep"
+	"hivemesh/node"
+	"hivemesh/node/api"
+	"hivemesh/node/textfile"
+)
+
+type preparationCmd struct {
+	Dir  string   `required:"" help:"Directory of a police post or centre." placeholder:"DIR"`
+	Addr []string `help:"Mesh addresses at which boxes reach posts and centres; by default those that this station knows." placeholder:"HOST:PORT,…"`
+}
+
+func (preparationCmd) Help() string {
+	return `The file has the county's addresses and fingerprint, and no secret. It is the same for all boxes:
+
+  hive preparation --dir /var/lib/hive > county.json
+
+A box that has it as /etc/hive/county.json shows a code, by which an admin pairs it in /admin or with hive stations pair.`
+}
+
+func (c preparationCmd) Run(to console) error {
+	p, err := node.Prepare(c.Dir, c.Addr)
+	if err != nil {
+		return err
+	}
+	_, err = to.out.Write(p.JSON())
+	return err
+}
+
+// boxFlags make hive serve wait to be paired where there is no station yet.
+type boxFlags struct {
+	Preparation string `help:"The file of hive preparation. If there is no config yet, show a pairing code, and run the station once an admin has typed it." placeholder:"FILE"`
+	HTTP        string `default:"127.0.0.1:8080" help:"With --preparation: address of the pages and API, for the config that pairing writes."`
+	Mesh        string `default:"0.0.0.0:9080" help:"With --preparation: address of the mesh port, likewise."`
+	Kiosk       string `help:"With --preparation: address of the kiosk, which shows the code; by default the port 10 below that of --http." placeholder:"HOST:PORT"`
+}
+
+// awaitPairing returns once there is a station at c.Config.
+func (c serveCmd) awaitPairing(ctx context.Context, to console) error {
+	if _, err := os.Stat(c.Config); c.Preparation == "" || !errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	county, cfg, err := c.preparedBox()
+	if err != nil {
+		return err
+	}
+	format, err := newLogFormat(or(c.Log, cfg.Log))
+	if err != nil {
+		return err
+	}
+	log := format.logger(to.err)
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	err = node.AwaitPairing(ctx, node.Environment{Network: trust.OS(), Listen: net.Listen}, county, cfg, func(s node.BoxStatus) {
+		if s.State == node.BoxConnecting { // the first status: its page is up
+			notifySystemd(ctx, func() {}, log)
+		}
+		if format.json.Load() {
+			log.Info(s.Title.En, zap.String("code", s.Code), zap.String("cause", s.Cause))
+			return
+		}
+		fmt.Fprintln(to.out, describeBox(s))
+	})
+	if errors.Is(err, fs.ErrExist) {
+		return fmt.Errorf("%w, but %s is missing: put that back, or empty the directory to pair this box anew", err, c.Config)
+	}
+	return err
+}
+
+// preparedBox returns the county that a box is for, and the config that it will have as a station.
+func (c serveCmd) preparedBox() (county trust.Preparation, cfg node.Config, _ error) {
+	if filepath.Base(c.Config) != node.ConfigFile {
+		return county, cfg, fmt.Errorf("--config %s: pairing writes a file named %s; give DIR/%[2]s", c.Config, node.ConfigFile)
+	}
+	text, err := textfile.Read(c.Preparation)
+	if err != nil {
+		return county, cfg, fmt.Errorf("there is no station at %s, and no preparation: %w; hive preparation prints one", c.Config, err)
+	}
+	if county, err = trust.ParsePreparation(text); err != nil {
+		return county, cfg, fmt.Errorf("%s: %w; hive preparation prints this file", c.Preparation, err)
+	}
+	if c.Kiosk == node.NoKiosk {
+		return county, cfg, errors.New("--kiosk none: a box shows its code at the kiosk's address; give one, or join with a token")
+	}
+	cfg, err = stationFlags{Dir: filepath.Dir(c.Config), HTTP: c.HTTP, Mesh: c.Mesh, Kiosk: c.Kiosk}.config()
+	return county, cfg, err
+}
+
+// describeBox has both languages: a box's locale is rarely set.
+func describeBox(s node.BoxStatus) string {
+	line := s.Title.Zh + " " + s.Title.En
+	if detail := or(s.Code, s.Cause); detail != "" {
+		line += ": " + asLine(detail)
+	}
+	return line
+}
+
+type stationsPairCmd struct {
+	sessionFlags `embed:""`
+	Station      string        `arg:"" help:"The village or station without a box: its id, its name, or township and name."`
+	Code         string        `arg:"" help:"The code on the box's screen, such as 123-456-789."`
+	Wait         time.Duration `default:"90s" help:"How long to wait for the box to come up; 0: not at all."`
+}
+
+func (stationsPairCmd) Help() string {
+	return "Take a code only from somebody you know to stand at that box. Whoever owns the box gets that village's alarms and people."
+}
+
+func (c stationsPairCmd) Run(ctx context.Context, to console) error {
+	at, all, err := c.stations(ctx)
+	if err != nil {
+		return err
+	}
+	id, err := stationNamed(slices.Concat(all.Stations, all.Planned), c.Station)
+	if err != nil {
+		return err
+	}
+	asking, cancel := context.WithTimeout(ctx, peopleTimeout)
+	defer cancel()
+	var paired api.Paired
+	if err := at.post(asking, "/v1/pairings", api.PairRequest{Code: c.Code, Station: id}, &paired); err != nil {
+		return at.explainList(err)
+	}
+	fmt.Fprintln(to.out, asLine(say("%s（%s）：已配对", "%s (%s): paired", paired.Name, paired.Station)))
+	if c.Wait <= 0 {
+		return nil
+	}
+	waiting, stop := context.WithTimeout(ctx, c.Wait)
+	defer stop()
+	isUp := func(s api.StationView) bool { return s.ID == paired.Station && s.Alive }
+	for sleep.For(waiting, time.Second) == nil {
+		if at.get(waiting, "/v1/stations", &all) == nil && slices.ContainsFunc(all.Stations, isUp) {
+			_, err := fmt.Fprintln(to.out, say("设备已上线", "the box is up"))
+			return err
+		}
+	}
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	return errors.New(say("设备在 %v 内没有上线。请看它的屏幕：如果还显示配对码，请再配一次。", "the box has not come up within %v; look at its screen, and pair it again if it shows a code", c.Wait))
+}

@@ -1,0 +1,50 @@
+package pairing
+
+import (
+	"net/http"
+	"slices"
+
+	"hivemesh/alerts"
+	"hivemesh/cluster/gossip"
+	"hivemesh/cluster/trust"
+	"hivemesh/node/api"
+	"hivemesh/node/internal/config"
+)
+
+// ErrNoAddress says that a preparation would name no address.
+var ErrNoAddress = alerts.Mistakef("还不知道哪个派出所或指挥中心能从外面连上。请技术人员在它的 station.yaml 里写上 advertise。",
+	"no police post or centre is known that boxes can dial; set advertise in the station.yaml of one")
+
+// Addresses returns where boxes can dial the county: first the given addresses, then those of the posts and centres among members.
+// Addresses on loopback are left out if there are others.
+func Addresses(first []string, members []gossip.Member, keyring *trust.Keyring) []string {
+	var out []string
+	for _, addr := range first {
+		if addr != "" && !slices.Contains(out, addr) {
+			out = append(out, addr)
+		}
+	}
+	for _, m := range members {
+		kind, _ := keyring.Kind(m.Station)
+		if _, gone := keyring.Revocation(m.Station); kind.Trusted() && !gone && m.Mesh != "" && !m.Relayed() && !slices.Contains(out, m.Mesh) {
+			out = append(out, m.Mesh)
+		}
+	}
+	if far := slices.DeleteFunc(slices.Clone(out), config.IsLoopback); len(far) > 0 {
+		return far
+	}
+	return out
+}
+
+// Preparation returns the file for all boxes of the county. Errors are *api.Problem.
+func (d *Desk) Preparation() ([]byte, error) {
+	addrs := Addresses([]string{d.cfg.Station.Advertised()}, d.cfg.Peer.Members(), d.cfg.Keyring)
+	if len(addrs) == 0 {
+		return nil, api.ProblemOf(http.StatusConflict, "no_address", ErrNoAddress)
+	}
+	p, err := trust.NewPreparation(d.cfg.Root, addrs)
+	if err != nil {
+		return nil, api.ProblemOf(http.StatusConflict, "no_address", err)
+	}
+	return p.JSON(), nil
+}

@@ -1,0 +1,75 @@
+package unpaired
+
+import (
+	"slices"
+	"strings"
+
+	"hivemesh/alerts"
+)
+
+// State is where a waiting box stands.
+type State string
+
+// The states of a waiting box.
+const (
+	Connecting  State = "connecting"
+	Waiting     State = "waiting" // it has a code
+	Paired      State = "paired"
+	NoNetwork   State = "no_network"
+	NoAnswer    State = "no_answer"
+	OtherCounty State = "other_county"
+	NoAuthority State = "no_authority"
+	Busy        State = "busy"
+	NotSaved    State = "not_saved"
+)
+
+// Status is what the box shows, and answers at /pairing.json.
+type Status struct {
+	State  State       `json:"state"`
+	Code   string      `json:"code,omitempty"` // in groups of three digits
+	County string      `json:"county"`
+	Title  alerts.Text `json:"title"`
+	Advice alerts.Text `json:"advice"`
+	Cause  string      `json:"cause,omitempty"` // for a technician, in English
+}
+
+func newStatus(county string, state State, code string, cause error) Status {
+	var groups []string
+	for group := range slices.Chunk([]byte(code), 3) {
+		groups = append(groups, string(group))
+	}
+	s := Status{State: state, Code: strings.Join(groups, " "), County: county}
+	if cause != nil {
+		s.Cause = cause.Error()
+	}
+	s.Title, s.Advice = state.words()
+	return s
+}
+
+func (s State) words() (title, advice alerts.Text) {
+	t := func(zh, en string) alerts.Text { return alerts.Text{Zh: zh, En: en} }
+	switch s {
+	case Waiting:
+		return t("配对码", "Pairing code"), t("请打电话给县里的管理员，报上村名和这个号码。配对后，这里会自动变成站点屏。",
+			"Call the county's admin, and read out the name of your village and this code. The kiosk then opens by itself.")
+	case Paired:
+		return t("配对成功", "Paired"), t("站点正在启动，请不要断电。", "The station is starting. Do not unplug it.")
+	case NoNetwork:
+		return t("没有网络", "No network"), t("请检查网线是否插好，路由器或 4G 设备是否开着。网络一通，这里就会显示配对码。",
+			"Check the network cable, and that the router or 4G modem is on. The code appears once there is a network.")
+	case NoAnswer:
+		return t("连不上县里", "The county does not answer"), t("请检查路由器能不能上网、流量卡是否欠费。如果能上网，请告诉县里的管理员。设备会自己重试。",
+			"Check that the router reaches the internet and its SIM card is paid for. If so, tell the county's admin. The box keeps trying.")
+	case OtherCounty:
+		return t("应答的不是本县的系统", "Something other than this county answers"), t("可能是这个网络要先登录，也可能是设备里的县文件不对。请告诉县里的管理员。",
+			"This network may require a sign-in, or the box has the wrong county file. Tell the county's admin.")
+	case NoAuthority:
+		return t("县里暂时不能配对", "The county cannot pair boxes now"), t("这里的网络正常，但县里保管密钥的站点没有应答。请告诉县里的管理员。设备会自己重试。",
+			"The network here works, but the station with the county's authority does not answer. Tell the county's admin. The box keeps trying.")
+	case Busy:
+		return t("县里正忙", "The county is busy"), t("请稍等，设备会自己重试。", "Please wait. The box keeps trying.")
+	case NotSaved:
+		return t("设备存不了数据", "The box cannot save its data"), t("存储可能满了或坏了。请告诉县里的管理员。", "Its disk may be full or broken. Tell the county's admin.")
+	}
+	return t("正在连接县里…", "Connecting to the county…"), t("请稍等。", "Please wait.")
+}
