@@ -50,7 +50,7 @@ var readingRoutes = []string{
 	"/v1/changes", "/v1/changes/waiting", "/v1/changes/{index}/undo",
 	"/v1/mediators", "/v1/session", "/v1/mesh", "/v1/people/{person}/key", "/v1/way?from=116.5,39.32&to=116.52,39.33",
 	"/v1/phrases", "/v1/phrases/{phrase}", "/v1/announcement?category=fire&area=xinzhuang", "/v1/people/{person}/bell",
-	"/v1/lists/people.csv", "/v1/lists/people.xlsx", "/v1/lists/stations.csv", "/v1/lists/stations.xlsx",
+	"/v1/lists/people.csv", "/v1/lists/people.xlsx", "/v1/lists/stations.csv", "/v1/lists/stations.xlsx", "/v1/preparation",
 	"/v1/slips",
 }
 
