@@ -45,6 +45,8 @@ const (
 	FormatJoined = 14
 	// FormatSilence introduced incidents about silent stations. An older leader refuses them.
 	FormatSilence = 14
+	// FormatHealth introduced the reports that stations send of their own health.
+	FormatHealth = 14
 
 	// FormatCurrent is the version that this program announces.
 	FormatCurrent = 14

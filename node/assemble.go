@@ -11,6 +11,7 @@ import (
 	"hivemesh/node/internal/config"
 	"hivemesh/node/internal/county"
 	"hivemesh/node/internal/durability"
+	"hivemesh/node/internal/health"
 	"hivemesh/node/internal/lifeline"
 	"hivemesh/node/internal/listen"
 	"hivemesh/node/internal/lists"
@@ -63,6 +64,7 @@ func (n *Node) assemble(env Environment) error {
 	n.newRooms(env)
 	n.newPairing()
 	n.newBells(env)
+	n.newHealth()
 	return nil
 }
 
@@ -112,6 +114,21 @@ func (n *Node) newBells(env Environment) {
 	n.notifier = notify.New(notify.Config{
 		Dir: n.cfg.Dir, Settings: n.cfg.Notifiers, Peer: n.peer, Bell: b, Presence: n.presence, Monitor: n.monitor,
 		OpenModem: env.Modem, OnCall: line.Ring, OnText: line.Text, Phrases: n.phrases.For,
+	})
+}
+
+// newHealth makes the room that tells posts and centres how this station is.
+func (n *Node) newHealth() {
+	n.health = health.New(health.Config{
+		Self: n.identity.Who, Dir: n.cfg.Dir, Version: Version(), NoKiosk: n.cfg.Kiosk == config.NoKiosk, Peer: n.peer, Monitor: n.monitor,
+		KindOf: n.keyring.Kind, Listed: n.county.Listed, CertificateUntil: n.certs.Until, Devices: n.notifier.Devices,
+		OpenIncidents: n.view.CountOpen,
+		Screens: func() int {
+			if w := n.serving.Load(); w != nil {
+				return w.Clients()
+			}
+			return 0
+		},
 	})
 }
 
@@ -169,7 +186,7 @@ func (n *Node) newWeb() {
 		tokens.New(n.identity, n.keyring, n.county),
 		status.New(status.Config{
 			Self: n.identity.Who, Version: Version(), Records: n.peer, Peer: n.peer, Keyring: n.keyring, Keys: n.keys, County: n.county,
-			View: n.view, Certs: n.certs, Server: n.server, Monitor: n.monitor,
+			View: n.view, Certs: n.certs, Server: n.server, Monitor: n.monitor, Health: n.health.Own,
 		}),
 	}
 	n.station, n.configChanges = all, all
@@ -183,6 +200,7 @@ func (n *Node) newWeb() {
 	}
 	stations := lists.Stations{County: n.county, Office: all.Office, Door: n.door}
 	cfg.StationList, cfg.Pairing = stations, n.pairing
+	cfg.StationHealth = n.health
 	cfg.Lists, cfg.PeopleTables = n.newLists(stations)
 	cfg.Changes = changes.New(changes.Config{Peer: n.peer, County: n.county, People: n.people, Office: all.Office, Maps: n.maps})
 	if n.archive.Indexed() {

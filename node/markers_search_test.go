@@ -52,6 +52,7 @@ var readingRoutes = []string{
 	"/v1/phrases", "/v1/phrases/{phrase}", "/v1/announcement?category=fire&area=xinzhuang", "/v1/people/{person}/bell",
 	"/v1/lists/people.csv", "/v1/lists/people.xlsx", "/v1/lists/stations.csv", "/v1/lists/stations.xlsx", "/v1/preparation",
 	"/v1/slips",
+	"/v1/stations/health",
 }
 
 // publicRoutes answer everybody alike, so that they are searched once at each station. The last ones are not part of the API.
@@ -80,6 +81,7 @@ var writingRoutes = []string{
 	"/v1/rules/hearing",                          // counts of people, for an alarm that was never raised
 	"/v1/lists/{kind}", "/v1/lists/{kind}/check", // an admin's own file, set against the people whom he may list anyway
 	"/v1/map/check", "/v1/map/confirm", "/v1/pairings",
+	"/v1/kiosk/heartbeat",
 }
 
 // finder is a person, a disk or a log.

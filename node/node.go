@@ -23,6 +23,7 @@ import (
 	"hivemesh/node/internal/config"
 	"hivemesh/node/internal/county"
 	"hivemesh/node/internal/durability"
+	"hivemesh/node/internal/health"
 	"hivemesh/node/internal/listen"
 	"hivemesh/node/internal/maps"
 	"hivemesh/node/internal/monitor"
@@ -74,6 +75,7 @@ type Node struct {
 	scheduler   *scheduler.Scheduler
 	pusher      *push.Pusher
 	notifier    *notify.Notifier
+	health      *health.Watcher
 
 	demoPhones web.DemoPhones // nil: the modem is not simulated
 
@@ -203,6 +205,8 @@ func (n *Node) serve() error {
 		return err
 	}
 	secure, handler := n.certs.Secure(handler)
+	n.health.Start() // after every room has registered its troubles
+	n.onClose(n.health.Close)
 	n.pusher.Start()
 	n.onClose(n.server.Serve(web.ViaKioskListener(context.Background()), handler, secure, n.done))
 	n.onClose(func() error {

@@ -123,6 +123,7 @@ var limitSources = map[string]string{
 	"the passphrase of a release key":                  "cmd/hive minReleasePassphrase",
 	"the installer's wait for another package manager": "cmd/hive-install lockTime",
 	"disk space that the installer leaves free":        "cmd/hive-install spareSpace",
+	"troubles that a station reports":                  "node/internal/health maxTroubles maxTroubleChars",
 
 	"stations linked to one relay":                                "cluster/internal/relay maxLinks",
 	"streams that a box opens through a relay":                    "cluster/internal/relay boxStreams boxStreamsTo boxOpensASec",

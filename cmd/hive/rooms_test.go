@@ -37,6 +37,7 @@ var rooms = []string{
 	"node/internal/push",
 	"node/internal/lifeline",
 	"node/internal/notify",
+	"node/internal/health",
 	"node/internal/status",
 }
 

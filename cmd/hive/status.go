@@ -39,6 +39,9 @@ func (c statusCmd) Run(ctx context.Context, to console) error {
 
 func printStatus(to console, m api.MeshInfo) {
 	fmt.Fprintf(to.out, "As station %s sees it (version %s, process %d):\n", m.Station, m.Version, m.PID)
+	for _, t := range m.Troubles {
+		fmt.Fprintf(to.out, "! %s\n", inLanguage(t.Text))
+	}
 	for _, w := range m.Warnings {
 		fmt.Fprintf(to.out, "! %s\n", w)
 	}
@@ -48,6 +51,10 @@ func printStatus(to console, m api.MeshInfo) {
 		until = time.Time(*m.Web.Until).In(alerts.ChinaTime).Format(time.DateOnly)
 	}
 	table(to.out, [][]string{{"people open", "the kiosk opens", "certificate until"}, {or(m.Web.URL, "-"), or(m.Web.Kiosk, "-"), until}})
+	if r := m.Report; r != nil { // an older station has none
+		fmt.Fprintln(to.out, "\ndevices")
+		table(to.out, [][]string{{"kiosk", "modem", "loudspeaker"}, {r.Kiosk, r.Modem, r.Loudspeaker}})
+	}
 	fmt.Fprintln(to.out, "\ndisk")
 	table(to.out, [][]string{{"room", "free MB", "ballast", "failed writes", "trouble"}, {
 		m.Disk.Level, formatUint(m.Disk.Free >> 20), yesNo(m.Disk.Ballast), formatUint(m.Disk.Failed), or(m.Disk.Error, "-"),

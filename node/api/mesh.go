@@ -16,7 +16,9 @@ type MeshInfo struct {
 	Traffic []MeshTraffic    `json:"traffic"` // on the mesh port, by protocol
 	Web     MeshWeb          `json:"web"`
 
-	Warnings []string `json:"warnings,omitempty" doc:"problems that need attention although the station works"`
+	Report   *StationReport `json:"report,omitempty" doc:"what this station tells the county of itself"`
+	Troubles []Trouble      `json:"troubles,omitempty" doc:"what the stations page shows for this station"`
+	Warnings []string       `json:"warnings,omitempty" doc:"problems that need attention although the station works"`
 }
 
 // MeshWeb is how people open this station.

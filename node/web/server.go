@@ -43,6 +43,8 @@ type Config struct {
 	Changes  ChangeHistory // who changed what; nil: this station does not say
 	CatchUp  func()        // puts recorded rules, territory and stations in force; nil: they are as soon as they are recorded
 
+	StationHealth StationHealth // nil: this station does not know it
+
 	Lists        Lists        // nil: no list can be imported here
 	PeopleTables PeopleTables // nil: people cannot be exported here
 
@@ -107,6 +109,9 @@ func New(cfg Config) *Server {
 	if changes, ok := st.(ConfigChanges); ok {
 		p.changes = changes
 	}
+	if cfg.StationHealth != nil {
+		p.metrics.local = append(p.metrics.local, cfg.StationHealth.Metrics())
+	}
 	p.site = newSite(p)
 	s.unwatch = st.Watch(p.site.onChange) // before the hub's, which tells clients of a new station
 	s.hub = live.New(live.Config{
@@ -130,6 +135,7 @@ func New(cfg Config) *Server {
 		newListServer(p, cfg.Lists, cfg.PeopleTables),
 		stationListServer{cfg.StationList},
 		pairingServer{cfg.Pairing},
+		stationHealthServer{cfg.StationHealth, p.county},
 		newSlipServer(p),
 		changeServer{cfg.Changes, p.tracker},
 		newDocServer(p), // last: it describes the routes before it

@@ -221,6 +221,9 @@ func routeTable() map[string]routeRow {
 		"POST /v1/media":                        same("x", reports),
 		"GET /v1/media/{hash}":                  same("", reports),
 
+		"GET /v1/stations/health":  same("", overseer),
+		"POST /v1/kiosk/heartbeat": same(`{"audible":true}`, none), // only at the kiosk's own address
+
 		"GET /v1/phrases":             same("", admins),
 		"GET /v1/phrases/{phrase}":    same("", admins),
 		"POST /v1/phrases/{phrase}":   same("x", admins),

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"hivemesh/alerts"
 	"hivemesh/node/internal/acme"
 	"hivemesh/node/internal/config"
 	"hivemesh/node/internal/monitor"
@@ -12,6 +13,7 @@ import (
 // report registers what an operator sees of the certificates.
 func (k *Keeper) report() {
 	k.monitor.Warn(k.warnings)
+	k.monitor.Trouble(k.troubles)
 	k.monitor.Include("certificates.json", func() any { return k.Certificates() })
 	k.monitor.Hide(hideSecrets)
 	k.monitor.Gauge("hive_certificate_expires_seconds", "Until when the certificate that browsers see is good, as Unix time; 0: there is none.", func() float64 {
@@ -48,6 +50,33 @@ func (k *Keeper) warnings() []string {
 		out = append(out, k.certificate.missingWarning())
 	}
 	return out
+}
+
+// Until returns when the first of this station's own certificates ends.
+func (k *Keeper) Until() (first time.Time) {
+	for _, s := range k.ownCertificates() {
+		if until := time.Time(s.Until); s.Use != UseWebRoot && (first.IsZero() || until.Before(first)) {
+			first = until
+		}
+	}
+	return first
+}
+
+// troubles reports the first certificate that should have been renewed. All stations have the same web root, so only posts and
+// centres report that.
+func (k *Keeper) troubles() []monitor.Trouble {
+	if k.cfg.Demo {
+		return nil
+	}
+	for _, s := range k.ownCertificates() {
+		if s.Soon && (s.Use != UseWebRoot || k.self.Kind.Trusted()) {
+			return []monitor.Trouble{{Code: "certificate_ends", Text: alerts.Textf(
+				"证书没有按时续期，有效期到 %s，过期后手机、电脑或其他站点会连不上。请技术人员在本站运行 hive certs 查看。",
+				"A certificate was not renewed and is valid until %s; after that, phones, PCs or other stations cannot connect. hive certs at that station says who renews it.",
+				time.Time(s.Until).In(alerts.ChinaTime).Format(time.DateOnly))}}
+		}
+	}
+	return nil
 }
 
 // hideSecrets takes out the path of the ACME directory, which may hold a password, and the contact, which is personal data.

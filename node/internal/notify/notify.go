@@ -96,6 +96,7 @@ func New(cfg Config) *Notifier {
 func (n *Notifier) Start(seenSince func(at, now time.Time) time.Time) error {
 	n.seenSince = seenSince
 	n.cfg.Monitor.WarnPersonal(n.warnings)
+	n.cfg.Monitor.Trouble(n.troubles)
 	n.cfg.Monitor.Hide(hideSecrets)
 	n.cfg.Monitor.Gauges("hive_messages_waiting", "Messages to people without a live link that wait to be sent or sent again, by way.", []string{"way"}, func(sample monitor.Sample) {
 		for _, w := range n.ways {

@@ -19,6 +19,10 @@ import (
 func (r *Reporter) Mesh() api.MeshInfo {
 	info := api.MeshInfo{Station: r.self.Station, Version: r.version, PID: os.Getpid(), Disk: r.meshDisk(), Held: r.meshHeld(), Web: r.meshWeb(), Warnings: r.Warnings()}
 	info.Gone, info.Key = r.authorityDecisions()
+	if r.health != nil {
+		report, troubles := r.health()
+		info.Report, info.Troubles = &report, troubles
+	}
 	inForce, _ := r.records.Directory().BaseMap()
 	for _, m := range r.peer.Members() {
 		info.Members = append(info.Members, api.MeshMember{

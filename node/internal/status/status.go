@@ -13,6 +13,7 @@ import (
 	"hivemesh/cluster/pending"
 	"hivemesh/cluster/record"
 	"hivemesh/cluster/trust"
+	"hivemesh/node/api"
 	"hivemesh/node/internal/certs"
 	"hivemesh/node/internal/county"
 	"hivemesh/node/internal/listen"
@@ -56,6 +57,7 @@ type Config struct {
 	Certs   *certs.Keeper
 	Server  *listen.Server
 	Monitor *monitor.Monitor
+	Health  func() (api.StationReport, []api.Trouble) // may be nil
 }
 
 // Reporter answers how the station is.
@@ -71,13 +73,14 @@ type Reporter struct {
 	certs   *certs.Keeper
 	server  *listen.Server
 	monitor *monitor.Monitor
+	health  func() (api.StationReport, []api.Trouble)
 }
 
 // New registers the metrics of the cluster, and the status in a debug bundle.
 func New(cfg Config) *Reporter {
 	r := &Reporter{
 		self: cfg.Self, version: cfg.Version, records: cfg.Records, peer: cfg.Peer, keyring: cfg.Keyring, keys: cfg.Keys,
-		county: cfg.County, view: cfg.View, certs: cfg.Certs, server: cfg.Server, monitor: cfg.Monitor,
+		county: cfg.County, view: cfg.View, certs: cfg.Certs, server: cfg.Server, monitor: cfg.Monitor, health: cfg.Health,
 	}
 	r.monitor.Gauges("hive_build_info", "1, with the version of the program.", []string{"version"}, func(sample monitor.Sample) { sample(1, r.version) })
 	r.recordMetrics()

@@ -2441,6 +2441,101 @@ export interface CountyChanges {
    */
   next?: number;
 }
+export interface CountyHealth {
+  at: string;
+  /**
+   * it is a post or centre; any other station has only its own report
+   */
+  collects: boolean;
+  /**
+   * it reaches hardly any station, so it blames none of them
+   */
+  cut_off: boolean;
+  /**
+   * the station that answers
+   */
+  station: string;
+  /**
+   * those with trouble first, planned ones last
+   */
+  stations: StationHealth[];
+}
+export interface StationHealth {
+  id: string;
+  kind: string;
+  last_contact?: string;
+  name: string;
+  /**
+   * its program is too old to send reports
+   */
+  older?: boolean;
+  place?: Point;
+  /**
+   * at the last contact
+   */
+  reach?: 'direct' | 'relayed' | 'unchecked';
+  report?: StationReport;
+  reported_at?: string;
+  /**
+   * unknown: not reached, but the answering station is cut off, or was cut off or down a moment ago; planned: it has no box
+   */
+  state: 'up' | 'silent' | 'unknown' | 'planned';
+  township: string;
+  /**
+   * the worst first
+   */
+  troubles: Trouble[];
+  /**
+   * the relays that led to it at the last contact
+   */
+  via?: string[];
+}
+export interface StationReport {
+  /**
+   * entries behind its cell's record
+   */
+  behind: number;
+  /**
+   * when the first of its certificates ends
+   */
+  certificate_until?: string;
+  /**
+   * seconds by which its clock differs from the time that the stations agree on
+   */
+  clock_skew: number;
+  /**
+   * bytes
+   */
+  disk_free: number;
+  disk_level: 'roomy' | 'low' | 'shed' | 'yielding';
+  /**
+   * off: station.yaml says that it has none; none: no kiosk has shown up
+   */
+  kiosk: 'off' | 'none' | 'audible' | 'mute' | 'down';
+  loudspeaker: 'none' | 'starting' | 'works' | 'fails';
+  /**
+   * heap bytes of the process
+   */
+  memory: number;
+  modem: 'none' | 'starting' | 'works' | 'fails';
+  /**
+   * open incidents
+   */
+  open: number;
+  /**
+   * events that wait to be recorded
+   */
+  pending: number;
+  /**
+   * connected pages
+   */
+  screens: number;
+  version: string;
+}
+export interface Trouble {
+  code: string;
+  text: Text;
+}
 export interface Cover {
   /**
    * of these, stations where an incident was raised
@@ -3851,6 +3946,12 @@ export interface KeptFrame {
   texts_here_only?: boolean;
   type: 'kept';
 }
+export interface KioskHeartbeat {
+  /**
+   * the browser lets the page play sound
+   */
+  audible: boolean;
+}
 export interface Landmark {
   kind?: string;
   name: string;
@@ -4230,8 +4331,13 @@ export interface MeshInfo {
   held: MeshHeld;
   members: MeshMember[];
   pid: number;
+  report?: StationReport;
   station: string;
   traffic: MeshTraffic[];
+  /**
+   * what the stations page shows for this station
+   */
+  troubles?: Trouble[];
   version: string;
   /**
    * problems that need attention although the station works

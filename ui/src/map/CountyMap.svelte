@@ -278,6 +278,7 @@
     void live;
     void silence;
     void pin;
+    overlay?.shows?.();
     above.redraw();
   });
 

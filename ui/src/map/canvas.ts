@@ -7,6 +7,8 @@ import type { Palette } from './palette';
 /** What one page draws on the county's map. */
 export interface Overlay {
   places: Point[];
+  /** Reads the state that draw shows, so that a change of it redraws the map without moving it. */
+  shows?: () => unknown;
   draw: (c: CanvasRenderingContext2D, map: L.Map, datum: Datum, palette: Palette, labels: Labels) => void;
 }
 

@@ -1,5 +1,6 @@
 import { command } from './en/command';
 import { enChanges } from './en/changes';
+import { enHealth } from './en/health';
 import { enVillages } from './en/villages';
 import { enLists } from './en/lists';
 import { enBell } from './en/bell';
@@ -33,6 +34,7 @@ export const en: Record<keyof typeof zh, string> = {
   ...enChanges,
   ...enLists,
   ...enVillages,
+  ...enHealth,
   ...enBell,
   ...enSlips,
   ...enSpeaker,

@@ -1,5 +1,6 @@
 import { command } from './zh/command';
 import { zhChanges } from './zh/changes';
+import { zhHealth } from './zh/health';
 import { zhVillages } from './zh/villages';
 import { zhLists } from './zh/lists';
 import { zhBell } from './zh/bell';
@@ -33,6 +34,7 @@ export const zh = {
   ...zhChanges,
   ...zhLists,
   ...zhVillages,
+  ...zhHealth,
   ...zhBell,
   ...zhSlips,
   ...zhSpeaker,

@@ -17,6 +17,7 @@ export const parts: Part[] = [
   people,
   { tab: 'list.tab', title: 'list.title', load: () => import('./ListPart.svelte') },
   { tab: 'villages.tab', title: 'villages.title', load: () => import('./VillagesPart.svelte') },
+  { tab: 'health.tab', title: 'health.title', load: () => import('./StationsPart.svelte') },
   { tab: 'slips.tab', title: 'slips.title', load: () => import('./SlipsPart.svelte') },
   { tab: 'rules.tab', title: 'rules.title', load: () => import('./RulesPart.svelte') },
   { tab: 'areas.tab', title: 'areas.title', load: () => import('./TerritoryPart.svelte') },

@@ -11,6 +11,7 @@
   import Ongoing from './Ongoing.svelte';
   import Front from './Front.svelte';
   import { ease } from './ease.svelte';
+  import { startHeartbeat } from './heartbeat';
   import { Visit } from './visit.svelte';
 
   // The kiosk's page. The panic button is outside everything that changes, so that nothing can cover or move it.
@@ -64,6 +65,7 @@
     void visit.front; // stop reading aloud what is no longer shown
     untrack(() => ease.aloud.stop());
   });
+  $effect(() => startHeartbeat(!desk.sound.locked));
   $effect(() => visit.save());
   $effect(() => visit.sync());
   $effect(() => visit.adopt());

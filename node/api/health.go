@@ -1,0 +1,85 @@
+package api
+
+import "hivemesh/alerts"
+
+// CountyHealth is how the county's stations are, as one station knows it.
+type CountyHealth struct {
+	Station  alerts.StationID `json:"station" doc:"the station that answers"`
+	At       alerts.Stamp     `json:"at"`
+	Collects bool             `json:"collects" doc:"it is a post or centre; any other station has only its own report"`
+	CutOff   bool             `json:"cut_off" doc:"it reaches hardly any station, so it blames none of them"`
+	Stations []StationHealth  `json:"stations" doc:"those with trouble first, planned ones last"`
+}
+
+// The states of a station.
+const (
+	StationUp      = "up"
+	StationSilent  = "silent"
+	StationUnknown = "unknown"
+	StationPlanned = "planned"
+)
+
+// StationHealth is one station, with or without a box.
+type StationHealth struct {
+	ID       alerts.StationID   `json:"id"`
+	Name     string             `json:"name"`
+	Kind     alerts.StationKind `json:"kind"`
+	Township string             `json:"township"`
+	Place    *alerts.Point      `json:"place,omitempty"`
+
+	State       string             `json:"state" enum:"up,silent,unknown,planned" doc:"unknown: not reached, but the answering station is cut off, or was cut off or down a moment ago; planned: it has no box"`
+	LastContact *alerts.Stamp      `json:"last_contact,omitempty"`
+	Reach       string             `json:"reach,omitempty" enum:"direct,relayed,unchecked" doc:"at the last contact"`
+	Via         []alerts.StationID `json:"via,omitempty" doc:"the relays that led to it at the last contact"`
+	Older       bool               `json:"older,omitempty" doc:"its program is too old to send reports"`
+
+	Report     *StationReport `json:"report,omitempty" doc:"the latest that it sent"`
+	ReportedAt *alerts.Stamp  `json:"reported_at,omitempty"`
+	Troubles   []Trouble      `json:"troubles" doc:"the worst first"`
+}
+
+// The states of a kiosk.
+const (
+	KioskOff     = "off"
+	KioskNone    = "none"
+	KioskAudible = "audible"
+	KioskMute    = "mute"
+	KioskDown    = "down"
+)
+
+// The states of a modem or loudspeaker.
+const (
+	DeviceNone     = "none"
+	DeviceStarting = "starting"
+	DeviceWorks    = "works"
+	DeviceFails    = "fails"
+)
+
+// StationReport is what a station says of itself.
+type StationReport struct {
+	Version          string        `json:"version"`
+	DiskLevel        string        `json:"disk_level" enum:"roomy,low,shed,yielding"`
+	DiskFree         uint64        `json:"disk_free" doc:"bytes"`
+	ClockSkew        int64         `json:"clock_skew" doc:"seconds by which its clock differs from the time that the stations agree on"`
+	CertificateUntil *alerts.Stamp `json:"certificate_until,omitempty" doc:"when the first of its certificates ends"`
+	Modem            string        `json:"modem" enum:"none,starting,works,fails"`
+	Loudspeaker      string        `json:"loudspeaker" enum:"none,starting,works,fails"`
+	Kiosk            string        `json:"kiosk" enum:"off,none,audible,mute,down" doc:"off: station.yaml says that it has none; none: no kiosk has shown up"`
+
+	Screens uint32 `json:"screens" doc:"connected pages"`
+	Open    uint32 `json:"open" doc:"open incidents"`
+	Behind  uint64 `json:"behind" doc:"entries behind its cell's record"`
+	Pending uint32 `json:"pending" doc:"events that wait to be recorded"`
+	Memory  uint64 `json:"memory" doc:"heap bytes of the process"`
+}
+
+// Trouble is something wrong at a station that somebody has to see to.
+type Trouble struct {
+	Code string      `json:"code"`
+	Text alerts.Text `json:"text" doc:"what is wrong, and what to do"`
+}
+
+// KioskHeartbeat is what the kiosk's page tells its own station.
+type KioskHeartbeat struct {
+	Audible bool `json:"audible" doc:"the browser lets the page play sound"`
+}

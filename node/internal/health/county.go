@@ -1,0 +1,130 @@
+package health
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/cluster/gossip"
+	"hivemesh/node/api"
+)
+
+// meetWithin is how long a station that has started, or has its uplink back, may take to meet the others.
+const meetWithin = time.Minute
+
+// worstFirst are the troubles that mean that a place hears no alarm. All others come after them.
+var worstFirst = []string{codeCutOff, codeSilent, codeKioskDown, codeKioskMute, codeDiskFails}
+
+// Look is County for a person who is watching: a post that does not get all reports asks for the others, which arrive within
+// seconds.
+func (w *Watcher) Look() api.CountyHealth {
+	if w.collects() {
+		w.ask(w.cfg.Peer.Members())
+	}
+	return w.County()
+}
+
+// County returns every station of the county, with or without a box, those with trouble first.
+func (w *Watcher) County() api.CountyHealth {
+	all := w.cfg.Peer.Members()
+	w.observe(all)
+	members := make(map[alerts.StationID]gossip.Member, len(all))
+	for _, m := range all {
+		members[m.Station] = m
+	}
+	self, listed, own, now := w.cfg.Self.Station, w.cfg.Listed(), w.ownReport(), w.cfg.Peer.Now()
+	ownEntry := &entry{Contact: now.Unix(), Reach: all[0].Reach, Report: &own, Reported: now.Unix()}
+	if all[0].Relayed() {
+		ownEntry.Via = w.cfg.Peer.Via(self)
+	}
+	// A county without a leader has one trouble, not one at each station.
+	shared := slices.ContainsFunc(own.Troubles, func(t troubleForm) bool { return t.Code == codeNoLeader })
+
+	w.mu.Lock()
+	out := api.CountyHealth{Station: self, At: alerts.Stamp(now), Collects: w.collects(), CutOff: w.cutOff}
+	for _, s := range listed {
+		m, e := members[s.ID], w.known[s.ID]
+		if s.ID == self {
+			e = ownEntry
+		} else if e == nil && m.Alive {
+			e = &entry{Contact: now.Unix(), Reach: m.Reach}
+		}
+		row := describe(s, w.stateLocked(m, e), m, e)
+		if shared && s.ID != self {
+			row.Troubles = slices.DeleteFunc(row.Troubles, func(t api.Trouble) bool { return t.Code == codeNoLeader })
+		}
+		out.Stations = append(out.Stations, row)
+	}
+	w.mu.Unlock()
+	slices.SortFunc(out.Stations, func(a, b api.StationHealth) int {
+		return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(a.Township, b.Township), cmp.Compare(a.ID, b.ID))
+	})
+	return out
+}
+
+// stateLocked takes the zero Member and nil for what gossip and this room do not know.
+func (w *Watcher) stateLocked(m gossip.Member, e *entry) string {
+	switch {
+	case m.Alive:
+		return api.StationUp
+	case m.Station == "" && e == nil:
+		return api.StationPlanned
+	case w.cutOff || m.Since.Before(w.blindAt) && time.Since(w.blindAt) < meetWithin:
+		return api.StationUnknown
+	}
+	return api.StationSilent
+}
+
+func describe(s alerts.ListedStation, state string, m gossip.Member, e *entry) api.StationHealth {
+	row := api.StationHealth{
+		ID: s.ID, Name: s.Name, Kind: s.Kind, Township: s.Township, Place: s.Place, State: state, Troubles: []api.Trouble{},
+		Older: m.Station != "" && m.Format < alerts.FormatHealth,
+	}
+	if e != nil && e.Contact != 0 {
+		row.LastContact, row.Reach, row.Via = stamp(e.Contact), reachOf(e.Reach), e.Via
+	}
+	if e != nil && e.Report != nil {
+		figures := e.Report.figures()
+		row.Report, row.ReportedAt = &figures, stamp(e.Reported)
+		if state == api.StationUp { // of any other, they may be long over
+			row.Troubles = e.Report.troubles()
+		}
+		if state == api.StationUp && e.lostKiosk() {
+			figures.Kiosk, row.Troubles = api.KioskDown, append(row.Troubles, api.Trouble(kioskDown()))
+		}
+	}
+	if state == api.StationSilent {
+		row.Troubles = append(row.Troubles, api.Trouble(trouble(codeSilent,
+			"设备失联，那里收不到别处的告警。请打电话让人检查插头、路由器和网线；用 4G 的查一下是否欠费。",
+			"The box is silent, and gets no alarms from elsewhere. Ask somebody there to check the plug, the router and the cable, or the SIM card's credit.")))
+	}
+	slices.SortStableFunc(row.Troubles, func(a, b api.Trouble) int { return cmp.Compare(severity(a), severity(b)) })
+	return row
+}
+
+func reachOf(r gossip.Reach) string {
+	switch r {
+	case gossip.ReachDirect:
+		return api.ReachDirect
+	case gossip.ReachRelayed:
+		return api.ReachRelayed
+	}
+	return api.ReachUnchecked
+}
+
+// severity is lowest for the worst.
+func severity(t api.Trouble) int {
+	if k := slices.Index(worstFirst, t.Code); k >= 0 {
+		return k
+	}
+	return len(worstFirst)
+}
+
+// rank orders stations: by their worst trouble, then by their state.
+func rank(s api.StationHealth) int {
+	if len(s.Troubles) > 0 {
+		return severity(s.Troubles[0])
+	}
+	return len(worstFirst) + 1 + slices.Index([]string{api.StationUnknown, api.StationUp, api.StationPlanned}, s.State)
+}

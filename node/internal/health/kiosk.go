@@ -1,0 +1,53 @@
+package health
+
+import (
+	"sync"
+	"time"
+
+	"hivemesh/node/api"
+)
+
+const (
+	// kioskDownAfter outlasts a reload, a restart of the browser, and a hidden page, whose timers run only once a minute. The
+	// page sends a heartbeat every 20 s.
+	kioskDownAfter = 90 * time.Second
+	// kioskMuteAfter is longer than the time between two heartbeats: a page that has just loaded is mute for a moment.
+	kioskMuteAfter = 30 * time.Second
+)
+
+// kiosk follows the heartbeats of the station's own kiosk page.
+type kiosk struct {
+	mu        sync.Mutex
+	heardAt   time.Time
+	muteSince time.Time // zero: the latest heartbeat was audible
+	sounded   bool      // any heartbeat was audible
+}
+
+// KioskHeartbeat notes that the station's own kiosk shows its page.
+func (w *Watcher) KioskHeartbeat(audible bool) {
+	k := &w.kiosk
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	switch k.heardAt = time.Now(); {
+	case audible:
+		k.muteSince, k.sounded = time.Time{}, true
+	case k.muteSince.IsZero():
+		k.muteSince = k.heardAt
+	}
+}
+
+func (k *kiosk) state() string {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	switch {
+	case k.heardAt.IsZero():
+		return api.KioskNone
+	case time.Since(k.heardAt) > kioskDownAfter:
+		return api.KioskDown
+	case !k.muteSince.IsZero() && time.Since(k.muteSince) > kioskMuteAfter:
+		return api.KioskMute
+	case !k.sounded:
+		return api.KioskNone // too early to say
+	}
+	return api.KioskAudible
+}

@@ -1,0 +1,111 @@
+package health
+
+import (
+	"cmp"
+	"runtime/metrics"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/cluster/disk"
+	"hivemesh/node/api"
+	"hivemesh/node/internal/monitor"
+)
+
+const (
+	// wrongClock is the skew from which a clock is trouble, as in the alert rules.
+	wrongClock = time.Minute
+	// noLeaderAfter outlasts any election.
+	noLeaderAfter = 3 * time.Minute
+)
+
+// The codes of troubles that this package acts on.
+const (
+	codeCutOff    = "cut_off"
+	codeSilent    = "silent"
+	codeNoLeader  = "no_leader"
+	codeKioskDown = "kiosk_down"
+	codeKioskMute = "kiosk_mute"
+	codeDiskFails = "disk_fails"
+)
+
+func trouble(code, zh, en string, args ...any) monitor.Trouble {
+	return monitor.Trouble{Code: code, Text: alerts.Textf(zh, en, args...)}
+}
+
+func kioskDown() monitor.Trouble {
+	return trouble(codeKioskDown, "站点屏没有打开，村里没法在屏上报警。请让村里检查屏幕的电源和连线；还不行就拔下设备的插头，过十秒再插上。",
+		"The kiosk is not open, so nobody can raise an alert there. Have the screen's power and cable checked; if that fails, unplug the box for ten seconds.")
+}
+
+// Own returns this station's report and the troubles of all its parts.
+func (w *Watcher) Own() (api.StationReport, []api.Trouble) {
+	r := w.ownReport()
+	return r.figures(), r.troubles()
+}
+
+func (w *Watcher) ownReport() report {
+	peer := w.cfg.Peer
+	space, _ := peer.Disk()
+	record, pending := peer.Status(peer.OwnCell())
+	memory := []metrics.Sample{{Name: "/memory/classes/heap/objects:bytes"}}
+	metrics.Read(memory)
+	r := report{
+		Version: w.cfg.Version, DiskLevel: string(cmp.Or(space.Level, disk.Roomy)), DiskFree: space.Free, ClockSkew: int64(peer.Skew() / time.Second),
+		Kiosk: w.kiosk.state(), Screens: uint32(w.cfg.Screens()), Open: uint32(w.cfg.OpenIncidents()), Behind: record.Lag,
+		Pending: uint32(pending), Memory: memory[0].Value.Uint64(),
+	}
+	if w.cfg.NoKiosk {
+		r.Kiosk = api.KioskOff
+	}
+	if until := w.cfg.CertificateUntil(); !until.IsZero() {
+		r.CertificateUntil = until.Unix()
+	}
+	r.Modem, r.Loudspeaker = w.cfg.Devices()
+	for _, t := range w.cfg.Monitor.Troubles() {
+		r.Troubles = append(r.Troubles, troubleForm{t.Code, t.Text.Zh, t.Text.En})
+	}
+	return r.bounded()
+}
+
+// ownTroubles returns the troubles that no other room registers.
+func (w *Watcher) ownTroubles() []monitor.Trouble {
+	out := w.linkTroubles()
+	switch w.kiosk.state() {
+	case api.KioskDown:
+		out = append(out, kioskDown())
+	case api.KioskMute:
+		out = append(out, trouble(codeKioskMute, "站点屏处于静音，告警不会响铃。请让村里点一下屏幕；如果每次开机都这样，请技术人员安装 hive-kiosk。",
+			"The kiosk is mute, so alarms do not sound. Have somebody touch the screen; if it happens at every start, have hive-kiosk installed."))
+	}
+	switch space, err := w.cfg.Peer.Disk(); {
+	case err != nil:
+		out = append(out, trouble(codeDiskFails, "存储写不进去了。告警照常发出，但不能保存在本站。请技术人员清理或更换存储卡（硬盘）。",
+			"The disk takes no writes. Alerts still go out, but are not stored here. Have a technician clear or replace the disk."))
+	case space.Level != "" && space.Level != disk.Roomy:
+		out = append(out, trouble("disk_low", "存储快满了。请技术人员清理，或换一张更大的存储卡（硬盘）。",
+			"The disk is nearly full. Have a technician make room, or fit a larger one."))
+	}
+	if w.cfg.Peer.Skew().Abs() > wrongClock {
+		out = append(out, trouble("clock_wrong", "时钟不准。告警不受影响。请技术人员校时，并检查主板电池。",
+			"The clock is wrong. Alarms are not affected. Have a technician set it and check its battery."))
+	}
+	return out
+}
+
+func (w *Watcher) linkTroubles() []monitor.Trouble {
+	record, _ := w.cfg.Peer.Status(w.cfg.Peer.OwnCell())
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	switch {
+	case w.cutOff:
+		return []monitor.Trouble{trouble(codeCutOff, "本站几乎连不上其他站点，多半是本站自己断网了。请先检查本站的网线、路由器和宽带，再去问各村。",
+			"This station reaches hardly any other, so its own uplink has probably failed. Check its cable, router and line before you call the villages.")}
+	case record.Err != nil:
+		return []monitor.Trouble{trouble("record_stopped", "本站的县记录停住了，告警照常。请技术人员在本站运行 hive status 查看原因。",
+			"The county's record has stopped at this station; alarms still work. Have a technician run hive status there.")}
+	case time.Since(w.leaderAt) > noLeaderAfter:
+		return []monitor.Trouble{trouble(codeNoLeader, "告警照常，但写不进县记录：负责记录的站点多数连不上。请先恢复失联的派出所和中心。",
+			"Alarms work, but nothing is recorded: most of the voters are out of reach. Bring the silent posts and centres back first.")}
+	}
+	return nil
+}

@@ -1,0 +1,84 @@
+<script lang="ts">
+  import type { StationHealth } from '../../lib/api';
+  import { chosen, say } from '../../words/words.svelte';
+  import { caveatOf, factsOf } from './health';
+
+  // One station: what to do about it, then what is known of it.
+  const { station: s, now, nameOf }: { station: StationHealth; now: number; nameOf: (id: string) => string } = $props();
+
+  const facts = $derived(factsOf(s, now, nameOf));
+  const caveat = $derived(caveatOf(s, now));
+</script>
+
+<article aria-label={s.name} class:trouble={s.troubles.length}>
+  <header>
+    <h2>{s.name}</h2>
+    <span class="quiet">{s.township}</span>
+    <span class="state {s.state}">{say(`health.state.${s.state}`)}</span>
+  </header>
+  {#each s.troubles as t, k (k)}<p class="todo"><span aria-hidden="true">▲</span> {t.text[chosen.language]}</p>{/each}
+  {#if facts.length}
+    <dl>
+      {#each facts as [label, words] (label)}
+        <div><dt class="quiet">{say(label)}</dt><dd class="figures">{words}</dd></div>
+      {/each}
+    </dl>
+  {/if}
+  {#if caveat}<p class="quiet caveat">{caveat}</p>{/if}
+</article>
+
+<style>
+  article {
+    padding: 10px 14px;
+    border-radius: 14px;
+    background: var(--raised);
+    overflow-wrap: anywhere;
+  }
+  .trouble {
+    box-shadow: inset 4px 0 var(--g2);
+  }
+  header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 10px;
+  }
+  h2 {
+    margin: 0;
+    font-size: 1.05em;
+  }
+  .state {
+    margin-left: auto;
+    color: var(--quiet);
+  }
+  .up {
+    color: var(--fine);
+  }
+  .silent {
+    color: var(--g2);
+    font-weight: 700;
+  }
+  .todo {
+    margin: 6px 0;
+    padding: 6px 10px;
+    border-radius: 8px;
+    background: var(--g2-soft);
+  }
+  .todo span {
+    color: var(--g2);
+  }
+  dl {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(7.5em, 28%), 1fr));
+    gap: 4px 10px;
+    margin: 4px 0 0;
+    font-size: 0.9em;
+  }
+  dd {
+    margin: 0;
+  }
+  .caveat {
+    margin: 4px 0 0;
+    font-size: 0.9em;
+  }
+</style>

@@ -1,0 +1,67 @@
+import type { StationHealth, StationReport } from '../../lib/api';
+import { dayOf, timeOf } from '../../lib/times';
+import { chosen, type Key, say } from '../../words/words.svelte';
+
+export const filters = {
+  all: () => true,
+  trouble: (s: StationHealth) => s.troubles.length > 0,
+  silent: (s: StationHealth) => s.state === 'silent',
+  up: (s: StationHealth) => s.state === 'up',
+  older: (s: StationHealth) => s.older === true,
+  planned: (s: StationHealth) => s.state === 'planned',
+};
+
+/** Whether a station has every word of a search in its township, name, id or version. */
+export function matches(s: StationHealth, search: string): boolean {
+  const text = `${s.township}${s.name} ${s.id} ${s.report?.version ?? ''}`.toLowerCase();
+  return search
+    .toLowerCase()
+    .split(/\s+/)
+    .every((word) => text.includes(word));
+}
+
+/** A clock within so many seconds counts as right. */
+const rightWithin = 5;
+
+function clockWords(skew: number): string {
+  const s = Math.abs(skew);
+  if (s <= rightWithin) return say('health.clock.right');
+  const [key, unit]: [Key, number] = s < 120 ? ['health.seconds', 1] : s < 7200 ? ['health.minutes', 60] : s < 172_800 ? ['health.hours', 3600] : ['health.days', 86_400];
+  return say('health.clock.off', { span: say(key, { n: Math.round(s / unit) }) });
+}
+
+const sizeWords = (bytes: number): string => (bytes < 2 ** 30 ? `${Math.floor(bytes / 2 ** 20)} MB` : `${(bytes / 2 ** 30).toFixed(1)} GB`);
+
+function reportFacts(r: StationReport): [Key, string][] {
+  return [
+    ['health.version', r.version],
+    ['health.disk', say('health.disk.free', { size: sizeWords(r.disk_free) })],
+    ['health.clock', clockWords(r.clock_skew)],
+    ['health.certificate', r.certificate_until ? dayOf(r.certificate_until) : ''],
+    ['health.modem', say(`health.device.${r.modem}`)],
+    ['health.loudspeaker', say(`health.device.${r.loudspeaker}`)],
+    ['health.kiosk', say(`health.kiosk.${r.kiosk}`)],
+  ];
+}
+
+/** What is known of a station, as labels and words. now is the time of the answer. */
+export function factsOf(s: StationHealth, now: number, nameOf: (id: string) => string): [Key, string][] {
+  if (s.state === 'planned') return [];
+  const names = (s.via ?? []).map(nameOf).join(chosen.language === 'zh' ? '、' : ', ');
+  const facts: [Key, string][] = [
+    ['health.contact', s.state === 'up' ? say('health.contact.now') : timeOf(s.last_contact, now) || say('health.contact.never')],
+    ['health.reach', names ? say('health.reach.via', { names }) : s.reach ? say(`health.reach.${s.reach}`) : ''],
+    ...(s.report ? reportFacts(s.report) : []),
+  ];
+  return facts.filter(([, words]) => words);
+}
+
+/** A station repeats its report every five minutes; one that is older than this, in ms, is shown with its time. */
+const freshFor = 7 * 60_000;
+
+/** Why a station's details are missing or old; empty if they are current. */
+export function caveatOf(s: StationHealth, now: number): string {
+  if (s.older) return say('health.older');
+  if (!s.reported_at) return s.state === 'up' ? say('health.unreported') : '';
+  return s.state !== 'up' || now - Date.parse(s.reported_at) > freshFor ? say('health.reported', { time: timeOf(s.reported_at, now) }) : '';
+}
