@@ -236,11 +236,16 @@ func (c *Peer) Survey(ctx context.Context, cell alerts.CellID, survivors []alert
 
 // Recover starts a new epoch of a cell's record from this station's copy; see record.Cell.Recover and, where sig is
 // given, RecoverWith.
-func (c *Peer) Recover(ctx context.Context, cell alerts.CellID, survivors []alerts.StationID, sig []byte) error {
+func (c *Peer) Recover(ctx context.Context, cell alerts.CellID, survivors []alerts.StationID, sig []byte) (err error) {
 	r := c.record(cell)
 	if r == nil {
 		return fmt.Errorf("this station does not follow cell %q", cell)
 	}
+	defer func() {
+		if err == nil {
+			c.rejoin.began(cell)
+		}
+	}()
 	if len(sig) > 0 {
 		return r.RecoverSigned(ctx, survivors, sig)
 	}

@@ -87,6 +87,7 @@ type Peer struct {
 	startedAt       time.Time
 	nearby          nearby
 	stay            stay
+	rejoin          rejoin
 	network         network
 	gossip          atomic.Pointer[gossip.Gossip] // nil until all that its callbacks use is there
 	set             *pending.Set

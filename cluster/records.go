@@ -145,8 +145,11 @@ func (c *Peer) wantedRole(id alerts.CellID) recordRole {
 	if open != nil {
 		open.Read(func(s *alerts.State) { _, ended = s.SealedInto() })
 	}
+	barred, begun := c.rejoin.state(id)
 	switch {
-	case c.OwnCell() == id && !ended:
+	case barred && c.Follows(c.cfg.Identity.Station, id):
+		return roleFollower
+	case begun, c.OwnCell() == id && !ended:
 		return roleVoter
 	case open != nil && !ended && c.isRaftMember(open):
 		return roleVoter // another voter has to take its place first, so that the cell keeps its majority
@@ -168,12 +171,17 @@ func (c *Peer) openRecords() error {
 	c.host = record.NewHost(c.port, c.log.Named("record"))
 	c.onClose(c.host.Close)
 	c.onClose(c.closeRecords)
+	c.loadRejoin()
 	if err := c.openRecord(c.cfg.Home.ID, c.wantedRole(c.cfg.Home.ID)); err != nil {
 		return err
 	}
 	for _, id := range c.votedCells() {
 		if c.followedRecord(id) == nil {
-			if err := c.openRecord(id, roleVoter); err != nil {
+			as := roleVoter
+			if barred, _ := c.rejoin.state(id); barred {
+				as = roleFollower
+			}
+			if err := c.openRecord(id, as); err != nil {
 				return err
 			}
 		}
@@ -195,6 +203,7 @@ func (c *Peer) StartFollowing() {
 	stop, done := make(chan struct{}), make(chan struct{})
 	go c.reconcileLoop(stop, done)
 	c.onClose(func() error { close(stop); <-done; return nil })
+	c.startRejoining()
 }
 
 // notifyOpened reports that this station began or ceased to follow a cell's record.

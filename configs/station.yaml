@@ -86,5 +86,14 @@ rules: ""
 #   # file on its standard input.
 #   loudspeaker: [aplay, -q]
 
+# An encrypted backup every night; hive backup setup writes these keys, and /manual/backup explains them.
+# backup:
+#   # On another disk, or on another machine's share.
+#   folder: /mnt/backup/hive
+#   # Public keys of age. Each private key opens the backups alone, and belongs on no station.
+#   recipients: [age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p]
+#   # For how many days backups are kept.
+#   keep: 14
+
 # debug, info, warn or error; with json, as in "info json", each line is a JSON object
 log: info

@@ -65,6 +65,7 @@ func (n *Node) assemble(env Environment) error {
 	n.newPairing()
 	n.newBells(env)
 	n.newHealth()
+	n.newBackups()
 	return nil
 }
 

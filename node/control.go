@@ -92,6 +92,15 @@ func (n *Node) withControl(public http.Handler) (http.Handler, error) {
 	handle("POST /control/without", func(w http.ResponseWriter, r *http.Request) error {
 		return handleJSON(w, r, func(_ context.Context, s alerts.StationID) ([]alerts.CellID, error) { return n.StoppedWithout(s), nil })
 	})
+	handle("POST /control/backup", func(w http.ResponseWriter, r *http.Request) error {
+		return handleJSON(w, r, func(ctx context.Context, b BackupRequest) (out backupAnswer, _ error) {
+			var err error
+			if out.BackupResult, err = n.BackUp(ctx, b); err != nil {
+				out.Failed = new(alerts.TextOf(err))
+			}
+			return out, nil
+		})
+	})
 	handle("POST /control/snapshot", func(w http.ResponseWriter, _ *http.Request) error { return n.Snapshot(w) })
 	return mux, nil
 }

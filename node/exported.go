@@ -7,6 +7,7 @@ import (
 	"hivemesh/node/api"
 	"hivemesh/node/history"
 	"hivemesh/node/internal/archive"
+	"hivemesh/node/internal/backup"
 	"hivemesh/node/internal/certs"
 	"hivemesh/node/internal/config"
 	"hivemesh/node/internal/lists"
@@ -119,3 +120,26 @@ func HistoryTables(c *CountyFile, r *alerts.Rules, territory *alerts.Territory) 
 func IncidentIDFor(by alerts.PersonID, clientID string) alerts.IncidentID {
 	return submit.IncidentIDFor(by, clientID)
 }
+
+type (
+	// Backup says where a station's backups go, and who can open them.
+	Backup = config.Backup
+	// BackupSetup changes that.
+	BackupSetup = backup.Setup
+	// BackupFile is a backup in a folder.
+	BackupFile = backup.File
+	// BackupResult is a backup that was written and checked.
+	BackupResult = backup.Result
+	// BackupMissing is what a backup lacks.
+	BackupMissing = backup.Missing
+	// Restore says which backup to restore, and where.
+	Restore = backup.Restore
+	// Restored describes the backup that was restored.
+	Restored = backup.Restored
+)
+
+// SetUpBackups prepares a backup folder, and writes the settings into the config of the station in dir.
+func SetUpBackups(dir string, s BackupSetup) (Backup, error) { return backup.SetUp(dir, s) }
+
+// ListBackups returns the backups in a folder, each station's newest last.
+func ListBackups(folder string) ([]BackupFile, error) { return backup.List(folder) }

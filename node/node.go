@@ -19,6 +19,7 @@ import (
 	"hivemesh/cluster/trust"
 	"hivemesh/node/internal/archive"
 	"hivemesh/node/internal/attachments"
+	"hivemesh/node/internal/backup"
 	"hivemesh/node/internal/certs"
 	"hivemesh/node/internal/config"
 	"hivemesh/node/internal/county"
@@ -76,6 +77,7 @@ type Node struct {
 	pusher      *push.Pusher
 	notifier    *notify.Notifier
 	health      *health.Watcher
+	backups     *backup.Keeper
 
 	demoPhones web.DemoPhones // nil: the modem is not simulated
 
@@ -192,7 +194,7 @@ func (n *Node) startWorkers() {
 	for _, room := range []interface {
 		Start()
 		Close() error
-	}{n.county, n.maps, n.phrases, n.people, n.view, n.scheduler} {
+	}{n.county, n.maps, n.phrases, n.people, n.view, n.backups, n.scheduler} {
 		room.Start()
 		n.onClose(room.Close)
 	}

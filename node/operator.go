@@ -76,6 +76,22 @@ func (o Operator) Snapshot(ctx context.Context) (io.ReadCloser, error) {
 	return o.send(ctx, "POST", "/control/snapshot", http.NoBody)
 }
 
+// backupAnswer carries a failure in both languages.
+type backupAnswer struct {
+	BackupResult
+	Failed *alerts.Text `json:"failed,omitempty"`
+}
+
+// BackUp has the station make a backup; see Node.BackUp.
+func (o Operator) BackUp(ctx context.Context, r BackupRequest) (BackupResult, error) {
+	var out backupAnswer
+	err := o.ask(ctx, "/control/backup", r, &out)
+	if err == nil && out.Failed != nil {
+		err = &alerts.Mistake{Text: *out.Failed}
+	}
+	return out.BackupResult, err
+}
+
 func (o Operator) ask(ctx context.Context, path string, in, out any) error {
 	b, err := json.Marshal(in)
 	if err != nil {

@@ -7,3 +7,6 @@ func (n *Node) ReadCertificate() { n.certs.ReadCertificate() }
 func (n *Node) SetVoter(value string) {
 	n.peer.SetVoter(Config{Voter: value, Demo: n.cfg.Demo}.Candidacy())
 }
+
+// ReloadBackups applies the key backup of a config that was read again. Backups hold this config from now on.
+func (n *Node) ReloadBackups(cfg Config) { n.backups.Reload(cfg) }

@@ -2,6 +2,7 @@ package node
 
 import (
 	"bytes"
+	"context"
 	"crypto/x509"
 	"errors"
 	"fmt"
@@ -23,6 +24,7 @@ import (
 	"hivemesh/cluster/trust"
 	"hivemesh/cluster/wire"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/backup"
 	"hivemesh/node/internal/config"
 	"hivemesh/node/web"
 )
@@ -34,6 +36,23 @@ var ErrNotFresh = errors.New("the station has records already")
 // continues in a new epoch. The station must belong to the same county. The caller must keep other processes out of
 // dir. Texts that were erased after the snapshot was made, according to erased, are left out.
 func RestoreSnapshot(from io.Reader, dir string, erased ...web.ErasureView) (SnapshotReport, error) {
+	return (&restorer{erased: erased}).restore(from, dir)
+}
+
+// RestoreBackup restores a station from its backups, under its old id; see Restore. The caller must keep other processes
+// out of the directory.
+func RestoreBackup(ctx context.Context, r Restore) (Restored, error) {
+	return r.Run(ctx, func(from io.Reader, dir string, orders []alerts.Event) (map[alerts.Hash]bool, error) {
+		if dir == "" {
+			return nil, checkSnapshot(from)
+		}
+		s := &restorer{follows: !r.OthersGone, orders: backup.NewErasures(orders), withPhotos: true}
+		_, err := s.restore(from, dir)
+		return s.orders.Photos(), err
+	})
+}
+
+func (r *restorer) restore(from io.Reader, dir string) (SnapshotReport, error) {
 	id, err := trust.LoadIdentity(filepath.Join(dir, config.IdentityDir))
 	if err != nil {
 		return SnapshotReport{}, fmt.Errorf("no station in %s (make one with hive init, beside the county's restored authority, or with hive join): %w", dir, err)
@@ -51,8 +70,10 @@ func RestoreSnapshot(from io.Reader, dir string, erased ...web.ErasureView) (Sna
 	if err != nil {
 		return SnapshotReport{}, err
 	}
-	r := &restorer{id: id, root: root, dir: tmp, erased: erased}
-	err = cluster.ReadSnapshot(from, r)
+	r.id, r.root, r.dir = id, root, tmp
+	if err = cluster.ReadSnapshot(from, r); err == nil && r.orders != nil {
+		err = r.repeatOrders(dir)
+	}
 	err = errors.Join(err, r.close(err == nil))
 	if err == nil {
 		err = r.install(dir)
@@ -69,6 +90,11 @@ type restorer struct {
 	report SnapshotReport
 	cells  []*record.Restorer
 	set    *pending.Set
+
+	// Of a backup.
+	follows    bool             // the records stay in their epochs
+	withPhotos bool             // the photos come with the snapshot
+	orders     *backup.Erasures // what the folder says was erased
 
 	erased   []api.ErasureView // as given; report.Later has those that count
 	texts    *documents.Attachments
@@ -140,7 +166,7 @@ func (r *restorer) Attachment(doc []byte) error {
 	}
 	r.findLater() // the records come before the attachments
 	erased := slices.ContainsFunc(r.report.Later, func(e api.ErasureView) bool { return e.Incident == w.Incident })
-	if erased || !r.mayHold || w.Photo != nil { // photos are in no snapshot
+	if erased || !r.mayHold || w.Photo != nil && !r.withPhotos || r.orders.Erase(doc, &w) {
 		return nil
 	}
 	r.report.Attachments++
@@ -148,6 +174,29 @@ func (r *restorer) Attachment(doc []byte) error {
 		_, err := r.texts.Put(string(w.Incident), doc)
 		return err
 	})
+	return nil
+}
+
+// repeatOrders makes the orders to erase that the records lack pending, so that they are recorded again where no station is
+// left that has them. One that the keyring in dir cannot check has done its work on the texts all the same.
+func (r *restorer) repeatOrders(dir string) error {
+	keyring, err := trust.NewKeyring(r.id.Root, filepath.Join(dir, config.KeyringDir))
+	if err != nil {
+		return err
+	}
+	for _, e := range r.orders.Orders {
+		recorded := false
+		for _, c := range r.cells {
+			c.Read(func(s *alerts.State) { recorded = recorded || s.Has(e.Incident, e.ID) })
+		}
+		if _, err := keyring.Check(e.Raw); recorded || err != nil {
+			continue
+		}
+		kept, _ := r.set.Put(e)
+		if err := <-kept; err != nil {
+			return err
+		}
+	}
 	return nil
 }
 
@@ -170,7 +219,11 @@ func (r *restorer) close(whole bool) (err error) {
 			err = errors.Join(err, c.Close())
 			continue
 		}
-		epoch, e := c.Finish()
+		finish := c.Finish
+		if r.follows {
+			finish = c.FinishFollowing
+		}
+		epoch, e := finish()
 		r.report.Cells[k].Epoch, r.report.Cells[k].Checked = epoch, e == nil
 		c.Read(func(s *alerts.State) {
 			r.report.Cells[k].Incidents = len(s.IDs())

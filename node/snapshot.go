@@ -1,6 +1,7 @@
 package node
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -18,6 +19,7 @@ import (
 	"hivemesh/cluster/record"
 	"hivemesh/cluster/trust"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/backup"
 	"hivemesh/node/internal/config"
 	"hivemesh/node/web"
 )
@@ -29,6 +31,35 @@ func (n *Node) Snapshot(to io.Writer) error {
 		return err
 	}
 	return n.peer.Snapshot(to, h)
+}
+
+// newBackups makes the room that writes snapshots and files to the backup folder.
+func (n *Node) newBackups() {
+	n.backups = backup.New(backup.Config{
+		Station: n.cfg, Self: n.identity.Who, Root: n.identity.Root, HasAuthority: n.authority != nil, Peer: n.peer,
+		Snapshot: n.Snapshot, Check: checkSnapshot, Missing: n.attachments.Missing, Monitor: n.monitor,
+	})
+}
+
+func checkSnapshot(from io.Reader) error {
+	_, err := InspectSnapshot(from)
+	return err
+}
+
+// BackupRequest asks a running station for a backup.
+type BackupRequest struct {
+	Settings *Backup `json:"settings,omitempty"` // to use from now on; nil: those in force
+}
+
+// BackUp writes a backup to the station's backup folder, and checks it.
+func (n *Node) BackUp(ctx context.Context, r BackupRequest) (BackupResult, error) {
+	if r.Settings != nil {
+		if err := r.Settings.Check(n.cfg.Dir); err != nil {
+			return BackupResult{}, err
+		}
+		n.backups.Use(*r.Settings)
+	}
+	return n.backups.BackUp(ctx)
 }
 
 func tablesOf(dir string) (h cluster.SnapshotHead, err error) {

@@ -197,6 +197,14 @@ func (r *Restorer) Finish() (epoch uint64, err error) {
 	return e.Number, errors.Join(err, r.store.Close())
 }
 
+// FinishFollowing is Finish for a station that has to follow the others first: the record stays in its epoch.
+func (r *Restorer) FinishFollowing() (epoch uint64, err error) {
+	if err = r.checker.Finish(); err == nil && len(r.checker.header.Epoch) > 0 {
+		err = r.store.AdoptEpoch(r.checker.header.Epoch, r.checker.header.Index, nil, nil)
+	}
+	return r.checker.Epoch(), errors.Join(err, r.store.Close())
+}
+
 // newEpoch signs the epoch that starts after head.
 func (r *Restorer) newEpoch(head Head) (epoch, error) {
 	s := epochStatement{

@@ -9,12 +9,17 @@ import (
 	"hivemesh/cluster/disk"
 )
 
-// CatchUp copies what a station of the county knows and this authority does not: issued ids and the latest gossip key.
+// CatchUp copies what a station of the county knows and this authority does not: issued ids, revocations and the latest gossip key.
 // An authority that was restored from an old export would otherwise issue an id twice, be unable to revoke newer
 // stations, and create a gossip key that every station takes for an old one.
 func (a *Authority) CatchUp(r *Keyring, k *GossipKeys) error {
 	for _, der := range r.Certs() {
 		if err := a.importCert(der); err != nil {
+			return err
+		}
+	}
+	for _, raw := range r.SignedRevocations() {
+		if err := a.importRevocation(raw); err != nil {
 			return err
 		}
 	}
@@ -52,6 +57,20 @@ func (a *Authority) importCert(der []byte) error {
 	}
 	a.keys[who.Station] = c.PublicKey.(ed25519.PublicKey)
 	return nil
+}
+
+// importRevocation keeps a revocation that this authority signed and has no file of.
+func (a *Authority) importRevocation(raw []byte) error {
+	n, err := a.openOwnRevocation(raw)
+	if err != nil {
+		return nil // a station that left has signed it itself
+	}
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.isRevoked(n.Station) {
+		return nil
+	}
+	return disk.WriteFile(filepath.Join(a.dir, issuedDir, string(n.Station)+revocationExt), raw, 0o600)
 }
 
 // certPath returns the file of an issued certificate.

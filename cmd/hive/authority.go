@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"slices"
 	"strings"
 	"time"
 
@@ -51,7 +52,8 @@ func (exportCmd) Help() string {
 first station is lost and there is no copy, the county goes on working but can admit and expel no station any more.
 With a passphrase it is a file of age (age-encryption.org), which age --decrypt opens as well.
 
-Export again after each hive join and hive expel: the file also lists the ids that are taken.`
+Export again after each hive join and hive expel: the file also lists the ids that are taken. Nightly backups (hive backup setup)
+hold the authority, too, and stay up to date by themselves.`
 }
 
 func (c exportCmd) Run(to console) error {
@@ -65,8 +67,21 @@ func (c exportCmd) Run(to console) error {
 	fmt.Fprintf(to.out, "the county's authority is in %s, readable by you alone\n", c.To)
 	if passphrase == "" {
 		fmt.Fprintln(to.out, "It is NOT locked: whoever reads the file controls the county. Lock it with --passphrase-file.")
+	} else if isWeak(passphrase) { // not refused: scripts that export with it would stop making copies
+		fmt.Fprintln(to.err, say("警告：这个口令很容易被猜到，而猜到的人就能掌握全县。请删除 %s，改用至少 %d 个字符、不重复的口令（例如六个随机的词）重新导出。",
+			"warning: this passphrase is easy to guess, and whoever guesses it controls the county. Delete %s, and export again with one of at least %d varied characters, such as six random words.",
+			c.To, minPassphrase))
 	}
 	return nil
+}
+
+// minPassphrase is in characters. Whoever has the file can guess without limit, so it is longer than a password.
+const minPassphrase = 16
+
+// isWeak reports whether a passphrase is short, or repeats a few characters.
+func isWeak(passphrase string) bool {
+	all := []rune(passphrase)
+	return len(all) < minPassphrase || len(slices.Compact(slices.Sorted(slices.Values(all)))) < minPassphrase/2
 }
 
 type restoreCmd struct {

@@ -24,8 +24,8 @@ wrote of it and of the reports merged into it, their photos and voice messages; 
 decisions and figures stay, and the record still verifies.
 
 An archived incident has a number in history only: give its id, which history shows. Texts that a program before this one wrote are
-inside signed events and cannot be erased; the command says how many there are. Nor can it reach into files: delete older snapshots,
-or restore them beside a running county, which then erases again what it erased since.
+inside signed events and cannot be erased; the command says how many there are. hive restore leaves out what was erased, and the
+encrypted backups that hold it are rotated away. Snapshots that were saved by hand keep it: delete them.
 
 Without an incident it lists all orders. Texts also go by themselves, after the years that 'hive rules explain' shows.`
 }

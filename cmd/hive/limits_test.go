@@ -32,6 +32,8 @@ var limitSources = map[string]string{
 	"a photo as kept":                              "cluster/media MaxSide MaxPhoto",
 	"a voice message":                              "cluster/media MaxVoice",
 	"photos and voice messages at one station":     "cluster/media MaxStore",
+	"writing or checking a backup":                 "node/internal/backup bytesPerSecond",
+	"daily backups that are kept":                  "node/internal/config DefaultKeep MinKeep",
 	"an upload that no event names":                "cluster/media MaxUnreferenced",
 
 	"alarms":                      "node/web residentLimits.residentAlarms",

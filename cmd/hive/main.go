@@ -44,35 +44,37 @@ type commands struct {
 
 	Preparation preparationCmd `cmd:"" help:"Print the file with which all boxes of a county find it, to be paired by a code."`
 
-	Release   releaseCmd   `cmd:"" help:"Make the county's release key, and sign packages for upgrades over the mesh."`
-	Leave     leaveCmd     `cmd:"" help:"Take a station out of its county for good."`
-	Expel     expelCmd     `cmd:"" help:"Expel a station for good: it was stolen, or is no longer trusted."`
-	Certs     certsCmd     `cmd:"" help:"Show when a station's certificates end, and who renews them."`
-	Config    configCmd    `cmd:"" help:"Check a station's config."`
-	Reload    reloadCmd    `cmd:"" help:"Have a running station read its config and certificate again."`
-	Keys      keysCmd      `cmd:"" help:"Rotate the county's gossip key."`
-	Authority authorityCmd `cmd:"" help:"Export or restore the authority that signs the county's stations."`
-	Cells     cellsCmd     `cmd:"" help:"Show, form, change and merge the county's cells."`
-	Rules     rulesCmd     `cmd:"" help:"Show, check and change the county's rules: categories, questions, codes, clocks, rings."`
-	People    peopleCmd    `cmd:"" help:"List, add, change, invite and end the county's people."`
-	Stations  stationsCmd  `cmd:"" help:"List, add, correct, import and export the county's villages and stations, with or without a box."`
-	Territory territoryCmd `cmd:"" help:"Show, check, change and export the county's territory: areas and landmarks."`
-	Map       mapCmd       `cmd:"" help:"Show, import and remove the county's base map: roads, water and houses under everything."`
-	Changes   changesCmd   `cmd:"" help:"List who changed what in the county, and take a change back."`
-	Matters   mattersCmd   `cmd:"" help:"List, show and raise incidents, and take the steps of their course."`
-	Erase     eraseCmd     `cmd:"" help:"Erase what people wrote of an incident, at every station."`
-	Status    statusCmd    `cmd:"" help:"Show members, cells and records as one station sees them."`
-	Top       topCmd       `cmd:"" help:"Watch all stations of a county, live."`
-	Debug     debugCmd     `cmd:"" help:"Write a bundle for whoever looks into a problem, without personal data."`
-	Recover   recoverCmd   `cmd:"" help:"Recover the record of a cell that has lost most of its voters for good."`
-	Snapshot  snapshotCmd  `cmd:"" help:"Save, inspect or restore all that a station has of its county."`
-	Audit     auditCmd     `cmd:"" help:"Recompute a station's reports from the record."`
-	Replay    replayCmd    `cmd:"" help:"Play a scenario against a running county."`
-	Bench     benchCmd     `cmd:"" help:"Benchmark three stations, beside the raw limits of this machine."`
-	BenchRaw  benchRawCmd  `cmd:"" hidden:""`
-	Version   versionCmd   `cmd:"" help:"Print the version."`
-	Complete  completeCmd  `cmd:"" hidden:""`
-	Man       manCmd       `cmd:"" hidden:"" help:"Print the man page."`
+	Release   releaseCmd       `cmd:"" help:"Make the county's release key, and sign packages for upgrades over the mesh."`
+	Leave     leaveCmd         `cmd:"" help:"Take a station out of its county for good."`
+	Expel     expelCmd         `cmd:"" help:"Expel a station for good: it was stolen, or is no longer trusted."`
+	Certs     certsCmd         `cmd:"" help:"Show when a station's certificates end, and who renews them."`
+	Config    configCmd        `cmd:"" help:"Check a station's config."`
+	Reload    reloadCmd        `cmd:"" help:"Have a running station read its config and certificate again."`
+	Keys      keysCmd          `cmd:"" help:"Rotate the county's gossip key."`
+	Authority authorityCmd     `cmd:"" help:"Export or restore the authority that signs the county's stations."`
+	Cells     cellsCmd         `cmd:"" help:"Show, form, change and merge the county's cells."`
+	Rules     rulesCmd         `cmd:"" help:"Show, check and change the county's rules: categories, questions, codes, clocks, rings."`
+	People    peopleCmd        `cmd:"" help:"List, add, change, invite and end the county's people."`
+	Stations  stationsCmd      `cmd:"" help:"List, add, correct, import and export the county's villages and stations, with or without a box."`
+	Territory territoryCmd     `cmd:"" help:"Show, check, change and export the county's territory: areas and landmarks."`
+	Map       mapCmd           `cmd:"" help:"Show, import and remove the county's base map: roads, water and houses under everything."`
+	Changes   changesCmd       `cmd:"" help:"List who changed what in the county, and take a change back."`
+	Matters   mattersCmd       `cmd:"" help:"List, show and raise incidents, and take the steps of their course."`
+	Erase     eraseCmd         `cmd:"" help:"Erase what people wrote of an incident, at every station."`
+	Status    statusCmd        `cmd:"" help:"Show members, cells and records as one station sees them."`
+	Top       topCmd           `cmd:"" help:"Watch all stations of a county, live."`
+	Debug     debugCmd         `cmd:"" help:"Write a bundle for whoever looks into a problem, without personal data."`
+	Recover   recoverCmd       `cmd:"" help:"Recover the record of a cell that has lost most of its voters for good."`
+	Backup    backupCmd        `cmd:"" help:"Set up nightly backups, or make one now."`
+	Restore   restoreBackupCmd `cmd:"" help:"Restore a lost station from its backups."`
+	Snapshot  snapshotCmd      `cmd:"" help:"Save, inspect or restore all that a station has of its county."`
+	Audit     auditCmd         `cmd:"" help:"Recompute a station's reports from the record."`
+	Replay    replayCmd        `cmd:"" help:"Play a scenario against a running county."`
+	Bench     benchCmd         `cmd:"" help:"Benchmark three stations, beside the raw limits of this machine."`
+	BenchRaw  benchRawCmd      `cmd:"" hidden:""`
+	Version   versionCmd       `cmd:"" help:"Print the version."`
+	Complete  completeCmd      `cmd:"" hidden:""`
+	Man       manCmd           `cmd:"" hidden:"" help:"Print the man page."`
 }
 
 func main() {

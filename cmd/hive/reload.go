@@ -47,7 +47,7 @@ type reloadCmd struct {
 }
 
 func (c reloadCmd) Help() string {
-	return "The station logs what changed. Only log, voter and the certificate's files take effect at once; everything else needs a restart."
+	return "The station logs what changed. Only log, voter, backup and the certificate's files take effect at once; everything else needs a restart."
 }
 
 func (c reloadCmd) Run(to console) error {
@@ -95,7 +95,7 @@ func (c serveCmd) reload(running node.Config, s *station, format *logFormat, log
 		return running
 	}
 	later := changedKeys(running, next)
-	later = slices.DeleteFunc(later, func(key string) bool { return key == "log" || key == "voter" })
+	later = slices.DeleteFunc(later, func(key string) bool { return key == "log" || key == "voter" || key == "backup" })
 	if c.Log == "" && next.Log != running.Log {
 		if err := format.set(next.Log); err != nil {
 			log.Error("set log level and format", zap.Error(err)) // cannot happen: LoadConfig checked them
@@ -107,6 +107,7 @@ func (c serveCmd) reload(running node.Config, s *station, format *logFormat, log
 		running.Voter = next.Voter
 		log.Info("voter setting changed", zap.String("voter", or(next.Voter, "default")))
 	}
+	s.ReloadBackups(next)
 	s.ReadCertificate()
 	log.Info("config reloaded", zap.String("log", running.Log), zap.Strings("needs restart", later))
 	return running

@@ -38,6 +38,7 @@ var rooms = []string{
 	"node/internal/lifeline",
 	"node/internal/notify",
 	"node/internal/health",
+	"node/internal/backup",
 	"node/internal/status",
 }
 
@@ -49,7 +50,7 @@ var belowRooms = []string{
 	"node/internal/rulesform",
 	"node/notifiers/modem", "node/notifiers/ntfy", "node/notifiers/robot", "node/notifiers/speaker",
 	"node/internal/acme", "node/internal/geofile", "node/internal/losses", "node/internal/phones", "node/internal/submit/intake",
-	"node/internal/territoryfile",
+	"node/internal/territoryfile", "node/internal/yamledit",
 	"node/notifiers/speaker",
 }
 

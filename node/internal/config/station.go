@@ -39,6 +39,7 @@ type Station struct {
 	Kiosk       string      `yaml:"kiosk,omitempty"` // listen address of the station's own kiosk, or NoKiosk
 
 	Notifiers Notifiers `yaml:"carriers,omitempty"`
+	Backup    Backup    `yaml:"backup,omitempty"`
 }
 
 // Certificate says where the station's certificate for browsers comes from, files or ACME, and at a centre which
@@ -162,7 +163,7 @@ func (c Station) Check() error {
 		bad("demo: sign-in without proof is for loopback only, and http is %s; set http to 127.0.0.1:%s or demo to false", c.HTTP, PortOf(c.HTTP))
 	}
 	errs = append(errs, c.checkWeb()...)
-	errs = append(errs, c.Notifiers.Check())
+	errs = append(errs, c.Notifiers.Check(), c.Backup.Check(c.Dir))
 	return errors.Join(errs...)
 }
 

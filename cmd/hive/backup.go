@@ -1,0 +1,177 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strconv"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/node"
+)
+
+type backupCmd struct {
+	Now   backupNowCmd   `cmd:"" default:"withargs" help:"Have the running station make a backup now. This is the default."`
+	Setup backupSetupCmd `cmd:"" help:"Have a station make an encrypted backup every night."`
+	List  backupListCmd  `cmd:"" help:"List the backups in a folder."`
+}
+
+type backupNowCmd struct {
+	jsonFlag
+	Dir string `default:"/var/lib/hive" help:"Directory of the station." placeholder:"DIR"`
+}
+
+func (c backupNowCmd) Run(ctx context.Context, to console) error {
+	r, err := backUp(ctx, c.Dir, node.BackupRequest{})
+	if err != nil {
+		return err
+	}
+	return c.print(to, r, func() { printBackup(to, r) })
+}
+
+func backUp(ctx context.Context, dir string, ask node.BackupRequest) (node.BackupResult, error) {
+	op, err := node.OpenOperator(dir)
+	if err != nil {
+		return node.BackupResult{}, err
+	}
+	return op.BackUp(ctx, ask)
+}
+
+func printBackup(to console, r node.BackupResult) {
+	fmt.Fprintln(to.out, say("%s 已写好并核对：%s MB，含 %d 个照片和语音。", "%s is written and checked: %s MB, with %d photos and voice messages.",
+		filepath.Join(r.Folder, r.File.Name), inMegabytes(r.File.Bytes), r.Photos))
+	printMissing(to, r.Missing)
+}
+
+func inMegabytes(n int64) string { return strconv.FormatFloat(float64(n)/1e6, 'f', 1, 64) }
+
+func inChina(t time.Time) string { return t.In(alerts.ChinaTime).Format(time.DateTime) }
+
+func printMissing(to console, m node.BackupMissing) {
+	if m.Texts+m.Photos > 0 {
+		fmt.Fprintln(to.out, say("不在其中：%d 段文字、%d 个照片或语音，当时还没有传到本站。", "NOT inside: %d texts and %d photos or voice messages that had not reached the station.", m.Texts, m.Photos))
+	}
+	if len(m.Cells) > 0 {
+		fmt.Fprintln(to.out, say("不在其中：片区 %s 的记录。县指挥中心保存所有片区，请在那里备份。", "NOT inside: the records of %s. A county centre follows all cells: back up there.", joinNames(m.Cells)))
+	}
+}
+
+type backupSetupCmd struct {
+	Folder    string   `arg:"" help:"Where the backups go: on another disk or another machine's share."`
+	Dir       string   `default:"/var/lib/hive" help:"Directory of the station." placeholder:"DIR"`
+	NewKey    string   `help:"Make a key, and write it to this file: on a USB stick, not on the station." placeholder:"FILE"`
+	Recipient []string `help:"A public key of age that opens the backups; may be repeated." placeholder:"age1…"`
+	Keep      int      `help:"For how many days backups are kept; 14 at first." placeholder:"DAYS"`
+}
+
+func (backupSetupCmd) Help() string {
+	return `    hive backup setup /mnt/backup/hive --new-key /media/stick/backup.key
+
+It prepares the folder, writes the key backup into station.yaml, and has a running station make its first backup. The station
+keeps only the public half of the key. Without --new-key and --recipient the keys stay as they are, as for a new disk.`
+}
+
+func (c backupSetupCmd) Run(ctx context.Context, to console) error {
+	settings, err := node.SetUpBackups(c.Dir, node.BackupSetup{Backup: node.Backup{Folder: c.Folder, Recipients: c.Recipient, Keep: c.Keep}, NewKey: c.NewKey})
+	if err != nil {
+		return err
+	}
+	fmt.Fprintln(to.out, say("每晚 3 点备份到 %s，保留 %d 天。", "Backups go to %s every night at 3, and are kept for %d days.", settings.Folder, settings.Kept()))
+	if c.NewKey != "" {
+		fmt.Fprintln(to.out, say("密钥在 %s。请复制一份，两份都带离本机并锁好：没有它无法恢复；有了它和备份就能掌握全县。",
+			"The key is in %s. Make a copy, take both off this machine and lock them away: nothing can be restored without it, and with it a backup controls the county.", c.NewKey))
+	}
+	r, err := backUp(ctx, c.Dir, node.BackupRequest{Settings: &settings})
+	switch {
+	case errors.Is(err, node.ErrNotRunning):
+		fmt.Fprintln(to.out, say("站点启动后会做第一次备份。", "The station makes its first backup when it starts."))
+	case err != nil:
+		return alerts.Mistakef("设置已保存，但第一次备份失败：%s", "the settings are saved, but the first backup failed: %s", err)
+	default:
+		printBackup(to, r)
+	}
+	return nil
+}
+
+type backupListCmd struct {
+	jsonFlag
+	Folder string `arg:"" help:"The backup folder."`
+}
+
+func (c backupListCmd) Run(to console) error {
+	list, err := node.ListBackups(c.Folder)
+	if err != nil {
+		return err
+	}
+	return c.print(to, list, func() {
+		rows := [][]string{headings("时间,MB,文件", "MADE,MB,FILE")}
+		for _, f := range list {
+			rows = append(rows, []string{inChina(f.At), inMegabytes(f.Bytes), f.Name})
+		}
+		table(to.out, rows)
+	})
+}
+
+type restoreBackupCmd struct {
+	jsonFlag
+	From  string `arg:"" name:"folder" help:"The backup folder, for its newest backup; or one backup in it."`
+	Key   string `required:"" help:"The file with the backup key." placeholder:"FILE"`
+	Dir   string `default:"/var/lib/hive" help:"Directory of the station; it must be empty." placeholder:"DIR"`
+	Gone  bool   `name:"yes-the-others-are-gone" help:"Every other station is gone, too: go on from the backup without waiting for them."`
+	Check bool   `help:"Only check that the key opens the backup and that all of it is there."`
+}
+
+func (restoreBackupCmd) Help() string {
+	return `The station comes back under its old id, with its keys, config and the county's authority. Give the machine the old address,
+and never start the old machine again. Once started, the station fetches what the others recorded since the backup, and only then
+votes again. What was erased since stays erased, and stations that were admitted or expelled since stay so.`
+}
+
+func (c restoreBackupCmd) Run(ctx context.Context, to console) error {
+	r, err := c.restore(ctx)
+	if err != nil {
+		return alerts.Mistakef("没有恢复任何东西：%s", "nothing was restored: %s", explainFile(err))
+	}
+	return c.print(to, r, func() {
+		fmt.Fprintln(to.out, say("%s\n县 %s，站点 %s，备份于 %s，含 %d 个照片和语音。\n接入和清退的记录截至 %s；备份之后的删除令 %d 条。",
+			"%s\ncounty %s, station %s, made %s, with %d photos and voice messages.\nAdmissions and revocations are those of %s; later orders to erase: %d.",
+			r.File, r.County, r.Station, inChina(r.At), r.Photos, inChina(r.KeysAt), r.Erasures))
+		printMissing(to, r.Missing)
+		if c.Check {
+			fmt.Fprintln(to.out, say("备份完好，可以恢复。没有写入任何东西。", "The backup is whole and can be restored. Nothing was written."))
+			return
+		}
+		fmt.Fprintln(to.out, say("已恢复。请让本机使用原来的地址，把密钥带离本机，然后启动：\n    systemctl restart hive    或    hive serve --config %s",
+			"Restored. Give this machine the old address, take the key off it, and start the station:\n    systemctl restart hive    or    hive serve --config %s", filepath.Join(c.Dir, node.ConfigFile)))
+	})
+}
+
+func (c restoreBackupCmd) restore(ctx context.Context) (_ node.Restored, err error) {
+	r := node.Restore{From: c.From, Key: c.Key, OthersGone: c.Gone}
+	if c.Check {
+		return node.RestoreBackup(ctx, r)
+	}
+	r.Dir = c.Dir
+	made := os.Mkdir(c.Dir, 0o700)
+	if made != nil && !errors.Is(made, fs.ErrExist) {
+		return node.Restored{}, made
+	}
+	_, unlocked := os.Stat(filepath.Join(c.Dir, lockFile))
+	lock, err := lockDir(c.Dir, "hive restore")
+	if err != nil {
+		return node.Restored{}, err
+	}
+	defer func() {
+		if unlocked != nil { // one that root made would keep the station out
+			err = errors.Join(err, os.Remove(filepath.Join(c.Dir, lockFile)))
+		}
+		if err = errors.Join(err, lock.release()); err != nil && made == nil {
+			_ = os.Remove(c.Dir)
+		}
+	}()
+	return node.RestoreBackup(ctx, r)
+}

@@ -1,0 +1,138 @@
+package backup
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strconv"
+
+	"filippo.io/age"
+
+	"hivemesh/alerts"
+	"hivemesh/cluster/disk"
+	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/yamledit"
+	"hivemesh/node/textfile"
+)
+
+const markText = `蜂巢（HiveMesh）的备份。请不要删除本文件：站点靠它确认磁盘已经挂载。
+恢复时需要整个文件夹和备份密钥：
+Backups of HiveMesh. Do not delete this file: it tells the station that the disk is mounted.
+To restore, you need this whole folder and the backup key:
+
+    hive restore FOLDER --key KEY --dir /var/lib/hive
+`
+
+// Setup says where a station's backups go from now on. What is left empty stays as it is.
+type Setup struct {
+	config.Backup
+	NewKey string // a file to create with a new private key, whose public half joins Recipients
+}
+
+// SetUp prepares the folder and writes the settings into the config in a station's directory.
+func SetUp(dir string, s Setup) (_ config.Backup, err error) {
+	path := filepath.Join(dir, config.StationFile)
+	station, err := config.Load(path)
+	if err != nil {
+		return s.Backup, err
+	}
+	key, err := s.complete(dir, station)
+	if err != nil {
+		return s.Backup, err
+	}
+	text, err := s.edit(path)
+	if err != nil {
+		return s.Backup, err
+	}
+	if key != nil {
+		if err := writeKey(s.NewKey, key); err != nil {
+			return s.Backup, err
+		}
+		defer func() {
+			if err != nil {
+				_ = os.Remove(s.NewKey) // nothing is encrypted for it
+			}
+		}()
+	}
+	if err := prepare(s.Folder, dir); err != nil {
+		return s.Backup, err
+	}
+	if err := disk.WriteFile(path, []byte(text), 0o600); err != nil {
+		return s.Backup, err
+	}
+	return s.Backup, config.GiveTo(dir, path)
+}
+
+// complete fills in what stays, makes the new key if one is wanted, and checks the result.
+func (s *Setup) complete(dir string, station config.Station) (key *age.X25519Identity, err error) {
+	if s.Folder, err = filepath.Abs(s.Folder); err != nil {
+		return nil, err
+	}
+	if s.NewKey != "" {
+		if config.Inside(dir, s.NewKey) || config.Inside(s.Folder, s.NewKey) {
+			return nil, alerts.Mistakef("密钥不能放在站点目录或备份文件夹里。请写到 U 盘上", "the key must lie neither in the station's directory nor beside the backups: write it to a USB stick")
+		}
+		if key, err = age.GenerateX25519Identity(); err != nil {
+			return nil, err
+		}
+		s.Recipients = append(s.Recipients, key.Recipient().String())
+	}
+	if len(s.Recipients) == 0 {
+		s.Recipients = station.Backup.Recipients
+	}
+	if len(s.Recipients) == 0 {
+		return nil, alerts.Mistakef("请用 --new-key 文件 生成密钥，或用 --recipient 给出已有的公钥", "make a key with --new-key FILE, or name a public key with --recipient")
+	}
+	if s.Keep == 0 {
+		s.Keep = station.Backup.Keep
+	}
+	return key, s.Check(dir)
+}
+
+// edit returns the text of a config with these settings, and with its comments.
+func (s *Setup) edit(path string) (string, error) {
+	text, err := textfile.Read(path)
+	if err != nil {
+		return "", err
+	}
+	var recipients []any
+	for _, r := range s.Recipients {
+		recipients = append(recipients, r)
+	}
+	doc := yamledit.Open(text)
+	doc.Set(s.Folder, "backup", "folder")
+	doc.Set(recipients, "backup", "recipients")
+	doc.Set(s.Kept(), "backup", "keep")
+	if text, err = doc.Text(); err != nil {
+		return "", fmt.Errorf("%s: %w; write the key backup by hand", strconv.Quote(path), err)
+	}
+	return text, nil
+}
+
+// writeKey writes a private key as age-keygen does. It never replaces a file: that may be the key of older backups.
+func writeKey(path string, key *age.X25519Identity) error {
+	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return err
+	}
+	_, err = fmt.Fprintf(f, "# 蜂巢备份密钥 · key of HiveMesh backups\n# public key: %s\n%s\n", key.Recipient(), key)
+	return errors.Join(err, f.Sync(), f.Close())
+}
+
+// prepare makes the folder and marks it. It makes no parent: a missing one is a disk that is not mounted.
+func prepare(folder, station string) error {
+	if err := os.Mkdir(folder, 0o700); err != nil && !errors.Is(err, fs.ErrExist) {
+		return err
+	}
+	if checkEmpty(folder) == nil { // one that others use keeps its owner
+		_ = config.GiveTo(station, folder) // FAT and some shares have no owners; the first backup shows whether it works
+	}
+	mark := filepath.Join(folder, markFile)
+	if err := os.WriteFile(mark, []byte(markText), 0o644); err != nil {
+		return err
+	}
+	_ = config.GiveTo(station, mark)
+	return nil
+}

@@ -1,0 +1,67 @@
+package config
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"path/filepath"
+
+	"filippo.io/age"
+)
+
+// Backup says where the station writes its daily backups, and who can open them. Without a folder it makes none.
+type Backup struct {
+	Folder     string   `yaml:"folder,omitempty" json:"folder"`
+	Recipients []string `yaml:"recipients,omitempty" json:"recipients"` // public keys of age
+	Keep       int      `yaml:"keep,omitempty" json:"keep"`             // days; 0: DefaultKeep
+}
+
+const (
+	// DefaultKeep is how many daily backups are kept: a mistake made before a week's holiday can still be undone.
+	DefaultKeep = 14
+	// MinKeep leaves one to fall back on if the newest is damaged.
+	MinKeep = 2
+)
+
+// Kept returns how many daily backups are kept.
+func (b Backup) Kept() int { return cmp.Or(b.Keep, DefaultKeep) }
+
+// Keys returns the recipients. An error does not quote the key: somebody may have pasted the private one.
+func (b Backup) Keys() (out []age.Recipient, err error) {
+	for k, text := range b.Recipients {
+		r, err := age.ParseX25519Recipient(text)
+		if err != nil {
+			return nil, fmt.Errorf("recipient %d is no public key of age, which begins with age1 and has 62 characters", k+1)
+		}
+		out = append(out, r)
+	}
+	return out, nil
+}
+
+// Check returns the mistakes under the key backup of the station in dir.
+func (b Backup) Check(dir string) error {
+	_, err := b.Keys()
+	switch {
+	case b.Folder == "" && len(b.Recipients) == 0 && b.Keep == 0:
+	case b.Folder == "" || len(b.Recipients) == 0:
+		err = errors.New("folder and recipients go together; hive backup setup writes both")
+	case !filepath.IsAbs(b.Folder):
+		err = fmt.Errorf("the folder %q is no absolute path", b.Folder)
+	case Inside(dir, b.Folder):
+		err = fmt.Errorf("the folder %q lies in the station's directory, and would be lost with it", b.Folder)
+	case b.Kept() < MinKeep:
+		err = fmt.Errorf("keep is %d or more", MinKeep)
+	}
+	if err != nil {
+		return fmt.Errorf("backup: %w", err)
+	}
+	return nil
+}
+
+// Inside reports whether a path is dir or lies below it, by their names.
+func Inside(dir, path string) bool {
+	dir, err := filepath.Abs(dir)
+	path, err2 := filepath.Abs(path)
+	rel, err3 := filepath.Rel(dir, path)
+	return errors.Join(err, err2, err3) == nil && filepath.IsLocal(rel)
+}
