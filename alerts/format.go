@@ -1,7 +1,11 @@
 package alerts
 
 // Format versions. Every station announces the latest one that its program knows. What a version introduced is used only when
-// every station of the county announces at least that version.
+// every station of the county announces at least that version. A box that may still go back to its previous program
+// announces the format of that one.
+//
+// The same holds for a station's own files: a program may add files, and keys that the one before ignores, at any time. Any
+// other change of what is on disk needs a new version here, and waits until no station is below it, this one included.
 const (
 	// FormatPeople introduced registers.
 	FormatPeople = 2
@@ -47,6 +51,8 @@ const (
 	FormatSilence = 14
 	// FormatHealth introduced the reports that stations send of their own health.
 	FormatHealth = 14
+	// FormatRollout introduced upgrades over the mesh.
+	FormatRollout = 14
 
 	// FormatCurrent is the version that this program announces.
 	FormatCurrent = 14

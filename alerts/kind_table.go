@@ -151,6 +151,9 @@ var kindTable = []kindRow{
 	directoryKind(KindMapSet, func() directoryBody { return new(MapSet) }, traits{field: FieldMap, maker: admins}), // older rules have no row for it
 	directoryKind(KindTextsErased, func() directoryBody { return new(TextsErased) }, traits{maker: admins}),
 	directoryKind(KindPhraseSet, func() directoryBody { return new(PhraseSet) }, traits{maker: admins}),
+	directoryKind(KindReleaseSet, func() directoryBody { return new(ReleaseSet) }, traits{field: FieldRelease, maker: admins}),
+	directoryKind(KindRolloutOrdered, func() directoryBody { return new(RolloutOrdered) }, traits{maker: admins}),
+	directoryKind(KindRolloutStepped, func() directoryBody { return new(RolloutStepped) }, traits{maker: onlyTrusted}),
 
 	// The description is needed wherever the alarm is heard; the caller's number only in the incident's own cell.
 	incidentKind(KindDescribed, func() incidentBody { return &Attached{AttachedKind: KindDescribed} }, traits{when: whileAlarmOpen, countywide: true, informational: true}),

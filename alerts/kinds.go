@@ -88,6 +88,11 @@ const (
 	// What loudspeakers say; phrases.go. In the home cell.
 	KindPhraseSet Kind = "phrase_set"
 
+	// Upgrades over the mesh; rollout.go. In the home cell.
+	KindReleaseSet     Kind = "release_set"
+	KindRolloutOrdered Kind = "rollout_ordered"
+	KindRolloutStepped Kind = "rollout_stepped"
+
 	// What people wrote, erased on an order; erasure.go. In the home cell.
 	KindTextsErased Kind = "texts_erased"
 
@@ -133,4 +138,5 @@ const (
 	FieldDesk      Field = "desk"       // one for each post
 	FieldRegister  Field = "register"   // one for each station; see FieldIn
 	FieldMap       Field = "map"        // directory: active base map
+	FieldRelease   Field = "release"    // directory: the release that is offered
 )

@@ -71,7 +71,8 @@ type Events struct {
 	Member    func(m gossip.Member)                               // joined, left or changed
 	Cast      func(topic string, from alerts.StationID, b []byte) // soft state under a topic that has no handler; may be nil
 
-	MapDamaged func() // another station got a damaged piece of the base map from here; may be nil
+	MapDamaged     func() // another station got a damaged piece of the base map from here; may be nil
+	PackageDamaged func() // the same for a package
 }
 
 // Peer is this station as a member of its county's cluster.
@@ -102,6 +103,9 @@ type Peer struct {
 
 	maps        *mapfile.Store
 	mapExchange *mapfile.Exchange
+
+	packages        *mapfile.Store
+	packageExchange *mapfile.Exchange
 
 	phrases        *media.Store
 	phraseExchange *media.Exchange
@@ -195,6 +199,7 @@ func (c *Peer) Open() (err error) {
 	c.openPeople()
 	c.openAttachments()
 	c.openMap()
+	c.openPackages()
 	c.openPhrases()
 	c.openJoin()
 	c.openPairing()

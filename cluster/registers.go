@@ -135,10 +135,10 @@ func peersOf(members []gossip.Member) []documents.Peer {
 }
 
 // StationsBelowFormat returns the stations whose program does not know a format yet, dead ones included: they may come
-// back.
+// back. This station is among them while it announces the format of a program to which it may go back.
 func (c *Peer) StationsBelowFormat(format uint64) (out []alerts.StationID) {
 	for _, m := range c.Members() {
-		if m.Station != c.cfg.Identity.Station && m.Format < format {
+		if m.Format < format && (m.Station != c.cfg.Identity.Station || m.Format > 0) {
 			out = append(out, m.Station)
 		}
 	}

@@ -1,6 +1,9 @@
 package node
 
 import (
+	"context"
+	"time"
+
 	"hivemesh/cluster/trust"
 	"hivemesh/node/internal/admin"
 	"hivemesh/node/internal/archive"
@@ -23,6 +26,7 @@ import (
 	"hivemesh/node/internal/presence"
 	"hivemesh/node/internal/push"
 	"hivemesh/node/internal/readlog"
+	"hivemesh/node/internal/rollout"
 	"hivemesh/node/internal/scheduler"
 	"hivemesh/node/internal/silence"
 	"hivemesh/node/internal/status"
@@ -98,6 +102,11 @@ func (n *Node) newRooms(env Environment) {
 	n.phrases = phrases.New(phrases.Config{
 		Self: self.Station, Trusted: self.Kind.Trusted(), Loudspeaker: len(n.cfg.Notifiers.Loudspeaker) > 0,
 		Peer: peer, County: n.county, Door: n.door, Monitor: n.monitor,
+	})
+	n.rollout = rollout.New(rollout.Config{
+		Self: self.Station, Box: env.Box, Records: peer, Mesh: peer, County: n.county, View: n.view, Door: n.door, Monitor: n.monitor,
+		Drain:   func(ctx context.Context, wait time.Duration) { n.Drain(ctx, DrainRequest{Wait: wait}) },
+		Undrain: func() { n.Drain(context.Background(), DrainRequest{Undo: true}) },
 	})
 	n.reads = readlog.New(readlog.Config{
 		Peer: peer, County: n.county, View: n.view, Archive: n.archive, Attachments: n.attachments, Door: n.door, Log: n.log,
@@ -195,8 +204,9 @@ func (n *Node) newWeb() {
 		Station: n.station, Demo: n.cfg.Demo, UI: ui.Files(), Manual: ui.Manual(), Now: n.peer.Now, Log: n.log.Named("web"),
 		Registry: n.monitor.Metrics(), County: n.identity.County, WebRoot: n.certs.WebRoot, Access: n.openAccess(), Text: n.notifier.Modem(),
 		Phones: n.phoneFinder(), Bell: n.pusher, Push: n.pusher, DemoPhones: n.demoPhones, Previews: n.maps,
-		Phrases: n.phrases,
-		Planned: n.county.Planned, CountyTitle: n.county.Title(),
+		Phrases:  n.phrases,
+		Upgrades: n.rollout,
+		Planned:  n.county.Planned, CountyTitle: n.county.Title(),
 		CatchUp: n.county.CatchUp,
 	}
 	stations := lists.Stations{County: n.county, Office: all.Office, Door: n.door}

@@ -53,6 +53,7 @@ var readingRoutes = []string{
 	"/v1/lists/people.csv", "/v1/lists/people.xlsx", "/v1/lists/stations.csv", "/v1/lists/stations.xlsx", "/v1/preparation",
 	"/v1/slips",
 	"/v1/stations/health",
+	"/v1/upgrade",
 }
 
 // publicRoutes answer everybody alike, so that they are searched once at each station. The last ones are not part of the API.
@@ -82,6 +83,7 @@ var writingRoutes = []string{
 	"/v1/lists/{kind}", "/v1/lists/{kind}/check", // an admin's own file, set against the people whom he may list anyway
 	"/v1/map/check", "/v1/map/confirm", "/v1/pairings",
 	"/v1/kiosk/heartbeat",
+	"/v1/upgrade", "/v1/upgrade/release",
 }
 
 // finder is a person, a disk or a log.

@@ -93,6 +93,7 @@ var unmarkedKinds = map[alerts.Kind]string{
 	"paper_part": "", "rules_set": "", "territory_set": "", "roster_planned": "", "desk_asked": "", "register_set": "",
 	"access_ended": "device", "map_set": "title credit", "texts_erased": "reason", "incident_read": "", "entry_read": "", "lists_read": "",
 	"phrase_set": "name", "stations_set": "", "list_words_set": "",
+	"release_set": "version", "rollout_ordered": "", "rollout_stepped": "",
 }
 
 func TestMarkersAreFoundOnlyByWhoMayKnow(t *testing.T) {

@@ -23,6 +23,7 @@ import (
 	"hivemesh/cluster/memnet"
 	"hivemesh/configs"
 	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/rollout"
 )
 
 // mesh is the demo county in one process and in virtual time: real raft, memberlist, disks, TLS and handlers over a
@@ -40,6 +41,7 @@ type mesh struct {
 	remote  bool        // visitors keep their own address; otherwise all appear local
 
 	modem func(device string) (io.ReadWriteCloser, error)
+	boxes map[string]rollout.Box
 }
 
 // The demo county's stations: three voters first.
@@ -120,7 +122,7 @@ func (m *mesh) startAt(name, machine string) {
 	if m.bad[name] == nil {
 		m.bad[name] = &disk.FaultInjector{}
 	}
-	n, err := OpenIn(Environment{Network: host, Listen: m.listener(machine), Disk: m.bad[name].Faults(), History: m.history, Modem: m.modem}, m.configs[name], m.log(name))
+	n, err := OpenIn(Environment{Network: host, Listen: m.listener(machine), Disk: m.bad[name].Faults(), History: m.history, Modem: m.modem, Box: m.boxes[name]}, m.configs[name], m.log(name))
 	if err != nil {
 		m.t.Fatalf("start %s: %v", name, err)
 	}

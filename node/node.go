@@ -35,6 +35,7 @@ import (
 	"hivemesh/node/internal/presence"
 	"hivemesh/node/internal/push"
 	"hivemesh/node/internal/readlog"
+	"hivemesh/node/internal/rollout"
 	"hivemesh/node/internal/scheduler"
 	"hivemesh/node/internal/submit"
 	"hivemesh/node/internal/view"
@@ -71,6 +72,7 @@ type Node struct {
 	door        *submit.Door
 	maps        *maps.Keeper
 	phrases     *phrases.Library
+	rollout     *rollout.Keeper
 	reads       *readlog.Log
 	pairing     *pairing.Desk
 	scheduler   *scheduler.Scheduler
@@ -95,7 +97,7 @@ type (
 // Open starts the station in cfg.Dir. collectors are process-wide metrics that the station's /metrics includes. On
 // error everything that was started is stopped again.
 func Open(cfg Config, log *zap.Logger, collectors ...prometheus.Collector) (*Node, error) {
-	return OpenIn(Environment{Network: trust.OS(), Listen: net.Listen, History: true}, cfg, log, collectors...)
+	return OpenIn(Environment{Network: trust.OS(), Listen: net.Listen, History: true, Box: thisBox(cfg)}, cfg, log, collectors...)
 }
 
 // Environment is what a station runs on: this machine, or a simulated one.
@@ -105,6 +107,7 @@ type Environment struct {
 	Disk    *disk.Faults                                     // nil: injects no faults
 	History bool                                             // whether posts and centres keep a history
 	Roots   *x509.CertPool                                   // verify an ACME directory's server; nil: the system's
+	Box     rollout.Box                                      // for upgrades; zero: they are off
 
 	Modem func(device string) (io.ReadWriteCloser, error) // nil: a serial line
 }
@@ -194,7 +197,7 @@ func (n *Node) startWorkers() {
 	for _, room := range []interface {
 		Start()
 		Close() error
-	}{n.county, n.maps, n.phrases, n.people, n.view, n.backups, n.scheduler} {
+	}{n.county, n.maps, n.phrases, n.people, n.view, n.rollout, n.backups, n.scheduler} {
 		room.Start()
 		n.onClose(room.Close)
 	}

@@ -19,7 +19,7 @@ func (n *Node) newPeer(env Environment, file *config.County) error {
 	}
 	n.peer = cluster.New(cluster.Config{
 		Identity: n.identity, Keyring: n.keyring, Network: env.Network, Faults: env.Disk, Listen: n.cfg.Mesh, Advertise: n.cfg.Advertised(), Dir: n.cfg.Dir,
-		GossipKeys: n.keys, Seeds: n.cfg.Seeds, Hints: n.gossipHints(file), Mixed: n.cfg.Links == LinksMixed,
+		GossipKeys: n.keys, Seeds: n.cfg.Seeds, Hints: n.gossipHints(file, env.Box.Format()), Mixed: n.cfg.Links == LinksMixed,
 		Home:         cluster.Cell{ID: cell.HomeOr(n.identity.Cell), Founders: cell.Founders},
 		Rules:        func() *alerts.Rules { return n.county.Rules() },
 		ActorContext: func(e alerts.Event) alerts.ActorContext { return n.people.ActorContext(e) },
@@ -30,11 +30,11 @@ func (n *Node) newPeer(env Environment, file *config.County) error {
 }
 
 // gossipHints is what gossip announces about this station.
-func (n *Node) gossipHints(file *config.County) gossip.Hints {
+func (n *Node) gossipHints(file *config.County, format uint64) gossip.Hints {
 	h := gossip.Hints{
 		Name: n.identity.Name, Cell: n.identity.Cell, Kind: n.identity.Kind,
 		Mesh: n.cfg.Mesh, HTTP: n.URL(), PID: os.Getpid(),
-		Wired: n.cfg.Links == LinksLAN, Battery: n.cfg.Power == PowerBattery, Format: alerts.FormatCurrent,
+		Wired: n.cfg.Links == LinksLAN, Battery: n.cfg.Power == PowerBattery, Format: format,
 		Voter: n.cfg.Candidacy(), Modem: n.cfg.Notifiers.SMS != "",
 	}
 	if s, ok := file.Place(n.identity.Station); ok {
@@ -77,7 +77,8 @@ func (n *Node) clusterEvents() cluster.Events {
 			n.maps.MemberChanged(m)
 			n.view.QueueChange(api.Change{Stations: true})
 		},
-		MapDamaged: func() { n.maps.ReportDamage() },
+		MapDamaged:     func() { n.maps.ReportDamage() },
+		PackageDamaged: func() { n.rollout.ReportDamage() },
 	}
 }
 
@@ -117,6 +118,7 @@ func (n *Node) directoryChanged() {
 	n.people.DirectoryChanged()
 	n.maps.DirectoryChanged()
 	n.phrases.DirectoryChanged()
+	n.rollout.DirectoryChanged()
 	n.attachments.ErasureOrdered()
 }
 

@@ -1,8 +1,15 @@
 package node
 
 import (
+	"cmp"
+	"os"
+	"path/filepath"
+	"runtime"
 	"runtime/debug"
 	"strings"
+
+	"hivemesh/node/internal/rollout"
+	"hivemesh/node/release"
 )
 
 // packagedVersion is set by the linker in make package, and never changes after that.
@@ -14,6 +21,18 @@ func Version() string {
 		return packagedVersion
 	}
 	return Source()
+}
+
+// thisBox describes this machine for upgrades. The installer looks after the station in the package's own directory only, and
+// never reads HIVE_RELEASE_KEY.
+func thisBox(cfg Config) rollout.Box {
+	box := rollout.Box{
+		Version: packagedVersion, Arch: runtime.GOARCH, KeyFile: cmp.Or(os.Getenv("HIVE_RELEASE_KEY"), release.KeyFile), StateFile: release.StateFile,
+	}
+	if dir, _ := filepath.Abs(cfg.Dir); packagedVersion != "" && dir == filepath.Dir(release.SpoolDir) {
+		box.Spool = release.SpoolDir
+	}
+	return box
 }
 
 // Source returns the commit that the program was built from, or its tag.
@@ -40,13 +59,13 @@ func versionOf(info *debug.BuildInfo) string {
 			changed = s.Value == "true"
 		}
 	}
-	release := info.Main.Version
-	if release == "(devel)" || strings.HasPrefix(release, "v0.0.0-") { // pseudo-versions that Go derives from the commit
-		release = ""
+	tag := info.Main.Version
+	if tag == "(devel)" || strings.HasPrefix(tag, "v0.0.0-") { // pseudo-versions that Go derives from the commit
+		tag = ""
 	}
 	switch {
-	case release != "" && !changed:
-		return release
+	case tag != "" && !changed:
+		return tag
 	case revision == "":
 		return unknownVersion
 	case changed:

@@ -168,6 +168,9 @@ func (g *Gossip) SetWantsPositions(on bool) { g.change(func(h *Hints) { h.WantsP
 // SetMap announces which complete base map this station has, by the first bytes of its hash; 0: none.
 func (g *Gossip) SetMap(m uint32) { g.change(func(h *Hints) { h.Map = m }) }
 
+// SetFormat announces the latest format that this station may be sent.
+func (g *Gossip) SetFormat(format uint64) { g.change(func(h *Hints) { h.Format = format }) }
+
 // SetVoter announces this station's candidacy.
 func (g *Gossip) SetVoter(c Candidacy) { g.change(func(h *Hints) { h.Voter = c }) }
 

@@ -55,7 +55,7 @@ type Exchange struct {
 // OpenExchange starts to answer at the mesh port, until that is closed.
 func OpenExchange(port *trust.Port, store *Store, onDamage func(), log *zap.Logger) *Exchange {
 	x := &Exchange{port: port, store: store, onDamage: onDamage, log: log, busy: make(chan struct{}, maxServed)}
-	port.Handle(trust.ProtoMap, x.serve)
+	port.Handle(store.proto, x.serve)
 	return x
 }
 
@@ -76,10 +76,10 @@ func (x *Exchange) serve(peer alerts.StationID, c net.Conn) {
 		}
 		b, err := x.answer(a)
 		if err != nil && !errors.Is(err, os.ErrNotExist) {
-			x.log.Warn("could not read the base map", zap.Error(err))
+			x.log.Warn("could not read the file", zap.Error(err))
 		}
 		if err := wire.WriteFrame(c, answer{b}); err != nil {
-			x.log.Debug("could not send the base map", zap.String("to", string(peer)), zap.Error(err))
+			x.log.Debug("could not send the file", zap.String("to", string(peer)), zap.Error(err))
 			return
 		}
 	}

@@ -13,7 +13,6 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/disk"
-	"hivemesh/cluster/trust"
 	"hivemesh/cluster/wire"
 )
 
@@ -92,7 +91,7 @@ func fill(ctx context.Context, f *os.File, n Name, list []byte, from *sources) (
 			return got, err
 		}
 		if _, err := f.WriteAt(piece, at); err != nil {
-			return got, fmt.Errorf("write the base map: %w", err)
+			return got, fmt.Errorf("write a piece: %w", err)
 		}
 		got++
 	}
@@ -142,7 +141,7 @@ func (s *sources) request(ctx context.Context, a request) ([]byte, error) {
 				return nil, errors.Join(errs...)
 			}
 			s.current, s.peers = s.peers[0], s.peers[1:]
-			c, err := s.x.port.Dial(ctx, trust.ProtoMap, s.current.Addr, s.current.Station)
+			c, err := s.x.port.Dial(ctx, s.x.store.proto, s.current.Addr, s.current.Station)
 			if err != nil {
 				errs = append(errs, err)
 				continue
@@ -188,7 +187,7 @@ func (s *sources) list(ctx context.Context) ([]byte, error) {
 		if s.name.isPieceList(b) {
 			return b, disk.WriteFile(s.x.store.path(s.name.SHA256, listed), b, 0o600)
 		}
-		s.x.log.Warn("station sent a wrong list of the base map's pieces", zap.String("station", string(s.current.Station)))
+		s.x.log.Warn("station sent a wrong list of pieces", zap.String("station", string(s.current.Station)))
 		s.close()
 	}
 }
@@ -218,7 +217,7 @@ func (s *sources) piece(ctx context.Context, k int, list []byte) ([]byte, error)
 		if pieceMatches(list, k, b) {
 			return b, nil
 		}
-		s.x.log.Warn("station sent a damaged piece of the base map", zap.String("station", string(s.current.Station)), zap.Int("piece", k))
+		s.x.log.Warn("station sent a damaged piece", zap.String("station", string(s.current.Station)), zap.Int("piece", k))
 		if s.conn != nil {
 			_, _ = s.roundTrip(ctx, request{Version: version, SHA256: s.name.SHA256[:], At: start, Damaged: true}) // best effort: lets the source check its copy
 			s.close()

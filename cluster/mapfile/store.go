@@ -17,6 +17,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/disk"
+	"hivemesh/cluster/trust"
 )
 
 const (
@@ -50,15 +51,22 @@ func (n Name) extent(piece int) (at int64, length int) {
 
 // Store keeps base maps in a station's folder, as files named by their hash. It is safe for concurrent use.
 type Store struct {
-	dir  string
-	disk *disk.Disk
-	log  *zap.Logger
-	mu   sync.Mutex // held while a file is renamed or deleted
+	dir   string
+	whole string // extension of a complete file
+	proto string // by which stations ask for these files
+	disk  *disk.Disk
+	log   *zap.Logger
+	mu    sync.Mutex // held while a file is renamed or deleted
 }
 
 // OpenStore returns the store in a station's folder. It does not touch the disk before it is used.
 func OpenStore(d *disk.Disk, dir string, log *zap.Logger) *Store {
-	return &Store{dir: filepath.Join(dir, folder), disk: d, log: log}
+	return &Store{dir: filepath.Join(dir, folder), whole: whole, proto: trust.ProtoMap, disk: d, log: log}
+}
+
+// OpenPackages is OpenStore for the packages of a release. They have a folder and a protocol of their own.
+func OpenPackages(d *disk.Disk, dir string, log *zap.Logger) *Store {
+	return &Store{dir: filepath.Join(dir, "packages"), whole: ".deb", proto: trust.ProtoPackages, disk: d, log: log}
 }
 
 func (s *Store) path(h alerts.Hash, extension string) string {
@@ -124,17 +132,17 @@ func (s *Store) complete(from string, n Name) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	now := time.Now()
-	return errors.Join(os.Chtimes(from, now, now), disk.Rename(from, s.path(n.SHA256, whole)))
+	return errors.Join(os.Chtimes(from, now, now), disk.Rename(from, s.path(n.SHA256, s.whole)))
 }
 
 // Has reports whether the complete map is here.
 func (s *Store) Has(h alerts.Hash) bool {
-	_, err := os.Stat(s.path(h, whole))
+	_, err := os.Stat(s.path(h, s.whole))
 	return err == nil
 }
 
 // Open opens a complete map; if there is none, the error wraps fs.ErrNotExist.
-func (s *Store) Open(h alerts.Hash) (*os.File, error) { return os.Open(s.path(h, whole)) }
+func (s *Store) Open(h alerts.Hash) (*os.File, error) { return os.Open(s.path(h, s.whole)) }
 
 // list returns the list of a map's pieces, if it is here.
 func (s *Store) list(n Name) ([]byte, bool) {
@@ -155,7 +163,7 @@ func pieceMatches(list []byte, piece int, b []byte) bool {
 
 // openForFill opens a map for filling or repair, complete or partial.
 func (s *Store) openForFill(n Name) (f *os.File, isWhole bool, err error) {
-	if f, err = os.OpenFile(s.path(n.SHA256, whole), os.O_RDWR, 0); err == nil {
+	if f, err = os.OpenFile(s.path(n.SHA256, s.whole), os.O_RDWR, 0); err == nil {
 		return f, true, nil
 	}
 	f, err = os.OpenFile(s.path(n.SHA256, partial), os.O_RDWR|os.O_CREATE, 0o600)

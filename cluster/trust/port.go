@@ -29,6 +29,7 @@ const (
 	ProtoMap         = "hive-map/1"
 	ProtoPhrases     = "hive-phrases/1"
 	ProtoJoin        = "hive-join/1" // has no client certificate, like ProtoBox
+	ProtoPackages    = "hive-packages/1"
 	ProtoRelayedJoin = "hive-relayed-join/1"
 	ProtoReach       = "hive-reach/1"
 	ProtoRelay       = "hive-relay/1"

@@ -45,12 +45,17 @@ func countyKinds(t *testing.T) map[string]alerts.Event {
 		"register_set": &alerts.RegisterSet{
 			Station: "p1", Version: 2, Register: alerts.Hash{1}, Contacts: alerts.Hash{2}, Secrets: alerts.Hash{3}, Lifts: []alerts.Hash{{4}},
 		},
-		"access_ended":  &alerts.AccessEnded{Person: "p-1", Roles: []alerts.Role{alerts.Officer}, Device: "d", SignedOut: true},
-		"incident_read": &alerts.IncidentRead{Why: alerts.ReadHandling},
-		"entry_read":    &alerts.EntryRead{Person: "p-1", Why: alerts.ReadUnstated},
-		"lists_read":    &alerts.ListsRead{Readers: []alerts.ListReader{{Person: "li", Incidents: []alerts.IncidentID{alerts.DirectoryID}}}},
-		"texts_erased":  &alerts.TextsErased{Of: alerts.DirectoryID, Names: []alerts.Hash{{1}}, Reason: "本人申请"},
-		"phrase_set":    &alerts.PhraseSet{Phrase: alerts.PlacePhrase("xinzhuang"), SHA256: alerts.Hash{1}, Name: "辛屯村"},
+		"access_ended":    &alerts.AccessEnded{Person: "p-1", Roles: []alerts.Role{alerts.Officer}, Device: "d", SignedOut: true},
+		"incident_read":   &alerts.IncidentRead{Why: alerts.ReadHandling},
+		"entry_read":      &alerts.EntryRead{Person: "p-1", Why: alerts.ReadUnstated},
+		"lists_read":      &alerts.ListsRead{Readers: []alerts.ListReader{{Person: "li", Incidents: []alerts.IncidentID{alerts.DirectoryID}}}},
+		"texts_erased":    &alerts.TextsErased{Of: alerts.DirectoryID, Names: []alerts.Hash{{1}}, Reason: "本人申请"},
+		"phrase_set":      &alerts.PhraseSet{Phrase: alerts.PlacePhrase("xinzhuang"), SHA256: alerts.Hash{1}, Name: "辛屯村"},
+		"release_set":     &alerts.ReleaseSet{Version: "1.2.0", Manifest: []byte("{}"), Signature: []byte("signed"), Pieces: []alerts.Hash{{1}}},
+		"rollout_ordered": &alerts.RolloutOrdered{Order: alerts.RolloutStart, After: 7, First: []alerts.StationID{"c1"}, Hold: true},
+		"rollout_stepped": &alerts.RolloutStepped{
+			After: 8, Outcomes: []alerts.UpgradeOutcome{{Station: "c1", Result: alerts.UpgradeWentBack, Reason: "unhealthy"}}, Wave: []alerts.StationID{"p1"}, Everybody: true,
+		},
 		"map_set": &alerts.MapSet{
 			SHA256: alerts.Hash{1}, Pieces: alerts.Hash{2}, Bytes: 1 << 20, Title: "永清县", Credit: "© OpenStreetMap contributors", Datum: alerts.WGS84,
 			Type: alerts.VectorMap, MinZoom: 8, MaxZoom: 14, Bounds: [4]float64{116.3, 39.1, 116.8, 39.5},

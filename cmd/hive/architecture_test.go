@@ -56,7 +56,7 @@ var allowedImports = map[string][]string{
 	"node/client":           {"alerts", "node/api"},
 	"node/web": {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/roads", "node/internal/losses", "node/internal/submit/intake", "node/sheet", "node/textfile",
 		"node/notifiers/ntfy", "node/web/internal/disclose", "node/web/internal/joined", "node/web/internal/live", "node/web/internal/session", "node/web/internal/strict",
-		"node/internal/rulesform", "node/internal/territoryfile"},
+		"node/release", "node/internal/rulesform", "node/internal/territoryfile"},
 	"node": slices.Concat(rooms, belowRooms, []string{"node/internal/demophone", "node/internal/unpaired", "node/web", "ui"}),
 
 	"node/internal/acme":          {"cluster/disk", "node/textfile"},

@@ -58,6 +58,7 @@ type commands struct {
 	Stations  stationsCmd      `cmd:"" help:"List, add, correct, import and export the county's villages and stations, with or without a box."`
 	Territory territoryCmd     `cmd:"" help:"Show, check, change and export the county's territory: areas and landmarks."`
 	Map       mapCmd           `cmd:"" help:"Show, import and remove the county's base map: roads, water and houses under everything."`
+	Upgrade   upgradeCmd       `cmd:"" help:"Upgrade the county's boxes over the mesh: upload a signed release, start, stop, and see the progress."`
 	Changes   changesCmd       `cmd:"" help:"List who changed what in the county, and take a change back."`
 	Matters   mattersCmd       `cmd:"" help:"List, show and raise incidents, and take the steps of their course."`
 	Erase     eraseCmd         `cmd:"" help:"Erase what people wrote of an incident, at every station."`

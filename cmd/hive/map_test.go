@@ -62,7 +62,7 @@ func TestTheManualsProxyPassesTheLargestMap(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, path := range []string{"/v1/map", "/v1/map/check"} {
+	for _, path := range []string{"/v1/map", "/v1/map/check", releasePath} {
 		megabytes := 0
 		for _, m := range regexp.MustCompile(`location ~ (\S+) \{[^}]*client_max_body_size (\d+)m`).FindAllStringSubmatch(string(conf), -1) {
 			if regexp.MustCompile(m[1]).MatchString(path) {

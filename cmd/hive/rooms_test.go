@@ -26,6 +26,7 @@ var rooms = []string{
 	"node/internal/submit",
 	"node/internal/maps",
 	"node/internal/phrases",
+	"node/internal/rollout",
 	"node/internal/lists",
 	"node/internal/readlog",
 	"node/internal/pairing",

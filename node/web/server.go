@@ -38,6 +38,7 @@ type Config struct {
 
 	DemoPhones DemoPhones // nil: the station has no simulated modem
 	Phrases    Phrases    // what loudspeakers say; nil: nothing can be recorded here
+	Upgrades   Upgrades   // nil: this station has no part in them
 
 	Previews MapPreviews   // of base maps; nil: a map is only put in force at once
 	Changes  ChangeHistory // who changed what; nil: this station does not say
@@ -131,6 +132,7 @@ func New(cfg Config) *Server {
 		demoPhoneServer{cfg.DemoPhones, cfg.Demo},
 		newTerritoryFileServer(p),
 		newPhraseServer(p),
+		upgradeServer{cfg.Upgrades, p.tracker},
 		newRulesFormServer(p),
 		newListServer(p, cfg.Lists, cfg.PeopleTables),
 		stationListServer{cfg.StationList},

@@ -230,6 +230,11 @@ func routeTable() map[string]routeRow {
 		"DELETE /v1/phrases/{phrase}": same("", admins),
 		"GET /v1/announcement":        same("category=fire", admins),
 
+		"GET /v1/upgrade":            same("", admins),
+		"POST /v1/upgrade":           same(`{"order":"stop"}`, admins),
+		"POST /v1/upgrade/release":   same("x", admins),
+		"DELETE /v1/upgrade/release": same("", admins),
+
 		"GET /v1/board":                same("", anybody),
 		"GET /v1/history":              same("", overseer),
 		"GET /v1/history.csv":          same("", overseer),

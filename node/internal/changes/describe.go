@@ -54,6 +54,13 @@ func (h *History) describe(d *alerts.Directory, batch []step, stations stationNa
 		}
 	case *alerts.PhraseSet:
 		line = describePhrase(b)
+	case *alerts.ReleaseSet:
+		line = alerts.Textf("升级：上传了版本 %s", "upgrade: version %s was uploaded", b.Version)
+		if b.Version == "" {
+			line = alerts.Textf("升级：撤下了升级包", "upgrade: the release was withdrawn")
+		}
+	case *alerts.RolloutOrdered:
+		line = alerts.Textf("升级：%s", "upgrade: %s", rolloutOrders[b.Order])
 	}
 	return []alerts.Text{line}
 }
@@ -77,6 +84,14 @@ func describeMap(before, after *alerts.MapSet) alerts.Text {
 		return alerts.Textf("“%s”（%.1f MB）", "%q (%.1f MB)", title, max(float64(m.Bytes)/(1<<20), 0.1))
 	}
 	return alerts.Textf("%s → %s", "%s → %s", name(before), name(after))
+}
+
+var rolloutOrders = map[alerts.RolloutOrder]alerts.Text{
+	alerts.RolloutStart:  {Zh: "选定先行站点并开始", En: "started with the first stations"},
+	alerts.RolloutStop:   {Zh: "暂停", En: "stopped"},
+	alerts.RolloutResume: {Zh: "继续", En: "resumed"},
+	alerts.RolloutRetry:  {Zh: "重试没有成功的站点", En: "stations that failed try again"},
+	alerts.RolloutRest:   {Zh: "让其余站点跟上", En: "the rest follow"},
 }
 
 func describePhrase(b *alerts.PhraseSet) alerts.Text {

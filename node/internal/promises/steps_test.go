@@ -166,6 +166,7 @@ var (
 		alerts.KindCellChanged, alerts.KindStationPlaced, alerts.KindStationExpelled, alerts.KindKeyChanged, alerts.KindSealed, alerts.KindConfigPart,
 		alerts.KindRosterPlanned, alerts.KindDeskAsked, alerts.KindDeskTaken, alerts.KindMapSet, alerts.KindEntryRead, alerts.KindListsRead,
 		alerts.KindPhraseSet, alerts.KindStationsSet, alerts.KindListWordsSet,
+		alerts.KindReleaseSet, alerts.KindRolloutOrdered, alerts.KindRolloutStepped,
 	}
 )
 

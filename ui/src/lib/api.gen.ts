@@ -5592,6 +5592,79 @@ export interface UndoRequest {
    */
   id?: string;
 }
+export interface Upgrade {
+  /**
+   * the rest wait for the order rest
+   */
+  hold: boolean;
+  /**
+   * how many stations run the release
+   */
+  kept: number;
+  off?: Text;
+  /**
+   * those that make sense now
+   */
+  orders: string[];
+  /**
+   * first: those that go first install; held: the rest wait for the order rest; halted: a station's failure stopped it; done: no station is left that could install
+   */
+  phase: 'none' | 'uploaded' | 'first' | 'held' | 'rest' | 'stopped' | 'halted' | 'done';
+  /**
+   * this station's version
+   */
+  running: string;
+  /**
+   * trouble first; empty without a release
+   */
+  stations: UpgradeStation[];
+  summary: Text;
+  /**
+   * of the release
+   */
+  version?: string;
+}
+export interface UpgradeStation {
+  /**
+   * what its installer said, for a technician
+   */
+  detail?: string;
+  /**
+   * it goes first
+   */
+  first: boolean;
+  group: 'failed' | 'unable' | 'waiting' | 'working' | 'queued' | 'kept';
+  name: string;
+  /**
+   * its version, as it says
+   */
+  running?: string;
+  /**
+   * a code, such as queued, fetching, alarm, voters, ready, installing, trial, kept, went_back, refused, silent or no_key
+   */
+  state: string;
+  station: string;
+  text: Text;
+  township?: string;
+}
+export interface UpgradeOrder {
+  /**
+   * start: the stations that go first
+   */
+  first?: string[];
+  /**
+   * start: the rest wait for the order rest, and do not follow by themselves
+   */
+  hold?: boolean;
+  /**
+   * resume leaves out the stations that failed, retry gives them another try, rest lets the rest follow now
+   */
+  order: 'start' | 'stop' | 'resume' | 'retry' | 'rest';
+  /**
+   * if given, the order is refused unless this release is offered
+   */
+  version?: string;
+}
 export interface VoidSlipsRequest {
   /**
    * @minItems 1

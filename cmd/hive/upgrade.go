@@ -1,0 +1,161 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"os"
+	"slices"
+	"text/tabwriter"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+	"hivemesh/node/client"
+)
+
+const upgradePath, releasePath = "/v1/upgrade", "/v1/upgrade/release"
+
+type upgradeCmd struct {
+	Status   upgradeStatusCmd   `cmd:"" default:"withargs" help:"Show how far the upgrade has come, trouble first (what 'hive upgrade' alone does)."`
+	Upload   upgradeUploadCmd   `cmd:"" help:"Offer a signed release to the county. Nothing is installed yet."`
+	Start    upgradeStartCmd    `cmd:"" help:"Begin with the stations named."`
+	Rest     upgradeRestCmd     `cmd:"" help:"Let the other stations follow now."`
+	Stop     upgradeStopCmd     `cmd:"" help:"Begin no further installation."`
+	Resume   upgradeResumeCmd   `cmd:"" help:"Go on after a stop or a failure."`
+	Withdraw upgradeWithdrawCmd `cmd:"" help:"Take the release back. Stations that have installed it keep it."`
+}
+
+func (upgradeCmd) Help() string {
+	return `Upgrades the county's boxes over the mesh. Sign in as an admin at a police post or centre.
+
+    hive upgrade upload hive-1.2.0.release
+    hive upgrade start xinzhuang zhangyong
+    hive upgrade
+
+The rest follow when the first have kept the release. A box that goes back, refuses it or falls silent stops the upgrade.`
+}
+
+type upgradeStatusCmd struct {
+	sessionFlags `embed:""`
+	jsonFlag
+	All bool `help:"Also list the stations that run the release, or that it has not come to."`
+}
+
+func (c upgradeStatusCmd) Run(ctx context.Context, to console) error {
+	ctx, cancel := context.WithTimeout(ctx, recordTimeout+statusWait)
+	defer cancel()
+	at, err := c.signIn(ctx)
+	if err != nil {
+		return err
+	}
+	var u api.Upgrade
+	if err := at.get(ctx, upgradePath, &u); err != nil {
+		return err
+	}
+	return c.print(to, u, func() { c.describe(to, u) })
+}
+
+func (c upgradeStatusCmd) describe(to console, u api.Upgrade) {
+	if u.Off != nil {
+		fmt.Fprintln(to.out, say("%s", "%s", *u.Off))
+	}
+	fmt.Fprintln(to.out, say("%s", "%s", u.Summary))
+	if u.Phase == api.UpgradeNone {
+		return
+	}
+	fmt.Fprintln(to.out, say("版本 %s：%d 个站点已升级，共 %d 个", "version %s: %d of %d stations run it", u.Version, u.Kept, len(u.Stations)))
+	w := tabwriter.NewWriter(to.out, 0, 0, 2, ' ', 0)
+	defer w.Flush()
+	for _, s := range u.Stations {
+		if c.All || !slices.Contains([]api.UpgradeGroup{api.GroupKept, api.GroupQueued}, s.Group) {
+			fmt.Fprintf(w, "%s\t%s\t%s\n", s.Station, or(s.Running, "-"), say("%q：%s", "%q: %s", s.Name, s.Text))
+		}
+		if s.Detail != "" {
+			fmt.Fprintf(w, "\t\t%s\n", s.Detail)
+		}
+	}
+}
+
+type upgradeUploadCmd struct {
+	sessionFlags `embed:""`
+	File         string `arg:"" type:"existingfile" help:"The file that 'hive release sign' wrote."`
+}
+
+func (c upgradeUploadCmd) Run(ctx context.Context, to console) error {
+	f, err := os.Open(c.File)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	return c.changeUpgrade(ctx, to, http.MethodPost, releasePath, client.Upload{ContentType: "application/octet-stream", Content: f},
+		say("签名无误，已上传。用 hive upgrade start 指定先升级的站点。", "The signature is good, and the release is offered. hive upgrade start names who goes first."))
+}
+
+type upgradeStartCmd struct {
+	sessionFlags `embed:""`
+	Hold         bool               `help:"The rest wait for 'hive upgrade rest', and do not follow by themselves."`
+	First        []alerts.StationID `arg:"" name:"station" help:"Ids of the stations that go first."`
+}
+
+func (c upgradeStartCmd) Run(ctx context.Context, to console) error {
+	return c.orderUpgrade(ctx, to, api.UpgradeOrder{Order: alerts.RolloutStart, First: c.First, Hold: c.Hold})
+}
+
+type upgradeRestCmd struct {
+	sessionFlags `embed:""`
+}
+
+func (c upgradeRestCmd) Run(ctx context.Context, to console) error {
+	return c.orderUpgrade(ctx, to, api.UpgradeOrder{Order: alerts.RolloutRest})
+}
+
+type upgradeStopCmd struct {
+	sessionFlags `embed:""`
+}
+
+func (c upgradeStopCmd) Run(ctx context.Context, to console) error {
+	return c.orderUpgrade(ctx, to, api.UpgradeOrder{Order: alerts.RolloutStop})
+}
+
+type upgradeResumeCmd struct {
+	sessionFlags `embed:""`
+	Retry        bool `help:"Give the stations that failed another try. Otherwise they are left out."`
+}
+
+func (c upgradeResumeCmd) Run(ctx context.Context, to console) error {
+	if c.Retry {
+		return c.orderUpgrade(ctx, to, api.UpgradeOrder{Order: alerts.RolloutRetry})
+	}
+	return c.orderUpgrade(ctx, to, api.UpgradeOrder{Order: alerts.RolloutResume})
+}
+
+type upgradeWithdrawCmd struct {
+	sessionFlags `embed:""`
+}
+
+func (c upgradeWithdrawCmd) Run(ctx context.Context, to console) error {
+	return c.changeUpgrade(ctx, to, http.MethodDelete, releasePath, nil, say("升级包已撤下。", "The release is withdrawn."))
+}
+
+func (p sessionFlags) orderUpgrade(ctx context.Context, to console, o api.UpgradeOrder) error {
+	return p.changeUpgrade(ctx, to, http.MethodPost, upgradePath, o, say("已写入县记录。用 hive upgrade 查看进度。", "That is on the record. hive upgrade shows the progress."))
+}
+
+// changeUpgrade sends a change, and prints done once it is recorded.
+func (p sessionFlags) changeUpgrade(ctx context.Context, to console, method, path string, body any, done string) error {
+	ctx, cancel := context.WithTimeout(ctx, mapTimeout) // a release is no larger than a map
+	defer cancel()
+	at, err := p.signInForChange(ctx, to)
+	if err != nil {
+		return err
+	}
+	var t api.Submitted
+	if err := at.do(ctx, method, path, body, &t); err != nil {
+		return err
+	}
+	if !t.Kept.Recorded {
+		return notRecorded(alerts.Text{Zh: "这次更改", En: "change"})
+	}
+	fmt.Fprintln(to.out, done)
+	return nil
+}

@@ -1,0 +1,138 @@
+package rollout
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+	"hivemesh/node/release"
+)
+
+var groupOrder = []api.UpgradeGroup{api.GroupFailed, api.GroupUnable, api.GroupWaiting, api.GroupWorking, api.GroupQueued, api.GroupKept}
+
+// Progress says how far the rollout has come. It may wait some seconds for the coordinator.
+func (k *Keeper) Progress(ctx context.Context) api.Upgrade {
+	if k.cfg.Records.Directory().Offered() != nil {
+		k.post.refresh(ctx)
+	}
+	out := api.Upgrade{Phase: api.UpgradeNone, Summary: phases[api.UpgradeNone], Stations: []api.UpgradeStation{}, Orders: []alerts.RolloutOrder{}}
+	if r := k.cfg.Records.Directory().Offered(); r != nil {
+		out = progress(r, k.cfg.County.Stations(), k.post.current(r))
+	}
+	out.Running = k.cfg.Box.Version
+	if _, err := k.cfg.Box.key(); err != nil {
+		out.Off = new(alerts.TextOf(err))
+	}
+	return out
+}
+
+func (k *Keeper) names() stationNames { return namesOf(k.cfg.County.Stations()) }
+
+func namesOf(stations []api.StationInfo) stationNames {
+	names := stationNames{}
+	for _, s := range stations {
+		names[s.ID] = s.Name
+	}
+	return names
+}
+
+func progress(r *alerts.Rollout, stations []api.StationInfo, reports map[alerts.StationID]heard) api.Upgrade {
+	out, names := api.Upgrade{Version: r.Version, Hold: r.Hold}, namesOf(stations)
+	for _, s := range stations {
+		is := standing(r, s, reports[s.ID].report)
+		out.Stations = append(out.Stations, api.UpgradeStation{
+			Station: s.ID, Name: cmp.Or(s.Name, string(s.ID)), Township: s.Township, First: slices.Contains(r.First, s.ID),
+			Running: is.Running, State: string(is.State), Group: is.State.group(), Text: is.text(names), Detail: is.Detail,
+		})
+		if is.State == kept {
+			out.Kept++
+		}
+	}
+	slices.SortFunc(out.Stations, func(a, b api.UpgradeStation) int {
+		return cmp.Or(slices.Index(groupOrder, a.Group)-slices.Index(groupOrder, b.Group), cmp.Compare(a.Township, b.Township), cmp.Compare(a.Station, b.Station))
+	})
+	out.Phase, out.Summary = phaseOf(r, out.Stations, names)
+	out.Orders = ordersFor(r, out)
+	return out
+}
+
+// standing combines what the record and the station itself say.
+func standing(r *alerts.Rollout, s api.StationInfo, said report) report {
+	outcome, over := r.Outcomes[s.ID]
+	switch {
+	case slices.Contains(r.Wave, s.ID) && (said.Wave != r.WaveIndex || said.State == ""):
+		return report{State: installing, Running: said.Running}
+	case outcome.Result == alerts.UpgradeKept && said.State != takenBack:
+		if said.State != kept {
+			said.Running = r.Version // its last report is from before
+		}
+		return report{State: kept, Running: cmp.Or(said.Running, r.Version)}
+	case over && (said.State == "" || outcome.Result == alerts.UpgradeSilent):
+		return reportOf(outcome)
+	case said.State != "" && (s.Alive || said.State.settled() || said.State.busy()):
+		return said
+	case s.Format < alerts.FormatRollout:
+		return report{State: tooOld}
+	}
+	return report{State: unheard, Running: said.Running}
+}
+
+func reportOf(o alerts.UpgradeOutcome) report {
+	return report{State: state(o.Result), Reason: release.Reason(o.Reason)}
+}
+
+func phaseOf(r *alerts.Rollout, stations []api.UpgradeStation, names stationNames) (api.UpgradePhase, alerts.Text) {
+	left := len(r.Wave) > 0 || slices.ContainsFunc(stations, func(s api.UpgradeStation) bool {
+		return (r.Everybody || s.First) && !state(s.State).settled()
+	})
+	phase := api.UpgradeFirst
+	switch {
+	case len(r.First) == 0:
+		phase = api.UpgradeUploaded
+	case len(r.StoppedBy) > 0:
+		return api.UpgradeHalted, haltedText(r, names)
+	case r.Stopped:
+		phase = api.UpgradeStopped
+	case r.Everybody && left:
+		phase = api.UpgradeRest
+	case r.Everybody:
+		phase = api.UpgradeDone
+	case !left && !slices.ContainsFunc(stations, func(s api.UpgradeStation) bool { return s.First && s.Group == api.GroupKept }):
+		return phase, noFirstLeft
+	case !left && r.Hold:
+		phase = api.UpgradeHeld
+	}
+	return phase, phases[phase]
+}
+
+func ordersFor(r *alerts.Rollout, u api.Upgrade) (out []alerts.RolloutOrder) {
+	started := len(r.First) > 0
+	for _, o := range []struct {
+		order alerts.RolloutOrder
+		fits  bool
+	}{
+		{alerts.RolloutStart, !r.Everybody},
+		{alerts.RolloutRest, started && !r.Everybody && !r.Stopped && anyKept(r)},
+		{alerts.RolloutRetry, started && slices.ContainsFunc(u.Stations, func(s api.UpgradeStation) bool {
+			return s.Group == api.GroupFailed || s.State == string(noInstaller)
+		})},
+		{alerts.RolloutResume, r.Stopped},
+		{alerts.RolloutStop, started && !r.Stopped},
+	} {
+		if o.fits {
+			out = append(out, o.order)
+		}
+	}
+	return out
+}
+
+func anyKept(r *alerts.Rollout) bool {
+	for _, o := range r.Outcomes {
+		if o.Result == alerts.UpgradeKept {
+			return true
+		}
+	}
+	return false
+}
