@@ -135,8 +135,8 @@ func (p pack) architecture() string { return cmp.Or(p.arch, runtime.GOARCH) }
 
 func (b *box) build(p pack) string {
 	t, dir := b.t, b.t.TempDir()
-	put(t, dir+"/DEBIAN/control", fmt.Sprintf("Package: %s\nVersion: %s\nArchitecture: %s\nInstalled-Size: 1024\nHive-Format: 1%s\n"+
-		"Maintainer: Test <test@example.invalid>\nDescription: test\n%s", p.name, p.version, p.architecture(), p.version[:1], p.control), 0o644)
+	put(t, dir+"/DEBIAN/control", fmt.Sprintf("Package: %s\nVersion: %s\nArchitecture: %s\nInstalled-Size: 1024\nHive-Format: 14\n"+
+		"Maintainer: Test <test@example.invalid>\nDescription: test\n%s", p.name, p.version, p.architecture(), p.control), 0o644)
 	put(t, dir+"/usr/bin/"+p.name, cmp.Or(p.program, fmt.Sprintf("#!/bin/sh\necho \"%s $1 as $(id -u)\" >>%s/calls\n", p.version, b.root)), 0o755)
 	put(t, dir+"/etc/"+p.name+".conf", p.version, 0o644)
 	put(t, dir+"/DEBIAN/conffiles", "/etc/"+p.name+".conf\n", 0o644)

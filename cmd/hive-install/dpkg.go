@@ -58,21 +58,19 @@ func lockFile(path string, deadline time.Time) (*os.File, error) {
 // control is what dpkg knows of a package.
 type control struct {
 	name, version, arch string
-	size                int64 // unpacked, in bytes
-	format              int
+	size                int64  // unpacked, in bytes
 	status              string // only of an installed one
 }
 
-const controlFormat = "${Package}|${Version}|${Architecture}|${Installed-Size}|${" + release.FormatField + "}|"
+const controlFormat = "${Package}|${Version}|${Architecture}|${Installed-Size}|"
 
 func parseControl(line string) (control, error) {
 	f := strings.Split(line, "|")
-	if len(f) != 6 {
+	if len(f) != 5 {
 		return control{}, fmt.Errorf("unexpected answer from dpkg: %q", line)
 	}
-	kib, _ := strconv.ParseInt(f[3], 10, 32) // both fields are optional
-	format, _ := strconv.Atoi(f[4])
-	return control{name: f[0], version: f[1], arch: f[2], size: kib << 10, format: format, status: f[5]}, nil
+	kib, _ := strconv.ParseInt(f[3], 10, 32) // the field is optional
+	return control{name: f[0], version: f[1], arch: f[2], size: kib << 10, status: f[4]}, nil
 }
 
 func (c control) present() bool { return c.status != "not-installed" && c.status != "config-files" }

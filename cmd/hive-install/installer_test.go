@@ -14,6 +14,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"hivemesh/alerts"
 	"hivemesh/node/release"
 )
 
@@ -24,7 +25,7 @@ func TestAGoodReleaseIsKept(t *testing.T) {
 	b.start()
 	b.ends(release.Kept, "", "2.0")
 	b.has(release.Kiosk, "2.0")
-	if want := (release.State{Request: "first", Version: "2.0", From: "1.0", FromFormat: 11, Phase: release.Kept}); b.state() != want {
+	if want := (release.State{Request: "first", Version: "2.0", From: "1.0", FromFormat: alerts.FormatCurrent, Phase: release.Kept}); b.state() != want {
 		t.Errorf("state %+v, want %+v", b.state(), want)
 	}
 	if got := b.read("/etc/hive.conf"); got != "edited" {
@@ -71,6 +72,18 @@ func TestASilentStationGoesBack(t *testing.T) {
 	if got := b.read("/calls"); got != want {
 		t.Errorf("calls:\n%swant:\n%s", got, want)
 	}
+}
+
+// The way back is rebuilt by dpkg-repack, which drops the control fields that it does not know. An installer that needed one of
+// them refused every upgrade after the first that had gone back.
+func TestABoxThatWentBackCanBeUpgraded(t *testing.T) {
+	b := newBox(t, silent("1.0"))
+	b.request(nil, silent("2.0"))
+	b.start()
+	b.ends(release.WentBack, release.Unhealthy, "1.0")
+	b.request(nil, good("2.1"))
+	b.start()
+	b.ends(release.Kept, "", "2.1")
 }
 
 func TestABrokenPackageGoesBack(t *testing.T) {

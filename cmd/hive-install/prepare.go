@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"syscall"
 
+	"hivemesh/alerts"
 	"hivemesh/node/release"
 )
 
@@ -65,9 +66,9 @@ func (in *installer) prepare(s *release.State, m release.Manifest) error {
 	if err != nil {
 		return err
 	}
-	s.From, s.FromFormat = station.version, station.format
-	if !station.configured() || station.format == 0 {
-		return because(release.NoWayBack, fmt.Errorf("the package hive is %s, with format %d", station.status, station.format))
+	s.From, s.FromFormat = station.version, alerts.FormatCurrent // this program came with that package
+	if !station.configured() {
+		return because(release.NoWayBack, fmt.Errorf("the package hive is %s", station.status))
 	}
 	if release.Compare(m.Version, station.version) <= 0 {
 		return because(release.NotNewer, fmt.Errorf("version %s is installed", station.version))

@@ -105,7 +105,7 @@ var allowedImports = map[string][]string{
 	"cmd/hive": {"alerts", "cluster/disk", "cluster/record", "cluster/trust", "configs", "node", "node/api", "node/basemap", "node/client", "node/release", "node/sheet", "node/textfile", "node/web",
 		"cmd/hive/internal/bench", "cmd/hive/internal/local", "cmd/hive/internal/replay", "cmd/hive/internal/sleep", "cmd/hive/internal/slipsheet"},
 
-	"cmd/hive-install": {"node/release"},
+	"cmd/hive-install": {"alerts", "node/release"},
 
 	"cmd/hive/internal/sleep":  {},
 	"cmd/hive/internal/local":  {"node", "node/client", "cmd/hive/internal/sleep"},

@@ -13,7 +13,7 @@ import (
 	"hivemesh/node/release"
 )
 
-// Signer and installer take the format from the package, and a station that may go back must not write past it.
+// A manifest takes its format from the package: the program that signs may be of another version.
 func TestThePackageNamesTheCurrentFormat(t *testing.T) {
 	text, err := os.ReadFile(filepath.Join(root, "configs/package/nfpm.yaml"))
 	if want := fmt.Sprintf(`%s: "%d"`, release.FormatField, alerts.FormatCurrent); err != nil || !strings.Contains(string(text), want) {
