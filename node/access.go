@@ -76,7 +76,9 @@ func InviteFirstAdmin(dir string) (link string, until time.Time, err error) {
 		return errors.Join(disk.WriteFile(path, b, 0o600), config.GiveTo(dir, inside, path))
 	}, time.Now())
 	here := cfg.HTTP
-	if cfg.Kiosk != "" && cfg.Kiosk != NoKiosk {
+	// A session holds at one address only, so the link names the one at which the admin goes on, if that works at once.
+	plain := cfg.URL == "" && cfg.Certificate == (Certificate{}) && config.IsLoopback(cfg.HTTP)
+	if !plain && cfg.Kiosk != "" && cfg.Kiosk != NoKiosk {
 		here = cfg.Kiosk // needs neither a certificate nor a name server
 	}
 	return localBrowserURL(here) + "/enrol#" + codes.Link, codes.Until, err

@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"fmt"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -173,6 +174,25 @@ func (m *mesh) saved(name string) (dir string) {
 		m.t.Fatal(err)
 	}
 	return cfg.Dir
+}
+
+func TestFourHundredBoxesSwitchedOnAtOnceEachShowACode(t *testing.T) {
+	inCounty(t, LinksMixed, func(m *mesh) {
+		county, codes := m.preparation(m.configs[caojiawu].Mesh), map[string]bool{}
+		m.net.Delay("", 20*time.Millisecond)
+		var all []*newBox
+		for k := range 400 {
+			all = append(all, m.plugIn(fmt.Sprint("box-", k), county))
+			defer all[k].unplug()
+		}
+		begin := time.Now()
+		for _, b := range all {
+			codes[b.shows(unpaired.Waiting)] = true
+		}
+		if took := time.Since(begin); len(codes) != len(all) || took > 15*time.Second {
+			m.t.Errorf("%d codes after %v", len(codes), took)
+		}
+	})
 }
 
 func TestAWaitingBoxSaysWhatIsWrong(t *testing.T) {

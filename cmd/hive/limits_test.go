@@ -127,6 +127,12 @@ var limitSources = map[string]string{
 	"disk space that the installer leaves free":        "cmd/hive-install spareSpace",
 	"troubles that a station reports":                  "node/internal/health maxTroubles maxTroubleChars",
 
+	"a pairing code":                                        "node/internal/pairing codeShown codeLife absentAfter",
+	"wrong pairing codes of one admin":                      "node/internal/pairing wrongCodes wrongCodeEvery",
+	"boxes that wait to be paired":                          "node/internal/pairing maxWaiting",
+	"requests of waiting boxes from one address, at a post": "node/internal/pairing sourceRate sourceBurst maxOpenPerSource",
+	"requests of all waiting boxes at a post":               "node/internal/pairing maxOpen",
+
 	"stations linked to one relay":                                "cluster/internal/relay maxLinks",
 	"streams that a box opens through a relay":                    "cluster/internal/relay boxStreams boxStreamsTo boxOpensASec",
 	"bytes that a box sends to a relay":                           "cluster/internal/relay boxBytesASec boxPacketsASec",

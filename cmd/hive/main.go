@@ -27,6 +27,7 @@ const about = `Alerts for a county's villages, posts and enterprises: raised at 
     hive init, hive serve     a county of your own and its first station
     hive token                there, and with what it prints, at the next station:
     hive join, hive serve
+    hive preparation          or one file for all boxes, which are then paired by a code
 
 Every command explains itself: hive COMMAND --help.`
 

@@ -12,10 +12,11 @@ import (
 // Bounds on strangers at one post. They are generous for one source, because a whole office bench or a mobile carrier's customers
 // share an address. A box that is turned away asks again.
 const (
-	sourceRate, sourceBurst = 20, 100 // requests a second, and at once
-	maxOpenPerSource        = 16
-	maxOpen                 = 1024
-	maxSources              = 4096 // that are remembered; more than maxOpen, so one of them is always idle
+	sourceRate       = 20 // requests a second
+	sourceBurst      = 100
+	maxOpenPerSource = 16
+	maxOpen          = 1024
+	maxSources       = 4096 // that are remembered; more than maxOpen, so one of them is always idle
 )
 
 // gate decides which strangers' connections are served.

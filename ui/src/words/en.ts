@@ -1,6 +1,7 @@
 import { command } from './en/command';
 import { enChanges } from './en/changes';
 import { enHealth } from './en/health';
+import { enPairing } from './en/pairing';
 import { enVillages } from './en/villages';
 import { enLists } from './en/lists';
 import { enBell } from './en/bell';
@@ -35,6 +36,7 @@ export const en: Record<keyof typeof zh, string> = {
   ...enLists,
   ...enVillages,
   ...enHealth,
+  ...enPairing,
   ...enBell,
   ...enSlips,
   ...enSpeaker,

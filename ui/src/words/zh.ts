@@ -1,6 +1,7 @@
 import { command } from './zh/command';
 import { zhChanges } from './zh/changes';
 import { zhHealth } from './zh/health';
+import { zhPairing } from './zh/pairing';
 import { zhVillages } from './zh/villages';
 import { zhLists } from './zh/lists';
 import { zhBell } from './zh/bell';
@@ -35,6 +36,7 @@ export const zh = {
   ...zhLists,
   ...zhVillages,
   ...zhHealth,
+  ...zhPairing,
   ...zhBell,
   ...zhSlips,
   ...zhSpeaker,

@@ -1,10 +1,11 @@
 <script lang="ts">
   import type { StationHealth } from '../../lib/api';
+  import { isTrusted } from '../../lib/stationdirectory';
   import { chosen, say } from '../../words/words.svelte';
   import { caveatOf, factsOf } from './health';
 
   // One station: what to do about it, then what is known of it.
-  const { station: s, now, nameOf }: { station: StationHealth; now: number; nameOf: (id: string) => string } = $props();
+  const { station: s, now, nameOf, pair }: { station: StationHealth; now: number; nameOf: (id: string) => string; pair: (id: string) => void } = $props();
 
   const facts = $derived(factsOf(s, now, nameOf));
   const caveat = $derived(caveatOf(s, now));
@@ -15,6 +16,7 @@
     <h2>{s.name}</h2>
     <span class="quiet">{s.township}</span>
     <span class="state {s.state}">{say(`health.state.${s.state}`)}</span>
+    {#if s.state === 'planned' && !isTrusted(s.kind)}<button type="button" onclick={() => pair(s.id)}>{say('pair.this')}</button>{/if}
   </header>
   {#each s.troubles as t, k (k)}<p class="todo"><span aria-hidden="true">▲</span> {t.text[chosen.language]}</p>{/each}
   {#if facts.length}

@@ -8,6 +8,7 @@
   import { say } from '../../words/words.svelte';
   import { filters, matches } from './health';
   import Paged from './Paged.svelte';
+  import PairBox from './PairBox.svelte';
   import type { Registry } from './registry.svelte';
   import StationCard from './StationCard.svelte';
   import StationMap from './StationMap.svelte';
@@ -27,6 +28,8 @@
   let only = $state<keyof typeof filters>('all');
   let onMap = $state(false);
   let selected = $state('');
+  /** The station to pair a box with; empty while none is chosen. */
+  let pairing = $state<string>();
 
   const all = $derived(health?.stations ?? []);
   const now = $derived(health ? Date.parse(health.at) : 0);
@@ -50,6 +53,13 @@
     reading = false;
   }
 
+  const pair = (id: string): void => void (pairing = id);
+
+  function endPairing(): void {
+    pairing = undefined;
+    void refresh();
+  }
+
   function showMap(): void {
     onMap = true;
     // Without them the stations are drawn on an empty map.
@@ -66,7 +76,10 @@
 <svelte:document onvisibilitychange={refresh} />
 
 <main aria-busy={!health && !failure}>
-  <p class="quiet">{say('health.lead')}</p>
+  <div class="lead">
+    <p class="quiet">{say('health.lead')}</p>
+    <button type="button" class="act" onclick={() => pair('')}>{say('pair.title')}</button>
+  </div>
   {#if failure}<p class="notice" role="alert">{health ? say('health.stale', { time: hourOf(now, true), why: failure }) : failure}</p>{/if}
   {#if health}
     {#if !health.collects}<p class="notice">{say('health.elsewhere')}</p>{/if}
@@ -89,13 +102,13 @@
     {#if onMap}
       <StationMap {county} stations={shown} selected={tapped?.id ?? ''} choose={(id) => (selected = id)} />
       <p class="quiet">{say('health.legend')} {unplaced ? say('health.unplaced', { n: unplaced }) : ''}</p>
-      {#if tapped}<StationCard station={tapped} {now} {nameOf} />{/if}
+      {#if tapped}<StationCard station={tapped} {now} {nameOf} {pair} />{/if}
     {:else}
       {#key `${search} ${township} ${only}`}
         <Paged all={shown} size={50}>
           {#snippet children(page)}
             <ul>
-              {#each page as s (s.id)}<li><StationCard station={s} {now} {nameOf} /></li>{/each}
+              {#each page as s (s.id)}<li><StationCard station={s} {now} {nameOf} {pair} /></li>{/each}
             </ul>
           {/snippet}
         </Paged>
@@ -104,6 +117,8 @@
     {#if shown.length === 0}<p class="quiet">{say('health.none')}</p>{/if}
   {/if}
 </main>
+
+{#if pairing !== undefined}<PairBox {client} station={pairing} close={endPairing} />{/if}
 
 <style>
   main {
@@ -115,6 +130,16 @@
   }
   p {
     margin: 8px 0;
+  }
+  .lead {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 12px;
+    margin: 8px 0;
+  }
+  .lead button {
+    flex: none;
   }
   .tools {
     display: grid;

@@ -1,0 +1,89 @@
+// A prepared box shows its code, the admin pairs it, and its page turns into the kiosk: a real county and a real box.
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdir, mkdtemp, readdir, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { allButColours, violations } from './axe.js';
+import { device, open } from './chromium.js';
+import { beFirst } from './enrol.js';
+import { OwnCounty } from './own.js';
+import { claimPorts, kioskGap, meshGap } from './ports.js';
+
+const hive = fileURLToPath(new URL('../../bin/hive', import.meta.url));
+const shots = fileURLToPath(new URL('./shots/', import.meta.url));
+const failures = [];
+
+let county;
+let browser;
+let disk;
+let box;
+before(async () => {
+  await mkdir(shots, { recursive: true });
+  disk = await mkdtemp(join(tmpdir(), 'hive-box-'));
+  county = await OwnCounty.start(['hancun-post']);
+  browser = await open(county.home);
+});
+after(async () => {
+  await browser?.close();
+  if (box?.kill('SIGKILL')) await once(box, 'exit');
+  await county?.stop();
+  await rm(disk, { recursive: true, force: true });
+});
+
+/** Switches the box on; resolves to its kiosk's address once it has printed a code. */
+async function plugIn() {
+  const port = await claimPorts(1);
+  const at = (gap) => `127.0.0.1:${port + gap}`;
+  const files = ['--config', join(disk, 'station.yaml'), '--preparation', join(disk, 'county.json')];
+  box = spawn(hive, ['serve', ...files, '--http', at(0), '--mesh', at(meshGap), '--kiosk', at(kioskGap)], { stdio: ['ignore', 'pipe', 'ignore'] });
+  await new Promise((resolve, reject) => {
+    box.stdout.on('data', (text) => String(text).includes('Pairing code') && resolve());
+    box.once('exit', (code) => reject(new Error(`the box ended with ${code}`)));
+  });
+  return `http://${at(kioskGap)}/`;
+}
+
+test('a box is paired by its code', { timeout: 180_000 }, async () => {
+  const admin = await device(browser, { viewport: { width: 1280, height: 800 } }, failures);
+  const kiosk = await device(browser, { viewport: { width: 1280, height: 800 } }, failures);
+  for (const page of [admin, kiosk]) page.on('pageerror', (e) => failures.push(String(e)));
+  const click = (name) => admin.getByRole('button', { name, exact: true }).click();
+  await beFirst(admin, county.first);
+  await click('站点');
+  await click('配对设备');
+  const [download] = await Promise.all([admin.waitForEvent('download'), click('下载县文件')]);
+  await download.saveAs(join(disk, download.suggestedFilename()));
+
+  await kiosk.goto(await plugIn());
+  const code = await kiosk.getByText(/^\d{3} \d{3} \d{3}$/).innerText();
+  await kiosk.screenshot({ path: `${shots}pairing-box.png` });
+  assert.deepEqual(await violations(kiosk, allButColours), []);
+  assert.deepEqual(await readdir(disk), ['county.json']);
+
+  const dialog = admin.getByRole('dialog');
+  await dialog.getByText('陌生人念的配对码，不要输入').waitFor();
+  await dialog.getByLabel('配对码').fill(code.replace(/^\d/, (d) => (Number(d) + 1) % 10));
+  await admin.screenshot({ path: `${shots}pairing.png` });
+  assert.deepEqual(await violations(admin, allButColours), []);
+  await dialog.getByLabel('装在哪个村').fill('派出所');
+  await dialog.getByText('没有符合的村').waitFor();
+  await dialog.getByLabel('装在哪个村').fill('辛屯');
+  await dialog.getByRole('listitem').getByRole('button').click();
+  await dialog.getByRole('button', { name: /^配给/ }).click();
+  await dialog.getByText('没有设备在用这个配对码').waitFor();
+  await admin.setViewportSize({ width: 390, height: 844 });
+  await admin.screenshot({ path: `${shots}pairing-narrow.png` });
+
+  await click('关闭');
+  await admin.getByRole('article', { name: '辛屯' }).getByRole('button', { name: '配对' }).click();
+  await dialog.getByLabel('配对码').fill(code.replace(/\d/g, (d) => '０１２３４５６７８９'[d]));
+  await dialog.getByRole('button', { name: /^配给“辛屯/ }).click();
+  await dialog.getByText(/“辛屯.*”已上线/).waitFor();
+  await kiosk.waitForURL('**/kiosk');
+  await kiosk.getByRole('button', { name: '着火了' }).waitFor();
+  assert.deepEqual(failures, []);
+});

@@ -1,0 +1,20 @@
+// Pairing a box by its code.
+export const zhPairing = {
+  'pair.title': '配对设备',
+  'pair.this': '配对',
+  'pair.warning': '陌生人念的配对码，不要输入。',
+  'pair.warning.why': '配对后，那台设备就能收到这个村的告警和人员电话，还能以这个村的名义报警。请按通讯录回拨村干部或安装人员，让他照着屏幕念。',
+  'pair.code': '配对码（设备屏幕上的 9 位数字）',
+  'pair.village': '装在哪个村',
+  'pair.other': '换一个村',
+  'pair.more': '还有 {n} 个，请输入村名查找。',
+  'pair.none': '没有符合的村。这里只列出还没装设备的村；新村请先到“村庄站点”里添加。要换掉坏了的设备，请技术人员先注销旧的。派出所和指挥中心不用配对码。',
+  'pair.do': '配给“{name}”',
+  'pair.waiting': '已配给“{name}”，正在等设备上线，一般不到一分钟…',
+  'pair.up': '“{name}”已上线。请对方确认屏幕上显示的是本村的名字。',
+  'pair.late': '“{name}”的设备还没有上线。请对方看看屏幕：如果还显示配对码，请再配一次。',
+  'pair.next': '再配一台',
+  'pair.done': '完成',
+  'pair.prepare': '准备新设备要用县文件，全县通用，不含密钥。',
+  'pair.download': '下载县文件',
+};
