@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { onBox } from '../lib/box';
   import type { Category, Held, StationInfo } from '../lib/api';
   import { readable } from '../lib/number';
   import { dayOf, hourOf } from '../lib/times';
@@ -64,7 +65,7 @@
   <p class="quiet">{say('held.long')}</p>
   {#if held.partial}<p>{say('held.partial')}</p>{/if}
   <p class="quiet">{say('held.cells')}</p>
-  <button type="button" onclick={() => window.print()}>{say('handover.print')}</button>
+  {#if !onBox}<button type="button" onclick={() => window.print()}>{say('handover.print')}</button>{/if}
 </article>
 
 <style>

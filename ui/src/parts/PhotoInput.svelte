@@ -1,6 +1,8 @@
 <script lang="ts">
+  import { onBox } from '../lib/box';
   import { shrink } from '../lib/shrink';
   import { say } from '../words/words.svelte';
+  import Camera from './Camera.svelte';
 
   // Takes or chooses one photo. On a phone the camera opens, on plain HTTP as well.
   let { photo = $bindable(), small = false }: {
@@ -11,6 +13,7 @@
 
   let input: HTMLInputElement;
   let url = $state('');
+  let aiming = $state(false);
 
   $effect(() => {
     if (!photo) {
@@ -22,6 +25,16 @@
     return () => URL.revokeObjectURL(made);
   });
 
+  function open(): void {
+    if (onBox) aiming = true;
+    else input.click();
+  }
+
+  function taken(made?: Blob): void {
+    aiming = false;
+    if (made) photo = made;
+  }
+
   async function chosen(): Promise<void> {
     const file = input.files?.[0];
     if (file) photo = await shrink(file);
@@ -29,20 +42,22 @@
   }
 </script>
 
-<div class="photo" class:small class:chosen={url}>
-  <input bind:this={input} type="file" accept="image/*" capture="environment" aria-label={say('photo.take')} onchange={chosen} />
-  {#if url}
+<div class="photo" class:small class:chosen={url || aiming}>
+  <input bind:this={input} type="file" accept="image/*" capture="environment" hidden={onBox} aria-label={say('photo.take')} onchange={chosen} />
+  {#if aiming}
+    <Camera done={taken} />
+  {:else if url}
     <img src={url} alt={say('photo.chosen')} />
     <div class="pair">
-      <button type="button" onclick={() => input.click()}>{say('photo.again')}</button>
+      <button type="button" onclick={open}>{say('photo.again')}</button>
       <button type="button" onclick={() => (photo = undefined)}>{say('photo.drop')}</button>
     </div>
   {:else if small}
-    <button type="button" class="plain icon" aria-label={say('photo.take')} title={say('photo.take')} onclick={() => input.click()}>
+    <button type="button" class="plain icon" aria-label={say('photo.take')} title={say('photo.take')} onclick={open}>
       <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M4 8h4l1.5-2.5h5L16 8h4v11H4z" /><circle cx="12" cy="13" r="3.2" /></svg>
     </button>
   {:else}
-    <button type="button" onclick={() => input.click()}>{say('photo.take')}</button>
+    <button type="button" onclick={open}>{say(onBox ? 'box.camera.open' : 'photo.take')}</button>
   {/if}
 </div>
 

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
+  import { onBox } from '../lib/box';
   import { maxVoice, Recorder, toVoice } from '../lib/voice';
   import { say, type Key } from '../words/words.svelte';
   import Played from './Played.svelte';
@@ -50,7 +51,7 @@
     try {
       mine = await Recorder.start();
     } catch {
-      [doing, trouble] = ['idle', 'voice.refused'];
+      [doing, trouble] = ['idle', onBox ? 'box.microphone.none' : 'voice.refused'];
       return;
     }
     if (gone) {

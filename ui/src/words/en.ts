@@ -13,6 +13,7 @@ import { start } from './en/start';
 import { desk } from './en/desk';
 import { enPhone } from './en/phone';
 import { enGallery } from './en/gallery';
+import { enBox } from './en/box';
 import { enKiosk } from './en/kiosk';
 import { enReport } from './en/report';
 import { duty } from './en/duty';
@@ -57,6 +58,7 @@ export const en: Record<keyof typeof zh, string> = {
   ...enMap,
   ...enClues,
   ...enGallery,
+  ...enBox,
   ...enKiosk,
   ...enReport,
   ...enEnrol,

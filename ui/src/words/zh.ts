@@ -12,6 +12,7 @@ import { notice } from './zh/notice';
 import { start } from './zh/start';
 import { zhPhone } from './zh/phone';
 import { zhGallery } from './zh/gallery';
+import { zhBox } from './zh/box';
 import { zhKiosk } from './zh/kiosk';
 import { zhReport } from './zh/report';
 import { zhRules } from './zh/rules';
@@ -45,6 +46,7 @@ export const zh = {
   ...start,
   ...zhClues,
   ...zhGallery,
+  ...zhBox,
   ...zhKiosk,
   ...zhReport,
   ...zhEnrol,

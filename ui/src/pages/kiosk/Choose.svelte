@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { onBox } from '../../lib/box';
   import type { Desk } from '../../lib/desk.svelte';
   import { say } from '../../words/words.svelte';
   import Doors from './Doors.svelte';
@@ -15,6 +16,7 @@
     <ReadAloud />
     <button type="button" class="unsaid plain" onclick={() => visit.go({ at: 'lookup' })}>{say('kiosk.lookup')}</button>
     <button type="button" class="unsaid plain" onclick={() => visit.go({ at: 'notice' })}>{say('kiosk.notice')}</button>
+    {#if onBox}<button type="button" class="unsaid plain" onclick={() => visit.go({ at: 'test' })}>{say('box.test')}</button>{/if}
     <button type="button" class="unsaid ease" aria-pressed={ease.large} onclick={() => (ease.large = !ease.large)}>
       <svg viewBox="0 0 30 24" aria-hidden="true"><path d="M2 20 9.5 3h1L18 20M5 14h10M20 20l4-9h.6l4 9M21.5 17h5.6" /></svg>
       {say('ease.on')}

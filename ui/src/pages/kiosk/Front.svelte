@@ -12,6 +12,7 @@
   import Notice from './Notice.svelte';
   import Receipt from './Receipt.svelte';
   import Report from './Report.svelte';
+  import SelfTest from './SelfTest.svelte';
   import type { Visit } from './visit.svelte';
 
   // The area beside the panic button; it shows one thing at a time.
@@ -43,6 +44,8 @@
   <Notice {desk} {visit} />
 {:else if front.at === 'code'}
   <Code {visit} />
+{:else if front.at === 'test'}
+  <SelfTest {desk} {visit} />
 {:else if front.at === 'silent'}
   <section class="silent">
     <p>{say('kiosk.receipt.silent')}</p>

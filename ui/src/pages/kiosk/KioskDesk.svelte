@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { onBox } from '../../lib/box';
   import { clock } from '../../lib/clock.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { hourOf } from '../../lib/times';
@@ -83,6 +84,14 @@
 
   $effect(() => {
     for (const r of desk.alarms.ringing) if (!r.aside && visit.isOwn(r)) desk.alarms.putAside(r);
+  });
+
+  // Nobody at a box presses the button that loads a new version. Other browsers might be mute after a reload.
+  $effect(() => {
+    void clock.now;
+    if (!onBox || !desk.renewal.due || desk.feed.state !== 'up' || !visit.isDeserted(Date.now())) return;
+    untrack(() => visit.touch()); // if the old version loads again, the next try waits
+    window.location.reload();
   });
 
   // An alarm opens only while nobody is using the kiosk; until then it sounds and is listed.

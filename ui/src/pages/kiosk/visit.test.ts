@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Ringing } from '../../lib/alarms.svelte';
 import { County } from '../../lib/county.svelte';
 import type { Desk } from '../../lib/desk.svelte';
-import { Visit } from './visit.svelte';
+import { abandonedAfter, Visit } from './visit.svelte';
 
 const unsent = (id: string, silent = false): object => ({ id, path: '/v1/alerts', state: 'saved', sentAt: 1, body: { category: 'fire', silent } });
 const visitWith = (outbox: { items: object[]; restored: boolean }): Visit => new Visit({ county: new County(), outbox } as unknown as Desk);
@@ -22,4 +22,25 @@ it('drops the receipt of a report that neither a station nor the outbox has afte
 it('does not take an alarm for its own because a silent report of that category is unsent', () => {
   const alarm = { at: 2, frame: { incident: 'i2', category: 'fire' } } as Ringing;
   expect([false, true].map((silent) => visitWith({ items: [unsent('c1', silent)], restored: true }).isOwn(alarm))).toEqual([true, false]);
+});
+
+it('lets an alarm interrupt the self-test, which also closes by itself', () => {
+  const visit = visitWith({ items: [], restored: true });
+  visit.go({ at: 'test' });
+  visit.touch();
+  expect(visit.isIdle(Date.now())).toBe(true);
+  visit.tick(Date.now() + abandonedAfter + 1);
+  expect(visit.front.at).toBe('home');
+});
+
+it('reloads only when nobody is there, no alarm is listed and no receipt is kept', () => {
+  const alarms = { ringing: [] as object[] };
+  const visit = new Visit({ county: new County(), outbox: { items: [] }, alarms } as unknown as Desk, 'deserted');
+  const later = Date.now() + abandonedAfter + 1;
+  expect([Date.now(), later].map((now) => visit.isDeserted(now))).toEqual([false, true]);
+  alarms.ringing = [{}];
+  expect(visit.isDeserted(later)).toBe(false);
+  alarms.ringing = [];
+  visit.calls = [{ id: 'c1', category: 'fire', made: 0, seen: 0 }];
+  expect(visit.isDeserted(later)).toBe(false);
 });
