@@ -69,7 +69,7 @@ VERSION  = 0.0.$(shell git log -1 --format=%ct)
 NFPM     = github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.48.0
 PACKAGES = bin/packages
 ARCHS    = amd64 arm64
-package: ui ## .deb and .tar.gz for amd64 and arm64, into bin/packages
+package: ui ## .deb and .tar.gz for amd64 and arm64, and the kiosk's .deb, into bin/packages
 	@echo '$(VERSION)' | grep -Eqx '[0-9]+(\.[0-9]+){2}(~[a-z0-9.]+)?' || { echo "VERSION=$(VERSION): write it as 1.2.3, or as 1.2.3~rc1 for a candidate" >&2; exit 1; }
 	@rm -rf $(PACKAGES) && mkdir -p $(PACKAGES)
 	@for arch in $(ARCHS); do \
@@ -84,7 +84,9 @@ package: ui ## .deb and .tar.gz for amd64 and arm64, into bin/packages
 		rm $$at/hive-install && \
 		tar -C $(PACKAGES) --sort=name --owner=0 --group=0 --numeric-owner --mtime=@$$(git log -1 --format=%ct) -czf $$at.tar.gz $$(basename $$at) && \
 		rm -r $$at || exit 1; \
-	done; ls -l $(PACKAGES)
+	done
+	@SOURCE_DATE_EPOCH=$$(git log -1 --format=%ct) VERSION=$(VERSION) go run $(NFPM) package -f configs/package/kiosk/nfpm.yaml -p deb -t $(PACKAGES)/
+	@ls -l $(PACKAGES)
 
 PREFIX = /usr/local
 install: build ## install what was built under PREFIX, with DESTDIR before it; the package does more
