@@ -44,6 +44,9 @@ func (n *Node) joinHandler() func(net.Conn) {
 		reply, err := n.joinReply() // reads the files each time: new villages are added to them before they join
 		var who trust.Who
 		var der []byte
+		if err == nil { // one that was restored from a backup may have learned of later stations since its start
+			err = n.authority.CatchUpIfBehind(n.keyring, n.keys)
+		}
 		if err == nil {
 			who, der, err = n.authority.Enrol(c, reply)
 		}

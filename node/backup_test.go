@@ -7,33 +7,35 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/cluster"
 	"hivemesh/cluster/record"
+	"hivemesh/cluster/trust"
 	"hivemesh/node/internal/config"
 )
 
-// setUpBackups has the post back up, and returns how to restore it.
-func (m *mesh) setUpBackups() Restore {
+// setUpBackups has a station back up, and returns how to restore it.
+func (m *mesh) setUpBackups(at string) Restore {
 	m.t.Helper()
 	r := Restore{From: filepath.Join(m.t.TempDir(), "backups"), Key: filepath.Join(m.t.TempDir(), "key")}
-	settings, err := SetUpBackups(m.configs[post].Dir, BackupSetup{Backup: Backup{Folder: r.From}, NewKey: r.Key})
+	settings, err := SetUpBackups(m.configs[at].Dir, BackupSetup{Backup: Backup{Folder: r.From}, NewKey: r.Key})
 	if err != nil {
 		m.t.Fatal(err)
 	}
-	if _, err := m.nodes[post].BackUp(m.t.Context(), BackupRequest{Settings: &settings}); err != nil {
+	if _, err := m.nodes[at].BackUp(m.t.Context(), BackupRequest{Settings: &settings}); err != nil {
 		m.t.Fatal(err)
 	}
 	return r
 }
 
-// restorePost destroys the stopped post's directory, and restores it into another.
-func (m *mesh) restorePost(r Restore) Restored {
+// restore destroys a stopped station's directory, and restores it into another.
+func (m *mesh) restore(at string, r Restore) Restored {
 	m.t.Helper()
-	if err := os.RemoveAll(m.configs[post].Dir); err != nil {
+	if err := os.RemoveAll(m.configs[at].Dir); err != nil {
 		m.t.Fatal(err)
 	}
 	r.Dir = m.t.TempDir()
@@ -45,7 +47,7 @@ func (m *mesh) restorePost(r Restore) Restored {
 	if err := config.LoadYAML(filepath.Join(r.Dir, ConfigFile), nil, &cfg); err != nil {
 		m.t.Fatal(err)
 	}
-	m.configs[post] = cfg
+	m.configs[at] = cfg
 	return out
 }
 
@@ -86,7 +88,7 @@ func restoreIntoRunningCounty(m *mesh) {
 	t := m.t
 	before := m.raiseNoted("before")
 	m.eventually(time.Minute, "recorded", m.agreed)
-	r := m.setUpBackups()
+	r := m.setUpBackups(post)
 	since := m.raiseNoted("since")
 	m.eventually(time.Minute, "recorded", m.agreed)
 	m.stop(works)
@@ -97,7 +99,7 @@ func restoreIntoRunningCounty(m *mesh) {
 	meanwhile := m.raiseNoted("meanwhile")
 	time.Sleep(10 * time.Minute)
 
-	m.restorePost(r)
+	m.restore(post, r)
 	m.start(post)
 	if !m.nodes[post].peer.IsRevoked(alerts.StationID(works)) {
 		t.Error("the station that was expelled since is back, until another one tells")
@@ -124,9 +126,9 @@ func restoreIntoRunningCounty(m *mesh) {
 // The restored post reaches nobody, then only boxes, while the two other voters go on recording.
 func TestARestoredStationThatIsCutOffDoesNotVote(t *testing.T) {
 	inCounty(t, LinksMixed, func(m *mesh) {
-		r := m.setUpBackups()
+		r := m.setUpBackups(post)
 		m.stop(post)
-		m.restorePost(r)
+		m.restore(post, r)
 		for _, step := range []struct {
 			with []string
 			want error
@@ -168,7 +170,7 @@ func TestACountyIsRestoredWithoutWhatWasErasedSince(t *testing.T) {
 			}
 		}
 		time.Sleep(time.Minute)
-		r := m.setUpBackups()
+		r := m.setUpBackups(post)
 		if status, out := m.erase(ids[erased]); status != http.StatusAccepted {
 			t.Fatalf("erase: %d %v", status, out)
 		}
@@ -177,7 +179,7 @@ func TestACountyIsRestoredWithoutWhatWasErasedSince(t *testing.T) {
 			m.stop(s)
 		}
 		r.OthersGone = true
-		if out := m.restorePost(r); out.Erasures != 1 || out.Photos != 1 {
+		if out := m.restore(post, r); out.Erasures != 1 || out.Photos != 1 {
 			t.Errorf("restored %+v", out)
 		}
 		if found := m.holds(post, erased); len(found) > 0 {
@@ -196,6 +198,100 @@ func TestACountyIsRestoredWithoutWhatWasErasedSince(t *testing.T) {
 		}
 		if got := len(n.peer.Directory().Erasures()); got != 1 {
 			t.Errorf("the new record has %d orders to erase", got)
+		}
+	})
+}
+
+// The backup is older than the cells, and the centre has moved into one of them since. Then it is lost a second time.
+func TestTheCentreIsRestoredIntoACountyOfSeveralCells(t *testing.T) {
+	inBigCounty(t, func(m *mesh) {
+		const centre, north = "centre", alerts.CellID("north")
+		r := m.setUpBackups(centre)
+		m.govern("n-post", "/v1/cells", map[string]any{"cell": west, "townships": []string{"西乡"}})
+		m.govern("n-post", "/v1/cells", map[string]any{"cell": north, "townships": []string{"北乡"}})
+		m.eventually(time.Minute, "three cells work", func() bool { return m.settled() && m.follow() })
+		for epoch := uint64(2); epoch <= 3; epoch++ {
+			id, _, _ := m.raise("n1", scene("fire", "n1", fmt.Sprint("fire-", epoch)))
+			time.Sleep(5 * time.Second)
+			m.stop(centre)
+			m.restore(centre, r)
+			m.start(centre)
+			n := m.nodes[centre]
+			m.eventually(3*time.Minute, "it votes in its new cell", func() bool {
+				s, _ := n.peer.Status(north)
+				return n.peer.Rejoining() == nil && s.Role != record.Follower && m.settled() && m.follow()
+			})
+			own, _ := n.peer.Status(north)
+			if other, _ := n.peer.Status(west); own.Epoch != epoch || other.Epoch != 1 {
+				m.t.Errorf("its own cell is in epoch %d, want %d; one where it never voted in %d", own.Epoch, epoch, other.Epoch)
+			}
+			m.known(centre, id)
+			if _, err := n.BackUp(m.t.Context(), BackupRequest{}); err != nil {
+				m.t.Fatal(err)
+			}
+		}
+	})
+}
+
+// A box was admitted, and another expelled, while the backup folder was away. The restored authority learns of both from the
+// county, and does not give the box's id away again.
+func TestARestoredAuthorityLearnsWhatTheFolderMissed(t *testing.T) {
+	inCounty(t, LinksMixed, func(m *mesh) {
+		r := m.setUpBackups(post)
+		if err := os.Rename(r.From, r.From+".away"); err != nil {
+			m.t.Fatal(err)
+		}
+		r.From += ".away"
+		join := func(machine string) (Config, error) {
+			host, cfg := m.net.Host(machine), m.configs[xinzhuang]
+			cfg.Dir, cfg.HTTP, cfg.Mesh = m.t.TempDir(), host.Addr(80), host.Addr(7000)
+			token, err := m.nodes[post].authority.Token(trust.Who{Cell: m.nodes[post].identity.Cell, Kind: alerts.Village, Name: "late"}, []string{m.configs[post].Mesh}, time.Hour)
+			if err == nil {
+				_, err = JoinOn(m.t.Context(), host, token, "late", &cfg)
+			}
+			return cfg, err
+		}
+		var err error
+		if m.configs["late"], err = join("late"); err != nil {
+			m.t.Fatal(err)
+		}
+		m.start("late")
+		m.stop(works)
+		m.expel(works)
+		time.Sleep(time.Minute)
+		m.stop(post)
+		m.restore(post, r)
+		m.start(post)
+		m.eventually(5*time.Minute, "it has caught up", func() bool { return m.nodes[post].peer.Rejoining() == nil && m.settled() })
+		if !m.nodes[post].peer.IsRevoked(alerts.StationID(works)) {
+			m.t.Error("the expelled station is back")
+		}
+		if _, err := join("second"); err == nil || !strings.Contains(err.Error(), trust.ErrTaken.Error()) {
+			m.t.Errorf("a second box under the same id: %v", err)
+		}
+	})
+}
+
+func TestABackupSaysWhichPhotosHaveNotArrived(t *testing.T) {
+	inCounty(t, LinksMixed, func(m *mesh) {
+		m.setUpBackups(post)
+		id := m.raiseNoted("smoke")
+		m.known(post, id)
+		token := m.signIn(xinzhuang, map[string]any{"person": "disp-li"})
+		photo := m.upload(xinzhuang, token, 20)
+		m.stop(xinzhuang)
+		if status, out := m.do(post, "disp-li", id, map[string]any{"kind": "note", "photo": photo.String()}); status != http.StatusAccepted {
+			m.t.Fatalf("%d %v", status, out)
+		}
+		for _, missing := range []int{1, 0} {
+			time.Sleep(time.Minute)
+			if r, err := m.nodes[post].BackUp(m.t.Context(), BackupRequest{}); err != nil || r.Missing.Photos != missing || r.Photos != 1-missing || r.Missing.Texts != 0 {
+				m.t.Errorf("want %d missing: %+v, %v", missing, r, err)
+			}
+			if missing > 0 {
+				m.start(xinzhuang)
+				m.eventually(6*time.Minute, "the photo arrives", func() bool { return m.nodes[post].peer.HasPhoto(photo) })
+			}
 		}
 	})
 }

@@ -2,8 +2,12 @@ package trust
 
 import (
 	"crypto/ed25519"
+	"errors"
 	"fmt"
+	"io/fs"
+	"os"
 	"path/filepath"
+	"slices"
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/disk"
@@ -18,8 +22,8 @@ func (a *Authority) CatchUp(r *Keyring, k *GossipKeys) error {
 			return err
 		}
 	}
-	for _, raw := range r.SignedRevocations() {
-		if err := a.importRevocation(raw); err != nil {
+	for _, n := range r.Revocations() {
+		if err := a.importRevocation(n); err != nil {
 			return err
 		}
 	}
@@ -42,6 +46,16 @@ func (a *Authority) CatchUp(r *Keyring, k *GossipKeys) error {
 	return a.saveKeyLocked(f, latest)
 }
 
+// CatchUpIfBehind is CatchUp if the keyring has a station that this authority has not issued. Otherwise it costs little.
+func (a *Authority) CatchUpIfBehind(r *Keyring, k *GossipKeys) error {
+	behind := slices.ContainsFunc(r.Stations(), func(w Who) bool { return !a.HasIssued(w.Station) }) ||
+		slices.ContainsFunc(r.Revocations(), func(n Revocation) bool { return r.Has(n.Station) && !a.HasIssued(n.Station) })
+	if !behind {
+		return nil
+	}
+	return a.CatchUp(r, k)
+}
+
 func (a *Authority) importCert(der []byte) error {
 	c, who, err := parseStation(a.Root, der)
 	if err != nil {
@@ -59,18 +73,15 @@ func (a *Authority) importCert(der []byte) error {
 	return nil
 }
 
-// importRevocation keeps a revocation that this authority signed and has no file of.
-func (a *Authority) importRevocation(raw []byte) error {
-	n, err := a.openOwnRevocation(raw)
-	if err != nil {
-		return nil // a station that left has signed it itself
-	}
+// importRevocation keeps a revocation that this authority has no file of.
+func (a *Authority) importRevocation(n Revocation) error {
+	path := filepath.Join(a.dir, issuedDir, string(n.Station)+revocationExt)
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if a.isRevoked(n.Station) {
+	if _, err := os.Stat(path); n.Reason == Left || !errors.Is(err, fs.ErrNotExist) { // one that left has signed it itself
 		return nil
 	}
-	return disk.WriteFile(filepath.Join(a.dir, issuedDir, string(n.Station)+revocationExt), raw, 0o600)
+	return disk.WriteFile(path, n.raw, 0o600)
 }
 
 // certPath returns the file of an issued certificate.

@@ -223,6 +223,9 @@ func TestAFailedBackupIsTroubleAndCostsNoOlderOne(t *testing.T) {
 		c.set(func() { c.fails = syscall.ENOSPC })
 		c.pass(day)
 		c.trouble("backup_failed", "is full")
+		c.set(func() { c.fails = syscall.EROFS })
+		time.Sleep(retryAfter + time.Minute)
+		c.trouble("backup_failed", "ReadWritePaths="+c.folder)
 		c.set(func() { c.fails, c.snapshot = nil, []byte("garbled") })
 		time.Sleep(retryAfter + time.Minute)
 		c.trouble("backup_failed", "does not read back")
@@ -365,7 +368,7 @@ func TestSetUpChangesNothingAfterAMistake(t *testing.T) {
 			}
 		}
 		after, _ := os.ReadFile(path)
-		if _, err := os.Stat(fresh); err == nil || !bytes.Equal(before, after) || !bytes.Contains(after, []byte("# a comment")) {
+		if _, err := os.Stat(fresh); err == nil || !bytes.Equal(before, after) || !bytes.Contains(after, []byte("# a comment")) || !bytes.Contains(after, []byte("\n  keep: 3")) {
 			c.t.Errorf("a key is left, or the config is now:\n%s", after)
 		}
 	})

@@ -139,14 +139,14 @@ func (f folder) removePartial(matches func(name string) bool) {
 func (f folder) explain(err error) error {
 	switch {
 	case errors.Is(err, syscall.ENOSPC), errors.Is(err, syscall.EDQUOT):
-		return alerts.Mistakef("备份文件夹 %s 已满（%s）。请换更大的磁盘，或调低 station.yaml 中 backup 的 keep 并删除最旧的备份",
-			"the backup folder %s is full (%s). Use a bigger disk, or lower keep under backup in station.yaml and delete the oldest backups", f.dir, err)
+		return alerts.Mistakef("备份文件夹 %s 已满。请换更大的磁盘，或调低 station.yaml 中 backup 的 keep 并删除最旧的备份",
+			"the backup folder %s is full. Use a bigger disk, or lower keep under backup in station.yaml and delete the oldest backups", f.dir)
 	case errors.Is(err, syscall.EROFS):
-		return alerts.Mistakef("备份文件夹 %[1]s 是只读的（%[2]s）。请检查磁盘；若它不在 /var/backups/hive、/mnt、/media、/srv 之下，请运行 systemctl edit hive，在 [Service] 下加 ReadWritePaths=%[1]s，再重启站点",
-			"the backup folder %[1]s is read-only (%[2]s). Check its disk; outside /var/backups/hive, /mnt, /media and /srv, run systemctl edit hive, add ReadWritePaths=%[1]s under [Service], and restart the station", f.dir, err)
+		return alerts.Mistakef("备份文件夹是只读的。请检查磁盘；若它不在 /var/backups/hive、/mnt、/media、/srv 之下，请运行 systemctl edit hive，在 [Service] 下加 ReadWritePaths=%s，再重启站点",
+			"the folder is read-only. Check its disk. Outside /var/backups/hive, /mnt, /media and /srv, run systemctl edit hive, add ReadWritePaths=%s under [Service], and restart", f.dir)
 	case errors.Is(err, fs.ErrPermission):
-		return alerts.Mistakef("站点无权读写备份所需的文件（%s）。请让站点的用户 hive 可以读写它",
-			"the station may not use a file that the backup needs (%s). Give the station's user, hive, access to it", err)
+		return alerts.Mistakef("站点没有权限。请让用户 hive 可以读写备份文件夹和配置里的文件（%s）",
+			"give the user hive access to the backup folder and to the files that the config names (%s)", err)
 	}
 	return err
 }

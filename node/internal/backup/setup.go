@@ -6,7 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"strconv"
+	"strings"
 
 	"filippo.io/age"
 
@@ -101,12 +101,15 @@ func (s *Setup) edit(path string) (string, error) {
 	for _, r := range s.Recipients {
 		recipients = append(recipients, r)
 	}
+	if yamledit.Open(text).Value("backup") == nil {
+		text = strings.TrimRight(text, "\n") + "\nbackup:\n  folder: none\n" // one key a line, as the rest of the file
+	}
 	doc := yamledit.Open(text)
 	doc.Set(s.Folder, "backup", "folder")
 	doc.Set(recipients, "backup", "recipients")
 	doc.Set(s.Kept(), "backup", "keep")
 	if text, err = doc.Text(); err != nil {
-		return "", fmt.Errorf("%s: %w; write the key backup by hand", strconv.Quote(path), err)
+		return "", fmt.Errorf("%s: %w; write the key backup by hand", path, err)
 	}
 	return text, nil
 }
