@@ -69,6 +69,8 @@ func TestShippedRulesAndDashboardAskForMetricsThatAStationServes(t *testing.T) {
 		m.start(post)
 		m.eventually(time.Minute, "every station follows a leader", m.settled)
 		m.raise(post, scene("dispute", xinzhuang, "eaves"))
+		m.stop(works)
+		m.showsTroubles(post, 3*time.Minute, works+" silent")
 		_, _, body := m.fetch(post, "GET", "/metrics", "", nil)
 		served := string(body)
 		for _, q := range queries {
@@ -91,7 +93,9 @@ func TestPrometheusTakesTheAlertRules(t *testing.T) {
 	if err != nil {
 		t.Skip("promtool is not installed: apt-get install prometheus")
 	}
-	if said, err := exec.Command(promtool, "check", "rules", "../configs/package/alerts.yaml").CombinedOutput(); err != nil {
-		t.Errorf("%v\n%s", err, said)
+	for _, args := range [][]string{{"check", "rules", "../configs/package/alerts.yaml"}, {"test", "rules", "testdata/alert_rules.yaml"}} {
+		if said, err := exec.Command(promtool, args...).CombinedOutput(); err != nil {
+			t.Errorf("%v\n%s", err, said)
+		}
 	}
 }

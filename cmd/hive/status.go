@@ -53,7 +53,7 @@ func printStatus(to console, m api.MeshInfo) {
 	table(to.out, [][]string{{"people open", "the kiosk opens", "certificate until"}, {or(m.Web.URL, "-"), or(m.Web.Kiosk, "-"), until}})
 	if r := m.Report; r != nil { // an older station has none
 		fmt.Fprintln(to.out, "\ndevices")
-		table(to.out, [][]string{{"kiosk", "modem", "loudspeaker"}, {r.Kiosk, r.Modem, r.Loudspeaker}})
+		table(to.out, [][]string{{"kiosk", "modem", "loudspeaker"}, {orDash(r.Kiosk), orDash(r.Modem), orDash(r.Loudspeaker)}})
 	}
 	fmt.Fprintln(to.out, "\ndisk")
 	table(to.out, [][]string{{"room", "free MB", "ballast", "failed writes", "trouble"}, {
@@ -90,6 +90,14 @@ func printStatus(to console, m api.MeshInfo) {
 	table(to.out, rows)
 	printAuthority(to, m)
 	printTraffic(to, m.Traffic)
+}
+
+// orDash returns the state of a kiosk or device, or "-" where there is none: scripts take "none" for a missing leader.
+func orDash(state string) string {
+	if state == api.DeviceNone {
+		return "-"
+	}
+	return state
 }
 
 // howReached says in a few words how others reach a station.

@@ -9,10 +9,10 @@ groups:
         labels: {severity: page}
         annotations: {summary: "{{ $labels.instance }} does not answer. Look at its power and its link."}
       - alert: HiveStationsOutOfReach
-        expr: hive_stations_alive < max_over_time(hive_stations_alive[1h])
+        expr: hive_stations_known - hive_stations_alive > 0
         for: 5m
         labels: {severity: page}
-        annotations: {summary: "{{ $labels.station }} reaches {{ $value }} stations, fewer than within the last hour."}
+        annotations: {summary: "{{ $labels.station }} does not reach {{ $value }} of its stations. hive top lists them."}
       - alert: HiveNothingRecorded
         expr: hive_record_leader == 0
         for: 3m
@@ -23,9 +23,9 @@ groups:
         labels: {severity: ticket}
         annotations: {summary: "{{ $labels.station }} has been behind its cell's record for ten minutes."}
       - alert: HivePendingGrows
-        expr: min_over_time(hive_pending_events[10m]) > 0 and deriv(hive_pending_events[10m]) > 0
+        expr: deriv(hive_pending_events[10m]) > 0 and min_over_time(hive_pending_events[10m]) > 0
         labels: {severity: page}
-        annotations: {summary: "{{ $value }} more events a second wait at {{ $labels.station }} to be recorded."}
+        annotations: {summary: "{{ $value | printf \"%.2g\" }} more events a second wait at {{ $labels.station }} to be recorded."}
       - alert: HiveDiskLow
         expr: hive_disk_level >= 1
         for: 1m
@@ -49,3 +49,26 @@ groups:
         for: 5m
         labels: {severity: ticket}
         annotations: {summary: "The clock of {{ $labels.station }} is {{ $value }} s off. Set it."}
+  # These need only the centre's /metrics, read at its kiosk's address. Two centres that see the same trouble raise one alert.
+  - name: hivemesh-stations
+    rules:
+      - alert: HiveCentreCutOff
+        expr: hive_station_trouble{code="cut_off"}
+        for: 2m
+        labels: {severity: page}
+        annotations: {summary: "{{ $labels.name }} reaches hardly any station. Check its own uplink."}
+      - alert: HiveStationSilent
+        expr: max by (of, name) (hive_station_trouble{code="silent"})
+        for: 10m
+        labels: {severity: ticket}
+        annotations: {summary: "{{ $labels.name }} is silent. Ask somebody there to check the plug and the router."}
+      - alert: HiveKioskUnheard
+        expr: max by (of, name) (hive_station_trouble{code=~"kiosk_down|kiosk_mute"})
+        for: 10m
+        labels: {severity: ticket}
+        annotations: {summary: "The kiosk of {{ $labels.name }} is closed or mute, so alarms do not sound there."}
+      - alert: HiveStationTrouble
+        expr: max by (of, name, code) (hive_station_trouble{code!~"cut_off|silent|kiosk_down|kiosk_mute"})
+        for: 10m
+        labels: {severity: ticket}
+        annotations: {summary: "{{ $labels.name }} has the trouble {{ $labels.code }}. The stations page says what to do."}

@@ -24,10 +24,11 @@ import (
 // town is a county whose stations serve over in-memory pipes: real handlers and websockets, virtual time.
 type town struct {
 	*county
-	texts []string // SMS sent: number, text
-	bell  fakeBell
-	t     *testing.T
-	ports map[alerts.StationID]*port
+	texts  []string // SMS sent: number, text
+	bell   fakeBell
+	t      *testing.T
+	ports  map[alerts.StationID]*port
+	health fixedHealth
 }
 
 // port is one station's server, and how to reach it.
@@ -64,7 +65,7 @@ func inTownOf(t *testing.T, demo bool, f func(t *testing.T, v *town)) {
 			if !demo {
 				s.info.URL = "https://" + string(s.info.ID) + ".test" // a proxy terminates TLS
 			}
-			p := &port{server: New(Config{Station: s, Demo: demo, UI: screens(), County: "永清县", Text: v.sendText, Bell: &v.bell}), ln: newPipeListener()}
+			p := &port{server: New(Config{Station: s, Demo: demo, UI: screens(), County: "永清县", Text: v.sendText, Bell: &v.bell, StationHealth: &v.health}), ln: newPipeListener()}
 			srv := &http.Server{Handler: p.server.Handler(), ConnContext: func(ctx context.Context, _ net.Conn) context.Context {
 				if p.kiosk.Load() {
 					return ViaKioskListener(ctx)

@@ -14,6 +14,8 @@ const (
 	kioskStartsWithin = 3 * time.Minute
 	// cutOffShare: a station that reaches no more than one in so many of the others takes the fault to be its own.
 	cutOffShare = 10
+	// sameSite is the distance in metres within which two stations may share an uplink.
+	sameSite = 1000
 )
 
 // entry is what this station knows of another. The exported fields are saved.
@@ -67,18 +69,11 @@ func (e *entry) lostKiosk() bool {
 func (w *Watcher) observe(members []gossip.Member) {
 	peer, others := w.cfg.Peer, members[1:]
 	record, _ := peer.Status(peer.OwnCell())
-	reached := 0
-	for _, m := range others {
-		if m.Alive {
-			reached++
-		}
-	}
 	w.mu.Lock()
 	if record.Leader != "" {
 		w.leaderAt = time.Now()
 	}
-	// With one other station there is no telling whose link has failed.
-	if few := len(others) > 1 && reached <= len(others)/cutOffShare; !few {
+	if !seemsCutOff(members[0], others) {
 		w.cutOff = false
 	} else if w.cutOff || time.Since(w.blindAt) > meetWithin {
 		w.cutOff, w.blindAt = true, time.Now()
@@ -87,6 +82,21 @@ func (w *Watcher) observe(members []gossip.Member) {
 	if w.collects() {
 		w.noteContacts(others)
 	}
+}
+
+// seemsCutOff reports whether a station reaches few others, and none that is known to be far away. With one other station there
+// is no telling whose link has failed.
+func seemsCutOff(self gossip.Member, others []gossip.Member) bool {
+	reached := 0
+	for _, m := range others {
+		if !m.Alive {
+			continue
+		}
+		if reached++; self.Point != nil && m.Point != nil && self.Point.Distance(*m.Point) > sameSite {
+			return false
+		}
+	}
+	return len(others) > 1 && reached <= len(others)/cutOffShare
 }
 
 func (w *Watcher) noteContacts(others []gossip.Member) {

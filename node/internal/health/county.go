@@ -10,8 +10,12 @@ import (
 	"hivemesh/node/api"
 )
 
-// meetWithin is how long a station that has started, or has its uplink back, may take to meet the others.
-const meetWithin = time.Minute
+const (
+	// meetWithin is how long a station that has started, or has its uplink back, may take to meet the others.
+	meetWithin = time.Minute
+	// reportCounts is how long a report's troubles are shown: a post at which nobody looks any more never hears of their end.
+	reportCounts = 30 * time.Minute
+)
 
 // worstFirst are the troubles that mean that a place hears no alarm. All others come after them.
 var worstFirst = []string{codeCutOff, codeSilent, codeKioskDown, codeKioskMute, codeDiskFails}
@@ -50,7 +54,7 @@ func (w *Watcher) County() api.CountyHealth {
 		} else if e == nil && m.Alive {
 			e = &entry{Contact: now.Unix(), Reach: m.Reach}
 		}
-		row := describe(s, w.stateLocked(m, e), m, e)
+		row := describe(s, w.stateLocked(m, e), m, e, now)
 		if shared && s.ID != self {
 			row.Troubles = slices.DeleteFunc(row.Troubles, func(t api.Trouble) bool { return t.Code == codeNoLeader })
 		}
@@ -58,7 +62,7 @@ func (w *Watcher) County() api.CountyHealth {
 	}
 	w.mu.Unlock()
 	slices.SortFunc(out.Stations, func(a, b api.StationHealth) int {
-		return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(a.Township, b.Township), cmp.Compare(a.ID, b.ID))
+		return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(kindRank(a), kindRank(b)), cmp.Compare(a.Township, b.Township), cmp.Compare(a.ID, b.ID))
 	})
 	return out
 }
@@ -76,7 +80,7 @@ func (w *Watcher) stateLocked(m gossip.Member, e *entry) string {
 	return api.StationSilent
 }
 
-func describe(s alerts.ListedStation, state string, m gossip.Member, e *entry) api.StationHealth {
+func describe(s alerts.ListedStation, state string, m gossip.Member, e *entry, now time.Time) api.StationHealth {
 	row := api.StationHealth{
 		ID: s.ID, Name: s.Name, Kind: s.Kind, Township: s.Township, Place: s.Place, State: state, Troubles: []api.Trouble{},
 		Older: m.Station != "" && m.Format < alerts.FormatHealth,
@@ -87,10 +91,11 @@ func describe(s alerts.ListedStation, state string, m gossip.Member, e *entry) a
 	if e != nil && e.Report != nil {
 		figures := e.Report.figures()
 		row.Report, row.ReportedAt = &figures, stamp(e.Reported)
-		if state == api.StationUp { // of any other, they may be long over
+		current := state == api.StationUp && now.Sub(time.Unix(e.Reported, 0)) < reportCounts
+		if current {
 			row.Troubles = e.Report.troubles()
 		}
-		if state == api.StationUp && e.lostKiosk() {
+		if current && e.lostKiosk() {
 			figures.Kiosk, row.Troubles = api.KioskDown, append(row.Troubles, api.Trouble(kioskDown()))
 		}
 	}
@@ -127,4 +132,12 @@ func rank(s api.StationHealth) int {
 		return severity(s.Troubles[0])
 	}
 	return len(worstFirst) + 1 + slices.Index([]string{api.StationUnknown, api.StationUp, api.StationPlanned}, s.State)
+}
+
+// kindRank puts posts and centres first: more depends on them.
+func kindRank(s api.StationHealth) int {
+	if s.Kind.Trusted() {
+		return 0
+	}
+	return 1
 }

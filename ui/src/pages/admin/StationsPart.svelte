@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onMount } from 'svelte';
+  import { onMount, tick } from 'svelte';
   import type { CountyHealth } from '../../lib/api';
   import type { Client } from '../../lib/client';
   import { County } from '../../lib/county.svelte';
@@ -30,6 +30,7 @@
   let selected = $state('');
   /** The station to pair a box with; empty while none is chosen. */
   let pairing = $state<string>();
+  let details = $state<HTMLElement>();
 
   const all = $derived(health?.stations ?? []);
   const now = $derived(health ? Date.parse(health.at) : 0);
@@ -58,6 +59,12 @@
   function endPairing(): void {
     pairing = undefined;
     void refresh();
+  }
+
+  async function choose(id: string): Promise<void> {
+    selected = id;
+    await tick();
+    details?.scrollIntoView({ block: 'nearest' });
   }
 
   function showMap(): void {
@@ -100,9 +107,9 @@
       <span class="quiet figures">{say('health.at', { time: hourOf(now, true) })}</span>
     </p>
     {#if onMap}
-      <StationMap {county} stations={shown} selected={tapped?.id ?? ''} choose={(id) => (selected = id)} />
+      <StationMap {county} stations={shown} selected={tapped?.id ?? ''} {choose} />
       <p class="quiet">{say('health.legend')} {unplaced ? say('health.unplaced', { n: unplaced }) : ''}</p>
-      {#if tapped}<StationCard station={tapped} {now} {nameOf} {pair} />{/if}
+      <div bind:this={details}>{#if tapped}<StationCard station={tapped} {now} {nameOf} {pair} />{/if}</div>
     {:else}
       {#key `${search} ${township} ${only}`}
         <Paged all={shown} size={50}>
