@@ -66,10 +66,13 @@ func (n *Node) assemble(env Environment) error {
 		return err
 	}
 	n.newRooms(env)
+	if err := n.people.LoadRestored(); err != nil {
+		return err
+	}
 	n.newPairing()
 	n.newBells(env)
 	n.newHealth()
-	n.newBackups()
+	n.newBackups(env)
 	return nil
 }
 

@@ -26,6 +26,7 @@ import (
 	"hivemesh/node/api"
 	"hivemesh/node/internal/backup"
 	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/people"
 	"hivemesh/node/web"
 )
 
@@ -47,7 +48,9 @@ func RestoreBackup(ctx context.Context, r Restore) (Restored, error) {
 			return nil, checkSnapshot(from)
 		}
 		s := &restorer{follows: !r.OthersGone, orders: backup.NewErasures(orders), withPhotos: true}
-		_, err := s.restore(from, dir)
+		_, err := os.Stat(filepath.Join(dir, people.RestoredFile))
+		s.hasRegisters = err == nil
+		_, err = s.restore(from, dir)
 		return s.orders.Photos(), err
 	})
 }
@@ -92,9 +95,10 @@ type restorer struct {
 	set    *pending.Set
 
 	// Of a backup.
-	follows    bool             // the records stay in their epochs
-	withPhotos bool             // the photos come with the snapshot
-	orders     *backup.Erasures // what the folder says was erased
+	follows      bool             // the records stay in their epochs
+	withPhotos   bool             // the photos come with the snapshot
+	hasRegisters bool             // later registers are in place: the snapshot's may have erased names
+	orders       *backup.Erasures // what the folder says was erased
 
 	erased   []api.ErasureView // as given; report.Later has those that count
 	texts    *documents.Attachments
@@ -155,6 +159,9 @@ func (r *restorer) Pending(cell int, e alerts.Event) error {
 }
 
 func (r *restorer) Document(doc []byte) error {
+	if r.hasRegisters {
+		return nil
+	}
 	r.report.Documents++
 	return documents.AddRegister(r.dir, doc)
 }

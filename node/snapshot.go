@@ -34,10 +34,12 @@ func (n *Node) Snapshot(to io.Writer) error {
 }
 
 // newBackups makes the room that writes snapshots and files to the backup folder.
-func (n *Node) newBackups() {
+func (n *Node) newBackups(env Environment) {
 	n.backups = backup.New(backup.Config{
 		Station: n.cfg, Self: n.identity.Who, Root: n.identity.Root, HasAuthority: n.authority != nil, Peer: n.peer,
 		Snapshot: n.Snapshot, Check: checkSnapshot, Missing: n.attachments.Missing, Monitor: n.monitor,
+		People: n.people.Latest, RepeatPeople: func(ctx context.Context) (bool, error) { return n.people.Repeat(ctx, n.door) },
+		ReleaseKey: env.Box.KeyFile,
 	})
 }
 

@@ -29,6 +29,9 @@ const (
 // people is the folder that registers lie in, below a station's own.
 const people = "people"
 
+// RegistersDir is that folder, for who copies it.
+const RegistersDir = people
+
 // ErrTooLong refuses a document that is longer than its store takes.
 var ErrTooLong = errors.New("the document is too long")
 

@@ -12,6 +12,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node"
+	"hivemesh/node/release"
 )
 
 type backupCmd struct {
@@ -128,7 +129,8 @@ type restoreBackupCmd struct {
 func (restoreBackupCmd) Help() string {
 	return `The station comes back under its old id, with its keys, config and the county's authority. Give the machine the old address,
 and never start the old machine again. Once started, the station fetches what the others recorded since the backup, and only then
-votes again. What was erased since stays erased, and stations that were admitted or expelled since stay so.`
+votes again. What was erased since stays erased, access that was ended stays ended, and stations that were admitted or
+expelled since stay so.`
 }
 
 func (c restoreBackupCmd) Run(ctx context.Context, to console) error {
@@ -137,10 +139,11 @@ func (c restoreBackupCmd) Run(ctx context.Context, to console) error {
 		return alerts.Mistakef("没有恢复任何东西：%s", "nothing was restored: %s", explainFile(err))
 	}
 	return c.print(to, r, func() {
-		fmt.Fprintln(to.out, say("%s\n县 %s，站点 %s，备份于 %s，含 %d 个照片和语音。\n接入和清退的记录截至 %s；备份之后的删除令 %d 条。",
-			"%s\ncounty %s, station %s, made %s, with %d photos and voice messages.\nAdmissions and revocations are those of %s; later orders to erase: %d.",
+		fmt.Fprintln(to.out, say("%s\n县 %s，站点 %s，备份于 %s，含 %d 个照片和语音。\n接入、清退和人员的记录截至 %s；备份之后的删除令 %d 条。",
+			"%s\ncounty %s, station %s, made %s, with %d photos and voice messages.\nAdmissions, revocations and people are those of %s; later orders to erase: %d.",
 			r.File, r.County, r.Station, inChina(r.At), r.Photos, inChina(r.KeysAt), r.Erasures))
 		printMissing(to, r.Missing)
+		printReleaseKey(to, r.ReleaseKey, release.KeyFile)
 		if c.Check {
 			fmt.Fprintln(to.out, say("备份完好，可以恢复。没有写入任何东西。", "The backup is whole and can be restored. Nothing was written."))
 			return
@@ -148,6 +151,24 @@ func (c restoreBackupCmd) Run(ctx context.Context, to console) error {
 		fmt.Fprintln(to.out, say("已恢复。请让本机使用原来的地址，把密钥带离本机，然后启动：\n    systemctl restart hive    或    hive serve --config %s",
 			"Restored. Give this machine the old address, take the key off it, and start the station:\n    systemctl restart hive    or    hive serve --config %s", filepath.Join(c.Dir, node.ConfigFile)))
 	})
+}
+
+// printReleaseKey says what to do if file lacks the old machine's release key. The command has the key itself in it, so what
+// root installs is what root saw.
+func printReleaseKey(to console, old, file string) {
+	here, err := release.ReadKey(file)
+	switch {
+	case old == "", err == nil && here.String() == old:
+	case err == nil:
+		fmt.Fprintln(to.out, say("注意：本机的 %s 与备份里的发布公钥不同：\n    %s\n请用生成发布密钥时的 release.pub 核对。",
+			"NOTE: this machine's %s differs from the release key in the backup:\n    %s\nCheck it against the release.pub that was made with the release key.", file, old))
+	default:
+		fmt.Fprintln(to.out, say("本机的远程升级是关闭的：原来的机器有 %[1]s，本机没有。备份里记的是：\n    %[2]s\n"+
+			"持有对应私钥的人能以 root 安装软件。请先与另一台设备上 %[1]s 的最后一行逐字核对，一致再运行：\n%[3]s",
+			"Upgrades over the mesh are OFF here: the old machine had %[1]s, and this one has none. The backup says that it was\n    %[2]s\n"+
+				"Whoever has its private half installs programs as root. Compare all of it with the last line of %[1]s on another box, and only then run:\n%[3]s",
+			file, old, fmt.Sprintf("    printf 'untrusted comment: release key\\n%s\\n' | install -D -m 644 /dev/stdin %s", old, file)))
+	}
 }
 
 func (c restoreBackupCmd) restore(ctx context.Context) (_ node.Restored, err error) {

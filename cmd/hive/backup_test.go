@@ -2,13 +2,17 @@ package main
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 	"time"
+
+	"aead.dev/minisign"
 
 	"hivemesh/node"
 )
@@ -85,5 +89,40 @@ func TestAnExportWarnsOfAWeakPassphrase(t *testing.T) {
 	out, err := hive(t, "authority", "export", "--dir", dir, "--to", file+".key", "--passphrase-file", file)
 	if err != nil || !strings.Contains(out, "easy to guess") {
 		t.Errorf("%v\n%s", err, out)
+	}
+}
+
+func TestARestoreShowsTheReleaseKeyAndInstallsNone(t *testing.T) {
+	old, _, err := minisign.GenerateKey(rand.Reader)
+	other, _, err2 := minisign.GenerateKey(rand.Reader)
+	if err := errors.Join(err, err2); err != nil {
+		t.Fatal(err)
+	}
+	file := filepath.Join(t.TempDir(), "hive", "release.pub")
+	said := func(key string) string {
+		var out buffer
+		printReleaseKey(console{&out, &out}, key, file)
+		return strings.TrimSpace(out.String())
+	}
+	advice := said(old.String())
+	if _, err := os.Stat(file); err == nil || !strings.Contains(advice, "are OFF here") || said("") != "" {
+		t.Fatalf("%v\n%s", err, advice)
+	}
+	if out, err := exec.Command("sh", "-c", advice[strings.LastIndex(advice, "\n"):]).CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	if same, differs := said(old.String()), said(other.String()); same != "" || !strings.Contains(differs, "differs") {
+		t.Errorf("with the same key: %q; with another: %q", same, differs)
+	}
+}
+
+func TestARestoreFollowsNoLinkInPlaceOfTheLock(t *testing.T) {
+	dir, other := t.TempDir(), filepath.Join(t.TempDir(), "other")
+	if err := errors.Join(os.WriteFile(other, []byte("as it was"), 0o600), os.Symlink(other, filepath.Join(dir, lockFile))); err != nil {
+		t.Fatal(err)
+	}
+	_, err := hive(t, "restore", t.TempDir(), "--key", other, "--dir", dir)
+	if b, _ := os.ReadFile(other); err == nil || string(b) != "as it was" {
+		t.Errorf("%v; the linked file has %q", err, b)
 	}
 }

@@ -22,7 +22,7 @@ func lockDir(dir, use string) (*dirLock, error) {
 		return nil, fmt.Errorf("there is no directory %s; hive init and hive join create a station", dir)
 	}
 	path := filepath.Join(dir, lockFile)
-	f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600)
+	f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE|syscall.O_NOFOLLOW, 0o600) // root must not empty what a link points to
 	readOnly := errors.Is(err, syscall.EROFS)
 	if readOnly { // a file system that was remounted read-only must not stop the station's alarms
 		f, err = os.Open(path)

@@ -61,13 +61,22 @@ func ReadKey(path string) (Key, error) {
 	if err != nil {
 		return Key{}, err
 	}
-	var k Key
-	if k.public.UnmarshalText(b) != nil {
+	k, err := ParseKey(b)
+	if err != nil {
 		return Key{}, alerts.Mistakef("%s 不是发布公钥；请使用 hive release key 生成的 release.pub",
 			"%s is not a public release key; use the release.pub that hive release key writes", path)
 	}
 	return k, nil
 }
+
+// ParseKey reads the content of a key file, or its second line alone.
+func ParseKey(text []byte) (k Key, err error) {
+	err = k.public.UnmarshalText(text)
+	return k, err
+}
+
+// String returns the second line of the key's file.
+func (k Key) String() string { return k.public.String() }
 
 // ID returns the key's number, as minisign shows it.
 func (k Key) ID() string { return fmt.Sprintf("%016X", k.public.ID()) }

@@ -11,8 +11,10 @@ import (
 	"path/filepath"
 	"strings"
 	"time"
+	"unicode"
 
 	"hivemesh/alerts"
+	"hivemesh/node/internal/config"
 )
 
 // The tar file has the manifest, the station's files under their own names, the snapshot, and last the photos.
@@ -38,6 +40,9 @@ type Manifest struct {
 	Voters   map[alerts.CellID][]alerts.StationID `json:"voters"`
 	Erasures []alerts.Hash                        `json:"erasures,omitempty"` // the orders to erase that the record has
 	Copies   map[string]string                    `json:"copies,omitempty"`   // for each file that the config names, its name in the backup
+
+	Settings   config.Backup `json:"settings,omitzero"`     // an older backup must not bring back a key that was replaced
+	ReleaseKey string        `json:"release_key,omitempty"` // the machine's public release key, as the station's user saw it
 }
 
 // Missing is what the county has and a backup lacks, because the station did not hold it.
@@ -149,6 +154,10 @@ func newUnpacker(from io.Reader) (u *unpacker, m Manifest, err error) {
 	}
 	if m.Version != manifestVersion {
 		return nil, m, fmt.Errorf("it is of version %d, and this program reads %d: install a later one", m.Version, manifestVersion)
+	}
+	// Root's terminal shows these names, which the station's user wrote.
+	if names := fmt.Sprint(m.County, m.Station, m.Missing.Cells); strings.ContainsFunc(names, func(c rune) bool { return !unicode.IsPrint(c) }) {
+		return nil, m, fmt.Errorf("%s has the names %.80q", manifestFile, names)
 	}
 	return u, m, u.advance()
 }

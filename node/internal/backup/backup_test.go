@@ -108,7 +108,8 @@ func (c *centre) start() {
 	c.monitor = monitor.New("centre", zap.NewNop())
 	c.keeper = New(Config{
 		Station: station, Self: c.id.Who, Root: c.id.Root, HasAuthority: true, Peer: c, Monitor: c.monitor,
-		Missing: func() (int, int) { return 0, 0 },
+		Missing: func() (int, int) { return 0, 0 }, ReleaseKey: c.key + ".release",
+		People: func() ([]byte, error) { return []byte("{}"), nil }, RepeatPeople: func(context.Context) (bool, error) { return true, nil },
 		Snapshot: func(w io.Writer) (err error) {
 			var b []byte
 			c.set(func() { b, err = c.snapshot, c.fails })

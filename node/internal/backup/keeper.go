@@ -48,7 +48,10 @@ type Config struct {
 	Peer         Peer
 	Snapshot     func(io.Writer) error
 	Check        func(snapshot io.Reader) error
-	Missing      func() (texts, photos int) // what events name and this station does not hold
+	Missing      func() (texts, photos int)                   // what events name and this station does not hold
+	People       func() ([]byte, error)                       // see people.Registry.Latest
+	RepeatPeople func(context.Context) (done bool, err error) // see people.Registry.Repeat
+	ReleaseKey   string                                       // the file with the public release key
 	Monitor      *monitor.Monitor
 }
 
@@ -121,6 +124,28 @@ func (k *Keeper) Use(b config.Backup) {
 func (k *Keeper) Start() {
 	k.every(func() { _ = k.look(k.ctx) }) // the state has the error
 	k.every(func() { _, _ = k.backUp(k.ctx, k.due) })
+	k.work.Go(k.repeatPeople)
+}
+
+// repeatPeople finishes a restore: once the station has all that the others know, it records what only the folder knew.
+func (k *Keeper) repeatPeople() {
+	for warned := false; ; {
+		if k.cfg.Peer.Rejoining() == nil {
+			done, err := k.cfg.RepeatPeople(k.ctx)
+			if done {
+				return
+			}
+			if err != nil && !warned && k.ctx.Err() == nil {
+				warned = true
+				k.log.Warn("changes of people since the backup are in force here, but not recorded yet; retrying", zap.Error(err))
+			}
+		}
+		select {
+		case <-k.ctx.Done():
+			return
+		case <-time.After(lookEvery):
+		}
+	}
 }
 
 func (k *Keeper) every(f func()) {

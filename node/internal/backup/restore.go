@@ -18,6 +18,7 @@ import (
 	"hivemesh/cluster"
 	"hivemesh/cluster/disk"
 	"hivemesh/node/internal/config"
+	"hivemesh/node/release"
 )
 
 // stagingDir, in the station's directory, holds a restore until all of it is checked.
@@ -37,10 +38,14 @@ type Restored struct {
 	County   string           `json:"county"`
 	Station  alerts.StationID `json:"station"`
 	At       time.Time        `json:"at"`
-	KeysAt   time.Time        `json:"keys_at"`  // up to when admissions and revocations are known
+	KeysAt   time.Time        `json:"keys_at"`  // up to when admissions, revocations and people are known
 	Photos   int              `json:"photos"`   // and voice messages
 	Erasures int              `json:"erasures"` // orders later than the backup
 	Missing  Missing          `json:"missing"`
+
+	// ReleaseKey is the old machine's public release key, if it had one. The station's user wrote it into the backup, and
+	// whoever chooses that key runs programs as root: it is for root to compare, and is installed by nothing here.
+	ReleaseKey string `json:"release_key,omitempty"`
 }
 
 // SnapshotRestorer restores a snapshot into dir, which has the station's keys, or only checks it if dir is "". It leaves
@@ -48,7 +53,7 @@ type Restored struct {
 type SnapshotRestorer func(snapshot io.Reader, dir string, orders []alerts.Event) (erased map[alerts.Hash]bool, err error)
 
 // Run restores a station. After an error the directory is as it was. The caller must keep other processes out of it.
-func (r Restore) Run(ctx context.Context, snapshot SnapshotRestorer) (Restored, error) {
+func (r Restore) Run(ctx context.Context, snapshot SnapshotRestorer) (_ Restored, err error) {
 	s, err := openSource(ctx, r.From, r.Key)
 	if err != nil {
 		return Restored{}, err
@@ -60,6 +65,11 @@ func (r Restore) Run(ctx context.Context, snapshot SnapshotRestorer) (Restored, 
 	if r.Dir, err = filepath.Abs(r.Dir); err != nil {
 		return Restored{}, err
 	}
+	give, handBack, err := config.Seize(r.Dir)
+	if err != nil {
+		return Restored{}, err
+	}
+	defer func() { err = errors.Join(err, handBack()) }()
 	if err := checkEmpty(r.Dir); err != nil {
 		return Restored{}, err
 	}
@@ -73,10 +83,10 @@ func (r Restore) Run(ctx context.Context, snapshot SnapshotRestorer) (Restored, 
 		err = cluster.MarkRestored(u.dir, u.voters)
 	}
 	if err == nil {
-		err = moveConfig(u.dir, r.Dir, u.copies)
+		err = moveConfig(u.dir, r.Dir, u.copies, u.settings)
 	}
 	if err == nil {
-		err = install(u.dir, r.Dir)
+		err = install(u.dir, r.Dir, give)
 	}
 	return out, err
 }
@@ -98,9 +108,10 @@ type unpacking struct {
 	snapshot SnapshotRestorer
 	dir      string // "": nothing is written
 
-	voters map[alerts.CellID][]alerts.StationID
-	copies map[string]string
-	erased map[alerts.Hash]bool
+	voters   map[alerts.CellID][]alerts.StationID
+	copies   map[string]string
+	settings config.Backup
+	erased   map[alerts.Hash]bool
 }
 
 func (u *unpacking) run() (out Restored, err error) {
@@ -109,15 +120,22 @@ func (u *unpacking) run() (out Restored, err error) {
 		return out, err
 	}
 	out = Restored{File: filepath.Join(u.folder.dir, u.backup), County: m.County, Station: m.Station, At: m.At, KeysAt: m.At, Missing: m.Missing}
-	u.voters, u.copies = m.Voters, m.Copies
+	u.voters, u.copies, out.ReleaseKey = m.Voters, m.Copies, m.ReleaseKey
 	orders, later, err := u.erasures(m.Erasures)
 	if err != nil {
 		return out, err
 	}
 	out.Erasures = later
-	hasKeys, err := u.latestKeys(m.Number, &out.KeysAt)
+	hasKeys, err := u.latestKeys(m.Number, &out)
 	if err != nil {
 		return out, err
+	}
+	if out.ReleaseKey != "" {
+		key, err := release.ParseKey([]byte(out.ReleaseKey))
+		if err != nil {
+			return Restored{}, fmt.Errorf("the release key in the backup: %w", err)
+		}
+		out.ReleaseKey = key.String()
 	}
 	file := func(h *tar.Header, r io.Reader) error {
 		if hasKeys && within(h.Name, keyFiles...) || u.isErased(h.Name) {
@@ -139,7 +157,7 @@ func (u *unpacking) run() (out Restored, err error) {
 }
 
 // latestKeys unpacks the file of the latest keys, unless there is none or the backup is later.
-func (u *unpacking) latestKeys(backup int, at *time.Time) (done bool, err error) {
+func (u *unpacking) latestKeys(backup int, out *Restored) (done bool, err error) {
 	name := u.owner + latestSuffix
 	if _, err := os.Stat(filepath.Join(u.folder.dir, name)); errors.Is(err, fs.ErrNotExist) {
 		return false, nil
@@ -149,7 +167,7 @@ func (u *unpacking) latestKeys(backup int, at *time.Time) (done bool, err error)
 		if done = err == nil && m.Number >= backup; !done {
 			return err
 		}
-		*at = m.At
+		out.KeysAt, out.ReleaseKey, u.settings = m.At, m.ReleaseKey, m.Settings
 		for cell, voters := range m.Voters {
 			if len(voters) > 0 && u.voters != nil {
 				u.voters[cell] = voters
@@ -184,7 +202,7 @@ func (u *unpacking) write(h *tar.Header, from io.Reader) error {
 
 // moveConfig makes the config in staging one for dir. A file that it names stays where it was if this machine has it
 // there, since something may renew it; otherwise the config names the backup's copy.
-func moveConfig(staging, dir string, copies map[string]string) error {
+func moveConfig(staging, dir string, copies map[string]string, settings config.Backup) error {
 	file := filepath.Join(staging, config.StationFile)
 	var c config.Station
 	if err := config.LoadYAML(file, nil, &c); err != nil {
@@ -198,16 +216,19 @@ func moveConfig(staging, dir string, copies map[string]string) error {
 		}
 	}
 	c.Dir = dir
+	if settings.Folder != "" {
+		c.Backup = settings
+	}
 	return c.Save(file)
 }
 
 // install moves all from staging to dir, the config last: without it no station starts there.
-func install(staging, dir string) error {
+func install(staging, dir string, give func(string) error) error {
 	err := filepath.WalkDir(staging, func(p string, d fs.DirEntry, err error) error {
 		if err == nil && d.IsDir() {
 			err = disk.SyncDir(p)
 		}
-		return errors.Join(err, config.GiveTo(dir, p))
+		return errors.Join(err, give(p))
 	})
 	if err != nil {
 		return err

@@ -32,8 +32,11 @@ type Setup struct {
 }
 
 // SetUp prepares the folder and writes the settings into the config in a station's directory.
-func SetUp(dir string, s Setup) (_ config.Backup, err error) {
+func SetUp(dir string, s Setup) (config.Backup, error) {
 	path := filepath.Join(dir, config.StationFile)
+	if info, err := os.Lstat(path); err == nil && !info.Mode().IsRegular() { // root would give the station a copy of what it points to
+		return s.Backup, alerts.Mistakef("%s 不是普通文件。请把链接换成文件本身", "%s is no regular file: replace the link with the file itself", path)
+	}
 	station, err := config.Load(path)
 	if err != nil {
 		return s.Backup, err
@@ -46,12 +49,13 @@ func SetUp(dir string, s Setup) (_ config.Backup, err error) {
 	if err != nil {
 		return s.Backup, err
 	}
+	saved := false
 	if key != nil {
 		if err := writeKey(s.NewKey, key); err != nil {
 			return s.Backup, err
 		}
 		defer func() {
-			if err != nil {
+			if !saved {
 				_ = os.Remove(s.NewKey) // nothing is encrypted for it
 			}
 		}()
@@ -59,10 +63,12 @@ func SetUp(dir string, s Setup) (_ config.Backup, err error) {
 	if err := prepare(s.Folder, dir); err != nil {
 		return s.Backup, err
 	}
-	if err := disk.WriteFile(path, []byte(text), 0o600); err != nil {
+	err = disk.WriteFile(path, []byte(text), 0o600)
+	if now, _ := os.ReadFile(path); err != nil && string(now) != text {
 		return s.Backup, err
 	}
-	return s.Backup, config.GiveTo(dir, path)
+	saved = true
+	return s.Backup, errors.Join(err, config.GiveTo(dir, path))
 }
 
 // complete fills in what stays, makes the new key if one is wanted, and checks the result.
@@ -121,7 +127,9 @@ func writeKey(path string, key *age.X25519Identity) error {
 		return err
 	}
 	_, err = fmt.Fprintf(f, "# 蜂巢备份密钥 · key of HiveMesh backups\n# public key: %s\n%s\n", key.Recipient(), key)
-	return errors.Join(err, f.Sync(), f.Close())
+	err = errors.Join(err, f.Sync(), f.Close())
+	_ = disk.SyncDir(filepath.Dir(path)) // the stick is pulled out next; not every file system can do this
+	return err
 }
 
 // prepare makes the folder and marks it. It makes no parent: a missing one is a disk that is not mounted.
@@ -132,10 +140,14 @@ func prepare(folder, station string) error {
 	if checkEmpty(folder) == nil { // one that others use keeps its owner
 		_ = config.GiveTo(station, folder) // FAT and some shares have no owners; the first backup shows whether it works
 	}
-	mark := filepath.Join(folder, markFile)
-	if err := os.WriteFile(mark, []byte(markText), 0o644); err != nil {
+	// The folder is the station's, so a mark that is there may be a link to a file of root's.
+	mark, err := os.OpenFile(filepath.Join(folder, markFile), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
+	if errors.Is(err, fs.ErrExist) {
+		return nil
+	}
+	if err != nil {
 		return err
 	}
-	_ = config.GiveTo(station, mark)
-	return nil
+	_, err = mark.WriteString(markText)
+	return errors.Join(err, mark.Sync(), mark.Close())
 }

@@ -105,8 +105,8 @@ func (s *source) read(name string, read func(io.Reader) error, whole bool) error
 		return alerts.Mistakef("%s 已损坏或不完整（%s）。请改用较早的备份；hive backup list %s 会列出它们",
 			"%s is damaged or cut short (%s). Name an earlier backup; hive backup list %s shows them", path, err, s.dir)
 	}
-	return alerts.Mistakef("%s 已损坏（%s）。把它移出文件夹后可以继续恢复，但备份之后的删除或清退须再做一次",
-		"%s is damaged (%s). Move it out of the folder to restore without it, and afterwards repeat what was erased or expelled since the backup", path, err)
+	return alerts.Mistakef("%s 已损坏（%s）。把它移出文件夹后可以继续恢复，但备份之后的删除、清退和人员变动须再做一次",
+		"%s is damaged (%s). Move it out of the folder to restore without it, and afterwards repeat what was erased, expelled or changed about people since the backup", path, err)
 }
 
 // erasures returns the county's orders to erase that the folder has, and how many of them are not among known, which

@@ -15,7 +15,10 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"hivemesh/alerts"
+	"hivemesh/cluster/documents"
 	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/people"
+	"hivemesh/node/release"
 )
 
 // Result is a backup that was written and checked.
@@ -37,7 +40,10 @@ type target struct {
 func (k *Keeper) manifest(number int) Manifest {
 	m := Manifest{
 		Version: manifestVersion, County: k.cfg.Self.County, Station: k.cfg.Self.Station, Number: number, At: k.cfg.Peer.Now(),
-		Voters: map[alerts.CellID][]alerts.StationID{},
+		Voters: map[alerts.CellID][]alerts.StationID{}, Settings: k.current().station.Backup,
+	}
+	if key, err := release.ReadKey(k.cfg.ReleaseKey); err == nil { // without a usable one, upgrades are off
+		m.ReleaseKey = key.String()
 	}
 	for _, cell := range k.cfg.Peer.Cells() {
 		s, _ := k.cfg.Peer.Status(cell)
@@ -130,7 +136,8 @@ type written struct {
 	after    string // the settings and the newest backup
 	erasures map[alerts.Hash]bool
 	keys     [sha256.Size]byte
-	voters   string
+	rest     string // of the manifest
+	people   []byte
 }
 
 // writeChanges brings the small files up to date. last is the newest backup.
@@ -176,15 +183,19 @@ func (k *Keeper) writeErasures(ctx context.Context, t target) error {
 	return nil
 }
 
-// writeLatest writes the keyFiles and the voters, if they have changed.
+// writeLatest writes the keyFiles, the people and the voters, if they have changed.
 func (k *Keeper) writeLatest(ctx context.Context, t target, number int) error {
-	files, err := find(t.station.Dir, keyFiles...)
+	everybody, err := k.cfg.People()
+	if err != nil {
+		return err
+	}
+	files, err := find(t.station.Dir, append(slices.Clip(keyFiles), documents.RegistersDir)...)
 	if err != nil {
 		return err
 	}
 	m := k.manifest(number)
-	keys, voters := fingerprint(t.station.Dir, files), fmt.Sprint(m.Voters)
-	if keys == k.written.keys && voters == k.written.voters {
+	keys, rest := fingerprint(t.station.Dir, files), fmt.Sprint(m.Voters, m.ReleaseKey)
+	if keys == k.written.keys && rest == k.written.rest && bytes.Equal(everybody, k.written.people) {
 		return nil
 	}
 	err = t.seal(ctx, t.owner+latestSuffix, t.recipients,
@@ -193,7 +204,13 @@ func (k *Keeper) writeLatest(ctx context.Context, t target, number int) error {
 			if err != nil {
 				return err
 			}
-			return errors.Join(p.files(t.station.Dir, files), p.w.Close())
+			if err := errors.Join(p.bytes(people.RestoredFile, everybody), p.files(t.station.Dir, files)); err != nil {
+				return err
+			}
+			if now, _ := k.cfg.People(); !bytes.Equal(now, everybody) {
+				return errOvertaken
+			}
+			return p.w.Close()
 		},
 		func(r io.Reader) error {
 			u, _, err := newUnpacker(r)
@@ -203,7 +220,13 @@ func (k *Keeper) writeLatest(ctx context.Context, t target, number int) error {
 			return u.files(skip)
 		})
 	if err == nil {
-		k.written.keys, k.written.voters = keys, voters
+		k.written.keys, k.written.rest, k.written.people = keys, rest, everybody
+	}
+	if errors.Is(err, errOvertaken) {
+		return nil
 	}
 	return err
 }
+
+// errOvertaken leaves the file to the next look: people changed meanwhile, so a register that it names may be deleted.
+var errOvertaken = errors.New("overtaken")

@@ -25,3 +25,27 @@ func GiveTo(dir string, files ...string) error {
 	}
 	return errors.Join(errs...)
 }
+
+// Seize makes a directory root's alone, so that its owner cannot swap a file in it for a link while root works there. give
+// hands a file to the former owner, and release the directory. For any other user than root they do nothing.
+func Seize(dir string) (give func(file string) error, release func() error, err error) {
+	info, err := os.Stat(dir)
+	if err != nil {
+		return nil, nil, err
+	}
+	owner, ok := info.Sys().(*syscall.Stat_t)
+	if !ok || os.Geteuid() != 0 {
+		return func(string) error { return nil }, func() error { return nil }, nil
+	}
+	give = func(file string) error { return os.Lchown(file, int(owner.Uid), int(owner.Gid)) }
+	release = func() error {
+		return errors.Join(os.Chmod(dir, info.Mode()), os.Chown(dir, int(owner.Uid), int(owner.Gid)))
+	}
+	if err := os.Chown(dir, 0, 0); err != nil {
+		return nil, nil, err
+	}
+	if err := os.Chmod(dir, 0o700); err != nil {
+		return nil, nil, errors.Join(err, release())
+	}
+	return give, release, nil
+}

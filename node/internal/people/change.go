@@ -104,6 +104,9 @@ func (r *Registry) checkTurn(by alerts.Subject, clientID string, home alerts.Sta
 			homes[now] = true
 		}
 	}
+	if err := r.checkRestored(homes, changes); err != nil {
+		return err
+	}
 	for one := range homes {
 		if err := r.county.CheckTurn(by, clientID, &alerts.RegisterSet{Station: one}); err != nil {
 			return err

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
+	"path/filepath"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -82,6 +83,9 @@ type Registry struct {
 	sweepMu   sync.Mutex                       // held by sweep
 	rebuildMu sync.Mutex                       // keeps an older rebuild from overwriting a newer one
 
+	restoredFile string
+	restored     atomic.Pointer[latest] // nil once the record has all of it
+
 	wake    chan struct{}
 	stop    context.CancelFunc
 	running sync.WaitGroup
@@ -92,7 +96,7 @@ type Registry struct {
 func New(cfg Config) *Registry {
 	r := &Registry{
 		self: cfg.Self, peer: cfg.Peer, documents: cfg.Documents, keyring: cfg.Keyring, county: cfg.County, log: cfg.Monitor.Log(),
-		wake: make(chan struct{}, 1),
+		wake: make(chan struct{}, 1), restoredFile: filepath.Join(cfg.Dir, RestoredFile),
 	}
 	first := &snapshot{registers: map[alerts.StationID]*register{}, incomplete: cluster.HasRegisters(cfg.Dir)}
 	for _, station := range r.county.File().Homes() {
@@ -276,6 +280,7 @@ func (r *Registry) rebuild() {
 	if at := r.peer.Directory(); at != nil {
 		d = *at
 	}
+	d = r.withRestored(d)
 	old := r.current.Load()
 	next := &snapshot{registers: map[alerts.StationID]*register{}, endings: r.endings(&d), lifts: liftsOf(&d)}
 	// In recorded order: a person who moves is added to the new station's register before leaving the old one.
