@@ -49,8 +49,13 @@
     return {
       places: untrack(() => placed.map((p) => p.place)),
       shows: () => [placed, selected],
-      draw(c, map, datum, palette) {
-        for (const { s, place } of [...placed].reverse()) mark(c, at(map, place, datum), s, palette); // trouble lies on top
+      draw(c, map, datum, palette, labels) {
+        // Last to first, so that trouble lies on top.
+        for (const { s, place } of [...placed].reverse()) {
+          const p = at(map, place, datum);
+          mark(c, p, s, palette);
+          labels.keep(p, s.troubles.length ? 10 : 4);
+        }
       },
     };
   });
