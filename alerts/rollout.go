@@ -7,8 +7,10 @@ import "slices"
 // stations that disagree about everything else still agree on who may be restarting.
 
 const (
-	// MaxFirst limits the stations that an admin sends ahead, and MaxWave those that install at once.
-	MaxFirst, MaxWave = 50, 20
+	// MaxFirst limits the stations that an admin sends ahead.
+	MaxFirst = 50
+	// MaxWave limits the stations that install at once.
+	MaxWave = 20
 	// MaxOutcomes limits the outcomes in one event.
 	MaxOutcomes = 60
 	// MaxSignedManifest limits a manifest with its signature, in bytes. A real one has about a thousand.

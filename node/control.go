@@ -30,6 +30,9 @@ type controlForm struct {
 // ErrNotRunning says that no station runs on a directory.
 var ErrNotRunning = errors.New("no station runs on this directory")
 
+// ErrOlderStation says that the running station does not know an operator's command.
+var ErrOlderStation = errors.New("the running station is of an older version, which does not know this command")
+
 // maxControl limits a request body, in bytes.
 const maxControl = 64 << 10
 

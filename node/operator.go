@@ -117,6 +117,9 @@ func (o Operator) send(ctx context.Context, method, path string, in io.Reader) (
 	}
 	if resp.StatusCode != http.StatusOK {
 		defer resp.Body.Close()
+		if resp.StatusCode == http.StatusNotFound || resp.StatusCode == http.StatusMethodNotAllowed { // its pages answered
+			return nil, ErrOlderStation
+		}
 		why, _ := io.ReadAll(io.LimitReader(resp.Body, maxControl))
 		return nil, errors.New(strings.TrimSpace(string(why)))
 	}

@@ -102,12 +102,12 @@ func TestAStationWaitsForAlarmsAndVoters(t *testing.T) {
 			f.t.Errorf("the page does not name the alarm: %v", text)
 		}
 
-		// Both other voters are alive as the box sees them, but without it they are no majority.
-		f.net.Cut(post, caojiawu)
 		if status, out := f.do(post, "disp-li", id, map[string]any{"kind": "stood_down"}); status >= 300 {
 			f.t.Fatal(status, out)
 		}
-		f.nobodyBegins(3 * time.Minute)
+		time.Sleep(500 * time.Millisecond)
+		f.net.Isolate(post) // another voter, which gossip still shows as up when the box gets its turn
+		f.nobodyBegins(2 * time.Minute)
 		f.net.Heal()
 		f.untilPhase(10*time.Minute, api.UpgradeHeld)
 	})

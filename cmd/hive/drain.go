@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -34,6 +35,9 @@ func (c drainCmd) Run(ctx context.Context, to console) error {
 		return err
 	}
 	r, err := station.Drain(ctx, node.DrainRequest{Wait: c.Wait, Undo: c.Undo})
+	if errors.Is(err, node.ErrOlderStation) {
+		return fmt.Errorf("%w. Stop or upgrade it without draining: if it leads, the others elect a new leader, and alarms sound meanwhile", err)
+	}
 	if err != nil {
 		return err
 	}

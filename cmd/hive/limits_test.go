@@ -106,7 +106,7 @@ var limitSources = map[string]string{
 	"what all aliases stand for":          "node/textfile maxAliased",
 
 	"a request with rules, territory or people as JSON": "node/web maxConfigBody largeBodyTime",
-	"any other request but a base map or list":          "node/web maxEventBody bodyTime",
+	"any other request but a base map, release or list": "node/web maxEventBody bodyTime",
 	"nesting of a request's JSON":                       "node/web/internal/strict maxDepth",
 	"alerts of a session":                               "node/web/internal/session AlertRate",
 	"uploads of a session":                              "node/web/internal/session PhotoRate",
@@ -125,6 +125,10 @@ var limitSources = map[string]string{
 	"the passphrase of a release key":                  "cmd/hive minReleasePassphrase",
 	"the installer's wait for another package manager": "cmd/hive-install lockTime",
 	"disk space that the installer leaves free":        "cmd/hive-install spareSpace",
+	"stations that go first in an upgrade":             "alerts MaxFirst",
+	"boxes that install at once":                       "alerts MaxWave",
+	"a station's turn to upgrade":                      "node/internal/rollout turnTime",
+	"a request that the installer leaves lying":        "node/internal/rollout installerTime",
 	"troubles that a station reports":                  "node/internal/health maxTroubles maxTroubleChars",
 
 	"a pairing code":                                        "node/internal/pairing codeShown codeLife absentAfter",

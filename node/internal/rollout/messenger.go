@@ -31,7 +31,7 @@ const (
 	// answerTime bounds the wait for answers.
 	answerTime = 5 * time.Second
 	// reportsPerPart keeps an answer within pending.MaxCast, however long its reports are.
-	reportsPerPart = 20
+	reportsPerPart = 16
 
 	// The bounds of a report: bytes of a code or id and of the installer's words, and the length of its lists.
 	maxCode, maxDetail, maxListed = 96, 400, 4

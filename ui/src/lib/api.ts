@@ -68,6 +68,7 @@ export type Turn = ShownTurn;
 /** The base map in force. */
 export type BaseMapInfo = MapView;
 export type { MapPreview } from './api.gen';
+export type { Upgrade, UpgradeOrder, UpgradeStation } from './api.gen';
 export type { Hearers, Hearing, HearingResponse, RuleEdit, RuleField, RuleMistake, RuleRow, RulesForm } from './api.gen';
 export type Phrase = PhraseView;
 export type Phrases = PhraseList;

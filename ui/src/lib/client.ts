@@ -95,8 +95,8 @@ export class Client {
     return this.#fetch('GET', `/v1/media/${hash}`, null, '', photoTimeout, blobOf);
   }
 
-  /** Uploads a form with large files and reports the share sent so far. It has no timeout. */
-  form<T>(path: string, form: FormData, onProgress: (share: number) => void, signal?: AbortSignal): Promise<T> {
+  /** Uploads a large file, or a form with some, and reports the share sent so far. It has no timeout. */
+  form<T>(path: string, form: FormData | File, onProgress: (share: number) => void, signal?: AbortSignal): Promise<T> {
     return new Promise((resolve, reject) => {
       // fetch reports no upload progress.
       const ask = new XMLHttpRequest();

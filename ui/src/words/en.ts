@@ -7,6 +7,7 @@ import { enLists } from './en/lists';
 import { enBell } from './en/bell';
 import { enSlips } from './en/slips';
 import { enSpeaker } from './en/speaker';
+import { enUpgrade } from './en/upgrade';
 import { month } from './en/month';
 import { notice } from './en/notice';
 import { start } from './en/start';
@@ -41,6 +42,7 @@ export const en: Record<keyof typeof zh, string> = {
   ...enBell,
   ...enSlips,
   ...enSpeaker,
+  ...enUpgrade,
   ...notice,
   ...command,
   ...start,

@@ -7,6 +7,7 @@ import { zhLists } from './zh/lists';
 import { zhBell } from './zh/bell';
 import { zhSlips } from './zh/slips';
 import { zhSpeaker } from './zh/speaker';
+import { zhUpgrade } from './zh/upgrade';
 import { month } from './zh/month';
 import { notice } from './zh/notice';
 import { start } from './zh/start';
@@ -41,6 +42,7 @@ export const zh = {
   ...zhBell,
   ...zhSlips,
   ...zhSpeaker,
+  ...zhUpgrade,
   ...notice,
   ...command,
   ...start,

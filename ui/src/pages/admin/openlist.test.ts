@@ -19,7 +19,7 @@ const fileOf = (name: string): File => new File(['姓名\n徐芳'], name);
 /** A list at a station whose previews come from check, and whose answer to an import comes from fetch. */
 async function opened(check: (choices: ListChoices) => ListPreview | Promise<ListPreview> = () => previewOf('a')): Promise<OpenList> {
   const client = new Client(() => '', () => 'token');
-  vi.spyOn(client, 'form').mockImplementation(async (_, form) => check(JSON.parse(form.get('choices') as string) as ListChoices));
+  vi.spyOn(client, 'form').mockImplementation(async (_, form) => check(JSON.parse((form as FormData).get('choices') as string) as ListChoices));
   const list = new OpenList(client, 'people');
   await list.choose([fileOf('网格员.csv')]);
   return list;

@@ -23,6 +23,7 @@ export const parts: Part[] = [
   { tab: 'areas.tab', title: 'areas.title', load: () => import('./TerritoryPart.svelte') },
   { tab: 'basemap.map', title: 'basemap.has', load: () => import('./MapPart.svelte') },
   { tab: 'speaker.tab', title: 'speaker.title', load: () => import('./SpeakerPart.svelte') },
+  { tab: 'upgrade.tab', title: 'upgrade.title', load: () => import('./UpgradesPart.svelte') },
   { tab: 'changes.tab', title: 'changes.title', load: () => import('./ChangesPart.svelte') },
 ];
 
