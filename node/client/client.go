@@ -137,13 +137,13 @@ func (c *Client) newRequest(ctx context.Context, method, path string, body any) 
 	if c.token != "" {
 		req.Header.Set("Authorization", "Bearer "+c.token)
 	}
+	if c.wait > 0 && method != http.MethodGet {
+		req.Header.Set("Prefer", "wait="+strconv.Itoa(int(c.wait.Seconds())))
+	}
 	if body == nil {
 		return req, nil
 	}
 	req.Header.Set("Content-Type", upload.ContentType)
-	if c.wait > 0 {
-		req.Header.Set("Prefer", "wait="+strconv.Itoa(int(c.wait.Seconds())))
-	}
 	if req.GetBody == nil { // a stream
 		req.Header.Set("Expect", "100-continue")
 	}

@@ -305,3 +305,19 @@ func TestAThreadIsDecoded(t *testing.T) {
 		t.Errorf("got %+v", got)
 	}
 }
+
+// The wait was sent only with a body, so hive upgrade withdraw got its answer at once and reported a failure.
+func TestAChangeWithoutABodyWaitsToo(t *testing.T) {
+	station := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Content-Type", "application/json")
+		_ = json.NewEncoder(w).Encode(r.Header.Get("Prefer"))
+	}))
+	defer station.Close()
+	c := client.New(station.URL, client.Options{}).WithWait(10 * time.Second)
+	for method, want := range map[string]string{http.MethodDelete: "wait=10", http.MethodGet: ""} {
+		var got string
+		if _, err := c.Call(t.Context(), method, "/v1/upgrade/release", nil, &got); err != nil || got != want {
+			t.Errorf("%s: Prefer is %q, want %q: %v", method, got, want, err)
+		}
+	}
+}
