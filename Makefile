@@ -8,7 +8,7 @@ export GOFLAGS := $(shell go env GOFLAGS) -trimpath
 GO_FILES    = $(shell git ls-files -co --exclude-standard '*.go')
 
 .DEFAULT_GOAL := help
-.PHONY: help run build ui test quick browser check package install fuzz bench sim month scale chaos nat chaos-program mutants clean
+.PHONY: help run build ui test quick browser check package install fuzz bench sim month scale chaos nat boxes chaos-program mutants clean
 
 help: ## list the targets
 	@grep -hE '^[a-z]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 12
@@ -140,9 +140,24 @@ chaos: chaos-program ## real processes under faults, in network namespaces (root
 nat: chaos-program ## a real county behind NAT routers (root), from its first admin to links that die; about a minute
 	bin/chaos nat
 
+# The machines run the Debian that this one runs, from the mirror that apt uses here. Delete debian.tar to fetch it anew.
+BOXES = bin/boxes
+boxes: CHAOS_TOOLS += systemd-nspawn:systemd-container mmdebstrap:mmdebstrap
+boxes: chaos-program ## a real county of Debian machines with systemd (root): pairing, upgrades, a lost centre; five minutes
+	@if [ "$$(id -u)" != 0 ] || ! unshare --mount --net --pid --fork true; then echo "boxes: skipped, since it needs root and namespaces"; exit; fi; \
+	set -e; . /etc/os-release; mkdir -p $(BOXES); \
+	if [ ! -e $(BOXES)/debian.tar ]; then \
+		mirror() { apt-get indextargets --format '$$(REPO_URI)' "Codename: $$VERSION_CODENAME" 'Identifier: Packages' | head -n 1; }; \
+		[ -n "$$(mirror)" ] || apt-get update -qq; \
+		mmdebstrap --quiet --variant=apt --include=systemd-sysv,dbus,adduser,dpkg-repack $$VERSION_CODENAME $(BOXES)/new.tar "$$(mirror)"; \
+		mv $(BOXES)/new.tar $(BOXES)/debian.tar; \
+	fi; \
+	for v in 1.0.0 1.1.0; do $(MAKE) --silent --old-file=ui package VERSION=$$v ARCHS=$$(go env GOARCH) PACKAGES=$(BOXES)/$$v >/dev/null; done; \
+	bin/chaos boxes $(BOXES)
+
 chaos-program: build
 	@missing=""; for t in $(CHAOS_TOOLS); do command -v "$${t%%:*}" >/dev/null || missing="$$missing $${t##*:}"; done; \
-	if [ -n "$$missing" ] && [ "$$(id -u)" = 0 ]; then apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq $$missing >/dev/null; fi
+	if [ -n "$$missing" ] && [ "$$(id -u)" = 0 ]; then apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $$missing >/dev/null; fi
 	go build -o bin/chaos ./cmd/chaos
 
 clean: ## remove what was built; a county's data stays

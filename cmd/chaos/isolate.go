@@ -83,6 +83,7 @@ func runIsolated() int {
 	_ = cmd.Wait() // its status tells
 	close(ended)
 	status := cmd.ProcessState.ExitCode()
+	removeCgroups(dir)
 	_ = os.RemoveAll(filepath.Join(dir, countyDir)) // keep the logs, delete the data, which is large
 	if status == 0 {
 		_ = os.RemoveAll(dir)
@@ -122,6 +123,7 @@ func removeOldRuns(in string) {
 	for _, d := range dirs {
 		pid, err := strconv.Atoi(strings.TrimPrefix(filepath.Base(d), workPrefix))
 		if err == nil && errors.Is(syscall.Kill(pid, 0), syscall.ESRCH) {
+			removeCgroups(d)
 			_ = os.RemoveAll(d)
 		}
 	}

@@ -35,9 +35,9 @@ type step struct {
 	do   func(context.Context) error
 }
 
-// Run tells the story of a county behind routers, and ends at the first step that fails.
+// Run tells the story of a county behind routers.
 func (cmd natCmd) Run(ctx context.Context) error {
-	c, err := newNATCounty()
+	c, err := newNATCounty(natStations())
 	if err != nil {
 		return fmt.Errorf("wiring: %w", err)
 	}
@@ -58,6 +58,11 @@ func (cmd natCmd) Run(ctx context.Context) error {
 		steps = append(steps, c.faultSteps()...)
 	}
 	steps = append(steps, step{"every alert is recorded, and sounded once", c.checkAlerts}, step{"no box was ever shown as down", c.checkBoxesUp})
+	return c.tell(ctx, steps)
+}
+
+// tell takes the steps in turn, and ends at the first that fails.
+func (c *natCounty) tell(ctx context.Context, steps []step) error {
 	for _, s := range steps {
 		fmt.Printf("%5.0f s  %s\n", time.Since(c.begun).Seconds(), s.what)
 		if err := s.do(ctx); err != nil {

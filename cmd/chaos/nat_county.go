@@ -60,9 +60,8 @@ type natCounty struct {
 	running           sync.WaitGroup // devices and the watch
 }
 
-// newNATCounty wires the hosts; no station exists yet.
-func newNATCounty() (*natCounty, error) {
-	entries := natStations()
+// newNATCounty wires the hosts of two posts and two villages; no station exists yet.
+func newNATCounty(entries []node.StationEntry) (*natCounty, error) {
 	f, err := newBridge(len(entries) + 1)
 	if err != nil {
 		return nil, err
@@ -98,15 +97,15 @@ func publicMesh(s *station) string { return address(s.k) + ":" + meshPort }
 
 func publicURL(s *station) string { return fmt.Sprintf("https://%s.lianhe.example:%s", s.id, webPort) }
 
-// found starts the first post as the manual's page "Begin a county" does, and lets the boxes join.
-func (c *natCounty) found(ctx context.Context) error {
-	p, entries := c.post, natStations()
-	if _, err := p.hive("init", "--dir", p.dir, "--county", "lianhe", "--title", "联合县", "--station", string(p.id), "--name", entries[0].Name,
+// initCounty makes the first station as the manual's page "Begin a county" does, and plans the others.
+func (c *natCounty) initCounty(entries []node.StationEntry, flags ...string) error {
+	p := c.post
+	if _, err := p.hive(append([]string{"init", "--dir", p.dir, "--county", "lianhe", "--title", "联合县", "--station", string(p.id), "--name", entries[0].Name,
 		"--kind", string(p.kind), "--township", township, "--place", fmt.Sprintf("%v,%v", p.place.Lon, p.place.Lat),
-		"--http", "0.0.0.0:"+webPort, "--url", publicURL(p)); err != nil {
+		"--http", "0.0.0.0:" + webPort, "--url", publicURL(p)}, flags...)...); err != nil {
 		return err
 	}
-	path, list := filepath.Join(p.dir, "county.yaml"), "\nstations:\n"
+	path, list := p.file("county.yaml"), "\nstations:\n"
 	file, err := os.ReadFile(path)
 	if err != nil {
 		return err
@@ -114,7 +113,13 @@ func (c *natCounty) found(ctx context.Context) error {
 	for _, e := range entries[1:] {
 		list += fmt.Sprintf("  - {id: %s, name: %s, kind: %s, cell: lianhe, township: %s, place: {lon: %v, lat: %v}}\n", e.ID, e.Name, e.Kind, township, e.Place.Lon, e.Place.Lat)
 	}
-	if err := os.WriteFile(path, []byte(strings.Replace(string(file), "\nstations:\n", list, 1)), 0o600); err != nil {
+	return os.WriteFile(path, []byte(strings.Replace(string(file), "\nstations:\n", list, 1)), 0o600)
+}
+
+// found starts the first post, and lets the boxes join.
+func (c *natCounty) found(ctx context.Context) error {
+	p := c.post
+	if err := c.initCounty(natStations()); err != nil {
 		return err
 	}
 	if err := c.county.startAll(ctx, p); err != nil {
@@ -185,11 +190,11 @@ func eventually(ctx context.Context, within time.Duration, try func() error) err
 
 // enrolAdmin lets the first admin in, from a PC that has installed the county's web authority.
 func (c *natCounty) enrolAdmin(ctx context.Context) error {
-	path := filepath.Join(workDir(), "web-root.crt")
-	if _, err := c.post.hive("authority", "web", "--dir", c.post.dir, "--to", path); err != nil {
+	const name = "web-root.crt"
+	if _, err := c.post.hive("authority", "web", "--dir", c.post.dir, "--to", filepath.Join(c.post.dir, name)); err != nil {
 		return err
 	}
-	der, err := os.ReadFile(path)
+	der, err := os.ReadFile(c.post.file(name))
 	if err != nil {
 		return err
 	}
@@ -200,6 +205,9 @@ func (c *natCounty) enrolAdmin(ctx context.Context) error {
 	trust := &tls.Config{RootCAs: x509.NewCertPool()}
 	trust.RootCAs.AddCert(root)
 	c.public = newEndpoint(c.street, publicURL(c.post), address(c.post.k)+":"+webPort, trust)
+	if err := eventually(ctx, stepWait, func() error { return c.public.Get(ctx, "/healthz", nil) }); err != nil { // until it has its certificate
+		return err
+	}
 	link, err := c.post.hive("people", "first-admin", "--dir", c.post.dir)
 	if err != nil {
 		return err

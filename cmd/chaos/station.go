@@ -51,6 +51,8 @@ type station struct {
 	ns     *netns
 	ip     string  // of that host
 	router *router // nil: the host is on the fabric itself
+	// machine runs the station from its package, and then dir is a path there; nil: this program starts the process.
+	machine *machine
 
 	mu        sync.Mutex
 	cmd       *exec.Cmd
@@ -107,6 +109,9 @@ func (s *station) pid() int {
 
 // hive runs a command of the station program on the station's host.
 func (s *station) hive(args ...string) (out []byte, err error) {
+	if s.machine != nil {
+		return s.machine.hive(args...)
+	}
 	err = s.ns.do(func() error {
 		var no error
 		out, no = exec.Command(hiveProgram(), args...).Output()
@@ -116,6 +121,14 @@ func (s *station) hive(args ...string) (out []byte, err error) {
 		return no
 	})
 	return out, err
+}
+
+// file returns where this process finds a file of the station's directory.
+func (s *station) file(name string) string {
+	if s.machine != nil {
+		return s.machine.file(s.dir, name)
+	}
+	return filepath.Join(s.dir, name)
 }
 
 // start starts the station's process without waiting for it to answer.

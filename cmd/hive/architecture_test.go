@@ -101,7 +101,7 @@ var allowedImports = map[string][]string{
 	"node/sim/history": {"alerts"},
 	"node/sim/mutants": {},
 	"node/sim":         {"alerts", "cluster/disk", "cluster/memnet", "cluster/trust", "configs", "node", "node/api", "node/client", "node/sim/history"},
-	"cmd/chaos":        {"alerts", "cluster/faultfs", "configs", "node", "node/basemap/pmtiles", "node/api", "node/client", "node/sim/history"},
+	"cmd/chaos":        {"alerts", "cluster/faultfs", "configs", "node", "node/basemap/pmtiles", "node/api", "node/client", "node/release", "node/sim/history"},
 	"cmd/hive": {"alerts", "cluster/disk", "cluster/record", "cluster/trust", "configs", "node", "node/api", "node/basemap", "node/client", "node/release", "node/sheet", "node/textfile", "node/web",
 		"cmd/hive/internal/bench", "cmd/hive/internal/local", "cmd/hive/internal/replay", "cmd/hive/internal/sleep", "cmd/hive/internal/slipsheet"},
 
