@@ -98,8 +98,10 @@ func TestAStationWaitsForAlarmsAndVoters(t *testing.T) {
 		f.begin(true, voter)
 		f.untilState(time.Minute, voter, "alarm")
 		f.nobodyBegins(time.Minute)
-		if text := f.row(voter).Text; !strings.Contains(text.Zh, alerts.Number(incidentID(id))) || strings.Contains(text.Zh+text.En, "%!") {
-			f.t.Errorf("the page does not name the alarm: %v", text)
+		if text := f.row(voter).Text; !strings.Contains(text.Zh, "已 0 小时") || strings.Contains(text.Zh+text.En, "%!") {
+			f.t.Errorf("the page does not say how old the alarm is: %v", text)
+		} else if strings.Contains(text.Zh+text.En, alerts.Number(incidentID(id))) {
+			f.t.Errorf("the page names the alarm, which an admin may not know of: %v", text)
 		}
 
 		if status, out := f.do(post, "disp-li", id, map[string]any{"kind": "stood_down"}); status >= 300 {

@@ -30,7 +30,7 @@ func thisBox(cfg Config) rollout.Box {
 		Version: packagedVersion, Arch: runtime.GOARCH, KeyFile: cmp.Or(os.Getenv("HIVE_RELEASE_KEY"), release.KeyFile), StateFile: release.StateFile,
 	}
 	if dir, _ := filepath.Abs(cfg.Dir); packagedVersion != "" && dir == filepath.Dir(release.SpoolDir) {
-		box.Spool = release.SpoolDir
+		box.Spool, box.Repack = release.SpoolDir, "/usr/bin/dpkg-repack"
 	}
 	return box
 }

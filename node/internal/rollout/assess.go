@@ -54,9 +54,8 @@ type report struct {
 	Votes   []alerts.CellID    `cbor:"5,keyasint,omitempty"`
 	Reason  release.Reason     `cbor:"6,keyasint,omitempty"`
 	Detail  string             `cbor:"7,keyasint,omitempty"`
-	Alarm   string             `cbor:"8,keyasint,omitempty"`  // the number of the alarm that it waits for
-	Hours   int                `cbor:"9,keyasint,omitempty"`  // for which that has been open
-	Awaits  []alerts.StationID `cbor:"10,keyasint,omitempty"` // voters or relays
+	Hours   int                `cbor:"8,keyasint,omitempty"` // the age of the alarm that it waits for, and no more: that may be sealed
+	Awaits  []alerts.StationID `cbor:"9,keyasint,omitempty"` // voters or relays
 }
 
 // situation is all that decides whether a station may install.
@@ -110,7 +109,7 @@ func assess(s situation) report {
 	case s.drained:
 		return is(drained)
 	case s.alarm != nil:
-		return report{State: alarmNearby, Alarm: alerts.Number(s.alarm.ID), Hours: max(int(s.now.Sub(s.alarm.RaisedAt).Hours()), 0)}
+		return report{State: alarmNearby, Hours: max(int(s.now.Sub(s.alarm.RaisedAt).Hours()), 0)}
 	}
 	if out := s.missingVoters(); len(out) > 0 {
 		return report{State: votersOut, Awaits: out}

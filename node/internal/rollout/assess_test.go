@@ -118,12 +118,12 @@ func TestWhichAlarmIsNear(t *testing.T) {
 
 func TestWhatAStationSendsStaysShortText(t *testing.T) {
 	long := strings.Repeat("\x1b[2J村\n", 1000)
-	r := report{State: state(long), Running: long, Reason: release.Reason(long), Detail: long, Alarm: long}
+	r := report{State: state(long), Running: long, Reason: release.Reason(long), Detail: long}
 	if got := r.bounded(); strings.ContainsAny(got.Detail+got.Running+got.text(nil).En, "\x1b\n") {
 		t.Errorf("control characters stay: %+v", got)
 	}
 	long = strings.Repeat("x", 1000)
-	r = report{State: state(long), Running: long, Reason: release.Reason(long), Detail: long, Alarm: long}
+	r = report{State: state(long), Running: long, Reason: release.Reason(long), Detail: long}
 	for range 100 {
 		r.Votes, r.Awaits = append(r.Votes, alerts.CellID(long)), append(r.Awaits, alerts.StationID(long))
 	}

@@ -3,8 +3,10 @@ package rollout
 import (
 	"errors"
 	"io/fs"
+	"os"
 
 	"hivemesh/alerts"
+	"hivemesh/node/internal/monitor"
 	"hivemesh/node/release"
 )
 
@@ -15,6 +17,7 @@ type Box struct {
 	KeyFile   string
 	Spool     release.Spool // empty: no installer looks after this station
 	StateFile string
+	Repack    string // the program with which the installer saves its way back
 }
 
 // Format returns the format that the station may announce now.
@@ -35,6 +38,20 @@ func (b Box) installer() (release.State, error) {
 		return release.State{}, nil
 	}
 	return release.ReadState(b.StateFile)
+}
+
+// troubles warns of a box that has the key but would refuse every upgrade, while it may still be on the technician's bench.
+func (b Box) troubles() []monitor.Trouble {
+	if _, err := os.Stat(b.Repack); b.Repack == "" || err == nil {
+		return nil
+	}
+	if _, err := b.key(); err != nil {
+		return nil
+	}
+	return []monitor.Trouble{{Code: "upgrade_no_way_back", Text: alerts.Text{
+		Zh: "这台设备缺少 dpkg-repack，不能远程升级。请技术人员在设备上运行 apt-get install dpkg-repack。",
+		En: "This box lacks dpkg-repack, and will refuse every upgrade over the mesh. Have a technician run apt-get install dpkg-repack on it.",
+	}}}
 }
 
 // key returns the county's release key, or an error that says how to turn upgrades on.

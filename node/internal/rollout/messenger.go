@@ -249,7 +249,7 @@ func (m *messenger) refresh(ctx context.Context) {
 // bounded returns a report that is short and printable, whatever a station sent.
 func (r report) bounded() report {
 	r.State, r.Reason = state(plain(string(r.State), maxCode)), release.Reason(plain(string(r.Reason), maxCode))
-	r.Running, r.Alarm, r.Detail = plain(r.Running, maxCode), plain(r.Alarm, maxCode), plain(r.Detail, maxDetail)
+	r.Running, r.Detail = plain(r.Running, maxCode), plain(r.Detail, maxDetail)
 	r.Votes, r.Awaits = plainList(r.Votes), plainList(r.Awaits)
 	return r
 }

@@ -143,13 +143,13 @@ func (k *Keeper) run(ctx context.Context) {
 func (k *Keeper) look(ctx context.Context) bool {
 	inTrial := k.local.followInstaller()
 	r := k.cfg.Records.Directory().Offered()
-	var troubles []monitor.Trouble
+	troubles := k.cfg.Box.troubles()
 	if r == nil {
 		k.local.rest()
 	} else {
 		own := k.local.takePart(ctx, r)
 		k.post.tell(r, own)
-		troubles = ownTroubles(r, own)
+		troubles = append(troubles, ownTroubles(r, own)...)
 		if coordinatorOf(k.cfg.Records) == k.cfg.Self {
 			k.coordinator.step(ctx, r)
 			if len(r.StoppedBy) > 0 {
