@@ -61,11 +61,11 @@ func TestEveryProtocolRefusesAnExpelledStation(t *testing.T) {
 		m.configs[post] = own
 		m.start(post)
 		for _, proto := range protocols(t) {
-			if proto == trust.ProtoJoin {
-				continue // for new stations: needs a token instead of a certificate
+			if proto == trust.ProtoJoin || proto == trust.ProtoBox {
+				continue // for new stations: they need a token, or an admin who types their code, instead of a certificate
 			}
 			for _, at := range []string{post, works} {
-				if (proto == trust.ProtoWeb || proto == trust.ProtoRelay || proto == trust.ProtoRelayedJoin) && at != post {
+				if slices.Contains([]string{trust.ProtoWeb, trust.ProtoRelay, trust.ProtoRelayedJoin, trust.ProtoAuthority}, proto) && at != post {
 					continue // only posts speak them
 				}
 				said, err := m.knock(thief, at, proto)
