@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"hivemesh/alerts"
+	"hivemesh/node/internal/config"
 )
 
 // stationNames are the names of the county's villages and stations, the removed ones too.
@@ -18,12 +19,15 @@ func (h *History) stationNames() stationNames {
 	name := alerts.StationNamer(all)
 	for _, s := range all {
 		names[s.ID] = alerts.Text{Zh: name(s), En: name(s)}
+		if first := h.county.Entry(s.ID).ID; first != "" { // differs once its box was replaced
+			names[first] = names[s.ID]
+		}
 	}
 	return names
 }
 
 func (n stationNames) of(id alerts.StationID) alerts.Text {
-	return cmp.Or(n[id], alerts.Text{Zh: string(id), En: string(id)})
+	return cmp.Or(n[id], n[config.SuccessorOf(id)], alerts.Text{Zh: string(id), En: string(id)})
 }
 
 // describe says what one step did, or several versions of registers.

@@ -63,10 +63,14 @@ func compare[T any](before, after []byte, parse func([]byte) (T, error), differ 
 	if err := errors.Join(errBefore, errAfter); err != nil {
 		return nil, err
 	}
-	if lines := differ(was, now); len(lines) > 0 {
-		return lines, nil
+	return orNoDifference(differ(was, now)), nil
+}
+
+func orNoDifference(lines []alerts.Text) []alerts.Text {
+	if len(lines) > 0 {
+		return lines
 	}
-	return []alerts.Text{alerts.Textf("重新保存，内容没有变", "saved again without a difference")}, nil
+	return []alerts.Text{alerts.Textf("重新保存，内容没有变", "saved again without a difference")}
 }
 
 // renumbered returns an earlier text as an edit of the version in force.

@@ -50,6 +50,10 @@ func (h *History) PreviewUndo(by alerts.Subject, index uint64) (api.UndoPreview,
 	if err != nil {
 		return api.UndoPreview{}, err
 	}
+	if s.Event.Kind == alerts.KindStationsSet {
+		what, err := h.county.ListDifferences(back)
+		return api.UndoPreview{What: shorten(orNoDifference(what)), Losses: lost.Losses, Confirm: lost.Confirm}, err
+	}
 	what, err := differences(s.Event.Kind, inForce, back)
 	return api.UndoPreview{What: shorten(what), Losses: lost.Losses, Confirm: lost.Confirm}, err
 }

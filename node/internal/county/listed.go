@@ -200,6 +200,15 @@ func (c *County) nextList(text []byte) (*Proposal, error) {
 	return &Proposal{Version: recorded.Version, Text: text, Stations: stations}, nil
 }
 
+// ListDifferences says what would change if a list were put in force now. It may leave out stations with a box, which stay.
+func (c *County) ListDifferences(text []byte) ([]alerts.Text, error) {
+	next, err := c.nextList(text)
+	if err != nil {
+		return nil, err
+	}
+	return alerts.Differences(c.Listed(), next.Stations), nil
+}
+
 // completeList checks the stations that are new or changed, and adds the boxes that are missing.
 func (c *County) completeList(stations []alerts.ListedStation) ([]alerts.ListedStation, error) {
 	all, boxes := c.Listed(), c.boxes()
@@ -239,7 +248,7 @@ func (c *County) ListCanChange() error {
 	if len(older) == 0 {
 		return nil
 	}
-	return alerts.Mistakef("未更改：%s还在用旧版程序，读不了村庄站点名单。请先请技术人员升级这些站点（已不用的则注销）；现有的村庄站点照常使用",
+	return alerts.Mistakef("未更改：%s还在用旧版程序，读不了村庄站点名单。请先请技术人员升级这些站点（已不用的则清退）；现有的村庄站点照常使用",
 		"nothing was changed: %s run an older program, which cannot read a recorded list of stations. Upgrade them first, or expel those that are gone for good; until then county.yaml stays in force",
 		alerts.SomeStations(names))
 }

@@ -165,11 +165,12 @@ func (c *County) ConfigText(which alerts.Kind) ([]byte, alerts.ConfigVersion) {
 	return r.text, p
 }
 
-// OwnText returns the document that was in force at this station before the county recorded one of that kind.
+// OwnText returns the document that was in force at this station before the county recorded one of that kind. Boxes that
+// come and go do not change it.
 func (c *County) OwnText(which alerts.Kind) ([]byte, error) {
 	switch which {
 	case alerts.KindStationsSet:
-		return (&alerts.StationList{Stations: c.listed(c.ownList)}).JSON()
+		return (&alerts.StationList{Stations: append([]alerts.ListedStation{}, c.ownList.stations...)}).JSON()
 	case alerts.KindTerritorySet:
 		return c.ownTerritory.text, nil
 	}
