@@ -60,6 +60,7 @@ test('a box is paired by its code', { timeout: 180_000 }, async () => {
 
   await kiosk.goto(await plugIn());
   const code = await kiosk.getByText(/^\d{3} \d{3} \d{3}$/).innerText();
+  await kiosk.getByText('永清县').waitFor();
   await kiosk.screenshot({ path: `${shots}pairing-box.png` });
   assert.deepEqual(await violations(kiosk, allButColours), []);
   assert.deepEqual(await readdir(disk), ['county.json']);
@@ -81,8 +82,12 @@ test('a box is paired by its code', { timeout: 180_000 }, async () => {
   await click('关闭');
   await admin.getByRole('article', { name: '辛屯' }).getByRole('button', { name: '配对' }).click();
   await dialog.getByLabel('配对码').fill(code.replace(/\d/g, (d) => '０１２３４５６７８９'[d]));
-  await dialog.getByRole('button', { name: /^配给“辛屯/ }).click();
-  await dialog.getByText(/“辛屯.*”已上线/).waitFor();
+  await dialog.getByRole('button', { name: /^配给“\S+[镇乡] 辛屯/ }).click();
+  await dialog.getByText(/“\S+[镇乡] 辛屯.*”已上线/).waitFor();
+  await click('再配一台');
+  await dialog.getByLabel('装在哪个村').fill('辛屯');
+  assert.ok(await dialog.getByRole('button', { name: /辛屯.*已有设备/ }).isDisabled());
+  await admin.screenshot({ path: `${shots}pairing-has-box.png` });
   await kiosk.waitForURL('**/kiosk');
   await kiosk.getByRole('button', { name: '着火了' }).waitFor();
   assert.deepEqual(failures, []);

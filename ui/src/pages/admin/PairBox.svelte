@@ -8,6 +8,7 @@
   import { isTrusted } from '../../lib/stationdirectory';
   import Dialog from '../../parts/Dialog.svelte';
   import { say } from '../../words/words.svelte';
+  import { choices } from './pairchoices';
   import { reveal } from './reveal';
 
   // Pairs the box that shows a code with a village that has none, and watches it come up.
@@ -25,7 +26,6 @@
   const maxShown = 30;
 
   const county = new County();
-  const order = new Intl.Collator('zh', { numeric: true });
   let loaded = $state(false);
   let code = $state('');
   let search = $state('');
@@ -33,12 +33,14 @@
   let busy = $state(false);
   let trouble = $state('');
   let paired = $state.raw<Paired>();
+  let pairedAs = $state('');
   let late = $state(false);
   let codeInput = $state<HTMLElement>();
 
-  const vacant = $derived(county.planned.filter((s) => !isTrusted(s.kind)).sort((a, b) => order.compare(a.township, b.township) || order.compare(a.name, b.name)));
-  const words = $derived(search.split(/\s+/).filter(Boolean));
-  const found = $derived(vacant.filter((s) => words.every((w) => `${s.township}${s.name} ${s.id}`.includes(w))));
+  const byCode = (all: StationInfo[]): StationInfo[] => all.filter((s) => !isTrusted(s.kind));
+  const vacant = $derived(byCode(county.planned));
+  const found = $derived(choices(vacant, byCode(county.stations), search));
+  const shown = $derived(found.slice(0, maxShown));
   const chosen = $derived(vacant.find((s) => s.id === chosenID));
   const up = $derived(county.stations.some((s) => s.id === paired?.station && s.alive));
 
@@ -65,7 +67,9 @@
 
   function submit(e: SubmitEvent): void {
     e.preventDefault();
-    if (chosen && !busy) void attempt(async () => (paired = await client.change<Paired>('/v1/pairings', { code, station: chosenID })));
+    if (!chosen || busy) return;
+    pairedAs = nameOf(chosen);
+    void attempt(async () => (paired = await client.change<Paired>('/v1/pairings', { code, station: chosenID })));
   }
 
   function next(): void {
@@ -91,7 +95,7 @@
 
 <Dialog title={say('pair.title')} {close}>
   {#if paired}
-    <p class="outcome" class:up role="status">{say(up ? 'pair.up' : late ? 'pair.late' : 'pair.waiting', { name: paired.name })}</p>
+    <p class="outcome" class:up role="status">{say(up ? 'pair.up' : late ? 'pair.late' : 'pair.waiting', { name: pairedAs })}</p>
     <div class="buttons">
       <button type="button" class="act" use:focus onclick={next}>{say('pair.next')}</button>
       <button type="button" onclick={close}>{say('pair.done')}</button>
@@ -105,15 +109,18 @@
       {:else if loaded}
         <label>{say('pair.village')}<input type="search" placeholder={say('villages.search')} bind:value={search} /></label>
         <ul>
-          {#each found.slice(0, maxShown) as s (s.id)}<li><button type="button" onclick={() => choose(s.id)}>{nameOf(s)}</button></li>{/each}
+          {#each shown as { village, hasBox } (village.id)}
+            <li><button type="button" disabled={hasBox} onclick={() => choose(village.id)}>{nameOf(village)}{hasBox ? ` · ${say('pair.has')}` : ''}</button></li>
+          {/each}
         </ul>
         {#if found.length > maxShown}<p class="quiet">{say('pair.more', { n: found.length - maxShown })}</p>{/if}
+        {#if shown.some((c) => c.hasBox)}<p class="quiet">{say('pair.replace')}</p>{/if}
         {#if found.length === 0}<p class="quiet">{say('pair.none')}</p>{/if}
       {:else if trouble}
         <button type="button" onclick={load}>{say('signin.retry')}</button>
       {/if}
       {#if trouble}<p class="notice" role="alert" use:reveal>{trouble}</p>{/if}
-      {#if chosen}<button class="act" disabled={busy}>{say('pair.do', { name: chosen.name })}</button>{/if}
+      {#if chosen}<button class="act" disabled={busy}>{say('pair.do', { name: nameOf(chosen) })}</button>{/if}
     </form>
     <p class="quiet prepare">{say('pair.prepare')} <button type="button" onclick={download}>{say('pair.download')}</button></p>
   {/if}

@@ -9,8 +9,9 @@ export const enPairing = {
   'pair.village': 'Village where it stands',
   'pair.other': 'Choose another',
   'pair.more': 'There are {n} more. Type a name to find one.',
-  'pair.none':
-    'No village matches. Only those without a box are listed; add a new one under Villages first. To replace a broken box, have a technician retire the old one. Posts and centres do not join by a code.',
+  'pair.none': 'No village matches. Add a new one under Villages first. Posts and centres do not join by a code.',
+  'pair.has': 'has a box',
+  'pair.replace': 'To replace the box of a village, first have a technician retire the old one.',
   'pair.do': 'Pair as {name}',
   'pair.waiting': 'Paired as {name}. Waiting for the box to come up, usually within a minute…',
   'pair.up': '{name} is up. Ask whether its screen shows the name of that village.',
