@@ -198,7 +198,13 @@ func Prepare(dir string, addrs []string) (trust.Preparation, error) {
 	if len(addrs) == 0 {
 		return trust.Preparation{}, alerts.Mistakef("%v也可以写上 --addr HOST:PORT。", "%v, or give --addr HOST:PORT", pairing.ErrNoAddress)
 	}
-	return trust.NewPreparation(id.Root, addrs)
+	county, err := LoadCounty(filepath.Join(dir, "county.yaml"))
+	if err != nil {
+		return trust.Preparation{}, err
+	}
+	p, err := trust.NewPreparation(id.Root, addrs)
+	p.Title = county.Title
+	return p, err
 }
 
 // JoinAddresses returns where a new station reaches the one in dir: through its relays, at its advertised address,

@@ -15,8 +15,9 @@ import (
 // Preparation tells a box which county it is for. It is the same for all boxes of a county, and holds no secret.
 type Preparation struct {
 	County      string   `json:"county"`
-	Fingerprint string   `json:"fingerprint"` // of the county's root, in hex
-	Addresses   []string `json:"addresses"`   // mesh addresses of posts and centres, host:port
+	Title       string   `json:"title,omitempty"` // the county's name as people write it
+	Fingerprint string   `json:"fingerprint"`     // of the county's root, in hex
+	Addresses   []string `json:"addresses"`       // mesh addresses of posts and centres, host:port
 }
 
 // NewPreparation returns the preparation of root's county, with as many of addrs as fit.

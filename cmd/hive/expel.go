@@ -12,7 +12,7 @@ import (
 )
 
 type expelCmd struct {
-	Station string `arg:"" help:"Id of the station to expel."`
+	Station string `arg:"" help:"The station to expel: its id, its exact name, or township and name."`
 	Dir     string `required:"" help:"Directory of the station that holds the county's authority." placeholder:"DIR"`
 }
 
@@ -29,6 +29,16 @@ now learn of it from the others later.`
 }
 
 func (c expelCmd) Run(ctx context.Context, to console) error {
+	id, described, err := boxNamed(ctx, c.Dir, c.Station)
+	if err != nil {
+		return err
+	}
+	if ask := newPrompter(to); string(id) != c.Station && ask.interactive { // a name passes on to the village's next box
+		if yes, err := ask.confirm(say("清退 %s？清退后不能撤销。", "Expel %s? It cannot be undone.", described)); err != nil || !yes {
+			return errors.Join(errors.New("nothing was changed"), err)
+		}
+	}
+	c.Station = string(id)
 	announceChangeFrom(c.Dir, to)
 	if err := c.confirmStop(ctx, to); err != nil {
 		return err
@@ -37,7 +47,7 @@ func (c expelCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(to.out, "%s is expelled, and the gossip key is rotated\n", c.Station)
+	fmt.Fprintf(to.out, "%s is expelled, and the gossip key is rotated\n", described)
 	printNotified(to.out, notified)
 	return nil
 }

@@ -54,6 +54,10 @@ func TestPreparedBoxesJoinByCodeOrToken(t *testing.T) {
 	must("stations", "add", "西村", "--id", "xicun", "--place", "116.45,39.33", "--datum", "wgs84")
 	_, code, _ := plugIn(t, file)
 	flags, other, second := plugIn(t, file)
+	var shown node.BoxStatus
+	if err := local.Client(flags[5]).Get(t.Context(), "/pairing.json", &shown); err != nil || shown.County != "联合县" {
+		t.Errorf("the box names its county %q, %v", shown.County, err)
+	}
 
 	if out := must("stations", "pair", "东村", code); !strings.Contains(out, "the box is up") {
 		t.Errorf("pair: %s", out)
@@ -61,8 +65,24 @@ func TestPreparedBoxesJoinByCodeOrToken(t *testing.T) {
 	if _, err := hive(t, "stations", "pair", "东村", other); err == nil || !strings.Contains(err.Error(), "--replaces dongcun") {
 		t.Errorf("a second box for one village: %v", err)
 	}
+	if _, err := hive(t, "stations", "pair", "西村", code); err == nil || !strings.Contains(err.Error(), "already used") {
+		t.Errorf("a code for the second time: %v", err)
+	}
 	must(append([]string{"join", strings.TrimSpace(must("token", "--dir", dir, "--station", "西村"))}, flags...)...)
 	until(t, 20*time.Second, "the waiting box starts as the token's station", func() bool { return strings.Contains(second.String(), "xicun serves") })
+
+	must("stations", "add", "东村", "--id", "far", "--township", "刘街乡")
+	for name, want := range map[string]string{"东村": "far (刘街乡东村)", "刘街乡东村": "never had a box", "西": "xicun"} {
+		for _, command := range [][]string{{"expel", name}, {"token", "--replaces", name}} {
+			if _, err := hive(t, append(command, "--dir", dir)...); err == nil || !strings.Contains(err.Error(), want) {
+				t.Errorf("%v: %v, want %q", command, err, want)
+			}
+		}
+	}
+	if out := must("expel", "西村", "--dir", dir); !strings.Contains(out, "xicun (") {
+		t.Errorf("expel: %s", out)
+	}
+	must("token", "--dir", dir, "--replaces", "西村")
 }
 
 // The link was on the kiosk's port, so the admin had to sign in again where the manual goes on.

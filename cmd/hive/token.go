@@ -20,7 +20,7 @@ type tokenCmd struct {
 	Dir      string        `required:"" help:"Directory of the station where hive init was run." placeholder:"DIR"`
 	Addr     []string      `help:"Mesh addresses at which the new station reaches that one, or any post or centre; by default its advertise or mesh address, or those of its relays." placeholder:"HOST:PORT,…"`
 	Life     time.Duration `default:"24h" help:"How long the token is valid."`
-	Replaces string        `help:"Id of a station whose disk is gone: the new station replaces it, under an id of its own." placeholder:"ID"`
+	Replaces string        `help:"Id or name of a station whose disk is gone: the new station replaces it, under an id of its own." placeholder:"STATION"`
 }
 
 func (tokenCmd) Help() string {
@@ -106,6 +106,13 @@ func (c tokenCmd) Run(ctx context.Context, to console) error {
 	data, err := node.LoadCounty(filepath.Join(c.Dir, "county.yaml"))
 	if err != nil {
 		return err
+	}
+	if c.Replaces != "" {
+		id, _, err := boxNamed(ctx, c.Dir, c.Replaces)
+		if err != nil {
+			return err
+		}
+		c.Replaces = string(id)
 	}
 	data, all := withListed(ctx, cfg.HTTP, data)
 	if c.Station != "" && c.Name == "" && c.Replaces == "" {

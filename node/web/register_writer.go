@@ -45,7 +45,7 @@ func changeProblem(err error) error {
 		return lastAdmin()
 	case errors.As(err, &older):
 		p := api.NewProblem(http.StatusConflict, "older_stations", older.Error(), "hive status lists the stations; use pass_over for those that are gone for good").At("body.pass_over")
-		p.Zh = fmt.Sprintf("未更改：这些站点的程序较旧，不会执行这次更改：%s。请先请技术人员升级这些站点（已不用的则注销）", older.Names())
+		p.Zh = fmt.Sprintf("未更改：这些站点的程序较旧，不会执行这次更改：%s。请先请技术人员升级这些站点（已不用的则清退）", older.Names())
 		for _, st := range older.Stations {
 			p.Known = append(p.Known, string(st))
 		}

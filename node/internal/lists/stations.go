@@ -161,7 +161,7 @@ func (r *revision) change(c api.ChangeStationRequest) (s alerts.ListedStation, w
 	}
 	if c.Do == api.RemoveStation {
 		if r.boxes[s.ID] {
-			return s, nil, alerts.Mistakef("%s已经装了设备，不能在这里删除。设备不再使用的，请先请技术人员注销它。", "%s has a box; take that out of the county first (hive expel)", s.Name)
+			return s, nil, alerts.Mistakef("%s已经装了设备，不能在这里删除。设备不再使用的，请先请技术人员清退它。", "%s has a box; take that out of the county first (hive expel)", s.Name)
 		}
 		r.next.Stations = slices.Delete(r.next.Stations, k, k+1)
 		return s, nil, nil

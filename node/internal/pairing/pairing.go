@@ -42,6 +42,7 @@ type Peer interface {
 type County interface {
 	Planned() []api.StationInfo
 	Entry(alerts.StationID) alerts.ListedStation
+	Title() string
 	CatchUp()
 }
 

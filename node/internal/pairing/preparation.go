@@ -46,5 +46,6 @@ func (d *Desk) Preparation() ([]byte, error) {
 	if err != nil {
 		return nil, api.ProblemOf(http.StatusConflict, "no_address", err)
 	}
+	p.Title = d.cfg.County.Title()
 	return p.JSON(), nil
 }

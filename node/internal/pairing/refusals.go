@@ -31,8 +31,8 @@ func notACode() *refusal {
 
 func unknownCode() *refusal {
 	return refuse(http.StatusUnprocessableEntity, "unknown_code", "body.code", alerts.Textf(
-		"没有设备在用这个配对码：可能输错了、过期了，或者设备关机、断网了。请对方再念一遍屏幕上现在的号码。",
-		"no waiting box has this code: it is mistyped or has expired, or the box is off or has no network. Ask for the code that its screen shows now"))
+		"没有设备在用这个配对码：可能输错了、过期了、已经用它配过了，或者设备关机、断网了。请对方再念一遍屏幕上现在的号码。",
+		"no waiting box has this code: it is mistyped, has expired or was already used, or the box is off or has no network. Ask for the code that its screen shows now"))
 }
 
 func tooManyTries() *refusal {
@@ -69,8 +69,8 @@ func notForPosts(name string) *refusal {
 
 func hasBox(name string, id alerts.StationID) *refusal {
 	return refuse(http.StatusConflict, "has_box", "body.station", alerts.Textf(
-		"%s已经有设备了。要换新的，请技术人员先在保管县密钥的站点上注销旧的，再来配对：坏了的用 hive token --dir DIR --replaces %s，丢了的用 hive expel %[2]s --dir DIR。",
-		"%s has a box. To replace it, first retire it at the station with the authority, then pair again: hive token --dir DIR --replaces %s if it is broken, hive expel %[2]s --dir DIR if it is lost", name, id))
+		"%s已经有设备了。要换新的，请先找技术人员清退旧设备（编号 %s），再来配对。",
+		"%s has a box. To replace it, have a technician retire the old one (id %s), then pair again", name, id))
 }
 
 func unfit(name string, err error) *refusal {

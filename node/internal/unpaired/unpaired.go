@@ -5,6 +5,7 @@
 package unpaired
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -159,7 +160,7 @@ func hasNetwork(nw trust.Network) bool {
 }
 
 func (b *box) show(state State, code string, cause error) {
-	now := newStatus(b.County.County, state, code, cause)
+	now := newStatus(cmp.Or(b.County.Title, b.County.County), state, code, cause)
 	if was := b.status.Swap(&now); was == nil || was.State != now.State || was.Code != now.Code {
 		b.Report(now)
 	}
