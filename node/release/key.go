@@ -17,7 +17,7 @@ const KeyFile = "/etc/hive/release.pub"
 
 var (
 	// ErrUnsigned means that the signature is missing, wrong, or another key's.
-	ErrUnsigned = alerts.Mistakef("升级包没有本县发布密钥的签名；请上传 hive release sign 生成的文件",
+	ErrUnsigned = alerts.Mistakef("升级包没有本县发布密钥的签名；请使用 hive release sign 生成的文件",
 		"the release is not signed with the county's release key; use the file that hive release sign writes")
 	// ErrDamaged means that the bytes are not those that were signed.
 	ErrDamaged = alerts.Mistakef("内容不完整，或与签名时不一致；请重新复制升级包",
@@ -63,8 +63,8 @@ func ReadKey(path string) (Key, error) {
 	}
 	k, err := ParseKey(b)
 	if err != nil {
-		return Key{}, alerts.Mistakef("%s 不是发布公钥；请使用 hive release key 生成的 release.pub",
-			"%s is not a public release key; use the release.pub that hive release key writes", path)
+		return Key{}, alerts.Mistakef("%s 不是发布公钥；请换成本县现有的 release.pub",
+			"%s is not a public release key; replace it with the county's existing release.pub", path)
 	}
 	return k, nil
 }

@@ -60,16 +60,17 @@ test('only a signed release is taken, and the page says why a station does not i
   await page.getByLabel('密码', { exact: true }).fill(password);
   await page.keyboard.press('Enter');
   await press('升级');
-  await page.getByText(/远程升级还没有开启.*hive release key/).waitFor();
+  await page.getByText(/现有的 release.pub 放回.*hive release key/).waitFor();
 
   makeRelease();
   await county.kill(box); // a station that is off may be chosen
   await page.getByLabel('选择升级包').setInputFiles(join(dir, 'hive_amd64.deb'));
-  await page.getByRole('alert').getByText(/没有本县发布密钥的签名/).waitFor();
+  await page.getByRole('alert').getByText(/没有本县发布密钥的签名。请向技术人员要/).waitFor();
   await page.getByLabel('选择升级包').setInputFiles(join(dir, 'hive.release'));
   await page.getByRole('heading', { name: '升级到 9.1.0' }).waitFor();
   await page.getByRole('checkbox', { name: /派出所.*没有安装程序/, disabled: true }).waitFor();
   await page.getByRole('checkbox', { name: /辛屯/ }).check();
+  await page.getByRole('alert').getByText(/现在联系不上辛屯/).waitFor({ timeout: 120_000 });
   await page.screenshot({ path: `${shots}upgrade-desk.png` });
   assert.deepEqual(await violations(page), []);
 
@@ -81,15 +82,21 @@ test('only a signed release is taken, and the page says why a station does not i
   await page.setViewportSize({ width: 390, height: 780 });
   await page.reload();
   await press('开始升级');
-  await page.getByText('先行站点正在升级。').waitFor();
+  await page.getByText(/在等 1 个先行站点。辛屯.*联系不上/).waitFor();
+  assert.match(await page.getByRole('main').getByRole('listitem').first().innerText(), /辛屯[^]*其余站点都在等它/);
+  assert.equal(await page.getByRole('button', { name: '重试' }).count(), 0);
+  await page.screenshot({ path: `${shots}upgrade-waiting.png` });
   await county.begin(box);
   await page.getByText(/先行站点都没能升级/).waitFor();
   await press('暂停');
   await page.getByRole('button', { name: '继续', exact: true }).waitFor();
+  await page.getByText(/“重试”让.*“继续”只/).waitFor();
   await page.screenshot({ path: `${shots}upgrade-phone.png` });
   assert.deepEqual(await violations(page), []);
   assert.match(run(['upgrade']), /已暂停[^]*xinzhuang.*没有安装程序/);
   await press('撤下升级包');
+  await page.getByText(/不再有站点安装这个版本/).waitFor();
+  await page.screenshot({ path: `${shots}upgrade-withdraw.png` });
   await press('确认');
   await page.getByText('现在没有升级包。').waitFor();
   assert.deepEqual([strangers, failures], [[], []]);

@@ -40,9 +40,10 @@ const (
 	trial      state = "trial"
 
 	// What others say of a station.
-	silent  state = "silent"
-	unheard state = "unheard"
-	tooOld  state = "too_old"
+	silent     state = "silent"
+	unheard    state = "unheard"    // it is down
+	unreported state = "unreported" // it is up, and its report has not come yet
+	tooOld     state = "too_old"
 )
 
 // report is what a station says of itself.

@@ -54,12 +54,23 @@ func (b Box) troubles() []monitor.Trouble {
 	}}}
 }
 
-// key returns the county's release key, or an error that says how to turn upgrades on.
-func (b Box) key() (release.Key, error) {
-	key, err := release.ReadKey(b.KeyFile)
-	if errors.Is(err, fs.ErrNotExist) {
-		err = alerts.Mistakef("远程升级还没有开启：本站没有发布公钥。请技术人员用 hive release key 生成本县的发布密钥，并把 release.pub 放到每台设备的 %s。",
-			"Upgrades over the mesh are off: this station has no release key. Have a technician make the county's key with hive release key, and put release.pub on every box as %s.",
+func (b Box) key() (release.Key, error) { return release.ReadKey(b.KeyFile) }
+
+// keyFor returns the county's release key, or an error that says how to get it here. A new key is the last resort, since every box
+// would need it by hand; an offered release proves that the county has one.
+func (b Box) keyFor(offered *alerts.Rollout) (release.Key, error) {
+	key, err := b.key()
+	switch {
+	case !errors.Is(err, fs.ErrNotExist):
+	case offered != nil:
+		err = alerts.Mistakef("本站缺少发布公钥。请技术人员把本县现有的 release.pub 放回本站的 %s，可以从其他站点的同一位置复制。",
+			"This station lacks the release key. Have a technician put the county's existing release.pub back as %s; other stations have it in the same place.",
+			release.KeyFile)
+	default:
+		err = alerts.Mistakef("本站没有发布公钥，不能远程升级。如果本县已有发布密钥，请技术人员把现有的 release.pub 放回本站的 %s，可以从其他站点的同一位置复制。"+
+			"只有本县从来没有发布密钥时，才用 hive release key 生成，并放到每台设备上。",
+			"This station has no release key, and takes no upgrade. If the county has a key, have a technician put the existing release.pub back as %s; "+
+				"other stations have it in the same place. Only if the county never had one, make it with hive release key and put it on every box.",
 			release.KeyFile)
 	}
 	return key, err

@@ -27,7 +27,7 @@ func conflict(code, zh, en string, args ...any) *api.Problem {
 
 // Upload checks a release file, stores its packages and offers it to the county. Nothing is stored unless all of it is good.
 func (k *Keeper) Upload(ctx context.Context, by alerts.Subject, file io.Reader) (api.Submitted, error) {
-	key, err := k.cfg.Box.key()
+	key, err := k.cfg.Box.keyFor(k.cfg.Records.Directory().Offered())
 	if err != nil {
 		return api.Submitted{}, problem(http.StatusConflict, "upgrades_off", alerts.TextOf(err))
 	}
@@ -117,6 +117,7 @@ func (k *Keeper) checkNewer(m release.Manifest) error {
 	return nil
 }
 
+// uploadProblem speaks to the clerk, who was handed one file and knows neither its parts nor how it was made.
 func uploadProblem(err error) error {
 	var mistake *alerts.Mistake
 	switch {
@@ -124,9 +125,14 @@ func uploadProblem(err error) error {
 		return problem(http.StatusInsufficientStorage, "no_room", alerts.Textf("本站的磁盘放不下升级包。请到另一个派出所或中心上传，或请技术人员腾出空间",
 			"this station's disk has no room for the release; make room, or upload it at another post"))
 	case errors.Is(err, release.ErrUnsigned):
-		return problem(http.StatusUnprocessableEntity, "unsigned_release", alerts.TextOf(err)).At("body")
+		return problem(http.StatusUnprocessableEntity, "unsigned_release", alerts.Textf("这个文件没有本县发布密钥的签名。请向技术人员要签过名的升级包（文件名以 .release 结尾），再上传",
+			"this file is not signed with the county's release key; ask the technician for the signed .release file, and upload that")).At("body")
+	case errors.Is(err, release.ErrDamaged):
+		return problem(http.StatusUnprocessableEntity, "bad_release", alerts.Textf("这个文件不完整或已损坏。请再上传一次；还是不行，请向技术人员重新要一份",
+			"this file is incomplete or damaged; upload it again, and if that fails too, ask the technician for a new copy")).At("body")
 	case errors.As(err, &mistake):
-		return problem(http.StatusUnprocessableEntity, "bad_release", alerts.TextOf(err)).At("body")
+		return problem(http.StatusUnprocessableEntity, "bad_release", alerts.Textf("这个升级包不能用。请把原因告诉技术人员：%s",
+			"this release cannot be used; tell the technician why: %s", alerts.TextOf(err))).At("body")
 	}
 	return err
 }

@@ -18,11 +18,12 @@ func (k *Keeper) Progress(ctx context.Context) api.Upgrade {
 		k.post.refresh(ctx)
 	}
 	out := api.Upgrade{Phase: api.UpgradeNone, Summary: phases[api.UpgradeNone], Stations: []api.UpgradeStation{}, Orders: []alerts.RolloutOrder{}}
-	if r := k.cfg.Records.Directory().Offered(); r != nil {
+	r := k.cfg.Records.Directory().Offered()
+	if r != nil {
 		out = progress(r, k.cfg.County.Stations(), k.post.current(r))
 	}
 	out.Running = k.cfg.Box.Version
-	if _, err := k.cfg.Box.key(); err != nil {
+	if _, err := k.cfg.Box.keyFor(r); err != nil {
 		out.Off = new(alerts.TextOf(err))
 	}
 	return out
@@ -42,20 +43,35 @@ func progress(r *alerts.Rollout, stations []api.StationInfo, reports map[alerts.
 	out, names := api.Upgrade{Version: r.Version, Hold: r.Hold}, namesOf(stations)
 	for _, s := range stations {
 		is := standing(r, s, reports[s.ID].report)
-		out.Stations = append(out.Stations, api.UpgradeStation{
+		row := api.UpgradeStation{
 			Station: s.ID, Name: cmp.Or(s.Name, string(s.ID)), Township: s.Township, First: slices.Contains(r.First, s.ID),
 			Running: is.Running, State: string(is.State), Group: is.State.group(), Text: is.text(names), Detail: is.Detail,
-		})
+		}
+		if is.State == unheard && awaited(r, row) {
+			row.Text = firstUnheard
+		}
+		out.Stations = append(out.Stations, row)
 		if is.State == kept {
 			out.Kept++
 		}
 	}
+	rank := func(s api.UpgradeStation) int { // failures, then those for which the rest wait
+		if s.Group == api.GroupFailed || awaited(r, s) {
+			return slices.Index(groupOrder, s.Group) - len(groupOrder)
+		}
+		return slices.Index(groupOrder, s.Group)
+	}
 	slices.SortFunc(out.Stations, func(a, b api.UpgradeStation) int {
-		return cmp.Or(slices.Index(groupOrder, a.Group)-slices.Index(groupOrder, b.Group), cmp.Compare(a.Township, b.Township), cmp.Compare(a.Station, b.Station))
+		return cmp.Or(rank(a)-rank(b), cmp.Compare(a.Township, b.Township), cmp.Compare(a.Station, b.Station))
 	})
 	out.Phase, out.Summary = phaseOf(r, out.Stations, names)
 	out.Orders = ordersFor(r, out)
 	return out
+}
+
+// awaited reports whether the rest of the county waits for this station.
+func awaited(r *alerts.Rollout, s api.UpgradeStation) bool {
+	return s.First && !r.Everybody && !state(s.State).settled()
 }
 
 // standing combines what the record and the station itself say.
@@ -75,6 +91,8 @@ func standing(r *alerts.Rollout, s api.StationInfo, said report) report {
 		return said
 	case s.Format < alerts.FormatRollout:
 		return report{State: tooOld}
+	case s.Alive:
+		return report{State: unreported}
 	}
 	return report{State: unheard, Running: said.Running}
 }
@@ -103,6 +121,11 @@ func phaseOf(r *alerts.Rollout, stations []api.UpgradeStation, names stationName
 		return phase, noFirstLeft
 	case !left && r.Hold:
 		phase = api.UpgradeHeld
+	default:
+		stuck := slices.DeleteFunc(slices.Clone(stations), func(s api.UpgradeStation) bool { return !awaited(r, s) || s.Group != api.GroupWaiting })
+		if len(stuck) > 0 {
+			return phase, stuckText(stuck)
+		}
 	}
 	return phase, phases[phase]
 }
@@ -116,7 +139,7 @@ func ordersFor(r *alerts.Rollout, u api.Upgrade) (out []alerts.RolloutOrder) {
 		{alerts.RolloutStart, !r.Everybody},
 		{alerts.RolloutRest, started && !r.Everybody && !r.Stopped && anyKept(r)},
 		{alerts.RolloutRetry, started && slices.ContainsFunc(u.Stations, func(s api.UpgradeStation) bool {
-			return s.Group == api.GroupFailed || s.State == string(noInstaller)
+			return s.Group == api.GroupFailed || s.State == string(noInstaller) && (s.First || r.Everybody)
 		})},
 		{alerts.RolloutResume, r.Stopped},
 		{alerts.RolloutStop, started && !r.Stopped},

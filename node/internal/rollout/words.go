@@ -17,13 +17,14 @@ var states = map[state]struct {
 	silent:    {api.GroupFailed, "轮到它升级后一直没有回音。请让村里查看设备的电源和网络。", "It has not answered since its turn began. Have somebody check the box's power and link."},
 	takenBack: {api.GroupFailed, "升级后又被人换回了旧版本。要再升级，请选“重试”。", "Somebody put an older version back by hand. Retry to upgrade it again."},
 
-	noKey:       {api.GroupUnable, "没有发布公钥。请技术人员把 release.pub 放到它的 /etc/hive，或手动升级。", "It has no release key. Have a technician put release.pub into its /etc/hive, or upgrade it by hand."},
+	noKey:       {api.GroupUnable, "没有发布公钥。请技术人员把本县现有的 release.pub 放到它的 /etc/hive，或手动升级。", "It has no release key. Have a technician put the county's existing release.pub into its /etc/hive, or upgrade it by hand."},
 	wrongKey:    {api.GroupUnable, "它的发布公钥与升级包的签名不符。请技术人员核对它的 /etc/hive/release.pub。", "Its release key did not sign this release. Have a technician check its /etc/hive/release.pub."},
 	noInstaller: {api.GroupUnable, "没有安装程序，或安装程序没有响应。请技术人员用软件包安装，或手动升级。", "It has no installer that answers. Have a technician install it from the package, or upgrade it by hand."},
 	noPackage:   {api.GroupUnable, "升级包里没有适合它的处理器的软件包。请提供升级包的人员补上。", "The release has no package for its processor. Ask whoever supplied the release to add one."},
 	tooOld:      {api.GroupUnable, "程序太旧，不能远程升级。请技术人员手动升级。", "Its program is too old for upgrades over the mesh. Have a technician upgrade it by hand."},
 
-	unheard:     {api.GroupWaiting, "还没有它的消息。它联网后会自己跟上。", "Nothing has been heard from it. It catches up when it is in reach."},
+	unheard:     {api.GroupWaiting, "现在联系不上。它联网后会自己跟上。", "It cannot be reached. It catches up when it is back."},
+	unreported:  {api.GroupWaiting, "它在线，正在等它报告情况，一般不超过两分钟。", "It is online. Its report usually comes within two minutes."},
 	noSource:    {api.GroupWaiting, "在等派出所或中心发来升级包。如果几小时都这样，请重新上传。", "It waits for a post or centre to send the packages. If that takes hours, upload the release again."},
 	noRoom:      {api.GroupWaiting, "磁盘存不下升级包。请技术人员清理或检查磁盘。", "Its disk does not take the packages. Have a technician make room, or check the disk."},
 	outOfReach:  {api.GroupWaiting, "它自己还不正常，或连不上县记录。请在“站点”页查看原因。", "It is not ready, or cannot reach the county's record. The stations page says why."},
@@ -89,6 +90,20 @@ func haltedText(r *alerts.Rollout, names stationNames) alerts.Text {
 	return alerts.Textf("升级到 %s 已自动停止，因为 %s 没有成功：%s 之后可在“升级”页重试，或跳过它继续。",
 		"The upgrade to %s stopped by itself, because it failed at %s: %s Then retry, or go on without it, on the upgrades page or with hive upgrade.",
 		r.Version, names.of(r.StoppedBy), why)
+}
+
+var firstUnheard = alerts.Text{Zh: "现在联系不上，其余站点都在等它。请让人查看它的电源和网络。", En: "It cannot be reached, and the rest wait for it. Have somebody check its power and link."}
+
+// maxExplained is for how many stations a summary gives the reason. The list has the others.
+const maxExplained = 3
+
+// stuckText names the first stations that do not get on, and why.
+func stuckText(stuck []api.UpgradeStation) alerts.Text {
+	var each alerts.Text
+	for _, s := range stuck[:min(len(stuck), maxExplained)] {
+		each = alerts.Textf("%s%s：%s", "%s%s: %s ", each, s.Name, s.Text)
+	}
+	return alerts.Textf("在等 %d 个先行站点。%s不想等，可以另选先行站点。", "The upgrade waits for %d of the first stations. %sTo get on without waiting, choose others to go first.", len(stuck), each)
 }
 
 var phases = map[api.UpgradePhase]alerts.Text{

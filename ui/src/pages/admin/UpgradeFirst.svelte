@@ -15,6 +15,8 @@
   // Sorted by place, so that no row moves when a station reports.
   const all = $derived([...stations].sort((a, b) => byName(a.township ?? '', b.township ?? '') || byName(a.name, b.name)));
   const first = $derived(all.filter((s) => able(s) && draft.value.first.includes(s.station)));
+  const unreachable = $derived(first.filter((s) => s.state === 'unheard'));
+  const names = (list: UpgradeStation[]): string => list.map((s) => s.name).join(say('upgrade.comma'));
 
   function toggle(id: string, on: boolean): void {
     draft.value.first = [...draft.value.first.filter((s) => s !== id), ...(on ? [id] : [])];
@@ -38,7 +40,8 @@
             <input type="checkbox" disabled={!able(s)} checked={first.includes(s)} onchange={(e) => toggle(s.station, e.currentTarget.checked)} />
             <span>
               {s.name} <span class="quiet">{s.township}</span>
-              {#if s.group !== 'queued'}<small class="quiet">{s.text[chosen.language]}</small>{/if}
+              {#if s.state === 'unheard'}<small class="quiet">{say('upgrade.unreachable')}</small>
+              {:else if s.group !== 'queued'}<small class="quiet">{s.text[chosen.language]}</small>{/if}
             </span>
           </label>
         {:else}
@@ -48,7 +51,8 @@
     {/snippet}
   </Paged>
   <form onsubmit={submit}>
-    {#if first.length}<p>{say('upgrade.first.chosen', { n: first.length, names: first.map((s) => s.name).join(say('upgrade.comma')) })}</p>{/if}
+    {#if first.length}<p>{say('upgrade.first.chosen', { n: first.length, names: names(first) })}</p>{/if}
+    {#if unreachable.length}<p role="alert" class="notice">{say('upgrade.first.unreachable', { names: names(unreachable) })}</p>{/if}
     <label class="choice"><input type="checkbox" bind:checked={draft.value.hold} /> {say('upgrade.hold')}</label>
     <button type="submit" class="act" disabled={busy || !first.length}>{say('upgrade.start')}</button>
   </form>

@@ -14,13 +14,15 @@
 
   /** How often the page reads again while it is visible, in ms. */
   const refreshEvery = 3_000;
-  const buttons = ['rest', 'retry', 'resume', 'stop'] as const;
+  const buttons = ['rest', 'resume', 'stop', 'retry'] as const;
 
   // svelte-ignore state_referenced_locally
   const rollout = new Rollout(client);
   let choosing = $state(false);
   let asking = $state<'rest' | 'resume' | 'withdraw'>();
   const now = $derived(rollout.now);
+  // A retry comes first only when a failure has stopped the rollout.
+  const offered = $derived((now?.phase === 'halted' ? (['retry', 'resume'] as const) : buttons).filter((b) => now?.orders.includes(b)));
 
   onMount(() => {
     void rollout.load();
@@ -66,7 +68,7 @@
           <p class="quiet">{say('upgrade.running', { version: now.running })}</p>
         {/if}
         <div class="row">
-          {#each buttons.filter((b) => now.orders.includes(b)) as order (order)}
+          {#each offered as order (order)}
             <button type="button" class:act={order === 'rest' && now.phase === 'held'} disabled={rollout.busy} onclick={() => press(order)}>
               {say(order === 'resume' && now.phase === 'halted' ? 'upgrade.skip' : `upgrade.${order}`)}
             </button>
@@ -82,6 +84,9 @@
           {/if}
           {#if now.version}<button type="button" class="plain" disabled={rollout.busy} onclick={() => (asking = 'withdraw')}>{say('upgrade.withdraw')}</button>{/if}
         </div>
+        {#if now.orders.includes('retry')}
+          <p class="quiet">{say('upgrade.retry.means')} {#if now.phase === 'stopped'}{say('upgrade.resume.only')}{/if}</p>
+        {/if}
         {#if rollout.sent !== undefined}<label>{say('upgrade.sending')}<progress value={rollout.sent}></progress></label>{/if}
         {#if rollout.refusal}<p role="alert" class="notice">{rollout.refusal}</p>{/if}
         {#if rollout.unrecorded}<p role="status" class="notice">{say('upgrade.unrecorded')}</p>{/if}
