@@ -245,6 +245,31 @@ test('large mode enlarges and reads aloud, and ends with the next person', { tim
   await kiosk.context().close();
 });
 
+test('the self-test keeps clear of the panic button, and a narrow screen shows the whole state of the link', { timeout: 300_000 }, async () => {
+  const kiosk = await at('caojiawu-works');
+  for (const [width, height] of [[1366, 768], [800, 1280], [390, 844]]) {
+    await kiosk.setViewportSize({ width, height });
+    await kiosk.goto(`${county.kiosk('caojiawu-works')}?box`);
+    const link = kiosk.getByRole('banner').getByText('已连接', { exact: true });
+    assert.ok(await link.evaluate((e) => e.scrollWidth <= e.clientWidth && e.getBoundingClientRect().height < 40), `the link's state at ${width}`);
+    await shot(kiosk, `box-${width}`);
+    for (const name of ['自检', '播放告警声', '没听到，或者太轻']) await kiosk.getByRole('button', { name }).click();
+    const red = await panic(kiosk).boundingBox();
+    for (const n of [1, 2, 3, 4]) {
+      const target = kiosk.getByRole('button', { name: `第 ${n} 个角` });
+      await target.scrollIntoViewIfNeeded();
+      const box = await target.boundingBox();
+      assert.ok(Math.max(red.x - box.x - box.width, red.y - box.y - box.height) >= 24, `target ${n} at ${width}`);
+      if (n === 3) await shot(kiosk, `self-test-${width}`);
+      await target.click();
+    }
+    await kiosk.getByRole('button', { name: '打不出来' }).click();
+    await kiosk.getByText(/请技术人员按手册/).waitFor();
+    await kiosk.getByRole('button', { name: '完成' }).click();
+  }
+  await kiosk.context().close();
+});
+
 test('no page failed or sent a request to another host', () => {
   assert.deepEqual({ failures, strangers }, { failures: [], strangers: [] });
 });

@@ -110,8 +110,10 @@
 
 <div class="kiosk">
   <header>
-    <h1>{station?.name ?? desk.session.station}</h1>
-    <span class="link" class:lost={link !== 'up'} role="status">{say(`link.${link}`)}</span>
+    <div class="where">
+      <h1>{station?.name ?? desk.session.station}</h1>
+      <span class="link" class:lost={link !== 'up'} role="status">{say(`link.${link}`)}</span>
+    </div>
     {#if desk.session.authenticated && visit.front.at === 'home'}<button type="button" class="plain phone" onclick={() => visit.go({ at: 'phone' })}>{say('kiosk.phone')}</button>{/if}
     {#if desk.session.authenticated && visit.front.at === 'home'}<button type="button" class="plain" onclick={() => visit.go({ at: 'held' })}>{say('held.button')}</button>{/if}
     <time class="figures">{hourOf(clock.now)}</time>
@@ -176,6 +178,9 @@
     min-width: 0;
     font-size: 1.25rem;
     white-space: nowrap;
+  }
+  .where {
+    display: contents;
   }
   h1 {
     overflow: hidden;
@@ -312,12 +317,23 @@
       margin: -8px -16px -12px;
       padding: 8px 16px 12px;
     }
+    header {
+      gap: 4px;
+      font-size: 1rem;
+    }
+    /* The link's state goes under the name: beside it there is no room. */
+    .where {
+      flex: 1;
+      display: block;
+      min-width: 0;
+      line-height: 1.3;
+    }
     h1 {
       font-size: 1.25rem;
     }
     .link {
-      overflow: hidden;
-      text-overflow: ellipsis;
+      font-size: 0.875rem;
+      white-space: normal;
     }
     .phone {
       display: none;

@@ -44,7 +44,9 @@
   {:else if step === 'touch'}
     <p>{say('box.test.touch.how')}</p>
     <button type="button" onclick={() => passed.push(false)}>{say('box.test.touch.no')}</button>
-    <button type="button" class="act target {corners[hit]}" aria-label={say('box.test.touch.target', { n: hit + 1 })} onclick={corner}>{hit + 1}</button>
+    <div class="pad">
+      <button type="button" class="act target {corners[hit]}" aria-label={say('box.test.touch.target', { n: hit + 1 })} onclick={corner}>{hit + 1}</button>
+    </div>
     {#if felt}<span class="felt" style:left="{felt.x}px" style:top="{felt.y}px"></span>{/if}
   {:else if step === 'typing'}
     <label>{say('box.test.typing.how')}<input autocomplete="off" bind:value={typed} /></label>
@@ -64,10 +66,16 @@
 </Sheet>
 
 <style>
-  /* Above the corner of the panic button, which a tap does not trigger. */
+  /* The targets stay inside the sheet, away from the panic button, which works throughout the test. */
+  .pad {
+    position: relative;
+    flex: 1;
+    min-height: 160px;
+    border: 2px dashed var(--line);
+    border-radius: 36px;
+  }
   .target {
-    position: fixed;
-    z-index: 2200;
+    position: absolute;
     width: 72px;
     height: 72px;
     padding: 0;
