@@ -56,7 +56,7 @@
     {@render children?.()}
     {#if list.interrupted}<p class="notice" role="alert">{say('list.interrupted', { file: list.interrupted })}</p>{/if}
     <div class="drop" class:over>
-      <label class="choose">
+      <label class="file-button">
         {say(finished ? 'list.choose.next' : list.file ? 'list.choose.again' : 'list.choose')}
         <input
           type="file"
@@ -127,30 +127,5 @@
   }
   .more {
     margin-left: auto;
-  }
-  /* The browser's own file button is in the browser's language. */
-  .choose {
-    position: relative;
-    display: inline-flex;
-    align-items: center;
-    min-height: 44px;
-    padding: 8px 16px;
-    border-radius: 14px;
-    background: var(--chosen);
-    color: var(--act);
-    font-weight: 600;
-  }
-  .choose input[type='file'] {
-    position: absolute;
-    top: 0;
-    left: 0;
-    height: 100%;
-    margin: 0;
-    opacity: 0;
-    cursor: pointer;
-  }
-  .choose:focus-within {
-    outline: 3px solid var(--focus);
-    outline-offset: 2px;
   }
 </style>

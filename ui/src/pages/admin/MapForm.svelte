@@ -53,7 +53,7 @@
     ondragleave={() => (over = false)}
     ondrop={drop}
   >
-    <label class="choose">
+    <label class="file-button">
       {say('basemap.files')}
       <input
         type="file"
@@ -120,31 +120,6 @@
   .over {
     border-color: var(--act);
     background: var(--chosen);
-  }
-  /* The browser's own file button is in the browser's language. */
-  .choose {
-    position: relative;
-    display: inline-flex;
-    align-items: center;
-    min-height: 44px;
-    padding: 8px 16px;
-    border-radius: 14px;
-    background: var(--chosen);
-    color: var(--act);
-    font-weight: 600;
-  }
-  .choose input {
-    position: absolute;
-    top: 0;
-    left: 0;
-    height: 100%;
-    margin: 0;
-    opacity: 0;
-    cursor: pointer;
-  }
-  .choose:focus-within {
-    outline: 3px solid var(--focus);
-    outline-offset: 2px;
   }
   ul {
     flex: 1 0 100%;

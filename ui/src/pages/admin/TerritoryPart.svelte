@@ -82,7 +82,7 @@
       <p>{say('areas.count', counts)}{say('areas.means')}</p>
     {/if}
     <div class="buttons">
-      <label class="choose">
+      <label class="file-button">
         {say(change.file ? 'areas.other' : 'areas.choose')}
         <input type="file" disabled={change.busy} onchange={(e) => open(e.currentTarget)} />
       </label>
@@ -151,31 +151,6 @@
   .outside {
     border: 3px solid var(--g2);
     border-radius: 50%;
-  }
-  /* The browser's own file button is in the browser's language. */
-  .choose {
-    position: relative;
-    display: inline-flex;
-    align-items: center;
-    min-height: 44px;
-    padding: 8px 16px;
-    border-radius: 14px;
-    background: var(--chosen);
-    color: var(--act);
-    font-weight: 600;
-  }
-  .choose input {
-    position: absolute;
-    top: 0;
-    left: 0;
-    height: 100%;
-    margin: 0;
-    opacity: 0;
-    cursor: pointer;
-  }
-  .choose:focus-within {
-    outline: 3px solid var(--focus);
-    outline-offset: 2px;
   }
   @media (max-width: 860px) {
     main {

@@ -77,7 +77,7 @@
             <button type="button" aria-expanded={choosing} onclick={() => (choosing = !choosing)}>{say('upgrade.others')}</button>
           {/if}
           {#if !now.off}
-            <label class="choose">
+            <label class="file-button">
               {say(now.version ? 'upgrade.file.other' : 'upgrade.file')}
               <input type="file" disabled={rollout.busy} onchange={(e) => upload(e.currentTarget)} />
             </label>
@@ -152,30 +152,5 @@
   }
   .pair button {
     flex: 1;
-  }
-  /* The browser's own file button is in the browser's language. */
-  .choose {
-    position: relative;
-    display: inline-flex;
-    align-items: center;
-    min-height: 44px;
-    padding: 8px 16px;
-    border-radius: 14px;
-    background: var(--chosen);
-    color: var(--act);
-    font-weight: 600;
-  }
-  .choose input {
-    position: absolute;
-    top: 0;
-    left: 0;
-    height: 100%;
-    margin: 0;
-    opacity: 0;
-    cursor: pointer;
-  }
-  .choose:focus-within {
-    outline: 3px solid var(--focus);
-    outline-offset: 2px;
   }
 </style>
