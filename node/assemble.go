@@ -133,9 +133,9 @@ func (n *Node) newBells(env Environment) {
 // newHealth makes the room that tells posts and centres how this station is.
 func (n *Node) newHealth() {
 	n.health = health.New(health.Config{
-		Self: n.identity.Who, Dir: n.cfg.Dir, Version: Version(), NoKiosk: n.cfg.Kiosk == config.NoKiosk, Peer: n.peer, Monitor: n.monitor,
+		Self: n.identity.Who, Dir: n.cfg.Dir, Version: briefVersion(Version()), NoKiosk: n.cfg.Kiosk == config.NoKiosk, Peer: n.peer, Monitor: n.monitor,
 		KindOf: n.keyring.Kind, Listed: n.county.Listed, CertificateUntil: n.certs.Until, Devices: n.notifier.Devices,
-		OpenIncidents: n.view.CountOpen,
+		OpenIncidents: n.view.CountOpen, LastBackup: func() (time.Time, bool) { return n.backups.Last() },
 		Screens: func() int {
 			if w := n.serving.Load(); w != nil {
 				return w.Clients()

@@ -46,6 +46,7 @@ func Source() string {
 
 const (
 	unknownVersion = "of unknown version (built outside its repository)"
+	withChanges    = " with changes"
 	shortRevision  = 12 // digits that identify a commit
 )
 
@@ -69,7 +70,15 @@ func versionOf(info *debug.BuildInfo) string {
 	case revision == "":
 		return unknownVersion
 	case changed:
-		return revision[:min(shortRevision, len(revision))] + " with changes"
+		return revision[:min(shortRevision, len(revision))] + withChanges
 	}
 	return revision[:min(shortRevision, len(revision))]
+}
+
+// briefVersion returns a version without English words, for screens in any language: "" if it is unknown.
+func briefVersion(v string) string {
+	if v == unknownVersion {
+		return ""
+	}
+	return strings.Replace(v, withChanges, "+", 1)
 }

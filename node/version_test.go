@@ -22,3 +22,11 @@ func TestVersionIsTheCommit(t *testing.T) {
 		}
 	}
 }
+
+func TestABriefVersionHasNoWords(t *testing.T) {
+	for v, want := range map[string]string{unknownVersion: "", "0123456789ab" + withChanges: "0123456789ab+", "1.0.0": "1.0.0"} {
+		if got := briefVersion(v); got != want {
+			t.Errorf("%q is shown as %q", v, got)
+		}
+	}
+}

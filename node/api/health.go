@@ -57,7 +57,7 @@ const (
 
 // StationReport is what a station says of itself.
 type StationReport struct {
-	Version          string        `json:"version"`
+	Version          string        `json:"version" doc:"empty: the program was built without one"`
 	DiskLevel        string        `json:"disk_level" enum:"roomy,low,shed,yielding"`
 	DiskFree         uint64        `json:"disk_free" doc:"bytes"`
 	ClockSkew        int64         `json:"clock_skew" doc:"seconds by which its clock differs from the time that the stations agree on"`
@@ -65,6 +65,9 @@ type StationReport struct {
 	Modem            string        `json:"modem" enum:"none,starting,works,fails"`
 	Loudspeaker      string        `json:"loudspeaker" enum:"none,starting,works,fails"`
 	Kiosk            string        `json:"kiosk" enum:"off,none,audible,mute,down" doc:"off: station.yaml says that it has none; none: no kiosk has shown up"`
+
+	BacksUp    bool          `json:"backs_up,omitempty" doc:"it has a backup folder"`
+	LastBackup *alerts.Stamp `json:"last_backup,omitempty" doc:"when the newest checked backup in that folder was made"`
 
 	Screens uint32 `json:"screens" doc:"connected pages"`
 	Open    uint32 `json:"open" doc:"open incidents"`

@@ -36,18 +36,22 @@ test('the stations page follows a box by itself', async () => {
   await page.getByText('共 5 个：').waitFor();
 
   await county.kill('xinzhuang');
-  await stations.first().getByText('请打电话让人检查插头').waitFor({ timeout: 120_000 });
+  await stations.first().getByText('村干部或网格员').waitFor({ timeout: 120_000 });
   await page.screenshot({ path: `${shots}health.png` });
   assert.deepEqual(await violations(page, allButColours), []);
   await page.setViewportSize({ width: 390, height: 844 });
   await page.screenshot({ path: `${shots}health-phone.png` });
+  assert.ok((await stations.first().boundingBox()).y < 844 / 2, 'the controls leave half of the screen to the stations');
   await page.getByLabel('只看').selectOption('planned');
   assert.equal(await stations.count(), 3);
 
   await page.getByLabel('只看').selectOption('silent');
   await click('地图');
   await page.locator('.leaflet-container').waitFor();
-  await stations.getByText('请打电话让人检查插头').waitFor();
+  await stations.getByText('村干部或网格员').waitFor();
   await page.screenshot({ path: `${shots}health-map.png` });
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.screenshot({ path: `${shots}health-map-desk.png` });
+  assert.ok((await page.locator('.leaflet-container').boundingBox()).height > 500);
   assert.deepEqual(failures, []);
 });

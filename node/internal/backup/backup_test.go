@@ -22,6 +22,7 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
+	"hivemesh/cluster"
 	"hivemesh/cluster/record"
 	"hivemesh/cluster/trust"
 	"hivemesh/node/internal/config"
@@ -38,11 +39,12 @@ type centre struct {
 	keeper           *Keeper
 	monitor          *monitor.Monitor
 
-	mu       sync.Mutex
-	skew     time.Duration
-	snapshot []byte
-	fails    error // of the next snapshots, half way
-	orders   []alerts.Event
+	mu        sync.Mutex
+	skew      time.Duration
+	snapshot  []byte
+	fails     error // of the next snapshots, half way
+	orders    []alerts.Event
+	rejoining error
 }
 
 func (c *centre) set(f func()) { c.mu.Lock(); defer c.mu.Unlock(); f() }
@@ -54,7 +56,11 @@ func (c *centre) Now() (now time.Time) {
 func (*centre) HomeCell() alerts.CellID                   { return "yongqing" }
 func (*centre) Cells() []alerts.CellID                    { return []alerts.CellID{"yongqing"} }
 func (*centre) Status(alerts.CellID) (record.Status, int) { return record.Status{}, 0 }
-func (*centre) Rejoining() error                          { return nil }
+
+func (c *centre) Rejoining() (why error) {
+	c.set(func() { why = c.rejoining })
+	return why
+}
 
 func (c *centre) Directory() *alerts.Directory {
 	d := &alerts.Directory{Erased: map[alerts.IncidentID][]alerts.Erasure{}}
@@ -158,6 +164,11 @@ func (c *centre) trouble(code, words string) {
 	if len(got) != 1 || got[0].Code != code || !strings.Contains(got[0].Text.En, words) || strings.Contains(got[0].Text.Zh+got[0].Text.En, "%!") {
 		c.t.Fatalf("troubles %v, want %q with %q", got, code, words)
 	}
+	// The clerk reads it, and can do none of this himself.
+	before, _, found := strings.Cut(got[0].Text.Zh, "技术人员")
+	if !found || strings.Contains(before, "hive ") || !strings.Contains(got[0].Text.En, "technician") {
+		c.t.Errorf("%s does not send for a technician first: %v", code, got[0].Text)
+	}
 }
 
 // restore returns the directory, and the snapshot and orders that reached the restorer.
@@ -175,8 +186,14 @@ func TestBackupsAreMadeAtOnceAndEveryNightAndRotated(t *testing.T) {
 	atCentre(t, func(c *centre) {
 		foreign := filepath.Join(c.folder, "notes.tar.age")
 		put(c.t, foreign, "somebody else's")
+		if _, backsUp := c.keeper.Last(); backsUp {
+			c.t.Error("it says that there is no backup before it has looked")
+		}
 		time.Sleep(time.Minute)
-		c.has(1)
+		first := c.has(1)[0]
+		if at, backsUp := c.keeper.Last(); !backsUp || !at.Equal(first.At) {
+			c.t.Errorf("the last backup: %v, %v", at, backsUp)
+		}
 		c.pass(18*time.Hour + 50*time.Minute) // 02:51
 		c.has(1)
 		time.Sleep(time.Hour)
@@ -238,6 +255,24 @@ func TestAFailedBackupIsTroubleAndCostsNoOlderOne(t *testing.T) {
 		time.Sleep(retryAfter + time.Minute)
 		c.has(2, 3, 4)
 		c.trouble("", "")
+	})
+}
+
+func TestARestoredStationSaysWhatItWaitsForUntilItHasCaughtUp(t *testing.T) {
+	atCentre(t, func(c *centre) {
+		for _, step := range []struct {
+			why         error
+			code, words string
+		}{
+			{cluster.ErrAlone, "restore_waits", "reaches no other"},
+			{record.ErrBehind, "restore_catches_up", "catching up"},
+			{errors.Join(record.ErrBehind, record.ErrVotersSilent), "restore_waits", "hive recover"},
+			{record.ErrTwin, "restore_waits", "old machine"},
+			{nil, "", ""},
+		} {
+			c.set(func() { c.rejoining = step.why })
+			c.trouble(step.code, step.words)
+		}
 	})
 }
 

@@ -76,6 +76,7 @@ type state struct {
 	station config.Station
 	since   time.Time // when the settings came into force
 	last    File      // the newest backup when the folder was last seen
+	looked  bool      // the folder has been seen, or found unusable
 	tried   time.Time // when the last backup began
 	failed  error     // why it failed
 	folder  error     // why the folder cannot be read, or does not take the small files
@@ -100,6 +101,12 @@ func (k *Keeper) update(f func(*state)) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	f(&k.state)
+}
+
+// Last returns when the newest checked backup was made, or zero. backsUp is false without a folder, and until the first look at it.
+func (k *Keeper) Last() (at time.Time, backsUp bool) {
+	s := k.current()
+	return s.last.At, s.looked && s.station.Backup.Folder != ""
 }
 
 // Reload takes a config that was read again. The next backup holds it, and goes where it says.
@@ -193,13 +200,13 @@ func (k *Keeper) look(ctx context.Context) error {
 	}
 	list, err := t.list()
 	if err == nil {
-		k.update(func(s *state) { s.last = newest(list) })
+		k.update(func(s *state) { s.last, s.looked = newest(list), true })
 		err = k.writeChanges(ctx, t, newest(list))
 	}
 	if err = t.explain(err); err != nil && k.current().folder == nil && ctx.Err() == nil {
 		k.log.Warn("backup folder cannot be used", zap.Error(err))
 	}
-	k.update(func(s *state) { s.folder = err })
+	k.update(func(s *state) { s.folder, s.looked = err, true })
 	return err
 }
 

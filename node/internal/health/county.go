@@ -101,11 +101,23 @@ func describe(s alerts.ListedStation, state string, m gossip.Member, e *entry, n
 	}
 	if state == api.StationSilent {
 		row.Troubles = append(row.Troubles, api.Trouble(trouble(codeSilent,
-			"设备失联，那里收不到别处的告警。请打电话让人检查插头、路由器和网线；用 4G 的查一下是否欠费。",
-			"The box is silent, and gets no alarms from elsewhere. Ask somebody there to check the plug, the router and the cable, or the SIM card's credit.")))
+			"设备失联，那里收不到别处的告警。请打电话给%s（号码在“人员”里），让人检查插头、路由器和网线；用 4G 的查一下是否欠费。",
+			"The box is silent, and gets no alarms from elsewhere. Call %s (People has the numbers), and have the plug, the router and the cable checked, or the SIM card's credit.",
+			whomToCall(s.Kind))))
 	}
 	slices.SortStableFunc(row.Troubles, func(a, b api.Trouble) int { return cmp.Compare(severity(a), severity(b)) })
 	return row
+}
+
+// whomToCall names roles: health holds no personal data.
+func whomToCall(kind alerts.StationKind) alerts.Text {
+	switch {
+	case kind == alerts.Village:
+		return alerts.Text{Zh: "这个村的村干部或网格员", En: "the village's cadre or grid worker"}
+	case kind.Trusted():
+		return alerts.Text{Zh: "那里的值班人员", En: "whoever is on duty there"}
+	}
+	return alerts.Text{Zh: "那里的负责人或保安", En: "the manager or guard there"}
 }
 
 func reachOf(r gossip.Reach) string {

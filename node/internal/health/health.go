@@ -43,7 +43,7 @@ type Peer interface {
 type Config struct {
 	Self    trust.Who
 	Dir     string // the station's directory
-	Version string // of the program
+	Version string // of the program; empty if it has none
 	NoKiosk bool   // the station's settings say that it has none
 	Peer    Peer
 	Monitor *monitor.Monitor
@@ -52,6 +52,7 @@ type Config struct {
 	Listed           func() []alerts.ListedStation
 	CertificateUntil func() time.Time
 	Devices          func() (modem, loudspeaker string)
+	LastBackup       func() (at time.Time, backsUp bool)
 	Screens          func() int
 	OpenIncidents    func() int
 }

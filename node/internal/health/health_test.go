@@ -165,12 +165,67 @@ func TestAKioskIsTroubleWhenMuteOrGoneButNotWhenReloaded(t *testing.T) {
 	})
 }
 
+func TestOnlyAPageThatStillBeatsIsMute(t *testing.T) {
+	inCounty(t, 3, func(t *testing.T, c *county) {
+		box := c.start("box-1", "")
+		for k, step := range []struct {
+			beats bool
+			then  time.Duration
+			want  string
+		}{
+			{true, 2 * time.Second, api.KioskNone},
+			{true, 40 * time.Second, api.KioskNone}, // closed at once
+			{false, time.Hour, api.KioskDown},
+			{true, 20 * time.Second, api.KioskNone},
+			{true, 20 * time.Second, api.KioskMute},
+			{false, 40 * time.Second, api.KioskDown},
+			{true, time.Minute, api.KioskMute}, // a hidden page beats once a minute
+		} {
+			if step.beats {
+				box.KioskHeartbeat(false)
+			}
+			time.Sleep(step.then)
+			if r, _ := box.Own(); r.Kiosk != step.want {
+				t.Errorf("step %d: the kiosk is %s, want %s", k, r.Kiosk, step.want)
+			}
+		}
+	})
+}
+
+func TestAPostSeesTheCentresBackupAtOnce(t *testing.T) {
+	inCounty(t, 3, func(t *testing.T, c *county) {
+		centre, post := c.start("centre", t.TempDir()), c.start("near-post", t.TempDir())
+		c.run(time.Minute)
+		if r := post.row("centre").Report; !r.BacksUp || r.LastBackup != nil || post.row("near-post").Report.BacksUp {
+			t.Errorf("before the first backup: %+v", r)
+		}
+		centre.backedUp = time.Now()
+		c.run(tickEvery)
+		if at := post.row("centre").Report.LastBackup; at == nil || !time.Time(*at).Equal(centre.backedUp) {
+			t.Errorf("the last backup is %v", at)
+		}
+	})
+}
+
+func TestASilentStationSaysWhomToCall(t *testing.T) {
+	inCounty(t, 3, func(t *testing.T, c *county) {
+		centre := c.start("centre", t.TempDir())
+		c.member("box-1").Alive, c.member("far-post").Alive = false, false
+		c.run(2 * time.Minute)
+		for id, whom := range map[alerts.StationID]string{"box-1": "村干部或网格员（号码在“人员”里）", "far-post": "值班人员（"} {
+			if text := centre.row(id).Troubles[0].Text; !strings.Contains(text.Zh, whom) || strings.ContainsAny(text.En, "%{") {
+				t.Errorf("%s: %v", id, text)
+			}
+		}
+	})
+}
+
 func TestWhatABoxSaysIsBounded(t *testing.T) {
 	inCounty(t, 3, func(t *testing.T, c *county) {
 		centre, box := c.start("centre", t.TempDir()), c.start("box-1", "")
 		bad := troubleForm{Code: `x"} 1`, Zh: "\x1b[2J\u202e" + strings.Repeat("长", 400)}
 		b, _ := wire.Canonical.Marshal(report{
-			Version: strings.Repeat("v\n", 500), Kiosk: "<b>", CertificateUntil: math.MaxInt64, Troubles: slices.Repeat([]troubleForm{bad}, 15),
+			Version: strings.Repeat("v\n", 500), Kiosk: "<b>", CertificateUntil: math.MaxInt64, LastBackup: math.MaxInt64, Troubles: slices.Repeat([]troubleForm{bad}, 15),
 		})
 		box.Cast(alerts.PriorityStatistic, reportTopic, b, "centre")
 		box.Cast(alerts.PriorityStatistic, reportTopic, b[:len(b)/2], "centre")

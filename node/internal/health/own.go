@@ -60,6 +60,9 @@ func (w *Watcher) ownReport() report {
 	if until := w.cfg.CertificateUntil(); !until.IsZero() {
 		r.CertificateUntil = until.Unix()
 	}
+	if at, backsUp := w.cfg.LastBackup(); backsUp {
+		r.BacksUp, r.LastBackup = true, at.Unix()
+	}
 	r.Modem, r.Loudspeaker = w.cfg.Devices()
 	for _, t := range w.cfg.Monitor.Troubles() {
 		r.Troubles = append(r.Troubles, troubleForm{t.Code, t.Text.Zh, t.Text.En})
@@ -75,7 +78,7 @@ func (w *Watcher) ownTroubles() []monitor.Trouble {
 		out = append(out, kioskDown())
 	case api.KioskMute:
 		out = append(out, trouble(codeKioskMute, "站点屏处于静音，告警不会响铃。请让村里点一下屏幕；如果每次开机都这样，请技术人员安装 hive-kiosk。",
-			"The kiosk is mute, so alarms do not sound. Have somebody touch the screen; if it happens at every start, have hive-kiosk installed."))
+			"The kiosk is mute, so alarms do not sound. Have somebody touch the screen; if it happens at every start, have a technician install hive-kiosk."))
 	}
 	switch space, err := w.cfg.Peer.Disk(); {
 	case err != nil:

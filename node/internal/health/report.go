@@ -43,6 +43,8 @@ type report struct {
 	Pending          uint32        `cbor:"12,keyasint,omitempty"`
 	Memory           uint64        `cbor:"13,keyasint,omitempty"`
 	Troubles         []troubleForm `cbor:"14,keyasint,omitempty"`
+	BacksUp          bool          `cbor:"15,keyasint,omitempty"`
+	LastBackup       int64         `cbor:"16,keyasint,omitempty"` // Unix time
 }
 
 // troubleForm carries its words, so that a centre can show the troubles of a newer program.
@@ -71,6 +73,7 @@ func (r report) bounded() report {
 	r.Loudspeaker = oneOf(r.Loudspeaker, api.DeviceNone, api.DeviceStarting, api.DeviceWorks, api.DeviceFails)
 	r.Kiosk = oneOf(r.Kiosk, api.KioskNone, api.KioskOff, api.KioskAudible, api.KioskMute, api.KioskDown)
 	r.CertificateUntil = min(max(r.CertificateUntil, 0), lastDate)
+	r.LastBackup = min(max(r.LastBackup, 0), lastDate)
 	var kept []troubleForm
 	for _, t := range r.Troubles[:min(len(r.Troubles), maxTroubles)] {
 		if !wellFormedCode.MatchString(t.Code) {
@@ -103,7 +106,7 @@ func plain(s string, most int) string {
 // gist is equal for two reports unless they differ in something that cannot wait for the next repeat. Figures and words are
 // left out: they may change all the time.
 func (r report) gist() string {
-	parts := []string{r.Version, r.DiskLevel, r.Modem, r.Loudspeaker, r.Kiosk, fmt.Sprint(r.CertificateUntil, r.Behind > 0, r.Pending > 0)}
+	parts := []string{r.Version, r.DiskLevel, r.Modem, r.Loudspeaker, r.Kiosk, fmt.Sprint(r.CertificateUntil, r.Behind > 0, r.Pending > 0, r.BacksUp, r.LastBackup)}
 	for _, t := range r.Troubles {
 		parts = append(parts, t.Code)
 	}
@@ -113,7 +116,7 @@ func (r report) gist() string {
 func (r report) figures() api.StationReport {
 	return api.StationReport{
 		Version: r.Version, DiskLevel: r.DiskLevel, DiskFree: r.DiskFree, ClockSkew: r.ClockSkew, CertificateUntil: stamp(r.CertificateUntil),
-		Modem: r.Modem, Loudspeaker: r.Loudspeaker, Kiosk: r.Kiosk,
+		Modem: r.Modem, Loudspeaker: r.Loudspeaker, Kiosk: r.Kiosk, BacksUp: r.BacksUp, LastBackup: stamp(r.LastBackup),
 		Screens: r.Screens, Open: r.Open, Behind: r.Behind, Pending: r.Pending, Memory: r.Memory,
 	}
 }

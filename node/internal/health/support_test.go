@@ -65,6 +65,7 @@ type station struct {
 	id       alerts.StationID
 	handlers map[string]cluster.TopicHandler
 	troubles []monitor.Trouble // of other rooms
+	backedUp time.Time
 	skew     time.Duration
 	space    disk.Space
 	leader   alerts.StationID
@@ -84,6 +85,7 @@ func (c *county) start(id alerts.StationID, dir string) *station {
 		},
 		CertificateUntil: func() time.Time { return time.Time{} },
 		Devices:          func() (string, string) { return api.DeviceWorks, api.DeviceNone },
+		LastBackup:       func() (time.Time, bool) { return s.backedUp, id == "centre" },
 		Screens:          func() int { return int(time.Now().Unix() % 7) },
 		OpenIncidents:    func() int { return 0 },
 	})

@@ -2492,6 +2492,10 @@ export interface StationHealth {
 }
 export interface StationReport {
   /**
+   * it has a backup folder
+   */
+  backs_up?: boolean;
+  /**
    * entries behind its cell's record
    */
   behind: number;
@@ -2512,6 +2516,10 @@ export interface StationReport {
    * off: station.yaml says that it has none; none: no kiosk has shown up
    */
   kiosk: 'off' | 'none' | 'audible' | 'mute' | 'down';
+  /**
+   * when the newest checked backup in that folder was made
+   */
+  last_backup?: string;
   loudspeaker: 'none' | 'starting' | 'works' | 'fails';
   /**
    * heap bytes of the process
@@ -2530,6 +2538,9 @@ export interface StationReport {
    * connected pages
    */
   screens: number;
+  /**
+   * empty: the program was built without one
+   */
   version: string;
 }
 export interface Trouble {
