@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"net/http"
 	"os"
 	"slices"
@@ -20,6 +21,7 @@ type topCmd struct {
 	endpointFlags `embed:""`
 	jsonFlag
 	Every time.Duration `default:"2s" help:"How often to look again."`
+	Wide  bool          `help:"Show all columns, however long the lines get."`
 }
 
 func (topCmd) Help() string {
@@ -29,6 +31,7 @@ details. hive status shows one station in detail. Ctrl-C ends it. Into a file or
 
 const (
 	topFastest = 500 * time.Millisecond // a faster refresh shows nothing more, and loads the station
+	topWidth   = 80                     // columns, where no terminal says
 	topHeight  = 24                     // lines, where the terminal does not say
 	// topReportsWithin is how long a post may take to get the reports that it has just asked for.
 	topReportsWithin = 7 * time.Second
@@ -56,7 +59,7 @@ func (c topCmd) Run(ctx context.Context, to console) error {
 			return nil
 		}
 		if err == nil {
-			redraw(screen, func(w io.Writer) { now.print(w, before) })
+			redraw(screen, func(w io.Writer) { now.print(w, before, c.width(screen)) })
 			before = now
 		} else {
 			redraw(screen, func(w io.Writer) { printWrapped(w, "", err.Error()) })
@@ -82,7 +85,20 @@ func (c topCmd) once(ctx context.Context, to console, at *remote) error {
 	if err != nil {
 		return err
 	}
-	return c.print(to, now.health, func() { now.print(to.out, county{}) })
+	return c.print(to, now.health, func() { now.print(to.out, county{}, c.width(nil)) })
+}
+
+// width returns how wide the tables may be. screen may be nil.
+func (c topCmd) width(screen *os.File) int {
+	if c.Wide {
+		return math.MaxInt
+	}
+	if screen != nil {
+		if width, _, err := term.GetSize(int(screen.Fd())); err == nil && width > 0 {
+			return width
+		}
+	}
+	return topWidth
 }
 
 // redraw replaces what the terminal shows, cut to its height.
@@ -95,7 +111,7 @@ func redraw(screen *os.File, print func(io.Writer)) {
 	}
 	lines := strings.Split(strings.TrimRight(text.String(), "\n"), "\n")
 	if len(lines) >= height {
-		lines = append(lines[:height-2], say("  …… 全部内容：hive top | less -S", "  ... for all of it: hive top | less -S"))
+		lines = append(lines[:height-2], say("  …… 全部内容：hive top --wide | less -S", "  ... for all of it: hive top --wide | less -S"))
 	}
 	fmt.Fprint(screen, "\x1b[H\x1b[K"+strings.Join(lines, "\r\n\x1b[K")+"\r\n\x1b[J")
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
@@ -21,12 +22,40 @@ func TestTopNamesEveryKindOfTroubleFirstAndListsEveryStation(t *testing.T) {
 		c.health.Stations = append(c.health.Stations, s)
 	}
 	var out strings.Builder
-	c.print(&out, county{})
+	c.print(&out, county{}, topWidth)
 	lines := strings.Split(out.String(), "\n")
-	if !strings.Contains(lines[0], "1 of 412") || lines[1] != "! silent (411 stations):" || lines[2] != "! kiosk_mute (box-411): Touch it." {
-		t.Errorf("it begins with %q", lines[:3])
+	if !strings.Contains(lines[0], "1 of 412") || lines[2] != "! silent (411 stations):" || lines[3] != "! kiosk_mute (box-411): Touch it." {
+		t.Errorf("it begins with %q", lines[:4])
 	}
 	if n := strings.Count(out.String(), "\n  box-"); n != 412 {
 		t.Errorf("%d stations are listed", n)
+	}
+}
+
+func TestTopFitsATerminalAndGivesNamesAndBackups(t *testing.T) {
+	at := alerts.Stamp(time.Date(2026, 3, 4, 3, 0, 0, 0, alerts.ChinaTime))
+	c := county{health: api.CountyHealth{Collects: true, Stations: []api.StationHealth{
+		{ID: "vab9e5444", Name: "东王庄村", State: api.StationSilent, LastContact: &at, Troubles: []api.Trouble{{Code: "silent"}}},
+		{ID: "centre", Name: strings.Repeat("县", 15), State: api.StationUp, Report: &api.StationReport{Version: "1.2.3", BacksUp: true, LastBackup: &at}},
+		{ID: "v2", State: api.StationUnknown},
+	}}}
+	for _, locale := range []string{"C", "zh_CN.UTF-8"} {
+		t.Setenv("LC_ALL", locale)
+		var narrow, wide strings.Builder
+		c.print(&narrow, county{}, topCmd{}.width(nil))
+		c.print(&wide, county{}, topCmd{Wide: true}.width(nil))
+		for line := range strings.SplitSeq(narrow.String(), "\n") {
+			if columns(line) > 80 {
+				t.Errorf("too wide: %s", line)
+			}
+		}
+		for _, want := range []string{"! silent (东王庄村)", say("县）：", "县): ") + "2026-03-04 03:00", "\n? ", "1.2.3", "--wide"} {
+			if !strings.Contains(narrow.String(), want) {
+				t.Errorf("%q is missing in\n%s", want, &narrow)
+			}
+		}
+		if !strings.Contains(wide.String(), say("内存 MB", "memory MB")) {
+			t.Errorf("--wide lacks the last column:\n%s", &wide)
+		}
 	}
 }
