@@ -5,10 +5,10 @@
   import { caveatOf, factsOf } from './health';
 
   // One station: what to do about it, then what is known of it.
-  const { station: s, now, nameOf, pair }: { station: StationHealth; now: number; nameOf: (id: string) => string; pair: (id: string) => void } = $props();
+  const { station: s, now, cutOff, nameOf, pair }: { station: StationHealth; now: number; cutOff: boolean; nameOf: (id: string) => string; pair: (id: string) => void } = $props();
 
   const facts = $derived(factsOf(s, now, nameOf));
-  const caveat = $derived(caveatOf(s, now));
+  const caveat = $derived(caveatOf(s, now, cutOff));
 </script>
 
 <article aria-label={s.name} class:trouble={s.troubles.length}>

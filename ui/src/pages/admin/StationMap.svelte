@@ -71,9 +71,14 @@
 <style>
   div {
     position: relative;
-    height: max(320px, 100vh - 400px);
+    height: max(320px, 100vh - 215px);
     overflow: hidden;
     border-radius: 14px;
     isolation: isolate;
+  }
+  @media (max-width: 800px) {
+    div {
+      height: max(320px, 100vh - 440px);
+    }
   }
 </style>

@@ -6,7 +6,7 @@
   import { reasonOf } from '../../lib/reason';
   import { hourOf } from '../../lib/times';
   import { say } from '../../words/words.svelte';
-  import { filters, matches } from './health';
+  import { byPinyin, filters, inOrder, matches } from './health';
   import Paged from './Paged.svelte';
   import PairBox from './PairBox.svelte';
   import type { Registry } from './registry.svelte';
@@ -18,6 +18,14 @@
 
   /** How often the page reads again while it is visible, in ms. */
   const refreshEvery = 10_000;
+
+  /** The marks of StationMap. */
+  const legend = [
+    ['▲', '--g2', 'health.show.trouble'],
+    ['●', '--fine', 'health.legend.fine'],
+    ['■', '--stale', 'health.state.unknown'],
+    ['○', '--map-ink', 'health.state.planned'],
+  ] as const;
 
   const county = new County();
   let health = $state.raw<CountyHealth>();
@@ -32,10 +40,11 @@
   let pairing = $state<string>();
   let details = $state<HTMLElement>();
 
-  const all = $derived(health?.stations ?? []);
+  const all = $derived(inOrder(health?.stations ?? []));
+  const cutOff = $derived(health?.cut_off ?? false);
   const now = $derived(health ? Date.parse(health.at) : 0);
   const names = $derived(new Map(all.map((s) => [s.id, s.name])));
-  const townships = $derived([...new Set(all.map((s) => s.township).filter(Boolean))].sort(new Intl.Collator('zh').compare));
+  const townships = $derived([...new Set(all.map((s) => s.township).filter(Boolean))].sort(byPinyin));
   const inTownship = $derived(all.filter((s) => !township || s.township === township));
   const shown = $derived(inTownship.filter((s) => filters[only](s) && matches(s, search)));
   const unplaced = $derived(shown.filter((s) => !s.place).length);
@@ -83,39 +92,44 @@
 <svelte:document onvisibilitychange={refresh} />
 
 <main aria-busy={!health && !failure}>
-  <div class="lead">
-    <p class="quiet">{say('health.lead')}</p>
+  <div class="tools">
+    <input type="search" aria-label={say('health.search')} placeholder={say('health.search')} bind:value={search} />
     <button type="button" class="act" onclick={() => pair('')}>{say('pair.title')}</button>
+    <select aria-label={say('health.township')} bind:value={township}>
+      <option value="">{say('health.township.all')}</option>
+      {#each townships as t (t)}<option value={t}>{t}</option>{/each}
+    </select>
+    <select aria-label={say('health.show')} bind:value={only}>
+      {#each ['all', 'trouble', 'silent', 'up', 'older', 'planned'] as const as f (f)}<option value={f}>{say(`health.show.${f}`)} ({count(f)})</option>{/each}
+    </select>
+    <button type="button" onclick={() => (onMap ? (onMap = false) : showMap())}>{say(onMap ? 'health.list' : 'health.map')}</button>
   </div>
   {#if failure}<p class="notice" role="alert">{health ? say('health.stale', { time: hourOf(now, true), why: failure }) : failure}</p>{/if}
   {#if health}
     {#if !health.collects}<p class="notice">{say('health.elsewhere')}</p>{/if}
-    <div class="tools">
-      <input type="search" aria-label={say('health.search')} placeholder={say('health.search')} bind:value={search} />
-      <select aria-label={say('health.township')} bind:value={township}>
-        <option value="">{say('health.township.all')}</option>
-        {#each townships as t (t)}<option value={t}>{t}</option>{/each}
-      </select>
-      <select aria-label={say('health.show')} bind:value={only}>
-        {#each ['all', 'trouble', 'silent', 'up', 'older', 'planned'] as const as f (f)}<option value={f}>{say(`health.show.${f}`)} ({count(f)})</option>{/each}
-      </select>
-      <button type="button" class:act={!onMap} aria-pressed={!onMap} onclick={() => (onMap = false)}>{say('health.list')}</button>
-      <button type="button" class:act={onMap} aria-pressed={onMap} onclick={showMap}>{say('health.map')}</button>
-    </div>
     <p>
       <strong role="status">{say('health.count', { n: inTownship.length, trouble: count('trouble'), up: count('up'), planned: count('planned') })}</strong>
       <span class="quiet figures">{say('health.at', { time: hourOf(now, true) })}</span>
+      <span class="quiet lead">{say('health.lead')}</span>
     </p>
+    {#if count('unknown') && !cutOff}<p class="notice">{say('health.meeting', { n: count('unknown') })}</p>{/if}
     {#if onMap}
-      <StationMap {county} stations={shown} selected={tapped?.id ?? ''} {choose} />
-      <p class="quiet">{say('health.legend')} {unplaced ? say('health.unplaced', { n: unplaced }) : ''}</p>
-      <div bind:this={details}>{#if tapped}<StationCard station={tapped} {now} {nameOf} {pair} />{/if}</div>
+      <div class="mapped">
+        <StationMap {county} stations={shown} selected={tapped?.id ?? ''} {choose} />
+        <div>
+          <p class="legend">
+            {#each legend as [shape, colour, word] (word)}<span><span style:color="var({colour})">{shape}</span> {say(word)}</span>{/each}
+          </p>
+          <p class="quiet">{say('health.legend')} {unplaced ? say('health.unplaced', { n: unplaced }) : ''}</p>
+          <div bind:this={details}>{#if tapped}<StationCard station={tapped} {now} {cutOff} {nameOf} {pair} />{/if}</div>
+        </div>
+      </div>
     {:else}
       {#key `${search} ${township} ${only}`}
         <Paged all={shown} size={50}>
           {#snippet children(page)}
             <ul>
-              {#each page as s (s.id)}<li><StationCard station={s} {now} {nameOf} {pair} /></li>{/each}
+              {#each page as s (s.id)}<li><StationCard station={s} {now} {cutOff} {nameOf} {pair} /></li>{/each}
             </ul>
           {/snippet}
         </Paged>
@@ -139,32 +153,50 @@
     margin: 8px 0;
   }
   .lead {
+    margin-left: 1em;
+  }
+  .tools,
+  .legend {
     display: flex;
-    align-items: center;
-    justify-content: space-between;
-    gap: 12px;
-    margin: 8px 0;
-  }
-  .lead button {
-    flex: none;
-  }
-  .tools {
-    display: grid;
-    grid-template-columns: minmax(0, 2fr) minmax(0, 1fr) minmax(0, 1fr) auto auto;
+    flex-wrap: wrap;
     gap: 8px;
+    margin-top: 8px;
   }
   .tools > * {
+    flex: none;
+    width: auto;
+    min-width: 0;
     margin: 0;
+  }
+  .tools input {
+    flex: 2 1 0;
+  }
+  .tools select {
+    flex: 1 1 0;
+  }
+  .legend {
+    gap: 0 16px;
+  }
+  .mapped {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) 24em;
+    gap: 0 14px;
   }
   li + li {
     margin-top: 6px;
   }
   @media (max-width: 800px) {
-    .tools {
-      grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
+    .lead {
+      display: none;
     }
-    input {
-      grid-column: 1 / -1;
+    .tools input {
+      flex-basis: 55%;
+    }
+    .tools select {
+      flex-basis: 30%;
+    }
+    .mapped {
+      grid-template-columns: minmax(0, 1fr);
     }
   }
 </style>

@@ -1,5 +1,6 @@
 import type { StationHealth, StationReport } from '../../lib/api';
-import { dayOf, timeOf } from '../../lib/times';
+import { isTrusted } from '../../lib/stationdirectory';
+import { dayOf, hourOf, timeOf } from '../../lib/times';
 import { chosen, type Key, say } from '../../words/words.svelte';
 
 export const filters = {
@@ -7,9 +8,20 @@ export const filters = {
   trouble: (s: StationHealth) => s.troubles.length > 0,
   silent: (s: StationHealth) => s.state === 'silent',
   up: (s: StationHealth) => s.state === 'up',
+  unknown: (s: StationHealth) => s.state === 'unknown',
   older: (s: StationHealth) => s.older === true,
   planned: (s: StationHealth) => s.state === 'planned',
 };
+
+export const byPinyin = new Intl.Collator('zh', { numeric: true }).compare;
+
+/** Keeps the station's order of urgency, and sorts those that are equally urgent by township and name. */
+export function inOrder(stations: StationHealth[]): StationHealth[] {
+  const groupOf = (s: StationHealth): string => `${s.troubles[0]?.code ?? ''} ${s.state} ${isTrusted(s.kind)}`;
+  const groups = [...new Set(stations.map(groupOf))];
+  const rank = (s: StationHealth): number => groups.indexOf(groupOf(s));
+  return [...stations].sort((a, b) => rank(a) - rank(b) || byPinyin(a.township, b.township) || byPinyin(a.name, b.name));
+}
 
 /** Whether a station has every word of a search in its township, name, id or version. */
 export function matches(s: StationHealth, search: string): boolean {
@@ -32,9 +44,15 @@ function clockWords(skew: number): string {
 
 const sizeWords = (bytes: number): string => (bytes < 2 ** 30 ? `${Math.floor(bytes / 2 ** 20)} MB` : `${(bytes / 2 ** 30).toFixed(1)} GB`);
 
+function backupWords(r: StationReport): string {
+  if (r.last_backup) return `${dayOf(r.last_backup)} ${hourOf(r.last_backup)}`;
+  return r.backs_up ? say('health.backup.none') : '';
+}
+
 function reportFacts(r: StationReport): [Key, string][] {
   return [
-    ['health.version', r.version],
+    ['health.backup', backupWords(r)],
+    ['health.version', r.version || say('health.version.none')],
     ['health.disk', say('health.disk.free', { size: sizeWords(r.disk_free) })],
     ['health.clock', clockWords(r.clock_skew)],
     ['health.certificate', r.certificate_until ? dayOf(r.certificate_until) : ''],
@@ -59,8 +77,9 @@ export function factsOf(s: StationHealth, now: number, nameOf: (id: string) => s
 /** A station repeats its report every five minutes; one that is older than this, in ms, is shown with its time. */
 const freshFor = 7 * 60_000;
 
-/** Why a station's details are missing or old; empty if they are current. */
-export function caveatOf(s: StationHealth, now: number): string {
+/** Why a station's details are missing or old; empty if they are current. cutOff is said of the station that answers. */
+export function caveatOf(s: StationHealth, now: number, cutOff: boolean): string {
+  if (s.state === 'unknown') return say(cutOff ? 'health.unknown.cut_off' : 'health.unknown.meeting');
   if (s.older) return say('health.older');
   if (!s.reported_at) return s.state === 'up' ? say('health.unreported') : '';
   return s.state !== 'up' || now - Date.parse(s.reported_at) > freshFor ? say('health.reported', { time: timeOf(s.reported_at, now) }) : '';
