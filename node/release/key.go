@@ -69,9 +69,15 @@ func ReadKey(path string) (Key, error) {
 	return k, nil
 }
 
-// ParseKey reads the content of a key file, or its second line alone.
+// ParseKey reads the content of a key file, or its second line alone. It ignores the blanks that pasting adds.
 func ParseKey(text []byte) (k Key, err error) {
-	err = k.public.UnmarshalText(text)
+	var lines [][]byte
+	for line := range bytes.Lines(text) {
+		if line = bytes.TrimSpace(line); len(line) > 0 {
+			lines = append(lines, line)
+		}
+	}
+	err = k.public.UnmarshalText(bytes.Join(lines, []byte("\n")))
 	return k, err
 }
 

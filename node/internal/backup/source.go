@@ -26,12 +26,21 @@ type source struct {
 	keys   []age.Identity
 }
 
+// parseKeys reads a key file of age. It ignores the blanks that typing or pasting a key adds, which age refuses.
+func parseKeys(text string) ([]age.Identity, error) {
+	var trimmed strings.Builder
+	for line := range strings.Lines(text) {
+		trimmed.WriteString(strings.TrimSpace(line) + "\n")
+	}
+	return age.ParseIdentities(strings.NewReader(trimmed.String()))
+}
+
 func openSource(ctx context.Context, from, keyFile string) (*source, error) {
 	text, err := textfile.Read(keyFile)
 	if err != nil {
 		return nil, err
 	}
-	keys, err := age.ParseIdentities(strings.NewReader(text))
+	keys, err := parseKeys(text)
 	if err != nil { // not quoted: it may show a part of the key
 		return nil, alerts.Mistakef("%s 不是备份密钥：其中应有一行以 AGE-SECRET-KEY- 开头", "%s is no backup key: that has a line which begins with AGE-SECRET-KEY-", keyFile)
 	}
