@@ -163,10 +163,11 @@ func (s *sources) request(ctx context.Context, a request) ([]byte, error) {
 }
 
 func (s *sources) roundTrip(ctx context.Context, a request) ([]byte, error) {
-	stop := context.AfterFunc(ctx, func() { s.conn.Close() }) // unblocks reads and writes
+	conn := s.conn                                          // the function below may still run after s has dropped it
+	stop := context.AfterFunc(ctx, func() { conn.Close() }) // unblocks reads and writes
 	defer stop()
-	_ = s.conn.SetDeadline(time.Now().Add(answerTimeout))
-	if err := wire.WriteFrame(s.conn, a); err != nil {
+	_ = conn.SetDeadline(time.Now().Add(answerTimeout))
+	if err := wire.WriteFrame(conn, a); err != nil {
 		return nil, err
 	}
 	var b answer
