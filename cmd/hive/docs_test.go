@@ -25,14 +25,15 @@ func documents(t *testing.T) (all []page) {
 		if err != nil {
 			return err
 		}
-		if d.IsDir() && (d.Name() == "node_modules" || d.Name() == "dist" || path != root && strings.HasPrefix(d.Name(), ".")) {
+		rel, _ := filepath.Rel(root, path)
+		generated := rel == "bin" || rel == "county" || d.Name() == "node_modules" || d.Name() == "dist"
+		if d.IsDir() && (generated || path != root && strings.HasPrefix(d.Name(), ".")) {
 			return filepath.SkipDir
 		}
 		if filepath.Ext(path) != ".md" {
 			return nil
 		}
 		text, err := os.ReadFile(path)
-		rel, _ := filepath.Rel(root, path)
 		all = append(all, page{rel, string(text)})
 		return err
 	})
