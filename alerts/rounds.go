@@ -26,9 +26,6 @@ const FromRound Source = "round"
 // maxEvery is the longest interval: once a year.
 const maxEvery = 366
 
-// countyZone is the county's time zone. China has a single one, without summer time.
-var countyZone = time.FixedZone("UTC+8", 8*60*60)
-
 // DueRound is a round due on one day. Its name is equal at every station, so that all of them raise the same
 // incident.
 type DueRound struct {
@@ -40,8 +37,8 @@ type DueRound struct {
 // RoundsDue returns the rounds of the present day whose time has come. A round is skipped if no station was running
 // on that day.
 func (r *Rules) RoundsDue(now time.Time) (out []DueRound) {
-	local := now.In(countyZone)
-	midnight := time.Date(local.Year(), local.Month(), local.Day(), 0, 0, 0, 0, countyZone)
+	local := now.In(ChinaTime)
+	midnight := time.Date(local.Year(), local.Month(), local.Day(), 0, 0, 0, 0, ChinaTime)
 	day := int(midnight.Add(12*time.Hour).Unix() / (24 * 60 * 60))
 	for _, round := range r.Rounds {
 		if nth, today := round.turn(day); today && local.Sub(midnight) >= round.At {
