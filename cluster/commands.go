@@ -16,16 +16,17 @@ const maxNamedRelays = 3
 // RouteCommand prepares the port of a command that runs with the identity of the station in dir. It returns the
 // addresses of the other stations for Port.DialPeer. Relayed ones are reached through the station itself, at own, or if
 // that does not run, through a relay.
-func RouteCommand(port *trust.Port, dir, own string) (addrs []string, err error) {
+func RouteCommand(port *trust.Port, dir, own string) (map[alerts.StationID]string, error) {
 	members, err := gossip.KnownMembers(filepath.Join(dir, PeersFile), func(s alerts.StationID) bool {
 		_, yes := port.Keyring().Revocation(s)
 		return yes
 	})
+	addrs := map[alerts.StationID]string{}
 	for _, m := range members {
 		if m.Relayed() {
 			m.Mesh = trust.NamedAddr(m.Station, m.Mesh)
 		}
-		addrs = append(addrs, m.Mesh)
+		addrs[m.Station] = m.Mesh
 	}
 	relays, _ := Relays(dir)
 	port.SetRouter(relay.Command{Port: port, Through: append([]string{own}, relays...)})

@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"errors"
+	"maps"
 	"net"
 	"path/filepath"
 	"slices"
@@ -27,17 +28,18 @@ type Notified struct {
 }
 
 // notifyFrom sends a revocation notice and a gossip key, either of which may be nil, to the station in dir and to all
-// stations it knows. The station in dir may be stopped.
-func notifyFrom(ctx context.Context, nw trust.Network, dir string, notice, key []byte) (Notified, error) {
+// stations it knows. The station in dir may be stopped. Silent stations may use up all the time, so it begins with its
+// own, which passes the news on, and with those named in first.
+func notifyFrom(ctx context.Context, nw trust.Network, dir string, notice, key []byte, first ...alerts.StationID) (Notified, error) {
 	cfg, err := LoadConfig(filepath.Join(dir, ConfigFile))
 	if err != nil {
 		return Notified{}, err
 	}
 	cfg.Dir = dir // the config's dir is relative to where hive serve is started
-	return notifyStations(ctx, nw, cfg, notice, key)
+	return notifyStations(ctx, nw, cfg, notice, key, first...)
 }
 
-func notifyStations(ctx context.Context, nw trust.Network, cfg Config, notice, key []byte) (_ Notified, err error) {
+func notifyStations(ctx context.Context, nw trust.Network, cfg Config, notice, key []byte, first ...alerts.StationID) (_ Notified, err error) {
 	ctx, cancel := context.WithTimeout(ctx, notifyTimeout)
 	defer cancel()
 	dir := cfg.Dir
@@ -69,21 +71,30 @@ func notifyStations(ctx context.Context, nw trust.Network, cfg Config, notice, k
 	if err != nil {
 		return Notified{}, err
 	}
-	return connectAll(ctx, news, slices.Concat([]string{dialable(cfg.Mesh)}, known, cfg.Seeds)), nil
+	addrs := []string{dialable(cfg.Mesh)}
+	for _, s := range first {
+		addrs = append(addrs, trust.NamedAddr(s, "")) // the links also lead to a box that is not stored yet
+		if addr, ok := known[s]; ok {
+			addrs = append(addrs, addr)
+		}
+	}
+	return connectAll(ctx, news, slices.Concat(addrs, slices.Sorted(maps.Values(known)), cfg.Seeds)), nil
 }
 
-// connectAll exchanges revocations and keys with every address that answers. Each station is listed once.
+// connectAll exchanges revocations and keys with every address that answers, dialling in order. Each station is listed once.
 func connectAll(ctx context.Context, news *trust.RevocationExchange, addrs []string) Notified {
-	slices.Sort(addrs)
 	var (
 		mu       sync.Mutex
 		notified Notified
 		wg       sync.WaitGroup
 		room     = make(chan struct{}, 32) // 2,000 TLS handshakes at once would exceed the timeout
 	)
-	for _, addr := range slices.Compact(addrs) {
+	for k, addr := range addrs {
+		if slices.Contains(addrs[:k], addr) {
+			continue
+		}
+		room <- struct{}{}
 		wg.Go(func() {
-			room <- struct{}{}
 			defer func() { <-room }()
 			s, err := news.SyncWith(ctx, addr)
 			mu.Lock()

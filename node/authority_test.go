@@ -7,6 +7,7 @@ import (
 	"maps"
 	"net"
 	"net/http"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -15,6 +16,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/cluster"
 	"hivemesh/cluster/trust"
 	"hivemesh/node/internal/config"
 )
@@ -303,19 +305,48 @@ func TestAStationWhoseDiskIsGoneIsReplaced(t *testing.T) {
 	})
 }
 
+// refusesToReplace fails the test unless the authority finds that a station is alive.
+func (m *mesh) refusesToReplace(s string) {
+	m.t.Helper()
+	if _, err := ReplaceOn(m.t.Context(), m.net.Host(post), m.saved(post), alerts.StationID(s)); err == nil || !strings.Contains(err.Error(), "it is alive") {
+		m.t.Errorf("%s runs and is replaced: %v", s, err)
+	}
+}
+
+func TestManySilentStationsMisleadNoCommand(t *testing.T) {
+	inNATCounty(t, LinksLAN, nil, func(m *mesh) {
+		time.Sleep(20 * time.Second) // known peers are written to disk periodically
+		m.net.Isolate("silent")
+		m.configure(post, func(c *Config) {
+			for port := range 400 {
+				c.Seeds = append(c.Seeds, m.net.Host("silent").Addr(1000+port))
+			}
+		})
+		for _, s := range []string{caojiawu, xinzhuang, zhangyong, works} {
+			m.refusesToReplace(s)
+		}
+		if told := m.expel(zhangyong); !slices.Contains(told.Stations, alerts.StationID(post)) {
+			m.t.Errorf("the expulsion reached %v, and not the authority's own station", told.Stations)
+		}
+	})
+}
+
+func TestABoxThatHasJustJoinedIsNotReplaced(t *testing.T) {
+	inNATCounty(t, LinksLAN, nil, func(m *mesh) {
+		if err := os.RemoveAll(filepath.Join(m.configs[post].Dir, cluster.PeersFile)); err != nil {
+			m.t.Fatal(err)
+		}
+		m.refusesToReplace(works)
+	})
+}
+
 // A station that answers cannot be replaced. One that was believed lost and is switched on again is told so, reports
 // it, and passes on what is raised there.
 func TestAReplacedStationThatComesBack(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
 		time.Sleep(20 * time.Second) // known peers are written to disk periodically
 		a := m.authority()
-		there, err := notifyStations(m.t.Context(), m.net.Host(post), m.configs[post], nil, nil)
-		if err != nil || !slices.Contains(there.Stations, alerts.StationID(zhangyong)) {
-			t.Fatalf("who is alive: %v, %v", there, err)
-		}
-		if err := checkSilent(there, alerts.StationID(zhangyong)); err == nil {
-			t.Error("a living station may be replaced")
-		}
+		m.refusesToReplace(zhangyong)
 		m.stop(zhangyong)
 		notice, err := a.Revoke(alerts.StationID(zhangyong), trust.Replaced)
 		if err != nil {

@@ -7,7 +7,6 @@ import (
 	"image/jpeg"
 	"math/rand/v2"
 	"net/http"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -331,14 +330,7 @@ func TestStationsJoinLeaveAndAreExpelledThroughRelays(t *testing.T) {
 		m.start("newcomer")
 		m.eventually(30*time.Second, "the newcomer has the record", func() bool { return m.settled() && m.agreed() })
 
-		own := m.configs[post]
-		own.Demo = false // a demo's config is refused with an address that is not loopback
-		if err := own.Save(filepath.Join(dir, ConfigFile)); err != nil {
-			m.t.Fatal(err)
-		}
-		if _, err := ReplaceOn(m.t.Context(), m.net.Host(post), dir, alerts.StationID(works)); err == nil || !strings.Contains(err.Error(), "it is alive") {
-			m.t.Errorf("a running box is replaced: %v", err)
-		}
+		m.refusesToReplace(works)
 
 		if err := m.nodes[works].Leave(m.t.Context()); err != nil {
 			m.t.Fatal(err)

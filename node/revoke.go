@@ -54,27 +54,19 @@ func ReplaceOn(ctx context.Context, nw trust.Network, dir string, s alerts.Stati
 		return Notified{}, err
 	}
 	aliveCtx, cancel := context.WithTimeout(ctx, aliveTimeout)
-	answering, err := notifyFrom(aliveCtx, nw, dir, nil, nil)
+	answering, err := notifyFrom(aliveCtx, nw, dir, nil, nil, s)
 	cancel()
 	if err != nil {
 		return Notified{}, err
 	}
-	if err := checkSilent(answering, s); err != nil {
-		return Notified{}, err
+	if slices.Contains(answering.Stations, s) {
+		return Notified{}, fmt.Errorf("%s answers: it is alive. If it is to go, run hive leave there; if it was stolen, hive expel %s", s, s)
 	}
 	notice, err := a.Revoke(s, trust.Replaced)
 	if err != nil {
 		return Notified{}, err
 	}
 	return notifyFrom(ctx, nw, dir, notice, nil)
-}
-
-// checkSilent refuses to retire a station that answers.
-func checkSilent(answering Notified, s alerts.StationID) error {
-	if !slices.Contains(answering.Stations, s) {
-		return nil
-	}
-	return fmt.Errorf("%s answers: it is alive. If it is to go, run hive leave there; if it was stolen, hive expel %s", s, s)
 }
 
 // SuccessorID returns the first free id for the successor of a station: OLD-2, OLD-3, …
