@@ -12,16 +12,17 @@ type benchCmd struct {
 	Only    []string `help:"Only some of the measurements: latency, relayed, throughput, nats, sockets, overload, growth." enum:"latency,relayed,throughput,nats,sockets,overload,growth" placeholder:"PART"`
 	Quick   bool     `help:"A short run: fewer alerts, fewer rounds, 2,000 closed incidents, 1,000 sockets unless --sockets says otherwise."`
 	Sockets []int    `help:"How many sockets to fan out to; 1000,10000 unless --quick." placeholder:"N"`
+	Beside  []string `help:"Measure latency and throughput of this hive program as well, in turn with this one's: an earlier release, for example. May be repeated." type:"existingfile" placeholder:"FILE"`
 	NATS    string   `name:"nats" help:"Measure this nats-server beside the stations as well; make bench installs it." type:"existingfile" placeholder:"FILE"`
 	Profile string   `help:"Write CPU profiles into this directory, one for each station and measurement." type:"path" placeholder:"DIR"`
 }
 
 func (benchCmd) Help() string {
-	return "Starts three stations of the demo county as processes in a temporary directory, on free ports of loopback, and\nmeasures them beside the raw limits of this machine. It ends what it started."
+	return "Starts three stations of the demo county as processes in a temporary directory, on free ports of loopback, and\nmeasures them beside the raw limits of this machine. Every alert has a note of 400 bytes. It ends what it started."
 }
 
 func (c benchCmd) Run(ctx context.Context, to console) error {
-	r, err := bench.Run(ctx, bench.Options{Only: c.Only, Quick: c.Quick, Sockets: c.Sockets, NATS: c.NATS, Profile: c.Profile, Log: to.err})
+	r, err := bench.Run(ctx, bench.Options{Only: c.Only, Quick: c.Quick, Sockets: c.Sockets, Beside: c.Beside, NATS: c.NATS, Profile: c.Profile, Log: to.err})
 	if r == nil {
 		return err
 	}

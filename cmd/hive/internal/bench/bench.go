@@ -17,7 +17,8 @@ import (
 )
 
 const (
-	countySize       = 3
+	countySize       = 3                // stations that run
+	demoSize         = 5                // stations that the demo county has
 	runTimeout       = 30 * time.Minute // for the whole command
 	startTimeout     = 2 * time.Minute  // for a station to answer, and again to know the others and a leader
 	reachTimeout     = 5 * time.Second  // for a connection
@@ -28,7 +29,7 @@ const (
 	lastPort         = 30000
 	portStep         = 10
 	spareFiles       = 500 // file descriptors beyond one for each socket
-	commitSize       = 800 // bytes of a raft log entry with one alert
+	commitSize       = 800 // bytes of a raft log entry with one alert, which has only the hash of its words
 	raisingStation   = 1   // xinzhuang
 	listeningStation = 0   // hancun-post
 )
@@ -38,6 +39,7 @@ type Options struct {
 	Only    []string  // names of measurements; empty: all
 	Quick   bool      // fewer alerts, rounds and incidents
 	Sockets []int     // how many sockets to fan out to; empty: the default
+	Beside  []string  // other hive programs, whose latency and throughput are measured as well
 	NATS    string    // the program nats-server; empty: nothing is compared with it
 	Profile string    // directory for CPU profiles; empty: none are written
 	Log     io.Writer // gets a line before each measurement
@@ -75,9 +77,9 @@ func Run(ctx context.Context, o Options) (_ *Result, err error) {
 			return nil, err
 		}
 	}
-	b := &bench{dir: dir, only: o.Only, quick: o.Quick, nats: o.NATS, profile: o.Profile, logf: func(f string, a ...any) { fmt.Fprintf(o.Log, f+"\n", a...) }}
-	b.rows = [][]string{{"what", "measured", "the raw limit", "ratio", "aim"}}
-	if err := b.runAll(ctx, o.Sockets); err != nil {
+	b := &bench{Options: o, dir: dir}
+	b.rows = [][]string{{"what", "measured", "beside it", "ratio", "aim"}}
+	if err := b.runAll(ctx); err != nil {
 		return nil, err
 	}
 	return &Result{b.rows, b.notes}, nil
@@ -98,12 +100,8 @@ func raiseFileLimit(sockets int) error {
 
 // bench is one run: its directory, and the table of its results.
 type bench struct {
+	Options
 	dir      string
-	only     []string // measurements; empty: all
-	quick    bool
-	nats     string // the program nats-server; empty: nothing is compared with it
-	profile  string // directory for CPU profiles; empty: none are written
-	logf     func(string, ...any)
 	rows     [][]string
 	notes    []string
 	counties int // made so far
@@ -112,46 +110,36 @@ type bench struct {
 	fsync, roundTrip, relay, commit time.Duration // p50 of the raw limits
 }
 
+func (b *bench) logf(format string, a ...any) { fmt.Fprintf(b.Log, format+"\n", a...) }
+
 func (b *bench) row(cells ...string) { b.rows = append(b.rows, cells) }
 
 // runAll runs one measurement after the other, so that none disturbs another.
-func (b *bench) runAll(ctx context.Context, sockets []int) error {
+func (b *bench) runAll(ctx context.Context) error {
 	if err := b.measureRawLimits(ctx); err != nil {
 		return fmt.Errorf("the raw limits: %w", err)
 	}
-	if b.wants("latency") {
-		if err := b.withCounty(ctx, b.latency); err != nil {
-			return fmt.Errorf("latency: %w", err)
-		}
+	if err := b.inTurn(ctx); err != nil {
+		return err
 	}
 	if b.wants("relayed") {
 		if err := b.relayed(ctx); err != nil {
 			return fmt.Errorf("through a relay: %w", err)
 		}
 	}
-	if b.wants("throughput") {
-		if err := b.withCounty(ctx, b.throughput); err != nil {
-			return fmt.Errorf("throughput: %w", err)
-		}
-	}
-	if b.wants("nats") && b.nats != "" {
-		if err := b.besideNATS(ctx); err != nil {
-			return fmt.Errorf("beside NATS: %w", err)
-		}
-	}
 	if b.wants("sockets") {
 		b.notes = append(b.notes, "An alarm is raised at one station and heard at another; the loop writes to its own sockets at once. A delivery\n"+
 			"is an alarm with its incident; the loop's messages are as long, and the same for everybody. Memory is\n"+
 			"resident memory as it stands 5 s after the last connected, what connecting left behind included.")
-		for _, n := range sockets {
+		for _, n := range b.Sockets {
 			if err := b.fanOutBoth(ctx, n); err != nil {
 				return err
 			}
 		}
 	}
 	if b.wants("overload") {
-		if err := b.withCounty(ctx, b.overload); err != nil {
-			return fmt.Errorf("overload: %w", err)
+		if err := b.withCounty(ctx, thisProgram("overload"), b.overload); err != nil {
+			return err
 		}
 	}
 	if b.wants("growth") {
@@ -162,18 +150,18 @@ func (b *bench) runAll(ctx context.Context, sockets []int) error {
 	return nil
 }
 
-func (b *bench) wants(part string) bool { return len(b.only) == 0 || slices.Contains(b.only, part) }
+func (b *bench) wants(part string) bool { return len(b.Only) == 0 || slices.Contains(b.Only, part) }
 
 // fanOutBoth measures deliveries to n sockets by a station and by the raw server. Each has a county of its own, so that
 // new sockets are not sent the alarms of the one before.
 func (b *bench) fanOutBoth(ctx context.Context, n int) error {
 	var station fanOutResult
-	err := b.withCounty(ctx, func(ctx context.Context, t *county) (err error) {
+	err := b.withCounty(ctx, thisProgram(fmt.Sprintf("%d-sockets", n)), func(ctx context.Context, t *county) (err error) {
 		station, err = b.fanOutStation(ctx, t, n)
 		return err
 	})
 	if err != nil {
-		return fmt.Errorf("fan-out, %d sockets: %w", n, err)
+		return err
 	}
 	raw, err := b.fanOutRaw(ctx, n, station.size, false)
 	if err != nil {
@@ -201,9 +189,6 @@ func formatMillis(d time.Duration) string {
 	}
 	return fmt.Sprintf("%.0f ms", d.Seconds()*1e3)
 }
-
-// formatSeconds is formatMillis for a number of seconds.
-func formatSeconds(s float64) string { return formatMillis(time.Duration(s * float64(time.Second))) }
 
 func formatMicros(d time.Duration) string { return fmt.Sprintf("%.1f µs", d.Seconds()*1e6) }
 

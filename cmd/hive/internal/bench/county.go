@@ -23,6 +23,7 @@ import (
 
 // county is a county of three running stations.
 type county struct {
+	setup
 	ids     []alerts.StationID
 	addrs   []string         // of their HTTP listeners
 	clients []*client.Client // without a session
@@ -31,32 +32,54 @@ type county struct {
 	start time.Duration // the longest that a station took from its launch until it answered
 }
 
-// withCounty starts a new county, runs f with it and stops it.
-func (b *bench) withCounty(ctx context.Context, f func(context.Context, *county) error) error {
-	cfgs, err := b.newCounty()
+// setup says what runs in a county, and what its alerts say.
+type setup struct {
+	name    string        // of the measurement, for errors and profiles
+	program string        // empty: this one
+	note    func() string // of the next alert
+}
+
+func thisProgram(name string) setup { return setup{name: name, note: newNote} }
+
+func withoutWords(name string) setup { return setup{name: name + "-without-words", note: noNote} }
+
+func otherProgram(program, name string) setup {
+	return setup{name: name + "-" + filepath.Base(program), program: program, note: newNote}
+}
+
+func (s setup) command(ctx context.Context, args ...string) (*exec.Cmd, error) {
+	if s.program == "" {
+		return local.Command(ctx, args...)
+	}
+	return local.CommandOf(ctx, s.program, args...), nil
+}
+
+// withCounty starts a new county, runs f with it, stops it and removes it.
+func (b *bench) withCounty(ctx context.Context, s setup, f func(context.Context, *county) error) error {
+	cfgs, err := b.newCounty(ctx, s)
 	if err != nil {
 		return err
 	}
-	return b.runCounty(ctx, cfgs, f)
+	return errors.Join(b.runCounty(ctx, s, cfgs[:countySize], f), os.RemoveAll(filepath.Dir(cfgs[0].Dir)))
 }
 
-// newCounty makes the directories of a county's stations.
-func (b *bench) newCounty() ([]node.Config, error) {
+// newCounty makes the directories of the demo county's stations. The first countySize of them vote.
+func (b *bench) newCounty(ctx context.Context, s setup) ([]node.Config, error) {
 	port, err := freePort()
 	if err != nil {
 		return nil, err
 	}
 	b.counties++
-	cfgs, err := node.DemoCounty(filepath.Join(b.dir, strconv.Itoa(b.counties)), port)
-	if err != nil {
-		return nil, err
+	dir := filepath.Join(b.dir, strconv.Itoa(b.counties))
+	if s.program != "" {
+		return countyOf(ctx, s.program, dir, port)
 	}
-	return cfgs[:countySize], nil
+	return node.DemoCounty(dir, port)
 }
 
 // runCounty starts stations, runs f with them and stops them. They start in turn, so that each has the machine for its start, as
 // in a county.
-func (b *bench) runCounty(ctx context.Context, cfgs []node.Config, f func(context.Context, *county) error) error {
+func (b *bench) runCounty(ctx context.Context, s setup, cfgs []node.Config, f func(context.Context, *county) error) error {
 	b.runs++
 	log, err := os.Create(filepath.Join(b.dir, fmt.Sprintf("stations-%d.log", b.runs)))
 	if err != nil {
@@ -67,15 +90,15 @@ func (b *bench) runCounty(ctx context.Context, cfgs []node.Config, f func(contex
 	var wg sync.WaitGroup
 	defer wg.Wait()
 	defer cancel(nil)
-	t := &county{}
+	t := &county{setup: s}
 	for _, cfg := range cfgs {
 		id := filepath.Base(cfg.Dir)
 		args := []string{"serve", "--config", filepath.Join(cfg.Dir, node.ConfigFile)}
-		if b.profile != "" {
-			args = append(args, "--cpu-profile", filepath.Join(b.profile, fmt.Sprintf("%d-%s.pprof", b.runs, id)))
+		if b.Profile != "" {
+			args = append(args, "--cpu-profile", filepath.Join(b.Profile, fmt.Sprintf("%d-%s-%s.pprof", b.runs, s.name, id)))
 		}
 		var cmd *exec.Cmd
-		if cmd, err = local.Command(ctx, args...); err != nil {
+		if cmd, err = s.command(ctx, args...); err != nil {
 			return err
 		}
 		cmd.Stdout, cmd.Stderr = log, log
@@ -108,7 +131,10 @@ func (b *bench) runCounty(ctx context.Context, cfgs []node.Config, f func(contex
 	if cause := context.Cause(ctx); cause != nil && !errors.Is(cause, context.Canceled) {
 		err = cmp.Or(cause, err)
 	}
-	return err
+	if err != nil {
+		return fmt.Errorf("%s: %w", s.name, err)
+	}
+	return nil
 }
 
 // waitReady waits until every station sees the others alive and knows the leader.
@@ -158,9 +184,8 @@ func freePort() (int, error) {
 	for k := range span {
 		port := firstPort + (first+k)%span*portStep
 		free := true
-		for n := range countySize {
-			addr := func(p int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(p)) }
-			free = free && local.CheckPorts(node.Config{HTTP: addr(port + n), Mesh: addr(port + n + local.MeshPortGap)}) == nil
+		for n := range demoSize {
+			free = free && local.CheckPorts(node.Config{HTTP: loopback(port + n), Mesh: loopback(port + n + local.MeshPortGap)}) == nil
 		}
 		if free {
 			return port, nil
@@ -168,3 +193,5 @@ func freePort() (int, error) {
 	}
 	return 0, fmt.Errorf("no free ports between %d and %d", firstPort, lastPort)
 }
+
+func loopback(port int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(port)) }

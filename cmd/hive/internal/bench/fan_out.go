@@ -25,7 +25,7 @@ type fanOutResult struct {
 }
 
 func (b *bench) rounds() int {
-	if b.quick {
+	if b.Quick {
 		return 3
 	}
 	return 7
@@ -131,7 +131,7 @@ func (b *bench) fanOutStation(ctx context.Context, t *county, n int) (f fanOutRe
 		var sending errgroup.Group
 		for range alarms {
 			sending.Go(func() error {
-				_, err := t.raise(ctx, kiosk, 0, "")
+				_, err := t.raise(ctx, kiosk, 0)
 				return err
 			})
 		}

@@ -22,77 +22,74 @@ const (
 	calmCPU = 300 * time.Millisecond
 )
 
-// growthRound is what one start of a county and some alerts took.
-type growthRound struct {
-	start, p99 time.Duration // p99 of first sight
-	memory     int           // bytes of the largest station, after its start
+// growthFigures are what each start of a county and some alerts took.
+type growthFigures struct {
+	start, p99 series // p99 of first sight
+	memory     series // bytes of the largest station, after its start
 }
 
 // growth measures a new county and one with many closed incidents in turn, each started anew for each round.
 func (b *bench) growth(ctx context.Context) error {
 	closed, n, rounds := closedIncidents, alertRate*5, growthRounds
-	if b.quick {
+	if b.Quick {
 		closed, n, rounds = closedIncidentsQuick, alertRate, 1
 	}
-	grown, err := b.newCounty()
+	s := thisProgram("growth")
+	grown, err := b.newCounty(ctx, s)
 	if err != nil {
 		return err
 	}
 	b.logf("%d incidents are raised and cancelled …", closed)
-	if err := b.runCounty(ctx, grown, func(ctx context.Context, t *county) error { return t.fill(ctx, closed) }); err != nil {
+	if err := b.runCounty(ctx, s, grown[:countySize], func(ctx context.Context, t *county) error { return t.fill(ctx, closed) }); err != nil {
 		return err
 	}
-	var p99, start, memory comparison
+	var empty, full growthFigures
 	for k := range rounds {
 		b.logf("beside a new county, round %d of %d …", k+1, rounds)
-		fresh, err := b.newCounty()
+		fresh, err := b.newCounty(ctx, s)
 		if err != nil {
 			return err
 		}
-		empty, err := b.growthRound(ctx, fresh, n)
-		if err != nil {
+		if err := b.growthRound(ctx, &empty, thisProgram("new"), fresh, n); err != nil {
 			return err
 		}
-		full, err := b.growthRound(ctx, grown, n)
-		if err != nil {
+		if err := b.growthRound(ctx, &full, thisProgram("grown"), grown, n); err != nil {
 			return err
 		}
-		p99.add(full.p99.Seconds(), empty.p99.Seconds())
-		start.add(full.start.Seconds(), empty.start.Seconds())
-		memory.add(float64(full.memory), float64(empty.memory))
 	}
-	of, megabytes := fmt.Sprintf("%d closed incidents: ", closed), func(n float64) string { return fmt.Sprintf("%.0f MB", n/1e6) }
-	b.row(of+"first sight, p99", p99.ours(formatSeconds), "none "+p99.theirs(formatSeconds), p99.ratio(), "≤ 1.5x")
-	b.row(of+"the slowest start of a station", start.ours(formatSeconds), "none "+start.theirs(formatSeconds), start.ratio(), "≤ 3 s")
-	b.row(of+"memory of a station then", memory.ours(megabytes), "none "+memory.theirs(megabytes), memory.ratio(), "≤ 100 MB")
+	of := fmt.Sprintf("%d closed incidents: ", closed)
+	b.compare(of+"first sight, p99", series.millis, full.p99, "none", empty.p99, "≤ 1.5x")
+	b.compare(of+"the slowest start of a station", series.millis, full.start, "none", empty.start, "≤ 3 s")
+	b.compare(of+"memory of a station then", series.megabytes, full.memory, "none", empty.memory, "≤ 100 MB")
 	return nil
 }
 
 // growthRound starts a county and times n alerts. It leaves none of them open.
-func (b *bench) growthRound(ctx context.Context, cfgs []node.Config, n int) (r growthRound, err error) {
-	err = b.runCounty(ctx, cfgs, func(ctx context.Context, t *county) error {
-		r.start = t.start
+func (b *bench) growthRound(ctx context.Context, f *growthFigures, s setup, cfgs []node.Config, n int) error {
+	return b.runCounty(ctx, s, cfgs[:countySize], func(ctx context.Context, t *county) error {
+		f.start.addTime(t.start)
+		largest := 0
 		for _, pid := range t.pids {
 			used, err := residentMemory(pid)
 			if err != nil {
 				return err
 			}
-			r.memory = max(r.memory, used)
+			largest = max(largest, used)
 		}
-		l, err := t.latencies(ctx, n, false)
+		f.memory.add(float64(largest))
+		l, err := t.latencies(ctx, n)
 		if err != nil {
 			return err
 		}
-		r.p99 = percentile(l.first, 99)
+		f.p99.addTime(percentile(l.first, 99))
 		return t.cancelEach(ctx, len(l.raised), func(_ context.Context, k int, _ string) (alerts.IncidentID, error) { return l.raised[k], nil })
 	})
-	return r, err
 }
 
 // fill puts n incidents on the record that are over.
 func (t *county) fill(ctx context.Context, n int) error {
-	alert := api.RaiseRequest{Category: "service", Place: &alerts.Place{Grid: string(t.ids[raisingStation])}}
 	return t.cancelEach(ctx, n, func(ctx context.Context, _ int, token string) (alerts.IncidentID, error) {
+		alert := api.RaiseRequest{Category: "service", Place: &alerts.Place{Grid: string(t.ids[raisingStation])}, Note: t.note()}
 		taken, err := t.clients[listeningStation].WithToken(token).Raise(ctx, alert)
 		return taken.Incident, err
 	})

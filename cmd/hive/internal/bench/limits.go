@@ -18,7 +18,7 @@ import (
 // measureRawLimits measures disk, loopback, relay and raft without a station.
 func (b *bench) measureRawLimits(ctx context.Context) error {
 	times, writes := 400, 1000
-	if b.quick {
+	if b.Quick {
 		times, writes = 200, 200
 	}
 	synced, err := fsyncTimes(b.dir, writes)

@@ -24,7 +24,6 @@ import (
 // signatures.
 
 const (
-	natsRounds       = 3
 	natsStartTimeout = 20 * time.Second
 	natsStream       = "ALERTS"
 	natsSubject      = "alerts.raised"
@@ -71,7 +70,7 @@ func (b *bench) startNATS(ctx context.Context) (_ *natsCluster, err error) {
 		if err := os.WriteFile(conf, []byte(text), 0o600); err != nil {
 			return nil, err
 		}
-		cmd := exec.CommandContext(ctx, b.nats, "--config", conf, "--log", filepath.Join(dir, fmt.Sprintf("%d.log", n)))
+		cmd := exec.CommandContext(ctx, b.NATS, "--config", conf, "--log", filepath.Join(dir, fmt.Sprintf("%d.log", n)))
 		cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 		cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
 		cmd.WaitDelay = local.Grace
@@ -87,7 +86,7 @@ func (b *bench) startNATS(ctx context.Context) (_ *natsCluster, err error) {
 // natsResult is what one round with a new cluster took.
 type natsResult struct {
 	core, stream []time.Duration // until a subscriber at another server had the message, sorted
-	rate         float64         // messages a second that JetStream confirmed
+	load         load            // of messages that JetStream confirmed
 	cpu          time.Duration   // processor time of all servers for one message of JetStream
 }
 
@@ -100,7 +99,7 @@ func (c *natsCluster) measure(ctx context.Context, n int, most time.Duration) (r
 	}
 	defer from.close()
 	defer to.close()
-	body := strings.Repeat("x", relaySize)
+	body := relayBody()
 	arrivals := make(chan natsMessage, n)
 	deliver := func(m natsMessage) { arrivals <- m }
 	if err := to.subscribe("core", deliver); err != nil {
@@ -146,7 +145,7 @@ func (c *natsCluster) measure(ctx context.Context, n int, most time.Duration) (r
 	if err := to.unsubscribe(); err != nil {
 		return r, err
 	}
-	r.rate, _, err = inFlight(maxInFlight, most, func() error {
+	r.load, err = inFlight(c.pids, maxInFlight, most, func() error {
 		_, err := from.request(ctx, natsSubject, body)
 		return err
 	})
@@ -201,72 +200,33 @@ func timed(ctx context.Context, n int, arrivals <-chan natsMessage, send func(k 
 	return list, nil
 }
 
-// besideNATS measures stations and brokers in turn, each started anew, and compares them round by round.
-func (b *bench) besideNATS(ctx context.Context) error {
-	n, rounds := alertRate*3, natsRounds
-	if b.quick {
-		n, rounds = alertRate, 1
-	}
-	var first, least, recorded, rate, cpu comparison
-	for k := range rounds {
-		b.logf("beside NATS, round %d of %d …", k+1, rounds)
-		var ours latencies
-		if err := b.withCounty(ctx, func(ctx context.Context, t *county) (err error) {
-			ours, err = t.latencies(ctx, n, false)
-			return err
-		}); err != nil {
-			return err
-		}
-		var ourRate float64
-		if err := b.withCounty(ctx, func(ctx context.Context, t *county) (err error) {
-			ourRate, _, err = t.recordedPerSecond(ctx, maxInFlight, "", b.throughputTime())
-			return err
-		}); err != nil {
-			return err
-		}
+// natsTurn measures a new cluster.
+func (b *bench) natsTurn(f *figures) turn {
+	return func(ctx context.Context) error {
 		c, err := b.startNATS(ctx)
 		if err != nil {
-			return err
+			return fmt.Errorf("start NATS: %w", err)
 		}
-		theirs, err := c.measure(ctx, n, b.throughputTime())
-		c.stop()
+		defer c.stop()
+		r, err := c.measure(ctx, b.pacedAlerts(), b.scaled(loadTime))
 		if err != nil {
-			return err
+			return fmt.Errorf("beside NATS: %w", err)
 		}
-		relayed, err := relayTimes(ctx, n, true)
-		if err != nil {
-			return fmt.Errorf("the signed relay: %w", err)
-		}
-		least.add(percentile(relayed, 50).Seconds(), percentile(theirs.core, 50).Seconds())
-		first.add(percentile(ours.first, 50).Seconds(), percentile(theirs.core, 50).Seconds())
-		recorded.add(percentile(ours.recorded, 50).Seconds(), percentile(theirs.stream, 50).Seconds())
-		rate.add(ourRate, theirs.rate)
-		cpu.add(ours.cpu.Seconds(), theirs.cpu.Seconds())
+		f.addLatencies(latencies{first: r.core, recorded: r.stream, cpu: r.cpu})
+		f.addLoad(r.load)
+		return nil
 	}
-	perSecond := func(n float64) string { return fmt.Sprintf("%.0f/s", n) }
-	b.row("first sight at another station, p50", first.ours(formatSeconds), "NATS core "+first.theirs(formatSeconds), first.ratio(), "≤ 2x")
-	b.row("the least for that: a bare relay that signs and checks", least.ours(formatSeconds), "NATS core "+least.theirs(formatSeconds), least.ratio(), "")
-	b.row("on the record there, p50", recorded.ours(formatSeconds), "JetStream "+recorded.theirs(formatSeconds), recorded.ratio(), "≤ 2x")
-	b.row(fmt.Sprintf("on the record, %d in flight", maxInFlight), rate.ours(perSecond), "JetStream "+rate.theirs(perSecond), rate.ratio(), "≥ 0.5x")
-	b.row("processor time of one, all three stations", cpu.ours(formatSeconds), "JetStream "+cpu.theirs(formatSeconds), cpu.ratio(), "≤ 2 ms")
-	b.notes = append(b.notes, fmt.Sprintf("NATS: three servers, streams of three replicas that sync each write. Median of each figure; each round (%d) measured both in turn.", rounds))
-	return nil
 }
 
-// comparison holds two figures of each round.
-type comparison struct{ us, them, ratios []float64 }
-
-func (c *comparison) add(us, them float64) {
-	c.us, c.them, c.ratios = append(c.us, us), append(c.them, them), append(c.ratios, us/them)
-}
-
-func (c *comparison) ours(format func(float64) string) string   { return format(median(c.us)) }
-func (c *comparison) theirs(format func(float64) string) string { return format(median(c.them)) }
-func (c *comparison) ratio() string                             { return fmt.Sprintf("%.2fx", median(c.ratios)) }
-
-func median(list []float64) float64 {
-	list = slices.Sorted(slices.Values(list))
-	return list[len(list)/2]
+func (b *bench) addNATSRows(c *contenders) {
+	ours, nats, millis := c.ours, c.nats, series.millis
+	b.compare("first sight at another station, p50", millis, ours.first, "NATS core", nats.first, "≤ 2x")
+	b.compare("the least for that: a bare relay that signs and checks", millis, c.signedRelay.first, "NATS core", nats.first, "")
+	b.compare("on the record there, p50", millis, ours.recorded, "JetStream", nats.recorded, "≤ 2x")
+	b.compare(fmt.Sprintf("processor time of one at %d/s, all three stations", alertRate), millis, ours.cpu, "JetStream", nats.cpu, "≤ 2 ms")
+	b.compare(fmt.Sprintf("on the record, %d in flight", maxInFlight), series.perSecond, ours.rate, "JetStream", nats.rate, "≥ 0.5x")
+	b.compare("processor time of one then", millis, ours.loadCPU, "JetStream", nats.loadCPU, "")
+	b.notes = append(b.notes, "NATS: three servers, streams of three replicas that sync each write.")
 }
 
 // api asks JetStream for something.

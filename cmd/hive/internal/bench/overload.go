@@ -44,7 +44,7 @@ func (b *bench) overload(ctx context.Context, t *county) error {
 		var sending errgroup.Group
 		sending.SetLimit(burstAlarms)
 		for range alarms {
-			sending.Go(func() error { _, err := t.raise(ctx, kiosk, 0, ""); return err })
+			sending.Go(func() error { _, err := t.raise(ctx, kiosk, 0); return err })
 		}
 		return sending.Wait()
 	}
@@ -67,7 +67,7 @@ func (b *bench) overload(ctx context.Context, t *county) error {
 	}
 	b.row(fmt.Sprintf("%d sockets beside %d that do not read: one alarm until the last has it", overloadSockets, stalledSockets),
 		formatMillis(beside), "without them "+formatMillis(calm), ratio(beside.Seconds(), calm.Seconds()), "≤ 1.1x")
-	incident, err := t.raise(ctx, kiosk, recordWait, "")
+	incident, err := t.raise(ctx, kiosk, recordWait)
 	if err != nil {
 		return err
 	}
@@ -156,7 +156,7 @@ func (b *bench) underFlood(ctx context.Context, t *county, c *crowd, incident al
 	flood.Go(func() error {
 		for n := 0; load.Err() == nil; n++ {
 			_ = sleep.Until(load, begun.Add(time.Duration(n)*time.Second/floodNoteRate))
-			note := client.Action{Body: &alerts.Note{Words: "nothing new"}}
+			note := client.Action{Body: &alerts.Note{Words: t.note()}}
 			if err := t.clients[raisingStation].WithToken(desk.next()).Post(load, client.EventsPath(incident), note, nil); err != nil && load.Err() == nil {
 				return err
 			}

@@ -15,6 +15,7 @@ import (
 	"net/http"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"time"
 
@@ -28,11 +29,13 @@ import (
 // message and checks the signature, as stations must.
 
 const (
-	// relaySize is about the size of an alert between stations, and of an alarm frame.
-	relaySize       = 600
+	alertSize       = 600     // about the bytes of an alert between stations, without its words
 	maxMessage      = 1 << 20 // bytes, of a relay and of NATS
 	relayHeaderSize = 4       // the length of the message
 )
+
+// relayBody returns a message as long as an alert with its note.
+func relayBody() string { return strings.Repeat("x", alertSize) + newNote() }
 
 // relay takes requests and forwards their bodies to the other process.
 type relay struct {
@@ -145,7 +148,7 @@ func relayTimes(ctx context.Context, n int, signed bool) ([]time.Duration, error
 	if _, _, err := ws.ReadMessage(); err != nil { // the welcome: from now on this socket gets what is relayed
 		return nil, err
 	}
-	body, list, start := bytes.Repeat([]byte("x"), relaySize), make([]time.Duration, n), time.Now()
+	body, list, start := []byte(relayBody()), make([]time.Duration, n), time.Now()
 	for k := range list {
 		if err := sleep.Until(ctx, start.Add(time.Duration(k)*time.Second/alertRate)); err != nil {
 			return nil, err

@@ -2,6 +2,7 @@ package bench
 
 import (
 	"context"
+	"fmt"
 	"path/filepath"
 	"slices"
 	"time"
@@ -18,7 +19,7 @@ const closedPort = "127.0.0.1:1"
 // county where they can, in turn.
 func (b *bench) relayed(ctx context.Context) error {
 	rounds := 3
-	if b.quick {
+	if b.Quick {
 		rounds = 1
 	}
 	var direct, relayed []time.Duration
@@ -39,9 +40,10 @@ func (b *bench) relayed(ctx context.Context) error {
 	return nil
 }
 
-// firstSight returns how long alerts with a note take in a new county; hidden: raiser and listener cannot be dialled.
+// firstSight returns how long alerts take in a new county; hidden: raiser and listener cannot be dialled.
 func (b *bench) firstSight(ctx context.Context, hidden bool) (first []time.Duration, err error) {
-	cfgs, err := b.newCounty()
+	s := thisProgram(fmt.Sprintf("relayed-%t", hidden))
+	cfgs, err := b.newCounty(ctx, s)
 	if err != nil {
 		return nil, err
 	}
@@ -55,14 +57,14 @@ func (b *bench) firstSight(ctx context.Context, hidden bool) (first []time.Durat
 			return nil, err
 		}
 	}
-	err = b.runCounty(ctx, cfgs, func(ctx context.Context, t *county) error {
+	err = b.runCounty(ctx, s, cfgs[:countySize], func(ctx context.Context, t *county) error {
 		for _, k := range ends {
 			if err := waitForStation(ctx, t.clients[k], isRelayed); err != nil {
 				return err
 			}
 		}
-		l, err := t.latencies(ctx, alertRate*3, true)
-		first = l.firstNoted
+		l, err := t.latencies(ctx, b.pacedAlerts())
+		first = l.first
 		return err
 	})
 	return first, err

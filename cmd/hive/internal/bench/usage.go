@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"golang.org/x/sys/unix"
 )
 
 // residentMemory returns the resident memory of a process in bytes, without pages of files, which the kernel takes back
@@ -36,27 +38,12 @@ func cpuTimes(pids []int) (sum time.Duration, err error) {
 	return sum, nil
 }
 
-// clockTick is the unit of CPU times in /proc, on every Linux that Go supports.
-const clockTick = 10 * time.Millisecond
-
-// cpuTime returns the user and system time that a process has used.
+// cpuTime returns the processor time that a process has used. /proc has it only in hundredths of a second.
 func cpuTime(pid int) (time.Duration, error) {
-	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
-	if err != nil {
-		return 0, err
+	const scheduled = 2 // CPUCLOCK_SCHED; the clock's id is what clock_getcpuclockid(3) returns on Linux
+	var used unix.Timespec
+	if err := unix.ClockGettime(int32(^pid<<3|scheduled), &used); err != nil {
+		return 0, fmt.Errorf("processor time of process %d: %w", pid, err)
 	}
-	_, rest, ok := strings.Cut(string(text), ") ") // the process name before it may contain spaces
-	fields := strings.Fields(rest)
-	if !ok || len(fields) < 13 {
-		return 0, errors.New("/proc says no times")
-	}
-	var ticks int64
-	for _, f := range fields[11:13] { // utime, stime
-		n, err := strconv.ParseInt(f, 10, 64)
-		if err != nil {
-			return 0, err
-		}
-		ticks += n
-	}
-	return time.Duration(ticks) * clockTick, nil
+	return time.Duration(used.Nano()), nil
 }
