@@ -102,7 +102,7 @@ func TestSearchersGetTheDescription(t *testing.T) {
 		m.eventually(5*time.Second, "on the record everywhere", m.agreed)
 		for _, at := range allStations {
 			for _, file := range m.holds(at, canary) {
-				if filepath.Base(file) != "attachments.db" {
+				if name := filepath.Base(file); name != "attachments.db" && name != "attachments.db.journal" {
 					t.Errorf("%s stands in %s", canary, file)
 				}
 			}

@@ -271,7 +271,7 @@ func (r *restorer) install(dir string) error {
 	if err := documents.EachRegister(r.dir, func(doc []byte) error { return documents.AddRegister(dir, doc) }); err != nil {
 		return fmt.Errorf("registers: %w", err)
 	}
-	for _, name := range []string{documents.AttachmentsFile, config.PendingFile + pending.JournalSuffix, config.PendingFile, config.CellsDir} {
+	for _, name := range []string{documents.AttachmentsJournal, documents.AttachmentsFile, config.PendingFile + pending.JournalSuffix, config.PendingFile, config.CellsDir} {
 		if err := os.Rename(filepath.Join(r.dir, name), filepath.Join(dir, name)); err != nil {
 			return err
 		}

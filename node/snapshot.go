@@ -122,6 +122,7 @@ func SnapshotStopped(dir string, to io.Writer) (err error) {
 	}
 	texts := documents.OpenAttachments(nil, dir, zap.NewNop())
 	defer func() { err = errors.Join(err, texts.Close()) }()
+	_ = config.GiveTo(dir, filepath.Join(dir, documents.AttachmentsFile), filepath.Join(dir, documents.AttachmentsJournal)) // as in openStoppedSet
 	return cluster.WriteSnapshot(to, id, h, cells, dir, texts)
 }
 

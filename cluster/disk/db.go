@@ -43,6 +43,7 @@ type DB struct {
 	closeTimeout time.Duration // for Close
 	broken       atomic.Bool   // a write met an unreadable page: bbolt may hold its lock for ever
 	inDoubt      atomic.Bool   // see ErrInDoubt; until a transaction succeeds
+	readers      atomic.Int64  // calls of View that may have a transaction
 
 	refresh refresher
 }
@@ -210,6 +211,8 @@ func (b *DB) View(f func(*bbolt.Tx) error) error {
 	if err := b.before(OpRead); err != nil {
 		return err
 	}
+	b.readers.Add(1)
+	defer b.readers.Add(-1)
 	return Guarded(func() error { return b.db.View(f) })
 }
 

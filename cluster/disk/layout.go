@@ -81,7 +81,8 @@ func inspect(path string, take func(bucket, key, value []byte)) error {
 	if err := s.walkPage(s.root, keyRange{}, nil); err != nil || take != nil {
 		return err
 	}
-	return s.checkFreelist()
+	_, err = s.freePages()
+	return err
 }
 
 // readLayout reads the newer valid meta page of the two: a power cut may have torn the other.
@@ -234,28 +235,29 @@ func (s *fileLayout) walkBucket(v, name []byte) error {
 	return s.walkElements(v[16:], keyRange{}, name)
 }
 
-// checkFreelist checks that no page in use is listed as free, since it would be overwritten.
-func (s *fileLayout) checkFreelist() error {
+// freePages reads the free list. It fails if that has a page which was found in use before, since it would be overwritten.
+func (s *fileLayout) freePages() (free []uint64, err error) {
 	if s.freelist == noFreelist {
-		return nil
+		return nil, nil
 	}
 	b, err := s.readPage(s.freelist, "free list")
 	if err != nil {
-		return err
+		return nil, err
 	}
 	count, ids := uint64(native.Uint16(b[10:])), b[pageHeaderSize:]
 	if count == 0xFFFF { // the count does not fit and is stored as the first id
 		count, ids = native.Uint64(ids), ids[8:]
 	}
 	if native.Uint16(b[8:]) != kindFreelist || count > uint64(len(ids)/8) {
-		return fmt.Errorf("free list with %d pages of kind %#x", count, native.Uint16(b[8:]))
+		return nil, fmt.Errorf("free list with %d pages of kind %#x", count, native.Uint16(b[8:]))
 	}
 	for ; count > 0; count, ids = count-1, ids[8:] {
-		if id := native.Uint64(ids); id < 2 || id >= s.pages || s.used[id] {
-			return fmt.Errorf("page %d is wrongly listed as free", id)
-		} else {
-			s.used[id] = true
+		id := native.Uint64(ids)
+		if id < 2 || id >= s.pages || s.used[id] {
+			return nil, fmt.Errorf("page %d is wrongly listed as free", id)
 		}
+		s.used[id] = true
+		free = append(free, id)
 	}
-	return nil
+	return free, nil
 }

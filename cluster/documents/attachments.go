@@ -6,8 +6,9 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"os"
+	"maps"
 	"path/filepath"
+	"slices"
 	"sync"
 	"time"
 
@@ -22,28 +23,18 @@ const (
 	// MaxAttachment is what one attachment of an incident may weigh, in bytes: as much as an event.
 	MaxAttachment = 16 << 10
 
-	// AttachmentsFile is the name of the file in a station's folder.
-	AttachmentsFile = "attachments.db"
-
-	compactedSuffix = ".new"
-	// maxBatch is how many changes share one transaction: a burst of alerts waits for few fsyncs, and none for long.
-	maxBatch = 256
-	// eraseAfter is how long deleted attachments may stay in the file's free pages, until it is rewritten without them. Writes
-	// wait for that, so deletions share it.
-	eraseAfter = 20 * time.Second
-	// compactTx is how much of the file one transaction of a compaction copies, in bytes.
-	compactTx = 1 << 20
+	// AttachmentsFile is the name of the file in a station's folder, and AttachmentsJournal that of its journal.
+	AttachmentsFile    = "attachments.db"
+	AttachmentsJournal = AttachmentsFile + ".journal"
 )
-
-var attachmentsBucket = []byte("attachments")
 
 var (
 	errClosed  = errors.New("the store of attachments is closed")
 	errNotOpen = errors.New("the file of attachments cannot be opened")
 )
 
-// Attachments keeps what people wrote of incidents in one file. Changes that arrive while a transaction runs share the next one. It is
-// safe for concurrent use.
+// Attachments keeps what people wrote of incidents in one file, with a journal for what is new. Changes that arrive during a write
+// share the next one. It is safe for concurrent use.
 type Attachments struct {
 	disk *disk.Disk
 	path string
@@ -53,21 +44,28 @@ type Attachments struct {
 	stop    chan struct{}
 	done    chan struct{}
 
-	mu sync.RWMutex // guards db, which compaction replaces
-	db *disk.DB     // nil: the file cannot be opened
-}
+	// Used only by the writer:
+	journal  *disk.Journal // nil: there was no room for one, and every write is a transaction
+	closeErr error
 
-// change is one write.
-type change struct {
-	apply   func(*bbolt.Bucket) error
-	deletes bool
-	err     chan error
+	// Changed only by the writer, who reads them without the lock. Nobody holds that while waiting for the disk. Readers look in
+	// unsettled first: what leaves it is in db by then.
+	mu        sync.RWMutex
+	db        *disk.DB  // nil: the file cannot be opened
+	unsettled journaled // are in the journal and not in db
 }
 
 // Stored is an attachment, and since when it is here.
 type Stored struct {
 	Document []byte
 	Since    time.Time
+}
+
+// IncidentDocument is an attachment to be stored, with its hash.
+type IncidentDocument struct {
+	Of       string
+	Hash     alerts.Hash
+	Document []byte
 }
 
 // OpenAttachments opens the file in a station's folder, or makes it. One that cannot be opened is tried again with every write: the
@@ -77,47 +75,11 @@ func OpenAttachments(d *disk.Disk, dir string, log *zap.Logger) *Attachments {
 		disk: d, path: filepath.Join(dir, AttachmentsFile), log: log,
 		changes: make(chan change, maxBatch), stop: make(chan struct{}), done: make(chan struct{}),
 	}
-	if err := s.open(); err != nil {
+	if err := s.ensureOpen(); err != nil {
 		log.Error("attachments cannot be opened", zap.Error(err))
 	}
 	go s.run()
 	return s
-}
-
-// open opens the file. Of a damaged one, what can still be read goes into a new one; other stations have the rest.
-func (s *Attachments) open() error {
-	db, err := s.disk.Open("attachments", "", s.path, attachmentsBucket)
-	if errors.Is(err, disk.ErrDamaged) {
-		db, err = s.salvage()
-	}
-	if err != nil {
-		return err
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.db = db
-	return nil
-}
-
-func (s *Attachments) salvage() (*disk.DB, error) {
-	read := map[string][]byte{}
-	why := disk.Salvage(s.path, attachmentsBucket, func(key, value []byte) { read[string(key)] = bytes.Clone(value) })
-	s.log.Error("attachments: a damaged file is replaced by what can be read of it", zap.Int("read", len(read)), zap.Error(why))
-	if _, err := disk.SetAside(s.path); err != nil {
-		return nil, err
-	}
-	db, err := s.disk.Open("attachments", "", s.path, attachmentsBucket)
-	if err != nil {
-		return nil, err
-	}
-	return db, db.Update(func(tx *bbolt.Tx) error {
-		for key, value := range read {
-			if err := tx.Bucket(attachmentsBucket).Put([]byte(key), value); err != nil {
-				return err
-			}
-		}
-		return nil
-	})
 }
 
 // Close waits for what is being written; on a disk that hangs not for long.
@@ -125,124 +87,10 @@ func (s *Attachments) Close() error {
 	close(s.stop)
 	select {
 	case <-s.done:
+		return s.closeErr
 	case <-time.After(disk.CloseTimeout):
 		return fmt.Errorf("close the attachments: %w", disk.ErrHangs)
 	}
-	if s.db == nil {
-		return nil
-	}
-	return s.db.Close()
-}
-
-func (s *Attachments) run() {
-	defer close(s.done)
-	erase := time.NewTimer(eraseAfter) // the station may have ended before the last deletions were erased
-	defer erase.Stop()
-	waits := true
-	for {
-		select {
-		case <-s.stop:
-			return
-		case c := <-s.changes:
-			if s.write(c) && !waits {
-				erase.Reset(eraseAfter)
-				waits = true
-			}
-		case <-erase.C:
-			waits = false
-			if err := s.rewrite(); err != nil {
-				s.log.Warn("deleted attachments may still be in the file", zap.Error(err))
-				erase.Reset(eraseAfter)
-				waits = true
-			}
-		}
-	}
-}
-
-// write applies c and what else waits in one transaction. It reports whether something was deleted.
-func (s *Attachments) write(c change) (deleted bool) {
-	batch := []change{c}
-	for more := true; more && len(batch) < maxBatch; {
-		select {
-		case next := <-s.changes:
-			batch = append(batch, next)
-		default:
-			more = false
-		}
-	}
-	err := s.ensureOpen()
-	if err == nil {
-		err = s.db.Update(func(tx *bbolt.Tx) error {
-			for _, c := range batch {
-				if err := c.apply(tx.Bucket(attachmentsBucket)); err != nil {
-					return err
-				}
-			}
-			return nil
-		})
-	}
-	for _, c := range batch {
-		c.err <- err
-		deleted = deleted || c.deletes
-	}
-	return deleted
-}
-
-func (s *Attachments) ensureOpen() error {
-	if s.db != nil {
-		return nil
-	}
-	return s.open()
-}
-
-// rewrite copies the file without its free pages: what was deleted is still in them.
-func (s *Attachments) rewrite() error {
-	if err := s.ensureOpen(); err != nil {
-		return err
-	}
-	fresh := s.path + compactedSuffix
-	if err := os.Remove(fresh); err != nil && !errors.Is(err, os.ErrNotExist) {
-		return err
-	}
-	to, err := bbolt.Open(fresh, 0o600, &bbolt.Options{FreelistType: bbolt.FreelistMapType})
-	if err != nil {
-		return err
-	}
-	err = disk.Guarded(func() error { return bbolt.Compact(to, s.db.Bolt(), compactTx) })
-	if err = errors.Join(err, to.Close()); err != nil {
-		return errors.Join(err, os.Remove(fresh))
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	err = errors.Join(s.db.Close(), disk.Rename(fresh, s.path))
-	db, openErr := s.disk.Open("attachments", "", s.path, attachmentsBucket)
-	s.db = db
-	return errors.Join(err, openErr)
-}
-
-func (s *Attachments) submit(c change) error {
-	c.err = make(chan error, 1)
-	select {
-	case s.changes <- c:
-	case <-s.stop:
-		return errClosed
-	}
-	select {
-	case err := <-c.err:
-		return err
-	case <-s.done:
-		return errClosed
-	}
-}
-
-// keyOf begins with the incident, so that its attachments lie side by side.
-func keyOf(of string, h alerts.Hash) []byte { return append([]byte(of+"/"), h[:]...) }
-
-// IncidentDocument is an attachment to be stored, with its hash.
-type IncidentDocument struct {
-	Of       string
-	Hash     alerts.Hash
-	Document []byte
 }
 
 // Put stores an attachment of an incident, on disk when it returns, and names it.
@@ -251,21 +99,27 @@ func (s *Attachments) Put(of string, doc []byte) (alerts.Hash, error) {
 	return h, s.PutAll([]IncidentDocument{{of, h, doc}})
 }
 
-// PutAll stores attachments in one transaction.
+// PutAll stores attachments with one write.
 func (s *Attachments) PutAll(list []IncidentDocument) error {
-	for _, d := range list {
+	rows, now := make([]row, len(list)), time.Now()
+	for k, d := range list {
 		if len(d.Document) > MaxAttachment {
 			return fmt.Errorf("%w: %d bytes, at most %d are taken", ErrTooLong, len(d.Document), MaxAttachment)
 		}
+		rows[k] = row{d.Of, d.Hash, valueOf(d.Document, now)}
 	}
-	since := uint64(time.Now().Unix())
-	return s.submit(change{apply: func(b *bbolt.Bucket) error {
-		for _, d := range list {
-			key := keyOf(d.Of, d.Hash)
-			if b.Get(key) != nil {
-				continue
-			}
-			if err := b.Put(key, append(binary.BigEndian.AppendUint64(nil, since), d.Document...)); err != nil {
+	return s.submit(change{put: rows})
+}
+
+// Delete deletes attachments of an incident; without names all of them. Their bytes leave the files within 20 seconds.
+func (s *Attachments) Delete(of string, names ...alerts.Hash) error {
+	return s.submit(change{remove: func(b *bbolt.Bucket) error {
+		doomed := names
+		if len(names) == 0 {
+			eachOf(b, of, func(h alerts.Hash, _ []byte) { doomed = append(doomed, h) })
+		}
+		for _, h := range doomed {
+			if err := b.Delete(keyOf(of, h)); err != nil {
 				return err
 			}
 		}
@@ -275,34 +129,29 @@ func (s *Attachments) PutAll(list []IncidentDocument) error {
 
 // Document returns an attachment; false where it is not here, or damaged.
 func (s *Attachments) Document(of string, h alerts.Hash) (doc []byte, whole bool) {
-	err := s.view(func(b *bbolt.Bucket) error {
-		if value := b.Get(keyOf(of, h)); len(value) > 8 {
-			doc = bytes.Clone(value[8:])
-		}
-		return nil
-	})
-	return doc, err == nil && doc != nil && alerts.Hash(sha256.Sum256(doc)) == h
+	s.mu.RLock()
+	d, whole := storedOf(h, s.unsettled[of][h])
+	s.mu.RUnlock()
+	if !whole && s.view(func(b *bbolt.Bucket) { d, whole = storedOf(h, b.Get(keyOf(of, h))) }) != nil {
+		return nil, false
+	}
+	return d.Document, whole
 }
 
 // Of returns the attachments of an incident.
 func (s *Attachments) Of(of string) (map[alerts.Hash]Stored, error) {
-	if !s.isOpen() {
-		return nil, errNotOpen
-	}
 	out := map[alerts.Hash]Stored{}
-	prefix := []byte(of + "/")
-	err := s.view(func(b *bbolt.Bucket) error {
-		c := b.Cursor()
-		for key, value := c.Seek(prefix); bytes.HasPrefix(key, prefix); key, value = c.Next() {
-			if len(value) <= 8 || len(key) != len(prefix)+len(alerts.Hash{}) {
-				continue
-			}
-			if h := alerts.Hash(key[len(prefix):]); alerts.Hash(sha256.Sum256(value[8:])) == h {
-				out[h] = Stored{bytes.Clone(value[8:]), time.Unix(int64(binary.BigEndian.Uint64(value)), 0)}
-			}
+	take := func(h alerts.Hash, value []byte) {
+		if d, whole := storedOf(h, value); whole {
+			out[h] = d
 		}
-		return nil
-	})
+	}
+	s.mu.RLock()
+	for h, value := range s.unsettled[of] {
+		take(h, value)
+	}
+	s.mu.RUnlock()
+	err := s.view(func(b *bbolt.Bucket) { eachOf(b, of, take) })
 	return out, err
 }
 
@@ -336,54 +185,64 @@ func (s *Attachments) Incidents() []string {
 }
 
 func (s *Attachments) incidents() (out []string, err error) {
-	err = s.view(func(b *bbolt.Bucket) error {
+	s.mu.RLock()
+	out = slices.Collect(maps.Keys(s.unsettled))
+	s.mu.RUnlock()
+	err = s.view(func(b *bbolt.Bucket) {
 		c := b.Cursor()
 		for key, _ := c.First(); key != nil; {
 			of, _, _ := bytes.Cut(key, []byte("/"))
 			out = append(out, string(of))
 			key, _ = c.Seek(append(bytes.Clone(of), '/'+1))
 		}
+	})
+	if errors.Is(err, errNotOpen) {
+		return nil, nil // the rest of a station on a broken disk can still be saved in a snapshot
+	}
+	slices.Sort(out)
+	return slices.Compact(out), err
+}
+
+func (s *Attachments) view(f func(*bbolt.Bucket)) error {
+	s.mu.RLock()
+	db := s.db
+	s.mu.RUnlock()
+	if db == nil {
+		return errNotOpen
+	}
+	return db.View(func(tx *bbolt.Tx) error {
+		f(tx.Bucket(attachmentsBucket))
 		return nil
 	})
-	return out, err
 }
 
-func (s *Attachments) isOpen() bool {
-	s.mu.RLock()
-	defer s.mu.RUnlock()
-	return s.db != nil
+// The file has one bucket. A key is the incident, a slash and the hash, so that an incident's attachments lie side by side. A value
+// is the time since when the attachment is here (8 bytes, Unix seconds), and the attachment.
+
+const sinceSize = 8
+
+var attachmentsBucket = []byte("attachments")
+
+func keyOf(of string, h alerts.Hash) []byte { return append([]byte(of+"/"), h[:]...) }
+
+func valueOf(doc []byte, since time.Time) []byte {
+	return append(binary.BigEndian.AppendUint64(make([]byte, 0, sinceSize+len(doc)), uint64(since.Unix())), doc...)
 }
 
-func (s *Attachments) view(f func(*bbolt.Bucket) error) error {
-	s.mu.RLock()
-	defer s.mu.RUnlock()
-	if s.db == nil {
-		return nil
+// storedOf returns a copy of what a value has; false: that is not the attachment h.
+func storedOf(h alerts.Hash, value []byte) (_ Stored, whole bool) {
+	if len(value) <= sinceSize || alerts.Hash(sha256.Sum256(value[sinceSize:])) != h {
+		return Stored{}, false
 	}
-	return s.db.View(func(tx *bbolt.Tx) error { return f(tx.Bucket(attachmentsBucket)) })
+	return Stored{bytes.Clone(value[sinceSize:]), time.Unix(int64(binary.BigEndian.Uint64(value)), 0)}, true
 }
 
-// Delete deletes attachments of an incident; without names all of them. Their bytes leave the file a moment later.
-func (s *Attachments) Delete(of string, names ...alerts.Hash) error {
-	return s.submit(change{deletes: true, apply: func(b *bbolt.Bucket) error {
-		if len(names) > 0 {
-			var errs []error
-			for _, h := range names {
-				errs = append(errs, b.Delete(keyOf(of, h)))
-			}
-			return errors.Join(errs...)
+// eachOf calls f with the values that the file has of an incident.
+func eachOf(b *bbolt.Bucket, of string, f func(h alerts.Hash, value []byte)) {
+	prefix, c := []byte(of+"/"), b.Cursor()
+	for key, value := c.Seek(prefix); bytes.HasPrefix(key, prefix); key, value = c.Next() {
+		if len(key) == len(prefix)+len(alerts.Hash{}) {
+			f(alerts.Hash(key[len(prefix):]), value)
 		}
-		prefix := []byte(of + "/")
-		var keys [][]byte
-		c := b.Cursor()
-		for key, _ := c.Seek(prefix); bytes.HasPrefix(key, prefix); key, _ = c.Next() {
-			keys = append(keys, bytes.Clone(key))
-		}
-		for _, key := range keys {
-			if err := b.Delete(key); err != nil {
-				return err
-			}
-		}
-		return nil
-	}})
+	}
 }

@@ -21,8 +21,10 @@ func (a *Store) Detach(e *alerts.Event) (added []Taken, err error) {
 	body, placeName := a.splitPlaceName(*e)
 	body, err = a.county.Rules().Detach(category, body, func(h alerts.Holders, texts []string) (alerts.Hash, error) {
 		one, err := a.Add(&alerts.Attachment{Incident: e.Incident, Category: category, Texts: texts})
-		one.holders = h
-		added = append(added, one)
+		if err == nil {
+			one.holders = h
+			added = append(added, one)
+		}
 		return one.Hash, err
 	})
 	if err != nil {

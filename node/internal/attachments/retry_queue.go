@@ -92,7 +92,9 @@ func (q *retryQueue) schedule(h alerts.Hash, after time.Duration, do func(contex
 		heap.Push(&q.waiting, job)
 	}
 	q.tasks[h] = job
-	q.wakeUp()
+	if !job.busy && q.waiting.tasks[0] == job { // else run wakes for an earlier one
+		q.wakeUp()
+	}
 }
 
 // cancel drops the task of h unless it is running.
@@ -149,8 +151,15 @@ func (q *retryQueue) nextTask() (job *retryTask, wait time.Duration) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	now := time.Now()
-	for q.waiting.Len() > 0 && !q.waiting.tasks[0].next.After(now) {
-		heap.Push(&q.ready, heap.Pop(&q.waiting))
+	for q.waiting.Len() > 0 {
+		first := q.waiting.tasks[0]
+		if q.tasks[first.hash] != first { // nearly all are cancelled: none is worth waking for
+			heap.Pop(&q.waiting)
+		} else if !first.next.After(now) {
+			heap.Push(&q.ready, heap.Pop(&q.waiting))
+		} else {
+			break
+		}
 	}
 	for q.busy < q.parallel && q.ready.Len() > 0 {
 		job := heap.Pop(&q.ready).(*retryTask)

@@ -71,6 +71,7 @@ func (p post) record(at alerts.StationID, by alerts.PersonID, in alerts.Incident
 	if err != nil {
 		p.t.Fatal(err)
 	}
+	p.write(added...)
 	p.cluster.Record(at, by, in, e.Body)
 	synctest.Wait()
 	return Hashes(added)

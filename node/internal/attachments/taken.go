@@ -19,6 +19,7 @@ import (
 // Taken is an attachment that an event made here will name.
 type Taken struct {
 	Hash    alerts.Hash
+	in      alerts.IncidentID
 	doc     []byte
 	holders alerts.Holders // of texts
 	*diskWrite
@@ -45,10 +46,19 @@ func (d Taken) OnDisk(ctx context.Context) bool {
 // saltBytes is the length of an attachment's salt, which prevents guessing a text from its hash.
 const saltBytes = 16
 
+var errDiscarded = errors.New("its event was not made")
+
 // diskWrite is a write to this station's disk. Read err only after done is closed.
 type diskWrite struct {
 	done chan struct{}
 	err  error
+}
+
+func newDiskWrite() *diskWrite { return &diskWrite{done: make(chan struct{})} }
+
+func (w *diskWrite) end(err error) {
+	w.err = err
+	close(w.done)
 }
 
 // succeeded reports whether the document is on disk; w is nil if it was before.
@@ -65,7 +75,7 @@ func (w *diskWrite) over() bool {
 	}
 }
 
-// Add stores what a person wrote: in memory at once, and on disk in the background.
+// Add has what a person wrote in memory. Keep or Discard must follow.
 func (a *Store) Add(content *alerts.Attachment) (Taken, error) {
 	content.Salt = make([]byte, saltBytes)
 	rand.Read(content.Salt) // never fails
@@ -79,9 +89,9 @@ func (a *Store) Add(content *alerts.Attachment) (Taken, error) {
 	h := alerts.Hash(sha256.Sum256(doc))
 	a.use(content.Incident)
 	a.load(h, doc, time.Now(), false)
-	write := a.write(content.Incident, doc)
+	write := newDiskWrite()
 	a.noteWrite(h, write)
-	return Taken{Hash: h, doc: doc, diskWrite: write}, nil
+	return Taken{Hash: h, in: content.Incident, doc: doc, diskWrite: write}, nil
 }
 
 // noteWrite notes the latest attempt to write an attachment that was taken here. It stays in memory until one succeeds.
@@ -104,17 +114,27 @@ func (a *Store) CountFor(event alerts.Hash, added []Taken) {
 	}
 }
 
-func (a *Store) write(in alerts.IncidentID, doc []byte) *diskWrite {
-	w := &diskWrite{done: make(chan struct{})}
+// write writes attachments in the background, all at once.
+func (a *Store) write(list ...Taken) {
+	docs := make([]documents.IncidentDocument, len(list))
+	for k, d := range list {
+		docs[k] = documents.IncidentDocument{Of: string(d.in), Hash: d.Hash, Document: d.doc}
+	}
 	go func() {
-		defer close(w.done)
-		_, w.err = a.texts.Attachments().Put(string(in), doc)
+		err := a.texts.Attachments().PutAll(docs)
+		for _, d := range list {
+			d.end(err)
+		}
 	}()
-	return w
 }
 
-// Replicate has attachments copied to the posts and centres that do not confirm what was sent along with their event.
-func (a *Store) Replicate(added []Taken) {
+// Keep has attachments written to disk, and copied to the posts and centres that do not confirm what was sent along with their event.
+// Call it when the event is on its way: the disk competes with it for the processor.
+func (a *Store) Keep(added []Taken) {
+	if len(added) == 0 {
+		return
+	}
+	a.write(added...)
 	for _, d := range added {
 		a.replicate(d.Hash, d.doc, d.diskWrite, ackGrace)
 	}
@@ -141,8 +161,9 @@ func (a *Store) replicate(h alerts.Hash, doc []byte, write *diskWrite, after tim
 		}
 		if !write.succeeded() {
 			if write.failed() {
-				write = a.write(w.Incident, doc)
+				write = newDiskWrite()
 				a.noteWrite(h, write)
+				a.write(Taken{Hash: h, in: w.Incident, doc: doc, diskWrite: write})
 			}
 			return errors.Join(err, errors.New("not on this station's disk"))
 		}
@@ -157,6 +178,7 @@ func (a *Store) replicate(h alerts.Hash, doc []byte, write *diskWrite, after tim
 // Discard deletes attachments whose event was not made after all.
 func (a *Store) Discard(added []Taken) {
 	for _, d := range added {
+		d.end(errDiscarded)
 		a.remove(d.Hash)
 	}
 }

@@ -73,7 +73,7 @@ func (d *Door) putLocked(i *alerts.Incident, e alerts.Event, added []attachments
 	for _, m := range after {
 		d.peer.Send(max(e.Priority(), alerts.PriorityDecision), m)
 	}
-	d.attachments.Replicate(added)
+	d.attachments.Keep(added)
 	return madeEvent{e, added, kept, sent}
 }
 
