@@ -208,7 +208,7 @@ func (r *Rules) responders(i *Incident, full bool, of func(PersonID) ResponderIn
 		out = append(out, s)
 	}
 	slices.SortFunc(out, func(a, b ShownResponder) int {
-		return cmp.Or(cmp.Compare(stepRank(b.Step), stepRank(a.Step)), compareDue(a.Due, b.Due), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Person, b.Person))
+		return cmp.Or(cmp.Compare(stepRank(b.Step), stepRank(a.Step)), compareDue(a.Due, b.Due), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Person, b.Person), cmp.Compare(a.Role, b.Role))
 	})
 	return out
 }

@@ -50,6 +50,8 @@ type Shown struct {
 
 	Thread []ShownWord `json:"thread,omitempty" doc:"what those who work on it said, the oldest first; with full access it is in timeline, and only what was said in merged incidents is here"`
 
+	Earlier *ShownEarlier `json:"earlier,omitempty" doc:"with hive.v3 or Prefer: return=minimal only: timeline or thread begin with pages that are left out"`
+
 	*ShownNext   // for one viewer; nil in the version shared by a class
 	*ShownFull   // for people with full access
 	*ShownCourse // for people with full access, and partly for assigned handlers

@@ -42,7 +42,7 @@ var markerPeople = []struct {
 // readingRoutes are the routes that are searched, with their queries. The placeholders are filled in by requests.
 var readingRoutes = []string{
 	"/v1/incidents", "/v1/incidents?open=true", "/v1/incidents?waiting=true", "/v1/incidents/{id}", "/v1/incidents/{id}/roll",
-	"/v1/incidents/{id}/candidates", "/v1/incidents/{id}/similar", "/v1/incidents/{id}/chase", "/v1/similar", "/v1/due?until=2100-01-01T00:00:00Z",
+	"/v1/incidents/{id}/candidates", "/v1/incidents/{id}/similar", "/v1/incidents/{id}/chase", "/v1/incidents/{id}/earlier", "/v1/incidents/{id}/earlier?list=thread", "/v1/similar", "/v1/due?until=2100-01-01T00:00:00Z",
 	"/v1/incidents/{id}/test", "/v1/incidents/{id}/test.csv", "/v1/events/{hash}", "/v1/media/{hash}", "/v1/erasures", "/v1/reads", "/v1/held",
 	"/v1/history", "/v1/history?q={word}", "/v1/history/{id}", "/v1/history.csv", "/v1/history.xlsx", "/v1/board", "/v1/reports/figures",
 	"/v1/reports/figures.csv", "/v1/reports/figures.xlsx", "/v1/reports/coverage.csv", "/v1/desks", "/v1/desks/{post}/handover", "/v1/roster",

@@ -112,6 +112,8 @@ var limitSources = map[string]string{
 	"uploads of a session":                              "node/web/internal/session PhotoRate",
 	"other requests of a session":                       "node/web/internal/session RequestRate",
 	"incidents in one answer":                           "node/web maxPage",
+	"lines in a page of a timeline or thread":           "alerts PageLines",
+	"pages in one answer":                               "node/api MaxPages",
 	"incidents in one export":                           "node/web maxExport",
 	"websockets at a station":                           "node/web/internal/live maxSockets maxResidentSockets",
 	"texts and calls of one station for one wave":       "node/internal/notify maxTexts maxCalls",

@@ -17,6 +17,14 @@ type IncidentDetail struct {
 	Jurisdiction *alerts.Jurisdiction `json:"jurisdiction,omitempty" doc:"who is responsible for the place; for those who work the incident"`
 }
 
+// MaxPages bounds the pages in one PagesResponse.
+const MaxPages = 50
+
+// PagesResponse has pages of an incident's timeline or thread.
+type PagesResponse struct {
+	Pages []alerts.ShownPage `json:"pages" doc:"the oldest first; fewer than asked for where the list ends"`
+}
+
 // RelatedIncident is an incident that was found while another was worked on.
 type RelatedIncident struct {
 	Incident alerts.IncidentID `json:"incident"`

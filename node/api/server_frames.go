@@ -1,6 +1,10 @@
 package api
 
-import "hivemesh/alerts"
+import (
+	"encoding/json"
+
+	"hivemesh/alerts"
+)
 
 // WelcomeFrame answers hello.
 type WelcomeFrame struct {
@@ -35,7 +39,7 @@ type AlarmFrame struct {
 	Description *alerts.Description `json:"description,omitempty" doc:"whom or what to look for, if already known; later descriptions come with incident frames"`
 	Bearing     *float64            `json:"bearing,omitempty" doc:"degrees clockwise from north"`
 
-	State *IncidentFrame `json:"state,omitempty" doc:"with subprotocol hive.v2 only: the incident frame that would have come next; handle it after the alarm"`
+	State *IncidentFrame `json:"state,omitempty" doc:"from subprotocol hive.v2 on: the incident frame that would have come next; handle it after the alarm"`
 }
 
 // IncidentFrame is an incident as this person may see it. It replaces the previous state.
@@ -44,6 +48,29 @@ type IncidentFrame struct {
 	Cell     alerts.CellID `json:"cell"`
 	Incident alerts.Shown  `json:"incident"`
 	Cursor   string        `json:"cursor,omitempty" doc:"store it, and send it as after in the next hello, at any station; absent if this station does not follow the cell"`
+}
+
+// PatchFrame stands for an IncidentFrame with subprotocol hive.v3. It builds on the incident as the frames of the same
+// connection have left it.
+type PatchFrame struct {
+	Type     string          `json:"type" enum:"patch"`
+	Cell     alerts.CellID   `json:"cell"`
+	Patch    []PatchStep     `json:"patch" doc:"a JSON Patch (RFC 6902) for the incident"`
+	Incident PatchedIncident `json:"incident" doc:"waiting, caller and may replace the incident's, also by their absence"`
+	Cursor   string          `json:"cursor,omitempty" doc:"as in an incident frame"`
+}
+
+// PatchedIncident is the incident of a patch, and what the viewer may do in it.
+type PatchedIncident struct {
+	ID alerts.IncidentID `json:"id"`
+	alerts.ShownNext
+}
+
+// PatchStep is one operation of a JSON Patch.
+type PatchStep struct {
+	Op    string          `json:"op" enum:"add,remove,replace"`
+	Path  string          `json:"path" doc:"a JSON Pointer (RFC 6901)"`
+	Value json.RawMessage `json:"value,omitempty"`
 }
 
 // KeptFrame says how an event that the person added is stored now.

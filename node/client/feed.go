@@ -26,6 +26,7 @@ const (
 	reconnectPause     = 300 * time.Millisecond
 
 	closeSessionEnded = 4001
+	patchSubprotocol  = "hive.v3"
 )
 
 var (
@@ -42,6 +43,10 @@ type FeedOptions struct {
 	// Joined lets the station send an alarm and its incident in one message (subprotocol hive.v2). The handler gets two
 	// frames either way.
 	Joined bool
+	// Patched is Joined, and lets the station send only what has changed in an incident (subprotocol hive.v3). The handler
+	// gets incident frames all the same, in which a long timeline or thread lacks its older part: see Client.Whole. An
+	// older station sends everything.
+	Patched bool
 	// Timeout is for the handshake and for each write; 0: five seconds.
 	Timeout time.Duration
 	// Silence ends a connection on which no frame has come for that long; the feed pings often enough to prevent that
@@ -117,7 +122,9 @@ func (f *Feed) Listen(ctx context.Context, c *Client, handle func(Frame) error) 
 
 func (f *Feed) dial(ctx context.Context, c *Client) (*websocket.Conn, error) {
 	dialer := websocket.Dialer{Subprotocols: []string{"hive.v1"}, HandshakeTimeout: f.opts.Timeout}
-	if f.opts.Joined {
+	if f.opts.Patched {
+		dialer.Subprotocols = []string{patchSubprotocol, "hive.v2", "hive.v1"}
+	} else if f.opts.Joined {
 		dialer.Subprotocols = []string{"hive.v2"}
 	}
 	if t, ok := c.http.Transport.(*http.Transport); ok {
@@ -166,6 +173,7 @@ func (f *Feed) ping(ctx context.Context) {
 }
 
 func (f *Feed) read(ws *websocket.Conn, handle func(Frame) error) error {
+	held := bases{}
 	for {
 		if f.opts.Silence > 0 {
 			_ = ws.SetReadDeadline(time.Now().Add(f.opts.Silence)) // an error shows at the read
@@ -179,7 +187,14 @@ func (f *Feed) read(ws *websocket.Conn, handle func(Frame) error) error {
 		}
 		at := time.Now()
 		for _, raw := range unjoin(message) {
+			sent := raw
+			if ws.Subprotocol() == patchSubprotocol {
+				if raw, err = held.expand(raw); err != nil {
+					return err // the next connection begins with whole incidents
+				}
+			}
 			frame := parseFrame(raw, at)
+			frame.Sent = sent
 			f.remember(frame)
 			if err := handle(frame); err != nil {
 				return err

@@ -9,9 +9,10 @@ import (
 )
 
 // Frame is one frame of the live feed, with the fields that every device needs. Decode Raw for the others, into the
-// frame's type in package api. Of a frame that cannot be decoded only Raw and At are set.
+// frame's type in package api. Of a frame that cannot be decoded only Raw, Sent and At are set.
 type Frame struct {
-	Raw  []byte    // as the station sent it
+	Raw  []byte    // as the station sent it; for a patch, the incident frame that it stands for
+	Sent []byte    // as the station sent it, also a patch
 	At   time.Time // when it was read
 	Type string
 

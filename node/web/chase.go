@@ -13,6 +13,7 @@ const chaseDoc = "The area that the person searched for may have reached, and th
 	"Visible to everybody who may see the incident's `chase`."
 
 type chaseInput struct {
+	Minimal
 	ID     alerts.IncidentID `path:"id" maxLength:"64"`
 	Within int               `query:"within" minimum:"1" maximum:"240" default:"20" doc:"how many minutes to look ahead"`
 }
@@ -53,6 +54,9 @@ func (s *dispatchServer) chase(_ context.Context, c *call, in *chaseInput) (*cha
 	now := s.now()
 	out := &chaseOutput{}
 	out.Body.Now, out.Body.Ring, out.Body.Chase = alerts.Stamp(now), chase.Radius(now), *shown.Chase
+	if in.asked() {
+		out.Body.Chase.Sightings = nil
+	}
 	full := shown.ShownFull != nil
 	next, inside := chase.Arrivals(s.chaseSpots(), now, time.Duration(in.Within)*time.Minute)
 	out.Body.Inside, out.Body.Next = inside, []ChaseSpot{}

@@ -211,9 +211,9 @@ type phone struct {
 	done   chan struct{}
 }
 
-func (v *town) dial(at alerts.StationID, header http.Header) *phone {
+func (v *town) dial(at alerts.StationID, header http.Header, laterSubprotocols ...string) *phone {
 	v.t.Helper()
-	d := websocket.Dialer{Subprotocols: []string{"hive.v1"}, NetDialContext: func(context.Context, string, string) (net.Conn, error) { return v.ports[at].ln.dial() }}
+	d := websocket.Dialer{Subprotocols: append(laterSubprotocols, "hive.v1"), NetDialContext: func(context.Context, string, string) (net.Conn, error) { return v.ports[at].ln.dial() }}
 	ws, res, err := d.Dial("ws://127.0.0.1:8080/v1/live", header)
 	if err != nil {
 		v.t.Fatalf("dial %s: %v %v", at, err, res)

@@ -38,6 +38,7 @@ func serverFrames() []frameDoc {
 		{"alarm", "Sound an alarm now. Sent once per device and wave, before the incident itself.", api.AlarmFrame{}},
 		{"stood_down", "Stop the alarm: the incident ended for this person. After the receipt `released` the device may forget the wave.", api.StoodDownFrame{}},
 		{"incident", "An incident as this person may see it. It replaces the previous state. After a new alarm it waits up to 100 ms for the record.", api.IncidentFrame{}},
+		{"patch", "With hive.v3, instead of an incident frame: what has changed since the last incident or patch frame of that incident on this connection.", api.PatchFrame{}},
 		{"withdrawn", "This person may no longer see the incident: remove all that is held of it. For pages that were sent it, or named it in hello.", api.WithdrawnFrame{}},
 		{"kept", "How an event that you added is stored now: at this station, at n others, recorded.", api.KeptFrame{}},
 		{"receipts", "How many devices a wave reached, over all stations. For those who work the incident, and whoever raised it.", api.ReceiptsFrame{}},
@@ -55,6 +56,9 @@ func serverFrames() []frameDoc {
 
 const liveDoc = "Websocket at /v1/live, subprotocol hive.v1. Every frame is one JSON object with `type`. " +
 	"With subprotocol hive.v2 an alarm may contain the frame of its incident, as `state`; all else is the same. " +
+	"Subprotocol hive.v3 adds two things. An incident that the connection has sent may change by patch frames; keep it for them, " +
+	"and connect again if one does not fit. And a long `timeline` or `thread` has only its newest 20 to 39 lines: " +
+	"`earlier` stands for the others, which GET /v1/incidents/{id}/earlier returns. Offer all subprotocols that you speak; older stations choose an older one. " +
 	"The client sends hello first; the token is part of it, or of the upgrade request as bearer token or cookie. " +
 	"The server pings every 10 seconds and drops a connection that was silent for 25. " +
 	"Store the cursor of the last incident frame of each cell and the alarms that the device has heard, and send both in the next hello, " +

@@ -102,6 +102,7 @@ type HandoverNote struct {
 }
 
 type handoverInput struct {
+	Minimal
 	Post alerts.StationID `path:"post" maxLength:"64"`
 }
 
@@ -135,7 +136,7 @@ func (s *dutyServer) handover(_ context.Context, c *call, in *handoverInput) (*h
 			continue
 		}
 		s.views.NoteListed(c.who.Subject, s.county.Rules().ClassOf(c.who.Subject, i), i)
-		m := HandoverIncident{Incident: shown, Said: []HandoverNote{}}
+		m := HandoverIncident{Incident: in.of(shown), Said: []HandoverNote{}}
 		for _, l := range i.Briefings(in.Post, desk.Held) {
 			b, _ := l.Event.Body.(*alerts.Briefed)
 			m.Said = append(m.Said, HandoverNote{l.Event.Actor, alerts.Stamp(l.At), b.Words})

@@ -37,6 +37,9 @@ func newIncidentServer(p *parts) *incidentServer {
 func (s *incidentServer) routes(r *router) {
 	add(r, signedIn, get("/v1/incidents", "list-incidents", "List incidents", "incidents"), s.listIncidents)
 	add(r, signedIn, get("/v1/incidents/{id}", "get-incident", "Get an incident", "incidents"), s.incident)
+	earlier := get("/v1/incidents/{id}/earlier", "get-earlier", "Get earlier pages of an incident's timeline or thread", "incidents")
+	earlier.Description = earlierDoc
+	add(r, signedIn, earlier, s.earlier)
 	due := get("/v1/due", "list-due", "List tasks that are due", "incidents")
 	due.Description = dueDoc
 	add(r, signedIn, due, s.due)
@@ -48,6 +51,7 @@ func (s *incidentServer) routes(r *router) {
 }
 
 type incidentsInput struct {
+	Minimal
 	Open     bool              `query:"open" doc:"only open incidents"`
 	Category string            `query:"category" maxLength:"40"`
 	Number   string            `query:"number" maxLength:"9" pattern:"^[0-9]{4} ?[0-9]{4}$" doc:"the number on a receipt"`
@@ -127,7 +131,7 @@ func (s *incidentServer) listIncidents(_ context.Context, c *call, in *incidents
 			out.Body.More = true
 			break
 		}
-		out.Body.Incidents = append(out.Body.Incidents, shown)
+		out.Body.Incidents = append(out.Body.Incidents, in.of(shown))
 		s.views.NoteListed(c.who.Subject, rules.ClassOf(c.who.Subject, i), i)
 	}
 	return out, nil
@@ -138,6 +142,7 @@ type incidentInput struct {
 }
 
 type openIncidentInput struct {
+	Minimal
 	ID  alerts.IncidentID `path:"id" maxLength:"64"`
 	Why string            `query:"why" enum:"handling,check,audit,requested" doc:"why you open it, if it is sealed: this is recorded"`
 }
@@ -156,7 +161,7 @@ func (s *incidentServer) incident(_ context.Context, c *call, in *openIncidentIn
 	}
 	s.recorder.recordIncidentRead(c.who.Subject, i, in.Why)
 	s.views.AddActions(c.who.Subject, i, &shown)
-	out := &incidentOutput{Body: api.IncidentDetail{Shown: shown}}
+	out := &incidentOutput{Body: api.IncidentDetail{Shown: in.of(shown)}}
 	out.Body.Jurisdiction = s.jurisdiction(c.who, i)
 	if rules.MaySeeReceipts(c.who.Subject, i) {
 		for _, w := range i.Waves {

@@ -24,6 +24,11 @@ type SimilarIncident struct {
 	Cell     alerts.CellID     `json:"cell" doc:"if it is another cell, transfer the incident before merging"`
 }
 
+type similarInput struct {
+	Minimal
+	ID alerts.IncidentID `path:"id" maxLength:"64"`
+}
+
 type similarOutput struct {
 	Body struct {
 		Similar []SimilarIncident `json:"similar"`
@@ -32,7 +37,7 @@ type similarOutput struct {
 }
 
 // similar is for people who see the incident in full, since it tells where other incidents are.
-func (s *incidentServer) similar(_ context.Context, c *call, in *incidentInput) (*similarOutput, error) {
+func (s *incidentServer) similar(_ context.Context, c *call, in *similarInput) (*similarOutput, error) {
 	rules := s.county.Rules()
 	i, ok := s.incidents.Incident(in.ID)
 	if !ok || rules.ClassOf(c.who.Subject, i) == "" {
@@ -47,7 +52,7 @@ func (s *incidentServer) similar(_ context.Context, c *call, in *incidentInput) 
 	for _, id := range alerts.MergedInto(i.ID, s.incidents.Linked()) {
 		if m, ok := s.incidents.Incident(id); ok {
 			if shown, ok := rules.Redact(c.who.Subject, m); ok {
-				out.Body.Merged = append(out.Body.Merged, shown)
+				out.Body.Merged = append(out.Body.Merged, in.of(shown))
 			}
 		}
 	}

@@ -200,6 +200,7 @@ func routeTable() map[string]routeRow {
 		"GET /v1/incidents":                     same("", signed),
 		"GET /v1/incidents/{id}":                {"", called + " auditor admin", called + " admin"},
 		"GET /v1/incidents/{id}/chase":          {"", called + " auditor admin", called + " admin"},
+		"GET /v1/incidents/{id}/earlier":        {"", called + " auditor admin", called + " admin"},
 		"GET /v1/incidents/{id}/roll":           {"", atDesk, none},
 		"GET /v1/incidents/{id}/candidates":     {"", atDesk, none},
 		"GET /v1/incidents/{id}/similar":        {"", inOffice, admins},
@@ -331,6 +332,7 @@ func frameTable() map[string]frameRow {
 		"welcome": all, "stations": all, "papers": all, "error": all, "pong": all,
 		"alarm": both(persons), "stood_down": both(persons),
 		"incident":  {called + " auditor admin", called + " admin"},
+		"patch":     {called + " auditor admin", called + " admin"},
 		"receipts":  {inOffice, admins},
 		"roll":      {atDesk, none},
 		"refused":   {atDesk, none},
@@ -372,10 +374,12 @@ func TestEveryFrameByRole(t *testing.T) {
 // send which.
 func (v *town) framesByRole() map[string]roleSet {
 	v.t.Helper()
-	links := map[alerts.Role]*phone{}
+	links, patched := map[alerts.Role]*phone{}, map[alerts.Role]*phone{}
 	for _, r := range append([]alerts.Role{resident, alerts.KioskRole}, personRoles...) {
 		links[r] = v.dial("hancun-post", nil)
 		links[r].say(fmt.Sprintf(`{"type":"hello","token":%q,"device":"d","position":{"lon":116.5,"lat":39.32}}`, v.roleToken(r)))
+		patched[r] = v.dial("hancun-post", nil, "hive.v3")
+		patched[r].say(fmt.Sprintf(`{"type":"hello","token":%q,"device":"e"}`, v.roleToken(r)))
 	}
 	synctest.Wait() // everybody is there before the alarm
 	in := v.raise("xinzhuang", v.claim("xinzhuang", session.Claims{Kiosk: "xinzhuang", Method: api.AuthKiosk}), `{"id":"a1","category":"abduction","place":{"grid":"xinzhuang-1"}}`)
@@ -403,13 +407,15 @@ func (v *town) framesByRole() map[string]roleSet {
 	for _, post := range []alerts.StationID{"hancun-post", "caojiawu-post"} { // one of two simultaneous decisions is refused
 		v.put(alerts.Event{Station: post, Incident: in.Incident, Actor: "dispatcher", Client: string(post), Saw: i.Latest[alerts.FieldAlarm].Event, Body: &alerts.StoodDown{}})
 	}
+	v.put(alerts.Event{Station: "hancun-post", Incident: in.Incident, Actor: "dispatcher", Body: &alerts.Note{Words: "x"}}) // long enough for patches
+	synctest.Wait()
 	v.record()
 	v.tellStations()
 	sleepTicks()
 	for r, p := range links {
 		p.say(`{"type":"nonsense"}`)
 		for _, d := range serverFrames() {
-			if len(p.got(d.name)) > 0 {
+			if len(p.got(d.name)) > 0 || d.name == "patch" && len(patched[r].got(d.name)) > 0 {
 				out[d.name] += " " + roleSet(r)
 			}
 		}

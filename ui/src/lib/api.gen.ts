@@ -649,6 +649,7 @@ export type ServerFrame =
   | AlarmFrame
   | StoodDownFrame
   | IncidentFrame
+  | PatchFrame
   | WithdrawnFrame
   | KeptFrame
   | ReceiptsFrame
@@ -883,6 +884,7 @@ export interface Shown {
   departments?: ShownReferral[];
   description?: Description;
   drill: boolean;
+  earlier?: ShownEarlier;
   /**
    * an end of the alarm was refused: the search continues
    */
@@ -1346,6 +1348,123 @@ export interface ShownReferral {
    */
   words?: string;
 }
+export interface ShownEarlier {
+  /**
+   * how many of their lines follow the latest merge, receipts not counted
+   */
+  after_merge?: number;
+  /**
+   * the lines of these pages that explain the present state, in order: the report, corrections, answers to questions, merges, the latest feedback, the latest proposed outcome, and the reporter's word that he is in danger
+   */
+  facts?: ShownLine[];
+  /**
+   * how many contributions in the pages of thread are not the viewer's own
+   */
+  others?: number;
+  /**
+   * how many of their lines are notes, clues and feedback that count, by author
+   */
+  said_by?: {
+    [k: string]: number;
+  };
+  /**
+   * the same for thread
+   */
+  thread?: string[];
+  /**
+   * the digest of each page before timeline, the oldest first; a page that you hold is right while its digest stands here
+   */
+  timeline?: string[];
+}
+export interface ShownLine {
+  /**
+   * the leader's time; the maker's while provisional
+   */
+  at: string;
+  /**
+   * the fields of this kind
+   */
+  body: {
+    [k: string]: unknown;
+  };
+  /**
+   * absent: the station itself
+   */
+  by?: string;
+  event: string;
+  /**
+   * the cell from which it migrated
+   */
+  from?: string;
+  /**
+   * in the cell's record; absent while provisional
+   */
+  index?: number;
+  kind:
+    | 'raised'
+    | 'receipts'
+    | 'handed_over'
+    | 'escalated'
+    | 'relieved'
+    | 'incident_read'
+    | 'emergency_called'
+    | 'registered'
+    | 'graded'
+    | 'wave'
+    | 'accepted'
+    | 'declined'
+    | 'en_route'
+    | 'on_scene'
+    | 'released'
+    | 'support_requested'
+    | 'clue'
+    | 'card_updated'
+    | 'corrected'
+    | 'assigned'
+    | 'note'
+    | 'cancel_requested'
+    | 'resolved'
+    | 'cancelled'
+    | 'stood_down'
+    | 'acknowledged'
+    | 'asked'
+    | 'returned'
+    | 'level_changed'
+    | 'feedback'
+    | 'referred'
+    | 'replied'
+    | 'stepped'
+    | 'wished'
+    | 'appointed'
+    | 'supervised'
+    | 'verified'
+    | 'followed_up'
+    | 'affected'
+    | 'rated'
+    | 'judged'
+    | 'reopened'
+    | 'archived'
+    | 'merged'
+    | 'unmerged'
+    | 'confirmed'
+    | 'transferred'
+    | 'briefed'
+    | 'taken_on'
+    | 'described'
+    | 'caller_given';
+  lost?: ShownRef;
+  /**
+   * for the verdict lacking: what the category requires
+   */
+  missing?: string[];
+  provisional?: boolean;
+  station: string;
+  /**
+   * by the maker's clock
+   */
+  told_at: string;
+  verdict: string;
+}
 export interface ShownForPost {
   answer: string;
   /**
@@ -1510,95 +1629,6 @@ export interface ShownWord {
    * the role in which they work on it; absent for whoever raised the incident
    */
   role?: string;
-}
-export interface ShownLine {
-  /**
-   * the leader's time; the maker's while provisional
-   */
-  at: string;
-  /**
-   * the fields of this kind
-   */
-  body: {
-    [k: string]: unknown;
-  };
-  /**
-   * absent: the station itself
-   */
-  by?: string;
-  event: string;
-  /**
-   * the cell from which it migrated
-   */
-  from?: string;
-  /**
-   * in the cell's record; absent while provisional
-   */
-  index?: number;
-  kind:
-    | 'raised'
-    | 'receipts'
-    | 'handed_over'
-    | 'escalated'
-    | 'relieved'
-    | 'incident_read'
-    | 'emergency_called'
-    | 'registered'
-    | 'graded'
-    | 'wave'
-    | 'accepted'
-    | 'declined'
-    | 'en_route'
-    | 'on_scene'
-    | 'released'
-    | 'support_requested'
-    | 'clue'
-    | 'card_updated'
-    | 'corrected'
-    | 'assigned'
-    | 'note'
-    | 'cancel_requested'
-    | 'resolved'
-    | 'cancelled'
-    | 'stood_down'
-    | 'acknowledged'
-    | 'asked'
-    | 'returned'
-    | 'level_changed'
-    | 'feedback'
-    | 'referred'
-    | 'replied'
-    | 'stepped'
-    | 'wished'
-    | 'appointed'
-    | 'supervised'
-    | 'verified'
-    | 'followed_up'
-    | 'affected'
-    | 'rated'
-    | 'judged'
-    | 'reopened'
-    | 'archived'
-    | 'merged'
-    | 'unmerged'
-    | 'confirmed'
-    | 'transferred'
-    | 'briefed'
-    | 'taken_on'
-    | 'described'
-    | 'caller_given';
-  lost?: ShownRef;
-  /**
-   * for the verdict lacking: what the category requires
-   */
-  missing?: string[];
-  provisional?: boolean;
-  station: string;
-  /**
-   * by the maker's clock
-   */
-  told_at: string;
-  verdict: string;
 }
 export interface ShownTurn {
   /**
@@ -3584,6 +3614,7 @@ export interface IncidentDetail {
   departments?: ShownReferral[];
   description?: Description;
   drill: boolean;
+  earlier?: ShownEarlier;
   /**
    * an end of the alarm was refused: the search continues
    */
@@ -4584,6 +4615,20 @@ export interface Outline {
    */
   rings: (([number, number] | null)[] | null)[];
 }
+export interface PagesResponse {
+  /**
+   * the oldest first; fewer than asked for where the list ends
+   */
+  pages: ShownPage[];
+}
+export interface ShownPage {
+  /**
+   * as in earlier; if it differs, the incident has changed in between
+   */
+  digest: string;
+  thread?: ShownWord[];
+  timeline?: ShownLine[];
+}
 export interface PairRequest {
   /**
    * the nine digits on the box's screen; spaces, dashes and full-width digits are accepted
@@ -4600,6 +4645,91 @@ export interface Paired {
    * the id under which GET /v1/stations will list the box; after an earlier box of that village it has a suffix
    */
   station: string;
+}
+export interface PatchFrame {
+  cell: string;
+  /**
+   * as in an incident frame
+   */
+  cursor?: string;
+  incident: PatchedIncident;
+  /**
+   * a JSON Patch (RFC 6902) for the incident
+   */
+  patch: PatchStep[];
+  type: 'patch';
+}
+export interface PatchedIncident {
+  caller?: Caller;
+  id: string;
+  /**
+   * event kinds that the viewer may add now; absent for people called to an alarm who have not taken part yet: they may answer it and add clues
+   */
+  may?: (
+    | 'raised'
+    | 'receipts'
+    | 'handed_over'
+    | 'escalated'
+    | 'relieved'
+    | 'incident_read'
+    | 'emergency_called'
+    | 'registered'
+    | 'graded'
+    | 'wave'
+    | 'accepted'
+    | 'declined'
+    | 'en_route'
+    | 'on_scene'
+    | 'released'
+    | 'support_requested'
+    | 'clue'
+    | 'card_updated'
+    | 'corrected'
+    | 'assigned'
+    | 'note'
+    | 'cancel_requested'
+    | 'resolved'
+    | 'cancelled'
+    | 'stood_down'
+    | 'acknowledged'
+    | 'asked'
+    | 'returned'
+    | 'level_changed'
+    | 'feedback'
+    | 'referred'
+    | 'replied'
+    | 'stepped'
+    | 'wished'
+    | 'appointed'
+    | 'supervised'
+    | 'verified'
+    | 'followed_up'
+    | 'affected'
+    | 'rated'
+    | 'judged'
+    | 'reopened'
+    | 'archived'
+    | 'merged'
+    | 'unmerged'
+    | 'confirmed'
+    | 'transferred'
+    | 'briefed'
+    | 'taken_on'
+    | 'described'
+    | 'caller_given'
+  )[];
+  /**
+   * the work has ended, and the viewer may do this next step
+   */
+  waiting?: 'verify' | 'follow_up';
+}
+export interface PatchStep {
+  op: 'add' | 'remove' | 'replace';
+  /**
+   * a JSON Pointer (RFC 6901)
+   */
+  path: string;
+  value?: unknown;
 }
 export interface PeopleResponse {
   /**

@@ -35,11 +35,13 @@ func (h *Hub) sendArrivalsLocked() {
 		}
 		e.arrivals = due
 		clear(e.incident)
+		e.editions = nil
 		for _, s := range h.sockets {
 			if len(s.stationBehind) == 0 {
 				h.enqueueLocked(s, h.appendIncidentLocked(s, newState{encoded: e, tail: cursorTail(api.Cursor{})}, h.fanOut.items[:0]))
 			}
 		}
+		e.patches = nil
 		h.flushLocked()
 	}
 }

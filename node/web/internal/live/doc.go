@@ -2,5 +2,5 @@
 // positions, duty and receipts from it. It never adds an event, and never waits for a client: one that is too slow is closed,
 // and resumes from its cursor.
 //
-// The rule to keep: only incidentFrameLocked and alarmFrameLocked encode an incident's content, and both redact it.
+// The rule to keep: only incidentFrameLocked, editionLocked and alarmFrameLocked take an incident's content, and all redact it.
 package live

@@ -12,7 +12,9 @@ import (
 // encoded are the frames of one incident's current view, each encoded once.
 type encoded struct {
 	view      *alerts.Incident
-	incident  map[string]*frame // by disclosure class
+	incident  map[string]*frame      // by disclosure class
+	editions  map[string]*edition    // by disclosure class; unbounded, since the sockets hold them anyway
+	patches   map[[2]*edition]*frame // from one edition to another; kept for one fan-out
 	alarm     map[alarmKey]*frame
 	actions   map[string]string // rest of the incident frame, by what the viewer may do
 	standDown *item
@@ -59,8 +61,7 @@ func (h *Hub) encodedLocked(i *alerts.Incident) *encoded {
 	return e
 }
 
-// incidentFrameLocked is i as w may see it; nil if w may not know of it. Only this and alarmFrameLocked encode an
-// incident's content for websockets, and both redact it.
+// incidentFrameLocked is i as w may see it; nil if w may not know of it.
 func (h *Hub) incidentFrameLocked(w *session.Principal, class string, e *encoded) *frame {
 	h.views.NoteListed(w.Subject, class, e.view)
 	if f, ok := e.incident[class]; ok {
@@ -70,14 +71,37 @@ func (h *Hub) incidentFrameLocked(w *session.Principal, class string, e *encoded
 	if !ok {
 		return nil
 	}
-	f := newPartialFrame("incident", api.IncidentFrame{Type: "incident", Cell: e.view.Cell, Incident: shown})
-	if disclose.HasActions(class) {
-		f.body = f.body[:len(f.body)-1] // actionsTailLocked adds the end
-	}
-	f.topic = string(e.view.ID)
+	f := stateFrame(class, e.view.ID, api.IncidentFrame{Type: "incident", Cell: e.view.Cell, Incident: shown})
 	if len(e.incident) < maxClasses {
 		e.incident[class] = f
 	}
+	return f
+}
+
+// editionLocked is incidentFrameLocked for clients that take patches. before saves work, and may be nil.
+func (h *Hub) editionLocked(w *session.Principal, class string, e *encoded, before *edition) *edition {
+	h.views.NoteListed(w.Subject, class, e.view)
+	if known := e.editions[class]; known != nil {
+		return known
+	}
+	shown, ok := h.county.Rules().Show(w.Subject, e.view, h.presence.Responder, h.presence.Router())
+	if !ok {
+		return nil
+	}
+	if e.editions == nil {
+		e.editions = map[string]*edition{}
+	}
+	e.editions[class] = newEdition(class, shown, before)
+	return e.editions[class]
+}
+
+// stateFrame encodes a frame whose last field is an incident, without the ends that differ between sockets.
+func stateFrame(class string, in alerts.IncidentID, v any) *frame {
+	f := newPartialFrame("incident", v)
+	if disclose.HasActions(class) {
+		f.body = f.body[:len(f.body)-1] // actionsTailLocked adds the end
+	}
+	f.topic = string(in)
 	return f
 }
 

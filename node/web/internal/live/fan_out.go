@@ -77,6 +77,9 @@ func (h *Hub) fanOutLocked(b *batch) (sent bool) {
 	sent = h.sendToAllLocked(b)
 	h.flushLocked()
 	h.metrics.delivered(sp.frames)
+	for _, e := range sp.incidents {
+		e.patches = nil // they would keep the earlier editions in memory
+	}
 	if sp.incidents = reset(sp.incidents); sent {
 		sp.order = reset(sp.order)
 	}
@@ -246,7 +249,7 @@ func (h *Hub) appendIncidentLocked(s *socket, u newState, items []item) []item {
 	if _, late := s.isBehind(i.Cell, u.cursor); late || h.clientAheadLocked(s, i) {
 		return items
 	}
-	if f := h.incidentFrameLocked(s.who, class, u.encoded); f != nil {
+	if f := h.stateFrameLocked(s, class, u.encoded); f != nil {
 		h.shown.add(i.ID, s.slot)
 		items = append(items, item{f, h.actionsTailLocked(s.who, class, u.encoded) + u.tail})
 	}

@@ -27,6 +27,7 @@ type frame struct {
 	topic    string // a later frame with the same topic replaces this one; empty: never replaced
 	alarmOf  string // for an alarm: the topic of its incident's frames
 	body     []byte
+	whole    func() *frame // for a patch: the frame to send instead if one before it is dropped
 }
 
 // item is one entry of a socket's queue.

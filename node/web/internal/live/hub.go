@@ -70,6 +70,7 @@ type Hub struct {
 	board          board
 	openIncidents  map[alerts.IncidentID]*alerts.Incident // latest view of every open incident
 	shown          shownTo
+	held           heldBy
 	frames         map[alerts.IncidentID]*encoded
 	tallies        map[waveKey]*tally
 	changedTallies []*tally // since the last report
@@ -118,7 +119,7 @@ func newStillHub(cfg Config) *Hub {
 		inbox: newInbox(), done: make(chan struct{}), receiptsDue: make(chan struct{}, 1), historyDue: make(chan struct{}, 1),
 		writers: newWriters(), direct: newDirectWriter(), fanOut: fanOut{frames: map[string]int{}}, places: placeIndex{}, withheld: newWithheld(),
 		awaitingHello: map[*socket]struct{}{}, devices: map[deviceKey]*device{}, people: map[alerts.PersonID][]*socket{},
-		openIncidents: map[alerts.IncidentID]*alerts.Incident{}, shown: shownTo{}, frames: map[alerts.IncidentID]*encoded{},
+		openIncidents: map[alerts.IncidentID]*alerts.Incident{}, shown: shownTo{}, held: heldBy{}, frames: map[alerts.IncidentID]*encoded{},
 		tallies: map[waveKey]*tally{}, makers: newEventMakers(), waiters: map[alerts.Hash][]chan outcome{},
 	}
 	h.metrics = newMetrics(cfg.Registry, h.Clients)
@@ -351,6 +352,7 @@ func (h *Hub) detach(s *socket) {
 	}
 	last := h.sockets[len(h.sockets)-1]
 	h.shown.detach(s.slot, last.slot)
+	h.held.detach(s.slot, last.slot)
 	h.sockets[s.slot], last.slot = last, s.slot
 	h.sockets[len(h.sockets)-1] = nil
 	h.sockets = h.sockets[:len(h.sockets)-1]

@@ -170,6 +170,7 @@ func (h *Hub) forgetClosedLocked(now time.Time) {
 		}
 	}
 	h.sweepDevicesLocked()
+	h.held.sweep(h.openIncidents)
 	for id := range h.shown {
 		if h.openIncidents[id] == nil {
 			delete(h.shown, id)

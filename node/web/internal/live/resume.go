@@ -112,6 +112,9 @@ func (h *Hub) historySinceLocked(s *socket, after map[alerts.CellID]api.Cursor) 
 	}
 	if cut := len(items) - maxHistory; cut > 0 {
 		note := newItem("error", api.ErrorFrame{Type: "error", Code: "history_cut", Message: "older incidents are at GET /v1/incidents"})
+		for _, it := range items[:cut] {
+			h.held.forget(alerts.IncidentID(it.f.topic), s.slot)
+		}
 		items = append([]item{note}, items[cut:]...)
 	}
 	return items
@@ -141,7 +144,7 @@ func (h *Hub) appendHistoryLocked(s *socket, b alerts.IncidentHeader, at api.Cur
 	if i.SilentAt(s.who.Subject) || h.clientAheadLocked(s, i) {
 		return items
 	}
-	f := h.incidentFrameLocked(s.who, class, h.encodedLocked(i))
+	f := h.stateFrameLocked(s, class, h.encodedLocked(i))
 	if f == nil {
 		return items
 	}

@@ -41,7 +41,8 @@ type socket struct {
 	conn net.Conn        // for writing only
 	raw  syscall.RawConn // for writes that do not block; nil if unsupported, as in memory
 
-	joins bool // speaks joinedSubprotocol
+	joins   bool // speaks joinedSubprotocol or a later one
+	patches bool // speaks patchSubprotocol
 
 	// Set at hello, under Hub.mu.
 	slot            int // index in Hub.sockets; -1 before hello and after detach
@@ -148,17 +149,21 @@ func (s *socket) reserve(frames int) {
 }
 
 // coalesceLocked drops frames that later ones in the queue replace. The later ones keep their place, so that no cursor
-// overtakes the incidents before it.
+// overtakes the incidents before it. A patch that loses what it builds on becomes the whole incident.
 func (s *socket) coalesceLocked() {
-	last := map[string]int{}
+	last, replaces := map[string]int{}, map[string]bool{}
 	for n, it := range s.queue {
 		if it.f.topic != "" {
+			_, replaces[it.f.topic] = last[it.f.topic]
 			last[it.f.topic] = n
 		}
 	}
 	keep := s.queue[:0]
 	for n, it := range s.queue {
 		if at, ok := last[it.f.topic]; !ok || at == n {
+			if it.f.whole != nil && replaces[it.f.topic] {
+				it.f = it.f.whole()
+			}
 			keep = append(keep, it)
 		}
 	}
@@ -264,7 +269,7 @@ func (s *socket) appendFrames(b []byte, items []item) []byte {
 	}
 	rest := items[urgent:]
 	for _, it := range items[:urgent] {
-		if len(rest) > 0 && it.f.alarmOf != "" && it.f.alarmOf == rest[0].f.topic {
+		if len(rest) > 0 && it.f.alarmOf != "" && it.f.alarmOf == rest[0].f.topic && rest[0].f.whole == nil {
 			b, rest = appendJoined(b, it, rest[0]), rest[1:]
 		} else {
 			b = it.appendTo(b)

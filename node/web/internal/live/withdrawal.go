@@ -50,6 +50,7 @@ func (h *Hub) appendWithdrawalLocked(s *socket, e *encoded, items []item) []item
 		return items
 	}
 	h.shown[i.ID][s.slot] = false
+	h.held.forget(i.ID, s.slot)
 	if _, heard := s.heard.Waves[i.ID]; (heard || i.Expects(s.who.Person)) && s.markStoodDown(i.ID) {
 		items = append(items, h.hiddenStandDownLocked(i))
 	}
