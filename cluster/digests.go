@@ -77,8 +77,8 @@ func (c *Peer) addConfirmation(d pending.Confirmation) (again bool) {
 // alarmIsOpen reports whether i's alarm is open and has not migrated to another cell.
 func alarmIsOpen(i *alerts.Incident) bool { return i != nil && i.AlarmOpen() && i.Migrated == nil }
 
-// alarmDigests returns the digests that pending.Sync compares with peers, cached until something changes. There are
-// none in a county of one cell, which all stations follow.
+// alarmDigests returns the digests that pending.Sync compares with peers, cached until something changes. Their
+// alarms are listed only when an exchange needs them: never in a county of one cell, which all stations follow.
 func (c *Peer) alarmDigests() []pending.AlarmDigest {
 	gen := c.remoteAlarms.changes.Load()
 	c.remoteAlarmsMu.Lock()
@@ -102,9 +102,12 @@ func (c *Peer) buildAlarmDigests() []pending.AlarmDigest {
 	out := make([]pending.AlarmDigest, 0, len(cells))
 	for id := range cells {
 		l := pending.AlarmDigest{Cell: id, Follows: c.followedRecord(id) != nil}
-		for _, i := range c.openAlarms(id) {
-			l.Open = append(l.Open, c.alarmEvents(id, i)...)
-		}
+		l.ListOpen = sync.OnceValue(func() (events []pending.RawEvent) {
+			for _, i := range c.openAlarms(id) {
+				events = append(events, c.alarmEvents(id, i)...)
+			}
+			return events
+		})
 		if !l.Follows {
 			l.Unconfirmed = c.unconfirmed(id)
 		}

@@ -2,6 +2,7 @@ package pending
 
 import (
 	"bytes"
+	"crypto/subtle"
 	"maps"
 	"slices"
 
@@ -29,6 +30,9 @@ type AlarmDigest struct {
 	Follows     bool
 	Open        []RawEvent // alarm-priority events of the alarms that are open as far as this station knows
 	Unconfirmed []RawEvent // where the cell is not followed: pending events that are not known to be recorded
+
+	// ListOpen, if set, replaces Open. Two stations that follow the cell compare their records instead, and never call it.
+	ListOpen func() []RawEvent
 }
 
 // RawEvent is an event in a digest.
@@ -64,26 +68,36 @@ type confirmationForm struct {
 	Code  string `cbor:"3,keyasint"`
 }
 
-func (l AlarmDigest) sum() []byte {
+// open returns the events of a cell's open alarms, the same ones throughout the exchange.
+func (d *side) open(cell alerts.CellID) []RawEvent {
+	l := d.digests[cell]
+	if l.ListOpen != nil {
+		l.Open, l.ListOpen = l.ListOpen(), nil
+		d.digests[cell] = l
+	}
+	return l.Open
+}
+
+func (d *side) alarmSum(cell alerts.CellID) []byte {
 	var sum alerts.Hash
-	for _, b := range l.Open {
-		for i := range sum {
-			sum[i] ^= b.ID[i]
-		}
+	for _, b := range d.open(cell) {
+		subtle.XORBytes(sum[:], sum[:], b.ID[:])
 	}
 	return sum[:]
 }
 
-// withDigests adds the sums of open alarms to the heads, and heads for cells that are not followed.
-func (d *side) withDigests(heads []headForm) []headForm {
-	for k := range heads {
-		if l, ok := d.digests[alerts.CellID(heads[k].Cell)]; ok && l.Follows {
-			heads[k].AlarmSum = l.sum()
+// withDigests adds heads for cells that are not followed. To the others it adds the sums of open alarms, if the peer's heads have
+// come and it does not follow the cell: only the side that began compares sums.
+func (d *side) withDigests(heads, theirs []headForm) []headForm {
+	for k, h := range heads {
+		bothFollow := slices.ContainsFunc(theirs, func(t headForm) bool { return t.Cell == h.Cell && !t.NotFollowed })
+		if cell := alerts.CellID(h.Cell); d.digests[cell].Follows && theirs != nil && !bothFollow {
+			heads[k].AlarmSum = d.alarmSum(cell)
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(d.digests)) {
 		if l := d.digests[id]; !l.Follows {
-			heads = append(heads, headForm{Cell: string(id), NotFollowed: true, AlarmSum: l.sum(), Unconfirmed: len(l.Unconfirmed)})
+			heads = append(heads, headForm{Cell: string(id), NotFollowed: true, AlarmSum: d.alarmSum(id), Unconfirmed: len(l.Unconfirmed)})
 		}
 	}
 	return heads
@@ -116,7 +130,7 @@ func (d *side) compareDigests(mine, theirs []headForm, out *message) {
 			continue
 		}
 		if !bytes.Equal(sum(m), sum(t)) {
-			out.Have = append(out.Have, openAlarmList(alerts.CellID(id), d.digests[alerts.CellID(id)].Open))
+			out.Have = append(out.Have, openAlarmList(alerts.CellID(id), d.open(alerts.CellID(id))))
 		}
 		switch {
 		case m.NotFollowed && !t.NotFollowed && m.Unconfirmed > 0:
@@ -162,7 +176,7 @@ func (d *side) compareOpenAlarms(n eventList, out *message) {
 	d.want(n, out)
 	d.sendEnds(n, out)
 	var offer []RawEvent
-	for _, b := range d.digests[cell].Open {
+	for _, b := range d.open(cell) {
 		if !named[b.ID] {
 			offer = append(offer, b)
 		}
@@ -260,7 +274,7 @@ func parseID(b []byte) (id alerts.Hash, ok bool) {
 	return alerts.Hash(b), true
 }
 
-// findInDigests returns an event that is recorded here and part of an open alarm.
+// findInDigests returns an event that is recorded here and part of an open alarm that this exchange has compared.
 func (d *side) findInDigests(id alerts.Hash) ([]byte, bool) {
 	for _, l := range d.digests {
 		if k := slices.IndexFunc(l.Open, func(b RawEvent) bool { return b.ID == id }); k >= 0 {

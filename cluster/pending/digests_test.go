@@ -3,6 +3,7 @@ package pending_test
 import (
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -139,4 +140,30 @@ func TestWhoDoesNotFollowLearnsThatItIsRecorded(t *testing.T) {
 			t.Error("what is not recorded was not taken by who follows the cell")
 		}
 	})
+}
+
+// A recorded alarm is in no pending set, and only a station that does not follow its cell needs it from a peer.
+func TestOpenAlarmsAreListedOnlyForStationsThatDoNotFollow(t *testing.T) {
+	for _, follows := range []bool{true, false} {
+		inTwo(t, func(m *mesh, other, within *station) {
+			cell, wave := within.heads()[0].Cell, &alerts.WaveCalled{Number: 2, Ring: 1000}
+			recorded, err := within.id.Sign(alerts.Event{Cell: cell, Incident: incidentID(1), Kind: wave.Kind(), Body: wave, Prev: []alerts.Hash{{1}}, At: time.Now().UTC()})
+			if err != nil {
+				t.Fatal(err)
+			}
+			var listed atomic.Bool
+			within.digests = []pending.AlarmDigest{{Cell: cell, Follows: true, ListOpen: func() []pending.RawEvent {
+				listed.Store(true)
+				return brief(recorded)
+			}}}
+			other.digests = []pending.AlarmDigest{{Cell: cell, Follows: follows}}
+			other.followsNothing = !follows
+			within.about, other.about = &alarmSource{}, &alarmSource{}
+			m.meet()
+			settle(5 * time.Second)
+			if listed.Load() == follows || other.set.Has(recorded.ID) == follows {
+				t.Errorf("the peer follows: %v; the alarms were listed: %v, and sent: %v", follows, listed.Load(), other.set.Has(recorded.ID))
+			}
+		})
+	}
 }

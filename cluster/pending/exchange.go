@@ -50,7 +50,7 @@ type headForm struct {
 	Mark  []byte `cbor:"7,keyasint,omitempty"` // identifies the epoch; none for the first
 
 	NotFollowed bool   `cbor:"8,keyasint,omitempty"`  // the sender does not follow the cell: only Cell, AlarmSum and Unconfirmed count
-	AlarmSum    []byte `cbor:"9,keyasint,omitempty"`  // exclusive or of the ids in its open alarms
+	AlarmSum    []byte `cbor:"9,keyasint,omitempty"`  // exclusive or of the ids in its open alarms; see withDigests
 	Unconfirmed int    `cbor:"10,keyasint,omitempty"` // number of events not known to be recorded
 }
 
@@ -98,7 +98,8 @@ func (s *Sync) side(peer alerts.StationID, opens bool) *side {
 	return d
 }
 
-func (s *Sync) heads(d *side) []headForm {
+// heads returns this side's heads; theirs are the peer's, or nil before they have come.
+func (s *Sync) heads(d *side, theirs []headForm) []headForm {
 	out := []headForm{}
 	for _, h := range s.cfg.Heads() {
 		sum := s.cfg.Set.Sum(h.Cell)
@@ -108,14 +109,14 @@ func (s *Sync) heads(d *side) []headForm {
 		}
 		out = append(out, f)
 	}
-	return d.withDigests(out)
+	return d.withDigests(out, theirs)
 }
 
 // step answers one message.
 func (d *side) step(in message) (out message) {
 	if in.Heads != nil {
 		d.s.observeClock(d.peer, in.Now)
-		mine := d.s.heads(d)
+		mine := d.s.heads(d, in.Heads)
 		d.reportAhead(mine, in.Heads)
 		if d.opens {
 			out.Have = d.differing(mine, in.Heads)

@@ -25,15 +25,16 @@ type mesh struct {
 }
 
 type station struct {
-	id      *trust.Identity
-	keyring *trust.Keyring
-	port    *trust.Port
-	set     *pending.Set
-	links   *pending.Links
-	sync    *pending.Sync
-	peers   []pending.Peer
-	digests []pending.AlarmDigest // its open alarms, in tests about those
-	about   pending.AlarmSource
+	id             *trust.Identity
+	keyring        *trust.Keyring
+	port           *trust.Port
+	set            *pending.Set
+	links          *pending.Links
+	sync           *pending.Sync
+	peers          []pending.Peer
+	followsNothing bool
+	digests        []pending.AlarmDigest // its open alarms, in tests about those
+	about          pending.AlarmSource
 
 	mu       sync.Mutex
 	kept     map[alerts.Hash]map[alerts.StationID]bool
@@ -126,6 +127,9 @@ func (s *station) startWith(change func(*pending.LinksConfig)) {
 }
 
 func (s *station) heads() []pending.Head {
+	if s.followsNothing {
+		return nil
+	}
 	out := []pending.Head{{Cell: cell, Epoch: 1, Index: s.index, Chain: s.chain}}
 	for _, l := range s.digests {
 		if l.Follows {

@@ -249,7 +249,7 @@ func (s *Sync) exchange(t *syncConn, peer alerts.StationID) (more bool, err erro
 		return false, err
 	}
 	side := s.side(peer, true)
-	out := message{Heads: s.heads(side), Now: s.clock()}
+	out := message{Heads: s.heads(side, nil), Now: s.clock()}
 	for range maxTurns {
 		if err := wire.WriteFrame(t.c, out); err != nil {
 			return false, err
