@@ -48,24 +48,34 @@ type Choice struct {
 	ByRoad    bool          // distance and time are by road, not in a straight line
 }
 
-// choices yields the people who could come to i, in no order. It skips those already coming, the reporter,
-// dispatchers and kiosks. may reports whether a person is eligible.
+// choices yields the people who could come to i, in no order. may reports whether a person is eligible.
 func (r *Rules) choices(i *Incident, from []Candidate, may func(Candidate) bool) func(func(Choice) bool) {
 	lacks := r.unfilledNeeds(i, from)
 	return func(yield func(Choice) bool) {
 		for _, p := range from {
-			if i.Expects(p.Person) || p.Person == i.RaisedBy || hasAnyRole(p.Roles, dispatchRoles) || hasAnyRole(p.Roles, kioskRoles) {
-				continue
-			}
-			c := Choice{Candidate: p, Hindrance: i.hinders(p, may), Fills: fills(p, lacks), Metres: -1, Travel: math.MaxInt64}
-			if to := i.Raised.Place.Point; p.At != nil && to != nil {
-				c.Metres, c.Travel = p.At.Distance(*to), r.TravelTime(p.Roles, *p.At, *to)
-			}
-			if !yield(c) {
+			if i.couldCome(p) && !yield(r.rate(i, p, i.hinders(p, may), lacks)) {
 				return
 			}
 		}
 	}
+}
+
+// couldCome is false for those already coming, the reporter, dispatchers and kiosks.
+func (i *Incident) couldCome(p Candidate) bool {
+	return !i.Expects(p.Person) && p.Person != i.RaisedBy && goesOut(p.Roles)
+}
+
+func goesOut(roles []Role) bool {
+	return !hasAnyRole(roles, dispatchRoles) && !hasAnyRole(roles, kioskRoles)
+}
+
+// rate rates a candidate for an incident whose run card lacks something.
+func (r *Rules) rate(i *Incident, p Candidate, h Hindrance, lacks []Need) Choice {
+	c := Choice{Candidate: p, Hindrance: h, Fills: fills(p, lacks), Metres: -1, Travel: math.MaxInt64}
+	if to := i.Raised.Place.Point; p.At != nil && to != nil {
+		c.Metres, c.Travel, _ = r.Route(nil, TravelOf(p.Roles), *p.At, *to)
+	}
+	return c
 }
 
 // compareChoices sorts by hindrance, then those with an open page first, then by open run card requirements, then by travel time.
@@ -85,6 +95,13 @@ func (i *Incident) hinders(p Candidate, may func(Candidate) bool) Hindrance {
 		return HinderedDeclined
 	case p.Busy:
 		return HinderedBusy
+	}
+	return p.outOfReach()
+}
+
+// outOfReach returns why the person may not get a call, or "".
+func (p Candidate) outOfReach() Hindrance {
+	switch {
 	case p.Online || p.Reached:
 		return ""
 	case p.Off:
@@ -129,25 +146,4 @@ func (r *Rules) RankCandidates(i *Incident, from []Candidate, on Roads) (best []
 		slices.SortFunc(first, compareChoices)
 	}
 	return best, lacks
-}
-
-// nextToCall returns the person a station calls by name next: the best candidate who is free, has not answered, and
-// was not called by name before or has been released by rule since. Reachability is not required, since a leader does
-// not know it for most people.
-func (r *Rules) nextToCall(i *Incident, from []Candidate) (next PersonID, ok bool) {
-	category, wide := r.CategoryOf(i), i.wide()
-	var best Choice
-	withheld := i.withheld()
-	hears := func(p Candidate) bool {
-		return category.calls(p.Roles, wide) && (!withheld || hasAnyRole(p.Roles, firstRoles))
-	}
-	for c := range r.choices(i, from, hears) {
-		switch {
-		case c.Hindrance == HinderedBusy, c.Hindrance == HinderedDeclined, c.Hindrance == HinderedNotAllowed:
-		case slices.ContainsFunc(i.Waves, func(w Wave) bool { return slices.Contains(w.To, c.Person) && !i.releasedSince(&w, c.Person) }):
-		case !ok || compareChoices(c, best) < 0:
-			best, next, ok = c, c.Person, true
-		}
-	}
-	return next, ok
 }

@@ -183,6 +183,15 @@ func (s *State) OpenHere() []*Incident {
 	return out
 }
 
+// EachOpenHere yields the incidents of OpenHere in no order, which is much faster. s must not be a fork.
+func (s *State) EachOpenHere(yield func(*Incident) bool) {
+	for id := range s.open {
+		if i := s.incidents[id]; i.Migrated == nil && !yield(i) {
+			return
+		}
+	}
+}
+
 // line returns the contained entry as a line of the new cell's history.
 func (c *Migrated) line(outer Line) Line {
 	l := Line{Provisional: outer.Provisional, Origin: &Origin{Cell: c.From, Index: c.Index, Event: outer.Event.ID, Raw: outer.Event.Raw}}

@@ -19,9 +19,9 @@ import (
 	"hivemesh/node/internal/config"
 )
 
-// BenchmarkPeople measures what the county's people cost a post: raising an alarm, finding everybody it is for (done
-// each second while too few accept), the start, the memory, and one changed register. The first case is the demo's 24
-// people.
+// BenchmarkPeople measures what the county's people cost a post: raising an alarm, a look at whom it is for and whom to call by
+// name next, the start, the memory, and one changed register. The first case is the demo's 24 people. BenchmarkLook of package
+// presence has a county of ten times the size.
 func BenchmarkPeople(b *testing.B) {
 	for _, size := range []struct{ registers, each int }{{0, 0}, {400, 125}} {
 		b.Run(strconv.Itoa(size.registers*size.each), func(b *testing.B) { benchmarkPeople(b, size.registers, size.each) })
@@ -51,6 +51,18 @@ func benchmarkPeople(b *testing.B, registers, each int) {
 	}
 	n := open()
 	admin := alerts.Subject{Person: "admin-yu", Roles: []alerts.Role{alerts.Admin}}
+	list := alerts.StationList{Version: n.county.ListVersion(), Stations: n.county.Listed()}
+	for k := range registers { // 1.4 km apart, on 780 square kilometres
+		at := &alerts.Point{Lon: 116.5 + float64(k%20-10)*0.0163, Lat: 39.32 + float64(k/20-10)*0.0126}
+		list.Stations = append(list.Stations, alerts.ListedStation{ID: alerts.StationID(fmt.Sprint("village-", k)), Name: fmt.Sprint(k, "村"), Kind: alerts.Village, Place: at})
+	}
+	text, err := list.JSON()
+	if err == nil && registers > 0 {
+		_, err = n.station.SetConfig(ctx, admin, uuid.NewString(), alerts.KindStationsSet, text)
+	}
+	if err != nil {
+		b.Fatal(err)
+	}
 	var last time.Duration
 	for k := range registers {
 		home := alerts.StationID(fmt.Sprint("village-", k))
@@ -99,9 +111,11 @@ func benchmarkPeople(b *testing.B, registers, each int) {
 			b.Fatal(err)
 		}
 		b.StopTimer()
-		began := time.Now()
 		i, _ := n.view.Latest(taken.Incident)
-		n.presence.NewCandidatePool([]*alerts.Incident{i}).For(i)
+		began := time.Now()
+		n.county.Rules().DueCall(i, alerts.CallAfter, func() []alerts.Candidate {
+			return n.presence.NewCandidatePool([]*alerts.Incident{i}).Shortlist(n.county.Rules(), i)
+		})
 		n.DeliveryStatus(taken.Incident)
 		look += time.Since(began)
 		b.StartTimer()

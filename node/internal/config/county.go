@@ -306,13 +306,3 @@ func (c *County) Locality(territory *alerts.Territory, i *alerts.Incident) (l al
 	}
 	return l
 }
-
-// Homes returns the stations that have people in county.yaml.
-func (c *County) Homes() (out []alerts.StationID) {
-	for _, p := range c.People {
-		if !slices.Contains(out, p.Home) {
-			out = append(out, p.Home)
-		}
-	}
-	return out
-}

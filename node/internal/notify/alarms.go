@@ -5,16 +5,18 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"sync"
 	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/node/internal/bell"
+	"hivemesh/node/internal/presence"
 )
 
 const (
 	// notifyWithin is how old a summons may be for a ladder to be climbed.
 	notifyWithin = 15 * time.Minute
-	// lookEvery is how often the county's people are looked at again for an incident that has not changed: they move.
+	// lookEvery is how often the people near an incident are looked at again if it has not changed: they move.
 	lookEvery = 5 * time.Second
 	// maxPerWave limits how many people of one wave are considered, and so how many go to the webhook.
 	maxPerWave = 500
@@ -46,7 +48,7 @@ func urgent(i *alerts.Incident) bool { return i.AlarmOpen() && i.Grade <= alerts
 func (n *Notifier) alarmsLocked(now time.Time) (out []*alarm) {
 	was := n.alarms
 	n.alarms = map[alerts.IncidentID]*alarm{}
-	var everybody []person // found when it is first needed
+	at := sync.OnceValue(n.cfg.Presence.Whereabouts)
 	for _, i := range n.bell.View.Open() {
 		if !i.MaySummon() || !i.RingsPhones() || i.Migrated != nil {
 			continue
@@ -58,12 +60,9 @@ func (n *Notifier) alarmsLocked(now time.Time) (out []*alarm) {
 		switch {
 		case !changed && now.Sub(a.lookedAt) < lookEvery:
 		case nearby:
-			if everybody == nil {
-				everybody = n.everybody()
-			}
-			n.look(a, everybody, now)
+			n.look(a, n.near(i, at()), now)
 		case assignments:
-			n.look(a, n.assigned(i), now)
+			n.look(a, n.assigned(i, at()), now)
 		default:
 			a.summoned = nil
 		}
@@ -120,9 +119,9 @@ func (n *Notifier) mayHoldNumber(home alerts.StationID) bool {
 	return n.bell.Self.Kind.Trusted() || home == n.bell.Self.Station
 }
 
-func (n *Notifier) everybody() []person {
-	out := []person{}
-	for home, who := range n.cfg.Presence.Everybody {
+// near returns the people whom an incident may summon.
+func (n *Notifier) near(i *alerts.Incident, at *presence.Whereabouts) (out []person) {
+	for home, who := range at.Within(n.bell.County.Rules().CatchmentOf(i)) {
 		if n.mayHoldNumber(home) {
 			out = append(out, person{home, who})
 		}
@@ -130,8 +129,8 @@ func (n *Notifier) everybody() []person {
 	return out
 }
 
-func (n *Notifier) assigned(i *alerts.Incident) []person {
-	at, out := n.cfg.Presence.Whereabouts(), map[alerts.PersonID]person{}
+func (n *Notifier) assigned(i *alerts.Incident, at *presence.Whereabouts) []person {
+	out := map[alerts.PersonID]person{}
 	for _, s := range i.Assigned {
 		if who := n.bell.Listener(s.Person); len(who.Roles) > 0 && n.mayHoldNumber(who.Home) {
 			who.At = at.Of(s.Person)

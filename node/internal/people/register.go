@@ -49,12 +49,14 @@ func byID[T any](list []T, id alerts.PersonID, of func(T) alerts.PersonID) (foun
 	return found, ok
 }
 
-// firstRegister returns version 0 of a station's register, from county.yaml.
-func firstRegister(c *config.County, of alerts.StationID) *register {
-	r := &register{complete: true, set: alerts.RegisterSet{Station: of}}
+// firstRegisters returns version 0 of the registers, from county.yaml.
+func firstRegisters(c *config.County) map[alerts.StationID]*register {
+	all := map[alerts.StationID]*register{}
 	for _, p := range c.People {
-		if p.Home != of {
-			continue
+		r := all[p.Home]
+		if r == nil {
+			r = &register{complete: true, set: alerts.RegisterSet{Station: p.Home}}
+			all[p.Home] = r
 		}
 		m := alerts.Member{ID: p.ID, Skills: p.Skills}
 		for _, role := range p.Roles {
@@ -63,8 +65,10 @@ func firstRegister(c *config.County, of alerts.StationID) *register {
 		r.members.People = append(r.members.People, m)
 		r.contacts.People = append(r.contacts.People, alerts.Contact{ID: p.ID, Name: p.Name})
 	}
-	r.sort()
-	return r
+	for _, r := range all {
+		r.sort()
+	}
+	return all
 }
 
 func (r *register) sort() {

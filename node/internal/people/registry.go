@@ -98,10 +98,7 @@ func New(cfg Config) *Registry {
 		self: cfg.Self, peer: cfg.Peer, documents: cfg.Documents, keyring: cfg.Keyring, county: cfg.County, log: cfg.Monitor.Log(),
 		wake: make(chan struct{}, 1), restoredFile: filepath.Join(cfg.Dir, RestoredFile),
 	}
-	first := &snapshot{registers: map[alerts.StationID]*register{}, incomplete: cluster.HasRegisters(cfg.Dir)}
-	for _, station := range r.county.File().Homes() {
-		first.registers[station] = firstRegister(r.county.File(), station)
-	}
+	first := &snapshot{registers: firstRegisters(r.county.File()), incomplete: cluster.HasRegisters(cfg.Dir)}
 	first.fill(time.Now(), r.county.Territory(), r.county.Rules())
 	r.current.Store(first)
 	r.documents.GuardRegisters(r.mayHold)
@@ -294,9 +291,9 @@ func (r *Registry) rebuild() {
 			next.registers[station] = reg
 		}
 	}
-	for _, station := range r.county.File().Homes() {
+	for station, first := range firstRegisters(r.county.File()) {
 		if _, set := d.Registers[station]; !set {
-			next.registers[station] = firstRegister(r.county.File(), station)
+			next.registers[station] = first
 		}
 	}
 	slices.SortStableFunc(next.missing, func(a, b registerPart) int { return cmp.Compare(a.part, b.part) }) // roles first

@@ -12,16 +12,18 @@ import (
 
 // snapshot is everybody at one moment. It is immutable.
 type snapshot struct {
-	all        []alerts.Person
-	byID       map[alerts.PersonID]int
-	registers  map[alerts.StationID]*register // in use here
-	endings    map[alerts.PersonID][]alerts.Ending
-	lifts      map[alerts.Hash]lift // by revocation
-	missing    []registerPart       // in force, but not here yet
-	incomplete bool                 // a missing part contains roles
-	nextChange time.Time            // when a role begins or ends next; zero if none does
-	unknown    map[alerts.Role]int  // roles that the rules in force here do not have, and how many people have them
-	phones     func() *phoneBook    // built when it is first needed
+	all           []alerts.Person
+	byID          map[alerts.PersonID]int
+	registers     map[alerts.StationID]*register // in use here
+	endings       map[alerts.PersonID][]alerts.Ending
+	lifts         map[alerts.Hash]lift // by revocation
+	missing       []registerPart       // in force, but not here yet
+	incomplete    bool                 // a missing part contains roles
+	nextChange    time.Time            // when a role begins or ends next; zero if none does
+	unknown       map[alerts.Role]int  // roles that the rules in force here do not have, and how many people have them
+	phones        func() *phoneBook    // built when it is first needed, like the following
+	groups        func() *Groups
+	ofDepartments func() []alerts.Person
 }
 
 func (p *snapshot) person(id alerts.PersonID) (alerts.Person, bool) {
@@ -34,7 +36,8 @@ func (p *snapshot) person(id alerts.PersonID) (alerts.Person, bool) {
 
 // fill computes the list of people with their roles at this moment.
 func (p *snapshot) fill(now time.Time, territory *alerts.Territory, rules *alerts.Rules) {
-	p.phones = sync.OnceValue(p.newPhoneBook)
+	p.phones, p.groups = sync.OnceValue(p.newPhoneBook), sync.OnceValue(p.newGroups)
+	p.ofDepartments = sync.OnceValue(func() []alerts.Person { return alerts.OfDepartments(p.all) })
 	count := 0
 	for _, reg := range p.registers {
 		count += len(reg.members.People)

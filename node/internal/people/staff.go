@@ -15,7 +15,6 @@ func (r *Registry) Staff(now time.Time) alerts.Staff {
 	people, d := r.current.Load(), r.peer.Directory()
 	home, _ := r.peer.Status(r.peer.HomeCell())
 	whole := people.hasAll(d) && home.Depth >= 0 && home.Lag == 0
-	var departments []alerts.Person // found on demand, in one pass over the county
 	return alerts.Staff{
 		Behind: !whole || r.county.UnreadableRules(),
 		Roles: func(id alerts.PersonID) (roles []alerts.Role, sure bool) {
@@ -31,10 +30,7 @@ func (r *Registry) Staff(now time.Time) alerts.Staff {
 			if !r.county.Rules().IsDepartment(department) {
 				return true // Behind says whether that counts
 			}
-			if departments == nil {
-				departments = alerts.OfDepartments(people.all)
-			}
-			return !whole || slices.ContainsFunc(departments, func(p alerts.Person) bool { return p.Serves(department, at) })
+			return !whole || slices.ContainsFunc(people.ofDepartments(), func(p alerts.Person) bool { return p.Serves(department, at) })
 		},
 	}
 }

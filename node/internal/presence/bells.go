@@ -134,26 +134,50 @@ func (t *Tracker) Texting() (out []alerts.StationID) {
 	return out
 }
 
-// bellsNow returns a function that reports whether some station can text a person, and whether he has any bell.
-func (t *Tracker) bellsNow(alive map[alerts.StationID]bool) func(home alerts.StationID, id alerts.PersonID) (text, bell bool) {
-	all := t.bells.current(t.self.Station, func(s alerts.StationID) bool { return alive[s] })
-	var atPosts []map[uint32]bool
-	postTexts := false
+// countyBells is how telephones can be rung at one moment.
+type countyBells struct {
+	t         *Tracker
+	all       map[alerts.StationID]bells
+	atPosts   []map[uint32]bool // who listens at each post where anybody does
+	postTexts bool
+}
+
+func (t *Tracker) bellsNow(alive map[alerts.StationID]bool) countyBells {
+	c := countyBells{t: t, all: t.bells.current(t.self.Station, func(s alerts.StationID) bool { return alive[s] })}
 	for _, m := range t.peer.Members() {
-		if b, ok := all[m.Station]; ok && m.Kind.Trusted() {
-			postTexts, atPosts = postTexts || b.texts, append(atPosts, b.listening)
+		if b, ok := c.all[m.Station]; ok && m.Kind.Trusted() {
+			c.postTexts, c.atPosts = c.postTexts || b.texts, append(c.atPosts, b.listening)
 		}
 	}
-	atPosts = slices.DeleteFunc(atPosts, func(marks map[uint32]bool) bool { return len(marks) == 0 })
-	return func(home alerts.StationID, id alerts.PersonID) (text, bell bool) {
-		own := all[home]
-		text = (postTexts || own.texts) && t.people.Number(id) != "" || all[t.self.Station].texts && t.notifier.Lists(id)
-		if bell = text; !bell && len(atPosts)+len(own.listening) > 0 {
-			mark := markOf(id)
-			bell = own.listening[mark] || slices.ContainsFunc(atPosts, func(marks map[uint32]bool) bool { return marks[mark] })
-		}
-		return text, bell
+	c.atPosts = slices.DeleteFunc(c.atPosts, func(marks map[uint32]bool) bool { return len(marks) == 0 })
+	return c
+}
+
+// of reports whether some station can text a person, and whether he has any bell.
+func (c *countyBells) of(home alerts.StationID, id alerts.PersonID) (text, bell bool) {
+	t, own := c.t, c.all[home]
+	text = (c.postTexts || own.texts) && t.people.Number(id) != "" || c.all[t.self.Station].texts && t.notifier.Lists(id)
+	if bell = text; !bell && len(c.atPosts)+len(own.listening) > 0 {
+		mark := markOf(id)
+		bell = own.listening[mark] || slices.ContainsFunc(c.atPosts, func(marks map[uint32]bool) bool { return marks[mark] })
 	}
+	return text, bell
+}
+
+// anywhere is false if of finds no bell for anybody.
+func (c *countyBells) anywhere() bool {
+	for _, b := range c.all {
+		if b.texts || len(b.listening) > 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// anyAt is false if of finds no bell for anybody of a home.
+func (c *countyBells) anyAt(home alerts.StationID) bool {
+	own := c.all[home]
+	return c.postTexts || own.texts || c.all[c.t.self.Station].texts || len(c.atPosts)+len(own.listening) > 0
 }
 
 // shareBells announces this station's bells to the posts and centres that watch.

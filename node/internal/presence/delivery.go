@@ -3,7 +3,6 @@ package presence
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -50,12 +49,13 @@ type deliveryTracker struct {
 
 // incidentDelivery is the delivery status of one incident.
 type incidentDelivery struct {
-	rows    map[alerts.StationID]map[deliveryKey]api.DeliveryUpdate
-	changed bool // own rows changed since they were sent
-	backlog bool // not yet sent to a desk that began to watch
-	stale   bool // may differ from what was published
-	last    time.Time
-	shown   api.DeliveryStatus
+	rows      map[alerts.StationID]map[deliveryKey]api.DeliveryUpdate
+	changed   bool // own rows changed since they were sent
+	backlog   bool // not yet sent to a desk that began to watch
+	stale     bool // may differ from what was published
+	stillOpen bool // the incident was found open, and has not changed since
+	last      time.Time
+	shown     api.DeliveryStatus
 }
 
 type deliveryKey struct {
@@ -125,7 +125,7 @@ func (r *deliveryTracker) incidentChanged(c api.Change) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if one := r.incidents[c.Incident.ID]; one != nil {
-		one.stale = true
+		one.stale, one.stillOpen = true, false
 	}
 }
 
@@ -142,11 +142,17 @@ func (r *deliveryTracker) takeStale() map[alerts.IncidentID]bool {
 	return out
 }
 
-// delivered returns the incidents with any rows, sorted.
-func (r *deliveryTracker) delivered() []alerts.IncidentID {
+// delivered returns the incidents with any rows that want accepts, sorted. It may leave out open ones.
+func (r *deliveryTracker) delivered(want func(alerts.IncidentID) bool) (out []alerts.IncidentID) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return slices.Sorted(maps.Keys(r.incidents))
+	for in, one := range r.incidents {
+		if !one.stillOpen && want(in) {
+			out = append(out, in)
+		}
+	}
+	slices.Sort(out)
+	return out
 }
 
 // sentBy returns the other stations that report a wave as sent to a person by a notifier.
@@ -212,12 +218,18 @@ func (r *deliveryTracker) dueToSend(now time.Time, wanting []string, alarmOpen f
 	return out
 }
 
-// forget drops the incidents for which keep returns false.
-func (r *deliveryTracker) forget(keep func(in alerts.IncidentID, last time.Time) bool) {
+// forget drops the rows that are of no more use, and notes which incidents are open.
+func (r *deliveryTracker) forget(header func(alerts.IncidentID) (alerts.IncidentHeader, bool)) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	now := time.Now()
 	for in, one := range r.incidents {
-		if !keep(in, one.last) {
+		i, known := header(in)
+		one.stillOpen = known && !i.Status.Closed()
+		switch age := now.Sub(one.last); {
+		case !known && age < unreachedAfter: // the incident may still arrive
+		case known && i.Status != alerts.StatusArchived && (i.AlarmOpen || age < deliveryTTL):
+		default:
 			delete(r.incidents, in)
 		}
 	}

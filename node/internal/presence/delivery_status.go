@@ -3,8 +3,10 @@ package presence
 import (
 	"cmp"
 	"fmt"
+	"iter"
 	"math"
 	"slices"
+	"sync"
 	"time"
 
 	"hivemesh/alerts"
@@ -13,7 +15,7 @@ import (
 
 const (
 	// deliveryRefreshTicks is how often, in ticks, the status of open alarms is computed again: people may become
-	// unreachable without an event.
+	// unreachable without an event. Old rows are dropped as often.
 	deliveryRefreshTicks = 5
 	// maxDeliveryRows limits the people listed for an incident, the nearest first.
 	maxDeliveryRows = 300
@@ -44,22 +46,21 @@ func (t *Tracker) SentElsewhere(in alerts.IncidentID, who alerts.PersonID, wave 
 	return slices.ContainsFunc(t.deliveries.sentBy(in, deliveryKey{who, wave, notifier}), t.county.Alive)
 }
 
-// Delivered returns the incidents of which any delivery is known, sorted.
-func (t *Tracker) Delivered() []alerts.IncidentID { return t.deliveries.delivered() }
+// EndedTests returns the communication tests that are over and of which any delivery is known, sorted.
+func (t *Tracker) EndedTests() []alerts.IncidentID {
+	categories := t.county.Rules().Categories
+	return t.deliveries.delivered(func(in alerts.IncidentID) bool {
+		h, _ := t.view.Header(in)
+		return h.Status.Closed() && categories[h.Category].Test
+	})
+}
 
 // updateDeliveries sends delivery status to the stations that watch, publishes it here, and drops old entries.
 func (t *Tracker) updateDeliveries() {
 	t.shareDeliveries()
-	t.deliveries.forget(func(in alerts.IncidentID, last time.Time) bool {
-		i, ok := t.view.Header(in)
-		switch {
-		case !ok:
-			return time.Since(last) < unreachedAfter // the incident may still arrive
-		case i.Status == alerts.StatusArchived:
-			return false
-		}
-		return i.AlarmOpen || time.Since(last) < deliveryTTL
-	})
+	if t.ticks%deliveryRefreshTicks == 0 {
+		t.deliveries.forget(t.view.Header)
+	}
 	stale := t.deliveries.takeStale()
 	if !t.deliveries.looking.Load() {
 		return // a desk that begins to watch requests the status itself
@@ -71,8 +72,9 @@ func (t *Tracker) updateDeliveries() {
 			}
 		}
 	}
+	at := sync.OnceValue(t.Whereabouts)
 	for in := range stale {
-		if r := t.DeliveryStatus(in); t.deliveries.updateShown(in, r) {
+		if r := t.deliveryStatus(in, at()); t.deliveries.updateShown(in, r) {
 			t.view.QueueChange(api.Change{DeliveryOf: in, Delivery: r})
 		}
 	}
@@ -118,6 +120,10 @@ func (t *Tracker) shareDeliveries() {
 
 // DeliveryStatus returns who was called to an incident and whom the alarm did not reach; empty once it is archived.
 func (t *Tracker) DeliveryStatus(in alerts.IncidentID) api.DeliveryStatus {
+	return t.deliveryStatus(in, t.Whereabouts())
+}
+
+func (t *Tracker) deliveryStatus(in alerts.IncidentID, at *Whereabouts) api.DeliveryStatus {
 	i, ok := t.view.Shown(in)
 	if !ok || i.Status == alerts.StatusArchived {
 		return api.DeliveryStatus{}
@@ -129,38 +135,47 @@ func (t *Tracker) DeliveryStatus(in alerts.IncidentID) api.DeliveryStatus {
 			best[row.Person] = row
 		}
 	}
-	at := t.Whereabouts()
 	if i.AlarmOpen() {
-		t.addUnreached(i, at.alive, best)
+		rules := t.county.Rules()
+		t.addUnreached(rules, i, at.Within(rules.CatchmentOf(i)), at.alive, best)
 	}
-	var out api.DeliveryStatus
-	steps := bellSteps(rows)
-	for who, row := range best {
+	listed := at.byDistance(best, i.Raised.Place.Point)
+	out, steps := api.DeliveryStatus{More: max(0, len(listed)-maxDeliveryRows)}, bellSteps(rows)
+	for _, one := range listed[:len(listed)-out.More] {
+		who, row := one.who, best[one.who]
 		line := api.DeliveryRow{Person: who, Wave: row.Wave, State: row.Rung, At: alerts.Stamp(row.At), Notifier: row.Notifier, Reason: row.Reason, Answer: i.Answers[who].Step}
 		line.Bell = steps[who]
 		if p, ok := t.people.Person(who); ok {
 			line.Home = p.Home
 		}
-		if from, to := at.Of(who), i.Raised.Place.Point; from != nil && to != nil {
-			metres := math.Round(from.Distance(*to))
-			line.Distance = &metres
+		if one.metres != unknownDistance {
+			line.Distance = new(one.metres)
 		}
 		out.People = append(out.People, line)
-	}
-	slices.SortFunc(out.People, func(a, b api.DeliveryRow) int {
-		return cmp.Or(cmp.Compare(metresOf(a), metresOf(b)), cmp.Compare(a.Person, b.Person))
-	})
-	if more := len(out.People) - maxDeliveryRows; more > 0 {
-		out.People, out.More = out.People[:maxDeliveryRows], more
 	}
 	return out
 }
 
-func metresOf(r api.DeliveryRow) float64 {
-	if r.Distance == nil {
-		return math.MaxFloat64
+// unknownDistance sorts after all others.
+const unknownDistance = math.MaxFloat64
+
+type personAway struct {
+	who    alerts.PersonID
+	metres float64 // whole ones
+}
+
+// byDistance returns people by their distance from a point, which may be nil.
+func (w *Whereabouts) byDistance(people map[alerts.PersonID]api.DeliveryUpdate, to *alerts.Point) []personAway {
+	out := make([]personAway, 0, len(people))
+	for who := range people {
+		one := personAway{who, unknownDistance}
+		if from := w.Of(who); from != nil && to != nil {
+			one.metres = math.Round(from.Distance(*to))
+		}
+		out = append(out, one)
 	}
-	return *r.Distance
+	slices.SortFunc(out, func(a, b personAway) int { return cmp.Or(cmp.Compare(a.metres, b.metres), cmp.Compare(a.who, b.who)) })
+	return out
 }
 
 // further reports whether a says more about a person than b: the later wave, then the more advanced state, then the
@@ -198,10 +213,10 @@ func bellSteps(rows []api.DeliveryUpdate) map[alerts.PersonID]api.BellSteps {
 	return out
 }
 
-// addUnreached adds people whom a wave called unreachedAfter ago and whom no station reported as reached.
-func (t *Tracker) addUnreached(i *alerts.Incident, alive map[alerts.StationID]bool, best map[alerts.PersonID]api.DeliveryUpdate) {
-	now, rules := t.peer.Wall(), t.county.Rules()
-	for home, who := range t.Everybody {
+// addUnreached adds those among some people whom a wave called unreachedAfter ago and whom no station reported as reached.
+func (t *Tracker) addUnreached(rules *alerts.Rules, i *alerts.Incident, among iter.Seq2[alerts.StationID, alerts.Listener], alive map[alerts.StationID]bool, best map[alerts.PersonID]api.DeliveryUpdate) {
+	now := t.peer.Wall()
+	for home, who := range among {
 		if _, known := best[who.Person]; known || i.RaisedBy == who.Person {
 			continue
 		}

@@ -62,7 +62,7 @@ func (t *Tracker) Forecast(ctx context.Context, a api.ForecastQuery) api.Forecas
 	}
 	for k, ring := range a.Rings {
 		r := api.RingForecast{Ring: ring}
-		for _, who := range t.Everybody {
+		for _, who := range t.Whereabouts().Everybody {
 			if t.county.Rules().WouldCall(a.Category, a.Place, alerts.Wave{Ring: ring, Wide: a.Wide}, who) {
 				r.People++
 			}

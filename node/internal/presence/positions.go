@@ -3,6 +3,7 @@ package presence
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -142,18 +143,19 @@ func (p *positions) of(who alerts.PersonID) (api.Position, bool) {
 	return at, known && time.Since(at.At) <= forgetPositionAfter
 }
 
-// all returns the current positions, ordered by person.
-func (p *positions) all() []api.Position {
+// current returns the positions that are not too old.
+func (p *positions) current() map[alerts.PersonID]api.Position {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	out := make([]api.Position, 0, len(p.known))
-	for who, at := range p.known {
-		if time.Since(at.At) > forgetPositionAfter {
-			delete(p.known, who)
-			continue
-		}
-		out = append(out, at)
-	}
+	now := time.Now()
+	maps.DeleteFunc(p.known, func(_ alerts.PersonID, at api.Position) bool { return now.Sub(at.At) > forgetPositionAfter })
+	return maps.Clone(p.known)
+}
+
+// all returns the current positions, ordered by person.
+func (p *positions) all() []api.Position {
+	known := p.current()
+	out := slices.AppendSeq(make([]api.Position, 0, len(known)), maps.Values(known))
 	slices.SortFunc(out, func(a, b api.Position) int { return cmp.Compare(a.Person, b.Person) })
 	return out
 }
@@ -164,6 +166,9 @@ func (t *Tracker) SharePosition(p alerts.PersonID, at *api.Position) { t.positio
 // Positions returns the latest known positions at all stations.
 func (t *Tracker) Positions() []api.Position {
 	all := t.positions.all()
+	if len(all) == 0 {
+		return all
+	}
 	steps := map[alerts.PersonID]alerts.Kind{}
 	for _, i := range t.view.Open() {
 		for who, a := range i.Answers {

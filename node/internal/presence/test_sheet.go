@@ -47,7 +47,7 @@ func (t *Tracker) TestSheet(i *alerts.Incident) []alerts.TestRow {
 	for _, s := range t.county.Planned() {
 		places[s.ID] = s.Place
 	}
-	for home, who := range t.Everybody {
+	for home, who := range t.Whereabouts().Everybody {
 		who.Station, who.Duty, who.At = home, false, places[home]
 		of = append(of, who)
 	}

@@ -1,7 +1,9 @@
 package scheduler
 
 import (
+	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"hivemesh/alerts"
@@ -11,33 +13,54 @@ import (
 // escalate calls more people by name and raises the level of alarms that too few responders accept, and releases those who are
 // not needed.
 func (s *Scheduler) escalate() {
-	now, cells, open := time.Now(), s.records.Cells(), s.open()
-	var pool *presence.CandidatePool // built on demand, once for all incidents: in a disaster hundreds are open
-	candidates := func(i *alerts.Incident) []alerts.Candidate {
-		if pool == nil {
-			pool = s.presence.NewCandidatePool(open)
-		}
-		return pool.For(i)
+	now, rules, cells, open := time.Now(), s.county.Rules(), s.records.Cells(), s.open()
+	pool := sync.OnceValue(func() *presence.CandidatePool { return s.presence.NewCandidatePool(open) }) // in a disaster hundreds need it
+	candidates := func(i *alerts.Incident) []alerts.Candidate { return pool().Shortlist(rules, i) }
+	awake, gone := s.escalationNaps.awake(open, now, rules, fmt.Sprint(cells))
+	s.release(awake, gone, candidates)
+	for _, in := range gone {
+		s.timers.stopAll(in, callSeen, callDue, levelSeen, escalationDue)
 	}
-	s.release(open, candidates)
-	short := slices.DeleteFunc(slices.Clone(open), func(i *alerts.Incident) bool {
-		return !i.Short() || !slices.Contains(cells, i.Cell) // of other cells this station only has the open-alarm digest, without responders
+	for _, i := range awake {
+		quiet := longestNap
+		if i.Short() && slices.Contains(cells, i.Cell) { // of other cells this station only has the open-alarm digest, without responders
+			quiet = min(s.callByName(rules, i, candidates, now), s.raiseLevel(rules, i, now))
+		} else {
+			s.timers.stopAll(i.ID, callSeen, callDue, levelSeen, escalationDue)
+		}
+		if !needsPeople(func(from func() []alerts.Candidate) { rules.Surplus(i, from) }) {
+			s.escalationNaps.take(i, now.Add(quiet))
+		}
+	}
+}
+
+// callByName makes the call that is due, and returns for how long none can be.
+func (s *Scheduler) callByName(rules *alerts.Rules, i *alerts.Incident, candidates func(*alerts.Incident) []alerts.Candidate, now time.Time) time.Duration {
+	asked := i.LatestCall()
+	age := s.knownFor(callSeen, i, asked, now)
+	if w, ok := rules.DueCall(i, age, func() []alerts.Candidate { return candidates(i) }); ok {
+		s.decideWhenDue(callDue, i, asked, w, now)
+	}
+	return quietFor(func(later time.Duration) (due bool) {
+		depends := needsPeople(func(from func() []alerts.Candidate) { _, due = rules.DueCall(i, age+later, from) })
+		return due || depends
 	})
-	s.timers.keepOnly(openAlarms(short), callSeen, callDue, levelSeen, escalationDue)
-	for _, i := range short {
-		asked := i.LatestCall()
-		from := func() []alerts.Candidate { return candidates(i) }
-		if w, ok := s.county.Rules().DueCall(i, s.knownFor(callSeen, i, asked, now), from); ok {
-			s.decideWhenDue(callDue, i, asked, w, now)
-		}
-		latest := i.Waves[0].Event
-		if k := len(i.Escalations); k > 0 {
-			latest = i.Escalations[k-1].Ref.Event
-		}
-		if e, ok := s.county.Rules().DueEscalation(i, s.knownFor(levelSeen, i, latest, now)); ok && s.self.Kind.Trusted() && s.recordedShort(i.ID) {
-			s.decideWhenDue(escalationDue, i, latest, e, now)
-		}
+}
+
+// raiseLevel makes the escalation that is due, and returns for how long none can be.
+func (s *Scheduler) raiseLevel(rules *alerts.Rules, i *alerts.Incident, now time.Time) time.Duration {
+	latest := i.Waves[0].Event
+	if k := len(i.Escalations); k > 0 {
+		latest = i.Escalations[k-1].Ref.Event
 	}
+	age := s.knownFor(levelSeen, i, latest, now)
+	if e, ok := rules.DueEscalation(i, age); ok && s.self.Kind.Trusted() && s.recordedShort(i.ID) {
+		s.decideWhenDue(escalationDue, i, latest, e, now)
+	}
+	return quietFor(func(later time.Duration) bool {
+		_, due := rules.DueEscalation(i, age+later)
+		return due
+	})
 }
 
 // knownFor returns how long this station has known an event of i. For events found at the start, the recorded time counts.

@@ -1,6 +1,8 @@
 package scheduler
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -16,12 +18,17 @@ const migrationFailed = "event of a migration not made"
 func (s *Scheduler) migrateIncidents() {
 	mayMigrate := s.self.Kind.Trusted()
 	defer s.timers.endRound(migrationDue)
-	for _, cell := range s.records.Cells() {
+	cells := s.records.Cells()
+	maps.DeleteFunc(s.transferNaps, func(cell alerts.CellID, _ *naps) bool { return !slices.Contains(cells, cell) })
+	for _, cell := range cells {
 		var departing, staying []*alerts.Incident
 		var sealed bool
+		mayLeave := mayMigrate && mayLoseIncidents(s.records.Directory(), cell)
 		s.records.Read(cell, func(state *alerts.State) {
 			_, sealed = state.SealedInto()
-			departing, staying = state.MigrationPending(), state.OpenHere()
+			if departing = state.MigrationPending(); mayLeave {
+				staying = slices.Collect(state.EachOpenHere)
+			}
 		})
 		if sealed {
 			s.records.DropMigrated(cell)
@@ -34,37 +41,59 @@ func (s *Scheduler) migrateIncidents() {
 				s.migrate(cell, i)
 			}
 		}
-		for _, i := range staying {
-			if to := s.targetCell(cell, i); to != cell && !sealed && s.isOurTurn(migrationDue, cell, subject{part: i.First}) && s.mayTransfer(i) {
-				s.transfer(i, to)
-			}
-		}
 		if sealed {
 			s.migrateLatecomers(cell)
-		} else if len(departing) == 0 && len(staying) == 0 {
+			continue
+		}
+		s.transferMisplaced(cell, staying)
+		if mayLeave && len(departing) == 0 && len(staying) == 0 {
 			s.seal(cell)
 		}
 	}
 }
 
+// mayLoseIncidents reports whether a cell was merged into another, or another has townships.
+func mayLoseIncidents(d *alerts.Directory, cell alerts.CellID) bool {
+	return d.CurrentCell(cell) != cell || d != nil && slices.ContainsFunc(d.Cells, func(c alerts.CellEntry) bool { return c.ID != cell && len(c.Townships) > 0 })
+}
+
+// transferMisplaced transfers those of a cell's open incidents that belong to another, the oldest first.
+func (s *Scheduler) transferMisplaced(cell alerts.CellID, open []*alerts.Incident) {
+	if s.transferNaps[cell] == nil {
+		s.transferNaps[cell] = &naps{}
+	}
+	now, d, territory := time.Now(), s.records.Directory(), s.county.Territory()
+	awake, _ := s.transferNaps[cell].awake(open, now, d, territory)
+	slices.SortFunc(awake, func(a, b *alerts.Incident) int { return cmp.Compare(a.Log[0].Index, b.Log[0].Index) })
+	for _, i := range awake {
+		switch to := targetCell(d, territory, cell, i); {
+		case to == cell:
+			s.transferNaps[cell].take(i, now.Add(longestNap))
+		case d.CurrentCell(cell) == cell && s.hasMerged(cell, i): // the reports that were merged into it would stay behind
+		case s.isOurTurn(migrationDue, cell, subject{part: i.First}) && s.mayTransfer(i):
+			s.transfer(i, to)
+		}
+	}
+}
+
 // targetCell returns the cell that an open incident belongs to: the successor of a merged cell, or its township's
-// cell, unless a person assigned it to this one or reports were merged into it, which would stay behind.
-func (s *Scheduler) targetCell(cell alerts.CellID, i *alerts.Incident) alerts.CellID {
-	d := s.records.Directory()
+// cell, unless a person assigned it to this one.
+func targetCell(d *alerts.Directory, territory *alerts.Territory, cell alerts.CellID, i *alerts.Incident) alerts.CellID {
 	if to := d.CurrentCell(cell); to != cell {
 		return to
 	}
 	if ref, given := i.Latest[alerts.FieldHome]; given && ref.By != "" || !i.MigrationComplete() {
 		return cell
 	}
-	to, ok := d.CellOfTownship(s.county.Territory().Township(i.Raised.Place))
-	if ok && to != cell {
-		s.records.Read(cell, func(state *alerts.State) { ok = !state.HasMerged(i.ID) })
+	if to, ok := d.CellOfTownship(territory.Township(i.Raised.Place)); ok {
+		return to
 	}
-	if !ok {
-		return cell
-	}
-	return to
+	return cell
+}
+
+func (s *Scheduler) hasMerged(cell alerts.CellID, i *alerts.Incident) (has bool) {
+	s.records.Read(cell, func(state *alerts.State) { has = state.HasMerged(i.ID) })
+	return has
 }
 
 // retransferAfter is how long a migrated incident stays before it is transferred again automatically: the sender may

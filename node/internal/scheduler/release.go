@@ -1,6 +1,8 @@
 package scheduler
 
 import (
+	"maps"
+	"slices"
 	"time"
 
 	"hivemesh/alerts"
@@ -17,12 +19,12 @@ const (
 
 // release releases those who went to another alarm, and those who are no longer needed. Only the cell's leader releases surplus
 // people: while a village is cut off, too many come rather than too few.
-func (s *Scheduler) release(open []*alerts.Incident, candidates func(*alerts.Incident) []alerts.Candidate) {
+func (s *Scheduler) release(awake []*alerts.Incident, gone []alerts.IncidentID, candidates func(*alerts.Incident) []alerts.Candidate) {
 	defer s.timers.endRound(releaseDue)
-	for _, one := range alerts.ConflictingResponses(open) {
+	for _, one := range s.conflicts.update(awake, gone) {
 		s.releaseWhenDue(one, conflictAfter+s.fallbackDelay(one.In))
 	}
-	for _, i := range open {
+	for _, i := range awake {
 		if i.Coming() <= i.Raised.Wanted || !s.county.Leads(i.Cell) {
 			continue
 		}
@@ -37,4 +39,36 @@ func (s *Scheduler) releaseWhenDue(one alerts.Release, after time.Duration) {
 	if s.timers.age(releaseDue, subject{one.In.ID, one.Client}, time.Now()) >= after {
 		s.door.Release(one)
 	}
+}
+
+// conflicts knows who counts as coming to several alarms.
+type conflicts struct {
+	answered map[alerts.IncidentID]*alerts.Incident // the open alarms to which anybody is coming
+	due      []alerts.Release
+}
+
+// update takes the incidents that may have changed and those that are no longer open, and returns the releases that are due.
+func (c *conflicts) update(awake []*alerts.Incident, gone []alerts.IncidentID) []alerts.Release {
+	if c.answered == nil {
+		c.answered = map[alerts.IncidentID]*alerts.Incident{}
+	}
+	changed := false
+	drop := func(in alerts.IncidentID) {
+		changed = changed || c.answered[in] != nil
+		delete(c.answered, in)
+	}
+	for _, in := range gone {
+		drop(in)
+	}
+	for _, i := range awake {
+		if !i.AlarmOpen() || i.Coming() == 0 {
+			drop(i.ID)
+		} else if c.answered[i.ID] != i {
+			c.answered[i.ID], changed = i, true
+		}
+	}
+	if changed {
+		c.due = alerts.ConflictingResponses(slices.Collect(maps.Values(c.answered)))
+	}
+	return c.due
 }

@@ -65,6 +65,9 @@ func (s *Scheduler) reliefsIn(i *alerts.Incident, understood bool, now time.Time
 // decided on them.
 func (s *Scheduler) open() []*alerts.Incident {
 	open := s.view.Open()
+	if len(s.relief.unrelieved) == 0 {
+		return open
+	}
 	for k, i := range open {
 		if s.relief.unrelieved[i.ID] {
 			open[k], _ = s.county.Rules().ReliefForOlder(i, s.relief.staff)

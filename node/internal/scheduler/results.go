@@ -16,12 +16,8 @@ const testSettleTime = 3 * time.Second
 // after a partition also late.
 func (s *Scheduler) recordTestResults() {
 	defer s.timers.endRound(testEnded)
-	now, categories := time.Now(), s.county.Rules().Categories
-	for _, id := range s.presence.Delivered() {
-		b, _ := s.view.Header(id)
-		if !b.Status.Closed() || !categories[b.Category].Test {
-			continue
-		}
+	now := time.Now()
+	for _, id := range s.presence.EndedTests() {
 		heard := s.presence.OwnTestResults(id)
 		if len(heard) == 0 {
 			continue

@@ -2,7 +2,8 @@
 // migrations. Package alerts says what is due; this one decides when it is this station's turn. It never waits for the record.
 //
 // The rule not to break: times count on this station's monotonic clock, in the one table of timers.go. The leader acts first
-// and every other station later by rank, so that nothing depends on knowing whether the leader is reachable.
+// and every other station later by rank, so that nothing depends on knowing whether the leader is reachable. An incident for
+// which nothing can be due is passed over; naps.go says when that is safe.
 package scheduler
 
 import (
@@ -82,6 +83,10 @@ type Scheduler struct {
 	relief relief
 	others []func() // see EveryTick
 
+	waveNaps, escalationNaps naps
+	transferNaps             map[alerts.CellID]*naps
+	conflicts                conflicts
+
 	lifecyclesChecked time.Time // when deadlines were last checked
 	settledChecked    time.Time // when it was last checked what villages have settled
 
@@ -93,7 +98,7 @@ func New(cfg Config) *Scheduler {
 	return &Scheduler{
 		self: cfg.Self, records: cfg.Records, peer: cfg.Peer, keyring: cfg.Keyring, keys: cfg.Keys, county: cfg.County, people: cfg.People,
 		view: cfg.View, presence: cfg.Presence, door: cfg.Door, log: cfg.Log,
-		start: time.Now(), wall: cfg.Peer.Wall(), stop: make(chan struct{}), done: make(chan struct{}),
+		transferNaps: map[alerts.CellID]*naps{}, start: time.Now(), wall: cfg.Peer.Wall(), stop: make(chan struct{}), done: make(chan struct{}),
 	}
 }
 

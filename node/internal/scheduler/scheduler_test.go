@@ -18,27 +18,43 @@ import (
 type station struct {
 	*roomtest.Cluster
 	*lower.Rooms
-	t          *testing.T
+	t          testing.TB
+	leader     alerts.StationID
+	abroad     bool // it has ceased to follow the cell
 	clockError time.Duration
 }
 
 func open(t *testing.T, self alerts.StationID) *station {
-	s := &station{Cluster: roomtest.New(t, self), t: t}
+	s := &station{Cluster: roomtest.New(t, self), t: t, leader: roomtest.Post}
 	s.Rooms = lower.Open(t, s.Cluster, s)
 	return s
 }
 
 func (s *station) Status(cell alerts.CellID) (record.Status, int) {
 	status, pending := s.Cluster.Status(cell)
-	status.Leader = roomtest.Post
+	status.Leader = s.leader
 	return status, pending
 }
 
-func (s *station) Wall() time.Time          { return time.Now().Add(s.clockError) }
-func (*station) ReachesPeople() bool        { return false }
-func (*station) Lists(alerts.PersonID) bool { return false }
+func (s *station) Cells() []alerts.CellID {
+	if s.abroad {
+		return nil
+	}
+	return s.Cluster.Cells()
+}
+
+func (s *station) AgreedTime() (time.Time, bool) { return s.Wall(), true }
+func (s *station) Wall() time.Time               { return time.Now().Add(s.clockError) }
+func (*station) ReachesPeople() bool             { return false }
+func (*station) Lists(alerts.PersonID) bool      { return false }
 
 func (s *station) start() {
+	one := s.scheduler()
+	one.Start()
+	s.t.Cleanup(func() { _ = one.Close() })
+}
+
+func (s *station) scheduler() *Scheduler {
 	self := s.Identity.Who
 	keys, err := trust.OpenGossipKeys(s.Identity, s.Dir)
 	if err != nil {
@@ -46,12 +62,10 @@ func (s *station) start() {
 	}
 	tracker := presence.New(presence.Config{Self: self, Peer: s, County: s.County, People: s.People, View: s.View, Monitor: s.Monitor})
 	tracker.SetNotifier(s)
-	one := New(Config{
+	return New(Config{
 		Self: self, Records: s, Peer: s, Keyring: s.Keyring, Keys: keys, County: s.County, People: s.People, View: s.View,
 		Presence: tracker, Door: s.Door, Log: s.Monitor.Log(),
 	})
-	one.Start()
-	s.t.Cleanup(func() { _ = one.Close() })
 }
 
 // widened waits, and returns how long after the alarm this station called the second ring; 0: it did not.

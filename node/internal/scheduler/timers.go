@@ -43,7 +43,7 @@ type timer struct {
 
 // timers is the table of all that the scheduler waits for: since when something has been so at this station, by its monotonic
 // clock. A timer starts when it is first asked for. Timers of different purposes never affect each other.
-type timers [purposes]map[subject]*timer
+type timers [purposes]map[alerts.IncidentID]map[any]*timer
 
 // age returns for how long a timer has run.
 func (t *timers) age(p purpose, of subject, now time.Time) time.Duration {
@@ -53,33 +53,48 @@ func (t *timers) age(p purpose, of subject, now time.Time) time.Duration {
 // ageUpon is age for a timer that counts from start, and starts anew when it is asked for upon another event.
 func (t *timers) ageUpon(p purpose, of subject, upon alerts.Hash, start, now time.Time) time.Duration {
 	if t[p] == nil {
-		t[p] = map[subject]*timer{}
+		t[p] = map[alerts.IncidentID]map[any]*timer{}
 	}
-	one := t[p][of]
+	parts := t[p][of.incident]
+	if parts == nil {
+		parts = map[any]*timer{}
+		t[p][of.incident] = parts
+	}
+	one := parts[of.part]
 	if one == nil || one.upon != upon {
 		one = &timer{since: start, upon: upon}
-		t[p][of] = one
+		parts[of.part] = one
 	}
 	one.asked = true
 	return now.Sub(one.since)
 }
 
-func (t *timers) stop(p purpose, of subject) { delete(t[p], of) }
+func (t *timers) stop(p purpose, of subject) { delete(t[p][of.incident], of.part) }
+
+// stopAll stops an incident's timers of some purposes.
+func (t *timers) stopAll(in alerts.IncidentID, of ...purpose) {
+	for _, p := range of {
+		delete(t[p], in)
+	}
+}
 
 // keepOnly stops the timers of some purposes, except those of the given incidents.
 func (t *timers) keepOnly(incidents map[alerts.IncidentID]bool, of ...purpose) {
 	for _, p := range of {
-		maps.DeleteFunc(t[p], func(s subject, _ *timer) bool { return !incidents[s.incident] })
+		maps.DeleteFunc(t[p], func(in alerts.IncidentID, _ map[any]*timer) bool { return !incidents[in] })
 	}
 }
 
 // endRound stops the timers of some purposes that were not asked for since its last call: what they waited for is done.
 func (t *timers) endRound(of ...purpose) {
 	for _, p := range of {
-		maps.DeleteFunc(t[p], func(_ subject, one *timer) bool {
-			done := !one.asked
-			one.asked = false
-			return done
+		maps.DeleteFunc(t[p], func(_ alerts.IncidentID, parts map[any]*timer) bool {
+			maps.DeleteFunc(parts, func(_ any, one *timer) bool {
+				done := !one.asked
+				one.asked = false
+				return done
+			})
+			return len(parts) == 0
 		})
 	}
 }

@@ -11,36 +11,50 @@ import (
 
 // decideWaves calls the next ring of the alarms whose time has come.
 func (s *Scheduler) decideWaves() {
-	now := time.Now()
+	now, rules := time.Now(), s.county.Rules()
 	countyTime, agreed := s.peer.AgreedTime() // sightings are stamped by several devices, so one station's clock is not enough
-	open := s.open()
-	s.timers.keepOnly(openAlarms(open), ringSeen, waveDue)
-	for _, i := range open {
+	awake, gone := s.waveNaps.awake(s.open(), now, rules)
+	for _, in := range gone {
+		s.timers.stopAll(in, ringSeen, waveDue)
+	}
+	for _, i := range awake {
 		if !i.AlarmOpen() {
+			s.timers.stopAll(i.ID, ringSeen, waveDue)
+			s.waveNaps.take(i, now.Add(longestNap))
 			continue
 		}
-		ring := i.LatestRingWave() // calls by name do not postpone the next ring
-		at := slices.IndexFunc(i.Waves, func(w alerts.Wave) bool { return w.Number == ring })
-		age := s.timers.ageUpon(ringSeen, subject{i.ID, ring}, alerts.Hash{}, s.SeenSince(i.Waves[max(0, at)].At, now), now)
-		next, ok := s.county.Rules().DueWave(i, age)
+		age := s.ringAge(i, now)
+		next, ok := rules.DueWave(i, age)
 		if !ok && agreed {
-			next, ok = s.county.Rules().DueChaseWave(i, countyTime)
+			next, ok = rules.DueChaseWave(i, countyTime)
 		}
-		if ok && s.timers.age(waveDue, subject{i.ID, next.Number}, now) >= s.fallbackDelay(i) {
+		if !ok {
+			s.waveNaps.take(i, now.Add(noWaveFor(rules, i, age)))
+		} else if s.timers.age(waveDue, subject{i.ID, next.Number}, now) >= s.fallbackDelay(i) {
 			s.decide(i, next)
 		}
 	}
 }
 
-// openAlarms returns the ids of the incidents whose alarm is open.
-func openAlarms(open []*alerts.Incident) map[alerts.IncidentID]bool {
-	out := map[alerts.IncidentID]bool{}
-	for _, i := range open {
-		if i.AlarmOpen() {
-			out[i.ID] = true
+// ringAge returns how long this station has known the latest ring of an alarm. Calls by name do not postpone the next ring.
+func (s *Scheduler) ringAge(i *alerts.Incident, now time.Time) time.Duration {
+	ring := i.LatestRingWave()
+	at := slices.IndexFunc(i.Waves, func(w alerts.Wave) bool { return w.Number == ring })
+	return s.timers.ageUpon(ringSeen, subject{i.ID, ring}, alerts.Hash{}, s.SeenSince(i.Waves[max(0, at)].At, now), now)
+}
+
+// noWaveFor returns for how long no wave can become due. A chase that may yet outgrow its waves goes by the county's time, which
+// may jump.
+func noWaveFor(rules *alerts.Rules, i *alerts.Incident, ringAge time.Duration) time.Duration {
+	if c := rules.ChaseOf(i); c != nil {
+		if _, ever := rules.DueChaseWave(i, c.From.Time.AddDate(100, 0, 0)); ever {
+			return 0
 		}
 	}
-	return out
+	return quietFor(func(later time.Duration) bool {
+		_, due := rules.DueWave(i, ringAge+later)
+		return due
+	})
 }
 
 // decide makes a wave or an escalation. It makes one wave per tick: the next number is taken from the published view.

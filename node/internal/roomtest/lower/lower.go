@@ -37,7 +37,7 @@ type roomy struct{ *roomtest.Cluster }
 func (roomy) Disk() (disk.Space, error) { return disk.Space{Level: disk.Roomy}, nil }
 
 // Open returns rooms that follow c until the test ends. The county asks peer, which is c or embeds it.
-func Open(t *testing.T, c *roomtest.Cluster, peer county.Peer) *Rooms {
+func Open(t testing.TB, c *roomtest.Cluster, peer county.Peer) *Rooms {
 	t.Helper()
 	self, log, r := c.Identity.Who, c.Monitor.Log(), &Rooms{cluster: c}
 	var err error
