@@ -137,7 +137,7 @@ func (s *State) compact(i *Incident) {
 }
 
 // expand folds a compacted incident again.
-func (s *State) expand(r *compactedIncident) (i *Incident) {
+func (s *State) expand(r *compactedIncident) *Incident {
 	at := make([]uint64, len(r.entries))
 	for k, e := range r.entries {
 		at[k] = e.index
@@ -149,10 +149,7 @@ func (s *State) expand(r *compactedIncident) (i *Incident) {
 	if err != nil {
 		panic(notLoaded{fmt.Errorf("load a closed incident: %w", err)})
 	}
-	for _, e := range entries {
-		i = i.advance(Line{Entry: e})
-	}
-	return i
+	return foldEntries(entries)
 }
 
 // compactedOf returns what is kept of an incident if it is compacted, or nil.

@@ -22,7 +22,7 @@ func (h Hash) MarshalText() ([]byte, error) {
 	if h.IsZero() {
 		return []byte{}, nil
 	}
-	return []byte(h.String()), nil
+	return hex.AppendEncode(make([]byte, 0, 2*len(h)), h[:]), nil
 }
 
 // UnmarshalText reads what MarshalText wrote.

@@ -20,29 +20,42 @@ func (i *Incident) scratch() *Incident {
 
 // advance returns the incident after one more line. i is not changed; it is nil for an incident's first line.
 func (i *Incident) advance(l Line) *Incident {
-	var n Incident
+	n := Incident{Cell: l.Event.Cell}
 	if i != nil {
 		n = *i
-	} else {
-		n.Cell = l.Event.Cell
 	}
-	if c, ok := l.Event.Body.(*Migrated); ok {
-		l = c.line(l)
-		n.MigratedFrom = cloned(n.MigratedFrom)
-		n.MigratedFrom[c.From] = max(n.MigratedFrom[c.From], c.Index)
-	}
-	n.Log = append(n.Log, l)
-	if n.Status.Closed() { // most incidents in a fold are closed: spare capacity would add half their size
+	closed := n.Status.Closed()
+	n.add(l)
+	if closed { // most incidents in a fold are closed: spare capacity would add half their size
 		n.Log = slices.Clone(n.Log)
 	}
-	n.Heads = nextHeads(n.Heads, l.Event)
+	return &n
+}
+
+// foldEntries returns the incident that has these entries, without the versions between them.
+func foldEntries(entries []Entry) *Incident {
+	i := &Incident{Cell: entries[0].Event.Cell, Log: make([]Line, 0, len(entries))}
+	for _, e := range entries {
+		i.add(Line{Entry: e})
+	}
+	return i
+}
+
+// add applies one more line to an incident that nobody else has yet.
+func (i *Incident) add(l Line) {
+	if c, ok := l.Event.Body.(*Migrated); ok {
+		l = c.line(l)
+		i.MigratedFrom = cloned(i.MigratedFrom)
+		i.MigratedFrom[c.From] = max(i.MigratedFrom[c.From], c.Index)
+	}
+	i.Log = append(i.Log, l)
+	i.Heads = nextHeads(i.Heads, l.Event)
 	ref := refOf(l)
 	if l.Verdict.Accepted() {
-		n.applyAccepted(l, ref)
-	} else if n.silencedBy(l) {
-		n.Refused = append(slices.Clone(n.Refused), ref)
+		i.applyAccepted(l, ref)
+	} else if i.silencedBy(l) {
+		i.Refused = append(slices.Clone(i.Refused), ref)
 	}
-	return &n
 }
 
 func nextHeads(heads []Hash, e Event) []Hash {

@@ -333,10 +333,20 @@ func (i *Incident) ActiveAssignment(who PersonID) *Ref {
 
 // Hash returns a hash of the whole state. It is equal at every station after the same entry.
 func (s *State) Hash() Hash {
+	h, _ := s.HashWhile(func() bool { return true })
+	return h
+}
+
+// HashWhile is Hash that stops, and returns false, as soon as the hash is not wanted any more. Every closed incident is
+// loaded, so a county's month takes many seconds.
+func (s *State) HashWhile(wanted func() bool) (Hash, bool) {
 	h := sha256.New()
 	enc := json.NewEncoder(h)
 	fmt.Fprintf(h, "%q %d %d %s\n", s.Cell, s.Epoch, s.Index, s.Chain)
 	for i := range s.Incidents {
+		if !wanted() {
+			return Hash{}, false
+		}
 		// Event.Check guarantees finite numbers and years of four digits, so encoding always succeeds and is
 		// deterministic.
 		if err := enc.Encode(i); err != nil {
@@ -354,5 +364,5 @@ func (s *State) Hash() Hash {
 			panic("alerts: a directory does not encode: " + err.Error())
 		}
 	}
-	return Hash(h.Sum(nil))
+	return Hash(h.Sum(nil)), true
 }
