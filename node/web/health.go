@@ -17,11 +17,13 @@ type healthServer struct {
 	webRoot func() []byte
 	metrics *metrics
 
+	// hashing holds a token while a state is hashed. That keeps a core busy for seconds, and alerts need the others.
+	hashing  chan struct{}
 	draining atomic.Bool // see Server.SetDraining
 }
 
 func newHealthServer(p *parts) *healthServer {
-	return &healthServer{health: p.health, webRoot: p.webRoot, metrics: p.metrics}
+	return &healthServer{health: p.health, webRoot: p.webRoot, metrics: p.metrics, hashing: make(chan struct{}, 1)}
 }
 
 func (s *healthServer) routes(r *router) {
@@ -34,27 +36,51 @@ func (s *healthServer) routes(r *router) {
 }
 
 type meshInput struct {
-	Fold bool `query:"fold" doc:"include the hash of each record's folded state: equal hashes at equal indexes mean equal state. Expensive"`
+	Fold bool `query:"fold" doc:"include the hash of each record's folded state: equal hashes at equal indexes mean equal state. It reads every incident that is not archived, and such requests take turns"`
 }
 
 type meshOutput struct{ Body api.MeshInfo }
 
-func (s *healthServer) mesh(_ context.Context, _ *call, in *meshInput) (*meshOutput, error) {
-	out := &meshOutput{Body: s.health.Mesh()}
+func (s *healthServer) mesh(ctx context.Context, _ *call, in *meshInput) (*meshOutput, error) {
 	if !in.Fold {
-		return out, nil
+		return &meshOutput{Body: s.health.Mesh()}, nil
 	}
+	select {
+	case s.hashing <- struct{}{}:
+		defer func() { <-s.hashing }()
+	case <-ctx.Done():
+		return nil, hashAbandoned()
+	}
+	out := &meshOutput{Body: s.health.Mesh()}
 	for k := range out.Body.Cells {
-		c := &out.Body.Cells[k]
-		// The record advances meanwhile, so that index and chain have to match the hash.
-		if still := s.health.CellState(c.Cell); still != nil {
-			if err := alerts.Try(func() { c.Fold = still.Hash().String() }); err != nil {
-				return nil, api.NewProblem(503, "unreadable", "the disk does not give all of the record: "+err.Error(), "look at /readyz, and try again later")
-			}
-			c.Index, c.Chain = still.Index, still.Chain.String()
+		if err := s.addHash(ctx, &out.Body.Cells[k]); err != nil {
+			return nil, err
 		}
 	}
 	return out, nil
+}
+
+// addHash adds the hash of a cell's state. The record advances meanwhile, so index and chain are set to those of the hash.
+func (s *healthServer) addHash(ctx context.Context, c *api.MeshCell) error {
+	still := s.health.CellState(c.Cell)
+	if still == nil {
+		return nil
+	}
+	var hash alerts.Hash
+	var whole bool
+	wanted := func() bool { return ctx.Err() == nil }
+	if err := alerts.Try(func() { hash, whole = still.HashWhile(wanted) }); err != nil {
+		return api.NewProblem(503, "unreadable", "the disk does not give all of the record: "+err.Error(), "look at /readyz, and try again later")
+	}
+	if !whole {
+		return hashAbandoned()
+	}
+	c.Fold, c.Index, c.Chain = hash.String(), still.Index, still.Chain.String()
+	return nil
+}
+
+func hashAbandoned() error {
+	return api.NewProblem(503, "abandoned", "the request ended before the state was hashed", "ask again, and wait longer")
 }
 
 func (s *healthServer) healthz(w http.ResponseWriter, _ *http.Request) {

@@ -30,6 +30,8 @@ type fakeStation struct {
 	warnings []string
 	unread   alerts.IncidentID // the disk does not give this one in time
 
+	folded *alerts.State // of the record that Mesh lists; nil: it lists none
+
 	whenWatched func() // called by WatchPositions, so with the hub locked; may be nil
 }
 
@@ -117,10 +119,14 @@ func (s *fakeStation) TestSheet(i *alerts.Incident) []alerts.TestRow {
 	return s.Rules().TestSheet(i, nil, nil)
 }
 
-func (s *fakeStation) CellState(alerts.CellID) *alerts.State { return nil }
+func (s *fakeStation) CellState(alerts.CellID) *alerts.State { return s.folded }
 
 func (s *fakeStation) Mesh() api.MeshInfo {
-	return api.MeshInfo{Station: s.info.ID, Version: "test", PID: 1, Members: []api.MeshMember{}, Cells: []api.MeshCell{}, Gone: []api.MeshGone{}}
+	cells := []api.MeshCell{}
+	if s.folded != nil {
+		cells = append(cells, api.MeshCell{Cell: s.folded.Cell})
+	}
+	return api.MeshInfo{Station: s.info.ID, Version: "test", PID: 1, Members: []api.MeshMember{}, Cells: cells, Gone: []api.MeshGone{}}
 }
 func (s *fakeStation) Rules() *alerts.Rules    { return s.county.rules }
 func (s *fakeStation) People() []alerts.Person { return s.county.people }
