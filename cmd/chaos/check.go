@@ -52,7 +52,7 @@ func (w *chaosRun) whyNotWhole(ctx context.Context) string {
 	var first *api.MeshCell
 	var why []string
 	for _, s := range w.county.stations {
-		m, err := s.meshInfo(ctx, false)
+		m, err := s.endpoint.Mesh(ctx)
 		if err != nil {
 			return fmt.Sprintf("%s does not answer: %v", s.id, err)
 		}
@@ -107,9 +107,13 @@ func (w *chaosRun) awaitHealed(ctx context.Context, since time.Time) error {
 	if !pause(ctx, max(lastTry, reachBy-time.Since(faultsOver))) {
 		return ctx.Err()
 	}
-	at, err := w.replicas(ctx, since)
-	if err != nil {
-		return err
+	at, err := w.replicas(ctx, since, 1)
+	if ctx.Err() != nil {
+		return ctx.Err()
+	}
+	if err != nil { // the run has failed, but the later rounds may find more
+		w.note(history.Violation{Check: "SameFold", What: err.Error()})
+		return nil
 	}
 	h := w.rec.history(since)
 	w.note(w.judge(h, at)...)
@@ -124,9 +128,10 @@ func (w *chaosRun) judge(h history.History, at []history.StationState) []history
 	return slices.Concat(history.All(h, at), history.LegalMove(at, w.table()))
 }
 
-// replicas asks every station for the incidents raised since, and then for its head, until all are at the same entry.
-func (w *chaosRun) replicas(ctx context.Context, since time.Time) (at []history.StationState, err error) {
-	for begin := time.Now(); ; {
+// replicas asks every station for the incidents raised since, and then for its head, until all are at the same entry, and
+// then for the hash of its state. Stations that differ are asked for healBy, and at least tries times.
+func (w *chaosRun) replicas(ctx context.Context, since time.Time, tries int) (at []history.StationState, err error) {
+	for begin, try := time.Now(), 1; ; try++ {
 		at = make([]history.StationState, len(w.county.stations))
 		err = w.each(func(k int, s *station) error { return w.incidents(ctx, s, since, &at[k]) })
 		words := w.rec.checkWords(at, func(s alerts.StationID) bool { return w.table().KindOf(s).Trusted() })
@@ -136,9 +141,12 @@ func (w *chaosRun) replicas(ctx context.Context, since time.Time) (at []history.
 		}
 		// A wave that falls due meanwhile adds an entry: ask again.
 		// Words follow their events, and stations ask for them ever more rarely.
-		same := err == nil && len(history.SameFold(at)) == 0
-		if waited := time.Since(begin); same && len(words) == 0 || !same && waited > healBy || waited > healMost || ctx.Err() != nil {
+		same, waited := err == nil && len(history.SameFold(at)) == 0, time.Since(begin)
+		if same && (len(words) == 0 || waited > healMost) || !same && waited > healBy && try >= tries || ctx.Err() != nil {
 			w.note(words...)
+			if same {
+				err = w.addHashes(ctx, at)
+			}
 			return at, err
 		}
 		pause(ctx, time.Second)
@@ -203,14 +211,14 @@ func (w *chaosRun) incidents(ctx context.Context, s *station, since time.Time, s
 	return nil
 }
 
-// head reads where a station's record ends, and the hash of its state.
+// head reads where a station's record ends.
 func (s *station) head(ctx context.Context, st *history.StationState) error {
-	m, err := s.meshInfo(ctx, true)
+	m, err := s.endpoint.Mesh(ctx)
 	if err != nil {
 		return err
 	}
 	c := m.Cells[0]
-	st.Epoch, st.Index, st.Chain, st.Fold, st.Pending = c.Epoch, c.Index, c.Chain, c.Fold, c.Pending
+	st.Epoch, st.Index, st.Chain, st.Pending = c.Epoch, c.Index, c.Chain, c.Pending
 	return nil
 }
 
@@ -268,7 +276,7 @@ func (w *chaosRun) due(ctx context.Context) (due []history.ExpectedAlarm) {
 
 // finalCheck checks the whole run once more.
 func (w *chaosRun) finalCheck(ctx context.Context) (broken []history.Violation) {
-	at, err := w.replicas(ctx, w.begun)
+	at, err := w.replicas(ctx, w.begun, slowTries) // the lists of an hour take longer than healBy
 	if err != nil {
 		return []history.Violation{{Check: "SameFold", What: err.Error()}}
 	}

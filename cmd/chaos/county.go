@@ -17,7 +17,6 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/configs"
 	"hivemesh/node"
-	"hivemesh/node/api"
 )
 
 const (
@@ -201,7 +200,7 @@ func (c *county) leader(ctx context.Context) *station {
 			if !s.is(up) {
 				continue
 			}
-			if m, err := s.meshInfo(ctx, false); err == nil && len(m.Cells) > 0 && m.Cells[0].Role == "leader" {
+			if m, err := s.endpoint.Mesh(ctx); err == nil && len(m.Cells) > 0 && m.Cells[0].Role == "leader" {
 				return s
 			}
 		}
@@ -218,7 +217,7 @@ func (c *county) majority(ctx context.Context) (list []*station) {
 	if leader == nil {
 		return nil
 	}
-	m, err := leader.meshInfo(ctx, false)
+	m, err := leader.endpoint.Mesh(ctx)
 	if err != nil {
 		return nil
 	}
@@ -229,14 +228,4 @@ func (c *county) majority(ctx context.Context) (list []*station) {
 		}
 	}
 	return list
-}
-
-// meshInfo returns how a station sees the mesh; fold: with the hash of its state.
-func (s *station) meshInfo(ctx context.Context, fold bool) (api.MeshInfo, error) {
-	if !fold {
-		return s.endpoint.Mesh(ctx)
-	}
-	var m api.MeshInfo
-	err := s.endpoint.WithTimeout(healBy).Get(ctx, "/v1/mesh?fold=true", &m)
-	return m, err
 }

@@ -153,7 +153,7 @@ func (c *natCounty) awaitRelayed(ctx context.Context, posts ...*station) error {
 	all := slices.Concat(posts, c.boxes())
 	return eventually(ctx, stepWait, func() error {
 		for _, by := range all {
-			m, err := by.meshInfo(ctx, false)
+			m, err := by.endpoint.Mesh(ctx)
 			if err != nil {
 				return err
 			}

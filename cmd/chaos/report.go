@@ -208,6 +208,7 @@ func (w *chaosRun) report(to io.Writer) error {
 	row("police alarm first heard", t.sight.String())
 	row("alert known to be on the record", t.recorded.String())
 	row("whole again after mending", sorted(slices.Clone(w.heals)).String())
+	row("states hashed", sorted(slices.Clone(w.hashes)).String())
 	row("frames between stations, read", fmt.Sprintf("%d, %.1f MB", frames, float64(size)/1e6))
 	row("most memory, files, goroutines", fmt.Sprintf("%.0f MB, %.0f, %.0f", most.memory/1e6, most.files, most.goroutines))
 	for _, s := range w.rec.slowest(10, w.begun, w.late.onTime) {

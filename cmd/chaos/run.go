@@ -93,8 +93,9 @@ type chaosRun struct {
 	broken   []history.Violation
 	reported map[history.Violation]bool
 	heals    []time.Duration
-	whyLate  string        // what was missing when the last recovery took long
-	closed   time.Duration // duration of the run; 0: it broke off
+	hashes   []time.Duration // until all stations had hashed their states
+	whyLate  string          // what was missing when the last recovery took long
+	closed   time.Duration   // duration of the run; 0: it broke off
 }
 
 // tally counts one kind of fault: how often it was injected, how often that had an effect, and how many effects in

@@ -59,7 +59,7 @@ func (w *watch) run(ctx context.Context) {
 				continue
 			}
 			g.Go(func() {
-				if m, err := s.meshInfo(ctx, false); err == nil {
+				if m, err := s.endpoint.Mesh(ctx); err == nil {
 					w.saw(s, m)
 				}
 				if n%usageEvery == 0 {
