@@ -10,7 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-func shippedRules(t *testing.T) *Rules {
+func shippedRules(t testing.TB) *Rules {
 	t.Helper()
 	b, err := os.ReadFile("../configs/rules.yaml")
 	if err != nil {

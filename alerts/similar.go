@@ -35,32 +35,75 @@ func (r *Rules) Similar(i *Incident, among []*Incident) []Similar {
 	if i.Status.Closed() {
 		return nil
 	}
-	var out []Similar
+	search := r.newSimilarSearch()
+	search.begin(&report{Incident: i})
 	for _, o := range among {
-		if s, ok := r.similar(i, o); ok {
-			out = append(out, s)
+		if r.mayDuplicate(i, o) {
+			search.compare(&report{Incident: o})
 		}
 	}
-	slices.SortFunc(out, func(a, b Similar) int {
-		return cmp.Or(cmp.Compare(r.unlike(i, a), r.unlike(i, b)), cmp.Compare(a.Incident.ID, b.Incident.ID))
-	})
-	return out[:min(len(out), maxSimilar)]
+	return search.found()
 }
 
-func (r *Rules) similar(i, o *Incident) (Similar, bool) {
-	if o.ID == i.ID || o.Status.Closed() || o.MigratedTo != "" || o.Raised.Drill != i.Raised.Drill || !r.alike(i, o) {
-		return Similar{}, false
-	}
-	if samePress(i, o) || unrelatedCalls(i, o) {
-		return Similar{}, false
-	}
-	s := Similar{Incident: o, Apart: i.Log[0].At.Sub(o.Log[0].At).Abs(), Unsure: i.Raised.Place.Radius + o.Raised.Place.Radius}
+// mayDuplicate reports whether o is open here, and of a kind that is proposed for i.
+func (r *Rules) mayDuplicate(i, o *Incident) bool {
+	return !o.Status.Closed() && o.MigratedTo == "" && o.Raised.Drill == i.Raised.Drill && r.alike(i, o)
+}
+
+// similarSearch finds the best proposals for one incident after another.
+type similarSearch struct {
+	rules *Rules
+	words wordIndex
+	of    *report
+	best  []proposal // at most maxSimilar, the most likely first
+}
+
+// proposal is a possible duplicate with its rank.
+type proposal struct {
+	Similar
+	unlike float64
+}
+
+func (r *Rules) newSimilarSearch() *similarSearch {
+	return &similarSearch{rules: r, words: wordIndex{numbers: map[string]int{}}}
+}
+
+func (s *similarSearch) begin(i *report) { s.of, s.best = i, s.best[:0] }
+
+// admits reports whether an incident that is so unlike could still be among the best.
+func (s *similarSearch) admits(unlike float64) bool {
+	return len(s.best) < maxSimilar || unlike <= s.best[maxSimilar-1].unlike
+}
+
+// compare keeps other if it is among the best so far. The words cost most, and are compared last.
+func (s *similarSearch) compare(other *report) {
+	r, i, o := s.rules, s.of.Incident, other.Incident
 	a, b := i.Raised.Place.Point, o.Raised.Place.Point
-	if a == nil || b == nil || s.Apart > r.similarWithin(i, o) {
-		return Similar{}, false
+	if o.ID == i.ID || a == nil || b == nil || samePress(i, o) || unrelatedCalls(i, o) {
+		return
 	}
-	s.Metres = a.Distance(*b)
-	return s, r.likely(i, s)
+	pair := Similar{Incident: o, Apart: i.Log[0].At.Sub(o.Log[0].At).Abs(), Unsure: i.Raised.Place.Radius + o.Raised.Place.Radius}
+	if pair.Apart > r.similarWithin(i, o) {
+		return
+	}
+	pair.Metres = a.Distance(*b)
+	p := proposal{pair, r.unlike(i, pair)}
+	if !s.admits(p.unlike) || !r.likely(i, pair, func() (bool, bool) { return s.words.compare(s.of, other) }) {
+		return
+	}
+	at, _ := slices.BinarySearchFunc(s.best, p, func(a, b proposal) int {
+		return cmp.Or(cmp.Compare(a.unlike, b.unlike), cmp.Compare(a.Incident.ID, b.Incident.ID))
+	})
+	s.best = slices.Insert(s.best, at, p)
+	s.best = s.best[:min(len(s.best), maxSimilar)]
+}
+
+func (s *similarSearch) found() []Similar {
+	out := slices.Grow([]Similar(nil), len(s.best))
+	for _, p := range s.best {
+		out = append(out, p.Similar)
+	}
+	return out
 }
 
 // unlike returns a distance for sorting: 0 is the same place and time. Another category counts as much as the full

@@ -22,8 +22,9 @@ const (
 	confusedWithin = 5 * time.Minute
 )
 
-// likely reports whether a dispatcher would mostly agree that two incidents of alike categories are one.
-func (r *Rules) likely(i *Incident, s Similar) bool {
+// likely reports whether a dispatcher would mostly agree that two incidents of alike categories are one. words compares
+// their notes.
+func (r *Rules) likely(i *Incident, s Similar, words func() (agree, differ bool)) bool {
 	o := s.Incident
 	if r.Categories[i.Raised.Category].Test || i.Raised.Round != "" || o.Raised.Round != "" { // scheduled, and worded alike every time
 		return false
@@ -32,7 +33,7 @@ func (r *Rules) likely(i *Incident, s Similar) bool {
 	if s.Metres > similarMetres+min(max(i.Raised.Place.Radius, o.Raised.Place.Radius), widestVillage) {
 		return false
 	}
-	agree, differ := compareWords(i.Raised.Note, o.Raised.Note)
+	agree, differ := words()
 	sameKind := i.Raised.Category == o.Raised.Category
 	located := bothLocated(i.Raised, o.Raised)
 	switch {
@@ -56,18 +57,54 @@ func bothLocated(a, b Raised) bool {
 	return exact(a) && exact(b) && (*a.Place.Point != *b.Place.Point || landmark(a) && landmark(b))
 }
 
-// compareWords reports whether two notes are worded alike: they share a third of the shorter one's terms, and at least two.
-// They differ if both have words and share no term.
-func compareWords(a, b string) (agree, differ bool) {
-	first, second := termsOf(a), termsOf(b)
+// report is an incident in a search for duplicates.
+type report struct {
+	*Incident
+	terms []int // of its note, by their numbers in the wordIndex; nil until they are needed
+}
+
+// wordIndex numbers the terms of notes, so that a search splits each note only once.
+type wordIndex struct {
+	numbers map[string]int
+	marked  *report
+	marks   []*report // by number: marked, if its note has the term
+}
+
+// compare reports whether two notes are worded alike: they share a third of the shorter one's terms, and at least two.
+// They differ if both have words and share no term. It is fastest if a stays the same.
+func (x *wordIndex) compare(a, b *report) (agree, differ bool) {
+	first, second := x.termsOf(a), x.termsOf(b)
+	if x.marked != a {
+		x.marked = a
+		for _, term := range first {
+			x.marks[term] = a
+		}
+	}
 	shared := 0
-	for term := range first {
-		if second[term] {
+	for _, term := range second {
+		if x.marks[term] == a {
 			shared++
 		}
 	}
 	fewer := min(len(first), len(second))
 	return shared >= 2 && 3*shared >= fewer, shared == 0 && fewer > 0
+}
+
+func (x *wordIndex) termsOf(r *report) []int {
+	if r.terms != nil {
+		return r.terms
+	}
+	terms := termsOf(r.Raised.Note)
+	r.terms = make([]int, 0, len(terms))
+	for term := range terms {
+		number, known := x.numbers[term]
+		if !known {
+			number = len(x.marks)
+			x.numbers[term], x.marks = number, append(x.marks, nil)
+		}
+		r.terms = append(r.terms, number)
+	}
+	return r.terms
 }
 
 // termsOf returns each pair of adjacent Chinese characters, and each longer word of other scripts. What stands for a missing

@@ -6,7 +6,6 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/web/internal/session"
 )
 
 const similarDoc = "Open incidents that may be the same one, by place, time and category, the most similar first; and the incidents that were merged " +
@@ -47,7 +46,9 @@ func (s *incidentServer) similar(_ context.Context, c *call, in *similarInput) (
 		return nil, &alerts.Denied{Reason: "only those who work the incident may see possible duplicates"}
 	}
 	out := &similarOutput{}
-	out.Body.Similar = s.similarTo(c.who, i, s.incidents.Open())
+	out.Body.Similar = similarViews(slices.DeleteFunc(rules.Similar(i, s.incidents.Open()), func(o alerts.Similar) bool {
+		return !alerts.Full(rules.ClassOf(c.who.Subject, o.Incident))
+	}))
 	out.Body.Merged = []alerts.Shown{}
 	for _, id := range alerts.MergedInto(i.ID, s.incidents.Linked()) {
 		if m, ok := s.incidents.Incident(id); ok {
@@ -59,15 +60,12 @@ func (s *incidentServer) similar(_ context.Context, c *call, in *similarInput) (
 	return out, nil
 }
 
-func (s *incidentServer) similarTo(w *session.Principal, i *alerts.Incident, all []*alerts.Incident) []SimilarIncident {
-	rules := s.county.Rules()
-	out := []SimilarIncident{}
-	for _, o := range rules.Similar(i, all) {
-		if alerts.Full(rules.ClassOf(w.Subject, o.Incident)) {
-			out = append(out, SimilarIncident{
-				Incident: o.Incident.ID, Number: alerts.Number(o.Incident.ID), Category: o.Incident.Raised.Category,
-				Metres: o.Metres, Unsure: o.Unsure, Apart: o.Apart.Seconds(), Cell: o.Incident.Cell,
-			})
+func similarViews(found []alerts.Similar) []SimilarIncident {
+	out := make([]SimilarIncident, len(found))
+	for k, o := range found {
+		out[k] = SimilarIncident{
+			Incident: o.Incident.ID, Number: alerts.Number(o.Incident.ID), Category: o.Incident.Raised.Category,
+			Metres: o.Metres, Unsure: o.Unsure, Apart: o.Apart.Seconds(), Cell: o.Incident.Cell,
 		}
 	}
 	return out
@@ -87,10 +85,8 @@ func (s *incidentServer) allSimilar(_ context.Context, c *call, _ *struct{}) (*a
 	})
 	out := &allSimilarOutput{}
 	out.Body.Similar = map[alerts.IncidentID][]SimilarIncident{}
-	for _, i := range open {
-		if list := s.similarTo(c.who, i, open); len(list) > 0 {
-			out.Body.Similar[i.ID] = list
-		}
+	for id, found := range rules.AllSimilar(open) {
+		out.Body.Similar[id] = similarViews(found)
 	}
 	return out, nil
 }
