@@ -209,7 +209,7 @@ func (n *Node) newWeb() {
 		Phones: n.phoneFinder(), Bell: n.pusher, Push: n.pusher, DemoPhones: n.demoPhones, Previews: n.maps,
 		Phrases:  n.phrases,
 		Upgrades: n.rollout,
-		Planned:  n.county.Planned, CountyTitle: n.county.Title(),
+		Planned:  n.county.Planned, Named: n.people.Named, CountyTitle: n.county.Title(),
 		CatchUp: n.county.CatchUp,
 	}
 	stations := lists.Stations{County: n.county, Office: all.Office, Door: n.door}

@@ -8,6 +8,31 @@ type PeopleResponse struct {
 	Former []FormerPerson `json:"former,omitempty" doc:"for dispatchers: people of the register who have no role at present; incidents and rosters still name them"`
 }
 
+// NamesResponse is the answer of GET /v1/names.
+type NamesResponse struct {
+	PeopleResponse
+	Namesakes []PersonView `json:"namesakes,omitempty" doc:"what it takes to tell them from others of their names: those whose home has the same name, and one more"`
+}
+
+// RegisterResponse is the answer of GET /v1/register.
+type RegisterResponse struct {
+	People []PersonView `json:"people" doc:"the first who match, by home in the order of GET /v1/stations"`
+	Homes  []HomeCount  `json:"homes" doc:"how many match at each home, in that order"`
+}
+
+// HomeCount is how many people of one home match a search.
+type HomeCount struct {
+	Home   alerts.StationID `json:"home"`
+	People int              `json:"people"`
+	Ended  int              `json:"ended,omitempty" doc:"how many of them have no role at present"`
+}
+
+// StaffingResponse is the answer of GET /v1/staffing.
+type StaffingResponse struct {
+	Homes map[alerts.StationID][]alerts.Role `json:"homes" doc:"the roles of the people who are at home there"`
+	Grids map[string][]alerts.Role           `json:"grids" doc:"the roles of the people whose own grid it is"`
+}
+
 // PersonResponse is the answer of GET /v1/people/{person}.
 type PersonResponse struct {
 	PersonView

@@ -8,6 +8,7 @@ import (
 
 	"go.uber.org/zap"
 
+	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/internal/submit/intake"
 	"hivemesh/node/web/internal/disclose"
@@ -38,6 +39,7 @@ type parts struct {
 	phrases    Phrases // nil: this station keeps none
 	bell       Bell
 	homes      homes
+	named      func(name string) []alerts.Person
 
 	mapPreviews MapPreviews // nil: this station makes none
 

@@ -15,7 +15,7 @@ import (
 const (
 	peopleDoc = "In the demo: everybody who can sign in, for clients on this machine. Otherwise it requires a session. Dispatchers and admins see everybody's name and phone; " +
 		"others see the names of people at their own station and of those whom they may invite, and staff of other stations by role only. " +
-		"Admins also see grants."
+		"Admins also see grants. The answer grows with the county: GET /v1/names and /v1/register give parts of it."
 	changeDoc = "Requires an admin at a police post or centre. Creates the next version of the register of the person's station; it " +
 		"completes when enough other stations have stored it."
 	endDoc = "Requires an admin at a police post or centre; people may end their own devices and sessions. It takes effect at each " +
@@ -31,6 +31,8 @@ type peopleServer struct {
 	county    County
 	incidents Incidents
 	registry  PeopleRegistry
+	homes     homes
+	named     func(name string) []alerts.Person // may be nil
 	views     *disclose.Views
 	access    *access.Service
 	recorder  *readRecorder
@@ -41,7 +43,7 @@ type peopleServer struct {
 func newPeopleServer(p *parts) *peopleServer {
 	return &peopleServer{
 		members: p.members, county: p.county, incidents: p.incidents, registry: p.registry, views: p.views, access: p.access,
-		recorder: p.recorder, demo: p.demo, now: p.now,
+		homes: p.homes, named: p.named, recorder: p.recorder, demo: p.demo, now: p.now,
 	}
 }
 
@@ -49,45 +51,63 @@ func (s *peopleServer) routes(r *router) {
 	list := get("/v1/people", "list-people", "List people", "people")
 	list.Description = peopleDoc
 	add(r, anyone, list, s.people)
+	s.lookupRoutes(r)
 	add(r, signedIn, get("/v1/people/{person}", "get-person", "Get a person and their devices", "people"), s.person)
 }
 
 type peopleOutput struct{ Body api.PeopleResponse }
 
 func (s *peopleServer) people(_ context.Context, c *call, _ *struct{}) (*peopleOutput, error) {
-	out := &peopleOutput{}
-	out.Body.People = []api.PersonView{}
-	if s.demo {
-		if err := demoOnly(s.demo, c); err != nil {
-			return nil, err
-		}
-		for _, p := range s.county.People() {
-			v := api.PersonView{PersonInfo: infoOf(p)}
-			if c.who != nil && c.who.Has(alerts.Admin) { // his form saves what it is given here
-				if all, ok := visibleTo(s.registry, c.who, p); ok && all.Version != "" {
-					v = all
-				}
-			}
-			out.Body.People = append(out.Body.People, v)
-		}
-		return out, nil
+	v, err := s.viewerOf(c)
+	if err != nil {
+		return nil, err
 	}
-	if c.who == nil {
-		return nil, session.Unauthorized("not_signed_in", "only the county's people may list them")
+	return &peopleOutput{v.list(s.county.People())}, nil
+}
+
+// peopleViewer is what one request may see of people. Every route that lists people goes through it.
+type peopleViewer struct {
+	registry PeopleRegistry
+	who      *session.Principal // nil: a visitor of the demo, who sees what it takes to choose somebody
+	outlook  *disclose.Outlook  // nil in the demo
+}
+
+func (s *peopleServer) viewerOf(c *call) (peopleViewer, error) {
+	switch {
+	case s.demo && c.who != nil && c.who.Has(alerts.Admin): // his form saves what it is given here
+		return peopleViewer{registry: s.registry, who: c.who}, demoOnly(s.demo, c)
+	case s.demo:
+		return peopleViewer{}, demoOnly(s.demo, c)
+	case c.who == nil:
+		return peopleViewer{}, session.Unauthorized("not_signed_in", "only the county's people may list them")
 	}
-	o := s.views.OutlookOf(c.who.Subject)
-	for _, p := range s.county.People() {
-		if v, ok := visibleTo(s.registry, c.who, p); ok {
-			if v.Phone != "" && alerts.PublicSide(p.Roles) && alerts.DisclosePerson(o.Among(p.Home), c.who.HomeStation, p) < alerts.PersonContact {
-				v.Phone = "" // he may send people of other areas, and needs their names; their own desk calls them
-			}
-			out.Body.People = append(out.Body.People, v)
-		} else if len(p.Roles) == 0 && c.who.Dispatches() {
-			contact, _ := s.registry.Contact(p.ID)
-			out.Body.Former = append(out.Body.Former, api.FormerPerson{ID: p.ID, Name: contact.Name, Home: p.Home})
+	return peopleViewer{s.registry, c.who, s.views.OutlookOf(c.who.Subject)}, nil
+}
+
+// brief is what the viewer sees of p, without what only an admin's form needs; false: nothing.
+func (w peopleViewer) brief(p alerts.Person) (api.PersonView, bool) {
+	if w.who == nil {
+		return api.PersonView{PersonInfo: infoOf(p)}, true
+	}
+	v, ok := briefFor(w.registry, w.who, p)
+	if v.Phone != "" && w.outlook != nil && alerts.PublicSide(p.Roles) && alerts.DisclosePerson(w.outlook.Among(p.Home), w.who.HomeStation, p) < alerts.PersonContact {
+		v.Phone = "" // he may send people of other areas, and needs their names; their own desk calls them
+	}
+	return v, ok
+}
+
+// list returns what the viewer sees of the people, in their order.
+func (w peopleViewer) list(people []alerts.Person) api.PeopleResponse {
+	out := api.PeopleResponse{People: []api.PersonView{}}
+	for _, p := range people {
+		if v, ok := w.brief(p); ok {
+			out.People = append(out.People, withRegister(w.registry, w.who, p, v))
+		} else if len(p.Roles) == 0 && w.who.Dispatches() {
+			contact, _ := w.registry.Contact(p.ID)
+			out.Former = append(out.Former, api.FormerPerson{ID: p.ID, Name: contact.Name, Home: p.Home})
 		}
 	}
-	return out, nil
+	return out
 }
 
 func infoOf(p alerts.Person) api.PersonInfo {
@@ -96,6 +116,11 @@ func infoOf(p alerts.Person) api.PersonInfo {
 
 // visibleTo is what w may see of p; false: nothing.
 func visibleTo(registry PeopleRegistry, w *session.Principal, p alerts.Person) (api.PersonView, bool) {
+	v, ok := briefFor(registry, w, p)
+	return withRegister(registry, w, p, v), ok
+}
+
+func briefFor(registry PeopleRegistry, w *session.Principal, p alerts.Person) (api.PersonView, bool) {
 	much := alerts.DisclosePerson(w.Subject, w.HomeStation, p)
 	if much <= alerts.PersonByRole {
 		return api.PersonView{PersonInfo: api.PersonInfo{ID: p.ID, Roles: emptyIfNil(p.Roles), Home: p.Home}}, much == alerts.PersonByRole
@@ -106,13 +131,19 @@ func visibleTo(registry PeopleRegistry, w *session.Principal, p alerts.Person) (
 	if much >= alerts.PersonContact {
 		v.Phone = contact.Phone
 	}
-	if much == alerts.PersonRegister {
-		contact, _ := registry.Contact(p.ID)
-		v.Grants, v.Ended = registry.Grants(p.ID), len(p.Roles) == 0
-		v.Lifeline = contact.Lifeline()
-		v.Version = api.PersonVersion(p, contact, v.Grants)
-	}
 	return v, true
+}
+
+// withRegister adds the rest of the register's entry to v, if w may see it.
+func withRegister(registry PeopleRegistry, w *session.Principal, p alerts.Person, v api.PersonView) api.PersonView {
+	if w == nil || alerts.DisclosePerson(w.Subject, w.HomeStation, p) != alerts.PersonRegister {
+		return v
+	}
+	contact, _ := registry.Contact(p.ID)
+	v.Grants, v.Ended = registry.Grants(p.ID), len(p.Roles) == 0
+	v.Lifeline = contact.Lifeline()
+	v.Version = api.PersonVersion(p, contact, v.Grants)
+	return v
 }
 
 type personPath struct {

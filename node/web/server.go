@@ -35,6 +35,8 @@ type Config struct {
 	Phones Phones                         // nil: every station serves the phones of its own people
 	Bell   Bell                           // nil: no push app is ever subscribed
 	Push   http.Handler                   // serves the paths of push apps; nil: there are none
+	// Named finds the people whose names have one alerts.NameKey; nil: all people are searched.
+	Named func(name string) []alerts.Person
 
 	DemoPhones DemoPhones // nil: the station has no simulated modem
 	Phrases    Phrases    // what loudspeakers say; nil: nothing can be recorded here
@@ -102,6 +104,7 @@ func New(cfg Config) *Server {
 		mapPreviews: cfg.Previews,
 
 		homes:    homes{st, cfg.Planned},
+		named:    cfg.Named,
 		views:    disclose.New(st),
 		sessions: session.NewStore(st, cfg.Demo, cfg.Now), rateLimits: session.NewLimits(), attempts: newAttemptLimits(), access: cfg.Access,
 		demo: cfg.Demo, countyName: cfg.County, countyTitle: cfg.CountyTitle, ui: cfg.UI, manualFS: cfg.Manual, webRoot: cfg.WebRoot, text: cfg.Text, now: cfg.Now,

@@ -136,6 +136,9 @@ func routeTable() map[string]routeRow {
 		"POST /v1/enrolments/kiosk": same(`{"phone":"13900000000"}`, none), // only at the kiosk's own address
 
 		"GET /v1/people":                      same("", signed),
+		"GET /v1/names":                       same("", signed),
+		"GET /v1/register":                    same("", signed),
+		"GET /v1/staffing":                    same("", signed),
 		"POST /v1/people":                     same(`{"home":"xinzhuang","name":"x","grants":[{"role":"volunteer"}]}`, admins),
 		"GET /v1/people/{person}":             same("", admins),
 		"POST /v1/people/{person}":            same(`{"phone":"13900000000"}`, admins),

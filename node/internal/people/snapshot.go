@@ -24,6 +24,7 @@ type snapshot struct {
 	phones        func() *phoneBook    // built when it is first needed, like the following
 	groups        func() *Groups
 	ofDepartments func() []alerts.Person
+	byName        func() map[string][]int // indexes of all, by alerts.NameKey
 }
 
 func (p *snapshot) person(id alerts.PersonID) (alerts.Person, bool) {
@@ -38,6 +39,7 @@ func (p *snapshot) person(id alerts.PersonID) (alerts.Person, bool) {
 func (p *snapshot) fill(now time.Time, territory *alerts.Territory, rules *alerts.Rules) {
 	p.phones, p.groups = sync.OnceValue(p.newPhoneBook), sync.OnceValue(p.newGroups)
 	p.ofDepartments = sync.OnceValue(func() []alerts.Person { return alerts.OfDepartments(p.all) })
+	p.byName = sync.OnceValue(p.indexNames)
 	count := 0
 	for _, reg := range p.registers {
 		count += len(reg.members.People)

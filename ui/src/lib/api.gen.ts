@@ -3539,6 +3539,14 @@ export interface HistoryStepsResponse {
    */
   steps: HistoryStep[];
 }
+export interface HomeCount {
+  /**
+   * how many of them have no role at present
+   */
+  ended?: number;
+  home: string;
+  people: number;
+}
 export interface Imported {
   /**
    * things that the map shows
@@ -4521,6 +4529,17 @@ export interface MoveView {
 export interface MySlotsResponse {
   slots: ShownSlot[];
 }
+export interface NamesResponse {
+  /**
+   * for dispatchers: people of the register who have no role at present; incidents and rosters still name them
+   */
+  former?: FormerPerson[];
+  /**
+   * what it takes to tell them from others of their names: those whose home has the same name, and one more
+   */
+  namesakes?: PersonView[];
+  people: PersonView[];
+}
 export interface NewDeviceFrame {
   /**
    * to end it at POST /v1/people/{person}/end
@@ -5054,6 +5073,16 @@ export interface RefusedFrame {
   reason: string;
   type: 'refused';
 }
+export interface RegisterResponse {
+  /**
+   * how many match at each home, in that order
+   */
+  homes: HomeCount[];
+  /**
+   * the first who match, by home in the order of GET /v1/stations
+   */
+  people: PersonView[];
+}
 export interface RemedyResponse {
   /**
    * never given
@@ -5542,6 +5571,20 @@ export interface VillageSlips {
   name: string;
   slips: Slip[];
   township: string;
+}
+export interface StaffingResponse {
+  /**
+   * the roles of the people whose own grid it is
+   */
+  grids: {
+    [k: string]: string[] | null;
+  };
+  /**
+   * the roles of the people who are at home there
+   */
+  homes: {
+    [k: string]: string[] | null;
+  };
 }
 export interface StartHandoverRequest {
   /**

@@ -20,13 +20,12 @@ import type {
   Unit,
 } from './api';
 import { BaseMap } from './basemap.svelte';
-import { Problem } from './client';
 import { clock } from './clock.svelte';
 import { learnNumber } from './number';
+import { namedIn, People } from './people.svelte';
 import type { ReadReason } from './reads';
 import { learnCards } from '../words/cards.svelte';
 import { learnFormer } from '../words/former.svelte';
-import { namesOf, type Named } from '../words/people';
 import { stationName } from '../words/phrases';
 import { learnRoles } from '../words/roles.svelte';
 import { say } from '../words/words.svelte';
@@ -50,6 +49,9 @@ interface IncidentList {
 
 /** How soon a list that lacks closed incidents is requested again, in ms. */
 const diskRetry = 1_000;
+
+/** Stands for a name that is on its way from the station. */
+const awaited = '…';
 
 const stationsKey = 'hive.stations';
 const plannedKey = 'hive.planned';
@@ -77,15 +79,7 @@ export class County {
   skills = $state<Coded[]>([]);
   grids = $state<Grids>({ version: 0, grids: [], landmarks: [], outlines: [], note: '' });
   readonly #gridNames = $derived(Object.fromEntries(this.grids.grids.map((g) => [g.id, g.name])));
-  people = $state<Member[]>([]);
-  /** People who have left; for dispatchers. */
-  #former = $state.raw<Named[]>([]);
-  readonly #byID = $derived(Object.fromEntries(this.people.map((p) => [p.id, p])));
-  readonly #names = $derived(namesOf([...this.people, ...this.#former], this.homes));
-  /** Where the people came from, and the unknown ids for which they were requested again. */
-  #peopleFrom: Getter | undefined;
-  #missed: string[] = [];
-  #missedTimer?: ReturnType<typeof setTimeout>;
+  readonly people = new People();
   /** Cells that were not merged into another; only these accept transfers. */
   cells = $state<Cell[]>([]);
   /** The state of the mesh as the station sees it now, and at the previous request. */
@@ -153,6 +147,7 @@ export class County {
       case 'board':
         this.units = frame.units;
         this.desks = frame.desks;
+        void this.people.prepare([...frame.units.map((u) => u.person), ...frame.desks.flatMap((d) => [d.held?.by, d.incoming?.by, ...d.on.map((s) => s.person)])]);
         break;
       case 'stations':
         if (frame.stations) this.#setStations(frame.stations);
@@ -168,6 +163,7 @@ export class County {
 
   /** Loads the tables that frames do not carry. Incidents arrive by frames. */
   async load(from: Getter): Promise<void> {
+    this.people.use(from);
     const [rules, grids] = await Promise.all([
       from.get<{ categories: Category[]; skills: Coded[]; roles?: RoleOfCounty[]; former?: Coded[] }>('/v1/rules'),
       from.get<Grids>('/v1/grids'),
@@ -179,7 +175,7 @@ export class County {
     this.skills = rules.skills;
     this.grids = grids;
     writeJSON(device, tablesKey, { categories: this.categories, skills: this.skills, grids } satisfies Tables);
-    await Promise.all([this.loadStations(from), this.loadPeople(from)]);
+    await this.loadStations(from);
   }
 
   async loadStations(from: Getter): Promise<void> {
@@ -262,6 +258,7 @@ export class County {
   /** Another person takes over the desk: everything must be requested again with their permissions. */
   reloadAll(): void {
     this.cursors = {};
+    this.people.forgetNumbers();
     this.#inherited = new Set(this.incidents.keys());
   }
 
@@ -286,19 +283,10 @@ export class County {
     try {
       const r = await from.get<{ people: DeliveryStatus[]; more?: number }>(`/v1/incidents/${id}/roll`);
       this.deliveryStatuses.set(id, { people: r.people, more: r.more ?? 0 });
+      void this.people.prepare(r.people.map((p) => p.person));
     } catch (e) {
       this.deliveryStatuses.delete(id);
       throw e;
-    }
-  }
-
-  /** Only some roles may read names; other pages work without them. */
-  async loadPeople(from: Getter): Promise<void> {
-    try {
-      const { people, former = [] } = await from.get<{ people: Member[]; former?: Named[] }>('/v1/people');
-      [this.people, this.#former, this.#peopleFrom] = [people, former, from];
-    } catch (e) {
-      if (e instanceof Problem) [this.people, this.#former, this.#peopleFrom] = [[], [], undefined];
     }
   }
 
@@ -308,7 +296,7 @@ export class County {
   }
 
   person(id: string | undefined): Member | undefined {
-    return this.#byID[id ?? ''];
+    return this.people.member(id);
   }
 
   /** A person's name, distinct from namesakes; a kiosk has the name of its station. given: the name that came with the id. */
@@ -316,18 +304,9 @@ export class County {
     if (!id) return given ?? '';
     if (id.startsWith('resident:')) return say(isCall(id) ? 'source.call' : 'source.resident');
     if (id.startsWith('kiosk:')) return this.stationName(id.slice('kiosk:'.length));
-    const name = this.#names.get(id);
-    if (name === undefined) this.#miss(id);
-    return (given && !this.person(id)?.name ? given : name) ?? say('name.person');
-  }
-
-  /** Somebody may have been added since the people were loaded. */
-  #miss(id: string): void {
-    const from = this.#peopleFrom;
-    if (!from || this.#missed.includes(id)) return;
-    this.#missed.push(id);
-    clearTimeout(this.#missedTimer);
-    this.#missedTimer = setTimeout(() => void this.loadPeople(from));
+    const name = this.people.name(id, this.homes);
+    if (given && !this.person(id)?.name) return given;
+    return name === undefined ? awaited : (name ?? say('name.person'));
   }
 
   /** A grid's name; its id if the territory does not have it. Bound, so that it can be passed to placeWords. */
@@ -358,6 +337,7 @@ export class County {
   #put(shown: Shown): void {
     this.#inherited.delete(shown.id);
     learnNumber(shown.id);
+    void this.people.prepare(namedIn(shown));
     const before = this.incidents.get(shown.id);
     const whose = shown.jurisdiction ?? before?.jurisdiction; // frames do not carry it
     if (shown.status === 'archived') this.deliveryStatuses.delete(shown.id);

@@ -14,7 +14,7 @@ import { isUnderWay } from './participation';
 import { Photos } from './photos.svelte';
 import { Renewal } from './renewal.svelte';
 import type { Page } from './pages.gen';
-import { dispatchRoles, has, type Session } from './session.svelte';
+import { dispatchRoles, has, vouchingRoles, type Session } from './session.svelte';
 import { Sound } from './sound.svelte';
 import { say } from '../words/words.svelte';
 
@@ -123,7 +123,7 @@ export class Desk {
     if (this.page === 'patrol') this.#timers.push(setInterval(() => this.#loadBell(), stationsEvery));
     if (this.page !== 'dispatch') return;
     this.#timers.push(setInterval(() => void this.#loadMesh(), meshEvery));
-    if (this.session.authenticated) this.#timers.push(setInterval(() => void this.county.loadPeople(this.client), stationsEvery));
+    if (this.session.authenticated) this.#timers.push(setInterval(() => this.county.people.refresh(), stationsEvery));
   }
 
   async leave(): Promise<void> {
@@ -283,6 +283,8 @@ export class Desk {
       if (this.page === 'patrol' || this.page === 'dispatch') void this.county.basemap.load(this.client).catch(() => undefined);
       if (this.page === 'dispatch') await this.#loadMesh();
       if (this.page === 'patrol') this.#loadBell();
+      const { person } = this.session;
+      if (this.page === 'patrol' && person && has(person, vouchingRoles)) void this.county.people.loadNeighbours(person.home).catch(() => undefined);
       if (this.page === 'patrol') await this.county.loadMySlots(this.client).catch(() => undefined);
       this.trouble = '';
     } catch (e) {

@@ -23,7 +23,6 @@ const tables: Record<string, unknown> = {
   '/v1/rules': { categories: [{ id: 'help', name: { zh: '求助', en: 'Help' } }], skills: [] },
   '/v1/grids': { version: 1, grids: [{ id: 'nanshi', name: '南石村' }], landmarks: [], outlines: [], note: '' },
   '/v1/stations': { stations: [] },
-  '/v1/people': { people: [] },
 };
 
 beforeEach(() => vi.useFakeTimers());

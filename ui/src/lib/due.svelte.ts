@@ -1,18 +1,21 @@
+import { untrack } from 'svelte';
 import type { DueView } from './api';
 import type { Client } from './client';
 import { clock } from './clock.svelte';
+import { paced } from './paced';
 import { midnightOf, plusDays } from './times';
 
 /** The regular refresh interval, in ms: tasks are due by the day. */
 const dueEvery = 60_000;
-/** The delay of a refresh after an event, in ms. */
-const settleFor = 800;
+/** The delay of a refresh after an event, in ms; longer for a long list. */
+const [settleFor, settlePerRow] = [800, 10];
 
 const endOfDay = (): string => new Date(plusDays(midnightOf(clock.now), 1).getTime() - 1000).toISOString();
 
 /** Due holds the tasks that are due by the end of today. */
 export class Due {
   list = $state.raw<DueView[]>([]);
+  readonly #ask = paced(() => this.load());
 
   constructor(
     private readonly client: Client,
@@ -26,12 +29,9 @@ export class Due {
 
   /** Refreshes soon and then every minute, until the returned function is called. */
   follow(): () => void {
-    const ask = (): void => void this.load().catch(() => undefined);
-    const soon = setTimeout(ask, settleFor);
+    const ask = (): void => this.#ask(Math.max(settleFor, settlePerRow * untrack(() => this.list.length)));
     const often = setInterval(ask, dueEvery);
-    return () => {
-      clearTimeout(soon);
-      clearInterval(often);
-    };
+    ask();
+    return () => clearInterval(often);
   }
 }

@@ -322,3 +322,6 @@ export const policeRoles = ['officer', 'auxiliary_police'];
 export function has(person: Person | undefined, roles: string[]): boolean {
   return person?.roles.some((r) => roles.includes(r)) ?? false;
 }
+
+/** The roles that may let in the phones of their own village's people. */
+export const vouchingRoles = ['grid_leader', 'village_cadre'];

@@ -1,6 +1,5 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import type { StationInfo } from '../lib/api';
-import { County } from '../lib/county.svelte';
 import { namesOf } from './people';
 
 const stations = [{ id: 'post', name: '韩村镇派出所' }, { id: 'village', name: '辛屯村站' }] as StationInfo[];
@@ -25,20 +24,4 @@ test('people of one name are told apart by role and home, then by telephone, the
     f: '李静',
     g: '民警',
   });
-});
-
-test('a page names who has left, and asks once for somebody who was added after it loaded', async () => {
-  vi.useFakeTimers();
-  const answer = { people: [] as unknown[], former: [{ id: 'p-left', name: '孙磊' }] };
-  const get = vi.fn(() => Promise.resolve(structuredClone(answer) as never));
-  const county = new County();
-  await county.loadPeople({ get });
-  answer.people.push({ id: 'p-new', name: '高远', roles: ['officer'] });
-  const names = () => ['p-left', 'p-new', 'p-deleted'].map((id) => county.nameOf(id));
-  expect(names()).toEqual(['孙磊', '姓名不详', '姓名不详']);
-  await vi.runAllTimersAsync();
-  expect(names()).toEqual(['孙磊', '高远', '姓名不详']);
-  await vi.runAllTimersAsync();
-  expect(get).toHaveBeenCalledTimes(2);
-  vi.useRealTimers();
 });

@@ -12,9 +12,13 @@ export interface Named {
   phone?: string;
 }
 
+/** People with the same key are namesakes, as in alerts.NameKey. */
+export const nameKey = (p: Named): string => p.name.replace(/\s/g, '');
+
 function grouped(people: readonly Named[], key: (p: Named) => string): Named[][] {
   const groups = new Map<string, Named[]>();
-  for (const p of people) groups.set(key(p), [...(groups.get(key(p)) ?? []), p]);
+  for (const p of people) groups.set(key(p), []);
+  for (const p of people) groups.get(key(p))?.push(p);
   return [...groups.values()];
 }
 
@@ -27,7 +31,7 @@ export function namesOf(people: readonly Named[], stations: readonly StationInfo
   const post = (p: Named): string => [role(p), p.home && stationName(stations, p.home)].filter(Boolean).join('·');
   const end = (p: Named): string => (p.phone ?? '').slice(-4);
   const names = new Map(people.map((p) => [p.id, p.name || role(p)]));
-  const namesakes = grouped(people.filter((p) => p.name), (p) => p.name.replace(/\s/g, '')).filter((same) => same.length > 1);
+  const namesakes = grouped(people.filter((p) => p.name), nameKey).filter((same) => same.length > 1);
   for (const same of namesakes.flatMap((all) => grouped(all, post))) {
     same.sort((a, b) => (a.id < b.id ? -1 : 1)); // every desk counts alike
     same.forEach((p, k) => {

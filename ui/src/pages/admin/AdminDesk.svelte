@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { Member } from '../../lib/api';
   import type { Client } from '../../lib/client';
+  import { paced } from '../../lib/paced';
   import { reasonOf } from '../../lib/reason';
   import type { Session } from '../../lib/session.svelte';
   import PageButtons from '../../parts/PageButtons.svelte';
@@ -11,7 +11,7 @@
   import OutcomeBar from './OutcomeBar.svelte';
   import { addressOf, type Part, partOf, parts, people } from './parts';
   import PersonSheet from './PersonSheet.svelte';
-  import { byStation, firstOf, found, maxShown, Registry } from './registry.svelte';
+  import { byHome, Registry } from './registry.svelte';
   import WaitingLine from './WaitingLine.svelte';
 
   const { client, session }: { client: Client; session: Session } = $props();
@@ -22,14 +22,20 @@
   keepLists({});
   let search = $state('');
   let station = $state('');
-  let chosenID = $state<string>();
   let ready = $state(false);
   let part = $state.raw(partOf(location.hash));
 
-  const words = (m: Member): string => `${roleWords(m.roles)} ${registry.stationName(m.home)}`;
-  const all = $derived(found(registry.people, search, station, words));
-  const groups = $derived(firstOf(byStation(all, registry.stations), maxShown));
-  const chosen = $derived(registry.people.find((m) => m.id === chosenID));
+  const { chosenID, chosen } = $derived(registry);
+  const groups = $derived(byHome(registry.found));
+  const more = $derived(registry.found.homes.reduce((n, h) => n + h.people, 0) - registry.found.people.length);
+
+  /** While somebody types, the station is asked once in so many ms. */
+  const searchEvery = 150;
+  const ask = paced(() => registry.search(search, station));
+  $effect(() => {
+    void [search, station];
+    ask(searchEvery);
+  });
 
   onMount(load);
 
@@ -75,7 +81,7 @@
       <div class="tools">
         <label>
           <span class="hidden">{say('admin.search')}</span>
-          <input type="search" placeholder={say('admin.search')} bind:value={search} />
+          <input type="search" placeholder={say('admin.search')} maxlength="100" bind:value={search} />
         </label>
         <label>
           <span class="hidden">{say('admin.station')}</span>
@@ -84,12 +90,12 @@
             {#each registry.stations as s (s.id)}<option value={s.id}>{registry.stationName(s.id)}</option>{/each}
           </select>
         </label>
-        <button type="button" class="act" onclick={() => (chosenID = '')}>{say('admin.add')}</button>
+        <button type="button" class="act" onclick={() => registry.choose('')}>{say('admin.add')}</button>
       </div>
-      {#if registry.withoutHome.length}
+      {#if registry.withoutHome}
         <p class="notice">
-          {say('admin.rehome', { n: registry.withoutHome.length })}
-          <button type="button" onclick={() => (chosenID = registry.withoutHome[0]?.id)}>{say('admin.rehome.open')}</button>
+          {say('admin.rehome', { n: registry.withoutHome })}
+          <button type="button" onclick={() => void registry.chooseWithoutHome()}>{say('admin.rehome.open')}</button>
         </p>
       {/if}
       {#each groups as { home, members, size } (home)}
@@ -97,7 +103,7 @@
         <ul>
           {#each members as m (m.id)}
             <li>
-              <button type="button" class="person tile" aria-pressed={m.id === chosenID} onclick={() => (chosenID = m.id)}>
+              <button type="button" class="person tile" aria-pressed={m.id === chosenID} onclick={() => registry.choose(m.id)}>
                 <strong>{m.name || say('name.person')}</strong>
                 <span class="quiet">{m.ended ? say('admin.ended') : roleWords(m.roles)}</span>
               </button>
@@ -107,13 +113,13 @@
       {:else}
         {#if ready}<p class="quiet none">{say('admin.none')}</p>{/if}
       {/each}
-      {#if all.length > maxShown}<p class="quiet none">{say('admin.more', { n: all.length - maxShown })}</p>{/if}
+      {#if more > 0}<p class="quiet none">{say('admin.more', { n: more })}</p>{/if}
     </section>
     <section class="sheet" aria-label={say('admin.person')}>
       <OutcomeBar {registry} />
       {#if chosenID === '' || chosen}
         {#key chosenID}
-          <PersonSheet {registry} member={chosen} home={station || session.person?.home || ''} close={() => (chosenID = undefined)} choose={(id) => (chosenID = id)} />
+          <PersonSheet {registry} member={chosen} home={station || session.person?.home || ''} close={() => registry.choose(undefined)} choose={(id) => registry.choose(id)} />
         {/key}
       {:else if chosenID === undefined}
         <p class="quiet none">{say('admin.choose')}</p>

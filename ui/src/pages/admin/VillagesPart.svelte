@@ -38,7 +38,7 @@
   const shown = $derived(all.filter((s) => filters[only](s) && words.every((w) => `${s.township}${s.name} ${s.id}`.includes(w))));
   const chosen = $derived(all.find((s) => s.id === chosenID));
   const townships = $derived([...new Set(all.map((s) => s.township).filter(Boolean))]);
-  const residents = $derived(registry.people.reduce((n, m) => n.set(m.home, (n.get(m.home) ?? 0) + 1), new Map<string, number>()));
+  const residents = $derived(new Map(registry.homes.map((h) => [h.home, h.people])));
 
   async function attempt(work: () => Promise<unknown>): Promise<void> {
     trouble = '';

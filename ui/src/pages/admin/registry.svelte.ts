@@ -1,5 +1,5 @@
 import { untrack } from 'svelte';
-import type { Category, Coded, Grant, Grids, Invitation, Kept, Member, MemberDetail, RoleOfCounty, StationInfo, Submitted } from '../../lib/api';
+import type { Category, Coded, Grant, Grids, HomeCount, Invitation, Kept, Member, MemberDetail, NamesResponse, RegisterResponse, RoleOfCounty, StationInfo, Submitted } from '../../lib/api';
 import { Problem, type Client } from '../../lib/client';
 import { newID } from '../../lib/ids';
 import { learnRoles } from '../../words/roles.svelte';
@@ -26,14 +26,20 @@ export type Outcome =
   | { state: 'refused'; error: unknown };
 
 /** How many people a list shows; beyond that, search. */
-export const maxShown = 200;
+const maxShown = 200;
 /** How often a change is looked for on the record, in ms, and how many times. */
 const checkEvery = 2_000;
 const maxChecks = 150;
 
 /** Registry reads and changes the county's people for an admin. */
 export class Registry {
-  people = $state.raw<Member[]>([]);
+  /** The first people who match the search, and how many do at each home. */
+  found = $state.raw<RegisterResponse>({ people: [], homes: [] });
+  /** How many people each home has. */
+  homes = $state.raw<HomeCount[]>([]);
+  /** Whose sheet is open; the empty id stands for a new person. */
+  chosenID = $state<string>();
+  chosen = $state.raw<Member>();
   /** Those with a box, then the villages and stations without one. */
   stations = $state.raw<StationInfo[]>([]);
   categories = $state.raw<Category[]>([]);
@@ -47,27 +53,62 @@ export class Registry {
   /** Repeats the change that older stations blocked, without them. */
   #retry: ((passOver: string[]) => Promise<void>) | undefined;
   #last = 0;
-  /** A search looks up every person's station. */
+  #query = { q: '', home: '' };
+  /** Counts the requests for the list; only the answer to the last one is shown. */
+  #searches = 0;
   #names = $derived(distinctNames(this.stations));
 
   constructor(private readonly client: Client) {}
 
   async load(): Promise<void> {
     const { client } = this;
-    const [people, stations, rules, territory] = await Promise.all([
-      client.get<{ people: Member[] }>('/v1/people'),
+    const [stations, rules, territory] = await Promise.all([
       client.get<{ stations: StationInfo[]; planned?: StationInfo[] }>('/v1/stations'),
       client.get<{ categories: Category[]; skills: Coded[]; roles?: RoleOfCounty[] }>('/v1/rules'),
       client.get<Grids>('/v1/grids'),
+      this.#loadPeople(),
     ]);
-    this.people = people.people;
     this.stations = [...stations.stations, ...(stations.planned ?? [])];
     this.categories = rules.categories;
     this.skills = rules.skills;
     learnRoles(rules.roles);
     const outlines = territory.outlines.filter((o) => o.kind === 'township' || o.kind === 'village');
-    const all = [...outlines, ...territory.grids].map(({ id, name }) => ({ id, name }));
-    this.areas = all.filter((a, k) => all.findIndex((b) => b.id === a.id) === k);
+    const areas = new Map<string, { id: string; name: string }>();
+    for (const { id, name } of [...outlines, ...territory.grids]) if (!areas.has(id)) areas.set(id, { id, name });
+    this.areas = [...areas.values()];
+  }
+
+  /** Shows the people of a home, or of all, whose name, number, role or station contains every word. */
+  async search(q: string, home: string): Promise<void> {
+    if (q === this.#query.q && home === this.#query.home) return;
+    [this.#query, this.trouble] = [{ q, home }, undefined];
+    await this.#loadFound().catch((e: unknown) => (this.trouble = e));
+  }
+
+  choose(id: string | undefined, member = this.found.people.find((m) => m.id === id)): void {
+    [this.chosenID, this.chosen] = [id, member];
+  }
+
+  async #loadPeople(): Promise<void> {
+    const counted = this.#find({ limit: '0' }).then(({ homes }) => (this.homes = homes));
+    await Promise.all([counted, this.#loadFound(), this.chosenID && this.#lookUp(this.chosenID)]);
+  }
+
+  async #loadFound(): Promise<void> {
+    const mine = ++this.#searches;
+    const found = await this.#find({ ...this.#query, limit: String(maxShown) });
+    if (mine === this.#searches) this.found = found;
+  }
+
+  #find(query: Record<string, string>): Promise<RegisterResponse> {
+    return this.client.get<RegisterResponse>(`/v1/register?${new URLSearchParams(query)}`);
+  }
+
+  /** Requests a person's row of the list; an open sheet follows it. Unlike one, this does not enter the log of reads. */
+  async #lookUp(id: string): Promise<Member | undefined> {
+    const [member] = (await this.client.get<NamesResponse>(`/v1/names?id=${encodeURIComponent(id)}`)).people;
+    if (id === this.chosenID) this.chosen = member;
+    return member;
   }
 
   /** Loads, and keeps the error for the page to show. */
@@ -124,9 +165,26 @@ export class Registry {
     await this.#retry?.(stations);
   }
 
-  /** Those who still serve although their village was removed, by a post that had not heard of them. */
-  get withoutHome(): Member[] {
-    return this.people.filter((m) => !m.ended && !this.#names.has(m.home));
+  /** The villages that were removed although people still serve there, by a post that had not heard of them. */
+  get #removedHomes(): HomeCount[] {
+    return this.stations.length ? this.homes.filter((h) => serving(h) > 0 && !this.#names.has(h.home)) : [];
+  }
+
+  /** How many people need another home. */
+  get withoutHome(): number {
+    return this.#removedHomes.reduce((n, h) => n + serving(h), 0);
+  }
+
+  /** Opens the first of them. */
+  async chooseWithoutHome(): Promise<void> {
+    const [at] = this.#removedHomes;
+    if (!at) return;
+    try {
+      const member = (await this.#find({ home: at.home, limit: String((at.ended ?? 0) + 1) })).people.find((m) => !m.ended);
+      this.choose(member?.id, member);
+    } catch (e) {
+      this.trouble = e;
+    }
   }
 
   /** People who have left may be of a village that was removed since. */
@@ -158,15 +216,13 @@ export class Registry {
   /** Polls until the change is on the record. */
   async #watch(mine: number, id: string, there: (m: Member | undefined) => boolean, kept: Kept): Promise<void> {
     for (let k = 0; k < maxChecks && mine === this.#last; k++) {
-      const list = await this.client.get<{ people: Member[] }>('/v1/people').catch(() => undefined);
-      if (list && mine === this.#last) {
-        const homes = new Set([...this.#names.keys(), ...this.people.map((m) => m.home)]);
-        this.people = list.people;
-        if (list.people.some((m) => !homes.has(m.home))) void this.load().catch(() => undefined); // another admin has added a village
-        if ((kept.recorded || k > 0) && there(list.people.find((m) => m.id === id))) {
-          this.outcome = { state: 'done' };
-          return;
-        }
+      const arrived = await this.#lookUp(id).then(there, () => false);
+      if (arrived && (kept.recorded || k > 0)) {
+        const known = new Set([...this.#names.keys(), ...this.homes.map((h) => h.home)]);
+        await this.#loadPeople().catch((e: unknown) => (this.trouble = e));
+        if (this.homes.some((h) => !known.has(h.home))) void this.load().catch(() => undefined); // another admin has added a village
+        if (mine === this.#last) this.outcome = { state: 'done' };
+        return;
       }
       await new Promise((resolve) => setTimeout(resolve, k === 0 ? checkEvery / 4 : checkEvery));
     }
@@ -192,34 +248,13 @@ function holds(m: Member, fields: Partial<Draft>): boolean {
   return !fields.grants || fields.grants.map((g) => g.role).sort().join() === (m.grants ?? []).map((g) => g.role).sort().join();
 }
 
-/** People whose name, number, role or station contains every word of the search. */
-export function found(people: Member[], search: string, station: string, words: (m: Member) => string): Member[] {
-  const asked = search.toLowerCase().split(/\s+/).filter(Boolean);
-  return people.filter((m) => {
-    if (station && m.home !== station) return false;
-    if (asked.length === 0) return true;
-    const text = `${m.name} ${m.phone ?? ''} ${words(m)}`.toLowerCase();
-    return asked.every((w) => text.includes(w));
-  });
-}
+const serving = (h: HomeCount): number => h.people - (h.ended ?? 0);
 
-/** Groups people by home station, in the county's order of stations. */
-export function byStation(people: Member[], stations: Pick<StationInfo, 'id'>[]): [string, Member[]][] {
-  const order = new Map(stations.map((s, k) => [s.id, k]));
-  const groups = new Map<string, Member[]>();
-  for (const m of people) {
-    const group = groups.get(m.home);
-    if (group) group.push(m);
-    else groups.set(m.home, [m]);
-  }
-  return [...groups].sort(([a], [b]) => (order.get(a) ?? 1e9) - (order.get(b) ?? 1e9));
-}
-
-/** The first people of the groups. A group that is cut keeps its true size. */
-export function firstOf(groups: [string, Member[]][], room: number): { home: string; members: Member[]; size: number }[] {
-  return groups.flatMap(([home, all]) => {
-    const members = all.slice(0, room);
-    room -= members.length;
-    return members.length ? [{ home, members, size: all.length }] : [];
+/** Groups the people found by home. A group that is cut keeps its true size. */
+export function byHome({ people, homes }: RegisterResponse): { home: string; members: Member[]; size: number }[] {
+  let from = 0;
+  return homes.flatMap(({ home, people: size }) => {
+    const members = people.slice(from, (from += size));
+    return members.length ? [{ home, members, size }] : [];
   });
 }

@@ -1,25 +1,27 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { Member, StationInfo } from '../../lib/api';
 import { Problem, type Client } from '../../lib/client';
-import { byStation, firstOf, found, Registry } from './registry.svelte';
+import { byHome, Registry } from './registry.svelte';
 
 const member = (id: string, name: string, home: string, phone = ''): Member => ({ id, name, home, phone, roles: ['volunteer'] });
 const people = [member('1', '徐芳', 'b', '13800000002'), member('2', '李静', 'a'), member('3', '徐海', 'a')];
 
 describe('the list of people', () => {
-  it('contains those who match every word, and the chosen station', () => {
-    const names = (search: string, station = ''): string[] => found(people, search, station, (m) => `志愿者 ${m.home}`).map((m) => m.name);
-    expect(names('徐')).toEqual(['徐芳', '徐海']);
-    expect(names('徐 0002')).toEqual(['徐芳']);
-    expect(names('志愿者', 'a')).toEqual(['李静', '徐海']);
-  });
-
-  it('is grouped by station in the order of the county', () => {
-    expect(byStation(people, [{ id: 'a' }, { id: 'b' }]).map(([s, list]) => [s, list.length])).toEqual([['a', 2], ['b', 1]]);
-  });
-
   it('counts all people of a station, even if it shows only the first', () => {
-    expect(firstOf(byStation(people, [{ id: 'a' }, { id: 'b' }]), 1)).toEqual([{ home: 'a', members: [people[1]], size: 2 }]);
+    const homes = [{ home: 'b', people: 1 }, { home: 'a', people: 7 }, { home: 'c', people: 3 }];
+    expect(byHome({ people, homes })).toEqual([{ home: 'b', members: [people[0]], size: 1 }, { home: 'a', members: people.slice(1), size: 7 }]);
+  });
+
+  it('shows the answer to the last search, and keeps the open person', async () => {
+    const answers: ((found: unknown) => void)[] = [];
+    const registry = new Registry({ get: () => new Promise((resolve) => answers.push(resolve)) } as unknown as Client);
+    registry.found = { people, homes: [] };
+    registry.choose('2');
+    const both = [registry.search('徐', ''), registry.search('徐海', '')];
+    answers[1]?.({ people: [people[2]], homes: [] });
+    answers[0]?.({ people: [people[0], people[2]], homes: [] });
+    await Promise.all(both);
+    expect([registry.found.people, registry.chosen]).toEqual([[people[2]], people[1]]);
   });
 });
 
@@ -30,24 +32,25 @@ describe('a home', () => {
     expect(['a', 'b', 'c', 'gone'].map((id) => registry.stationName(id))).toEqual(['王庄（青河镇）', '王庄（白塔乡）', '东村', '已删除的村庄站点']);
   });
 
-  it('that was removed needs replacing for those who have not left', () => {
-    const registry = new Registry({} as Client);
+  it('that was removed needs replacing for those who have not left', async () => {
+    const registry = new Registry({ get: async () => ({ people: [{ ...member('4', '王东', 'b'), ended: true }, people[0]] }) } as unknown as Client);
     registry.stations = [{ id: 'a', name: '东村' } as StationInfo];
-    registry.people = [...people, { ...member('4', '王东', 'b'), ended: true }];
-    expect(registry.withoutHome.map((m) => m.name)).toEqual(['徐芳']);
+    registry.homes = [{ home: 'a', people: 2 }, { home: 'c', people: 1, ended: 1 }, { home: 'b', people: 2, ended: 1 }];
+    await registry.chooseWithoutHome();
+    expect([registry.withoutHome, registry.chosen?.name]).toEqual([1, '徐芳']);
   });
 });
 
 describe('a change', () => {
-  const client = (change: () => Promise<unknown>): Client => ({ change, get: async () => ({ people }) }) as unknown as Client;
+  const client = (change: () => Promise<unknown>): Client => ({ change, get: async () => ({ people, homes: [] }) }) as unknown as Client;
 
   it('on an outdated form names its version, and loads the people again', async () => {
     const send = vi.fn(async () => Promise.reject(new Problem(409, { code: 'person_changed' })));
-    const get = async (): Promise<unknown> => ({ people, stations: [], skills: [], outlines: [], grids: [] });
+    const get = async (): Promise<unknown> => ({ people, homes: [], stations: [], skills: [], outlines: [], grids: [] });
     const registry = new Registry({ change: send, get } as unknown as Client);
     expect(await registry.change('1', { name: '徐方' }, 'v1')).toBeUndefined();
     expect(send).toHaveBeenCalledWith('/v1/people/1', expect.objectContaining({ version: 'v1' }));
-    expect([registry.outcome.state, registry.people]).toEqual(['refused', people]);
+    expect([registry.outcome.state, registry.found.people]).toEqual(['refused', people]);
   });
 
   it('blocked by older stations lists them, and can be repeated without them', async () => {

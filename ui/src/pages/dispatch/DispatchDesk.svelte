@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { tick } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import type { Candidate, Shown } from '../../lib/api';
   import { clock } from '../../lib/clock.svelte';
   import { isClosed } from '../../lib/county.svelte';
@@ -7,6 +7,7 @@
   import { appendToDraft, draftOf } from '../../lib/draft.svelte';
   import { framed } from '../../lib/framed';
   import type { Item } from '../../lib/outbox.svelte';
+  import { paced } from '../../lib/paced';
   import { ReadQuestions, type ReadReason } from '../../lib/reads';
   import { dispatchRoles, has } from '../../lib/session.svelte';
   import { longestMute } from '../../lib/sound.svelte';
@@ -38,8 +39,8 @@
 
   const { desk }: { desk: Desk } = $props();
 
-  /** After a change of the queue, possible duplicates are requested after so many ms. */
-  const settleFor = 500;
+  /** After a change of the queue, possible duplicates are requested after so many ms; later if it is long, as the answer is then. */
+  const [settleFor, settlePerRow] = [500, 10];
 
   let chosenID = $state<string>();
   /** The sealed incident that is shown once somebody says why he opens it. */
@@ -199,10 +200,9 @@
 
   // Requested again when an incident appears, closes, is merged or corrected, not on each event.
   const open = $derived([...desk.county.incidents.values()].map((i) => `${i.id} ${i.merged_into ?? ''} ${i.corrected_at ?? ''} ${isClosed(i)}`).join());
+  const askSimilar = paced(() => desk.county.loadSimilar(desk.client));
   $effect(() => {
-    if (!open) return;
-    const timer = setTimeout(() => void desk.county.loadSimilar(desk.client).catch(() => undefined), settleFor);
-    return () => clearTimeout(timer);
+    if (open) askSimilar(Math.max(settleFor, settlePerRow * untrack(() => order.length)));
   });
 
   // Frames carry only open and changed incidents; those waiting for verification or a follow-up call are requested.

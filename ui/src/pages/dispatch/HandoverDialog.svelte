@@ -1,10 +1,12 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import type { HandoverIncident, HandoverSheet } from '../../lib/api';
   import { Problem } from '../../lib/client';
   import { clock, timeOf } from '../../lib/clock.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
   import { newID } from '../../lib/ids';
+  import { paced } from '../../lib/paced';
   import Dialog from '../../parts/Dialog.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
   import Recorded from '../../parts/Recorded.svelte';
@@ -20,7 +22,7 @@
   let picked = $state<string>();
   /** This station's own post, unless another is picked. */
   const post = $derived(picked ?? (desk.county.desks.find((d) => d.post === desk.county.station) ?? desk.county.desks[0])?.post ?? '');
-  let sheet = $state<HandoverSheet>();
+  let sheet = $state.raw<HandoverSheet>();
   let trouble = $state('');
   let busy = $state(false);
   /** After the handover the sheet stays as it was, to be printed. */
@@ -50,13 +52,16 @@
     }
   }
 
+  /** The delay of a refresh after a change, in ms; longer for a long sheet. */
+  const [settleFor, settlePerRow] = [300, 5];
+  const reload = paced(load);
+
   // New, briefed, acknowledged and closed incidents change the sheet.
   $effect(() => {
     void post;
     void JSON.stringify(now ?? {});
     for (const i of desk.county.incidents.values()) void i.status;
-    const soon = setTimeout(() => void load(), 300);
-    return () => clearTimeout(soon);
+    reload(Math.max(settleFor, settlePerRow * untrack(() => sheet?.matters.length ?? 0)));
   });
 
   function leave(): void {

@@ -9,14 +9,13 @@
   import { whyWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { dayOf, flawTimes, fromInput, mondayOf, plusDays, slotTimes } from '../../lib/times';
+  import RosterPerson from './RosterPerson.svelte';
 
   // A post's roster for a week, with its gaps and conflicts. The roster is a plan; each person's own switch decides whether
   // they are on duty.
   const { desk, close }: { desk: Desk; close: () => void } = $props();
 
   type Draft = Pick<RosterSlot, 'person' | 'duty' | 'from' | 'until'>;
-  /** Only these roles work at a desk. */
-  const dispatching = ['dispatcher', 'township_centre', 'county_centre'];
   const duties = ['dispatcher', 'duty_officer', 'patrol'] as const;
   const week = 7;
 
@@ -38,18 +37,15 @@
   const end = $derived(plusDays(monday, week));
   const name = (id: string): string => desk.county.nameOf(id);
   const stationName = (id: string): string => desk.county.stationName(id);
-  const people = $derived(
-    desk.county.people
-      .filter((p) => (duty === 'dispatcher' ? p.roles.some((r) => dispatching.includes(r)) : !p.roles.every((r) => r === 'reporter' || r === 'kiosk')))
-      .sort((a, b) => Number(b.home === post) - Number(a.home === post) || a.id.localeCompare(b.id)),
-  );
   const days = $derived([...Array(week).keys()].map((k) => plusDays(monday, k)));
 
   async function load(): Promise<void> {
     if (!post) return;
     try {
       const q = new URLSearchParams({ post, from: monday.toISOString(), until: end.toISOString() });
-      roster = await desk.client.get<Roster>(`/v1/roster?${q}`);
+      const found = await desk.client.get<Roster>(`/v1/roster?${q}`);
+      await desk.county.people.prepare(found.slots.map((s) => s.person));
+      roster = found;
       if (!changed) draft = roster.slots.filter((s) => new Date(s.from) >= monday && new Date(s.from) < end);
     } catch (e) {
       trouble = e instanceof Error ? e.message : String(e);
@@ -174,13 +170,7 @@
         {#each duties as d (d)}<option value={d}>{say(`duty.${d}`)}</option>{/each}
       </select>
     </label>
-    <label>
-      {say('roster.person')}
-      <select bind:value={person} required>
-        <option value=""></option>
-        {#each people as p (p.id)}<option value={p.id}>{name(p.id)}</option>{/each}
-      </select>
-    </label>
+    <RosterPerson {desk} {post} {duty} bind:person />
     <label>{say('roster.day')}<input type="date" bind:value={date} min={dayOf(monday)} max={dayOf(plusDays(monday, week - 1))} required /></label>
     <label>{say('roster.from')}<input type="time" bind:value={from} required /></label>
     <label>{say('roster.until')}<input type="time" bind:value={until} required /></label>

@@ -22,6 +22,7 @@ export class CandidatePoller {
     let stopped = false;
     const ask = async (): Promise<void> => {
       const answer = await this.desk.client.get<Candidates>(`/v1/incidents/${incident}/candidates`);
+      await this.desk.county.people.prepare(answer.people.map((p) => p.person)); // namesakes are told apart from the start
       if (!stopped) [this.answer, this.of] = [answer, incident];
     };
     const now = (): void => void ask().catch(() => undefined);

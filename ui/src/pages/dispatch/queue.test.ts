@@ -52,10 +52,8 @@ describe('queue', () => {
 describe('what a village is settling', () => {
   const began = '2026-01-01T00:00:00.000Z';
   const now = Date.parse(began) + 60_000;
-  const reaches = reachOf([
-    { id: 'zhou', name: 'Zhou', roles: ['grid_worker'], home: 'xinzhuang', grids: ['nanshi'] },
-    { id: 'lin', name: 'Lin', roles: ['volunteer'], home: 'zhangyong' },
-  ]);
+  const staffed: Record<string, string[]> = { 'home xinzhuang': ['grid_worker'], 'grid nanshi': ['grid_worker'], 'home zhangyong': ['volunteer'] };
+  const reaches = reachOf({ rolesAt: (kind, id) => staffed[`${kind} ${id}`] ?? [] });
   const lamp = (over: Partial<Shown> = {}): Shown =>
     incident('lamp', { alarm: { open: false }, in_village: true, station: 'xinzhuang', turns: [{ roles: ['informant', 'grid_worker'], at: began }], ...over });
   const feedback = (at: number): Partial<Shown> => ({
@@ -83,7 +81,7 @@ describe('what a village is settling', () => {
     expect([isSettling(lamp(over), now, reaches), whyStuck(lamp(over), now, reaches)]).toEqual([false, why]);
   });
 
-  it('stays folded until the people are loaded', () => expect(isSettling(lamp(), now, reachOf([]))).toBe(true));
+  it('stays folded until the people are loaded', () => expect(isSettling(lamp(), now, reachOf({ rolesAt: () => undefined }))).toBe(true));
 });
 
 describe('the header', () => {

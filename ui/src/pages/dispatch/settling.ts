@@ -1,4 +1,5 @@
-import type { Person, Shown } from '../../lib/api';
+import type { Shown } from '../../lib/api';
+import type { People } from '../../lib/people.svelte';
 
 // What a village settles by itself is folded away at the desk, as long as the desk has nothing to do about it.
 
@@ -9,10 +10,12 @@ export type Stuck = 'nobody' | 'overdue' | 'claimed';
 const resolvedWithin = 30_000;
 
 /** Tells whether anybody in the register is asked to take a matter: the same people as in alerts.toldVillage. */
-export function reachOf(people: readonly Person[]): (i: Shown) => boolean {
-  if (!people.length) return () => true; // not loaded yet
-  const staffed = new Set(people.flatMap((p) => p.roles.flatMap((r) => [`${r} at ${p.home}`, ...(p.grids ?? []).map((g) => `${r} in ${g}`)])));
-  return (i) => (i.turns ?? []).some((t) => t.person ?? t.roles.some((r) => staffed.has(`${r} at ${i.station}`) || staffed.has(`${r} in ${i.place.grid}`)));
+export function reachOf(people: Pick<People, 'rolesAt'>): (i: Shown) => boolean {
+  return (i) => {
+    const [atHome, inGrid] = [i.station ? people.rolesAt('home', i.station) : [], i.place.grid ? people.rolesAt('grid', i.place.grid) : []];
+    if (!atHome || !inGrid) return true; // not loaded yet
+    return (i.turns ?? []).some((t) => t.person ?? t.roles.some((r) => atHome.includes(r) || inGrid.includes(r)));
+  };
 }
 
 const isTaken = (i: Shown): boolean => Boolean(i.coming || i.assigned?.length || i.steps?.length || i.claimed);

@@ -18,7 +18,7 @@
   const name = $derived(desk.session.person?.name ?? '');
   const others = $derived(pageDesks.desks.filter((d) => d !== desk));
   const carded = $derived(desk.session.way === 'card');
-  const neighbours = $derived(vouchesFor(desk.session.person, desk.county.people));
+  const neighbours = $derived(vouchesFor(desk.session.person, desk.county.people.neighbours));
   let vouching = $state(false);
   let ending = $state(false);
   let bell = $state<'bell' | 'rest'>();

@@ -17,6 +17,7 @@
     e.preventDefault();
     trouble = '';
     try {
+      await desk.county.people.prepare([chosen]);
       invitation = await desk.client.post<Invitation>(`/v1/people/${chosen}/invitation`, {});
     } catch (e) {
       trouble = reasonOf(e);

@@ -51,6 +51,7 @@ export const duty = {
   'roster.day': 'Day',
   'roster.slots': 'Shifts',
   'roster.person': 'Person',
+  'roster.search': 'Find others',
   'roster.duty': 'Duty',
   'roster.from': 'From',
   'roster.until': 'Until',

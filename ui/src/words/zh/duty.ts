@@ -52,6 +52,7 @@ export const duty = {
   'roster.day': '日期',
   'roster.slots': '班次',
   'roster.person': '人员',
+  'roster.search': '找其他人',
   'roster.duty': '职责',
   'roster.from': '从',
   'roster.until': '到',
