@@ -9,7 +9,7 @@ import (
 )
 
 type benchCmd struct {
-	Only    []string `help:"Only some of the measurements: latency, relayed, throughput, nats, sockets, overload, growth." enum:"latency,relayed,throughput,nats,sockets,overload,growth" placeholder:"PART"`
+	Only    []string `help:"Only some of the measurements: latency, relayed, throughput, nats, sockets, overload, idle, growth." enum:"latency,relayed,throughput,nats,sockets,overload,idle,growth" placeholder:"PART"`
 	Quick   bool     `help:"A short run: fewer alerts, fewer rounds, 2,000 closed incidents, 1,000 sockets unless --sockets says otherwise."`
 	Sockets []int    `help:"How many sockets to fan out to; 1000,10000 unless --quick." placeholder:"N"`
 	Beside  []string `help:"Measure latency and throughput of this hive program as well, in turn with this one's: an earlier release, for example. May be repeated." type:"existingfile" placeholder:"FILE"`

@@ -17,8 +17,7 @@ import (
 )
 
 const (
-	countySize       = 3                // stations that run
-	demoSize         = 5                // stations that the demo county has
+	countySize       = 3                // stations that vote; the demo's other two run only while idle is measured
 	runTimeout       = 30 * time.Minute // for the whole command
 	startTimeout     = 2 * time.Minute  // for a station to answer, and again to know the others and a leader
 	reachTimeout     = 5 * time.Second  // for a connection
@@ -27,7 +26,7 @@ const (
 	startPoll        = 50 * time.Millisecond
 	firstPort        = 18000 // free ports are searched from here, below the system's ephemeral ones
 	lastPort         = 30000
-	portStep         = 10
+	portStep         = 10  // the pages and the kiosks of five stations
 	spareFiles       = 500 // file descriptors beyond one for each socket
 	commitSize       = 800 // bytes of a raft log entry with one alert, which has only the hash of its words
 	raisingStation   = 1   // xinzhuang
@@ -139,6 +138,11 @@ func (b *bench) runAll(ctx context.Context) error {
 	}
 	if b.wants("overload") {
 		if err := b.withCounty(ctx, thisProgram("overload"), b.overload); err != nil {
+			return err
+		}
+	}
+	if b.wants("idle") {
+		if err := b.idle(ctx); err != nil {
 			return err
 		}
 	}

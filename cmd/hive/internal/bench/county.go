@@ -21,7 +21,7 @@ import (
 	"hivemesh/node/client"
 )
 
-// county is a county of three running stations.
+// county is a county of running stations.
 type county struct {
 	setup
 	ids     []alerts.StationID
@@ -81,46 +81,16 @@ func (b *bench) newCounty(ctx context.Context, s setup) ([]node.Config, error) {
 // in a county.
 func (b *bench) runCounty(ctx context.Context, s setup, cfgs []node.Config, f func(context.Context, *county) error) error {
 	b.runs++
-	log, err := os.Create(filepath.Join(b.dir, fmt.Sprintf("stations-%d.log", b.runs)))
-	if err != nil {
-		return err
-	}
-	defer log.Close()
 	ctx, cancel := context.WithCancelCause(ctx)
 	var wg sync.WaitGroup
 	defer wg.Wait()
 	defer cancel(nil)
 	t := &county{setup: s}
+	var err error
 	for _, cfg := range cfgs {
-		id := filepath.Base(cfg.Dir)
-		args := []string{"serve", "--config", filepath.Join(cfg.Dir, node.ConfigFile)}
-		if b.Profile != "" {
-			args = append(args, "--cpu-profile", filepath.Join(b.Profile, fmt.Sprintf("%d-%s-%s.pprof", b.runs, s.name, id)))
-		}
-		var cmd *exec.Cmd
-		if cmd, err = s.command(ctx, args...); err != nil {
-			return err
-		}
-		cmd.Stdout, cmd.Stderr = log, log
-		launched := time.Now()
-		if err := cmd.Start(); err != nil {
-			return err
-		}
-		wg.Go(func() {
-			err := cmd.Wait()
-			if ctx.Err() == nil {
-				text, _ := os.ReadFile(log.Name())
-				cancel(fmt.Errorf("station %s ended (%s): %s", id, local.ExitReason(err), strings.TrimSpace(string(text))))
-			}
-		})
-		t.ids = append(t.ids, alerts.StationID(id))
-		c := client.New("http://"+cfg.HTTP, client.Options{HTTP: httpClient})
-		t.addrs, t.clients = append(t.addrs, cfg.HTTP), append(t.clients, c)
-		t.pids = append(t.pids, cmd.Process.Pid)
-		if err = waitForStation(ctx, c, isAlive); err != nil {
+		if err = b.startStation(ctx, t, cfg, &wg, cancel); err != nil {
 			break
 		}
-		t.start = max(t.start, time.Since(launched))
 	}
 	if err == nil {
 		err = t.waitReady(ctx)
@@ -134,6 +104,44 @@ func (b *bench) runCounty(ctx context.Context, s setup, cfgs []node.Config, f fu
 	if err != nil {
 		return fmt.Errorf("%s: %w", s.name, err)
 	}
+	return nil
+}
+
+// startStation adds a station to t and waits until it answers. It runs until ctx ends, and calls fail if it ends sooner.
+func (b *bench) startStation(ctx context.Context, t *county, cfg node.Config, running *sync.WaitGroup, fail func(error)) error {
+	id := filepath.Base(cfg.Dir)
+	args := []string{"serve", "--config", filepath.Join(cfg.Dir, node.ConfigFile)}
+	if b.Profile != "" {
+		args = append(args, "--cpu-profile", filepath.Join(b.Profile, fmt.Sprintf("%d-%s-%s.pprof", b.runs, t.name, id)))
+	}
+	cmd, err := t.command(ctx, args...)
+	if err != nil {
+		return err
+	}
+	log, err := os.Create(cfg.Dir + ".log") // its own, since the kernel counts a page for the process that changed it first
+	if err != nil {
+		return err
+	}
+	defer log.Close()
+	cmd.Stdout, cmd.Stderr = log, log
+	launched := time.Now()
+	if err := cmd.Start(); err != nil {
+		return err
+	}
+	running.Go(func() {
+		err := cmd.Wait()
+		if ctx.Err() == nil {
+			text, _ := os.ReadFile(log.Name())
+			fail(fmt.Errorf("station %s ended (%s): %s", id, local.ExitReason(err), strings.TrimSpace(string(text))))
+		}
+	})
+	c := client.New("http://"+cfg.HTTP, client.Options{HTTP: httpClient})
+	t.ids, t.pids = append(t.ids, alerts.StationID(id)), append(t.pids, cmd.Process.Pid)
+	t.addrs, t.clients = append(t.addrs, cfg.HTTP), append(t.clients, c)
+	if err := waitForStation(ctx, c, isAlive); err != nil {
+		return err
+	}
+	t.start = max(t.start, time.Since(launched))
 	return nil
 }
 
@@ -184,7 +192,7 @@ func freePort() (int, error) {
 	for k := range span {
 		port := firstPort + (first+k)%span*portStep
 		free := true
-		for n := range demoSize {
+		for n := range portStep {
 			free = free && local.CheckPorts(node.Config{HTTP: loopback(port + n), Mesh: loopback(port + n + local.MeshPortGap)}) == nil
 		}
 		if free {

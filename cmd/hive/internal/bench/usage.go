@@ -11,19 +11,46 @@ import (
 	"golang.org/x/sys/unix"
 )
 
+// usage is what a process has used since its start.
+type usage struct {
+	at            time.Time
+	cpu           time.Duration
+	resident, own int // bytes of memory, with and without pages of files
+	written       int // bytes of the pages that it has had the kernel write to a disk
+}
+
+func usageOf(pid int) (usage, error) {
+	u := usage{at: time.Now()}
+	var errs [4]error
+	u.cpu, errs[0] = cpuTime(pid)
+	u.resident, errs[1] = procBytes(pid, "status", "VmRSS")
+	u.own, errs[2] = residentMemory(pid)
+	u.written, errs[3] = procBytes(pid, "io", "write_bytes")
+	return u, errors.Join(errs[:]...)
+}
+
 // residentMemory returns the resident memory of a process in bytes, without pages of files, which the kernel takes back
 // when it needs them.
-func residentMemory(pid int) (int, error) {
-	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
+func residentMemory(pid int) (int, error) { return procBytes(pid, "status", "RssAnon") }
+
+// procBytes returns a size from a file of a process in /proc, whose lines are like "key: 12" or "key: 12 kB".
+func procBytes(pid int, file, key string) (int, error) {
+	path := fmt.Sprintf("/proc/%d/%s", pid, file)
+	text, err := os.ReadFile(path)
 	if err != nil {
 		return 0, err
 	}
-	_, rest, ok := strings.Cut(string(text), "RssAnon:")
-	if !ok {
-		return 0, errors.New("/proc says no RssAnon")
+	for line := range strings.Lines(string(text)) {
+		if value, ok := strings.CutPrefix(line, key+":"); ok {
+			value, kb := strings.CutSuffix(strings.TrimSpace(value), " kB")
+			n, err := strconv.Atoi(value)
+			if kb {
+				n <<= 10
+			}
+			return n, err
+		}
 	}
-	kb, err := strconv.Atoi(strings.Fields(rest)[0])
-	return kb << 10, err
+	return 0, fmt.Errorf("%s has no %s", path, key)
 }
 
 // cpuTimes returns the processor time that some processes have used together.
