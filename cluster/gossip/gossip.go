@@ -251,7 +251,7 @@ func (g *Gossip) Close() error {
 		g.cancel()
 		err = g.list.Shutdown() // also aborts running joins
 		g.wg.Wait()
-		err = errors.Join(err, g.members.save(g.peersFile))
+		err = errors.Join(err, g.members.save(g.peersFile, 0))
 	})
 	return err
 }

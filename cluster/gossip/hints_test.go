@@ -91,7 +91,7 @@ func FuzzPeers(f *testing.F) {
 	m := newMembers("xinzhuang", nil)
 	m.all["post"] = Member{Station: "post", Hints: sampleHints()}
 	m.dirty = true
-	if err := m.save(path); err != nil {
+	if err := m.save(path, 0); err != nil {
 		f.Fatal(err)
 	}
 	b, err := os.ReadFile(path)
@@ -111,7 +111,7 @@ func FuzzPeers(f *testing.F) {
 			return
 		}
 		m.dirty = true
-		if err := errors.Join(m.save(path), again.load(path)); err != nil {
+		if err := errors.Join(m.save(path, 0), again.load(path)); err != nil {
 			t.Fatal(err)
 		}
 		if d := cmp.Diff(m.all, again.all, cmp.AllowUnexported(Member{})); d != "" {

@@ -38,6 +38,8 @@ type members struct {
 	removed []Member           // revoked members, to be passed on once more
 	watch   []func(Member)
 	dirty   bool // differs from the peers file
+	moved   bool // an address differs from it, perhaps only of a relayed station
+	savedAt time.Time
 	wake    chan struct{}
 
 	roll   *rollcall.Roll        // guarded by mu
@@ -93,8 +95,10 @@ func (m *members) update(n *memberlist.Node, listed bool) {
 		now.Since = time.Now()
 	}
 	m.all[id], m.sorted = now, nil
-	m.dirty = m.dirty || !known || old.Name != now.Name || old.Mesh != now.Mesh || old.HTTP != now.HTTP || old.Format != now.Format ||
-		old.Reach != now.Reach || old.Admits != now.Admits
+	moved := old.Mesh != now.Mesh || old.HTTP != now.HTTP
+	m.dirty = m.dirty || !known || old.Name != now.Name || old.Format != now.Format || old.Reach != now.Reach || old.Admits != now.Admits ||
+		moved && !now.Relayed()
+	m.moved = m.moved || moved
 	m.queue(id)
 }
 

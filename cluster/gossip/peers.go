@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/disk"
@@ -71,14 +72,20 @@ func (m *members) load(path string) error {
 	return nil
 }
 
-// save writes the file if its contents would change.
-func (m *members) save(path string) error {
+// saveMovesEvery is how long the new address of a relayed station may wait to be saved. Such a station is found through
+// its relays, and among 400 mobile lines one has a new address all the time: each save would wear the SD card of every
+// box by some 70 KB.
+const saveMovesEvery = 15 * time.Minute
+
+// save writes the file if its contents would change; for new addresses of relayed stations alone, only if the last save
+// was at least pause ago.
+func (m *members) save(path string, pause time.Duration) error {
 	m.mu.Lock()
-	if !m.dirty || path == "" {
+	if due := m.dirty || m.moved && time.Since(m.savedAt) >= pause; !due || path == "" {
 		m.mu.Unlock()
 		return nil
 	}
-	m.dirty = false
+	m.dirty, m.moved, m.savedAt = false, false, time.Now()
 	f := peersForm{Version: peersVersion}
 	for id, x := range m.all {
 		if hints, err := x.Hints.encode(); err == nil && id != m.self {

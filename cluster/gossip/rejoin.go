@@ -39,7 +39,7 @@ func (g *Gossip) rejoin() {
 	g.joinFirst()
 	// In turn, not at random, which could miss the one that matters for long.
 	for turn := rand.N(smallPool); g.sleep(g.pause()); turn++ {
-		if err := g.members.save(g.peersFile); err != nil {
+		if err := g.members.save(g.peersFile, saveMovesEvery); err != nil {
 			g.log.Warn("could not save the known peers", zap.Error(err))
 		}
 		for _, addrs := range [][]string{g.peersToCompare(), g.missingPeers()} {
