@@ -97,6 +97,7 @@ func (c serveCmd) Run(ctx context.Context, to console) (err error) {
 	}
 	watched, unwatch := context.WithCancel(ctx)
 	defer unwatch()
+	go returnMemoryWhenIdle(watched)
 	notifySystemd(watched, func() { s.Incident("") }, log) // blocks if the locks that every alert needs are stuck
 	for {
 		select {
