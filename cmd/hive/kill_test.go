@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -23,7 +24,7 @@ import (
 const childArgs = "HIVE_TEST_ARGS"
 
 func TestMain(m *testing.M) {
-	if len(os.Args) > 1 && os.Args[1] == "serve" { // started by a demo that is a process of its own
+	if len(os.Args) > 1 && slices.Contains([]string{"serve", "demo", "bench-raw"}, os.Args[1]) { // started by a demo or the bench
 		main()
 		return
 	}
