@@ -10,20 +10,24 @@ import (
 )
 
 // Self describes this station.
-func (c *County) Self() api.StationInfo { return c.Stations()[0] }
+func (c *County) Self() api.StationInfo { return c.infoOf(c.peer.Members()[0], c.list.Load()) }
 
 // Stations returns all known stations, this one first, including those that are down.
 func (c *County) Stations() []api.StationInfo {
 	members, list := c.peer.Members(), c.list.Load()
 	out := make([]api.StationInfo, 0, len(members))
 	for _, m := range members {
-		s := list.describe(m)
-		out = append(out, api.StationInfo{
-			ID: m.Station, Name: s.Name, Kind: m.Kind, Cell: c.peer.CellOf(m.Station), Township: s.Township, Place: s.Place,
-			URL: m.HTTP, Alive: m.Alive, Self: m.Station == c.self.Station, SeenAt: m.Since, Format: m.Format, Modem: m.Modem,
-		})
+		out = append(out, c.infoOf(m, list))
 	}
 	return out
+}
+
+func (c *County) infoOf(m gossip.Member, list *listVersion) api.StationInfo {
+	s := list.describe(m)
+	return api.StationInfo{
+		ID: m.Station, Name: s.Name, Kind: m.Kind, Cell: c.peer.CellOf(m.Station), Township: s.Township, Place: s.Place,
+		URL: m.HTTP, Alive: m.Alive, Self: m.Station == c.self.Station, SeenAt: m.Since, Format: m.Format, Modem: m.Modem,
+	}
 }
 
 // PlaceOf returns where a village or station is, whether or not it has a box, or where a removed home was; nil: unknown.
