@@ -18,7 +18,7 @@ type benchCmd struct {
 }
 
 func (benchCmd) Help() string {
-	return "Starts three stations of the demo county as processes in a temporary directory, on free ports of loopback, and\nmeasures them beside the raw limits of this machine. Every alert has a note of 400 bytes. It ends what it started."
+	return "Starts three stations of the demo county as processes in a temporary directory, on free ports of loopback, and\nmeasures them beside the raw limits of this machine. Every alert has a note of 400 bytes. idle watches two more\nstations, which do not vote. The directory is in TMPDIR, which should be on a disk. It ends what it started."
 }
 
 func (c benchCmd) Run(ctx context.Context, to console) error {

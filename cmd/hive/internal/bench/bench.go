@@ -1,4 +1,4 @@
-// Package bench measures three stations, as processes on this machine, beside the raw limits of that machine. It drives
+// Package bench measures stations, as processes on this machine, beside the raw limits of that machine. It drives
 // them only through their public API, and ends everything that it starts.
 //
 // The load shares the cores with what it measures, so it must stay cheap: that is why the crowd of sockets does not use

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/netip"
+	"os"
 	"path/filepath"
 	"slices"
 	"time"
@@ -134,7 +135,8 @@ func (b *bench) watchIdle(ctx context.Context, t *county, settle, window time.Du
 	b.addIdleRows("an idle box", direct[0], direct[1])
 	b.addIdleRows("an idle box behind a relay", relayed[0], relayed[1])
 	b.notes = append(b.notes, fmt.Sprintf("An idle box does not vote, has demo: false and links: mixed, and its kiosk's page is open. It was watched for %s from\n"+
-		"%s after its start. Writes are whole pages, of its data and its log, without the file system's own journal.", window, settle))
+		"%s after its start. Writes are whole pages, of its data and its log, without the file system's own journal;\n"+
+		"one page in that time counts as %.1f MB a day.", window, settle, megabytesADay(os.Getpagesize(), window)))
 	return nil
 }
 
@@ -151,13 +153,16 @@ func (t *county) boxUsage(ctx context.Context, k int) (usage, error) {
 }
 
 func (b *bench) addIdleRows(who string, from, to usage) {
-	const day = 24 * time.Hour
-	passed := to.at.Sub(from.at).Seconds()
-	written := fmt.Sprintf("%.1f MB", float64(to.written-from.written)/passed*day.Seconds()/1e6)
+	passed := to.at.Sub(from.at)
+	written := fmt.Sprintf("%.1f MB", megabytesADay(to.written-from.written, passed))
 	if to.written == 0 { // not even by its start
 		written = "unknown: TMPDIR is on no disk"
 	}
-	b.row(who+": share of a core", fmt.Sprintf("%.2f %%", 100*(to.cpu-from.cpu).Seconds()/passed), "", "", "≤ 1 %")
+	b.row(who+": share of a core", fmt.Sprintf("%.2f %%", 100*(to.cpu-from.cpu).Seconds()/passed.Seconds()), "", "", "≤ 1 %")
 	b.row(who+": resident memory, with mapped files", fmt.Sprintf("%.0f MB", float64(to.resident)/1e6), fmt.Sprintf("without them %.0f MB", float64(to.own)/1e6), "", "≤ 60 MB")
 	b.row(who+": written to disk a day", written, "", "", "≤ 50 MB")
+}
+
+func megabytesADay(bytes int, within time.Duration) float64 {
+	return float64(bytes) / 1e6 * 24 / within.Hours()
 }
