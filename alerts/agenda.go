@@ -29,7 +29,9 @@ type Task struct {
 }
 
 // Agenda returns what is still to be done in the incident, earliest first.
-func (r *Rules) Agenda(i *Incident) []Task {
+func (r *Rules) Agenda(i *Incident) []Task { return r.agenda(i, r.Clocks(i)) }
+
+func (r *Rules) agenda(i *Incident, clocks []Clock) []Task {
 	if i.Raised.Drill || i.Migrated != nil || i.Status == StatusVoid || i.Status == StatusCancelled || i.Status == StatusMerged || i.Status == StatusArchived {
 		return nil
 	}
@@ -39,7 +41,7 @@ func (r *Rules) Agenda(i *Incident) []Task {
 			out = append(out, m.appointments()...)
 		}
 	}
-	for _, c := range r.Clocks(i) {
+	for _, c := range clocks {
 		if c.Stopped != nil || !slices.Contains(dayClocks, c.Name) {
 			continue
 		}

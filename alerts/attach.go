@@ -178,17 +178,18 @@ func (c Category) InvalidAnswers(answers map[string]string) []string {
 // Attachments returns the incident's valid attachment events in order. Descriptions are dropped when the search ends,
 // unless it continues as another incident.
 func (r *Rules) Attachments(i *Incident) (out []Line) {
-	for _, l := range i.Log {
+	for k := range i.Log {
+		l := &i.Log[k]
 		_, attached := l.Event.Body.(*Attached)
 		switch {
-		case !attached && l.Verdict.Accepted() && endsSearch(l.Event.Body):
+		case !attached && endsSearch(l.Event.Body) && l.Verdict.Accepted():
 			out = slices.DeleteFunc(out, func(l Line) bool { return l.Event.Kind == KindDescribed })
 		case !attached || !r.counts(i, l):
 		case l.Verdict.Code == Same: // recorded through two stations with two documents, one of which may be lost
 			at := slices.IndexFunc(out, func(first Line) bool { return first.Event.ID == l.Verdict.Lost.Event })
-			out = slices.Insert(out, at+1, l)
+			out = slices.Insert(out, at+1, *l)
 		default:
-			out = append(out, l)
+			out = append(out, *l)
 		}
 	}
 	return out
@@ -196,7 +197,7 @@ func (r *Rules) Attachments(i *Incident) (out []Line) {
 
 // counts reports whether an attachment event is valid. A leader running an older version records it with the verdict
 // Unknown; then the station that shows it decides.
-func (r *Rules) counts(i *Incident, l Line) bool {
+func (r *Rules) counts(i *Incident, l *Line) bool {
 	switch l.Verdict.Code {
 	case Accepted:
 		return true
@@ -233,48 +234,6 @@ type Caller struct {
 	Number    string `json:"number,omitempty"`
 	Elsewhere bool   `json:"elsewhere,omitempty" doc:"known, but not stored at this station"`
 	Lost      bool   `json:"lost,omitempty" doc:"it was given, and no station has it"`
-}
-
-// WithAttachments returns i with the content of its attachments, or i itself if there is none. have looks up an
-// attachment by hash and returns nil if it is not here. An incident into which others were merged also has their
-// descriptions; its own answers take precedence.
-func (r *Rules) WithAttachments(i *Incident, have func(Hash) *Attachment) *Incident {
-	d, c := &Description{Answers: map[string]string{}}, (*Caller)(nil)
-	for _, from := range append(slices.Clone(i.MergedIncidents), i) {
-		for _, l := range r.Attachments(from) {
-			a := have(l.Event.Body.(*Attached).SHA256)
-			switch {
-			case l.Event.Kind == KindDescribed && a != nil && a.Described != nil:
-				d.apply(a.Described, l.At)
-			case l.Event.Kind == KindCallerGiven && from == i:
-				c = updateCaller(a, c, l.Verdict.Code == Same)
-			}
-		}
-	}
-	if len(d.Answers) == 0 && d.Photo == nil {
-		d = nil
-	}
-	lost := r.reportersToAskAgain(i, have)
-	i = i.WithTexts(have)
-	if d == nil && c == nil && lost == nil {
-		return i
-	}
-	n := *i
-	n.Description, n.Caller, n.WordsLost = d, c, lost
-	return &n
-}
-
-// WithTexts is FillTexts for an incident, most of which have no texts. Texts that have does not find are taken from a
-// repetition of their event.
-func (i *Incident) WithTexts(have func(Hash) *Attachment) *Incident {
-	if !i.hasTextRefs() {
-		return i
-	}
-	return FillTexts(i, i.OrRepeated(have))
-}
-
-func (i *Incident) hasTextRefs() bool {
-	return slices.ContainsFunc(i.Log, func(l Line) bool { return hasTextRef(l.Event.Raw) }) || slices.ContainsFunc(i.MergedIncidents, (*Incident).hasTextRefs)
 }
 
 func (d *Description) apply(b *Described, at time.Time) {

@@ -91,7 +91,7 @@ func (r *Rules) sightings(i *Incident) []Sighting {
 		at := m.Raised.Place
 		return Sighting{Event: m.First, Seen: true, At: *at.Point, Radius: at.Radius, Time: m.Log[0].At, Raise: true, Missed: !r.Categories[m.Raised.Category].Witnessed}
 	}
-	out := append([]Sighting{raise(i)}, i.clues()...)
+	out := i.appendClues(append(make([]Sighting, 0, len(i.Log)), raise(i)))
 	for _, m := range i.MergedIncidents {
 		if r.Sealed(m) && !r.sealedItself(i) {
 			continue // the public sees the ring, which must not reveal where the victim of a sealed incident went
@@ -99,14 +99,15 @@ func (r *Rules) sightings(i *Incident) []Sighting {
 		if r.Categories[m.Raised.Category].Witnessed && m.Raised.Place.Point != nil {
 			out = append(out, raise(m))
 		}
-		out = append(out, m.clues()...)
+		out = m.appendClues(out)
 	}
 	slices.SortStableFunc(out, func(a, b Sighting) int { return a.Time.Compare(b.Time) })
 	return out
 }
 
-func (i *Incident) clues() (out []Sighting) {
-	for _, l := range i.Log {
+func (i *Incident) appendClues(out []Sighting) []Sighting {
+	for k := range i.Log {
+		l := &i.Log[k]
 		b, ok := l.Event.Body.(*Clue)
 		if !ok || !l.Verdict.Accepted() || b.Place.Point == nil {
 			continue
@@ -151,29 +152,32 @@ func (r *Rules) markPlausible(all []Sighting, usual Travel) {
 		seen[0] = raise
 	}
 	length, before := make([]int, len(seen)), make([]int, len(seen))
-	best := -1
+	longest, best := make([]int, len(seen)), -1 // of the chains that end up to each sighting
 	for k := range seen {
 		own := 2
 		if all[seen[k]].Raise {
 			own = 3
 		}
 		length[k], before[k] = own, -1
-		for j := range k {
-			a, b := all[seen[j]], all[seen[k]]
+		for j := k - 1; j >= 0 && longest[j]+own >= length[k]; j-- { // the latest sighting nearly always ends the longest chain
 			worth := length[j] + own
-			if !r.reachable(a, b, usual) {
+			if worth < length[k] {
+				continue
+			}
+			if a, b := all[seen[j]], all[seen[k]]; !r.reachable(a, b, usual) {
 				if !a.Missed || !b.Time.Before(a.Time) {
 					continue
 				}
 				worth-- // gone for longer than goneBeforeReport: less likely than a chain without that assumption
 			}
-			if worth > length[k] {
+			if worth >= length[k] {
 				length[k], before[k] = worth, j
 			}
 		}
 		if best < 0 || length[k] > length[best] {
 			best = k
 		}
+		longest[k] = length[best]
 	}
 	for k := best; k >= 0; k = before[k] {
 		all[seen[k]].Plausible = true
@@ -299,7 +303,7 @@ func (i *Incident) calledRing() float64 {
 
 // sighted reports whether an accepted clue places the person exactly at a point.
 func (i *Incident) sighted(at Point) bool {
-	return slices.ContainsFunc(i.Log, func(l Line) bool {
+	return i.HasLine(func(l *Line) bool {
 		b, ok := l.Event.Body.(*Clue)
 		return ok && b.Seen && l.Verdict.Accepted() && b.Place.Point != nil && *b.Place.Point == at
 	})

@@ -128,7 +128,7 @@ func (t *times) note(l *Line) {
 			*at = l.At
 		}
 	}
-	if l.Event.Actor != "" && !informational(l.Event.Kind) && (hasAnyRole(l.By.Roles, dispatchRoles) || l.Event.Kind == KindAccepted) {
+	if t.answered.IsZero() && l.answers() {
 		reach(&t.answered)
 	}
 	if sends(l.Event.Kind) {
@@ -158,6 +158,11 @@ func (t *times) note(l *Line) {
 	case *Unmerged:
 		t.ended = time.Time{}
 	}
+}
+
+// answers reports whether a line shows that a desk or a responder has taken note of the incident.
+func (l *Line) answers() bool {
+	return l.Event.Actor != "" && (l.Event.Kind == KindAccepted || hasAnyRole(l.By.Roles, dispatchRoles)) && !informational(l.Event.Kind)
 }
 
 // sends reports whether somebody works on the incident after an event of this kind. Grading is not required first:

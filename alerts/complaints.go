@@ -13,7 +13,7 @@ func (i *Incident) handledInPerson(p PersonID) bool {
 	if p == "" || !i.Status.Closed() && len(i.Reopened) == 0 {
 		return false // the public has not been asked yet
 	}
-	return slices.ContainsFunc(i.Log, func(l Line) bool {
+	return i.HasLine(func(l *Line) bool {
 		if !l.Verdict.Accepted() {
 			return false
 		}

@@ -59,7 +59,7 @@ func (i *Incident) finishedAt() (time.Time, bool) {
 // supervisedSince reports whether the incident was put under supervision after t. Lifting it does not matter:
 // supervision starts once for each clock.
 func (i *Incident) supervisedSince(t time.Time) bool {
-	return slices.ContainsFunc(i.Log, func(l Line) bool {
+	return i.HasLine(func(l *Line) bool {
 		b, ok := l.Event.Body.(*Supervised)
 		return ok && !b.Lifted && l.Verdict.Accepted() && !l.At.Before(t)
 	})
@@ -67,7 +67,7 @@ func (i *Incident) supervisedSince(t time.Time) bool {
 
 // nextCourseCheck returns the earliest time at which DueCourseEvent may return an event if nothing else happens;
 // zero: never.
-func (r *Rules) nextCourseCheck(i *Incident) (until time.Time) {
+func (r *Rules) nextCourseCheck(i *Incident, clocks []Clock) (until time.Time) {
 	if i.Migrated != nil || i.Status == StatusMerged || i.Status == StatusArchived {
 		return until
 	}
@@ -81,7 +81,7 @@ func (r *Rules) nextCourseCheck(i *Incident) (until time.Time) {
 		until = i.Log[0].At.Add(TestDuration)
 	}
 	until = first(until, r.nextInVillage(i))
-	for _, c := range r.Clocks(i) {
+	for _, c := range clocks {
 		if !i.Raised.Drill && c.Stopped == nil && slices.Contains(dayClocks, c.Name) && !i.supervisedSince(c.Began) {
 			until = first(until, c.Began.Add(c.Limit))
 		}

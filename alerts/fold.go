@@ -131,6 +131,17 @@ func cloned[M ~map[K]V, K comparable, V any](m M) M {
 // Line returns the line of an event in the incident's history, or nil.
 func (i *Incident) Line(id Hash) *Line { return lineOf(i.Log, id) }
 
+// HasLine reports whether f is true of a line of the incident's history. Unlike slices.ContainsFunc it copies none: a line has
+// half a kilobyte, and a search a thousand.
+func (i *Incident) HasLine(f func(*Line) bool) bool {
+	for k := range i.Log {
+		if f(&i.Log[k]) {
+			return true
+		}
+	}
+	return false
+}
+
 // lineOf returns the latest line of an event, by its own id or by that of the event that migrated it, or nil. An
 // event that was forwarded and came back has two lines.
 func lineOf(log []Line, id Hash) *Line {

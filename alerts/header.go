@@ -40,10 +40,11 @@ func (r *Rules) Header(i *Incident) IncidentHeader {
 	for k := len(i.Log) - 1; k >= 0 && b.Last.Index == 0; k-- {
 		b.Last = entryPosition(&i.Log[k])
 	}
-	if tasks := r.Agenda(i); len(tasks) > 0 {
+	clocks := r.Clocks(i)
+	if tasks := r.agenda(i, clocks); len(tasks) > 0 {
 		b.Due = tasks[0].At
 	}
-	b.NextCourseCheck = r.nextCourseCheck(i)
+	b.NextCourseCheck = r.nextCourseCheck(i, clocks)
 	return b
 }
 

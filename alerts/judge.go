@@ -132,9 +132,9 @@ func sameAction(log []Line, e Event) *Ref {
 	if e.Client == "" {
 		return nil
 	}
-	for _, l := range log {
-		if l.Event.Client == e.Client && l.Event.Actor == e.Actor && l.Event.Kind == e.Kind && l.Verdict.Accepted() {
-			ref := refOf(l)
+	for k := range log {
+		if l := &log[k]; l.Event.Client == e.Client && l.Event.Actor == e.Actor && l.Event.Kind == e.Kind && l.Verdict.Accepted() {
+			ref := refOf(*l)
 			return &ref
 		}
 	}

@@ -80,7 +80,7 @@ func (m *Milestones) came(l *Line, firstRound bool) {
 			*at = l.At
 		}
 	}
-	if l.Event.Actor != "" && !informational(l.Event.Kind) && (hasAnyRole(l.By.Roles, dispatchRoles) || l.Event.Kind == KindAccepted) {
+	if m.Answered.IsZero() && l.answers() {
 		reach(&m.Answered)
 	}
 	switch l.Event.Kind {

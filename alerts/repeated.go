@@ -3,6 +3,7 @@ package alerts
 import (
 	"maps"
 	"slices"
+	"sync"
 )
 
 // An event and its texts reach the disks separately. If their station dies in between, the event may stand and the texts be
@@ -10,9 +11,32 @@ import (
 
 // OrRepeated returns have, but for texts of i that it does not find, those of a repetition of their event.
 func (i *Incident) OrRepeated(have func(Hash) *Attachment) func(Hash) *Attachment {
-	var copies map[Hash][]Hash
+	copies := sync.OnceValue(i.repeatedAttachments) // nearly always every text is found
+	return func(h Hash) *Attachment {
+		found := have(h)
+		if found != nil && found.Missing == "" {
+			return found
+		}
+		for _, name := range copies()[h] {
+			a := have(name)
+			if a != nil && a.Missing == "" {
+				return a
+			}
+			if !a.isLost() { // it is lost only if all are
+				found = a
+			}
+		}
+		return found
+	}
+}
+
+// repeatedAttachments returns, for each attachment whose event was repeated, those of the repetitions.
+func (i *Incident) repeatedAttachments() (copies map[Hash][]Hash) {
 	for _, from := range append(slices.Clip(i.MergedIncidents), i) {
 		for k := range from.Log {
+			if from.Log[k].Verdict.Code != Same {
+				continue
+			}
 			for lost, again := range from.repeatedTexts(&from.Log[k]) {
 				if copies == nil {
 					copies = map[Hash][]Hash{}
@@ -21,27 +45,12 @@ func (i *Incident) OrRepeated(have func(Hash) *Attachment) func(Hash) *Attachmen
 			}
 		}
 	}
-	if copies == nil {
-		return have
-	}
-	return func(h Hash) *Attachment {
-		missing := MissingText(TextLost) // only if all are
-		for _, name := range append([]Hash{h}, copies[h]...) {
-			a := have(name)
-			if a != nil && a.Missing == "" {
-				return a
-			}
-			if !a.isLost() {
-				missing = a
-			}
-		}
-		return missing
-	}
+	return copies
 }
 
-// repeatedTexts returns, if l repeats an event and has texts in the same fields, its attachments by those of that event.
+// repeatedTexts returns, if the repetition l has texts in the same fields as the event it repeats, its attachments by those of that event.
 func (i *Incident) repeatedTexts(l *Line) map[Hash]Hash {
-	if l.Verdict.Code != Same || l.Verdict.Lost == nil {
+	if l.Verdict.Lost == nil {
 		return nil
 	}
 	first := i.Line(l.Verdict.Lost.Event)

@@ -41,23 +41,39 @@ func (r *Rules) SealedCategories() (out []string) {
 // Words returns all texts of the incident that everybody with full access may read, for searching. Verdicts are
 // included once they are counted. Answers to guided questions come in the order of the questions.
 func (r *Rules) Words(i *Incident) []string {
-	b := i.Raised
+	all := slices.Concat(r.StateWords(i), LineWords(i.Log), i.VerdictWords())
+	return slices.DeleteFunc(all, func(s string) bool { return s == "" })
+}
+
+// StateWords returns those of Words that are in the report, the card and the answers. Some may be empty.
+func (r *Rules) StateWords(i *Incident) []string {
+	b := &i.Raised
 	out := []string{b.Note, b.Outside, b.Place.Words, b.Card.What, i.Card.What, i.Card.Do, i.Card.Dont}
 	for _, q := range r.Categories[b.Category].Asks {
 		if a, told := i.GuidedAnswers[q.ID]; told && len(q.Choices) == 0 {
 			out = append(out, a)
 		}
 	}
-	for k := range i.Log {
-		if l := &i.Log[k]; l.Verdict.Accepted() {
+	return out
+}
+
+// LineWords returns those of Words that are in some lines. Some may be empty.
+func LineWords(lines []Line) (out []string) {
+	for k := range lines {
+		if l := &lines[k]; l.Verdict.Accepted() {
 			out = append(out, wordsOf(l.Event.Body)...)
 		}
 	}
+	return out
+}
+
+// VerdictWords returns those of Words that are in the counted verdicts. Some may be empty.
+func (i *Incident) VerdictWords() (out []string) {
 	counted, _ := i.counted()
 	for _, v := range counted {
 		out = append(out, v.Words)
 	}
-	return slices.DeleteFunc(out, func(s string) bool { return s == "" })
+	return out
 }
 
 // wordsOf returns the texts of one event, without verdicts; see Words.

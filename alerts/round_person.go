@@ -75,7 +75,7 @@ func (i *Incident) awaitsWhoGoes() bool { return i.Raised.Source == FromRound &&
 
 // AwaitsWhoGoes reports whether nobody was sent to a round yet, nor goes by himself.
 func (i *Incident) AwaitsWhoGoes() bool {
-	return i.awaitsWhoGoes() && !i.Status.Closed() && !i.working() && !slices.ContainsFunc(i.Log, func(l Line) bool {
+	return i.awaitsWhoGoes() && !i.Status.Closed() && !i.working() && !i.HasLine(func(l *Line) bool {
 		return l.Event.Kind == KindAssigned && l.Event.Actor == "" // refused once: a desk decides
 	})
 }

@@ -128,11 +128,11 @@ func (r *Rules) namedPost(i *Incident) bool {
 	}
 	for v, category := range r.ever(i) {
 		for _, q := range v.Categories[category].Asks {
-			names := func(l Line) bool {
+			names := func(l *Line) bool {
 				b, ok := l.Event.Body.(*Asked)
 				return ok && l.Verdict.Accepted() && b.Answers[q.ID] != answerUnknown && slices.Contains(q.Post, b.Answers[q.ID])
 			}
-			if len(q.Post) > 0 && slices.ContainsFunc(i.Log, names) {
+			if len(q.Post) > 0 && i.HasLine(names) {
 				return true
 			}
 		}
@@ -178,7 +178,7 @@ func (r *Rules) awaitsAnswer(i *Incident) bool {
 
 // assignedToPublic reports whether a desk ever assigned somebody of the public side.
 func (i *Incident) assignedToPublic() bool {
-	return slices.ContainsFunc(i.Log, func(l Line) bool {
+	return i.HasLine(func(l *Line) bool {
 		return l.Event.Kind == KindAssigned && l.Verdict.Accepted() && len(l.By.AssigneeRoles) > 0 && PublicSide(l.By.AssigneeRoles)
 	})
 }

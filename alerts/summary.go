@@ -62,7 +62,8 @@ func (r *Rules) Summary(i *Incident, at Locality) IncidentSummary {
 		Station: i.Home(), Locality: at, Place: i.Raised.Place.Words, Drill: i.Raised.Drill, MigratedTo: i.MigratedTo, MergedInto: i.MergedInto,
 		Rounds: len(i.Reopened), Milestones: i.Milestones(), Verdicts: i.CountedVerdicts(), Sealed: r.Sealed(i),
 	}
-	for _, l := range i.Log {
+	for k := range i.Log {
+		l := &i.Log[k]
 		if m.Entry == 0 {
 			m.Entry = l.Index
 		}

@@ -5,7 +5,6 @@ import (
 	"reflect"
 	"slices"
 	"strings"
-	"time"
 )
 
 // textFunc says what stands in the place of s, a text of that field and with those holders.
@@ -38,7 +37,7 @@ type textField struct {
 var textFields = planTextFields()
 
 var (
-	timeType    = reflect.TypeFor[time.Time]()
+	stringType  = reflect.TypeFor[string]()
 	eventType   = reflect.TypeFor[Event]()
 	eventRaw, _ = eventType.FieldByName("Raw")
 )
@@ -75,13 +74,29 @@ func textFieldsOf(t reflect.Type) []textField {
 	out := []textField{}
 	for k := range t.NumField() {
 		f := t.Field(k)
-		of := contentType(f.Type)
-		if has := of.Kind() == reflect.String || of.Kind() == reflect.Interface || of.Kind() == reflect.Struct; !has || !f.IsExported() || of == timeType {
-			continue
+		if f.IsExported() && mayHaveText(f.Type, nil) {
+			out = append(out, textField{k, fieldName("", f), Holders(f.Tag.Get("held"))})
 		}
-		out = append(out, textField{k, fieldName("", f), Holders(f.Tag.Get("held"))})
 	}
 	return out
+}
+
+// mayHaveText reports whether a value of type t can contain a text. A text is a plain string: ids, kinds and the like have
+// types of their own. within are the structs that contain t.
+func mayHaveText(t reflect.Type, within []reflect.Type) bool {
+	t = contentType(t)
+	if t.Kind() != reflect.Struct {
+		return t == stringType || t.Kind() == reflect.Interface
+	}
+	if slices.Contains(within, t) {
+		return false
+	}
+	for f := range t.Fields() {
+		if f.IsExported() && mayHaveText(f.Type, append(within, t)) {
+			return true
+		}
+	}
+	return false
 }
 
 func (m textMapper) value(v reflect.Value, field string, held Holders) (_ reflect.Value, changed bool) {
@@ -104,6 +119,9 @@ func (m textMapper) value(v reflect.Value, field string, held Holders) (_ reflec
 		to, changed := m.value(v.Elem(), field, held)
 		if !changed || v.Kind() == reflect.Interface {
 			return to, changed
+		}
+		if to.CanAddr() { // it is a copy already
+			return to.Addr(), true
 		}
 		out := reflect.New(v.Type().Elem())
 		out.Elem().Set(to)
@@ -139,7 +157,7 @@ func joinNames(in, name string) string {
 
 func (m textMapper) structure(v reflect.Value, field string, held Holders) (_ reflect.Value, changed bool) {
 	t := v.Type()
-	if t == timeType || m.refs && t == eventType && !hasTextRef(v.FieldByIndex(eventRaw.Index).Bytes()) {
+	if m.refs && t == eventType && !hasTextRef(v.FieldByIndex(eventRaw.Index).Bytes()) {
 		return v, false
 	}
 	fields, planned := textFields[t]
@@ -148,14 +166,17 @@ func (m textMapper) structure(v reflect.Value, field string, held Holders) (_ re
 	}
 	out := v
 	for _, f := range fields {
-		name, by := "", held
-		if !m.refs {
-			name = joinNames(field, f.name)
-		}
+		of, name, by := v.Field(f.index), "", held
 		if f.held != "" && (held == "" || held == anyText) {
 			by = f.held
 		}
-		to, is := m.value(v.Field(f.index), name, by)
+		if of.Kind() == reflect.String && (by == "" || of.Len() == 0) { // as most are: no name is made for it
+			continue
+		}
+		if !m.refs {
+			name = joinNames(field, f.name)
+		}
+		to, is := m.value(of, name, by)
 		if !is {
 			continue
 		}
@@ -191,7 +212,7 @@ func (m textMapper) slice(v reflect.Value, field string, held Holders) (_ reflec
 }
 
 func (m textMapper) mapping(v reflect.Value, field string, held Holders) (_ reflect.Value, changed bool) {
-	if contentType(v.Type().Elem()).Kind() < reflect.Array { // numbers
+	if v.Len() == 0 || contentType(v.Type().Elem()).Kind() < reflect.Array { // numbers
 		return v, false
 	}
 	out := v

@@ -46,8 +46,11 @@ const (
 	anyText Holders = "any"
 )
 
+// hashEncoding is strict, so that a hash has one spelling.
+var hashEncoding = base64.RawURLEncoding.Strict()
+
 func (r TextRef) String() string {
-	return textRefPrefix + base64.RawURLEncoding.EncodeToString(r.Attachment[:]) + ":" + strconv.Itoa(r.Number)
+	return textRefPrefix + hashEncoding.EncodeToString(r.Attachment[:]) + ":" + strconv.Itoa(r.Number)
 }
 
 // parseTextRef reads what TextRef.String wrote, and nothing else.
@@ -57,13 +60,15 @@ func parseTextRef(s string) (r TextRef, ok bool) {
 		return r, false
 	}
 	name, number, _ := strings.Cut(rest, ":")
-	h, err := base64.RawURLEncoding.DecodeString(name)
-	if err != nil || len(h) != len(r.Attachment) {
+	if len(name) != hashEncoding.EncodedLen(len(r.Attachment)) {
 		return r, false
 	}
-	r.Attachment = Hash(h)
+	n, err := hashEncoding.Decode(r.Attachment[:], []byte(name))
+	if err != nil || n != len(r.Attachment) {
+		return r, false
+	}
 	r.Number, err = strconv.Atoi(number)
-	return r, err == nil && r.Number >= 0 && r.String() == s
+	return r, err == nil && r.Number >= 0 && strconv.Itoa(r.Number) == number
 }
 
 // codes are reasons that stand in a field for free text, and that rules read.

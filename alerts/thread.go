@@ -62,6 +62,6 @@ func (s *Shown) nameThread(of func(PersonID) ResponderInfo) {
 
 // spoke reports whether the person wrote a note, here or in a merged incident.
 func (i *Incident) spoke(p PersonID) bool {
-	return p != "" && slices.ContainsFunc(i.Log, func(l Line) bool { return l.Event.Kind == KindNote && l.Event.Actor == p }) ||
+	return p != "" && i.HasLine(func(l *Line) bool { return l.Event.Kind == KindNote && l.Event.Actor == p }) ||
 		slices.ContainsFunc(i.MergedIncidents, func(m *Incident) bool { return m.spoke(p) })
 }

@@ -16,7 +16,8 @@ func (r *Rules) View(s *State, id IncidentID, pending []Event, actorOf func(Even
 		return i
 	}
 	if known {
-		i = i.scratch()
+		i = new(*i)
+		i.Log = append(make([]Line, 0, len(i.Log)+len(pending)), i.Log...)
 	}
 	for _, e := range InOrder(pending) {
 		if !waits(e) {

@@ -48,7 +48,7 @@ func (r *Rules) villageKnows(i *Incident) bool {
 
 // sentToVillage reports whether a desk ever sent the incident to the village.
 func (i *Incident) sentToVillage() bool {
-	return i.Level == LevelVillage || slices.ContainsFunc(i.Log, func(l Line) bool {
+	return i.Level == LevelVillage || i.HasLine(func(l *Line) bool {
 		b, ok := l.Event.Body.(*LevelChanged)
 		return ok && b.Level == LevelVillage && l.Verdict.Accepted()
 	})

@@ -47,7 +47,7 @@ func (s *story) dueAfter(d time.Duration, want Body) {
 	s.t.Helper()
 	i := s.now()
 	got, ok := s.rules.DueCourseEvent(i, s.clock.Add(d))
-	if next := s.rules.nextCourseCheck(i); ok && next.After(s.clock.Add(d)) {
+	if next := s.rules.Header(i).NextCourseCheck; ok && next.After(s.clock.Add(d)) {
 		s.t.Errorf("due before the next check at %v", next)
 	}
 	if ok != (want != nil) || ok && got.Kind() != want.Kind() {

@@ -51,7 +51,7 @@ func (r *Rules) DueWave(i *Incident, sinceWave time.Duration) (*WaveCalled, bool
 
 // dispatcherActed reports whether a dispatcher has acted on the incident, other than by raising it.
 func (i *Incident) dispatcherActed() bool {
-	return slices.ContainsFunc(i.Log, func(l Line) bool {
-		return l.Event.Kind != KindRaised && !informational(l.Event.Kind) && l.Event.Actor != "" && l.Verdict.Accepted() && hasAnyRole(l.By.Roles, dispatchRoles)
+	return i.HasLine(func(l *Line) bool {
+		return l.Event.Kind != KindRaised && l.Event.Actor != "" && l.Verdict.Accepted() && hasAnyRole(l.By.Roles, dispatchRoles) && !informational(l.Event.Kind)
 	})
 }

@@ -16,33 +16,6 @@ import (
 // may belong together are therefore stored joined as well, and what contains a digit is found by any four characters of it
 // in a row.
 
-// runs splits text into runs of Chinese characters and words of other scripts. Everything but letters and digits separates.
-func runs(text string, run func(chars []rune, chinese bool)) {
-	var open []rune
-	chinese := false
-	end := func() {
-		if len(open) > 0 {
-			run(open, chinese)
-		}
-		open = nil
-	}
-	for _, c := range text {
-		if !commonHan(c) {
-			c = unicode.ToLower(narrow(c))
-		}
-		if !inWord(c) {
-			end()
-			continue
-		}
-		if han := ideographic(c); han != chinese {
-			end()
-			chinese = han
-		}
-		open = append(open, c)
-	}
-	end()
-}
-
 // narrow turns a full-width letter or digit of a Chinese keyboard into ASCII.
 func narrow(c rune) rune {
 	if c >= '！' && c <= '～' {
@@ -59,38 +32,45 @@ func ideographic(c rune) bool {
 // commonHan reports whether c is in the block of nearly all Chinese text, which spares the search in Unicode's tables.
 func commonHan(c rune) bool { return c >= 0x4E00 && c <= 0x9FFF }
 
-// textRun is one run of runs.
+// textRun is a run of Chinese characters or a word of another script. Everything but letters and digits separates.
 type textRun struct {
 	chars   string
 	chinese bool
 }
 
+// nextRun returns the first run of a text, what stands before it, and what follows it. Its chars are empty if there is none.
+func nextRun(text string) (before string, run textRun, rest string) {
+	start := strings.IndexFunc(text, inWord)
+	if start < 0 {
+		return text, run, ""
+	}
+	before, text = text[:start], text[start:]
+	first, _ := utf8.DecodeRuneInString(text)
+	run.chinese = ideographic(first)
+	end := strings.IndexFunc(text, func(c rune) bool { return !inWord(c) || ideographic(c) != run.chinese })
+	if end < 0 {
+		end = len(text)
+	}
+	if run.chars = text[:end]; !run.chinese {
+		run.chars = strings.Map(func(c rune) rune { return unicode.ToLower(narrow(c)) }, run.chars)
+	}
+	return before, run, text[end:]
+}
+
 // split returns the runs of a text, and in whole the same with runs joined that may belong together.
 func split(text string) (parts, whole []textRun) {
-	between, last := "", -1 // separator before the next run; index of the last run in whole
-	rest := []rune(text)
-	for len(rest) > 0 {
-		k := 0
-		for k < len(rest) && !inWord(rest[k]) {
-			k++
+	for {
+		between, run, rest := nextRun(text)
+		if run.chars == "" {
+			return parts, whole
 		}
-		between, rest = string(rest[:k]), rest[k:]
-		for k = 0; k < len(rest) && inWord(rest[k]); k++ {
+		parts, text = append(parts, run), rest
+		if last := len(whole) - 1; last >= 0 && whole[last].joins(run, between) {
+			whole[last].chars += run.chars
+		} else {
+			whole = append(whole, run)
 		}
-		runs(string(rest[:k]), func(chars []rune, chinese bool) {
-			run := textRun{string(chars), chinese}
-			parts = append(parts, run)
-			if last >= 0 && whole[last].joins(run, between) {
-				whole[last].chars += run.chars
-			} else {
-				whole = append(whole, run)
-				last = len(whole) - 1
-			}
-			between = ""
-		})
-		rest = rest[k:]
 	}
-	return parts, whole
 }
 
 func inWord(c rune) bool {
@@ -108,11 +88,14 @@ const (
 
 // joins reports whether next may belong to k, given the text between them.
 func (k textRun) joins(next textRun, between string) bool {
+	if between == "" || k.chinese != next.chinese || len(k.chars)+len(next.chars) > longestWhole || utf8.RuneCountInString(between) > 3 {
+		return false
+	}
 	allowed := joiners
-	if hasDigit(k.chars) && hasDigit(next.chars) {
+	if !k.chinese && hasDigit(k.chars) && hasDigit(next.chars) {
 		allowed = joiners + brackets
 	}
-	if between == "" || len([]rune(between)) > 3 || strings.Trim(between, allowed) != "" || k.chinese != next.chinese || len(k.chars)+len(next.chars) > longestWhole {
+	if strings.Trim(between, allowed) != "" {
 		return false
 	}
 	if strings.Trim(between, blanks) != "" {
@@ -123,11 +106,12 @@ func (k textRun) joins(next textRun, between string) bool {
 
 // spacedNames returns pairs of Chinese characters with a blank between them, as names of two characters are often written.
 func spacedNames(text string) (out []string) {
-	chars := []rune(text)
-	for k := 1; k+1 < len(chars); k++ {
-		if strings.ContainsRune(blanks, chars[k]) && ideographic(chars[k-1]) && ideographic(chars[k+1]) {
-			out = append(out, string([]rune{chars[k-1], chars[k+1]}))
+	var first, between rune
+	for _, c := range text {
+		if !commonHan(between) && strings.ContainsRune(blanks, between) && ideographic(first) && ideographic(c) {
+			out = append(out, string([]rune{first, c}))
 		}
+		first, between = between, c
 	}
 	return out
 }
@@ -159,7 +143,8 @@ func tokens(text string) string {
 		if !slices.Contains(parts, run) {
 			add(run)
 		}
-		if chars := []rune(run.chars); !run.chinese && hasDigit(run.chars) {
+		if !run.chinese && hasDigit(run.chars) {
+			chars := []rune(run.chars)
 			for k := 1; k+partLength <= min(len(chars), longestWhole); k++ {
 				out = append(out, string(chars[k:]))
 			}
@@ -168,22 +153,24 @@ func tokens(text string) string {
 	return strings.Join(append(out, spacedNames(text)...), " ")
 }
 
-// matchQuery translates a search text into a query for the full-text index: all its runs, as they stand or joined. It
-// returns "" where there is nothing to search for. Only letters and digits get into the query, each run within quotes, so
-// that nobody can inject operators.
-func matchQuery(query string) string {
-	parts, whole := split(query)
-	if slices.Equal(parts, whole) {
-		return matchAll(parts)
+// searchTerms translates a search text into queries for the full-text index: one for each of its runs as they stand, and as an
+// alternative one for each when they are joined. It returns nothing where there is nothing to search for. Only letters and digits
+// get into a query, within quotes, so that nobody can inject operators.
+func searchTerms(text string) (alternatives [][]string) {
+	parts, whole := split(text)
+	switch {
+	case len(parts) == 0:
+		return nil
+	case slices.Equal(parts, whole):
+		return [][]string{termsOf(parts)}
 	}
-	return "(" + matchAll(parts) + ") OR (" + matchAll(whole) + ")"
+	return [][]string{termsOf(parts), termsOf(whole)}
 }
 
 // countryPrefix matches a Chinese mobile number with the country code.
 var countryPrefix = regexp.MustCompile(`^(?:00)?86(1[3-9]\d{9})$`)
 
-func matchAll(runs []textRun) string {
-	var out []string
+func termsOf(runs []textRun) (out []string) {
 	for _, run := range runs {
 		chars := []rune(run.chars)
 		switch {
@@ -201,5 +188,5 @@ func matchAll(runs []textRun) string {
 			out = append(out, `"`+strings.Join(pairs, " ")+`"`)
 		}
 	}
-	return strings.Join(out, " AND ")
+	return out
 }

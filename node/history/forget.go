@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"fmt"
 	"maps"
 
 	"hivemesh/alerts"
@@ -48,8 +49,8 @@ func (k *Projection) forget() (map[alerts.IncidentID]uint64, error) {
 	for in := range list {
 		err := k.commit(func(tx *sql.Tx) error {
 			for _, statement := range []string{
-				"DELETE FROM words WHERE rowid IN (SELECT id FROM matter WHERE incident = ?)",
-				"UPDATE matter SET place = '', said = " + quoted(alerts.TextErased) + " WHERE incident = ?",
+				fmt.Sprintf(deleteWords, "incident"),
+				"UPDATE matter SET parts = '', place = '', said = " + quoted(alerts.TextErased) + " WHERE incident = ?",
 			} {
 				if _, err := tx.Exec(statement, string(in)); err != nil {
 					return err

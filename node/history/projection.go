@@ -58,6 +58,8 @@ type Projection struct {
 	log    *zap.Logger
 	file   dbFile
 
+	savedUpTo map[alerts.CellID]uint64 // incidents raised after this entry are probably not in the file; Run's alone
+
 	mu          sync.Mutex
 	changed     map[key]*alerts.Incident     // incidents to write, in their latest state
 	changedUpTo map[alerts.CellID]position   // position in the record that changed corresponds to
@@ -83,7 +85,7 @@ type key struct {
 // so that a station always starts.
 func New(path string, source Source, tables func() Tables, log *zap.Logger) *Projection {
 	return &Projection{
-		source: source, tables: tables, log: log, file: dbFile{path: path},
+		source: source, tables: tables, log: log, file: dbFile{path: path}, savedUpTo: map[alerts.CellID]uint64{},
 		changed: map[key]*alerts.Incident{}, changedUpTo: map[alerts.CellID]position{}, stale: map[alerts.CellID]bool{}, forgotten: map[alerts.IncidentID]uint64{},
 		progress: make(chan struct{}), wake: make(chan struct{}, 1), hurry: make(chan struct{}, 1), stop: make(chan struct{}), done: make(chan struct{}),
 		requested: 1, // the first look at the record
@@ -355,7 +357,7 @@ func (k *Projection) write(t Tables, changed map[key]*alerts.Incident, reached m
 		}
 		return compare(a.in, b.in)
 	})
-	for first := true; len(list) > 0; first = false {
+	for first := true; len(list) > 0 || first && len(reached) > 0; first = false {
 		if !first && !k.sleep(maxTxTime) { // leave the file and the processor to others
 			return errStopped
 		}
@@ -363,27 +365,30 @@ func (k *Projection) write(t Tables, changed map[key]*alerts.Incident, reached m
 			rows := prepared(tx)
 			for begun := time.Now(); len(list) > 0 && time.Since(begun) < maxTxTime; list = list[1:] {
 				r := newRow(t, changed[list[0]])
-				if err := upsert(rows, &r); err != nil {
+				if err := upsert(rows, &r, r.Entry > k.savedUpTo[r.Cell]); err != nil {
 					return err
 				}
 			}
-			return nil
+			if len(list) > 0 {
+				return nil
+			}
+			return k.savePositions(tx, reached)
 		})
 		if err != nil {
 			return err
 		}
 	}
-	if len(reached) == 0 {
-		return nil
-	}
-	return k.commit(func(tx *sql.Tx) error {
-		for cell, at := range reached {
-			if err := savePosition(tx, cell, at); err != nil {
-				return err
-			}
+	return nil
+}
+
+func (k *Projection) savePositions(tx *sql.Tx, reached map[alerts.CellID]position) error {
+	for cell, at := range reached {
+		if err := savePosition(tx, cell, at); err != nil {
+			return err
 		}
-		return nil
-	})
+		k.savedUpTo[cell] = at.Index
+	}
+	return nil
 }
 
 // noteCorruption has the file rebuilt if err, from a query, says that it is damaged.

@@ -1,7 +1,7 @@
 package history
 
 // schemaVersion changes with the tables below and with what is written into them. Files of other versions are rebuilt.
-const schemaVersion = 6
+const schemaVersion = 7
 
 // Times are Unix milliseconds by the leader's clock; NULL: not reached. No column names a person.
 const schema = `
@@ -14,11 +14,10 @@ CREATE TABLE matter (
 	raised INTEGER NOT NULL, answered INTEGER, registered INTEGER, graded INTEGER, dispatched INTEGER, arrived INTEGER,
 	resolved INTEGER, verified INTEGER, followed_up INTEGER, judged INTEGER, closed INTEGER, void INTEGER NOT NULL, code TEXT NOT NULL,
 	satisfied INTEGER NOT NULL, partly INTEGER NOT NULL, unsatisfied INTEGER NOT NULL, no_opinion INTEGER NOT NULL,
-	area TEXT NOT NULL, sealed INTEGER NOT NULL,
-	UNIQUE (cell, incident)
+	area TEXT NOT NULL, sealed INTEGER NOT NULL, parts TEXT NOT NULL,
+	UNIQUE (incident, cell)
 );
 CREATE INDEX matter_raised ON matter (raised DESC, incident DESC, cell DESC);
-CREATE INDEX matter_incident ON matter (incident);
 CREATE INDEX matter_sealed ON matter (incident) WHERE sealed = 1;
 CREATE TABLE joined (
 	incident TEXT NOT NULL, target TEXT NOT NULL,

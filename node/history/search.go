@@ -16,11 +16,12 @@ func (k *Projection) Find(ctx context.Context, s alerts.Search) (list []alerts.F
 	// An incident that moved to another cell is found there, and in its old cell only if the new one is not followed here.
 	w := spanCondition(s.Span).and("(moved_to = '' OR NOT EXISTS (SELECT 1 FROM matter o WHERE o.incident = matter.incident AND o.moved_to = ''))")
 	if s.Text != "" {
-		text := matchQuery(s.Text)
-		if text == "" {
+		alternatives := searchTerms(s.Text)
+		if len(alternatives) == 0 {
 			return nil, false, nil
 		}
-		w = w.and("id IN (SELECT rowid FROM words WHERE words MATCH ?)", text)
+		text, args := containing(alternatives)
+		w = w.and(text, args...)
 	}
 	sealed := sealedExpression(k.tables().Rules)
 	w = w.without(hidden(s.Span, sealed))

@@ -3,6 +3,7 @@ package history
 import (
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 
@@ -26,7 +27,15 @@ func TestTextIsCutIntoBigrams(t *testing.T) {
 	for query, want := range map[string]string{
 		"走失": `"走失"`, "走失老": `"走失 失老"`, "水": `"水"*`, "冀R123": `"冀"* AND "r123"*`, `" OR 1 --`: `("or" AND "1") OR ("or1")`, "?!": "", "+86 138-0013-8000": `("86" AND "138" AND "0013"* AND "8000"*) OR ("13800138000"*)`,
 	} {
-		if got := matchQuery(query); got != want {
+		var alternatives []string
+		for _, terms := range searchTerms(query) {
+			alternatives = append(alternatives, strings.Join(terms, " AND "))
+		}
+		got := strings.Join(alternatives, ") OR (")
+		if len(alternatives) > 1 {
+			got = "(" + got + ")"
+		}
+		if got != want {
 			t.Errorf("%q asks %s, want %s", query, got, want)
 		}
 	}

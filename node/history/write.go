@@ -3,7 +3,7 @@ package history
 import (
 	"database/sql"
 	"errors"
-	"slices"
+	"fmt"
 	"strings"
 	"time"
 
@@ -16,24 +16,31 @@ const excerptLength = 120
 // row is one incident as it is written, derived from the fold with the tables in force.
 type row struct {
 	alerts.IncidentSummary
-	excerpt string
-	words   string // tokens for the full-text index
-	lines   []alerts.Line
+	excerpt    string
+	stateWords []string
+	lines      []alerts.Line                        // without their texts
+	have       func(alerts.Hash) *alerts.Attachment // finds those; nil: this station has none
 }
 
 func newRow(t Tables, i *alerts.Incident) row {
+	r := row{lines: i.Log}
 	if t.Texts != nil {
-		i = i.WithTexts(func(h alerts.Hash) *alerts.Attachment { return t.Texts(i.ID, h) })
+		in := i.ID
+		r.have = i.OrRepeated(func(h alerts.Hash) *alerts.Attachment { return t.Texts(in, h) })
+		i = i.StateWithTexts(r.have)
+		i.Log = r.lines
 	}
-	words := slices.DeleteFunc(t.Rules.Words(i), func(s string) bool {
-		return s == alerts.TextNotHere || s == alerts.TextAwaited || s == alerts.TextLost || s == alerts.TextErased
-	})
-	r := row{IncidentSummary: t.Rules.Summary(i, t.Locality(i)), words: tokens(strings.Join(words, "\n")), lines: i.Log, excerpt: i.Raised.Note}
+	verdicts, _ := r.withTexts(i.VerdictWords())
+	r.IncidentSummary, r.stateWords, r.excerpt = t.Rules.Summary(i, t.Locality(i)), append(t.Rules.StateWords(i), verdicts...), i.Raised.Note
 	if r.excerpt == "" {
 		r.excerpt = i.Raised.Card.What
 	}
-	if long := []rune(r.excerpt); len(long) > excerptLength {
-		r.excerpt = string(long[:excerptLength]) + "…"
+	length := 0
+	for at := range r.excerpt {
+		if length++; length > excerptLength {
+			r.excerpt = r.excerpt[:at] + "…"
+			break
+		}
 	}
 	return r
 }
@@ -61,36 +68,52 @@ func millis(t time.Time) any {
 	return t.UnixMilli()
 }
 
-// upsert writes one incident and its new events. It does nothing if the file has a later state of it.
-func upsert(tx *preparedTx, r *row) error {
-	var id, last int64
-	err := tx.scan([]any{&id, &last}, "SELECT id, last FROM matter WHERE cell = ? AND incident = ?", string(r.Cell), string(r.ID))
-	switch known := err == nil; {
-	case err != nil && !errors.Is(err, sql.ErrNoRows):
-		return err
-	case known && last > int64(r.Last):
-		return nil
-	case known:
-		if _, err := tx.exec("DELETE FROM words WHERE rowid = ?", id); err != nil {
+// upsert writes one incident and its new events. It does nothing if the file has a later state of it. likelyNew only says what
+// to try first.
+func upsert(tx *preparedTx, r *row, likelyNew bool) error {
+	if likelyNew {
+		if done, err := r.insert(tx); done || err != nil {
 			return err
 		}
-		if _, err := tx.exec("UPDATE matter SET ("+columns+") = ("+placeholders+") WHERE id = ?", append(r.values(), id)...); err != nil {
-			return err
-		}
-	default:
-		done, err := tx.exec("INSERT INTO matter ("+columns+") VALUES ("+placeholders+")", r.values()...)
-		if err != nil {
-			return err
-		}
-		if id, err = done.LastInsertId(); err != nil {
-			return err
-		}
-		last = 0
 	}
-	if _, err := tx.exec("INSERT INTO words (rowid, text) VALUES (?, ?)", id, r.words); err != nil {
+	var id, last int64
+	var was string
+	err := tx.scan([]any{&id, &last, &was}, "SELECT id, last, parts FROM matter WHERE incident = ? AND cell = ?", string(r.ID), string(r.Cell))
+	if errors.Is(err, sql.ErrNoRows) {
+		_, err = r.insert(tx)
+		return err
+	}
+	if err != nil || last > int64(r.Last) {
+		return err
+	}
+	parts, now := r.changedParts(was)
+	if _, err := tx.exec(updateMatter, append(r.values(), now, id)...); err != nil {
+		return err
+	}
+	if err := writeParts(tx, id, parts, len(was)); err != nil {
 		return err
 	}
 	return r.insertDetails(tx, id, last)
+}
+
+// insert writes an incident with all its events; false: the file has it already.
+func (r *row) insert(tx *preparedTx) (bool, error) {
+	parts, now := r.changedParts("")
+	done, err := tx.exec(insertMatter, append(r.values(), now)...)
+	if err != nil {
+		return false, err
+	}
+	if n, err := done.RowsAffected(); n == 0 || err != nil {
+		return false, err
+	}
+	id, err := done.LastInsertId()
+	if err == nil {
+		err = writeParts(tx, id, parts, 0)
+	}
+	if err != nil {
+		return false, err
+	}
+	return true, r.insertDetails(tx, id, 0)
 }
 
 // insertDetails writes the events after last, the merges, and the stations reached.
@@ -119,12 +142,17 @@ func (r *row) insertDetails(tx *preparedTx, id, last int64) error {
 	return nil
 }
 
-var placeholders = strings.TrimSuffix(strings.Repeat("?, ", strings.Count(columns, ",")+1), ", ")
+// The statements take values, then parts.
+var (
+	placeholders = strings.Repeat("?, ", strings.Count(columns, ",")+1) + "?"
+	insertMatter = "INSERT INTO matter (" + columns + ", parts) VALUES (" + placeholders + ") ON CONFLICT DO NOTHING"
+	updateMatter = "UPDATE matter SET (" + columns + ", parts) = (" + placeholders + ") WHERE id = ?"
+)
 
 // deleteCell deletes all rows of a cell.
 func deleteCell(tx *sql.Tx, cell alerts.CellID) error {
 	for _, statement := range []string{
-		"DELETE FROM words WHERE rowid IN (SELECT id FROM matter WHERE cell = ?)",
+		fmt.Sprintf(deleteWords, "cell"),
 		"DELETE FROM event WHERE matter IN (SELECT id FROM matter WHERE cell = ?)",
 		"DELETE FROM reached WHERE matter IN (SELECT id FROM matter WHERE cell = ?)",
 		"DELETE FROM joined WHERE incident IN (SELECT incident FROM matter GROUP BY incident HAVING MIN(cell = ?))",

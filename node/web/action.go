@@ -130,7 +130,7 @@ func (s *actionServer) act(ctx context.Context, c *call, in *actionInput) (*subm
 
 // isRepeated reports whether the incident already has the event of this action.
 func (d *action) isRepeated(by alerts.PersonID, i *alerts.Incident) bool {
-	return d.ID != "" && slices.ContainsFunc(i.Log, func(l alerts.Line) bool {
+	return d.ID != "" && i.HasLine(func(l *alerts.Line) bool {
 		return l.Event.Client == d.ID && l.Event.Actor == by && l.Event.Kind == d.Kind
 	})
 }

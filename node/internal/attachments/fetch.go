@@ -5,63 +5,28 @@ import (
 	"crypto/sha256"
 	"errors"
 	mathrand "math/rand/v2"
-	"slices"
 	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/node/internal/view"
 )
 
-// Check fetches the attachments of an incident that this station may hold and deletes those it may no longer hold.
-func (a *Store) Check(i *alerts.Incident) {
-	for _, m := range append(slices.Clone(i.MergedIncidents), i) {
-		a.checkIncident(m)
-	}
-}
-
-func (a *Store) checkIncident(i *alerts.Incident) {
-	if !a.recall(i.ID) {
-		a.checkLater(i)
+// fetchLater asks for an attachment of i that is not here, if this station may hold it, and finds out whether it is lost.
+func (a *Store) fetchLater(i *alerts.Incident, h alerts.Hash, ref attachmentRef) {
+	self := a.self.Station
+	a.inquireLater(i, h, ref)
+	if !a.mayHold(self, i, ref) || a.tasks.has(h) {
 		return
 	}
-	defer a.noteIfClosed(i)
-	self, refs := a.self.Station, a.refsOf(i.ID)
-	for h, ref := range refs {
-		a.mu.Lock()
-		here := a.stored[h] != nil
-		a.mu.Unlock()
-		if here || a.expired(i, h) {
-			continue
-		}
-		a.inquireLater(i, h, ref)
-		if !a.mayHold(self, i, ref) || a.tasks.has(h) {
-			continue
-		}
-		ask := func(ctx context.Context) error { return a.fetch(ctx, h, ref) }
-		if ref.kind != alerts.KindDescribed && ref.holders != alerts.HeldEverywhere {
-			ask = withBackoff(ask) // no search depends on it, and it may be lost for as long as the incident is kept
-		}
-		wait := mathrand.N(time.Duration(len(a.peer.Members())) * fetchSpread)
-		if kind, _ := a.keyring.Kind(self); kind.Trusted() && ref.kind != alerts.KindDescribed {
-			wait += pushGrace
-		}
-		a.tasks.schedule(h, wait, ask)
+	ask := func(ctx context.Context) error { return a.fetch(ctx, h, ref) }
+	if ref.kind != alerts.KindDescribed && ref.holders != alerts.HeldEverywhere {
+		ask = withBackoff(ask) // no search depends on it, and it may be lost for as long as the incident is kept
 	}
-	for h, w := range a.storedOf(i.ID) {
-		if a.obsolete(i, h, w) {
-			a.remove(h)
-		} else if p := photoOf(w.Attachment); p != nil && a.claimPhoto(h) && a.photos.keeps(i.Cell) {
-			a.tasks.schedule(*p, 0, func(ctx context.Context) error { return a.fetchPhoto(ctx, *p, []alerts.StationID{i.Station}) })
-		}
+	wait := mathrand.N(time.Duration(len(a.peer.Members())) * fetchSpread)
+	if kind, _ := a.keyring.Kind(self); kind.Trusted() && ref.kind != alerts.KindDescribed {
+		wait += pushGrace
 	}
-	if i.Status.Closed() {
-		a.mu.Lock()
-		delete(a.atPosts, i.ID)
-		if i.Status == alerts.StatusArchived {
-			delete(a.refs, i.ID)
-		}
-		a.mu.Unlock()
-	}
+	a.tasks.schedule(h, wait, ask)
 }
 
 // checkLater checks an incident, and shows it anew, once the disk gives its attachments.
@@ -104,7 +69,7 @@ func (a *Store) arrived(h alerts.Hash, doc []byte) {
 	if w.Incident == alerts.DirectoryID {
 		return // desks are read anew with every look at them
 	}
-	ref := a.refsOf(w.Incident)[h]
+	ref, _ := a.refOf(w.Incident, h)
 	a.showAnew(ref.cell, w.Incident)
 	if w.Texts != nil {
 		a.archive.TextsChanged(ref.cell, w.Incident)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"errors"
+	"slices"
 	"time"
 
 	"go.uber.org/zap"
@@ -43,7 +44,7 @@ func (a *Store) holding(d documents.Name) documents.Holding {
 // missing returns what stands for an attachment that is not here; nil: alerts.TextNotHere, which refers to a post.
 func (a *Store) missing(h alerts.Hash) *alerts.Attachment {
 	a.mu.Lock()
-	lost := a.lost[h]
+	_, lost := a.lost[h]
 	a.mu.Unlock()
 	switch {
 	case lost:
@@ -54,6 +55,21 @@ func (a *Store) missing(h alerts.Hash) *alerts.Attachment {
 	return nil
 }
 
+// anyLost reports whether an attachment of one of the incidents is lost.
+func (a *Store) anyLost(list []*alerts.Incident) bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	for _, in := range a.lost {
+		if slices.ContainsFunc(list, func(i *alerts.Incident) bool { return i.ID == in }) {
+			return true
+		}
+	}
+	return false
+}
+
+// inquiryKey names the task of inquireLater.
+func inquiryKey(h alerts.Hash) alerts.Hash { return sha256.Sum256(h[:]) }
+
 // inquireLater finds out whether an attachment of i that is not here is lost, if this station would show it or serves the
 // reporter. Of what all stations may hold, the others leave that to these.
 func (a *Store) inquireLater(i *alerts.Incident, h alerts.Hash, ref attachmentRef) {
@@ -61,7 +77,7 @@ func (a *Store) inquireLater(i *alerts.Incident, h alerts.Hash, ref attachmentRe
 	mayHold := a.mayHold(self, i, ref)
 	serves := (self == ref.taker || self == ref.home) && !i.Status.Closed() && ref.kind != alerts.KindDescribed
 	shows := mayHold && (a.self.Kind.Trusted() || self == ref.taker || !a.isPublic(i, ref))
-	key := sha256.Sum256(h[:])
+	key := inquiryKey(h)
 	a.mu.Lock()
 	atPost := a.atPosts[i.ID][h]
 	a.mu.Unlock()
@@ -79,7 +95,7 @@ func (a *Store) inquire(ctx context.Context, h alerts.Hash, ref attachmentRef) e
 		return nil
 	}
 	i, known := a.view.Shown(ref.in)
-	if _, named := a.refsOf(ref.in)[h]; !known || !named || a.expired(i, h) {
+	if _, named := a.refOf(ref.in, h); !known || !named || a.expired(i, h) {
 		return nil
 	}
 	there := a.texts.AttachmentHolding(ctx, name, ref.taker)
@@ -105,9 +121,12 @@ func (a *Store) inquire(ctx context.Context, h alerts.Hash, ref attachmentRef) e
 
 func (a *Store) setLost(h alerts.Hash, ref attachmentRef, lost bool) {
 	a.mu.Lock()
-	was := a.lost[h]
+	_, was := a.lost[h]
 	if delete(a.lost, h); lost {
-		a.lost[h] = true
+		a.lost[h] = ref.in
+	}
+	if was != lost {
+		a.changedLocked(ref.in, h)
 	}
 	a.mu.Unlock()
 	if was == lost {

@@ -186,7 +186,7 @@ func (a *Store) noteClosed(in alerts.IncidentID) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	r := &a.residence
-	if _, noted := r.lastUse[in]; !noted && len(a.of[in])+len(a.refs[in]) > 0 {
+	if _, noted := r.lastUse[in]; !noted && (len(a.of[in])+len(a.refs[in]) > 0 || a.progress[in] != nil) {
 		r.lastUse[in], r.order = time.Now(), append(r.order, in)
 	}
 }
@@ -252,6 +252,7 @@ func (a *Store) evictLocked(in alerts.IncidentID, archived bool) {
 	}
 	delete(a.of, in)
 	delete(a.refs, in)
+	delete(a.progress, in)
 	if !archived || unread {
 		a.residence.evicted[key] = replicated
 	}

@@ -48,6 +48,16 @@ func (p *photos) refsTo(h alerts.Hash) (out []photoRef) {
 	return out
 }
 
+// photosIn returns the references to the photos and voice messages in the lines of i from one on.
+func photosIn(r *alerts.Rules, i *alerts.Incident, from int, complaints map[alerts.Hash]bool) (out []attachmentRef) {
+	for k := from; k < len(i.Log); k++ {
+		if l := &i.Log[k]; len(alerts.MediaIn(l.Event.Body)) > 0 {
+			out = append(out, refIn(i, &l.Event, r.MediaHolders(i, l), complaints))
+		}
+	}
+	return out
+}
+
 // mayHoldHere reports whether this station may hold a photo.
 func (p *photos) mayHoldHere(h alerts.Hash) bool {
 	return p.store.self.Kind.Trusted() || slices.ContainsFunc(p.refsTo(h), func(r photoRef) bool {

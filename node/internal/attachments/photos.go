@@ -58,24 +58,22 @@ func (a *Store) SweepPhotos() {
 	a.photos.giveUpAll()
 }
 
-// incidentChanged schedules the photos that an incident and those merged into it newly name. With again it schedules the
-// others too: the change may have taken this station's right to hold them.
-func (p *photos) incidentChanged(shown *alerts.Incident, again bool) {
+// noteLines schedules the photos that lines of an incident newly name. With again it schedules the others too: a change may
+// have taken this station's right to hold them.
+func (p *photos) noteLines(i *alerts.Incident, lines []alerts.Line, again bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for _, i := range append(slices.Clip(shown.MergedIncidents), shown) {
-		for k := range i.Log {
-			l := &i.Log[k]
-			for _, h := range alerts.MediaIn(l.Event.Body) {
-				known := slices.Contains(p.named[h], i.ID)
-				if known && !again || p.store.expired(i, h) {
-					continue
-				}
-				if !known {
-					p.named[h] = append(p.named[h], i.ID)
-				}
-				p.schedule(i, h, l.Event.Station)
+	for k := range lines {
+		e := &lines[k].Event
+		for _, h := range alerts.MediaIn(e.Body) {
+			known := slices.Contains(p.named[h], i.ID)
+			if known && !again || p.store.expired(i, h) {
+				continue
 			}
+			if !known {
+				p.named[h] = append(p.named[h], i.ID)
+			}
+			p.schedule(i, h, e.Station)
 		}
 	}
 }

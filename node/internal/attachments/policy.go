@@ -13,7 +13,7 @@ import (
 // is still to arrive.
 func (a *Store) obsolete(i *alerts.Incident, h alerts.Hash, w *storedAttachment) bool {
 	self := a.self.Station
-	ref, named := a.refsOf(i.ID)[h]
+	ref, named := a.refOf(i.ID, h)
 	if !named {
 		ref = attachmentRef{kind: kindOf(w.Attachment), taker: self}
 	}
@@ -124,7 +124,7 @@ func (a *Store) isPublic(i *alerts.Incident, ref attachmentRef) bool {
 // mayTransfer reports whether a peer may fetch or deliver the named attachment.
 func (a *Store) mayTransfer(peer alerts.StationID, d documents.Name) bool {
 	a.view.Shown(alerts.IncidentID(d.Of)) // brings back what a closed one names
-	ref, named := a.refsOf(alerts.IncidentID(d.Of))[d.Hash]
+	ref, named := a.refOf(alerts.IncidentID(d.Of), d.Hash)
 	return named && a.mayHave(peer, d.Hash, ref)
 }
 

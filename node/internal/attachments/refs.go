@@ -2,6 +2,7 @@ package attachments
 
 import (
 	"maps"
+	"math"
 	"slices"
 	"time"
 
@@ -20,41 +21,39 @@ type attachmentRef struct {
 	remark  *mergedRemark    // of what a reporter added after his report was merged
 }
 
+// namedAttachment is an attachment, and the event that names it.
+type namedAttachment struct {
+	hash alerts.Hash
+	ref  attachmentRef
+	line int // that shows it, or noLine
+}
+
+const noLine = math.MaxInt
+
 // mergedRemark counts as a complaint unless it is part of the remaining incident's thread.
 type mergedRemark struct {
 	event   alerts.Hash
 	holders alerts.Holders // if it is no complaint
 }
 
-// noteRefs remembers which attachments the events of an incident name. The view replaces the references by their texts.
-func (a *Store) noteRefs(i *alerts.Incident) {
-	for _, m := range append(slices.Clone(i.MergedIncidents), i) {
-		if !a.recall(m.ID) {
-			a.checkLater(m)
+// namedBy returns the attachments that hold the texts of the lines of i from one to before another.
+func namedBy(r *alerts.Rules, i *alerts.Incident, from, to int, complaints map[alerts.Hash]bool) (list []namedAttachment) {
+	for k := from; k < to; k++ {
+		l := &i.Log[k]
+		for h, holders := range r.AttachmentsOf(i, l.Event) {
+			list = append(list, namedAttachment{h, refIn(i, &l.Event, holders, complaints), k})
 		}
-		if refs := a.namedIn(m); len(refs) > 0 {
-			a.mu.Lock()
-			a.refs[m.ID] = refs
-			a.mu.Unlock()
-			a.claimEarly(m, refs)
-		}
-		a.noteIfClosed(m)
 	}
+	return list
 }
 
-// namedIn returns the attachments that the events of an incident name, whose references are not replaced yet.
-func (a *Store) namedIn(i *alerts.Incident) map[alerts.Hash]attachmentRef {
-	refs := map[alerts.Hash]attachmentRef{}
-	for _, l := range a.county.Rules().Attachments(i) {
-		refs[l.Event.Body.(*alerts.Attached).SHA256] = attachmentRef{kind: l.Event.Kind, cell: i.Cell, in: i.ID, taker: l.Event.Station}
+// attachedTo returns the descriptions and callers' details that count in i. No line shows them.
+func attachedTo(r *alerts.Rules, i *alerts.Incident) (list []namedAttachment) {
+	for _, l := range r.Attachments(i) {
+		ref := attachmentRef{kind: l.Event.Kind, cell: i.Cell, in: i.ID, taker: l.Event.Station}
+		list = append(list, namedAttachment{l.Event.Body.(*alerts.Attached).SHA256, ref, noLine})
 	}
-	complaints := i.Complaints()
-	for _, l := range i.Log {
-		for h, holders := range a.county.Rules().AttachmentsOf(i, l.Event) {
-			refs[h] = refIn(i, &l.Event, holders, complaints)
-		}
-	}
-	return refs
+	return list
 }
 
 // Names returns the hashes of the attachments that an incident's events name, pending ones included. recorded is the incident as
@@ -62,7 +61,10 @@ func (a *Store) namedIn(i *alerts.Incident) map[alerts.Hash]attachmentRef {
 func (a *Store) Names(in alerts.IncidentID, recorded *alerts.Incident) []alerts.Hash {
 	names := slices.Collect(maps.Keys(a.refsOf(in)))
 	if recorded != nil {
-		names = slices.AppendSeq(names, maps.Keys(a.namedIn(recorded)))
+		r := a.county.Rules()
+		for _, n := range slices.Concat(attachedTo(r, recorded), namedBy(r, recorded, 0, len(recorded.Log), nil)) {
+			names = append(names, n.hash)
+		}
 	}
 	return names
 }
@@ -82,11 +84,19 @@ func refIn(i *alerts.Incident, e *alerts.Event, holders alerts.Holders, complain
 	return ref
 }
 
-// refsOf returns the attachments that the events of an incident name. The map is never changed.
+// refsOf returns the attachments that the events of an incident name.
 func (a *Store) refsOf(in alerts.IncidentID) map[alerts.Hash]attachmentRef {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	return a.refs[in]
+	return maps.Clone(a.refs[in])
+}
+
+// refOf returns what names an attachment in an incident; false: none of its events does.
+func (a *Store) refOf(in alerts.IncidentID, h alerts.Hash) (attachmentRef, bool) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	ref, named := a.refs[in][h]
+	return ref, named
 }
 
 // kindOf returns the kind of event that an attachment belongs to; empty: it has texts, which any kind may have.

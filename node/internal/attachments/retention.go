@@ -45,13 +45,12 @@ func (a *Store) yearsOver(category string, archived time.Time) bool {
 	return known && a.county.Rules().TextsExpired(category, archived, now)
 }
 
-// finder returns how the attachments of an incident, and of those merged into it, are found for its readers. An event can name
-// any attachment: those of other incidents are not shown, whoever made it.
-func (a *Store) finder(i *alerts.Incident) func(alerts.Hash) *alerts.Attachment {
-	shown := append(slices.Clip(i.MergedIncidents), i)
+// finder returns how the attachments of some incidents are found for their readers. An event can name any attachment: those of
+// other incidents are not shown, whoever made it.
+func (a *Store) finder(shown ...*alerts.Incident) func(alerts.Hash) *alerts.Attachment {
 	return func(h alerts.Hash) *alerts.Attachment {
 		for _, m := range shown {
-			if _, named := a.refsOf(m.ID)[h]; named && a.expired(m, h) {
+			if _, named := a.refOf(m.ID, h); named && a.expired(m, h) {
 				return &alerts.Attachment{Erased: true}
 			}
 		}
@@ -120,7 +119,7 @@ func (a *Store) SweepEvicted() {
 
 func (a *Store) unneeded(h alerts.Hash, w *storedAttachment) bool {
 	if w.Incident == alerts.DirectoryID {
-		ref, named := a.refsOf(w.Incident)[h]
+		ref, named := a.refOf(w.Incident, h)
 		return named && a.shiftExpired(h, ref) || !named && time.Since(w.since) > orphanTTL
 	}
 	if i, known := a.view.Shown(w.Incident); known {

@@ -44,7 +44,7 @@ func (a *Store) Desks() map[alerts.StationID]alerts.Desk {
 // shiftWords returns what was said of a shift; in the record, that is a reference.
 func (a *Store) shiftWords(words string) string {
 	return alerts.FillTexts(words, func(h alerts.Hash) *alerts.Attachment {
-		ref, named := a.refsOf(alerts.DirectoryID)[h]
+		ref, named := a.refOf(alerts.DirectoryID, h)
 		switch found := a.Find(h); {
 		case named && a.shiftExpired(h, ref):
 			return &alerts.Attachment{Erased: true}

@@ -3,7 +3,6 @@ package attachments
 import (
 	"context"
 	"errors"
-	"maps"
 	"reflect"
 	"sync"
 	"sync/atomic"
@@ -60,14 +59,15 @@ type Store struct {
 	stopWatching func()             // cancels the subscription to the view
 	photoFetches singleflight.Group // deduplicates concurrent fetches of one photo
 
-	mu     sync.Mutex
-	stored map[alerts.Hash]*storedAttachment
-	of     map[alerts.IncidentID]map[alerts.Hash]*storedAttachment // the same, by incident
-	refs   map[alerts.IncidentID]map[alerts.Hash]attachmentRef     // what the events that are shown here name
+	mu       sync.Mutex
+	stored   map[alerts.Hash]*storedAttachment
+	of       map[alerts.IncidentID]map[alerts.Hash]*storedAttachment // the same, by incident
+	refs     map[alerts.IncidentID]map[alerts.Hash]attachmentRef     // what the events that are shown here name
+	progress map[alerts.IncidentID]*progress                         // of long incidents
 
 	residence residence // stored, of and refs lack most closed incidents
 
-	lost    map[alerts.Hash]bool                       // no station has them
+	lost    map[alerts.Hash]alerts.IncidentID          // no station has them
 	atPosts map[alerts.IncidentID]map[alerts.Hash]bool // of open incidents: what this station may not hold, and a post has
 
 	ordersSeen map[alerts.Hash]bool // orders to erase that have been carried out since the start
@@ -103,8 +103,9 @@ func New(cfg Config) *Store {
 		tasks:  newRetryQueue(attachmentParallel, attachmentRetryMin, attachmentRetryMax, attachmentTimeout),
 		stored: map[alerts.Hash]*storedAttachment{}, of: map[alerts.IncidentID]map[alerts.Hash]*storedAttachment{},
 		refs:      map[alerts.IncidentID]map[alerts.Hash]attachmentRef{},
+		progress:  map[alerts.IncidentID]*progress{},
 		residence: residence{spared: closedInMemory, lastUse: map[alerts.IncidentID]time.Time{}, evicted: map[uuid.UUID]bool{}},
-		lost:      map[alerts.Hash]bool{}, atPosts: map[alerts.IncidentID]map[alerts.Hash]bool{},
+		lost:      map[alerts.Hash]alerts.IncidentID{}, atPosts: map[alerts.IncidentID]map[alerts.Hash]bool{},
 		ordersSeen: map[alerts.Hash]bool{}, early: map[alerts.Hash]sentAttachment{}, keepWake: make(chan struct{}, 1), keepDone: make(chan struct{}),
 	}
 	a.photos = newPhotos(a)
@@ -115,8 +116,7 @@ func New(cfg Config) *Store {
 	a.view.Attach(a)
 	a.stopWatching = a.view.Watch(func(c api.Change) {
 		if c.Incident != nil {
-			a.Check(c.Incident)
-			a.photos.incidentChanged(c.Incident, !a.self.Kind.Trusted())
+			a.published(c.Incident)
 		}
 	})
 	a.texts.GuardAttachments(a.policy(), a.photoPolicy())
@@ -138,14 +138,6 @@ func (a *Store) Start() {
 	ctx, stop := context.WithCancel(context.Background())
 	a.keepStop = stop
 	go a.keep(ctx)
-}
-
-// Fill implements view.Attachments. It must not be called before Load.
-func (a *Store) Fill(i *alerts.Incident) *alerts.Incident {
-	// A closed incident that was not built at the start is published by nobody. Whoever opens it asks for its photos.
-	a.photos.incidentChanged(i, false)
-	a.noteRefs(i)
-	return a.county.Rules().WithAttachments(i, a.finder(i))
 }
 
 // Close ends what Start began.
@@ -170,6 +162,7 @@ func (a *Store) load(h alerts.Hash, doc []byte, since time.Time, replicated bool
 	}
 	a.stored[h] = w
 	delete(a.lost, h)
+	a.changedLocked(w.Incident, h)
 	if a.of[w.Incident] == nil {
 		a.of[w.Incident] = map[alerts.Hash]*storedAttachment{}
 	}
@@ -205,7 +198,7 @@ func (a *Store) Read(in alerts.IncidentID, h alerts.Hash) *alerts.Attachment {
 // dropIfObsolete deletes a text that this station held only until a post had it.
 func (a *Store) dropIfObsolete(in alerts.IncidentID, h alerts.Hash) {
 	i, known := a.view.Shown(in)
-	if w := a.storedOf(in)[h]; known && w != nil && a.obsolete(i, h, w) {
+	if w := a.storedIn(in, h); known && w != nil && a.obsolete(i, h, w) {
 		a.remove(h)
 	}
 }
@@ -222,11 +215,11 @@ func (a *Store) Same(x, y alerts.Body) bool {
 	return was == nil || is == nil || reflect.DeepEqual(was.Described, is.Described) && reflect.DeepEqual(was.Caller, is.Caller)
 }
 
-// storedOf returns the stored attachments of an incident.
-func (a *Store) storedOf(in alerts.IncidentID) map[alerts.Hash]*storedAttachment {
+// storedIn returns a stored attachment of an incident, or nil.
+func (a *Store) storedIn(in alerts.IncidentID, h alerts.Hash) *storedAttachment {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	return maps.Clone(a.of[in])
+	return a.of[in][h]
 }
 
 // remove deletes an attachment and its photo, from memory at once and from disk with retries.
@@ -237,6 +230,7 @@ func (a *Store) remove(h alerts.Hash) {
 	var write *diskWrite
 	if w != nil {
 		write = w.write
+		a.changedLocked(w.Incident, h)
 		if delete(a.of[w.Incident], h); len(a.of[w.Incident]) == 0 {
 			delete(a.of, w.Incident)
 		}

@@ -32,9 +32,11 @@ type post struct {
 	cluster *roomtest.Cluster
 }
 
-func atPost(t *testing.T, f func(p post)) {
+func atPost(t *testing.T, f func(p post)) { atStation(t, roomtest.Post, f) }
+
+func atStation(t *testing.T, station alerts.StationID, f func(p post)) {
 	synctest.Test(t, func(t *testing.T) {
-		c := roomtest.New(t, roomtest.Post)
+		c := roomtest.New(t, station)
 		self := c.Identity.Who
 		k, err := county.New(county.Config{Self: self, File: c.File, Rules: c.Rules, RulesText: c.RulesText, Peer: c, Keyring: c.Keyring, Monitor: c.Monitor})
 		if err != nil {

@@ -103,8 +103,8 @@ func (d *Door) makeActionLocked(by alerts.Subject, in alerts.IncidentID, clientI
 	if !ok {
 		return madeEvent{}, nil, api.ErrUnknownIncident
 	}
-	for _, line := range i.Log {
-		if clientID != "" && line.Event.Client == clientID && line.Event.Actor == by.Person && line.Event.Kind == b.Kind() {
+	for k := range i.Log {
+		if line := &i.Log[k]; clientID != "" && line.Event.Client == clientID && line.Event.Actor == by.Person && line.Event.Kind == b.Kind() {
 			if !d.sameAction(line.Event.Body, b) {
 				return madeEvent{}, nil, &api.Refusal{Code: alerts.Conflict, Reason: "the client id was already used for another action in this incident", Lost: &alerts.Ref{Event: line.Event.ID, Kind: line.Event.Kind, By: line.Event.Actor, At: line.At}}
 			}

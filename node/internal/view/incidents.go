@@ -71,10 +71,10 @@ func (v *View) markedRecorded(i *alerts.Incident) *alerts.Incident {
 	if i == nil || !i.Provisional() {
 		return i
 	}
-	unsure := func(l alerts.Line) bool {
+	unsure := func(l *alerts.Line) bool {
 		return l.Provisional && !v.from.Confirmed(l.Event.ID) && (l.Origin == nil || !v.from.Confirmed(l.Origin.Event))
 	}
-	if slices.ContainsFunc(i.Log, unsure) {
+	if i.HasLine(unsure) {
 		return i
 	}
 	out := *i
