@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
 import { select } from './desk.js';
+import { until } from './until.js';
 
 const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
@@ -89,4 +90,50 @@ test('a report, the village and the desk talk about one lamp', { timeout: 300_00
   const [mine, theirs] = [await own.boundingBox(), await answer.boundingBox()];
   assert.ok(mine.x > theirs.x, 'own words stand on the other side');
   assert.deepEqual(strangers, [], 'no other host was asked');
+});
+
+test('a long conversation shows its end at once, and the rest on request', { timeout: 300_000 }, async () => {
+  const post = async (path, body, token) => {
+    const headers = { 'Content-Type': 'application/json', Prefer: 'wait=10', ...(token ? { Authorization: `Bearer ${token}` } : {}) };
+    const answer = await fetch(county.at('xinzhuang', path), { method: 'POST', headers, body: JSON.stringify(body) });
+    assert.ok(answer.ok, path);
+    return answer.json();
+  };
+  const { token } = await post('/v1/session', { person: 'villager-ren' });
+  const { incident } = await post('/v1/alerts', { category: 'dispute', place: { grid: 'xinzhuang' }, answers: { about: 'land', blows: 'no', first: 'village' } }, token);
+  const tell = async (from, to) => {
+    for (let n = from; n <= to; n++) await post(`/v1/incidents/${incident}/events`, { kind: 'note', words: `地界的事第${n}句` }, token);
+  };
+  await tell(1, 110);
+
+  const zhou = await at('xinzhuang', '/patrol?person=grid-zhou', phone);
+  const said = (n, page = zhou) => thread(page).getByText(`第${n}句`);
+  await zhou.getByRole('button', { name: /110 条新留言/ }).click();
+  await said(110).waitFor();
+  assert.equal(await said(80).count(), 0, 'only the newest part was sent');
+  const earlier = zhou.getByRole('button', { name: '看更早的留言' });
+  await earlier.scrollIntoViewIfNeeded();
+  await zhou.screenshot({ path: `${shots}thread-long-390x844.png` });
+  const place = async () => (await said(81).boundingBox()).y;
+  const stood = await place();
+  await earlier.click();
+  await said(21).waitFor();
+  await until(async () => Math.abs((await place()) - stood) < 2);
+  await tell(111, 125); // another page fills up
+  await said(125).waitFor();
+  assert.ok(Math.abs((await place()) - stood) < 2, 'the reader is left where he was');
+  await earlier.click();
+  await said(1).waitFor();
+  assert.equal(await earlier.count(), 0);
+  assert.equal(await thread(zhou).getByRole('listitem').count(), 125);
+
+  const li = await at('hancun-post', '/dispatch?person=disp-li', { viewport: { width: 1440, height: 900 } });
+  await li.getByRole('searchbox').first().fill('第7句');
+  await select(li, /纠纷/);
+  await said(125, li).waitFor();
+  const timeline = li.getByRole('region', { name: '时间线' });
+  await timeline.getByRole('button', { name: /看更早的 \d+ 条/ }).click();
+  await timeline.getByText('第50句').waitFor();
+  await timeline.getByRole('button', { name: /看更早的/ }).scrollIntoViewIfNeeded();
+  await li.screenshot({ path: `${shots}thread-long-1440x900.png` });
 });

@@ -31,8 +31,9 @@ export class Client {
     private readonly onUnauthorized: () => void = () => undefined,
   ) {}
 
+  /** Incidents in the answer have their long lists in pages, unless the station is older. */
   get<T>(path: string): Promise<T> {
-    return this.#ask('GET', path, undefined, read<T>);
+    return this.#fetch<T>('GET', path, null, '', requestTimeout, read<T>, 'omit', { Prefer: 'return=minimal' });
   }
 
   /** Downloads a file. cut is called if the station had to leave out a part of the data. */

@@ -23,6 +23,7 @@ import { BaseMap } from './basemap.svelte';
 import { clock } from './clock.svelte';
 import { learnNumber } from './number';
 import { namedIn, People } from './people.svelte';
+import { Pages } from './pages.svelte';
 import type { ReadReason } from './reads';
 import { learnCards } from '../words/cards.svelte';
 import { learnFormer } from '../words/former.svelte';
@@ -88,6 +89,8 @@ export class County {
   /** Possible duplicates by incident; for dispatchers. */
   similar = $state.raw<Record<string, Similar[]>>({});
   incidents = new SvelteMap<string, Shown>();
+  /** The earlier parts of long timelines and threads. */
+  readonly pages = new Pages();
   /** Whether the station has older incidents than it listed, and whether closed ones were missing from the last list. */
   hasOlder = $state(false);
   incomplete = $state(false);
@@ -242,6 +245,7 @@ export class County {
   withdraw(incident: string): string[] {
     const photos = [...this.removeDescription(incident), ...(this.incidents.get(incident)?.photos ?? [])];
     this.incidents.delete(incident);
+    this.pages.forget(incident);
     this.deliveryStatuses.delete(incident);
     return photos;
   }
@@ -267,7 +271,10 @@ export class County {
     if (this.#inherited.size === 0) return;
     await this.loadIncidents(from).catch(() => undefined);
     await new Promise((resolve) => setTimeout(resolve, framesWithin));
-    for (const id of this.#inherited) this.incidents.delete(id);
+    for (const id of this.#inherited) {
+      this.incidents.delete(id);
+      this.pages.forget(id);
+    }
     this.#inherited.clear();
   }
 
@@ -340,6 +347,7 @@ export class County {
     void this.people.prepare(namedIn(shown));
     const before = this.incidents.get(shown.id);
     const whose = shown.jurisdiction ?? before?.jurisdiction; // frames do not carry it
+    this.pages.follow(before, shown);
     if (shown.status === 'archived') this.deliveryStatuses.delete(shown.id);
     this.incidents.set(shown.id, { ...shown, receipts: shown.receipts ?? before?.receipts ?? [], ...(whose ? { jurisdiction: whose } : {}) });
     for (const r of shown.receipts ?? []) this.receipts.set(`${shown.id}/${r.wave}`, r);

@@ -1,5 +1,6 @@
 import type { ClientFrame, Hello, ServerFrame } from './api';
 import { shortest, wait } from './backoff';
+import { Bases } from './patches';
 
 /** The interval of pings in both directions, in ms. */
 export const heartbeat = 10_000;
@@ -11,8 +12,11 @@ export const connectTimeout = 5_000;
 /** While connected to another station, how often the page checks whether its own is back, in ms. */
 export const homeCheckEvery = 30_000;
 
-/** With hive.v2 an alarm may contain its incident's frame. A station with an earlier program chooses hive.v1. */
-const subprotocols = ['hive.v2', 'hive.v1'];
+/**
+ * With hive.v2 an alarm may contain its incident's frame; hive.v3 adds patches and pages. A station with an earlier program
+ * chooses an earlier one.
+ */
+const subprotocols = ['hive.v3', 'hive.v2', 'hive.v1'];
 
 /** The station's websocket close codes. */
 export const closed = {
@@ -170,7 +174,8 @@ export class Feed {
     this.#socket = socket;
     this.#setDeadline(connectTimeout);
     socket.onopen = () => socket.send(JSON.stringify(this.parts.hello()));
-    socket.onmessage = (m: MessageEvent) => this.#receive(socket, m.data);
+    const bases = new Bases();
+    socket.onmessage = (m: MessageEvent) => this.#receive(socket, bases, m.data);
     socket.onclose = (e: CloseEvent) => this.#onLost(socket, e.code);
   }
 
@@ -180,17 +185,18 @@ export class Feed {
     this.#deadline = setTimeout(() => this.#onLost(this.#socket, 0), ms);
   }
 
-  #receive(socket: WebSocket, data: unknown): void {
+  #receive(socket: WebSocket, bases: Bases, data: unknown): void {
     if (socket !== this.#socket) return;
     const frame = parse(data);
     if (!frame) return;
     if (frame.type === 'welcome') this.#onUp(frame.spread_ms);
     if (this.state === 'up') this.#setDeadline(deadAfter);
     this.lastMessageAt = Date.now();
-    if (frame.type !== 'alarm' || !frame.state) return this.parts.onFrame(frame);
-    const { state, ...alarm } = frame;
-    this.parts.onFrame(alarm);
-    this.parts.onFrame(state);
+    for (const part of unjoin(frame)) {
+      const whole = bases.expand(part);
+      if (!whole) return this.#onLost(socket, 0); // the next connection begins with whole incidents
+      this.parts.onFrame(whole);
+    }
   }
 
   #onUp(spread: number): void {
@@ -253,6 +259,13 @@ function turnOf(attempt: number, n: number): number {
   const at = attempt % round;
   if (at < likely) return at;
   return likely + ((Math.floor(attempt / round) * (round - likely) + at - likely) % (n - likely));
+}
+
+/** An alarm and the frame of its incident as two; any other frame as it is. */
+function unjoin(frame: ServerFrame): ServerFrame[] {
+  if (frame.type !== 'alarm' || !frame.state) return [frame];
+  const { state, ...alarm } = frame;
+  return [alarm, state];
 }
 
 function parse(data: unknown): ServerFrame | undefined {

@@ -96,7 +96,7 @@ describe('feed', () => {
     const { feed: f, frames } = feed();
     f.open();
     expect(last().url).toBe('ws://a/v1/live');
-    expect(last().protocols).toEqual(['hive.v2', 'hive.v1']);
+    expect(last().protocols).toEqual(['hive.v3', 'hive.v2', 'hive.v1']);
     last().open();
     expect(last().sent).toEqual([expect.objectContaining({ type: 'hello', after: { yongqing: '1.2' } })]);
     expect(f.state).toBe('connecting');

@@ -1,5 +1,7 @@
 import type { Line, Shown } from './api';
 import type { County } from './county.svelte';
+import { pagedLists, type PagedList } from './earlier';
+import type { Reader } from './reader.svelte';
 import { device, readJSON, writeJSON } from './storage';
 import { say } from '../words/words.svelte';
 
@@ -17,12 +19,13 @@ export interface Said extends Pick<Line, 'event' | 'kind' | 'at' | 'body'> {
 }
 
 const spoken = ['note', 'clue', 'feedback'];
+const isSaid = (l: Line): boolean => spoken.includes(l.kind) && (Boolean(l.provisional) || !l.verdict || l.verdict === 'accepted');
 
-export function threadOf(i: Shown, me: string | undefined, county: Pick<County, 'person' | 'nameOf'>): Said[] {
+export function threadOf(i: Pick<Shown, 'timeline' | 'thread'>, me: string | undefined, county: Pick<County, 'person' | 'nameOf'>): Said[] {
   const listed: Said[] = (i.thread ?? []).map((w) => ({ ...w, own: Boolean(w.own) }));
   if (!i.timeline) return listed;
   const said = i.timeline
-    .filter((l) => spoken.includes(l.kind) && (l.provisional || !l.verdict || l.verdict === 'accepted'))
+    .filter(isSaid)
     .map((l) => {
       const role = county.person(l.by)?.roles[0];
       return { event: l.event, kind: l.kind, at: l.at, body: l.body, own: l.by === me, name: l.by ? county.nameOf(l.by) : say('name.automatic'), ...(role ? { role } : {}), ...(l.provisional ? { provisional: true } : {}) };
@@ -32,6 +35,20 @@ export function threadOf(i: Shown, me: string | undefined, county: Pick<County, 
   return [...said, ...listed].sort((a, b) => Number(a.provisional ?? false) - Number(b.provisional ?? false) || a.at.localeCompare(b.at));
 }
 
+/** What a reader has of a thread. Its two lists are in pages each: it begins where neither has a gap any more. */
+export function threadSoFar({ lacks, ...lists }: Reader['shown'], me: string | undefined, county: Pick<County, 'person' | 'nameOf'>): Said[] {
+  const all = threadOf(lists, me, county);
+  if (!lists.timeline || !lists.thread) return all;
+  const own = (w: Said): PagedList => (w.merged ? 'thread' : 'timeline');
+  return all.filter((w) => pagedLists.every((list) => list === own(w) || !lacks[list] || w.provisional || w.at >= (lists[list]?.[0]?.at ?? '')));
+}
+
+/** Whether anything was said in the pages that a reader lacks. */
+export function saidEarlier(i: Shown, { lacks, timeline = [] }: Reader['shown']): boolean {
+  const inPages = timeline.slice(0, timeline.length - (i.timeline?.length ?? 0)).filter(isSaid).length;
+  return lacks.thread > 0 || Object.values(i.earlier?.said_by ?? {}).reduce((sum, n) => sum + n, 0) > inPages || (lacks.timeline > 0 && Boolean(i.thread));
+}
+
 const openedKey = 'hive.threads';
 /** How many incidents are remembered; the newest win. */
 const maxOpened = 300;
@@ -39,17 +56,22 @@ const maxOpened = 300;
 /** How many contributions of others somebody has seen, by person and incident. It stays on this device: nobody learns who read what. */
 let opened = $state.raw<Record<string, number>>(readJSON(device, openedKey, {}));
 
-const othersIn = (thread: Said[]): number => thread.filter((w) => !w.own).length;
+/** How many contributions of others the earlier pages of an incident have. */
+const othersEarlier = ({ earlier }: Shown, me: string | undefined): number =>
+  Object.entries(earlier?.said_by ?? {}).reduce((sum, [by, n]) => (by === me ? sum : sum + n), earlier?.others ?? 0);
+
+/** How many contributions of others an incident has; newest is its threadOf. */
+const othersIn = (i: Shown, me: string | undefined, newest: Said[]): number => othersEarlier(i, me) + newest.filter((w) => !w.own).length;
 const keyOf = (i: Shown, me: string | undefined): string => `${me ?? ''}/${i.id}`;
 
 /** How many contributions of others are new since this person last opened the incident. */
 export function unseen(i: Shown, me: string | undefined, county: Pick<County, 'person' | 'nameOf'>): number {
-  return Math.max(0, othersIn(threadOf(i, me, county)) - (opened[keyOf(i, me)] ?? 0));
+  return Math.max(0, othersIn(i, me, threadOf(i, me, county)) - (opened[keyOf(i, me)] ?? 0));
 }
 
-/** This person has the thread on the screen. */
+/** This person has the thread on the screen. thread is threadOf the incident, without earlier pages. */
 export function markSeen(i: Shown, me: string | undefined, thread: Said[]): void {
-  const [key, n] = [keyOf(i, me), othersIn(thread)];
+  const [key, n] = [keyOf(i, me), othersIn(i, me, thread)];
   if ((opened[key] ?? 0) === n) return;
   const others = Object.entries(opened).filter(([k]) => k !== key);
   opened = Object.fromEntries([...others, [key, n] as const].slice(-maxOpened));

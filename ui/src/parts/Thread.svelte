@@ -5,10 +5,12 @@
   import type { Desk } from '../lib/desk.svelte';
   import { photosOf, voicesOf } from '../lib/enclosed';
   import { shortNumber } from '../lib/number';
-  import { markSeen, threadOf } from '../lib/thread.svelte';
+  import { Reader } from '../lib/reader.svelte';
+  import { markSeen, saidEarlier, threadOf, threadSoFar } from '../lib/thread.svelte';
   import { lineDetail } from '../words/phrases';
   import { roleName } from '../words/roles.svelte';
   import { say } from '../words/words.svelte';
+  import EarlierButton from './EarlierButton.svelte';
   import Photo from './Photo.svelte';
   import Voice from './Voice.svelte';
   import Written from './Written.svelte';
@@ -16,48 +18,77 @@
   // The conversation of those who work on an incident; one's own words stand on the other side. The newest is in sight.
   const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
 
+  /** So many contributions are shown without a touch, even if other events have pushed them into earlier pages. */
+  const atLeast = 10;
+
   let frame = $state<HTMLElement>();
   /** Photos and recordings make it higher when they arrive. */
   let height = $state(0);
   let before = 0;
+  /** While earlier words are requested: how far the reader is from the end, in px. */
+  let fromEnd: number | undefined;
   const me = $derived(desk.session.person?.id);
-  const thread = $derived(threadOf(i, me, desk.county));
+  const reader = new Reader(() => desk, () => i);
+  const thread = $derived(threadSoFar(reader.shown, me, desk.county));
+  const hasMore = $derived(saidEarlier(i, reader.shown));
   const category = $derived(desk.county.category(i.category));
 
   $effect(() => {
-    const [now, of] = [thread, i];
+    const [now, of] = [threadOf(i, me, desk.county), i];
     untrack(() => markSeen(of, me, now));
   });
 
+  $effect(() => {
+    if (hasMore && thread.length < atLeast && !reader.loading && !reader.failed) untrack(() => reader.more());
+  });
+
+  const atEnd = (f: HTMLElement): boolean => f.scrollTop + f.clientHeight >= Math.min(before, height) - 1;
+
   // Whoever reads older words is left there.
   $effect(() => {
-    if (frame && frame.scrollTop + frame.clientHeight >= before - 1) frame.scrollTop = height;
+    void height;
+    if (frame && fromEnd !== undefined) frame.scrollTop = frame.scrollHeight - fromEnd;
+    else if (frame && atEnd(frame)) frame.scrollTop = height;
+    if (!untrack(() => reader.loading)) fromEnd = undefined;
     before = height;
   });
+
+  function scrolled(): void {
+    if (!frame || atEnd(frame)) return;
+    if (fromEnd !== undefined) remember();
+    reader.more(0);
+  }
+
+  function remember(): void {
+    if (frame) fromEnd = frame.scrollHeight - frame.scrollTop;
+  }
 </script>
 
-{#if thread.length}
+{#if thread.length || hasMore}
   <!-- It scrolls, so keys have to reach it. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="frame" bind:this={frame} tabindex="0">
-    <ol bind:clientHeight={height} aria-label={say('thread.title')}>
-      {#each thread as w (w.event)}
-        {@const text = lineDetail({ ...w, verdict: 'accepted', station: '', told_at: w.at }, desk.county.gridName, category)}
-        <li class:own={w.own}>
-          <p class="who quiet">
-            {#if !w.own}{w.role ? roleName(w.role) : w.name ? '' : say('thread.reporter')} {w.name ?? ''}{/if}
-            <time class="figures" datetime={w.at}>{timeOf(w.at, clock.now).replace(/:\d\d$/, '')}</time>
-            {#if w.merged}<span class="figures">{say('thread.merged', { n: shortNumber(w.merged) })}</span>{/if}
-            {#if w.kind === 'clue'}<strong>{say('patrol.clue')}</strong>{/if}
-          </p>
-          <div class="said">
-            {#if text}<p><Written {text} /></p>{/if}
-            {#each photosOf(w) as h (h)}<Photo photos={desk.photos} hash={h} />{/each}
-            {#each voicesOf(w) as h (h)}<Voice photos={desk.photos} hash={h} />{/each}
-          </div>
-        </li>
-      {/each}
-    </ol>
+  <div class="frame" bind:this={frame} tabindex="0" onscroll={scrolled}>
+    <div bind:clientHeight={height}>
+      {#if hasMore}<EarlierButton {reader} label={say('earlier.thread')} onMore={remember} />{/if}
+      <ol aria-label={say('thread.title')}>
+        {#each thread as w (w.event)}
+          {@const text = lineDetail({ ...w, verdict: 'accepted', station: '', told_at: w.at }, desk.county.gridName, category)}
+          <li class:own={w.own}>
+            <p class="who quiet">
+              {#if !w.own}{w.role ? roleName(w.role) : w.name ? '' : say('thread.reporter')} {w.name ?? ''}{/if}
+              <time class="figures" datetime={w.at}>{timeOf(w.at, clock.now).replace(/:\d\d$/, '')}</time>
+              {#if w.merged}<span class="figures">{say('thread.merged', { n: shortNumber(w.merged) })}</span>{/if}
+              {#if w.kind === 'clue'}<strong>{say('patrol.clue')}</strong>{/if}
+            </p>
+            <div class="said">
+              {#if text}<p><Written {text} /></p>{/if}
+              {#each photosOf(w) as h (h)}<Photo photos={desk.photos} hash={h} />{/each}
+              {#each voicesOf(w) as h (h)}<Voice photos={desk.photos} hash={h} />{/each}
+            </div>
+          </li>
+        {/each}
+      </ol>
+    </div>
   </div>
 {/if}
 

@@ -15,9 +15,11 @@
   import Written from './Written.svelte';
 
   // The incident's events, the newest first, each marked if it is not on the record.
-  const { county, lines, turns = [], category, photos, doubtful = [], card, onCard }: {
+  const { county, lines, before = [], turns = [], category, photos, doubtful = [], card, onCard }: {
     county: County;
     lines: Line[];
+    /** Earlier lines that are not shown, but say which category the incident had. */
+    before?: Line[];
     /** Whom the village was asked to settle it by: each turn stands between the events of its time. */
     turns?: Turn[] | undefined;
     category: Category | undefined;
@@ -30,7 +32,7 @@
   } = $props();
 
   const newest = $derived(lines.filter((l) => l.kind !== 'receipts').reverse());
-  const categories = $derived(categoriesOf(lines, (id) => county.category(id), category));
+  const categories = $derived(categoriesOf([...before, ...lines], (id) => county.category(id), category));
   const asked = $derived(askedSoFar({ turns }, clock.now).reverse());
   /** The turns that began after a line and before the next newer one; without a line: before the oldest. */
   function askedAfter(k: number): typeof asked {

@@ -1,4 +1,5 @@
 import type { Category, Coded, Line, Question, Shown } from '../lib/api';
+import { factsOf } from '../lib/earlier';
 import { chosen } from './words.svelte';
 
 /** Categories and areas that the rules and the territory no longer have. Incidents from before still name them. */
@@ -31,8 +32,8 @@ function rowWith<Row extends Coded>(rows: Row[] = [], id: string, has: (row: Row
 export const stepAsDone = (c: Category | undefined, s: { step: string; result?: string | undefined; at: string }): NonNullable<Category['steps']>[number] | undefined =>
   rowWith(wordedAt(c, s.at)?.steps, s.step, (row) => !s.result || row.results?.some((r) => r.id === s.result));
 
-/** When an incident last got an event with such a body. Who sees no timeline goes by the report. */
-export const timeOfLast = (i: Shown, is: (body: Line['body']) => unknown): string => i.timeline?.filter((l) => l.verdict === 'accepted' && is(l.body ?? {})).pop()?.at ?? i.raised_at;
+/** When an incident last got an event with such a body: answers or a proposed outcome. Who sees no timeline goes by the report. */
+export const timeOfLast = (i: Shown, is: (body: Line['body']) => unknown): string => factsOf(i).filter((l) => l.verdict === 'accepted' && is(l.body ?? {})).pop()?.at ?? i.raised_at;
 
 /** A question as it was worded when it got this answer; without an incident, as it was worded last. */
 export function questionAsAnswered(c: Category | undefined, id: string, answer: string, i?: Shown): Question | undefined {

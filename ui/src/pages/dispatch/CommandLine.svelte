@@ -5,13 +5,13 @@
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
   import { numberOf } from '../../lib/number';
-  import { placeWords } from '../../words/phrases';
   import { say, type Key } from '../../words/words.svelte';
   import { may } from './buttons';
   import { candidateWords, hindranceWords, isBarred, isProposed, isReady, CandidatePoller } from './candidates.svelte';
   import { commands, hasNamesake, isMeant, incidentsAt, read, type CommandID } from './commands';
   import HowFar from './HowFar.svelte';
-  import { digitsOf, isFound } from './find';
+  import { digitsOf } from './find';
+  import { Search } from './search.svelte';
   import { inOrder } from './queue';
   import { titleWords } from './titles';
 
@@ -68,11 +68,9 @@
   const people = $derived(
     (toID && poller.for(toID)?.people.filter((p) => isMeant(typed?.rest ?? '', { ...p, unit: unit(p.person) }))) || [],
   );
-  const incidents = $derived(
-    id === 'find' && typed?.rest
-      ? [...desk.county.incidents.values()].filter((i) => isFound(i, typed.rest, desk.county.category(i.category), placeWords(i.place, desk.county.gridName))).sort(inOrder)
-      : [],
-  );
+  const sought = $derived(id === 'find' ? (typed?.rest ?? '') : '');
+  const search = new Search(() => desk, () => sought);
+  const incidents = $derived(sought ? [...desk.county.incidents.values()].filter((i) => search.finds(i)).sort(inOrder) : []);
   const rows = $derived([...people.map((p) => p.person), ...incidents.map((i) => i.id)]);
   const best = $derived(people.find((p) => isReady(p) && (typed?.rest || (to && isProposed(p, to)))));
   /** Whether the name or number that was typed fits more than one. */

@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { Candidate, Candidates, Shown } from '../../lib/api';
-  import { doubtfulOf } from '../../lib/chase';
   import { isClosed, isMissedCall } from '../../lib/county.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { shortNumber } from '../../lib/number';
@@ -10,7 +9,7 @@
   import GradeMark from '../../parts/GradeMark.svelte';
   import Recorded from '../../parts/Recorded.svelte';
   import RedButtonLink from '../../parts/RedButtonLink.svelte';
-  import Timeline from '../../parts/Timeline.svelte';
+  import PagedTimeline from '../../parts/PagedTimeline.svelte';
   import Unconfirmed from '../../parts/Unconfirmed.svelte';
   import { categoryWords } from '../../words/phrases';
   import { say, sayName } from '../../words/words.svelte';
@@ -105,16 +104,7 @@
 {#if category?.test}<TestSheet {desk} incident={i} />{/if}
 
 <section aria-label={say('dispatch.timeline')}>
-  <Timeline
-    county={desk.county}
-    lines={i.timeline ?? []}
-    turns={i.turns}
-    {category}
-    photos={desk.photos}
-    doubtful={doubtfulOf(i.chase)}
-    card={closed ? undefined : putOnCard}
-    onCard={i.card?.photo}
-  />
+  <PagedTimeline {desk} incident={i} turns={i.turns} card={closed ? undefined : putOnCard} onCard={i.card?.photo} />
 </section>
 
 {#if !category?.test}<Reach {desk} incident={i} />{/if}

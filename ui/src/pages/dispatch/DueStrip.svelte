@@ -2,6 +2,7 @@
   import { isClosed } from '../../lib/county.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { Due } from '../../lib/due.svelte';
+  import { lineCount } from '../../lib/earlier';
   import Dialog from '../../parts/Dialog.svelte';
   import DueList from '../../parts/DueList.svelte';
   import { say } from '../../words/words.svelte';
@@ -15,7 +16,7 @@
   let open = $state(false);
 
   const late = $derived(due.list.filter((d) => d.overdue).length);
-  const seen = $derived([...desk.county.incidents.values()].map((i) => `${i.id}${i.status}${i.timeline?.length ?? 0}${isClosed(i)}`).join());
+  const seen = $derived([...desk.county.incidents.values()].map((i) => `${i.id}${i.status}${lineCount(i)}${isClosed(i)}`).join());
 
   $effect(() => {
     void seen; // any event may have changed the list

@@ -3,9 +3,9 @@
   import { clock } from '../../lib/clock.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import CutShort from '../../parts/CutShort.svelte';
-  import { placeWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
-  import { digitsOf, isFound } from './find';
+  import { digitsOf } from './find';
+  import { Search } from './search.svelte';
   import { mergedInto } from './merged';
   import QueueRow from './QueueRow.svelte';
   import { hold, inOrder, isUnanswered, listed, type Listed, type Rows } from './queue';
@@ -39,9 +39,8 @@
   let own: HTMLElement;
 
   const all = $derived([...desk.county.incidents.values()]);
-  const found = $derived(
-    all.filter((i) => (typed.trim() ? isFound(i, typed, desk.county.category(i.category), placeWords(i.place, desk.county.gridName)) : listed(i, list))).sort(inOrder),
-  );
+  const search = new Search(() => desk, () => typed);
+  const found = $derived(all.filter((i) => (typed.trim() ? search.finds(i) : listed(i, list))).sort(inOrder));
   const settling = $derived(new Set(all.filter((i) => isSettling(i, clock.now, reaches)).map((i) => i.id)));
   const wanted = $derived.by((): Rows => {
     const ids = found.map((i) => i.id);
@@ -151,6 +150,7 @@
       <button type="button" class="act" onclick={() => (held = false)}>{say('dispatch.queue.new', { n: rows.waiting })}</button>
     {/if}
   </div>
+  {#if search.incomplete}<p class="quiet" role="status">{say('earlier.searching')}</p>{/if}
   {#if deep}<CutShort county={desk.county} older={list === 'all' || !found.length} />{/if}
   <div class="rows" role="presentation" onpointerenter={() => (held = true)} onpointerleave={() => (held = false)}>
     <ul bind:this={own}>

@@ -3,12 +3,12 @@
   import { isClosed } from '../../lib/county.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { readable, numberOf, shortNumber } from '../../lib/number';
-  import Timeline from '../../parts/Timeline.svelte';
+  import PagedTimeline from '../../parts/PagedTimeline.svelte';
   import Written from '../../parts/Written.svelte';
   import { ageWords, apartWords, categoryWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { keyOf } from './commands';
-  import { linesAfterMerge } from './merged';
+  import { countAfterMerge } from './merged';
 
   // Possible duplicates, and the incidents merged into this one with their timelines.
   const {
@@ -84,16 +84,16 @@
   </section>
 {/if}
 {#each merged as m (m.id)}
-  {@const fresh = linesAfterMerge(m.timeline)}
+  {@const fresh = countAfterMerge(m)}
   <section aria-label={say('similar.merged')}>
     <h3>
       {say('similar.merged')}: {name(m.category)} <span class="figures">#{readable(numberOf(m.id))}</span>
-      {#if fresh.length}<strong class="fresh">{say('similar.fresh', { n: fresh.length })}</strong>{/if}
+      {#if fresh}<strong class="fresh">{say('similar.fresh', { n: fresh })}</strong>{/if}
     </h3>
     {#if m.note}<p><Written text={m.note} /></p>{/if}
-    <details open={fresh.length > 0}>
+    <details open={fresh > 0}>
       <summary>{say('dispatch.timeline')}</summary>
-      <Timeline county={desk.county} lines={m.timeline ?? []} category={desk.county.category(m.category)} photos={desk.photos} />
+      <PagedTimeline {desk} incident={m} />
     </details>
     <button type="button" onclick={() => unmerge(m.id)}>{say('course.unmerge')}</button>
   </section>

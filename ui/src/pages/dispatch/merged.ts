@@ -6,11 +6,20 @@ export interface MergedIn {
   fresh: number;
 }
 
+const isMerge = (l: Line): boolean => l.kind === 'merged' && (l.verdict ?? 'accepted') === 'accepted';
+
 /** The events of an incident after it was merged, shown in the one that continues. */
 export function linesAfterMerge(timeline: readonly Line[] | undefined): Line[] {
   const lines = timeline ?? [];
-  const at = lines.map((l) => l.kind === 'merged' && (l.verdict ?? 'accepted') === 'accepted').lastIndexOf(true);
+  const at = lines.map(isMerge).lastIndexOf(true);
   return at < 0 ? [] : lines.slice(at + 1).filter((l) => l.kind !== 'receipts');
+}
+
+/** How many events an incident has received after it was merged, also in earlier pages. */
+export function countAfterMerge(i: Shown): number {
+  const lines = i.timeline ?? [];
+  const merge = i.earlier?.facts?.filter(isMerge).pop();
+  return merge && !lines.some(isMerge) ? (i.earlier?.after_merge ?? 0) + linesAfterMerge([merge, ...lines]).length : linesAfterMerge(lines).length;
 }
 
 /** Summarises merged incidents by the incident that they were merged into. */
@@ -19,7 +28,7 @@ export function mergedInto(all: Iterable<Shown>): Map<string, MergedIn> {
   for (const i of all) {
     if (!i.merged_into) continue;
     const sum = out.get(i.merged_into) ?? { n: 0, fresh: 0 };
-    out.set(i.merged_into, { n: sum.n + 1, fresh: sum.fresh + linesAfterMerge(i.timeline).length });
+    out.set(i.merged_into, { n: sum.n + 1, fresh: sum.fresh + countAfterMerge(i) });
   }
   return out;
 }

@@ -1,5 +1,6 @@
 import type { Shown } from '../../lib/api';
 import type { People } from '../../lib/people.svelte';
+import { factsOf } from '../../lib/earlier';
 
 // What a village settles by itself is folded away at the desk, as long as the desk has nothing to do about it.
 
@@ -23,7 +24,7 @@ const isTaken = (i: Shown): boolean => Boolean(i.coming || i.assigned?.length ||
 const isOverdue = (i: Shown, now: number): boolean => (i.clocks ?? []).some((c) => !c.stopped && Date.parse(c.began) + c.limit * 1000 < now);
 
 function awaitsResolving(i: Shown, now: number): boolean {
-  const said = i.claimed ? i.timeline?.filter((l) => l.kind === 'feedback').pop() : undefined;
+  const said = i.claimed ? factsOf(i).filter((l) => l.kind === 'feedback').pop() : undefined;
   return said !== undefined && Date.parse(said.at) + resolvedWithin < now;
 }
 

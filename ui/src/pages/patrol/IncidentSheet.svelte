@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { Shown } from '../../lib/api';
-  import { doubtfulOf } from '../../lib/chase';
   import { clock } from '../../lib/clock.svelte';
   import { isClosed } from '../../lib/county.svelte';
   import type { Desk } from '../../lib/desk.svelte';
@@ -20,7 +19,7 @@
   import Responders from '../../parts/Responders.svelte';
   import Say from '../../parts/Say.svelte';
   import Thread from '../../parts/Thread.svelte';
-  import Timeline from '../../parts/Timeline.svelte';
+  import PagedTimeline from '../../parts/PagedTimeline.svelte';
   import Unconfirmed from '../../parts/Unconfirmed.svelte';
   import Voice from '../../parts/Voice.svelte';
   import WordsLost from '../../parts/WordsLost.svelte';
@@ -137,7 +136,7 @@
     {#if i.timeline?.length}
       <details>
         <summary>{say('dispatch.timeline')}</summary>
-        <Timeline county={desk.county} lines={i.timeline} turns={i.turns} {category} photos={desk.photos} doubtful={doubtfulOf(i.chase)} />
+        <PagedTimeline {desk} incident={i} turns={i.turns} />
       </details>
     {/if}
   </div>

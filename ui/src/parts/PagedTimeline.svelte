@@ -1,0 +1,26 @@
+<script lang="ts">
+  import type { Shown, Turn } from '../lib/api';
+  import { doubtfulOf } from '../lib/chase';
+  import type { Desk } from '../lib/desk.svelte';
+  import { pageLines } from '../lib/earlier';
+  import { Reader } from '../lib/reader.svelte';
+  import { say } from '../words/words.svelte';
+  import EarlierButton from './EarlierButton.svelte';
+  import Timeline from './Timeline.svelte';
+
+  // The newest part of an incident's timeline, and earlier ones on request.
+  const { desk, incident: i, turns, card, onCard }: {
+    desk: Desk;
+    incident: Shown;
+    turns?: Turn[] | undefined;
+    card?: ((hash: string) => void) | undefined;
+    onCard?: string | undefined;
+  } = $props();
+
+  const reader = new Reader(() => desk, () => i, ['timeline']);
+  const lines = $derived(reader.shown.timeline ?? []);
+  const before = $derived((i.earlier?.facts ?? []).filter((f) => !lines.some((l) => l.event === f.event)));
+</script>
+
+<Timeline county={desk.county} {lines} {before} {turns} category={desk.county.category(i.category)} photos={desk.photos} doubtful={doubtfulOf(i.chase)} {card} {onCard} />
+{#if reader.hasMore}<EarlierButton {reader} label={say('earlier.timeline', { n: reader.shown.lacks.timeline * pageLines })} />{/if}
