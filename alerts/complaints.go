@@ -60,11 +60,11 @@ func remarks(b Body) bool {
 	return false
 }
 
-// withoutComplaints returns the history without what was said about the handlers.
+// withoutComplaints returns the history without what was said about the handlers. It reuses the memory of lines.
 func (i *Incident) withoutComplaints(lines []ShownLine) []ShownLine {
-	out := make([]ShownLine, 0, len(lines))
-	over := false
-	for _, l := range lines {
+	out, over := lines[:0], false
+	for k := range lines {
+		l := &lines[k]
 		if l.Verdict == Accepted {
 			over = i.closedAfter(l.Event, l.Body, over)
 		}
@@ -81,8 +81,9 @@ func (i *Incident) withoutComplaints(lines []ShownLine) []ShownLine {
 		case *Reopened:
 			l.Body = &Reopened{}
 		}
-		out = append(out, l)
+		out = append(out, *l)
 	}
+	clear(lines[len(out):])
 	return out
 }
 

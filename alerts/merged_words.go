@@ -57,9 +57,16 @@ func (i *Incident) mergedThread(viewer PersonID, merged []*Incident) (out []Show
 		lines := slices.DeleteFunc(m.timeline(true), merges)
 		lines = slices.DeleteFunc(m.withoutComplaints(lines), func(l ShownLine) bool { return !l.spoken() })
 		out = append(out, m.report()...)
+		if len(lines) == 0 {
+			continue // interleave would return own itself, which withoutComplaints overwrites
+		}
+		theirs := make(map[Hash]bool, len(lines))
+		for k := range lines {
+			theirs[lines[k].Event] = true
+		}
 		for _, l := range i.withoutComplaints(interleave(own, lines, func(l ShownLine) (Stamp, bool) { return l.At, l.Provisional })) {
-			if m.Line(l.Event) != nil {
-				w := m.word(l, viewer)
+			if theirs[l.Event] {
+				w := m.word(&l, viewer)
 				w.Merged = m.ID
 				out = append(out, w)
 			}

@@ -312,9 +312,12 @@ func (i *Incident) full(blind bool) *ShownFull {
 }
 
 // timeline returns the history; blind leaves out verdicts that are not counted yet.
-func (i *Incident) timeline(blind bool) (out []ShownLine) {
-	for _, l := range i.Log {
-		if blind && i.uncounted(decisionOf(l.Event.ID, &l)) || l.Event.Kind == KindTestHeard { // who received a test is visible in its results only
+func (i *Incident) timeline(blind bool) []ShownLine {
+	out := slices.Grow([]ShownLine(nil), len(i.Log))
+	blind = blind && len(i.Ratings) > 0
+	for k := range i.Log {
+		l := &i.Log[k]
+		if blind && i.uncounted(decisionOf(l.Event.ID, l)) || l.Event.Kind == KindTestHeard { // who received a test is visible in its results only
 			continue
 		}
 		var from CellID

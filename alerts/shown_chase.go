@@ -1,5 +1,7 @@
 package alerts
 
+import "slices"
+
 // ShownChase is the chase ring as one disclosure class may see it. The public sees the ring, because it decides who
 // is called. Clues are visible only with full access.
 type ShownChase struct {
@@ -38,8 +40,9 @@ func (c *Chase) shown(full bool) *ShownChase {
 		return s
 	}
 	s.TravelKnown, s.Heading, s.Towards = c.TravelKnown, c.From.Heading, c.From.Towards
-	for _, m := range c.Sightings {
-		if !m.Raise {
+	for k := range c.Sightings {
+		if m := &c.Sightings[k]; !m.Raise {
+			s.Sightings = slices.Grow(s.Sightings, len(c.Sightings)-k)
 			s.Sightings = append(s.Sightings, ShownMark{m.Event, m.Seen, m.At, Stamp(m.Time), m.Radius, !m.Plausible, !m.Seen && !m.Time.Before(c.From.Time)})
 		}
 	}

@@ -23,21 +23,22 @@ type ShownWord struct {
 // thread returns what was said about the incident, the oldest first, for somebody who works on it without full access. What is
 // said about the handlers after their work is not part of it.
 func (i *Incident) thread(viewer PersonID) (out []ShownWord) {
-	for _, l := range i.withoutComplaints(i.timeline(true)) {
-		if l.spoken() {
-			out = append(out, i.word(l, viewer))
+	lines := i.withoutComplaints(i.timeline(true))
+	for k := range lines {
+		if l := &lines[k]; l.spoken() {
+			out = append(slices.Grow(out, len(lines)-k), i.word(l, viewer))
 		}
 	}
 	return out
 }
 
 // spoken reports whether the line is a contribution to the thread.
-func (l ShownLine) spoken() bool {
+func (l *ShownLine) spoken() bool {
 	return l.Verdict != Same && (l.Verdict == Accepted || l.Provisional) && (l.Kind == KindNote || l.Kind == KindClue || l.Kind == KindFeedback)
 }
 
 // word returns a line of i as a contribution to the thread.
-func (i *Incident) word(l ShownLine, viewer PersonID) ShownWord {
+func (i *Incident) word(l *ShownLine, viewer PersonID) ShownWord {
 	w := ShownWord{Event: l.Event, Kind: l.Kind, Own: viewer != "" && l.By == viewer, At: l.At, Provisional: l.Provisional, Body: l.Body}
 	if l.By != i.RaisedBy {
 		w.by = l.By
@@ -47,13 +48,18 @@ func (i *Incident) word(l ShownLine, viewer PersonID) ShownWord {
 
 // nameThread adds who said it, as far as the public side may know: people in office by name, others by their role.
 func (s *Shown) nameThread(of func(PersonID) ResponderInfo) {
+	named := map[PersonID]*ShownWord{} // few people say many things
 	for k := range s.Thread {
 		w := &s.Thread[k]
 		if w.by == "" {
 			continue
 		}
+		if first := named[w.by]; first != nil {
+			w.Role, w.Name = first.Role, first.Name
+			continue
+		}
 		p := of(w.by)
-		w.Role = displayRole(p.Roles)
+		w.Role, named[w.by] = displayRole(p.Roles), w
 		if slices.Contains(officeRoles, w.Role) {
 			w.Name = p.Name
 		}

@@ -132,7 +132,7 @@ test('a long conversation shows its end at once, and the rest on request', { tim
   await select(li, /纠纷/);
   await said(125, li).waitFor();
   const timeline = li.getByRole('region', { name: '时间线' });
-  await timeline.getByRole('button', { name: /看更早的 \d+ 条/ }).click();
+  await timeline.getByRole('button', { name: /看更早的（还有 \d+ 条）/ }).click();
   await timeline.getByText('第50句').waitFor();
   await timeline.getByRole('button', { name: /看更早的/ }).scrollIntoViewIfNeeded();
   await li.screenshot({ path: `${shots}thread-long-1440x900.png` });

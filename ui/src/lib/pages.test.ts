@@ -115,7 +115,7 @@ it('shows no page that the incident does not name', async () => {
 
 it('draws its conclusions from the earlier pages too', () => {
   const facts = [note(0, { body: { words: dangerNote } }), note(1, { kind: 'merged' })];
-  const i = { id: 'x', raised_by: 'p0', timeline: [note(2), note(3, { kind: 'receipts' })], earlier: { timeline: ['d'], facts, after_merge: 18, said_by: { p0: 1 } } } as Shown;
+  const i = { id: 'x', raised_by: 'p0', timeline: [note(2), note(3, { kind: 'receipts' })], earlier: { timeline: ['d'], facts, after_merge: 18, said_by: { p0: 1 } } } as unknown as Shown;
   expect(saidDanger(i)).toBe(true);
   expect(countAfterMerge(i)).toBe(19);
   expect(countAfterMerge({ ...i, timeline: [note(4, { kind: 'merged' }), note(5)] })).toBe(1);

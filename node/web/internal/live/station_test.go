@@ -73,7 +73,7 @@ func (s *stubStation) put(in alerts.IncidentID, by alerts.PersonID, b alerts.Bod
 	e := alerts.Event{Station: "xinzhuang", Incident: in, Actor: by, Body: b, Kind: b.Kind(), Cell: testCell, At: time.Now().UTC().Truncate(time.Millisecond)}
 	e.ID = sha256.Sum256(fmt.Append(nil, in, by, e.Kind))
 	if i := s.views[in]; i != nil {
-		e.Prev = i.Heads
+		e.Prev, e.ID = i.Heads, sha256.Sum256(fmt.Append(nil, e.ID, len(i.Log)))
 	}
 	s.pending = append(s.pending, e)
 	s.showLocked(in)

@@ -20,7 +20,7 @@ export const enClues: Record<keyof typeof zhClues, string> = {
   'photo.oncard': 'On the clue card',
   'thread.title': 'Said by those who work on it',
   'earlier.thread': 'Show earlier messages',
-  'earlier.timeline': 'Show earlier events ({n})',
+  'earlier.timeline': 'Show earlier events ({n} more)',
   'earlier.loading': 'Loading…',
   'earlier.failed': 'Could not load. Try again',
   'earlier.searching': 'Earlier messages have not all been searched yet',

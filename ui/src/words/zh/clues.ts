@@ -18,7 +18,7 @@ export const zhClues = {
   'photo.oncard': '已在线索卡上',
   'thread.title': '办这件事的人说的',
   'earlier.thread': '看更早的留言',
-  'earlier.timeline': '看更早的 {n} 条',
+  'earlier.timeline': '看更早的（还有 {n} 条）',
   'earlier.loading': '正在读取…',
   'earlier.failed': '没读到，点这里再试',
   'earlier.searching': '较早的留言还没查完',
