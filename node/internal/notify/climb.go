@@ -43,8 +43,11 @@ func (n *Notifier) climbLocked(a *alarm, now time.Time) {
 	}
 	c := &climb{Notifier: n, alarm: a, now: now, others: n.standingLocked(a.Incident, now), taken: map[[2]string]int{}, numbers: map[string]alerts.PersonID{}}
 	for _, l := range n.ladders {
+		if l.Incident != a.ID || isPlace(l.Person) {
+			continue
+		}
 		for way, st := range l.Steps {
-			if l.Incident == a.ID && !isPlace(l.Person) && st.Summons != "" {
+			if st.Summons != "" {
 				c.taken[[2]string{way, st.Summons}]++
 			}
 		}

@@ -15,7 +15,7 @@ const peopleRefreshTicks = 10
 
 // board is the state of the unit board that was sent last.
 type board struct {
-	people []alerts.Person // those who may appear on it
+	people map[alerts.PersonID]alerts.Person // those who appear on it while free
 	last   []byte
 }
 
@@ -85,7 +85,12 @@ func (h *Hub) sendBoardLocked() {
 		return
 	}
 	if h.board.people == nil || h.ticks%peopleRefreshTicks == 0 {
-		h.board.people = h.county.People()
+		h.board.people = map[alerts.PersonID]alerts.Person{}
+		for _, p := range h.county.People() {
+			if alerts.OnBoard(p) {
+				h.board.people[p.ID] = p
+			}
+		}
 	}
 	linked := map[alerts.PersonID]bool{}
 	for _, p := range h.presence.Presences() {
@@ -94,7 +99,7 @@ func (h *Hub) sendBoardLocked() {
 		}
 	}
 	open := h.openIncidentsLocked()
-	units, desks := alerts.Units(h.board.people, open, linked), h.views.Desks(h.views.Posts(), h.now())
+	units, desks := alerts.Units(h.boardPeopleLocked(open), open, linked), h.views.Desks(h.views.Posts(), h.now())
 	whole, wholeChanged := boardItem(units, desks, &h.board.last)
 	for _, s := range h.sockets {
 		if !s.watches {
@@ -114,6 +119,20 @@ func (h *Hub) sendBoardLocked() {
 			s.push(it)
 		}
 	}
+}
+
+// boardPeopleLocked returns those who appear on the board, in no order.
+func (h *Hub) boardPeopleLocked(open []*alerts.Incident) []alerts.Person {
+	out := slices.Collect(maps.Values(h.board.people))
+	for id := range alerts.AtWork(open) {
+		if _, listed := h.board.people[id]; listed {
+			continue
+		}
+		if p, known := h.county.Person(id); known {
+			out = append(out, p)
+		}
+	}
+	return out
 }
 
 // Reachable counts, for each ring, the connected people on duty whom the alarm would call. People working on another

@@ -52,6 +52,7 @@ type County interface {
 	ConfigText(which alerts.Kind) ([]byte, alerts.ConfigVersion)
 	Directory() *alerts.Directory
 	People() []alerts.Person
+	Person(alerts.PersonID) (alerts.Person, bool)
 	Admits(who alerts.PersonID, device string, issued time.Time) bool
 }
 
