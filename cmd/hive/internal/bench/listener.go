@@ -2,9 +2,12 @@ package bench
 
 import (
 	"context"
+	"fmt"
+	"sync/atomic"
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/cmd/hive/internal/sleep"
 	"hivemesh/node/api"
 	"hivemesh/node/client"
 )
@@ -16,6 +19,7 @@ type arrival struct{ alarm, recorded time.Time }
 type listener struct {
 	stop     func()                        // returns when it has stopped; may be called again
 	arrivals map[alerts.IncidentID]arrival // to be read after stop
+	recorded atomic.Int64                  // incidents that it has seen on the record
 }
 
 // listen returns a listener that the station has welcomed.
@@ -46,6 +50,18 @@ func (t *county) listen(ctx context.Context) (*listener, error) {
 	}
 }
 
+// awaitRecorded waits until n incidents were seen on the record: without the late ones, a slow machine would look fast.
+func (l *listener) awaitRecorded(ctx context.Context, n int) error {
+	ctx, cancel := context.WithTimeout(ctx, deliveryTimeout)
+	defer cancel()
+	for l.recorded.Load() < int64(n) {
+		if err := sleep.For(ctx, startPoll); err != nil {
+			return fmt.Errorf("%d of %d alerts were seen on the record at the other station: %w", l.recorded.Load(), n, err)
+		}
+	}
+	return nil
+}
+
 // note notes when an incident's first alarm came, and its first recorded state.
 func (l *listener) note(f client.Frame) {
 	a := l.arrivals[f.Incident]
@@ -54,6 +70,7 @@ func (l *listener) note(f client.Frame) {
 		a.alarm = f.At
 	case f.Type == "incident" && !f.Provisional && a.recorded.IsZero():
 		a.recorded = f.At
+		l.recorded.Add(1)
 	default:
 		return
 	}

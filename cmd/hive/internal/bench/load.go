@@ -97,7 +97,10 @@ func (t *county) latencies(ctx context.Context, n int) (l latencies, err error) 
 	if err = errors.Join(err, sending.Wait()); err != nil {
 		return l, err
 	}
-	if err := sleep.For(ctx, 2*time.Second); err != nil {
+	if err := desk.awaitRecorded(ctx, len(l.raised)+n); err != nil {
+		return l, err
+	}
+	if err := sleep.For(ctx, 2*time.Second); err != nil { // for the work that stations put off
 		return l, err
 	}
 	done, err := cpuTimes(t.pids)
@@ -114,9 +117,6 @@ func (t *county) latencies(ctx context.Context, n int) (l latencies, err error) 
 				l.recorded = append(l.recorded, s.recorded.Sub(begun[k]))
 			}
 		}
-	}
-	if len(l.recorded) == 0 {
-		return l, fmt.Errorf("none of %d alerts was recorded at the other station", n)
 	}
 	slices.Sort(l.first)
 	slices.Sort(l.recorded)

@@ -125,9 +125,6 @@ func (b *bench) pacedTurn(f *figures, s setup) turn {
 	return func(ctx context.Context) error {
 		return b.withCounty(ctx, s, func(ctx context.Context, t *county) error {
 			l, err := t.latencies(ctx, b.pacedAlerts())
-			if n := b.pacedAlerts(); err == nil && len(l.recorded) < n {
-				b.notes = append(b.notes, fmt.Sprintf("%s: of %d alerts %d were heard and %d recorded at the other station within 2 s of the last.", s.name, n, len(l.first), len(l.recorded)))
-			}
 			f.addLatencies(l)
 			return err
 		})
