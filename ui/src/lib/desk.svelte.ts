@@ -34,6 +34,9 @@ export interface Notice {
 
 /** How often stations and people are refreshed, in ms. */
 const stationsEvery = 30_000;
+
+/** The same for stations on a phone. Frames tell of every change but villages without a box, and the list of 400 has 84 KB. */
+const phoneStationsEvery = 1_800_000;
 /** How often a dispatcher's desk refreshes the mesh state, in ms. */
 const meshEvery = 10_000;
 
@@ -119,7 +122,8 @@ export class Desk {
     if (this.page === 'patrol') this.own.start();
     this.feed.open();
     void this.outbox.restore();
-    this.#timers.push(setInterval(() => void this.county.loadStations(this.client).catch(() => undefined), stationsEvery));
+    const every = this.page === 'patrol' ? phoneStationsEvery : stationsEvery;
+    this.#timers.push(setInterval(() => void this.county.loadStations(this.client).catch(() => undefined), every));
     if (this.page === 'patrol') this.#timers.push(setInterval(() => this.#loadBell(), stationsEvery));
     if (this.page !== 'dispatch') return;
     this.#timers.push(setInterval(() => void this.#loadMesh(), meshEvery));
