@@ -3,21 +3,24 @@ package alerts
 import (
 	"maps"
 	"slices"
-	"sync"
 )
 
 // An event and its texts reach the disks separately. If their station dies in between, the event may stand and the texts be
 // lost. Its maker had no answer then, and sends it again: that repetition changes nothing, but has the texts.
 
-// OrRepeated returns have, but for texts of i that it does not find, those of a repetition of their event.
+// OrRepeated returns have, but for texts of i that it does not find, those of a repetition of their event. The result is for one
+// goroutine.
 func (i *Incident) OrRepeated(have func(Hash) *Attachment) func(Hash) *Attachment {
-	copies := sync.OnceValue(i.repeatedAttachments) // nearly always every text is found
+	var copies map[Hash][]Hash // made when a text is missing, which is rare
 	return func(h Hash) *Attachment {
 		found := have(h)
 		if found != nil && found.Missing == "" {
 			return found
 		}
-		for _, name := range copies()[h] {
+		if copies == nil {
+			copies = i.repeatedAttachments()
+		}
+		for _, name := range copies[h] {
 			a := have(name)
 			if a != nil && a.Missing == "" {
 				return a
@@ -31,16 +34,14 @@ func (i *Incident) OrRepeated(have func(Hash) *Attachment) func(Hash) *Attachmen
 }
 
 // repeatedAttachments returns, for each attachment whose event was repeated, those of the repetitions.
-func (i *Incident) repeatedAttachments() (copies map[Hash][]Hash) {
+func (i *Incident) repeatedAttachments() map[Hash][]Hash {
+	copies := map[Hash][]Hash{}
 	for _, from := range append(slices.Clip(i.MergedIncidents), i) {
 		for k := range from.Log {
 			if from.Log[k].Verdict.Code != Same {
 				continue
 			}
 			for lost, again := range from.repeatedTexts(&from.Log[k]) {
-				if copies == nil {
-					copies = map[Hash][]Hash{}
-				}
 				copies[lost] = append(copies[lost], again)
 			}
 		}
