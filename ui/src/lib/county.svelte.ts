@@ -20,6 +20,7 @@ import type {
   Unit,
 } from './api';
 import { BaseMap } from './basemap.svelte';
+import { Batch } from './batch';
 import { clock } from './clock.svelte';
 import { learnNumber } from './number';
 import { namedIn, People } from './people.svelte';
@@ -63,6 +64,9 @@ const framesWithin = 3_000;
 
 /** The data format from which on a station takes `shows` in a hello, and how many incidents it takes. */
 const [formatShows, maxShows] = [14, 500];
+
+/** The frames that come in bursts, and may wait a moment for others. */
+const batched: ServerFrame['type'][] = ['incident', 'positions', 'board', 'receipts', 'roll'];
 
 /** What the forms for a new alert need. Stored on the device, so that a page that opens offline can still raise one. */
 type Tables = Pick<County, 'categories' | 'skills' | 'grids'>;
@@ -112,6 +116,7 @@ export class County {
   cursors: Record<string, string> = {};
   /** Incidents shown to the previous dispatcher that the station has not yet sent to the new one. */
   #inherited = new Set<string>();
+  readonly #frames = new Batch<ServerFrame>((frame) => this.apply(frame));
 
   constructor() {
     const kept = readJSON<Tables | null>(device, tablesKey, null);
@@ -128,6 +133,18 @@ export class County {
   get cutOff(): boolean {
     const others = this.stations.filter((s) => s.id !== this.station);
     return others.length > 0 && others.every((s) => !s.alive);
+  }
+
+  /** Applies frames in their order, those of a burst together. */
+  receive(frame: ServerFrame): void {
+    if (batched.includes(frame.type)) return this.#frames.add(frame);
+    this.catchUp();
+    this.apply(frame);
+  }
+
+  /** Applies the frames that wait. It precedes every other change of incidents and cursors, which they would undo. */
+  catchUp(): void {
+    this.#frames.flush();
   }
 
   /** Applies a frame to the county's state; alarms and outbox handle the others. */
@@ -227,6 +244,7 @@ export class County {
       const again = await from.get<IncidentList>(`/v1/incidents?${query}`);
       page = { ...again, incidents: [...page.incidents, ...again.incidents] };
     }
+    this.catchUp();
     this.incomplete = page.incomplete ?? false;
     return page;
   }
@@ -261,6 +279,7 @@ export class County {
 
   /** Another person takes over the desk: everything must be requested again with their permissions. */
   reloadAll(): void {
+    this.catchUp();
     this.cursors = {};
     this.people.forgetNumbers();
     this.#inherited = new Set(this.incidents.keys());
@@ -271,6 +290,7 @@ export class County {
     if (this.#inherited.size === 0) return;
     await this.loadIncidents(from).catch(() => undefined);
     await new Promise((resolve) => setTimeout(resolve, framesWithin));
+    this.catchUp();
     for (const id of this.#inherited) {
       this.incidents.delete(id);
       this.pages.forget(id);
@@ -281,6 +301,7 @@ export class County {
   /** Loads one incident with all its fields. why: the reason of opening a sealed one. */
   async loadIncident(from: Getter, id: string, why?: ReadReason): Promise<void> {
     const shown = await from.get<Shown>(`/v1/incidents/${id}${why ? `?why=${why}` : ''}`);
+    this.catchUp();
     this.#put(shown);
   }
 

@@ -217,6 +217,7 @@ export class Desk {
   }
 
   #hello(): Hello {
+    this.county.catchUp();
     const shows = this.county.shows();
     return {
       type: 'hello',
@@ -231,9 +232,12 @@ export class Desk {
   }
 
   #onFrame(frame: ServerFrame): void {
-    this.county.apply(frame);
+    const { ringing } = this.alarms;
+    this.county.receive(frame);
     if (frame.type === 'stations' && frame.stations) this.session.stations.learn(this.feed.base, frame.stations);
     this.alarms.apply(frame);
+    // An order rings from its incident's frame, which then must not wait.
+    if (this.alarms.ringing !== ringing) this.county.catchUp();
     switch (frame.type) {
       case 'welcome':
         this.#welcomed();

@@ -64,9 +64,12 @@ const othersEarlier = ({ earlier }: Shown, me: string | undefined): number =>
 const othersIn = (i: Shown, me: string | undefined, newest: Said[]): number => othersEarlier(i, me) + newest.filter((w) => !w.own).length;
 const keyOf = (i: Shown, me: string | undefined): string => `${me ?? ''}/${i.id}`;
 
+/** How many of them this person has seen. A list derives it row by row, so that reading one thread does not count all again. */
+export const seenIn = (i: Shown, me: string | undefined): number => opened[keyOf(i, me)] ?? 0;
+
 /** How many contributions of others are new since this person last opened the incident. */
-export function unseen(i: Shown, me: string | undefined, county: Pick<County, 'person' | 'nameOf'>): number {
-  return Math.max(0, othersIn(i, me, threadOf(i, me, county)) - (opened[keyOf(i, me)] ?? 0));
+export function unseen(i: Shown, me: string | undefined, county: Pick<County, 'person' | 'nameOf'>, seen = seenIn(i, me)): number {
+  return Math.max(0, othersIn(i, me, threadOf(i, me, county)) - seen);
 }
 
 /** This person has the thread on the screen. thread is threadOf the incident, without earlier pages. */

@@ -4,7 +4,7 @@
   import { isClosed } from '../../lib/county.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { shortNumber } from '../../lib/number';
-  import { unseen } from '../../lib/thread.svelte';
+  import { seenIn, unseen } from '../../lib/thread.svelte';
   import DrillMark from '../../parts/DrillMark.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
   import Recorded from '../../parts/Recorded.svelte';
@@ -30,7 +30,8 @@
 
   const category = $derived(desk.county.category(i.category));
   const same = $derived(isClosed(i) ? undefined : desk.county.similar[i.id]?.[0]);
-  const fresh = $derived(isClosed(i) ? 0 : unseen(i, desk.session.person?.id, desk.county));
+  const seen = $derived(seenIn(i, desk.session.person?.id));
+  const fresh = $derived(isClosed(i) ? 0 : unseen(i, desk.session.person?.id, desk.county, seen));
   const unanswered = $derived(isUnanswered(i));
   /** The words of a sealed incident wait until it is opened, which is recorded. */
   const hidden = $derived(Boolean(i.sealed || category?.sealed) && !i.alarm?.open && !i.drill);

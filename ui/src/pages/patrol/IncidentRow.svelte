@@ -3,7 +3,7 @@
   import type { Desk } from '../../lib/desk.svelte';
   import { clock } from '../../lib/clock.svelte';
   import { participationOf } from '../../lib/participation';
-  import { unseen } from '../../lib/thread.svelte';
+  import { seenIn, unseen } from '../../lib/thread.svelte';
   import { isAskedOf } from '../../lib/village';
   import Age from '../../parts/Age.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
@@ -16,7 +16,8 @@
   import { whereWords } from './where';
 
   const { desk, incident: i, select }: { desk: Desk; incident: Shown; select: () => void } = $props();
-  const fresh = $derived(unseen(i, desk.session.person?.id, desk.county));
+  const seen = $derived(seenIn(i, desk.session.person?.id));
+  const fresh = $derived(unseen(i, desk.session.person?.id, desk.county, seen));
   const part = $derived(participationOf(i, desk.session.person?.id));
   const what = $derived(happened(i, desk.county.category(i.category)));
   const asked = $derived(isAskedOf(i, desk.session.person, clock.now));
