@@ -73,11 +73,12 @@ func similarViews(found []alerts.Similar) []SimilarIncident {
 
 type allSimilarOutput struct {
 	Body struct {
-		Similar map[alerts.IncidentID][]SimilarIncident `json:"similar" doc:"by incident; those without possible duplicates are absent"`
+		Similar map[alerts.IncidentID][]SimilarIncident   `json:"similar" doc:"by incident; those without possible duplicates are absent"`
+		Merged  map[alerts.IncidentID][]alerts.IncidentID `json:"merged,omitempty" doc:"by open incident, those that were merged into it, also through others"`
 	}
 }
 
-// allSimilar marks duplicates in a dispatcher's queue.
+// allSimilar marks duplicates and merges in a dispatcher's queue.
 func (s *incidentServer) allSimilar(_ context.Context, c *call, _ *struct{}) (*allSimilarOutput, error) {
 	rules := s.county.Rules()
 	open := slices.DeleteFunc(s.incidents.Open(), func(i *alerts.Incident) bool {
@@ -87,6 +88,15 @@ func (s *incidentServer) allSimilar(_ context.Context, c *call, _ *struct{}) (*a
 	out.Body.Similar = map[alerts.IncidentID][]SimilarIncident{}
 	for id, found := range rules.AllSimilar(open) {
 		out.Body.Similar[id] = similarViews(found)
+	}
+	out.Body.Merged = map[alerts.IncidentID][]alerts.IncidentID{}
+	linked := s.incidents.Linked()
+	for _, i := range open {
+		for _, id := range alerts.MergedInto(i.ID, linked) {
+			if m, ok := s.incidents.Incident(id); ok && rules.ClassOf(c.who.Subject, m) != "" {
+				out.Body.Merged[i.ID] = append(out.Body.Merged[i.ID], id)
+			}
+		}
 	}
 	return out, nil
 }

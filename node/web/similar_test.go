@@ -36,6 +36,7 @@ func TestTwoWitnessesOfOneMatter(t *testing.T) {
 		}
 		var all struct {
 			Similar map[alerts.IncidentID][]SimilarIncident
+			Merged  map[alerts.IncidentID][]alerts.IncidentID
 		}
 		v.ask("hancun-post", request{method: "GET", path: "/v1/similar", token: dispatcher}).json(t, &all)
 		if len(all.Similar) != 2 || len(all.Similar[second.Incident]) != 1 {
@@ -57,6 +58,14 @@ func TestTwoWitnessesOfOneMatter(t *testing.T) {
 		got = look()
 		if len(got.Similar) != 0 || len(got.Merged) != 1 {
 			t.Fatalf("after the merge: %+v", got)
+		}
+		v.ask("xinzhuang", request{method: "GET", path: "/v1/similar", token: villager}).json(t, &all)
+		if len(all.Merged) != 0 {
+			t.Errorf("the public side is told of merges: %v", all.Merged)
+		}
+		v.ask("hancun-post", request{method: "GET", path: "/v1/similar", token: dispatcher}).json(t, &all)
+		if ids := all.Merged[first.Incident]; len(all.Merged) != 1 || len(ids) != 1 || ids[0] != second.Incident {
+			t.Errorf("merges of the queue: %v", all.Merged)
 		}
 		if n := len(got.Merged[0].Timeline); got.Merged[0].Timeline[n-1].Kind != alerts.KindClue {
 			t.Error("what the second witness said later is not read from the one that goes on")

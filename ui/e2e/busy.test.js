@@ -254,4 +254,17 @@ inSmallCounty((seats) => {
     await desk.keyboard.press('Escape');
     await desk.setViewportSize(wide.viewport);
   });
+
+  test('a desk that never saw the merged report counts it and can undo the merge', long, async () => {
+    const late = await seats.desk();
+    await row(late, '为停车').getByText('并入 1 件').click();
+    await late.getByRole('button', { name: '取消合并' }).click();
+    await late.getByRole('dialog').getByRole('textbox').fill('不是同一家');
+    const answer = late.waitForResponse((r) => r.request().method() === 'POST' && r.url().endsWith('/events'));
+    await late.getByRole('dialog').getByRole('button', { name: '确定' }).click();
+    assert.ok((await answer).ok());
+    await row(late, '头打破了').waitFor();
+    await until(async () => !(await late.evaluate(() => JSON.stringify({ ...sessionStorage }))).includes('不是同一家'));
+    await late.context().close();
+  });
 });

@@ -1671,6 +1671,12 @@ export interface ShownWave {
 }
 export interface AllSimilarResponse {
   /**
+   * by open incident, those that were merged into it, also through others
+   */
+  merged?: {
+    [k: string]: string[] | null;
+  };
+  /**
    * by incident; those without possible duplicates are absent
    */
   similar: {

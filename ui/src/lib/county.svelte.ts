@@ -14,6 +14,7 @@ import type {
   DeliveryStatus,
   ServerFrame,
   Similar,
+  SimilarFound,
   Shown,
   Status,
   StationInfo,
@@ -213,10 +214,18 @@ export class County {
     this.mesh = mesh;
   }
 
-  /** Loads possible duplicates among the open incidents. */
+  /** Loads possible duplicates among the open incidents, and what was merged into them. */
   async loadSimilar(from: Getter): Promise<void> {
-    const { similar } = await from.get<{ similar: Record<string, Similar[] | null> }>('/v1/similar');
+    const { similar, merged = {} } = await from.get<{ similar: Record<string, Similar[] | null>; merged?: Record<string, string[]> }>('/v1/similar');
     this.similar = Object.fromEntries(Object.entries(similar).map(([id, list]) => [id, list ?? []]));
+    for (const [into, ids] of Object.entries(merged)) if (ids.some((id) => !this.incidents.has(id))) await this.loadSimilarTo(from, into);
+  }
+
+  /** Loads the possible duplicates of one incident, and keeps those merged into it: a new connection gets no frames of them. */
+  async loadSimilarTo(from: Getter, id: string): Promise<SimilarFound> {
+    const found = await from.get<SimilarFound>(`/v1/incidents/${id}/similar`);
+    for (const m of found.merged) if (!this.incidents.has(m.id)) this.#put(m);
+    return found;
   }
 
   /** Loads the newest incidents, including closed ones: frames carry only open and changed ones. */

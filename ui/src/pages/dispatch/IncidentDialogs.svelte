@@ -62,7 +62,8 @@
 {:else if dialog === 'refer'}
   <Dialog title={say('refer.button')} {close}><ReferForm {desk} incident={i} done={close} /></Dialog>
 {:else if isCourse(dialog)}
-  {#key step}<CourseDialog {desk} incident={(other && desk.county.incidents.get(other)) || i} action={dialog} {step} {close} />{/key}
+  {@const about = other ? desk.county.incidents.get(other) : i}
+  {#if about}{#key step}<CourseDialog {desk} incident={about} action={dialog} {step} {close} />{/key}{/if}
 {:else}
   <DecisionDialog {desk} incident={i} decision={dialog} step={open} {close} />
 {/if}

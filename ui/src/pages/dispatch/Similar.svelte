@@ -8,7 +8,7 @@
   import { ageWords, apartWords, categoryWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { keyOf } from './commands';
-  import { countAfterMerge } from './merged';
+  import { allMergedInto, countAfterMerge } from './merged';
 
   // Possible duplicates, and the incidents merged into this one with their timelines.
   const {
@@ -21,13 +21,7 @@
 
   let found = $state.raw<SimilarFound>();
   const marks = $derived(desk.county.similar[i.id]);
-  const frames = $derived([...desk.county.incidents.values()].filter((o) => o.merged_into === i.id));
-  // Frames are newer than the requested list.
-  const merged = $derived(
-    [...new Map([...(found?.merged ?? []).map((m) => desk.county.incidents.get(m.id) ?? m), ...frames].map((m) => [m.id, m])).values()].filter(
-      (m) => m.status === 'merged',
-    ),
-  );
+  const merged = $derived(allMergedInto(i.id, [...desk.county.incidents.values()]).filter((m) => m.status === 'merged'));
   /** By default only the most likely duplicate is shown. */
   let every = $state(false);
   const name = (category: string): string => categoryWords(desk.county.category(category), category);
@@ -36,18 +30,18 @@
   const id = $derived(i.id);
   const away = $derived(i.status === 'archived');
   const waits = $derived(i.waiting === 'follow_up');
-  const asked = $derived(`${JSON.stringify(marks ?? [])} ${frames.length} ${waits}`);
+  const asked = $derived(`${JSON.stringify(marks ?? [])} ${merged.length} ${waits}`);
 
   $effect(() => {
     void asked;
     if (away) return;
     let gone = false;
-    void desk.client
-      .get<SimilarFound>(`/v1/incidents/${id}/similar`)
+    void desk.county
+      .loadSimilarTo(desk.client, id)
       .then((f) => {
         if (!gone) found = f;
         // The follow-up call needs their reporters, also long after the merge.
-        if (waits) for (const m of f.merged) if (!desk.county.incidents.has(m.id)) void desk.county.loadIncident(desk.client, m.id).catch(() => undefined);
+        if (waits) for (const m of f.merged) if (!desk.county.incidents.get(m.id)?.may) void desk.county.loadIncident(desk.client, m.id).catch(() => undefined);
       })
       .catch(() => undefined);
     return () => (gone = true);
