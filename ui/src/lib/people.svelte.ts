@@ -134,3 +134,7 @@ export function namedIn(i: Shown): (string | undefined)[] {
   const working = [...(i.answers ?? []), ...(i.assigned ?? []), ...(i.turns ?? [])].map((a) => a.person);
   return [...calling, i.raised_by, i.acknowledged?.by, ...working, ...lines, ...(i.jurisdiction?.people ?? [])];
 }
+
+/** Somebody among those who come. With full access the incident names them, also those whom the list of people does not tell. */
+export const responderOf = (i: Pick<Shown, 'responders'>, id: string | undefined): NonNullable<Shown['responders']>[number] | undefined =>
+  id ? i.responders?.find((r) => r.person === id) : undefined;

@@ -1,6 +1,7 @@
 import type { Line, Shown } from './api';
 import type { County } from './county.svelte';
 import { pagedLists, type PagedList } from './earlier';
+import { responderOf } from './people.svelte';
 import type { Reader } from './reader.svelte';
 import { device, readJSON, writeJSON } from './storage';
 import { say } from '../words/words.svelte';
@@ -21,14 +22,17 @@ export interface Said extends Pick<Line, 'event' | 'kind' | 'at' | 'body'> {
 const spoken = ['note', 'clue', 'feedback'];
 const isSaid = (l: Line): boolean => spoken.includes(l.kind) && (Boolean(l.provisional) || !l.verdict || l.verdict === 'accepted');
 
-export function threadOf(i: Pick<Shown, 'timeline' | 'thread'>, me: string | undefined, county: Pick<County, 'person' | 'nameOf'>): Said[] {
+export function threadOf(i: Pick<Shown, 'timeline' | 'thread' | 'responders'>, me: string | undefined, county: Pick<County, 'person' | 'nameOf'>): Said[] {
   const listed: Said[] = (i.thread ?? []).map((w) => ({ ...w, own: Boolean(w.own) }));
   if (!i.timeline) return listed;
   const said = i.timeline
     .filter(isSaid)
     .map((l) => {
-      const role = county.person(l.by)?.roles[0];
-      return { event: l.event, kind: l.kind, at: l.at, body: l.body, own: l.by === me, name: l.by ? county.nameOf(l.by) : say('name.automatic'), ...(role ? { role } : {}), ...(l.provisional ? { provisional: true } : {}) };
+      const [member, responder] = [county.person(l.by), responderOf(i, l.by)];
+      const role = member?.roles[0] ?? responder?.role;
+      const byRoleOnly = role && member && !member.name && !responder?.name;
+      const name = l.by ? county.nameOf(l.by, responder?.name) : say('name.automatic');
+      return { event: l.event, kind: l.kind, at: l.at, body: l.body, own: l.by === me, ...(byRoleOnly ? {} : { name }), ...(role ? { role } : {}), ...(l.provisional ? { provisional: true } : {}) };
     });
   if (listed.length === 0) return said;
   // What is provisional has the time of its maker's clock.
@@ -36,7 +40,7 @@ export function threadOf(i: Pick<Shown, 'timeline' | 'thread'>, me: string | und
 }
 
 /** What a reader has of a thread. Its two lists are in pages each: it begins where neither has a gap any more. */
-export function threadSoFar({ lacks, ...lists }: Reader['shown'], me: string | undefined, county: Pick<County, 'person' | 'nameOf'>): Said[] {
+export function threadSoFar({ lacks, ...lists }: Reader['shown'] & Pick<Shown, 'responders'>, me: string | undefined, county: Pick<County, 'person' | 'nameOf'>): Said[] {
   const all = threadOf(lists, me, county);
   if (!lists.timeline || !lists.thread) return all;
   const own = (w: Said): PagedList => (w.merged ? 'thread' : 'timeline');

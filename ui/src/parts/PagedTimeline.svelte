@@ -22,5 +22,5 @@
   const before = $derived((i.earlier?.facts ?? []).filter((f) => !lines.some((l) => l.event === f.event)));
 </script>
 
-<Timeline county={desk.county} {lines} {before} {turns} category={desk.county.category(i.category)} photos={desk.photos} doubtful={doubtfulOf(i.chase)} {card} {onCard} />
+<Timeline county={desk.county} {lines} {before} {turns} responders={i.responders} category={desk.county.category(i.category)} photos={desk.photos} doubtful={doubtfulOf(i.chase)} {card} {onCard} />
 {#if reader.hasMore}<EarlierButton {reader} label={say('earlier.timeline', { n: reader.shown.lacks.timeline * pageLines })} />{/if}

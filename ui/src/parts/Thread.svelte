@@ -29,7 +29,7 @@
   let fromEnd: number | undefined;
   const me = $derived(desk.session.person?.id);
   const reader = new Reader(() => desk, () => i);
-  const thread = $derived(threadSoFar(reader.shown, me, desk.county));
+  const thread = $derived(threadSoFar({ ...reader.shown, responders: i.responders ?? [] }, me, desk.county));
   const hasMore = $derived(saidEarlier(i, reader.shown));
   const category = $derived(desk.county.category(i.category));
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Category, Line, Turn } from '../lib/api';
+  import type { Category, Line, Shown, Turn } from '../lib/api';
   import { categoriesOf } from '../lib/corrections';
   import type { County } from '../lib/county.svelte';
   import { clock, timeOf } from '../lib/clock.svelte';
@@ -7,6 +7,7 @@
   import { askedSoFar } from '../lib/village';
   import { turnWords } from '../words/village';
   import { say } from '../words/words.svelte';
+  import { responderOf } from '../lib/people.svelte';
   import type { Photos } from '../lib/photos.svelte';
   import { photosOf, voicesOf } from '../lib/enclosed';
   import Photo from './Photo.svelte';
@@ -15,13 +16,15 @@
   import Written from './Written.svelte';
 
   // The incident's events, the newest first, each marked if it is not on the record.
-  const { county, lines, before = [], turns = [], category, photos, doubtful = [], card, onCard }: {
+  const { county, lines, before = [], turns = [], responders = [], category, photos, doubtful = [], card, onCard }: {
     county: County;
     lines: Line[];
     /** Earlier lines that are not shown, but say which category the incident had. */
     before?: Line[];
     /** Whom the village was asked to settle it by: each turn stands between the events of its time. */
     turns?: Turn[] | undefined;
+    /** Those who come, for their names. */
+    responders?: Shown['responders'];
     category: Category | undefined;
     photos: Photos;
     /** Clues that are too far away for their time. */
@@ -39,7 +42,7 @@
     const [from, until] = [newest[k]?.at, newest[k - 1]?.at].map((at) => (at === undefined ? undefined : Date.parse(at)));
     return asked.filter(({ now: t }) => (from === undefined || Date.parse(t.at) >= from) && (until === undefined || Date.parse(t.at) < until));
   }
-  const personName = (id: string): string => county.nameOf(id);
+  const personName = (id: string): string => county.nameOf(id, responderOf({ responders }, id)?.name);
   const counts = (l: Line): boolean => !l.verdict || l.verdict === 'accepted' || !!l.provisional;
 </script>
 

@@ -70,3 +70,11 @@ it('shows somebody with the whole history what was said in merged reports, in or
   const i = incident({ timeline: [said('a', '10'), said('c', '30'), said('d', '00', { provisional: true })] as never, thread: [said('b', '20', { merged: 'y' })] as never });
   expect(threadOf(i, 'li', of).map((w) => w.event + (w.merged ?? ''))).toEqual(['a', 'by', 'c', 'd']);
 });
+
+it('names an author as the list of those who come does, and says a role once', () => {
+  const of = { person: (id?: string) => (id === 'li' ? { name: '', roles: ['dispatcher'] } : undefined), nameOf: (_: string, given?: string) => given ?? 'unknown' };
+  const timeline = ['zhao', 'li', 'other'].map((by) => ({ event: by, by, kind: 'note', at: '', body: {} }));
+  const i = incident({ timeline: timeline as never, responders: [{ person: 'zhao', name: '赵大海', role: 'volunteer', step: 'accepted' }] });
+  const authors = threadOf(i, 'wang', of as unknown as Parameters<typeof threadOf>[2]).map((w) => [w.role, w.name]);
+  expect(authors).toEqual([['volunteer', '赵大海'], ['dispatcher', undefined], [undefined, 'unknown']]);
+});
