@@ -96,7 +96,7 @@
   });
 
   const whyNoIncident = (words: string): string => say(fitting.length > 1 ? 'command.which' : 'command.no.incident', { at: words, n: fitting.length });
-  const whyNotFound = (): string => (ambiguous ? say('command.pick.one', { n: incidents.length }) : say('desk.queue.none'));
+  const whyNotFound = (): string => (ambiguous ? say('command.pick.one', { n: incidents.length }) : say(search.incomplete ? 'earlier.searching' : 'desk.queue.none'));
 
   /** Why nobody can be sent. */
   function whyNobody(): string {

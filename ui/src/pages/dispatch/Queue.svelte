@@ -77,11 +77,13 @@
   // Frames carry no closed incidents.
   const deep = $derived(list === 'all' || typed.trim() !== '');
   $effect(() => {
+    void desk.feed.state; // a search that began without a link goes on with it
     if (deep) void desk.county.loadIncidents(desk.client).catch(() => undefined);
   });
   // A receipt's number may belong to an incident that this page has never loaded.
   const whole = $derived(digitsOf(typed).length === 8 && found.length === 0 ? digitsOf(typed) : '');
   $effect(() => {
+    void desk.feed.state;
     if (whole) void desk.county.loadByNumber(desk.client, whole).catch(() => undefined);
   });
 
@@ -150,14 +152,14 @@
       <button type="button" class="act" onclick={() => (held = false)}>{say('dispatch.queue.new', { n: rows.waiting })}</button>
     {/if}
   </div>
-  {#if search.incomplete}<p class="quiet" role="status">{say('earlier.searching')}</p>{/if}
+  {#if search.incomplete}<p class="quiet searching" role="status">{say('earlier.searching')}</p>{/if}
   {#if deep}<CutShort county={desk.county} older={list === 'all' || !found.length} />{/if}
   <div class="rows" role="presentation" onpointerenter={() => (held = true)} onpointerleave={() => (held = false)}>
     <ul bind:this={own}>
       {#each rows.own as id (id)}
         {@render row(id)}
       {:else}
-        <li class="none quiet">{say(none)}</li>
+        {#if !search.incomplete}<li class="none quiet">{say(none)}</li>{/if}
       {/each}
     </ul>
     {#if rows.folded.length}
@@ -206,6 +208,9 @@
     top: 6px;
     right: 12px;
     left: 12px;
+  }
+  .searching {
+    margin: 4px 12px;
   }
   .rows {
     flex: 1;

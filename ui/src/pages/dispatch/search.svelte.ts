@@ -5,6 +5,8 @@ import { placeWords } from '../../words/phrases';
 import { isFound } from './find';
 
 const everything = { timeline: 0 };
+/** How soon pages are requested again that did not come although the link is up, in ms. */
+const retryAfter = 5_000;
 
 /**
  * Search finds incidents by what was typed. Meanwhile it requests the earlier pages of their timelines, whose words count
@@ -16,6 +18,7 @@ export class Search {
     return this.typed().trim() ? [...county.incidents.values()].filter((i) => county.pages.missing(i, 'timeline', everything).length > 0) : [];
   });
   readonly #asked = $derived.by(() => this.#lacking.length && `${this.typed()} ${this.#lacking.map((i) => i.earlier?.timeline).join()}`);
+  #attempt = $state(0);
 
   constructor(
     private readonly desk: () => Desk,
@@ -23,8 +26,17 @@ export class Search {
   ) {
     $effect(() => {
       if (!this.#asked) return;
-      const { county, client } = this.desk();
-      for (const i of untrack(() => this.#lacking)) void county.pages.load(client, i, everything).catch(() => undefined); // incomplete says so
+      void this.#attempt;
+      const { county, client, feed } = this.desk();
+      let again = feed.state === 'up'; // otherwise the return of the link runs this again
+      let timer: ReturnType<typeof setTimeout> | undefined;
+      void Promise.allSettled(untrack(() => this.#lacking).map((i) => county.pages.load(client, i, everything))).then(() => {
+        if (again) timer = setTimeout(() => this.#attempt++, retryAfter);
+      });
+      return () => {
+        again = false;
+        clearTimeout(timer);
+      };
     });
   }
 
