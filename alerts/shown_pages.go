@@ -157,7 +157,8 @@ type ShownPage struct {
 	Thread   []ShownWord `json:"thread,omitempty"`
 }
 
-// TimelinePages returns up to n pages of the timeline, beginning with page from. The oldest is page 0.
+// TimelinePages returns up to n pages of the timeline, beginning with page from. The oldest is page 0, and the last
+// is the last that InPages takes from the incident.
 func (s *Shown) TimelinePages(from, n int) (out []ShownPage) {
 	if s.ShownFull == nil {
 		return nil
@@ -177,6 +178,7 @@ func (s *Shown) ThreadPages(from, n int) (out []ShownPage) {
 }
 
 func somePages[T any](list []T, from, n int) []T {
+	list, _ = cutPages(list)
 	return list[min(len(list), from*PageLines):min(len(list), (from+n)*PageLines)]
 }
 

@@ -388,6 +388,9 @@ func TestIncidentsComeInPagesOnlyOnRequest(t *testing.T) {
 		if got := decoded[api.PagesResponse](t, []byte(get(path+"/earlier?from=9", "").body)); got.Pages == nil || len(got.Pages) > 0 {
 			t.Errorf("beyond the end: %v", got)
 		}
+		if got := decoded[api.PagesResponse](t, []byte(get(path+"/earlier?pages=50", "").body)); len(got.Pages) != 2 {
+			t.Errorf("%d pages, but only 40 lines are not in the incident", len(got.Pages))
+		}
 		for _, query := range []string{"from=-1", "pages=0", "pages=51", "list=marks"} {
 			if a := get(path+"/earlier?"+query, ""); a.status != http.StatusUnprocessableEntity {
 				t.Errorf("%s: %d %s", query, a.status, a.body)
