@@ -19,7 +19,7 @@ import (
 const (
 	namesDoc    = "The entries of GET /v1/people with these ids. Ids that it does not have are left out."
 	registerDoc = "The first entries of GET /v1/people that match, and how many match at each home. Each word of `q` must be part of the " +
-		"name, the phone number, the name of a role or the name of the home."
+		"name, the phone number, the name of a role or the name of the home. People whose whole name is `q`, or a word of it, come first."
 	staffingDoc = "Which roles the people of GET /v1/people have at some homes and grids. A desk learns from it that a village has nobody to take a matter."
 )
 
@@ -131,7 +131,8 @@ type registerOutput struct{ Body api.RegisterResponse }
 // matchesAt is the people of one home who match a search.
 type matchesAt struct {
 	api.HomeCount
-	first []int // indexes of the county's people; no more than the limit
+	// Indexes of the county's people: those whose whole name was asked for, and the others. No more than the limit of each.
+	named, others []int
 }
 
 func (s *peopleServer) search(_ context.Context, c *call, in *registerInput) (*registerOutput, error) {
@@ -145,7 +146,8 @@ func (s *peopleServer) search(_ context.Context, c *call, in *registerInput) (*r
 		if in.Home != "" && p.Home != in.Home || in.Duty != "" && !canBePlanned(p, in.Duty) {
 			continue
 		}
-		if seen, ok := v.brief(p); !ok || !words.match(seen) {
+		seen, ok := v.brief(p)
+		if !ok || !words.match(seen) {
 			continue
 		}
 		at := byHome[p.Home]
@@ -153,19 +155,25 @@ func (s *peopleServer) search(_ context.Context, c *call, in *registerInput) (*r
 			at = &matchesAt{HomeCount: api.HomeCount{Home: p.Home}}
 			byHome[p.Home] = at
 		}
-		if at.People++; at.People <= in.Limit {
-			at.first = append(at.first, k)
+		at.People++
+		list := &at.others
+		if words.spell(seen.Name) {
+			list = &at.named
+		}
+		if len(*list) < in.Limit {
+			*list = append(*list, k)
 		}
 		if len(p.Roles) == 0 {
 			at.Ended++
 		}
 	}
 	counts, first := []api.HomeCount{}, []alerts.Person{}
+	var named, others []int
 	for _, at := range inOrderOf(homes, byHome) {
-		counts = append(counts, at.HomeCount)
-		for _, k := range at.first[:min(len(at.first), in.Limit-len(first))] {
-			first = append(first, people[k])
-		}
+		counts, named, others = append(counts, at.HomeCount), append(named, at.named...), append(others, at.others...)
+	}
+	for _, k := range append(named, others...)[:min(len(named)+len(others), in.Limit)] {
+		first = append(first, people[k])
 	}
 	return &registerOutput{api.RegisterResponse{People: v.list(first).People, Homes: counts}}, nil
 }
@@ -219,6 +227,15 @@ func (w *peopleWords) match(p api.PersonView) bool {
 		}
 	}
 	return true
+}
+
+// spell reports whether one of the words, or all together, are the whole name.
+func (w *peopleWords) spell(name string) bool {
+	if len(w.words) == 0 {
+		return false
+	}
+	key := strings.ToLower(alerts.NameKey(name))
+	return slices.Contains(w.words, key) || key == strings.Join(w.words, "")
 }
 
 func (w *peopleWords) role(r alerts.Role) string {

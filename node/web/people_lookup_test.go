@@ -119,6 +119,25 @@ func TestASearchFindsWhatTheWholeListShows(t *testing.T) {
 	})
 }
 
+func TestASearchPutsWholeNamesFirst(t *testing.T) {
+	inOwnCounty(t, func(t *testing.T, v *town) {
+		v.register()
+		for k, name := range []string{"钱强伟", "钱强", "钱强磊", "钱强"} {
+			change := []api.PersonChange{{ID: alerts.PersonID(fmt.Sprint("p-", k)), Name: &name, Grants: &[]alerts.Grant{{Role: alerts.Volunteer}}}}
+			if _, err := v.at("hancun-post").ChangePeople(t.Context(), alerts.Subject{}, "", v.stations[k/2].info.ID, change); err != nil {
+				t.Fatal(err)
+			}
+		}
+		for _, q := range []string{"钱强", "钱 强", "志愿者 钱强"} {
+			var got api.RegisterResponse
+			v.ask("hancun-post", request{method: "GET", path: "/v1/register?limit=3&q=" + url.QueryEscape(q), token: v.deskToken("hancun-post", "admin")}).json(t, &got)
+			if len(got.People) != 3 || got.People[0].Name != "钱强" || got.People[1].Name != "钱强" {
+				t.Errorf("%s finds %v", q, got.People)
+			}
+		}
+	})
+}
+
 func TestStaffingIsThatOfTheWholeList(t *testing.T) {
 	asEachViewer(t, func(t *testing.T, _ []string, whole api.PeopleResponse, get func(string, any)) {
 		want := map[alerts.StationID][]alerts.Role{"zhangyong": {}, "nowhere": {}}

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { StationInfo } from '../lib/api';
-import { namesOf } from './people';
+import { isSpelled, namesOf } from './people';
 
 const stations = [{ id: 'post', name: '韩村镇派出所' }, { id: 'village', name: '辛屯村站' }] as StationInfo[];
 const wang = (id: string, role: string, home: string, phone = '') => ({ id, name: '王强', roles: [role], home, phone });
@@ -24,4 +24,9 @@ test('people of one name are told apart by role and home, then by telephone, the
     f: '李静',
     g: '民警',
   });
+});
+
+test('knows whose whole name a search has', () => {
+  const spelled = (name: string, search: string): boolean => isSpelled({ id: '1', name }, search);
+  expect([spelled('王强', '民警 王强'), spelled('王强', '王 强'), spelled('王强伟', '王强'), spelled('', '')]).toEqual([true, true, false, false]);
 });

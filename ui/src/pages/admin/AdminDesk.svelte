@@ -5,13 +5,12 @@
   import { reasonOf } from '../../lib/reason';
   import type { Session } from '../../lib/session.svelte';
   import PageButtons from '../../parts/PageButtons.svelte';
-  import { roleWords } from '../../words/roles.svelte';
   import { say } from '../../words/words.svelte';
   import { keepLists } from './openlists';
   import OutcomeBar from './OutcomeBar.svelte';
   import { addressOf, type Part, partOf, parts, people } from './parts';
   import PersonSheet from './PersonSheet.svelte';
-  import { byHome, Registry } from './registry.svelte';
+  import { byHome, Registry, rowWords } from './registry.svelte';
   import WaitingLine from './WaitingLine.svelte';
 
   const { client, session }: { client: Client; session: Session } = $props();
@@ -105,7 +104,7 @@
             <li>
               <button type="button" class="person tile" aria-pressed={m.id === chosenID} onclick={() => registry.choose(m.id)}>
                 <strong>{m.name || say('name.person')}</strong>
-                <span class="quiet">{m.ended ? say('admin.ended') : roleWords(m.roles)}</span>
+                <span class="quiet">{rowWords(m, members)}</span>
               </button>
             </li>
           {/each}

@@ -2,7 +2,8 @@ import { untrack } from 'svelte';
 import type { Category, Coded, Grant, Grids, HomeCount, Invitation, Kept, Member, MemberDetail, NamesResponse, RegisterResponse, RoleOfCounty, StationInfo, Submitted } from '../../lib/api';
 import { Problem, type Client } from '../../lib/client';
 import { newID } from '../../lib/ids';
-import { learnRoles } from '../../words/roles.svelte';
+import { markAmong, nameKey } from '../../words/people';
+import { learnRoles, roleWords } from '../../words/roles.svelte';
 import { say } from '../../words/words.svelte';
 
 /** The fields of the person form. */
@@ -250,11 +251,15 @@ function holds(m: Member, fields: Partial<Draft>): boolean {
 
 const serving = (h: HomeCount): number => h.people - (h.ended ?? 0);
 
-/** Groups the people found by home. A group that is cut keeps its true size. */
+/** Groups the people found by home, in the order in which they were found. A group that is cut keeps its true size. */
 export function byHome({ people, homes }: RegisterResponse): { home: string; members: Member[]; size: number }[] {
-  let from = 0;
-  return homes.flatMap(({ home, people: size }) => {
-    const members = people.slice(from, (from += size));
-    return members.length ? [{ home, members, size }] : [];
-  });
+  const sizes = new Map(homes.map((h) => [h.home, h.people]));
+  return [...new Set(people.map((m) => m.home))].map((home) => ({ home, members: people.filter((m) => m.home === home), size: sizes.get(home) ?? 0 }));
+}
+
+/** What a row says beside the name: the roles, and a mark if another row of its group would read the same. */
+export function rowWords(m: Member, group: readonly Member[]): string {
+  const roles = (p: Member): string => (p.ended ? say('admin.ended') : roleWords(p.roles));
+  const same = group.filter((o) => nameKey(o) === nameKey(m) && roles(o) === roles(m));
+  return [roles(m), markAmong(m, same)].filter(Boolean).join(' · ');
 }

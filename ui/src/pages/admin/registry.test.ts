@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { Member, StationInfo } from '../../lib/api';
 import { Problem, type Client } from '../../lib/client';
-import { byHome, Registry } from './registry.svelte';
+import { byHome, Registry, rowWords } from './registry.svelte';
 
 const member = (id: string, name: string, home: string, phone = ''): Member => ({ id, name, home, phone, roles: ['volunteer'] });
 const people = [member('1', '徐芳', 'b', '13800000002'), member('2', '李静', 'a'), member('3', '徐海', 'a')];
@@ -10,6 +10,12 @@ describe('the list of people', () => {
   it('counts all people of a station, even if it shows only the first', () => {
     const homes = [{ home: 'b', people: 1 }, { home: 'a', people: 7 }, { home: 'c', people: 3 }];
     expect(byHome({ people, homes })).toEqual([{ home: 'b', members: [people[0]], size: 1 }, { home: 'a', members: people.slice(1), size: 7 }]);
+  });
+
+  it('begins with the station of the best match, and tells namesakes apart', () => {
+    const found = [member('1', '王强', 'b', '13800000001'), member('2', '王强', 'b', '13800000002'), member('3', '王强伟', 'a'), member('4', '王强磊', 'b')];
+    const groups = byHome({ people: found, homes: [{ home: 'a', people: 1 }, { home: 'b', people: 3 }] });
+    expect(groups.map((g) => g.members.map((m) => rowWords(m, g.members)))).toEqual([['志愿者 · 尾号0001', '志愿者 · 尾号0002', '志愿者'], ['志愿者']]);
   });
 
   it('shows the answer to the last search, and keeps the open person', async () => {

@@ -4,6 +4,7 @@
   import { paced } from '../../lib/paced';
   import { reasonOf } from '../../lib/reason';
   import { dispatchRoles, has } from '../../lib/session.svelte';
+  import { isSpelled } from '../../words/people';
   import { say } from '../../words/words.svelte';
 
   // Chooses somebody for a shift: the post's own people first. If the county has more than a list can hold, a search finds the rest.
@@ -27,7 +28,7 @@
     const [own, all] = await Promise.all([people.search({ q: search, duty, home: post, limit: maxOfPost }), people.search({ q: search, duty, limit: maxOfCounty })]);
     const found = [...new Map([...own.people, ...all.people].map((p) => [p.id, p])).values()].filter(suits);
     await people.prepare(found.map((p) => p.id));
-    offered = found.sort((a, b) => Number(b.home === post) - Number(a.home === post) || a.id.localeCompare(b.id));
+    offered = found.sort((a, b) => Number(isSpelled(b, search)) - Number(isSpelled(a, search)) || Number(b.home === post) - Number(a.home === post) || a.id.localeCompare(b.id));
     searchable ||= all.more;
     trouble = '';
     if (!found.some((p) => p.id === person)) person = search && found.length === 1 ? (found[0]?.id ?? '') : '';
