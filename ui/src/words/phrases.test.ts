@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { whyWords } from './phrases';
+import type { Line } from '../lib/api';
+import { lineDetail, whyWords } from './phrases';
 
 // Codes as node and alerts return them. A dispatcher in Yongqing reads no English.
 describe('reasons of refusals', () => {
@@ -16,4 +17,9 @@ describe('reasons of refusals', () => {
     for (const s of says) expect(words).toContain(s);
     expect(words).not.toMatch(/walk|where|done|by the station|is none|made before|is over|roles|stations|archived:/);
   });
+});
+
+it('says in Chinese why a station called a wave of a search', () => {
+  const detail = (reason: string): string => lineDetail({ kind: 'wave', body: { reason } } as unknown as Line, String);
+  expect([detail('ahead of whoever is looked for'), detail('往东去了')]).toEqual(['提前通知要找的人可能到达的地方', '往东去了']);
 });

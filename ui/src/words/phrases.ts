@@ -292,6 +292,9 @@ export function partyWords(party: string): string {
   return party === 'reporter' ? say('course.reporter') : party;
 }
 
+/** The reason that stations record for a wave of a search that they call themselves; see alerts/chase.go. */
+const aheadReason = 'ahead of whoever is looked for';
+
 /** The details of a timeline event. */
 export function lineDetail(line: Line, gridName: (id: string) => string, c?: Category): string {
   const body = line.body ?? {};
@@ -301,6 +304,7 @@ export function lineDetail(line: Line, gridName: (id: string) => string, c?: Cat
   if (line.kind === 'stepped') parts.unshift(...doneWords(c, { step: text(body['step']), result: text(body['result']), at: line.at }));
   if (line.kind === 'affected' || line.kind === 'rated') parts.unshift(partyWords(text(body['party'])));
   if (line.kind === 'declined' || line.kind === 'released') parts.push(reasonWords(text(body['reason'])));
+  else if (line.kind === 'wave' && body['reason'] === aheadReason) parts.push(say('chase.ahead.wave'));
   else parts.push(levelReason(text(body['reason'])));
   if (line.kind === 'clue') {
     const heading = text(body['heading']);

@@ -74,6 +74,7 @@ export const enClues: Record<keyof typeof zhClues, string> = {
   'chase.then.one': '{name} {n} min',
   'chase.none': 'No other station or grid within {n} min',
   'chase.inside': 'Stations and grids within it already: {n}',
+  'chase.ahead.wave': 'To warn the places that the person may reach next',
   'chase.doubtful': 'doubtful: too far for its time',
   'chase.map.seen': 'seen',
   'chase.map.unseen': 'not here',

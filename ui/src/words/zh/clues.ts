@@ -72,6 +72,7 @@ export const zhClues = {
   'chase.then.one': '{name} {n} 分',
   'chase.none': '{n} 分钟内不到别的站点和网格',
   'chase.inside': '已在范围内的站点和网格：{n}',
+  'chase.ahead.wave': '提前通知要找的人可能到达的地方',
   'chase.doubtful': '存疑：时间上到不了',
   'chase.map.seen': '看到',
   'chase.map.unseen': '没有',
