@@ -76,6 +76,13 @@ export function restoreDraft(item: string): void {
   writeJSON(tab, sentKey, sent.filter((s) => s !== of));
 }
 
+/** Deletes the input of the sent items that will not be restored any more. */
+export function forgetSent(isOver: (item: string) => boolean): void {
+  const sent = readJSON<Sent[]>(tab, sentKey, []);
+  const left = sent.filter((s) => !isOver(s.item));
+  if (left.length < sent.length) writeJSON(tab, sentKey, left);
+}
+
 /** The next person at this device must not find them. */
 export function forgetDrafts(): void {
   tab.drop(draftsKey);

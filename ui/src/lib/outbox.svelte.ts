@@ -3,7 +3,7 @@ import type { Action, Dropped, Kept, ProblemBody, RaiseBody, Submitted } from '.
 import { wait } from './backoff';
 import { Problem } from './client';
 import { withoutDetail } from './details';
-import { restoreDraft } from './draft.svelte';
+import { forgetSent, restoreDraft } from './draft.svelte';
 
 export type ItemState =
   | 'writing' // not yet on this device's disk
@@ -109,6 +109,7 @@ export class Outbox {
     const mine = kept.filter((i) => i.person === this.person() && !this.items.some((j) => j.id === i.id));
     mine.sort((a, b) => a.made - b.made);
     this.items = [...mine.map((i) => ({ ...i, state: 'saved' as const })), ...this.items];
+    forgetSent((id) => ![...kept, ...this.items].some((i) => i.id === id)); // no answer will be matched to these
     this.restored = true;
     void this.flush();
   }
@@ -186,7 +187,7 @@ export class Outbox {
     if (this.#running) this.#earlyKept.set(event, kept);
     for (const i of this.items) {
       if (i.event !== event) continue;
-      i.kept = kept;
+      markKept(i, kept);
       if (isKept(kept)) void this.#erase(i.id);
     }
   }
@@ -255,7 +256,7 @@ export class Outbox {
       const taken = await this.poster.post<Submitted>(item.path, item.body);
       item.incident = taken.incident;
       item.event = taken.event;
-      item.kept = this.#earlyKept.get(taken.event) ?? taken.kept;
+      markKept(item, this.#earlyKept.get(taken.event) ?? taken.kept);
       item.sent = taken.sent;
       if (taken.dropped) item.dropped = { ...item.dropped, ...taken.dropped };
       const lost = this.#earlyRefused.get(taken.event);
@@ -340,6 +341,12 @@ export class Outbox {
     const done = this.items.filter((i) => i.state === 'taken');
     for (const i of done.slice(0, Math.max(0, done.length - maxFinished))) this.forget(i.id);
   }
+}
+
+/** Until the record has accepted an item it may still be refused, and the form's input is needed. */
+function markKept(item: Item, kept: Kept): void {
+  item.kept = kept;
+  if (kept.recorded && !kept.refused) forgetSent((id) => id === item.id);
 }
 
 /**

@@ -4,7 +4,7 @@ import type { RaiseBody, Submitted } from './api';
 import { Problem, Unreachable } from './client';
 import { draftOf } from './draft.svelte';
 import { enclosing, incidentOf, Outbox, photoPlaceholder, unkeptAfter } from './outbox.svelte';
-import { tab, writeJSON } from './storage';
+import { readJSON, tab, writeJSON } from './storage';
 
 const taken = (over: Partial<Submitted> = {}): Submitted => ({
   incident: 'i1',
@@ -91,6 +91,19 @@ describe('outbox', () => {
     await flushed;
     expect(paths.slice(0, 2)).toEqual(['/first', '/v1/alerts']);
     expect(box.items.map((i) => i.state)).toEqual(['taken', 'taken', 'taken']);
+  });
+
+  it("keeps a form's input only until the record has accepted it", async () => {
+    const held = (): string[] => readJSON<{ item: string }[]>(tab, 'hive.drafts.sent', []).map((s) => s.item);
+    writeJSON(tab, 'hive.drafts.sent', ['a', 'b', 'of an earlier page'].map((item) => ({ item, name: item, value: { words: '不是同一人' } })));
+    const box = outbox(async (_, body) => taken({ event: (body as { id: string }).id }));
+    const items = [await box.put('a', '/x', { kind: 'note' }), await box.put('b', '/x', { kind: 'note' })];
+    await vi.waitFor(() => expect(items.map((i) => i.state)).toEqual(['taken', 'taken']));
+    await box.restore();
+    expect(held()).toEqual(['a', 'b']);
+    box.kept('a', { here: true, near: 1, recorded: true });
+    box.kept('b', { here: true, near: 1, recorded: true, refused: 'conflict' });
+    expect(held()).toEqual(['b']);
   });
 
   it('keeps trying a refused silent alert, holds up nothing for it, and leaves it out of the form', async () => {
