@@ -148,7 +148,7 @@ func (t *county) load(ctx context.Context, flight int, most time.Duration) (load
 	if err != nil {
 		return load{}, err
 	}
-	return inFlight(t.pids, flight, most, func() error {
+	return inFlight(ctx, t.pids, flight, most, func() error {
 		taken, err := t.raise(ctx, kiosk, recordWait)
 		if err == nil && !taken.Kept.Recorded {
 			err = errors.New("an alert was not recorded within 10 s")
@@ -158,7 +158,7 @@ func (t *county) load(ctx context.Context, flight int, most time.Duration) (load
 }
 
 // inFlight calls f again and again for some time, so many at once, and waits for the last calls. pids do the work.
-func inFlight(pids []int, flight int, most time.Duration, f func() error) (load, error) {
+func inFlight(ctx context.Context, pids []int, flight int, most time.Duration, f func() error) (load, error) {
 	worked, err := cpuTimes(pids)
 	if err != nil {
 		return load{}, err
@@ -185,6 +185,6 @@ func inFlight(pids []int, flight int, most time.Duration, f func() error) (load,
 		return load{}, err
 	}
 	took := time.Since(start)
-	done, err := cpuTimes(pids)
+	done, err := cpuTimesAtRest(ctx, pids)
 	return load{rate: float64(calls.Load()) / took.Seconds(), slowest: slices.Max(slowest), cpu: (done - worked) / time.Duration(calls.Load())}, err
 }

@@ -145,7 +145,7 @@ func (c *natsCluster) measure(ctx context.Context, n int, most time.Duration) (r
 	if err := to.unsubscribe(); err != nil {
 		return r, err
 	}
-	r.load, err = inFlight(c.pids, maxInFlight, most, func() error {
+	r.load, err = inFlight(ctx, c.pids, maxInFlight, most, func() error {
 		_, err := from.request(ctx, natsSubject, body)
 		return err
 	})

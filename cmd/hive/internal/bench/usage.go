@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -9,6 +10,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"hivemesh/cmd/hive/internal/sleep"
 )
 
 // usage is what a process has used since its start.
@@ -51,6 +54,27 @@ func procBytes(pid int, file, key string) (int, error) {
 		}
 	}
 	return 0, fmt.Errorf("%s has no %s", path, key)
+}
+
+// cpuTimesAtRest is cpuTimes once the processes have done what they had put off, such as indexing: a program that falls behind
+// with that must not look cheaper.
+func cpuTimesAtRest(ctx context.Context, pids []int) (time.Duration, error) {
+	const (
+		look      = time.Second // the history gathers for that long
+		resting   = look / 4
+		mostLooks = 5
+	)
+	used, err := cpuTimes(pids)
+	for k := 0; k < mostLooks && err == nil; k++ {
+		if err := sleep.For(ctx, look); err != nil {
+			return 0, err
+		}
+		before := used
+		if used, err = cpuTimes(pids); used-before < resting {
+			break
+		}
+	}
+	return used, err
 }
 
 // cpuTimes returns the processor time that some processes have used together.
