@@ -107,7 +107,8 @@ type benchCounty struct {
 	nodes  []*Node
 	client *http.Client
 	url    string
-	token  string
+	tokens []string // used in turn: a session may send only a hundred requests a second
+	posts  int
 
 	dial       func(ctx context.Context, network, addr string) (net.Conn, error)
 	phone      *websocket.Conn // the officer's, or nil
@@ -143,7 +144,9 @@ func newBenchCounty(b *testing.B) *benchCounty {
 			b.Fatal("the stations have found no leader")
 		}
 	}
-	c.token = c.post("/v1/session", map[string]any{"person": "officer-wang"}).Token
+	for range 16 {
+		c.tokens = append(c.tokens, c.post("/v1/session", map[string]any{"person": "officer-wang"}).Token)
+	}
 	return c
 }
 
@@ -153,7 +156,7 @@ func (c *benchCounty) connectPhone() {
 	ws, _, err := dialer.DialContext(c.b.Context(), "ws"+strings.TrimPrefix(c.url, "http")+"/v1/live", nil)
 	if err == nil {
 		c.b.Cleanup(func() { _ = ws.Close() })
-		err = ws.WriteJSON(api.HelloFrame{Type: "hello", Token: c.token, Device: "phone"})
+		err = ws.WriteJSON(api.HelloFrame{Type: "hello", Token: c.tokens[0], Device: "phone"})
 	}
 	if err != nil {
 		c.b.Fatal(err)
@@ -183,8 +186,8 @@ func (c *benchCounty) post(path string, body map[string]any) (out benchAnswer) {
 	text, _ := json.Marshal(body)
 	req, _ := http.NewRequestWithContext(c.b.Context(), http.MethodPost, c.url+path, bytes.NewReader(text))
 	req.Header.Set("Content-Type", "application/json")
-	if c.token != "" {
-		req.Header.Set("Authorization", "Bearer "+c.token)
+	if c.posts++; len(c.tokens) > 0 {
+		req.Header.Set("Authorization", "Bearer "+c.tokens[c.posts%len(c.tokens)])
 	}
 	resp, err := c.client.Do(req)
 	if err != nil {
