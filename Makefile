@@ -111,7 +111,7 @@ fuzz: ## fuzz every decoder there is, each for TIME (10s), two at a time
 
 # The peer that the stations are measured against.
 NATS = github.com/nats-io/nats-server/v2@v2.15.3
-bench: build ## measure three stations beside the raw limits of this machine and beside NATS; a quarter of an hour
+bench: build ## measure three stations beside the raw limits of this machine and beside NATS; 20 minutes
 	GOBIN=$(CURDIR)/bin go install $(NATS)
 	bin/hive bench --nats bin/nats-server
 
