@@ -91,9 +91,9 @@
   let known = new Set<string>();
   $effect(() => {
     if (holds) return;
-    const alarms = found.filter(isUnanswered).map((i) => i.id);
-    const alarm = alarms.find((id) => !known.has(id));
-    known = new Set(alarms);
+    const alarms = new Set(found.filter(isUnanswered).map((i) => i.id));
+    const alarm = all.filter((i) => alarms.has(i.id) && !known.has(i.id)).pop()?.id; // the latest of those that are drawn together
+    known = alarms;
     const at = alarm && document.getElementById(`row-${alarm}`);
     if (at) own.scrollTop = Math.max(0, at.offsetTop + at.offsetHeight - own.clientHeight);
   });
