@@ -217,10 +217,8 @@ func (l *leaderLoop) judge(j judging, loaded loadedEntries) (b batch, wait time.
 			continue
 		}
 		entry.Chain = wire.Chain(head.Chain, raw)
-		if i < len(j.list)-1 { // it is for the next event, and copies the incident's history
-			if err := alerts.Try(func() { scratch.Apply(entry) }); err != nil {
-				return b, wait, i, err
-			}
+		if err := alerts.Try(func() { scratch.Apply(entry) }); err != nil {
+			return b, wait, i, err
 		}
 		head.Index, head.Chain = entry.Index, entry.Chain
 		b.Entries = append(b.Entries, raw)
