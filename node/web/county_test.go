@@ -17,7 +17,7 @@ import (
 // Rules, fold and view are the real ones.
 type county struct {
 	mu       sync.Mutex
-	infoMu   sync.RWMutex // guards the stations' info
+	infoMu   sync.RWMutex // guards the stations' info, and with mu the rules
 	rules    *alerts.Rules
 	ways     *roads.Router
 	state    *alerts.State

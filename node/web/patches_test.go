@@ -256,7 +256,9 @@ func (c *chronicle) changeAccess() {
 	synctest.Wait()
 	if c.dice.IntN(2) == 0 {
 		k := slices.IndexFunc(c.people, func(p alerts.Person) bool { return p.ID == "officer" })
+		c.mu.Lock()
 		c.people[k].Roles = []alerts.Role{anyOf(c.dice, alerts.Officer, alerts.Volunteer, alerts.GridWorker)}
+		c.mu.Unlock()
 		time.Sleep(live.Tick)
 	} else {
 		rules, name := *c.rules, anyOf(c.dice, "dispute", "abduction")
@@ -264,8 +266,7 @@ func (c *chronicle) changeAccess() {
 		category.Sealed = !category.Sealed
 		rules.Categories = maps.Clone(rules.Categories)
 		rules.Categories[name] = category
-		c.rules = &rules
-		c.tell(api.Change{ConfigChanged: true})
+		c.changeRules(&rules)
 	}
 	synctest.Wait()
 	c.publish()

@@ -128,7 +128,23 @@ func (s *fakeStation) Mesh() api.MeshInfo {
 	}
 	return api.MeshInfo{Station: s.info.ID, Version: "test", PID: 1, Members: []api.MeshMember{}, Cells: cells, Gone: []api.MeshGone{}}
 }
-func (s *fakeStation) Rules() *alerts.Rules    { return s.county.rules }
+
+func (s *fakeStation) Rules() *alerts.Rules {
+	s.county.infoMu.RLock()
+	defer s.county.infoMu.RUnlock()
+	return s.county.rules
+}
+
+// changeRules is the only safe way to change the rules once a server runs: the hub reads them at every tick.
+func (c *county) changeRules(next *alerts.Rules) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.infoMu.Lock()
+	c.rules = next
+	c.infoMu.Unlock()
+	c.tell(api.Change{ConfigChanged: true})
+}
+
 func (s *fakeStation) People() []alerts.Person { return s.county.people }
 
 func (s *fakeStation) Person(id alerts.PersonID) (alerts.Person, bool) {

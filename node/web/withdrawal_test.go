@@ -8,20 +8,16 @@ import (
 	"testing/synctest"
 
 	"hivemesh/alerts"
-	"hivemesh/node/api"
 )
 
 // seal puts rules in force under which a category is sealed.
 func (v *town) seal(category string) {
 	synctest.Wait()
-	v.mu.Lock()
-	defer v.mu.Unlock()
 	next := testRules()
 	c := next.Categories[category]
 	c.Sealed, c.Wakes = true, next.Categories["domestic_violence"].Wakes
 	next.Categories[category] = c
-	v.rules = next
-	v.tell(api.Change{ConfigChanged: true})
+	v.changeRules(next)
 }
 
 func TestAHiddenIncidentIsWithdrawnFromThePagesThatShowIt(t *testing.T) {
