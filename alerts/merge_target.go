@@ -17,16 +17,29 @@ func (i *Incident) MergeTarget(find func(IncidentID) (*Incident, bool)) *Inciden
 	return i
 }
 
-// MergedInto are the incidents that were merged into id, and into those.
-func MergedInto(id IncidentID, all []IncidentHeader) (out []IncidentID) {
-	into := map[IncidentID]bool{id: true}
-	for grown := true; grown; {
-		grown = false
-		for _, i := range all {
-			if i.MergedInto != "" && into[i.MergedInto] && !into[i.ID] {
-				into[i.ID], grown = true, true
-				out = append(out, i.ID)
-			}
+// MergedInto are the incidents that were merged into id, and into those. For many ids use MergesOf.
+func MergedInto(id IncidentID, all []IncidentHeader) []IncidentID { return MergesOf(all).Into(id) }
+
+// Merges lists, by incident, those that were merged directly into it.
+type Merges map[IncidentID][]IncidentID
+
+// MergesOf returns the merges among the incidents, in their order.
+func MergesOf(all []IncidentHeader) Merges {
+	m := Merges{}
+	for k := range all {
+		if i := &all[k]; i.MergedInto != "" {
+			m[i.MergedInto] = append(m[i.MergedInto], i.ID)
+		}
+	}
+	return m
+}
+
+// Into returns the incidents that were merged into id, and then those that were merged into them.
+func (m Merges) Into(id IncidentID) (out []IncidentID) {
+	seen := map[IncidentID]bool{id: true}
+	for next := slices.Clone(m[id]); len(next) > 0; next = next[1:] {
+		if in := next[0]; !seen[in] {
+			seen[in], out, next = true, append(out, in), append(next, m[in]...)
 		}
 	}
 	return out

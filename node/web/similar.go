@@ -90,9 +90,9 @@ func (s *incidentServer) allSimilar(_ context.Context, c *call, _ *struct{}) (*a
 		out.Body.Similar[id] = similarViews(found)
 	}
 	out.Body.Merged = map[alerts.IncidentID][]alerts.IncidentID{}
-	linked := s.incidents.Linked()
+	merges := alerts.MergesOf(s.incidents.Linked())
 	for _, i := range open {
-		for _, id := range alerts.MergedInto(i.ID, linked) {
+		for _, id := range merges.Into(i.ID) {
 			if m, ok := s.incidents.Incident(id); ok && rules.ClassOf(c.who.Subject, m) != "" {
 				out.Body.Merged[i.ID] = append(out.Body.Merged[i.ID], id)
 			}
