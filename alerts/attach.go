@@ -118,16 +118,24 @@ func (a *Attachment) Check() error {
 var likeMoves = map[Kind]Kind{
 	KindDescribed: KindAsked, KindCallerGiven: KindAsked,
 	KindReferred: KindAssigned, KindReplied: KindFeedback, KindCorrected: KindGraded,
+	KindSectorMarked: KindAccepted, KindReportedBack: KindAccepted,
 }
 
-// moveOf returns the permissions for k. Rules from before unconfirmed reports have no row for confirming one.
+// usualMoves are the permissions for the other kinds that earlier rules have no row for.
+var usualMoves = map[Kind]Move{
+	KindConfirmed: {By: slices.Concat(firstRoles, dispatchRoles)},
+	KindLed:       {By: leadRoles}, KindMeetingSet: {By: leadRoles}, KindSectorsDrawn: {By: leadRoles}, KindAnnounced: {By: leadRoles},
+	KindLastSeen: {By: leadRoles, Own: true},
+}
+
+// moveOf returns the permissions for k.
 func (r *Rules) moveOf(k Kind) (Move, bool) {
 	m, ok := r.Moves[k]
 	if like := likeMoves[k]; like != "" && !ok {
 		m, ok = r.Moves[like]
 	}
-	if k == KindConfirmed && !ok {
-		return Move{By: slices.Concat(firstRoles, dispatchRoles)}, true
+	if !ok {
+		m, ok = usualMoves[k]
 	}
 	return m, ok
 }
@@ -141,7 +149,7 @@ func (r *Rules) MoveOf(k Kind) Move {
 // PersonKinds returns the event kinds that people may make, sorted by name.
 func (r *Rules) PersonKinds() []Kind {
 	kinds := slices.AppendSeq(slices.Collect(maps.Keys(likeMoves)), maps.Keys(r.Moves))
-	kinds = append(kinds, KindConfirmed)
+	kinds = slices.AppendSeq(kinds, maps.Keys(usualMoves))
 	slices.Sort(kinds)
 	return slices.Compact(kinds)
 }

@@ -52,9 +52,13 @@ type Sighting struct {
 	Travel    Travel
 	Plausible bool
 	Raise     bool // not a clue, but the report that raised the incident
+	Last      bool // not a clue, but where the person was last seen before the report
 	Old       bool // too long before the report to say where to search
 	Missed    bool // the report of a person found missing, gone for an unknown time
 }
+
+// searches reports whether somebody is looked for in i.
+func (r *Rules) searches(i *Incident) bool { return r.Categories[i.Raised.Category].Chase != "" }
 
 // ChaseOf returns the chase of an open incident, or nil if nobody is looked for or the place is unknown.
 func (r *Rules) ChaseOf(i *Incident) *Chase {
@@ -83,21 +87,17 @@ func (r *Rules) ChaseOf(i *Incident) *Chase {
 	return c
 }
 
-// sightings returns the report and all clues that have a place, by time; the report comes first among equal times.
-// Merged incidents are about the same person, so their clues count, and so do their reports if the person was seen
-// there.
+// sightings returns the report, or where the person was last seen before it, and all clues that have a place, by time; the report
+// comes first among equal times. Merged incidents are about the same person, so their clues count, and so do their reports if the
+// person was seen there.
 func (r *Rules) sightings(i *Incident) []Sighting {
-	raise := func(m *Incident) Sighting {
-		at := m.Raised.Place
-		return Sighting{Event: m.First, Seen: true, At: *at.Point, Radius: at.Radius, Time: m.Log[0].At, Raise: true, Missed: !r.Categories[m.Raised.Category].Witnessed}
-	}
-	out := i.appendClues(append(make([]Sighting, 0, len(i.Log)), raise(i)))
-	for _, m := range i.MergedIncidents {
-		if r.Sealed(m) && !r.sealedItself(i) {
-			continue // the public sees the ring, which must not reveal where the victim of a sealed incident went
-		}
-		if r.Categories[m.Raised.Category].Witnessed && m.Raised.Place.Point != nil {
-			out = append(out, raise(m))
+	out := make([]Sighting, 0, len(i.Log))
+	for _, m := range r.withPublicMerged(i) {
+		witnessed, at := r.Categories[m.Raised.Category].Witnessed, m.Raised.Place
+		if last, said := m.lastSeen(); said {
+			out = append(out, last)
+		} else if m == i || witnessed && at.Point != nil {
+			out = append(out, Sighting{Event: m.First, Seen: true, At: *at.Point, Radius: at.Radius, Time: m.Log[0].At, Raise: true, Missed: !witnessed})
 		}
 		out = m.appendClues(out)
 	}
@@ -155,7 +155,7 @@ func (r *Rules) markPlausible(all []Sighting, usual Travel) {
 	longest, best := make([]int, len(seen)), -1 // of the chains that end up to each sighting
 	for k := range seen {
 		own := 2
-		if all[seen[k]].Raise {
+		if all[seen[k]].Raise || all[seen[k]].Last {
 			own = 3
 		}
 		length[k], before[k] = own, -1
@@ -199,7 +199,7 @@ func (r *Rules) speed(t Travel) float64 {
 
 // slack is how much earlier than reported the person may have been there.
 func (s Sighting) slack() time.Duration {
-	if s.Raise {
+	if s.Raise || s.Last {
 		return goneBeforeReport
 	}
 	return sightingTimeError
@@ -301,8 +301,11 @@ func (i *Incident) calledRing() float64 {
 	return min(ring, CountyRing)
 }
 
-// sighted reports whether an accepted clue places the person exactly at a point.
+// sighted reports whether an accepted clue, or what was said of the last sighting, places the person exactly at a point.
 func (i *Incident) sighted(at Point) bool {
+	if last, said := i.lastSeen(); said && last.At == at {
+		return true
+	}
 	return i.HasLine(func(l *Line) bool {
 		b, ok := l.Event.Body.(*Clue)
 		return ok && b.Seen && l.Verdict.Accepted() && b.Place.Point != nil && *b.Place.Point == at

@@ -27,8 +27,9 @@ const (
 )
 
 var (
-	uuidText = regexp.MustCompile(`^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$`)
-	headings = []string{"", "n", "ne", "e", "se", "s", "sw", "w", "nw"}
+	uuidText     = regexp.MustCompile(`^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$`)
+	sectorIDText = regexp.MustCompile(`^[0-9a-f]{12}$`)
+	headings     = []string{"", "n", "ne", "e", "se", "s", "sw", "w", "nw"}
 )
 
 // problems collects errors, each of which names its field.

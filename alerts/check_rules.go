@@ -54,7 +54,7 @@ func (r *Rules) Check() error {
 	}
 	for _, row := range kindTable {
 		_, there := r.Moves[row.kind]
-		p.refuse(!there && row.maker.inMoveTable() && likeMoves[row.kind] == "" && row.kind != KindConfirmed, "缺少“"+string(row.kind)+"”的权限，这样谁都不能做这项操作",
+		p.refuse(!there && row.maker.inMoveTable() && likeMoves[row.kind] == "" && usualMoves[row.kind].By == nil, "缺少“"+string(row.kind)+"”的权限，这样谁都不能做这项操作",
 			"moves.%s: missing, so nobody could do it", row.kind)
 		p.refuse(there && row.maker.stationsOnly(), "“"+string(row.kind)+"”由站点自动完成，不能给人员设权限，请删掉这一行",
 			"moves.%s: only stations do it, no person", row.kind)

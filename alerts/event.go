@@ -89,12 +89,25 @@ type ActorContext struct {
 	Roles         []Role      `cbor:"1,keyasint" json:"roles"`
 	Kind          StationKind `cbor:"2,keyasint" json:"station_kind"`
 	Version       uint64      `cbor:"3,keyasint" json:"policy"`
-	AssigneeRoles []Role      `cbor:"4,keyasint,omitempty" json:"sent,omitempty"` // assignments and reliefs only: the roles of the person named
+	AssigneeRoles []Role      `cbor:"4,keyasint,omitempty" json:"sent,omitempty"` // assignments, reliefs and leads only: the roles of the person named
 
 	// Known to the judge but not recorded: where the roles count, and whether a register is still missing that may
 	// define the actor.
 	Bounds          *Bounds `cbor:"-" json:"-"`
 	RegisterPending bool    `cbor:"-" json:"-"`
+}
+
+// PersonNamed returns whose roles the judge needs as ActorContext.AssigneeRoles for b, or nobody.
+func PersonNamed(b Body) PersonID {
+	switch b := b.(type) {
+	case *Assigned:
+		return b.Person
+	case *Relieved:
+		return b.Person
+	case *Led:
+		return b.Person
+	}
+	return ""
 }
 
 // Verdict is the leader's decision whether an event counts.

@@ -53,6 +53,8 @@ const (
 	FormatHealth = 14
 	// FormatRollout introduced upgrades over the mesh.
 	FormatRollout = 14
+	// FormatTeam introduced the leader, meeting point, sectors and channel of an alarm, and LastSeen.
+	FormatTeam = 14
 
 	// FormatCurrent is the version that this program announces.
 	FormatCurrent = 14

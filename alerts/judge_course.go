@@ -47,6 +47,8 @@ func (r *Rules) judgeCourse(i *Incident, e Event, by ActorContext, s *State, par
 		}
 	case *Corrected:
 		return r.judgeCorrected(i, b, partial)
+	case *Led:
+		return r.judgeLed(i, b, by)
 	case *Relieved:
 		return r.judgeRelieved(i, b, by)
 	case *Resolved:

@@ -52,7 +52,10 @@ type traits struct {
 	when          moment
 	maker         maker
 	countywide    bool // every station of the county holds it while the alarm is open
+	calm          bool // countywide, but it neither starts nor ends an alarm, and waits for those that do
 	informational bool // does not count as a reaction to the report
+
+	format uint64 // it may be made once every station has this format; 0: at any time
 }
 
 // kindRow is one row of the table of kinds.
@@ -75,6 +78,12 @@ func responseKind(k Kind) kindRow {
 	return incidentKind(k, func() incidentBody { return &Responded{Step: k} }, traits{when: whileOpen})
 }
 
+// teamKind is countywide, because those who accept an alarm may be connected to a station of any cell.
+func teamKind(k Kind, body func() incidentBody, is traits) kindRow {
+	is.when, is.countywide, is.calm, is.format = whileAlarmOpen, true, true, FormatTeam
+	return incidentKind(k, body, is)
+}
+
 // kindTable lists all event kinds. All other lists of kinds are derived from it.
 var kindTable = []kindRow{
 	incidentKind(KindRaised, func() incidentBody { return new(Raised) }, traits{countywide: true}),
@@ -91,7 +100,7 @@ var kindTable = []kindRow{
 	incidentKind(KindSupportRequested, func() incidentBody { return new(SupportRequested) }, traits{when: whileOpen, countywide: true}),
 	incidentKind(KindClue, func() incidentBody { return new(Clue) }, traits{}),
 	incidentKind(KindCardUpdated, func() incidentBody { return new(CardUpdated) }, traits{field: FieldCard, when: whileOpen}),
-	incidentKind(KindCorrected, func() incidentBody { return new(Corrected) }, traits{field: FieldReport, when: whileOpen, countywide: true}),
+	incidentKind(KindCorrected, func() incidentBody { return new(Corrected) }, traits{field: FieldReport, when: whileOpen, countywide: true, format: FormatCorrection}),
 	incidentKind(KindAssigned, func() incidentBody { return new(Assigned) }, traits{field: FieldAssignment, when: whileOpen}),
 	incidentKind(KindNote, func() incidentBody { return new(Note) }, traits{}),
 	incidentKind(KindCancelRequested, func() incidentBody { return new(CancelRequested) }, traits{when: whileOpen}),
@@ -124,6 +133,14 @@ var kindTable = []kindRow{
 	incidentKind(KindUnmerged, func() incidentBody { return new(Unmerged) }, traits{field: FieldDuplicate, when: afterClose}),
 
 	incidentKind(KindConfirmed, func() incidentBody { return new(Confirmed) }, traits{when: whileOpen, countywide: true}),
+
+	teamKind(KindLed, func() incidentBody { return new(Led) }, traits{field: FieldLead}),
+	teamKind(KindMeetingSet, func() incidentBody { return new(MeetingSet) }, traits{}),
+	teamKind(KindSectorsDrawn, func() incidentBody { return new(SectorsDrawn) }, traits{}),
+	teamKind(KindSectorMarked, func() incidentBody { return new(SectorMarked) }, traits{}),
+	teamKind(KindAnnounced, func() incidentBody { return new(Announced) }, traits{}),
+	teamKind(KindReportedBack, func() incidentBody { return new(ReportedBack) }, traits{}),
+	teamKind(KindLastSeen, func() incidentBody { return new(LastSeen) }, traits{informational: true}),
 
 	incidentKind(KindTransferred, func() incidentBody { return new(Transferred) }, traits{field: FieldHome, when: whileOpen, maker: trustedStation, countywide: true}),
 	incidentKind(KindMigrated, func() incidentBody { return new(Migrated) }, traits{maker: onlyTrusted}), // has the priority of the event it contains: Event.Countywide
@@ -215,6 +232,12 @@ func NewBody(k Kind) (Body, bool) {
 func FieldOf(k Kind) Field {
 	row, _ := rowOf(k)
 	return row.field
+}
+
+// FormatOf returns the format that every station must have before events of kind k are offered and made; 0 if none is needed.
+func FormatOf(k Kind) uint64 {
+	row, _ := rowOf(k)
+	return row.format
 }
 
 // FieldIn returns the field that a directory event decides. Fields that exist once per station include its id.

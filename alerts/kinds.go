@@ -53,6 +53,15 @@ const (
 	KindMerged       Kind = "merged"        // duplicate of another incident
 	KindUnmerged     Kind = "unmerged"      // undoes merged
 
+	// Leading an alarm; team_kinds.go, last_seen.go.
+	KindLed          Kind = "led"
+	KindMeetingSet   Kind = "meeting_set"
+	KindSectorsDrawn Kind = "sectors_drawn"
+	KindSectorMarked Kind = "sector_marked"
+	KindAnnounced    Kind = "announced"
+	KindReportedBack Kind = "reported_back"
+	KindLastSeen     Kind = "last_seen"
+
 	KindTransferred    Kind = "transferred" // the incident moves to another cell
 	KindMigrated       Kind = "carried"     // in the new cell: one entry from the old cell's record
 	KindMigrationAcked Kind = "handed_over" // in the old cell: how far the new one has the incident
@@ -119,6 +128,7 @@ const (
 	FieldOutcome      Field = "outcome" // resolved or cancelled
 	FieldAlarm        Field = "alarm"   // stood down
 	FieldHome         Field = "home"    // the cell that holds the incident
+	FieldLead         Field = "lead"    // who leads the alarm
 
 	FieldLevel        Field = "level" // village, township or county
 	FieldAppointment  Field = "appointment"

@@ -36,8 +36,11 @@ func MediaIn(b Body) (out []Hash) {
 // strictest rules since i was raised. Complaints and HoldersOf may name fewer.
 func (r *Rules) MediaHolders(i *Incident, l *Line) Holders {
 	f := TextField{string(l.Event.Kind) + ".words", HeldByVillage}
-	if l.Event.Kind == KindCardUpdated {
+	switch l.Event.Kind {
+	case KindCardUpdated:
 		f = TextField{string(l.Event.Kind) + ".card.what", HeldEverywhere}
+	case KindAnnounced:
+		f.Held = HeldEverywhere
 	}
 	held := HeldEverywhere
 	for v, category := range r.ever(i) {
@@ -65,6 +68,9 @@ func (s Shown) Shows(file Hash) bool {
 		return true
 	}
 	if slices.ContainsFunc(s.Thread, func(w ShownWord) bool { return slices.Contains(MediaIn(w.Body), file) }) {
+		return true
+	}
+	if s.Team != nil && slices.ContainsFunc(s.Team.Channel, func(m ShownMessage) bool { return is(m.Voice) }) {
 		return true
 	}
 	if slices.ContainsFunc(s.Departments, func(r ShownReferral) bool { return among(r.Evidence) }) {

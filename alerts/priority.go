@@ -17,7 +17,7 @@ const (
 // PriorityOf returns the priority of events of kind k. Unknown kinds are not urgent.
 func PriorityOf(k Kind) Priority {
 	switch row, known := rowOf(k); {
-	case row.countywide:
+	case row.countywide && !row.calm:
 		return PriorityAlarm
 	case k == KindReceipts:
 		return PriorityStatistic

@@ -8,8 +8,8 @@ import (
 
 // ShownResponder is somebody who is coming or on scene: the people counted by Shown.Coming.
 type ShownResponder struct {
-	Person PersonID `json:"person,omitempty" doc:"with full access only"`
-	Name   string   `json:"name,omitempty" doc:"of people in office; of everybody with full access only"`
+	Person PersonID `json:"person,omitempty" doc:"with full access, and for the leader"`
+	Name   string   `json:"name,omitempty" doc:"of people in office; of everybody with full access, and for the leader"`
 	Role   Role     `json:"role,omitempty" doc:"the role in which they come"`
 	Step   Kind     `json:"step" enum:"accepted,en_route,on_scene"`
 	Due    *Stamp   `json:"due,omitempty" doc:"estimated arrival; absent: on scene, not set off yet, or without a fresh and exact position"`
@@ -156,10 +156,11 @@ func (r *Rules) ExpectedArrivals(i *Incident, of func(PersonID) ResponderInfo) (
 func (r *Rules) Show(who Subject, i *Incident, of func(PersonID) ResponderInfo, on Roads) (Shown, bool) {
 	s, ok := r.Redact(who, i)
 	s.nameThread(of)
+	s.Team.name(of)
 	if !ok || i.Coming() == 0 {
 		return s, ok
 	}
-	full := Full(r.ClassOf(who, i))
+	full := r.seesTeam(who, r.ClassOf(who, i), i)
 	s.Responders = r.responders(i, full, of, on, func(PersonID) bool { return true })
 	calls := func(list []ShownSupport) {
 		for k := range list {

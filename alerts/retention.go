@@ -49,11 +49,17 @@ func appendTextFields(out []TextField, t reflect.Type, name string) []TextField 
 	return out
 }
 
+// heldLike names, for kinds that have no rows in the table of texts, the kind whose rows count. Older stations would refuse rules
+// that name them.
+var heldLike = map[Kind]Kind{
+	KindCorrected: KindRaised, KindLastSeen: KindRaised, KindMeetingSet: KindRaised, KindAnnounced: KindCardUpdated, KindReportedBack: KindClue,
+}
+
 // heldBy returns what the table of texts says about a field: the row of the field itself, or of what contains it. Empty: there is
-// no such row. What a correction says is held like the same field of the report.
+// no such row.
 func (r *Rules) heldBy(field string) Holders {
-	if part, is := strings.CutPrefix(field, string(KindCorrected)+"."); is {
-		field = string(KindRaised) + "." + part
+	if kind := kindOfField(field); heldLike[kind] != "" {
+		field = string(heldLike[kind]) + field[len(kind):]
 	}
 	for {
 		if held := r.Texts[field]; held != "" {
@@ -135,8 +141,9 @@ func (p *problems) retention(r *Rules) {
 		})
 		p.refuse(!known, "“"+name+"”不是有人填写文字的地方，请检查拼写",
 			"texts.%.80s: people write nothing there; 'hive rules explain' lists the fields", name)
-		p.refuse(kindOfField(name) == KindCorrected, "更正的文字和上报的文字保存在同样的地方，不能单独设置",
-			"texts.%.80s: a correction is held like the report; change the rows of raised", name)
+		like := heldLike[kindOfField(name)]
+		p.refuse(like != "", "“"+name+"”和“"+string(like)+"”保存在同样的地方，不能单独设置",
+			"texts.%.80s: it is held like %s; change the rows of that", name, like)
 		p.refuse(!held.Valid(), "“"+name+"”保存在哪里，"+holders,
 			"texts.%.80s: %.40q is not everywhere, village or posts", name, held)
 	}

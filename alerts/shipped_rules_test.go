@@ -73,6 +73,9 @@ func TestShippedMoves(t *testing.T) {
 	notTheDesks := map[Kind]bool{KindSupervised: true, KindFollowedUp: true, KindJudged: true} // for supervisors and follow-up callers
 	atTheDesk := []Kind{KindDeskAsked, KindDeskTaken, KindRosterPlanned}                       // directory events for dispatchers
 	for _, kind := range kindsWhere(func(row kindRow) bool { return row.maker != admins && !row.attaches() }) {
+		if kind == KindLed {
+			continue // it ends nothing, and a village that is cut off must be able to lead its own search
+		}
 		for _, role := range append([]Role{Reporter, Auditor, Admin, DepartmentDesk}, publicRoles...) {
 			for _, at := range []StationKind{Village, PolicePost, CountyOffice} {
 				d := r.denied(kind, "p", ActorContext{Roles: []Role{role}, Kind: at}, &Incident{RaisedBy: "p"})

@@ -42,8 +42,10 @@ type Shown struct {
 	Photos      []Hash          `json:"photos,omitempty" doc:"for a department: the reporter's photos"`
 	Offered     bool            `json:"offered,omitempty" doc:"the viewer's village may settle it: whoever accepts it does the work and says in feedback how it was done"`
 
-	Description *Description `json:"description,omitempty" doc:"who or what is looked for; only while the alarm is open"`
-	Chase       *ShownChase  `json:"chase,omitempty" doc:"where the person looked for may be"`
+	Description *Description   `json:"description,omitempty" doc:"who or what is looked for; only while the alarm is open"`
+	Chase       *ShownChase    `json:"chase,omitempty" doc:"where the person looked for may be"`
+	LastSeen    *ShownLastSeen `json:"last_seen,omitempty" doc:"where and when the person looked for was last seen before the report; only beside chase"`
+	Team        *ShownTeam     `json:"team,omitempty" doc:"how the alarm is led; for those who have accepted it or have full access, while it is open"`
 
 	Responders    []ShownResponder `json:"responders,omitempty" doc:"the people counted by coming"`
 	FoundReported bool             `json:"found_said,omitempty" doc:"the reporter says that the person was found; the search goes on until a dispatcher ends it"`
@@ -212,12 +214,16 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 	if class != classCard {
 		s.Departments = i.shownReferrals(Full(class), own)
 	}
-	s.Chase = r.ChaseOf(i).shown(Full(class))
+	if s.Chase = r.ChaseOf(i).shown(r.seesTeam(who, class, i)); s.Chase != nil {
+		s.LastSeen = r.shownLastSeen(i)
+	}
+	s.Team = r.shownTeam(who, class, i)
 	if i.AlarmOpen() && (Full(class) || !r.CategoryOf(i).Sealed) {
 		s.Description = i.Description
 	}
 	if b := i.Original; r.hidesCorrection(who, i) {
-		s.Category, s.Grade, s.Place, s.Card, s.Chase = b.Category, b.Grade, b.Place, b.Card, nil
+		s.Category, s.Grade, s.Place, s.Card = b.Category, b.Grade, b.Place, b.Card
+		s.Chase, s.LastSeen, s.Team = nil, nil, nil
 	} else if b != nil {
 		s.CorrectedAt = new(Stamp(correctedAt(i.Log)))
 	}

@@ -3,7 +3,7 @@ package alerts
 import "slices"
 
 // ShownChase is the chase ring as one disclosure class may see it. The public sees the ring, because it decides who
-// is called. Clues are visible only with full access.
+// is called. Clues are visible only with full access, and their places to the leader.
 type ShownChase struct {
 	From        Point       `json:"from" doc:"where the person looked for was last seen"`
 	Event       Hash        `json:"event" doc:"the clue with that sighting, otherwise the raising event"`
@@ -41,7 +41,7 @@ func (c *Chase) shown(full bool) *ShownChase {
 	}
 	s.TravelKnown, s.Heading, s.Towards = c.TravelKnown, c.From.Heading, c.From.Towards
 	for k := range c.Sightings {
-		if m := &c.Sightings[k]; !m.Raise {
+		if m := &c.Sightings[k]; !m.Raise && !m.Last {
 			s.Sightings = slices.Grow(s.Sightings, len(c.Sightings)-k)
 			s.Sightings = append(s.Sightings, ShownMark{m.Event, m.Seen, m.At, Stamp(m.Time), m.Radius, !m.Plausible, !m.Seen && !m.Time.Before(c.From.Time)})
 		}

@@ -63,6 +63,8 @@ version: 2
 # Not in the table, because it is the same in every county: answers to public questions and the photo of who is searched for
 # are at every station until the alarm ends, the reporter's name and number at posts, centres and the station that took the
 # report until the incident is archived. Then they are deleted.
+# A correction, the meeting point and where somebody was last seen are held like raised; what the leader of an alarm announces,
+# like card_updated; what searchers report back, like clue.
 texts:
   raised.place: everywhere # where it is, in words
   raised.card: everywhere # the clue card, where a desk wrote one of its own
@@ -699,6 +701,8 @@ categories:
 # (from). Facts have no from: the state of an incident never refuses them. own: the reporter may as well;
 # a note also whoever works on it.
 # Decisions are signed at trusted stations only: a stolen village station cannot cancel a search.
+# Leading an alarm needs no rows. Without them led, meeting_set, sectors_drawn, announced and last_seen are for officers, grid
+# leaders and dispatchers at any station, last_seen also for the reporter; sector_marked and reported_back follow accepted.
 moves:
   raised: {by: [reporter, informant, grid_worker, grid_leader, volunteer, guard, enterprise_manager, village_cadre, mediator, auxiliary_police, officer, dispatcher, township_centre, county_centre, department_desk, follow_up_caller, kiosk]}
   emergency_called: {by: [reporter, informant, grid_worker, grid_leader, volunteer, guard, enterprise_manager, village_cadre, mediator, auxiliary_police, officer, dispatcher, township_centre, county_centre, kiosk], own: true}

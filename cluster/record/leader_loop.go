@@ -247,7 +247,7 @@ func stamp(e alerts.Entry) (alerts.Entry, []byte, error) {
 
 // holdBack returns how much longer an event waits for a missing predecessor. Alarms never wait.
 func (l *leaderLoop) holdBack(s *alerts.State, e alerts.Event, now time.Time, held map[alerts.Hash]time.Time) time.Duration {
-	if alerts.Countywide(e.Kind) || !slices.ContainsFunc(e.Prev, func(p alerts.Hash) bool { return !s.Has(e.Incident, p) }) {
+	if alerts.PriorityOf(e.Kind) == alerts.PriorityAlarm || !slices.ContainsFunc(e.Prev, func(p alerts.Hash) bool { return !s.Has(e.Incident, p) }) {
 		return 0
 	}
 	since, ok := l.heldSince[e.ID]

@@ -18,7 +18,12 @@ import (
 // know, or a call to somebody whom alarms of the category never reach, so that the dispatcher would wait in vain.
 func (s *actionServer) checkAction(w *session.Principal, d *action, i *alerts.Incident) error {
 	by := w.Person
+	if err := s.county.Rules().MayInTeam(w.Subject, d.body, mergeTarget(s.incidents, i)); err != nil {
+		return err
+	}
 	switch b := d.body.(type) {
+	case *alerts.Led:
+		return s.checkLeader(b, i)
 	case *alerts.Described:
 		return s.checkDescription(i, b)
 	case *alerts.Asked:
@@ -154,11 +159,21 @@ func (s *actionServer) complete(d *action, i *alerts.Incident) error {
 	case *alerts.Clue:
 		if b.SeenAt.IsZero() {
 			b.SeenAt = time.Now()
-		} else if err := s.checkSeenAt(i, b.SeenAt); err != nil {
+		} else if err := s.checkSeenAt(i, "seen_at", b.SeenAt); err != nil {
 			return err
 		}
 		b.SeenAt = b.SeenAt.UTC().Truncate(time.Millisecond)
 		return locate(&b.Place)
+	case *alerts.LastSeen:
+		if err := s.checkSeenAt(i, "at", b.At); err != nil {
+			return err
+		}
+		b.At = b.At.UTC().Truncate(time.Millisecond)
+		return locate(b.Place)
+	case *alerts.MeetingSet:
+		return locate(b.Place)
+	case *alerts.SectorsDrawn:
+		return s.completeSectors(b, i)
 	case *alerts.Transferred:
 		if err := knownCell(s.county, b.To); err != nil {
 			return err.At("body.to")
@@ -190,12 +205,12 @@ func (s *actionServer) completeCorrected(b *alerts.Corrected, i *alerts.Incident
 }
 
 // checkSeenAt refuses a sighting at an impossible time, or one too old to help the search.
-func (s *actionServer) checkSeenAt(i *alerts.Incident, at time.Time) error {
+func (s *actionServer) checkSeenAt(i *alerts.Incident, field string, at time.Time) error {
 	if i.PlausibleSighting(at, s.now()) {
 		return nil
 	}
-	return api.NewProblem(http.StatusUnprocessableEntity, "not_then", fmt.Sprintf("seen_at, %s, is in the future, or more than 30 days before the incident was raised", at.In(alerts.ChinaTime).Format(time.DateTime)),
-		"omit it if it was just now").At("body.seen_at")
+	return api.NewProblem(http.StatusUnprocessableEntity, "not_then", fmt.Sprintf("%s, %s, is in the future, or more than 30 days before the incident was raised", field, at.In(alerts.ChinaTime).Format(time.DateTime)),
+		"check the date; a clue needs no time if it was just now").At("body." + field)
 }
 
 // checkChosen refuses the choice of somebody who is no mediator: whoever made it would believe that he is asked.

@@ -87,6 +87,7 @@ var newerKeys = []struct {
 	{alerts.FormatRoles, "roles, the clock department, and referred and replied under moves", "部门、自设角色和部门答复时限", (*alerts.Rules).NeedsFormatRoles},
 	{alerts.FormatTallies, "tallies", "统计项目", func(r *alerts.Rules) bool { return len(r.Tallies) > 0 }},
 	{alerts.FormatCorrection, "corrected under moves", "更正事件的权限", (*alerts.Rules).NeedsFormatCorrection},
+	{alerts.FormatTeam, "the rows about leading an alarm under moves", "带队找人的权限", (*alerts.Rules).NeedsFormatTeam},
 }
 
 // nextRules checks new rules and numbers them as the next version. The version they are based on must be the one in

@@ -65,14 +65,7 @@ func (r *Registry) ActorContext(e alerts.Event) alerts.ActorContext {
 	case e.Actor != "" && !isKiosk && !known:
 		st.RegisterPending = now.incomplete
 	}
-	var named alerts.PersonID
-	switch b := e.Body.(type) {
-	case *alerts.Assigned:
-		named = b.Person
-	case *alerts.Relieved:
-		named = b.Person
-	}
-	if named != "" {
+	if named := alerts.PersonNamed(e.Body); named != "" {
 		sent, known := now.person(named)
 		st.AssigneeRoles, st.RegisterPending = sent.Roles, st.RegisterPending || !known && now.incomplete
 	}

@@ -208,11 +208,8 @@ func (c *county) record(e alerts.Event) alerts.Verdict {
 	c.now = c.now.Add(time.Second)
 	e.ID, e.Station, e.At = c.nextHash(), who.Station, c.now
 	by := alerts.ActorContext{Roles: who.Roles, Kind: who.Kind, Bounds: who.Bounds, Version: c.rules.Version}
-	switch b := e.Body.(type) {
-	case *alerts.Assigned:
-		by.AssigneeRoles = c.subject(b.Person).Roles
-	case *alerts.Relieved:
-		by.AssigneeRoles = c.subject(b.Person).Roles
+	if named := alerts.PersonNamed(e.Body); named != "" {
+		by.AssigneeRoles = c.subject(named).Roles
 	}
 	by = c.rules.EffectiveContext(s, e, by)
 	v := c.rules.Judge(s, e, by, c.now)

@@ -119,8 +119,8 @@ func (c *Cluster) admitStations(self alerts.StationID) {
 func (c *Cluster) listedActor(e alerts.Event) alerts.ActorContext {
 	kind, _ := c.Keyring.Kind(e.Station)
 	by := alerts.ActorContext{Kind: kind, Version: c.Rules.Version, Roles: c.Subject(e.Actor).Roles}
-	if a, ok := e.Body.(*alerts.Assigned); ok {
-		by.AssigneeRoles = c.Subject(a.Person).Roles
+	if named := alerts.PersonNamed(e.Body); named != "" {
+		by.AssigneeRoles = c.Subject(named).Roles
 	}
 	return by
 }

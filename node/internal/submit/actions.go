@@ -72,6 +72,11 @@ func (d *Door) Do(ctx context.Context, by alerts.Subject, in alerts.IncidentID, 
 			return api.Submitted{}, &api.Refusal{Incident: in, Code: alerts.Unknown, Reason: fmt.Sprintf("stations %v run an older program, which knows no corrections; raise a new incident and merge or cancel this one, or upgrade them first", older)}
 		}
 	}
+	if format := alerts.FormatOf(b.Kind()); format > 0 {
+		if older := d.county.OlderStations(format); len(older) > 0 {
+			return api.Submitted{}, &api.Refusal{Incident: in, Code: alerts.Unknown, Reason: fmt.Sprintf("stations %v run an older program, which knows no events of kind %s; upgrade them first", older, b.Kind())}
+		}
+	}
 	return d.do(ctx, by, in, clientID, saw, b)
 }
 

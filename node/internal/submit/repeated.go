@@ -61,7 +61,7 @@ func (d *Door) sameRaise(made, r alerts.Raised) bool {
 	return alerts.LacksTexts(made, d.attachments.Find) || r.Same(alerts.FillTexts(made, d.attachments.Find))
 }
 
-// sameBody reports whether two bodies say the same, ignoring what the station fills in: the number of a wave, the
+// sameBody reports whether two bodies say the same, ignoring what the station fills in: the number of a wave or sector, the
 // time of a sighting reported as now, and what a corrected category says.
 func sameBody(a, b alerts.Body) bool {
 	plain := func(b alerts.Body) alerts.Body {
@@ -74,6 +74,8 @@ func sameBody(a, b alerts.Body) bool {
 			c := *b
 			c.Number = 0
 			return &c
+		case *alerts.SectorsDrawn:
+			return &alerts.SectorsDrawn{Outlines: b.Outlines, Drop: b.Drop}
 		case *alerts.Corrected:
 			return &alerts.Corrected{Category: b.Category, Place: b.Place, Reason: b.Reason}
 		}

@@ -575,6 +575,111 @@ export type Action =
        * client-generated id; a retry with the same id adds no second event
        */
       id?: string;
+      kind: 'led';
+      /**
+       * yourself, or to whom you hand over; absent: nobody leads
+       */
+      person?: string;
+      /**
+       * the latest decision on the same field that the client has seen
+       */
+      saw?: string;
+    }
+  | {
+      /**
+       * client-generated id; a retry with the same id adds no second event
+       */
+      id?: string;
+      kind: 'meeting_set';
+      place?: PlaceForm;
+      /**
+       * the latest decision on the same field that the client has seen
+       */
+      saw?: string;
+    }
+  | {
+      /**
+       * sectors to remove, unless somebody searches or has searched them
+       */
+      drop?: string[] | null;
+      first?: number;
+      /**
+       * client-generated id; a retry with the same id adds no second event
+       */
+      id?: string;
+      kind: 'sectors_drawn';
+      /**
+       * the likeliest first; each is an encoded polyline with five decimals
+       */
+      outlines?: string[] | null;
+      /**
+       * the latest decision on the same field that the client has seen
+       */
+      saw?: string;
+    }
+  | {
+      /**
+       * client-generated id; a retry with the same id adds no second event
+       */
+      id?: string;
+      kind: 'sector_marked';
+      /**
+       * the latest decision on the same field that the client has seen
+       */
+      saw?: string;
+      sector: string;
+      step: 'taken' | 'left' | 'searched' | 'again';
+    }
+  | {
+      /**
+       * client-generated id; a retry with the same id adds no second event
+       */
+      id?: string;
+      kind: 'announced';
+      /**
+       * the latest decision on the same field that the client has seen
+       */
+      saw?: string;
+      /**
+       * SHA-256 of a voice message
+       */
+      voice?: string;
+      words?: string;
+    }
+  | {
+      /**
+       * client-generated id; a retry with the same id adds no second event
+       */
+      id?: string;
+      kind: 'reported_back';
+      /**
+       * the latest decision on the same field that the client has seen
+       */
+      saw?: string;
+      /**
+       * SHA-256 of a voice message
+       */
+      voice?: string;
+      words?: string;
+    }
+  | {
+      at: string;
+      /**
+       * client-generated id; a retry with the same id adds no second event
+       */
+      id?: string;
+      kind: 'last_seen';
+      place?: PlaceForm;
+      /**
+       * the latest decision on the same field that the client has seen
+       */
+      saw?: string;
+    }
+  | {
+      /**
+       * client-generated id; a retry with the same id adds no second event
+       */
+      id?: string;
       kind: 'transferred';
       reason?: string;
       /**
@@ -913,6 +1018,7 @@ export interface Shown {
    * what the category requires before it can be resolved
    */
   lacks?: string[];
+  last_seen?: ShownLastSeen;
   /**
    * by field, the decision that the next one must name in saw
    */
@@ -973,6 +1079,13 @@ export interface Shown {
     | 'merged'
     | 'unmerged'
     | 'confirmed'
+    | 'led'
+    | 'meeting_set'
+    | 'sectors_drawn'
+    | 'sector_marked'
+    | 'announced'
+    | 'reported_back'
+    | 'last_seen'
     | 'transferred'
     | 'briefed'
     | 'taken_on'
@@ -1053,6 +1166,7 @@ export interface Shown {
   steps?: ShownStep[];
   supervision?: ShownSupervision;
   support?: ShownSupport[];
+  team?: ShownTeam;
   /**
    * what those who work on it said, the oldest first; with full access it is in timeline, and only what was said in merged incidents is here
    */
@@ -1139,6 +1253,13 @@ export interface ShownRef {
     | 'merged'
     | 'unmerged'
     | 'confirmed'
+    | 'led'
+    | 'meeting_set'
+    | 'sectors_drawn'
+    | 'sector_marked'
+    | 'announced'
+    | 'reported_back'
+    | 'last_seen'
     | 'transferred'
     | 'briefed'
     | 'taken_on'
@@ -1194,6 +1315,13 @@ export interface ShownAlarm {
     | 'merged'
     | 'unmerged'
     | 'confirmed'
+    | 'led'
+    | 'meeting_set'
+    | 'sectors_drawn'
+    | 'sector_marked'
+    | 'announced'
+    | 'reported_back'
+    | 'last_seen'
     | 'transferred'
     | 'briefed'
     | 'taken_on'
@@ -1447,6 +1575,13 @@ export interface ShownLine {
     | 'merged'
     | 'unmerged'
     | 'confirmed'
+    | 'led'
+    | 'meeting_set'
+    | 'sectors_drawn'
+    | 'sector_marked'
+    | 'announced'
+    | 'reported_back'
+    | 'last_seen'
     | 'transferred'
     | 'briefed'
     | 'taken_on'
@@ -1480,6 +1615,14 @@ export interface ShownJudgement {
   round: number;
   satisfied: number;
   unsatisfied: number;
+}
+export interface ShownLastSeen {
+  at: string;
+  /**
+   * the ring starts here while it is the chase's event too
+   */
+  event: string;
+  place?: PlaceForm;
 }
 export interface ShownMine {
   /**
@@ -1556,11 +1699,11 @@ export interface ShownResponder {
    */
   due?: string;
   /**
-   * of people in office; of everybody with full access only
+   * of people in office; of everybody with full access, and for the leader
    */
   name?: string;
   /**
-   * with full access only
+   * with full access, and for the leader
    */
   person?: string;
   /**
@@ -1601,6 +1744,83 @@ export interface ShownSupervision {
   by?: string;
   due?: string;
   reason: string;
+}
+export interface ShownTeam {
+  /**
+   * the oldest first; of a long one at least the latest 100
+   */
+  channel?: ShownMessage[];
+  /**
+   * how many sectors there are
+   */
+  drawn?: number;
+  /**
+   * how many of them need somebody
+   */
+  free?: number;
+  leader?: ShownLeader;
+  meeting?: ShownMeeting;
+  /**
+   * the decision that the next led must name in saw
+   */
+  saw: string;
+  /**
+   * how many of them were searched
+   */
+  searched?: number;
+  /**
+   * in the order in which they were drawn; unless whole, the viewer's own only
+   */
+  sectors?: ShownSector[];
+  /**
+   * the viewer sees all sectors and reports: he leads, or has full access
+   */
+  whole?: boolean;
+}
+export interface ShownMessage {
+  at: string;
+  by: string;
+  event: string;
+  kind: 'announced' | 'reported_back';
+  name?: string;
+  provisional?: boolean;
+  role?: string;
+  /**
+   * SHA-256 of a voice message: GET /v1/media/{hash}
+   */
+  voice?: string;
+  words?: string;
+}
+export interface ShownLeader {
+  name?: string;
+  person: string;
+  role?: string;
+}
+export interface ShownMeeting {
+  /**
+   * when it was set
+   */
+  at: string;
+  place: PlaceForm;
+}
+export interface ShownSector {
+  id: string;
+  /**
+   * its number; with a letter if both halves of a split county gave that number
+   */
+  name: string;
+  /**
+   * an encoded polyline with five decimals
+   */
+  outline: string;
+  /**
+   * somebody has searched it and found nobody
+   */
+  searched?: boolean;
+  /**
+   * who search it now; unless the team is shown whole, the viewer only
+   */
+  searchers?: string[];
 }
 export interface ShownWord {
   at: string;
@@ -3274,6 +3494,13 @@ export interface HeldText {
     | 'merged'
     | 'unmerged'
     | 'confirmed'
+    | 'led'
+    | 'meeting_set'
+    | 'sectors_drawn'
+    | 'sector_marked'
+    | 'announced'
+    | 'reported_back'
+    | 'last_seen'
     | 'transferred'
     | 'briefed'
     | 'taken_on'
@@ -3527,6 +3754,13 @@ export interface HistoryStep {
     | 'merged'
     | 'unmerged'
     | 'confirmed'
+    | 'led'
+    | 'meeting_set'
+    | 'sectors_drawn'
+    | 'sector_marked'
+    | 'announced'
+    | 'reported_back'
+    | 'last_seen'
     | 'transferred'
     | 'briefed'
     | 'taken_on'
@@ -3660,6 +3894,7 @@ export interface IncidentDetail {
    * what the category requires before it can be resolved
    */
   lacks?: string[];
+  last_seen?: ShownLastSeen;
   /**
    * by field, the decision that the next one must name in saw
    */
@@ -3724,6 +3959,13 @@ export interface IncidentDetail {
     | 'merged'
     | 'unmerged'
     | 'confirmed'
+    | 'led'
+    | 'meeting_set'
+    | 'sectors_drawn'
+    | 'sector_marked'
+    | 'announced'
+    | 'reported_back'
+    | 'last_seen'
     | 'transferred'
     | 'briefed'
     | 'taken_on'
@@ -3808,6 +4050,7 @@ export interface IncidentDetail {
   steps?: ShownStep[];
   supervision?: ShownSupervision;
   support?: ShownSupport[];
+  team?: ShownTeam;
   /**
    * what those who work on it said, the oldest first; with full access it is in timeline, and only what was said in merged incidents is here
    */
@@ -4244,6 +4487,13 @@ export interface Lost {
     | 'merged'
     | 'unmerged'
     | 'confirmed'
+    | 'led'
+    | 'meeting_set'
+    | 'sectors_drawn'
+    | 'sector_marked'
+    | 'announced'
+    | 'reported_back'
+    | 'last_seen'
     | 'transferred'
     | 'briefed'
     | 'taken_on'
@@ -4522,6 +4772,13 @@ export interface MoveView {
     | 'merged'
     | 'unmerged'
     | 'confirmed'
+    | 'led'
+    | 'meeting_set'
+    | 'sectors_drawn'
+    | 'sector_marked'
+    | 'announced'
+    | 'reported_back'
+    | 'last_seen'
     | 'transferred'
     | 'briefed'
     | 'taken_on'
@@ -4737,6 +4994,13 @@ export interface PatchedIncident {
     | 'merged'
     | 'unmerged'
     | 'confirmed'
+    | 'led'
+    | 'meeting_set'
+    | 'sectors_drawn'
+    | 'sector_marked'
+    | 'announced'
+    | 'reported_back'
+    | 'last_seen'
     | 'transferred'
     | 'briefed'
     | 'taken_on'
@@ -5305,6 +5569,13 @@ export interface TallyView {
   name: Text;
   none?: Text;
 }
+export interface SectorOffer {
+  sector?: ShownSector;
+  /**
+   * no sector is free, and others search this one already
+   */
+  shared?: boolean;
+}
 export interface SecurityKeyResponse {
   /**
    * options for the browser
@@ -5394,6 +5665,13 @@ export interface StoodDownFrame {
     | 'merged'
     | 'unmerged'
     | 'confirmed'
+    | 'led'
+    | 'meeting_set'
+    | 'sectors_drawn'
+    | 'sector_marked'
+    | 'announced'
+    | 'reported_back'
+    | 'last_seen'
     | 'transferred'
     | 'briefed'
     | 'taken_on'

@@ -56,6 +56,8 @@ import type {
 
 export type { Action, AlarmFrame, Card, ClientFrame, Description, Dropped, DueView, Evidence, Grant, Grid as GridInfo, HandoverIncident, Kept, Landmark, Outline, Point, ServerFrame, Submitted, TallyView as Tally, Text, Unit } from './api.gen';
 
+export type { SectorOffer, ShownLastSeen as LastSeen, ShownMessage as Message, ShownSector as Sector, ShownTeam as Team } from './api.gen';
+
 export type { HomeCount, NamesResponse, RegisterResponse, StaffingResponse } from './api.gen';
 export type { CountyHealth, StationHealth, StationReport } from './api.gen';
 export type { ListChoices, ListHeader, ListPreview, ListProgress, ListQuestion, ListRow, ListWord } from './api.gen';

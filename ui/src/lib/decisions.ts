@@ -29,6 +29,7 @@ const fields: Partial<Record<Kind, Field>> = {
  */
 export function deciding(i: Shown, action: Action): Action {
   const field = fields[action.kind];
+  if (action.kind === 'led') return { ...action, saw: i.team?.saw ?? '' }; // a grid leader is not shown the other decisions
   return field ? { ...action, saw: i.latest?.[field] ?? '' } : action;
 }
 

@@ -13,12 +13,14 @@
   import { chosen, say } from '../words/words.svelte';
   import type { BasePainter } from './base/painter';
   import { CanvasLayer, type Overlay } from './canvas';
+  import { drawCovered } from './covered';
   import { at, drawTerritory, labelTerritory, type TerritoryLayer } from './territory';
   import { drawMarks } from './incidents';
   import { Labels } from './labels';
   import { drawLive, type Live } from './live';
   import MarkList from './MarkList.svelte';
   import { isAlarm, markAt, marksOf, type Mark } from './marks';
+  import { drawNearby } from './nearby';
   import { readPalette } from './palette';
   import { drawPin } from './pin';
   import { drawSilence } from './silence';
@@ -135,6 +137,7 @@
     const labels = new Labels(size);
     overlay?.draw(c, m, datum, palette, labels);
     drawSilence(c, m, silence, datum, palette);
+    if (focus) for (const layer of [drawCovered, drawNearby]) layer(c, m, focus, datum, palette, labels);
     drawLive(c, m, live, palette, labels);
     const every = marksOf(drawn, (i) => pixelOf(m, i), selected);
     const inView = (p: Mark): boolean => p.x >= 0 && p.y >= 0 && p.x <= size.x && p.y <= size.y;

@@ -1,5 +1,5 @@
 import L from 'leaflet';
-import type { Point } from '../lib/api';
+import type { Point, Shown } from '../lib/api';
 import type { Datum } from '../lib/datum';
 import type { Labels } from './labels';
 import type { Palette } from './palette';
@@ -11,6 +11,9 @@ export interface Overlay {
   shows?: () => unknown;
   draw: (c: CanvasRenderingContext2D, map: L.Map, datum: Datum, palette: Palette, labels: Labels) => void;
 }
+
+/** Draws something that belongs to the selected incident. */
+export type IncidentLayer = (c: CanvasRenderingContext2D, map: L.Map, i: Shown, datum: Datum, palette: Palette, labels: Labels) => void;
 
 /** Draws a layer in pixels of the map. */
 export type Draw = (c: CanvasRenderingContext2D, map: L.Map, size: L.Point) => void;

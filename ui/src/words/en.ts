@@ -14,6 +14,12 @@ import { start } from './en/start';
 import { desk } from './en/desk';
 import { enPhone } from './en/phone';
 import { enGallery } from './en/gallery';
+import { enTeam } from './en/team';
+import { enChannel } from './en/channel';
+import { enCovered } from './en/covered';
+import { enNearby } from './en/nearby';
+import { enCheckIn } from './en/checkin';
+import { enLastSeen } from './en/lastseen';
 import { enBox } from './en/box';
 import { enKiosk } from './en/kiosk';
 import { enReport } from './en/report';
@@ -60,6 +66,12 @@ export const en: Record<keyof typeof zh, string> = {
   ...enMap,
   ...enClues,
   ...enGallery,
+  ...enTeam,
+  ...enChannel,
+  ...enCovered,
+  ...enNearby,
+  ...enCheckIn,
+  ...enLastSeen,
   ...enBox,
   ...enKiosk,
   ...enReport,

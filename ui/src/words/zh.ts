@@ -13,6 +13,12 @@ import { notice } from './zh/notice';
 import { start } from './zh/start';
 import { zhPhone } from './zh/phone';
 import { zhGallery } from './zh/gallery';
+import { zhTeam } from './zh/team';
+import { zhChannel } from './zh/channel';
+import { zhCovered } from './zh/covered';
+import { zhNearby } from './zh/nearby';
+import { zhCheckIn } from './zh/checkin';
+import { zhLastSeen } from './zh/lastseen';
 import { zhBox } from './zh/box';
 import { zhKiosk } from './zh/kiosk';
 import { zhReport } from './zh/report';
@@ -48,6 +54,12 @@ export const zh = {
   ...start,
   ...zhClues,
   ...zhGallery,
+  ...zhTeam,
+  ...zhChannel,
+  ...zhCovered,
+  ...zhNearby,
+  ...zhCheckIn,
+  ...zhLastSeen,
   ...zhBox,
   ...zhKiosk,
   ...zhReport,

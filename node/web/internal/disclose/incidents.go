@@ -24,9 +24,14 @@ func (v *Views) AddActions(who alerts.Subject, i *alerts.Incident, shown *alerts
 // Next returns what somebody may do in i, without what older stations of the county keep him from.
 func (v *Views) Next(who alerts.Subject, i *alerts.Incident) alerts.ShownNext {
 	next := v.station.Rules().Next(who, i)
-	if k := slices.Index(next.May, alerts.KindCorrected); k >= 0 && !v.station.Understands(alerts.FormatCorrection) {
-		next.May = slices.Delete(next.May, k, k+1)
-	}
+	understood := map[uint64]bool{0: true} // asked once for each format
+	next.May = slices.DeleteFunc(next.May, func(k alerts.Kind) bool {
+		format := alerts.FormatOf(k)
+		if _, asked := understood[format]; !asked {
+			understood[format] = v.station.Understands(format)
+		}
+		return !understood[format]
+	})
 	return next
 }
 

@@ -1,6 +1,7 @@
 package live
 
 import (
+	"slices"
 	"sync"
 
 	"hivemesh/alerts"
@@ -150,6 +151,10 @@ func withoutLists(s alerts.Shown) alerts.Shown {
 		s.Chase = new(*s.Chase)
 		s.Chase.Sightings = nil
 	}
+	if s.Team != nil {
+		s.Team = new(*s.Team)
+		s.Team.Sectors, s.Team.Channel = nil, nil
+	}
 	if s.Mine != nil {
 		s.Mine = new(*s.Mine)
 		s.Mine.Photos, s.Mine.Voices = nil, nil
@@ -176,6 +181,10 @@ func changes(from, to *edition) *patch.Patch {
 	if to.Chase != nil {
 		patch.List(p, "/chase/marks", orZero(from.Chase).Sightings, to.Chase.Sightings, equal)
 	}
+	if to.Team != nil {
+		patch.List(p, "/team/sectors", orZero(from.Team).Sectors, to.Team.Sectors, sameSector)
+		patch.List(p, "/team/channel", orZero(from.Team).Channel, to.Team.Channel, sameMessage)
+	}
 	if to.Mine != nil {
 		patch.List(p, "/mine/photos", orZero(from.Mine).Photos, to.Mine.Photos, equal)
 		patch.List(p, "/mine/voices", orZero(from.Mine).Voices, to.Mine.Voices, equal)
@@ -189,6 +198,16 @@ func sameResponder(a, b *alerts.ShownResponder) bool {
 	x, y := *a, *b
 	x.Due, y.Due = nil, nil
 	return x == y && orZero(a.Due) == orZero(b.Due)
+}
+
+func sameSector(a, b *alerts.ShownSector) bool {
+	return a.ID == b.ID && a.Name == b.Name && a.Searched == b.Searched && slices.Equal(a.Searchers, b.Searchers)
+}
+
+func sameMessage(a, b *alerts.ShownMessage) bool {
+	x, y := *a, *b
+	x.Voice, y.Voice = nil, nil // an event's voice message never changes
+	return x == y
 }
 
 func orZero[T any](p *T) (v T) {

@@ -4,6 +4,10 @@
   import type { Desk } from '../../lib/desk.svelte';
   import { shortNumber } from '../../lib/number';
   import Age from '../../parts/Age.svelte';
+  import Channel from '../../parts/Channel.svelte';
+  import CheckIn from '../../parts/CheckIn.svelte';
+  import Covered from '../../parts/Covered.svelte';
+  import Nearby from '../../parts/Nearby.svelte';
   import Chase from '../../parts/Chase.svelte';
   import DrillMark from '../../parts/DrillMark.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
@@ -99,6 +103,12 @@
 <Escalation {desk} incident={i} />
 <Similar {desk} incident={i} {merge} {unmerge} {show} />
 {#if i.chase}<Chase {desk} incident={i} />{/if}
+{#key i.id}
+  <Covered {desk} incident={i} />
+  <Channel {desk} incident={i} />
+  <Nearby {desk} incident={i} />
+  <CheckIn {desk} incident={i} />
+{/key}
 <Links {desk} incident={i} {show} />
 <Course {desk} incident={i} {step} />
 {#if category?.test}<TestSheet {desk} incident={i} />{/if}

@@ -8,6 +8,10 @@
   import { dispatchRoles, has, policeRoles } from '../../lib/session.svelte';
   import { formatVoice } from '../../lib/voice';
   import CountyMap from '../../map/CountyMap.svelte';
+  import Channel from '../../parts/Channel.svelte';
+  import CheckIn from '../../parts/CheckIn.svelte';
+  import Covered from '../../parts/Covered.svelte';
+  import Nearby from '../../parts/Nearby.svelte';
   import Chase from '../../parts/Chase.svelte';
   import Departments from '../../parts/Departments.svelte';
   import ReferForm from '../../parts/ReferForm.svelte';
@@ -123,6 +127,8 @@
     <div class="card map">
       <CountyMap county={desk.county} incidents={[i]} selected={i.id} me={placeOf(desk)} route={over ? undefined : route.words} line={route.line} {names} near select={() => undefined} />
     </div>
+    {#if !over}<Covered {desk} incident={i} /><Channel {desk} incident={i} /><Nearby {desk} incident={i} />{/if}
+    <CheckIn {desk} incident={i} />
     {#if !over}<Navigate place={i.place} />{/if}
     {#if i.chase && !over}<Chase {desk} incident={i} />{/if}
     {#if !over}<DoDont card={i.card} />{/if}

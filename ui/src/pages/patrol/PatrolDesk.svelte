@@ -16,6 +16,9 @@
   import AlarmScreen from './AlarmScreen.svelte';
   import { calling, ended as endedOf, nameOf, onTop, read, underWay } from './calls';
   import AskedList from './AskedList.svelte';
+  import ChannelBar from './ChannelBar.svelte';
+  import CheckInBar from './CheckInBar.svelte';
+  import Covering from './Covering.svelte';
   import CorrectedBar from './CorrectedBar.svelte';
   import DeliverForm from './DeliverForm.svelte';
   import { delivers, isOfDepartment } from './delivery';
@@ -134,6 +137,11 @@
   <LinkedAlarm {pageDesks} open={openLinked} />
   {#if over && goesOn}<EndedBar desk={over.desk} ended={over.ended} read={readEnd} />{/if}
   {#each open as i (i.id)}<CorrectedBar {desk} incident={i} />{/each}
+  {#each pageDesks.desks as d (d)}
+    <CheckInBar desk={d} opened={d === desk ? chosenID : undefined} {show} />
+    <ChannelBar desk={d} opened={d === desk ? chosenID : undefined} {show} />
+    <Covering desk={d} opened={d === desk ? chosenID : undefined} {show} />
+  {/each}
   {#if waiting}<Bar>{say('patrol.waiting', { n: waiting })}</Bar>{/if}
   {#if chosen}
     {#if pageDesks.desks.length > 1}<button type="button" class="plain whose" aria-haspopup="dialog" onclick={() => (device = true)}>{desk.session.person?.name} ▾</button>{/if}

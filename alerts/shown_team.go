@@ -1,0 +1,131 @@
+package alerts
+
+import "slices"
+
+// ShownTeam is the team as one disclosure class may see it. A searcher sees the leader, the meeting point, his own sector, the
+// announcements and his own reports. Nothing in it tells him where another searcher is.
+type ShownTeam struct {
+	Whole   bool          `json:"whole,omitempty" doc:"the viewer sees all sectors and reports: he leads, or has full access"`
+	Leader  *ShownLeader  `json:"leader,omitempty"`
+	Saw     Hash          `json:"saw" doc:"the decision that the next led must name in saw"`
+	Meeting *ShownMeeting `json:"meeting,omitempty"`
+
+	Sectors  []ShownSector `json:"sectors,omitempty" doc:"in the order in which they were drawn; unless whole, the viewer's own only"`
+	Drawn    int           `json:"drawn,omitempty" doc:"how many sectors there are"`
+	Free     int           `json:"free,omitempty" doc:"how many of them need somebody"`
+	Searched int           `json:"searched,omitempty" doc:"how many of them were searched"`
+
+	Channel []ShownMessage `json:"channel,omitempty" doc:"the oldest first; of a long one at least the latest 100"`
+}
+
+// ShownLeader is who leads an alarm.
+type ShownLeader struct {
+	Person PersonID `json:"person"`
+	Name   string   `json:"name,omitempty"`
+	Role   Role     `json:"role,omitempty"`
+}
+
+// ShownMeeting is the meeting point.
+type ShownMeeting struct {
+	Place Place `json:"place"`
+	At    Stamp `json:"at" doc:"when it was set"`
+}
+
+// ShownSector is a sector. It is free if it has no searchers and was not searched.
+type ShownSector struct {
+	ID        SectorID   `json:"id"`
+	Name      string     `json:"name" doc:"its number; with a letter if both halves of a split county gave that number"`
+	Outline   Outline    `json:"outline" doc:"an encoded polyline with five decimals"`
+	Searchers []PersonID `json:"searchers,omitempty" doc:"who search it now; unless the team is shown whole, the viewer only"`
+	Searched  bool       `json:"searched,omitempty" doc:"somebody has searched it and found nobody"`
+}
+
+// ShownMessage is one message of the channel.
+type ShownMessage struct {
+	Event       Hash     `json:"event"`
+	Kind        Kind     `json:"kind" enum:"announced,reported_back"`
+	By          PersonID `json:"by"`
+	Name        string   `json:"name,omitempty"`
+	Role        Role     `json:"role,omitempty"`
+	At          Stamp    `json:"at"`
+	Provisional bool     `json:"provisional,omitempty"`
+	Words       string   `json:"words,omitempty"`
+	Voice       *Hash    `json:"voice,omitempty" doc:"SHA-256 of a voice message: GET /v1/media/{hash}"`
+}
+
+// channelBlock is how many messages leave the beginning of a long channel at once, and how many stay at least. If they left one by
+// one, each new message would move all others.
+const channelBlock = 100
+
+// shownTeam returns what who sees of the team; nil if he is not part of it, or it has nothing yet.
+func (r *Rules) shownTeam(who Subject, class string, i *Incident) *ShownTeam {
+	if !i.AlarmOpen() || !Full(class) && !inTeam(who, class, i) {
+		return nil
+	}
+	t, saw := r.TeamOf(i), i.Latest[FieldLead].Event
+	if t.Leader == "" && t.Meeting == nil && len(t.Sectors)+len(t.Channel) == 0 && saw.IsZero() {
+		return nil
+	}
+	s := &ShownTeam{Whole: r.seesTeam(who, class, i), Saw: saw, Drawn: len(t.Sectors)}
+	if t.Leader != "" {
+		s.Leader = &ShownLeader{Person: t.Leader}
+	}
+	if l := t.Meeting; l != nil {
+		s.Meeting = &ShownMeeting{*l.Event.Body.(*MeetingSet).Place, Stamp(l.At)}
+	}
+	s.addSectors(t.Sectors, who.Person)
+	s.addChannel(t.Channel, who.Person)
+	return s
+}
+
+func (s *ShownTeam) addSectors(all []Sector, viewer PersonID) {
+	for _, one := range all {
+		if one.Searched {
+			s.Searched++
+		} else if one.Free() {
+			s.Free++
+		}
+		if !s.Whole {
+			if !slices.Contains(one.Searchers, viewer) {
+				continue
+			}
+			one.Searchers = []PersonID{viewer}
+		}
+		s.Sectors = append(s.Sectors, ShownSector(one))
+	}
+}
+
+func (s *ShownTeam) addChannel(lines []*Line, viewer PersonID) {
+	if !s.Whole {
+		lines = slices.DeleteFunc(lines, func(l *Line) bool { return l.Event.Kind == KindReportedBack && l.Event.Actor != viewer })
+	}
+	for _, l := range lines[max(0, len(lines)/channelBlock-1)*channelBlock:] {
+		said := l.Event.Body.contents()
+		s.Channel = append(s.Channel, ShownMessage{
+			Event: l.Event.ID, Kind: l.Event.Kind, By: l.Event.Actor, At: Stamp(l.At), Provisional: l.Provisional, Words: said.words[0], Voice: said.voice,
+		})
+	}
+}
+
+// name adds names and roles. All who are named are in office, the viewer himself, or seen by somebody who sees the whole team.
+func (s *ShownTeam) name(of func(PersonID) ResponderInfo) {
+	if s == nil {
+		return
+	}
+	if l := s.Leader; l != nil {
+		p := of(l.Person)
+		if l.Name, l.Role = p.Name, displayRole(p.Roles); len(p.Roles) == 0 {
+			s.Leader = nil // he has left the county's service
+		}
+	}
+	named := map[PersonID]*ShownMessage{} // few people say many things
+	for k := range s.Channel {
+		m := &s.Channel[k]
+		if first := named[m.By]; first != nil {
+			m.Name, m.Role = first.Name, first.Role
+			continue
+		}
+		p := of(m.By)
+		m.Name, m.Role, named[m.By] = p.Name, displayRole(p.Roles), m
+	}
+}

@@ -1,0 +1,95 @@
+package alerts
+
+import (
+	"slices"
+	"strings"
+)
+
+// teamKinds are the kinds for which MayInTeam has a say.
+var teamKinds = []Kind{KindLed, KindMeetingSet, KindSectorsDrawn, KindSectorMarked, KindAnnounced, KindReportedBack}
+
+// Directs reports whether who leads an alarm, or dispatches where it is: the desk may do all that the leader may.
+func (r *Rules) Directs(who Subject, i *Incident) bool {
+	return who.Within(i.Raised.Place).Dispatches() || who.Person != "" && r.LeaderOf(i) == who.Person
+}
+
+// SeesTeam reports whether who may know where the people of an open alarm are, which sectors they have and what they report back.
+func (r *Rules) SeesTeam(who Subject, i *Incident) bool {
+	return i.AlarmOpen() && r.seesTeam(who, r.ClassOf(who, i), i)
+}
+
+func (r *Rules) seesTeam(who Subject, class string, i *Incident) bool {
+	return Full(class) || inTeam(who, class, i) && r.LeaderOf(i) == who.Person
+}
+
+// inTeam reports whether somebody without full access has accepted the alarm, and is shown it in a class of his own.
+func inTeam(who Subject, class string, i *Incident) bool {
+	return strings.HasPrefix(class, classCard+":") && i.Answers[who.Person].Coming()
+}
+
+// MayInTeam returns nil if who's part in the alarm lets him add b, and a *Denied otherwise. The roles that b needs are checked by
+// May. Whoever has taken part may still report: his phone may have had no link for a while.
+func (r *Rules) MayInTeam(who Subject, b Body, i *Incident) error {
+	_, answered := i.Answers[who.Person]
+	switch b := b.(type) {
+	case *Led:
+		if b.Person == who.Person && i.Answers[who.Person].Coming() {
+			return nil
+		}
+	case *SectorMarked:
+		if answered && b.Step != SectorAgain {
+			return nil
+		}
+	case *ReportedBack:
+		if answered {
+			return nil
+		}
+	case *Announced:
+		if who.Has(Officer) && (answered || Full(r.ClassOf(who, i))) {
+			return nil
+		}
+	case *MeetingSet, *SectorsDrawn:
+	default:
+		return nil
+	}
+	if r.Directs(who, i) {
+		return nil
+	}
+	if !answered {
+		return &Denied{Reason: string(b.Kind()) + " is for people who have accepted the alarm, and for the desk"}
+	}
+	return &Denied{Reason: "only the alarm's leader or the desk may do this"}
+}
+
+// offeredInTeam reports whether a screen offers who an event of kind k, as far as his part in the alarm decides that.
+func (r *Rules) offeredInTeam(who Subject, k Kind, i *Incident) bool {
+	if !slices.Contains(teamKinds, k) {
+		return true
+	}
+	coming := i.Answers[who.Person].Coming()
+	if r.IsTest(i) || (k == KindSectorsDrawn || k == KindSectorMarked) && !r.searches(i) || k == KindReportedBack && !coming {
+		return false
+	}
+	body, _ := NewBody(k)
+	if b, ok := body.(*Led); ok {
+		b.Person = who.Person
+	}
+	return (coming || Full(r.ClassOf(who, i))) && r.MayInTeam(who, body, i) == nil
+}
+
+// judgeLed refuses a leader whose roles do not let him lead this alarm.
+func (r *Rules) judgeLed(i *Incident, b *Led, by ActorContext) Verdict {
+	may := r.MoveOf(KindLed).By
+	if r.CategoryOf(i).PoliceOnly() {
+		may = slices.DeleteFunc(slices.Clone(may), func(role Role) bool { return PublicSide([]Role{role}) })
+	}
+	if b.Person != "" && !hasAnyRole(by.AssigneeRoles, may) {
+		return Verdict{Code: Unsuited, Missing: []string{"roles: " + join(may)}}
+	}
+	return Verdict{Code: Accepted}
+}
+
+// NeedsFormatTeam reports whether the rules name a kind that stations before FormatTeam do not know.
+func (r *Rules) NeedsFormatTeam() bool {
+	return slices.ContainsFunc(append([]Kind{KindLastSeen}, teamKinds...), func(k Kind) bool { _, has := r.Moves[k]; return has })
+}

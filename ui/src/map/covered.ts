@@ -1,0 +1,3 @@
+import type { IncidentLayer } from './canvas';
+
+export const drawCovered: IncidentLayer = () => undefined;

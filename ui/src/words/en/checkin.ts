@@ -1,0 +1,3 @@
+import type { zhCheckIn } from '../zh/checkin';
+
+export const enCheckIn: Record<keyof typeof zhCheckIn, string> = {};

@@ -1,0 +1,3 @@
+import type { zhCovered } from '../zh/covered';
+
+export const enCovered: Record<keyof typeof zhCovered, string> = {};
