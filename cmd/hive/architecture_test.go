@@ -49,6 +49,7 @@ var allowedImports = map[string][]string{
 	"node/basemap/mercator": {"alerts"},
 	"node/basemap/pmtiles":  {},
 	"node/basemap/tiles":    {},
+	"node/basemap/sectors":  {"alerts", "node/basemap/mercator", "node/basemap/roads"},
 	"node/basemap/roads":    {"alerts", "node/basemap/mercator", "node/basemap/pmtiles", "node/basemap/tiles"},
 	"node/history":          {"alerts"},
 	"node/access":           {"alerts"},
@@ -56,7 +57,7 @@ var allowedImports = map[string][]string{
 	"node/client":           {"alerts", "node/api"},
 	"node/web": {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/roads", "node/internal/losses", "node/internal/submit/intake", "node/sheet", "node/textfile",
 		"node/notifiers/ntfy", "node/web/internal/disclose", "node/web/internal/joined", "node/web/internal/live", "node/web/internal/patch", "node/web/internal/session", "node/web/internal/strict",
-		"node/release", "node/internal/rulesform", "node/internal/territoryfile"},
+		"node/release", "node/internal/rulesform", "node/internal/territoryfile", "node/basemap/pmtiles", "node/basemap/sectors"},
 	"node": slices.Concat(rooms, belowRooms, []string{"node/internal/demophone", "node/internal/unpaired", "node/web", "ui"}),
 
 	"node/internal/acme":          {"cluster/disk", "node/textfile"},

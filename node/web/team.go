@@ -4,6 +4,9 @@ import (
 	"context"
 	"net/http"
 	"slices"
+	"time"
+
+	"go.uber.org/zap"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
@@ -16,16 +19,23 @@ const offerDoc = "The nearest free sector of a search, or one with the fewest se
 type teamServer struct {
 	county    County
 	incidents Incidents
+	maps      Maps
+	now       func() time.Time
+	log       *zap.Logger
+	dividing  chan struct{} // held during a division: the other core is for alarms
 }
 
 func newTeamServer(p *parts) *teamServer {
-	return &teamServer{county: p.county, incidents: p.incidents}
+	return &teamServer{county: p.county, incidents: p.incidents, maps: p.maps, now: p.now, log: p.log, dividing: make(chan struct{}, 1)}
 }
 
 func (s *teamServer) routes(r *router) {
 	offer := get("/v1/incidents/{id}/offer", "get-sector-offer", "Get the sector that you should search next", "incidents")
 	offer.Description = offerDoc
 	add(r, signedIn, offer, s.offer)
+	division := get("/v1/incidents/{id}/division", "get-division", "Get a proposal of sectors for a search", "incidents")
+	division.Description = divisionDoc
+	add(r, signedIn, division, s.division)
 }
 
 // team returns the team of an open alarm that the caller may see.

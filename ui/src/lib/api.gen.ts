@@ -2884,6 +2884,28 @@ export interface DeviceView {
    */
   this?: boolean;
 }
+export interface Division {
+  /**
+   * map: some of the new borders follow roads or waterways
+   */
+  by: 'map' | 'compass';
+  /**
+   * the free sectors that these replace
+   */
+  drop: string[];
+  /**
+   * the likeliest first; empty: nothing is left to divide
+   */
+  outlines: string[];
+  /**
+   * metres within which all ground then has a sector; 0 for a split
+   */
+  radius: number;
+  /**
+   * the radius of the whole ring now, in metres
+   */
+  ring: number;
+}
 export interface Dropped {
   /**
    * an answer that the rules do not have, or a mediator who has left

@@ -58,6 +58,8 @@ export type { Action, AlarmFrame, Card, ClientFrame, Description, Dropped, DueVi
 
 export type { SectorOffer, ShownLastSeen as LastSeen, ShownMessage as Message, ShownSector as Sector, ShownTeam as Team } from './api.gen';
 
+export type { Division } from './api.gen';
+
 export type { HomeCount, NamesResponse, RegisterResponse, StaffingResponse } from './api.gen';
 export type { CountyHealth, StationHealth, StationReport } from './api.gen';
 export type { ListChoices, ListHeader, ListPreview, ListProgress, ListQuestion, ListRow, ListWord } from './api.gen';
