@@ -205,8 +205,15 @@ func (r *Rules) own(who Subject, i *Incident) bool {
 	p := who.Person
 	_, answered := i.Answers[p]
 	worked := answered || participationOf(i.Handlers, p) != nil // also after it was opened again
-	return p != "" && (r.reports(p, i) || worked && !r.CategoryOf(i).Sealed ||
+	return p != "" && (r.reports(p, i) || worked && !r.CategoryOf(i).Sealed || r.followsMergedAlarm(who, i) ||
 		slices.ContainsFunc(i.Assigned, func(a Assignment) bool { return a.Person == p }) && (!r.Sealed(i) || r.suits(i, who.Roles)))
+}
+
+// followsMergedAlarm reports whether somebody who may handle i is on his way to an alarm that was merged into it. If i has no
+// alarm and lies outside his area, nothing else would show it to him.
+func (r *Rules) followsMergedAlarm(who Subject, i *Incident) bool {
+	came := func(m *Incident) bool { return len(m.Waves) > 0 && m.Answers[who.Person].Coming() }
+	return len(i.Waves) == 0 && slices.ContainsFunc(i.MergedIncidents, came) && i.Answers[who.Person].Coming() && r.suits(i, who.Roles)
 }
 
 // sent reports whether the person was assigned and needs the details to do the work: in a category with its own

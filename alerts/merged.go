@@ -19,20 +19,8 @@ func (i *Incident) WithMerged(merged []*Incident) *Incident {
 	n.MergedIncidents = merged
 	n.Answers, n.Assigned, n.Support = maps.Clone(i.Answers), slices.Clone(i.Assigned), slices.Clone(i.Support)
 	for _, m := range merged {
-		since, _ := m.mergedAt()
-		for who, theirs := range m.Answers {
-			if own, both := n.Answers[who]; both && !theirs.overrides(own, since) {
-				continue
-			}
-			if n.Answers == nil {
-				n.Answers = map[PersonID]Answer{}
-			}
-			n.Answers[who] = theirs
-		}
-		for _, a := range m.Assigned {
-			if !slices.ContainsFunc(n.Assigned, func(b Assignment) bool { return a.Person == b.Person }) {
-				n.Assigned = append(n.Assigned, a)
-			}
+		if !n.reopenedSince(m) { // reopening frees everybody
+			n.addResponders(m)
 		}
 		n.Support = append(n.Support, m.Support...)
 		if ask := m.latestCancelRequest(); n.CancelRequest == nil && ask != nil {
@@ -41,6 +29,25 @@ func (i *Incident) WithMerged(merged []*Incident) *Incident {
 		n.addCourse(m)
 	}
 	return &n
+}
+
+// addResponders adds m's answers and assignments to i, a copy that WithMerged has made.
+func (i *Incident) addResponders(m *Incident) {
+	since, _ := m.mergedAt()
+	for who, theirs := range m.Answers {
+		if own, both := i.Answers[who]; both && !theirs.overrides(own, since) {
+			continue
+		}
+		if i.Answers == nil {
+			i.Answers = map[PersonID]Answer{}
+		}
+		i.Answers[who] = theirs
+	}
+	for _, a := range m.Assigned {
+		if !slices.ContainsFunc(i.Assigned, func(b Assignment) bool { return a.Person == b.Person }) {
+			i.Assigned = append(i.Assigned, a)
+		}
+	}
 }
 
 // overrides reports whether an answer in a merged incident replaces the same person's answer in the other one. The

@@ -121,3 +121,17 @@ func TestWhoHeardAMergedMatterHeardTheOther(t *testing.T) {
 		t.Error("the tables call no reporters")
 	}
 }
+
+// Reopening cleared the incident's own responders only, so that it waited for those of a merged one.
+func TestReopeningFreesWhoWasSentToAMergedIncident(t *testing.T) {
+	s := newStory(t)
+	s.raise("abduction")
+	s.second(inc2, "abduction", 20, time.Minute, "villager")
+	s.in(inc2, Accepted, "post", "li", &Assigned{Person: "officer"})
+	s.in(inc2, Accepted, "post", "li", &Merged{Into: inc})
+	s.tell(Accepted, "post", "li", &Cancelled{Reason: "误报"})
+	s.tell(Accepted, "post", "li", &Reopened{Reason: "又走了"})
+	if s.shown(inc2).Expects("officer") {
+		t.Error("it still waits for him")
+	}
+}
