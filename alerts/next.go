@@ -40,9 +40,6 @@ func (r *Rules) Next(who Subject, i *Incident) ShownNext {
 		if k == KindReturned && !r.MayReturn(who, i) {
 			continue
 		}
-		if k == KindLastSeen && !r.searches(i) {
-			continue
-		}
 		if i.makesSense(k) && r.offeredInTeam(who, k, i) && r.accepts(s, i, k, who.Person, by) {
 			n.May = append(n.May, k)
 		}

@@ -34,11 +34,15 @@ func standingOf(e Event) ActorContext {
 		kind = PolicePost
 	}
 	roles := map[PersonID][]Role{
-		"villager": {Reporter}, "vol": {Volunteer}, "vol2": {Volunteer}, "grid": {GridWorker}, "officer": {Officer},
+		"zhang": {GridLeader}, "villager": {Reporter}, "vol": {Volunteer}, "vol2": {Volunteer}, "grid": {GridWorker}, "officer": {Officer},
 		"li": {Dispatcher}, "zhao": {Dispatcher}, "kiosk:village": {KioskRole}, "chief": {Admin}, "caller": {FollowUpCaller}, "qi": {TownshipCentre},
 		"shi": {"power", DepartmentDesk}, "shui": {"water", DepartmentDesk}, "fang": {"court", DepartmentDesk},
-	}[e.Actor]
-	return ActorContext{Roles: roles, Kind: kind, Version: 1}
+	}
+	by := ActorContext{Roles: roles[e.Actor], Kind: kind, Version: 1}
+	if b, ok := e.Body.(*Led); ok {
+		by.AssigneeRoles = roles[b.Person]
+	}
+	return by
 }
 
 func testRules() *Rules {

@@ -168,9 +168,7 @@ func (b *sectorBoard) prepare() {
 func (b *sectorBoard) draw(e *SectorsDrawn) {
 	b.prepare()
 	for _, id := range e.Drop {
-		if _, known := b.dropped[id]; known {
-			b.dropped[id] = true
-		}
+		b.setDropped(id, true)
 	}
 	for k, o := range e.Outlines {
 		id := o.ID()
@@ -178,6 +176,12 @@ func (b *sectorBoard) draw(e *SectorsDrawn) {
 			b.drawn = append(b.drawn, Sector{ID: id, Name: strconv.Itoa(e.First + k), Outline: o})
 		}
 		b.dropped[id] = false
+	}
+}
+
+func (b *sectorBoard) setDropped(id SectorID, dropped bool) {
+	if _, known := b.dropped[id]; known {
+		b.dropped[id] = dropped
 	}
 }
 
@@ -194,6 +198,7 @@ func (b *sectorBoard) mark(by PersonID, e *SectorMarked) {
 		b.searched[e.Sector] = append(b.searched[e.Sector], by)
 	case SectorAgain:
 		delete(b.searched, e.Sector)
+		b.setDropped(e.Sector, false)
 	}
 }
 

@@ -6,7 +6,14 @@ import (
 )
 
 // teamKinds are the kinds for which MayInTeam has a say.
-var teamKinds = []Kind{KindLed, KindMeetingSet, KindSectorsDrawn, KindSectorMarked, KindAnnounced, KindReportedBack}
+var teamKinds = []Kind{KindLed, KindMeetingSet, KindSectorsDrawn, KindSectorMarked, KindAnnounced, KindReportedBack, KindLastSeen}
+
+func ofTeam(k Kind) bool { return slices.Contains(teamKinds, k) }
+
+// fits reports whether i is an incident for one of teamKinds. Every station of the county is sent them.
+func (r *Rules) fits(k Kind, i *Incident) bool {
+	return len(i.Waves) > 0 && !r.IsTest(i) && (r.searches(i) || k != KindSectorsDrawn && k != KindSectorMarked && k != KindLastSeen)
+}
 
 // Directs reports whether who leads an alarm, or dispatches where it is: the desk may do all that the leader may.
 func (r *Rules) Directs(who Subject, i *Incident) bool {
@@ -30,6 +37,11 @@ func inTeam(who Subject, class string, i *Incident) bool {
 // MayInTeam returns nil if who's part in the alarm lets him add b, and a *Denied otherwise. The roles that b needs are checked by
 // May. Whoever has taken part may still report: his phone may have had no link for a while.
 func (r *Rules) MayInTeam(who Subject, b Body, i *Incident) error {
+	if k := b.Kind(); !ofTeam(k) {
+		return nil
+	} else if !r.fits(k, i) {
+		return &Denied{Reason: string(k) + " is for alarms only, and sectors and last_seen for searches"}
+	}
 	_, answered := i.Answers[who.Person]
 	switch b := b.(type) {
 	case *Led:
@@ -48,8 +60,7 @@ func (r *Rules) MayInTeam(who Subject, b Body, i *Incident) error {
 		if who.Has(Officer) && (answered || Full(r.ClassOf(who, i))) {
 			return nil
 		}
-	case *MeetingSet, *SectorsDrawn:
-	default:
+	case *LastSeen:
 		return nil
 	}
 	if r.Directs(who, i) {
@@ -63,11 +74,13 @@ func (r *Rules) MayInTeam(who Subject, b Body, i *Incident) error {
 
 // offeredInTeam reports whether a screen offers who an event of kind k, as far as his part in the alarm decides that.
 func (r *Rules) offeredInTeam(who Subject, k Kind, i *Incident) bool {
-	if !slices.Contains(teamKinds, k) {
-		return true
-	}
 	coming := i.Answers[who.Person].Coming()
-	if r.IsTest(i) || (k == KindSectorsDrawn || k == KindSectorMarked) && !r.searches(i) || k == KindReportedBack && !coming {
+	switch {
+	case !ofTeam(k):
+		return true
+	case k == KindLastSeen:
+		return r.fits(k, i)
+	case k == KindReportedBack && !coming:
 		return false
 	}
 	body, _ := NewBody(k)
@@ -91,5 +104,5 @@ func (r *Rules) judgeLed(i *Incident, b *Led, by ActorContext) Verdict {
 
 // NeedsFormatTeam reports whether the rules name a kind that stations before FormatTeam do not know.
 func (r *Rules) NeedsFormatTeam() bool {
-	return slices.ContainsFunc(append([]Kind{KindLastSeen}, teamKinds...), func(k Kind) bool { _, has := r.Moves[k]; return has })
+	return slices.ContainsFunc(teamKinds, func(k Kind) bool { _, has := r.Moves[k]; return has })
 }

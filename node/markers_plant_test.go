@@ -190,6 +190,7 @@ func (w writer) form(kind, given string) (form map[string]any) {
 	}
 	given = strings.Replace(given, "HANDLER", w.of.handler, 1)
 	given = strings.Replace(given, "TOMORROW", time.Now().Add(24*time.Hour).UTC().Format(time.RFC3339), 1)
+	given = strings.Replace(given, "NOW", time.Now().UTC().Format(time.RFC3339), 1)
 	if err := json.Unmarshal([]byte(given), &form); err != nil {
 		w.t.Fatal(err)
 	}

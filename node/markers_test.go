@@ -20,6 +20,7 @@ var topics = map[string]string{
 	"note": "thread", "clue": "thread", "feedback": "thread", "referred": "referral", "replied": "referral",
 	"rated": "complaint", "followed_up": "complaint", "reopened": "complaint", "affected": "parties",
 	"support_requested.place": "support", "appointed": "appointment",
+	"last_seen": "card", "meeting_set": "team", "announced": "team",
 }
 
 // readers lists by topic the groups that may know of it; "*" stands for every topic but "caller". For all incidents:
@@ -35,10 +36,10 @@ var (
 	ordinaryReaders = readers{
 		"*": "auxiliary, admin", "card": alerted, "description": alerted, "report": "department, own box", "referral": "department, own box",
 		"thread": "own box", "work": "own box", "caller": "own box", "parties": "own box",
-		"support": helpers + ", own box", "appointment": "reporter, department, own box",
+		"support": helpers + ", own box", "appointment": "reporter, department, own box", "team": allBoxes,
 	}
 	// A silent alarm calls people as any other does, but the box keeps no more of it than they are shown.
-	silentReaders = readers{"*": "auxiliary, admin", "card": alerted, "description": alerted, "support": helpers}
+	silentReaders = readers{"*": "auxiliary, admin", "card": alerted, "description": alerted, "support": helpers, "team": allBoxes}
 	// A quarrel that the village may settle has no alarm.
 	villageReaders = readers{
 		"*": "admin", "card": "reporter, village, own box", "report": "village, own box", "thread": "village, own box",
@@ -51,8 +52,9 @@ var (
 
 // Areas do not limit who is called to help.
 const (
-	helpers = "other police, other desk"
-	alerted = helpers + ", reporter, called, village, kiosk, other kiosk, department, own box, other boxes"
+	helpers  = "other police, other desk"
+	allBoxes = "own box, other boxes" // whoever accepts may be connected to any
+	alerted  = helpers + ", reporter, called, village, kiosk, other kiosk, department, own box, other boxes"
 )
 
 // closedReaders may know everything of an incident once the work on it has ended: they call its reporter.
@@ -70,10 +72,11 @@ var (
 		{"assigned", "disp-li", `{"person":"HANDLER"}`}, {"declined", "officer-sun", `{}`}, {"accepted", byHandler, `{}`},
 		{"en_route", byHandler, `{}`}, {"on_scene", byHandler, `{}`}, {"support_requested", byHandler, `{}`},
 		{"clue", byHandler, `{"seen":true,"heading":"n"}`}, {"feedback", byHandler, `{"done":""}`},
+		{"meeting_set", "disp-li", `{}`}, {"announced", "disp-li", `{}`}, {"reported_back", byHandler, `{}`},
 		{"acknowledged", "disp-li", `{}`}, {"appointed", "disp-li", `{"at":"TOMORROW"}`}, {"supervised", "township-qi", `{}`},
 		{"level_changed", "disp-li", `{"level":"county"}`}, {"accepted", "officer-sun", `{}`}, {"returned", "officer-sun", `{}`},
 	}
-	searchSteps   = []markerStep{{"described", byReporter, `{"answers":{"person":"MARKER"}}`}}
+	searchSteps   = []markerStep{{"described", byReporter, `{"answers":{"person":"MARKER"}}`}, {"last_seen", byReporter, `{"at":"NOW"}`}}
 	referralSteps = []markerStep{
 		{"referred", "disp-li", `{"department":"power"}`}, {"replied", "power-shi", `{"department":"power","step":"answered","done":""}`},
 	}
@@ -93,6 +96,7 @@ var unmarkedKinds = map[alerts.Kind]string{
 	"paper_part": "", "rules_set": "", "territory_set": "", "roster_planned": "", "desk_asked": "", "register_set": "",
 	"access_ended": "device", "map_set": "title credit", "texts_erased": "reason", "incident_read": "", "entry_read": "", "lists_read": "",
 	"phrase_set": "name", "stations_set": "", "list_words_set": "",
+	"led": "", "sectors_drawn": "", "sector_marked": "",
 	"release_set": "version", "rollout_ordered": "", "rollout_stepped": "",
 }
 

@@ -68,6 +68,9 @@ func TestACorrectionIsOfferedOnlyWhenEveryStationKnowsIt(t *testing.T) {
 			if got := strings.Contains(string(a.body), `"corrected"`); got != want {
 				t.Errorf("a station lacks format %d: offered is %v", lacks, got)
 			}
+			if got := strings.Contains(string(a.body), `"announced"`); got != want {
+				t.Errorf("a station lacks format %d: the channel is offered is %v", lacks, got)
+			}
 		}
 	})
 }

@@ -203,6 +203,7 @@ func routeTable() map[string]routeRow {
 		"GET /v1/incidents":                     same("", signed),
 		"GET /v1/incidents/{id}":                {"", called + " auditor admin", called + " admin"},
 		"GET /v1/incidents/{id}/chase":          {"", called + " auditor admin", called + " admin"},
+		"GET /v1/incidents/{id}/offer":          {"", called + " auditor admin", called + " admin"},
 		"GET /v1/incidents/{id}/earlier":        {"", called + " auditor admin", called + " admin"},
 		"GET /v1/incidents/{id}/roll":           {"", atDesk, none},
 		"GET /v1/incidents/{id}/candidates":     {"", atDesk, none},

@@ -70,7 +70,7 @@ func (s *teamServer) offer(_ context.Context, c *call, in *offerInput) (*offerOu
 		return nil, err
 	}
 	if !i.Answers[c.who.Person].Coming() {
-		return nil, &alerts.Denied{Reason: "sectors are offered to people who have accepted the alarm"}
+		return nil, api.NewProblem(http.StatusConflict, "not_coming", "sectors are offered to people who have accepted the alarm", "accept it first").At("path.id")
 	}
 	var from *alerts.Point
 	if in.From != "" {

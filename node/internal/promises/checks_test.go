@@ -120,6 +120,10 @@ func (c *county) mayRead(who alerts.Subject, slot int, w word) bool {
 		return true
 	case of.sealed, who.Has(alerts.Reporter):
 		return false
+	case w.kind == alerts.KindAnnounced, w.kind == alerts.KindMeetingSet:
+		return tookPart
+	case w.kind == alerts.KindReportedBack:
+		return c.rules.LeaderOf(c.views[slot]) == who.Person
 	case w.kind == alerts.KindRated, w.kind == alerts.KindFollowedUp, w.kind == alerts.KindBriefed, w.kind == alerts.KindAffected:
 		return false
 	case sent, shown.wasClosed && shown.answered[who.Person]: // whoever worked on it knows it when it is opened again

@@ -128,9 +128,13 @@ var bodies = map[alerts.Kind]func(p *play) alerts.Body{
 	alerts.KindTransferred: func(p *play) alerts.Body {
 		return &alerts.Transferred{To: cells[1-slices.Index(cells, p.views[p.on].Cell)], Reason: p.word()}
 	},
-	alerts.KindConfirmed: func(*play) alerts.Body { return &alerts.Confirmed{} },
-	alerts.KindBriefed:   func(p *play) alerts.Body { return &alerts.Briefed{Post: post, Words: p.word()} },
-	alerts.KindTakenOn:   func(p *play) alerts.Body { return &alerts.TakenOn{Taking: alerts.Hash{1}, Words: p.word()} },
+	alerts.KindLed:          func(p *play) alerts.Body { return &alerts.Led{Person: p.who} },
+	alerts.KindMeetingSet:   func(p *play) alerts.Body { return &alerts.MeetingSet{Place: &alerts.Place{Words: p.write(true)}} },
+	alerts.KindAnnounced:    func(p *play) alerts.Body { return &alerts.Announced{Words: p.write(true)} },
+	alerts.KindReportedBack: func(p *play) alerts.Body { return &alerts.ReportedBack{Words: p.word()} },
+	alerts.KindConfirmed:    func(*play) alerts.Body { return &alerts.Confirmed{} },
+	alerts.KindBriefed:      func(p *play) alerts.Body { return &alerts.Briefed{Post: post, Words: p.word()} },
+	alerts.KindTakenOn:      func(p *play) alerts.Body { return &alerts.TakenOn{Taking: alerts.Hash{1}, Words: p.word()} },
 }
 
 // changes has the other steps. Each checks what is promised of itself.
@@ -167,6 +171,7 @@ var (
 		alerts.KindRosterPlanned, alerts.KindDeskAsked, alerts.KindDeskTaken, alerts.KindMapSet, alerts.KindEntryRead, alerts.KindListsRead,
 		alerts.KindPhraseSet, alerts.KindStationsSet, alerts.KindListWordsSet,
 		alerts.KindReleaseSet, alerts.KindRolloutOrdered, alerts.KindRolloutStepped,
+		alerts.KindSectorsDrawn, alerts.KindSectorMarked, alerts.KindLastSeen,
 	}
 )
 
@@ -230,7 +235,7 @@ func (p *play) act() error {
 	if reply, ok := b.(*alerts.Replied); ok {
 		in = p.rules.ReplyTarget(i, reply)
 	}
-	if p.rules.May(who, alerts.Action(p.do), i) == nil && (p.do != alerts.KindReturned || p.rules.MayReturn(who, i)) {
+	if p.rules.May(who, alerts.Action(p.do), i) == nil && p.rules.MayInTeam(who, b, i) == nil && (p.do != alerts.KindReturned || p.rules.MayReturn(who, i)) {
 		v = p.add(in, p.who, b)
 	}
 	// These depend on what is entered, which a screen does not know when it offers the action.
