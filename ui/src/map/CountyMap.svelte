@@ -18,6 +18,7 @@
   import { drawMarks } from './incidents';
   import { Labels } from './labels';
   import { drawLive, type Live } from './live';
+  import MapTools from './MapTools.svelte';
   import MarkList from './MarkList.svelte';
   import { isAlarm, markAt, marksOf, type Mark } from './marks';
   import { drawNearby } from './nearby';
@@ -38,6 +39,7 @@
     still = false,
     route,
     line,
+    goal,
     pin,
     picking = false,
     basemap,
@@ -64,6 +66,8 @@
     route?: string | undefined;
     /** The route's roads as pairs of longitude and latitude. */
     line?: [lon: number, lat: number][] | undefined;
+    /** Where the route ends, if not at the selected incident. */
+    goal?: Point | undefined;
     /** A place that is being chosen; the map goes to it unless it was tapped. */
     pin?: Point | undefined;
     /** A small map for setting a pin: its tools leave more of it free. */
@@ -74,7 +78,7 @@
     label?: string;
     /** Where the person has moved the map. Maps that are bound to one view move together. */
     view?: { centre: Point; zoom: number } | undefined;
-    /** Something else to draw; the map shows its places instead of the whole county. */
+    /** Something else to draw; the map shows its places instead of the whole county or the selected incident. */
     overlay?: Overlay | undefined;
   } = $props();
 
@@ -82,6 +86,8 @@
   const start: L.LatLngTuple = [39.32, 116.5];
   /** The zoom at which a village fills the map. */
   const streetZoom = 15;
+  /** The zoom at which a few lanes fill it. */
+  const laneZoom = 17;
 
   let box: HTMLElement;
   let map = $state.raw<L.Map>();
@@ -126,6 +132,7 @@
     meWords: say('map.me'),
     route: Boolean(route),
     line: line ?? [],
+    goal,
     marks: { seen: say('chase.map.seen'), unseen: say('chase.map.unseen'), time: (t) => timeOf(t, clock.now), ring: (far) => say('chase.ring', { far: distanceWords(far) }) },
     now: clock.now,
     datum,
@@ -163,6 +170,8 @@
 
   function fit(): void {
     const close = focus && (near || !overview);
+    const ground = close || near ? (overlay?.places ?? []) : [];
+    if (ground.length) return steer(() => map?.fitBounds(ground.map(drawnAt), { paddingTopLeft: [24, 44], paddingBottomRight: [24, 32], maxZoom: laneZoom, animate: false }));
     const places = close
       ? [pointOf(focus.place), focus.chase?.from]
       : overlay?.places.length && !overview
@@ -197,12 +206,14 @@
   }
 
   function click(e: L.LeafletMouseEvent): void {
+    const point = fromDatum({ lon: e.latlng.lng, lat: e.latlng.lat }, datum);
+    if (overlay?.tap?.(point)) return;
     const mark = markAt(marks, e.containerPoint);
     const wasOpen = listed.length > 0;
     opened = mark && mark.all.length > 1 ? mark.all.map((i) => i.id) : [];
     if (mark?.all.length === 1) select(mark.incident.id);
     if (mark || wasOpen) return;
-    tapped = fromDatum({ lon: e.latlng.lng, lat: e.latlng.lat }, datum);
+    tapped = point;
     tap?.(tapped);
   }
 
@@ -328,15 +339,7 @@
   <div bind:this={box} class="map" lang={chosen.language === 'zh' ? 'zh-CN' : 'en'}></div>
   {#if route}<p class="way">{route}</p>{/if}
   {#if !still}
-    <div class="north" aria-hidden="true">
-      <svg viewBox="0 0 20 28"><path d="M10 1 17 22l-7-5-7 5z" /></svg>{say('map.north')}
-    </div>
-    <div class="tools">
-      <button type="button" aria-label="+" onclick={() => map?.zoomIn()}>＋</button>
-      <button type="button" aria-label="−" onclick={() => map?.zoomOut()}>－</button>
-      {#if !picking}<button type="button" onclick={all}>{say('map.fit')}</button>{/if}
-    </div>
-    {#if outside && !near}<button type="button" class="outside" onclick={all}>{say('map.outside', { n: outside })}</button>{/if}
+    <MapTools zoom={(by) => map?.setZoom(map.getZoom() + by)} {all} {picking} outside={near ? 0 : outside} />
     {#if listed.length}{#key opened}<MarkList {county} incidents={listed} select={pick} close={() => (opened = [])} />{/key}{/if}
   {/if}
   {#if base && info}<p class="note">{info.credit || info.title}</p>
@@ -363,47 +366,6 @@
     left: 0;
     background: var(--map-ground);
     font-family: inherit;
-  }
-  .north {
-    position: absolute;
-    top: 8px;
-    left: 10px;
-    z-index: 500;
-    display: flex;
-    flex-direction: column;
-    align-items: center;
-    font-size: 13px;
-    font-weight: 700;
-    pointer-events: none;
-  }
-  .north svg {
-    width: 18px;
-    height: 26px;
-    fill: var(--ink);
-  }
-  .tools {
-    position: absolute;
-    top: 8px;
-    right: 8px;
-    z-index: 500;
-    display: flex;
-    gap: 6px;
-  }
-  .picking .tools {
-    flex-direction: column;
-  }
-  .tools button {
-    padding: 4px 10px;
-    font-weight: 700;
-  }
-  .outside {
-    position: absolute;
-    top: 58px;
-    right: 8px;
-    z-index: 500;
-    background: var(--panel);
-    box-shadow: var(--lift);
-    color: var(--ink);
   }
   .way {
     position: absolute;

@@ -19,6 +19,8 @@ export interface Live {
   route: boolean;
   /** The route's roads; empty for a straight line. */
   line: [lon: number, lat: number][];
+  /** Where the route ends instead. */
+  goal?: Point | undefined;
   marks: MarkWords;
   now: number;
   datum: Datum;
@@ -59,7 +61,7 @@ function rings(c: CanvasRenderingContext2D, map: L.Map, i: Shown, datum: Datum, 
 }
 
 function route(c: CanvasRenderingContext2D, map: L.Map, l: Live, palette: Palette): void {
-  const to = pointOf(l.incidents.find((i) => i.id === l.selected)?.place);
+  const to = l.goal ?? pointOf(l.incidents.find((i) => i.id === l.selected)?.place);
   if (!l.me || !to) return;
   const roads = l.line.map(([lon, lat]) => ({ lon, lat }));
   c.strokeStyle = palette.act;

@@ -15,6 +15,10 @@
   import RedButtonLink from '../../parts/RedButtonLink.svelte';
   import PagedTimeline from '../../parts/PagedTimeline.svelte';
   import Unconfirmed from '../../parts/Unconfirmed.svelte';
+  import Lead from '../../team/Lead.svelte';
+  import MapTask from '../../team/MapTask.svelte';
+  import Sectors from '../../team/Sectors.svelte';
+  import type { TeamMap } from '../../team/teammap.svelte';
   import { categoryWords } from '../../words/phrases';
   import { say, sayName } from '../../words/words.svelte';
   import ActionButtons from './ActionButtons.svelte';
@@ -43,6 +47,7 @@
     incident: i,
     candidates,
     stuck,
+    map,
     act,
     send,
     merge,
@@ -54,6 +59,7 @@
     incident: Shown;
     candidates: Candidates | undefined;
     stuck: Stuck | undefined;
+    map: TeamMap;
     act: (does: ActionButton['does']) => void;
     send: (p: Candidate[]) => void;
     merge: (other: string) => void;
@@ -77,6 +83,13 @@
   }
 </script>
 
+{#snippet team()}
+  {#key i.id}
+    <Lead {desk} incident={i} {map} />
+    <Sectors incident={i} {map}><MapTask incident={i} {map} /></Sectors>
+  {/key}
+{/snippet}
+
 <header>
   <p class="state">
     <GradeMark grade={i.grade} word />
@@ -97,8 +110,10 @@
 {#if !closed && may(i, 'assigned') && !category?.test && !withDepartment && !ringFirst}
   {#key i.id}<SendCard {desk} incident={i} {candidates} {send} choose={() => act('assign')} />{/key}
 {/if}
+{#if i.chase}{@render team()}{/if}
 <People incident={i} county={desk.county} />
 {#key i.id}<ActionButtons {desk} incident={i} {act} big={closed} />{/key}
+{#if !i.chase}{@render team()}{/if}
 <Pending {desk} incident={i} />
 <Escalation {desk} incident={i} />
 <Similar {desk} incident={i} {merge} {unmerge} {show} />

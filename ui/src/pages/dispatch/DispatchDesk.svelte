@@ -17,6 +17,8 @@
   import MuteBar from '../../parts/MuteBar.svelte';
   import Notices from '../../parts/Notices.svelte';
   import ReadReasonForm from '../../parts/ReadReason.svelte';
+  import TeamBars from '../../team/TeamBars.svelte';
+  import { TeamMap } from '../../team/teammap.svelte';
   import { say } from '../../words/words.svelte';
   import Composer from './Composer.svelte';
   import Detail from './Detail.svelte';
@@ -78,6 +80,7 @@
     if (framed && !chosenID) chosenID = order[0];
   });
   const chosen = $derived<Shown | undefined>(chosenID && chosenID !== sealedID ? desk.county.incidents.get(chosenID) : undefined);
+  const map = new TeamMap(() => desk, () => (calling ? undefined : chosen));
   const queued = $derived(new Set(order));
   /** The map follows the queue, but no filter and no held row takes an alarm off it. */
   const shown = $derived([...desk.county.incidents.values()].filter((i) => isAlarm(i) || queued.has(i.id)));
@@ -260,6 +263,7 @@
         return true;
       case 'close':
         if (calling) calling = false;
+        else if (map.task ?? map.chosen) map.close();
         else chosenID = undefined;
         return true;
       default:
@@ -289,7 +293,7 @@
   <Header {desk} create={call} help={() => ([dialog, helping] = [undefined, true])} show={(w) => (dutyDialog = w)} {choose} />
   <main>
     <Queue bind:this={queue} {desk} {chosenID} {choose} {reaches} numbered={line !== undefined} bind:list bind:order />
-    <CountyMap county={desk.county} incidents={shown} selected={calling ? undefined : chosenID} names select={choose} />
+    <CountyMap county={desk.county} incidents={shown} selected={calling ? undefined : chosenID} overlay={map.overlay} names select={choose} />
     <div class="side" bind:this={side}>
       {#if calling}
         <NewIncident {desk} raised={follow} close={() => (calling = false)} />
@@ -299,7 +303,7 @@
           {#if sealedID && sealedID === chosenID}
             <ReadReasonForm answer={(why) => sealedID && choose(sealedID, why)} />
           {:else if chosen}
-            <Detail {desk} incident={chosen} {candidates} stuck={whyStuck(chosen, clock.now, reaches)} {act} {send} {merge} {unmerge} {step} show={choose} />
+            <Detail {desk} incident={chosen} {candidates} stuck={whyStuck(chosen, clock.now, reaches)} {map} {act} {send} {merge} {unmerge} {step} show={choose} />
           {:else}
             <p class="quiet none">{say('dispatch.detail.none')}</p>
           {/if}
@@ -313,6 +317,7 @@
   <!-- Below the queue, so that its rows do not move when a bar appears. -->
   <div class="bars">
     <Notices {desk} again={reopenForm} />
+    <TeamBars {desk} opened={chosenID} show={choose} />
     <TroubleStrip county={desk.county} />
     {#if desk.trouble}<p role="alert" class="notice">{say('app.trouble', { why: desk.trouble })}</p>{/if}
     <MuteBar sound={desk.sound} />

@@ -28,6 +28,12 @@
   import Voice from '../../parts/Voice.svelte';
   import WordsLost from '../../parts/WordsLost.svelte';
   import Written from '../../parts/Written.svelte';
+  import Lead from '../../team/Lead.svelte';
+  import { leads } from '../../team/lead';
+  import MapTask from '../../team/MapTask.svelte';
+  import { Searcher } from '../../team/searcher.svelte';
+  import Sectors from '../../team/Sectors.svelte';
+  import { TeamMap } from '../../team/teammap.svelte';
   import { categoryWords } from '../../words/phrases';
   import { departments } from '../../words/roles.svelte';
   import { say } from '../../words/words.svelte';
@@ -73,13 +79,25 @@
   /** What somebody asked for on behalf of his own department, or what a department has, is not for him to answer, unless he is sent. */
   const answers = $derived((Boolean(part.order) || (!referred && !(i.departments ?? []).some((d) => !d.past && !i.alarm?.open))) && (i.may?.includes('accepted') ?? true));
   const names = $derived(has(desk.session.person, [...policeRoles, ...dispatchRoles]));
-  const route = routeTo(() => desk, () => (over ? undefined : i.place));
+  const searcher = new Searcher(() => desk, () => i.id);
+  const map = new TeamMap(() => desk, () => (over ? undefined : i), searcher);
+  /** Sectors are drawn. Who is on the way then matters less than the map, and stands below it. */
+  const divided = $derived(Boolean(i.team?.drawn) && !over);
+  /** Nobody needs a route inside his own sector, nor the leader one across all sectors. */
+  const route = routeTo(() => desk, () => (over || searcher.metres === 0 || (divided && leads(desk, i)) ? undefined : (searcher.centre ?? i.place)));
   /** For people with full access. Work without an alarm has the report in its own card. */
   const reported = $derived(works || referred ? undefined : i.note);
   /** The map has this person's minutes, so the station's estimate is left out. */
-  const own = $derived(route.words && part.step === 'en_route' ? ownAmong(i.responders ?? [], desk.session.person) : undefined);
+  const own = $derived(route.words && !searcher.sector && part.step === 'en_route' ? ownAmong(i.responders ?? [], desk.session.person) : undefined);
   let working = $state(false);
   let referring = $state(false);
+  let mapBox = $state<HTMLElement>();
+
+  // The buttons that ask for a tap on the map may stand far from it.
+  const tapping = $derived(map.task?.for ?? map.chosen?.id);
+  $effect(() => {
+    if (tapping) mapBox?.scrollIntoView({ block: 'nearest' });
+  });
 </script>
 
 {#snippet conversation()}
@@ -87,6 +105,10 @@
     <Thread {desk} incident={i} />
     {#if writes}<Say {desk} incident={i} />{/if}
   </section>
+{/snippet}
+
+{#snippet responders()}
+  {#if category?.alarm}<Responders people={i.responders ?? []} {own} wanted={(i.wanted ?? 0) - (i.coming ?? 0)} />{/if}
 {/snippet}
 
 <main class="g{i.grade}" aria-labelledby="incident">
@@ -109,7 +131,8 @@
       {#if isUnderWay([i], me)}<OwnPosition own={desk.own} />{/if}
       <DescriptionCard {desk} category={i.category} card={i.card} incident={i} />
       {#if reported}<p class="card told"><Written text={reported} /></p>{/if}
-      {#if category?.alarm}<Responders people={i.responders ?? []} {own} wanted={(i.wanted ?? 0) - (i.coming ?? 0)} />{/if}
+      <Lead {desk} incident={i} {map} />
+      {#if !divided}<Sectors incident={i} {map} />{@render responders()}{/if}
     {/if}
     <RedButtonLink {desk} incident={i} show={select} />
     {#if referred && !over}{#key referred.department}<DepartmentWork {desk} incident={i} own={referred} />{/key}
@@ -124,14 +147,17 @@
       {#if referring}<ReferForm {desk} incident={i} done={() => (referring = false)} />{/if}
     {/if}
     {#if !isClosed(i)}<MySupport {desk} incident={i} />{/if}
-    <div class="card map">
-      <CountyMap county={desk.county} incidents={[i]} selected={i.id} me={placeOf(desk)} route={over ? undefined : route.words} line={route.line} {names} near select={() => undefined} />
+    <div class="card map" class:large={leads(desk, i) || map.task} bind:this={mapBox}>
+      <CountyMap county={desk.county} incidents={[i]} selected={i.id} me={placeOf(desk)} route={over ? undefined : route.words} line={route.line} goal={searcher.centre} overlay={map.overlay} {names} near select={() => undefined} />
     </div>
-    {#if !over}<Covered {desk} incident={i} /><Channel {desk} incident={i} /><Nearby {desk} incident={i} />{/if}
+    {#if searcher.sector}<DoDont card={i.card} />{/if}
+    {#if divided}<Sectors incident={i} {map} />{/if}
+    {#if !over}<Channel {desk} incident={i} /><Covered {desk} incident={i} /><Nearby {desk} incident={i} />{/if}
     <CheckIn {desk} incident={i} />
-    {#if !over}<Navigate place={i.place} />{/if}
+    {#if !over}<Navigate place={searcher.centre ?? i.place} />{/if}
+    {#if divided}{@render responders()}{/if}
     {#if i.chase && !over}<Chase {desk} incident={i} />{/if}
-    {#if !over}<DoDont card={i.card} />{/if}
+    {#if !over && !searcher.sector}<DoDont card={i.card} />{/if}
     {#if talks && category?.alarm}{@render conversation()}{/if}
     {#if !talks && i.mine?.photos?.length}<p class="photos">{#each i.mine.photos as h (h)}<Photo photos={desk.photos} hash={h} />{/each}</p>{/if}
     {#if !talks}{#each i.mine?.voices ?? [] as h (h)}<p><Voice photos={desk.photos} hash={h} /></p>{/each}{/if}
@@ -146,7 +172,8 @@
       </details>
     {/if}
   </div>
-  {#if !over && answers}<footer>{#if i.offered && !part.assigned}<VillageSteps {desk} incident={i} />{:else}<OwnSteps {desk} incident={i} />{/if}</footer>
+  {#if map.task ?? map.chosen}<footer><MapTask incident={i} {map} /></footer>
+  {:else if !over && answers}<footer>{#if i.offered && !part.assigned}<VillageSteps {desk} incident={i} />{:else}<OwnSteps {desk} incident={i} {searcher} />{/if}</footer>
   {:else if part.step === 'on_scene' && !isClosed(i)}<footer class="alone"><SupportButton {desk} incident={i} /></footer>{/if}
 </main>
 
@@ -231,6 +258,9 @@
   .map {
     height: 34vh;
     overflow: hidden;
+  }
+  .large {
+    height: 52vh;
   }
   .told {
     padding: 14px;

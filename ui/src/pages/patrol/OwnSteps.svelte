@@ -2,59 +2,54 @@
   import type { Shown, Step } from '../../lib/api';
   import type { Desk } from '../../lib/desk.svelte';
   import { clock } from '../../lib/clock.svelte';
-  import { participationOf } from '../../lib/participation';
+  import { isComing, ownStep, sentSteps } from '../../lib/ownactions';
+  import { leads } from '../../team/lead';
+  import type { Searcher } from '../../team/searcher.svelte';
+  import SectorStep from '../../team/SectorStep.svelte';
   import { declineReasons, reasonWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
-  import type { Item } from '../../lib/outbox.svelte';
   import SentMark from '../../parts/SentMark.svelte';
   import QuickClue from './QuickClue.svelte';
   import SupportButton from './SupportButton.svelte';
 
   // One button for the next step: 我去 → 出发 → 到了 → 办完了. Each tap is sent at once. Undo is possible for 5 s and is an event of
-  // its own: nothing is deleted.
-  const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
+  // its own: nothing is deleted. While there is a sector for this person, the button is the sector's, and the other steps are small.
+  const { desk, incident: i, searcher }: { desk: Desk; incident: Shown; searcher: Searcher } = $props();
 
   const undoFor = 5_000;
   const order = ['accepted', 'en_route', 'on_scene', 'released'] as const;
 
-  let declining = $state(false);
+  /** The question that stands in place of the steps. */
+  let asking = $state<'why' | 'stop' | 'lead'>();
   let clue = $state<boolean>();
   let thanked = $state(false);
 
-  const mine = $derived(latest());
+  const mine = $derived(ownStep(desk, i));
   const next = $derived(mine === undefined || mine === 'declined' || mine === 'released' ? 'accepted' : order[order.indexOf(mine) + 1]);
-  const under = $derived(next !== 'accepted');
-  const last = $derived(sent().pop());
+  const under = $derived(isComing(mine));
+  const last = $derived(sentSteps(desk, i).pop());
+  const searching = $derived(under && searcher.busy);
   const undoLeft = $derived(
-    (clock.now, last && last.step !== 'declined' && mine !== 'released' ? Math.max(0, Math.ceil((last.item.made + undoFor - Date.now()) / 1000)) : 0),
+    (clock.now, last && last.body.kind !== 'declined' && mine !== 'released' ? Math.max(0, Math.ceil((last.made + undoFor - Date.now()) / 1000)) : 0),
   );
 
-  /** The steps sent from this page for this incident, oldest first. */
-  function sent(): { item: Item; step: Step }[] {
-    const steps: { item: Item; step: Step }[] = [];
-    for (const item of desk.outbox.items) {
-      if (item.path !== `/v1/incidents/${i.id}/events` || item.state === 'refused') continue;
-      const kind = 'kind' in item.body ? String(item.body.kind) : '';
-      if (isStep(kind)) steps.push({ item, step: kind });
-    }
-    return steps;
-  }
-
-  /** The person's last step: a pending one, or else the one that the station shows. */
-  function latest(): Step | undefined {
-    const waiting = sent().filter((s) => s.item.state !== 'taken');
-    return waiting.pop()?.step ?? participationOf(i, desk.session.person?.id).step;
-  }
-
-  function isStep(k: string): k is Step {
-    return k === 'declined' || order.some((s) => s === k);
-  }
-
   function go(kind: Step, reason?: string): void {
-    declining = thanked = false;
+    if (kind === 'released' && asking !== 'lead' && leads(desk, i)) return void (asking = 'lead');
+    [asking, thanked] = [undefined, false];
+    if (kind === 'released') searcher.stop();
     desk.alarms.answered(i.id);
     void desk.respond(i.id, kind, reason);
   }
+
+  function giveBack(): void {
+    asking = undefined;
+    if (searcher.held) searcher.giveBack(searcher.held);
+  }
+
+  // The thanks for a clue last until the next step.
+  $effect(() => {
+    if (searcher.undoable) thanked = false;
+  });
 
   /** Goes back one step; from the first step the person is released. */
   function undo(): void {
@@ -64,31 +59,41 @@
 </script>
 
 <div class="steps">
-  {#if declining}
-    <p>{say('patrol.decline.why')}</p>
+  {#if asking}
+    {#if asking !== 'stop'}<p>{say(asking === 'why' ? 'patrol.decline.why' : 'team.leave.ask')}</p>{/if}
     <div class="pair">
-      {#each declineReasons as r (r)}
-        <button type="button" onclick={() => go('declined', r)}>{reasonWords(r)}</button>
-      {/each}
+      {#if asking === 'why'}
+        {#each declineReasons as r (r)}
+          <button type="button" onclick={() => go('declined', r)}>{reasonWords(r)}</button>
+        {/each}
+      {:else}
+        {#if searcher.held}<button type="button" onclick={giveBack}>{say('team.stop.give_back')}</button>{/if}
+        <button type="button" onclick={() => go('released')}>{say(asking === 'lead' ? 'team.leave' : 'team.stop.leave')}</button>
+      {/if}
     </div>
-    <button type="button" class="plain" onclick={() => (declining = false)}>{say('app.back')}</button>
+    <button type="button" class="plain" onclick={() => (asking = undefined)}>{say('app.back')}</button>
   {:else}
     {#if thanked}<p class="now" role="status">{say('phone.clue.thanks')}</p>
-    {:else if mine}
+    {:else if mine && !searching}
       <p class="now">
         <span>{mine === 'released' && i.mine?.reason === 'enough' ? say('phone.end.enough.why') : say(`phone.now.${mine}`)}</span>
-        {#if last && last.item.state !== 'taken'}<SentMark item={last.item} />{/if}
+        {#if last && last.state !== 'taken'}<SentMark item={last} />{/if}
         {#if undoLeft > 0}<button type="button" class="plain figures" onclick={undo}>{say('patrol.undo', { n: undoLeft })}</button>{/if}
       </p>
     {/if}
-    {#if mine === 'released'}<button type="button" class="plain" onclick={() => go('accepted')}>{say('phone.again')}</button>
+    {#if searching}
+      <SectorStep {desk} {searcher}>
+        {#if next === 'en_route' || next === 'on_scene'}<button type="button" class="plain" onclick={() => go(next)}>{say(`phone.next.${next}`)}</button>{/if}
+        <button type="button" class="plain" onclick={() => (asking = 'stop')}>{say('team.stop')}</button>
+      </SectorStep>
+    {:else if mine === 'released'}<button type="button" class="plain" onclick={() => go('accepted')}>{say('phone.again')}</button>
     {:else if next}<button type="button" class="act" onclick={() => next && go(next)}>{say(`phone.next.${next}`)}</button>{/if}
     <div class="pair">
       {#if i.chase}
         <button type="button" onclick={() => (clue = true)}>{say(under ? 'phone.clue.seen' : 'phone.saw')}</button>
-        {#if under}<button type="button" onclick={() => (clue = false)}>{say('phone.clue.unseen')}</button>{/if}
+        {#if under && !searcher.held}<button type="button" onclick={() => (clue = false)}>{say('phone.clue.unseen')}</button>{/if}
       {/if}
-      {#if !mine}<button type="button" class="plain" onclick={() => (declining = true)}>{say('phone.cannot')}</button>{/if}
+      {#if !mine}<button type="button" class="plain" onclick={() => (asking = 'why')}>{say('phone.cannot')}</button>{/if}
       {#if under}<SupportButton {desk} incident={i} />{/if}
     </div>
   {/if}

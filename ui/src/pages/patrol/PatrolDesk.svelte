@@ -12,6 +12,8 @@
   import LinkBar from '../../parts/LinkBar.svelte';
   import MuteBar from '../../parts/MuteBar.svelte';
   import Notices from '../../parts/Notices.svelte';
+  import OrStoredSector from '../../team/OrStoredSector.svelte';
+  import TeamBars from '../../team/TeamBars.svelte';
   import { say } from '../../words/words.svelte';
   import AlarmScreen from './AlarmScreen.svelte';
   import { calling, ended as endedOf, nameOf, onTop, read, underWay } from './calls';
@@ -139,6 +141,7 @@
   {#each open as i (i.id)}<CorrectedBar {desk} incident={i} />{/each}
   {#each pageDesks.desks as d (d)}
     <CheckInBar desk={d} opened={d === desk ? chosenID : undefined} {show} />
+    <TeamBars desk={d} opened={d === desk ? chosenID : undefined} show={(id) => show(d, id)} />
     <ChannelBar desk={d} opened={d === desk ? chosenID : undefined} {show} />
     <Covering desk={d} opened={d === desk ? chosenID : undefined} {show} />
   {/each}
@@ -149,23 +152,25 @@
     {#key chosen.id}<IncidentSheet {desk} incident={chosen} close={() => (chosenID = undefined)} select={choose} />{/key}
   {:else}
     <DutyBar {desk} whose={() => (device = true)} />
-    <div class="map">
-      <CountyMap
-        county={desk.county}
-        incidents={open}
-        me={desk.own.at}
-        {names}
-        select={choose}
-        tap={(at) => desk.own.tapped(at)}
-      />
-    </div>
-    <main class="sheet">
-      <Notices {desk} />
-      {#each pageDesks.desks as d (d)}<NewDeviceBar desk={d} />{/each}
-      <DueToday {desk} select={choose} />
-      {#if department}<AskedList {desk} select={choose} />{/if}
-      <IncidentList {desk} incidents={open} select={choose} />
-    </main>
+    <OrStoredSector {desk} select={choose}>
+      <div class="map">
+        <CountyMap
+          county={desk.county}
+          incidents={open}
+          me={desk.own.at}
+          {names}
+          select={choose}
+          tap={(at) => desk.own.tapped(at)}
+        />
+      </div>
+      <main class="sheet">
+        <Notices {desk} />
+        {#each pageDesks.desks as d (d)}<NewDeviceBar desk={d} />{/each}
+        <DueToday {desk} select={choose} />
+        {#if department}<AskedList {desk} select={choose} />{/if}
+        <IncidentList {desk} incidents={open} select={choose} />
+      </main>
+    </OrStoredSector>
     <ReportBar {desk} report={(category) => (reporting = category)} deliver={department && delivers(desk.county.categories) ? () => (delivering = true) : undefined} />
   {/if}
 </div>

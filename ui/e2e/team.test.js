@@ -1,0 +1,273 @@
+// A led search: a grid leader and three volunteers on their phones, one of whom loses the link for a minute, and the desk.
+import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
+import { mkdir } from 'node:fs/promises';
+import { after, before, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { violations } from './axe.js';
+import { device, open } from './chromium.js';
+import { County } from './county.js';
+import { select } from './desk.js';
+import { until } from './until.js';
+
+const shots = fileURLToPath(new URL('./shots/', import.meta.url));
+const tree = { lon: 116.502, lat: 39.3205, words: '村东头大槐树' };
+
+let county;
+let browser;
+let incident;
+/** The leader, the three searchers and the desk. */
+let zhang, lin, gao, xu, li;
+const strangers = [];
+const failures = [];
+const tokens = new Map();
+
+/** Sends the request that a page would, as one of the county's people. */
+async function call(person, path, body) {
+  const ask = async (to, what, token) => {
+    const answer = await fetch(county.at('hancun-post', to), {
+      method: what ? 'POST' : 'GET',
+      headers: { 'Content-Type': 'application/json', ...(token ? { Authorization: `Bearer ${token}` } : {}) },
+      ...(what ? { body: JSON.stringify(what) } : {}),
+    });
+    assert.ok(answer.ok, `${to}: ${answer.status} ${await answer.clone().text()}`);
+    return answer.json();
+  };
+  if (!tokens.has(person)) tokens.set(person, (await ask('/v1/session', { person })).token);
+  return ask(path, body && { id: randomUUID(), ...body }, tokens.get(person));
+}
+
+const add = (person, event) => call(person, `/v1/incidents/${incident}/events`, event);
+const team = async () => (await call('disp-li', `/v1/incidents/${incident}`)).team;
+const sectorOf = (person) => until(async () => (await team()).sectors.find((s) => s.searchers?.includes(person)));
+
+const button = (where, name) => where.getByRole('button', { name, exact: true });
+const press = (where, name) => button(where, name).click();
+const told = (page, words) => page.getByRole('alert').filter({ hasText: words });
+const tones = (page) => page.evaluate(() => Number(document.documentElement.dataset.tones ?? 0));
+
+/** Keeps a picture of the page, which must be accessible. */
+async function look(page, name) {
+  await page.screenshot({ path: `${shots}team-${name}.png` });
+  assert.deepEqual(await violations(page), [], name);
+}
+
+/** A phone at a position. link(false) cuts its live link and its requests about incidents; heard is all that it received of them. */
+async function phone(station, person, longitude, latitude) {
+  const page = await device(browser, { viewport: { width: 390, height: 844 }, hasTouch: true, geolocation: { longitude, latitude }, permissions: ['geolocation'] }, strangers);
+  page.on('pageerror', (e) => failures.push(`${person}: ${e.stack}`));
+  let up = true;
+  const sockets = [];
+  page.heard = '';
+  page.link = async (to) => {
+    up = to;
+    if (up) await page.evaluate(() => window.dispatchEvent(new Event('online')));
+    else await Promise.all(sockets.splice(0).map((s) => s.close()));
+  };
+  await page.route('**/v1/incidents/**', (route) => (up ? route.continue() : route.abort()));
+  await page.routeWebSocket('**/v1/live', (socket) => {
+    if (!up) return socket.close();
+    sockets.push(socket);
+    socket.connectToServer().onMessage((frame) => {
+      page.heard += frame;
+      socket.send(frame);
+    });
+  });
+  await county.enter(page, station, '/patrol', person);
+  await press(page, '开始值守');
+  await press(page, '听到了');
+  await press(page, '使用设备定位');
+  await page.getByText('位置：设备定位').waitFor();
+  return page;
+}
+
+/** Taps a page's map at shares of its width and height. */
+async function tap(page, x, y) {
+  const map = page.locator('.leaflet-container');
+  const { width, height } = await map.boundingBox();
+  await map.click({ position: { x: x * width, y: y * height } });
+}
+
+before(async () => {
+  await mkdir(shots, { recursive: true });
+  [county, browser] = await Promise.all([County.start(), open()]);
+  [zhang, lin, gao, xu] = await Promise.all([
+    phone('xinzhuang', 'leader-zhang', 116.5015, 39.3203),
+    phone('xinzhuang', 'vol-lin', 116.5, 39.3235),
+    phone('xinzhuang', 'vol-gao', 116.506, 39.3195),
+    phone('zhangyong', 'vol-xu', 116.4956, 39.3185),
+  ]);
+  ({ incident } = await call('disp-li', '/v1/alerts', { category: 'missing', place: tree, source: 'phone', answers: { person: '82 岁奶奶，灰布衫，左腿不便' } }));
+  await add('disp-li', { kind: 'acknowledged' }); // otherwise all but three are sent home
+  await Promise.all([zhang, lin, gao, xu].map((page) => press(page.getByRole('alertdialog'), '我去')));
+  await add('officer-wang', { kind: 'accepted' });
+});
+
+after(async () => {
+  await browser?.close();
+  if (county) assert.equal(await county.stop(), 0, 'the county stops cleanly');
+});
+
+test('of two who take the lead at once the second learns who has it, and taking it over asks first', async () => {
+  await button(zhang, '我来带队').waitFor();
+  await zhang.link(false);
+  await press(zhang, '我来带队');
+  await add('officer-wang', { kind: 'led', person: 'officer-wang' });
+  await lin.getByRole('region', { name: '带队和集合点' }).getByText('王强').waitFor();
+  await zhang.link(true);
+  await press(told(zhang, '现在由王强带队'), '知道了');
+
+  await press(zhang, '我来带队');
+  await press(zhang.getByRole('dialog', { name: '王强正在带队，换成您？' }), '换我带队');
+  await zhang.getByText('您在带队').waitFor();
+  await lin.getByRole('region', { name: '带队和集合点' }).getByText('张福来').waitFor();
+  assert.equal(await told(zhang, '带队').count(), 0, 'his own decision needs no telling');
+  assert.equal(await lin.getByRole('button', { name: /我来带队|交给别人|集合点|分片找/ }).count(), 0);
+});
+
+test('the meeting point is set on the map, removed, and set at a landmark', async () => {
+  await press(zhang, '定集合点');
+  await zhang.getByLabel(/^写几个字/).fill('打谷场');
+  await look(zhang, 'meeting');
+  await press(zhang, '在地图上点');
+  await tap(zhang, 0.3, 0.7);
+  await lin.getByText(/打谷场 · 离您/).waitFor();
+  await press(zhang, '改集合点');
+  await press(zhang, '取消集合点');
+  await lin.getByRole('link', { name: '导航去集合点' }).waitFor({ state: 'detached' });
+  await press(zhang, '定集合点');
+  await press(zhang, '辛屯小学');
+  await lin.getByText(/辛屯小学 · 离您 \d+ 米 东?南/).waitFor();
+});
+
+test('one touch divides the ring, and each searcher sees only his own sector', async () => {
+  await press(xu, '返回');
+  const before = await tones(xu);
+  await look(zhang, 'undivided');
+  await press(zhang, '分片找');
+  await press(told(xu, '有一片等您去找'), '去看看');
+  assert.equal(await tones(xu), before + 1);
+
+  const searchers = Object.entries({ 'vol-lin': lin, 'vol-gao': gao, 'vol-xu': xu });
+  await button(lin, '我找这一片').waitFor();
+  await look(lin, 'offer');
+  const own = [];
+  for (const [person, page] of searchers) {
+    for (const { name } of own) await page.getByText(`请您找 ${name} 号片`).waitFor({ state: 'detached' });
+    await press(page, '我找这一片');
+    own.push(await sectorOf(person));
+  }
+  assert.equal(new Set(own.map((s) => s.id)).size, 3);
+  await zhang.getByText(/3 片在找/).waitFor();
+  const { sectors } = await team();
+  for (const [k, [person, page]] of searchers.entries()) {
+    await page.getByText(`您在找 ${own[k].name} 号片`).waitFor();
+    await until(() => page.heard.includes(own[k].id));
+    assert.deepEqual(sectors.filter((s) => page.heard.includes(s.id)), [own[k]], person);
+    assert.equal(await page.locator('footer button.act').count(), 1, 'one big button');
+  }
+  await lin.getByText('不要独自下水').waitFor();
+  await look(lin, 'searcher');
+});
+
+test('a report can be undone, and a sector given back', async () => {
+  const first = await sectorOf('vol-lin');
+  await press(lin, '找完了，没有');
+  await zhang.getByText(/找完 1 片/).waitFor();
+  await lin.getByRole('button', { name: /^撤回/ }).click();
+  await zhang.getByText(/找完 0 片/).waitFor();
+  assert.equal((await sectorOf('vol-lin')).id, first.id);
+
+  await press(lin, '不找了');
+  await press(lin, '交回这片，换一片');
+  await zhang.getByText(/2 片在找/).waitFor();
+  await press(lin, '我找这一片');
+  await sectorOf('vol-lin');
+});
+
+test('a searcher without a link keeps his sector, reports it, and catches up', async () => {
+  const own = await sectorOf('vol-gao');
+  await gao.clock.install();
+  await gao.link(false);
+  await gao.clock.fastForward(30_000);
+  await told(gao, '连接中断').waitFor();
+  await gao.getByText(`您在找 ${own.name} 号片`).waitFor();
+  await gao.reload();
+  await press(gao, '找完了，没有');
+  await gao.getByText('已保存在本机').waitFor();
+  await gao.clock.fastForward(30_000);
+  await gao.reload();
+  await gao.getByText(`${own.name} 号片找完了`).waitFor();
+  await gao.getByText('尚未送出，正在重试').waitFor();
+  await look(gao, 'offline');
+  assert.equal((await team()).searched, undefined);
+  await press(zhang, '改集合点');
+  await press(zhang, '辛屯南桥');
+
+  await gao.link(true);
+  await zhang.getByText(/找完 1 片/).waitFor();
+  await gao.getByText(/辛屯南桥 · 离您/).waitFor();
+  await press(gao, '我找这一片');
+  assert.notEqual((await sectorOf('vol-gao')).id, own.id);
+  await look(zhang, 'leader');
+});
+
+test('the leader and the desk redraw the sectors', async () => {
+  const { drawn } = await team();
+  const count = (page, n) => page.getByText(`${n} 片找完`).waitFor();
+  await zhang.getByText('各片情况').click();
+  await zhang.getByRole('button', { name: /找过，没有/ }).click();
+  await press(zhang, '再找一遍');
+  await zhang.getByText(/找完 0 片/).waitFor();
+  await zhang.getByRole('button', { name: /没人找/ }).last().click();
+  await press(zhang, '分成两片');
+  await count(zhang, drawn + 1);
+  await press(zhang, '自己画一片');
+  for (const [x, y] of [[0.2, 0.3], [0.5, 0.3], [0.2, 0.6], [0.5, 0.6]]) await tap(zhang, x, y);
+  await zhang.getByText('边线交叉了').waitFor();
+  await press(zhang, '退一步');
+  await look(zhang, 'drawing');
+  await press(zhang, '画好了');
+  await count(zhang, drawn + 2);
+
+  li = await device(browser, { viewport: { width: 1440, height: 900 } }, strangers);
+  li.on('pageerror', (e) => failures.push(`desk: ${e.stack}`));
+  await county.enter(li, 'hancun-post', '/dispatch', 'disp-li');
+  await select(li, /走失人员/);
+  await li.getByText('各片情况').click();
+  await li.getByRole('button', { name: /林晓在找/ }).waitFor();
+  await li.getByRole('button', { name: /没人找/ }).last().click();
+  await press(li, '去掉这片');
+  await count(li, drawn + 1);
+  await press(xu, '找完了，没有');
+  await li.getByText(/找完 1 片/).waitFor();
+  await li.getByText('各片情况').click();
+  await look(li, 'desk');
+
+  await add('officer-wang', { kind: 'clue', seen: true, place: { lon: 116.5023, lat: 39.3207 } });
+  await press(li, '换个地方分');
+  await tap(li, 0.95, 0.5);
+  await until(async () => (await team()).drawn !== drawn + 1);
+});
+
+test('the lead is handed over, and the end of the search removes the sector from the phones', async () => {
+  await press(zhang, '交给别人');
+  await press(zhang.getByRole('dialog'), '王强 · 民警');
+  await lin.getByRole('region', { name: '带队和集合点' }).getByText('王强').waitFor();
+  await button(zhang, '我找这一片').waitFor();
+  assert.equal(await zhang.getByText('各片情况').count(), 0);
+
+  const before = await tones(zhang);
+  await li.getByRole('region', { name: '带队和集合点' }).getByText('王强').waitFor();
+  await press(li, '交给别人');
+  await li.getByRole('dialog').getByRole('button', { name: /^张福来/ }).click();
+  await press(told(zhang, '现在由您带队'), '知道了');
+  assert.equal(await tones(zhang), before + 1);
+
+  const stored = () => lin.evaluate(() => localStorage.getItem('hive.sector.vol-lin'));
+  assert.ok(await stored());
+  await add('disp-li', { kind: 'resolved', code: 'found_safe', words: '在南桥，平安' });
+  await lin.getByRole('dialog', { name: '人找到了' }).waitFor();
+  await until(async () => (await stored()) === null);
+  assert.deepEqual({ failures, strangers }, { failures: [], strangers: [] });
+});

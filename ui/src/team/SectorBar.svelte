@@ -1,0 +1,28 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { Shown } from '../lib/api';
+  import type { Desk } from '../lib/desk.svelte';
+  import Bar from '../parts/Bar.svelte';
+  import { say } from '../words/words.svelte';
+  import { takesSectors } from './lead';
+  import { heldSector } from './own';
+
+  // Leads a searcher from any other screen to his sector, or to the one that waits for him.
+  const { desk, incident: i, open }: { desk: Desk; incident: Shown; /** absent: the incident is on the screen */ open: (() => void) | undefined } = $props();
+
+  const held = $derived(heldSector(desk, i.id));
+  const free = $derived(Boolean(i.team?.free));
+  const waits = $derived(!held && free && takesSectors(desk, i));
+
+  // One tone when sectors become free. Somebody who has just reported his own is looking at the screen.
+  $effect(() => {
+    if (free && untrack(() => waits)) desk.sound.play('assigned');
+  });
+</script>
+
+{#if open && (held || waits)}
+  <Bar kind={held ? 'plain' : 'stale'} role={held ? 'status' : 'alert'}>
+    <span><strong>{held ? say('team.now.held', { name: held.name }) : say('team.waits')}</strong></span>
+    <button type="button" onclick={open}>{say('team.open')}</button>
+  </Bar>
+{/if}

@@ -1,0 +1,29 @@
+import type { Responder, Shown } from '../lib/api';
+import { may } from '../lib/decisions';
+import type { Desk } from '../lib/desk.svelte';
+import { isComing, ownStep } from '../lib/ownactions';
+import { has, policeRoles } from '../lib/session.svelte';
+import { roleName } from '../words/roles.svelte';
+
+// A person's part in the team of an alarm.
+
+export const leads = (desk: Desk, i: Shown): boolean => Boolean(i.team?.leader) && i.team?.leader?.person === desk.session.person?.id;
+
+/** Whether the person leads, or is at the desk, which may do all that the leader may. */
+export const directs = (i: Shown): boolean => may(i, 'meeting_set');
+
+/** Whether the person is offered sectors. The police are sent to the incident's place, so they arrive there first. */
+export function takesSectors(desk: Desk, i: Shown): boolean {
+  const step = ownStep(desk, i);
+  const due = has(desk.session.person, policeRoles) ? step === 'on_scene' : isComing(step);
+  return due && Boolean(i.team?.drawn) && may(i, 'sector_marked') && !leads(desk, i);
+}
+
+/** Those who are coming and can be handed the lead. Mirrors Rules.judgeLed. */
+export function successors(desk: Desk, i: Shown): Responder[] {
+  const roles = desk.county.category(i.category)?.police_only ? ['officer'] : ['officer', 'grid_leader'];
+  return (i.responders ?? []).filter((r) => r.person && roles.includes(r.role ?? '') && r.person !== i.team?.leader?.person && r.person !== desk.session.person?.id);
+}
+
+/** Somebody's name, or his role if the station gave none. */
+export const nameOf = (p: { name?: string; role?: string } | undefined): string => p?.name ?? roleName(p?.role ?? 'volunteer');

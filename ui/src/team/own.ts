@@ -1,0 +1,69 @@
+import type { Card, Sector, Shown } from '../lib/api';
+import type { Desk } from '../lib/desk.svelte';
+import { isComing, isUnsent, ownStep, sentTo, type Sent } from '../lib/ownactions';
+import { device, readJSON, writeJSON } from '../lib/storage';
+
+// The sector of the person at this phone. It is stored on the device: without a link no station can show him a sector that he has
+// just taken, and a page that is opened without a link has no incidents at all.
+
+type Phone = Pick<Desk, 'outbox' | 'session' | 'county' | 'feed'>;
+
+/** The sector that the person took last. */
+export interface Stored {
+  incident: string;
+  sector: Sector;
+  /** He has neither searched it nor given it back. */
+  held: boolean;
+  /** What to do and not to do. Nothing about the person looked for is stored. */
+  card: Card;
+  /** By the device's clock. */
+  at: number;
+}
+
+/** A phone that has had no link for so many ms no longer shows the sector: the search has moved on. */
+const storedFor = 12 * 3_600_000;
+/** So many ms after a station was sent a mark, its frames show it. */
+const shownWithin = 2_000;
+
+const keyOf = (desk: Phone): string => `hive.sector.${desk.session.person?.id}`;
+
+export function storedSector(desk: Phone): Stored | undefined {
+  const stored = readJSON<Stored | undefined>(device, keyOf(desk), undefined);
+  return stored && Date.now() - stored.at < storedFor ? stored : undefined;
+}
+
+export const forgetSector = (desk: Phone): void => device.drop(keyOf(desk));
+
+export function storeSector(desk: Phone, i: Shown, { id, name, outline }: Sector): void {
+  const card = { what: '', do: i.card?.do, dont: i.card?.dont };
+  writeJSON(device, keyOf(desk), { incident: i.id, sector: { id, name, outline }, held: true, card, at: Date.now() } satisfies Stored);
+}
+
+/** The last mark that this page sent, unless it was refused. */
+export const lastMark = (desk: Phone, incident: string): Sent<'sector_marked'> | undefined =>
+  sentTo(desk, incident, ['sector_marked']).filter((item) => item.state !== 'refused' && item.body.step !== 'again').pop();
+
+/** The sector that the person searches. His last mark counts until the station's frames can show it. */
+export function heldSector(desk: Phone, incident: string): Sector | undefined {
+  const i = desk.county.incidents.get(incident);
+  if (i && !(i.alarm?.open && isComing(ownStep(desk, i)))) return undefined;
+  const shown = i?.team?.sectors?.find((s) => s.searchers?.includes(desk.session.person?.id ?? ''));
+  const mark = lastMark(desk, incident);
+  const ahead = mark && (isUnsent(mark) || desk.feed.lastMessageAt < (mark.sentAt ?? 0) + shownWithin);
+  if (i && !ahead) return shown;
+  const stored = storedSector(desk);
+  if (!mark) return stored?.incident === incident && stored.held ? stored.sector : undefined;
+  return mark.body.step === 'taken' ? [shown, stored?.sector].find((s) => s?.id === mark.body.sector) : undefined;
+}
+
+/** Brings the stored sector up to date, and deletes it when the person's part in the search is over. Call it in an effect. */
+export function syncStored(desk: Phone): void {
+  for (const i of desk.county.incidents.values()) {
+    const held = i.team?.drawn ? heldSector(desk, i.id) : undefined;
+    if (held) return storeSector(desk, i, held);
+  }
+  const stored = storedSector(desk);
+  const i = stored && desk.county.incidents.get(stored.incident);
+  if (!stored || (i && !(i.alarm?.open && isComing(ownStep(desk, i))))) return forgetSector(desk);
+  writeJSON(device, keyOf(desk), { ...stored, held: Boolean(heldSector(desk, stored.incident)) });
+}

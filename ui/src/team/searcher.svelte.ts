@@ -1,0 +1,136 @@
+import { untrack } from 'svelte';
+import type { Point, Sector, SectorOffer, Shown } from '../lib/api';
+import type { Desk } from '../lib/desk.svelte';
+import { isUnsent, ownStep } from '../lib/ownactions';
+import { paced } from '../lib/paced';
+import { takesSectors } from './lead';
+import { heldSector, lastMark, storedSector, storeSector } from './own';
+import { metresFrom, shapeOf } from './shapes';
+
+type Step = 'taken' | 'left' | 'searched';
+
+/** How long a step can be undone, and how long after it the next touch is taken for a slip of the thumb, in ms. */
+const [undoFor, settlesIn] = [5_000, 700];
+/** Before asking for an offer a phone waits so many ms: briefly if it has none, longer if others have only taken sectors. */
+const [firstPause, laterPause, retryPause] = [50, 2_000, 5_000];
+/** Somebody who has walked on is offered another sector after so many ms, at the latest. */
+const staleAfter = 60_000;
+
+/** Searcher is one person's work on the sectors of a search: the offer, his own sector, and his steps. Create it while a component initialises. */
+export class Searcher {
+  /** The last step, while it can be undone. */
+  undoable = $state.raw<{ sector: Sector; step: Step; until: number }>();
+  /** One button stands for successive steps, so a double touch would report a sector as searched. */
+  settling = $state(false);
+  /** undefined: the station has not answered since the last step. */
+  #offer = $state.raw<SectorOffer>();
+  #givenBack = new Set<string>();
+  #timers: ReturnType<typeof setTimeout>[] = [];
+
+  readonly #i = $derived.by(() => this.desk().county.incidents.get(this.id()));
+  readonly held = $derived.by(() => heldSector(this.desk(), this.id()));
+  /** The last step, while no station has it. */
+  readonly unsent = $derived.by(() => [lastMark(this.desk(), this.id())].find((mark) => mark && isUnsent(mark)));
+  readonly #wants = $derived.by(() => !this.held && this.#i !== undefined && takesSectors(this.desk(), this.#i));
+  readonly offer = $derived(this.#wants ? this.#offer : undefined);
+  /** His own sector, or else the offered one. */
+  readonly sector = $derived(this.held ?? this.offer?.sector);
+  /** The next offer is still to come. */
+  readonly waits = $derived(this.#wants && !this.#offer);
+  /** Whether his next step is about a sector. */
+  readonly busy = $derived(Boolean(this.sector ?? this.undoable) || this.waits);
+  /** From him to the sector, in metres; undefined without a position. */
+  readonly metres = $derived.by(() => {
+    const me = this.desk().own.exact;
+    return me && this.sector && metresFrom(shapeOf(this.sector.outline), me);
+  });
+  readonly centre = $derived<Point | undefined>(this.sector && shapeOf(this.sector.outline).centre);
+
+  constructor(
+    private readonly desk: () => Desk,
+    private readonly id: () => string,
+  ) {
+    const asks = $derived(this.#wants && !this.unsent && desk().feed.state === 'up');
+    const changes = $derived(`${this.#i?.team?.free} ${this.#i?.team?.drawn} ${this.#i?.team?.searched} ${Boolean(desk().own.at)}`);
+    $effect(() => {
+      if (!asks) return;
+      let stopped = false;
+      const ask = paced(async () => {
+        if (stopped) return;
+        const offer = await this.#ask().catch(() => undefined);
+        if (offer && !stopped) this.#offer = offer;
+        else ask(retryPause);
+      });
+      $effect(() => {
+        void changes;
+        ask(untrack(() => this.#offer?.sector) ? laterPause : firstPause);
+      });
+      const timer = setInterval(() => ask(0), staleAfter);
+      return () => {
+        stopped = true;
+        clearInterval(timer);
+      };
+    });
+  }
+
+  /** Taking a sector is setting off. */
+  take(sector: Sector): void {
+    if (this.#step() === 'accepted') void this.desk().respond(this.id(), 'en_route');
+    this.#undoably(sector, 'taken');
+  }
+
+  /** Who has searched a sector has arrived. */
+  searched(sector: Sector): void {
+    if (this.#i && this.#step() !== 'on_scene') void this.desk().respond(this.id(), 'on_scene');
+    this.#undoably(sector, 'searched');
+  }
+
+  giveBack(sector: Sector): void {
+    this.#givenBack.add(sector.id);
+    this.#undoably(sector, 'left');
+  }
+
+  /** He leaves the search. Without the mark his sector would be his again if he came back, whoever had it by then. */
+  stop(): void {
+    if (this.held) this.#mark(this.held, 'left');
+    this.undoable = undefined;
+  }
+
+  undo(): void {
+    if (this.undoable) this.#mark(this.undoable.sector, this.undoable.step === 'taken' ? 'left' : 'taken');
+    this.undoable = undefined;
+  }
+
+  /** The name of the sector that a mark is about, if it is the stored one. */
+  nameOf(sector: string): string {
+    return [storedSector(this.desk())?.sector].find((s) => s?.id === sector)?.name ?? '';
+  }
+
+  #step(): ReturnType<typeof ownStep> {
+    return this.#i && ownStep(this.desk(), this.#i);
+  }
+
+  #undoably(sector: Sector, step: Step): void {
+    this.#mark(sector, step);
+    this.undoable = { sector, step, until: Date.now() + undoFor };
+    this.settling = true;
+    this.#timers.forEach(clearTimeout);
+    this.#timers = [setTimeout(() => (this.settling = false), settlesIn), setTimeout(() => (this.undoable = undefined), undoFor)];
+  }
+
+  #mark(sector: Sector, step: Step): void {
+    const i: Shown | undefined = this.#i;
+    if (i && step === 'taken') storeSector(this.desk(), i, sector);
+    this.#offer = undefined;
+    void this.desk().do(this.id(), { kind: 'sector_marked', sector: sector.id, step });
+  }
+
+  /** The nearest free sector is often the one that he has just given back. He is then offered the likeliest. */
+  async #ask(): Promise<SectorOffer> {
+    const { client, own } = this.desk();
+    const path = `/v1/incidents/${this.id()}/offer`;
+    if (!own.at) return client.get(path);
+    const nearest = await client.get<SectorOffer>(`${path}?from=${own.at.lon.toFixed(4)},${own.at.lat.toFixed(4)}`);
+    return this.#givenBack.has(nearest.sector?.id ?? '') ? client.get(path) : nearest;
+  }
+}
