@@ -90,10 +90,11 @@ func EvidencePhotos(b Body) (out []Hash) {
 	return out
 }
 
-// mediaBy returns what a person added to the incident: photos with documents, and voice messages.
+// mediaBy returns what a person added to the incident: photos with documents, and voice messages. Those of an alarm's
+// channel are shown there.
 func (i *Incident) mediaBy(p PersonID) (photos, voices []Hash) {
 	for _, l := range i.Log {
-		if l.Event.Actor != p || !l.Verdict.Accepted() {
+		if l.Event.Actor != p || !l.Verdict.Accepted() || l.Event.Kind == KindAnnounced || l.Event.Kind == KindReportedBack {
 			continue
 		}
 		said := VoicesIn(l.Event.Body)

@@ -55,6 +55,7 @@ type EventSummary struct {
 	Verdict Code
 	Station StationID
 	At      time.Time // the leader's time
+	NotSeen bool      // a clue that says: not here
 }
 
 // Cursor returns the position of f among the results.

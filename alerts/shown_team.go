@@ -15,7 +15,7 @@ type ShownTeam struct {
 	Free     int           `json:"free,omitempty" doc:"how many of them need somebody"`
 	Searched int           `json:"searched,omitempty" doc:"how many of them were searched"`
 
-	Channel []ShownMessage `json:"channel,omitempty" doc:"the oldest first; of a long one at least the latest 100"`
+	Channel []ShownMessage `json:"channel,omitempty" doc:"the oldest first; at least the latest 100 announcements and 100 reports, and who confirmed the latest announcement"`
 }
 
 // ShownLeader is who leads an alarm.
@@ -95,11 +95,47 @@ func (s *ShownTeam) addSectors(all []Sector, viewer PersonID) {
 	}
 }
 
+// Understood is the report by which somebody confirms the latest announcement in one touch.
+const Understood = "收到"
+
+// recentMessages returns what is shown of a channel. Announcements and reports are cut separately, and confirmations count as
+// neither: those of 200 searchers would push out everything else. Of them, each person's first since the latest announcement stays.
+func recentMessages(lines []*Line) (out []*Line) {
+	confirms := func(l *Line) bool {
+		b, ok := l.Event.Body.(*ReportedBack)
+		return ok && b.Words == Understood && b.Voice == nil
+	}
+	drop, latest := map[Kind]int{}, 0
+	for k, l := range lines {
+		if l.Event.Kind == KindAnnounced {
+			latest = k
+		}
+		if !confirms(l) {
+			drop[l.Event.Kind]++
+		}
+	}
+	for kind, n := range drop {
+		drop[kind] = max(0, n/channelBlock-1) * channelBlock
+	}
+	confirmed := map[PersonID]bool{}
+	for k, l := range lines {
+		switch {
+		case !confirms(l):
+			if drop[l.Event.Kind]--; drop[l.Event.Kind] < 0 {
+				out = append(out, l)
+			}
+		case k > latest && !confirmed[l.Event.Actor]:
+			out, confirmed[l.Event.Actor] = append(out, l), true
+		}
+	}
+	return out
+}
+
 func (s *ShownTeam) addChannel(lines []*Line, viewer PersonID) {
 	if !s.Whole {
 		lines = slices.DeleteFunc(lines, func(l *Line) bool { return l.Event.Kind == KindReportedBack && l.Event.Actor != viewer })
 	}
-	for _, l := range lines[max(0, len(lines)/channelBlock-1)*channelBlock:] {
+	for _, l := range recentMessages(lines) {
 		said := l.Event.Body.contents()
 		s.Channel = append(s.Channel, ShownMessage{
 			Event: l.Event.ID, Kind: l.Event.Kind, By: l.Event.Actor, At: Stamp(l.At), Provisional: l.Provisional, Words: said.words[0], Voice: said.voice,

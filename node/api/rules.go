@@ -41,6 +41,7 @@ type CategoryView struct {
 	Test     bool                  `json:"test,omitempty" doc:"a communication test: always a drill, raised by dispatchers, closed automatically"`
 
 	Former []FormerWording `json:"former,omitempty" doc:"oldest first; what an incident stored at some time is named by the first that lasted beyond that time and has it, or else by the rows in force"`
+	Search bool            `json:"search,omitempty" doc:"somebody is looked for: its incidents have a chase and take last_seen"`
 }
 
 // FormerWording is the questions, steps and outcomes of a category that a version of the rules reworded or removed, as they

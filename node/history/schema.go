@@ -1,7 +1,7 @@
 package history
 
 // schemaVersion changes with the tables below and with what is written into them. Files of other versions are rebuilt.
-const schemaVersion = 7
+const schemaVersion = 8
 
 // Times are Unix milliseconds by the leader's clock; NULL: not reached. No column names a person.
 const schema = `
@@ -25,7 +25,7 @@ CREATE TABLE joined (
 ) WITHOUT ROWID;
 CREATE TABLE event (
 	matter INTEGER NOT NULL, epoch INTEGER NOT NULL, number INTEGER NOT NULL, kind TEXT NOT NULL, verdict TEXT NOT NULL,
-	station TEXT NOT NULL, at INTEGER NOT NULL,
+	station TEXT NOT NULL, at INTEGER NOT NULL, not_seen INTEGER NOT NULL,
 	PRIMARY KEY (matter, number)
 ) WITHOUT ROWID;
 CREATE INDEX event_read ON event (at) WHERE kind = 'incident_read';

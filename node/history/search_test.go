@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"hivemesh/alerts"
 )
@@ -204,4 +205,22 @@ func (c *county) force(in alerts.IncidentID, b alerts.Body) {
 	entry := alerts.Entry{Epoch: 1, Index: s.Index + 1, Event: e, Verdict: alerts.Verdict{Code: alerts.Accepted}, At: c.clock, Chain: e.ID}
 	c.entries[home] = append(c.entries[home], entry)
 	c.tell(home, s.Apply(entry))
+}
+
+func TestStepsTellNotHereFromASighting(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newCounty(t, 1)
+		k := c.keep(filepath.Join(t.TempDir(), "history.db"))
+		defer shut(t, k)
+		place := alerts.Place{Grid: "xinzhuang"}
+		in := c.raise(home, alerts.Raised{Category: "missing", Source: alerts.FromKiosk, Place: place})
+		for _, seen := range []bool{true, false} {
+			c.record(home, in, "post", "officer", &alerts.Clue{Seen: seen, Place: place, SeenAt: time.Now()})
+		}
+		wait(t, k)
+		_, list, _, err := k.Steps(t.Context(), in, false)
+		if err != nil || len(list) != 3 || list[0].NotSeen || list[1].NotSeen || !list[2].NotSeen {
+			t.Errorf("steps %+v, %v", list, err)
+		}
+	})
 }

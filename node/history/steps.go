@@ -21,13 +21,13 @@ func (k *Projection) Steps(ctx context.Context, in alerts.IncidentID, sealed boo
 			return err
 		}
 		c := query{ctx, tx, condition{"", []any{string(f.Cell), string(in)}}}
-		return c.each(`SELECT e.number, e.kind, e.verdict, e.station, e.at FROM event e JOIN matter m ON m.id = e.matter
+		return c.each(`SELECT e.number, e.kind, e.verdict, e.station, e.at, e.not_seen FROM event e JOIN matter m ON m.id = e.matter
 			WHERE m.cell = ? AND m.incident = ? AND (e.kind <> 'rated' OR e.number <
 				(SELECT MAX(j.number) FROM event j WHERE j.matter = m.id AND j.kind = 'judged' AND j.verdict = 'accepted'))
 			ORDER BY e.number`, func(scan func(...any) error) error {
 			var index, at int64
 			h := alerts.EventSummary{Cell: f.Cell}
-			err := scan(&index, &h.Kind, &h.Verdict, &h.Station, &at)
+			err := scan(&index, &h.Kind, &h.Verdict, &h.Station, &at, &h.NotSeen)
 			h.Index, h.At = uint64(index), time.UnixMilli(at).UTC()
 			list = append(list, h)
 			return err

@@ -229,6 +229,7 @@ type HistoryStep struct {
 	Verdict alerts.Code      `json:"verdict"`
 	Station alerts.StationID `json:"station" doc:"the station that signed it"`
 	At      alerts.Stamp     `json:"at" doc:"the leader's clock"`
+	NotSeen bool             `json:"not_seen,omitempty" doc:"a clue that says: not here"`
 }
 
 type historyStepsInput struct {
@@ -265,7 +266,7 @@ func (s *historyServer) historySteps(ctx context.Context, c *call, in *historySt
 	out := &historyStepsOutput{}
 	out.Body.Incident, out.Body.Steps = NewHistoryIncident(&f), []HistoryStep{}
 	for _, h := range list {
-		out.Body.Steps = append(out.Body.Steps, HistoryStep{Entry: h.Index, Kind: h.Kind, Verdict: h.Verdict, Station: h.Station, At: alerts.Stamp(h.At)})
+		out.Body.Steps = append(out.Body.Steps, HistoryStep{Entry: h.Index, Kind: h.Kind, Verdict: h.Verdict, Station: h.Station, At: alerts.Stamp(h.At), NotSeen: h.NotSeen})
 	}
 	return out, nil
 }
