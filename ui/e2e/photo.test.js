@@ -118,6 +118,7 @@ test('a clue with a photo moves the ring on the map', { timeout: 300_000 }, asyn
   await sheet.getByRole('button', { name: '看到了', exact: true }).click();
   await officer.getByRole('button', { name: /说详细些/ }).click();
   const form = officer.getByRole('form', { name: '报线索' });
+  await form.getByLabel('事发地点').check(); // the phone has no position
   await form.getByLabel('怎么走的').selectOption({ label: '电动三轮' });
   await form.getByLabel('去向').selectOption({ label: '东' });
   await form.getByLabel(/往什么地方去/).fill('县道');

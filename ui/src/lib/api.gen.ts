@@ -1747,7 +1747,7 @@ export interface ShownSupervision {
 }
 export interface ShownTeam {
   /**
-   * the oldest first; of a long one at least the latest 100
+   * the oldest first; at least the latest 100 announcements and 100 reports, and who confirmed the latest announcement
    */
   channel?: ShownMessage[];
   /**
@@ -2193,6 +2193,10 @@ export interface CategoryView {
    */
   rings: number[];
   sealed: boolean;
+  /**
+   * somebody is looked for: its incidents have a chase and take last_seen
+   */
+  search?: boolean;
   /**
    * a person needs one of these roles to be assigned
    */
@@ -3788,6 +3792,10 @@ export interface HistoryStep {
     | 'taken_on'
     | 'described'
     | 'caller_given';
+  /**
+   * a clue that says: not here
+   */
+  not_seen?: boolean;
   /**
    * the station that signed it
    */

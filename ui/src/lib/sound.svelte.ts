@@ -3,9 +3,9 @@ import { stopSpeech } from './aloud.svelte';
 import { passSilentSwitch } from './audiosession';
 import { framed } from './framed';
 
-// The four alarm tones, generated with Web Audio so that no file has to load, and the rule for repeating them.
+// The tones of alarms and messages, generated with Web Audio so that no file has to load, and the rule for repeating them.
 
-export type Tone = 'first' | 'other' | 'assigned' | 'lost';
+export type Tone = 'first' | 'other' | 'assigned' | 'lost' | 'announced' | 'answered';
 
 /** Notes of a tone: frequency in Hz, start and length in seconds. */
 const notes: Record<Tone, [number, number, number][]> = {
@@ -28,15 +28,24 @@ const notes: Record<Tone, [number, number, number][]> = {
     [440, 0, 0.25],
     [311, 0.28, 0.45],
   ],
+  announced: [
+    [1047, 0, 0.09],
+    [1319, 0.11, 0.14],
+  ],
+  answered: [[698, 0, 0.12]],
 };
 
 /** How often a tone repeats until it is answered, in ms; 0 for never. */
-const repeat: Record<Tone, number> = { first: 5_000, other: 0, assigned: 10_000, lost: 0 };
+const repeat: Record<Tone, number> = { first: 5_000, other: 0, assigned: 10_000, lost: 0, announced: 0, answered: 0 };
 
 /** Muting always ends after this time, in ms. */
 export const longestMute = 10 * 60_000;
 
-const volume = 0.5;
+/** An answer in a channel is softer than all other tones. */
+const volumeOf = (tone: Tone): number => (tone === 'answered' ? 0.15 : 0.5);
+
+/** Messages that arrive within so many ms of a chime share it: those that were missed may come in several frames. */
+const chimeCovers = 2_000;
 
 /** The gap between two tones, in seconds, so that five simultaneous alarms are heard as five. */
 const pause = 0.3;
@@ -66,6 +75,8 @@ export class Sound {
   #repeats = new Map<Tone, ReturnType<typeof setInterval>>();
   /** When the last scheduled tone ends, in the audio context's time. */
   #over = 0;
+  /** When each tone chimed last, by the monotonic clock. */
+  #chimed = new Map<Tone, number>();
 
   /** Whether the page must say that no alarm would sound. */
   get unheard(): boolean {
@@ -108,6 +119,13 @@ export class Sound {
     untrack(() => this.#play(tone));
   }
 
+  /** Plays a tone for new messages, unless it has just done so. */
+  chime(tone: Tone): void {
+    if (performance.now() - (this.#chimed.get(tone) ?? -Infinity) < chimeCovers) return;
+    this.#chimed.set(tone, performance.now());
+    this.play(tone);
+  }
+
   #play(tone: Tone): void {
     this.played++;
     stopSpeech();
@@ -117,10 +135,11 @@ export class Sound {
     if (!context || this.locked || Date.now() < this.mutedUntil) return;
     const wait = Math.max(0, this.#over - context.currentTime);
     if (wait > longestWait) return;
-    for (const [frequency, start, length] of notes[tone]) this.#note(context, frequency, wait + start, length);
+    for (const [frequency, start, length] of notes[tone]) this.#note(context, frequency, wait + start, length, volumeOf(tone));
     const [, start, length] = notes[tone][notes[tone].length - 1] ?? [0, 0, 0];
     this.#over = context.currentTime + wait + start + length + pause;
     if (tone === 'first' || tone === 'assigned') vibrate([400, 150, 400]);
+    if (tone === 'announced') vibrate([200]);
   }
 
   /**
@@ -157,7 +176,7 @@ export class Sound {
     this.mutedUntil = 0;
   }
 
-  #note(context: AudioContext, frequency: number, start: number, length: number): void {
+  #note(context: AudioContext, frequency: number, start: number, length: number, volume: number): void {
     const at = context.currentTime + start;
     const tone = context.createOscillator();
     const gain = context.createGain();

@@ -8,6 +8,7 @@
   import { fromDatum, toDatum, type Datum } from '../lib/datum';
   import { pointOf } from '../lib/geo';
   import { unmapped } from '../lib/unmapped';
+  import { ringStartWords } from '../words/lastseen';
   import { distanceWords } from '../words/phrases';
   import { markWords } from '../words/positions';
   import { chosen, say } from '../words/words.svelte';
@@ -133,7 +134,7 @@
     route: Boolean(route),
     line: line ?? [],
     goal,
-    marks: { seen: say('chase.map.seen'), unseen: say('chase.map.unseen'), time: (t) => timeOf(t, clock.now), ring: (far) => say('chase.ring', { far: distanceWords(far) }) },
+    marks: { seen: say('chase.map.seen'), unseen: say('chase.map.unseen'), time: (t) => timeOf(t, clock.now), ring: (far) => say('chase.ring', { far: distanceWords(far) }), start: ringStartWords(focus, county.gridName, clock.now) },
     now: clock.now,
     datum,
   });
@@ -313,7 +314,7 @@
     untrack(fit);
   });
 
-  const followed = $derived(`${focus?.place.lon} ${focus?.place.lat} ${Boolean(me)}`);
+  const followed = $derived(`${focus?.place.lon} ${focus?.place.lat} ${focus?.last_seen?.event} ${Boolean(me)}`);
   $effect(() => {
     void followed;
     if (!moved) untrack(fit);

@@ -13,6 +13,8 @@ export interface MarkWords {
   unseen: string;
   time: (at: string) => string;
   ring: (metres: number) => string;
+  /** The label of the ring's centre, if no clue's mark stands there. */
+  start?: string;
 }
 
 /**
@@ -27,10 +29,13 @@ export function drawChase(c: CanvasRenderingContext2D, map: L.Map, chase: Chase,
   const metres = radiusOf(chase, now);
   const r = pixels(map, chase.from, metres);
   const colour = palette.grades[2];
+  // After some hours the ring is wider than the view. A tint over everything would say nothing and dim the map.
+  const size = map.getSize();
+  const beyond = Math.hypot(Math.max(p.x, size.x - p.x), Math.max(p.y, size.y - p.y)) < r;
 
   c.save();
   c.beginPath();
-  c.arc(p.x, p.y, r, 0, 2 * Math.PI);
+  if (!beyond) c.arc(p.x, p.y, r, 0, 2 * Math.PI);
   for (const m of chase.marks ?? []) {
     const hole = holeOf(chase, m, now);
     if (!hole) continue;
@@ -39,8 +44,10 @@ export function drawChase(c: CanvasRenderingContext2D, map: L.Map, chase: Chase,
     c.arc(q.x, q.y, pixels(map, m.place, hole), 0, 2 * Math.PI, true);
   }
   c.fillStyle = colour;
+  c.strokeStyle = colour;
+  if (beyond) c.stroke(); // the outlines of searched places
   c.globalAlpha = 0.12;
-  c.fill();
+  if (!beyond) c.fill();
   const heading = compass.findIndex((h) => h === chase.heading);
   if (heading >= 0) {
     const towards = (heading * Math.PI) / 4 - Math.PI / 2;
@@ -52,18 +59,29 @@ export function drawChase(c: CanvasRenderingContext2D, map: L.Map, chase: Chase,
   c.globalAlpha = 1;
   c.beginPath();
   c.arc(p.x, p.y, r, 0, 2 * Math.PI);
-  c.strokeStyle = colour;
   c.lineWidth = 3;
-  c.stroke();
+  if (!beyond) c.stroke();
   c.restore();
 
-  labels.add(words.ring(metres), around(p, r + 2, 13).slice(0, 2).reverse(), 13, true);
+  if (words.start) {
+    sign(c, p, { seen: true }, palette);
+    labels.keep(p, 8);
+    labels.add(words.start, [...around(p, 12, 13), ...around(p, 30, 13)], 13, true);
+  }
+  // Where the ring's edge is out of view, its size stands near its centre.
+  labels.add(words.ring(metres), [...around(p, r + 2, 13).slice(0, 2).reverse(), ...around(p, 30, 13), ...around(p, 48, 13)], 13, true);
   for (const m of chase.marks ?? []) mark(c, map, m, datum, palette, words, labels);
 }
 
-/** Seen: a dot in a circle. Not seen: a cross. Doubtful clues are dashed. */
 function mark(c: CanvasRenderingContext2D, map: L.Map, m: NonNullable<Chase['marks']>[number], datum: Datum, palette: Palette, words: MarkWords, labels: Labels): void {
   const p = at(map, m.place, datum);
+  sign(c, p, m, palette);
+  labels.keep(p, 8);
+  labels.add(`${m.seen ? words.seen : words.unseen}${m.doubtful ? '?' : ''} ${words.time(m.at)}`, around(p, 9, 12).reverse(), 12);
+}
+
+/** Seen: a dot in a circle. Not seen: a cross. Doubtful clues are dashed. */
+function sign(c: CanvasRenderingContext2D, p: L.Point, m: { seen: boolean; doubtful?: boolean }, palette: Palette): void {
   c.strokeStyle = m.doubtful ? palette.ink : palette.text;
   c.fillStyle = c.strokeStyle;
   c.lineWidth = 2.5;
@@ -83,6 +101,4 @@ function mark(c: CanvasRenderingContext2D, map: L.Map, m: NonNullable<Chase['mar
     c.arc(p.x, p.y, 3, 0, 2 * Math.PI);
     c.fill();
   }
-  labels.keep(p, 8);
-  labels.add(`${m.seen ? words.seen : words.unseen}${m.doubtful ? '?' : ''} ${words.time(m.at)}`, around(p, 9, 12).reverse(), 12);
 }

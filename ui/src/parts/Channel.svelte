@@ -1,7 +1,169 @@
 <script lang="ts">
-  import type { Shown } from '../lib/api';
+  import { untrack } from 'svelte';
+  import type { Action, Message, Shown } from '../lib/api';
+  import { attentionOf, meantFor, sorted, understood } from '../lib/channel.svelte';
   import type { Desk } from '../lib/desk.svelte';
+  import { draftOf } from '../lib/draft.svelte';
+  import { say } from '../words/words.svelte';
+  import ChannelMessage from './ChannelMessage.svelte';
+  import Say from './Say.svelte';
+  import SentMark from './SentMark.svelte';
 
-  const props: { desk: Desk; incident: Shown } = $props();
-  void (() => props);
+  // The channel of an alarm: the latest announcement, the answers that this person may read, and the line to speak.
+  const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
+
+  /** How many answers of others stand unfolded. */
+  const answersShown = 4;
+
+  const attention = $derived(attentionOf(desk));
+  const me = $derived(desk.session.person?.id);
+  const all = $derived(i.team?.channel ?? []);
+  const { announced, answers, confirmed, unreadable } = $derived(sorted(all));
+  const latest = $derived(announced[announced.length - 1]);
+  const newest = $derived(answers.slice(i.team?.whole ? -answersShown : -1).reverse());
+  const earlier = $derived(all.filter((m) => m !== latest && !newest.includes(m) && (announced.includes(m) || answers.includes(m))).reverse());
+  const kind = $derived((['announced', 'reported_back'] as const).find((k) => i.may?.includes(k)));
+  const leads = $derived(i.team?.leader?.person === me);
+
+  /** What this page has sent to the channel, also before a reload. */
+  const sent = $derived(
+    desk.outbox.items.flatMap((item) => {
+      const body = item.body as Action & { words?: string };
+      return item.path === `/v1/incidents/${i.id}/events` && (body.kind === 'announced' || body.kind === 'reported_back') ? [{ item, words: body.words ?? '' }] : [];
+    }),
+  );
+  const waiting = $derived(sent.filter(({ item }, k) => (item.state === 'refused' ? k === sent.length - 1 : item.state !== 'taken')));
+  /** The announcement that was confirmed last from this page, until the station shows it. */
+  let touched = $state<{ event: string; item: string }>();
+  const hasConfirmed = $derived(
+    confirmed.some((m) => m.by === me) || (touched?.event === latest?.event && !sent.some(({ item }) => item.id === touched?.item && item.state === 'refused')),
+  );
+  const confirms = $derived(Boolean(latest && latest.by !== me && !leads && i.may?.includes('reported_back')));
+
+  let asked = $state(false);
+  const writing = $derived(asked || leads || untrack(() => draftOf(`${kind}.${i.id}`) !== undefined));
+  let unfolded = $state(false);
+  let section = $state<HTMLElement>();
+  let messages = $state<HTMLElement>();
+  let inView = $state(false);
+  let visibility = $state<DocumentVisibilityState>();
+
+  $effect(() => {
+    if (!messages) return;
+    // The margin keeps a message unread of which only an edge shows.
+    const observer = new IntersectionObserver((seen) => (inView = (seen[seen.length - 1]?.intersectionRect.height ?? 0) > 40), { threshold: [0, 0.1, 0.25, 0.5, 0.75, 1] });
+    observer.observe(messages);
+    return () => {
+      observer.disconnect();
+      inView = false;
+    };
+  });
+
+  $effect(() => {
+    if (inView && visibility !== 'hidden') attention.markRead(meantFor(i, me, desk.page === 'dispatch'));
+  });
+
+  $effect(() => {
+    if (attention.wanted !== i.id || !section) return;
+    attention.wanted = '';
+    // After the page has scrolled a newly opened incident to its top.
+    requestAnimationFrame(() => {
+      section?.focus({ preventScroll: true });
+      section?.scrollIntoView({ block: 'nearest' });
+    });
+  });
+
+  async function confirm(m: Message): Promise<void> {
+    touched = { event: m.event, item: '' };
+    touched.item = (await desk.do(i.id, { kind: 'reported_back', words: understood })).id;
+  }
 </script>
+
+<svelte:document bind:visibilityState={visibility} />
+
+{#if kind || all.length}
+  <section class:card={all.length || writing} aria-label={say('channel.title')} tabindex="-1" bind:this={section}>
+    {#if latest || newest.length}
+      <div class="messages" bind:this={messages}>
+        {#if latest}<div class="latest"><ChannelMessage {desk} message={latest} /></div>{/if}
+        {#if newest.length}
+          <ul aria-label={say('channel.answers')}>
+            {#each newest as m (m.event)}<li><ChannelMessage {desk} message={m} /></li>{/each}
+          </ul>
+        {/if}
+      </div>
+    {/if}
+    {#if confirms || (kind && !writing)}
+      <div class="acts">
+        {#if confirms && hasConfirmed}<p class="fine" role="status">✓ {say('channel.confirmed.own')}</p>
+        {:else if confirms && latest}<button type="button" class="act" onclick={() => void confirm(latest)}>{say('channel.understood')}</button>{/if}
+        {#if kind && !writing}<button type="button" onclick={() => (asked = true)}>{say(`channel.${kind}`)}</button>{/if}
+      </div>
+    {/if}
+    {#if kind && writing}{#key kind}<Say {desk} incident={i} {kind} focus={asked} />{/key}{/if}
+    {#each waiting as { item, words } (item.id)}<p>{words} <SentMark {item} /></p>{/each}
+    {#if i.team?.whole && confirmed.length}
+      <details>
+        <summary>{say('channel.confirmed', { n: confirmed.length })}</summary>
+        <p>{confirmed.map((m) => m.name ?? say('name.person')).join(say('village.and'))}</p>
+      </details>
+    {/if}
+    {#if unreadable.length}<p class="quiet">{say('channel.unreadable', { n: unreadable.length })}</p>{/if}
+    {#if earlier.length}
+      <details bind:open={unfolded}>
+        <summary>{say('channel.earlier', { n: earlier.length })}</summary>
+        <!-- Recordings are downloaded when they are shown. -->
+        {#if unfolded}
+          <ul>
+            {#each earlier as m (m.event)}<li><ChannelMessage {desk} message={m} /></li>{/each}
+          </ul>
+        {/if}
+      </details>
+    {/if}
+    {#if desk.page === 'patrol' && (all.length || i.team?.leader || writing)}<small class="quiet">{say('channel.locked')}</small>{/if}
+  </section>
+{/if}
+
+<style>
+  section,
+  .messages,
+  ul {
+    display: flex;
+    flex-direction: column;
+    gap: 8px;
+    overflow-wrap: anywhere;
+  }
+  .card {
+    padding: 12px 14px;
+  }
+  .latest {
+    padding: 8px 12px;
+    border-left: 5px solid var(--honey);
+    border-radius: 10px;
+    background: var(--honey-soft);
+    font-size: 1.15em;
+    font-weight: 700;
+  }
+  .acts {
+    display: grid;
+    grid-auto-flow: column;
+    grid-auto-columns: 1fr;
+    align-items: center;
+    gap: 8px;
+  }
+  .act {
+    min-height: 52px;
+  }
+  .fine {
+    color: var(--fine);
+    font-weight: 700;
+  }
+  summary {
+    min-height: 44px;
+    padding: 10px 0;
+    cursor: pointer;
+  }
+  details + details {
+    margin-top: -8px;
+  }
+</style>

@@ -3,8 +3,12 @@
   import { radiusOf } from '../lib/chase';
   import { clock, timeOf } from '../lib/clock.svelte';
   import type { Desk } from '../lib/desk.svelte';
+  import { asksLastSeen } from '../lib/lastseen';
+  import { lastSeenWords } from '../words/lastseen';
   import { distanceWords, headingWords, travelWords } from '../words/phrases';
   import { say } from '../words/words.svelte';
+  import Dialog from './Dialog.svelte';
+  import LastSeenForm from './LastSeenForm.svelte';
 
   // Where the missing person may be by now, and which places the ring reaches next.
   const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
@@ -18,6 +22,9 @@
   let asked = $state<ChaseForecast>();
   const chase = $derived(i.chase);
   const next = $derived((asked?.next ?? []).filter((s) => Date.parse(s.at) > clock.now));
+  /** The ring starts where the person was last seen before the report. */
+  const last = $derived(i.last_seen?.event === chase?.event ? i.last_seen : undefined);
+  let changing = $state(false);
   const minutes = (at: string): number => Math.max(0, Math.round((Date.parse(at) - clock.now) / 60_000));
 
   // Requested again when a clue has changed the ring.
@@ -40,10 +47,13 @@
   <section aria-label={say('chase.title')}>
     <p class="ring">{say('chase.ring', { far: distanceWords(radiusOf(chase, clock.now)) })}</p>
     <p class="quiet">
-      {say(chase.raise ? 'chase.from.raise' : 'chase.from', { time: timeOf(chase.at, clock.now), travel: travelWords(chase.travel) })}
+      {say(last ? 'lastseen.from' : chase.raise ? 'chase.from.raise' : 'chase.from', {
+        seen: lastSeenWords(i, desk.county.gridName, clock.now), time: timeOf(chase.at, clock.now), travel: travelWords(chase.travel),
+      })}
       {#if chase.heading}· {say('chase.heading', { heading: headingWords(chase.heading) })}{/if}
       {#if chase.towards}· {chase.towards}{/if}
     </p>
+    {#if last && last.place?.lon === undefined}<p class="quiet">{say('lastseen.unplaced')}</p>{/if}
     {#if next[0]}
       <p class="next">
         {minutes(next[0].at) < 1
@@ -57,7 +67,11 @@
       <p>{say('chase.none', { n: ahead })}</p>
     {/if}
     {#if asked?.inside}<p class="quiet">{say('chase.inside', { n: asked.inside })}</p>{/if}
+    {#if desk.page === 'patrol' && asksLastSeen(i)}
+      <button type="button" class="plain" onclick={() => (changing = true)}>{say(i.last_seen ? 'lastseen.change' : 'lastseen.add')}</button>
+    {/if}
   </section>
+  {#if changing}<Dialog title={say('kind.last_seen')} close={() => (changing = false)}><LastSeenForm {desk} incident={i} close={() => (changing = false)} /></Dialog>{/if}
 {/if}
 
 <style>
@@ -72,5 +86,8 @@
   }
   .next {
     font-weight: 700;
+  }
+  button {
+    padding-left: 0;
   }
 </style>

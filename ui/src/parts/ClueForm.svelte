@@ -1,5 +1,13 @@
+<script lang="ts" module>
+  import { zh } from '../words/zh';
+
+  /** The place of a clue whose maker cannot say where he is. Its words are stored, so they are in the county's language. */
+  export const unplaced = { words: zh['clue.unplaced'] };
+</script>
+
 <script lang="ts">
   import type { Place, Shown } from '../lib/api';
+  import { clock } from '../lib/clock.svelte';
   import type { Desk } from '../lib/desk.svelte';
   import { Draft } from '../lib/draft.svelte';
   import { compass } from '../lib/geo';
@@ -39,7 +47,7 @@
     // svelte-ignore state_referenced_locally
     `clue.${i.id}`,
     // svelte-ignore state_referenced_locally
-    { where: secondHand ? 'other' : here || desk.own.place ? 'me' : 'place', spot: '', heading: '', towards: '', travel: '', vehicle: '', ago: 0, searched: 100, words: '' },
+    { where: !secondHand && (here ?? desk.own.place) ? 'me' : 'other', spot: '', heading: '', towards: '', travel: '', vehicle: '', ago: 0, searched: 100, words: '' },
   );
   const v = draft.value;
   // svelte-ignore state_referenced_locally
@@ -52,12 +60,12 @@
   const around = [50, 100, 200, 500];
 
   const mine = $derived<Place | undefined>(desk.own.place ?? here);
-  const place = $derived<Place>(v.where === 'other' ? called(v.spot.trim()) : v.where === 'me' && mine ? mine : bare(i.place));
+  const place = $derived<Place>(v.where === 'other' ? called(v.spot.trim()) : v.where === 'me' ? (mine ?? unplaced) : bare(i.place));
 
   /** A place by name: a grid, or else words that the station looks up among the landmarks. */
   function called(name: string): Place {
     const grid = desk.county.grids.grids.find((g) => g.name === name);
-    return grid ? { grid: grid.id } : { words: name };
+    return grid ? { grid: grid.id } : name ? { words: name } : unplaced;
   }
 
   function bare(p: Place): Place {
@@ -75,7 +83,7 @@
       kind: 'clue',
       seen,
       place,
-      seen_at: new Date(Date.now() - v.ago * 60_000).toISOString(),
+      seen_at: new Date(clock.now - v.ago * 60_000).toISOString(),
       ...(words ? { words } : {}),
       ...(seen && v.heading ? { heading: v.heading } : {}),
       ...(seen && towards ? { towards } : {}),

@@ -1,45 +1,65 @@
 <script lang="ts">
+  import { onMount } from 'svelte';
   import type { Shown } from '../lib/api';
   import type { Desk } from '../lib/desk.svelte';
   import { Draft } from '../lib/draft.svelte';
-  import { enclosing, type Item } from '../lib/outbox.svelte';
+  import { enclosing, voicePlaceholder, type Item } from '../lib/outbox.svelte';
   import { formatVoice } from '../lib/voice';
   import { say } from '../words/words.svelte';
   import PhotoInput from './PhotoInput.svelte';
   import SentMark from './SentMark.svelte';
   import VoiceInput from './VoiceInput.svelte';
 
-  // Writes, photographs or says something to everybody who works on the incident.
-  const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
+  // Writes, photographs or says something to everybody who works on the incident, or speaks in the channel of its alarm.
+  const { desk, incident: i, kind = 'note', focus = false }: {
+    desk: Desk;
+    incident: Shown;
+    kind?: 'note' | 'announced' | 'reported_back';
+    /** The line replaces a button that had the focus. */
+    focus?: boolean;
+  } = $props();
 
-  // Mounted anew for each incident.
+  const id = $props.id();
+
+  // Mounted anew for each incident and kind.
   // svelte-ignore state_referenced_locally
-  const draft = new Draft(`line.${i.id}`, { words: '' });
+  const draft = new Draft(`${kind === 'note' ? 'line' : kind}.${i.id}`, { words: '' });
   const form = draft.value;
   let photo = $state<Blob>();
   let voice = $state<Blob>();
   let last = $state<Item>();
+  let line: HTMLFormElement;
 
   const words = $derived(form.words.trim());
-  /** Until the thread shows it. */
-  const waiting = $derived(last && last.state !== 'taken' ? last : undefined);
+  /** Until the thread shows it. The channel lists what waits itself. */
+  const waiting = $derived(kind === 'note' && last && last.state !== 'taken' ? last : undefined);
+  const label = $derived(say(kind === 'note' ? 'desk.say.all' : `channel.${kind}`));
+  /** During an alarm there are two places to write: each says who reads it. */
+  const readers = $derived(kind !== 'note' || (i.alarm?.open && i.timeline) ? say(`channel.${kind}.readers`) : '');
+
+  // Not the field: a phone's keyboard would cover the button for speaking.
+  onMount(() => {
+    if (focus) line.focus();
+  });
 
   async function submit(e: SubmitEvent): Promise<void> {
     e.preventDefault();
     if (!words && !photo && !voice) return;
-    const item = desk.do(i.id, enclosing(photo, voice, words), photo, voice);
+    const action = kind === 'note' ? enclosing(photo, voice, words) : { kind, ...(words ? { words } : {}), ...(voice ? { voice: voicePlaceholder } : {}) };
+    const item = desk.do(i.id, action, photo, voice);
     draft.sent(item);
     photo = voice = undefined;
     last = await item;
   }
 </script>
 
-<form onsubmit={(e) => void submit(e)} aria-label={say('desk.say.all')}>
-  <input bind:value={form.words} maxlength="1000" autocomplete="off" aria-label={say('desk.say.all')} placeholder={say('desk.say.all')} />
-  <PhotoInput bind:photo small />
+<form onsubmit={(e) => void submit(e)} aria-label={label} tabindex="-1" bind:this={line}>
+  <input bind:value={form.words} maxlength={kind === 'note' ? 1000 : 500} autocomplete="off" aria-label={label} aria-describedby={readers ? id : undefined} placeholder={label} />
+  {#if kind === 'note'}<PhotoInput bind:photo small />{/if}
   {#if desk.county.knows(formatVoice)}<VoiceInput bind:voice small />{/if}
   {#if words || photo || voice}<button type="submit" class="act">{say('desk.say.send')}</button>{/if}
   {#if waiting}<SentMark item={waiting} />{/if}
+  {#if readers}<small {id} class="quiet">{readers}</small>{/if}
 </form>
 
 <style>
@@ -53,5 +73,9 @@
     flex: 1 1 120px;
     width: 0;
     min-width: 0;
+  }
+  small {
+    flex-basis: 100%;
+    margin-top: -4px;
   }
 </style>

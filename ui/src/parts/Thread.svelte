@@ -78,7 +78,7 @@
               {#if !w.own}{w.role ? roleName(w.role) : w.name ? '' : say('thread.reporter')} {w.name ?? ''}{/if}
               <time class="figures" datetime={w.at}>{timeOf(w.at, clock.now).replace(/:\d\d$/, '')}</time>
               {#if w.merged}<span class="figures">{say('thread.merged', { n: shortNumber(w.merged) })}</span>{/if}
-              {#if w.kind === 'clue'}<strong>{say('patrol.clue')}</strong>{/if}
+              {#if w.kind === 'clue'}<strong>{say(w.body?.['seen'] ? 'kind.clue.seen' : 'kind.clue.unseen')}</strong>{/if}
             </p>
             <div class="said">
               {#if text}<p><Written {text} /></p>{/if}

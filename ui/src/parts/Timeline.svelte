@@ -1,5 +1,6 @@
 <script lang="ts">
-  import type { Category, Line, Shown, Turn } from '../lib/api';
+  import type { Category, Line, Sector, Shown, Turn } from '../lib/api';
+  import { isSearchersLine } from '../lib/channel.svelte';
   import { categoriesOf } from '../lib/corrections';
   import type { County } from '../lib/county.svelte';
   import { clock, timeOf } from '../lib/clock.svelte';
@@ -16,7 +17,7 @@
   import Written from './Written.svelte';
 
   // The incident's events, the newest first, each marked if it is not on the record.
-  const { county, lines, before = [], turns = [], responders = [], category, photos, doubtful = [], card, onCard }: {
+  const { county, lines, before = [], turns = [], responders = [], sectors = [], category, photos, doubtful = [], card, onCard }: {
     county: County;
     lines: Line[];
     /** Earlier lines that are not shown, but say which category the incident had. */
@@ -25,6 +26,8 @@
     turns?: Turn[] | undefined;
     /** Those who come, for their names. */
     responders?: Shown['responders'];
+    /** For their names. */
+    sectors?: Sector[] | undefined;
     category: Category | undefined;
     photos: Photos;
     /** Clues that are too far away for their time. */
@@ -34,7 +37,13 @@
     onCard?: string | undefined;
   } = $props();
 
-  const newest = $derived(lines.filter((l) => l.kind !== 'receipts').reverse());
+  /** More sector marks and answers than this are left out until somebody asks for them. */
+  const fewSearchers = 3;
+
+  let everything = $state(false);
+  const searchers = $derived(lines.filter(isSearchersLine).length);
+  const folds = $derived(searchers > fewSearchers);
+  const newest = $derived(lines.filter((l) => l.kind !== 'receipts' && (everything || !folds || !isSearchersLine(l))).reverse());
   const categories = $derived(categoriesOf([...before, ...lines], (id) => county.category(id), category));
   const asked = $derived(askedSoFar({ turns }, clock.now).reverse());
   /** The turns that began after a line and before the next newer one; without a line: before the oldest. */
@@ -46,9 +55,11 @@
   const counts = (l: Line): boolean => !l.verdict || l.verdict === 'accepted' || !!l.provisional;
 </script>
 
+{#if folds}<label class="choice quiet"><input type="checkbox" bind:checked={everything} /> {say('timeline.searchers', { n: searchers })}</label>{/if}
 <ol>
   {#each newest as l, k (l.event)}
     {@const detail = lineDetail(l, county.gridName, categories.get(l.event))}
+    {@const sector = l.kind === 'sector_marked' ? sectors.find((s) => s.id === l.body?.['sector']) : undefined}
     {#each askedAfter(k) as a (a.now.at)}
       <li>
         <time class="figures quiet" datetime={a.now.at}>{timeOf(a.now.at, clock.now)}</time>
@@ -60,6 +71,7 @@
       <div>
         <p><strong>{lineWords(l, personName, (id) => cellName(county.cells, id), county?.skills)}</strong> <span class="quiet">{l.by ? personName(l.by) : say('name.automatic')}</span></p>
         {#if detail}<p><Written text={detail} /></p>{/if}
+        {#if sector}<p>{say('kind.sector', { name: sector.name })}</p>{/if}
         {#if doubtful.includes(l.event)}<p class="quiet">{say('chase.doubtful')}</p>{/if}
         {#if photosOf(l).length}
           <p class="photos">{#each photosOf(l) as h (h)}<Photo {photos} hash={h} {card} onCard={h === onCard} />{/each}</p>

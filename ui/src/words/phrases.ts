@@ -1,7 +1,7 @@
 import type { Category, Cell, Coded, Line, Place, Point, Question, StationInfo, Text } from '../lib/api';
 import { bearing, compassOf, distance, nearest, pointOf } from '../lib/geo';
 import { shortNumber } from '../lib/number';
-import { daysBetween, hourOf, weekdayOf } from '../lib/times';
+import { dayOf, daysBetween, hourOf, weekdayOf } from '../lib/times';
 import { formerWords, stepAsDone, wordedAt } from './former.svelte';
 import { roleName, roleWords } from './roles.svelte';
 import { isMissing } from './texts';
@@ -134,6 +134,31 @@ const text = (v: unknown): string => (typeof v === 'string' ? v : '');
 
 const replyStep = (step: unknown): 'accepted' | 'answered' | 'returned' => (step === 'accepted' || step === 'answered' ? step : 'returned');
 
+const count = (v: unknown): number => (Array.isArray(v) ? v.length : 0);
+
+/** What an event means by which an alarm is led; undefined for all others. */
+function teamWords({ kind, body = {} }: Line, personName: (id: string) => string): string | undefined {
+  switch (kind) {
+    case 'led':
+      return body['person'] ? say('kind.led.person', { person: personName(text(body['person'])) }) : say('kind.led.nobody');
+    case 'meeting_set':
+      return say(body['place'] ? 'kind.meeting_set' : 'kind.meeting_set.none');
+    case 'sectors_drawn': {
+      const [added, dropped] = [count(body['outlines']), count(body['drop'])];
+      return say(`kind.sectors_drawn.${!added ? 'dropped' : dropped ? 'again' : 'added'}`, { n: added || dropped });
+    }
+    case 'sector_marked': {
+      const key = `kind.sector_marked.${text(body['step'])}`;
+      return say(isKey(key) ? key : 'kind.sector_marked');
+    }
+    case 'announced':
+    case 'reported_back':
+    case 'last_seen':
+      return say(`kind.${kind}`);
+  }
+  return undefined;
+}
+
 /** What an event of the timeline means. */
 export function lineWords(line: Line, personName: (id: string) => string, cellName: (id: string) => string, skills: readonly Coded[] = []): string {
   const body = line.body ?? {};
@@ -220,7 +245,7 @@ export function lineWords(line: Line, personName: (id: string) => string, cellNa
     case 'confirmed':
       return say(`kind.${line.kind}`);
     default:
-      return say('kind.other');
+      return teamWords(line, personName) ?? say('kind.other');
   }
 }
 
@@ -312,6 +337,8 @@ export function lineDetail(line: Line, gridName: (id: string) => string, c?: Cat
     parts.push(text(body['towards']), travelWords(text(body['travel'])), text(body['vehicle']));
     parts.push(placeWords(body['place'] as Place, gridName));
   }
+  if (line.kind === 'last_seen') parts.push(`${dayOf(text(body['at'])).slice(5)} ${hourOf(text(body['at']))}`);
+  if ((line.kind === 'last_seen' || line.kind === 'meeting_set') && body['place']) parts.push(placeWords(body['place'], gridName));
   if (line.kind === 'corrected') parts.unshift(body['category'] ? categoryWords(c, text(body['category'])) : '', body['place'] ? placeWords(body['place'], gridName) : '');
   const card = body['card'] as { what?: string } | undefined;
   if (line.kind === 'card_updated') parts.push(text(card?.what));

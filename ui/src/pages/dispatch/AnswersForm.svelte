@@ -2,6 +2,7 @@
   import type { Category, Shown } from '../../lib/api';
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
+  import { asksLastSeen, withoutLastSeen } from '../../lib/lastseen';
   import Questions from '../../parts/Questions.svelte';
   import { newAnswers } from '../../parts/questions';
   import { textsHere } from '../../words/texts';
@@ -25,6 +26,6 @@
 </script>
 
 <form onsubmit={submit}>
-  <Questions {category} {answers} change={(q, a) => (form.answers = { ...form.answers, [q]: a })} />
+  <Questions category={withoutLastSeen(category, asksLastSeen(i), told)} {answers} change={(q, a) => (form.answers = { ...form.answers, [q]: a })} />
   <button type="submit" disabled={Object.keys(changed).length === 0}>{say('asks.save')}</button>
 </form>

@@ -2,6 +2,7 @@
   import type { Shown } from '../../lib/api';
   import { Draft } from '../../lib/draft.svelte';
   import type { Desk } from '../../lib/desk.svelte';
+  import { asksLastSeen, withoutLastSeen } from '../../lib/lastseen';
   import { photoPlaceholder } from '../../lib/outbox.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import PhotoInput from '../../parts/PhotoInput.svelte';
@@ -37,7 +38,7 @@
 <Dialog title={say('desk.describe.title')} {close}>
   <form onsubmit={submit}>
     <p class="quiet">{titleWords(desk, i)} · {say('desk.describe.seen')}</p>
-    <Questions category={category && { ...category, asks }} {answers} change={(q, a) => (form.answers = { ...form.answers, [q]: a })} />
+    <Questions category={withoutLastSeen(category && { ...category, asks }, asksLastSeen(i), before)} {answers} change={(q, a) => (form.answers = { ...form.answers, [q]: a })} />
     <PhotoInput bind:photo />
     <button type="submit" class="act">{say('desk.describe.save')}</button>
   </form>

@@ -20,6 +20,7 @@
   import TeamBars from '../../team/TeamBars.svelte';
   import { TeamMap } from '../../team/teammap.svelte';
   import { say } from '../../words/words.svelte';
+  import ChannelBar from '../patrol/ChannelBar.svelte';
   import Composer from './Composer.svelte';
   import Detail from './Detail.svelte';
   import DutyDialogs from './DutyDialogs.svelte';
@@ -318,6 +319,7 @@
   <div class="bars">
     <Notices {desk} again={reopenForm} />
     <TeamBars {desk} opened={chosenID} show={choose} />
+    <ChannelBar {desk} opened={chosenID} show={(_, id) => choose(id)} />
     <TroubleStrip county={desk.county} />
     {#if desk.trouble}<p role="alert" class="notice">{say('app.trouble', { why: desk.trouble })}</p>{/if}
     <MuteBar sound={desk.sound} />

@@ -1,13 +1,16 @@
 <script lang="ts">
   import type { Shown } from '../../lib/api';
+  import { clock } from '../../lib/clock.svelte';
   import { isClosed } from '../../lib/county.svelte';
   import type { Desk } from '../../lib/desk.svelte';
+  import { asksLastSeen } from '../../lib/lastseen';
   import AlarmPlace from '../../parts/AlarmPlace.svelte';
   import CallLink from '../../parts/CallLink.svelte';
   import Photo from '../../parts/Photo.svelte';
   import WordsLost from '../../parts/WordsLost.svelte';
   import Written from '../../parts/Written.svelte';
   import { cardWords } from '../../words/cards.svelte';
+  import { lastSeenWords } from '../../words/lastseen';
   import { categoryWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { may, type IncidentDialog } from './buttons';
@@ -20,6 +23,7 @@
   const lines = $derived(descriptionOf(i, category));
   const photo = $derived(i.description?.photo ?? i.card?.photo);
   const describes = $derived(!isClosed(i) && i.alarm?.open && publicAsks(category).length > 0 && may(i, 'asked'));
+  const seen = $derived(lastSeenWords(i, desk.county.gridName, clock.now));
   const who = $derived(i.caller?.name ?? (i.raised_by && i.source !== 'phone' && i.source !== 'counter' ? desk.county.nameOf(i.raised_by) : ''));
 </script>
 
@@ -42,6 +46,12 @@
     <WordsLost incident={i} me={desk.session.person?.id} />
     {#if describes && !lines.length}
       <button type="button" class="plain edit" onclick={() => open('describe')}>{say('desk.describe.add')}</button>
+    {/if}
+    {#if seen || asksLastSeen(i)}
+      <p class="caller">
+        {#if seen}<strong>{seen}</strong>{/if}
+        {#if asksLastSeen(i)}<button type="button" class="plain edit" onclick={() => open('last_seen')}>{say(seen ? 'lastseen.change' : 'lastseen.add')}</button>{/if}
+      </p>
     {/if}
     <div class="where">
       <AlarmPlace {desk} place={i.place} />

@@ -12,6 +12,7 @@
   import DecisionDialog from './DecisionDialog.svelte';
   import DescribeDialog from './DescribeDialog.svelte';
   import FoundDialog from './FoundDialog.svelte';
+  import LastSeenDialog from './LastSeenDialog.svelte';
   import MergeDialog from './MergeDialog.svelte';
   import TransferDialog from './TransferDialog.svelte';
   import type { IncidentDialog } from './buttons';
@@ -55,6 +56,8 @@
   <MergeDialog {desk} incident={i} first={other} {close} />
 {:else if dialog === 'describe'}
   <DescribeDialog {desk} incident={i} {close} />
+{:else if dialog === 'last_seen'}
+  <LastSeenDialog {desk} incident={i} {close} />
 {:else if dialog === 'caller'}
   <CallerDialog {desk} incident={i} {close} />
 {:else if dialog === 'found'}

@@ -4,10 +4,12 @@
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
   import { pointOf } from '../../lib/geo';
-  import type { Item } from '../../lib/outbox.svelte';
+  import { willAskLastSeen, withoutLastSeen } from '../../lib/lastseen';
+  import { incidentOf, type Item } from '../../lib/outbox.svelte';
   import { newAnswers } from '../../parts/questions';
   import Questions from '../../parts/Questions.svelte';
   import Forecast from './Forecast.svelte';
+  import LastSeenFields, { lastSeenOf } from './LastSeenFields.svelte';
   import PlaceField from './PlaceField.svelte';
   import SidePanel from './SidePanel.svelte';
   import { chosen, say } from '../../words/words.svelte';
@@ -17,12 +19,13 @@
 
   const typed = new Draft('new', {
     category: '', grade: '', source: 'phone' as NonNullable<RaiseBody['source']>, number: '', place: {} as Place, note: '', drill: false, carry: false,
-    answers: {} as Record<string, string>, caller: '', callback: '',
+    answers: {} as Record<string, string>, caller: '', callback: '', seenAt: '', seenPlace: {} as Place,
   });
   const draft = typed.value;
 
   const categories = $derived(desk.county.categories);
   const category = $derived(categories.find((c) => c.id === draft.category));
+  const asksSeen = $derived(willAskLastSeen(desk.county, category));
   // Answers for another category stay in the draft, in case the caller corrects the category, but are not sent.
   const answers = $derived(newAnswers(Object.fromEntries((category?.asks ?? []).map((q) => [q.id, draft.answers[q.id] ?? '']))));
 
@@ -40,6 +43,9 @@
       ...(Object.keys(answers).length ? { answers } : {}),
       ...(Object.keys(caller).length ? { caller } : {}),
     });
+    // It follows the alert, so that no mistake in it can hold up the alarm.
+    const { seenAt, seenPlace } = $state.snapshot(draft);
+    if (asksSeen && seenAt) void item.then((alert) => desk.do(alert.incident ?? incidentOf(alert.id), lastSeenOf(seenAt, seenPlace)));
     typed.sent(item);
     raised(item);
     close();
@@ -61,10 +67,11 @@
       <label>{say('desk.caller.name')}<input bind:value={draft.caller} maxlength="40" autocomplete="off" /></label>
     </div>
     <label>{say('dispatch.new.note')} <small class="quiet">{say('seen.police')}</small><textarea rows="3" bind:value={draft.note} maxlength="1000"></textarea></label>
+    {#if asksSeen}<LastSeenFields county={desk.county} bind:at={draft.seenAt} bind:place={draft.seenPlace} />{/if}
     {#if category?.asks?.length}
       <fieldset>
         <legend>{say('asks.title')}</legend>
-        <Questions {category} answers={draft.answers} change={(q, a) => (draft.answers = { ...draft.answers, [q]: a })} />
+        <Questions category={withoutLastSeen(category, asksSeen, draft.answers)} answers={draft.answers} change={(q, a) => (draft.answers = { ...draft.answers, [q]: a })} />
       </fieldset>
     {/if}
     <div class="pair">

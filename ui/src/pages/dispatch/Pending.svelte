@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
+  import type { Action, Shown } from '../../lib/api';
   import type { Desk } from '../../lib/desk.svelte';
   import SentMark from '../../parts/SentMark.svelte';
   import { say, type Key } from '../../words/words.svelte';
@@ -12,14 +12,16 @@
     desk.outbox.items.filter((x) => x.path === `/v1/incidents/${i.id}/events` && x.state !== 'refused' && !x.kept?.recorded),
   );
 
-  function word(kind: string): string {
+  function word(action: Action): string {
+    const { kind } = action;
     const key = `kind.${kind}` as Key;
     if (kind === 'assigned') return say('dispatch.assign');
+    if (action.kind === 'clue') return say(action.seen ? 'kind.clue.seen' : 'kind.clue.unseen');
     if (kind === 'wave') return say('dispatch.widen');
     return key in zh ? say(key) : kind;
   }
 </script>
 
 {#each going as x (x.id)}
-  <p><strong>{'kind' in x.body ? word(String(x.body.kind)) : ''}</strong> <SentMark item={x} /></p>
+  <p><strong>{'kind' in x.body ? word(x.body) : ''}</strong> <SentMark item={x} /></p>
 {/each}

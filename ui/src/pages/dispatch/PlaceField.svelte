@@ -8,17 +8,21 @@
   import { certain, completed, fitted, matches, namedAt, namedPlaces, nameWords, positionOf, positionWords, textOf, withWords, type Named } from './places';
 
   // Where something is: by the name of a village, landmark or station, or by a pin. The form around the field cannot be
-  // submitted until the place has a position.
+  // submitted until the place has a position, unless `unplaced` says what happens without one.
   let {
     county,
     place = $bindable(),
     hint = 'kiosk.seen',
+    label = 'where.label',
+    unplaced,
   }: {
     county: County;
     /** Position (WGS-84), grid and words, as a station accepts them; {} while nothing is chosen. */
     place: Place;
     /** Who will read the words, and what to write. */
     hint?: Key;
+    label?: Key;
+    unplaced?: Key;
   } = $props();
 
   const id = $props.id();
@@ -49,7 +53,9 @@
     listing = true;
     active = 0;
     const sure = certain(text, all, county.grids);
-    if (source === 'pin' || (source === 'given' && (!sure || sure.name === givenName))) return set(place);
+    // Where words alone will do, a position goes with the name that it was given by.
+    const stays = sure ? sure.name === givenName : !(unplaced && givenName);
+    if (source === 'pin' || (source === 'given' && stays)) return set(place);
     const before = namedAt(place, all);
     const stillMeant = before && matches(text, all, county.grids).includes(before);
     source = 'name';
@@ -92,11 +98,11 @@
     });
   });
 
-  $effect(() => input?.setCustomValidity(chosenWords ? '' : say('where.missing')));
+  $effect(() => input?.setCustomValidity(chosenWords || unplaced ? '' : say('where.missing')));
 </script>
 
 <div class="field">
-  <label for="{id}-text">{say('where.label')} <small class="quiet">{say(hint)}</small></label>
+  <label for="{id}-text">{say(label)} <small class="quiet">{say(hint)}</small></label>
   <div class="row">
     <input
       bind:this={input}
@@ -125,7 +131,7 @@
       {/each}
     </div>
   </div>
-  <p id="{id}-chosen" class:quiet={!chosenWords} class:chosen={chosenWords} aria-live="polite">{chosenWords ? say('where.chosen', { place: chosenWords }) : say('where.missing')}</p>
+  <p id="{id}-chosen" class:quiet={!chosenWords} class:chosen={chosenWords} aria-live="polite">{chosenWords ? say('where.chosen', { place: chosenWords }) : say(unplaced ?? 'where.missing')}</p>
   {#if mapOpen}
     <div class="map"><CountyMap {county} incidents={[]} picking pin={pointOf(place)} tap={pin} select={() => undefined} /></div>
   {/if}

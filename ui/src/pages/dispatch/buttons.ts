@@ -7,7 +7,7 @@ import type { CourseAction, Decision } from './decision';
 import { foundCodes } from './facts';
 
 /** The dialogs about the selected incident. */
-export type IncidentDialog = 'clue' | 'correct' | 'assign' | 'transfer' | 'merge' | 'describe' | 'caller' | 'found' | 'refer' | Decision | CourseAction;
+export type IncidentDialog = 'clue' | 'correct' | 'assign' | 'transfer' | 'merge' | 'describe' | 'last_seen' | 'caller' | 'found' | 'refer' | Decision | CourseAction;
 
 /** A button of the desk: what it opens or does, its label, and the command that triggers it. */
 export interface ActionButton {

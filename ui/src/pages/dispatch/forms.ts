@@ -36,6 +36,7 @@ function dialogOf(kind: string, body: { void?: boolean; code?: string }): Incide
     case 'stood_down':
     case 'note':
     case 'clue':
+    case 'last_seen':
       return kind;
   }
   return isCourse(kind) ? kind : undefined;

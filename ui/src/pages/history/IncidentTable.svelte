@@ -113,7 +113,7 @@
               <ol>
                 {#each steps as s (s.entry)}
                   <li class:refused={s.verdict !== 'accepted'}>
-                    <span class="figures">{when(s.at)}</span> <strong>{kind(s.kind)}</strong>
+                    <span class="figures">{when(s.at)}</span> <strong>{kind(s.not_seen ? 'clue.unseen' : s.kind)}</strong>
                     <span class="quiet">{station(s.station)} · {say('history.entry', { n: s.entry })}</span>
                     {#if s.verdict !== 'accepted'}<em>{say('history.refused')}</em>{/if}
                   </li>

@@ -10,6 +10,7 @@
   import Responders from '../../parts/Responders.svelte';
   import { cardWords } from '../../words/cards.svelte';
   import { ageWords, distanceWords, placeWords, publicWords } from '../../words/phrases';
+  import { lastSeenWords } from '../../words/lastseen';
   import { say } from '../../words/words.svelte';
   import type { Shown } from '../../lib/api';
   import { comingWords } from './headline';
@@ -35,6 +36,7 @@
   const described = $derived(descriptionLines(category, description?.answers, sought));
   /** In a search the description comes first, otherwise what happened. */
   const lines = $derived(sought && described.length ? described : [cardWords(shown?.card.what), ...described]);
+  const seen = $derived(lastSeenWords(i, desk.county.gridName, clock.now));
   const photo = $derived(description?.photo ?? shown?.card.photo);
 
   const home = $derived(desk.county.stationOf(desk.session.station)?.place);
@@ -89,6 +91,7 @@
       {#if photo}<div class="photo"><Photo photos={desk.photos} hash={photo} onCard /></div>{/if}
       <div class="words">
         <h2 id="alarm-whom">{lines[0]}</h2>
+        {#if seen}<p>{seen}</p>{/if}
         {#each lines.slice(1) as words (words)}<p>{words}</p>{/each}
         {#if !telling}
           {#if shown.card.do}<p>{cardWords(shown.card.do)}</p>{/if}

@@ -3,6 +3,7 @@
   import type { Category, Action, Shown } from '../../lib/api';
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
+  import { asksLastSeen, withoutLastSeen } from '../../lib/lastseen';
   import type { Item } from '../../lib/outbox.svelte';
   import { villageReads } from '../../lib/categories';
   import { chosen, say } from '../../words/words.svelte';
@@ -17,10 +18,10 @@
   /** The maximum length of an answer in characters, as in the rules. */
   const maxLength = 200;
 
-  const asks = (category?.asks ?? []).filter((q) => !q.chooses); // chosen with the report
+  const known: Record<string, string> = { ...i?.told, ...i?.description?.answers };
+  const asks = (withoutLastSeen(category, asksLastSeen(i), known)?.asks ?? []).filter((q) => !q.chooses); // chosen with the report
   const open = asks.filter((q) => q.public);
   const kept = asks.filter((q) => !q.public);
-  const known: Record<string, string> = { ...i?.told, ...i?.description?.answers };
   const standing = (of: Question[]): Record<string, string> => Object.fromEntries(of.map((q) => [q.id, known[q.id] ?? '']));
   const shown = new Draft(`kiosk.shown.${id}`, standing(open));
   const asked = new Draft(`kiosk.asked.${id}`, standing(kept));

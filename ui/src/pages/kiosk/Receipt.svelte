@@ -6,6 +6,7 @@
   import { numberOf, readable } from '../../lib/number';
   import type { Item } from '../../lib/outbox.svelte';
   import { servicesFor } from '../../lib/services';
+  import LastSeenForm from '../../parts/LastSeenForm.svelte';
   import Responders from '../../parts/Responders.svelte';
   import { droppedWords } from '../../words/dropped';
   import { publicWords } from '../../words/phrases';
@@ -134,6 +135,8 @@
     {/if}
   {:else if id && open.value.doing === 'add'}
     <DetailsForm {desk} {id} {i} {category} {close} />
+  {:else if open.value.doing === 'seen'}
+    {#if i}<LastSeenForm {desk} incident={i} {close} />{/if}
   {:else if id && open.value.doing}
     <ReceiptForm {desk} {id} doing={open.value.doing} services={uncalled} shown={category?.asks?.some((q) => q.public) ?? false} {close} />
   {:else if id}

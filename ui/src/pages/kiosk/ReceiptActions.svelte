@@ -1,11 +1,14 @@
 <script lang="ts">
   import type { Category, Action, Shown } from '../../lib/api';
   import { isAppointment } from '../../lib/categories';
+  import { clock } from '../../lib/clock.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { descriptionLines } from '../../lib/description';
   import type { Service } from '../../lib/services';
   import { formatVoice } from '../../lib/voice';
   import Photo from '../../parts/Photo.svelte';
+  import SentMark from '../../parts/SentMark.svelte';
+  import { lastSeenWords } from '../../words/lastseen';
   import { say, sayName } from '../../words/words.svelte';
   import { isOver } from './headline';
   import Numbers from './Numbers.svelte';
@@ -58,6 +61,10 @@
   const rated = $derived(sent.some((b) => b?.kind === 'rated'));
   const phoned = $derived(sent.some((b) => b?.kind === 'caller_given'));
   const answers = $derived(sent.reduce<Record<string, string>>((all, b) => (b?.kind === 'described' ? { ...all, ...b.answers } : all), i?.description?.answers ?? {}));
+  const asksSeen = $derived(!closed && !brief && may('last_seen'));
+  const seen = $derived(lastSeenWords(i, desk.county.gridName, clock.now));
+  /** The latest answer to that question, until a station has taken it. */
+  const unsent = $derived(desk.outbox.items.filter((x) => x.path.includes(id) && 'kind' in x.body && x.body.kind === 'last_seen').slice(-1).find((x) => x.state !== 'taken'));
   const unplaced = $derived(lacksPlace(i, category, station, answers));
 
   const end = (reason: string): void => void desk.do(id, { kind: 'cancel_requested', reason });
@@ -75,6 +82,12 @@
     <button type="button" onclick={() => open('called')}>{say('kiosk.called')}</button>
   </div>
 {/if}
+{#if asksSeen}
+  <div class="row">
+    <p><strong>{seen || say('lastseen.ask')}</strong> {#if unsent}<SentMark item={unsent} />{/if}</p>
+    <button type="button" class:act={!seen} onclick={() => open('seen')}>{say(seen ? 'lastseen.change' : 'lastseen.answer')}</button>
+  </div>
+{/if}
 {#if !closed && !brief && may('note')}
   {#if unplaced}{#key id}<WhereRow {desk} {id} {category} {station} {answers} />{/key}{/if}
   {#if i?.mine?.say_again}<p class="notice" role="status">{say('lost.again')}</p>{/if}
@@ -88,8 +101,8 @@
   </div>
   {#if phoned}
     <p class="fine" role="status">{say('kiosk.callback.done')}</p>
-  {:else if !unplaced || desk.page === 'report'}
-    <!-- A kiosk has room for one of the two questions. -->
+  {:else if !(unplaced || asksSeen) || desk.page === 'report'}
+    <!-- A kiosk has room for one of these questions. -->
     <div class="row">
       <p><strong>{say('kiosk.callback')}</strong></p>
       <button type="button" onclick={() => open('phone')}>{say('kiosk.callback.give')}</button>
@@ -107,6 +120,7 @@
       {#if i?.chase}<button type="button" onclick={() => end('found')}>{say('kiosk.found')}</button>
       {:else}<button type="button" onclick={allWell}>{say('kiosk.fine')}</button>{/if}
     {/if}
+    {#if asksSeen && !phoned && desk.page !== 'report' && may('note')}<button type="button" onclick={() => open('phone')}>{say('kiosk.callback.give')}</button>{/if}
     {#if may('note')}<button type="button" onclick={() => open('photo')}>{say(desk.county.knows(formatVoice) ? 'voice.add' : 'photo.add')}</button>{/if}
     {#if isAppointment(category) && may('wished')}
       <button type="button" onclick={() => open('move')}>{say('book.move')}</button>

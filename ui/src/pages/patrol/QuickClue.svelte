@@ -1,13 +1,15 @@
 <script lang="ts">
   import type { Place, Shown } from '../../lib/api';
+  import { clock } from '../../lib/clock.svelte';
   import type { Desk } from '../../lib/desk.svelte';
-  import { draftOf } from '../../lib/draft.svelte';
-  import { pointOf } from '../../lib/geo';
-  import ClueForm from '../../parts/ClueForm.svelte';
+  import { appendToDraft, Draft, draftOf } from '../../lib/draft.svelte';
+  import ClueForm, { unplaced } from '../../parts/ClueForm.svelte';
   import Dialog from '../../parts/Dialog.svelte';
+  import Spots from '../../parts/Spots.svelte';
   import { say } from '../../words/words.svelte';
 
-  // Reports a clue, seen or not seen, with a second tap. More details are optional.
+  // Reports a clue, seen or not seen, with a second tap. More details are optional. A phone without a position asks where: the
+  // place of the report would look as if somebody had been there.
   const { desk, incident: i, seen, close, sent }: { desk: Desk; incident: Shown; seen: boolean; close: () => void; sent: () => void } = $props();
 
   /** The radius that counts as searched when somebody reports that nobody is there, in metres. */
@@ -15,17 +17,27 @@
 
   // svelte-ignore state_referenced_locally
   let more = $state(draftOf(`clue.${i.id}`) !== undefined);
-  const at = $derived<Place>(desk.here() ?? pointOf(i.place) ?? { ...i.place });
-  const says = $derived(say(`phone.clue.${seen ? 'seen' : 'unseen'}.${desk.here() ? 'here' : 'place'}`, { n: searched }));
+  // svelte-ignore state_referenced_locally
+  const draft = new Draft(`clue.spot.${i.id}`, { words: '' });
+  const words = $derived(draft.value.words.trim());
+  /** A position that arrives while somebody types does not take the field away. */
+  const here = $derived(draft.value.words ? undefined : desk.here());
+  const what = $derived(seen ? 'seen' : 'unseen');
 
   function done(): void {
     close();
     sent();
   }
 
-  function send(): void {
-    void desk.do(i.id, { kind: 'clue', seen, place: at, seen_at: new Date().toISOString(), ...(seen ? {} : { searched }) });
+  function send(place: Place): void {
+    draft.sent(desk.do(i.id, { kind: 'clue', seen, place, seen_at: new Date(clock.now).toISOString(), ...(seen ? {} : { searched }) }));
     done();
+  }
+
+  function tellMore(): void {
+    if (words) appendToDraft(`clue.${i.id}`, 'spot', words);
+    draft.clear();
+    more = true;
   }
 </script>
 
@@ -33,9 +45,15 @@
   {#if more}
     <ClueForm {desk} incident={i} {seen} {done} />
   {:else}
-    <p>{says}</p>
-    <button type="button" class="act" data-first onclick={send}>{say('phone.clue.send')}</button>
-    <button type="button" onclick={() => (more = true)}>{say('phone.clue.more')}</button>
+    {#if here}
+      <p>{say(`phone.clue.${what}.here`, { n: searched })}</p>
+    {:else}
+      <p>{say(`clue.ask.${what}`)}</p>
+      <div class="spots"><Spots county={desk.county} around={i.place} choose={send} /></div>
+      <label>{say('clue.other')} <small class="quiet">{say('clue.ask.unknown')}</small><input bind:value={draft.value.words} maxlength="100" autocomplete="off" /></label>
+    {/if}
+    <button type="button" class="act" data-first onclick={() => send(here ?? (words ? { words } : unplaced))}>{say('phone.clue.send')}</button>
+    <button type="button" onclick={tellMore}>{say('phone.clue.more')}</button>
   {/if}
 </Dialog>
 
@@ -47,6 +65,15 @@
     width: 100%;
     min-height: 60px;
     margin-top: 12px;
+  }
+  .spots {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    gap: 8px;
+    margin: 10px 0;
+  }
+  .spots :global(button) {
+    min-height: 56px;
   }
   .act {
     min-height: 72px;

@@ -2,11 +2,13 @@
   import type { Place } from '../../lib/api';
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
+  import { asksLastSeen } from '../../lib/lastseen';
   import { formatVoice } from '../../lib/voice';
   import { incidentOf, type Item } from '../../lib/outbox.svelte';
   import { firstPage, otherPages, placeHint, villageReads } from '../../lib/categories';
   import Dialog from '../../parts/Dialog.svelte';
   import FirstAnswers from '../../parts/FirstAnswers.svelte';
+  import LastSeenForm from '../../parts/LastSeenForm.svelte';
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import { newAnswers } from '../../parts/questions';
   import SentMark from '../../parts/SentMark.svelte';
@@ -28,6 +30,8 @@
 
   /** The note with photo and voice message, while it is on its way. */
   const after = $derived(sent && desk.outbox.items.find((x) => (x.photo ?? x.voice) && (x.path.includes(incidentOf(sent?.id ?? '')) || x.path.includes(sent?.incident ?? '-'))));
+  const raised = $derived(desk.county.incidents.get(sent?.incident ?? ''));
+  let asking = $state(false);
   const dropped = $derived(droppedWords(sent, desk.outbox.items));
   const category = $derived(desk.county.category(id));
   const all = $derived.by(() => {
@@ -55,6 +59,10 @@
     {#if dropped}<p class="notice" role="status">{dropped}</p>{/if}
     {#if after}<p><SentMark item={after} /></p>{/if}
     <p>{say('phone.report.110')}</p>
+    {#if raised && asksLastSeen(raised) && !raised.last_seen}
+      {#if asking}<LastSeenForm {desk} incident={raised} close={() => (asking = false)} />
+      {:else}<button type="button" class="seen" onclick={() => (asking = true)}>{say('lastseen.ask')}</button>{/if}
+    {/if}
     <button type="button" class="act" onclick={close}>{say('app.close')}</button>
   </Dialog>
 {:else if !id}
@@ -89,6 +97,11 @@
   li button {
     width: 100%;
     min-height: 56px;
+  }
+  .seen {
+    width: 100%;
+    min-height: 64px;
+    margin: 8px 0;
   }
   .pair {
     display: grid;

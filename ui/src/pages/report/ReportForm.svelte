@@ -2,6 +2,7 @@
   import { villageReads } from '../../lib/categories';
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
+  import { willAskLastSeen, withoutLastSeen } from '../../lib/lastseen';
   import FirstAnswers from '../../parts/FirstAnswers.svelte';
   import Questions from '../../parts/Questions.svelte';
   import { plainWords } from '../../words/phrases';
@@ -21,8 +22,10 @@
 
   const category = $derived(desk.county.category(id));
   const readers = $derived(villageReads(category, draft.value.answers) ? 'seen.village' : 'seen.police');
+  /** The receipt asks where the person was last seen; a silent report has none. */
+  const asked = $derived(withoutLastSeen(category, willAskLastSeen(desk.county, category) && !draft.value.silent, draft.value.answers));
   /** The questions that decide who is told first stand above the button, and so does the place. */
-  const later = $derived(category && { ...category, asks: category.asks?.filter((q) => !q.post?.length && !(q.public && q.id === whereQuestion)) ?? [] });
+  const later = $derived(asked && { ...asked, asks: asked.asks?.filter((q) => !q.post?.length && !(q.public && q.id === whereQuestion)) ?? [] });
 
   function submit(e: SubmitEvent): void {
     e.preventDefault();

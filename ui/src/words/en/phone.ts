@@ -59,8 +59,6 @@ export const enPhone: Record<keyof typeof zhPhone, string> = {
   'phone.clue.unseen': 'Not here',
   'phone.clue.seen.here': 'Seen just now where you are',
   'phone.clue.unseen.here': 'Looked {n} m around you: not here',
-  'phone.clue.seen.place': 'Seen just now where it happened',
-  'phone.clue.unseen.place': 'Looked {n} m around where it happened: not there',
   'phone.clue.send': 'Send',
   'phone.clue.more': 'Say more: where, which way, a photo',
   'phone.clue.thanks': 'Thank you, everybody will see it',

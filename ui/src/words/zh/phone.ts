@@ -58,8 +58,6 @@ export const zhPhone = {
   'phone.clue.unseen': '这里没有',
   'phone.clue.seen.here': '刚才在您这里看到',
   'phone.clue.unseen.here': '您周围 {n} 米找过，没有',
-  'phone.clue.seen.place': '刚才在事发地点看到',
-  'phone.clue.unseen.place': '事发地点周围 {n} 米找过，没有',
   'phone.clue.send': '送出',
   'phone.clue.more': '说详细些：地点、去向、照片',
   'phone.clue.thanks': '谢谢，大家都会看到',

@@ -1,0 +1,229 @@
+// A search in which people talk: the kiosk and the desk say where the person was last seen, the leader's words and voice reach a
+// volunteer at a station of another cell, and "not here" marks no place that nobody named.
+import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
+import { mkdir } from 'node:fs/promises';
+import { after, before, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { violations } from './axe.js';
+import { device, open } from './chromium.js';
+import { County } from './county.js';
+import { sayWhere, select } from './desk.js';
+import { until } from './until.js';
+
+const shots = fileURLToPath(new URL('./shots/', import.meta.url));
+const handset = { viewport: { width: 390, height: 844 }, hasTouch: true };
+const strangers = [];
+const failures = [];
+let county;
+let browser;
+let id;
+let li;
+
+before(async () => {
+  await mkdir(shots, { recursive: true });
+  [county, browser] = await Promise.all([County.start(), open()]);
+});
+
+after(async () => {
+  await browser?.close();
+  if (county) assert.equal(await county.stop(), 0, 'the county stops cleanly');
+  assert.deepEqual([strangers, failures], [[], []], 'no other host was asked, and no page failed');
+});
+
+async function call(person, path, body, station = 'hancun-post') {
+  const ask = async (url, what, token) => {
+    const headers = { 'Content-Type': 'application/json', Prefer: 'wait=10', ...(token ? { Authorization: `Bearer ${token}` } : {}) };
+    const answer = await fetch(county.at(station, url), what ? { method: 'POST', headers, body: JSON.stringify(what) } : { headers });
+    assert.ok(answer.ok, `${url}: ${answer.status} ${await answer.clone().text()}`);
+    return answer.json();
+  };
+  return ask(path, body && { id: randomUUID(), ...body }, (await ask('/v1/session', { person })).token);
+}
+
+const tell = (person, event) => call(person, `/v1/incidents/${id}/events`, event);
+const shown = () => call('disp-li', `/v1/incidents/${id}`);
+const press = (where, name) => where.getByRole('button', { name, exact: true }).click();
+const shot = (page, name) => page.screenshot({ path: `${shots}channel-${name}.png` });
+const channel = (page) => page.getByRole('region', { name: '喊话' });
+const detail = (page) => page.getByRole('region', { name: '事件详情' });
+const tones = (page) => page.evaluate(() => [Number(document.documentElement.dataset.tones ?? 0), document.documentElement.dataset.tone]);
+
+async function unlock(page) {
+  await press(page, '开始值守');
+  await press(page, '听到了');
+}
+
+async function at(station, path, options) {
+  const page = await device(browser, options, strangers);
+  page.on('pageerror', (e) => failures.push(String(e)));
+  await page.goto(county.at(station, path));
+  await unlock(page);
+  return page;
+}
+
+/** The websockets that a page opens after its next load can be cut. */
+async function cuttable(page) {
+  const sockets = [];
+  let down = false;
+  await page.routeWebSocket(/./, (socket) => (down ? socket.close() : sockets.push(socket, socket.connectToServer())));
+  return {
+    cut() {
+      down = true;
+      return Promise.all(sockets.splice(0).map((s) => s.close()));
+    },
+    mend() {
+      down = false;
+      return page.evaluate(() => window.dispatchEvent(new Event('online')));
+    },
+  };
+}
+
+async function speak(page) {
+  const form = channel(page).getByRole('form');
+  await form.getByRole('button', { name: '说一段话' }).click();
+  await form.getByRole('button', { name: /说完了.*1 秒/ }).click();
+  await form.getByRole('button', { name: '播放录音' }).waitFor();
+  await press(form, '发送');
+}
+
+async function hear(where) {
+  await where.getByRole('button', { name: '播放录音' }).click();
+  await where.getByRole('button', { name: '暂停录音' }).waitFor();
+}
+
+test('the kiosk asks where and when after the alert, and the desk corrects it', { timeout: 300_000 }, async () => {
+  const kiosk = await at('xinzhuang', '/kiosk', { viewport: { width: 1280, height: 720 } });
+  await kiosk.getByRole('button', { name: /大字/ }).click();
+  await kiosk.getByRole('button', { name: /人不见了/ }).click();
+  await kiosk.getByRole('button', { name: /走丢了/ }).click();
+  await press(kiosk, '确认上报');
+  await kiosk.getByText('最后一次看到，是什么时候').waitFor();
+  await shot(kiosk, 'kiosk-receipt');
+  await press(kiosk, '选时间地点');
+  await shot(kiosk, 'kiosk-when');
+  await press(kiosk, '一两个小时前');
+  await shot(kiosk, 'kiosk-where');
+  await press(kiosk, '辛屯南桥');
+  await kiosk.getByText(/最后看到 (昨天 )?\d\d:\d\d 辛屯南桥/).waitFor();
+  await press(kiosk, '补充');
+  await kiosk.getByLabel(/走失的人/).waitFor();
+  assert.equal(await kiosk.getByLabel(/最后在哪里/).count(), 0, 'it is asked twice');
+  await kiosk.context().close();
+
+  id = await until(async () => (await call('disp-li', '/v1/incidents')).incidents.find((i) => i.last_seen)?.id);
+  const { chase } = await shown();
+  assert.deepEqual(chase.from, { lon: 116.5007, lat: 39.31441 });
+  assert.equal(Math.round((Date.now() - Date.parse(chase.at)) / 3_600_000), 2);
+
+  li = await at('hancun-post', '/dispatch?person=disp-li', { viewport: { width: 1440, height: 900 } });
+  await select(li, /走失人员/);
+  await detail(li).getByText(/辛屯南桥，按步行算/).waitFor();
+  await shot(li, 'desk-ring');
+  await press(detail(li), '改时间地点');
+  await li.getByRole('dialog').getByRole('combobox').fill('河滩地头');
+  await shot(li, 'desk-correct');
+  await press(li.getByRole('dialog'), '从这里算起');
+  await detail(li).getByText(/河滩地头，按步行算/).waitFor();
+  await detail(li).getByText('范围从上报处算起').waitFor();
+});
+
+test('words and voice reach a volunteer once, and answers reach the leader', { timeout: 300_000 }, async () => {
+  await tell('disp-li', { kind: 'assigned', person: 'officer-wang' });
+  for (const person of ['officer-wang', 'vol-lin', 'vol-gao']) await tell(person, { kind: 'accepted' });
+  await tell('officer-wang', { kind: 'led', person: 'officer-wang' });
+  const wang = await at('hancun-post', '/patrol?person=officer-wang', handset);
+  const lin = await at('caojiawu-works', '/patrol?person=vol-lin', handset);
+  await wang.getByRole('button', { name: /走失人员.*已接令/ }).click();
+  await lin.getByRole('button', { name: /走失人员.*已接令/ }).waitFor();
+  await wang.getByText('志愿者看不到这里的话').waitFor();
+  const [[before], [leaderBefore]] = [await tones(lin), await tones(wang)];
+
+  await channel(wang).getByRole('textbox').fill('志愿者请往河边找');
+  await press(channel(wang), '发送');
+  const bar = lin.getByRole('button', { name: /王强 对大家说.*志愿者请往河边找/ });
+  await bar.waitFor();
+  assert.deepEqual(await tones(lin), [before + 1, 'announced']);
+  await shot(lin, 'bar');
+  const link = await cuttable(lin);
+  await lin.reload();
+  await unlock(lin);
+  await bar.click();
+  await bar.waitFor({ state: 'detached' });
+  assert.notEqual((await tones(lin))[1], 'announced', 'it sounded again after a reload');
+
+  await press(channel(lin), '收到');
+  await channel(wang).getByText('1 人回了收到').waitFor();
+  assert.equal((await tones(wang))[0], leaderBefore, 'his own words or a confirmation sounded');
+  await press(channel(lin), '回话');
+  await channel(lin).getByText('只有带队、民警和调度台看得到').waitFor();
+  await channel(lin).getByRole('textbox').fill('桥下有一只鞋');
+  await speak(lin);
+  const answer = channel(wang).getByRole('listitem').filter({ hasText: /林晓.*桥下有一只鞋/s });
+  await hear(answer);
+  assert.deepEqual(await tones(wang), [leaderBefore + 1, 'answered']);
+  await until(async () => (await lin.getByRole('button', { name: '播放录音' }).count()) > 0);
+  assert.equal(await lin.getByRole('button', { name: '播放录音' }).count(), 1, 'her own recording shows twice');
+  assert.deepEqual((await call('vol-gao', `/v1/incidents/${id}`)).team.channel.map((m) => m.words), ['志愿者请往河边找']);
+
+  await speak(wang);
+  await channel(lin).getByText('之前说的（1 条）').waitFor();
+  await hear(channel(lin).locator('.latest'));
+  await channel(lin).getByRole('button', { name: '收到' }).waitFor();
+  await Promise.all([shot(lin, 'volunteer'), shot(wang, 'leader')]);
+  assert.deepEqual(await violations(lin), []);
+
+  await press(lin, '返回');
+  const [heard] = await tones(lin);
+  await link.cut();
+  await lin.getByText(/连接中断|未连接|连接中/).first().waitFor();
+  for (const words of ['往南', '过桥', '到渠边集合']) await tell('officer-wang', { kind: 'announced', words });
+  await link.mend();
+  const missed = lin.getByRole('button', { name: /3 条没看.*到渠边集合/ });
+  await missed.waitFor();
+  const [now, last] = await tones(lin);
+  assert.ok(last === 'announced' && now - heard <= 2, 'one tone for all that she missed, beside that of the lost link');
+  await missed.click();
+
+  // Her phone has no position.
+  await press(lin, '这里没有');
+  await shot(lin, 'not-here');
+  await press(lin.getByRole('dialog'), '送出');
+  await li.getByRole('list', { name: '办这件事的人说的' }).getByRole('listitem').filter({ hasText: /这里没有.*位置不明/s }).waitFor();
+  assert.equal((await shown()).chase.marks, undefined);
+  await Promise.all([lin, wang].map((page) => page.context().close()));
+
+  for (let n = 0; n < 45; n++) await tell('vol-gao', { kind: 'reported_back', words: '收到' });
+  const timeline = detail(li).getByRole('region', { name: '时间线' });
+  await timeline.getByLabel(/连分片进展和回话一起看（47 条）/).waitFor();
+  await timeline.getByText('由 王强 带队').waitFor();
+  assert.equal(await timeline.getByText(/^(收到|其他记录)$/).count(), 0);
+  await channel(li).getByText('桥下有一只鞋').scrollIntoViewIfNeeded();
+  await shot(li, 'desk');
+});
+
+test('the desk takes it with a call', { timeout: 300_000 }, async () => {
+  await li.getByRole('button', { name: /新建事件/ }).click();
+  const form = li.locator('form').filter({ hasText: '建立事件' });
+  await form.getByRole('combobox').first().selectOption('missing');
+  await sayWhere(form, '张永村');
+  await press(form, '半小时前');
+  await form.getByRole('combobox', { name: /^最后在哪里看到/ }).fill('韩村集市');
+  await shot(li, 'desk-call');
+  await form.getByRole('button', { name: '建立事件' }).click();
+  await detail(li).getByText(/最后看到 .*韩村集市，按步行算/).waitFor();
+});
+
+test('a resident says it on her own phone', { timeout: 300_000 }, async () => {
+  const phone = await device(browser, handset, strangers);
+  await phone.goto(county.at('zhangyong', '/report'));
+  await phone.getByRole('button', { name: /人不见了/ }).click();
+  await phone.getByRole('button', { name: /走丢了/ }).click();
+  await press(phone, '确认上报');
+  await press(phone, '选时间地点');
+  await press(phone, '昨天');
+  await press(phone, '21:00');
+  await shot(phone, 'resident');
+  await press(phone, '说不清');
+  await phone.getByText('最后看到 昨天 21:00').waitFor();
+});

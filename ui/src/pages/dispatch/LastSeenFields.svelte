@@ -1,0 +1,53 @@
+<script lang="ts" module>
+  import type { Action, Place } from '../../lib/api';
+  import { fromInput } from '../../lib/times';
+
+  /** The event for what the fields hold. */
+  export const lastSeenOf = (at: string, place: Place): Action => ({
+    kind: 'last_seen',
+    at: fromInput(at).toISOString(),
+    ...(Object.keys(place).length ? { place } : {}),
+  });
+</script>
+
+<script lang="ts">
+  import { clock } from '../../lib/clock.svelte';
+  import type { County } from '../../lib/county.svelte';
+  import { hoursOf, inputAt, timeLimits, whiles } from '../../lib/lastseen';
+  import { say } from '../../words/words.svelte';
+  import PlaceField from './PlaceField.svelte';
+
+  // When and where the person was last seen. A place means nothing without a time, so it is asked second.
+  let { county, at = $bindable(), place = $bindable(), required = false }: {
+    county: County;
+    /** The value of a datetime-local input; empty: not known. */
+    at: string;
+    place: Place;
+    required?: boolean;
+  } = $props();
+
+  /** Times to start from; the dispatcher corrects the hour in the field. */
+  const starts = $derived([
+    ...(['now', 'half', 'hours'] as const).map((ago) => [say(`lastseen.ago.${ago}`), clock.now - whiles[ago] * 60_000] as const),
+    ...(['morning', 'yesterday'] as const).flatMap((day) => hoursOf(day, clock.now).slice(0, 4).slice(-1).map((time) => [say(`lastseen.${day}`), time] as const)),
+  ]);
+</script>
+
+<!-- An optional time is outside its form's validation: a slip in it must not hold up an alarm. -->
+<label>{say('lastseen.time')}<input type="datetime-local" bind:value={at} {required} form={required ? undefined : ''} {...timeLimits(clock.now)} /></label>
+<div class="starts">
+  {#each starts as [words, time] (words)}<button type="button" onclick={() => (at = inputAt(time))}>{words}</button>{/each}
+</div>
+{#if at || required}<PlaceField {county} bind:place label="lastseen.place" hint="lastseen.where.hint" unplaced="lastseen.unplaced" />{/if}
+
+<style>
+  .starts {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 4px;
+  }
+  button {
+    flex: 1 1 auto;
+    padding: 4px 6px;
+  }
+</style>

@@ -1,0 +1,27 @@
+<script lang="ts">
+  import type { Message } from '../lib/api';
+  import { clock } from '../lib/clock.svelte';
+  import type { Desk } from '../lib/desk.svelte';
+  import { timeOf } from '../lib/times';
+  import { speakerWords } from '../words/channel';
+  import { say } from '../words/words.svelte';
+  import Voice from './Voice.svelte';
+  import Written from './Written.svelte';
+
+  // One message of an alarm's channel: who said it to whom and when, its words, and its recording.
+  const { desk, message: m }: { desk: Desk; message: Message } = $props();
+</script>
+
+<p class="who quiet">
+  {say(`channel.by.${m.kind}`, { who: speakerWords(m, desk.session.person?.id) })}
+  <time class="figures" datetime={m.at}>{timeOf(m.at, clock.now).replace(/:\d\d$/, '')}</time>
+</p>
+{#if m.words}<p><Written text={m.words} /></p>{/if}
+{#if m.voice}<Voice photos={desk.photos} hash={m.voice} />{/if}
+
+<style>
+  .who {
+    font-size: 14px;
+    font-weight: 400;
+  }
+</style>

@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import type { Category, Place, Shown } from '../lib/api';
+import { hoursOf, withoutLastSeen } from '../lib/lastseen';
+import { lastSeenWords, ringStartWords, sinceWords } from './lastseen';
+
+const now = Date.parse('2026-05-02T13:00:00+08:00');
+const at = '2026-05-02T08:00:00+08:00';
+const village = (): string => '辛屯村';
+const search = (place: Place, chase = {}): Shown => ({ last_seen: { event: 'a', at, place }, chase: { event: 'a', at, ...chase } }) as Shown;
+
+it('names time and place, and does not call it the last sighting once there is a later one', () => {
+  const bridge = { lon: 116.5, lat: 39.3, grid: 'xz', words: '辛屯南桥' };
+  expect(lastSeenWords(search(bridge), village, now)).toBe('最后看到 08:00 辛屯南桥');
+  const later = search(bridge, { event: 'b', at: '2026-05-02T12:00:00+08:00' });
+  expect([lastSeenWords(later, village, now), ringStartWords(later, village, now)]).toEqual(['此前看到 08:00 辛屯南桥', '']);
+});
+
+it('does not write a place without a position on the map', () => {
+  expect(ringStartWords(search({ words: '地头' }), village, now)).toBe('08:00 起，从上报处算');
+});
+
+it('offers only hours that are past, by the county’s days', () => {
+  const early = Date.parse('2026-05-02T06:30:00+08:00');
+  expect(hoursOf('morning', early).map((h) => sinceWords(h, early))).toEqual(['05:00', '06:00']);
+  expect(sinceWords(hoursOf('yesterday', early).pop() ?? 0, early)).toBe('昨天 21:00');
+});
+
+it('keeps the question in words where last_seen is not taken, or it was answered', () => {
+  const missing = { asks: [{ id: 'person' }, { id: 'last_seen' }] } as Category;
+  const asked = [withoutLastSeen(missing, true), withoutLastSeen(missing, false), withoutLastSeen(missing, true, { last_seen: '早上' })];
+  expect(asked.map((c) => c?.asks?.length)).toEqual([1, 2, 2]);
+});
