@@ -236,7 +236,7 @@ func (c *Chase) Reaches(p Point, radius float64) time.Time {
 // DueChaseWave returns the wave that alerts people before the ring reaches them, if one is due at now, a time on
 // which stations agree. It needs a sighting: the person need not have been where the incident was raised. Without a
 // dispatcher it reaches as far as any automatic wave: to the category's second ring, or, if no dispatcher has acted,
-// to the widest ring short of the whole county.
+// to the widest ring short of the whole county. A reporter who says "this morning" calls the second ring and no more.
 func (r *Rules) DueChaseWave(i *Incident, now time.Time) (*WaveCalled, bool) {
 	if r.Ahead == 0 || !i.AlarmOpen() || i.Migrated != nil {
 		return nil, false
@@ -248,7 +248,7 @@ func (r *Rules) DueChaseWave(i *Incident, now time.Time) (*WaveCalled, bool) {
 	}
 	most := 0.0
 	for k, ring := range r.Categories[i.Raised.Category].Rings {
-		if ring < CountyRing && (k < automaticRings || !i.dispatcherActed()) {
+		if ring < CountyRing && (k < automaticRings || !i.dispatcherActed() && !c.From.Last) {
 			most = max(most, ring)
 		}
 	}

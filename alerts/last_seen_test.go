@@ -24,8 +24,8 @@ func TestTheRingStartsWhereSheWasLastSeen(t *testing.T) {
 			t.Errorf("a volunteer is shown %+v and %+v", l, shown.Chase)
 		}
 		wave, due := r.DueChaseWave(s.now(), s.clock)
-		if !due || *wave.Around != bridge {
-			t.Fatalf("nobody is called around the bridge: %+v", wave)
+		if !due || *wave.Around != bridge || wave.Ring != 3000 {
+			t.Fatalf("the second ring around the bridge is not called: %+v", wave)
 		}
 		s.tell(Accepted, "post", "", wave)
 

@@ -158,9 +158,10 @@ func (i *Incident) stepAt(who PersonID) time.Time {
 }
 
 // Surplus returns the releases of responders whom the alarm does not need, for example after both sides of a split
-// network called people. Those who would arrive last are released first, and never more than the surplus. People on
-// scene, assigned by a dispatcher, or needed for the run card stay. Nobody is released after a call for support, or
-// when a dispatcher called more people or acknowledged the alarm: then the dispatcher decides.
+// network called people. Those who would arrive last are released first, and never more than the surplus. The leader and
+// people on scene, assigned by a dispatcher, or needed for the run card stay. Nobody is released after a call for support, or
+// when a dispatcher called more people or acknowledged the alarm: then the dispatcher decides. A search has
+// no surplus: its number wanted says when to stop calling, and everybody who comes can take a sector.
 //
 // from is called only when somebody may have to be released, since it is expensive.
 func (r *Rules) Surplus(i *Incident, from func() []Candidate) (out []Release) {
@@ -169,8 +170,12 @@ func (r *Rules) Surplus(i *Incident, from func() []Candidate) (out []Release) {
 	if over <= 0 || i.Raised.Wanted == 0 || !i.AlarmOpen() || i.Migrated != nil || i.Acked != nil || len(i.Support) > 0 || slices.ContainsFunc(i.Waves, byHand) {
 		return nil
 	}
+	if r.searches(i) {
+		return nil
+	}
+	leader := r.LeaderOf(i)
 	stays := func(p PersonID) bool {
-		return i.Answers[p].Step == KindOnScene || slices.ContainsFunc(i.Assigned, func(a Assignment) bool { return a.Person == p })
+		return p == leader || i.Answers[p].Step == KindOnScene || slices.ContainsFunc(i.Assigned, func(a Assignment) bool { return a.Person == p })
 	}
 	free := 0
 	for who, a := range i.Answers {

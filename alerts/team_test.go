@@ -263,3 +263,22 @@ func TestTheTeamWaitsForAlarms(t *testing.T) {
 		}
 	}
 }
+
+// Two are wanted and four have come. A whole village that turns out to search was once sent home but for two.
+func TestNobodyIsSentHomeFromASearch(t *testing.T) {
+	s := ledSearch(t)
+	var people []Candidate
+	for _, p := range []PersonID{"vol", "vol2", "officer", "zhang"} {
+		people = append(people, Candidate{Listener: Listener{Subject: storySubject(p)}})
+	}
+	surplus := func() []Release { return s.rules.Surplus(s.now(), func() []Candidate { return people }) }
+	if got := surplus(); got != nil {
+		t.Errorf("%d are sent home", len(got))
+	}
+	c := s.rules.Categories["abduction"]
+	c.Chase = ""
+	s.rules.Categories["abduction"] = c
+	if got := surplus(); len(got) != 2 || slices.ContainsFunc(got, func(r Release) bool { return r.Person == "zhang" }) {
+		t.Errorf("of an alarm that is no search, two but its leader go home: %+v", got)
+	}
+}

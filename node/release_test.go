@@ -76,8 +76,8 @@ func TestWhoGoesToAnotherAlarm(t *testing.T) {
 // and surplus people are released on all their devices, except those at the scene.
 func TestASplitCalledMoreThanAreWanted(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
-		xu, phone := m.screen("vol-xu", zhangyong, nil), m.screen("vol-lin", xinzhuang, nil)
-		id, _, _ := m.raise(xinzhuang, scene("abduction", "xinzhuang", "split"))
+		xu, phone := m.screen("vol-xu", zhangyong, nil), m.screen("vol-gao", xinzhuang, nil)
+		id, _, _ := m.raise(xinzhuang, scene("emergency", "xinzhuang", "split"))
 		panicked, _, _ := m.raise(xinzhuang, scene("panic", "xinzhuang", "panic"))
 		xu.hears(id, time.Second)
 		m.known(post, id)
@@ -90,7 +90,7 @@ func TestASplitCalledMoreThanAreWanted(t *testing.T) {
 		}
 		m.step(xinzhuang, "aux-liu", panicked, alerts.KindAccepted)
 		m.step(xinzhuang, "grid-zhou", id, alerts.KindAccepted, alerts.KindOnScene)
-		m.step(xinzhuang, "vol-lin", id, alerts.KindAccepted)
+		m.step(xinzhuang, "vol-gao", id, alerts.KindAccepted)
 		m.step(zhangyong, "vol-xu", id, alerts.KindAccepted)
 		time.Sleep(time.Second)
 		m.step(post, "officer-wang", id, alerts.KindAccepted)
