@@ -93,12 +93,12 @@ func TestASplitCalledMoreThanAreWanted(t *testing.T) {
 		m.step(xinzhuang, "vol-gao", id, alerts.KindAccepted)
 		m.step(zhangyong, "vol-xu", id, alerts.KindAccepted)
 		time.Sleep(time.Second)
-		m.step(post, "officer-wang", id, alerts.KindAccepted)
+		m.step(post, "vol-lin", id, alerts.KindAccepted) // the run card needs her first aid, and the police
 		m.step(post, "aux-liu", id, alerts.KindAccepted)
 		phone.leave()
 		m.net.Heal()
 		for _, at := range []string{xinzhuang, works} {
-			m.coming(at, id, time.Minute, "grid-zhou", "officer-wang", "aux-liu")
+			m.coming(at, id, time.Minute, "grid-zhou", "vol-lin", "aux-liu")
 			m.coming(at, panicked, 2*time.Second)
 		}
 		told := func(s *screen) bool {
@@ -114,7 +114,7 @@ func TestASplitCalledMoreThanAreWanted(t *testing.T) {
 			t.Errorf("she was told %d times", n)
 		}
 		xu.mu.Unlock()
-		m.coming(works, id, time.Second, "grid-zhou", "officer-wang", "aux-liu")
+		m.coming(works, id, time.Second, "grid-zhou", "vol-lin", "aux-liu")
 	})
 }
 
