@@ -55,6 +55,8 @@ const (
 	FormatRollout = 14
 	// FormatTeam introduced the leader, meeting point, sectors and channel of an alarm, and LastSeen.
 	FormatTeam = 14
+	// FormatNearby introduced Category.Nearby.
+	FormatNearby = 14
 
 	// FormatCurrent is the version that this program announces.
 	FormatCurrent = 14

@@ -5,7 +5,7 @@ import (
 	"unicode/utf8"
 )
 
-// Landmark is a named place that people use to describe a location.
+// Landmark is a named place that people use to describe a location, or something that alarms point out: see NearbyKind.
 type Landmark struct {
 	Name  string
 	Kind  string // school, road, bridge …
@@ -59,8 +59,9 @@ func (t *Territory) landmark(of *Area, said string) (best *Landmark) {
 		}
 	}
 	twice := false
-	for k := range t.Landmarks {
-		l := &t.Landmarks[k]
+	places := t.NamedPlaces()
+	for k := range places {
+		l := &places[k]
 		if of != nil && (of.Centre == nil || of.Centre.Distance(l.Point) > landsAround*of.Radius) || !named(l.Name, texts) {
 			continue
 		}

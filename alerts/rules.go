@@ -52,6 +52,9 @@ type Category struct {
 	// there.
 	Witnessed bool `yaml:"witnessed"`
 
+	// Nearby has the kinds of landmark that its incidents show; nil: see UsualNearby. It does not count for history.
+	Nearby []NearbyKind `yaml:"nearby" json:"-"`
+
 	Template `yaml:",inline"`
 }
 

@@ -34,6 +34,25 @@ landmarks:
   - {name: 张永村口, kind: road, place: {lon: 116.49071, lat: 39.31568}}
   - {name: 韩村集市, kind: market, place: {lon: 116.52091, lat: 39.32631}}
   - {name: 曹家务家具厂, kind: enterprise, place: {lon: 116.58014, lat: 39.30468}}
+  # Invented. Alarms show the nearest hydrant, pond or aed (defibrillator) that fits their category.
+  - {name: 西街 1 号, kind: hydrant, place: {lon: 116.4972, lat: 39.3204}}
+  - {name: 村委会门口, kind: hydrant, place: {lon: 116.5007, lat: 39.3204}}
+  - {name: 小学北门, kind: hydrant, place: {lon: 116.5024, lat: 39.3191}}
+  - {name: 供销社门口, kind: hydrant, place: {lon: 116.4879, lat: 39.3141}}
+  - {name: 粮站东侧, kind: hydrant, place: {lon: 116.5216, lat: 39.3267}}
+  - {name: 厂区东门, kind: hydrant, place: {lon: 116.5808, lat: 39.3049}}
+  - {name: 水塘, kind: pond, place: {lon: 116.49813, lat: 39.3229}}
+  - {name: 水塘, kind: pond, place: {lon: 116.48596, lat: 39.31011}}
+  - {name: 水塘, kind: pond, place: {lon: 116.52374, lat: 39.33285}}
+  - {name: 水塘, kind: pond, place: {lon: 116.50694, lat: 39.33604}}
+  - {name: 水塘, kind: pond, place: {lon: 116.48802, lat: 39.33076}}
+  - {name: 水塘, kind: pond, place: {lon: 116.53166, lat: 39.31578}}
+  - {name: 水塘, kind: pond, place: {lon: 116.5745, lat: 39.29646}}
+  - {name: 水塘, kind: pond, place: {lon: 116.57614, lat: 39.30204}}
+  - {name: 水塘, kind: pond, place: {lon: 116.55966, lat: 39.27941}}
+  - {name: 卫生室门口, kind: aed, place: {lon: 116.4991, lat: 39.3195}}
+  - {name: 卫生院大厅, kind: aed, place: {lon: 116.5244, lat: 39.3275}}
+  - {name: 厂区门卫室, kind: aed, place: {lon: 116.5797, lat: 39.3044}}
 
 # Who may sign in to the demo. home is a person's station, and stands for the position while none is known;
 # skills are those of rules.yaml.

@@ -13,6 +13,8 @@ version: 2
 # chase: somebody is searched for, who travels in this way.
 # witnessed: whoever raises it has just seen the person there. If left out, the person was only missed there, and a
 #   sighting from before the report counts for more than the place of the report.
+# nearby: the kinds of landmark that its incidents show: hydrant, pond, aed, or [none]. If left out: hydrants and ponds for fire,
+#   defibrillators for emergency and traffic, ponds for missing.
 # needs: the run card, by grade: n people of these roles or with these skills. Whoever is missing from it is called by
 #   name first, and the desk shows them.
 # card: the clue card, which is all that the public side sees. card_en: the same for screens in English.

@@ -54,6 +54,7 @@ var readingRoutes = []string{
 	"/v1/slips",
 	"/v1/names?id={person}", "/v1/register", "/v1/staffing?home=xinzhuang",
 	"/v1/stations/health", "/v1/incidents/{id}/offer",
+	"/v1/incidents/{id}/nearby",
 	"/v1/upgrade",
 }
 

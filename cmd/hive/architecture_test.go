@@ -72,7 +72,7 @@ var allowedImports = map[string][]string{
 	"node/internal/losses": {"alerts"},
 	"node/internal/phones": {"alerts", "cluster/gossip", "cluster/trust"},
 
-	"node/internal/territoryfile": {"alerts", "node/api", "node/internal/geofile"},
+	"node/internal/territoryfile": {"alerts", "node/api", "node/internal/geofile", "node/sheet"},
 	"node/internal/rulesform":     {"alerts", "node/api", "node/internal/yamledit", "node/textfile"},
 	"node/internal/yamledit":      {},
 

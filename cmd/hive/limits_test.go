@@ -72,6 +72,9 @@ var limitSources = map[string]string{
 	"a base map":              "alerts MaxMap",
 	"GeoJSON for a base map":  "node/basemap MaxSource",
 
+	"hydrants, ponds and defibrillators": "node/internal/territoryfile maxNearby",
+	"what an incident shows nearby":      "alerts nearestShown hydrantReach pondReach defibrillatorReach vaguestPlace",
+
 	"a zip or PBF file of map data":          "node/internal/geofile MaxUnpacked maxZipped",
 	"OpenStreetMap":                          "node/internal/geofile MaxNodes maxOSMText",
 	"a KML document":                         "node/internal/geofile maxKML",

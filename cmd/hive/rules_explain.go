@@ -55,11 +55,12 @@ type explanation struct {
 	Keep     int                       `json:"keep"` // years after it was archived
 	Texts    map[string]alerts.Holders `json:"texts"`
 	Roles    []alerts.RoleSight        `json:"roles"`
+	Nearby   []alerts.NearbyKind       `json:"nearby,omitempty"`
 }
 
 func explanations(r *alerts.Rules, categories []string) (out []explanation) {
 	for _, id := range categories {
-		e := explanation{id, r.YearsKept(id), map[string]alerts.Holders{}, r.RoleSights(id)}
+		e := explanation{id, r.YearsKept(id), map[string]alerts.Holders{}, r.RoleSights(id), r.NearbyFor(id)}
 		for _, f := range alerts.TextFields() {
 			e.Texts[f.Name] = r.TextHolders(id, f)
 		}
@@ -118,6 +119,7 @@ func explainCategories(to console, r *alerts.Rules) {
 	table(to.out, rows)
 	fmt.Fprintln(to.out, say("\n事件归档满保存年限后，所有站点都会删除大家写的文字。", "\nWhat people write is deleted so long after its incident was archived, at every station."))
 	explainFields(to, r, "")
+	explainNearby(to, r)
 	if len(r.Roles) > 0 {
 		fmt.Fprintln(to.out, say("\n本县自设的角色：", "\nRoles of the county's own:"))
 		rows := [][]string{headings("角色,,权限等同于", "ROLE,,MAY DO AND SEE WHAT MAY")}
@@ -193,6 +195,9 @@ func explainCategory(to console, r *alerts.Rules, id string) {
 	if c.Sealed {
 		fmt.Fprintln(to.out, say("保密类别：群众一方不会得知。", "Sealed: the public side learns nothing of it."))
 	}
+	if names := nearbyNames(r, id); names != "" {
+		fmt.Fprintln(to.out, say("显示附近的：%s", "Shown nearby: %s", names))
+	}
 	explainVillage(to, r, c)
 	fmt.Fprintln(to.out, say("\n事件归档 %s后，所有站点都会删除文字、照片和语音。",
 		"\nWhat people write, photos and voice messages are deleted %s after the incident was archived, at every station.", years(r.YearsKept(id))))
@@ -210,6 +215,28 @@ func explainCategory(to console, r *alerts.Rules, id string) {
 	fmt.Fprintln(to.out, say("\n归档前，派出所、中心和接报的站点有上报人的姓名和电话",
 		"\nuntil it is archived, at posts, centres and where it was reported: the reporter's name and number"))
 	explainSights(to, r, id)
+}
+
+func nearbyNames(r *alerts.Rules, category string) string {
+	var names []string
+	for _, k := range r.NearbyFor(category) {
+		names = append(names, nameOrID(k.Name().Zh, k))
+	}
+	return listed(names)
+}
+
+// explainNearby lists the categories whose incidents show hydrants, ponds or defibrillators.
+func explainNearby(to console, r *alerts.Rules) {
+	var rows [][]string
+	for _, id := range slices.Sorted(maps.Keys(r.Categories)) {
+		if names := nearbyNames(r, id); names != "" {
+			rows = append(rows, []string{id, r.Categories[id].Name.Zh, names})
+		}
+	}
+	if len(rows) > 0 {
+		fmt.Fprintln(to.out, say("\n显示附近的：", "\nShown nearby:"))
+		table(to.out, rows)
+	}
 }
 
 // explainVillage says who in the village is asked to settle an incident, and from when on.

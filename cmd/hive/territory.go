@@ -26,6 +26,7 @@ format is GeoJSON in WGS-84, with these properties of each feature:
     kind         county, township, village, grid, street, or landmark
     parent       the id of the area that it lies in
     radius       metres, where the geometry is a Point
+    type         of a landmark: hydrant, pond and aed are shown with alarms nearby
     people       ids of the grid's own grid workers and leaders
 
 A file in this format replaces the whole territory:
@@ -39,6 +40,10 @@ has, and keeps the rest. Its fields are guessed, or you name them:
 
     hive territory import villages.zip
     hive territory check villages.geojson --name XZQMC --id XZQDM --kind village --datum gcj02
+
+A file of hydrants, ponds or defibrillators, also a spreadsheet with longitude and latitude, changes nothing else:
+
+    hive territory import hydrants.xlsx --datum gcj02
 
 Roles, rounds and incidents name areas by id, so keep the ids. If the file takes something away from them, import lists
 it and goes on only when you accept that: at the prompt, or with --yes. --dry-run only prints the list.

@@ -23,12 +23,13 @@ type areaFileFlags struct {
 	Level   string `help:"The field with its kind; - for none." placeholder:"FIELD"`
 	Kind    string `enum:",county,township,village,grid,street" default:"" help:"The kind of all areas. A village without a grid becomes one."`
 	Datum   string `enum:",wgs84,gcj02,bd09" default:"" help:"The file's coordinates: wgs84 (GPS, CGCS2000), gcj02 (高德, 腾讯) or bd09 (百度)."`
+	Nearby  string `enum:",-,any,hydrant,pond,aed" default:"" help:"Read it for hydrants, ponds and defibrillators: any tells them apart, a kind takes all as that; - reads it for areas."`
 	Add     bool   `xor:"mode" help:"Keep the areas that the file does not have. The default for files from other tools."`
 	Replace bool   `xor:"mode" help:"Remove the areas that the file does not have. The default for files in the format of export."`
 }
 
 func (f areaFileFlags) choices() api.TerritoryChoices {
-	c := api.TerritoryChoices{Name: f.Name, Code: f.ID, Level: f.Level, Parent: f.Parent, Kind: alerts.AreaKind(f.Kind), Datum: alerts.Datum(f.Datum)}
+	c := api.TerritoryChoices{Name: f.Name, Code: f.ID, Level: f.Level, Parent: f.Parent, Kind: alerts.AreaKind(f.Kind), Datum: alerts.Datum(f.Datum), Nearby: f.Nearby}
 	if f.Add {
 		c.Mode = api.TerritoryAdd
 	} else if f.Replace {
@@ -110,7 +111,7 @@ func (c *remote) territoryCounty(ctx context.Context) (county node.TerritoryCoun
 type territoryCheckCmd struct {
 	areaFileFlags
 	URL  string `help:"Hold it against what this station's county knows, as import does: its territory, where stations stand, and who its people are." placeholder:"URL"`
-	File string `arg:"" type:"existingfile" help:"GeoJSON, a zipped shapefile, KML, KMZ or an OpenStreetMap extract."`
+	File string `arg:"" type:"existingfile" help:"GeoJSON, a zipped shapefile, KML, KMZ, an OpenStreetMap extract, or a spreadsheet of hydrants, ponds or defibrillators."`
 }
 
 func (c territoryCheckCmd) Run(ctx context.Context, to console) error {
@@ -154,7 +155,7 @@ type territoryImportCmd struct {
 	sessionFlags `embed:""`
 	areaFileFlags
 	lossFlags
-	File string `arg:"" type:"existingfile" help:"GeoJSON, a zipped shapefile, KML, KMZ or an OpenStreetMap extract."`
+	File string `arg:"" type:"existingfile" help:"GeoJSON, a zipped shapefile, KML, KMZ, an OpenStreetMap extract, or a spreadsheet of hydrants, ponds or defibrillators."`
 }
 
 func (c territoryImportCmd) Run(ctx context.Context, to console) error {

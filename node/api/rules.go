@@ -39,6 +39,7 @@ type CategoryView struct {
 	Card     CardText              `json:"card" doc:"clue card, unless a dispatcher changes it"`
 	CardEn   CardText              `json:"card_en" doc:"the same in English"`
 	Test     bool                  `json:"test,omitempty" doc:"a communication test: always a drill, raised by dispatchers, closed automatically"`
+	Nearby   []alerts.NearbyKind   `json:"nearby,omitempty" enum:"hydrant,pond,aed" doc:"kinds of landmark that its incidents show; see GET /v1/incidents/{id}/nearby"`
 
 	Former []FormerWording `json:"former,omitempty" doc:"oldest first; what an incident stored at some time is named by the first that lasted beyond that time and has it, or else by the rows in force"`
 	Search bool            `json:"search,omitempty" doc:"somebody is looked for: its incidents have a chase and take last_seen"`

@@ -14,6 +14,9 @@ const (
 // NoField, as the choice of a field, says that the file has none.
 const NoField = "-"
 
+// AnyNearby, as TerritoryChoices.Nearby, says that the file tells its hydrants, ponds and defibrillators apart.
+const AnyNearby = "any"
+
 // TerritoryChoices say how a file of areas is read. What is left empty is guessed.
 type TerritoryChoices struct {
 	Name   string          `json:"name,omitempty" doc:"the field with each area's name"`
@@ -23,6 +26,7 @@ type TerritoryChoices struct {
 	Kind   alerts.AreaKind `json:"kind,omitempty" enum:"county,township,village,grid,street" doc:"the level of all areas"`
 	Datum  alerts.Datum    `json:"datum,omitempty" enum:"wgs84,gcj02,bd09"`
 	Mode   TerritoryMode   `json:"mode,omitempty" enum:"add,replace"`
+	Nearby string          `json:"nearby,omitempty" enum:"-,any,hydrant,pond,aed" doc:"the file is read for hydrants, ponds and defibrillators, and replace removes only the kinds that it has; -: it is read for areas"`
 }
 
 // TerritoryPreview is what a file of areas would make of the territory in force.
@@ -36,8 +40,9 @@ type TerritoryPreview struct {
 	Notes    []alerts.Text      `json:"notes" doc:"what was left out, joined or simplified"`
 	Changes  []alerts.Text      `json:"changes" doc:"against the territory in force"`
 
-	Outlines []TerritoryOutline `json:"outlines" doc:"the file's areas"`
-	Stations []TerritoryStation `json:"stations" doc:"all that have a place, with or without a box"`
+	Outlines []TerritoryOutline  `json:"outlines" doc:"the file's areas"`
+	Stations []TerritoryStation  `json:"stations" doc:"all that have a place, with or without a box"`
+	Nearby   []TerritoryLandmark `json:"nearby,omitempty" doc:"the file's hydrants, ponds and defibrillators"`
 
 	Text string `json:"text,omitempty" doc:"the new territory, for POST /v1/territory/check and POST /v1/territory, which refuse it once another is in force"`
 }
@@ -58,6 +63,12 @@ type TerritoryFinding struct {
 type TerritoryOutline struct {
 	Name  string           `json:"name"`
 	Rings [][]alerts.Point `json:"rings"`
+}
+
+// TerritoryLandmark is a hydrant, pond or defibrillator of the file, for drawing.
+type TerritoryLandmark struct {
+	Kind  alerts.NearbyKind `json:"kind" enum:"hydrant,pond,aed"`
+	Place alerts.Point      `json:"place"`
 }
 
 // TerritoryStation is a station on the map of a preview.

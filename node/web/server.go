@@ -130,7 +130,7 @@ func New(cfg Config) *Server {
 		s.health, s.enrolment,
 		newSessionServer(p), newRecoveryServer(p), newPeopleServer(p), newRegisterServer(p), newBellServer(p), newAuditServer(p),
 		newHeldServer(p), newConfigServer(p), newMapServer(p), newStationServer(p), newCellServer(p), newRaiseServer(p),
-		newActionServer(p), newIncidentServer(p), newDispatchServer(p), newTeamServer(p), newCommTestServer(p), newPhotoServer(p),
+		newActionServer(p), newIncidentServer(p), newDispatchServer(p), newTeamServer(p), newNearbyServer(p), newCommTestServer(p), newPhotoServer(p),
 		newHistoryServer(p), newBoardServer(p), newDutyServer(p), newSilenceServer(p), newSocketServer(p), newPageServer(p),
 		demoPhoneServer{cfg.DemoPhones, cfg.Demo},
 		newTerritoryFileServer(p),

@@ -143,7 +143,7 @@ func (s *silenceServer) silenceOf(id string, cat alerts.Category) SilenceMap {
 			spots = append(spots, alerts.Spot{Name: g.Name, Kind: "grid", At: *g.Centre, Radius: g.Radius})
 		}
 	}
-	for _, l := range territory.Landmarks {
+	for _, l := range territory.NamedPlaces() {
 		spots = append(spots, alerts.Spot{Name: l.Name, Kind: "landmark", At: l.Point})
 	}
 	said := s.responders.Presences()

@@ -202,6 +202,7 @@ func routeTable() map[string]routeRow {
 		"POST /v1/alerts":                       same(`{"id":"mine","category":"fire","place":{"grid":"xinzhuang-1"}}`, but(reports, alerts.Admin, alerts.Auditor)),
 		"GET /v1/incidents":                     same("", signed),
 		"GET /v1/incidents/{id}":                {"", called + " auditor admin", called + " admin"},
+		"GET /v1/incidents/{id}/nearby":         {"", called + " auditor admin", called + " admin"},
 		"GET /v1/incidents/{id}/chase":          {"", called + " auditor admin", called + " admin"},
 		"GET /v1/incidents/{id}/offer":          {"", called + " auditor admin", called + " admin"},
 		"GET /v1/incidents/{id}/earlier":        {"", called + " auditor admin", called + " admin"},

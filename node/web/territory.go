@@ -11,9 +11,11 @@ import (
 type Territory struct {
 	Version   uint64     `json:"version" doc:"0: from the station's own file"`
 	Grids     []Grid     `json:"grids"`
-	Landmarks []Landmark `json:"landmarks"`
+	Landmarks []Landmark `json:"landmarks" doc:"named places; hydrants, defibrillators and ponds without a name of their own are only counted"`
 	Outlines  []Outline  `json:"outlines" doc:"of all areas that have one, largest first"`
 	Note      string     `json:"note"` // says that positions are schematic
+
+	Nearby map[alerts.NearbyKind]int `json:"nearby,omitempty" doc:"how many hydrants (hydrant), ponds (pond) and defibrillators (aed) there are"`
 
 	Former []alerts.Coded `json:"former,omitempty" doc:"areas that only earlier versions had; incidents from then still name them"`
 }
@@ -64,7 +66,13 @@ func territoryView(t *alerts.Territory) Territory {
 			out.Outlines = append(out.Outlines, o)
 		}
 	}
+	out.Nearby = map[alerts.NearbyKind]int{}
 	for _, m := range t.Landmarks {
+		if kind := m.NearbyKind(); kind != "" {
+			out.Nearby[kind]++
+		}
+	}
+	for _, m := range t.NamedPlaces() {
 		out.Landmarks = append(out.Landmarks, Landmark{Name: m.Name, Kind: m.Kind, Place: m.Point})
 	}
 	return out

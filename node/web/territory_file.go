@@ -53,6 +53,7 @@ type territoryFileInput struct {
 	Kind   alerts.AreaKind   `query:"kind" enum:"county,township,village,grid,street" doc:"the level of all areas"`
 	Datum  alerts.Datum      `query:"datum" enum:"wgs84,gcj02,bd09"`
 	Mode   api.TerritoryMode `query:"mode" enum:"add,replace" doc:"add keeps the areas that the file does not have"`
+	Nearby string            `query:"nearby" enum:"-,any,hydrant,pond,aed" doc:"read the file for hydrants, ponds and defibrillators: any tells them apart, a kind takes all as that; -: read it for areas"`
 	ctx    huma.Context
 }
 
@@ -78,7 +79,7 @@ func (s *territoryFileServer) preview(ctx context.Context, c *call, in *territor
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
-	choices := api.TerritoryChoices{Name: in.Name, Code: in.Code, Level: in.Level, Parent: in.Parent, Kind: in.Kind, Datum: in.Datum, Mode: in.Mode}
+	choices := api.TerritoryChoices{Name: in.Name, Code: in.Code, Level: in.Level, Parent: in.Parent, Kind: in.Kind, Datum: in.Datum, Mode: in.Mode, Nearby: in.Nearby}
 	p, err := territoryfile.Preview(s.known(), name, file, choices)
 	if err != nil {
 		return nil, api.ProblemOf(http.StatusUnprocessableEntity, "bad_paper", err).At("body.file")
@@ -91,6 +92,11 @@ func (s *territoryFileServer) known() territoryfile.County {
 		_, known := s.county.Person(id)
 		return known
 	}}
+	for _, st := range s.homes.members.Stations() {
+		if st.Format > 0 && st.Format < alerts.FormatNearby {
+			c.Older = append(c.Older, st.Name)
+		}
+	}
 	for _, st := range s.homes.all() {
 		c.Stations = append(c.Stations, territoryfile.Station{Name: st.Name, Township: st.Township, Place: st.Place, Kind: st.Kind})
 	}

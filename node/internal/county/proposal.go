@@ -88,6 +88,7 @@ var newerKeys = []struct {
 	{alerts.FormatTallies, "tallies", "统计项目", func(r *alerts.Rules) bool { return len(r.Tallies) > 0 }},
 	{alerts.FormatCorrection, "corrected under moves", "更正事件的权限", (*alerts.Rules).NeedsFormatCorrection},
 	{alerts.FormatTeam, "the rows about leading an alarm under moves", "带队找人的权限", (*alerts.Rules).NeedsFormatTeam},
+	{alerts.FormatNearby, "nearby of a category", "告警时显示哪些消火栓、水塘、除颤仪的设置", (*alerts.Rules).NeedsFormatNearby},
 }
 
 // nextRules checks new rules and numbers them as the next version. The version they are based on must be the one in

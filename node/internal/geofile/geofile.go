@@ -46,7 +46,8 @@ type Found struct {
 // Layers reads all layers of a file. Errors in the file are alerts.Mistakes that begin with its name.
 func Layers(name string, file io.ReaderAt, size int64) (all []Layer, err error) {
 	left := int64(MaxGeoJSON)
-	_, err = Each(name, file, size, Box{}, func(layer string, r io.Reader) error {
+	r := &reader{emergency: true, left: MaxGeoJSON}
+	r.each = func(layer string, r io.Reader) error {
 		b, err := io.ReadAll(io.LimitReader(r, left+1))
 		if err != nil {
 			return damaged(err)
@@ -60,14 +61,18 @@ func Layers(name string, file io.ReaderAt, size int64) (all []Layer, err error) 
 		}
 		all = append(all, Layer{Name: layer, GeoJSON: []byte(text)})
 		return nil
-	})
+	}
+	_, err = r.file(name, file, size)
 	return all, err
 }
 
 // Each calls f with the GeoJSON of one layer after another. A GeoJSON file is passed on as a stream, in its own encoding.
 // Of shapefiles and OpenStreetMap, which come by the province, what lies outside the box is left out.
 func Each(name string, file io.ReaderAt, size int64, within Box, f func(layer string, geoJSON io.Reader) error) (Found, error) {
-	r := &reader{within: within, each: f, left: MaxGeoJSON}
+	return (&reader{within: within, each: f, left: MaxGeoJSON}).file(name, file, size)
+}
+
+func (r *reader) file(name string, file io.ReaderAt, size int64) (Found, error) {
 	s := source{name: name, size: size, open: func() (io.ReadCloser, error) { return io.NopCloser(io.NewSectionReader(file, 0, size)), nil }}
 	is, err := s.format()
 	if err == nil && is == zipFile {
@@ -84,6 +89,8 @@ type reader struct {
 	each   func(layer string, geoJSON io.Reader) error
 	left   int // of MaxGeoJSON
 	found  Found
+
+	emergency bool // the layer OSMEmergency is wanted
 }
 
 // source is a file, or a file within a zip.

@@ -16,6 +16,7 @@ const (
 	OSMLanduse    = "landuse"
 	OSMPlaces     = "places"
 	OSMBoundaries = "boundaries" // administrative areas that are whole in the extract, with name and admin_level
+	OSMEmergency  = "emergency"  // what has that tag, such as hydrants, and ponds that are mapped as a point; only from Layers
 )
 
 const (
@@ -33,7 +34,7 @@ var osmLayers = []struct{ key, layer string }{
 
 // osmTags are the tags that are kept.
 var osmTags = []string{"highway", "railway", "building", "waterway", "water", "boundary", "natural", "landuse", "leisure", "amenity", "place",
-	"name", "name:zh", "ref", "admin_level", "type", "area", "abandoned", "disused"}
+	"name", "name:zh", "ref", "admin_level", "type", "area", "abandoned", "disused", "emergency", "defibrillator:location"}
 
 // spot is a position in units of 1e-7 degrees, as OpenStreetMap has it. The zero spot is a node that is not in the extract.
 type spot struct{ lon, lat int32 }
@@ -113,7 +114,7 @@ type extract struct {
 
 func (r *reader) osm(scan scanner) error {
 	r.found.OpenStreetMap = true
-	names := []string{OSMRoads, OSMWater, OSMBuildings, OSMLanduse, OSMPlaces, OSMBoundaries}
+	names := []string{OSMRoads, OSMWater, OSMBuildings, OSMLanduse, OSMPlaces, OSMBoundaries, OSMEmergency}
 	e := &extract{reader: r, ways: map[int64][]spot{}, layers: map[string]*collection{}}
 	for _, name := range names {
 		e.layers[name] = new(collection)
@@ -160,6 +161,9 @@ func (e *extract) node(id int64, at spot, t tags) error {
 	if e.nodes = append(e.nodes, node{id, at}); len(e.nodes) > MaxNodes {
 		return tooMuch()
 	}
+	if e.emergency && (t["emergency"] != nil || t["water"] != nil) {
+		return e.add(e.layers[OSMEmergency], t, shape{points: []position{at.position()}})
+	}
 	if t["place"] == nil || t["name"] == nil && t["name:zh"] == nil {
 		return nil
 	}
@@ -190,6 +194,9 @@ func (e *extract) way(w way) error {
 		return err
 	}
 	layer, lines := w.tags.layer(), runs(w.spots)
+	if is := w.tags["emergency"]; e.emergency && (is == "fire_water_pond" || is == "water_tank") {
+		layer = OSMEmergency
+	}
 	linear := layer == OSMRoads && w.tags["area"] != "yes" || w.tags["waterway"] != nil && w.tags["waterway"] != "riverbank"
 	switch {
 	case layer == "", layer == OSMBoundaries && w.tags["name"] == nil: // a piece of a relation's outline

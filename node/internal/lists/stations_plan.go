@@ -135,10 +135,10 @@ func (r *revision) read(in *Input, cells sheet.Row, row *stationRow) (err error)
 	if text == "" {
 		return nil
 	}
-	if from := cell(colDatum); from != "" && datumOf(from) == "" {
+	if from := cell(colDatum); from != "" && sheet.Datum(from) == "" {
 		return alerts.Mistakef("不认识坐标来源“%.40s”：请写高德、腾讯、百度或 GPS。", "the datum %.40q is not known: write gcj02, bd09 or wgs84", from)
 	}
-	if own, chosen := datumOf(cell(colDatum)), datumOf(in.Choices.Datum); own != "" && chosen != "" && own != chosen {
+	if own, chosen := sheet.Datum(cell(colDatum)), sheet.Datum(in.Choices.Datum); own != "" && chosen != "" && own != chosen {
 		row.ifPlaced = []alerts.Text{alerts.Textf("这一行的“坐标来源”写的是“%.40[1]s”，位置就按它算了，没有按你选的“%[2]s”。如果这个坐标来自%[2]s，请把这一格改成“%[2]s”再导入，否则会偏几百米。",
 			"the place is read as %.40[1]s, as this row's datum says, and not as %[2]s, which you chose; if it is %[2]s, write that in the cell, or it will be hundreds of metres off", cell(colDatum), datumWords[chosen])}
 	}

@@ -70,6 +70,7 @@ var fieldsOf = map[string][]field{
 		{id: "rings", kind: rings, group: "alarm", label: say("告警范围", "Rings"), none: say("不告警", "no alarm")},
 		{id: "wakes", kind: several, group: "alarm", label: say("叫醒谁", "Who is woken"), choices: "woken"},
 		{id: "chase", kind: one, group: "alarm", label: say("是否寻人", "Search for a person"), choices: "travel", none: travel[0].Name},
+		{id: "nearby", kind: several, group: "alarm", label: say("显示附近的", "Shown nearby"), choices: "nearby"},
 		{id: "card.what", kind: text, group: "card", label: say("发生了什么", "What happened"), most: maxLine},
 		{id: "card.do", kind: text, group: "card", label: say("要做什么", "What to do"), most: maxLine},
 		{id: "card.dont", kind: text, group: "card", label: say("不要做什么", "What not to do"), most: maxLine},
@@ -126,9 +127,26 @@ func (r row) fields() []field {
 	all := fieldsOf[r.section]
 	if c, is := r.value.(alerts.Category); is {
 		k := slices.IndexFunc(all, func(f field) bool { return f.group == "clocks" })
-		return slices.Concat(all[:k], listFields(c), all[k:])
+		all = slices.Concat(all[:k], listFields(c), all[k:])
+		all[slices.IndexFunc(all, func(f field) bool { return f.id == "nearby" })].none = usualNearby(r.id)
 	}
 	return all
+}
+
+// usualNearby says what a category shows if no kind is chosen.
+func usualNearby(category string) alerts.Text {
+	var names []alerts.Text
+	for _, k := range alerts.UsualNearby(category) {
+		names = append(names, k.Name())
+	}
+	return alerts.Textf("%s（默认）", "%s (the default)", cmp.Or(joined(names), alerts.NothingNearby.Name()))
+}
+
+func nearbyKinds() (out []alerts.Coded) {
+	for _, k := range append(alerts.NearbyKinds(), alerts.NothingNearby) {
+		out = append(out, alerts.Coded{ID: string(k), Name: k.Name()})
+	}
+	return out
 }
 
 func fieldIn(all []field, id string) (field, bool) {
@@ -264,7 +282,7 @@ func (p Places) names(r *alerts.Rules) map[string][]alerts.Coded {
 	all := allRoles(r)
 	return map[string][]alerts.Coded{
 		"grades": grades, "days": days, "grids": p.Grids, "posts": p.Posts, "tasks": tasks, "woken": all, "turns": all, "shipped": shippedRoles,
-		"travel": travel, "evidence": evidence,
+		"travel": travel, "evidence": evidence, "nearby": nearbyKinds(),
 	}
 }
 

@@ -53,6 +53,8 @@ func TestEditsAreSaidInTheClerksWords(t *testing.T) {
 	for _, c := range []struct{ edits, want []string }{
 		{[]string{"set categories fire rings １.５公里，3 km、8000，全县"}, []string{"火情：第一圈 1 公里 → 1.5 公里"}},
 		{[]string{"set categories help rings 500"}, []string{"求助：告警范围 1 公里、3 公里 → 500 米"}},
+		{[]string{"set categories fire nearby 消火栓,除颤仪", "set categories missing nearby none"},
+			[]string{"走失人员：显示附近的 水塘（默认） → 不显示", "火情：显示附近的 消火栓、水塘（默认） → 消火栓、除颤仪"}},
 		// Three other categories wake whom this one's anchor names.
 		{[]string{"set categories security wakes 民警,供电所,dispatcher,township_centre,county_centre"}, []string{"治安警情：增加叫醒 供电所", "治安警情：不再叫醒 辅警"}},
 		{[]string{"set categories fire grade 二级", "set categories fire card.do 快跑: #1", "set categories fire clocks.arrive 90秒"},

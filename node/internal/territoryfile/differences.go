@@ -35,6 +35,9 @@ func Differences(before, after *alerts.Territory) []alerts.Text {
 			out = append(out, alerts.Textf(line.zh, line.en, len(line.names), some(line.names)))
 		}
 	}
+	for _, n := range d.nearby {
+		out = append(out, n.lines()...)
+	}
 	return out
 }
 
@@ -42,6 +45,7 @@ func Differences(before, after *alerts.Territory) []alerts.Text {
 type difference struct {
 	added, removed, recoded, renamed, redrawn, moved, staffed []string
 	marksAdded, marksRemoved, marksChanged                    []string
+	nearby                                                    []nearbyDifference
 }
 
 func compare(before, after *alerts.Territory) (d difference) {
@@ -67,6 +71,7 @@ func compare(before, after *alerts.Territory) (d difference) {
 	d.staffed = names(kept(func(old, a *alerts.Area) bool { return !slices.Equal(old.People, a.People) }))
 	d.marksAdded, d.marksChanged = marksNotIn(after.Landmarks, before.Landmarks)
 	d.marksRemoved, _ = marksNotIn(before.Landmarks, after.Landmarks)
+	d.nearby = compareNearby(before.Landmarks, after.Landmarks)
 	return d
 }
 
@@ -129,7 +134,9 @@ func marksNotIn(marks, others []alerts.Landmark) (lacking, different []string) {
 		same[m], named[m.Name] = true, true
 	}
 	for _, m := range marks {
-		if !named[m.Name] {
+		if m.NearbyKind() != "" {
+			continue // these are counted by kind
+		} else if !named[m.Name] {
 			lacking = append(lacking, m.Name)
 		} else if !same[m] {
 			different = append(different, m.Name)

@@ -31,6 +31,8 @@ func (m *merger) merge(s *source, replace bool) {
 	}
 	if !replace {
 		m.next.Note, m.next.Landmarks = m.before.Note, withLandmarks(m.before.Landmarks, s.landmarks)
+	} else if !m.verbatim { // a file of borders says nothing about hydrants
+		m.next.Landmarks = withLandmarks(nearbyOnly(m.before.Landmarks), s.landmarks)
 	}
 	matches := m.matches(s.entries)
 	for k, e := range s.entries {
@@ -55,9 +57,10 @@ func (m *merger) merge(s *source, replace bool) {
 func withLandmarks(kept, added []alerts.Landmark) []alerts.Landmark {
 	named := map[string]bool{}
 	for _, l := range added {
-		named[l.Name] = true
+		named[l.Name] = named[l.Name] || l.NearbyKind() == ""
 	}
-	return append(slices.DeleteFunc(slices.Clone(kept), func(l alerts.Landmark) bool { return named[l.Name] }), added...)
+	kept = withoutSame(kept, nearbyOnly(added))
+	return append(slices.DeleteFunc(kept, func(l alerts.Landmark) bool { return named[l.Name] && l.NearbyKind() == "" }), added...)
 }
 
 // standsFor reports whether an area in force may be what the file has at this level. A village without grids is kept as

@@ -22,6 +22,7 @@ type County struct {
 	Stations  []Station         // with or without a box
 
 	Person func(alerts.PersonID) bool // nil: people are not checked
+	Older  []string                   // names of the stations before alerts.FormatNearby
 }
 
 // Station is a station of the county.
@@ -48,16 +49,39 @@ func Preview(c County, name string, file []byte, choices api.TerritoryChoices) (
 		return nil, TooLarge()
 	}
 	p := newPreview(c, choices)
-	layers, err := p.layersOf(name, file)
-	if err != nil {
+	if err := p.take(c, name, file); err != nil {
 		return nil, err
-	}
-	if s := p.read(layers); s != nil && p.clean(s) {
-		p.apply(c, s)
 	}
 	p.countUnsaid(p.Mistakes)
 	p.countUnsaid(p.Warnings)
 	return &p.TerritoryPreview, nil
+}
+
+// take reads a file either for areas, or for hydrants, ponds and defibrillators.
+func (p *preview) take(c County, name string, file []byte) error {
+	if isTable(name) && p.Choices.Nearby != api.NoField {
+		things, err := p.thingsListed(name, file)
+		if err == nil {
+			p.applyNearby(c, things)
+		}
+		return err
+	}
+	layers, err := layersOf(name, file)
+	if err != nil {
+		return err
+	}
+	if things, is := p.nearbyIn(layers, name); is {
+		p.applyNearby(c, things)
+		return nil
+	}
+	p.Choices.Nearby = api.NoField
+	if layers, err = p.areaLayers(layers); err != nil {
+		return err
+	}
+	if s := p.read(layers); s != nil && p.clean(s) {
+		p.apply(c, s)
+	}
+	return nil
 }
 
 // TooLarge returns the mistake of a file beyond MaxFile.
@@ -68,7 +92,7 @@ func TooLarge() error {
 func newPreview(c County, choices api.TerritoryChoices) *preview {
 	p := &preview{before: cmp.Or(c.Territory, alerts.Territory{}.Indexed()), counts: map[string]int{}}
 	p.TerritoryPreview = api.TerritoryPreview{ // lists in JSON, not null
-		Choices: choices, Mistakes: []api.TerritoryFinding{}, Warnings: []api.TerritoryFinding{}, Notes: []alerts.Text{}, Changes: []alerts.Text{},
+		Choices: choices, Fields: []api.TerritoryField{}, Mistakes: []api.TerritoryFinding{}, Warnings: []api.TerritoryFinding{}, Notes: []alerts.Text{}, Changes: []alerts.Text{},
 		Outlines: []api.TerritoryOutline{}, Stations: []api.TerritoryStation{},
 	}
 	for _, s := range c.Stations {
@@ -182,6 +206,11 @@ func (p *preview) sayVanishing(next *alerts.Territory, unasked bool) {
 	}
 	if len(d.marksRemoved) > 0 {
 		p.warn("vanishing", "有 %d 个地标不在文件里，会被删除：%s", "%d landmarks are not in the file and will vanish: %s", len(d.marksRemoved), some(d.marksRemoved))
+	}
+	for _, n := range d.nearby {
+		if n.removed > 0 {
+			p.warn("vanishing", "现有的%[2]s会被删除 %[1]d 个", "%d %ss will vanish", n.removed, n.kind.Name())
+		}
 	}
 }
 

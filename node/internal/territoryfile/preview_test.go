@@ -19,7 +19,7 @@ func TestVillagesAreAddedWithoutLosingTheRest(t *testing.T) {
 	file := fileOf(surveyed("辛屯村委会", "131023101201", xintun), surveyed("西庄村", 131023101209.0, newVillage))
 	p := previewOf(t, c, file, guessed)
 	next := saved(t, p)
-	if len(p.Warnings) > 0 || len(next.Areas) != len(c.Territory.Areas)+1 || len(next.Landmarks) != 6 || len(next.Area("xinzhuang").People) != 2 {
+	if len(p.Warnings) > 0 || len(next.Areas) != len(c.Territory.Areas)+1 || len(next.Landmarks) != len(c.Territory.Landmarks) || len(next.Area("xinzhuang").People) != 2 {
 		t.Errorf("warnings %v, changes %v", p.Warnings, p.Changes)
 	}
 	notes(t, p, "新增 1 个区域：西庄村")

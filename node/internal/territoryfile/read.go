@@ -23,6 +23,7 @@ type layer struct {
 	Note     string
 	CRS      struct{ Properties struct{ Name string } }
 	Features []feature
+	name     string
 }
 
 type feature struct {
@@ -36,6 +37,11 @@ type feature struct {
 
 func (f *feature) isPolygon() bool {
 	return f.Geometry != nil && strings.HasSuffix(f.Geometry.Type, "Polygon")
+}
+
+// coordinates decodes the geometry's numbers, which map services give as text.
+func (f *feature) coordinates(into any) error {
+	return json.Unmarshal(bytes.ReplaceAll(f.Geometry.Coordinates, []byte(`"`), nil), into)
 }
 
 // entry is an area as the file has it: ID is its code, if any, and Parent a code or a name.
@@ -53,26 +59,36 @@ type source struct {
 	note      string
 }
 
-// layersOf returns the layers of a file that have areas, without their other features.
-func (p *preview) layersOf(name string, file []byte) ([]layer, error) {
+// layersOf returns the layers of a file.
+func layersOf(name string, file []byte) ([]layer, error) {
 	all, err := geofile.Layers(name, bytes.NewReader(file), int64(len(file)))
 	if err != nil {
 		return nil, err
 	}
 	// An extract of OpenStreetMap has far more houses and roads than boundaries.
-	if k := slices.IndexFunc(all, func(l geofile.Layer) bool { return l.Name == geofile.OSMBoundaries }); k >= 0 && bytes.Contains(all[k].GeoJSON, []byte(`"admin_level"`)) {
-		all = all[k : k+1]
+	if slices.ContainsFunc(all, func(l geofile.Layer) bool {
+		return l.Name == geofile.OSMBoundaries && bytes.Contains(l.GeoJSON, []byte(`"admin_level"`))
+	}) {
+		all = slices.DeleteFunc(all, func(l geofile.Layer) bool {
+			return !slices.Contains([]string{geofile.OSMBoundaries, geofile.OSMWater, geofile.OSMEmergency}, l.Name)
+		})
 	}
 	layers := make([]layer, len(all))
 	for k := range all {
 		if err := json.Unmarshal(all[k].GeoJSON, &layers[k]); err != nil {
 			return nil, damaged(all[k].GeoJSON, err)
 		}
+		layers[k].name = all[k].Name
 		if crs := layers[k].CRS.Properties.Name; crs != "" && !endsIn(strings.ToUpper(crs), "CRS84", "4326", "4490", "CGCS2000") {
 			return nil, alerts.Mistakef("文件用的坐标系是 %.60s。请让提供文件的单位改用国家 2000 的经纬度导出", "crs is %.60q: export in WGS-84 (EPSG:4326)", crs)
 		}
 	}
-	// So has GeoJSON that was made of one.
+	return layers, nil
+}
+
+// areaLayers returns the layers that have areas, without their other features.
+func (p *preview) areaLayers(layers []layer) ([]layer, error) {
+	// Of OpenStreetMap, and of GeoJSON that was made of it, only boundaries count.
 	isBoundary := func(f feature) bool { return f.isPolygon() && f.text("boundary") == "administrative" }
 	boundaries := slices.ContainsFunc(layers, func(l layer) bool { return slices.ContainsFunc(l.Features, isBoundary) })
 	others := 0
@@ -197,7 +213,7 @@ func (p *preview) add(s *source, number int, f *feature, by fields) {
 	if err := errors.Join(e.readOwn(f), e.readShape(f, p.Choices.Datum)); err != nil {
 		p.mistake("shape", "“%s”：%s", "%s: %s", e.Name, err)
 	} else if e.Kind == landmark {
-		s.landmarks = append(s.landmarks, alerts.Landmark{Name: e.Name, Kind: f.text("type"), Point: *e.Centre})
+		s.landmarks = append(s.landmarks, alerts.Landmark{Name: e.Name, Kind: landmarkType(f.text("type")), Point: *e.Centre})
 	} else {
 		s.entries = append(s.entries, e)
 	}
@@ -227,7 +243,7 @@ func (e *entry) readShape(f *feature, datum alerts.Datum) (err error) {
 	if !known {
 		return alerts.Mistakef("它的图形不是一个面，请重画", "its geometry is no area: give a Polygon, or a Point and a radius")
 	}
-	if json.Unmarshal(bytes.ReplaceAll(f.Geometry.Coordinates, []byte(`"`), nil), into) != nil { // map services give numbers as text
+	if f.coordinates(into) != nil {
 		return alerts.Mistakef("它的坐标不是成对的经纬度数字，请重新导出", "its coordinates are not the [longitude, latitude] numbers of a %s", f.Geometry.Type)
 	}
 	for _, rings := range polygons {

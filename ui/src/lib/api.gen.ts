@@ -2175,6 +2175,10 @@ export interface CategoryView {
   level: 'village' | 'township' | 'county';
   name: Text;
   /**
+   * kinds of landmark that its incidents show; see GET /v1/incidents/{id}/nearby
+   */
+  nearby?: ('hydrant' | 'pond' | 'aed')[];
+  /**
    * run card: the people needed, by grade
    */
   needs?: {
@@ -5781,6 +5785,36 @@ export interface SetMapResponse {
   kept: Kept;
   sent: number;
 }
+export interface ShownLandmark {
+  /**
+   * degrees clockwise from north; only beside metres
+   */
+  bearing?: number;
+  kind: 'hydrant' | 'pond' | 'aed';
+  /**
+   * in a straight line; absent: it lies within the uncertainty of the place
+   */
+  metres?: number;
+  /**
+   * absent: it has none of its own
+   */
+  name?: string;
+  place: Point;
+}
+export interface ShownNearby {
+  /**
+   * by kind in the order of the rules, the nearest first
+   */
+  landmarks: ShownLandmark[];
+  /**
+   * the place is uncertain, so metres are rounded to hundreds and the order is a guess
+   */
+  rough?: boolean;
+  /**
+   * measured from where the person looked for was last seen, not from the incident's place
+   */
+  seen?: boolean;
+}
 export interface SignInForm {
   /**
    * with login: result of navigator.credentials.get, see POST /v1/session/key
@@ -5939,7 +5973,16 @@ export interface Territory {
    */
   former?: Coded[];
   grids: Grid[];
+  /**
+   * named places; hydrants, defibrillators and ponds without a name of their own are only counted
+   */
   landmarks: Landmark[];
+  /**
+   * how many hydrants (hydrant), ponds (pond) and defibrillators (aed) there are
+   */
+  nearby?: {
+    [k: string]: number;
+  };
   note: string;
   /**
    * of all areas that have one, largest first
@@ -5970,6 +6013,10 @@ export interface TerritoryChoices {
    */
   name?: string;
   /**
+   * the file is read for hydrants, ponds and defibrillators, and replace removes only the kinds that it has; -: it is read for areas
+   */
+  nearby?: '-' | 'any' | 'hydrant' | 'pond' | 'aed';
+  /**
    * the field with the name or code of the area around it; -: none
    */
   parent?: string;
@@ -5982,6 +6029,10 @@ export interface TerritoryFinding {
   kind:
     'fields' | 'garbled' | 'shape' | 'invalid' | 'elsewhere' | 'datum' | 'outside' | 'beyond' | 'vanishing' | 'older';
   text: Text;
+}
+export interface TerritoryLandmark {
+  kind: 'hydrant' | 'pond' | 'aed';
+  place: Point;
 }
 export interface TerritoryOutline {
   name: string;
@@ -6002,6 +6053,10 @@ export interface TerritoryPreview {
    * with any, nothing can be saved
    */
   mistakes: TerritoryFinding[];
+  /**
+   * the file's hydrants, ponds and defibrillators
+   */
+  nearby?: TerritoryLandmark[];
   /**
    * what was left out, joined or simplified
    */

@@ -61,6 +61,7 @@ export type { SectorOffer, ShownLastSeen as LastSeen, ShownMessage as Message, S
 export type { Division } from './api.gen';
 
 export type { HomeCount, NamesResponse, RegisterResponse, StaffingResponse } from './api.gen';
+export type { ShownLandmark as NearbyLandmark, ShownNearby as Nearby } from './api.gen';
 export type { CountyHealth, StationHealth, StationReport } from './api.gen';
 export type { ListChoices, ListHeader, ListPreview, ListProgress, ListQuestion, ListRow, ListWord } from './api.gen';
 export type { NotJoinedPerson, NotJoinedResponse, NotJoinedVillage, SlipsResponse, VoidSlipsResponse } from './api.gen';
@@ -91,6 +92,7 @@ export type ChaseForecast = ChaseResponse;
 export type Cell = CellView;
 export type Grade = AlarmFrame['grade'];
 export type Grids = Territory;
+export type NearbyKind = NonNullable<Category['nearby']>[number];
 export type DeskNow = ShownDesk;
 export type HandoverSheet = HandoverResponse;
 export type Heard = HeardWave;

@@ -1,5 +1,6 @@
 import type { Point, TerritoryPreview } from '../lib/api';
 import type { Overlay } from './canvas';
+import { drawNearbyShape } from './nearby';
 import { at } from './territory';
 
 /** The south-western and the north-eastern corner around some places. */
@@ -12,15 +13,16 @@ function corners(places: Point[]): [Point, Point] {
   return [low, high];
 }
 
-/** Draws the outlines of an uploaded file, and marks the stations that would lie outside their villages. The map names them itself. */
+/** Draws the outlines, or the hydrants, ponds and defibrillators, of an uploaded file, and marks the stations that would lie outside their villages. The map names them itself. */
 export function proposalOf(preview: TerritoryPreview): Overlay {
   const areas = preview.outlines.map(({ name, rings: all }) => {
     const rings = all.map((ring) => ring ?? []);
     return { name, rings, box: corners(rings.flat()) };
   });
   const outside = preview.stations.filter((s) => s.outside);
+  const nearby = preview.nearby ?? [];
   return {
-    places: [...areas.flatMap((a) => a.box), ...outside.map((s) => s.place)],
+    places: [...(nearby.length ? corners(nearby.map((l) => l.place)) : []), ...areas.flatMap((a) => a.box), ...outside.map((s) => s.place)],
     draw(c, map, datum, palette, labels) {
       const size = map.getSize();
       [c.strokeStyle, c.fillStyle, c.lineWidth] = [palette.act, palette.act, 2];
@@ -44,6 +46,15 @@ export function proposalOf(preview: TerritoryPreview): Overlay {
         c.globalAlpha = 1;
         c.stroke();
         if (high.x - low.x > 40) labels.add(name, [[(low.x + high.x) / 2, high.y + 16, 'center']], 13, true);
+      }
+      // Of thousands, one for every few pixels is enough.
+      const drawn = new Set<string>();
+      for (const l of nearby) {
+        const p = at(map, l.place, datum);
+        const cell = `${l.kind} ${p.x >> 4} ${p.y >> 4}`;
+        if (p.x < 0 || p.y < 0 || p.x > size.x || p.y > size.y || drawn.has(cell)) continue;
+        drawn.add(cell);
+        drawNearbyShape(c, p, l.kind, 16, palette);
       }
       [c.strokeStyle, c.lineWidth] = [palette.grades[2], 4];
       for (const s of outside) {

@@ -1,7 +1,11 @@
 <script lang="ts">
   import type { Shown } from '../lib/api';
+  import { isClosed } from '../lib/county.svelte';
   import type { Desk } from '../lib/desk.svelte';
+  import NearbyList from './NearbyList.svelte';
 
-  const props: { desk: Desk; incident: Shown } = $props();
-  void (() => props);
+  // What is near an open incident, on the phone and at the desk. Only a phone has a position of its own.
+  const { desk, incident }: { desk: Desk; incident: Shown } = $props();
 </script>
+
+{#if !isClosed(incident)}<NearbyList {desk} {incident} here={desk.page === 'patrol' ? desk.own.exact : undefined} />{/if}

@@ -37,6 +37,7 @@
           <label class="choice"><input type="checkbox" checked={ticked.includes(c.id)} onchange={(e) => tick(c.id, e.currentTarget.checked)} />{c.name[chosen.language]}</label>
         {/each}
       </div>
+      {#if field.id === 'nearby' && placeholder && !ticked.length}<p class="quiet hint">{placeholder}</p>{/if}
     </fieldset>
   {:else if field.kind === 'flag'}
     <label class="choice"><input type="checkbox" checked={value !== ''} {...marks} onchange={(e) => choose(e.currentTarget.checked ? 'true' : '')} />{label}</label>

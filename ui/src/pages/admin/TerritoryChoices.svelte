@@ -7,6 +7,8 @@
   const { change, preview }: { change: TerritoryChange; preview: TerritoryPreview } = $props();
 
   const used = $derived(preview.choices);
+  /** The file is read for hydrants, ponds and defibrillators. An older station reads only areas, and does not say. */
+  const nearby = $derived(Boolean(used.nearby) && used.nearby !== '-');
   let open = $state(false);
   $effect(() => {
     if (preview.mistakes.some((m) => m.kind === 'fields')) open = true;
@@ -14,10 +16,20 @@
 </script>
 
 <fieldset disabled={change.busy}>
+  {#if used.nearby}
+    <label>
+      {say('nearby.is')}
+      <select value={used.nearby} onchange={(e) => change.choose({ nearby: e.currentTarget.value, mode: '' })}>
+        {#if !nearby || preview.fields.length}<option value="-">{say('nearby.is.areas')}</option>{/if}
+        <option value="any">{say('nearby.is.any')}</option>
+        {#each ['hydrant', 'pond', 'aed'] as const as kind (kind)}<option value={kind}>{say('nearby.is.all', { kind: say(`nearby.${kind}`) })}</option>{/each}
+      </select>
+    </label>
+  {/if}
   <label>
-    {say('areas.mode')}
+    {say(nearby ? 'nearby.mode' : 'areas.mode')}
     <select value={used.mode ?? 'add'} onchange={(e) => change.choose({ mode: e.currentTarget.value })}>
-      {#each ['add', 'replace'] as const as mode (mode)}<option value={mode}>{say(`areas.mode.${mode}`)}</option>{/each}
+      {#each ['add', 'replace'] as const as mode (mode)}<option value={mode}>{say(nearby && mode === 'replace' ? 'nearby.mode.replace' : `areas.mode.${mode}`)}</option>{/each}
     </select>
   </label>
   <label>
@@ -26,7 +38,7 @@
       {#each ['wgs84', 'gcj02', 'bd09'] as const as datum (datum)}<option value={datum}>{say(`basemap.datum.${datum}`)}</option>{/each}
     </select>
   </label>
-  <details bind:open>
+  <details bind:open hidden={nearby}>
     <summary>{say('areas.fields')}</summary>
     {#each ['name', 'code', 'level', 'parent'] as const as what (what)}
       <label>

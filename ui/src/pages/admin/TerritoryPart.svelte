@@ -58,7 +58,7 @@
     <div class="map"><CountyMap {county} incidents={[]} {overlay} select={() => undefined} /></div>
     {#if change.checked}
       <ul class="key">
-        <li><i class="new"></i>{say('areas.key.new')}</li>
+        {#if !change.checked.preview.nearby}<li><i class="new"></i>{say('areas.key.new')}</li>{/if}
         <li><i class="now"></i>{say('areas.key.now')}</li>
         {#if change.checked.preview.stations.some((s) => s.outside)}<li><i class="outside"></i>{say('areas.key.outside')}</li>{/if}
       </ul>
@@ -80,6 +80,7 @@
       <TerritoryChoices {change} preview={change.checked.preview} />
     {:else if !change.file}
       <p>{say('areas.count', counts)}{say('areas.means')}</p>
+      {#if county.grids.nearby}<p>{say('nearby.count', { hydrant: 0, pond: 0, aed: 0, ...county.grids.nearby })}</p>{/if}
     {/if}
     <div class="buttons">
       <label class="file-button">
@@ -89,7 +90,7 @@
       {#if change.file}<button type="button" class="plain" disabled={change.busy} onclick={() => change.close()}>{say('areas.cancel')}</button>
       {:else}<button type="button" class="plain" onclick={() => attempt(download)}>{say('areas.export')}</button>{/if}
     </div>
-    {#if !change.checked}<p class="quiet">{say('areas.formats')}</p>{/if}
+    {#if !change.checked}<p class="quiet">{say('areas.formats')}</p><p class="quiet">{say('nearby.formats')}</p>{/if}
   </section>
 </main>
 

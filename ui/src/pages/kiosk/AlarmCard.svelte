@@ -6,6 +6,7 @@
   import ClueForm from '../../parts/ClueForm.svelte';
   import DrillMark from '../../parts/DrillMark.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
+  import NearbyList from '../../parts/NearbyList.svelte';
   import Photo from '../../parts/Photo.svelte';
   import Responders from '../../parts/Responders.svelte';
   import { cardWords } from '../../words/cards.svelte';
@@ -96,6 +97,7 @@
         {#if !telling}
           {#if shown.card.do}<p>{cardWords(shown.card.do)}</p>{/if}
           <p class="quiet">{cardWords(shown.card.dont) || say('card.observe')}</p>
+          {#if i && !sought}<div class="near" class:crowded={lines.length > 2}><NearbyList {desk} incident={i} here={pointOf(home)} brief /></div>{/if}
           {#if i?.found_said}<p class="found">{say('kiosk.alarm.found')}</p>{/if}
           {#if i?.responders?.length}<Responders people={i.responders} plain />
           {:else if i}<p class="quiet">{comingWords(i)[0] ?? say('kiosk.coming.none')}</p>{/if}
@@ -167,6 +169,18 @@
   }
   .words :global(ul) {
     font-size: 1.125rem;
+  }
+  .near {
+    display: contents;
+  }
+  .words .near :global(ul) {
+    font-size: inherit;
+  }
+  /* The description and the buttons come first. */
+  @media (max-height: 850px) {
+    .near.crowded {
+      display: none;
+    }
   }
   .words {
     display: grid;

@@ -3,10 +3,12 @@
   import { clock } from '../../lib/clock.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
+  import { pointOf } from '../../lib/geo';
   import { numberOf, readable } from '../../lib/number';
   import type { Item } from '../../lib/outbox.svelte';
   import { servicesFor } from '../../lib/services';
   import LastSeenForm from '../../parts/LastSeenForm.svelte';
+  import NearbyList from '../../parts/NearbyList.svelte';
   import Responders from '../../parts/Responders.svelte';
   import { droppedWords } from '../../words/dropped';
   import { publicWords } from '../../words/phrases';
@@ -141,6 +143,10 @@
     <ReceiptForm {desk} {id} doing={open.value.doing} services={uncalled} shown={category?.asks?.some((q) => q.public) ?? false} {close} />
   {:else if id}
     <ReceiptActions {desk} {id} {i} {other} {category} station={desk.county.stationOf(visit.station)?.name ?? visit.station} services={uncalled} brief={asking} open={(what) => (open.value.doing = what)} />
+  {/if}
+  <!-- Below the buttons, because it arrives later and must not move them. -->
+  {#if worked?.alarm.open && !asking && !open.value.doing && !ease.large}
+    <NearbyList {desk} incident={worked} here={desk.page === 'kiosk' ? pointOf(desk.county.stationOf(desk.session.station)?.place) : undefined} brief />
   {/if}
   <footer class="quiet">
     {#if firstID}<small>{say(category?.sealed ? 'book.keep.sealed' : 'book.keep')}</small>{/if}

@@ -11,6 +11,7 @@
   import GradeMark from '../../parts/GradeMark.svelte';
   import LinkBar from '../../parts/LinkBar.svelte';
   import Navigate from '../../parts/Navigate.svelte';
+  import NearbyList from '../../parts/NearbyList.svelte';
   import Responders from '../../parts/Responders.svelte';
   import Unconfirmed from '../../parts/Unconfirmed.svelte';
   import Written from '../../parts/Written.svelte';
@@ -145,6 +146,8 @@
     {#each told as text, k (k)}<p class="card told"><Written {text} /></p>{/each}
     {#if sealed && i?.note}<p class="notice">{say('phone.sealed')}</p>{/if}
     {#if !category?.test}
+      <!-- In a search the description comes first; the ponds are shown once the alarm is accepted. -->
+      {#if !category?.search}<NearbyList {desk} incident={i ?? { id: f.incident, category: f.category, place: f.place }} here={placeOf(desk)} brief />{/if}
       {#if i}
         <div class="card map">
           <CountyMap county={desk.county} incidents={[i]} selected={f.incident} me={placeOf(desk)} route={route.words} line={route.line} near still select={() => undefined} />

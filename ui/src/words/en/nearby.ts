@@ -1,3 +1,28 @@
 import type { zhNearby } from '../zh/nearby';
 
-export const enNearby: Record<keyof typeof zhNearby, string> = {};
+export const enNearby: Record<keyof typeof zhNearby, string> = {
+  'nearby.title': 'Hydrants, ponds and defibrillators nearby',
+  'nearby.hydrant': 'Hydrant',
+  'nearby.pond': 'Pond',
+  'nearby.aed': 'Defibrillator',
+  'nearby.search': 'Look by the water first; do not go in',
+  'nearby.from.scene': 'the scene',
+  'nearby.from.seen': 'the last sighting',
+  'nearby.far': '{distance} {bearing} of {from}',
+  'nearby.about': 'about {distance} {bearing} of {from}',
+  'nearby.around': 'in the area of {from}',
+  'nearby.you': '{distance} {bearing} of you',
+  'nearby.beside': 'right beside you',
+  'nearby.go': 'Go',
+  'nearby.go.to': 'Go to {name}',
+  'nearby.more': '{n} more nearby',
+  'nearby.fewer': 'Only the nearest',
+  'nearby.count': 'Hydrants: {hydrant}; ponds: {pond}; defibrillators: {aed}. Alarms show the nearest.',
+  'nearby.formats': 'Upload hydrants, ponds and defibrillators here too, also as a spreadsheet (Excel or CSV) with the columns longitude and latitude. No border changes.',
+  'nearby.is': 'What the file has',
+  'nearby.is.areas': 'Borders of townships, villages or grids',
+  'nearby.is.any': 'Hydrants, ponds, defibrillators (told apart)',
+  'nearby.is.all': 'One kind only: {kind}',
+  'nearby.mode': 'Those that the file does not have',
+  'nearby.mode.replace': 'Remove them, but only of the kinds in the file',
+};

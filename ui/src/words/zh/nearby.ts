@@ -1,1 +1,27 @@
-export const zhNearby = {};
+// Hydrants, ponds and defibrillators near an incident, and their import.
+export const zhNearby = {
+  'nearby.title': '附近的消火栓、水塘、除颤仪',
+  'nearby.hydrant': '消火栓',
+  'nearby.pond': '水塘',
+  'nearby.aed': '除颤仪',
+  'nearby.search': '先去水边看看，别下水',
+  'nearby.from.scene': '现场',
+  'nearby.from.seen': '最后见到的地方',
+  'nearby.far': '{from}往{bearing} {distance}',
+  'nearby.about': '{from}往{bearing}约 {distance}',
+  'nearby.around': '在{from}一带',
+  'nearby.you': '从您这儿往{bearing} {distance}',
+  'nearby.beside': '就在您身边',
+  'nearby.go': '带路',
+  'nearby.go.to': '带路去{name}',
+  'nearby.more': '附近还有 {n} 处',
+  'nearby.fewer': '只看最近的',
+  'nearby.count': '消火栓 {hydrant} 个，水塘 {pond} 个，除颤仪 {aed} 台。告警时会显示最近的几个。',
+  'nearby.formats': '消火栓、水塘、除颤仪也从这里上传，还可以用有“经度”“纬度”两列的表格（Excel 或 CSV）。村界不会变。',
+  'nearby.is': '文件里是什么',
+  'nearby.is.areas': '乡镇、村或网格的边界',
+  'nearby.is.any': '消火栓、水塘、除颤仪（自动分辨）',
+  'nearby.is.all': '全是{kind}',
+  'nearby.mode': '原来有、文件里没有的',
+  'nearby.mode.replace': '删除：只限文件里有的那几种',
+};

@@ -1,0 +1,64 @@
+// A clerk uploads a list of defibrillators in a real county, and alarms show what is near.
+import assert from 'node:assert/strict';
+import { before, test } from 'node:test';
+import { violations } from './axe.js';
+import { password } from './enrol.js';
+import { raise } from './front.js';
+import { inSmallCounty, onDuty, shot, wide, xinzhuang } from './seats.js';
+
+inSmallCounty((seats) => {
+  let admin, li, desk, lin, kiosk;
+  before(async () => {
+    li = await seats.county.as('disp-li');
+    [desk, lin, kiosk] = [await seats.desk(), await seats.phone('vol-lin', { at: { lon: 116.497, lat: 39.319 } }), await seats.kiosk()];
+    await onDuty(kiosk);
+    admin = await seats.page(wide);
+    await admin.goto(seats.county.at('hancun-post', '/admin'));
+    await admin.getByLabel(/^登录名/).fill('yu');
+    await admin.getByLabel(/^密码/).fill(password);
+    await admin.keyboard.press('Enter');
+  });
+
+  const nearby = (page) => page.getByRole('group', { name: '附近的消火栓、水塘、除颤仪' });
+
+  test('a fire shows water, a corrected one a defibrillator, and an uploaded list a nearer one', async () => {
+    const { incident } = await li.post('/v1/alerts', { category: 'fire', place: xinzhuang });
+    const alarm = lin.getByRole('alertdialog');
+    await nearby(alarm).getByText('现场往东北 70 米').waitFor();
+    await nearby(kiosk).getByText('消火栓 · 村委会门口').waitFor();
+    const go = await alarm.getByRole('button', { name: '我去' }).boundingBox();
+    assert.ok(go.y + go.height < 844, 'the button stays on the screen');
+    await Promise.all([shot(lin, 'nearby-alarm'), shot(kiosk, 'nearby-card')]);
+    assert.deepEqual(await violations(lin), []);
+    await alarm.getByRole('button', { name: '我去' }).click();
+    await nearby(lin).getByRole('button', { name: '附近还有 2 处' }).click();
+    assert.match(await nearby(lin).getByRole('link', { name: '带路去消火栓 · 西街 1 号' }).getAttribute('href'), /position=116\.503\d+,39\.321/);
+    await desk.getByRole('region', { name: '事件队列' }).getByRole('button', { name: /火情/ }).first().click();
+    await nearby(desk).getByText('现场往西北 360 米').scrollIntoViewIfNeeded();
+    await Promise.all([shot(lin, 'nearby-sheet'), shot(desk, 'nearby-desk')]);
+    assert.deepEqual(await violations(desk), []);
+
+    await li.post(`/v1/incidents/${incident}/events`, { kind: 'corrected', category: 'emergency' });
+    await nearby(desk).getByText('除颤仪 · 卫生室门口').waitFor();
+    assert.equal(await nearby(desk).getByText('消火栓').count(), 0);
+
+    await admin.getByRole('button', { name: '辖区', exact: true }).click();
+    await admin.getByLabel('选择边界文件或表格').setInputFiles({ name: '表1.csv', mimeType: 'text/csv', buffer: Buffer.from('安装位置,经度,纬度\n小卖部,116.5003,39.32\n中学门卫室,116.52,39.33\n') });
+    await admin.getByText(/看不出文件里的是/).waitFor();
+    await admin.getByLabel('文件里是什么').selectOption({ label: '全是除颤仪' });
+    await admin.getByText('新增 2 个除颤仪').waitFor();
+    await shot(admin, 'nearby-upload');
+    assert.deepEqual(await violations(admin), []);
+    await admin.getByLabel('上面的问题我已核对').check(); // the list does not say where its coordinates are from
+    await admin.getByRole('button', { name: '保存辖区' }).click();
+    await admin.getByText(/除颤仪 5 台/).waitFor();
+    await nearby(desk).getByText('除颤仪 · 小卖部').waitFor();
+  });
+
+  test('a kiosk knows only the village, so its receipt gives the way from the kiosk', async () => {
+    await kiosk.getByRole('button', { name: '我要上报' }).click();
+    await raise(kiosk, 'traffic');
+    await nearby(kiosk).getByText(/在现场一带 · 从您这儿往/).waitFor();
+    await shot(kiosk, 'nearby-receipt');
+  });
+});
