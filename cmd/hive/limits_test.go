@@ -36,6 +36,9 @@ var limitSources = map[string]string{
 	"daily backups that are kept":                  "node/internal/config DefaultKeep MinKeep",
 	"an upload that no event names":                "cluster/media MaxUnreferenced",
 
+	"a message in an alarm's channel":                  "alerts maxMessage",
+	"announcements, and answers, that a channel shows": "alerts channelBlock",
+
 	"alarms":                      "node/web residentLimits.residentAlarms",
 	"other reports":               "node/web residentLimits.raiseID",
 	"answers, notes and verdicts": "node/web residentLimits.actID",

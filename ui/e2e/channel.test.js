@@ -167,7 +167,7 @@ test('words and voice reach a volunteer once, and answers reach the leader', { t
   assert.deepEqual((await call('vol-gao', `/v1/incidents/${id}`)).team.channel.map((m) => m.words), ['志愿者请往河边找']);
 
   await speak(wang);
-  await channel(lin).getByText('之前说的（1 条）').waitFor();
+  await channel(lin).getByText('之前说的（2 条）').waitFor();
   await hear(channel(lin).locator('.latest'));
   await channel(lin).getByRole('button', { name: '收到' }).waitFor();
   await Promise.all([shot(lin, 'volunteer'), shot(wang, 'leader')]);

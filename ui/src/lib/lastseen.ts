@@ -40,8 +40,6 @@ export const timeLimits = (now: number): { min: string; max: string } => ({ min:
 const besideLandmark = 150;
 /** How far away a landmark may be to be offered, in metres, and how many are. */
 const [landmarksWithin, maxLandmarks] = [3_000, 4];
-/** Equipment is on the map, but nobody describes a place by it. */
-const equipment = ['hydrant', 'aed', 'defibrillator'];
 
 /** The landmarks around a place, the nearest first, as places for an event. */
 export function landmarksAround(county: Pick<County, 'grids'>, place: Place): (Place & { words: string })[] {
@@ -49,7 +47,7 @@ export function landmarksAround(county: Pick<County, 'grids'>, place: Place): (P
   if (!from) return [];
   return (county.grids.landmarks ?? [])
     .map((l) => ({ l, metres: distance(from, l.place) }))
-    .filter(({ l, metres }) => metres <= landmarksWithin && !equipment.includes(l.kind ?? ''))
+    .filter(({ metres }) => metres <= landmarksWithin)
     .sort((a, b) => a.metres - b.metres)
     .slice(0, maxLandmarks)
     .map(({ l }) => ({ ...l.place, radius: besideLandmark, words: l.name }));

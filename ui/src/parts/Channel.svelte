@@ -14,13 +14,16 @@
 
   /** How many answers of others stand unfolded. */
   const answersShown = 4;
+  /** Messages of which no more is on the screen stay unread, in px. */
+  const leastInView = 40;
 
   const attention = $derived(attentionOf(desk));
   const me = $derived(desk.session.person?.id);
   const all = $derived(i.team?.channel ?? []);
   const { announced, answers, confirmed, unreadable } = $derived(sorted(all));
   const latest = $derived(announced[announced.length - 1]);
-  const newest = $derived(answers.slice(i.team?.whole ? -answersShown : -1).reverse());
+  /** A searcher's own answer gives way to the next announcement. */
+  const newest = $derived((i.team?.whole ? answers.slice(-answersShown) : answers.slice(-1).filter((m) => !latest || all.indexOf(m) > all.indexOf(latest))).reverse());
   const earlier = $derived(all.filter((m) => m !== latest && !newest.includes(m) && (announced.includes(m) || answers.includes(m))).reverse());
   const kind = $derived((['announced', 'reported_back'] as const).find((k) => i.may?.includes(k)));
   const leads = $derived(i.team?.leader?.person === me);
@@ -50,8 +53,7 @@
 
   $effect(() => {
     if (!messages) return;
-    // The margin keeps a message unread of which only an edge shows.
-    const observer = new IntersectionObserver((seen) => (inView = (seen[seen.length - 1]?.intersectionRect.height ?? 0) > 40), { threshold: [0, 0.1, 0.25, 0.5, 0.75, 1] });
+    const observer = new IntersectionObserver((seen) => (inView = (seen[seen.length - 1]?.intersectionRect.height ?? 0) > leastInView), { threshold: [0, 0.1, 0.25, 0.5, 0.75, 1] });
     observer.observe(messages);
     return () => {
       observer.disconnect();
@@ -85,7 +87,7 @@
   <section class:card={all.length || writing} aria-label={say('channel.title')} tabindex="-1" bind:this={section}>
     {#if latest || newest.length}
       <div class="messages" bind:this={messages}>
-        {#if latest}<div class="latest"><ChannelMessage {desk} message={latest} /></div>{/if}
+        {#if latest}{#key latest.event}<div class="latest"><ChannelMessage {desk} message={latest} /></div>{/key}{/if}
         {#if newest.length}
           <ul aria-label={say('channel.answers')}>
             {#each newest as m (m.event)}<li><ChannelMessage {desk} message={m} /></li>{/each}
@@ -162,6 +164,10 @@
     min-height: 44px;
     padding: 10px 0;
     cursor: pointer;
+  }
+  section > details {
+    padding: 0;
+    border: 0;
   }
   details + details {
     margin-top: -8px;

@@ -78,9 +78,9 @@
               {#if !w.own}{w.role ? roleName(w.role) : w.name ? '' : say('thread.reporter')} {w.name ?? ''}{/if}
               <time class="figures" datetime={w.at}>{timeOf(w.at, clock.now).replace(/:\d\d$/, '')}</time>
               {#if w.merged}<span class="figures">{say('thread.merged', { n: shortNumber(w.merged) })}</span>{/if}
-              {#if w.kind === 'clue'}<strong>{say(w.body?.['seen'] ? 'kind.clue.seen' : 'kind.clue.unseen')}</strong>{/if}
             </p>
             <div class="said">
+              {#if w.kind === 'clue'}<strong>{say(w.body?.['seen'] ? 'kind.clue.seen' : 'kind.clue.unseen')}</strong>{/if}
               {#if text}<p><Written {text} /></p>{/if}
               {#each photosOf(w) as h (h)}<Photo photos={desk.photos} hash={h} />{/each}
               {#each voicesOf(w) as h (h)}<Voice photos={desk.photos} hash={h} />{/each}

@@ -3,7 +3,7 @@ import type { zhChannel } from '../zh/channel';
 export const enChannel: Record<keyof typeof zhChannel, string> = {
   'channel.title': 'Channel',
   'channel.announced': 'Speak to everybody',
-  'channel.announced.readers': 'Everybody who accepted gets it, volunteers too: no names or home addresses',
+  'channel.announced.readers': 'Volunteers get it too: no names or home addresses',
   'channel.reported_back': 'Answer',
   'channel.reported_back.readers': 'Only the leader, the police and the desk read it',
   'channel.note.readers': 'Volunteers do not read this',

@@ -2,7 +2,7 @@
 export const zhChannel = {
   'channel.title': '喊话',
   'channel.announced': '对大家喊话',
-  'channel.announced.readers': '接令的人都听得到，志愿者也在内：不要说姓名和住址',
+  'channel.announced.readers': '志愿者也听得到，不要说姓名和住址',
   'channel.reported_back': '回话',
   'channel.reported_back.readers': '只有带队、民警和调度台看得到',
   'channel.note.readers': '志愿者看不到这里的话',
