@@ -85,9 +85,39 @@ func (g *ground) pieces(cells []int32) (out []*piece) {
 	return out
 }
 
+// blocks cuts a piece along all main roads and rivers, so that a searcher seldom has to cross one.
+func (g *ground) blocks(p *piece, effort int) []*piece {
+	n := int32(g.n)
+	var todo []int32
+	for _, first := range p.cells {
+		if g.label[first] != p.label {
+			continue
+		}
+		g.labels++
+		reach := func(cell int32, cost uint8) {
+			if g.label[cell] == p.label && cost > costMain {
+				g.label[cell], todo = g.labels, append(todo, cell)
+			}
+		}
+		for reach(first, costOpen); len(todo) > 0; {
+			cell := todo[len(todo)-1]
+			todo = todo[:len(todo)-1]
+			reach(cell-1, g.cost[0][cell])
+			reach(cell+1, g.cost[0][cell+1])
+			reach(cell-n, g.cost[1][cell])
+			reach(cell+n, g.cost[1][cell+n])
+		}
+	}
+	return g.mergeSlivers(g.pieces(p.cells), effort)
+}
+
 // divide cuts the free ground into pieces of about the given effort that have no holes.
 func (g *ground) divide(effort int) (done []*piece) {
-	for todo := g.freePieces(); len(todo) > 0; {
+	var todo []*piece
+	for _, p := range g.freePieces() {
+		todo = append(todo, g.blocks(p, effort)...)
+	}
+	for len(todo) > 0 {
 		p := todo[len(todo)-1]
 		todo = todo[:len(todo)-1]
 		var parts []*piece
@@ -152,28 +182,37 @@ func (g *ground) cut(p *piece, s seam) []*piece {
 }
 
 // mergeSlivers joins each part that is much smaller than a sector of the given effort, or thin, to the part with which it has the
-// longest border.
+// longest border. The smallest go first. Together the parts are one piece.
 func (g *ground) mergeSlivers(parts []*piece, effort int) []*piece {
-	for len(parts) > 1 {
-		slices.SortStableFunc(parts, func(a, b *piece) int { return cmp.Compare(a.effort, b.effort) })
-		k := slices.IndexFunc(parts, func(p *piece) bool { return p.effort < effort/3 || p.crumb() || p.effort < 2*effort && p.thin() })
-		if k < 0 {
-			break
+	slices.SortStableFunc(parts, func(a, b *piece) int { return cmp.Compare(a.effort, b.effort) })
+	left := map[int32]*piece{}
+	for _, p := range parts {
+		left[p.label] = p
+	}
+	for _, p := range parts {
+		if len(left) == 1 || p.effort >= effort/3 && !p.crumb() && (p.effort >= 2*effort || !p.thin()) {
+			continue
 		}
-		sliver := parts[k]
-		parts = slices.Delete(parts, k, k+1)
-		shared, n := map[int32]int{}, int32(g.n)
-		for _, cell := range sliver.cells {
-			for _, next := range [...]int32{cell - 1, cell + 1, cell - n, cell + n} {
-				if l := g.label[next]; l != sliver.label {
-					shared[l]++
+		delete(left, p.label)
+		into, shared := g.longestNeighbour(p, left)
+		g.relabel(p.cells, into.label)
+		into.cells, into.effort = append(into.cells, p.cells...), into.effort+p.effort
+		into.perimeter += p.perimeter - 2*shared
+	}
+	return slices.DeleteFunc(parts, func(p *piece) bool { return left[p.label] == nil })
+}
+
+// longestNeighbour returns which of others has the longest border with p, and its length.
+func (g *ground) longestNeighbour(p *piece, others map[int32]*piece) (best *piece, length int) {
+	shared, n := map[int32]int{}, int32(g.n)
+	for _, cell := range p.cells {
+		for _, next := range [...]int32{cell - 1, cell + 1, cell - n, cell + n} {
+			if l := g.label[next]; l != p.label && others[l] != nil {
+				if shared[l]++; shared[l] > length {
+					best, length = others[l], shared[l]
 				}
 			}
 		}
-		into := slices.MaxFunc(parts, func(a, b *piece) int { return cmp.Compare(shared[a.label], shared[b.label]) })
-		g.relabel(sliver.cells, into.label)
-		into.cells, into.effort = append(into.cells, sliver.cells...), into.effort+sliver.effort
-		into.perimeter += sliver.perimeter - 2*shared[into.label]
 	}
-	return parts
+	return best, length
 }
