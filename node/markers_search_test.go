@@ -52,6 +52,7 @@ var readingRoutes = []string{
 	"/v1/phrases", "/v1/phrases/{phrase}", "/v1/announcement?category=fire&area=xinzhuang", "/v1/people/{person}/bell",
 	"/v1/lists/people.csv", "/v1/lists/people.xlsx", "/v1/lists/stations.csv", "/v1/lists/stations.xlsx", "/v1/preparation",
 	"/v1/slips",
+	"/v1/incidents/{id}/division",
 	"/v1/names?id={person}", "/v1/register", "/v1/staffing?home=xinzhuang",
 	"/v1/stations/health", "/v1/incidents/{id}/offer",
 	"/v1/incidents/{id}/nearby",

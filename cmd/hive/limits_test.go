@@ -123,6 +123,7 @@ var limitSources = map[string]string{
 	"people looked up by id in one request":             "node/web maxLookedUp",
 	"people found by one search":                        "alerts MaxPeople",
 	"alike incidents nearby that the queue compares":    "alerts maxCompared",
+	"the map that is read to divide a ring":             "node/basemap/roads maxBorderTiles maxBorderPoints",
 	"incidents in one export":                           "node/web maxExport",
 	"websockets at a station":                           "node/web/internal/live maxSockets maxResidentSockets",
 	"texts and calls of one station for one wave":       "node/internal/notify maxTexts maxCalls",

@@ -54,7 +54,7 @@ func (s *teamServer) division(ctx context.Context, c *call, in *divisionInput) (
 	if err != nil {
 		return nil, err
 	}
-	if !s.county.Rules().Directs(c.who.Subject, i) {
+	if r := s.county.Rules(); !r.Directs(c.who.Subject, i) || !r.SeesTeam(c.who.Subject, i) {
 		return nil, &alerts.Denied{Reason: "only the alarm's leader or the desk may divide the ring"}
 	}
 	search, err := s.searchOf(i, t, in)

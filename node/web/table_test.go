@@ -206,6 +206,7 @@ func routeTable() map[string]routeRow {
 		"GET /v1/incidents/{id}/chase":          {"", called + " auditor admin", called + " admin"},
 		"GET /v1/incidents/{id}/offer":          {"", called + " auditor admin", called + " admin"},
 		"GET /v1/incidents/{id}/earlier":        {"", called + " auditor admin", called + " admin"},
+		"GET /v1/incidents/{id}/division":       {"", atDesk, none},
 		"GET /v1/incidents/{id}/roll":           {"", atDesk, none},
 		"GET /v1/incidents/{id}/candidates":     {"", atDesk, none},
 		"GET /v1/incidents/{id}/similar":        {"", inOffice, admins},

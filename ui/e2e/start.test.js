@@ -5,6 +5,7 @@ import { after, before, test } from 'node:test';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
 import { select } from './desk.js';
+import { until } from './until.js';
 
 let county;
 let browser;
@@ -29,6 +30,41 @@ test('a visitor watches an alert go from a kiosk to a phone and a desk, and can 
   await page.getByRole('button', { name: '停下' }).click();
   await phone.getByRole('button', { name: '我去' }).waitFor({ state: 'detached' });
   assert.deepEqual(strangers, []);
+  await page.close(); // its three screens would go on drawing
+});
+
+test('the story is a led search, which a visitor can step through to its end', async () => {
+  const page = await device(browser, { viewport: { width: 1280, height: 800 } }, strangers);
+  await page.goto(county.at('hancun-post', '/'));
+  const signIn = await fetch(county.at('zhangyong', '/v1/session'), { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify({ person: 'vol-xu' }) });
+  const headers = { Authorization: `Bearer ${(await signIn.json()).token}` };
+  const raised = page.waitForResponse((r) => r.url().endsWith('/v1/alerts') && r.request().method() === 'POST');
+  await page.getByRole('button', { name: /看一遍/ }).click();
+  const stepTo = async (words) => {
+    for (let said; !(said = await page.locator('.says').innerText()).includes(words); ) {
+      await page.getByRole('button', { name: '下一步' }).click();
+      await page.locator('.says', { hasNotText: said }).waitFor();
+      assert.deepEqual(await page.getByRole('alert').allInnerTexts(), []);
+    }
+  };
+  const shownToXu = async () => (await fetch(county.at('zhangyong', `/v1/incidents/${(await (await raised).json()).incident}`), { headers })).json();
+
+  await stepTo('徐芳回了话');
+  const phone = page.locator('iframe').and(page.getByTitle(/^巡防/)).contentFrame();
+  await phone.getByRole('button', { name: '找完了，没有' }).waitFor();
+  await phone.getByText('院子和沟边都看看').first().waitFor();
+  const first = (await shownToXu()).team;
+  assert.deepEqual([first.leader.name, first.meeting.place.words, first.sectors.length, first.drawn], ['张福来', '辛屯小学门口', 1, 8]);
+  await stepTo('把带队交给他');
+  await until(async () => (await shownToXu()).team.leader.name === '王强');
+  const { team, chase } = await shownToXu();
+  assert.deepEqual([team.searched, team.sectors.length, team.drawn, team.channel.length], [2, 1, 11, 2]);
+  assert.ok(chase.from.lat < 39.316, 'the ring has not moved to 张永村');
+  await stepTo('由家属评判');
+  await page.getByRole('button', { name: /再看一遍/ }).waitFor();
+  assert.deepEqual(await page.getByRole('alert').allInnerTexts(), []);
+  assert.deepEqual(strangers, []);
+  await page.close();
 });
 
 test('a phone shows one screen at a time', async () => {

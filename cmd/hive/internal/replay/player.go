@@ -168,6 +168,12 @@ func (p *player) send(ctx context.Context, k int, st step) (*client.Client, api.
 	if st.Do != doAlert {
 		form["kind"], path = st.Do, client.EventsPath(p.incident)
 	}
+	if st.Ago != 0 {
+		form[seenAtFields[st.Do]] = time.Now().Add(-time.Duration(st.Ago))
+	}
+	if err := p.completeTeamStep(ctx, c, st, form); err != nil {
+		return nil, api.Submitted{}, err
+	}
 	taken, err := retry(ctx, func() (client.Answer, error) { return c.Submit(ctx, path, form) })
 	return c, taken.Submitted, err
 }
@@ -237,6 +243,9 @@ func (p *player) expect(ctx context.Context, st step, taken api.Submitted, begin
 	})
 	if st.Expect.Status != "" {
 		p.awaitStatus(ctx, st, begin, limit)
+	}
+	for _, v := range st.Expect.Shown {
+		p.awaitShown(ctx, v, begin, limit)
 	}
 	p.expectSilent = st.Expect.Silent
 	if len(p.expectSilent) > 0 {

@@ -19,9 +19,14 @@ import (
 const (
 	doAlert    = "alert"    // raises the incident of the following steps
 	doPosition = "position" // the person moves to place
+	doDivide   = "divide"   // asks for a division, with body as the query and around place, and draws it
 	doTell     = "tell"     // text only: nothing is sent
 	byKiosk    = "kiosk"    // the station's own kiosk
 )
+
+// seenAtFields names the field that a step's ago fills. A story is played faster than people move, so that sightings which are all
+// made "now" would be too far apart to be plausible.
+var seenAtFields = map[string]string{string(alerts.KindClue): "seen_at", string(alerts.KindLastSeen): "at"}
 
 // scenario is a story in configs/scenarios.
 type scenario struct {
@@ -46,25 +51,31 @@ type step struct {
 	Say     string         `yaml:"say"` // text that is printed
 	By      string         `yaml:"by"`  // a person's id, or kiosk
 	Station string         `yaml:"station"`
-	Do      string         `yaml:"do"`    // alert, position, tell, or the kind of an event
+	Do      string         `yaml:"do"`    // alert, position, divide, tell, or the kind of an event
 	Place   string         `yaml:"place"` // one of places; for position, and for a body that takes a place
+	Ago     duration       `yaml:"ago"`   // how long before now, in real time, a clue or last_seen says that the person was seen
 	Body    map[string]any `yaml:"body"`
 	Expect  expectation    `yaml:"expect"`
 }
 
 // expectation is what a step must bring about. Devices are ids of people, or kiosk:STATION.
 type expectation struct {
-	HeardBy   []string `yaml:"heard_by"`   // have sounded for the incident by then
-	Silent    []string `yaml:"silent"`     // must not sound for it until the next step
-	Support   []string `yaml:"support"`    // have sounded for this call for support
-	StoodDown []string `yaml:"stood_down"` // were told that the alarm has ended
-	Status    string   `yaml:"status"`     // what the person sees as the incident's status
-	Refused   string   `yaml:"refused"`    // the code of the problem that the step must get
-	Within    duration `yaml:"within"`     // real time for all of the above; 3s if left out
+	HeardBy   []string   `yaml:"heard_by"`   // have sounded for the incident by then
+	Silent    []string   `yaml:"silent"`     // must not sound for it until the next step
+	Support   []string   `yaml:"support"`    // have sounded for this call for support
+	StoodDown []string   `yaml:"stood_down"` // were told that the alarm has ended
+	Status    string     `yaml:"status"`     // what the person sees as the incident's status
+	Refused   string     `yaml:"refused"`    // the code of the problem that the step must get
+	Shown     []teamView `yaml:"shown"`      // what people are shown of the search
+	Within    duration   `yaml:"within"`     // real time for all of the above; 3s if left out
 }
 
 func (e expectation) people() [][]string {
-	return [][]string{e.HeardBy, e.Silent, e.Support, e.StoodDown}
+	out := [][]string{e.HeardBy, e.Silent, e.Support, e.StoodDown}
+	for _, v := range e.Shown {
+		out = append(out, v.To)
+	}
+	return out
 }
 
 // offset is a time since the start, written 00:03:20.
@@ -162,6 +173,11 @@ func parseScenario(b []byte) (*scenario, error) {
 		if err := s.checkStep(st, raised); err != nil {
 			bad("%s: %w", where, err)
 		}
+		for _, v := range st.Expect.Shown {
+			if err := v.check(s.Places); err != nil {
+				bad("%s: %w", where, err)
+			}
+		}
 		raised = raised || st.Do == doAlert
 	}
 	return &s, errors.Join(errs...)
@@ -172,6 +188,8 @@ func (s *scenario) checkStep(st step, raised bool) error {
 	switch _, kind := alerts.NewBody(alerts.Kind(st.Do)); {
 	case st.Place != "" && !known:
 		return fmt.Errorf("place %q is not among places", st.Place)
+	case st.Ago != 0 && seenAtFields[st.Do] == "":
+		return errors.New("ago is for clue and last_seen")
 	case st.Do == doTell:
 		if st.Say == "" {
 			return errors.New("tell needs say")
@@ -186,8 +204,8 @@ func (s *scenario) checkStep(st step, raised bool) error {
 		return nil
 	case st.Do == doAlert:
 		return nil
-	case !kind || st.Do == string(alerts.KindRaised) || st.Do == string(alerts.KindReceipts):
-		return fmt.Errorf("do %q is neither alert, position, tell nor the kind of an event that people make", st.Do)
+	case !kind && st.Do != doDivide || st.Do == string(alerts.KindRaised) || st.Do == string(alerts.KindReceipts):
+		return fmt.Errorf("do %q is neither alert, position, divide, tell nor the kind of an event that people make", st.Do)
 	case !raised:
 		return errors.New("nothing was raised before it")
 	}

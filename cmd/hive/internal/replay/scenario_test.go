@@ -50,6 +50,10 @@ func TestScenariosAreReadStrictly(t *testing.T) {
 		{"nobody", head + `  - {at: "00:00:00", do: alert}`, "by and station"},
 		{"nothing raised", head + `  - {at: "00:00:00", by: a, station: s, do: accepted}`, "nothing was raised"},
 		{"position of a grid", head + `  - {at: "00:00:00", by: a, station: s, do: position, place: p}`, "lon and lat"},
+		{"division of nothing", head + `  - {at: "00:00:00", by: a, station: s, do: divide}`, "nothing was raised"},
+		{"ago of an answer", head + raise + `  - {at: "00:00:00", by: a, station: s, do: accepted, ago: 1m}`, "ago is for"},
+		{"shown to nobody", head + raise + `  - {at: "00:00:00", by: a, station: s, do: divide, expect: {shown: [{free: 1}]}}`, "needs to"},
+		{"meeting in a grid", head + raise + `  - {at: "00:00:00", by: a, station: s, do: divide, expect: {shown: [{to: [a], meeting: p}]}}`, "lon and lat"},
 		{"silent story", head + `  - {at: "00:00:00", do: tell}`, "say"},
 	} {
 		_, err := parseScenario([]byte(c.yaml))

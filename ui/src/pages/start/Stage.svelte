@@ -47,6 +47,7 @@
       <div class="go">
         {#if story.playing}
           <progress max={steps.length} value={story.step + 1} aria-label={say('story.title')}></progress>
+          <button type="button" onclick={() => story.skip()}>{say('story.next')}</button>
           <button type="button" onclick={() => void story.stop()}>{say('story.stop')}</button>
         {:else}
           <button type="button" class="act" onclick={play}>▶ {say(step ? 'story.again' : 'story.play')}</button>
@@ -119,6 +120,7 @@
   }
   progress {
     flex: 1;
+    min-width: 0;
     height: 10px;
     accent-color: var(--honey);
   }

@@ -1,10 +1,24 @@
-import type { SessionAnswer, StationInfo } from '../../lib/api';
+import type { Division, SectorOffer, SessionAnswer, StationInfo } from '../../lib/api';
 import { Client } from '../../lib/client';
 import { newID } from '../../lib/ids';
+import { numberOf } from '../../lib/number';
 import type { Key } from '../../words/words.svelte';
 
 /** One of the three screens. */
 export type Screen = 'kiosk' | 'phone' | 'desk';
+
+interface Action {
+  by: string;
+  /** The station. */
+  at: string;
+  /** The kind of an event, or `raised`. A `sectors_drawn` draws what the station proposes; a `sector_marked` is about the sector that it offers. */
+  kind: string;
+  body?: Record<string, unknown>;
+  /** Where a searcher is when he takes a sector. */
+  from?: { lon: number; lat: number };
+  /** How many minutes ago the woman was seen. Sightings that are only seconds apart would not be plausible. */
+  ago?: number;
+}
 
 interface Step {
   /** Seconds after the previous step. */
@@ -13,11 +27,14 @@ interface Step {
   /** The screen to watch. */
   see: Screen;
   /** The actions of the step, with person and station; without any, only the text is shown. */
-  does?: { by: string; at: string; kind: string; body?: Record<string, unknown> }[];
+  does?: Action[];
+  /** After the actions the phone opens the incident, as it does when its owner accepts there. */
+  opens?: boolean;
 }
 
 const at = {
-  south: { lon: 116.5007, lat: 39.31441, words: '辛屯南桥' },
+  west: { lon: 116.49559, lat: 39.32036, words: '辛屯村西头' },
+  school: { lon: 116.50256, lat: 39.31856, words: '辛屯小学门口' },
   gate: { lon: 116.49071, lat: 39.31568, words: '张永村口' },
   yard: { lon: 116.4862, lat: 39.3121, words: '张永村南废弃院落' },
 };
@@ -30,19 +47,32 @@ export const cast = {
 } as const;
 
 const desk = { by: 'disp-li', at: 'hancun-post' };
+const kiosk = { by: 'kiosk', at: 'xinzhuang' };
+const zhang = { by: 'leader-zhang', at: 'xinzhuang' };
+const lin = { by: 'vol-lin', at: 'xinzhuang' };
+const zhou = { by: 'grid-zhou', at: 'xinzhuang' };
+const xu = { by: 'vol-xu', at: 'zhangyong' };
+const wang = { by: 'officer-wang', at: 'hancun-post' };
+const takes = { kind: 'sector_marked', body: { step: 'taken' } };
+const searched = { kind: 'sector_marked', body: { step: 'searched' } };
+
+/** The wait before a step that the visitor asks for, in milliseconds: the step before it must reach the other stations. */
+const skipDelay = 500;
 
 /** The main scenario: two hours, played in a minute and a half. People, numbers and times are invented. */
 export const steps: Step[] = [
   { after: 0, says: 'story.seen', see: 'kiosk' },
-  { after: 6, says: 'story.raised', see: 'kiosk', does: [{ by: 'kiosk', at: 'xinzhuang', kind: 'raised', body: { category: 'abduction', place: { grid: 'xinzhuang', words: '村西头' }, called_110: true } }, { by: 'kiosk', at: 'xinzhuang', kind: 'described', body: { answers: { person: '二十岁上下的女子，红棉袄，神情恍惚', vehicle: '红色三轮车，往南' } } }] },
-  { after: 8, says: 'story.heard', see: 'phone' },
-  { after: 6, says: 'story.accepted', see: 'phone', does: [{ by: 'vol-xu', at: 'zhangyong', kind: 'accepted', body: { place: at.gate } }, { by: 'vol-xu', at: 'zhangyong', kind: 'en_route', body: { place: at.gate } }, { by: 'grid-zhou', at: 'xinzhuang', kind: 'accepted' }] },
-  { after: 7, says: 'story.registered', see: 'desk', does: [{ ...desk, kind: 'registered' }, { ...desk, kind: 'graded', body: { grade: 1, reason: '疑似正在发生的侵害' } }] },
-  { after: 8, says: 'story.bridge', see: 'desk', does: [{ by: 'inf-he', at: 'xinzhuang', kind: 'clue', body: { seen: true, place: at.south, heading: 's', words: '红色三轮车过南桥，往南，车上一男一女' } }] },
-  { after: 8, says: 'story.wider', see: 'desk', does: [{ ...desk, kind: 'wave', body: { ring: 3000, reason: '车辆已离村' } }, { ...desk, kind: 'assigned', body: { person: 'officer-wang', words: '往张永村方向' } }] },
-  { after: 7, says: 'story.police', see: 'desk', does: [{ by: 'officer-wang', at: 'hancun-post', kind: 'accepted' }, { by: 'officer-wang', at: 'hancun-post', kind: 'en_route' }] },
-  { after: 8, says: 'story.gate', see: 'phone', does: [{ by: 'vol-xu', at: 'zhangyong', kind: 'clue', body: { seen: true, place: at.gate, heading: 'sw', words: '红色三轮车进了村口，往村南拐' } }] },
-  { after: 8, says: 'story.found', see: 'desk', does: [{ by: 'officer-wang', at: 'zhangyong', kind: 'on_scene', body: { place: at.yard } }] },
+  { after: 5, says: 'story.raised', see: 'kiosk', does: [{ ...kiosk, kind: 'raised', body: { category: 'abduction', place: { grid: 'xinzhuang', words: '村西头' }, called_110: true } }, { ...kiosk, kind: 'described', body: { answers: { person: '二十岁上下的女子，红棉袄，神情恍惚', vehicle: '红色三轮车，往南' } } }] },
+  { after: 6, says: 'story.heard', see: 'phone' },
+  { after: 6, says: 'story.registered', see: 'desk', does: [{ ...desk, kind: 'registered' }, { ...desk, kind: 'last_seen', ago: 6, body: { place: at.west } }, { ...desk, kind: 'assigned', body: { person: wang.by } }] },
+  { after: 7, says: 'story.led', see: 'phone', opens: true, does: [{ ...xu, kind: 'accepted', body: { place: at.gate } }, { ...xu, kind: 'en_route', body: { place: at.gate } }, ...[lin, zhou, zhang, wang].map((who) => ({ ...who, kind: 'accepted' })), { ...zhang, kind: 'led', body: { person: zhang.by } }, { ...zhang, kind: 'meeting_set', body: { place: at.school } }] },
+  { after: 7, says: 'story.divided', see: 'desk', does: [{ ...zhang, kind: 'sectors_drawn' }, { ...wang, kind: 'en_route' }] },
+  { after: 7, says: 'story.taken', see: 'phone', does: [{ ...xu, ...takes, from: at.gate }, { ...lin, ...takes, from: at.west }, { ...zhou, ...takes, from: at.school }] },
+  { after: 7, says: 'story.announced', see: 'phone', does: [{ ...zhang, kind: 'announced', body: { words: '院子和沟边都看看，看到了不要拦' } }, { ...xu, kind: 'reported_back', body: { words: '收到，我到沟边了' } }] },
+  { after: 7, says: 'story.searched', see: 'desk', does: [{ ...xu, ...searched }, { ...lin, ...searched }] },
+  { after: 6, says: 'story.gate', see: 'desk', does: [{ by: 'vol-guo', at: 'xinzhuang', kind: 'clue', ago: 1, body: { seen: true, place: at.gate, heading: 'sw', words: '红色三轮车进了张永村口，往村南拐' } }, { ...zhang, kind: 'sectors_drawn' }] },
+  { after: 8, says: 'story.handed', see: 'phone', does: [{ ...xu, ...takes, from: at.yard }, { ...zhang, kind: 'led', body: { person: wang.by } }] },
+  { after: 7, says: 'story.found', see: 'desk', does: [{ ...xu, kind: 'clue', ago: 0, body: { seen: true, place: at.yard, words: '院门口停着红色三轮车' } }, { ...wang, kind: 'on_scene', body: { place: at.yard } }] },
   { after: 8, says: 'story.over', see: 'phone', does: [{ ...desk, kind: 'stood_down', body: { reason: '人已找到，安全' } }] },
   { after: 7, says: 'story.end', see: 'kiosk', does: [{ ...desk, kind: 'resolved', body: { code: 'found_safe', words: '找到，安全' } }] },
 ];
@@ -54,8 +84,15 @@ export class Story {
   playing = $state(false);
   trouble = $state('');
   #incident = '';
+  /** The link to the incident in the phone's address. */
+  #link = $state('');
   #timer: ReturnType<typeof setTimeout> | undefined;
+  #skipped = false;
+  /** Counts the stops, so that a step which is under way ends with its run. */
+  #run = 0;
   #tokens = new Map<string, string>();
+  /** The sector that each searcher took last. */
+  #sectors = new Map<string, string | undefined>();
 
   constructor(private readonly stations: () => StationInfo[]) {}
 
@@ -66,7 +103,7 @@ export class Story {
 
   address(screen: Screen): string {
     const { station, path } = cast[screen];
-    return this.#base(station) + path;
+    return this.#base(station) + path + (screen === 'phone' ? this.#link : '');
   }
 
   async play(): Promise<void> {
@@ -79,37 +116,65 @@ export class Story {
   /** Stops the story and cancels its incident, so that no alarm stays open. */
   async stop(): Promise<void> {
     clearTimeout(this.#timer);
+    this.#run++;
+    this.#link = '';
     this.playing = false;
     this.step = -1;
     if (this.#incident) await this.#do({ ...desk, kind: 'cancelled', body: { reason: '演示结束' } }).catch(() => undefined);
     this.#incident = '';
   }
 
+  /** Goes on to the next step without the time to read this one. */
+  skip(): void {
+    this.#skipped = true;
+    if (this.#timer !== undefined) this.#goAfter(skipDelay);
+  }
+
   async #go(k: number): Promise<void> {
+    const run = this.#run;
     this.step = k;
+    this.#timer = undefined;
+    this.#skipped = false;
     try {
-      for (const action of steps[k]?.does ?? []) await this.#do(action);
+      for (const action of steps[k]?.does ?? []) if (run === this.#run) await this.#do(action);
     } catch (e) {
-      this.trouble = e instanceof Error ? e.message : String(e);
+      if (run === this.#run) this.trouble = e instanceof Error ? e.message : String(e);
     }
+    if (run !== this.#run) return;
+    if (steps[k]?.opens && this.#incident) this.#link = `#${numberOf(this.#incident)}`;
     const next = steps[k + 1];
-    if (!this.playing) return;
     if (next) {
-      this.#timer = setTimeout(() => void this.#go(k + 1), next.after * 1000);
+      this.#goAfter(this.#skipped ? skipDelay : next.after * 1000);
       return;
     }
     this.playing = false;
     this.#incident = '';
   }
 
-  async #do(action: NonNullable<Step['does']>[number]): Promise<void> {
+  #goAfter(milliseconds: number): void {
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => void this.#go(this.step + 1), milliseconds);
+  }
+
+  async #do(action: Action): Promise<void> {
     const client = await this.#as(action.by, action.at);
     if (action.kind === 'raised') {
       this.#incident = (await client.post<{ incident: string }>('/v1/alerts', { id: newID(), ...action.body })).incident;
       return;
     }
-    const seen = action.kind === 'clue' ? { seen_at: new Date().toISOString() } : {};
-    await client.post(`/v1/incidents/${this.#incident}/events`, { kind: action.kind, ...seen, ...action.body });
+    const path = `/v1/incidents/${this.#incident}`;
+    await client.post(`${path}/events`, { kind: action.kind, ...action.body, ...(await this.#complete(action, client, path)) });
+  }
+
+  /** Returns the fields of an event that depend on the time or on the station's answer. */
+  async #complete({ by, kind, from, ago }: Action, client: Client, path: string): Promise<Record<string, unknown>> {
+    if (ago !== undefined) return { [kind === 'clue' ? 'seen_at' : 'at']: new Date(Date.now() - ago * 60_000).toISOString() };
+    if (kind === 'sectors_drawn') {
+      const { outlines, drop } = await client.get<Division>(`${path}/division`);
+      return { outlines, drop };
+    }
+    if (from) this.#sectors.set(by, (await client.get<SectorOffer>(`${path}/offer?from=${String(from.lon)},${String(from.lat)}`)).sector?.id);
+    return kind === 'sector_marked' ? { sector: this.#sectors.get(by) } : {};
   }
 
   async #as(person: string, station: string): Promise<Client> {
