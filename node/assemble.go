@@ -13,6 +13,7 @@ import (
 	"hivemesh/node/internal/changes"
 	"hivemesh/node/internal/config"
 	"hivemesh/node/internal/county"
+	"hivemesh/node/internal/covered"
 	"hivemesh/node/internal/durability"
 	"hivemesh/node/internal/health"
 	"hivemesh/node/internal/lifeline"
@@ -90,6 +91,10 @@ func (n *Node) newRooms(env Environment) {
 	n.county.OnChange(n.followList)
 	n.durability = durability.New(n.view.QueueChange)
 	n.presence = presence.New(presence.Config{Self: self, Peer: peer, County: n.county, People: n.people, View: n.view, Monitor: n.monitor})
+	n.covered = covered.New(covered.Config{
+		Self: self.Station, Peer: peer, KindOf: n.keyring.Kind, Rules: n.county.Rules, Person: n.people.Person, Incident: n.view.Shown,
+		Shedding: n.monitor.Shedding,
+	})
 	n.archive = archive.New(archive.Config{
 		Indexed: env.History && self.Kind.Trusted(), Dir: n.cfg.Dir, Peer: peer, County: n.county, People: n.people, View: n.view, Log: n.log,
 	})
@@ -167,6 +172,7 @@ func (n *Node) newScheduler() error {
 		n.monitor.NoteDisk(space)
 	})
 	n.scheduler.EveryTick(n.presence.Tick)
+	n.scheduler.EveryTick(n.covered.Tick)
 	n.scheduler.EveryTick(n.attachments.Tick)
 	n.scheduler.EveryTick(silence.New(silence.Config{
 		Self: self, Peer: peer, Keyring: n.keyring, County: n.county, View: n.view, Door: n.door, Log: n.log,
@@ -215,6 +221,7 @@ func (n *Node) newWeb() {
 	stations := lists.Stations{County: n.county, Office: all.Office, Door: n.door}
 	cfg.StationList, cfg.Pairing = stations, n.pairing
 	cfg.StationHealth = n.health
+	cfg.Covered = n.covered
 	cfg.Lists, cfg.PeopleTables = n.newLists(stations)
 	cfg.Changes = changes.New(changes.Config{Peer: n.peer, County: n.county, People: n.people, Office: all.Office, Maps: n.maps})
 	if n.archive.Indexed() {

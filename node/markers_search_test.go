@@ -53,6 +53,7 @@ var readingRoutes = []string{
 	"/v1/lists/people.csv", "/v1/lists/people.xlsx", "/v1/lists/stations.csv", "/v1/lists/stations.xlsx", "/v1/preparation",
 	"/v1/slips",
 	"/v1/incidents/{id}/division",
+	"/v1/incidents/{id}/covered",
 	"/v1/names?id={person}", "/v1/register", "/v1/staffing?home=xinzhuang",
 	"/v1/stations/health", "/v1/incidents/{id}/offer",
 	"/v1/incidents/{id}/nearby",
@@ -86,6 +87,7 @@ var writingRoutes = []string{
 	"/v1/lists/{kind}", "/v1/lists/{kind}/check", // an admin's own file, set against the people whom he may list anyway
 	"/v1/map/check", "/v1/map/confirm", "/v1/pairings",
 	"/v1/kiosk/heartbeat",
+	"/v1/incidents/{id}/covered",
 	"/v1/upgrade", "/v1/upgrade/release",
 }
 

@@ -23,6 +23,7 @@ import (
 	"hivemesh/node/internal/certs"
 	"hivemesh/node/internal/config"
 	"hivemesh/node/internal/county"
+	"hivemesh/node/internal/covered"
 	"hivemesh/node/internal/durability"
 	"hivemesh/node/internal/health"
 	"hivemesh/node/internal/listen"
@@ -67,6 +68,7 @@ type Node struct {
 	view        *view.View
 	durability  *durability.Tracker
 	presence    *presence.Tracker
+	covered     *covered.Store
 	archive     *archive.Archive
 	attachments *attachments.Store
 	door        *submit.Door

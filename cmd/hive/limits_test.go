@@ -111,6 +111,10 @@ var limitSources = map[string]string{
 	"keys and list items without a value": "node/textfile maxEmpty",
 	"what all aliases stand for":          "node/textfile maxAliased",
 
+	"covered ground of one alarm":                  "node/internal/covered maxBlocks",
+	"covered ground in one request and one answer": "node/internal/covered maxAdded maxPage",
+	"distance of covered ground from its incident": "node/internal/covered maxDistance",
+
 	"a request with rules, territory or people as JSON": "node/web maxConfigBody largeBodyTime",
 	"any other request but a base map, release or list": "node/web maxEventBody bodyTime",
 	"nesting of a request's JSON":                       "node/web/internal/strict maxDepth",

@@ -21,6 +21,7 @@ var rooms = []string{
 	"node/internal/view",
 	"node/internal/durability",
 	"node/internal/presence",
+	"node/internal/covered",
 	"node/internal/archive",
 	"node/internal/attachments",
 	"node/internal/submit",

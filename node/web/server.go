@@ -47,6 +47,7 @@ type Config struct {
 	CatchUp  func()        // puts recorded rules, territory and stations in force; nil: they are as soon as they are recorded
 
 	StationHealth StationHealth // nil: this station does not know it
+	Covered       CoveredStore  // nil: this station keeps no covered ground
 
 	Lists        Lists        // nil: no list can be imported here
 	PeopleTables PeopleTables // nil: people cannot be exported here
@@ -141,6 +142,7 @@ func New(cfg Config) *Server {
 		stationListServer{cfg.StationList},
 		pairingServer{cfg.Pairing},
 		stationHealthServer{cfg.StationHealth, p.county},
+		coveredServer{cfg.Covered, p.county, p.incidents},
 		newSlipServer(p),
 		changeServer{cfg.Changes, p.tracker},
 		newDocServer(p), // last: it describes the routes before it

@@ -228,6 +228,9 @@ func routeTable() map[string]routeRow {
 		"POST /v1/media":                        same("x", reports),
 		"GET /v1/media/{hash}":                  same("", reports),
 
+		"GET /v1/incidents/{id}/covered":  {"", inOffice, admins},
+		"POST /v1/incidents/{id}/covered": same(`{}`, none), // nobody has accepted
+
 		"GET /v1/stations/health":  same("", overseer),
 		"POST /v1/kiosk/heartbeat": same(`{"audible":true}`, none), // only at the kiosk's own address
 

@@ -2826,6 +2826,28 @@ export interface Cover {
   stations: number;
   township: string;
 }
+export interface CoveredGround {
+  /**
+   * the reading starts from the beginning: first drop what you hold
+   */
+  anew?: boolean;
+  /**
+   * squares to add to those that you hold
+   */
+  blocks?: string;
+  /**
+   * send it as after with the next request
+   */
+  cursor: string;
+  /**
+   * the limit for one alarm is reached, and further ground may be missing
+   */
+  full?: boolean;
+  /**
+   * ask again at once
+   */
+  more?: boolean;
+}
 export interface DeliveryFrame {
   incident: string;
   /**
@@ -6240,4 +6262,16 @@ export interface WaitingChanges {
    * the oldest first
    */
   changes: WaitingChange[];
+}
+export interface WalkedGround {
+  /**
+   * absent: only asks whether the station still has what you sent
+   */
+  blocks?: string;
+}
+export interface WalkedReceipt {
+  /**
+   * when this changes, the station may have lost what you sent before: send it all again
+   */
+  kept_in: string;
 }

@@ -62,6 +62,7 @@ export type { Division } from './api.gen';
 
 export type { HomeCount, NamesResponse, RegisterResponse, StaffingResponse } from './api.gen';
 export type { ShownLandmark as NearbyLandmark, ShownNearby as Nearby } from './api.gen';
+export type { CoveredGround, WalkedReceipt } from './api.gen';
 export type { CountyHealth, StationHealth, StationReport } from './api.gen';
 export type { ListChoices, ListHeader, ListPreview, ListProgress, ListQuestion, ListRow, ListWord } from './api.gen';
 export type { NotJoinedPerson, NotJoinedResponse, NotJoinedVillage, SlipsResponse, VoidSlipsResponse } from './api.gen';

@@ -16,6 +16,7 @@ import { Renewal } from './renewal.svelte';
 import type { Page } from './pages.gen';
 import { dispatchRoles, has, vouchingRoles, type Session } from './session.svelte';
 import { Sound } from './sound.svelte';
+import { forgetWalks } from './walks.svelte';
 import { say } from '../words/words.svelte';
 
 /** Whether both people are dispatchers and see the same incidents, so that one can take over the other's list. */
@@ -131,9 +132,11 @@ export class Desk {
   }
 
   async leave(): Promise<void> {
+    const person = this.session.person?.id;
     this.feed.close();
     await this.session.end(this.client);
     forgetDrafts();
+    forgetWalks(person);
     window.location.assign(window.location.pathname);
   }
 

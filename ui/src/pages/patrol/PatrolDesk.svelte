@@ -143,7 +143,7 @@
     <CheckInBar desk={d} opened={d === desk ? chosenID : undefined} {show} />
     <TeamBars desk={d} opened={d === desk ? chosenID : undefined} show={(id) => show(d, id)} />
     <ChannelBar desk={d} opened={d === desk ? chosenID : undefined} {show} />
-    <Covering desk={d} opened={d === desk ? chosenID : undefined} {show} />
+    <Covering desk={d} />
   {/each}
   {#if waiting}<Bar>{say('patrol.waiting', { n: waiting })}</Bar>{/if}
   {#if chosen}

@@ -85,7 +85,7 @@ export const enEnrol = {
   'consent.title': 'Hello, {person}',
   'consent.what': 'This phone will ring when somebody nearby needs help. This is what the county sees of you:',
   'consent.place': 'Where you are',
-  'consent.place.means': 'Dispatchers see it while you are on your way to help and there; of the police, all the time on duty. Only the latest place is kept, no track.',
+  'consent.place.means': 'Dispatchers see it while you are on your way to help and there; of the police, all the time on duty. Only the latest place is kept, no track. Each search asks separately whether to mark where you walk.',
   'consent.answers': 'What you answer',
   'consent.answers.means': "Accepting, arriving and clues go into the county's record, for as many years as the county has set.",
   'consent.name': 'Name and telephone number',

@@ -85,7 +85,7 @@ export const zhEnrol = {
   'consent.title': '{person}，您好',
   'consent.what': '附近有人需要帮忙时，这部手机会响。县里能看到您的这些情况：',
   'consent.place': '位置',
-  'consent.place.means': '只在您去帮忙的路上和现场，调度员看得到；民警和辅警是整个值守期间。只留最新一处，不存轨迹。',
+  'consent.place.means': '只在您去帮忙的路上和现场，调度员看得到；民警和辅警是整个值守期间。只留最新一处，不存轨迹。找人时要不要标出走过的地方，每次另外问您。',
   'consent.answers': '您的答复',
   'consent.answers.means': '接令、到场和线索记入县记录，按县里规定的年限保存。',
   'consent.name': '姓名和电话',
