@@ -4,7 +4,7 @@
   import type { Desk } from '../lib/desk.svelte';
   import { pointOf } from '../lib/geo';
   import { lastApp, mapLink } from '../lib/mapapps';
-  import { whereWords } from '../pages/patrol/where';
+  import { whereParts } from '../pages/patrol/where';
   import Dialog from '../parts/Dialog.svelte';
   import SentMark from '../parts/SentMark.svelte';
   import { roleName } from '../words/roles.svelte';
@@ -52,8 +52,9 @@
       {#if !meeting && directs(i)}<button type="button" class="plain" onclick={() => (placing = true)}>{say('team.meeting.set')}</button>{/if}
     </div>
     {#if meeting}
+      {@const [where, far] = whereParts(desk, meeting)}
       <div class="row">
-        <p><span class="quiet">{say('team.meeting')}</span> <strong>{whereWords(desk, meeting)}</strong></p>
+        <p><span class="quiet">{say('team.meeting')}</span> <strong>{where}</strong> {#if far}<small>{far}</small>{/if}</p>
         {#if directs(i)}<button type="button" class="plain" aria-label={say('team.meeting.move.label')} onclick={() => (placing = true)}>{say('team.meeting.move')}</button>{/if}
         {#if point && desk.page === 'patrol'}
           <a href={mapLink(lastApp(), point, say('navigate.there'))} target="_blank" rel="noopener noreferrer" aria-label={say('team.meeting.go.label')}>{say('team.meeting.go')}</a>
@@ -97,6 +98,10 @@
     flex: 1 1 7em;
     line-height: 1.3;
     overflow-wrap: anywhere;
+  }
+  small {
+    display: block;
+    font-size: 15px;
   }
   .row button,
   a {

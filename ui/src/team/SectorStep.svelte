@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import { clock } from '../lib/clock.svelte';
   import type { Desk } from '../lib/desk.svelte';
-  import { bearing } from '../lib/geo';
+  import { bearing, distance } from '../lib/geo';
   import SentMark from '../parts/SentMark.svelte';
   import { bearingWords, distanceWords } from '../words/phrases';
   import { say } from '../words/words.svelte';
@@ -22,9 +22,10 @@
     return step === 'searched' || step === 'left' ? say(`team.done.${step}`, { name }) : '';
   });
   const far = $derived.by(() => {
-    const [me, { metres, centre }] = [desk.own.exact, searcher];
-    if (!me || !centre || metres === undefined) return '';
-    return metres < atEdge ? say('team.within') : say('phone.you.far', { distance: distanceWords(metres), bearing: bearingWords(bearing(me, centre)) });
+    const [me, to] = [desk.own.exact, searcher.nearest];
+    if (!me || !to) return '';
+    const metres = distance(me, to);
+    return metres < atEdge ? say('team.within') : say('phone.you.far', { distance: distanceWords(metres), bearing: bearingWords(bearing(me, to)) });
   });
   const remark = $derived(held?.searched ? say('team.done.other') : searcher.offer?.shared ? say('team.shared') : '');
   const next = $derived.by(() => {

@@ -10,7 +10,14 @@
   import type { TeamMap } from './teammap.svelte';
 
   // The sectors of a search for those who see them all: progress, a list, and for the leader and the desk the buttons that draw them.
-  const { incident: i, map, children }: { incident: Shown; map: TeamMap; /** stands between the progress and the buttons */ children?: Snippet } = $props();
+  const { incident: i, map, stepped = false, children }: {
+    incident: Shown;
+    map: TeamMap;
+    /** The page has LeaderStep, with the first division and the count. */
+    stepped?: boolean;
+    /** Stands between the progress and the buttons. */
+    children?: Snippet;
+  } = $props();
 
   /** A sighting this near to a sector belongs to it, in metres: borders run along roads, where people are seen. */
   const beside = 50;
@@ -26,9 +33,13 @@
   const ring = $derived(i.chase ? radiusOf(i.chase, clock.now) : 0);
 </script>
 
+{#snippet draw()}
+  <button type="button" class:plain={!total && !stepped} onclick={() => map.begin({ for: 'corners', corners: [] })}>{say('team.draw')}</button>
+{/snippet}
+
 {#if total}
   <section class="card" aria-label={say('team.sectors')}>
-    <p><strong>{say('team.progress', { n: counts[0]?.n ?? 0, total })}</strong> <span class="quiet">{say('team.progress.rest', { taken: counts[1]?.n ?? 0, free: counts[2]?.n ?? 0 })}</span></p>
+    <p>{#if !stepped}<strong>{say('team.progress', { n: counts[0]?.n ?? 0, total })}</strong>{/if} <span class="quiet">{say('team.progress.rest', { taken: counts[1]?.n ?? 0, free: counts[2]?.n ?? 0 })}</span></p>
     <div class="progress" aria-hidden="true">{#each counts as { state, n } (state)}{#if n}<span class={state} style:flex-grow={n}></span>{/if}{/each}</div>
     {@render children?.()}
     {#if draws}
@@ -39,7 +50,7 @@
         <button type="button" disabled={map.dividing} onclick={() => map.divide('anew')}>{say('team.divide.anew')}</button>
         <button type="button" disabled={map.dividing} onclick={() => map.divide('more')}>{say('team.divide.more')}</button>
         <button type="button" disabled={map.dividing} onclick={() => map.begin({ for: 'centre' })}>{say('team.divide.around')}</button>
-        <button type="button" onclick={() => map.begin({ for: 'corners', corners: [] })}>{say('team.draw')}</button>
+        {@render draw()}
       </div>
     {/if}
     <details>
@@ -56,12 +67,14 @@
       </ul>
     </details>
   </section>
+{:else if draws && stepped}
+  {@render draw()}
 {:else if draws}
   {@render children?.()}
   {#if map.trouble}<p class="notice" role="alert">{map.trouble}</p>{/if}
   <div class="first">
     <button type="button" disabled={map.dividing} onclick={() => map.divide('anew')}>{say(map.dividing ? 'team.dividing' : 'team.divide')}</button>
-    <button type="button" class="plain" onclick={() => map.begin({ for: 'corners', corners: [] })}>{say('team.draw')}</button>
+    {@render draw()}
   </div>
 {:else}
   {@render children?.()}

@@ -74,9 +74,9 @@ export function drawSectors(c: CanvasRenderingContext2D, map: L.Map, sectors: Dr
   c.save();
   c.lineJoin = 'round';
   fill(c, paths.searched, hatch(c, palette.ink), 0.5);
-  fill(c, paths.taken, palette.act, 0.18);
+  fill(c, paths.taken, palette.act, 0.24);
   stroke(c, paths.searched, palette.ink, 1);
-  stroke(c, paths.free, palette.text, 1);
+  stroke(c, paths.free, palette.text, 1.5);
   stroke(c, paths.taken, palette.act, 3);
   stroke(c, paths.chosen, palette.paper, 8);
   stroke(c, paths.chosen, palette.act, 4);
@@ -101,7 +101,7 @@ function label({ sector, words, chosen }: DrawnSector, p: L.Point, size: number,
   const worded = size >= wordedFrom || chosen;
   const y = p.y + (worded ? -4 : 5);
   labels.add(sector.name, [[p.x, y, 'center'], [p.x, y - 18, 'center'], [p.x + 16, y, 'left'], [p.x - 16, y, 'right']], 15, true);
-  if (worded) labels.add(words, [[p.x, y + 21, 'center'], [p.x, y + 33, 'center']], 12);
+  if (worded) labels.add(words, [[p.x, y + 21, 'center'], [p.x, y + 33, 'center'], [p.x, y - 20, 'center']], 12);
 }
 
 /** Draws a flag whose pole stands at p. */

@@ -12,6 +12,9 @@ export const leads = (desk: Desk, i: Shown): boolean => Boolean(i.team?.leader) 
 /** Whether the person leads, or is at the desk, which may do all that the leader may. */
 export const directs = (i: Shown): boolean => may(i, 'meeting_set');
 
+/** Whether the person leads a search in which sectors can be drawn. */
+export const leadsSearch = (desk: Desk, i: Shown): boolean => leads(desk, i) && may(i, 'sectors_drawn');
+
 /** Whether the person is offered sectors. The police are sent to the incident's place, so they arrive there first. */
 export function takesSectors(desk: Desk, i: Shown): boolean {
   const step = ownStep(desk, i);

@@ -1,11 +1,11 @@
 import { untrack } from 'svelte';
-import type { Point, Sector, SectorOffer, Shown } from '../lib/api';
+import type { Point, Sector, SectorOffer } from '../lib/api';
 import type { Desk } from '../lib/desk.svelte';
 import { isUnsent, ownStep } from '../lib/ownactions';
 import { paced } from '../lib/paced';
 import { takesSectors } from './lead';
 import { heldSector, lastMark, storedSector, storeSector } from './own';
-import { metresFrom, shapeOf } from './shapes';
+import { nearestIn, shapeOf } from './shapes';
 
 type Step = 'taken' | 'left' | 'searched';
 
@@ -13,8 +13,8 @@ type Step = 'taken' | 'left' | 'searched';
 const [undoFor, settlesIn] = [5_000, 700];
 /** Before asking for an offer a phone waits so many ms: briefly if it has none, longer if others have only taken sectors. */
 const [firstPause, laterPause, retryPause] = [50, 2_000, 5_000];
-/** Somebody who has walked on is offered another sector after so many ms, at the latest. */
-const staleAfter = 60_000;
+/** An offer is renewed after so many ms at the latest: the searcher walks on, and new sectors may leave the counts as they were. */
+const staleAfter = 20_000;
 
 /** Searcher is one person's work on the sectors of a search: the offer, his own sector, and his steps. Create it while a component initialises. */
 export class Searcher {
@@ -39,12 +39,17 @@ export class Searcher {
   readonly waits = $derived(this.#wants && !this.#offer);
   /** Whether his next step is about a sector. */
   readonly busy = $derived(Boolean(this.sector ?? this.undoable) || this.waits);
-  /** From him to the sector, in metres; undefined without a position. */
-  readonly metres = $derived.by(() => {
+  /** The nearest ground of that sector; undefined without a position. */
+  readonly nearest = $derived.by(() => {
     const me = this.desk().own.exact;
-    return me && this.sector && metresFrom(shapeOf(this.sector.outline), me);
+    return me && this.sector && nearestIn(shapeOf(this.sector.outline), me);
   });
-  readonly centre = $derived<Point | undefined>(this.sector && shapeOf(this.sector.outline).centre);
+  /** Where his way to the sector ends. It is found from a position rounded to about 100 m, or every step would ask for a new route. */
+  readonly goal = $derived.by<Point | undefined>(() => {
+    const [me, shape] = [this.desk().own.exact, this.sector && shapeOf(this.sector.outline)];
+    if (!me || !shape) return shape?.centre;
+    return nearestIn(shape, { lon: Number(me.lon.toFixed(3)), lat: Number(me.lat.toFixed(3)) });
+  });
 
   constructor(
     private readonly desk: () => Desk,
@@ -119,8 +124,7 @@ export class Searcher {
   }
 
   #mark(sector: Sector, step: Step): void {
-    const i: Shown | undefined = this.#i;
-    if (i && step === 'taken') storeSector(this.desk(), i, sector);
+    if (this.#i && step === 'taken') storeSector(this.desk(), this.#i, sector);
     this.#offer = undefined;
     void this.desk().do(this.id(), { kind: 'sector_marked', sector: sector.id, step });
   }

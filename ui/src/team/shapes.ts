@@ -1,5 +1,5 @@
 import type { Point, Sector } from '../lib/api';
-import { distance } from '../lib/geo';
+import { distance, nearest } from '../lib/geo';
 import { cornersOf } from '../lib/outline';
 
 // The geometry of sectors. A county is small enough to be treated as flat.
@@ -51,18 +51,21 @@ export function contains({ corners }: Shape, p: Point): boolean {
   return crossed.length % 2 === 1;
 }
 
-/** The distance from p to the nearest ground of a shape, in metres; 0 inside it. */
-export function metresFrom(shape: Shape, p: Point): number {
-  if (contains(shape, p)) return 0;
+/** The ground of a shape that is nearest to p: p itself inside it. */
+export function nearestIn(shape: Shape, p: Point): Point {
+  if (contains(shape, p)) return p;
   const squeeze = Math.cos((p.lat * Math.PI) / 180) ** 2;
-  const toEdge = ([a, b]: [Point, Point]): number => {
+  const onEdge = ([a, b]: [Point, Point]): { place: Point } => {
     const [east, north] = [b.lon - a.lon, b.lat - a.lat];
     const along = ((p.lon - a.lon) * east * squeeze + (p.lat - a.lat) * north) / (east * east * squeeze + north * north || 1);
     const share = Math.min(1, Math.max(0, along));
-    return distance(p, { lon: a.lon + share * east, lat: a.lat + share * north });
+    return { place: { lon: a.lon + share * east, lat: a.lat + share * north } };
   };
-  return Math.min(...edgesOf(shape.corners).map(toEdge));
+  return nearest(p, edgesOf(shape.corners).map(onEdge))?.thing.place ?? shape.centre;
 }
+
+/** The distance from p to a shape, in metres; 0 inside it. */
+export const metresFrom = (shape: Shape, p: Point): number => distance(p, nearestIn(shape, p));
 
 /** Whether the border through these corners crosses itself, so that it does not say what is inside. */
 export function crossesItself(corners: Point[]): boolean {

@@ -147,7 +147,7 @@ export class TeamMap {
   #places(): Point[] {
     const [i, me] = [this.incident(), this.desk().own.exact];
     if (!this.#own && this.sectors.length) return boundsOf(this.sectors);
-    if (!this.#own && !this.#meeting) return [];
+    if (!this.#own && !this.#meeting && i) return [];
     const ground = this.#own ? boundsOf([this.#own]) : [pointOf(i?.place), i?.chase?.from, this.#meeting];
     return [...ground, me].filter((p) => p !== undefined);
   }

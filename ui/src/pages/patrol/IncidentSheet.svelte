@@ -4,6 +4,7 @@
   import { isClosed } from '../../lib/county.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { ownAmong } from '../../lib/eta';
+  import { isComing } from '../../lib/ownactions';
   import { isCommitted, isOver, isUnderWay, participationOf, referredToMe } from '../../lib/participation';
   import { dispatchRoles, has, policeRoles } from '../../lib/session.svelte';
   import { formatVoice } from '../../lib/voice';
@@ -29,7 +30,7 @@
   import WordsLost from '../../parts/WordsLost.svelte';
   import Written from '../../parts/Written.svelte';
   import Lead from '../../team/Lead.svelte';
-  import { leads } from '../../team/lead';
+  import { leads, leadsSearch } from '../../team/lead';
   import MapTask from '../../team/MapTask.svelte';
   import { Searcher } from '../../team/searcher.svelte';
   import Sectors from '../../team/Sectors.svelte';
@@ -46,7 +47,7 @@
   import OwnPosition from './OwnPosition.svelte';
   import OwnSteps from './OwnSteps.svelte';
   import { routeTo } from './route.svelte';
-  import { agoWords, placeOf, whereWords } from './where';
+  import { agoWords, metresTo, nearMetres, placeOf, whereWords } from './where';
   import DescriptionCard from './DescriptionCard.svelte';
   import AskedWork from './AskedWork.svelte';
   import { isOfDepartment } from './delivery';
@@ -81,10 +82,11 @@
   const names = $derived(has(desk.session.person, [...policeRoles, ...dispatchRoles]));
   const searcher = new Searcher(() => desk, () => i.id);
   const map = new TeamMap(() => desk, () => (over ? undefined : i), searcher);
-  /** Sectors are drawn. Who is on the way then matters less than the map, and stands below it. */
-  const divided = $derived(Boolean(i.team?.drawn) && !over);
-  /** Nobody needs a route inside his own sector, nor the leader one across all sectors. */
-  const route = routeTo(() => desk, () => (over || searcher.metres === 0 || (divided && leads(desk, i)) ? undefined : (searcher.centre ?? i.place)));
+  /** Once there is a team, who is on the way matters less than the map, and stands below it. */
+  const teamed = $derived(Boolean(i.team?.leader ?? i.team?.drawn) && !over);
+  /** Nobody needs a route beside his own sector, nor the leader one across all sectors. */
+  const arrived = $derived(searcher.nearest ? (metresTo(desk, searcher.nearest) ?? 0) < nearMetres : leads(desk, i) && Boolean(i.team?.drawn));
+  const route = routeTo(() => desk, () => (over || arrived ? undefined : (searcher.goal ?? i.place)));
   /** For people with full access. Work without an alarm has the report in its own card. */
   const reported = $derived(works || referred ? undefined : i.note);
   /** The map has this person's minutes, so the station's estimate is left out. */
@@ -132,7 +134,7 @@
       <DescriptionCard {desk} category={i.category} card={i.card} incident={i} />
       {#if reported}<p class="card told"><Written text={reported} /></p>{/if}
       <Lead {desk} incident={i} {map} />
-      {#if !divided}<Sectors incident={i} {map} />{@render responders()}{/if}
+      {#if !teamed}{@render responders()}{/if}
     {/if}
     <RedButtonLink {desk} incident={i} show={select} />
     {#if referred && !over}{#key referred.department}<DepartmentWork {desk} incident={i} own={referred} />{/key}
@@ -148,14 +150,14 @@
     {/if}
     {#if !isClosed(i)}<MySupport {desk} incident={i} />{/if}
     <div class="card map" class:large={leads(desk, i) || map.task} bind:this={mapBox}>
-      <CountyMap county={desk.county} incidents={[i]} selected={i.id} me={placeOf(desk)} route={over ? undefined : route.words} line={route.line} goal={searcher.centre} overlay={map.overlay} {names} near select={() => undefined} />
+      <CountyMap county={desk.county} incidents={[i]} selected={i.id} me={placeOf(desk)} route={over ? undefined : route.words} line={route.line} goal={searcher.goal} overlay={map.overlay} {names} near select={() => undefined} />
     </div>
     {#if searcher.sector}<DoDont card={i.card} />{/if}
-    {#if divided}<Sectors incident={i} {map} />{/if}
+    {#if !over}<Sectors incident={i} {map} stepped={leadsSearch(desk, i) && isComing(part.step)} />{/if}
     {#if !over}<Channel {desk} incident={i} /><Covered {desk} incident={i} /><Nearby {desk} incident={i} />{/if}
     <CheckIn {desk} incident={i} />
-    {#if !over}<Navigate place={searcher.centre ?? i.place} />{/if}
-    {#if divided}{@render responders()}{/if}
+    {#if !over}<Navigate place={searcher.goal ?? i.place} />{/if}
+    {#if teamed}{@render responders()}{/if}
     {#if i.chase && !over}<Chase {desk} incident={i} />{/if}
     {#if !over && !searcher.sector}<DoDont card={i.card} />{/if}
     {#if talks && category?.alarm}{@render conversation()}{/if}
@@ -173,7 +175,7 @@
     {/if}
   </div>
   {#if map.task ?? map.chosen}<footer><MapTask incident={i} {map} /></footer>
-  {:else if !over && answers}<footer>{#if i.offered && !part.assigned}<VillageSteps {desk} incident={i} />{:else}<OwnSteps {desk} incident={i} {searcher} />{/if}</footer>
+  {:else if !over && answers}<footer>{#if i.offered && !part.assigned}<VillageSteps {desk} incident={i} />{:else}<OwnSteps {desk} incident={i} {searcher} {map} />{/if}</footer>
   {:else if part.step === 'on_scene' && !isClosed(i)}<footer class="alone"><SupportButton {desk} incident={i} /></footer>{/if}
 </main>
 

@@ -3,18 +3,20 @@
   import type { Desk } from '../../lib/desk.svelte';
   import { clock } from '../../lib/clock.svelte';
   import { isComing, ownStep, sentSteps } from '../../lib/ownactions';
-  import { leads } from '../../team/lead';
+  import { leads, leadsSearch } from '../../team/lead';
+  import LeaderStep from '../../team/LeaderStep.svelte';
   import type { Searcher } from '../../team/searcher.svelte';
   import SectorStep from '../../team/SectorStep.svelte';
   import { declineReasons, reasonWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
+  import type { TeamMap } from '../../team/teammap.svelte';
   import SentMark from '../../parts/SentMark.svelte';
   import QuickClue from './QuickClue.svelte';
   import SupportButton from './SupportButton.svelte';
 
   // One button for the next step: 我去 → 出发 → 到了 → 办完了. Each tap is sent at once. Undo is possible for 5 s and is an event of
-  // its own: nothing is deleted. While there is a sector for this person, the button is the sector's, and the other steps are small.
-  const { desk, incident: i, searcher }: { desk: Desk; incident: Shown; searcher: Searcher } = $props();
+  // its own: nothing is deleted. While this person has a sector or leads a search, the button is for that, and these steps are small.
+  const { desk, incident: i, searcher, map }: { desk: Desk; incident: Shown; searcher: Searcher; map: TeamMap } = $props();
 
   const undoFor = 5_000;
   const order = ['accepted', 'en_route', 'on_scene', 'released'] as const;
@@ -28,7 +30,7 @@
   const next = $derived(mine === undefined || mine === 'declined' || mine === 'released' ? 'accepted' : order[order.indexOf(mine) + 1]);
   const under = $derived(isComing(mine));
   const last = $derived(sentSteps(desk, i).pop());
-  const searching = $derived(under && searcher.busy);
+  const searching = $derived(under && (searcher.busy || leadsSearch(desk, i)));
   const undoLeft = $derived(
     (clock.now, last && last.body.kind !== 'declined' && mine !== 'released' ? Math.max(0, Math.ceil((last.made + undoFor - Date.now()) / 1000)) : 0),
   );
@@ -58,6 +60,11 @@
   }
 </script>
 
+{#snippet small()}
+  {#if next === 'en_route' || next === 'on_scene'}<button type="button" class="plain" onclick={() => go(next)}>{say(`phone.next.${next}`)}</button>{/if}
+  <button type="button" class="plain" onclick={() => (asking = leads(desk, i) ? 'lead' : 'stop')}>{say('team.stop')}</button>
+{/snippet}
+
 <div class="steps">
   {#if asking}
     {#if asking !== 'stop'}<p>{say(asking === 'why' ? 'patrol.decline.why' : 'team.leave.ask')}</p>{/if}
@@ -81,11 +88,8 @@
         {#if undoLeft > 0}<button type="button" class="plain figures" onclick={undo}>{say('patrol.undo', { n: undoLeft })}</button>{/if}
       </p>
     {/if}
-    {#if searching}
-      <SectorStep {desk} {searcher}>
-        {#if next === 'en_route' || next === 'on_scene'}<button type="button" class="plain" onclick={() => go(next)}>{say(`phone.next.${next}`)}</button>{/if}
-        <button type="button" class="plain" onclick={() => (asking = 'stop')}>{say('team.stop')}</button>
-      </SectorStep>
+    {#if searching && searcher.busy}<SectorStep {desk} {searcher}>{@render small()}</SectorStep>
+    {:else if searching}<LeaderStep incident={i} {map}>{@render small()}</LeaderStep>
     {:else if mine === 'released'}<button type="button" class="plain" onclick={() => go('accepted')}>{say('phone.again')}</button>
     {:else if next}<button type="button" class="act" onclick={() => next && go(next)}>{say(`phone.next.${next}`)}</button>{/if}
     <div class="pair">

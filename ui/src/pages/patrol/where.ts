@@ -18,7 +18,10 @@ export function metresTo(desk: Desk, place: Place, reported?: number): number | 
 }
 
 /** The place in words, with its distance from this person if their position is known. */
-export function whereWords(desk: Desk, place: Place): string {
+export const whereWords = (desk: Desk, place: Place): string => whereParts(desk, place).join(' · ');
+
+/** The one or two parts of whereWords. */
+export function whereParts(desk: Desk, place: Place): string[] {
   const [me, to] = [placeOf(desk), pointOf(place)];
   const metres = metresTo(desk, place);
   const far =
@@ -27,7 +30,7 @@ export function whereWords(desk: Desk, place: Place): string {
       : metres < nearMetres
         ? say('phone.you.near')
         : say('phone.you.far', { distance: distanceWords(metres), bearing: me && to ? bearingWords(bearing(me, to)) : '' }).trim();
-  return [placeWords(place, desk.county.gridName) || (far ? '' : stationWords(place, desk.county.homes)), far].filter(Boolean).join(' · ');
+  return [placeWords(place, desk.county.gridName) || (far ? '' : stationWords(place, desk.county.homes)), far].filter(Boolean);
 }
 
 /** A time's age in whole minutes. */
