@@ -46,6 +46,17 @@ const press = (where, name) => button(where, name).click();
 const told = (page, words) => page.getByRole('alert').filter({ hasText: words });
 const tones = (page) => page.evaluate(() => Number(document.documentElement.dataset.tones ?? 0));
 
+/** Waits until words can be read without scrolling. */
+const inSight = (page, words) =>
+  until(() =>
+    page.getByText(words).evaluateAll((all) =>
+      all.some((e) => {
+        const { x, bottom } = e.getBoundingClientRect();
+        return e.contains(document.elementFromPoint(x + 4, bottom - 4));
+      }),
+    ),
+  );
+
 /** Keeps a picture of the page, which must be accessible. */
 async function look(page, name, rules) {
   await page.screenshot({ path: `${shots}team-${name}.png` });
@@ -165,7 +176,8 @@ test('one touch divides the ring, and each searcher sees only his own sector', a
     assert.deepEqual(sectors.filter((s) => page.heard.includes(s.id)), [own[k]], person);
     assert.equal(await page.locator('footer button.act').count(), 1, 'one big button');
   }
-  await lin.getByText('不要独自下水').waitFor();
+  await add('leader-zhang', { kind: 'announced', words: '水塘边多看两眼' });
+  for (const words of ['82 岁奶奶', '不要独自下水', '水塘边多看两眼']) await inSight(lin, words);
   await look(lin, 'searcher');
 });
 

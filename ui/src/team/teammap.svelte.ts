@@ -3,7 +3,7 @@ import type { Action, Division, Point, Sector, Shown } from '../lib/api';
 import { Problem } from '../lib/client';
 import { may } from '../lib/decisions';
 import type { Desk } from '../lib/desk.svelte';
-import { pointOf } from '../lib/geo';
+import { offset, pointOf } from '../lib/geo';
 import { outlineOf } from '../lib/outline';
 import { isUnsent, sentTo } from '../lib/ownactions';
 import type { Overlay } from '../map/canvas';
@@ -17,6 +17,9 @@ import { boundsOf, contains, shapeOf, stateOf } from './shapes';
 
 /** What a tap on the map is asked for: the corners of a sector, the centre of a new division, or the meeting point. */
 export type Task = { for: 'corners'; corners: Point[] } | { for: 'centre' } | { for: 'meeting'; set: (at: Point) => void };
+
+/** How much ground the map shows around single places, in metres. */
+const margin = 200;
 
 /** TeamMap is what the map shows of an alarm's team, and what the leader changes on it. Create it while a component initialises. */
 export class TeamMap {
@@ -148,8 +151,9 @@ export class TeamMap {
     const [i, me] = [this.incident(), this.desk().own.exact];
     if (!this.#own && this.sectors.length) return boundsOf(this.sectors);
     if (!this.#own && !this.#meeting && i) return [];
-    const ground = this.#own ? boundsOf([this.#own]) : [pointOf(i?.place), i?.chase?.from, this.#meeting];
-    return [...ground, me].filter((p) => p !== undefined);
+    if (this.#own) return [...boundsOf([this.#own]), ...(me ? [me] : [])];
+    const places = [pointOf(i?.place), i?.chase?.from, this.#meeting, me].filter((p) => p !== undefined);
+    return places.flatMap((p) => [offset(p, -margin, -margin), offset(p, margin, margin)]);
   }
 
   #tapped(p: Point): boolean {

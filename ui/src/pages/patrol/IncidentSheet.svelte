@@ -133,7 +133,7 @@
       {#if isUnderWay([i], me)}<OwnPosition own={desk.own} />{/if}
       <DescriptionCard {desk} category={i.category} card={i.card} incident={i} />
       {#if reported}<p class="card told"><Written text={reported} /></p>{/if}
-      <Lead {desk} incident={i} {map} />
+      {#if searcher.busy}<DoDont card={i.card} />{:else}<Lead {desk} incident={i} {map} />{/if}
       {#if !teamed}{@render responders()}{/if}
     {/if}
     <RedButtonLink {desk} incident={i} show={select} />
@@ -152,14 +152,14 @@
     <div class="card map" class:large={leads(desk, i) || map.task} bind:this={mapBox}>
       <CountyMap county={desk.county} incidents={[i]} selected={i.id} me={placeOf(desk)} route={over ? undefined : route.words} line={route.line} goal={searcher.goal} overlay={map.overlay} {names} near select={() => undefined} />
     </div>
-    {#if searcher.sector}<DoDont card={i.card} />{/if}
+    {#if searcher.busy && !over}<Lead {desk} incident={i} {map} />{/if}
     {#if !over}<Sectors incident={i} {map} stepped={leadsSearch(desk, i) && isComing(part.step)} />{/if}
     {#if !over}<Channel {desk} incident={i} /><Covered {desk} incident={i} /><Nearby {desk} incident={i} />{/if}
     <CheckIn {desk} incident={i} />
     {#if !over}<Navigate place={searcher.goal ?? i.place} />{/if}
     {#if teamed}{@render responders()}{/if}
     {#if i.chase && !over}<Chase {desk} incident={i} />{/if}
-    {#if !over && !searcher.sector}<DoDont card={i.card} />{/if}
+    {#if !over && !searcher.busy}<DoDont card={i.card} />{/if}
     {#if talks && category?.alarm}{@render conversation()}{/if}
     {#if !talks && i.mine?.photos?.length}<p class="photos">{#each i.mine.photos as h (h)}<Photo photos={desk.photos} hash={h} />{/each}</p>{/if}
     {#if !talks}{#each i.mine?.voices ?? [] as h (h)}<p><Voice photos={desk.photos} hash={h} /></p>{/each}{/if}
