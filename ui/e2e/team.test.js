@@ -64,7 +64,7 @@ async function look(page, name, rules) {
 }
 
 /** A phone at a position. link(false) cuts its live link and its requests about incidents; heard is all that it received of them. */
-async function phone(station, person, longitude, latitude) {
+async function phone(station, person, longitude, latitude, { clocked } = {}) {
   const page = await device(browser, { viewport: { width: 390, height: 844 }, hasTouch: true, geolocation: { longitude, latitude }, permissions: ['geolocation'] }, strangers);
   page.on('pageerror', (e) => failures.push(`${person}: ${e.stack}`));
   let up = true;
@@ -84,6 +84,7 @@ async function phone(station, person, longitude, latitude) {
       socket.send(frame);
     });
   });
+  if (clocked) await page.clock.install(); // on an open page, the time is 1970 for a moment
   await county.enter(page, station, '/patrol', person);
   await press(page, '开始值守');
   await press(page, '听到了');
@@ -105,7 +106,7 @@ before(async () => {
   [zhang, lin, gao, xu] = await Promise.all([
     phone('xinzhuang', 'leader-zhang', 116.5015, 39.3203),
     phone('xinzhuang', 'vol-lin', 116.5, 39.3235),
-    phone('xinzhuang', 'vol-gao', 116.506, 39.3195),
+    phone('xinzhuang', 'vol-gao', 116.506, 39.3195, { clocked: true }),
     phone('zhangyong', 'vol-xu', 116.4956, 39.3185),
   ]);
   ({ incident } = await call('disp-li', '/v1/alerts', { category: 'missing', place: tree, source: 'phone', answers: { person: '82 岁奶奶，灰布衫，左腿不便' } }));
@@ -198,7 +199,6 @@ test('a report can be undone, and a sector given back', async () => {
 
 test('a searcher without a link keeps his sector, reports it, and catches up', async () => {
   const own = await sectorOf('vol-gao');
-  await gao.clock.install();
   await gao.link(false);
   await gao.clock.fastForward(30_000);
   await told(gao, '连接中断').waitFor();
