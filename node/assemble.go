@@ -222,6 +222,7 @@ func (n *Node) newWeb() {
 	cfg.StationList, cfg.Pairing = stations, n.pairing
 	cfg.StationHealth = n.health
 	cfg.Covered = n.covered
+	cfg.Colleagues = n.presence.Colleagues()
 	cfg.Lists, cfg.PeopleTables = n.newLists(stations)
 	cfg.Changes = changes.New(changes.Config{Peer: n.peer, County: n.county, People: n.people, Office: all.Office, Maps: n.maps})
 	if n.archive.Indexed() {

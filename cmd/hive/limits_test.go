@@ -129,6 +129,7 @@ var limitSources = map[string]string{
 	"alike incidents nearby that the queue compares":    "alerts maxCompared",
 	"the map that is read to divide a ring":             "node/basemap/roads maxBorderTiles maxBorderPoints",
 	"incidents in one export":                           "node/web maxExport",
+	"positions that a phone is sent again":              "node/web/internal/live phoneRate",
 	"websockets at a station":                           "node/web/internal/live maxSockets maxResidentSockets",
 	"texts and calls of one station for one wave":       "node/internal/notify maxTexts maxCalls",
 	"people of one wave who go to the webhook":          "node/internal/notify maxPerWave",

@@ -121,10 +121,11 @@ type WithdrawnFrame struct {
 	Incident alerts.IncidentID `json:"incident"`
 }
 
-// PositionsFrame has the positions that changed. It is sent to dispatchers at most once a second.
+// PositionsFrame has the positions that changed. It is sent at most once a second.
 type PositionsFrame struct {
 	Type      string         `json:"type" enum:"positions"`
 	Positions []PositionView `json:"positions"`
+	Lag       int            `json:"lag,omitempty" doc:"seconds for which the stations may hold back the next position of these people; absent for dispatchers, who get each at once"`
 }
 
 // PositionView is where a person is.
@@ -134,6 +135,7 @@ type PositionView struct {
 	At     alerts.Stamp    `json:"at"`
 	Step   alerts.Kind     `json:"step,omitempty" enum:"accepted,declined,en_route,on_scene,released" doc:"latest answer to the open incident that the person works on"`
 	Gone   bool            `json:"gone,omitempty" doc:"no longer shared"`
+	Name   string          `json:"name,omitempty" doc:"in a frame with lag: with the person's first position, and when it changes"`
 
 	Accuracy int  `json:"accuracy,omitempty" doc:"metres; absent: not given"`
 	ByHand   bool `json:"by_hand,omitempty" doc:"the person set it on the map"`

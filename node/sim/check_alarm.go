@@ -134,7 +134,7 @@ func onlyEligible(l *indexedHistory) (bad []string) {
 				onlyThese(t, p, history.CardFields)
 			}
 		case "positions":
-			if !has(who, desk) {
+			if !has(who, desk) && !has(who, police) { // nobody leads in these runs
 				t.addf("%s (%v) received positions", p.Device, who.Roles)
 			}
 		}

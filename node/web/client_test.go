@@ -29,6 +29,7 @@ type town struct {
 	t      *testing.T
 	ports  map[alerts.StationID]*port
 	health fixedHealth
+	others otherStations
 }
 
 // port is one station's server, and how to reach it.
@@ -65,7 +66,7 @@ func inTownOf(t *testing.T, demo bool, f func(t *testing.T, v *town)) {
 			if !demo {
 				s.info.URL = "https://" + string(s.info.ID) + ".test" // a proxy terminates TLS
 			}
-			p := &port{server: New(Config{Station: s, Demo: demo, UI: screens(), County: "永清县", Text: v.sendText, Bell: &v.bell, StationHealth: &v.health}), ln: newPipeListener()}
+			p := &port{server: New(Config{Station: s, Demo: demo, UI: screens(), County: "永清县", Text: v.sendText, Bell: &v.bell, StationHealth: &v.health, Colleagues: v.others.at(s.info.ID)}), ln: newPipeListener()}
 			srv := &http.Server{Handler: p.server.Handler(), ConnContext: func(ctx context.Context, _ net.Conn) context.Context {
 				if p.kiosk.Load() {
 					return ViaKioskListener(ctx)

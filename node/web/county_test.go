@@ -163,6 +163,9 @@ func (c *county) actorContext(e alerts.Event) alerts.ActorContext {
 		if p.ID == e.Actor {
 			by.Roles = p.Roles
 		}
+		if led, ok := e.Body.(*alerts.Led); ok && p.ID == led.Person {
+			by.AssigneeRoles = p.Roles
+		}
 	}
 	return by
 }

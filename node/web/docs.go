@@ -44,7 +44,7 @@ func serverFrames() []frameDoc {
 		{"receipts", "How many devices a wave reached, over all stations. For those who work the incident, and whoever raised it.", api.ReceiptsFrame{}},
 		{"roll", "Who was called to an incident and how far the alarm got with each; at most once a second. For its dispatchers, until it is archived.", api.DeliveryFrame{}},
 		{"refused", "An event was refused: why, and in favour of which one. For whoever added it, and dispatchers.", api.RefusedFrame{}},
-		{"positions", "Positions that changed, at most once a second. For dispatchers.", api.PositionsFrame{}},
+		{"positions", "Positions that changed, at most once a second. Dispatchers get all of their areas. Police on duty get each other's, police and the leader of an alarm those of its people, and whoever accepted it the leader's.", api.PositionsFrame{}},
 		{"board", "The whole unit board, when it changed, at most once a second. For dispatchers.", api.BoardFrame{}},
 		{"papers", "Rules, territory or base map changed: load them again.", api.ConfigFrame{}},
 		{"stations", "The list of stations changed: where to connect if this one fails.", api.StationsFrame{}},

@@ -11,7 +11,7 @@ import (
 
 // Dispatchers see the positions of units on duty, and of everybody who is working on an incident, but not of volunteers
 // at home.
-func TestPositionsGoToDispatchOnly(t *testing.T) {
+func TestWhosePositionsDispatchersGet(t *testing.T) {
 	inTown(t, func(t *testing.T, v *town) {
 		dispatcher := v.connect("hancun-post", "dispatcher", "x1")
 		officer := v.connect("xinzhuang", "officer", "d1")

@@ -29,6 +29,9 @@ type Config struct {
 	Log      *zap.Logger          // nil: no logs
 	Now      func() time.Time     // for sessions; nil: the system clock
 
+	// Colleagues exchanges the positions that phones show with other stations; nil: they show this station's people only.
+	Colleagues live.Colleagues
+
 	County string                         // name of the county
 	Access *access.Service                // invitations, devices and passwords; nil: in memory only
 	Text   func(phone, text string) error // queues an SMS; nil: this station has no modem
@@ -120,7 +123,7 @@ func New(cfg Config) *Server {
 	p.site = newSite(p)
 	s.unwatch = st.Watch(p.site.onChange) // before the hub's, which tells clients of a new station
 	s.hub = live.New(live.Config{
-		Incidents: st, County: st, Presence: st, Views: p.views,
+		Incidents: st, County: st, Presence: st, Colleagues: cfg.Colleagues, Views: p.views,
 		Sessions: p.sessions, Limits: p.rateLimits, DevicesOf: cfg.Access.Devices.Of, Now: cfg.Now,
 		Registry: cfg.Registry, BadInput: p.metrics.bad,
 	})

@@ -59,10 +59,10 @@ func (s *fakeStation) Positions() []api.Position {
 func (s *fakeStation) Responder(id alerts.PersonID) alerts.ResponderInfo {
 	p, _ := s.Person(id)
 	who := alerts.ResponderInfo{Name: p.Name, Roles: p.Roles, At: s.PlaceOf(p.Home)}
-	for _, at := range s.Positions() {
-		if at.Person == id {
-			who.At, who.Seen, who.Accuracy, who.Stale = &at.Point, at.At, float64(at.Accuracy), time.Since(at.At) > alerts.PositionFreshFor
-		}
+	s.county.mu.Lock()
+	defer s.county.mu.Unlock()
+	if at, known := s.county.spots[id]; known {
+		who.At, who.Seen, who.Accuracy, who.Stale = &at.Point, at.At, float64(at.Accuracy), time.Since(at.At) > alerts.PositionFreshFor
 	}
 	return who
 }

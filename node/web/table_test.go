@@ -346,7 +346,7 @@ func frameTable() map[string]frameRow {
 		"roll":      {atDesk, none},
 		"refused":   {atDesk, none},
 		"kept":      {"dispatcher", none}, // for events that are not recorded yet
-		"positions": both(atDesk), "board": both(atDesk),
+		"positions": both(atDesk + " officer auxiliary_police"), "board": both(atDesk),
 
 		"new_device": both(none), // for the person's own devices
 		"withdrawn":  both(none), // for pages that show what becomes hidden

@@ -24,7 +24,16 @@ func FuzzCast(f *testing.F) {
 		f.Fatal(err)
 	}
 	f.Add(b)
+	on := api.Participant{Person: "li", OnDuty: true, Alarms: []alerts.IncidentID{k.incident}}
+	f.Add(encodeAsk(api.ColleagueOffer{Viewers: []api.Participant{on}}))
+	f.Add(encodeAnswer([]api.Colleague{{Participant: on, Position: p.known["li"]}}, nil)[0])
 	f.Fuzz(func(t *testing.T, b []byte) {
+		c := newColleagues()
+		for _, err := range []error{c.receiveAsk("xinzhuang", b), c.receiveAnswer("xinzhuang", b)} {
+			if err != nil && !errors.Is(err, wire.ErrMalformed) {
+				t.Errorf("unnamed error: %v", err)
+			}
+		}
 		p := newPositions()
 		if err := p.merge(b); err == nil {
 			for who, at := range p.known {

@@ -70,6 +70,7 @@ type Tracker struct {
 	receipts   *receipts        // how many devices got each wave
 	deliveries *deliveryTracker // which people got each wave
 	positions  *positions
+	colleagues *Colleagues
 	connected  *presenceTable // who is connected at which station
 	bells      bellTable      // who can be rung by which station
 	forecasts  forecasts
@@ -82,6 +83,7 @@ func New(cfg Config) *Tracker {
 	t := &Tracker{
 		self: cfg.Self, peer: cfg.Peer, county: cfg.County, people: cfg.People, view: cfg.View, monitor: cfg.Monitor,
 		receipts: newReceipts(self), deliveries: newDeliveryTracker(self), positions: newPositions(), connected: newPresenceTable(self),
+		colleagues: newColleagues(),
 	}
 	t.view.Watch(t.deliveries.incidentChanged)
 	// Malformed messages are dropped.
@@ -92,6 +94,8 @@ func New(cfg Config) *Tracker {
 	t.peer.HandleTopic(presenceTopic, func(_ string, from alerts.StationID, b []byte) { _ = t.connected.merge(from, b) })
 	t.peer.HandleTopic(bellsTopic, func(_ string, from alerts.StationID, b []byte) { _ = t.bells.merge(from, b) })
 	t.peer.HandleTopic(positionsTopic, func(_ string, _ alerts.StationID, b []byte) { _ = t.positions.merge(b) })
+	t.peer.HandleTopic(askTopic, func(_ string, from alerts.StationID, b []byte) { _ = t.colleagues.receiveAsk(from, b) })
+	t.peer.HandleTopic(answerTopic, func(_ string, from alerts.StationID, b []byte) { _ = t.colleagues.receiveAnswer(from, b) })
 	return t
 }
 
@@ -114,6 +118,7 @@ func (t *Tracker) Tick() {
 		t.forgetReceipts()
 	}
 	t.sharePositions()
+	t.shareColleagues()
 	t.updateDeliveries()
 	t.sharePresence()
 	t.shareBells()

@@ -5218,6 +5218,10 @@ export interface PositionView {
    * no longer shared
    */
   gone?: boolean;
+  /**
+   * in a frame with lag: with the person's first position, and when it changes
+   */
+  name?: string;
   person: string;
   place?: Point;
   /**
@@ -5226,6 +5230,10 @@ export interface PositionView {
   step?: 'accepted' | 'declined' | 'en_route' | 'on_scene' | 'released';
 }
 export interface PositionsFrame {
+  /**
+   * seconds for which the stations may hold back the next position of these people; absent for dispatchers, who get each at once
+   */
+  lag?: number;
   positions: PositionView[];
   type: 'positions';
 }

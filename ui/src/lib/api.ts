@@ -151,7 +151,7 @@ export type Support = ShownSupport;
 export type Wave = ShownWave;
 
 /** A shared position. */
-export type Position = PositionView & { place: NonNullable<PositionView['place']> };
+export type Position = Omit<PositionView, 'name'> & { place: NonNullable<PositionView['place']>; name?: string | undefined; lag?: number | undefined };
 
 /** The fields that decisions set. */
 export type Field =

@@ -75,6 +75,8 @@ type Tables = Pick<County, 'categories' | 'skills' | 'grids'>;
 /** County is the page's copy of the county's state: updated by frames and requests, read by screens. */
 export class County {
   station = $state('');
+  /** The person who is signed in. */
+  me = $state('');
   stations = $state<StationInfo[]>(readJSON(device, stationsKey, []));
   /** Villages and stations without a box; they can be people's homes. */
   planned = $state.raw<StationInfo[]>(readJSON(device, plannedKey, []));
@@ -152,7 +154,8 @@ export class County {
   apply(frame: ServerFrame): void {
     switch (frame.type) {
       case 'welcome':
-        this.station = frame.station;
+        [this.station, this.me] = [frame.station, frame.session.id];
+        for (const p of this.positions.values()) if (p.lag) this.positions.delete(p.person); // they come again, unless they have gone
         clock.set(frame.server_time);
         break;
       case 'incident':
@@ -161,7 +164,7 @@ export class County {
         break;
       case 'positions':
         for (const p of frame.positions) {
-          if (p.place) this.positions.set(p.person, { ...p, place: p.place });
+          if (p.place) this.positions.set(p.person, { name: this.positions.get(p.person)?.name, ...p, place: p.place, lag: frame.lag });
           else this.positions.delete(p.person);
         }
         break;

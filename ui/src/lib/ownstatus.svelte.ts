@@ -1,6 +1,7 @@
 import type { ClientFrame, Place, Point } from './api';
 import { clock } from './clock.svelte';
 import { type Fix, freshFor, isCoarse } from './fix';
+import { distance } from './geo';
 import { device, readJSON, tab, writeJSON } from './storage';
 
 const followsKey = 'hive.follows';
@@ -10,6 +11,8 @@ export const allowFollowing = (yes: boolean): void => writeJSON(device, followsK
 
 /** How often a position that still holds is confirmed to the station, in ms. */
 const confirmEvery = 20_000;
+/** A device finds its position every second. It is sent at most this often, in ms, unless it is off by more than so many metres. */
+const [sendEvery, sendBeyond] = [5_000, 50];
 /** How long a position set by hand is the place of what the person reports, in ms. */
 const handHoldsFor = 10 * 60_000;
 /** The largest accuracy and age that a station takes. */
@@ -53,6 +56,9 @@ export class OwnStatus {
   /** The station takes a position's accuracy and age. */
   #detailed = false;
   #timer?: ReturnType<typeof setInterval>;
+  #sent: Last | undefined;
+  /** Runs from a position that was sent until the next one may be. */
+  #pause: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
     private readonly key: string,
@@ -97,6 +103,8 @@ export class OwnStatus {
 
   stop(): void {
     clearInterval(this.#timer);
+    clearTimeout(this.#pause);
+    this.#pause = undefined;
     document.removeEventListener('visibilitychange', this.#check);
     this.#unwatch();
   }
@@ -179,11 +187,19 @@ export class OwnStatus {
   #put(last: Omit<Last, 'time'>): void {
     this.#last = { ...last, time: Date.now() };
     writeJSON(tab, `${this.key}.last`, this.#last);
-    this.#send();
+    const sent = this.#sent;
+    const small = sent && sent.byHand === last.byHand && distance(sent.point, last.point) + Math.abs(sent.accuracy - last.accuracy) <= sendBeyond;
+    if (this.#pause === undefined || !small) this.#send();
   }
 
   #send(): void {
     if (!this.#last || !this.#wanted()) return;
+    this.#sent = this.#last;
+    clearTimeout(this.#pause);
+    this.#pause = setTimeout(() => {
+      this.#pause = undefined;
+      if (this.#last !== this.#sent) this.#send();
+    }, sendEvery);
     const { point, time, accuracy, byHand } = this.#last;
     const age = Math.max(0, Math.floor((Date.now() - time) / 1000));
     const details = { accuracy: Math.min(accuracy, largest), age: Math.min(age, largest), by_hand: byHand };

@@ -67,6 +67,19 @@ it('takes a tap on the map only when asked to, and calls it so', () => {
   expect(own.place).toBeUndefined();
 });
 
+it('sends a walk every five seconds and its last step, and a leap at once', () => {
+  const step = (metres: number): void => watch?.found({ coords: { longitude: lon, latitude: lat + metres / 111_195, accuracy: 10 } });
+  for (let second = 0; second < 12; second++) {
+    step(second);
+    vi.advanceTimersByTime(1000);
+  }
+  expect(sent).toHaveLength(3);
+  vi.advanceTimersByTime(3000);
+  expect(sent.pop()).toMatchObject({ place: { lat: lat + 11 / 111_195 } });
+  step(200);
+  expect(sent.pop()).toMatchObject({ place: { lat: lat + 200 / 111_195 } });
+});
+
 it('keeps the position of a phone that stands still fresh', () => {
   find();
   pass(10);

@@ -4,13 +4,13 @@
   import { onMount, untrack } from 'svelte';
   import type { Point, Shown, SilentSpot } from '../lib/api';
   import { clock, timeOf } from '../lib/clock.svelte';
+  import { colleaguesOf } from '../lib/colleagues';
   import type { County } from '../lib/county.svelte';
   import { fromDatum, toDatum, type Datum } from '../lib/datum';
   import { pointOf } from '../lib/geo';
   import { unmapped } from '../lib/unmapped';
   import { ringStartWords } from '../words/lastseen';
   import { distanceWords } from '../words/phrases';
-  import { markWords } from '../words/positions';
   import { chosen, say } from '../words/words.svelte';
   import type { BasePainter } from './base/painter';
   import { CanvasLayer, type Overlay } from './canvas';
@@ -52,7 +52,7 @@
     incidents: Shown[];
     selected?: string | undefined;
     me?: Point | undefined;
-    /** Write people's names beside them: only for roles that may know them. */
+    /** Look up the names of people whose positions came without: only for roles that may know them. */
     names?: boolean;
     /** The map is about the selected incident: it never shows the whole county instead. */
     near?: boolean;
@@ -85,6 +85,8 @@
 
   /** The initial view before any data has arrived. */
   const start: L.LatLngTuple = [39.32, 116.5];
+  /** How often marks and sectors are drawn anew during a drag, in ms. */
+  const dragPause = 200;
   /** The zoom at which a village fills the map. */
   const streetZoom = 15;
   /** The zoom at which a few lanes fill it. */
@@ -122,13 +124,11 @@
   const datum = $derived<Datum>((base && info?.datum) ?? 'wgs84');
 
   const territory = $derived<TerritoryLayer>({ grids: county.grids, stations: county.stations, unmapped: unmapped(county.planned, county.grids), datum });
+  const people = $derived(colleaguesOf(county, names));
   const live = $derived<Live>({
     incidents: drawn,
     selected,
-    people: [...county.positions.values()].map((position) => ({
-      position,
-      name: names ? markWords(county.nameOf(position.person), position, clock.now) : '',
-    })),
+    people,
     me,
     meWords: say('map.me'),
     route: Boolean(route),
@@ -155,7 +155,7 @@
     if (pin) drawPin(c, at(m, pin, datum), palette, labels);
     labelTerritory(m, territory, labels);
     labels.write(c, palette);
-  }, 'overlayPane');
+  }, 'overlayPane', dragPause);
 
   function drawnAt(p: Point): L.LatLngTuple {
     const { lat, lon } = toDatum(p, datum);

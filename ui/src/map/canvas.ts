@@ -24,10 +24,13 @@ export type Draw = (c: CanvasRenderingContext2D, map: L.Map, size: L.Point) => v
 export class CanvasLayer extends L.Layer {
   #canvas: HTMLCanvasElement | undefined;
   #frame = 0;
+  #paintedAt = 0;
 
   constructor(
     private readonly draw: Draw,
     private readonly pane: string,
+    /** While the map is dragged the canvas moves with it, and is drawn anew only after so many ms. */
+    private readonly pause = 0,
   ) {
     super();
   }
@@ -37,13 +40,13 @@ export class CanvasLayer extends L.Layer {
     canvas.setAttribute('aria-hidden', 'true');
     this.#canvas = canvas;
     map.getPane(this.pane)?.appendChild(canvas);
-    map.on('move zoom viewreset resize', this.redraw, this);
+    map.on('moveend zoom viewreset resize', this.redraw, this).on('move', this.#moved);
     this.redraw();
     return this;
   }
 
   override onRemove(map: L.Map): this {
-    map.off('move zoom viewreset resize', this.redraw, this);
+    map.off('moveend zoom viewreset resize', this.redraw, this).off('move', this.#moved);
     cancelAnimationFrame(this.#frame);
     this.#frame = 0;
     this.#canvas?.remove();
@@ -55,6 +58,10 @@ export class CanvasLayer extends L.Layer {
   redraw(): void {
     this.#frame ||= requestAnimationFrame(() => this.#paint());
   }
+
+  readonly #moved = (): void => {
+    if (performance.now() - this.#paintedAt >= this.pause) this.redraw();
+  };
 
   #paint(): void {
     this.#frame = 0;
@@ -73,5 +80,6 @@ export class CanvasLayer extends L.Layer {
     L.DomUtil.setPosition(canvas, map.containerPointToLayerPoint([0, 0]));
     c.scale(ratio, ratio);
     this.draw(c, map, size);
+    this.#paintedAt = performance.now();
   }
 }

@@ -1,18 +1,19 @@
 import type L from 'leaflet';
-import type { Point, Position, Shown } from '../lib/api';
+import type { Point, Shown } from '../lib/api';
+import type { Colleague } from '../lib/colleagues';
 import type { Datum } from '../lib/datum';
-import { isGood } from '../lib/fix';
 import { pointOf } from '../lib/geo';
 import { at, pixels } from './territory';
 import { drawChase, type MarkWords } from './chase';
 import { around, type Labels } from './labels';
 import type { Palette } from './palette';
+import { drawPeople } from './people';
 
 /** The moving parts of the map. */
 export interface Live {
   incidents: Shown[];
   selected?: string | undefined;
-  people: { position: Position; name: string }[];
+  people: Colleague[];
   me?: Point | undefined;
   meWords: string;
   /** Draw the route from this person to the selected incident. */
@@ -26,8 +27,6 @@ export interface Live {
   datum: Datum;
 }
 
-/** A person is drawn grey after this age of the position, in ms, and dashed once it is stale or coarse. */
-const greyAfter = 30_000;
 /** A ring of at least this radius means everybody and is not drawn, in metres. */
 const widestRing = 100_000;
 
@@ -39,7 +38,7 @@ export function drawLive(c: CanvasRenderingContext2D, map: L.Map, l: Live, palet
     rings(c, map, i, l.datum, palette);
   }
   if (l.route) route(c, map, l, palette);
-  for (const p of l.people) person(c, map, p.position, p.name, l, palette, labels);
+  drawPeople(c, map, l.people, l.now, l.datum, palette, labels);
   if (l.me) me(c, map, l.me, l, palette, labels);
 }
 
@@ -78,34 +77,6 @@ function route(c: CanvasRenderingContext2D, map: L.Map, l: Live, palette: Palett
   c.stroke();
   c.setLineDash([]);
   c.lineCap = 'butt';
-}
-
-// The fill shows a person's state: outline for free, half for on the way, full for on the scene; dashed for an old
-// position.
-function person(c: CanvasRenderingContext2D, map: L.Map, q: Position, name: string, l: Live, palette: Palette, labels: Labels): void {
-  const p = at(map, q.place, l.datum);
-  const age = l.now - Date.parse(q.at);
-  const colour = age > greyAfter ? palette.ink : palette.act;
-  c.lineWidth = 1;
-  c.strokeStyle = colour;
-  c.fillStyle = palette.paper;
-  c.setLineDash(isGood(q, l.now) ? [] : [2, 3]);
-  c.beginPath();
-  c.arc(p.x, p.y, Math.max(7, pixels(map, q.place, q.accuracy ?? 0)), 0, 2 * Math.PI); // the person is somewhere in here
-  c.stroke();
-  c.lineWidth = 2.5;
-  c.beginPath();
-  c.arc(p.x, p.y, 7, 0, 2 * Math.PI);
-  c.fill();
-  c.stroke();
-  c.setLineDash([]);
-  c.fillStyle = colour;
-  c.beginPath();
-  if (q.step === 'on_scene') c.arc(p.x, p.y, 7, 0, 2 * Math.PI);
-  else if (q.step === 'accepted' || q.step === 'en_route') c.arc(p.x, p.y, 7, Math.PI / 2, (3 * Math.PI) / 2);
-  c.fill();
-  labels.keep(p, 7);
-  if (name) labels.add(name, around(p, 8, 12).reverse(), 12);
 }
 
 function me(c: CanvasRenderingContext2D, map: L.Map, place: Point, l: Live, palette: Palette, labels: Labels): void {

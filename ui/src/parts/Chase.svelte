@@ -14,7 +14,7 @@
   const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
 
   /** How often the next places are requested, in ms; the minutes count down in between. */
-  const every = 15_000;
+  const every = 120_000;
   /** The forecast's range in minutes, and how many places are named. */
   const ahead = 30;
   const named = 5;
@@ -27,11 +27,14 @@
   let changing = $state(false);
   const minutes = (at: string): number => Math.max(0, Math.round((Date.parse(at) - clock.now) / 60_000));
 
-  // Requested again when a clue has changed the ring.
+  /** Also the places that the ring has reached since the request. */
+  const inside = $derived(asked ? asked.inside + asked.next.length - next.length : 0);
+
+  // Requested again when the ring has changed. An effect that read the incident itself would run for each of its events.
+  const path = $derived(`/v1/incidents/${i.id}/chase?within=${ahead}`);
+  const ring = $derived(`${chase?.event} ${chase?.at} ${chase?.speed} ${chase?.from.lon} ${chase?.from.lat}`);
   $effect(() => {
-    const path = `/v1/incidents/${i.id}/chase?within=${ahead}`;
-    void chase?.event;
-    void chase?.speed;
+    void ring;
     const ask = (): void =>
       void desk.client
         .get<ChaseForecast>(path)
@@ -66,7 +69,7 @@
     {:else if asked}
       <p>{say('chase.none', { n: ahead })}</p>
     {/if}
-    {#if asked?.inside}<p class="quiet">{say('chase.inside', { n: asked.inside })}</p>{/if}
+    {#if inside}<p class="quiet">{say('chase.inside', { n: inside })}</p>{/if}
     {#if desk.page === 'patrol' && asksLastSeen(i)}
       <button type="button" class="plain" onclick={() => (changing = true)}>{say(i.last_seen ? 'lastseen.change' : 'lastseen.add')}</button>
     {/if}

@@ -1,6 +1,7 @@
 import { ageOf } from '../lib/clock.svelte';
+import type { Colleague } from '../lib/colleagues';
 import { type Coming, minutesLeft } from '../lib/eta';
-import { type Fix, isCoarse, isGood, isStale } from '../lib/fix';
+import { type Fix, isCoarse, isStale } from '../lib/fix';
 import { ageWords, distanceWords } from './phrases';
 import { say } from './words.svelte';
 
@@ -12,8 +13,16 @@ export function fixWords(f: Fix, now: number): string {
   return [f.by_hand ? say('fix.hand') : '', isStale(f, now) ? say('fix.stale', { age }) : age, within].filter(Boolean).join(' · ');
 }
 
+/** A person's name, and that he leads. */
+export const colleagueName = ({ name, leads }: Colleague): string => (leads ? say('colleagues.leader', { name }).trim() : name);
+
 /** A person's label on the map: the name, with what makes the position doubtful. */
-export const markWords = (name: string, f: Fix, now: number): string => (isGood(f, now) && !f.by_hand ? name : `${name} · ${fixWords(f, now)}`);
+export function markWords(who: Colleague, now: number): string {
+  const f = who.position;
+  // Of a stale position only the age: a long label finds no room.
+  const doubt = isStale(f, now) ? say('age.ago', { age: ageWords(ageOf(f.at, now)) }) : isCoarse(f) || f.by_hand ? fixWords(f, now) : '';
+  return [colleagueName(who), doubt].filter(Boolean).join(' · ');
+}
 
 /** When somebody who has answered arrives, or why nobody knows. plain: for villagers. */
 export function arrivalWords(p: Coming, now: number, plain = false): string {

@@ -53,15 +53,7 @@ func (o *Outlook) At(id alerts.StationID) alerts.Subject {
 	if o.who.Bounds == nil {
 		return o.who
 	}
-	if o.areas == nil {
-		o.areas = map[alerts.StationID]string{}
-		t := o.views.station.Territory()
-		for _, st := range o.views.station.Stations() {
-			if st.Place != nil {
-				o.areas[st.ID] = o.views.areas.near(t, *st.Place)
-			}
-		}
-	}
+	o.placeStations()
 	area, known := o.areas[id]
 	if !known { // a village without a box
 		if at := o.views.station.PlaceOf(id); at != nil {
@@ -70,6 +62,28 @@ func (o *Outlook) At(id alerts.StationID) alerts.Subject {
 		o.areas[id] = area
 	}
 	return o.who.In(area)
+}
+
+// placeStations finds the areas of all stations, once.
+func (o *Outlook) placeStations() {
+	if o.areas != nil {
+		return
+	}
+	o.areas = map[alerts.StationID]string{}
+	t := o.views.station.Territory()
+	for _, st := range o.views.station.Stations() {
+		if st.Place != nil {
+			o.areas[st.ID] = o.views.areas.near(t, *st.Place)
+		}
+	}
+}
+
+// of returns the outlook of somebody else, which shares the work of placing the stations.
+func (o *Outlook) of(who alerts.Subject) *Outlook {
+	if who.Bounds != nil {
+		o.placeStations()
+	}
+	return &Outlook{views: o.views, who: who, areas: o.areas}
 }
 
 // Among returns the subject as he stands to the people of a station. At his own all his roles count: one post may

@@ -13,13 +13,15 @@ import (
 	"hivemesh/node/web/internal/session"
 )
 
-// Config is what a Hub works with. Every field is required. The hub calls the station with its lock held, so that no method
+// Config is what a Hub works with. Every field but one is required. The hub calls the station with its lock held, so that no method
 // of Incidents, County or Presence may wait for the hub.
 type Config struct {
 	Incidents Incidents
 	County    County
 	Presence  Presence
 	Views     *disclose.Views
+
+	Colleagues Colleagues // nil: phones are shown the people of this station only
 
 	Sessions  *session.Store
 	Limits    *session.Limits

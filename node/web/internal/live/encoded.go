@@ -55,7 +55,7 @@ func (h *Hub) encodedLocked(i *alerts.Incident) *encoded {
 	e := h.frames[i.ID]
 	if e == nil || e.view != i {
 		e = &encoded{view: i, incident: map[string]*frame{}, alarm: map[alarmKey]*frame{}, actions: map[string]string{}}
-		e.arrivals = h.county.Rules().ExpectedArrivals(i, h.presence.Responder)
+		e.arrivals = h.county.Rules().ExpectedArrivals(i, h.respondersLocked(i))
 		h.frames[i.ID] = e
 	}
 	return e
@@ -67,7 +67,7 @@ func (h *Hub) incidentFrameLocked(w *session.Principal, class string, e *encoded
 	if f, ok := e.incident[class]; ok {
 		return f
 	}
-	shown, ok := h.county.Rules().Show(w.Subject, e.view, h.presence.Responder, h.presence.Router())
+	shown, ok := h.county.Rules().Show(w.Subject, e.view, h.respondersLocked(e.view), h.presence.Router())
 	if !ok {
 		return nil
 	}
@@ -84,7 +84,7 @@ func (h *Hub) editionLocked(w *session.Principal, class string, e *encoded, befo
 	if known := e.editions[class]; known != nil {
 		return known
 	}
-	shown, ok := h.county.Rules().Show(w.Subject, e.view, h.presence.Responder, h.presence.Router())
+	shown, ok := h.county.Rules().Show(w.Subject, e.view, h.respondersLocked(e.view), h.presence.Router())
 	if !ok {
 		return nil
 	}

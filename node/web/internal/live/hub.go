@@ -39,6 +39,7 @@ type Hub struct {
 	incidents   Incidents
 	county      County
 	presence    Presence
+	colleagues  Colleagues
 	views       *disclose.Views
 	now         func() time.Time
 	badInput    func(code string)
@@ -67,6 +68,8 @@ type Hub struct {
 	watching       bool
 	watchUntil     time.Time // a request needs presence and positions until then
 	lastPos        map[alerts.PersonID]positionKey
+	sharers        map[alerts.PersonID]bool // whose positions were shared at this station, and whether on duty
+	crowds         map[alerts.IncidentID]*crowd
 	board          board
 	openIncidents  map[alerts.IncidentID]*alerts.Incident // latest view of every open incident
 	shown          shownTo
@@ -114,12 +117,13 @@ func New(cfg Config) *Hub {
 // newStillHub returns a hub that does not watch the station yet.
 func newStillHub(cfg Config) *Hub {
 	h := &Hub{
-		incidents: cfg.Incidents, county: cfg.County, presence: cfg.Presence, views: cfg.Views,
+		incidents: cfg.Incidents, county: cfg.County, presence: cfg.Presence, colleagues: cfg.Colleagues, views: cfg.Views,
 		sessions: cfg.Sessions, rateLimits: cfg.Limits, devicesOf: cfg.DevicesOf, now: cfg.Now, badInput: cfg.BadInput,
 		inbox: newInbox(), done: make(chan struct{}), receiptsDue: make(chan struct{}, 1), historyDue: make(chan struct{}, 1),
 		writers: newWriters(), direct: newDirectWriter(), fanOut: fanOut{frames: map[string]int{}}, places: placeIndex{}, withheld: newWithheld(),
 		awaitingHello: map[*socket]struct{}{}, devices: map[deviceKey]*device{}, people: map[alerts.PersonID][]*socket{},
 		openIncidents: map[alerts.IncidentID]*alerts.Incident{}, shown: shownTo{}, held: heldBy{}, frames: map[alerts.IncidentID]*encoded{},
+		sharers: map[alerts.PersonID]bool{}, crowds: map[alerts.IncidentID]*crowd{},
 		tallies: map[waveKey]*tally{}, makers: newEventMakers(), waiters: map[alerts.Hash][]chan outcome{},
 	}
 	h.metrics = newMetrics(cfg.Registry, h.Clients)
@@ -287,6 +291,7 @@ func (h *Hub) onTick(now time.Time) {
 	h.sendPositionsLocked()
 	h.sendBoardLocked()
 	h.sendArrivalsLocked()
+	h.sendColleaguesLocked()
 	for _, s := range h.sockets { // last, because positions are only sent while nothing else waits
 		if s.pingTick == turn {
 			s.push(pingItem)

@@ -30,10 +30,13 @@ type limitedWatch struct {
 	board     []byte
 }
 
-// updateWatchingLocked updates what the socket is sent after its roles changed: positions and the unit board are for
-// dispatchers.
+// updateWatchingLocked updates what the socket is sent after its roles changed: all positions and the unit board are
+// for dispatchers.
 func (h *Hub) updateWatchingLocked(s *socket) {
 	sees := s.who.Dispatches()
+	if sees {
+		h.sendColleaguesToLocked(s, nil) // before the first frame of a desk, which it would undo
+	}
 	s.seesFull = alerts.WorksIncidents(s.who.Roles)
 	switch limited := sees && s.who.Bounds != nil; {
 	case limited && s.limited == nil:
@@ -59,8 +62,8 @@ func (h *Hub) updateWatchingLocked(s *socket) {
 	h.reportWatchingLocked()
 }
 
-// reportWatchingLocked tells the station when the first dispatcher connects and the last one leaves. Positions are only
-// sent to stations with a dispatcher.
+// reportWatchingLocked tells the station when the first dispatcher connects and the last one leaves. Only stations with a
+// dispatcher are sent all positions.
 func (h *Hub) reportWatchingLocked() {
 	if looking := h.watchers > 0 || time.Now().Before(h.watchUntil); looking != h.watching {
 		h.watching = looking
@@ -128,7 +131,7 @@ func (h *Hub) applyDelayedLocked(s *socket) {
 	}
 }
 
-// sharePositionLocked starts, updates or ends sharing a person's position with dispatchers.
+// sharePositionLocked starts, updates or ends sharing a person's position.
 func (h *Hub) sharePositionLocked(s *socket) {
 	if s.who.Kiosk || s.position == nil {
 		return
@@ -141,7 +144,7 @@ func (h *Hub) sharePositionLocked(s *socket) {
 		}
 		return
 	}
-	s.shared = true
+	s.shared, h.sharers[s.who.Person] = true, s.duty
 	h.presence.SharePosition(s.who.Person, &api.Position{
 		Person: s.who.Person, Point: *s.position, At: s.fix.at, Step: latest.Step,
 		Accuracy: s.fix.accuracy, ByHand: s.fix.byHand, Still: max(0, s.fix.at.Sub(s.movedAt)),
@@ -245,8 +248,7 @@ func positionNews(all []api.Position, last map[alerts.PersonID]positionKey) (now
 	for _, p := range all {
 		key := positionKey{p.At.UnixMilli(), p.Step}
 		now[p.Person] = key
-		point := p.Point
-		view := api.PositionView{Person: p.Person, Place: &point, At: alerts.Stamp(p.At), Step: p.Step, Accuracy: p.Accuracy, ByHand: p.ByHand}
+		view := viewOf(p)
 		entire = append(entire, view)
 		if last[p.Person] != key {
 			news = append(news, view)
@@ -258,6 +260,10 @@ func positionNews(all []api.Position, last map[alerts.PersonID]positionKey) (now
 		}
 	}
 	return now, news, entire
+}
+
+func viewOf(p api.Position) api.PositionView {
+	return api.PositionView{Person: p.Person, Place: &p.Point, At: alerts.Stamp(p.At), Step: p.Step, Accuracy: p.Accuracy, ByHand: p.ByHand}
 }
 
 func positionsItem(list []api.PositionView) item {

@@ -68,6 +68,7 @@ type socket struct {
 	missedPositions bool                              // the next positions frame must be complete
 	needsBoard      bool                              // the unit board has not been sent
 	limited         *limitedWatch                     // set while an area limits what it is sent of positions and the unit board
+	colleagues      map[alerts.PersonID]sentPosition  // whom its map shows, unless it watches
 	frameBucket     session.Bucket                    // this and the next four belong to the reader
 	pingBucket      session.Bucket
 	mistakes        int

@@ -20,6 +20,7 @@
   import AskedList from './AskedList.svelte';
   import ChannelBar from './ChannelBar.svelte';
   import CheckInBar from './CheckInBar.svelte';
+  import Colleagues from './Colleagues.svelte';
   import Covering from './Covering.svelte';
   import CorrectedBar from './CorrectedBar.svelte';
   import DeliverForm from './DeliverForm.svelte';
@@ -169,6 +170,7 @@
         <DueToday {desk} select={choose} />
         {#if department}<AskedList {desk} select={choose} />{/if}
         <IncidentList {desk} incidents={open} select={choose} />
+        <Colleagues {desk} {names} />
       </main>
     </OrStoredSector>
     <ReportBar {desk} report={(category) => (reporting = category)} deliver={department && delivers(desk.county.categories) ? () => (delivering = true) : undefined} />

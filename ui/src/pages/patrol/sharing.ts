@@ -3,11 +3,12 @@ import { isUnderWay } from '../../lib/participation';
 import { has, policeRoles } from '../../lib/session.svelte';
 import { say } from '../../words/words.svelte';
 
-/** Who sees this person's position now, by the station's rule (node/web/internal/live/presence.go). */
+/** Who sees this person's position now, by the station's rule (node/web/internal/disclose/sight.go). */
 export function sharedWords(desk: Desk): string {
   const under = isUnderWay(desk.county.incidents.values(), desk.session.person?.id);
   if (!under && !desk.own.duty) return say('phone.shared.off');
   if (!under && !has(desk.session.person, policeRoles)) return say('phone.shared.idle');
   if (!desk.own.at) return say('phone.shared.unknown');
+  if ([...desk.county.incidents.values()].some((i) => i.team?.leader && i.team.leader.person === desk.session.person?.id)) return say('phone.shared.leads');
   return say(under ? 'phone.shared.under' : 'phone.shared.duty');
 }
