@@ -230,9 +230,12 @@ func (b *SupportRequested) check(p *problems) {
 func (b *SupportRequested) contents() contents { return contents{words: []string{b.Words}} }
 
 func (b *SupportRequested) apply(i *Incident, l Line, _ Ref) {
-	i.Support = append(slices.Clone(i.Support), Support{
-		Event: l.Event.ID, By: l.Event.Actor, Words: b.Words, Place: b.Place, At: l.At, Provisional: l.Provisional,
-	})
+	s := Support{Event: l.Event.ID, By: l.Event.Actor, Words: b.Words, Place: b.Place, At: l.At, Provisional: l.Provisional, Missed: l.Event.MissedCheckIn()}
+	if s.Missed > 0 {
+		i.addMissed(s)
+		return
+	}
+	i.Support = append(slices.Clone(i.Support), s)
 }
 
 // Clue reports that the person looked for was seen, or was not, at a place and time.

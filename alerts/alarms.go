@@ -19,7 +19,7 @@ func (r *Rules) appendAlarms(out []Alarm, i *Incident, who *Listener, h Heard) [
 	if i.callsSupport(who.Roles) {
 		for k := range i.Support {
 			s := &i.Support[k]
-			if s.By != who.Person && !h.Support[s.Event] {
+			if s.By != who.Person && !h.Support[s.Event] && !slices.ContainsFunc(s.Twins, func(e Hash) bool { return h.Support[e] }) {
 				out = append(out, Alarm{Incident: i, Support: s, Provisional: s.Provisional})
 			}
 		}
@@ -51,7 +51,7 @@ func (s *Support) fresh(now time.Time) bool { return s.Provisional || now.Sub(s.
 
 // SupportDue reports whether a device that has not heard a call for support is to begin sounding now.
 func (i *Incident) SupportDue(s *Support, now time.Time) bool {
-	return i.AlarmOpen() || !i.supportEnded(s) && s.fresh(now)
+	return s.Fine == nil && (i.AlarmOpen() || !i.supportEnded(s) && s.fresh(now))
 }
 
 // supportEnded reports whether the alarm was ended after a call for support.

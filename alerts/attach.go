@@ -119,6 +119,7 @@ var likeMoves = map[Kind]Kind{
 	KindDescribed: KindAsked, KindCallerGiven: KindAsked,
 	KindReferred: KindAssigned, KindReplied: KindFeedback, KindCorrected: KindGraded,
 	KindSectorMarked: KindAccepted, KindReportedBack: KindAccepted,
+	KindCheckedIn: KindFeedback,
 }
 
 // usualMoves are the permissions for the other kinds that earlier rules have no row for.

@@ -163,7 +163,7 @@ func (r *Rules) ClassOf(who Subject, i *Incident) string {
 		return classFull
 	case r.correctedAway(i, who.Person, who.Roles) && !r.reports(who.Person, i):
 		return classHidden
-	case r.own(who, i), len(r.Departments(who, i)) > 0, r.ringsBack(who, i):
+	case r.own(who, i), len(r.Departments(who, i)) > 0, r.ringsBack(who, i), r.seesForTimer(who, i):
 		return classCard + ":" + string(who.Person)
 	case r.toldVillage(who, i):
 		if i.spoke(who.Person) {

@@ -104,6 +104,7 @@ type Summons struct {
 	Wave    int  // with Event: the latest wave, 0 without an alarm
 	Event   Hash // the assignment or the call for support; zero: the wave summons
 	Support bool
+	Missed  bool // the call for support is a missed check-in
 	ByName  bool
 	ByDesk  bool // a dispatcher asks for more people, however many are coming
 }
@@ -123,7 +124,7 @@ func (r *Rules) SummonsFor(i *Incident, who Listener, now time.Time) (s Summons,
 	}
 	a := i.unansweredAssignment(who.Person)
 	if c := i.unansweredSupport(&who); c != nil && c.fresh(now) && (a == nil || !i.afterSupport(a.Event, a.At, c)) {
-		s = Summons{Event: c.Event, Support: true}
+		s = Summons{Event: c.Event, Support: true, Missed: c.Missed > 0}
 	} else if a != nil {
 		s = Summons{Event: a.Event, ByName: true, ByDesk: true}
 	}
@@ -188,7 +189,11 @@ func (i *Incident) unansweredSupport(who *Listener) *Support {
 	if len(i.Support) == 0 || !hasAnyRole(who.Roles, policeRoles) {
 		return nil
 	}
-	c := slices.MaxFunc(i.Support, func(a, b Support) int { return a.At.Compare(b.At) }) // those of merged incidents are appended
+	calls := slices.DeleteFunc(slices.Clone(i.Support), func(s Support) bool { return s.Fine != nil })
+	if len(calls) == 0 {
+		return nil
+	}
+	c := slices.MaxFunc(calls, func(a, b Support) int { return a.At.Compare(b.At) }) // those of merged incidents are appended
 	a := i.Answers[who.Person]
 	if c.By == who.Person || a.Coming() || i.afterSupport(a.Event, a.At, &c) || i.supportEnded(&c) {
 		return nil

@@ -154,6 +154,7 @@ func (i *Incident) reopen(by Ref) {
 	i.Status = StatusReopened
 	i.Reopened = append(slices.Clone(i.Reopened), by)
 	i.Assigned, i.Answers = nil, nil
+	i.stopTimers()
 	i.Steps, i.Evidence, i.Claimed = nil, nil, ""
 	i.Calls, i.Ratings = 0, nil
 	i.Referrals = slices.Clone(i.Referrals)

@@ -55,6 +55,8 @@ func (i *Incident) add(l Line) {
 		i.applyAccepted(l, ref)
 	} else if i.silencedBy(l) {
 		i.Refused = append(slices.Clone(i.Refused), ref)
+	} else {
+		i.applyUnaccepted(l, ref)
 	}
 }
 

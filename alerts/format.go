@@ -57,6 +57,8 @@ const (
 	FormatTeam = 14
 	// FormatNearby introduced Category.Nearby.
 	FormatNearby = 14
+	// FormatCheckIn introduced CheckedIn.
+	FormatCheckIn = 14
 
 	// FormatCurrent is the version that this program announces.
 	FormatCurrent = 14

@@ -84,6 +84,7 @@ type Incident struct {
 	Receipts      map[StationID]map[int]Receipts // by station and wave
 	Heard         map[PersonID]bool              `json:",omitempty"` // a communication test: who received it, and whether they answered
 	Support       []Support
+	CheckIns      []CheckIn `json:",omitempty"` // the latest of each person
 	Called        []EmergencyCalled
 	Latest        map[Field]Ref // the last accepted decision on each field, which the next one must name in Saw
 	Ended         *Ref          // the event that ended the alarm
@@ -173,4 +174,8 @@ type Support struct {
 	Place       *Place
 	At          time.Time
 	Provisional bool
+
+	Missed int        `json:",omitempty"` // the number of the check-in timer that ran out; 0: he called himself
+	Fine   *time.Time `json:",omitempty"` // when he checked in after that timer
+	Twins  []Hash     `json:",omitempty"` // the same call as other stations made it
 }

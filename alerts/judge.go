@@ -55,7 +55,7 @@ func (r *Rules) judge(i *Incident, e Event, by ActorContext, s *State, partial b
 		return Verdict{Code: Forwarded, Lost: i.Migrated}
 	}
 	i = s.combined(i)
-	if r.denied(e.Kind, e.Actor, by, i) != nil && !s.isMergedReporter(i, e) {
+	if r.denied(e.authorizedAs(), e.Actor, by, i) != nil && !s.isMergedReporter(i, e) {
 		return Verdict{Code: Forbidden}
 	}
 	if w, ok := e.Body.(*WaveCalled); ok {

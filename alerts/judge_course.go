@@ -49,6 +49,10 @@ func (r *Rules) judgeCourse(i *Incident, e Event, by ActorContext, s *State, par
 		return r.judgeCorrected(i, b, partial)
 	case *Led:
 		return r.judgeLed(i, b, by)
+	case *CheckedIn:
+		if (e.Actor == "") == (b.Person == "") {
+			return Verdict{Code: Forbidden} // people speak for themselves, and a station only stops timers
+		}
 	case *Relieved:
 		return r.judgeRelieved(i, b, by)
 	case *Resolved:

@@ -142,6 +142,10 @@ var kindTable = []kindRow{
 	teamKind(KindReportedBack, func() incidentBody { return new(ReportedBack) }, traits{}),
 	teamKind(KindLastSeen, func() incidentBody { return new(LastSeen) }, traits{informational: true}),
 
+	// Countywide, so that its person can see and end a timer at any station, and any station can make the call.
+	incidentKind(KindCheckedIn, func() incidentBody { return new(CheckedIn) },
+		traits{when: whileOpen, maker: trustedStation, countywide: true, calm: true, informational: true, format: FormatCheckIn}),
+
 	incidentKind(KindTransferred, func() incidentBody { return new(Transferred) }, traits{field: FieldHome, when: whileOpen, maker: trustedStation, countywide: true}),
 	incidentKind(KindMigrated, func() incidentBody { return new(Migrated) }, traits{maker: onlyTrusted}), // has the priority of the event it contains: Event.Countywide
 	incidentKind(KindMigrationAcked, func() incidentBody { return new(MigrationAcked) }, traits{maker: onlyTrusted}),

@@ -62,6 +62,8 @@ const (
 	KindReportedBack Kind = "reported_back"
 	KindLastSeen     Kind = "last_seen"
 
+	KindCheckedIn Kind = "checked_in" // sets, renews or ends a check-in timer
+
 	KindTransferred    Kind = "transferred" // the incident moves to another cell
 	KindMigrated       Kind = "carried"     // in the new cell: one entry from the old cell's record
 	KindMigrationAcked Kind = "handed_over" // in the old cell: how far the new one has the incident

@@ -10,7 +10,7 @@ import (
 // show and decide by.
 
 // WithMerged returns i combined with the incidents merged into it: their responders, assignments, calls for
-// support, grade and referrals.
+// support, check-ins, grade and referrals.
 func (i *Incident) WithMerged(merged []*Incident) *Incident {
 	if len(merged) == 0 {
 		return i
@@ -23,6 +23,9 @@ func (i *Incident) WithMerged(merged []*Incident) *Incident {
 			n.addResponders(m)
 		}
 		n.Support = append(n.Support, m.Support...)
+		if len(m.CheckIns) > 0 && !n.reopenedSince(m) {
+			n.CheckIns = slices.Concat(n.CheckIns, m.CheckIns)
+		}
 		if ask := m.latestCancelRequest(); n.CancelRequest == nil && ask != nil {
 			n.CancelRequest = ask
 		}

@@ -37,7 +37,7 @@ func (r *Rules) Next(who Subject, i *Incident) ShownNext {
 		if k == KindDescribed && !r.CategoryOf(i).Describes() {
 			continue
 		}
-		if k == KindReturned && !r.MayReturn(who, i) {
+		if k == KindReturned && !r.MayReturn(who, i) || k == KindCheckedIn && !r.offersCheckIn(who, i) {
 			continue
 		}
 		if i.makesSense(k) && r.offeredInTeam(who, k, i) && r.accepts(s, i, k, who.Person, by) {
@@ -110,7 +110,7 @@ func (r *Rules) accepts(s *State, i *Incident, k Kind, p PersonID, by ActorConte
 func (r *Rules) NextClass(who Subject, i *Incident) (string, bool) {
 	for _, m := range append([]*Incident{i}, i.MergedIncidents...) {
 		_, answered := m.Answers[who.Person]
-		if answered || r.reports(who.Person, m) || r.ringsBack(who, m) || participationOf(m.Handlers, who.Person) != nil || participationOf(m.Checkers, who.Person) != nil ||
+		if answered || m.hasTimer(who.Person) || r.reports(who.Person, m) || r.ringsBack(who, m) || participationOf(m.Handlers, who.Person) != nil || participationOf(m.Checkers, who.Person) != nil ||
 			slices.ContainsFunc(m.Assigned, func(a Assignment) bool { return a.Person == who.Person }) {
 			return "", false
 		}

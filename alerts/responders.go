@@ -157,6 +157,11 @@ func (r *Rules) Show(who Subject, i *Incident, of func(PersonID) ResponderInfo, 
 	s, ok := r.Redact(who, i)
 	s.nameThread(of)
 	s.Team.name(of)
+	if s.ShownFull != nil {
+		for k := range s.CheckIns {
+			s.CheckIns[k].Name = of(s.CheckIns[k].Person).Name
+		}
+	}
 	if !ok || i.Coming() == 0 {
 		return s, ok
 	}

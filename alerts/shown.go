@@ -47,6 +47,8 @@ type Shown struct {
 	LastSeen    *ShownLastSeen `json:"last_seen,omitempty" doc:"where and when the person looked for was last seen before the report; only beside chase"`
 	Team        *ShownTeam     `json:"team,omitempty" doc:"how the alarm is led; for those who have accepted it or have full access, while it is open"`
 
+	CheckIns []ShownCheckIn `json:"check_ins,omitempty" doc:"while it is open: everybody's with full access, otherwise the viewer's own"`
+
 	Responders    []ShownResponder `json:"responders,omitempty" doc:"the people counted by coming"`
 	FoundReported bool             `json:"found_said,omitempty" doc:"the reporter says that the person was found; the search goes on until a dispatcher ends it"`
 
@@ -130,7 +132,8 @@ type ShownMine struct {
 	Called       []EmergencyCalled `json:"called,omitempty" doc:"if the viewer raised it: calls to 110 and other services"`
 	CancelReason string            `json:"cancel_reason,omitempty" doc:"if the viewer asked to cancel it: found, mistake, or words"`
 
-	Support []ShownSupport `json:"support,omitempty" doc:"the viewer's own calls for support"`
+	Support  []ShownSupport `json:"support,omitempty" doc:"the viewer's own calls for support"`
+	SaidFine *Stamp         `json:"said_fine,omitempty" doc:"for police: support was called only for missed check-ins, and by then all had said that they are fine"`
 }
 
 // ShownAnswer is a responder's latest answer.
@@ -162,6 +165,9 @@ type ShownSupport struct {
 	At          Stamp    `json:"at"`
 	Provisional bool     `json:"provisional,omitempty"`
 
+	Missed bool   `json:"missed,omitempty" doc:"a station made it, because a check-in timer ran out"`
+	Fine   *Stamp `json:"fine,omitempty" doc:"when the person said that he is fine"`
+
 	Responders []ShownResponder `json:"responders,omitempty" doc:"who comes to help"`
 }
 
@@ -187,6 +193,7 @@ type ShownLine struct {
 	Verdict     Code      `json:"verdict"`
 	Lost        *ShownRef `json:"lost,omitempty"`
 	Missing     []string  `json:"missing,omitempty" doc:"for the verdict lacking: what the category requires"`
+	Missed      bool      `json:"missed_check_in,omitempty" doc:"a call for support that a station made, because a check-in timer ran out"`
 	Body        Body      `json:"body"`
 }
 
@@ -218,6 +225,7 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 		s.LastSeen = r.shownLastSeen(i)
 	}
 	s.Team = r.shownTeam(who, class, i)
+	s.CheckIns = i.shownCheckIns(who.Person, class)
 	if i.AlarmOpen() && (Full(class) || !r.CategoryOf(i).Sealed) {
 		s.Description = i.Description
 	}
@@ -247,6 +255,9 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 	} else if class != classCard {
 		s.Mine, s.Offered = i.mine(who.Person, r.reports(who.Person, i)), r.toldVillage(who, i) && r.offered(i)
 		s.Mine.SayAgain = r.asksAgain(who.Person, i)
+		if i.callsSupport(who.Roles) {
+			s.Mine.SaidFine = (*Stamp)(i.AllSaidFine())
+		}
 		if r.sent(who, i) || r.asks(who, i) || len(own) > 0 && r.tellsDepartment(i) {
 			s.Mine.Note, s.ShownCourse = i.Raised.Note, r.course(i, true).forHandler()
 		}
@@ -287,7 +298,10 @@ func (i *Incident) mine(p PersonID, raised bool) *ShownMine {
 func (i *Incident) shownSupport(of func(Support) bool) (out []ShownSupport) {
 	for _, c := range i.Support {
 		if of(c) {
-			out = append(out, ShownSupport{Event: c.Event, By: c.By, Words: c.Words, Place: c.Place, At: Stamp(c.At), Provisional: c.Provisional})
+			out = append(out, ShownSupport{
+				Event: c.Event, By: c.By, Words: c.Words, Place: c.Place, At: Stamp(c.At), Provisional: c.Provisional,
+				Missed: c.Missed > 0, Fine: (*Stamp)(c.Fine),
+			})
 		}
 	}
 	return out
@@ -334,6 +348,7 @@ func (i *Incident) timeline(blind bool) []ShownLine {
 			From: from, Event: l.Event.ID, Index: l.Index, Kind: l.Event.Kind, By: l.Event.Actor, Station: l.Event.Station,
 			At: Stamp(l.At), MadeAt: Stamp(l.Event.At), Provisional: l.Provisional,
 			Verdict: l.Verdict.Code, Lost: l.Verdict.Lost.shown(), Missing: l.Verdict.Missing, Body: l.Event.Body,
+			Missed: l.Event.MissedCheckIn() > 0,
 		})
 	}
 	return out

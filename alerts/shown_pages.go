@@ -185,7 +185,7 @@ func somePages[T any](list []T, from, n int) []T {
 // SameLine reports whether two lines are known to be shown alike, without encoding them.
 func SameLine(a, b *ShownLine) bool {
 	return a.Event == b.Event && a.Index == b.Index && a.From == b.From && a.Kind == b.Kind && a.By == b.By && a.Station == b.Station &&
-		a.At == b.At && a.MadeAt == b.MadeAt && a.Provisional == b.Provisional && a.Verdict == b.Verdict &&
+		a.At == b.At && a.MadeAt == b.MadeAt && a.Provisional == b.Provisional && a.Verdict == b.Verdict && a.Missed == b.Missed &&
 		(a.Lost == b.Lost || a.Lost != nil && b.Lost != nil && *a.Lost == *b.Lost) && slices.Equal(a.Missing, b.Missing) && sameShownBody(a.Body, b.Body)
 }
 

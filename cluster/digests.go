@@ -74,8 +74,28 @@ func (c *Peer) addConfirmation(d pending.Confirmation) (again bool) {
 	return again
 }
 
-// alarmIsOpen reports whether i's alarm is open and has not migrated to another cell.
-func alarmIsOpen(i *alerts.Incident) bool { return i != nil && i.AlarmOpen() && i.Migrated == nil }
+// alarmIsOpen reports whether i's alarm is open and has not migrated to another cell. A check-in timer counts as an alarm: a
+// station that has missed its end would call for support.
+func alarmIsOpen(i *alerts.Incident) bool {
+	return i != nil && i.Migrated == nil && (i.AlarmOpen() || hasTimer(i))
+}
+
+// hasTimer reports whether a check-in timer runs in i that other cells can watch. They are not told that an incident was
+// reopened or that its merge was undone, and take it for closed.
+func hasTimer(i *alerts.Incident) bool {
+	return len(i.Timers()) > 0 && len(i.Reopened) == 0 && i.Latest[alerts.FieldDuplicate].Event.IsZero()
+}
+
+// hasMergedTimer reports whether a check-in timer runs in i, which was merged into an incident that is still open.
+func (c *Peer) hasMergedTimer(i *alerts.Incident) bool {
+	if i == nil || i.MergedInto == "" || len(i.Timers()) == 0 {
+		return false
+	}
+	return !i.MergeTarget(func(in alerts.IncidentID) (*alerts.Incident, bool) {
+		into := c.view(i.Cell, in)
+		return into, into != nil
+	}).Status.Closed()
+}
 
 // alarmDigests returns the digests that pending.Sync compares with peers, cached until something changes. Their
 // alarms are listed only when an exchange needs them: never in a county of one cell, which all stations follow.
@@ -126,7 +146,14 @@ func (c *Peer) openAlarms(cell alerts.CellID) (open []*alerts.Incident) {
 		}
 	}
 	var recorded []*alerts.Incident
-	c.Read(cell, func(s *alerts.State) { recorded = s.OpenAlarms() })
+	c.Read(cell, func(s *alerts.State) {
+		recorded = s.OpenAlarms()
+		for i := range s.EachOpenHere {
+			if len(i.CheckIns) > 0 && !i.AlarmOpen() && hasTimer(i) {
+				recorded = append(recorded, i)
+			}
+		}
+	})
 	return append(open, slices.DeleteFunc(recorded, func(i *alerts.Incident) bool { return changing[i.ID] })...)
 }
 
@@ -239,9 +266,10 @@ func (c *Peer) cleanUp(now time.Time) {
 
 func (c *Peer) cleanUpAlarm(k remoteIncident, now time.Time) {
 	i := c.view(k.cell, k.in)
+	needed := alarmIsOpen(i) || c.hasMergedTimer(i)
 	c.remoteAlarmsMu.Lock()
 	defer c.remoteAlarmsMu.Unlock()
-	if alarmIsOpen(i) {
+	if needed {
 		delete(c.remoteAlarms.ended, k)
 		return
 	}

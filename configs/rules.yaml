@@ -705,6 +705,7 @@ categories:
 # Decisions are signed at trusted stations only: a stolen village station cannot cancel a search.
 # Leading an alarm needs no rows. Without them led, meeting_set, sectors_drawn, announced and last_seen are for officers, grid
 # leaders and dispatchers at any station, last_seen also for the reporter; sector_marked and reported_back follow accepted.
+# A check-in timer (checked_in) needs no row either, and follows feedback. A missed one calls for support whatever the role.
 moves:
   raised: {by: [reporter, informant, grid_worker, grid_leader, volunteer, guard, enterprise_manager, village_cadre, mediator, auxiliary_police, officer, dispatcher, township_centre, county_centre, department_desk, follow_up_caller, kiosk]}
   emergency_called: {by: [reporter, informant, grid_worker, grid_leader, volunteer, guard, enterprise_manager, village_cadre, mediator, auxiliary_police, officer, dispatcher, township_centre, county_centre, kiosk], own: true}

@@ -71,6 +71,7 @@ var (
 		{"corrected", "disp-li", `{"category":""}`}, {"graded", "disp-li", `{"grade":1}`}, {"card_updated", "disp-li", `{}`}, {"wave", "disp-li", `{"ring":20000}`},
 		{"assigned", "disp-li", `{"person":"HANDLER"}`}, {"declined", "officer-sun", `{}`}, {"accepted", byHandler, `{}`},
 		{"en_route", byHandler, `{}`}, {"on_scene", byHandler, `{}`}, {"support_requested", byHandler, `{}`},
+		{"checked_in", byHandler, `{"minutes":0}`},
 		{"clue", byHandler, `{"seen":true,"heading":"n"}`}, {"feedback", byHandler, `{"done":""}`},
 		{"meeting_set", "disp-li", `{}`}, {"announced", "disp-li", `{}`}, {"reported_back", byHandler, `{}`},
 		{"acknowledged", "disp-li", `{}`}, {"appointed", "disp-li", `{"at":"TOMORROW"}`}, {"supervised", "township-qi", `{}`},

@@ -24,6 +24,7 @@ type AlarmFrame struct {
 	Incident    alerts.IncidentID `json:"incident"`
 	Wave        int               `json:"wave" doc:"0 for a call for support"`
 	Support     *alerts.Hash      `json:"support,omitempty" doc:"set for a call for support, which sounds above every alarm"`
+	Missed      bool              `json:"missed,omitempty" doc:"the call for support was made by a station, because a check-in timer ran out"`
 	Card        alerts.Card       `json:"card"`
 	Category    string            `json:"category"`
 	Grade       alerts.Grade      `json:"grade"`

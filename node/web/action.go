@@ -116,7 +116,7 @@ func (s *actionServer) act(ctx context.Context, c *call, in *actionInput) (*subm
 	if d.ID == "" {
 		d.ID = uuid.NewString()
 	}
-	where, body := s.actionTarget(i, d.body)
+	where, body := s.actionTarget(c.who.Subject, i, d.body)
 	t, err := s.submitter.Do(ctx, c.who.Subject, where, d.ID, d.Saw, body)
 	if err != nil {
 		return nil, err

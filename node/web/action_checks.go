@@ -36,7 +36,12 @@ func (s *actionServer) checkAction(w *session.Principal, d *action, i *alerts.In
 		if !mergeTarget(s.incidents, i).Status.Closed() {
 			return api.NewProblem(http.StatusConflict, "not_over", "the incident is still being worked on", "rate it when the work is over").At("body.kind")
 		}
+	case *alerts.CheckedIn:
+		return s.checkCheckIn(w.Subject, b, mergeTarget(s.incidents, i))
 	case *alerts.SupportRequested:
+		if (&alerts.Event{Kind: d.Kind, Client: d.ID}).MissedCheckIn() > 0 {
+			return api.NewProblem(http.StatusUnprocessableEntity, "invalid", "stations use this id for a missed check-in", "use a random id").At("body.id")
+		}
 		if call := i.RecentSupportCall(w.Subject, s.now()); call != nil {
 			p := api.NewProblem(http.StatusConflict, string(alerts.Stands), "your previous call for support is still open: all police roles and the dispatchers were called", "call again if nobody answers").At("body.kind")
 			p.Lost = &api.Lost{Event: call.Event, Kind: alerts.KindSupportRequested, By: call.By, At: alerts.Stamp(call.At)}
@@ -87,6 +92,14 @@ func (s *actionServer) checkAction(w *session.Principal, d *action, i *alerts.In
 		}
 	}
 	return nil
+}
+
+// checkCheckIn refuses a timer that would not run. i is the incident that is worked on.
+func (s *actionServer) checkCheckIn(who alerts.Subject, b *alerts.CheckedIn, i *alerts.Incident) error {
+	if b.Minutes != 0 && i.Status.Closed() {
+		return api.NewProblem(http.StatusConflict, string(alerts.Ended), "the incident is closed, so no timer runs", "tell somebody by telephone where you are").At("body.minutes")
+	}
+	return s.county.Rules().MayCheckIn(who, b, i)
 }
 
 // evidenceTimeout is how long the station searches other stations for a photo given as evidence. It usually has the
@@ -170,6 +183,8 @@ func (s *actionServer) complete(d *action, i *alerts.Incident) error {
 		}
 		b.At = b.At.UTC().Truncate(time.Millisecond)
 		return locate(b.Place)
+	case *alerts.CheckedIn:
+		b.At, b.Began, b.Person = b.At.UTC().Truncate(time.Millisecond), s.now().UTC().Truncate(time.Millisecond), ""
 	case *alerts.MeetingSet:
 		return locate(b.Place)
 	case *alerts.SectorsDrawn:

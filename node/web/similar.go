@@ -108,8 +108,10 @@ func mergeTarget(incidents Incidents, i *alerts.Incident) *alerts.Incident {
 
 // actionTarget is the incident that an action on i belongs to: the verdict of whoever raised a merged incident counts in the
 // one that it went into, and a department's reply in the one that was referred to it.
-func (s *actionServer) actionTarget(i *alerts.Incident, b alerts.Body) (alerts.IncidentID, alerts.Body) {
+func (s *actionServer) actionTarget(who alerts.Subject, i *alerts.Incident, b alerts.Body) (alerts.IncidentID, alerts.Body) {
 	switch b := b.(type) {
+	case *alerts.CheckedIn:
+		return s.county.Rules().CheckInTarget(who, i), b
 	case *alerts.Replied:
 		return s.county.Rules().ReplyTarget(i, b), b
 	case *alerts.Rated:

@@ -10,6 +10,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -100,6 +101,7 @@ const (
 	StoodDown Ending = "告警已解除，请返回。"
 	Cancelled Ending = "已取消，不用去了。"
 	Enough    Ending = "人手已够，不用去了。"
+	SaidFine  Ending = "本人已报平安。还要不要去，请问派出所。"
 	Done      Ending = "-" // the work is over, and he is sent nothing
 )
 
@@ -118,6 +120,8 @@ func (b *Bell) EndingFor(i *alerts.Incident, who alerts.Listener, alarm bool) En
 		return StoodDown
 	case i.Status.Closed():
 		return Done
+	case !alarm && i.AllSaidFine() != nil && !slices.ContainsFunc(i.Assigned, func(a alerts.Assignment) bool { return a.Person == who.Person }):
+		return SaidFine
 	case spare:
 		if _, again := b.SummonsFor(i, who); !again {
 			return Enough

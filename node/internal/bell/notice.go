@@ -62,6 +62,8 @@ func Numbered(i *alerts.Incident) string { return "（#" + alerts.Number(i.ID)[4
 // For returns the notice for one summons: its mark tells a person that he himself is meant.
 func (n Notice) For(s alerts.Summons) Notice {
 	switch {
+	case s.Missed:
+		n.Mark, n.Advice = n.Mark+"同事到点没报平安，请支援：", ""
 	case s.Support:
 		n.Mark, n.Advice = n.Mark+"同事请求支援：", "" // the card's advice is for the matter, not for a colleague in danger
 	case !s.Event.IsZero():

@@ -74,3 +74,28 @@ func TestACallForSupportAfterAMergeAndTheAlarmsEndIsTextedOnce(t *testing.T) {
 		p.answered(whole, "vol-lin", alerts.KindAccepted)
 	})
 }
+
+func TestAMissedCheckInIsTextedAsSuchAndSoIsItsAnswer(t *testing.T) {
+	atThePost(t, func(p *post) {
+		p.change(api.PersonChange{ID: "vol-lin", Phone: new("13800000002"), Grants: &[]alerts.Grant{{Role: alerts.AuxiliaryPolice}}})
+		in := p.Raise(alerts.Raised{Category: "dispute"})
+		p.Record(roomtest.Post, "officer-wang", in, &alerts.CheckedIn{Number: 1, Minutes: 15})
+		var call alerts.Event
+		p.Read(roomtest.Cell, func(s *alerts.State) {
+			i, _ := s.Incident(in)
+			call = i.MissedCall(i.Timers()[0])
+		})
+		signed := p.Event(roomtest.Post, call.Actor, in, call.Body)
+		signed.Client = call.Client
+		p.Judge(signed)
+		p.gets("vol-lin", 25*time.Second, "【蜂巢告警】同事到点没报平安，请支援：矛盾纠纷（辛屯村）。回1我去")
+		p.wait(2 * time.Minute)
+		if n := p.phone("vol-lin").Calls(); n != 1 {
+			t.Errorf("she was called %d times", n)
+		}
+		p.Record(roomtest.Post, "officer-wang", in, &alerts.CheckedIn{Number: 2})
+		if got := p.gets("vol-lin", 20*time.Second, "【蜂巢告警】"); len(got) == 1 && !strings.Contains(got[0], string(bell.SaidFine)) {
+			t.Errorf("the end is %q", got)
+		}
+	})
+}

@@ -83,15 +83,18 @@ var bodies = map[alerts.Kind]func(p *play) alerts.Body{
 		return &alerts.WaveCalled{Number: p.views[p.on].NextWave(), Ring: alerts.CountyRing, Continues: true, Wide: pick(p, false, true), Reason: p.word()}
 	},
 	alerts.KindSupportRequested: func(p *play) alerts.Body { return &alerts.SupportRequested{Words: p.word()} },
-	alerts.KindClue:             func(p *play) alerts.Body { return &alerts.Clue{Seen: true, SeenAt: p.now, Words: p.word()} },
-	alerts.KindCardUpdated:      func(p *play) alerts.Body { return &alerts.CardUpdated{Card: alerts.Card{What: p.write(true)}} },
-	alerts.KindAssigned:         func(p *play) alerts.Body { return &alerts.Assigned{Person: pick(p, p.whom), Words: p.word()} },
-	alerts.KindNote:             func(p *play) alerts.Body { return &alerts.Note{Words: p.word()} },
-	alerts.KindCancelRequested:  func(p *play) alerts.Body { return &alerts.CancelRequested{Reason: p.word()} },
-	alerts.KindResolved:         func(p *play) alerts.Body { return &alerts.Resolved{Code: p.code(), Words: p.word()} },
-	alerts.KindCancelled:        func(p *play) alerts.Body { return &alerts.Cancelled{Reason: p.word()} },
-	alerts.KindStoodDown:        func(p *play) alerts.Body { return &alerts.StoodDown{Reason: p.word()} },
-	alerts.KindAcknowledged:     func(p *play) alerts.Body { return &alerts.Acknowledged{Words: p.word()} },
+	alerts.KindCheckedIn: func(p *play) alerts.Body {
+		return alerts.CheckedIn{Minutes: pick(p, 0.0, 30)}.Numbered(p.views[p.on], p.who)
+	},
+	alerts.KindClue:            func(p *play) alerts.Body { return &alerts.Clue{Seen: true, SeenAt: p.now, Words: p.word()} },
+	alerts.KindCardUpdated:     func(p *play) alerts.Body { return &alerts.CardUpdated{Card: alerts.Card{What: p.write(true)}} },
+	alerts.KindAssigned:        func(p *play) alerts.Body { return &alerts.Assigned{Person: pick(p, p.whom), Words: p.word()} },
+	alerts.KindNote:            func(p *play) alerts.Body { return &alerts.Note{Words: p.word()} },
+	alerts.KindCancelRequested: func(p *play) alerts.Body { return &alerts.CancelRequested{Reason: p.word()} },
+	alerts.KindResolved:        func(p *play) alerts.Body { return &alerts.Resolved{Code: p.code(), Words: p.word()} },
+	alerts.KindCancelled:       func(p *play) alerts.Body { return &alerts.Cancelled{Reason: p.word()} },
+	alerts.KindStoodDown:       func(p *play) alerts.Body { return &alerts.StoodDown{Reason: p.word()} },
+	alerts.KindAcknowledged:    func(p *play) alerts.Body { return &alerts.Acknowledged{Words: p.word()} },
 	alerts.KindAsked: func(p *play) alerts.Body {
 		return &alerts.Asked{Answers: map[string]string{"blows": pick(p, "no", "no", "no", "hurt", "home", "unknown"), "first": "village"}}
 	},
@@ -235,6 +238,9 @@ func (p *play) act() error {
 	if reply, ok := b.(*alerts.Replied); ok {
 		in = p.rules.ReplyTarget(i, reply)
 	}
+	if c, ok := b.(*alerts.CheckedIn); ok && p.rules.MayCheckIn(who, c, i) != nil && !offered {
+		return nil
+	}
 	if p.rules.May(who, alerts.Action(p.do), i) == nil && p.rules.MayInTeam(who, b, i) == nil && (p.do != alerts.KindReturned || p.rules.MayReturn(who, i)) {
 		v = p.add(in, p.who, b)
 	}
@@ -255,6 +261,8 @@ func (p *play) act() error {
 		r.assigned[b.Person] = true
 	case *alerts.Responded, *alerts.Feedback, *alerts.Stepped, *alerts.Resolved, *alerts.Replied:
 		r.answered[p.who] = true
+	case *alerts.CheckedIn:
+		r.answered[p.who] = r.answered[p.who] || b.Minutes > 0
 	case *alerts.Referred:
 		r.departments[b.Department] = true
 	case *alerts.Corrected:

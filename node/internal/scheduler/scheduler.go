@@ -1,5 +1,6 @@
-// Package scheduler makes what is due by time: waves, calls by name, escalations, releases, deadlines, patrol rounds and
-// migrations. Package alerts says what is due; this one decides when it is this station's turn. It never waits for the record.
+// Package scheduler makes what is due by time: waves, calls by name, escalations, releases, missed check-ins, deadlines,
+// patrol rounds and migrations. Package alerts says what is due; this one decides when it is this station's turn. It never waits
+// for the record.
 //
 // The rule not to break: times count on this station's monotonic clock, in the one table of timers.go. The leader acts first
 // and every other station later by rank, so that nothing depends on knowing whether the leader is reachable. An incident for
@@ -89,6 +90,7 @@ type Scheduler struct {
 
 	lifecyclesChecked time.Time // when deadlines were last checked
 	settledChecked    time.Time // when it was last checked what villages have settled
+	checkInsSwept     time.Time // when the starts of check-in timers that have ended were last dropped
 
 	stop, done chan struct{}
 }
@@ -133,6 +135,7 @@ func (s *Scheduler) run() {
 
 func (s *Scheduler) tick() {
 	s.relieve()
+	s.watchCheckIns()
 	s.decideWaves()
 	s.escalate()
 	for _, f := range s.others {

@@ -20,6 +20,10 @@ const (
 	releaseDue                   // a responder is to be released
 	reliefSeen                   // somebody who has left was found at the last check
 	reliefDue                    // and again at this one
+	checkInSeen                  // a check-in timer is known here
+	checkInDue                   // it has run out
+	lapseSeen                    // its person can no longer see it
+	lapseDue                     // it is to be stopped
 	deadlineDue                  // a deadline has passed
 	roundDue                     // a patrol round is to be raised
 	sendingDue                   // somebody is to be sent on it

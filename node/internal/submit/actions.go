@@ -72,12 +72,18 @@ func (d *Door) Do(ctx context.Context, by alerts.Subject, in alerts.IncidentID, 
 			return api.Submitted{}, &api.Refusal{Incident: in, Code: alerts.Unknown, Reason: fmt.Sprintf("stations %v run an older program, which knows no corrections; raise a new incident and merge or cancel this one, or upgrade them first", older)}
 		}
 	}
-	if format := alerts.FormatOf(b.Kind()); format > 0 {
+	if format := alerts.FormatOf(b.Kind()); format > 0 && !endsTimer(b) {
 		if older := d.county.OlderStations(format); len(older) > 0 {
 			return api.Submitted{}, &api.Refusal{Incident: in, Code: alerts.Unknown, Reason: fmt.Sprintf("stations %v run an older program, which knows no events of kind %s; upgrade them first", older, b.Kind())}
 		}
 	}
 	return d.do(ctx, by, in, clientID, saw, b)
+}
+
+// endsTimer reports whether b ends a check-in timer. That must stay possible if an older station joins while the timer runs.
+func endsTimer(b alerts.Body) bool {
+	c, ok := b.(*alerts.CheckedIn)
+	return ok && c.Minutes == 0
 }
 
 // do makes an event that names the attachments.
@@ -86,6 +92,7 @@ func (d *Door) do(ctx context.Context, by alerts.Subject, in alerts.IncidentID, 
 	made, again, err := d.makeActionLocked(by, in, clientID, saw, b, added)
 	if err == nil && again == nil {
 		d.leaveOthersLocked(made.event)
+		d.endTimersLocked(made.event)
 	}
 	d.mu.Unlock()
 	if first := duplicateOf(err); first != nil {
@@ -120,6 +127,9 @@ func (d *Door) makeActionLocked(by alerts.Subject, in alerts.IncidentID, clientI
 		next := *w // the screen may not show the latest wave yet, and the dispatcher's wave would lose to it
 		next.Number = i.NextWave()
 		b = &next
+	}
+	if c, ok := b.(*alerts.CheckedIn); ok {
+		b = c.Numbered(i, by.Person)
 	}
 	if rated, ok := b.(*alerts.Rated); ok {
 		next := *rated

@@ -80,3 +80,23 @@ func (d *Door) leaveOthersLocked(e alerts.Event) {
 		}
 	}
 }
+
+// endTimersLocked ends the check-in timers of a person who withdraws from an incident. The caller holds mu.
+func (d *Door) endTimersLocked(e alerts.Event) {
+	if !alerts.Withdraws(e.Kind) {
+		return
+	}
+	i, ok := d.view.Build(e.Cell, e.Incident)
+	if !ok {
+		return
+	}
+	if shown, ok := d.view.Shown(e.Incident); ok {
+		i = i.WithMerged(shown.MergedIncidents)
+	}
+	for _, end := range i.TimerEnds(e.Actor) {
+		end.Prev = newestHeads(end.Prev)
+		if _, err := d.makeLocked(end); err != nil {
+			d.log.Info("check-in timer not ended", zap.String("incident", string(end.Incident)), zap.Error(err))
+		}
+	}
+}

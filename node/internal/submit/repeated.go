@@ -76,6 +76,8 @@ func sameBody(a, b alerts.Body) bool {
 			return &c
 		case *alerts.SectorsDrawn:
 			return &alerts.SectorsDrawn{Outlines: b.Outlines, Drop: b.Drop}
+		case *alerts.CheckedIn:
+			return &alerts.CheckedIn{Minutes: b.Minutes}
 		case *alerts.Corrected:
 			return &alerts.Corrected{Category: b.Category, Place: b.Place, Reason: b.Reason}
 		}

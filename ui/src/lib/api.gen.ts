@@ -677,6 +677,31 @@ export type Action =
     }
   | {
       /**
+       * when you said it, if it may have waited on the phone; it is only shown
+       */
+      at?: string;
+      began?: string;
+      /**
+       * client-generated id; a retry with the same id adds no second event
+       */
+      id?: string;
+      kind: 'checked_in';
+      /**
+       * until the next check-in, 0.05 to 720, from when a station has this; 0 ends the timer
+       */
+      minutes: number;
+      /**
+       * higher than that of your earlier check-ins; needed only if this station may not know them all
+       */
+      number?: number;
+      person?: string;
+      /**
+       * the latest decision on the same field that the client has seen
+       */
+      saw?: string;
+    }
+  | {
+      /**
        * client-generated id; a retry with the same id adds no second event
        */
       id?: string;
@@ -890,6 +915,10 @@ export interface AlarmFrame {
   grade: 1 | 2 | 3 | 4;
   incident: string;
   /**
+   * the call for support was made by a station, because a check-in timer ran out
+   */
+  missed?: boolean;
+  /**
    * this person is called by name
    */
   named?: boolean;
@@ -966,6 +995,10 @@ export interface Shown {
    */
   cell: string;
   chase?: ShownChase;
+  /**
+   * while it is open: everybody's with full access, otherwise the viewer's own
+   */
+  check_ins?: ShownCheckIn[];
   /**
    * people who checked it and may not check it again
    */
@@ -1086,6 +1119,7 @@ export interface Shown {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'checked_in'
     | 'transferred'
     | 'briefed'
     | 'taken_on'
@@ -1260,6 +1294,7 @@ export interface ShownRef {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'checked_in'
     | 'transferred'
     | 'briefed'
     | 'taken_on'
@@ -1322,6 +1357,7 @@ export interface ShownAlarm {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'checked_in'
     | 'transferred'
     | 'briefed'
     | 'taken_on'
@@ -1423,6 +1459,32 @@ export interface ShownMark {
    * searched since the last sighting: excluded from the ring, shrinking at speed
    */
   since?: boolean;
+}
+export interface ShownCheckIn {
+  /**
+   * to which the next check-in goes: this one, or one that was merged into it
+   */
+  incident: string;
+  /**
+   * the length of the timer; absent: it has ended
+   */
+  minutes?: number;
+  /**
+   * it has run out, and support was called
+   */
+  missed?: boolean;
+  /**
+   * with full access: the police must know whom to look for
+   */
+  name?: string;
+  number: number;
+  person: string;
+  provisional?: boolean;
+  /**
+   * it was ended, and not by its person
+   */
+  stopped?: boolean;
+  until?: string;
 }
 export interface ShownClock {
   began: string;
@@ -1582,12 +1644,17 @@ export interface ShownLine {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'checked_in'
     | 'transferred'
     | 'briefed'
     | 'taken_on'
     | 'described'
     | 'caller_given';
   lost?: ShownRef;
+  /**
+   * a call for support that a station made, because a check-in timer ran out
+   */
+  missed_check_in?: boolean;
   /**
    * for the verdict lacking: what the category requires
    */
@@ -1667,6 +1734,10 @@ export interface ShownMine {
    */
   routine?: boolean;
   /**
+   * for police: support was called only for missed check-ins, and by then all had said that they are fine
+   */
+  said_fine?: string;
+  /**
    * something that the viewer said as its reporter is lost
    */
   say_again?: boolean;
@@ -1685,6 +1756,14 @@ export interface ShownSupport {
   at: string;
   by: string;
   event: string;
+  /**
+   * when the person said that he is fine
+   */
+  fine?: string;
+  /**
+   * a station made it, because a check-in timer ran out
+   */
+  missed?: boolean;
   place?: PlaceForm;
   provisional?: boolean;
   /**
@@ -3553,6 +3632,7 @@ export interface HeldText {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'checked_in'
     | 'transferred'
     | 'briefed'
     | 'taken_on'
@@ -3813,6 +3893,7 @@ export interface HistoryStep {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'checked_in'
     | 'transferred'
     | 'briefed'
     | 'taken_on'
@@ -3895,6 +3976,10 @@ export interface IncidentDetail {
    */
   cell: string;
   chase?: ShownChase;
+  /**
+   * while it is open: everybody's with full access, otherwise the viewer's own
+   */
+  check_ins?: ShownCheckIn[];
   /**
    * people who checked it and may not check it again
    */
@@ -4022,6 +4107,7 @@ export interface IncidentDetail {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'checked_in'
     | 'transferred'
     | 'briefed'
     | 'taken_on'
@@ -4550,6 +4636,7 @@ export interface Lost {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'checked_in'
     | 'transferred'
     | 'briefed'
     | 'taken_on'
@@ -4835,6 +4922,7 @@ export interface MoveView {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'checked_in'
     | 'transferred'
     | 'briefed'
     | 'taken_on'
@@ -5057,6 +5145,7 @@ export interface PatchedIncident {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'checked_in'
     | 'transferred'
     | 'briefed'
     | 'taken_on'
@@ -5736,6 +5825,7 @@ export interface StoodDownFrame {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'checked_in'
     | 'transferred'
     | 'briefed'
     | 'taken_on'

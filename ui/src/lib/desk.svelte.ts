@@ -1,6 +1,7 @@
 import type { Action, Hello, Place, RaiseBody, ServerFrame, Shown, Step } from './api';
 import { Alarms, type Ringing } from './alarms.svelte';
 import { Bell } from './bell.svelte';
+import { CheckIns } from './checkins.svelte';
 import { Client, Problem } from './client';
 import { County } from './county.svelte';
 import { deciding } from './decisions';
@@ -58,6 +59,7 @@ export class Desk {
   readonly alarms: Alarms;
   readonly own: OwnStatus;
   readonly bell: Bell;
+  readonly checkIns: CheckIns;
   readonly renewal = new Renewal();
   readonly newDevices = new NewDevices();
   notices = $state<Notice[]>([]);
@@ -109,6 +111,7 @@ export class Desk {
       (incident, wave) => this.feed.send({ type: 'receipt', incident, wave, state: 'released' }),
       page === 'patrol',
     );
+    this.checkIns = new CheckIns(this);
     this.own = new OwnStatus(`hive.own.${this.#device}`, {
       send: (frame) => void this.feed.send(frame),
       underWay: () => isUnderWay(this.county.incidents.values(), this.session.person?.id),

@@ -198,6 +198,11 @@ export function lineWords(line: Line, personName: (id: string) => string, cellNa
     case 'relieved':
       if (body['department']) return say('kind.relieved.department', { department: roleName(text(body['department'])) });
       return say(body['question'] ? 'kind.relieved.chosen' : 'kind.relieved', { person: personName(text(body['person'])) });
+    case 'support_requested':
+      return say(line.missed_check_in ? 'checkin.line.missed' : 'kind.support_requested');
+    case 'checked_in':
+      if (body['person']) return say('checkin.line.stopped', { person: personName(text(body['person'])) });
+      return body['minutes'] ? say('checkin.line.set', { n: Math.ceil(Number(body['minutes'])) }) : say('checkin.line.ended');
     case 'supervised':
       return say(body['lifted'] ? 'kind.supervised.lifted' : 'kind.supervised');
     case 'verified':
@@ -230,7 +235,6 @@ export function lineWords(line: Line, personName: (id: string) => string, cellNa
     case 'graded':
     case 'corrected':
     case 'receipts':
-    case 'support_requested':
     case 'card_updated':
     case 'note':
     case 'cancel_requested':

@@ -122,7 +122,7 @@ func (h *Hub) alarmFrameLocked(w *session.Principal, class string, e *encoded, a
 		Place: shown.Place, Provisional: a.Provisional, Drill: shown.Drill, Description: shown.Description,
 	}
 	if a.Support != nil {
-		f.Support = &a.Support.Event
+		f.Support, f.Missed = &a.Support.Event, a.Support.Missed > 0
 		if a.Support.Place != nil {
 			f.Place = *a.Support.Place
 		}

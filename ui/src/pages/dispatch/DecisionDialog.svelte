@@ -12,6 +12,7 @@
   import Forecast from './Forecast.svelte';
   import { photoPlaceholder } from '../../lib/outbox.svelte';
   import PhotoInput from '../../parts/PhotoInput.svelte';
+  import TimersEnd from '../../parts/TimersEnd.svelte';
   import type { Decision } from './decision';
   import { nextPossibleStep, isAllowedFor, missingSteps } from './requiredsteps';
   import { titleWords } from './titles';
@@ -154,6 +155,7 @@
         <textarea rows="3" bind:value={form.words} required={needsWords} maxlength="1000" data-first></textarea>
       </label>
       {#if decision === 'resolved' || decision === 'note'}<PhotoInput bind:photo />{/if}
+      {#if decision === 'resolved' || decision === 'cancelled' || decision === 'void'}<TimersEnd {desk} incident={i} />{/if}
       <button type="submit" class="act">{say('dispatch.confirm')}</button>
     {/if}
   </form>

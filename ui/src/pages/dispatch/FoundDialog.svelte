@@ -3,6 +3,7 @@
   import { Draft } from '../../lib/draft.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import Dialog from '../../parts/Dialog.svelte';
+  import TimersEnd from '../../parts/TimersEnd.svelte';
   import { chosen, say } from '../../words/words.svelte';
   import { foundCodes } from './facts';
   import { titleWords } from './titles';
@@ -41,6 +42,7 @@
     </fieldset>
     <label>{say('dispatch.resolve.words')}<textarea rows="2" maxlength="900" bind:value={form.words}></textarea></label>
     <p class="quiet">{say('desk.found.what.happens')}</p>
+    <TimersEnd {desk} incident={i} />
     <button type="submit" class="act">{say('desk.found.confirm')}</button>
   </form>
 </Dialog>

@@ -40,6 +40,7 @@
   const handlers = $derived((i.responders ?? []).flatMap((r) => (r.name ? desk.county.nameOf(r.person, r.name) : [])).join(say('village.and')));
   const handedUp = $derived(!isClosed(i) && i.level !== 'village' && Boolean(i.turns?.length) && !i.assigned?.length && !i.departments?.length);
   const share = $derived(i.wanted ? Math.min(1, (i.coming ?? 0) / i.wanted) : 0);
+  const calls = $derived((i.support ?? []).filter((s) => !s.fine));
 </script>
 
 <button
@@ -79,7 +80,8 @@
     {#if i.unattended}<span class="tag strong">{say(`unattended.${i.unattended}`)}</span>{:else if i.supervision && !isClosed(i)}<span class="tag">{say('kind.supervised')}</span>{/if}
     {#if i.unconfirmed}<span class="tag strong">{say('unconfirmed')}</span>{/if}
     {#if i.words_lost}<span class="tag strong">{say('lost.tag')}</span>{/if}
-    {#if i.support?.length}<span class="tag strong">{say('dispatch.support')}</span>{/if}
+    {#if calls.length}<span class="tag strong">{say(calls.every((s) => s.missed) ? 'checkin.tag.missed' : 'dispatch.support')}</span>
+    {:else if i.support?.length}<span class="tag">{say('checkin.tag.fine')}</span>{/if}
     {#if i.short && !unanswered}<span class="tag strong">{say('escalation.short')}</span>{/if}
     {#if i.found_said}<span class="tag strong">{say('desk.found.said')}</span>{:else if i.cancel_asked}<span class="tag">{say('kind.cancel_requested')}</span>{/if}
     {#if same}<span>{say('similar.row', { n: shortNumber(same.incident), metres: apartWords(same) })}</span>{/if}

@@ -1,7 +1,9 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import type { Ringing } from '../../lib/alarms.svelte';
+  import { callOf } from '../../lib/checkin';
   import type { Desk } from '../../lib/desk.svelte';
+  import { hourOf } from '../../lib/times';
   import { isHandledElsewhere } from '../../lib/tones.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
   import { categoryWords, placeWords, stationWords } from '../../words/phrases';
@@ -41,9 +43,11 @@
     }
   }
 
-  function by(r: Ringing): string {
-    const support = desk.county.incidents.get(r.frame.incident)?.support?.find((s) => s.event === r.frame.support);
-    return desk.county.nameOf(support?.by);
+  function callWords(r: Ringing): string {
+    const support = callOf(desk.county.incidents.get(r.frame.incident), r.frame);
+    const person = desk.county.nameOf(support?.by);
+    if (support?.fine) return say('checkin.fine.by', { person, time: hourOf(support.fine) });
+    return say(r.frame.missed ? 'checkin.missed.by' : 'dispatch.support.from', { person });
   }
 
   function openAlarm(r: Ringing): void {
@@ -66,7 +70,7 @@
   });
   // The words follow the county's names, which may come after the alarm.
   const announce = (r: Ringing): string =>
-    r.frame.support ? say('dispatch.support.from', { person: by(r) }) : say('desk.ringing.new', { grade: say(`grade.${r.frame.grade}`), what: what(r), where: where(r) });
+    r.frame.support ? callWords(r) : say('desk.ringing.new', { grade: say(`grade.${r.frame.grade}`), what: what(r), where: where(r) });
 </script>
 
 <div class="hidden" aria-live="assertive">{newest && announce(newest)}</div>
@@ -76,7 +80,7 @@
       {#if r.frame.support}
         <div class="support" role="alert">
           <span class="said">
-            <strong>{say('dispatch.support.from', { person: by(r) })}</strong>
+            <strong>{callWords(r)}</strong>
             <span class="where">{what(r)} · {village(r)}</span>
           </span>
           <button type="button" onclick={() => openAlarm(r)}>{say('dispatch.support.show')}</button>

@@ -23,7 +23,7 @@ const supportFreshFor = 30 * 60_000;
 
 /** Who has just called for support, while nobody is coming to help and the alarm has not been ended since. */
 export function unsupported(i: Shown): string | undefined {
-  const call = lastOf(i.support);
+  const call = lastOf(i.support?.filter((s) => !s.fine));
   if (!call || isClosed(i) || call.responders?.length || (i.alarm.ended_at ?? '') > call.at) return undefined;
   return call.provisional || clock.now - Date.parse(call.at) < supportFreshFor ? call.by : undefined;
 }

@@ -10,6 +10,7 @@
   import DrillMark from '../../parts/DrillMark.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
   import LinkBar from '../../parts/LinkBar.svelte';
+  import CheckInBar from './CheckInBar.svelte';
   import Navigate from '../../parts/Navigate.svelte';
   import NearbyList from '../../parts/NearbyList.svelte';
   import Responders from '../../parts/Responders.svelte';
@@ -136,6 +137,7 @@
     {#if why}<p><strong>{why}</strong></p>{/if}
   </header>
   <LinkBar {desk} />
+  <CheckInBar {desk} />
   {#if before}<Bar kind="stale">{say('phone.underway', { what: categoryWords(desk.county.category(before.category), before.category), where: whereWords(desk, before.place) })}</Bar>{/if}
   {#if others}<button type="button" class="others" onclick={choose}>{say('phone.others', { n: others })} ›</button>{/if}
   <div class="body">

@@ -15,11 +15,11 @@
 
 {#if called || sent}
   <section class="card" role="status" aria-label={say('phone.support.comes')}>
-    <strong>{say('patrol.support.sent')}</strong>
+    <strong>{say(called?.missed && !sent ? (called.fine ? 'checkin.called.fine' : 'checkin.called') : 'patrol.support.sent')}</strong>
     {#if called?.responders?.length}
       <p>{say('phone.support.comes')}</p>
       <Responders people={called.responders} />
-    {:else}
+    {:else if !called?.fine || sent}
       <p class="quiet">{say('phone.support.waits')}</p>
     {/if}
   </section>

@@ -1,14 +1,17 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import type { Ringing } from '../../lib/alarms.svelte';
+  import { callOf, nameIn } from '../../lib/checkin';
   import type { Desk } from '../../lib/desk.svelte';
   import { participationOf } from '../../lib/participation';
+  import { hourOf } from '../../lib/times';
   import LinkBar from '../../parts/LinkBar.svelte';
   import Navigate from '../../parts/Navigate.svelte';
   import Responders from '../../parts/Responders.svelte';
   import { cardWords } from '../../words/cards.svelte';
   import { categoryWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
+  import CheckInBar from './CheckInBar.svelte';
   import { routeTo } from './route.svelte';
   import Written from '../../parts/Written.svelte';
   import Unheard from './Unheard.svelte';
@@ -23,7 +26,7 @@
 
   let box: HTMLElement;
   const f = ringing.frame;
-  const support = $derived(desk.county.incidents.get(f.incident)?.support?.find((s) => s.event === f.support));
+  const support = $derived(callOf(desk.county.incidents.get(f.incident), f));
 
   const place = $derived(support?.place ?? f.place);
   const route = routeTo(() => desk, () => place);
@@ -45,14 +48,17 @@
 
 <div bind:this={box} class="support" role="alertdialog" aria-modal="true" aria-labelledby="support-title" tabindex="-1">
   <header>
-    <h1 id="support-title">{say('patrol.support.title')}</h1>
+    <h1 id="support-title">{say(f.missed ? 'checkin.missed.title' : 'patrol.support.title')}</h1>
     <p>{whereWords(desk, place)}</p>
   </header>
   <LinkBar {desk} />
+  <CheckInBar {desk} />
   <div class="body">
     <section class="card">
-      <p class="who">{desk.county.nameOf(support?.by)}</p>
+      <p class="who">{desk.county.nameOf(support?.by, nameIn(desk.county.incidents.get(f.incident), support?.by))}</p>
       <p>{[...new Set([categoryWords(desk.county.category(f.category), f.category), cardWords(f.card.what)])].join(' · ')}</p>
+      {#if support?.fine}<p role="status"><strong>✓ {say('checkin.fine.own', { time: hourOf(support.fine) })}</strong></p>
+      {:else if f.missed}<p>{say('checkin.missed.why')}</p>{/if}
       {#if support?.words}<p><Written text={support.words} /></p>{/if}
     </section>
     {#if route.words}<p><strong>{route.words}</strong></p>{/if}

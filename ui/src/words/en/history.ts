@@ -73,6 +73,7 @@ export const history = {
   'past.en_route': 'En route',
   'past.on_scene': 'On scene',
   'past.released': 'Released',
+  'past.checked_in': 'Checked in',
   'past.support_requested': 'Support called for',
   'past.clue': 'Clue',
   'past.clue.unseen': 'Not here',

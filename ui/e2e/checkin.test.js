@@ -1,0 +1,74 @@
+// A volunteer works alone with a check-in timer, as her phone, an officer's phone and the desk show it.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { violations } from './axe.js';
+import { inSmallCounty, onDuty, shot, xinzhuang } from './seats.js';
+
+const button = (within, name) => within.getByRole('button', { name, exact: true });
+
+inSmallCounty((seats) => {
+  test('a timer is set, renewed without a link, missed, answered, and stopped by the desk', { timeout: 180_000 }, async () => {
+    const [api, lin] = [await seats.county.as('disp-li'), await seats.county.as('vol-lin')];
+    const phone = await seats.phone('vol-lin', { at: xinzhuang });
+    const { incident } = await api.post('/v1/alerts', { category: 'fire', place: { ...xinzhuang, words: '老槐树下' } });
+    const events = `/v1/incidents/${incident}/events`;
+    const bar = phone.getByRole('region', { name: /^定时报平安/ });
+
+    await button(phone, '我去').click();
+    await button(phone, '定时报平安').click();
+    await button(phone, '30 分钟').scrollIntoViewIfNeeded();
+    await shot(phone, 'checkin-choose');
+    await phone.route(`**${events}`, (route) => route.abort());
+    await button(phone, '30 分钟').click();
+    await bar.getByText('计时还没开始').waitFor();
+    await phone.unroute(`**${events}`);
+    await bar.getByText(/29:\d\d 内报平安/).waitFor();
+    await shot(phone, 'checkin-running');
+
+    // The alarm ends while she is still out. Her timer goes on, also after a reload.
+    await api.post(events, { kind: 'stood_down', reason: '火已灭' });
+    await button(phone.getByRole('dialog'), '知道了').click();
+    await phone.reload();
+    await onDuty(phone);
+    await bar.getByText(/2\d:\d\d 内报平安/).waitFor();
+
+    await phone.evaluate(() => (navigator.vibrate = () => (window.vibrated = true)));
+    await lin.post(events, { kind: 'checked_in', minutes: 2 });
+    await bar.getByText('快到点了').waitFor();
+    await phone.waitForFunction(() => document.documentElement.dataset.tone === 'assigned' && window.vibrated);
+    await phone.route(`**${events}`, (route) => route.abort());
+    await bar.getByRole('button', { name: /^我没事/ }).click();
+    await bar.getByText('到点仍会叫支援').waitFor();
+    await shot(phone, 'checkin-waiting');
+    await phone.unroute(`**${events}`);
+    await bar.getByText('到点仍会叫支援').waitFor({ state: 'detached' });
+
+    const [desk, officer] = await Promise.all([seats.desk(), seats.phone('officer-wang', { at: xinzhuang })]);
+    await lin.post(events, { kind: 'checked_in', minutes: 0.05 });
+    const call = officer.getByRole('alertdialog', { name: '同事到点没报平安' });
+    await call.getByText('不是本人按的').waitFor();
+    await call.getByText('林晓').waitFor();
+    await shot(officer, 'checkin-officer');
+    await desk.getByRole('alert').filter({ hasText: '到点没报平安' }).getByRole('button', { name: '查看' }).click();
+    await desk.getByText(/没报平安，已叫支援/).waitFor();
+    await shot(desk, 'checkin-desk');
+    await bar.getByText('已替您叫支援').waitFor();
+    await shot(phone, 'checkin-called');
+    assert.deepEqual(await violations(phone), []);
+
+    await bar.getByRole('button', { name: /^我没事\s*结束计时/ }).click();
+    await call.getByText(/本人 \d\d:\d\d 已报平安/).waitFor();
+    await desk.getByRole('region', { name: '谁在定时报平安' }).getByText('已报平安').waitFor();
+    await bar.waitFor({ state: 'detached' });
+
+    // The desk closes the incident while her page is closed.
+    await lin.post(events, { kind: 'checked_in', minutes: 60 });
+    await desk.getByText(/前报平安$/).waitFor();
+    await bar.getByText(/内报平安/).waitFor();
+    await phone.goto('about:blank');
+    await api.post(events, { kind: 'cancelled', reason: '测试' });
+    await phone.goto(seats.county.at('hancun-post', '/patrol'));
+    await bar.getByText('报平安的计时停了').waitFor();
+    await shot(phone, 'checkin-stopped');
+  });
+});

@@ -1,0 +1,12 @@
+<script lang="ts">
+  import type { Shown } from '../lib/api';
+  import type { Desk } from '../lib/desk.svelte';
+  import { say } from '../words/words.svelte';
+
+  // Before an incident is closed: whose check-in timers would stop with it.
+  const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
+
+  const people = $derived((i.check_ins ?? []).filter((c) => c.until).map((c) => desk.county.nameOf(c.person, c.name)));
+</script>
+
+{#if people.length}<p role="note"><strong>{say('checkin.closing', { who: people.join(' · ') })}</strong></p>{/if}
