@@ -61,6 +61,7 @@ export function drawSectors(c: CanvasRenderingContext2D, map: L.Map, sectors: Dr
   const [scale, origin] = [map.getZoomScale(map.getZoom(), 0), map.getPixelBounds().getTopLeft()];
   const view = L.bounds(origin.divideBy(scale), origin.add(map.getSize()).divideBy(scale));
   const paths: Record<SectorState | 'chosen', Path2D> = { free: new Path2D(), taken: new Path2D(), searched: new Path2D(), chosen: new Path2D() };
+  const worded: { words: string; p: L.Point }[] = [];
   for (const one of sectors) {
     const { corners, centre, box } = projected(map, shapeOf(one.sector.outline), datum);
     if (!view.intersects(box)) continue;
@@ -69,8 +70,12 @@ export function drawSectors(c: CanvasRenderingContext2D, map: L.Map, sectors: Dr
       path.closePath();
     }
     const { x, y } = box.getSize();
-    label(one, centre.multiplyBy(scale).subtract(origin), Math.sqrt(x * y) * scale, labels);
+    const [p, size] = [centre.multiplyBy(scale).subtract(origin), one.chosen ? Infinity : Math.sqrt(x * y) * scale];
+    if (size >= numberedFrom) labels.add(one.sector.name, [[p.x, p.y, 'center'], [p.x, p.y - 18, 'center'], [p.x + 16, p.y, 'left'], [p.x - 16, p.y, 'right']], 15, true);
+    if (size >= wordedFrom) worded.push({ words: one.words, p });
   }
+  // After all numbers, so that no word takes the room of one.
+  for (const { words, p } of worded) labels.add(words, [[p.x, p.y + 21, 'center'], [p.x, p.y - 20, 'center']], 12);
   c.save();
   c.lineJoin = 'round';
   fill(c, paths.searched, hatch(c, palette.ink), 0.5);
@@ -94,14 +99,6 @@ function stroke(c: CanvasRenderingContext2D, path: Path2D, colour: string, width
   c.strokeStyle = colour;
   c.lineWidth = width;
   c.stroke(path);
-}
-
-function label({ sector, words, chosen }: DrawnSector, p: L.Point, size: number, labels: Labels): void {
-  if (size < numberedFrom && !chosen) return;
-  const worded = size >= wordedFrom || chosen;
-  const y = p.y + (worded ? -4 : 5);
-  labels.add(sector.name, [[p.x, y, 'center'], [p.x, y - 18, 'center'], [p.x + 16, y, 'left'], [p.x - 16, y, 'right']], 15, true);
-  if (worded) labels.add(words, [[p.x, y + 21, 'center'], [p.x, y + 33, 'center'], [p.x, y - 20, 'center']], 12);
 }
 
 /** Draws a flag whose pole stands at p. */
