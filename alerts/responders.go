@@ -156,7 +156,7 @@ func (r *Rules) ExpectedArrivals(i *Incident, of func(PersonID) ResponderInfo) (
 func (r *Rules) Show(who Subject, i *Incident, of func(PersonID) ResponderInfo, on Roads) (Shown, bool) {
 	s, ok := r.Redact(who, i)
 	s.nameThread(of)
-	s.Team.name(of)
+	s.Team.name(of, r.MoveOf(KindLed).By)
 	if s.ShownFull != nil {
 		for k := range s.CheckIns {
 			s.CheckIns[k].Name = of(s.CheckIns[k].Person).Name

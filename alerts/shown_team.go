@@ -144,14 +144,14 @@ func (s *ShownTeam) addChannel(lines []*Line, viewer PersonID) {
 }
 
 // name adds names and roles. All who are named are in office, the viewer himself, or seen by somebody who sees the whole team.
-func (s *ShownTeam) name(of func(PersonID) ResponderInfo) {
+func (s *ShownTeam) name(of func(PersonID) ResponderInfo, mayLead []Role) {
 	if s == nil {
 		return
 	}
 	if l := s.Leader; l != nil {
 		p := of(l.Person)
-		if l.Name, l.Role = p.Name, displayRole(p.Roles); len(p.Roles) == 0 {
-			s.Leader = nil // he has left the county's service
+		if l.Name, l.Role = p.Name, displayRole(p.Roles); !hasAnyRole(p.Roles, mayLead) {
+			s.Leader = nil // the role in which he led has ended
 		}
 	}
 	named := map[PersonID]*ShownMessage{} // few people say many things

@@ -17,7 +17,12 @@ func (r *Rules) fits(k Kind, i *Incident) bool {
 
 // Directs reports whether who leads an alarm, or dispatches where it is: the desk may do all that the leader may.
 func (r *Rules) Directs(who Subject, i *Incident) bool {
-	return who.Within(i.Raised.Place).Dispatches() || who.Person != "" && r.LeaderOf(i) == who.Person
+	return who.Within(i.Raised.Place).Dispatches() || r.leads(who, i)
+}
+
+// leads reports whether who leads the alarm, and still has a role that lets him.
+func (r *Rules) leads(who Subject, i *Incident) bool {
+	return who.Has(r.MoveOf(KindLed).By...) && r.LeaderOf(i) == who.Person
 }
 
 // SeesTeam reports whether who may know where the people of an open alarm are, which sectors they have and what they report back.
@@ -26,7 +31,7 @@ func (r *Rules) SeesTeam(who Subject, i *Incident) bool {
 }
 
 func (r *Rules) seesTeam(who Subject, class string, i *Incident) bool {
-	return Full(class) || inTeam(who, class, i) && r.LeaderOf(i) == who.Person
+	return Full(class) || inTeam(who, class, i) && r.leads(who, i)
 }
 
 // inTeam reports whether somebody without full access has accepted the alarm, and is shown it in a class of his own.

@@ -12,8 +12,8 @@ const (
 	MaxOutlineBytes = 9_000
 	// MaxSectors is how many sectors may be drawn for one alarm, including those that were removed again.
 	MaxSectors = 999
-	// maxDropped is how many sectors one event may remove.
-	maxDropped = 200
+	// MaxSectorsDropped is how many sectors one event may remove.
+	MaxSectorsDropped = 200
 	// maxMessage is the length of a message in characters. It is read while walking.
 	maxMessage = 500
 )
@@ -62,7 +62,7 @@ func (*SectorsDrawn) Kind() Kind { return KindSectorsDrawn }
 func (b *SectorsDrawn) check(p *problems) {
 	p.bad(len(b.Outlines)+len(b.Drop) == 0, "give outlines, drop or both")
 	p.bad(len(b.Outlines) > MaxSectorsDrawn, "outlines has %d sectors, at most %d are taken at once", len(b.Outlines), MaxSectorsDrawn)
-	p.bad(len(b.Drop) > maxDropped, "drop names %d sectors, at most %d are taken at once", len(b.Drop), maxDropped)
+	p.bad(len(b.Drop) > MaxSectorsDropped, "drop names %d sectors, at most %d are taken at once", len(b.Drop), MaxSectorsDropped)
 	p.bad(len(b.Outlines) > 0 && (b.First < 1 || b.First > MaxSectors-len(b.Outlines)+1), "an alarm has at most %d sectors", MaxSectors)
 	size := 0
 	for k, o := range b.Outlines[:min(len(b.Outlines), MaxSectorsDrawn)] {

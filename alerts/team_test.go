@@ -98,6 +98,15 @@ func TestTheLeadEnds(t *testing.T) {
 	}
 }
 
+func TestALeaderWhoIsOnlyAVolunteerNowLeadsNoMore(t *testing.T) {
+	s := ledSearch(t)
+	zhang := Subject{Person: "zhang", Roles: []Role{Volunteer}}
+	shown, _ := s.rules.Show(zhang, s.now(), func(PersonID) ResponderInfo { return ResponderInfo{Roles: zhang.Roles} }, nil)
+	if shown.Team.Whole || shown.Team.Leader != nil || s.rules.Directs(zhang, s.now()) {
+		t.Errorf("he is shown %+v", shown.Team)
+	}
+}
+
 func TestWhoMayDoWhatInATeam(t *testing.T) {
 	s := ledSearch(t)
 	for p, want := range map[PersonID]string{

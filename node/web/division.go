@@ -21,8 +21,6 @@ import (
 const (
 	// leastSectors is how many sectors are proposed even if nobody has accepted yet.
 	leastSectors = 8
-	// maxDrop is how many sectors a division removes at most: what one event takes.
-	maxDrop = 200
 	// bordersTimeout is how long a division may read the map before it goes by compass.
 	bordersTimeout = 2 * time.Second
 )
@@ -101,12 +99,7 @@ func (s *teamServer) searchOf(i *alerts.Incident, t *alerts.Team, in *divisionIn
 	if chase == nil {
 		return sectors.Search{}, api.NewProblem(http.StatusConflict, "no_chase", "nobody is looked for in this incident, or its place is unknown", "there is no ring to divide").At("path.id")
 	}
-	coming := 0
-	for _, a := range i.Answers {
-		if a.Coming() {
-			coming++
-		}
-	}
+	coming := i.Coming()
 	search := sectors.Search{
 		Around: chase.From.At, Ring: chase.Radius(s.now()), Travel: chase.Travel, Heading: chase.From.Heading,
 		Count: min(cmp.Or(in.Count, max(leastSectors, coming+2+coming/8)), numbersLeft(t)),
@@ -125,7 +118,7 @@ func (s *teamServer) searchOf(i *alerts.Incident, t *alerts.Team, in *divisionIn
 // replaced returns the sectors that a division removes, and the ground of all others.
 func replaced(t *alerts.Team, in *divisionInput) (drop []alerts.Sector, kept []alerts.Outline) {
 	for _, one := range slices.Backward(t.Sectors) { // of too many, the likeliest stay
-		if one.Free() && in.How != "more" && (in.How != "split" || one.ID == in.Sector) && len(drop) < maxDrop {
+		if one.Free() && in.How != "more" && (in.How != "split" || one.ID == in.Sector) && len(drop) < alerts.MaxSectorsDropped {
 			drop = append(drop, one)
 		} else {
 			kept = append(kept, one.Outline)
