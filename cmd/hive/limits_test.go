@@ -38,6 +38,8 @@ var limitSources = map[string]string{
 	"an upload that no event names":                "cluster/media MaxUnreferenced",
 
 	"a message in an alarm's channel":                  "alerts maxMessage",
+	"sectors of one alarm":                             "alerts MaxSectors",
+	"sectors drawn and removed at once":                "alerts MaxSectorsDrawn MaxOutlineBytes MaxSectorsDropped",
 	"announcements, and answers, that a channel shows": "alerts channelBlock",
 
 	"alarms":                      "node/web residentLimits.residentAlarms",

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { after, before, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
 import { select } from './desk.js';
@@ -60,6 +61,7 @@ test('the story is a led search, which a visitor can step through to its end', a
   const { team, chase } = await shownToXu();
   assert.deepEqual([team.searched, team.sectors.length, team.drawn, team.channel.length], [2, 1, 11, 2]);
   assert.ok(chase.from.lat < 39.316, 'the ring has not moved to 张永村');
+  await page.locator('.stage').screenshot({ path: fileURLToPath(new URL('./shots/start-search.png', import.meta.url)) });
   await stepTo('由家属评判');
   await page.getByRole('button', { name: /再看一遍/ }).waitFor();
   assert.deepEqual(await page.getByRole('alert').allInnerTexts(), []);

@@ -1,7 +1,9 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import type { Shown } from '../../lib/api';
   import { clock } from '../../lib/clock.svelte';
   import { isClosed } from '../../lib/county.svelte';
+  import { walksOf } from '../../lib/covered.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { ownAmong } from '../../lib/eta';
   import { isComing } from '../../lib/ownactions';
@@ -38,6 +40,7 @@
   import { categoryWords } from '../../words/phrases';
   import { departments } from '../../words/roles.svelte';
   import { say } from '../../words/words.svelte';
+  import Colleagues from './Colleagues.svelte';
   import DoDont from './DoDont.svelte';
   import { endOf } from './ends';
   import FieldForm from './FieldForm.svelte';
@@ -84,6 +87,8 @@
   const map = new TeamMap(() => desk, () => (over ? undefined : i), searcher);
   /** Once there is a team, who is on the way matters less than the map, and stands below it. */
   const teamed = $derived(Boolean(i.team?.leader ?? i.team?.drawn) && !over);
+  /** Who sets off for a sector is asked whether to mark his ground. Below the map he would not see the question. */
+  const asksFirst = $derived(Boolean(searcher.held) && untrack(() => walksOf(desk)).agreed(i.id) === undefined);
   /** Nobody needs a route beside his own sector, nor the leader one across all sectors. */
   const arrived = $derived(searcher.nearest ? (metresTo(desk, searcher.nearest) ?? 0) < nearMetres : leads(desk, i) && Boolean(i.team?.drawn));
   const route = routeTo(() => desk, () => (over || arrived ? undefined : (searcher.goal ?? i.place)));
@@ -133,6 +138,7 @@
       {#if isUnderWay([i], me)}<OwnPosition own={desk.own} />{/if}
       <DescriptionCard {desk} category={i.category} card={i.card} incident={i} />
       {#if reported}<p class="card told"><Written text={reported} /></p>{/if}
+      {#if asksFirst}<Covered {desk} incident={i} />{/if}
       {#if searcher.busy}<DoDont card={i.card} />{:else}<Lead {desk} incident={i} {map} />{/if}
       {#if !teamed}{@render responders()}{/if}
     {/if}
@@ -154,9 +160,10 @@
     </div>
     {#if searcher.busy && !over}<Lead {desk} incident={i} {map} />{/if}
     {#if !over}<Sectors incident={i} {map} stepped={leadsSearch(desk, i) && isComing(part.step)} />{/if}
-    {#if !over}<Channel {desk} incident={i} /><Covered {desk} incident={i} /><Nearby {desk} incident={i} />{/if}
+    {#if !over}<Channel {desk} incident={i} />{#if !asksFirst}<Covered {desk} incident={i} />{/if}<Nearby {desk} incident={i} />{/if}
     <CheckIn {desk} incident={i} />
     {#if !over}<Navigate place={searcher.goal ?? i.place} />{/if}
+    {#if i.alarm?.open && !over}<Colleagues {desk} {names} />{/if}
     {#if teamed}{@render responders()}{/if}
     {#if i.chase && !over}<Chase {desk} incident={i} />{/if}
     {#if !over && !searcher.busy}<DoDont card={i.card} />{/if}

@@ -49,7 +49,7 @@ export const zhTeam = {
   'team.divide.nothing': '没有可以再分的地方了。可以自己画一片。',
   'team.divide.small': '这一片太小，不能再分。',
   'team.divide.unreachable': '连不上站点，现在分不了。连上后再按一次。',
-  'team.inner': '只分了 {reach}以内，人可能已走出 {ring}。',
+  'team.inner': '人可能已走出 {ring}，分的片最远只到 {reach}。',
   'team.outside': '最近看到人的地方不在任何一片里。按“重新分”就从那里分起，有人在找的片不变。',
   'team.draw': '自己画一片',
   'team.draw.back': '退一步',
