@@ -132,8 +132,9 @@ func (r *Rules) teamLines(i *Incident) (out []*Line) {
 func (t *Team) NextNumber() int { return t.lastNumber + 1 }
 
 // Offer returns the sector for a searcher at a place: the nearest free one, or without a place the likeliest. If none is free, he
-// joins one of those with the fewest searchers. It returns nil if nothing is left to search.
-func (t *Team) Offer(to PersonID, from *Point) (best *Sector) {
+// joins one of those with the fewest searchers. Among those, a sector of lower rank comes before a nearer one. It returns nil if
+// nothing is left to search.
+func (t *Team) Offer(to PersonID, from *Point, rank func(SectorID) int) (best *Sector) {
 	least := math.Inf(1)
 	for k := range t.Sectors {
 		s := &t.Sectors[k]
@@ -144,7 +145,7 @@ func (t *Team) Offer(to PersonID, from *Point) (best *Sector) {
 		if from != nil {
 			far = from.Distance(s.Outline.Centre())
 		}
-		if best == nil || cmp.Or(cmp.Compare(len(s.Searchers), len(best.Searchers)), cmp.Compare(far, least)) < 0 {
+		if best == nil || cmp.Or(cmp.Compare(len(s.Searchers), len(best.Searchers)), cmp.Compare(rank(s.ID), rank(best.ID)), cmp.Compare(far, least)) < 0 {
 			best, least = s, far
 		}
 	}

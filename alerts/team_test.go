@@ -160,7 +160,7 @@ func TestASearcherIsOfferedTheNearestFreeSector(t *testing.T) {
 	east := offFrom(scene, 900, 90)
 	want := func(from *Point, name string) {
 		t.Helper()
-		if got := s.rules.TeamOf(s.now()).Offer("vol", from); got == nil && name != "" || got != nil && got.Name != name {
+		if got := s.rules.TeamOf(s.now()).Offer("vol", from, func(SectorID) int { return 0 }); got == nil && name != "" || got != nil && got.Name != name {
 			t.Errorf("offered %+v, want %q", got, name)
 		}
 	}

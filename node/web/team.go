@@ -13,7 +13,7 @@ import (
 )
 
 const offerDoc = "The nearest free sector of a search, or one with the fewest searchers if none is free. For people who have accepted the alarm. " +
-	"Nothing is reserved: take it with an event of kind `sector_marked`, and ask again when `team.free` of the incident changes."
+	"For 30 seconds this station offers others another one, if it can. Take it with an event of kind `sector_marked`, and ask again when `team.free` of the incident changes."
 
 // teamServer answers what the people of an alarm ask about its sectors.
 type teamServer struct {
@@ -22,11 +22,15 @@ type teamServer struct {
 	maps      Maps
 	now       func() time.Time
 	log       *zap.Logger
+	offers    *offers
 	dividing  chan struct{} // held during a division: the other core is for alarms
 }
 
 func newTeamServer(p *parts) *teamServer {
-	return &teamServer{county: p.county, incidents: p.incidents, maps: p.maps, now: p.now, log: p.log, dividing: make(chan struct{}, 1)}
+	return &teamServer{
+		county: p.county, incidents: p.incidents, maps: p.maps, now: p.now, log: p.log,
+		offers: &offers{to: map[alerts.PersonID]standingOffer{}}, dividing: make(chan struct{}, 1),
+	}
 }
 
 func (s *teamServer) routes(r *router) {
@@ -54,6 +58,7 @@ func (s *teamServer) team(c *call, id alerts.IncidentID) (*alerts.Incident, *ale
 type offerInput struct {
 	ID   alerts.IncidentID `path:"id" maxLength:"64"`
 	From string            `query:"from" maxLength:"60" example:"116.5,39.32" doc:"where you are: longitude,latitude in WGS-84; absent: the likeliest sector is offered"`
+	Not  []alerts.SectorID `query:"not" maxItems:"10" doc:"sectors that you have given back: they are offered last"`
 }
 
 // SectorOffer is what a searcher is offered.
@@ -81,7 +86,7 @@ func (s *teamServer) offer(_ context.Context, c *call, in *offerInput) (*offerOu
 		from = &at
 	}
 	out := &offerOutput{}
-	if one := t.Offer(c.who.Person, from); one != nil {
+	if one := s.offers.next(t, c.who.Person, from, in.Not); one != nil {
 		out.Body = SectorOffer{Sector: &alerts.ShownSector{ID: one.ID, Name: one.Name, Outline: one.Outline}, Shared: !one.Free()}
 	}
 	return out, nil

@@ -15,6 +15,8 @@ const [undoFor, settlesIn] = [5_000, 700];
 const [firstPause, laterPause, retryPause] = [50, 2_000, 5_000];
 /** An offer is renewed after so many ms at the latest: the searcher walks on, and new sectors may leave the counts as they were. */
 const staleAfter = 20_000;
+/** How many sectors that were given back a station takes into account. */
+const maxGivenBack = 10;
 
 /** Searcher is one person's work on the sectors of a search: the offer, his own sector, and his steps. Create it while a component initialises. */
 export class Searcher {
@@ -24,7 +26,7 @@ export class Searcher {
   settling = $state(false);
   /** undefined: the station has not answered since the last step. */
   #offer = $state.raw<SectorOffer>();
-  #givenBack = new Set<string>();
+  #givenBack: string[] = [];
   #timers: ReturnType<typeof setTimeout>[] = [];
 
   readonly #i = $derived.by(() => this.desk().county.incidents.get(this.id()));
@@ -91,7 +93,7 @@ export class Searcher {
   }
 
   giveBack(sector: Sector): void {
-    this.#givenBack.add(sector.id);
+    this.#givenBack = [...this.#givenBack, sector.id].slice(-maxGivenBack);
     this.#undoably(sector, 'left');
   }
 
@@ -129,12 +131,11 @@ export class Searcher {
     void this.desk().do(this.id(), { kind: 'sector_marked', sector: sector.id, step });
   }
 
-  /** The nearest free sector is often the one that he has just given back. He is then offered the likeliest. */
-  async #ask(): Promise<SectorOffer> {
+  #ask(): Promise<SectorOffer> {
     const { client, own } = this.desk();
-    const path = `/v1/incidents/${this.id()}/offer`;
-    if (!own.at) return client.get(path);
-    const nearest = await client.get<SectorOffer>(`${path}?from=${own.at.lon.toFixed(4)},${own.at.lat.toFixed(4)}`);
-    return this.#givenBack.has(nearest.sector?.id ?? '') ? client.get(path) : nearest;
+    const query = new URLSearchParams();
+    if (own.at) query.set('from', `${own.at.lon.toFixed(4)},${own.at.lat.toFixed(4)}`);
+    if (this.#givenBack.length) query.set('not', this.#givenBack.join());
+    return client.get(`/v1/incidents/${this.id()}/offer?${query.toString()}`);
   }
 }
