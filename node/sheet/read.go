@@ -30,6 +30,7 @@ type List struct {
 	Ignored []string      // headers of non-empty columns that are not among those asked for
 	Headers []Header      // every header, once, in order
 	Notes   []alerts.Text // sheets and lines that were skipped, and what was assumed
+	Unread  []alerts.Text // those of Notes that name a sheet which was skipped because of its headers
 }
 
 // Header is a header of the file.
@@ -195,9 +196,9 @@ func collect(grids []*grid, best *grid, names *naming) (*List, error) {
 			c.note("工作表“%s”是隐藏的，未读取", "sheet %q is hidden and was not read", shown(g.name))
 		case len(g.rows) == 0:
 		case g != best && (known < min(2, max(1, best.head.known())) || names.headless(g)):
-			c.note("工作表“%s”里找不到名单的表头，未读取", "sheet %q has no headers of a list and was not read", shown(g.name))
+			c.skip("工作表“%s”里找不到名单的表头，未读取", "sheet %q has no headers of a list and was not read", shown(g.name))
 		case complete && len(missing) > 0:
-			c.note("工作表“%s”缺少“%s”一列，未读取", "sheet %q lacks the column %s and was not read", shown(g.name), enumerate(missing))
+			c.skip("工作表“%s”缺少“%s”一列，未读取", "sheet %q lacks the column %s and was not read", shown(g.name), enumerate(missing))
 			c.addHeaders(g.head, g.rows[g.head.last+1:])
 		default:
 			errs = append(errs, c.addGrid(g))

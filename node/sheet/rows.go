@@ -28,6 +28,12 @@ func (c *collector) note(zh, en string, args ...any) {
 	}
 }
 
+// skip notes a sheet that is not read because of its headers.
+func (c *collector) skip(zh, en string, args ...any) {
+	c.note(zh, en, args...)
+	c.Unread = append(c.Unread, alerts.Textf(zh, en, args...))
+}
+
 // lines names lines of the grid.
 func (g *grid) lines(lines ...int) alerts.Text {
 	var numbers []string

@@ -67,6 +67,7 @@ func (p *preview) applyNearby(c County, things []thing) {
 	if len(p.Mistakes) > 0 {
 		return
 	}
+	p.sayNames(usable)
 	if c.Territory == nil {
 		p.note("文件里有 %d 个消火栓、水塘或除颤仪，可以添加到现有的辖区", "the file has %d hydrants, ponds or defibrillators, which can be added to a territory", len(usable))
 		return
@@ -86,6 +87,31 @@ func (p *preview) applyNearby(c County, things []thing) {
 	}
 	p.number(&next, c, nil)
 	p.finishNearby(c, &next)
+}
+
+// sayNames shows the first names of each kind as screens will, so that a column that was not understood is noticed.
+func (p *preview) sayNames(all []alerts.Landmark) {
+	const ofEachKind = 2
+	var zh, en []string
+	count, nameless := map[string]int{}, 0
+	for _, l := range all {
+		kind := l.NearbyKind().Name()
+		if l.Name == kind.Zh {
+			nameless++
+		} else if count[l.Kind]++; count[l.Kind] <= ofEachKind {
+			if en = append(en, kind.En+" · "+l.Name); !strings.Contains(l.Name, kind.Zh) {
+				l.Name = kind.Zh + " · " + l.Name
+			}
+			zh = append(zh, l.Name)
+		}
+	}
+	if len(zh) > 0 {
+		p.note("告警时这样显示：%s", "alarms will show, for example: %s", alerts.Text{Zh: strings.Join(zh, "；"), En: strings.Join(en, "; ")})
+	}
+	if nameless > 0 {
+		p.note("有 %d 个没写在哪里，告警时只显示种类和距离。文件里写了的话，请把那一列的表头改成“安装位置”",
+			"%d have no name or location, so alarms show only their kind and distance; if the file says where they are, call that column location", nameless)
+	}
 }
 
 // finishNearby checks the next territory as the station will. Outlines are never simplified to make room.
@@ -209,10 +235,13 @@ func (p *preview) landmarksOf(things []thing) (usable, broken []alerts.Landmark)
 // any is called after its type.
 func (t *thing) called() string {
 	name, typed := cmp.Or(t.name, t.code), t.kind.Name().Zh
+	if t.kind != alerts.Pond && onlyKind.MatchString(t.name) {
+		name = t.code
+	}
 	if slices.Contains(t.kind.Words(), t.typed) && t.kind == alerts.Pond && t.typed != "坑塘水面" {
 		typed = t.typed // 消防水池 is looked for differently
 	}
-	if strings.Contains(t.address, name) || t.address != "" && t.kind != alerts.Pond && slices.Contains(t.kind.Words(), name) {
+	if strings.Contains(t.address, name) {
 		name = t.address
 	} else if !strings.Contains(name, t.address) {
 		name = t.address + " " + name

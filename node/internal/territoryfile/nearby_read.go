@@ -24,6 +24,15 @@ type thing struct {
 	points []point      // in the file's datum; none: they cannot be read
 }
 
+// standsAt adds the name of a thing's site: it is the thing's name if it has no other, and otherwise says where it is.
+func (t *thing) standsAt(site string) {
+	if t.name == "" {
+		t.name = site
+	} else if !strings.Contains(t.address, site) {
+		t.address = strings.TrimSpace(site + " " + t.address)
+	}
+}
+
 // decideKinds gives each thing of one layer or list its kind, if it has none by its tags. Where a column of types names kinds,
 // a thing of another type is none, whatever the title says: a list of 消火栓 may go on with 灭火器.
 func decideKinds(things []thing, chosen string) {
@@ -68,7 +77,7 @@ func spelt(all []api.TerritoryField, usual ...string) (out []string) {
 func (p *preview) thingsOf(l layer, file string) (things []thing, areas bool) {
 	all := fieldsOf(l.Features)
 	types, numbers, addresses, states := spelt(all, typeFields...), spelt(all, numberFields...), spelt(all, addressFields...), spelt(all, stateFields...)
-	names := spelt(all, append([]string{p.Choices.Name}, titleFields...)...)
+	names, sites := spelt(all, append([]string{p.Choices.Name}, titleFields...)...), spelt(all, siteFields...)
 	titled := map[string]alerts.NearbyKind{}
 	var of []*feature
 	for k := range l.Features {
@@ -84,6 +93,7 @@ func (p *preview) thingsOf(l layer, file string) (things []thing, areas bool) {
 			number: k + 1, kind: taggedKind(f), titled: titled[folder],
 			typed: f.first(types), name: f.first(names), code: f.first(numbers), address: f.first(addresses), state: f.first(states),
 		}
+		t.standsAt(f.first(sites))
 		if isMapped(f) { // its tags say what it is, whatever it or the file is called
 			t.titled = ""
 			if t.kind == "" && f.text("natural") != "water" {
@@ -152,20 +162,24 @@ func ofDatums(headers ...string) []string {
 	return headers
 }
 
-// readTable reads a list that has longitude and latitude in two columns, or else in one.
+// readTable reads a list that has longitude and latitude in two columns or in one. The sheets of a workbook may differ in that.
 func readTable(file []byte) (*sheet.List, error) {
 	others := []sheet.Column{
-		{Name: "type", Headers: typeFields}, {Name: "name", Headers: titleFields}, {Name: "ref", Headers: numberFields},
+		{Name: "type", Headers: typeFields}, {Name: "name", Headers: titleFields}, {Name: "ref", Headers: numberFields}, {Name: "site", Headers: siteFields},
 		{Name: "address", Headers: addressFields}, {Name: "status", Headers: stateFields}, {Name: "datum", Headers: []string{"坐标系", "坐标来源", "坐标类型"}},
 	}
-	list, err := sheet.Read(file, append([]sheet.Column{
-		{Name: "lon", Headers: ofDatums("经度", "东经", "经度坐标", "longitude", "lng", "X", "X坐标"), Required: true},
-		{Name: "lat", Headers: ofDatums("纬度", "北纬", "纬度坐标", "latitude", "Y", "Y坐标"), Required: true},
-	}, others...))
-	if err == nil {
+	lon := sheet.Column{Name: "lon", Headers: ofDatums("经度", "东经", "经度坐标", "longitude", "lng", "X", "X坐标"), Required: true}
+	lat := sheet.Column{Name: "lat", Headers: ofDatums("纬度", "北纬", "纬度坐标", "latitude", "Y", "Y坐标"), Required: true}
+	list, err := sheet.Read(file, append([]sheet.Column{lon, lat}, others...))
+	if err == nil && len(list.Unread) == 0 {
 		return list, nil
 	}
-	if list, again := sheet.Read(file, append([]sheet.Column{{Name: "lon", Headers: ofDatums("坐标", "经纬度", "经纬度坐标", "coordinates"), Required: true}}, others...)); again == nil {
+	// Only now, since 坐标 may also be the header above 经度 and 纬度.
+	lon.Headers, lat.Required = slices.Concat(lon.Headers, ofDatums("坐标", "coordinates"), ofDatums("经纬度", "经纬度坐标")), false
+	if mixed, again := sheet.Read(file, append([]sheet.Column{lon, lat}, others...)); again == nil && (err != nil || len(mixed.Unread) < len(list.Unread)) {
+		return mixed, nil
+	}
+	if err == nil {
 		return list, nil
 	}
 	return nil, alerts.Mistakef("%s。表格只能用来导入消火栓、水塘和除颤仪，要有“经度”和“纬度”两列；村界请上传地图文件",
@@ -178,15 +192,24 @@ func (p *preview) thingsListed(name string, file []byte) ([]thing, error) {
 	if err != nil {
 		return nil, err
 	}
-	p.Notes = append(p.Notes, list.Notes...)
+	p.Notes = append(p.Notes, slices.DeleteFunc(list.Notes, func(note alerts.Text) bool { return slices.Contains(list.Unread, note) })...)
+	for _, why := range list.Unread {
+		p.warn("fields", "%s。要导入这张表，请在内容上方写一行表头，要有“经度”“纬度”（或一列“经纬度”）和“安装位置”，再重新上传",
+			"%s; to import it, give it a row of headers with longitude and latitude (or one column of coordinates) and location, and upload it again", why)
+	}
 	var headed alerts.Datum
+	sources := map[alerts.Datum]bool{}
 	var headers string // 消火栓编号 says what the list is of
 	for _, h := range list.Headers {
 		if h.Column == "lon" {
-			headed = cmp.Or(headed, sheet.Datum(h.Text))
+			headed, sources[sheet.Datum(h.Text)] = cmp.Or(headed, sheet.Datum(h.Text)), true
 		} else if h.Column != "" {
 			headers += h.Text + " "
 		}
+	}
+	if len(sources) > 1 {
+		p.warn("datum", "各表的表头写的坐标来源不一样，现在全按同一种算。来源确实不同的，请分成几个文件上传，否则会偏几百米",
+			"the headers differ in the source of their coordinates, and all were read as one; if the sources differ, upload a file for each")
 	}
 	things := make([]thing, len(list.Rows))
 	for k, row := range list.Rows {
@@ -202,6 +225,7 @@ func (p *preview) thingsListed(name string, file []byte) ([]thing, error) {
 			number: row.Line, sheet: row.Sheet, titled: kindTitled(titles...), datum: cmp.Or(sheet.Datum(cell("datum")), headed),
 			typed: cell("type"), name: cell("name"), code: cell("ref"), address: cell("address"), state: cell("status"),
 		}
+		things[k].standsAt(cell("site"))
 		if at, _, err := sheet.Place(cell("lon") + " " + cell("lat")); err == nil {
 			things[k].points = []point{at}
 		}

@@ -58,6 +58,8 @@ func TestHydrantsPondsAndDefibrillatorsComeAsOfficesHaveThem(t *testing.T) {
 			"pond 水塘 116.5010,39.3010; hydrant H7 116.5100,39.3100; aed 门卫室 116.5200,39.3100"},
 		{"台账.csv", "韩村镇消防水源台账\n序号,类型,安装位置,经度,纬度,状态\n1,地上消火栓,粮库门口,116.51,39.31,完好\n2,消防水池,,116°31′12″,39°18′36″,无损坏\n3,灭火器,村委会,116.5,39.3,\n4,消火栓,桥头,116.53,39.31,已损坏\n",
 			"hydrant 粮库门口 116.5100,39.3100; pond 消防水池 116.5200,39.3100"},
+		{"设备.csv", "设备名称,放置地点,经度,纬度\n自动体外除颤器（AED）,幸福院一楼,116.51,39.31\n室外消火栓,,116.52,39.31\n", "aed 幸福院一楼 116.5100,39.3100; hydrant 消火栓 116.5200,39.3100"},
+		{"点位.csv", "设备名称,点位名称,设置地点,经度,纬度\nAED,中学,门卫室,116.51,39.31\n,卫生院AED,,116.52,39.31\n", "aed 中学 门卫室 116.5100,39.3100; aed 卫生院AED 116.5200,39.3100"},
 		{"AED名单.csv", "名称,经纬度\n中学,\"39.31,116.51\"\n中学,\"39.31,116.51\"\n", "aed 中学 116.5100,39.3100"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -88,6 +90,27 @@ func TestTheSheetsOfAWorkbookSayWhatTheyList(t *testing.T) {
 	if got := added(t, c, p); got != "hydrant X-1 116.5100,39.3100; aed A-1 116.5100,39.3100" || len(p.Warnings) > 0 {
 		t.Errorf("%s %v", got, p.Warnings)
 	}
+}
+
+func TestEachSheetHasItsOwnHeadersOrAWarning(t *testing.T) {
+	file, err := sheet.Bytes(func(w io.Writer) error {
+		return sheet.Workbook(w,
+			sheet.Table{Name: "消火栓", Headers: []string{"位置", "GPS经度", "GPS纬度"}, Rows: [][]any{{"桥头", 116.51, 39.31}, {"", 116.53, 39.31}}},
+			sheet.Table{Name: "AED", Headers: []string{"序号", "设备名称", "放置地点", "经纬度", "开放时间"}, Rows: [][]any{{1, "自动体外除颤器", "幸福院一楼", "116.52,39.31", "全天"}}},
+			sheet.Table{Name: "水池", Headers: []string{"名称", "地址"}, Rows: [][]any{{"消防水池", "村东"}}})
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	c := yongqing(t)
+	p := upload(t, c, "台账.xlsx", string(file), guessed)
+	if got := added(t, c, p); got != "hydrant 桥头 116.5100,39.3100; hydrant 消火栓 116.5300,39.3100; aed 幸福院一楼 116.5200,39.3100" {
+		t.Error(got)
+	}
+	says(t, p.Warnings, "工作表“水池”缺少“经度”一列，未读取。要导入这张表")
+	says(t, p.Warnings, "坐标来源不一样")
+	notes(t, p, "这样显示：消火栓 · 桥头；除颤仪 · 幸福院一楼")
+	notes(t, p, "有 1 个没写在哪里")
 }
 
 func TestWhatAListLeavesOpenIsAsked(t *testing.T) {

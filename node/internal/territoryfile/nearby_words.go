@@ -12,11 +12,29 @@ import (
 // The usual names of fields and columns, likeliest first. DLMC is the type of land in the national surveys.
 var (
 	typeFields    = []string{"类型", "类别", "种类", "设施类型", "设备类型", "水源类型", "水源类别", "地类名称", "DLMC", "LX", "type", "kind"}
-	titleFields   = []string{"名称", "设施名称", "水源名称", "点位名称", "消火栓名称", "坑塘名称", "设备名称", "MC", "name:zh", "name"}
+	titleFields   = []string{"名称", "设施名称", "水源名称", "消火栓名称", "坑塘名称", "设备名称", "MC", "name:zh", "name"}
 	numberFields  = []string{"编号", "消火栓编号", "水源编号", "设备编号", "BH", "ref"}
-	addressFields = []string{"安装位置", "具体位置", "放置位置", "位置", "详细地址", "安装地址", "地址", "地点", "安装地点", "所在位置", "DZ", "defibrillator:location", "address", "location"}
-	stateFields   = []string{"状态", "使用状态", "运行状态", "设备状态", "完好情况", "是否完好", "是否可用", "ZT", "status"}
+	siteFields    = []string{"点位名称", "场所名称", "地点名称", "位置名称", "点位", "场所"}
+	addressFields = slices.Concat(
+		[]string{"具体位置", "详细位置", "位置描述"},
+		joined([]string{"安装", "放置", "设置", "存放", "摆放", "配置", "布设", "投放", "所在", "设备"}, []string{"位置", "地点", "点位", "场所", "地址"}),
+		[]string{"位置", "具体地点", "详细地点", "详细地址", "具体地址", "地址", "地点", "DZ", "defibrillator:location", "address", "location"})
+	stateFields = []string{"状态", "使用状态", "运行状态", "设备状态", "完好情况", "是否完好", "是否可用", "ZT", "status"}
 )
+
+// joined returns each of the first words followed by each of the second.
+func joined(first, second []string) (out []string) {
+	for _, a := range first {
+		for _, b := range second {
+			out = append(out, a+b)
+		}
+	}
+	return out
+}
+
+// onlyKind matches a name that says no more than hydrant or defibrillator: 室外消火栓, 自动体外除颤器(AED). 地下 says where to look.
+var onlyKind = regexp.MustCompile(`(?i)^(` + anyWord(alerts.Hydrant) + `|` + anyWord(alerts.Defibrillator) +
+	`|除颤机|hydrant|defibrillator|fire|室外|市政|地上|便携|式|[半全]?自动|体外|心脏|设备|[^\pL\pN])+$`)
 
 // osmNearby has the tags of OpenStreetMap for each kind. emergency=aed is the former tag of defibrillators.
 var osmNearby = map[[2]string]alerts.NearbyKind{
