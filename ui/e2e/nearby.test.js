@@ -7,7 +7,7 @@ import { raise } from './front.js';
 import { inSmallCounty, onDuty, shot, wide, xinzhuang } from './seats.js';
 
 inSmallCounty((seats) => {
-  let admin, li, desk, lin, kiosk;
+  let admin, li, desk, lin, kiosk, first;
   before(async () => {
     li = await seats.county.as('disp-li');
     [desk, lin, kiosk] = [await seats.desk(), await seats.phone('vol-lin', { at: { lon: 116.497, lat: 39.319 } }), await seats.kiosk()];
@@ -23,6 +23,7 @@ inSmallCounty((seats) => {
 
   test('a fire shows water, a corrected one a defibrillator, and an uploaded list a nearer one', async () => {
     const { incident } = await li.post('/v1/alerts', { category: 'fire', place: xinzhuang });
+    first = incident;
     const alarm = lin.getByRole('alertdialog');
     await nearby(alarm).getByText('现场往东北 70 米').waitFor();
     await nearby(kiosk).getByText('消火栓 · 村委会门口').waitFor();
@@ -40,6 +41,8 @@ inSmallCounty((seats) => {
 
     await li.post(`/v1/incidents/${incident}/events`, { kind: 'corrected', category: 'emergency' });
     await nearby(desk).getByText('除颤仪 · 卫生室门口').waitFor();
+    const top = await desk.getByRole('note').getByText('除颤仪 · 卫生室门口').boundingBox();
+    assert.ok(top.y < 450, 'the desk has the nearest near the top');
     assert.equal(await nearby(desk).getByText('消火栓').count(), 0);
 
     await admin.getByRole('button', { name: '辖区', exact: true }).click();
@@ -47,6 +50,7 @@ inSmallCounty((seats) => {
     await admin.getByText(/看不出文件里的是/).waitFor();
     await admin.getByLabel('文件里是什么').selectOption({ label: '全是除颤仪' });
     await admin.getByText('新增 2 个除颤仪').waitFor();
+    await admin.getByText('告警时这样显示：除颤仪 · 小卖部').waitFor();
     await shot(admin, 'nearby-upload');
     assert.deepEqual(await violations(admin), []);
     await admin.getByLabel('上面的问题我已核对').check(); // the list does not say where its coordinates are from
@@ -60,5 +64,22 @@ inSmallCounty((seats) => {
     await raise(kiosk, 'traffic');
     await nearby(kiosk).getByText(/在现场一带 · 从您这儿往/).waitFor();
     await shot(kiosk, 'nearby-receipt');
+  });
+
+  test('a receipt shows all water without scrolling, and no all-clear of another incident', async () => {
+    const done = kiosk.getByRole('button', { name: /^完成/ });
+    await done.click();
+    await raise(kiosk, 'fire');
+    await nearby(kiosk).getByText(/^水塘/).waitFor();
+    const { y, height } = await nearby(kiosk).boundingBox();
+    assert.ok(y + height <= kiosk.viewportSize().height);
+    await li.post(`/v1/incidents/${first}/events`, { kind: 'stood_down', reason: '没事了' });
+    await done.click();
+    await kiosk.getByText(/.+ · 告警已解除/).waitFor();
+    await shot(kiosk, 'nearby-ended');
+    await raise(kiosk, 'fire');
+    await nearby(kiosk).getByText(/^水塘/).waitFor();
+    assert.equal(await kiosk.getByText('告警已解除').count(), 0);
+    await shot(kiosk, 'nearby-receipt-fire');
   });
 });

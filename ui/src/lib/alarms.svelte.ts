@@ -22,6 +22,8 @@ export interface Ended {
   kind: string;
   provisional: boolean;
   what: string;
+  /** Known if the alarm was still listed here. */
+  category?: string;
   /** The incident that it was merged into. */
   into?: string;
 }
@@ -189,7 +191,7 @@ export class Alarms {
     if (known?.frame.wave || heard) this.onEnd(incident, heard ?? 0);
     this.ringing = this.ringing.filter((r) => r.frame.incident !== incident);
     const continued = into !== undefined && this.#continueAs(incident, known, into, wave ?? 1);
-    if (!continued) this.#showEnd({ incident, kind, provisional, what: known?.frame.card.what ?? '', ...(into ? { into } : {}) });
+    if (!continued) this.#showEnd({ incident, kind, provisional, what: known?.frame.card.what ?? '', ...(known ? { category: known.frame.category } : {}), ...(into ? { into } : {}) });
     this.#forgetIncident(incident);
     this.#scheduleWrite();
   }

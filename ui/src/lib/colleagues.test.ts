@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { markWords } from '../words/positions';
 import type { ServerFrame, Shown } from './api';
-import { colleaguesOf, isLate, nearestFirst } from './colleagues';
+import { colleaguesOf, isLate, leaderOf, nearestFirst } from './colleagues';
 import { County } from './county.svelte';
 
 const now = Date.parse('2026-05-01T08:00:00Z');
@@ -29,6 +29,14 @@ it('lists the others, the nearest first, under the names that came once', () => 
   county.apply({ type: 'positions', positions: [seen('sun', 350)], lag: 55 });
   const near = nearestFirst(colleaguesOf(county, false), here);
   expect(near.map((p) => [p.name, Math.round(p.way?.metres ?? 0), p.leads])).toEqual([['孙磊', 350, false], ['张福来', 500, true]]);
+});
+
+it('marks no leader of another incident, and names a leader after his position', () => {
+  const county = countyWith(seen('wang', 500, 0, '王强'));
+  const fire = { team: { leader: { person: 'wang', role: 'police' } } } as Shown;
+  county.incidents.set('fire', fire);
+  expect(colleaguesOf(county, false, {} as Shown).map((p) => p.leads)).toEqual([false]);
+  expect(leaderOf(county, fire)?.name).toBe('王强');
 });
 
 it('calls a position late only once the stations would have sent the next', () => {

@@ -1,4 +1,4 @@
-import type { Point, Position } from './api';
+import type { Point, Position, Shown, Team } from './api';
 import type { County } from './county.svelte';
 import { bearing, distance } from './geo';
 
@@ -7,7 +7,7 @@ export interface Colleague {
   position: Position;
   /** Empty if the viewer may not know it. */
   name: string;
-  /** He leads an open alarm. */
+  /** He leads the incident that is shown, or any if none is. */
   leads: boolean;
 }
 
@@ -20,11 +20,18 @@ export const isLate = (p: Position, now: number): boolean => now - Date.parse(p.
 type Known = Pick<County, 'positions' | 'incidents' | 'me' | 'nameOf'>;
 
 /** Everybody on the map but the viewer. A desk's positions come without names; lookUp: the viewer may ask for them. */
-export function colleaguesOf(county: Known, lookUp: boolean): Colleague[] {
-  const leaders = new Set([...county.incidents.values()].map((i) => i.team?.leader?.person));
+export function colleaguesOf(county: Known, lookUp: boolean, shown?: Shown): Colleague[] {
+  const leaders = new Set((shown ? [shown] : [...county.incidents.values()]).map((i) => i.team?.leader?.person));
   return [...county.positions.values()]
     .filter((p) => p.person !== county.me)
     .map((position) => ({ position, name: position.name ?? (lookUp ? county.nameOf(position.person) : ''), leads: leaders.has(position.person) }));
+}
+
+/** An incident's leader. A village's station lacks the names of other stations' people, but his position carries it. */
+export function leaderOf(county: Pick<County, 'positions'>, i: Shown): Team['leader'] {
+  const leader = i.team?.leader;
+  const name = leader?.name ?? county.positions.get(leader?.person ?? '')?.name;
+  return leader && name ? { ...leader, name } : leader;
 }
 
 /** A colleague with the way to him, if the viewer's own position is known. */

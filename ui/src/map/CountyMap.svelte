@@ -124,7 +124,7 @@
   const datum = $derived<Datum>((base && info?.datum) ?? 'wgs84');
 
   const territory = $derived<TerritoryLayer>({ grids: county.grids, stations: county.stations, unmapped: unmapped(county.planned, county.grids), datum });
-  const people = $derived(colleaguesOf(county, names));
+  const people = $derived(colleaguesOf(county, names, focus));
   const live = $derived<Live>({
     incidents: drawn,
     selected,

@@ -1,6 +1,7 @@
 import type L from 'leaflet';
 import type { NearbyKind } from '../lib/api';
 import { isClosed } from '../lib/county.svelte';
+import { pointOf } from '../lib/geo';
 import { loadedNearby, nearbyShapes } from '../lib/nearby.svelte';
 import { say } from '../words/words.svelte';
 import type { IncidentLayer } from './canvas';
@@ -10,6 +11,8 @@ import { at } from './territory';
 
 /** The zoom from which they are drawn: on a map of the whole county they would only blur the incident's mark. */
 const fromZoom = 13;
+/** The distance from the middle of the incident's mark at which a shape is clear of it, in pixels. */
+const clear = 36;
 const paths: Partial<Record<NearbyKind, Path2D>> = {};
 
 /** Draws a hydrant, pond or defibrillator so many pixels wide. */
@@ -25,12 +28,21 @@ export function drawNearbyShape(c: CanvasRenderingContext2D, p: L.Point, kind: N
   c.restore();
 }
 
+/** Moves a point that the mark would cover to the mark's edge, in its true direction. */
+function beside(mark: L.Point, p: L.Point): L.Point {
+  const far = mark.distanceTo(p);
+  if (far >= clear) return p;
+  return far ? mark.add(p.subtract(mark).multiplyBy(clear / far)) : mark.add([clear, 0]);
+}
+
 /** Draws what the page lists as near the incident, and names the nearest of each kind. */
 export const drawNearby: IncidentLayer = (c, map, i, datum, palette, labels) => {
   if (map.getZoom() < fromZoom || isClosed(i)) return;
   const all = loadedNearby(i)?.landmarks ?? [];
-  all.forEach((l, k) => {
-    const p = at(map, l.place, datum);
+  const scene = pointOf(i.place);
+  // The nearest is drawn last, on top.
+  [...all.entries()].reverse().forEach(([k, l]) => {
+    const p = scene ? beside(at(map, scene, datum), at(map, l.place, datum)) : at(map, l.place, datum);
     drawNearbyShape(c, p, l.kind, 20, palette);
     labels.keep(p, 10);
     if (l.kind !== all[k - 1]?.kind) labels.add(say(`nearby.${l.kind}`), around(p, 16, 12), 12);

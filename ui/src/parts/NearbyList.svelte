@@ -8,13 +8,15 @@
   import { say } from '../words/words.svelte';
 
   // The nearest hydrant, pond and defibrillator that fit an incident, a line each.
-  const { desk, incident, here, brief = false }: {
+  const { desk, incident, here, brief = false, first = false }: {
     desk: Desk;
     incident: Located;
     /** Where the reader stands, if that is known. */
     here?: Point | undefined;
     /** Without the next nearest and without links. */
     brief?: boolean;
+    /** Only the first line, for a page that has the whole list further down. */
+    first?: boolean;
   } = $props();
 
   /** Below this distance a direction from the reader means nothing, in metres. */
@@ -22,7 +24,7 @@
 
   const nearby = nearbyOf(() => desk, () => incident);
   const all = $derived(nearby.value?.landmarks ?? []);
-  const nearest = $derived(all.filter((l, k) => l.kind !== all[k - 1]?.kind));
+  const nearest = $derived(all.filter((l, k) => (first ? k === 0 : l.kind !== all[k - 1]?.kind)));
   let more = $state(false);
 
   function nameOf(l: NearbyLandmark): string {
@@ -45,7 +47,7 @@
 </script>
 
 {#if all.length}
-  <div class="nearby" role="group" aria-label={say('nearby.title')}>
+  <div class="nearby" role={first ? 'note' : 'group'} aria-label={say('nearby.title')}>
     {#if incident.chase && all.some((l) => l.kind === 'pond')}<p class="quiet">{say('nearby.search')}</p>{/if}
     <ul>
       {#each more ? all : nearest as l, k (k)}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Shown } from '../lib/api';
+  import { leaderOf } from '../lib/colleagues';
   import { may } from '../lib/decisions';
   import type { Desk } from '../lib/desk.svelte';
   import { pointOf } from '../lib/geo';
@@ -21,7 +22,7 @@
   let placing = $state(false);
 
   const me = $derived(desk.session.person?.id);
-  const leader = $derived(i.team?.leader);
+  const leader = $derived(leaderOf(desk.county, i));
   const own = $derived(leads(desk, i));
   const meeting = $derived(i.team?.meeting?.place);
   const point = $derived(pointOf(meeting));
@@ -66,7 +67,7 @@
 {/if}
 
 {#if asking?.what === 'take'}
-  <Dialog title={say('team.take.ask', { name: nameOf(asking.of.team?.leader) })} close={() => (asking = undefined)}>
+  <Dialog title={say('team.take.ask', { name: nameOf(leaderOf(desk.county, asking.of)) })} close={() => (asking = undefined)}>
     <div class="choices">
       <button type="button" class="act" onclick={() => lead(me)}>{say('team.take.yes')}</button>
       <button type="button" data-first onclick={() => (asking = undefined)}>{say('app.back')}</button>

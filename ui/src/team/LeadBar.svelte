@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Shown } from '../lib/api';
+  import { leaderOf } from '../lib/colleagues';
   import type { Desk } from '../lib/desk.svelte';
   import { ownStep, sentTo } from '../lib/ownactions';
   import { tab } from '../lib/storage';
@@ -13,7 +14,7 @@
   const { desk, incident: i, open }: { desk: Desk; incident: Shown; /** absent: the incident is on the screen */ open: (() => void) | undefined } = $props();
 
   const key = $derived(`hive.leads.${desk.session.person?.id}.${i.id}`);
-  const leader = $derived(i.team?.leader);
+  const leader = $derived(leaderOf(desk.county, i));
   const own = $derived(leads(desk, i));
   /** Whether he believes that he leads. */
   let believes = $derived(tab.read(key) !== null);

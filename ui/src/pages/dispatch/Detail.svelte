@@ -8,6 +8,7 @@
   import CheckIn from '../../parts/CheckIn.svelte';
   import Covered from '../../parts/Covered.svelte';
   import Nearby from '../../parts/Nearby.svelte';
+  import NearbyList from '../../parts/NearbyList.svelte';
   import Chase from '../../parts/Chase.svelte';
   import DrillMark from '../../parts/DrillMark.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
@@ -107,6 +108,7 @@
 {#if !closed}<CancelAsked {desk} incident={i} {open} />{/if}
 
 <Facts {desk} incident={i} {open} />
+{#if !closed && !i.chase}<NearbyList {desk} incident={i} brief first />{/if}
 {#if !closed && may(i, 'assigned') && !category?.test && !withDepartment && !ringFirst}
   {#key i.id}<SendCard {desk} incident={i} {candidates} {send} choose={() => act('assign')} />{/key}
 {/if}

@@ -1,10 +1,14 @@
 <script lang="ts">
+  import type { Ended } from '../../lib/alarms.svelte';
   import type { Desk } from '../../lib/desk.svelte';
+  import { pointOf } from '../../lib/geo';
+  import { loadedNearby } from '../../lib/nearby.svelte';
   import { numberOf, readable } from '../../lib/number';
   import DrillMark from '../../parts/DrillMark.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
+  import NearbyList from '../../parts/NearbyList.svelte';
   import QrCode from '../../parts/QrCode.svelte';
-  import { publicWords } from '../../words/phrases';
+  import { placeWords, publicWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { ease } from './ease.svelte';
   import { comingWords } from './headline';
@@ -40,7 +44,28 @@
   const calling = $derived([...desk.county.incidents.values()].some((i) => i.mine?.raised && i.alarm?.open && !visit.isSealed(i.category)));
   const count = $derived(calls.length + going.length);
   const left = $derived(all ? Infinity : count > fits ? fits - 1 : fits);
-  const ended = $derived(desk.alarms.ended.find((e) => !visit.calls.some((c) => c.incident === e.incident)));
+  const ended = $derived(desk.alarms.ended.find((e) => nameOf(e) && !visit.calls.some((c) => c.incident === e.incident)));
+  /** Under a receipt or an alarm, the end of another incident would be read as that one's. */
+  const thanks = $derived(['call', 'found', 'alarm'].includes(front.at) ? undefined : ended);
+  /** The open receipt's incident, if hydrants or the like fit it. They stand in this row, because a full receipt scrolls. */
+  const reported = $derived.by(() => {
+    const call = visit.calls.find((c) => front.at === 'call' && front.id === c.id);
+    if (!call || ease.large) return undefined;
+    return [visit.secondOf(call), call]
+      .map((c) => c && visit.shownOf(c))
+      .map((i) => desk.county.incidents.get(i?.mine?.merged_into ?? '') ?? i)
+      .find((i) => i?.alarm.open && desk.county.category(i.category)?.nearby?.length);
+  });
+  const near = $derived(reported && loadedNearby(reported)?.landmarks.length);
+
+  /** What has ended, or nothing if passers-by may not read that. */
+  function nameOf(e: Ended): string {
+    const i = desk.county.incidents.get(e.incident);
+    const id = i?.category ?? e.category ?? '';
+    const category = desk.county.category(id);
+    const open = category?.wakes.includes('kiosk') || (e.category && !i?.mine?.raised && !visit.isSealed(id));
+    return open ? publicWords(category, id) : '';
+  }
 
   function stateOf(c: Call): string {
     if (!c.incident) return `${say('kiosk.yours')} ${say(visit.itemOf(c)?.state === 'refused' ? 'kiosk.receipt.refused' : 'kiosk.unsent')}`;
@@ -56,9 +81,15 @@
 </script>
 
 <section aria-label={say('kiosk.hears')}>
-  {#if ended}
-    <button type="button" class="tile ended" onclick={() => desk.alarms.dismissEnded(ended)}>
-      <span class="what"><strong>{say(ended.kind === 'police' ? 'phone.end.police' : 'kiosk.ended')}</strong><small class="quiet">{say('kiosk.ended.thanks')}</small></span> ✕
+  {#if reported}<NearbyList {desk} incident={reported} here={pointOf(desk.county.stationOf(desk.session.station)?.place)} brief />{/if}
+  {#if thanks}
+    {@const place = desk.county.incidents.get(thanks.incident)?.place}
+    <button type="button" class="tile ended" onclick={() => desk.alarms.dismissEnded(thanks)}>
+      <span class="what">
+        <strong>{nameOf(thanks)} · {say(thanks.kind === 'police' ? 'phone.end.police' : 'kiosk.ended')}</strong>
+        <small class="quiet">{[place && placeWords(place, desk.county.gridName), say('kiosk.ended.thanks')].filter(Boolean).join(' · ')}</small>
+      </span>
+      ✕
     </button>
   {/if}
   {#each calls.slice(0, left) as c (c.id)}
@@ -86,7 +117,7 @@
   {#if count > fits && !all}
     <button type="button" class="tile" onclick={() => (all = true)}>{say('kiosk.others', { n: count - left })}</button>
   {/if}
-  {#if !count && !ended}<p class="quiet still">{front.at === 'home' && !calling ? `${say('kiosk.quiet')} · ` : ''}{say('start.beside')}</p>{/if}
+  {#if !count && !thanks && !near}<p class="quiet still">{front.at === 'home' && !calling ? `${say('kiosk.quiet')} · ` : ''}{say('start.beside')}</p>{/if}
   {#if code}
     <button type="button" class="tile code" onclick={() => visit.go({ at: 'code' })}>
       <span class="what"><strong>{say('report.code')}</strong></span>
@@ -104,6 +135,9 @@
     min-height: 64px;
     margin-top: auto;
     font-size: 1.125rem;
+  }
+  section :global(.nearby) {
+    flex: 1 0 100%;
   }
   .tile {
     flex: 1 1 0;

@@ -144,8 +144,8 @@
   {:else if id}
     <ReceiptActions {desk} {id} {i} {other} {category} station={desk.county.stationOf(visit.station)?.name ?? visit.station} services={uncalled} brief={asking} open={(what) => (open.value.doing = what)} />
   {/if}
-  <!-- Below the buttons, because it arrives later and must not move them. -->
-  {#if worked?.alarm.open && !asking && !open.value.doing && !ease.large}
+  <!-- Below the buttons, because it arrives later and must not move them. After a report at a kiosk, Ongoing shows it. -->
+  {#if worked?.alarm.open && !(call && desk.page === 'kiosk') && !asking && !open.value.doing && !ease.large}
     <NearbyList {desk} incident={worked} here={desk.page === 'kiosk' ? pointOf(desk.county.stationOf(desk.session.station)?.place) : undefined} brief />
   {/if}
   <footer class="quiet">

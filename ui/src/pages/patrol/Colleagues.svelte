@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Shown } from '../../lib/api';
   import { clock } from '../../lib/clock.svelte';
   import { colleaguesOf, nearestFirst, type Near } from '../../lib/colleagues';
   import type { Desk } from '../../lib/desk.svelte';
@@ -9,13 +10,13 @@
   import { nearMetres, placeOf } from './where';
 
   // The people on the map in words, the nearest first.
-  const { desk, names }: { desk: Desk; /** The viewer may look names up. */ names: boolean } = $props();
+  const { desk, names, incident }: { desk: Desk; incident?: Shown; /** The viewer may look names up. */ names: boolean } = $props();
 
   /** How many are listed until the person asks for all. */
   const few = 3;
 
   let all = $state(false);
-  const people = $derived(nearestFirst(colleaguesOf(desk.county, names), placeOf(desk)));
+  const people = $derived(nearestFirst(colleaguesOf(desk.county, names, incident), placeOf(desk)));
   const listed = $derived(all ? people : people.filter((p, k) => k < few || p.leads));
 
   function wayWords({ way }: Near): string {

@@ -163,7 +163,7 @@
     {#if !over}<Channel {desk} incident={i} />{#if !asksFirst}<Covered {desk} incident={i} />{/if}<Nearby {desk} incident={i} />{/if}
     <CheckIn {desk} incident={i} />
     {#if !over}<Navigate place={searcher.goal ?? i.place} />{/if}
-    {#if i.alarm?.open && !over}<Colleagues {desk} {names} />{/if}
+    {#if i.alarm?.open && !over}<Colleagues {desk} {names} incident={i} />{/if}
     {#if teamed}{@render responders()}{/if}
     {#if i.chase && !over}<Chase {desk} incident={i} />{/if}
     {#if !over && !searcher.busy}<DoDont card={i.card} />{/if}
