@@ -12,7 +12,34 @@ type ShownResponder struct {
 	Name   string   `json:"name,omitempty" doc:"of people in office; of everybody with full access, and for the leader"`
 	Role   Role     `json:"role,omitempty" doc:"the role in which they come"`
 	Step   Kind     `json:"step" enum:"accepted,en_route,on_scene"`
-	Due    *Stamp   `json:"due,omitempty" doc:"estimated arrival; absent: on scene, not set off yet, or without a fresh and exact position"`
+	Due    *Stamp   `json:"due,omitempty" doc:"estimated arrival; absent: on scene, not set off yet, searching a sector, or without a fresh and exact position"`
+
+	Leads    bool `json:"leads,omitempty" doc:"the person leads the alarm"`
+	Searches bool `json:"searches,omitempty" doc:"the person holds a sector, and is therefore not on the way to the incident's place"`
+}
+
+// teamWork says who leads an open alarm and who holds a sector, but not which one.
+type teamWork struct {
+	leader  PersonID
+	holders map[PersonID]SectorID
+}
+
+func (r *Rules) teamWorkOf(i *Incident) teamWork {
+	if !i.AlarmOpen() {
+		return teamWork{}
+	}
+	var board sectorBoard
+	for _, l := range r.teamLines(i) {
+		if b, ok := l.Event.Body.(*SectorMarked); ok {
+			board.mark(l.Event.Actor, b)
+		}
+	}
+	return teamWork{r.LeaderOf(i), board.holds}
+}
+
+func (w teamWork) searches(p PersonID) bool {
+	_, holds := w.holders[p]
+	return holds
 }
 
 // ResponderInfo is what a station knows about a responder.
@@ -137,8 +164,9 @@ func (i *Incident) setOffFrom(a Answer, roles []Role) ResponderInfo {
 // ExpectedArrivals returns when the people who have set off should arrive, by the straight line. It leaves out those
 // for whom Show gives no time.
 func (r *Rules) ExpectedArrivals(i *Incident, of func(PersonID) ResponderInfo) (due map[PersonID]time.Time) {
+	work := r.teamWorkOf(i)
 	for id, a := range i.Answers {
-		if a.Step != KindEnRoute {
+		if a.Step != KindEnRoute || work.searches(id) {
 			continue
 		}
 		if at := r.expected(i, a, of(id), nil); at != nil {
@@ -166,12 +194,16 @@ func (r *Rules) Show(who Subject, i *Incident, of func(PersonID) ResponderInfo, 
 		return s, ok
 	}
 	full := r.seesTeam(who, r.ClassOf(who, i), i)
-	s.Responders = r.responders(i, full, of, on, func(PersonID) bool { return true })
+	var work teamWork
+	if !r.hidesCorrection(who, i) {
+		work = r.teamWorkOf(i)
+	}
+	s.Responders = r.responders(i, work, full, of, on, func(PersonID) bool { return true })
 	calls := func(list []ShownSupport) {
 		for k := range list {
 			there := i.onSceneAt(list[k].Event)
 			s := &list[k]
-			s.Responders = r.responders(i, full, of, on, func(p PersonID) bool { return p != s.By && !there[p] })
+			s.Responders = r.responders(i, work, full, of, on, func(p PersonID) bool { return p != s.By && !there[p] })
 		}
 	}
 	if s.ShownFull != nil {
@@ -198,13 +230,17 @@ func (i *Incident) onSceneAt(event Hash) map[PersonID]bool {
 }
 
 // responders returns those who are coming or on scene, the first to arrive first.
-func (r *Rules) responders(i *Incident, full bool, of func(PersonID) ResponderInfo, on Roads, want func(PersonID) bool) (out []ShownResponder) {
+func (r *Rules) responders(i *Incident, work teamWork, full bool, of func(PersonID) ResponderInfo, on Roads, want func(PersonID) bool) (out []ShownResponder) {
 	for id, a := range i.Answers {
 		if !a.Coming() || !want(id) {
 			continue
 		}
 		p := of(id)
-		s := ShownResponder{Step: a.Step, Due: r.expected(i, a, p, on), Role: displayRole(p.Roles)}
+		s := ShownResponder{Step: a.Step, Role: displayRole(p.Roles), Searches: work.searches(id)}
+		s.Leads = id == work.leader && hasAnyRole(p.Roles, r.MoveOf(KindLed).By)
+		if !s.Searches {
+			s.Due = r.expected(i, a, p, on)
+		}
 		if full || slices.Contains(officeRoles, s.Role) {
 			s.Name = p.Name
 		}
@@ -214,9 +250,21 @@ func (r *Rules) responders(i *Incident, full bool, of func(PersonID) ResponderIn
 		out = append(out, s)
 	}
 	slices.SortFunc(out, func(a, b ShownResponder) int {
-		return cmp.Or(cmp.Compare(stepRank(b.Step), stepRank(a.Step)), compareDue(a.Due, b.Due), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Person, b.Person), cmp.Compare(a.Role, b.Role))
+		return cmp.Or(cmp.Compare(stepRank(b.Step), stepRank(a.Step)), compareDue(a.Due, b.Due), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Person, b.Person),
+			cmp.Compare(a.Role, b.Role), cmp.Compare(b.workRank(), a.workRank()))
 	})
 	return out
+}
+
+// workRank orders responders who are otherwise shown alike, so that equal states give equal lists.
+func (s ShownResponder) workRank() (rank int) {
+	if s.Leads {
+		rank += 2
+	}
+	if s.Searches {
+		rank++
+	}
+	return rank
 }
 
 // stepRank returns how far a responder has got.

@@ -36,3 +36,30 @@ func TestNoPositionNoMinutes(t *testing.T) {
 		}
 	}
 }
+
+// The family was told that the searchers were late, and that the leader had not set off.
+func TestWhoSearchesIsNotOnTheWay(t *testing.T) {
+	s := ledSearch(t)
+	s.tell(Accepted, "village", "vol", &Responded{Step: KindEnRoute, At: &Place{Point: at("", 1700).At}})
+	want := func(searches, due int) {
+		t.Helper()
+		shown, _ := s.teamScreen("vol2", s.now())
+		got := map[string]int{}
+		for _, p := range shown.Responders {
+			for what, is := range map[string]bool{"searches": p.Searches, "due": p.Due != nil, "leads": p.Leads} {
+				if is {
+					got[what]++
+				}
+			}
+		}
+		expected := s.rules.ExpectedArrivals(s.now(), func(PersonID) ResponderInfo { return ResponderInfo{} })
+		if got["searches"] != searches || got["due"] != due || got["leads"] != 1 || len(expected) != due {
+			t.Errorf("shown %v and expected %v, want %d searching, %d due and a leader", got, expected, searches, due)
+		}
+	}
+	want(0, 1)
+	s.mark("vol", 0, SectorTaken)
+	want(1, 0)
+	s.mark("vol", 0, SectorLeft)
+	want(0, 1)
+}

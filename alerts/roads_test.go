@@ -50,7 +50,7 @@ func TestWhoIsThereFirstByRoad(t *testing.T) {
 		of := func(PersonID) ResponderInfo {
 			return ResponderInfo{Roles: []Role{Volunteer}, At: people[0].At, Seen: time.Unix(0, 0)}
 		}
-		return time.Time(*r.responders(i, true, of, on, func(PersonID) bool { return true })[0].Due).Sub(time.Unix(0, 0))
+		return time.Time(*r.responders(i, teamWork{}, true, of, on, func(PersonID) bool { return true })[0].Due).Sub(time.Unix(0, 0))
 	}
 	if due(nil) > time.Minute || due(by) < 20*time.Minute {
 		t.Errorf("he is due in %v by distance, in %v by road", due(nil), due(by))

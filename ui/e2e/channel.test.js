@@ -97,7 +97,10 @@ test('the kiosk asks where and when after the alert, and the desk corrects it', 
   await kiosk.getByRole('button', { name: /大字/ }).click();
   await kiosk.getByRole('button', { name: /人不见了/ }).click();
   await kiosk.getByRole('button', { name: /走丢了/ }).click();
+  await kiosk.getByLabel(/^走失的人.*帮忙的人会看到/).fill('82 岁，红棉袄');
+  await shot(kiosk, 'kiosk-report');
   await press(kiosk, '确认上报');
+  await kiosk.getByText('82 岁，红棉袄').waitFor();
   await kiosk.getByText('最后一次看到，是什么时候').waitFor();
   await shot(kiosk, 'kiosk-receipt');
   await press(kiosk, '选时间地点');
@@ -106,7 +109,7 @@ test('the kiosk asks where and when after the alert, and the desk corrects it', 
   await shot(kiosk, 'kiosk-where');
   await press(kiosk, '辛屯南桥');
   await kiosk.getByText(/最后看到 (昨天 )?\d\d:\d\d 辛屯南桥/).waitFor();
-  await press(kiosk, '补充');
+  await press(kiosk, '改一改');
   await kiosk.getByLabel(/走失的人/).waitFor();
   assert.equal(await kiosk.getByLabel(/最后在哪里/).count(), 0, 'it is asked twice');
   await kiosk.context().close();

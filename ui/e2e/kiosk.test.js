@@ -103,7 +103,7 @@ test('holding the panic button continues while an alarm arrives and the language
 test('the reporter of a search sees who is coming, adds the description, and cancels by the number; the others see it', { timeout: 300_000 }, async () => {
   const kiosk = await at('xinzhuang');
   const neighbour = await at('zhangyong');
-  await raise(kiosk, 'missing');
+  await raise(kiosk, 'missing', { note: '王桂兰，82 岁' });
   await alarm(neighbour, /走失人员/).waitFor();
   const [missing] = await incidents('missing');
   const go = (person, kind) => as(person, `/v1/incidents/${missing.id}/events`, { kind });
@@ -116,8 +116,11 @@ test('the reporter of a search sees who is coming, adds the description, and can
   await kiosk.getByText(/最近的约 \d+ 分钟到/).waitFor();
 
   // Each field states who will read it, and exactly they do.
-  await kiosk.getByRole('button', { name: '补充', exact: true }).click();
+  await shot(kiosk, 'offer');
+  await kiosk.getByRole('button', { name: '告诉他们' }).click();
   const who = kiosk.getByLabel(/^走失的人.*帮忙的人会看到/);
+  assert.equal(await who.inputValue(), '王桂兰，82 岁');
+  assert.equal(await neighbour.getByText('王桂兰').count(), 0);
   await who.fill('82 岁奶奶，灰布衫，左腿不便');
   await shot(kiosk, 'describe');
   await kiosk.getByRole('button', { name: '送出', exact: true }).click();

@@ -205,6 +205,10 @@ test('a searcher without a link keeps his sector, reports it, and catches up', a
   await gao.getByText(`您在找 ${own.name} 号片`).waitFor();
   await gao.reload();
   await gao.getByText(`您在找 ${own.name} 号片`).waitFor();
+  const { description } = await call('disp-li', `/v1/incidents/${incident}`);
+  await gao.getByText(description.answers.person).waitFor();
+  await gao.getByRole('main').getByText('集合点').waitFor();
+  assert.equal(await button(gao, '走失人员').count(), 0, 'a new alarm is next to the sighting');
   await press(gao, '找完了，没有');
   await gao.getByText('已保存在本机').waitFor();
   await gao.clock.fastForward(30_000);

@@ -1774,9 +1774,13 @@ export interface ShownSupport {
 }
 export interface ShownResponder {
   /**
-   * estimated arrival; absent: on scene, not set off yet, or without a fresh and exact position
+   * estimated arrival; absent: on scene, not set off yet, searching a sector, or without a fresh and exact position
    */
   due?: string;
+  /**
+   * the person leads the alarm
+   */
+  leads?: boolean;
   /**
    * of people in office; of everybody with full access, and for the leader
    */
@@ -1789,6 +1793,10 @@ export interface ShownResponder {
    * the role in which they come
    */
   role?: string;
+  /**
+   * the person holds a sector, and is therefore not on the way to the incident's place
+   */
+  searches?: boolean;
   step: 'accepted' | 'en_route' | 'on_scene';
 }
 export interface ShownRating {

@@ -17,6 +17,7 @@ import { Renewal } from './renewal.svelte';
 import type { Page } from './pages.gen';
 import { dispatchRoles, has, vouchingRoles, type Session } from './session.svelte';
 import { Sound } from './sound.svelte';
+import { forgetSector } from '../team/own';
 import { forgetWalks } from './walks.svelte';
 import { say } from '../words/words.svelte';
 
@@ -140,6 +141,7 @@ export class Desk {
     await this.session.end(this.client);
     forgetDrafts();
     forgetWalks(person);
+    forgetSector(this, person);
     window.location.assign(window.location.pathname);
   }
 

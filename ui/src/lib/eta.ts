@@ -5,6 +5,8 @@ import { distance } from './geo';
 export interface Coming {
   step: string;
   due?: string | undefined;
+  leads?: boolean | undefined;
+  searches?: boolean | undefined;
 }
 
 /** An estimate has run out so many ms after its time. Stations correct one only when it is off by half a minute. */

@@ -24,11 +24,17 @@ export function withoutLastSeen(c: Category | undefined, asked: boolean, answers
 /** Choices of a short while ago, in minutes. A vague one takes its earlier end, so that the ring is never too small. */
 export const whiles = { now: 0, half: 30, hours: 120 } as const;
 
-/** The full hours that are offered for a day, as far as they are past at now. In ms. */
-export function hoursOf(day: 'morning' | 'yesterday', now: number): number[] {
-  const hours = day === 'morning' ? [5, 6, 7, 8, 9, 10].map((h) => onDay(now, h)) : [6, 9, 12, 15, 18, 21].map((h) => onDay(plusDays(now, -1), h));
-  return hours.map((h) => h.getTime()).filter((h) => h <= now);
+const offeredHours = { morning: [5, 6, 7, 8, 9, 10], noon: [11, 12, 13], afternoon: [14, 15, 16, 17], evening: [18, 19, 20, 21], yesterday: [6, 9, 12, 15, 18, 21] };
+export type Period = keyof typeof offeredHours;
+
+/** The full hours that are offered for a period, as far as they are past at now. In ms. */
+export function hoursOf(period: Period, now: number): number[] {
+  const day = period === 'yesterday' ? plusDays(now, -1) : now;
+  return offeredHours[period].map((h) => onDay(day, h).getTime()).filter((h) => h <= now);
 }
+
+/** The periods that have begun, the latest first. */
+export const periodsAt = (now: number): Period[] => (['evening', 'afternoon', 'noon', 'morning', 'yesterday'] as const).filter((p) => hoursOf(p, now).length);
 
 /** A time as the value of a datetime-local input. */
 export const inputAt = (time: Date | number): string => inputTime(new Date(time).toISOString());

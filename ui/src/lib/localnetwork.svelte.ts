@@ -5,6 +5,13 @@
 /** How long a connection may wait for the person's answer, in ms. The live link gives up long before. */
 const answerWithin = 60_000;
 
+/** Whether that permission can be what keeps this page from a station. A page may always reach its own station, and needs a network that can be the village's. */
+export function mayBlock(base: string): boolean {
+  const { onLine, connection } = navigator as Navigator & { connection?: { type?: string } };
+  const isPrivate = /^(10|192\.168|172\.(1[6-9]|2\d|3[01]))(\.\d+)+$/.test(window.location.hostname);
+  return base !== window.location.origin && !isPrivate && onLine && connection?.type !== 'cellular';
+}
+
 /** LocalNetwork is the state of that permission. */
 export class LocalNetwork {
   /** Undefined in browsers that have no such permission. */

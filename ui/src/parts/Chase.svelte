@@ -24,6 +24,8 @@
   const next = $derived((asked?.next ?? []).filter((s) => Date.parse(s.at) > clock.now));
   /** The ring starts where the person was last seen before the report. */
   const last = $derived(i.last_seen?.event === chase?.event ? i.last_seen : undefined);
+  /** Only the desk calls more people. A searcher has no use for a count of places. */
+  const atDesk = $derived(desk.page !== 'patrol');
   let changing = $state(false);
   const minutes = (at: string): number => Math.max(0, Math.round((Date.parse(at) - clock.now) / 60_000));
 
@@ -57,6 +59,7 @@
       {#if chase.towards}· {chase.towards}{/if}
     </p>
     {#if last && last.place?.lon === undefined}<p class="quiet">{say('lastseen.unplaced')}</p>{/if}
+    {#if inside && atDesk}<p class="quiet">{say('chase.inside', { n: inside })}</p>{/if}
     {#if next[0]}
       <p class="next">
         {minutes(next[0].at) < 1
@@ -66,11 +69,10 @@
       {#if next.length > 1}
         <p>{say('chase.then')}: {next.slice(1, named).map((s) => say('chase.then.one', { name: s.name, n: minutes(s.at) })).join(' · ')}</p>
       {/if}
-    {:else if asked}
+    {:else if asked && atDesk}
       <p>{say('chase.none', { n: ahead })}</p>
     {/if}
-    {#if inside}<p class="quiet">{say('chase.inside', { n: inside })}</p>{/if}
-    {#if desk.page === 'patrol' && asksLastSeen(i)}
+    {#if !atDesk && asksLastSeen(i)}
       <button type="button" class="plain" onclick={() => (changing = true)}>{say(i.last_seen ? 'lastseen.change' : 'lastseen.add')}</button>
     {/if}
   </section>

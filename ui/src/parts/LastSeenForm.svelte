@@ -4,7 +4,7 @@
   import { clock } from '../lib/clock.svelte';
   import type { Desk } from '../lib/desk.svelte';
   import { Draft } from '../lib/draft.svelte';
-  import { hoursOf, inputAt, timeLimits, whiles } from '../lib/lastseen';
+  import { hoursOf, inputAt, periodsAt, timeLimits, whiles, type Period } from '../lib/lastseen';
   import { fromInput, hourOf } from '../lib/times';
   import { sinceWords } from '../words/lastseen';
   import { say } from '../words/words.svelte';
@@ -19,10 +19,10 @@
   const draft = new Draft(`lastseen.${i.id}`, { at: 0, exact: '', words: '' });
   const v = draft.value;
   /** The choice of a time that needs a second step. */
-  let within = $state<'morning' | 'yesterday' | 'exact'>();
+  let within = $state<Period | 'exact'>();
   let heading: HTMLElement;
 
-  const days = $derived((['morning', 'yesterday'] as const).filter((day) => hoursOf(day, clock.now).length));
+  const days = $derived(periodsAt(clock.now));
 
   /** The pressed button disappears with its step. */
   function go(at: number, next?: typeof within): void {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { clock } from '../lib/clock.svelte';
-  import { byArrival } from '../lib/eta';
+  import { byArrival, type Coming } from '../lib/eta';
   import { arrivalWords } from '../words/positions';
   import { roleName } from '../words/roles.svelte';
   import { say } from '../words/words.svelte';
@@ -8,7 +8,7 @@
 
   // Who is coming, by time of arrival, and how many more are needed. Volunteers are shown by role.
   const { people, wanted = 0, plain = false, own }: {
-    people: { person?: string; name?: string; role?: string; step: string; due?: string }[];
+    people: (Coming & { person?: string; name?: string; role?: string })[];
     /** How many more are needed. */
     wanted?: number;
     /** In a villager's words. */
@@ -24,7 +24,7 @@
 
 <ul>
   {#each sorted.slice(0, maxShown) as p, n (p.person ?? n)}
-    <li><PersonChip name={p.name ?? roleName(p.role ?? 'volunteer')} state={p.step === 'on_scene' ? 'there' : 'coming'}>{p === own ? say('phone.comes.own') : arrivalWords(p, clock.now, plain)}</PersonChip></li>
+    <li><PersonChip name={p.name ?? roleName(p.role ?? 'volunteer')} state={p.step === 'on_scene' || p.searches ? 'there' : 'coming'}>{p === own && !p.leads && !p.searches ? say('phone.comes.own') : arrivalWords(p, clock.now, plain)}</PersonChip></li>
   {/each}
   {#if sorted.length > maxShown}<li class="quiet">+{sorted.length - maxShown}</li>{/if}
   {#if wanted > 0}<li class="quiet">{say('phone.wanted', { n: wanted })}</li>{/if}

@@ -1,7 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
+  import { clock } from '../lib/clock.svelte';
   import type { Desk } from '../lib/desk.svelte';
-  import { LocalNetwork } from '../lib/localnetwork.svelte';
+  import { LocalNetwork, mayBlock } from '../lib/localnetwork.svelte';
   import { say } from '../words/words.svelte';
   import Bar from './Bar.svelte';
 
@@ -10,6 +11,7 @@
   const { desk }: { desk: Desk } = $props();
   const network = new LocalNetwork();
   const base = $derived(desk.session.stations.villageOf(desk.session.person));
+  const suspect = $derived((clock.now, base !== '' && mayBlock(base)));
   onMount(() => network.watch(() => desk.feed.startOver()));
 
   async function ask(): Promise<void> {
@@ -17,9 +19,9 @@
   }
 </script>
 
-{#if base && network.state === 'denied'}
-  <Bar kind="stale"><span>{say('wifi.denied')}</span></Bar>
-{:else if base && network.state === 'prompt'}
+{#if suspect && network.state === 'denied'}
+  <Bar kind="stale"><span>{say('wifi.if')}{say('wifi.denied')}</span></Bar>
+{:else if suspect && network.state === 'prompt'}
   <Bar kind="stale">
     <span>{say(network.tried === 'unreached' ? 'wifi.unreached' : 'wifi.lost')}</span>
     <button type="button" disabled={network.asking} onclick={ask}>{say(network.asking ? 'wifi.asking' : 'wifi.ask')}</button>

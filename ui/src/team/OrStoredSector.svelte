@@ -6,7 +6,7 @@
 
   // Shows its children, unless the page was opened without a link during a search. Then it shows the stored sector, and opens
   // the incident once a station has sent it.
-  const { desk, select, children }: { desk: Desk; select: (id: string) => void; children: Snippet } = $props();
+  const { desk, select, report, children }: { desk: Desk; select: (id: string) => void; report: () => void; children: Snippet } = $props();
 
   /** A station has sent the open incidents so many ms after its welcome. */
   const sentWithin = 10_000;
@@ -32,4 +32,4 @@
   });
 </script>
 
-{#if shown}<StoredSector {desk} stored={shown} />{:else}{@render children()}{/if}
+{#if shown}<StoredSector {desk} stored={shown} {report} />{:else}{@render children()}{/if}

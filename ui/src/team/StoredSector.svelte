@@ -1,11 +1,17 @@
 <script lang="ts">
   import type { Desk } from '../lib/desk.svelte';
+  import { descriptionLines } from '../lib/description';
+  import { pointOf } from '../lib/geo';
   import { sentTo } from '../lib/ownactions';
+  import type { Overlay } from '../map/canvas';
   import CountyMap from '../map/CountyMap.svelte';
+  import { at } from '../map/territory';
   import DoDont from '../pages/patrol/DoDont.svelte';
+  import { whereParts } from '../pages/patrol/where';
   import Dialog from '../parts/Dialog.svelte';
   import SentMark from '../parts/SentMark.svelte';
   import { say } from '../words/words.svelte';
+  import { drawMeeting } from './draw';
   import type { Stored } from './own';
   import { Searcher } from './searcher.svelte';
   import SectorStep from './SectorStep.svelte';
@@ -13,10 +19,22 @@
   import { TeamMap } from './teammap.svelte';
 
   // A searcher's sector on a page that was opened without a link, and therefore has no incident.
-  const { desk, stored }: { desk: Desk; stored: Stored } = $props();
+  const { desk, stored, report }: { desk: Desk; stored: Stored; /** opens the form for a new report */ report: () => void } = $props();
 
   const searcher = new Searcher(() => desk, () => stored.incident);
   const map = new TeamMap(() => desk, () => undefined, searcher);
+
+  const sought = $derived(stored.sought ? descriptionLines(desk.county.category(stored.sought.category), stored.sought.answers) : []);
+  const overlay = $derived.by<Overlay>(() => {
+    const [sectors, meeting] = [map.overlay, pointOf(stored.meeting)];
+    return {
+      ...sectors,
+      draw: (c, on, datum, palette, labels) => {
+        if (meeting) drawMeeting(c, at(on, meeting, datum), say('team.meeting'), palette, labels);
+        sectors.draw(c, on, datum, palette, labels);
+      },
+    };
+  });
 
   let seeing = $state(false);
   const clue = $derived(sentTo(desk, stored.incident, ['clue']).filter((item) => item.body.seen).pop());
@@ -30,12 +48,17 @@
   }
 </script>
 
-<div class="map"><CountyMap county={desk.county} incidents={[]} me={desk.own.at} overlay={map.overlay} near select={() => undefined} /></div>
+<section class="top" aria-label={say('team.stored.sought')}>
+  <p><strong>{sought.join(' · ')}</strong></p>
+  <!-- Far from the thumb: a searcher who reports a sighting must not raise a second alarm. -->
+  <button type="button" class="plain" onclick={report}>{say('team.stored.report')}</button>
+</section>
+<div class="map"><CountyMap county={desk.county} incidents={[]} me={desk.own.at} {overlay} near select={() => undefined} /></div>
 <main aria-label={say('team.map.own')}>
   <DoDont card={stored.card} />
-  <SectorStep {desk} {searcher}>
-    <button type="button" class="plain" onclick={() => (seeing = true)}>{say('phone.clue.seen')}</button>
-  </SectorStep>
+  {#if stored.meeting}<p><span class="quiet">{say('team.meeting')}</span> {whereParts(desk, stored.meeting).join(' · ')}</p>{/if}
+  <SectorStep {desk} {searcher} />
+  <button type="button" class="seen" onclick={() => (seeing = true)}>{say('phone.clue.seen')}</button>
   {#if clue}<p><strong>{say('phone.clue.seen')}</strong> <SentMark item={clue} /> {say('team.seen.call')}</p>{/if}
 </main>
 {#if seeing}
@@ -45,6 +68,22 @@
 {/if}
 
 <style>
+  .top {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    padding: 0 4px 6px 18px;
+  }
+  .top p {
+    flex: 1;
+    min-width: 0;
+    font-size: 19px;
+    overflow-wrap: anywhere;
+  }
+  .seen {
+    min-height: 60px;
+    font-size: 22px;
+  }
   .map {
     flex: 1 0 160px;
   }

@@ -1,4 +1,4 @@
-import type { Card, Sector, Shown } from '../lib/api';
+import type { Card, Place, Sector, Shown } from '../lib/api';
 import type { Desk } from '../lib/desk.svelte';
 import { isComing, isUnsent, ownStep, sentTo, type Sent } from '../lib/ownactions';
 import { device, readJSON, writeJSON } from '../lib/storage';
@@ -14,8 +14,11 @@ export interface Stored {
   sector: Sector;
   /** He has neither searched it nor given it back. */
   held: boolean;
-  /** What to do and not to do. Nothing about the person looked for is stored. */
+  /** What to do and not to do. */
   card: Card;
+  /** The words of the public description. No photo is stored, and nothing of a sealed case. */
+  sought?: { category: string; answers: Record<string, string> } | undefined;
+  meeting?: Place | undefined;
   /** By the device's clock. */
   at: number;
 }
@@ -25,18 +28,27 @@ const storedFor = 12 * 3_600_000;
 /** So many ms after a station was sent a mark, its frames show it. */
 const shownWithin = 2_000;
 
-const keyOf = (desk: Phone): string => `hive.sector.${desk.session.person?.id}`;
+const keyOf = (desk: Phone, person = desk.session.person?.id): string => `hive.sector.${person}`;
 
 export function storedSector(desk: Phone): Stored | undefined {
   const stored = readJSON<Stored | undefined>(device, keyOf(desk), undefined);
   return stored && Date.now() - stored.at < storedFor ? stored : undefined;
 }
 
-export const forgetSector = (desk: Phone): void => device.drop(keyOf(desk));
+export const forgetSector = (desk: Phone, person?: string): void => device.drop(keyOf(desk, person));
+
+function briefingOf(desk: Phone, i: Shown): Pick<Stored, 'card' | 'sought' | 'meeting'> {
+  const sealed = i.sealed || desk.county.category(i.category)?.sealed;
+  const answers = sealed ? undefined : i.description?.answers;
+  return { card: { what: '', do: i.card?.do, dont: i.card?.dont }, sought: answers && { category: i.category, answers }, meeting: sealed ? undefined : i.team?.meeting?.place };
+}
+
+/** The incident of the stored sector, once a station has shown it to this page. */
+const shownTo = new WeakMap<Phone, string>();
 
 export function storeSector(desk: Phone, i: Shown, { id, name, outline }: Sector): void {
-  const card = { what: '', do: i.card?.do, dont: i.card?.dont };
-  writeJSON(device, keyOf(desk), { incident: i.id, sector: { id, name, outline }, held: true, card, at: Date.now() } satisfies Stored);
+  shownTo.set(desk, i.id);
+  writeJSON(device, keyOf(desk), { incident: i.id, sector: { id, name, outline }, held: true, ...briefingOf(desk, i), at: Date.now() } satisfies Stored);
 }
 
 /** The last mark that this page sent, unless it was refused. */
@@ -65,5 +77,7 @@ export function syncStored(desk: Phone): void {
   const stored = storedSector(desk);
   const i = stored && desk.county.incidents.get(stored.incident);
   if (!stored || (i && !(i.alarm?.open && isComing(ownStep(desk, i))))) return forgetSector(desk);
-  writeJSON(device, keyOf(desk), { ...stored, held: Boolean(heldSector(desk, stored.incident)) });
+  if (i) shownTo.set(desk, i.id);
+  else if (shownTo.get(desk) === stored.incident && desk.feed.state === 'up') return forgetSector(desk); // withdrawn, as when it is sealed
+  writeJSON(device, keyOf(desk), { ...stored, ...(i && briefingOf(desk, i)), held: Boolean(heldSector(desk, stored.incident)) });
 }

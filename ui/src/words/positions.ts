@@ -24,10 +24,12 @@ export function markWords(who: Colleague, now: number): string {
   return [colleagueName(who), doubt].filter(Boolean).join(' · ');
 }
 
-/** When somebody who has answered arrives, or why nobody knows. plain: for villagers. */
+/** What somebody who has answered does in the team, or else when he arrives, or why nobody knows. plain: for villagers. */
 export function arrivalWords(p: Coming, now: number, plain = false): string {
+  const n = minutesLeft(p, now);
+  if (p.leads) return [say('team.leader'), n ? say('phone.comes.minutes', { n }) : ''].filter(Boolean).join(' · ');
+  if (p.searches) return say('phone.comes.searches');
   if (p.step === 'on_scene') return say('phone.comes.there');
   if (p.step !== 'en_route') return say(plain ? 'kiosk.agreed' : 'phone.comes.accepted');
-  const n = minutesLeft(p, now);
   return n ? say('phone.comes.minutes', { n }) : say(p.due ? 'phone.comes.late' : 'phone.comes.unknown');
 }

@@ -7,11 +7,12 @@
   import type { Item } from '../../lib/outbox.svelte';
   import { villageReads } from '../../lib/categories';
   import { chosen, say } from '../../words/words.svelte';
+  import { soughtQuestion } from './sought';
 
   // Asks the reporter for more details, first those that helpers see. Each field states who will read it.
-  const props: { desk: Desk; id: string; i: Shown | undefined; category: Category | undefined; close: () => void } = $props();
+  const props: { desk: Desk; id: string; i: Shown | undefined; category: Category | undefined; /** a description to confirm or change */ offer: string; close: () => void } = $props();
   // The form belongs to one incident and starts with its current values.
-  const { desk, id, i, category, close } = untrack(() => props);
+  const { desk, id, i, category, offer, close } = untrack(() => props);
 
   type Question = NonNullable<Category['asks']>[number];
 
@@ -23,7 +24,10 @@
   const open = asks.filter((q) => q.public);
   const kept = asks.filter((q) => !q.public);
   const standing = (of: Question[]): Record<string, string> => Object.fromEntries(of.map((q) => [q.id, known[q.id] ?? '']));
-  const shown = new Draft(`kiosk.shown.${id}`, standing(open));
+  const sought = soughtQuestion(category)?.id ?? '';
+  const offered = Boolean(offer) && !known[sought];
+  const withOffer = (answers: Record<string, string>): Record<string, string> => (offered ? { ...answers, [sought]: offer.replace(/\s+/g, ' ').slice(0, maxLength) } : answers);
+  const shown = new Draft(`kiosk.shown.${id}`, withOffer(standing(open)));
   const asked = new Draft(`kiosk.asked.${id}`, standing(kept));
   const note = new Draft(`kiosk.note.${id}`, { words: '' });
 
@@ -41,7 +45,7 @@
   }
 </script>
 
-{#snippet field(q: Question, answers: Record<string, string>, who: string)}
+{#snippet field(q: Question, answers: Record<string, string>, who: string, whole = false)}
   <label>
     {q.name[chosen.language]} <small class="quiet">{who}</small>
     {#if q.choices?.length}
@@ -49,6 +53,9 @@
         <option value="">{say('asks.pick')}</option>
         {#each q.choices as c (c.id)}<option value={c.id}>{c.name[chosen.language]}</option>{/each}
       </select>
+    {:else if whole}
+      <!-- All of it must be in sight before it is published. -->
+      <textarea rows={Math.ceil(Math.min(offer.length, maxLength) / 16)} bind:value={answers[q.id]} maxlength={maxLength}></textarea>
     {:else}
       <input bind:value={answers[q.id]} maxlength={maxLength} autocomplete="off" />
     {/if}
@@ -56,7 +63,11 @@
 {/snippet}
 
 <form onsubmit={submit}>
-  {#each open as q (q.id)}{@render field(q, shown.value, say('kiosk.seen'))}{/each}
+  {#each open as q (q.id)}
+    {@const offers = offered && q.id === sought}
+    {#if offers}<p class="notice">{say('kiosk.offer.check')}</p>{/if}
+    {@render field(q, shown.value, say('kiosk.seen'), offers)}
+  {/each}
   {#each kept as q (q.id)}{@render field(q, asked.value, say(villageReads(category, asked.value) ? 'seen.village' : 'seen.police'))}{/each}
   <label>{say('kiosk.words')} <small class="quiet">{say('seen.police')}</small><textarea rows="1" bind:value={note.value.words} maxlength="1000"></textarea></label>
   <div class="pair">

@@ -24,6 +24,7 @@
   import ReadAloud from './ReadAloud.svelte';
   import ReceiptForm from './ReceiptForm.svelte';
   import DetailsForm from './DetailsForm.svelte';
+  import { keptNote, soughtQuestion } from './sought';
   import type { Call, Visit } from './visit.svelte';
 
   // The receipt for a reported incident: who is coming, what to do now, and more. It opens after reporting, and later by
@@ -56,7 +57,16 @@
   const worked = $derived(withResponders(into ?? i, other));
   const headline = $derived(attendedHeadline(worked, call?.attended ?? secondCall?.attended) ?? headlineOf(into ? i : worked, item, category, reached, desk.feed.state !== 'up', clock.now, into && worked));
   const doubt = $derived(headline.unsent ? '' : (clock.now, deliveryWarning(item, Date.now()) || (swapped ? '' : secondWarning(secondItem, second, first, Date.now()))));
-  const people = $derived((worked?.alarm.open && worked.responders) || []);
+  const responders = $derived((worked?.alarm.open && worked.responders) || []);
+  const searching = $derived(responders.some((p) => p.searches));
+  /** Once the search is under way, the headline counts the people and only the leader is named. */
+  const people = $derived(searching ? responders.filter((p) => p.leads) : responders);
+  /** What the reporter wrote for the police, while the searchers do not know whom to look for. */
+  const offer = $derived.by(() => {
+    void visit.turn;
+    const q = soughtQuestion(category);
+    return call && q && !(into ?? i)?.description?.answers?.[q.id] ? keptNote(call.id) : '';
+  });
   const asking = $derived(Boolean(call && visit.asks(call)));
 
   /** Calls to emergency numbers, with those that are still on their way to the station. */
@@ -125,7 +135,7 @@
   <!-- While the question is open the headline alone says who comes: its buttons must not move under a finger. -->
   {#if people.length && worked?.wanted && !open.value.doing && !asking}
     <div class="people"><Responders {people} plain /></div>
-    <div class="bar" role="img" aria-label={say('kiosk.wanted', { n: worked.coming, of: worked.wanted })}><i style:width="{Math.min(100, (100 * worked.coming) / worked.wanted)}%"></i></div>
+    {#if !searching}<div class="bar" role="img" aria-label={say('kiosk.wanted', { n: worked.coming, of: worked.wanted })}><i style:width="{Math.min(100, (100 * worked.coming) / worked.wanted)}%"></i></div>{/if}
   {/if}
   {#if doubt}<p class="notice" role="status">{doubt}</p>{/if}
   {#if dropped}<p class="notice" role="status">{dropped}</p>{/if}
@@ -136,13 +146,13 @@
       <button type="button" onclick={again}>{say('kiosk.again')}</button>
     {/if}
   {:else if id && open.value.doing === 'add'}
-    <DetailsForm {desk} {id} {i} {category} {close} />
+    <DetailsForm {desk} {id} {i} {category} {offer} {close} />
   {:else if open.value.doing === 'seen'}
     {#if i}<LastSeenForm {desk} incident={i} {close} />{/if}
   {:else if id && open.value.doing}
     <ReceiptForm {desk} {id} doing={open.value.doing} services={uncalled} shown={category?.asks?.some((q) => q.public) ?? false} {close} />
   {:else if id}
-    <ReceiptActions {desk} {id} {i} {other} {category} station={desk.county.stationOf(visit.station)?.name ?? visit.station} services={uncalled} brief={asking} open={(what) => (open.value.doing = what)} />
+    <ReceiptActions {desk} {id} {i} {other} {category} offers={Boolean(offer)} station={desk.county.stationOf(visit.station)?.name ?? visit.station} services={uncalled} brief={asking} open={(what) => (open.value.doing = what)} />
   {/if}
   <!-- Below the buttons, because it arrives later and must not move them. After a report at a kiosk, Ongoing shows it. -->
   {#if worked?.alarm.open && !(call && desk.page === 'kiosk') && !asking && !open.value.doing && !ease.large}

@@ -23,6 +23,7 @@
     i,
     other,
     category,
+    offers,
     station,
     services,
     brief,
@@ -34,6 +35,8 @@
     /** The other alert of the same press of the red button. */
     other: Shown | undefined;
     category: Category | undefined;
+    /** The report's note can be made the description. */
+    offers: boolean;
     /** The name of the station at which it was raised. */
     station: string;
     /** The numbers that have not been called yet. */
@@ -61,6 +64,7 @@
   const rated = $derived(sent.some((b) => b?.kind === 'rated'));
   const phoned = $derived(sent.some((b) => b?.kind === 'caller_given'));
   const answers = $derived(sent.reduce<Record<string, string>>((all, b) => (b?.kind === 'described' ? { ...all, ...b.answers } : all), i?.description?.answers ?? {}));
+  const adds = $derived(!closed && !brief && may('note'));
   const asksSeen = $derived(!closed && !brief && may('last_seen'));
   const seen = $derived(lastSeenWords(i, desk.county.gridName, clock.now));
   /** The latest answer to that question, until a station has taken it. */
@@ -82,23 +86,26 @@
     <button type="button" onclick={() => open('called')}>{say('kiosk.called')}</button>
   </div>
 {/if}
-{#if asksSeen}
-  <div class="row">
-    <p><strong>{seen || say('lastseen.ask')}</strong> {#if unsent}<SentMark item={unsent} />{/if}</p>
-    <button type="button" class:act={!seen} onclick={() => open('seen')}>{say(seen ? 'lastseen.change' : 'lastseen.answer')}</button>
-  </div>
-{/if}
-{#if !closed && !brief && may('note')}
+{#if adds}
   {#if unplaced}{#key id}<WhereRow {desk} {id} {category} {station} {answers} />{/key}{/if}
   {#if i?.mine?.say_again}<p class="notice" role="status">{say('lost.again')}</p>{/if}
   <div class="row">
     {#if i?.description?.photo}<Photo photos={desk.photos} hash={i.description.photo} onCard />{/if}
     <p>
-      {#if described.length}<strong>{described.join(' · ')}</strong> <small class="quiet">{say('kiosk.seen')}</small>
+      {#if offers}<strong>{say('kiosk.offer')}</strong>
+      {:else if described.length}<strong>{described.join(' · ')}</strong> <small class="quiet">{say('kiosk.seen')}</small>
       {:else}<strong>{say(i?.chase ? 'kiosk.ask.person' : helpersSee ? 'kiosk.ask.public' : 'kiosk.ask')}</strong>{/if}
     </p>
-    <button type="button" class="act" onclick={() => open('add')}>{say(described.length ? 'kiosk.ask.change' : 'kiosk.add')}</button>
+    <button type="button" class:act={offers || !described.length || !asksSeen} onclick={() => open('add')}>{say(offers ? 'kiosk.offer.open' : described.length ? 'kiosk.ask.change' : 'kiosk.add')}</button>
   </div>
+{/if}
+{#if asksSeen}
+  <div class="row">
+    <p><strong>{seen || say('lastseen.ask')}</strong> {#if unsent}<SentMark item={unsent} />{/if}</p>
+    <button type="button" class:act={!seen && described.length > 0} onclick={() => open('seen')}>{say(seen ? 'lastseen.change' : 'lastseen.answer')}</button>
+  </div>
+{/if}
+{#if adds}
   {#if phoned}
     <p class="fine" role="status">{say('kiosk.callback.done')}</p>
   {:else if !(unplaced || asksSeen) || desk.page === 'report'}
@@ -111,7 +118,7 @@
 {/if}
 {#if asked && ringing}<p class="fine" role="status">{say(asked === 'found' ? 'kiosk.found.done' : 'kiosk.false.done')}</p>{/if}
 {#if rated}<p class="fine" role="status">{say('book.thanks')}</p>{/if}
-<div class="acts">
+<div class="acts" class:pinned={ringing && i?.chase && desk.page === 'kiosk'}>
   {#if judgeable && !rated}
     <p>{say('book.rate')}</p>
     {#each ratings as r (r)}<button type="button" onclick={() => rate(r)}>{sayName('rating', r)}</button>{/each}
@@ -168,6 +175,13 @@
     flex-wrap: wrap;
     align-items: center;
     gap: 12px;
+  }
+  /* "Found" stays in sight, however many people come. */
+  .pinned {
+    position: sticky;
+    bottom: 0;
+    background: var(--panel);
+    box-shadow: 0 -6px var(--panel), 0 14px var(--panel);
   }
   .acts button {
     flex: 1 1 auto;

@@ -9,6 +9,8 @@
   import { ease } from './ease.svelte';
   import Instead from './Instead.svelte';
   import Sheet from './Sheet.svelte';
+  import { soughtQuestion, withSought } from './sought';
+  import SoughtField from './SoughtField.svelte';
   import type { Visit } from './visit.svelte';
 
   // The last tap, which sends the report. All fields are optional, and nothing is sent automatically.
@@ -16,19 +18,28 @@
 
   // The form belongs to one category.
   // svelte-ignore state_referenced_locally
-  const draft = new Draft(`kiosk.report.${id}`, { words: '', note: '', answers: {} as Record<string, string>, silent: false });
+  const draft = new Draft(`kiosk.report.${id}`, { sought: '', words: '', note: '', answers: {} as Record<string, string>, silent: false });
 
   const category = $derived(desk.county.category(id));
   const answers = $derived(draft.value.answers);
   const readers = $derived(villageReads(category, answers) ? 'seen.village' : 'seen.police');
+  /** The form of a search is longer than the screen. The tick for a silent report must stay in sight. */
+  const search = $derived(Boolean(soughtQuestion(category)));
   const station = $derived(desk.county.stationOf(desk.session.station)?.name ?? '');
 
   function submit(e: SubmitEvent): void {
     e.preventDefault();
     const [words, note] = [draft.value.words.trim(), draft.value.note.trim()];
-    draft.sent(visit.raise({ category: id, ...(words ? { place: { words } } : {}), ...(note ? { note } : {}), answers: newAnswers(answers), ...(draft.value.silent ? { silent: true } : {}) }));
+    draft.sent(visit.raise({ category: id, ...(words ? { place: { words } } : {}), ...(note ? { note } : {}), answers: newAnswers(withSought(category, answers, draft.value.sought)), ...(draft.value.silent ? { silent: true } : {}) }));
   }
 </script>
+
+{#snippet silent()}
+  <label class="choice">
+    <input type="checkbox" bind:checked={draft.value.silent} />
+    <span>{say('kiosk.silent')} <small class="quiet">{say('kiosk.silent.why')}</small></span>
+  </label>
+{/snippet}
 
 <Sheet title={say('kiosk.confirm', { what: plainWords(category, id) })} close={visit.home}>
   <form onsubmit={submit}>
@@ -36,16 +47,15 @@
       <p>{say('kiosk.confirm.where')}：<strong>{say('kiosk.confirm.here', { station })}</strong></p>
       <Instead {desk} {visit} {id} drafts="kiosk.report" />
     </div>
+    <SoughtField {category} bind:value={draft.value.sought} />
+    {#if search}{@render silent()}{/if}
     <FirstAnswers {category} {answers} client={desk.client} />
     <label>{say('kiosk.where.words')} <small class="quiet">{say(placeHint(category, answers))}</small><input bind:value={draft.value.words} maxlength="200" autocomplete="off" /></label>
     {#if !ease.large || draft.value.note}
       <!-- In large mode the receipt asks for it, by voice or in words. -->
       <label>{say('kiosk.note')} <small class="quiet">{say(readers)}</small><textarea bind:value={draft.value.note} rows="1" maxlength="1000"></textarea></label>
     {/if}
-    <label class="choice">
-      <input type="checkbox" bind:checked={draft.value.silent} />
-      <span>{say('kiosk.silent')} <small class="quiet">{say('kiosk.silent.why')}</small></span>
-    </label>
+    {#if !search}{@render silent()}{/if}
     <button type="submit" class="act">{say('kiosk.confirm.send')}</button>
   </form>
 </Sheet>

@@ -1,4 +1,4 @@
-import type { Category, Shown } from '../../lib/api';
+import type { Category, Responder, Shown } from '../../lib/api';
 import { isAppointment } from '../../lib/categories';
 import { isClosed } from '../../lib/county.svelte';
 import type { Item } from '../../lib/outbox.svelte';
@@ -25,7 +25,8 @@ export function headlineOf(i: Shown | undefined, item: Item | undefined, categor
     return { title: say('kiosk.receipt.refused'), more: whyWords(item.problem?.code, item.problem?.detail ?? '', item.problem?.missing), unsent: true };
   if (item && (isLate(item, Date.now()) || (cut && item.state === 'saved' && item.tries > 1))) return { title: say('kiosk.unsent'), more: say('kiosk.unsent.more'), unsent: true };
   if (item && item.state !== 'taken') return { title: say('kiosk.receipt.sending'), more: '' };
-  if (i?.mine?.merged_into && i.goes_on && (category?.alarm === false || isOver(i))) {
+  if (i?.mine?.merged_into && category?.alarm !== false && (isOver(i) || hasEnded(into))) return { title: say('kiosk.ended'), more: '' };
+  if (i?.mine?.merged_into && i.goes_on && category?.alarm === false) {
     const { title, more } = everyday(i, category, now);
     if (isOver(i)) return { title, more };
     if (i.goes_on.appointment ?? i.goes_on.departments) return { title, more: [more, say('similar.ended')].filter(Boolean).join(' · ') };
@@ -34,16 +35,23 @@ export function headlineOf(i: Shown | undefined, item: Item | undefined, categor
   return category?.alarm === false ? everyday(i, category, now) : alarm(i, category, reached, now);
 }
 
+const hasEnded = (i: Shown | undefined): boolean => i?.alarm.open === false && Boolean(i.alarm.ended_at);
+
 /** Whether the work has ended: for a merged report, that on the incident which it went into. */
 export function isOver(i: Shown): boolean {
   if (!i.mine?.merged_into) return isClosed(i);
   return i.goes_on !== undefined && isClosed({ ...i, status: i.goes_on.status });
 }
 
-/** How many are there, have set off, and have only answered; the furthest step first. */
+/** How many search, are there, have set off, lead from where they are, and have only answered; the furthest step first. */
 export function comingWords(i: Shown): string[] {
-  const moving = i.responders?.filter((p) => p.step === 'en_route').length ?? 0;
-  const counts = [['kiosk.onscene', i.on_scene], ['kiosk.coming', moving], ['kiosk.answered', i.coming - i.on_scene - moving]] as const;
+  const count = (is: (p: Responder) => boolean | undefined): number => i.responders?.filter(is).length ?? 0;
+  const searching = count((p) => p.searches);
+  const there = i.on_scene - count((p) => p.searches && p.step === 'on_scene');
+  const moving = count((p) => !p.searches && p.step === 'en_route');
+  const leading = count((p) => !p.searches && p.leads && p.step === 'accepted');
+  const answered = i.coming - searching - there - moving - leading;
+  const counts = [['kiosk.searching', searching], ['kiosk.onscene', there], ['kiosk.coming', moving], ['kiosk.leading', leading], ['kiosk.answered', answered]] as const;
   return counts.filter(([, n]) => n > 0).map(([key, n]) => say(key, { n }));
 }
 
@@ -53,12 +61,12 @@ export function attendedHeadline(i: Shown | undefined, attended: boolean | undef
 }
 
 function alarm(i: Shown | undefined, category: Category | undefined, reached: number, now: number): Headline {
-  if (i?.alarm.open === false && i.alarm.ended_at) return { title: say('kiosk.ended'), more: '' };
+  if (hasEnded(i)) return { title: say('kiosk.ended'), more: '' };
   const first = byArrival(i?.responders ?? [], now).find((p) => p.step !== 'on_scene');
   const n = first && minutesLeft(first, now);
-  const nearest = n ? say('kiosk.nearest', { n }) : first ? arrivalWords(first, now, true) : '';
+  const nearest = n ? say('kiosk.nearest', { n }) : first && !first.leads ? arrivalWords(first, now, true) : '';
   const [title, ...others] = i ? comingWords(i) : [];
-  if (title) return { title, more: [i?.on_scene ? '' : nearest, ...others].filter(Boolean).join(' · ') };
+  if (title) return { title, more: [i?.on_scene || i?.responders?.some((p) => p.searches) ? '' : nearest, ...others].filter(Boolean).join(' · ') };
   const police = category?.wakes.includes('kiosk') === false;
   return { title: say('kiosk.receipt'), more: reached ? say('kiosk.rings', { n: reached }) : say(police ? 'kiosk.coming.police' : 'kiosk.coming.none') };
 }

@@ -48,6 +48,18 @@ describe('the headline of a receipt', () => {
   });
 });
 
+it('counts who searches, and calls neither them late nor the leader idle', () => {
+  const responders: Responder[] = [{ step: 'on_scene', searches: true }, { step: 'en_route', searches: true }, { step: 'on_scene' }, { step: 'accepted', leads: true }];
+  expect(title(open({ coming: 4, on_scene: 2, responders }), undefined)).toEqual(['2 人正在找', '1 人已到场 · 1 人带队']);
+  expect(title(open({ coming: 1, responders: responders.slice(3) }), undefined)).toEqual(['1 人带队', '']);
+});
+
+it('tells the end of an alarm to the reporter of a merged report as well', () => {
+  const merged = (status: string): Shown => open({ mine: { merged_into: 'other' }, goes_on: { status } } as Partial<Shown>);
+  expect(title(merged('resolved'), undefined)[0]).toBe('告警已解除');
+  expect(title(merged('reported'), undefined)[0]).toContain('合并');
+});
+
 it('says that somebody has taken an everyday matter', () => {
   const more = (coming: number): string => headlineOf(open({ coming }), undefined, { ...fire, alarm: false }, 0, false, now).more;
   expect([more(0), more(1)]).toEqual(['已转工作人员办理', '已有人接手，正在办理']);

@@ -9,6 +9,7 @@ import { dangerNote } from '../../lib/redbutton';
 import type { Door } from './doors';
 import { ease } from './ease.svelte';
 import { isSettled, secondOf, wakesVillage, type Second } from './press';
+import { keepNote, soughtQuestion } from './sought';
 import { codeURL, phoneStations } from '../../lib/placecode';
 import { readJSON, tab, writeJSON } from '../../lib/storage';
 import { chosen } from '../../words/words.svelte';
@@ -157,6 +158,7 @@ export class Visit {
   raise(more: Partial<RaiseBody> & { category: string }): Promise<Item> {
     const id = newID();
     const raised = this.#put(id, more);
+    if (more.note && !more.silent && soughtQuestion(this.desk.county.category(more.category))) keepNote(id, more.note);
     this.go(more.silent ? { at: 'silent' } : { at: 'call', id });
     return raised;
   }

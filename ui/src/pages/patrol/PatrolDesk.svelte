@@ -153,7 +153,7 @@
     {#key chosen.id}<IncidentSheet {desk} incident={chosen} close={() => (chosenID = undefined)} select={choose} />{/key}
   {:else}
     <DutyBar {desk} whose={() => (device = true)} />
-    <OrStoredSector {desk} select={choose}>
+    <OrStoredSector {desk} select={choose} report={() => (reporting = '')}>
       <div class="map">
         <CountyMap
           county={desk.county}
@@ -172,8 +172,8 @@
         <IncidentList {desk} incidents={open} select={choose} />
         <Colleagues {desk} {names} />
       </main>
+      <ReportBar {desk} report={(category) => (reporting = category)} deliver={department && delivers(desk.county.categories) ? () => (delivering = true) : undefined} />
     </OrStoredSector>
-    <ReportBar {desk} report={(category) => (reporting = category)} deliver={department && delivers(desk.county.categories) ? () => (delivering = true) : undefined} />
   {/if}
 </div>
 {#if call && alarm?.frame.support}

@@ -9,6 +9,8 @@
   import { say } from '../../words/words.svelte';
   import Instead from '../kiosk/Instead.svelte';
   import Sheet from '../kiosk/Sheet.svelte';
+  import { soughtQuestion, withSought } from '../kiosk/sought';
+  import SoughtField from '../kiosk/SoughtField.svelte';
   import { whereQuestion } from '../kiosk/whereabouts';
   import type { Reports } from './reports.svelte';
   import WhereForm from './WhereForm.svelte';
@@ -18,25 +20,26 @@
 
   // The form belongs to one category.
   // svelte-ignore state_referenced_locally
-  const draft = new Draft(`report.${id}`, { note: '', answers: {} as Record<string, string>, silent: false });
+  const draft = new Draft(`report.${id}`, { sought: '', note: '', answers: {} as Record<string, string>, silent: false });
 
   const category = $derived(desk.county.category(id));
   const readers = $derived(villageReads(category, draft.value.answers) ? 'seen.village' : 'seen.police');
   /** The receipt asks where the person was last seen; a silent report has none. */
   const asked = $derived(withoutLastSeen(category, willAskLastSeen(desk.county, category) && !draft.value.silent, draft.value.answers));
-  /** The questions that decide who is told first stand above the button, and so does the place. */
-  const later = $derived(asked && { ...asked, asks: asked.asks?.filter((q) => !q.post?.length && !(q.public && q.id === whereQuestion)) ?? [] });
+  /** The questions that decide who is told first stand above the button, and so do the place and whom to look for. */
+  const later = $derived(asked && { ...asked, asks: asked.asks?.filter((q) => !q.post?.length && q.id !== soughtQuestion(category)?.id && !(q.public && q.id === whereQuestion)) ?? [] });
 
   function submit(e: SubmitEvent): void {
     e.preventDefault();
     const note = draft.value.note.trim();
-    const answers = Object.fromEntries(Object.entries(draft.value.answers).map(([q, a]) => [q, a.trim()]).filter(([, a]) => a));
+    const answers = Object.fromEntries(Object.entries(withSought(category, draft.value.answers, draft.value.sought)).map(([q, a]) => [q, a.trim()]).filter(([, a]) => a));
     draft.sent(reports.raise({ category: id, ...reports.unplaced, ...(note ? { note } : {}), ...(Object.keys(answers).length ? { answers } : {}), ...(draft.value.silent ? { silent: true } : {}) }));
   }
 </script>
 
 <Sheet title={say('kiosk.confirm', { what: plainWords(category, id) })} close={reports.home}>
   <form onsubmit={submit}>
+    <SoughtField {category} bind:value={draft.value.sought} />
     <WhereForm {desk} {reports} readers={say(category?.wakes.includes('volunteer') ? 'report.where.seen' : readers)} />
     <FirstAnswers {category} answers={draft.value.answers} client={desk.client} station={reports.where.station} />
     <label class="choice">

@@ -144,6 +144,7 @@ export const enEnrol = {
   'wifi.asking': 'Connecting…',
   'wifi.reached': "The village's station answers.",
   'wifi.unreached': "The village's station did not answer. Join the village's Wi-Fi, try again and choose Allow.",
+  'wifi.if': 'If you are in the village’s Wi-Fi: ',
   'wifi.denied': "The browser blocks the local network, and with it the village's station. In the browser's site settings, allow Local network for this site.",
   'alarm.test': 'Test alarm',
   'alarm.test.what': 'A real one says here what happened, where, how far from you, and what to do.',

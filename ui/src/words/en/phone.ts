@@ -34,6 +34,7 @@ export const enPhone: Record<keyof typeof zhPhone, string> = {
   'phone.comes.unknown': 'on the way, position not known',
   'phone.comes.own': 'has set off',
   'phone.comes.late': 'later than expected, not there yet',
+  'phone.comes.searches': 'searching',
   'phone.comes.there': 'there',
   'phone.report': 'Report',
   'phone.report.more': 'Something else',

@@ -79,6 +79,8 @@ export const enTeam: Record<keyof typeof zhTeam, string> = {
   'team.next.waits': 'Finding a sector for you…',
   'team.next.offline': 'The next sector comes when the link is back',
   'team.next.none': 'No sector is left. Wait for the leader',
+  'team.stored.sought': 'Whom to look for',
+  'team.stored.report': 'Report something else',
   'team.seen.call': 'There is no link: call 110 as well.',
   'team.stop': 'Stop',
   'team.stop.give_back': 'Give it back, take another',

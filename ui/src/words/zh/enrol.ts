@@ -144,6 +144,7 @@ export const zhEnrol = {
   'wifi.asking': '正在连接…',
   'wifi.reached': '连上了村里的站点。',
   'wifi.unreached': '没有连上村里的站点。请连上村里的 Wi-Fi 再试，并选“允许”。',
+  'wifi.if': '如果您连着村里的 Wi-Fi：',
   'wifi.denied': '浏览器禁止了访问本地网络，连不上村里的站点。请在浏览器的“网站设置”里，允许本网站访问“本地网络”。',
   'alarm.test': '试响',
   'alarm.test.what': '真的告警会在这里写明：什么事，在哪里，离您多远，该怎么做。',

@@ -33,6 +33,7 @@ export const zhPhone = {
   'phone.comes.unknown': '已出发，位置不明',
   'phone.comes.own': '已出发',
   'phone.comes.late': '比预计的晚，还没到',
+  'phone.comes.searches': '正在找',
   'phone.comes.there': '已到',
   'phone.report': '上报',
   'phone.report.more': '其他事',

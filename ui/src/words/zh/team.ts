@@ -78,6 +78,8 @@ export const zhTeam = {
   'team.next.waits': '正在给您挑一片…',
   'team.next.offline': '连上以后再给您下一片',
   'team.next.none': '没有要找的片了，听带队的安排',
+  'team.stored.sought': '找谁',
+  'team.stored.report': '报别的事',
   'team.seen.call': '现在没有网，请同时打 110。',
   'team.stop': '不找了',
   'team.stop.give_back': '交回这片，换一片',
