@@ -75,7 +75,7 @@ inSmallCounty((seats) => {
     assert.ok(y + height <= kiosk.viewportSize().height);
     await li.post(`/v1/incidents/${first}/events`, { kind: 'stood_down', reason: '没事了' });
     await done.click();
-    await kiosk.getByText(/.+ · 告警已解除/).waitFor();
+    await kiosk.getByRole('button', { name: /告警已解除\s*有人病了伤了 · 辛屯村/ }).waitFor();
     await shot(kiosk, 'nearby-ended');
     await raise(kiosk, 'fire');
     await nearby(kiosk).getByText(/^水塘/).waitFor();

@@ -86,8 +86,8 @@
     {@const place = desk.county.incidents.get(thanks.incident)?.place}
     <button type="button" class="tile ended" onclick={() => desk.alarms.dismissEnded(thanks)}>
       <span class="what">
-        <strong>{nameOf(thanks)} · {say(thanks.kind === 'police' ? 'phone.end.police' : 'kiosk.ended')}</strong>
-        <small class="quiet">{[place && placeWords(place, desk.county.gridName), say('kiosk.ended.thanks')].filter(Boolean).join(' · ')}</small>
+        <strong>{say(thanks.kind === 'police' ? 'phone.end.police' : 'kiosk.ended')}</strong>
+        <small class="quiet">{[nameOf(thanks), place && placeWords(place, desk.county.gridName), say('kiosk.ended.thanks')].filter(Boolean).join(' · ')}</small>
       </span>
       ✕
     </button>
