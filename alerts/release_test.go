@@ -240,6 +240,28 @@ func TestWhoIsComingIsShown(t *testing.T) {
 	}
 }
 
+// Somebody who was on the alarm before a call for support counts as help only when he answers the call.
+func TestWhoIsOnTheAlarmAnswersACallForSupport(t *testing.T) {
+	for _, before := range []Kind{KindAccepted, KindOnScene} {
+		s := newStory(t)
+		s.raise("abduction")
+		helpers := func() int {
+			shown, _ := s.rules.Show(Subject{Person: "li", Roles: []Role{Dispatcher}}, s.now(), func(PersonID) ResponderInfo { return ResponderInfo{} }, nil)
+			return len(shown.Support[0].Responders)
+		}
+		s.tell(Accepted, "village", "grid", &Responded{Step: KindOnScene})
+		s.tell(Accepted, "village", "officer", &Responded{Step: before})
+		s.tell(Accepted, "village", "grid", &SupportRequested{})
+		if n := helpers(); n != 0 {
+			t.Errorf("%s before the call: %d come to help, and nobody has answered", before, n)
+		}
+		s.tell(Accepted, "village", "officer", &Responded{Step: KindEnRoute, Reason: "support"})
+		if n := helpers(); n != 1 {
+			t.Errorf("%s before the call: %d come to help after his answer", before, n)
+		}
+	}
+}
+
 // After a release because enough people were coming, another responder withdraws. The released person is called
 // again, by name or by any later ring.
 func TestWhoWasNotNeededIsCalledWhenHeIs(t *testing.T) {

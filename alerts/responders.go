@@ -201,9 +201,8 @@ func (r *Rules) Show(who Subject, i *Incident, of func(PersonID) ResponderInfo, 
 	s.Responders = r.responders(i, work, full, of, on, func(PersonID) bool { return true })
 	calls := func(list []ShownSupport) {
 		for k := range list {
-			there := i.onSceneAt(list[k].Event)
 			s := &list[k]
-			s.Responders = r.responders(i, work, full, of, on, func(p PersonID) bool { return p != s.By && !there[p] })
+			s.Responders = r.responders(i, work, full, of, on, func(p PersonID) bool { return i.helps(p, s) })
 		}
 	}
 	if s.ShownFull != nil {
@@ -215,18 +214,11 @@ func (r *Rules) Show(who Subject, i *Incident, of func(PersonID) ResponderInfo, 
 	return s, true
 }
 
-// onSceneAt returns who was on scene when the event was made.
-func (i *Incident) onSceneAt(event Hash) map[PersonID]bool {
-	there := map[PersonID]bool{}
-	for _, l := range i.Log {
-		if l.Event.ID == event {
-			break
-		}
-		if b, ok := l.Event.Body.(*Responded); ok && l.Verdict.Accepted() {
-			there[l.Event.Actor] = b.Step == KindOnScene
-		}
-	}
-	return there
+// helps reports whether a responder counts as coming for a call for support: he is on the way, or has answered since the call.
+// Somebody who had only accepted, or was on scene already, may not know of it.
+func (i *Incident) helps(p PersonID, call *ShownSupport) bool {
+	a := i.Answers[p]
+	return p != call.By && (a.Step == KindEnRoute || i.afterSupport(a.Event, a.At, &Support{Event: call.Event, At: time.Time(call.At)}))
 }
 
 // responders returns those who are coming or on scene, the first to arrive first.

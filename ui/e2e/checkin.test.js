@@ -15,6 +15,8 @@ inSmallCounty((seats) => {
     const bar = phone.getByRole('region', { name: /^定时报平安/ });
 
     await button(phone, '我去').click();
+    await button(phone, '定时报平安').waitFor();
+    assert.ok((await button(phone, '定时报平安').boundingBox()).y < 400, 'the timer is offered without scrolling');
     await button(phone, '定时报平安').click();
     await button(phone, '30 分钟').scrollIntoViewIfNeeded();
     await shot(phone, 'checkin-choose');
@@ -22,15 +24,17 @@ inSmallCounty((seats) => {
     await button(phone, '30 分钟').click();
     await bar.getByText('计时还没开始').waitFor();
     await phone.unroute(`**${events}`);
-    await bar.getByText(/29:\d\d 内报平安/).waitFor();
+    await bar.getByText(/还剩 29 分 \d+ 秒/).waitFor();
     await shot(phone, 'checkin-running');
 
     // The alarm ends while she is still out. Her timer goes on, also after a reload.
     await api.post(events, { kind: 'stood_down', reason: '火已灭' });
+    await button(phone.getByRole('dialog'), '我没事，结束计时').waitFor();
+    await shot(phone, 'checkin-ended');
     await button(phone.getByRole('dialog'), '知道了').click();
     await phone.reload();
     await onDuty(phone);
-    await bar.getByText(/2\d:\d\d 内报平安/).waitFor();
+    await bar.getByText(/还剩 2\d 分/).waitFor();
 
     await phone.evaluate(() => (navigator.vibrate = () => (window.vibrated = true)));
     await lin.post(events, { kind: 'checked_in', minutes: 2 });
@@ -51,24 +55,48 @@ inSmallCounty((seats) => {
     await shot(officer, 'checkin-officer');
     await desk.getByRole('alert').filter({ hasText: '到点没报平安' }).getByRole('button', { name: '查看' }).click();
     await desk.getByText(/没报平安，已叫支援/).waitFor();
+    const missed = desk.getByRole('region', { name: '林晓 到点没报平安' });
+    await button(missed, '派人支援').waitFor();
+    assert.ok((await missed.boundingBox()).y < 200, 'the call stands at the top');
     await shot(desk, 'checkin-desk');
     await bar.getByText('已替您叫支援').waitFor();
     await shot(phone, 'checkin-called');
     assert.deepEqual(await violations(phone), []);
 
     await bar.getByRole('button', { name: /^我没事\s*结束计时/ }).click();
-    await call.getByText(/本人 \d\d:\d\d 已报平安/).waitFor();
-    await desk.getByRole('region', { name: '谁在定时报平安' }).getByText('已报平安').waitFor();
+    const fine = officer.getByRole('alertdialog', { name: '同事已报平安' });
+    await fine.getByText(/本人 \d\d:\d\d 已报平安/).waitFor();
+    await shot(officer, 'checkin-fine');
+    await button(fine, '知道了').click();
+    await desk.getByRole('status').filter({ hasText: /林晓 \d\d:\d\d 已报平安/ }).waitFor();
     await bar.waitFor({ state: 'detached' });
 
     // The desk closes the incident while her page is closed.
     await lin.post(events, { kind: 'checked_in', minutes: 60 });
     await desk.getByText(/前报平安$/).waitFor();
-    await bar.getByText(/内报平安/).waitFor();
+    await bar.getByText(/还剩 \d+ 分/).waitFor();
     await phone.goto('about:blank');
     await api.post(events, { kind: 'cancelled', reason: '测试' });
     await phone.goto(seats.county.at('hancun-post', '/patrol'));
     await bar.getByText('报平安的计时停了').waitFor();
     await shot(phone, 'checkin-stopped');
+
+    // An officer who is on the alarm already answers her call.
+    const second = `/v1/incidents/${(await api.post('/v1/alerts', { category: 'fire', place: xinzhuang })).incident}/events`;
+    await button(phone, '我去').click();
+    await button(officer, '我去').click();
+    await phone.getByRole('main').getByText('王强').first().waitFor();
+    await lin.post(second, { kind: 'support_requested' });
+    const helpers = phone.getByRole('status', { name: '来支援您的人' });
+    await helpers.getByText('还没有人应答').waitFor();
+    await officer.getByRole('alertdialog').getByText('最后位置').waitFor();
+    await shot(officer, 'checkin-call');
+    await button(officer.getByRole('alertdialog'), '我去支援').click();
+    await helpers.getByText('王强').waitFor();
+    await officer.getByText('已告诉大家您去支援').waitFor();
+    await shot(officer, 'checkin-going');
+    assert.deepEqual(await violations(officer), []);
+    await officer.locator('summary').click();
+    await officer.locator('details').getByText('去支援').waitFor();
   });
 });

@@ -332,7 +332,7 @@ export function lineDetail(line: Line, gridName: (id: string) => string, c?: Cat
   if ((line.kind === 'feedback' || line.kind === 'replied') && body['done']) parts.unshift(codeWords(wordedAt(c, line.at), text(body['done'])));
   if (line.kind === 'stepped') parts.unshift(...doneWords(c, { step: text(body['step']), result: text(body['result']), at: line.at }));
   if (line.kind === 'affected' || line.kind === 'rated') parts.unshift(partyWords(text(body['party'])));
-  if (line.kind === 'declined' || line.kind === 'released') parts.push(reasonWords(text(body['reason'])));
+  if (line.kind === 'declined' || line.kind === 'released' || body['reason'] === 'support') parts.push(reasonWords(text(body['reason'])));
   else if (line.kind === 'wave' && body['reason'] === aheadReason) parts.push(say('chase.ahead.wave'));
   else parts.push(levelReason(text(body['reason'])));
   if (line.kind === 'clue') {
@@ -372,6 +372,7 @@ const releaseReasons = ['elsewhere', 'enough', 'over', 'left'] as const;
 export function reasonWords(reason: string): string {
   const known = declineReasons.find((r) => r === reason);
   const rule = releaseReasons.find((r) => r === reason);
+  if (reason === 'support') return say('support.reason');
   if (rule) return say(`released.${rule}`);
   return known ? say(`patrol.decline.${known}`) : levelReason(reason);
 }

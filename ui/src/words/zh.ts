@@ -271,7 +271,7 @@ export const zh = {
   'patrol.rest': '其他',
   'patrol.none': '现在没有告警',
   'patrol.duty.on': '值守中',
-  'patrol.duty.off': '已下岗',
+  'patrol.duty.off': '未值守',
   'patrol.position.none': '位置不明，告警按所属站点算',
   'patrol.position.tap': '位置：{fix}',
   'patrol.position.gps': '位置：设备定位 · {fix}',

@@ -155,7 +155,8 @@
         <textarea rows="3" bind:value={form.words} required={needsWords} maxlength="1000" data-first></textarea>
       </label>
       {#if decision === 'resolved' || decision === 'note'}<PhotoInput bind:photo />{/if}
-      {#if decision === 'resolved' || decision === 'cancelled' || decision === 'void'}<TimersEnd {desk} incident={i} />{/if}
+      {#if decision === 'resolved' || decision === 'cancelled' || decision === 'void'}<TimersEnd {desk} incident={i} />
+      {:else if decision === 'stood_down'}<TimersEnd {desk} incident={i} goOn />{/if}
       <button type="submit" class="act">{say('dispatch.confirm')}</button>
     {/if}
   </form>

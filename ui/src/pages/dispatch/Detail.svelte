@@ -15,6 +15,7 @@
   import Recorded from '../../parts/Recorded.svelte';
   import RedButtonLink from '../../parts/RedButtonLink.svelte';
   import PagedTimeline from '../../parts/PagedTimeline.svelte';
+  import SupportCalls from '../../parts/SupportCalls.svelte';
   import Unconfirmed from '../../parts/Unconfirmed.svelte';
   import Lead from '../../team/Lead.svelte';
   import MapTask from '../../team/MapTask.svelte';
@@ -101,6 +102,7 @@
   </p>
   <h2>{#if i.drill}<DrillMark />{/if}{categoryWords(category, i.category)} · {whereWords(desk, i)}</h2>
 </header>
+<SupportCalls {desk} incident={i} send={may(i, 'assigned') ? () => act('assign') : undefined} />
 {#if i.silent}<p class="notice" role="note">{say('dispatch.silent')}</p>{/if}
 <Unconfirmed {desk} incident={i} />
 <RedButtonLink {desk} incident={i} {show} />

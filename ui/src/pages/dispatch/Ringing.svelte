@@ -78,7 +78,7 @@
   <section aria-label={say('desk.ringing.title')} bind:this={box} bind:clientWidth={width}>
     {#each named.order.slice(0, room) as r (nameOf(r))}
       {#if r.frame.support}
-        <div class="support" role="alert">
+        <div class="support" class:fine={callOf(desk.county.incidents.get(r.frame.incident), r.frame)?.fine} role="alert">
           <span class="said">
             <strong>{callWords(r)}</strong>
             <span class="where">{what(r)} · {village(r)}</span>
@@ -141,6 +141,11 @@
     border-radius: 12px;
     background: #fff;
     color: #b00020;
+  }
+  .fine,
+  .fine button {
+    background: var(--fine-soft);
+    color: var(--fine);
   }
   .said {
     display: grid;

@@ -2,6 +2,7 @@ import type { Shown } from '../../lib/api';
 import { clock } from '../../lib/clock.svelte';
 import { isClosed } from '../../lib/county.svelte';
 import { lastOf } from '../../lib/last';
+import { supportFreshFor } from '../../lib/support';
 
 /** The queue's filters: open, waiting for verification, waiting for a follow-up call, or everything loaded. */
 export type Listed = 'open' | 'verify' | 'follow_up' | 'all';
@@ -17,9 +18,6 @@ export function isUnanswered(i: Shown): boolean {
 }
 
 const hasAlarm = (i: Shown): boolean => !isClosed(i) && !!i.alarm?.open;
-
-/** For how many ms a call for support is urgent: its matter may stay open for days. */
-const supportFreshFor = 30 * 60_000;
 
 /** Who has just called for support, while nobody is coming to help and the alarm has not been ended since. */
 export function unsupported(i: Shown): string | undefined {

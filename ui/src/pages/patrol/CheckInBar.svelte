@@ -14,6 +14,8 @@
   const [remindEvery, askEvery] = [20_000, 5_000];
   /** A timer must be lost for so many ms before that sounds: the two frames of a merge arrive one after the other. */
   const lostAfter = 2_000;
+  /** A station's call should have arrived so many ms after the time is up. If it has not, the link may be gone unnoticed. */
+  const calledWithin = 10_000;
 
   const own = $derived(desk.checkIns);
   const left = (t: Timer): number => (t.until ?? Infinity) - clock.now;
@@ -50,14 +52,15 @@
   function title(t: Timer): string {
     if (t.state !== 'running') return say(`checkin.${t.state}`);
     const seconds = Math.ceil(left(t) / 1000);
-    return seconds > 0 ? say('checkin.left', { time: `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}` }) : say('checkin.over');
+    return seconds > 0 ? say('checkin.left', { minutes: Math.floor(seconds / 60), seconds: seconds % 60 }) : say('checkin.over');
   }
 
   function note(t: Timer): string {
     if (t.state !== 'running' && t.state !== 'called') return say(`checkin.${t.state}.why`);
-    if (t.waiting) return say(t.state === 'called' ? 'checkin.waiting.called' : 'checkin.waiting');
+    if (t.waiting) return say(t.state === 'called' || left(t) <= 0 ? 'checkin.waiting.called' : 'checkin.waiting');
     if (t.provisional && desk.county.cutOff) return say('checkin.alone');
     if (t.state === 'called') return say('checkin.called.why');
+    if (left(t) <= 0) return say(desk.feed.state !== 'up' ? 'checkin.over.offline' : left(t) < -calledWithin ? 'checkin.over.silent' : 'checkin.over.why');
     if (desk.feed.state !== 'up') return say('checkin.offline');
     if (t.provisional) return say('checkin.provisional');
     return isDue(t) ? say('checkin.soon') : '';
@@ -75,7 +78,7 @@
 {#each own.timers as t (t.incident)}
   {@const warns = isDue(t) || t.waiting || t.state !== 'running' || (t.provisional && desk.county.cutOff)}
   <section class:warns class:called={t.state === 'called'} aria-label={[say('checkin.title'), desk.session.person?.name, task(t)].join(' ').trim()}>
-    <p><strong class="figures">{title(t)}</strong>{#if task(t)}<small>{task(t)}</small>{/if}</p>
+    <p><strong class="figures">{title(t)}</strong><small>{[t.state === 'running' && left(t) > 0 ? say('checkin.title') : '', task(t)].filter(Boolean).join(' · ')}</small></p>
     {#if t.state === 'unknown' && desk.county.incidents.has(t.incident)}
       <button type="button" onclick={() => own.checkIn(t.holder, 0)}>{say('checkin.end')}</button>
     {/if}

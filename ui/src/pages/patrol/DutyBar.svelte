@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { clock } from '../../lib/clock.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { flawTimes } from '../../lib/times';
   import PageButtons from '../../parts/PageButtons.svelte';
@@ -11,9 +12,14 @@
 
   const { desk, whose }: { desk: Desk; whose: () => void } = $props();
 
+  /** A shorter interruption changes no words, in ms. */
+  const offlineAfter = 5_000;
+
+  const offline = $derived((clock.now, desk.feed.state !== 'idle' && desk.feed.downSince > 0 && Date.now() - desk.feed.downSince > offlineAfter));
   const means = $derived.by(() => {
     if (isOfDepartment(desk.session.person)) return say('refer.duty');
     if (!desk.own.duty) return say('phone.duty.off');
+    if (offline) return say('phone.duty.offline');
     return say(desk.sound.unheard ? 'phone.duty.unheard' : 'phone.duty.on');
   });
 </script>
@@ -40,7 +46,7 @@
       <span class="knob" aria-hidden="true"></span>
       {say(desk.own.duty ? 'patrol.duty.on' : 'patrol.duty.off')}
     </button>
-    <p class="means">{means}<br /><span class="quiet">{sharedWords(desk)}</span></p>
+    <p class="means">{means}<br /><span class="quiet">{offline ? say('phone.shared.offline') : sharedWords(desk)}</span></p>
   </div>
   {#if !isOfDepartment(desk.session.person)}<RestLine {desk} />{/if}
   <OwnPosition own={desk.own} byHand />

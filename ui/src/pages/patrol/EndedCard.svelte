@@ -18,6 +18,13 @@
   const end = $derived(endOf(ended.kind));
   const into = ended.into;
   const close = (): void => read(ended.incident);
+  /** The person's check-in timer outlasts the alarm. */
+  const timer = $derived(into ? undefined : desk.checkIns.timers.find((t) => t.incident === ended.incident && (t.state === 'running' || t.state === 'called')));
+
+  function endTimer(): void {
+    if (timer) desk.checkIns.checkIn(timer.holder, 0);
+    close();
+  }
 
   function showMerged(id: string): void {
     close();
@@ -28,8 +35,10 @@
 <Dialog title={end.title} {close}>
   <p>{#if incident?.drill}<DrillMark />{/if} <strong>{name}</strong></p>
   <p>{end.words}</p>
+  {#if timer}<p><strong>{say(timer.state === 'called' ? 'checkin.called' : 'checkin.goes_on')}</strong></p>{/if}
   {#if into}<button type="button" class="act" data-first onclick={() => showMerged(into)}>{say('phone.end.merged.show')}</button>
   {:else}<button type="button" class="act" data-first onclick={close}>{say('app.ok')}</button>{/if}
+  {#if timer}<button type="button" onclick={endTimer}>{say('checkin.fine.end')}</button>{/if}
 </Dialog>
 
 <style>
@@ -41,5 +50,8 @@
     width: 100%;
     min-height: 68px;
     font-size: 21px;
+  }
+  button + button {
+    margin-top: 10px;
   }
 </style>

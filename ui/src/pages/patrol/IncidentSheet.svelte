@@ -25,6 +25,7 @@
   import RedButtonLink from '../../parts/RedButtonLink.svelte';
   import Responders from '../../parts/Responders.svelte';
   import Say from '../../parts/Say.svelte';
+  import SupportCalls from '../../parts/SupportCalls.svelte';
   import Thread from '../../parts/Thread.svelte';
   import PagedTimeline from '../../parts/PagedTimeline.svelte';
   import Unconfirmed from '../../parts/Unconfirmed.svelte';
@@ -45,6 +46,7 @@
   import { endOf } from './ends';
   import FieldForm from './FieldForm.svelte';
   import MySupport from './MySupport.svelte';
+  import SetTimer from './SetTimer.svelte';
   import SupportButton from './SupportButton.svelte';
   import OpenHere from './OpenHere.svelte';
   import OwnPosition from './OwnPosition.svelte';
@@ -128,6 +130,8 @@
     <span class="figures">{agoWords(i.raised_at, clock.now)}</span>
   </header>
   <div class="body">
+    {#if !isClosed(i)}<MySupport {desk} incident={i} />{/if}
+    <SupportCalls {desk} incident={i} />
     {#if over}
       <p class="over" role="status"><strong>{i.status === 'merged' && !i.waves.length ? say('phone.merged') : endOf(i.alarm?.ended_by_kind ?? i.status).title}</strong></p>
       {#if into}<button type="button" class="act" onclick={() => select(into.id)}>{say('phone.merged.show')}</button>{/if}
@@ -137,6 +141,7 @@
       {#if part.assigned && !part.step}<p><strong>{say('phone.sent')}</strong></p>{/if}
       {#if isUnderWay([i], me)}<OwnPosition own={desk.own} />{/if}
       <DescriptionCard {desk} category={i.category} card={i.card} incident={i} />
+      {#if !i.chase}<SetTimer {desk} incident={i} />{/if}
       {#if reported}<p class="card told"><Written text={reported} /></p>{/if}
       {#if asksFirst}<Covered {desk} incident={i} />{/if}
       {#if searcher.busy}<DoDont card={i.card} />{:else}<Lead {desk} incident={i} {map} />{/if}
@@ -154,7 +159,6 @@
       <button type="button" aria-expanded={referring} onclick={() => (referring = !referring)}>{say('refer.button')}</button>
       {#if referring}<ReferForm {desk} incident={i} done={() => (referring = false)} />{/if}
     {/if}
-    {#if !isClosed(i)}<MySupport {desk} incident={i} />{/if}
     <div class="card map" class:large={leads(desk, i) || map.task} bind:this={mapBox}>
       <CountyMap county={desk.county} incidents={[i]} selected={i.id} me={placeOf(desk)} route={over ? undefined : route.words} line={route.line} goal={searcher.goal} overlay={map.overlay} {names} near select={() => undefined} />
     </div>
@@ -162,6 +166,7 @@
     {#if !over}<Sectors incident={i} {map} stepped={leadsSearch(desk, i) && isComing(part.step)} />{/if}
     {#if !over}<Channel {desk} incident={i} />{#if !asksFirst}<Covered {desk} incident={i} />{/if}<Nearby {desk} incident={i} />{/if}
     <CheckIn {desk} incident={i} />
+    {#if i.chase || over}<SetTimer {desk} incident={i} />{/if}
     {#if !over}<Navigate place={searcher.goal ?? i.place} />{/if}
     {#if i.alarm?.open && !over}<Colleagues {desk} {names} incident={i} />{/if}
     {#if teamed}{@render responders()}{/if}

@@ -3,8 +3,10 @@
   import type { Ringing } from '../../lib/alarms.svelte';
   import { callOf, nameIn } from '../../lib/checkin';
   import type { Desk } from '../../lib/desk.svelte';
-  import { participationOf } from '../../lib/participation';
+  import { pointOf } from '../../lib/geo';
+  import { goToHelp } from '../../lib/support';
   import { hourOf } from '../../lib/times';
+  import LastPosition from '../../parts/LastPosition.svelte';
   import LinkBar from '../../parts/LinkBar.svelte';
   import Navigate from '../../parts/Navigate.svelte';
   import Responders from '../../parts/Responders.svelte';
@@ -27,6 +29,7 @@
   let box: HTMLElement;
   const f = ringing.frame;
   const support = $derived(callOf(desk.county.incidents.get(f.incident), f));
+  const fine = $derived(support?.fine ?? (f.missed ? desk.county.incidents.get(f.incident)?.mine?.said_fine : undefined));
 
   const place = $derived(support?.place ?? f.place);
   const route = routeTo(() => desk, () => place);
@@ -38,18 +41,15 @@
     const { incident, support: call } = f;
     desk.opened(ringing);
     desk.alarms.answered(incident, call);
-    const i = desk.county.incidents.get(incident);
-    const { step } = i ? participationOf(i, desk.session.person?.id) : {};
-    const already = step === 'accepted' || step === 'en_route' || step === 'on_scene';
-    if (going && !already) void desk.respond(incident, 'accepted');
+    if (going) goToHelp(desk, incident);
     show(desk, incident);
   }
 </script>
 
 <div bind:this={box} class="support" role="alertdialog" aria-modal="true" aria-labelledby="support-title" tabindex="-1">
-  <header>
-    <h1 id="support-title">{say(f.missed ? 'checkin.missed.title' : 'patrol.support.title')}</h1>
-    <p>{whereWords(desk, place)}</p>
+  <header class:fine>
+    <h1 id="support-title">{say(fine ? 'checkin.fine.title' : f.missed ? 'checkin.missed.title' : 'patrol.support.title')}</h1>
+    <p>{fine ? say('checkin.fine.why') : say(support?.place ? 'support.place.call' : support || f.missed ? 'support.place.task' : 'support.place', { where: whereWords(desk, place) })}</p>
   </header>
   <LinkBar {desk} />
   <CheckInBar {desk} />
@@ -57,18 +57,21 @@
     <section class="card">
       <p class="who">{desk.county.nameOf(support?.by, nameIn(desk.county.incidents.get(f.incident), support?.by))}</p>
       <p>{[...new Set([categoryWords(desk.county.category(f.category), f.category), cardWords(f.card.what)])].join(' · ')}</p>
-      {#if support?.fine}<p role="status"><strong>✓ {say('checkin.fine.own', { time: hourOf(support.fine) })}</strong></p>
+      {#if fine}<p role="status"><strong>✓ {say('checkin.fine.own', { time: hourOf(fine) })}</strong></p>
       {:else if f.missed}<p>{say('checkin.missed.why')}</p>{/if}
+      {#if support && !fine}<LastPosition {desk} person={support.by} task={pointOf(desk.county.incidents.get(f.incident)?.place ?? f.place)} />{/if}
       {#if support?.words}<p><Written text={support.words} /></p>{/if}
     </section>
-    {#if route.words}<p><strong>{route.words}</strong></p>{/if}
-    <Navigate {place} />
-    <Responders people={support?.responders ?? []} />
+    {#if !fine}
+      {#if route.words}<p><strong>{support?.place || !f.missed ? route.words : say('support.route.task', { route: route.words })}</strong></p>{/if}
+      <Navigate {place} />
+      <Responders people={support?.responders ?? []} />
+    {/if}
   </div>
   <footer>
     <Unheard sound={desk.sound} />
-    <button type="button" class="act" onclick={() => answer(true)}>{say('patrol.support.going')}</button>
-    <button type="button" class="plain" onclick={() => answer(false)}>{say('patrol.support.seen')}</button>
+    <button type="button" class="act" onclick={() => answer(!fine)}>{say(fine ? 'app.ok' : 'patrol.support.going')}</button>
+    {#if !fine}<button type="button" class="plain" onclick={() => answer(false)}>{say('patrol.support.seen')}</button>{/if}
   </footer>
 </div>
 
@@ -90,6 +93,10 @@
     padding: 20px;
     background: var(--panic);
     color: var(--on-panic);
+  }
+  .fine {
+    background: var(--fine-soft);
+    color: var(--fine);
   }
   h1 {
     font-size: 27px;

@@ -6,6 +6,7 @@
   import { isCommitted, participationOf } from '../../lib/participation';
   import { askedWords, levelReason, upReasons } from '../../words/village';
   import { say } from '../../words/words.svelte';
+  import SupportButton from './SupportButton.svelte';
 
   // A small matter that the village settles itself: one takes it, and either settles it or hands it to the township. Who sees
   // at once that it is not for the village hands it up without taking it.
@@ -52,7 +53,10 @@
     <p class="quiet">{i.coming ? say('village.taken') : askedWords(i, clock.now)}</p>
     <button type="button" class="act" onclick={() => void desk.do(i.id, { kind: 'accepted' })}>{say('village.take')}</button>
   {/if}
-  {#if taken || !(i.coming || handed)}<button type="button" class="plain" onclick={() => (handing = 'why')}>{say('village.up')}</button>{/if}
+  <div class="pair">
+    {#if taken || !(i.coming || handed)}<button type="button" class="plain" onclick={() => (handing = 'why')}>{say('village.up')}</button>{/if}
+    {#if taken}<SupportButton {desk} incident={i} />{/if}
+  </div>
 {/if}
 
 <style>
@@ -63,6 +67,16 @@
   .act {
     min-height: 72px;
     font-size: 22px;
+  }
+  .pair {
+    display: grid;
+    grid-auto-flow: column;
+    grid-auto-columns: 1fr;
+    gap: 8px;
+  }
+  .pair > :global(button) {
+    padding: 4px 8px;
+    line-height: 1.2;
   }
   .why {
     display: grid;

@@ -21,6 +21,8 @@ export const enPhone: Record<keyof typeof zhPhone, string> = {
   'phone.way.drive': '{n} min by car',
   'phone.duty.on': 'You hear alarms near you',
   'phone.duty.unheard': 'Alarms near you appear, but without a sound',
+  'phone.duty.offline': 'No link: this page cannot ring',
+  'phone.shared.offline': 'Nobody sees where you are now',
   'phone.duty.off': 'This page no longer rings for alarms near you',
   'phone.shared.under': 'Dispatchers, police and the leader see where you are, until you are done',
   'phone.shared.leads': 'You lead: everybody who came to help sees where you are',

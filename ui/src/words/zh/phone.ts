@@ -20,6 +20,8 @@ export const zhPhone = {
   'phone.way.drive': '开车 {n} 分钟',
   'phone.duty.on': '附近有事会响铃叫您',
   'phone.duty.unheard': '附近有事只显示，现在不响',
+  'phone.duty.offline': '没连上，有事本页也不会响',
+  'phone.shared.offline': '别人看不到您现在在哪里',
   'phone.duty.off': '本页不再为附近的事响铃',
   'phone.shared.under': '调度员、民警和带队的看得到您在哪里，办完就停',
   'phone.shared.leads': '您在带队，来帮忙的人都看得到您在哪里',

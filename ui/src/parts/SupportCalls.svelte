@@ -1,0 +1,74 @@
+<script lang="ts">
+  import type { Shown, Support } from '../lib/api';
+  import { nameIn } from '../lib/checkin';
+  import { clock } from '../lib/clock.svelte';
+  import { isClosed } from '../lib/county.svelte';
+  import type { Desk } from '../lib/desk.svelte';
+  import { pointOf } from '../lib/geo';
+  import { isComing } from '../lib/ownactions';
+  import { has, policeRoles } from '../lib/session.svelte';
+  import { goToHelp, standingCalls } from '../lib/support';
+  import { hourOf } from '../lib/times';
+  import { agoWords } from '../pages/patrol/where';
+  import { say } from '../words/words.svelte';
+  import CallLink from './CallLink.svelte';
+  import LastPosition from './LastPosition.svelte';
+  import Responders from './Responders.svelte';
+  import Written from './Written.svelte';
+
+  // Other people's calls for support and missed check-ins, at the top of an incident. One's own is in MySupport.
+  const { desk, incident: i, send }: { desk: Desk; incident: Shown; /** At the desk: chooses whom to send. */ send?: (() => void) | undefined } = $props();
+
+  const me = $derived(desk.page === 'patrol' ? desk.session.person : undefined);
+  const calls = $derived(standingCalls(i, clock.now).filter((s) => s.by !== me?.id));
+  const mayGo = $derived(has(me, policeRoles) && (i.may?.includes('accepted') ?? true));
+  const going = (s: Support): boolean => Boolean(i.answers?.some((a) => a.person === me?.id && isComing(a.step) && a.at >= s.at));
+</script>
+
+{#each calls as s (s.by)}
+  {@const person = desk.county.nameOf(s.by, nameIn(i, s.by))}
+  {@const number = desk.county.person(s.by)?.phone}
+  {#if s.fine}
+    <p class="fine" role="status">✓ {say('checkin.fine.by', { person, time: hourOf(s.fine) })}</p>
+  {:else}
+    {@const title = say(s.missed ? 'checkin.missed.by' : 'dispatch.support.from', { person })}
+    <section class="card" aria-label={title}>
+      <p><strong class="title">{title}</strong> <span class="figures">{hourOf(s.at)} · {agoWords(s.at, clock.now)}</span></p>
+      {#if s.words}<p><Written text={s.words} /></p>{/if}
+      <LastPosition {desk} person={s.by} task={pointOf(i.place)} />
+      {#if going(s)}<p role="status"><strong>✓ {say('support.going')}</strong></p>
+      {:else if s.responders?.length}<Responders people={s.responders} />
+      {:else}<p>{say(send && number ? 'support.next' : 'support.nobody')}</p>{/if}
+      <div class="next">
+        {#if number}<CallLink {number} label="desk.responder.call" />{/if}
+        {#if send}<button type="button" onclick={send}>{say('support.send')}</button>
+        {:else if mayGo && !going(s)}<button type="button" onclick={() => goToHelp(desk, i.id)}>{say('patrol.support.going')}</button>{/if}
+      </div>
+    </section>
+  {/if}
+{/each}
+{#if i.mine?.said_fine && !isClosed(i)}<p class="fine" role="status">✓ {say('checkin.fine.own', { time: hourOf(i.mine.said_fine) })}</p>{/if}
+
+<style>
+  section {
+    display: grid;
+    gap: 4px;
+    padding: 10px 14px;
+    border-left: 8px solid var(--g1);
+  }
+  .title {
+    font-size: 19px;
+  }
+  .next {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 16px;
+  }
+  .fine {
+    padding: 10px 14px;
+    border-radius: 12px;
+    background: var(--fine-soft);
+    color: var(--fine);
+    font-weight: 700;
+  }
+</style>
