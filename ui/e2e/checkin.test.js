@@ -83,8 +83,9 @@ inSmallCounty((seats) => {
 
     // An officer who is on the alarm already answers her call.
     const second = `/v1/incidents/${(await api.post('/v1/alerts', { category: 'fire', place: xinzhuang })).incident}/events`;
-    await button(phone, '我去').click();
-    await button(officer, '我去').click();
+    await api.post(second, { kind: 'assigned', person: lin.id }); // her reloaded page may have no position yet
+    await (await seats.county.as('officer-wang')).post(second, { kind: 'accepted' });
+    await phone.getByRole('alertdialog').locator('button.act').click();
     await phone.getByRole('main').getByText('王强').first().waitFor();
     await lin.post(second, { kind: 'support_requested' });
     const helpers = phone.getByRole('status', { name: '来支援您的人' });

@@ -123,5 +123,6 @@ export function callOf(i: Shown | undefined, f: Pick<AlarmFrame, 'support' | 'mi
   return i?.support?.find((s) => s.event === f.support) ?? (missed.length === 1 ? missed[0] : undefined);
 }
 
-/** The name of somebody who has checked in. An officer's list of people lacks the volunteers of other stations. */
-export const nameIn = (i: Shown | undefined, person: string | undefined): string | undefined => i?.check_ins?.find((c) => c.person === person)?.name;
+/** The name of somebody who has checked in or responds. An officer's list of people lacks the volunteers of other stations. */
+export const nameIn = (i: Shown | undefined, person: string | undefined): string | undefined =>
+  person && [...(i?.check_ins ?? []), ...(i?.responders ?? [])].find((p) => p.person === person)?.name;
