@@ -21,7 +21,7 @@ type ShownResponder struct {
 // teamWork says who leads an open alarm and who holds a sector, but not which one.
 type teamWork struct {
 	leader  PersonID
-	holders map[PersonID]SectorID
+	holders map[PersonID]SectorID // nil: nobody has taken a sector yet
 }
 
 func (r *Rules) teamWorkOf(i *Incident) teamWork {
@@ -199,10 +199,12 @@ func (r *Rules) Show(who Subject, i *Incident, of func(PersonID) ResponderInfo, 
 		work = r.teamWorkOf(i)
 	}
 	s.Responders = r.responders(i, work, full, of, on, func(PersonID) bool { return true })
+	// Once sectors are handed out, the public side is on its way to those. It is not told of calls for support.
+	searching := func(p PersonID) bool { return work.holders != nil && PublicSide(of(p).Roles) }
 	calls := func(list []ShownSupport) {
 		for k := range list {
 			s := &list[k]
-			s.Responders = r.responders(i, work, full, of, on, func(p PersonID) bool { return i.helps(p, s) })
+			s.Responders = r.responders(i, work, full, of, on, func(p PersonID) bool { return !searching(p) && i.helps(p, s) })
 		}
 	}
 	if s.ShownFull != nil {

@@ -34,7 +34,7 @@
       {@const way = ways.get(r.person ?? '')}
       <li>
         <PersonChip name={r.person ? county.nameOf(r.person, r.name) : (r.name ?? roleName(r.role ?? ''))} state={r.step === 'on_scene' ? 'there' : 'coming'}>
-          {#if r.step === 'on_scene'}{say('desk.responder.there')}
+          {#if r.step === 'on_scene' && !r.searches && !r.leads}{say('desk.responder.there')}
           {:else if way}{say('desk.responder.way', { how: sayName('notifier', way) })}
           {:else}{arrivalWords(r, clock.now)} {#if fix}<FixNote {fix} />{/if}{/if}
         </PersonChip>
