@@ -55,7 +55,7 @@ func (r *Rules) MediaHolders(i *Incident, l *Line) Holders {
 }
 
 // Shows reports whether a photo or voice message is part of what the viewer sees of the incident, and may therefore be
-// downloaded. Those in clues are only for those who work on the incident, until the desk puts a photo on the card.
+// downloaded. Those in clues are only for those who work on the incident and for its leader, until the desk puts a photo on the card.
 func (s Shown) Shows(file Hash) bool {
 	is := func(h *Hash) bool { return h != nil && *h == file }
 	among := func(list []Evidence) bool {
@@ -70,7 +70,7 @@ func (s Shown) Shows(file Hash) bool {
 	if slices.ContainsFunc(s.Thread, func(w ShownWord) bool { return slices.Contains(MediaIn(w.Body), file) }) {
 		return true
 	}
-	if s.Team != nil && slices.ContainsFunc(s.Team.Channel, func(m ShownMessage) bool { return is(m.Voice) }) {
+	if s.Team != nil && slices.ContainsFunc(s.Team.Channel, func(m ShownMessage) bool { return is(m.Voice) || is(m.Photo) }) {
 		return true
 	}
 	if slices.ContainsFunc(s.Departments, func(r ShownReferral) bool { return among(r.Evidence) }) {

@@ -31,7 +31,7 @@ func (r *Rules) teamWorkOf(i *Incident) teamWork {
 	var board sectorBoard
 	for _, l := range r.teamLines(i) {
 		if b, ok := l.Event.Body.(*SectorMarked); ok {
-			board.mark(l.Event.Actor, b)
+			board.mark(l, b)
 		}
 	}
 	return teamWork{r.LeaderOf(i), board.holds}

@@ -16,7 +16,7 @@ func TestConfirmationsPushNoMessageOutOfTheChannel(t *testing.T) {
 	}
 	shown := func() map[string]int {
 		s, n := ShownTeam{Whole: true}, map[string]int{}
-		s.addChannel(slices.Clone(lines), "leader")
+		s.addChannel(slices.Clone(lines), "leader", nil)
 		for _, m := range s.Channel {
 			n[m.Words]++
 		}

@@ -5,7 +5,7 @@ import "slices"
 // ShownTeam is the team as one disclosure class may see it. A searcher sees the leader, the meeting point, his own sector, the
 // announcements and his own reports. Nothing in it tells him where another searcher is.
 type ShownTeam struct {
-	Whole   bool          `json:"whole,omitempty" doc:"the viewer sees all sectors and reports: he leads, or has full access"`
+	Whole   bool          `json:"whole,omitempty" doc:"the viewer sees all sectors, reports and sightings: he leads, or has full access"`
 	Leader  *ShownLeader  `json:"leader,omitempty"`
 	Saw     Hash          `json:"saw" doc:"the decision that the next led must name in saw"`
 	Meeting *ShownMeeting `json:"meeting,omitempty"`
@@ -15,7 +15,7 @@ type ShownTeam struct {
 	Free     int           `json:"free,omitempty" doc:"how many of them need somebody"`
 	Searched int           `json:"searched,omitempty" doc:"how many of them were searched"`
 
-	Channel []ShownMessage `json:"channel,omitempty" doc:"the oldest first; at least the latest 100 announcements and 100 reports, and who confirmed the latest announcement"`
+	Channel []ShownMessage `json:"channel,omitempty" doc:"the oldest first; at least the latest 100 announcements, 100 reports and 100 sightings, and who confirmed the latest announcement"`
 }
 
 // ShownLeader is who leads an alarm.
@@ -38,19 +38,25 @@ type ShownSector struct {
 	Outline   Outline    `json:"outline" doc:"an encoded polyline with five decimals"`
 	Searchers []PersonID `json:"searchers,omitempty" doc:"who search it now; unless the team is shown whole, the viewer only"`
 	Searched  bool       `json:"searched,omitempty" doc:"somebody has searched it and found nobody"`
+
+	SearchedAt *Stamp `json:"searched_at,omitempty" doc:"when that was last reported"`
 }
 
 // ShownMessage is one message of the channel.
 type ShownMessage struct {
 	Event       Hash     `json:"event"`
-	Kind        Kind     `json:"kind" enum:"announced,reported_back"`
-	By          PersonID `json:"by"`
+	Kind        Kind     `json:"kind" enum:"announced,reported_back,clue" doc:"clue: a sighting, only if the team is shown whole"`
+	By          PersonID `json:"by" doc:"empty for a sighting whose maker is not named"`
 	Name        string   `json:"name,omitempty"`
 	Role        Role     `json:"role,omitempty"`
 	At          Stamp    `json:"at"`
 	Provisional bool     `json:"provisional,omitempty"`
 	Words       string   `json:"words,omitempty"`
 	Voice       *Hash    `json:"voice,omitempty" doc:"SHA-256 of a voice message: GET /v1/media/{hash}"`
+
+	Place  *Place `json:"place,omitempty" doc:"of a sighting"`
+	SeenAt *Stamp `json:"seen_at,omitempty" doc:"of a sighting"`
+	Photo  *Hash  `json:"photo,omitempty" doc:"SHA-256 of a sighting's photo"`
 }
 
 // channelBlock is how many messages leave the beginning of a long channel at once, and how many stay at least. If they left one by
@@ -63,10 +69,13 @@ func (r *Rules) shownTeam(who Subject, class string, i *Incident) *ShownTeam {
 		return nil
 	}
 	t, saw := r.TeamOf(i), i.Latest[FieldLead].Event
+	s := &ShownTeam{Whole: r.seesTeam(who, class, i), Saw: saw, Drawn: len(t.Sectors)}
+	if !s.Whole {
+		t.Channel = slices.DeleteFunc(t.Channel, func(l *Line) bool { return l.Event.Kind == KindClue })
+	}
 	if t.Leader == "" && t.Meeting == nil && len(t.Sectors)+len(t.Channel) == 0 && saw.IsZero() {
 		return nil
 	}
-	s := &ShownTeam{Whole: r.seesTeam(who, class, i), Saw: saw, Drawn: len(t.Sectors)}
 	if t.Leader != "" {
 		s.Leader = &ShownLeader{Person: t.Leader}
 	}
@@ -74,7 +83,7 @@ func (r *Rules) shownTeam(who Subject, class string, i *Incident) *ShownTeam {
 		s.Meeting = &ShownMeeting{*l.Event.Body.(*MeetingSet).Place, Stamp(l.At)}
 	}
 	s.addSectors(t.Sectors, who.Person)
-	s.addChannel(t.Channel, who.Person)
+	s.addChannel(t.Channel, who.Person, func(l *Line) ShownMessage { return r.shownSighting(l, Full(class), i) })
 	return s
 }
 
@@ -98,8 +107,8 @@ func (s *ShownTeam) addSectors(all []Sector, viewer PersonID) {
 // Understood is the report by which somebody confirms the latest announcement in one touch.
 const Understood = "收到"
 
-// recentMessages returns what is shown of a channel. Announcements and reports are cut separately, and confirmations count as
-// neither: those of 200 searchers would push out everything else. Of them, each person's first since the latest announcement stays.
+// recentMessages returns what is shown of a channel. Each kind is cut separately, and confirmations count as
+// none: those of 200 searchers would push out everything else. Of them, each person's first since the latest announcement stays.
 func recentMessages(lines []*Line) (out []*Line) {
 	confirms := func(l *Line) bool {
 		b, ok := l.Event.Body.(*ReportedBack)
@@ -131,16 +140,39 @@ func recentMessages(lines []*Line) (out []*Line) {
 	return out
 }
 
-func (s *ShownTeam) addChannel(lines []*Line, viewer PersonID) {
+func (s *ShownTeam) addChannel(lines []*Line, viewer PersonID, sighting func(*Line) ShownMessage) {
 	if !s.Whole {
 		lines = slices.DeleteFunc(lines, func(l *Line) bool { return l.Event.Kind == KindReportedBack && l.Event.Actor != viewer })
 	}
 	for _, l := range recentMessages(lines) {
+		if l.Event.Kind == KindClue {
+			s.Channel = append(s.Channel, sighting(l))
+			continue
+		}
 		said := l.Event.Body.contents()
 		s.Channel = append(s.Channel, ShownMessage{
 			Event: l.Event.ID, Kind: l.Event.Kind, By: l.Event.Actor, At: Stamp(l.At), Provisional: l.Provisional, Words: said.words[0], Voice: said.voice,
 		})
 	}
+}
+
+// shownSighting returns a clue as a message. A leader without full access learns only the position and time of the police's
+// clues and of those in a sealed incident. Of the public side only those who answered the alarm are named, so the family is not.
+func (r *Rules) shownSighting(l *Line, full bool, i *Incident) ShownMessage {
+	b, public := l.Event.Body.(*Clue), PublicSide(l.By.Roles)
+	m := ShownMessage{Event: l.Event.ID, Kind: KindClue, At: Stamp(l.At), Provisional: l.Provisional, Place: new(b.Place), SeenAt: new(Stamp(b.SeenAt))}
+	if b.SeenAt.After(l.At) { // the device's clock is fast
+		*m.SeenAt = m.At
+	}
+	if !full && (!public || r.sealedItself(i)) {
+		m.Place.Words = ""
+		return m
+	}
+	m.Words, m.Photo, m.Voice = b.Words, b.Photo, b.Voice
+	if _, answered := i.Answers[l.Event.Actor]; answered || !public {
+		m.By = l.Event.Actor
+	}
+	return m
 }
 
 // name adds names and roles. All who are named are in office, the viewer himself, or seen by somebody who sees the whole team.
@@ -157,6 +189,9 @@ func (s *ShownTeam) name(of func(PersonID) ResponderInfo, mayLead []Role) {
 	named := map[PersonID]*ShownMessage{} // few people say many things
 	for k := range s.Channel {
 		m := &s.Channel[k]
+		if m.By == "" {
+			continue
+		}
 		if first := named[m.By]; first != nil {
 			m.Name, m.Role = first.Name, first.Role
 			continue

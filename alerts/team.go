@@ -12,7 +12,7 @@ type Team struct {
 	Leader  PersonID // empty: nobody leads
 	Meeting *Line    // the MeetingSet that stands; nil: there is no meeting point
 	Sectors []Sector // in the order in which they were drawn
-	Channel []*Line  // announcements and reports back, the oldest first
+	Channel []*Line  // announcements, reports back and sightings, the oldest first
 
 	lastNumber int // the highest that a sector has had
 }
@@ -24,6 +24,8 @@ type Sector struct {
 	Outline   Outline
 	Searchers []PersonID // who search it now
 	Searched  bool       // somebody has searched it and found nobody
+
+	SearchedAt *Stamp // when that was last reported
 }
 
 // Free reports whether the sector still needs somebody.
@@ -45,8 +47,8 @@ func (r *Rules) TeamOf(i *Incident) *Team {
 			board.draw(b)
 			t.lastNumber = max(t.lastNumber, b.First+len(b.Outlines)-1)
 		case *SectorMarked:
-			board.mark(l.Event.Actor, b)
-		case *Announced, *ReportedBack:
+			board.mark(l, b)
+		case *Announced, *ReportedBack, *Clue:
 			t.Channel = append(t.Channel, l)
 		}
 	}
@@ -116,16 +118,23 @@ func (r *Rules) teamLines(i *Incident) (out []*Line) {
 	for _, in := range r.withPublicMerged(i) {
 		var lines []*Line
 		for k := range in.Log {
-			switch l := &in.Log[k]; l.Event.Body.(type) {
-			case *SectorsDrawn, *SectorMarked, *Announced, *ReportedBack:
-				if l.Verdict.Accepted() {
-					lines = append(lines, l)
-				}
+			if l := &in.Log[k]; concernsTeam(l.Event.Body) && l.Verdict.Accepted() {
+				lines = append(lines, l)
 			}
 		}
 		out = interleave(out, lines, func(l *Line) (Stamp, bool) { return Stamp(l.At), l.Provisional })
 	}
 	return out
+}
+
+func concernsTeam(b Body) bool {
+	switch b := b.(type) {
+	case *SectorsDrawn, *SectorMarked, *Announced, *ReportedBack:
+		return true
+	case *Clue:
+		return b.Seen
+	}
+	return false
 }
 
 // NextNumber returns the number of the next sector to be drawn.
@@ -157,12 +166,12 @@ type sectorBoard struct {
 	drawn    []Sector
 	dropped  map[SectorID]bool // has a key for each of drawn
 	holds    map[PersonID]SectorID
-	searched map[SectorID][]PersonID
+	searched map[SectorID][]*Line
 }
 
 func (b *sectorBoard) prepare() {
 	if b.holds == nil {
-		b.dropped, b.holds, b.searched = map[SectorID]bool{}, map[PersonID]SectorID{}, map[SectorID][]PersonID{}
+		b.dropped, b.holds, b.searched = map[SectorID]bool{}, map[PersonID]SectorID{}, map[SectorID][]*Line{}
 	}
 }
 
@@ -186,17 +195,18 @@ func (b *sectorBoard) setDropped(id SectorID, dropped bool) {
 	}
 }
 
-func (b *sectorBoard) mark(by PersonID, e *SectorMarked) {
+func (b *sectorBoard) mark(l *Line, e *SectorMarked) {
 	b.prepare()
+	by := l.Event.Actor
 	if e.Step != SectorAgain && b.holds[by] == e.Sector {
 		delete(b.holds, by)
 	}
 	switch e.Step {
 	case SectorTaken:
 		b.holds[by] = e.Sector
-		b.searched[e.Sector] = slices.DeleteFunc(b.searched[e.Sector], func(p PersonID) bool { return p == by })
+		b.searched[e.Sector] = slices.DeleteFunc(b.searched[e.Sector], func(said *Line) bool { return said.Event.Actor == by })
 	case SectorSearched:
-		b.searched[e.Sector] = append(b.searched[e.Sector], by)
+		b.searched[e.Sector] = append(b.searched[e.Sector], l)
 	case SectorAgain:
 		delete(b.searched, e.Sector)
 		b.setDropped(e.Sector, false)
@@ -220,7 +230,10 @@ func (b *sectorBoard) sectors(stays func(PersonID) bool) (out []Sector) {
 		if named[s.Name]++; before > 0 {
 			s.Name += string(rune('A' + min(before, 25)))
 		}
-		s.Searchers, s.Searched = searchers[s.ID], len(b.searched[s.ID]) > 0
+		s.Searchers = searchers[s.ID]
+		if said := b.searched[s.ID]; len(said) > 0 {
+			s.Searched, s.SearchedAt = true, new(Stamp(said[len(said)-1].At))
+		}
 		if slices.Sort(s.Searchers); !b.dropped[s.ID] || !s.Free() {
 			out = append(out, s)
 		}

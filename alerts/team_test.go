@@ -231,8 +231,8 @@ func TestAVolunteerLearnsNothingOfTheOthers(t *testing.T) {
 	s.saw(true, offFrom(scene, 100, 0), 0, func(c *Clue) { c.Words = "她叫小芳" })
 	other, _ := json.Marshal(plot(200))
 	for p, want := range map[PersonID]struct{ has, lacks []string }{
-		"vol":      {[]string{"name of zhang", "村委会", "往河边找", "收到", string(plot(0).ID())}, []string{"vol2", `"officer"]`, "我在南桥", string(other), "姓李", `"marks"`}},
-		"zhang":    {[]string{"name of vol2", "我在南桥", string(other), `"marks"`}, []string{"姓李", "小芳"}},
+		"vol":      {[]string{"name of zhang", "村委会", "往河边找", "收到", string(plot(0).ID())}, []string{"vol2", `"officer"]`, "我在南桥", string(other), "姓李", `"marks"`, "小芳"}},
+		"zhang":    {[]string{"name of vol2", "我在南桥", string(other), `"marks"`, "小芳"}, []string{"姓李"}},
 		"li":       {[]string{"我在南桥", string(other), "姓李"}, nil},
 		"grid":     {nil, []string{`"team"`}}, // he was called, and has not accepted
 		"villager": {nil, []string{`"team"`}},
@@ -245,6 +245,34 @@ func TestAVolunteerLearnsNothingOfTheOthers(t *testing.T) {
 		}
 		if shown.Shows(voice) != (p == "zhang" || p == "li") {
 			t.Errorf("%s may hear another's voice: %v", p, shown.Shows(voice))
+		}
+	}
+}
+
+// A grid leader who led a search saw a mark on his map, and never read that the person was hurt.
+func TestSightingsReachWhoSeesTheTeam(t *testing.T) {
+	s := ledSearch(t)
+	s.mark("vol", 0, SectorSearched)
+	makers := []PersonID{"vol", "villager", "officer"}
+	for k, p := range makers {
+		s.tell(Accepted, "village", p, &Clue{Seen: true, SeenAt: s.clock, Place: Place{Point: &scene, Words: "桥下"}, Words: "腿摔了", Photo: &Hash{byte(k + 1)}})
+	}
+	s.saw(false, scene, 0)
+	for p, want := range map[PersonID][]string{
+		"zhang": {"vol|name of vol|桥下|腿摔了|true", "||桥下|腿摔了|true", "||||false"},
+		"li":    {"vol|name of vol|桥下|腿摔了|true", "||桥下|腿摔了|true", "officer|name of officer|桥下|腿摔了|true"},
+		"vol2":  nil,
+	} {
+		shown, _ := s.teamScreen(p, s.now())
+		var got []string
+		for k, m := range shown.Team.Channel {
+			got = append(got, fmt.Sprintf("%s|%s|%s|%s|%v", m.By, m.Name, m.Place.Words, m.Words, shown.Shows(Hash{byte(k + 1)})))
+			if *m.Place.Point != scene || shown.Team.Sectors[0].SearchedAt == nil {
+				t.Errorf("%s cannot tell where it was, or whether that was searched before", p)
+			}
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("%s is shown %q, want %q", p, got, want)
 		}
 	}
 }

@@ -225,7 +225,7 @@ func TestAPhoneInALargeSearchUsesLittleData(t *testing.T) {
 		}
 		synctest.Wait()
 		i, _ := v.at("hancun-post").Incident(in)
-		if team := v.rules.TeamOf(i); i.Coming() != 200 || len(team.Sectors) != 48 || !team.Sectors[47].Searched || len(team.Channel) != 180 {
+		if team := v.rules.TeamOf(i); i.Coming() != 200 || len(team.Sectors) != 48 || !team.Sectors[47].Searched || len(team.Channel) != 190 {
 			t.Fatalf("the search was not played: %d came, %d sectors, %d messages", i.Coming(), len(team.Sectors), len(team.Channel))
 		}
 		// The leader and the police also load covered ground.

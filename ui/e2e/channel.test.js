@@ -160,7 +160,7 @@ test('words and voice reach a volunteer once, and answers reach the leader', { t
   assert.equal((await tones(wang))[0], leaderBefore, 'his own words or a confirmation sounded');
   await press(channel(lin), '回话');
   await channel(lin).getByText('只有带队、民警和调度台看得到').waitFor();
-  await channel(lin).getByRole('textbox').fill('桥下有一只鞋');
+  await lin.keyboard.insertText('桥下有一只鞋');
   await speak(lin);
   const answer = channel(wang).getByRole('listitem').filter({ hasText: /林晓.*桥下有一只鞋/s });
   await hear(answer);

@@ -121,7 +121,7 @@ test('a search, from the description to the end', { timeout: 300_000 }, async ()
   await elsewhere.close();
   await press(lin, '这里没有');
   await press(lin.getByRole('dialog'), '送出');
-  await lin.getByText('谢谢，大家都会看到').waitFor();
+  await lin.getByText('民警和调度台会看到').waitFor();
   await alarm(xu, /走失人员/).getByText('志愿者').waitFor();
   await alarm(xu, /走失人员/).getByText('还需 2 人').waitFor();
   await shot(lin, 'searching');
@@ -218,7 +218,7 @@ test('a call for support shows who is coming, and input survives Escape and a re
   await wang.getByRole('region', { name: '我的任务' }).getByRole('button', { name: /走失人员/ }).click();
   assert.equal(await (await openForm()).inputValue(), words);
   await wang.getByRole('button', { name: '送出线索' }).click();
-  await wang.getByText('谢谢，大家都会看到').waitFor();
+  await wang.getByText('民警和调度台会看到').waitFor();
   await decide(incident, { kind: 'stood_down', reason: '不用找了' });
   await wang.getByRole('dialog', { name: '告警已解除' }).waitFor();
   await leave(wang);

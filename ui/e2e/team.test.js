@@ -93,6 +93,13 @@ async function phone(station, person, longitude, latitude, { clocked } = {}) {
   return page;
 }
 
+/** The mean of the corners of an encoded polyline. */
+function centreOf(outline) {
+  const steps = outline.match(/[_-~]*[?-^]/g).map((chunk) => [...chunk].reduce((n, c, k) => n | (((c.charCodeAt(0) - 63) & 31) << (5 * k)), 0)).map((n) => (n & 1 ? ~(n >> 1) : n >> 1));
+  const mean = (axis) => steps.filter((_, k) => k % 2 === axis).reduce((sum, step, k, all) => sum + (step * (all.length - k)) / all.length, 0) / 1e5;
+  return { lat: mean(0), lon: mean(1) };
+}
+
 /** Taps a page's map at shares of its width and height. */
 async function tap(page, x, y) {
   const map = page.locator('.leaflet-container');
@@ -147,6 +154,9 @@ test('the meeting point is set on the map, removed, and set at a landmark', asyn
   await press(zhang, '取消集合点');
   await lin.getByRole('link', { name: '导航去集合点' }).waitFor({ state: 'detached' });
   await press(zhang, '定集合点');
+  await press(zhang, '就在我这里');
+  await lin.getByText(/集合点 \S+[东南西北] \d+ 米 离您/).waitFor();
+  await press(zhang, '改集合点');
   await press(zhang, '辛屯小学');
   await lin.getByText(/辛屯小学 离您 \d+ 米 东?南/).waitFor();
 });
@@ -266,6 +276,39 @@ test('the leader and the desk redraw the sectors', async () => {
   await press(li, '重新分');
   await outside.waitFor({ state: 'detached' });
   await li.getByText(/2 片在找/).waitFor();
+});
+
+test('the leader hears of a sighting, has its sector searched again, and speaks from his thumb', async () => {
+  const [before, searched] = [await tones(zhang), (await team()).sectors.find((s) => s.searched)];
+  await press(zhang, '返回');
+  await press(xu, '看到了');
+  await xu.getByRole('button', { name: /说详细些/ }).click();
+  await xu.getByLabel(/^看到什么/).fill('她在桥下坐着，腿摔了');
+  const send = await button(xu, '送出线索').boundingBox();
+  assert.ok(send.y + send.height <= 844, 'sending needs no scrolling');
+  await look(xu, 'clue', allButColours);
+  await press(xu, '关闭');
+  await add('vol-xu', { kind: 'clue', seen: true, place: { ...centreOf(searched.outline), radius: 1000 }, words: '她在桥下坐着，腿摔了' }); // within reach of the officer's sighting
+  await told(zhang, /徐芳 看到了.*腿摔了/s).getByRole('button').click();
+  assert.equal(await tones(zhang), before + 1);
+  await inSight(zhang, '腿摔了');
+  await inSight(lin, /最新看到 \d\d:\d\d/);
+  assert.ok(!lin.heard.includes('腿摔了'));
+  await li.setViewportSize({ width: 1280, height: 720 });
+  await li.getByRole('button', { name: /走失人员.*最新看到/ }).waitFor();
+  await inSight(li.getByRole('list', { name: '办这件事的人说的' }), '腿摔了');
+  await li.getByText(/还有 \d+ 片没人找/).waitFor();
+  await Promise.all(Object.entries({ leader: zhang, searcher: lin, desk: li }).map(([name, page]) => look(page, `sighting-${name}`, allButColours)));
+
+  await zhang.getByText(`${searched.name} 号片找过以后`).waitFor();
+  await press(zhang, '再找一遍');
+  await zhang.getByText(/找完 0 片/).waitFor();
+  await press(zhang, '调整分片');
+  await until(() => button(zhang, '重新分').evaluate((e) => e === document.activeElement));
+  await press(zhang, '对大家喊话');
+  await zhang.keyboard.insertText('都到桥下来');
+  await press(zhang.getByRole('region', { name: '喊话' }), '发送');
+  await inSight(lin, '都到桥下来');
 });
 
 test('the lead is handed over, and the end of the search removes the sector from the phones', async () => {

@@ -124,6 +124,8 @@ func (c *county) mayRead(who alerts.Subject, slot int, w word) bool {
 		return tookPart
 	case w.kind == alerts.KindReportedBack:
 		return c.rules.LeaderOf(c.views[slot]) == who.Person
+	case w.kind == alerts.KindClue && c.rules.LeaderOf(c.views[slot]) == who.Person && !c.ofStaff(w.by):
+		return true
 	case w.kind == alerts.KindRated, w.kind == alerts.KindFollowedUp, w.kind == alerts.KindBriefed, w.kind == alerts.KindAffected:
 		return false
 	case sent, shown.wasClosed && shown.answered[who.Person]: // whoever worked on it knows it when it is opened again
@@ -134,6 +136,11 @@ func (c *county) mayRead(who alerts.Subject, slot int, w word) bool {
 	}
 	villager := who.Has(c.shipped.Categories["dispute"].Villagers()...) && inGroup(func(r *report) bool { return who.Home == c.home[r.by] || slices.Contains(r.lay, string(who.Home)) })
 	return villager && !of.confidential()
+}
+
+// ofStaff reports whether somebody was given a role that is not of the public side.
+func (c *county) ofStaff(p alerts.PersonID) bool {
+	return slices.ContainsFunc(c.grants[p], func(g alerts.Grant) bool { return !alerts.PublicSide([]alerts.Role{g.Role}) })
 }
 
 func (c *county) heldClosely(slot int) error {

@@ -1834,7 +1834,7 @@ export interface ShownSupervision {
 }
 export interface ShownTeam {
   /**
-   * the oldest first; at least the latest 100 announcements and 100 reports, and who confirmed the latest announcement
+   * the oldest first; at least the latest 100 announcements, 100 reports and 100 sightings, and who confirmed the latest announcement
    */
   channel?: ShownMessage[];
   /**
@@ -1860,18 +1860,33 @@ export interface ShownTeam {
    */
   sectors?: ShownSector[];
   /**
-   * the viewer sees all sectors and reports: he leads, or has full access
+   * the viewer sees all sectors, reports and sightings: he leads, or has full access
    */
   whole?: boolean;
 }
 export interface ShownMessage {
   at: string;
+  /**
+   * empty for a sighting whose maker is not named
+   */
   by: string;
   event: string;
-  kind: 'announced' | 'reported_back';
+  /**
+   * clue: a sighting, only if the team is shown whole
+   */
+  kind: 'announced' | 'reported_back' | 'clue';
   name?: string;
+  /**
+   * SHA-256 of a sighting's photo
+   */
+  photo?: string;
+  place?: PlaceForm;
   provisional?: boolean;
   role?: string;
+  /**
+   * of a sighting
+   */
+  seen_at?: string;
   /**
    * SHA-256 of a voice message: GET /v1/media/{hash}
    */
@@ -1904,6 +1919,10 @@ export interface ShownSector {
    * somebody has searched it and found nobody
    */
   searched?: boolean;
+  /**
+   * when that was last reported
+   */
+  searched_at?: string;
   /**
    * who search it now; unless the team is shown whole, the viewer only
    */

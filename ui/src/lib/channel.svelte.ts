@@ -6,7 +6,7 @@ import { isCommitted, participationOf } from './participation';
 import type { Tone } from './sound.svelte';
 import { device, readJSON, writeJSON } from './storage';
 
-// The channel of an alarm: announcements to everybody who accepted, and their answers.
+// The channel of an alarm: announcements to everybody who accepted, their answers, and sightings.
 
 /** The words of the answer in one touch, as alerts.Understood. They are stored, so they are in the county's language. */
 export const understood = zh['channel.understood'];
@@ -18,6 +18,7 @@ const isUnreadable = (m: Message): boolean => m.kind === 'reported_back' && !m.v
 /** A channel's messages by what they are, each list with the oldest first. */
 export interface Sorted {
   announced: Message[];
+  sightings: Message[];
   /** The answers that say something. */
   answers: Message[];
   /** One for each person who has confirmed since the latest announcement. */
@@ -31,6 +32,7 @@ export function sorted(channel: Message[] = []): Sorted {
   const since = latest ? channel.slice(channel.indexOf(latest)) : [];
   return {
     announced,
+    sightings: channel.filter((m) => m.kind === 'clue'),
     answers: channel.filter((m) => m.kind === 'reported_back' && !isUnderstood(m) && !isUnreadable(m)),
     confirmed: [...new Map(since.filter(isUnderstood).map((m) => [m.by, m])).values()],
     unreadable: channel.filter(isUnreadable),
@@ -42,13 +44,14 @@ export const isSearchersLine = (l: Pick<Line, 'kind'>): boolean => l.kind === 's
 
 /**
  * The messages of others that call for a person's attention. Announcements are for those who take part, answers for the
- * leader. While nobody leads, the desk and whoever has announced something stand in for him.
+ * leader. While nobody leads, the desk and whoever has announced something stand in for him. Sightings are for both; a
+ * station sends them only to the leader and the police.
  */
 export function meantFor(i: Shown, me: string | undefined, atDesk: boolean): Message[] {
   if (!i.team?.channel) return [];
-  const { announced, answers } = sorted(i.team.channel);
+  const { announced, answers, sightings } = sorted(i.team.channel);
   const leads = i.team.leader ? i.team.leader.person === me : atDesk || announced.some((m) => m.by === me);
-  const all = leads ? [...answers, ...announced] : isCommitted(participationOf(i, me)) ? announced : [];
+  const all = leads ? [...answers, ...announced, ...sightings] : isCommitted(participationOf(i, me)) ? [...announced, ...sightings] : [];
   return all.filter((m) => m.by !== me);
 }
 
@@ -76,6 +79,8 @@ function remember(key: string, messages: Message[]): { all: Set<string>; added: 
 export class Attention {
   /** The incident whose channel is to be scrolled into view. */
   wanted = $state('');
+  /** The incident in whose channel the person wants to speak. */
+  speaks = $state('');
   #read = $state.raw(new Set<string>());
   /** In memory as well: storage may be full. */
   readonly #sounded = new Set<string>();
@@ -91,6 +96,7 @@ export class Attention {
     for (const m of fresh) this.#sounded.add(nameOf(m));
     const added = remember(`${this.key}.sounded`, messages).added.filter((m) => fresh.includes(m));
     if (!added.length) return undefined;
+    if (added.some((m) => m.kind === 'clue')) return 'sighted';
     return added.some((m) => m.kind === 'announced') ? 'announced' : 'answered';
   }
 

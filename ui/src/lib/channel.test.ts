@@ -62,6 +62,13 @@ it('calls the leader for answers that say something, and those who take part for
   expect(new Attention('wang').toneFor(meantFor(alarm(channel), 'wang', false))).toBe('answered');
 });
 
+it('puts a sighting before all else for the leader and for police who take part', () => {
+  const channel: Message[] = [{ event: 's', kind: 'clue', by: '', at: '' }, announced('a', 'a', 'li')];
+  const last = (i: Shown, me: string): string | undefined => meantFor(i, me, false).pop()?.event;
+  expect([last(alarm(channel), 'wang'), last(alarm(channel), 'sun'), last(alarm(channel, 'wang', ''), 'sun')]).toEqual(['s', 's', undefined]);
+  expect(new Attention('wang').toneFor(channel)).toBe('sighted');
+});
+
 it('counts each person who confirmed the latest announcement once, apart from the answers', () => {
   const many = Array.from({ length: 200 }, (_, k) => answer(`u${k}`, `p${k % 150}`, understood));
   const { confirmed, answers } = sorted([announced('a'), answer('old', 'lin', understood), announced('b'), answer('d', 'xu', 'a shoe'), ...many]);

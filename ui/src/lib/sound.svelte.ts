@@ -5,7 +5,7 @@ import { framed } from './framed';
 
 // The tones of alarms and messages, generated with Web Audio so that no file has to load, and the rule for repeating them.
 
-export type Tone = 'first' | 'other' | 'assigned' | 'lost' | 'announced' | 'answered';
+export type Tone = 'first' | 'other' | 'assigned' | 'lost' | 'announced' | 'answered' | 'sighted';
 
 /** Notes of a tone: frequency in Hz, start and length in seconds. */
 const notes: Record<Tone, [number, number, number][]> = {
@@ -33,10 +33,18 @@ const notes: Record<Tone, [number, number, number][]> = {
     [1319, 0.11, 0.14],
   ],
   answered: [[698, 0, 0.12]],
+  sighted: [
+    [1047, 0, 0.12],
+    [1319, 0.14, 0.12],
+    [1568, 0.28, 0.2],
+    [1047, 0.6, 0.12],
+    [1319, 0.74, 0.12],
+    [1568, 0.88, 0.3],
+  ],
 };
 
 /** How often a tone repeats until it is answered, in ms; 0 for never. */
-const repeat: Record<Tone, number> = { first: 5_000, other: 0, assigned: 10_000, lost: 0, announced: 0, answered: 0 };
+const repeat: Record<Tone, number> = { first: 5_000, other: 0, assigned: 10_000, lost: 0, announced: 0, answered: 0, sighted: 0 };
 
 /** Muting always ends after this time, in ms. */
 export const longestMute = 10 * 60_000;
@@ -138,7 +146,7 @@ export class Sound {
     for (const [frequency, start, length] of notes[tone]) this.#note(context, frequency, wait + start, length, volumeOf(tone));
     const [, start, length] = notes[tone][notes[tone].length - 1] ?? [0, 0, 0];
     this.#over = context.currentTime + wait + start + length + pause;
-    if (tone === 'first' || tone === 'assigned') vibrate([400, 150, 400]);
+    if (tone === 'first' || tone === 'assigned' || tone === 'sighted') vibrate([400, 150, 400]);
     if (tone === 'announced') vibrate([200]);
   }
 

@@ -143,6 +143,7 @@
   const above = new CanvasLayer((c, m, size) => {
     const palette = readPalette(box);
     const labels = new Labels(size);
+    labels.avoid(box, (box.parentElement ?? box).querySelectorAll('.tools, .north, .way, .note, .leaflet-control-scale'));
     overlay?.draw(c, m, datum, palette, labels);
     drawSilence(c, m, silence, datum, palette);
     if (focus) for (const layer of [drawCovered, drawNearby]) layer(c, m, focus, datum, palette, labels);
@@ -172,7 +173,7 @@
   function fit(): void {
     const close = focus && (near || !overview);
     const ground = close || near ? (overlay?.places ?? []) : [];
-    if (ground.length) return steer(() => map?.fitBounds(ground.map(drawnAt), { paddingTopLeft: [24, 44], paddingBottomRight: [24, 32], maxZoom: laneZoom, animate: false }));
+    if (ground.length) return steer(() => map?.fitBounds(ground.map(drawnAt), { paddingTopLeft: [24, 72], paddingBottomRight: [24, 32], maxZoom: laneZoom, animate: false }));
     const places = close
       ? [pointOf(focus.place), focus.chase?.from]
       : overlay?.places.length && !overview
@@ -183,7 +184,7 @@
     // The tools cover the top of the map.
     const options: L.FitBoundsOptions = still
       ? { paddingTopLeft: [44, 30], paddingBottomRight: [44, 58], maxZoom: 16 }
-      : { paddingTopLeft: [52, 60], paddingBottomRight: [52, close ? 60 : 36], maxZoom: close ? closest : 14 };
+      : { paddingTopLeft: [52, 72], paddingBottomRight: [52, close ? 60 : 36], maxZoom: close ? closest : 14 };
     steer(() => map?.fitBounds(points.map(drawnAt), { ...options, animate: false }));
   }
 
@@ -314,7 +315,7 @@
     untrack(fit);
   });
 
-  const followed = $derived(`${focus?.place.lon} ${focus?.place.lat} ${focus?.last_seen?.event} ${Boolean(me)}`);
+  const followed = $derived(`${focus?.place.lon} ${focus?.place.lat} ${focus?.chase?.event} ${Boolean(me)}`);
   $effect(() => {
     void followed;
     if (!moved) untrack(fit);

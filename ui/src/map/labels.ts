@@ -45,6 +45,15 @@ export class Labels {
     this.#each(p.x - r, p.y - r, 2 * r, 2 * r, (k) => (this.#taken[k] = 1));
   }
 
+  /** Keeps labels from under the elements that lie over the map. */
+  avoid(map: Element, covers: NodeListOf<Element>): void {
+    const { x, y } = map.getBoundingClientRect();
+    covers.forEach((cover) => {
+      const r = cover.getBoundingClientRect();
+      this.#each(r.x - x, r.y - y, r.width, r.height, (k) => (this.#taken[k] = 1));
+    });
+  }
+
   /** Adds a label with its possible positions. Add the important ones first. */
   add(words: string, spots: Spot[], size: number, strong = false): void {
     this.#words.push({ words, spots, size, strong });

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import type { Action, Message, Shown } from '../lib/api';
   import { attentionOf, meantFor, sorted, understood } from '../lib/channel.svelte';
   import type { Desk } from '../lib/desk.svelte';
@@ -9,22 +9,24 @@
   import Say from './Say.svelte';
   import SentMark from './SentMark.svelte';
 
-  // The channel of an alarm: the latest announcement, the answers that this person may read, and the line to speak.
+  // The channel of an alarm: the newest sightings, the latest announcement, the answers that this person may read, and the line to speak.
   const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
 
   /** How many answers of others stand unfolded. */
   const answersShown = 4;
+  const sightingsShown = 3;
   /** Messages of which no more is on the screen stay unread, in px. */
   const leastInView = 40;
 
   const attention = $derived(attentionOf(desk));
   const me = $derived(desk.session.person?.id);
   const all = $derived(i.team?.channel ?? []);
-  const { announced, answers, confirmed, unreadable } = $derived(sorted(all));
+  const { announced, answers, sightings, confirmed, unreadable } = $derived(sorted(all));
+  const seen = $derived(sightings.slice(-sightingsShown).reverse());
   const latest = $derived(announced[announced.length - 1]);
   /** A searcher's own answer gives way to the next announcement. */
   const newest = $derived((i.team?.whole ? answers.slice(-answersShown) : answers.slice(-1).filter((m) => !latest || all.indexOf(m) > all.indexOf(latest))).reverse());
-  const earlier = $derived(all.filter((m) => m !== latest && !newest.includes(m) && (announced.includes(m) || answers.includes(m))).reverse());
+  const earlier = $derived(all.filter((m) => m !== latest && !newest.includes(m) && !seen.includes(m) && (m.kind !== 'reported_back' || answers.includes(m))).reverse());
   const kind = $derived((['announced', 'reported_back'] as const).find((k) => i.may?.includes(k)));
   const leads = $derived(i.team?.leader?.person === me);
 
@@ -71,9 +73,23 @@
     // After the page has scrolled a newly opened incident to its top.
     requestAnimationFrame(() => {
       section?.focus({ preventScroll: true });
-      section?.scrollIntoView({ block: 'nearest' });
+      section?.scrollIntoView({ block: seen.length ? 'start' : 'nearest' });
     });
   });
+
+  $effect(() => {
+    if (attention.speaks !== i.id) return;
+    attention.speaks = '';
+    void speak();
+  });
+
+  async function speak(): Promise<void> {
+    asked = true;
+    await tick();
+    const field = section?.querySelector<HTMLElement>('form input');
+    field?.focus({ preventScroll: true });
+    field?.scrollIntoView({ block: 'center' });
+  }
 
   async function confirm(m: Message): Promise<void> {
     touched = { event: m.event, item: '' };
@@ -85,8 +101,13 @@
 
 {#if kind || all.length}
   <section class:card={all.length || writing} aria-label={say('channel.title')} tabindex="-1" bind:this={section}>
-    {#if latest || newest.length}
+    {#if latest || newest.length || seen.length}
       <div class="messages" bind:this={messages}>
+        {#if seen.length}
+          <ul aria-label={say('channel.sightings')}>
+            {#each seen as m (m.event)}<li class="seen"><ChannelMessage {desk} message={m} /></li>{/each}
+          </ul>
+        {/if}
         {#if latest}{#key latest.event}<div class="latest"><ChannelMessage {desk} message={latest} /></div>{/key}{/if}
         {#if newest.length}
           <ul aria-label={say('channel.answers')}>
@@ -99,10 +120,10 @@
       <div class="acts">
         {#if confirms && hasConfirmed}<p class="fine" role="status">✓ {say('channel.confirmed.own')}</p>
         {:else if confirms && latest}<button type="button" class="act" onclick={() => void confirm(latest)}>{say('channel.understood')}</button>{/if}
-        {#if kind && !writing}<button type="button" onclick={() => (asked = true)}>{say(`channel.${kind}`)}</button>{/if}
+        {#if kind && !writing}<button type="button" onclick={() => void speak()}>{say(`channel.${kind}`)}</button>{/if}
       </div>
     {/if}
-    {#if kind && writing}{#key kind}<Say {desk} incident={i} {kind} focus={asked} />{/key}{/if}
+    {#if kind && writing}{#key kind}<Say {desk} incident={i} {kind} />{/key}{/if}
     {#each waiting as { item, words } (item.id)}<p>{words} <SentMark {item} /></p>{/each}
     {#if i.team?.whole && confirmed.length}
       <details>
@@ -144,6 +165,12 @@
     border-radius: 10px;
     background: var(--honey-soft);
     font-size: 1.15em;
+    font-weight: 700;
+  }
+  .seen {
+    padding: 8px 12px;
+    border: 2px solid var(--g2);
+    border-radius: 10px;
     font-weight: 700;
   }
   .acts {

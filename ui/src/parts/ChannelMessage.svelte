@@ -4,19 +4,23 @@
   import type { Desk } from '../lib/desk.svelte';
   import { timeOf } from '../lib/times';
   import { speakerWords } from '../words/channel';
+  import { exactWords } from '../words/spot';
   import { say } from '../words/words.svelte';
+  import Photo from './Photo.svelte';
   import Voice from './Voice.svelte';
   import Written from './Written.svelte';
 
-  // One message of an alarm's channel: who said it to whom and when, its words, and its recording.
+  // One message of an alarm's channel: who said it to whom and when, its words, and its recording. A sighting has a place, and may have a photo.
   const { desk, message: m }: { desk: Desk; message: Message } = $props();
 </script>
 
 <p class="who quiet">
   {say(`channel.by.${m.kind}`, { who: speakerWords(m, desk.session.person?.id) })}
-  <time class="figures" datetime={m.at}>{timeOf(m.at, clock.now).replace(/:\d\d$/, '')}</time>
+  <time class="figures" datetime={m.seen_at ?? m.at}>{timeOf(m.seen_at ?? m.at, clock.now).replace(/:\d\d$/, '')}</time>
 </p>
 {#if m.words}<p><Written text={m.words} /></p>{/if}
+{#if m.place}<p>{exactWords(m.place, desk.county)}</p>{/if}
+{#if m.photo}<Photo photos={desk.photos} hash={m.photo} />{/if}
 {#if m.voice}<Voice photos={desk.photos} hash={m.voice} />{/if}
 
 <style>

@@ -103,6 +103,9 @@
     <button type="button" aria-pressed={seen === true} onclick={() => (seen = true)}>{say('patrol.clue.seen')}</button>
     <button type="button" aria-pressed={seen === false} onclick={() => (seen = false)}>{say('patrol.clue.unseen')}</button>
   </div>
+  <label>{say('patrol.clue.words')}<textarea rows="2" bind:value={v.words} maxlength="1000"></textarea></label>
+  <PhotoInput bind:photo />
+  {#if desk.county.knows(formatVoice)}<VoiceInput bind:voice />{/if}
   <fieldset>
     <legend>{say('patrol.clue.where')}</legend>
     <label><input type="radio" bind:group={v.where} value="me" disabled={!mine} /> {say(here ? 'clue.here' : 'patrol.clue.me')}</label>
@@ -149,9 +152,6 @@
       <label>{say('clue.vehicle')}<input bind:value={v.vehicle} maxlength="100" autocomplete="off" /></label>
     {/if}
   {/if}
-  <PhotoInput bind:photo />
-  {#if desk.county.knows(formatVoice)}<VoiceInput bind:voice />{/if}
-  <label>{say('patrol.clue.words')}<textarea rows="2" bind:value={v.words} maxlength="1000"></textarea></label>
   <button type="submit" class="act" disabled={seen === undefined}>{say('patrol.clue.send')}</button>
 </form>
 
@@ -193,7 +193,13 @@
   fieldset .spot {
     flex-wrap: wrap;
   }
+  input,
+  select {
+    scroll-margin-bottom: 80px;
+  }
   .act {
+    position: sticky;
+    bottom: 0;
     min-height: 56px;
   }
 </style>

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { onMount } from 'svelte';
   import type { Shown } from '../lib/api';
   import type { Desk } from '../lib/desk.svelte';
   import { Draft } from '../lib/draft.svelte';
@@ -11,12 +10,10 @@
   import VoiceInput from './VoiceInput.svelte';
 
   // Writes, photographs or says something to everybody who works on the incident, or speaks in the channel of its alarm.
-  const { desk, incident: i, kind = 'note', focus = false }: {
+  const { desk, incident: i, kind = 'note' }: {
     desk: Desk;
     incident: Shown;
     kind?: 'note' | 'announced' | 'reported_back';
-    /** The line replaces a button that had the focus. */
-    focus?: boolean;
   } = $props();
 
   const id = $props.id();
@@ -28,7 +25,6 @@
   let photo = $state<Blob>();
   let voice = $state<Blob>();
   let last = $state<Item>();
-  let line: HTMLFormElement;
 
   const words = $derived(form.words.trim());
   /** Until the thread shows it. The channel lists what waits itself. */
@@ -36,11 +32,6 @@
   const label = $derived(say(kind === 'note' ? 'desk.say.all' : `channel.${kind}`));
   /** During an alarm there are two places to write: each says who reads it. */
   const readers = $derived(kind !== 'note' || (i.alarm?.open && i.timeline) ? say(`channel.${kind}.readers`) : '');
-
-  // Not the field: a phone's keyboard would cover the button for speaking.
-  onMount(() => {
-    if (focus) line.focus();
-  });
 
   async function submit(e: SubmitEvent): Promise<void> {
     e.preventDefault();
@@ -53,7 +44,7 @@
   }
 </script>
 
-<form onsubmit={(e) => void submit(e)} aria-label={label} tabindex="-1" bind:this={line}>
+<form onsubmit={(e) => void submit(e)} aria-label={label}>
   <input bind:value={form.words} maxlength={kind === 'note' ? 1000 : 500} autocomplete="off" aria-label={label} aria-describedby={readers ? id : undefined} placeholder={label} />
   {#if kind === 'note'}<PhotoInput bind:photo small />{/if}
   {#if desk.county.knows(formatVoice)}<VoiceInput bind:voice small />{/if}

@@ -9,6 +9,7 @@
   import { markSeen, saidEarlier, threadOf, threadSoFar } from '../lib/thread.svelte';
   import { lineDetail } from '../words/phrases';
   import { roleName } from '../words/roles.svelte';
+  import { exactWords } from '../words/spot';
   import { say } from '../words/words.svelte';
   import EarlierButton from './EarlierButton.svelte';
   import Photo from './Photo.svelte';
@@ -25,6 +26,9 @@
   /** Photos and recordings make it higher when they arrive. */
   let height = $state(0);
   let before = 0;
+  /** The frame's own height, which shrinks with the window. */
+  let room = $state(0);
+  let roomBefore = 0;
   /** While earlier words are requested: how far the reader is from the end, in px. */
   let fromEnd: number | undefined;
   const me = $derived(desk.session.person?.id);
@@ -42,7 +46,7 @@
     if (hasMore && thread.length < atLeast && !reader.loading && !reader.failed) untrack(() => reader.more());
   });
 
-  const atEnd = (f: HTMLElement): boolean => f.scrollTop + f.clientHeight >= Math.min(before, height) - 1;
+  const atEnd = (f: HTMLElement): boolean => f.scrollTop + Math.max(f.clientHeight, roomBefore) >= Math.min(before, height) - 1;
 
   // Whoever reads older words is left there.
   $effect(() => {
@@ -50,7 +54,7 @@
     if (frame && fromEnd !== undefined) frame.scrollTop = frame.scrollHeight - fromEnd;
     else if (frame && atEnd(frame)) frame.scrollTop = height;
     if (!untrack(() => reader.loading)) fromEnd = undefined;
-    before = height;
+    [before, roomBefore] = [height, room];
   });
 
   function scrolled(): void {
@@ -67,12 +71,12 @@
 {#if thread.length || hasMore}
   <!-- It scrolls, so keys have to reach it. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="frame" bind:this={frame} tabindex="0" onscroll={scrolled}>
+  <div class="frame" bind:this={frame} bind:clientHeight={room} tabindex="0" onscroll={scrolled}>
     <div bind:clientHeight={height}>
       {#if hasMore}<EarlierButton {reader} label={say('earlier.thread')} onMore={remember} />{/if}
       <ol aria-label={say('thread.title')}>
         {#each thread as w (w.event)}
-          {@const text = lineDetail({ ...w, verdict: 'accepted', station: '', told_at: w.at }, desk.county.gridName, category)}
+          {@const text = lineDetail({ ...w, verdict: 'accepted', station: '', told_at: w.at }, desk.county.gridName, category, (p) => exactWords(p, desk.county))}
           <li class:own={w.own}>
             <p class="who quiet">
               {#if !w.own}{w.role ? roleName(w.role) : w.name ? '' : say('thread.reporter')} {w.name ?? ''}{/if}

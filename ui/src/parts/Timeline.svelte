@@ -7,6 +7,7 @@
   import { cellName, lineDetail, lineWords } from '../words/phrases';
   import { askedSoFar } from '../lib/village';
   import { turnWords } from '../words/village';
+  import { exactWords } from '../words/spot';
   import { say } from '../words/words.svelte';
   import { responderOf } from '../lib/people.svelte';
   import type { Photos } from '../lib/photos.svelte';
@@ -58,7 +59,7 @@
 {#if folds}<label class="choice quiet"><input type="checkbox" bind:checked={everything} /> {say('timeline.searchers', { n: searchers })}</label>{/if}
 <ol>
   {#each newest as l, k (l.event)}
-    {@const detail = lineDetail(l, county.gridName, categories.get(l.event))}
+    {@const detail = lineDetail(l, county.gridName, categories.get(l.event), (p) => exactWords(p, county))}
     {@const sector = l.kind === 'sector_marked' ? sectors.find((s) => s.id === l.body?.['sector']) : undefined}
     {#each askedAfter(k) as a (a.now.at)}
       <li>

@@ -9,6 +9,7 @@
   import Dialog from '../parts/Dialog.svelte';
   import SentMark from '../parts/SentMark.svelte';
   import { roleName } from '../words/roles.svelte';
+  import { exactWords } from '../words/spot';
   import { say } from '../words/words.svelte';
   import { directs, leads, nameOf, successors } from './lead';
   import MeetingDialog from './MeetingDialog.svelte';
@@ -53,7 +54,7 @@
       {#if !meeting && directs(i)}<button type="button" class="plain" onclick={() => (placing = true)}>{say('team.meeting.set')}</button>{/if}
     </div>
     {#if meeting}
-      {@const [where, far] = whereParts(desk, meeting)}
+      {@const [where, far] = whereParts(desk, meeting, exactWords(meeting, desk.county))}
       <div class="row">
         <p><span class="quiet">{say('team.meeting')}</span> <strong>{where}</strong> {#if far}<small>{far}</small>{/if}</p>
         {#if directs(i)}<button type="button" class="plain" aria-label={say('team.meeting.move.label')} onclick={() => (placing = true)}>{say('team.meeting.move')}</button>{/if}

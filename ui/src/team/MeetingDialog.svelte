@@ -4,6 +4,7 @@
   import { Draft } from '../lib/draft.svelte';
   import { distance, pointOf } from '../lib/geo';
   import Dialog from '../parts/Dialog.svelte';
+  import { knownLandmarks } from '../words/spot';
   import { say } from '../words/words.svelte';
   import type { TeamMap } from './teammap.svelte';
 
@@ -12,8 +13,6 @@
 
   /** How many landmarks are offered, and from how far around the search, in metres. */
   const [offered, within] = [4, 3_000];
-  /** Landmarks that help in an alarm, but at which nobody would look for a group. */
-  const tooSmall = ['hydrant', 'aed'];
 
   // The dialog keeps its incident.
   // svelte-ignore state_referenced_locally
@@ -23,7 +22,7 @@
   const landmarks = $derived.by(() => {
     const from = i.chase?.from ?? pointOf(i.place);
     if (!from) return [];
-    const all = (desk.county.grids.landmarks ?? []).filter((l) => !tooSmall.includes(l.kind ?? '')).map((l) => ({ ...l, far: distance(from, l.place) }));
+    const all = knownLandmarks(desk.county).map((l) => ({ ...l, far: distance(from, l.place) }));
     return all.filter((l) => l.far <= within).sort((a, b) => a.far - b.far).slice(0, offered);
   });
 

@@ -6,6 +6,7 @@
   import { may } from '../lib/decisions';
   import { distanceWords } from '../words/phrases';
   import { say } from '../words/words.svelte';
+  import SeenSince from './SeenSince.svelte';
   import { metresFrom, reachFrom, shapeOf, stateOf } from './shapes';
   import type { TeamMap } from './teammap.svelte';
 
@@ -31,6 +32,14 @@
   const sightedOutside = $derived(from && !i.chase?.raise && map.sectors.every((s) => metresFrom(shapeOf(s.outline), from) > beside));
   const reach = $derived(from ? reachFrom(map.sectors, from) : Infinity);
   const ring = $derived(i.chase ? radiusOf(i.chase, clock.now) : 0);
+
+  let tools = $state<HTMLElement>();
+  $effect(() => {
+    if (!map.toolsWanted || !tools) return;
+    map.toolsWanted = false;
+    tools.querySelector('button')?.focus({ preventScroll: true });
+    tools.scrollIntoView({ block: 'center' });
+  });
 </script>
 
 {#snippet draw()}
@@ -43,10 +52,11 @@
     <div class="progress" aria-hidden="true">{#each counts as { state, n } (state)}{#if n}<span class={state} style:flex-grow={n}></span>{/if}{/each}</div>
     {@render children?.()}
     {#if draws}
+      {#if !stepped}<SeenSince {map} />{/if}
       {#if sightedOutside}<p class="notice" role="status">{say('team.outside')}</p>
       {:else if reach < nearlyAll * ring}<p class="quiet small">{say('team.inner', { reach: distanceWords(reach), ring: distanceWords(ring) })}</p>{/if}
       {#if map.trouble}<p class="notice" role="alert">{map.trouble}</p>{/if}
-      <div class="tools">
+      <div class="tools" bind:this={tools}>
         <button type="button" disabled={map.dividing} onclick={() => map.divide('anew')}>{say('team.divide.anew')}</button>
         <button type="button" disabled={map.dividing} onclick={() => map.divide('more')}>{say('team.divide.more')}</button>
         <button type="button" disabled={map.dividing} onclick={() => map.begin({ for: 'centre' })}>{say('team.divide.around')}</button>

@@ -3,7 +3,7 @@ import type { Action, Division, Point, Sector, Shown } from '../lib/api';
 import { Problem } from '../lib/client';
 import { may } from '../lib/decisions';
 import type { Desk } from '../lib/desk.svelte';
-import { offset, pointOf } from '../lib/geo';
+import { distance, offset, pointOf } from '../lib/geo';
 import { outlineOf } from '../lib/outline';
 import { isUnsent, sentTo } from '../lib/ownactions';
 import type { Overlay } from '../map/canvas';
@@ -20,12 +20,16 @@ export type Task = { for: 'corners'; corners: Point[] } | { for: 'centre' } | { 
 
 /** How much ground the map shows around single places, in metres. */
 const margin = 200;
+/** A sighting this near to the sectors is shown with them, in metres. */
+const sightingWithin = 1_000;
 
 /** TeamMap is what the map shows of an alarm's team, and what the leader changes on it. Create it while a component initialises. */
 export class TeamMap {
   task = $state.raw<Task>();
   /** Why the last division gave no sectors; empty if it did. */
   trouble = $state('');
+  /** The buttons that redraw the sectors are to be scrolled into view. */
+  toolsWanted = $state(false);
   #asking = $state(false);
   #chosenID = $state('');
 
@@ -33,6 +37,11 @@ export class TeamMap {
   /** All sectors, for those who see the whole team. */
   readonly sectors = $derived((this.#team?.whole && this.#team.sectors) || []);
   readonly chosen = $derived(this.sectors.find((s) => s.id === this.#chosenID));
+  /** The sectors in which the person was seen after they were searched. */
+  readonly seenSince = $derived.by(() => {
+    const sightings = this.incident()?.chase?.marks?.filter((m) => m.seen && !m.doubtful) ?? [];
+    return this.sectors.filter(({ searched_at: at, outline }) => at && sightings.some((m) => Date.parse(m.at) > Date.parse(at) && contains(shapeOf(outline), m.place)));
+  });
   /** The last change of the lead, the meeting point or the sectors, while no station has it. */
   readonly unsent = $derived.by(() => sentTo(this.desk(), this.incident()?.id ?? '', ['led', 'meeting_set', 'sectors_drawn']).filter(isUnsent).pop());
   readonly dividing = $derived(this.#asking || this.unsent?.body.kind === 'sectors_drawn');
@@ -85,6 +94,7 @@ export class TeamMap {
   /** A sector's state in a word: for one that is being searched, by whom. */
   words(s: Sector): string {
     const state = stateOf(s);
+    if (this.seenSince.includes(s)) return say('team.state.seen');
     if (state !== 'taken') return say(`team.state.${state}`);
     const names = this.searchersOf(s);
     return names.length > 1 ? say('team.several', { name: names[0] ?? '', n: names.length }) : (names[0] ?? '');
@@ -149,11 +159,18 @@ export class TeamMap {
   /** A searcher sees his sector and the way there, the leader all sectors. Empty: the map keeps to the incident. */
   #places(): Point[] {
     const [i, me] = [this.incident(), this.desk().own.exact];
-    if (!this.#own && this.sectors.length) return boundsOf(this.sectors);
+    if (!this.#own && this.sectors.length) return this.#withSighting(this.sectors);
     if (!this.#own && !this.#meeting && i) return [];
-    if (this.#own) return [...boundsOf([this.#own]), ...(me ? [me] : [])];
+    if (this.#own) return [...this.#withSighting([this.#own]), ...(me ? [me] : [])];
     const places = [pointOf(i?.place), i?.chase?.from, this.#meeting, me].filter((p) => p !== undefined);
     return places.flatMap((p) => [offset(p, -margin, -margin), offset(p, margin, margin)]);
+  }
+
+  #withSighting(sectors: Sector[]): Point[] {
+    const i = this.incident();
+    const seen = i?.chase && !i.chase.raise ? i.chase.from : undefined;
+    const near = seen && sectors.some((s) => distance(seen, shapeOf(s.outline).centre) < sightingWithin);
+    return [...boundsOf(sectors), ...(near ? [seen] : [])];
   }
 
   #tapped(p: Point): boolean {

@@ -305,7 +305,7 @@ export const en: Record<keyof typeof zh, string> = {
   'patrol.clue.place': 'Where it happened',
   'patrol.clue.heading': 'Heading',
   'patrol.clue.heading.none': 'Not known',
-  'patrol.clue.words': 'What you saw (clothes, vehicle, company)',
+  'patrol.clue.words': 'What you saw (condition, clothes, company)',
   'patrol.clue.send': 'Send the clue',
   'patrol.unanswered': 'Awaiting answer',
 

@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
 import type { Category, Place, Shown } from '../lib/api';
+import { offset } from '../lib/geo';
 import { hoursOf, withoutLastSeen } from '../lib/lastseen';
-import { lastSeenWords, ringStartWords, sinceWords } from './lastseen';
+import { lastSeenWords, newestWords, ringStartWords, sinceWords } from './lastseen';
+import type { Gazetteer } from './spot';
 
 const now = Date.parse('2026-05-02T13:00:00+08:00');
 const at = '2026-05-02T08:00:00+08:00';
@@ -13,6 +15,15 @@ it('names time and place, and does not call it the last sighting once there is a
   expect(lastSeenWords(search(bridge), village, now)).toBe('最后看到 08:00 辛屯南桥');
   const later = search(bridge, { event: 'b', at: '2026-05-02T12:00:00+08:00' });
   expect([lastSeenWords(later, village, now), ringStartWords(later, village, now)]).toEqual(['此前看到 08:00 辛屯南桥', '']);
+});
+
+it('says where the ring starts after a sighting, from the nearest landmark that people know', () => {
+  const school = { lon: 116.5, lat: 39.3 };
+  const landmarks = [{ name: '辛屯小学', place: school }, { name: '消火栓', kind: 'hydrant', place: offset(school, 200, 0) }];
+  const county = { gridName: village, grids: { landmarks, grids: [{ name: '辛屯村', place: offset(school, 500, 0) }] } } as unknown as Gazetteer;
+  const said = [10, 200, 500, 3000].map((east) => newestWords(search({}, { event: 'b', from: offset(school, east, 0) }), county, now));
+  expect(said).toEqual(['辛屯小学附近', '辛屯小学往东 200 米', '辛屯村', '（位置见地图）'].map((place) => `最新看到 08:00 ${place}`));
+  expect(newestWords(search({}), county, now)).toBe('');
 });
 
 it('does not write a place without a position on the map', () => {

@@ -1,6 +1,7 @@
 import type { Place, Shown } from '../lib/api';
 import { dayOf, daysBetween, hourOf } from '../lib/times';
 import { gridWords, placeWords } from './phrases';
+import { exactWords, type Gazetteer } from './spot';
 import { isMissing } from './texts';
 import { say } from './words.svelte';
 
@@ -27,6 +28,13 @@ export function lastSeenWords(i: Pick<Shown, 'last_seen' | 'chase'> | undefined,
   // The ring's time is corrected if the device's clock was fast.
   const time = sinceWords(starts ? chase.at : last.at, now);
   return say(overtaken ? 'lastseen.before' : 'lastseen.said', { time, place: last.place ? spotWords(last.place, gridName) : '' }).trim();
+}
+
+/** "最新看到 12:00 南桥往东 100 米": where and when the ring starts, once a sighting has moved it. Otherwise empty. */
+export function newestWords(i: Pick<Shown, 'last_seen' | 'chase'> | undefined, county: Gazetteer, now: number): string {
+  const chase = i?.chase;
+  if (!chase || chase.raise || chase.event === i.last_seen?.event) return '';
+  return say('lastseen.newest', { time: sinceWords(chase.at, now), place: exactWords(chase.from, county) });
 }
 
 /** The label of the ring's centre on a map; empty unless the ring starts where the person was last seen. */

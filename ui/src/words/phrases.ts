@@ -325,7 +325,7 @@ export function partyWords(party: string): string {
 const aheadReason = 'ahead of whoever is looked for';
 
 /** The details of a timeline event. */
-export function lineDetail(line: Line, gridName: (id: string) => string, c?: Category): string {
+export function lineDetail(line: Line, gridName: (id: string) => string, c?: Category, where = (p: Place) => placeWords(p, gridName)): string {
   const body = line.body ?? {};
   const parts = [text(body['words']), text(body['note']), text(body['number']), text(body['outside_number'])];
   if (line.kind === 'resolved') parts.unshift(codeWords(wordedAt(c, line.at), text(body['code'])));
@@ -339,10 +339,10 @@ export function lineDetail(line: Line, gridName: (id: string) => string, c?: Cat
     const heading = text(body['heading']);
     if (heading) parts.push(`${say('patrol.clue.heading')} ${headingWords(heading)}`);
     parts.push(text(body['towards']), travelWords(text(body['travel'])), text(body['vehicle']));
-    parts.push(placeWords(body['place'] as Place, gridName));
+    parts.push(where(body['place'] ?? {}));
   }
   if (line.kind === 'last_seen') parts.push(`${dayOf(text(body['at'])).slice(5)} ${hourOf(text(body['at']))}`);
-  if ((line.kind === 'last_seen' || line.kind === 'meeting_set') && body['place']) parts.push(placeWords(body['place'], gridName));
+  if ((line.kind === 'last_seen' || line.kind === 'meeting_set') && body['place']) parts.push(where(body['place']));
   if (line.kind === 'corrected') parts.unshift(body['category'] ? categoryWords(c, text(body['category'])) : '', body['place'] ? placeWords(body['place'], gridName) : '');
   const card = body['card'] as { what?: string } | undefined;
   if (line.kind === 'card_updated') parts.push(text(card?.what));

@@ -305,7 +305,7 @@ export const zh = {
   'patrol.clue.place': '事发地点',
   'patrol.clue.heading': '去向',
   'patrol.clue.heading.none': '不清楚',
-  'patrol.clue.words': '看到什么（衣着、车辆、同行的人）',
+  'patrol.clue.words': '看到什么（人怎么样、穿什么）',
   'patrol.clue.send': '送出线索',
   'patrol.unanswered': '待答复',
 

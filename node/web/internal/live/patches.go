@@ -201,13 +201,15 @@ func sameResponder(a, b *alerts.ShownResponder) bool {
 }
 
 func sameSector(a, b *alerts.ShownSector) bool {
-	return a.ID == b.ID && a.Name == b.Name && a.Searched == b.Searched && slices.Equal(a.Searchers, b.Searchers)
+	return a.ID == b.ID && a.Name == b.Name && a.Searched == b.Searched && orZero(a.SearchedAt) == orZero(b.SearchedAt) &&
+		slices.Equal(a.Searchers, b.Searchers)
 }
 
 func sameMessage(a, b *alerts.ShownMessage) bool {
 	x, y := *a, *b
-	x.Voice, y.Voice = nil, nil // an event's voice message never changes
-	return x == y
+	x.Voice, x.Photo, x.Place, x.SeenAt = y.Voice, y.Photo, y.Place, y.SeenAt // pointers, compared below
+	return x == y && orZero(a.Voice) == orZero(b.Voice) && orZero(a.Photo) == orZero(b.Photo) &&
+		orZero(a.Place).Words == orZero(b.Place).Words && orZero(a.SeenAt) == orZero(b.SeenAt)
 }
 
 func orZero[T any](p *T) (v T) {

@@ -10,7 +10,7 @@
   import WordsLost from '../../parts/WordsLost.svelte';
   import Written from '../../parts/Written.svelte';
   import { cardWords } from '../../words/cards.svelte';
-  import { lastSeenWords } from '../../words/lastseen';
+  import { lastSeenWords, newestWords } from '../../words/lastseen';
   import { categoryWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { may, type IncidentDialog } from './buttons';
@@ -24,6 +24,8 @@
   const photo = $derived(i.description?.photo ?? i.card?.photo);
   const describes = $derived(!isClosed(i) && i.alarm?.open && publicAsks(category).length > 0 && may(i, 'asked'));
   const seen = $derived(lastSeenWords(i, desk.county.gridName, clock.now));
+  const newest = $derived(newestWords(i, desk.county, clock.now));
+  const said = $derived(i.team?.channel?.find((m) => m.event === i.chase?.event)?.words);
   const who = $derived(i.caller?.name ?? (i.raised_by && i.source !== 'phone' && i.source !== 'counter' ? desk.county.nameOf(i.raised_by) : ''));
 </script>
 
@@ -47,9 +49,11 @@
     {#if describes && !lines.length}
       <button type="button" class="plain edit" onclick={() => open('describe')}>{say('desk.describe.add')}</button>
     {/if}
+    {#if newest}<p class="grave">{newest}</p>{/if}
+    {#if newest && said}<p><strong><Written text={said} /></strong></p>{/if}
     {#if seen || asksLastSeen(i)}
       <p class="caller">
-        {#if seen}<strong>{seen}</strong>{/if}
+        {#if newest}{seen}{:else if seen}<strong>{seen}</strong>{/if}
         {#if asksLastSeen(i)}<button type="button" class="plain edit" onclick={() => open('last_seen')}>{say(seen ? 'lastseen.change' : 'lastseen.add')}</button>{/if}
       </p>
     {/if}

@@ -9,6 +9,7 @@
   import GradeMark from '../../parts/GradeMark.svelte';
   import Recorded from '../../parts/Recorded.svelte';
   import Written from '../../parts/Written.svelte';
+  import { newestWords } from '../../words/lastseen';
   import { ageWords, apartWords, categoryWords, spanWords } from '../../words/phrases';
   import { say, sayName } from '../../words/words.svelte';
   import { descriptionOf, forPostOf } from './facts';
@@ -36,6 +37,7 @@
   /** The words of a sealed incident wait until it is opened, which is recorded. */
   const hidden = $derived(Boolean(i.sealed || category?.sealed) && !i.alarm?.open && !i.drill);
   const line = $derived(hidden ? '' : descriptionOf(i, category)[0] ?? i.note ?? (i.place.grid ? i.place.words : '') ?? '');
+  const sighting = $derived(hidden ? '' : newestWords(i, desk.county, clock.now));
   const grave = $derived(hidden || isClosed(i) ? [] : forPostOf(i, desk.county).filter((a) => a.telling));
   const handlers = $derived((i.responders ?? []).flatMap((r) => (r.name ? desk.county.nameOf(r.person, r.name) : [])).join(say('village.and')));
   const handedUp = $derived(!isClosed(i) && i.level !== 'village' && Boolean(i.turns?.length) && !i.assigned?.length && !i.departments?.length);
@@ -60,6 +62,7 @@
     <span class="quiet figures">{ageWords(ageOf(i.raised_at, clock.now))}</span>
   </span>
   {#if line}<span class="words"><Written text={line} /></span>{/if}
+  {#if sighting}<strong class="strong">{sighting}</strong>{/if}
   {#if !isClosed(i) && i.alarm?.open && share}
     <span class="bar" class:full={share === 1}><i style:width="{share * 100}%"></i></span>
   {/if}

@@ -11,7 +11,7 @@
   import Responders from '../../parts/Responders.svelte';
   import { cardWords } from '../../words/cards.svelte';
   import { ageWords, distanceWords, placeWords, publicWords } from '../../words/phrases';
-  import { lastSeenWords } from '../../words/lastseen';
+  import { lastSeenWords, newestWords } from '../../words/lastseen';
   import { say } from '../../words/words.svelte';
   import type { Shown } from '../../lib/api';
   import { comingWords } from './headline';
@@ -37,7 +37,7 @@
   const described = $derived(descriptionLines(category, description?.answers, sought));
   /** In a search the description comes first, otherwise what happened. */
   const lines = $derived(sought && described.length ? described : [cardWords(shown?.card.what), ...described]);
-  const seen = $derived(lastSeenWords(i, desk.county.gridName, clock.now));
+  const seen = $derived(newestWords(i, desk.county, clock.now) || lastSeenWords(i, desk.county.gridName, clock.now));
   const photo = $derived(description?.photo ?? shown?.card.photo);
 
   const home = $derived(desk.county.stationOf(desk.session.station)?.place);

@@ -5,6 +5,7 @@
   import Voice from '../../parts/Voice.svelte';
   import { speakerWords } from '../../words/channel';
   import { categoryWords } from '../../words/phrases';
+  import { exactWords } from '../../words/spot';
   import { textWords } from '../../words/texts';
   import { say } from '../../words/words.svelte';
 
@@ -18,7 +19,9 @@
   // While the browser allows no sound, as just after a reload, the tone waits.
   $effect(() => {
     const tone = desk.sound.locked ? undefined : attention.toneFor(channels.flatMap((c) => c.messages));
-    if (tone) desk.sound.chime(tone);
+    // A chime is left out just after another one, which must not happen to a sighting.
+    if (tone === 'sighted') desk.sound.play(tone);
+    else if (tone) desk.sound.chime(tone);
   });
 
   function open(id: string): void {
@@ -31,14 +34,15 @@
   {@const unread = attention.unread(messages)}
   {@const m = unread[unread.length - 1]}
   {#if m}
-    <Bar>
-      <button type="button" class:act={m.kind === 'announced'} onclick={() => open(i.id)}>
+    <Bar role={m.kind === 'clue' ? 'alert' : 'status'}>
+      <button type="button" class:act={m.kind !== 'reported_back'} onclick={() => open(i.id)}>
         <small>
           {#if i.id !== opened}{categoryWords(desk.county.category(i.category), i.category)} ·{/if}
           {say(`channel.by.${m.kind}`, { who: speakerWords(m, me) })}
+          {#if m.place && m.words}· {exactWords(m.place, desk.county)}{/if}
           {#if unread.length > 1}· {say('channel.unread', { n: unread.length })}{/if} ›
         </small>
-        <span>{m.words ? textWords(m.words) : say('channel.voice')}</span>
+        <span>{m.words ? textWords(m.words) : m.place ? exactWords(m.place, desk.county) : say('channel.voice')}</span>
       </button>
       {#if m.voice}{#key m.voice}<Voice photos={desk.photos} hash={m.voice} />{/key}{/if}
     </Bar>

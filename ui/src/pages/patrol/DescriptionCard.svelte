@@ -5,7 +5,7 @@
   import { descriptionLines } from '../../lib/description';
   import Photo from '../../parts/Photo.svelte';
   import { cardWords } from '../../words/cards.svelte';
-  import { lastSeenWords } from '../../words/lastseen';
+  import { lastSeenWords, newestWords } from '../../words/lastseen';
   import { say } from '../../words/words.svelte';
 
   // What to look for: a photo and the description, or the clue card's sentence. Later details appear by themselves.
@@ -16,6 +16,7 @@
   /** In a search the description comes first, otherwise what happened. */
   const lines = $derived(sought && described.length ? described : [cardWords(card?.what), ...described]);
   const seen = $derived(lastSeenWords(i, desk.county.gridName, clock.now));
+  const newest = $derived(newestWords(i, desk.county, clock.now));
   const photo = $derived(i?.description?.photo ?? card?.photo);
 </script>
 
@@ -23,7 +24,7 @@
   {#if photo}<div class="photo"><Photo photos={desk.photos} hash={photo} onCard /></div>{/if}
   <div class="words">
     <p class="first">{lines[0]}</p>
-    {#if seen}<p><strong>{seen}</strong></p>{/if}
+    {#if newest || seen}<p><strong>{newest || seen}</strong></p>{/if}
     {#each lines.slice(1) as words (words)}<p class="quiet">{words}</p>{/each}
     {#if sought && !described.length && !photo}<p class="quiet">{say('phone.undescribed')}</p>{/if}
     {#if i?.found_said}<p class="found">{say('phone.found.said')}</p>{/if}

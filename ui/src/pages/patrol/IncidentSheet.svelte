@@ -38,7 +38,7 @@
   import { Searcher } from '../../team/searcher.svelte';
   import Sectors from '../../team/Sectors.svelte';
   import { TeamMap } from '../../team/teammap.svelte';
-  import { categoryWords } from '../../words/phrases';
+  import { categoryWords, placeWords } from '../../words/phrases';
   import { departments } from '../../words/roles.svelte';
   import { say } from '../../words/words.svelte';
   import Colleagues from './Colleagues.svelte';
@@ -125,7 +125,8 @@
     <button type="button" class="plain" aria-label={say('app.back')} onclick={close}>‹</button>
     <div>
       <h1 id="incident">{#if i.drill}<DrillMark />{/if}<span class="mark"><GradeMark grade={i.grade} /></span> {categoryWords(category, i.category)}</h1>
-      <p>{whereWords(desk, i.place)}</p>
+      <!-- Beside a sector's distance in the footer, a second one would mislead. -->
+      <p>{searcher.sector ? placeWords(i.place, desk.county.gridName) : whereWords(desk, i.place)}</p>
     </div>
     <span class="figures">{agoWords(i.raised_at, clock.now)}</span>
   </header>
@@ -274,7 +275,7 @@
     overflow: hidden;
   }
   .large {
-    height: 52vh;
+    height: 42vh;
   }
   .told {
     padding: 14px;

@@ -80,7 +80,7 @@
     </div>
     <button type="button" class="plain" onclick={() => (asking = undefined)}>{say('app.back')}</button>
   {:else}
-    {#if thanked}<p class="now" role="status">{say('phone.clue.thanks')}</p>
+    {#if thanked}<p class="now" role="status">{say(i.team?.leader && !leads(desk, i) ? 'phone.clue.thanks.led' : 'phone.clue.thanks')}</p>
     {:else if mine && !searching}
       <p class="now">
         <span>{mine === 'released' && i.mine?.reason === 'enough' ? say('phone.end.enough.why') : say(`phone.now.${mine}`)}</span>
@@ -89,7 +89,7 @@
       </p>
     {/if}
     {#if searching && searcher.busy}<SectorStep {desk} {searcher}>{@render small()}</SectorStep>
-    {:else if searching}<LeaderStep incident={i} {map}>{@render small()}</LeaderStep>
+    {:else if searching}<LeaderStep {desk} incident={i} {map}>{@render small()}</LeaderStep>
     {:else if mine === 'released'}<button type="button" class="plain" onclick={() => go('accepted')}>{say('phone.again')}</button>
     {:else if next}<button type="button" class="act" onclick={() => next && go(next)}>{say(`phone.next.${next}`)}</button>{/if}
     <div class="pair">

@@ -21,7 +21,7 @@ export function metresTo(desk: Desk, place: Place, reported?: number): number | 
 export const whereWords = (desk: Desk, place: Place): string => whereParts(desk, place).join(' · ');
 
 /** The one or two parts of whereWords. */
-export function whereParts(desk: Desk, place: Place): string[] {
+export function whereParts(desk: Desk, place: Place, name = placeWords(place, desk.county.gridName)): string[] {
   const [me, to] = [placeOf(desk), pointOf(place)];
   const metres = metresTo(desk, place);
   const far =
@@ -30,7 +30,7 @@ export function whereParts(desk: Desk, place: Place): string[] {
       : metres < nearMetres
         ? say('phone.you.near')
         : say('phone.you.far', { distance: distanceWords(metres), bearing: me && to ? bearingWords(bearing(me, to)) : '' }).trim();
-  return [placeWords(place, desk.county.gridName) || (far ? '' : stationWords(place, desk.county.homes)), far].filter(Boolean);
+  return [name || (far ? '' : stationWords(place, desk.county.homes)), far].filter(Boolean);
 }
 
 /** A time's age in whole minutes. */
