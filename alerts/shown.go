@@ -223,6 +223,9 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 	}
 	if s.Chase = r.ChaseOf(i).shown(r.seesTeam(who, class, i)); s.Chase != nil {
 		s.LastSeen = r.shownLastSeen(i)
+		if !Full(class) {
+			s.Chase.Towards = "" // an officer may have written it
+		}
 	}
 	s.Team = r.shownTeam(who, class, i)
 	s.CheckIns = i.shownCheckIns(who.Person, class)

@@ -228,7 +228,7 @@ func TestAVolunteerLearnsNothingOfTheOthers(t *testing.T) {
 	s.tell(Accepted, "village", "vol", &ReportedBack{Words: "收到"})
 	s.tell(Accepted, "village", "vol2", &ReportedBack{Words: "我在南桥", Voice: &voice})
 	s.tell(Accepted, "post", "officer", &Note{Words: "嫌疑人姓李"})
-	s.saw(true, offFrom(scene, 100, 0), 0, func(c *Clue) { c.Words = "她叫小芳" })
+	s.saw(true, offFrom(scene, 100, 0), 0, func(c *Clue) { c.Words, c.Towards = "她叫小芳", "姓李的人家" })
 	other, _ := json.Marshal(plot(200))
 	for p, want := range map[PersonID]struct{ has, lacks []string }{
 		"vol":      {[]string{"name of zhang", "村委会", "往河边找", "收到", string(plot(0).ID())}, []string{"vol2", `"officer"]`, "我在南桥", string(other), "姓李", `"marks"`, "小芳"}},
