@@ -191,6 +191,9 @@ func (v *town) walk(people []alerts.PersonID, second int) {
 
 // 200 people search for an hour, and all of them keep moving.
 func TestAPhoneInALargeSearchUsesLittleData(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays 200 phones")
+	}
 	inTown(t, func(t *testing.T, v *town) {
 		v.staffed("")
 		var people []alerts.PersonID

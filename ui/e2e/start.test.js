@@ -61,7 +61,10 @@ test('the story is a led search, which a visitor can step through to its end', a
   const { team, chase } = await shownToXu();
   assert.deepEqual([team.searched, team.sectors.length, team.drawn, team.channel.length], [2, 1, 11, 2]);
   assert.ok(chase.from.lat < 39.316, 'the ring has not moved to 张永村');
-  await page.locator('.stage').screenshot({ path: fileURLToPath(new URL('./shots/start-search.png', import.meta.url)) });
+  await phone.getByRole('button', { name: '找完了，没有' }).waitFor();
+  const stage = await page.locator('.stage').boundingBox();
+  const clip = { x: 0, y: stage.y + (await page.evaluate(() => window.scrollY)) - 8, width: 1280, height: stage.height + 16 };
+  await page.screenshot({ path: fileURLToPath(new URL('./shots/start-search.png', import.meta.url)), fullPage: true, clip }); // the README's picture
   await stepTo('由家属评判');
   await page.getByRole('button', { name: /再看一遍/ }).waitFor();
   assert.deepEqual(await page.getByRole('alert').allInnerTexts(), []);

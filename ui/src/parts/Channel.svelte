@@ -10,7 +10,7 @@
   import SentMark from './SentMark.svelte';
 
   // The channel of an alarm: the newest sightings, the latest announcement, the answers that this person may read, and the line to speak.
-  const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
+  const { desk, incident: i, card }: { desk: Desk; incident: Shown; /** puts a sighting's photo on the clue card */ card?: (hash: string) => void } = $props();
 
   /** How many answers of others stand unfolded. */
   const answersShown = 4;
@@ -105,7 +105,7 @@
       <div class="messages" bind:this={messages}>
         {#if seen.length}
           <ul aria-label={say('channel.sightings')}>
-            {#each seen as m (m.event)}<li class="seen"><ChannelMessage {desk} message={m} /></li>{/each}
+            {#each seen as m (m.event)}<li class="seen"><ChannelMessage {desk} message={m} {card} onCard={i.card?.photo} /></li>{/each}
           </ul>
         {/if}
         {#if latest}{#key latest.event}<div class="latest"><ChannelMessage {desk} message={latest} /></div>{/key}{/if}

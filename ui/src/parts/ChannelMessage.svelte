@@ -11,7 +11,7 @@
   import Written from './Written.svelte';
 
   // One message of an alarm's channel: who said it to whom and when, its words, and its recording. A sighting has a place, and may have a photo.
-  const { desk, message: m }: { desk: Desk; message: Message } = $props();
+  const { desk, message: m, card, onCard }: { desk: Desk; message: Message; /** as for Photo */ card?: ((hash: string) => void) | undefined; onCard?: string | undefined } = $props();
 </script>
 
 <p class="who quiet">
@@ -20,7 +20,7 @@
 </p>
 {#if m.words}<p><Written text={m.words} /></p>{/if}
 {#if m.place}<p>{exactWords(m.place, desk.county)}</p>{/if}
-{#if m.photo}<Photo photos={desk.photos} hash={m.photo} />{/if}
+{#if m.photo}<Photo photos={desk.photos} hash={m.photo} {card} onCard={m.photo === onCard} />{/if}
 {#if m.voice}<Voice photos={desk.photos} hash={m.voice} />{/if}
 
 <style>

@@ -124,7 +124,7 @@
 {#if i.chase}<Chase {desk} incident={i} />{/if}
 {#key i.id}
   <Covered {desk} incident={i} />
-  <Channel {desk} incident={i} />
+  <Channel {desk} incident={i} card={putOnCard} />
   <Nearby {desk} incident={i} />
   <CheckIn {desk} incident={i} />
 {/key}

@@ -25,8 +25,9 @@ export function headlineOf(i: Shown | undefined, item: Item | undefined, categor
     return { title: say('kiosk.receipt.refused'), more: whyWords(item.problem?.code, item.problem?.detail ?? '', item.problem?.missing), unsent: true };
   if (item && (isLate(item, Date.now()) || (cut && item.state === 'saved' && item.tries > 1))) return { title: say('kiosk.unsent'), more: say('kiosk.unsent.more'), unsent: true };
   if (item && item.state !== 'taken') return { title: say('kiosk.receipt.sending'), more: '' };
-  if (i?.mine?.merged_into && category?.alarm !== false && (isOver(i) || hasEnded(into))) return { title: say('kiosk.ended'), more: '' };
-  if (i?.mine?.merged_into && i.goes_on && category?.alarm === false) {
+  const cancelled = i?.goes_on?.status === 'cancelled' || i?.goes_on?.status === 'void';
+  if (i?.mine?.merged_into && category?.alarm !== false && !cancelled && (isOver(i) || hasEnded(into))) return { title: say('kiosk.ended'), more: '' };
+  if (i?.mine?.merged_into && i.goes_on && (category?.alarm === false || cancelled)) {
     const { title, more } = everyday(i, category, now);
     if (isOver(i)) return { title, more };
     if (i.goes_on.appointment ?? i.goes_on.departments) return { title, more: [more, say('similar.ended')].filter(Boolean).join(' · ') };

@@ -7,6 +7,7 @@
   import type { Desk } from '../../lib/desk.svelte';
   import { ownAmong } from '../../lib/eta';
   import { isComing } from '../../lib/ownactions';
+  import { framed } from '../../lib/framed';
   import { isCommitted, isOver, isUnderWay, participationOf, referredToMe } from '../../lib/participation';
   import { dispatchRoles, has, policeRoles } from '../../lib/session.svelte';
   import { formatVoice } from '../../lib/voice';
@@ -90,7 +91,7 @@
   /** Once there is a team, who is on the way matters less than the map, and stands below it. */
   const teamed = $derived(Boolean(i.team?.leader ?? i.team?.drawn) && !over);
   /** Who sets off for a sector is asked whether to mark his ground. Below the map he would not see the question. */
-  const asksFirst = $derived(Boolean(searcher.held) && untrack(() => walksOf(desk)).agreed(i.id) === undefined);
+  const asksFirst = $derived(!framed && Boolean(searcher.held) && untrack(() => walksOf(desk)).agreed(i.id) === undefined);
   /** Nobody needs a route beside his own sector, nor the leader one across all sectors. */
   const arrived = $derived(searcher.nearest ? (metresTo(desk, searcher.nearest) ?? 0) < nearMetres : leads(desk, i) && Boolean(i.team?.drawn));
   const route = routeTo(() => desk, () => (over || arrived ? undefined : (searcher.goal ?? i.place)));
