@@ -72,6 +72,10 @@ func TestBothHalvesOfASplitCountyHandOutSectors(t *testing.T) {
 			m.act(ok, h.at, h.searcher, id, marked(h.first+1, "taken"))
 			m.act(ok, h.at, h.leader, id, map[string]any{"kind": "announced", "words": "龘" + h.at})
 		}
+		m.eventually(time.Minute, "the larger half has recorded its lead", func() bool {
+			i, _ := m.nodes[post].Incident(incidentID(id))
+			return !i.Provisional()
+		})
 		m.net.Heal(xinzhuang)
 		m.eventually(2*time.Minute, "agreed", m.agreed)
 		m.stop(xinzhuang)
