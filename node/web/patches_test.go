@@ -7,6 +7,7 @@ import (
 	"maps"
 	"math/rand/v2"
 	"net/http"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -373,12 +374,13 @@ func TestIncidentsComeInPagesOnlyOnRequest(t *testing.T) {
 			v.record()
 		}
 		token, path := v.signIn("hancun-post", "dispatcher"), "/v1/incidents/"+string(chronicled[0])
+		timelineClue := regexp.MustCompile(`"kind":"clue","by":"[^"]*","station"`) // the team's channel has the latest sightings too
 		get := func(path, prefer string) answer {
 			return v.ask("hancun-post", request{method: "GET", path: path, token: token, header: map[string]string{"Prefer": prefer}})
 		}
 		for _, path := range []string{path, "/v1/incidents"} {
 			for prefer, lines := range map[string]int{"": 65, "return=representation": 65, "return=minimal": 25, `wait=1, Return="minimal"`: 25} {
-				if got := strings.Count(get(path, prefer).body, `"kind":"clue"`); got != min(lines, 63) {
+				if got := len(timelineClue.FindAllString(get(path, prefer).body, -1)); got != min(lines, 63) {
 					t.Errorf("%s with %q has %d clues", path, prefer, got)
 				}
 			}
