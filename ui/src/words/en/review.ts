@@ -1,0 +1,4 @@
+import type { zhReview } from '../zh/review';
+
+export const enReview: Record<keyof typeof zhReview, string> = {
+};

@@ -1,0 +1,4 @@
+import type { zhTalk } from '../zh/talk';
+
+export const enTalk: Record<keyof typeof zhTalk, string> = {
+};

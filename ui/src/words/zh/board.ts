@@ -1,0 +1,3 @@
+// The village's notices and answered proposals.
+export const zhBoard = {
+} as const;

@@ -1,0 +1,3 @@
+// The conversation between a reporter and whoever has the matter in hand.
+export const zhTalk = {
+} as const;
