@@ -119,7 +119,7 @@ var likeMoves = map[Kind]Kind{
 	KindDescribed: KindAsked, KindCallerGiven: KindAsked,
 	KindReferred: KindAssigned, KindReplied: KindFeedback, KindCorrected: KindGraded,
 	KindSectorMarked: KindAccepted, KindReportedBack: KindAccepted,
-	KindCheckedIn: KindFeedback,
+	KindCheckedIn: KindFeedback, KindMediatorAsked: KindFeedback, KindMessaged: KindFeedback,
 }
 
 // usualMoves are the permissions for the other kinds that earlier rules have no row for.
@@ -134,6 +134,7 @@ func (r *Rules) moveOf(k Kind) (Move, bool) {
 	m, ok := r.Moves[k]
 	if like := likeMoves[k]; like != "" && !ok {
 		m, ok = r.Moves[like]
+		m.Own = m.Own || k == KindMessaged // a conversation has the reporter in it
 	}
 	if !ok {
 		m, ok = usualMoves[k]

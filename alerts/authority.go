@@ -85,7 +85,9 @@ func (r *Rules) denied(k Kind, actor PersonID, by ActorContext, in *Incident) *D
 func (r *Rules) postMayDecide(k Kind, in *Incident) bool {
 	switch k {
 	case KindResolved:
-		return r.IsTest(in) || r.settled(in)
+		return r.IsTest(in) || r.settled(in) || r.closedUponAnswer(in)
+	case KindReferred:
+		return r.dueReferral(in) != nil
 	case KindLevelChanged:
 		return r.ForVillage(in)
 	case KindAssigned:

@@ -25,6 +25,7 @@ func (r *Rules) Check() error {
 	for id, c := range r.Categories {
 		p.category(id, c)
 		p.village(r, id, c)
+		p.routes(r, id, c)
 		p.nearby(id, c.Nearby)
 	}
 	p.rounds(r)

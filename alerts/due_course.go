@@ -9,14 +9,17 @@ import (
 // the dispatcher at work.
 var dayClocks = []ClockName{ClockDepartment, ClockClose, ClockDue, ClockVerify, ClockFollowUp}
 
-// DueCourseEvent returns the event that a station makes by itself at now, if one is due: it ends an expired test, resolves
-// what a village has settled or passes on what it has not, puts an incident under supervision when a day clock runs out, or
-// archives it. Merged incidents follow the one they were merged into.
+// DueCourseEvent returns the event that a station makes by itself at now, if one is due: it ends an expired test, refers
+// an incident by the rules, resolves what a village or a department has settled, passes on what a village has not, puts an incident
+// under supervision when a day clock runs out, or archives it. Merged incidents follow the one they were merged into.
 func (r *Rules) DueCourseEvent(i *Incident, now time.Time) (Body, bool) {
 	if i.Migrated != nil || i.Status == StatusMerged || i.Status == StatusArchived {
 		return nil, false
 	}
 	if body := r.dueTestEnd(i, now); body != nil {
+		return body, true
+	}
+	if body := r.dueWithDepartment(i); body != nil {
 		return body, true
 	}
 	if body := r.dueInVillage(i, now); body != nil {
@@ -80,7 +83,7 @@ func (r *Rules) nextCourseCheck(i *Incident, clocks []Clock) (until time.Time) {
 	if r.IsTest(i) && !i.Status.Closed() && len(i.Log) > 0 {
 		until = i.Log[0].At.Add(TestDuration)
 	}
-	until = first(until, r.nextInVillage(i))
+	until = first(until, first(r.nextInVillage(i), r.nextWithDepartment(i)))
 	for _, c := range clocks {
 		if !i.Raised.Drill && c.Stopped == nil && slices.Contains(dayClocks, c.Name) && !i.supervisedSince(c.Began) {
 			until = first(until, c.Began.Add(c.Limit))

@@ -30,13 +30,22 @@ func (r *Rules) WithAttachmentsFrom(i *Incident, source AttachmentSource) *Incid
 		lost = r.reportersToAskAgain(i, source.Find)
 	}
 	n := i.withTextsFrom(source)
-	if d == nil && c == nil && lost == nil {
+	rung := slices.ContainsFunc(i.MergedIncidents, (*Incident).MayRing)
+	if d == nil && c == nil && lost == nil && !rung {
 		return n
 	}
 	if n == i {
 		n = new(*i)
 	}
 	n.Description, n.Caller, n.WordsLost = d, c, lost
+	if rung {
+		n.MergedIncidents = slices.Clone(n.MergedIncidents)
+		for k, m := range n.MergedIncidents {
+			own := *m
+			_, own.Caller = r.descriptionAndCaller(m, source.Find)
+			n.MergedIncidents[k] = &own
+		}
+	}
 	return n
 }
 

@@ -59,6 +59,8 @@ const (
 	FormatNearby = 14
 	// FormatCheckIn introduced CheckedIn.
 	FormatCheckIn = 14
+	// FormatAffairs introduced the village's own affairs: the conversation with a reporter, MediatorAsked and Template.Refers.
+	FormatAffairs = 14
 
 	// FormatCurrent is the version that this program announces.
 	FormatCurrent = 14

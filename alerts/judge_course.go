@@ -49,6 +49,10 @@ func (r *Rules) judgeCourse(i *Incident, e Event, by ActorContext, s *State, par
 		return r.judgeCorrected(i, b, partial)
 	case *Led:
 		return r.judgeLed(i, b, by)
+	case *Messaged:
+		return r.judgeMessaged(i, e, b)
+	case *MediatorAsked:
+		return r.judgeMediatorAsked(i, e, by)
 	case *CheckedIn:
 		if (e.Actor == "") == (b.Person == "") {
 			return Verdict{Code: Forbidden} // people speak for themselves, and a station only stops timers

@@ -53,6 +53,10 @@ const (
 	KindMerged       Kind = "merged"        // duplicate of another incident
 	KindUnmerged     Kind = "unmerged"      // undoes merged
 
+	// The village's own work; conversation.go, mediator_asked.go.
+	KindMessaged      Kind = "messaged"       // between the reporter and whoever has it in hand
+	KindMediatorAsked Kind = "mediator_asked" // 请调解员
+
 	// Leading an alarm; team_kinds.go, last_seen.go.
 	KindLed          Kind = "led"
 	KindMeetingSet   Kind = "meeting_set"

@@ -73,6 +73,11 @@ func (s Shown) Shows(file Hash) bool {
 	if s.Team != nil && slices.ContainsFunc(s.Team.Channel, func(m ShownMessage) bool { return is(m.Voice) || is(m.Photo) }) {
 		return true
 	}
+	for _, c := range s.Conversations {
+		if slices.ContainsFunc(c.Messages, func(m ShownLetter) bool { return is(m.Voice) || is(m.Photo) }) {
+			return true
+		}
+	}
 	if slices.ContainsFunc(s.Departments, func(r ShownReferral) bool { return among(r.Evidence) }) {
 		return true
 	}
@@ -91,10 +96,10 @@ func EvidencePhotos(b Body) (out []Hash) {
 }
 
 // mediaBy returns what a person added to the incident: photos with documents, and voice messages. Those of an alarm's
-// channel are shown there.
+// channel and of a conversation are shown there.
 func (i *Incident) mediaBy(p PersonID) (photos, voices []Hash) {
 	for _, l := range i.Log {
-		if l.Event.Actor != p || !l.Verdict.Accepted() || l.Event.Kind == KindAnnounced || l.Event.Kind == KindReportedBack {
+		if l.Event.Actor != p || !l.Verdict.Accepted() || l.Event.Kind == KindAnnounced || l.Event.Kind == KindReportedBack || l.Event.Kind == KindMessaged {
 			continue
 		}
 		said := VoicesIn(l.Event.Body)

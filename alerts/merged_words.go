@@ -132,11 +132,12 @@ func (r *Rules) addMergedCourse(c *ShownCourse, i *Incident, merged []*Incident)
 // ForMergedReporter returns what the reporter of m is told of the work on i, into which m was merged: which departments have it,
 // and the appointment that counts for him. Of a sealed or silent incident he learns neither.
 func (r *Rules) ForMergedReporter(i, m *Incident) ([]ShownReferral, *ShownAppointment) {
-	switch {
-	case r.Sealed(i) || i.Raised.Silent:
+	if r.Sealed(i) || i.Raised.Silent {
 		return nil, m.Appointment.shown()
-	case i.overruled(m, FieldAppointment):
-		return i.shownReferrals(false, nil), i.Appointment.shown()
 	}
-	return i.shownReferrals(false, nil), m.Appointment.shown()
+	departments := i.shownReferrals(false, "", nil, r.limits(i).Department)
+	if i.overruled(m, FieldAppointment) {
+		return departments, i.Appointment.shown()
+	}
+	return departments, m.Appointment.shown()
 }

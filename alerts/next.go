@@ -11,6 +11,8 @@ type ShownNext struct {
 	Waiting Waiting `json:"waiting,omitempty" enum:"verify,follow_up" doc:"the work has ended, and the viewer may do this next step"`
 	Caller  *Caller `json:"caller,omitempty" doc:"how to call the reporter back; for dispatchers and follow-up callers; of a call for help by telephone also for the police and the grid leader"`
 	May     []Kind  `json:"may,omitempty" doc:"event kinds that the viewer may add now; absent for people called to an alarm who have not taken part yet: they may answer it and add clues"`
+
+	Numbers map[IncidentID]Caller `json:"numbers,omitempty" doc:"by report: how to ring the reporters who agreed to be rung by whoever has it in hand"`
 }
 
 // Waiting is the next step that a closed incident waits for.
@@ -37,14 +39,14 @@ func (r *Rules) Next(who Subject, i *Incident) ShownNext {
 		if k == KindDescribed && !r.CategoryOf(i).Describes() {
 			continue
 		}
-		if k == KindReturned && !r.MayReturn(who, i) || k == KindCheckedIn && !r.offersCheckIn(who, i) {
+		if k == KindReturned && !r.MayReturn(who, i) || k == KindCheckedIn && !r.offersCheckIn(who, i) || k == KindMessaged && !r.offersMessage(who, i) {
 			continue
 		}
 		if i.makesSense(k) && r.offeredInTeam(who, k, i) && r.accepts(s, i, k, who.Person, by) {
 			n.May = append(n.May, k)
 		}
 	}
-	n.Waiting = r.waiting(i, who.Person, by, n.May)
+	n.Waiting, n.Numbers = r.waiting(i, who.Person, by, n.May), r.numbersFor(who, i)
 	if here := who.Bounds.Within(who.Roles, i.Raised.Place); hasAnyRole(here, dispatchRoles) || hasAnyRole(here, callerRoles) || r.ringsBack(who, i) {
 		n.Caller = i.Caller
 	}
@@ -122,6 +124,10 @@ func (r *Rules) NextClass(who Subject, i *Incident) (string, bool) {
 			key.WriteByte(' ')
 		}
 		key.WriteByte('/')
+	}
+	for _, role := range r.Departments(who, i) {
+		key.WriteString(string(role))
+		key.WriteByte(' ')
 	}
 	if r.toldVillage(who, i) {
 		key.WriteString(classVillage)

@@ -17,11 +17,16 @@ func (r *Rules) referable(i *Incident) bool {
 }
 
 // judgeReferral checks who refers an incident, and who speaks for a department. A desk refers, at a post or centre: it looks
-// as if somebody worked on the incident then. Of a small matter also whoever of its village has it in hand may do so.
+// as if somebody worked on the incident then. Of a small matter also whoever of its village has it in hand may do so, and
+// a post or centre by itself where the rules say so.
 func (r *Rules) judgeReferral(i *Incident, e Event, by ActorContext, partial bool) Verdict {
 	switch b := e.Body.(type) {
 	case *Referred:
 		desk := by.Kind.Trusted() && hasAnyRole(by.Bounds.Within(by.Roles, i.Raised.Place), dispatchRoles)
+		if e.Actor == "" {
+			due := r.dueReferral(i)
+			desk = due != nil && due.Department == b.Department
+		}
 		switch {
 		case !r.referable(i):
 			return Verdict{Code: Forbidden, Missing: []string{"sealed: no department may learn of this incident"}}
@@ -119,26 +124,32 @@ type ShownReferral struct {
 	Past       bool       `json:"past,omitempty" doc:"before the incident was opened again"`
 	Unstaffed  bool       `json:"unstaffed,omitempty" doc:"returned automatically, because nobody of the department can deal with it"`
 	Mine       bool       `json:"mine,omitempty" doc:"the viewer is of this department"`
-	Reason     string     `json:"reason,omitempty" doc:"why it was referred; for the desk and departments"`
-	Words      string     `json:"words,omitempty" doc:"what it replied; for the desk and departments"`
+	Reason     string     `json:"reason,omitempty" doc:"why it was referred; for the desk, departments and whoever referred it"`
+	Words      string     `json:"words,omitempty" doc:"what it replied; for the same people"`
 	Evidence   []Evidence `json:"evidence,omitempty"`
 	Done       string     `json:"done,omitempty" doc:"the outcome that its answer proposes"`
+	Due        *Stamp     `json:"due,omitempty" doc:"by when it is to answer; absent once it has"`
+	ByRules    bool       `json:"by_rules,omitempty" doc:"the rules referred it, not a person"`
 }
 
 // shownReferrals returns where the incident is. Who neither works on it nor leads the work learns which department has it, and
-// how far that is.
-func (i *Incident) shownReferrals(full bool, own []Role) (out []ShownReferral) {
+// how far that is. viewer is empty for a class of people.
+func (i *Incident) shownReferrals(full bool, viewer PersonID, own []Role, limit time.Duration) (out []ShownReferral) {
 	for k := range i.Referrals {
 		r := &i.Referrals[k]
-		if r.step() == ReplyReturned && !full {
+		referrer := viewer != "" && r.Ref.By == viewer
+		if r.step() == ReplyReturned && !full && !referrer {
 			continue
 		}
 		s := ShownReferral{
 			Department: r.Department, Leads: r.Leads, Step: r.step(), At: Stamp(r.Ref.At), Past: r.Past, Mine: !full && slices.Contains(own, r.Department), // all with full access are sent the same
 		}
 		s.Unstaffed = r.ReplyRef != nil && r.ReplyRef.Kind == KindRelieved
-		if full || len(own) > 0 {
-			s.Reason = r.Reason
+		if r.asked() && limit > 0 {
+			s.Due = new(Stamp(r.Ref.At.Add(limit)))
+		}
+		if full || referrer || len(own) > 0 {
+			s.Reason, s.ByRules = r.Reason, r.Ref.By == ""
 			if r.Reply != nil {
 				s.Words, s.Evidence, s.Done = r.Reply.Words, r.Reply.Evidence, r.Reply.Done
 			}

@@ -184,6 +184,10 @@ func (r *Rules) ExpectedArrivals(i *Incident, of func(PersonID) ResponderInfo) (
 func (r *Rules) Show(who Subject, i *Incident, of func(PersonID) ResponderInfo, on Roads) (Shown, bool) {
 	s, ok := r.Redact(who, i)
 	s.nameThread(of)
+	s.nameConversations(of)
+	if s.Mine != nil && s.Mine.Raised && (who.Person == i.RaisedBy || !r.Confidential(i)) {
+		s.Progress = r.ProgressFor(i, i, of)
+	}
 	s.Team.name(of, r.MoveOf(KindLed).By)
 	if s.ShownFull != nil {
 		for k := range s.CheckIns {

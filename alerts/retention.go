@@ -53,6 +53,7 @@ func appendTextFields(out []TextField, t reflect.Type, name string) []TextField 
 // that name them.
 var heldLike = map[Kind]Kind{
 	KindCorrected: KindRaised, KindLastSeen: KindRaised, KindMeetingSet: KindRaised, KindAnnounced: KindCardUpdated, KindReportedBack: KindClue,
+	KindMessaged: KindNote,
 }
 
 // heldBy returns what the table of texts says about a field: the row of the field itself, or of what contains it. Empty: there is

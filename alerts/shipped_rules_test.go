@@ -53,11 +53,11 @@ func TestShippedTables(t *testing.T) {
 		orders[c.Order] = id
 	}
 	for name, list := range map[string]struct{ got, want []string }{
-		"categories": {ids, strings.Fields(`abduction assistance dispute domestic_violence emergency fire fire_hazard fraud help inspection missing
-			other panic public_facility security security_hazard service sexual_assault suspicious test traffic violence visit`)},
+		"categories": {ids, strings.Fields(`abduction assistance dispute domestic_violence emergency errand fire fire_hazard fraud help inspection missing
+			other panic proposal public_facility security security_hazard service sexual_assault suspicious test traffic violence visit`)},
 		"sealed":      {sealed, []string{"domestic_violence", "sexual_assault"}},
 		"police only": {policeOnly, strings.Fields("domestic_violence panic security sexual_assault suspicious violence")},
-		"no alarm":    {dull, strings.Fields("assistance dispute fire_hazard fraud inspection other public_facility security_hazard service visit")},
+		"no alarm":    {dull, strings.Fields("assistance dispute errand fire_hazard fraud inspection other proposal public_facility security_hazard service visit")},
 	} {
 		slices.Sort(list.got)
 		if diff := cmp.Diff(list.want, list.got); diff != "" {

@@ -54,6 +54,9 @@ type Shown struct {
 
 	Thread []ShownWord `json:"thread,omitempty" doc:"what those who work on it said, the oldest first; with full access it is in timeline, and only what was said in merged incidents is here"`
 
+	Conversations []ShownConversation `json:"conversations,omitempty" doc:"for a reporter, his own; for whoever has it in hand or has full access, one for each report"`
+	Progress      *ShownProgress      `json:"progress,omitempty" doc:"for the reporter of a small matter"`
+
 	Earlier *ShownEarlier `json:"earlier,omitempty" doc:"with hive.v3 or Prefer: return=minimal only: timeline or thread begin with pages that are left out"`
 
 	*ShownNext   // for one viewer; nil in the version shared by a class
@@ -116,6 +119,7 @@ type ShownMine struct {
 	Order      *Hash  `json:"order,omitempty" doc:"the assignment that the viewer has not answered; step is then from before it"`
 	Routine    bool   `json:"routine,omitempty" doc:"the schedule of rounds assigned the viewer, not a person"`
 	AfterAlarm bool   `json:"after_alarm,omitempty" doc:"the viewer was assigned after the alarm had ended, and is still expected"`
+	Closes     bool   `json:"closes,omitempty" doc:"the departments that the viewer asked have answered: his feedback with an outcome closes the incident"`
 	Step       Kind   `json:"step,omitempty" enum:"accepted,declined,en_route,on_scene,released"`
 	Reason     string `json:"reason,omitempty"`
 	At         *Stamp `json:"at,omitempty"`
@@ -218,9 +222,14 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 		s.Waves = append(s.Waves, ShownWave{w.Number, w.Ring, Stamp(w.At), w.Continues, w.Wide, w.Provisional, len(w.To) > 0, w.Skills, w.Repeat, w.Around})
 	}
 	own := r.Departments(who, i)
-	if class != classCard {
-		s.Departments = i.shownReferrals(Full(class), own)
+	if class != classCard && len(i.Referrals) > 0 {
+		var worker PersonID
+		if !Full(class) && class != classVillage && r.sent(who, i) {
+			worker = who.Person
+		}
+		s.Departments = i.shownReferrals(Full(class), worker, own, r.limits(i).Department)
 	}
+	s.Conversations = r.shownConversations(who, class, i)
 	if s.Chase = r.ChaseOf(i).shown(r.seesTeam(who, class, i)); s.Chase != nil {
 		s.LastSeen = r.shownLastSeen(i)
 		if !Full(class) {
@@ -257,7 +266,7 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 		}
 	} else if class != classCard {
 		s.Mine, s.Offered = i.mine(who.Person, r.reports(who.Person, i)), r.toldVillage(who, i) && r.offered(i)
-		s.Mine.SayAgain = r.asksAgain(who.Person, i)
+		s.Mine.SayAgain, s.Mine.Closes = r.asksAgain(who.Person, i), r.closesReferral(who.Person, i) && !slices.ContainsFunc(i.Log, refusedOfStation)
 		if i.callsSupport(who.Roles) {
 			s.Mine.SaidFine = (*Stamp)(i.AllSaidFine())
 		}

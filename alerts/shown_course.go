@@ -28,6 +28,8 @@ type ShownCourse struct {
 	Round         int               `json:"round,omitempty" doc:"how often it was reopened"`
 	MergedInto    IncidentID        `json:"merged_into,omitempty"`
 	Clocks        []ShownClock      `json:"clocks,omitempty" doc:"the clocks that have started"`
+
+	MediatorAsked *ShownMediatorRequest `json:"mediator_asked,omitempty" doc:"mediators were asked to join, and none has yet"`
 }
 
 // ShownTurn is the turn of some of the village's people to take the incident. The latest that has begun counts.
@@ -145,7 +147,7 @@ func (r *Rules) course(i *Incident, blind bool) *ShownCourse {
 	c := &ShownCourse{
 		Level: r.LevelOf(i), InVillage: r.offered(i), GuidedAnswers: i.guidedAnswers(), Evidence: i.Evidence, Claimed: i.Claimed, Wish: i.Wish.shown(),
 		Appointment: i.Appointment.shown(), Calls: i.Calls, Parties: i.Parties, Round: len(i.Reopened), MergedInto: i.MergedInto,
-		Handlers: persons(i.Handlers), Checkers: persons(i.Checkers), ForPost: r.forPost(i),
+		Handlers: persons(i.Handlers), Checkers: persons(i.Checkers), ForPost: r.forPost(i), MediatorAsked: r.shownMediatorRequest(i),
 	}
 	if !i.Status.Closed() {
 		c.Lacks = r.MissingForResolution(i)

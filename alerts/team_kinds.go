@@ -14,7 +14,7 @@ const (
 	MaxSectors = 999
 	// MaxSectorsDropped is how many sectors one event may remove.
 	MaxSectorsDropped = 200
-	// maxMessage is the length of a message in characters. It is read while walking.
+	// maxMessage is the length of a message in characters. It is read on a phone, often while walking.
 	maxMessage = 500
 )
 

@@ -18,6 +18,8 @@ type Template struct {
 	Books    bool           `yaml:"books"`    // residents book it at a kiosk and ask for a time
 	Village  []VillageTier  `yaml:"village"`  // people of the incident's own village who settle it first, in the order in which they are asked
 	Clocks   Clocks         `yaml:"clocks"`   // time limits that replace the grade's
+
+	Refers []Route `yaml:"refers" json:"-"` // what goes to a department by itself; the first row that fits counts
 }
 
 // Coded is an id with its text in both languages.

@@ -55,11 +55,11 @@ func (i *Incident) sentToVillage() bool {
 }
 
 // toldVillage reports whether who is one of those in the incident's village who settle it: it was raised at their own
-// station, lies in a grid of theirs, or its reporter chose them. Whoever has a merged incident of his own village in hand goes on
-// with the remaining one.
+// station, lies in a grid of theirs, or they were chosen or asked to mediate. Whoever has a merged incident of his own village in
+// hand goes on with the remaining one.
 func (r *Rules) toldVillage(who Subject, i *Incident) bool {
 	theirs := func(m *Incident) bool {
-		return who.Home != "" && who.Home == m.Home() || who.Owns(m.Raised.Place) || who.Person != "" && who.Person == r.chosen(m)
+		return who.Home != "" && who.Home == m.Home() || who.Owns(m.Raised.Place) || who.Person != "" && (who.Person == r.chosen(m) || m.askedToMediate(who.Person))
 	}
 	return r.villageKnows(i) && hasAnyRole(who.Roles, r.Categories[i.Raised.Category].Villagers()) &&
 		(theirs(i) || slices.ContainsFunc(i.MergedIncidents, func(m *Incident) bool {
@@ -90,12 +90,16 @@ func (i *Incident) claim() *Line {
 	return nil
 }
 
-// settled reports whether the village's people have settled the incident, with all that the category requires. A village's
-// station speaks for its own incidents only.
+// speaksForVillage reports whether a line was signed where it counts: a village's station speaks for its own incidents only.
+func (i *Incident) speaksForVillage(l *Line) bool {
+	return l.Event.Station == i.Home() || l.By.Kind.Trusted()
+}
+
+// settled reports whether the village's people have settled the incident, with all that the category requires.
 func (r *Rules) settled(i *Incident) bool {
 	l := i.claim()
 	return l != nil && r.offered(i) && hasAnyRole(l.By.Roles, r.Categories[i.Raised.Category].Villagers()) &&
-		(l.Event.Station == i.Home() || l.By.Kind.Trusted()) && len(r.missing(i, &Resolved{Code: i.Claimed})) == 0
+		i.speaksForVillage(l) && len(r.missing(i, &Resolved{Code: i.Claimed})) == 0
 }
 
 // dueInVillage returns the event with which a station resolves what the village has settled, or passes on what it has not;
@@ -111,6 +115,8 @@ func (r *Rules) dueInVillage(i *Incident, now time.Time) Body {
 		return &LevelChanged{Level: LevelTownship, Reason: ReasonReturned}
 	case i.Unattended() == ReasonLeft:
 		return &LevelChanged{Level: LevelTownship, Reason: ReasonLeft}
+	case i.awaitsMediator() != nil:
+		return &LevelChanged{Level: LevelTownship, Reason: ReasonNoMediator}
 	}
 	return &LevelChanged{Level: LevelTownship, Reason: ReasonUntaken}
 }
@@ -119,6 +125,9 @@ func (r *Rules) dueInVillage(i *Incident, now time.Time) Body {
 func (r *Rules) nextInVillage(i *Incident) time.Time {
 	if !r.offered(i) || len(i.Log) == 0 || slices.ContainsFunc(i.Log, refusedOfStation) {
 		return time.Time{}
+	}
+	if due := r.mediatorDue(i); !due.IsZero() && i.working() {
+		return due
 	}
 	if r.settled(i) || i.handedBack() || i.taken() && i.Unattended() == ReasonLeft { // the last: he left it half done
 		return i.Log[len(i.Log)-1].At

@@ -74,6 +74,9 @@ people:
   - {id: vol-guo, name: 郭平, roles: [volunteer], skills: [boat], home: zhangyong}
   - {id: cadre-tian, name: 田守业, roles: [village_cadre], home: xinzhuang}
   - {id: med-song, name: 宋大姐, roles: [mediator], skills: [mongolian], home: hancun-post}
+  - {id: proposals-du, name: 杜长顺, roles: [proposal_group], home: xinzhuang}
+  - {id: review-meng, name: 孟庆和, roles: [review_group], home: xinzhuang}
+  - {id: errands-qiao, name: 乔秀兰, roles: [errand_group], home: xinzhuang}
   - {id: guard-luo, name: 罗刚, roles: [guard], skills: [firefighting], home: caojiawu-works}
   - {id: mgr-tang, name: 唐经理, roles: [enterprise_manager], home: caojiawu-works}
   - {id: villager-ren, name: 任秀英, roles: [reporter], home: xinzhuang}

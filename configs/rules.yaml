@@ -43,6 +43,10 @@ version: 2
 # steps: work on the way. by: roles that may do it; results: possible results; needed: required before it is resolved;
 #   passes: results that complete it; after: the step before it; dated: it sets a deadline; within: it is due so long
 #   after that step; evidence: what it requires.
+# refers: what goes straight to a department (归口办理): the first row that fits counts, and a row without a question fits all.
+#   The department sees instructions and its deadline (the clock department); its answer with an outcome closes the incident.
+#   For example, under public_facility:
+#   refers: [{question: about, answer: lamp, to: power, instructions: 请派人检修，修好后拍照答复}]
 # books: residents may book it at a kiosk; the first question with choices asks what for.
 
 # controller: who is responsible for the county's personal data, and where people reach them. Shown before somebody enrols, at every
@@ -66,7 +70,7 @@ version: 2
 # are at every station until the alarm ends, the reporter's name and number at posts, centres and the station that took the
 # report until the incident is archived. Then they are deleted.
 # A correction, the meeting point and where somebody was last seen are held like raised; what the leader of an alarm announces,
-# like card_updated; what searchers report back, like clue.
+# like card_updated; what searchers report back, like clue; messages to and from the reporter, like note.
 texts:
   raised.place: everywhere # where it is, in words
   raised.card: everywhere # the clue card, where a desk wrote one of its own
@@ -185,6 +189,10 @@ roles:
   women: {name: {zh: 妇联, en: "Women's federation"}, as: mediator}
   youth: {name: {zh: 共青团, en: Youth league}, as: mediator}
   helper: {name: {zh: 帮大哥、帮大姐, en: Neighbourhood mediator}, as: mediator}
+  # The village's three groups. They hear no alarm; whoever also helps in one is given the role volunteer as well.
+  proposal_group: {name: {zh: 民意参政组, en: Proposals group}, as: reporter}
+  review_group: {name: {zh: 民风评议组, en: Review group}, as: reporter}
+  errand_group: {name: {zh: 民事服务组, en: Errands group}, as: reporter}
 
 categories:
   abduction:
@@ -520,7 +528,7 @@ categories:
       - {id: first, name: {zh: 先请谁来处理, en: Who should look at it first}, choices: [{id: village, name: {zh: 村里的网格员、调解员, en: 'The village: grid worker, mediator'}}, {id: township, name: {zh: 不经村里，直接到乡镇, en: 'Not the village: the township'}}], post: [township]}
       - {id: mediator, name: {zh: 想请哪位调解员（可不选）, en: Which mediator you would like (optional)}, chooses: mediator}
     codes:
-      - {id: agreed, name: {zh: 调解成功, en: Agreement reached}, needs: [agreement]}
+      - {id: agreed, name: {zh: 调解成功, en: Agreement reached}} # by word of mouth as well; a written agreement is the mediators' step
       - {id: court, name: {zh: 引导诉讼或仲裁, en: Sent to court or arbitration}}
       - {id: withdrawn, name: {zh: 当事人撤回, en: Withdrawn by the parties}}
     clocks: {close: 168h}
@@ -566,6 +574,8 @@ categories:
     order: 15
     level: village
     village: *villagers
+    asks:
+      - {id: about, name: {zh: 什么坏了, en: What is broken}, choices: [{id: lamp, name: {zh: 路灯、电线, en: Street lamp or wires}}, {id: water, name: {zh: 自来水, en: Tap water}}, {id: road, name: {zh: 道路、井盖, en: Road or manhole}}, {id: other, name: {zh: 其他, en: Other}}]}
     codes:
       - {id: repaired, name: {zh: 已修复, en: Repaired}}
       - {id: handed_department, name: {zh: 移交主管部门, en: Handed to the department}}
@@ -596,6 +606,46 @@ categories:
       - {id: referred, name: {zh: 已转交经办单位, en: Passed to who does it}}
       - {id: not_possible, name: {zh: 不符合条件，已说明, en: 'Not possible, and said why'}}
     clocks: {close: 72h}
+  errand:
+    name: {zh: 跑腿代办, en: Errand}
+    grade: 4
+    keep: 2
+    wanted: 1
+    card:
+      what: 跑腿代办
+      do: 先联系本人，问清要办的事，办好后当面交代
+      dont: 不要收取费用，不要代管银行卡和密码
+    card_en:
+      what: An errand for somebody who cannot go
+      do: 'Ask what is needed, do it, and report back in person'
+      dont: 'Take no fee, and never a bank card or a password'
+    level: village
+    village: [{tell: [errand_group], within: 2h}, {tell: [grid_worker, grid_leader, village_cadre]}]
+    asks:
+      - {id: about, name: {zh: 帮什么忙, en: What is needed}, choices: [{id: medicine, name: {zh: 买药取药, en: Fetch medicine}}, {id: shopping, name: {zh: 买东西、取快递, en: Shopping or a parcel}}, {id: pay, name: {zh: 代缴费用, en: Pay a bill}}, {id: papers, name: {zh: 代交材料, en: Hand in papers}}, {id: other, name: {zh: 其他, en: Other}}]}
+    codes:
+      - {id: served, name: {zh: 已办好, en: Done}}
+      - {id: not_possible, name: {zh: 办不了，已说明, en: 'Not possible, and said why'}}
+    clocks: {close: 72h}
+  proposal:
+    name: {zh: 意见建议, en: Proposal}
+    grade: 4
+    wanted: 1
+    card:
+      what: 村民的意见建议
+      do: 议一议，按时给出公开答复
+      dont: 不要打听或公开是谁提的
+    card_en:
+      what: "A resident's proposal"
+      do: Discuss it, and answer in public in time
+      dont: Do not ask or tell who made it
+    level: village
+    village: [{tell: [proposal_group], within: 48h}, {tell: [village_cadre]}]
+    codes:
+      - {id: adopted, name: {zh: 采纳, en: Adopted}}
+      - {id: partly, name: {zh: 部分采纳, en: Partly adopted}}
+      - {id: declined, name: {zh: 暂不采纳, en: Not adopted for now}}
+    clocks: {answer: 96h, dispatch: 96h, feedback: 240h, close: 360h}
   assistance:
     name: {zh: 协助, en: Assistance}
     grade: 4
@@ -709,7 +759,7 @@ categories:
 moves:
   raised: {by: [reporter, informant, grid_worker, grid_leader, volunteer, guard, enterprise_manager, village_cadre, mediator, auxiliary_police, officer, dispatcher, township_centre, county_centre, department_desk, follow_up_caller, kiosk]}
   emergency_called: {by: [reporter, informant, grid_worker, grid_leader, volunteer, guard, enterprise_manager, village_cadre, mediator, auxiliary_police, officer, dispatcher, township_centre, county_centre, kiosk], own: true}
-  accepted: {by: &responders [informant, grid_worker, grid_leader, volunteer, guard, enterprise_manager, village_cadre, mediator, auxiliary_police, officer, dispatcher, township_centre, county_centre]}
+  accepted: {by: &responders [informant, grid_worker, grid_leader, volunteer, guard, enterprise_manager, village_cadre, mediator, proposal_group, errand_group, auxiliary_police, officer, dispatcher, township_centre, county_centre]}
   declined: {by: *responders}
   en_route: {by: *responders}
   on_scene: {by: *responders}
@@ -732,7 +782,8 @@ moves:
   # the course of an incident, besides its alarm
   asked: {by: *desk, own: true}
   wished: {by: *desk, own: true}
-  feedback: {by: &handlers [informant, grid_worker, grid_leader, volunteer, guard, enterprise_manager, village_cadre, mediator, auxiliary_police, officer, dispatcher, township_centre, county_centre, department_desk]}
+  # Without rows, mediator_asked and messaged follow feedback; messaged is also for the reporter.
+  feedback: {by: &handlers [informant, grid_worker, grid_leader, volunteer, guard, enterprise_manager, village_cadre, mediator, proposal_group, errand_group, auxiliary_police, officer, dispatcher, township_centre, county_centre, department_desk]}
   referred: {by: [grid_worker, grid_leader, village_cadre, mediator, informant, dispatcher, township_centre, county_centre]} # of the village only who has it in hand
   replied: {by: [department_desk]} # for the department to which it was referred
   stepped: {by: *handlers}

@@ -24,6 +24,10 @@ func (s *actionServer) checkAction(w *session.Principal, d *action, i *alerts.In
 	switch b := d.body.(type) {
 	case *alerts.Led:
 		return s.checkLeader(b, i)
+	case *alerts.Messaged:
+		return s.checkMessage(w.Subject, b, i)
+	case *alerts.MediatorAsked:
+		return s.nameMediators(by, b, i)
 	case *alerts.Described:
 		return s.checkDescription(i, b)
 	case *alerts.Asked:
@@ -165,6 +169,10 @@ func (s *actionServer) complete(d *action, i *alerts.Incident) error {
 		}
 	case *alerts.Wished:
 		return intake.CheckNotPast("at", b.At, s.now())
+	case *alerts.Messaged:
+		if b.Visit != nil {
+			return intake.CheckNotPast("visit", *b.Visit, s.now())
+		}
 	case *alerts.Stepped:
 		if b.Due != nil {
 			return intake.CheckNotPast("due", *b.Due, s.now())

@@ -2,6 +2,7 @@ package web
 
 import (
 	"context"
+	"net/http"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
@@ -43,4 +44,24 @@ func mediatorsAt(members Members, county County, st api.StationInfo) []alerts.Pe
 	}
 	at, _ := intake.StationPlace(county.Territory(), st)
 	return alerts.MediatorsAt(st.ID, at.Grid, county.People(), func(id alerts.StationID) bool { return townships[id] })
+}
+
+// nameMediators fills in whom a request for a mediator asks, those of the incident's own village first.
+func (s *actionServer) nameMediators(by alerts.PersonID, b *alerts.MediatorAsked, i *alerts.Incident) error {
+	home := s.members.Self()
+	for _, st := range s.members.Stations() {
+		if st.ID == i.Home() {
+			home = st
+		}
+	}
+	b.People = nil
+	for _, p := range mediatorsAt(s.members, s.county, home) {
+		if p.ID != by && len(b.People) < alerts.MaxMediatorsAsked {
+			b.People = append(b.People, p.ID)
+		}
+	}
+	if len(b.People) == 0 {
+		return api.NewProblem(http.StatusConflict, "no_mediator", "neither the village nor its township has a mediator", "hand the incident to the township").At("body.kind")
+	}
+	return nil
 }

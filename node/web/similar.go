@@ -112,6 +112,12 @@ func (s *actionServer) actionTarget(who alerts.Subject, i *alerts.Incident, b al
 	switch b := b.(type) {
 	case *alerts.CheckedIn:
 		return s.county.Rules().CheckInTarget(who, i), b
+	case *alerts.Messaged:
+		if m, err := s.county.Rules().ConversationFor(who, b, i); err == nil {
+			own := *b
+			own.To = ""
+			return m.ID, &own
+		}
 	case *alerts.Replied:
 		return s.county.Rules().ReplyTarget(i, b), b
 	case *alerts.Rated:
@@ -129,5 +135,8 @@ func (s *incidentServer) mergedStatus(i *alerts.Incident) *api.MergedStatus {
 		return nil
 	}
 	departments, appointment := s.county.Rules().ForMergedReporter(root, i)
-	return &api.MergedStatus{Status: root.Status, Rated: root.HasRatingOf(i.ID), Departments: departments, Appointment: appointment}
+	return &api.MergedStatus{
+		Status: root.Status, Rated: root.HasRatingOf(i.ID), Departments: departments, Appointment: appointment,
+		Progress: s.county.Rules().ProgressFor(root, i, s.responders.Responder),
+	}
 }

@@ -92,6 +92,9 @@ func (a *Store) mayHold(peer alerts.StationID, i *alerts.Incident, ref attachmen
 		return true
 	case ref.kind == alerts.KindCallerGiven && i.RaisedBy.RangForHelp(): // her own village has the number in its register, and rings back
 		return a.county.CurrentHome(i.Home()) == peer
+	case ref.kind == alerts.KindCallerGiven && i.MayRing():
+		on := a.workedOnAs(i)
+		return !on.Status.Closed() && (a.county.CurrentHome(i.Home()) == peer || a.county.StandsInVillage(peer, i.Raised.Place) || a.readsMerged(peer, i))
 	case ref.holders == "" || a.county.Rules().HoldersOf(a.workedOnAs(i), ref.holders) == alerts.HeldByPosts:
 		return false
 	}

@@ -3,6 +3,7 @@ package config
 import (
 	"bytes"
 	"regexp"
+	"slices"
 	"strconv"
 	"sync"
 
@@ -53,6 +54,7 @@ func ParseRules(text []byte, recorded bool) (*alerts.Rules, error) {
 		}
 		for k, m := range shipped.Moves {
 			if _, there := r.Moves[k]; !there && r.Moves != nil {
+				m.By = slices.DeleteFunc(slices.Clone(m.By), func(role alerts.Role) bool { return !role.Valid() }) // the county may lack these rows
 				r.Moves[k] = m
 			}
 		}

@@ -9,7 +9,7 @@ import (
 const (
 	// lifecycleInterval is how often deadlines are checked: they are counted in hours and days.
 	lifecycleInterval = time.Minute
-	// settledInterval is how often it is checked what villages have settled: whoever did so waits for its resolution.
+	// settledInterval is how often it is checked what has been settled or is for a department: somebody waits for either.
 	settledInterval = 5 * time.Second
 )
 
@@ -27,7 +27,7 @@ func (s *Scheduler) checkLifecycles() {
 		return
 	}
 	if now.Sub(s.lifecyclesChecked) < lifecycleInterval {
-		s.resolveSettled(now, countyTime)
+		s.followUpAtOnce(now, countyTime)
 		return
 	}
 	s.lifecyclesChecked = now
@@ -52,14 +52,14 @@ func (s *Scheduler) checkLifecycles() {
 	s.raiseDueRounds(now, countyTime)
 }
 
-// resolveSettled resolves what villages have settled. No clock decides that.
-func (s *Scheduler) resolveSettled(now, countyTime time.Time) {
+// followUpAtOnce resolves what has been settled, and refers what the rules send to a department. No clock decides that.
+func (s *Scheduler) followUpAtOnce(now, countyTime time.Time) {
 	for _, b := range s.view.ChecksBefore(countyTime) {
 		i, ok := s.view.Shown(b.ID)
 		if !ok {
 			continue
 		}
-		if body, due := s.county.Rules().DueCourseEvent(i, countyTime); due && body.Kind() == alerts.KindResolved {
+		if body, due := s.county.Rules().DueCourseEvent(i, countyTime); due && (body.Kind() == alerts.KindResolved || body.Kind() == alerts.KindReferred) {
 			s.checkLifecycle(i, false, now, countyTime)
 		}
 	}

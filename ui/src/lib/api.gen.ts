@@ -677,6 +677,58 @@ export type Action =
     }
   | {
       /**
+       * from the reporter: where to visit him
+       */
+      address?: string;
+      /**
+       * client-generated id; a retry with the same id adds no second event
+       */
+      id?: string;
+      kind: 'messaged';
+      /**
+       * from the reporter: whether whoever has it in hand may ring the number of caller_given
+       */
+      may_ring?: boolean;
+      /**
+       * from a worker: the visit is off
+       */
+      no_visit?: boolean;
+      photo?: string;
+      /**
+       * the latest decision on the same field that the client has seen
+       */
+      saw?: string;
+      /**
+       * from a worker: the merged report whose reporter is meant
+       */
+      to?: string;
+      /**
+       * from a worker: when he will come to the reporter's home
+       */
+      visit?: string;
+      /**
+       * SHA-256 of a voice message
+       */
+      voice?: string;
+      words?: string;
+    }
+  | {
+      /**
+       * client-generated id; a retry with the same id adds no second event
+       */
+      id?: string;
+      kind: 'mediator_asked';
+      /**
+       * filled in by the station: the mediators of the village and of its township's posts
+       */
+      people?: string[] | null;
+      /**
+       * the latest decision on the same field that the client has seen
+       */
+      saw?: string;
+    }
+  | {
+      /**
        * when you said it, if it may have waited on the phone; it is only shown
        */
       at?: string;
@@ -1013,6 +1065,10 @@ export interface Shown {
   clocks?: ShownClock[];
   coming: number;
   /**
+   * for a reporter, his own; for whoever has it in hand or has full access, one for each report
+   */
+  conversations?: ShownConversation[];
+  /**
    * when the desk last corrected its category or place
    */
   corrected_at?: string;
@@ -1119,6 +1175,8 @@ export interface Shown {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'messaged'
+    | 'mediator_asked'
     | 'checked_in'
     | 'transferred'
     | 'briefed'
@@ -1126,6 +1184,7 @@ export interface Shown {
     | 'described'
     | 'caller_given'
   )[];
+  mediator_asked?: ShownMediatorRequest;
   merged_into?: string;
   mine?: ShownMine;
   /**
@@ -1133,6 +1192,12 @@ export interface Shown {
    */
   moved_to?: string;
   note?: string;
+  /**
+   * by report: how to ring the reporters who agreed to be rung by whoever has it in hand
+   */
+  numbers?: {
+    [k: string]: Caller;
+  };
   /**
    * the incident during which it was found
    */
@@ -1152,6 +1217,7 @@ export interface Shown {
    */
   photos?: string[];
   place: PlaceForm;
+  progress?: ShownProgress;
   /**
    * something shown is not recorded yet
    */
@@ -1294,6 +1360,8 @@ export interface ShownRef {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'messaged'
+    | 'mediator_asked'
     | 'checked_in'
     | 'transferred'
     | 'briefed'
@@ -1357,6 +1425,8 @@ export interface ShownAlarm {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'messaged'
+    | 'mediator_asked'
     | 'checked_in'
     | 'transferred'
     | 'briefed'
@@ -1498,16 +1568,70 @@ export interface ShownClock {
    */
   stopped?: string;
 }
+export interface ShownConversation {
+  /**
+   * where to visit him; never sent back to the reporter, whose screen may be a kiosk
+   */
+  address?: string;
+  /**
+   * somebody is to come to his home, and he has not said where that is
+   */
+  asks_address?: boolean;
+  /**
+   * he has agreed to be rung
+   */
+  may_ring?: boolean;
+  /**
+   * the oldest first
+   */
+  messages?: ShownLetter[];
+  /**
+   * the incident itself, or one that was merged into it
+   */
+  report: string;
+  /**
+   * when somebody will come to the reporter's home
+   */
+  visit?: string;
+}
+export interface ShownLetter {
+  at: string;
+  event: string;
+  from?: ShownHandler;
+  gave_address?: boolean;
+  may_ring?: boolean;
+  no_visit?: boolean;
+  photo?: string;
+  provisional?: boolean;
+  visit?: string;
+  voice?: string;
+  words?: string;
+}
+export interface ShownHandler {
+  /**
+   * of people in office and mediators
+   */
+  name?: string;
+  role?: string;
+}
 export interface ShownReferral {
   /**
    * when it was referred
    */
   at: string;
+  /**
+   * the rules referred it, not a person
+   */
+  by_rules?: boolean;
   department: string;
   /**
    * the outcome that its answer proposes
    */
   done?: string;
+  /**
+   * by when it is to answer; absent once it has
+   */
+  due?: string;
   evidence?: Evidence[];
   /**
    * its answer counts; the others assist
@@ -1522,7 +1646,7 @@ export interface ShownReferral {
    */
   past?: boolean;
   /**
-   * why it was referred; for the desk and departments
+   * why it was referred; for the desk, departments and whoever referred it
    */
   reason?: string;
   /**
@@ -1534,7 +1658,7 @@ export interface ShownReferral {
    */
   unstaffed?: boolean;
   /**
-   * what it replied; for the desk and departments
+   * what it replied; for the same people
    */
   words?: string;
 }
@@ -1644,6 +1768,8 @@ export interface ShownLine {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'messaged'
+    | 'mediator_asked'
     | 'checked_in'
     | 'transferred'
     | 'briefed'
@@ -1691,6 +1817,13 @@ export interface ShownLastSeen {
   event: string;
   place?: PlaceForm;
 }
+export interface ShownMediatorRequest {
+  at: string;
+  /**
+   * when it goes to the township if none joins
+   */
+  until?: string;
+}
 export interface ShownMine {
   /**
    * the viewer was assigned after the alarm had ended, and is still expected
@@ -1707,6 +1840,10 @@ export interface ShownMine {
    * if the viewer asked to cancel it: found, mistake, or words
    */
   cancel_reason?: string;
+  /**
+   * the departments that the viewer asked have answered: his feedback with an outcome closes the incident
+   */
+  closes?: boolean;
   /**
    * the incident it was merged into
    */
@@ -1798,6 +1935,20 @@ export interface ShownResponder {
    */
   searches?: boolean;
   step: 'accepted' | 'en_route' | 'on_scene';
+}
+export interface ShownProgress {
+  /**
+   * a mediator was asked to join, and none has yet
+   */
+  mediator_asked?: boolean;
+  /**
+   * the code with which it was resolved
+   */
+  outcome?: string;
+  /**
+   * who has it in hand, the latest first
+   */
+  with?: ShownHandler[];
 }
 export interface ShownRating {
   at: string;
@@ -3659,6 +3810,8 @@ export interface HeldText {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'messaged'
+    | 'mediator_asked'
     | 'checked_in'
     | 'transferred'
     | 'briefed'
@@ -3920,6 +4073,8 @@ export interface HistoryStep {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'messaged'
+    | 'mediator_asked'
     | 'checked_in'
     | 'transferred'
     | 'briefed'
@@ -4020,6 +4175,10 @@ export interface IncidentDetail {
    */
   clocks?: ShownClock[];
   coming: number;
+  /**
+   * for a reporter, his own; for whoever has it in hand or has full access, one for each report
+   */
+  conversations?: ShownConversation[];
   /**
    * when the desk last corrected its category or place
    */
@@ -4134,6 +4293,8 @@ export interface IncidentDetail {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'messaged'
+    | 'mediator_asked'
     | 'checked_in'
     | 'transferred'
     | 'briefed'
@@ -4141,6 +4302,7 @@ export interface IncidentDetail {
     | 'described'
     | 'caller_given'
   )[];
+  mediator_asked?: ShownMediatorRequest;
   merged_into?: string;
   mine?: ShownMine;
   /**
@@ -4148,6 +4310,12 @@ export interface IncidentDetail {
    */
   moved_to?: string;
   note?: string;
+  /**
+   * by report: how to ring the reporters who agreed to be rung by whoever has it in hand
+   */
+  numbers?: {
+    [k: string]: Caller;
+  };
   /**
    * the incident during which it was found
    */
@@ -4167,6 +4335,7 @@ export interface IncidentDetail {
    */
   photos?: string[];
   place: PlaceForm;
+  progress?: ShownProgress;
   /**
    * something shown is not recorded yet
    */
@@ -4261,6 +4430,7 @@ export interface MergedStatus {
    * the departments that deal with it
    */
   departments?: ShownReferral[];
+  progress?: ShownProgress;
   /**
    * the reporter's verdict has been given
    */
@@ -4663,6 +4833,8 @@ export interface Lost {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'messaged'
+    | 'mediator_asked'
     | 'checked_in'
     | 'transferred'
     | 'briefed'
@@ -4949,6 +5121,8 @@ export interface MoveView {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'messaged'
+    | 'mediator_asked'
     | 'checked_in'
     | 'transferred'
     | 'briefed'
@@ -5172,6 +5346,8 @@ export interface PatchedIncident {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'messaged'
+    | 'mediator_asked'
     | 'checked_in'
     | 'transferred'
     | 'briefed'
@@ -5179,6 +5355,12 @@ export interface PatchedIncident {
     | 'described'
     | 'caller_given'
   )[];
+  /**
+   * by report: how to ring the reporters who agreed to be rung by whoever has it in hand
+   */
+  numbers?: {
+    [k: string]: Caller;
+  };
   /**
    * the work has ended, and the viewer may do this next step
    */
@@ -5852,6 +6034,8 @@ export interface StoodDownFrame {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'messaged'
+    | 'mediator_asked'
     | 'checked_in'
     | 'transferred'
     | 'briefed'

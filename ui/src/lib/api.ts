@@ -56,6 +56,8 @@ import type {
 
 export type { Action, AlarmFrame, Card, ClientFrame, Description, Dropped, DueView, Evidence, Grant, Grid as GridInfo, HandoverIncident, Kept, Landmark, Outline, Point, ServerFrame, Submitted, TallyView as Tally, Text, Unit } from './api.gen';
 
+export type { ShownConversation as Conversation, ShownHandler as Handler, ShownLetter as Letter, ShownProgress as Progress } from './api.gen';
+
 export type { SectorOffer, ShownLastSeen as LastSeen, ShownMessage as Message, ShownSector as Sector, ShownTeam as Team } from './api.gen';
 
 export type { Division } from './api.gen';
