@@ -37,7 +37,7 @@ export async function choosePassword(page, login) {
 /** A phone gets its device card and skips the remaining set-up. */
 export async function agree(page) {
   await page.getByRole('button', { name: '同意，登记这部手机' }).click();
-  await page.getByRole('heading', { name: '先试试声音' }).waitFor();
+  await page.getByRole('heading', { name: /^(先试试声音|放到主屏幕)$/ }).waitFor();
 }
 
 /** An admin adds a person and invites them; returns the link and the digits. */

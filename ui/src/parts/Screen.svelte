@@ -2,6 +2,7 @@
   import { onMount, type Snippet } from 'svelte';
   import { awake, whenAttended } from '../lib/awake.svelte';
   import { framed } from '../lib/framed';
+  import { hearsNoAlarm } from '../lib/groups';
   import { PageDesks } from '../lib/pagedesks.svelte';
   import type { Desk } from '../lib/desk.svelte';
   import type { Page } from '../lib/pages.gen';
@@ -31,7 +32,7 @@
 
   /** Whether alarms sound here. They never do on a resident's phone, where a tone could betray a silent report. */
   const sounds = $derived(page !== 'report' && pageDesks.desk !== undefined);
-  const onDuty = $derived(sounds && !framed && pageDesks.desks.some((d) => d.own.duty));
+  const onDuty = $derived(sounds && !framed && pageDesks.desks.some((d) => d.own.duty && !hearsNoAlarm(d.session.person, d.county.categories)));
   $effect(() => {
     if (onDuty) return awake.hold(isApple());
   });

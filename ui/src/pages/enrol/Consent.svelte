@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { hearsNoAlarm } from '../../lib/groups';
   import DataNotice from '../../parts/DataNotice.svelte';
   import { roleWords } from '../../words/roles.svelte';
   import { say, type Key } from '../../words/words.svelte';
@@ -9,19 +10,20 @@
   const { enrolment }: { enrolment: Enrolment } = $props();
   const who = $derived(enrolment.invited?.person);
   const others = $derived(enrolment.here.filter((c) => c.id !== who?.id).map((c) => c.person.name));
-  const facts: [Key, Key][] = [
-    ['consent.place', 'consent.place.means'],
-    ['consent.answers', 'consent.answers.means'],
+  const quiet = $derived(hearsNoAlarm(who));
+  const facts: [Key, Key][] = $derived([
+    ...(quiet ? [] : [['consent.place', 'consent.place.means'] satisfies [Key, Key]]),
+    ['consent.answers', quiet ? 'group.consent.answers' : 'consent.answers.means'],
     ['consent.name', 'consent.name.means'],
     ['consent.never', 'consent.never.means'],
-  ];
+  ]);
 </script>
 
 <h1>{say('consent.title', { person: who?.name ?? '' })}</h1>
 <p class="quiet">{roleWords(who?.roles ?? [])}</p>
 {#if others.length}<p class="notice">{say('consent.shared', { others: others.join('、'), person: who?.name ?? '' })}</p>{/if}
 <section class="card">
-  <p>{say('consent.what')}</p>
+  <p>{say(quiet ? 'group.consent' : 'consent.what')}</p>
   <dl>
     {#each facts as [name, means] (name)}
       <div>
@@ -31,7 +33,7 @@
     {/each}
   </dl>
   <DataNotice entry={enrolment.entry} />
-  <p class="quiet">{say('consent.stop')}</p>
+  <p class="quiet">{say(quiet ? 'group.consent.stop' : 'consent.stop')}</p>
   <Trouble said={enrolment.trouble} />
   <button type="button" class="act" disabled={enrolment.busy} onclick={() => void enrolment.agree()}>{say('consent.agree')}</button>
 </section>

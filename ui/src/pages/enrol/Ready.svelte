@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { Bell } from '../../lib/bell.svelte';
+  import { hearsNoAlarm } from '../../lib/groups';
   import { Install } from '../../lib/install.svelte';
   import { allowFollowing } from '../../lib/ownstatus.svelte';
   import { Sound } from '../../lib/sound.svelte';
@@ -14,12 +15,14 @@
   import Trouble from './Trouble.svelte';
 
   // Set-up after enrolment: sound, location, home screen, a test alarm, and the bell. Only the test alarm is mandatory.
+  // Whoever hears no alarm needs the home screen alone.
   const { enrolment }: { enrolment: Enrolment } = $props();
 
   const there = $derived(workplace(enrolment.card?.person));
   /** A kiosk is never locked, and nothing rings for a department. */
   const rung = $derived(there !== '/kiosk' && !isOfDepartment(enrolment.card?.person));
-  const steps = $derived(['sound', 'place', 'install', 'test', ...(rung ? ['bell'] : [])]);
+  const quiet = $derived(hearsNoAlarm(enrolment.card?.person));
+  const steps = $derived(quiet ? (isInstalled() ? [] : ['install']) : ['sound', 'place', 'install', 'test', ...(rung ? ['bell'] : [])]);
   let at = $state(0);
   let played = $state(0);
   let refused = $state(false);
@@ -65,14 +68,17 @@
     next();
   }
 
-  onMount(() => () => sound.stop('test'));
+  onMount(() => {
+    if (quiet) void enrolment.prove(); // no test alarm signs in and learns the stations
+    return () => sound.stop('test');
+  });
 </script>
 
 <h1 tabindex="-1" bind:this={head}>{say(`ready.${step ?? 'done'}` as Key)}</h1>
 {#if !step}
   <section class="card">
-    <p>{say('ready.done.means')}</p>
-    <p class="quiet">{say(bell.setUp ? 'bell.ready' : 'ready.locked')}</p>
+    <p>{say(quiet ? 'group.ready' : 'ready.done.means')}</p>
+    {#if !quiet}<p class="quiet">{say(bell.setUp ? 'bell.ready' : 'ready.locked')}</p>{/if}
     <a class="go" href={there}>{say('enrol.go')}</a>
   </section>
   {#if there !== '/kiosk'}<VillageWifi base={enrolment.session.stations.villageOf(enrolment.card?.person)} />{/if}
@@ -97,7 +103,7 @@
       <button type="button" class="act" onclick={locate}>{say('ready.place.allow')}</button>
       <button type="button" class="plain" onclick={next}>{say('ready.later')}</button>
     {:else if step === 'install'}
-      <p>{say('ready.install.why')}</p>
+      <p>{say(quiet ? 'group.install' : 'ready.install.why')}</p>
       {#if install.done}
         <button type="button" class="act" onclick={next}>{say('enrol.next')}</button>
       {:else if install.offered}

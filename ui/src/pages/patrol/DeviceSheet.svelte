@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { PageDesks } from '../../lib/pagedesks.svelte';
   import type { Desk } from '../../lib/desk.svelte';
+  import { hearsNoAlarm } from '../../lib/groups';
   import Dialog from '../../parts/Dialog.svelte';
   import HeldDialog from '../../parts/HeldDialog.svelte';
   import VillageWifi from '../../parts/VillageWifi.svelte';
@@ -53,7 +54,7 @@
       {#each others as d (d)}
         <button type="button" onclick={() => show(d)}>{say('device.show', { person: d.session.person?.name ?? '' })}</button>
       {/each}
-      {#if !isOfDepartment(desk.session.person)}
+      {#if !isOfDepartment(desk.session.person) && !hearsNoAlarm(desk.session.person, desk.county.categories)}
         {#if carded}
           <button type="button" onclick={() => (bell = 'bell')}>
             {say('bell.title')}{#if desk.bell.view && !withoutPush()}&nbsp;· {say(desk.bell.setUp ? 'bell.state.set' : 'bell.state.none')}{/if}

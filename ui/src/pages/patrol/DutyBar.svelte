@@ -1,6 +1,7 @@
 <script lang="ts">
   import { clock } from '../../lib/clock.svelte';
   import type { Desk } from '../../lib/desk.svelte';
+  import { hearsNoAlarm } from '../../lib/groups';
   import { flawTimes } from '../../lib/times';
   import PageButtons from '../../parts/PageButtons.svelte';
   import LinkMark from '../../parts/LinkMark.svelte';
@@ -34,22 +35,26 @@
     <span class="link"><LinkMark {desk} /></span>
     <PageButtons />
   </div>
-  <div class="row">
-    <button
-      type="button"
-      role="switch"
-      aria-checked={desk.own.duty}
-      class="duty"
-      class:on={desk.own.duty}
-      onclick={() => desk.setDuty(!desk.own.duty)}
-    >
-      <span class="knob" aria-hidden="true"></span>
-      {say(desk.own.duty ? 'patrol.duty.on' : 'patrol.duty.off')}
-    </button>
-    <p class="means">{means}<br /><span class="quiet">{offline ? say('phone.shared.offline') : sharedWords(desk)}</span></p>
-  </div>
-  {#if !isOfDepartment(desk.session.person)}<RestLine {desk} />{/if}
-  <OwnPosition own={desk.own} byHand />
+  {#if hearsNoAlarm(desk.session.person, desk.county.categories)}
+    <p class="means quiet">{say('group.duty')}</p>
+  {:else}
+    <div class="row">
+      <button
+        type="button"
+        role="switch"
+        aria-checked={desk.own.duty}
+        class="duty"
+        class:on={desk.own.duty}
+        onclick={() => desk.setDuty(!desk.own.duty)}
+      >
+        <span class="knob" aria-hidden="true"></span>
+        {say(desk.own.duty ? 'patrol.duty.on' : 'patrol.duty.off')}
+      </button>
+      <p class="means">{means}<br /><span class="quiet">{offline ? say('phone.shared.offline') : sharedWords(desk)}</span></p>
+    </div>
+    {#if !isOfDepartment(desk.session.person)}<RestLine {desk} />{/if}
+    <OwnPosition own={desk.own} byHand />
+  {/if}
   {#each desk.county.mySlots.slice(0, 2) as s (s.from + s.post)}
     <p class="small quiet">
       {say('roster.mine', { time: flawTimes(s.from, s.until), post: desk.county.stationName(s.post), duty: say(`duty.${s.duty}`) })}

@@ -3,6 +3,7 @@
   import type { PageDesks } from '../../lib/pagedesks.svelte';
   import { isClosed } from '../../lib/county.svelte';
   import type { Desk } from '../../lib/desk.svelte';
+  import { hearsNoAlarm } from '../../lib/groups';
   import type { Item } from '../../lib/outbox.svelte';
   import { isCommitted, isOver, participationOf } from '../../lib/participation';
   import { dispatchRoles, has, policeRoles } from '../../lib/session.svelte';
@@ -46,6 +47,7 @@
   let device = $state(false);
   let delivering = $state(false);
   const department = $derived(isOfDepartment(desk.session.person));
+  const isQuiet = (d: Desk): boolean => hearsNoAlarm(d.session.person, d.county.categories);
   /** The category that is being reported; empty: it is still to be chosen. */
   let reporting = $state<string>();
   /** What was reported last, for as long as its dialog is open: an alarm may cover it meanwhile. */
@@ -136,7 +138,7 @@
 <NewAlarm {all} />
 <div class="patrol" inert={Boolean(alarm)}>
   <LinkBar {desk} wifi />
-  <MuteBar sound={desk.sound} belled={pageDesks.desks.every(({ bell }) => bell.setUp && !bell.view?.resting)} />
+  {#if !pageDesks.desks.every(isQuiet)}<MuteBar sound={desk.sound} belled={pageDesks.desks.every((d) => isQuiet(d) || (d.bell.setUp && !d.bell.view?.resting))} />{/if}
   <LinkedAlarm {pageDesks} open={openLinked} />
   {#if over && goesOn}<EndedBar desk={over.desk} ended={over.ended} read={readEnd} />{/if}
   {#each open as i (i.id)}<CorrectedBar {desk} incident={i} />{/each}
@@ -154,7 +156,7 @@
   {:else}
     <DutyBar {desk} whose={() => (device = true)} />
     <OrStoredSector {desk} select={choose} report={() => (reporting = '')}>
-      <div class="map">
+      <div class="map" class:small={isQuiet(desk)}>
         <CountyMap
           county={desk.county}
           incidents={open}
@@ -201,6 +203,13 @@
   .map {
     flex: 1 0 38vh;
     min-height: 160px;
+  }
+  /* Whoever hears no alarm works from the list. */
+  .small {
+    flex: 0 0 160px;
+  }
+  .small + .sheet {
+    flex-grow: 1;
   }
   .sheet {
     flex: 0 1 auto;
