@@ -36,6 +36,7 @@ func standingOf(e Event) ActorContext {
 	roles := map[PersonID][]Role{
 		"zhang": {GridLeader}, "villager": {Reporter}, "vol": {Volunteer}, "vol2": {Volunteer}, "grid": {GridWorker}, "officer": {Officer},
 		"li": {Dispatcher}, "zhao": {Dispatcher}, "kiosk:village": {KioskRole}, "chief": {Admin}, "caller": {FollowUpCaller}, "qi": {TownshipCentre},
+		"resident:ren": {Reporter}, "resident:gao": {Reporter}, "song": {Mediator},
 		"shi": {"power", DepartmentDesk}, "shui": {"water", DepartmentDesk}, "fang": {"court", DepartmentDesk},
 	}
 	by := ActorContext{Roles: roles[e.Actor], Kind: kind, Version: 1}

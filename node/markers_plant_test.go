@@ -30,6 +30,7 @@ const (
 	byReporter   = "the reporter"
 	byHandler    = "the officer who is sent"
 	byKiosk      = "the kiosk"
+	byResident   = "a resident"
 )
 
 // markerHandlers are the officers who are sent, each to one incident.
@@ -113,6 +114,9 @@ func (h *markerHunt) as(c *markedCase, who string) writer {
 	}
 	if w.who == byKiosk {
 		form = map[string]any{"kiosk": true}
+	}
+	if w.who == byResident {
+		form = map[string]any{"resident": strings.Repeat("w", 32)}
 	}
 	w.token = h.signIn(w.at, form)
 	if w.who == byKiosk {

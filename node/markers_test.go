@@ -20,7 +20,7 @@ var topics = map[string]string{
 	"note": "thread", "clue": "thread", "feedback": "thread", "referred": "referral", "replied": "referral",
 	"rated": "complaint", "followed_up": "complaint", "reopened": "complaint", "affected": "parties",
 	"support_requested.place": "support", "appointed": "appointment",
-	"last_seen": "card", "meeting_set": "team", "announced": "team",
+	"last_seen": "card", "meeting_set": "team", "announced": "team", "messaged": "conversation",
 }
 
 // readers lists by topic the groups that may know of it; "*" stands for every topic but "caller". For all incidents:
@@ -44,6 +44,10 @@ var (
 	villageReaders = readers{
 		"*": "admin", "card": "reporter, village, own box", "report": "village, own box", "thread": "village, own box",
 		"work": "village, own box", "caller": "own box", "parties": "own box",
+	}
+	// Only whoever has it in hand reads what a resident and she write to each other. The village's kiosk finds his report by its number.
+	residentReaders = readers{
+		"*": "admin", "card": "kiosk, village, own box", "report": "village, own box", "conversation": "own box", "work": "own box",
 	}
 	// The reporter of this quarrel has answered that there is violence at home.
 	violenceReaders = readers{"*": "admin", "card": "reporter"}
@@ -82,6 +86,7 @@ var (
 		{"referred", "disp-li", `{"department":"power"}`}, {"replied", "power-shi", `{"department":"power","step":"answered","done":""}`},
 	}
 	villageSteps = []markerStep{{"stepped", "disp-li", `{"step":"hear","result":""}`}}
+	messageSteps = []markerStep{{"messaged", byReporter, `{}`}, {"messaged", "disp-li", `{"address":""}`}}
 	closingSteps = []markerStep{
 		{"released", byHandler, `{}`}, {"cancel_requested", byReporter, `{}`}, {"stood_down", "disp-li", `{}`},
 		{"resolved", "disp-li", `{"code":"handed_police"}`}, {"verified", "township-qi", `{"passed":true}`}, {"affected", "caller-bai", `{}`},
@@ -97,7 +102,7 @@ var unmarkedKinds = map[alerts.Kind]string{
 	"paper_part": "", "rules_set": "", "territory_set": "", "roster_planned": "", "desk_asked": "", "register_set": "",
 	"access_ended": "device", "map_set": "title credit", "texts_erased": "reason", "incident_read": "", "entry_read": "", "lists_read": "",
 	"phrase_set": "name", "stations_set": "", "list_words_set": "",
-	"led": "", "sectors_drawn": "", "sector_marked": "",
+	"led": "", "sectors_drawn": "", "sector_marked": "", "mediator_asked": "",
 	"release_set": "version", "rollout_ordered": "", "rollout_stepped": "",
 }
 
@@ -118,6 +123,7 @@ func TestMarkersAreFoundOnlyByWhoMayKnow(t *testing.T) {
 		h.play(silent, talkSteps, searchSteps, alarmSteps)
 		h.play(quarrel, talkSteps, villageSteps)
 		h.play(violence, talkSteps)
+		h.play(h.raise("resident's", residentReaders, byResident, `{"category":"dispute","answers":{"blows":"no","first":"village"}}`), messageSteps)
 		h.handOver()
 		h.search("while the incidents are open")
 

@@ -37,10 +37,13 @@ var limitSources = map[string]string{
 	"daily backups that are kept":                  "node/internal/config DefaultKeep MinKeep",
 	"an upload that no event names":                "cluster/media MaxUnreferenced",
 
-	"a message in an alarm's channel":                  "alerts maxMessage",
-	"sectors of one alarm":                             "alerts MaxSectors",
-	"sectors drawn and removed at once":                "alerts MaxSectorsDrawn MaxOutlineBytes MaxSectorsDropped",
-	"announcements, and answers, that a channel shows": "alerts channelBlock",
+	"messages between a reporter and those who work on his report": "alerts MaxMessages",
+	"mediators who are asked to join at once":                      "alerts MaxMediatorsAsked",
+	"rows of a category that send it to a department":              "alerts maxRoutes",
+	"a message in an alarm's channel, or to or from a reporter":    "alerts maxMessage",
+	"sectors of one alarm":                                         "alerts MaxSectors",
+	"sectors drawn and removed at once":                            "alerts MaxSectorsDrawn MaxOutlineBytes MaxSectorsDropped",
+	"announcements, and answers, that a channel shows":             "alerts channelBlock",
 
 	"alarms":                      "node/web residentLimits.residentAlarms",
 	"other reports":               "node/web residentLimits.raiseID",

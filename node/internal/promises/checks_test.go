@@ -118,7 +118,11 @@ func (c *county) mayRead(who alerts.Subject, slot int, w word) bool {
 		return true
 	case of.by == who.Person && (w.kind == alerts.KindEmergencyCalled || w.kind == alerts.KindCancelRequested):
 		return true
+	case of.by == who.Person && w.kind == alerts.KindMessaged:
+		return w.slot == slot && !of.confidential()
 	case of.sealed, who.Has(alerts.Reporter):
+		return false
+	case w.kind == alerts.KindMessaged && !tookPart && !who.Has("power"):
 		return false
 	case w.kind == alerts.KindAnnounced, w.kind == alerts.KindMeetingSet:
 		return tookPart
@@ -134,7 +138,9 @@ func (c *county) mayRead(who alerts.Subject, slot int, w word) bool {
 		referred := inGroup(func(r *report) bool { return r.departments["power"] })
 		return referred && !of.silent && (!of.notForVillage || w.kind == alerts.KindReferred || w.kind == alerts.KindReplied)
 	}
-	villager := who.Has(c.shipped.Categories["dispute"].Villagers()...) && inGroup(func(r *report) bool { return who.Home == c.home[r.by] || slices.Contains(r.lay, string(who.Home)) })
+	villager := who.Has(c.shipped.Categories["dispute"].Villagers()...) && inGroup(func(r *report) bool {
+		return who.Home == c.home[r.by] || slices.Contains(r.lay, string(who.Home)) || r.mediator == who.Person
+	})
 	return villager && !of.confidential()
 }
 

@@ -55,8 +55,9 @@ type report struct {
 	notForVillage      bool // an answer has named the post
 	assigned, answered map[alerts.PersonID]bool
 	departments        map[alerts.Role]bool
-	wasClosed          bool // now, or before it was opened again
-	regraded           bool // after something was merged into it
+	mediator           alerts.PersonID // was asked to join
+	wasClosed          bool            // now, or before it was opened again
+	regraded           bool            // after something was merged into it
 }
 
 func (r *report) confidential() bool { return r.sealed || r.silent || r.notForVillage }

@@ -67,7 +67,7 @@ func TestEveryKindIsPlayed(t *testing.T) {
 // often are the steps at which features meet.
 var often = []alerts.Kind{
 	alerts.KindAsked, alerts.KindAccepted, alerts.KindAssigned, alerts.KindNote, alerts.KindReferred, alerts.KindMerged, alerts.KindMerged, alerts.KindUnmerged,
-	alerts.KindTransferred, alerts.KindCorrected, alerts.KindResolved, alerts.KindReopened, alerts.KindReplied,
+	alerts.KindTransferred, alerts.KindCorrected, alerts.KindResolved, alerts.KindReopened, alerts.KindReplied, alerts.KindMessaged,
 }
 
 // nextStep picks a step that is likely to be accepted: mostly one that somebody's screen offers.

@@ -135,9 +135,13 @@ var bodies = map[alerts.Kind]func(p *play) alerts.Body{
 	alerts.KindMeetingSet:   func(p *play) alerts.Body { return &alerts.MeetingSet{Place: &alerts.Place{Words: p.write(true)}} },
 	alerts.KindAnnounced:    func(p *play) alerts.Body { return &alerts.Announced{Words: p.write(true)} },
 	alerts.KindReportedBack: func(p *play) alerts.Body { return &alerts.ReportedBack{Words: p.word()} },
-	alerts.KindConfirmed:    func(*play) alerts.Body { return &alerts.Confirmed{} },
-	alerts.KindBriefed:      func(p *play) alerts.Body { return &alerts.Briefed{Post: post, Words: p.word()} },
-	alerts.KindTakenOn:      func(p *play) alerts.Body { return &alerts.TakenOn{Taking: alerts.Hash{1}, Words: p.word()} },
+	alerts.KindMessaged:     func(p *play) alerts.Body { return &alerts.Messaged{Words: p.word()} },
+	alerts.KindMediatorAsked: func(*play) alerts.Body {
+		return &alerts.MediatorAsked{People: []alerts.PersonID{alerts.PersonID(alerts.Mediator)}}
+	},
+	alerts.KindConfirmed: func(*play) alerts.Body { return &alerts.Confirmed{} },
+	alerts.KindBriefed:   func(p *play) alerts.Body { return &alerts.Briefed{Post: post, Words: p.word()} },
+	alerts.KindTakenOn:   func(p *play) alerts.Body { return &alerts.TakenOn{Taking: alerts.Hash{1}, Words: p.word()} },
 }
 
 // changes has the other steps. Each checks what is promised of itself.
@@ -241,6 +245,19 @@ func (p *play) act() error {
 	if c, ok := b.(*alerts.CheckedIn); ok && p.rules.MayCheckIn(who, c, i) != nil && !offered {
 		return nil
 	}
+	if letter, ok := b.(*alerts.Messaged); ok {
+		if shown, _ := p.rules.Redact(who, i); len(shown.Conversations) > 0 {
+			letter.To = shown.Conversations[len(shown.Conversations)-1].Report
+		}
+		m, err := p.rules.ConversationFor(who, letter, i)
+		if err != nil && !offered {
+			return nil
+		}
+		if err != nil {
+			return fmt.Errorf("offered means accepted: %w", err)
+		}
+		in, letter.To = m.ID, ""
+	}
 	if p.rules.May(who, alerts.Action(p.do), i) == nil && p.rules.MayInTeam(who, b, i) == nil && (p.do != alerts.KindReturned || p.rules.MayReturn(who, i)) {
 		v = p.add(in, p.who, b)
 	}
@@ -263,6 +280,8 @@ func (p *play) act() error {
 		r.answered[p.who] = true
 	case *alerts.CheckedIn:
 		r.answered[p.who] = r.answered[p.who] || b.Minutes > 0
+	case *alerts.MediatorAsked:
+		r.mediator = b.People[0]
 	case *alerts.Referred:
 		r.departments[b.Department] = true
 	case *alerts.Corrected:
