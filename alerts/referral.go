@@ -130,6 +130,7 @@ type ShownReferral struct {
 	Done       string     `json:"done,omitempty" doc:"the outcome that its answer proposes"`
 	Due        *Stamp     `json:"due,omitempty" doc:"by when it is to answer; absent once it has"`
 	ByRules    bool       `json:"by_rules,omitempty" doc:"the rules referred it, not a person"`
+	Closes     bool       `json:"closes,omitempty" doc:"the viewer's answer closes the incident, if it has an outcome and all that this requires"`
 }
 
 // shownReferrals returns where the incident is. Who neither works on it nor leads the work learns which department has it, and

@@ -64,10 +64,27 @@ func (r *Rules) closedUponAnswer(i *Incident) bool {
 	}
 	if lead.Ref.By == "" {
 		l := i.Line(lead.ReplyRef.Event)
-		return l != nil && l.By.Kind.Trusted() && lead.Reply.Done == i.Claimed && i.Level == "" && !i.working() && len(i.MergedIncidents) == 0
+		return l != nil && l.By.Kind.Trusted() && lead.Reply.Done == i.Claimed && i.leftToDepartment()
 	}
 	l := i.claim()
 	return l != nil && !l.At.Before(lead.ReplyRef.At) && r.closesReferral(l.Event.Actor, i) && i.speaksForVillage(l)
+}
+
+// leftToDepartment reports whether nobody has moved the incident to another level, taken it, or merged another into it.
+func (i *Incident) leftToDepartment() bool {
+	return i.Level == "" && !i.working() && len(i.MergedIncidents) == 0
+}
+
+// markClosing tells a department that the rules asked whether its answer, given at a station of this kind, closes the incident.
+func (i *Incident) markClosing(list []ShownReferral, at StationKind) {
+	lead := i.leading()
+	if lead == nil || lead.Ref.By != "" || !at.Trusted() || !i.routine() || !i.leftToDepartment() || slices.ContainsFunc(i.Log, refusedOfStation) ||
+		slices.ContainsFunc(i.Referrals, func(o Referral) bool { return o.asked() && !o.Leads }) {
+		return
+	}
+	for k := range list {
+		list[k].Closes = list[k].Mine && list[k].Leads && !list[k].Past
+	}
 }
 
 // dueWithDepartment returns the event with which a station refers an incident by the rules, or resolves it upon the answer; nil:

@@ -228,6 +228,7 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 			worker = who.Person
 		}
 		s.Departments = i.shownReferrals(Full(class), worker, own, r.limits(i).Department)
+		i.markClosing(s.Departments, who.Kind)
 	}
 	s.Conversations = r.shownConversations(who, class, i)
 	if s.Chase = r.ChaseOf(i).shown(r.seesTeam(who, class, i)); s.Chase != nil {

@@ -1,4 +1,5 @@
-# A dead street lamp, repaired by the power company, played by `hive replay lamp`. The keys are those of xinzhuang.yaml.
+# A dead street lamp, repaired by the power company and closed by the grid worker, played by `hive replay lamp`.
+# The keys are those of xinzhuang.yaml.
 title: 村口的路灯 / The street lamp
 note: 人物、时间均为虚构 / people and times are invented
 clock: "19:20:00"
@@ -25,10 +26,10 @@ steps:
     say: 石永电答复
     body: {department: power, step: answered, words: 换了熔断器，灯亮了, done: repaired, evidence: [{kind: words, words: 现场试亮}]}
   - at: "01:25:00"
-    by: disp-li
-    station: hancun-post
-    do: resolved
-    say: 李静看过答复，办结
-    body: {code: repaired, evidence: [{kind: words, words: 供电所答复，网格员看过灯亮}]}
-    expect: {status: resolved}
+    by: grid-zhou
+    station: xinzhuang
+    do: feedback
+    say: 周敏看到答复，灯也亮了，点一下办结
+    body: {words: 已修复, done: repaired}
+    expect: {status: resolved, within: 30s}
   - {at: "01:40:00", by: disp-zhao, station: caojiawu-post, do: verified, body: {passed: true}, say: 没有经手的赵海核查}

@@ -1,4 +1,4 @@
-# A quarrel over a leak, settled by the village itself, played by `hive replay leak`. The keys are those of xinzhuang.yaml; status is
+# A quarrel over a leak, settled by the grid worker alone, played by `hive replay leak`. The keys are those of xinzhuang.yaml; status is
 # what the person of the step sees.
 title: 漏水起的争吵 / A quarrel over a leak
 note: 人物、时间均为虚构 / people and times are invented
@@ -22,19 +22,13 @@ steps:
     expect: {silent: [grid-zhou, leader-zhang, officer-wang, officer-sun, aux-chen, disp-li]}
   - {at: "00:06:00", by: grid-zhou, station: xinzhuang, do: accepted, say: 网格员周敏手机上看到，接了}
   - {at: "00:40:00", by: grid-zhou, station: xinzhuang, do: stepped, body: {step: hear, words: 两家都去过了，水管接头老化}, say: 分别听了两边}
-  - {at: "01:10:00", by: cadre-tian, station: xinzhuang, do: stepped, body: {step: mediate, result: agreed, words: 楼上换接头，楼下的墙两家各出一半}, say: 村干部田守业主持调解}
-  - at: "01:20:00"
-    by: cadre-tian
-    station: xinzhuang
-    do: stepped
-    say: 签协议
-    body: {step: agreement, evidence: [{kind: agreement, words: 换接头，墙面修补费用各半，三天内办完}]}
+  - {at: "01:10:00", do: tell, say: 周敏把两家叫到一起：楼上换接头，楼下的墙两家各出一半。两家都点了头，没有写协议。}
   - at: "01:25:00"
     by: grid-zhou
     station: xinzhuang
     do: feedback
-    say: 周敏报办好；派出所的站点自动办结，没有一个民警出门
-    body: {words: 接头已换，不再漏水, done: agreed}
+    say: 周敏点“说和了”；派出所的站点自动办结，没有惊动别人
+    body: {words: 调解成功, done: agreed}
     expect: {status: resolved, within: 30s}
   - {at: "01:40:00", by: disp-zhao, station: caojiawu-post, do: verified, body: {passed: true, words: 电话核实，两家都认可}, say: 没有经手的赵海核查}
   - {at: "01:50:00", by: caller-bai, station: hancun-post, do: followed_up, body: {reached: true}, say: 白雪回访}

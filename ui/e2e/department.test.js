@@ -92,15 +92,14 @@ test('a street lamp is repaired by the power company, and whoever reported it se
   await work.getByRole('button', { name: /公共设施/ }).click();
   await power.getByText('村口路灯三天不亮').waitFor();
   await power.getByRole('button', { name: '接单' }).click();
-  await power.getByRole('button', { name: '答复', exact: true }).click();
   const form = power.locator('form');
-  await form.getByLabel('办理结果').selectOption({ label: '已修复' });
+  await form.getByLabel('已修复').check();
   await form.getByLabel('做了什么').fill('换了灯泡和熔断器');
   await attach(power, form);
   assert.deepEqual(await violations(power), []);
   await power.screenshot({ path: `${shots}department-answer-390x844.png` });
   await form.getByRole('button', { name: '答复' }).click();
-  await power.getByText('已答复，等调度核实').waitFor();
+  await power.getByText('已答复，等工作人员核实').waitFor();
   await power.screenshot({ path: `${shots}department-answered-390x844.png` });
 
   await kiosk.getByRole('heading', { name: '供电所已办理，工作人员正在核实' }).waitFor();
@@ -145,9 +144,7 @@ test('a court has a document delivered and sees the receipt', { timeout: 300_000
   await worker.screenshot({ path: `${shots}department-receipt-390x844.png` });
   await step.getByRole('button', { name: '记下' }).click();
   await worker.getByRole('button', { name: '办好了' }).click();
-  await worker.getByLabel(/结果是/).selectOption({ label: '已送达' });
-  await worker.getByLabel(/做了什么/).fill('已送到');
-  await worker.getByRole('button', { name: '记下' }).click();
+  await worker.getByRole('button', { name: '已送达', exact: true }).click();
 
   const asked = court.getByRole('region', { name: '我请办的事' });
   await asked.getByRole('button', { name: /协助.*已报办好/ }).click();

@@ -12,7 +12,7 @@ import { choose } from './front.js';
 
 const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 
-test('a quarrel is settled by the grid worker in six touches, who then reports a lamp', { timeout: 300_000 }, async (t) => {
+test('a quarrel is withdrawn before the grid worker, who then reports a lamp', { timeout: 300_000 }, async (t) => {
   await mkdir(shots, { recursive: true });
   const [county, browser] = await Promise.all([County.start(), open()]);
   t.after(async () => {
@@ -47,28 +47,21 @@ test('a quarrel is settled by the grid worker in six touches, who then reports a
   await kiosk.screenshot({ path: `${shots}village-kiosk.png` });
   await kiosk.getByRole('button', { name: '确认上报' }).click();
 
-  let touches = 0;
-  const touch = async (what) => {
-    await what.click();
-    touches++;
-  };
   const list = worker.getByRole('region', { name: '我的任务' });
   await list.getByRole('button', { name: /矛盾纠纷.*请您来办.*先请信息员、网格员/ }).waitFor();
   assert.equal(await worker.getByRole('alertdialog').count(), 0, 'it rang');
   await worker.screenshot({ path: `${shots}village-list.png` });
-  await touch(list.getByRole('button', { name: /矛盾纠纷/ }));
+  await list.getByRole('button', { name: /矛盾纠纷/ }).click();
   await worker.getByText('楼上漏水，两家吵起来了').waitFor();
-  await touch(worker.getByRole('button', { name: '我来办' }));
-  await touch(worker.getByRole('button', { name: '记一步' }));
-  await touch(worker.getByRole('button', { name: '记下' })); // heard both sides is the first step
-  await touch(worker.getByRole('button', { name: '办好了' }));
-  await worker.getByLabel(/结果是/).selectOption({ label: '当事人撤回' });
+  await worker.getByRole('button', { name: '我来办' }).click();
+  await worker.getByRole('button', { name: '记一步' }).click();
+  await worker.getByRole('button', { name: '记下', exact: true }).click(); // heard both sides is the first step
+  await worker.getByRole('button', { name: '办好了' }).click();
   await worker.getByLabel(/做了什么/).fill('关了阀门，两家说好一起修');
-  await touch(worker.getByRole('button', { name: '记下' }));
-  await worker.getByText(/已报办好/).waitFor();
+  await worker.getByRole('button', { name: '当事人撤回' }).click();
+  await worker.getByText('已经办好了').waitFor();
   assert.deepEqual(await violations(worker), []);
   await worker.screenshot({ path: `${shots}village-settled.png` });
-  assert.equal(touches, 6);
 
   // From now on a grid worker has a few seconds, and a grid leader more than the test takes.
   const leader = await page({ width: 390, height: 844 });

@@ -1623,6 +1623,10 @@ export interface ShownReferral {
    * the rules referred it, not a person
    */
   by_rules?: boolean;
+  /**
+   * the viewer's answer closes the incident, if it has an outcome and all that this requires
+   */
+  closes?: boolean;
   department: string;
   /**
    * the outcome that its answer proposes

@@ -12,7 +12,7 @@ export interface KnownStation {
   township: string;
 }
 
-const trustedKinds = ['police_post', 'township_centre', 'county_centre'];
+export const trustedKinds = ['police_post', 'township_centre', 'county_centre'];
 
 /** Whether stations of this kind are posts or centres: only those check passwords and accept each other's tokens. */
 export const isTrusted = (kind: string | undefined): boolean => trustedKinds.includes(kind ?? '');

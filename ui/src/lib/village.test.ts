@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Shown } from './api';
-import { askedSoFar, isAskedOf } from './village';
+import { askedSoFar, departmentNews, isAskedOf } from './village';
 
 const at = (hour: number): string => `2026-03-01T${String(hour).padStart(2, '0')}:00:00.000Z`;
 const matter = (more: Partial<Shown> = {}): Shown =>
@@ -18,6 +18,19 @@ it('a matter is asked of one tier after the other, without a word from the stati
   expect(asked('grid_worker', 8, { offered: false })).toBe(false);
   const chosen = (person: string): boolean => asked('mediator', 8, { turns: [{ roles: ['mediator'], person, at: at(8), first: true }] });
   expect([chosen('p'), chosen('q')]).toEqual([true, false]);
+});
+
+it('a request for a mediator is asked of mediators although somebody has the matter', () => {
+  const asked = (role: string, more: Partial<Shown>): boolean => isAskedOf(matter({ coming: 1, ...more }), { id: 'p', roles: [role] }, Date.parse(at(8)));
+  const request = { mediator_asked: { at: at(8) } };
+  expect([asked('mediator', request), asked('grid_worker', request), asked('mediator', {})]).toEqual([true, false, false]);
+});
+
+it('a matter that a department handed back is news until it is referred again or settled', () => {
+  const back = { department: 'power', step: 'returned', at: at(8) } as const;
+  expect(departmentNews(matter({ departments: [back] }))).toBe('returned');
+  expect(departmentNews(matter({ departments: [back], claimed: 'repaired' }))).toBeUndefined();
+  expect(departmentNews(matter({ offered: false, departments: [back, { department: 'water', at: at(9) }] }))).toBeUndefined();
 });
 
 it('nobody failed to take what the village was told of anew', () => {

@@ -1,7 +1,9 @@
 <script lang="ts">
   import type { Category, Referral } from '../lib/api';
+  import { clock } from '../lib/clock.svelte';
   import type { Photos } from '../lib/photos.svelte';
   import { wordedAt } from '../words/former.svelte';
+  import { dueWords } from '../words/outcomes';
   import { codeWords } from '../words/phrases';
   import { roleName } from '../words/roles.svelte';
   import { say } from '../words/words.svelte';
@@ -21,6 +23,8 @@
       {#if several && !d.past && d.step !== 'returned'}<span class="quiet">{say(d.leads ? 'refer.leads' : 'refer.assists')}</span>{/if}
       <span>{d.past ? say('refer.past') : say(`refer.step.${d.unstaffed ? 'unstaffed' : (d.step ?? 'none')}`)}</span>
       {#if d.done}<span>· {codeWords(wordedAt(category, d.at), d.done)}</span>{/if}
+      {#if d.by_rules}<span class="quiet">· {say('refer.by_rules')}</span>{/if}
+      {#if d.due && !d.past}<p class="quiet">{dueWords(d, clock.now)}</p>{/if}
       {#if d.words}<p><Written text={d.words} /></p>
       {:else if d.reason}<p class="quiet"><Written text={d.reason} /></p>{/if}
       {#if d.evidence?.some((e) => e.sha256 && e.kind !== 'voice')}

@@ -192,7 +192,7 @@ export function lineWords(line: Line, personName: (id: string) => string, cellNa
     case 'feedback':
       return say(body['done'] ? 'kind.feedback.done' : 'kind.feedback');
     case 'referred':
-      return say('kind.referred', { department: roleName(text(body['department'])) });
+      return say(line.by ? 'kind.referred' : 'kind.referred.rules', { department: roleName(text(body['department'])) });
     case 'replied':
       return say(`kind.replied.${replyStep(body['step'])}`, { department: roleName(text(body['department'])) });
     case 'relieved':
@@ -222,6 +222,7 @@ export function lineWords(line: Line, personName: (id: string) => string, cellNa
     case 'acknowledged':
     case 'asked':
     case 'returned':
+    case 'mediator_asked':
     case 'stepped':
     case 'wished':
     case 'appointed':

@@ -28,6 +28,6 @@ export const downReasons = ['again', 'prepared'] as const;
 
 /** A reason for a change of level: stations and buttons send codes, people write theirs. */
 export function levelReason(reason: string): string {
-  const known = (['untaken', 'returned', 'left', ...upReasons, ...downReasons] as const).find((r) => r === reason);
+  const known = (['untaken', 'returned', 'left', 'no_mediator', 'unfixed', ...upReasons, ...downReasons] as const).find((r) => r === reason);
   return known ? say(`village.reason.${known}`) : reason;
 }

@@ -9,7 +9,7 @@
   import { ageWords, codedWords, doneWords, missingWords, partyWords, spanWords, codeWords } from '../../words/phrases';
   import { say, sayName } from '../../words/words.svelte';
   import { may } from './buttons';
-  import { nextPossibleStep, isAllowedFor, missingSteps } from './requiredsteps';
+  import { nextPossibleStep, isAllowedFor, missingSteps } from '../../lib/requiredsteps';
 
   // The incident's workflow besides its alarm: steps done and missing, deadlines, ratings.
   const { desk, incident: i, step }: { desk: Desk; incident: Shown; step: (id: string) => void } = $props();

@@ -10,7 +10,7 @@
   import { codedWords, partyWords } from '../../words/phrases';
   import { chosen, say, sayName, type Key } from '../../words/words.svelte';
   import type { CourseAction } from './decision';
-  import { nextPossibleStep, isAllowedFor, isPossible } from './requiredsteps';
+  import { nextPossibleStep, isAllowedFor, isPossible } from '../../lib/requiredsteps';
   import { titleWords } from './titles';
   import { allMergedInto } from './merged';
 

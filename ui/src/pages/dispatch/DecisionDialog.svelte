@@ -14,7 +14,7 @@
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import TimersEnd from '../../parts/TimersEnd.svelte';
   import type { Decision } from './decision';
-  import { nextPossibleStep, isAllowedFor, missingSteps } from './requiredsteps';
+  import { nextPossibleStep, isAllowedFor, missingSteps } from '../../lib/requiredsteps';
   import { titleWords } from './titles';
 
   // One dialog for the decisions that need a text or a choice; the decision decides which fields it shows.

@@ -3,16 +3,18 @@
   import { clock } from '../../lib/clock.svelte';
   import { isClosed } from '../../lib/county.svelte';
   import type { Desk } from '../../lib/desk.svelte';
+  import { spanWords } from '../../words/phrases';
   import { askedWords, downReasons, levelReason } from '../../words/village';
   import { say } from '../../words/words.svelte';
   import { may } from './buttons';
-  import type { Stuck } from './settling';
+  import { whyCameUp, type Stuck } from './settling';
 
   // Whom the village is asked to settle the incident by. What came up from there can be sent back with one reason.
   const { desk, incident: i, stuck }: { desk: Desk; incident: Shown; stuck: Stuck | undefined } = $props();
 
   let sending = $state(false);
   const cameUp = $derived(!isClosed(i) && !i.in_village && i.level !== 'village' && Boolean(i.turns?.length) && !i.waves?.length && !i.round && may(i, 'level_changed'));
+  const why = $derived(i.waves?.length ? undefined : whyCameUp(i));
 
   function send(reason: string): void {
     sending = false;
@@ -20,8 +22,12 @@
   }
 </script>
 
+{#if why}<p class="notice" role="note">{say('work.came_up', { why: levelReason(why) })}</p>{/if}
 {#if stuck}
   <p class="notice" role="note">{say(`desk.stuck.${stuck}`)}</p>
+{:else if i.mediator_asked}
+  {@const { until } = i.mediator_asked}
+  <p class="notice" role="note">{until ? say('work.mediator.until', { time: spanWords(until, undefined, clock.now) }) : say('work.mediator.asked')}</p>
 {:else if i.in_village}
   <p class="notice" role="note">{i.coming || i.claimed ? say('village.desk.taken') : say('village.desk', { who: askedWords(i, clock.now, (id) => desk.county.nameOf(id)) })}</p>
 {:else if cameUp}

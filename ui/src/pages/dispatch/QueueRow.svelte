@@ -11,11 +11,13 @@
   import Written from '../../parts/Written.svelte';
   import { newestWords } from '../../words/lastseen';
   import { ageWords, apartWords, categoryWords, spanWords } from '../../words/phrases';
+  import { roleName } from '../../words/roles.svelte';
+  import { levelReason } from '../../words/village';
   import { say, sayName } from '../../words/words.svelte';
   import { descriptionOf, forPostOf } from './facts';
   import type { MergedIn } from './merged';
   import { isUnanswered } from './queue';
-  import type { Stuck } from './settling';
+  import { whyCameUp, type Stuck } from './settling';
   import { whereWords } from './titles';
 
   // One incident in the queue: category, place, age, one fact, and how many are coming.
@@ -41,6 +43,8 @@
   const grave = $derived(hidden || isClosed(i) ? [] : forPostOf(i, desk.county).filter((a) => a.telling));
   const handlers = $derived((i.responders ?? []).flatMap((r) => (r.name ? desk.county.nameOf(r.person, r.name) : [])).join(say('village.and')));
   const handedUp = $derived(!isClosed(i) && i.level !== 'village' && Boolean(i.turns?.length) && !i.assigned?.length && !i.departments?.length);
+  const why = $derived(hidden || i.waves?.length ? undefined : whyCameUp(i));
+  const byRules = $derived(isClosed(i) ? undefined : i.departments?.find((d) => d.by_rules && d.due && !d.past));
   const share = $derived(i.wanted ? Math.min(1, (i.coming ?? 0) / i.wanted) : 0);
   const calls = $derived((i.support ?? []).filter((s) => !s.fine));
 </script>
@@ -70,6 +74,8 @@
     <span class="number quiet figures">#{shortNumber(i.id)}</span>
     {#if unanswered}<strong class="strong">{say('dispatch.unanswered')}</strong>
     {:else if stuck}<strong class="strong">{say(`desk.stuck.${stuck}`)}</strong>
+    {:else if why}<strong class="strong">{say('work.came_up', { why: levelReason(why) })}</strong>
+    {:else if byRules}<span>{say('kind.referred.rules', { department: roleName(byRules.department) })}</span>
     {:else if !isClosed(i) && !i.waves?.length && handlers}<span>{say('desk.queue.handles', { who: handlers })}</span>
     {:else if i.in_village && !i.assigned?.length && i.status === 'reported'}<span>{say('desk.queue.asked')}</span>
     {:else if !isClosed(i) && i.on_scene && i.on_scene >= (i.wanted ?? 0)}<span>{say('desk.queue.there', { n: i.on_scene })}</span>
@@ -78,6 +84,7 @@
     {:else if handedUp}<span>{say('desk.queue.up')}</span>
     {:else if i.status === 'reported'}<span>{say('desk.queue.reported')}</span>
     {:else}<span>{sayName('status', i.status)}</span>{/if}
+    {#if i.mediator_asked}<span class="tag">{say('work.mediator.tag')}</span>{/if}
     {#each grave as a (a.answer)}<span class="tag strong">{a.answer}</span>{/each}
     {#if i.appointment && !isClosed(i)}<span>{spanWords(i.appointment.at, i.appointment.until, clock.now)}</span>{/if}
     {#if i.unattended}<span class="tag strong">{say(`unattended.${i.unattended}`)}</span>{:else if i.supervision && !isClosed(i)}<span class="tag">{say('kind.supervised')}</span>{/if}

@@ -3,7 +3,7 @@ import type { Ringing } from '../../lib/alarms.svelte';
 import type { Shown } from '../../lib/api';
 import { alarmedAt, headerOrder } from './headerorder';
 import { hold, inOrder } from './queue';
-import { isSettling, reachOf, whyStuck } from './settling';
+import { isSettling, reachOf, whyCameUp, whyStuck } from './settling';
 
 const incident = (id: string, over: Partial<Shown> = {}): Shown => ({
   id,
@@ -79,6 +79,13 @@ describe('what a village is settling', () => {
     ['no station resolves what is done', feedback(now - 31_000), 'claimed'],
   ])('is work of the desk when %s', (_, over, why) => {
     expect([isSettling(lamp(over), now, reaches), whyStuck(lamp(over), now, reaches)]).toEqual([false, why]);
+  });
+
+  it('says why it came up although its worker still has it, until the desk refers it', () => {
+    const line = (kind: string, reason: string) => ({ kind, body: { reason }, verdict: 'accepted' }) as unknown as NonNullable<Shown['timeline']>[number];
+    const up = line('level_changed', 'no_mediator');
+    expect(whyCameUp(lamp({ in_village: false, coming: 1, timeline: [up] }))).toBe('no_mediator');
+    expect(whyCameUp(lamp({ in_village: false, timeline: [up, line('referred', 'please')] }))).toBeUndefined();
   });
 
   it('stays folded until the people are loaded', () => expect(isSettling(lamp(), now, reachOf({ rolesAt: () => undefined }))).toBe(true));

@@ -1,4 +1,5 @@
 import type { Shown } from '../../lib/api';
+import { isClosed } from '../../lib/county.svelte';
 import type { People } from '../../lib/people.svelte';
 import { factsOf } from '../../lib/earlier';
 
@@ -40,4 +41,12 @@ export function whyStuck(i: Shown, now: number, reaches: (i: Shown) => boolean):
 export function isSettling(i: Shown, now: number, reaches: (i: Shown) => boolean): boolean {
   const waits = i.unattended ?? i.supervision ?? i.cancel_asked ?? i.support?.[0];
   return Boolean(i.in_village) && !waits && !whyStuck(i, now, reaches);
+}
+
+/** Why the village handed up a matter for which the desk has sent nobody yet: a code, or what somebody wrote. */
+export function whyCameUp(i: Shown): string | undefined {
+  if (i.in_village || !i.turns?.length || i.assigned?.length || isClosed(i)) return undefined;
+  const last = factsOf(i).filter((l) => ['level_changed', 'returned', 'referred'].includes(l.kind) && (l.verdict === 'accepted' || l.provisional)).pop();
+  const reason = last?.kind === 'referred' || (last?.kind === 'level_changed' && last.by) ? undefined : last?.body?.['reason'];
+  return typeof reason === 'string' ? reason : undefined;
 }

@@ -1,19 +1,28 @@
 <script lang="ts">
   import type { Evidence, Referral, Shown } from '../../lib/api';
+  import { clock } from '../../lib/clock.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
   import { photoPlaceholder, type Item } from '../../lib/outbox.svelte';
+  import { isComplete, lackingEvidence } from '../../lib/outcomes';
+  import { isUnsent, sentTo } from '../../lib/ownactions';
+  import { missingSteps } from '../../lib/requiredsteps';
   import Departments from '../../parts/Departments.svelte';
   import Photo from '../../parts/Photo.svelte';
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import SentMark from '../../parts/SentMark.svelte';
   import Written from '../../parts/Written.svelte';
   import { questionAsAnswered } from '../../words/former.svelte';
-  import { answerWords } from '../../words/phrases';
+  import { dueWords } from '../../words/outcomes';
+  import { answerWords, codeWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
+  import Closing from './Closing.svelte';
 
   // What was referred to the viewer's department: what it is about, and one next step: accept, then answer with the result.
   const { desk, incident: i, own }: { desk: Desk; incident: Shown; own: Referral } = $props();
+
+  /** Chosen for an answer without an outcome; no id looks like it. */
+  const noOutcome = '*';
 
   // svelte-ignore state_referenced_locally
   const draft = new Draft(`replied.${i.id}`, { words: '', code: '', why: '' });
@@ -24,6 +33,13 @@
 
   const category = $derived(desk.county.category(i.category));
   const others = $derived((i.departments ?? []).filter((d) => d !== own));
+  /** Handing it to a department is no outcome of the department itself, which hands it back instead. */
+  const codes = $derived((category?.codes ?? []).filter((c) => c.id !== 'handed_department'));
+  /** An answer is still on this phone. */
+  const waits = $derived(sentTo(desk, i.id, ['replied']).some((s) => isUnsent(s) && s.body.step === 'answered'));
+  const done = $derived(v.code === noOutcome ? '' : v.code);
+  /** Whether this answer has all that the outcome requires: it carries words, and perhaps a photo. */
+  const closesAs = (code: string): boolean => Boolean(code) && !missingSteps(i, category, code).length && lackingEvidence(i).every((k) => k === 'words' || (k === 'photo' && photo));
 
   async function reply(step: 'accepted' | 'answered' | 'returned'): Promise<void> {
     const words = (step === 'returned' ? v.why : v.words).trim();
@@ -35,7 +51,7 @@
         department: own.department,
         step,
         ...(step === 'accepted' ? {} : { words }),
-        ...(step === 'answered' ? { evidence: [{ kind: 'words' as const, words }, ...evidence], ...(v.code ? { done: v.code } : {}) } : {}),
+        ...(step === 'answered' ? { evidence: [{ kind: 'words' as const, words }, ...evidence], ...(done ? { done } : {}) } : {}),
       },
       step === 'answered' ? photo : undefined,
     );
@@ -52,25 +68,28 @@
     {@const asked = questionAsAnswered(category, q, a, i)}
     <p><span class="quiet">{asked?.name[chosen.language] ?? say('name.unknown')}</span> <Written text={answerWords(asked, a)} /></p>
   {/each}
-  {#if own.reason}<p><Written text={own.reason} /></p>{/if}
+  {#if own.reason}<p><span class="quiet">{say('refer.instructions')}</span> <Written text={own.reason} /></p>{/if}
+  {#if own.due}<p class="notice">{dueWords(own, clock.now)}{#if own.by_rules}<span class="rules">{say('refer.by_rules')}</span>{/if}</p>{/if}
   {#if i.photos?.length}
     <p class="photos" role="group" aria-label={say('refer.photos')}>{#each i.photos as h (h)}<Photo photos={desk.photos} hash={h} />{/each}</p>
   {/if}
   {#if others.length}<Departments list={others} {category} photos={desk.photos} />{/if}
   {#if own.step === 'answered'}
-    <p role="status"><strong>{say('refer.answered')}</strong></p>
+    {#if own.closes && own.done && isComplete(own.done, i, category)}<Closing {desk} unsent={false} />
+    {:else}<p role="status"><strong>{say('refer.answered.checked')}</strong></p>{/if}
     <Departments list={[own]} {category} photos={desk.photos} />
   {/if}
-  {#if doing === 'answer'}
+  {#if doing === 'answer' || (own.step === 'accepted' && !doing && !waits)}
     <form onsubmit={(e) => (e.preventDefault(), void reply('answered'))}>
-      {#if category?.codes?.length}
-        <label>
-          {say('refer.result')}
-          <select bind:value={v.code}>
-            <option value="">{say('refer.result.other')}</option>
-            {#each category.codes as c (c.id)}<option value={c.id}>{c.name[chosen.language]}</option>{/each}
-          </select>
-        </label>
+      {#if codes.length}
+        <fieldset>
+          <legend>{say('refer.result')}</legend>
+          {#each codes as c (c.id)}<label class="choice outcome"><input type="radio" name="outcome" value={c.id} bind:group={v.code} required /> {c.name[chosen.language]}</label>{/each}
+          <label class="choice outcome"><input type="radio" name="outcome" value={noOutcome} bind:group={v.code} required /> {say('refer.result.other')}</label>
+        </fieldset>
+        {#if own.closes}
+          <p class="quiet" role="status">{!v.code ? say('refer.closes.hint') : closesAs(done) ? say('refer.closes', { outcome: codeWords(category, done) }) : say('refer.stays')}</p>
+        {/if}
       {/if}
       <label>{say('refer.words')}<textarea rows="3" bind:value={v.words} required maxlength="1000"></textarea></label>
       <PhotoInput bind:photo />
@@ -83,8 +102,8 @@
     </form>
   {:else if !own.step}
     <button type="button" class="act" onclick={() => void reply('accepted')}>{say('refer.accept')}</button>
-  {:else}
-    <button type="button" class:act={own.step === 'accepted'} onclick={() => (doing = 'answer')}>{say(own.step === 'answered' ? 'refer.more' : 'refer.answer')}</button>
+  {:else if !waits}
+    <button type="button" onclick={() => (doing = 'answer')}>{say('refer.more')}</button>
   {/if}
   {#if doing}<button type="button" class="plain" onclick={() => (doing = '')}>{say('app.back')}</button>
   {:else if own.step !== 'answered'}<button type="button" class="plain" onclick={() => (doing = 'return')}>{say('refer.notours')}</button>{/if}
@@ -103,6 +122,26 @@
   .told {
     white-space: pre-line;
     font-weight: 700;
+  }
+  .rules {
+    display: block;
+    font-size: 14px;
+  }
+  fieldset {
+    display: grid;
+    gap: 8px;
+  }
+  legend {
+    margin-bottom: 6px;
+    font-weight: 700;
+  }
+  .outcome {
+    min-height: 56px;
+    padding: 0 14px;
+    border-radius: 14px;
+    background: var(--chosen);
+    font-size: 19px;
+    font-weight: 600;
   }
   .photos {
     display: flex;

@@ -3,11 +3,13 @@
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
   import { photoPlaceholder, voicePlaceholder } from '../../lib/outbox.svelte';
+  import { stepsFor } from '../../lib/outcomes';
   import { fromInput } from '../../lib/times';
   import { formatVoice } from '../../lib/voice';
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import VoiceInput from '../../parts/VoiceInput.svelte';
   import { chosen, say } from '../../words/words.svelte';
+  import { withUnsent } from './closing.svelte';
 
   // Reports from the scene: a step that was done, or a note, with a photo or said instead of written.
   const { desk, incident: i, done }: { desk: Desk; incident: Shown; done: () => void } = $props();
@@ -18,15 +20,17 @@
   let photo = $state<Blob>();
   let voice = $state<Blob>();
 
-  const steps = $derived(desk.county.category(i.category)?.steps ?? []);
+  const steps = $derived(stepsFor(withUnsent(desk, i), desk.county.category(i.category), desk.session.person?.roles));
   const step = $derived(steps.find((s) => s.id === v.step));
+  /** The text also stands for what the step requires in writing, such as an agreement. */
+  const written = $derived((step?.evidence ?? []).filter((k) => k !== 'photo' && k !== 'voice' && k !== 'words'));
   const lacksPhoto = $derived(Boolean(step?.evidence?.includes('photo')) && !photo);
 
   function send(e: SubmitEvent): void {
     e.preventDefault();
     const text = v.words.trim();
     const list: Evidence[] = [
-      ...(text ? [{ kind: 'words' as const, words: text }] : []),
+      ...(text ? ['words' as const, ...written].map((kind) => ({ kind, words: text })) : []),
       ...(photo ? [{ kind: 'photo' as const, sha256: photoPlaceholder }] : []),
       ...(voice ? [{ kind: 'voice' as const, sha256: voicePlaceholder }] : []),
     ];
@@ -73,7 +77,7 @@
   {#if lacksPhoto}<p class="quiet">{say('course.photo')}</p>{/if}
   <PhotoInput bind:photo />
   {#if desk.county.knows(formatVoice)}<VoiceInput bind:voice />{/if}
-  <label>{say('course.words')}<textarea rows="2" bind:value={v.words} required={!step && !voice} maxlength="1000"></textarea></label>
+  <label>{say('course.words')}<textarea rows="2" bind:value={v.words} required={written.length > 0 || ((!step || step.evidence?.includes('words')) && !voice)} maxlength="1000"></textarea></label>
   <button type="submit" class="act" disabled={lacksPhoto}>{say('dispatch.confirm')}</button>
 </form>
 

@@ -5,7 +5,7 @@
   import { hearsNoAlarm } from '../../lib/groups';
   import { clock } from '../../lib/clock.svelte';
   import { isCommitted, isOver, participationOf, referredToMe } from '../../lib/participation';
-  import { isAskedOf } from '../../lib/village';
+  import { departmentNews, isAskedOf } from '../../lib/village';
   import { categoryWords } from '../../words/phrases';
   import { say, type Key } from '../../words/words.svelte';
   import IncidentRow from './IncidentRow.svelte';
@@ -25,18 +25,22 @@
   const isAsked = (i: Shown): boolean => isAskedOf(i, desk.session.person, clock.now);
   const isMine = (i: Shown): boolean => isAsked(i) || (isCommitted(participationOf(i, desk.session.person?.id)) && !isOver(i, desk.session.person?.id));
 
+  const waitsForMe = (i: Shown): boolean => isAsked(i) || (isMine(i) && Boolean(departmentNews(i)));
+  /** The earliest deadline first, and last what has none. */
+  const dueOf = (i: Shown): number => Date.parse(referredToMe(i)?.due ?? '') || Number.MAX_SAFE_INTEGER;
+
   const sorted = $derived([...incidents].sort((a, b) => a.grade - b.grade || far(a) - far(b)));
   const isOffered = (i: Shown): boolean => !isMine(i) && Boolean(i.offered);
   const isReferred = (i: Shown): boolean => !isMine(i) && Boolean(referredToMe(i));
   const isOther = (i: Shown): boolean => !isMine(i) && !i.offered && !isReferred(i);
   const groups = $derived<{ name: Key; rows: Shown[] }[]>([
-    { name: 'patrol.mine', rows: [...sorted.filter(isAsked), ...sorted.filter((i) => isMine(i) && !isAsked(i))] },
-    { name: 'refer.mine', rows: sorted.filter(isReferred) },
+    { name: 'patrol.mine', rows: [...sorted.filter(waitsForMe), ...sorted.filter((i) => isMine(i) && !waitsForMe(i))] },
+    { name: 'refer.mine', rows: sorted.filter(isReferred).sort((a, b) => dueOf(a) - dueOf(b)) },
     { name: 'village.title', rows: sorted.filter(isOffered) },
     { name: 'patrol.near', rows: sorted.filter((i) => isOther(i) && far(i) <= nearMetres) },
     { name: 'patrol.rest', rows: sorted.filter((i) => isOther(i) && far(i) > nearMetres) },
   ]);
-  const asked = $derived(sorted.filter(isAsked).map((i) => categoryWords(desk.county.category(i.category), i.category)));
+  const asked = $derived(sorted.filter(waitsForMe).map((i) => categoryWords(desk.county.category(i.category), i.category)));
 </script>
 
 <!-- Without a sound, but screen readers say it. -->

@@ -2,12 +2,13 @@
   import type { Shown } from '../../lib/api';
   import type { Desk } from '../../lib/desk.svelte';
   import { clock } from '../../lib/clock.svelte';
-  import { participationOf } from '../../lib/participation';
+  import { isCommitted, participationOf, referredToMe } from '../../lib/participation';
   import { seenIn, unseen } from '../../lib/thread.svelte';
-  import { isAskedOf } from '../../lib/village';
+  import { departmentNews, isAskedOf } from '../../lib/village';
   import Age from '../../parts/Age.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
   import Recorded from '../../parts/Recorded.svelte';
+  import { dueWords } from '../../words/outcomes';
   import { categoryWords } from '../../words/phrases';
   import { askedWords } from '../../words/village';
   import { say, sayName } from '../../words/words.svelte';
@@ -21,6 +22,8 @@
   const part = $derived(participationOf(i, desk.session.person?.id));
   const what = $derived(happened(i, desk.county.category(i.category)));
   const asked = $derived(isAskedOf(i, desk.session.person, clock.now));
+  const news = $derived(isCommitted(part) ? departmentNews(i) : undefined);
+  const referred = $derived(referredToMe(i));
 </script>
 
 <button type="button" class="tile" onclick={select}>
@@ -31,13 +34,17 @@
     {#if i.unconfirmed}<span class="tag strong">{say('unconfirmed')}</span>{/if}
     {#if part.assigned}<span class="tag strong">{say('dispatch.assigned')}</span>{/if}
     {#if asked}<span class="tag strong">{say('village.yours')}</span>{/if}
-    {#if part.step}<span class="tag">{sayName('stepped', part.step)}</span>
+    {#if news}<span class="tag strong">{say(news === 'answered' ? 'work.answered.tag' : 'work.returned.tag')}</span>
+    {:else if referred?.step}<span class="tag">{say(`refer.step.${referred.step}`)}</span>
+    {:else if part.step}<span class="tag">{sayName('stepped', part.step)}</span>
     {:else if i.alarm?.open}<span class="tag strong">{say('patrol.unanswered')}</span>{/if}
   </span>
   {#if what}<span class="what">{what}</span>{/if}
   <span class="turn">{whereWords(desk, i.place)}</span>
   {#if i.offered && !i.coming && !i.claimed}<span class="turn">{askedWords(i, clock.now)}</span>{/if}
-  <span class="foot"><Age at={i.raised_at} /> <span>{say('dispatch.coming', { n: i.coming ?? 0, wanted: i.wanted ?? 0 })}</span> {#if fresh}<strong>{say('thread.new', { n: fresh })}</strong>{/if} <Recorded provisional={i.provisional} /></span>
+  {#if i.mediator_asked}<span class="turn">{say(asked ? 'work.mediator.wanted' : 'work.mediator.tag')}</span>{/if}
+  {#if referred?.due}<strong class="turn">{dueWords(referred, clock.now)}</strong>{/if}
+  <span class="foot"><Age at={i.raised_at} /> {#if !referred}<span>{say('dispatch.coming', { n: i.coming ?? 0, wanted: i.wanted ?? 0 })}</span>{/if} {#if fresh}<strong>{say('thread.new', { n: fresh })}</strong>{/if} <Recorded provisional={i.provisional} /></span>
 </button>
 
 <style>

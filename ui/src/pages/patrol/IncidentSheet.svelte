@@ -10,6 +10,7 @@
   import { framed } from '../../lib/framed';
   import { isCommitted, isOver, isUnderWay, participationOf, referredToMe } from '../../lib/participation';
   import { dispatchRoles, has, policeRoles } from '../../lib/session.svelte';
+  import { openReferrals } from '../../lib/village';
   import { formatVoice } from '../../lib/voice';
   import CountyMap from '../../map/CountyMap.svelte';
   import Channel from '../../parts/Channel.svelte';
@@ -70,8 +71,10 @@
   const category = $derived(desk.county.category(i.category));
   const part = $derived(participationOf(i, me));
   const over = $derived(isOver(i, me));
+  /** A small matter that this person took in the village, also once a department or the township has it, or after handing up an answer. */
+  const took = $derived(Boolean(category?.village) && !i.timeline && !i.waves.length && !i.round && (isCommitted(part) || (part.step === 'released' && openReferrals(i).length > 0)));
   /** A task without an alarm needs a report of the work. */
-  const works = $derived(Boolean(category && !category.alarm && (part.assigned || (i.offered && isCommitted(part)))));
+  const works = $derived(Boolean(category && !category.alarm && (part.assigned || ((i.offered || took) && isCommitted(part)))));
   /** Rounds and visits: the village's own, but nothing that it settles. */
   const visits = $derived(part.assigned && category?.level === 'village' && !category.village);
   const handles = $derived(Boolean(i.timeline) || Boolean(i.mine?.assigned));
@@ -84,7 +87,7 @@
   /** Who has it in hand may ask a department, as the station says. */
   const refers = $derived(!i.timeline && isCommitted(part) && Boolean(i.may?.includes('referred')) && departments().length > 0);
   /** What somebody asked for on behalf of his own department, or what a department has, is not for him to answer, unless he is sent. */
-  const answers = $derived((Boolean(part.order) || (!referred && !(i.departments ?? []).some((d) => !d.past && !i.alarm?.open))) && (i.may?.includes('accepted') ?? true));
+  const answers = $derived((Boolean(part.order) || (!referred && (!openReferrals(i).length || Boolean(i.alarm?.open) || Boolean(i.offered)))) && (i.may?.includes('accepted') ?? true));
   const names = $derived(has(desk.session.person, [...policeRoles, ...dispatchRoles]));
   const searcher = new Searcher(() => desk, () => i.id);
   const map = new TeamMap(() => desk, () => (over ? undefined : i), searcher);
@@ -173,7 +176,7 @@
     {#if i.alarm?.open && !over}<Colleagues {desk} {names} incident={i} />{/if}
     {#if teamed}{@render responders()}{/if}
     {#if i.chase && !over}<Chase {desk} incident={i} />{/if}
-    {#if !over && !searcher.busy}<DoDont card={i.card} />{/if}
+    {#if !over && !searcher.busy && (!referred || i.alarm?.open)}<DoDont card={i.card} />{/if}
     {#if talks && category?.alarm}{@render conversation()}{/if}
     {#if !talks && i.mine?.photos?.length}<p class="photos">{#each i.mine.photos as h (h)}<Photo photos={desk.photos} hash={h} />{/each}</p>{/if}
     {#if !talks}{#each i.mine?.voices ?? [] as h (h)}<p><Voice photos={desk.photos} hash={h} /></p>{/each}{/if}
@@ -189,7 +192,8 @@
     {/if}
   </div>
   {#if map.task ?? map.chosen}<footer><MapTask incident={i} {map} /></footer>
-  {:else if !over && answers}<footer>{#if i.offered && !part.assigned}<VillageSteps {desk} incident={i} />{:else}<OwnSteps {desk} incident={i} {searcher} {map} />{/if}</footer>
+  {:else if !over && !part.assigned && (took || (i.offered && answers))}<footer><VillageSteps {desk} incident={i} /></footer>
+  {:else if !over && answers}<footer><OwnSteps {desk} incident={i} {searcher} {map} /></footer>
   {:else if part.step === 'on_scene' && !isClosed(i)}<footer class="alone"><SupportButton {desk} incident={i} /></footer>{/if}
 </main>
 

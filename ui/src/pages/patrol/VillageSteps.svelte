@@ -4,8 +4,11 @@
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
   import { isCommitted, participationOf } from '../../lib/participation';
+  import { isAskedToMediate, openReferrals } from '../../lib/village';
   import { askedWords, levelReason, upReasons } from '../../words/village';
   import { say } from '../../words/words.svelte';
+  import { heldFor, sendUnlessUndone } from './closing.svelte';
+  import Settling from './Settling.svelte';
   import SupportButton from './SupportButton.svelte';
 
   // A small matter that the village settles itself: one takes it, and either settles it or hands it to the township. Who sees
@@ -21,6 +24,10 @@
   /** The village may be told anew after it handed the matter up. */
   const told = $derived(i.turns?.filter((t) => t.first).pop()?.at ?? '');
   const handed = $derived(part.step === 'released' && (i.mine?.at ?? '') > told);
+  const mediates = $derived(isAskedToMediate(i, desk.session.person));
+  const held = $derived(Boolean(heldFor(desk, i.id)));
+  /** A department has answered, and the answer may be wrong. */
+  const disputes = $derived(taken && !i.offered && openReferrals(i).some((d) => d.step === 'answered'));
 
   function hand(reason: string): void {
     draft.sent(desk.do(i.id, { kind: 'returned', reason }));
@@ -47,14 +54,15 @@
     <button type="button" class="plain" onclick={() => (handing = 'why')}>{say('app.back')}</button>
   </form>
 {:else}
-  {#if taken && i.claimed}<p role="status">{say('village.said')}</p>
-  {:else if handed && !i.coming}<p role="status">{say('village.handed')}</p>
-  {:else if !taken}
-    <p class="quiet">{i.coming ? say('village.taken') : askedWords(i, clock.now)}</p>
+  {#if taken}<Settling {desk} incident={i} />
+  {:else if !i.offered || (handed && !i.coming)}<p role="status">{say('village.handed')}</p>
+  {:else}
+    <p class="quiet">{mediates ? say('work.mediator.wanted') : i.coming ? say('village.taken') : askedWords(i, clock.now)}</p>
     <button type="button" class="act" onclick={() => void desk.do(i.id, { kind: 'accepted' })}>{say('village.take')}</button>
   {/if}
   <div class="pair">
-    {#if taken || !(i.coming || handed)}<button type="button" class="plain" onclick={() => (handing = 'why')}>{say('village.up')}</button>{/if}
+    {#if disputes}<button type="button" class="plain" disabled={held} onclick={() => sendUnlessUndone(desk, i.id, say('work.unfixed'), [{ kind: 'returned', reason: 'unfixed' }])}>{say('work.unfixed')}</button>
+    {:else if taken || (i.offered && !(i.coming || handed))}<button type="button" class="plain" disabled={held} onclick={() => (handing = 'why')}>{say('village.up')}</button>{/if}
     {#if taken}<SupportButton {desk} incident={i} />{/if}
   </div>
 {/if}

@@ -1,14 +1,19 @@
 <script lang="ts">
   import type { Shown } from '../../lib/api';
   import { clock } from '../../lib/clock.svelte';
+  import { isClosed } from '../../lib/county.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import type { Item } from '../../lib/outbox.svelte';
+  import { stepsFor } from '../../lib/outcomes';
   import SentMark from '../../parts/SentMark.svelte';
   import Written from '../../parts/Written.svelte';
   import { questionAsAnswered } from '../../words/former.svelte';
   import { doneWords, missingWords, spanWords, answerWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
+  import { agreed, settles, withUnsent } from './closing.svelte';
   import HazardForm from './HazardForm.svelte';
+  import OutcomeForm from './OutcomeForm.svelte';
+  import Settling from './Settling.svelte';
   import WorkForm from './WorkForm.svelte';
 
   // An assigned task: the request, what was done, and what is missing.
@@ -16,14 +21,19 @@
 
   let doing = $state<'' | 'step' | 'word' | 'found'>('');
   let sent = $state<Item>();
+  /** The step that an outcome needs first. */
+  let wanted = $state('');
 
   const category = $derived(desk.county.category(i.category));
-  const steps = $derived(category?.steps ?? []);
+  const steps = $derived(stepsFor(withUnsent(desk, i), category, desk.session.person?.roles));
+  const closing = $derived(settles(desk, i));
+  /** An outcome was reported, or the usual one has a big button of its own. */
+  const second = $derived(Boolean(i.claimed ?? (i.offered && category?.codes?.some((c) => c.id === agreed))));
   const note = $derived(i.mine?.note ?? i.note);
   const appointment = $derived(i.appointment ?? i.mine?.appointment);
 
   function open(what: typeof doing): void {
-    doing = doing === what ? '' : what;
+    [doing, wanted] = [doing === what ? '' : what, ''];
   }
 </script>
 
@@ -48,9 +58,9 @@
     </ol>
   {/if}
   {#if i.lacks?.length}<p class="quiet">{say('patrol.lacks')}: {i.lacks.map((m) => missingWords(m, category)).join(' · ')}</p>{/if}
-  <div class="row">
-    {#if steps.length}<button type="button" class:act={!i.offered} aria-expanded={doing === 'step'} onclick={() => open('step')}>{say('patrol.did')}</button>{/if}
-    <button type="button" class:act={i.offered} aria-expanded={doing === 'word'} onclick={() => open('word')}>{say(i.offered ? 'village.done' : 'patrol.word')}</button>
+  <div class="row" hidden={isClosed(i)}>
+    {#if steps.length}<button type="button" class:act={!closing} aria-expanded={doing === 'step'} onclick={() => open('step')}>{say('patrol.did')}</button>{/if}
+    <button type="button" class:act={closing && !second} aria-expanded={doing === 'word'} onclick={() => open('word')}>{say(closing ? 'village.done' : 'patrol.word')}</button>
     <button type="button" aria-expanded={doing === 'found'} onclick={() => open('found')}>{say('found.raise')}</button>
   </div>
   {#if doing === 'found'}
@@ -62,12 +72,15 @@
         sent = item;
       }}
     />
+  {:else if doing === 'word' && closing}
+    <OutcomeForm {desk} incident={i} step={(id) => ([doing, wanted] = ['step', id])} done={() => (doing = '')} />
   {:else if doing}
     {#key doing}
       <WorkForm
         {desk}
         incident={i}
         stepping={doing === 'step'}
+        {wanted}
         done={(item) => {
           doing = '';
           sent = item;
@@ -76,6 +89,7 @@
     {/key}
   {/if}
   {#if sent}<SentMark item={sent} />{/if}
+  {#if closing && i.mine?.assigned}<Settling {desk} incident={i} />{/if}
 </section>
 
 <style>
@@ -100,6 +114,9 @@
     grid-auto-flow: column;
     grid-auto-columns: 1fr;
     gap: 8px;
+  }
+  .row[hidden] {
+    display: none;
   }
   .row button {
     min-height: 56px;

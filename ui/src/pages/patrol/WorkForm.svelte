@@ -3,19 +3,24 @@
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
   import { photoPlaceholder, type Item } from '../../lib/outbox.svelte';
+  import { stepsFor, wayTo } from '../../lib/outcomes';
+  import { isDone } from '../../lib/requiredsteps';
   import { fromInput } from '../../lib/times';
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import { chosen, say } from '../../words/words.svelte';
+  import { withUnsent } from './closing.svelte';
 
   // Reports work: a step of the category with its result, or a note.
-  const { desk, incident: i, stepping, done }: { desk: Desk; incident: Shown; stepping: boolean; done: (item: Item) => void } = $props();
+  const { desk, incident: i, stepping, wanted, done }: { desk: Desk; incident: Shown; stepping: boolean; /** the step to open on; empty: the next */ wanted: string; done: (item: Item) => void } = $props();
 
   const category = $derived(desk.county.category(i.category));
-  const steps = $derived(category?.steps ?? []);
+  const known = $derived(withUnsent(desk, i));
+  const steps = $derived(stepsFor(known, category, desk.session.person?.roles));
+  const codes = $derived((category?.codes ?? []).filter((c) => !wayTo(c.id, known, category, desk.session.person?.roles).barred));
   // svelte-ignore state_referenced_locally
-  const first = steps.find((s) => !i.steps?.some((past) => past.step === s.id))?.id ?? steps[0]?.id ?? '';
+  const first = wanted || (steps.find((s) => !isDone(known, s)) ?? steps[0])?.id;
   // svelte-ignore state_referenced_locally
-  const draft = new Draft(`work.${i.id}.${stepping ? 'step' : 'word'}`, { step: first, result: '', when: '', code: '', words: '' });
+  const draft = new Draft(`work.${i.id}.${stepping ? 'step' : 'word'}`, { step: first ?? '', result: '', when: '', code: '', words: '' });
   const v = draft.value;
   let photo = $state<Blob>();
 
@@ -25,8 +30,8 @@
 
   /** The evidence: the photo, and the text as each kind that the step requires, or the category once it is settled. */
   function evidence(text: string): { evidence?: Evidence[] } {
-    const wanted = stepping ? (step?.evidence ?? []).filter((k) => k !== 'words') : v.code ? (category?.evidence ?? []) : [];
-    const kinds = wanted.filter((k) => k !== 'photo');
+    const required = stepping ? (step?.evidence ?? []).filter((k) => k !== 'words') : v.code ? (category?.evidence ?? []) : [];
+    const kinds = required.filter((k) => k !== 'photo');
     const list: Evidence[] = [
       ...(text ? kinds.map((kind) => ({ kind, words: text })) : []),
       ...(photo ? [{ kind: 'photo' as const, sha256: photoPlaceholder }] : []),
@@ -57,7 +62,7 @@
   {#if stepping}
     <label>
       {say('course.which')}
-      <select bind:value={v.step} onchange={() => (v.result = '')}>
+      <select bind:value={v.step} required onchange={() => (v.result = '')}>
         {#each steps as s (s.id)}<option value={s.id}>{s.name[chosen.language]}</option>{/each}
       </select>
     </label>
@@ -75,7 +80,7 @@
       {say('course.done')}
       <select bind:value={v.code}>
         <option value="">{say('course.notdone')}</option>
-        {#each category?.codes ?? [] as c (c.id)}<option value={c.id}>{c.name[chosen.language]}</option>{/each}
+        {#each codes as c (c.id)}<option value={c.id}>{c.name[chosen.language]}</option>{/each}
       </select>
     </label>
   {/if}

@@ -23,7 +23,7 @@ export const departments = {
   'refer.answer': 'Answer',
   'refer.more': 'Add to the answer',
   'refer.answered': 'Answered; the desk checks it',
-  'refer.result': 'Result',
+  'refer.result': 'How did it come out?',
   'refer.result.other': 'Something else',
   'refer.words': 'What was done',
   'refer.notours': 'Not our department',

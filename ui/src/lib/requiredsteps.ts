@@ -1,10 +1,10 @@
-import type { Category, Shown } from '../../lib/api';
-import { lastOf } from '../../lib/last';
+import type { Category, Shown } from './api';
+import { lastOf } from './last';
 
-type Row = NonNullable<Category['steps']>[number];
+export type Row = NonNullable<Category['steps']>[number];
 
 /** Whether the step's latest result is a passing one. */
-function isDone(i: Shown, row: Row, results = row.passes): boolean {
+export function isDone(i: Shown, row: Row, results = row.passes): boolean {
   const last = lastOf(i.steps?.filter((s) => s.step === row.id));
   return last !== undefined && (!results?.length || results.includes(last.result ?? ''));
 }

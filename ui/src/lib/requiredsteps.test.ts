@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Category, Shown } from '../../lib/api';
+import type { Category, Shown } from './api';
 import { nextPossibleStep, isPossible, missingSteps } from './requiredsteps';
 
 const name = { zh: '', en: '' };

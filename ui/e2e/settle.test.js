@@ -1,0 +1,202 @@
+// The grid worker's everyday jobs in a real county, on phones: she settles a quarrel, fetches a mediator, and closes a lamp
+// that the power company has repaired. Another lamp goes there by the rules.
+import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
+import { mkdir } from 'node:fs/promises';
+import { after, before, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { violations } from './axe.js';
+import { device, open } from './chromium.js';
+import { select } from './desk.js';
+import { choose } from './front.js';
+import { OwnCounty } from './own.js';
+import { touches } from './touches.js';
+import { until } from './until.js';
+
+const shots = fileURLToPath(new URL('./shots/', import.meta.url));
+const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
+const post = 'hancun-post';
+const strangers = [];
+const failures = [];
+let county, browser, worker, desk, li, resident;
+
+async function page(size) {
+  const p = await device(browser, size, strangers);
+  p.on('pageerror', (e) => failures.push(String(e)));
+  await p.addInitScript(() => localStorage.setItem('hive.language', 'zh'));
+  return p;
+}
+
+async function onDuty(person, path = '/patrol', size = phone) {
+  const p = await page(size);
+  await county.enter(p, post, path, person);
+  await press(p, '开始值守');
+  await press(p, '听到了');
+  return p;
+}
+
+const button = (p, name) => p.getByRole('button', { name, exact: true });
+const press = (p, name) => button(p, name).click();
+const back = (p) => p.locator('header').getByRole('button', { name: '返回' }).click();
+const row = (p, name) => p.getByRole('listitem').getByRole('button', { name });
+const raise = async (category, note, answers) => (await resident.post('/v1/alerts', { category, note, answers, place: { grid: 'xinzhuang' } })).incident;
+const quarrel = (note) => raise('dispute', note, { blows: 'no', first: 'village' });
+
+async function look(p, name) {
+  assert.deepEqual(await violations(p), [], name);
+  await p.screenshot({ path: `${shots}settle-${name}.png` });
+}
+
+async function changeRules(from, to) {
+  const admin = await county.as();
+  const { text } = await admin.post('/v1/rules/form', {});
+  assert.match(text, from);
+  await admin.post('/v1/rules', { id: randomUUID(), text: text.replace(from, to) });
+}
+
+before(async () => {
+  await mkdir(shots, { recursive: true });
+  county = await OwnCounty.start([post, 'xinzhuang']);
+  browser = await open(county.home);
+  [li, resident] = [await county.as('disp-zhao'), await county.as('villager-ren')];
+  worker = await onDuty('grid-zhou');
+  desk = await onDuty('disp-li', '/dispatch', { viewport: { width: 1440, height: 900 } });
+});
+
+after(async () => {
+  await browser?.close();
+  await county?.stop();
+  assert.deepEqual([strangers, failures], [[], []]);
+});
+
+test('a resident reports a leak, and the grid worker settles it alone', { timeout: 300_000 }, async () => {
+  const ren = await page(phone);
+  await ren.goto(county.at(post, '/report#for=xinzhuang'));
+  await touches(ren, 'Report a quarrel', async () => {
+    await choose(ren, 'dispute');
+    await ren.getByRole('group', { name: /动手/ }).getByRole('button', { name: '没有' }).click();
+    await ren.getByRole('group', { name: /先请谁/ }).getByRole('button', { name: /村里的/ }).click();
+    await press(ren, '确认上报');
+  });
+  await touches(worker, 'Take and settle a quarrel', async () => {
+    await row(worker, /矛盾纠纷.*请您来办/).click();
+    await press(worker, '我来办');
+    await button(worker, /^说和了/).waitFor();
+    await look(worker, 'quarrel');
+    assert.equal(await button(worker, '请调解员').count(), 0, 'the county has no mediator yet');
+    await button(worker, /^说和了/).click();
+    await worker.getByText('已经办好了').waitFor();
+  });
+  const [leak] = (await li.get('/v1/incidents?category=dispute')).incidents;
+  assert.deepEqual([leak.status, leak.claimed, leak.steps.map((s) => s.step), leak.handlers.length], ['resolved', 'agreed', ['hear'], 1]);
+  await back(worker);
+  await ren.context().close();
+});
+
+test('where the rules want a signed agreement she fetches a mediator, who writes it', { timeout: 300_000 }, async () => {
+  await changeRules(/en: Agreement reached\}/, '$&, needs: [agreement]');
+  const song = await onDuty('med-song');
+  await quarrel('地界上多种了一垄');
+  await row(worker, /多种了一垄/).click();
+  await press(worker, '我来办');
+  await worker.getByText(/“调解成功”要先“签订调解协议”/).waitFor();
+  await press(worker, '办好了');
+  await button(worker, /^当事人撤回/).waitFor();
+  assert.equal(await button(worker, /^(说和了|调解成功)/).count(), 0, 'an outcome that she cannot complete');
+  await look(worker, 'outcomes');
+  await press(worker, '记一步');
+  assert.deepEqual(await worker.getByLabel('哪一步').locator('option').allTextContents(), ['分别听取双方']);
+  await press(worker, '记下');
+  await touches(worker, 'Fetch a mediator', () => press(worker, '请调解员'));
+  await worker.getByText(/已请调解员。到.*还没人接，就转给乡镇/).waitFor();
+  await look(worker, 'mediator-asked');
+  await select(desk, /已请调解员/);
+  await desk.getByRole('note').getByText(/已请调解员/).waitFor();
+
+  await row(song, /请您来办.*请调解员来帮忙/).click();
+  await press(song, '我来办');
+  await worker.getByText('调解员宋大姐已接手').waitFor();
+  await press(song, '记一步');
+  await song.getByLabel('达成协议').check();
+  await press(song, '记下');
+  await song.getByRole('listitem').filter({ hasText: '达成协议' }).first().waitFor();
+  await press(song, '记一步');
+  await song.getByLabel(/做了什么/).fill('秋收后退回一垄');
+  await press(song, '记下');
+  await press(song, '说和了');
+  await button(song, /^撤回/).click();
+  await button(song, '说和了').waitFor();
+  await press(worker, '说和了');
+  await song.getByText('已经办好了').waitFor();
+  const settled = (await li.get('/v1/incidents?category=dispute')).incidents.find((i) => i.note?.includes('一垄'));
+  assert.equal(settled.timeline.filter((l) => l.kind === 'feedback').length, 1, 'what was undone was sent');
+  await back(worker);
+  await song.context().close();
+});
+
+test('one lamp goes to the power company by the rules, and others by her hand', { timeout: 300_000 }, async () => {
+  const power = await onDuty('power-shi');
+  await changeRules(/^ {2}public_facility:\n/m, '$&    refers: [{question: about, answer: lamp, to: power, instructions: 请派人检修}]\n');
+  await raise('public_facility', '村口路灯不亮', { about: 'lamp' });
+  await select(desk, /按规则转交供电所/);
+  await desk.getByRole('list', { name: '部门办理' }).getByText('按规则自动转交').waitFor();
+  await desk.getByRole('region', { name: '时间线' }).getByText('按规则转交供电所').waitFor();
+  await look(desk, 'desk');
+  await touches(power, 'Answer as a department', async () => {
+    await row(power, /村口路灯不亮.*前答复/).click();
+    await power.getByText('请派人检修').waitFor();
+    assert.equal(await power.getByText('不要自行拆修').count(), 0);
+    await press(power, '接单');
+    await power.getByLabel('已修复').check();
+    await power.getByText('答复后，这件事就按“已修复”自动办结').waitFor();
+    await power.getByLabel('做了什么').fill('换了灯泡');
+    await look(power, 'department');
+    await press(power, '答复');
+  });
+  await power.getByText('已经办好了').waitFor();
+
+  const shi = await county.as('power-shi');
+  /** She takes a matter and refers it; the power company replies. */
+  async function referred(note, reply) {
+    const id = await raise('public_facility', note, { about: 'other' });
+    await row(worker, new RegExp(note)).click();
+    await press(worker, '我来办');
+    await touches(worker, 'Refer to a department', async () => {
+      await press(worker, '转交部门');
+      await press(worker, '供电所');
+    });
+    await worker.getByText(/等供电所答复/).waitFor();
+    await back(worker);
+    await shi.post(`/v1/incidents/${id}/events`, { kind: 'replied', department: 'power', ...reply });
+    return id;
+  }
+  const repaired = { step: 'answered', words: '换了熔断器', done: 'repaired', evidence: [{ kind: 'words', words: '换了熔断器' }] };
+  await referred('东头的灯不亮', repaired);
+  await touches(worker, 'Close after the answer', async () => {
+    await row(worker, /部门已答复/).click();
+    await worker.getByRole('list', { name: '部门办理' }).getByText('换了熔断器').waitFor();
+    await look(worker, 'answer');
+    await press(worker, '已修复，办结');
+    await worker.getByText('已经办好了').waitFor();
+  });
+  await back(worker);
+
+  await referred('西头的灯不亮', repaired);
+  await row(worker, /部门已答复/).click();
+  await press(worker, '没办好，交乡镇');
+  await select(desk, /村里转来：部门答复了，但没办好/);
+  await back(worker);
+
+  // What comes back is hers again. Without a link, the screen does not say that it closes now.
+  const id = await referred('广场的灯不亮', { step: 'returned', words: '是村里自己装的灯' });
+  await row(worker, /部门退回了/).click();
+  await worker.getByText('是村里自己装的灯').waitFor();
+  await county.kill(post);
+  await press(worker, '办好了');
+  await worker.getByLabel(/做了什么/).fill('村里电工换了灯');
+  await press(worker, '已修复');
+  await worker.getByText(/连上后自动办结/).waitFor();
+  await look(worker, 'cut');
+  await county.begin(post);
+  await until(async () => (await li.get(`/v1/incidents/${id}`)).status === 'resolved');
+});
