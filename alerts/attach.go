@@ -118,12 +118,15 @@ func (a *Attachment) Check() error {
 var likeMoves = map[Kind]Kind{
 	KindDescribed: KindAsked, KindCallerGiven: KindAsked,
 	KindReferred: KindAssigned, KindReplied: KindFeedback, KindCorrected: KindGraded,
-	KindSectorMarked: KindAccepted, KindReportedBack: KindAccepted,
+	KindReopenDeclined: KindReopened,
+	KindSectorMarked:   KindAccepted, KindReportedBack: KindAccepted,
 	KindCheckedIn: KindFeedback, KindMediatorAsked: KindFeedback, KindMessaged: KindFeedback,
 }
 
 // usualMoves are the permissions for the other kinds that earlier rules have no row for.
 var usualMoves = map[Kind]Move{
+	KindReopenAsked: {By: []Role{ReviewGroup}}, // moveOf asks the categories
+
 	KindConfirmed: {By: slices.Concat(firstRoles, dispatchRoles)},
 	KindLed:       {By: leadRoles}, KindMeetingSet: {By: leadRoles}, KindSectorsDrawn: {By: leadRoles}, KindAnnounced: {By: leadRoles},
 	KindLastSeen: {By: leadRoles, Own: true},
@@ -131,6 +134,9 @@ var usualMoves = map[Kind]Move{
 
 // moveOf returns the permissions for k.
 func (r *Rules) moveOf(k Kind) (Move, bool) {
+	if k == KindReopenAsked {
+		return Move{By: r.allReviewers()}, true
+	}
 	m, ok := r.Moves[k]
 	if like := likeMoves[k]; like != "" && !ok {
 		m, ok = r.Moves[like]

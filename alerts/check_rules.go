@@ -27,6 +27,7 @@ func (r *Rules) Check() error {
 		p.village(r, id, c)
 		p.routes(r, id, c)
 		p.nearby(id, c.Nearby)
+		p.reviewedBy(id, c)
 	}
 	p.rounds(r)
 	p.tallies(r)
@@ -119,6 +120,8 @@ func (p *problems) move(k Kind, m Move) {
 	_, known := rowOf(k)
 	p.refuse(!known, "没有“"+string(k)+"”这项操作，请检查拼写",
 		"moves.%.40s: no such kind of event", k)
+	p.refuse(k == KindReopenAsked || k == KindReopenDeclined, "提请重办的权限由各类别的评议人员决定，答复的权限同“发回重办”，请删掉这一行",
+		"moves.%s: a category's reviewed_by says who asks, and whoever may reopen declines; delete this row", k)
 	for _, at := range m.At {
 		p.refuse(!at.Valid(), "没有“"+string(at)+"”这种站点",
 			"moves.%s.at: there is no kind %q of station", k, at)

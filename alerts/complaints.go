@@ -30,7 +30,9 @@ func (i *Incident) handledInPerson(p PersonID) bool {
 }
 
 // complains reports whether what is written in events of a kind may be a complaint about the handlers.
-func complains(k Kind) bool { return k == KindRated || k == KindFollowedUp || k == KindReopened }
+func complains(k Kind) bool {
+	return k == KindRated || k == KindFollowedUp || k == KindReopened || k == KindReopenAsked || k == KindReopenDeclined
+}
 
 // Complaints returns the events of i that may complain about its handlers. Only posts and centres hold what was said in them,
 // whatever the rules say: a village's box stands in the office of those who are complained about.
@@ -72,7 +74,7 @@ func (i *Incident) withoutComplaints(lines []ShownLine) []ShownLine {
 			continue
 		}
 		switch b := l.Body.(type) {
-		case *Rated, *Affected:
+		case *Rated, *Affected, *ReopenAsked, *ReopenDeclined:
 			continue
 		case *Briefed:
 			continue // notes from one shift to the next

@@ -161,7 +161,7 @@ func (r *Rules) NeedsFormatAffairs() bool {
 		}
 	}
 	for _, c := range r.Categories {
-		if len(c.Refers) > 0 {
+		if len(c.Refers) > 0 || c.ReviewedBy != nil {
 			return true
 		}
 	}

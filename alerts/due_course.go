@@ -26,7 +26,7 @@ func (r *Rules) DueCourseEvent(i *Incident, now time.Time) (Body, bool) {
 		return body, true
 	}
 	if end, over := i.finishedAt(); over {
-		if r.Archive > 0 && now.Sub(end) >= r.Archive && r.Moves[KindArchived].allowedFrom(i.Status) {
+		if at := r.archiveAt(i, end); !at.IsZero() && !now.Before(at) && r.Moves[KindArchived].allowedFrom(i.Status) {
 			return &Archived{}, true
 		}
 		return nil, false
@@ -75,10 +75,7 @@ func (r *Rules) nextCourseCheck(i *Incident, clocks []Clock) (until time.Time) {
 		return until
 	}
 	if end, over := i.finishedAt(); over {
-		if r.Archive > 0 {
-			until = end.Add(r.Archive)
-		}
-		return until
+		return r.archiveAt(i, end)
 	}
 	if r.IsTest(i) && !i.Status.Closed() && len(i.Log) > 0 {
 		until = i.Log[0].At.Add(TestDuration)

@@ -16,6 +16,8 @@ type IncidentHeader struct {
 	Provisional  bool
 	AlarmOpen    bool
 	AlarmOutcome AlarmOutcome
+	ReopenAsked  bool // a request to reopen it waits for the desk
+	Unmerged     bool // it was merged into another one, and that was undone
 
 	// Computed with the rules at that time, and valid until something happens to the incident. Zero: never.
 	Due             time.Time // when the first task of the agenda is due
@@ -33,6 +35,7 @@ func (r *Rules) Header(i *Incident) IncidentHeader {
 	b := IncidentHeader{
 		ID: i.ID, Cell: i.Cell, Category: i.Raised.Category, Status: i.Status, RaisedAt: i.RaisedAt,
 		FoundDuring: i.Raised.FoundDuring, MergedInto: i.MergedInto, Provisional: i.Provisional(), AlarmOpen: i.AlarmOpen(), AlarmOutcome: i.alarmOutcome(),
+		ReopenAsked: i.reopenRequest().open(), Unmerged: i.Latest[FieldDuplicate].Kind == KindUnmerged || i.MergedInto != "" && len(i.everMergedInto()) > 1,
 	}
 	if len(i.Log) > 0 {
 		b.First = entryPosition(&i.Log[0])

@@ -63,7 +63,14 @@ func (r *Rules) judgeCourse(i *Incident, e Event, by ActorContext, s *State, par
 		if e.Actor == "" && !r.IsTest(i) && b.Code != i.Claimed {
 			return Verdict{Code: Forbidden} // a station resolves only what the village's people said
 		}
+	case *ReopenAsked:
+		return r.judgeReopenAsked(i, e.Actor, by)
+	case *ReopenDeclined:
+		return r.judgeReopenDeclined(i, e, b, by)
 	case *Archived:
+		if i.reopenRequest().open() {
+			return Verdict{Code: Lacking, Missing: []string{"review: a request to reopen it waits for an answer"}}
+		}
 		if _, over := i.finishedAt(); !over && i.Status != StatusMerged {
 			return Verdict{Code: Lacking, Missing: []string{"verdict: " + ReporterParty}}
 		}

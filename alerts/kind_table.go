@@ -129,6 +129,8 @@ var kindTable = []kindRow{
 	incidentKind(KindJudged, func() incidentBody { return new(Judged) }, traits{field: FieldJudgement, when: afterClose}),
 	incidentKind(KindReopened, func() incidentBody { return new(Reopened) }, traits{field: FieldOutcome, when: afterClose}),
 	incidentKind(KindArchived, func() incidentBody { return new(Archived) }, traits{field: FieldArchive, when: afterClose, maker: trustedStation}),
+	incidentKind(KindReopenAsked, func() incidentBody { return new(ReopenAsked) }, traits{when: afterClose, informational: true, format: FormatAffairs}),
+	incidentKind(KindReopenDeclined, func() incidentBody { return new(ReopenDeclined) }, traits{when: afterClose, informational: true, format: FormatAffairs}),
 	incidentKind(KindMerged, func() incidentBody { return new(Merged) }, traits{field: FieldDuplicate, when: whileOpen, countywide: true}),
 	incidentKind(KindUnmerged, func() incidentBody { return new(Unmerged) }, traits{field: FieldDuplicate, when: afterClose}),
 

@@ -57,6 +57,10 @@ const (
 	KindMessaged      Kind = "messaged"       // between the reporter and whoever has it in hand
 	KindMediatorAsked Kind = "mediator_asked" // 请调解员
 
+	// The review of resolved incidents; reopen_request.go.
+	KindReopenAsked    Kind = "reopen_asked"    // 提请重办
+	KindReopenDeclined Kind = "reopen_declined" // 不予重办
+
 	// Leading an alarm; team_kinds.go, last_seen.go.
 	KindLed          Kind = "led"
 	KindMeetingSet   Kind = "meeting_set"

@@ -8,7 +8,7 @@ import (
 // ShownNext says what one person may do next in an incident, and whom to call. It is separate from the disclosure
 // class: two people who see the same may have different permissions.
 type ShownNext struct {
-	Waiting Waiting `json:"waiting,omitempty" enum:"verify,follow_up" doc:"the work has ended, and the viewer may do this next step"`
+	Waiting Waiting `json:"waiting,omitempty" enum:"verify,follow_up,reopen" doc:"the work has ended, and the viewer may do this next step"`
 	Caller  *Caller `json:"caller,omitempty" doc:"how to call the reporter back; for dispatchers and follow-up callers; of a call for help by telephone also for the police and the grid leader"`
 	May     []Kind  `json:"may,omitempty" doc:"event kinds that the viewer may add now; absent for people called to an alarm who have not taken part yet: they may answer it and add clues"`
 
@@ -22,6 +22,7 @@ type Waiting string
 const (
 	WaitingVerify   Waiting = "verify"
 	WaitingFollowUp Waiting = "follow_up" // the call, or the count of verdicts
+	WaitingReopen   Waiting = "reopen"    // the answer to a review group's request
 )
 
 // Next returns the events that the judge would accept from who, so that screens never offer something that is
@@ -55,6 +56,8 @@ func (r *Rules) Next(who Subject, i *Incident) ShownNext {
 
 func (r *Rules) waiting(i *Incident, p PersonID, by ActorContext, may []Kind) Waiting {
 	switch _, over := i.finishedAt(); {
+	case slices.Contains(may, KindReopenDeclined):
+		return WaitingReopen
 	case over, i.Migrated != nil:
 	case slices.Contains(may, KindVerified):
 		return WaitingVerify
@@ -75,6 +78,8 @@ func (i *Incident) makesSense(k Kind) bool {
 	row, _ := rowOf(k)
 	switch k {
 	case KindBriefed, KindTakenOn: // these belong to the page for hand-overs
+		return false
+	case KindReopenAsked: // Review.MayAsk offers it
 		return false
 	case KindSupervised:
 		return i.Status != StatusArchived
@@ -116,6 +121,9 @@ func (r *Rules) NextClass(who Subject, i *Incident) (string, bool) {
 			slices.ContainsFunc(m.Assigned, func(a Assignment) bool { return a.Person == who.Person }) {
 			return "", false
 		}
+	}
+	if q := i.reopenRequest(); q.open() && (i.handledInPerson(who.Person) || q.asked.Event.Actor == who.Person) {
+		return "", false
 	}
 	var key strings.Builder
 	for _, roles := range [][]Role{who.Roles, who.Bounds.Within(who.Roles, i.Raised.Place)} {

@@ -53,6 +53,7 @@ func appendTextFields(out []TextField, t reflect.Type, name string) []TextField 
 // that name them.
 var heldLike = map[Kind]Kind{
 	KindCorrected: KindRaised, KindLastSeen: KindRaised, KindMeetingSet: KindRaised, KindAnnounced: KindCardUpdated, KindReportedBack: KindClue,
+	KindReopenAsked: KindReopened, KindReopenDeclined: KindReopened,
 	KindMessaged: KindNote,
 }
 

@@ -142,6 +142,7 @@ func (r *Rules) roleLists(add func(where string, list []Role)) {
 		at := "categories." + id
 		add(at+".wakes", c.Wakes)
 		add(at+".handles", c.Handles)
+		add(at+".reviewed_by", c.ReviewedBy)
 		add(at+".village", c.Villagers())
 		for _, row := range c.Steps {
 			add(at+".steps."+row.ID+".by", row.By)

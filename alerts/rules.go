@@ -55,6 +55,9 @@ type Category struct {
 	// Nearby has the kinds of landmark that its incidents show; nil: see UsualNearby. It does not count for history.
 	Nearby []NearbyKind `yaml:"nearby" json:"-"`
 
+	// ReviewedBy has the roles that review its resolved incidents in their own village; nil: see Rules.Reviewers.
+	ReviewedBy []Role `yaml:"reviewed_by" json:"-"`
+
 	Template `yaml:",inline"`
 }
 

@@ -66,27 +66,28 @@ type Shown struct {
 
 // ShownFull is visible only with full access.
 type ShownFull struct {
-	Silent        bool              `json:"silent,omitempty"`
-	Sealed        bool              `json:"sealed,omitempty" doc:"whatever the rules in force say of its category"`
-	Note          string            `json:"note,omitempty"`
-	WordsLost     bool              `json:"words_lost,omitempty" doc:"something that the reporter said is lost, and he has not said it again: ask him"`
-	Source        Source            `json:"source,omitempty"`
-	Outside       string            `json:"outside_number,omitempty"`
-	FoundDuring   IncidentID        `json:"of,omitempty" doc:"the incident during which it was found"`
-	RaisedBy      PersonID          `json:"raised_by,omitempty"`
-	Station       StationID         `json:"station,omitempty"`
-	Called        []EmergencyCalled `json:"called,omitempty"`
-	Answers       []ShownAnswer     `json:"answers,omitempty"`
-	Assigned      []ShownAssignment `json:"assigned,omitempty"`
-	Support       []ShownSupport    `json:"support,omitempty"`
-	CancelRequest *ShownRef         `json:"cancel_asked,omitempty"`
-	CancelReason  string            `json:"cancel_reason,omitempty" doc:"found, mistake, or words"`
-	Continuing    bool              `json:"end_refused,omitempty" doc:"an end of the alarm was refused: the search continues"`
-	Short         *ShownShort       `json:"short,omitempty" doc:"too few are coming"`
-	Unattended    string            `json:"unattended,omitempty" enum:"left,unstaffed" doc:"nobody works on it: whoever had it has left, or its department has nobody"`
-	Acked         *ShownRef         `json:"acknowledged,omitempty" doc:"a dispatcher takes care of the shortage"`
-	Latest        map[Field]Hash    `json:"latest,omitempty" doc:"by field, the decision that the next one must name in saw"`
-	Timeline      []ShownLine       `json:"timeline,omitempty"`
+	Silent        bool                `json:"silent,omitempty"`
+	Sealed        bool                `json:"sealed,omitempty" doc:"whatever the rules in force say of its category"`
+	Note          string              `json:"note,omitempty"`
+	WordsLost     bool                `json:"words_lost,omitempty" doc:"something that the reporter said is lost, and he has not said it again: ask him"`
+	Source        Source              `json:"source,omitempty"`
+	Outside       string              `json:"outside_number,omitempty"`
+	FoundDuring   IncidentID          `json:"of,omitempty" doc:"the incident during which it was found"`
+	RaisedBy      PersonID            `json:"raised_by,omitempty"`
+	Station       StationID           `json:"station,omitempty"`
+	Called        []EmergencyCalled   `json:"called,omitempty"`
+	Answers       []ShownAnswer       `json:"answers,omitempty"`
+	Assigned      []ShownAssignment   `json:"assigned,omitempty"`
+	Support       []ShownSupport      `json:"support,omitempty"`
+	CancelRequest *ShownRef           `json:"cancel_asked,omitempty"`
+	CancelReason  string              `json:"cancel_reason,omitempty" doc:"found, mistake, or words"`
+	Continuing    bool                `json:"end_refused,omitempty" doc:"an end of the alarm was refused: the search continues"`
+	Short         *ShownShort         `json:"short,omitempty" doc:"too few are coming"`
+	Unattended    string              `json:"unattended,omitempty" enum:"left,unstaffed" doc:"nobody works on it: whoever had it has left, or its department has nobody"`
+	Acked         *ShownRef           `json:"acknowledged,omitempty" doc:"a dispatcher takes care of the shortage"`
+	ReopenAsked   *ShownReopenRequest `json:"reopen_asked,omitempty" doc:"a review group's request that waits for the desk; hidden from handlers"`
+	Latest        map[Field]Hash      `json:"latest,omitempty" doc:"by field, the decision that the next one must name in saw"`
+	Timeline      []ShownLine         `json:"timeline,omitempty"`
 }
 
 // ShownAlarm says whether the alarm is open, and what ended it.
@@ -254,7 +255,9 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 		s.Short, s.Acked, s.MigratedTo = i.shownShort(), i.Acked.shown(), i.MigratedTo
 		s.ShownCourse, s.Thread = r.course(i, class != classFull), i.mergedThread("", i.MergedIncidents)
 		r.addMergedCourse(s.ShownCourse, i, i.MergedIncidents)
-		if class == classDiscreet {
+		if class != classDiscreet {
+			s.ReopenAsked = i.shownReopenRequest()
+		} else {
 			s.Timeline, s.Parties = i.withoutComplaints(s.Timeline), nil
 			if i.Status.Closed() {
 				s.CancelReason = "" // no reason to call the reporter any more

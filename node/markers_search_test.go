@@ -36,7 +36,7 @@ var markerPeople = []struct {
 	{[]alerts.Role{"power"}, "department", "stranger"},
 	{[]alerts.Role{alerts.Informant, alerts.GridWorker, alerts.GridLeader, alerts.VillageCadre, alerts.Mediator}, "village", "called"},
 	{[]alerts.Role{alerts.Volunteer, alerts.Guard, alerts.EnterpriseMgr}, "called", "called"},
-	{[]alerts.Role{alerts.Reporter, alerts.DepartmentDesk}, "stranger", "stranger"},
+	{[]alerts.Role{alerts.Reporter, alerts.DepartmentDesk, alerts.ReviewGroup}, "stranger", "stranger"},
 }
 
 // readingRoutes are the routes that are searched, with their queries. The placeholders are filled in by requests.
@@ -52,6 +52,7 @@ var readingRoutes = []string{
 	"/v1/phrases", "/v1/phrases/{phrase}", "/v1/announcement?category=fire&area=xinzhuang", "/v1/people/{person}/bell",
 	"/v1/lists/people.csv", "/v1/lists/people.xlsx", "/v1/lists/stations.csv", "/v1/lists/stations.xlsx", "/v1/preparation",
 	"/v1/slips",
+	"/v1/reviews",
 	"/v1/incidents/{id}/division",
 	"/v1/incidents/{id}/covered",
 	"/v1/names?id={person}", "/v1/register", "/v1/staffing?home=xinzhuang",
@@ -87,6 +88,7 @@ var writingRoutes = []string{
 	"/v1/lists/{kind}", "/v1/lists/{kind}/check", // an admin's own file, set against the people whom he may list anyway
 	"/v1/map/check", "/v1/map/confirm", "/v1/pairings",
 	"/v1/kiosk/heartbeat",
+	"/v1/reviews/{key}/reopen",
 	"/v1/incidents/{id}/covered",
 	"/v1/upgrade", "/v1/upgrade/release",
 }

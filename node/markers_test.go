@@ -101,6 +101,7 @@ var unmarkedKinds = map[alerts.Kind]string{
 	"relieved": "question", "cell_changed": "", "station_placed": "", "station_expelled": "", "gossip_key_changed": "", "sealed": "",
 	"paper_part": "", "rules_set": "", "territory_set": "", "roster_planned": "", "desk_asked": "", "register_set": "",
 	"access_ended": "device", "map_set": "title credit", "texts_erased": "reason", "incident_read": "", "entry_read": "", "lists_read": "",
+	"reopen_asked": "reason", "reopen_declined": "reason", // review_test.go follows their words
 	"phrase_set": "name", "stations_set": "", "list_words_set": "",
 	"led": "", "sectors_drawn": "", "sector_marked": "", "mediator_asked": "",
 	"release_set": "version", "rollout_ordered": "", "rollout_stepped": "",

@@ -25,6 +25,7 @@ var limitSources = map[string]string{
 	"a reason, the name of a place":                "alerts maxLine",
 	"evidence in one step":                         "alerts maxEvidence",
 	"departments that one incident is referred to": "alerts maxReferrals",
+	"requests to reopen one incident":              "alerts MaxReopenRequests",
 	"a check-in timer":                             "alerts minCheckIn MaxCheckIn",
 	"receipt numbers tried at a kiosk":             "node/web/internal/session lookupRate",
 	"a photo or voice message as sent":             "node/web maxPhotoBody",

@@ -142,6 +142,7 @@ type HeldIncident struct {
 	Sealed   bool // by its own events, whatever the rules say of its category today
 	Raised   bool
 	Sent     bool
+	Reviewed bool // he asked to reopen it, as a member of a review group
 	Wrote    []HeldText
 }
 

@@ -41,6 +41,8 @@ type CategoryView struct {
 	Test     bool                  `json:"test,omitempty" doc:"a communication test: always a drill, raised by dispatchers, closed automatically"`
 	Nearby   []alerts.NearbyKind   `json:"nearby,omitempty" enum:"hydrant,pond,aed" doc:"kinds of landmark that its incidents show; see GET /v1/incidents/{id}/nearby"`
 
+	ReviewedBy []alerts.Role `json:"reviewed_by,omitempty" doc:"roles that review it in their own village; see GET /v1/reviews"`
+
 	Former []FormerWording `json:"former,omitempty" doc:"oldest first; what an incident stored at some time is named by the first that lasted beyond that time and has it, or else by the rows in force"`
 	Search bool            `json:"search,omitempty" doc:"somebody is looked for: its incidents have a chase and take last_seen"`
 }

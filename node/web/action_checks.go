@@ -51,6 +51,8 @@ func (s *actionServer) checkAction(w *session.Principal, d *action, i *alerts.In
 			p.Lost = &api.Lost{Event: call.Event, Kind: alerts.KindSupportRequested, By: call.By, At: alerts.Stamp(call.At)}
 			return p
 		}
+	case *alerts.ReopenAsked: // the judge knows nobody's village
+		return api.NewProblem(http.StatusForbidden, "forbidden", "a review group asks through its own list", "use POST /v1/reviews/{key}/reopen").At("body.kind")
 	case *alerts.TakenOn:
 		for _, desk := range s.county.Desks() {
 			if in := desk.Incoming; in != nil && in.Event == b.Taking && in.By != by {

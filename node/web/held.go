@@ -24,13 +24,24 @@ var heldRate = session.Rate{PerSecond: 1.0 / 60, Burst: 3}
 // HeldIncidentView is a person's part in one incident as the API shows it.
 type HeldIncidentView struct {
 	ID       alerts.IncidentID `json:"id"`
-	Number   string            `json:"number" doc:"what people call it by"`
+	Number   string            `json:"number" doc:"what people call it by; empty if you only reviewed it"`
 	Category string            `json:"category,omitempty"`
 	At       alerts.Stamp      `json:"at" doc:"when you first had to do with it"`
 	Raised   bool              `json:"raised,omitempty" doc:"you raised it"`
 	Sent     bool              `json:"sent,omitempty" doc:"you were sent, or answered the alarm"`
 	Wrote    []api.HeldText    `json:"wrote"`
 	Years    int               `json:"kept_years" doc:"for how many years after the incident is archived its texts are kept"`
+}
+
+func heldView(rules *alerts.Rules, h api.HeldIncident) HeldIncidentView {
+	v := HeldIncidentView{
+		ID: h.ID, Number: alerts.Number(h.ID), Category: h.Category, At: alerts.Stamp(h.At), Raised: h.Raised, Sent: h.Sent,
+		Wrote: emptyIfNil(h.Wrote), Years: rules.YearsKept(h.Category),
+	}
+	if h.Reviewed && !h.Raised && !h.Sent { // he knows it by its review only, and it may have been corrected since
+		v.ID, v.Number, v.Category = alerts.IncidentID(alerts.ReviewKey(h.ID)), "", ""
+	}
+	return v
 }
 
 // heldServer shows people what the station holds about them.
@@ -135,10 +146,7 @@ func (s *heldServer) heldBy(ctx context.Context, who *session.Principal, public 
 		if h.Sealed && !h.Raised && alerts.PublicSide(p.Roles) {
 			h.Category = "" // he was called before the desk found what it is
 		}
-		b.Incidents = append(b.Incidents, HeldIncidentView{
-			ID: h.ID, Number: alerts.Number(h.ID), Category: h.Category, At: alerts.Stamp(h.At), Raised: h.Raised, Sent: h.Sent,
-			Wrote: emptyIfNil(h.Wrote), Years: rules.YearsKept(h.Category),
-		})
+		b.Incidents = append(b.Incidents, heldView(rules, h))
 	}
 	for l, r := range s.county.Directory().Reads {
 		if r.Person == p.ID {

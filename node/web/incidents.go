@@ -55,7 +55,7 @@ type incidentsInput struct {
 	Open     bool              `query:"open" doc:"only open incidents"`
 	Category string            `query:"category" maxLength:"40"`
 	Number   string            `query:"number" maxLength:"9" pattern:"^[0-9]{4} ?[0-9]{4}$" doc:"the number on a receipt"`
-	Waiting  bool              `query:"waiting" doc:"only closed incidents that wait for you to verify them or make the follow-up call"`
+	Waiting  bool              `query:"waiting" doc:"only closed incidents that wait for you to verify them, make the follow-up call or answer a request to reopen them"`
 	Limit    int               `query:"limit" minimum:"1" maximum:"500" default:"100"`
 	Before   alerts.IncidentID `query:"before" maxLength:"64" doc:"last id of the previous page"`
 }
@@ -66,10 +66,10 @@ type incidentsOutput struct{ Body api.IncidentsResponse }
 const headersPerRead = 256
 
 // latestFirst yields the headers of the incidents seen before one (empty: of all), the latest first.
-func (s *incidentServer) latestFirst(before alerts.IncidentID, open bool) iter.Seq[alerts.IncidentHeader] {
+func latestFirst(incidents Incidents, before alerts.IncidentID, open bool) iter.Seq[alerts.IncidentHeader] {
 	return func(yield func(alerts.IncidentHeader) bool) {
 		for {
-			page := s.incidents.HeadersBefore(before, open, headersPerRead)
+			page := incidents.HeadersBefore(before, open, headersPerRead)
 			for _, b := range page {
 				if !yield(b) {
 					return
@@ -100,14 +100,14 @@ func (s *incidentServer) listIncidents(_ context.Context, c *call, in *incidents
 		out.Body.Cursor[cell] = s.incidents.Cursor(cell).String()
 	}
 	number := strings.ReplaceAll(in.Number, " ", "")
-	for b := range s.latestFirst(in.Before, in.Open) {
+	for b := range latestFirst(s.incidents, in.Before, in.Open) {
 		if number != "" && alerts.Number(b.ID) != number {
 			continue
 		}
 		if in.Category != "" && b.Category != in.Category {
 			continue
 		}
-		if in.Waiting && !b.Status.Waits() {
+		if in.Waiting && !b.Status.Waits() && !b.ReopenAsked {
 			continue
 		}
 		i, ok := s.incidents.Incident(b.ID)

@@ -139,6 +139,7 @@ func New(cfg Config) *Server {
 		demoPhoneServer{cfg.DemoPhones, cfg.Demo},
 		newTerritoryFileServer(p),
 		newPhraseServer(p),
+		newReviewServer(p),
 		upgradeServer{cfg.Upgrades, p.tracker},
 		newRulesFormServer(p),
 		newListServer(p, cfg.Lists, cfg.PeopleTables),

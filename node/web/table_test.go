@@ -216,6 +216,8 @@ func routeTable() map[string]routeRow {
 		"POST /v1/incidents/{id}/events graded": {`{"kind":"graded","grade":2}`, atDesk, none},
 		"GET /v1/events/{hash}":                 same("", reports),
 		"GET /v1/similar":                       same("", signed),
+		"GET /v1/reviews":                       same("", signed),
+		"POST /v1/reviews/{key}/reopen":         same(`{"kind":"reopen_asked","id":"x","reason":"x"}`, none), // nobody here reviews
 		"GET /v1/due":                           same("", signed),
 		"GET /v1/forecast":                      same("category=fire&grid=xinzhuang-1", atDesk),
 		"GET /v1/way":                           same("from=116.5,39.32&to=116.51,39.33", signed),

@@ -61,14 +61,6 @@ func (c *County) StandsInVillage(station alerts.StationID, p alerts.Place) bool 
 		return false
 	}
 	territory := c.Territory()
-	village := func(p alerts.Place) string {
-		for _, a := range territory.Enclosing(territory.AreaOf(p)) { // the smallest first
-			if a.Kind == alerts.AreaVillage || a.Kind == alerts.AreaGrid && (a.Parent == "" || territory.Area(a.Parent).Kind != alerts.AreaVillage) {
-				return a.ID
-			}
-		}
-		return ""
-	}
-	in := village(p)
-	return in != "" && in == village(alerts.Place{Point: &s.Place})
+	in := territory.VillageOf(p)
+	return in != "" && in == territory.VillageOf(alerts.Place{Point: &s.Place})
 }

@@ -90,7 +90,7 @@ var newerKeys = []struct {
 	{alerts.FormatTeam, "the rows about leading an alarm under moves", "带队找人的权限", (*alerts.Rules).NeedsFormatTeam},
 	{alerts.FormatNearby, "nearby of a category", "告警时显示哪些消火栓、水塘、除颤仪的设置", (*alerts.Rules).NeedsFormatNearby},
 	{alerts.FormatCheckIn, "checked_in under moves", "定时报平安的权限", (*alerts.Rules).NeedsFormatCheckIn},
-	{alerts.FormatAffairs, "refers of a category, and the rows about the village's own affairs under moves", "自动转给部门的规则和村里事务的权限", (*alerts.Rules).NeedsFormatAffairs},
+	{alerts.FormatAffairs, "refers and reviewed_by of a category, and the rows about the village's own affairs under moves", "自动转给部门的规则和村里事务的权限", (*alerts.Rules).NeedsFormatAffairs},
 }
 
 // nextRules checks new rules and numbers them as the next version. The version they are based on must be the one in

@@ -56,6 +56,8 @@ var actionNames = map[alerts.Kind]string{
 	alerts.KindVerified:         "核查",
 	alerts.KindFollowedUp:       "回访",
 	alerts.KindJudged:           "汇总群众评判",
+	alerts.KindReopenAsked:      "评议后提请重办",
+	alerts.KindReopenDeclined:   "答复不予重办",
 	alerts.KindReopened:         "发回重办",
 	alerts.KindArchived:         "归档",
 	alerts.KindCellChanged:      "调整片区",

@@ -33,6 +33,7 @@ func (l *Log) HeldOf(ctx context.Context, p alerts.PersonID) ([]api.HeldIncident
 				h.Sealed = h.Sealed || rules.Sealed(&alerts.Incident{Raised: *b, Log: []alerts.Line{{Entry: alerts.Entry{Event: part.Event, By: e.By}}}})
 			}
 			h.Raised, h.Sent = h.Raised || part.Raised, h.Sent || part.Sent
+			h.Reviewed = h.Reviewed || part.Event.Kind == alerts.KindReopenAsked
 			if part.Event.Actor != p || slices.ContainsFunc(h.Wrote, func(w api.HeldText) bool { return w.Event == part.Event.ID }) {
 				return // somebody else's words, or the same event in the record that the incident moved to
 			}

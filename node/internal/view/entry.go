@@ -31,6 +31,7 @@ type entryKind struct {
 	Status                alerts.Status
 	Provisional           bool
 	AlarmOpen             bool
+	ReopenAsked, Unmerged bool
 	FirstEpoch, LastEpoch uint64
 }
 
@@ -64,7 +65,7 @@ func (x *incidentIndex) entry(h alerts.IncidentHeader) *incidentEntry {
 		id: h.ID, entryLinks: noLinks,
 		entryKind: x.kind(entryKind{
 			Cell: h.Cell, Category: h.Category, Status: h.Status, Provisional: h.Provisional, AlarmOpen: h.AlarmOpen,
-			FirstEpoch: h.First.Epoch, LastEpoch: h.Last.Epoch,
+			FirstEpoch: h.First.Epoch, LastEpoch: h.Last.Epoch, ReopenAsked: h.ReopenAsked, Unmerged: h.Unmerged,
 		}),
 		raisedAt: momentOf(h.RaisedAt), firstAt: momentOf(h.First.At), lastAt: momentOf(h.Last.At),
 		due: momentOf(h.Due), nextCheck: momentOf(h.NextCourseCheck),
@@ -89,7 +90,7 @@ func (e *incidentEntry) header() alerts.IncidentHeader {
 		ID: e.id, Cell: e.Cell, Category: e.Category, Status: e.Status, RaisedAt: e.raisedAt.time(),
 		FoundDuring: e.FoundDuring, MergedInto: e.MergedInto, First: e.first(), Last: e.last(),
 		Provisional: e.Provisional, AlarmOpen: e.AlarmOpen, AlarmOutcome: alerts.AlarmOutcome{Sent: int(e.sent), Accepted: int(e.accepted)},
-		Due: e.due.time(), NextCourseCheck: e.nextCheck.time(),
+		Due: e.due.time(), NextCourseCheck: e.nextCheck.time(), ReopenAsked: e.ReopenAsked, Unmerged: e.Unmerged,
 	}
 }
 

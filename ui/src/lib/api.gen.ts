@@ -539,6 +539,37 @@ export type Action =
        * client-generated id; a retry with the same id adds no second event
        */
       id?: string;
+      kind: 'reopen_asked';
+      reason: string;
+      /**
+       * the latest decision on the same field that the client has seen
+       */
+      saw?: string;
+    }
+  | {
+      /**
+       * client-generated id; a retry with the same id adds no second event
+       */
+      id?: string;
+      kind: 'reopen_declined';
+      /**
+       * the whole group reads it
+       */
+      reason: string;
+      /**
+       * reopen_asked.event of the incident
+       */
+      request: string;
+      /**
+       * the latest decision on the same field that the client has seen
+       */
+      saw?: string;
+    }
+  | {
+      /**
+       * client-generated id; a retry with the same id adds no second event
+       */
+      id?: string;
       into: string;
       kind: 'merged';
       reason?: string;
@@ -1165,6 +1196,8 @@ export interface Shown {
     | 'judged'
     | 'reopened'
     | 'archived'
+    | 'reopen_asked'
+    | 'reopen_declined'
     | 'merged'
     | 'unmerged'
     | 'confirmed'
@@ -1228,6 +1261,7 @@ export interface Shown {
    * hidden from handlers until they are counted
    */
   ratings?: ShownRating[];
+  reopen_asked?: ShownReopenRequest;
   /**
    * the people counted by coming
    */
@@ -1293,7 +1327,7 @@ export interface Shown {
   /**
    * the work has ended, and the viewer may do this next step
    */
-  waiting?: 'verify' | 'follow_up';
+  waiting?: 'verify' | 'follow_up' | 'reopen';
   wanted: number;
   waves: ShownWave[];
   wish?: ShownAppointment;
@@ -1350,6 +1384,8 @@ export interface ShownRef {
     | 'judged'
     | 'reopened'
     | 'archived'
+    | 'reopen_asked'
+    | 'reopen_declined'
     | 'merged'
     | 'unmerged'
     | 'confirmed'
@@ -1415,6 +1451,8 @@ export interface ShownAlarm {
     | 'judged'
     | 'reopened'
     | 'archived'
+    | 'reopen_asked'
+    | 'reopen_declined'
     | 'merged'
     | 'unmerged'
     | 'confirmed'
@@ -1762,6 +1800,8 @@ export interface ShownLine {
     | 'judged'
     | 'reopened'
     | 'archived'
+    | 'reopen_asked'
+    | 'reopen_declined'
     | 'merged'
     | 'unmerged'
     | 'confirmed'
@@ -1959,6 +1999,12 @@ export interface ShownRating {
   party: string;
   satisfaction: 'satisfied' | 'partly' | 'unsatisfied' | 'no_opinion';
   words?: string;
+}
+export interface ShownReopenRequest {
+  at: string;
+  by: string;
+  event: string;
+  reason: string;
 }
 export interface ShownShort {
   /**
@@ -2187,6 +2233,14 @@ export interface SimilarIncident {
    * combined uncertainty of the two places in metres
    */
   unsure: number;
+}
+export interface AskReopenRequest {
+  /**
+   * client-generated id; a retry with the same id adds no second event
+   */
+  id: string;
+  kind: 'reopen_asked';
+  reason: string;
 }
 export interface BeginKeyRequest {
   login: string;
@@ -2453,6 +2507,10 @@ export interface CategoryView {
    * calls only police and dispatchers, until a dispatcher widens the alarm
    */
   police_only: boolean;
+  /**
+   * roles that review it in their own village; see GET /v1/reviews
+   */
+  reviewed_by?: string[];
   /**
    * radius in metres of waves 1, 2, 3 …
    */
@@ -3744,7 +3802,7 @@ export interface HeldIncidentView {
    */
   kept_years: number;
   /**
-   * what people call it by
+   * what people call it by; empty if you only reviewed it
    */
   number: string;
   /**
@@ -3804,6 +3862,8 @@ export interface HeldText {
     | 'judged'
     | 'reopened'
     | 'archived'
+    | 'reopen_asked'
+    | 'reopen_declined'
     | 'merged'
     | 'unmerged'
     | 'confirmed'
@@ -4067,6 +4127,8 @@ export interface HistoryStep {
     | 'judged'
     | 'reopened'
     | 'archived'
+    | 'reopen_asked'
+    | 'reopen_declined'
     | 'merged'
     | 'unmerged'
     | 'confirmed'
@@ -4287,6 +4349,8 @@ export interface IncidentDetail {
     | 'judged'
     | 'reopened'
     | 'archived'
+    | 'reopen_asked'
+    | 'reopen_declined'
     | 'merged'
     | 'unmerged'
     | 'confirmed'
@@ -4354,6 +4418,7 @@ export interface IncidentDetail {
    * for every wave; for those who work the incident, and whoever raised it
    */
   receipts?: WaveReceipts[];
+  reopen_asked?: ShownReopenRequest;
   /**
    * the people counted by coming
    */
@@ -4419,7 +4484,7 @@ export interface IncidentDetail {
   /**
    * the work has ended, and the viewer may do this next step
    */
-  waiting?: 'verify' | 'follow_up';
+  waiting?: 'verify' | 'follow_up' | 'reopen';
   wanted: number;
   waves: ShownWave[];
   wish?: ShownAppointment;
@@ -4827,6 +4892,8 @@ export interface Lost {
     | 'judged'
     | 'reopened'
     | 'archived'
+    | 'reopen_asked'
+    | 'reopen_declined'
     | 'merged'
     | 'unmerged'
     | 'confirmed'
@@ -5115,6 +5182,8 @@ export interface MoveView {
     | 'judged'
     | 'reopened'
     | 'archived'
+    | 'reopen_asked'
+    | 'reopen_declined'
     | 'merged'
     | 'unmerged'
     | 'confirmed'
@@ -5340,6 +5409,8 @@ export interface PatchedIncident {
     | 'judged'
     | 'reopened'
     | 'archived'
+    | 'reopen_asked'
+    | 'reopen_declined'
     | 'merged'
     | 'unmerged'
     | 'confirmed'
@@ -5368,7 +5439,7 @@ export interface PatchedIncident {
   /**
    * the work has ended, and the viewer may do this next step
    */
-  waiting?: 'verify' | 'follow_up';
+  waiting?: 'verify' | 'follow_up' | 'reopen';
 }
 export interface PatchStep {
   op: 'add' | 'remove' | 'replace';
@@ -5765,6 +5836,76 @@ export interface Standpoint {
   epoch: number;
   index: number;
 }
+export interface Review {
+  category: string;
+  /**
+   * somebody other than the handler has checked the result
+   */
+  checked?: boolean;
+  /**
+   * absent: it was reopened upon a request, and is being worked on
+   */
+  closed_on?: string;
+  departments?: string[];
+  facility?: ReviewFacility;
+  /**
+   * its latest round was resolved within the limit; absent: there is none
+   */
+  in_time?: boolean;
+  /**
+   * names it in requests; it is not the incident's id, from which the number on the receipt follows
+   */
+  key: string;
+  /**
+   * the viewer may ask to reopen it now
+   */
+  may_ask?: boolean;
+  /**
+   * one of the category's codes
+   */
+  outcome?: string;
+  /**
+   * without the hour, which would tell who stood at the kiosk
+   */
+  reported_on: string;
+  request?: ReviewRequest;
+}
+export interface ReviewFacility {
+  /**
+   * those that are one of a question's choices
+   */
+  answers?: {
+    [k: string]: string;
+  };
+  grid?: string;
+  /**
+   * the territory's nearest, within 200 m
+   */
+  landmark?: string;
+  point?: Point;
+}
+export interface ReviewRequest {
+  /**
+   * why the desk declined
+   */
+  answer?: string;
+  /**
+   * since when it is in this state
+   */
+  on: string;
+  /**
+   * for whoever asked
+   */
+  reason?: string;
+  state: 'waiting' | 'reopened' | 'declined';
+}
+export interface ReviewsResponse {
+  /**
+   * some may be missing: this station does not follow your village's cell, could not read its disk, or has more than one answer holds
+   */
+  incomplete?: boolean;
+  reviews: Review[];
+}
 export interface RoleView {
   /**
    * the shipped role as which it counts: whoever has the one may do and see what the other may
@@ -6028,6 +6169,8 @@ export interface StoodDownFrame {
     | 'judged'
     | 'reopened'
     | 'archived'
+    | 'reopen_asked'
+    | 'reopen_declined'
     | 'merged'
     | 'unmerged'
     | 'confirmed'

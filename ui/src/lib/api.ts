@@ -63,6 +63,8 @@ export type { SectorOffer, ShownLastSeen as LastSeen, ShownMessage as Message, S
 export type { Division } from './api.gen';
 
 export type { ShownCheckIn } from './api.gen';
+
+export type { Review, ReviewsResponse } from './api.gen';
 export type { HomeCount, NamesResponse, RegisterResponse, StaffingResponse } from './api.gen';
 export type { ShownLandmark as NearbyLandmark, ShownNearby as Nearby } from './api.gen';
 export type { CoveredGround, WalkedReceipt } from './api.gen';

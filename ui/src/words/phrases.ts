@@ -229,6 +229,8 @@ export function lineWords(line: Line, personName: (id: string) => string, cellNa
     case 'affected':
     case 'judged':
     case 'reopened':
+    case 'reopen_asked':
+    case 'reopen_declined':
     case 'archived':
     case 'merged':
     case 'unmerged':
@@ -289,6 +291,8 @@ function takesWords(what: string, which: string): string | undefined {
       const [n = '', of = ''] = which.match(/\d+/g) ?? [];
       return say('lacks.calls', { n, of });
     }
+    case 'review':
+      return say('review.lacks');
     case 'due':
       return say('lacks.due');
     case 'department':

@@ -89,6 +89,9 @@ func (h *Hub) sendKeptLocked(event alerts.Hash, k api.Kept) {
 func (h *Hub) sendToMakerLocked(o *eventMaker, it item) {
 	i, known := h.incidents.Incident(o.incident)
 	for _, s := range h.people[o.person] {
+		if known && (i.Status.Closed() || len(i.Reopened) > 0) && i.AskedToReopen(o.person) && h.county.Rules().ClassOf(s.who.Subject, i) == "" {
+			continue // a reviewer is never told the incident's id
+		}
 		if !known || !h.county.Rules().KeptFromDevice(s.who.Subject, i) {
 			s.push(it)
 		}

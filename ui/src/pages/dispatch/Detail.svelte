@@ -33,6 +33,7 @@
   import People from './People.svelte';
   import Escalation from './Escalation.svelte';
   import Reach from './Reach.svelte';
+  import ReopenAsked from './ReopenAsked.svelte';
   import SendCard from './SendCard.svelte';
   import Similar from './Similar.svelte';
   import Source from './Source.svelte';
@@ -105,6 +106,7 @@
 <SupportCalls {desk} incident={i} send={may(i, 'assigned') ? () => act('assign') : undefined} />
 {#if i.silent}<p class="notice" role="note">{say('dispatch.silent')}</p>{/if}
 <Unconfirmed {desk} incident={i} />
+{#if i.reopen_asked}{#key i.reopen_asked.event}<ReopenAsked {desk} incident={i} request={i.reopen_asked} {open} />{/key}{/if}
 <RedButtonLink {desk} incident={i} {show} />
 <InVillage {desk} incident={i} {stuck} />
 {#if !closed}<CancelAsked {desk} incident={i} {open} />{/if}
@@ -116,7 +118,7 @@
 {/if}
 {#if i.chase}{@render team()}{/if}
 <People incident={i} county={desk.county} />
-{#key i.id}<ActionButtons {desk} incident={i} {act} big={closed} />{/key}
+{#key i.id}<ActionButtons {desk} incident={i} {act} big={closed && !i.reopen_asked} />{/key}
 {#if !i.chase}{@render team()}{/if}
 <Pending {desk} incident={i} />
 <Escalation {desk} incident={i} />

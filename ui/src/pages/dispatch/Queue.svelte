@@ -67,7 +67,7 @@
 
   const merged = $derived(mergedInto(all));
   const count = (of: Listed): number => all.filter((i) => listed(i, of) && !settling.has(i.id)).length;
-  const lists = $derived((['open', 'verify', 'follow_up'] as const).filter((l) => l === 'open' || l === list || count(l) > 0));
+  const lists = $derived((['open', 'reopen', 'verify', 'follow_up'] as const).filter((l) => l === 'open' || l === list || count(l) > 0));
 
   $effect(() => {
     const ids = [...rows.own, ...rows.folded];

@@ -89,6 +89,7 @@
     {#if i.appointment && !isClosed(i)}<span>{spanWords(i.appointment.at, i.appointment.until, clock.now)}</span>{/if}
     {#if i.unattended}<span class="tag strong">{say(`unattended.${i.unattended}`)}</span>{:else if i.supervision && !isClosed(i)}<span class="tag">{say('kind.supervised')}</span>{/if}
     {#if i.unconfirmed}<span class="tag strong">{say('unconfirmed')}</span>{/if}
+    {#if i.reopen_asked}<span class="tag strong">{say('kind.reopen_asked')}</span>{/if}
     {#if i.words_lost}<span class="tag strong">{say('lost.tag')}</span>{/if}
     {#if calls.length}<span class="tag strong">{say(calls.every((s) => s.missed) ? 'checkin.tag.missed' : 'dispatch.support')}</span>
     {:else if i.support?.length}<span class="tag">{say('checkin.tag.fine')}</span>{/if}

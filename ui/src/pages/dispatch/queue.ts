@@ -4,8 +4,8 @@ import { isClosed } from '../../lib/county.svelte';
 import { lastOf } from '../../lib/last';
 import { supportFreshFor } from '../../lib/support';
 
-/** The queue's filters: open, waiting for verification, waiting for a follow-up call, or everything loaded. */
-export type Listed = 'open' | 'verify' | 'follow_up' | 'all';
+/** The queue's filters: open, waiting for verification, for a follow-up call or for the answer to a request to reopen, or everything loaded. */
+export type Listed = 'open' | 'verify' | 'follow_up' | 'reopen' | 'all';
 
 export function listed(i: Shown, list: Listed): boolean {
   if (list === 'all') return true;

@@ -39,6 +39,7 @@
   import NewDeviceBar from './NewDeviceBar.svelte';
   import ReportBar from './ReportBar.svelte';
   import ReportForm from './ReportForm.svelte';
+  import Reviews from './Reviews.svelte';
   import SupportScreen from './SupportScreen.svelte';
 
   const { desk, pageDesks }: { desk: Desk; pageDesks: PageDesks } = $props();
@@ -172,6 +173,7 @@
         <DueToday {desk} select={choose} />
         {#if department}<AskedList {desk} select={choose} />{/if}
         <IncidentList {desk} incidents={open} select={choose} />
+        <Reviews {desk} />
         <Colleagues {desk} {names} />
       </main>
       <ReportBar {desk} report={(category) => (reporting = category)} deliver={department && delivers(desk.county.categories) ? () => (delivering = true) : undefined} />
