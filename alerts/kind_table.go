@@ -144,6 +144,7 @@ var kindTable = []kindRow{
 	teamKind(KindReportedBack, func() incidentBody { return new(ReportedBack) }, traits{}),
 	teamKind(KindLastSeen, func() incidentBody { return new(LastSeen) }, traits{informational: true}),
 
+	incidentKind(KindStreetFound, func() incidentBody { return new(StreetFound) }, traits{maker: onlyStations, informational: true, format: FormatAffairs}),
 	incidentKind(KindMessaged, func() incidentBody { return new(Messaged) }, traits{informational: true, format: FormatAffairs}),
 	incidentKind(KindMediatorAsked, func() incidentBody { return new(MediatorAsked) }, traits{when: whileOpen, format: FormatAffairs}),
 

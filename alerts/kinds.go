@@ -53,6 +53,8 @@ const (
 	KindMerged       Kind = "merged"        // duplicate of another incident
 	KindUnmerged     Kind = "unmerged"      // undoes merged
 
+	KindStreetFound Kind = "street_found" // made by the station that takes a report; street_turn.go
+
 	// The village's own work; conversation.go, mediator_asked.go.
 	KindMessaged      Kind = "messaged"       // between the reporter and whoever has it in hand
 	KindMediatorAsked Kind = "mediator_asked" // 请调解员

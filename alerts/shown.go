@@ -118,6 +118,7 @@ type ShownMine struct {
 	SayAgain   bool   `json:"say_again,omitempty" doc:"something that the viewer said as its reporter is lost"`
 	Assigned   bool   `json:"assigned,omitempty"`
 	Order      *Hash  `json:"order,omitempty" doc:"the assignment that the viewer has not answered; step is then from before it"`
+	Street     bool   `json:"street,omitempty" doc:"the viewer is an informant of the street that turns name"`
 	Routine    bool   `json:"routine,omitempty" doc:"the schedule of rounds assigned the viewer, not a person"`
 	AfterAlarm bool   `json:"after_alarm,omitempty" doc:"the viewer was assigned after the alarm had ended, and is still expected"`
 	Closes     bool   `json:"closes,omitempty" doc:"the departments that the viewer asked have answered: his feedback with an outcome closes the incident"`
@@ -271,6 +272,7 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 	} else if class != classCard {
 		s.Mine, s.Offered = i.mine(who.Person, r.reports(who.Person, i)), r.toldVillage(who, i) && r.offered(i)
 		s.Mine.SayAgain, s.Mine.Closes = r.asksAgain(who.Person, i), r.closesReferral(who.Person, i) && !slices.ContainsFunc(i.Log, refusedOfStation)
+		s.Mine.Street = s.Offered && r.inOwnStreet(who, i)
 		if i.callsSupport(who.Roles) {
 			s.Mine.SaidFine = (*Stamp)(i.AllSaidFine())
 		}

@@ -38,6 +38,9 @@ type ShownTurn struct {
 	Person PersonID `json:"person,omitempty" doc:"the mediator whom the reporter chose, who is asked alone"`
 	At     Stamp    `json:"at" doc:"from when on they are asked"`
 	First  bool     `json:"first,omitempty" doc:"the village was told then; every other turn follows one in which nobody took it"`
+
+	Street     string     `json:"street,omitempty" doc:"name of the street whose informants are asked; other informants are not"`
+	Informants []PersonID `json:"informants,omitempty" doc:"who they are; with full access only"`
 }
 
 // ShownForPost is an answer after which the village is not told.
@@ -153,7 +156,11 @@ func (r *Rules) course(i *Incident, blind bool) *ShownCourse {
 		c.Lacks = r.MissingForResolution(i)
 	}
 	for _, t := range r.VillageTurns(i) {
-		c.Turns = append(c.Turns, ShownTurn{t.Roles, t.Person, Stamp(t.At), t.First})
+		turn := ShownTurn{Roles: t.Roles, Person: t.Person, At: Stamp(t.At), First: t.First}
+		if t.Street != nil {
+			turn.Street, turn.Informants = t.Street.Name, t.Street.People
+		}
+		c.Turns = append(c.Turns, turn)
 	}
 	for _, s := range i.Steps {
 		c.Steps = append(c.Steps, ShownStep{s.Step, s.Result, s.Words, s.Evidence, stamp(s.Due), s.Ref.By, Stamp(s.Ref.At), s.Provisional})
@@ -179,6 +186,9 @@ func (r *Rules) course(i *Incident, blind bool) *ShownCourse {
 func (c *ShownCourse) forHandler() *ShownCourse {
 	c.Handlers, c.Checkers, c.Parties, c.Ratings, c.Judgement, c.InVillage = nil, nil, nil, nil, nil, false
 	c.ForPost = nil // it may be what another reporter said
+	for k := range c.Turns {
+		c.Turns[k].Informants = nil
+	}
 	for k := range c.Steps {
 		c.Steps[k].By = ""
 	}

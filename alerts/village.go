@@ -55,11 +55,12 @@ func (i *Incident) sentToVillage() bool {
 }
 
 // toldVillage reports whether who is one of those in the incident's village who settle it: it was raised at their own
-// station, lies in a grid of theirs, or they were chosen or asked to mediate. Whoever has a merged incident of his own village in
+// station, lies in a grid or street of theirs, or they were chosen or asked to mediate. Whoever has a merged incident of his own village in
 // hand goes on with the remaining one.
 func (r *Rules) toldVillage(who Subject, i *Incident) bool {
 	theirs := func(m *Incident) bool {
-		return who.Home != "" && who.Home == m.Home() || who.Owns(m.Raised.Place) || who.Person != "" && (who.Person == r.chosen(m) || m.askedToMediate(who.Person))
+		return who.Home != "" && who.Home == m.Home() || who.Owns(m.Raised.Place) || r.inOwnStreet(who, m) ||
+			who.Person != "" && (who.Person == r.chosen(m) || m.askedToMediate(who.Person))
 	}
 	return r.villageKnows(i) && hasAnyRole(who.Roles, r.Categories[i.Raised.Category].Villagers()) &&
 		(theirs(i) || slices.ContainsFunc(i.MergedIncidents, func(m *Incident) bool {

@@ -36,7 +36,8 @@ func (r *Rules) VillageTime(c Category) time.Duration {
 // VillageTurn is a tier's turn to take an incident.
 type VillageTurn struct {
 	Roles  []Role
-	Person PersonID // alone: the mediator whom the reporter chose
+	Person PersonID     // alone: the mediator whom the reporter chose
+	Street *StreetFound // of the informants only this street's are asked; nil: all
 	At     time.Time
 	First  bool // the village was told of it then; every other turn follows one in which nobody took it
 }
@@ -85,12 +86,19 @@ func (r *Rules) turnsOf(i *Incident, period []Line, until time.Time) (out []Vill
 	} else if k := slices.IndexFunc(period, endsChoice); k >= 0 { // the first tier has its full time after him
 		at = later(at, earlier(period[k].At, at.Add(tiers[0].Within)))
 	}
+	street := r.askedStreet(i)
+	if street != nil {
+		tiers = withStreetTier(tiers, r.limits(i).Answer)
+	}
 	for _, tier := range tiers {
 		if len(out) > 0 && !until.IsZero() && !at.Before(until) {
 			break
 		}
-		out = append(out, VillageTurn{Roles: tier.Tell, At: at, First: len(out) == 0})
-		at = at.Add(tier.Within)
+		turn := VillageTurn{Roles: tier.Tell, At: at, First: len(out) == 0}
+		if slices.Contains(tier.Tell, Informant) {
+			turn.Street = street
+		}
+		out, at = append(out, turn), at.Add(tier.Within)
 	}
 	return out
 }

@@ -21,6 +21,7 @@ import (
 // limitSources names, for each row of the manual's table of limits, a folder and the declarations there that hold its
 // figures, in their order. The test reads them from the source, so that none needs to be exported.
 var limitSources = map[string]string{
+	"informants of a street who are asked first":   "alerts maxStreetInformants",
 	"a note or message":                            "alerts maxWords",
 	"a reason, the name of a place":                "alerts maxLine",
 	"evidence in one step":                         "alerts maxEvidence",

@@ -35,6 +35,7 @@ type CategoryView struct {
 	Evidence []alerts.EvidenceKind `json:"evidence,omitempty" doc:"evidence required to resolve it"`
 	Steps    []alerts.StepRow      `json:"steps,omitempty" doc:"steps of the work"`
 	Books    bool                  `json:"books,omitempty" doc:"residents can book it at a kiosk, with a requested time"`
+	Streets  bool                  `json:"streets,omitempty" doc:"the informants of the street that a place names are asked first"`
 	Village  bool                  `json:"village,omitempty" doc:"people of its own village read what was reported and may settle it, unless an answer in post leaves it to a police post"`
 	Card     CardText              `json:"card" doc:"clue card, unless a dispatcher changes it"`
 	CardEn   CardText              `json:"card_en" doc:"the same in English"`

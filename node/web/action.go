@@ -2,6 +2,7 @@ package web
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"maps"
@@ -122,6 +123,10 @@ func (s *actionServer) act(ctx context.Context, c *call, in *actionInput) (*subm
 		return nil, err
 	}
 	s.tracker.TrackEvent(t, c.who.Person)
+	if b, ok := body.(*alerts.Corrected); ok && !t.Again {
+		now := alerts.Raised{Category: cmp.Or(b.Category, i.Raised.Category), Place: *cmp.Or(b.Place, &i.Raised.Place)}
+		s.intake.AddStreet(ctx, t.Incident, d.ID, i.RaisedBy, now)
+	}
 	if described != nil {
 		_, _ = s.tracked.Do(ctx, c.who.Subject, t.Incident, d.ID+"/described", nil, described) // the action stands without it
 	}

@@ -90,7 +90,7 @@ func (p *parts) buildShared(hub *live.Hub, catchUp func()) {
 	p.tracker, p.sockets, p.watchBriefly, p.upgrade = catchingUp{hub, catchUp}, hub, hub.WatchBriefly, hub.Upgrade
 	p.problems, p.files = newProblemLog(p), &staticFiles{}
 	p.tracked = trackedSubmitter{p.submitter, p.tracker, p.problems}
-	p.intake = intake.New(intakeStation{p.members, p.county, p.tracked, p.now})
+	p.intake = intake.New(intakeStation{p.members, p.county, p.tracked, p.now}).WithStreets(func() []alerts.Person { return p.county.People() })
 	p.decisions, p.recorder, p.registers = newDecisions(p), newReadRecorder(p), newRegisterWriter(p)
 	p.phoneDirectory, p.cards, p.starter, p.keys = newPhoneDirectory(p), newCardIssuer(p), newSessionStarter(p), newSecurityKeys(p)
 	p.passwords, p.invitations = newPasswords(p), newInvitations(p)

@@ -17,6 +17,8 @@ type Territory struct {
 
 	Nearby map[alerts.NearbyKind]int `json:"nearby,omitempty" doc:"how many hydrants (hydrant), ponds (pond) and defibrillators (aed) there are"`
 
+	Streets []Street `json:"streets,omitempty"`
+
 	Former []alerts.Coded `json:"former,omitempty" doc:"areas that only earlier versions had; incidents from then still name them"`
 }
 
@@ -28,6 +30,27 @@ type Grid struct {
 	Village  string       `json:"village,omitempty"`
 	Place    alerts.Point `json:"place"`
 	Radius   float64      `json:"radius"`
+}
+
+// Street is a street of a village.
+type Street struct {
+	ID      string   `json:"id"`
+	Name    string   `json:"name" doc:"without that of its village"`
+	Village string   `json:"village" doc:"its name"`
+	Grids   []string `json:"grids" doc:"ids of all grids of its village"`
+}
+
+func streetsView(t *alerts.Territory) (out []Street) {
+	grids := map[*alerts.Area][]string{}
+	for _, g := range t.Grids() {
+		grids[t.VillageOf(g)] = append(grids[t.VillageOf(g)], g.ID)
+	}
+	for k := range t.Areas {
+		if a := &t.Areas[k]; a.Kind == alerts.AreaStreet && t.VillageOf(a) != nil {
+			out = append(out, Street{a.ID, t.StreetName(a), t.VillageOf(a).Name, emptyIfNil(grids[t.VillageOf(a)])})
+		}
+	}
+	return out
 }
 
 // Landmark is a named place that people use to describe where something is.
@@ -66,7 +89,7 @@ func territoryView(t *alerts.Territory) Territory {
 			out.Outlines = append(out.Outlines, o)
 		}
 	}
-	out.Nearby = map[alerts.NearbyKind]int{}
+	out.Streets, out.Nearby = streetsView(t), map[alerts.NearbyKind]int{}
 	for _, m := range t.Landmarks {
 		if kind := m.NearbyKind(); kind != "" {
 			out.Nearby[kind]++

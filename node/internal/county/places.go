@@ -1,6 +1,7 @@
 package county
 
 import (
+	"cmp"
 	"errors"
 
 	"hivemesh/alerts"
@@ -33,7 +34,12 @@ func (c *County) Locate(p alerts.Place) (alerts.Place, error) {
 		}
 		return p, &api.GridError{Grid: p.Grid, Known: known}
 	}
-	p.Grid = a.ID
+	if p.Grid = a.ID; a.Kind == alerts.AreaStreet { // an incident counts for its grid
+		p.Grid, p.Words = a.Parent, cmp.Or(p.Words, territory.StreetName(a))
+		if a.OnlyNamed() {
+			return c.Locate(p)
+		}
+	}
 	if p.Point == nil {
 		centre := *a.Centre
 		p.Point, p.Radius = &centre, a.Radius

@@ -28,6 +28,7 @@ const (
 	colTitle    = "title"
 	colStanding = "standing"
 	colGrid     = "grid"
+	colStreet   = "street"
 	colArea     = "area"
 	colSince    = "from"
 	colUntil    = "until"
@@ -52,6 +53,7 @@ func peopleColumns() []Column {
 		column(colTitle, "职务", "job title", "职务 现任职务 担任职务 岗位 职位"),
 		column(colStanding, "身份", "standing", "身份 人员类别"),
 		column(colGrid, "所属网格", "grid", "所属网格 网格 网格名称 所在网格 负责网格"),
+		column(colStreet, "街巷", "street", "街巷 所属街巷 所在街巷 负责街巷 街巷名称 胡同"),
 		column(colArea, "范围", "area", "范围 负责区域 区域"),
 		column(colSince, "开始日期", "first day", "开始 开始日期 since"),
 		column(colUntil, "截止日期", "last day", "截止 截止日期 有效期至 到期"),
@@ -84,7 +86,7 @@ func (p People) vocabulary() *vocabulary {
 	var homes []place
 	for _, s := range p.County.Listed() {
 		if p.County.CurrentHome(s.ID) == s.ID { // otherwise its successor is listed too
-			homes = append(homes, place{string(s.ID), s.Name, s.Township})
+			homes = append(homes, place{string(s.ID), s.Name, s.Township, s.Place})
 		}
 	}
 	return newVocabulary(p.County.Rules(), p.County.Territory(), homes)

@@ -43,7 +43,7 @@ func (o OlderCounty) vocabulary() (*vocabulary, error) {
 	}
 	var homes []place
 	for _, s := range o.Stations.Stations {
-		homes = append(homes, place{string(s.ID), s.Name, s.Township})
+		homes = append(homes, place{string(s.ID), s.Name, s.Township, s.Place})
 	}
 	return newVocabulary(rules, territory.Indexed(), homes), nil
 }

@@ -237,7 +237,11 @@ func (pl *planner) readRoles(e *entry) error {
 	if err != nil {
 		return err
 	}
-	return pl.wishFor(e, roles, bounds)
+	if err := pl.wishFor(e, roles, bounds); err != nil {
+		return err
+	}
+	pl.wishStreets(e)
+	return nil
 }
 
 func (pl *planner) findRoles(e *entry, text string) (roles []alerts.Role, err error) {

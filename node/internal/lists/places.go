@@ -10,7 +10,10 @@ import (
 )
 
 // place is a station or an area.
-type place struct{ id, name, township string }
+type place struct {
+	id, name, township string
+	at                 *alerts.Point // of a station; nil: unknown
+}
 
 func (p place) coded() alerts.Coded {
 	name := p.name

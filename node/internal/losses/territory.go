@@ -50,6 +50,11 @@ func (x *comparison) area(old *alerts.Area) {
 			"the area %s (%s) disappears; roles that are limited to it no longer see its incidents, and these no longer belong to its grid workers", old.Name, old.ID),
 		Do: alerts.Textf("保留该区域，或更改后立即在“人员”里给这些人别的区域", "keep the area, or give these people another one right after the change (hive people)"),
 	}
+	if old.Kind == alerts.AreaStreet {
+		l.What = alerts.Textf("街巷“%[1]s”被删除；它的信息员不再最先被请去办那里的事，改为和村里其他信息员一样",
+			"the street %s (%s) disappears; its informants are no longer asked first, and count as the whole village's", old.Name, old.ID)
+		l.Do = alerts.Textf("只是改了名的，请直接改名字；或更改后在“人员”里给这些人别的街巷", "rename it instead, or give these people another street after the change")
+	}
 	var kept []alerts.PersonID
 	if now := x.successor(old); now != nil {
 		l.Do, kept = keepID(old.ID, now.ID), now.People
@@ -69,7 +74,7 @@ func (x *comparison) area(old *alerts.Area) {
 func (x *comparison) successor(old *alerts.Area) (found *alerts.Area) {
 	for k := range x.territory.Areas {
 		a := &x.territory.Areas[k]
-		if a.Kind != old.Kind || byID(x.Territory, a.ID) != nil {
+		if a.Kind != old.Kind || old.OnlyNamed() || byID(x.Territory, a.ID) != nil {
 			continue
 		}
 		placed := a.Centre != nil && old.Centre != nil

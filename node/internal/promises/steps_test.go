@@ -173,7 +173,7 @@ var (
 	byStations = []alerts.Kind{alerts.KindRelieved, alerts.KindMigrated, alerts.KindMigrationAcked}
 	// notPlayed change neither who may know of an incident nor who has it. The markers of package node follow their words.
 	notPlayed = []alerts.Kind{
-		alerts.KindReopenAsked, alerts.KindReopenDeclined,
+		alerts.KindReopenAsked, alerts.KindReopenDeclined, alerts.KindStreetFound,
 		alerts.KindReceipts, alerts.KindEscalated, alerts.KindTestHeard, alerts.KindDescribed, alerts.KindCallerGiven, alerts.KindIncidentRead,
 		alerts.KindCellChanged, alerts.KindStationPlaced, alerts.KindStationExpelled, alerts.KindKeyChanged, alerts.KindSealed, alerts.KindConfigPart,
 		alerts.KindRosterPlanned, alerts.KindDeskAsked, alerts.KindDeskTaken, alerts.KindMapSet, alerts.KindEntryRead, alerts.KindListsRead,

@@ -41,6 +41,7 @@ func (m *merger) merge(s *source, replace bool) {
 	if m.verbatim {
 		return
 	}
+	streets := m.takeNamedStreets()
 	// A village that has an id already cannot take over the circle's.
 	m.next.Areas = slices.DeleteFunc(m.next.Areas, func(a alerts.Area) bool {
 		return !m.touched[a.ID] && m.isPostsCircle(&a) && slices.ContainsFunc(s.entries, func(e entry) bool { return m.supersedes(&e.Area, &a) })
@@ -52,6 +53,7 @@ func (m *merger) merge(s *source, replace bool) {
 	if replace {
 		m.dropEmpty()
 	}
+	m.putNamedStreets(streets)
 }
 
 func withLandmarks(kept, added []alerts.Landmark) []alerts.Landmark {
@@ -110,7 +112,7 @@ func (m *merger) matches(entries []entry) []int {
 			pairs = append(pairs, pair{k, at, -1})
 		}
 		for _, at := range called[matchName(e)] {
-			if metres, near := nearness(e, &m.next.Areas[at]); near && m.standsFor(&m.next.Areas[at], e.Kind) {
+			if metres, near := nearness(e, &m.next.Areas[at]); (near || m.drawsStreet(e, &m.next.Areas[at])) && m.standsFor(&m.next.Areas[at], e.Kind) {
 				pairs = append(pairs, pair{k, at, metres})
 			}
 		}

@@ -1157,6 +1157,7 @@ export interface Shown {
     | 'receipts'
     | 'handed_over'
     | 'escalated'
+    | 'street_found'
     | 'relieved'
     | 'incident_read'
     | 'emergency_called'
@@ -1345,6 +1346,7 @@ export interface ShownRef {
     | 'receipts'
     | 'handed_over'
     | 'escalated'
+    | 'street_found'
     | 'relieved'
     | 'incident_read'
     | 'emergency_called'
@@ -1412,6 +1414,7 @@ export interface ShownAlarm {
     | 'receipts'
     | 'handed_over'
     | 'escalated'
+    | 'street_found'
     | 'relieved'
     | 'incident_read'
     | 'emergency_called'
@@ -1761,6 +1764,7 @@ export interface ShownLine {
     | 'receipts'
     | 'handed_over'
     | 'escalated'
+    | 'street_found'
     | 'relieved'
     | 'incident_read'
     | 'emergency_called'
@@ -1923,6 +1927,10 @@ export interface ShownMine {
    */
   say_again?: boolean;
   step?: 'accepted' | 'declined' | 'en_route' | 'on_scene' | 'released';
+  /**
+   * the viewer is an informant of the street that turns name
+   */
+  street?: boolean;
   /**
    * the viewer's own calls for support
    */
@@ -2167,10 +2175,18 @@ export interface ShownTurn {
    */
   first?: boolean;
   /**
+   * who they are; with full access only
+   */
+  informants?: string[];
+  /**
    * the mediator whom the reporter chose, who is asked alone
    */
   person?: string;
   roles: string[];
+  /**
+   * name of the street whose informants are asked; other informants are not
+   */
+  street?: string;
 }
 export interface ShownWave {
   around?: Point;
@@ -2528,6 +2544,10 @@ export interface CategoryView {
    * steps of the work
    */
   steps?: StepRow[];
+  /**
+   * the informants of the street that a place names are asked first
+   */
+  streets?: boolean;
   /**
    * a communication test: always a drill, raised by dispatchers, closed automatically
    */
@@ -3823,6 +3843,7 @@ export interface HeldText {
     | 'receipts'
     | 'handed_over'
     | 'escalated'
+    | 'street_found'
     | 'relieved'
     | 'incident_read'
     | 'emergency_called'
@@ -4088,6 +4109,7 @@ export interface HistoryStep {
     | 'receipts'
     | 'handed_over'
     | 'escalated'
+    | 'street_found'
     | 'relieved'
     | 'incident_read'
     | 'emergency_called'
@@ -4310,6 +4332,7 @@ export interface IncidentDetail {
     | 'receipts'
     | 'handed_over'
     | 'escalated'
+    | 'street_found'
     | 'relieved'
     | 'incident_read'
     | 'emergency_called'
@@ -4853,6 +4876,7 @@ export interface Lost {
     | 'receipts'
     | 'handed_over'
     | 'escalated'
+    | 'street_found'
     | 'relieved'
     | 'incident_read'
     | 'emergency_called'
@@ -5143,6 +5167,7 @@ export interface MoveView {
     | 'receipts'
     | 'handed_over'
     | 'escalated'
+    | 'street_found'
     | 'relieved'
     | 'incident_read'
     | 'emergency_called'
@@ -5370,6 +5395,7 @@ export interface PatchedIncident {
     | 'receipts'
     | 'handed_over'
     | 'escalated'
+    | 'street_found'
     | 'relieved'
     | 'incident_read'
     | 'emergency_called'
@@ -6130,6 +6156,7 @@ export interface StoodDownFrame {
     | 'receipts'
     | 'handed_over'
     | 'escalated'
+    | 'street_found'
     | 'relieved'
     | 'incident_read'
     | 'emergency_called'
@@ -6437,6 +6464,21 @@ export interface StationsResponse {
   planned?: StationView[];
   stations: StationView[];
 }
+export interface Street {
+  /**
+   * ids of all grids of its village
+   */
+  grids: string[];
+  id: string;
+  /**
+   * without that of its village
+   */
+  name: string;
+  /**
+   * its name
+   */
+  village: string;
+}
 export interface Submitted {
   again: boolean;
   dropped?: Dropped;
@@ -6466,6 +6508,7 @@ export interface Territory {
    * of all areas that have one, largest first
    */
   outlines: Outline[];
+  streets?: Street[];
   /**
    * 0: from the station's own file
    */

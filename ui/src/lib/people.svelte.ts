@@ -131,7 +131,7 @@ export function namedIn(i: Shown): (string | undefined)[] {
   const calling = (i.support ?? []).map((s) => s.by);
   if (!i.timeline) return calling;
   const lines = i.timeline.slice(-preparedLines).map((l) => l.by);
-  const working = [...(i.answers ?? []), ...(i.assigned ?? []), ...(i.turns ?? [])].map((a) => a.person);
+  const working = [...(i.answers ?? []), ...(i.assigned ?? []), ...(i.turns ?? [])].map((a) => a.person).concat((i.turns ?? []).flatMap((t) => t.informants ?? []));
   return [...calling, i.raised_by, i.acknowledged?.by, ...working, ...lines, ...(i.jurisdiction?.people ?? [])];
 }
 

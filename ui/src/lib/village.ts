@@ -34,6 +34,6 @@ export function departmentNews(i: Shown): 'answered' | 'returned' | undefined {
 /** Whether the matter waits for this person to take it. */
 export function isAskedOf(i: Shown, who: { id: string; roles: string[] } | undefined, now: number): boolean {
   const turn = askedSoFar(i, now).pop()?.now;
-  const his = turn?.person ? turn.person === who?.id : turn?.roles.some((r) => who?.roles.includes(r));
+  const his = turn?.person ? turn.person === who?.id : turn?.roles.some((r) => who?.roles.includes(r) && (r !== 'informant' || !turn.street || i.mine?.street));
   return isAskedToMediate(i, who) || Boolean(i.offered && !i.coming && !i.claimed && his);
 }

@@ -183,6 +183,8 @@ export function lineWords(line: Line, personName: (id: string) => string, cellNa
       return say(line.by ? 'kind.transferred' : 'kind.transferred.directory', { cell: cellName(text(body['to'])) });
     case 'level_changed':
       return say('kind.level_changed', { level: sayName('level', text(body['level'])) });
+    case 'street_found':
+      return say('kind.street_found', { street: text(body['name']) });
     case 'escalated':
       return say(body['level'] ? 'kind.escalated.level' : 'kind.escalated', {
         wanted: Number(body['wanted'] ?? 0),

@@ -6,7 +6,14 @@ import { say } from './words.svelte';
 /** Names people where the screen may know them. */
 type NameOf = (person: string) => string;
 
-const listed = (t: Turn, nameOf?: NameOf): string => (t.person ? [nameOf?.(t.person), say('village.trusted')].filter(Boolean).join(' · ') : t.roles.map(roleName).join(say('village.and')));
+/** Of the informants a turn may ask only those of one street. */
+function roleWords(t: Turn, role: string, nameOf?: NameOf): string {
+  if (role !== 'informant' || !t.street) return roleName(role);
+  const names = nameOf && t.informants?.map((id) => nameOf(id)).join(say('village.and'));
+  return say(names ? 'streets.informant.named' : 'streets.informant', { street: t.street, role: roleName(role), names: names ?? '' });
+}
+
+const listed = (t: Turn, nameOf?: NameOf): string => (t.person ? [nameOf?.(t.person), say('village.trusted')].filter(Boolean).join(' · ') : t.roles.map((r) => roleWords(t, r, nameOf)).join(say('village.and')));
 
 /** Whom a turn asks, and who did not take the matter before. */
 export function turnWords({ now, before }: Asked, nameOf?: NameOf): string {

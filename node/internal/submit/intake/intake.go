@@ -58,10 +58,13 @@ type Report struct {
 }
 
 // Intake takes the reports of one station. It has no state.
-type Intake struct{ station Station }
+type Intake struct {
+	station Station
+	people  func() []alerts.Person // nil: reports get no street
+}
 
 // New returns the intake of a station.
-func New(station Station) Intake { return Intake{station} }
+func New(station Station) Intake { return Intake{station: station} }
 
 // Raise checks a report, raises its alert and adds its details. The alert stands even if a detail fails; Dropped of the result
 // names those. clientID must not be empty, and a repeated one returns the same alert. Raise waits for the disk as long as ctx
@@ -74,6 +77,9 @@ func (in Intake) Raise(ctx context.Context, by alerts.Subject, clientID string, 
 	t, err := in.station.Raise(ctx, in.raiser(a.by, a.home), clientID, a.raised)
 	if err != nil {
 		return t, err
+	}
+	if !t.Again { // the desk may have corrected the place since
+		in.AddStreet(ctx, t.Incident, clientID, a.by.Person, a.raised)
 	}
 	in.addDetails(ctx, a.by, t, clientID, r, &a.dropped)
 	if a.dropped != (api.Dropped{}) {
@@ -110,7 +116,7 @@ func (in Intake) check(sender alerts.Subject, r Report) (alert, error) {
 		return a, err
 	}
 	var err error
-	if b.Place, err = in.resolvePlace(by, home, r.Source, r.Place, &a.dropped); err != nil {
+	if b.Place, err = in.resolvePlace(by, home, r, &a.dropped); err != nil {
 		return a, err
 	}
 	if by.Person.Resident() {

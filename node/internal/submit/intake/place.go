@@ -2,6 +2,7 @@ package intake
 
 import (
 	"cmp"
+	"strings"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
@@ -13,9 +14,9 @@ const maxVagueness = 5_000
 
 // resolvePlace returns where an alert is. One from a kiosk or a phone's page is never refused for its place: whoever sent
 // it may be unable to send it again. Desks and programs are told to name one.
-func (in Intake) resolvePlace(by alerts.Subject, home api.StationInfo, source alerts.Source, said *alerts.Place, dropped *api.Dropped) (alerts.Place, error) {
-	given := *cmp.Or(said, &alerts.Place{})
-	onSite := by.Person == api.KioskPerson(by.Station) || by.Person.Resident() || source == alerts.FromPatrol
+func (in Intake) resolvePlace(by alerts.Subject, home api.StationInfo, r Report, dropped *api.Dropped) (alerts.Place, error) {
+	given := *cmp.Or(r.Place, &alerts.Place{})
+	onSite := by.Person == api.KioskPerson(by.Station) || by.Person.Resident() || r.Source == alerts.FromPatrol
 	territory := in.station.Territory()
 	instead, hasInstead := StationPlace(territory, home)
 	homeGrid := instead.Grid
@@ -31,6 +32,11 @@ func (in Intake) resolvePlace(by alerts.Subject, home api.StationInfo, source al
 	// A code on a gate, or an alert in an outbox, may be older than the territory.
 	if a := territory.Area(given.Grid); given.Grid != "" && (a == nil || a.Centre == nil) && (onSite || dropped.Position || given.Point != nil) {
 		given.Grid, dropped.Position = "", given.Point == nil
+	}
+	// After the street, the words of an alarm may name a landmark, which is more exact than the grid.
+	byStreet := in.station.Rules().Categories[r.Category].AsksStreet() || !strings.Contains(given.Words, " ")
+	if onSite && byStreet && given.Point == nil && given.Grid == "" {
+		given.Grid = gridOfStreet(territory, given.Words, homeGrid)
 	}
 	if given.Point != nil || given.Grid != "" {
 		return in.station.Locate(given)

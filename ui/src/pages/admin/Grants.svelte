@@ -1,11 +1,18 @@
 <script lang="ts">
   import type { Grant } from '../../lib/api';
+  import type { Street } from '../../lib/streets';
   import { dayOf, fromInput, plusDays } from '../../lib/times';
   import { roleName, rolesOfCounty } from '../../words/roles.svelte';
   import { say } from '../../words/words.svelte';
 
   // A person's roles, each with its area and period. Most are countywide and permanent.
-  let { grants = $bindable(), areas }: { grants: Grant[]; areas: { id: string; name: string }[] } = $props();
+  let { grants = $bindable(), areas, streets, near }: {
+    grants: Grant[];
+    areas: { id: string; name: string }[];
+    streets: Street[];
+    /** The streets of the person's village, which an informant may belong to. */
+    near: Street[];
+  } = $props();
 
   const roles = [
     'volunteer', 'informant', 'grid_worker', 'grid_leader', 'village_cadre', 'mediator', 'guard', 'enterprise_manager', 'reporter',
@@ -45,6 +52,8 @@
           <span>{say('grant.area')}</span>
           <select value={g.area ?? ''} onchange={(e) => place(g, e.currentTarget.value)}>
             <option value="">{say('geo.everyone')}</option>
+            {#each streets.filter((s) => s.id === g.area || (g.role === 'informant' && near.includes(s))) as s (s.id)}<option value={s.id}>{s.village}{s.name}</option>{/each}
+            {#if g.area && ![...areas, ...streets].some((a) => a.id === g.area)}<option value={g.area}>{say('streets.area.gone')}</option>{/if}
             {#each areas as a (a.id)}<option value={a.id}>{a.name}</option>{/each}
           </select>
         </label>

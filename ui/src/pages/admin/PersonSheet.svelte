@@ -2,6 +2,7 @@
   import { onMount, untrack } from 'svelte';
   import type { DeviceInfo, Grant, Member, MemberDetail } from '../../lib/api';
   import { isTrusted } from '../../lib/stationdirectory';
+  import { streetsAt } from '../../lib/streets';
   import { chosen, say } from '../../words/words.svelte';
   import Devices from './Devices.svelte';
   import EndDialog, { type Ending } from './EndDialog.svelte';
@@ -128,7 +129,7 @@
       {#each registry.stations as s (s.id)}<option value={s.id}>{registry.stationName(s.id)}</option>{/each}
     </select>
   </label>
-  <Grants bind:grants areas={registry.areas} />
+  <Grants bind:grants areas={registry.areas} streets={registry.territory?.streets ?? []} near={streetsAt(registry.territory, { ...registry.stations.find((s) => s.id === at)?.place })} />
   <fieldset>
     <legend>{say('person.skills')}</legend>
     <div class="skills">

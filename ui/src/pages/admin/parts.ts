@@ -21,6 +21,7 @@ export const parts: Part[] = [
   { tab: 'slips.tab', title: 'slips.title', load: () => import('./SlipsPart.svelte') },
   { tab: 'rules.tab', title: 'rules.title', load: () => import('./RulesPart.svelte') },
   { tab: 'areas.tab', title: 'areas.title', load: () => import('./TerritoryPart.svelte') },
+  { tab: 'streets.tab', title: 'streets.title', load: () => import('./StreetsPart.svelte') },
   { tab: 'basemap.map', title: 'basemap.has', load: () => import('./MapPart.svelte') },
   { tab: 'speaker.tab', title: 'speaker.title', load: () => import('./SpeakerPart.svelte') },
   { tab: 'upgrade.tab', title: 'upgrade.title', load: () => import('./UpgradesPart.svelte') },

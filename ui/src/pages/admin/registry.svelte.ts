@@ -46,6 +46,7 @@ export class Registry {
   categories = $state.raw<Category[]>([]);
   skills = $state.raw<Coded[]>([]);
   areas = $state.raw<{ id: string; name: string }[]>([]);
+  territory = $state.raw<Grids>();
   outcome = $state.raw<Outcome>({ state: 'none' });
   /** Why the last refresh failed. */
   trouble = $state.raw<unknown>();
@@ -76,7 +77,7 @@ export class Registry {
     const outlines = territory.outlines.filter((o) => o.kind === 'township' || o.kind === 'village');
     const areas = new Map<string, { id: string; name: string }>();
     for (const { id, name } of [...outlines, ...territory.grids]) if (!areas.has(id)) areas.set(id, { id, name });
-    this.areas = [...areas.values()];
+    [this.areas, this.territory] = [[...areas.values()], territory];
   }
 
   /** Shows the people of a home, or of all, whose name, number, role or station contains every word. */

@@ -6,8 +6,10 @@
   import { pointOf } from '../../lib/geo';
   import { willAskLastSeen, withoutLastSeen } from '../../lib/lastseen';
   import { incidentOf, type Item } from '../../lib/outbox.svelte';
+  import { streetsAt } from '../../lib/streets';
   import { newAnswers } from '../../parts/questions';
   import Questions from '../../parts/Questions.svelte';
+  import StreetChoice from '../../parts/StreetChoice.svelte';
   import Forecast from './Forecast.svelte';
   import LastSeenFields, { lastSeenOf } from './LastSeenFields.svelte';
   import PlaceField from './PlaceField.svelte';
@@ -62,6 +64,7 @@
       </select>
     </label>
     <PlaceField county={desk.county} bind:place={draft.place} hint={placeHint(category ?? categories[0], answers)} />
+    <StreetChoice {category} streets={streetsAt(desk.county.grids, draft.place)} bind:words={() => draft.place.words ?? '', (words) => (draft.place = { ...draft.place, words })} />
     <div class="pair">
       <label>{say('desk.caller.number')}<input type="tel" bind:value={draft.callback} maxlength="40" autocomplete="off" /></label>
       <label>{say('desk.caller.name')}<input bind:value={draft.caller} maxlength="40" autocomplete="off" /></label>

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Grids, StationInfo } from '../../lib/api';
 import { offset } from '../../lib/geo';
-import { certain, completed, fitted, gridAt, matches, namedPlaces, nameWords, positionOf, positionWords, textOf, withWords } from './places';
+import { gridAt } from '../../lib/gridat';
+import { certain, completed, fitted, matches, namedPlaces, nameWords, positionOf, positionWords, textOf, withWords } from './places';
 
 const xintun = { lon: 116.5, lat: 39.32 };
 const grids: Grids = {

@@ -1,5 +1,6 @@
 import type { Grids, Place, Point, StationInfo } from '../../lib/api';
 import { distance, nearest, pointOf } from '../../lib/geo';
+import { gridAt } from '../../lib/gridat';
 import { initials } from '../../lib/initials';
 import { unmapped } from '../../lib/unmapped';
 import { fromWords } from '../../words/phrases';
@@ -21,8 +22,6 @@ export interface Named {
 
 /** As in alerts/landmark.go: how far from a landmark somebody may be who names it, in metres. */
 const besideLandmark = 150;
-/** As in alerts/landmark.go: a village's lands reach this far from its centre, in radii. */
-const landsAround = 2;
 /** How far further words may lead from a landmark, in metres: the field behind the school. */
 const aroundLandmark = 500;
 const maxMatches = 6;
@@ -85,26 +84,6 @@ export function matches(typed: string, all: Named[], grids: Grids): Named[] {
 export function completed(typed: string, n: Named): string {
   const text = plain(typed);
   return plain(n.name).includes(text) || spelt(n.name).includes(text) ? n.name : typed;
-}
-
-/** Even-odd rule, so that holes count as outside. */
-function inside(p: Point, rings: Grids['outlines'][number]['rings']): boolean {
-  let odd = false;
-  for (const ring of rings)
-    ring?.forEach((corner, k) => {
-      const [x1, y1] = corner ?? [0, 0];
-      const [x2, y2] = ring[(k + 1) % ring.length] ?? [0, 0];
-      if (y1 > p.lat !== y2 > p.lat && p.lon < x1 + ((p.lat - y1) * (x2 - x1)) / (y2 - y1)) odd = !odd;
-    });
-  return odd;
-}
-
-/** The grid that contains p, or else the nearest one on whose lands it lies. */
-export function gridAt(p: Point, { grids, outlines }: Grids): Grid | undefined {
-  const drawn = (outlines ?? []).filter((o) => o.kind === 'grid');
-  const outline = drawn.find((o) => inside(p, o.rings));
-  const within = (radii: number, among: Grid[]): Grid | undefined => nearest(p, among.filter((g) => distance(p, g.place) <= radii * g.radius))?.thing;
-  return grids.find((g) => g.id === outline?.id) ?? within(1, grids.filter((g) => !drawn.some((o) => o.id === g.id))) ?? within(landsAround, grids);
 }
 
 /** The position of a named place or of a pin, without words. */

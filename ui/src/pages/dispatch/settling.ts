@@ -16,7 +16,7 @@ export function reachOf(people: Pick<People, 'rolesAt'>): (i: Shown) => boolean 
   return (i) => {
     const [atHome, inGrid] = [i.station ? people.rolesAt('home', i.station) : [], i.place.grid ? people.rolesAt('grid', i.place.grid) : []];
     if (!atHome || !inGrid) return true; // not loaded yet
-    return (i.turns ?? []).some((t) => t.person ?? t.roles.some((r) => atHome.includes(r) || inGrid.includes(r)));
+    return (i.turns ?? []).some((t) => t.person ?? t.street ?? t.roles.some((r) => atHome.includes(r) || inGrid.includes(r)));
   };
 }
 

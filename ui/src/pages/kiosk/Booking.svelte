@@ -2,6 +2,7 @@
   import { isAppointment } from '../../lib/categories';
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
+  import StreetChoice from '../../parts/StreetChoice.svelte';
   import { plainWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
   import Sheet from './Sheet.svelte';
@@ -22,6 +23,10 @@
   // svelte-ignore state_referenced_locally
   const draft = new Draft<Booked>(`kiosk.booking.${id}`, { answers: {}, when: null, note: '' });
   const booked = draft.value;
+  // svelte-ignore state_referenced_locally
+  const street = new Draft(`kiosk.booking.street.${id}`, { said: '' });
+  // svelte-ignore state_referenced_locally
+  const where = visit.where ?? street.value;
 
   const category = $derived(desk.county.category(id));
   const asked = $derived((category?.asks ?? []).filter((q) => q.choices?.length));
@@ -44,10 +49,12 @@
     const note = booked.note.trim();
     const raised = visit.raise({
       category: id,
+      ...(street.value.said ? { place: { words: street.value.said } } : {}),
       answers: { ...booked.answers },
       ...(note ? { note } : {}),
       ...(when?.wish ? { wished: { ...when.wish } } : {}), // without words: "tomorrow" would be wrong a day later
     });
+    street.sent(raised);
     draft.sent(raised);
   }
 </script>
@@ -70,6 +77,7 @@
     <form onsubmit={submit}>
       <p class="big"><strong>{plainWords(category, id)}</strong> · {summary.join(' · ')}</p>
       {#if appointment}<p class="big">{when.words || say('book.anytime')}</p>{/if}
+      <StreetChoice {category} streets={visit.streets} bind:words={where.said} />
       <label>{say(appointment ? 'book.note' : 'book.note.hazard')} <small class="quiet">{say('book.seen')}</small><textarea bind:value={booked.note} rows="2" maxlength="500"></textarea></label>
       <button type="submit" class="act">{say(appointment ? 'book.send' : 'kiosk.confirm.send')}</button>
     </form>

@@ -3,6 +3,7 @@
   import { Draft } from '../../lib/draft.svelte';
   import FirstAnswers from '../../parts/FirstAnswers.svelte';
   import { newAnswers } from '../../parts/questions';
+  import StreetChoice from '../../parts/StreetChoice.svelte';
   import { plainWords } from '../../words/phrases';
   import { placeHint, villageReads } from '../../lib/categories';
   import { say } from '../../words/words.svelte';
@@ -51,6 +52,7 @@
     {#if search}{@render silent()}{/if}
     <FirstAnswers {category} {answers} client={desk.client} />
     <label>{say('kiosk.where.words')} <small class="quiet">{say(placeHint(category, answers))}</small><input bind:value={draft.value.words} maxlength="200" autocomplete="off" /></label>
+    <StreetChoice {category} streets={visit.streets} bind:words={draft.value.words} />
     {#if !ease.large || draft.value.note}
       <!-- In large mode the receipt asks for it, by voice or in words. -->
       <label>{say('kiosk.note')} <small class="quiet">{say(readers)}</small><textarea bind:value={draft.value.note} rows="1" maxlength="1000"></textarea></label>

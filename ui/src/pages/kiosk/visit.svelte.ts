@@ -12,6 +12,7 @@ import { isSettled, secondOf, wakesVillage, type Second } from './press';
 import { keepNote, soughtQuestion } from './sought';
 import { codeURL, phoneStations } from '../../lib/placecode';
 import { readJSON, tab, writeJSON } from '../../lib/storage';
+import { streetsAt, type Street } from '../../lib/streets';
 import { chosen } from '../../words/words.svelte';
 
 /** What the area beside the panic button shows. */
@@ -65,6 +66,8 @@ const isUnanswered = (i: Shown): boolean => i.alarm.open && !i.coming;
 export class Visit {
   front = $state<Front>({ at: 'home' });
   calls = $state<Call[]>([]);
+  /** The place of the next report, where it is kept apart from the forms. */
+  readonly where?: { said: string };
   /** Increases when somebody has left; forms are then mounted anew. */
   turn = $state(0);
   /** The stations whose addresses this kiosk's code may name. */
@@ -92,6 +95,11 @@ export class Visit {
   save(): void {
     const front: Front = this.front.at === 'silent' ? { at: 'home' } : this.front;
     writeJSON(tab, this.name, { front, calls: this.calls, touchedAt: this.#touchedAt, large: ease.large } satisfies Kept);
+  }
+
+  /** The streets of the village that a report is from. */
+  get streets(): Street[] {
+    return streetsAt(this.desk.county.grids, { ...this.desk.county.stationOf(this.station)?.place });
   }
 
   touch(): void {

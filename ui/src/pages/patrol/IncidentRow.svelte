@@ -33,7 +33,7 @@
     {#if i.drill}<DrillMark />{/if}
     {#if i.unconfirmed}<span class="tag strong">{say('unconfirmed')}</span>{/if}
     {#if part.assigned}<span class="tag strong">{say('dispatch.assigned')}</span>{/if}
-    {#if asked}<span class="tag strong">{say('village.yours')}</span>{/if}
+    {#if asked}<span class="tag strong">{say(i.mine?.street ? 'streets.yours' : 'village.yours')}</span>{/if}
     {#if news}<span class="tag strong">{say(news === 'answered' ? 'work.answered.tag' : 'work.returned.tag')}</span>
     {:else if referred?.step}<span class="tag">{say(`refer.step.${referred.step}`)}</span>
     {:else if part.step}<span class="tag">{sayName('stepped', part.step)}</span>

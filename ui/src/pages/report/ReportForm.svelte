@@ -5,6 +5,7 @@
   import { willAskLastSeen, withoutLastSeen } from '../../lib/lastseen';
   import FirstAnswers from '../../parts/FirstAnswers.svelte';
   import Questions from '../../parts/Questions.svelte';
+  import StreetChoice from '../../parts/StreetChoice.svelte';
   import { plainWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import Instead from '../kiosk/Instead.svelte';
@@ -18,6 +19,8 @@
   // The last touch, which sends the report. All fields are optional.
   const { desk, reports, id }: { desk: Desk; reports: Reports; id: string } = $props();
 
+  // svelte-ignore state_referenced_locally
+  const { where } = reports;
   // The form belongs to one category.
   // svelte-ignore state_referenced_locally
   const draft = new Draft(`report.${id}`, { sought: '', note: '', answers: {} as Record<string, string>, silent: false });
@@ -42,6 +45,7 @@
     <SoughtField {category} bind:value={draft.value.sought} />
     <WhereForm {desk} {reports} readers={say(category?.wakes.includes('volunteer') ? 'report.where.seen' : readers)} />
     <FirstAnswers {category} answers={draft.value.answers} client={desk.client} station={reports.where.station} />
+    <StreetChoice {category} streets={reports.streets} bind:words={where.said} />
     <label class="choice">
       <input type="checkbox" bind:checked={draft.value.silent} />
       <span>{say('kiosk.silent')} <small class="quiet">{say('report.silent.why')}</small></span>

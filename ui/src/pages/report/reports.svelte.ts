@@ -2,6 +2,7 @@ import type { Place, RaiseBody } from '../../lib/api';
 import type { Desk } from '../../lib/desk.svelte';
 import type { Item } from '../../lib/outbox.svelte';
 import { device, readJSON, writeJSON } from '../../lib/storage';
+import { streetsAt, type Street } from '../../lib/streets';
 import { Visit, type Call } from '../kiosk/visit.svelte';
 import { unplacedWords } from '../kiosk/whereabouts';
 import { Where } from './where.svelte';
@@ -17,7 +18,7 @@ const keptFor = 90 * 24 * 3600_000;
  * later; what is silent is never listed.
  */
 export class Reports extends Visit {
-  readonly where = new Where();
+  override readonly where = new Where();
 
   constructor(desk: Desk) {
     super(desk, 'hive.report');
@@ -35,6 +36,12 @@ export class Reports extends Visit {
 
   override get station(): string {
     return this.where.station || this.desk.session.station;
+  }
+
+  override get streets(): Street[] {
+    const { place } = this.where;
+    if (place?.grid || place?.lon !== undefined) return streetsAt(this.desk.county.grids, place);
+    return this.asksVillage ? [] : super.streets;
   }
 
   /** Whether the page is that of a post or centre and has no code: its place says nothing about the reporter's. */

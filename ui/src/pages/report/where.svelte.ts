@@ -73,11 +73,21 @@ export class Where {
     this.grid = '';
   }
 
+  /** The words of the place, also if they are the code's. */
+  get said(): string {
+    return this.words || (this.code?.words ?? '');
+  }
+
+  set said(words: string) {
+    this.words = words === this.code?.words ? '' : words;
+  }
+
   /** What the report says; undefined: the station's own place. Other words than the code's are not at the code's point. */
   get place(): Place | undefined {
     const words = this.words.trim();
     if (this.own) return { ...this.own, ...(words ? { words } : {}) };
     if (this.grid) return { grid: this.grid, ...(words ? { words } : {}) };
+    if (this.code?.words && words.endsWith(` ${this.code.words}`)) return { ...this.code, words }; // its street was added
     if (words && words !== this.code?.words) return { words };
     return this.code;
   }

@@ -1,4 +1,27 @@
 import type { zhStreets } from '../zh/streets';
 
 export const enStreets: Record<keyof typeof zhStreets, string> = {
+  'streets.which': 'Which street?',
+  'streets.optional': 'optional',
+  'streets.yours': 'In your street',
+  'streets.informant': '{role} of {street}',
+  'streets.informant.named': '{role} of {street} ({names})',
+  'kind.street_found': 'It is in {street}',
+  'past.street_found': 'Street found',
+  'streets.area.gone': 'An area or street that was removed',
+  'streets.tab': 'Streets',
+  'streets.title': 'Streets and informants',
+  'streets.lead': 'A street’s informants are asked first about its small matters. A name is enough; no outline is needed.',
+  'streets.people': 'To give an informant a street, choose it as the area of his role under People, or add a column “street” to the list of people.',
+  'streets.grid': 'Village or grid',
+  'streets.name': 'Name of street {n}',
+  'streets.remove': 'Remove {name}',
+  'streets.nobody': 'No informant yet',
+  'streets.keep': 'Keep',
+  'streets.add': 'Add streets',
+  'streets.add.hint': 'One in a line, or pasted from a spreadsheet',
+  'streets.twice': 'This village already has “{name}”. Each street of a village needs its own name.',
+  'streets.save': 'Save streets',
+  'streets.ask': 'Change the streets like this?',
+  'streets.stale': 'Somebody has just changed the territory, and nothing was saved. Check the streets and save again.',
 };

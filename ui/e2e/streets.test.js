@@ -1,0 +1,66 @@
+// A clerk names a village's streets in a real county, and the informant of one is asked first about what a resident reports there.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { violations } from './axe.js';
+import { password } from './enrol.js';
+import { choose } from './front.js';
+import { inSmallCounty, narrow, shot, wide } from './seats.js';
+import { touches } from './touches.js';
+
+inSmallCounty((seats) => {
+  test('the informant of a street is asked first', async () => {
+    const [he, zhou] = [await seats.phone('inf-he'), await seats.phone('grid-zhou')];
+    const admin = await seats.page(wide);
+    await admin.goto(seats.county.at('hancun-post', '/admin'));
+    await admin.getByLabel(/^登录名/).fill('yu');
+    await admin.getByLabel(/^密码/).fill(password);
+    await admin.keyboard.press('Enter');
+    const tab = (name) => admin.getByRole('navigation').getByRole('button', { name, exact: true }).click();
+    const streets = async () => {
+      await tab('街巷');
+      await admin.getByLabel('村或网格').selectOption({ label: '辛屯村' });
+    };
+    await streets();
+    await admin.getByLabel(/^添加街巷/).fill('东街、西街\n东街');
+    await admin.getByText('这个村已经有“东街”了').waitFor();
+    await admin.getByLabel(/^添加街巷/).fill('东街、西街\n后街');
+    await admin.getByRole('button', { name: '保存街巷' }).click();
+    await admin.getByLabel('第 3 条街的名字').waitFor();
+    await tab('人员');
+    await admin.getByRole('button', { name: /^何春生/ }).click();
+    await admin.getByLabel('范围').selectOption({ label: '辛屯村东街' });
+    await admin.getByRole('button', { name: '保存修改' }).click();
+    await admin.getByText('已生效').waitFor();
+
+    const resident = await seats.page(narrow);
+    await resident.goto(seats.county.at('hancun-post', '/report#for=xinzhuang'));
+    await choose(resident, 'public_facility');
+    await touches(resident, 'Name the street of a report', () => resident.getByRole('button', { name: '东街' }).click());
+    await shot(resident, 'streets-report');
+    assert.deepEqual(await violations(resident), []);
+    await resident.getByRole('button', { name: '确认上报' }).click();
+
+    await he.getByText('您街上的事').waitFor();
+    await zhou.getByText('先请东街的信息员').waitFor();
+    assert.equal(await zhou.getByText(/请您来办|何春生/).count(), 0);
+    await shot(he, 'streets-informant');
+
+    await streets();
+    await admin.getByRole('main').getByText('何春生').waitFor();
+    await shot(admin, 'streets-admin');
+    assert.deepEqual(await violations(admin), []);
+    await admin.getByRole('button', { name: '删除东街' }).click();
+    await admin.getByRole('button', { name: '保存街巷' }).click();
+    await admin.getByRole('dialog').getByText(/何春生/).waitFor();
+    await admin.getByRole('dialog').getByRole('button', { name: '确定' }).click();
+    await admin.getByLabel('第 3 条街的名字').waitFor({ state: 'detached' });
+    await he.getByRole('button', { name: /您街上的事/ }).click();
+    await he.getByRole('button', { name: '我来办' }).waitFor();
+
+    const kiosk = await seats.kiosk();
+    await choose(kiosk, 'public_facility');
+    const { height } = await kiosk.getByRole('button', { name: '西街' }).boundingBox();
+    assert.ok(height >= 60, `a kiosk's button is ${height} px high`);
+    await shot(kiosk, 'streets-kiosk');
+  });
+});
