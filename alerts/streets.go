@@ -22,8 +22,8 @@ func (a *Area) OnlyNamed() bool {
 	return a.Kind == AreaStreet && len(a.Outline) == 0 && a.Radius <= namedRadius
 }
 
-// VillageOf returns the village in which an area lies, or its grid if that is in no village; nil: neither.
-func (t *Territory) VillageOf(a *Area) (village *Area) {
+// VillageAround returns the village in which an area lies, or its grid if that is in no village; nil: neither.
+func (t *Territory) VillageAround(a *Area) (village *Area) {
 	for _, up := range t.Enclosing(a) {
 		if up.Kind == AreaVillage || up.Kind == AreaGrid {
 			village = up
@@ -34,9 +34,9 @@ func (t *Territory) VillageOf(a *Area) (village *Area) {
 
 // StreetsAround returns the streets of the village in which an area lies.
 func (t *Territory) StreetsAround(a *Area) (out []*Area) {
-	village := t.VillageOf(a)
+	village := t.VillageAround(a)
 	for k := range t.Areas {
-		if s := &t.Areas[k]; s.Kind == AreaStreet && village != nil && t.VillageOf(s) == village {
+		if s := &t.Areas[k]; s.Kind == AreaStreet && village != nil && t.VillageAround(s) == village {
 			out = append(out, s)
 		}
 	}
@@ -45,7 +45,7 @@ func (t *Territory) StreetsAround(a *Area) (out []*Area) {
 
 // StreetName returns what its own village calls a street: 西街 for 辛屯村西街.
 func (t *Territory) StreetName(street *Area) string {
-	if village := t.VillageOf(street); village != nil {
+	if village := t.VillageAround(street); village != nil {
 		return cmp.Or(strings.TrimPrefix(street.Name, village.Name), street.Name)
 	}
 	return street.Name
@@ -55,7 +55,7 @@ func (t *Territory) StreetName(street *Area) string {
 func (t *Territory) StreetCalled(a *Area, name string) *Area {
 	return onlyArea(slices.DeleteFunc(t.StreetsAround(a), func(s *Area) bool {
 		short := t.StreetName(s)
-		return name != short && name != t.VillageOf(s).Name+short
+		return name != short && name != t.VillageAround(s).Name+short
 	}))
 }
 

@@ -43,11 +43,11 @@ type Street struct {
 func streetsView(t *alerts.Territory) (out []Street) {
 	grids := map[*alerts.Area][]string{}
 	for _, g := range t.Grids() {
-		grids[t.VillageOf(g)] = append(grids[t.VillageOf(g)], g.ID)
+		grids[t.VillageAround(g)] = append(grids[t.VillageAround(g)], g.ID)
 	}
 	for k := range t.Areas {
-		if a := &t.Areas[k]; a.Kind == alerts.AreaStreet && t.VillageOf(a) != nil {
-			out = append(out, Street{a.ID, t.StreetName(a), t.VillageOf(a).Name, emptyIfNil(grids[t.VillageOf(a)])})
+		if a := &t.Areas[k]; a.Kind == alerts.AreaStreet && t.VillageAround(a) != nil {
+			out = append(out, Street{a.ID, t.StreetName(a), t.VillageAround(a).Name, emptyIfNil(grids[t.VillageAround(a)])})
 		}
 	}
 	return out

@@ -62,8 +62,8 @@ func newVocabulary(rules *alerts.Rules, territory *alerts.Territory, homes []pla
 	for k := range territory.Areas {
 		a := &territory.Areas[k]
 		p := place{id: a.ID, name: a.Name}
-		if a.Kind == alerts.AreaStreet && territory.VillageOf(a) != nil { // every village has a 东街
-			p.name = territory.VillageOf(a).Name + territory.StreetName(a)
+		if a.Kind == alerts.AreaStreet && territory.VillageAround(a) != nil { // every village has a 东街
+			p.name = territory.VillageAround(a).Name + territory.StreetName(a)
 		}
 		for _, outer := range append(territory.Enclosing(a), a) {
 			if outer.Kind == alerts.AreaTownship {

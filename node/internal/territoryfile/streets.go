@@ -41,6 +41,6 @@ func (m *merger) drawsStreet(e, street *alerts.Area) bool {
 	if !street.OnlyNamed() || e.Centre == nil {
 		return false
 	}
-	village := m.before.VillageOf(street)
+	village := m.before.VillageAround(street)
 	return village != nil && village.Reaches(*e.Centre)
 }
