@@ -18,7 +18,7 @@ const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
 const post = 'hancun-post';
 const strangers = [];
 const failures = [];
-let county, browser, worker, desk, li, resident;
+let county, browser, worker, desk, li, kiosk;
 
 async function page(size) {
   const p = await device(browser, size, strangers);
@@ -39,7 +39,15 @@ const button = (p, name) => p.getByRole('button', { name, exact: true });
 const press = (p, name) => button(p, name).click();
 const back = (p) => p.locator('header').getByRole('button', { name: '返回' }).click();
 const row = (p, name) => p.getByRole('listitem').getByRole('button', { name });
-const raise = async (category, note, answers) => (await resident.post('/v1/alerts', { category, note, answers, place: { grid: 'xinzhuang' } })).incident;
+
+async function atKiosk(path, body, token) {
+  const headers = { 'Content-Type': 'application/json', ...(token ? { Authorization: `Bearer ${token}` } : {}) };
+  const answer = await fetch(new URL(path, county.kiosk('xinzhuang')), { method: 'POST', headers, body: JSON.stringify(body) });
+  assert.ok(answer.ok, await answer.clone().text());
+  return answer.json();
+}
+
+const raise = async (category, note, answers) => (await atKiosk('/v1/alerts', { category, note, answers }, kiosk)).incident;
 const quarrel = (note) => raise('dispute', note, { blows: 'no', first: 'village' });
 
 async function look(p, name) {
@@ -58,7 +66,8 @@ before(async () => {
   await mkdir(shots, { recursive: true });
   county = await OwnCounty.start([post, 'xinzhuang']);
   browser = await open(county.home);
-  [li, resident] = [await county.as('disp-zhao'), await county.as('villager-ren')];
+  li = await county.as('disp-zhao');
+  kiosk = (await atKiosk('/v1/session', { kiosk: true })).token;
   worker = await onDuty('grid-zhou');
   desk = await onDuty('disp-li', '/dispatch', { viewport: { width: 1440, height: 900 } });
 });
@@ -115,7 +124,7 @@ test('where the rules want a signed agreement she fetches a mediator, who writes
 
   await row(song, /请您来办.*请调解员来帮忙/).click();
   await press(song, '我来办');
-  await worker.getByText('调解员宋大姐已接手').waitFor();
+  await worker.getByText('现在连您共 2 人在办').waitFor();
   await press(song, '记一步');
   await song.getByLabel('达成协议').check();
   await press(song, '记下');

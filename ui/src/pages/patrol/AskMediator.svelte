@@ -16,7 +16,7 @@
   const may = $derived(Boolean(i.may?.includes('mediator_asked')));
   const village = $derived(i.station ?? me?.home ?? '');
   const unsent = $derived(sentTo(desk, i.id, ['mediator_asked']).some(isUnsent));
-  const joined = $derived(me?.roles.includes('mediator') ? undefined : i.responders?.find((r) => r.role === 'mediator'));
+  const joined = $derived(Boolean(i.offered) && i.coming > 1);
   const offered = $derived(may && !unsent && Boolean(mediators?.length));
 
   $effect(() => {
@@ -29,17 +29,19 @@
   {@const { until } = i.mediator_asked}
   <p role="status">{until ? say('work.mediator.until', { time: spanWords(until, undefined, clock.now) }) : say('work.mediator.asked')}</p>
 {:else if unsent}<p role="status">{say('work.mediator.unsent')}</p>
-{:else if joined}<p role="status">{say('work.mediator.joined', { who: joined.name ?? '' })}</p>
+{:else if joined}<p role="status">{say('work.together', { n: i.coming })}</p>
 {:else if needed && i.offered && !offered}<p>{say(mediators?.length === 0 ? 'work.mediator.none' : 'work.mediator.fetch')}</p>{/if}
 <div>
-  {@render children()}
-  {#if offered}<button type="button" class:act={needed} onclick={() => void desk.do(i.id, { kind: 'mediator_asked' })}>{say('work.mediator')}</button>{/if}
+  {@render children()}{#if offered}<button type="button" class:act={needed} onclick={() => void desk.do(i.id, { kind: 'mediator_asked' })}>{say('work.mediator')}</button>{/if}
 </div>
 
 <style>
   div {
     display: flex;
     gap: 8px;
+  }
+  div:empty {
+    display: none;
   }
   button {
     flex: 2;

@@ -69,6 +69,7 @@
   .settling {
     display: grid;
     gap: 8px;
+    margin-bottom: 8px;
   }
   .big {
     flex: 3;
