@@ -336,7 +336,8 @@ export function lineDetail(line: Line, gridName: (id: string) => string, c?: Cat
   const body = line.body ?? {};
   const parts = [text(body['words']), text(body['note']), text(body['number']), text(body['outside_number'])];
   if (line.kind === 'resolved') parts.unshift(codeWords(wordedAt(c, line.at), text(body['code'])));
-  if ((line.kind === 'feedback' || line.kind === 'replied') && body['done']) parts.unshift(codeWords(wordedAt(c, line.at), text(body['done'])));
+  const outcome = (line.kind === 'feedback' || line.kind === 'replied') && body['done'] ? codeWords(wordedAt(c, line.at), text(body['done'])) : '';
+  if (outcome !== parts[0]) parts.unshift(outcome); // an outcome that is reported with one touch has its name as words
   if (line.kind === 'stepped') parts.unshift(...doneWords(c, { step: text(body['step']), result: text(body['result']), at: line.at }));
   if (line.kind === 'affected' || line.kind === 'rated') parts.unshift(partyWords(text(body['party'])));
   if (line.kind === 'declined' || line.kind === 'released' || body['reason'] === 'support') parts.push(reasonWords(text(body['reason'])));
