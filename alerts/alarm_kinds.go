@@ -86,7 +86,9 @@ func (b *Raised) apply(i *Incident, l Line, _ Ref) {
 	i.ID, i.Station = e.Incident, e.Station
 	i.RaisedBy, i.RaisedAt, i.First, i.Raised = e.Actor, e.At, e.ID, *b
 	i.Status, i.Grade, i.Card = StatusReported, b.Grade, b.Card
-	if b.Ring > 0 {
+	if b.IsNotice() {
+		i.Status = StatusVoid // it is no work for anybody
+	} else if b.Ring > 0 {
 		i.Waves = []Wave{{Number: 1, Ring: b.Ring, Event: e.ID, By: e.Actor, At: l.At, Provisional: l.Provisional}}
 	}
 }

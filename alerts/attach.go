@@ -119,6 +119,7 @@ var likeMoves = map[Kind]Kind{
 	KindDescribed: KindAsked, KindCallerGiven: KindAsked,
 	KindReferred: KindAssigned, KindReplied: KindFeedback, KindCorrected: KindGraded,
 	KindReopenDeclined: KindReopened,
+	KindPublished:      KindFeedback,
 	KindSectorMarked:   KindAccepted, KindReportedBack: KindAccepted,
 	KindCheckedIn: KindFeedback, KindMediatorAsked: KindFeedback, KindMessaged: KindFeedback,
 }

@@ -85,7 +85,7 @@ func (r *Rules) denied(k Kind, actor PersonID, by ActorContext, in *Incident) *D
 func (r *Rules) postMayDecide(k Kind, in *Incident) bool {
 	switch k {
 	case KindResolved:
-		return r.IsTest(in) || r.settled(in) || r.closedUponAnswer(in)
+		return r.IsTest(in) || r.dueUponAnswer(in) != nil || r.settled(in) || r.closedUponAnswer(in)
 	case KindReferred:
 		return r.dueReferral(in) != nil
 	case KindLevelChanged:
@@ -150,7 +150,7 @@ const (
 // ClassOf returns the disclosure class of who for i. People of one class see the same, so each update is encoded once
 // per class. Empty: who may not know that the incident exists.
 func (r *Rules) ClassOf(who Subject, i *Incident) string {
-	if r.KeptFromDevice(who, i) {
+	if i.IsNotice() || r.KeptFromDevice(who, i) {
 		return classHidden
 	}
 	here := who.Bounds.Within(who.Roles, i.Raised.Place)

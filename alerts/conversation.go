@@ -156,7 +156,7 @@ func (r *Rules) numbersFor(who Subject, i *Incident) (out map[IncidentID]Caller)
 // NeedsFormatAffairs reports whether the rules use anything that stations before FormatAffairs cannot read.
 func (r *Rules) NeedsFormatAffairs() bool {
 	for k := range r.Moves {
-		if k == KindMessaged || k == KindMediatorAsked {
+		if k == KindMessaged || k == KindPublished || k == KindMediatorAsked {
 			return true
 		}
 	}

@@ -19,6 +19,9 @@ func (r *Rules) DueCourseEvent(i *Incident, now time.Time) (Body, bool) {
 	if body := r.dueTestEnd(i, now); body != nil {
 		return body, true
 	}
+	if body := r.dueUponAnswer(i); body != nil {
+		return body, true
+	}
 	if body := r.dueWithDepartment(i); body != nil {
 		return body, true
 	}
@@ -43,6 +46,9 @@ func (r *Rules) DueCourseEvent(i *Incident, now time.Time) (Body, bool) {
 // finishedAt returns when the last required step of an incident was done, by the leader's time, or false if something
 // is still required.
 func (i *Incident) finishedAt() (time.Time, bool) {
+	if i.IsNotice() {
+		return i.noticeEnd(), true
+	}
 	if i.Raised.Drill && i.Status.Closed() {
 		return i.endedBy().At, true // drills need no follow-up call and no verdict
 	}
@@ -79,6 +85,9 @@ func (r *Rules) nextCourseCheck(i *Incident, clocks []Clock) (until time.Time) {
 	}
 	if r.IsTest(i) && !i.Status.Closed() && len(i.Log) > 0 {
 		until = i.Log[0].At.Add(TestDuration)
+	}
+	if r.dueUponAnswer(i) != nil {
+		return i.Log[0].At
 	}
 	until = first(until, first(r.nextInVillage(i), r.nextWithDepartment(i)))
 	for _, c := range clocks {

@@ -13,10 +13,10 @@ const homePrefix = "@"
 // ClientForHome returns Event.Client for an incident that belongs to another station than the one that takes it.
 func ClientForHome(home StationID) string { return homePrefix + string(home) }
 
-// Home returns the station that a raising event is for: the one whose code a resident scanned, or that is silent; else the
-// one that signed it.
+// Home returns the station that a raising event is for: the one whose code a resident scanned, that is silent, or in whose
+// village a notice stands; else the one that signed it.
 func (e *Event) Home() StationID {
-	if home, ok := strings.CutPrefix(e.Client, homePrefix); ok && e.Kind == KindRaised && (e.Actor.Resident() || e.Actor == "") {
+	if home, ok := strings.CutPrefix(e.Client, homePrefix); ok && e.Kind == KindRaised && (e.Actor.Resident() || e.Actor == "" || e.beginsNotice()) {
 		return StationID(home)
 	}
 	return e.Station

@@ -48,6 +48,9 @@ func (r *Rules) judge(i *Incident, e Event, by ActorContext, s *State, partial b
 	if _, known := rowOf(e.Kind); !known {
 		return Verdict{Code: Unknown}
 	}
+	if !i.takes(e) {
+		return Verdict{Code: Forbidden}
+	}
 	if first := sameAction(i.Log, e); first != nil {
 		return Verdict{Code: Same, Lost: first}
 	}
@@ -93,6 +96,9 @@ func (r *Rules) judgeRaised(i *Incident, e Event, by ActorContext) Verdict {
 			return Verdict{Code: Same, Lost: first}
 		}
 		return Verdict{Code: Conflict, Lost: first}
+	}
+	if b, ok := e.Body.(*Raised); ok && b.IsNotice() {
+		return judgeNotice(b, by)
 	}
 	if b, ok := e.Body.(*Raised); ok && e.Actor == "" && by.Kind.Trusted() && (r.ofRound(b) || r.ofSilence(b)) {
 		return Verdict{Code: Accepted}

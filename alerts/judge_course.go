@@ -59,10 +59,12 @@ func (r *Rules) judgeCourse(i *Incident, e Event, by ActorContext, s *State, par
 		if (e.Actor == "") == (b.Person == "") {
 			return Verdict{Code: Forbidden} // people speak for themselves, and a station only stops timers
 		}
+	case *Published:
+		return r.judgePublished(i, e, b, by)
 	case *Relieved:
 		return r.judgeRelieved(i, b, by)
 	case *Resolved:
-		if e.Actor == "" && !r.IsTest(i) && b.Code != i.Claimed {
+		if e.Actor == "" && !r.IsTest(i) && b.Code != i.Claimed && b.Code != i.answeredWith() {
 			return Verdict{Code: Forbidden} // a station resolves only what the village's people said
 		}
 	case *ReopenAsked:

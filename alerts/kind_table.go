@@ -148,6 +148,8 @@ var kindTable = []kindRow{
 	incidentKind(KindMessaged, func() incidentBody { return new(Messaged) }, traits{informational: true, format: FormatAffairs}),
 	incidentKind(KindMediatorAsked, func() incidentBody { return new(MediatorAsked) }, traits{when: whileOpen, format: FormatAffairs}),
 
+	incidentKind(KindPublished, func() incidentBody { return new(Published) }, traits{format: FormatAffairs}),
+
 	// Countywide, so that its person can see and end a timer at any station, and any station can make the call.
 	incidentKind(KindCheckedIn, func() incidentBody { return new(CheckedIn) },
 		traits{when: whileOpen, maker: trustedStation, countywide: true, calm: true, informational: true, format: FormatCheckIn}),

@@ -63,6 +63,8 @@ const (
 	KindReopenAsked    Kind = "reopen_asked"    // 提请重办
 	KindReopenDeclined Kind = "reopen_declined" // 不予重办
 
+	KindPublished Kind = "published" // a notice, or the answer to a proposal; published.go
+
 	// Leading an alarm; team_kinds.go, last_seen.go.
 	KindLed          Kind = "led"
 	KindMeetingSet   Kind = "meeting_set"

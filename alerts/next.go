@@ -37,6 +37,12 @@ func (r *Rules) Next(who Subject, i *Incident) ShownNext {
 	}
 	by := ActorContext{Roles: who.Roles, Kind: who.Kind, Bounds: who.Bounds}
 	for _, k := range AddableKinds() {
+		if k == KindPublished { // it depends on the station, too
+			if r.mayAnswer(who, i) {
+				n.May = append(n.May, k)
+			}
+			continue
+		}
 		if k == KindDescribed && !r.CategoryOf(i).Describes() {
 			continue
 		}

@@ -52,6 +52,7 @@ func appendTextFields(out []TextField, t reflect.Type, name string) []TextField 
 // heldLike names, for kinds that have no rows in the table of texts, the kind whose rows count. Older stations would refuse rules
 // that name them.
 var heldLike = map[Kind]Kind{
+	KindPublished: KindFeedback,
 	KindCorrected: KindRaised, KindLastSeen: KindRaised, KindMeetingSet: KindRaised, KindAnnounced: KindCardUpdated, KindReportedBack: KindClue,
 	KindReopenAsked: KindReopened, KindReopenDeclined: KindReopened,
 	KindMessaged: KindNote,

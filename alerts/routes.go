@@ -71,8 +71,9 @@ func (r *Rules) closedUponAnswer(i *Incident) bool {
 }
 
 // leftToDepartment reports whether nobody has moved the incident to another level, taken it, or merged another into it.
+// A proposal never is: its author is owed an answer.
 func (i *Incident) leftToDepartment() bool {
-	return i.Level == "" && !i.working() && len(i.MergedIncidents) == 0
+	return i.Level == "" && !i.working() && len(i.MergedIncidents) == 0 && !i.IsProposal()
 }
 
 // markClosing tells a department that the rules asked whether its answer, given at a station of this kind, closes the incident.

@@ -94,7 +94,7 @@ func (r *Rules) sealedItself(i *Incident) bool {
 			}
 			known = known || has
 		}
-		if !known || had.Sealed {
+		if !known && !i.IsNotice() || had.Sealed {
 			return true
 		}
 	}
@@ -105,6 +105,9 @@ func (r *Rules) sealedItself(i *Incident) bool {
 // category, or for a sealed incident the latest that was sealed. An alarm keeps its own category, whatever was merged into it:
 // those who search must not lose their clue card.
 func (r *Rules) CategoryOf(i *Incident) Category {
+	if i.IsNotice() {
+		return Category{}
+	}
 	sealed := r.sealedItself(i) || len(i.Waves) == 0 && r.Sealed(i)
 	for v := range r.since(i, i.category()) {
 		if c, has := v.Categories[i.Raised.Category]; has && c.Sealed == sealed {

@@ -57,6 +57,8 @@ type Shown struct {
 	Conversations []ShownConversation `json:"conversations,omitempty" doc:"for a reporter, his own; for whoever has it in hand or has full access, one for each report"`
 	Progress      *ShownProgress      `json:"progress,omitempty" doc:"for the reporter of a small matter"`
 
+	Proposal *ShownProposal `json:"proposal,omitempty" doc:"of a proposal, for its author and those who work on it"`
+
 	Earlier *ShownEarlier `json:"earlier,omitempty" doc:"with hive.v3 or Prefer: return=minimal only: timeline or thread begin with pages that are left out"`
 
 	*ShownNext   // for one viewer; nil in the version shared by a class
@@ -239,6 +241,7 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 			s.Chase.Towards = "" // an officer may have written it
 		}
 	}
+	s.Proposal = r.shownProposal(who, class, i)
 	s.Team = r.shownTeam(who, class, i)
 	s.CheckIns = i.shownCheckIns(who.Person, class)
 	if i.AlarmOpen() && (Full(class) || !r.CategoryOf(i).Sealed) {

@@ -58,6 +58,7 @@ var readingRoutes = []string{
 	"/v1/names?id={person}", "/v1/register", "/v1/staffing?home=xinzhuang",
 	"/v1/stations/health", "/v1/incidents/{id}/offer",
 	"/v1/incidents/{id}/nearby",
+	"/v1/bulletins/{station}?manage=true",
 	"/v1/upgrade",
 }
 
@@ -89,6 +90,7 @@ var writingRoutes = []string{
 	"/v1/map/check", "/v1/map/confirm", "/v1/pairings",
 	"/v1/kiosk/heartbeat",
 	"/v1/reviews/{key}/reopen",
+	"/v1/bulletins/{station}/notices", "/v1/bulletins/{station}/items/{id}/withdrawal",
 	"/v1/incidents/{id}/covered",
 	"/v1/upgrade", "/v1/upgrade/release",
 }

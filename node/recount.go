@@ -66,7 +66,9 @@ func (r *recount) count(upto []alerts.Standpoint, span alerts.Span) (out Counted
 		}
 		delete(r.upto, c.cell)
 		for _, i := range c.last {
-			out.Incidents = append(out.Incidents, r.tables.Rules.Summary(i, r.tables.Locality(i)))
+			if !i.IsNotice() { // the history has none
+				out.Incidents = append(out.Incidents, r.tables.Rules.Summary(i, r.tables.Locality(i)))
+			}
 		}
 	}
 	for cell, index := range r.upto {

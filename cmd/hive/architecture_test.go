@@ -56,7 +56,7 @@ var allowedImports = map[string][]string{
 	"node/api":              {"alerts", "node/basemap", "node/internal/losses"},
 	"node/client":           {"alerts", "node/api"},
 	"node/web": {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/roads", "node/internal/losses", "node/internal/submit/intake", "node/sheet", "node/textfile",
-		"node/notifiers/ntfy", "node/web/internal/disclose", "node/web/internal/joined", "node/web/internal/live", "node/web/internal/patch", "node/web/internal/session", "node/web/internal/strict",
+		"node/notifiers/ntfy", "node/web/internal/bulletin", "node/web/internal/disclose", "node/web/internal/joined", "node/web/internal/live", "node/web/internal/patch", "node/web/internal/session", "node/web/internal/strict",
 		"node/release", "node/internal/rulesform", "node/internal/territoryfile", "node/basemap/pmtiles", "node/basemap/sectors"},
 	"node": slices.Concat(rooms, belowRooms, []string{"node/internal/demophone", "node/internal/unpaired", "node/web", "ui"}),
 
@@ -92,6 +92,7 @@ var allowedImports = map[string][]string{
 	"node/web/internal/strict":   {},
 	"node/web/internal/patch":    {},
 	"node/web/internal/joined":   {"alerts", "node/api", "node/access"},
+	"node/web/internal/bulletin": {"alerts", "node/api"},
 	"node/web/internal/disclose": {"alerts", "node/api"},
 	"node/web/internal/session":  {"alerts", "node/api", "node/access", "node/web/internal/strict"},
 	"node/web/internal/live": {"alerts", "node/api", "node/access", "node/basemap/roads",

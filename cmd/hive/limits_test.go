@@ -47,6 +47,10 @@ var limitSources = map[string]string{
 	"sectors drawn and removed at once":                            "alerts MaxSectorsDrawn MaxOutlineBytes MaxSectorsDropped",
 	"announcements, and answers, that a channel shows":             "alerts channelBlock",
 
+	"a village's notice":                     "alerts MaxNoticeWords MaxNoticeTime",
+	"notices that stand in one village":      "alerts MaxNotices",
+	"answered proposals on a village's page": "alerts MaxAnswers AnswerListed",
+
 	"alarms":                      "node/web residentLimits.residentAlarms",
 	"other reports":               "node/web residentLimits.raiseID",
 	"answers, notes and verdicts": "node/web residentLimits.actID",

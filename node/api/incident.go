@@ -73,6 +73,7 @@ type MergedStatus struct {
 
 	Departments []alerts.ShownReferral   `json:"departments,omitempty" doc:"the departments that deal with it"`
 	Appointment *alerts.ShownAppointment `json:"appointment,omitempty" doc:"the one that counts for this reporter"`
+	Proposal    *alerts.ShownProposal    `json:"proposal,omitempty"`
 	Progress    *alerts.ShownProgress    `json:"progress,omitempty"`
 }
 

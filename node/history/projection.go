@@ -364,6 +364,9 @@ func (k *Projection) write(t Tables, changed map[key]*alerts.Incident, reached m
 		err := k.commit(func(tx *sql.Tx) error {
 			rows := prepared(tx)
 			for begun := time.Now(); len(list) > 0 && time.Since(begun) < maxTxTime; list = list[1:] {
+				if changed[list[0]].IsNotice() {
+					continue
+				}
 				r := newRow(t, changed[list[0]])
 				if err := upsert(rows, &r, r.Entry > k.savedUpTo[r.Cell]); err != nil {
 					return err

@@ -21,6 +21,9 @@ func (s *actionServer) checkAction(w *session.Principal, d *action, i *alerts.In
 	if err := s.county.Rules().MayInTeam(w.Subject, d.body, mergeTarget(s.incidents, i)); err != nil {
 		return err
 	}
+	if err := s.checkAnswer(w.Subject, d.body, i); err != nil {
+		return err
+	}
 	switch b := d.body.(type) {
 	case *alerts.Led:
 		return s.checkLeader(b, i)

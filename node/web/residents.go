@@ -16,11 +16,11 @@ import (
 // phone at this station: with it the phone finds its own reports again, and nothing else.
 
 // residentOperations are all that a resident's phone may use, beside what everybody may. Each shows or changes the phone's
-// own reports only, or names whom they may be for, and costs little: lists search all incidents, so that the phone asks for
+// own reports only, names whom they may be for, or is public in a village, and costs little: lists search all incidents, so that the phone asks for
 // each by its id.
 var residentOperations = map[string]bool{
 	raiseID: true, actID: true, photoID: true, showPhotoID: true, signOutID: true,
-	"get-incident": true, "get-event": true, "who-am-i": true, mediatorsID: true,
+	"get-incident": true, "get-event": true, "who-am-i": true, mediatorsID: true, bulletinID: true,
 }
 
 // residentLimit limits what residents' phones send. A phone can forget its secret and be a new one, so that there is a

@@ -12,6 +12,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/bulletin"
 	"hivemesh/node/web/internal/disclose"
 	"hivemesh/node/web/internal/live"
 	"hivemesh/node/web/internal/session"
@@ -93,7 +94,7 @@ type Server struct {
 	hub        *live.Hub
 	health     *healthServer
 	enrolment  *enrolServer
-	unwatch    func()         // ends the subscription to changes of the stations
+	unwatch    func()         // ends the subscription to changes of stations and bulletins
 	background sync.WaitGroup // work that continues after a response
 }
 
@@ -121,7 +122,8 @@ func New(cfg Config) *Server {
 		p.metrics.local = append(p.metrics.local, cfg.StationHealth.Metrics())
 	}
 	p.site = newSite(p)
-	s.unwatch = st.Watch(p.site.onChange) // before the hub's, which tells clients of a new station
+	bulletins := bulletin.New(st)
+	s.unwatch = st.Watch(func(c api.Change) { p.site.onChange(c); bulletins.Note(c) }) // before the hub's, which tells clients of a new station
 	s.hub = live.New(live.Config{
 		Incidents: st, County: st, Presence: st, Colleagues: cfg.Colleagues, Views: p.views,
 		Sessions: p.sessions, Limits: p.rateLimits, DevicesOf: cfg.Access.Devices.Of, Now: cfg.Now,
@@ -140,6 +142,7 @@ func New(cfg Config) *Server {
 		newTerritoryFileServer(p),
 		newPhraseServer(p),
 		newReviewServer(p),
+		newBulletinServer(p, bulletins),
 		upgradeServer{cfg.Upgrades, p.tracker},
 		newRulesFormServer(p),
 		newListServer(p, cfg.Lists, cfg.PeopleTables),

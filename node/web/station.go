@@ -106,7 +106,7 @@ type Incidents interface {
 type Submitter interface {
 	// Raise submits the first event of an incident, Do any other one; a wave without a number is the next. Both answer
 	// within KeepWait, even if the disk has not confirmed the event by then. A nil error means that it is being
-	// distributed. A resident's report belongs to by.Home, if that is set. Errors: *Refusal, ErrUnknownIncident, ErrNotKept.
+	// distributed. A resident's report, or a notice, belongs to by.Home, if that is set. Errors: *Refusal, ErrUnknownIncident, ErrNotKept.
 	Raise(ctx context.Context, by alerts.Subject, clientID string, r alerts.Raised) (api.Submitted, error)
 	Do(ctx context.Context, by alerts.Subject, in alerts.IncidentID, clientID string, saw *alerts.Hash, b alerts.Body) (api.Submitted, error)
 }

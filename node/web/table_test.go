@@ -233,6 +233,10 @@ func routeTable() map[string]routeRow {
 		"GET /v1/incidents/{id}/covered":  {"", inOffice, admins},
 		"POST /v1/incidents/{id}/covered": same(`{}`, none), // nobody has accepted
 
+		"GET /v1/bulletins/{station}":                        same("", reports),
+		"POST /v1/bulletins/{station}/notices":               {`{"words":"x","until":"2000-01-01T00:00:00Z"}`, atDesk + " grid_leader village_cadre", "grid_leader village_cadre"},
+		"POST /v1/bulletins/{station}/items/{id}/withdrawal": same(`{}`, none), // an alarm stands on no bulletin
+
 		"GET /v1/stations/health":  same("", overseer),
 		"POST /v1/kiosk/heartbeat": same(`{"audible":true}`, none), // only at the kiosk's own address
 

@@ -21,6 +21,8 @@ const ways = {
   service: ['村里的事', '开证明'],
   assistance: ['村里的事', '送文书'],
   visit: ['村里的事', '请人上门'],
+  proposal: ['提建议'],
+  errand: ['跑腿代办'],
   other: ['村里的事', '别的事'],
 };
 

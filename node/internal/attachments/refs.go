@@ -16,7 +16,7 @@ type attachmentRef struct {
 	cell    alerts.CellID
 	in      alerts.IncidentID
 	taker   alerts.StationID // where it was written
-	home    alerts.StationID // of what a resident wrote: the station whose code was scanned
+	home    alerts.StationID // of what a resident wrote, or a bulletin shows: the village's station
 	at      time.Time        // of what was said of a shift: when that was recorded
 	remark  *mergedRemark    // of what a reporter added after his report was merged
 }
@@ -78,7 +78,7 @@ func refIn(i *alerts.Incident, e *alerts.Event, holders alerts.Holders, complain
 			ref.remark = &mergedRemark{e.ID, holders}
 		}
 	}
-	if e.Actor.Resident() {
+	if e.Actor.Resident() || e.Kind == alerts.KindPublished {
 		ref.home = i.Home()
 	}
 	return ref

@@ -37,6 +37,7 @@ var actionNames = map[alerts.Kind]string{
 	alerts.KindCheckedIn:        "定时报平安",
 	alerts.KindMessaged:         "上报人与经办人互相留言",
 	alerts.KindMediatorAsked:    "请调解员",
+	alerts.KindPublished:        "发通知、答复建议",
 	alerts.KindAsked:            "填写上报时的问题",
 	alerts.KindDescribed:        "补充要找的人或现场情况",
 	alerts.KindCallerGiven:      "登记报告人的联系方式",

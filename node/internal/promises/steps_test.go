@@ -180,6 +180,7 @@ var (
 		alerts.KindPhraseSet, alerts.KindStationsSet, alerts.KindListWordsSet,
 		alerts.KindReleaseSet, alerts.KindRolloutOrdered, alerts.KindRolloutStepped,
 		alerts.KindSectorsDrawn, alerts.KindSectorMarked, alerts.KindLastSeen,
+		alerts.KindPublished,
 	}
 )
 

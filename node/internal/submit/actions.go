@@ -30,7 +30,7 @@ func (d *Door) Raise(ctx context.Context, by alerts.Subject, clientID string, r 
 		clientID = uuid.NewString()
 	}
 	id := IncidentIDFor(by.Person, clientID)
-	if by.Person.Resident() && by.Home != "" {
+	if (by.Person.Resident() || r.IsNotice()) && by.Home != "" {
 		clientID = alerts.ClientForHome(by.Home)
 	}
 	d.mu.LockForAlarm()

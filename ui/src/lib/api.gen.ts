@@ -760,6 +760,37 @@ export type Action =
     }
   | {
       /**
+       * to a proposal
+       */
+      answer?: string;
+      /**
+       * the outcome of a proposal, with which a station then resolves it
+       */
+      code?: string;
+      /**
+       * client-generated id; a retry with the same id adds no second event
+       */
+      id?: string;
+      kind: 'published';
+      /**
+       * the latest decision on the same field that the client has seen
+       */
+      saw?: string;
+      /**
+       * when a notice ends
+       */
+      until?: string;
+      /**
+       * takes it off the bulletin; stands alone
+       */
+      withdrawn?: boolean;
+      /**
+       * a notice, or a proposal as it shall stand in public; without it an answer is for the author alone
+       */
+      words?: string;
+    }
+  | {
+      /**
        * when you said it, if it may have waited on the phone; it is only shown
        */
       at?: string;
@@ -1211,6 +1242,7 @@ export interface Shown {
     | 'last_seen'
     | 'messaged'
     | 'mediator_asked'
+    | 'published'
     | 'checked_in'
     | 'transferred'
     | 'briefed'
@@ -1252,6 +1284,7 @@ export interface Shown {
   photos?: string[];
   place: PlaceForm;
   progress?: ShownProgress;
+  proposal?: ShownProposal;
   /**
    * something shown is not recorded yet
    */
@@ -1400,6 +1433,7 @@ export interface ShownRef {
     | 'last_seen'
     | 'messaged'
     | 'mediator_asked'
+    | 'published'
     | 'checked_in'
     | 'transferred'
     | 'briefed'
@@ -1468,6 +1502,7 @@ export interface ShownAlarm {
     | 'last_seen'
     | 'messaged'
     | 'mediator_asked'
+    | 'published'
     | 'checked_in'
     | 'transferred'
     | 'briefed'
@@ -1818,6 +1853,7 @@ export interface ShownLine {
     | 'last_seen'
     | 'messaged'
     | 'mediator_asked'
+    | 'published'
     | 'checked_in'
     | 'transferred'
     | 'briefed'
@@ -2001,6 +2037,31 @@ export interface ShownProgress {
    * who has it in hand, the latest first
    */
   with?: ShownHandler[];
+}
+export interface ShownProposal {
+  answer?: string;
+  /**
+   * when it was answered
+   */
+  at?: string;
+  code?: string;
+  /**
+   * by when it is to be answered
+   */
+  due?: string;
+  /**
+   * for those who work on it: authors of merged proposals, who get the same answer
+   */
+  others?: number;
+  /**
+   * it cannot be released: its answer is for the author alone
+   */
+  private?: boolean;
+  withdrawn?: boolean;
+  /**
+   * the wording that was released to the bulletin; absent: none was, or it was withdrawn
+   */
+  words?: string;
 }
 export interface ShownRating {
   at: string;
@@ -2389,6 +2450,46 @@ export interface BoardRow {
    * empty: incidents at places in no township
    */
   township: string;
+}
+export interface Bulletin {
+  /**
+   * seconds within which a new proposal is to be answered; absent: nothing is promised
+   */
+  answer_within?: number;
+  /**
+   * the latest first
+   */
+  notices: BulletinItem[];
+  /**
+   * those that were answered in public, the latest first
+   */
+  proposals: BulletinItem[];
+  village: string;
+  /**
+   * with manage: where the asker may post notices at this station
+   */
+  villages?: BulletinVillage[];
+}
+export interface BulletinItem {
+  answer?: string;
+  /**
+   * when it was posted or answered
+   */
+  at: string;
+  /**
+   * the outcome of a proposal
+   */
+  code?: string;
+  /**
+   * with manage, and only for those who may withdraw it
+   */
+  id?: string;
+  until: string;
+  words: string;
+}
+export interface BulletinVillage {
+  id: string;
+  name: string;
 }
 export interface CallerGiven {
   name?: string;
@@ -3897,6 +3998,7 @@ export interface HeldText {
     | 'last_seen'
     | 'messaged'
     | 'mediator_asked'
+    | 'published'
     | 'checked_in'
     | 'transferred'
     | 'briefed'
@@ -4163,6 +4265,7 @@ export interface HistoryStep {
     | 'last_seen'
     | 'messaged'
     | 'mediator_asked'
+    | 'published'
     | 'checked_in'
     | 'transferred'
     | 'briefed'
@@ -4386,6 +4489,7 @@ export interface IncidentDetail {
     | 'last_seen'
     | 'messaged'
     | 'mediator_asked'
+    | 'published'
     | 'checked_in'
     | 'transferred'
     | 'briefed'
@@ -4427,6 +4531,7 @@ export interface IncidentDetail {
   photos?: string[];
   place: PlaceForm;
   progress?: ShownProgress;
+  proposal?: ShownProposal;
   /**
    * something shown is not recorded yet
    */
@@ -4523,6 +4628,7 @@ export interface MergedStatus {
    */
   departments?: ShownReferral[];
   progress?: ShownProgress;
+  proposal?: ShownProposal;
   /**
    * the reporter's verdict has been given
    */
@@ -4930,6 +5036,7 @@ export interface Lost {
     | 'last_seen'
     | 'messaged'
     | 'mediator_asked'
+    | 'published'
     | 'checked_in'
     | 'transferred'
     | 'briefed'
@@ -5221,6 +5328,7 @@ export interface MoveView {
     | 'last_seen'
     | 'messaged'
     | 'mediator_asked'
+    | 'published'
     | 'checked_in'
     | 'transferred'
     | 'briefed'
@@ -5330,6 +5438,18 @@ export interface NotJoinedVillage {
    */
   public: boolean;
   township: string;
+}
+export interface NoticeRequest {
+  /**
+   * client-generated id; a retry with the same id posts no second notice
+   */
+  id?: string;
+  /**
+   * may be left out
+   */
+  kind?: 'published';
+  until: string;
+  words: string;
 }
 export interface Outline {
   id: string;
@@ -5449,6 +5569,7 @@ export interface PatchedIncident {
     | 'last_seen'
     | 'messaged'
     | 'mediator_asked'
+    | 'published'
     | 'checked_in'
     | 'transferred'
     | 'briefed'
@@ -6210,6 +6331,7 @@ export interface StoodDownFrame {
     | 'last_seen'
     | 'messaged'
     | 'mediator_asked'
+    | 'published'
     | 'checked_in'
     | 'transferred'
     | 'briefed'
@@ -6773,4 +6895,14 @@ export interface WalkedReceipt {
    * when this changes, the station may have lost what you sent before: send it all again
    */
   kept_in: string;
+}
+export interface WithdrawalRequest {
+  /**
+   * client-generated id; a retry with the same id is no error
+   */
+  id?: string;
+  /**
+   * may be left out
+   */
+  kind?: 'published';
 }

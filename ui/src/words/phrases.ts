@@ -83,6 +83,7 @@ export function spanWords(at: string, until: string | undefined, now: number): s
 }
 
 export function categoryWords(c: Category | undefined, id: string): string {
+  if (id === 'village:notice') return say('bulletin.notices'); // it has no row in the rules
   return c ? c.name[chosen.language] : (formerWords('category', id) ?? say('name.category'));
 }
 
@@ -205,6 +206,8 @@ export function lineWords(line: Line, personName: (id: string) => string, cellNa
     case 'checked_in':
       if (body['person']) return say('checkin.line.stopped', { person: personName(text(body['person'])) });
       return body['minutes'] ? say('checkin.line.set', { n: Math.ceil(Number(body['minutes'])) }) : say('checkin.line.ended');
+    case 'published':
+      return say(body['withdrawn'] ? 'proposal.line.withdrawn' : body['words'] ? 'proposal.line.released' : 'proposal.line.private');
     case 'supervised':
       return say(body['lifted'] ? 'kind.supervised.lifted' : 'kind.supervised');
     case 'verified':

@@ -244,6 +244,9 @@ func (p *player) expect(ctx context.Context, st step, taken api.Submitted, begin
 	if st.Expect.Status != "" {
 		p.awaitStatus(ctx, st, begin, limit)
 	}
+	if st.Expect.Bulletin != nil {
+		p.awaitBulletin(ctx, st, begin, limit)
+	}
 	for _, v := range st.Expect.Shown {
 		p.awaitShown(ctx, v, begin, limit)
 	}

@@ -60,14 +60,15 @@ type step struct {
 
 // expectation is what a step must bring about. Devices are ids of people, or kiosk:STATION.
 type expectation struct {
-	HeardBy   []string   `yaml:"heard_by"`   // have sounded for the incident by then
-	Silent    []string   `yaml:"silent"`     // must not sound for it until the next step
-	Support   []string   `yaml:"support"`    // have sounded for this call for support
-	StoodDown []string   `yaml:"stood_down"` // were told that the alarm has ended
-	Status    string     `yaml:"status"`     // what the person sees as the incident's status
-	Refused   string     `yaml:"refused"`    // the code of the problem that the step must get
-	Shown     []teamView `yaml:"shown"`      // what people are shown of the search
-	Within    duration   `yaml:"within"`     // real time for all of the above; 3s if left out
+	HeardBy   []string      `yaml:"heard_by"`   // have sounded for the incident by then
+	Silent    []string      `yaml:"silent"`     // must not sound for it until the next step
+	Support   []string      `yaml:"support"`    // have sounded for this call for support
+	StoodDown []string      `yaml:"stood_down"` // were told that the alarm has ended
+	Status    string        `yaml:"status"`     // what the person sees as the incident's status
+	Refused   string        `yaml:"refused"`    // the code of the problem that the step must get
+	Shown     []teamView    `yaml:"shown"`      // what people are shown of the search
+	Bulletin  *bulletinView `yaml:"bulletin"`   // what the step's station shows in public
+	Within    duration      `yaml:"within"`     // real time for all of the above; 3s if left out
 }
 
 func (e expectation) people() [][]string {

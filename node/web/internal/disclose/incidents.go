@@ -32,6 +32,9 @@ func (v *Views) Next(who alerts.Subject, i *alerts.Incident) alerts.ShownNext {
 		}
 		return !understood[format]
 	})
+	if i.AwaitsAnswer() && v.station.Understands(alerts.FormatAffairs) { // its answer closes it
+		next.May = slices.DeleteFunc(next.May, func(k alerts.Kind) bool { return k == alerts.KindResolved })
+	}
 	return next
 }
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Answering, { answersProposal } from '../../bulletin/Answering.svelte';
   import type { Candidate, Candidates, Shown } from '../../lib/api';
   import { isClosed, isMissedCall } from '../../lib/county.svelte';
   import type { Desk } from '../../lib/desk.svelte';
@@ -112,6 +113,7 @@
 {#if !closed}<CancelAsked {desk} incident={i} {open} />{/if}
 
 <Facts {desk} incident={i} {open} />
+{#if answersProposal(i)}{#key i.id}<Answering {desk} incident={i} />{/key}{/if}
 {#if !closed && !i.chase}<NearbyList {desk} incident={i} brief first />{/if}
 {#if !closed && may(i, 'assigned') && !category?.test && !withDepartment && !ringFirst}
   {#key i.id}<SendCard {desk} incident={i} {candidates} {send} choose={() => act('assign')} />{/key}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import BulletinDialog from '../../bulletin/BulletinDialog.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import type { DutyDialog } from './board';
   import HeldDialog from '../../parts/HeldDialog.svelte';
@@ -15,6 +16,8 @@
   <RosterDialog {desk} {close} />
 {:else if which === 'silence'}
   <SilenceDialog {desk} {close} />
+{:else if which === 'bulletin'}
+  <BulletinDialog {desk} {close} />
 {:else if which === 'held'}
   <HeldDialog {desk} {close} />
 {/if}

@@ -1,7 +1,8 @@
 <script lang="ts">
+  import { hasBulletins } from '../../bulletin/who';
   import { clock, timeOf } from '../../lib/clock.svelte';
   import type { Desk } from '../../lib/desk.svelte';
-  import { has } from '../../lib/session.svelte';
+  import { dispatchRoles, has } from '../../lib/session.svelte';
   import { longestMute } from '../../lib/sound.svelte';
   import PageButtons from '../../parts/PageButtons.svelte';
   import LinkMark from '../../parts/LinkMark.svelte';
@@ -65,6 +66,7 @@
     {#if !desk.sound.locked}
       <button type="button" onclick={() => desk.sound.mute(longestMute, desk.session.person?.name ?? '')}>{say('sound.mute')}</button>
     {/if}
+    {#if hasBulletins(desk) && has(desk.session.person, dispatchRoles)}<button type="button" onclick={() => show('bulletin')}>{say('bulletin.title')}</button>{/if}
     <button type="button" onclick={() => show('held')}>{say('held.title')}</button>
     <button type="button" onclick={help}>{say('dispatch.keys')} <kbd>?</kbd></button>
     {#if !desk.session.authenticated}<button type="button" onclick={() => void desk.leave()}>{say('app.leave')}</button>{/if}

@@ -8,4 +8,4 @@ export function byPost(units: Unit[]): [string, Unit[]][] {
 }
 
 /** The dialogs about staffing. */
-export type DutyDialog = 'handover' | 'roster' | 'silence' | 'held';
+export type DutyDialog = 'handover' | 'roster' | 'silence' | 'held' | 'bulletin';

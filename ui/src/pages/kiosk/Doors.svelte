@@ -17,7 +17,12 @@
   </ul>
   <ul class="rest">
     {#each front.urgent as button (button.id)}<li class="urgent"><Tile {button} {visit} small /></li>{/each}
-    {#each front.village as button (button.id)}<li class="village"><Tile {button} {visit} small /></li>{/each}
+    {#if front.village.length + front.offers.length}
+      <li class="village">
+        {#each front.village as button (button.id)}<div class="matters"><Tile {button} {visit} small /></div>{/each}
+        {#each front.offers as button (button.id)}<div class="offer"><Tile {button} {visit} small /></div>{/each}
+      </li>
+    {/if}
   </ul>
 </div>
 
@@ -56,8 +61,22 @@
   }
   .village {
     flex: 1 0 100%;
+    gap: 12px;
   }
-  .village :global(strong) {
+  .matters,
+  .offer {
+    flex: 1 1 auto;
+    display: flex;
+    min-width: 0;
+  }
+  .offer :global(.tile) {
+    gap: 8px;
+    padding: 8px 12px;
+  }
+  .offer :global(.drawing) {
+    font-size: 13px;
+  }
+  .matters :global(strong) {
     font-size: 1.625rem;
   }
   @media (orientation: landscape) {
@@ -72,7 +91,16 @@
     }
   }
   @media (max-width: 600px) {
-    .village :global(strong) {
+    .village {
+      flex-wrap: wrap;
+    }
+    .matters {
+      flex-basis: 100%;
+    }
+    .offer {
+      flex-basis: 0;
+    }
+    .matters :global(strong) {
       font-size: 1.25rem;
     }
   }

@@ -1,4 +1,7 @@
 <script lang="ts">
+  import type { VillagePage } from '../../bulletin/bulletin.svelte';
+  import BulletinSheet from '../../bulletin/BulletinSheet.svelte';
+  import ProposalForm from '../../bulletin/ProposalForm.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { say } from '../../words/words.svelte';
   import AlarmCard from './AlarmCard.svelte';
@@ -16,7 +19,7 @@
   import type { Visit } from './visit.svelte';
 
   // The area beside the panic button; it shows one thing at a time.
-  const { desk, visit }: { desk: Desk; visit: Visit } = $props();
+  const { desk, visit, page }: { desk: Desk; visit: Visit; page: VillagePage } = $props();
 
   const front = $derived(visit.front);
   const call = $derived(front.at === 'call' ? visit.calls.find((c) => c.id === front.id) : undefined);
@@ -28,6 +31,10 @@
   {#key call.id}<Receipt {desk} {visit} id={call.incident} item={visit.itemOf(call)} {call} />{/key}
 {:else if front.at === 'found'}
   {#key front.incident}<Receipt {desk} {visit} id={front.incident} />{/key}
+{:else if front.at === 'bulletin'}
+  <BulletinSheet {desk} {visit} {page} />
+{:else if front.at === 'report' && front.category === 'proposal'}
+  <ProposalForm {desk} {visit} {page} />
 {:else if front.at === 'report'}
   {#key front.category}<Report {desk} {visit} id={front.category} />{/key}
 {:else if front.at === 'booking'}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { VillagePage } from '../../bulletin/bulletin.svelte';
   import { onBox } from '../../lib/box';
   import { clock } from '../../lib/clock.svelte';
   import type { Desk } from '../../lib/desk.svelte';
@@ -24,6 +25,7 @@
   // A page keeps its desk.
   // svelte-ignore state_referenced_locally
   const visit = new Visit(desk);
+  const page = new VillagePage(() => desk, () => visit.station);
   let presses: number[] = [];
 
   const station = $derived(desk.county.stationOf(desk.session.station));
@@ -125,7 +127,7 @@
     <div class="front">
       <!-- A component that fails to render must not take the panic button with it. -->
       <svelte:boundary onerror={tell}>
-        {#key visit.turn}<Front {desk} {visit} />{/key}
+        {#key visit.turn}<Front {desk} {visit} {page} />{/key}
         {#snippet failed(error, again)}
           <p role="alert">{say('kiosk.broken')} <small class="quiet">{String(error)}</small></p>
           <button
@@ -138,7 +140,7 @@
         {/snippet}
       </svelte:boundary>
     </div>
-    <Ongoing {desk} {visit} />
+    <Ongoing {desk} {visit} {page} />
     {#if desk.trouble && desk.feed.state === 'up'}<p role="alert" class="notice">{say('app.trouble', { why: desk.trouble })}</p>{/if}
   </main>
   <aside aria-label={say('kiosk.panic')}>

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import type { VillagePage } from '../../bulletin/bulletin.svelte';
+  import Headline from '../../bulletin/Headline.svelte';
   import type { Ended } from '../../lib/alarms.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { pointOf } from '../../lib/geo';
@@ -15,8 +17,8 @@
   import type { Call, Visit } from './visit.svelte';
 
   // This kiosk's own calls and the alarms nearby, each one tap away. The row is always there, so that a new alarm moves no
-  // button.
-  const { desk, visit }: { desk: Desk; visit: Visit } = $props();
+  // button. While there is no alarm, the village's notices stand in it.
+  const { desk, visit, page }: { desk: Desk; visit: Visit; page: VillagePage } = $props();
 
   /** How many fit into the row, and beside the code. */
   const [room, besideCode] = [3, 2];
@@ -117,7 +119,9 @@
   {#if count > fits && !all}
     <button type="button" class="tile" onclick={() => (all = true)}>{say('kiosk.others', { n: count - left })}</button>
   {/if}
-  {#if !count && !thanks && !near}<p class="quiet still">{front.at === 'home' && !calling ? `${say('kiosk.quiet')} · ` : ''}{say('start.beside')}</p>{/if}
+  {#if front.at === 'home' && !page.empty && !going.length && !thanks && !calling && count < fits}
+    <Headline {page} lines={code ? 2 : 1} open={() => visit.go({ at: 'bulletin' })} />
+  {:else if !count && !thanks && !near}<p class="quiet still">{front.at === 'home' && !calling ? `${say('kiosk.quiet')} · ` : ''}{say('start.beside')}</p>{/if}
   {#if code}
     <button type="button" class="tile code" onclick={() => visit.go({ at: 'code' })}>
       <span class="what"><strong>{say('report.code')}</strong></span>
@@ -134,6 +138,7 @@
     gap: 12px;
     min-height: 64px;
     margin-top: auto;
+    --headline-flex: 1 1 0;
     font-size: 1.125rem;
   }
   section :global(.nearby) {

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import ProposalState from '../../bulletin/ProposalState.svelte';
   import { clock } from '../../lib/clock.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
@@ -137,6 +138,7 @@
     <div class="people"><Responders {people} plain /></div>
     {#if !searching}<div class="bar" role="img" aria-label={say('kiosk.wanted', { n: worked.coming, of: worked.wanted })}><i style:width="{Math.min(100, (100 * worked.coming) / worked.wanted)}%"></i></div>{/if}
   {/if}
+  <ProposalState {desk} proposal={i?.goes_on?.proposal ?? i?.proposal} />
   {#if doubt}<p class="notice" role="status">{doubt}</p>{/if}
   {#if dropped}<p class="notice" role="status">{dropped}</p>{/if}
   {#if call && asking && !open.value.doing}<ReceiptQuestion categories={desk.county.categories} answer={(a) => visit.answer(call, a)} />{/if}

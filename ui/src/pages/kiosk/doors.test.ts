@@ -11,7 +11,7 @@ const shipped = [
   ...['abduction', 'missing', 'emergency', 'fire', 'security', 'help', 'panic', 'violence', 'domestic_violence', 'sexual_assault', 'suspicious', 'traffic'].map((id, n) => category(id, { order: n + 1 })),
   category('fraud', { grade: 3, alarm: false }),
   category('test', { test: true }),
-  ...['dispute', 'other', 'public_facility', 'inspection'].map((id) => small(id)),
+  ...['dispute', 'other', 'public_facility', 'inspection', 'errand', 'proposal'].map((id) => small(id)),
 ];
 const without = (...ids: string[]): Category[] => shipped.filter((c) => !ids.includes(c.id));
 const titles = (buttons: Button[]): string[] => buttons.map((b) => b.title);
@@ -28,6 +28,12 @@ describe('the first page', () => {
     const { main, urgent, village } = frontOf(shipped, false);
     expect(titles([...main, ...urgent, ...village])).toEqual(['有人病了伤了', '着火了', '人不见了', '有人打人', '偷抢、闹事', '要人帮忙', '别的急事', '村里的事']);
     expect(ids(behind('village', shipped, false))).toEqual(['dispute', 'public_facility', 'other']);
+  });
+
+  it('offers proposals and errands beside the village’s door, and in large mode first behind it', () => {
+    expect(titles(frontOf(shipped, false).offers)).toEqual(['提建议', '跑腿代办']);
+    expect(frontOf(shipped, true).offers).toEqual([]);
+    expect(ids(behind('village', shipped, true)).slice(0, 2)).toEqual(['proposal', 'errand']);
   });
 
   it('leads to every category once, whichever one the rules lack and whatever they add', () => {
@@ -51,7 +57,7 @@ describe('the first page', () => {
     const all = without('abduction', 'violence', 'domestic_violence', 'sexual_assault', 'traffic');
     expect(frontOf(all, false).main.map((b) => b.to)).toEqual(['emergency', 'fire', 'missing'].map((id) => ({ at: 'report', category: id })));
     expect(insteadOf('emergency', all)).toEqual([]);
-    expect(frontOf([], false)).toEqual({ main: [], urgent: [], village: [] });
+    expect(frontOf([], false)).toEqual({ main: [], urgent: [], village: [], offers: [] });
   });
 });
 

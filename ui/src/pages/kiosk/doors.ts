@@ -22,6 +22,8 @@ export interface Button {
 const alone = ['emergency', 'fire'];
 const together = { missing: ['missing', 'abduction'], violence: ['violence', 'domestic_violence', 'sexual_assault'] };
 const mainIDs = [...alone, ...together.missing, ...together.violence];
+/** What the village offers, beside its door. Large mode has them first behind it. */
+const offers = ['proposal', 'errand'];
 /** How many of its categories a door names. */
 const named = 3;
 
@@ -38,7 +40,8 @@ export function behind(door: Door, all: Category[], large: boolean): Category[] 
   if (door === 'missing' || door === 'violence') return pick(all, together[door]);
   const rest = reportable(all).filter((c) => !mainIDs.includes(c.id));
   if (door === 'urgent') return rest.filter((c) => isUrgent(c) && !beside(all, large).includes(c));
-  return [...rest.filter((c) => c.id !== 'other'), ...pick(all, ['other'])].filter((c) => !isUrgent(c));
+  const placed = [...offers, 'other'];
+  return [...pick(all, large ? offers : []), ...rest.filter((c) => !placed.includes(c.id)), ...pick(all, ['other'])].filter((c) => !isUrgent(c));
 }
 
 export function buttonOf(c: Category): Button {
@@ -56,12 +59,13 @@ function doorButton(door: Door, all: Category[], large: boolean): Button[] {
   return [{ id: door, title: say(`door.${door}`), hint, grade: Math.min(...categories.map((c) => c.grade)), to: { at: 'choices', door } }];
 }
 
-/** The first page: the main alarms, the other urgent matters, and the village's own. */
-export function frontOf(all: Category[], large: boolean): { main: Button[]; urgent: Button[]; village: Button[] } {
+/** The first page: the main alarms, the other urgent matters, the village's own, and what it offers. */
+export function frontOf(all: Category[], large: boolean): { main: Button[]; urgent: Button[]; village: Button[]; offers: Button[] } {
   return {
     main: [...pick(all, alone).map(buttonOf), ...doorButton('missing', all, large), ...doorButton('violence', all, large)],
     urgent: [...beside(all, large).map(buttonOf), ...doorButton('urgent', all, large)],
     village: doorButton('village', all, large),
+    offers: pick(all, large ? [] : offers).filter((c) => !isUrgent(c) && !beside(all, large).includes(c)).map(buttonOf),
   };
 }
 

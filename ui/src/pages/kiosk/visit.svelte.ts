@@ -17,7 +17,7 @@ import { chosen } from '../../words/words.svelte';
 
 /** What the area beside the panic button shows. */
 export type Front =
-  | { at: 'home' | 'lookup' | 'phone' | 'held' | 'notice' | 'silent' | 'code' | 'test' }
+  | { at: 'home' | 'lookup' | 'phone' | 'held' | 'notice' | 'silent' | 'code' | 'test' | 'bulletin' }
   | { at: 'choices'; door: Door }
   | { at: 'report' | 'booking'; category: string }
   | { at: 'alarm' | 'found'; incident: string }
@@ -268,7 +268,7 @@ export class Visit {
     const { front } = this;
     const call = front.at === 'call' ? this.calls.find((c) => c.id === front.id) : undefined;
     if (call && (this.waits(call) || this.#alertsOf(call).some((c) => this.shownOf(c)?.alarm.open))) return false;
-    return front.at === 'home' || front.at === 'test' || now - this.#touchedAt > readingTime;
+    return front.at === 'home' || front.at === 'test' || front.at === 'bulletin' || now - this.#touchedAt > readingTime;
   }
 
   /** Whether the page may reload: nobody is here, no alarm is listed, and no call for help waits or is being sent. */

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import Answering, { answersProposal } from '../../bulletin/Answering.svelte';
   import type { Shown } from '../../lib/api';
   import { clock } from '../../lib/clock.svelte';
   import { isClosed } from '../../lib/county.svelte';
@@ -140,7 +141,7 @@
     {#if over}
       <p class="over" role="status"><strong>{i.status === 'merged' && !i.waves.length ? say('phone.merged') : endOf(i.alarm?.ended_by_kind ?? i.status).title}</strong></p>
       {#if into}<button type="button" class="act" onclick={() => select(into.id)}>{say('phone.merged.show')}</button>{/if}
-    {:else}
+    {:else if !answersProposal(i)}
       <Unconfirmed {desk} incident={i} ringBack />
       <WordsLost incident={i} {me} />
       {#if part.assigned && !part.step}<p><strong>{say('phone.sent')}</strong></p>{/if}
@@ -156,7 +157,8 @@
     {#if referred && !over}{#key referred.department}<DepartmentWork {desk} incident={i} own={referred} />{/key}
     {:else if i.departments?.length}<div class="card whose"><Departments list={i.departments} {category} photos={desk.photos} /></div>{/if}
     {#if asked}<AskedWork {desk} incident={i} />{/if}
-    {#if works}<Work {desk} incident={i} />
+    {#if answersProposal(i)}<Answering {desk} incident={i} />
+    {:else if works}<Work {desk} incident={i} />
     {:else if i.offered && i.mine?.note}<p class="card told"><Written text={i.mine.note} /></p>{/if}
     {#if works && visits}<OpenHere {desk} incident={i} {select} />{/if}
     {#if talks && !category?.alarm}{@render conversation()}{/if}

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import BulletinButton from '../../bulletin/BulletinButton.svelte';
+  import BulletinDialog from '../../bulletin/BulletinDialog.svelte';
   import type { Shown } from '../../lib/api';
   import type { PageDesks } from '../../lib/pagedesks.svelte';
   import { isClosed } from '../../lib/county.svelte';
@@ -46,6 +48,7 @@
 
   let chosenID = $state<string>();
   let device = $state(false);
+  let posting = $state(false);
   let delivering = $state(false);
   const department = $derived(isOfDepartment(desk.session.person));
   const isQuiet = (d: Desk): boolean => hearsNoAlarm(d.session.person, d.county.categories);
@@ -174,6 +177,7 @@
         {#if department}<AskedList {desk} select={choose} />{/if}
         <IncidentList {desk} incidents={open} select={choose} />
         <Reviews {desk} />
+        <BulletinButton {desk} open={() => (posting = true)} />
         <Colleagues {desk} {names} />
       </main>
       <ReportBar {desk} report={(category) => (reporting = category)} deliver={department && delivers(desk.county.categories) ? () => (delivering = true) : undefined} />
@@ -189,6 +193,7 @@
 {/if}
 {#if listing && all.length}<OthersDialog {all} {pick} close={() => (listing = false)} />{/if}
 {#if reporting !== undefined && !alarm}<ReportForm {desk} id={reporting} choose={(category) => (reporting = category)} close={endReport} bind:sent={reported} />{/if}
+{#if posting && !alarm}<BulletinDialog {desk} close={() => (posting = false)} />{/if}
 {#if delivering && !alarm}<DeliverForm {desk} close={() => (delivering = false)} />{/if}
 {#if device && !alarm}<DeviceSheet {desk} {pageDesks} close={() => (device = false)} />{/if}
 

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import type { VillagePage } from '../../bulletin/bulletin.svelte';
+  import Headline from '../../bulletin/Headline.svelte';
   import { clock } from '../../lib/clock.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { numberOf, readable } from '../../lib/number';
@@ -9,8 +11,8 @@
   import type { Call } from '../kiosk/visit.svelte';
   import type { Reports } from './reports.svelte';
 
-  // The first page after the scan: what happened, and what was reported from this phone before.
-  const { desk, reports }: { desk: Desk; reports: Reports } = $props();
+  // The first page after the scan: the village's notices, what happened, and what was reported from this phone before.
+  const { desk, reports, page }: { desk: Desk; reports: Reports; page: VillagePage } = $props();
 
   const mine = $derived([...reports.calls].reverse());
   const here = $derived(reports.where.place?.words);
@@ -22,6 +24,7 @@
 </script>
 
 <section>
+  {#if !page.empty}<Headline {page} lines={2} open={() => reports.go({ at: 'bulletin' })} />{/if}
   {#if mine.length}
     <ul class="mine" aria-label={say('report.mine')}>
       {#each mine as c (c.id)}

@@ -1,5 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { VillagePage } from '../../bulletin/bulletin.svelte';
+  import BulletinSheet from '../../bulletin/BulletinSheet.svelte';
+  import ProposalForm from '../../bulletin/ProposalForm.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import LanguageButton from '../../parts/LanguageButton.svelte';
   import LinkBar from '../../parts/LinkBar.svelte';
@@ -11,6 +14,7 @@
   import Home from './Home.svelte';
   import ReportForm from './ReportForm.svelte';
   import { Reports } from './reports.svelte';
+  import WhereForm from './WhereForm.svelte';
 
   // The page behind a code for reporting. The emergency numbers stand at the same place in every state, as the panic button does at a kiosk.
   const { desk }: { desk: Desk } = $props();
@@ -18,6 +22,7 @@
   // A page keeps its desk.
   // svelte-ignore state_referenced_locally
   const reports = new Reports(desk);
+  const page = new VillagePage(() => desk, () => reports.station || desk.session.stations.own);
 
   const front = $derived(reports.front);
   const call = $derived(front.at === 'call' ? reports.calls.find((c) => c.id === front.id) : undefined);
@@ -49,6 +54,12 @@
     {#if call}
       {#key call.id}<Receipt {desk} visit={reports} id={call.incident} item={reports.itemOf(call)} {call} />{/key}
       {#if call.incident}<button type="button" class="plain forget" onclick={() => reports.forget(call.id)}>{say('report.forget')}</button>{/if}
+    {:else if front.at === 'bulletin'}
+      <BulletinSheet {desk} visit={reports} {page} />
+    {:else if front.at === 'report' && front.category === 'proposal'}
+      <ProposalForm {desk} visit={reports} {page} more={reports.unplaced}>
+        {#if reports.asksVillage}<WhereForm {desk} {reports} readers={say('seen.village')} />{/if}
+      </ProposalForm>
     {:else if front.at === 'report'}
       {#key front.category}<ReportForm {desk} {reports} id={front.category} />{/key}
     {:else if front.at === 'booking'}
@@ -63,7 +74,7 @@
         <button type="button" class="plain" onclick={reports.home}>{say('kiosk.done')}</button>
       </section>
     {:else}
-      <Home {desk} {reports} />
+      <Home {desk} {reports} {page} />
     {/if}
     {#if desk.trouble && desk.feed.state === 'up'}<p role="alert" class="notice">{say('app.trouble', { why: desk.trouble })}</p>{/if}
   </main>

@@ -1,0 +1,56 @@
+<script lang="ts">
+  import { clock } from '../lib/clock.svelte';
+  import type { Desk } from '../lib/desk.svelte';
+  import { Draft } from '../lib/draft.svelte';
+  import { newID } from '../lib/ids';
+  import { dayOf, fromInput, plusDays } from '../lib/times';
+  import { say } from '../words/words.svelte';
+  import { endAfter, lastDayWords } from './days';
+
+  // A notice and its last day.
+  const { desk, village }: { desk: Desk; village: string } = $props();
+
+  /** The usual last days, counted from today, and the furthest that a station takes. */
+  const [spans, furthest] = [{ today: 0, tomorrow: 1, week: 6, month: 29 }, 88];
+  type Span = keyof typeof spans | 'other';
+
+  const draft = new Draft('bulletin.notice', { words: '', span: 'week' as Span, day: '' });
+  const v = draft.value;
+  const until = $derived(v.span !== 'other' ? endAfter(clock.now, spans[v.span]) : v.day ? plusDays(fromInput(v.day), 1) : undefined);
+
+  function submit(e: SubmitEvent): void {
+    e.preventDefault();
+    if (until) draft.sent(desk.outbox.put(newID(), `/v1/bulletins/${village}/notices`, { kind: 'published', words: v.words.trim(), until: until.toISOString() }));
+  }
+</script>
+
+<form onsubmit={submit}>
+  <label>
+    {say('bulletin.words')} <small class="quiet">{say('bulletin.words.why')}</small>
+    <textarea rows="3" maxlength="300" bind:value={v.words} required></textarea>
+  </label>
+  <fieldset>
+    <legend>{until ? say('bulletin.until', { day: lastDayWords(until, clock.now) }) : say('bulletin.day')}</legend>
+    {#each [...Object.keys(spans), 'other'] as Span[] as span (span)}
+      <label class="choice"><input type="radio" name="span" value={span} bind:group={v.span} /> {say(`bulletin.for.${span}`)}</label>
+    {/each}
+  </fieldset>
+  {#if v.span === 'other'}
+    <label>{say('bulletin.day')} <input type="date" bind:value={v.day} min={dayOf(clock.now)} max={dayOf(plusDays(clock.now, furthest))} required /></label>
+  {/if}
+  <button type="submit" class="act">{say('bulletin.post')}</button>
+</form>
+
+<style>
+  fieldset {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 16px;
+  }
+  .choice {
+    gap: 6px;
+  }
+  .act {
+    min-height: 56px;
+  }
+</style>

@@ -1,0 +1,62 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { RaiseBody } from '../lib/api';
+  import { villageReads } from '../lib/categories';
+  import type { Desk } from '../lib/desk.svelte';
+  import { Draft } from '../lib/draft.svelte';
+  import { ease } from '../pages/kiosk/ease.svelte';
+  import Sheet from '../pages/kiosk/Sheet.svelte';
+  import type { Visit } from '../pages/kiosk/visit.svelte';
+  import FirstAnswers from '../parts/FirstAnswers.svelte';
+  import { newAnswers } from '../parts/questions';
+  import { say } from '../words/words.svelte';
+  import type { VillagePage } from './bulletin.svelte';
+
+  // A resident's proposal, at a kiosk or on a phone. Before he sends it he is told who reads it and what may become public.
+  const { desk, visit, page, more = {}, children }: { desk: Desk; visit: Visit; page: VillagePage; more?: Partial<RaiseBody>; children?: Snippet } = $props();
+
+  const draft = new Draft('report.proposal', { note: '', answers: {} as Record<string, string> });
+  const category = $derived(desk.county.category('proposal'));
+
+  function submit(e: SubmitEvent): void {
+    e.preventDefault();
+    const note = draft.value.note.trim();
+    draft.sent(visit.raise({ ...more, category: 'proposal', ...(note ? { note } : {}), answers: newAnswers(draft.value.answers) }));
+  }
+</script>
+
+<Sheet title={say('plain.proposal')} close={visit.home}>
+  <form onsubmit={submit}>
+    {@render children?.()}
+    <label>
+      {say('proposal.yours')}
+      {#if ease.large}<small class="quiet">{say('proposal.speak')}</small>{/if}
+      <textarea bind:value={draft.value.note} rows={ease.large ? 2 : 4} maxlength="1000" required={!ease.large}></textarea>
+    </label>
+    <FirstAnswers {category} answers={draft.value.answers} client={desk.client} station={visit.station} />
+    <p>
+      {#if page.answerDays}<strong>{say('proposal.within', { n: page.answerDays })}</strong>{/if}
+      {say('proposal.public')}
+      <small class="quiet">{say(villageReads(category, draft.value.answers) ? 'proposal.readers' : 'seen.police')}</small>
+    </p>
+    <button type="submit" class="act">{say('proposal.send')}</button>
+  </form>
+</Sheet>
+
+<style>
+  form {
+    flex: 1;
+    display: flex;
+    flex-direction: column;
+  }
+  p small {
+    display: block;
+  }
+  form button.act {
+    position: sticky;
+    bottom: 0;
+    margin-top: auto;
+    min-height: 84px;
+    font-size: 1.3em;
+  }
+</style>
