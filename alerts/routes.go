@@ -113,16 +113,17 @@ func (p *problems) routes(r *Rules, id string, c Category) {
 	at := "categories." + id + ".refers"
 	p.refuse(len(c.Refers) > maxRoutes, fmt.Sprintf("一个类别最多只能有 %d 条归口规则", maxRoutes),
 		"%s: %d rows, at most %d", at, len(c.Refers), maxRoutes)
-	p.refuse(len(c.Refers) > 0 && (len(c.Rings) > 0 || c.PoliceOnly()), "会发出告警、保密或只由民警办理的类别，不能自动转给部门",
+	p.refuse(len(c.Refers) > 0 && (len(c.Rings) > 0 || c.PoliceOnly()), "会发出告警、保密或只由民警办理的类别，不能自动转给部门。请删除它的归口规则",
 		"%s: only small matters go to a department by themselves: this category has an alarm, is sealed or is for the police", at)
 	for k, row := range c.Refers {
-		p.refuse(!r.IsDepartment(row.To), "归口规则里的“"+string(row.To)+"”不是部门，或已被删除。请另选一个部门",
+		p.refuse(row.To == "", "请选择转给哪个部门", "%s.%d.to: name the department", at, k)
+		p.refuse(row.To != "" && !r.IsDepartment(row.To), "归口规则里的“"+r.RoleName(row.To).Zh+"”不是部门，或已被删除。请另选一个部门",
 			"%s.%d.to: %.40q is no role that counts as department_desk", at, k, row.To)
 		p.text(fmt.Sprintf("%s.%d.instructions", at, k), row.Instructions, maxLine)
 		chosen := func(q Question) bool {
 			return q.ID == row.Question && hasCode(q.Choices, row.Answer) && !slices.Contains(q.Post, row.Answer)
 		}
-		p.refuse(row.Question+row.Answer != "" && !slices.ContainsFunc(c.Asks, chosen), "归口规则用到的问题或选项不存在，或者是直接报给派出所的选项。请另选一个",
+		p.refuse(row.Question+row.Answer != "" && !slices.ContainsFunc(c.Asks, chosen), "归口规则用到的问题或选项不存在，或者是直接报给派出所的选项。请删除这条归口规则，或另选一个",
 			"%s.%d: question %.40q has no choice %.40q that may go to a department", at, k, row.Question, row.Answer)
 		shadows := func(o Route) bool { return o.Question == "" || o.Question == row.Question && o.Answer == row.Answer }
 		p.refuse(slices.ContainsFunc(c.Refers[:k], shadows), "有一条归口规则永远用不上：前面的规则已经包含了它。请删除，或调到前面",

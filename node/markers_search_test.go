@@ -47,7 +47,7 @@ var readingRoutes = []string{
 	"/v1/history", "/v1/history?q={word}", "/v1/history/{id}", "/v1/history.csv", "/v1/history.xlsx", "/v1/board", "/v1/reports/figures",
 	"/v1/reports/figures.csv", "/v1/reports/figures.xlsx", "/v1/reports/coverage.csv", "/v1/desks", "/v1/desks/{post}/handover", "/v1/roster",
 	"/v1/roster/mine", "/v1/silence?category=missing", "/v1/forecast?category=missing&grid=xinzhuang", "/v1/people", "/v1/people/{person}",
-	"/v1/changes", "/v1/changes/waiting", "/v1/changes/{index}/undo",
+	"/v1/changes", "/v1/rules/offers", "/v1/changes/waiting", "/v1/changes/{index}/undo",
 	"/v1/mediators", "/v1/session", "/v1/mesh", "/v1/people/{person}/key", "/v1/way?from=116.5,39.32&to=116.52,39.33",
 	"/v1/phrases", "/v1/phrases/{phrase}", "/v1/announcement?category=fire&area=xinzhuang", "/v1/people/{person}/bell",
 	"/v1/lists/people.csv", "/v1/lists/people.xlsx", "/v1/lists/stations.csv", "/v1/lists/stations.xlsx", "/v1/preparation",

@@ -57,7 +57,7 @@ var allowedImports = map[string][]string{
 	"node/client":           {"alerts", "node/api"},
 	"node/web": {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/roads", "node/internal/losses", "node/internal/submit/intake", "node/sheet", "node/textfile",
 		"node/notifiers/ntfy", "node/web/internal/bulletin", "node/web/internal/disclose", "node/web/internal/joined", "node/web/internal/live", "node/web/internal/patch", "node/web/internal/session", "node/web/internal/strict",
-		"node/release", "node/internal/rulesform", "node/internal/territoryfile", "node/basemap/pmtiles", "node/basemap/sectors"},
+		"node/release", "node/internal/ruleoffers", "node/internal/rulesform", "node/internal/territoryfile", "node/basemap/pmtiles", "node/basemap/sectors"},
 	"node": slices.Concat(rooms, belowRooms, []string{"node/internal/demophone", "node/internal/unpaired", "node/web", "ui"}),
 
 	"node/internal/acme":          {"cluster/disk", "node/textfile"},
@@ -73,7 +73,8 @@ var allowedImports = map[string][]string{
 	"node/internal/phones": {"alerts", "cluster/gossip", "cluster/trust"},
 
 	"node/internal/territoryfile": {"alerts", "node/api", "node/internal/geofile", "node/sheet"},
-	"node/internal/rulesform":     {"alerts", "node/api", "node/internal/yamledit", "node/textfile"},
+	"node/internal/rulesform":     {"alerts", "node/api", "node/internal/ruleoffers", "node/internal/yamledit", "node/textfile"},
+	"node/internal/ruleoffers":    {"alerts", "configs", "node/api", "node/internal/yamledit", "node/textfile"},
 	"node/internal/yamledit":      {},
 
 	"node/internal/certs/certstest": {"node/internal/config"},

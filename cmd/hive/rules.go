@@ -19,6 +19,7 @@ type rulesCmd struct {
 	Set   rulesSetCmd   `cmd:"" help:"Put a file of rules in force in the whole county."`
 
 	Change  rulesChangeCmd  `cmd:"" help:"Change single values of the rules in force, as the form in /admin does."`
+	Offers  rulesOffersCmd  `cmd:"" help:"List, take or decline the changes that this release offers for the rules."`
 	Hear    rulesHearCmd    `cmd:"" help:"Say who would hear an alarm that is raised at a place now."`
 	Explain rulesExplainCmd `cmd:"" help:"Say who holds what people write, for how long, and what each role sees."`
 }

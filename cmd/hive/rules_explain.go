@@ -56,11 +56,15 @@ type explanation struct {
 	Texts    map[string]alerts.Holders `json:"texts"`
 	Roles    []alerts.RoleSight        `json:"roles"`
 	Nearby   []alerts.NearbyKind       `json:"nearby,omitempty"`
+	Refers   []api.RouteView           `json:"refers,omitempty"`
 }
 
 func explanations(r *alerts.Rules, categories []string) (out []explanation) {
 	for _, id := range categories {
-		e := explanation{id, r.YearsKept(id), map[string]alerts.Holders{}, r.RoleSights(id), r.NearbyFor(id)}
+		e := explanation{id, r.YearsKept(id), map[string]alerts.Holders{}, r.RoleSights(id), r.NearbyFor(id), nil}
+		for _, row := range r.Categories[id].Refers {
+			e.Refers = append(e.Refers, api.RouteView(row))
+		}
 		for _, f := range alerts.TextFields() {
 			e.Texts[f.Name] = r.TextHolders(id, f)
 		}
@@ -120,6 +124,7 @@ func explainCategories(to console, r *alerts.Rules) {
 	fmt.Fprintln(to.out, say("\n事件归档满保存年限后，所有站点都会删除大家写的文字。", "\nWhat people write is deleted so long after its incident was archived, at every station."))
 	explainFields(to, r, "")
 	explainNearby(to, r)
+	explainRoutes(to, r, slices.Sorted(maps.Keys(r.Categories))...)
 	if len(r.Roles) > 0 {
 		fmt.Fprintln(to.out, say("\n本县自设的角色：", "\nRoles of the county's own:"))
 		rows := [][]string{headings("角色,,权限等同于", "ROLE,,MAY DO AND SEE WHAT MAY")}
@@ -198,6 +203,7 @@ func explainCategory(to console, r *alerts.Rules, id string) {
 	if names := nearbyNames(r, id); names != "" {
 		fmt.Fprintln(to.out, say("显示附近的：%s", "Shown nearby: %s", names))
 	}
+	explainRoutes(to, r, id)
 	explainVillage(to, r, c)
 	fmt.Fprintln(to.out, say("\n事件归档 %s后，所有站点都会删除文字、照片和语音。",
 		"\nWhat people write, photos and voice messages are deleted %s after the incident was archived, at every station.", years(r.YearsKept(id))))

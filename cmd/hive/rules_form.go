@@ -28,7 +28,8 @@ func (rulesChangeCmd) Help() string {
     hive rules change                        # lists the rows
     hive rules change fire                   # lists its fields
     hive rules change fire rings=1500m,3km,county wanted=6
-    hive rules change 突发紧急 --add 溺水 发生了什么=有人落水`
+    hive rules change 突发紧急 --add 溺水 发生了什么=有人落水
+    hive rules change public_facility refers.about.lamp.to=power refers.about.lamp.instructions=请派人检修`
 }
 
 func (c rulesChangeCmd) Run(ctx context.Context, to console) error {
@@ -61,17 +62,27 @@ func (c rulesChangeCmd) change(ctx context.Context, to console, at *remote, form
 	if err != nil {
 		return err
 	}
-	var edited api.RulesForm
-	if err := at.post(asking, "/v1/rules/form", api.RulesFormRequest{Text: form.Text, Edits: edits}, &edited); err != nil {
+	edited, err := editRules(asking, at, api.RulesFormRequest{Text: form.Text, Edits: edits})
+	if err != nil {
 		return err
+	}
+	return c.saveRules(ctx, to, at, c.lossFlags, edited)
+}
+
+// editRules returns the form after some edits, or its mistakes as an error.
+func editRules(ctx context.Context, at *remote, ask api.RulesFormRequest) (edited api.RulesForm, err error) {
+	if err := at.post(ctx, "/v1/rules/form", ask, &edited); err != nil {
+		return edited, err
 	}
 	var mistakes []error
 	for _, m := range edited.Mistakes {
 		mistakes = append(mistakes, alerts.Mistakef("%s：%s", "%s: %s", m.Where, m.What))
 	}
-	if len(mistakes) > 0 {
-		return errors.Join(mistakes...)
-	}
+	return edited, errors.Join(mistakes...)
+}
+
+// saveRules prints the differences of an edited form, and saves it.
+func (b sessionFlags) saveRules(ctx context.Context, to console, at *remote, f lossFlags, edited api.RulesForm) error {
 	if len(edited.Differences) == 0 {
 		fmt.Fprintln(to.out, say("规则本来就是这样，没有改动。", "The rules say that already; nothing was changed."))
 		return nil
@@ -79,10 +90,10 @@ func (c rulesChangeCmd) change(ctx context.Context, to console, at *remote, form
 	for _, line := range edited.Differences {
 		fmt.Fprintln(to.out, inLanguage(line))
 	}
-	if c.DryRun {
-		return c.printConfigLosses(ctx, to, "/v1/rules", edited.Text)
+	if f.DryRun {
+		return b.printConfigLosses(ctx, to, "/v1/rules", edited.Text)
 	}
-	return postConfigPart(ctx, to, at, c.lossFlags, "/v1/rules", edited.Text, say("新规则", "the new rules"))
+	return postConfigPart(ctx, to, at, f, "/v1/rules", edited.Text, say("新规则", "the new rules"))
 }
 
 func (c rulesChangeCmd) edits(form api.RulesForm) (out []api.RuleEdit, err error) {

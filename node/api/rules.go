@@ -46,6 +46,15 @@ type CategoryView struct {
 
 	Former []FormerWording `json:"former,omitempty" doc:"oldest first; what an incident stored at some time is named by the first that lasted beyond that time and has it, or else by the rows in force"`
 	Search bool            `json:"search,omitempty" doc:"somebody is looked for: its incidents have a chase and take last_seen"`
+	Refers []RouteView     `json:"refers,omitempty" doc:"what goes to a department by itself; the first row that fits counts"`
+}
+
+// RouteView sends the incidents of a category, or those with one answer, to a department.
+type RouteView struct {
+	To           alerts.Role `json:"to"`
+	Question     string      `json:"question,omitempty" doc:"with answer; absent: every incident of the category"`
+	Answer       string      `json:"answer,omitempty"`
+	Instructions string      `json:"instructions,omitempty"`
 }
 
 // FormerWording is the questions, steps and outcomes of a category that a version of the rules reworded or removed, as they

@@ -4,8 +4,8 @@ import "hivemesh/alerts"
 
 // RuleEdit is one change in the form of the rules.
 type RuleEdit struct {
-	Do      string `json:"do" enum:"set,add,remove"`
-	Section string `json:"section" enum:"categories,clocks,rounds,roles,retention,controller"`
+	Do      string `json:"do" enum:"set,add,remove,take,decline" doc:"take and decline are for the section offers"`
+	Section string `json:"section" enum:"categories,clocks,rounds,roles,retention,controller,offers"`
 	Row     string `json:"row" maxLength:"96" doc:"id of the row; add: the new one's, in small letters, digits and _"`
 	Field   string `json:"field,omitempty" maxLength:"300" doc:"set: id or Chinese label of the field; for a list its id with .add, .remove or .up, and an item as the value"`
 	Value   string `json:"value,omitempty" maxLength:"8000" doc:"set: as RuleField.value, or as people write it: 1.5公里, 15秒, 网格员; add: the name"`
@@ -27,6 +27,28 @@ type RulesForm struct {
 	Choices     map[string][]alerts.Coded `json:"choices" doc:"by RuleField.choices"`
 	Mistakes    []RuleMistake             `json:"mistakes" doc:"while there are any, the text must not be saved: it may lack an edit"`
 	Differences []alerts.Text             `json:"differences" doc:"from the rules in force"`
+	Offers      []RuleOffer               `json:"offers,omitempty" doc:"as GET /v1/rules/offers, after the edits"`
+}
+
+// RuleOffers is the answer of GET /v1/rules/offers.
+type RuleOffers struct {
+	Offers []RuleOffer `json:"offers"`
+}
+
+// The states of a RuleOffer.
+const (
+	OfferOpen     = "open"
+	OfferDeclined = "declined"
+	OfferTaken    = "taken"
+)
+
+// RuleOffer is a change that this release offers, and the county's rules lack.
+type RuleOffer struct {
+	ID      string        `json:"id" doc:"the row of an edit that takes or declines it"`
+	State   string        `json:"state" enum:"open,declined,taken" doc:"a declined one can still be taken; taken: by an edit that is not saved yet"`
+	Title   alerts.Text   `json:"title"`
+	Does    []alerts.Text `json:"does"`
+	Warning *alerts.Text  `json:"warning,omitempty" doc:"why it would not work yet"`
 }
 
 // RuleRow is one page of the form: a category, a round, the clocks of a grade.
@@ -42,7 +64,7 @@ type RuleRow struct {
 type RuleField struct {
 	ID       string      `json:"id" doc:"an item's fields begin with the ids of its list and itself: asks.where.name.zh"`
 	Kind     string      `json:"kind" enum:"text,number,duration,time,rings,one,several,flag,list"`
-	Group    string      `json:"group,omitempty" enum:"alarm,card,asks,steps,codes,clocks,english,when,who"`
+	Group    string      `json:"group,omitempty" enum:"alarm,card,asks,steps,codes,refers,clocks,english,when,who"`
 	Label    alerts.Text `json:"label"`
 	Value    string      `json:"value" doc:"durations as 15s, 10m, 2h, 3d; rings as 800m,3km,county; lists with commas; a flag as true; empty: not given"`
 	Shown    alerts.Text `json:"shown" doc:"the value in words"`

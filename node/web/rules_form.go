@@ -8,13 +8,15 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/ruleoffers"
 	"hivemesh/node/internal/rulesform"
 )
 
 const (
 	rulesFormDoc = "Requires an admin at a police post or centre, and changes nothing. The answer's `text` differs from the one " +
 		"that was edited only where an edit says so; POST /v1/rules puts it in force."
-	hearingDoc = "Requires an admin at a police post or centre, and raises nothing. It counts the people whom each ring would call, " +
+	ruleOffersDoc = "Requires an admin at a police post or centre. An offer is taken or declined by an edit of POST /v1/rules/form."
+	hearingDoc    = "Requires an admin at a police post or centre, and raises nothing. It counts the people whom each ring would call, " +
 		"by their last position or else their home, whether that has a box or not."
 )
 
@@ -36,6 +38,26 @@ func (s *rulesFormServer) routes(r *router) {
 	form.MaxBodyBytes, hearing.MaxBodyBytes = maxConfigBody, maxConfigBody
 	add(r, signedIn, form, s.form)
 	add(r, signedIn, hearing, s.hearing)
+	add(r, signedIn, withDoc(get("/v1/rules/offers", "list-rule-offers", "List the changes that this release offers for the rules", "county"), ruleOffersDoc), s.offers)
+}
+
+type ruleOffersOutput struct{ Body api.RuleOffers }
+
+func (s *rulesFormServer) offers(_ context.Context, c *call, _ *struct{}) (*ruleOffersOutput, error) {
+	rules := s.county.Rules()
+	if err := rules.May(c.who.Subject, alerts.Action(alerts.KindRulesSet), nil); err != nil {
+		return nil, err
+	}
+	text, _ := s.county.ConfigText(alerts.KindRulesSet)
+	return &ruleOffersOutput{api.RuleOffers{Offers: s.offeredTo().List(rules, string(text))}}, nil
+}
+
+func (s *rulesFormServer) offeredTo() ruleoffers.County {
+	c := ruleoffers.County{Older: func(format uint64) bool { return !s.members.Understands(format) }}
+	for _, p := range alerts.OfDepartments(s.county.People()) {
+		c.Staffed = append(c.Staffed, p.Roles...)
+	}
+	return c
 }
 
 type rulesFormInput struct{ Body api.RulesFormRequest }
@@ -55,6 +77,7 @@ func (s *rulesFormServer) form(_ context.Context, c *call, in *rulesFormInput) (
 }
 
 func (s *rulesFormServer) places() (p rulesform.Places) {
+	p.County = s.offeredTo()
 	grids, named := s.county.Territory().Grids(), map[string]int{}
 	for _, g := range grids {
 		named[g.Name]++

@@ -173,6 +173,7 @@ func routeTable() map[string]routeRow {
 		"POST /v1/rules":                    same(`{"text":"x"}`, admins),
 		"POST /v1/rules/check":              same(`{"text":"x"}`, admins),
 		"POST /v1/rules/form":               same(`{}`, admins),
+		"GET /v1/rules/offers":              same("", admins),
 		"POST /v1/rules/hearing":            same(`{"category":"fire","grid":"xinzhuang"}`, admins),
 		"POST /v1/territory/check":          same(`{"text":"x"}`, admins),
 		"POST /v1/territory/preview":        same("x", admins),

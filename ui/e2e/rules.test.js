@@ -1,6 +1,7 @@
 // A clerk changes the rules by form: she sees who would hear a fire, loses nothing that she typed, and undoes nobody's change.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
 import { allButColours, inEnglish, violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { password } from './enrol.js';
@@ -11,6 +12,7 @@ import { until } from './until.js';
 const desk = { width: 1280, height: 800 };
 const phone = { width: 390, height: 844 };
 const long = { timeout: 300_000 };
+const lastRelease = fileURLToPath(new URL('../../node/internal/config/testdata/rules-ca5fc7b.yaml', import.meta.url));
 const strangers = [];
 const failures = [];
 
@@ -38,7 +40,7 @@ async function meanwhile(...edits) {
 }
 
 before(async () => {
-  county = await OwnCounty.start(['hancun-post']);
+  county = await OwnCounty.start(['hancun-post'], [], ['--rules-file', lastRelease]);
   office = await county.as();
   await meanwhile({ do: 'add', section: 'roles', row: 'own_gas', value: '燃气公司' });
   for (const [name, role] of [['王秀兰', 'volunteer'], ['赵大勇', 'grid_worker'], ['孙立', 'own_gas']]) {
@@ -55,12 +57,66 @@ before(async () => {
   await page.getByLabel(/^登录名/).fill('yu');
   await page.getByLabel(/^密码/).fill(password);
   await page.getByLabel(/^密码/).press('Enter');
-  await button('规则').click();
 });
 
 after(async () => {
   await browser?.close();
   await county?.stop();
+});
+
+test('a county with the rules of the last release is offered what they lack, once', long, async () => {
+  const offer = (name) => page.getByRole('region', { name });
+  await page.getByText('有几项可选的新办法').waitFor();
+  await shot(page, 'rules-offers-hint');
+  await button('去看看').click();
+  await offer('路灯坏了').getByText('还没有人属于“供电所”').waitFor();
+  await shot(page, 'rules-offers');
+  for (const name of ['说和了', '民意参政组', '民事服务组', '什么坏了']) await offer(name).getByRole('button', { name: '采用' }).click();
+  await offer('民风评议组').getByRole('button', { name: '不需要' }).click();
+  await offer('民意参政组').getByRole('button', { name: '撤回' }).click();
+  await page.reload();
+  await offer('说和了').getByText('已放进修改').waitFor();
+  assert.match(await inForce(), /needs: \[agreement\]/, 'nothing changes before it is saved');
+  await page.setViewportSize(phone);
+  await shot(page, 'rules-offers');
+  assert.deepEqual(await violations(page), []);
+  await page.setViewportSize(desk);
+  await save('新增类别：跑腿代办');
+  assert.doesNotMatch(await inForce(), /needs: \[agreement\]/);
+  await offer('民意参政组').getByRole('button', { name: '不需要' }).click();
+  await save('以后不再提醒');
+  await page.getByText('以前没有采用的（2）').waitFor();
+
+  const asked = page.waitForResponse(/rules\/offers/);
+  await button('人员').click();
+  await (await asked).finished();
+  await button(/^王秀兰/).click();
+  await page.getByRole('option', { name: '民事服务组' }).first().waitFor({ state: 'attached' });
+  assert.equal(await button('去看看').count(), 0);
+  await button('规则').click();
+});
+
+test('lamps are sent to a department, and the review says what that takes away', long, async () => {
+  await button('公共设施').click();
+  await page.getByLabel('哪些事').selectOption({ label: '“什么坏了：路灯、电线”转给' });
+  await page.getByLabel('哪个部门').selectOption({ label: '供电所' });
+  await button('添加这一条').click();
+  await page.getByLabel('给部门的话').fill('请当天检修');
+  await shot(page, 'rules-routes');
+  await page.setViewportSize(phone);
+  await button('添加这一条').scrollIntoViewIfNeeded();
+  await shot(page, 'rules-routes');
+  assert.deepEqual(await violations(page), []);
+  await page.setViewportSize(desk);
+  await button('核对并保存').click();
+  for (const said of ['不再先交给村里办', '名册里没有人属于“供电所”']) await dialog().getByText(said).waitFor();
+  await shot(page, 'rules-routes-review');
+  await button('知道影响，仍然保存').click();
+  await page.getByText(/^已生效：现在是第/).waitFor();
+  const { refers } = (await office.get('/v1/rules')).categories.find((c) => c.id === 'public_facility');
+  assert.deepEqual(refers, [{ to: 'power', question: 'about', answer: 'lamp', instructions: '请当天检修' }]);
+  await button(/^删除：/).click();
+  await save('不再自动转给供电所');
 });
 
 test('a wrong ring is named at its field, and who would hear a fire is shown before saving', long, async () => {

@@ -2,8 +2,11 @@ package county
 
 import (
 	"bytes"
+	"os"
 	"strings"
 	"testing"
+
+	"github.com/goccy/go-yaml"
 
 	"hivemesh/alerts"
 	"hivemesh/configs"
@@ -62,4 +65,55 @@ func edited(t *testing.T, text []byte, old, now string) []byte {
 		t.Fatalf("the tables have no %q", old)
 	}
 	return bytes.Replace(text, []byte(old), []byte(now), 1)
+}
+
+// A county that is founded today may have stations of the last release.
+func TestTheLastReleaseCanReadTheShippedRules(t *testing.T) {
+	const lastRelease = alerts.FormatTallies
+	shipped, err := config.LoadRules("")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, newer := range newerKeys {
+		if newer.format > lastRelease && newer.used(shipped) {
+			t.Errorf("the shipped rules use %s", newer.keys)
+		}
+	}
+	// A key or a kind that has no row in newerKeys is found by comparing with the rules of that release.
+	text, err := os.ReadFile("../config/testdata/rules-ca5fc7b.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	known := keysIn(t, text)
+	for key := range keysIn(t, configs.Rules) {
+		if !known[key] {
+			t.Errorf("the shipped rules use %s, which those of the last release do not", key)
+		}
+	}
+}
+
+// keysIn returns the paths of all keys, without the ids of categories and roles and without positions in lists.
+func keysIn(t *testing.T, text []byte) map[string]bool {
+	var root any
+	if err := yaml.Unmarshal(text, &root); err != nil {
+		t.Fatal(err)
+	}
+	keys := map[string]bool{}
+	var walk func(path string, v any)
+	walk = func(path string, v any) {
+		keys[path] = true
+		items, _ := v.([]any)
+		for _, item := range items {
+			walk(path, item)
+		}
+		pairs, _ := v.(map[string]any)
+		for key, item := range pairs {
+			if path == ".categories" || path == ".roles" || strings.HasSuffix(path, "clocks") && path != ".clocks" {
+				key = "*"
+			}
+			walk(path+"."+key, item)
+		}
+	}
+	walk("", root)
+	return keys
 }

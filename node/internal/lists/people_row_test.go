@@ -22,6 +22,10 @@ func TestListsAsOfficesKeepThem(t *testing.T) {
 			says: []string{"#村名空着，按上一行算作辛屯村"},
 			has:  map[string]string{"赵春梅": "xinzhuang 13800138101 grid_worker", "钱大海": "xinzhuang 13800138102 village_cadre", "孙立军": "zhangyong village_cadre"},
 		},
+		"the village's three groups": {
+			file: "村,姓名,职务\n辛屯村,赵春梅,民意参政组\n辛屯村,钱大海,民风评议组组长\n辛屯村,孙立军,民事服务组成员\n",
+			has:  map[string]string{"赵春梅": "xinzhuang proposal_group", "钱大海": "xinzhuang review_group", "孙立军": "xinzhuang errand_group"},
+		},
 		"an area under merged cells": {
 			file: "范围,截止,姓名,站点,角色\n曹家务乡,2027-06-30,赵春梅,曹家务乡派出所,民警\n,,钱大海,曹家务乡派出所,民警\n",
 			says: []string{"钱大海 added !获得“民警”的权限，请核对。 !别的行填了范围，这一行没有", "!别的行填了截止日期"},

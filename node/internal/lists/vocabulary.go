@@ -42,6 +42,9 @@ var usualTitles = map[alerts.Role]string{
 	alerts.Officer:         "社区民警 驻村民警 包村民警",
 }
 
+// groupTitles replace the 组 of a role such as 民意参政组 in the job titles of its people.
+const groupTitles = "小组 组长 组员 组组长 组副组长 组组员 组成员 小组组长 小组成员"
+
 // politicalStatus is what offices write under 身份 that says nothing about anybody's work.
 var politicalStatus = []string{"党员", "中共党员", "预备党员", "中共预备党员", "团员", "共青团员"}
 
@@ -88,6 +91,13 @@ func newVocabulary(rules *alerts.Rules, territory *alerts.Territory, homes []pla
 	for role, titles := range usualTitles {
 		for title := range strings.FieldsSeq(titles) {
 			v.titles[title] = string(role)
+		}
+	}
+	for role, row := range rules.Roles {
+		if group, is := strings.CutSuffix(row.Name.Zh, "组"); is {
+			for title := range strings.FieldsSeq(groupTitles) {
+				v.titles[group+title] = string(role)
+			}
 		}
 	}
 	v.homes.gone = "已删除的村庄站点" // names of places are Chinese in every language

@@ -20,6 +20,7 @@ func OfRules(c County, next *alerts.Rules) []Loss {
 	}
 	for _, id := range slices.Sorted(maps.Keys(next.Categories)) {
 		x.responders(id)
+		x.routes(id)
 	}
 	x.texts()
 	x.rounds()

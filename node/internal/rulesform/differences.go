@@ -50,7 +50,40 @@ func added(r row, names map[string][]alerts.Coded) alerts.Text {
 			line = alerts.Textf("%s；%s %s", "%s; %s: %s", line, f.label, value)
 		}
 	}
+	if c, is := r.value.(alerts.Category); is {
+		for _, more := range slices.Concat(villageDifference(alerts.Category{}, c, nil, names["turns"]), routeDifferences(alerts.Category{}, c, nil, names[departments])) {
+			line = alerts.Textf("%s；%s", "%s; %s", line, more)
+		}
+	}
 	return line
+}
+
+// villageDifference names who is asked in the village, if that has changed.
+func villageDifference(a, b alerts.Category, had, has []alerts.Coded) []alerts.Text {
+	turns := func(c alerts.Category, names []alerts.Coded) (out alerts.Text) {
+		for k, tier := range c.Village {
+			var ids []string
+			for _, role := range tier.Tell {
+				ids = append(ids, string(role))
+			}
+			if told := joined(named(ids, names)); k == 0 {
+				out = told
+			} else {
+				out = alerts.Textf("%s，再找%s", "%s, then %s", out, told)
+			}
+		}
+		return out
+	}
+	switch {
+	case slices.EqualFunc(a.Village, b.Village, func(x, y alerts.VillageTier) bool { return slices.Equal(x.Tell, y.Tell) }):
+		if !same(a.Village, b.Village) {
+			return []alerts.Text{say("村里逐级通知的等候时间有改动", "the times of the village's turns changed")}
+		}
+		return nil
+	case len(b.Village) == 0:
+		return []alerts.Text{alerts.Textf("村里不再先办（原来先找%s）", "the village no longer settles it first (it was for %s)", turns(a, had))}
+	}
+	return []alerts.Text{alerts.Textf("村里先找%s", "in the village it goes to %s", turns(b, has))}
 }
 
 func rowDifferences(before, after row, had, has map[string][]alerts.Coded) (out []alerts.Text) {
@@ -60,7 +93,7 @@ func rowDifferences(before, after row, had, has map[string][]alerts.Coded) (out 
 	old, now := before.fields(), after.fields()
 	for _, f := range now {
 		was, there := fieldIn(old, f.id)
-		if !there && f.kind == text { // the name of a new item: its list says it
+		if f.group == refers || !there && f.kind == text { // routes are compared below, and the list names a new item
 			continue
 		} else if !there {
 			was = f
@@ -77,7 +110,8 @@ func rowDifferences(before, after row, had, has map[string][]alerts.Coded) (out 
 		}
 	}
 	if a, ok := before.value.(alerts.Category); ok {
-		out = append(out, uncoveredDifferences(a, after.value.(alerts.Category))...)
+		b := after.value.(alerts.Category)
+		out = slices.Concat(out, routeDifferences(a, b, had[departments], has[departments]), villageDifference(a, b, had["turns"], has["turns"]), uncoveredDifferences(a, b))
 	}
 	for k := range out {
 		out[k] = alerts.Textf("%s：%s", "%s: %s", before.title, out[k])
@@ -160,7 +194,7 @@ func without(list, others []string) []string {
 
 // uncovered returns a category without its seal, its lists and the fields of the form.
 func uncovered(c alerts.Category) alerts.Category {
-	c.Sealed, c.Asks, c.Steps, c.Codes = false, nil, nil, nil
+	c.Sealed, c.Asks, c.Steps, c.Codes, c.Refers, c.Village = false, nil, nil, nil, nil, nil
 	for _, f := range fieldsOf[categories] {
 		f.in(reflect.ValueOf(&c).Elem()).SetZero()
 	}
@@ -176,12 +210,13 @@ func same(a, b any) bool {
 	return reflect.DeepEqual(a, b)
 }
 
-func otherDifferences(a, b *alerts.Rules) (out []alerts.Text) {
+func otherDifferences(a, b *alerts.Rules) []alerts.Text {
+	out, explained := movesDifference(a, b)
 	for _, part := range []struct {
 		name alerts.Text
 		same bool
 	}{
-		{say("操作权限", "who may do what"), same(a.Moves, b.Moves)},
+		{say("操作权限", "who may do what"), explained},
 		{say("技能", "skills"), same(a.Skills, b.Skills)},
 		{say("容易混淆的类别", "categories that are alike"), same(a.Alike, b.Alike)},
 		{say("回访次数", "follow-up calls"), a.Calls == b.Calls},

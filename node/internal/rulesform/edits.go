@@ -16,6 +16,8 @@ type editor struct {
 	base  *alerts.Rules // before the edits
 	names map[string][]alerts.Coded
 	edits []api.RuleEdit // all of them, with their fields by id
+
+	answered []string // the offers that were taken or declined
 }
 
 // change is a value that somebody gives a field.
@@ -65,6 +67,8 @@ func (e *editor) apply(edit api.RuleEdit) error {
 	_, growing := rowKinds[edit.Section]
 	path, there := e.path(edit.Section, edit.Row)
 	switch {
+	case edit.Section == offers || edit.Do == "take" || edit.Do == "decline":
+		return e.answerOffer(edit)
 	case edit.Do == "set" && there:
 		return e.setInRow(path, edit)
 	case edit.Do == "set":
@@ -73,7 +77,7 @@ func (e *editor) apply(edit api.RuleEdit) error {
 		return alerts.Mistakef("这一部分只能修改，不能新增或删除", "nothing can be added to this section, or removed from it")
 	case edit.Do == "remove":
 		if there {
-			e.remove(path, edit)
+			return e.remove(path, edit)
 		}
 		return nil
 	case there || !alerts.Role(edit.Row).WellFormed() || edit.Section == roles && alerts.Role(edit.Row).Valid():
@@ -125,6 +129,9 @@ func (e *editor) setInRow(row []any, edit api.RuleEdit) error {
 		return e.set(row, f, c)
 	}
 	key, rest, _ := strings.Cut(edit.Field, ".")
+	if key == refers && edit.Section == categories {
+		return e.setRoute(row, edit.Field, c)
+	}
 	for _, l := range categoryLists {
 		if l.key == key && edit.Section == categories {
 			return e.setInList(listAt{l, row, within(row, key)}, rest, c)
@@ -196,6 +203,7 @@ func (e *editor) add(path []any, edit api.RuleEdit) error {
 	e.doc.Copy(edit.From, edit.Row, categories)
 	e.doc.Set(name, within(path, "name")...)
 	e.doc.Remove(within(path, "order")...) // the copy takes no other's place on a kiosk
+	e.doc.Remove(within(path, refers)...)
 	e.neutralCard(path, typed)
 	e.neutralQuestions(path)
 	e.neutralNeeds(path)
@@ -212,11 +220,16 @@ func (e *editor) usualTask() string {
 	return ""
 }
 
-// remove takes a category out of the lists that the form does not show, too.
-func (e *editor) remove(path []any, edit api.RuleEdit) {
+// remove takes a category or role out of the lists that the form does not show, too.
+func (e *editor) remove(path []any, edit api.RuleEdit) error {
+	if edit.Section == roles {
+		if err := e.forgetRole(edit.Row); err != nil {
+			return err
+		}
+	}
 	e.doc.Remove(path...)
 	if edit.Section != categories {
-		return
+		return nil
 	}
 	drop := func(whole []any, list ...any) {
 		if items := e.list(list...); len(items) == 1 && items[0] == edit.Row {
@@ -231,6 +244,7 @@ func (e *editor) remove(path []any, edit api.RuleEdit) {
 	for k := range slices.Backward(e.list("tallies")) {
 		drop([]any{"tallies", k}, "tallies", k, categories)
 	}
+	return nil
 }
 
 // dropEmptyController removes a controller of whom nothing is left: an empty one is not valid.

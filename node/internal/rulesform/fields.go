@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"hivemesh/alerts"
+	"hivemesh/node/internal/ruleoffers"
 )
 
 // The sections of the form. The first four are keys of the YAML too.
@@ -127,7 +128,7 @@ func (r row) fields() []field {
 	all := fieldsOf[r.section]
 	if c, is := r.value.(alerts.Category); is {
 		k := slices.IndexFunc(all, func(f field) bool { return f.group == "clocks" })
-		all = slices.Concat(all[:k], listFields(c), all[k:])
+		all = slices.Concat(all[:k], listFields(c), routeFieldsOf(c), all[k:])
 		all[slices.IndexFunc(all, func(f field) bool { return f.id == "nearby" })].none = usualNearby(r.id)
 	}
 	return all
@@ -223,10 +224,11 @@ func (f field) among(names map[string][]alerts.Coded) []alerts.Coded {
 // of returns the field's value in a row, as api.RuleField.Value has it.
 func (f field) of(r row) string { return f.kind.format(f.in(reflect.ValueOf(r.value))) }
 
-// Places are the county's names for what rounds refer to.
+// Places are the county's names for what rounds refer to, and what decides the offers to it.
 type Places struct {
-	Grids []alerts.Coded
-	Posts []alerts.Coded // stations that have a roster
+	Grids  []alerts.Coded
+	Posts  []alerts.Coded // stations that have a roster
+	County ruleoffers.County
 }
 
 func coded(id, zh, en string) alerts.Coded { return alerts.Coded{ID: id, Name: say(zh, en)} }
@@ -282,7 +284,7 @@ func (p Places) names(r *alerts.Rules) map[string][]alerts.Coded {
 	all := allRoles(r)
 	return map[string][]alerts.Coded{
 		"grades": grades, "days": days, "grids": p.Grids, "posts": p.Posts, "tasks": tasks, "woken": all, "turns": all, "shipped": shippedRoles,
-		"travel": travel, "evidence": evidence, "nearby": nearbyKinds(),
+		"travel": travel, "evidence": evidence, "nearby": nearbyKinds(), departments: append([]alerts.Coded{{Name: notRouted}}, all...),
 	}
 }
 
@@ -307,6 +309,8 @@ func (f field) offered(r *alerts.Rules, at row) (key string, may func(id string)
 		}
 	case innerItems, earlierSteps, allSteps:
 		return at.id + "." + f.id, func(string) bool { return true }
+	case departments:
+		return f.choices, func(id string) bool { return id == "" || r.IsDepartment(alerts.Role(id)) }
 	case "tasks":
 		return f.choices, func(id string) bool { return len(r.Categories[id].Rings) == 0 || r.Categories[id].Test }
 	case "shipped":

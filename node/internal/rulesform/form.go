@@ -8,6 +8,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/ruleoffers"
 	"hivemesh/node/internal/yamledit"
 	"hivemesh/node/textfile"
 )
@@ -54,6 +55,7 @@ func (p Places) Fill(inForce, text string, edits []api.RuleEdit) (*api.RulesForm
 	form.Mistakes = append(form.Mistakes, namedTwice(rows, p.rowsOf(before))...)
 	form.Mistakes = locate(append(form.Mistakes, refused(after, rows)...), rows)
 	form.Differences = p.Differences(before, after)
+	p.showOffers(form, p.County.List(before, inForce), after, edits)
 	return form, nil
 }
 
@@ -78,6 +80,7 @@ func (p Places) edit(form *api.RulesForm, base *alerts.Rules, edits []api.RuleEd
 		return nil, alerts.Mistakef("规则文件的写法特殊，表单无法安全地做这处修改，规则没有改动。请撤销这处修改，或下载规则文件交给技术人员修改",
 			"the form cannot make this change safely in the way that the rules are written: change the YAML by hand")
 	}
+	form.Text = ruleoffers.Answer(form.Text, base, after, e.answered)
 	return after, nil
 }
 
@@ -86,8 +89,10 @@ func (p Places) show(form *api.RulesForm, r *alerts.Rules, rows []row) {
 	form.Choices = map[string][]alerts.Coded{"grids": append([]alerts.Coded{}, p.Grids...)}
 	for _, at := range rows {
 		shown := api.RuleRow{Section: at.section, ID: at.id, Title: at.title, Notes: notes(at)}
+		c, _ := at.value.(alerts.Category)
+		noRoutes := len(c.Refers) == 0 && !p.County.Reads(alerts.FormatAffairs)
 		for _, f := range at.fields() {
-			if f.hidden {
+			if f.hidden || f.group == refers && noRoutes {
 				continue
 			}
 			out := api.RuleField{ID: f.id, Kind: string(f.kind), Group: f.group, Label: f.label, Value: f.of(at), Shown: f.shown(at, names), Excludes: f.excludes}
@@ -193,6 +198,9 @@ func fieldAt(path string, rows []row) (m api.RuleMistake) {
 			continue
 		}
 		m.Section, m.Row = r.section, r.id
+		if c, is := r.value.(alerts.Category); is {
+			rest = routePath(c, rest)
+		}
 		fields := r.fields()
 		if k := slices.IndexFunc(fields, func(f field) bool { return rest != "" && strings.HasPrefix(f.id+".", rest) }); k >= 0 {
 			m.Field = fields[k].id

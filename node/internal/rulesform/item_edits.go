@@ -140,7 +140,10 @@ func (e *editor) moveUp(l listAt, items []alerts.Coded, k int) error {
 func (e *editor) removeItem(l listAt, id string, k int) {
 	holder := l.holder()
 	switch l.key {
+	case asks.key:
+		e.dropRoutes(l.category, func(row alerts.Route) bool { return row.Question == id })
 	case asks.inner.key:
+		e.dropRoutes(l.category, func(row alerts.Route) bool { return row.Question == e.text(holder, "id") && row.Answer == id })
 		e.rewrite(within(holder, "post"), func(choice string) string { return unless(choice == id, choice) })
 	case steps.inner.key:
 		e.rewrite(within(holder, "passes"), func(result string) string { return unless(result == id, result) })

@@ -273,7 +273,7 @@ func (f field) parseChoices(typed string, names []alerts.Coded) (any, error) {
 			return c.Name.Zh != item && !slices.Contains(strings.Fields(c.Name.Zh), item) && !strings.EqualFold(c.Name.En, item)
 		})
 		switch _, isID := nameIn(names, item); {
-		case isID, len(found) == 0 && alerts.Role(item).WellFormed() && slices.Contains([]string{"woken", "turns", "tasks"}, f.choices):
+		case isID, len(found) == 0 && alerts.Role(item).WellFormed() && slices.Contains([]string{"woken", "turns", "tasks", departments}, f.choices):
 		case len(found) == 1:
 			item = found[0].ID
 		case len(found) > 1:

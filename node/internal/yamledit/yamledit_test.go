@@ -15,6 +15,7 @@ import (
 )
 
 func TestAnEditChangesNothingElse(t *testing.T) {
+	plusTwo := func(list []any) []any { return append(list, 2) }
 	for _, c := range []struct {
 		name, text string
 		edit       func(*Doc)
@@ -36,6 +37,10 @@ func TestAnEditChangesNothingElse(t *testing.T) {
 		{"two items of lines", "a:\n- 1 # one\n- k: 2\n  l: 3\nb: 1\n", func(d *Doc) { d.Swap(0, "a") }, "a:\n- k: 2\n  l: 3\n- 1 # one\nb: 1\n"},
 		{"two items of a shared list", "a: &x [1, 2, 3]\nb: *x\n", func(d *Doc) { d.Swap(1, "a") }, "a: [1, 3, 2]\nb: &x [1, 2, 3]\n"},
 		{"an item and its alias", "a:\n- k: &x [1]\n- l: *x\nb: *x\n", func(d *Doc) { d.Swap(0, "a") }, "a:\n- l: [1]\n- k: [1]\nb: &x [1]\n"},
+		{"all that share a list", "a: &x [p] # one\nb: *x\nc: [q]\n", func(d *Doc) { d.ChangeLists(plusTwo, []any{"a"}, []any{"b"}, []any{"c"}) },
+			"a: &x [p, 2] # one\nb: *x\nc: [q, 2]\n"},
+		{"some that share a list", "a: &x [p]\nb: *x\nc: *x\n", func(d *Doc) { d.ChangeLists(plusTwo, []any{"a"}, []any{"b"}) }, "a: [p, 2]\nb: [p, 2]\nc: &x [p]\n"},
+		{"a key with lines", "a:\n  k: 1 # one\nb: 1\n", func(d *Doc) { d.SetLines(Pairs{{"m", 2}, {"n", []any{3}}}, "a", "l") }, "a:\n  k: 1 # one\n  l:\n    m: 2\n    n: [3]\nb: 1\n"},
 		{"a block of text", "a: |\n  one\n  two\nb: 1\n", func(d *Doc) { d.Set("x", "a") }, "a: x\nb: 1\n"},
 	} {
 		d := Open(c.text)

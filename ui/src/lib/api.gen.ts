@@ -2625,6 +2625,10 @@ export interface CategoryView {
    */
   police_only: boolean;
   /**
+   * what goes to a department by itself; the first row that fits counts
+   */
+  refers?: RouteView[];
+  /**
    * roles that review it in their own village; see GET /v1/reviews
    */
   reviewed_by?: string[];
@@ -2709,6 +2713,15 @@ export interface StepRow {
   needed?: boolean;
   passes?: string[];
   results?: Coded[];
+}
+export interface RouteView {
+  answer?: string;
+  instructions?: string;
+  /**
+   * with answer; absent: every incident of the category
+   */
+  question?: string;
+  to: string;
 }
 export interface CellView {
   cell: string;
@@ -6103,7 +6116,10 @@ export interface Route {
   road: boolean;
 }
 export interface RuleEdit {
-  do: 'set' | 'add' | 'remove';
+  /**
+   * take and decline are for the section offers
+   */
+  do: 'set' | 'add' | 'remove' | 'take' | 'decline';
   /**
    * set: id or Chinese label of the field; for a list its id with .add, .remove or .up, and an item as the value
    */
@@ -6116,7 +6132,7 @@ export interface RuleEdit {
    * id of the row; add: the new one's, in small letters, digits and _
    */
   row: string;
-  section: 'categories' | 'clocks' | 'rounds' | 'roles' | 'retention' | 'controller';
+  section: 'categories' | 'clocks' | 'rounds' | 'roles' | 'retention' | 'controller' | 'offers';
   /**
    * set: as RuleField.value, or as people write it: 1.5公里, 15秒, 网格员; add: the name
    */
@@ -6128,7 +6144,7 @@ export interface RuleField {
    * the field that is emptied when this one is given
    */
   excludes?: string;
-  group?: 'alarm' | 'card' | 'asks' | 'steps' | 'codes' | 'clocks' | 'english' | 'when' | 'who';
+  group?: 'alarm' | 'card' | 'asks' | 'steps' | 'codes' | 'refers' | 'clocks' | 'english' | 'when' | 'who';
   /**
    * an item's fields begin with the ids of its list and itself: asks.where.name.zh
    */
@@ -6147,6 +6163,22 @@ export interface RuleMistake {
   section?: string;
   what: Text;
   where: Text;
+}
+export interface RuleOffer {
+  does: Text[];
+  /**
+   * the row of an edit that takes or declines it
+   */
+  id: string;
+  /**
+   * a declined one can still be taken; taken: by an edit that is not saved yet
+   */
+  state: 'open' | 'declined' | 'taken';
+  title: Text;
+  warning?: Text;
+}
+export interface RuleOffers {
+  offers: RuleOffer[];
 }
 export interface RuleRow {
   fields: RuleField[];
@@ -6177,6 +6209,10 @@ export interface RulesForm {
    * while there are any, the text must not be saved: it may lack an edit
    */
   mistakes: RuleMistake[];
+  /**
+   * as GET /v1/rules/offers, after the edits
+   */
+  offers?: RuleOffer[];
   rows: RuleRow[];
   /**
    * the YAML with the edits, for POST /v1/rules

@@ -82,7 +82,7 @@ export type Turn = ShownTurn;
 export type BaseMapInfo = MapView;
 export type { MapPreview } from './api.gen';
 export type { Upgrade, UpgradeOrder, UpgradeStation } from './api.gen';
-export type { Hearers, Hearing, HearingResponse, RuleEdit, RuleField, RuleMistake, RuleRow, RulesForm } from './api.gen';
+export type { Hearers, Hearing, HearingResponse, RuleEdit, RuleField, RuleMistake, RuleOffer, RuleOffers, RuleRow, RulesForm } from './api.gen';
 export type Phrase = PhraseView;
 export type Phrases = PhraseList;
 /** A person who could be sent; the response lists the best first. */

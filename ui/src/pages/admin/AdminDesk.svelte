@@ -6,6 +6,7 @@
   import type { Session } from '../../lib/session.svelte';
   import PageButtons from '../../parts/PageButtons.svelte';
   import { say } from '../../words/words.svelte';
+  import OffersLine from './OffersLine.svelte';
   import { keepLists } from './openlists';
   import OutcomeBar from './OutcomeBar.svelte';
   import { addressOf, type Part, partOf, parts, people } from './parts';
@@ -69,6 +70,7 @@
     </nav>
   </header>
   <WaitingLine {session} {registry} />
+  {#if part === people || part.tab === 'upgrade.tab'}<OffersLine {client} open={() => open(partOf('#rules.tab'))} />{/if}
   {#if registry.trouble}
     <p role="alert" class="notice">{reasonOf(registry.trouble)} <button type="button" onclick={load}>{say('signin.retry')}</button></p>
   {/if}

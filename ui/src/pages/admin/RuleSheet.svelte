@@ -6,6 +6,7 @@
   import RuleHearing from './RuleHearing.svelte';
   import RuleInput from './RuleInput.svelte';
   import RuleList from './RuleList.svelte';
+  import RuleRoutes from './RuleRoutes.svelte';
   import { doorOf } from './rulesbutton';
   import type { RulesDraft } from './rulesdraft.svelte';
 
@@ -51,10 +52,14 @@
         <p class="quiet">{say(`rules.group.${group}.about`)}</p>
       {/if}
       <div class="fields">
-        {#each fieldsOf(group) as field (field.id)}
-          {#if field.kind === 'list'}<RuleList {draft} {form} {row} list={field} />
-          {:else}<RuleInput {draft} {row} {field} choices={form.choices[field.choices ?? ''] ?? []} />{/if}
-        {/each}
+        {#if group === 'refers'}
+          <RuleRoutes {draft} {form} {row} fields={fieldsOf(group)} />
+        {:else}
+          {#each fieldsOf(group) as field (field.id)}
+            {#if field.kind === 'list'}<RuleList {draft} {form} {row} list={field} />
+            {:else}<RuleInput {draft} {row} {field} choices={form.choices[field.choices ?? ''] ?? []} />{/if}
+          {/each}
+        {/if}
       </div>
       {#if !group && door}
         <p>

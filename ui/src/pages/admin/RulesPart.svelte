@@ -4,8 +4,10 @@
   import type { Client } from '../../lib/client';
   import { reasonOf } from '../../lib/reason';
   import { chosen, say } from '../../words/words.svelte';
+  import { isPressing } from './offers';
   import type { Registry } from './registry.svelte';
   import RuleName from './RuleName.svelte';
+  import RuleOffers from './RuleOffers.svelte';
   import RulesBar from './RulesBar.svelte';
   import { RulesDraft } from './rulesdraft.svelte';
   import RulesFile from './RulesFile.svelte';
@@ -28,8 +30,16 @@
   let sheet = $state<HTMLElement>();
   const rows = $derived(draft.form?.rows.filter((r) => listedIn(r.section) === section) ?? []);
   const row = $derived(rows.find((r) => r.id === id));
+  /** Stands for the offers in the place of a row's id. */
+  const offersID = ':offers';
+  const offers = $derived(draft.form?.offers ?? []);
+  const open = $derived(offers.filter((o) => o.state === 'open').length);
+  const offering = $derived(id === offersID && offers.length > 0);
 
-  onMount(() => void draft.check());
+  onMount(async () => {
+    await draft.check();
+    if (offers.some(isPressing)) id ??= offersID;
+  });
   $effect(() => {
     if (draft.saved) registry.load().catch(() => undefined); // the other tabs name the county's own roles
   });
@@ -45,12 +55,15 @@
     await show(section, await draft.add(section, name, from));
   }
 
-  const visit = (m: RuleMistake): void => void (m.section && show(listedIn(m.section), m.row));
+  const visit = (m: RuleMistake): void => void (m.section === 'offers' ? show(section, offersID) : m.section && show(listedIn(m.section), m.row));
 </script>
 
-<main aria-busy={!draft.form} class:open={row}>
+<main aria-busy={!draft.form} class:open={row || offering}>
   <div class="columns">
     <section class="list" aria-label={say('rules.list')}>
+      {#if offers.length}
+        <button type="button" aria-pressed={offering} onclick={() => show(section, offersID)}>{open ? say('offers.open', { n: open }) : say('offers.title')}</button>
+      {/if}
       <div class="sections">
         {#each sections as s (s)}
           <button type="button" class:act={s === section} aria-pressed={s === section} onclick={() => show(s, undefined)}>{say(`rules.section.${s}`)}</button>
@@ -79,6 +92,8 @@
         {#key `${row.section}.${row.id}`}
           <RuleSheet {client} {registry} {draft} {row} form={draft.form} bind:place close={() => (id = undefined)} />
         {/key}
+      {:else if offering}
+        <RuleOffers {draft} {offers} close={() => (id = undefined)} />
       {:else if draft.form}
         <p class="quiet none">{say('rules.choose')}</p>
       {/if}

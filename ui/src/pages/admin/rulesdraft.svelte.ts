@@ -93,6 +93,13 @@ export class RulesDraft {
     return this.check();
   }
 
+  /** Takes or declines an offer; without a verb, the answer is taken back. */
+  answer(offer: string, verb?: 'take' | 'decline'): Promise<boolean> {
+    const where = { section: 'offers', row: offer } as const;
+    const edits = this.unsaved.edits.filter((e) => !sameRow(e, where));
+    return this.#begin({ ...this.unsaved, sent: false, edits: verb ? [...edits, { do: verb, ...where }] : edits });
+  }
+
   /** Adds an item to a list by its name, or removes or moves one by its id. If that makes a mistake, it is taken back and returned. */
   async changeList(row: RuleRow, list: RuleField, verb: ListVerb, value: string): Promise<Text | undefined> {
     if (this.unchecked) await this.check();
@@ -111,10 +118,10 @@ export class RulesDraft {
     this.#keep({ ...this.unsaved, sent: false, edits: [...edits.filter((e, k) => k < copied || !sameRow(e, edit) || !replaces(e)), edit] });
   }
 
-  /** The edits that a mistake is about: those of its field, or all of a row that is not there. */
+  /** The edits that a mistake is about: those of its field, a removal that was refused, or all of a row that is not there. */
   causes(m: RuleMistake): RuleEdit[] {
     const there = this.form?.rows.some((r) => sameRow(placeOf(r), m));
-    return this.unsaved.edits.filter((e) => (there ? e.do === 'set' && sameField(e, m) : sameRow(e, m)));
+    return this.unsaved.edits.filter((e) => (there ? e.do !== 'add' && sameField(e, m) : sameRow(e, m)));
   }
 
   takeBack(m: RuleMistake): Promise<boolean> {

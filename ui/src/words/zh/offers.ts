@@ -1,3 +1,21 @@
 // Changes that a new release offers for a county's rules, and routes to departments.
 export const zhOffers = {
+  'offers.title': '可选的新办法',
+  'offers.open': '可选的新办法（{n}）',
+  'offers.about': '这些办法本县还没有用。点“采用”只是放进修改，核对并保存后才生效；本县自己改过的内容不受影响。',
+  'offers.hint': '有几项可选的新办法，本县还没有用。',
+  'offers.hint.open': '去看看',
+  'offers.take': '采用',
+  'offers.decline': '不需要',
+  'offers.taken': '已放进修改，核对并保存后生效。',
+  'offers.declining': '保存后不再提醒。',
+  'offers.back': '撤回',
+  'offers.declined': '以前没有采用的（{n}）',
+  'rules.group.refers': '直接转给部门',
+  'rules.group.refers.about': '这里列出的事不等村里或调度台，上报后直接转给部门，部门答复办好就自动办结。同时符合几条的，按上面的一条。',
+  'routes.which': '哪些事',
+  'routes.department': '哪个部门',
+  'routes.add': '添加这一条',
+  'routes.remove': '删除：{what}{department}',
+  'routes.no.department': '还没有部门。请先在“部门和角色”里新增。',
 } as const;

@@ -1,0 +1,36 @@
+package ruleoffers
+
+import (
+	"hivemesh/alerts"
+)
+
+func say(zh, en string) alerts.Text { return alerts.Text{Zh: zh, En: en} }
+
+func always(lines ...alerts.Text) func(*alerts.Rules) []alerts.Text {
+	return func(*alerts.Rules) []alerts.Text { return lines }
+}
+
+// catalogue has the offers in the order in which they are shown. Counties store the ids.
+var catalogue = []offer{
+	{
+		id: "settle", title: say("说和了就算调解成功", "Settle a quarrel without a signed agreement"), format: alerts.FormatVillage,
+		lacks: needsSignature, does: settleDoes, write: settle,
+	},
+	group{"proposal_group", "proposal"}.offer("proposals", say("民意参政组：村民可以提意见建议", "The proposals group: residents make proposals"),
+		say("新增类别“意见建议”。村民提的建议先交给本村的民意参政组，没人接再交给村干部，要按时答复。",
+			"Adds the category Proposal. A proposal goes to the village's proposals group, then to its cadres, and is answered by a deadline.")),
+	group{"review_group", ""}.offer("review", say("民风评议组：评议村里的事办得怎么样", "The review group: how things were dealt with"),
+		say("评议组可以查看本村公共设施和民生服务办得怎么样，并要求重办。看不到矛盾纠纷，也不给人打分。全县的站点都升级后才能评议。",
+			"The group reviews how its village's public facilities and services were dealt with, and can ask to reopen one. It sees no quarrels, and rates no person. It can begin once every station is upgraded.")),
+	group{"errand_group", "errand"}.offer("errands", say("民事服务组：替出不了门的人跑腿", "The errands group: for those who cannot go themselves"),
+		say("新增类别“跑腿代办”，如买药、取快递、代缴费用。先交给本村的民事服务组，没人接再交给网格员和村干部。",
+			"Adds the category Errand, such as medicine, a parcel or a bill. It goes to the village's errands group, then to grid workers and cadres.")),
+	{
+		id: "broken", title: say("报公共设施时问“什么坏了”", "Ask what is broken"),
+		lacks: lacksBroken, write: askBroken,
+		does: always(say("村民上报“公共设施”时多一个问题：是路灯、自来水、道路，还是别的。办的人一看就知道该找谁。",
+			"Whoever reports a public facility is asked whether it is a lamp, tap water, a road or something else, so that the worker knows whom to call.")),
+	},
+	route{"lamp", "power", "请派人检修，修好后答复结果"}.offer("lamps", say("路灯坏了直接转供电所", "Street lamps go straight to the power company")),
+	route{"water", "water", "请派人检修，恢复供水后答复结果"}.offer("water", say("自来水坏了直接转供水公司", "Tap water goes straight to the water company")),
+}
