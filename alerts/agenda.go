@@ -12,6 +12,7 @@ type TaskName string
 const (
 	TaskWish        TaskName = "wish"        // the time a resident asked for, until the desk sets an appointment
 	TaskAppointment TaskName = "appointment" // the agreed time
+	TaskVisit       TaskName = "visit"       // a visit that was announced to a reporter
 	TaskStep        TaskName = "step"        // a template step due some time after another one, such as a revisit
 	TaskDue         TaskName = TaskName(ClockDue)
 	TaskDepartment  TaskName = TaskName(ClockDepartment)
@@ -40,6 +41,7 @@ func (r *Rules) agenda(i *Incident, clocks []Clock) []Task {
 		for _, m := range i.withOwnAppointments(i.MergedIncidents) {
 			out = append(out, m.appointments()...)
 		}
+		out = append(out, i.visits()...)
 	}
 	for _, c := range clocks {
 		if c.Stopped != nil || !slices.Contains(dayClocks, c.Name) {
@@ -63,6 +65,30 @@ func (i *Incident) appointments() (out []Task) {
 	}
 	if w := i.Wish; w != nil {
 		out = append(out, Task{Name: TaskWish, At: w.At, Until: w.Until})
+	}
+	return out
+}
+
+// visits returns the times of the visits that were announced to the incident's reporters. A visit is over once a worker has
+// recorded work or written to the reporter after its time.
+func (i *Incident) visits() (out []Task) {
+	for _, m := range append([]*Incident{i}, i.MergedIncidents...) {
+		var at *time.Time
+		for _, l := range m.messages() {
+			if b, ok := l.Event.Body.(*Messaged); ok && b.ofWorker() {
+				at = b.Visit
+			}
+		}
+		if at == nil {
+			continue
+		}
+		over := func(l *Line) bool {
+			k := l.Event.Kind
+			return (k == KindFeedback || k == KindStepped || k == KindMessaged) && l.Event.Actor != m.RaisedBy && l.Verdict.Accepted() && l.At.After(*at)
+		}
+		if !i.HasLine(over) && !m.HasLine(over) && !slices.ContainsFunc(out, func(t Task) bool { return t.At.Equal(*at) }) {
+			out = append(out, Task{Name: TaskVisit, At: *at})
+		}
 	}
 	return out
 }
@@ -111,6 +137,8 @@ func (r *Rules) AgendaFor(who Subject, i *Incident) []Task {
 		switch t.Name {
 		case TaskWish, TaskAppointment:
 			return !works && !(raised && slices.Contains(i.appointments(), t))
+		case TaskVisit:
+			return !works && !r.worksOn(who, i)
 		case TaskDepartment:
 			own := r.Departments(who, i)
 			return !slices.ContainsFunc(i.Referrals, func(o Referral) bool { return o.asked() && slices.Contains(own, o.Department) })

@@ -23,7 +23,7 @@ type DueView struct {
 	Grade    alerts.Grade      `json:"grade"`
 	Status   alerts.Status     `json:"status"`
 	Place    alerts.Place      `json:"place"`
-	Task     alerts.TaskName   `json:"task" enum:"wish,appointment,step,due,department,close,verify,follow_up"`
+	Task     alerts.TaskName   `json:"task" enum:"wish,appointment,visit,step,due,department,close,verify,follow_up"`
 	Step     string            `json:"step,omitempty" doc:"the step of the category"`
 	At       alerts.Stamp      `json:"at" doc:"deadline; for an appointment or requested time, its beginning"`
 	Until    *alerts.Stamp     `json:"until,omitempty"`

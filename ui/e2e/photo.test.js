@@ -72,9 +72,8 @@ test('a hazard is reported and resolved, with a photo each time', { timeout: 300
   await choose(kiosk, 'fire_hazard');
   await kiosk.getByRole('button', { name: /电线电器/ }).click();
   await kiosk.getByRole('button', { name: '确认上报' }).click();
-  await kiosk.getByRole('button', { name: '拍照或说话补充' }).click();
-  await attach(kiosk, kiosk.locator('form'));
-  await kiosk.getByRole('button', { name: '送出', exact: true }).click();
+  await attach(kiosk, kiosk.getByRole('form', { name: '给办事的人留言' }));
+  await kiosk.getByRole('button', { name: '发送', exact: true }).click();
   await kiosk.screenshot({ path: `${shots}kiosk-photo-1440x900.png` });
   await kiosk.getByRole('button', { name: '完成' }).click();
 

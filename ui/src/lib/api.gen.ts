@@ -3449,7 +3449,7 @@ export interface DueView {
    * the step of the category
    */
   step?: string;
-  task: 'wish' | 'appointment' | 'step' | 'due' | 'department' | 'close' | 'verify' | 'follow_up';
+  task: 'wish' | 'appointment' | 'visit' | 'step' | 'due' | 'department' | 'close' | 'verify' | 'follow_up';
   until?: string;
 }
 export interface EndAccessRequest {

@@ -16,7 +16,7 @@ export class Bases {
     const base = this.#incidents.get(frame.incident.id);
     const changed = base && (patch.reduce<unknown>((v, step) => applied(v, keysOf(step.path), step), base) as Shown | undefined);
     if (!changed) return undefined;
-    const incident = { ...(without(changed, 'waiting', 'caller', 'may') as Shown), ...frame.incident };
+    const incident = { ...(without(changed, 'waiting', 'caller', 'may', 'numbers') as Shown), ...frame.incident };
     this.#incidents.set(incident.id, incident);
     return { ...rest, type: 'incident', incident };
   }

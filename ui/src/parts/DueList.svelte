@@ -10,11 +10,11 @@
   const { county, list, select }: { county: County; list: DueView[]; select: (id: string) => void } = $props();
 
   const step = (d: DueView): string => (d.step ? codedWords(county.category(d.category)?.steps, d.step) : '');
-  const spans = (d: DueView): boolean => d.task === 'wish' || d.task === 'appointment';
+  const spans = (d: DueView): boolean => d.task === 'wish' || d.task === 'appointment' || d.task === 'visit';
 </script>
 
 <ul>
-  {#each list as d (d.incident + d.task + (d.step ?? ''))}
+  {#each list as d (d.incident + d.task + (d.step ?? '') + d.at)}
     <li>
       <button type="button" class:late={d.overdue} onclick={() => select(d.incident)}>
         <span>

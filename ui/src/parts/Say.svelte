@@ -30,8 +30,8 @@
   /** Until the thread shows it. The channel lists what waits itself. */
   const waiting = $derived(kind === 'note' && last && last.state !== 'taken' ? last : undefined);
   const label = $derived(say(kind === 'note' ? 'desk.say.all' : `channel.${kind}`));
-  /** During an alarm there are two places to write: each says who reads it. */
-  const readers = $derived(kind !== 'note' || (i.alarm?.open && i.timeline) ? say(`channel.${kind}.readers`) : '');
+  /** During an alarm, and beside a conversation with the reporter, there are two places to write: each says who reads it. */
+  const readers = $derived(kind !== 'note' || (i.alarm?.open && i.timeline) ? say(`channel.${kind}.readers`) : i.conversations?.length ? say('talk.readers.not') : '');
 
   async function submit(e: SubmitEvent): Promise<void> {
     e.preventDefault();

@@ -2,6 +2,7 @@ import type { Category, Cell, Coded, Line, Place, Point, Question, StationInfo, 
 import { bearing, compassOf, distance, nearest, pointOf } from '../lib/geo';
 import { shortNumber } from '../lib/number';
 import { dayOf, daysBetween, hourOf, weekdayOf } from '../lib/times';
+import { letterFacts } from './conversation';
 import { formerWords, stepAsDone, wordedAt } from './former.svelte';
 import { roleName, roleWords } from './roles.svelte';
 import { isMissing } from './texts';
@@ -254,6 +255,7 @@ export function lineWords(line: Line, personName: (id: string) => string, cellNa
     case 'taken_on':
     case 'described':
     case 'caller_given':
+    case 'messaged':
     case 'confirmed':
       return say(`kind.${line.kind}`);
     default:
@@ -341,6 +343,7 @@ export function lineDetail(line: Line, gridName: (id: string) => string, c?: Cat
   if (line.kind === 'resolved') parts.unshift(codeWords(wordedAt(c, line.at), text(body['code'])));
   const outcome = (line.kind === 'feedback' || line.kind === 'replied') && body['done'] ? codeWords(wordedAt(c, line.at), text(body['done'])) : '';
   if (outcome !== parts[0]) parts.unshift(outcome); // an outcome that is reported with one touch has its name as words
+  if (line.kind === 'messaged') parts.unshift(...letterFacts(body, Date.parse(line.at)));
   if (line.kind === 'stepped') parts.unshift(...doneWords(c, { step: text(body['step']), result: text(body['result']), at: line.at }));
   if (line.kind === 'affected' || line.kind === 'rated') parts.unshift(partyWords(text(body['party'])));
   if (line.kind === 'declined' || line.kind === 'released' || body['reason'] === 'support') parts.push(reasonWords(text(body['reason'])));

@@ -18,6 +18,7 @@
   import PagedTimeline from '../../parts/PagedTimeline.svelte';
   import SupportCalls from '../../parts/SupportCalls.svelte';
   import Unconfirmed from '../../parts/Unconfirmed.svelte';
+  import WithReporter from '../../parts/WithReporter.svelte';
   import Lead from '../../team/Lead.svelte';
   import MapTask from '../../team/MapTask.svelte';
   import Sectors from '../../team/Sectors.svelte';
@@ -122,6 +123,7 @@
 <People incident={i} county={desk.county} />
 {#key i.id}<ActionButtons {desk} incident={i} {act} big={closed && !i.reopen_asked} />{/key}
 {#if !i.chase}{@render team()}{/if}
+<WithReporter {desk} incident={i} />
 <Pending {desk} incident={i} />
 <Escalation {desk} incident={i} />
 <Similar {desk} incident={i} {merge} {unmerge} {show} />

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Shown } from '../../lib/api';
   import { ageOf, clock } from '../../lib/clock.svelte';
+  import { unattended } from '../../lib/conversation.svelte';
   import { isClosed } from '../../lib/county.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { shortNumber } from '../../lib/number';
@@ -35,6 +36,7 @@
   const same = $derived(isClosed(i) ? undefined : desk.county.similar[i.id]?.[0]);
   const seen = $derived(seenIn(i, desk.session.person?.id));
   const fresh = $derived(isClosed(i) ? 0 : unseen(i, desk.session.person?.id, desk.county, seen));
+  const letters = $derived(isClosed(i) ? 0 : unattended(i, desk.session.person?.id ?? ''));
   const unanswered = $derived(isUnanswered(i));
   /** The words of a sealed incident wait until it is opened, which is recorded. */
   const hidden = $derived(Boolean(i.sealed || category?.sealed) && !i.alarm?.open && !i.drill);
@@ -96,6 +98,7 @@
     {#if i.short && !unanswered}<span class="tag strong">{say('escalation.short')}</span>{/if}
     {#if i.found_said}<span class="tag strong">{say('desk.found.said')}</span>{:else if i.cancel_asked}<span class="tag">{say('kind.cancel_requested')}</span>{/if}
     {#if same}<span>{say('similar.row', { n: shortNumber(same.incident), metres: apartWords(same) })}</span>{/if}
+    {#if letters}<strong class="strong">{say('talk.new.reporter', { n: letters })}</strong>{/if}
     {#if fresh}<span>{say('thread.new', { n: fresh })}</span>{/if}
     {#if i.provisional}<Recorded provisional />{/if}
     {#if merged}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Category, Action, Shown } from '../../lib/api';
+  import { mayMessage } from '../../lib/conversation.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
   import { asksLastSeen, withoutLastSeen } from '../../lib/lastseen';
@@ -69,7 +70,9 @@
     {@render field(q, shown.value, say('kiosk.seen'), offers)}
   {/each}
   {#each kept as q (q.id)}{@render field(q, asked.value, say(villageReads(category, asked.value) ? 'seen.village' : 'seen.police'))}{/each}
-  <label>{say('kiosk.words')} <small class="quiet">{say('seen.police')}</small><textarea rows="1" bind:value={note.value.words} maxlength="1000"></textarea></label>
+  {#if category?.alarm !== false || !mayMessage(i)}
+    <label>{say('kiosk.words')} <small class="quiet">{say('seen.police')}</small><textarea rows="1" bind:value={note.value.words} maxlength="1000"></textarea></label>
+  {/if}
   <div class="pair">
     <button type="submit" class="act">{say('kiosk.add.send')}</button>
     <button type="button" onclick={close}>{say('app.back')}</button>

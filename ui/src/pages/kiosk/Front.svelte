@@ -9,6 +9,7 @@
   import Choices from './Choices.svelte';
   import Choose from './Choose.svelte';
   import Code from './Code.svelte';
+  import ErrandForm from './ErrandForm.svelte';
   import HeldSheet from './HeldSheet.svelte';
   import Lookup from './Lookup.svelte';
   import NewPhone from './NewPhone.svelte';
@@ -35,6 +36,8 @@
   <BulletinSheet {desk} {visit} {page} />
 {:else if front.at === 'report' && front.category === 'proposal'}
   <ProposalForm {desk} {visit} {page} />
+{:else if front.at === 'report' && front.category === 'errand'}
+  <ErrandForm {desk} {visit} />
 {:else if front.at === 'report'}
   {#key front.category}<Report {desk} {visit} id={front.category} />{/key}
 {:else if front.at === 'booking'}

@@ -3,7 +3,7 @@
   import ProposalState from '../../bulletin/ProposalState.svelte';
   import { clock } from '../../lib/clock.svelte';
   import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
+  import { Draft, saveDraft } from '../../lib/draft.svelte';
   import { pointOf } from '../../lib/geo';
   import { numberOf, readable } from '../../lib/number';
   import type { Item } from '../../lib/outbox.svelte';
@@ -115,6 +115,8 @@
   }
 
   function done(): void {
+    // The next person at a kiosk may have seen the number.
+    if (desk.page === 'kiosk') for (const form of ['talk.words', 'talk.address', 'talk.verdict', 'kiosk.caller']) saveDraft(`${form}.${id}`, undefined);
     if (call) visit.dismiss(call.id);
     else visit.home();
   }

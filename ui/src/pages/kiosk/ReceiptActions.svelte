@@ -2,6 +2,7 @@
   import type { Category, Action, Shown } from '../../lib/api';
   import { isAppointment } from '../../lib/categories';
   import { clock } from '../../lib/clock.svelte';
+  import { mayMessage, ownConversation } from '../../lib/conversation.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { descriptionLines } from '../../lib/description';
   import type { Service } from '../../lib/services';
@@ -9,10 +10,12 @@
   import Photo from '../../parts/Photo.svelte';
   import SentMark from '../../parts/SentMark.svelte';
   import { lastSeenWords } from '../../words/lastseen';
-  import { say, sayName } from '../../words/words.svelte';
+  import { say } from '../../words/words.svelte';
   import { isOver } from './headline';
   import Numbers from './Numbers.svelte';
   import { isSettled } from './press';
+  import ReceiptTalk from './ReceiptTalk.svelte';
+  import ReceiptVerdict from './ReceiptVerdict.svelte';
   import { lacksPlace } from './whereabouts';
   import WhereRow from './WhereRow.svelte';
 
@@ -46,8 +49,6 @@
     open: (what: string) => void;
   } = $props();
 
-  const ratings = ['satisfied', 'partly', 'unsatisfied'] as const;
-
   /** Whether the station accepts this kind of action from here; a button that would be refused is not shown. */
   const may = (kind: Action['kind']): boolean => i?.may?.includes(kind) ?? false;
 
@@ -64,7 +65,12 @@
   const rated = $derived(sent.some((b) => b?.kind === 'rated'));
   const phoned = $derived(sent.some((b) => b?.kind === 'caller_given'));
   const answers = $derived(sent.reduce<Record<string, string>>((all, b) => (b?.kind === 'described' ? { ...all, ...b.answers } : all), i?.description?.answers ?? {}));
-  const adds = $derived(!closed && !brief && may('note'));
+  const conversation = $derived(alarm ? undefined : ownConversation(i));
+  /** Where there is a conversation, it is the one way to write. */
+  const talks = $derived(Boolean(conversation) && mayMessage(i));
+  /** Questions that the form of the report has not pressed for. */
+  const questions = $derived(!category?.books && category?.id !== 'errand' && category?.asks?.some((q) => !q.chooses && !q.post?.length));
+  const adds = $derived(!closed && !brief && !talks && may('note'));
   const asksSeen = $derived(!closed && !brief && may('last_seen'));
   const seen = $derived(lastSeenWords(i, desk.county.gridName, clock.now));
   /** The latest answer to that question, until a station has taken it. */
@@ -77,7 +83,6 @@
     if (other?.may?.includes('cancel_requested') && !isSettled(other)) void desk.do(other.id, { kind: 'cancel_requested', reason: say('kiosk.fine') });
     end(say('kiosk.fine'));
   }
-  const rate = (satisfaction: (typeof ratings)[number]): void => void desk.do(id, { kind: 'rated', party: 'reporter', satisfaction });
 </script>
 
 {#if ringing && services.length && may('emergency_called')}
@@ -117,18 +122,20 @@
   {/if}
 {/if}
 {#if asked && ringing}<p class="fine" role="status">{say(asked === 'found' ? 'kiosk.found.done' : 'kiosk.false.done')}</p>{/if}
-{#if rated}<p class="fine" role="status">{say('book.thanks')}</p>{/if}
+{#if rated}<p class="fine" role="status">{say('book.thanks')}</p>{:else if judgeable}<ReceiptVerdict {desk} {id} />{/if}
+{#if i && conversation}
+  <ReceiptTalk {desk} {i} {conversation} open={talks && !closed} giveNumber={may('caller_given') ? () => open('ring') : undefined} />
+  {#if phoned && talks && !closed && !conversation.may_ring}<p class="fine" role="status">{say('kiosk.callback.done')}</p>{/if}
+{/if}
 <div class="acts" class:pinned={ringing && i?.chase && desk.page === 'kiosk'}>
-  {#if judgeable && !rated}
-    <p>{say('book.rate')}</p>
-    {#each ratings as r (r)}<button type="button" onclick={() => rate(r)}>{sayName('rating', r)}</button>{/each}
-  {:else if !closed}
+  {#if !closed}
     {#if !asked && alarm && may('cancel_requested')}
       {#if i?.chase}<button type="button" onclick={() => end('found')}>{say('kiosk.found')}</button>
       {:else}<button type="button" onclick={allWell}>{say('kiosk.fine')}</button>{/if}
     {/if}
     {#if asksSeen && !phoned && desk.page !== 'report' && may('note')}<button type="button" onclick={() => open('phone')}>{say('kiosk.callback.give')}</button>{/if}
-    {#if may('note')}<button type="button" onclick={() => open('photo')}>{say(desk.county.knows(formatVoice) ? 'voice.add' : 'photo.add')}</button>{/if}
+    {#if talks && questions && may('asked')}<button type="button" onclick={() => open('add')}>{say('talk.questions')}</button>{/if}
+    {#if may('note') && !talks}<button type="button" onclick={() => open('photo')}>{say(desk.county.knows(formatVoice) ? 'voice.add' : 'photo.add')}</button>{/if}
     {#if isAppointment(category) && may('wished')}
       <button type="button" onclick={() => open('move')}>{say('book.move')}</button>
       <button type="button" class="plain" onclick={() => open('cancel')}>{say('book.cancel')}</button>

@@ -30,11 +30,23 @@
       const rest = shown ? undefined : photo;
       if (rest ?? voice) void tell(enclosing(rest, voice), rest, voice);
     } else if (doing === 'phone') {
-      const [number, name] = [caller.value.number.trim(), caller.value.name.trim()];
-      caller.sent(tell({ kind: 'caller_given', number, ...(name ? { name } : {}) }));
+      giveNumber();
     } else if (doing === 'cancel') {
       void tell({ kind: 'cancel_requested' });
     }
+  }
+
+  function giveNumber(): void {
+    const [number, name] = [caller.value.number.trim(), caller.value.name.trim()];
+    caller.sent(tell({ kind: 'caller_given', number, ...(name ? { name } : {}) }));
+  }
+
+  /** The form opens only while nobody may ring, so a refusal needs no message. */
+  function answerRing(form: HTMLFormElement | null, agrees: boolean): void {
+    if (!form?.reportValidity()) return;
+    giveNumber();
+    if (agrees) void tell({ kind: 'messaged', may_ring: true });
+    close();
   }
 
   function called(service: Service): void {
@@ -45,6 +57,7 @@
 
   function submit(e: SubmitEvent): void {
     e.preventDefault();
+    if (doing === 'ring') return; // only a button gives or refuses consent
     if (doing === 'called') {
       // Enter in the field: with several numbers, only a button can say which was called.
       if (services[0] && !services[1]) called(services[0]);
@@ -72,19 +85,26 @@
         {#if shown}<p>{say('seen.police')}</p>{/if}
         <VoiceInput bind:voice />
       {/if}
-    {:else if doing === 'phone'}
-      <label>{say('kiosk.callback.number')} <small class="quiet">{say('kiosk.callback.seen')}</small><input type="tel" bind:value={caller.value.number} required maxlength="20" autocomplete="off" /></label>
+    {:else if doing === 'phone' || doing === 'ring'}
+      <label>{say('kiosk.callback.number')} <small class="quiet">{say(doing === 'ring' ? 'talk.ring.seen' : 'kiosk.callback.seen')}</small><input type="tel" bind:value={caller.value.number} required maxlength="20" autocomplete="off" /></label>
       <label>{say('kiosk.callback.name')}<input bind:value={caller.value.name} maxlength="40" autocomplete="off" /></label>
+      {#if doing === 'ring'}
+        <p id="ring"><strong>{say('talk.ring.ask')}</strong></p>
+        <div class="pair" role="group" aria-labelledby="ring">
+          <button type="button" onclick={(e) => answerRing(e.currentTarget.form, true)}>{say('talk.ring.yes')}</button>
+          <button type="button" onclick={(e) => answerRing(e.currentTarget.form, false)}>{say('talk.ring.no')}</button>
+        </div>
+      {/if}
     {:else if doing === 'called'}
       <label>{say('kiosk.called.number')}<input bind:value={police.value.number} maxlength="40" autocomplete="off" /></label>
     {/if}
     <div class="pair">
       {#if doing === 'called'}
         {#each services as service (service)}<button type="button" class="act" onclick={() => called(service)}>{say('kiosk.called.yes', { service })}</button>{/each}
-      {:else}
+      {:else if doing !== 'ring'}
         <button type="submit" class="act" disabled={doing === 'photo' && !photo && !voice}>{say(doing === 'cancel' ? 'book.cancel.yes' : 'kiosk.add.send')}</button>
       {/if}
-      <button type="button" onclick={close}>{say('app.back')}</button>
+      <button type="button" class:plain={doing === 'ring'} onclick={close}>{say('app.back')}</button>
     </div>
   </form>
 {/if}

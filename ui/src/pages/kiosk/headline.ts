@@ -1,11 +1,13 @@
-import type { Category, Responder, Shown } from '../../lib/api';
+import type { Category, Coded, Progress, Referral, Responder, Shown, Status } from '../../lib/api';
 import { isAppointment } from '../../lib/categories';
+import { comingVisit, ownConversation } from '../../lib/conversation.svelte';
 import { isClosed } from '../../lib/county.svelte';
 import type { Item } from '../../lib/outbox.svelte';
+import { handlerWords, visitWords } from '../../words/conversation';
 import { spanWords, whyWords } from '../../words/phrases';
 import { arrivalWords } from '../../words/positions';
 import { roleName } from '../../words/roles.svelte';
-import { say } from '../../words/words.svelte';
+import { chosen, say } from '../../words/words.svelte';
 import { byArrival, minutesLeft } from '../../lib/eta';
 import { isLate } from './deliverywarning';
 
@@ -30,7 +32,7 @@ export function headlineOf(i: Shown | undefined, item: Item | undefined, categor
   if (i?.mine?.merged_into && i.goes_on && (category?.alarm === false || cancelled)) {
     const { title, more } = everyday(i, category, now);
     if (isOver(i)) return { title, more };
-    if (i.goes_on.appointment ?? i.goes_on.departments) return { title, more: [more, say('similar.ended')].filter(Boolean).join(' · ') };
+    if (courseWords(i, i.goes_on.progress, now).length) return { title, more: [more, say('similar.ended')].filter(Boolean).join(' · ') };
   }
   if (i?.mine?.merged_into) return into?.coming ? { title: alarm(into, category, 0, now).title, more: say('similar.ended') } : { title: say('similar.ended'), more: '' };
   return category?.alarm === false ? everyday(i, category, now) : alarm(i, category, reached, now);
@@ -73,20 +75,44 @@ function alarm(i: Shown | undefined, category: Category | undefined, reached: nu
 }
 
 function everyday(i: Shown | undefined, category: Category | undefined, now: number): Headline {
-  const status = i?.goes_on?.status ?? i?.status;
-  const dropped = status === 'void' || status === 'cancelled';
-  if (i && isOver(i)) return { title: say(dropped ? 'book.dropped' : 'book.over'), more: '' };
-  const [appointment, wish] = [(i?.goes_on ?? i?.mine)?.appointment, i?.goes_on ? undefined : i?.mine?.wish];
-  const wished = wish ? say('book.wish', { time: wish.words || spanWords(wish.at, wish.until, now) }) : '';
-  if (appointment) {
-    const time = say('book.appointed', { time: spanWords(appointment.at, appointment.until, now) });
-    return { title: time, more: [appointment.words, wished].filter(Boolean).join(' · ') };
-  }
-  const who = (i?.goes_on ?? i)?.departments?.find((d) => d.leads && !d.past);
-  if (who) {
-    const department = roleName(who.department);
-    if (who.step === 'answered') return { title: say('kiosk.department.answered', { department }), more: wished };
-    return { title: say('kiosk.department', { department }), more: [who.step ? '' : say('kiosk.department.asked', { department }), wished].filter(Boolean).join(' · ') };
-  }
-  return { title: say('book.receipt'), more: [say(isAppointment(category) ? 'book.waiting' : i?.coming ? 'kiosk.taken' : 'kiosk.coming.office'), wished].filter(Boolean).join(' · ') };
+  const progress = (i?.goes_on ?? i)?.progress;
+  if (i && isOver(i)) return { title: endWords(i.goes_on?.status ?? i.status, category?.codes?.find((c) => c.id === progress?.outcome)), more: '' };
+  const wish = i?.goes_on ? undefined : i?.mine?.wish;
+  const [title, ...rest] = courseWords(i, progress, now);
+  const waits = say(isAppointment(category) ? 'book.waiting' : title ? 'talk.working' : i?.coming ? 'kiosk.taken' : 'kiosk.coming.office');
+  const settled = title && (rest.length > 0 || !progress?.with?.length || comingVisit(ownConversation(i), now));
+  const more = [...rest, settled ? '' : waits, wish ? say('book.wish', { time: wish.words || spanWords(wish.at, wish.until, now) }) : ''];
+  return { title: title ?? say('book.receipt'), more: more.filter(Boolean).join(' · ') };
+}
+
+function endWords(status: Status, outcome: Pick<Coded, 'name'> | undefined): string {
+  if (status === 'void' || status === 'cancelled') return say('book.dropped');
+  return outcome ? say('talk.outcome', { outcome: outcome.name[chosen.language] }) : say('book.over');
+}
+
+/** Who has a small matter and what happens next, the most telling first; empty: nobody has it yet. */
+function courseWords(i: Shown | undefined, progress: Progress | undefined, now: number): string[] {
+  const handlers = [...new Set(progress?.with?.map(handlerWords))];
+  const conversation = ownConversation(i);
+  const visit = comingVisit(conversation, now);
+  const announcer = conversation?.messages?.filter((m) => m.visit).pop()?.from;
+  const visitor = visit && announcer && handlers.find((who) => who === handlerWords(announcer));
+  const others = handlers.filter((who) => who !== visitor);
+  const appointment = (i?.goes_on ?? i?.mine)?.appointment;
+  return [
+    visit && say(visitor ? 'talk.taken.visit' : 'talk.visit.agreed', { who: visitor ?? '', time: visitWords(visit, now) }),
+    appointment && say('book.appointed', { time: spanWords(appointment.at, appointment.until, now) }),
+    appointment?.words,
+    ...departmentWords((i?.goes_on ?? i)?.departments?.find((d) => d.leads && !d.past), now),
+    others.length > 0 && say('talk.taken', { who: others.join(say('village.and')) }),
+    progress?.mediator_asked && say('talk.mediator'),
+  ].flatMap((words) => (words ? [words] : []));
+}
+
+function departmentWords(d: Referral | undefined, now: number): string[] {
+  if (!d) return [];
+  const department = roleName(d.department);
+  if (d.step === 'answered') return [say('kiosk.department.answered', { department })];
+  const due = d.due ? say('talk.answers.by', { time: visitWords(d.due, now) }) : '';
+  return [say('kiosk.department', { department }), d.step ? '' : say('kiosk.department.asked', { department }), due];
 }

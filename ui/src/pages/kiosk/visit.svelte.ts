@@ -1,6 +1,7 @@
 import type { Ringing } from '../../lib/alarms.svelte';
 import type { Place, RaiseBody, Shown, StationInfo } from '../../lib/api';
 import { Problem } from '../../lib/client';
+import { outgoing, ownConversation } from '../../lib/conversation.svelte';
 import type { Desk } from '../../lib/desk.svelte';
 import { forgetDrafts } from '../../lib/draft.svelte';
 import { newID } from '../../lib/ids';
@@ -250,7 +251,8 @@ export class Visit {
   tick(now: number): void {
     if (now - this.#touchedAt > abandonedAfter && !this.#abandoned) this.#reset();
     for (const c of this.calls) if (this.waits(c)) c.seen = now;
-    const stays = (c: Call): boolean => (c.sealed ? now - c.seen < abandonedAfter : now - c.seen < receiptStays || this.#isUnsent(c));
+    const isPrivate = (c: Call): boolean => Boolean(c.sealed) || this.#hasMessages(c);
+    const stays = (c: Call): boolean => (isPrivate(c) ? now - c.seen < abandonedAfter : now - c.seen < receiptStays || this.#isUnsent(c));
     const stay = this.calls.filter((c) => stays(c.sealed ? c : (this.#pressOf(c) ?? c)));
     if (stay.length < this.calls.length) this.calls = stay;
     const { front } = this;
@@ -309,6 +311,11 @@ export class Visit {
     const { county } = this.desk;
     const known = county.category(category);
     return known ? Boolean(known.sealed) : county.categories.length > 0;
+  }
+
+  #hasMessages(call: Call): boolean {
+    const c = ownConversation(this.shownOf(call));
+    return c !== undefined && (Boolean(c.messages?.length) || outgoing(this.desk.outbox.items, c).length > 0);
   }
 
   #isUnsent(c: Call): boolean {

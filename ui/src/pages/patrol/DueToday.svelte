@@ -10,7 +10,7 @@
   // A page keeps its desk.
   // svelte-ignore state_referenced_locally
   const due = new Due(desk.client, true);
-  const seen = $derived([...desk.county.incidents.values()].map((i) => `${i.id}${i.status}${i.mine?.step ?? ''}${i.steps?.length ?? 0}`).join());
+  const seen = $derived([...desk.county.incidents.values()].map((i) => `${i.id}${i.status}${i.mine?.step ?? ''}${i.steps?.length ?? 0}${i.conversations?.map((c) => c.visit).join() ?? ''}`).join());
 
   $effect(() => {
     void seen;

@@ -2,6 +2,7 @@
   import type { Shown } from '../../lib/api';
   import type { Desk } from '../../lib/desk.svelte';
   import { clock } from '../../lib/clock.svelte';
+  import { unread } from '../../lib/conversation.svelte';
   import { isCommitted, participationOf, referredToMe } from '../../lib/participation';
   import { seenIn, unseen } from '../../lib/thread.svelte';
   import { departmentNews, isAskedOf } from '../../lib/village';
@@ -19,6 +20,7 @@
   const { desk, incident: i, select }: { desk: Desk; incident: Shown; select: () => void } = $props();
   const seen = $derived(seenIn(i, desk.session.person?.id));
   const fresh = $derived(unseen(i, desk.session.person?.id, desk.county, seen));
+  const letters = $derived(unread(i, desk.session.person?.id ?? ''));
   const part = $derived(participationOf(i, desk.session.person?.id));
   const what = $derived(happened(i, desk.county.category(i.category)));
   const asked = $derived(isAskedOf(i, desk.session.person, clock.now));
@@ -42,6 +44,7 @@
   {#if what}<span class="what">{what}</span>{/if}
   <span class="turn">{whereWords(desk, i.place)}</span>
   {#if i.offered && !i.coming && !i.claimed}<span class="turn">{askedWords(i, clock.now)}</span>{/if}
+  {#if letters}<span class="turn strong">{say('talk.new.reporter', { n: letters })}</span>{/if}
   {#if i.mediator_asked}<span class="turn">{say(asked ? 'work.mediator.wanted' : 'work.mediator.tag')}</span>{/if}
   {#if referred?.due}<strong class="turn">{dueWords(referred, clock.now)}</strong>{/if}
   <span class="foot"><Age at={i.raised_at} /> {#if !referred}<span>{say('dispatch.coming', { n: i.coming ?? 0, wanted: i.wanted ?? 0 })}</span>{/if} {#if fresh}<strong>{say('thread.new', { n: fresh })}</strong>{/if} <Recorded provisional={i.provisional} /></span>

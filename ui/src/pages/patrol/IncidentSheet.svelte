@@ -33,6 +33,7 @@
   import PagedTimeline from '../../parts/PagedTimeline.svelte';
   import Unconfirmed from '../../parts/Unconfirmed.svelte';
   import Voice from '../../parts/Voice.svelte';
+  import WithReporter from '../../parts/WithReporter.svelte';
   import WordsLost from '../../parts/WordsLost.svelte';
   import Written from '../../parts/Written.svelte';
   import Lead from '../../team/Lead.svelte';
@@ -160,6 +161,7 @@
     {#if answersProposal(i)}<Answering {desk} incident={i} />
     {:else if works}<Work {desk} incident={i} />
     {:else if i.offered && i.mine?.note}<p class="card told"><Written text={i.mine.note} /></p>{/if}
+    <WithReporter {desk} incident={i} />
     {#if works && visits}<OpenHere {desk} incident={i} {select} />{/if}
     {#if talks && !category?.alarm}{@render conversation()}{/if}
     {#if refers}

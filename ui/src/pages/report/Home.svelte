@@ -2,6 +2,7 @@
   import type { VillagePage } from '../../bulletin/bulletin.svelte';
   import Headline from '../../bulletin/Headline.svelte';
   import { clock } from '../../lib/clock.svelte';
+  import { unread } from '../../lib/conversation.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { numberOf, readable } from '../../lib/number';
   import { publicWords } from '../../words/phrases';
@@ -28,11 +29,13 @@
   {#if mine.length}
     <ul class="mine" aria-label={say('report.mine')}>
       {#each mine as c (c.id)}
+        {@const fresh = unread(desk.county.incidents.get(c.incident ?? ''), undefined)}
         <li>
           <button type="button" class="tile" onclick={() => reports.go({ at: 'call', id: c.id })}>
             <span>
               <strong>{publicWords(desk.county.category(c.category), c.category)}</strong>
               {headline(c)}
+              {#if fresh}<span class="badge g3">{say('talk.new', { n: fresh })}</span>{/if}
               {#if c.incident}<small class="quiet figures">{readable(numberOf(c.incident))}</small>{/if}
             </span> ›
           </button>

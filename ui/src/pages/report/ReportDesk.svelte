@@ -9,6 +9,7 @@
   import { say } from '../../words/words.svelte';
   import Booking from '../kiosk/Booking.svelte';
   import Choices from '../kiosk/Choices.svelte';
+  import ErrandForm from '../kiosk/ErrandForm.svelte';
   import Notice from '../kiosk/Notice.svelte';
   import Receipt from '../kiosk/Receipt.svelte';
   import Home from './Home.svelte';
@@ -60,6 +61,8 @@
       <ProposalForm {desk} visit={reports} {page} more={reports.unplaced}>
         {#if reports.asksVillage}<WhereForm {desk} {reports} readers={say('seen.village')} />{/if}
       </ProposalForm>
+    {:else if front.at === 'report' && front.category === 'errand'}
+      <ErrandForm {desk} visit={reports} unplaced={reports.unplaced}>{#if reports.asksVillage}<WhereForm {desk} {reports} readers={say('seen.village')} />{/if}</ErrandForm>
     {:else if front.at === 'report'}
       {#key front.category}<ReportForm {desk} {reports} id={front.category} />{/key}
     {:else if front.at === 'booking'}

@@ -1,4 +1,5 @@
 import type { Place, RaiseBody } from '../../lib/api';
+import { forgetRead } from '../../lib/conversation.svelte';
 import type { Desk } from '../../lib/desk.svelte';
 import type { Item } from '../../lib/outbox.svelte';
 import { device, readJSON, writeJSON } from '../../lib/storage';
@@ -77,6 +78,7 @@ export class Reports extends Visit {
 
   /** Removes a report from this phone; the incident goes on. */
   forget(id: string): void {
+    forgetRead(this.calls.find((c) => c.id === id)?.incident ?? '');
     this.calls = this.calls.filter((c) => c.id !== id);
     this.home();
   }

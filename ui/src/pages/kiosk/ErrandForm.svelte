@@ -1,0 +1,61 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { Place } from '../../lib/api';
+  import type { Desk } from '../../lib/desk.svelte';
+  import { Draft } from '../../lib/draft.svelte';
+  import { chosen, say } from '../../words/words.svelte';
+  import Sheet from './Sheet.svelte';
+  import type { Visit } from './visit.svelte';
+
+  // Asks for an errand, by a choice, in words, or both. The receipt asks for the address, which only whoever goes may read.
+  const { desk, visit, unplaced = {}, children }: { desk: Desk; visit: Visit; unplaced?: { place?: Place }; /** asks for the village */ children?: Snippet } = $props();
+
+  const draft = new Draft('errand', { choice: '', note: '' });
+  const form = draft.value;
+  const question = $derived(desk.county.category('errand')?.asks?.find((q) => q.choices?.length));
+  const choice = $derived(question?.choices?.find((c) => c.id === form.choice)?.id);
+
+  function submit(e: SubmitEvent): void {
+    e.preventDefault();
+    const note = form.note.trim();
+    draft.sent(visit.raise({ category: 'errand', ...unplaced, ...(note ? { note } : {}), ...(question && choice ? { answers: { [question.id]: choice } } : {}) }));
+  }
+</script>
+
+<Sheet title={say('errand.title')} close={visit.home}>
+  <form onsubmit={submit}>
+    {#if question}
+      <div class="choices" role="group" aria-label={question.name[chosen.language]}>
+        {#each question.choices ?? [] as c (c.id)}
+          <button type="button" aria-pressed={choice === c.id} onclick={() => (form.choice = choice === c.id ? '' : c.id)}>{c.name[chosen.language]}</button>
+        {/each}
+      </div>
+    {/if}
+    <label>{say('errand.words')} <small class="quiet">{say('seen.village')}</small><textarea bind:value={form.note} rows="2" maxlength="1000" required={!choice} placeholder={say('errand.example')}></textarea></label>
+    {@render children?.()}
+    <p class="quiet">{say('errand.free')}</p>
+    <button type="submit" class="act">{say('errand.send')}</button>
+  </form>
+</Sheet>
+
+<style>
+  .choices {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 10px;
+  }
+  .choices button {
+    flex: 1 1 auto;
+    min-height: 64px;
+  }
+  [aria-pressed='true'] {
+    background: var(--act);
+    color: var(--on-act);
+  }
+  form .act {
+    position: sticky;
+    bottom: 0;
+    min-height: 84px;
+    font-size: 1.3em;
+  }
+</style>

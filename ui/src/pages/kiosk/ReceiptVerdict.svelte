@@ -1,0 +1,42 @@
+<script lang="ts">
+  import type { Desk } from '../../lib/desk.svelte';
+  import { Draft } from '../../lib/draft.svelte';
+  import { say, sayName } from '../../words/words.svelte';
+
+  // Asks the reporter how it was dealt with. One touch sends the verdict, with the words if he has written any.
+  const { desk, id }: { desk: Desk; id: string } = $props();
+
+  const ratings = ['satisfied', 'partly', 'unsatisfied'] as const;
+  // The receipt belongs to one report.
+  // svelte-ignore state_referenced_locally
+  const draft = new Draft(`talk.verdict.${id}`, { words: '' });
+
+  function rate(satisfaction: (typeof ratings)[number]): void {
+    const words = draft.value.words.trim();
+    draft.sent(desk.do(id, { kind: 'rated', party: 'reporter', satisfaction, ...(words ? { words } : {}) }));
+  }
+</script>
+
+<div class="verdict" role="group" aria-labelledby="verdict">
+  <h3 id="verdict">{say('book.rate')}</h3>
+  <label>{say('talk.verdict.words')} <small class="quiet">{say('talk.verdict.readers')}</small><input bind:value={draft.value.words} maxlength="200" autocomplete="off" /></label>
+  <div class="ratings">
+    {#each ratings as r (r)}<button type="button" onclick={() => rate(r)}>{sayName('rating', r)}</button>{/each}
+  </div>
+</div>
+
+<style>
+  .verdict {
+    display: grid;
+    gap: 10px;
+  }
+  .ratings {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+  }
+  .ratings button {
+    flex: 1 1 auto;
+    min-height: 64px;
+  }
+</style>

@@ -1,0 +1,77 @@
+<script lang="ts">
+  import type { Conversation, Shown } from '../lib/api';
+  import { messageIn } from '../lib/conversation.svelte';
+  import type { Desk } from '../lib/desk.svelte';
+  import { Draft } from '../lib/draft.svelte';
+  import { photoPlaceholder, voicePlaceholder } from '../lib/outbox.svelte';
+  import { say } from '../words/words.svelte';
+  import PhotoInput from './PhotoInput.svelte';
+  import VoiceInput from './VoiceInput.svelte';
+
+  // Writes a message in a conversation. If that ends meanwhile, it shows what was not sent until its writer has seen that.
+  const { desk, incident: i, conversation: c, open, reporter = false }: { desk: Desk; incident: Shown; conversation: Conversation; open: boolean; /** the reporter writes */ reporter?: boolean } = $props();
+
+  const id = $props.id();
+  // Mounted anew for each conversation.
+  // svelte-ignore state_referenced_locally
+  const draft = new Draft(`talk.words.${c.report}`, { words: '' });
+  let photo = $state<Blob>();
+  let voice = $state<Blob>();
+
+  const words = $derived(draft.value.words.trim());
+  const begun = $derived(Boolean(words || photo || voice));
+  const label = $derived(say(reporter ? 'talk.write.worker' : 'talk.write.reporter'));
+
+  function submit(e: SubmitEvent): void {
+    e.preventDefault();
+    if (!begun) return;
+    const body = { ...(words ? { words } : {}), ...(photo ? { photo: photoPlaceholder } : {}), ...(voice ? { voice: voicePlaceholder } : {}) };
+    draft.sent(desk.do(i.id, messageIn(i, c, body), photo, voice));
+    photo = voice = undefined;
+  }
+
+  function discard(): void {
+    draft.clear();
+    photo = voice = undefined;
+  }
+</script>
+
+{#if open}
+  <form onsubmit={submit} aria-label={label}>
+    <input class:wide={reporter} bind:value={draft.value.words} maxlength="500" autocomplete="off" aria-label={label} aria-describedby={id} placeholder={label} />
+    <PhotoInput bind:photo small={!reporter} />
+    <VoiceInput bind:voice small={!reporter} />
+    {#if begun}<button type="submit" class="act">{say('desk.say.send')}</button>{/if}
+    <small {id} class="quiet">{say(reporter ? 'talk.readers' : 'talk.readers.reporter')}</small>
+  </form>
+{:else if begun}
+  <div class="notice" role="alert">
+    <p>{say('talk.unsent')} <strong>{words}</strong></p>
+    <button type="button" onclick={discard}>{say('app.ok')}</button>
+  </div>
+{/if}
+
+<style>
+  form,
+  .notice {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 8px;
+  }
+  input,
+  .notice p {
+    flex: 1 1 150px;
+    width: 0;
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  /* The reporter's buttons have words, and on a phone a line of their own. */
+  .wide {
+    flex-basis: 240px;
+  }
+  small {
+    flex-basis: 100%;
+    margin-top: -4px;
+  }
+</style>
