@@ -235,8 +235,8 @@ func routeTable() map[string]routeRow {
 		"POST /v1/incidents/{id}/covered": same(`{}`, none), // nobody has accepted
 
 		"GET /v1/bulletins/{station}":                        same("", reports),
-		"POST /v1/bulletins/{station}/notices":               {`{"words":"x","until":"2000-01-01T00:00:00Z"}`, atDesk + " grid_leader village_cadre", "grid_leader village_cadre"},
-		"POST /v1/bulletins/{station}/items/{id}/withdrawal": same(`{}`, none), // an alarm stands on no bulletin
+		"POST /v1/bulletins/{station}/notices":               {`{"words":"x","until":"2000-01-01T00:00:00Z"}`, atDesk, none}, // the cadres here are not of that village
+		"POST /v1/bulletins/{station}/items/{id}/withdrawal": same(`{}`, none),                                               // an alarm stands on no bulletin
 
 		"GET /v1/stations/health":  same("", overseer),
 		"POST /v1/kiosk/heartbeat": same(`{"audible":true}`, none), // only at the kiosk's own address
