@@ -19,7 +19,7 @@ func (r *Rules) DueCourseEvent(i *Incident, now time.Time) (Body, bool) {
 	if body := r.dueTestEnd(i, now); body != nil {
 		return body, true
 	}
-	if body := r.dueUponAnswer(i); body != nil {
+	if body := r.dueForProposal(i); body != nil {
 		return body, true
 	}
 	if body := r.dueWithDepartment(i); body != nil {
@@ -86,7 +86,7 @@ func (r *Rules) nextCourseCheck(i *Incident, clocks []Clock) (until time.Time) {
 	if r.IsTest(i) && !i.Status.Closed() && len(i.Log) > 0 {
 		until = i.Log[0].At.Add(TestDuration)
 	}
-	if r.dueUponAnswer(i) != nil {
+	if r.dueForProposal(i) != nil {
 		return i.Log[0].At
 	}
 	until = first(until, first(r.nextInVillage(i), r.nextWithDepartment(i)))

@@ -95,8 +95,8 @@ func (i *Incident) answeredWith() string {
 	return ""
 }
 
-// dueUponAnswer returns the event with which a station resolves an answered proposal; nil: none.
-func (r *Rules) dueUponAnswer(i *Incident) *Resolved {
+// dueForProposal returns the event with which a station resolves an answered proposal; nil: none.
+func (r *Rules) dueForProposal(i *Incident) *Resolved {
 	code := i.answeredWith()
 	if code == "" || slices.ContainsFunc(i.Log, refusedOfStation) || len(r.missing(i, &Resolved{Code: code})) > 0 {
 		return nil

@@ -115,16 +115,6 @@ type Reviewer struct {
 	Unmerged []*Incident
 }
 
-// VillageOf returns the id of the village in which a place lies, or of its grid where that lies in no village; empty: neither.
-func (t *Territory) VillageOf(p Place) string {
-	for _, a := range t.Enclosing(t.AreaOf(p)) { // the smallest first
-		if a.Kind == AreaVillage || a.Kind == AreaGrid && (a.Parent == "" || t.Area(a.Parent).Kind != AreaVillage) {
-			return a.ID
-		}
-	}
-	return ""
-}
-
 // Review is all that a review group learns of an incident.
 type Review struct {
 	Key         string          `json:"key" doc:"names it in requests; it is not the incident's id, from which the number on the receipt follows"`

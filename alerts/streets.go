@@ -22,16 +22,6 @@ func (a *Area) OnlyNamed() bool {
 	return a.Kind == AreaStreet && len(a.Outline) == 0 && a.Radius <= namedRadius
 }
 
-// VillageAround returns the village in which an area lies, or its grid if that is in no village; nil: neither.
-func (t *Territory) VillageAround(a *Area) (village *Area) {
-	for _, up := range t.Enclosing(a) {
-		if up.Kind == AreaVillage || up.Kind == AreaGrid {
-			village = up
-		}
-	}
-	return village
-}
-
 // StreetsAround returns the streets of the village in which an area lies.
 func (t *Territory) StreetsAround(a *Area) (out []*Area) {
 	village := t.VillageAround(a)

@@ -159,6 +159,24 @@ func (t *Territory) Enclosing(a *Area) []*Area {
 	return out
 }
 
+// VillageAround returns the village in which an area lies, or its grid if that is in no village; nil: neither.
+func (t *Territory) VillageAround(a *Area) (village *Area) {
+	for _, up := range t.Enclosing(a) {
+		if up.Kind == AreaVillage || up.Kind == AreaGrid {
+			village = up
+		}
+	}
+	return village
+}
+
+// VillageOf returns the id of the VillageAround a place; empty: there is none.
+func (t *Territory) VillageOf(p Place) string {
+	if village := t.VillageAround(t.AreaOf(p)); village != nil {
+		return village.ID
+	}
+	return ""
+}
+
 // OwnGrids returns the ids of the areas for which a person is responsible.
 func (t *Territory) OwnGrids(p PersonID) []string { return t.own[p] }
 
