@@ -68,7 +68,7 @@ version: 2
 #
 # Not in the table, because it is the same in every county: answers to public questions and the photo of who is searched for
 # are at every station until the alarm ends, the reporter's name and number at posts, centres and the station that took the
-# report until the incident is archived. Then they are deleted.
+# report until the incident is archived. Then they are deleted. While he agrees to be rung, his village's station has them too.
 # A correction, the meeting point and where somebody was last seen are held like raised; what the leader of an alarm announces,
 # like card_updated; what searchers report back, like clue; messages to and from the reporter, like note.
 texts:

@@ -58,7 +58,7 @@ func TestThePromisesHoldWhateverPeopleDo(t *testing.T) {
 
 func TestEveryKindIsPlayed(t *testing.T) {
 	for _, kind := range alerts.Kinds() {
-		if bodies[kind] == nil && changes[kind] == nil && !slices.Contains(byStations, kind) && !slices.Contains(notPlayed, kind) {
+		if bodies[kind] == nil && changes[kind] == nil && !slices.Contains(slices.Concat(byStations, notPlayed, testedApart), kind) {
 			t.Errorf("%s is new: add it to bodies, or to notPlayed if it changes neither who may know of an incident nor who has it", kind)
 		}
 	}

@@ -173,15 +173,15 @@ var (
 	byStations = []alerts.Kind{alerts.KindRelieved, alerts.KindMigrated, alerts.KindMigrationAcked}
 	// notPlayed change neither who may know of an incident nor who has it. The markers of package node follow their words.
 	notPlayed = []alerts.Kind{
-		alerts.KindReopenAsked, alerts.KindReopenDeclined, alerts.KindStreetFound,
 		alerts.KindReceipts, alerts.KindEscalated, alerts.KindTestHeard, alerts.KindDescribed, alerts.KindCallerGiven, alerts.KindIncidentRead,
 		alerts.KindCellChanged, alerts.KindStationPlaced, alerts.KindStationExpelled, alerts.KindKeyChanged, alerts.KindSealed, alerts.KindConfigPart,
 		alerts.KindRosterPlanned, alerts.KindDeskAsked, alerts.KindDeskTaken, alerts.KindMapSet, alerts.KindEntryRead, alerts.KindListsRead,
 		alerts.KindPhraseSet, alerts.KindStationsSet, alerts.KindListWordsSet,
 		alerts.KindReleaseSet, alerts.KindRolloutOrdered, alerts.KindRolloutStepped,
 		alerts.KindSectorsDrawn, alerts.KindSectorMarked, alerts.KindLastSeen,
-		alerts.KindPublished,
 	}
+	// testedApart need streets, a review group or a bulletin, which this county has not. Packages alerts and node test who learns what.
+	testedApart = []alerts.Kind{alerts.KindStreetFound, alerts.KindReopenAsked, alerts.KindReopenDeclined, alerts.KindPublished}
 )
 
 func incidentID(slot int) alerts.IncidentID {
