@@ -50,6 +50,9 @@ type ShownProgress struct {
 	With          []ShownHandler `json:"with,omitempty" doc:"who has it in hand, the latest first"`
 	MediatorAsked bool           `json:"mediator_asked,omitempty" doc:"a mediator was asked to join, and none has yet"`
 	Outcome       string         `json:"outcome,omitempty" doc:"the code with which it was resolved"`
+	Written       bool           `json:"written,omitempty" doc:"the outcome rests on a signed agreement"`
+	Township      bool           `json:"township,omitempty" doc:"it was the village's and is a higher level's now, or it was handed back to the desk"`
+	Reopened      bool           `json:"reopened,omitempty" doc:"it was opened again, and is not over yet"`
 }
 
 // ProgressFor returns what the reporter of m is told of the work on i, which is m or the incident that m was merged into; nil:
@@ -58,7 +61,8 @@ func (r *Rules) ProgressFor(i, m *Incident, of func(PersonID) ResponderInfo) *Sh
 	if !r.converses(m) || i.MergedInto != "" || len(i.Waves) > 0 || i != m && r.Confidential(i) {
 		return nil
 	}
-	p := &ShownProgress{MediatorAsked: r.offered(i) && i.awaitsMediator() != nil}
+	p := &ShownProgress{MediatorAsked: r.offered(i) && i.awaitsMediator() != nil, Township: r.wentUp(i)}
+	p.Reopened = !i.Status.Closed() && len(i.Reopened) > 0 && (i == m || i.reopenedSince(m))
 	for _, id := range i.inHand() {
 		h := ShownHandler{person: id}
 		h.name(of)
@@ -66,10 +70,19 @@ func (r *Rules) ProgressFor(i, m *Incident, of func(PersonID) ResponderInfo) *Sh
 	}
 	if l := i.Line(i.Latest[FieldOutcome].Event); l != nil && i.Status.Closed() && i.Raised.Category == m.Raised.Category {
 		if b, ok := l.Event.Body.(*Resolved); ok {
-			p.Outcome = b.Code
+			p.Outcome, p.Written = b.Code, slices.ContainsFunc(i.Steps, Step.signedAgreement)
 		}
 	}
 	return p
+}
+
+// wentUp reports whether the incident has left its village for a higher level, or was handed back to the desk.
+func (r *Rules) wentUp(i *Incident) bool {
+	return r.LevelOf(i) != LevelVillage && len(r.VillageTurns(i)) > 0 || !i.Status.Closed() && i.handedBack()
+}
+
+func (s Step) signedAgreement() bool {
+	return slices.ContainsFunc(s.Evidence, func(e Evidence) bool { return e.Kind == EvidenceAgreement })
 }
 
 // inHand returns who has taken the incident, the latest first. Whoever is sent counts once he has answered.

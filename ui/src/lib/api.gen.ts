@@ -2034,9 +2034,21 @@ export interface ShownProgress {
    */
   outcome?: string;
   /**
+   * it was opened again, and is not over yet
+   */
+  reopened?: boolean;
+  /**
+   * it was the village's and is a higher level's now, or it was handed back to the desk
+   */
+  township?: boolean;
+  /**
    * who has it in hand, the latest first
    */
   with?: ShownHandler[];
+  /**
+   * the outcome rests on a signed agreement
+   */
+  written?: boolean;
 }
 export interface ShownProposal {
   answer?: string;
