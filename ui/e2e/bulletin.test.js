@@ -60,6 +60,27 @@ test('a notice and a proposal, on phones and at the kiosk', { timeout: 240_000 }
   await cadre.getByRole('listitem').getByText(water).waitFor();
   await look(cadre, 'cadre');
 
+  // A text that is too long is kept whole and not sent, and the mark of the last notice is gone.
+  await cadre.getByText('已入县记录').waitFor();
+  await cadre.getByLabel(/^通知内容/).fill('水'.repeat(1370));
+  await press(cadre, /^发布$/);
+  await cadre.getByText('请删去 1070 字').waitFor();
+  assert.equal((await cadre.getByLabel(/^通知内容/).inputValue()).length, 1370);
+  assert.equal(await cadre.getByText('已入县记录').count(), 0);
+  await look(cadre, 'long');
+  await cadre.getByLabel(/^通知内容/).fill('');
+
+  const desk = await page({ viewport: { width: 1280, height: 800 } });
+  await county.enter(desk, 'hancun-post', '/dispatch', 'disp-li');
+  await press(desk, /^更多/);
+  await desk.getByText('村务公开').click();
+  const where = desk.getByLabel('贴在哪里');
+  assert.equal(await where.inputValue(), '');
+  assert.deepEqual(await where.locator('option').evaluateAll((all) => all.map((o) => o.value)), ['', 'xinzhuang', 'zhangyong', 'caojiawu-works', 'hancun-post', 'caojiawu-post']);
+  await where.selectOption('hancun-post');
+  await desk.getByText('各村看不到').waitFor();
+  await desk.context().close();
+
   // The notice moves no button of the kiosk, however it stands and however large its type.
   const notice = kiosk.getByRole('button', { name: /^村里通知/ });
   await notice.waitFor();
@@ -96,7 +117,11 @@ test('a notice and a proposal, on phones and at the kiosk', { timeout: 240_000 }
     assert.equal(await member.getByLabel(/^公开时/).inputValue(), `我是任秀英。${wording}`);
     await member.getByLabel(/^公开时/).fill(wording);
     await look(member, 'answer');
+    assert.equal(await member.getByText(/需要支援|定时报平安|导航|未核实/).count(), 0);
     await press(member, '答复并公开');
+    await member.getByRole('region', { name: /^全村都会看到/ }).getByText(wording, { exact: true }).waitFor();
+    await look(member, 'preview');
+    await press(member, '没有，公开');
   });
   await resident.getByRole('region', { name: '答复' }).getByText(answer).waitFor();
   await look(resident, 'receipt');
@@ -108,6 +133,10 @@ test('a notice and a proposal, on phones and at the kiosk', { timeout: 240_000 }
   await look(kiosk, 'page');
   assert.equal(await kiosk.getByText('任秀英').count(), 0);
 
+  await press(member, '撤下');
+  await press(member, '确定撤下');
+  await member.getByText('已从村务公开里撤下').waitFor();
+
   await press(cadre, '关闭');
   await touches(cadre, 'Withdraw a notice', async () => {
     await press(cadre, '发通知');
@@ -115,5 +144,6 @@ test('a notice and a proposal, on phones and at the kiosk', { timeout: 240_000 }
     await press(cadre, '确定撤下');
   });
   await kiosk.getByRole('region', { name: '村里通知' }).waitFor({ state: 'detached' });
+  assert.equal(await kiosk.getByText(answer).count(), 0);
   assert.deepEqual({ strangers, failures }, { strangers: [], failures: [] });
 });

@@ -92,6 +92,7 @@ test('a resident reports a leak, and the grid worker settles it alone', { timeou
     await press(worker, '我来办');
     await button(worker, /^说和了/).waitFor();
     await look(worker, 'quarrel');
+    assert.equal(await worker.getByText(/未核实|办结前还/).count(), 0);
     assert.equal(await button(worker, '请调解员').count(), 0, 'the county has no mediator yet');
     await button(worker, /^说和了/).click();
     await worker.getByText('已经办好了').waitFor();

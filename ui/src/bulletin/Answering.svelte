@@ -12,6 +12,7 @@
   import { say } from '../words/words.svelte';
   import AnswerForm from './AnswerForm.svelte';
   import ProposalState from './ProposalState.svelte';
+  import Released from './Released.svelte';
 
   // A proposal for whoever answers it. At the desk the form is folded: the village answers first.
   const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
@@ -25,6 +26,7 @@
 <section class="card" aria-label={say('proposal.work')}>
   {#if !atDesk}<p class="request"><Written text={i.mine?.note ?? i.note} /></p>{/if}
   <ProposalState {desk} proposal={i.proposal} />
+  {#if i.proposal?.words}<Released {desk} incident={i} />{/if}
   {#if sent && (waits || sent.state === 'refused')}<SentMark item={sent} />{/if}
   {#if i.may?.includes('published') && !waits}
     {#if atDesk && !unfolded}

@@ -3,10 +3,11 @@
   import type { BulletinItem } from '../lib/api';
   import { clock } from '../lib/clock.svelte';
   import type { Desk } from '../lib/desk.svelte';
-  import { codeWords, dayWords } from '../words/phrases';
+  import { dayWords } from '../words/phrases';
   import { say } from '../words/words.svelte';
   import type { VillagePage } from './bulletin.svelte';
   import { lastDayWords } from './days';
+  import PublicAnswer from './PublicAnswer.svelte';
 
   // All that stands on a village's page.
   const { desk, page, beside }: { desk: Desk; page: VillagePage; beside?: Snippet<[BulletinItem]> } = $props();
@@ -34,8 +35,7 @@
     <ul>
       {#each page.proposals as item, k (item.id ?? k)}
         <li>
-          <p class="words">{item.words}</p>
-          <p><strong>{say('proposal.outcome', { outcome: codeWords(desk.county.category('proposal'), item.code ?? '') })}</strong> {item.answer}</p>
+          <PublicAnswer {desk} words={item.words} code={item.code ?? ''} answer={item.answer ?? ''} />
           <small class="quiet">{say('proposal.answered.on', { day: day(item.at) })}</small>
           {@render beside?.(item)}
         </li>

@@ -4,11 +4,12 @@
   import { Draft } from '../lib/draft.svelte';
   import { newID } from '../lib/ids';
   import { dayOf, fromInput, plusDays } from '../lib/times';
+  import LengthLimit from '../parts/LengthLimit.svelte';
   import { say } from '../words/words.svelte';
   import { endAfter, lastDayWords } from './days';
 
   // A notice and its last day.
-  const { desk, village }: { desk: Desk; village: string } = $props();
+  const { desk, village, atPost }: { desk: Desk; village: string; /** the page is that of a post or centre */ atPost: boolean } = $props();
 
   /** The usual last days, counted from today, and the furthest that a station takes. */
   const [spans, furthest] = [{ today: 0, tomorrow: 1, week: 6, month: 29 }, 88];
@@ -26,8 +27,8 @@
 
 <form onsubmit={submit}>
   <label>
-    {say('bulletin.words')} <small class="quiet">{say('bulletin.words.why')}</small>
-    <textarea rows="3" maxlength="300" bind:value={v.words} required></textarea>
+    {say('bulletin.words')} <small class="quiet">{say(atPost ? 'bulletin.words.post' : 'bulletin.words.why')}</small>
+    <textarea rows="3" bind:value={v.words} required></textarea><LengthLimit text={v.words} most={300} />
   </label>
   <fieldset>
     <legend>{until ? say('bulletin.until', { day: lastDayWords(until, clock.now) }) : say('bulletin.day')}</legend>

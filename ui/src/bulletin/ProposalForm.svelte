@@ -8,6 +8,7 @@
   import Sheet from '../pages/kiosk/Sheet.svelte';
   import type { Visit } from '../pages/kiosk/visit.svelte';
   import FirstAnswers from '../parts/FirstAnswers.svelte';
+  import LengthLimit from '../parts/LengthLimit.svelte';
   import { newAnswers } from '../parts/questions';
   import { say } from '../words/words.svelte';
   import type { VillagePage } from './bulletin.svelte';
@@ -31,7 +32,7 @@
     <label>
       {say('proposal.yours')}
       {#if ease.large}<small class="quiet">{say('proposal.speak')}</small>{/if}
-      <textarea bind:value={draft.value.note} rows={ease.large ? 2 : 4} maxlength="1000" required={!ease.large}></textarea>
+      <textarea bind:value={draft.value.note} rows={ease.large ? 2 : 4} required={!ease.large}></textarea><LengthLimit text={draft.value.note} most={1000} />
     </label>
     <FirstAnswers {category} answers={draft.value.answers} client={desk.client} station={visit.station} />
     <p>

@@ -13,7 +13,7 @@
 {#if p?.at}
   <section aria-label={say('proposal.answer')}>
     <p><strong>{say('proposal.outcome', { outcome: codeWords(desk.county.category('proposal'), p.code ?? '') })}</strong> <Written text={p.answer} /></p>
-    <small>{#if p.words}{say('proposal.released')}<Written text={p.words} />{:else}{say(p.withdrawn ? 'proposal.withdrawn' : 'proposal.unreleased')}{/if}</small>
+    <small>{#if p.words}{say('proposal.released')}<Written text={p.words} />{:else if p.withdrawn}{say('proposal.withdrawn')}{:else}{say(p.others ? 'proposal.unreleased.all' : 'proposal.unreleased', { n: (p.others ?? 0) + 1 })}{/if}</small>
   </section>
 {:else if p?.due}
   <p>{say(Date.parse(p.due) > clock.now ? 'proposal.due' : 'proposal.overdue', { day: dayWords(new Date(p.due), clock.now) })}</p>

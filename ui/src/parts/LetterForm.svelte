@@ -5,6 +5,7 @@
   import { Draft } from '../lib/draft.svelte';
   import { photoPlaceholder, voicePlaceholder } from '../lib/outbox.svelte';
   import { say } from '../words/words.svelte';
+  import LengthLimit from './LengthLimit.svelte';
   import PhotoInput from './PhotoInput.svelte';
   import VoiceInput from './VoiceInput.svelte';
 
@@ -38,7 +39,7 @@
 
 {#if open}
   <form onsubmit={submit} aria-label={label}>
-    <input class:wide={reporter} bind:value={draft.value.words} maxlength="500" autocomplete="off" aria-label={label} aria-describedby={id} placeholder={label} />
+    <input class:wide={reporter} bind:value={draft.value.words} autocomplete="off" aria-label={label} aria-describedby={id} placeholder={label} /><LengthLimit text={draft.value.words} most={500} />
     <PhotoInput bind:photo small={!reporter} />
     <VoiceInput bind:voice small={!reporter} />
     {#if begun}<button type="submit" class="act">{say('desk.say.send')}</button>{/if}

@@ -5,6 +5,7 @@
   import { Draft } from '../lib/draft.svelte';
   import { departments } from '../words/roles.svelte';
   import { chosen, say } from '../words/words.svelte';
+  import LengthLimit from './LengthLimit.svelte';
 
   // Refers an incident to a department: one touch on its name sends it, with the reason as it stands.
   const { desk, incident: i, done }: { desk: Desk; incident: Shown; done: () => void } = $props();
@@ -30,13 +31,13 @@
 </script>
 
 <form onsubmit={(e) => e.preventDefault()}>
-  <label>{say('refer.why')}<textarea rows="2" bind:value={draft.value.reason} maxlength="200"></textarea></label>
+  <label>{say('refer.why')}<textarea rows="2" bind:value={draft.value.reason}></textarea><LengthLimit text={draft.value.reason} most={200} /></label>
   {#if has.length}<label class="choice"><input type="checkbox" bind:checked={draft.value.lead} /> {say('refer.lead')}</label>{/if}
   <p class="quiet" id="which">{say('refer.which')}</p>
   <div role="group" aria-labelledby="which">
     {#each departments() as d, n (d.id)}
       {@const empty = unstaffed.includes(d.id)}
-      <button type="button" disabled={empty || waits(d.id)} onclick={() => refer(d.id)} data-first={n ? undefined : ''}>
+      <button type="button" disabled={empty || waits(d.id)} onclick={(e) => e.currentTarget.form?.reportValidity() && refer(d.id)} data-first={n ? undefined : ''}>
         {d.name[chosen.language]}{#if empty}<small>{say('refer.unstaffed')}</small>{/if}
       </button>
     {/each}

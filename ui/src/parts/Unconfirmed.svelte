@@ -8,7 +8,7 @@
 
   // Says that a report came from a resident's phone and nobody has confirmed it, with the button that does.
   // With ringBack it offers the caller's number, which a phone is sent for a call for help by telephone.
-  const { desk, incident: i, ringBack = false }: { desk: Desk; incident: Shown; ringBack?: boolean } = $props();
+  const { desk, incident: i, ringBack = false, marked = true }: { desk: Desk; incident: Shown; ringBack?: boolean; /** false: only the number */ marked?: boolean } = $props();
 
   /** People called to an alarm are not sent what they may do: the rules let grid leaders confirm. */
   const may = $derived(i.may?.includes('confirmed') ?? has(desk.session.person, ['grid_leader']));
@@ -21,7 +21,7 @@
     {#if !i.source || isCall(i.raised_by)}<br />{say('lifeline.rang')}{/if}
   </p>
 {/if}
-{#if i.unconfirmed}
+{#if i.unconfirmed && marked}
   <div class="notice" role="note">
     <p><strong>{say('unconfirmed')}</strong> {say(i.waves?.length ? 'unconfirmed.what' : 'unconfirmed.everyday')}</p>
     {#if told}<strong>{say('unconfirmed.told')}</strong>

@@ -4,6 +4,7 @@
   import { may } from '../../lib/decisions';
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
+  import LengthLimit from '../../parts/LengthLimit.svelte';
   import Written from '../../parts/Written.svelte';
   import { say } from '../../words/words.svelte';
   import type { IncidentDialog } from './buttons';
@@ -45,7 +46,7 @@
   </div>
   {#if may(i, 'reopen_declined') && declining}
     <form onsubmit={decline}>
-      <label>{say('review.desk.why')} <textarea bind:this={field} bind:value={draft.value.reason} rows="2" maxlength="200" required></textarea></label>
+      <label>{say('review.desk.why')} <textarea bind:this={field} bind:value={draft.value.reason} rows="2" required></textarea><LengthLimit text={draft.value.reason} most={200} /></label>
       <button type="submit" class="act" disabled={!draft.value.reason.trim()}>{say('review.desk.answer')}</button>
     </form>
   {/if}

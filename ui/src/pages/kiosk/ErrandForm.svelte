@@ -3,6 +3,7 @@
   import type { Place } from '../../lib/api';
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
+  import LengthLimit from '../../parts/LengthLimit.svelte';
   import { chosen, say } from '../../words/words.svelte';
   import Sheet from './Sheet.svelte';
   import type { Visit } from './visit.svelte';
@@ -31,7 +32,7 @@
         {/each}
       </div>
     {/if}
-    <label>{say('errand.words')} <small class="quiet">{say('seen.village')}</small><textarea bind:value={form.note} rows="2" maxlength="1000" required={!choice} placeholder={say('errand.example')}></textarea></label>
+    <label>{say('errand.words')} <small class="quiet">{say('seen.village')}</small><textarea bind:value={form.note} rows="2" required={!choice} placeholder={say('errand.example')}></textarea><LengthLimit text={form.note} most={1000} /></label>
     {@render children?.()}
     <p class="quiet">{say('errand.free')}</p>
     <button type="submit" class="act">{say('errand.send')}</button>

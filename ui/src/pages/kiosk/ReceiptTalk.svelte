@@ -3,6 +3,7 @@
   import { outgoing, withOutgoing } from '../../lib/conversation.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
+  import LengthLimit from '../../parts/LengthLimit.svelte';
   import LetterForm from '../../parts/LetterForm.svelte';
   import Letters from '../../parts/Letters.svelte';
   import { say } from '../../words/words.svelte';
@@ -30,7 +31,7 @@
   <form onsubmit={giveAddress}>
     <label>
       <strong>{say('talk.address.ask')}</strong> <small>{say('talk.address.readers')}</small>
-      <input bind:value={home.value.address} required={!correcting} maxlength="200" autocomplete="off" placeholder={say('talk.address.example')} />
+      <input bind:value={home.value.address} required={!correcting} autocomplete="off" placeholder={say('talk.address.example')} /><LengthLimit text={home.value.address} most={200} />
     </label>
     <button type="submit" class="act">{say('talk.address.send')}</button>
   </form>

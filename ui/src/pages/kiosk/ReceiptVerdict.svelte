@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
+  import LengthLimit from '../../parts/LengthLimit.svelte';
   import { say, sayName } from '../../words/words.svelte';
 
   // Asks the reporter how it was dealt with. One touch sends the verdict, with the words if he has written any.
@@ -10,6 +11,7 @@
   // The receipt belongs to one report.
   // svelte-ignore state_referenced_locally
   const draft = new Draft(`talk.verdict.${id}`, { words: '' });
+  let field = $state<HTMLInputElement>();
 
   function rate(satisfaction: (typeof ratings)[number]): void {
     const words = draft.value.words.trim();
@@ -19,9 +21,9 @@
 
 <div class="verdict" role="group" aria-labelledby="verdict">
   <h3 id="verdict">{say('book.rate')}</h3>
-  <label>{say('talk.verdict.words')} <small class="quiet">{say('talk.verdict.readers')}</small><input bind:value={draft.value.words} maxlength="200" autocomplete="off" /></label>
+  <label>{say('talk.verdict.words')} <small class="quiet">{say('talk.verdict.readers')}</small><input bind:this={field} bind:value={draft.value.words} autocomplete="off" /><LengthLimit text={draft.value.words} most={200} /></label>
   <div class="ratings">
-    {#each ratings as r (r)}<button type="button" onclick={() => rate(r)}>{sayName('rating', r)}</button>{/each}
+    {#each ratings as r (r)}<button type="button" onclick={() => field?.reportValidity() && rate(r)}>{sayName('rating', r)}</button>{/each}
   </div>
 </div>
 

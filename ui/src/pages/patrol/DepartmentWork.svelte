@@ -8,6 +8,7 @@
   import { isUnsent, sentTo } from '../../lib/ownactions';
   import { missingSteps } from '../../lib/requiredsteps';
   import Departments from '../../parts/Departments.svelte';
+  import LengthLimit from '../../parts/LengthLimit.svelte';
   import Photo from '../../parts/Photo.svelte';
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import SentMark from '../../parts/SentMark.svelte';
@@ -91,13 +92,13 @@
           <p class="quiet" role="status">{!v.code ? say('refer.closes.hint') : closesAs(done) ? say('refer.closes', { outcome: codeWords(category, done) }) : say('refer.stays')}</p>
         {/if}
       {/if}
-      <label>{say('refer.words')}<textarea rows="3" bind:value={v.words} required maxlength="1000"></textarea></label>
+      <label>{say('refer.words')}<textarea rows="3" bind:value={v.words} required></textarea><LengthLimit text={v.words} most={1000} /></label>
       <PhotoInput bind:photo />
       <button type="submit" class="act">{say('refer.answer')}</button>
     </form>
   {:else if doing === 'return'}
     <form onsubmit={(e) => (e.preventDefault(), void reply('returned'))}>
-      <label>{say('refer.notours.why')}<textarea rows="2" bind:value={v.why} required maxlength="200"></textarea></label>
+      <label>{say('refer.notours.why')}<textarea rows="2" bind:value={v.why} required></textarea><LengthLimit text={v.why} most={200} /></label>
       <button type="submit" class="act">{say('refer.notours')}</button>
     </form>
   {:else if !own.step}

@@ -6,10 +6,11 @@
   import Photo from '../../parts/Photo.svelte';
   import { cardWords } from '../../words/cards.svelte';
   import { lastSeenWords, newestWords } from '../../words/lastseen';
+  import { categoryWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
 
   // What to look for: a photo and the description, or the clue card's sentence. Later details appear by themselves.
-  const { desk, category, card, incident: i }: { desk: Desk; category: string; card: Card | undefined; incident: Shown | undefined } = $props();
+  const { desk, category, card, incident: i, titled = false }: { desk: Desk; category: string; card: Card | undefined; incident: Shown | undefined; /** the screen's title names the category */ titled?: boolean } = $props();
 
   const sought = $derived(Boolean(i?.chase));
   const described = $derived(descriptionLines(desk.county.category(category), i?.description?.answers, sought));
@@ -18,18 +19,21 @@
   const seen = $derived(lastSeenWords(i, desk.county.gridName, clock.now));
   const newest = $derived(newestWords(i, desk.county, clock.now));
   const photo = $derived(i?.description?.photo ?? card?.photo);
+  const repeats = $derived(titled && !photo && !newest && !seen && lines.length === 1 && lines[0] === categoryWords(desk.county.category(category), category));
 </script>
 
-<section class="card whom" aria-live="polite">
-  {#if photo}<div class="photo"><Photo photos={desk.photos} hash={photo} onCard /></div>{/if}
-  <div class="words">
-    <p class="first">{lines[0]}</p>
-    {#if newest || seen}<p><strong>{newest || seen}</strong></p>{/if}
-    {#each lines.slice(1) as words (words)}<p class="quiet">{words}</p>{/each}
-    {#if sought && !described.length && !photo}<p class="quiet">{say('phone.undescribed')}</p>{/if}
-    {#if i?.found_said}<p class="found">{say('phone.found.said')}</p>{/if}
-  </div>
-</section>
+{#if !repeats}
+  <section class="card whom" aria-live="polite">
+    {#if photo}<div class="photo"><Photo photos={desk.photos} hash={photo} onCard /></div>{/if}
+    <div class="words">
+      <p class="first">{lines[0]}</p>
+      {#if newest || seen}<p><strong>{newest || seen}</strong></p>{/if}
+      {#each lines.slice(1) as words (words)}<p class="quiet">{words}</p>{/each}
+      {#if sought && !described.length && !photo}<p class="quiet">{say('phone.undescribed')}</p>{/if}
+      {#if i?.found_said}<p class="found">{say('phone.found.said')}</p>{/if}
+    </div>
+  </section>
+{/if}
 
 <style>
   .whom {

@@ -2,7 +2,7 @@
   import type { Shown } from '../../lib/api';
   import type { Desk } from '../../lib/desk.svelte';
   import { distance, pointOf } from '../../lib/geo';
-  import { hearsNoAlarm } from '../../lib/groups';
+  import { hearsNoAlarm, isReviewer } from '../../lib/groups';
   import { clock } from '../../lib/clock.svelte';
   import { isCommitted, isOver, participationOf, referredToMe } from '../../lib/participation';
   import { departmentNews, isAskedOf } from '../../lib/village';
@@ -57,7 +57,7 @@
     </section>
   {/if}
 {/each}
-{#if !incidents.length}<p class="none quiet">{say(hearsNoAlarm(desk.session.person, desk.county.categories) ? 'group.none' : 'patrol.none')}</p>{/if}
+{#if !incidents.length && !isReviewer(desk.session.person, desk.county.categories)}<p class="none quiet">{say(hearsNoAlarm(desk.session.person, desk.county.categories) ? 'group.none' : 'patrol.none')}</p>{/if}
 
 <style>
   h2 {

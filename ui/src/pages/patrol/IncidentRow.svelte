@@ -15,6 +15,7 @@
   import { say, sayName } from '../../words/words.svelte';
   import DrillMark from '../../parts/DrillMark.svelte';
   import { happened } from './happened';
+  import { isSmall } from './small';
   import { whereWords } from './where';
 
   const { desk, incident: i, select }: { desk: Desk; incident: Shown; select: () => void } = $props();
@@ -25,6 +26,7 @@
   const what = $derived(happened(i, desk.county.category(i.category)));
   const asked = $derived(isAskedOf(i, desk.session.person, clock.now));
   const news = $derived(isCommitted(part) ? departmentNews(i) : undefined);
+  const small = $derived(isSmall(i, desk.county.category(i.category)));
   const referred = $derived(referredToMe(i));
 </script>
 
@@ -33,7 +35,7 @@
     <GradeMark grade={i.grade} />
     <strong>{categoryWords(desk.county.category(i.category), i.category)}</strong>
     {#if i.drill}<DrillMark />{/if}
-    {#if i.unconfirmed}<span class="tag strong">{say('unconfirmed')}</span>{/if}
+    {#if i.unconfirmed && !small}<span class="tag strong">{say('unconfirmed')}</span>{/if}
     {#if part.assigned}<span class="tag strong">{say('dispatch.assigned')}</span>{/if}
     {#if asked}<span class="tag strong">{say(i.mine?.street ? 'streets.yours' : 'village.yours')}</span>{/if}
     {#if news}<span class="tag strong">{say(news === 'answered' ? 'work.answered.tag' : 'work.returned.tag')}</span>
@@ -43,11 +45,12 @@
   </span>
   {#if what}<span class="what">{what}</span>{/if}
   <span class="turn">{whereWords(desk, i.place)}</span>
-  {#if i.offered && !i.coming && !i.claimed}<span class="turn">{askedWords(i, clock.now)}</span>{/if}
+  {#if i.offered && !i.coming && !i.claimed}<span class="turn">{askedWords(i, clock.now)}</span>
+  {:else if small && i.offered && i.coming && !isCommitted(part) && !i.mediator_asked}<span class="turn">{say('village.taken')}</span>{/if}
   {#if letters}<span class="turn strong">{say('talk.new.reporter', { n: letters })}</span>{/if}
   {#if i.mediator_asked}<span class="turn">{say(asked ? 'work.mediator.wanted' : 'work.mediator.tag')}</span>{/if}
   {#if referred?.due}<strong class="turn">{dueWords(referred, clock.now)}</strong>{/if}
-  <span class="foot"><Age at={i.raised_at} /> {#if !referred}<span>{say('dispatch.coming', { n: i.coming ?? 0, wanted: i.wanted ?? 0 })}</span>{/if} {#if fresh}<strong>{say('thread.new', { n: fresh })}</strong>{/if} <Recorded provisional={i.provisional} /></span>
+  <span class="foot"><Age at={i.raised_at} /> {#if !referred && !small}<span>{say('dispatch.coming', { n: i.coming ?? 0, wanted: i.wanted ?? 0 })}</span>{/if} {#if fresh}<strong>{say('thread.new', { n: fresh })}</strong>{/if} <Recorded provisional={i.provisional} /></span>
 </button>
 
 <style>

@@ -56,6 +56,7 @@
   import OwnPosition from './OwnPosition.svelte';
   import OwnSteps from './OwnSteps.svelte';
   import { routeTo } from './route.svelte';
+  import { isPaperwork, isSmall } from './small';
   import { agoWords, metresTo, nearMetres, placeOf, whereWords } from './where';
   import DescriptionCard from './DescriptionCard.svelte';
   import AskedWork from './AskedWork.svelte';
@@ -73,6 +74,8 @@
   const category = $derived(desk.county.category(i.category));
   const part = $derived(participationOf(i, me));
   const over = $derived(isOver(i, me));
+  const small = $derived(isSmall(i, category));
+  const paperwork = $derived(isPaperwork(i));
   /** A small matter that this person took in the village, also once a department or the township has it, or after handing up an answer. */
   const took = $derived(Boolean(category?.village) && !i.timeline && !i.waves.length && !i.round && (isCommitted(part) || (part.step === 'released' && openReferrals(i).length > 0)));
   /** A task without an alarm needs a report of the work. */
@@ -99,7 +102,7 @@
   const asksFirst = $derived(!framed && Boolean(searcher.held) && untrack(() => walksOf(desk)).agreed(i.id) === undefined);
   /** Nobody needs a route beside his own sector, nor the leader one across all sectors. */
   const arrived = $derived(searcher.nearest ? (metresTo(desk, searcher.nearest) ?? 0) < nearMetres : leads(desk, i) && Boolean(i.team?.drawn));
-  const route = routeTo(() => desk, () => (over || arrived ? undefined : (searcher.goal ?? i.place)));
+  const route = routeTo(() => desk, () => (over || arrived || paperwork ? undefined : (searcher.goal ?? i.place)));
   /** For people with full access. Work without an alarm has the report in its own card. */
   const reported = $derived(works || referred ? undefined : i.note);
   /** The map has this person's minutes, so the station's estimate is left out. */
@@ -143,12 +146,12 @@
       <p class="over" role="status"><strong>{i.status === 'merged' && !i.waves.length ? say('phone.merged') : endOf(i.alarm?.ended_by_kind ?? i.status).title}</strong></p>
       {#if into}<button type="button" class="act" onclick={() => select(into.id)}>{say('phone.merged.show')}</button>{/if}
     {:else if !answersProposal(i)}
-      <Unconfirmed {desk} incident={i} ringBack />
+      <Unconfirmed {desk} incident={i} ringBack marked={!small} />
       <WordsLost incident={i} {me} />
       {#if part.assigned && !part.step}<p><strong>{say('phone.sent')}</strong></p>{/if}
-      {#if isUnderWay([i], me)}<OwnPosition own={desk.own} />{/if}
-      <DescriptionCard {desk} category={i.category} card={i.card} incident={i} />
-      {#if !i.chase}<SetTimer {desk} incident={i} />{/if}
+      {#if isUnderWay([i], me) && !paperwork}<OwnPosition own={desk.own} />{/if}
+      {#if !paperwork}<DescriptionCard {desk} category={i.category} card={i.card} incident={i} titled={small} />{/if}
+      {#if !i.chase && !paperwork}<SetTimer {desk} incident={i} />{/if}
       {#if reported}<p class="card told"><Written text={reported} /></p>{/if}
       {#if asksFirst}<Covered {desk} incident={i} />{/if}
       {#if searcher.busy}<DoDont card={i.card} />{:else}<Lead {desk} incident={i} {map} />{/if}
@@ -168,15 +171,17 @@
       <button type="button" aria-expanded={referring} onclick={() => (referring = !referring)}>{say('refer.button')}</button>
       {#if referring}<ReferForm {desk} incident={i} done={() => (referring = false)} />{/if}
     {/if}
-    <div class="card map" class:large={leads(desk, i) || map.task} bind:this={mapBox}>
-      <CountyMap county={desk.county} incidents={[i]} selected={i.id} me={placeOf(desk)} route={over ? undefined : route.words} line={route.line} goal={searcher.goal} overlay={map.overlay} {names} near select={() => undefined} />
-    </div>
+    {#if !paperwork}
+      <div class="card map" class:large={leads(desk, i) || map.task} bind:this={mapBox}>
+        <CountyMap county={desk.county} incidents={[i]} selected={i.id} me={placeOf(desk)} route={over ? undefined : route.words} line={route.line} goal={searcher.goal} overlay={map.overlay} {names} near select={() => undefined} />
+      </div>
+    {/if}
     {#if searcher.busy && !over}<Lead {desk} incident={i} {map} />{/if}
     {#if !over}<Sectors incident={i} {map} stepped={leadsSearch(desk, i) && isComing(part.step)} />{/if}
     {#if !over}<Channel {desk} incident={i} />{#if !asksFirst}<Covered {desk} incident={i} />{/if}<Nearby {desk} incident={i} />{/if}
     <CheckIn {desk} incident={i} />
-    {#if i.chase || over}<SetTimer {desk} incident={i} />{/if}
-    {#if !over}<Navigate place={searcher.goal ?? i.place} />{/if}
+    {#if (i.chase || over) && !paperwork}<SetTimer {desk} incident={i} />{/if}
+    {#if !over && !paperwork}<Navigate place={searcher.goal ?? i.place} />{/if}
     {#if i.alarm?.open && !over}<Colleagues {desk} {names} incident={i} />{/if}
     {#if teamed}{@render responders()}{/if}
     {#if i.chase && !over}<Chase {desk} incident={i} />{/if}
@@ -198,7 +203,7 @@
   {#if map.task ?? map.chosen}<footer><MapTask incident={i} {map} /></footer>
   {:else if !over && !part.assigned && (took || (i.offered && answers))}<footer><VillageSteps {desk} incident={i} /></footer>
   {:else if !over && answers}<footer><OwnSteps {desk} incident={i} {searcher} {map} /></footer>
-  {:else if part.step === 'on_scene' && !isClosed(i)}<footer class="alone"><SupportButton {desk} incident={i} /></footer>{/if}
+  {:else if part.step === 'on_scene' && !isClosed(i) && !paperwork}<footer class="alone"><SupportButton {desk} incident={i} /></footer>{/if}
 </main>
 
 <style>

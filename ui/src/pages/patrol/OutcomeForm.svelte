@@ -4,6 +4,7 @@
   import { Draft } from '../../lib/draft.svelte';
   import { photoPlaceholder } from '../../lib/outbox.svelte';
   import { lackingEvidence, wayTo } from '../../lib/outcomes';
+  import LengthLimit from '../../parts/LengthLimit.svelte';
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import { alongWords } from '../../words/outcomes';
   import { chosen, say } from '../../words/words.svelte';
@@ -43,7 +44,7 @@
   <form bind:this={form} onsubmit={(e) => e.preventDefault()}>
     <label>
       {say(written.length ? 'patrol.word.words' : 'work.words.optional')}
-      <textarea rows="2" maxlength="1000" bind:value={draft.value.words} required={written.length > 0}></textarea>
+      <textarea rows="2" bind:value={draft.value.words} required={written.length > 0}></textarea><LengthLimit text={draft.value.words} most={1000} />
     </label>
     {#if lacksPhoto}<p class="quiet">{say('work.photo')}</p>{/if}
     <PhotoInput bind:photo />

@@ -12,6 +12,7 @@
   import type { TeamMap } from '../../team/teammap.svelte';
   import SentMark from '../../parts/SentMark.svelte';
   import QuickClue from './QuickClue.svelte';
+  import { isPaperwork } from './small';
   import SupportButton from './SupportButton.svelte';
 
   // One button for the next step: 我去 → 出发 → 到了 → 办完了. Each tap is sent at once. Undo is possible for 5 s and is an event of
@@ -98,7 +99,7 @@
         {#if under && !searcher.held}<button type="button" onclick={() => (clue = false)}>{say('phone.clue.unseen')}</button>{/if}
       {/if}
       {#if !mine}<button type="button" class="plain" onclick={() => (asking = 'why')}>{say('phone.cannot')}</button>{/if}
-      {#if under}<SupportButton {desk} incident={i} />{/if}
+      {#if under && !isPaperwork(i)}<SupportButton {desk} incident={i} />{/if}
     </div>
   {/if}
 </div>

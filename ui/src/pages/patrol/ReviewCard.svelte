@@ -4,6 +4,7 @@
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft, draftOf } from '../../lib/draft.svelte';
   import { newID } from '../../lib/ids';
+  import LengthLimit from '../../parts/LengthLimit.svelte';
   import SentMark from '../../parts/SentMark.svelte';
   import Written from '../../parts/Written.svelte';
   import { answerWords, categoryWords, codeWords, gridWords, stationWords } from '../../words/phrases';
@@ -70,7 +71,7 @@
     <p>{say('review.ask')} · <SentMark item={sending} /></p>
   {:else if r.may_ask && asking}
     <form onsubmit={ask}>
-      <label>{say('review.reason')} <textarea bind:this={field} bind:value={draft.value.reason} rows="3" maxlength="200" required></textarea></label>
+      <label>{say('review.reason')} <textarea bind:this={field} bind:value={draft.value.reason} rows="3" required></textarea><LengthLimit text={draft.value.reason} most={200} /></label>
       <p class="quiet">{say('review.reason.who')}</p>
       <button type="submit" class="act" disabled={!draft.value.reason.trim()}>{say('review.send')}</button>
       <button type="button" class="plain" onclick={() => (asking = false)}>{say('review.cancel')}</button>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ReviewsResponse } from '../../lib/api';
   import type { Desk } from '../../lib/desk.svelte';
-  import { has } from '../../lib/session.svelte';
+  import { isReviewer } from '../../lib/groups';
   import { say } from '../../words/words.svelte';
   import ReviewCard from './ReviewCard.svelte';
 
@@ -18,7 +18,7 @@
   let most = $state(step);
   let latest = 0;
 
-  const member = $derived(has(desk.session.person, desk.county.categories.flatMap((c) => c.reviewed_by ?? [])));
+  const member = $derived(isReviewer(desk.session.person, desk.county.categories));
   /** Changes when a station has taken or refused a request. */
   const answered = $derived(desk.outbox.items.filter((i) => i.path.startsWith('/v1/reviews/') && (i.state === 'taken' || i.state === 'refused')).map((i) => i.id).join());
   /** What the group has asked about comes first. */

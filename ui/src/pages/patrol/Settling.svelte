@@ -1,10 +1,12 @@
 <script lang="ts">
   import type { Shown } from '../../lib/api';
   import { clock } from '../../lib/clock.svelte';
+  import { outgoing, withOutgoing } from '../../lib/conversation.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { isComplete, lackingEvidence, wayTo } from '../../lib/outcomes';
   import { isUnsent, sentTo } from '../../lib/ownactions';
   import { openReferrals } from '../../lib/village';
+  import { visitWords } from '../../words/conversation';
   import { alongWords } from '../../words/outcomes';
   import { codeWords } from '../../words/phrases';
   import { roleName, roleWords } from '../../words/roles.svelte';
@@ -20,6 +22,8 @@
   const category = $derived(desk.county.category(i.category));
   const held = $derived(heldFor(desk, i.id));
   const left = $derived((clock.now, held ? Math.max(1, Math.ceil((held.until - Date.now()) / 1000)) : 0));
+  /** An announced visit that is still ahead. */
+  const visit = $derived(i.conversations?.map((c) => withOutgoing(c, outgoing(desk.outbox.items, c)).visit).find((at) => at && Date.parse(at) > clock.now));
   const referrals = $derived(i.offered ? [] : openReferrals(i));
   const closes = $derived(closesUponAnswer(desk, i));
   const unsent = $derived(sentTo(desk, i.id, ['feedback']).filter((s) => isUnsent(s) && s.body.done).pop());
@@ -38,7 +42,7 @@
 
 <div class="settling">
   {#if held}
-    <p role="status"><strong>{say('work.held', { what: held.what })}</strong></p>
+    <p role="status"><strong>{say('work.held', { what: held.what })}</strong>{#if held.ends && visit}<br />{say('work.held.visit', { time: visitWords(visit, clock.now) })}{/if}</p>
     <button type="button" class="big figures" onclick={held.undo}>{say('patrol.undo', { n: left })}</button>
   {:else if said && isComplete(said, i, category)}
     <Closing {desk} unsent={Boolean(unsent)} />

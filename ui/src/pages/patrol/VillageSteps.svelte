@@ -5,10 +5,12 @@
   import { Draft } from '../../lib/draft.svelte';
   import { isCommitted, participationOf } from '../../lib/participation';
   import { isAskedToMediate, openReferrals } from '../../lib/village';
+  import LengthLimit from '../../parts/LengthLimit.svelte';
   import { askedWords, levelReason, upReasons } from '../../words/village';
   import { say } from '../../words/words.svelte';
   import { heldFor, sendUnlessUndone } from './closing.svelte';
   import Settling from './Settling.svelte';
+  import { isPaperwork } from './small';
   import SupportButton from './SupportButton.svelte';
 
   // A small matter that the village settles itself: one takes it, and either settles it or hands it to the township. Who sees
@@ -49,7 +51,7 @@
   <button type="button" class="plain" onclick={() => (handing = '')}>{say('app.back')}</button>
 {:else if handing}
   <form onsubmit={submit}>
-    <label>{say('village.up.other')} <input bind:value={draft.value.reason} maxlength="200" required autocomplete="off" /></label>
+    <label>{say('village.up.other')} <input bind:value={draft.value.reason} required autocomplete="off" /><LengthLimit text={draft.value.reason} most={200} /></label>
     <button type="submit" class="act">{say('village.up')}</button>
     <button type="button" class="plain" onclick={() => (handing = 'why')}>{say('app.back')}</button>
   </form>
@@ -63,7 +65,7 @@
   <div class="pair">
     {#if disputes}<button type="button" class="plain" disabled={held} onclick={() => sendUnlessUndone(desk, i.id, say('work.unfixed'), [{ kind: 'returned', reason: 'unfixed' }])}>{say('work.unfixed')}</button>
     {:else if taken || (i.offered && !(i.coming || handed))}<button type="button" class="plain" disabled={held} onclick={() => (handing = 'why')}>{say('village.up')}</button>{/if}
-    {#if taken}<SupportButton {desk} incident={i} />{/if}
+    {#if taken && !isPaperwork(i)}<SupportButton {desk} incident={i} />{/if}
   </div>
 {/if}
 

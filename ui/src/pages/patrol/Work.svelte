@@ -4,11 +4,12 @@
   import { isClosed } from '../../lib/county.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import type { Item } from '../../lib/outbox.svelte';
-  import { stepsFor } from '../../lib/outcomes';
+  import { stepsFor, wayTo } from '../../lib/outcomes';
   import SentMark from '../../parts/SentMark.svelte';
   import Written from '../../parts/Written.svelte';
   import { questionAsAnswered } from '../../words/former.svelte';
-  import { doneWords, missingWords, spanWords, answerWords } from '../../words/phrases';
+  import { lacksWords } from '../../words/outcomes';
+  import { doneWords, spanWords, answerWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
   import { agreed, settles, withUnsent } from './closing.svelte';
   import HazardForm from './HazardForm.svelte';
@@ -29,6 +30,9 @@
   const closing = $derived(settles(desk, i));
   /** An outcome was reported, or the usual one has a big button of its own. */
   const second = $derived(Boolean(i.claimed ?? (i.offered && category?.codes?.some((c) => c.id === agreed))));
+  /** The big button says itself which steps it records. */
+  const along = $derived(i.offered && category?.codes?.some((c) => c.id === agreed) ? wayTo(agreed, i, category, desk.session.person?.roles).along : []);
+  const lacks = $derived((i.lacks ?? []).filter((m) => !along.some((s) => m === `step: ${s.step}`)));
   const note = $derived(i.mine?.note ?? i.note);
   const appointment = $derived(i.appointment ?? i.mine?.appointment);
 
@@ -57,7 +61,7 @@
       {/each}
     </ol>
   {/if}
-  {#if i.lacks?.length}<p class="quiet">{say('patrol.lacks')}: {i.lacks.map((m) => missingWords(m, category)).join(' · ')}</p>{/if}
+  {#if lacks.length}<p class="quiet">{lacksWords(lacks, category)}</p>{/if}
   <div class="row" hidden={isClosed(i)}>
     {#if steps.length}<button type="button" class:act={!closing} aria-expanded={doing === 'step'} onclick={() => open('step')}>{say('patrol.did')}</button>{/if}
     <button type="button" class:act={closing && !second} aria-expanded={doing === 'word'} onclick={() => open('word')}>{say(closing ? 'village.done' : 'patrol.word')}</button>

@@ -6,6 +6,7 @@
   import { stepsFor, wayTo } from '../../lib/outcomes';
   import { isDone } from '../../lib/requiredsteps';
   import { fromInput } from '../../lib/times';
+  import LengthLimit from '../../parts/LengthLimit.svelte';
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import { chosen, say } from '../../words/words.svelte';
   import { withUnsent } from './closing.svelte';
@@ -86,7 +87,7 @@
   {/if}
   <label>
     {say('patrol.word.words')}
-    <textarea rows="3" maxlength="1000" bind:value={v.words} required={needsWords}></textarea>
+    <textarea rows="3" bind:value={v.words} required={needsWords}></textarea><LengthLimit text={v.words} most={1000} />
   </label>
   {#if lacksPhoto}<p class="quiet">{say('course.photo')}</p>{/if}
   <PhotoInput bind:photo />

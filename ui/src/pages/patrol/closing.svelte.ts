@@ -16,6 +16,8 @@ const formatAffairs = 14;
 export interface Held {
   /** What will be sent, in words. */
   what: string;
+  /** It reports an outcome, which ends the work. */
+  ends: boolean;
   /** By the device's clock. */
   until: number;
   undo: () => void;
@@ -37,7 +39,7 @@ export function sendUnlessUndone(desk: Desk, incident: string, what: string, act
   if (held.has(key)) return;
   const timer = setTimeout(send, undoFor);
   document.addEventListener('visibilitychange', send);
-  held.set(key, { what, until: Date.now() + undoFor, undo });
+  held.set(key, { what, ends: actions.some((a) => 'done' in a), until: Date.now() + undoFor, undo });
 
   function undo(): void {
     clearTimeout(timer);

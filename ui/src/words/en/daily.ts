@@ -90,7 +90,6 @@ export const daily = {
   'patrol.word': 'Report back',
   'patrol.word.words': 'What was done, what was seen',
   'patrol.save': 'Note it',
-  'patrol.lacks': 'Lacking before it is settled',
   'village.desk': 'The village settles it first: {who}. If nobody takes it, it goes to the township by itself',
   'village.desk.taken': 'The village settles it first: somebody is on it',
   'village.and': ', ',

@@ -90,7 +90,6 @@ export const daily = {
   'patrol.word': '反馈情况',
   'patrol.word.words': '做了什么、看到什么',
   'patrol.save': '记下',
-  'patrol.lacks': '办结前还缺',
   'village.desk': '村里先办：{who}。无人接手会自动转乡镇',
   'village.desk.taken': '村里先办：已有人接手',
   'village.and': '、',
