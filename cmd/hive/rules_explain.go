@@ -218,8 +218,8 @@ func explainCategory(to console, r *alerts.Rules, id string) {
 		fmt.Fprintln(to.out, say("\n告警结束前，所有站点都有要找的人的照片，以及这些问题的回答：\n  %s",
 			"\nuntil the alarm ends, at every station: a photo of who is searched for, and the answers to\n  %s", strings.Join(public, "\n  ")))
 	}
-	fmt.Fprintln(to.out, say("\n归档前，派出所、中心和接报的站点有上报人的姓名和电话",
-		"\nuntil it is archived, at posts, centres and where it was reported: the reporter's name and number"))
+	fmt.Fprintln(to.out, say("\n归档前，派出所、中心和接报的站点有上报人的姓名和电话；本人同意接电话期间，他所在村的站点也有",
+		"\nuntil it is archived, at posts, centres and where it was reported: the reporter's name and number; while he agrees to be rung, also at his village's station"))
 	explainSights(to, r, id)
 }
 

@@ -92,7 +92,7 @@ test('a street lamp is repaired by the power company, and whoever reported it se
   await work.getByRole('button', { name: /公共设施/ }).click();
   await power.getByText('村口路灯三天不亮').waitFor();
   await power.getByRole('button', { name: '接单' }).click();
-  const form = power.locator('form');
+  const form = power.getByRole('region', { name: '部门办理' }).locator('form');
   await form.getByLabel('已修复').check();
   await form.getByLabel('做了什么').fill('换了灯泡和熔断器');
   await attach(power, form);

@@ -7,5 +7,5 @@ it('spares a group the duty of alarms, unless another role or the rules call its
   expect(hearsNoAlarm(errands)).toBe(true);
   expect(hearsNoAlarm({ roles: [...errands.roles, 'volunteer'] })).toBe(false);
   expect(hearsNoAlarm(errands, [{ wakes: ['errand_group'] } as Category])).toBe(false);
-  expect([hearsNoAlarm({ roles: [] }), hearsNoAlarm(undefined)]).toEqual([false, false]);
+  expect([hearsNoAlarm({ roles: [] }), hearsNoAlarm({ roles: ['reporter'] }), hearsNoAlarm(undefined)]).toEqual([false, false, false]);
 });

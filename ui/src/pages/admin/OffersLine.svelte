@@ -19,11 +19,11 @@
 </script>
 
 {#if pressing}
-  <p>{say('offers.hint')} <button type="button" class="plain" onclick={open}>{say('offers.hint.open')}</button></p>
+  <aside>{say('offers.hint')} <button type="button" class="plain" onclick={open}>{say('offers.hint.open')}</button></aside>
 {/if}
 
 <style>
-  p {
+  aside {
     display: flex;
     align-items: center;
     justify-content: space-between;
