@@ -59,7 +59,13 @@ async function changeRules(from, to) {
   const admin = await county.as();
   const { text } = await admin.post('/v1/rules/form', {});
   assert.match(text, from);
-  await admin.post('/v1/rules', { id: randomUUID(), text: text.replace(from, to) });
+  const save = (more) => admin.post('/v1/rules', { id: randomUUID(), text: text.replace(from, to), ...more });
+  // A route to a department takes something from the village, which the administrator accepts.
+  await save().catch((e) => {
+    const confirm = /"confirm":"(\w+)"/.exec(e.message)?.[1];
+    if (!confirm) throw e;
+    return save({ confirm });
+  });
 }
 
 before(async () => {
