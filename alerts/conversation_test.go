@@ -123,6 +123,13 @@ func TestAVisitAsksForTheAddress(t *testing.T) {
 	if of(resident).Visit != nil {
 		t.Error("the visit stands after it was called off")
 	}
+	s.tell(Accepted, "village", "grid", &Messaged{Visit: &seven})
+	s.tell(Accepted, "village", "grid", &Feedback{Words: "说和了", Done: "agreed", Evidence: []Evidence{{Kind: EvidenceWords, Words: "说和了"}}})
+	s.dueAfter(0, &Resolved{})
+	s.tell(Accepted, "post", "li", &Reopened{Reason: "x"})
+	if of(resident).Visit != nil {
+		t.Error("the visit of an earlier round stands after a reopening")
+	}
 }
 
 func TestTheWorkerHasHisNumberOnlyWhileHeAgrees(t *testing.T) {

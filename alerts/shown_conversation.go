@@ -3,6 +3,7 @@ package alerts
 import (
 	"cmp"
 	"slices"
+	"strings"
 )
 
 // ShownConversation is what the reporter of one report and those who work on it have told each other.
@@ -13,6 +14,7 @@ type ShownConversation struct {
 	Address     string        `json:"address,omitempty" doc:"where to visit him; never sent back to the reporter, whose screen may be a kiosk"`
 	AsksAddress bool          `json:"asks_address,omitempty" doc:"somebody is to come to his home, and he has not said where that is"`
 	MayRing     bool          `json:"may_ring,omitempty" doc:"he has agreed to be rung"`
+	AtKiosk     bool          `json:"at_kiosk,omitempty" doc:"it was reported at a kiosk, where anybody who knows its number reads the messages"`
 }
 
 // ShownLetter is one message of a conversation.
@@ -115,7 +117,7 @@ func (r *Rules) shownConversations(who Subject, class string, i *Incident) (out 
 }
 
 func (i *Incident) conversation() ShownConversation {
-	c := ShownConversation{Report: i.ID, MayRing: i.MayRing()}
+	c := ShownConversation{Report: i.ID, MayRing: i.MayRing(), AtKiosk: strings.HasPrefix(string(i.RaisedBy), "kiosk:")}
 	for _, l := range i.messages() {
 		b, ok := l.Event.Body.(*Messaged)
 		if !ok {
@@ -128,7 +130,7 @@ func (i *Incident) conversation() ShownConversation {
 		if l.Event.Actor != i.RaisedBy {
 			m.From = &ShownHandler{person: l.Event.Actor}
 		}
-		if b.ofWorker() {
+		if n := len(i.Reopened); b.ofWorker() && (n == 0 || !l.At.Before(i.Reopened[n-1].At)) { // a visit does not outlast its round
 			c.Visit = m.Visit
 		}
 		c.Messages, c.Address = append(c.Messages, m), cmp.Or(b.Address, c.Address)

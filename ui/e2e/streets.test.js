@@ -36,6 +36,8 @@ inSmallCounty((seats) => {
     await resident.goto(seats.county.at('hancun-post', '/report#for=xinzhuang'));
     await choose(resident, 'public_facility');
     await touches(resident, 'Name the street of a report', () => resident.getByRole('button', { name: '东街' }).click());
+    const top = async (name) => (await resident.getByRole('button', { name }).boundingBox()).y;
+    assert.ok((await top('路灯、电线')) < (await top('确认上报')), 'what is broken is asked before the button');
     await shot(resident, 'streets-report');
     assert.deepEqual(await violations(resident), []);
     await resident.getByRole('button', { name: '确认上报' }).click();
@@ -57,10 +59,24 @@ inSmallCounty((seats) => {
     await he.getByRole('button', { name: /您街上的事/ }).click();
     await he.getByRole('button', { name: '我来办' }).waitFor();
 
-    const kiosk = await seats.kiosk();
+    const kiosk = await seats.kiosk({ viewport: { width: 1280, height: 720 } });
     await choose(kiosk, 'public_facility');
-    const { height } = await kiosk.getByRole('button', { name: '西街' }).boundingBox();
-    assert.ok(height >= 60, `a kiosk's button is ${height} px high`);
+    const press = (name) => kiosk.getByRole('button', { name }).click();
+    await touches(kiosk, 'Name the street at a kiosk', async () => {
+      await press('在哪条街');
+      const { height } = await kiosk.getByRole('button', { name: '西街' }).boundingBox();
+      assert.ok(height >= 60, `a kiosk's button is ${height} px high`);
+      await shot(kiosk, 'streets-kiosk-open');
+      assert.deepEqual(await violations(kiosk), []);
+      await press('西街');
+    });
+    assert.equal(await kiosk.getByLabel(/^具体位置/).inputValue(), '西街');
+    await press('什么坏了');
+    await press('路灯、电线');
     await shot(kiosk, 'streets-kiosk');
+    const [silent, send] = [await kiosk.locator('label.choice').boundingBox(), await kiosk.getByRole('button', { name: '确认上报' }).boundingBox()];
+    assert.ok(silent.y + silent.height <= send.y, 'the button covers the tick for a silent report');
+    const [raised] = await Promise.all([kiosk.waitForRequest((r) => r.url().endsWith('/v1/alerts')), press('确认上报')]);
+    assert.deepEqual(raised.postDataJSON().answers, { about: 'lamp' });
   });
 });

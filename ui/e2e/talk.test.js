@@ -127,6 +127,8 @@ test('two reporters of a quarrel and the grid worker talk, until the verdict', {
   await until(async () => (await li.get(`/v1/incidents/${second}`)).id);
   await li.post(`/v1/incidents/${second}/events`, { kind: 'merged', into: id });
   await headline(kiosk, '周敏接了');
+  for (const side of [kiosk, card(zhou, /并入件/)]) await side.getByText(/知道编号的人都能/).waitFor();
+  for (const side of [ren, card(zhou)]) assert.equal(await side.getByText(/知道编号的人都能/).count(), 0);
   await write(card(zhou, /并入件/), '您是楼上的吧');
   await kiosk.getByText('您是楼上的吧').waitFor();
   await write(kiosk, '是我');
@@ -148,6 +150,7 @@ test('two reporters of a quarrel and the grid worker talk, until the verdict', {
   await headline(ren, '办完了：调解成功');
   await ren.getByRole('alert').getByText('还有一件事').waitFor();
   await zhou.getByRole('alert').getByText('明天再说').waitFor();
+  await ren.getByText(/^当时约的是.*上门$/).waitFor();
   await ren.getByLabel(/^还想说一句/).fill('办得快');
   await look(ren, 'verdict');
   await touches(ren, 'Give a verdict', () => button(ren, '满意').click());
@@ -181,4 +184,6 @@ test('somebody of the errands group, who hears no alarm, runs an errand', { time
     await button(qiao, /^已办好/).click();
   });
   await headline(gao, '办完了：已办好');
+  await button(gao, '不满意').click();
+  await gao.getByText(/先回访，再把这件事重办/).waitFor();
 });

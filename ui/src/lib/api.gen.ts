@@ -1654,6 +1654,10 @@ export interface ShownConversation {
    */
   asks_address?: boolean;
   /**
+   * it was reported at a kiosk, where anybody who knows its number reads the messages
+   */
+  at_kiosk?: boolean;
+  /**
    * he has agreed to be rung
    */
   may_ring?: boolean;

@@ -21,6 +21,10 @@ export function otherPages(all: Category[]): { urgent: Category[]; everyday: Cat
 export const villageReads = (c: Category | undefined, answers: Record<string, string>): boolean =>
   Boolean(c?.village) && (c?.asks ?? []).every((q) => !q.post?.length || Boolean(answers[q.id] && !q.post.includes(answers[q.id] ?? '')));
 
+/** The questions whose answer says which department is responsible. What is broken always does, also where a person refers it. */
+export const routingQuestions = (c: Category | undefined): NonNullable<Category['asks']> =>
+  (c?.asks ?? []).filter((q) => q.choices?.length && !q.post?.length && (c?.refers?.some((r) => r.question === q.id) || (c?.id === 'public_facility' && q.id === 'about')));
+
 /** Helpers must find the very house. In other alarms a house number would tell the whole village whom they concern. */
 const atTheHouse = ['emergency', 'fire'];
 

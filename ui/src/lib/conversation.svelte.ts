@@ -5,6 +5,9 @@ import { daysBetween, onDay, plusDays } from './times';
 
 // What the reporter of a small matter and whoever has it in hand write to each other.
 
+/** The format from which every station reads messages and the village's other work. */
+export const formatAffairs = 14;
+
 export type Messaged = Extract<Action, { kind: 'messaged' }>;
 export type Outgoing = Item & { body: Messaged };
 

@@ -30,3 +30,6 @@ export function withStreet(words: string, name: string, names: string[]): string
   const rest = before ? words.replace(before, '') : words;
   return `${before === name ? '' : name} ${rest.trim()}`.trim();
 }
+
+/** How many streets a phone's form shows as buttons of their own. */
+export const streetsOnPhone = 6;

@@ -1,16 +1,18 @@
 <script lang="ts">
   import type { Category, Mediator } from '../lib/api';
-  import { villageReads } from '../lib/categories';
+  import { routingQuestions, villageReads } from '../lib/categories';
   import type { Client } from '../lib/client';
-  import { chosen } from '../words/words.svelte';
+  import { chosen, say } from '../words/words.svelte';
 
   // The questions that decide who is told first: the village or the police post, and in the village a mediator by name.
+  // With routing also those that name a department.
   const {
     category,
     answers,
     client,
     station = '',
-  }: { category: Category | undefined; answers: Record<string, string>; client: Client; station?: string } = $props();
+    routing = false,
+  }: { category: Category | undefined; answers: Record<string, string>; client: Client; station?: string; routing?: boolean } = $props();
   const asks = $derived(category?.asks?.filter((q) => q.post?.length) ?? []);
   const whom = $derived(category?.asks?.find((q) => q.chooses));
   let mediators = $state<Mediator[]>([]);
@@ -36,6 +38,14 @@
     {/each}
   </fieldset>
 {/each}
+{#each routing ? routingQuestions(category) : [] as q (q.id)}
+  <fieldset class="optional">
+    <legend>{q.name[chosen.language]} <small class="quiet">{say('streets.optional')}</small></legend>
+    {#each q.choices ?? [] as c (c.id)}
+      <button type="button" aria-pressed={answers[q.id] === c.id} onclick={() => choose(q.id, c.id)}>{c.name[chosen.language]}</button>
+    {/each}
+  </fieldset>
+{/each}
 {#if whom && mediators.length && villageReads(category, answers)}
   {@const q = whom}
   <fieldset>
@@ -57,6 +67,13 @@
   button {
     flex: 1 1 auto;
     min-height: 64px;
+  }
+  .optional {
+    gap: 8px;
+  }
+  .optional button {
+    flex-basis: 40%;
+    min-height: 52px;
   }
   [aria-pressed='true'] {
     background: var(--act);

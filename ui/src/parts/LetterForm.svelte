@@ -22,6 +22,8 @@
   const words = $derived(draft.value.words.trim());
   const begun = $derived(Boolean(words || photo || voice));
   const label = $derived(say(reporter ? 'talk.write.worker' : 'talk.write.reporter'));
+  /** At a kiosk the number alone opens a conversation. Both sides are told so before they write. */
+  const exposed = $derived(reporter ? desk.page === 'kiosk' : c.at_kiosk);
 
   function submit(e: SubmitEvent): void {
     e.preventDefault();
@@ -39,11 +41,12 @@
 
 {#if open}
   <form onsubmit={submit} aria-label={label}>
-    <input class:wide={reporter} bind:value={draft.value.words} autocomplete="off" aria-label={label} aria-describedby={id} placeholder={label} /><LengthLimit text={draft.value.words} most={500} />
+    {#if exposed}<small id="{id}-kiosk" class="exposed">{say(reporter ? 'talk.readers.kiosk' : 'talk.readers.reporter.kiosk')}</small>{/if}
+    <input class:wide={reporter} bind:value={draft.value.words} autocomplete="off" aria-label={label} aria-describedby={exposed ? `${id}-kiosk ${id}` : id} placeholder={label} /><LengthLimit text={draft.value.words} most={500} />
     <PhotoInput bind:photo small={!reporter} />
     <VoiceInput bind:voice small={!reporter} />
     {#if begun}<button type="submit" class="act">{say('desk.say.send')}</button>{/if}
-    <small {id} class="quiet">{say(reporter ? 'talk.readers' : 'talk.readers.reporter')}</small>
+    <small {id} class="quiet">{say(reporter ? (exposed ? 'talk.readers.too' : 'talk.readers') : 'talk.readers.reporter')}</small>
   </form>
 {:else if begun}
   <div class="notice" role="alert">
@@ -74,5 +77,10 @@
   small {
     flex-basis: 100%;
     margin-top: -4px;
+  }
+  .exposed {
+    margin-top: 0;
+    color: var(--stale);
+    font-weight: 700;
   }
 </style>

@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import type { Conversation } from '../lib/api';
   import { clock, timeOf } from '../lib/clock.svelte';
-  import { markRead, outgoing } from '../lib/conversation.svelte';
+  import { comingVisit, markRead, outgoing } from '../lib/conversation.svelte';
   import type { Desk } from '../lib/desk.svelte';
   import { handlerWords, letterFacts } from '../words/conversation';
   import { say } from '../words/words.svelte';
@@ -12,7 +12,7 @@
   import Written from './Written.svelte';
 
   // The messages between a reporter and those who work on his report, with those that are still on their way or were refused.
-  const { desk, conversation: c, reporter = false }: { desk: Desk; conversation: Conversation; /** the reporter reads */ reporter?: boolean } = $props();
+  const { desk, conversation: c, over, reporter = false }: { desk: Desk; conversation: Conversation; /** the work has ended */ over: boolean; /** the reporter reads */ reporter?: boolean } = $props();
 
   /** So many of the newest messages are shown without a touch. */
   const newest = 4;
@@ -21,6 +21,7 @@
   let first = $state(untrack(() => Math.max(0, (c.messages?.length ?? 0) - newest)));
   const letters = $derived(c.messages?.slice(first) ?? []);
   const waiting = $derived(outgoing(desk.outbox.items, c));
+  const visit = $derived(over ? undefined : comingVisit(c, clock.now));
 
   $effect(() => {
     const shown = c;
@@ -38,7 +39,7 @@
           <time class="figures" datetime={m.at}>{timeOf(m.at, clock.now).replace(/:\d\d$/, '')}</time>
         </p>
         <div class="said">
-          {#each letterFacts(m, clock.now) as fact (fact)}<strong>{fact}</strong>{/each}
+          {#each letterFacts(m, clock.now, m.visit !== visit) as fact (fact)}<strong class:past={m.visit && m.visit !== visit}>{fact}</strong>{/each}
           {#if m.words}<p><Written text={m.words} /></p>{/if}
           {#if m.photo}<Photo photos={desk.photos} hash={m.photo} />{/if}
           {#if m.voice}<Voice photos={desk.photos} hash={m.voice} />{/if}
@@ -69,6 +70,10 @@
   }
   .own {
     align-self: flex-end;
+  }
+  .past {
+    color: var(--quiet);
+    font-weight: 400;
   }
   .who {
     font-size: 0.8em;

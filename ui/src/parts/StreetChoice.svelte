@@ -2,19 +2,23 @@
   import type { Category } from '../lib/api';
   import { distinctNames, streetIn, withStreet, type Street } from '../lib/streets';
   import { say } from '../words/words.svelte';
+  import PickButton from './PickButton.svelte';
 
-  // One optional touch that writes the street into the words of a place. Only small matters have it.
-  let { category, streets, words = $bindable() }: { category: Category | undefined; streets: Street[]; words: string } = $props();
+  // An optional choice that writes the street into the words of a place. Only small matters have it.
+  let { category, streets, room = Infinity, words = $bindable() }: { category: Category | undefined; streets: Street[]; /** for so many buttons; more streets go behind one */ room?: number; words: string } = $props();
 
   const names = $derived(category?.streets ? distinctNames(streets) : []);
   const chosen = $derived(streetIn(words, names));
+  const pick = (name: string): void => void (words = withStreet(words, name, names));
 </script>
 
-{#if names.length}
+{#if names.length > room}
+  <PickButton label={say('streets.which')} options={names.map((name) => ({ id: name, name }))} {chosen} {pick} />
+{:else if names.length}
   <div role="group" aria-label={say('streets.which')}>
     <span>{say('streets.which')} <small class="quiet">{say('streets.optional')}</small></span>
     {#each names as name (name)}
-      <button type="button" aria-pressed={name === chosen} onclick={() => (words = withStreet(words, name, names))}>{name}</button>
+      <button type="button" aria-pressed={name === chosen} onclick={() => pick(name)}>{name}</button>
     {/each}
   </div>
 {/if}

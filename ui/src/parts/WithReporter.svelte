@@ -30,7 +30,7 @@
       {:else if open && c.asks_address}<p class="quiet">{say('talk.address.awaited')}</p>{/if}
       {#if caller?.number}<p><CallLink number={caller.number} /> {caller.name ?? ''}</p>
       {:else if open}<p class="quiet">{say(!c.may_ring ? 'talk.ring.not' : caller?.lost ? 'talk.ring.lost' : 'desk.caller.elsewhere')}</p>{/if}
-      <Letters {desk} conversation={c} />
+      <Letters {desk} conversation={c} over={isClosed(i)} />
     {/if}
     <LetterForm {desk} incident={i} conversation={c} {open} />
     {#if open}<VisitPicker visit={comingVisit(withOutgoing(c, waiting), clock.now)} tell={(body) => void desk.do(i.id, messageIn(i, c, body))} />{/if}

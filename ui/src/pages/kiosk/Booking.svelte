@@ -2,6 +2,7 @@
   import { isAppointment } from '../../lib/categories';
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
+  import { streetsOnPhone } from '../../lib/streets';
   import StreetChoice from '../../parts/StreetChoice.svelte';
   import { plainWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
@@ -75,9 +76,13 @@
     <button type="button" onclick={() => (booked.when = { words: '' })}>{say('book.anytime')}</button>
   {:else}
     <form onsubmit={submit}>
-      <p class="big"><strong>{plainWords(category, id)}</strong> · {summary.join(' · ')}</p>
-      {#if appointment}<p class="big">{when.words || say('book.anytime')}</p>{/if}
-      <StreetChoice {category} streets={visit.streets} bind:words={where.said} />
+      <div class="summary">
+        <div class="lines">
+          <p class="big"><strong>{plainWords(category, id)}</strong> · {summary.join(' · ')}</p>
+          {#if appointment}<p class="big">{when.words || say('book.anytime')}</p>{/if}
+        </div>
+        <StreetChoice {category} streets={visit.streets} room={desk.page === 'kiosk' ? 0 : streetsOnPhone} bind:words={where.said} />
+      </div>
       <label>{say(appointment ? 'book.note' : 'book.note.hazard')} <small class="quiet">{say('book.seen')}</small><textarea bind:value={booked.note} rows="2" maxlength="500"></textarea></label>
       <button type="submit" class="act">{say(appointment ? 'book.send' : 'kiosk.confirm.send')}</button>
     </form>
@@ -85,6 +90,17 @@
 </Sheet>
 
 <style>
+  .summary {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 12px;
+  }
+  .lines {
+    flex: 1 1 300px;
+    display: grid;
+    gap: 12px;
+  }
   ul {
     flex: 1;
     display: grid;

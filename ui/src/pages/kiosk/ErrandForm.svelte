@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Place } from '../../lib/api';
+  import { formatAffairs } from '../../lib/conversation.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
   import LengthLimit from '../../parts/LengthLimit.svelte';
@@ -34,7 +35,7 @@
     {/if}
     <label>{say('errand.words')} <small class="quiet">{say('seen.village')}</small><textarea bind:value={form.note} rows="2" required={!choice} placeholder={say('errand.example')}></textarea><LengthLimit text={form.note} most={1000} /></label>
     {@render children?.()}
-    <p class="quiet">{say('errand.free')}</p>
+    <p class="quiet">{say(desk.county.knows(formatAffairs) ? 'errand.free' : 'errand.free.older')}</p>
     <button type="submit" class="act">{say('errand.send')}</button>
   </form>
 </Sheet>

@@ -280,6 +280,18 @@
   .notice {
     font-size: 0.8em;
   }
+  /* The theme menu opens within the header: below it lies the panic button, which nothing may cover. */
+  @media (orientation: landscape) {
+    header :global(.menu .panel) {
+      top: -4px;
+      right: 100%;
+      display: flex;
+      padding: 4px;
+    }
+    header :global(.menu .panel button) {
+      min-height: 60px;
+    }
+  }
   /* In portrait orientation the button is at the bottom, within reach. */
   @media (orientation: portrait) {
     .kiosk {

@@ -44,18 +44,33 @@
 <svelte:window onkeydown={keydown} />
 
 <Sheet title={say('book.lookup')} close={visit.home}>
-  <p class="number figures" aria-live="polite">{readable(number.padEnd(digits, '·'))}</p>
-  {#if why}<p role="alert">{why}</p>{/if}
-  <div class="pad">
-    {#each ['1', '2', '3', '4', '5', '6', '7', '8', '9', '0', '←'] as key (key)}
-      <button type="button" class="figures" aria-label={key === '←' ? say('book.erase') : key} onclick={() => void press(key)}>{key}</button>
-    {/each}
+  <div class="lookup">
+    <div class="typed">
+      <p class="number figures" aria-live="polite">{readable(number.padEnd(digits, '·'))}</p>
+      {#if why}<p role="alert">{why}</p>{/if}
+    </div>
+    <div class="pad">
+      {#each ['1', '2', '3', '4', '5', '6', '7', '8', '9', '0', '←'] as key (key)}
+        <button type="button" class="figures" aria-label={key === '←' ? say('book.erase') : key} onclick={() => void press(key)}>{key}</button>
+      {/each}
+    </div>
   </div>
 </Sheet>
 
 <style>
+  /* Side by side where there is room, so that a message does not push the last keys out of sight. */
+  .lookup {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 18px 24px;
+  }
+  .typed,
+  .pad {
+    flex: 1 1 320px;
+  }
   .number {
-    font-size: 2.4em;
+    margin-bottom: 12px;
+    font-size: min(2.4em, 56px);
     line-height: 1.2;
     letter-spacing: 0.08em;
     text-align: center;

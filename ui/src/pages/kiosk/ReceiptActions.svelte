@@ -5,6 +5,7 @@
   import { mayMessage, ownConversation } from '../../lib/conversation.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { descriptionLines } from '../../lib/description';
+  import type { Item } from '../../lib/outbox.svelte';
   import type { Service } from '../../lib/services';
   import { formatVoice } from '../../lib/voice';
   import Photo from '../../parts/Photo.svelte';
@@ -60,9 +61,15 @@
   const described = $derived(descriptionLines(category, i?.description?.answers, Boolean(i?.chase)));
   const helpersSee = $derived(category?.asks?.some((q) => q.public) ?? false);
   /** Actions sent from this page, until the station shows them. */
-  const sent = $derived(desk.outbox.items.filter((x) => x.state !== 'refused' && (x.incident === id || x.path.includes(id))).map((x) => ('kind' in x.body ? x.body : undefined)));
+  const items = $derived(desk.outbox.items.filter((x) => x.state !== 'refused' && (x.incident === id || x.path.includes(id))));
+  const sent = $derived(items.map((x) => ('kind' in x.body ? x.body : undefined)));
   const asked = $derived(i?.mine?.cancel_reason ?? sent.find((b) => b?.kind === 'cancel_requested')?.reason);
-  const rated = $derived(sent.some((b) => b?.kind === 'rated'));
+  /** The verdict sent from this page. If the station still asks for one a minute after taking it, that was an earlier round's. */
+  const verdict = $derived.by(() => {
+    void clock.now;
+    const stands = (x: Item): boolean => x.state !== 'taken' || !judgeable || Date.now() - x.made < 60_000;
+    return items.flatMap((x) => ('kind' in x.body && x.body.kind === 'rated' && stands(x) ? [x.body.satisfaction] : [])).pop();
+  });
   const phoned = $derived(sent.some((b) => b?.kind === 'caller_given'));
   const answers = $derived(sent.reduce<Record<string, string>>((all, b) => (b?.kind === 'described' ? { ...all, ...b.answers } : all), i?.description?.answers ?? {}));
   const conversation = $derived(alarm ? undefined : ownConversation(i));
@@ -122,7 +129,7 @@
   {/if}
 {/if}
 {#if asked && ringing}<p class="fine" role="status">{say(asked === 'found' ? 'kiosk.found.done' : 'kiosk.false.done')}</p>{/if}
-{#if rated}<p class="fine" role="status">{say('book.thanks')}</p>{:else if judgeable}<ReceiptVerdict {desk} {id} />{/if}
+{#if verdict && closed}<p class="fine" role="status">{say(verdict === 'unsatisfied' ? 'talk.verdict.unsatisfied' : 'book.thanks')}</p>{:else if judgeable}<ReceiptVerdict {desk} {id} />{/if}
 {#if i && conversation}
   <ReceiptTalk {desk} {i} {conversation} open={talks && !closed} giveNumber={may('caller_given') ? () => open('ring') : undefined} />
   {#if phoned && talks && !closed && !conversation.may_ring}<p class="fine" role="status">{say('kiosk.callback.done')}</p>{/if}

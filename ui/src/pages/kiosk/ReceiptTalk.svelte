@@ -7,6 +7,7 @@
   import LetterForm from '../../parts/LetterForm.svelte';
   import Letters from '../../parts/Letters.svelte';
   import { say } from '../../words/words.svelte';
+  import { isOver } from './headline';
 
   // The reporter's side of the conversation: his address if somebody is to come, the messages, and whether he may be rung.
   const { desk, i, conversation: c, open, giveNumber }: { desk: Desk; i: Shown; conversation: Conversation; open: boolean; giveNumber: (() => void) | undefined } = $props();
@@ -36,7 +37,7 @@
     <button type="submit" class="act">{say('talk.address.send')}</button>
   </form>
 {/if}
-<Letters {desk} conversation={c} reporter />
+<Letters {desk} conversation={c} over={isOver(i)} reporter />
 <LetterForm {desk} incident={i} conversation={c} {open} reporter />
 {#if open && expected.may_ring}
   <div class="row">

@@ -2,11 +2,12 @@
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
   import FirstAnswers from '../../parts/FirstAnswers.svelte';
+  import PickButton from '../../parts/PickButton.svelte';
   import { newAnswers } from '../../parts/questions';
   import StreetChoice from '../../parts/StreetChoice.svelte';
   import { plainWords } from '../../words/phrases';
-  import { placeHint, villageReads } from '../../lib/categories';
-  import { say } from '../../words/words.svelte';
+  import { placeHint, routingQuestions, villageReads } from '../../lib/categories';
+  import { chosen, say } from '../../words/words.svelte';
   import { ease } from './ease.svelte';
   import Instead from './Instead.svelte';
   import Sheet from './Sheet.svelte';
@@ -47,12 +48,21 @@
     <div class="where">
       <p>{say('kiosk.confirm.where')}：<strong>{say('kiosk.confirm.here', { station })}</strong></p>
       <Instead {desk} {visit} {id} drafts="kiosk.report" />
+      {#each routingQuestions(category) as q (q.id)}
+        {@const options = q.choices?.map((c) => ({ id: c.id, name: c.name[chosen.language] })) ?? []}
+        <PickButton label={q.name[chosen.language]} {options} chosen={answers[q.id]} pick={(a) => (answers[q.id] = answers[q.id] === a ? '' : a)} />
+      {/each}
     </div>
     <SoughtField {category} bind:value={draft.value.sought} />
     {#if search}{@render silent()}{/if}
     <FirstAnswers {category} {answers} client={desk.client} />
-    <label>{say('kiosk.where.words')} <small class="quiet">{say(placeHint(category, answers))}</small><input bind:value={draft.value.words} maxlength="200" autocomplete="off" /></label>
-    <StreetChoice {category} streets={visit.streets} bind:words={draft.value.words} />
+    <div>
+      <label for="place-words">{say('kiosk.where.words')} <small class="quiet">{say(placeHint(category, answers))}</small></label>
+      <div class="place">
+        <input id="place-words" bind:value={draft.value.words} maxlength="200" autocomplete="off" />
+        <StreetChoice {category} streets={visit.streets} room={0} bind:words={draft.value.words} />
+      </div>
+    </div>
     {#if !ease.large || draft.value.note}
       <!-- In large mode the receipt asks for it, by voice or in words. -->
       <label>{say('kiosk.note')} <small class="quiet">{say(readers)}</small><textarea bind:value={draft.value.note} rows="1" maxlength="1000"></textarea></label>
@@ -75,6 +85,24 @@
     align-items: center;
     justify-content: space-between;
     gap: 8px 12px;
+  }
+  .place {
+    display: flex;
+    align-items: center;
+    gap: 12px;
+    margin-top: 5px;
+  }
+  .place input {
+    flex: 1;
+    min-width: 0;
+  }
+  /* These buttons reach into the gaps between the rows: a longer form would push the tick for a silent report out of sight. */
+  .place > :global(.pick) {
+    max-width: 50%;
+    margin: -5px 0;
+  }
+  .where > :global(.pick) {
+    margin: -8px 0;
   }
   /* At the foot, where the thumb is, however long or short the form. */
   .act {

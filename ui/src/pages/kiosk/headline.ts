@@ -3,7 +3,7 @@ import { isAppointment } from '../../lib/categories';
 import { comingVisit, ownConversation } from '../../lib/conversation.svelte';
 import { isClosed } from '../../lib/county.svelte';
 import type { Item } from '../../lib/outbox.svelte';
-import { handlerWords, visitWords } from '../../words/conversation';
+import { deadlineWords, handlerWords, visitWords } from '../../words/conversation';
 import { spanWords, whyWords } from '../../words/phrases';
 import { arrivalWords } from '../../words/positions';
 import { roleName } from '../../words/roles.svelte';
@@ -76,7 +76,7 @@ function alarm(i: Shown | undefined, category: Category | undefined, reached: nu
 
 function everyday(i: Shown | undefined, category: Category | undefined, now: number): Headline {
   const progress = (i?.goes_on ?? i)?.progress;
-  if (i && isOver(i)) return { title: endWords(i.goes_on?.status ?? i.status, category?.codes?.find((c) => c.id === progress?.outcome)), more: '' };
+  if (i && isOver(i)) return { title: endWords(i.goes_on?.status ?? i.status, category?.codes?.find((c) => c.id === progress?.outcome)), more: progress?.written ? say('talk.written') : '' };
   const wish = i?.goes_on ? undefined : i?.mine?.wish;
   const [title, ...rest] = courseWords(i, progress, now);
   const waits = say(isAppointment(category) ? 'book.waiting' : title ? 'talk.working' : i?.coming ? 'kiosk.taken' : 'kiosk.coming.office');
@@ -106,6 +106,8 @@ function courseWords(i: Shown | undefined, progress: Progress | undefined, now: 
     ...departmentWords((i?.goes_on ?? i)?.departments?.find((d) => d.leads && !d.past), now),
     others.length > 0 && say('talk.taken', { who: others.join(say('village.and')) }),
     progress?.mediator_asked && say('talk.mediator'),
+    progress?.reopened && say('talk.reopened'),
+    progress?.township && say('talk.township'),
   ].flatMap((words) => (words ? [words] : []));
 }
 
@@ -113,6 +115,6 @@ function departmentWords(d: Referral | undefined, now: number): string[] {
   if (!d) return [];
   const department = roleName(d.department);
   if (d.step === 'answered') return [say('kiosk.department.answered', { department })];
-  const due = d.due ? say('talk.answers.by', { time: visitWords(d.due, now) }) : '';
+  const due = d.due ? say('talk.answers.by', { time: deadlineWords(d.due, now) }) : '';
   return [say('kiosk.department', { department }), d.step ? '' : say('kiosk.department.asked', { department }), due];
 }

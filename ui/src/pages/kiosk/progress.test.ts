@@ -22,7 +22,19 @@ it('says who has a small matter, and when she comes until that day is over', () 
   expect(said({ progress: { with: [zhou] }, conversations: visit }, Date.parse(at('03T08:00')))[0]).toBe('周敏接了');
   // Whoever joins later has not announced the visit.
   expect(said({ progress: { with: [{ name: '宋大姐' }, zhou] }, conversations: visit })).toEqual(['周敏接了，今晚七点上门', '宋大姐接了']);
-  expect(said({ departments: [{ department: 'department_desk', leads: true, step: 'accepted', due: at('03T15:30') }] })).toEqual(['归口部门办理中', '应在明天下午三点半前答复']);
+  expect(said({ departments: [{ department: 'department_desk', leads: true, step: 'accepted', due: at('03T15:30') }] })).toEqual(['归口部门办理中', '最晚应在明天答复']);
+});
+
+it('gives a deadline its time only on its day', () => {
+  const due = (time: string): string | undefined => said({ departments: [{ department: 'department_desk', leads: true, step: 'accepted', due: at(time) }] })[1];
+  expect([due('06T03:09'), due('02T17:09')]).toEqual(['最晚应在3月6日答复', '最晚应在今天下午5:09答复']);
+});
+
+it('does not fall back to "registered" when the township gets it or it is reopened', () => {
+  expect(said({ progress: { township: true } })).toEqual(['已转到乡镇办理', '']);
+  expect(said({ status: 'reopened', progress: { reopened: true } })).toEqual(['正在重办', '']);
+  expect(said({ progress: { reopened: true, with: [zhou] } })).toEqual(['周敏接了', '正在重办']);
+  expect(said({ status: 'resolved', progress: { outcome: 'agreed', written: true } })).toEqual(['办完了：调解成功', '已签书面协议']);
 });
 
 it('says the same after a merge, and how it came out', () => {

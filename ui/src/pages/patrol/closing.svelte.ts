@@ -1,5 +1,6 @@
 import { SvelteMap } from 'svelte/reactivity';
 import type { Action, Shown } from '../../lib/api';
+import { formatAffairs } from '../../lib/conversation.svelte';
 import { isClosed } from '../../lib/county.svelte';
 import type { Desk } from '../../lib/desk.svelte';
 import type { Item } from '../../lib/outbox.svelte';
@@ -9,9 +10,6 @@ import { isUnsent, sentTo } from '../../lib/ownactions';
 
 /** How long it is held, in ms. */
 const undoFor = 5_000;
-
-/** The data format from which on stations close a matter upon a department's answer. */
-const formatAffairs = 14;
 
 export interface Held {
   /** What will be sent, in words. */

@@ -1,8 +1,9 @@
 <script lang="ts">
-  import { villageReads } from '../../lib/categories';
+  import { routingQuestions, villageReads } from '../../lib/categories';
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
   import { willAskLastSeen, withoutLastSeen } from '../../lib/lastseen';
+  import { streetsOnPhone } from '../../lib/streets';
   import FirstAnswers from '../../parts/FirstAnswers.svelte';
   import Questions from '../../parts/Questions.svelte';
   import StreetChoice from '../../parts/StreetChoice.svelte';
@@ -30,7 +31,7 @@
   /** The receipt asks where the person was last seen; a silent report has none. */
   const asked = $derived(withoutLastSeen(category, willAskLastSeen(desk.county, category) && !draft.value.silent, draft.value.answers));
   /** The questions that decide who is told first stand above the button, and so do the place and whom to look for. */
-  const later = $derived(asked && { ...asked, asks: asked.asks?.filter((q) => !q.post?.length && q.id !== soughtQuestion(category)?.id && !(q.public && q.id === whereQuestion)) ?? [] });
+  const later = $derived(asked && { ...asked, asks: asked.asks?.filter((q) => !q.post?.length && !routingQuestions(category).some(({ id }) => id === q.id) && q.id !== soughtQuestion(category)?.id && !(q.public && q.id === whereQuestion)) ?? [] });
 
   function submit(e: SubmitEvent): void {
     e.preventDefault();
@@ -44,8 +45,8 @@
   <form onsubmit={submit}>
     <SoughtField {category} bind:value={draft.value.sought} />
     <WhereForm {desk} {reports} readers={say(category?.wakes.includes('volunteer') ? 'report.where.seen' : readers)} />
-    <FirstAnswers {category} answers={draft.value.answers} client={desk.client} station={reports.where.station} />
-    <StreetChoice {category} streets={reports.streets} bind:words={where.said} />
+    <FirstAnswers {category} answers={draft.value.answers} client={desk.client} station={reports.where.station} routing />
+    <StreetChoice {category} streets={reports.streets} room={streetsOnPhone} bind:words={where.said} />
     <label class="choice">
       <input type="checkbox" bind:checked={draft.value.silent} />
       <span>{say('kiosk.silent')} <small class="quiet">{say('report.silent.why')}</small></span>
