@@ -188,6 +188,10 @@ test('one lamp goes to the power company by the rules, and others by her hand', 
   }
   const repaired = { step: 'answered', words: '换了熔断器', done: 'repaired', evidence: [{ kind: 'words', words: '换了熔断器' }] };
   await referred('东头的灯不亮', repaired);
+  await select(desk, /东头的灯不亮/);
+  await desk.getByRole('list', { name: '部门办理' }).getByText('换了熔断器').waitFor();
+  await button(desk, '待处理 0').waitFor(); // she still has it
+  assert.equal(await desk.getByText('还没出发').count(), 0);
   await touches(worker, 'Close after the answer', async () => {
     await row(worker, /部门已答复/).click();
     await worker.getByRole('list', { name: '部门办理' }).getByText('换了熔断器').waitFor();

@@ -6,12 +6,12 @@
   import Departments from '../../parts/Departments.svelte';
   import Written from '../../parts/Written.svelte';
   import { timeOfLast, wordedAt } from '../../words/former.svelte';
-  import { ageWords, codedWords, doneWords, missingWords, partyWords, spanWords, codeWords } from '../../words/phrases';
+  import { ageWords, codedWords, doneWords, missingWords, spanWords, codeWords } from '../../words/phrases';
   import { say, sayName } from '../../words/words.svelte';
   import { may } from './buttons';
   import { nextPossibleStep, isAllowedFor, missingSteps } from '../../lib/requiredsteps';
 
-  // The incident's workflow besides its alarm: steps done and missing, deadlines, ratings.
+  // The incident's workflow besides its alarm: steps done and missing, deadlines, the count of verdicts.
   const { desk, incident: i, step }: { desk: Desk; incident: Shown; step: (id: string) => void } = $props();
 
   const category = $derived(desk.county.category(i.category));
@@ -71,13 +71,6 @@
       </li>
     {/each}
   </ol>
-{/if}
-{#if i.ratings?.length}
-  <ul>
-    {#each i.ratings as v (v.party)}
-      <li><Written text={partyWords(v.party)} />: <strong>{sayName('rating', v.satisfaction)}</strong> <span class="quiet"><Written text={v.words} /></span></li>
-    {/each}
-  </ul>
 {/if}
 {#if i.judgement}
   {@const j = i.judgement}

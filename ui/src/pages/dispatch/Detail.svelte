@@ -3,6 +3,7 @@
   import type { Candidate, Candidates, Shown } from '../../lib/api';
   import { isClosed, isMissedCall } from '../../lib/county.svelte';
   import type { Desk } from '../../lib/desk.svelte';
+  import { lastOf } from '../../lib/last';
   import { shortNumber } from '../../lib/number';
   import Age from '../../parts/Age.svelte';
   import Channel from '../../parts/Channel.svelte';
@@ -40,9 +41,10 @@
   import Similar from './Similar.svelte';
   import Source from './Source.svelte';
   import TestSheet from './TestSheet.svelte';
+  import Verdicts from './Verdicts.svelte';
   import Answers from './Answers.svelte';
   import { may, type IncidentDialog, type ActionButton } from './buttons';
-  import type { Stuck } from './settling';
+  import { isVillagesTurn, type Stuck } from './settling';
   import { textsHere } from '../../words/texts';
   import { whereWords } from './titles';
 
@@ -80,7 +82,15 @@
   const withDepartment = $derived((i.departments ?? []).some((d) => !d.past && d.step !== 'returned'));
   /** Nobody knows what a missed call is about before the desk has rung back. */
   const ringFirst = $derived(i.status === 'reported' && isMissedCall(i.raised_by));
+  /** Opening the incident takes the hint off its row, and the conversation is below the fold. */
+  const awaitsReply = $derived(
+    !closed && !i.coming && !withDepartment && (i.conversations ?? []).map((c) => lastOf(c.messages)).some((m) => m && !m.from && (m.words ?? m.photo ?? m.voice)),
+  );
   const open = (w: IncidentDialog): void => act(w);
+
+  function showConversation(button: HTMLElement): void {
+    button.parentElement?.querySelector(`section[aria-label^="${say('talk.title')}"]`)?.scrollIntoView({ block: 'nearest' });
+  }
 
   /** Shows a photo to everybody who is called. */
   function putOnCard(photo: string): void {
@@ -114,10 +124,12 @@
 {#if !closed}<CancelAsked {desk} incident={i} {open} />{/if}
 
 <Facts {desk} incident={i} {open} />
+<Verdicts incident={i} />
+{#if awaitsReply}<button type="button" onclick={(e) => showConversation(e.currentTarget)}>{say('desk.reporter.waits')}</button>{/if}
 {#if answersProposal(i)}{#key i.id}<Answering {desk} incident={i} />{/key}{/if}
 {#if !closed && !i.chase}<NearbyList {desk} incident={i} brief first />{/if}
 {#if !closed && may(i, 'assigned') && !category?.test && !withDepartment && !ringFirst}
-  {#key i.id}<SendCard {desk} incident={i} {candidates} {send} choose={() => act('assign')} />{/key}
+  {#key i.id}<SendCard {desk} incident={i} {candidates} aside={isVillagesTurn(i, stuck)} {send} choose={() => act('assign')} />{/key}
 {/if}
 {#if i.chase}{@render team()}{/if}
 <People incident={i} county={desk.county} />

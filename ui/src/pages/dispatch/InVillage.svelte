@@ -15,6 +15,8 @@
   let sending = $state(false);
   const cameUp = $derived(!isClosed(i) && !i.in_village && i.level !== 'village' && Boolean(i.turns?.length) && !i.waves?.length && !i.round && may(i, 'level_changed'));
   const why = $derived(i.waves?.length ? undefined : whyCameUp(i));
+  /** The page's clock ticks once a second, so the first turn of a new incident may seem to lie ahead. */
+  const who = $derived(askedWords(i, Math.max(clock.now, Date.parse(i.turns?.[0]?.at ?? i.raised_at)), (id) => desk.county.nameOf(id)));
 
   function send(reason: string): void {
     sending = false;
@@ -29,7 +31,7 @@
   {@const { until } = i.mediator_asked}
   <p class="notice" role="note">{until ? say('work.mediator.until', { time: spanWords(until, undefined, clock.now) }) : say('work.mediator.asked')}</p>
 {:else if i.in_village}
-  <p class="notice" role="note">{i.coming || i.claimed ? say('village.desk.taken') : say('village.desk', { who: askedWords(i, clock.now, (id) => desk.county.nameOf(id)) })}</p>
+  <p class="notice" role="note">{i.coming || i.claimed ? say('village.desk.taken') : who ? say('village.desk', { who }) : say('desk.queue.asked')}</p>
 {:else if cameUp}
   <div class="row" role="group" aria-label={say('village.down')}>
     {#if sending}

@@ -1,33 +1,31 @@
 <script lang="ts">
   import type { Shown } from '../../lib/api';
   import { clock, timeOf } from '../../lib/clock.svelte';
-  import { isClosed } from '../../lib/county.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { Draft } from '../../lib/draft.svelte';
   import { shortNumber } from '../../lib/number';
   import Dialog from '../../parts/Dialog.svelte';
+  import Written from '../../parts/Written.svelte';
   import { ageWords, apartWords, categoryWords, placeWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
-  import { comingTo, mergeLoses } from './merged';
+  import { reportOf } from './facts';
+  import { comingTo, mergeChoices, mergeLoses } from './merged';
 
-  // Merges two incidents. Enter merges with the most likely duplicate; by default the older incident continues.
+  // Merges two incidents. Enter merges with the most likely duplicate, if there is one; by default the older incident continues.
   const { desk, incident: i, first, close }: { desk: Desk; incident: Shown; first: string | undefined; close: () => void } = $props();
 
   const marks = $derived(desk.county.similar[i.id] ?? []);
-  const choices = $derived(
-    [...desk.county.incidents.values()]
-      .filter((o) => o.id !== i.id && o.cell === i.cell && o.drill === i.drill && !isClosed(o))
-      .sort((a, b) => rank(a) - rank(b) || b.raised_at.localeCompare(a.raised_at)),
-  );
+  const choices = $derived(mergeChoices(i, desk.county.incidents.values(), marks.map((s) => s.incident)));
+  const likely = $derived(choices.filter((o) => marks.some((s) => s.incident === o.id)));
   // The dialog opens anew each time; the selection stays while the list changes.
   // svelte-ignore state_referenced_locally
-  let otherID = $state(first ?? choices[0]?.id);
+  let otherID = $state(first ?? likely[0]?.id);
   let keepID = $state<string>();
   let left = $state<string[]>([]); // people who are not assigned to the other incident
   // svelte-ignore state_referenced_locally
   const draft = new Draft(`merged.${i.id}`, { words: '' });
 
-  const other = $derived(otherID ? desk.county.incidents.get(otherID) : undefined);
+  const other = $derived(choices.find((o) => o.id === otherID));
   const older = $derived(other && other.raised_at < i.raised_at ? other : i);
   /** Those of the two that can be kept, the older first. */
   const keepable = $derived(other ? [older, older === i ? other : i].filter((o) => !loses(o)) : []);
@@ -40,11 +38,6 @@
     const merged = keep.id === i.id ? other : i;
     const sealed = (o: Shown): boolean => o.sealed ?? Boolean(desk.county.category(o.category)?.sealed);
     return other && merged && mergeLoses(merged, keep, sealed, desk.county.category(merged.category)?.police_only === false);
-  }
-
-  function rank(o: Shown): number {
-    const at = marks.findIndex((s) => s.incident === o.id);
-    return at < 0 ? marks.length : at;
   }
 
   function near(o: Shown): string {
@@ -63,35 +56,44 @@
   }
 </script>
 
+{#snippet report(o: Shown)}
+  {@const text = reportOf(o, desk.county.category(o.category))}
+  {#if text}<span class="report"><Written {text} /></span>{/if}
+{/snippet}
+
 <Dialog title={say('similar.dialog')} {close}>
-  {#if !other}
+  {#if !choices.length}
     <p>{say('similar.none')}</p>
   {:else}
     <form onsubmit={submit}>
+      <p class="own"><span class="quiet">{say('similar.this')}</span> <strong>{name(i)}</strong> <span class="figures">#{shortNumber(i.id)}</span>{@render report(i)}</p>
       <fieldset class="list">
         <legend class="hidden">{say('similar.dialog')}</legend>
         {#each choices as o, n (o.id)}
-          {#if n === marks.length && n > 0}<p class="quiet">{say('similar.others')}</p>{/if}
+          {#if n === likely.length && n > 0}<p class="quiet">{say('similar.others')}</p>{/if}
           <label class="choice">
-            <input type="radio" name="other" value={o.id} bind:group={otherID} data-first={o.id === otherID ? '' : undefined} />
-            <span>
+            <input type="radio" name="other" value={o.id} bind:group={otherID} data-first={o === (other ?? choices[0]) ? '' : undefined} />
+            <span class="row">
               <strong>{name(o)}</strong> <span class="figures">#{shortNumber(o.id)} {timeOf(o.raised_at, clock.now)}</span>
               <span class="quiet">{[near(o), placeWords(o.place, desk.county.gridName)].filter(Boolean).join(' · ')}</span>
+              {@render report(o)}
             </span>
           </label>
         {/each}
       </fieldset>
-      <fieldset>
-        <legend>{say('similar.keep')}</legend>
-        {#each [i, other] as o (o.id)}
-          {@const lost = loses(o)}
-          <label class="choice">
-            <input type="radio" name="keep" value={o.id} checked={!lost && kept.id === o.id} disabled={Boolean(lost)} onchange={() => (keepID = o.id)} />
-            {name(o)} #{shortNumber(o.id)} {#if o === older}<span class="quiet">{say('similar.keep.older')}</span>{/if}
-          </label>
-          {#if lost}<p class="quiet">{say(`similar.loses.${lost}`)}</p>{/if}
-        {/each}
-      </fieldset>
+      {#if other}
+        <fieldset>
+          <legend>{say('similar.keep')}</legend>
+          {#each [i, other] as o (o.id)}
+            {@const lost = loses(o)}
+            <label class="choice">
+              <input type="radio" name="keep" value={o.id} checked={!lost && kept.id === o.id} disabled={Boolean(lost)} onchange={() => (keepID = o.id)} />
+              {name(o)} #{shortNumber(o.id)} {#if o === older}<span class="quiet">{say('similar.keep.older')}</span>{/if}
+            </label>
+            {#if lost}<p class="quiet">{say(`similar.loses.${lost}`)}</p>{/if}
+          {/each}
+        </fieldset>
+      {/if}
       {#if coming.length}
         <fieldset>
           <legend>{say('similar.coming')}</legend>
@@ -115,7 +117,23 @@
 
 <style>
   .list {
-    max-height: 34vh;
+    min-width: 0;
+    max-height: 27vh;
     overflow-y: auto;
+  }
+  .list .choice {
+    padding: 4px 0 4px 6px;
+  }
+  .own,
+  .row {
+    min-width: 0;
+  }
+  .report {
+    display: -webkit-box;
+    overflow: hidden;
+    overflow-wrap: anywhere;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 1;
+    line-clamp: 1;
   }
 </style>

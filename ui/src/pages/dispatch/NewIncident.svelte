@@ -10,6 +10,7 @@
   import { newAnswers } from '../../parts/questions';
   import Questions from '../../parts/Questions.svelte';
   import StreetChoice from '../../parts/StreetChoice.svelte';
+  import { readersOf } from './facts';
   import Forecast from './Forecast.svelte';
   import LastSeenFields, { lastSeenOf } from './LastSeenFields.svelte';
   import PlaceField from './PlaceField.svelte';
@@ -69,7 +70,7 @@
       <label>{say('desk.caller.number')}<input type="tel" bind:value={draft.callback} maxlength="40" autocomplete="off" /></label>
       <label>{say('desk.caller.name')}<input bind:value={draft.caller} maxlength="40" autocomplete="off" /></label>
     </div>
-    <label>{say('dispatch.new.note')} <small class="quiet">{say('seen.police')}</small><textarea rows="3" bind:value={draft.note} maxlength="1000"></textarea></label>
+    <label>{say('dispatch.new.note')} {#if category}<small class="quiet">{say(readersOf(category, answers))}</small>{/if}<textarea rows="3" bind:value={draft.note} maxlength="1000"></textarea></label>
     {#if asksSeen}<LastSeenFields county={desk.county} bind:at={draft.seenAt} bind:place={draft.seenPlace} />{/if}
     {#if category?.asks?.length}
       <fieldset>

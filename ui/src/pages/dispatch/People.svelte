@@ -17,6 +17,8 @@
   const answered = $derived(new Set((i.answers ?? []).map((a) => a.person)));
   const sent = $derived((i.assigned ?? []).filter((a) => !answered.has(a.person)));
   const away = $derived((i.answers ?? []).filter((a) => a.step === 'declined' || a.step === 'released'));
+  /** Nobody sets off for a small matter: it is taken, and done when there is time. */
+  const small = $derived(!i.waves?.length && !i.support?.length && !county.category(i.category)?.alarm);
   /** How those accepted who have done nothing on a page since. No push, text or call has the exact place. */
   const ways = $derived(new Map(isClosed(i) ? [] : (i.answers ?? []).filter((a) => a.step === 'accepted' && a.way).map((a) => [a.person, a.way])));
 </script>
@@ -35,14 +37,16 @@
       <li>
         <PersonChip name={r.person ? county.nameOf(r.person, r.name) : (r.name ?? roleName(r.role ?? ''))} state={r.step === 'on_scene' ? 'there' : 'coming'}>
           {#if r.step === 'on_scene' && !r.searches && !r.leads}{say('desk.responder.there')}
+          {:else if isClosed(i)}{say(small ? 'desk.responder.had' : 'desk.responder.answered')}
           {:else if way}{say('desk.responder.way', { how: sayName('notifier', way) })}
+          {:else if small && r.step === 'accepted'}{say('desk.responder.has')}
           {:else}{arrivalWords(r, clock.now)} {#if fix}<FixNote {fix} />{/if}{/if}
         </PersonChip>
         {#if way}{@render ring(r.person)}{/if}
       </li>
     {/each}
     {#each sent as a (a.person)}
-      <li><PersonChip name={county.nameOf(a.person)} state="away">{say('desk.responder.sent')}</PersonChip>{@render ring(a.person)}</li>
+      <li><PersonChip name={county.nameOf(a.person)} state="away">{say(isClosed(i) ? 'desk.responder.silent' : 'desk.responder.sent')}</PersonChip>{@render ring(a.person)}</li>
     {/each}
     {#each away as a (a.person)}
       <li><PersonChip name={county.nameOf(a.person)} state="away">{sayName('stepped', a.step)}{a.reason ? ` · ${reasonWords(a.reason)}` : ''}</PersonChip></li>

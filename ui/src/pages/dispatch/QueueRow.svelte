@@ -15,9 +15,9 @@
   import { roleName } from '../../words/roles.svelte';
   import { levelReason } from '../../words/village';
   import { say, sayName } from '../../words/words.svelte';
-  import { descriptionOf, forPostOf } from './facts';
+  import { descriptionOf, forPostOf, hidesWords } from './facts';
   import type { MergedIn } from './merged';
-  import { isUnanswered } from './queue';
+  import { isComplainedOf, isUnanswered } from './queue';
   import { whyCameUp, type Stuck } from './settling';
   import { whereWords } from './titles';
 
@@ -38,8 +38,7 @@
   const fresh = $derived(isClosed(i) ? 0 : unseen(i, desk.session.person?.id, desk.county, seen));
   const letters = $derived(isClosed(i) ? 0 : unattended(i, desk.session.person?.id ?? ''));
   const unanswered = $derived(isUnanswered(i));
-  /** The words of a sealed incident wait until it is opened, which is recorded. */
-  const hidden = $derived(Boolean(i.sealed || category?.sealed) && !i.alarm?.open && !i.drill);
+  const hidden = $derived(hidesWords(i, category));
   const line = $derived(hidden ? '' : descriptionOf(i, category)[0] ?? i.note ?? (i.place.grid ? i.place.words : '') ?? '');
   const sighting = $derived(hidden ? '' : newestWords(i, desk.county, clock.now));
   const grave = $derived(hidden || isClosed(i) ? [] : forPostOf(i, desk.county).filter((a) => a.telling));
@@ -91,6 +90,7 @@
     {#if i.appointment && !isClosed(i)}<span>{spanWords(i.appointment.at, i.appointment.until, clock.now)}</span>{/if}
     {#if i.unattended}<span class="tag strong">{say(`unattended.${i.unattended}`)}</span>{:else if i.supervision && !isClosed(i)}<span class="tag">{say('kind.supervised')}</span>{/if}
     {#if i.unconfirmed}<span class="tag strong">{say('unconfirmed')}</span>{/if}
+    {#if isComplainedOf(i)}<span class="tag strong">{say('rating.unsatisfied')}</span>{/if}
     {#if i.reopen_asked}<span class="tag strong">{say('kind.reopen_asked')}</span>{/if}
     {#if i.words_lost}<span class="tag strong">{say('lost.tag')}</span>{/if}
     {#if calls.length}<span class="tag strong">{say(calls.every((s) => s.missed) ? 'checkin.tag.missed' : 'dispatch.support')}</span>

@@ -6,15 +6,17 @@
   import { candidateWords, isProposed, isReady, lacking } from './candidates.svelte';
   import HowFar from './HowFar.svelte';
   import { unsupported } from './queue';
+  import { whyCameUp } from './settling';
 
   // How many responders are missing, the candidates, and a button that sends the best one.
   const {
     desk,
     incident: i,
     candidates,
+    aside,
     send,
     choose,
-  }: { desk: Desk; incident: Shown; candidates: Candidates | undefined; send: (p: Candidate[]) => void; choose: () => void } = $props();
+  }: { desk: Desk; incident: Shown; candidates: Candidates | undefined; /** it is the village's turn: nobody is proposed */ aside: boolean; send: (p: Candidate[]) => void; choose: () => void } = $props();
 
   /** How many candidates are shown, and how many unavailable ones: those whom a call or text message might bring. */
   const maxShown = 2;
@@ -23,6 +25,8 @@
 
   const caller = $derived(unsupported(i));
   const missing = $derived(Math.max(caller ? 1 : 0, (i.wanted ?? 0) - (i.coming ?? 0)));
+  /** The worker who asked for a mediator still has the matter, so nobody is missing by the numbers. */
+  const wantsMediator = $derived(!missing && whyCameUp(i) === 'no_mediator');
   const people = $derived((candidates?.people ?? []).filter((p) => isProposed(p, i)));
   const ready = $derived(people.filter(isReady));
   const others = $derived(people.filter((p) => p.why && p.why !== 'not_allowed').slice(0, ready.length ? 1 : maxShown));
@@ -41,49 +45,54 @@
   }
 </script>
 
-<section class="card" aria-label={say('dispatch.assign')}>
-  <p class="head">
-    {#if caller}<strong class="support">{say(i.support?.some((s) => s.by === caller && !s.missed) ? 'desk.send.support' : 'checkin.send', { who: desk.county.nameOf(caller) })}</strong>
-    {:else}<strong>{missing ? say('desk.send.missing', { n: missing }) : i.team?.free ? say('team.unstaffed', { n: i.team.free }) : say('desk.send.enough')}</strong>{/if}
-    {#if candidates?.lacks.length}<span class="quiet">{say('desk.send.needs', { who: lacking(candidates, desk.county.skills) })}</span>{/if}
-  </p>
-  {#if missing || candidates?.lacks.length}
-    <ul>
-      {#each ready.slice(0, maxShown) as p (p.person)}
-        <li>
-          <PersonChip name={p.name} wide>
-            <span>{candidateWords(p, desk.county.skills)}</span>
-            <HowFar candidate={p} />
-          </PersonChip>
-        </li>
-      {/each}
-      {#each others as p (p.person)}
-        <li>
-          <PersonChip name={p.name} state="away" wide>
-            <span>{candidateWords(p, desk.county.skills)}</span>
-            <HowFar candidate={p} />
-          </PersonChip>
-        </li>
-      {/each}
-    </ul>
-    {#if !candidates}
-      <p class="quiet">{say('desk.send.asking')}</p>
-    {:else if !ready.length && !sent}
-      <p class="quiet">{say('desk.send.nobody')}</p>
+{#if aside}
+  <p><button type="button" onclick={choose}>{say('dispatch.assign')}&nbsp;<kbd>D</kbd></button></p>
+{:else}
+  <section class="card" aria-label={say('dispatch.assign')}>
+    <p class="head">
+      {#if caller}<strong class="support">{say(i.support?.some((s) => s.by === caller && !s.missed) ? 'desk.send.support' : 'checkin.send', { who: desk.county.nameOf(caller) })}</strong>
+      {:else if wantsMediator}<strong>{say('desk.send.mediator')}</strong>
+      {:else}<strong>{missing ? say('desk.send.missing', { n: missing }) : i.team?.free ? say('team.unstaffed', { n: i.team.free }) : say('desk.send.enough')}</strong>{/if}
+      {#if candidates?.lacks.length}<span class="quiet">{say('desk.send.needs', { who: lacking(candidates, desk.county.skills) })}</span>{/if}
+    </p>
+    {#if missing || candidates?.lacks.length}
+      <ul>
+        {#each ready.slice(0, maxShown) as p (p.person)}
+          <li>
+            <PersonChip name={p.name} wide>
+              <span>{candidateWords(p, desk.county.skills)}</span>
+              <HowFar candidate={p} />
+            </PersonChip>
+          </li>
+        {/each}
+        {#each others as p (p.person)}
+          <li>
+            <PersonChip name={p.name} state="away" wide>
+              <span>{candidateWords(p, desk.county.skills)}</span>
+              <HowFar candidate={p} />
+            </PersonChip>
+          </li>
+        {/each}
+      </ul>
+      {#if !candidates}
+        <p class="quiet">{say('desk.send.asking')}</p>
+      {:else if !ready.length && !sent}
+        <p class="quiet">{say('desk.send.nobody')}</p>
+      {/if}
     {/if}
-  {/if}
-  <div class="go">
-    {#if sent}
-      <button type="button" class="act" disabled>✓ {say('desk.send.sent', { who: sent.name })}</button>
-    {:else if best && (missing || candidates?.lacks.length)}
-      <button type="button" class="act" onclick={press} onpointerenter={() => (held = best.person)} onpointerleave={() => (held = undefined)}>
-        {say('desk.send.whom', { who: best.name })}
-        {#if best === ready[0]}<kbd>D ↵</kbd>{/if}
-      </button>
-    {/if}
-    <button type="button" onclick={choose}>{say(best && missing ? 'desk.send.more' : 'dispatch.assign')}{#if !(best && missing)}&nbsp;<kbd>D</kbd>{/if}</button>
-  </div>
-</section>
+    <div class="go">
+      {#if sent}
+        <button type="button" class="act" disabled>✓ {say('desk.send.sent', { who: sent.name })}</button>
+      {:else if best && (missing || candidates?.lacks.length)}
+        <button type="button" class="act" onclick={press} onpointerenter={() => (held = best.person)} onpointerleave={() => (held = undefined)}>
+          {say('desk.send.whom', { who: best.name })}
+          {#if best === ready[0]}<kbd>D ↵</kbd>{/if}
+        </button>
+      {/if}
+      <button type="button" class:act={wantsMediator && !candidates?.lacks.length} onclick={choose}>{say(best && missing ? 'desk.send.more' : 'dispatch.assign')}{#if !(best && missing)}&nbsp;<kbd>D</kbd>{/if}</button>
+    </div>
+  </section>
+{/if}
 
 <style>
   section {

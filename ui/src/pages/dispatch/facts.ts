@@ -1,8 +1,9 @@
 import type { Category, Question, Shown } from '../../lib/api';
+import { villageReads } from '../../lib/categories';
 import type { County } from '../../lib/county.svelte';
 import { questionAsAnswered } from '../../words/former.svelte';
 import { answerWords, codedWords } from '../../words/phrases';
-import { chosen } from '../../words/words.svelte';
+import { chosen, type Key } from '../../words/words.svelte';
 
 /** The description that helpers see, one answer per line, in the order of the questions. */
 export function descriptionOf(i: Shown, c: Category | undefined): string[] {
@@ -22,6 +23,20 @@ export function forPostOf(i: Shown, county: Pick<County, 'category'>): { questio
     return q ? [{ question: q.name[chosen.language], answer: codedWords(q.choices, a.answer), telling: a.answer !== 'unknown' }] : [];
   });
   return all.filter((a, k) => all.findIndex((b) => b.answer === a.answer) === k);
+}
+
+/** The words of a sealed incident wait until it is opened, which is recorded. */
+export const hidesWords = (i: Shown, c: Category | undefined): boolean => Boolean(i.sealed || c?.sealed) && !i.alarm?.open && !i.drill;
+
+/** What was reported, to tell one incident from another in a list. */
+export const reportOf = (i: Shown, c: Category | undefined): string => (hidesWords(i, c) ? '' : i.note || descriptionOf(i, c).join(' · '));
+
+/** Who will read what the desk writes down of a new report. */
+export function readersOf(c: Category, answers: Record<string, string>): Key {
+  if (c.alarm || c.police_only) return 'seen.police';
+  if (villageReads(c, answers)) return 'desk.seen.village';
+  // A department does not read what is kept from the village; see alerts.tellsDepartment.
+  return c.sealed || c.village ? 'desk.seen.handlers' : 'desk.seen.sent';
 }
 
 export const publicAsks = (c: Category | undefined): Question[] => (c?.asks ?? []).filter((q) => q.public);

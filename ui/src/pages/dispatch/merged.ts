@@ -1,4 +1,5 @@
 import type { Line, Shown } from '../../lib/api';
+import { isClosed } from '../../lib/county.svelte';
 
 /** How many incidents were merged into one, and how many events they have received since. */
 export interface MergedIn {
@@ -45,6 +46,18 @@ export function allMergedInto(id: string, all: readonly Shown[]): Shown[] {
   const ids = new Set([id]);
   for (const into of ids) for (const o of all) if (o.merged_into === into) ids.add(o.id);
   return all.filter((o) => o.id !== id && ids.has(o.id));
+}
+
+/**
+ * The incidents that i can be merged with: the likely duplicates in their order, then its own category, then the rest, the newest
+ * first. A proposal is merged with proposals only.
+ */
+export function mergeChoices(i: Shown, all: Iterable<Shown>, likely: string[]): Shown[] {
+  const isProposal = (o: Shown): boolean => o.category === 'proposal';
+  const rank = (o: Shown): number => (likely.includes(o.id) ? likely.indexOf(o.id) : likely.length + Number(o.category !== i.category));
+  return [...all]
+    .filter((o) => o.id !== i.id && o.cell === i.cell && o.drill === i.drill && !isClosed(o) && isProposal(o) === isProposal(i))
+    .sort((a, b) => rank(a) - rank(b) || b.raised_at.localeCompare(a.raised_at));
 }
 
 /** Why a station would refuse to merge gone into kept, as in alerts.mergeLoses; undefined if it would not. */

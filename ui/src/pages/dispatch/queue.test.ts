@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Ringing } from '../../lib/alarms.svelte';
-import type { Shown } from '../../lib/api';
+import type { Category, Shown } from '../../lib/api';
+import { readersOf, reportOf } from './facts';
 import { alarmedAt, headerOrder } from './headerorder';
+import { mergeChoices } from './merged';
 import { hold, inOrder } from './queue';
 import { isSettling, reachOf, whyCameUp, whyStuck } from './settling';
 
@@ -88,7 +90,39 @@ describe('what a village is settling', () => {
     expect(whyCameUp(lamp({ in_village: false, timeline: [up, line('referred', 'please')] }))).toBeUndefined();
   });
 
+  it('is folded while the worker who referred it has it', () => {
+    const line = (kind: string, by: string) => ({ kind, by, at: began, verdict: 'accepted' }) as NonNullable<Shown['timeline']>[number];
+    const power = { department: 'power', at: began };
+    const sent = line('referred', 'zhou');
+    const folded = (over: Partial<Shown>): boolean =>
+      isSettling(lamp({ in_village: false, level: 'village', coming: 1, responders: [{ person: 'zhou', step: 'accepted' }], departments: [power], timeline: [sent], ...over }), now, reaches);
+    expect(folded({})).toBe(true);
+    expect(folded({ claimed: 'repaired', timeline: [line('feedback', 'zhou'), sent, line('replied', 'shi')] }), 'the answer waits for her').toBe(true);
+    expect(folded({ claimed: 'repaired', timeline: [sent, line('replied', 'shi'), line('feedback', 'zhou')] }), 'no station resolves it').toBe(false);
+    expect(folded({ timeline: [line('referred', 'li')] }), 'the desk referred it').toBe(false);
+    expect(folded({ responders: [] }), 'she gave it up').toBe(false);
+    expect(folded({ level: 'township' }), 'she handed it up').toBe(false);
+    expect(folded({ departments: [{ ...power, unstaffed: true }] }), 'the department has nobody').toBe(false);
+    expect(folded({ clocks: [{ name: 'close', began, limit: 59 }] }), 'it is overdue').toBe(false);
+  });
+
   it('stays folded until the people are loaded', () => expect(isSettling(lamp(), now, reachOf({ rolesAt: () => undefined }))).toBe(true));
+});
+
+describe('the choices of a merge', () => {
+  const all = ['dispute', 'lamp', 'dispute', 'proposal', 'proposal', 'lamp'].map((category, k) => incident(`${category} ${k}`, { category, raised_at: `2026-01-01T00:0${k}:00.000Z` }));
+  const offered = (category: string, likely: string[] = []): string[] => mergeChoices(incident('own', { category }), all, likely).map((o) => o.id);
+
+  it('are the likely duplicates, then the same category, then the rest', () => expect(offered('dispute', ['lamp 1'])).toEqual(['lamp 1', 'dispute 2', 'dispute 0', 'lamp 5']));
+  it('are proposals for a proposal', () => expect(offered('proposal', ['lamp 1'])).toEqual(['proposal 4', 'proposal 3']));
+  it('show no words of a sealed report', () => {
+    expect([false, true].map((sealed) => reportOf(incident('a', { note: 'leak', sealed, alarm: { open: false } }), undefined))).toEqual(['leak', '']);
+  });
+});
+
+it('says by category who reads a new report', () => {
+  const readers = [{ village: true }, {}, { sealed: true }, { alarm: true }].map((c) => readersOf(c as unknown as Category, {}));
+  expect(readers).toEqual(['desk.seen.village', 'desk.seen.sent', 'desk.seen.handlers', 'seen.police']);
 });
 
 describe('the header', () => {

@@ -26,6 +26,9 @@ export function unsupported(i: Shown): string | undefined {
   return call.provisional || clock.now - Date.parse(call.at) < supportFreshFor ? call.by : undefined;
 }
 
+/** Whether somebody is dissatisfied with how the incident was dealt with. A station sends verdicts only to those who may see them. */
+export const isComplainedOf = (i: Shown): boolean => Boolean(i.ratings?.some((v) => v.satisfaction === 'unsatisfied'));
+
 /** Calls for support that nobody answers first. Then alarms, the unanswered ones on top; then by grade, what is left to the police post, and age; closed incidents last. */
 export function inOrder(a: Shown, b: Shown): number {
   return (

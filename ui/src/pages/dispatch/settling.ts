@@ -2,6 +2,7 @@ import type { Shown } from '../../lib/api';
 import { isClosed } from '../../lib/county.svelte';
 import type { People } from '../../lib/people.svelte';
 import { factsOf } from '../../lib/earlier';
+import { openReferrals } from '../../lib/village';
 
 // What a village settles by itself is folded away at the desk, as long as the desk has nothing to do about it.
 
@@ -24,24 +25,38 @@ const isTaken = (i: Shown): boolean => Boolean(i.coming || i.assigned?.length ||
 
 const isOverdue = (i: Shown, now: number): boolean => (i.clocks ?? []).some((c) => !c.stopped && Date.parse(c.began) + c.limit * 1000 < now);
 
+/** Whether somebody in the village referred the matter and still has it: he gets the department's answer, and closes it. */
+function isReferredByHolder(i: Shown): boolean {
+  const open = openReferrals(i);
+  if (isClosed(i) || i.level !== 'village' || !i.turns?.length || i.waves?.length || i.round || i.for_post?.length || !open.length || open.some((d) => d.unstaffed)) return false;
+  const by = factsOf(i).filter((l) => l.kind === 'referred' && (l.verdict === 'accepted' || l.provisional)).pop()?.by;
+  return Boolean(by && i.responders?.some((r) => r.person === by));
+}
+
+const isVillages = (i: Shown): boolean => Boolean(i.in_village) || isReferredByHolder(i);
+
 function awaitsResolving(i: Shown, now: number): boolean {
-  const said = i.claimed ? factsOf(i).filter((l) => l.kind === 'feedback').pop() : undefined;
-  return said !== undefined && Date.parse(said.at) + resolvedWithin < now;
+  // An outcome that a department proposes waits for whoever referred the matter.
+  const said = i.claimed ? factsOf(i).filter((l) => l.kind === 'feedback' || (l.kind === 'replied' && !i.in_village)).pop() : undefined;
+  return said?.kind === 'feedback' && Date.parse(said.at) + resolvedWithin < now;
 }
 
 /** Why a matter that is the village's needs the desk all the same; undefined if it does not, or is not the village's. */
 export function whyStuck(i: Shown, now: number, reaches: (i: Shown) => boolean): Stuck | undefined {
-  if (!i.in_village) return undefined;
+  if (!isVillages(i)) return undefined;
   if (!isTaken(i) && !reaches(i)) return 'nobody';
   if (awaitsResolving(i, now)) return 'claimed';
   return isOverdue(i, now) ? 'overdue' : undefined;
 }
 
-/** Whether the village is settling the matter, and nobody waits for a decision of the desk. */
-export function isSettling(i: Shown, now: number, reaches: (i: Shown) => boolean): boolean {
+/** Whether the next step is the village's, and nobody waits for a decision of the desk. */
+export function isVillagesTurn(i: Shown, stuck: Stuck | undefined): boolean {
   const waits = i.unattended ?? i.supervision ?? i.cancel_asked ?? i.support?.[0];
-  return Boolean(i.in_village) && !waits && !whyStuck(i, now, reaches);
+  return isVillages(i) && !waits && !stuck;
 }
+
+/** Whether the matter is folded away. */
+export const isSettling = (i: Shown, now: number, reaches: (i: Shown) => boolean): boolean => isVillagesTurn(i, whyStuck(i, now, reaches));
 
 /** Why the village handed up a matter for which the desk has sent nobody yet: a code, or what somebody wrote. */
 export function whyCameUp(i: Shown): string | undefined {

@@ -12,6 +12,7 @@ export const daily = {
   'similar.into': 'Merged into #{n}, and worked on there',
   'similar.show': 'Show that one',
   'similar.dialog': 'Merge with which?',
+  'similar.this': 'This one',
   'similar.others': 'Other open incidents',
   'similar.none': 'No open incident to merge with',
   'similar.keep': 'Which one goes on? The other one’s alarm ends at once; both keep all that happened',

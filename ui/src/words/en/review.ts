@@ -27,7 +27,7 @@ export const enReview: Record<keyof typeof zhReview, string> = {
   'review.declined': 'Not reopened; answer of {day}',
   'review.yours': 'You wrote: ',
   'review.desk.asked': '{name} of the review group asks to reopen it',
-  'review.desk.hidden': 'Those who handled it see neither who asked nor these words.',
+  'review.desk.hidden': 'A desk sees who asked and these words. Those who worked on it in person do not.',
   'review.desk.decline': 'Do not reopen',
   'review.desk.why': 'Why not? The whole group reads this: give no name or address.',
   'review.desk.answer': 'Answer the group',

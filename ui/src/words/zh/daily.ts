@@ -12,6 +12,7 @@ export const daily = {
   'similar.into': '已并入 #{n}，在那一件上办理',
   'similar.show': '看那一件',
   'similar.dialog': '与哪一件合并？',
+  'similar.this': '这一件',
   'similar.others': '其他未结事件',
   'similar.none': '没有可合并的未结事件',
   'similar.keep': '保留哪一件？另一件的告警随即解除，两边的经过都留着',

@@ -26,7 +26,7 @@ export const zhReview = {
   'review.declined': '{day}答复：不重办',
   'review.yours': '您写的：',
   'review.desk.asked': '评议组 {name} 提请重办',
-  'review.desk.hidden': '经办人看不到是谁提的，也看不到这段话。',
+  'review.desk.hidden': '是谁提的、写了什么，调度台能看到；接手或被派去办这件事的人看不到。',
   'review.desk.decline': '不重办',
   'review.desk.why': '为什么不重办？评议组都能看到，不要写姓名、住址。',
   'review.desk.answer': '答复评议组',
