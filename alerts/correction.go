@@ -141,8 +141,8 @@ func correctedAt(log []Line) time.Time {
 	return time.Time{}
 }
 
-// judgeCorrected refuses a correction of or into a communication test, and one that would call the public to what a merged
-// report describes as a matter for the police alone.
+// judgeCorrected refuses a correction of or into a communication test, one that would call the public to what a merged
+// report describes as a matter for the police alone, and one that would leave a proposal merged with another matter.
 func (r *Rules) judgeCorrected(i *Incident, b *Corrected, partial bool) Verdict {
 	if r.IsTest(i) || i.NextWave() > maxWave {
 		return Verdict{Code: NotOpen}
@@ -159,6 +159,9 @@ func (r *Rules) judgeCorrected(i *Incident, b *Corrected, partial bool) Verdict 
 	}
 	if !c.PoliceOnly() && slices.ContainsFunc(i.MergedIncidents, forPolice) {
 		return Verdict{Code: Lacking, Missing: []string{"merge: police matter was merged into this incident: undo the merge first"}}
+	}
+	if slices.ContainsFunc(i.MergedIncidents, func(m *Incident) bool { return m.IsProposal() != (b.Category == ProposalCategory) }) {
+		return Verdict{Code: Lacking, Missing: []string{"merge: correction would leave a proposal merged with another matter: undo the merge first"}}
 	}
 	return Verdict{Code: Accepted}
 }

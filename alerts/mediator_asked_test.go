@@ -60,3 +60,24 @@ func TestBlowsKeepAQuarrelFromTheMediatorWhoWasAsked(t *testing.T) {
 	s.tell(Accepted, "village", resident.Person, &Asked{Answers: map[string]string{"blows": "yes"}})
 	s.sees(townshipMediator, false)
 }
+
+func TestTheReporterLearnsThatItWentUpEndedInWritingAndWasReopened(t *testing.T) {
+	s := newMediationStory(t)
+	told := func(township, written, reopened bool) {
+		t.Helper()
+		i := s.now()
+		if p := s.rules.ProgressFor(i, i, workerInfo); p.Township != township || p.Written != written || p.Reopened != reopened {
+			t.Errorf("told %+v", p)
+		}
+	}
+	signed := []Evidence{{Kind: EvidenceAgreement, Words: "退回一垄"}, words}
+	told(false, false, false)
+	s.tell(Accepted, "post", "song", &Responded{Step: KindAccepted})
+	s.tell(Accepted, "post", "song", &Stepped{Step: "agreement", Evidence: signed})
+	s.tell(Accepted, "post", "li", &LevelChanged{Level: LevelTownship, Reason: "x"})
+	told(true, false, false)
+	s.tell(Accepted, "post", "li", &Resolved{Code: "agreed"})
+	told(true, true, false)
+	s.tell(Accepted, "post", "li", &Reopened{Reason: "x"})
+	told(true, false, true)
+}

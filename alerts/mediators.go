@@ -8,12 +8,17 @@ import (
 // Whoever reports a dispute may choose a mediator he trusts, who is then asked first, alone. A mediator holds a public office,
 // so that anybody who reports may read the names.
 
-// MediatorsAt returns the mediators of a station's village: those at home there or responsible for its grid, and those of the
-// posts and centres of its township. Only people whose names are known are among them.
-func MediatorsAt(station StationID, grid string, people []Person, ofTownship func(StationID) bool) (out []Person) {
+// MediatorsAt returns those of AllMediatorsAt whose names are known, among whom a reporter can choose.
+func MediatorsAt(station StationID, grid string, people []Person, ofTownship func(StationID) bool) []Person {
+	return slices.DeleteFunc(AllMediatorsAt(station, grid, people, ofTownship), func(p Person) bool { return p.Name == "" })
+}
+
+// AllMediatorsAt returns the mediators of a station's village: those at home there or responsible for its grid, and those of the
+// posts and centres of its township. A village's station knows the names of its own people only.
+func AllMediatorsAt(station StationID, grid string, people []Person, ofTownship func(StationID) bool) (out []Person) {
 	for _, p := range people {
 		here := p.Home == station || grid != "" && slices.Contains(p.Grids, grid) || ofTownship(p.Home)
-		if here && p.Name != "" && p.Has(Mediator) {
+		if here && p.Has(Mediator) {
 			out = append(out, p)
 		}
 	}

@@ -239,7 +239,9 @@ func (r *Rules) mergeLoses(i, into *Incident) string {
 		return "merge: sealed incident, and the other is not: merge that one into this one"
 	case i.Raised.Silent && !into.Raised.Silent && !r.Sealed(into):
 		return "merge: silent report, and the other is not: merge that one into this one"
-	case i.IsProposal() && (!into.IsProposal() || r.Confidential(into) || i.publication() != nil):
+	case i.IsProposal() != into.IsProposal():
+		return "merge: proposal and another matter cannot be one: each ends in its own way; if they are one, correct the category first"
+	case i.IsProposal() && (r.Confidential(into) || i.publication() != nil):
 		return "merge: proposal whose author would not get his answer: answer it, or correct its category first"
 	case !r.referable(into) && slices.ContainsFunc(i.Referrals, func(o Referral) bool { return o.asked() }):
 		return "merge: department works on this incident, and may not learn of the other: wait for its answer"

@@ -30,11 +30,6 @@ func (b *Raised) IsNotice() bool { return b.Category == NoticeCategory }
 // IsNotice reports whether the incident is a notice, and no work for anybody.
 func (i *Incident) IsNotice() bool { return i.Raised.IsNotice() && i.Original == nil }
 
-func (e *Event) beginsNotice() bool {
-	b, ok := e.Body.(*Raised)
-	return ok && b.IsNotice()
-}
-
 // postsNotices reports whether somebody with these roles posts notices in some village, at a station of that kind.
 func postsNotices(roles []Role, at StationKind) bool {
 	return hasAnyRole(roles, noticeRoles) || at.Trusted() && hasAnyRole(roles, dispatchRoles)

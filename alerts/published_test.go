@@ -111,9 +111,22 @@ func TestOnlyWhatWasMadeAsAProposalIsReleased(t *testing.T) {
 	s.stands(false)
 }
 
-func TestAProposalIsNotMergedAwayFromItsAnswer(t *testing.T) {
-	proposal, lamp := newProposalStory(t, ProposalCategory), newProposalStory(t, "lamp")
-	if r := proposal.rules; r.mergeLoses(proposal.now(), lamp.now()) == "" || r.mergeLoses(lamp.now(), proposal.now()) != "" {
-		t.Error("only the proposal may remain")
+// The answer to a proposal told the reporter of a lamp that was merged into it that his matter was done.
+func TestAProposalIsMergedWithProposalsOnly(t *testing.T) {
+	for own, other := range map[string]string{ProposalCategory: "lamp", "lamp": ProposalCategory} {
+		s := newProposalStory(t, own)
+		s.rules.Alike = [][]string{{own, other}}
+		s.report(inc2, "vol", Raised{Category: other}, "")
+		s.in(inc2, Lacking, "post", "li", &Merged{Into: inc})
+		if second, _ := s.state.Incident(inc2); s.rules.mayDuplicate(s.now(), second) {
+			t.Errorf("%s is proposed as a duplicate of %s", other, own)
+		}
+		s.report(inc3, "vol", Raised{Category: own}, "")
+		s.merge(inc3, inc)
+		corrected := &Corrected{Category: other}
+		s.rules.CompleteCorrected(corrected, s.now())
+		s.tell(Lacking, "post", "li", corrected)
+		s.split(inc3)
+		s.tell(Accepted, "post", "li", corrected)
 	}
 }

@@ -124,10 +124,10 @@ func (r *Rules) similarWithin(i, o *Incident) time.Duration {
 	return similarDull
 }
 
-// alike reports whether the categories are equal or often confused.
+// alike reports whether the categories are equal or often confused. A proposal is like proposals only, whatever the rules say.
 func (r *Rules) alike(i, o *Incident) bool {
 	a, b := i.Raised.Category, o.Raised.Category
-	return a == b || slices.ContainsFunc(r.Alike, func(group []string) bool {
+	return a == b || !i.IsProposal() && !o.IsProposal() && slices.ContainsFunc(r.Alike, func(group []string) bool {
 		return slices.Contains(group, a) && slices.Contains(group, b)
 	})
 }

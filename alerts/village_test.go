@@ -178,3 +178,22 @@ func TestWhoeverDoesNotWantTheVillageToKnow(t *testing.T) {
 	}
 	s.dueAfter(5*time.Hour, nil)
 }
+
+func TestWhatTheDeskTakesForAVillageIsItsOwnUntilThePlaceMoves(t *testing.T) {
+	s := newStory(t)
+	s.rules.Categories["lamp"] = Category{Name: Text{"灯", "lamp"}, Grade: Grade4, Template: Template{Level: LevelVillage, Village: []VillageTier{{Tell: []Role{GridWorker}}}}}
+	e := s.event("post", "li", &Raised{Category: "lamp", Grade: Grade4, Place: Place{Point: &scene, Grid: "east"}, Note: "灯不亮", Source: FromPatrol})
+	e.Client = ClientForHome("village")
+	if v := s.record(e); !v.Accepted() {
+		t.Fatal(v.Code)
+	}
+	s.offers(gridWorker, true)
+	s.offers(elsewhere, false)
+	if s.rules.reports("kiosk:village", s.now()) {
+		t.Error("the village's kiosk speaks for the desk")
+	}
+	s.tell(Accepted, "post", "li", &Corrected{Place: &Place{Point: &scene, Grid: "east", Words: "村口"}})
+	s.offers(gridWorker, true)
+	s.tell(Accepted, "post", "li", &Corrected{Place: &Place{Point: &scene, Grid: "west"}})
+	s.offers(gridWorker, false)
+}

@@ -19,6 +19,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/submit/intake"
+	"hivemesh/node/web/internal/disclose"
 	"hivemesh/node/web/internal/strict"
 )
 
@@ -44,13 +45,14 @@ type actionServer struct {
 	tracked   trackedSubmitter
 	tracker   eventTracker
 	attempts  *attemptLimits
+	views     *disclose.Views
 	now       func() time.Time
 }
 
 func newActionServer(p *parts) *actionServer {
 	return &actionServer{
 		members: p.members, county: p.county, incidents: p.incidents, submitter: p.submitter, photos: p.photos, intake: p.intake,
-		tracked: p.tracked, tracker: p.tracker, attempts: p.attempts, now: p.now,
+		tracked: p.tracked, tracker: p.tracker, attempts: p.attempts, views: p.views, now: p.now,
 	}
 }
 

@@ -245,7 +245,7 @@ func (s *actionServer) checkSeenAt(i *alerts.Incident, field string, at time.Tim
 func (s *actionServer) checkChosen(category string, answers map[string]string, where string) error {
 	for q, id := range s.intake.UnknownMediators(category, answers) {
 		no := api.NewProblem(http.StatusUnprocessableEntity, "unknown_person", "there is no mediator "+strconv.Quote(string(id)), "choose one of GET /v1/mediators, or nobody").At(where + "." + q)
-		for _, p := range mediatorsAt(s.members, s.county, s.members.Self()) {
+		for _, p := range s.views.Mediators(s.members.Self()) {
 			no.Known = append(no.Known, string(p.ID))
 		}
 		return no

@@ -6,7 +6,6 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/submit/intake"
 )
 
 // mediatorsID is the operation that lists mediators.
@@ -31,36 +30,15 @@ type mediatorsInput struct {
 func (s *stationServer) mediators(_ context.Context, _ *call, in *mediatorsInput) (*mediatorsOutput, error) {
 	out := &mediatorsOutput{}
 	out.Body.Mediators = []MediatorView{}
-	for _, p := range mediatorsAt(s.members, s.county, s.homes.codeStation(in.Station)) {
+	for _, p := range s.views.Mediators(s.homes.codeStation(in.Station)) {
 		out.Body.Mediators = append(out.Body.Mediators, MediatorView{p.ID, p.Name})
 	}
 	return out, nil
 }
 
-func mediatorsAt(members Members, county County, st api.StationInfo) []alerts.Person {
-	townships := map[alerts.StationID]bool{}
-	for _, other := range members.Stations() {
-		townships[other.ID] = other.Kind.Trusted() && other.Township != "" && other.Township == st.Township
-	}
-	at, _ := intake.StationPlace(county.Territory(), st)
-	return alerts.MediatorsAt(st.ID, at.Grid, county.People(), func(id alerts.StationID) bool { return townships[id] })
-}
-
-// nameMediators fills in whom a request for a mediator asks, those of the incident's own village first.
+// nameMediators fills in whom a request for a mediator asks.
 func (s *actionServer) nameMediators(by alerts.PersonID, b *alerts.MediatorAsked, i *alerts.Incident) error {
-	home := s.members.Self()
-	for _, st := range s.members.Stations() {
-		if st.ID == i.Home() {
-			home = st
-		}
-	}
-	b.People = nil
-	for _, p := range mediatorsAt(s.members, s.county, home) {
-		if p.ID != by && len(b.People) < alerts.MaxMediatorsAsked {
-			b.People = append(b.People, p.ID)
-		}
-	}
-	if len(b.People) == 0 {
+	if b.People = s.views.MediatorsToAsk(by, i); len(b.People) == 0 {
 		return api.NewProblem(http.StatusConflict, "no_mediator", "neither the village nor its township has a mediator", "hand the incident to the township").At("body.kind")
 	}
 	return nil

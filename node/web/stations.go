@@ -16,10 +16,11 @@ type stationServer struct {
 	homes          homes
 	county         County
 	phoneDirectory *phoneDirectory
+	views          *disclose.Views
 }
 
 func newStationServer(p *parts) *stationServer {
-	return &stationServer{members: p.members, homes: p.homes, county: p.county, phoneDirectory: p.phoneDirectory}
+	return &stationServer{members: p.members, homes: p.homes, county: p.county, phoneDirectory: p.phoneDirectory, views: p.views}
 }
 
 func (s *stationServer) routes(r *router) {

@@ -27,9 +27,9 @@ async function page(size) {
   return p;
 }
 
-async function onDuty(person, path = '/patrol', size = phone) {
+async function onDuty(person, path = '/patrol', size = phone, station = post) {
   const p = await page(size);
-  await county.enter(p, post, path, person);
+  await county.enter(p, station, path, person);
   await press(p, '开始值守');
   await press(p, '听到了');
   return p;
@@ -74,7 +74,7 @@ before(async () => {
   browser = await open(county.home);
   li = await county.as('disp-zhao');
   kiosk = (await atKiosk('/v1/session', { kiosk: true })).token;
-  worker = await onDuty('grid-zhou');
+  worker = await onDuty('grid-zhou', '/patrol', phone, 'xinzhuang');
   desk = await onDuty('disp-li', '/dispatch', { viewport: { width: 1440, height: 900 } });
 });
 
@@ -107,6 +107,19 @@ test('a resident reports a leak, and the grid worker settles it alone', { timeou
   assert.deepEqual([leak.status, leak.claimed, leak.steps.map((s) => s.step), leak.handlers.length], ['resolved', 'agreed', ['hear'], 1]);
   await back(worker);
   await ren.context().close();
+});
+
+test('what the desk takes by telephone reaches the village, which settles it at its box', { timeout: 300_000 }, async () => {
+  const { stations } = await li.get('/v1/stations');
+  const { lon, lat } = stations.find((s) => s.id === 'xinzhuang').place;
+  const call = { id: randomUUID(), category: 'dispute', note: '来电说鸡进了菜园', place: { lon, lat }, answers: { blows: 'no', first: 'village' } };
+  const { incident } = await li.post('/v1/alerts', call);
+  assert.equal((await li.post('/v1/alerts', call)).incident, incident);
+  await row(worker, /鸡进了菜园/).click();
+  await press(worker, '我来办');
+  await button(worker, /^说和了/).click();
+  await worker.getByText('已经办好了').waitFor();
+  await back(worker);
 });
 
 test('where the rules want a signed agreement she fetches a mediator, who writes it', { timeout: 300_000 }, async () => {
@@ -212,11 +225,13 @@ test('one lamp goes to the power company by the rules, and others by her hand', 
   await row(worker, /部门退回了/).click();
   await worker.getByText('是村里自己装的灯').waitFor();
   await county.kill(post);
+  await county.kill('xinzhuang');
   await press(worker, '办好了');
   await worker.getByLabel(/做了什么/).fill('村里电工换了灯');
   await press(worker, '已修复');
   await worker.getByText(/连上后自动办结/).waitFor();
   await look(worker, 'cut');
   await county.begin(post);
+  await county.begin('xinzhuang');
   await until(async () => (await li.get(`/v1/incidents/${id}`)).status === 'resolved');
 });

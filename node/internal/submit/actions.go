@@ -32,6 +32,8 @@ func (d *Door) Raise(ctx context.Context, by alerts.Subject, clientID string, r 
 	id := IncidentIDFor(by.Person, clientID)
 	if (by.Person.Resident() || r.IsNotice()) && by.Home != "" {
 		clientID = alerts.ClientForHome(by.Home)
+	} else if by.ReportsFor != "" {
+		clientID = alerts.ClientForHome(by.ReportsFor)
 	}
 	d.mu.LockForAlarm()
 	cell := d.county.CellOfPlace(r.Place)

@@ -74,7 +74,7 @@ func (in Intake) Raise(ctx context.Context, by alerts.Subject, clientID string, 
 	if err != nil {
 		return api.Submitted{}, err
 	}
-	t, err := in.station.Raise(ctx, in.raiser(a.by, a.home), clientID, a.raised)
+	t, err := in.station.Raise(ctx, in.raiser(a), clientID, a.raised)
 	if err != nil {
 		return t, err
 	}

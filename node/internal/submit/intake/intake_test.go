@@ -30,25 +30,31 @@ type fakeStation struct {
 	older   bool        // some station knows no format version
 	refuses alerts.Kind // Do fails for it
 	again   bool        // the alert was raised before
+	more    []api.StationInfo
 
 	by     alerts.Subject
 	raised *alerts.Raised
 	added  []string // client ids
 }
 
-func (*fakeStation) Now() time.Time              { return noon }
-func (*fakeStation) Self() api.StationInfo       { return post }
-func (*fakeStation) Stations() []api.StationInfo { return []api.StationInfo{post, xintun} }
-func (s *fakeStation) Understands(uint64) bool   { return !s.older }
+func (*fakeStation) Now() time.Time        { return noon }
+func (*fakeStation) Self() api.StationInfo { return post }
+func (s *fakeStation) Stations() []api.StationInfo {
+	return append([]api.StationInfo{post, xintun}, s.more...)
+}
+func (s *fakeStation) Understands(uint64) bool { return !s.older }
 
 func (*fakeStation) Person(id alerts.PersonID) (alerts.Person, bool) {
 	return alerts.Person{ID: id, Roles: []alerts.Role{alerts.Mediator}}, id == "mediator"
 }
 
 func (*fakeStation) Rules() *alerts.Rules {
+	tiers := []alerts.VillageTier{{Tell: []alerts.Role{alerts.GridWorker}}}
 	return &alerts.Rules{
 		Categories: map[string]alerts.Category{
 			"fire":    {Grade: alerts.Grade2, Wanted: 3, Rings: []float64{1000, 3000}, Card: alerts.Card{What: "着火"}},
+			"lamp":    {Grade: alerts.Grade4, Template: alerts.Template{Village: tiers}},
+			"secret":  {Grade: alerts.Grade4, Sealed: true, Template: alerts.Template{Village: tiers}},
 			"test":    {Grade: alerts.Grade4, Test: true},
 			"dispute": {Grade: alerts.Grade4, Template: alerts.Template{Asks: []alerts.Question{{ID: "about"}, {ID: "who", Chooses: alerts.Mediator}}}},
 		},
@@ -192,6 +198,34 @@ func TestAnAlertStandsWithoutItsDetails(t *testing.T) {
 		c.r.Category = "dispute"
 		if dropped := c.station.raise(t, kiosk, c.r); dropped != c.dropped || !slices.Equal(c.station.added, c.added) {
 			t.Errorf("%s: added %v, dropped %+v", name, c.station.added, dropped)
+		}
+	}
+}
+
+// A small matter that the desk took by telephone reached nobody at the village's box.
+func TestASmallMatterTakenAtAPostIsItsVillages(t *testing.T) {
+	lamp := Report{Category: "lamp", Place: atDoor}
+	beside := func(kind alerts.StationKind) []api.StationInfo {
+		return []api.StationInfo{{ID: "second", Kind: kind, Place: &school}}
+	}
+	for name, c := range map[string]struct {
+		s    fakeStation
+		by   alerts.Subject
+		r    Report
+		want alerts.StationID
+	}{
+		"by telephone":         {fakeStation{}, desk, lamp, xintun.ID},
+		"beside a school's":    {fakeStation{more: beside(alerts.School)}, desk, lamp, xintun.ID},
+		"two village stations": {fakeStation{more: beside(alerts.Village)}, desk, lamp, ""},
+		"an older station":     {fakeStation{older: true}, desk, lamp, ""},
+		"at a box":             {fakeStation{}, walker, lamp, ""},
+		"in no village":        {fakeStation{}, desk, Report{Category: "lamp", Place: &alerts.Place{Point: &alerts.Point{Lon: 116.6, Lat: 39.32}}}, ""},
+		"an alarm":             {fakeStation{}, desk, Report{Category: "fire", Place: atDoor}, ""},
+		"sealed":               {fakeStation{}, desk, Report{Category: "secret", Place: atDoor}, ""},
+		"silent":               {fakeStation{}, desk, Report{Category: "lamp", Place: atDoor, Silent: true}, ""},
+	} {
+		if c.s.raise(t, c.by, c.r); c.s.by.ReportsFor != c.want {
+			t.Errorf("%s: for %q, want %q", name, c.s.by.ReportsFor, c.want)
 		}
 	}
 }

@@ -25,14 +25,44 @@ func withRightsToReport(by alerts.Subject) alerts.Subject {
 	return by
 }
 
-// raiser is who reports, with Home set if a post or centre takes a resident's report for another station. While some
-// station runs an older program, the place alone says whose report it is: that one would refuse what the village's people
-// do about it.
-func (in Intake) raiser(by alerts.Subject, home alerts.StationID) alerts.Subject {
-	if by.Person.Resident() && home != by.Station && by.Kind.Trusted() && in.station.Understands(alerts.FormatHome) {
-		by.Home = home
+// raiser is who reports, with Home set if a post or centre takes a resident's report for another station, and ReportsFor if
+// it takes anybody else's small matter in a village. While some station runs an older program, the place alone says whose
+// report it is: that one would refuse what the village's people do about it.
+func (in Intake) raiser(a alert) alerts.Subject {
+	by := a.by
+	switch {
+	case !by.Kind.Trusted():
+	case by.Person.Resident():
+		if a.home != by.Station && in.station.Understands(alerts.FormatHome) {
+			by.Home = a.home
+		}
+	case in.station.Understands(alerts.FormatAffairs):
+		by.ReportsFor = in.settlingStation(a.raised)
 	}
 	return by
+}
+
+// settlingStation returns the only village station of the village in which a small matter lies; empty: there is none, or the
+// report is no small matter. The place of this station itself, which a report gets that gives none, names no village.
+func (in Intake) settlingStation(b alerts.Raised) (only alerts.StationID) {
+	c, territory, here := in.station.Rules().Categories[b.Category], in.station.Territory(), in.station.Self().Place
+	if len(c.Village) == 0 || c.Sealed || b.Silent || b.Ring > 0 || here != nil && b.Place.Point != nil && *here == *b.Place.Point {
+		return ""
+	}
+	village := territory.VillageOf(b.Place)
+	if village == "" {
+		return ""
+	}
+	for _, st := range in.station.Stations() {
+		if st.Kind != alerts.Village || st.Place == nil || territory.VillageOf(alerts.Place{Point: st.Place}) != village {
+			continue
+		}
+		if only != "" {
+			return ""
+		}
+		only = st.ID
+	}
+	return only
 }
 
 // reportingStation returns the station whose place a report has if it gives none: the one on a resident's scanned code, else

@@ -21,7 +21,8 @@ func (v *Views) AddActions(who alerts.Subject, i *alerts.Incident, shown *alerts
 	}
 }
 
-// Next returns what somebody may do in i, without what older stations of the county keep him from.
+// Next returns what somebody may do in i, without what older stations of the county keep him from, and without a
+// request for a mediator where there is none.
 func (v *Views) Next(who alerts.Subject, i *alerts.Incident) alerts.ShownNext {
 	next := v.station.Rules().Next(who, i)
 	understood := map[uint64]bool{0: true} // asked once for each format
@@ -30,7 +31,7 @@ func (v *Views) Next(who alerts.Subject, i *alerts.Incident) alerts.ShownNext {
 		if _, asked := understood[format]; !asked {
 			understood[format] = v.station.Understands(format)
 		}
-		return !understood[format]
+		return !understood[format] || k == alerts.KindMediatorAsked && len(v.MediatorsToAsk(who.Person, i)) == 0
 	})
 	if i.AwaitsAnswer() && v.station.Understands(alerts.FormatAffairs) { // its answer closes it
 		next.May = slices.DeleteFunc(next.May, func(k alerts.Kind) bool { return k == alerts.KindResolved })

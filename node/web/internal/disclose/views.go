@@ -13,6 +13,7 @@ type Station interface {
 	Rules() *alerts.Rules
 	Territory() *alerts.Territory
 	Person(alerts.PersonID) (alerts.Person, bool)
+	People() []alerts.Person
 	Directory() *alerts.Directory
 	Desks() map[alerts.StationID]alerts.Desk
 	Incident(alerts.IncidentID) (*alerts.Incident, bool)

@@ -8,6 +8,7 @@
   import { numberOf, readable } from '../../lib/number';
   import type { Item } from '../../lib/outbox.svelte';
   import { servicesFor } from '../../lib/services';
+  import { isTrusted } from '../../lib/stationdirectory';
   import LastSeenForm from '../../parts/LastSeenForm.svelte';
   import NearbyList from '../../parts/NearbyList.svelte';
   import Responders from '../../parts/Responders.svelte';
@@ -15,7 +16,7 @@
   import { publicWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
   import { deliveryWarning, secondWarning } from './deliverywarning';
-  import { attendedHeadline, headlineOf } from './headline';
+  import { attendedHeadline, headlineOf, isOver } from './headline';
   import type { Shown } from '../../lib/api';
   import { ease } from './ease.svelte';
   import Numbers from './Numbers.svelte';
@@ -57,7 +58,8 @@
   /** The incident that responders come to. */
   const worked = $derived(withResponders(into ?? i, other));
   const headline = $derived(attendedHeadline(worked, call?.attended ?? secondCall?.attended) ?? headlineOf(into ? i : worked, item, category, reached, desk.feed.state !== 'up', clock.now, into && worked));
-  const doubt = $derived(headline.unsent ? '' : (clock.now, deliveryWarning(item, Date.now()) || (swapped ? '' : secondWarning(secondItem, second, first, Date.now()))));
+  const atPost = $derived(isTrusted(desk.county.stationOf(desk.session.station)?.kind));
+  const doubt = $derived(headline.unsent ? '' : (clock.now, deliveryWarning(item, Date.now(), { atPost, over: Boolean(i && isOver(i)) }) || (swapped ? '' : secondWarning(secondItem, second, first, Date.now()))));
   const responders = $derived((worked?.alarm.open && worked.responders) || []);
   const searching = $derived(responders.some((p) => p.searches));
   /** Once the search is under way, the headline counts the people and only the leader is named. */

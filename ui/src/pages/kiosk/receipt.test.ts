@@ -87,4 +87,13 @@ describe('the delivery warning', () => {
     expect(kept({})).toContain('本站未能保存');
     expect(deliveryWarning(item({ state: 'writing', durable: false }), now)).toContain('请勿关闭页面');
   });
+
+  it('does not say that words are on their way to the post that took them, nor for a matter that is over', () => {
+    const alone = item({ made: now - 6000, kept: { here: true, near: 0, recorded: true, texts_here_only: true } });
+    expect(deliveryWarning(alone, now)).toContain('正在传给派出所');
+    expect(deliveryWarning(alone, now, { atPost: true })).toBe('');
+    expect(deliveryWarning(alone, now, { over: true })).toBe('');
+    const unwritten = item({ made: now - 6000, kept: { here: false, near: 0, recorded: true, texts_here_only: true } });
+    expect(deliveryWarning(unwritten, now, { atPost: true })).toContain('本站未能保存');
+  });
 });

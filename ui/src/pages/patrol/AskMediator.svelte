@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Mediator, Shown } from '../../lib/api';
+  import type { Shown } from '../../lib/api';
   import { clock } from '../../lib/clock.svelte';
   import type { Desk } from '../../lib/desk.svelte';
   import { isUnsent, sentTo } from '../../lib/ownactions';
@@ -10,19 +10,9 @@
   // Asks the mediators to join a quarrel, and says what became of that. The button stands beside the children.
   const { desk, incident: i, needed, children }: { desk: Desk; incident: Shown; /** it cannot be settled without them */ needed: boolean; children: Snippet } = $props();
 
-  let mediators = $state.raw<Mediator[]>();
-
-  const me = $derived(desk.session.person);
-  const may = $derived(Boolean(i.may?.includes('mediator_asked')));
-  const village = $derived(i.station ?? me?.home ?? '');
   const unsent = $derived(sentTo(desk, i.id, ['mediator_asked']).some(isUnsent));
   const joined = $derived(Boolean(i.offered) && i.coming > 1);
-  const offered = $derived(may && !unsent && Boolean(mediators?.length));
-
-  $effect(() => {
-    if (!may || desk.feed.state !== 'up') return;
-    void desk.client.get<{ mediators: Mediator[] }>(`/v1/mediators?station=${encodeURIComponent(village)}`).then((m) => (mediators = m.mediators), () => undefined); // asked again when the link is back
-  });
+  const offered = $derived(Boolean(i.may?.includes('mediator_asked')) && !unsent);
 </script>
 
 {#if i.mediator_asked}
@@ -30,7 +20,7 @@
   <p role="status">{until ? say('work.mediator.until', { time: spanWords(until, undefined, clock.now) }) : say('work.mediator.asked')}</p>
 {:else if unsent}<p role="status">{say('work.mediator.unsent')}</p>
 {:else if joined}<p role="status">{say('work.together', { n: i.coming })}</p>
-{:else if needed && i.offered && !offered}<p>{say(mediators?.length === 0 ? 'work.mediator.none' : 'work.mediator.fetch')}</p>{/if}
+{:else if needed && i.offered && !offered}<p>{say('work.mediator.fetch')}</p>{/if}
 <div>
   {@render children()}{#if offered}<button type="button" class:act={needed} onclick={() => void desk.do(i.id, { kind: 'mediator_asked' })}>{say('work.mediator')}</button>{/if}
 </div>

@@ -26,6 +26,7 @@ export const daily = {
   'similar.loses.public': 'The other one’s alarm calls the public, and would end in a sealed incident: stand it down first if nobody is needed any more',
   'similar.loses.transfer': 'Reports were merged into this one: undo the merge, transfer each, and merge them there',
   'similar.loses.police': 'A report for the police alone was merged into this one: undo the merge, then correct the category',
+  'similar.loses.correction': 'A proposal is merged with proposals only: undo the merge, then correct the category',
   'similar.loses.sealed': 'The other one is sealed, and this is not: keep the sealed one',
   'similar.loses.silent': 'The other one is a silent report, and this is not: keep the silent one',
   'similar.loses.department': 'A department works on the other one, and may not learn of this: wait for its answer',

@@ -23,7 +23,6 @@ export const enWork: Record<keyof typeof zhWork, string> = {
   'work.mediator.until': 'Mediators were asked. If none joins by {time}, it goes to the township',
   'work.mediator.unsent': 'The request for a mediator is saved on this phone, and is sent once there is a link',
   'work.together': '{n} people are working on it, including you',
-  'work.mediator.none': 'Neither the village nor its township has a mediator: hand it to the township',
   'work.mediator.fetch': 'Fetch a mediator, or hand it to the township',
   'work.mediator.wanted': 'The village could not settle it and asks for a mediator',
   'work.mediator.tag': 'Mediators asked',

@@ -26,6 +26,7 @@ export const daily = {
   'similar.loses.public': '另一件正在向群众告警，并入保密事件后告警就停了：确实不再需要群众，请先解除告警',
   'similar.loses.transfer': '已有上报并入这一件：请先撤销合并，分别移交后再合并',
   'similar.loses.police': '已有只归民警处置的上报并入这一件：请先撤销合并，再更正类别',
+  'similar.loses.correction': '建议只能和建议合在一起：请先撤销合并，再更正类别',
   'similar.loses.sealed': '另一件是保密事件，这一件不是：请保留保密的那一件',
   'similar.loses.silent': '另一件是无声上报，这一件不是：请保留无声的那一件',
   'similar.loses.department': '另一件还有部门在办，部门不能知道这一件：请等部门答复后再合并',

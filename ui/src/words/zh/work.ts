@@ -22,7 +22,6 @@ export const zhWork = {
   'work.mediator.until': '已请调解员。到{time} 还没人接，就转给乡镇',
   'work.mediator.unsent': '请调解员的话已存在手机上，有网就发出',
   'work.together': '现在连您共 {n} 人在办',
-  'work.mediator.none': '本村和乡镇都没有调解员，请交乡镇办理',
   'work.mediator.fetch': '请去找调解员来办，或交乡镇办理',
   'work.mediator.wanted': '村里没说和，请调解员来帮忙',
   'work.mediator.tag': '已请调解员',
