@@ -31,6 +31,12 @@ func (i *Incident) Home() StationID {
 	return i.Log[0].Event.Home()
 }
 
+// isOf reports whether the people of a station count as the incident's own: those of its home, and those of the post that took
+// it from anybody but a resident.
+func (i *Incident) isOf(station StationID) bool {
+	return station != "" && (station == i.Home() || station == i.Station && i.RaisedBy != "" && !i.RaisedBy.Resident())
+}
+
 // leftItsVillage reports whether the desk has moved the place out of its grid, where only the place made the incident a village's.
 // It is then the incident of the station that took it.
 func (i *Incident) leftItsVillage() bool {

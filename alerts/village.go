@@ -59,7 +59,7 @@ func (i *Incident) sentToVillage() bool {
 // hand goes on with the remaining one.
 func (r *Rules) toldVillage(who Subject, i *Incident) bool {
 	theirs := func(m *Incident) bool {
-		return who.Home != "" && who.Home == m.Home() || who.Owns(m.Raised.Place) || r.inOwnStreet(who, m) ||
+		return m.isOf(who.Home) || who.Owns(m.Raised.Place) || r.inOwnStreet(who, m) ||
 			who.Person != "" && (who.Person == r.chosen(m) || m.askedToMediate(who.Person))
 	}
 	return r.villageKnows(i) && hasAnyRole(who.Roles, r.Categories[i.Raised.Category].Villagers()) &&

@@ -189,6 +189,7 @@ func TestWhatTheDeskTakesForAVillageIsItsOwnUntilThePlaceMoves(t *testing.T) {
 	}
 	s.offers(gridWorker, true)
 	s.offers(elsewhere, false)
+	s.offers(Subject{Person: "grid4", Roles: []Role{GridWorker}, Home: "post", Kind: PolicePost}, true)
 	if s.rules.reports("kiosk:village", s.now()) {
 		t.Error("the village's kiosk speaks for the desk")
 	}

@@ -22,5 +22,10 @@ steps:
     do: stepped
     say: 本人签收，附回执
     body: {step: deliver, result: self, words: 本人当面签收, evidence: [{kind: receipt, words: 送达回证，任秀英签字}]}
-  - {at: "01:05:00", by: grid-zhou, station: xinzhuang, do: feedback, body: {words: 已送到, done: delivered}, say: 周敏报办好；方正在手机上看到回执}
-  - {at: "01:20:00", by: disp-li, station: hancun-post, do: resolved, body: {code: delivered}, say: 李静办结, expect: {status: resolved}}
+  - at: "01:05:00"
+    by: grid-zhou
+    station: xinzhuang
+    do: feedback
+    say: 周敏报办好，派出所的站点自动办结；方正在手机上看到回执
+    body: {words: 已送到, done: delivered}
+    expect: {status: resolved, within: 30s}

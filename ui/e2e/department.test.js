@@ -147,18 +147,13 @@ test('a court has a document delivered and sees the receipt', { timeout: 300_000
   await worker.getByRole('button', { name: '已送达', exact: true }).click();
 
   const asked = court.getByRole('region', { name: '我请办的事' });
-  await asked.getByRole('button', { name: /协助.*已报办好/ }).click();
+  await asked.getByRole('button', { name: /协助.*(已报办好|已办完)/ }).click();
   await court.getByText('本人当面签收').waitFor();
   await court.getByRole('group', { name: '回执照片' }).getByRole('button', { name: '看大图' }).waitFor();
   assert.deepEqual(await violations(court), []);
   await court.screenshot({ path: `${shots}department-delivered-390x844.png` });
 
-  const desk = await enter(wide, 'hancun-post', '/dispatch', 'disp-li');
-  await select(desk, /协助/);
-  await detail(desk).getByRole('button', { name: /^办结/ }).click();
-  const end = desk.getByRole('dialog');
-  await end.getByLabel(/^\s*结果/).selectOption({ label: '已送达' });
-  await end.getByRole('button', { name: '确定' }).click();
+  // The post closes it by itself.
   await court.getByText('已办完', { exact: true }).waitFor();
   assert.equal(await power.getByRole('button', { name: /协助/ }).count(), 0, 'another office sees what the court asked for');
   assert.deepEqual([strangers, failures], [[], []]);
