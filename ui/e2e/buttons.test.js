@@ -38,7 +38,7 @@ inSmallCounty((seats) => {
       const page = await open();
       await button(front(page), /^村里的事/).waitFor();
       await shot(page, `buttons-${name}`);
-      assert.deepEqual(await titles(front(page)), ['有人病了伤了', '着火了', '人不见了', '有人打人', '偷抢、闹事', '要人帮忙', '别的急事', '村里的事']);
+      assert.deepEqual(await titles(front(page)), ['有人病了伤了', '着火了', '人不见了', '有人打人', '偷抢、闹事', '要人帮忙', '别的急事', '村里的事', '提建议', '跑腿代办']);
       assert.deepEqual([await english(page), await violations(page)], [[], []]);
 
       const sheet = page.getByRole('dialog');
