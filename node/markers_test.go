@@ -104,9 +104,9 @@ var unmarkedKinds = map[alerts.Kind]string{
 	"reopen_asked": "reason", "reopen_declined": "reason", // review_test.go follows their words
 	"phrase_set": "name", "stations_set": "", "list_words_set": "",
 	"led": "", "sectors_drawn": "", "sector_marked": "", "mediator_asked": "",
-	"published": "words answer", // followed in bulletin_test.go
-
-	"release_set": "version", "rollout_ordered": "", "rollout_stepped": "",
+	"published":    "words answer code", // bulletin_test.go follows its words
+	"street_found": "street name",
+	"release_set":  "version", "rollout_ordered": "", "rollout_stepped": "",
 }
 
 func TestMarkersAreFoundOnlyByWhoMayKnow(t *testing.T) {

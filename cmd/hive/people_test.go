@@ -138,7 +138,7 @@ func TestInitCountyOfOnesOwn(t *testing.T) {
 		stations, people int
 		says             string
 	}{
-		{[]string{"--station", "hancun-post", "--demo"}, "yongqing", 5, 26, "county yongqing"},
+		{[]string{"--station", "hancun-post", "--demo"}, "yongqing", 5, 29, "county yongqing"},
 		{[]string{"--station", "hancun-post"}, "yongqing", 5, 0, "/enrol#"},
 		{own, "lianhe-post", 0, 0, "Fill in its place"},
 		{append(own, "--county", "lianhe", "--place", "116.5，39.3"), "lianhe", 1, 0, "/enrol#"},

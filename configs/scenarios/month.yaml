@@ -233,10 +233,10 @@ courses:
       - {after: 4m, by: desk, do: asked, answers: {about: wages}}
       - {after: 1m, by: desk, do: level_changed, level: township, reason: 涉及多人，村里调不了}
       - {after: 2m, by: desk, do: assigned, person: $mediator}
-      - {after: 4h, by: mediator, do: stepped, step: hear}
+      - {after: 30m, by: desk, do: resolved, code: agreed, refused: lacking} # nobody heard both sides yet
+      - {after: 210m, by: mediator, do: stepped, step: hear}
       - {on: "d+1 09:00~2h", by: mediator, do: stepped, step: mediate, result: failed, words: 差距太大}
-      - {after: 30m, by: desk, do: resolved, code: agreed, refused: lacking} # no agreement was signed
-      - {after: 10m, by: desk, do: resolved, code: court, words: 告知仲裁途径，帮填申请}
+      - {after: 40m, by: desk, do: resolved, code: court, words: 告知仲裁途径，帮填申请}
       - {go: partly}
   blows:
     of: dispute

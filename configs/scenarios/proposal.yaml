@@ -25,7 +25,7 @@ steps:
     say: 不答复本人，建议就办结不了
     body: {words: 议过了, done: adopted}
     expect: {refused: unanswered}
-  - at: "02:00:00"
+  - at: "01:50:00"
     by: proposals-du
     station: xinzhuang
     do: published

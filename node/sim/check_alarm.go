@@ -128,11 +128,14 @@ func onlyEligible(l *indexedHistory) (bad []string) {
 			if !lost && !settles && !l.mayKnow(who, p.Incident) && !l.involved[involvedKey{p.Person, p.Incident}] {
 				t.addf("%s (%v) was shown %s", p.Device, who.Roles, p.Incident)
 			}
+			may := history.CardFields
 			if settles {
-				onlyThese(t, p, history.VillageFields)
-			} else {
-				onlyThese(t, p, history.CardFields)
+				may = history.VillageFields
 			}
+			if l.involved[involvedKey{p.Person, p.Incident}] {
+				may = slices.Concat(may, history.OwnFields)
+			}
+			onlyThese(t, p, may)
 		case "positions":
 			if !has(who, desk) && !has(who, police) { // nobody leads in these runs
 				t.addf("%s (%v) received positions", p.Device, who.Roles)
