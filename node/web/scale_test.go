@@ -77,11 +77,9 @@ func (c rawClient) count(f func(kind string)) {
 	}
 }
 
-// crowd connects n volunteers to one station over loopback.
-func crowd(tb testing.TB, n int) (*county, *Server, []rawClient) {
+// crowd connects n volunteers to s over loopback, and closes s when the test ends.
+func crowd(tb testing.TB, s *Server, n int) []rawClient {
 	tb.Helper()
-	c := newCounty()
-	s := New(Config{Station: c.at("xinzhuang"), Demo: true})
 	srv := httptest.NewServer(s.Handler())
 	var list []rawClient
 	tb.Cleanup(func() {
@@ -108,15 +106,17 @@ func crowd(tb testing.TB, n int) (*county, *Server, []rawClient) {
 	for s.Clients() < n {
 		runtime.Gosched()
 	}
-	return c, s, list
+	return list
 }
 
 // Over loopback, each of a thousand devices hears an alarm exactly once, and a socket needs little memory.
 func TestAThousandRealSocketsHearOneAlarm(t *testing.T) {
-	before := memory()
+	c := newCounty()
+	s := New(Config{Station: c.at("xinzhuang"), Demo: true})
+	before := memory() // the routes and their schemas cost megabytes, but the same for any number of sockets
 	const n = 1000
-	c, s, list := crowd(t, n)
-	if each := (memory() - before) / n; each > 16<<10 { // both ends, and the test itself
+	list := crowd(t, s, n)
+	if each := (memory() - before) / n; each > 14<<10 { // both ends, and the test itself
 		t.Errorf("%d bytes a socket", each)
 	} else {
 		t.Logf("%d bytes a socket, client's end included", each)
