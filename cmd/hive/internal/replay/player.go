@@ -113,7 +113,7 @@ func (p *player) step(ctx context.Context, k int, st step) error {
 		return nil
 	}
 	begin := time.Now()
-	sender, taken, err := p.send(ctx, k, st)
+	sender, taken, err := p.sendInTurn(ctx, k, st)
 	if refusal, ok := errors.AsType[*api.Problem](err); ok {
 		switch {
 		case refusal.Code == st.Expect.Refused:
@@ -148,6 +148,18 @@ func (p *player) step(ctx context.Context, k int, st step) error {
 	p.line("kept", kept)
 	p.sent = append(p.sent, done)
 	return ctx.Err()
+}
+
+// sendInTurn sends a step, and again for a while if it is refused unexpectedly. Minutes of a story pass in milliseconds, so
+// that the step's station may not have received yet what the step follows from.
+func (p *player) sendInTurn(ctx context.Context, k int, st step) (sender *client.Client, taken api.Submitted, err error) {
+	for until := time.Now().Add(catchUpTimeout); ; {
+		sender, taken, err = p.send(ctx, k, st)
+		refusal, refused := errors.AsType[*api.Problem](err)
+		if !refused || refusal.Code == st.Expect.Refused || st.Do == doAlert || time.Now().After(until) || sleep.For(ctx, retryDelay) != nil {
+			return sender, taken, err
+		}
+	}
 }
 
 // send posts the event of a step, and returns the client that did.

@@ -23,6 +23,7 @@ const (
 	reachTimeout       = 5 * time.Second  // for a station to answer
 	discoverTimeout    = 10 * time.Second // for stations that have just started to know each other
 	expectTimeout      = 3 * time.Second  // for what a step expects, unless it has within
+	catchUpTimeout     = 5 * time.Second  // for a station to receive the steps before its own
 	stepRecordTimeout  = 2 * time.Second  // for a step to be recorded before the next one
 	finalRecordTimeout = 15 * time.Second // for everything to be recorded
 	finalSilence       = time.Second      // in which no unexpected alarm may come
