@@ -66,7 +66,7 @@ func (l *indexedHistory) checkMissing(t *findings, when string, raisedBefore, by
 		who := l.people[link.Person]
 		at := l.positionOf(who, by)
 		for in, e := range l.raised {
-			ask, ok := l.byClient[e.Event.Client]
+			ask, ok := l.requestFor(e.Event)
 			if !ok || ask.To.After(raisedBefore) || l.triedToEnd(in, by) || l.answered(who.ID, in, by) {
 				continue
 			}
@@ -179,7 +179,7 @@ func noSilence(l *indexedHistory) (bad []string) {
 	t := (*findings)(&bad)
 	for in, e := range l.raised {
 		b := e.Event.Body.(*alerts.Raised)
-		ask, known := l.byClient[e.Event.Client]
+		ask, known := l.requestFor(e.Event)
 		if !known || b.Grade != alerts.Grade1 || b.Ring <= 0 || len(l.Rules.Categories[b.Category].Rings) < 2 {
 			continue
 		}

@@ -122,7 +122,7 @@ func (l *indexedHistory) phantom(e alerts.Event) string {
 		}
 		return "a station may not do this by itself"
 	}
-	d, ok := l.byClient[e.Client]
+	d, ok := l.requestFor(e)
 	switch {
 	case !ok && alerts.IsAutomaticRelease(e):
 		return "" // released by a rule: he went to another alarm, or enough people come

@@ -182,7 +182,7 @@ func linearizable(l *indexedHistory) (bad []string) {
 				in.Lost = e.Verdict.Lost.Event
 			}
 			op := porcupine.Operation{Input: in, Return: never}
-			if d, known := l.byClient[e.Event.Client]; known { // otherwise noPhantom reports it
+			if d, known := l.requestFor(e.Event); known { // otherwise noPhantom reports it
 				op.Call = int64(d.Begin)
 				if d.Settled > 0 {
 					op.Return = int64(d.Settled)

@@ -121,6 +121,25 @@ func (l *indexedHistory) addWave(in alerts.IncidentID, w alerts.WaveCalled) {
 	l.waves[in][w.Number] = append(l.waves[in][w.Number], w)
 }
 
+// raises reports whether the action is the report that makes an incident.
+func (d Action) raises(in alerts.IncidentID) bool {
+	return d.Kind == alerts.KindRaised && node.IncidentIDFor(d.Person, d.Client) == in
+}
+
+// requestFor returns the action that asked for an event. A report that a post took for a village names the village in place of
+// the client's id, which then only the incident's id tells.
+func (l *indexedHistory) requestFor(e alerts.Event) (Action, bool) {
+	if e.Home() != e.Station {
+		for _, d := range slices.Backward(l.Actions) {
+			if d.raises(e.Incident) {
+				return d, true
+			}
+		}
+	}
+	d, ok := l.byClient[e.Client]
+	return d, ok
+}
+
 // Groups of roles, defined here independently of the rules.
 var (
 	desk       = []alerts.Role{alerts.Dispatcher, alerts.TownshipCentre, alerts.CountyCentre}
@@ -209,7 +228,7 @@ func (l *indexedHistory) lostAlert(p Push) (*alerts.Raised, alerts.WaveCalled, b
 		return nil, alerts.WaveCalled{}, false
 	}
 	for _, d := range l.Actions {
-		if d.Kind != alerts.KindRaised || node.IncidentIDFor(d.Person, d.Client) != p.Incident {
+		if !d.raises(p.Incident) {
 			continue
 		}
 		unanswered := d.Died && d.Status == 0 && d.Station == p.Station && !p.At.Before(d.From) && !p.At.After(d.To)
@@ -255,8 +274,9 @@ func (l *indexedHistory) settles(p alerts.Person, in alerts.IncidentID) bool {
 		return false
 	}
 	raised := e.Event.Body.(*alerts.Raised)
-	atHome := func(d Action) bool { // a phone may have tried several stations
-		return d.Client == e.Event.Client && (d.Station == p.Home || l.Plan.County.station(d.Station).Predecessor == p.Home)
+	inVillage := raised.Place.Point != nil && l.Plan.County.station(p.Home).At.Distance(*raised.Place.Point) <= gridRadius
+	atHome := func(d Action) bool { // a phone may have tried several stations, and a post takes a report for the village of its place
+		return d.raises(in) && (d.Station == p.Home || l.Plan.County.station(d.Station).Predecessor == p.Home || inVillage && l.isTrusted(d.Station))
 	}
 	if !l.inOwnGrid(p, raised.Place) && !slices.ContainsFunc(l.Actions, atHome) {
 		return false

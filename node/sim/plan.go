@@ -331,10 +331,6 @@ func (p *Plan) drawWork(r *rand.Rand) {
 		if k%5 == 4 {
 			who := p.County.People[r.IntN(len(p.County.People))]
 			w.Do, w.Who, w.Second = "twice", who.ID, any()
-			// The checks find an alert by its client id, which a post replaces when it takes a small matter for a village.
-			if w.Category == "fire_hazard" {
-				w.Category = "service"
-			}
 			if who.Has(alerts.Auditor, alerts.Admin) { // these roles may not raise alerts
 				w.Who = dispatchers[0].ID
 			}
