@@ -112,8 +112,14 @@ func crowd(tb testing.TB, s *Server, n int) []rawClient {
 // Over loopback, each of a thousand devices hears an alarm exactly once, and a socket needs little memory.
 func TestAThousandRealSocketsHearOneAlarm(t *testing.T) {
 	c := newCounty()
+	empty := memory()
 	s := New(Config{Station: c.at("xinzhuang"), Demo: true})
-	before := memory() // the routes and their schemas cost megabytes, but the same for any number of sockets
+	before := memory()
+	if routes := before - empty; routes > 10<<20 { // the same for any number of sockets
+		t.Errorf("%d bytes for the routes and their schemas", routes)
+	} else {
+		t.Logf("%d bytes for the routes and their schemas", routes)
+	}
 	const n = 1000
 	list := crowd(t, s, n)
 	if each := (memory() - before) / n; each > 14<<10 { // both ends, and the test itself
