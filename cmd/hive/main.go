@@ -1,6 +1,8 @@
-// Command hive runs the stations of a county's alert network, and the tools around them. Each file holds one
-// subcommand. The work is done in package node and the packages under internal; commands reach a running county only by
-// its public API, through package client.
+// Command hive runs the stations of a county's alert network, and the tools around them. A file holds one command
+// with its subcommands, or something that commands share. Package node and the packages under internal do the work.
+//
+// A command reaches a county in one of three ways: by the public API, through package client; by the operator's routes of
+// the station that runs on a directory, through node.Operator; or by the files in a station's directory, through package node.
 package main
 
 import (

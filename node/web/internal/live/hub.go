@@ -14,7 +14,8 @@ import (
 )
 
 const (
-	// Heartbeat is how often each socket is pinged, DeadAfter how long a silent one is kept (UX.md).
+	// Heartbeat is how often each socket is pinged, and DeadAfter how long a silent one is kept: one missed ping
+	// does not close it.
 	Heartbeat = 10 * time.Second
 	DeadAfter = 25 * time.Second
 	// Tick is the interval of pings, positions and session checks.
