@@ -61,7 +61,7 @@ func (r *Rules) converses(i *Incident) bool {
 	if len(i.Waves) > 0 || i.Raised.Silent || r.Sealed(i) {
 		return false
 	}
-	if strings.HasPrefix(string(i.RaisedBy), "kiosk:") {
+	if i.RaisedBy.isKiosk() {
 		return !r.Confidential(i)
 	}
 	return i.RaisedBy.Resident() && !i.RaisedBy.RangForHelp() && !strings.HasPrefix(string(i.RaisedBy), missedPrefix)

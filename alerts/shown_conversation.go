@@ -3,7 +3,6 @@ package alerts
 import (
 	"cmp"
 	"slices"
-	"strings"
 )
 
 // ShownConversation is what the reporter of one report and those who work on it have told each other.
@@ -117,7 +116,7 @@ func (r *Rules) shownConversations(who Subject, class string, i *Incident) (out 
 }
 
 func (i *Incident) conversation() ShownConversation {
-	c := ShownConversation{Report: i.ID, MayRing: i.MayRing(), AtKiosk: strings.HasPrefix(string(i.RaisedBy), "kiosk:")}
+	c := ShownConversation{Report: i.ID, MayRing: i.MayRing(), AtKiosk: i.RaisedBy.isKiosk()}
 	for _, l := range i.messages() {
 		b, ok := l.Event.Body.(*Messaged)
 		if !ok {

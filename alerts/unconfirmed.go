@@ -21,6 +21,11 @@ func ResidentPerson(key string) PersonID { return PersonID(residentPrefix + key)
 // Resident reports whether p is a resident's phone, not a person of a register.
 func (p PersonID) Resident() bool { return strings.HasPrefix(string(p), residentPrefix) }
 
+// kioskPrefix begins the id under which a station's kiosk acts, and the station's id follows.
+const kioskPrefix = "kiosk:"
+
+func (p PersonID) isKiosk() bool { return strings.HasPrefix(string(p), kioskPrefix) }
+
 // lifelinePrefix begins the ids of those who ring a station for help.
 const lifelinePrefix = residentPrefix + "lifeline:"
 
@@ -130,7 +135,7 @@ func (r *Rules) reports(p PersonID, i *Incident) bool {
 	if i.RaisedBy == p {
 		return true
 	}
-	return i.RaisedBy.Resident() && !i.Raised.Silent && !r.Sealed(i) && p == PersonID("kiosk:"+i.Home())
+	return i.RaisedBy.Resident() && !i.Raised.Silent && !r.Sealed(i) && p == PersonID(kioskPrefix+i.Home())
 }
 
 // NeedsFormatUnconfirmed reports whether the rules use anything that stations before FormatUnconfirmed cannot read.
