@@ -15,7 +15,7 @@ describe.each(['UTC', 'Asia/Shanghai', 'America/Los_Angeles'])('a screen in the 
     expect(timeOf('nonsense', 0)).toBe('');
     expect(slotTimes('2026-11-24T12:00:00Z', '2026-11-24T23:00:00Z')).toBe('20:00–07:00');
     expect(slotTimes('2026-11-24T12:00:00Z', '2026-11-26T00:00:00Z')).toBe('20:00–11-26 08:00');
-    expect(weekdayOf(early, 'en')).toContain('Tue');
+    expect([weekdayOf(early, 'zh-CN'), weekdayOf(early, 'en')]).toEqual(['11月24日周二', 'Tue, Nov 24']);
   });
 
   it('reads input in the time of the county', () => {

@@ -45,9 +45,9 @@ export const inputTime = (at: string | undefined): string => (at ? `${dayOf(at)}
 export const fromInput = (text: string): Date => new Date(`${text.includes('T') ? text : `${text}T00:00`}${zoneText}`);
 const zoneText = `+${two(zone / 3_600_000)}:00`;
 
-/** The weekday and the date. */
+/** The weekday and the date: 1月2日周六, or Sat, Jan 2. */
 export const weekdayOf = (at: Time, locale: string): string =>
-  new Intl.DateTimeFormat(locale, { weekday: 'short', month: 'numeric', day: 'numeric', timeZone: 'UTC' }).format(wall(at));
+  new Intl.DateTimeFormat(locale, { weekday: 'short', month: 'short', day: 'numeric', timeZone: 'UTC' }).format(wall(at));
 
 /** 08:00–20:00; the end has its date if it is on a later day. */
 export function slotTimes(from: string, until: string): string {
