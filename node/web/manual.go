@@ -2,6 +2,7 @@ package web
 
 import (
 	"bytes"
+	"cmp"
 	"embed"
 	"fmt"
 	"html/template"
@@ -17,6 +18,7 @@ import (
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/text"
 	"go.uber.org/zap"
+	"golang.org/x/text/language"
 )
 
 const (
@@ -32,7 +34,8 @@ var manualFiles embed.FS
 var manualShell = template.Must(template.ParseFS(manualFiles, "manual/page.html"))
 
 // manual serves the manual: Markdown pages and pictures, built into the program for villages without an uplink. Pages
-// link each other as "name.md", which also works where the files themselves are read.
+// link each other as "name.md" or "name.zh.md", which also works where the files themselves are read. A name without an ending
+// is served in the browser's language.
 func (s *pageServer) manual(to *router, files fs.FS) {
 	if files == nil {
 		return
@@ -49,9 +52,12 @@ func (s *pageServer) manual(to *router, files fs.FS) {
 	}
 	to.mux.Handle("GET /manual", http.RedirectHandler("/manual/", http.StatusMovedPermanently))
 	to.mux.HandleFunc("GET /manual/{name...}", func(w http.ResponseWriter, r *http.Request) {
-		name := r.PathValue("name")
-		if name == "" {
-			name = manualIndex
+		name := cmp.Or(r.PathValue("name"), manualIndex)
+		if pages()[name+inChinese] != nil {
+			w.Header().Add("Vary", "Accept-Language")
+			if readsChinese(r) {
+				name += inChinese
+			}
 		}
 		if page := pages()[strings.TrimSuffix(name, ".md")]; page != nil {
 			s.files.serveBytes(w, r, "page.html", page)
@@ -66,6 +72,17 @@ func (s *pageServer) manual(to *router, files fs.FS) {
 	to.mux.HandleFunc("GET /manual/page.css", func(w http.ResponseWriter, r *http.Request) {
 		http.ServeFileFS(w, r, manualFiles, "manual/page.css")
 	})
+}
+
+// readsChinese reports whether the browser does not prefer English to Chinese. A program that names no language gets English.
+func readsChinese(r *http.Request) bool {
+	preferred, _, _ := language.ParseAcceptLanguage(r.Header.Get("Accept-Language")) // a malformed list names none
+	for _, tag := range preferred {
+		if base, _ := tag.Base(); base.String() == "zh" || base.String() == "en" {
+			return base.String() == "zh"
+		}
+	}
+	return len(preferred) > 0
 }
 
 // manualPages renders all pages, by name without extension.
@@ -83,7 +100,13 @@ func manualPages(files fs.FS) (map[string][]byte, error) {
 		name = strings.TrimSuffix(name, ".md")
 		sources[name], titles[name] = source, title(source, name)
 	}
-	sources[manualIndex] = append(bytes.Clone(sources[manualIndex]), unlisted(sources[manualIndex], names, titles)...)
+	for ending, heading := range map[string]string{"": "More", inChinese: "更多"} {
+		if index, ok := sources[manualIndex+ending]; ok {
+			if more := unlisted(index, ending, names, titles); more != nil {
+				sources[manualIndex+ending] = fmt.Appendf(nil, "%s\n\n## %s\n\n%s", index, heading, more)
+			}
+		}
+	}
 	pages := make(map[string][]byte, len(sources))
 	for name, source := range sources {
 		if pages[name], err = manualPage(name, source, titles); err != nil {
@@ -102,20 +125,15 @@ func title(source []byte, name string) string {
 	return name
 }
 
-// unlisted is a list of the pages that the index does not link.
-func unlisted(index []byte, names []string, titles map[string]string) (more []byte) {
+// unlisted is a list of the pages that an index does not link, of those whose names have the ending of its language.
+func unlisted(index []byte, ending string, names []string, titles map[string]string) (more []byte) {
 	for _, file := range names {
 		name := strings.TrimSuffix(file, ".md")
-		_, translated := titles[strings.TrimSuffix(name, inChinese)]
-		if name == manualIndex || strings.HasSuffix(name, inChinese) && translated || bytes.Contains(index, []byte("("+file+")")) {
-			continue
+		if name == strings.TrimSuffix(name, inChinese)+ending && name != manualIndex+ending && !bytes.Contains(index, []byte("("+file+")")) {
+			more = fmt.Appendf(more, "- [%s](%s)\n", titles[name], file)
 		}
-		more = fmt.Appendf(more, "- [%s](%s)\n", titles[name], file)
 	}
-	if more == nil {
-		return nil
-	}
-	return append([]byte("\n\n## 更多 More\n\n"), more...)
+	return more
 }
 
 // manualPage renders one page. It drops raw HTML.

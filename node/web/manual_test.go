@@ -3,6 +3,7 @@ package web
 import (
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -12,6 +13,7 @@ import (
 func TestTheManual(t *testing.T) {
 	s := New(Config{Station: newCounty().at("xinzhuang"), Manual: fstest.MapFS{
 		"index.md":    {Data: []byte("# 手册 Manual\n\n[Kiosk](kiosk.md)\n")},
+		"index.zh.md": {Data: []byte("# 手册\n")},
 		"kiosk.md":    {Data: []byte("# The kiosk\n\n## 上报 Raise an alert\n\n## 上报 Raise an alert\n\n| a | b |\n|---|---|\n| 1 | 2 |\n\n<script>alert(1)</script> [x](javascript:alert(1))\n")},
 		"kiosk.zh.md": {Data: []byte("# 站点屏\n")},
 		"new.md":      {Data: []byte("# A <b>new</b> page\n")},
@@ -29,7 +31,8 @@ func TestTheManual(t *testing.T) {
 	}{
 		{"/manual/", "text/html", []string{`<html lang="en">`, `<a href="kiosk.md">`, `<a href="new.md">`}, []string{`href="kiosk.zh.md"`, "<b>"}},
 		{"/manual/kiosk.md", "text/html", []string{`id="上报-raise-an-alert"`, `id="上报-raise-an-alert-1"`, "<td>1</td>", `href="/manual/kiosk.zh"`}, []string{"<script>", "alert(", "javascript:"}},
-		{"/manual/kiosk.zh", "text/html", []string{`<html lang="zh-CN">`, `href="/manual/kiosk"`}, nil},
+		{"/manual/kiosk.zh", "text/html", []string{`<html lang="zh-CN">`, `href="/manual/kiosk.md"`}, nil},
+		{"/manual/index.zh.md", "text/html", []string{`<a href="kiosk.zh.md">站点屏`}, []string{`href="kiosk.md"`, `href="new.md"`}},
 		{"/manual/shot.png", "image/png", nil, nil},
 		{"/manual/page.css", "text/css", nil, nil},
 	} {
@@ -54,6 +57,37 @@ func TestTheManual(t *testing.T) {
 	for _, path := range []string{"/manual/none", "/manual/../page.html", "/manual/page.html"} {
 		if a := get(path); a.Code == http.StatusOK {
 			t.Errorf("%s: %d", path, a.Code)
+		}
+	}
+}
+
+func TestTheManualIsInTheBrowsersLanguage(t *testing.T) {
+	page := &fstest.MapFile{Data: []byte("# A page\n")}
+	s := New(Config{Station: newCounty().at("xinzhuang"), Manual: fstest.MapFS{
+		"index.md": page, "index.zh.md": page, "kiosk.md": page, "kiosk.zh.md": page, "new.md": page,
+	}})
+	defer s.Close()
+	for _, c := range []struct {
+		path, accepts, want string
+		varies              bool
+	}{
+		{"/manual/", "zh-CN,zh;q=0.9,en;q=0.8", "zh-CN", true},
+		{"/manual/kiosk", "zh-TW", "zh-CN", true},
+		{"/manual/kiosk", "en-US,en;q=0.9,zh-CN;q=0.8", "en", true},
+		{"/manual/kiosk", "en;q=0.5,zh", "zh-CN", true},
+		{"/manual/kiosk", "mn", "zh-CN", true},
+		{"/manual/kiosk", "", "en", true},
+		{"/manual/kiosk", ";;q=", "en", true},
+		{"/manual/kiosk.md", "zh-CN", "en", false},
+		{"/manual/kiosk.zh", "en", "zh-CN", false},
+		{"/manual/new", "zh-CN", "en", false},
+	} {
+		r, a := httptest.NewRequest(http.MethodGet, "http://127.0.0.1:8080"+c.path, nil), httptest.NewRecorder()
+		r.Header.Set("Accept-Language", c.accepts)
+		s.Handler().ServeHTTP(a, r)
+		vary := a.Header().Values("Vary")
+		if !strings.Contains(a.Body.String(), `<html lang="`+c.want+`">`) || slices.Contains(vary, "Accept-Language") != c.varies {
+			t.Errorf("%s for %q is not in %s, or its Vary is wrong: %v\n%.60s", c.path, c.accepts, c.want, vary, a.Body)
 		}
 	}
 }
