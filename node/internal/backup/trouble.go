@@ -36,7 +36,7 @@ func (k *Keeper) troubles() (out []monitor.Trouble) {
 		add("restore_waits", "本站已从备份恢复，但联系不上任何其他站点。请检查网线和路由器。还不行就请技术人员让本机使用原来的地址；如果其他站点都已不在，由技术人员清空目录，加 --yes-the-others-are-gone 重新恢复。",
 			"This station was restored from a backup and reaches no other. Check the network, and have a technician give this machine the old address or, if all others are gone, restore again into an empty directory with --yes-the-others-are-gone.")
 	case errors.Is(why, record.ErrVotersSilent):
-		add("restore_waits", "本站已从备份恢复，但多数表决站点没有应答。请让它们开机联网；如果它们已经不在，请技术人员运行 hive recover。",
+		add("restore_waits", "本站已从备份恢复，但多数投票站点没有应答。请让它们开机联网；如果它们已经不在，请技术人员运行 hive recover。",
 			"This station was restored from a backup, and most voters do not answer. Bring them back; if they are gone for good, have a technician run hive recover.")
 	case errors.Is(why, record.ErrTwin):
 		add("restore_waits", "本站已从备份恢复，但原来的机器还在运行。请技术人员关掉其中一台。",
