@@ -63,10 +63,10 @@ func InviteFirstAdmin(dir string) (link string, until time.Time, err error) {
 		return "", until, err
 	}
 	if cfg.Demo {
-		return "", until, fmt.Errorf("%s: this is a demo county, where everybody signs in without proof; set demo to false for one of your own", dir)
+		return "", until, fmt.Errorf("%s: this is a demo county, where everybody signs in without a password; set demo to false for a real county", dir)
 	}
 	if !id.Kind.Trusted() {
-		return "", until, fmt.Errorf("%s is a station of kind %s; admins sign in at police posts and centres, so make the link in the directory of one", id.Station, id.Kind)
+		return "", until, fmt.Errorf("%s is a station of kind %s; admins sign in at police posts and centres, so run this command at a post or centre", id.Station, id.Kind)
 	}
 	inside := filepath.Join(dir, accessDir)
 	if err := os.MkdirAll(inside, 0o700); err != nil {

@@ -55,7 +55,7 @@ func notifyStations(ctx context.Context, nw trust.Network, cfg Config, notice, k
 	if key != nil {
 		isNew, err := keys.Apply(key)
 		if err == nil && !isNew {
-			err = errors.New("the county has a later gossip key than this authority: is there a second authority?")
+			err = errors.New("the county has a later gossip key than this authority; check whether another station also holds the authority")
 		}
 		if err != nil {
 			return Notified{}, err

@@ -17,7 +17,7 @@ import (
 func openAuthority(dir string) (*trust.Authority, error) {
 	a, err := trust.OpenAuthority(filepath.Join(dir, config.AuthorityDir))
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("%s holds no authority; this is done where `hive init` was run, or where the authority was restored", dir)
+		return nil, fmt.Errorf("%s holds no authority; run this command where `hive init` was run, or where the authority was restored", dir)
 	}
 	if err != nil {
 		return nil, err
@@ -100,7 +100,7 @@ func RestoreAuthority(file, dir, passphrase string) (county string, err error) {
 		return a.County, nil
 	}
 	if err == nil && trust.Fingerprint(id.Root) != trust.Fingerprint(a.Root) {
-		err = fmt.Errorf("the station in %s is of another county than the authority in %s", dir, file)
+		err = fmt.Errorf("the station in %s belongs to a different county than the authority in %s", dir, file)
 	}
 	if err != nil {
 		return "", errors.Join(err, os.RemoveAll(into))

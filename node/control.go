@@ -31,7 +31,7 @@ type controlForm struct {
 var ErrNotRunning = errors.New("no station runs on this directory")
 
 // ErrOlderStation says that the running station does not know an operator's command.
-var ErrOlderStation = errors.New("the running station is of an older version, which does not know this command")
+var ErrOlderStation = errors.New("the running station has an older version, which does not support this command")
 
 // maxControl limits a request body, in bytes.
 const maxControl = 64 << 10

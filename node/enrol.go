@@ -219,7 +219,7 @@ func JoinAddresses(dir string, cfg Config) ([]string, error) {
 	case cfg.Advertise != "":
 		return []string{cfg.Advertised()}, nil
 	case relayed:
-		return nil, errors.New("the station cannot be dialled, and knows no post or centre that can")
+		return nil, errors.New("the station cannot be dialled, and knows no post or centre that can be dialled")
 	case own:
 		return []string{cfg.Mesh}, nil
 	}

@@ -24,7 +24,7 @@ var ErrLeft = errors.New("this station has left the county for good")
 // an error the station continues as before, and Leave can be retried.
 func (n *Node) Leave(ctx context.Context) error {
 	if _, err := os.Stat(filepath.Join(n.cfg.Dir, config.AuthorityDir)); err == nil {
-		return errors.New("the county's authority lies here: without it nobody can join or be expelled. Move it first (hive authority export, hive authority restore at another station), then remove " +
+		return errors.New("this station holds the county's authority, without which no station can join or be expelled. Move it first (hive authority export, hive authority restore at another station), then remove " +
 			filepath.Join(n.cfg.Dir, config.AuthorityDir))
 	}
 	for begin := time.Now(); n.peer.Ready() != nil && time.Since(begin) < leaveReadyTimeout; {

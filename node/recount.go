@@ -62,7 +62,7 @@ func (r *recount) count(upto []alerts.Standpoint, span alerts.Span) (out Counted
 			return out, err
 		}
 		if want := r.upto[c.cell]; c.read < want {
-			return out, fmt.Errorf("cell %s: history stands at entry %d, and the record ends at %d", c.cell, want, c.read)
+			return out, fmt.Errorf("cell %s: the history reaches entry %d, but the record ends at %d", c.cell, want, c.read)
 		}
 		delete(r.upto, c.cell)
 		for _, i := range c.last {
@@ -73,7 +73,7 @@ func (r *recount) count(upto []alerts.Standpoint, span alerts.Span) (out Counted
 	}
 	for cell, index := range r.upto {
 		if index > 0 {
-			return out, fmt.Errorf("cell %s is in the history, and not in the record that it is compared with", cell)
+			return out, fmt.Errorf("cell %s is in the history, but not in the record that it is compared with", cell)
 		}
 	}
 	out.Report = r.tables.Rules.Count(out.Incidents, span, r.tables.Stations)

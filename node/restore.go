@@ -62,7 +62,7 @@ func (r *restorer) restore(from io.Reader, dir string) (SnapshotReport, error) {
 	}
 	for _, name := range []string{config.CellsDir, config.PendingFile} {
 		if _, err := os.Stat(filepath.Join(dir, name)); !errors.Is(err, fs.ErrNotExist) {
-			return SnapshotReport{}, fmt.Errorf("%s: %w: %s is there; restore into one that has not run", dir, ErrNotFresh, name)
+			return SnapshotReport{}, fmt.Errorf("%s: %w: %s exists; restore into a station that has never run", dir, ErrNotFresh, name)
 		}
 	}
 	root, err := trust.OpenAuthority(filepath.Join(dir, config.AuthorityDir))
@@ -108,7 +108,7 @@ type restorer struct {
 
 func (r *restorer) Head(h cluster.SnapshotHead) error {
 	if string(h.Root) != string(r.id.Root.Raw) {
-		return errors.New("the snapshot is of a county with another authority than the station's")
+		return errors.New("the snapshot belongs to a county with another authority than this station's")
 	}
 	keyring, err := h.Keyring()
 	if err != nil {
@@ -116,7 +116,7 @@ func (r *restorer) Head(h cluster.SnapshotHead) error {
 	}
 	if der, known := keyring.Cert(r.id.Station); known {
 		if old, err := x509.ParseCertificate(der); err != nil || !bytes.Equal(old.RawSubjectPublicKeyInfo, r.id.Cert.RawSubjectPublicKeyInfo) {
-			return fmt.Errorf("%s was a station before, and its key was lost with its disk: make this one in another directory under an id that nobody had, such as %s-2, "+
+			return fmt.Errorf("%s was a station before, and its key was lost with its disk: create this station in another directory under an unused id, such as %s-2, "+
 				"with hive authority restore and hive init", r.id.Station, r.id.Station)
 		}
 	}

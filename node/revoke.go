@@ -28,7 +28,7 @@ func ExpelOn(ctx context.Context, nw trust.Network, dir string, s alerts.Station
 		return Notified{}, err
 	}
 	if id, err := trust.LoadIdentity(filepath.Join(dir, config.IdentityDir)); err == nil && id.Station == s {
-		return Notified{}, fmt.Errorf("%s is this very station, which holds the authority: move that first (hive authority export, hive authority restore)", s)
+		return Notified{}, fmt.Errorf("%s is this station, which holds the authority; move the authority first (hive authority export, hive authority restore)", s)
 	}
 	notice, err := a.Revoke(s, trust.Expelled)
 	if err != nil {
@@ -60,7 +60,7 @@ func ReplaceOn(ctx context.Context, nw trust.Network, dir string, s alerts.Stati
 		return Notified{}, err
 	}
 	if slices.Contains(answering.Stations, s) {
-		return Notified{}, fmt.Errorf("%s answers: it is alive. If it is to go, run hive leave there; if it was stolen, hive expel %s", s, s)
+		return Notified{}, fmt.Errorf("%s still answers, so it is alive. To remove it, run hive leave there; if it was stolen, run hive expel %s", s, s)
 	}
 	notice, err := a.Revoke(s, trust.Replaced)
 	if err != nil {

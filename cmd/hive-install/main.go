@@ -37,7 +37,7 @@ const (
 
 func main() {
 	if len(os.Args) > 1 || os.Geteuid() != 0 {
-		fmt.Fprintln(os.Stderr, "hive-install takes no arguments, and systemd runs it as root; see journalctl -u hive-install")
+		fmt.Fprintln(os.Stderr, "hive-install installs signed releases on a box. It takes no arguments, and systemd runs it as root; see journalctl -u hive-install")
 		os.Exit(2)
 	}
 	log := slog.New(slog.NewTextHandler(os.Stderr, nil))

@@ -23,29 +23,29 @@ type auditCmd struct {
 
 type auditReportCmd struct {
 	jsonFlag
-	Dir         string           `required:"" help:"Directory of a police post's or centre's station, running or stopped." placeholder:"DIR"`
+	Dir         string           `required:"" help:"Directory of a police post or centre, running or stopped." placeholder:"DIR"`
 	Snapshot    string           `help:"Use this snapshot's record instead of the station's own." placeholder:"FILE"`
-	From        string           `help:"Incidents raised from this day (2026-03-01) or time on."`
-	To          string           `help:"Up to the end of this day, or before this time."`
-	Cell        alerts.CellID    `help:"Of this cell only."`
-	Category    string           `help:"Of this category only."`
-	Township    string           `help:"Of this township only."`
-	Station     alerts.StationID `help:"Raised at this station only."`
+	From        string           `help:"Only incidents raised on or after this day (2026-03-01) or time."`
+	To          string           `help:"Only incidents raised up to the end of this day, or before this time."`
+	Cell        alerts.CellID    `help:"Only incidents of this cell."`
+	Category    string           `help:"Only incidents of this category."`
+	Township    string           `help:"Only incidents of this township."`
+	Station     alerts.StationID `help:"Only incidents raised at this station."`
 	Differences bool             `help:"Print only what differs."`
 	Out         string           `help:"Write the comparison into this file as well: .csv or .xlsx." placeholder:"FILE"`
 }
 
 func (auditReportCmd) Help() string {
-	return `For auditors. A station's reports come from its history, which is a copy. This command recomputes them from the
-record alone: it checks every entry's running hash and folds all entries again, up to the entry at which the history
-stands. Every row is compared as well. The words for a place are beside the record: they are compared where both
-history and the station still have them. If anything differs, the exit code is 1.
+	return `This command is for auditors. A station's reports come from its history, which is a copy of the record. The command
+recomputes them from the record alone: it checks every entry's running hash and applies all entries again, up to the last
+entry in the history. It also compares every row. Descriptions of places are stored outside the record, and are compared only
+if both the history and the station still have them. If anything differs, the exit code is 1.
 
-Sealed incidents are included: run it where an auditor may. Nothing is counted per person.`
+The output includes sealed incidents, so run the command only where an auditor may see them. Nothing is counted per person.`
 }
 
 // errDiffers ends an audit that found a difference.
-var errDiffers = errors.New("history and record differ: delete history.db in the station's directory, and the station makes it again from the record; " +
+var errDiffers = errors.New("history and record differ: delete history.db in the station's directory, and the station rebuilds it from the record; " +
 	"if it still differs, compare this station's record with those of others (hive status)")
 
 func (c auditReportCmd) Run(ctx context.Context, to console) error {
@@ -240,7 +240,7 @@ func (c auditReportCmd) write(t sheet.Table) error {
 	case ".xlsx":
 		write = func(w io.Writer) error { return sheet.Workbook(w, t) }
 	default:
-		return fmt.Errorf("--out %s: the name ends neither with .csv nor with .xlsx", c.Out)
+		return fmt.Errorf("--out %s: the file name must end in .csv or .xlsx", c.Out)
 	}
 	b, err := sheet.Bytes(write)
 	if err != nil {

@@ -48,12 +48,14 @@ type exportCmd struct {
 }
 
 func (exportCmd) Help() string {
-	return `Whoever holds this file can admit and expel stations: encrypt it with a passphrase and keep it in a safe. If the
-first station is lost and there is no copy, the county goes on working but can admit and expel no station any more.
-With a passphrase it is a file of age (age-encryption.org), which age --decrypt opens as well.
+	return `Anyone who has this file can admit and expel stations. Encrypt it with a passphrase and keep it in a safe. If the first
+station is lost and there is no copy, the county keeps working but can no longer admit or expel stations.
 
-Export again after each hive join and hive expel: the file also lists the ids that are taken. Nightly backups (hive backup setup)
-hold the authority, too, and stay up to date by themselves.`
+Use a passphrase of at least 16 varied characters, such as six random words; one with fewer than 8 is refused. The encrypted
+file is in the age format (age-encryption.org), so age --decrypt also opens it.
+
+Export again after each hive join and hive expel, because the file also lists the ids in use. Nightly backups (hive backup
+setup) also contain the authority, and stay up to date automatically.`
 }
 
 func (c exportCmd) Run(to console) error {
@@ -91,8 +93,8 @@ type restoreCmd struct {
 }
 
 func (restoreCmd) Help() string {
-	return `For a county whose first station is gone: any other station may take over its authority. Restart the station
-in DIR afterwards. Keep only one: two stations that admit others may give the same id twice.`
+	return `Use this command if the county's first station is lost. Any other station can take over the authority. Restart the station in
+DIR afterwards. Keep the authority at one station only: two stations that admit others may issue the same id twice.`
 }
 
 func (c restoreCmd) Run(to console) error {
@@ -112,19 +114,19 @@ type webCmd struct {
 	jsonFlag
 	Dir    string `required:"" help:"Directory of the station that holds the county's authority." placeholder:"DIR"`
 	Domain string `help:"The domain under which each station has its name, as in STATION.yongqing.example." placeholder:"NAME"`
-	Anew   bool   `help:"Replace it by one for another domain: every office PC must then install the new root."`
+	Anew   bool   `help:"Replace the web authority with one for another domain. Every office PC must then install the new root."`
 	To     string `help:"Also write the root certificate to this file." placeholder:"FILE"`
 }
 
 func (webCmd) Help() string {
-	return `Not needed where the stations have ordinary certificates. Otherwise this authority issues a certificate to each
-station over the mesh, for its own name, and the station renews it by itself. Browsers trust them once the root is
-installed. The root is valid for names under its domain only. It is exported with the county's authority.
+	return `You do not need a web authority if the stations have ordinary certificates. The web authority issues each station a
+certificate for its name over the mesh, and the station renews it automatically. Browsers trust these certificates once the
+root is installed. The root is valid only for names under its domain. It is exported with the county's authority.
 
   hive authority web --dir d/post --domain yongqing.example
 
-creates it and shows the root's fingerprint; without --domain it only shows it. People should not be asked to install
-a root on their own phones: for them see the manual, page https.`
+This creates the web authority and shows the root's fingerprint. Without --domain, the command only shows the existing one.
+Do not ask people to install a root on their own phones; see /manual/https for the alternatives.`
 }
 
 func (c webCmd) Run(to console) error {
@@ -133,7 +135,7 @@ func (c webCmd) Run(to console) error {
 	case errors.Is(err, fs.ErrNotExist):
 		return errors.New("the county has no web authority yet; --domain NAME creates one")
 	case errors.Is(err, trust.ErrOtherDomain):
-		return fmt.Errorf("%w; --anew replaces it, and every office PC must install the new root", err)
+		return fmt.Errorf("%w; use --anew to replace it, after which every office PC must install the new root", err)
 	case err != nil:
 		return err
 	}

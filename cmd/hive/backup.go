@@ -16,8 +16,8 @@ import (
 )
 
 type backupCmd struct {
-	Now   backupNowCmd   `cmd:"" default:"withargs" help:"Have the running station make a backup now. This is the default."`
-	Setup backupSetupCmd `cmd:"" help:"Have a station make an encrypted backup every night."`
+	Now   backupNowCmd   `cmd:"" default:"withargs" help:"Make a backup of the running station now. This is the default."`
+	Setup backupSetupCmd `cmd:"" help:"Set up an encrypted backup every night."`
 	List  backupListCmd  `cmd:"" help:"List the backups in a folder."`
 }
 
@@ -62,18 +62,19 @@ func printMissing(to console, m node.BackupMissing) {
 }
 
 type backupSetupCmd struct {
-	Folder    string   `arg:"" help:"Where the backups go: on another disk or another machine's share."`
+	Folder    string   `arg:"" help:"Folder for the backups, on another disk or on another machine's share."`
 	Dir       string   `default:"/var/lib/hive" help:"Directory of the station." placeholder:"DIR"`
-	NewKey    string   `help:"Make a key, and write it to this file: on a USB stick, not on the station." placeholder:"FILE"`
-	Recipient []string `help:"A public key of age that opens the backups; may be repeated." placeholder:"age1…"`
-	Keep      int      `help:"For how many days backups are kept; 14 at first." placeholder:"DAYS"`
+	NewKey    string   `help:"Create a backup key and write it to this file. Put it on a USB stick, not on the station." placeholder:"FILE"`
+	Recipient []string `help:"An age public key to encrypt the backups for; may be repeated." placeholder:"age1…"`
+	Keep      int      `help:"Number of days to keep backups; 14 until you change it." placeholder:"DAYS"`
 }
 
 func (backupSetupCmd) Help() string {
 	return `    hive backup setup /mnt/backup/hive --new-key /media/stick/backup.key
 
-It prepares the folder, writes the key backup into station.yaml, and has a running station make its first backup. The station
-keeps only the public half of the key. Without --new-key and --recipient the keys stay as they are, as for a new disk.`
+The command prepares the folder and writes the backup section of station.yaml in the station's directory. If the station is
+running, it makes its first backup. The station stores only the public key. Without --new-key and --recipient the keys do not
+change, which is what you need after replacing the backup disk.`
 }
 
 func (c backupSetupCmd) Run(ctx context.Context, to console) error {
@@ -119,18 +120,17 @@ func (c backupListCmd) Run(to console) error {
 
 type restoreBackupCmd struct {
 	jsonFlag
-	From  string `arg:"" name:"folder" help:"The backup folder, for its newest backup; or one backup in it."`
+	From  string `arg:"" name:"folder" help:"A backup file, or the backup folder to use its newest backup."`
 	Key   string `required:"" help:"The file with the backup key." placeholder:"FILE"`
 	Dir   string `default:"/var/lib/hive" help:"Directory of the station; it must be empty." placeholder:"DIR"`
-	Gone  bool   `name:"yes-the-others-are-gone" help:"Every other station is gone, too: go on from the backup without waiting for them."`
-	Check bool   `help:"Only check that the key opens the backup and that all of it is there."`
+	Gone  bool   `name:"yes-the-others-are-gone" help:"Confirm that all other stations are lost too. The station then continues from the backup without waiting for them."`
+	Check bool   `help:"Only check that the key opens the backup and that the backup is complete."`
 }
 
 func (restoreBackupCmd) Help() string {
-	return `The station comes back under its old id, with its keys, config and the county's authority. Give the machine the old address,
-and never start the old machine again. Once started, the station fetches what the others recorded since the backup, and only then
-votes again. What was erased since stays erased, access that was ended stays ended, and stations that were admitted or
-expelled since stay so.`
+	return `The station is restored with its old id, keys and config, and the county's authority. Give the machine the old address, and
+never start the old machine again. After it starts, the station fetches what the others recorded since the backup, and only
+then votes again. Erasures, ended access, admissions and expulsions since the backup all remain in effect.`
 }
 
 func (c restoreBackupCmd) Run(ctx context.Context, to console) error {

@@ -26,11 +26,11 @@ func boxNamed(ctx context.Context, dir, text string) (id alerts.StationID, descr
 	var running api.StationsResponse
 	if err := local.Client(cfg.HTTP).Get(ctx, "/v1/stations", &running); err != nil {
 		return "", "", alerts.Mistakef("没有编号为“%s”的设备。要按名称查找，请先运行本站（%v）",
-			"%s: "+trust.ErrNeverIssued.Error()+"; to find it by its name, this station must run (%v)", text, err)
+			"%s: "+trust.ErrNeverIssued.Error()+"; to find a station by name, start this station first (%v)", text, err)
 	}
 	all := slices.Concat(running.Stations, running.Planned)
 	if id, err = stationNamed(all, text); err != nil {
-		return "", "", alerts.Mistakef("%v", "no station of this id or name can be chosen: %v", err)
+		return "", "", alerts.Mistakef("%v", "cannot identify the station by this id or name: %v", err)
 	}
 	s := all[slices.IndexFunc(all, func(s api.StationView) bool { return s.ID == id })]
 	described = asLine(fmt.Sprintf("%s (%s%s)", id, s.Township, s.Name))

@@ -18,16 +18,16 @@ import (
 const recordTimeout = 10 * time.Second
 
 type cellsCmd struct {
-	List  cellsListCmd  `cmd:"" default:"withargs" help:"Show the county's cells (what 'hive cells' alone does)."`
+	List  cellsListCmd  `cmd:"" default:"withargs" help:"Show the county's cells. This is the default."`
 	Form  cellsFormCmd  `cmd:"" help:"Form a new cell of townships, which leave their present cells."`
 	Move  cellsMoveCmd  `cmd:"" help:"Move townships or single stations to an existing cell."`
 	Merge cellsMergeCmd `cmd:"" help:"Merge a cell into another one, and seal its record."`
 }
 
 func (cellsCmd) Help() string {
-	return `A cell is a group of stations that share one record: a township, several small ones, or at first the whole
-county. Cells change while everything runs. Open incidents of a township migrate with it, and each is in one record
-afterwards. Changes need an admin at a police post or centre: sign in with hive login, or --as in a demo county.
+	return `A cell is a group of stations that share one record: a township, several small ones, or at first the whole county. You can
+change cells while the county is running. A township's open incidents migrate with it, and each ends up in one record.
+Changes need an admin at a police post or centre: sign in with hive login, or use --as in a demo county.
 
     hive cells form caojiawu --township 曹家务乡
     hive cells move --to caojiawu --township 韩村镇
@@ -89,9 +89,9 @@ func stationIDs(names []string) (ids []alerts.StationID) {
 type cellsFormCmd struct {
 	sessionFlags `embed:""`
 	Cell         string   `arg:"" help:"The new cell's name: a to z, 0 to 9, - and _."`
-	Townships    []string `name:"township" help:"A township for it, with its stations and open incidents; may be repeated."`
-	Stations     []string `name:"station" help:"A further station for it; may be repeated."`
-	Founders     []string `name:"founder" help:"The 1 or 3 stations that begin its record; by default police posts first."`
+	Townships    []string `name:"township" help:"A township for the new cell, with its stations and open incidents; may be repeated."`
+	Stations     []string `name:"station" help:"An additional station for the new cell; may be repeated."`
+	Founders     []string `name:"founder" help:"The 1 or 3 stations that start the cell's record; by default police posts are chosen first."`
 	Voters       int      `help:"Number of voters; by default it depends on the cell's size."`
 }
 
@@ -179,7 +179,7 @@ func (c cellsMoveCmd) Run(ctx context.Context, to console) error {
 
 type cellsMergeCmd struct {
 	sessionFlags `embed:""`
-	Cell         string `arg:"" help:"The cell that ends."`
+	Cell         string `arg:"" help:"The cell to merge. It no longer exists afterwards."`
 	Into         string `required:"" help:"The cell that gets its townships, stations and open incidents."`
 }
 
@@ -208,7 +208,7 @@ func (b sessionFlags) changeDirectory(ctx context.Context, to console, path stri
 		return err
 	}
 	if !t.Kept.Recorded {
-		return fmt.Errorf("not recorded within %s: the home cell may have no leader in reach. The change is kept and takes effect once it is recorded; hive cells shows it then", recordTimeout)
+		return fmt.Errorf("not recorded within %s: the home cell may have no reachable leader. The change is kept and takes effect once it is recorded; hive cells shows it then", recordTimeout)
 	}
 	fmt.Fprintf(to.out, "%s: on the record as entry %d. Stations follow within seconds, and open incidents migrate; hive status shows it.\n", done, t.Kept.Index)
 	return nil

@@ -14,8 +14,9 @@ type certsCmd struct {
 }
 
 func (certsCmd) Help() string {
-	return `Run this on the station's machine. It lists the certificates that browsers and other stations see, and at a centre
-those that it hands out. /readyz and hive status warn 30 days before one ends, /metrics has all of them.`
+	return `Run this on the station's machine. It lists the certificates that browsers and other stations see. At a centre it also lists
+those that the centre distributes. /readyz and hive status warn 30 days before a certificate expires; /metrics lists all of
+them.`
 }
 
 func (c certsCmd) Run(ctx context.Context, to console) error {

@@ -13,15 +13,15 @@ import (
 )
 
 type changesCmd struct {
-	List changesListCmd `cmd:"" default:"withargs" help:"List who changed what, and when (what 'hive changes' alone does)."`
-	Undo changesUndoCmd `cmd:"" help:"Take back the latest change of the rules, the territory, the stations or the base map."`
+	List changesListCmd `cmd:"" default:"withargs" help:"List who changed what, and when. This is the default."`
+	Undo changesUndoCmd `cmd:"" help:"Undo the latest change to the rules, the territory, the stations or the base map."`
 }
 
 type changesListCmd struct {
 	sessionFlags `embed:""`
 	jsonFlag
 	Of     string `placeholder:"SUBJECT" help:"Only changes of people, stations, rules, territory, map or other."`
-	Before uint64 `placeholder:"N" help:"The page of changes before this number."`
+	Before uint64 `placeholder:"N" help:"Show the page of changes before this change number."`
 }
 
 var subjectNames = map[api.ChangeSubject]string{
@@ -85,7 +85,7 @@ type changesUndoCmd struct {
 
 func (c changesUndoCmd) Run(ctx context.Context, to console) error {
 	if c.Subject == "" { // it would stand for all subjects
-		return alerts.Mistakef("请写明退回哪一类：规则、辖区、村庄站点或底图", "say what to take back: rules, territory, stations or map")
+		return alerts.Mistakef("请写明退回哪一类：规则、辖区、村庄站点或底图", "name what to undo: rules, territory, stations or map")
 	}
 	looking, cancel := context.WithTimeout(ctx, recordTimeout+statusWait)
 	defer cancel()
@@ -145,4 +145,4 @@ func (c changesUndoCmd) preview(ctx context.Context, at *remote) (path string, p
 	return path, preview, explainProblem(err)
 }
 
-var errNothingToUndo = alerts.Mistakef("没有可以退回的：还没有改过，或者这一类不能退回", "nothing to take back: it has never been changed, or has no step back")
+var errNothingToUndo = alerts.Mistakef("没有可以退回的：还没有改过，或者这一类不能退回", "nothing to take back: it has never been changed, or the change cannot be undone")

@@ -13,7 +13,7 @@ import (
 // completeCmd answers the shell when somebody presses Tab: configs/package/completion has it called. Bash gives the
 // line in its environment.
 type completeCmd struct {
-	Words []string `arg:"" optional:"" passthrough:"" help:"What bash adds: the command, the word to complete, the one before."`
+	Words []string `arg:"" optional:"" passthrough:"" help:"The arguments that bash adds: the command, the word to complete and the previous word."`
 }
 
 func (completeCmd) Run(k *kong.Context, to console) error {

@@ -15,7 +15,7 @@ import (
 // countyFlags describe a new county.
 type countyFlags struct {
 	County   string `help:"Short name of a new county: a to z, 0 to 9 and -, such as lianhe. It is part of every station's certificate and cannot change." placeholder:"NAME"`
-	Title    string `help:"The county's name for people, such as 联合县."`
+	Title    string `help:"The county's display name, such as 联合县."`
 	Township string `help:"This station's township, such as 联合镇."`
 	Place    string `help:"This station's position: longitude and latitude in WGS-84, such as 116.52323,39.32811." placeholder:"LON,LAT"`
 }

@@ -14,13 +14,13 @@ import (
 type debugCmd struct {
 	Config  string        `default:"station.yaml" help:"The config file that the station was started with." placeholder:"FILE"`
 	To      string        `help:"File to write; by default hive-debug-HOST-TIME.tar.gz in this directory." placeholder:"FILE"`
-	Profile time.Duration `default:"5s" help:"How long to profile the CPU, at most a minute; 0s for not at all."`
+	Profile time.Duration `default:"5s" help:"How long to profile the CPU, at most a minute; 0s skips the profile."`
 }
 
 func (debugCmd) Help() string {
-	return `Run this on the station's machine while the problem lasts, and send the file to whoever looks into it. It holds what the
-station is doing, its latest log lines, metrics, status, the dates of its certificates, its config and profiles. It holds no
-key, and nothing of incidents, people or contacts. It does hold the stations' names and addresses.`
+	return `Run this on the station's machine while the problem is occurring, and send the file to the person who investigates it. The
+file contains what the station is doing, its latest log lines, metrics, status, certificate dates, config and profiles, and
+the names and addresses of the stations. It contains no keys and no data about incidents, people or contacts.`
 }
 
 func (c debugCmd) Run(ctx context.Context, to console) error {

@@ -22,13 +22,14 @@ import (
 )
 
 type demoCmd struct {
-	Port     int    `default:"8080" env:"HIVE_PORT" help:"HTTP port of the first station; the others follow, and mesh ports are 1000 above."`
+	Port     int    `default:"8080" env:"HIVE_PORT" help:"HTTP port of the first station. The others use the next ports; mesh ports are 1000 higher."`
 	Dir      string `default:"./county" help:"Where the stations keep their data." placeholder:"DIR"`
 	Separate bool   `help:"Run each station as a process of its own, which can be killed alone."`
 }
 
 func (demoCmd) Help() string {
-	return "Five stations in two townships, three of them voters. People, positions and phone numbers are invented.\nThe data stays in --dir: after Ctrl-C the next start continues with it."
+	return `The demo has five stations in two townships; three of them are voters. People, positions and phone numbers are invented. The
+data is kept in --dir, so after Ctrl-C the next start continues with it.`
 }
 
 const (
@@ -44,7 +45,7 @@ func (c demoCmd) Run(ctx context.Context, to console) (err error) {
 		return err
 	}
 	if last := c.Port + len(data.Stations) - 1 + local.MeshPortGap; c.Port < 1 || last > maxPort {
-		return fmt.Errorf("--port %d: ports %d to %d are needed", c.Port, c.Port, last)
+		return fmt.Errorf("--port %d: the demo needs ports %d to %d; choose another port", c.Port, c.Port, last)
 	}
 	_, err = os.Stat(c.Dir)
 	fresh := errors.Is(err, fs.ErrNotExist)
@@ -75,7 +76,7 @@ func (c demoCmd) Run(ctx context.Context, to console) (err error) {
 		if fresh {
 			_ = os.RemoveAll(c.Dir) // this start made the directory
 		}
-		return fmt.Errorf("the demo county cannot start:\n%w\nstop what is there, or move the county: hive demo --port %d (or HIVE_PORT=%d make run)", err, c.Port+100, c.Port+100)
+		return fmt.Errorf("the demo county cannot start:\n%w\nstop the program that uses these ports, or choose other ports: hive demo --port %d (or HIVE_PORT=%d make run)", err, c.Port+100, c.Port+100)
 	}
 	if c.Separate {
 		return c.runProcesses(ctx, to, data, cfgs, founded)

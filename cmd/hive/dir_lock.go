@@ -36,7 +36,7 @@ func lockDir(dir, use string) (*dirLock, error) {
 			return nil, fmt.Errorf("lock %s: %w", f.Name(), err)
 		}
 		by, _ := io.ReadAll(io.LimitReader(f, 200))
-		return nil, fmt.Errorf("directory %s is taken by %s; stop that one (Ctrl-C there), or work in another directory",
+		return nil, fmt.Errorf("directory %s is taken by %s; stop that process (Ctrl-C in its terminal), or use another directory",
 			dir, strings.TrimSpace(string(by)))
 	}
 	if !readOnly && f.Truncate(0) == nil {

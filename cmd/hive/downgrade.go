@@ -8,16 +8,18 @@ import (
 )
 
 type downgradeCmd struct {
-	Dir string `required:"" help:"Directory of the station, stopped." placeholder:"DIR"`
+	Dir string `required:"" help:"Directory of the station, which must be stopped." placeholder:"DIR"`
 }
 
 func (downgradeCmd) Help() string {
-	return `A station that is stopped leaves its data as the version before reads it. One that was killed, or lost its power, does not:
-run this before you install that version. Without it the station gives up its vote there, since its log may be old, and what it alone
-took in the last half minute is not shown until it is upgraded again.
+	return `After a normal stop, a station's data is in the format that the previous version reads. After a crash or a power cut it is
+not, so run this command before you install the previous version. Otherwise the station gives up its vote under that version,
+because its log may be out of date. Events that only this station received in the last half minute are also hidden until it
+is upgraded again.
 
-That version knows no push addresses, quiet hours or lifelines, and this command does not convert them: the station sends no pushes,
-ignores quiet hours and takes no calls for help. Do not change people at a post while it runs that version.`
+The previous version does not support push addresses, quiet hours or lifelines, and this command does not convert them. The
+station then sends no pushes, ignores quiet hours and takes no calls for help. Do not change people at a post while it runs
+that version.`
 }
 
 func (c downgradeCmd) Run(to console) error {

@@ -12,8 +12,8 @@ import (
 type drainCmd struct {
 	jsonFlag
 	Config string        `default:"station.yaml" help:"The config file that the station was started with." placeholder:"FILE"`
-	Wait   time.Duration `default:"30s" help:"How long to wait until others have taken over."`
-	Undo   bool          `help:"Take leadership and clients back."`
+	Wait   time.Duration `default:"30s" help:"How long to wait for other stations to take over."`
+	Undo   bool          `help:"End the drain: the station may lead and serve clients again."`
 }
 
 func (drainCmd) Help() string {
@@ -21,8 +21,9 @@ func (drainCmd) Help() string {
 
     hive drain --config /var/lib/hive/station.yaml
 
-Other stations then lead the records that it led, and pages that are open here move to them. It goes on taking alerts, and
-/readyz says that it is drained. A restart ends that. The exit code is 1 if others have not taken over everything.`
+Other stations take over the records that this station leads, and pages that are open here move to them. The station still
+accepts alerts, and /readyz reports that it is drained. A restart ends the drain. The exit code is 1 if the other stations
+have not taken over everything.`
 }
 
 func (c drainCmd) Run(ctx context.Context, to console) error {
@@ -36,7 +37,7 @@ func (c drainCmd) Run(ctx context.Context, to console) error {
 	}
 	r, err := station.Drain(ctx, node.DrainRequest{Wait: c.Wait, Undo: c.Undo})
 	if errors.Is(err, node.ErrOlderStation) {
-		return fmt.Errorf("%w. Stop or upgrade it without draining: if it leads, the others elect a new leader, and alarms sound meanwhile", err)
+		return fmt.Errorf("%w. Stop or upgrade it without draining: if it leads, the others elect a new leader, and alarms still sound", err)
 	}
 	if err != nil {
 		return err
@@ -44,8 +45,8 @@ func (c drainCmd) Run(ctx context.Context, to console) error {
 	if err := c.print(to, r, func() { c.describe(to, r) }); err != nil || c.Undo || r.Drained() {
 		return err
 	}
-	return fmt.Errorf("others have not taken over within %s: it leads %s, and %d events are not on the record. "+
-		"If no other voter is in reach, nothing is recorded until it is back; alarms sound all the same", c.Wait, joined(r.Leads), r.Pending)
+	return fmt.Errorf("other stations have not taken over within %s: this station still leads %s, and %d events are not on the record. "+
+		"If you stop it and no other voter is reachable, nothing is recorded until it is back; alarms still sound", c.Wait, joined(r.Leads), r.Pending)
 }
 
 func (c drainCmd) describe(to console, r node.DrainResult) {

@@ -14,27 +14,29 @@ import (
 type eraseCmd struct {
 	sessionFlags `embed:""`
 	jsonFlag
-	Incident string `arg:"" optional:"" help:"Its number, or its id. Left out: list what was erased."`
-	Reason   string `help:"Why, on the record for good: name nobody in it." placeholder:"TEXT"`
+	Incident string `arg:"" optional:"" help:"The incident's number or id. Without it, the command lists what was erased."`
+	Reason   string `help:"The reason for erasing. It stays on the record permanently, so do not name anyone." placeholder:"TEXT"`
 }
 
 func (eraseCmd) Help() string {
-	return `An admin orders it at a police post or centre, when the work on the incident is over. Every station deletes what people
-wrote of it and of the reports merged into it, their photos and voice messages; one that is off does so when it is back. Times, places,
-decisions and figures stay, and the record still verifies.
+	return `An admin orders the erasure at a police post or centre, after the work on the incident is finished. Every station deletes the
+texts, photos and voice messages of the incident and of the reports merged into it. A station that is off does so when it
+returns. Times, places, decisions and figures are kept, and the record still verifies.
 
-An archived incident has a number in history only: give its id, which history shows. Texts that a program before this one wrote are
-inside signed events and cannot be erased; the command says how many there are. hive restore leaves out what was erased, and the
-encrypted backups that hold it are rotated away. Snapshots that were saved by hand keep it: delete them.
+For an archived incident, give its id, which the history shows; its number works only in the history. Texts written by an
+earlier version of the program are inside signed events and cannot be erased; the command reports how many there are. hive
+restore omits erased data, and the encrypted backups that contain it are deleted by rotation. Snapshots that you saved
+manually still contain it, so delete them.
 
-Without an incident it lists all orders. Texts also go by themselves, after the years that 'hive rules explain' shows.`
+Without an incident, the command lists all erasure orders. Texts are also erased automatically after the number of years that
+'hive rules explain' shows.`
 }
 
 func (c eraseCmd) Run(ctx context.Context, to console) error {
 	ctx, cancel := context.WithTimeout(ctx, recordTimeout+statusWait)
 	defer cancel()
 	if c.Incident != "" && c.Reason == "" {
-		return fmt.Errorf("give the reason: hive erase %s --reason TEXT; it stays on the record, so name nobody in it", c.Incident)
+		return fmt.Errorf("give the reason: hive erase %s --reason TEXT; it stays on the record, so do not name anyone in it", c.Incident)
 	}
 	if c.Incident == "" {
 		return c.list(ctx, to)
@@ -52,7 +54,7 @@ func (c eraseCmd) Run(ctx context.Context, to console) error {
 		return err
 	}
 	if !t.Kept.Recorded {
-		return fmt.Errorf("not recorded within %s: the home cell may have no leader in reach. The order is kept and takes effect once it is recorded", recordTimeout)
+		return fmt.Errorf("not recorded within %s: the home cell may have no reachable leader. The order is kept and takes effect once it is recorded", recordTimeout)
 	}
 	fmt.Fprintf(to.out, "On the record as entry %d: every station deletes what people wrote of %s and of the reports merged into it, their photos and voice messages.\n", t.Kept.Index, alerts.Number(in))
 	switch {

@@ -17,15 +17,16 @@ type expelCmd struct {
 }
 
 func (expelCmd) Help() string {
-	return `For a station that was stolen or is no longer trusted. Every station that learns of it closes its connections
-to it and ignores what it signs from then on; events that others already had stay valid. If it votes, another station
-replaces it as a voter. The gossip key, which it has, is rotated at once.
+	return `Use this command for a station that was stolen or is no longer trusted. Every station that learns of the expulsion closes its
+connections to the expelled station and ignores what it signs from then on. Events that other stations already had stay
+valid. If it was a voter, another station replaces it. The gossip key is rotated at once, because the expelled station has
+it.
 
-If too few voters would be left for a majority, it warns first, and asks at a terminal: the record of that cell then
-stops until hive recover.
+If too few voters would remain for a majority, the command warns you first, and asks for confirmation at a terminal. That
+cell then records nothing until you run hive recover.
 
-It cannot be undone: if the station comes back, admit it under a new id with hive token. Stations that are out of reach
-now learn of it from the others later.`
+An expulsion cannot be undone. If you get the machine back, admit it under a new id with hive token. Stations that are
+unreachable now learn of the expulsion from the others later.`
 }
 
 func (c expelCmd) Run(ctx context.Context, to console) error {

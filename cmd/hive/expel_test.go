@@ -30,13 +30,13 @@ func TestExpelAndRotateOnARunningCounty(t *testing.T) {
 		}
 		return shown
 	})
-	if _, err := hive(t, "expel", "nobody", "--dir", home); err == nil || !strings.Contains(err.Error(), "no station of this id") {
+	if _, err := hive(t, "expel", "nobody", "--dir", home); err == nil || !strings.Contains(err.Error(), "cannot identify the station") {
 		t.Errorf("expelled whom nobody knows: %v", err)
 	}
 	if _, err := hive(t, "expel", "caojiawu-works", "--dir", s.stations["xinzhuang"].Dir); err == nil || !strings.Contains(err.Error(), "holds no authority") {
 		t.Errorf("expelled without the authority: %v", err)
 	}
-	if _, err := hive(t, "expel", "hancun-post", "--dir", home); err == nil || !strings.Contains(err.Error(), "this very station") {
+	if _, err := hive(t, "expel", "hancun-post", "--dir", home); err == nil || !strings.Contains(err.Error(), "is this station") {
 		t.Errorf("the authority's own station expelled itself: %v", err)
 	}
 	out, err := hive(t, "expel", "caojiawu-works", "--dir", home)
@@ -105,7 +105,7 @@ func TestTheAuthorityCanBeMoved(t *testing.T) {
 	if err := os.RemoveAll(filepath.Join(alien, "authority")); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := node.RestoreAuthority(file, alien, "correct horse"); err == nil || !strings.Contains(err.Error(), "another county") {
+	if _, err := node.RestoreAuthority(file, alien, "correct horse"); err == nil || !strings.Contains(err.Error(), "different county") {
 		t.Errorf("a foreign authority was put beside a station: %v", err)
 	}
 }
@@ -114,7 +114,7 @@ func TestTheAuthorityCanBeMoved(t *testing.T) {
 // the record of the others.
 func TestARunningStationLeaves(t *testing.T) {
 	s := startSeparate(t)
-	if _, err := hive(t, "leave", "--config", filepath.Join(s.stations["hancun-post"].Dir, node.ConfigFile)); err == nil || !strings.Contains(err.Error(), "authority lies here") {
+	if _, err := hive(t, "leave", "--config", filepath.Join(s.stations["hancun-post"].Dir, node.ConfigFile)); err == nil || !strings.Contains(err.Error(), "holds the county's authority") {
 		t.Errorf("the authority's station left: %v", err)
 	}
 	leaves := "xinzhuang"
@@ -207,7 +207,7 @@ func TestLeaveByHand(t *testing.T) {
 		t.Fatalf("token --replaces: %q %v", out, err)
 	}
 	until(t, 20*time.Second, "the post knows three", func() bool { return len(s.mesh("hancun-post").Members) == 3 })
-	if _, err := hive(t, "token", "--dir", home, "--replaces", "xinzhuang", "--station", "xinzhuang"); err == nil || !strings.Contains(err.Error(), "one key for life") {
+	if _, err := hive(t, "token", "--dir", home, "--replaces", "xinzhuang", "--station", "xinzhuang"); err == nil || !strings.Contains(err.Error(), "ids cannot be reused") {
 		t.Errorf("an id for a second key: %v", err)
 	}
 }

@@ -18,7 +18,7 @@ import (
 // identityFlags say which station is meant; the county file fills in the rest for a station that it lists.
 type identityFlags struct {
 	Station string `help:"Id of the station, such as xinzhuang." placeholder:"ID"`
-	Name    string `help:"Its name for people; by default from the county file."`
+	Name    string `help:"The station's display name; by default from the county file."`
 	Kind    string `help:"Its kind: village, enterprise, school, hospital, checkpoint, market, police_post, township_centre, county_centre or mobile; by default from the county file."`
 	Cell    string `help:"Its cell; by default from the county file."`
 }
@@ -56,7 +56,7 @@ func (f identityFlags) identity(data *node.CountyFile) (trust.Who, error) {
 		for _, s := range data.Stations {
 			listed = append(listed, fmt.Sprintf("%s (%s)", s.ID, s.Name))
 		}
-		return w, fmt.Errorf("give %s, or as --station one that the county lists: %s", strings.Join(missing, ", "), alerts.SomeStations(listed).En)
+		return w, fmt.Errorf("give %s, or set --station to one of the county's stations: %s", strings.Join(missing, ", "), alerts.SomeStations(listed).En)
 	}
 	return w, nil
 }
@@ -66,12 +66,12 @@ type stationFlags struct {
 	Dir       string `required:"" help:"Directory of the new station." placeholder:"DIR"`
 	HTTP      string `default:"127.0.0.1:8080" help:"Address of its pages and API."`
 	Mesh      string `default:"0.0.0.0:9080" help:"Address of its mesh port."`
-	Advertise string `help:"Name or address at which other stations dial it, if that is not the machine's own: a router that forwards the mesh port, for example. The port may be left out if it is that of --mesh." placeholder:"HOST[:PORT]"`
-	URL       string `help:"Address at which people open it, such as https://hancun-post.yongqing.example: a name of its own, for which it has a certificate or gets one from the county." placeholder:"URL"`
+	Advertise string `help:"Name or address at which other stations reach this one, if it is not the machine's own: for example a router that forwards the mesh port. The port defaults to that of --mesh." placeholder:"HOST[:PORT]"`
+	URL       string `help:"Address at which people open the station, such as https://hancun-post.yongqing.example. The station needs its own name, and a certificate for it: its own, or one from the county." placeholder:"URL"`
 	ACME      string `help:"Get and renew the certificate for --url by ACME, and accept the authority's terms: letsencrypt, letsencrypt-staging, or the URL of a directory." placeholder:"DIRECTORY"`
-	Voter     string `help:"Whether it votes on its cell's record: auto (the default: a post or centre at once, any other station after a day without interruption), prefer (at once; the default in a demo) or never." placeholder:"auto|prefer|never"`
+	Voter     string `help:"Whether the station votes on its cell's record: auto (the default: a post or centre at once, any other station after a day without interruption), prefer (at once; the default in a demo) or never." placeholder:"auto|prefer|never"`
 	// Its default follows --http, so that two stations on one machine do not share it.
-	Kiosk string `help:"Address at which its own kiosk opens it, on this machine only; by default the port 10 below that of --http, such as 127.0.0.1:8070." placeholder:"HOST:PORT"`
+	Kiosk string `help:"Address for the station's own kiosk, on this machine only. The default port is that of --http minus 10, such as 127.0.0.1:8070." placeholder:"HOST:PORT"`
 }
 
 func (f stationFlags) config() (node.Config, error) {
@@ -107,11 +107,11 @@ type initCmd struct {
 	identityFlags
 	countyFlags
 	stationFlags
-	CountyFile string   `help:"The county file: stations, grids, people. Without it, and without --demo, one is written for you to fill in." placeholder:"FILE"`
+	CountyFile string   `help:"The county file, with stations, grids and people. Without this flag or --demo, the command writes one for you to fill in." placeholder:"FILE"`
 	RulesFile  string   `help:"The county's rules; by default the shipped ones." placeholder:"FILE"`
-	Voters     []string `help:"Ids of the cell's first voters, this station among them; by default this station alone. Nothing is recorded before a majority of them has joined." placeholder:"ID,…"`
+	Voters     []string `help:"Ids of the cell's first voters, including this station; by default only this station. Nothing is recorded until a majority of them has joined." placeholder:"ID,…"`
 	Links      string   `enum:"lan,mixed" default:"lan" help:"Links between voters: lan, or mixed where some are metered or slow."`
-	Demo       bool     `help:"Run the shipped demo county, or that of --county-file, whose people sign in without proof; --http must be loopback."`
+	Demo       bool     `help:"Run the shipped demo county, or the county of --county-file, as a demo: people sign in without a password. --http must be a loopback address."`
 }
 
 func (initCmd) Help() string {
@@ -121,24 +121,24 @@ func (initCmd) Help() string {
       --station lianhe-post --name 联合派出所 --kind police_post --place 116.52323,39.32811
   hive serve --config post/station.yaml
 
-It prints a link, good once and for an hour, by which the first admin sets his password in the browser (hive people
-first-admin makes another one), and writes post/county.yaml for you to fill in with the other stations. Each of those
-joins with a token:
+hive init prints a link at which the first admin sets a password in the browser. The link works once, within an hour; hive
+people first-admin creates a new one. The command also writes post/county.yaml, where you list the other stations. Each of
+them joins with a token:
 
   hive token --dir post --station dongcun --name 东村站 --kind village        # prints a token
-  hive join TOKEN --dir dongcun                                             # there
+  hive join TOKEN --dir dongcun                                             # on the new station's machine
   hive serve --config dongcun/station.yaml
 
-The shipped demo county on one machine, each station in its own terminal (hive demo does it at once):
+To run the shipped demo county on one machine, with each station in its own terminal (hive demo does this in one step):
 
   hive init --demo --station hancun-post --dir d/post --mesh 127.0.0.1:9080
   hive token --dir d/post --station xinzhuang
   hive join TOKEN --dir d/xinzhuang --http 127.0.0.1:8081 --mesh 127.0.0.1:9081
 
---station with an id of the demo county and no --county takes that county's stations and territory, and with --demo its
-people as well.
+If --station is an id from the demo county and --county is not given, the new county gets the demo's stations and territory.
+With --demo it also gets the demo's people.
 
-The authority that signs every station is in --dir/authority: keep a copy of it somewhere safe.`
+The authority that signs every station is stored in DIR/authority. Keep a copy in a safe place (hive authority export).`
 }
 
 func (c initCmd) Run(to console) error {
@@ -168,12 +168,12 @@ func (c initCmd) Run(to console) error {
 		mine = mine || v == string(who.Station)
 	}
 	if !mine {
-		return fmt.Errorf("--voters must include %s itself: the cell begins with it", who.Station)
+		return fmt.Errorf("--voters must include %s itself, because it is the cell's first station", who.Station)
 	}
 	err = node.Init(f)
 	if errors.Is(err, trust.ErrTaken) {
 		if next, e := node.SuccessorID(cfg.Dir, who.Station); e == nil {
-			err = fmt.Errorf("%w, and its key was lost with its disk: it comes back under a new id, with --station %s --name %q --kind %s", err, next, who.Name, who.Kind)
+			err = fmt.Errorf("%w, and its key was lost with its disk; create it under a new id with --station %s --name %q --kind %s", err, next, who.Name, who.Kind)
 		}
 	}
 	if err != nil {

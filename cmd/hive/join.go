@@ -14,7 +14,7 @@ import (
 type joinCmd struct {
 	stationFlags
 	Token   string `arg:"" help:"The token that hive token printed."`
-	Station string `help:"Id to ask for; not needed with a token of hive token, which names its station." placeholder:"ID"`
+	Station string `help:"Station id to request. Not needed with a token from hive token, which already names its station." placeholder:"ID"`
 }
 
 const joinTimeout = 30 * time.Second

@@ -13,13 +13,13 @@ type keysCmd struct {
 
 type rotateCmd struct {
 	Dir    string `required:"" help:"Directory of the station that holds the county's authority." placeholder:"DIR"`
-	Urgent bool   `help:"The present key has leaked: use the new one at once, without waiting until every station has it. (hive expel does this by itself.)"`
+	Urgent bool   `help:"Use the new key at once, without waiting until every station has it. Use this if the current key has leaked; hive expel does so automatically."`
 }
 
 func (rotateCmd) Help() string {
-	return `The county's authority signs the new key, and stations pass it on over TLS. They use it once every station alive
-has it, and drop the old one ten minutes later. A station that is off meanwhile gets the key from the first station it
-reaches when it is back.`
+	return `The county's authority signs the new key, and stations pass it on over TLS. They start using it when every running station
+has it, and drop the old key ten minutes later. A station that is off during the rotation gets the key from the first station
+that it reaches when it returns.`
 }
 
 func (c rotateCmd) Run(ctx context.Context, to console) error {

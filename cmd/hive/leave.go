@@ -11,18 +11,18 @@ import (
 )
 
 type leaveCmd struct {
-	Config string        `default:"station.yaml" help:"The config of the station that leaves, running or stopped." placeholder:"FILE"`
+	Config string        `default:"station.yaml" help:"Config file of the station that leaves. The station may be running or stopped." placeholder:"FILE"`
 	Wait   time.Duration `default:"60s" help:"How long to wait for the other stations."`
 }
 
 func (leaveCmd) Help() string {
-	return `Run this on the station's machine. The station transfers leadership, gives up its votes one after the other,
-waits until other stations have every event that only it holds, tells them that it has left, and ends. A stopped
-station is started once more for that. It accepts alerts until the end. If it cannot leave, it reports why and how many
-events no other station has, and goes on as before.
+	return `Run this on the station's machine. The station transfers leadership, gives up its votes one by one, and waits until other
+stations have every event that only it holds. It then tells them that it has left, and exits. If the station is stopped, the
+command starts it for this purpose. The station accepts alerts until it exits. If it cannot leave, it reports the reason and
+the number of events that no other station has, and continues as before.
 
-The id cannot be used again: to come back, join in another directory with a new token. A station whose disk is gone
-cannot leave: replace it with hive token --replaces, where the authority is.`
+The id cannot be used again. To rejoin, use a new token and another directory. A station whose disk is lost cannot leave:
+replace it with hive token --replaces at the station that holds the authority.`
 }
 
 func (c leaveCmd) Run(ctx context.Context, to console) error {
@@ -62,7 +62,7 @@ func (c leaveCmd) leaveRunning(ctx context.Context, op node.Operator, dir string
 			return lock.release()
 		}
 		if time.Now().After(end) {
-			return fmt.Errorf("the station has left the county for good, but its process does not end: %w", err)
+			return fmt.Errorf("the station has left the county for good, but its process has not exited: %w", err)
 		}
 		if err := sleep.For(ctx, exitPoll); err != nil {
 			return err

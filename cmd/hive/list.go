@@ -21,10 +21,10 @@ import (
 // listFlags are what every command that imports a list takes.
 type listFlags struct {
 	Check     bool     `help:"Only show what the list would change."`
-	Yes       bool     `help:"Accept what the list takes away. Without it you are asked at a terminal, and a script is refused."`
-	SkipWrong bool     `help:"Import the list without its wrong rows."`
-	Column    []string `sep:"none" help:"What a header of the list stands for, such as 户主=姓名; nothing after = ignores the column. The county remembers it. May be repeated." placeholder:"HEADER=COLUMN"`
-	Word      []string `sep:"none" help:"What a value of the list stands for, such as 楼长=网格员; - for nothing. The county remembers it. May be repeated." placeholder:"WORD=MEANING"`
+	Yes       bool     `help:"Accept what the list removes. Without this flag, the command asks at a terminal and fails in a script."`
+	SkipWrong bool     `help:"Import the list and skip rows that have errors."`
+	Column    []string `sep:"none" help:"Map a header of the list to a column, such as 户主=姓名. Leave the right side empty to ignore the column. The county remembers the mapping. May be repeated." placeholder:"HEADER=COLUMN"`
+	Word      []string `sep:"none" help:"Map a value in the list to its meaning, such as 楼长=网格员. Use - to ignore the value. The county remembers the mapping. May be repeated." placeholder:"WORD=MEANING"`
 }
 
 // listJob is one file to import.
@@ -97,7 +97,7 @@ func (f listFlags) choose(c *api.ListChoices) error {
 		word, means, ok := strings.Cut(strings.Replace(pair, "＝", "=", 1), "=")
 		switch {
 		case !ok:
-			return alerts.Mistakef("“%s”里缺少等号。请写成 --column 户主=姓名 或 --word 楼长=网格员 这样。", "%q lacks =; write it as --column 户主=姓名 or --word 楼长=网格员", pair)
+			return alerts.Mistakef("“%s”里缺少等号。请写成 --column 户主=姓名 或 --word 楼长=网格员 这样。", "%q has no = sign; write it as --column 户主=姓名 or --word 楼长=网格员", pair)
 		case k < len(f.Column):
 			c.Columns[word] = means
 		default:

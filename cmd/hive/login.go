@@ -24,9 +24,9 @@ type loginCmd struct {
 	jsonFlag
 	Address     string `arg:"" optional:"" help:"Address of a police post or centre, or the name of a saved login."`
 	Name        string `help:"Name to save the login under; by default the county's name."`
-	Login       string `help:"Your login; asked for if left out." placeholder:"LOGIN"`
+	Login       string `help:"Your login name. The command asks for it if you leave it out." placeholder:"LOGIN"`
 	As          string `help:"Sign in as this person, without a password, in a demo county." placeholder:"PERSON"`
-	Fingerprint string `help:"SHA-256 of the county's web authority, which is then trusted without a question; for scripts." placeholder:"HEX"`
+	Fingerprint string `help:"SHA-256 fingerprint of the county's web authority, to trust it without a prompt; for scripts." placeholder:"HEX"`
 	List        bool   `help:"List the saved logins."`
 	Use         string `help:"Use this login from now on." placeholder:"NAME"`
 }
@@ -40,9 +40,9 @@ func (loginCmd) Help() string {
     hive login --use yongqing
     hive logout
 
-It asks for login and password; a script gives them as two lines on standard input. If the station's certificate comes
-from the county's own web authority, compare the fingerprint shown with the one at the post (hive authority web).
-HIVE_URL, HIVE_PORT and --url take precedence over the saved login.`
+The command asks for your login name and password; a script passes them as two lines on standard input. If the station's
+certificate comes from the county's own web authority, compare the fingerprint shown with the one at the post (hive authority
+web). HIVE_URL, HIVE_PORT and --url take precedence over the saved login.`
 }
 
 func (c loginCmd) Run(ctx context.Context, to console) error {
@@ -52,7 +52,7 @@ func (c loginCmd) Run(ctx context.Context, to console) error {
 	}
 	switch {
 	case c.JSON && !c.List:
-		return errors.New("--json goes with --list")
+		return errors.New("--json works only with --list")
 	case c.List:
 		return c.list(to, kept)
 	case c.Use != "":
@@ -222,18 +222,18 @@ func (c loginCmd) confirm(to console, prompt *prompter, at string, root *x509.Ce
 	if c.Fingerprint != "" {
 		if normalizeHex(c.Fingerprint) != hex.EncodeToString(sum[:]) {
 			return alerts.Mistakef("证书的指纹与 --fingerprint 不符，连接可能被人截获了。什么都没有发送",
-				"that is not the fingerprint of --fingerprint: the connection may be intercepted. Nothing was sent")
+				"the fingerprint does not match --fingerprint: the connection may be intercepted. Nothing was sent")
 		}
 		return nil
 	}
 	if !prompt.interactive {
 		return alerts.Mistakef("没有人核对指纹。请用 --fingerprint 写上派出所里 hive authority web 显示的指纹。什么都没有发送",
-			"nobody is there to compare it; use --fingerprint with what hive authority web shows at the post. Nothing was sent")
+			"the fingerprint cannot be confirmed without a terminal; use --fingerprint with the value that hive authority web shows at the post. Nothing was sent")
 	}
 	sure, err := prompt.confirm(say("它与派出所里 hive authority web 显示的指纹一样吗？以后就信任它吗？",
 		"Is it what hive authority web shows at the post? Trust it for this county from now on?"))
 	if err == nil && !sure {
-		err = alerts.Mistakef("没有信任这个证书，什么都没有发送", "not trusted, and nothing was sent")
+		err = alerts.Mistakef("没有信任这个证书，什么都没有发送", "the certificate was not trusted, and nothing was sent")
 	}
 	return err
 }

@@ -139,10 +139,10 @@ func loginIsKept(t *testing.T, shows bool) {
 		args  []string
 		says  string // in the error
 	}{
-		{"li\na long secret\n", []string{"login", at}, "nobody is there to compare it"},
+		{"li\na long secret\n", []string{"login", at}, "cannot be confirmed without a terminal"},
 		{"li\na long secret\n", []string{"login", at, "--fingerprint", strings.Repeat("00", 32)}, "Nothing was sent"},
 		{"li\nwrong\n", []string{"login", at, "--fingerprint", print}, "login or password is wrong"},
-		{"li\n", []string{"login", at, "--fingerprint", print}, "nothing came on standard input"},
+		{"li\n", []string{"login", at, "--fingerprint", print}, "standard input was empty"},
 		{"", []string{"status", "--url", at}, "hive login shows it"},
 	} {
 		typeAnswers(t, c.typed)

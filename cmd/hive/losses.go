@@ -13,8 +13,8 @@ import (
 
 // lossFlags say what happens if new rules or a new territory take something away.
 type lossFlags struct {
-	Yes    bool `xor:"losses" help:"Accept what the change takes away. Without it you are asked at a terminal, and a script is refused."`
-	DryRun bool `xor:"losses" help:"Print what the change would take away, and change nothing."`
+	Yes    bool `xor:"losses" help:"Accept what the change removes. Without this flag, the command asks at a terminal and fails in a script."`
+	DryRun bool `xor:"losses" help:"Print what the change would remove, and change nothing."`
 }
 
 // namedInPrompt is how many people and incidents of one loss are printed before a change; --dry-run prints all.

@@ -25,56 +25,56 @@ import (
 
 const about = `Alerts for a county's villages, posts and enterprises: raised at any station, heard at the others.
 
-    hive demo                 five stations on this machine: try this first
-    hive init, hive serve     a county of your own and its first station
-    hive token                there, and with what it prints, at the next station:
-    hive join, hive serve
-    hive preparation          or one file for all boxes, which are then paired by a code
+    hive demo                 run five stations on this machine; try this first
+    hive init, hive serve     create your own county and run its first station
+    hive token                at the first station, create a token for the next one
+    hive join, hive serve     at the next station, join with that token and run it
+    hive preparation          instead of tokens, print one file for all boxes, then pair each by code
 
-Every command explains itself: hive COMMAND --help.`
+Run hive COMMAND --help for details of a command.`
 
 // commands is the command line as kong parses it: fields give the commands their names.
 type commands struct {
 	Demo      demoCmd      `cmd:"" help:"Run the demo county: five stations on this machine."`
 	Serve     serveCmd     `cmd:"" help:"Run one station."`
 	Init      initCmd      `cmd:"" help:"Create a county: its authority and its first station."`
-	Token     tokenCmd     `cmd:"" help:"Create a token with which one more station joins."`
-	Join      joinCmd      `cmd:"" help:"Make this machine a station of a county, with a token from it."`
+	Token     tokenCmd     `cmd:"" help:"Create a token that lets one new station join."`
+	Join      joinCmd      `cmd:"" help:"Join this machine to a county as a station, using a token."`
 	Login     loginCmd     `cmd:"" help:"Sign in to a county, for the commands that follow."`
 	Logout    logoutCmd    `cmd:"" help:"Sign out, and delete the saved login."`
-	Drain     drainCmd     `cmd:"" help:"Hand a station's lead and clients to others before maintenance."`
-	Downgrade downgradeCmd `cmd:"" help:"Prepare a station that was killed for the version before."`
+	Drain     drainCmd     `cmd:"" help:"Move a station's leadership and clients to other stations before maintenance."`
+	Downgrade downgradeCmd `cmd:"" help:"Prepare a station for the previous version after a crash or power cut."`
 
-	Preparation preparationCmd `cmd:"" help:"Print the file with which all boxes of a county find it, to be paired by a code."`
+	Preparation preparationCmd `cmd:"" help:"Print the preparation file, which lets new boxes find the county and show a pairing code."`
 
-	Release   releaseCmd       `cmd:"" help:"Make the county's release key, and sign packages for upgrades over the mesh."`
-	Leave     leaveCmd         `cmd:"" help:"Take a station out of its county for good."`
-	Expel     expelCmd         `cmd:"" help:"Expel a station for good: it was stolen, or is no longer trusted."`
-	Certs     certsCmd         `cmd:"" help:"Show when a station's certificates end, and who renews them."`
+	Release   releaseCmd       `cmd:"" help:"Create the county's release key, and sign packages for upgrades over the mesh."`
+	Leave     leaveCmd         `cmd:"" help:"Remove a station from its county permanently."`
+	Expel     expelCmd         `cmd:"" help:"Permanently expel a station that was stolen or is no longer trusted."`
+	Certs     certsCmd         `cmd:"" help:"Show when a station's certificates expire, and who renews them."`
 	Config    configCmd        `cmd:"" help:"Check a station's config."`
-	Reload    reloadCmd        `cmd:"" help:"Have a running station read its config and certificate again."`
+	Reload    reloadCmd        `cmd:"" help:"Reload a running station's config and certificate."`
 	Keys      keysCmd          `cmd:"" help:"Rotate the county's gossip key."`
 	Authority authorityCmd     `cmd:"" help:"Export or restore the authority that signs the county's stations."`
 	Cells     cellsCmd         `cmd:"" help:"Show, form, change and merge the county's cells."`
 	Rules     rulesCmd         `cmd:"" help:"Show, check and change the county's rules: categories, questions, codes, clocks, rings."`
-	People    peopleCmd        `cmd:"" help:"List, add, change, invite and end the county's people."`
+	People    peopleCmd        `cmd:"" help:"List, add, change and invite the county's people, and end their access."`
 	Stations  stationsCmd      `cmd:"" help:"List, add, correct, import and export the county's villages and stations, with or without a box."`
 	Territory territoryCmd     `cmd:"" help:"Show, check, change and export the county's territory: areas and landmarks."`
-	Map       mapCmd           `cmd:"" help:"Show, import and remove the county's base map: roads, water and houses under everything."`
+	Map       mapCmd           `cmd:"" help:"Show, import and remove the county's base map of roads, water and houses."`
 	Upgrade   upgradeCmd       `cmd:"" help:"Upgrade the county's boxes over the mesh: upload a signed release, start, stop, and see the progress."`
-	Changes   changesCmd       `cmd:"" help:"List who changed what in the county, and take a change back."`
-	Matters   mattersCmd       `cmd:"" help:"List, show and raise incidents, and take the steps of their course."`
-	Erase     eraseCmd         `cmd:"" help:"Erase what people wrote of an incident, at every station."`
+	Changes   changesCmd       `cmd:"" help:"List who changed what in the county, and undo a change."`
+	Matters   mattersCmd       `cmd:"" help:"List, show and raise incidents, and record the steps of handling them."`
+	Erase     eraseCmd         `cmd:"" help:"Erase what people wrote about an incident, at every station."`
 	Status    statusCmd        `cmd:"" help:"Show members, cells and records as one station sees them."`
 	Top       topCmd           `cmd:"" help:"Watch all stations of a county, live."`
-	Debug     debugCmd         `cmd:"" help:"Write a bundle for whoever looks into a problem, without personal data."`
-	Recover   recoverCmd       `cmd:"" help:"Recover the record of a cell that has lost most of its voters for good."`
+	Debug     debugCmd         `cmd:"" help:"Write a diagnostic bundle that contains no personal data."`
+	Recover   recoverCmd       `cmd:"" help:"Recover the record of a cell that has permanently lost most of its voters."`
 	Backup    backupCmd        `cmd:"" help:"Set up nightly backups, or make one now."`
 	Restore   restoreBackupCmd `cmd:"" help:"Restore a lost station from its backups."`
-	Snapshot  snapshotCmd      `cmd:"" help:"Save, inspect or restore all that a station has of its county."`
+	Snapshot  snapshotCmd      `cmd:"" help:"Save, inspect or restore a snapshot of a station's county data."`
 	Audit     auditCmd         `cmd:"" help:"Recompute a station's reports from the record."`
 	Replay    replayCmd        `cmd:"" help:"Play a scenario against a running county."`
-	Bench     benchCmd         `cmd:"" help:"Benchmark three stations, beside the raw limits of this machine."`
+	Bench     benchCmd         `cmd:"" help:"Benchmark three stations, and compare them with the raw limits of this machine."`
 	BenchRaw  benchRawCmd      `cmd:"" hidden:""`
 	Version   versionCmd       `cmd:"" help:"Print the version."`
 	Complete  completeCmd      `cmd:"" hidden:""`

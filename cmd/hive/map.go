@@ -26,9 +26,9 @@ import (
 const mapTimeout = 30 * time.Minute
 
 type mapCmd struct {
-	Show   mapShowCmd   `cmd:"" default:"withargs" help:"Show which base map is in force, and which stations have it (what 'hive map' alone does)."`
-	Import mapImportCmd `cmd:"" help:"Make the county's base map of shapefile zips, KML, GeoJSON, OpenStreetMap or PMTiles."`
-	Remove mapRemoveCmd `cmd:"" help:"Take the base map out of force."`
+	Show   mapShowCmd   `cmd:"" default:"withargs" help:"Show the current base map, and which stations have it. This is the default."`
+	Import mapImportCmd `cmd:"" help:"Create the county's base map from zipped shapefiles, KML, GeoJSON, OpenStreetMap or PMTiles."`
+	Remove mapRemoveCmd `cmd:"" help:"Stop using the current base map."`
 }
 
 func (mapCmd) Help() string {
@@ -39,7 +39,7 @@ from it. It is one file of at most 512 MB, of which every station keeps a copy.
     hive map import 道路.zip 水系.kml 房屋.geojson --credit 永清县自然资源和规划局
     hive map
 
-The manual's page "Base map" lists sources.`
+See /manual/map for sources of map data.`
 }
 
 type mapShowCmd struct {
@@ -94,9 +94,9 @@ type mapImportCmd struct {
 	Title        string   `help:"The map's title."`
 	Credit       string   `help:"The data's owner, shown on every screen. Required unless the files name it." placeholder:"WHO"`
 	Datum        string   `enum:"auto,wgs84,gcj02,bd09" default:"auto" help:"The coordinates' datum: wgs84 (also CGCS2000), gcj02 (高德, 腾讯) or bd09 (百度). auto is wgs84 unless a file shows another."`
-	Check        bool     `help:"Only say what the map holds and what it would take away."`
+	Check        bool     `help:"Only show what the map contains and what importing it would remove."`
 	Yes          bool     `help:"Do not ask at a terminal if there are warnings."`
-	Files        []string `arg:"" name:"file" type:"existingfile" help:"One PMTiles file, or shapefile zips, KML, GeoJSON and OpenStreetMap extracts; a file's name may tell what it holds."`
+	Files        []string `arg:"" name:"file" type:"existingfile" help:"One PMTiles file, or any number of zipped shapefiles, KML files, GeoJSON files and OpenStreetMap extracts. A file's name can indicate what it contains."`
 }
 
 func (c mapImportCmd) Run(ctx context.Context, to console) error {
@@ -142,7 +142,7 @@ func (c mapImportCmd) agreed(to console, preview api.MapPreview) (bool, error) {
 // withoutPreview imports at a station of an older version.
 func (c mapImportCmd) withoutPreview(ctx context.Context, to console, at *remote) error {
 	if c.Check {
-		return alerts.Mistakef("这个站点的程序太旧，不能预览底图。请先升级它", "this station runs an older version, which previews no map; upgrade it first")
+		return alerts.Mistakef("这个站点的程序太旧，不能预览底图。请先升级它", "this station runs an older version, which cannot preview a map; upgrade it first")
 	}
 	var a mapResponse
 	if err := c.upload(ctx, at, "/v1/map", &a); err != nil {
@@ -169,7 +169,7 @@ func (c mapImportCmd) upload(ctx context.Context, at *remote, route string, answ
 	err := at.postMap(ctx, route, as, files, answer)
 	if p := (*api.Problem)(nil); errors.As(err, &p) && p.Code == "credit_needed" {
 		return alerts.Mistakef("还没有写明数据是谁的，多数数据的许可都要求写在图上。请加上 --credit，如 --credit 永清县自然资源和规划局",
-			"the map's data has no owner; licences require one on every map: --credit '© OpenStreetMap contributors', or the land bureau's name")
+			"the map's data has no owner, and licences require one on every map; add --credit '© OpenStreetMap contributors', or the land bureau's name")
 	}
 	return err
 }

@@ -19,16 +19,17 @@ import (
 )
 
 type mattersCmd struct {
-	List  mattersListCmd  `cmd:"" default:"withargs" help:"List the open incidents (what 'hive matters' alone does)."`
+	List  mattersListCmd  `cmd:"" default:"withargs" help:"List the open incidents. This is the default."`
 	Show  mattersShowCmd  `cmd:"" help:"Show one incident and its timeline."`
 	Raise mattersRaiseCmd `cmd:"" help:"Raise an incident, with an alarm if its category has one."`
 	Do    mattersDoCmd    `cmd:"" help:"Take a step in an incident: register, assign, resolve, verify …"`
 }
 
 func (mattersCmd) Help() string {
-	return `These commands do with an incident what the screens do. An incident has a number, which is on its receipt, and an id.
-A step is an event of a kind, with the fields of POST /v1/incidents/{id}/events in /docs. A refusal names what is missing
-and who may take the step. These examples are for the demo county; in a real one, run hive login and leave out --as.
+	return `These commands handle incidents as the screens do. An incident has an id and a number, which is on its receipt. Each step is
+an event with a kind and fields; /docs lists them under POST /v1/incidents/{id}/events. If a step is refused, the error says
+what is missing and who may take the step. These examples are for the demo county; in a real county, run hive login and leave
+out --as.
 
     hive matters --as disp-li
     hive matters raise dispute --as disp-li place.grid=xinzhuang place.words=村西头 note=为漏水争吵
@@ -36,7 +37,8 @@ and who may take the step. These examples are for the demo county; in a real one
     hive matters do "0612 3344" assigned --as disp-li person=med-song
     hive matters show "0612 3344" --as disp-li
 
-A field's value is text, or JSON where it is a number, true, false, a list or an object; number='"110"' is text.`
+A value is read as JSON if it is a number, true, false, a list or an object, and otherwise as text. To pass a number as text,
+quote it: number='"110"'.`
 }
 
 // incidentView is what the commands show of an incident.
@@ -128,7 +130,7 @@ func (c *remote) incidents(ctx context.Context, query client.IncidentQuery) (lis
 	}
 	err = c.get(ctx, query.Path(), &page)
 	if page.Incomplete {
-		err = errors.New("the station's disk did not give all closed incidents in time; try again, or ask another station")
+		err = errors.New("the station could not read all closed incidents from its disk in time; try again, or ask another station")
 	}
 	return page.Incidents, page.More, err
 }
@@ -159,7 +161,7 @@ func (c *remote) findIncident(ctx context.Context, name string) (alerts.Incident
 type mattersShowCmd struct {
 	sessionFlags `embed:""`
 	jsonFlag
-	Incident string `arg:"" name:"matter" help:"Its number, or its id."`
+	Incident string `arg:"" name:"matter" help:"The incident's number or id."`
 }
 
 func (c mattersShowCmd) Run(ctx context.Context, to console) error {
@@ -236,7 +238,7 @@ func (c mattersRaiseCmd) Run(ctx context.Context, to console) error {
 
 type mattersDoCmd struct {
 	sessionFlags `embed:""`
-	Incident     string   `arg:"" name:"matter" help:"Its number, or its id."`
+	Incident     string   `arg:"" name:"matter" help:"The incident's number or id."`
 	Kind         string   `arg:"" help:"Kind of the event: registered, assigned, stepped, resolved, verified …"`
 	Fields       []string `arg:"" optional:"" placeholder:"field=value" help:"Fields of the event."`
 }
@@ -312,7 +314,7 @@ func parseFields(fields []string) (map[string]any, error) {
 	for _, f := range fields {
 		name, text, ok := strings.Cut(f, "=")
 		if !ok || name == "" {
-			return nil, fmt.Errorf("%q is no field=value", f)
+			return nil, fmt.Errorf("%q is not in the form field=value", f)
 		}
 		var value any
 		if json.Unmarshal([]byte(text), &value) != nil {

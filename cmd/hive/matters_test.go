@@ -44,7 +44,7 @@ func TestIncidentCommands(t *testing.T) {
 		{[]string{"show", "0000 0000"}, "no incident"},
 		{[]string{"show", "0216"}, "all eight digits"},
 		{[]string{"list", "--token", "junk"}, "does not accept the token"},
-		{[]string{"raise", "dispute", "here"}, "no field=value"},
+		{[]string{"raise", "dispute", "here"}, "not in the form field=value"},
 	} {
 		if out := matters("disp-li", c.args...); !strings.Contains(out, c.says) {
 			t.Errorf("%v: %q, want %q in it", c.args, out, c.says)

@@ -30,7 +30,8 @@ func (preparationCmd) Help() string {
 
   hive preparation --dir /var/lib/hive > county.json
 
-A box that has it as /etc/hive/county.json shows a code, by which an admin pairs it in /admin or with hive stations pair.`
+Install the file on a box as /etc/hive/county.json. The box then shows a code, which an admin enters in /admin or passes to
+hive stations pair.`
 }
 
 func (c preparationCmd) Run(to console) error {
@@ -44,10 +45,10 @@ func (c preparationCmd) Run(to console) error {
 
 // boxFlags make hive serve wait to be paired where there is no station yet.
 type boxFlags struct {
-	Preparation string `help:"The file of hive preparation. If there is no config yet, show a pairing code, and run the station once an admin has typed it." placeholder:"FILE"`
+	Preparation string `help:"The file that hive preparation printed. If there is no config yet, show a pairing code, and run the station once an admin has entered the code." placeholder:"FILE"`
 	HTTP        string `default:"127.0.0.1:8080" help:"With --preparation: address of the pages and API, for the config that pairing writes."`
-	Mesh        string `default:"0.0.0.0:9080" help:"With --preparation: address of the mesh port, likewise."`
-	Kiosk       string `help:"With --preparation: address of the kiosk, which shows the code; by default the port 10 below that of --http." placeholder:"HOST:PORT"`
+	Mesh        string `default:"0.0.0.0:9080" help:"With --preparation: address of the mesh port, for the config that pairing writes."`
+	Kiosk       string `help:"With --preparation: address of the kiosk, which shows the code. The default port is that of --http minus 10." placeholder:"HOST:PORT"`
 }
 
 // awaitPairing returns once there is a station at c.Config.
@@ -77,7 +78,7 @@ func (c serveCmd) awaitPairing(ctx context.Context, to console) error {
 		fmt.Fprintln(to.out, describeBox(s))
 	})
 	if errors.Is(err, fs.ErrExist) {
-		return fmt.Errorf("%w, but %s is missing: put that back, or empty the directory to pair this box anew", err, c.Config)
+		return fmt.Errorf("%w, but %s is missing: restore that file, or empty the directory to pair this box again", err, c.Config)
 	}
 	return err
 }
@@ -114,11 +115,12 @@ type stationsPairCmd struct {
 	sessionFlags `embed:""`
 	Station      string        `arg:"" help:"The village or station without a box: its id, its name, or township and name."`
 	Code         string        `arg:"" help:"The code on the box's screen, such as 123-456-789."`
-	Wait         time.Duration `default:"90s" help:"How long to wait for the box to come up; 0: not at all."`
+	Wait         time.Duration `default:"90s" help:"How long to wait for the box to come online; 0 does not wait."`
 }
 
 func (stationsPairCmd) Help() string {
-	return "Take a code only from somebody you know to stand at that box. Whoever owns the box gets that village's alarms and people."
+	return `Accept a code only from someone who you know is standing at that box. Whoever controls the box receives that village's alarms
+and its list of people.`
 }
 
 func (c stationsPairCmd) Run(ctx context.Context, to console) error {

@@ -15,28 +15,28 @@ import (
 )
 
 type peopleCmd struct {
-	List       peopleListCmd      `cmd:"" default:"withargs" help:"List the county's people (what 'hive people' alone does)."`
+	List       peopleListCmd      `cmd:"" default:"withargs" help:"List the county's people. This is the default."`
 	Show       peopleShowCmd      `cmd:"" help:"Show one person, with roles, bell and devices."`
 	Add        peopleAddCmd       `cmd:"" help:"Add a person, or everybody on a list."`
-	Import     peopleImportCmd    `cmd:"" help:"Add and change people by a list, a workbook or CSV file."`
+	Import     peopleImportCmd    `cmd:"" help:"Add and change people from a list in a workbook or CSV file."`
 	Change     peopleChangeCmd    `cmd:"" help:"Change a person's name, telephone, station, roles, skills or lifeline."`
 	End        peopleEndCmd       `cmd:"" help:"End a person's access, at once and at every station."`
 	Invite     peopleInviteCmd    `cmd:"" help:"Create a link with which a person registers a phone or sets a password, or a push address."`
 	Slips      peopleSlipsCmd     `cmd:"" help:"Write a sheet of invitations to print for a village, a township or the county."`
-	NotJoined  peopleNotJoinedCmd `cmd:"" help:"List the people of the public side who have no device yet, by village."`
+	NotJoined  peopleNotJoinedCmd `cmd:"" help:"List the members of the public who have no device yet, by village."`
 	Export     peopleExportCmd    `cmd:"" help:"Export everybody for a spreadsheet, or an empty list to fill in."`
-	FirstAdmin firstAdminCmd      `cmd:"" help:"Create a link for the first admin, or for a new one when there is none any more."`
+	FirstAdmin firstAdminCmd      `cmd:"" help:"Create a link for the first admin, or for a new admin if none is left."`
 }
 
 func (peopleCmd) Help() string {
-	return `An admin changes the county's people at a police post or centre (hive login), while everything runs:
+	return `An admin changes the county's people at a police post or centre (hive login), while the county is running:
 
     hive people add 林晓 --home xinzhuang --role volunteer --phone "138 0013 8000"
     hive people invite 林晓                          # a link for the phone
     hive people invite 林晓 --ntfy                   # an address for the ntfy app, which rings a locked phone
     hive people slips --village 辛屯村               # invitations to print for everybody there who has not joined
     hive people change 王强 --home caojiawu-post --role officer --area 曹家务乡
-    hive people end 王强                             # within seconds, at every station in reach
+    hive people end 王强                             # takes seconds, at every reachable station
 
     hive people export --template > people.csv       # fill it in with Excel or WPS, then
     hive people import people.csv
@@ -261,16 +261,16 @@ type peopleInviteCmd struct {
 	passOverFlag `embed:""`
 	jsonFlag
 	Who  string `arg:"" help:"Id, name or telephone number; kiosk:STATION for a tablet that is to be that station's kiosk."`
-	Ntfy bool   `help:"Create a push address for the ntfy app on one device instead, at a police post or centre."`
+	Ntfy bool   `help:"Create a push address for the ntfy app on one device, instead of a link. Needs a police post or centre."`
 }
 
 func (peopleInviteCmd) Help() string {
-	return `The link is for one person and one device. It works once, for a day, and only at the station that created it. On a phone
-it registers the phone; at a desk it sets login and password. Whoever opens it first is signed in as that person: hand it
-over face to face, or send it to a number that you know is right.
+	return `The link is for one person and one device. It works once, within a day, and only at the station that created it. On a phone
+it registers the phone; at a desk it sets the login name and password. The first person to open it is signed in as the
+invited person, so hand it over face to face, or send it to a number that you know is correct.
 
-With --ntfy it prints an address at which the ntfy app gets the person's alarms on a locked Android phone. Whoever has the
-address reads and answers them, until you end its device: hive people end NAME --device DEVICE.`
+With --ntfy, the command prints an address at which the ntfy app receives the person's alarms on a locked Android phone.
+Anyone who has the address can read and answer the alarms until you end that device: hive people end NAME --device DEVICE.`
 }
 
 func (c peopleInviteCmd) Run(ctx context.Context, to console) error {
@@ -302,12 +302,12 @@ func (c peopleInviteCmd) Run(ctx context.Context, to console) error {
 }
 
 type firstAdminCmd struct {
-	Dir string `required:"" help:"Directory of a police post's or centre's station, running or stopped." placeholder:"DIR"`
+	Dir string `required:"" help:"Directory of a police post or centre, running or stopped." placeholder:"DIR"`
 }
 
 func (firstAdminCmd) Help() string {
-	return `hive init prints such a link, which works once and for an hour. This command creates another one: because the hour has
-passed, or because the county's only admin is gone or has lost the password. It needs write access to the station's
+	return `hive init prints a link for the first admin, which works once, within an hour. This command creates a new link. Use it if the
+hour has passed, or if the county's only admin has left or lost the password. It needs write access to the station's
 directory.`
 }
 

@@ -29,7 +29,7 @@ func (f grantFlags) grantText() grantText {
 
 // passOverFlag is for a county in which a station still runs an older version.
 type passOverFlag struct {
-	PassOver []string `help:"A station with an older version that is gone for good, so that the change need not wait for it; may be repeated." placeholder:"STATION"`
+	PassOver []string `help:"Do not wait for this station, which ran an older version and is permanently gone; may be repeated." placeholder:"STATION"`
 }
 
 type peopleAddCmd struct {
@@ -46,7 +46,7 @@ type peopleAddCmd struct {
 
 func (c peopleAddCmd) Run(ctx context.Context, to console) error {
 	if (c.Name == "") == (c.From == "") {
-		return alerts.Mistakef("请写上姓名，或用 --from 指定名单", "a name is missing, or --from with a list")
+		return alerts.Mistakef("请写上姓名，或用 --from 指定名单", "give the person's name, or --from with a list")
 	}
 	if c.From != "" && c.Lifeline != "" {
 		return alerts.Mistakef("--lifeline 只能用于一个人，不能用于名单", "--lifeline is for one person, not for a list")
@@ -55,7 +55,7 @@ func (c peopleAddCmd) Run(ctx context.Context, to console) error {
 		return peopleImportCmd{c.sessionFlags, c.listFlags, c.grantFlags, c.passOverFlag, c.From, c.Home}.Run(ctx, to)
 	}
 	if c.Home == "" || len(c.Role) == 0 {
-		return alerts.Mistakef("请用 --home 写明所属的村或站点，用 --role 写明角色", "--home, the person's home station, and --role are missing")
+		return alerts.Mistakef("请用 --home 写明所属的村或站点，用 --role 写明角色", "a new person needs --home (the home station) and --role")
 	}
 	ctx, cancel := context.WithTimeout(ctx, recordTimeout+peopleTimeout)
 	defer cancel()
@@ -153,8 +153,8 @@ type peopleChangeCmd struct {
 }
 
 func (peopleChangeCmd) Help() string {
-	return `What is left out stays as it is. --role replaces all roles of the person, and restores access that was ended. Without it
---area, --since and --until apply to the present roles.`
+	return `Values that you do not give stay unchanged. --role replaces all of the person's roles, and restores access that was ended.
+Without --role, the flags --area, --since and --until apply to the current roles.`
 }
 
 func (c peopleChangeCmd) Run(ctx context.Context, to console) error {
@@ -246,13 +246,14 @@ type peopleEndCmd struct {
 	Who          string   `arg:"" help:"Id, name or telephone number; kiosk:STATION with --device or --sign-out."`
 	Role         []string `help:"End only this role; may be repeated." placeholder:"ROLE"`
 	Device       string   `help:"End only this device, which was lost or sold. hive people show lists them." placeholder:"DEVICE"`
-	SignOut      bool     `help:"End only the present devices and sessions; a new invitation or the password gives access again."`
+	SignOut      bool     `help:"End only the current devices and sessions. The person can sign in again with a new invitation or the password."`
 	Erase        bool     `help:"Also erase name and telephone number at every station."`
 }
 
 func (peopleEndCmd) Help() string {
-	return `It takes effect at each station as soon as that learns of it, recorded or not: the screen closes, and the next request is
-refused. Without a flag all access ends and the person stays on the list; hive people change --role restores it.`
+	return `Access ends at each station as soon as the station learns of the change, even before it is recorded: the screen closes, and
+the next request is refused. Without a flag, all access ends and the person stays on the list. hive people change --role
+restores access.`
 }
 
 func (c peopleEndCmd) Run(ctx context.Context, to console) error {

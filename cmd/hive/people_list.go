@@ -25,12 +25,13 @@ type peopleImportCmd struct {
 	grantFlags   `embed:""`
 	passOverFlag `embed:""`
 	File         string `arg:"" type:"existingfile" help:"The list: a workbook (xlsx) or a CSV file."`
-	Home         string `help:"Home station or village of rows that name none." placeholder:"STATION"`
+	Home         string `help:"Home station or village for rows that do not name one." placeholder:"STATION"`
 }
 
 func (peopleImportCmd) Help() string {
-	return `The list is read as the office keeps it, with titles, merged cells, several sheets and totals. It needs a column of names;
-new people also need a village or station and a role or job title. hive people export --template writes one to fill in.
+	return `You can import the office's list as it is, with titles, merged cells, several sheets and totals. It needs a column of names.
+New people also need a village or station, and a role or job title. hive people export --template writes an empty list to
+fill in.
 
 --home, --role, --area, --since, --until and --skill apply to rows without a value of their own. People who are registered
 already, by id or by name and number, are changed to match the row; a missing column or an empty cell changes nothing. If any
@@ -99,8 +100,8 @@ type peopleExportCmd struct {
 }
 
 func (peopleExportCmd) Help() string {
-	return `The format is CSV or xlsx for Excel and WPS, which hive people import reads again. A person with roles for several areas or
-times has a row for each. The file holds names and telephone numbers: keep it as you keep such lists on paper.`
+	return `The file is CSV or xlsx, for Excel and WPS, and hive people import can read it back. A person with roles for several areas or
+periods has a row for each. The file contains names and telephone numbers, so protect it as you would a paper list.`
 }
 
 func (c peopleExportCmd) Run(ctx context.Context, to console) error {

@@ -96,7 +96,7 @@ func oneEach(names []string, ids map[string][]string) (func(id string) bool, err
 
 func notAmongUnjoined(name string) error {
 	return alerts.Mistakef("还没加入的名单里没有“%s”：可能是名字写得不对，也可能都已加入或不能发邀请条。hive people not-joined 列出全部名单。",
-		"%s is not on the list of who has not joined: check the spelling; hive people not-joined shows the whole list", name)
+		"%s is not among the people who have not joined: check the spelling; hive people not-joined shows the whole list", name)
 }
 
 type peopleNotJoinedCmd struct {
@@ -137,25 +137,26 @@ type peopleSlipsCmd struct {
 	notJoinedFlags `embed:""`
 	All            bool   `help:"Every village of the county."`
 	To             string `help:"The file to write; it must not exist yet." default:"slips.html" placeholder:"FILE"`
-	Days           int    `help:"For how many days the slips are valid, today included." default:"14"`
-	Again          bool   `help:"Also for those who have an unused slip, which becomes void." xor:"earlier"`
+	Days           int    `help:"Number of days for which the slips are valid, including today." default:"14"`
+	Again          bool   `help:"Also make slips for people who have an unused one. Their old slips become void." xor:"earlier"`
 	Void           bool   `help:"Void the unused slips of these people, and make no new ones." xor:"earlier"`
 }
 
 func (peopleSlipsCmd) Help() string {
-	return `Writes a file to open in a browser and print on A4: a slip with a QR code for each person of the public side who has no
-device yet. A slip works once. Whoever scans it first is signed in as that person, so delete the file after printing.
+	return `Writes a file that you open in a browser and print on A4. It has a slip with a QR code for each member of the public who has
+no device yet. A slip works once. The first person to scan it is signed in as the person named on it, so delete the file
+after printing.
 
     hive people slips --village 辛屯村
     hive people slips --township 韩村镇 --days 7 --to hancun.html
-    hive people slips --who 林晓 --again             # she has lost hers
+    hive people slips --who 林晓 --again             # replaces a lost slip
 
 People who have an unused slip of this station keep it and get no new one, unless you add --again.`
 }
 
 func (c peopleSlipsCmd) Run(ctx context.Context, to console) error {
 	if !c.All && c.Township == "" && len(c.Village)+len(c.Who) == 0 {
-		return alerts.Mistakef("请说明给谁：--village 村、--township 乡镇、--who 姓名，或 --all 全县。", "say for whom: --village, --township, --who or --all")
+		return alerts.Mistakef("请说明给谁：--village 村、--township 乡镇、--who 姓名，或 --all 全县。", "choose the people with --village, --township, --who or --all")
 	}
 	if c.Days < 1 {
 		return alerts.Mistakef("--days 至少是 1 天。", "--days must be at least 1")

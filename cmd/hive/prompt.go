@@ -38,7 +38,7 @@ func (a *prompter) line(question string) (string, error) {
 		return "", alerts.Mistakef("%s输入的内容超过 %d 字节", "%sthe line is longer than %d bytes", question, maxLine)
 	}
 	if err != nil && (len(b) == 0 || !errors.Is(err, io.EOF)) {
-		return "", alerts.Mistakef("%s没有收到输入", "%snothing came on standard input", question)
+		return "", alerts.Mistakef("%s没有收到输入", "%sstandard input was empty", question)
 	}
 	return strings.TrimRight(string(b), "\r\n"), nil
 }

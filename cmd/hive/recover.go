@@ -15,32 +15,33 @@ import (
 type recoverCmd struct {
 	Dir    string             `required:"" help:"Directory of the surviving station with the most complete record." placeholder:"DIR"`
 	Cell   alerts.CellID      `help:"The cell; by default the station's own." placeholder:"ID"`
-	Voters []alerts.StationID `required:"" help:"All surviving stations that are to vote from now on, this one among them." placeholder:"ID,ID"`
+	Voters []alerts.StationID `required:"" help:"All surviving stations that will vote from now on, including this one." placeholder:"ID,ID"`
 	passphraseFlag
 	Authority string `help:"The county's authority: the exported file, or the directory of the station that holds it. Needed if only village stations are left." placeholder:"FILE|DIR"`
 	Yes       bool   `name:"yes-the-others-are-gone" help:"Confirm that the other voters are lost. Without it nothing is changed."`
 }
 
 func (recoverCmd) Help() string {
-	return `For a cell that has lost most of its voters for good (burnt, stolen, flooded) and therefore records nothing any more.
-Alerts still work; only the record is stopped.
+	return `Use this command if a cell has permanently lost most of its voters (to fire, theft or flood) and no longer records anything.
+Alerts still work; only the record has stopped.
 
-The stations must be running: the one in DIR asks the others how far their copies of the record go. First run the
-command without --yes-the-others-are-gone. It lists the most complete copy first: recover there. Recovery is refused
-while the cell has a leader, while a named survivor does not answer, and at a station that is behind another survivor.
-If the station sees few of the county's stations, check the others before you confirm that they are gone. Entries of the
-survivor's raft log that are not in its record yet are kept.
+The surviving stations must be running, because the station in DIR asks them how complete their copies of the record are.
+First run the command without --yes-the-others-are-gone. It lists the most complete copy first; recover at that station.
+Recovery is refused if the cell has a leader, if a named survivor does not answer, or if this station is behind another
+survivor. If the station sees only a few of the county's stations, check the others before you confirm that they are gone.
+Entries in the survivor's raft log that are not yet in its record are kept.
 
-A voter, a police post or a centre may begin the new epoch itself. If only followers in villages are left, the other
-stations require the county's signature: use --authority with the file of hive authority export, or with the directory
-of the station that holds the authority. Its key stays on the machine where you run this.
+A voter, a police post or a centre can start the new epoch on its own. If only followers in villages are left, the other
+stations require the county's signature. In that case, give --authority the file from hive authority export, or the directory
+of the station that holds the authority. The authority's key stays on the machine where you run the command.
 
-The record then goes on in a new epoch with the named stations as voters; posts and centres become voters by
-themselves, other stations after a day without interruption or with voter: prefer. If lost
-stations come back after all, they follow the new epoch. Events that only they had recorded are judged again and
-recorded as new: a decision that had won may lose. If they may come back soon, wait for them instead. If two halves of a
-cell were both recovered, every station follows the epoch with the higher number, or with the higher hash if the numbers
-are equal, and the other half's events are recorded there as new.`
+The record then continues in a new epoch, with the named stations as voters. Posts and centres become voters automatically;
+other stations do so after a day without interruption, or with voter: prefer.
+
+If lost stations do return, they follow the new epoch. Events that only they had recorded are judged again and recorded as
+new, so a decision that was accepted may now be refused. If the stations may return soon, wait for them instead. If two
+halves of a cell were both recovered, every station follows the epoch with the higher number, or with the higher hash if the
+numbers are equal. The other half's events are recorded there as new.`
 }
 
 const (
@@ -93,7 +94,7 @@ func (c recoverCmd) Run(ctx context.Context, to console) error {
 	}
 	printReplicas(to, survey.Replicas)
 	if len(lagging) > 0 {
-		return fmt.Errorf("%s begins a new epoch, and %s did not follow. Nothing is recorded until most of its voters have: "+
+		return fmt.Errorf("%s began a new epoch, but %s did not follow. Nothing is recorded until most of the cell's voters follow: "+
 			"look at their logs, or recover again with --authority", c.Dir, strings.Join(lagging, ", "))
 	}
 	fmt.Fprintf(to.out, "\nthe record goes on in a new epoch\n")

@@ -24,7 +24,7 @@ import (
 )
 
 type releaseCmd struct {
-	Key     releaseKeyCmd     `cmd:"" help:"Make the county's release key."`
+	Key     releaseKeyCmd     `cmd:"" help:"Create the county's release key."`
 	Sign    releaseSignCmd    `cmd:"" help:"Sign packages, and write the release file that an admin uploads."`
 	Inspect releaseInspectCmd `cmd:"" help:"Check a release file, and show what it holds."`
 }
@@ -113,7 +113,7 @@ type releaseSignCmd struct {
 	keyPassphraseFlag
 	Debs []string `arg:"" name:"deb" help:"The packages of one version: hive for each architecture, and hive-kiosk."`
 	Key  string   `default:"release.key" help:"The private release key." placeholder:"FILE"`
-	To   string   `help:"File to write; hive-VERSION.release unless given. It must not exist yet." placeholder:"FILE"`
+	To   string   `help:"File to write; by default hive-VERSION.release. It must not exist yet." placeholder:"FILE"`
 }
 
 func (releaseSignCmd) Help() string {
@@ -193,7 +193,7 @@ func describeDebs(ctx context.Context, debs []string) (release.Manifest, map[rel
 		if p.Name == release.Station {
 			if format == 0 || m.Format != 0 && format != m.Format {
 				return m, nil, alerts.Mistakef("%s 没有 %s 字段，或与其他软件包不一致；请用 make package 重新生成",
-					"%s lacks the field %s, or differs in it from the others; build it with make package", path, release.FormatField)
+					"%s lacks the field %s, or has a different value than the other packages; build it with make package", path, release.FormatField)
 			}
 			m.Format = format
 		}

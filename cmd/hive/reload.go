@@ -22,8 +22,8 @@ type configCmd struct {
 }
 
 type configCheckCmd struct {
-	File   string `arg:"" optional:"" help:"The config file; station.yaml if none is given." placeholder:"FILE"`
-	Config string `help:"The config file, as hive serve takes it." placeholder:"FILE"`
+	File   string `arg:"" optional:"" help:"The config file; by default station.yaml." placeholder:"FILE"`
+	Config string `help:"The config file, instead of the argument." placeholder:"FILE"`
 }
 
 func (c configCheckCmd) Run(to console) error {
@@ -47,13 +47,14 @@ type reloadCmd struct {
 }
 
 func (c reloadCmd) Help() string {
-	return "The station logs what changed. Only log, voter, backup and the certificate's files take effect at once; everything else needs a restart."
+	return `The station logs what changed. Only log, voter, backup and the certificate files take effect at once; all other settings need
+a restart.`
 }
 
 func (c reloadCmd) Run(to console) error {
 	cfg, err := node.LoadConfig(c.Config)
 	if err != nil {
-		return fmt.Errorf("%w; the station was not signalled and goes on as before", err)
+		return fmt.Errorf("%w; nothing was reloaded, and the station keeps its current config", err)
 	}
 	pid, err := stationPID(cfg.Dir)
 	if err != nil {
@@ -82,7 +83,7 @@ func stationPID(dir string) (pid int, err error) {
 	}
 	var use string
 	if _, err := fmt.Fscanf(f, "process %d (hive %s", &pid, &use); err != nil || use != "serve" {
-		return 0, fmt.Errorf("%s is in use by another command than hive serve", dir)
+		return 0, fmt.Errorf("%s is in use by a command other than hive serve", dir)
 	}
 	return pid, nil
 }

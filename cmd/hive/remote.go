@@ -30,7 +30,7 @@ const (
 
 // endpointFlags say which station a command asks.
 type endpointFlags struct {
-	URL string `help:"A station's address; changes need a police post or centre. By default HIVE_URL, HIVE_PORT on this machine, the county of hive login, or http://127.0.0.1:8080." placeholder:"URL"`
+	URL string `help:"Address of a station; changes need a police post or centre. The default is the first of: HIVE_URL, HIVE_PORT on this machine, the address saved by hive login, http://127.0.0.1:8080." placeholder:"URL"`
 }
 
 // sessionFlags say which station a command asks, and as whom.

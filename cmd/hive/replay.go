@@ -9,17 +9,22 @@ import (
 
 type replayCmd struct {
 	Scenario string   `arg:"" default:"xinzhuang" help:"A file, or the name of a shipped scenario."`
-	URL      []string `help:"Addresses of stations; one is enough, it knows the others. By default HIVE_URL, HIVE_PORT on this machine, the county of hive login, or http://127.0.0.1:8080." placeholder:"URL,…"`
-	Speed    float64  `default:"0" help:"How many times faster than real time: 60 plays an hour in a minute. Waves that stations start by themselves keep real time. 0: 60, and 5000 for a month."`
+	URL      []string `help:"Addresses of stations; one is enough, because it knows the others. The default is the first of: HIVE_URL, HIVE_PORT on this machine, the address saved by hive login, http://127.0.0.1:8080." placeholder:"URL,…"`
+	Speed    float64  `default:"0" help:"How many times faster than real time to play: 60 plays an hour in a minute. Waves that stations start automatically stay in real time. 0 selects 60, or 5000 for a month."`
 }
 
 func (replayCmd) Help() string {
-	return "Plays against a running demo county (hive demo) through its public API, as pages do: people sign in, their devices\nlisten, and the scenario's expectations are checked. Watch it on /kiosk, /patrol and /dispatch. If an expectation fails,\nthe exit code is 1. A month (hive replay month) keeps its order but not its times: the county's clocks are not moved, so\nnothing becomes overdue; make month plays it in virtual time."
+	return `Plays a scenario against a running demo county (hive demo) through the public API, as the pages do: people sign in and their
+devices listen. You can watch on /kiosk, /patrol and /dispatch. The command checks the scenario's expectations; if one fails,
+the exit code is 1.
+
+hive replay month plays a month's events in order, but not at their real times. The county's clocks do not move, so nothing
+becomes overdue. In the source tree, make month plays it in virtual time.`
 }
 
 func (c replayCmd) Run(ctx context.Context, to console) error {
 	if c.Speed < 0 {
-		return fmt.Errorf("--speed %v: it must not be below 0", c.Speed)
+		return fmt.Errorf("--speed %v: the speed must not be negative", c.Speed)
 	}
 	text, err := replay.Read(c.Scenario)
 	if err != nil {

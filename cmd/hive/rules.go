@@ -14,30 +14,31 @@ import (
 )
 
 type rulesCmd struct {
-	Show  rulesShowCmd  `cmd:"" default:"withargs" help:"Print the rules in force (what 'hive rules' alone does)."`
+	Show  rulesShowCmd  `cmd:"" default:"withargs" help:"Print the current rules. This is the default."`
 	Check rulesCheckCmd `cmd:"" help:"Check a file of rules, without a station."`
-	Set   rulesSetCmd   `cmd:"" help:"Put a file of rules in force in the whole county."`
+	Set   rulesSetCmd   `cmd:"" help:"Apply a file of rules to the whole county."`
 
-	Change  rulesChangeCmd  `cmd:"" help:"Change single values of the rules in force, as the form in /admin does."`
-	Offers  rulesOffersCmd  `cmd:"" help:"List, take or decline the changes that this release offers for the rules."`
-	Hear    rulesHearCmd    `cmd:"" help:"Say who would hear an alarm that is raised at a place now."`
-	Explain rulesExplainCmd `cmd:"" help:"Say who holds what people write, for how long, and what each role sees."`
+	Change  rulesChangeCmd  `cmd:"" help:"Change single values in the current rules, as the form in /admin does."`
+	Offers  rulesOffersCmd  `cmd:"" help:"List, accept or decline the rule changes that this release offers."`
+	Hear    rulesHearCmd    `cmd:"" help:"Show who would hear an alarm raised at a place now."`
+	Explain rulesExplainCmd `cmd:"" help:"Show which stations store what people write, for how long, and what each role sees."`
 }
 
 func (rulesCmd) Help() string {
-	return `The rules give each category its grade, rings, questions, codes, evidence, clocks and handlers, and say who may take
-which step. An admin changes them at a police post or centre, while everything runs:
+	return `The rules give each category its grade, rings, questions, codes, evidence, clocks and handlers, and say who may take which
+step. An admin changes them at a police post or centre, while the county is running:
 
     hive rules show > rules.yaml
     $EDITOR rules.yaml                 # keep version: it names the version that you changed
     hive rules check rules.yaml
     hive rules set rules.yaml
 
-Once recorded the file is the next version, and every station applies it from then on; earlier decisions stay as they are.
-If somebody else changed the rules meanwhile, yours are refused, and the error names who did and when.
+Once it is recorded, the file becomes the next version, and every station applies it from then on. Earlier decisions do not
+change. If someone else changed the rules in the meantime, your file is refused, and the error says who changed them and
+when.
 
-Rules that take something away (a role that people have, the category of an open incident, a seal) are listed first, and
-take effect only when you accept that: at the prompt, or with --yes. --dry-run only prints the list.`
+If the new rules remove something (a role that people have, the category of an open incident, a seal), the command lists it
+first. The rules take effect only after you accept the list, at the prompt or with --yes. --dry-run only prints the list.`
 }
 
 type rulesShowCmd struct {
@@ -95,7 +96,7 @@ func (c rulesCheckCmd) Run(to console) error {
 type rulesSetCmd struct {
 	sessionFlags `embed:""`
 	lossFlags
-	File string `arg:"" type:"existingfile" help:"The rules as YAML, changed from the version in force."`
+	File string `arg:"" type:"existingfile" help:"The rules as YAML: an edited copy of the current version."`
 }
 
 func (c rulesSetCmd) Run(ctx context.Context, to console) error {
@@ -168,7 +169,7 @@ func postConfigPart(ctx context.Context, to console, at *remote, f lossFlags, pa
 // notRecorded is the error for a change or map that the station has taken, but could not record in time.
 func notRecorded(what alerts.Text) error {
 	return alerts.Mistakef("%s内没能记入县记录，本站可能和其他站点断开了。%s已保留，记入后自动生效",
-		"not recorded within %s: the home cell may have no leader in reach. The %s is kept and takes effect once it is recorded",
+		"not recorded within %s: the home cell may have no reachable leader. The %s is kept and takes effect once it is recorded",
 		alerts.Text{Zh: fmt.Sprintf("%.0f 秒", recordTimeout.Seconds()), En: recordTimeout.String()}, what)
 }
 

@@ -17,11 +17,11 @@ type rulesExplainCmd struct {
 	endpointFlags `embed:""`
 	jsonFlag
 	File     string `type:"existingfile" help:"Explain the rules in this file, without a station."`
-	Category string `arg:"" optional:"" help:"One category, in full."`
+	Category string `arg:"" optional:"" help:"A category to explain in full."`
 }
 
 func (rulesExplainCmd) Help() string {
-	return `Everything is worked out from the rules in force, by the same functions that decide it at the stations.`
+	return `The explanation is computed from the current rules, by the same code that the stations use.`
 }
 
 func (c rulesExplainCmd) Run(ctx context.Context, to console) error {

@@ -18,12 +18,12 @@ type rulesChangeCmd struct {
 	lossFlags
 	Row    string   `arg:"" optional:"" help:"A category, round or role by name or id, clocks.1 to clocks.4, retention or controller."`
 	Values []string `arg:"" optional:"" help:"FIELD=VALUE; nothing after the = empties the field."`
-	Add    string   `xor:"row" placeholder:"NAME" help:"Add a copy of the category ROW under this name; with the row 'roles' a department, with 'rounds' a round."`
+	Add    string   `xor:"row" placeholder:"NAME" help:"Add a copy of the category ROW under this name. If ROW is 'roles', add a department; if it is 'rounds', add a round."`
 	Remove bool     `xor:"row" help:"Remove the category, round or role."`
 }
 
 func (rulesChangeCmd) Help() string {
-	return `The form of the rules in /admin, on the command line. Comments and everything else in the YAML stay as they are.
+	return `This is the command-line version of the rules form in /admin. It keeps comments and all other values in the YAML.
 
     hive rules change                        # lists the rows
     hive rules change fire                   # lists its fields
@@ -135,7 +135,7 @@ func ruleRow(rows []api.RuleRow, typed string) (api.RuleRow, error) {
 		return api.RuleRow{}, alerts.Mistakef("规则中没有“%s”：运行 hive rules change 可查看各项", "the rules have no %q: 'hive rules change' lists what they have", typed)
 	} else if len(found) > 1 {
 		return api.RuleRow{}, alerts.Mistakef("规则中有 %d 项叫“%s”：运行 hive rules change 查看各项，用第一列的写法",
-			"%d rows of the rules are called %q: 'hive rules change' lists them; give the first column", len(found), typed)
+			"%d rows of the rules are called %q: 'hive rules change' lists them; use the id from its first column", len(found), typed)
 	}
 	return found[0], nil
 }
@@ -159,12 +159,13 @@ type rulesHearCmd struct {
 	sessionFlags `embed:""`
 	jsonFlag
 	File     string `type:"existingfile" help:"Compare with the rules in this file."`
-	Category string `arg:"" help:"By name or id."`
+	Category string `arg:"" help:"The category, by name or id."`
 	Place    string `arg:"" help:"A village, station or grid, by name or id."`
 }
 
 func (rulesHearCmd) Help() string {
-	return `Raises nothing. For each ring it counts who is registered there, and who has an open page or a telephone that can be rung now.`
+	return `The command raises no alarm. For each ring it counts the people registered there, and those who have a page open or a
+telephone that can be rung now.`
 }
 
 func (c rulesHearCmd) Run(ctx context.Context, to console) (err error) {

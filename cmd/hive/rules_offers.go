@@ -13,14 +13,14 @@ type rulesOffersCmd struct {
 	sessionFlags `embed:""`
 	lossFlags
 	jsonFlag
-	Take    []string `placeholder:"ID,…" help:"Make these changes in the rules in force."`
-	Decline []string `placeholder:"ID,…" help:"Do not offer these again. They can still be taken."`
-	Print   bool     `help:"Print the rules with these answers, for 'hive rules set', and change nothing."`
+	Take    []string `placeholder:"ID,…" help:"Apply these changes to the current rules."`
+	Decline []string `placeholder:"ID,…" help:"Do not offer these changes again. You can still apply them with --take."`
+	Print   bool     `help:"Print the rules that --take and --decline would produce, for 'hive rules set', and change nothing."`
 }
 
 func (rulesOffersCmd) Help() string {
-	return `A county keeps its rules over an upgrade. This lists what the new release offers and the rules lack. Nothing changes by
-itself, and the county's own values and comments stay.
+	return `An upgrade does not change a county's rules. This command lists the changes that the new release offers and the rules do not
+have yet. None is applied automatically, and the county's own values and comments are kept.
 
     hive rules offers
     hive rules offers --take settle,errands --dry-run
@@ -69,7 +69,7 @@ func (c rulesOffersCmd) edits(offers []api.RuleOffer) (out []api.RuleEdit, err e
 	for k, id := range slices.Concat(c.Take, c.Decline) {
 		if !slices.ContainsFunc(offers, func(o api.RuleOffer) bool { return o.ID == id }) {
 			return nil, alerts.Mistakef("现在没有“%s”这项新办法：可能已经采用，或不适用于本县。运行 hive rules offers 可查看各项",
-				"%q is not on offer: the rules may have it, or cannot take it; 'hive rules offers' lists what is", id)
+				"%q is not on offer: the rules already have it, or it does not fit them; 'hive rules offers' lists the offers", id)
 		}
 		edit := api.RuleEdit{Do: "take", Section: "offers", Row: id}
 		if k >= len(c.Take) {

@@ -21,7 +21,7 @@ import (
 
 type serveCmd struct {
 	Config     string `default:"station.yaml" help:"The station's config; hive init and hive join write one." placeholder:"FILE"`
-	Log        string `help:"Level and format of the log, instead of the config's: debug, info, warn or error, and json." placeholder:"json"`
+	Log        string `help:"Log level and format, overriding the config: debug, info, warn or error, and optionally json." placeholder:"json"`
 	CPUProfile string `hidden:"" name:"cpu-profile" help:"Write a CPU profile of the whole run, for go tool pprof." placeholder:"FILE"`
 	// A station started by hive demo must end with it, also after kill -9.
 	UntilEOF bool `hidden:"" help:"Stop when standard input ends."`
@@ -29,7 +29,8 @@ type serveCmd struct {
 }
 
 func (c serveCmd) Help() string {
-	return "Runs until Ctrl-C; on SIGHUP it reloads its config and certificate. A relative dir in the config starts from the\nworking directory. /usr/share/doc/hive/station.yaml explains the keys; the archive has that file beside the program."
+	return `The station runs until Ctrl-C. On SIGHUP it reloads its config and certificate. A relative dir in the config is relative to
+the working directory. /usr/share/doc/hive/station.yaml explains the keys; in the archive, that file is next to the program.`
 }
 
 func (c serveCmd) Run(ctx context.Context, to console) (err error) {
@@ -52,7 +53,7 @@ func (c serveCmd) Run(ctx context.Context, to console) (err error) {
 	}
 	cfg, err := node.LoadConfig(c.Config)
 	if errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("%w; hive init and hive join write one, and print how to run it", err)
+		return fmt.Errorf("%w; hive init and hive join write a config file, and print how to run the station", err)
 	}
 	if err != nil {
 		return err

@@ -17,7 +17,7 @@ import (
 )
 
 type snapshotCmd struct {
-	Save    saveCmd          `cmd:"" help:"Save all that a station has of its county to one file."`
+	Save    saveCmd          `cmd:"" help:"Save all of a station's county data to one file."`
 	Inspect inspectCmd       `cmd:"" help:"Check every byte of a snapshot and list its content."`
 	Restore restoreRecordCmd `cmd:"" help:"Restore a county from a snapshot, at a station that has not run yet."`
 }
@@ -37,8 +37,8 @@ certificates and the expelled stations, with a hash over everything, signed by t
 
 Save at a county centre, which follows every cell; elsewhere the output lists the cells that are not inside.
 
-It holds what people said and where they were, as far as this station may hold it, in clear text: keep it as you keep case files, and
-delete it when its texts should be gone. Photos are not inside.`
+A snapshot is not encrypted. It contains what people said and where they were, as far as this station may store that. Protect
+it as you would a case file, and delete it when its texts are due to be erased. It contains no photos.`
 }
 
 func (c saveCmd) Run(ctx context.Context, to console) (err error) {
@@ -108,7 +108,7 @@ func syncDir(dir string) error {
 
 // erasedFlag names what was erased since a snapshot.
 type erasedFlag struct {
-	Erased string `help:"What the county erased: the output of 'hive erase --json', kept beside the snapshots." placeholder:"FILE"`
+	Erased string `help:"The list of the county's erasures: the output of 'hive erase --json'. Keep it with the snapshots." placeholder:"FILE"`
 }
 
 // read returns the orders in the file; none without one.
@@ -134,7 +134,7 @@ type inspectCmd struct {
 }
 
 func (inspectCmd) Help() string {
-	return "It finds any flipped bit. Of a damaged file it lists what could be read."
+	return `The check detects even a single changed bit. If the file is damaged, the command lists the parts that it could read.`
 }
 
 func (c inspectCmd) Run(to console) error {
@@ -161,29 +161,29 @@ func (c inspectCmd) Run(to console) error {
 
 type restoreRecordCmd struct {
 	erasedFlag
-	Dir  string `required:"" help:"Directory of the station: of the same county, and not run yet." placeholder:"DIR"`
+	Dir  string `required:"" help:"Directory of a station of the same county that has never run." placeholder:"DIR"`
 	File string `arg:"" help:"The snapshot."`
 	Yes  bool   `name:"yes-the-others-are-gone" help:"Confirm that no station with a later record is left. Without it the file is only checked."`
 }
 
 func (restoreRecordCmd) Help() string {
-	return `For a county that has lost all its stations, or a cell that has lost all with its record. While one of them is left, use
-hive recover there instead: it has more than any file.
+	return `Use this command if a county has lost all its stations, or a cell has lost every station that had its record. If one such
+station is left, run hive recover there instead, because it has more data than any snapshot.
 
     hive authority restore --from SAFE --dir DIR
     hive init --dir DIR …                         the same county and cell: creates the station and its keys
     hive snapshot restore FILE --dir DIR --yes-the-others-are-gone
     hive serve --config DIR/station.yaml
 
-The records of all cells in the file go on in a new epoch with this station as their only voter. Other stations join as
-usual and become the voters of their cells: posts and centres at once, others after a day or with voter: prefer.
-This station gives up its vote in a cell that is not its own once three others vote there. If an old
-station turns up after all, it follows the new epoch, and events that only it had are recorded then.
-Cells that are not in the file are not restored: see hive snapshot save.
+The records of all cells in the file continue in a new epoch, with this station as their only voter. Other stations join as
+usual and become voters of their cells: posts and centres at once, others after a day or with voter: prefer. This station
+gives up its vote in another cell once three other stations vote there. If an old station does return, it follows the new
+epoch, and events that only it had are then recorded. Cells that are not in the file are not restored; see hive snapshot
+save.
 
-What the county ordered to erase before the snapshot was made is not inside. For later orders, give the latest list of them, which
-'hive erase --json' prints: --erased leaves their texts out, and says which to repeat. Without it they are applied when a station that
-has them turns up.`
+A snapshot does not contain texts that were erased before it was saved. For later erasures, give --erased the latest output
+of 'hive erase --json'. The command then omits those texts, and tells you which orders to repeat. Without --erased, later
+orders are applied when a station that has them returns.`
 }
 
 func (c restoreRecordCmd) Run(to console) error {

@@ -18,11 +18,11 @@ import (
 type stationsCmd struct {
 	List    stationsListCmd    `cmd:"" default:"withargs" help:"List the county's villages and stations, with or without a box."`
 	Add     stationsAddCmd     `cmd:"" help:"Add a village or station; its box can come later."`
-	Correct stationsCorrectCmd `cmd:"" help:"Correct the name, township, kind or place of one."`
-	Remove  stationsRemoveCmd  `cmd:"" help:"Remove one that has no box."`
-	Pair    stationsPairCmd    `cmd:"" help:"Make the box that shows a code one of those that have none."`
-	Import  stationsImportCmd  `cmd:"" help:"Add and correct many from a spreadsheet."`
-	Export  stationsExportCmd  `cmd:"" help:"Write all of them as a spreadsheet that can be imported again."`
+	Correct stationsCorrectCmd `cmd:"" help:"Correct the name, township, kind or place of a village or station."`
+	Remove  stationsRemoveCmd  `cmd:"" help:"Remove a village or station that has no box."`
+	Pair    stationsPairCmd    `cmd:"" help:"Pair the box that shows a code with a village or station that has no box."`
+	Import  stationsImportCmd  `cmd:"" help:"Add and correct villages and stations from a spreadsheet."`
+	Export  stationsExportCmd  `cmd:"" help:"Export all villages and stations to a spreadsheet that can be imported again."`
 }
 
 type stationsListCmd struct {
@@ -61,7 +61,7 @@ func (b sessionFlags) stations(ctx context.Context) (at *remote, all api.Station
 }
 
 type datumFlag struct {
-	Datum string `help:"Where coordinates came from: gcj02 or 高德, bd09 or 百度, wgs84 or gps. Required with coordinates." placeholder:"DATUM"`
+	Datum string `help:"The datum of the coordinates: gcj02 or 高德, bd09 or 百度, wgs84 or gps. Required with coordinates." placeholder:"DATUM"`
 }
 
 // listedFlags describe a village or station.
@@ -82,7 +82,7 @@ type stationsAddCmd struct {
 	sessionFlags `embed:""`
 	listedFlags  `embed:""`
 	Name         string `arg:"" help:"Its name, such as 南石村."`
-	ID           string `help:"Its id, such as its official code; by default one is made."`
+	ID           string `help:"Its id, such as its official code; by default one is generated."`
 }
 
 func (c stationsAddCmd) Run(ctx context.Context, to console) error {
@@ -92,7 +92,7 @@ func (c stationsAddCmd) Run(ctx context.Context, to console) error {
 // stationArg names the station that a command changes.
 type stationArg struct {
 	Station string `arg:"" help:"Its id, its name, or township and name, such as 韩村镇南石村."`
-	Yes     bool   `help:"Accept what the change takes away. Without it you are asked at a terminal, and a script is refused."`
+	Yes     bool   `help:"Accept what the change removes. Without this flag, the command asks at a terminal and fails in a script."`
 }
 
 type stationsCorrectCmd struct {
@@ -175,7 +175,7 @@ func stationNamed(all []api.StationView, text string) (alerts.StationID, error) 
 	case len(named) > 1:
 		return "", alerts.Mistakef("有几个都叫“%s”，请改用编号：%s", "several are called %s; give the id: %s", text, alerts.SomeStations(named))
 	case len(like) > 0:
-		return "", alerts.Mistakef("没有叫“%s”的村庄站点。相近的有：%s", "there is no village or station %s; like it are %s", text, alerts.SomeStations(like))
+		return "", alerts.Mistakef("没有叫“%s”的村庄站点。相近的有：%s", "there is no village or station %s; similar names are %s", text, alerts.SomeStations(like))
 	}
 	return "", alerts.Mistakef("没有叫“%s”的村庄站点。hive stations 会列出全部。", "there is no village or station %s; hive stations lists them", text)
 }

@@ -18,7 +18,8 @@ type statusCmd struct {
 }
 
 func (statusCmd) Help() string {
-	return "Everything is as this one station sees it: another may see it differently while links fail."
+	return `The output is one station's view. Another station's view may differ while links are down. If HIVE_TOKEN is set, the command
+uses that session instead of the one saved by hive login.`
 }
 
 const statusWait = 5 * time.Second

@@ -11,10 +11,10 @@ import (
 )
 
 type territoryCmd struct {
-	Show   territoryShowCmd   `cmd:"" default:"withargs" help:"List the county's areas (what 'hive territory' alone does)."`
+	Show   territoryShowCmd   `cmd:"" default:"withargs" help:"List the county's areas. This is the default."`
 	Check  territoryCheckCmd  `cmd:"" help:"Check a file of areas: without a station, or with --url against the county's data."`
 	Import territoryImportCmd `cmd:"" help:"Add the areas of a file to the county's territory, or replace it."`
-	Export territoryExportCmd `cmd:"" help:"Print the territory in force as GeoJSON."`
+	Export territoryExportCmd `cmd:"" help:"Print the current territory as GeoJSON."`
 }
 
 func (territoryCmd) Help() string {
@@ -45,10 +45,10 @@ A file of hydrants, ponds or defibrillators, also a spreadsheet with longitude a
 
     hive territory import hydrants.xlsx --datum gcj02
 
-Roles, rounds and incidents name areas by id, so keep the ids. If the file takes something away from them, import lists
-it and goes on only when you accept that: at the prompt, or with --yes. --dry-run only prints the list.
+Roles, rounds and incidents refer to areas by id, so keep the ids. If the file removes something that they use, import lists
+it and continues only after you accept the list, at the prompt or with --yes. --dry-run only prints the list.
 
-configs/territory.geojson of HiveMesh is an example.`
+For an example of the format, run hive territory export against the demo county (hive demo).`
 }
 
 // territory fetches the territory in force.

@@ -18,12 +18,12 @@ import (
 // areaFileFlags say how a file of areas is read. What they leave out is guessed.
 type areaFileFlags struct {
 	ID      string `help:"The field with each area's id or code; - for none." placeholder:"FIELD"`
-	Name    string `help:"The field with its name." placeholder:"FIELD"`
-	Parent  string `help:"The field with the id or name of the area around it; - for none." placeholder:"FIELD"`
-	Level   string `help:"The field with its kind; - for none." placeholder:"FIELD"`
-	Kind    string `enum:",county,township,village,grid,street" default:"" help:"The kind of all areas. A village without a grid becomes one."`
+	Name    string `help:"The field with each area's name." placeholder:"FIELD"`
+	Parent  string `help:"The field with the id or name of the parent area; - for none." placeholder:"FIELD"`
+	Level   string `help:"The field with each area's kind; - for none." placeholder:"FIELD"`
+	Kind    string `enum:",county,township,village,grid,street" default:"" help:"The kind of all areas in the file. A village that has no grid also becomes a grid."`
 	Datum   string `enum:",wgs84,gcj02,bd09" default:"" help:"The file's coordinates: wgs84 (GPS, CGCS2000), gcj02 (高德, 腾讯) or bd09 (百度)."`
-	Nearby  string `enum:",-,any,hydrant,pond,aed" default:"" help:"Read it for hydrants, ponds and defibrillators: any tells them apart, a kind takes all as that; - reads it for areas."`
+	Nearby  string `enum:",-,any,hydrant,pond,aed" default:"" help:"Read the file as hydrants, ponds and defibrillators. any detects the kind of each; hydrant, pond or aed sets it for all; - reads the file as areas."`
 	Add     bool   `xor:"mode" help:"Keep the areas that the file does not have. The default for files from other tools."`
 	Replace bool   `xor:"mode" help:"Remove the areas that the file does not have. The default for files in the format of export."`
 }
@@ -110,7 +110,7 @@ func (c *remote) territoryCounty(ctx context.Context) (county node.TerritoryCoun
 
 type territoryCheckCmd struct {
 	areaFileFlags
-	URL  string `help:"Hold it against what this station's county knows, as import does: its territory, where stations stand, and who its people are." placeholder:"URL"`
+	URL  string `help:"Check the file against this station's county, as import does: its territory, the stations' positions and its people." placeholder:"URL"`
 	File string `arg:"" type:"existingfile" help:"GeoJSON, a zipped shapefile, KML, KMZ, an OpenStreetMap extract, or a spreadsheet of hydrants, ponds or defibrillators."`
 }
 

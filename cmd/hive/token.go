@@ -18,13 +18,16 @@ import (
 type tokenCmd struct {
 	identityFlags
 	Dir      string        `required:"" help:"Directory of the station where hive init was run." placeholder:"DIR"`
-	Addr     []string      `help:"Mesh addresses at which the new station reaches that one, or any post or centre; by default its advertise or mesh address, or those of its relays." placeholder:"HOST:PORT,…"`
+	Addr     []string      `help:"Mesh addresses at which the new station reaches the station in --dir, or any post or centre. The default is that station's advertise or mesh address, or the addresses of its relays." placeholder:"HOST:PORT,…"`
 	Life     time.Duration `default:"24h" help:"How long the token is valid."`
-	Replaces string        `help:"Id or name of a station whose disk is gone: the new station replaces it, under an id of its own." placeholder:"STATION"`
+	Replaces string        `help:"Id or name of a station whose disk is lost. The new station replaces it and gets a new id." placeholder:"STATION"`
 }
 
 func (tokenCmd) Help() string {
-	return "--station takes the id or the name of a village or station that hive stations lists.\n\nThe token names its station and pins the county's authority. Whoever has it can join as that station until it expires:\nhand it over like a key. The station with the authority must be running when it is used."
+	return `--station takes the id or the name of a village or station that hive stations lists.
+
+The token names its station and identifies the county's authority. Anyone who has it can join as that station until it
+expires, so protect it like a key. The station that holds the authority must be running when the token is used.`
 }
 
 // newIdentity returns the identity that the token is for. A replacement has the cell, kind and name of the station that it
@@ -33,7 +36,7 @@ func (c tokenCmd) newIdentity(data *node.CountyFile) (trust.Who, error) {
 	if c.Replaces == "" {
 		given, err := node.HasIssued(c.Dir, alerts.StationID(c.Station))
 		if given {
-			err = fmt.Errorf("--station %s: that id is taken, and an id belongs to one key for life. If that station is gone, --replaces %s replaces it by a new one", c.Station, c.Station)
+			err = fmt.Errorf("--station %s: that id is taken, and ids cannot be reused. If that station is gone, use --replaces %s to replace it with a new one", c.Station, c.Station)
 		}
 		if err != nil {
 			return trust.Who{}, err
@@ -55,7 +58,7 @@ func (c tokenCmd) newIdentity(data *node.CountyFile) (trust.Who, error) {
 		who.Station, err = node.SuccessorID(c.Dir, alerts.StationID(c.Replaces))
 	}
 	if err == nil && who.Station == alerts.StationID(c.Replaces) {
-		err = fmt.Errorf("--station %s: an id belongs to one key for life; leave --station out, or give another one", wish)
+		err = fmt.Errorf("--station %s: ids cannot be reused; leave --station out, or give another one", wish)
 	}
 	return who, err
 }

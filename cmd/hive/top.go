@@ -20,13 +20,14 @@ import (
 type topCmd struct {
 	endpointFlags `embed:""`
 	jsonFlag
-	Every time.Duration `default:"2s" help:"How often to look again."`
+	Every time.Duration `default:"2s" help:"How often to refresh."`
 	Wide  bool          `help:"Show all columns, however long the lines get."`
 }
 
 func (topCmd) Help() string {
-	return `It shows what the stations page shows, trouble first. Ask a police post or centre: other stations have only their own
-details. hive status shows one station in detail. Ctrl-C ends it. Into a file or a pipe, or with --json, it prints once.`
+	return `Shows the same information as the stations page, with problems first. Connect to a police post or centre, because other
+stations have details only about themselves. hive status shows one station in detail. Press Ctrl-C to quit. If the output is
+a file or a pipe, or with --json, the command prints once and exits.`
 }
 
 const (
@@ -39,7 +40,7 @@ const (
 
 func (c topCmd) Run(ctx context.Context, to console) error {
 	if c.Every < topFastest {
-		return fmt.Errorf("--every %s: at least %s", c.Every, topFastest)
+		return fmt.Errorf("--every %s: the interval must be at least %s", c.Every, topFastest)
 	}
 	at, err := c.open()
 	if err != nil {

@@ -16,13 +16,13 @@ import (
 const upgradePath, releasePath = "/v1/upgrade", "/v1/upgrade/release"
 
 type upgradeCmd struct {
-	Status   upgradeStatusCmd   `cmd:"" default:"withargs" help:"Show how far the upgrade has come, trouble first (what 'hive upgrade' alone does)."`
+	Status   upgradeStatusCmd   `cmd:"" default:"withargs" help:"Show the progress of the upgrade, with problems first. This is the default."`
 	Upload   upgradeUploadCmd   `cmd:"" help:"Offer a signed release to the county. Nothing is installed yet."`
-	Start    upgradeStartCmd    `cmd:"" help:"Begin with the stations named."`
-	Rest     upgradeRestCmd     `cmd:"" help:"Let the other stations follow now."`
-	Stop     upgradeStopCmd     `cmd:"" help:"Begin no further installation."`
-	Resume   upgradeResumeCmd   `cmd:"" help:"Go on after a stop or a failure."`
-	Withdraw upgradeWithdrawCmd `cmd:"" help:"Take the release back. Stations that have installed it keep it."`
+	Start    upgradeStartCmd    `cmd:"" help:"Start the upgrade at the named stations."`
+	Rest     upgradeRestCmd     `cmd:"" help:"Upgrade the remaining stations now."`
+	Stop     upgradeStopCmd     `cmd:"" help:"Stop the upgrade: no further installation starts."`
+	Resume   upgradeResumeCmd   `cmd:"" help:"Continue after a stop or a failure."`
+	Withdraw upgradeWithdrawCmd `cmd:"" help:"Withdraw the release. Stations that have installed it keep it."`
 }
 
 func (upgradeCmd) Help() string {
@@ -32,13 +32,14 @@ func (upgradeCmd) Help() string {
     hive upgrade start xinzhuang zhangyong
     hive upgrade
 
-The rest follow when the first have kept the release. A box that goes back, refuses it or falls silent stops the upgrade.`
+The remaining stations follow once the first ones have installed and kept the release. The upgrade stops if a box rolls back,
+refuses the release or stops responding.`
 }
 
 type upgradeStatusCmd struct {
 	sessionFlags `embed:""`
 	jsonFlag
-	All bool `help:"Also list the stations that run the release, or that it has not come to."`
+	All bool `help:"Also list stations that already run the release, and those that the upgrade has not reached yet."`
 }
 
 func (c upgradeStatusCmd) Run(ctx context.Context, to console) error {
@@ -93,8 +94,8 @@ func (c upgradeUploadCmd) Run(ctx context.Context, to console) error {
 
 type upgradeStartCmd struct {
 	sessionFlags `embed:""`
-	Hold         bool               `help:"The rest wait for 'hive upgrade rest', and do not follow by themselves."`
-	First        []alerts.StationID `arg:"" name:"station" help:"Ids of the stations that go first."`
+	Hold         bool               `help:"Do not upgrade the remaining stations until you run 'hive upgrade rest'."`
+	First        []alerts.StationID `arg:"" name:"station" help:"Ids of the stations to upgrade first."`
 }
 
 func (c upgradeStartCmd) Run(ctx context.Context, to console) error {
@@ -119,7 +120,7 @@ func (c upgradeStopCmd) Run(ctx context.Context, to console) error {
 
 type upgradeResumeCmd struct {
 	sessionFlags `embed:""`
-	Retry        bool `help:"Give the stations that failed another try. Otherwise they are left out."`
+	Retry        bool `help:"Retry the stations that failed. Without this flag they are skipped."`
 }
 
 func (c upgradeResumeCmd) Run(ctx context.Context, to console) error {

@@ -172,7 +172,7 @@ func (v vocabulary) parseGrants(r grantText) (out []alerts.Grant, err error) {
 			return nil, err
 		}
 		if g.Role == alerts.Admin && g.Area != "" {
-			return nil, alerts.Mistakef("管理员管全县，请去掉范围“%s”", "an admin is the whole county's; leave out the area %s", r.area)
+			return nil, alerts.Mistakef("管理员管全县，请去掉范围“%s”", "an admin's role covers the whole county; leave out the area %s", r.area)
 		}
 		out = append(out, g)
 	}

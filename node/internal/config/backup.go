@@ -31,7 +31,7 @@ func (b Backup) Keys() (out []age.Recipient, err error) {
 	for k, text := range b.Recipients {
 		r, err := age.ParseX25519Recipient(text)
 		if err != nil {
-			return nil, fmt.Errorf("recipient %d is no public key of age, which begins with age1 and has 62 characters", k+1)
+			return nil, fmt.Errorf("recipient %d is not an age public key; such a key begins with age1 and has 62 characters", k+1)
 		}
 		out = append(out, r)
 	}
@@ -44,13 +44,13 @@ func (b Backup) Check(dir string) error {
 	switch {
 	case b.Folder == "" && len(b.Recipients) == 0 && b.Keep == 0:
 	case b.Folder == "" || len(b.Recipients) == 0:
-		err = errors.New("folder and recipients go together; hive backup setup writes both")
+		err = errors.New("folder and recipients must both be set; hive backup setup writes both")
 	case !filepath.IsAbs(b.Folder):
-		err = fmt.Errorf("the folder %q is no absolute path", b.Folder)
+		err = fmt.Errorf("the folder %q is not an absolute path", b.Folder)
 	case Inside(dir, b.Folder):
-		err = fmt.Errorf("the folder %q lies in the station's directory, and would be lost with it", b.Folder)
+		err = fmt.Errorf("the folder %q is inside the station's directory and would be lost with it; choose a folder on another disk", b.Folder)
 	case b.Kept() < MinKeep:
-		err = fmt.Errorf("keep is %d or more", MinKeep)
+		err = fmt.Errorf("keep must be %d or more", MinKeep)
 	}
 	if err != nil {
 		return fmt.Errorf("backup: %w", err)

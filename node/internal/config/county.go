@@ -108,7 +108,7 @@ func (c *County) Check() error {
 			bad("网格 %s：%v", "grid %s: %v", g.ID, err)
 		}
 		if g.Radius <= 0 {
-			bad("网格 %s：半径要写成大于 0 的米数", "grid %s: radius must be metres above 0", g.ID)
+			bad("网格 %s：半径要写成大于 0 的米数", "grid %s: radius must be greater than 0, in metres", g.ID)
 		}
 	}
 	for _, p := range c.People {

@@ -35,10 +35,10 @@ func (c Notifiers) Check() error {
 			errs = append(errs, errors.New(text))
 		}
 	}
-	bad(c.Contacts != "" && c.Webhook == "" && c.SMS == "", "carriers: contacts needs a webhook or sms to reach them by")
-	bad((c.Webhook != "") != (c.Secret != ""), "carriers: webhook and webhook_secret go together")
+	bad(c.Contacts != "" && c.Webhook == "" && c.SMS == "", "carriers: contacts needs webhook or sms to send the messages")
+	bad((c.Webhook != "") != (c.Secret != ""), "carriers: webhook and webhook_secret must both be set")
 	bad(c.DutyNumber != "" && c.SMS == "", "carriers: duty_number needs sms, the modem that rings it")
-	bad(c.SMSPerDay != nil && *c.SMSPerDay < 0 || c.CallsPerDay != nil && *c.CallsPerDay < 0, "carriers: sms_per_day and calls_per_day are 0 or more")
+	bad(c.SMSPerDay != nil && *c.SMSPerDay < 0 || c.CallsPerDay != nil && *c.CallsPerDay < 0, "carriers: sms_per_day and calls_per_day must be 0 or more")
 	if _, err := sheet.Digits(c.DutyNumber); err != nil {
 		errs = append(errs, fmt.Errorf("carriers: duty_number: %w", err))
 	}

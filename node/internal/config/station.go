@@ -132,7 +132,7 @@ func (c Station) Check() error {
 	var errs []error
 	bad := func(format string, a ...any) { errs = append(errs, fmt.Errorf(format, a...)) }
 	if c.Dir == "" {
-		bad("dir: missing; say where the station keeps its data")
+		bad("dir: missing; set it to the directory for the station's data")
 	}
 	for key, addr := range map[string]string{"http": c.HTTP, "mesh": c.Mesh} {
 		if err := checkAddr(addr); err != nil {
@@ -185,7 +185,7 @@ func checkAddr(addr string) error {
 		return fmt.Errorf("%q is not host:port", addr)
 	}
 	if n, err := strconv.Atoi(p); err != nil || n < 0 || n > 65535 {
-		return fmt.Errorf("%q: the port is not 0 to 65535", addr)
+		return fmt.Errorf("%q: the port must be from 0 to 65535", addr)
 	}
 	return nil
 }

@@ -22,18 +22,18 @@ func (c Station) checkWeb() (errs []error) {
 	}
 	for key, given := range map[string]bool{"url": c.URL != "", "certificate": c.Certificate != Certificate{}} {
 		if c.Demo && given {
-			bad("%s: a demo takes anybody at his word, so it is for this machine only; leave %[1]s out, or set demo to false", key)
+			bad("%s: a demo does not check who signs in, so it is for this machine only; leave %[1]s out, or set demo to false", key)
 		}
 	}
 	if (c.Certificate.Cert == "") != (c.Certificate.Key == "") {
-		bad("certificate: cert and key go together: say both files, or neither")
+		bad("certificate: cert and key go together: set both, or neither")
 	}
 	errs = append(errs, c.checkACME()...)
 	if c.Kiosk != "" && c.Kiosk != NoKiosk {
 		if err := checkAddr(c.Kiosk); err != nil {
 			bad("kiosk: %w", err)
 		} else if !IsLoopback(c.Kiosk) {
-			bad("kiosk: whoever opens %s is taken for the station's own kiosk, so it must be loopback: 127.0.0.1:%s, or %s", c.Kiosk, PortOf(c.Kiosk), NoKiosk)
+			bad("kiosk: every request to %s is trusted as the station's own kiosk, so it must be loopback: 127.0.0.1:%s, or %s", c.Kiosk, PortOf(c.Kiosk), NoKiosk)
 		}
 	}
 	return errs
@@ -46,16 +46,16 @@ func checkURL(raw string) error {
 		return fmt.Errorf("%q is not an address such as https://xinzhuang.yongqing.example", raw)
 	}
 	if u.Scheme != "https" {
-		return fmt.Errorf("%q: browsers give position, camera and a lasting key to https pages only; begin it with https://", raw)
+		return fmt.Errorf("%q: browsers allow location, camera and stored keys only on https pages; begin it with https://", raw)
 	}
 	if strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.Fragment != "" || u.User != nil {
-		return fmt.Errorf("%q: a station needs a name or a port of its own, nothing may follow it", raw)
+		return fmt.Errorf("%q: a station needs its own name or port; remove everything after the name and port", raw)
 	}
 	if _, err := netip.ParseAddr(u.Hostname()); err == nil {
-		return fmt.Errorf("%q: certificates are for names, and a number changes; give the station a name", raw)
+		return fmt.Errorf("%q: certificates are issued for names, and IP addresses change; give the station a name", raw)
 	}
 	if strings.Contains(u.Host, "*") {
-		return fmt.Errorf("%q: say this station's own name", raw)
+		return fmt.Errorf("%q: give this station's own name", raw)
 	}
 	return nil
 }
