@@ -28,6 +28,9 @@ const (
 	portEnv = "HIVE_PORT" // HTTP port of a station on this machine
 )
 
+// tokenEnv holds a session token, which takes precedence over the saved login.
+const tokenEnv = "HIVE_TOKEN"
+
 // endpointFlags say which station a command asks.
 type endpointFlags struct {
 	URL string `help:"Address of a station; changes need a police post or centre. The default is the first of: HIVE_URL, HIVE_PORT on this machine, the address saved by hive login, http://127.0.0.1:8080." placeholder:"URL"`
@@ -50,13 +53,23 @@ type remote struct {
 }
 
 // open returns a remote for the station that flags, environment or a saved login name.
-func (a endpointFlags) open() (*remote, error) {
+func (a endpointFlags) open() (*remote, error) { return a.openWith(os.Getenv(tokenEnv)) }
+
+// open is that of endpointFlags, with the session of --token.
+func (p sessionFlags) open() (*remote, error) { return p.openWith(p.Token) }
+
+// openWith is open with the session of a token; if that is empty, with the saved login's.
+func (a endpointFlags) openWith(token string) (*remote, error) {
 	kept, err := loadLogins()
 	at, explicit := a.address(kept)
 	if err != nil && !explicit {
 		return nil, err
 	}
-	return newRemote(at, kept)
+	c, err := newRemote(at, kept)
+	if err == nil && token != "" {
+		c.token, c.login = token, nil
+	}
+	return c, err
 }
 
 // address returns where to ask, and whether flags or environment named it, rather than a saved login or the default.
@@ -147,8 +160,6 @@ func (p sessionFlags) signIn(ctx context.Context) (*remote, error) {
 	switch {
 	case err != nil:
 		return nil, err
-	case p.Token != "":
-		c.token, c.login = p.Token, nil
 	case c.token != "":
 	case c.login != nil:
 		return nil, c.sessionEnded(alerts.Mistakef("%s 到期", "it ended at %s", c.login.Expires.In(alerts.ChinaTime).Format(time.DateTime)))

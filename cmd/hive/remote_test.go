@@ -46,3 +46,21 @@ func TestAStationWithoutACertificateIsNotTakenForAbsent(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 }
+
+// Commands that only read ignored HIVE_TOKEN, so a script could change a county but not see its status.
+func TestReadingCommandsSendTheTokenOfTheEnvironment(t *testing.T) {
+	station := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if got := r.Header.Get("Authorization"); got != "Bearer of-the-script" {
+			t.Errorf("%s is asked with %q", r.URL.Path, got)
+		}
+		w.Header().Set("Content-Type", "application/json")
+		_, _ = io.WriteString(w, "{}")
+	}))
+	defer station.Close()
+	t.Setenv(tokenEnv, "of-the-script")
+	for _, command := range []string{"status", "cells"} {
+		if _, err := hive(t, command, "--url", station.URL); err != nil {
+			t.Errorf("%s: %v", command, err)
+		}
+	}
+}
