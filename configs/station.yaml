@@ -7,7 +7,7 @@ dir: ./county/xinzhuang
 # HTTP; other machines get by plain HTTP only what monitoring needs.
 http: 127.0.0.1:8081
 
-# How people open this station from other machines; ui/manual/https.md compares the ways. All of it is optional, and a
+# How people open this station from other machines; /manual/https compares the ways. All of it is optional, and a
 # demo uses none of it.
 # # Its own name, without a path. Empty: the name in its certificate.
 # url: https://xinzhuang.yongqing.example
@@ -34,7 +34,7 @@ mesh: 127.0.0.1:9081
 
 # Where other stations dial this one, if that is not the machine's own address: the name or public address of a router
 # that forwards the mesh port. Without a port, that of mesh. A station that cannot be dialled needs nothing here: it
-# links to relays by itself. See ui/manual/networks.md.
+# links to relays by itself. See /manual/networks.
 # advertise: hancun-post.yongqing.example:9080
 
 # Mesh addresses of stations to contact first. Addresses learned later are kept on disk.

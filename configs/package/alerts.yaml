@@ -1,5 +1,5 @@
 # Prometheus alert rules for a county's stations: name the file under rule_files. What each one asks of you is on the
-# page "Watch a station" of the manual.
+# page /manual/watching of the manual.
 groups:
   - name: hivemesh
     rules:
