@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
 	"hivemesh/node"
 )
@@ -51,7 +52,7 @@ func (exportCmd) Help() string {
 	return `Anyone who has this file can admit and expel stations. Encrypt it with a passphrase and keep it in a safe. If the first
 station is lost and there is no copy, the county keeps working but can no longer admit or expel stations.
 
-Use a passphrase of at least 16 varied characters, such as six random words; one with fewer than 8 is refused. The encrypted
+Use a passphrase of at least 16 varied characters, such as six random words; a weaker one gets a warning. The encrypted
 file is in the age format (age-encryption.org), so age --decrypt also opens it.
 
 Export again after each hive join and hive expel, because the file also lists the ids in use. Nightly backups (hive backup
@@ -63,7 +64,9 @@ func (c exportCmd) Run(to console) error {
 	if err != nil {
 		return err
 	}
-	if err := node.ExportAuthority(c.Dir, c.To, passphrase); err != nil {
+	if err := node.ExportAuthority(c.Dir, c.To, passphrase); errors.Is(err, fs.ErrExist) {
+		return alerts.Mistakef("%[2]s 已存在，不会覆盖。请用 --to 另写一个文件名", "%[1]v; an export never overwrites %[2]s, so name a new file with --to", err, c.To)
+	} else if err != nil {
 		return err
 	}
 	fmt.Fprintf(to.out, "the county's authority is in %s, readable by you alone\n", c.To)

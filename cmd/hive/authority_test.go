@@ -39,3 +39,14 @@ func TestTheWebAuthority(t *testing.T) {
 		t.Errorf("where there is no authority: %v", err)
 	}
 }
+
+func TestAnExportNeverOverwrites(t *testing.T) {
+	_, dir, _ := initOwnCounty(t)
+	export := []string{"authority", "export", "--dir", dir, "--to", filepath.Join(t.TempDir(), "authority")}
+	if _, err := hive(t, export...); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := hive(t, export...); err == nil || !strings.Contains(err.Error(), "name a new file with --to") {
+		t.Errorf("export over an earlier one: %v", err)
+	}
+}
