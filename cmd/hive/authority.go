@@ -45,7 +45,8 @@ func (f passphraseFlag) read() (string, error) {
 type exportCmd struct {
 	passphraseFlag
 	Dir string `required:"" help:"Directory of the station that holds the county's authority." placeholder:"DIR"`
-	To  string `required:"" help:"File to write; it must not exist yet." placeholder:"FILE"`
+	orConfig
+	To string `required:"" help:"File to write; it must not exist yet." placeholder:"FILE"`
 }
 
 func (exportCmd) Help() string {
@@ -93,6 +94,7 @@ type restoreCmd struct {
 	passphraseFlag
 	From string `required:"" help:"The exported file." placeholder:"FILE"`
 	Dir  string `required:"" help:"Directory of the station that is to admit new stations from now on." placeholder:"DIR"`
+	orConfig
 }
 
 func (restoreCmd) Help() string {
@@ -115,7 +117,8 @@ func (c restoreCmd) Run(to console) error {
 
 type webCmd struct {
 	jsonFlag
-	Dir    string `required:"" help:"Directory of the station that holds the county's authority." placeholder:"DIR"`
+	Dir string `required:"" help:"Directory of the station that holds the county's authority." placeholder:"DIR"`
+	orConfig
 	Domain string `help:"The domain under which each station has its name, as in STATION.yongqing.example." placeholder:"NAME"`
 	Anew   bool   `help:"Replace the web authority with one for another domain. Every office PC must then install the new root."`
 	To     string `help:"Also write the root certificate to this file." placeholder:"FILE"`

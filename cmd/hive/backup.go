@@ -24,6 +24,7 @@ type backupCmd struct {
 type backupNowCmd struct {
 	jsonFlag
 	Dir string `default:"/var/lib/hive" help:"Directory of the station." placeholder:"DIR"`
+	orConfig
 }
 
 func (c backupNowCmd) Run(ctx context.Context, to console) error {
@@ -62,8 +63,9 @@ func printMissing(to console, m node.BackupMissing) {
 }
 
 type backupSetupCmd struct {
-	Folder    string   `arg:"" help:"Folder for the backups, on another disk or on another machine's share."`
-	Dir       string   `default:"/var/lib/hive" help:"Directory of the station." placeholder:"DIR"`
+	Folder string `arg:"" help:"Folder for the backups, on another disk or on another machine's share."`
+	Dir    string `default:"/var/lib/hive" help:"Directory of the station." placeholder:"DIR"`
+	orConfig
 	NewKey    string   `help:"Create a backup key and write it to this file. Put it on a USB stick, not on the station." placeholder:"FILE"`
 	Recipient []string `help:"An age public key to encrypt the backups for; may be repeated." placeholder:"age1…"`
 	Keep      int      `help:"Number of days to keep backups; 14 until you change it." placeholder:"DAYS"`

@@ -11,6 +11,7 @@ import (
 type certsCmd struct {
 	jsonFlag
 	Config string `default:"station.yaml" help:"The config file that the station was started with." placeholder:"FILE"`
+	orDir
 }
 
 func (certsCmd) Help() string {

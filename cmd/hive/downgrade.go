@@ -9,6 +9,7 @@ import (
 
 type downgradeCmd struct {
 	Dir string `required:"" help:"Directory of the station, which must be stopped." placeholder:"DIR"`
+	orConfig
 }
 
 func (downgradeCmd) Help() string {

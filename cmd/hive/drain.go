@@ -11,9 +11,10 @@ import (
 
 type drainCmd struct {
 	jsonFlag
-	Config string        `default:"station.yaml" help:"The config file that the station was started with." placeholder:"FILE"`
-	Wait   time.Duration `default:"30s" help:"How long to wait for other stations to take over."`
-	Undo   bool          `help:"End the drain: the station may lead and serve clients again."`
+	Config string `default:"station.yaml" help:"The config file that the station was started with." placeholder:"FILE"`
+	orDir
+	Wait time.Duration `default:"30s" help:"How long to wait for other stations to take over."`
+	Undo bool          `help:"End the drain: the station may lead and serve clients again."`
 }
 
 func (drainCmd) Help() string {

@@ -14,6 +14,7 @@ import (
 type expelCmd struct {
 	Station string `arg:"" help:"The station to expel: its id, its exact name, or township and name."`
 	Dir     string `required:"" help:"Directory of the station that holds the county's authority." placeholder:"DIR"`
+	orConfig
 }
 
 func (expelCmd) Help() string {

@@ -11,8 +11,9 @@ import (
 )
 
 type leaveCmd struct {
-	Config string        `default:"station.yaml" help:"Config file of the station that leaves. The station may be running or stopped." placeholder:"FILE"`
-	Wait   time.Duration `default:"60s" help:"How long to wait for the other stations."`
+	Config string `default:"station.yaml" help:"Config file of the station that leaves. The station may be running or stopped." placeholder:"FILE"`
+	orDir
+	Wait time.Duration `default:"60s" help:"How long to wait for the other stations."`
 }
 
 func (leaveCmd) Help() string {

@@ -21,7 +21,8 @@ import (
 )
 
 type preparationCmd struct {
-	Dir  string   `required:"" help:"Directory of a police post or centre." placeholder:"DIR"`
+	Dir string `required:"" help:"Directory of a police post or centre." placeholder:"DIR"`
+	orConfig
 	Addr []string `help:"Mesh addresses at which boxes reach posts and centres; by default those that this station knows." placeholder:"HOST:PORT,…"`
 }
 

@@ -24,6 +24,7 @@ type configCmd struct {
 type configCheckCmd struct {
 	File   string `arg:"" optional:"" help:"The config file; by default station.yaml." placeholder:"FILE"`
 	Config string `help:"The config file, instead of the argument." placeholder:"FILE"`
+	orDir
 }
 
 func (c configCheckCmd) Run(to console) error {
@@ -44,6 +45,7 @@ func (c configCheckCmd) Run(to console) error {
 
 type reloadCmd struct {
 	Config string `default:"station.yaml" help:"The config file that the station was started with." placeholder:"FILE"`
+	orDir
 }
 
 func (c reloadCmd) Help() string {

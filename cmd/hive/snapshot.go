@@ -26,7 +26,8 @@ type snapshotCmd struct {
 const noKeysNote = "No key is inside: neither the station's, nor the authority's (hive authority export), nor the gossip key."
 
 type saveCmd struct {
-	Dir  string `required:"" help:"Directory of the station, running or stopped." placeholder:"DIR"`
+	Dir string `required:"" help:"Directory of the station, running or stopped." placeholder:"DIR"`
+	orConfig
 	File string `arg:"" help:"File to write; an existing one is replaced once the new one is complete."`
 }
 
@@ -161,7 +162,8 @@ func (c inspectCmd) Run(to console) error {
 
 type restoreRecordCmd struct {
 	erasedFlag
-	Dir  string `required:"" help:"Directory of a station of the same county that has never run." placeholder:"DIR"`
+	Dir string `required:"" help:"Directory of a station of the same county that has never run." placeholder:"DIR"`
+	orConfig
 	File string `arg:"" help:"The snapshot."`
 	Yes  bool   `name:"yes-the-others-are-gone" help:"Confirm that no station with a later record is left. Without it the file is only checked."`
 }

@@ -17,7 +17,8 @@ import (
 
 type tokenCmd struct {
 	identityFlags
-	Dir      string        `required:"" help:"Directory of the station where hive init was run." placeholder:"DIR"`
+	Dir string `required:"" help:"Directory of the station where hive init was run." placeholder:"DIR"`
+	orConfig
 	Addr     []string      `help:"Mesh addresses at which the new station reaches the station in --dir, or any post or centre. The default is that station's advertise or mesh address, or the addresses of its relays." placeholder:"HOST:PORT,…"`
 	Life     time.Duration `default:"24h" help:"How long the token is valid."`
 	Replaces string        `help:"Id or name of a station whose disk is lost. The new station replaces it and gets a new id." placeholder:"STATION"`
