@@ -57,7 +57,7 @@ func (c county) print(w io.Writer, before county, width int) {
 	}
 	printBackups(w, c.health.Stations)
 	fmt.Fprintln(w)
-	rows := [][]string{headings("片区,主站,表决站,条目,每秒,待记录", "cell,leader,voters,entries,a second,pending")}
+	rows := [][]string{headings("片区,主站点,投票站点,条目,每秒,待记录", "cell,leader,voters,entries,a second,pending")}
 	for _, x := range c.mesh.Cells {
 		if x.Into == "" {
 			rows = append(rows, []string{string(x.Cell), or(string(x.Leader), "NONE"), joinNames(x.Voters), formatUint(x.Index), before.rate(c, x), strconv.Itoa(x.Pending)})
