@@ -180,6 +180,7 @@ var word = regexp.MustCompile(`"[^"]*"|'[^']*'|[^ ]+`)
 // reader's does not exist here.
 func refused(line string) string {
 	line, _, _ = strings.Cut(line, " > ")
+	line, _, _ = strings.Cut(line, " && ")
 	args := word.FindAllString(line, -1)[1:]
 	for k := range args {
 		args[k] = strings.Trim(args[k], `"'`)
