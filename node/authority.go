@@ -108,15 +108,19 @@ func RestoreAuthority(file, dir, passphrase string) (county string, err error) {
 	return a.County, nil
 }
 
-// WebAuthority returns the county's authority for browser certificates. With a domain it creates one, or replaces one
-// for another domain if anew is set. Without any it returns fs.ErrNotExist.
+// WebAuthority returns the county's authority for browser certificates. With a domain it creates one. With anew it
+// replaces the present one, and keeps its domain unless another is given. Without any it returns fs.ErrNotExist.
 func WebAuthority(dir, domain string, anew bool) (*trust.WebAuthority, error) {
 	a, err := openAuthority(dir)
 	if err != nil {
 		return nil, err
 	}
 	if domain == "" {
-		return a.WebAuthority()
+		old, err := a.WebAuthority()
+		if err != nil || !anew {
+			return old, err
+		}
+		domain = old.Domain
 	}
 	return a.CreateWebAuthority(domain, anew)
 }

@@ -54,8 +54,8 @@ var ErrOtherDomain = errors.New("the county's web authority is for another domai
 var domainName = regexp.MustCompile(`^([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)+[a-z][a-z0-9-]{0,61}[a-z0-9]$`)
 
 // CreateWebAuthority returns the web authority for a domain, and creates it if there is none. If there is one for
-// another domain, it returns ErrOtherDomain, or replaces it if replace is set: office PCs have to install the new root
-// then.
+// another domain, it returns ErrOtherDomain. With replace it always creates a new one, also for the same domain: office
+// PCs have to install the new root then.
 func (a *Authority) CreateWebAuthority(domain string, replace bool) (*WebAuthority, error) {
 	domain = strings.ToLower(strings.Trim(domain, "."))
 	if !domainName.MatchString(domain) || len(domain) > 180 {
@@ -65,7 +65,7 @@ func (a *Authority) CreateWebAuthority(domain string, replace bool) (*WebAuthori
 	defer a.mu.Unlock()
 	old, err := a.webAuthorityLocked()
 	switch {
-	case err == nil && old.Domain == domain:
+	case err == nil && !replace && old.Domain == domain:
 		return old, nil
 	case err == nil && !replace:
 		return nil, fmt.Errorf("%w: %s", ErrOtherDomain, old.Domain)

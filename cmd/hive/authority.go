@@ -120,7 +120,7 @@ type webCmd struct {
 	Dir string `required:"" help:"Directory of the station that holds the county's authority." placeholder:"DIR"`
 	orConfig
 	Domain string `help:"The domain under which each station has its name, as in STATION.yongqing.example." placeholder:"NAME"`
-	Anew   bool   `help:"Replace the web authority with one for another domain. Every office PC must then install the new root."`
+	Anew   bool   `help:"Replace the web authority with a new one, for the same domain or for that of --domain. Every office PC must then install the new root."`
 	To     string `help:"Also write the root certificate to this file." placeholder:"FILE"`
 }
 
@@ -131,7 +131,7 @@ root is installed. The root is valid only for names under its domain. It is expo
 
   hive authority web --dir d/post --domain yongqing.example
 
-This creates the web authority and shows the root's fingerprint. Without --domain, the command only shows the existing one.
+This creates the web authority and shows the root's fingerprint. Without --domain and --anew, it only shows the existing one.
 Do not ask people to install a root on their own phones; see /manual/https for the alternatives.`
 }
 
@@ -153,11 +153,16 @@ func (c webCmd) Run(to console) error {
 	sum := trust.Fingerprint(web.Root)
 	shown := map[string]any{"domain": web.Domain, "until": web.Root.NotAfter, "sha256": hex.EncodeToString(sum[:])}
 	return c.print(to, shown, func() {
+		fetch := "Running stations fetch their certificates within 15 minutes."
+		if c.Anew { // a station with a valid certificate asks only twice a day
+			fetch = "Stations change to the new root within 15 hours, or when they restart.\n" +
+				"Install it on every office PC now, and keep the old root there until then. --to FILE writes it to a file."
+		}
 		fmt.Fprintf(to.out, `domain     %s: the stations' pages are at https://STATION.%[1]s
 root       /ca.crt at every station, by http too; until %s
 SHA-256    %s
 
-Name servers must resolve each name to its station. Running stations fetch their certificates within 15 minutes.
-`, web.Domain, web.Root.NotAfter.Format(time.DateOnly), formatFingerprint(sum[:]))
+Name servers must resolve each name to its station. %s
+`, web.Domain, web.Root.NotAfter.Format(time.DateOnly), formatFingerprint(sum[:]), fetch)
 	})
 }

@@ -50,3 +50,29 @@ func TestAnExportNeverOverwrites(t *testing.T) {
 		t.Errorf("export over an earlier one: %v", err)
 	}
 }
+
+// --anew once kept the old root unless the domain changed, so a root could not be renewed before it expired.
+func TestTheWebRootIsRenewed(t *testing.T) {
+	_, dir, _ := initOwnCounty(t)
+	if _, err := hive(t, "authority", "web", "--dir", dir, "--anew"); err == nil || !strings.Contains(err.Error(), "--domain") {
+		t.Errorf("before there is one: %v", err)
+	}
+	web := func(flags ...string) string {
+		t.Helper()
+		out, err := hive(t, append([]string{"authority", "web", "--dir", dir, "--json"}, flags...)...)
+		if err != nil || !strings.Contains(out, `"lianhe.example"`) {
+			t.Fatalf("%v: %v\n%s", flags, err, out)
+		}
+		return out
+	}
+	old := web("--domain", "lianhe.example")
+	for _, flags := range [][]string{{"--anew"}, {"--anew", "--domain", "lianhe.example"}} {
+		renewed := web(flags...)
+		if renewed == old {
+			t.Errorf("%v keeps the old root", flags)
+		}
+		if old = web("--domain", "lianhe.example"); old != renewed {
+			t.Errorf("after %v, the root changes without --anew", flags)
+		}
+	}
+}
