@@ -88,6 +88,17 @@ func (f stationFlags) config() (node.Config, error) {
 	return cfg, cfg.Check()
 }
 
+// packageDir is the directory of the station that the package's service runs.
+const packageDir = "/var/lib/hive"
+
+// startCommand returns the command that starts the station in dir.
+func startCommand(dir string) string {
+	if filepath.Clean(dir) == packageDir {
+		return "systemctl start hive"
+	}
+	return "hive serve --config " + filepath.Join(dir, node.ConfigFile)
+}
+
 const (
 	kioskGap      = 10   // from the kiosk's port up to that of the pages
 	firstUserPort = 1024 // ports below need a privilege
@@ -179,8 +190,8 @@ func (c initCmd) Run(to console) error {
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(to.out, "county %s, station %s (%s) in %s\n\nrun it:     hive serve --config %s\nnext one:   hive token --dir %s --station ID\n",
-		who.County, who.Station, who.Name, cfg.Dir, filepath.Join(cfg.Dir, node.ConfigFile), cfg.Dir)
+	fmt.Fprintf(to.out, "county %s, station %s (%s) in %s\n\nrun it:     %s\nnext one:   hive token --dir %s --station ID\n",
+		who.County, who.Station, who.Name, cfg.Dir, startCommand(cfg.Dir), cfg.Dir)
 	if c.Demo {
 		return nil
 	}

@@ -34,7 +34,7 @@ func (c joinCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return fmt.Errorf("not joined: %w", err)
 	}
-	fmt.Fprintf(to.out, "joined county %s as %s (%s)\n\nrun it:     hive serve --config %s\n",
-		who.County, who.Station, who.Name, config)
+	fmt.Fprintf(to.out, "joined county %s as %s (%s)\n\nrun it:     %s\n",
+		who.County, who.Station, who.Name, startCommand(cfg.Dir))
 	return nil
 }

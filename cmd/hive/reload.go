@@ -71,7 +71,7 @@ func (c reloadCmd) Run(to console) error {
 
 // stationPID returns the process of the station that runs in a directory.
 func stationPID(dir string) (pid int, err error) {
-	none := fmt.Errorf("no station runs in %s; hive serve starts it", dir)
+	none := fmt.Errorf("no station runs in %s; %s starts it", dir, startCommand(dir))
 	f, err := os.Open(filepath.Join(dir, lockFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return 0, none

@@ -218,7 +218,7 @@ func (c restoreRecordCmd) Run(to console) error {
 	if report.Attachments > 0 && c.Erased == "" {
 		fmt.Fprintf(to.out, "\nOrders to erase that were given after %s are not in this file: repeat them with hive erase.\n", report.At.Format("2006-01-02 15:04:05"))
 	}
-	fmt.Fprintf(to.out, "\nrestored; run it:     hive serve --config %s\n", filepath.Join(c.Dir, node.ConfigFile))
+	fmt.Fprintf(to.out, "\nrestored; run it:     %s\n", startCommand(c.Dir))
 	return nil
 }
 
