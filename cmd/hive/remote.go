@@ -50,10 +50,27 @@ type remote struct {
 	login *login // the saved login at that address; nil: there is none
 	token string
 	http  *http.Client
+	// fallback reads what the station refuses to the token of tokenEnv, which may be stale or another county's.
+	fallback *remote
 }
 
-// open returns a remote for the station that flags, environment or a saved login name.
-func (a endpointFlags) open() (*remote, error) { return a.openWith(os.Getenv(tokenEnv)) }
+// open returns a remote for the station that flags, environment or a saved login name. It is for commands that only read.
+func (a endpointFlags) open() (*remote, error) {
+	c, err := a.openWith("")
+	token := os.Getenv(tokenEnv)
+	if err != nil || token == "" || !c.mayGetEnvToken() {
+		return c, err
+	}
+	return &remote{url: c.url, token: token, http: c.http, fallback: c}, nil
+}
+
+// mayGetEnvToken reports whether a command that only reads sends the token of tokenEnv here. Like a saved login's token,
+// it never crosses the network unencrypted, and does not go to another machine just because --url names it.
+func (c *remote) mayGetEnvToken() bool {
+	scheme, host, _ := strings.Cut(c.url, "://")
+	named, _ := stationURL(os.Getenv(urlEnv))
+	return isLoopback(host) || scheme == "https" && (c.url == named || c.login != nil)
+}
 
 // open is that of endpointFlags, with the session of --token.
 func (p sessionFlags) open() (*remote, error) { return p.openWith(p.Token) }
@@ -235,6 +252,9 @@ func (c *remote) noAnswer(what string, err error) error {
 // get fetches one JSON document; a problem document becomes the error.
 func (c *remote) get(ctx context.Context, path string, into any) error {
 	err := c.do(ctx, http.MethodGet, path, nil, into)
+	if err != nil && c.fallback != nil && c.fallback.get(ctx, path, into) == nil {
+		return nil
+	}
 	if p := (*api.Problem)(nil); errors.As(err, &p) && p.Status == http.StatusUnauthorized && c.url == demoURL && c.token == "" {
 		// A proxy's requests come from loopback, too, so a station open to the network trusts only its kiosk's address.
 		kiosk := *c
@@ -274,6 +294,9 @@ func (c *remote) explain(err error) error {
 		case c.token != "":
 			return alerts.Mistakef("%s 不接受这个登录凭证：%v。去掉 --token 和 HIVE_TOKEN，就会使用 hive login 的登录",
 				"%s does not accept the token: %v; without --token and HIVE_TOKEN, the session of hive login is used", c.url, err)
+		case os.Getenv(tokenEnv) != "" && !c.mayGetEnvToken():
+			return alerts.Mistakef("%v。HIVE_TOKEN 没有发往 %s：它只发给本机，以及 HIVE_URL 或 hive login 指定的 https 地址",
+				"%v; HIVE_TOKEN was not sent to %s: it goes only to this machine, and to the https address of HIVE_URL or hive login", err, c.url)
 		}
 	}
 	return explainConnection(err)

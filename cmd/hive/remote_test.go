@@ -64,3 +64,58 @@ func TestReadingCommandsSendTheTokenOfTheEnvironment(t *testing.T) {
 		}
 	}
 }
+
+// A token that was left in the environment must not take away what works without it.
+func TestAStaleTokenDoesNotStopReading(t *testing.T) {
+	station := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Header.Get("Authorization") != "Bearer saved" {
+			api.NewProblem(http.StatusUnauthorized, "bad_token", "not of this county", "").Write(w)
+			return
+		}
+		_, _ = io.WriteString(w, "{}")
+	}))
+	defer station.Close()
+	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
+	t.Setenv(tokenEnv, "stale")
+	if _, err := hive(t, "status", "--url", station.URL); err == nil || !strings.Contains(err.Error(), "does not accept the token") {
+		t.Errorf("with nothing else to try: %v", err)
+	}
+	if err := (logins{All: []login{{Name: "lianhe", URL: station.URL, Token: "saved"}}}).save(); err != nil {
+		t.Fatal(err)
+	}
+	for _, token := range []string{"stale", "from a Windows file\r"} {
+		t.Setenv(tokenEnv, token)
+		for _, command := range []string{"status", "top", "cells"} {
+			if _, err := hive(t, command, "--url", station.URL); err != nil {
+				t.Errorf("%s with the token %q: %v", command, token, err)
+			}
+		}
+	}
+}
+
+// Opening a remote sends nothing, so these addresses are never dialled.
+func TestWhereReadingCommandsSendTheToken(t *testing.T) {
+	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
+	t.Setenv(tokenEnv, "secret")
+	if err := (logins{All: []login{{Name: "lianhe", URL: "https://saved.example", Token: "saved"}}}).save(); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		flag, env string
+		sent      bool
+	}{
+		{"http://127.0.0.1:8070", "", true},
+		{"", "post.example", true},
+		{"https://post.example/", "post.example", true},
+		{"https://saved.example", "", true},
+		{"https://other.example", "post.example", false},
+		{"https://other.example", "", false},
+		{"", "http://post.example:8080", false},
+	} {
+		t.Setenv(urlEnv, c.env)
+		at, err := endpointFlags{URL: c.flag}.open()
+		if err != nil || (at.token == "secret") != c.sent {
+			t.Errorf("--url %q, HIVE_URL %q: %+v, %v; want the token sent: %v", c.flag, c.env, at, err, c.sent)
+		}
+	}
+}
