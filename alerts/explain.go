@@ -75,6 +75,14 @@ func (r *Rules) explainNotOpen(e Event) string {
 	switch b := e.Body.(type) {
 	case *Transferred:
 		return "the incident already belongs to that cell"
+	case *CellChanged:
+		switch {
+		case b.Into != "":
+			return "a cell can be merged only into another existing cell, and the home cell not at all"
+		case len(b.Founders) > 0:
+			return "the cell exists already, and only a new cell has founders"
+		}
+		return "the new cell has no running station to start its record"
 	case *Supervised:
 		if b.Lifted {
 			return "the incident is not under supervision"

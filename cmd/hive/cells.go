@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -113,9 +114,14 @@ func (c cellsFormCmd) Run(ctx context.Context, to console) error {
 	if n := c.size(all, at.townships(ctx)); n < minStations {
 		fmt.Fprintf(to.err, "%s has %d stations: with fewer than %d its record stops whenever a voter is off. A small township is better off in a neighbour's cell (hive cells move).\n", c.Cell, n, minStations)
 	}
-	return c.changeDirectory(ctx, to, "/v1/cells", api.ChangeCellRequest{
+	err = c.changeDirectory(ctx, to, "/v1/cells", api.ChangeCellRequest{
 		ID: uuid.NewString(), Cell: alerts.CellID(c.Cell), Townships: c.Townships, Stations: stationIDs(c.Stations), Founders: stationIDs(c.Founders), Voters: c.Voters,
 	}, "cell "+c.Cell+" is formed")
+	if p := (*api.Problem)(nil); errors.As(err, &p) && len(c.Founders) == 0 && (p.Code == string(alerts.NotOpen) || p.Code == "too_few_stations") {
+		return alerts.Mistakef("%.0[1]s没有建立片区 %[2]s：它在线的站点不够。请用 hive stations 核对乡镇名称和设备，先装好并开启设备。在此之前，该乡镇仍由现在的片区负责",
+			"%[1]v. Check the township's name and boxes with hive stations, and install and start the boxes before you form %[2]s; until then its present cell serves it", err, c.Cell)
+	}
+	return err
 }
 
 // minStations is the least number of stations at which a cell still has a majority when one of them is off.

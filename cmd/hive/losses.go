@@ -38,7 +38,7 @@ func (f lossFlags) consent(to console) error {
 	if f.Yes {
 		return nil
 	}
-	refused := alerts.Mistakef("未更改。请改正后再试，或加 --yes 接受这些损失", "nothing was changed: correct the file, or accept these losses with --yes")
+	refused := alerts.Mistakef("未更改。如果接受这些损失，请加 --yes 再运行一次", "nothing was changed: to accept these losses, run the command again with --yes")
 	ask := newPrompter(to)
 	if !ask.interactive {
 		return refused

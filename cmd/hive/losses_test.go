@@ -23,6 +23,8 @@ func TestAChangeThatTakesSomethingAwayNeedsYes(t *testing.T) {
 		switch {
 		case r.URL.Path == "/v1/people":
 			answer = json.RawMessage(`{"people":[{"id":"leader-zhang"},{"id":"grid-zhou"},{"id":"grid-wu"}]}`)
+		case r.Method == http.MethodGet && r.URL.Path == "/v1/stations":
+			answer = api.StationsResponse{Planned: []api.StationView{{ID: "nanshi", Name: "南石村"}}}
 		case r.Method == http.MethodGet, strings.HasSuffix(r.URL.Path, "/check"):
 		case form.Confirm == "code":
 			changed.Store(true)
@@ -42,5 +44,8 @@ func TestAChangeThatTakesSomethingAwayNeedsYes(t *testing.T) {
 				t.Errorf("%s %s: changed %v, error %v, and it printed %q", command, flag, changed.Load(), err, output)
 			}
 		}
+	}
+	if _, err := hive(t, "stations", "remove", "南石村", "--token", "t", "--url", station.URL); err == nil || !strings.Contains(err.Error(), "--yes") || strings.Contains(err.Error(), "file") {
+		t.Errorf("a command that has no file: %v", err)
 	}
 }

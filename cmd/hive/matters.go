@@ -289,8 +289,8 @@ func explainProblem(err error) error {
 	if p.Lost != nil && p.Lost.By != "" {
 		err = alerts.Mistakef("%v\n  %s 已于 %s 先作了更改", "%v\n  %s was first, at %s", err, p.Lost.By, formatTime(p.Lost.At))
 	}
-	if len(p.Known) > 0 {
-		err = alerts.Mistakef("%v\n  可选的有：%s", "%v\n  known are %s", err, strings.Join(p.Known, ", "))
+	if known := strings.Join(p.Known, ", "); len(p.Known) > 0 && !strings.HasSuffix(inLanguage(alerts.TextOf(p)), "known are "+known) {
+		err = alerts.Mistakef("%v\n  可选的有：%s", "%v\n  known are %s", err, known)
 	}
 	if p.Do != "" && inLanguage(alerts.TextOf(p)) == p.Error() {
 		err = fmt.Errorf("%w\n  %s", err, p.Do)

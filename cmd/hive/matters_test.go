@@ -53,6 +53,9 @@ func TestIncidentCommands(t *testing.T) {
 	if out := matters("vol-lin", "raise", "nothing"); !strings.Contains(out, "known are abduction") {
 		t.Errorf("an unknown category: %q", out)
 	}
+	if out := matters("vol-lin", "raise", "fire", "place.grid=nowhere"); strings.Count(out, "known are xinzhuang") != 1 {
+		t.Errorf("an unknown grid: %q", out)
+	}
 	stop()
 	if err := <-ended; err != nil {
 		t.Error(err)

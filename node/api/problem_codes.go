@@ -17,6 +17,7 @@ var codesInChinese = map[string]string{
 	"not_here":       "这件事要在派出所或中心办理",
 	"demo":           "演示县不能这样做",
 	"unknown_person": "本县没有这个人",
+	"unknown_grid":   "没有这个网格。请改用本县的网格，或写经纬度",
 	"person_changed": "别人刚改过此人的资料，这次更改没有保存。请看过再改",
 	"last_admin":     "这样全县就没有管理员了。请先把另一个人设为管理员，不设截止日期",
 	"login_taken":    "这个登录名已有人用，请换一个",

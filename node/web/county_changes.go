@@ -3,6 +3,7 @@ package web
 import (
 	"cmp"
 	"context"
+	"errors"
 	"net/http"
 
 	"github.com/google/uuid"
@@ -89,7 +90,15 @@ func (s changeServer) preview(_ context.Context, c *call, in *previewUndoInput) 
 		return nil, err
 	}
 	preview, err := s.history.PreviewUndo(c.who.Subject, in.Index)
-	return &previewUndoOutput{preview}, err
+	return &previewUndoOutput{preview}, undoProblem(err)
+}
+
+// undoProblem leaves out the advice of configProblem, because whoever takes a step back has sent no text to correct.
+func undoProblem(err error) error {
+	if wrong := (*api.ConfigError)(nil); errors.As(err, &wrong) {
+		return api.ProblemOf(http.StatusUnprocessableEntity, "bad_paper", wrong)
+	}
+	return err
 }
 
 type undoInput struct {
@@ -108,7 +117,7 @@ func (s changeServer) undo(ctx context.Context, c *call, in *undoInput) (*submit
 	}
 	t, err := s.history.Undo(ctx, c.who.Subject, cmp.Or(in.Body.ID, uuid.NewString()), in.Index)
 	if err != nil {
-		return nil, err
+		return nil, undoProblem(err)
 	}
 	s.tracker.TrackEvent(t, c.who.Person)
 	out, err := respond(ctx, s.tracker, in.Prefer, t)
