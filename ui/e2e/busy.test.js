@@ -258,7 +258,7 @@ inSmallCounty((seats) => {
   test('a desk that never saw the merged report counts it and can undo the merge', long, async () => {
     const late = await seats.desk();
     await row(late, '为停车').getByText('并入 1 件').click();
-    await late.getByRole('button', { name: '取消合并' }).click();
+    await late.getByRole('button', { name: '撤销合并' }).click();
     await late.getByRole('dialog').getByRole('textbox').fill('不是同一家');
     const answer = late.waitForResponse((r) => r.request().method() === 'POST' && r.url().endsWith('/events'));
     await late.getByRole('dialog').getByRole('button', { name: '确定' }).click();

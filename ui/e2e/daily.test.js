@@ -165,7 +165,7 @@ inCounty((here) => {
     await merged.scrollIntoViewIfNeeded();
     await shot(desk, 'dispatch-merged');
 
-    await merged.getByRole('button', { name: '取消合并' }).click();
+    await merged.getByRole('button', { name: '撤销合并' }).click();
     await desk.getByRole('dialog').getByRole('textbox').fill('是两个人');
     await desk.getByRole('button', { name: '确定' }).click();
     await queue(desk).getByRole('button', { name: /走失人员/ }).waitFor();

@@ -53,7 +53,7 @@ var actionNames = map[alerts.Kind]string{
 	alerts.KindAppointed:        "安排预约",
 	alerts.KindSupervised:       "督办",
 	alerts.KindMerged:           "合并事件",
-	alerts.KindUnmerged:         "取消合并",
+	alerts.KindUnmerged:         "撤销合并",
 	alerts.KindVerified:         "核查",
 	alerts.KindFollowedUp:       "回访",
 	alerts.KindJudged:           "汇总群众评判",

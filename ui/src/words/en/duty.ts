@@ -95,7 +95,7 @@ export const duty = {
 
   'kind.briefed': 'Said at hand-over',
   'kind.taken_on': 'Acknowledged at hand-over',
-  'test.seen': 'I saw it',
+  'test.seen': 'I have seen this',
   'released.elsewhere': 'went to another alarm (noted by the system)',
   'released.left': 'taken off it (by the system)',
   'kind.relieved': '{person} no longer works on it: has left, or it is no longer for the village',

@@ -291,7 +291,7 @@ export const zhCommon = {
   'kind.reopened': '重办',
   'kind.archived': '归档',
   'kind.merged': '并入另一件',
-  'kind.unmerged': '取消合并',
+  'kind.unmerged': '撤销合并',
 
   'rating.satisfied': '满意',
   'rating.partly': '基本满意',
@@ -335,7 +335,7 @@ export const zhCommon = {
   'course.return': '退回',
   'course.supervise': '督办',
   'course.lift': '解除督办',
-  'course.unmerge': '取消合并',
+  'course.unmerge': '撤销合并',
   'course.verify': '核查',
   'course.follow': '回访',
   'course.rate': '记评价',
