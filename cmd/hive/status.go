@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
 	"hivemesh/node/api"
 )
@@ -19,7 +18,8 @@ type statusCmd struct {
 
 func (statusCmd) Help() string {
 	return `The output is one station's view. Another station's view may differ while links are down. If HIVE_TOKEN is set, the command
-uses that session instead of the one saved by hive login.`
+tries that session before the one saved by hive login. It sends the token only to this machine, and to the https address of
+HIVE_URL or hive login.`
 }
 
 const statusWait = 5 * time.Second
@@ -39,58 +39,65 @@ func (c statusCmd) Run(ctx context.Context, to console) error {
 }
 
 func printStatus(to console, m api.MeshInfo) {
-	fmt.Fprintf(to.out, "As station %s sees it (version %s, process %d):\n", m.Station, m.Version, m.PID)
+	fmt.Fprintln(to.out, say("站点 %s 所见的情况（版本 %s，进程 %d）：", "As station %s sees it (version %s, process %d):", m.Station, m.Version, m.PID))
 	for _, t := range m.Troubles {
 		fmt.Fprintf(to.out, "! %s\n", inLanguage(t.Text))
 	}
 	for _, w := range m.Warnings {
-		fmt.Fprintf(to.out, "! %s\n", w)
+		fmt.Fprintf(to.out, "! %s\n", inLanguage(warningText(w)))
 	}
-	fmt.Fprintln(to.out, "\npages")
-	until := "-"
-	if m.Web.Until != nil {
-		until = time.Time(*m.Web.Until).In(alerts.ChinaTime).Format(time.DateOnly)
-	}
-	table(to.out, [][]string{{"people open", "the kiosk opens", "certificate until"}, {or(m.Web.URL, "-"), or(m.Web.Kiosk, "-"), until}})
+	printSection(to, say("网页", "pages"), headings("网址,站点屏地址,证书有效期至", "people open,the kiosk opens,certificate until"),
+		[]string{or(m.Web.URL, "-"), or(m.Web.Kiosk, "-"), formatStamp(m.Web.Until, time.DateOnly)})
 	if r := m.Report; r != nil { // an older station has none
-		fmt.Fprintln(to.out, "\ndevices")
-		table(to.out, [][]string{{"kiosk", "modem", "loudspeaker"}, {orDash(r.Kiosk), orDash(r.Modem), orDash(r.Loudspeaker)}})
+		printSection(to, say("设备", "devices"), headings("站点屏,短信模块,大喇叭", "kiosk,modem,loudspeaker"), []string{orDash(r.Kiosk), orDash(r.Modem), orDash(r.Loudspeaker)})
 	}
-	fmt.Fprintln(to.out, "\ndisk")
-	table(to.out, [][]string{{"room", "free MB", "ballast", "failed writes", "trouble"}, {
-		m.Disk.Level, formatUint(m.Disk.Free >> 20), yesNo(m.Disk.Ballast), formatUint(m.Disk.Failed), or(m.Disk.Error, "-"),
-	}})
-	fmt.Fprintln(to.out, "\nincidents")
-	table(to.out, [][]string{{"held", "open", "memory in use, MB"}, {strconv.Itoa(m.Held.Incidents), strconv.Itoa(m.Held.Open), formatUint(m.Held.Memory >> 20)}})
-	fmt.Fprintln(to.out, "\nmembers")
-	rows := [][]string{{"station", "name", "state", "http", "mesh", "process", "reached"}}
-	for _, x := range m.Members {
-		state := "alive"
+	printSection(to, say("磁盘", "disk"), headings("空间,剩余 MB,占位文件,写入失败,故障", "room,free MB,ballast,failed writes,trouble"),
+		[]string{stateWord(m.Disk.Level), formatUint(m.Disk.Free >> 20), yesNo(m.Disk.Ballast), formatUint(m.Disk.Failed), or(m.Disk.Error, "-")})
+	printSection(to, say("事件", "incidents"), append(headings("已保存,未办结", "held,open"), say("占用内存 MB", "memory in use, MB")),
+		[]string{strconv.Itoa(m.Held.Incidents), strconv.Itoa(m.Held.Open), formatUint(m.Held.Memory >> 20)})
+	printMembers(to, m.Members)
+	printRecords(to, m.Cells)
+	printAuthority(to, m)
+	printTraffic(to, m.Traffic)
+}
+
+// printSection prints a table under a title.
+func printSection(to console, title string, rows ...[]string) {
+	fmt.Fprintln(to.out, "\n"+title)
+	table(to.out, rows)
+}
+
+func printMembers(to console, members []api.MeshMember) {
+	rows := [][]string{headings("站点,名称,状态,网址,站间网络地址,进程,连接方式", "station,name,state,http,mesh,process,reached")}
+	for _, x := range members {
+		state := say("在线", "alive")
 		if !x.Alive {
-			state = "not reached"
+			state = say("连不上", "not reached")
 		}
 		rows = append(rows, []string{string(x.Station), x.Name, state, x.HTTP, x.Mesh, strconv.Itoa(x.PID), howReached(x)})
 	}
-	table(to.out, rows)
-	fmt.Fprintln(to.out, "\ncells")
-	rows = [][]string{{"cell", "role here", "leader", "voters", "epoch", "index", "lag", "pending", "chain", "source", "depth", "feeds", "trouble"}}
-	for _, x := range m.Cells {
+	printSection(to, say("成员", "members"), rows...)
+}
+
+func printRecords(to console, cells []api.MeshCell) {
+	rows := [][]string{headings("片区,本站角色,主站点,投票站点,纪元,条目,落后,待记录,哈希链,上游,层级,下游数,故障",
+		"cell,role here,leader,voters,epoch,index,lag,pending,chain,source,depth,feeds,trouble")}
+	for _, x := range cells {
 		var voters []string
 		for _, v := range x.Voters {
 			voters = append(voters, string(v))
 		}
+		chain := x.Chain[:min(12, len(x.Chain))]
 		if x.Into != "" { // a merged cell has no leader, and that is no fault
-			rows = append(rows, []string{string(x.Cell), "ended: see " + string(x.Into), "-", "-", formatUint(x.Epoch), formatUint(x.Index), "-", "-", x.Chain[:min(12, len(x.Chain))], "-", "-", "-", "-"})
+			rows = append(rows, []string{string(x.Cell), say("已并入 %s", "ended: see %s", x.Into), "-", "-", formatUint(x.Epoch), formatUint(x.Index), "-", "-", chain, "-", "-", "-", "-"})
 			continue
 		}
 		rows = append(rows, []string{
-			string(x.Cell), x.Role, or(string(x.Leader), "none"), strings.Join(voters, ","), formatUint(x.Epoch), formatUint(x.Index),
-			formatUint(x.Lag), strconv.Itoa(x.Pending), x.Chain[:min(12, len(x.Chain))], or(string(x.Source), "-"), strconv.Itoa(x.Depth), strconv.Itoa(x.Feeds), or(x.Trouble, "-"),
+			string(x.Cell), stateWord(x.Role), or(string(x.Leader), say("无", "none")), strings.Join(voters, ","), formatUint(x.Epoch), formatUint(x.Index),
+			formatUint(x.Lag), strconv.Itoa(x.Pending), chain, or(string(x.Source), "-"), strconv.Itoa(x.Depth), strconv.Itoa(x.Feeds), or(x.Trouble, "-"),
 		})
 	}
-	table(to.out, rows)
-	printAuthority(to, m)
-	printTraffic(to, m.Traffic)
+	printSection(to, say("片区", "cells"), rows...)
 }
 
 // orDash returns the state of a kiosk or device, or "-" where there is none: scripts take "none" for a missing leader.
@@ -98,7 +105,7 @@ func orDash(state string) string {
 	if state == api.DeviceNone {
 		return "-"
 	}
-	return state
+	return stateWord(state)
 }
 
 // howReached says in a few words how others reach a station.
@@ -109,15 +116,15 @@ func howReached(m api.MeshMember) string {
 	}
 	switch {
 	case m.Reach == api.ReachDirect && !m.Alive:
-		return "directly, when it is up"
+		return say("开机时直连", "directly, when it is up")
 	case m.Reach == api.ReachDirect:
-		return "directly"
+		return say("直连", "directly")
 	case m.Reach != api.ReachRelayed:
-		return "not checked"
+		return say("未检查", "not checked")
 	case len(relays) == 0:
-		return "cannot be dialled, has no relay"
+		return say("连不上，也没有中转", "cannot be dialled, has no relay")
 	}
-	return "through " + strings.Join(relays, ", ")
+	return say("经 %s", "through %s", listed(relays))
 }
 
 // printAuthority prints the expelled and departed stations and the gossip key, with the entries of the home cell's record
@@ -127,43 +134,42 @@ func printAuthority(to console, m api.MeshInfo) {
 		if n == 0 {
 			return none
 		}
-		return "entry " + formatUint(n)
+		return say("第 %d 条", "entry %d", n)
 	}
-	fmt.Fprintln(to.out, "\nsigned by the authority")
-	none := "not yet"
+	none := say("尚未记入", "not yet")
 	if m.Key.Generation == trust.FirstKeyGeneration {
 		none = "-"
 	}
 	rows := [][]string{
-		{"subject", "what", "signed", "on the record"},
-		{"gossip key", "generation " + formatUint(m.Key.Generation), "-", entry(m.Key.Entry, none)},
+		headings("对象,内容,签发时间,记入记录", "subject,what,signed,on the record"),
+		{say("通信密钥", "gossip key"), say("第 %d 代", "generation %d", m.Key.Generation), "-", entry(m.Key.Entry, none)},
 	}
 	for _, g := range m.Gone {
 		none := "-"
 		if g.Why == trust.Expelled.String() {
-			none = "not yet"
+			none = say("尚未记入", "not yet")
 		}
-		rows = append(rows, []string{string(g.Station), g.Why, time.Time(g.At).Format(time.DateTime), entry(g.Entry, none)})
+		rows = append(rows, []string{string(g.Station), stateWord(g.Why), time.Time(g.At).Format(time.DateTime), entry(g.Entry, none)})
 	}
-	table(to.out, rows)
+	printSection(to, say("根密钥签发的决定", "signed by the authority"), rows...)
 }
 
 func yesNo(b bool) string {
 	if b {
-		return "yes"
+		return say("有", "yes")
 	}
-	return "no"
+	return say("无", "no")
 }
 
 // printTraffic prints the bytes a protocol: metered links are paid by the gigabyte.
 func printTraffic(to console, list []api.MeshTraffic) {
-	fmt.Fprintln(to.out, "\nbytes over the mesh port (TLS included, the headers of TCP and IP not)")
-	rows, sum := [][]string{{"protocol", "in", "out", "a second, lately"}}, 0.0
+	rows, sum := [][]string{append(headings("协议,接收,发送", "protocol,in,out"), say("近期每秒", "a second, lately"))}, 0.0
 	for _, x := range list {
 		rows = append(rows, []string{x.Protocol, formatUint(x.In), formatUint(x.Out), fmt.Sprintf("%.0f", x.Rate)})
 		sum += x.Rate
 	}
-	table(to.out, append(rows, []string{"all", "", "", fmt.Sprintf("%.0f", sum)}))
+	rows = append(rows, []string{say("合计", "all"), "", "", fmt.Sprintf("%.0f", sum)})
+	printSection(to, say("站间网络端口的流量（字节，含 TLS，不含 TCP 和 IP 包头）", "bytes over the mesh port (TLS included, the headers of TCP and IP not)"), rows...)
 }
 
 func formatUint(n uint64) string { return strconv.FormatUint(n, 10) }

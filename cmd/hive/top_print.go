@@ -172,10 +172,13 @@ func printWrapped(w io.Writer, mark, text string) {
 	fmt.Fprintln(w, strings.TrimRight(line, " "))
 }
 
-// statesInChinese translates the states of stations, kiosks and devices.
+// statesInChinese translates the states of stations, kiosks, devices and disks, and a station's role in a cell.
 var statesInChinese = map[string]string{
 	api.KioskOff: "未装", api.KioskNone: "无", api.KioskAudible: "有声音", api.KioskMute: "静音", api.KioskDown: "已关闭",
 	api.DeviceStarting: "正在启动", api.DeviceWorks: "正常", api.DeviceFails: "故障", api.StationUnknown: "情况不明",
+	"roomy": "充足", "low": "不足", "shed": "很少", "yielding": "将满",
+	"leader": "主站点", "voter": "投票站点", "follower": "跟随", api.Arriving: "正在接收",
+	"expelled": "已清退", "replaced": "已更换", "left": "已退出",
 }
 
 func stateWord(state string) string { return nameOrID(or(statesInChinese[state], state), state) }
