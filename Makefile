@@ -8,7 +8,7 @@ export GOFLAGS := $(shell go env GOFLAGS) -trimpath
 GO_FILES    = $(shell git ls-files -co --exclude-standard '*.go')
 
 .DEFAULT_GOAL := help
-.PHONY: help run build ui test quick browser check package install fuzz bench sim month scale chaos nat boxes chaos-program mutants clean
+.PHONY: help run build ui pictures test quick browser check package install fuzz bench sim month scale chaos nat boxes chaos-program mutants clean
 
 help: ## list the targets
 	@grep -hE '^[a-z]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 12
@@ -21,6 +21,9 @@ build: ui ## build bin/hive with its screens
 
 ui: ui/node_modules/.package-lock.json ## build the screens into ui/dist/app
 	cd ui && npm run --silent build
+
+pictures: build browser ## make the manual's pictures of the screens anew, in ui/manual; the next build includes them
+	cd ui && $(IN_MEMORY) node scripts/pictures.js
 
 # npm ci runs again only when the lock file changed.
 ui/node_modules/.package-lock.json: ui/package-lock.json

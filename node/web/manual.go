@@ -147,8 +147,9 @@ func manualPage(name string, source []byte, titles map[string]string) ([]byte, e
 	page := struct {
 		Title, Lang string
 		Other       string // the page in the other language; empty: there is none
+		Sheet       bool   // laid out to be printed on one sheet of paper
 		Body        template.HTML
-	}{Title: titles[name], Lang: "en", Other: name + inChinese, Body: template.HTML(body.String())}
+	}{Title: titles[name], Lang: "en", Other: name + inChinese, Sheet: strings.HasPrefix(name, "sheet-"), Body: template.HTML(body.String())}
 	if other, is := strings.CutSuffix(name, inChinese); is {
 		page.Lang, page.Other = "zh-CN", other
 	}

@@ -18,6 +18,7 @@ func TestTheManual(t *testing.T) {
 		"kiosk.zh.md": {Data: []byte("# 站点屏\n")},
 		"new.md":      {Data: []byte("# A <b>new</b> page\n")},
 		"shot.png":    {Data: []byte("\x89PNG\r\n\x1a\n")},
+		"shot.webp":   {Data: []byte("RIFF")},
 	}})
 	defer s.Close()
 	get := func(path string) *httptest.ResponseRecorder {
@@ -34,6 +35,7 @@ func TestTheManual(t *testing.T) {
 		{"/manual/kiosk.zh", "text/html", []string{`<html lang="zh-CN">`, `href="/manual/kiosk.md"`}, nil},
 		{"/manual/index.zh.md", "text/html", []string{`<a href="kiosk.zh.md">站点屏`}, []string{`href="kiosk.md"`, `href="new.md"`}},
 		{"/manual/shot.png", "image/png", nil, nil},
+		{"/manual/shot.webp", "image/webp", nil, nil},
 		{"/manual/page.css", "text/css", nil, nil},
 	} {
 		a := get(c.path)

@@ -1,4 +1,4 @@
-// The monthly report prints on one sheet of paper, whatever else the screen shows.
+// The monthly report prints on one sheet of paper, whatever else the screen shows. So does each of the manual's sheets.
 import assert from 'node:assert/strict';
 import { mkdir, readFile } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
@@ -41,7 +41,7 @@ async function printed(page, name) {
   for (const word of ['打印', '导出 CSV', '退出登录']) assert.equal(await page.getByRole('button', { name: word }).count(), 0, word);
   assert.equal(await page.getByText('李静').isVisible(), false, 'no person stands on it');
   assert.equal(await page.evaluate(() => getComputedStyle(document.body).backgroundColor), 'rgb(255, 255, 255)');
-  const path = `${shots}month-${name}.pdf`;
+  const path = `${shots}printed-${name}.pdf`;
   await page.pdf({ path, preferCSSPageSize: true });
   const sheets = (await readFile(path, 'latin1')).match(/\/Type\s*\/Page\b(?!s)/g);
   assert.equal(sheets.length, 1, `${name} is one sheet`);
@@ -89,6 +89,21 @@ test('a county of fifteen townships fits on one sheet; a longer list says how ma
   await printed(long, 'long');
   assert.ok(await long.getByText('另有 29 个地方未印出').isVisible());
   await long.context().close();
+});
+
+test('each sheet of the manual prints on one page, black on white in the dark theme too', { timeout: 300_000 }, async () => {
+  const page = await device(browser, { colorScheme: 'dark' }, strangers);
+  await page.emulateMedia({ media: 'print' });
+  for (const name of ['kiosk', 'kiosk.zh', 'phone', 'phone.zh', 'desk', 'desk.zh']) {
+    await page.goto(county.at('hancun-post', `/manual/sheet-${name}.md`));
+    const look = await page.locator('html[data-theme=dark] main').evaluate((main) => {
+      const { color, fontSize } = getComputedStyle(main);
+      return { color, large: parseFloat(fontSize) > 18, picture: main.querySelector('img').naturalWidth > 0 };
+    });
+    assert.deepEqual(look, { color: 'rgb(0, 0, 0)', large: true, picture: true }, name);
+    await printed(page, `sheet-${name}`);
+  }
+  await page.context().close();
 });
 
 test('no page failed or sent a request to another host', () => {

@@ -1,0 +1,168 @@
+// Plays a day in the demo county and writes the manual's pictures of its screens into ui/manual: make pictures.
+// The pictures are compiled into the program, so they are lossy and small.
+import { execFile } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { device, open } from '../e2e/chromium.js';
+import { County } from '../e2e/county.js';
+import { select } from '../e2e/desk.js';
+import { choose } from '../e2e/front.js';
+import { xinzhuang } from '../e2e/seats.js';
+
+const path = (name) => fileURLToPath(new URL(name, import.meta.url));
+const [post, village] = ['hancun-post', 'xinzhuang'];
+
+const screen = { viewport: { width: 1280, height: 800 } };
+// The manual's page.css shows a picture named *-narrow.webp at the phone's own width.
+const handset = { viewport: { width: 390, height: 760 }, deviceScaleFactor: 1.5, hasTouch: true };
+
+const press = (within, name) => within.getByRole('button', { name, exact: typeof name === 'string' }).click();
+
+async function picture(page, name) {
+  await page.mouse.move(0, 0);
+  await page.waitForTimeout(2500); // a map does not say when it has drawn its tiles
+  await page.screenshot({ path: path(`../manual/${name}.webp`), quality: 70, animations: 'disabled' });
+}
+
+/** Opens a station's page on a new device, in the light theme, which prints well. */
+async function visit(station, address, options) {
+  const page = await device(browser, options, []);
+  await page.addInitScript(() => localStorage.setItem('hive.theme', 'light'));
+  await page.goto(county.at(station, address));
+  return page;
+}
+
+async function onDuty(station, address, options) {
+  const page = await visit(station, address, options);
+  await press(page, '开始值守');
+  await press(page, '听到了');
+  return page;
+}
+
+/** Signs in at a station's API, and returns a function that posts to it. */
+async function as(station, who) {
+  const send = async (route, body, headers) => {
+    const answer = await fetch(county.at(station, route), {
+      method: 'POST',
+      headers: { 'Content-Type': 'application/json', Prefer: 'wait=10', ...headers },
+      body: JSON.stringify(body),
+    });
+    if (!answer.ok) throw new Error(`${route}: ${answer.status} ${await answer.text()}`);
+    return answer.json();
+  };
+  const { token } = await send('/v1/session', who);
+  return (route, body) => send(route, body, { Authorization: `Bearer ${token}` });
+}
+
+/** Small matters that are settled before the first picture, so that the history and the village's page are not empty. */
+async function morning() {
+  for (const scenario of ['leak', 'lamp', 'mediation', 'proposal']) {
+    await promisify(execFile)(path('../../bin/hive'), ['replay', scenario, '--url', county.at(post, ''), '--speed', '1000000']);
+  }
+  const page = await visit(post, '/history?person=disp-li', screen);
+  await page.getByRole('region', { name: '各地' }).waitFor();
+  await picture(page, 'history');
+}
+
+async function office() {
+  const page = await visit(post, '/admin?person=admin-yu', screen);
+  const tab = (name) => press(page.getByRole('navigation'), name);
+  const admin = await as(post, { person: 'admin-yu' });
+  await admin('/v1/stations', { do: 'add', name: '柳河村', township: '韩村镇', place: '116.62, 39.25', datum: 'wgs84' });
+  await tab('人员');
+  await press(page, /^王强/);
+  await picture(page, 'office');
+  await tab('街巷');
+  await page.getByLabel('村或网格').selectOption({ label: '辛屯村' });
+  await page.getByLabel(/^添加街巷/).fill('东街、西街、后街');
+  await press(page, '保存街巷');
+  await page.getByLabel('第 3 条街的名字').waitFor();
+  await tab('人员');
+  await press(page, /^何春生/);
+  await page.getByLabel('范围').selectOption({ label: '辛屯村东街' });
+  await press(page, '保存修改');
+  await page.getByText('已生效').waitFor();
+  await tab('街巷');
+  await page.getByLabel('村或网格').selectOption({ label: '辛屯村' });
+  await page.getByRole('main').getByText('何春生').waitFor();
+  await picture(page, 'streets');
+  await tab('规则');
+  await press(page, /^火情/);
+  await picture(page, 'rules');
+  await tab('站点');
+  await page.getByRole('article').first().waitFor();
+  await picture(page, 'watching');
+  await press(page, '配对设备');
+  await page.getByLabel('配对码').fill('123 456 789');
+  await page.getByRole('dialog').getByRole('button', { name: /柳河/ }).click();
+  await picture(page, 'boxes');
+}
+
+async function residents() {
+  const cadre = await visit(village, '/patrol?person=cadre-tian', handset);
+  await press(cadre, '发通知');
+  await cadre.getByLabel(/^通知内容/).fill('明天上午八点到十二点停水，请提前存水。');
+  await press(cadre, '发布');
+  const kiosk = await onDuty(village, '/kiosk', screen);
+  const notice = kiosk.getByRole('button', { name: /^村里通知/ });
+  await notice.waitFor();
+  // People would scan the code on the printed sheet, and it leads to the demo.
+  await kiosk.getByRole('button', { name: /手机扫码上报/ }).locator('svg, img').evaluate((code) => (code.style.filter = 'blur(5px)'));
+  await picture(kiosk, 'kiosk');
+  await notice.click();
+  await kiosk.getByRole('region', { name: '建议和答复' }).waitFor();
+  await picture(kiosk, 'affairs');
+  const resident = await visit(post, `/report#for=${village}`, handset);
+  await resident.getByRole('button', { name: /^村里通知/ }).waitFor();
+  await picture(resident, 'report-narrow');
+  await choose(resident, 'public_facility');
+  await press(resident, '确认上报');
+}
+
+async function quarrel() {
+  const kiosk = await as(village, { kiosk: true });
+  const answers = { about: 'neighbours', blows: 'no', first: 'village' };
+  await kiosk('/v1/alerts', { category: 'dispute', note: '邻居的柴垛堵了过道，两家吵起来了', answers });
+  const worker = await onDuty(village, '/patrol?person=grid-zhou', handset);
+  await press(worker.getByRole('region', { name: '我的任务' }), /矛盾纠纷.*请您来办/);
+  await press(worker, '我来办');
+  await worker.getByRole('button', { name: '记一步' }).waitFor();
+  await picture(worker, 'village-narrow');
+}
+
+async function fire() {
+  const located = { ...handset, geolocation: { longitude: 116.497, latitude: 39.319, accuracy: 10 }, permissions: ['geolocation'] };
+  const phone = await onDuty(village, '/patrol?person=vol-lin', located);
+  const desk = await onDuty(post, '/dispatch?person=disp-li', screen);
+  const dispatcher = await as(post, { person: 'disp-li' });
+  const place = { ...xinzhuang, words: '老槐树下' };
+  const { incident } = await dispatcher('/v1/alerts', { category: 'fire', place, note: '柴房起火，屋里没有人' });
+  for (const person of ['officer-wang', 'leader-zhang']) {
+    await (await as(post, { person }))(`/v1/incidents/${incident}/events`, { kind: 'accepted' });
+  }
+  await phone.getByRole('alertdialog').getByRole('button', { name: '我去' }).waitFor();
+  await picture(phone, 'phone-narrow');
+  await press(phone, '我去');
+  await select(desk, /火情/);
+  await picture(desk, 'desk');
+  await press(phone, /^附近还有/);
+  await phone.getByRole('group', { name: /^附近的消火栓/ }).evaluate((list) => list.scrollIntoView({ block: 'center' }));
+  await picture(phone, 'nearby-narrow');
+  await press(phone, '定时报平安');
+  await press(phone, '30 分钟');
+  await phone.getByText(/还剩 29 分/).waitFor();
+  await picture(phone, 'check-in-narrow');
+}
+
+const browser = await open();
+let county;
+try {
+  county = await County.start();
+  for (const scene of [morning, office, residents, quarrel, fire]) {
+    await scene();
+    await Promise.all(browser.contexts().map((context) => context.close()));
+  }
+} finally {
+  await browser.close();
+  await county?.stop();
+}
