@@ -8,7 +8,7 @@ export GOFLAGS := $(shell go env GOFLAGS) -trimpath
 GO_FILES    = $(shell git ls-files -co --exclude-standard '*.go')
 
 .DEFAULT_GOAL := help
-.PHONY: help run build ui pictures test quick browser check package install fuzz bench sim month scale chaos nat boxes chaos-program mutants clean
+.PHONY: help run build ui pictures test quick browser check package install fuzz bench sim month scale chaos nat boxes examples chaos-program mutants clean
 
 help: ## list the targets
 	@grep -hE '^[a-z]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 12
@@ -145,18 +145,26 @@ nat: chaos-program ## a real county behind NAT routers (root), from its first ad
 
 # The machines run the Debian that this one runs, from the mirror that apt uses here. Delete debian.tar to fetch it anew.
 BOXES = bin/boxes
-boxes: CHAOS_TOOLS += systemd-nspawn:systemd-container mmdebstrap:mmdebstrap
+boxes examples: CHAOS_TOOLS += systemd-nspawn:systemd-container mmdebstrap:mmdebstrap
 boxes: chaos-program ## a real county of Debian machines with systemd (root): pairing, upgrades, a lost centre; five minutes
-	@if [ "$$(id -u)" != 0 ] || ! unshare --mount --net --pid --fork true; then echo "boxes: skipped, since it needs root and namespaces"; exit; fi; \
+	$(call on-machines,1.0.0 1.1.0)
+
+examples: chaos-program ## run the manual's shell examples on such machines (root, amd64); three minutes
+	$(if $(filter amd64,$(shell go env GOARCH)),$(call on-machines,1.0.0 1.2.0),@echo "examples: skipped, since they name the packages for amd64")
+
+# Makes Debian and the packages of the given versions, and runs the command of chaos that has the target's name.
+define on-machines
+	@if [ "$$(id -u)" != 0 ] || ! unshare --mount --net --pid --fork true; then echo "$@: skipped, since it needs root and namespaces"; exit; fi; \
 	set -e; . /etc/os-release; mkdir -p $(BOXES); \
 	if [ ! -e $(BOXES)/debian.tar ]; then \
 		mirror() { apt-get indextargets --format '$$(REPO_URI)' "Codename: $$VERSION_CODENAME" 'Identifier: Packages' | head -n 1; }; \
 		[ -n "$$(mirror)" ] || apt-get update -qq; \
-		mmdebstrap --quiet --variant=apt --include=systemd-sysv,dbus,adduser,dpkg-repack $$VERSION_CODENAME $(BOXES)/new.tar "$$(mirror)"; \
+		mmdebstrap --quiet --variant=apt --include=systemd-sysv,dbus,adduser,dpkg-repack,age,minisign,curl $$VERSION_CODENAME $(BOXES)/new.tar "$$(mirror)"; \
 		mv $(BOXES)/new.tar $(BOXES)/debian.tar; \
 	fi; \
-	for v in 1.0.0 1.1.0; do $(MAKE) --silent --old-file=ui package VERSION=$$v ARCHS=$$(go env GOARCH) PACKAGES=$(BOXES)/$$v >/dev/null; done; \
-	bin/chaos boxes $(BOXES)
+	for v in $(1); do $(MAKE) --silent --old-file=ui package VERSION=$$v ARCHS=$$(go env GOARCH) PACKAGES=$(BOXES)/$$v >/dev/null; done; \
+	bin/chaos $@ $(BOXES)
+endef
 
 chaos-program: build
 	@missing=""; for t in $(CHAOS_TOOLS); do command -v "$${t%%:*}" >/dev/null || missing="$$missing $${t##*:}"; done; \

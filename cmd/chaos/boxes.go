@@ -110,8 +110,8 @@ func (c *boxCounty) close(failed bool) {
 
 func debOf(version string) string { return "hive_" + version + ".deb" }
 
-// unpack puts Debian and the packages into memory.
-func (c *boxCounty) unpack() (debian string, err error) {
+// unpackDebian puts Debian and an empty stick into memory.
+func (c *boxCounty) unpackDebian() (debian string, err error) {
 	dir := filepath.Join(workDir(), countyDir)
 	debian = filepath.Join(dir, "debian")
 	if err := os.MkdirAll(dir, 0o755); err != nil {
@@ -123,6 +123,14 @@ func (c *boxCounty) unpack() (debian string, err error) {
 	if err := errors.Join(showOnlyUnifiedCgroups(), os.Mkdir(debian, 0o755), os.Mkdir(stick(""), 0o755)); err != nil {
 		return "", err
 	}
+	return debian, run("tar", "--numeric-owner", "-xf", filepath.Join(c.folder, "debian.tar"), "-C", debian)
+}
+
+// unpack puts Debian and the packages into memory.
+func (c *boxCounty) unpack() (debian string, err error) {
+	if debian, err = c.unpackDebian(); err != nil {
+		return "", err
+	}
 	for _, version := range []string{firstVersion, goodVersion} {
 		debs, _ := filepath.Glob(filepath.Join(c.folder, version, "hive_*.deb")) // the pattern is well formed
 		if len(debs) != 1 {
@@ -132,7 +140,7 @@ func (c *boxCounty) unpack() (debian string, err error) {
 			return "", err
 		}
 	}
-	return debian, run("tar", "--numeric-owner", "-xf", filepath.Join(c.folder, "debian.tar"), "-C", debian)
+	return debian, nil
 }
 
 // prepareImage installs the package where no systemd runs. The machine on which it does so also plays the technician's PC.

@@ -1,0 +1,96 @@
+//go:build linux
+
+package main
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+const manualDir = "ui/manual" // in the source tree
+
+// block is a shell example of the manual.
+type block struct {
+	page string // the file's name
+	line int    // of its first command
+	text string // without the indentation that it has in a list
+}
+
+func (b block) String() string { return fmt.Sprintf("%s/%s:%d", manualDir, b.page, b.line) }
+
+// readBlocks returns the shell examples of the English pages. A test of cmd/hive holds the Chinese pages to the same commands.
+func readBlocks(source string) (blocks []block, err error) {
+	pages, _ := filepath.Glob(filepath.Join(source, manualDir, "*.md")) // the pattern is well formed
+	for _, path := range pages {
+		if strings.HasSuffix(path, ".zh.md") {
+			continue
+		}
+		text, err := os.ReadFile(path)
+		if err != nil {
+			return nil, err
+		}
+		blocks = append(blocks, blocksOf(filepath.Base(path), string(text))...)
+	}
+	return blocks, nil
+}
+
+func blocksOf(page, text string) (blocks []block) {
+	var indent string
+	var inside bool
+	for k, line := range strings.Split(text, "\n") {
+		switch bare := strings.TrimSpace(line); {
+		case slices.Contains([]string{"```sh", "```bash", "```shell"}, bare):
+			indent, _, _ = strings.Cut(line, "`")
+			inside, blocks = true, append(blocks, block{page: page, line: k + 2})
+		case bare == "```":
+			inside = false
+		case inside:
+			blocks[len(blocks)-1].text += strings.TrimPrefix(line, indent) + "\n"
+		}
+	}
+	return blocks
+}
+
+// quote names a block by words from it, so that it is still found when its page is edited.
+type quote struct {
+	page  string // without .md
+	words string
+	twin  int // 1 for the second of two blocks with the same text
+}
+
+// find returns the block that consists of the words, or else the only one that contains them.
+func (q quote) find(blocks []block) (block, error) {
+	var found []block
+	for _, b := range blocks {
+		if b.page == q.page+".md" && strings.Contains(b.text, q.words) {
+			found = append(found, b)
+		}
+	}
+	if whole := func(b block) bool { return b.text == q.words+"\n" }; slices.ContainsFunc(found, whole) {
+		found = slices.DeleteFunc(found, func(b block) bool { return !whole(b) })
+	}
+	if len(found) <= q.twin {
+		return block{}, fmt.Errorf("%s/%s.md has no example with %q any more", manualDir, q.page, q.words)
+	}
+	if slices.ContainsFunc(found, func(b block) bool { return b.text != found[0].text }) {
+		return block{}, fmt.Errorf("%q is in several examples: %v", q.words, found)
+	}
+	return found[q.twin], nil
+}
+
+// notRun returns the examples that no test runs as they are written, each with the reason.
+func notRun() map[quote]string {
+	const benchmark = "It measures, for minutes, in a source checkout."
+	return map[quote]string{
+		{page: "disk", words: "clevis-tpm2"}:              "It needs a TPM, an encrypted disk and a kernel of its own.",
+		{page: "disk", words: "THUMBPRINT"}:               "It needs an encrypted disk and a kernel of its own.",
+		{page: "figures", words: "LongIncident"}:          benchmark,
+		{page: "figures", words: "TestAPhoneInALarge"}:    benchmark,
+		{page: "figures", words: "BenchmarkPeople"}:       benchmark,
+		{page: "figures", words: "-bench Push"}:           benchmark,
+		{page: "figures", words: "./node/basemap/roads "}: benchmark,
+	}
+}
