@@ -85,6 +85,7 @@ test('a notice and a proposal, on phones and at the kiosk', { timeout: 240_000 }
   const notice = kiosk.getByRole('button', { name: /^村里通知/ });
   await notice.waitFor();
   assert.deepEqual(await places(kiosk), before);
+  await kiosk.getByText('本系统不代替 110').waitFor();
   await look(kiosk, 'kiosk');
   for (const [width, height] of [[1280, 800], [800, 1280]]) {
     await kiosk.setViewportSize({ width, height });

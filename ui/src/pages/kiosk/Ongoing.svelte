@@ -120,7 +120,10 @@
     <button type="button" class="tile" onclick={() => (all = true)}>{say('kiosk.others', { n: count - left })}</button>
   {/if}
   {#if front.at === 'home' && !page.empty && !going.length && !thanks && !calling && count < fits}
-    <Headline {page} lines={code ? 2 : 1} open={() => visit.go({ at: 'bulletin' })} />
+    <div class="news" class:stacked={code}>
+      <Headline {page} lines={code ? 2 : 1} open={() => visit.go({ at: 'bulletin' })} />
+      {#if !count}<p class="quiet">{say('start.beside')}</p>{/if}
+    </div>
   {:else if !count && !thanks && !near}<p class="quiet still">{front.at === 'home' && !calling ? `${say('kiosk.quiet')} · ` : ''}{say('start.beside')}</p>{/if}
   {#if code}
     <button type="button" class="tile code" onclick={() => visit.go({ at: 'code' })}>
@@ -138,7 +141,6 @@
     gap: 12px;
     min-height: 64px;
     margin-top: auto;
-    --headline-flex: 1 1 0;
     font-size: 1.125rem;
   }
   section :global(.nearby) {
@@ -167,6 +169,25 @@
   }
   .own {
     background: var(--honey-soft);
+  }
+  .news {
+    flex: 1 1 0;
+    display: flex;
+    align-items: center;
+    gap: 4px 12px;
+    min-width: 0;
+    --headline-flex: 2 1 0;
+  }
+  /* The code's tile is tall enough for both, so that a notice moves no button. */
+  .stacked {
+    flex-direction: column;
+    align-items: stretch;
+    --headline-flex: none;
+  }
+  .news p {
+    flex: 1;
+    font-size: 0.9375rem;
+    line-height: 1.25;
   }
   .still {
     flex: 1;
