@@ -137,7 +137,7 @@ test('a report from a phone without an account, until its verdict; and a visit b
   // A visit is booked in the same way. Without the station it waits on the phone, which says so.
   await choose(phone, 'visit');
   await phone.getByRole('button', { name: /独居老人/ }).click();
-  await phone.getByRole('button', { name: '随时都可以' }).click();
+  await phone.getByRole('button', { name: '哪天都可以' }).click();
   await shot(phone, 'booking');
   await phone.context().setOffline(true);
   await phone.getByRole('button', { name: '确认预约' }).click();

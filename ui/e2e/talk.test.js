@@ -185,5 +185,5 @@ test('somebody of the errands group, who hears no alarm, runs an errand', { time
   });
   await headline(gao, '办完了：已办好');
   await button(gao, '不满意').click();
-  await gao.getByText(/先回访，再把这件事重办/).waitFor();
+  await gao.getByText(/先核查，再把这件事重办/).waitFor();
 });

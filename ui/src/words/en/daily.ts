@@ -39,7 +39,7 @@ export const daily = {
   'book.part': 'Which part of the day',
   'book.morning': 'Morning',
   'book.afternoon': 'Afternoon',
-  'book.anytime': 'Any time',
+  'book.anytime': 'Any day',
   'book.today': 'Today',
   'book.tomorrow': 'Tomorrow',
   'book.note': 'Anything else, how to find you (optional)',

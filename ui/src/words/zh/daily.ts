@@ -39,7 +39,7 @@ export const daily = {
   'book.part': '什么时段',
   'book.morning': '上午',
   'book.afternoon': '下午',
-  'book.anytime': '随时都可以',
+  'book.anytime': '哪天都可以',
   'book.today': '今天',
   'book.tomorrow': '明天',
   'book.note': '还有什么要说明，怎么找到您（可不填）',

@@ -100,7 +100,7 @@ export const zhPeople = {
   'start.invited': '我有邀请',
   'start.invited.what': '收到 8 位数字或链接：登记手机，或设置密码。',
   'start.own.phone': '手机',
-  'start.own.desk': '值班台',
+  'start.own.desk': '调度台',
   'start.own.kiosk': '站点屏',
   'start.own.kiosk.what': '在站点自己的机器上打开，不用登录。',
   'start.own.admin': '人员管理',

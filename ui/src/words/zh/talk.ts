@@ -73,7 +73,7 @@ export const zhTalk = {
   'talk.questions': '回答几个问题',
   'talk.verdict.words': '还想说一句（可不填）',
   'talk.verdict.readers': '乡镇和回访的人会看到',
-  'talk.verdict.unsatisfied': '已记下您不满意。乡镇会先回访，再把这件事重办。',
+  'talk.verdict.unsatisfied': '已记下您不满意。乡镇会先核查，再把这件事重办。',
   'kind.messaged': '和上报人的留言',
   'task.visit': '上门',
   'why.conversation_full': '留言已满，不能再写了。请打电话或当面说',
