@@ -26,6 +26,8 @@ const (
 	manualIndex = "index"
 	// inChinese ends the name of a page's Chinese version.
 	inChinese = ".zh"
+	// longPage is the number of sections from which a page begins with a list of them.
+	longPage = 5
 )
 
 //go:embed manual
@@ -148,8 +150,12 @@ func manualPage(name string, source []byte, titles map[string]string) ([]byte, e
 		Title, Lang string
 		Other       string // the page in the other language; empty: there is none
 		Sheet       bool   // laid out to be printed on one sheet of paper
+		Contents    []section
 		Body        template.HTML
 	}{Title: titles[name], Lang: "en", Other: name + inChinese, Sheet: strings.HasPrefix(name, "sheet-"), Body: template.HTML(body.String())}
+	if all := sections(doc, source); len(all) >= longPage && !page.Sheet {
+		page.Contents = all
+	}
 	if other, is := strings.CutSuffix(name, inChinese); is {
 		page.Lang, page.Other = "zh-CN", other
 	}
@@ -159,6 +165,20 @@ func manualPage(name string, source []byte, titles map[string]string) ([]byte, e
 	var out bytes.Buffer
 	err := manualShell.Execute(&out, page)
 	return out.Bytes(), err
+}
+
+// section is an entry in a page's list of contents.
+type section struct{ Title, Anchor string }
+
+// sections returns a page's headings of the second level.
+func sections(doc ast.Node, source []byte) (all []section) {
+	for n := doc.FirstChild(); n != nil; n = n.NextSibling() {
+		if h, is := n.(*ast.Heading); is && h.Level == 2 {
+			id, _ := h.AttributeString("id")
+			all = append(all, section{strings.ReplaceAll(string(h.Lines().Value(source)), "`", ""), fmt.Sprintf("%s", id)})
+		}
+	}
+	return all
 }
 
 // anchors generates the ids of headings as code hosts do, so that links work in both places. goldmark's own ids drop

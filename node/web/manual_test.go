@@ -16,6 +16,7 @@ func TestTheManual(t *testing.T) {
 		"index.zh.md": {Data: []byte("# 手册\n")},
 		"kiosk.md":    {Data: []byte("# The kiosk\n\n## 上报 Raise an alert\n\n## 上报 Raise an alert\n\n| a | b |\n|---|---|\n| 1 | 2 |\n\n<script>alert(1)</script> [x](javascript:alert(1))\n")},
 		"kiosk.zh.md": {Data: []byte("# 站点屏\n")},
+		"long.md":     {Data: []byte("# Long\n\n## `hive top`\n\n### Deep\n\n## 二\n\n## c\n\n## d\n\n## e\n")},
 		"new.md":      {Data: []byte("# A <b>new</b> page\n")},
 		"shot.png":    {Data: []byte("\x89PNG\r\n\x1a\n")},
 		"shot.webp":   {Data: []byte("RIFF")},
@@ -31,9 +32,10 @@ func TestTheManual(t *testing.T) {
 		has, lacks []string
 	}{
 		{"/manual/", "text/html", []string{`<html lang="en">`, `<a href="kiosk.md">`, `<a href="new.md">`}, []string{`href="kiosk.zh.md"`, "<b>"}},
-		{"/manual/kiosk.md", "text/html", []string{`id="上报-raise-an-alert"`, `id="上报-raise-an-alert-1"`, "<td>1</td>", `href="/manual/kiosk.zh"`}, []string{"<script>", "alert(", "javascript:"}},
+		{"/manual/kiosk.md", "text/html", []string{`id="上报-raise-an-alert"`, `id="上报-raise-an-alert-1"`, "<td>1</td>", `href="/manual/kiosk.zh"`}, []string{"<nav>", "<script>", "alert(", "javascript:"}},
 		{"/manual/kiosk.zh", "text/html", []string{`<html lang="zh-CN">`, `href="/manual/kiosk.md"`}, nil},
 		{"/manual/index.zh.md", "text/html", []string{`<a href="kiosk.zh.md">站点屏`}, []string{`href="kiosk.md"`, `href="new.md"`}},
+		{"/manual/long", "text/html", []string{`<a href="#hive-top">hive top</a>`, `<a href="#%e4%ba%8c">二</a>`}, []string{`href="#deep"`}},
 		{"/manual/shot.png", "image/png", nil, nil},
 		{"/manual/shot.webp", "image/webp", nil, nil},
 		{"/manual/page.css", "text/css", nil, nil},
