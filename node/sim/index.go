@@ -129,7 +129,7 @@ func (d Action) raises(in alerts.IncidentID) bool {
 // requestFor returns the action that asked for an event. A report that a post took for a village names the village in place of
 // the client's id, which then only the incident's id tells.
 func (l *indexedHistory) requestFor(e alerts.Event) (Action, bool) {
-	if e.Home() != e.Station {
+	if e.Client == alerts.ClientForHome(e.Home()) {
 		for _, d := range slices.Backward(l.Actions) {
 			if d.raises(e.Incident) {
 				return d, true
