@@ -27,10 +27,11 @@ func TestTheManualsExamples(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, block := range regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(string(text), -1) {
-			first, _, _ := strings.Cut(block[1], ":")
+		for _, block := range regexp.MustCompile("(?s)( *)```yaml(\n.*?)```").FindAllStringSubmatch(string(text), -1) {
+			example := strings.ReplaceAll(block[2], "\n"+block[1], "\n")[1:] // without the indentation of a list
+			first, _, _ := strings.Cut(example, ":")
 			loaded[first]++
-			if err := loadExample(t, first, block[1]); err != nil {
+			if err := loadExample(t, first, example); err != nil {
 				t.Errorf("%s: %v", page, err)
 			}
 		}
