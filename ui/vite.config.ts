@@ -50,8 +50,6 @@ export default defineConfig({
   resolve: process.env.VITEST ? { conditions: ['browser'] } : {},
   test: {
     environment: 'jsdom',
-    isolate: false,
-    setupFiles: ['src/vitest.setup.ts'],
     include: ['src/**/*.test.ts', 'scripts/*.test.js'],
   },
 });
