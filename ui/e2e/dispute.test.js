@@ -88,6 +88,7 @@ inCounty((here) => {
     await press(caller, '计票评判');
     await status(li, '已评判');
     await detail(li).getByText('满意 0 · 基本满意 1 · 不满意 0 · 不评价 0').waitFor();
+    await detail(li).locator('.state').getByText('待入记录').waitFor({ state: 'detached' }); // the buttons may move when this mark goes
     await press(li, '归档');
     await status(li, '已归档');
     await li.screenshot({ path: `${shots}dispatch-archived-1440x900.png` });
