@@ -154,7 +154,7 @@ func TestGroundIsReadBack(t *testing.T) {
 	}
 }
 
-// The same vectors as in the screens (ui/src/lib/datum.test.ts), made with gcoord 1.0.7.
+// The same vectors as in the screens (ui/src/lib/geo/datum.test.ts), made with gcoord 1.0.7.
 func TestDatumShift(t *testing.T) {
 	for _, v := range [][4]float64{{116.5, 39.32, 116.5059345562, 39.3210823683}, {87.6168, 43.8256, 87.6196499495, 43.8268053931}} {
 		got := toGCJ(Point{v[0], v[1]})

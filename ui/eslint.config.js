@@ -22,7 +22,7 @@ export default ts.config(
       'no-console': 'error',
       'no-restricted-syntax': ['error', {
         selector: 'MemberExpression > Identifier.property[name=/^([gs]et(Hours|Minutes|Day|Date|Month|FullYear)|toLocale(Date|Time)?String|toDateString)$/]',
-        message: 'That is in the zone of the machine, which may be another than the county\'s: use lib/times.',
+        message: 'That is in the zone of the machine, which may be another than the county\'s: use lib/time/times.',
       }],
       'no-undef': 'off',
       eqeqeq: 'error',

@@ -15,7 +15,7 @@ import (
 var update = flag.Bool("update", false, "write what the screens' types are made from")
 
 // typesFile is the input of `npm run types`.
-const typesFile = "../../ui/src/lib/api.schema.json"
+const typesFile = "../../ui/src/lib/api/api.schema.json"
 
 // The screens' types are made from the schemas of both documents. If this test fails, run it with -update, then npm run
 // types in ui.

@@ -19,7 +19,7 @@ const post = 'hancun-post';
 /** How often a page that moves sends its position, in ms. */
 const sendEvery = 5_000;
 
-const source = await readFile(new URL('../src/lib/outline.ts', import.meta.url), 'utf8');
+const source = await readFile(new URL('../src/lib/geo/outline.ts', import.meta.url), 'utf8');
 const { outputText } = ts.transpileModule(source, { compilerOptions: { module: ts.ModuleKind.ESNext, target: ts.ScriptTarget.ES2022 } });
 const { outlineOf } = await import(`data:text/javascript,${encodeURIComponent(outputText)}`);
 

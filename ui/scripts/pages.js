@@ -1,5 +1,5 @@
 // A page is declared by its HTML file in ui/, and nowhere else. The build derives its entry points and
-// src/lib/pages.gen.ts from these files.
+// src/lib/browser/pages.gen.ts from these files.
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 
@@ -13,7 +13,7 @@ export function pagesIn(folder) {
   });
 }
 
-export const generated = 'src/lib/pages.gen.ts';
+export const generated = 'src/lib/browser/pages.gen.ts';
 
 /** Returns the text of the generated module. */
 export function moduleOf(pages) {

@@ -3,10 +3,10 @@
 import { compile } from 'json-schema-to-typescript';
 import { readFile, writeFile } from 'node:fs/promises';
 
-const lib = new URL('../src/lib/', import.meta.url);
-const types = new URL('api.gen.ts', lib);
+const folder = new URL('../src/lib/api/', import.meta.url);
+const types = new URL('api.gen.ts', folder);
 
-const schema = JSON.parse(await readFile(new URL('api.schema.json', lib), 'utf8'));
+const schema = JSON.parse(await readFile(new URL('api.schema.json', folder), 'utf8'));
 const made = await compile({ ...schema, type: 'object', additionalProperties: false }, 'Api', {
   bannerComment: '// Made by `npm run types` from api.schema.json. Do not edit.',
   unreachableDefinitions: true,
@@ -19,6 +19,6 @@ const text = made
 
 if (!process.argv.includes('--check')) await writeFile(types, text);
 else if ((await readFile(types, 'utf8')) !== text) {
-  process.stderr.write('src/lib/api.gen.ts is not what api.schema.json makes: npm run types\n');
+  process.stderr.write('src/lib/api/api.gen.ts is not what api.schema.json makes: npm run types\n');
   process.exit(1);
 }

@@ -8,7 +8,7 @@ import (
 	"hivemesh/alerts"
 )
 
-// The grid is the same in ui/src/lib/ground.ts. A square is 1/4000 of a degree each way: 28 by 22 metres at 39° north.
+// The grid is the same in ui/src/lib/geo/ground.ts. A square is 1/4000 of a degree each way: 28 by 22 metres at 39° north.
 const (
 	blocksPerDegree = 500 // of 8 by 8 squares
 	blocksPerRow    = 360 * blocksPerDegree

@@ -83,7 +83,7 @@ func (r *reader) all(t *testing.T, grounds ...*ground) {
 	}
 }
 
-// ui/src/lib/ground.test.ts has the same vector.
+// ui/src/lib/geo/ground.test.ts has the same vector.
 func TestTheFormOfBlocks(t *testing.T) {
 	s := squares{}.mark(alerts.Point{Lon: 116.5021, Lat: 39.3201}).mark(alerts.Point{Lon: 116.5001, Lat: 39.3201}).mark(alerts.Point{Lon: 116.5019, Lat: 39.3204})
 	if got, want := base64.StdEncoding.EncodeToString(encode(s.blocks())), "moPxrSsBgAAAAAAAAAEBAAAAAAAAAA=="; got != want {

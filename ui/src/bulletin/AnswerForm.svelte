@@ -1,8 +1,8 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import type { Shown } from '../lib/api';
-  import type { Desk } from '../lib/desk.svelte';
-  import { Draft } from '../lib/draft.svelte';
+  import type { Shown } from '../lib/api/api';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { Draft } from '../lib/outbox/draft.svelte';
   import LengthLimit from '../parts/LengthLimit.svelte';
   import { isMissing } from '../words/texts';
   import { chosen, say } from '../words/words.svelte';

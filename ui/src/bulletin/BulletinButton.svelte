@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Desk } from '../lib/desk.svelte';
-  import { has } from '../lib/session.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { has } from '../lib/session/session.svelte';
   import CategoryIcon from '../parts/CategoryIcon.svelte';
   import { say } from '../words/words.svelte';
   import { hasBulletins, noticeRoles } from './who';

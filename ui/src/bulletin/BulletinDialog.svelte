@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { BulletinItem } from '../lib/api';
-  import type { Desk } from '../lib/desk.svelte';
-  import { has } from '../lib/session.svelte';
-  import { isTrusted } from '../lib/stationdirectory';
+  import type { BulletinItem } from '../lib/api/api';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { has } from '../lib/session/session.svelte';
+  import { isTrusted } from '../lib/session/stationdirectory';
   import Dialog from '../parts/Dialog.svelte';
   import SentMark from '../parts/SentMark.svelte';
   import { say } from '../words/words.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Desk } from '../lib/desk.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
   import Sheet from '../pages/kiosk/Sheet.svelte';
   import type { Visit } from '../pages/kiosk/visit.svelte';
   import { say } from '../words/words.svelte';

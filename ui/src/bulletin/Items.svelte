@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { BulletinItem } from '../lib/api';
-  import { clock } from '../lib/clock.svelte';
-  import type { Desk } from '../lib/desk.svelte';
+  import type { BulletinItem } from '../lib/api/api';
+  import { clock } from '../lib/time/clock.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
   import { dayWords } from '../words/phrases';
   import { say } from '../words/words.svelte';
   import type { VillagePage } from './bulletin.svelte';

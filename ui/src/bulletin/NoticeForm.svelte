@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { clock } from '../lib/clock.svelte';
-  import type { Desk } from '../lib/desk.svelte';
-  import { Draft } from '../lib/draft.svelte';
-  import { newID } from '../lib/ids';
-  import { dayOf, fromInput, plusDays } from '../lib/times';
+  import { clock } from '../lib/time/clock.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { Draft } from '../lib/outbox/draft.svelte';
+  import { newID } from '../lib/browser/ids';
+  import { dayOf, fromInput, plusDays } from '../lib/time/times';
   import LengthLimit from '../parts/LengthLimit.svelte';
   import { say } from '../words/words.svelte';
   import { endAfter, lastDayWords } from './days';

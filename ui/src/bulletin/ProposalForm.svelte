@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { RaiseBody } from '../lib/api';
-  import { villageReads } from '../lib/categories';
-  import type { Desk } from '../lib/desk.svelte';
-  import { Draft } from '../lib/draft.svelte';
+  import type { RaiseBody } from '../lib/api/api';
+  import { villageReads } from '../lib/county/categories';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { Draft } from '../lib/outbox/draft.svelte';
   import { ease } from '../pages/kiosk/ease.svelte';
   import Sheet from '../pages/kiosk/Sheet.svelte';
   import type { Visit } from '../pages/kiosk/visit.svelte';

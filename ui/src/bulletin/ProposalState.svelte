@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Proposal } from '../lib/api';
-  import { clock } from '../lib/clock.svelte';
-  import type { Desk } from '../lib/desk.svelte';
+  import type { Proposal } from '../lib/api/api';
+  import { clock } from '../lib/time/clock.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
   import Written from '../parts/Written.svelte';
   import { codeWords, dayWords } from '../words/phrases';
   import { say } from '../words/words.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Desk } from '../lib/desk.svelte';
-  import { newID } from '../lib/ids';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { newID } from '../lib/browser/ids';
   import { say } from '../words/words.svelte';
 
   // Takes an item off a village's page. It asks first, because that is for good.

@@ -1,8 +1,8 @@
 import { untrack } from 'svelte';
-import type { Bulletin, BulletinItem } from '../lib/api';
-import { Problem } from '../lib/client';
-import { clock } from '../lib/clock.svelte';
-import type { Desk } from '../lib/desk.svelte';
+import type { Bulletin, BulletinItem } from '../lib/api/api';
+import { Problem } from '../lib/api/client';
+import { clock } from '../lib/time/clock.svelte';
+import type { Desk } from '../lib/desk/desk.svelte';
 
 /** How often a page asks again, in ms. A phone pays for its traffic. */
 const every = { kiosk: 10_000, other: 30_000 };

@@ -1,4 +1,4 @@
-import { midnightOf, plusDays } from '../lib/times';
+import { midnightOf, plusDays } from '../lib/time/times';
 import { dayWords } from '../words/phrases';
 
 /** When a notice ends whose last day is so many days ahead. */

@@ -1,4 +1,4 @@
-import type { Desk } from '../lib/desk.svelte';
+import type { Desk } from '../lib/desk/desk.svelte';
 
 /** The data format that brought notices and the answers to proposals. */
 const formatBulletins = 14;

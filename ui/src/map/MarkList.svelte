@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { Shown } from '../lib/api';
-  import { clock, timeOf } from '../lib/clock.svelte';
-  import type { County } from '../lib/county.svelte';
+  import type { Shown } from '../lib/api/api';
+  import { clock, timeOf } from '../lib/time/clock.svelte';
+  import type { County } from '../lib/county/county.svelte';
   import GradeMark from '../parts/GradeMark.svelte';
   import { categoryWords, placeWords } from '../words/phrases';
   import { say } from '../words/words.svelte';

@@ -1,6 +1,6 @@
 import L from 'leaflet';
-import type { Point, Shown } from '../lib/api';
-import type { Datum } from '../lib/datum';
+import type { Point, Shown } from '../lib/api/api';
+import type { Datum } from '../lib/geo/datum';
 import type { Labels } from './labels';
 import type { Palette } from './palette';
 

@@ -1,8 +1,8 @@
 import type L from 'leaflet';
-import type { Chase } from '../lib/api';
-import { holeOf, radiusOf } from '../lib/chase';
-import type { Datum } from '../lib/datum';
-import { compass } from '../lib/geo';
+import type { Chase } from '../lib/api/api';
+import { holeOf, radiusOf } from '../lib/incident/chase';
+import type { Datum } from '../lib/geo/datum';
+import { compass } from '../lib/geo/geo';
 import { at, pixels } from './territory';
 import { around, type Labels } from './labels';
 import type { Palette } from './palette';

@@ -1,8 +1,8 @@
 import L from 'leaflet';
 import { afterEach, expect, it, vi } from 'vitest';
-import type { Shown } from '../lib/api';
-import { toDatum } from '../lib/datum';
-import { gridOf, groundAt } from '../lib/ground';
+import type { Shown } from '../lib/api/api';
+import { toDatum } from '../lib/geo/datum';
+import { gridOf, groundAt } from '../lib/geo/ground';
 import { drawCovered, rasterOf, showGround } from './covered';
 import type { Labels } from './labels';
 import type { Palette } from './palette';

@@ -1,6 +1,6 @@
 import type L from 'leaflet';
-import { fromDatum, type Datum } from '../lib/datum';
-import { cornerOf, gridOf, pointAt, type Ground } from '../lib/ground';
+import { fromDatum, type Datum } from '../lib/geo/datum';
+import { cornerOf, gridOf, pointAt, type Ground } from '../lib/geo/ground';
 import type { IncidentLayer } from './canvas';
 import { at } from './territory';
 

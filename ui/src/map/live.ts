@@ -1,8 +1,8 @@
 import type L from 'leaflet';
-import type { Point, Shown } from '../lib/api';
-import type { Colleague } from '../lib/colleagues';
-import type { Datum } from '../lib/datum';
-import { pointOf } from '../lib/geo';
+import type { Point, Shown } from '../lib/api/api';
+import type { Colleague } from '../lib/county/colleagues';
+import type { Datum } from '../lib/geo/datum';
+import { pointOf } from '../lib/geo/geo';
 import { at, pixels } from './territory';
 import { drawChase, type MarkWords } from './chase';
 import { around, type Labels } from './labels';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Shown } from '../lib/api';
+import type { Shown } from '../lib/api/api';
 import { countOf, markAt, marksOf, type Pixel } from './marks';
 
 /** An incident whose coordinates are pixels. */

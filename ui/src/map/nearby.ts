@@ -1,8 +1,8 @@
 import type L from 'leaflet';
-import type { NearbyKind } from '../lib/api';
-import { isClosed } from '../lib/county.svelte';
-import { pointOf } from '../lib/geo';
-import { loadedNearby, nearbyShapes } from '../lib/nearby.svelte';
+import type { NearbyKind } from '../lib/api/api';
+import { isClosed } from '../lib/county/county.svelte';
+import { pointOf } from '../lib/geo/geo';
+import { loadedNearby, nearbyShapes } from '../lib/desk/nearby.svelte';
 import { say } from '../words/words.svelte';
 import type { IncidentLayer } from './canvas';
 import { around } from './labels';

@@ -1,4 +1,4 @@
-import type { Grade } from '../lib/api';
+import type { Grade } from '../lib/api/api';
 import type { Paint } from './base/kinds';
 
 /** The colours for drawing on a canvas, read from the page's theme. */

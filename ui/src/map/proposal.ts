@@ -1,4 +1,4 @@
-import type { Point, TerritoryPreview } from '../lib/api';
+import type { Point, TerritoryPreview } from '../lib/api/api';
 import type { Overlay } from './canvas';
 import { drawNearbyShape } from './nearby';
 import { at } from './territory';

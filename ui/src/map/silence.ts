@@ -1,6 +1,6 @@
 import type L from 'leaflet';
-import type { SilentSpot } from '../lib/api';
-import type { Datum } from '../lib/datum';
+import type { SilentSpot } from '../lib/api/api';
+import type { Datum } from '../lib/geo/datum';
 import { at, pixels } from './territory';
 import type { Palette } from './palette';
 

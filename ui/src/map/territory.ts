@@ -1,8 +1,8 @@
 import type L from 'leaflet';
-import type { Grids, Outline, Point, StationInfo } from '../lib/api';
-import { toDatum, type Datum } from '../lib/datum';
-import { offset } from '../lib/geo';
-import type { Unmapped } from '../lib/unmapped';
+import type { Grids, Outline, Point, StationInfo } from '../lib/api/api';
+import { toDatum, type Datum } from '../lib/geo/datum';
+import { offset } from '../lib/geo/geo';
+import type { Unmapped } from '../lib/geo/unmapped';
 import type { BasePainter } from './base/painter';
 import { around, Labels } from './labels';
 import type { Palette } from './palette';

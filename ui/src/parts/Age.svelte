@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { ageOf, clock, timeOf } from '../lib/clock.svelte';
+  import { ageOf, clock, timeOf } from '../lib/time/clock.svelte';
   import { ageWords } from '../words/phrases';
   import { say } from '../words/words.svelte';
 

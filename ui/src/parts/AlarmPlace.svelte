@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Place } from '../lib/api';
-  import type { Desk } from '../lib/desk.svelte';
-  import { bearing as toward, distance as far, pointOf } from '../lib/geo';
+  import type { Place } from '../lib/api/api';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { bearing as toward, distance as far, pointOf } from '../lib/geo/geo';
   import { bearingWords, distanceWords, placeWords, stationWords } from '../words/phrases';
   import { say } from '../words/words.svelte';
 

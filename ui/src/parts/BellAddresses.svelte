@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PushAddresses } from '../lib/api';
+  import type { PushAddresses } from '../lib/api/api';
   import { say } from '../words/words.svelte';
   import CopyField from './CopyField.svelte';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
-  import type { Bell } from '../lib/bell.svelte';
-  import { clock } from '../lib/clock.svelte';
-  import { hourOf } from '../lib/times';
+  import type { Bell } from '../lib/session/bell.svelte';
+  import { clock } from '../lib/time/clock.svelte';
+  import { hourOf } from '../lib/time/times';
   import { withoutPush } from '../pages/enrol/browser';
   import Trouble from '../pages/enrol/Trouble.svelte';
   import { say } from '../words/words.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { PageDesks } from '../lib/pagedesks.svelte';
-  import type { Desk } from '../lib/desk.svelte';
+  import type { PageDesks } from '../lib/desk/pagedesks.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
   import { say } from '../words/words.svelte';
   import Dialog from './Dialog.svelte';
   import PasswordForm from './PasswordForm.svelte';

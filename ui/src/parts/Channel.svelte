@@ -1,9 +1,9 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import type { Action, Message, Shown } from '../lib/api';
-  import { attentionOf, meantFor, sorted, understood } from '../lib/channel.svelte';
-  import type { Desk } from '../lib/desk.svelte';
-  import { draftOf } from '../lib/draft.svelte';
+  import type { Action, Message, Shown } from '../lib/api/api';
+  import { attentionOf, meantFor, sorted, understood } from '../lib/talk/channel.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { draftOf } from '../lib/outbox/draft.svelte';
   import { say } from '../words/words.svelte';
   import ChannelMessage from './ChannelMessage.svelte';
   import Say from './Say.svelte';

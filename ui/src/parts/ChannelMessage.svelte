@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Message } from '../lib/api';
-  import { clock } from '../lib/clock.svelte';
-  import type { Desk } from '../lib/desk.svelte';
-  import { timeOf } from '../lib/times';
+  import type { Message } from '../lib/api/api';
+  import { clock } from '../lib/time/clock.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { timeOf } from '../lib/time/times';
   import { speakerWords } from '../words/channel';
   import { exactWords } from '../words/spot';
   import { say } from '../words/words.svelte';

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { ChaseForecast, Shown } from '../lib/api';
-  import { radiusOf } from '../lib/chase';
-  import { clock, timeOf } from '../lib/clock.svelte';
-  import type { Desk } from '../lib/desk.svelte';
-  import { asksLastSeen } from '../lib/lastseen';
+  import type { ChaseForecast, Shown } from '../lib/api/api';
+  import { radiusOf } from '../lib/incident/chase';
+  import { clock, timeOf } from '../lib/time/clock.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { asksLastSeen } from '../lib/county/lastseen';
   import { lastSeenWords } from '../words/lastseen';
   import { distanceWords, headingWords, travelWords } from '../words/phrases';
   import { say } from '../words/words.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Shown } from '../lib/api';
-  import { clock } from '../lib/clock.svelte';
-  import type { Desk } from '../lib/desk.svelte';
-  import { hourOf } from '../lib/times';
+  import type { Shown } from '../lib/api/api';
+  import { clock } from '../lib/time/clock.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { hourOf } from '../lib/time/times';
   import { say } from '../words/words.svelte';
 
   // Shows the desk and the police who has a check-in timer. One's own is in CheckInBar.

@@ -6,13 +6,13 @@
 </script>
 
 <script lang="ts">
-  import type { Place, Shown } from '../lib/api';
-  import { clock } from '../lib/clock.svelte';
-  import type { Desk } from '../lib/desk.svelte';
-  import { Draft } from '../lib/draft.svelte';
-  import { compass } from '../lib/geo';
-  import { photoPlaceholder, voicePlaceholder } from '../lib/outbox.svelte';
-  import { formatVoice } from '../lib/voice';
+  import type { Place, Shown } from '../lib/api/api';
+  import { clock } from '../lib/time/clock.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { Draft } from '../lib/outbox/draft.svelte';
+  import { compass } from '../lib/geo/geo';
+  import { photoPlaceholder, voicePlaceholder } from '../lib/outbox/outbox.svelte';
+  import { formatVoice } from '../lib/sound/voice';
   import PhotoInput from './PhotoInput.svelte';
   import VoiceInput from './VoiceInput.svelte';
   import { ageWords, headingWords, travels, travelWords } from '../words/phrases';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { copyField } from '../lib/copy';
+  import { copyField } from '../lib/browser/copy';
   import { say } from '../words/words.svelte';
 
   // A value to paste into another app. It wraps, so that it can also be read and typed.

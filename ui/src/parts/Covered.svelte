@@ -1,11 +1,11 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import type { Shown } from '../lib/api';
-  import { coverageOf, readEvery, reviewCoverage, walksOf } from '../lib/covered.svelte';
-  import type { Desk } from '../lib/desk.svelte';
-  import { areaOf, noGround, united } from '../lib/ground';
-  import { marksGround } from '../lib/stride';
-  import { searches } from '../lib/walks.svelte';
+  import type { Shown } from '../lib/api/api';
+  import { coverageOf, readEvery, reviewCoverage, walksOf } from '../lib/desk/covered.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { areaOf, noGround, united } from '../lib/geo/ground';
+  import { marksGround } from '../lib/geo/stride';
+  import { searches } from '../lib/duty/walks.svelte';
   import { showGround } from '../map/covered';
   import { chosen, say } from '../words/words.svelte';
 

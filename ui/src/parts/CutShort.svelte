@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { County } from '../lib/county.svelte';
+  import type { County } from '../lib/county/county.svelte';
   import { say } from '../words/words.svelte';
 
   // Says what a list of incidents lacks. older: the list is meant to go back in time.

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Entry } from '../lib/api';
+  import type { Entry } from '../lib/api/api';
   import { chosen, say } from '../words/words.svelte';
 
   // Who is responsible for the county's personal data, what it is for, and for how long it is kept.

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Category, Referral } from '../lib/api';
-  import { clock } from '../lib/clock.svelte';
-  import type { Photos } from '../lib/photos.svelte';
+  import type { Category, Referral } from '../lib/api/api';
+  import { clock } from '../lib/time/clock.svelte';
+  import type { Photos } from '../lib/outbox/photos.svelte';
   import { wordedAt } from '../words/former.svelte';
   import { dueWords } from '../words/outcomes';
   import { codeWords } from '../words/phrases';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Category } from '../lib/api';
-  import { isFromDevice, sourceOf, type Sourced } from '../lib/devices';
+  import type { Category } from '../lib/api/api';
+  import { isFromDevice, sourceOf, type Sourced } from '../lib/incident/devices';
   import { sayName } from '../words/words.svelte';
 
   // Marks an incident that a device or program raised: nobody has seen what happened.

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { DueView } from '../lib/api';
-  import { clock } from '../lib/clock.svelte';
-  import type { County } from '../lib/county.svelte';
+  import type { DueView } from '../lib/api/api';
+  import { clock } from '../lib/time/clock.svelte';
+  import type { County } from '../lib/county/county.svelte';
   import { categoryWords, codedWords, placeWords, spanWords } from '../words/phrases';
   import { say, sayName } from '../words/words.svelte';
-  import { shortNumber } from '../lib/number';
+  import { shortNumber } from '../lib/incident/number';
 
   // The tasks due today, the earliest first. It shows incidents and times, never who was how fast.
   const { county, list, select }: { county: County; list: DueView[]; select: (id: string) => void } = $props();

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Reader } from '../lib/reader.svelte';
+  import type { Reader } from '../lib/desk/reader.svelte';
   import { say } from '../words/words.svelte';
 
   // Shows the part of a long list that comes before what is on the screen.

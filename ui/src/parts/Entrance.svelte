@@ -1,12 +1,12 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { Entry, StationInfo } from '../lib/api';
-  import type { Card } from '../lib/cards';
-  import { Client } from '../lib/client';
-  import { isTrusted, type KnownStation } from '../lib/stationdirectory';
-  import { askEntry, rememberedCounty } from '../lib/entry';
-  import { linkedNumber, readable } from '../lib/number';
-  import type { Session } from '../lib/session.svelte';
+  import type { Entry, StationInfo } from '../lib/api/api';
+  import type { Card } from '../lib/session/cards';
+  import { Client } from '../lib/api/client';
+  import { isTrusted, type KnownStation } from '../lib/session/stationdirectory';
+  import { askEntry, rememberedCounty } from '../lib/session/entry';
+  import { linkedNumber, readable } from '../lib/incident/number';
+  import type { Session } from '../lib/session/session.svelte';
   import { say } from '../words/words.svelte';
   import '../styles/door.css';
   import PageButtons from './PageButtons.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Category, Mediator } from '../lib/api';
-  import { routingQuestions, villageReads } from '../lib/categories';
-  import type { Client } from '../lib/client';
+  import type { Category, Mediator } from '../lib/api/api';
+  import { routingQuestions, villageReads } from '../lib/county/categories';
+  import type { Client } from '../lib/api/client';
   import { chosen, say } from '../words/words.svelte';
 
   // The questions that decide who is told first: the village or the police post, and in the village a mediator by name.

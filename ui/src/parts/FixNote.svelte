@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { clock } from '../lib/clock.svelte';
-  import { type Fix, isGood } from '../lib/fix';
+  import { clock } from '../lib/time/clock.svelte';
+  import { type Fix, isGood } from '../lib/geo/fix';
   import { fixWords } from '../words/positions';
 
   // The age and accuracy of somebody's position.

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Grade } from '../lib/api';
+  import type { Grade } from '../lib/api/api';
   import { say } from '../words/words.svelte';
 
   // A grade by shape and numeral, so that it can be read without colours. 一 on a red octagon would look like "no entry".

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { onBox } from '../lib/box';
-  import type { Category, Held, StationInfo } from '../lib/api';
-  import { readable } from '../lib/number';
-  import { dayOf, hourOf } from '../lib/times';
+  import { onBox } from '../lib/browser/box';
+  import type { Category, Held, StationInfo } from '../lib/api/api';
+  import { readable } from '../lib/incident/number';
+  import { dayOf, hourOf } from '../lib/time/times';
   import Written from './Written.svelte';
   import { categoryWords, stationName } from '../words/phrases';
   import { roleWords } from '../words/roles.svelte';

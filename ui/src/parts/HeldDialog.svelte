@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Held } from '../lib/api';
-  import type { Desk } from '../lib/desk.svelte';
-  import { reasonOf } from '../lib/reason';
+  import type { Held } from '../lib/api/api';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { reasonOf } from '../words/reason';
   import { say } from '../words/words.svelte';
   import Dialog from './Dialog.svelte';
   import HeldPage from './Held.svelte';

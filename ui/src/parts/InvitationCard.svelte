@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Invitation } from '../lib/api';
-  import { clock, timeOf } from '../lib/clock.svelte';
-  import { phonesOpen } from '../lib/placecode';
+  import type { Invitation } from '../lib/api/api';
+  import { clock, timeOf } from '../lib/time/clock.svelte';
+  import { phonesOpen } from '../lib/geo/placecode';
   import { say } from '../words/words.svelte';
   import QrCode from './QrCode.svelte';
 

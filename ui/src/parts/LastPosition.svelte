@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Point } from '../lib/api';
-  import type { Desk } from '../lib/desk.svelte';
-  import { bearing, distance } from '../lib/geo';
+  import type { Point } from '../lib/api/api';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { bearing, distance } from '../lib/geo/geo';
   import { nearMetres, placeOf } from '../pages/patrol/where';
   import { bearingWords, distanceWords } from '../words/phrases';
   import { say } from '../words/words.svelte';

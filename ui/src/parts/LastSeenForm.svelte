@@ -1,11 +1,11 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import type { Place, Shown } from '../lib/api';
-  import { clock } from '../lib/clock.svelte';
-  import type { Desk } from '../lib/desk.svelte';
-  import { Draft } from '../lib/draft.svelte';
-  import { hoursOf, inputAt, periodsAt, timeLimits, whiles, type Period } from '../lib/lastseen';
-  import { fromInput, hourOf } from '../lib/times';
+  import type { Place, Shown } from '../lib/api/api';
+  import { clock } from '../lib/time/clock.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { Draft } from '../lib/outbox/draft.svelte';
+  import { hoursOf, inputAt, periodsAt, timeLimits, whiles, type Period } from '../lib/county/lastseen';
+  import { fromInput, hourOf } from '../lib/time/times';
   import { sinceWords } from '../words/lastseen';
   import { say } from '../words/words.svelte';
   import Spots from './Spots.svelte';

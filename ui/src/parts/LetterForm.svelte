@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { Conversation, Shown } from '../lib/api';
-  import { messageIn } from '../lib/conversation.svelte';
-  import type { Desk } from '../lib/desk.svelte';
-  import { Draft } from '../lib/draft.svelte';
-  import { photoPlaceholder, voicePlaceholder } from '../lib/outbox.svelte';
+  import type { Conversation, Shown } from '../lib/api/api';
+  import { messageIn } from '../lib/talk/conversation.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { Draft } from '../lib/outbox/draft.svelte';
+  import { photoPlaceholder, voicePlaceholder } from '../lib/outbox/outbox.svelte';
   import { say } from '../words/words.svelte';
   import LengthLimit from './LengthLimit.svelte';
   import PhotoInput from './PhotoInput.svelte';

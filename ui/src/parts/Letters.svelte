@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Conversation } from '../lib/api';
-  import { clock, timeOf } from '../lib/clock.svelte';
-  import { comingVisit, markRead, outgoing } from '../lib/conversation.svelte';
-  import type { Desk } from '../lib/desk.svelte';
+  import type { Conversation } from '../lib/api/api';
+  import { clock, timeOf } from '../lib/time/clock.svelte';
+  import { comingVisit, markRead, outgoing } from '../lib/talk/conversation.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
   import { handlerWords, letterFacts } from '../words/conversation';
   import { say } from '../words/words.svelte';
   import Photo from './Photo.svelte';

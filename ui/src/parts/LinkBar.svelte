@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { clock, timeOf } from '../lib/clock.svelte';
-  import type { Desk } from '../lib/desk.svelte';
-  import { deadAfter } from '../lib/feed.svelte';
+  import { clock, timeOf } from '../lib/time/clock.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { deadAfter } from '../lib/api/feed.svelte';
   import { say } from '../words/words.svelte';
   import Bar from './Bar.svelte';
   import SessionBar from './SessionBar.svelte';

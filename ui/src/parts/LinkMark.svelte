@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { ageOf, clock } from '../lib/clock.svelte';
-  import type { Desk } from '../lib/desk.svelte';
+  import { ageOf, clock } from '../lib/time/clock.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
   import { ageWords } from '../words/phrases';
   import { say } from '../words/words.svelte';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { clock } from '../lib/clock.svelte';
-  import { awake, type Risk } from '../lib/awake.svelte';
-  import type { Sound } from '../lib/sound.svelte';
+  import { clock } from '../lib/time/clock.svelte';
+  import { awake, type Risk } from '../lib/browser/awake.svelte';
+  import type { Sound } from '../lib/sound/sound.svelte';
   import { ageWords } from '../words/phrases';
   import { say } from '../words/words.svelte';
   import Bar from './Bar.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Place } from '../lib/api';
-  import { pointOf } from '../lib/geo';
-  import { lastApp, mapApps, mapLink, rememberApp, type MapApp } from '../lib/mapapps';
+  import type { Place } from '../lib/api/api';
+  import { pointOf } from '../lib/geo/geo';
+  import { lastApp, mapApps, mapLink, rememberApp, type MapApp } from '../lib/geo/mapapps';
   import { say } from '../words/words.svelte';
 
   // Opens a place in the map app chosen last. It is a plain link; nothing is loaded. People who may not know the exact

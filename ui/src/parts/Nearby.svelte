@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Shown } from '../lib/api';
-  import { isClosed } from '../lib/county.svelte';
-  import type { Desk } from '../lib/desk.svelte';
+  import type { Shown } from '../lib/api/api';
+  import { isClosed } from '../lib/county/county.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
   import NearbyList from './NearbyList.svelte';
 
   // What is near an open incident, on the phone and at the desk. Only a phone has a position of its own.

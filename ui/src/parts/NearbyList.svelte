@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { NearbyLandmark, Point } from '../lib/api';
-  import type { Desk } from '../lib/desk.svelte';
-  import { bearing, distance } from '../lib/geo';
-  import { lastApp, mapLink } from '../lib/mapapps';
-  import { nearbyOf, nearbyShapes, type Located } from '../lib/nearby.svelte';
+  import type { NearbyLandmark, Point } from '../lib/api/api';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { bearing, distance } from '../lib/geo/geo';
+  import { lastApp, mapLink } from '../lib/geo/mapapps';
+  import { nearbyOf, nearbyShapes, type Located } from '../lib/desk/nearby.svelte';
   import { bearingWords, distanceWords } from '../words/phrases';
   import { say } from '../words/words.svelte';
 

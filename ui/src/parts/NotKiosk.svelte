@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { rememberedCounty } from '../lib/entry';
+  import { rememberedCounty } from '../lib/session/entry';
   import { say } from '../words/words.svelte';
   import '../styles/door.css';
   import PageButtons from './PageButtons.svelte';

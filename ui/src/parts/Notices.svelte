@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Category } from '../lib/api';
-  import { clock, timeOf } from '../lib/clock.svelte';
-  import type { Desk } from '../lib/desk.svelte';
-  import type { Item } from '../lib/outbox.svelte';
+  import type { Category } from '../lib/api/api';
+  import { clock, timeOf } from '../lib/time/clock.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import type { Item } from '../lib/outbox/outbox.svelte';
   import { droppedWords } from '../words/dropped';
   import { whyWords } from '../words/phrases';
   import { say } from '../words/words.svelte';

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
-  import { Cards, type Card } from '../lib/cards';
-  import { Client } from '../lib/client';
-  import { askEntry, rememberedCounty } from '../lib/entry';
-  import { Session } from '../lib/session.svelte';
+  import { Cards, type Card } from '../lib/session/cards';
+  import { Client } from '../lib/api/client';
+  import { askEntry, rememberedCounty } from '../lib/session/entry';
+  import { Session } from '../lib/session/session.svelte';
   import { say } from '../words/words.svelte';
   import Dialog from './Dialog.svelte';
   import Entrance from './Entrance.svelte';

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Shown, Turn } from '../lib/api';
-  import { isSearchersLine } from '../lib/channel.svelte';
-  import { doubtfulOf } from '../lib/chase';
-  import type { Desk } from '../lib/desk.svelte';
-  import { pageLines } from '../lib/earlier';
-  import { Reader } from '../lib/reader.svelte';
+  import type { Shown, Turn } from '../lib/api/api';
+  import { isSearchersLine } from '../lib/talk/channel.svelte';
+  import { doubtfulOf } from '../lib/incident/chase';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { pageLines } from '../lib/api/earlier';
+  import { Reader } from '../lib/desk/reader.svelte';
   import { say } from '../words/words.svelte';
   import EarlierButton from './EarlierButton.svelte';
   import Timeline from './Timeline.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { askEntry, rememberedCounty } from '../lib/entry';
-  import { reasonOf } from '../lib/reason';
-  import { keysUsable } from '../lib/securitykey';
+  import { askEntry, rememberedCounty } from '../lib/session/entry';
+  import { reasonOf } from '../words/reason';
+  import { keysUsable } from '../lib/session/securitykey';
   import { say } from '../words/words.svelte';
   import PasswordField from './PasswordField.svelte';
 

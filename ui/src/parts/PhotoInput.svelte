@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { onBox } from '../lib/box';
-  import { shrink } from '../lib/shrink';
+  import { onBox } from '../lib/browser/box';
+  import { shrink } from '../lib/browser/shrink';
   import { say } from '../words/words.svelte';
   import Camera from './Camera.svelte';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Category } from '../lib/api';
+  import type { Category } from '../lib/api/api';
   import { chosen, say } from '../words/words.svelte';
 
   // The category's questions as fields: a select if it lists choices, else text.

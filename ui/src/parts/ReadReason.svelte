@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { readReasons, type ReadReason } from '../lib/reads';
+  import { readReasons, type ReadReason } from '../lib/incident/reads';
   import { say } from '../words/words.svelte';
 
   // Asks why somebody opens a sealed incident: one touch, before anything of it is shown.

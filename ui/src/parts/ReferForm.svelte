@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { RoleOfCounty, Shown } from '../lib/api';
-  import type { Desk } from '../lib/desk.svelte';
-  import { Draft } from '../lib/draft.svelte';
+  import type { RoleOfCounty, Shown } from '../lib/api/api';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { Draft } from '../lib/outbox/draft.svelte';
   import { departments } from '../words/roles.svelte';
   import { chosen, say } from '../words/words.svelte';
   import LengthLimit from './LengthLimit.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { clock } from '../lib/clock.svelte';
-  import { byArrival, type Coming } from '../lib/eta';
+  import { clock } from '../lib/time/clock.svelte';
+  import { byArrival, type Coming } from '../lib/geo/eta';
   import { arrivalWords } from '../words/positions';
   import { roleName } from '../words/roles.svelte';
   import { say } from '../words/words.svelte';

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { Shown } from '../lib/api';
-  import type { Desk } from '../lib/desk.svelte';
-  import { Draft } from '../lib/draft.svelte';
-  import { enclosing, voicePlaceholder, type Item } from '../lib/outbox.svelte';
-  import { formatVoice } from '../lib/voice';
+  import type { Shown } from '../lib/api/api';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { Draft } from '../lib/outbox/draft.svelte';
+  import { enclosing, voicePlaceholder, type Item } from '../lib/outbox/outbox.svelte';
+  import { formatVoice } from '../lib/sound/voice';
   import { say } from '../words/words.svelte';
   import PhotoInput from './PhotoInput.svelte';
   import SentMark from './SentMark.svelte';

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
-  import { awake, whenAttended } from '../lib/awake.svelte';
-  import { framed } from '../lib/framed';
-  import { hearsNoAlarm } from '../lib/groups';
-  import { PageDesks } from '../lib/pagedesks.svelte';
-  import type { Desk } from '../lib/desk.svelte';
-  import type { Page } from '../lib/pages.gen';
-  import { syncTones } from '../lib/tones.svelte';
+  import { awake, whenAttended } from '../lib/browser/awake.svelte';
+  import { framed } from '../lib/browser/framed';
+  import { hearsNoAlarm } from '../lib/county/groups';
+  import { PageDesks } from '../lib/desk/pagedesks.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import type { Page } from '../lib/browser/pages.gen';
+  import { syncTones } from '../lib/desk/tones.svelte';
   import { isApple } from '../pages/enrol/browser';
   import { say } from '../words/words.svelte';
   import ChangePerson from './ChangePerson.svelte';

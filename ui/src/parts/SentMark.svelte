@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { clock } from '../lib/clock.svelte';
-  import { isKept, lateAfter, type Item } from '../lib/outbox.svelte';
+  import { clock } from '../lib/time/clock.svelte';
+  import { isKept, lateAfter, type Item } from '../lib/outbox/outbox.svelte';
   import { whyWords } from '../words/phrases';
   import { say } from '../words/words.svelte';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { clock, timeOf } from '../lib/clock.svelte';
-  import type { Desk } from '../lib/desk.svelte';
+  import { clock, timeOf } from '../lib/time/clock.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
   import { say } from '../words/words.svelte';
   import Bar from './Bar.svelte';
 

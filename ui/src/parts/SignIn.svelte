@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { Person, StationInfo } from '../lib/api';
-  import type { Client } from '../lib/client';
-  import type { Session } from '../lib/session.svelte';
+  import type { Person, StationInfo } from '../lib/api/api';
+  import type { Client } from '../lib/api/client';
+  import type { Session } from '../lib/session/session.svelte';
   import { loadRoles, roleWords } from '../words/roles.svelte';
   import { say } from '../words/words.svelte';
   import PageButtons from './PageButtons.svelte';

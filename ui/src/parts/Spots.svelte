@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Place } from '../lib/api';
-  import type { County } from '../lib/county.svelte';
-  import { landmarksAround } from '../lib/lastseen';
+  import type { Place } from '../lib/api/api';
+  import type { County } from '../lib/county/county.svelte';
+  import { landmarksAround } from '../lib/county/lastseen';
   import { spotWords } from '../words/lastseen';
   import { textsHere } from '../words/texts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Category } from '../lib/api';
-  import { distinctNames, streetIn, withStreet, type Street } from '../lib/streets';
+  import type { Category } from '../lib/api/api';
+  import { distinctNames, streetIn, withStreet, type Street } from '../lib/geo/streets';
   import { say } from '../words/words.svelte';
   import PickButton from './PickButton.svelte';
 

@@ -1,14 +1,14 @@
 <script lang="ts">
-  import type { Shown, Support } from '../lib/api';
-  import { nameIn } from '../lib/checkin';
-  import { clock } from '../lib/clock.svelte';
-  import { isClosed } from '../lib/county.svelte';
-  import type { Desk } from '../lib/desk.svelte';
-  import { pointOf } from '../lib/geo';
-  import { isComing } from '../lib/ownactions';
-  import { has, policeRoles } from '../lib/session.svelte';
-  import { goToHelp, standingCalls } from '../lib/support';
-  import { hourOf } from '../lib/times';
+  import type { Shown, Support } from '../lib/api/api';
+  import { nameIn } from '../lib/duty/checkin';
+  import { clock } from '../lib/time/clock.svelte';
+  import { isClosed } from '../lib/county/county.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { pointOf } from '../lib/geo/geo';
+  import { isComing } from '../lib/duty/ownactions';
+  import { has, policeRoles } from '../lib/session/session.svelte';
+  import { goToHelp, standingCalls } from '../lib/desk/support';
+  import { hourOf } from '../lib/time/times';
   import { agoWords } from '../pages/patrol/where';
   import { say } from '../words/words.svelte';
   import CallLink from './CallLink.svelte';

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Shown } from '../lib/api';
-  import { clock, timeOf } from '../lib/clock.svelte';
-  import type { Desk } from '../lib/desk.svelte';
-  import { photosOf, voicesOf } from '../lib/enclosed';
-  import { shortNumber } from '../lib/number';
-  import { Reader } from '../lib/reader.svelte';
-  import { markSeen, saidEarlier, threadOf, threadSoFar } from '../lib/thread.svelte';
+  import type { Shown } from '../lib/api/api';
+  import { clock, timeOf } from '../lib/time/clock.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { photosOf, voicesOf } from '../lib/incident/enclosed';
+  import { shortNumber } from '../lib/incident/number';
+  import { Reader } from '../lib/desk/reader.svelte';
+  import { markSeen, saidEarlier, threadOf, threadSoFar } from '../lib/talk/thread.svelte';
   import { lineDetail } from '../words/phrases';
   import { roleName } from '../words/roles.svelte';
   import { exactWords } from '../words/spot';

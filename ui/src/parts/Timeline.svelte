@@ -1,17 +1,17 @@
 <script lang="ts">
-  import type { Category, Line, Sector, Shown, Turn } from '../lib/api';
-  import { isSearchersLine } from '../lib/channel.svelte';
-  import { categoriesOf } from '../lib/corrections';
-  import type { County } from '../lib/county.svelte';
-  import { clock, timeOf } from '../lib/clock.svelte';
+  import type { Category, Line, Sector, Shown, Turn } from '../lib/api/api';
+  import { isSearchersLine } from '../lib/talk/channel.svelte';
+  import { categoriesOf } from '../lib/incident/corrections';
+  import type { County } from '../lib/county/county.svelte';
+  import { clock, timeOf } from '../lib/time/clock.svelte';
   import { cellName, lineDetail, lineWords } from '../words/phrases';
-  import { askedSoFar } from '../lib/village';
+  import { askedSoFar } from '../lib/incident/village';
   import { turnWords } from '../words/village';
   import { exactWords } from '../words/spot';
   import { say } from '../words/words.svelte';
-  import { responderOf } from '../lib/people.svelte';
-  import type { Photos } from '../lib/photos.svelte';
-  import { photosOf, voicesOf } from '../lib/enclosed';
+  import { responderOf } from '../lib/county/people.svelte';
+  import type { Photos } from '../lib/outbox/photos.svelte';
+  import { photosOf, voicesOf } from '../lib/incident/enclosed';
   import Photo from './Photo.svelte';
   import Recorded from './Recorded.svelte';
   import Voice from './Voice.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Shown } from '../lib/api';
-  import type { Desk } from '../lib/desk.svelte';
+  import type { Shown } from '../lib/api/api';
+  import type { Desk } from '../lib/desk/desk.svelte';
   import { say } from '../words/words.svelte';
 
   // Before an incident is closed: whose check-in timers would stop with it. With goOn, before its alarm is ended: whose would not.

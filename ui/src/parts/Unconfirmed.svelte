@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Shown } from '../lib/api';
-  import { isCall } from '../lib/county.svelte';
-  import type { Desk } from '../lib/desk.svelte';
-  import { has } from '../lib/session.svelte';
+  import type { Shown } from '../lib/api/api';
+  import { isCall } from '../lib/county/county.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { has } from '../lib/session/session.svelte';
   import { say } from '../words/words.svelte';
   import CallLink from './CallLink.svelte';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { LocalNetwork } from '../lib/localnetwork.svelte';
+  import { LocalNetwork } from '../lib/browser/localnetwork.svelte';
   import { say } from '../words/words.svelte';
 
   // Gets the browser's permission for the village's Wi-Fi before an outage needs it. base is the village's station; empty if

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { clock } from '../lib/clock.svelte';
-  import type { Desk } from '../lib/desk.svelte';
-  import { LocalNetwork, mayBlock } from '../lib/localnetwork.svelte';
+  import { clock } from '../lib/time/clock.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { LocalNetwork, mayBlock } from '../lib/browser/localnetwork.svelte';
   import { say } from '../words/words.svelte';
   import Bar from './Bar.svelte';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { clock } from '../lib/clock.svelte';
-  import { visitTimes, type Messaged } from '../lib/conversation.svelte';
-  import { fromInput, inputTime } from '../lib/times';
+  import { clock } from '../lib/time/clock.svelte';
+  import { visitTimes, type Messaged } from '../lib/talk/conversation.svelte';
+  import { fromInput, inputTime } from '../lib/time/times';
   import { visitWords } from '../words/conversation';
   import { say } from '../words/words.svelte';
 

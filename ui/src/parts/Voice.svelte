@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Photos } from '../lib/photos.svelte';
+  import type { Photos } from '../lib/outbox/photos.svelte';
   import { say } from '../words/words.svelte';
   import Played from './Played.svelte';
 

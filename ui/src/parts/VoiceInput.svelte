@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import { onBox } from '../lib/box';
-  import { maxVoice, Recorder, toVoice } from '../lib/voice';
+  import { onBox } from '../lib/browser/box';
+  import { maxVoice, Recorder, toVoice } from '../lib/sound/voice';
   import { say, type Key } from '../words/words.svelte';
   import Played from './Played.svelte';
 

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { Shown } from '../lib/api';
-  import { clock } from '../lib/clock.svelte';
-  import { comingVisit, mayMessage, messageIn, outgoing, withOutgoing } from '../lib/conversation.svelte';
-  import { isClosed } from '../lib/county.svelte';
-  import type { Desk } from '../lib/desk.svelte';
-  import { shortNumber } from '../lib/number';
+  import type { Shown } from '../lib/api/api';
+  import { clock } from '../lib/time/clock.svelte';
+  import { comingVisit, mayMessage, messageIn, outgoing, withOutgoing } from '../lib/talk/conversation.svelte';
+  import { isClosed } from '../lib/county/county.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { shortNumber } from '../lib/incident/number';
   import { say } from '../words/words.svelte';
   import CallLink from './CallLink.svelte';
   import LetterForm from './LetterForm.svelte';

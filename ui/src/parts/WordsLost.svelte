@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Shown } from '../lib/api';
-  import { isFromDevice } from '../lib/devices';
+  import type { Shown } from '../lib/api/api';
+  import { isFromDevice } from '../lib/incident/devices';
   import { say } from '../words/words.svelte';
 
   // Something that the reporter said is lost: he is asked to say it again, and those who work on it to ask him.

@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, it, vi } from 'vitest';
-import type { Action, Place } from '../lib/api';
-import type { Desk } from '../lib/desk.svelte';
+import type { Action, Place } from '../lib/api/api';
+import type { Desk } from '../lib/desk/desk.svelte';
 import ClueForm from './ClueForm.svelte';
 
 afterEach(cleanup);

@@ -1,6 +1,6 @@
 import { cleanup, render } from '@testing-library/svelte';
 import { afterEach, expect, it } from 'vitest';
-import type { Category, Shown } from '../lib/api';
+import type { Category, Shown } from '../lib/api/api';
 import DeviceMark from './DeviceMark.svelte';
 
 afterEach(cleanup);

@@ -1,10 +1,10 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { Action, Shown } from '../lib/api';
-import type { Desk } from '../lib/desk.svelte';
-import { photoPlaceholder } from '../lib/outbox.svelte';
-import { markSeen, threadOf, unseen } from '../lib/thread.svelte';
+import type { Action, Shown } from '../lib/api/api';
+import type { Desk } from '../lib/desk/desk.svelte';
+import { photoPlaceholder } from '../lib/outbox/outbox.svelte';
+import { markSeen, threadOf, unseen } from '../lib/talk/thread.svelte';
 import Say from './Say.svelte';
 
 afterEach(cleanup);

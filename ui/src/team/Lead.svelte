@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { Shown } from '../lib/api';
-  import { leaderOf } from '../lib/colleagues';
-  import { may } from '../lib/decisions';
-  import type { Desk } from '../lib/desk.svelte';
-  import { pointOf } from '../lib/geo';
-  import { lastApp, mapLink } from '../lib/mapapps';
+  import type { Shown } from '../lib/api/api';
+  import { leaderOf } from '../lib/county/colleagues';
+  import { may } from '../lib/incident/decisions';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { pointOf } from '../lib/geo/geo';
+  import { lastApp, mapLink } from '../lib/geo/mapapps';
   import { whereParts } from '../pages/patrol/where';
   import Dialog from '../parts/Dialog.svelte';
   import SentMark from '../parts/SentMark.svelte';

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Shown } from '../lib/api';
-  import { leaderOf } from '../lib/colleagues';
-  import type { Desk } from '../lib/desk.svelte';
-  import { ownStep, sentTo } from '../lib/ownactions';
-  import { tab } from '../lib/storage';
+  import type { Shown } from '../lib/api/api';
+  import { leaderOf } from '../lib/county/colleagues';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { ownStep, sentTo } from '../lib/duty/ownactions';
+  import { tab } from '../lib/browser/storage';
   import Bar from '../parts/Bar.svelte';
   import { categoryWords } from '../words/phrases';
   import { say } from '../words/words.svelte';

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Shown } from '../lib/api';
-  import { attentionOf } from '../lib/channel.svelte';
-  import { may } from '../lib/decisions';
-  import type { Desk } from '../lib/desk.svelte';
+  import type { Shown } from '../lib/api/api';
+  import { attentionOf } from '../lib/talk/channel.svelte';
+  import { may } from '../lib/incident/decisions';
+  import type { Desk } from '../lib/desk/desk.svelte';
   import { say } from '../words/words.svelte';
   import SeenSince from './SeenSince.svelte';
   import type { TeamMap } from './teammap.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Shown } from '../lib/api';
-  import { may } from '../lib/decisions';
+  import type { Shown } from '../lib/api/api';
+  import { may } from '../lib/incident/decisions';
   import { say } from '../words/words.svelte';
   import { crossesItself, stateOf } from './shapes';
   import type { TeamMap } from './teammap.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Place, Shown } from '../lib/api';
-  import type { Desk } from '../lib/desk.svelte';
-  import { Draft } from '../lib/draft.svelte';
-  import { distance, pointOf } from '../lib/geo';
+  import type { Place, Shown } from '../lib/api/api';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { Draft } from '../lib/outbox/draft.svelte';
+  import { distance, pointOf } from '../lib/geo/geo';
   import Dialog from '../parts/Dialog.svelte';
   import { knownLandmarks } from '../words/spot';
   import { say } from '../words/words.svelte';

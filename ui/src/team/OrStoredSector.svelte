@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import type { Desk } from '../lib/desk.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
   import { forgetSector, lastMark, storedSector } from './own';
   import StoredSector from './StoredSector.svelte';
 

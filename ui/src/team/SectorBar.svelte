@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Shown } from '../lib/api';
-  import type { Desk } from '../lib/desk.svelte';
+  import type { Shown } from '../lib/api/api';
+  import type { Desk } from '../lib/desk/desk.svelte';
   import Bar from '../parts/Bar.svelte';
   import { say } from '../words/words.svelte';
   import { takesSectors } from './lead';

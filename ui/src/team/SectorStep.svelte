@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { clock } from '../lib/clock.svelte';
-  import type { Desk } from '../lib/desk.svelte';
-  import { bearing, distance } from '../lib/geo';
+  import { clock } from '../lib/time/clock.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { bearing, distance } from '../lib/geo/geo';
   import SentMark from '../parts/SentMark.svelte';
   import { bearingWords, distanceWords } from '../words/phrases';
   import { say } from '../words/words.svelte';

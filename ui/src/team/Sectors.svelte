@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Shown } from '../lib/api';
-  import { radiusOf } from '../lib/chase';
-  import { clock } from '../lib/clock.svelte';
-  import { may } from '../lib/decisions';
+  import type { Shown } from '../lib/api/api';
+  import { radiusOf } from '../lib/incident/chase';
+  import { clock } from '../lib/time/clock.svelte';
+  import { may } from '../lib/incident/decisions';
   import { distanceWords } from '../words/phrases';
   import { say } from '../words/words.svelte';
   import SeenSince from './SeenSince.svelte';

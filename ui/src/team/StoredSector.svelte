@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Desk } from '../lib/desk.svelte';
-  import { descriptionLines } from '../lib/description';
-  import { pointOf } from '../lib/geo';
-  import { sentTo } from '../lib/ownactions';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { descriptionLines } from '../lib/county/description';
+  import { pointOf } from '../lib/geo/geo';
+  import { sentTo } from '../lib/duty/ownactions';
   import type { Overlay } from '../map/canvas';
   import CountyMap from '../map/CountyMap.svelte';
   import { at } from '../map/territory';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Desk } from '../lib/desk.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
   import LeadBar from './LeadBar.svelte';
   import { syncStored } from './own';
   import SectorBar from './SectorBar.svelte';

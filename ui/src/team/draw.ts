@@ -1,6 +1,6 @@
 import L from 'leaflet';
-import type { Point, Sector } from '../lib/api';
-import { toDatum, type Datum } from '../lib/datum';
+import type { Point, Sector } from '../lib/api/api';
+import { toDatum, type Datum } from '../lib/geo/datum';
 import { around, type Labels } from '../map/labels';
 import type { Palette } from '../map/palette';
 import { shapeOf, stateOf, type SectorState, type Shape } from './shapes';

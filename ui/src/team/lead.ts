@@ -1,8 +1,8 @@
-import type { Responder, Shown } from '../lib/api';
-import { may } from '../lib/decisions';
-import type { Desk } from '../lib/desk.svelte';
-import { isComing, ownStep } from '../lib/ownactions';
-import { has, policeRoles } from '../lib/session.svelte';
+import type { Responder, Shown } from '../lib/api/api';
+import { may } from '../lib/incident/decisions';
+import type { Desk } from '../lib/desk/desk.svelte';
+import { isComing, ownStep } from '../lib/duty/ownactions';
+import { has, policeRoles } from '../lib/session/session.svelte';
 import { roleName } from '../words/roles.svelte';
 
 // A person's part in the team of an alarm.

@@ -1,7 +1,7 @@
-import type { Card, Place, Sector, Shown } from '../lib/api';
-import type { Desk } from '../lib/desk.svelte';
-import { isComing, isUnsent, ownStep, sentTo, type Sent } from '../lib/ownactions';
-import { device, readJSON, writeJSON } from '../lib/storage';
+import type { Card, Place, Sector, Shown } from '../lib/api/api';
+import type { Desk } from '../lib/desk/desk.svelte';
+import { isComing, isUnsent, ownStep, sentTo, type Sent } from '../lib/duty/ownactions';
+import { device, readJSON, writeJSON } from '../lib/browser/storage';
 
 // The sector of the person at this phone. It is stored on the device: without a link no station can show him a sector that he has
 // just taken, and a page that is opened without a link has no incidents at all.

@@ -1,8 +1,8 @@
 import { untrack } from 'svelte';
-import type { Point, Sector, SectorOffer } from '../lib/api';
-import type { Desk } from '../lib/desk.svelte';
-import { isUnsent, ownStep } from '../lib/ownactions';
-import { paced } from '../lib/paced';
+import type { Point, Sector, SectorOffer } from '../lib/api/api';
+import type { Desk } from '../lib/desk/desk.svelte';
+import { isUnsent, ownStep } from '../lib/duty/ownactions';
+import { paced } from '../lib/time/paced';
 import { takesSectors } from './lead';
 import { heldSector, lastMark, storedSector, storeSector } from './own';
 import { nearestIn, shapeOf } from './shapes';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { distance, offset } from '../lib/geo';
-import { outlineOf } from '../lib/outline';
+import { distance, offset } from '../lib/geo/geo';
+import { outlineOf } from '../lib/geo/outline';
 import { contains, crossesItself, metresFrom, shapeOf } from './shapes';
 
 const at = (east: number, north: number) => offset({ lon: 116.5, lat: 39.32 }, east, north);

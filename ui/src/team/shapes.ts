@@ -1,6 +1,6 @@
-import type { Point, Sector } from '../lib/api';
-import { distance, nearest } from '../lib/geo';
-import { cornersOf } from '../lib/outline';
+import type { Point, Sector } from '../lib/api/api';
+import { distance, nearest } from '../lib/geo/geo';
+import { cornersOf } from '../lib/geo/outline';
 
 // The geometry of sectors. A county is small enough to be treated as flat.
 

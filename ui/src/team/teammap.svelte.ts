@@ -1,11 +1,11 @@
 import { untrack } from 'svelte';
-import type { Action, Division, Point, Sector, Shown } from '../lib/api';
-import { Problem } from '../lib/client';
-import { may } from '../lib/decisions';
-import type { Desk } from '../lib/desk.svelte';
-import { distance, offset, pointOf } from '../lib/geo';
-import { outlineOf } from '../lib/outline';
-import { isUnsent, sentTo } from '../lib/ownactions';
+import type { Action, Division, Point, Sector, Shown } from '../lib/api/api';
+import { Problem } from '../lib/api/client';
+import { may } from '../lib/incident/decisions';
+import type { Desk } from '../lib/desk/desk.svelte';
+import { distance, offset, pointOf } from '../lib/geo/geo';
+import { outlineOf } from '../lib/geo/outline';
+import { isUnsent, sentTo } from '../lib/duty/ownactions';
 import type { Overlay } from '../map/canvas';
 import { at } from '../map/territory';
 import { whyWords } from '../words/phrases';

@@ -1,4 +1,4 @@
-import type { Category } from '../lib/api';
+import type { Category } from '../lib/api/api';
 import { textWords } from './texts';
 import { chosen } from './words.svelte';
 

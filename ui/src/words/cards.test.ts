@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import type { Category } from '../lib/api';
+import type { Category } from '../lib/api/api';
 import { cardWords, learnCards } from './cards.svelte';
 import { chosen } from './words.svelte';
 

@@ -1,4 +1,4 @@
-import type { Message } from '../lib/api';
+import type { Message } from '../lib/api/api';
 import { roleName } from './roles.svelte';
 import { say } from './words.svelte';
 

@@ -1,5 +1,5 @@
-import type { Handler } from '../lib/api';
-import { dayOf, daysBetween, hourOf, weekdayOf } from '../lib/times';
+import type { Handler } from '../lib/api/api';
+import { dayOf, daysBetween, hourOf, weekdayOf } from '../lib/time/times';
 import { roleName } from './roles.svelte';
 import { chosen, isKey, say } from './words.svelte';
 

@@ -1,4 +1,4 @@
-import type { Item } from '../lib/outbox.svelte';
+import type { Item } from '../lib/outbox/outbox.svelte';
 import { say } from './words.svelte';
 
 /** Says which details an alert was taken without, its photo and voice message among them; empty if it is complete. */

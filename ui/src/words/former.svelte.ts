@@ -1,5 +1,5 @@
-import type { Category, Coded, Line, Question, Shown } from '../lib/api';
-import { factsOf } from '../lib/earlier';
+import type { Category, Coded, Line, Question, Shown } from '../lib/api/api';
+import { factsOf } from '../lib/api/earlier';
 import { chosen } from './words.svelte';
 
 /** Categories and areas that the rules and the territory no longer have. Incidents from before still name them. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Category, Line, Shown } from '../lib/api';
+import type { Category, Line, Shown } from '../lib/api/api';
 import { learnFormer, questionAsAnswered } from './former.svelte';
 import { answerWords, categoryWords, cellName, codedWords, codeWords, lineDetail, placeWords, stationName } from './phrases';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { Category, Place, Shown } from '../lib/api';
-import { offset } from '../lib/geo';
-import { hoursOf, withoutLastSeen } from '../lib/lastseen';
+import type { Category, Place, Shown } from '../lib/api/api';
+import { offset } from '../lib/geo/geo';
+import { hoursOf, withoutLastSeen } from '../lib/county/lastseen';
 import { lastSeenWords, newestWords, ringStartWords, sinceWords } from './lastseen';
 import type { Gazetteer } from './spot';
 

@@ -1,5 +1,5 @@
-import type { Place, Shown } from '../lib/api';
-import { dayOf, daysBetween, hourOf } from '../lib/times';
+import type { Place, Shown } from '../lib/api/api';
+import { dayOf, daysBetween, hourOf } from '../lib/time/times';
 import { gridWords, placeWords } from './phrases';
 import { exactWords, type Gazetteer } from './spot';
 import { isMissing } from './texts';

@@ -1,5 +1,5 @@
-import type { Category, Referral } from '../lib/api';
-import type { Way } from '../lib/outcomes';
+import type { Category, Referral } from '../lib/api/api';
+import type { Way } from '../lib/incident/outcomes';
 import { codedWords, missingWords, spanWords } from './phrases';
 import { chosen, say, sayName } from './words.svelte';
 

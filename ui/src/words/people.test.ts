@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { StationInfo } from '../lib/api';
+import type { StationInfo } from '../lib/api/api';
 import { isSpelled, namesOf } from './people';
 
 const stations = [{ id: 'post', name: '韩村镇派出所' }, { id: 'village', name: '辛屯村站' }] as StationInfo[];

@@ -1,4 +1,4 @@
-import type { StationInfo } from '../lib/api';
+import type { StationInfo } from '../lib/api/api';
 import { stationName } from './phrases';
 import { roleName } from './roles.svelte';
 import { say } from './words.svelte';

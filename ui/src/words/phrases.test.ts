@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Line } from '../lib/api';
+import type { Line } from '../lib/api/api';
 import { lineDetail, whyWords } from './phrases';
 
 // Codes as node and alerts return them. A dispatcher in Yongqing reads no English.

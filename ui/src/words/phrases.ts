@@ -1,7 +1,7 @@
-import type { Category, Cell, Coded, Line, Place, Point, Question, StationInfo, Text } from '../lib/api';
-import { bearing, compassOf, distance, nearest, pointOf } from '../lib/geo';
-import { shortNumber } from '../lib/number';
-import { dayOf, daysBetween, hourOf, weekdayOf } from '../lib/times';
+import type { Category, Cell, Coded, Line, Place, Point, Question, StationInfo, Text } from '../lib/api/api';
+import { bearing, compassOf, distance, nearest, pointOf } from '../lib/geo/geo';
+import { shortNumber } from '../lib/incident/number';
+import { dayOf, daysBetween, hourOf, weekdayOf } from '../lib/time/times';
 import { letterFacts } from './conversation';
 import { formerWords, stepAsDone, wordedAt } from './former.svelte';
 import { roleName, roleWords } from './roles.svelte';

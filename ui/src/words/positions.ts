@@ -1,7 +1,7 @@
-import { ageOf } from '../lib/clock.svelte';
-import type { Colleague } from '../lib/colleagues';
-import { type Coming, minutesLeft } from '../lib/eta';
-import { type Fix, isCoarse, isStale } from '../lib/fix';
+import { ageOf } from '../lib/time/clock.svelte';
+import type { Colleague } from '../lib/county/colleagues';
+import { type Coming, minutesLeft } from '../lib/geo/eta';
+import { type Fix, isCoarse, isStale } from '../lib/geo/fix';
 import { ageWords, distanceWords } from './phrases';
 import { say } from './words.svelte';
 

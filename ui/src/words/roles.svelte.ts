@@ -1,5 +1,5 @@
-import type { RoleOfCounty } from '../lib/api';
-import { device, readJSON, writeJSON } from '../lib/storage';
+import type { RoleOfCounty } from '../lib/api/api';
+import { device, readJSON, writeJSON } from '../lib/browser/storage';
 import { chosen, sayName } from './words.svelte';
 
 const storeKey = 'hive.roles';

@@ -1,6 +1,6 @@
-import type { Place } from '../lib/api';
-import type { County } from '../lib/county.svelte';
-import { bearing, distance, nearest, pointOf } from '../lib/geo';
+import type { Place } from '../lib/api/api';
+import type { County } from '../lib/county/county.svelte';
+import { bearing, distance, nearest, pointOf } from '../lib/geo/geo';
 import { bearingWords, distanceWords, placeWords } from './phrases';
 import { isMissing } from './texts';
 import { say } from './words.svelte';

@@ -1,5 +1,5 @@
-import { askedSoFar, type Asked } from '../lib/village';
-import type { Shown, Turn } from '../lib/api';
+import { askedSoFar, type Asked } from '../lib/incident/village';
+import type { Shown, Turn } from '../lib/api/api';
 import { roleName } from './roles.svelte';
 import { say } from './words.svelte';
 

@@ -1,4 +1,4 @@
-import { device } from '../lib/storage';
+import { device } from '../lib/browser/storage';
 import { en } from './en';
 import { zh } from './zh';
 

@@ -1,7 +1,7 @@
 // How the browser caches pages, with the files that each needs. A page's copy is renewed with every good response,
 // after its files are cached: a copy is always complete, and files of an older version are deleted with the first visit
 // to a newer one.
-import { offlinePages } from '../lib/pages.gen';
+import { offlinePages } from '../lib/browser/pages.gen';
 
 /** One cache for all versions, because its entries are renewed one by one. */
 export const cacheName = 'hive-pages';

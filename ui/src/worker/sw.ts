@@ -1,6 +1,6 @@
 // The service worker: opens a station's pages from the cache while the station is down or slow. It never caches /v1, so
 // that no data about incidents is outdated.
-import { offlinePages } from '../lib/pages.gen';
+import { offlinePages } from '../lib/browser/pages.gen';
 import { copyFirst, cachePage, pageTimeout, cacheName } from './pages';
 
 interface Extended extends Event {

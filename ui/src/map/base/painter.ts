@@ -1,6 +1,6 @@
 import type L from 'leaflet';
 import { PMTiles, TileType } from 'pmtiles';
-import type { BaseMapInfo } from '../../lib/api';
+import type { BaseMapInfo } from '../../lib/api/api';
 import type { Labels } from '../labels';
 import type { Palette } from '../palette';
 import { writeNames } from './names';

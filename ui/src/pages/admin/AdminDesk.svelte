@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { Client } from '../../lib/client';
-  import { paced } from '../../lib/paced';
-  import { reasonOf } from '../../lib/reason';
-  import type { Session } from '../../lib/session.svelte';
+  import type { Client } from '../../lib/api/client';
+  import { paced } from '../../lib/time/paced';
+  import { reasonOf } from '../../words/reason';
+  import type { Session } from '../../lib/session/session.svelte';
   import PageButtons from '../../parts/PageButtons.svelte';
   import { say } from '../../words/words.svelte';
   import OffersLine from './OffersLine.svelte';

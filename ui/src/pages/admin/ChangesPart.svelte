@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { CountyChange, CountyChanges } from '../../lib/api';
-  import type { Client } from '../../lib/client';
-  import { reasonOf } from '../../lib/reason';
-  import { dayOf, hourOf } from '../../lib/times';
+  import type { CountyChange, CountyChanges } from '../../lib/api/api';
+  import type { Client } from '../../lib/api/client';
+  import { reasonOf } from '../../words/reason';
+  import { dayOf, hourOf } from '../../lib/time/times';
   import { chosen, say } from '../../words/words.svelte';
   import type { Registry } from './registry.svelte';
   import UndoDialog from './UndoDialog.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { DeviceInfo } from '../../lib/api';
-  import { inputTime } from '../../lib/times';
+  import type { DeviceInfo } from '../../lib/api/api';
+  import { inputTime } from '../../lib/time/times';
   import { say } from '../../words/words.svelte';
 
   const {

@@ -4,7 +4,7 @@
 </script>
 
 <script lang="ts">
-  import type { MemberDetail } from '../../lib/api';
+  import type { MemberDetail } from '../../lib/api/api';
   import Dialog from '../../parts/Dialog.svelte';
   import { roleName } from '../../words/roles.svelte';
   import { say, type Key } from '../../words/words.svelte';

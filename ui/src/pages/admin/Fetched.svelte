@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Client } from '../../lib/client';
-  import { reasonOf } from '../../lib/reason';
+  import type { Client } from '../../lib/api/client';
+  import { reasonOf } from '../../words/reason';
   import Played from '../../parts/Played.svelte';
 
   // Fetches a sound from the station and offers to play it.

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Grant } from '../../lib/api';
-  import type { Street } from '../../lib/streets';
-  import { dayOf, fromInput, plusDays } from '../../lib/times';
+  import type { Grant } from '../../lib/api/api';
+  import type { Street } from '../../lib/geo/streets';
+  import { dayOf, fromInput, plusDays } from '../../lib/time/times';
   import { roleName, rolesOfCounty } from '../../words/roles.svelte';
   import { say } from '../../words/words.svelte';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { InputChanged } from '../../lib/api';
+  import type { InputChanged } from '../../lib/api/api';
   import CopyField from '../../parts/CopyField.svelte';
   import { say } from '../../words/words.svelte';
   import { partsOf } from './inputform';

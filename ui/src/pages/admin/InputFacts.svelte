@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { InputView } from '../../lib/api';
-  import { clock } from '../../lib/clock.svelte';
-  import type { County } from '../../lib/county.svelte';
+  import type { InputView } from '../../lib/api/api';
+  import { clock } from '../../lib/time/clock.svelte';
+  import type { County } from '../../lib/county/county.svelte';
   import { categoryWords, placeWords, stationWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { silenceOf } from './inputform';

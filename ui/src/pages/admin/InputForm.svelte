@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { InputView } from '../../lib/api';
-  import { Problem } from '../../lib/client';
-  import type { County } from '../../lib/county.svelte';
-  import { Draft } from '../../lib/draft.svelte';
+  import type { InputView } from '../../lib/api/api';
+  import { Problem } from '../../lib/api/client';
+  import type { County } from '../../lib/county/county.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
   import { chosen, say } from '../../words/words.svelte';
   import PlaceField from '../dispatch/PlaceField.svelte';
   import { byPinyin } from './health';

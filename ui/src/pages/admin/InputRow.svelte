@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { InputView } from '../../lib/api';
-  import { clock } from '../../lib/clock.svelte';
+  import type { InputView } from '../../lib/api/api';
+  import { clock } from '../../lib/time/clock.svelte';
   import { say } from '../../words/words.svelte';
   import { doubtOf, heardWords, modeAt, modeWords, troublesOf } from './inputstatus';
 

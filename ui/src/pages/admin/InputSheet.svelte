@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { InputChange, InputView } from '../../lib/api';
-  import { clock, timeOf } from '../../lib/clock.svelte';
-  import type { County } from '../../lib/county.svelte';
+  import type { InputChange, InputView } from '../../lib/api/api';
+  import { clock, timeOf } from '../../lib/time/clock.svelte';
+  import type { County } from '../../lib/county/county.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import { say } from '../../words/words.svelte';
   import InputAddress from './InputAddress.svelte';

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import type { InputView } from '../../lib/api';
-  import type { Client } from '../../lib/client';
-  import { clock, timeOf } from '../../lib/clock.svelte';
-  import { County } from '../../lib/county.svelte';
-  import { reasonOf } from '../../lib/reason';
+  import type { InputView } from '../../lib/api/api';
+  import type { Client } from '../../lib/api/client';
+  import { clock, timeOf } from '../../lib/time/clock.svelte';
+  import { County } from '../../lib/county/county.svelte';
+  import { reasonOf } from '../../words/reason';
   import { categoryWords, placeWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { byPinyin } from './health';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { Invitation, Member } from '../../lib/api';
-  import { reasonOf } from '../../lib/reason';
-  import { dispatchRoles } from '../../lib/session.svelte';
+  import type { Invitation, Member } from '../../lib/api/api';
+  import { reasonOf } from '../../words/reason';
+  import { dispatchRoles } from '../../lib/session/session.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import InvitationCard from '../../parts/InvitationCard.svelte';
   import { say } from '../../words/words.svelte';

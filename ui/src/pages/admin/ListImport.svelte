@@ -1,7 +1,7 @@
 <script lang="ts">
   import { type Snippet, untrack } from 'svelte';
-  import type { ListChoices } from '../../lib/api';
-  import type { Client } from '../../lib/client';
+  import type { ListChoices } from '../../lib/api/api';
+  import type { Client } from '../../lib/api/client';
   import { say } from '../../words/words.svelte';
   import ListOutcome from './ListOutcome.svelte';
   import ListQuestions from './ListQuestions.svelte';

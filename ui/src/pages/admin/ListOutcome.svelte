@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { ListPreview } from '../../lib/api';
+  import type { ListPreview } from '../../lib/api/api';
   import { chosen, say } from '../../words/words.svelte';
   import ListRows from './ListRows.svelte';
   import type { Run } from './openlist.svelte';

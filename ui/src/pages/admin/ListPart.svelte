@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Client } from '../../lib/client';
-  import { keepFile } from '../../lib/file';
-  import { reasonOf } from '../../lib/reason';
-  import { inputTime } from '../../lib/times';
+  import type { Client } from '../../lib/api/client';
+  import { keepFile } from '../../lib/browser/file';
+  import { reasonOf } from '../../words/reason';
+  import { inputTime } from '../../lib/time/times';
   import { say } from '../../words/words.svelte';
   import ListImport from './ListImport.svelte';
   import type { Registry } from './registry.svelte';

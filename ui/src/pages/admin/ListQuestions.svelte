@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Coded, ListHeader, ListPreview, ListQuestion } from '../../lib/api';
+  import type { Coded, ListHeader, ListPreview, ListQuestion } from '../../lib/api/api';
   import { codedWords } from '../../words/phrases';
   import { chosen, isKey, say } from '../../words/words.svelte';
   import { headerIn } from './listrows';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ListPreview, Text } from '../../lib/api';
+  import type { ListPreview, Text } from '../../lib/api/api';
   import { chosen, say } from '../../words/words.svelte';
   import ListRows from './ListRows.svelte';
   import type { OpenList } from './openlist.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ListRow } from '../../lib/api';
+  import type { ListRow } from '../../lib/api/api';
   import { chosen, say } from '../../words/words.svelte';
   import { type Filter, filters, fits, gravestFirst, searched, sheetIn } from './listrows';
   import Paged from './Paged.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Loss } from '../../lib/api';
+  import type { Loss } from '../../lib/api/api';
   import { chosen, say } from '../../words/words.svelte';
 
   // Says what a change takes away, from whom, and how to avoid it.

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { MapPreview, Point } from '../../lib/api';
-  import type { Client } from '../../lib/client';
-  import type { County } from '../../lib/county.svelte';
+  import type { MapPreview, Point } from '../../lib/api/api';
+  import type { Client } from '../../lib/api/client';
+  import type { County } from '../../lib/county/county.svelte';
   import CountyMap from '../../map/CountyMap.svelte';
   import { chosen, isKey, say } from '../../words/words.svelte';
   import type { MapChange } from './mapchange.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { Draft } from '../../lib/draft.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
   import { say } from '../../words/words.svelte';
   import type { MapChange, Wish } from './mapchange.svelte';
   import { fitTogether, isTiles, sizeWords, withFiles } from './mapfiles';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { Problem } from '../../lib/client';
-  import { reasonOf } from '../../lib/reason';
+  import { Problem } from '../../lib/api/client';
+  import { reasonOf } from '../../words/reason';
   import { chosen, isKey, say } from '../../words/words.svelte';
   import type { Outcome } from './mapchange.svelte';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Client } from '../../lib/client';
-  import { County } from '../../lib/county.svelte';
-  import { reasonOf } from '../../lib/reason';
-  import { inputTime } from '../../lib/times';
+  import type { Client } from '../../lib/api/client';
+  import { County } from '../../lib/county/county.svelte';
+  import { reasonOf } from '../../words/reason';
+  import { inputTime } from '../../lib/time/times';
   import CountyMap from '../../map/CountyMap.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import { say } from '../../words/words.svelte';

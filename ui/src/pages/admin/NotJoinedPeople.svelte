@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { NotJoinedPerson } from '../../lib/api';
+  import type { NotJoinedPerson } from '../../lib/api/api';
   import { roleWords } from '../../words/roles.svelte';
   import { say } from '../../words/words.svelte';
   import { lastDay } from './slips';

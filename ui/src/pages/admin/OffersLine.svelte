@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { RuleOffers } from '../../lib/api';
-  import type { Client } from '../../lib/client';
+  import type { RuleOffers } from '../../lib/api/api';
+  import type { Client } from '../../lib/api/client';
   import { say } from '../../words/words.svelte';
   import { isPressing } from './offers';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { reasonOf } from '../../lib/reason';
+  import { reasonOf } from '../../words/reason';
   import { say } from '../../words/words.svelte';
   import type { Registry } from './registry.svelte';
   import { reveal } from './reveal';

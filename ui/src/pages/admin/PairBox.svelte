@@ -1,11 +1,11 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import type { Paired, StationInfo } from '../../lib/api';
-  import type { Client } from '../../lib/client';
-  import { County } from '../../lib/county.svelte';
-  import { keepFile } from '../../lib/file';
-  import { reasonOf } from '../../lib/reason';
-  import { isTrusted } from '../../lib/stationdirectory';
+  import type { Paired, StationInfo } from '../../lib/api/api';
+  import type { Client } from '../../lib/api/client';
+  import { County } from '../../lib/county/county.svelte';
+  import { keepFile } from '../../lib/browser/file';
+  import { reasonOf } from '../../words/reason';
+  import { isTrusted } from '../../lib/session/stationdirectory';
   import Dialog from '../../parts/Dialog.svelte';
   import { say } from '../../words/words.svelte';
   import { choices } from './pairchoices';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import type { DeviceInfo, Grant, Member, MemberDetail } from '../../lib/api';
-  import { isTrusted } from '../../lib/stationdirectory';
-  import { streetsAt } from '../../lib/streets';
+  import type { DeviceInfo, Grant, Member, MemberDetail } from '../../lib/api/api';
+  import { isTrusted } from '../../lib/session/stationdirectory';
+  import { streetsAt } from '../../lib/geo/streets';
   import { chosen, say } from '../../words/words.svelte';
   import Devices from './Devices.svelte';
   import EndDialog, { type Ending } from './EndDialog.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Phrase } from '../../lib/api';
-  import type { Client } from '../../lib/client';
-  import { reasonOf } from '../../lib/reason';
+  import type { Phrase } from '../../lib/api/api';
+  import type { Client } from '../../lib/api/client';
+  import { reasonOf } from '../../words/reason';
   import Dialog from '../../parts/Dialog.svelte';
   import VoiceInput from '../../parts/VoiceInput.svelte';
   import { say } from '../../words/words.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Hearers, Hearing, HearingResponse, RuleRow, RulesForm, StationInfo } from '../../lib/api';
-  import type { Client } from '../../lib/client';
-  import { reasonOf } from '../../lib/reason';
+  import type { Hearers, Hearing, HearingResponse, RuleRow, RulesForm, StationInfo } from '../../lib/api/api';
+  import type { Client } from '../../lib/api/client';
+  import { reasonOf } from '../../words/reason';
   import { chosen, say } from '../../words/words.svelte';
   import type { RulesDraft } from './rulesdraft.svelte';
 

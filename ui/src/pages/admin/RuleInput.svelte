@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Coded, RuleField, RuleRow } from '../../lib/api';
+  import type { Coded, RuleField, RuleRow } from '../../lib/api/api';
   import { chosen, say } from '../../words/words.svelte';
   import RuleAmounts from './RuleAmounts.svelte';
   import type { RulesDraft } from './rulesdraft.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import type { RuleField, RuleRow, RulesForm, Text } from '../../lib/api';
+  import type { RuleField, RuleRow, RulesForm, Text } from '../../lib/api/api';
   import { chosen, say } from '../../words/words.svelte';
   import RuleInput from './RuleInput.svelte';
   import RuleList from './RuleList.svelte';

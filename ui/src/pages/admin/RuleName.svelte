@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RuleRow } from '../../lib/api';
+  import type { RuleRow } from '../../lib/api/api';
   import Dialog from '../../parts/Dialog.svelte';
   import { chosen, say } from '../../words/words.svelte';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import type { RuleOffer } from '../../lib/api';
+  import type { RuleOffer } from '../../lib/api/api';
   import { chosen, say } from '../../words/words.svelte';
   import type { RulesDraft } from './rulesdraft.svelte';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RuleField, RuleRow, RulesForm } from '../../lib/api';
+  import type { RuleField, RuleRow, RulesForm } from '../../lib/api/api';
   import { chosen, say } from '../../words/words.svelte';
   import RuleInput from './RuleInput.svelte';
   import type { RulesDraft } from './rulesdraft.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { RuleField, RuleRow, RulesForm } from '../../lib/api';
-  import type { Client } from '../../lib/client';
+  import type { RuleField, RuleRow, RulesForm } from '../../lib/api/api';
+  import type { Client } from '../../lib/api/client';
   import { chosen, say } from '../../words/words.svelte';
   import type { Registry } from './registry.svelte';
   import RuleHearing from './RuleHearing.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RuleMistake, RulesForm } from '../../lib/api';
+  import type { RuleMistake, RulesForm } from '../../lib/api/api';
   import Dialog from '../../parts/Dialog.svelte';
   import { chosen, say } from '../../words/words.svelte';
   import RuleClashes from './RuleClashes.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { RulesForm } from '../../lib/api';
-  import { keepFile } from '../../lib/file';
-  import { reasonOf } from '../../lib/reason';
+  import type { RulesForm } from '../../lib/api/api';
+  import { keepFile } from '../../lib/browser/file';
+  import { reasonOf } from '../../words/reason';
   import { say } from '../../words/words.svelte';
   import { type RulesDraft, textOf } from './rulesdraft.svelte';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
-  import type { RuleMistake } from '../../lib/api';
-  import type { Client } from '../../lib/client';
-  import { reasonOf } from '../../lib/reason';
+  import type { RuleMistake } from '../../lib/api/api';
+  import type { Client } from '../../lib/api/client';
+  import { reasonOf } from '../../words/reason';
   import { chosen, say } from '../../words/words.svelte';
   import { isPressing } from './offers';
   import type { Registry } from './registry.svelte';

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { ConfigLosses, RulesForm } from '../../lib/api';
-  import { Problem } from '../../lib/client';
-  import { newID } from '../../lib/ids';
-  import { reasonOf } from '../../lib/reason';
+  import type { ConfigLosses, RulesForm } from '../../lib/api/api';
+  import { Problem } from '../../lib/api/client';
+  import { newID } from '../../lib/browser/ids';
+  import { reasonOf } from '../../words/reason';
   import Dialog from '../../parts/Dialog.svelte';
   import { chosen, say } from '../../words/words.svelte';
   import Losses from './Losses.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { SlipsResponse } from '../../lib/api';
+  import type { SlipsResponse } from '../../lib/api/api';
   import QrCode from '../../parts/QrCode.svelte';
   import { say } from '../../words/words.svelte';
   import Paper from './Paper.svelte';

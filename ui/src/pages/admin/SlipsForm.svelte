@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { NotJoinedVillage, SlipsResponse, VoidSlipsResponse } from '../../lib/api';
-  import type { Client } from '../../lib/client';
-  import { clock } from '../../lib/clock.svelte';
-  import { reasonOf } from '../../lib/reason';
-  import { plusDays } from '../../lib/times';
+  import type { NotJoinedVillage, SlipsResponse, VoidSlipsResponse } from '../../lib/api/api';
+  import type { Client } from '../../lib/api/client';
+  import { clock } from '../../lib/time/clock.svelte';
+  import { reasonOf } from '../../words/reason';
+  import { plusDays } from '../../lib/time/times';
   import Dialog from '../../parts/Dialog.svelte';
   import { say } from '../../words/words.svelte';
   import SlipPages from './SlipPages.svelte';

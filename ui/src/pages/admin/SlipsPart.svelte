@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { NotJoinedResponse } from '../../lib/api';
-  import type { Client } from '../../lib/client';
-  import { reasonOf } from '../../lib/reason';
+  import type { NotJoinedResponse } from '../../lib/api/api';
+  import type { Client } from '../../lib/api/client';
+  import { reasonOf } from '../../words/reason';
   import { say } from '../../words/words.svelte';
   import NotJoinedPeople from './NotJoinedPeople.svelte';
   import Paper from './Paper.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { Phrases } from '../../lib/api';
-  import type { Client } from '../../lib/client';
-  import { reasonOf } from '../../lib/reason';
+  import type { Phrases } from '../../lib/api/api';
+  import type { Client } from '../../lib/api/client';
+  import { reasonOf } from '../../words/reason';
   import { say } from '../../words/words.svelte';
   import PhraseSheet from './PhraseSheet.svelte';
   import { lacks, matching, wordsOf } from './script';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { StationHealth } from '../../lib/api';
-  import { isTrusted } from '../../lib/stationdirectory';
+  import type { StationHealth } from '../../lib/api/api';
+  import { isTrusted } from '../../lib/session/stationdirectory';
   import { chosen, say } from '../../words/words.svelte';
   import { caveatOf, factsOf } from './health';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Point, StationHealth } from '../../lib/api';
-  import type { County } from '../../lib/county.svelte';
-  import { distance } from '../../lib/geo';
+  import type { Point, StationHealth } from '../../lib/api/api';
+  import type { County } from '../../lib/county/county.svelte';
+  import { distance } from '../../lib/geo/geo';
   import type { Overlay } from '../../map/canvas';
   import CountyMap from '../../map/CountyMap.svelte';
   import type { Palette } from '../../map/palette';

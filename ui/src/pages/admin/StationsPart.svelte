@@ -1,10 +1,10 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
-  import type { CountyHealth } from '../../lib/api';
-  import type { Client } from '../../lib/client';
-  import { County } from '../../lib/county.svelte';
-  import { reasonOf } from '../../lib/reason';
-  import { hourOf } from '../../lib/times';
+  import type { CountyHealth } from '../../lib/api/api';
+  import type { Client } from '../../lib/api/client';
+  import { County } from '../../lib/county/county.svelte';
+  import { reasonOf } from '../../words/reason';
+  import { hourOf } from '../../lib/time/times';
   import { say } from '../../words/words.svelte';
   import { byPinyin, filters, inOrder, matches } from './health';
   import Paged from './Paged.svelte';

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { Grids, Loss, Member } from '../../lib/api';
-  import { Problem, type Client } from '../../lib/client';
-  import { Draft } from '../../lib/draft.svelte';
-  import { newID } from '../../lib/ids';
-  import { reasonOf } from '../../lib/reason';
-  import { streetsAt } from '../../lib/streets';
+  import type { Grids, Loss, Member } from '../../lib/api/api';
+  import { Problem, type Client } from '../../lib/api/client';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import { newID } from '../../lib/browser/ids';
+  import { reasonOf } from '../../words/reason';
+  import { streetsAt } from '../../lib/geo/streets';
   import Dialog from '../../parts/Dialog.svelte';
   import { say } from '../../words/words.svelte';
   import Losses from './Losses.svelte';

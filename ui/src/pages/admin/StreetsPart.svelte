@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Client } from '../../lib/client';
-  import { reasonOf } from '../../lib/reason';
+  import type { Client } from '../../lib/api/client';
+  import { reasonOf } from '../../words/reason';
   import { say } from '../../words/words.svelte';
   import type { Registry } from './registry.svelte';
   import type { TerritoryText } from './streetedits';

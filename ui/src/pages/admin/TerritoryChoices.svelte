@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { TerritoryPreview } from '../../lib/api';
+  import type { TerritoryPreview } from '../../lib/api/api';
   import { say } from '../../words/words.svelte';
   import type { TerritoryChange } from './territorychange.svelte';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Text } from '../../lib/api';
+  import type { Text } from '../../lib/api/api';
   import { chosen, say, type Key } from '../../words/words.svelte';
   import Losses from './Losses.svelte';
   import type { Checked, TerritoryChange } from './territorychange.svelte';

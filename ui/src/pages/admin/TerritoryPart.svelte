@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import type { Client } from '../../lib/client';
-  import { County } from '../../lib/county.svelte';
-  import { keepFile } from '../../lib/file';
-  import { reasonOf } from '../../lib/reason';
+  import type { Client } from '../../lib/api/client';
+  import { County } from '../../lib/county/county.svelte';
+  import { keepFile } from '../../lib/browser/file';
+  import { reasonOf } from '../../words/reason';
   import CountyMap from '../../map/CountyMap.svelte';
   import { proposalOf } from '../../map/proposal';
   import { say } from '../../words/words.svelte';

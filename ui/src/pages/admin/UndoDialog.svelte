@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { CountyChange, UndoPreview } from '../../lib/api';
-  import { type Client, Problem } from '../../lib/client';
-  import { newID } from '../../lib/ids';
-  import { reasonOf } from '../../lib/reason';
+  import type { CountyChange, UndoPreview } from '../../lib/api/api';
+  import { type Client, Problem } from '../../lib/api/client';
+  import { newID } from '../../lib/browser/ids';
+  import { reasonOf } from '../../words/reason';
   import Dialog from '../../parts/Dialog.svelte';
   import { chosen, say } from '../../words/words.svelte';
   import Losses from './Losses.svelte';

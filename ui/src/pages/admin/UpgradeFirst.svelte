@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { UpgradeOrder, UpgradeStation } from '../../lib/api';
-  import { Draft } from '../../lib/draft.svelte';
+  import type { UpgradeOrder, UpgradeStation } from '../../lib/api/api';
+  import { Draft } from '../../lib/outbox/draft.svelte';
   import { chosen, say } from '../../words/words.svelte';
   import Paged from './Paged.svelte';
   import { matches } from './rollout.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { UpgradeStation } from '../../lib/api';
+  import type { UpgradeStation } from '../../lib/api/api';
   import { chosen, say } from '../../words/words.svelte';
   import Paged from './Paged.svelte';
   import { matches } from './rollout.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { UpgradeOrder } from '../../lib/api';
-  import type { Client } from '../../lib/client';
+  import type { UpgradeOrder } from '../../lib/api/api';
+  import type { Client } from '../../lib/api/client';
   import Dialog from '../../parts/Dialog.svelte';
   import { chosen, say } from '../../words/words.svelte';
   import type { Registry } from './registry.svelte';

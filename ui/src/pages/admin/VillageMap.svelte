@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Point } from '../../lib/api';
-  import type { County } from '../../lib/county.svelte';
-  import { unmapped } from '../../lib/unmapped';
+  import type { Point } from '../../lib/api/api';
+  import type { County } from '../../lib/county/county.svelte';
+  import { unmapped } from '../../lib/geo/unmapped';
   import type { Overlay } from '../../map/canvas';
   import CountyMap from '../../map/CountyMap.svelte';
   import { around } from '../../map/labels';

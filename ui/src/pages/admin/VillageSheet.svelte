@@ -1,12 +1,12 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { ChangeStationRequest, Loss, Point, StationChanged, StationInfo } from '../../lib/api';
-  import { type Client, Problem } from '../../lib/client';
-  import type { County } from '../../lib/county.svelte';
-  import { fromDatum } from '../../lib/datum';
-  import { draftOf, saveDraft } from '../../lib/draft.svelte';
-  import { newID } from '../../lib/ids';
-  import { reasonOf } from '../../lib/reason';
+  import type { ChangeStationRequest, Loss, Point, StationChanged, StationInfo } from '../../lib/api/api';
+  import { type Client, Problem } from '../../lib/api/client';
+  import type { County } from '../../lib/county/county.svelte';
+  import { fromDatum } from '../../lib/geo/datum';
+  import { draftOf, saveDraft } from '../../lib/outbox/draft.svelte';
+  import { newID } from '../../lib/browser/ids';
+  import { reasonOf } from '../../words/reason';
   import Dialog from '../../parts/Dialog.svelte';
   import { chosen, say } from '../../words/words.svelte';
   import DatumChoice from './DatumChoice.svelte';

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { StationInfo } from '../../lib/api';
-  import type { Client } from '../../lib/client';
-  import { County } from '../../lib/county.svelte';
-  import { keepFile } from '../../lib/file';
-  import { reasonOf } from '../../lib/reason';
+  import type { StationInfo } from '../../lib/api/api';
+  import type { Client } from '../../lib/api/client';
+  import { County } from '../../lib/county/county.svelte';
+  import { keepFile } from '../../lib/browser/file';
+  import { reasonOf } from '../../words/reason';
   import { say } from '../../words/words.svelte';
   import DatumChoice from './DatumChoice.svelte';
   import ListImport from './ListImport.svelte';

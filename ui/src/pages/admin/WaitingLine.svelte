@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { WaitingChange, WaitingChanges } from '../../lib/api';
-  import { Client } from '../../lib/client';
-  import type { Session } from '../../lib/session.svelte';
+  import type { WaitingChange, WaitingChanges } from '../../lib/api/api';
+  import { Client } from '../../lib/api/client';
+  import type { Session } from '../../lib/session/session.svelte';
   import { chosen, say } from '../../words/words.svelte';
   import type { Registry } from './registry.svelte';
 

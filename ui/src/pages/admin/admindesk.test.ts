@@ -1,8 +1,8 @@
 import { flushSync, mount, unmount } from 'svelte';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { Member } from '../../lib/api';
-import type { Client } from '../../lib/client';
-import type { Session } from '../../lib/session.svelte';
+import type { Member } from '../../lib/api/api';
+import type { Client } from '../../lib/api/client';
+import type { Session } from '../../lib/session/session.svelte';
 import AdminDesk from './AdminDesk.svelte';
 
 vi.mock('./WaitingLine.svelte', () => ({ default: () => undefined }));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { StationHealth, StationReport } from '../../lib/api';
+import type { StationHealth, StationReport } from '../../lib/api/api';
 import { say } from '../../words/words.svelte';
 import { caveatOf, factsOf, inOrder } from './health';
 

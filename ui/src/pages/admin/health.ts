@@ -1,6 +1,6 @@
-import type { StationHealth, StationReport } from '../../lib/api';
-import { isTrusted } from '../../lib/stationdirectory';
-import { dayOf, hourOf, timeOf } from '../../lib/times';
+import type { StationHealth, StationReport } from '../../lib/api/api';
+import { isTrusted } from '../../lib/session/stationdirectory';
+import { dayOf, hourOf, timeOf } from '../../lib/time/times';
 import { chosen, type Key, say } from '../../words/words.svelte';
 
 export const filters = {

@@ -1,4 +1,4 @@
-import type { InputSettings, Place } from '../../lib/api';
+import type { InputSettings, Place } from '../../lib/api/api';
 
 // The fields of the form for an input, and the parts of its URL.
 

@@ -1,8 +1,8 @@
 import { SvelteMap } from 'svelte/reactivity';
-import type { InputChange, InputChanged, InputList, InputSettings, InputView } from '../../lib/api';
-import { type Client, Unreachable } from '../../lib/client';
-import { clock } from '../../lib/clock.svelte';
-import { reasonOf } from '../../lib/reason';
+import type { InputChange, InputChanged, InputList, InputSettings, InputView } from '../../lib/api/api';
+import { type Client, Unreachable } from '../../lib/api/client';
+import { clock } from '../../lib/time/clock.svelte';
+import { reasonOf } from '../../words/reason';
 import { say } from '../../words/words.svelte';
 import { inForce, modeAt } from './inputstatus';
 

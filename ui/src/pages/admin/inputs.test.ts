@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { InputList, InputView } from '../../lib/api';
-import { type Client, Problem, Unreachable } from '../../lib/client';
-import { clock } from '../../lib/clock.svelte';
-import { County } from '../../lib/county.svelte';
+import type { InputList, InputView } from '../../lib/api/api';
+import { type Client, Problem, Unreachable } from '../../lib/api/client';
+import { clock } from '../../lib/time/clock.svelte';
+import { County } from '../../lib/county/county.svelte';
 import { fieldsOf, minutesOf, partsOf, rebased, settingsOf, silenceOf } from './inputform';
 import { Inputs, refusalOf } from './inputs.svelte';
 import { doubtOf, heardWords, modeWords, rankOf, testStep, troublesOf } from './inputstatus';

@@ -1,6 +1,6 @@
-import type { Category, InputView } from '../../lib/api';
-import { ageOf } from '../../lib/clock.svelte';
-import { timeOf } from '../../lib/times';
+import type { Category, InputView } from '../../lib/api/api';
+import { ageOf } from '../../lib/time/clock.svelte';
+import { timeOf } from '../../lib/time/times';
 import { ageWords, ringWords } from '../../words/phrases';
 import { roleName } from '../../words/roles.svelte';
 import { chosen, say } from '../../words/words.svelte';

@@ -1,4 +1,4 @@
-import type { ListRow } from '../../lib/api';
+import type { ListRow } from '../../lib/api/api';
 import type { Language } from '../../words/words.svelte';
 
 /** What the rows of a preview can be narrowed to, the gravest first. */

@@ -1,7 +1,7 @@
-import type { MapPreview } from '../../lib/api';
-import type { BaseMap } from '../../lib/basemap.svelte';
-import { type Client, Problem } from '../../lib/client';
-import { draftOf, saveDraft } from '../../lib/draft.svelte';
+import type { MapPreview } from '../../lib/api/api';
+import type { BaseMap } from '../../lib/geo/basemap.svelte';
+import { type Client, Problem } from '../../lib/api/client';
+import { draftOf, saveDraft } from '../../lib/outbox/draft.svelte';
 
 /** What the admin enters about the files of a new base map. */
 export interface Wish {

@@ -1,4 +1,4 @@
-import type { RuleOffer } from '../../lib/api';
+import type { RuleOffer } from '../../lib/api/api';
 
 /** An offer is shown unasked only while it is unanswered, and would work as it is. */
 export const isPressing = (o: RuleOffer): boolean => o.state === 'open' && !o.warning;

@@ -1,8 +1,8 @@
-import type { ListChoices, ListPreview, ListProgress, ListQuestion, ListWord, Text } from '../../lib/api';
-import { type Client, Problem } from '../../lib/client';
-import { draftOf, saveDraft } from '../../lib/draft.svelte';
-import { newID } from '../../lib/ids';
-import { reasonOf } from '../../lib/reason';
+import type { ListChoices, ListPreview, ListProgress, ListQuestion, ListWord, Text } from '../../lib/api/api';
+import { type Client, Problem } from '../../lib/api/client';
+import { draftOf, saveDraft } from '../../lib/outbox/draft.svelte';
+import { newID } from '../../lib/browser/ids';
+import { reasonOf } from '../../words/reason';
 import { say } from '../../words/words.svelte';
 
 /** api.MaxListFile. A browser hides the station's refusal of a larger upload behind a network error. */

@@ -1,8 +1,8 @@
 import { cleanup, render, screen } from '@testing-library/svelte';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import type { ListChoices, ListPreview, ListProgress, ListRow } from '../../lib/api';
-import { Client } from '../../lib/client';
-import { forgetDrafts } from '../../lib/draft.svelte';
+import type { ListChoices, ListPreview, ListProgress, ListRow } from '../../lib/api/api';
+import { Client } from '../../lib/api/client';
+import { forgetDrafts } from '../../lib/outbox/draft.svelte';
 import ListOutcome from './ListOutcome.svelte';
 import ListQuestions from './ListQuestions.svelte';
 import ListRows from './ListRows.svelte';

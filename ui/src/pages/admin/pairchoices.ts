@@ -1,4 +1,4 @@
-import type { StationInfo } from '../../lib/api';
+import type { StationInfo } from '../../lib/api/api';
 
 type Village = Pick<StationInfo, 'id' | 'name' | 'township'>;
 

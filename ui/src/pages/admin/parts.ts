@@ -1,5 +1,5 @@
 import type { Component } from 'svelte';
-import type { Client } from '../../lib/client';
+import type { Client } from '../../lib/api/client';
 import type { Key } from '../../words/words.svelte';
 import type { Registry } from './registry.svelte';
 

@@ -1,7 +1,7 @@
 import { untrack } from 'svelte';
-import type { Category, Coded, Grant, Grids, HomeCount, Invitation, Kept, Member, MemberDetail, NamesResponse, RegisterResponse, RoleOfCounty, StationInfo, Submitted } from '../../lib/api';
-import { Problem, type Client } from '../../lib/client';
-import { newID } from '../../lib/ids';
+import type { Category, Coded, Grant, Grids, HomeCount, Invitation, Kept, Member, MemberDetail, NamesResponse, RegisterResponse, RoleOfCounty, StationInfo, Submitted } from '../../lib/api/api';
+import { Problem, type Client } from '../../lib/api/client';
+import { newID } from '../../lib/browser/ids';
 import { markAmong, nameKey } from '../../words/people';
 import { learnRoles, roleWords } from '../../words/roles.svelte';
 import { say } from '../../words/words.svelte';

@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
-import type { Member, StationInfo } from '../../lib/api';
-import { Problem, type Client } from '../../lib/client';
+import type { Member, StationInfo } from '../../lib/api/api';
+import { Problem, type Client } from '../../lib/api/client';
 import { byHome, Registry, rowWords } from './registry.svelte';
 
 const member = (id: string, name: string, home: string, phone = ''): Member => ({ id, name, home, phone, roles: ['volunteer'] });

@@ -1,6 +1,6 @@
-import type { Submitted, Upgrade, UpgradeOrder, UpgradeStation } from '../../lib/api';
-import type { Client } from '../../lib/client';
-import { reasonOf } from '../../lib/reason';
+import type { Submitted, Upgrade, UpgradeOrder, UpgradeStation } from '../../lib/api/api';
+import type { Client } from '../../lib/api/client';
+import { reasonOf } from '../../words/reason';
 
 const path = '/v1/upgrade';
 

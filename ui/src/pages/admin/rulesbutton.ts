@@ -1,5 +1,5 @@
 // Where a kiosk would have a category's button under rules that are not saved yet. The kiosk's own functions decide.
-import type { Category, RuleEdit, RuleRow } from '../../lib/api';
+import type { Category, RuleEdit, RuleRow } from '../../lib/api/api';
 import { behind, type Door, frontOf } from '../kiosk/doors';
 
 const doors: Door[] = ['missing', 'violence', 'urgent', 'village'];

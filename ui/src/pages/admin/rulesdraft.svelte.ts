@@ -1,7 +1,7 @@
-import type { ConfigLosses, RuleEdit, RuleField, RuleMistake, RuleRow, RulesForm, Submitted, Text } from '../../lib/api';
-import { Problem, type Client } from '../../lib/client';
-import { newID } from '../../lib/ids';
-import { readJSON, tab, writeJSON } from '../../lib/storage';
+import type { ConfigLosses, RuleEdit, RuleField, RuleMistake, RuleRow, RulesForm, Submitted, Text } from '../../lib/api/api';
+import { Problem, type Client } from '../../lib/api/client';
+import { newID } from '../../lib/browser/ids';
+import { readJSON, tab, writeJSON } from '../../lib/browser/storage';
 import { type Clash, merge } from './rulesmerge';
 
 /** What is not saved yet. It survives a reload. */

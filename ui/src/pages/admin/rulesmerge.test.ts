@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { RuleEdit, RuleField, RulesForm } from '../../lib/api';
+import type { RuleEdit, RuleField, RulesForm } from '../../lib/api/api';
 import { merge } from './rulesmerge';
 
 const fire = { section: 'categories', row: 'fire' } as const;

@@ -1,5 +1,5 @@
 // Repeats an admin's edits in rules that somebody else has changed meanwhile, without undoing that change.
-import type { RuleEdit, RuleField, RuleRow, RulesForm } from '../../lib/api';
+import type { RuleEdit, RuleField, RuleRow, RulesForm } from '../../lib/api/api';
 import { amountsOf } from './amounts';
 
 /** Both admins have changed the same thing in different ways. The one who saves later decides. */

@@ -1,4 +1,4 @@
-import type { Phrase } from '../../lib/api';
+import type { Phrase } from '../../lib/api/api';
 import { say } from '../../words/words.svelte';
 
 // The phrases that loudspeakers say, as the admin's page lists them.

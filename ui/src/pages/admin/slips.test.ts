@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { NotJoinedVillage } from '../../lib/api';
+import type { NotJoinedVillage } from '../../lib/api/api';
 import { lastDay, narrowed, pagesOf } from './slips';
 
 test('villages of one name are told apart by township, and people are found by name or number', () => {

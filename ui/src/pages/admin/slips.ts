@@ -1,5 +1,5 @@
-import type { NotJoinedPerson, NotJoinedVillage, SlipsResponse } from '../../lib/api';
-import { dayOf } from '../../lib/times';
+import type { NotJoinedPerson, NotJoinedVillage, SlipsResponse } from '../../lib/api/api';
+import { dayOf } from '../../lib/time/times';
 import { say } from '../../words/words.svelte';
 
 /** How many slips a station makes at once, as api.MaxSlipsAtOnce. */

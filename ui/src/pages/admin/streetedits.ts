@@ -1,5 +1,5 @@
-import type { Point } from '../../lib/api';
-import { newID } from '../../lib/ids';
+import type { Point } from '../../lib/api/api';
+import { newID } from '../../lib/browser/ids';
 
 // Changes the streets of one grid in the text of the territory, and leaves all else as it is.
 

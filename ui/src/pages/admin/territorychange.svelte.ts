@@ -1,6 +1,6 @@
-import type { Loss, TerritoryChoices, TerritoryPreview } from '../../lib/api';
-import { Problem, type Client } from '../../lib/client';
-import { newID } from '../../lib/ids';
+import type { Loss, TerritoryChoices, TerritoryPreview } from '../../lib/api/api';
+import { Problem, type Client } from '../../lib/api/client';
+import { newID } from '../../lib/browser/ids';
 
 /** A checked file, with what people would lose by it. */
 export interface Checked {

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { Grids, StationInfo } from '../../lib/api';
-  import { Client } from '../../lib/client';
-  import { distance } from '../../lib/geo';
-  import { codeURL, phoneStations } from '../../lib/placecode';
-  import { reasonOf } from '../../lib/reason';
-  import { readJSON, tab, writeJSON } from '../../lib/storage';
+  import type { Grids, StationInfo } from '../../lib/api/api';
+  import { Client } from '../../lib/api/client';
+  import { distance } from '../../lib/geo/geo';
+  import { codeURL, phoneStations } from '../../lib/geo/placecode';
+  import { reasonOf } from '../../words/reason';
+  import { readJSON, tab, writeJSON } from '../../lib/browser/storage';
   import PageButtons from '../../parts/PageButtons.svelte';
   import QrCode from '../../parts/QrCode.svelte';
   import { say } from '../../words/words.svelte';

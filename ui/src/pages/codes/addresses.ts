@@ -1,5 +1,5 @@
-import type { Landmark } from '../../lib/api';
-import { maxAddress } from '../../lib/placecode';
+import type { Landmark } from '../../lib/api/api';
+import { maxAddress } from '../../lib/geo/placecode';
 
 /** One code of the sheet. Without coordinates the receiving station's place counts. */
 export interface Address {

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Category, Shown } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
-  import { asksLastSeen, withoutLastSeen } from '../../lib/lastseen';
+  import type { Category, Shown } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import { asksLastSeen, withoutLastSeen } from '../../lib/county/lastseen';
   import Questions from '../../parts/Questions.svelte';
   import { newAnswers } from '../../parts/questions';
   import { textsHere } from '../../words/texts';

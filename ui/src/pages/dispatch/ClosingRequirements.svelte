@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Category } from '../../lib/api';
+  import type { Category } from '../../lib/api/api';
   import { roleWords } from '../../words/roles.svelte';
   import { chosen, say, sayName } from '../../words/words.svelte';
 

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { Candidate, Shown } from '../../lib/api';
-  import { isClosed } from '../../lib/county.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
-  import { numberOf } from '../../lib/number';
+  import type { Candidate, Shown } from '../../lib/api/api';
+  import { isClosed } from '../../lib/county/county.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import { numberOf } from '../../lib/incident/number';
   import { say, type Key } from '../../words/words.svelte';
   import { may } from './buttons';
   import { candidateWords, hindranceWords, isBarred, isProposed, isReady, CandidatePoller } from './candidates.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Place, Shown } from '../../lib/api';
-  import { placeHint } from '../../lib/categories';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
+  import type { Place, Shown } from '../../lib/api/api';
+  import { placeHint } from '../../lib/county/categories';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import { categoryWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';

@@ -1,15 +1,15 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import { clock, timeOf } from '../../lib/clock.svelte';
-  import { isClosed } from '../../lib/county.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
+  import type { Shown } from '../../lib/api/api';
+  import { clock, timeOf } from '../../lib/time/clock.svelte';
+  import { isClosed } from '../../lib/county/county.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
   import Departments from '../../parts/Departments.svelte';
   import Written from '../../parts/Written.svelte';
   import { timeOfLast, wordedAt } from '../../words/former.svelte';
   import { ageWords, codedWords, doneWords, missingWords, spanWords, codeWords } from '../../words/phrases';
   import { say, sayName } from '../../words/words.svelte';
   import { may } from './buttons';
-  import { nextPossibleStep, isAllowedFor, missingSteps } from '../../lib/requiredsteps';
+  import { nextPossibleStep, isAllowedFor, missingSteps } from '../../lib/incident/requiredsteps';
 
   // The incident's workflow besides its alarm: steps done and missing, deadlines, the count of verdicts.
   const { desk, incident: i, step }: { desk: Desk; incident: Shown; step: (id: string) => void } = $props();

@@ -1,16 +1,16 @@
 <script lang="ts">
-  import type { Action, Evidence, Shown } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
-  import { fromInput, inputTime } from '../../lib/times';
-  import { photoPlaceholder } from '../../lib/outbox.svelte';
+  import type { Action, Evidence, Shown } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import { fromInput, inputTime } from '../../lib/time/times';
+  import { photoPlaceholder } from '../../lib/outbox/outbox.svelte';
   import CallLink from '../../parts/CallLink.svelte';
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import { codedWords, partyWords } from '../../words/phrases';
   import { chosen, say, sayName, type Key } from '../../words/words.svelte';
   import type { CourseAction } from './decision';
-  import { nextPossibleStep, isAllowedFor, isPossible } from '../../lib/requiredsteps';
+  import { nextPossibleStep, isAllowedFor, isPossible } from '../../lib/incident/requiredsteps';
   import { titleWords } from './titles';
   import { allMergedInto } from './merged';
 

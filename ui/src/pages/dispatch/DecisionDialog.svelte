@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Action, Grade, Shown } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
-  import { pointOf } from '../../lib/geo';
+  import type { Action, Grade, Shown } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import { pointOf } from '../../lib/geo/geo';
   import Dialog from '../../parts/Dialog.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
   import { ringWords } from '../../words/phrases';
@@ -10,11 +10,11 @@
   import { chosen, say, type Key } from '../../words/words.svelte';
   import ClosingRequirements from './ClosingRequirements.svelte';
   import Forecast from './Forecast.svelte';
-  import { photoPlaceholder } from '../../lib/outbox.svelte';
+  import { photoPlaceholder } from '../../lib/outbox/outbox.svelte';
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import TimersEnd from '../../parts/TimersEnd.svelte';
   import type { Decision } from './decision';
-  import { nextPossibleStep, isAllowedFor, missingSteps } from '../../lib/requiredsteps';
+  import { nextPossibleStep, isAllowedFor, missingSteps } from '../../lib/incident/requiredsteps';
   import { titleWords } from './titles';
 
   // One dialog for the decisions that need a text or a choice; the decision decides which fields it shows.

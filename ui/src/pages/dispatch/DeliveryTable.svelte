@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { DeliveryStatus, Shown } from '../../lib/api';
-  import { clock } from '../../lib/clock.svelte';
-  import { isClosed } from '../../lib/county.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { isGood } from '../../lib/fix';
+  import type { DeliveryStatus, Shown } from '../../lib/api/api';
+  import { clock } from '../../lib/time/clock.svelte';
+  import { isClosed } from '../../lib/county/county.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { isGood } from '../../lib/geo/fix';
   import { distanceWords } from '../../words/phrases';
-  import { lastOf } from '../../lib/last';
+  import { lastOf } from '../../lib/browser/last';
   import { say } from '../../words/words.svelte';
   import { bellWords, besideWords, reachOf, stateWords } from './rung';
 

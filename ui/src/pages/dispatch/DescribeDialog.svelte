@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import { Draft } from '../../lib/draft.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { asksLastSeen, withoutLastSeen } from '../../lib/lastseen';
-  import { photoPlaceholder } from '../../lib/outbox.svelte';
+  import type { Shown } from '../../lib/api/api';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { asksLastSeen, withoutLastSeen } from '../../lib/county/lastseen';
+  import { photoPlaceholder } from '../../lib/outbox/outbox.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import Questions from '../../parts/Questions.svelte';

@@ -1,10 +1,10 @@
 <script lang="ts">
   import Answering, { answersProposal } from '../../bulletin/Answering.svelte';
-  import type { Candidate, Candidates, Shown } from '../../lib/api';
-  import { isClosed, isMissedCall } from '../../lib/county.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { lastOf } from '../../lib/last';
-  import { shortNumber } from '../../lib/number';
+  import type { Candidate, Candidates, Shown } from '../../lib/api/api';
+  import { isClosed, isMissedCall } from '../../lib/county/county.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { lastOf } from '../../lib/browser/last';
+  import { shortNumber } from '../../lib/incident/number';
   import Age from '../../parts/Age.svelte';
   import Channel from '../../parts/Channel.svelte';
   import CheckIn from '../../parts/CheckIn.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import Screen from '../../parts/Screen.svelte';
   import DispatchDesk from './DispatchDesk.svelte';
-  import { dispatchRoles } from '../../lib/session.svelte';
+  import { dispatchRoles } from '../../lib/session/session.svelte';
 </script>
 
 <Screen page="dispatch" preferred={dispatchRoles}>

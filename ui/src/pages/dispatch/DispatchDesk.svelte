@@ -1,16 +1,16 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import type { Candidate, Shown } from '../../lib/api';
-  import { clock } from '../../lib/clock.svelte';
-  import { isClosed } from '../../lib/county.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { appendToDraft, draftOf } from '../../lib/draft.svelte';
-  import { framed } from '../../lib/framed';
-  import type { Item } from '../../lib/outbox.svelte';
-  import { paced } from '../../lib/paced';
-  import { ReadQuestions, type ReadReason } from '../../lib/reads';
-  import { dispatchRoles, has } from '../../lib/session.svelte';
-  import { longestMute } from '../../lib/sound.svelte';
+  import type { Candidate, Shown } from '../../lib/api/api';
+  import { clock } from '../../lib/time/clock.svelte';
+  import { isClosed } from '../../lib/county/county.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { appendToDraft, draftOf } from '../../lib/outbox/draft.svelte';
+  import { framed } from '../../lib/browser/framed';
+  import type { Item } from '../../lib/outbox/outbox.svelte';
+  import { paced } from '../../lib/time/paced';
+  import { ReadQuestions, type ReadReason } from '../../lib/incident/reads';
+  import { dispatchRoles, has } from '../../lib/session/session.svelte';
+  import { longestMute } from '../../lib/sound/sound.svelte';
   import CountyMap from '../../map/CountyMap.svelte';
   import { isAlarm } from '../../map/marks';
   import LinkBar from '../../parts/LinkBar.svelte';

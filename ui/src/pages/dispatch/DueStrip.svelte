@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { isClosed } from '../../lib/county.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Due } from '../../lib/due.svelte';
-  import { lineCount } from '../../lib/earlier';
+  import { isClosed } from '../../lib/county/county.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Due } from '../../lib/desk/due.svelte';
+  import { lineCount } from '../../lib/api/earlier';
   import Dialog from '../../parts/Dialog.svelte';
   import DueList from '../../parts/DueList.svelte';
   import { say } from '../../words/words.svelte';

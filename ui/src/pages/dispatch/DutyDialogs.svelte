@@ -1,6 +1,6 @@
 <script lang="ts">
   import BulletinDialog from '../../bulletin/BulletinDialog.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
   import type { DutyDialog } from './board';
   import HeldDialog from '../../parts/HeldDialog.svelte';
   import HandoverDialog from './HandoverDialog.svelte';

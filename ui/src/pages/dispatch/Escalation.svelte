@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { ageOf, clock } from '../../lib/clock.svelte';
+  import type { Shown } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { ageOf, clock } from '../../lib/time/clock.svelte';
   import { ageWords } from '../../words/phrases';
   import { say, sayName } from '../../words/words.svelte';
 

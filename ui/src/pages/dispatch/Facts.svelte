@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import { clock } from '../../lib/clock.svelte';
-  import { isClosed } from '../../lib/county.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { isFromDevice } from '../../lib/devices';
-  import { asksLastSeen } from '../../lib/lastseen';
+  import type { Shown } from '../../lib/api/api';
+  import { clock } from '../../lib/time/clock.svelte';
+  import { isClosed } from '../../lib/county/county.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { isFromDevice } from '../../lib/incident/devices';
+  import { asksLastSeen } from '../../lib/county/lastseen';
   import AlarmPlace from '../../parts/AlarmPlace.svelte';
   import CallLink from '../../parts/CallLink.svelte';
   import Photo from '../../parts/Photo.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Forecast } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
+  import type { Forecast } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
   import { ringWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
 

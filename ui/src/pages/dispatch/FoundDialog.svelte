@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import { Draft } from '../../lib/draft.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
+  import type { Shown } from '../../lib/api/api';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import TimersEnd from '../../parts/TimersEnd.svelte';
   import { chosen, say } from '../../words/words.svelte';

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { HandoverIncident, HandoverSheet } from '../../lib/api';
-  import { Problem } from '../../lib/client';
-  import { clock, timeOf } from '../../lib/clock.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
-  import { newID } from '../../lib/ids';
-  import { paced } from '../../lib/paced';
+  import type { HandoverIncident, HandoverSheet } from '../../lib/api/api';
+  import { Problem } from '../../lib/api/client';
+  import { clock, timeOf } from '../../lib/time/clock.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import { newID } from '../../lib/browser/ids';
+  import { paced } from '../../lib/time/paced';
   import Dialog from '../../parts/Dialog.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
   import Recorded from '../../parts/Recorded.svelte';

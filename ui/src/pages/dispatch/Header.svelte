@@ -1,9 +1,9 @@
 <script lang="ts">
   import { hasBulletins } from '../../bulletin/who';
-  import { clock, timeOf } from '../../lib/clock.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { dispatchRoles, has } from '../../lib/session.svelte';
-  import { longestMute } from '../../lib/sound.svelte';
+  import { clock, timeOf } from '../../lib/time/clock.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { dispatchRoles, has } from '../../lib/session/session.svelte';
+  import { longestMute } from '../../lib/sound/sound.svelte';
   import PageButtons from '../../parts/PageButtons.svelte';
   import LinkMark from '../../parts/LinkMark.svelte';
   import Menu from '../../parts/Menu.svelte';

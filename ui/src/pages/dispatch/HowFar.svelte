@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Candidate } from '../../lib/api';
-  import { clock } from '../../lib/clock.svelte';
-  import { isGood } from '../../lib/fix';
+  import type { Candidate } from '../../lib/api/api';
+  import { clock } from '../../lib/time/clock.svelte';
+  import { isGood } from '../../lib/geo/fix';
   import FixNote from '../../parts/FixNote.svelte';
   import { distanceWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import { clock } from '../../lib/clock.svelte';
-  import { isClosed } from '../../lib/county.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
+  import type { Shown } from '../../lib/api/api';
+  import { clock } from '../../lib/time/clock.svelte';
+  import { isClosed } from '../../lib/county/county.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
   import { spanWords } from '../../words/phrases';
   import { askedWords, downReasons, levelReason } from '../../words/village';
   import { say } from '../../words/words.svelte';

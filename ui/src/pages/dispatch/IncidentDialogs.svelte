@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Candidate, Candidates, Shown } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
+  import type { Candidate, Candidates, Shown } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
   import ClueForm from '../../parts/ClueForm.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import ReferForm from '../../parts/ReferForm.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
+  import type { Shown } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
   import { say, sayName } from '../../words/words.svelte';
 
   // The areas that contain the place, who is responsible there, and the grid's own people.

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Place, Shown } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
-  import { inputTime } from '../../lib/times';
+  import type { Place, Shown } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import { inputTime } from '../../lib/time/times';
   import Dialog from '../../parts/Dialog.svelte';
   import { textsHere } from '../../words/texts';
   import { say } from '../../words/words.svelte';

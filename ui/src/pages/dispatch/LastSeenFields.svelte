@@ -1,6 +1,6 @@
 <script lang="ts" module>
-  import type { Action, Place } from '../../lib/api';
-  import { fromInput } from '../../lib/times';
+  import type { Action, Place } from '../../lib/api/api';
+  import { fromInput } from '../../lib/time/times';
 
   /** The event for what the fields hold. */
   export const lastSeenOf = (at: string, place: Place): Action => ({
@@ -11,9 +11,9 @@
 </script>
 
 <script lang="ts">
-  import { clock } from '../../lib/clock.svelte';
-  import type { County } from '../../lib/county.svelte';
-  import { hoursOf, inputAt, timeLimits, whiles } from '../../lib/lastseen';
+  import { clock } from '../../lib/time/clock.svelte';
+  import type { County } from '../../lib/county/county.svelte';
+  import { hoursOf, inputAt, timeLimits, whiles } from '../../lib/county/lastseen';
   import { say } from '../../words/words.svelte';
   import PlaceField from './PlaceField.svelte';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { shortNumber } from '../../lib/number';
-  import { pressOf } from '../../lib/redbutton';
+  import type { Shown } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { shortNumber } from '../../lib/incident/number';
+  import { pressOf } from '../../lib/talk/redbutton';
   import { categoryWords } from '../../words/phrases';
   import { say, sayName } from '../../words/words.svelte';
 

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import { clock, timeOf } from '../../lib/clock.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
-  import { shortNumber } from '../../lib/number';
+  import type { Shown } from '../../lib/api/api';
+  import { clock, timeOf } from '../../lib/time/clock.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import { shortNumber } from '../../lib/incident/number';
   import Dialog from '../../parts/Dialog.svelte';
   import Written from '../../parts/Written.svelte';
   import { ageWords, apartWords, categoryWords, placeWords } from '../../words/phrases';

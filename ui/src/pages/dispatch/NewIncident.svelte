@@ -1,12 +1,12 @@
 <script lang="ts">
-  import type { Grade, Place, RaiseBody } from '../../lib/api';
-  import { placeHint } from '../../lib/categories';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
-  import { pointOf } from '../../lib/geo';
-  import { willAskLastSeen, withoutLastSeen } from '../../lib/lastseen';
-  import { incidentOf, type Item } from '../../lib/outbox.svelte';
-  import { streetsAt } from '../../lib/streets';
+  import type { Grade, Place, RaiseBody } from '../../lib/api/api';
+  import { placeHint } from '../../lib/county/categories';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import { pointOf } from '../../lib/geo/geo';
+  import { willAskLastSeen, withoutLastSeen } from '../../lib/county/lastseen';
+  import { incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
+  import { streetsAt } from '../../lib/geo/streets';
   import { newAnswers } from '../../parts/questions';
   import Questions from '../../parts/Questions.svelte';
   import StreetChoice from '../../parts/StreetChoice.svelte';

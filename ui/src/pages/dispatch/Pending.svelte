@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Action, Shown } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
+  import type { Action, Shown } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
   import SentMark from '../../parts/SentMark.svelte';
   import { say, type Key } from '../../words/words.svelte';
   import { zh } from '../../words/zh';

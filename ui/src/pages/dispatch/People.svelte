@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import { clock } from '../../lib/clock.svelte';
-  import { isClosed, type County } from '../../lib/county.svelte';
+  import type { Shown } from '../../lib/api/api';
+  import { clock } from '../../lib/time/clock.svelte';
+  import { isClosed, type County } from '../../lib/county/county.svelte';
   import CallLink from '../../parts/CallLink.svelte';
   import FixNote from '../../parts/FixNote.svelte';
   import PersonChip from '../../parts/PersonChip.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import { clock } from '../../lib/clock.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
+  import type { Shown } from '../../lib/api/api';
+  import { clock } from '../../lib/time/clock.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
   import CutShort from '../../parts/CutShort.svelte';
   import { say } from '../../words/words.svelte';
   import { digitsOf } from './find';

@@ -1,12 +1,12 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import { ageOf, clock } from '../../lib/clock.svelte';
-  import { unattended } from '../../lib/conversation.svelte';
-  import { isClosed } from '../../lib/county.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { isFromDevice } from '../../lib/devices';
-  import { shortNumber } from '../../lib/number';
-  import { seenIn, unseen } from '../../lib/thread.svelte';
+  import type { Shown } from '../../lib/api/api';
+  import { ageOf, clock } from '../../lib/time/clock.svelte';
+  import { unattended } from '../../lib/talk/conversation.svelte';
+  import { isClosed } from '../../lib/county/county.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { isFromDevice } from '../../lib/incident/devices';
+  import { shortNumber } from '../../lib/incident/number';
+  import { seenIn, unseen } from '../../lib/talk/thread.svelte';
   import DeviceMark from '../../parts/DeviceMark.svelte';
   import DrillMark from '../../parts/DrillMark.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
+  import type { Shown } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
   import { say } from '../../words/words.svelte';
   import ReceiptTable from './ReceiptTable.svelte';
   import DeliveryTable from './DeliveryTable.svelte';

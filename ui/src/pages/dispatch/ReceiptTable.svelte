@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import type { County } from '../../lib/county.svelte';
+  import type { Shown } from '../../lib/api/api';
+  import type { County } from '../../lib/county/county.svelte';
   import { ringWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
 

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import type { Shown } from '../../lib/api';
-  import { may } from '../../lib/decisions';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
+  import type { Shown } from '../../lib/api/api';
+  import { may } from '../../lib/incident/decisions';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
   import LengthLimit from '../../parts/LengthLimit.svelte';
   import Written from '../../parts/Written.svelte';
   import { say } from '../../words/words.svelte';

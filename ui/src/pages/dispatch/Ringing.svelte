@@ -1,10 +1,10 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import type { Ringing } from '../../lib/alarms.svelte';
-  import { callOf } from '../../lib/checkin';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { hourOf } from '../../lib/times';
-  import { isHandledElsewhere } from '../../lib/tones.svelte';
+  import type { Ringing } from '../../lib/duty/alarms.svelte';
+  import { callOf } from '../../lib/duty/checkin';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { hourOf } from '../../lib/time/times';
+  import { isHandledElsewhere } from '../../lib/desk/tones.svelte';
   import DrillMark from '../../parts/DrillMark.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
   import { categoryWords, placeWords, stationWords } from '../../words/phrases';

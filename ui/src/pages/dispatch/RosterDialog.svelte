@@ -1,14 +1,14 @@
 <script lang="ts">
-  import type { Roster, RosterSlot } from '../../lib/api';
-  import { Problem } from '../../lib/client';
-  import { clock, timeOf } from '../../lib/clock.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { saveDraft, draftOf } from '../../lib/draft.svelte';
-  import { newID } from '../../lib/ids';
+  import type { Roster, RosterSlot } from '../../lib/api/api';
+  import { Problem } from '../../lib/api/client';
+  import { clock, timeOf } from '../../lib/time/clock.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { saveDraft, draftOf } from '../../lib/outbox/draft.svelte';
+  import { newID } from '../../lib/browser/ids';
   import Dialog from '../../parts/Dialog.svelte';
   import { whyWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
-  import { dayOf, flawTimes, fromInput, mondayOf, plusDays, slotTimes } from '../../lib/times';
+  import { dayOf, flawTimes, fromInput, mondayOf, plusDays, slotTimes } from '../../lib/time/times';
   import RosterPerson from './RosterPerson.svelte';
 
   // A post's roster for a week, with its gaps and conflicts. The roster is a plan; each person's own switch decides whether

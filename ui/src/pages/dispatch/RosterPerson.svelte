@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { Member, RosterSlot } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { paced } from '../../lib/paced';
-  import { reasonOf } from '../../lib/reason';
-  import { dispatchRoles, has } from '../../lib/session.svelte';
+  import type { Member, RosterSlot } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { paced } from '../../lib/time/paced';
+  import { reasonOf } from '../../words/reason';
+  import { dispatchRoles, has } from '../../lib/session/session.svelte';
   import { isSpelled } from '../../words/people';
   import { say } from '../../words/words.svelte';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Candidate, Candidates, Shown } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
+  import type { Candidate, Candidates, Shown } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
   import PersonChip from '../../parts/PersonChip.svelte';
   import { say } from '../../words/words.svelte';
   import { candidateWords, isProposed, isReady, lacking } from './candidates.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { SilenceMap } from '../../lib/api';
-  import { clock, timeOf } from '../../lib/clock.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
+  import type { SilenceMap } from '../../lib/api/api';
+  import { clock, timeOf } from '../../lib/time/clock.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
   import CountyMap from '../../map/CountyMap.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import { distanceWords } from '../../words/phrases';

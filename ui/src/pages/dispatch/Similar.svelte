@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Shown, SimilarFound } from '../../lib/api';
-  import { isClosed } from '../../lib/county.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { readable, numberOf, shortNumber } from '../../lib/number';
+  import type { Shown, SimilarFound } from '../../lib/api/api';
+  import { isClosed } from '../../lib/county/county.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { readable, numberOf, shortNumber } from '../../lib/incident/number';
   import PagedTimeline from '../../parts/PagedTimeline.svelte';
   import Written from '../../parts/Written.svelte';
   import { ageWords, apartWords, categoryWords } from '../../words/phrases';

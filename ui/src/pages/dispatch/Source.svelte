@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import { isCall } from '../../lib/county.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { isFromDevice, sourceOf } from '../../lib/devices';
+  import type { Shown } from '../../lib/api/api';
+  import { isCall } from '../../lib/county/county.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { isFromDevice, sourceOf } from '../../lib/incident/devices';
   import { cellWords } from '../../words/phrases';
   import { say, sayName } from '../../words/words.svelte';
   import Jurisdiction from './Jurisdiction.svelte';

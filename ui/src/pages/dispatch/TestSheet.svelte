@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Shown, TestSheet } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { keepFile } from '../../lib/file';
+  import type { Shown, TestSheet } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { keepFile } from '../../lib/browser/file';
   import { say } from '../../words/words.svelte';
 
   // Whom a communication test reached and who answered, by station. It is no ranking.

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Cell, Shown } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
+  import type { Cell, Shown } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import { cellWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';

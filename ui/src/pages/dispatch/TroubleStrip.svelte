@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { clock, timeOf } from '../../lib/clock.svelte';
-  import type { County } from '../../lib/county.svelte';
+  import { clock, timeOf } from '../../lib/time/clock.svelte';
+  import type { County } from '../../lib/county/county.svelte';
   import { cellName } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { troubles, type Trouble } from './trouble';

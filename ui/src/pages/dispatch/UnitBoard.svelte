@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Unit } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
+  import type { Unit } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
   import { say } from '../../words/words.svelte';
   import { byPost } from './board';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
+  import type { Shown } from '../../lib/api/api';
   import Written from '../../parts/Written.svelte';
   import { partyWords } from '../../words/phrases';
   import { sayName } from '../../words/words.svelte';

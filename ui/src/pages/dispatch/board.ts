@@ -1,4 +1,4 @@
-import type { Unit } from '../../lib/api';
+import type { Unit } from '../../lib/api/api';
 
 /** Groups people by post, in the station's order. */
 export function byPost(units: Unit[]): [string, Unit[]][] {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Category, Shown } from '../../lib/api';
+import type { Category, Shown } from '../../lib/api/api';
 import { actionButtons, stepOfOthers } from './buttons';
 
 const missing = { alarm: true, codes: [{ id: 'found_safe', name: { zh: '', en: '' } }] } as unknown as Category;

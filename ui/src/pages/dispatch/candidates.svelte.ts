@@ -1,5 +1,5 @@
-import type { Candidate, Candidates, Coded, Shown } from '../../lib/api';
-import type { Desk } from '../../lib/desk.svelte';
+import type { Candidate, Candidates, Coded, Shown } from '../../lib/api/api';
+import type { Desk } from '../../lib/desk/desk.svelte';
 import { codedWords } from '../../words/phrases';
 import { roleName, roleWords } from '../../words/roles.svelte';
 import { say } from '../../words/words.svelte';

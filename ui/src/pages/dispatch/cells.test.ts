@@ -1,8 +1,8 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import type { Cell, Mesh, Shown } from '../../lib/api';
-import { County } from '../../lib/county.svelte';
-import type { Desk } from '../../lib/desk.svelte';
+import type { Cell, Mesh, Shown } from '../../lib/api/api';
+import { County } from '../../lib/county/county.svelte';
+import type { Desk } from '../../lib/desk/desk.svelte';
 import TransferDialog from './TransferDialog.svelte';
 import TroubleStrip from './TroubleStrip.svelte';
 import { expelledFor, troubles } from './trouble';

@@ -1,4 +1,4 @@
-import { initials } from '../../lib/initials';
+import { initials } from '../../lib/county/initials';
 import type { Key } from '../../words/words.svelte';
 
 // The desk's commands: shortcuts, help and command line all use this table.

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Category, Shown } from '../../lib/api';
+import type { Category, Shown } from '../../lib/api/api';
 import { consequences, moved } from './correction';
 
 const category = (c: Partial<Category>): Category => ({ alarm: true, sealed: false, police_only: false, ...c }) as Category;

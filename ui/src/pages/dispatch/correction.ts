@@ -1,4 +1,4 @@
-import type { Category, Place, Shown } from '../../lib/api';
+import type { Category, Place, Shown } from '../../lib/api/api';
 import type { Key } from '../../words/words.svelte';
 
 /** Whether a place says something else than the incident's. */

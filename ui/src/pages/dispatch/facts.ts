@@ -1,6 +1,6 @@
-import type { Category, Question, Shown } from '../../lib/api';
-import { villageReads } from '../../lib/categories';
-import type { County } from '../../lib/county.svelte';
+import type { Category, Question, Shown } from '../../lib/api/api';
+import { villageReads } from '../../lib/county/categories';
+import type { County } from '../../lib/county/county.svelte';
 import { questionAsAnswered } from '../../words/former.svelte';
 import { answerWords, codedWords } from '../../words/phrases';
 import { chosen, type Key } from '../../words/words.svelte';

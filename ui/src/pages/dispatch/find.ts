@@ -1,5 +1,5 @@
-import type { Category, Shown } from '../../lib/api';
-import { numberOf } from '../../lib/number';
+import type { Category, Shown } from '../../lib/api/api';
+import { numberOf } from '../../lib/incident/number';
 import { questionAsAnswered } from '../../words/former.svelte';
 import { answerWords } from '../../words/phrases';
 

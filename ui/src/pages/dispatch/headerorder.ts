@@ -1,5 +1,5 @@
-import type { Ringing } from '../../lib/alarms.svelte';
-import type { Shown } from '../../lib/api';
+import type { Ringing } from '../../lib/duty/alarms.svelte';
+import type { Shown } from '../../lib/api/api';
 
 /** Since when the incident is the alarm that it is now, in ms: a correction may have made it one. */
 export const alarmedAt = (i: Pick<Shown, 'raised_at' | 'corrected_at'> | undefined): number | undefined => i && Date.parse(i.corrected_at ?? i.raised_at);

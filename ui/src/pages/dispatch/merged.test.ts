@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Line, Shown } from '../../lib/api';
-import { numberOf, shortNumber } from '../../lib/number';
+import type { Line, Shown } from '../../lib/api/api';
+import { numberOf, shortNumber } from '../../lib/incident/number';
 import { allMergedInto, comingTo, mergedInto, mergeLoses, linesAfterMerge } from './merged';
 
 const line = (kind: Line['kind'], over: Partial<Line> = {}): Line => ({ event: kind, kind, station: 's', at: '', told_at: '', verdict: 'accepted', ...over }) as Line;

@@ -1,5 +1,5 @@
-import type { Line, Shown } from '../../lib/api';
-import { isClosed } from '../../lib/county.svelte';
+import type { Line, Shown } from '../../lib/api/api';
+import { isClosed } from '../../lib/county/county.svelte';
 
 /** How many incidents were merged into one, and how many events they have received since. */
 export interface MergedIn {

@@ -1,8 +1,8 @@
-import type { Grids, Place, Point, StationInfo } from '../../lib/api';
-import { distance, nearest, pointOf } from '../../lib/geo';
-import { gridAt } from '../../lib/gridat';
-import { initials } from '../../lib/initials';
-import { unmapped } from '../../lib/unmapped';
+import type { Grids, Place, Point, StationInfo } from '../../lib/api/api';
+import { distance, nearest, pointOf } from '../../lib/geo/geo';
+import { gridAt } from '../../lib/geo/gridat';
+import { initials } from '../../lib/county/initials';
+import { unmapped } from '../../lib/geo/unmapped';
 import { fromWords } from '../../words/phrases';
 import { say } from '../../words/words.svelte';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Ringing } from '../../lib/alarms.svelte';
-import type { Candidate, Category, Shown } from '../../lib/api';
+import type { Ringing } from '../../lib/duty/alarms.svelte';
+import type { Candidate, Category, Shown } from '../../lib/api/api';
 import { hindranceWords } from './candidates.svelte';
 import { readersOf, reportOf } from './facts';
 import { alarmedAt, headerOrder } from './headerorder';

@@ -1,8 +1,8 @@
-import type { Shown } from '../../lib/api';
-import { clock } from '../../lib/clock.svelte';
-import { isClosed } from '../../lib/county.svelte';
-import { lastOf } from '../../lib/last';
-import { supportFreshFor } from '../../lib/support';
+import type { Shown } from '../../lib/api/api';
+import { clock } from '../../lib/time/clock.svelte';
+import { isClosed } from '../../lib/county/county.svelte';
+import { lastOf } from '../../lib/browser/last';
+import { supportFreshFor } from '../../lib/desk/support';
 
 /** The queue's filters: open, waiting for verification, for a follow-up call or for the answer to a request to reopen, or everything loaded. */
 export type Listed = 'open' | 'verify' | 'follow_up' | 'reopen' | 'all';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Candidate, DeliveryStatus } from '../../lib/api';
+import type { Candidate, DeliveryStatus } from '../../lib/api/api';
 import { candidateWords, isReady } from './candidates.svelte';
 import { bellWords, besideWords, kiosksReached, reachOf, stateWords } from './rung';
 

@@ -1,4 +1,4 @@
-import type { DeliveryStatus } from '../../lib/api';
+import type { DeliveryStatus } from '../../lib/api/api';
 import { isKey, say, sayName } from '../../words/words.svelte';
 
 /** The ways to ring a telephone, in the order in which they are tried. */

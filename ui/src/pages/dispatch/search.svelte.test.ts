@@ -1,8 +1,8 @@
 import { flushSync } from 'svelte';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { Shown } from '../../lib/api';
-import type { Desk } from '../../lib/desk.svelte';
-import { Pages } from '../../lib/pages.svelte';
+import type { Shown } from '../../lib/api/api';
+import type { Desk } from '../../lib/desk/desk.svelte';
+import { Pages } from '../../lib/api/pages.svelte';
 import { Search } from './search.svelte';
 
 beforeEach(() => void vi.useFakeTimers());

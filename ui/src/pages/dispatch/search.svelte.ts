@@ -1,6 +1,6 @@
 import { untrack } from 'svelte';
-import type { Shown } from '../../lib/api';
-import type { Desk } from '../../lib/desk.svelte';
+import type { Shown } from '../../lib/api/api';
+import type { Desk } from '../../lib/desk/desk.svelte';
 import { placeWords } from '../../words/phrases';
 import { isFound } from './find';
 

@@ -1,8 +1,8 @@
-import type { Shown } from '../../lib/api';
-import { isClosed } from '../../lib/county.svelte';
-import type { People } from '../../lib/people.svelte';
-import { factsOf } from '../../lib/earlier';
-import { openReferrals } from '../../lib/village';
+import type { Shown } from '../../lib/api/api';
+import { isClosed } from '../../lib/county/county.svelte';
+import type { People } from '../../lib/county/people.svelte';
+import { factsOf } from '../../lib/api/earlier';
+import { openReferrals } from '../../lib/incident/village';
 
 // What a village settles by itself is folded away at the desk, as long as the desk has nothing to do about it.
 

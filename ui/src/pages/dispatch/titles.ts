@@ -1,6 +1,6 @@
-import type { Shown } from '../../lib/api';
-import type { Desk } from '../../lib/desk.svelte';
-import { shortNumber } from '../../lib/number';
+import type { Shown } from '../../lib/api/api';
+import type { Desk } from '../../lib/desk/desk.svelte';
+import { shortNumber } from '../../lib/incident/number';
 import { categoryWords, gridWords, placeWords, stationWords } from '../../words/phrases';
 
 /** The title of dialogs about an incident: category, place and number. */

@@ -1,4 +1,4 @@
-import type { Cell, Mesh } from '../../lib/api';
+import type { Cell, Mesh } from '../../lib/api/api';
 
 /** Problems of the mesh that dispatchers can act on or need to know. */
 export type Trouble =

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { hearsNoAlarm } from '../../lib/groups';
+  import { hearsNoAlarm } from '../../lib/county/groups';
   import DataNotice from '../../parts/DataNotice.svelte';
   import { roleWords } from '../../words/roles.svelte';
   import { say, type Key } from '../../words/words.svelte';

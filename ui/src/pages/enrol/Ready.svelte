@@ -1,10 +1,10 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { Bell } from '../../lib/bell.svelte';
-  import { hearsNoAlarm } from '../../lib/groups';
-  import { Install } from '../../lib/install.svelte';
-  import { allowFollowing } from '../../lib/ownstatus.svelte';
-  import { Sound } from '../../lib/sound.svelte';
+  import { Bell } from '../../lib/session/bell.svelte';
+  import { hearsNoAlarm } from '../../lib/county/groups';
+  import { Install } from '../../lib/browser/install.svelte';
+  import { allowFollowing } from '../../lib/duty/ownstatus.svelte';
+  import { Sound } from '../../lib/sound/sound.svelte';
   import BellSetup from '../../parts/BellSetup.svelte';
   import VillageWifi from '../../parts/VillageWifi.svelte';
   import { say, type Key } from '../../words/words.svelte';

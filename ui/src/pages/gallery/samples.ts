@@ -1,9 +1,9 @@
-import type { Line } from '../../lib/api';
-import type { County } from '../../lib/county.svelte';
-import type { Desk } from '../../lib/desk.svelte';
-import type { Item, ItemState } from '../../lib/outbox.svelte';
-import type { Photos } from '../../lib/photos.svelte';
-import type { Sound } from '../../lib/sound.svelte';
+import type { Line } from '../../lib/api/api';
+import type { County } from '../../lib/county/county.svelte';
+import type { Desk } from '../../lib/desk/desk.svelte';
+import type { Item, ItemState } from '../../lib/outbox/outbox.svelte';
+import type { Photos } from '../../lib/outbox/photos.svelte';
+import type { Sound } from '../../lib/sound/sound.svelte';
 
 // Sample data in the shape that components expect. Nothing is sent.
 

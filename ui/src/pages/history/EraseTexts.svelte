@@ -1,7 +1,7 @@
 <script lang="ts">
   import Dialog from '../../parts/Dialog.svelte';
-  import { newID } from '../../lib/ids';
-  import { readable } from '../../lib/number';
+  import { newID } from '../../lib/browser/ids';
+  import { readable } from '../../lib/incident/number';
   import { say } from '../../words/words.svelte';
   import { reason as why } from './reason';
   import type { Client, HistoryIncident } from './types';

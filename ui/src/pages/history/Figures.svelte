@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Cell } from '../../lib/api';
+  import type { Cell } from '../../lib/api/api';
   import { categoryWords, stationName, cellName } from '../../words/phrases';
   import { chosen, say, sayName } from '../../words/words.svelte';
   import { took } from './query';

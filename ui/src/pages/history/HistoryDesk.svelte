@@ -1,10 +1,10 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import type { Category, Client, Grids, HistoryIncident, HistoryPage, Report, StationInfo, Tally } from './types';
-  import type { Cell, Coded } from '../../lib/api';
-  import { has, type Session } from '../../lib/session.svelte';
+  import type { Cell, Coded } from '../../lib/api/api';
+  import { has, type Session } from '../../lib/session/session.svelte';
   import PageButtons from '../../parts/PageButtons.svelte';
-  import { keepFile } from '../../lib/file';
+  import { keepFile } from '../../lib/browser/file';
   import { learnFormer } from '../../words/former.svelte';
   import { loadRoles } from '../../words/roles.svelte';
   import { say } from '../../words/words.svelte';

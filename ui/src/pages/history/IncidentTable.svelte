@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { readable } from '../../lib/number';
-  import type { ReadReason } from '../../lib/reads';
-  import { dayOf, hourOf } from '../../lib/times';
+  import { readable } from '../../lib/incident/number';
+  import type { ReadReason } from '../../lib/incident/reads';
+  import { dayOf, hourOf } from '../../lib/time/times';
   import DeviceMark from '../../parts/DeviceMark.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
   import ReadReasonForm from '../../parts/ReadReason.svelte';

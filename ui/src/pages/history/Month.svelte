@@ -1,8 +1,8 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { clock } from '../../lib/clock.svelte';
-  import { keepFile } from '../../lib/file';
-  import type { Session } from '../../lib/session.svelte';
+  import { clock } from '../../lib/time/clock.svelte';
+  import { keepFile } from '../../lib/browser/file';
+  import type { Session } from '../../lib/session/session.svelte';
   import { chosen, say } from '../../words/words.svelte';
   import Count from './Count.svelte';
   import { asked, behind, earlier, listed, monthOf, numbers, opensEarlier, places, results, stepped, unanswered, type Listed, type Number as Figure, type Sheet } from './month';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { keepFile } from '../../lib/file';
+  import { keepFile } from '../../lib/browser/file';
   import { chosen, say } from '../../words/words.svelte';
   import Count from './Count.svelte';
   import { behind, cell, csv, earlier, inOrder, listed, type Column, type Listed, type Place, type Sheet } from './month';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { dayOf } from '../../lib/times';
+  import { dayOf } from '../../lib/time/times';
   import { categoryWords, stationName } from '../../words/phrases';
   import { say, sayName } from '../../words/words.svelte';
   import type { Asked } from './query';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { Reads } from '../../lib/api';
-  import { readable } from '../../lib/number';
-  import { dayOf, hourOf } from '../../lib/times';
+  import type { Reads } from '../../lib/api/api';
+  import { readable } from '../../lib/incident/number';
+  import { dayOf, hourOf } from '../../lib/time/times';
   import { roleWords } from '../../words/roles.svelte';
   import { say } from '../../words/words.svelte';
   import { reason } from './reason';

@@ -1,4 +1,4 @@
-import { mountPage } from '../../lib/mount';
+import { mountPage } from '../../lib/browser/mount';
 import '../../styles/base.css';
 import './tables.css';
 import History from './History.svelte';

@@ -1,5 +1,5 @@
-import { distance } from '../../lib/geo';
-import { dayOf, fromInput, plusDays } from '../../lib/times';
+import { distance } from '../../lib/geo/geo';
+import { dayOf, fromInput, plusDays } from '../../lib/time/times';
 import { say } from '../../words/words.svelte';
 import { findPath, nothing, type Asked } from './query';
 import type { FigureRow, Grids, HistoryIncident, Report, StationInfo, Tally, Text } from './types';

@@ -1,4 +1,4 @@
-import { Problem, Unreachable } from '../../lib/client';
+import { Problem, Unreachable } from '../../lib/api/client';
 import { whyWords } from '../../words/phrases';
 import { say } from '../../words/words.svelte';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { ageOf, clock } from '../../lib/clock.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { distance, pointOf } from '../../lib/geo';
-  import { descriptionLines } from '../../lib/description';
+  import { ageOf, clock } from '../../lib/time/clock.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { distance, pointOf } from '../../lib/geo/geo';
+  import { descriptionLines } from '../../lib/county/description';
   import ClueForm from '../../parts/ClueForm.svelte';
   import DrillMark from '../../parts/DrillMark.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
@@ -13,7 +13,7 @@
   import { ageWords, distanceWords, placeWords, publicWords } from '../../words/phrases';
   import { lastSeenWords, newestWords } from '../../words/lastseen';
   import { say } from '../../words/words.svelte';
-  import type { Shown } from '../../lib/api';
+  import type { Shown } from '../../lib/api/api';
   import { comingWords } from './headline';
   import ReadAloud from './ReadAloud.svelte';
   import type { Visit } from './visit.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { isAppointment } from '../../lib/categories';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
-  import { streetsOnPhone } from '../../lib/streets';
+  import { isAppointment } from '../../lib/county/categories';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import { streetsOnPhone } from '../../lib/geo/streets';
   import StreetChoice from '../../parts/StreetChoice.svelte';
   import { plainWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { onBox } from '../../lib/box';
-  import type { Desk } from '../../lib/desk.svelte';
+  import { onBox } from '../../lib/browser/box';
+  import type { Desk } from '../../lib/desk/desk.svelte';
   import { say } from '../../words/words.svelte';
   import Doors from './Doors.svelte';
   import { ease } from './ease.svelte';

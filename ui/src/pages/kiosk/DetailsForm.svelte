@@ -1,12 +1,12 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Category, Action, Shown } from '../../lib/api';
-  import { mayMessage } from '../../lib/conversation.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
-  import { asksLastSeen, withoutLastSeen } from '../../lib/lastseen';
-  import type { Item } from '../../lib/outbox.svelte';
-  import { villageReads } from '../../lib/categories';
+  import type { Category, Action, Shown } from '../../lib/api/api';
+  import { mayMessage } from '../../lib/talk/conversation.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import { asksLastSeen, withoutLastSeen } from '../../lib/county/lastseen';
+  import type { Item } from '../../lib/outbox/outbox.svelte';
+  import { villageReads } from '../../lib/county/categories';
   import { chosen, say } from '../../words/words.svelte';
   import { soughtQuestion } from './sought';
 

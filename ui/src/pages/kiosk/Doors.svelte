@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Desk } from '../../lib/desk.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
   import { say } from '../../words/words.svelte';
   import { frontOf } from './doors';
   import { ease } from './ease.svelte';

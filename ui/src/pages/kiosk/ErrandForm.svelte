@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Place } from '../../lib/api';
-  import { formatAffairs } from '../../lib/conversation.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
+  import type { Place } from '../../lib/api/api';
+  import { formatAffairs } from '../../lib/talk/conversation.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
   import LengthLimit from '../../parts/LengthLimit.svelte';
   import { chosen, say } from '../../words/words.svelte';
   import Sheet from './Sheet.svelte';

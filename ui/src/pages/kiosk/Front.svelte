@@ -2,7 +2,7 @@
   import type { VillagePage } from '../../bulletin/bulletin.svelte';
   import BulletinSheet from '../../bulletin/BulletinSheet.svelte';
   import ProposalForm from '../../bulletin/ProposalForm.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
   import { say } from '../../words/words.svelte';
   import AlarmCard from './AlarmCard.svelte';
   import Booking from './Booking.svelte';

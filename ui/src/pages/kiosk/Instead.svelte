@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Desk } from '../../lib/desk.svelte';
-  import { draftOf, saveDraft } from '../../lib/draft.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { draftOf, saveDraft } from '../../lib/outbox/draft.svelte';
   import { say } from '../../words/words.svelte';
   import { insteadOf } from './doors';
   import type { Front, Visit } from './visit.svelte';

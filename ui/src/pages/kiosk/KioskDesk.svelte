@@ -1,10 +1,10 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { VillagePage } from '../../bulletin/bulletin.svelte';
-  import { onBox } from '../../lib/box';
-  import { clock } from '../../lib/clock.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { hourOf } from '../../lib/times';
+  import { onBox } from '../../lib/browser/box';
+  import { clock } from '../../lib/time/clock.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { hourOf } from '../../lib/time/times';
   import HoldButton from '../../parts/HoldButton.svelte';
   import PageButtons from '../../parts/PageButtons.svelte';
   import LinkBar from '../../parts/LinkBar.svelte';

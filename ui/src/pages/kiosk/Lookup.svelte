@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
-  import { readable } from '../../lib/number';
+  import type { Shown } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import { readable } from '../../lib/incident/number';
   import { say } from '../../words/words.svelte';
   import Sheet from './Sheet.svelte';
   import type { Visit } from './visit.svelte';

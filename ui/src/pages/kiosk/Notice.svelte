@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { Entry } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { reasonOf } from '../../lib/reason';
+  import type { Entry } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { reasonOf } from '../../words/reason';
   import DataNotice from '../../parts/DataNotice.svelte';
   import { say } from '../../words/words.svelte';
   import Sheet from './Sheet.svelte';

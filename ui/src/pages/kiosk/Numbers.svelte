@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Service } from '../../lib/services';
+  import type { Service } from '../../lib/county/services';
   import { say } from '../../words/words.svelte';
 
   // Emergency numbers, each with what it is for. dials: the page is on a telephone.

@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { VillagePage } from '../../bulletin/bulletin.svelte';
   import Headline from '../../bulletin/Headline.svelte';
-  import type { Ended } from '../../lib/alarms.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { realFirst } from '../../lib/drills';
-  import { pointOf } from '../../lib/geo';
-  import { loadedNearby } from '../../lib/nearby.svelte';
-  import { numberOf, readable } from '../../lib/number';
+  import type { Ended } from '../../lib/duty/alarms.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { realFirst } from '../../lib/incident/drills';
+  import { pointOf } from '../../lib/geo/geo';
+  import { loadedNearby } from '../../lib/desk/nearby.svelte';
+  import { numberOf, readable } from '../../lib/incident/number';
   import DrillMark from '../../parts/DrillMark.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
   import NearbyList from '../../parts/NearbyList.svelte';

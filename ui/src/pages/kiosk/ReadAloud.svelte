@@ -1,6 +1,6 @@
 <script lang="ts">
   import { say } from '../../words/words.svelte';
-  import { wordsIn } from '../../lib/aloud.svelte';
+  import { wordsIn } from '../../lib/sound/aloud.svelte';
   import { ease } from './ease.svelte';
 
   // Reads the surrounding card or page aloud.

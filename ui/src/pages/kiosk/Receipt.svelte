@@ -1,14 +1,14 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import ProposalState from '../../bulletin/ProposalState.svelte';
-  import { clock } from '../../lib/clock.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft, saveDraft } from '../../lib/draft.svelte';
-  import { pointOf } from '../../lib/geo';
-  import { numberOf, readable } from '../../lib/number';
-  import type { Item } from '../../lib/outbox.svelte';
-  import { servicesFor } from '../../lib/services';
-  import { isTrusted } from '../../lib/stationdirectory';
+  import { clock } from '../../lib/time/clock.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft, saveDraft } from '../../lib/outbox/draft.svelte';
+  import { pointOf } from '../../lib/geo/geo';
+  import { numberOf, readable } from '../../lib/incident/number';
+  import type { Item } from '../../lib/outbox/outbox.svelte';
+  import { servicesFor } from '../../lib/county/services';
+  import { isTrusted } from '../../lib/session/stationdirectory';
   import LastSeenForm from '../../parts/LastSeenForm.svelte';
   import NearbyList from '../../parts/NearbyList.svelte';
   import Responders from '../../parts/Responders.svelte';
@@ -17,7 +17,7 @@
   import { chosen, say } from '../../words/words.svelte';
   import { deliveryWarning, secondWarning } from './deliverywarning';
   import { attendedHeadline, headlineOf, isOver } from './headline';
-  import type { Shown } from '../../lib/api';
+  import type { Shown } from '../../lib/api/api';
   import { ease } from './ease.svelte';
   import Numbers from './Numbers.svelte';
   import { callsOf, isSettled, secondLeads, withResponders } from './press';

@@ -1,13 +1,13 @@
 <script lang="ts">
-  import type { Category, Action, Shown } from '../../lib/api';
-  import { isAppointment } from '../../lib/categories';
-  import { clock } from '../../lib/clock.svelte';
-  import { mayMessage, ownConversation } from '../../lib/conversation.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { descriptionLines } from '../../lib/description';
-  import type { Item } from '../../lib/outbox.svelte';
-  import type { Service } from '../../lib/services';
-  import { formatVoice } from '../../lib/voice';
+  import type { Category, Action, Shown } from '../../lib/api/api';
+  import { isAppointment } from '../../lib/county/categories';
+  import { clock } from '../../lib/time/clock.svelte';
+  import { mayMessage, ownConversation } from '../../lib/talk/conversation.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { descriptionLines } from '../../lib/county/description';
+  import type { Item } from '../../lib/outbox/outbox.svelte';
+  import type { Service } from '../../lib/county/services';
+  import { formatVoice } from '../../lib/sound/voice';
   import Photo from '../../parts/Photo.svelte';
   import SentMark from '../../parts/SentMark.svelte';
   import { lastSeenWords } from '../../words/lastseen';

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { Action } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
-  import { enclosing, photoPlaceholder, type Item } from '../../lib/outbox.svelte';
-  import type { Service } from '../../lib/services';
-  import { formatVoice } from '../../lib/voice';
+  import type { Action } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import { enclosing, photoPlaceholder, type Item } from '../../lib/outbox/outbox.svelte';
+  import type { Service } from '../../lib/county/services';
+  import { formatVoice } from '../../lib/sound/voice';
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import VoiceInput from '../../parts/VoiceInput.svelte';
   import { say } from '../../words/words.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Category } from '../../lib/api';
+  import type { Category } from '../../lib/api/api';
   import CategoryIcon from '../../parts/CategoryIcon.svelte';
   import { plainWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Conversation, Shown } from '../../lib/api';
-  import { outgoing, withOutgoing } from '../../lib/conversation.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
+  import type { Conversation, Shown } from '../../lib/api/api';
+  import { outgoing, withOutgoing } from '../../lib/talk/conversation.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
   import LengthLimit from '../../parts/LengthLimit.svelte';
   import LetterForm from '../../parts/LetterForm.svelte';
   import Letters from '../../parts/Letters.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
   import LengthLimit from '../../parts/LengthLimit.svelte';
   import { say, sayName } from '../../words/words.svelte';
 

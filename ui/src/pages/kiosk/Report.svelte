@@ -1,12 +1,12 @@
 <script lang="ts">
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
   import FirstAnswers from '../../parts/FirstAnswers.svelte';
   import PickButton from '../../parts/PickButton.svelte';
   import { newAnswers } from '../../parts/questions';
   import StreetChoice from '../../parts/StreetChoice.svelte';
   import { plainWords } from '../../words/phrases';
-  import { placeHint, routingQuestions, villageReads } from '../../lib/categories';
+  import { placeHint, routingQuestions, villageReads } from '../../lib/county/categories';
   import { chosen, say } from '../../words/words.svelte';
   import { ease } from './ease.svelte';
   import Instead from './Instead.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { clock } from '../../lib/clock.svelte';
+  import { clock } from '../../lib/time/clock.svelte';
   import { dayWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { ahead, days, parts, wishFor, type Wish } from './days';

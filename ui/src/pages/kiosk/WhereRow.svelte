@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Category } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
+  import type { Category } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
   import { say } from '../../words/words.svelte';
   import { placeAnswers } from './whereabouts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { dayOf } from '../../lib/times';
+import { dayOf } from '../../lib/time/times';
 import { ahead, days, parts, wishFor } from './days';
 
 const [morning, afternoon] = parts as [(typeof parts)[0], (typeof parts)[0]];

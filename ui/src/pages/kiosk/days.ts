@@ -1,6 +1,6 @@
 // The days and times that can be wished for a service, in the county's time.
 
-import { midnightOf, onDay, plusDays } from '../../lib/times';
+import { midnightOf, onDay, plusDays } from '../../lib/time/times';
 
 export interface DayPart {
   id: 'morning' | 'afternoon';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Category } from '../../lib/api';
-import { isAppointment, placeHint } from '../../lib/categories';
+import type { Category } from '../../lib/api/api';
+import { isAppointment, placeHint } from '../../lib/county/categories';
 import { behind, buttonOf, frontOf, insteadOf, type Button } from './doors';
 
 const category = (id: string, more: Partial<Category> = {}): Category =>

@@ -1,7 +1,7 @@
 // The buttons of the kiosk's and the phone's first page, in a villager's words. They are found by the ids of the shipped
 // categories; what a county has added stands under its own name, and what its rules lack is left out.
-import type { Category } from '../../lib/api';
-import { firstPage, offered } from '../../lib/categories';
+import type { Category } from '../../lib/api/api';
+import { firstPage, offered } from '../../lib/county/categories';
 import { categoryWords, plainWords } from '../../words/phrases';
 import { isKey, say } from '../../words/words.svelte';
 import type { Front } from './visit.svelte';

@@ -1,4 +1,4 @@
-import { Aloud } from '../../lib/aloud.svelte';
+import { Aloud } from '../../lib/sound/aloud.svelte';
 
 /** The kiosk's large mode for people with poor eyesight: larger type, fewer choices, and reading aloud. */
 class Ease {

@@ -1,14 +1,14 @@
-import type { Category, Coded, Progress, Referral, Responder, Shown, Status } from '../../lib/api';
-import { isAppointment } from '../../lib/categories';
-import { comingVisit, ownConversation } from '../../lib/conversation.svelte';
-import { isClosed } from '../../lib/county.svelte';
-import type { Item } from '../../lib/outbox.svelte';
+import type { Category, Coded, Progress, Referral, Responder, Shown, Status } from '../../lib/api/api';
+import { isAppointment } from '../../lib/county/categories';
+import { comingVisit, ownConversation } from '../../lib/talk/conversation.svelte';
+import { isClosed } from '../../lib/county/county.svelte';
+import type { Item } from '../../lib/outbox/outbox.svelte';
 import { deadlineWords, handlerWords, visitWords } from '../../words/conversation';
 import { spanWords, whyWords } from '../../words/phrases';
 import { arrivalWords } from '../../words/positions';
 import { roleName } from '../../words/roles.svelte';
 import { chosen, say } from '../../words/words.svelte';
-import { byArrival, minutesLeft } from '../../lib/eta';
+import { byArrival, minutesLeft } from '../../lib/geo/eta';
 import { isLate } from './deliverywarning';
 
 export interface Headline {

@@ -1,5 +1,5 @@
-import { Client, Problem } from '../../lib/client';
-import { framed } from '../../lib/framed';
+import { Client, Problem } from '../../lib/api/client';
+import { framed } from '../../lib/browser/framed';
 
 /** How often the kiosk tells its station that it is open, in ms. */
 const heartbeatEvery = 20_000;

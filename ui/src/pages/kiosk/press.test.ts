@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Category, Responder, Shown } from '../../lib/api';
-import { servicesFor } from '../../lib/services';
+import type { Category, Responder, Shown } from '../../lib/api/api';
+import { servicesFor } from '../../lib/county/services';
 import { offeredSeconds, secondLeads, withResponders } from './press';
 
 const category = (id: string, over = {}): Category => ({ id, alarm: true, wakes: ['volunteer', 'officer'], ...over }) as unknown as Category;

@@ -1,6 +1,6 @@
-import type { Category, Responder, Shown } from '../../lib/api';
-import { isClosed } from '../../lib/county.svelte';
-import type { Item } from '../../lib/outbox.svelte';
+import type { Category, Responder, Shown } from '../../lib/api/api';
+import { isClosed } from '../../lib/county/county.svelte';
+import type { Item } from '../../lib/outbox/outbox.svelte';
 
 // The red button alerts the police alone. The answer to its one question may raise a second alert, which wakes the village
 // and names the first in `of`. One receipt follows both.

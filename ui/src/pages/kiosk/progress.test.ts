@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Category, Conversation, Shown } from '../../lib/api';
-import { markRead, unattended, unread, visitTimes } from '../../lib/conversation.svelte';
+import type { Category, Conversation, Shown } from '../../lib/api/api';
+import { markRead, unattended, unread, visitTimes } from '../../lib/talk/conversation.svelte';
 import { visitWords } from '../../words/conversation';
 import { headlineOf } from './headline';
 

@@ -1,5 +1,5 @@
-import type { Category } from '../../lib/api';
-import { draftOf, saveDraft } from '../../lib/draft.svelte';
+import type { Category } from '../../lib/api/api';
+import { draftOf, saveDraft } from '../../lib/outbox/draft.svelte';
 
 // Whom to look for. Only the answer to a public question reaches searchers; the report's note is for the police.
 

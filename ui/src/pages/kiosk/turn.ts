@@ -1,4 +1,4 @@
-import { realFirst } from '../../lib/drills';
+import { realFirst } from '../../lib/incident/drills';
 
 type Alarm = Parameters<typeof realFirst>[0];
 

@@ -1,19 +1,19 @@
-import type { Ringing } from '../../lib/alarms.svelte';
-import type { Place, RaiseBody, Shown, StationInfo } from '../../lib/api';
-import { Problem } from '../../lib/client';
-import { outgoing, ownConversation } from '../../lib/conversation.svelte';
-import type { Desk } from '../../lib/desk.svelte';
-import { forgetDrafts } from '../../lib/draft.svelte';
-import { newID } from '../../lib/ids';
-import { incidentOf, type Item } from '../../lib/outbox.svelte';
-import { dangerNote } from '../../lib/redbutton';
+import type { Ringing } from '../../lib/duty/alarms.svelte';
+import type { Place, RaiseBody, Shown, StationInfo } from '../../lib/api/api';
+import { Problem } from '../../lib/api/client';
+import { outgoing, ownConversation } from '../../lib/talk/conversation.svelte';
+import type { Desk } from '../../lib/desk/desk.svelte';
+import { forgetDrafts } from '../../lib/outbox/draft.svelte';
+import { newID } from '../../lib/browser/ids';
+import { incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
+import { dangerNote } from '../../lib/talk/redbutton';
 import type { Door } from './doors';
 import { ease } from './ease.svelte';
 import { isSettled, secondOf, wakesVillage, type Second } from './press';
 import { keepNote, soughtQuestion } from './sought';
-import { codeURL, phoneStations } from '../../lib/placecode';
-import { readJSON, tab, writeJSON } from '../../lib/storage';
-import { streetsAt, type Street } from '../../lib/streets';
+import { codeURL, phoneStations } from '../../lib/geo/placecode';
+import { readJSON, tab, writeJSON } from '../../lib/browser/storage';
+import { streetsAt, type Street } from '../../lib/geo/streets';
 import { chosen } from '../../words/words.svelte';
 
 /** What the area beside the panic button shows. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { Ringing } from '../../lib/alarms.svelte';
-import { County } from '../../lib/county.svelte';
-import type { Desk } from '../../lib/desk.svelte';
+import type { Ringing } from '../../lib/duty/alarms.svelte';
+import { County } from '../../lib/county/county.svelte';
+import type { Desk } from '../../lib/desk/desk.svelte';
 import { abandonedAfter, Visit } from './visit.svelte';
 
 const unsent = (id: string, silent = false): object => ({ id, path: '/v1/alerts', state: 'saved', sentAt: 1, body: { category: 'fire', silent } });

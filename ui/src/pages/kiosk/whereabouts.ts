@@ -1,4 +1,4 @@
-import type { Category, Shown } from '../../lib/api';
+import type { Category, Shown } from '../../lib/api/api';
 import { zh } from '../../words/zh';
 import { wakesVillage } from './press';
 

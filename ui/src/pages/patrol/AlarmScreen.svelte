@@ -1,11 +1,11 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { clock } from '../../lib/clock.svelte';
-  import { isSmallOrder } from '../../lib/deferral';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { isFromDevice } from '../../lib/devices';
-  import { lastOf } from '../../lib/last';
-  import { otherOfPress, pressOf, saidDanger } from '../../lib/redbutton';
+  import { clock } from '../../lib/time/clock.svelte';
+  import { isSmallOrder } from '../../lib/desk/deferral';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { isFromDevice } from '../../lib/incident/devices';
+  import { lastOf } from '../../lib/browser/last';
+  import { otherOfPress, pressOf, saidDanger } from '../../lib/talk/redbutton';
   import CountyMap from '../../map/CountyMap.svelte';
   import Bar from '../../parts/Bar.svelte';
   import DeviceMark from '../../parts/DeviceMark.svelte';

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Shown } from '../../lib/api';
-  import { clock } from '../../lib/clock.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { isUnsent, sentTo } from '../../lib/ownactions';
+  import type { Shown } from '../../lib/api/api';
+  import { clock } from '../../lib/time/clock.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { isUnsent, sentTo } from '../../lib/duty/ownactions';
   import { spanWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Desk } from '../../lib/desk.svelte';
-  import { isClosed } from '../../lib/county.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { isClosed } from '../../lib/county/county.svelte';
   import CutShort from '../../parts/CutShort.svelte';
   import Age from '../../parts/Age.svelte';
   import { categoryWords } from '../../words/phrases';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { Desk } from '../../lib/desk.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
   import BellSetup from '../../parts/BellSetup.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import { say } from '../../words/words.svelte';

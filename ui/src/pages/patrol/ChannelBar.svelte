@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { attentionOf, meantFor } from '../../lib/channel.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
+  import { attentionOf, meantFor } from '../../lib/talk/channel.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
   import Bar from '../../parts/Bar.svelte';
   import Voice from '../../parts/Voice.svelte';
   import { speakerWords } from '../../words/channel';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { remindBefore, type Timer } from '../../lib/checkin';
-  import { clock } from '../../lib/clock.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
+  import { remindBefore, type Timer } from '../../lib/duty/checkin';
+  import { clock } from '../../lib/time/clock.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
   import { categoryWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
 

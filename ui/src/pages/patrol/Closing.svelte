@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Desk } from '../../lib/desk.svelte';
-  import { trustedKinds } from '../../lib/stationdirectory';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { trustedKinds } from '../../lib/session/stationdirectory';
   import { say } from '../../words/words.svelte';
 
   // A matter has all that its outcome requires. Only a post or centre resolves it, so this says what it waits for.

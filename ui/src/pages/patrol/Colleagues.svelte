@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import { clock } from '../../lib/clock.svelte';
-  import { colleaguesOf, nearestFirst, type Near } from '../../lib/colleagues';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { isGood } from '../../lib/fix';
+  import type { Shown } from '../../lib/api/api';
+  import { clock } from '../../lib/time/clock.svelte';
+  import { colleaguesOf, nearestFirst, type Near } from '../../lib/county/colleagues';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { isGood } from '../../lib/geo/fix';
   import { bearingWords, distanceWords } from '../../words/phrases';
   import { colleagueName, fixWords } from '../../words/positions';
   import { say } from '../../words/words.svelte';

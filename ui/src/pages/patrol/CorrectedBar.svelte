@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import { correctedSinceAnswer } from '../../lib/corrections';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { tab } from '../../lib/storage';
+  import type { Shown } from '../../lib/api/api';
+  import { correctedSinceAnswer } from '../../lib/incident/corrections';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { tab } from '../../lib/browser/storage';
   import Bar from '../../parts/Bar.svelte';
   import { categoryWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { clock } from '../../lib/clock.svelte';
-  import { reviewCoverage, walksOf } from '../../lib/covered.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { marksGround } from '../../lib/stride';
-  import { walksKey } from '../../lib/walks.svelte';
+  import { clock } from '../../lib/time/clock.svelte';
+  import { reviewCoverage, walksOf } from '../../lib/desk/covered.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { marksGround } from '../../lib/geo/stride';
+  import { walksKey } from '../../lib/duty/walks.svelte';
 
   // Marks and sends the ground that one person walks, whichever screen is open. It shows nothing.
   const { desk }: { desk: Desk } = $props();

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { clock } from '../../lib/clock.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
-  import type { Item } from '../../lib/outbox.svelte';
-  import { dayOf, fromInput, plusDays } from '../../lib/times';
+  import { clock } from '../../lib/time/clock.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import type { Item } from '../../lib/outbox/outbox.svelte';
+  import { dayOf, fromInput, plusDays } from '../../lib/time/times';
   import Dialog from '../../parts/Dialog.svelte';
   import SentMark from '../../parts/SentMark.svelte';
   import { say } from '../../words/words.svelte';

@@ -1,12 +1,12 @@
 <script lang="ts">
-  import type { Evidence, Referral, Shown } from '../../lib/api';
-  import { clock } from '../../lib/clock.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
-  import { photoPlaceholder, type Item } from '../../lib/outbox.svelte';
-  import { isComplete, lackingEvidence } from '../../lib/outcomes';
-  import { isUnsent, sentTo } from '../../lib/ownactions';
-  import { missingSteps } from '../../lib/requiredsteps';
+  import type { Evidence, Referral, Shown } from '../../lib/api/api';
+  import { clock } from '../../lib/time/clock.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import { photoPlaceholder, type Item } from '../../lib/outbox/outbox.svelte';
+  import { isComplete, lackingEvidence } from '../../lib/incident/outcomes';
+  import { isUnsent, sentTo } from '../../lib/duty/ownactions';
+  import { missingSteps } from '../../lib/incident/requiredsteps';
   import Departments from '../../parts/Departments.svelte';
   import LengthLimit from '../../parts/LengthLimit.svelte';
   import Photo from '../../parts/Photo.svelte';

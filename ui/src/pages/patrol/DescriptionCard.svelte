@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Card, Shown } from '../../lib/api';
-  import { clock } from '../../lib/clock.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { descriptionLines } from '../../lib/description';
+  import type { Card, Shown } from '../../lib/api/api';
+  import { clock } from '../../lib/time/clock.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { descriptionLines } from '../../lib/county/description';
   import Photo from '../../parts/Photo.svelte';
   import { cardWords } from '../../words/cards.svelte';
   import { lastSeenWords, newestWords } from '../../words/lastseen';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { PageDesks } from '../../lib/pagedesks.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { hearsNoAlarm } from '../../lib/groups';
+  import type { PageDesks } from '../../lib/desk/pagedesks.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { hearsNoAlarm } from '../../lib/county/groups';
   import Dialog from '../../parts/Dialog.svelte';
   import HeldDialog from '../../parts/HeldDialog.svelte';
   import VillageWifi from '../../parts/VillageWifi.svelte';

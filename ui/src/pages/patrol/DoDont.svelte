@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Card } from '../../lib/api';
+  import type { Card } from '../../lib/api/api';
   import { cardWords } from '../../words/cards.svelte';
   import { say } from '../../words/words.svelte';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Due } from '../../lib/due.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Due } from '../../lib/desk/due.svelte';
   import DueList from '../../parts/DueList.svelte';
   import { say } from '../../words/words.svelte';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { clock } from '../../lib/clock.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { hearsNoAlarm } from '../../lib/groups';
-  import { flawTimes } from '../../lib/times';
+  import { clock } from '../../lib/time/clock.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { hearsNoAlarm } from '../../lib/county/groups';
+  import { flawTimes } from '../../lib/time/times';
   import PageButtons from '../../parts/PageButtons.svelte';
   import LinkMark from '../../parts/LinkMark.svelte';
   import { say } from '../../words/words.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Ended } from '../../lib/alarms.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
+  import type { Ended } from '../../lib/duty/alarms.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
   import Bar from '../../parts/Bar.svelte';
   import { categoryWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Ended } from '../../lib/alarms.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
+  import type { Ended } from '../../lib/duty/alarms.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import DrillMark from '../../parts/DrillMark.svelte';
   import { categoryWords } from '../../words/phrases';

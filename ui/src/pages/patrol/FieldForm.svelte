@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { Evidence, Shown } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
-  import { photoPlaceholder, voicePlaceholder } from '../../lib/outbox.svelte';
-  import { stepsFor } from '../../lib/outcomes';
-  import { fromInput } from '../../lib/times';
-  import { formatVoice } from '../../lib/voice';
+  import type { Evidence, Shown } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import { photoPlaceholder, voicePlaceholder } from '../../lib/outbox/outbox.svelte';
+  import { stepsFor } from '../../lib/incident/outcomes';
+  import { fromInput } from '../../lib/time/times';
+  import { formatVoice } from '../../lib/sound/voice';
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import VoiceInput from '../../parts/VoiceInput.svelte';
   import { chosen, say } from '../../words/words.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
-  import type { Item } from '../../lib/outbox.svelte';
+  import type { Shown } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import type { Item } from '../../lib/outbox/outbox.svelte';
   import { chosen, say } from '../../words/words.svelte';
 
   // Raises a hazard found during another task, as an incident of its own linked to that task.

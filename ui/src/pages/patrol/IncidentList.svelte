@@ -1,12 +1,12 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { realFirst } from '../../lib/drills';
-  import { distance, pointOf } from '../../lib/geo';
-  import { hearsNoAlarm, isReviewer } from '../../lib/groups';
-  import { clock } from '../../lib/clock.svelte';
-  import { isCommitted, isOver, participationOf, referredToMe } from '../../lib/participation';
-  import { departmentNews, isAskedOf } from '../../lib/village';
+  import type { Shown } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { realFirst } from '../../lib/incident/drills';
+  import { distance, pointOf } from '../../lib/geo/geo';
+  import { hearsNoAlarm, isReviewer } from '../../lib/county/groups';
+  import { clock } from '../../lib/time/clock.svelte';
+  import { isCommitted, isOver, participationOf, referredToMe } from '../../lib/incident/participation';
+  import { departmentNews, isAskedOf } from '../../lib/incident/village';
   import { categoryWords } from '../../words/phrases';
   import { say, type Key } from '../../words/words.svelte';
   import IncidentRow from './IncidentRow.svelte';

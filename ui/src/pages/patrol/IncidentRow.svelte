@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { clock } from '../../lib/clock.svelte';
-  import { unread } from '../../lib/conversation.svelte';
-  import { isCommitted, participationOf, referredToMe } from '../../lib/participation';
-  import { seenIn, unseen } from '../../lib/thread.svelte';
-  import { departmentNews, isAskedOf } from '../../lib/village';
+  import type { Shown } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { clock } from '../../lib/time/clock.svelte';
+  import { unread } from '../../lib/talk/conversation.svelte';
+  import { isCommitted, participationOf, referredToMe } from '../../lib/incident/participation';
+  import { seenIn, unseen } from '../../lib/talk/thread.svelte';
+  import { departmentNews, isAskedOf } from '../../lib/incident/village';
   import Age from '../../parts/Age.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
   import Recorded from '../../parts/Recorded.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { linkedNumber, readable } from '../../lib/number';
-  import type { PageDesks } from '../../lib/pagedesks.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { linkedNumber, readable } from '../../lib/incident/number';
+  import type { PageDesks } from '../../lib/desk/pagedesks.svelte';
   import Bar from '../../parts/Bar.svelte';
   import { say } from '../../words/words.svelte';
   import { numbered } from './calls';

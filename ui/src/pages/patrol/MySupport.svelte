@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
+  import type { Shown } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
   import Responders from '../../parts/Responders.svelte';
-  import { lastOf } from '../../lib/last';
+  import { lastOf } from '../../lib/browser/last';
   import { say } from '../../words/words.svelte';
 
   // Who responds to this person's call for support, and when they arrive.

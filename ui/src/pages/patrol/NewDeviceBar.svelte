@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { clock, timeOf } from '../../lib/clock.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { endDevice } from '../../lib/pagedesks.svelte';
+  import { clock, timeOf } from '../../lib/time/clock.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { endDevice } from '../../lib/desk/pagedesks.svelte';
   import Bar from '../../parts/Bar.svelte';
   import { say } from '../../words/words.svelte';
 

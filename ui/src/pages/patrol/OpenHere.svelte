@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import { isClosed } from '../../lib/county.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { realFirst } from '../../lib/drills';
+  import type { Shown } from '../../lib/api/api';
+  import { isClosed } from '../../lib/county/county.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { realFirst } from '../../lib/incident/drills';
   import { say } from '../../words/words.svelte';
   import IncidentRow from './IncidentRow.svelte';
 

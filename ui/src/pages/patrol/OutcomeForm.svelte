@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { Coded, Evidence, Shown } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
-  import { photoPlaceholder } from '../../lib/outbox.svelte';
-  import { lackingEvidence, wayTo } from '../../lib/outcomes';
+  import type { Coded, Evidence, Shown } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import { photoPlaceholder } from '../../lib/outbox/outbox.svelte';
+  import { lackingEvidence, wayTo } from '../../lib/incident/outcomes';
   import LengthLimit from '../../parts/LengthLimit.svelte';
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import { alongWords } from '../../words/outcomes';

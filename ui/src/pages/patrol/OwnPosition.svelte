@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { clock } from '../../lib/clock.svelte';
-  import { isGood } from '../../lib/fix';
-  import type { OwnStatus } from '../../lib/ownstatus.svelte';
+  import { clock } from '../../lib/time/clock.svelte';
+  import { isGood } from '../../lib/geo/fix';
+  import type { OwnStatus } from '../../lib/duty/ownstatus.svelte';
   import { fixWords } from '../../words/positions';
   import { say } from '../../words/words.svelte';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Shown, Step } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { clock } from '../../lib/clock.svelte';
-  import { isComing, ownStep, sentSteps } from '../../lib/ownactions';
+  import type { Shown, Step } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { clock } from '../../lib/time/clock.svelte';
+  import { isComing, ownStep, sentSteps } from '../../lib/duty/ownactions';
   import { leads, leadsSearch } from '../../team/lead';
   import LeaderStep from '../../team/LeaderStep.svelte';
   import type { Searcher } from '../../team/searcher.svelte';

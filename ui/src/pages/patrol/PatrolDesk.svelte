@@ -1,15 +1,15 @@
 <script lang="ts">
   import BulletinButton from '../../bulletin/BulletinButton.svelte';
   import BulletinDialog from '../../bulletin/BulletinDialog.svelte';
-  import type { Shown } from '../../lib/api';
-  import type { PageDesks } from '../../lib/pagedesks.svelte';
-  import { isClosed } from '../../lib/county.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { hearsNoAlarm } from '../../lib/groups';
-  import type { Item } from '../../lib/outbox.svelte';
-  import { isCommitted, isOver, participationOf } from '../../lib/participation';
-  import { dispatchRoles, has, policeRoles } from '../../lib/session.svelte';
-  import { busyWith, isDeferred } from '../../lib/deferral';
+  import type { Shown } from '../../lib/api/api';
+  import type { PageDesks } from '../../lib/desk/pagedesks.svelte';
+  import { isClosed } from '../../lib/county/county.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { hearsNoAlarm } from '../../lib/county/groups';
+  import type { Item } from '../../lib/outbox/outbox.svelte';
+  import { isCommitted, isOver, participationOf } from '../../lib/incident/participation';
+  import { dispatchRoles, has, policeRoles } from '../../lib/session/session.svelte';
+  import { busyWith, isDeferred } from '../../lib/desk/deferral';
   import CountyMap from '../../map/CountyMap.svelte';
   import Bar from '../../parts/Bar.svelte';
   import LinkBar from '../../parts/LinkBar.svelte';

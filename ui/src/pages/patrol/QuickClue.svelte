@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Place, Shown } from '../../lib/api';
-  import { clock } from '../../lib/clock.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { appendToDraft, Draft, draftOf } from '../../lib/draft.svelte';
+  import type { Place, Shown } from '../../lib/api/api';
+  import { clock } from '../../lib/time/clock.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { appendToDraft, Draft, draftOf } from '../../lib/outbox/draft.svelte';
   import ClueForm, { unplaced } from '../../parts/ClueForm.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import Spots from '../../parts/Spots.svelte';

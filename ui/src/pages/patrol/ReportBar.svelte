@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Desk } from '../../lib/desk.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
   import { chosen, say } from '../../words/words.svelte';
-  import { firstPage } from '../../lib/categories';
+  import { firstPage } from '../../lib/county/categories';
   import CategoryIcon from '../../parts/CategoryIcon.svelte';
 
   // What somebody outdoors reports most often is one touch away, everything else two.

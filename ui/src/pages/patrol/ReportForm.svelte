@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { Place } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
-  import { asksLastSeen } from '../../lib/lastseen';
-  import { formatVoice } from '../../lib/voice';
-  import { incidentOf, type Item } from '../../lib/outbox.svelte';
-  import { firstPage, otherPages, placeHint, villageReads } from '../../lib/categories';
+  import type { Place } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import { asksLastSeen } from '../../lib/county/lastseen';
+  import { formatVoice } from '../../lib/sound/voice';
+  import { incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
+  import { firstPage, otherPages, placeHint, villageReads } from '../../lib/county/categories';
   import Dialog from '../../parts/Dialog.svelte';
   import FirstAnswers from '../../parts/FirstAnswers.svelte';
   import LastSeenForm from '../../parts/LastSeenForm.svelte';

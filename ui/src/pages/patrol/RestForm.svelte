@@ -1,10 +1,10 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Rest } from '../../lib/api';
-  import { clock } from '../../lib/clock.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { fieldsOf, restingWords, restOf } from '../../lib/rest';
-  import { dayOf } from '../../lib/times';
+  import type { Rest } from '../../lib/api/api';
+  import { clock } from '../../lib/time/clock.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { fieldsOf, restingWords, restOf } from '../../lib/county/rest';
+  import { dayOf } from '../../lib/time/times';
   import { say } from '../../words/words.svelte';
   import Trouble from '../enrol/Trouble.svelte';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Rest } from '../../lib/api';
-  import { clock } from '../../lib/clock.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { awayEnd, restingWords } from '../../lib/rest';
+  import type { Rest } from '../../lib/api/api';
+  import { clock } from '../../lib/time/clock.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { awayEnd, restingWords } from '../../lib/county/rest';
   import { say } from '../../words/words.svelte';
   import Trouble from '../enrol/Trouble.svelte';
 

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import type { Review } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft, draftOf } from '../../lib/draft.svelte';
-  import { newID } from '../../lib/ids';
+  import type { Review } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft, draftOf } from '../../lib/outbox/draft.svelte';
+  import { newID } from '../../lib/browser/ids';
   import LengthLimit from '../../parts/LengthLimit.svelte';
   import SentMark from '../../parts/SentMark.svelte';
   import Written from '../../parts/Written.svelte';

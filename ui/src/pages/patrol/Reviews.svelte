@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { ReviewsResponse } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { isReviewer } from '../../lib/groups';
+  import type { ReviewsResponse } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { isReviewer } from '../../lib/county/groups';
   import { say } from '../../words/words.svelte';
   import ReviewCard from './ReviewCard.svelte';
 

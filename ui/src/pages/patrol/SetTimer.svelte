@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import { lengths } from '../../lib/checkin';
-  import type { Desk } from '../../lib/desk.svelte';
+  import type { Shown } from '../../lib/api/api';
+  import { lengths } from '../../lib/duty/checkin';
+  import type { Desk } from '../../lib/desk/desk.svelte';
   import { say } from '../../words/words.svelte';
 
   // Sets a check-in timer. One that runs is in CheckInBar.

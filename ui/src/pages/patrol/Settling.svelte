@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import { clock } from '../../lib/clock.svelte';
-  import { outgoing, withOutgoing } from '../../lib/conversation.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { isComplete, lackingEvidence, wayTo } from '../../lib/outcomes';
-  import { isUnsent, sentTo } from '../../lib/ownactions';
-  import { openReferrals } from '../../lib/village';
+  import type { Shown } from '../../lib/api/api';
+  import { clock } from '../../lib/time/clock.svelte';
+  import { outgoing, withOutgoing } from '../../lib/talk/conversation.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { isComplete, lackingEvidence, wayTo } from '../../lib/incident/outcomes';
+  import { isUnsent, sentTo } from '../../lib/duty/ownactions';
+  import { openReferrals } from '../../lib/incident/village';
   import { visitWords } from '../../words/conversation';
   import { alongWords } from '../../words/outcomes';
   import { codeWords } from '../../words/phrases';

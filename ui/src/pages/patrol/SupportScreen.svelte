@@ -1,11 +1,11 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { Ringing } from '../../lib/alarms.svelte';
-  import { callOf, nameIn } from '../../lib/checkin';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { pointOf } from '../../lib/geo';
-  import { goToHelp } from '../../lib/support';
-  import { hourOf } from '../../lib/times';
+  import type { Ringing } from '../../lib/duty/alarms.svelte';
+  import { callOf, nameIn } from '../../lib/duty/checkin';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { pointOf } from '../../lib/geo/geo';
+  import { goToHelp } from '../../lib/desk/support';
+  import { hourOf } from '../../lib/time/times';
   import LastPosition from '../../parts/LastPosition.svelte';
   import LinkBar from '../../parts/LinkBar.svelte';
   import Navigate from '../../parts/Navigate.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Sound } from '../../lib/sound.svelte';
+  import type { Sound } from '../../lib/sound/sound.svelte';
   import Bar from '../../parts/Bar.svelte';
   import { say } from '../../words/words.svelte';
 

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import { clock } from '../../lib/clock.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
-  import { isCommitted, participationOf } from '../../lib/participation';
-  import { isAskedToMediate, openReferrals } from '../../lib/village';
+  import type { Shown } from '../../lib/api/api';
+  import { clock } from '../../lib/time/clock.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import { isCommitted, participationOf } from '../../lib/incident/participation';
+  import { isAskedToMediate, openReferrals } from '../../lib/incident/village';
   import LengthLimit from '../../parts/LengthLimit.svelte';
   import { askedWords, levelReason, upReasons } from '../../words/village';
   import { say } from '../../words/words.svelte';

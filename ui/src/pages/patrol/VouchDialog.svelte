@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Invitation, Person } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { reasonOf } from '../../lib/reason';
+  import type { Invitation, Person } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { reasonOf } from '../../words/reason';
   import Dialog from '../../parts/Dialog.svelte';
   import InvitationCard from '../../parts/InvitationCard.svelte';
   import { roleWords } from '../../words/roles.svelte';

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api';
-  import { clock } from '../../lib/clock.svelte';
-  import { isClosed } from '../../lib/county.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import type { Item } from '../../lib/outbox.svelte';
-  import { stepsFor, wayTo } from '../../lib/outcomes';
+  import type { Shown } from '../../lib/api/api';
+  import { clock } from '../../lib/time/clock.svelte';
+  import { isClosed } from '../../lib/county/county.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import type { Item } from '../../lib/outbox/outbox.svelte';
+  import { stepsFor, wayTo } from '../../lib/incident/outcomes';
   import SentMark from '../../parts/SentMark.svelte';
   import Written from '../../parts/Written.svelte';
   import { questionAsAnswered } from '../../words/former.svelte';

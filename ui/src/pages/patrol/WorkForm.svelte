@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { Action, Evidence, Shown } from '../../lib/api';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
-  import { photoPlaceholder, type Item } from '../../lib/outbox.svelte';
-  import { stepsFor, wayTo } from '../../lib/outcomes';
-  import { isDone } from '../../lib/requiredsteps';
-  import { fromInput } from '../../lib/times';
+  import type { Action, Evidence, Shown } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import { photoPlaceholder, type Item } from '../../lib/outbox/outbox.svelte';
+  import { stepsFor, wayTo } from '../../lib/incident/outcomes';
+  import { isDone } from '../../lib/incident/requiredsteps';
+  import { fromInput } from '../../lib/time/times';
   import LengthLimit from '../../parts/LengthLimit.svelte';
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import { chosen, say } from '../../words/words.svelte';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { Ringing } from '../../lib/alarms.svelte';
-import type { Shown } from '../../lib/api';
-import type { Desk } from '../../lib/desk.svelte';
+import type { Ringing } from '../../lib/duty/alarms.svelte';
+import type { Shown } from '../../lib/api/api';
+import type { Desk } from '../../lib/desk/desk.svelte';
 import { calling, nameOf, numbered, onTop } from './calls';
 
 const ring = (incident: string, grade: 1 | 2 | 3 | 4, distance: number, more: Partial<Ringing['frame']> = {}): Ringing =>

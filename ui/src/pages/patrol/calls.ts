@@ -1,10 +1,10 @@
-import type { Ended, Ringing } from '../../lib/alarms.svelte';
-import { bySeverity } from '../../lib/alarms.svelte';
-import type { Shown } from '../../lib/api';
-import type { Desk } from '../../lib/desk.svelte';
-import { busyWith, isDeferred } from '../../lib/deferral';
-import { numberOf } from '../../lib/number';
-import { isCommitted, isOver, participationOf } from '../../lib/participation';
+import type { Ended, Ringing } from '../../lib/duty/alarms.svelte';
+import { bySeverity } from '../../lib/duty/alarms.svelte';
+import type { Shown } from '../../lib/api/api';
+import type { Desk } from '../../lib/desk/desk.svelte';
+import { busyWith, isDeferred } from '../../lib/desk/deferral';
+import { numberOf } from '../../lib/incident/number';
+import { isCommitted, isOver, participationOf } from '../../lib/incident/participation';
 import { metresTo } from './where';
 
 /** An alarm on this device for one of its people. */

@@ -1,10 +1,10 @@
 import { SvelteMap } from 'svelte/reactivity';
-import type { Action, Shown } from '../../lib/api';
-import { formatAffairs } from '../../lib/conversation.svelte';
-import { isClosed } from '../../lib/county.svelte';
-import type { Desk } from '../../lib/desk.svelte';
-import type { Item } from '../../lib/outbox.svelte';
-import { isUnsent, sentTo } from '../../lib/ownactions';
+import type { Action, Shown } from '../../lib/api/api';
+import { formatAffairs } from '../../lib/talk/conversation.svelte';
+import { isClosed } from '../../lib/county/county.svelte';
+import type { Desk } from '../../lib/desk/desk.svelte';
+import type { Item } from '../../lib/outbox/outbox.svelte';
+import { isUnsent, sentTo } from '../../lib/duty/ownactions';
 
 // What ends a matter cannot be taken back once a station has it, so the phone holds it for a moment before it sends it.
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Shown } from '../../lib/api';
+import type { Shown } from '../../lib/api/api';
 import { happened } from './happened';
 
 const shown = (more: Partial<Shown>): Shown => ({ category: 'fire', card: { what: '附近发生火情' }, ...more }) as Shown;

@@ -1,5 +1,5 @@
-import type { Category, Shown } from '../../lib/api';
-import { descriptionLines } from '../../lib/description';
+import type { Category, Shown } from '../../lib/api/api';
+import { descriptionLines } from '../../lib/county/description';
 import { cardWords } from '../../words/cards.svelte';
 import { categoryWords } from '../../words/phrases';
 import { isMissing } from '../../words/texts';

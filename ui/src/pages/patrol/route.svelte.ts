@@ -1,8 +1,8 @@
-import type { Route, Place, Point } from '../../lib/api';
-import { estimateTravel } from '../../lib/eta';
-import type { Desk } from '../../lib/desk.svelte';
-import { distance, pointOf } from '../../lib/geo';
-import { has, policeRoles } from '../../lib/session.svelte';
+import type { Route, Place, Point } from '../../lib/api/api';
+import { estimateTravel } from '../../lib/geo/eta';
+import type { Desk } from '../../lib/desk/desk.svelte';
+import { distance, pointOf } from '../../lib/geo/geo';
+import { has, policeRoles } from '../../lib/session/session.svelte';
 import { say } from '../../words/words.svelte';
 import { nearMetres, placeOf } from './where';
 

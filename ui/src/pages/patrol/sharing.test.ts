@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Desk } from '../../lib/desk.svelte';
+import type { Desk } from '../../lib/desk/desk.svelte';
 import { sharedWords } from './sharing';
 
 const phone = (role: string, duty: boolean, step?: string, open = true, leader = 'another'): Desk =>

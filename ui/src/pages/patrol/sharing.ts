@@ -1,6 +1,6 @@
-import type { Desk } from '../../lib/desk.svelte';
-import { isUnderWay } from '../../lib/participation';
-import { has, policeRoles } from '../../lib/session.svelte';
+import type { Desk } from '../../lib/desk/desk.svelte';
+import { isUnderWay } from '../../lib/incident/participation';
+import { has, policeRoles } from '../../lib/session/session.svelte';
 import { say } from '../../words/words.svelte';
 
 /** Who sees this person's position now, by the station's rule (node/web/internal/disclose/sight.go). */

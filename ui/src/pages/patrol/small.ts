@@ -1,4 +1,4 @@
-import type { Category, Shown } from '../../lib/api';
+import type { Category, Shown } from '../../lib/api/api';
 
 /** Whether it is a matter that a village settles. Nobody rushes to it, and nothing waits for its confirmation. */
 export const isSmall = (i: Shown, c: Category | undefined): boolean => Boolean(c?.village) && !c?.alarm && !i.waves.length && (!i.timeline || Boolean(i.in_village));

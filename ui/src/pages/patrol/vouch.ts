@@ -1,5 +1,5 @@
-import type { Person } from '../../lib/api';
-import { vouchingRoles } from '../../lib/session.svelte';
+import type { Person } from '../../lib/api/api';
+import { vouchingRoles } from '../../lib/session/session.svelte';
 
 /** The roles that are not of the public side, as in the station's rules. */
 const staff = ['officer', 'auxiliary_police', 'dispatcher', 'township_centre', 'county_centre', 'department_desk', 'follow_up_caller', 'auditor', 'admin'];

@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { VillagePage } from '../../bulletin/bulletin.svelte';
   import Headline from '../../bulletin/Headline.svelte';
-  import { clock } from '../../lib/clock.svelte';
-  import { unread } from '../../lib/conversation.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { numberOf, readable } from '../../lib/number';
+  import { clock } from '../../lib/time/clock.svelte';
+  import { unread } from '../../lib/talk/conversation.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { numberOf, readable } from '../../lib/incident/number';
   import { publicWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import Doors from '../kiosk/Doors.svelte';

@@ -3,7 +3,7 @@
   import { VillagePage } from '../../bulletin/bulletin.svelte';
   import BulletinSheet from '../../bulletin/BulletinSheet.svelte';
   import ProposalForm from '../../bulletin/ProposalForm.svelte';
-  import type { Desk } from '../../lib/desk.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
   import LanguageButton from '../../parts/LanguageButton.svelte';
   import LinkBar from '../../parts/LinkBar.svelte';
   import { say } from '../../words/words.svelte';

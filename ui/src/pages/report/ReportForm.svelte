@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { routingQuestions, villageReads } from '../../lib/categories';
-  import type { Desk } from '../../lib/desk.svelte';
-  import { Draft } from '../../lib/draft.svelte';
-  import { willAskLastSeen, withoutLastSeen } from '../../lib/lastseen';
-  import { streetsOnPhone } from '../../lib/streets';
+  import { routingQuestions, villageReads } from '../../lib/county/categories';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import { willAskLastSeen, withoutLastSeen } from '../../lib/county/lastseen';
+  import { streetsOnPhone } from '../../lib/geo/streets';
   import FirstAnswers from '../../parts/FirstAnswers.svelte';
   import Questions from '../../parts/Questions.svelte';
   import StreetChoice from '../../parts/StreetChoice.svelte';

@@ -1,9 +1,9 @@
-import type { Place, RaiseBody } from '../../lib/api';
-import { forgetRead } from '../../lib/conversation.svelte';
-import type { Desk } from '../../lib/desk.svelte';
-import type { Item } from '../../lib/outbox.svelte';
-import { device, readJSON, writeJSON } from '../../lib/storage';
-import { streetsAt, type Street } from '../../lib/streets';
+import type { Place, RaiseBody } from '../../lib/api/api';
+import { forgetRead } from '../../lib/talk/conversation.svelte';
+import type { Desk } from '../../lib/desk/desk.svelte';
+import type { Item } from '../../lib/outbox/outbox.svelte';
+import { device, readJSON, writeJSON } from '../../lib/browser/storage';
+import { streetsAt, type Street } from '../../lib/geo/streets';
 import { Visit, type Call } from '../kiosk/visit.svelte';
 import { unplacedWords } from '../kiosk/whereabouts';
 import { Where } from './where.svelte';

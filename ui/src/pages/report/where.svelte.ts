@@ -1,7 +1,7 @@
-import type { Place } from '../../lib/api';
-import { clock } from '../../lib/clock.svelte';
-import { placeOfCode, stationOfCode } from '../../lib/placecode';
-import { readJSON, tab, writeJSON } from '../../lib/storage';
+import type { Place } from '../../lib/api/api';
+import { clock } from '../../lib/time/clock.svelte';
+import { placeOfCode, stationOfCode } from '../../lib/geo/placecode';
+import { readJSON, tab, writeJSON } from '../../lib/browser/storage';
 
 const key = 'hive.where';
 /** How long the phone may look for its position, in ms. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { hourOf } from '../../lib/times';
+  import { hourOf } from '../../lib/time/times';
   import { say } from '../../words/words.svelte';
   import type { Handsets, Owner } from './handset.svelte';
 

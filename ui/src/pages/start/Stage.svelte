@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import type { StationInfo } from '../../lib/api';
+  import type { StationInfo } from '../../lib/api/api';
   import { say, type Key } from '../../words/words.svelte';
   import { steps, Story, type Screen } from './story.svelte';
 

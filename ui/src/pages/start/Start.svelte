@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { StationInfo } from '../../lib/api';
-  import { Client } from '../../lib/client';
-  import { askEntry, rememberedCounty } from '../../lib/entry';
+  import type { StationInfo } from '../../lib/api/api';
+  import { Client } from '../../lib/api/client';
+  import { askEntry, rememberedCounty } from '../../lib/session/entry';
   import PageButtons from '../../parts/PageButtons.svelte';
   import { say, type Key } from '../../words/words.svelte';
   import BasicPhones from './BasicPhones.svelte';

@@ -1,5 +1,5 @@
-import type { SessionAnswer } from '../../lib/api';
-import { Client } from '../../lib/client';
+import type { SessionAnswer } from '../../lib/api/api';
+import { Client } from '../../lib/api/client';
 import { say } from '../../words/words.svelte';
 
 /** The answer of /v1/demo/phones. Only a demo has that route, so it is not among the generated types. */

@@ -1,7 +1,7 @@
-import type { Division, SectorOffer, SessionAnswer, StationInfo } from '../../lib/api';
-import { Client } from '../../lib/client';
-import { newID } from '../../lib/ids';
-import { numberOf } from '../../lib/number';
+import type { Division, SectorOffer, SessionAnswer, StationInfo } from '../../lib/api/api';
+import { Client } from '../../lib/api/client';
+import { newID } from '../../lib/browser/ids';
+import { numberOf } from '../../lib/incident/number';
 import type { Key } from '../../words/words.svelte';
 
 /** One of the three screens. */

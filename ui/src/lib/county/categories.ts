@@ -1,0 +1,38 @@
+import type { Key } from '../../words/words.svelte';
+import type { Category } from '../api/api';
+
+/** How many categories are on the first page. */
+const large = 6;
+
+/** The categories that have a button somewhere. */
+export const offered = (all: Category[]): Category[] => all.filter((c) => c.id !== 'panic' && !c.test);
+
+/** The categories that a frightened person looks for first. */
+export const firstPage = (all: Category[]): Category[] => offered(all).filter((c) => c.order > 0).slice(0, large);
+
+/** The remaining categories: those that raise an alarm, and the others. */
+export function otherPages(all: Category[]): { urgent: Category[]; everyday: Category[] } {
+  const first = firstPage(all);
+  const rest = offered(all).filter((c) => !first.includes(c));
+  return { urgent: rest.filter((c) => c.alarm), everyday: rest.filter((c) => !c.alarm) };
+}
+
+/** Whether people of the village will read what is reported, by what was answered so far. */
+export const villageReads = (c: Category | undefined, answers: Record<string, string>): boolean =>
+  Boolean(c?.village) && (c?.asks ?? []).every((q) => !q.post?.length || Boolean(answers[q.id] && !q.post.includes(answers[q.id] ?? '')));
+
+/** The questions whose answer says which department is responsible. What is broken always does, also where a person refers it. */
+export const routingQuestions = (c: Category | undefined): NonNullable<Category['asks']> =>
+  (c?.asks ?? []).filter((q) => q.choices?.length && !q.post?.length && (c?.refers?.some((r) => r.question === q.id) || (c?.id === 'public_facility' && q.id === 'about')));
+
+/** Helpers must find the very house. In other alarms a house number would tell the whole village whom they concern. */
+const atTheHouse = ['emergency', 'fire'];
+
+/** The hint beside the place of a report: who will read it, and what to write. */
+export function placeHint(c: Category | undefined, answers: Record<string, string>): Key {
+  if (c?.wakes.includes('kiosk')) return atTheHouse.includes(c.id) ? 'seen.helpers.house' : 'seen.helpers';
+  return villageReads(c, answers) ? 'seen.village' : 'seen.police';
+}
+
+/** Whether a report asks for an appointment. A hazard is reported page by page as well, but nobody has to be there for it. */
+export const isAppointment = (c: Category | undefined): boolean => Boolean(c?.books && !c.id.endsWith('_hazard'));

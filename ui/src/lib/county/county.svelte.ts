@@ -1,0 +1,403 @@
+import { SvelteMap } from 'svelte/reactivity';
+import type {
+  Category,
+  Cell,
+  DeskNow,
+  Coded,
+  Grids,
+  Mesh,
+  Move,
+  Member,
+  Position,
+  Receipts,
+  RoleOfCounty,
+  RosterSlot,
+  DeliveryStatus,
+  ServerFrame,
+  Similar,
+  SimilarFound,
+  Shown,
+  Status,
+  StationInfo,
+  Unit,
+} from '../api/api';
+import { BaseMap } from '../geo/basemap.svelte';
+import { Batch } from '../time/batch';
+import { clock } from '../time/clock.svelte';
+import { learnNumber } from '../incident/number';
+import { namedIn, People } from './people.svelte';
+import { Pages } from '../api/pages.svelte';
+import type { ReadReason } from '../incident/reads';
+import { learnCards } from '../../words/cards.svelte';
+import { learnFormer } from '../../words/former.svelte';
+import { stationName } from '../../words/phrases';
+import { learnRoles } from '../../words/roles.svelte';
+import { say } from '../../words/words.svelte';
+import { readJSON, device, writeJSON } from '../browser/storage';
+
+interface Getter {
+  get<T>(path: string): Promise<T>;
+}
+
+/** The delivery status of one alarm: the nearest people, and how many are not listed. */
+export interface DeliveryStatuses {
+  people: DeliveryStatus[];
+  more: number;
+}
+
+interface IncidentList {
+  incidents: Shown[];
+  more: boolean;
+  incomplete?: boolean;
+}
+
+/** How soon a list that lacks closed incidents is requested again, in ms. */
+const diskRetry = 1_000;
+
+/** Stands for a name that is on its way from the station. */
+const awaited = '…';
+
+const stationsKey = 'hive.stations';
+const plannedKey = 'hive.planned';
+const tablesKey = 'hive.tables';
+
+/** How long after the list of incidents the frames for a hello have arrived as well, in ms. */
+const framesWithin = 3_000;
+
+/** The data format from which on a station takes `shows` in a hello, and how many incidents it takes. */
+const [formatShows, maxShows] = [14, 500];
+
+/** The frames that come in bursts, and may wait a moment for others. */
+const batched: ServerFrame['type'][] = ['incident', 'positions', 'board', 'receipts', 'roll'];
+
+/** What the forms for a new alert need. Stored on the device, so that a page that opens offline can still raise one. */
+type Tables = Pick<County, 'categories' | 'skills' | 'grids'>;
+
+/** County is the page's copy of the county's state: updated by frames and requests, read by screens. */
+export class County {
+  station = $state('');
+  /** The person who is signed in. */
+  me = $state('');
+  stations = $state<StationInfo[]>(readJSON(device, stationsKey, []));
+  /** Villages and stations without a box; they can be people's homes. */
+  planned = $state.raw<StationInfo[]>(readJSON(device, plannedKey, []));
+  /** Every village and station, with or without a box. */
+  readonly homes = $derived([...this.stations, ...this.planned]);
+  readonly basemap = new BaseMap();
+  categories = $state<Category[]>([]);
+  skills = $state<Coded[]>([]);
+  moves = $state.raw<Move[]>([]);
+  grids = $state<Grids>({ version: 0, grids: [], landmarks: [], outlines: [], note: '' });
+  readonly #gridNames = $derived(Object.fromEntries(this.grids.grids.map((g) => [g.id, g.name])));
+  readonly people = new People();
+  /** Cells that were not merged into another; only these accept transfers. */
+  cells = $state<Cell[]>([]);
+  /** The state of the mesh as the station sees it now, and at the previous request. */
+  mesh = $state<Mesh>();
+  meshBefore = $state<Mesh>();
+  /** Possible duplicates by incident; for dispatchers. */
+  similar = $state.raw<Record<string, Similar[]>>({});
+  incidents = new SvelteMap<string, Shown>();
+  /** The earlier parts of long timelines and threads. */
+  readonly pages = new Pages();
+  /** Whether the station has older incidents than it listed, and whether closed ones were missing from the last list. */
+  hasOlder = $state(false);
+  incomplete = $state(false);
+  positions = new SvelteMap<string, Position>();
+  /** The people on duty by post, with what they are doing; for dispatchers. */
+  units = $state<Unit[]>([]);
+  /** Who holds the desk of each post; for dispatchers. */
+  desks = $state<DeskNow[]>([]);
+  /** The roster slots of the person signed in. */
+  mySlots = $state<RosterSlot[]>([]);
+  receipts = new SvelteMap<string, Receipts>();
+  /** Delivery status by incident; only its dispatchers receive it. */
+  deliveryStatuses = new SvelteMap<string, DeliveryStatuses>();
+  /**
+   * The incident whose delivery status was requested last. It is requested again after a reconnect, because frames carry
+   * changes only.
+   */
+  deliveryStatusOf?: string;
+  cursors: Record<string, string> = {};
+  /** Incidents shown to the previous dispatcher that the station has not yet sent to the new one. */
+  #inherited = new Set<string>();
+  readonly #frames = new Batch<ServerFrame>((frame) => this.apply(frame));
+
+  constructor() {
+    const kept = readJSON<Tables | null>(device, tablesKey, null);
+    if (kept) [this.categories, this.skills, this.grids] = [kept.categories, kept.skills, kept.grids];
+    learnCards(this.categories);
+  }
+
+  /** Whether all stations know a data format: then pages may offer what came with it. */
+  knows(format: number): boolean {
+    return this.stations.length > 0 && this.stations.every((s) => (s.format ?? 0) >= format);
+  }
+
+  /** Whether the station that serves this page reaches none of the county's others. */
+  get cutOff(): boolean {
+    const others = this.stations.filter((s) => s.id !== this.station);
+    return others.length > 0 && others.every((s) => !s.alive);
+  }
+
+  /** Applies frames in their order, those of a burst together. */
+  receive(frame: ServerFrame): void {
+    if (batched.includes(frame.type)) return this.#frames.add(frame);
+    this.catchUp();
+    this.apply(frame);
+  }
+
+  /** Applies the frames that wait. It precedes every other change of incidents and cursors, which they would undo. */
+  catchUp(): void {
+    this.#frames.flush();
+  }
+
+  /** Applies a frame to the county's state; alarms and outbox handle the others. */
+  apply(frame: ServerFrame): void {
+    switch (frame.type) {
+      case 'welcome':
+        [this.station, this.me] = [frame.station, frame.session.id];
+        for (const p of this.positions.values()) if (p.lag) this.positions.delete(p.person); // they come again, unless they have gone
+        clock.set(frame.server_time);
+        break;
+      case 'incident':
+        this.#put(frame.incident);
+        if (frame.cursor) this.cursors[frame.cell] = frame.cursor;
+        break;
+      case 'positions':
+        for (const p of frame.positions) {
+          if (p.place) this.positions.set(p.person, { name: this.positions.get(p.person)?.name, ...p, place: p.place, lag: frame.lag });
+          else this.positions.delete(p.person);
+        }
+        break;
+      case 'board':
+        this.units = frame.units;
+        this.desks = frame.desks;
+        void this.people.prepare([...frame.units.map((u) => u.person), ...frame.desks.flatMap((d) => [d.held?.by, d.incoming?.by, ...d.on.map((s) => s.person)])]);
+        break;
+      case 'stations':
+        if (frame.stations) this.#setStations(frame.stations);
+        break;
+      case 'receipts':
+        this.receipts.set(`${frame.incident}/${frame.wave}`, frame);
+        break;
+      case 'roll':
+        this.deliveryStatuses.set(frame.incident, { people: frame.people ?? [], more: frame.more ?? 0 });
+        break;
+    }
+  }
+
+  /** Loads the tables that frames do not carry. Incidents arrive by frames. */
+  async load(from: Getter): Promise<void> {
+    this.people.use(from);
+    const [rules, grids] = await Promise.all([
+      from.get<{ categories: Category[]; skills: Coded[]; moves: Move[]; roles?: RoleOfCounty[]; former?: Coded[] }>('/v1/rules'),
+      from.get<Grids>('/v1/grids'),
+    ]);
+    this.categories = [...rules.categories].sort((a, b) => (a.order || 99) - (b.order || 99));
+    learnCards(this.categories);
+    learnRoles(rules.roles);
+    learnFormer(rules.former, grids.former);
+    this.skills = rules.skills;
+    this.moves = rules.moves;
+    this.grids = grids;
+    writeJSON(device, tablesKey, { categories: this.categories, skills: this.skills, grids } satisfies Tables);
+    await this.loadStations(from);
+  }
+
+  async loadStations(from: Getter): Promise<void> {
+    const { stations, planned = [] } = await from.get<{ stations: StationInfo[]; planned?: StationInfo[] }>('/v1/stations');
+    this.#setStations(stations);
+    this.planned = planned;
+    writeJSON(device, plannedKey, planned);
+  }
+
+  /** Loads cells and mesh state for a dispatcher's desk. */
+  async loadMesh(from: Getter): Promise<void> {
+    const [all, mesh] = await Promise.all([from.get<{ cells: Cell[] }>('/v1/cells'), from.get<Mesh>('/v1/mesh')]);
+    this.cells = all.cells.filter((c) => !c.merged_into);
+    this.meshBefore = this.mesh;
+    this.mesh = mesh;
+  }
+
+  /** Loads possible duplicates among the open incidents, and what was merged into them. */
+  async loadSimilar(from: Getter): Promise<void> {
+    const { similar, merged = {} } = await from.get<{ similar: Record<string, Similar[] | null>; merged?: Record<string, string[]> }>('/v1/similar');
+    this.similar = Object.fromEntries(Object.entries(similar).map(([id, list]) => [id, list ?? []]));
+    for (const [into, ids] of Object.entries(merged)) if (ids.some((id) => !this.incidents.has(id))) await this.loadSimilarTo(from, into);
+  }
+
+  /** Loads the possible duplicates of one incident, and keeps those merged into it: a new connection gets no frames of them. */
+  async loadSimilarTo(from: Getter, id: string): Promise<SimilarFound> {
+    const found = await from.get<SimilarFound>(`/v1/incidents/${id}/similar`);
+    for (const m of found.merged) if (!this.incidents.has(m.id)) this.#put(m);
+    return found;
+  }
+
+  /** Loads the newest incidents, including closed ones: frames carry only open and changed ones. */
+  async loadIncidents(from: Getter): Promise<void> {
+    const page = await this.#list(from, 'limit=200');
+    this.hasOlder = page.more;
+    for (const i of page.incidents) if (!this.incidents.has(i.id) || this.#inherited.has(i.id)) this.#put(i);
+  }
+
+  /** Loads closed incidents that wait for this person to verify them or call the reporter. */
+  async loadWaiting(from: Getter): Promise<void> {
+    for (const i of (await this.#list(from, 'waiting=true&limit=200')).incidents) this.#put(i);
+  }
+
+  /** Loads an incident by its eight-digit number. */
+  async loadByNumber(from: Getter, number: string): Promise<void> {
+    for (const i of (await this.#list(from, `number=${number}`)).incidents) this.#put(i);
+  }
+
+  /** Requests a list, and once more if the station's disk was too slow for it. */
+  async #list(from: Getter, query: string): Promise<IncidentList> {
+    let page = await from.get<IncidentList>(`/v1/incidents?${query}`);
+    if (page.incomplete) {
+      await new Promise((resolve) => setTimeout(resolve, diskRetry));
+      const again = await from.get<IncidentList>(`/v1/incidents?${query}`);
+      page = { ...again, incidents: [...page.incidents, ...again.incidents] };
+    }
+    this.catchUp();
+    this.incomplete = page.incomplete ?? false;
+    return page;
+  }
+
+  /** An alarm has ended: removes the description of the person searched for, and returns the hashes of their photos. */
+  removeDescription(incident: string): string[] {
+    const i = this.incidents.get(incident);
+    if (!i) return [];
+    const { description, card, ...rest } = i;
+    const { photo, ...words } = card;
+    this.incidents.set(incident, { ...rest, card: words });
+    return [description?.photo, photo].filter((h) => h !== undefined);
+  }
+
+  /** Removes an incident that this person may no longer see, and returns the hashes of its photos. */
+  withdraw(incident: string): string[] {
+    const photos = [...this.removeDescription(incident), ...(this.incidents.get(incident)?.photos ?? [])];
+    this.incidents.delete(incident);
+    this.pages.forget(incident);
+    this.deliveryStatuses.delete(incident);
+    return photos;
+  }
+
+  /**
+   * The open incidents for a hello, so that the station withdraws those that were hidden meanwhile. Without cursors there
+   * are none: that hello is valid at every station.
+   */
+  shows(): string[] {
+    if (!this.knows(formatShows) || Object.keys(this.cursors).length === 0) return [];
+    return [...this.incidents.values()].filter((i) => !isClosed(i)).map((i) => i.id).slice(-maxShows);
+  }
+
+  /** Another person takes over the desk: everything must be requested again with their permissions. */
+  reloadAll(): void {
+    this.catchUp();
+    this.cursors = {};
+    this.people.forgetNumbers();
+    this.#inherited = new Set(this.incidents.keys());
+  }
+
+  /** Removes incidents that the new person may not see, once the list and the frames for the hello have arrived. */
+  async dropUnseen(from: Getter): Promise<void> {
+    if (this.#inherited.size === 0) return;
+    await this.loadIncidents(from).catch(() => undefined);
+    await new Promise((resolve) => setTimeout(resolve, framesWithin));
+    this.catchUp();
+    for (const id of this.#inherited) {
+      this.incidents.delete(id);
+      this.pages.forget(id);
+    }
+    this.#inherited.clear();
+  }
+
+  /** Loads one incident with all its fields. why: the reason of opening a sealed one. */
+  async loadIncident(from: Getter, id: string, why?: ReadReason): Promise<void> {
+    const shown = await from.get<Shown>(`/v1/incidents/${id}${why ? `?why=${why}` : ''}`);
+    this.catchUp();
+    this.#put(shown);
+  }
+
+  /** Loads the delivery status of an incident; the station deletes it when the incident is archived. */
+  async loadDeliveryStatus(from: Getter, id: string): Promise<void> {
+    this.deliveryStatusOf = id;
+    try {
+      const r = await from.get<{ people: DeliveryStatus[]; more?: number }>(`/v1/incidents/${id}/roll`);
+      this.deliveryStatuses.set(id, { people: r.people, more: r.more ?? 0 });
+      void this.people.prepare(r.people.map((p) => p.person));
+    } catch (e) {
+      this.deliveryStatuses.delete(id);
+      throw e;
+    }
+  }
+
+  /** Loads when this person is on duty by the roster, shown beside the duty switch. */
+  async loadMySlots(from: Getter): Promise<void> {
+    this.mySlots = (await from.get<{ slots: RosterSlot[] }>('/v1/roster/mine')).slots;
+  }
+
+  person(id: string | undefined): Member | undefined {
+    return this.people.member(id);
+  }
+
+  /** A person's name, distinct from namesakes; a kiosk has the name of its station. given: the name that came with the id. */
+  nameOf(id: string | undefined, given?: string): string {
+    if (!id) return given ?? '';
+    if (id.startsWith('resident:')) return say(isCall(id) ? 'source.call' : 'source.resident');
+    if (id.startsWith('input:')) return say('name.input');
+    if (id.startsWith('kiosk:')) return this.stationName(id.slice('kiosk:'.length));
+    const name = this.people.name(id, this.homes);
+    if (given && !this.person(id)?.name) return given;
+    return name === undefined ? awaited : (name ?? say('name.person'));
+  }
+
+  /** A grid's name; its id if the territory does not have it. Bound, so that it can be passed to placeWords. */
+  readonly gridName = (id: string): string => this.#gridNames[id] ?? id;
+
+  stationName(id: string): string {
+    return stationName(this.homes, id);
+  }
+
+  stationOf(id: string | undefined): StationInfo | undefined {
+    return this.homes.find((s) => s.id === id);
+  }
+
+  /** The cells that an incident of this one can be transferred to. */
+  otherCells(id: string): Cell[] {
+    return this.cells.filter((c) => c.cell !== id);
+  }
+
+  category(id: string): Category | undefined {
+    return this.categories.find((c) => c.id === id);
+  }
+
+  #setStations(stations: StationInfo[]): void {
+    this.stations = stations;
+    writeJSON(device, stationsKey, stations);
+  }
+
+  #put(shown: Shown): void {
+    this.#inherited.delete(shown.id);
+    learnNumber(shown.id);
+    void this.people.prepare(namedIn(shown));
+    const before = this.incidents.get(shown.id);
+    const whose = shown.jurisdiction ?? before?.jurisdiction; // frames do not carry it
+    this.pages.follow(before, shown);
+    if (shown.status === 'archived') this.deliveryStatuses.delete(shown.id);
+    this.incidents.set(shown.id, { ...shown, receipts: shown.receipts ?? before?.receipts ?? [], ...(whose ? { jurisdiction: whose } : {}) });
+    for (const r of shown.receipts ?? []) this.receipts.set(`${shown.id}/${r.wave}`, r);
+  }
+}
+
+const closed: Status[] = ['resolved', 'void', 'cancelled', 'merged', 'verified', 'followed_up', 'judged', 'archived'];
+
+/** Who rang a station's number has no id of a person, but one with these prefixes. */
+export const isMissedCall = (by: string | undefined): boolean => by?.startsWith('resident:missed:') ?? false;
+export const isCall = (by: string | undefined): boolean => isMissedCall(by) || (by?.startsWith('resident:lifeline:') ?? false);
+
+/** Whether work on the incident is finished. It may still be verified, followed up and judged. */
+export function isClosed(i: Shown): boolean {
+  return closed.includes(i.status);
+}

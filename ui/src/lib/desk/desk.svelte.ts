@@ -1,0 +1,347 @@
+import type { Action, Hello, Place, RaiseBody, ServerFrame, Shown, Step } from '../api/api';
+import { Alarms, type Ringing } from '../duty/alarms.svelte';
+import { Bell } from '../session/bell.svelte';
+import { CheckIns } from '../duty/checkins.svelte';
+import { Client, Problem } from '../api/client';
+import { County } from '../county/county.svelte';
+import { deciding } from '../incident/decisions';
+import { forgetDrafts } from '../outbox/draft.svelte';
+import { Feed } from '../api/feed.svelte';
+import { deviceID, newID } from '../browser/ids';
+import { NewDevices } from '../session/newdevices.svelte';
+import { enclosing, incidentOf, Outbox, type Item } from '../outbox/outbox.svelte';
+import { OwnStatus } from '../duty/ownstatus.svelte';
+import { isUnderWay } from '../incident/participation';
+import { Photos } from '../outbox/photos.svelte';
+import { Renewal } from '../browser/renewal.svelte';
+import type { Page } from '../browser/pages.gen';
+import { dispatchRoles, has, vouchingRoles, type Session } from '../session/session.svelte';
+import { Sound } from '../sound/sound.svelte';
+import { forgetSector } from '../../team/own';
+import { forgetWalks } from '../duty/walks.svelte';
+import { say } from '../../words/words.svelte';
+
+/** Whether both people are dispatchers and see the same incidents, so that one can take over the other's list. */
+const sameDesk = (a: Desk, session: Session): boolean => has(a.session.person, dispatchRoles) && has(session.person, dispatchRoles);
+
+/** A decision made here that lost to another one, shown until the person dismisses it. */
+export interface Notice {
+  id: string;
+  incident: string;
+  reason: string;
+  code: string;
+  by?: string;
+  at?: string;
+  missing?: string[];
+}
+
+/** How often stations and people are refreshed, in ms. */
+const stationsEvery = 30_000;
+
+/** The same for stations on a phone. Frames tell of every change but villages without a box, and the list of 400 has 84 KB. */
+const phoneStationsEvery = 1_800_000;
+/** How often a dispatcher's desk refreshes the mesh state, in ms. */
+const meshEvery = 10_000;
+
+/** After a change of the versioned config, pages reload it spread over so many ms. */
+const reloadWithin = 2_000;
+
+/** How soon failed tables are requested again, in ms: without them nothing can be raised here. */
+const tablesRetry = 2_000;
+
+/** Desk connects the parts of a page: session, feed, county state, alarms and outbox. */
+export class Desk {
+  readonly county: County;
+  readonly sound: Sound;
+  readonly client: Client;
+  readonly feed: Feed;
+  readonly outbox: Outbox;
+  readonly photos: Photos;
+  readonly alarms: Alarms;
+  readonly own: OwnStatus;
+  readonly bell: Bell;
+  readonly checkIns: CheckIns;
+  readonly renewal = new Renewal();
+  readonly newDevices = new NewDevices();
+  notices = $state<Notice[]>([]);
+  /** One device id for each person and kind of page: five roles in one browser are five devices. */
+  readonly #device: string;
+  /** Why loading the tables failed; empty if they are loaded. */
+  trouble = $state('');
+  /** The sign-in dialog is open, for another person or to renew the session. */
+  changing = $state(false);
+  /** Resolves with the first welcome. */
+  readonly connected: Promise<void>;
+  #welcomed: () => void = () => undefined;
+  #retryTimer?: ReturnType<typeof setTimeout>;
+  #timers: ReturnType<typeof setInterval>[] = [];
+
+  /** Desks of one page share its audio. A desk that replaces another one keeps the county state on the screen. */
+  constructor(
+    readonly page: Page,
+    readonly session: Session,
+    sound = new Sound(),
+    before?: Desk,
+  ) {
+    this.sound = sound;
+    this.bell = new Bell(session);
+    this.connected = new Promise((resolve) => (this.#welcomed = resolve));
+    this.county = before && sameDesk(before, session) ? before.county : new County();
+    if (before) this.county.reloadAll();
+    this.feed = new Feed({
+      stations: () => this.#stations(),
+      ensureToken: (base) => session.ensureToken(base),
+      hello: () => this.#hello(),
+      onFrame: (f) => this.#onFrame(f),
+      onSessionEnded: () => void this.#renew(true),
+      // A hello without cursors requests everything again and is always valid.
+      onBadHello: () => (this.county.cursors = {}),
+    });
+    this.client = new Client(
+      () => this.feed.base,
+      () => this.session.tokenFor(this.feed.base),
+    );
+    this.photos = new Photos((hash) => this.client.picture(hash));
+    // A resident's phone learns its id from the station, which may answer after the first report was written.
+    this.outbox = new Outbox(() => (page === 'report' ? 'resident' : (this.session.person?.id ?? '')), this.client);
+    this.#device = deviceID(`${page}.${session.person?.id ?? ''}`);
+    this.alarms = new Alarms(
+      `hive.alarms.${this.#device}`,
+      () => this.session.person?.id,
+      (r) => this.#receipt(r, 'reached'),
+      (incident, wave) => this.feed.send({ type: 'receipt', incident, wave, state: 'released' }),
+      page === 'patrol',
+    );
+    this.checkIns = new CheckIns(this);
+    this.own = new OwnStatus(`hive.own.${this.#device}`, {
+      send: (frame) => void this.feed.send(frame),
+      underWay: () => isUnderWay(this.county.incidents.values(), this.session.person?.id),
+    });
+  }
+
+  /** Opens the connection and sends what an earlier page left in the outbox. */
+  start(): void {
+    if (this.session.authenticated && this.page !== 'report') {
+      this.sound.begin();
+    }
+    if (this.page === 'patrol') this.own.start();
+    this.feed.open();
+    void this.outbox.restore();
+    const every = this.page === 'patrol' ? phoneStationsEvery : stationsEvery;
+    this.#timers.push(setInterval(() => void this.county.loadStations(this.client).catch(() => undefined), every));
+    if (this.page === 'patrol') this.#timers.push(setInterval(() => this.#loadBell(), stationsEvery));
+    if (this.page !== 'dispatch') return;
+    this.#timers.push(setInterval(() => void this.#loadMesh(), meshEvery));
+    if (this.session.authenticated) this.#timers.push(setInterval(() => this.county.people.refresh(), stationsEvery));
+  }
+
+  async leave(): Promise<void> {
+    const person = this.session.person?.id;
+    this.feed.close();
+    await this.session.end(this.client);
+    forgetDrafts();
+    forgetWalks(person);
+    forgetSector(this, person);
+    window.location.assign(window.location.pathname);
+  }
+
+  /** Another person has taken over. Pending actions are still sent in the name of the person who made them. */
+  async retire(): Promise<void> {
+    this.feed.close();
+    this.own.stop();
+    this.#timers.forEach(clearInterval);
+    clearTimeout(this.#retryTimer);
+    await this.outbox.drained();
+    await this.session.end(this.client, false);
+  }
+
+  /** Sends an alert at once; photo and voice message follow as a note on its incident. */
+  raise(body: RaiseBody, photo?: Blob, voice?: Blob): Promise<Item> {
+    const id = newID();
+    const alert = this.outbox.put(id, '/v1/alerts', body);
+    if (photo ?? voice) void this.do(incidentOf(id), enclosing(photo, voice), photo, voice);
+    return alert;
+  }
+
+  do(incident: string, action: Action, photo?: Blob, voice?: Blob): Promise<Item> {
+    // Whoever answers an alarm is asked for the device's position. The answer does not wait for it.
+    if (this.page === 'patrol' && action.kind === 'accepted' && !this.county.incidents.get(incident)?.offered) this.own.follow();
+    return this.outbox.put(newID(), `/v1/incidents/${incident}/events`, action, photo, voice);
+  }
+
+  /** Sends this person's own step. The record does not learn where somebody is who does not come. */
+  respond(incident: string, kind: Step, reason?: string): Promise<Item> {
+    const place = kind === 'declined' ? undefined : this.here();
+    return this.do(incident, { kind, ...(reason ? { reason } : {}), ...(place ? { place } : {}) });
+  }
+
+  /** Sends an action that may be a decision, with the earlier decision that the person has seen. */
+  decide(i: Shown, action: Action, photo?: Blob, voice?: Blob): Promise<Item> {
+    return this.do(i.id, deciding(i, action), photo, voice);
+  }
+
+  /**
+   * Merges one incident into another, then assigns the given people to the one that continues. They are assigned only
+   * after the merge is on the record: until then they count as busy with the other incident.
+   */
+  async merge(gone: Shown, kept: Shown, reason: string, people: string[]): Promise<void> {
+    const item = await this.decide(gone, { kind: 'merged', into: kept.id, ...(reason ? { reason } : {}) });
+    if (people.length === 0) return;
+    const recorded = await this.outbox.recorded(item.id);
+    if (!recorded) {
+      // Refusals already appear as a notice.
+      if (recorded === undefined) this.notices = [...this.notices, { id: item.id, incident: gone.id, reason: say('similar.lost'), code: '' }];
+      return;
+    }
+    for (const person of people) await this.do(kept.id, { kind: 'assigned', person, words: say('similar.sent') });
+  }
+
+  /** The person has looked at an alarm. */
+  opened(r: Ringing): void {
+    if (r.opened) return;
+    this.alarms.open(r);
+    this.#receipt(r, 'opened');
+  }
+
+  setDuty(duty: boolean): void {
+    this.own.setDuty(duty);
+    this.feed.send({ type: 'duty', duty });
+  }
+
+  dismiss(n: Notice): void {
+    this.notices = this.notices.filter((x) => x.id !== n.id);
+  }
+
+  /** This person's position, as the place of an event. */
+  here(): Place | undefined {
+    return this.own.place;
+  }
+
+  #stations(): string[] {
+    if (this.session.authenticated) return this.session.bases();
+    const own = window.location.origin;
+    const others = this.county.stations.filter((s) => s.alive && s.url && s.url !== own && !s.self);
+    return [own, ...others.map((s) => s.url)];
+  }
+
+  #hello(): Hello {
+    this.county.catchUp();
+    const shows = this.county.shows();
+    return {
+      type: 'hello',
+      token: this.session.tokenFor(this.feed.base),
+      device: this.#device,
+      after: { ...this.county.cursors },
+      heard: this.alarms.heard(),
+      ...(this.own.lastPoint ? { position: this.own.lastPoint } : {}),
+      ...(shows.length ? { shows } : {}),
+      duty: this.own.duty,
+    };
+  }
+
+  #onFrame(frame: ServerFrame): void {
+    const { ringing } = this.alarms;
+    this.county.receive(frame);
+    if (frame.type === 'stations' && frame.stations) this.session.stations.learn(this.feed.base, frame.stations);
+    this.alarms.apply(frame);
+    // An order rings from its incident's frame, which then must not wait.
+    if (this.alarms.ringing !== ringing) this.county.catchUp();
+    switch (frame.type) {
+      case 'welcome':
+        this.#welcomed();
+        this.own.welcomed(frame.fixes ?? false);
+        if (this.session.authenticated && this.feed.base === window.location.origin) void this.renewal.check();
+        void this.#load();
+        void this.county.dropUnseen(this.client);
+        void this.outbox.flush();
+        if (this.county.deliveryStatusOf) void this.county.loadDeliveryStatus(this.client, this.county.deliveryStatusOf).catch(() => undefined);
+        break;
+      case 'papers':
+        // All clients get this frame at once; their requests are spread out.
+        setTimeout(() => void this.#load(), Math.random() * reloadWithin);
+        break;
+      case 'stood_down':
+        // Somebody who was only released may still see the description; dispatchers keep it for their work.
+        if (frame.kind !== 'released' && this.page === 'patrol') for (const hash of this.county.removeDescription(frame.incident)) this.photos.drop(hash);
+        break;
+      case 'withdrawn':
+        for (const hash of this.county.withdraw(frame.incident)) this.photos.drop(hash);
+        break;
+      case 'new_device':
+        this.newDevices.add(frame);
+        break;
+      case 'kept':
+        this.outbox.kept(frame.event, frame);
+        break;
+      case 'refused':
+        this.#refused(frame);
+        break;
+    }
+  }
+
+  #refused(f: Extract<ServerFrame, { type: 'refused' }>): void {
+    const lost = f.by || f.at ? { lost: { event: '', kind: 'note' as const, by: f.by ?? '', at: f.at ?? '' } } : {};
+    this.outbox.refused(f.event, { detail: f.reason, code: f.code, ...(f.missing ? { missing: f.missing } : {}), ...lost });
+    const notice: Notice = { id: f.event, incident: f.incident, reason: f.reason, code: f.code };
+    if (f.by) notice.by = f.by;
+    if (f.at) notice.at = f.at;
+    if (f.missing) notice.missing = f.missing;
+    this.notices = [...this.notices.filter((n) => n.id !== f.event), notice];
+  }
+
+  async #load(): Promise<void> {
+    clearTimeout(this.#retryTimer);
+    try {
+      const base = this.feed.base;
+      await this.session.ensureToken(base);
+      await this.county.load(this.client);
+      if (base === this.feed.base) this.session.stations.learn(base, this.county.stations);
+      if (this.page === 'patrol' || this.page === 'dispatch') void this.county.basemap.load(this.client).catch(() => undefined);
+      if (this.page === 'dispatch') await this.#loadMesh();
+      if (this.page === 'patrol') this.#loadBell();
+      const { person } = this.session;
+      if (this.page === 'patrol' && person && has(person, vouchingRoles)) void this.county.people.loadNeighbours(person.home).catch(() => undefined);
+      if (this.page === 'patrol') await this.county.loadMySlots(this.client).catch(() => undefined);
+      this.trouble = '';
+    } catch (e) {
+      this.trouble = e instanceof Error ? e.message : String(e);
+      if (e instanceof Problem && e.status === 401) void this.#renew();
+      else this.#retryTimer = setTimeout(() => void this.#load(), tablesRetry);
+    }
+  }
+
+  /** Quiet hours begin and end by the station's clock and roster. The demo has no screens for the bell. */
+  #loadBell(): void {
+    if (this.session.authenticated && this.feed.state === 'up') void this.bell.load(this.client);
+  }
+
+  /** If the request fails, LinkBar already shows the lost connection. */
+  async #loadMesh(): Promise<void> {
+    await this.county.loadMesh(this.client).catch(() => undefined);
+  }
+
+  /** The station no longer accepts the session: sign in again as the same person. */
+  async #renew(linkRefused = false): Promise<void> {
+    if (this.session.authenticated) {
+      const base = this.feed.base;
+      this.session.dropToken(base, linkRefused);
+      // With a device card the next connection attempt signs in by itself; after a password only the person can.
+      if (!linkRefused && !this.session.lapsed) this.#retryTimer = setTimeout(() => void this.#load(), tablesRetry);
+      return;
+    }
+    const person = this.session.person;
+    if (!person) return;
+    try {
+      await this.session.signIn(this.client, this.page === 'kiosk' ? { kiosk: true } : { person: person.id });
+      this.feed.retryNow();
+    } catch (e) {
+      this.trouble = e instanceof Error ? e.message : String(e);
+    }
+  }
+
+  #receipt(r: Ringing, state: 'reached' | 'opened'): void {
+    const { incident, wave, support } = r.frame;
+    if (!wave && !support) return; // an order belongs to no wave
+    this.feed.sendOrQueue({ type: 'receipt', incident, wave, ...(support ? { support } : {}), state });
+  }
+}

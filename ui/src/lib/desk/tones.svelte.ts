@@ -1,0 +1,48 @@
+import { toneKey, type Ringing } from '../duty/alarms.svelte';
+import { isClosed } from '../county/county.svelte';
+import type { Desk } from './desk.svelte';
+import { isRoutine, participationOf } from '../incident/participation';
+import type { Sound, Tone } from '../sound/sound.svelte';
+import { busyWith, isDeferred, isSmallOrder } from './deferral';
+
+/**
+ * Keeps the page's tones in step with its unanswered alarms and assignments. Call it in an effect. One alarm for several
+ * people on this device has one tone.
+ */
+export function syncTones(sound: Sound, desks: Desk[]): void {
+  const due = new Map<string, Tone>();
+  for (const desk of desks) collectTones(desk, due);
+  sound.keepOnly(new Set(due.keys()));
+  for (const [name, tone] of due) sound.ring(name, tone);
+}
+
+function collectTones(desk: Desk, due: Map<string, Tone>): void {
+  const busy = busyWith(desk);
+  for (const r of desk.alarms.ringing) {
+    const tone = isDeferred(desk, r, busy) || isHandledElsewhere(desk, r) ? undefined : toneOf(desk, r);
+    if (tone) due.set(`${toneKey(r)}/${tone}`, tone);
+  }
+  const me = desk.session.person?.id;
+  for (const i of desk.county.incidents.values()) {
+    const part = participationOf(i, me);
+    const rings = desk.page === 'patrol' && !isRoutine(i, me); // as an alarm, above
+    if (part.order && !rings && !isClosed(i)) due.set(`assigned/${i.id}`, 'assigned');
+  }
+}
+
+/** An order to an alarm goes on reminding while it is put aside: the desk counts on the person. */
+function toneOf(desk: Desk, r: Ringing): Tone | undefined {
+  if (r.aside) return r.order && !isSmallOrder(desk, r) ? 'assigned' : undefined;
+  if (r.frame.support || r.frame.grade === 1) return 'first';
+  return r.order ? 'assigned' : 'other';
+}
+
+/**
+ * Whether another dispatcher already handles the alarm, or it was raised at this desk: a dispatcher's desk does not ring
+ * for those.
+ */
+export function isHandledElsewhere(desk: Desk, r: Ringing): boolean {
+  if (desk.page !== 'dispatch' || r.frame.support) return false;
+  const i = desk.county.incidents.get(r.frame.incident);
+  return i !== undefined && (i.status !== 'reported' || i.raised_by === desk.session.person?.id);
+}

@@ -1,0 +1,32 @@
+import type { Action, Shown, Step } from '../api/api';
+import type { Desk } from '../desk/desk.svelte';
+import type { Item } from '../outbox/outbox.svelte';
+import { participationOf } from '../incident/participation';
+
+// What this page has sent to an incident. A screen shows it before a station does, and while no station is reachable.
+
+type Sender = Pick<Desk, 'outbox' | 'session'>;
+
+/** An item of the outbox with an action of certain kinds. */
+export type Sent<K extends Action['kind']> = Item & { body: Extract<Action, { kind: K }> };
+
+/** The actions of some kinds that were sent to an incident, oldest first, also refused ones. */
+export function sentTo<K extends Action['kind']>(desk: Pick<Desk, 'outbox'>, incident: string, kinds: readonly K[]): Sent<K>[] {
+  const path = `/v1/incidents/${incident}/events`;
+  return desk.outbox.items.filter((item): item is Sent<K> => item.path === path && 'kind' in item.body && kinds.includes(item.body.kind as K));
+}
+
+/** Whether no station has answered yet. */
+export const isUnsent = (item: Item): boolean => item.state === 'writing' || item.state === 'saved';
+
+const steps = ['accepted', 'declined', 'en_route', 'on_scene', 'released'] as const;
+
+/** The person's steps that were sent from this page and not refused, oldest first. */
+export const sentSteps = (desk: Sender, i: Shown): Sent<Step>[] => sentTo(desk, i.id, steps).filter((item) => item.state !== 'refused');
+
+/** The person's last step: an unsent one, or else the one that the station shows. */
+export function ownStep(desk: Sender, i: Shown): Step | undefined {
+  return sentSteps(desk, i).filter(isUnsent).pop()?.body.kind ?? participationOf(i, desk.session.person?.id).step;
+}
+
+export const isComing = (step: Step | undefined): boolean => step === 'accepted' || step === 'en_route' || step === 'on_scene';

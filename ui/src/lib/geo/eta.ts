@@ -1,0 +1,49 @@
+import type { Point } from '../api/api';
+import { distance } from './geo';
+
+/** Somebody who has answered that they come. */
+export interface Coming {
+  step: string;
+  due?: string | undefined;
+  leads?: boolean | undefined;
+  searches?: boolean | undefined;
+}
+
+/** An estimate has run out so many ms after its time. Stations correct one only when it is off by half a minute. */
+const lateAfter = 60_000;
+
+/**
+ * Minutes until somebody arrives, rounded up; undefined if it is unknown or the estimate has run out. Older stations
+ * also give a time for people who have not set off.
+ */
+export function minutesLeft(p: Coming, now: number): number | undefined {
+  const left = Date.parse(p.due ?? '') - now;
+  return p.step === 'en_route' && left > -lateAfter ? Math.max(1, Math.ceil(left / 60_000)) : undefined;
+}
+
+/** People on the scene first, then by minutes left, then the others who have set off. */
+export function byArrival<T extends Coming>(people: T[], now: number): T[] {
+  const step = (p: T): number => ['on_scene', 'en_route', 'accepted'].indexOf(p.step);
+  const left = (p: T): number => minutesLeft(p, now) ?? Number.MAX_VALUE;
+  return [...people].sort((a, b) => step(a) - step(b) || left(a) - left(b));
+}
+
+/** Which of those on the way is this person, who has set off; undefined if several are shown alike, by role alone. */
+export function ownAmong<T extends Coming & { person?: string; name?: string }>(people: T[], me: { id: string; name: string } | undefined): T | undefined {
+  const going = people.filter((p) => p.step === 'en_route');
+  const unnamed = going.filter((p) => !p.name);
+  return going.find((p) => (p.person ? p.person === me?.id : p.name === me?.name)) ?? (unnamed.length === 1 ? unnamed[0] : undefined);
+}
+
+/** Metres per second, and the factor from straight-line to road distance, as alerts estimates arrival times. */
+const speeds = { foot: 1.4, ride: 7, drive: 17 } as const;
+const detour = 1.4;
+/** Shorter distances are walked, in metres. */
+const walked = 800;
+
+/** Estimates the means of travel and the minutes between two places. */
+export function estimateTravel(from: Point, to: Point, drives: boolean): { by: keyof typeof speeds; minutes: number } {
+  const metres = distance(from, to);
+  const by = metres <= walked ? 'foot' : drives ? 'drive' : 'ride';
+  return { by, minutes: Math.max(1, Math.round((metres * detour) / speeds[by] / 60)) };
+}

@@ -1,0 +1,19 @@
+import type { Chase } from '../api/api';
+
+type Mark = NonNullable<Chase['marks']>[number];
+
+/** The ring's radius at an instant (ms), in metres. It grows as alerts/chase.go defines. */
+export function radiusOf(c: Chase, now: number): number {
+  return c.radius + (c.speed * Math.max(0, now - Date.parse(c.at))) / 1000;
+}
+
+/** The remaining radius of a searched place at an instant, in metres: it shrinks at the ring's speed. */
+export function holeOf(c: Chase, m: Mark, now: number): number {
+  if (m.seen || !m.since) return 0;
+  return Math.max(0, (m.radius ?? 0) - (c.speed * Math.max(0, now - Date.parse(m.at))) / 1000);
+}
+
+/** Clues that are too far away for their time. */
+export function doubtfulOf(c: Chase | undefined): string[] {
+  return (c?.marks ?? []).filter((m) => m.doubtful).map((m) => m.event);
+}

@@ -1,0 +1,49 @@
+import type { Action, Category, Evidence, Shown } from '../api/api';
+import { isAllowedFor, isDone, isPossible, missingSteps, type Row } from './requiredsteps';
+
+// Which steps and outcomes of its category a person can record for an incident. A phone offers no others.
+
+type Stepped = Extract<Action, { kind: 'stepped' }>;
+type Roles = readonly string[] | undefined;
+
+/** What lies between an incident and an outcome. With neither `barred` nor `first`, one touch reaches it. */
+export interface Way {
+  /** Steps that need no input, and are recorded with the outcome. */
+  along: Stepped[];
+  /** A step that the person's roles cannot record. */
+  barred?: Row | undefined;
+  /** The step to record next, because some step on the way needs a result, a date or evidence. */
+  first?: Row | undefined;
+}
+
+/** A step after the undone ones that must precede it. */
+function chain(i: Shown, c: Category | undefined, row: Row): Row[] {
+  const before = c?.steps?.find((s) => s.id === row.after);
+  return before && !isDone(i, before) ? [...chain(i, c, before), row] : [row];
+}
+
+/** The step as an event, if the outcome leaves nothing to ask about it. */
+function implied(row: Row, needs: readonly string[]): Stepped | undefined {
+  const wanted = needs.find((n) => n.startsWith(`${row.id}=`))?.slice(row.id.length + 1).split('|');
+  const [result, other] = wanted ?? (row.passes?.length ? row.passes : (row.results ?? []).map((r) => r.id));
+  if (other || row.dated || row.evidence?.length) return undefined;
+  return { kind: 'stepped', step: row.id, ...(result ? { result } : {}) };
+}
+
+export function wayTo(code: string, i: Shown, c: Category | undefined, roles: Roles): Way {
+  const rows = [...new Set(missingSteps(i, c, code).flatMap((row) => chain(i, c, row)))];
+  const barred = rows.filter((row) => !isAllowedFor(row, roles)).pop();
+  if (barred) return { along: [], barred };
+  const needs = c?.codes?.find((k) => k.id === code)?.needs ?? [];
+  const along = rows.flatMap((row) => implied(row, needs) ?? []);
+  return along.length === rows.length ? { along } : { along: [], first: rows[0] };
+}
+
+/** The steps that the person can record now. */
+export const stepsFor = (i: Shown, c: Category | undefined, roles: Roles): Row[] => (c?.steps ?? []).filter((row) => isAllowedFor(row, roles) && isPossible(i, c, row));
+
+/** The kinds of evidence that the category requires and the incident does not have yet. */
+export const lackingEvidence = (i: Shown): Evidence['kind'][] => (i.lacks ?? []).filter((m) => m.startsWith('evidence: ')).map((m) => m.slice('evidence: '.length) as Evidence['kind']);
+
+/** Whether the incident has everything that the outcome requires. */
+export const isComplete = (code: string, i: Shown, c: Category | undefined): boolean => !missingSteps(i, c, code).length && !lackingEvidence(i).length;

@@ -1,0 +1,60 @@
+import type { Referral, Shown, Step } from '../api/api';
+import { isClosed } from '../county/county.svelte';
+
+/** One person's participation in an incident. */
+export interface Participation {
+  /** The latest answer, such as accepted, declined or en_route; absent before the first. */
+  step?: Step;
+  assigned: boolean;
+  /** Identifies the assignment that the person has not answered. There is no step then: an earlier answer does not count. */
+  order?: string;
+}
+
+/**
+ * Finds the person's own participation. The public side receives it as `mine`; people who handle incidents receive
+ * everybody's answers and assignments, their own among them.
+ */
+export function participationOf(i: Shown, person: string | undefined): Participation {
+  const step = i.mine?.step ?? i.answers?.find((a) => a.person === person)?.step;
+  const assigned = i.mine?.assigned ?? i.assigned?.some((a) => a.person === person) ?? false;
+  // A station of an earlier release does not name the order.
+  const order = i.mine?.order ?? i.assigned?.find((a) => a.person === person)?.order ?? (assigned && !step ? 'first' : undefined);
+  if (order) return { assigned, order };
+  return step ? { step, assigned } : { assigned };
+}
+
+/** Whether only the schedule of rounds assigned the person: that is the day's work, and no order. */
+export function isRoutine(i: Shown, person: string | undefined): boolean {
+  const own = i.assigned?.filter((a) => a.person === person) ?? [];
+  return i.mine?.routine ?? (own.length > 0 && own.every((a) => !a.by));
+}
+
+/** What was referred to the person's department and is not past; the one that still waits for its answer first. */
+export function referredToMe(i: Shown): Referral | undefined {
+  const own = (i.departments ?? []).filter((d) => d.mine && !d.past);
+  return own.find((d) => d.step !== 'answered') ?? own[0];
+}
+
+/** Whether the person is committed to the incident: assigned, or responding by their own answer. */
+export function isCommitted(p: Participation): boolean {
+  return p.step ? p.step !== 'declined' && p.step !== 'released' : p.assigned;
+}
+
+/** Whether the person is on the way to an open alarm, or there. Stations then share the position with dispatchers. */
+export function isUnderWay(incidents: Iterable<Shown>, person: string | undefined): boolean {
+  return [...incidents].some((i) => {
+    const { step } = participationOf(i, person);
+    return i.alarm?.open && (step === 'accepted' || step === 'en_route' || step === 'on_scene');
+  });
+}
+
+/**
+ * Whether nothing more is expected of the person: the incident is closed, or its alarm has ended and they were not
+ * assigned since. A department is also asked for what is left to do after an alarm.
+ */
+export function isOver(i: Shown, person: string | undefined): boolean {
+  const ended = i.alarm?.ended_at;
+  if (isClosed(i)) return true;
+  if (!ended || i.alarm.open || referredToMe(i) || i.mine?.after_alarm) return false;
+  return !i.assigned?.some((a) => a.person === person && Date.parse(a.at) > Date.parse(ended));
+}
