@@ -11,6 +11,7 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
+	"hivemesh/cluster/retry"
 	"hivemesh/cluster/trust"
 	"hivemesh/cluster/wire"
 )
@@ -18,16 +19,16 @@ import (
 const (
 	// peersEvery is how often the list of peers is read; Wake reads it at once.
 	peersEvery = time.Second
-	// firstRetry and lastRetry bound the pause before a peer is dialled again: a restarted neighbour is connected
-	// quickly, and one that is off for the night costs a small packet every 5 s.
-	firstRetry = 200 * time.Millisecond
-	lastRetry  = 5 * time.Second
 	// writtenAtOnce is to how many streams an alarm is written by whoever raised it, the first of Peers. The writers of the
 	// others are woken after that and share the work: a write takes some 20 µs.
 	writtenAtOnce = 8
 	// MaxCast is the maximum length of soft state in bytes, so that it never delays an alarm behind it for long.
 	MaxCast = 32 << 10
 )
+
+// redial is the pause before a peer is dialled again: a restarted neighbour is connected quickly, and one that is off for the
+// night costs a small packet every 5 s.
+var redial = retry.Backoff{First: 200 * time.Millisecond, Longest: 5 * time.Second}
 
 // Peer is a station and the address of its mesh port, host:port.
 type Peer struct {

@@ -107,7 +107,7 @@ func (k *link) downFor(now time.Time) time.Duration {
 }
 
 func (k *link) run() {
-	pause := firstRetry
+	pause := redial.First
 	for k.ctx.Err() == nil {
 		k.mu.Lock()
 		addr := k.addr
@@ -116,17 +116,17 @@ func (k *link) run() {
 		if err == nil {
 			since := time.Now()
 			err = k.useStream(c)
-			if time.Since(since) > lastRetry {
-				pause = firstRetry
+			if time.Since(since) > redial.Longest {
+				pause = redial.First
 			}
 		}
 		k.l.cfg.Log.Debug("stream ended or could not be opened", zap.String("to", string(k.peer)), zap.Error(err))
 		select {
 		case <-k.ctx.Done():
 		case <-k.dialNow:
-			pause = firstRetry
+			pause = redial.First
 		case <-time.After(pause/2 + rand.N(pause)): // jittered, so that peers of a restarted station do not all return at once
-			pause = min(2*pause, lastRetry)
+			pause = redial.Next(pause)
 		}
 	}
 }

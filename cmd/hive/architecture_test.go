@@ -22,6 +22,7 @@ var allowedImports = map[string][]string{
 	"ui":                {},
 	"cluster/wire":      {"alerts"},
 	"cluster/memnet":    {},
+	"cluster/retry":     {},
 	"cluster/trust":     {"alerts", "cluster/wire", "cluster/disk"},
 	"cluster/gossip":    {"alerts", "cluster/wire", "cluster/trust", "cluster/disk", "cluster/gossip/internal/rollcall"},
 	"cluster/disk":      {},
@@ -126,6 +127,9 @@ var allowedImports = map[string][]string{
 	"cluster/gossip/internal/rollcall": {"alerts"},
 }
 
+// anywhere is the package that all may import, except alerts: see TestRulesArePure.
+const anywhere = "cluster/retry"
+
 // impurePackages are packages of the standard library with effects outside the process, or with state for all of it.
 var impurePackages = []string{"context", "database", "embed", "expvar", "io/fs", "log", "math/rand", "net", "os", "plugin",
 	"runtime", "sync", "syscall", "testing", "unsafe"}
@@ -186,7 +190,7 @@ func TestImportsRunOneWay(t *testing.T) {
 			continue
 		}
 		for _, path := range p.Imports {
-			if ours, is := strings.CutPrefix(path, module); is && !slices.Contains(may, ours) {
+			if ours, is := strings.CutPrefix(path, module); is && ours != anywhere && !slices.Contains(may, ours) {
 				t.Errorf("%s must not import %s", p.name(), ours)
 			}
 		}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/cluster/retry"
 	"hivemesh/node/api"
 	"hivemesh/node/client"
 )
@@ -37,14 +38,15 @@ const (
 	// patience is how long a refused or failed request is repeated: the event before it may not have arrived yet, or a link
 	// may be cut.
 	patience = 30 * time.Minute
-	// delays between these attempts
-	firstAgain, lastAgain = 200 * time.Millisecond, 10 * time.Second
 	// maxRedone is how often a decision is made again after the record refused it.
 	maxRedone = 5
 	// tokenLife is how long a token is used; sessions last twelve hours.
 	tokenLife  = 10 * time.Hour
 	recordWait = 3 * time.Second // for the record, before continuing with other incidents
 )
+
+// repeat is the wait before a refused or failed request is made again.
+var repeat = retry.Backoff{First: 200 * time.Millisecond, Longest: 10 * time.Second}
 
 // Result is the outcome of a replay.
 type Result struct {
@@ -223,8 +225,8 @@ func (p *runner) retryLater(sc *incidentRun, d Action, why string) bool {
 		return p.fail(sc, d, why)
 	}
 	p.out.Retries[why]++
-	sc.at = now + p.scaled(min(lastAgain, firstAgain<<min(sc.tries, 10)))
 	sc.tries++
+	sc.at = now + p.scaled(repeat.After(sc.tries))
 	return true
 }
 

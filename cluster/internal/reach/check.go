@@ -44,7 +44,7 @@ func (c *Checker) checkIfDue() {
 		return
 	}
 	c.mu.Lock()
-	c.checked, c.due = time.Now(), time.Now().Add(lastRecheck)
+	c.checked, c.due = time.Now(), time.Now().Add(recheck.Longest)
 	c.mu.Unlock()
 	wait := c.check(asked)
 	c.mu.Lock()
@@ -58,7 +58,7 @@ func (c *Checker) check(asked []gossip.Member) time.Duration {
 	before, req := c.State(), c.request()
 	reports := c.askAll(asked, req, before.Reach == gossip.ReachUnknown && !c.post)
 	if len(reports) == 0 || c.ctx.Err() != nil {
-		c.pause = min(max(2*c.pause, lookEvery), lastRetry)
+		c.pause = askAgain.Next(c.pause)
 		return c.pause
 	}
 	addr, reach, tried := verdict(reports, c.post, before.Addr), gossip.ReachDirect, []string(nil)
@@ -80,16 +80,16 @@ func (c *Checker) check(asked []gossip.Member) time.Duration {
 	c.set(addr, reach)
 	switch {
 	case reach == before.Reach && addr == before.Addr && reach == gossip.ReachRelayed:
-		c.pause = min(max(2*c.pause, firstRecheck), lastRecheck)
+		c.pause = recheck.Next(c.pause)
 	case reach == gossip.ReachRelayed:
 		c.cfg.Log.Info("this station cannot be dialled; it is reached through relays", zap.Strings("tried", tried))
-		c.pause = firstRecheck
+		c.pause = recheck.First
 	default:
 		if reach != before.Reach || addr != before.Addr {
 			c.cfg.Log.Info("this station can be dialled", zap.String("at", addr))
 		}
 		c.pause = 0
-		return lastRecheck
+		return recheck.Longest
 	}
 	return c.pause
 }

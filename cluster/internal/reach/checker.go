@@ -11,6 +11,7 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/cluster/gossip"
+	"hivemesh/cluster/retry"
 	"hivemesh/cluster/trust"
 )
 
@@ -20,12 +21,13 @@ const (
 	// lookupEvery is how often an advertised name is resolved: a post on home broadband has a changing address.
 	lookupEvery   = 30 * time.Second
 	lookupTimeout = 5 * time.Second
-	// The time between checks doubles from firstRecheck after each change of the verdict, up to lastRecheck. A check costs
-	// some 20 KB.
-	firstRecheck = 30 * time.Second
-	lastRecheck  = 30 * time.Minute
-	// lastRetry is the longest pause after a check that nobody answered.
-	lastRetry = time.Minute
+)
+
+var (
+	// recheck is the time between checks, which starts anew after each change of the verdict. A check costs some 20 KB.
+	recheck = retry.Backoff{First: 30 * time.Second, Longest: 30 * time.Minute}
+	// askAgain is the pause after a check that nobody answered.
+	askAgain = retry.Backoff{First: lookEvery, Longest: time.Minute}
 )
 
 // Config configures a Checker. Its functions must not block.
@@ -123,7 +125,7 @@ func (c *Checker) Wake() {
 func (c *Checker) Doubt() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.checkSoonLocked(firstRecheck)
+	c.checkSoonLocked(recheck.First)
 }
 
 // checkSoonLocked makes a check due at most gap after the last one began.

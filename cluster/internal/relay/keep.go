@@ -10,6 +10,7 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
+	"hivemesh/cluster/retry"
 	"hivemesh/cluster/trust"
 )
 
@@ -20,15 +21,16 @@ const (
 	slowDial = 2 * time.Second
 	// otherAddrTimeout bounds a dial of any but a relay's likeliest address.
 	otherAddrTimeout = 2 * time.Second
-	// The pause before a relay is dialled again doubles from firstRetry: up to lastRetryAlone for a station without a
-	// link, else up to lastRetry.
-	firstRetry     = 500 * time.Millisecond
-	lastRetryAlone = 2 * time.Second
-	lastRetry      = 5 * time.Second
 	// directFor is how long a connection stays that was dialled before the links stood: a short exchange ends by itself.
 	directFor = 3 * time.Second
 	// spareFor is how long a link stays that is no longer wanted: closing it breaks its streams.
 	spareFor = time.Minute
+)
+
+// The pause before a relay is dialled again, for a station that has a link and for one that has none.
+var (
+	redial      = retry.Backoff{First: 500 * time.Millisecond, Longest: 5 * time.Second}
+	redialAlone = retry.Backoff{First: 500 * time.Millisecond, Longest: 2 * time.Second}
 )
 
 var (
@@ -94,10 +96,10 @@ func (u *uplink) note(l *link) {
 // reconcile dials the best relays that may answer, until enough are linked or being dialled, and ends spare links.
 func (m *Mesh) reconcile(uplinks map[alerts.StationID]*uplink, outcomes chan<- outcome) {
 	relays, missing := m.cfg.Relays()
-	longest := lastRetryAlone
+	pause := redialAlone
 	for _, u := range uplinks {
 		if u.link != nil {
-			longest = lastRetry
+			pause = redial
 		}
 	}
 	now := time.Now()
@@ -110,7 +112,7 @@ func (m *Mesh) reconcile(uplinks map[alerts.StationID]*uplink, outcomes chan<- o
 			u = &uplink{}
 			uplinks[r.Station] = u
 		}
-		if !u.running && now.Sub(u.since) >= u.pause(longest) {
+		if !u.running && now.Sub(u.since) >= pause.After(u.failures) {
 			u.running, u.since = true, now
 			addr, within := u.nextAddr(r.Addrs)
 			m.wg.Go(func() { m.dial(r.Station, addr, within, u, outcomes) })
@@ -134,14 +136,6 @@ func (u *uplink) nextAddr(addrs []string) (string, time.Duration) {
 		return others[u.failures/2%len(others)], otherAddrTimeout
 	}
 	return addrs[0], deadAfter
-}
-
-// pause returns how long to wait after the last failure.
-func (u *uplink) pause(longest time.Duration) time.Duration {
-	if u.failures == 0 {
-		return 0
-	}
-	return min(firstRetry<<min(u.failures-1, 10), longest)
 }
 
 // dial makes a link and runs it until it ends.

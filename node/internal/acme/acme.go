@@ -26,6 +26,7 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/cluster/disk"
+	"hivemesh/cluster/retry"
 )
 
 // Files in Config.Dir.
@@ -36,10 +37,6 @@ const (
 )
 
 const (
-	// firstRetry is the wait after a failed order; it doubles up to lastRetry. Let's Encrypt allows five failed checks
-	// of a name in an hour, and one attempt can fail two.
-	firstRetry = 20 * time.Minute
-	lastRetry  = 12 * time.Hour
 	// offlineRetry is the wait if the authority could not be reached, which counts against no limit.
 	offlineRetry = 5 * time.Minute
 	// longestRetryAfter limits the wait that an authority can ask for.
@@ -52,6 +49,10 @@ const (
 	// longestSleep limits one sleep, since the clock may be set meanwhile.
 	longestSleep = time.Hour
 )
+
+// reorder is the wait after a failed order. Let's Encrypt allows five failed checks of a name in an hour, and one attempt can
+// fail two.
+var reorder = retry.Backoff{First: 20 * time.Minute, Longest: 12 * time.Hour}
 
 // Settings are what the operator chooses.
 type Settings struct {
@@ -159,7 +160,7 @@ func (m *Manager) step(ctx context.Context) time.Duration {
 		m.state.Attempt = now
 	}
 	if old == nil && m.state.Problem == "" { // the certificate was lost: do not stay without one for all of issueGap
-		m.state.Wait = min(m.state.Wait, firstRetry)
+		m.state.Wait = min(m.state.Wait, reorder.First)
 	}
 	allowed := !now.Before(m.state.Attempt.Add(m.state.Wait))
 	if allowed {
@@ -214,7 +215,7 @@ func (m *Manager) attempt(ctx context.Context, old *x509.Certificate) {
 
 // backoff returns the wait after an order fails that follows so many failed ones.
 func backoff(failures int) time.Duration {
-	wait := min(firstRetry<<min(max(failures, 0), 10), lastRetry)
+	wait := reorder.After(max(failures, 0) + 1)
 	return wait + rand.N(wait/8)
 }
 

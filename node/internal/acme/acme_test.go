@@ -145,7 +145,7 @@ func TestFailedChecksBackOffAcrossRestarts(t *testing.T) {
 		p.warns("could not verify "+name, "dns-01: No TXT records", "name servers")
 		wait = p.after(time.Second, 1, "after the wait")
 	}
-	if wait = p.after(-400*day, 0, "after the clock was set back"); wait > 2*lastRetry {
+	if wait = p.after(-400*day, 0, "after the clock was set back"); wait > 2*reorder.Longest {
 		t.Errorf("it waits %s", wait)
 	}
 	p.mendHook()
@@ -187,7 +187,7 @@ func TestOtherCertificatesAreReplaced(t *testing.T) {
 	}
 
 	p.leaf = nil
-	p.after(firstRetry, 1, "after the certificate was lost")
+	p.after(reorder.First, 1, "after the certificate was lost")
 	p.warns()
 }
 

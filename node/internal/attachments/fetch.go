@@ -31,7 +31,7 @@ func (a *Store) fetchLater(i *alerts.Incident, h alerts.Hash, ref attachmentRef)
 
 // checkLater checks an incident, and shows it anew, once the disk gives its attachments.
 func (a *Store) checkLater(i *alerts.Incident) {
-	a.tasks.schedule(checkKey(i.ID), attachmentRetryMin, func(context.Context) error {
+	a.tasks.schedule(checkKey(i.ID), attachmentRetry.First, func(context.Context) error {
 		if !a.recall(i.ID) {
 			return errors.New("the disk does not give the attachments")
 		}

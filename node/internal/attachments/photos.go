@@ -11,13 +11,11 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/media"
+	"hivemesh/cluster/retry"
 	"hivemesh/node/api"
 )
 
 const (
-	// A photo that no reachable station has is requested again after photoRetryMin; the wait doubles up to
-	// photoRetryMax, to save traffic during long partitions.
-	photoRetryMin, photoRetryMax = 2 * time.Second, 5 * time.Minute
 	// photoTimeout limits one attempt: the biggest photo at 100 kbit/s. One that is unavailable ends it much sooner.
 	photoTimeout = 3 * time.Minute
 	// sweepEvery is how often unreferenced photos and attachments are deleted.
@@ -25,6 +23,10 @@ const (
 	// firstPhotoSweep is how long after its start a station first looks for photos that it may not hold. It has found the posts by then.
 	firstPhotoSweep = time.Minute
 )
+
+// photoRetry is the wait before a photo that no reachable station has is requested again. It grows long, to save traffic during
+// long partitions.
+var photoRetry = retry.Backoff{First: 2 * time.Second, Longest: 5 * time.Minute}
 
 // photos tracks which incidents name which photo or voice message. The posts and centres that follow a cell fetch each one as
 // soon as an event names it, so that it survives the loss of the station that took it. Other stations fetch one when somebody
@@ -39,7 +41,7 @@ type photos struct {
 }
 
 func newPhotos(a *Store) *photos {
-	p := &photos{store: a, tasks: newRetryQueue(1, photoRetryMin, photoRetryMax, photoTimeout), named: map[alerts.Hash][]alerts.IncidentID{}}
+	p := &photos{store: a, tasks: newRetryQueue(1, photoRetry, photoTimeout), named: map[alerts.Hash][]alerts.IncidentID{}}
 	p.tasks.cleanup = a.SweepPhotos
 	return p
 }

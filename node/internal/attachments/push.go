@@ -175,7 +175,7 @@ func (a *Store) keep(ctx context.Context) {
 				for _, d := range list {
 					a.keepLater(d)
 				}
-				wait = attachmentRetryMax
+				wait = attachmentRetry.Longest
 				break
 			}
 			list = list[len(now):]

@@ -10,15 +10,16 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/cluster/retry"
 )
 
 // retryQueue runs tasks that need other stations, one per hash, and retries each until it succeeds.
 type retryQueue struct {
-	parallel         int           // tasks running at once
-	minWait, maxWait time.Duration // first and longest wait after a failure
-	timeout          time.Duration // limits one attempt, so that a task without reachable stations does not delay others
-	cleanupEvery     time.Duration // how often cleanup is called
-	cleanup          func()
+	parallel     int           // tasks running at once
+	backoff      retry.Backoff // the wait after a failure
+	timeout      time.Duration // limits one attempt, so that a task without reachable stations does not delay others
+	cleanupEvery time.Duration // how often cleanup is called
+	cleanup      func()
 
 	wake chan struct{}
 	stop context.CancelFunc
@@ -70,9 +71,9 @@ func (q *retryQueue) close() error {
 	return nil
 }
 
-func newRetryQueue(parallel int, minWait, maxWait, within time.Duration) *retryQueue {
+func newRetryQueue(parallel int, backoff retry.Backoff, within time.Duration) *retryQueue {
 	return &retryQueue{
-		parallel: parallel, minWait: minWait, maxWait: maxWait, timeout: within, cleanupEvery: sweepEvery, cleanup: func() {},
+		parallel: parallel, backoff: backoff, timeout: within, cleanupEvery: sweepEvery, cleanup: func() {},
 		wake: make(chan struct{}, 1), done: make(chan struct{}), tasks: map[alerts.Hash]*retryTask{},
 		waiting: taskHeap{before: func(a, b *retryTask) bool { return a.next.Before(b.next) }},
 		ready: taskHeap{before: func(a, b *retryTask) bool {
@@ -85,7 +86,7 @@ func newRetryQueue(parallel int, minWait, maxWait, within time.Duration) *retryQ
 func (q *retryQueue) schedule(h alerts.Hash, after time.Duration, do func(context.Context) error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	job := &retryTask{hash: h, do: do, next: time.Now().Add(after), wait: q.minWait}
+	job := &retryTask{hash: h, do: do, next: time.Now().Add(after), wait: q.backoff.First}
 	if old := q.tasks[h]; old != nil && old.busy {
 		job.busy = true // never two at once for one hash: the older might finish last
 	} else {
@@ -132,17 +133,14 @@ func (q *retryQueue) run(ctx context.Context) {
 			wg.Go(func() { q.runTask(ctx, job) })
 			continue
 		}
-		timer := time.NewTimer(wait)
 		select {
 		case <-ctx.Done():
-			timer.Stop()
 			return
 		case <-q.wake:
-		case <-timer.C:
+		case <-time.After(wait):
 		case <-cleanup.C:
 			q.cleanup()
 		}
-		timer.Stop()
 	}
 }
 
@@ -172,7 +170,7 @@ func (q *retryQueue) nextTask() (job *retryTask, wait time.Duration) {
 	if q.busy < q.parallel && q.waiting.Len() > 0 {
 		return nil, q.waiting.tasks[0].next.Sub(now)
 	}
-	return nil, q.maxWait // the first task to finish wakes run
+	return nil, q.backoff.Longest // the first task to finish wakes run
 }
 
 func (q *retryQueue) runTask(ctx context.Context, job *retryTask) {
@@ -190,7 +188,7 @@ func (q *retryQueue) runTask(ctx context.Context, job *retryTask) {
 	case err == nil:
 		delete(q.tasks, job.hash)
 	default:
-		job.busy, job.next, job.wait = false, time.Now().Add(job.wait), min(2*job.wait, q.maxWait)
+		job.busy, job.next, job.wait = false, time.Now().Add(job.wait), q.backoff.Next(job.wait)
 		heap.Push(&q.waiting, job)
 	}
 }

@@ -15,7 +15,7 @@ import (
 func TestFetchingALostDocumentBacksOff(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		tries, back, found := 0, time.Now().Add(time.Hour), time.Time{}
-		e := newRetryQueue(attachmentParallel, attachmentRetryMin, attachmentRetryMax, attachmentTimeout)
+		e := newRetryQueue(attachmentParallel, attachmentRetry, attachmentTimeout)
 		e.start()
 		e.schedule(alerts.Hash{1}, 0, withBackoff(func(context.Context) error {
 			tries++

@@ -13,6 +13,7 @@ import (
 	"golang.org/x/sync/singleflight"
 
 	"hivemesh/alerts"
+	"hivemesh/cluster/retry"
 	"hivemesh/cluster/trust"
 	"hivemesh/cluster/wire"
 	"hivemesh/node/api"
@@ -23,9 +24,6 @@ import (
 )
 
 const (
-	// An attachment that is to be here is asked for again after attachmentRetryMin, then after twice as long each time, up to
-	// attachmentRetryMax: somebody searches without knowing for whom.
-	attachmentRetryMin, attachmentRetryMax = 250 * time.Millisecond, 30 * time.Second
 	// attachmentTimeout limits one attempt to fetch an attachment.
 	attachmentTimeout = 20 * time.Second
 	// attachmentParallel limits how many attachments are fetched at once.
@@ -37,6 +35,10 @@ const (
 	// orphanTTL is how long an attachment is kept whose incident is not known here: its post may be out of reach for weeks.
 	orphanTTL = 30 * 24 * time.Hour
 )
+
+// attachmentRetry is the wait before a missing attachment is asked for again. It stays short: somebody searches without knowing
+// for whom.
+var attachmentRetry = retry.Backoff{First: 250 * time.Millisecond, Longest: 30 * time.Second}
 
 // Store keeps what people wrote of incidents, as far as this station may hold it: by the rules for texts, descriptions
 // of missing persons at every station while the alarm is open, caller details at posts, centres and the station that took the
@@ -100,7 +102,7 @@ func New(cfg Config) *Store {
 	a := &Store{
 		self: cfg.Self, peer: cfg.Peer, texts: cfg.Texts, media: cfg.Media, keyring: cfg.Keyring, county: cfg.County, view: cfg.View,
 		archive: cfg.Archive, durability: cfg.Durability, log: cfg.Log,
-		tasks:  newRetryQueue(attachmentParallel, attachmentRetryMin, attachmentRetryMax, attachmentTimeout),
+		tasks:  newRetryQueue(attachmentParallel, attachmentRetry, attachmentTimeout),
 		stored: map[alerts.Hash]*storedAttachment{}, of: map[alerts.IncidentID]map[alerts.Hash]*storedAttachment{},
 		refs:      map[alerts.IncidentID]map[alerts.Hash]attachmentRef{},
 		progress:  map[alerts.IncidentID]*progress{},

@@ -62,7 +62,7 @@ func TestAStationStartsWithoutACertificateAndGetsOneFromTheCounty(t *testing.T) 
 		}
 
 		mesh.post.Store(keeper("hancun-post", "police_post", authority, &line{}))
-		time.Sleep(2 * certificateRetryMax)
+		time.Sleep(2 * certificateRetry.Longest)
 		first := k.Shown()
 		if first == nil {
 			t.Fatalf("the post is back, and the village warns %q", k.monitor.Warnings())

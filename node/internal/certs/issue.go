@@ -25,6 +25,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/disk"
 	"hivemesh/cluster/gossip"
+	"hivemesh/cluster/retry"
 	"hivemesh/cluster/trust"
 	"hivemesh/cluster/wire"
 	"hivemesh/node/internal/config"
@@ -37,12 +38,12 @@ const (
 	// certificateRefresh is how often a station asks for a newer certificate. Ordinary ones are renewed a month
 	// before they expire.
 	certificateRefresh = 12 * time.Hour
-	// certificateRetry is the wait after no station had a certificate; it doubles up to certificateRetryMax. A
-	// handshake costs 3 KB, so a county without certificates costs each station a megabyte a day.
-	certificateRetry    = 15 * time.Second
-	certificateRetryMax = 15 * time.Minute
-	certificateAskMax   = 4 // stations asked per round
+	certificateAskMax  = 4 // stations asked per round
 )
+
+// certificateRetry is the wait after no station had a certificate. A handshake costs 3 KB, so a county without certificates
+// costs each station a megabyte a day.
+var certificateRetry = retry.Backoff{First: 15 * time.Second, Longest: 15 * time.Minute}
 
 var errNoCertificateForStation = errors.New("no certificate is stored here for this station")
 
@@ -122,9 +123,9 @@ func (k *Keeper) AsksTheCounty() bool {
 
 // keepCertificateNew requests this station's certificate and the web authority's root periodically until ctx ends.
 func (k *Keeper) keepCertificateNew(ctx context.Context) {
-	again, first, longest := certificateRetry, 0, certificateRetryMax
+	backoff, failures := certificateRetry, 0
 	if !k.AsksTheCounty() {
-		longest = certificateRefresh // only the root certificate is requested, and that is not urgent
+		backoff.Longest = certificateRefresh // only the root certificate is requested, and that is not urgent
 	}
 	for wait := time.Second; ; {
 		select {
@@ -132,13 +133,14 @@ func (k *Keeper) keepCertificateNew(ctx context.Context) {
 			return
 		case <-time.After(wait):
 		}
-		if err := k.requestCertificate(ctx, first); err != nil {
+		if err := k.requestCertificate(ctx, failures*certificateAskMax); err != nil {
 			k.certificate.setCountyErr(err)
 			k.log.Debug("no station issued a certificate; retrying", zap.Error(err))
-			wait, again, first = again, min(2*again, longest), first+certificateAskMax
+			failures++
+			wait = backoff.After(failures)
 		} else {
 			k.certificate.setCountyErr(nil)
-			wait, again, first = certificateRefresh, certificateRetry, 0
+			wait, failures = certificateRefresh, 0
 		}
 		wait += mrand.N(wait / 4)
 	}

@@ -13,6 +13,7 @@ import (
 	"hivemesh/cluster"
 	"hivemesh/cluster/gossip"
 	"hivemesh/cluster/mapfile"
+	"hivemesh/cluster/retry"
 	"hivemesh/node/api"
 )
 
@@ -24,21 +25,20 @@ const (
 	mapCheckDelay = time.Minute
 	// mapCheckValid is how long a check stands, even if other stations report damage.
 	mapCheckValid = time.Hour
-	// A map that no reachable station has is requested again after retryMin; the wait doubles up to retryMax.
-	retryMin, retryMax = 2 * time.Second, 5 * time.Minute
 )
+
+// refetch is the wait before a map that no reachable station has is requested again.
+var refetch = retry.Backoff{First: 2 * time.Second, Longest: 5 * time.Minute}
 
 func (m *Keeper) run(ctx context.Context) {
 	for {
-		timer := time.NewTimer(m.ensureMap(ctx))
+		wait := m.ensureMap(ctx)
 		select {
 		case <-ctx.Done():
-			timer.Stop()
 			return
 		case <-m.wake:
-		case <-timer.C:
+		case <-time.After(wait):
 		}
-		timer.Stop()
 	}
 }
 
@@ -154,9 +154,9 @@ func (m *Keeper) retryAfter(ctx context.Context, now alerts.MapVersion, err erro
 		if ctx.Err() == nil {
 			signal(m.wake) // the directory names another map
 		}
-		return retryMax
+		return refetch.Longest
 	}
-	m.retryWait = min(max(2*m.retryWait, retryMin), retryMax)
+	m.retryWait = refetch.Next(m.retryWait)
 	text := fmt.Sprintf("the county's base map (%d MB) has not been fetched yet: %v", now.Bytes>>20+1, err)
 	if errors.Is(err, mapfile.ErrNotHere) {
 		m.lacking.Store(&now)

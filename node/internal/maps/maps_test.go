@@ -109,7 +109,7 @@ func TestTheOldMapIsDrawnUntilTheNewOneHasArrived(t *testing.T) {
 		s.after(time.Second)
 		autumn := s.set("autumn") // and the other post is cut off
 
-		const most = 20 // the wait doubles up to retryMax
+		const most = 20 // the wait doubles up to refetch.Longest
 		if asked, announces := s.after(time.Hour); asked < 2 || asked > most || announces != spring {
 			t.Errorf("in an hour it asked %d times, and announces %v", asked, announces)
 		}
@@ -121,7 +121,7 @@ func TestTheOldMapIsDrawnUntilTheNewOneHasArrived(t *testing.T) {
 		}
 
 		s.offer("autumn")
-		_, announces := s.after(retryMax)
+		_, announces := s.after(refetch.Longest)
 		if m, w := s.BaseMap(), s.Monitor.Warnings(); announces != autumn || !m.Here || m.Before != nil || len(w) > 0 {
 			t.Errorf("once the post is back: it announces %v, screens are told %+v, the operator %q", announces, m, w)
 		}

@@ -12,11 +12,10 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/media"
+	"hivemesh/cluster/retry"
 )
 
 const (
-	// Recordings that no reachable station has are requested again after retryMin; the wait doubles up to retryMax.
-	retryMin, retryMax = 2 * time.Second, 30 * time.Minute
 	// maxFailures ends an attempt. A box that is cut off, or whose county has lost the files, would otherwise pay for a
 	// hundred searches each time.
 	maxFailures = 3
@@ -25,6 +24,9 @@ const (
 	// checkInterval is how often the files are verified against their hashes: memory cards decay.
 	checkInterval = 24 * time.Hour
 )
+
+// refetch is the wait before recordings that no reachable station has are requested again.
+var refetch = retry.Backoff{First: 2 * time.Second, Longest: 30 * time.Minute}
 
 // attempts is what run remembers of failed fetches.
 type attempts struct {
@@ -112,7 +114,7 @@ func (l *Library) fetch(ctx context.Context, missing []alerts.Recording, tried *
 			failed++
 		}
 	}
-	tried.wait = min(max(2*tried.wait, retryMin), retryMax)
+	tried.wait = refetch.Next(tried.wait)
 	tried.next = time.Now().Add(tried.wait)
 }
 

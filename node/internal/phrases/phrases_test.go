@@ -207,7 +207,7 @@ func TestAMissingOrDamagedFileIsFetchedWithPatience(t *testing.T) {
 			t.Errorf("asked %d times in six hours, and warns %q", s.asked, s.warnings())
 		}
 		s.offer(what)
-		time.Sleep(retryMax)
+		time.Sleep(refetch.Longest)
 		synctest.Wait()
 		s.says("once another station has it", "fire", "", what)
 		if w := s.warnings(); len(w) > 0 {

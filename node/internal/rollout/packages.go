@@ -13,15 +13,15 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/mapfile"
+	"hivemesh/cluster/retry"
 	"hivemesh/node/release"
 )
 
-const (
-	// A package that nobody hands out is asked for again after retryMin; the wait doubles up to retryMax.
-	retryMin, retryMax = 2 * time.Second, 5 * time.Minute
-	// recheckGap is the least time between two checks of complete packages, whatever other stations report.
-	recheckGap = time.Minute
-)
+// refetch is the wait before a package that nobody hands out is asked for again.
+var refetch = retry.Backoff{First: 2 * time.Second, Longest: 5 * time.Minute}
+
+// recheckGap is the least time between two checks of complete packages, whatever other stations report.
+const recheckGap = time.Minute
 
 // packages keeps the wanted packages complete on this station's disk, and deletes the others.
 type packages struct {
@@ -98,18 +98,19 @@ func (p *packages) lack(list []mapfile.Name) state {
 }
 
 func (p *packages) run(ctx context.Context) {
-	var retry <-chan time.Time
-	for wait := retryMin; ; {
+	var again <-chan time.Time
+	for wait := refetch.First; ; {
 		select {
 		case <-ctx.Done():
 			return
 		case <-p.wake:
-			wait = retryMin
-		case <-retry:
-			wait = min(2*wait, retryMax)
+			wait = refetch.First
+		case <-again:
+			wait = refetch.Next(wait)
 		}
-		if retry = nil; !p.fetch(ctx) {
-			retry = time.After(wait/2 + rand.N(wait)) // a post serves four at a time, and hundreds began together
+		again = nil
+		if !p.fetch(ctx) {
+			again = time.After(wait/2 + rand.N(wait)) // a post serves four at a time, and hundreds began together
 		}
 	}
 }

@@ -9,16 +9,18 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
+	"hivemesh/cluster/retry"
 )
 
 const (
 	// turnTime is how long a station has to say how its turn ended: to install, stand its trial, go back and find the county again.
 	turnTime = 30 * time.Minute
-	// A station that passed its turn gets the next after restMin, doubling up to restMax: every turn is on the record.
-	restMin, restMax = 30 * time.Second, time.Hour
 	// batchTime is how long outcomes that nothing waits for are gathered.
 	batchTime = 10 * time.Second
 )
+
+// nextTurn is the wait before a station that passed its turn gets another: every turn is on the record.
+var nextTurn = retry.Backoff{First: 30 * time.Second, Longest: time.Hour}
 
 // candidate is a station as the coordinator knows it.
 type candidate struct {
@@ -173,7 +175,7 @@ func (c *coordinator) notePasses(outcomes []alerts.UpgradeOutcome) {
 			delete(c.rests, o.Station)
 			continue
 		}
-		took := min(max(2*c.rests[o.Station].took, restMin), restMax)
+		took := nextTurn.Next(c.rests[o.Station].took)
 		c.rests[o.Station] = rest{time.Now().Add(took), took}
 	}
 }

@@ -112,7 +112,7 @@ func TestAModemRecovers(t *testing.T) {
 				}
 			}
 			c.broken(p.module, false)
-			pass(longestRetry + commandTimeout)
+			pass(recheck.Longest + commandTimeout)
 			p.net.Phone(gao).Send(station, "1")
 			p.wantTexts(t, Text{From: "+86" + gao, Body: "1"})
 			if err := p.Fault(); err != nil {
@@ -222,7 +222,7 @@ func TestAModuleLeftAtThePromptIsFreed(t *testing.T) {
 		port, _ := p.module.Open()
 		_, _ = io.WriteString(port, "ATD"+gao+";\rAT+CMGS=19\r0011")
 		p.start(t, p.module.Open)
-		pass(firstRetry)
+		pass(recheck.First)
 		if _, rings := p.net.Phone(gao).Ringing(); p.Fault() != nil || rings {
 			t.Errorf("fault %v; the call from before still rings: %v", p.Fault(), rings)
 		}

@@ -16,6 +16,8 @@ import (
 	"time"
 
 	"go.bug.st/serial"
+
+	"hivemesh/cluster/retry"
 )
 
 const (
@@ -23,13 +25,12 @@ const (
 	baud = 115200
 	// checkInterval is how often a working module is checked, and so how long a silent restart can go unnoticed.
 	checkInterval = time.Minute
-	// firstRetry is the wait after a failed check. It doubles up to longestRetry, about the time that a module needs
-	// to start.
-	firstRetry   = 2 * time.Second
-	longestRetry = 30 * time.Second
 	// closeGrace is how long Close waits for a call to be hung up.
 	closeGrace = 2 * time.Second
 )
+
+// recheck is the wait after a failed check. The longest is about the time that a module needs to start.
+var recheck = retry.Backoff{First: 2 * time.Second, Longest: 30 * time.Second}
 
 var (
 	// ErrPermanent marks failures that a retry cannot fix.
@@ -158,15 +159,15 @@ func (m *Modem) ready(ctx context.Context) (*line, error) {
 func (m *Modem) supervise() {
 	defer m.shutDown()
 	var asked chan error
-	for retry := firstRetry; m.ctx.Err() == nil; {
+	for wait := recheck.First; m.ctx.Err() == nil; {
 		err := m.check()
 		if asked != nil {
 			asked <- err
 		}
 		if err == nil {
-			asked, retry = m.rest(checkInterval), firstRetry
+			asked, wait = m.rest(checkInterval), recheck.First
 		} else {
-			asked, retry = m.rest(retry), min(2*retry, longestRetry)
+			asked, wait = m.rest(wait), recheck.Next(wait)
 		}
 	}
 }
@@ -183,7 +184,7 @@ func (m *Modem) rest(wait time.Duration) chan error {
 		return asked
 	case <-failed:
 		m.drop(l, l.failure())
-		return m.rest(firstRetry)
+		return m.rest(recheck.First)
 	case <-m.suspect:
 	case <-time.After(wait):
 	case <-m.ctx.Done():

@@ -16,17 +16,17 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
+	"hivemesh/cluster/retry"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/inputs/signal"
 )
 
-const (
-	// The pause between two attempts to connect doubles from the first to the second. It stays short: a broker that has lost its
-	// sessions keeps nothing for this station until it is back.
-	firstPause, longestPause = 100 * time.Millisecond, 2 * time.Second
-	// lookEvery is how often the table of inputs is compared with the subscriptions: an admin presses the button right after adding it.
-	lookEvery = 250 * time.Millisecond
-)
+// reconnect is the pause between two attempts to connect. It stays short: a broker that has lost its sessions keeps nothing for
+// this station until it is back.
+var reconnect = retry.Backoff{First: 100 * time.Millisecond, Longest: 2 * time.Second}
+
+// lookEvery is how often the table of inputs is compared with the subscriptions: an admin presses the button right after adding it.
+const lookEvery = 250 * time.Millisecond
 
 // Inputs is the station's table of inputs.
 type Inputs interface {
@@ -119,15 +119,15 @@ func (c *Client) Close() error {
 }
 
 func (c *Client) stayConnected(ctx context.Context) {
-	for pause := firstPause; ; pause = min(2*pause, longestPause) {
+	for pause := reconnect.First; ; pause = reconnect.Next(pause) {
 		began := time.Now()
 		err := c.connectAndFollow(ctx)
 		if ctx.Err() != nil {
 			return
 		}
 		c.status.set(problemOf(err), err)
-		if time.Since(began) > longestPause {
-			pause = firstPause
+		if time.Since(began) > reconnect.Longest {
+			pause = reconnect.First
 		}
 		if !sleep(ctx, pause) {
 			return
