@@ -128,7 +128,7 @@ var limitSources = map[string]string{
 	"a test, and a pause, of an input":         "alerts MaxInputTest MaxInputPause",
 	"the silence that an input may be allowed": "alerts MaxInputSilence",
 	"alarms of an input":                       "node/internal/inputs alarmsAtOnce alarmEvery",
-	"small matters of an input":                "node/internal/inputs mattersAtOnce matterEvery",
+	"small incidents of an input":              "node/internal/inputs mattersAtOnce matterEvery",
 	"the note of a signal":                     "node/internal/inputs maxNote",
 	"the body of a signal":                     "node/internal/inputs/hikvision MaxMessage",
 	"a camera's message with its pictures":     "node/internal/inputs/plainhttp MaxBody",
