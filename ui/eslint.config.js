@@ -1,8 +1,35 @@
+import { readdirSync } from 'node:fs';
 import js from '@eslint/js';
 import svelte from 'eslint-plugin-svelte';
 import globals from 'globals';
 import ts from 'typescript-eslint';
 import svelteConfig from './svelte.config.js';
+
+// The folders of src, lowest first. A folder imports only from those before it; tests may import anything.
+const layers = [
+  'styles', 'lib/browser', 'lib/time', 'lib/api', 'lib/geo', 'lib/incident', 'words',
+  'lib/sound', 'lib/session', 'lib/county', 'lib/outbox', 'lib/duty', 'lib/desk', 'lib/talk',
+  'parts', 'map', 'bulletin', 'team', 'pages', 'worker',
+];
+
+const namesIn = (folder) => readdirSync(new URL(folder, import.meta.url)).filter((name) => !name.startsWith('.'));
+const unlisted = [...namesIn('src'), ...namesIn('src/lib').map((name) => `lib/${name}`)].find((name) => name !== 'lib' && !layers.includes(name));
+if (unlisted) throw new Error(`src/${unlisted} has no place among the layers of eslint.config.js`);
+
+// A resident's phone is a small kiosk, and the rules form asks the kiosk where a button would stand.
+const otherPage = { regex: '^\\.\\./(?!\\.\\./|kiosk/)', message: 'A page imports from no other page but the kiosk: move what they share down.' };
+
+function direction(folder, place) {
+  const upward = layers.slice(place + 1).map((higher) => ({
+    regex: `^(\\.\\./)+(lib/)?${higher.replace('lib/', '')}/`,
+    message: `${higher} stands above ${folder}: see README.md.`,
+  }));
+  return {
+    files: [`src/${folder}/**/*.{ts,svelte}`],
+    ignores: ['**/*.test.ts'],
+    rules: { 'no-restricted-imports': ['error', { patterns: folder === 'pages' ? [...upward, otherPage] : upward }] },
+  };
+}
 
 export default ts.config(
   { ignores: ['dist/', 'node_modules/'] },
@@ -32,4 +59,5 @@ export default ts.config(
       'svelte/no-navigation-without-resolve': 'off',
     },
   },
+  ...layers.map(direction),
 );

@@ -1,5 +1,5 @@
 import type { Shown } from '../lib/api/api';
-import { isClosed } from '../lib/county/county.svelte';
+import { isClosed } from '../lib/incident/closed';
 
 // Decides which marks stand for the incidents, in pixels. Drawing is in incidents.ts.
 

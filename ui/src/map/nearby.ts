@@ -1,6 +1,6 @@
 import type L from 'leaflet';
 import type { NearbyKind } from '../lib/api/api';
-import { isClosed } from '../lib/county/county.svelte';
+import { isClosed } from '../lib/incident/closed';
 import { pointOf } from '../lib/geo/geo';
 import { loadedNearby, nearbyShapes } from '../lib/desk/nearby.svelte';
 import { say } from '../words/words.svelte';

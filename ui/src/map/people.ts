@@ -1,8 +1,7 @@
 import type L from 'leaflet';
-import { isLate, type Colleague } from '../lib/county/colleagues';
+import { type Colleague, isLate, markWords } from '../lib/county/colleagues';
 import type { Datum } from '../lib/geo/datum';
 import { isCoarse, isGood, isStale } from '../lib/geo/fix';
-import { markWords } from '../words/positions';
 import { around, type Labels } from './labels';
 import type { Palette } from './palette';
 import { at, pixels } from './territory';

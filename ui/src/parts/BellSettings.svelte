@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { makeOf, makes } from '../pages/enrol/browser';
+  import { makeOf, makes } from '../lib/browser/agent';
   import { say } from '../words/words.svelte';
 
   // The settings without which ntfy sounds only once, or is stopped by the phone. A page can neither make nor read them.

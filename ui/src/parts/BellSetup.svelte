@@ -3,8 +3,8 @@
   import type { Bell } from '../lib/session/bell.svelte';
   import { clock } from '../lib/time/clock.svelte';
   import { hourOf } from '../lib/time/times';
-  import { withoutPush } from '../pages/enrol/browser';
-  import Trouble from '../pages/enrol/Trouble.svelte';
+  import { withoutPush } from '../lib/browser/agent';
+  import Trouble from './Trouble.svelte';
   import { say } from '../words/words.svelte';
   import BellAddresses from './BellAddresses.svelte';
   import BellSettings from './BellSettings.svelte';

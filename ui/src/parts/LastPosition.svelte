@@ -2,7 +2,7 @@
   import type { Point } from '../lib/api/api';
   import type { Desk } from '../lib/desk/desk.svelte';
   import { bearing, distance } from '../lib/geo/geo';
-  import { nearMetres, placeOf } from '../pages/patrol/where';
+  import { nearMetres, placeOf } from '../lib/desk/where';
   import { bearingWords, distanceWords } from '../words/phrases';
   import { say } from '../words/words.svelte';
   import FixNote from './FixNote.svelte';

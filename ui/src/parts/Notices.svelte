@@ -3,7 +3,7 @@
   import { clock, timeOf } from '../lib/time/clock.svelte';
   import type { Desk } from '../lib/desk/desk.svelte';
   import type { Item } from '../lib/outbox/outbox.svelte';
-  import { droppedWords } from '../words/dropped';
+  import { droppedWords } from '../lib/outbox/dropped';
   import { whyWords } from '../words/phrases';
   import { say } from '../words/words.svelte';
   import Bar from './Bar.svelte';

@@ -7,7 +7,7 @@
   import type { Desk } from '../lib/desk/desk.svelte';
   import type { Page } from '../lib/browser/pages.gen';
   import { syncTones } from '../lib/desk/tones.svelte';
-  import { isApple } from '../pages/enrol/browser';
+  import { isApple } from '../lib/browser/agent';
   import { say } from '../words/words.svelte';
   import ChangePerson from './ChangePerson.svelte';
   import Entrance from './Entrance.svelte';

@@ -2,14 +2,14 @@
   import type { Shown, Support } from '../lib/api/api';
   import { nameIn } from '../lib/duty/checkin';
   import { clock } from '../lib/time/clock.svelte';
-  import { isClosed } from '../lib/county/county.svelte';
+  import { isClosed } from '../lib/incident/closed';
   import type { Desk } from '../lib/desk/desk.svelte';
   import { pointOf } from '../lib/geo/geo';
   import { isComing } from '../lib/duty/ownactions';
   import { has, policeRoles } from '../lib/session/session.svelte';
   import { goToHelp, standingCalls } from '../lib/desk/support';
   import { hourOf } from '../lib/time/times';
-  import { agoWords } from '../pages/patrol/where';
+  import { agoWords } from '../lib/desk/where';
   import { say } from '../words/words.svelte';
   import CallLink from './CallLink.svelte';
   import LastPosition from './LastPosition.svelte';

@@ -2,7 +2,7 @@
   import type { Shown } from '../lib/api/api';
   import { clock } from '../lib/time/clock.svelte';
   import { comingVisit, mayMessage, messageIn, outgoing, withOutgoing } from '../lib/talk/conversation.svelte';
-  import { isClosed } from '../lib/county/county.svelte';
+  import { isClosed } from '../lib/incident/closed';
   import type { Desk } from '../lib/desk/desk.svelte';
   import { shortNumber } from '../lib/incident/number';
   import { say } from '../words/words.svelte';

@@ -5,7 +5,7 @@
   import type { Desk } from '../lib/desk/desk.svelte';
   import { pointOf } from '../lib/geo/geo';
   import { lastApp, mapLink } from '../lib/geo/mapapps';
-  import { whereParts } from '../pages/patrol/where';
+  import { whereParts } from '../lib/desk/where';
   import Dialog from '../parts/Dialog.svelte';
   import SentMark from '../parts/SentMark.svelte';
   import { roleName } from '../words/roles.svelte';

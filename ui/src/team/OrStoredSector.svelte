@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import type { Desk } from '../lib/desk/desk.svelte';
-  import { forgetSector, lastMark, storedSector } from './own';
+  import { forgetSector, lastMark, storedSector } from '../lib/duty/ownsector';
   import StoredSector from './StoredSector.svelte';
 
   // Shows its children, unless the page was opened without a link during a search. Then it shows the stored sector, and opens

@@ -5,7 +5,7 @@
   import Bar from '../parts/Bar.svelte';
   import { say } from '../words/words.svelte';
   import { takesSectors } from './lead';
-  import { heldSector } from './own';
+  import { heldSector } from '../lib/duty/ownsector';
 
   // Leads a searcher from any other screen to his sector, or to the one that waits for him.
   const { desk, incident: i, open }: { desk: Desk; incident: Shown; /** absent: the incident is on the screen */ open: (() => void) | undefined } = $props();

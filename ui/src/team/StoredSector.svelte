@@ -6,13 +6,13 @@
   import type { Overlay } from '../map/canvas';
   import CountyMap from '../map/CountyMap.svelte';
   import { at } from '../map/territory';
-  import DoDont from '../pages/patrol/DoDont.svelte';
-  import { whereParts } from '../pages/patrol/where';
+  import DoDont from '../parts/DoDont.svelte';
+  import { whereParts } from '../lib/desk/where';
   import Dialog from '../parts/Dialog.svelte';
   import SentMark from '../parts/SentMark.svelte';
   import { say } from '../words/words.svelte';
   import { drawMeeting } from './draw';
-  import type { Stored } from './own';
+  import type { Stored } from '../lib/duty/ownsector';
   import { Searcher } from './searcher.svelte';
   import SectorStep from './SectorStep.svelte';
   import { reachFrom, shapeOf } from './shapes';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Desk } from '../lib/desk/desk.svelte';
   import LeadBar from './LeadBar.svelte';
-  import { syncStored } from './own';
+  import { syncStored } from '../lib/duty/ownsector';
   import SectorBar from './SectorBar.svelte';
 
   // What one person must learn of his teams, whatever the page shows. It also keeps a phone's stored sector up to date.

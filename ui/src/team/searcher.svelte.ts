@@ -4,7 +4,7 @@ import type { Desk } from '../lib/desk/desk.svelte';
 import { isUnsent, ownStep } from '../lib/duty/ownactions';
 import { paced } from '../lib/time/paced';
 import { takesSectors } from './lead';
-import { heldSector, lastMark, storedSector, storeSector } from './own';
+import { heldSector, lastMark, storedSector, storeSector } from '../lib/duty/ownsector';
 import { nearestIn, shapeOf } from './shapes';
 
 type Step = 'taken' | 'left' | 'searched';

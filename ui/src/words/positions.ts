@@ -1,5 +1,4 @@
 import { ageOf } from '../lib/time/clock.svelte';
-import type { Colleague } from '../lib/county/colleagues';
 import { type Coming, minutesLeft } from '../lib/geo/eta';
 import { type Fix, isCoarse, isStale } from '../lib/geo/fix';
 import { ageWords, distanceWords } from './phrases';
@@ -11,17 +10,6 @@ export function fixWords(f: Fix, now: number): string {
   const age = seconds < 60 ? say('phone.now') : say('age.ago', { age: ageWords(seconds) });
   const within = f.accuracy ? say(isCoarse(f) ? 'fix.coarse' : 'fix.within', { distance: distanceWords(Math.max(10, f.accuracy)) }) : '';
   return [f.by_hand ? say('fix.hand') : '', isStale(f, now) ? say('fix.stale', { age }) : age, within].filter(Boolean).join(' · ');
-}
-
-/** A person's name, and that he leads. */
-export const colleagueName = ({ name, leads }: Colleague): string => (leads ? say('colleagues.leader', { name }).trim() : name);
-
-/** A person's label on the map: the name, with what makes the position doubtful. */
-export function markWords(who: Colleague, now: number): string {
-  const f = who.position;
-  // Of a stale position only the age: a long label finds no room.
-  const doubt = isStale(f, now) ? say('age.ago', { age: ageWords(ageOf(f.at, now)) }) : isCoarse(f) || f.by_hand ? fixWords(f, now) : '';
-  return [colleagueName(who), doubt].filter(Boolean).join(' · ');
 }
 
 /** What somebody who has answered does in the team, or else when he arrives, or why nobody knows. plain: for villagers. */

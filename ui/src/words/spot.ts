@@ -1,17 +1,19 @@
-import type { Place } from '../lib/api/api';
-import type { County } from '../lib/county/county.svelte';
+import type { Grids, Place } from '../lib/api/api';
 import { bearing, distance, nearest, pointOf } from '../lib/geo/geo';
 import { bearingWords, distanceWords, placeWords } from './phrases';
 import { isMissing } from './texts';
 import { say } from './words.svelte';
 
-export type Gazetteer = Pick<County, 'grids' | 'gridName'>;
+export interface Gazetteer {
+  grids: Grids;
+  gridName: (id: string) => string;
+}
 
 /** In metres: a place is at a landmark, is described from it, or is too uncertain to be described from one. */
 const [beside, inReach, vague] = [40, 1_000, 200];
 
 /** The landmarks by which people find a place. Hydrants and defibrillators are too small for that. */
-export const knownLandmarks = (county: Gazetteer): NonNullable<County['grids']['landmarks']> =>
+export const knownLandmarks = (county: Gazetteer): NonNullable<Grids['landmarks']> =>
   (county.grids.landmarks ?? []).filter((l) => l.kind !== 'hydrant' && l.kind !== 'aed');
 
 /** A place to walk to: its own words, or else as seen from the nearest landmark, "辛屯小学往东北 150 米". */

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
-import { markWords } from '../../words/positions';
+import { colleaguesOf, isLate, leaderOf, markWords, nearestFirst } from './colleagues';
 import type { ServerFrame, Shown } from '../api/api';
-import { colleaguesOf, isLate, leaderOf, nearestFirst } from './colleagues';
 import { County } from './county.svelte';
 
 const now = Date.parse('2026-05-01T08:00:00Z');

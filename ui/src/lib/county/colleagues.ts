@@ -1,6 +1,11 @@
 import type { Point, Position, Shown, Team } from '../api/api';
 import type { County } from './county.svelte';
+import { isCoarse, isStale } from '../geo/fix';
 import { bearing, distance } from '../geo/geo';
+import { ageOf } from '../time/clock.svelte';
+import { ageWords } from '../../words/phrases';
+import { fixWords } from '../../words/positions';
+import { say } from '../../words/words.svelte';
 
 /** Somebody whose position the page has. */
 export interface Colleague {
@@ -44,4 +49,15 @@ export function nearestFirst(people: Colleague[], from: Point | undefined): Near
   return people
     .map((p): Near => (from ? { ...p, way: { metres: distance(from, p.position.place), bearing: bearing(from, p.position.place) } } : p))
     .sort((a, b) => (a.way?.metres ?? 0) - (b.way?.metres ?? 0) || Number(b.leads) - Number(a.leads));
+}
+
+/** A person's name, and that he leads. */
+export const colleagueName = ({ name, leads }: Colleague): string => (leads ? say('colleagues.leader', { name }).trim() : name);
+
+/** A person's label on the map: the name, with what makes the position doubtful. */
+export function markWords(who: Colleague, now: number): string {
+  const f = who.position;
+  // Of a stale position only the age: a long label finds no room.
+  const doubt = isStale(f, now) ? say('age.ago', { age: ageWords(ageOf(f.at, now)) }) : isCoarse(f) || f.by_hand ? fixWords(f, now) : '';
+  return [colleagueName(who), doubt].filter(Boolean).join(' · ');
 }

@@ -17,12 +17,12 @@ import type {
   Similar,
   SimilarFound,
   Shown,
-  Status,
   StationInfo,
   Unit,
 } from '../api/api';
 import { BaseMap } from '../geo/basemap.svelte';
 import { Batch } from '../time/batch';
+import { isClosed } from '../incident/closed';
 import { clock } from '../time/clock.svelte';
 import { learnNumber } from '../incident/number';
 import { namedIn, People } from './people.svelte';
@@ -391,13 +391,6 @@ export class County {
   }
 }
 
-const closed: Status[] = ['resolved', 'void', 'cancelled', 'merged', 'verified', 'followed_up', 'judged', 'archived'];
-
 /** Who rang a station's number has no id of a person, but one with these prefixes. */
 export const isMissedCall = (by: string | undefined): boolean => by?.startsWith('resident:missed:') ?? false;
 export const isCall = (by: string | undefined): boolean => isMissedCall(by) || (by?.startsWith('resident:lifeline:') ?? false);
-
-/** Whether work on the incident is finished. It may still be verified, followed up and judged. */
-export function isClosed(i: Shown): boolean {
-  return closed.includes(i.status);
-}

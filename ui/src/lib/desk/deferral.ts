@@ -1,6 +1,6 @@
 import type { Ringing } from '../duty/alarms.svelte';
 import type { Desk } from './desk.svelte';
-import { isClosed } from '../county/county.svelte';
+import { isClosed } from '../incident/closed';
 import { isCommitted, participationOf } from '../incident/participation';
 
 type Who = Pick<Desk, 'county' | 'session'>;

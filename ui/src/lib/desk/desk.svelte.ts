@@ -17,7 +17,7 @@ import { Renewal } from '../browser/renewal.svelte';
 import type { Page } from '../browser/pages.gen';
 import { dispatchRoles, has, vouchingRoles, type Session } from '../session/session.svelte';
 import { Sound } from '../sound/sound.svelte';
-import { forgetSector } from '../../team/own';
+import { forgetSector } from '../duty/ownsector';
 import { forgetWalks } from '../duty/walks.svelte';
 import { say } from '../../words/words.svelte';
 

@@ -1,5 +1,5 @@
 import type { Shown, Support } from '../api/api';
-import { isClosed } from '../county/county.svelte';
+import { isClosed } from '../incident/closed';
 import type { Desk } from './desk.svelte';
 import { isComing, ownStep } from '../duty/ownactions';
 import { isOver } from '../incident/participation';

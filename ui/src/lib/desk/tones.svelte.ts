@@ -1,5 +1,5 @@
 import { toneKey, type Ringing } from '../duty/alarms.svelte';
-import { isClosed } from '../county/county.svelte';
+import { isClosed } from '../incident/closed';
 import type { Desk } from './desk.svelte';
 import { isRoutine, participationOf } from '../incident/participation';
 import type { Sound, Tone } from '../sound/sound.svelte';

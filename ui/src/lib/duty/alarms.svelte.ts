@@ -1,5 +1,5 @@
 import type { AlarmFrame, Heard, ServerFrame, Shown } from '../api/api';
-import { isClosed } from '../county/county.svelte';
+import { isClosed } from '../incident/closed';
 import { realFirst } from '../incident/drills';
 import { isCommitted, isOver, isRoutine, participationOf, type Participation } from '../incident/participation';
 import { device, readJSON, writeJSON } from '../browser/storage';

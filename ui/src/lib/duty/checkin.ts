@@ -1,5 +1,5 @@
 import type { AlarmFrame, Shown, ShownCheckIn, Support } from '../api/api';
-import { isClosed } from '../county/county.svelte';
+import { isClosed } from '../incident/closed';
 import { lastOf } from '../browser/last';
 import type { Item } from '../outbox/outbox.svelte';
 

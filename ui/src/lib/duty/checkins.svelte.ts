@@ -1,8 +1,17 @@
 import { ownCheckIns, remember, timersOf, type Known, type Remembered, type Timer } from './checkin';
-import { Problem } from '../api/client';
+import type { Action } from '../api/api';
+import { Problem, type Client } from '../api/client';
 import { clock } from '../time/clock.svelte';
-import type { Desk } from '../desk/desk.svelte';
+import type { County } from '../county/county.svelte';
+import type { Sender } from './ownactions';
 import { device, readJSON, writeJSON } from '../browser/storage';
+
+/** What check-ins need of a desk. */
+interface Phone extends Sender {
+  county: County;
+  client: Client;
+  do(incident: string, action: Action): Promise<unknown>;
+}
 
 /** What a device keeps of one person's check-ins. */
 interface Stored {
@@ -13,14 +22,14 @@ interface Stored {
 
 /** CheckIns holds a person's check-in timers as his phone knows them, also after a reload without a link. */
 export class CheckIns {
-  readonly #desk: Desk;
+  readonly #desk: Phone;
   readonly #key: string;
   #stored = $state.raw<Stored>({ number: 0, timers: {} });
   #gone = $state.raw<string[]>([]);
   readonly #remembered = $derived.by(() => remember(this.#known(this.#stored.timers)));
   readonly timers: Timer[] = $derived.by(() => timersOf(this.#known(this.#remembered)));
 
-  constructor(desk: Desk) {
+  constructor(desk: Phone) {
     this.#desk = desk;
     this.#key = `hive.checkins.${desk.session.person?.id ?? ''}`;
     this.#stored = readJSON(device, this.#key, this.#stored);

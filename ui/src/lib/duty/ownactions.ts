@@ -1,17 +1,20 @@
 import type { Action, Shown, Step } from '../api/api';
-import type { Desk } from '../desk/desk.svelte';
-import type { Item } from '../outbox/outbox.svelte';
+import type { Item, Outbox } from '../outbox/outbox.svelte';
+import type { Session } from '../session/session.svelte';
 import { participationOf } from '../incident/participation';
 
 // What this page has sent to an incident. A screen shows it before a station does, and while no station is reachable.
 
-type Sender = Pick<Desk, 'outbox' | 'session'>;
+export interface Sender {
+  outbox: Outbox;
+  session: Session;
+}
 
 /** An item of the outbox with an action of certain kinds. */
 export type Sent<K extends Action['kind']> = Item & { body: Extract<Action, { kind: K }> };
 
 /** The actions of some kinds that were sent to an incident, oldest first, also refused ones. */
-export function sentTo<K extends Action['kind']>(desk: Pick<Desk, 'outbox'>, incident: string, kinds: readonly K[]): Sent<K>[] {
+export function sentTo<K extends Action['kind']>(desk: Pick<Sender, 'outbox'>, incident: string, kinds: readonly K[]): Sent<K>[] {
   const path = `/v1/incidents/${incident}/events`;
   return desk.outbox.items.filter((item): item is Sent<K> => item.path === path && 'kind' in item.body && kinds.includes(item.body.kind as K));
 }

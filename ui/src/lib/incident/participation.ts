@@ -1,5 +1,5 @@
 import type { Referral, Shown, Step } from '../api/api';
-import { isClosed } from '../county/county.svelte';
+import { isClosed } from './closed';
 
 /** One person's participation in an incident. */
 export interface Participation {

@@ -1,4 +1,3 @@
-import type { Item } from './outbox.svelte';
 import { readJSON, tab, writeJSON } from '../browser/storage';
 
 // Drafts keep the input of forms until a station has accepted it: through a closed dialog, a reload, and a refusal. They
@@ -55,7 +54,7 @@ export class Draft<T extends Fields> {
   }
 
   /** The form was sent as this item. The fields are cleared, and restored if a station refuses the item. */
-  sent(item: Promise<Item>): void {
+  sent(item: Promise<{ id: string }>): void {
     const value = $state.snapshot(this.value) as T;
     this.clear();
     void item.then(({ id }) => writeJSON(tab, sentKey, [...readJSON<Sent[]>(tab, sentKey, []), { item: id, name: this.name, value }].slice(-maxDrafts)));

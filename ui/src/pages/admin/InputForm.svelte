@@ -5,7 +5,7 @@
   import type { County } from '../../lib/county/county.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
   import { chosen, say } from '../../words/words.svelte';
-  import PlaceField from '../dispatch/PlaceField.svelte';
+  import PlaceField from '../../map/PlaceField.svelte';
   import { byPinyin } from './health';
   import InputFacts from './InputFacts.svelte';
   import { fieldsOf, rebased, settingsOf } from './inputform';

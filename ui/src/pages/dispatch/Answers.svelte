@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Shown } from '../../lib/api/api';
-  import { isClosed } from '../../lib/county/county.svelte';
+  import { isClosed } from '../../lib/incident/closed';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import Written from '../../parts/Written.svelte';
   import { questionAsAnswered } from '../../words/former.svelte';

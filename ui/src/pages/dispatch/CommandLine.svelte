@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import type { Candidate, Shown } from '../../lib/api/api';
-  import { isClosed } from '../../lib/county/county.svelte';
+  import { isClosed } from '../../lib/incident/closed';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
   import { numberOf } from '../../lib/incident/number';

@@ -7,7 +7,7 @@
   import { categoryWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
   import Forecast from './Forecast.svelte';
-  import PlaceField from './PlaceField.svelte';
+  import PlaceField from '../../map/PlaceField.svelte';
   import { calls, consequences, moved } from './correction';
 
   // Corrects an incident's category and place, and says what follows before it is sent.

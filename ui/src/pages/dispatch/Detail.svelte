@@ -1,14 +1,15 @@
 <script lang="ts">
   import Answering, { answersProposal } from '../../bulletin/Answering.svelte';
   import type { Candidate, Candidates, Shown } from '../../lib/api/api';
-  import { isClosed, isMissedCall } from '../../lib/county/county.svelte';
+  import { isMissedCall } from '../../lib/county/county.svelte';
+  import { isClosed } from '../../lib/incident/closed';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { lastOf } from '../../lib/browser/last';
   import { shortNumber } from '../../lib/incident/number';
   import Age from '../../parts/Age.svelte';
   import Channel from '../../parts/Channel.svelte';
   import CheckIn from '../../parts/CheckIn.svelte';
-  import Covered from '../../parts/Covered.svelte';
+  import Covered from '../../map/Covered.svelte';
   import Nearby from '../../parts/Nearby.svelte';
   import NearbyList from '../../parts/NearbyList.svelte';
   import Chase from '../../parts/Chase.svelte';

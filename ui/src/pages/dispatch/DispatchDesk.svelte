@@ -2,7 +2,7 @@
   import { tick, untrack } from 'svelte';
   import type { Candidate, Shown } from '../../lib/api/api';
   import { clock } from '../../lib/time/clock.svelte';
-  import { isClosed } from '../../lib/county/county.svelte';
+  import { isClosed } from '../../lib/incident/closed';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { appendToDraft, draftOf } from '../../lib/outbox/draft.svelte';
   import { framed } from '../../lib/browser/framed';
@@ -20,7 +20,7 @@
   import TeamBars from '../../team/TeamBars.svelte';
   import { TeamMap } from '../../team/teammap.svelte';
   import { say } from '../../words/words.svelte';
-  import ChannelBar from '../patrol/ChannelBar.svelte';
+  import ChannelBar from '../../parts/ChannelBar.svelte';
   import Composer from './Composer.svelte';
   import Detail from './Detail.svelte';
   import DutyDialogs from './DutyDialogs.svelte';

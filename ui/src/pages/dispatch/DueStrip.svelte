@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isClosed } from '../../lib/county/county.svelte';
+  import { isClosed } from '../../lib/incident/closed';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Due } from '../../lib/desk/due.svelte';
   import { lineCount } from '../../lib/api/earlier';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Shown } from '../../lib/api/api';
   import { clock } from '../../lib/time/clock.svelte';
-  import { isClosed } from '../../lib/county/county.svelte';
+  import { isClosed } from '../../lib/incident/closed';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { spanWords } from '../../words/phrases';
   import { askedWords, downReasons, levelReason } from '../../words/village';

@@ -15,7 +15,7 @@
   import type { County } from '../../lib/county/county.svelte';
   import { hoursOf, inputAt, timeLimits, whiles } from '../../lib/county/lastseen';
   import { say } from '../../words/words.svelte';
-  import PlaceField from './PlaceField.svelte';
+  import PlaceField from '../../map/PlaceField.svelte';
 
   // When and where the person was last seen. A place means nothing without a time, so it is asked second.
   let { county, at = $bindable(), place = $bindable(), required = false }: {

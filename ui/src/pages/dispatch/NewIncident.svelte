@@ -13,7 +13,7 @@
   import { readersOf } from './facts';
   import Forecast from './Forecast.svelte';
   import LastSeenFields, { lastSeenOf } from './LastSeenFields.svelte';
-  import PlaceField from './PlaceField.svelte';
+  import PlaceField from '../../map/PlaceField.svelte';
   import SidePanel from './SidePanel.svelte';
   import { chosen, say } from '../../words/words.svelte';
 

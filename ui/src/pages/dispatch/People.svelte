@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { Shown } from '../../lib/api/api';
   import { clock } from '../../lib/time/clock.svelte';
-  import { isClosed, type County } from '../../lib/county/county.svelte';
+  import type { County } from '../../lib/county/county.svelte';
+  import { isClosed } from '../../lib/incident/closed';
   import CallLink from '../../parts/CallLink.svelte';
   import FixNote from '../../parts/FixNote.svelte';
   import PersonChip from '../../parts/PersonChip.svelte';

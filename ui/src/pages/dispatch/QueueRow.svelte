@@ -2,7 +2,7 @@
   import type { Shown } from '../../lib/api/api';
   import { ageOf, clock } from '../../lib/time/clock.svelte';
   import { unattended } from '../../lib/talk/conversation.svelte';
-  import { isClosed } from '../../lib/county/county.svelte';
+  import { isClosed } from '../../lib/incident/closed';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { isFromDevice } from '../../lib/incident/devices';
   import { shortNumber } from '../../lib/incident/number';

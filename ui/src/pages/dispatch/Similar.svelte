@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Shown, SimilarFound } from '../../lib/api/api';
-  import { isClosed } from '../../lib/county/county.svelte';
+  import { isClosed } from '../../lib/incident/closed';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { readable, numberOf, shortNumber } from '../../lib/incident/number';
   import PagedTimeline from '../../parts/PagedTimeline.svelte';

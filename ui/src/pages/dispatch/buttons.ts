@@ -1,5 +1,5 @@
 import type { Category, Kind, Shown } from '../../lib/api/api';
-import { isClosed } from '../../lib/county/county.svelte';
+import { isClosed } from '../../lib/incident/closed';
 import { departments } from '../../words/roles.svelte';
 import type { Key } from '../../words/words.svelte';
 import type { CommandID } from './commands';

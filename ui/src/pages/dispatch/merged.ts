@@ -1,5 +1,5 @@
 import type { Line, Shown } from '../../lib/api/api';
-import { isClosed } from '../../lib/county/county.svelte';
+import { isClosed } from '../../lib/incident/closed';
 
 /** How many incidents were merged into one, and how many events they have received since. */
 export interface MergedIn {

@@ -1,6 +1,6 @@
 import type { Shown } from '../../lib/api/api';
 import { clock } from '../../lib/time/clock.svelte';
-import { isClosed } from '../../lib/county/county.svelte';
+import { isClosed } from '../../lib/incident/closed';
 import { lastOf } from '../../lib/browser/last';
 import { supportFreshFor } from '../../lib/desk/support';
 

@@ -1,5 +1,5 @@
 import type { Shown } from '../../lib/api/api';
-import { isClosed } from '../../lib/county/county.svelte';
+import { isClosed } from '../../lib/incident/closed';
 import type { People } from '../../lib/county/people.svelte';
 import { factsOf } from '../../lib/api/earlier';
 import { openReferrals } from '../../lib/incident/village';

@@ -3,7 +3,7 @@
   import { say } from '../../words/words.svelte';
   import { tidy } from './code';
   import type { Enrolment } from './enrolment.svelte';
-  import Trouble from './Trouble.svelte';
+  import Trouble from '../../parts/Trouble.svelte';
 
   // Enters the eight digits of an invitation, read out or sent by SMS.
   const { enrolment }: { enrolment: Enrolment } = $props();

@@ -4,7 +4,7 @@
   import { roleWords } from '../../words/roles.svelte';
   import { say, type Key } from '../../words/words.svelte';
   import type { Enrolment } from './enrolment.svelte';
-  import Trouble from './Trouble.svelte';
+  import Trouble from '../../parts/Trouble.svelte';
 
   // Explains what the county learns about the person, before they agree: when, who sees it, and for how long.
   const { enrolment }: { enrolment: Enrolment } = $props();

@@ -4,7 +4,7 @@
   import { roleWords } from '../../words/roles.svelte';
   import { say } from '../../words/words.svelte';
   import type { Enrolment } from './enrolment.svelte';
-  import Trouble from './Trouble.svelte';
+  import Trouble from '../../parts/Trouble.svelte';
 
   // Sets the login and password for a desk. The first admin also enters name and number.
   const { enrolment }: { enrolment: Enrolment } = $props();

@@ -11,7 +11,7 @@
   import Insecure from './Insecure.svelte';
   import Lost from './Lost.svelte';
   import Ready from './Ready.svelte';
-  import Trouble from './Trouble.svelte';
+  import Trouble from '../../parts/Trouble.svelte';
 
   const enrolment = new Enrolment();
   onMount(() => void enrolment.begin(window.location));

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { copyField } from '../../lib/browser/copy';
   import { say } from '../../words/words.svelte';
-  import { isApple } from './browser';
+  import { isApple } from '../../lib/browser/agent';
 
   // In-app browsers keep no data for long, so the page has to be opened in the phone's own browser. This page sends no
   // request, so the invitation stays unused.

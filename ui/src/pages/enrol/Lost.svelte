@@ -2,7 +2,7 @@
   import { say } from '../../words/words.svelte';
   import CodeForm from './CodeForm.svelte';
   import type { Enrolment } from './enrolment.svelte';
-  import Trouble from './Trouble.svelte';
+  import Trouble from '../../parts/Trouble.svelte';
 
   // For a new phone, or one that lost its key: sends new digits to the registered number.
   const { enrolment }: { enrolment: Enrolment } = $props();

@@ -8,11 +8,11 @@
   import BellSetup from '../../parts/BellSetup.svelte';
   import VillageWifi from '../../parts/VillageWifi.svelte';
   import { say, type Key } from '../../words/words.svelte';
-  import { isOfDepartment } from '../patrol/delivery';
-  import { isApple, isInstalled } from './browser';
+  import { isOfDepartment } from '../../lib/county/delivery';
+  import { isApple, isInstalled } from '../../lib/browser/agent';
   import { workplace, type Enrolment } from './enrolment.svelte';
   import TestAlarm from './TestAlarm.svelte';
-  import Trouble from './Trouble.svelte';
+  import Trouble from '../../parts/Trouble.svelte';
 
   // Set-up after enrolment: sound, location, home screen, a test alarm, and the bell. Only the test alarm is mandatory.
   // Whoever hears no alarm needs the home screen alone.

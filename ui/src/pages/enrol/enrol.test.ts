@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { deviceName, isApple, isInAppBrowser, makeOf, withoutPush } from './browser';
+import { deviceName, isApple, isInAppBrowser, makeOf, withoutPush } from '../../lib/browser/agent';
 import { codeOf, tidy } from './code';
 
 const chrome = 'Mozilla/5.0 (Linux; Android 14; Pixel 8) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/126.0.0.0 Mobile Safari/537.36';

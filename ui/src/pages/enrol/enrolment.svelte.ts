@@ -9,7 +9,7 @@ import { Session } from '../../lib/session/session.svelte';
 import { isTrusted } from '../../lib/session/stationdirectory';
 import { device } from '../../lib/browser/storage';
 import { loadRoles } from '../../words/roles.svelte';
-import { deviceName, isApple, isInAppBrowser, isInstalled, isPhone } from './browser';
+import { deviceName, isApple, isInAppBrowser, isInstalled, isPhone } from '../../lib/browser/agent';
 import { codeOf } from './code';
 
 /** The steps of the page. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { VillagePage } from '../../bulletin/bulletin.svelte';
-  import BulletinSheet from '../../bulletin/BulletinSheet.svelte';
-  import ProposalForm from '../../bulletin/ProposalForm.svelte';
+  import BulletinSheet from './BulletinSheet.svelte';
+  import ProposalForm from './ProposalForm.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { say } from '../../words/words.svelte';
   import AlarmCard from './AlarmCard.svelte';

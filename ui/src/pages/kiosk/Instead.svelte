@@ -2,8 +2,8 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { draftOf, saveDraft } from '../../lib/outbox/draft.svelte';
   import { say } from '../../words/words.svelte';
-  import { insteadOf } from './doors';
-  import type { Front, Visit } from './visit.svelte';
+  import { type Front, insteadOf } from './doors';
+  import type { Visit } from './visit.svelte';
 
   // Leads from a category's form to another category that the same button of the first page stands for.
   // drafts: what the names of the forms' drafts begin with.

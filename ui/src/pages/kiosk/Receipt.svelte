@@ -12,7 +12,7 @@
   import LastSeenForm from '../../parts/LastSeenForm.svelte';
   import NearbyList from '../../parts/NearbyList.svelte';
   import Responders from '../../parts/Responders.svelte';
-  import { droppedWords } from '../../words/dropped';
+  import { droppedWords } from '../../lib/outbox/dropped';
   import { publicWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
   import { deliveryWarning, secondWarning } from './deliverywarning';

@@ -4,10 +4,17 @@ import type { Category } from '../../lib/api/api';
 import { firstPage, offered } from '../../lib/county/categories';
 import { categoryWords, plainWords } from '../../words/phrases';
 import { isKey, say } from '../../words/words.svelte';
-import type { Front } from './visit.svelte';
 
 /** A button that leads to a choice of categories. */
 export type Door = 'missing' | 'violence' | 'urgent' | 'village';
+
+/** What the area beside the panic button shows. */
+export type Front =
+  | { at: 'home' | 'lookup' | 'phone' | 'held' | 'notice' | 'silent' | 'code' | 'test' | 'bulletin' }
+  | { at: 'choices'; door: Door }
+  | { at: 'report' | 'booking'; category: string }
+  | { at: 'alarm' | 'found'; incident: string }
+  | { at: 'call'; id: string };
 
 export interface Button {
   /** A category or a door; it names the drawing. */

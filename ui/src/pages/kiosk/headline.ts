@@ -1,7 +1,7 @@
 import type { Category, Coded, Progress, Referral, Responder, Shown, Status } from '../../lib/api/api';
 import { isAppointment } from '../../lib/county/categories';
 import { comingVisit, ownConversation } from '../../lib/talk/conversation.svelte';
-import { isClosed } from '../../lib/county/county.svelte';
+import { isClosed } from '../../lib/incident/closed';
 import type { Item } from '../../lib/outbox/outbox.svelte';
 import { deadlineWords, handlerWords, visitWords } from '../../words/conversation';
 import { spanWords, whyWords } from '../../words/phrases';

@@ -1,5 +1,5 @@
 import type { Category, Responder, Shown } from '../../lib/api/api';
-import { isClosed } from '../../lib/county/county.svelte';
+import { isClosed } from '../../lib/incident/closed';
 import type { Item } from '../../lib/outbox/outbox.svelte';
 
 // The red button alerts the police alone. The answer to its one question may raise a second alert, which wakes the village

@@ -7,7 +7,7 @@ import { forgetDrafts } from '../../lib/outbox/draft.svelte';
 import { newID } from '../../lib/browser/ids';
 import { incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
 import { dangerNote } from '../../lib/talk/redbutton';
-import type { Door } from './doors';
+import type { Front } from './doors';
 import { ease } from './ease.svelte';
 import { isSettled, secondOf, wakesVillage, type Second } from './press';
 import { keepNote, soughtQuestion } from './sought';
@@ -15,14 +15,6 @@ import { codeURL, phoneStations } from '../../lib/geo/placecode';
 import { readJSON, tab, writeJSON } from '../../lib/browser/storage';
 import { streetsAt, type Street } from '../../lib/geo/streets';
 import { chosen } from '../../words/words.svelte';
-
-/** What the area beside the panic button shows. */
-export type Front =
-  | { at: 'home' | 'lookup' | 'phone' | 'held' | 'notice' | 'silent' | 'code' | 'test' | 'bulletin' }
-  | { at: 'choices'; door: Door }
-  | { at: 'report' | 'booking'; category: string }
-  | { at: 'alarm' | 'found'; incident: string }
-  | { at: 'call'; id: string };
 
 /** An alert raised here, by the id that the page gave it. */
 export interface Call {

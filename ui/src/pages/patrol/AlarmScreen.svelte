@@ -21,11 +21,11 @@
   import { categoryWords, codedWords, declineReasons, reasonWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { underWay, type Call } from './calls';
-  import DoDont from './DoDont.svelte';
+  import DoDont from '../../parts/DoDont.svelte';
   import QuickClue from './QuickClue.svelte';
   import { routeTo } from './route.svelte';
   import Unheard from './Unheard.svelte';
-  import { agoWords, placeOf, whereWords } from './where';
+  import { agoWords, placeOf, whereWords } from '../../lib/desk/where';
   import DescriptionCard from './DescriptionCard.svelte';
 
   // An alarm fills the screen until it is answered: category, place, description, route, and one large button. If several

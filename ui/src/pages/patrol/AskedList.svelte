@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { Desk } from '../../lib/desk/desk.svelte';
-  import { isClosed } from '../../lib/county/county.svelte';
+  import { isClosed } from '../../lib/incident/closed';
   import CutShort from '../../parts/CutShort.svelte';
   import Age from '../../parts/Age.svelte';
   import { categoryWords } from '../../words/phrases';
-  import { progressOf } from './delivery';
+  import { progressOf } from '../../lib/county/delivery';
   import { happened } from './happened';
-  import { whereWords } from './where';
+  import { whereWords } from '../../lib/desk/where';
   import { say } from '../../words/words.svelte';
 
   // What somebody of a department has asked for, also after it was done: the receipt is read then.

@@ -6,7 +6,7 @@
   import Written from '../../parts/Written.svelte';
   import { doneWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
-  import { progressOf } from './delivery';
+  import { progressOf } from '../../lib/county/delivery';
 
   // What became of a request: the steps with what proves them, such as the receipt of a document.
   const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();

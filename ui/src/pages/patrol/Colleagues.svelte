@@ -1,13 +1,13 @@
 <script lang="ts">
   import type { Shown } from '../../lib/api/api';
   import { clock } from '../../lib/time/clock.svelte';
-  import { colleaguesOf, nearestFirst, type Near } from '../../lib/county/colleagues';
+  import { colleagueName, colleaguesOf, type Near, nearestFirst } from '../../lib/county/colleagues';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { isGood } from '../../lib/geo/fix';
   import { bearingWords, distanceWords } from '../../words/phrases';
-  import { colleagueName, fixWords } from '../../words/positions';
+  import { fixWords } from '../../words/positions';
   import { say } from '../../words/words.svelte';
-  import { nearMetres, placeOf } from './where';
+  import { nearMetres, placeOf } from '../../lib/desk/where';
 
   // The people on the map in words, the nearest first.
   const { desk, names, incident }: { desk: Desk; incident?: Shown; /** The viewer may look names up. */ names: boolean } = $props();

@@ -6,7 +6,7 @@
   import Bar from '../../parts/Bar.svelte';
   import { categoryWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
-  import { whereWords } from './where';
+  import { whereWords } from '../../lib/desk/where';
 
   // Tells somebody who is on his way, with a tone, that the desk has corrected what it is or where.
   const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();

@@ -7,7 +7,7 @@
   import Dialog from '../../parts/Dialog.svelte';
   import SentMark from '../../parts/SentMark.svelte';
   import { say } from '../../words/words.svelte';
-  import { delivery } from './delivery';
+  import { delivery } from '../../lib/county/delivery';
 
   // A document that a court or another office has delivered: the village where the person lives gets it as work.
   const { desk, close }: { desk: Desk; close: () => void } = $props();

@@ -7,9 +7,9 @@
   import VillageWifi from '../../parts/VillageWifi.svelte';
   import { roleWords } from '../../words/roles.svelte';
   import { say } from '../../words/words.svelte';
-  import { withoutPush } from '../enrol/browser';
+  import { withoutPush } from '../../lib/browser/agent';
   import BellDialog from './BellDialog.svelte';
-  import { isOfDepartment } from './delivery';
+  import { isOfDepartment } from '../../lib/county/delivery';
   import VouchDialog from './VouchDialog.svelte';
   import { vouchesFor } from './vouch';
 

@@ -6,7 +6,7 @@
   import PageButtons from '../../parts/PageButtons.svelte';
   import LinkMark from '../../parts/LinkMark.svelte';
   import { say } from '../../words/words.svelte';
-  import { isOfDepartment } from './delivery';
+  import { isOfDepartment } from '../../lib/county/delivery';
   import OwnPosition from './OwnPosition.svelte';
   import RestLine from './RestLine.svelte';
   import { sharedWords } from './sharing';

@@ -17,7 +17,7 @@
   import DrillMark from '../../parts/DrillMark.svelte';
   import { happened } from './happened';
   import { isSmall } from './small';
-  import { whereWords } from './where';
+  import { whereWords } from '../../lib/desk/where';
 
   const { desk, incident: i, select }: { desk: Desk; incident: Shown; select: () => void } = $props();
   const seen = $derived(seenIn(i, desk.session.person?.id));

@@ -3,7 +3,7 @@
   import Answering, { answersProposal } from '../../bulletin/Answering.svelte';
   import type { Shown } from '../../lib/api/api';
   import { clock } from '../../lib/time/clock.svelte';
-  import { isClosed } from '../../lib/county/county.svelte';
+  import { isClosed } from '../../lib/incident/closed';
   import { walksOf } from '../../lib/desk/covered.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { ownAmong } from '../../lib/geo/eta';
@@ -16,7 +16,7 @@
   import CountyMap from '../../map/CountyMap.svelte';
   import Channel from '../../parts/Channel.svelte';
   import CheckIn from '../../parts/CheckIn.svelte';
-  import Covered from '../../parts/Covered.svelte';
+  import Covered from '../../map/Covered.svelte';
   import Nearby from '../../parts/Nearby.svelte';
   import Chase from '../../parts/Chase.svelte';
   import Departments from '../../parts/Departments.svelte';
@@ -47,7 +47,7 @@
   import { departments } from '../../words/roles.svelte';
   import { say } from '../../words/words.svelte';
   import Colleagues from './Colleagues.svelte';
-  import DoDont from './DoDont.svelte';
+  import DoDont from '../../parts/DoDont.svelte';
   import { endOf } from './ends';
   import FieldForm from './FieldForm.svelte';
   import MySupport from './MySupport.svelte';
@@ -58,10 +58,10 @@
   import OwnSteps from './OwnSteps.svelte';
   import { routeTo } from './route.svelte';
   import { isPaperwork, isSmall } from './small';
-  import { agoWords, metresTo, nearMetres, placeOf, whereWords } from './where';
+  import { agoWords, metresTo, nearMetres, placeOf, whereWords } from '../../lib/desk/where';
   import DescriptionCard from './DescriptionCard.svelte';
   import AskedWork from './AskedWork.svelte';
-  import { isOfDepartment } from './delivery';
+  import { isOfDepartment } from '../../lib/county/delivery';
   import DepartmentWork from './DepartmentWork.svelte';
   import VillageSteps from './VillageSteps.svelte';
   import Work from './Work.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Shown } from '../../lib/api/api';
-  import { isClosed } from '../../lib/county/county.svelte';
+  import { isClosed } from '../../lib/incident/closed';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { realFirst } from '../../lib/incident/drills';
   import { say } from '../../words/words.svelte';

@@ -5,7 +5,7 @@
   import { categoryWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { nameOf, type Call } from './calls';
-  import { whereWords } from './where';
+  import { whereWords } from '../../lib/desk/where';
 
   // All unanswered alarms in the order in which they would appear.
   const { all, pick, close }: { all: Call[][]; pick: (name: string) => void; close: () => void } = $props();

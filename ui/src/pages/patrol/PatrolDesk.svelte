@@ -3,7 +3,7 @@
   import BulletinDialog from '../../bulletin/BulletinDialog.svelte';
   import type { Shown } from '../../lib/api/api';
   import type { PageDesks } from '../../lib/desk/pagedesks.svelte';
-  import { isClosed } from '../../lib/county/county.svelte';
+  import { isClosed } from '../../lib/incident/closed';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { hearsNoAlarm } from '../../lib/county/groups';
   import type { Item } from '../../lib/outbox/outbox.svelte';
@@ -21,13 +21,13 @@
   import AlarmScreen from './AlarmScreen.svelte';
   import { calling, ended as endedOf, nameOf, onTop, read, underWay } from './calls';
   import AskedList from './AskedList.svelte';
-  import ChannelBar from './ChannelBar.svelte';
+  import ChannelBar from '../../parts/ChannelBar.svelte';
   import CheckInBar from './CheckInBar.svelte';
   import Colleagues from './Colleagues.svelte';
   import Covering from './Covering.svelte';
   import CorrectedBar from './CorrectedBar.svelte';
   import DeliverForm from './DeliverForm.svelte';
-  import { delivers, isOfDepartment } from './delivery';
+  import { delivers, isOfDepartment } from '../../lib/county/delivery';
   import DeviceSheet from './DeviceSheet.svelte';
   import DueToday from './DueToday.svelte';
   import DutyBar from './DutyBar.svelte';

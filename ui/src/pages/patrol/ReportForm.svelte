@@ -13,7 +13,7 @@
   import { newAnswers } from '../../parts/questions';
   import SentMark from '../../parts/SentMark.svelte';
   import VoiceInput from '../../parts/VoiceInput.svelte';
-  import { droppedWords } from '../../words/dropped';
+  import { droppedWords } from '../../lib/outbox/dropped';
   import { categoryWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
 

@@ -6,7 +6,7 @@
   import { fieldsOf, restingWords, restOf } from '../../lib/county/rest';
   import { dayOf } from '../../lib/time/times';
   import { say } from '../../words/words.svelte';
-  import Trouble from '../enrol/Trouble.svelte';
+  import Trouble from '../../parts/Trouble.svelte';
 
   // When this person's telephone is not rung.
   const { desk, rest }: { desk: Desk; rest: Rest } = $props();

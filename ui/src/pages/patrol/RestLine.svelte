@@ -4,7 +4,7 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { awayEnd, restingWords } from '../../lib/county/rest';
   import { say } from '../../words/words.svelte';
-  import Trouble from '../enrol/Trouble.svelte';
+  import Trouble from '../../parts/Trouble.svelte';
 
   // The duty switch silences only the page. This line says when the telephone does otherwise than one would think.
   const { desk }: { desk: Desk } = $props();

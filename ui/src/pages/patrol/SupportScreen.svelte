@@ -17,7 +17,7 @@
   import { routeTo } from './route.svelte';
   import Written from '../../parts/Written.svelte';
   import Unheard from './Unheard.svelte';
-  import { whereWords } from './where';
+  import { whereWords } from '../../lib/desk/where';
 
   // A colleague's call for support takes precedence over every alarm.
   const given: { desk: Desk; ringing: Ringing; show: (who: Desk, id: string) => void } = $props();

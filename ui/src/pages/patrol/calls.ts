@@ -5,7 +5,7 @@ import type { Desk } from '../../lib/desk/desk.svelte';
 import { busyWith, isDeferred } from '../../lib/desk/deferral';
 import { numberOf } from '../../lib/incident/number';
 import { isCommitted, isOver, participationOf } from '../../lib/incident/participation';
-import { metresTo } from './where';
+import { metresTo } from '../../lib/desk/where';
 
 /** An alarm on this device for one of its people. */
 export interface Call {

@@ -1,7 +1,7 @@
 import { SvelteMap } from 'svelte/reactivity';
 import type { Action, Shown } from '../../lib/api/api';
 import { formatAffairs } from '../../lib/talk/conversation.svelte';
-import { isClosed } from '../../lib/county/county.svelte';
+import { isClosed } from '../../lib/incident/closed';
 import type { Desk } from '../../lib/desk/desk.svelte';
 import type { Item } from '../../lib/outbox/outbox.svelte';
 import { isUnsent, sentTo } from '../../lib/duty/ownactions';

@@ -4,7 +4,7 @@ import type { Desk } from '../../lib/desk/desk.svelte';
 import { distance, pointOf } from '../../lib/geo/geo';
 import { has, policeRoles } from '../../lib/session/session.svelte';
 import { say } from '../../words/words.svelte';
-import { nearMetres, placeOf } from './where';
+import { nearMetres, placeOf } from '../../lib/desk/where';
 
 /** The way to a place. */
 export interface RouteSummary {

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { VillagePage } from '../../bulletin/bulletin.svelte';
-  import BulletinSheet from '../../bulletin/BulletinSheet.svelte';
-  import ProposalForm from '../../bulletin/ProposalForm.svelte';
+  import BulletinSheet from '../kiosk/BulletinSheet.svelte';
+  import ProposalForm from '../kiosk/ProposalForm.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import LanguageButton from '../../parts/LanguageButton.svelte';
   import LinkBar from '../../parts/LinkBar.svelte';

@@ -1,12 +1,16 @@
-import type { Card, Place, Sector, Shown } from '../lib/api/api';
-import type { Desk } from '../lib/desk/desk.svelte';
-import { isComing, isUnsent, ownStep, sentTo, type Sent } from '../lib/duty/ownactions';
-import { device, readJSON, writeJSON } from '../lib/browser/storage';
+import type { Card, Place, Sector, Shown } from '../api/api';
+import type { Feed } from '../api/feed.svelte';
+import type { County } from '../county/county.svelte';
+import { isComing, isUnsent, ownStep, sentTo, type Sender, type Sent } from './ownactions';
+import { device, readJSON, writeJSON } from '../browser/storage';
 
 // The sector of the person at this phone. It is stored on the device: without a link no station can show him a sector that he has
 // just taken, and a page that is opened without a link has no incidents at all.
 
-type Phone = Pick<Desk, 'outbox' | 'session' | 'county' | 'feed'>;
+interface Phone extends Sender {
+  county: County;
+  feed: Feed;
+}
 
 /** The sector that the person took last. */
 export interface Stored {

@@ -1,10 +1,10 @@
-import type { Grids, Place, Point, StationInfo } from '../../lib/api/api';
-import { distance, nearest, pointOf } from '../../lib/geo/geo';
-import { gridAt } from '../../lib/geo/gridat';
-import { initials } from '../../lib/county/initials';
-import { unmapped } from '../../lib/geo/unmapped';
-import { fromWords } from '../../words/phrases';
-import { say } from '../../words/words.svelte';
+import type { Grids, Place, Point, StationInfo } from '../lib/api/api';
+import { distance, nearest, pointOf } from '../lib/geo/geo';
+import { gridAt } from '../lib/geo/gridat';
+import { initials } from '../lib/county/initials';
+import { unmapped } from '../lib/geo/unmapped';
+import { fromWords } from '../words/phrases';
+import { say } from '../words/words.svelte';
 
 // Finds the county's named places in what a dispatcher types, and describes a position in words.
 

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { Desk } from '../lib/desk/desk.svelte';
-  import Sheet from '../pages/kiosk/Sheet.svelte';
-  import type { Visit } from '../pages/kiosk/visit.svelte';
-  import { say } from '../words/words.svelte';
-  import type { VillagePage } from './bulletin.svelte';
-  import Items from './Items.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import Sheet from './Sheet.svelte';
+  import type { Visit } from './visit.svelte';
+  import { say } from '../../words/words.svelte';
+  import type { VillagePage } from '../../bulletin/bulletin.svelte';
+  import Items from '../../bulletin/Items.svelte';
 
   // The village's page, at a kiosk and on a resident's phone.
   const { desk, visit, page }: { desk: Desk; visit: Visit; page: VillagePage } = $props();

@@ -6,7 +6,7 @@
   import { areaOf, noGround, united } from '../lib/geo/ground';
   import { marksGround } from '../lib/geo/stride';
   import { searches } from '../lib/duty/walks.svelte';
-  import { showGround } from '../map/covered';
+  import { showGround } from './covered';
   import { chosen, say } from '../words/words.svelte';
 
   // Asks a searcher whether to mark the ground walked, puts covered ground on the map, and explains its colour.

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Grids, StationInfo } from '../../lib/api/api';
-import { offset } from '../../lib/geo/geo';
-import { gridAt } from '../../lib/geo/gridat';
+import type { Grids, StationInfo } from '../lib/api/api';
+import { offset } from '../lib/geo/geo';
+import { gridAt } from '../lib/geo/gridat';
 import { certain, completed, fitted, matches, namedPlaces, nameWords, positionOf, positionWords, textOf, withWords } from './places';
 
 const xintun = { lon: 116.5, lat: 39.32 };

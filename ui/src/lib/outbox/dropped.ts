@@ -1,5 +1,5 @@
-import type { Item } from '../lib/outbox/outbox.svelte';
-import { say } from './words.svelte';
+import type { Item } from './outbox.svelte';
+import { say } from '../../words/words.svelte';
 
 /** Says which details an alert was taken without, its photo and voice message among them; empty if it is complete. */
 export function droppedWords(alert: Item | undefined, outbox: Item[]): string {

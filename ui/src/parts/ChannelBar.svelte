@@ -1,13 +1,13 @@
 <script lang="ts">
-  import { attentionOf, meantFor } from '../../lib/talk/channel.svelte';
-  import type { Desk } from '../../lib/desk/desk.svelte';
-  import Bar from '../../parts/Bar.svelte';
-  import Voice from '../../parts/Voice.svelte';
-  import { speakerWords } from '../../words/channel';
-  import { categoryWords } from '../../words/phrases';
-  import { exactWords } from '../../words/spot';
-  import { textWords } from '../../words/texts';
-  import { say } from '../../words/words.svelte';
+  import { attentionOf, meantFor } from '../lib/talk/channel.svelte';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import Bar from './Bar.svelte';
+  import Voice from './Voice.svelte';
+  import { speakerWords } from '../words/channel';
+  import { categoryWords } from '../words/phrases';
+  import { exactWords } from '../words/spot';
+  import { textWords } from '../words/texts';
+  import { say } from '../words/words.svelte';
 
   // Sounds once for new messages in the channels of this person's alarms, and shows the newest until its channel was on the screen.
   const { desk, opened, show }: { desk: Desk; opened: string | undefined; show: (who: Desk, id: string) => void } = $props();

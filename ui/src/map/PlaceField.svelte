@@ -1,10 +1,10 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Place, Point } from '../../lib/api/api';
-  import type { County } from '../../lib/county/county.svelte';
-  import { pointOf } from '../../lib/geo/geo';
-  import CountyMap from '../../map/CountyMap.svelte';
-  import { say, type Key } from '../../words/words.svelte';
+  import type { Place, Point } from '../lib/api/api';
+  import type { County } from '../lib/county/county.svelte';
+  import { pointOf } from '../lib/geo/geo';
+  import CountyMap from './CountyMap.svelte';
+  import { say, type Key } from '../words/words.svelte';
   import { certain, completed, fitted, matches, namedAt, namedPlaces, nameWords, positionOf, positionWords, textOf, withWords, type Named } from './places';
 
   // Where something is: by the name of a village, landmark or station, or by a pin. The form around the field cannot be

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Card } from '../../lib/api/api';
-  import { cardWords } from '../../words/cards.svelte';
-  import { say } from '../../words/words.svelte';
+  import type { Card } from '../lib/api/api';
+  import { cardWords } from '../words/cards.svelte';
+  import { say } from '../words/words.svelte';
 
   // What to do, in bold, and what not to do.
   const { card }: { card: Card | undefined } = $props();

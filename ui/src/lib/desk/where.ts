@@ -1,7 +1,7 @@
-import type { Place, Point } from '../../lib/api/api';
-import { ageOf } from '../../lib/time/clock.svelte';
-import type { Desk } from '../../lib/desk/desk.svelte';
-import { bearing, distance, pointOf } from '../../lib/geo/geo';
+import type { Place, Point } from '../api/api';
+import { ageOf } from '../time/clock.svelte';
+import type { Desk } from './desk.svelte';
+import { bearing, distance, pointOf } from '../geo/geo';
 import { ageWords, bearingWords, distanceWords, placeWords, stationWords } from '../../words/phrases';
 import { say } from '../../words/words.svelte';
 

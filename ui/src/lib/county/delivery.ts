@@ -1,6 +1,6 @@
-import type { Category, Person, Shown } from '../../lib/api/api';
-import { isClosed } from '../../lib/county/county.svelte';
-import { has } from '../../lib/session/session.svelte';
+import type { Category, Person, Shown } from '../api/api';
+import { isClosed } from '../incident/closed';
+import { has } from '../session/session.svelte';
 
 /** How a delivery is raised: the category for assistance, with the answer that says what is asked for. */
 export const delivery = { category: 'assistance', answers: { about: 'deliver' } };

@@ -1,17 +1,17 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { RaiseBody } from '../lib/api/api';
-  import { villageReads } from '../lib/county/categories';
-  import type { Desk } from '../lib/desk/desk.svelte';
-  import { Draft } from '../lib/outbox/draft.svelte';
-  import { ease } from '../pages/kiosk/ease.svelte';
-  import Sheet from '../pages/kiosk/Sheet.svelte';
-  import type { Visit } from '../pages/kiosk/visit.svelte';
-  import FirstAnswers from '../parts/FirstAnswers.svelte';
-  import LengthLimit from '../parts/LengthLimit.svelte';
-  import { newAnswers } from '../parts/questions';
-  import { say } from '../words/words.svelte';
-  import type { VillagePage } from './bulletin.svelte';
+  import type { RaiseBody } from '../../lib/api/api';
+  import { villageReads } from '../../lib/county/categories';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import { ease } from './ease.svelte';
+  import Sheet from './Sheet.svelte';
+  import type { Visit } from './visit.svelte';
+  import FirstAnswers from '../../parts/FirstAnswers.svelte';
+  import LengthLimit from '../../parts/LengthLimit.svelte';
+  import { newAnswers } from '../../parts/questions';
+  import { say } from '../../words/words.svelte';
+  import type { VillagePage } from '../../bulletin/bulletin.svelte';
 
   // A resident's proposal, at a kiosk or on a phone. Before he sends it he is told who reads it and what may become public.
   const { desk, visit, page, more = {}, children }: { desk: Desk; visit: Visit; page: VillagePage; more?: Partial<RaiseBody>; children?: Snippet } = $props();
