@@ -1,4 +1,5 @@
 import { writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
@@ -50,6 +51,13 @@ export default defineConfig({
   resolve: process.env.VITEST ? { conditions: ['browser'] } : {},
   test: {
     environment: 'jsdom',
+    // A worker loads jsdom once, which takes over a second. Each file still gets its own window and modules, and its timers end
+    // with that window: left running, they would fire during a later file's fake clock. Threads could not change their time zone.
+    pool: 'vmForks',
+    // A single worker would run all files in one window.
+    maxWorkers: Math.max(2, availableParallelism() - 1),
+    vmMemoryLimit: '1GB',
+    setupFiles: ['scripts/testwindow.js'],
     include: ['src/**/*.test.ts', 'scripts/*.test.js'],
   },
 });

@@ -29,7 +29,7 @@ it('sends words and photo as one note, and is empty afterwards', async () => {
   await screen.findByRole('img', { name: '要送出的照片' });
   await fireEvent.input(line(), { target: { value: ' 桥头那盏 ' } });
   await fireEvent.submit(screen.getByRole('form'));
-  expect(sent).toHaveBeenCalledWith('x', { kind: 'note', words: '桥头那盏', photo: photoPlaceholder } satisfies Action, photo, undefined);
+  expect(sent).toHaveBeenCalledWith('x', { kind: 'note', words: '桥头那盏', photo: photoPlaceholder } satisfies Action, expect.toSatisfy((file) => file === photo), undefined);
   expect(line().value).toBe('');
   expect(screen.queryByRole('img')).toBeNull();
 });
