@@ -1,8 +1,8 @@
-import { untrack } from 'svelte';
 import type { Bulletin, BulletinItem } from '../lib/api/api';
 import { Problem } from '../lib/api/client';
 import { clock } from '../lib/time/clock.svelte';
 import type { Desk } from '../lib/desk/desk.svelte';
+import { poll } from '../lib/time/poll';
 
 /** How often a page asks again, in ms. A phone pays for its traffic. */
 const every = { kiosk: 10_000, other: 30_000 };
@@ -24,14 +24,7 @@ export class VillagePage {
     const id = $derived(village());
     $effect(() => {
       if (!id || desk().feed.state !== 'up') return;
-      const ask = (): void => void (document.hidden || this.load());
-      untrack(ask);
-      const timer = setInterval(ask, desk().page === 'kiosk' ? every.kiosk : every.other);
-      document.addEventListener('visibilitychange', ask);
-      return () => {
-        clearInterval(timer);
-        document.removeEventListener('visibilitychange', ask);
-      };
+      return poll(() => this.load(), desk().page === 'kiosk' ? every.kiosk : every.other);
     });
   }
 

@@ -4,6 +4,7 @@
   import { clock } from '../lib/time/clock.svelte';
   import { hourOf } from '../lib/time/times';
   import { withoutPush } from '../lib/browser/agent';
+  import { poll } from '../lib/time/poll';
   import Trouble from './Trouble.svelte';
   import { say } from '../words/words.svelte';
   import BellAddresses from './BellAddresses.svelte';
@@ -28,8 +29,7 @@
 
   onMount(() => {
     void bell.check();
-    const timer = setInterval(() => !without && (step === 'link' || step === 'test') && void bell.check(), askEvery);
-    return () => clearInterval(timer);
+    return poll(() => (!without && (step === 'link' || step === 'test') ? bell.check() : undefined), askEvery, askEvery);
   });
 
   async function go(to: Step): Promise<void> {

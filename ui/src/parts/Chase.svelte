@@ -4,6 +4,7 @@
   import { clock, timeOf } from '../lib/time/clock.svelte';
   import type { Desk } from '../lib/desk/desk.svelte';
   import { asksLastSeen } from '../lib/county/lastseen';
+  import { poll } from '../lib/time/poll';
   import { lastSeenWords } from '../words/lastseen';
   import { distanceWords, headingWords, travelWords } from '../words/phrases';
   import { say } from '../words/words.svelte';
@@ -36,15 +37,8 @@
   const path = $derived(`/v1/incidents/${i.id}/chase?within=${ahead}`);
   const ring = $derived(`${chase?.event} ${chase?.at} ${chase?.speed} ${chase?.from.lon} ${chase?.from.lat}`);
   $effect(() => {
-    void ring;
-    const ask = (): void =>
-      void desk.client
-        .get<ChaseForecast>(path)
-        .then((a) => (asked = a))
-        .catch(() => undefined);
-    ask();
-    const timer = setInterval(ask, every);
-    return () => clearInterval(timer);
+    void [desk, path, ring];
+    return poll(async () => (asked = await desk.client.get<ChaseForecast>(path)), every);
   });
 </script>
 

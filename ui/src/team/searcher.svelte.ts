@@ -5,6 +5,7 @@ import { isUnsent, ownStep } from '../lib/duty/ownactions';
 import { paced } from '../lib/time/paced';
 import { takesSectors } from './lead';
 import { heldSector, lastMark, storedSector, storeSector } from '../lib/duty/ownsector';
+import { poll } from '../lib/time/poll';
 import { nearestIn, shapeOf } from './shapes';
 
 type Step = 'taken' | 'left' | 'searched';
@@ -72,10 +73,10 @@ export class Searcher {
         void changes;
         ask(untrack(() => this.#offer?.sector) ? laterPause : firstPause);
       });
-      const timer = setInterval(() => ask(0), staleAfter);
+      const stop = poll(() => ask(0), staleAfter, staleAfter);
       return () => {
         stopped = true;
-        clearInterval(timer);
+        stop();
       };
     });
   }

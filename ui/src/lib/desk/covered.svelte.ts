@@ -3,6 +3,7 @@ import { Problem } from '../api/client';
 import type { Desk } from './desk.svelte';
 import { decode, noGround, united, type Ground } from '../geo/ground';
 import { Walks } from '../duty/walks.svelte';
+import { poll } from '../time/poll';
 
 /** How often covered ground is requested at a desk and on a phone, in ms. */
 export const readEvery = { desk: 5_000, phone: 15_000 };
@@ -23,17 +24,7 @@ export class Coverage {
 
   /** Reads what is new every so many ms, until the returned function is called. */
   follow(every: number): () => void {
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    let stopped = false;
-    const next = async (): Promise<void> => {
-      const page = document.visibilityState === 'hidden' ? undefined : await this.#read();
-      if (!stopped) timer = setTimeout(() => void next(), page?.more ? 0 : page?.anew ? readSoon : every);
-    };
-    void next();
-    return () => {
-      stopped = true;
-      clearTimeout(timer);
-    };
+    return poll(() => this.#read(), (page) => (page?.more ? 0 : page?.anew ? readSoon : every));
   }
 
   async #read(): Promise<CoveredGround | undefined> {

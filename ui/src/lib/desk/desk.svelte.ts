@@ -20,6 +20,7 @@ import { Sound } from '../sound/sound.svelte';
 import { forgetSector } from '../duty/ownsector';
 import { forgetWalks } from '../duty/walks.svelte';
 import { say } from '../../words/words.svelte';
+import { poll } from '../time/poll';
 
 /** Whether both people are dispatchers and see the same incidents, so that one can take over the other's list. */
 const sameDesk = (a: Desk, session: Session): boolean => has(a.session.person, dispatchRoles) && has(session.person, dispatchRoles);
@@ -74,7 +75,9 @@ export class Desk {
   readonly connected: Promise<void>;
   #welcomed: () => void = () => undefined;
   #retryTimer?: ReturnType<typeof setTimeout>;
+  /** These also run in a hidden tab: the connection and the warnings depend on what they read. */
   #timers: ReturnType<typeof setInterval>[] = [];
+  #stopPolling?: () => void;
 
   /** Desks of one page share its audio. A desk that replaces another one keeps the county state on the screen. */
   constructor(
@@ -132,7 +135,7 @@ export class Desk {
     if (this.page === 'patrol') this.#timers.push(setInterval(() => this.#loadBell(), stationsEvery));
     if (this.page !== 'dispatch') return;
     this.#timers.push(setInterval(() => void this.#loadMesh(), meshEvery));
-    if (this.session.authenticated) this.#timers.push(setInterval(() => this.county.people.refresh(), stationsEvery));
+    if (this.session.authenticated) this.#stopPolling = poll(() => this.county.people.refresh(), stationsEvery, stationsEvery);
   }
 
   async leave(): Promise<void> {
@@ -150,6 +153,7 @@ export class Desk {
     this.feed.close();
     this.own.stop();
     this.#timers.forEach(clearInterval);
+    this.#stopPolling?.();
     clearTimeout(this.#retryTimer);
     await this.outbox.drained();
     await this.session.end(this.client, false);

@@ -1,9 +1,9 @@
-import { untrack } from 'svelte';
 import type { DueView } from '../api/api';
 import type { Client } from '../api/client';
 import { clock } from '../time/clock.svelte';
 import { paced } from '../time/paced';
 import { midnightOf, plusDays } from '../time/times';
+import { poll } from '../time/poll';
 
 /** The regular refresh interval, in ms: tasks are due by the day. */
 const dueEvery = 60_000;
@@ -29,9 +29,6 @@ export class Due {
 
   /** Refreshes soon and then every minute, until the returned function is called. */
   follow(): () => void {
-    const ask = (): void => this.#ask(Math.max(settleFor, settlePerRow * untrack(() => this.list.length)));
-    const often = setInterval(ask, dueEvery);
-    ask();
-    return () => clearInterval(often);
+    return poll(() => this.#ask(Math.max(settleFor, settlePerRow * this.list.length)), dueEvery);
   }
 }

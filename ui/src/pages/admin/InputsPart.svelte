@@ -4,6 +4,7 @@
   import type { Client } from '../../lib/api/client';
   import { clock, timeOf } from '../../lib/time/clock.svelte';
   import { County } from '../../lib/county/county.svelte';
+  import { poll } from '../../lib/time/poll';
   import { reasonOf } from '../../words/reason';
   import { categoryWords, placeWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
@@ -56,10 +57,7 @@
   // svelte-ignore state_referenced_locally
   registry.follow(load);
 
-  onMount(() => {
-    const timer = setInterval(() => document.hidden || inputs.poll(), 1000);
-    return () => clearInterval(timer);
-  });
+  onMount(() => poll(() => inputs.poll(), 1000, 1000));
 
   function choose(id: string | undefined, outcome = ''): void {
     [inputs.chosenID, editing, said] = [id, false, outcome];

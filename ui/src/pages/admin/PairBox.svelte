@@ -6,6 +6,7 @@
   import { keepFile } from '../../lib/browser/file';
   import { reasonOf } from '../../words/reason';
   import { isTrusted } from '../../lib/session/stationdirectory';
+  import { poll } from '../../lib/time/poll';
   import Dialog from '../../parts/Dialog.svelte';
   import { say } from '../../words/words.svelte';
   import { choices } from './pairchoices';
@@ -83,11 +84,10 @@
 
   $effect(() => {
     if (!paired || up) return;
-    // A look that fails is followed by the next.
-    const looking = setInterval(() => void county.loadStations(client).catch(() => undefined), lookEvery);
+    const stopLooking = poll(() => county.loadStations(client), lookEvery, lookEvery);
     const waiting = setTimeout(() => (late = true), lateAfter);
     return () => {
-      clearInterval(looking);
+      stopLooking();
       clearTimeout(waiting);
     };
   });

@@ -5,6 +5,7 @@
   import { County } from '../../lib/county/county.svelte';
   import { reasonOf } from '../../words/reason';
   import { hourOf } from '../../lib/time/times';
+  import { poll } from '../../lib/time/poll';
   import { say } from '../../words/words.svelte';
   import { byPinyin, filters, inOrder, matches } from './health';
   import Paged from './Paged.svelte';
@@ -30,7 +31,6 @@
   const county = new County();
   let health = $state.raw<CountyHealth>();
   let failure = $state('');
-  let reading = false;
   let search = $state('');
   let township = $state('');
   let only = $state<keyof typeof filters>('all');
@@ -53,14 +53,11 @@
   const nameOf = (id: string): string => names.get(id) ?? id;
 
   async function refresh(): Promise<void> {
-    if (reading || document.hidden) return;
-    reading = true;
     try {
       [health, failure] = [await client.get<CountyHealth>('/v1/stations/health'), ''];
     } catch (e) {
       failure = reasonOf(e);
     }
-    reading = false;
   }
 
   const pair = (id: string): void => void (pairing = id);
@@ -82,14 +79,8 @@
     Promise.all([county.load(client), county.basemap.load(client)]).catch(() => undefined);
   }
 
-  onMount(() => {
-    void refresh();
-    const timer = setInterval(refresh, refreshEvery);
-    return () => clearInterval(timer);
-  });
+  onMount(() => poll(refresh, refreshEvery));
 </script>
-
-<svelte:document onvisibilitychange={refresh} />
 
 <main aria-busy={!health && !failure}>
   <div class="tools">

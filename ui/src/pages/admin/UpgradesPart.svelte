@@ -2,6 +2,7 @@
   import { onMount } from 'svelte';
   import type { UpgradeOrder } from '../../lib/api/api';
   import type { Client } from '../../lib/api/client';
+  import { poll } from '../../lib/time/poll';
   import Dialog from '../../parts/Dialog.svelte';
   import { chosen, say } from '../../words/words.svelte';
   import type { Registry } from './registry.svelte';
@@ -24,11 +25,7 @@
   // A retry comes first only when a failure has stopped the rollout.
   const offered = $derived((now?.phase === 'halted' ? (['retry', 'resume'] as const) : buttons).filter((b) => now?.orders.includes(b)));
 
-  onMount(() => {
-    void rollout.load();
-    const timer = setInterval(() => document.hidden || rollout.reading || void rollout.load(), refreshEvery);
-    return () => clearInterval(timer);
-  });
+  onMount(() => poll(() => rollout.load(), refreshEvery));
 
   function press(order: (typeof buttons)[number]): void {
     if (order === 'rest' || (order === 'resume' && now?.phase === 'halted')) asking = order;

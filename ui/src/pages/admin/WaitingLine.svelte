@@ -3,6 +3,7 @@
   import type { WaitingChange, WaitingChanges } from '../../lib/api/api';
   import { Client } from '../../lib/api/client';
   import type { Session } from '../../lib/session/session.svelte';
+  import { poll } from '../../lib/time/poll';
   import { chosen, say } from '../../words/words.svelte';
   import type { Registry } from './registry.svelte';
 
@@ -29,8 +30,7 @@
 
   const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-  async function check(): Promise<void> {
-    if (document.hidden) return;
+  async function check(): Promise<true> {
     const { changes } = await client.get<WaitingChanges>('/v1/changes/waiting');
     const still = new Set(changes.map((c) => c.event));
     const gone = (c: WaitingChange): boolean => !still.has(c.event);
@@ -40,15 +40,10 @@
       if (late.some(gone)) registry.caughtUp++;
     }
     waiting = changes;
+    return true;
   }
 
-  onMount(() => {
-    let open = true;
-    void (async () => {
-      while (open) await pause(await check().then(() => checkEvery, () => retryAfter));
-    })();
-    return () => (open = false);
-  });
+  onMount(() => poll(check, (answered) => (answered ? checkEvery : retryAfter)));
 </script>
 
 <div aria-live="polite">

@@ -18,14 +18,12 @@ export class Rollout {
   busy = $state(false);
   /** The share of a file that is uploaded. */
   sent = $state<number>();
-  reading = false;
   #asked = 0;
 
   constructor(private readonly client: Client) {}
 
   async load(): Promise<void> {
     const mine = ++this.#asked;
-    this.reading = true;
     try {
       const now = await this.client.search<Upgrade>(path);
       if (mine !== this.#asked) return;
@@ -33,8 +31,6 @@ export class Rollout {
       [this.now, this.unread] = [now, ''];
     } catch (e) {
       this.unread = reasonOf(e);
-    } finally {
-      this.reading = false;
     }
   }
 

@@ -2,6 +2,7 @@
   import type { SilenceMap } from '../../lib/api/api';
   import { clock, timeOf } from '../../lib/time/clock.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
+  import { poll } from '../../lib/time/poll';
   import CountyMap from '../../map/CountyMap.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import { distanceWords } from '../../words/phrases';
@@ -30,10 +31,8 @@
   }
 
   $effect(() => {
-    void category;
-    void load();
-    const timer = setInterval(() => void load(), every);
-    return () => clearInterval(timer);
+    void [desk, category];
+    return poll(load, every);
   });
 
   const name = (id: string): string => desk.county.stationName(id);

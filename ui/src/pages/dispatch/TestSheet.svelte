@@ -2,6 +2,7 @@
   import type { Shown, TestSheet } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { keepFile } from '../../lib/browser/file';
+  import { poll } from '../../lib/time/poll';
   import { say } from '../../words/words.svelte';
 
   // Whom a communication test reached and who answered, by station. It is no ranking.
@@ -30,10 +31,8 @@
   }
 
   $effect(() => {
-    void path;
-    void load();
-    const timer = setInterval(() => void load(), every);
-    return () => clearInterval(timer);
+    void [desk, path];
+    return poll(load, every);
   });
 
   const words = (r: { reached: boolean; answered: boolean }): string => say(r.answered ? 'test.answered' : r.reached ? 'test.reached' : 'test.not');

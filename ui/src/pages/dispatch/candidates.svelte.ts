@@ -1,5 +1,6 @@
 import type { Candidate, Candidates, Coded, Shown } from '../../lib/api/api';
 import type { Desk } from '../../lib/desk/desk.svelte';
+import { poll } from '../../lib/time/poll';
 import { codedWords } from '../../words/phrases';
 import { roleName, roleWords } from '../../words/roles.svelte';
 import { say } from '../../words/words.svelte';
@@ -25,13 +26,10 @@ export class CandidatePoller {
       await this.desk.county.people.prepare(answer.people.map((p) => p.person)); // namesakes are told apart from the start
       if (!stopped) [this.answer, this.of] = [answer, incident];
     };
-    const now = (): void => void ask().catch(() => undefined);
-    const soon = setTimeout(now, this.of === incident ? settleFor : 0);
-    const often = setInterval(now, every);
+    const stop = poll(ask, every, this.of === incident ? settleFor : 0);
     return () => {
       stopped = true;
-      clearTimeout(soon);
-      clearInterval(often);
+      stop();
     };
   }
 

@@ -88,6 +88,7 @@
   });
 
   // No frame tells a merged report's reporter how the other incident goes on, and each frame replaces what was asked for.
+  // The answer may be read aloud, so this goes on in a hidden tab.
   const mergedEvery = 30_000;
   const merged = $derived(Boolean(i?.mine?.merged_into));
   const uninformed = $derived(merged && !i?.goes_on);

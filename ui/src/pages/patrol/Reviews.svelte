@@ -2,6 +2,7 @@
   import type { ReviewsResponse } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { isReviewer } from '../../lib/county/groups';
+  import { poll } from '../../lib/time/poll';
   import { say } from '../../words/words.svelte';
   import ReviewCard from './ReviewCard.svelte';
 
@@ -30,20 +31,12 @@
     if (own === latest) [list, failed] = [got ?? list, !got];
   }
 
-  function refresh(): void {
-    if (member && !document.hidden) void load();
-  }
-
   $effect(() => {
     void answered;
     if (!member || desk.feed.state !== 'up') return;
-    void load();
-    const often = setInterval(refresh, every);
-    return () => clearInterval(often);
+    return poll(load, every);
   });
 </script>
-
-<svelte:document onvisibilitychange={refresh} />
 
 {#if member}
   <section aria-label={say('review.title')}>
