@@ -1,4 +1,5 @@
 import 'fake-indexeddb/auto';
+import { openDB } from 'idb';
 import { expect, it, vi } from 'vitest';
 import { Pieces } from './pieces';
 
@@ -28,7 +29,10 @@ it('deletes pieces of other maps, and the least recently used ones', async () =>
   }
   vi.useRealTimers();
   const again = new Pieces('new', cutOff, 320, 'sweep');
-  await vi.waitFor(() => expect(again.read(0, 10)).rejects.toThrow('cut off'));
+  // Reading a piece during the sweep could store it anew, so the sweep is awaited in the store.
+  const store = await openDB('sweep');
+  await vi.waitFor(async () => expect(await store.count('pieces')).toBe(32));
+  await expect(again.read(0, 10)).rejects.toThrow('cut off');
   expect((await again.read(630, 10)).byteLength).toBe(10);
   await expect(new Pieces('old', cutOff, 1000, 'sweep').read(0, 10)).rejects.toThrow('cut off');
 });
