@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -60,6 +61,9 @@ type testCluster struct {
 	links       Profile
 	unknownAddr map[alerts.StationID]alerts.StationID // whose address a station does not know
 
+	beforeJudging atomic.Pointer[func(alerts.StationID)] // called when a leader fetches its pending events
+	beforeDisk    atomic.Pointer[func(alerts.StationID, disk.Op)]
+
 	sidesMu sync.Mutex               // guards sides
 	sides   map[alerts.StationID]int // stations see each other by gossip if they are on the same side; all begin on 0
 }
@@ -105,7 +109,7 @@ func newTestClusterOn(t testing.TB, links Profile, founders []alerts.StationID, 
 		}
 		c.ids[s] = id
 		c.disks[s] = &disk.FaultInjector{}
-		c.net.Host(string(s))
+		c.net.NAT(string(s), "192.168.1.2", 7000) // so that a test can make its router forget connections
 	}
 	for s := range c.ids {
 		c.start(s)
@@ -116,7 +120,7 @@ func newTestClusterOn(t testing.TB, links Profile, founders []alerts.StationID, 
 // addr returns the address of s as known to asker.
 func (c *testCluster) addr(asker, s alerts.StationID) (string, bool) {
 	_, known := c.ids[s]
-	return c.net.Host(string(s)).Addr(7000), known && c.unknownAddr[asker] != s
+	return c.net.Host(string(s)).PublicAddr(7000), known && c.unknownAddr[asker] != s
 }
 
 func (c *testCluster) start(s alerts.StationID) *testStation {
@@ -140,7 +144,13 @@ func (c *testCluster) start(s alerts.StationID) *testStation {
 		ActorContext: func(alerts.Event) alerts.ActorContext {
 			return alerts.ActorContext{Roles: []alerts.Role{alerts.Officer}, Kind: alerts.PolicePost}
 		},
-		Disk: disk.WithFaults(c.disks[s].Faults()), Pending: b.list, PendingEvent: b.event, Requeue: b.requeue, Links: c.links, Log: zap.NewNop(),
+		Pending: func() []alerts.Event {
+			if hook := c.beforeJudging.Load(); hook != nil {
+				(*hook)(s)
+			}
+			return b.list()
+		},
+		Disk: c.disk(s), PendingEvent: b.event, Requeue: b.requeue, Links: c.links, Log: zap.NewNop(),
 	})
 	if err != nil {
 		c.t.Fatal(err)
@@ -153,6 +163,19 @@ func (c *testCluster) start(s alerts.StationID) *testStation {
 	})
 	c.stations[s] = b
 	return b
+}
+
+// disk returns the disk of s, with its injected faults and the hook.
+func (c *testCluster) disk(s alerts.StationID) *disk.Disk {
+	faults := c.disks[s].Faults()
+	inject := faults.Before
+	faults.Before = func(op disk.Op) error {
+		if hook := c.beforeDisk.Load(); hook != nil {
+			(*hook)(s, op)
+		}
+		return inject(op)
+	}
+	return disk.WithFaults(faults)
 }
 
 // aliveFor returns the stations on the same side, running or not: gossip takes a while to notice.

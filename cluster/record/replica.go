@@ -98,7 +98,7 @@ func (r *replica) openRaft() (err error) {
 	}
 	r.fsm = newFSM(r)
 	err = disk.Guarded(func() (err error) { // it panics at a log that it cannot read
-		r.raft, err = raft.NewRaft(conf, r.fsm, r.logs, r.logs, r.snapshots, r.progress)
+		r.raft, err = raft.NewRaft(conf, r.fsm, answeringLogStore{r.logs, r.transport}, r.logs, r.snapshots, r.progress)
 		return err
 	})
 	switch startErr := r.logs.startErr.Load(); {
