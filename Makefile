@@ -1,6 +1,7 @@
 # make alone lists the targets.
 
 STATICCHECK = honnef.co/go/tools/cmd/staticcheck@v0.8.2
+GOTESTSUM   = bin/gotestsum/v1.13.0/gotestsum
 # Every target compiles as the packages are compiled, so that one build of the dependencies serves all. Without cgo: see relaxTimers.
 export CGO_ENABLED = 0
 export GOFLAGS := $(shell go env GOFLAGS) -trimpath
@@ -8,7 +9,7 @@ export GOFLAGS := $(shell go env GOFLAGS) -trimpath
 GO_FILES    = $(shell git ls-files -co --exclude-standard '*.go')
 
 .DEFAULT_GOAL := help
-.PHONY: help run build ui pictures test quick browser mosquitto check package install fuzz bench sim month scale chaos nat boxes examples chaos-program mutants clean
+.PHONY: help run build ui pictures test changed browser mosquitto check package install fuzz bench sim month scale chaos nat boxes examples chaos-program mutants clean
 
 help: ## list the targets
 	@grep -hE '^[a-z]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 12
@@ -33,23 +34,27 @@ ui/node_modules/.package-lock.json: ui/package-lock.json
 # Stations under test sync their disks thousands of times: they lie in memory if that has room and may hold programs.
 # t.TempDir prefers GOTMPDIR to TMPDIR.
 IN_MEMORY = $(shell grep -qs ' /dev/shm .*noexec' /proc/mounts || df -Pk /dev/shm 2>/dev/null | awk 'NR == 2 && $$4 > 4000000 {print "TMPDIR=/dev/shm GOTMPDIR=/dev/shm"}')
-# The longest packages start first; ./cmd/hive mostly waits, while ./node uses the cores. make check runs vet.
-test: build browser mosquitto ## every test: Go, screens, and the county in a browser
-	$(IN_MEMORY) HIVE_TEST_NEEDS_MOSQUITTO=1 GOGC=400 go test -vet=off -timeout 20m ./node ./cmd/hive ./cluster/record ./...
+# make check runs vet. Many tests wait for the real clock, so four packages run at a time. Each test's time is in bin/go-tests.json.
+GO_TEST = $(IN_MEMORY) HIVE_TEST_NEEDS_MOSQUITTO=1 GOGC=400 $(GOTESTSUM) --format pkgname --format-hide-empty-pkg --jsonfile bin/go-tests.json -- -vet=off -p 4 -timeout 20m
+# The longest packages start first.
+test: build browser mosquitto $(GOTESTSUM) ## every test: Go, screens, and the county in a browser
+	$(GO_TEST) ./node ./cmd/hive ./cluster/record ./...
 	cd ui && npm run --silent test
 	cd ui && $(IN_MEMORY) npm run --silent e2e
 
-# -short leaves out whole counties, which take minutes: make test has them.
 SINCE ?= HEAD
-quick: ## while you work: format, vet and short tests of what changed since the last commit, or since SINCE=main
-	@files="$$({ git diff --name-only --diff-filter=d $(SINCE); git ls-files -o --exclude-standard; } | sort -u)"; \
-	go="$$(echo "$$files" | grep '\.go$$')"; \
-	if [ -n "$$go" ]; then \
-		bad="$$(gofmt -l $$go)"; test -z "$$bad" || { echo "not gofmt-ed:"; echo "$$bad"; exit 1; }; \
-		dirs="$$(for f in $$go; do echo "./$$(dirname "$$f")"; done | sort -u)"; \
-		GOGC=400 go vet $$dirs && $(IN_MEMORY) GOGC=400 go test -vet=off -short $$dirs || exit 1; \
-	fi; \
-	if echo "$$files" | grep -q '^ui/src/'; then cd ui && npx --no-install vitest run --changed $(SINCE) --passWithNoTests; fi
+CHANGED = { git diff --name-only --no-renames $(SINCE) --; git ls-files -o --exclude-standard; }
+changed: ui/node_modules/.package-lock.json mosquitto $(GOTESTSUM) ## while you work: the tests that can be affected by what changed since the last commit, or since SINCE=main
+	@set -ef; files="$$($(CHANGED))"; \
+	[ -n "$$files" ] || { echo "nothing has changed since $(SINCE); name an earlier commit with SINCE="; exit; }; \
+	tests="$$(echo "$$files" | go run ./cmd/tiers tests)"; \
+	[ -z "$$tests" ] || echo "$$tests" | while read -r args; do $(GO_TEST) $$args </dev/null; done; \
+	if echo "$$files" | grep -Eq '^ui/(src/|scripts/|[^/]*\.(json|ts|js)$$)'; then (cd ui && npx --no-install vitest run --changed $(SINCE) --passWithNoTests); fi; \
+	pages="$$(cd ui && node e2e/run.js --list --changed $$files)"; \
+	if [ -n "$$pages" ]; then $(MAKE) --silent build browser; cd ui && $(IN_MEMORY) node e2e/run.js --changed $$files; fi
+
+$(GOTESTSUM):
+	GOGC=400 GOBIN=$(CURDIR)/$(@D) go install gotest.tools/gotestsum@$(notdir $(@D))
 
 # Debian's headless Chromium, a Chinese font, and what makes and trusts the certificates of a county: nothing is downloaded by the
 # browser tests themselves.
@@ -113,8 +118,8 @@ install: build ## install what was built under PREFIX, with DESTDIR before it; t
 # What fuzzing finds is kept by go test itself under the package's testdata/fuzz, and from then on is one of its
 # tests. That the time was over before the first input was through is none. Each package is linked once for all its targets.
 TIME = 10s
-fuzz: ## fuzz every decoder there is, each for TIME (10s), two at a time
-	@found="$$(grep -rEo --include='*_test.go' --exclude-dir=node_modules '^func Fuzz[A-Za-z]*' *)" || { echo "no fuzz targets found" >&2; exit 1; }; \
+fuzz: ## fuzz every decoder there is, each for TIME (10s), two at a time; FUZZED="alerts cluster/wire" picks packages
+	@found="$$(grep -HEo '^func Fuzz[A-Za-z0-9]*' $(if $(FUZZED),$(FUZZED:%=%/*_test.go),$(filter %_test.go,$(GO_FILES))))" || { echo "no fuzz targets found" >&2; exit 1; }; \
 	for dir in $$(echo "$$found" | sed 's,/[^/]*$$,,' | sort -u); do \
 		GOGC=400 go test -c -vet=off -fuzz . -ldflags '-s -w' -o bin/fuzz/$$dir/test ./$$dir || exit 1; \
 	done; \
@@ -158,13 +163,17 @@ nat: chaos-program ## a real county behind NAT routers (root), from its first ad
 # The machines run the Debian that this one runs, from the mirror that apt uses here. Delete debian.tar to fetch it anew.
 BOXES = bin/boxes
 boxes examples: CHAOS_TOOLS += systemd-nspawn:systemd-container mmdebstrap:mmdebstrap
-boxes: chaos-program ## a real county of Debian machines with systemd (root): pairing, upgrades, a lost centre; five minutes
-	$(call on-machines,1.0.0 1.1.0)
+boxes: chaos-program package-1.0.0 package-1.1.0 ## a real county of Debian machines with systemd (root): pairing, upgrades, a lost centre; five minutes
+	$(on-machines)
 
-examples: chaos-program ## run the manual's shell examples on such machines (root, amd64); three minutes
-	$(if $(filter amd64,$(shell go env GOARCH)),$(call on-machines,1.0.0 1.2.0),@echo "examples: skipped, since they name the packages for amd64")
+examples: chaos-program package-1.0.0 package-1.2.0 ## run the manual's shell examples on such machines (root, amd64); three minutes
+	$(if $(filter amd64,$(shell go env GOARCH)),$(on-machines),@echo "examples: skipped, since they name the packages for amd64")
 
-# Makes Debian and the packages of the given versions, and runs the command of chaos that has the target's name.
+# The packages of a version that exists only in tests, for this machine's processor.
+package-%: ui
+	@$(MAKE) --silent --old-file=ui package VERSION=$* ARCHS=$$(go env GOARCH) PACKAGES=$(BOXES)/$* >/dev/null
+
+# Makes Debian, and runs the command of chaos that has the target's name.
 define on-machines
 	@if [ "$$(id -u)" != 0 ] || ! unshare --mount --net --pid --fork true; then echo "$@: skipped, since it needs root and namespaces"; exit; fi; \
 	set -e; . /etc/os-release; mkdir -p $(BOXES); \
@@ -174,7 +183,6 @@ define on-machines
 		mmdebstrap --quiet --variant=apt --include=systemd-sysv,dbus,adduser,dpkg-repack,age,minisign,curl $$VERSION_CODENAME $(BOXES)/new.tar "$$(mirror)"; \
 		mv $(BOXES)/new.tar $(BOXES)/debian.tar; \
 	fi; \
-	for v in $(1); do $(MAKE) --silent --old-file=ui package VERSION=$$v ARCHS=$$(go env GOARCH) PACKAGES=$(BOXES)/$$v >/dev/null; done; \
 	bin/chaos $@ $(BOXES)
 endef
 

@@ -116,6 +116,7 @@ var allowedImports = map[string][]string{
 		"cmd/hive/internal/bench", "cmd/hive/internal/local", "cmd/hive/internal/replay", "cmd/hive/internal/sleep", "cmd/hive/internal/slipsheet"},
 
 	"cmd/hive-install": {"alerts", "node/release"},
+	"cmd/tiers":        {},
 
 	"cmd/hive/internal/sleep":  {},
 	"cmd/hive/internal/local":  {"node", "node/client", "cmd/hive/internal/sleep"},

@@ -1,0 +1,82 @@
+package main
+
+import (
+	"fmt"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+)
+
+const (
+	// knownSeeds are the simulation's first seeds, which all pass. A few of the later ones fail.
+	knownSeeds = 300
+	// seedDays and fuzzDays are the days in which all seeds, and all fuzz targets, are played.
+	seedDays = 3
+	fuzzDays = 4
+)
+
+// simulated is the code whose faults mostly the simulation finds. A change there plays all seeds.
+var simulated = []string{"go.mod", "node/sim/", "cluster/record/", "cluster/pending/", "cluster/gossip/", "cluster/internal/"}
+
+// onMachines are make's targets that need machines with systemd, each with the files that it tests. They take turns.
+var onMachines = []struct {
+	target string
+	tests  []string
+}{
+	{"boxes", []string{"configs/package/", "cmd/chaos/", "cmd/hive-install/", "node/release/", "node/internal/rollout/",
+		"node/internal/pairing/", "node/internal/unpaired/", "node/internal/backup/"}},
+	{"examples", []string{"configs/package/", "cmd/chaos/", "cmd/hive/", "ui/manual/"}},
+}
+
+// searches is a part of the long searches.
+type searches struct {
+	firstSeed, seeds int
+	fuzzed           []string // packages
+	machines         []string // targets of make
+}
+
+// String returns shell variables.
+func (s searches) String() string {
+	return fmt.Sprintf("first_seed=%d\nseeds=%d\nfuzzed='%s'\nmachines='%s'\n", s.firstSeed, s.seeds, strings.Join(s.fuzzed, " "), strings.Join(s.machines, " "))
+}
+
+func (t tree) allSearches() searches {
+	s := searches{firstSeed: 1, seeds: knownSeeds, fuzzed: t.fuzzed()}
+	for _, m := range onMachines {
+		s.machines = append(s.machines, m.target)
+	}
+	return s
+}
+
+// searchesFor returns the day's part, and what the changed files touch. Fuzz targets go by their package, since each
+// package is one more program to build.
+func (t tree) searchesFor(day int, changed []string) searches {
+	touched := func(prefixes []string) bool {
+		return slices.ContainsFunc(changed, func(file string) bool { return within(file, prefixes...) && path.Base(file) != "README.md" })
+	}
+	s := searches{firstSeed: 1, seeds: knownSeeds}
+	if !touched(simulated) {
+		s.seeds = knownSeeds / seedDays
+		s.firstSeed += day % seedDays * s.seeds
+	}
+	for k, dir := range t.fuzzed() {
+		codeChanged := slices.ContainsFunc(changed, func(file string) bool { return t.owner(file) == dir && strings.HasSuffix(file, ".go") })
+		if k%fuzzDays == day%fuzzDays || codeChanged {
+			s.fuzzed = append(s.fuzzed, dir)
+		}
+	}
+	for k, m := range onMachines {
+		if k == day%len(onMachines) || touched(m.tests) {
+			s.machines = append(s.machines, m.target)
+		}
+	}
+	return s
+}
+
+// fuzzed returns the packages that have fuzz targets.
+func (t tree) fuzzed() []string {
+	return slices.DeleteFunc(t.dirs(), func(dir string) bool {
+		return len(functions(strings.Join(slices.Collect(maps.Values(t[dir].testFiles)), "\n"), "Fuzz")) == 0
+	})
+}
