@@ -18,9 +18,9 @@ not, so run this command before you install the previous version. Otherwise the 
 because its log may be out of date. Events that only this station received in the last half minute are also hidden until it
 is upgraded again.
 
-The previous version does not support push addresses, quiet hours or lifelines, and this command does not convert them. The
-station then sends no pushes, ignores quiet hours and takes no calls for help. Do not change people at a post while it runs
-that version.`
+Releases of format 13 and below do not support push addresses, quiet hours or lifelines, and this command does not convert
+them. The station then sends no pushes, ignores quiet hours and takes no calls for help. Do not change people at a post while
+it runs such a release.`
 }
 
 func (c downgradeCmd) Run(to console) error {

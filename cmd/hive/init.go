@@ -18,9 +18,9 @@ import (
 // identityFlags say which station is meant; the county file fills in the rest for a station that it lists.
 type identityFlags struct {
 	Station string `help:"Id of the station, such as xinzhuang." placeholder:"ID"`
-	Name    string `help:"The station's display name; by default from the county file."`
-	Kind    string `help:"Its kind: village, enterprise, school, hospital, checkpoint, market, police_post, township_centre, county_centre or mobile; by default from the county file."`
-	Cell    string `help:"Its cell; by default from the county file."`
+	Name    string `help:"The station's display name; by default from county.yaml."`
+	Kind    string `help:"Its kind: village, enterprise, school, hospital, checkpoint, market, police_post, township_centre, county_centre or mobile; by default from county.yaml."`
+	Cell    string `help:"Its cell; by default from county.yaml."`
 }
 
 // missing returns the flags without which a station cannot be identified.
@@ -118,7 +118,7 @@ type initCmd struct {
 	identityFlags
 	countyFlags
 	stationFlags
-	CountyFile string   `help:"The county file, with stations, grids and people. Without this flag or --demo, the command writes one for you to fill in." placeholder:"FILE"`
+	CountyFile string   `help:"The file county.yaml, with stations, grids and people. Without this flag or --demo, the command writes one for you to fill in." placeholder:"FILE"`
 	RulesFile  string   `help:"The county's rules; by default the shipped ones." placeholder:"FILE"`
 	Voters     []string `help:"Ids of the cell's first voters, including this station; by default only this station. Nothing is recorded until a majority of them has joined." placeholder:"ID,…"`
 	Links      string   `enum:"lan,mixed" default:"lan" help:"Links between voters: lan, or mixed where some are metered or slow."`

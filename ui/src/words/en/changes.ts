@@ -27,6 +27,6 @@ export const enChanges: Record<keyof typeof zhChanges, string> = {
   'losses.title': 'This change takes away',
   'losses.comma': ', ',
   'losses.people': 'People ({n}): {names}',
-  'losses.incidents': 'Unfinished matters ({n}): {names}',
+  'losses.incidents': 'Unfinished incidents ({n}): {names}',
   'losses.avoid': 'To avoid it: {how}',
 };

@@ -19,7 +19,7 @@ export const enReport = {
   'report.position.none': 'No position was found. Please write where it is.',
   'report.more': 'More about it (may be left empty)',
   'report.silent.why': 'if somebody forces you: no receipt, and not listed here',
-  'report.forget': 'Delete this from the phone (the matter goes on)',
+  'report.forget': 'Delete this from the phone (the incident stays open)',
   'report.code': 'Report from your phone',
   'report.code.how': 'Scan this to report and follow it on your own phone',
   'unconfirmed': 'Not confirmed',

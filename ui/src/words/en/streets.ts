@@ -11,7 +11,7 @@ export const enStreets: Record<keyof typeof zhStreets, string> = {
   'streets.area.gone': 'An area or street that was removed',
   'streets.tab': 'Streets',
   'streets.title': 'Streets and informants',
-  'streets.lead': 'A street’s informants are asked first about its small matters. A name is enough; no outline is needed.',
+  'streets.lead': 'A street’s informants are asked first about its small incidents. A name is enough; no outline is needed.',
   'streets.people': 'To give an informant a street, choose it as the area of his role under People, or add a column “street” to the list of people.',
   'streets.grid': 'Village or grid',
   'streets.name': 'Name of street {n}',

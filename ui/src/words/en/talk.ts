@@ -74,7 +74,7 @@ export const enTalk: Record<keyof typeof zhTalk, string> = {
   'talk.questions': 'Answer a few questions',
   'talk.verdict.words': 'Anything to add (optional)',
   'talk.verdict.readers': 'The township and follow-up callers read it',
-  'talk.verdict.unsatisfied': 'It is recorded that you are not satisfied. The township checks the work, and then opens the matter again.',
+  'talk.verdict.unsatisfied': 'It is recorded that you are not satisfied. The township checks the work, and then opens the incident again.',
   'kind.messaged': 'Message to or from the reporter',
   'task.visit': 'Visit',
   'why.conversation_full': 'The conversation is full. Please ring or talk in person',

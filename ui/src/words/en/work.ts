@@ -42,8 +42,8 @@ export const enWork: Record<keyof typeof zhWork, string> = {
   'refer.due': 'Answer by {time}',
   'refer.overdue': 'Overdue: the answer was due by {time}',
   'refer.instructions': 'Your department is asked:',
-  'refer.closes': 'Your answer closes the matter as "{outcome}"',
-  'refer.closes.hint': 'An answer with an outcome closes the matter',
-  'refer.stays': 'This answer does not close the matter: somebody checks it first',
+  'refer.closes': 'Your answer closes the incident as "{outcome}"',
+  'refer.closes.hint': 'An answer with an outcome closes the incident',
+  'refer.stays': 'This answer does not close the incident: somebody checks it first',
   'refer.answered.checked': 'Answered; somebody checks it',
 };
