@@ -12,6 +12,7 @@
   import { addressOf, type Part, partOf, parts, people } from './parts';
   import PersonSheet from './PersonSheet.svelte';
   import { byHome, Registry, rowWords } from './registry.svelte';
+  import Rows from './Rows.svelte';
   import WaitingLine from './WaitingLine.svelte';
 
   const { client, session }: { client: Client; session: Session } = $props();
@@ -115,20 +116,16 @@
       {/if}
       {#each groups as { home, members, size } (home)}
         <h2>{registry.stationName(home)} <span class="quiet figures">{size}</span></h2>
-        <ul>
-          {#each members as m (m.id)}
-            <li>
-              <button type="button" class="person tile" aria-pressed={m.id === chosenID} onclick={() => registry.choose(m.id)}>
-                <strong>{m.name || say('name.person')}</strong>
-                <span class="quiet">{rowWords(m, members)}</span>
-              </button>
-            </li>
-          {/each}
-        </ul>
+        <Rows all={members} chosen={chosenID} choose={(id) => registry.choose(id)}>
+          {#snippet row(m)}
+            <strong>{m.name || say('name.person')}</strong>
+            <span class="quiet roles">{rowWords(m, members)}</span>
+          {/snippet}
+        </Rows>
       {:else}
-        {#if ready}<p class="quiet none">{say('admin.none')}</p>{/if}
+        {#if ready}<p class="placeholder">{say('admin.none')}</p>{/if}
       {/each}
-      {#if more > 0}<p class="quiet none">{say('admin.more', { n: more })}</p>{/if}
+      {#if more > 0}<p class="placeholder">{say('admin.more', { n: more })}</p>{/if}
     </section>
     <section class="sheet" aria-label={say('admin.person')}>
       <OutcomeBar {registry} />
@@ -137,7 +134,7 @@
           <PersonSheet {registry} member={chosen} home={station || session.person?.home || ''} close={() => registry.choose(undefined)} choose={(id) => registry.choose(id)} />
         {/key}
       {:else if chosenID === undefined}
-        <p class="quiet none">{say('admin.choose')}</p>
+        <p class="placeholder">{say('admin.choose')}</p>
       {/if}
     </section>
   </main>
@@ -211,40 +208,9 @@
     margin: 18px 0 6px;
     font-size: 1em;
   }
-  ul {
-    overflow: hidden;
-    border-radius: 14px;
-    background: var(--raised);
-    box-shadow: var(--lift);
-  }
-  li + li {
-    border-top: 1px solid var(--line);
-  }
-  .person {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    gap: 12px;
-    width: 100%;
-    min-height: 50px;
-    border-radius: 0;
-    box-shadow: none;
-    text-align: left;
-  }
-  .person:focus-visible {
-    outline-offset: -3px;
-  }
-  .person .quiet {
+  .roles {
     font-size: 0.9em;
     text-align: right;
-  }
-  .person[aria-pressed='true'] {
-    box-shadow: inset 4px 0 var(--act);
-    background: var(--chosen);
-  }
-  .none {
-    padding: 24px 8px;
-    text-align: center;
   }
   .notice {
     margin: 8px 18px;
@@ -272,7 +238,7 @@
       overflow: visible;
     }
     .open .list,
-    .admin:not(.open) .sheet .none {
+    .admin:not(.open) .sheet .placeholder {
       display: none;
     }
   }

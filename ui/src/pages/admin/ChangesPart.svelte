@@ -86,7 +86,7 @@
         {/if}
       </article>
     {:else}
-      {#if list}<p class="quiet none">{say('changes.none')}</p>{/if}
+      {#if list}<p class="placeholder">{say('changes.none')}</p>{/if}
     {/each}
     {#if list?.next}<button type="button" onclick={() => void load(list?.next)}>{say('changes.earlier')}</button>{/if}
   </div>
@@ -132,18 +132,5 @@
   }
   header button {
     margin-left: auto;
-  }
-  summary {
-    padding: 8px 0;
-    color: var(--act);
-    cursor: pointer;
-  }
-  .done {
-    color: var(--fine);
-    font-weight: 700;
-  }
-  .none {
-    padding: 24px 8px;
-    text-align: center;
   }
 </style>

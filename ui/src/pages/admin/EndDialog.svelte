@@ -5,35 +5,20 @@
 
 <script lang="ts">
   import type { MemberDetail } from '../../lib/api/api';
-  import Dialog from '../../parts/Dialog.svelte';
   import { roleName } from '../../words/roles.svelte';
   import { say, type Key } from '../../words/words.svelte';
+  import Confirm from './Confirm.svelte';
 
   // Revoking takes effect at once everywhere, so the dialog explains the consequences first.
   const { name, ending, work, end, close }: { name: string; ending: Ending; work: MemberDetail['work']; end: () => void; close: () => void } = $props();
   const device = $derived(ending.kind === 'device' ? ending.name : '');
 </script>
 
-<Dialog title={say(`end.${ending.kind}` as Key, { device })} {close}>
+<Confirm title={say(`end.${ending.kind}` as Key, { device })} agree={end} {close}>
   <p>{say(`end.${ending.kind}.means` as Key, { person: name, device })}</p>
   {#if work && (ending.kind === 'whole' || ending.kind === 'remove')}
     {#if work.incidents}<p class="notice">{say('end.work.incidents', { n: work.incidents })}</p>{/if}
     {#if work.shifts}<p class="notice">{say('end.work.shifts', { n: work.shifts })}</p>{/if}
     {#each work.departments ?? [] as d (d)}<p class="notice">{say('end.work.department', { department: roleName(d) })}</p>{/each}
   {/if}
-  <div>
-    <button type="button" class="act" onclick={end}>{say('end.do')}</button>
-    <button type="button" data-first onclick={close}>{say('end.not')}</button>
-  </div>
-</Dialog>
-
-<style>
-  div {
-    display: flex;
-    gap: 10px;
-    margin-top: 16px;
-  }
-  button {
-    flex: 1;
-  }
-</style>
+</Confirm>

@@ -76,7 +76,6 @@
   }
   legend {
     margin-bottom: 6px;
-    padding: 0;
   }
   .grant {
     display: grid;

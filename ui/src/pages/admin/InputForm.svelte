@@ -145,11 +145,5 @@
   }
   summary {
     padding: 10px 0;
-    color: var(--act);
-    cursor: pointer;
-  }
-  .buttons {
-    display: flex;
-    gap: 8px;
   }
 </style>

@@ -5,12 +5,12 @@
   import { doubtOf, heardWords, modeAt, modeWords, troublesOf } from './inputstatus';
 
   // One input in the list. about names its station, place and category.
-  const { input: v, about, chosen, choose }: { input: InputView; about: string; chosen: boolean; choose: () => void } = $props();
+  const { input: v, about }: { input: InputView; about: string } = $props();
 
   const doubt = $derived(doubtOf(v, clock.now));
 </script>
 
-<button type="button" class="tile" aria-pressed={chosen} onclick={choose}>
+<span class="lines">
   <span class="head">
     <strong>{v.name}</strong>
     <span class="small figures {modeAt(v, clock.now) === 'on' ? 'quiet' : 'notice'}">{modeWords(v, clock.now)}</span>
@@ -19,22 +19,12 @@
   {#if v.state}<span class="small quiet figures">{say('inputs.heard')} {heardWords(v, clock.now)}</span>{/if}
   {#each troublesOf(v) as trouble (trouble)}<strong class="small trouble"><span aria-hidden="true">▲</span> {trouble}</strong>{/each}
   {#if doubt}<span class="small doubt">{doubt}</span>{/if}
-</button>
+</span>
 
 <style>
-  button.tile {
+  .lines {
     display: grid;
-    width: 100%;
-    border-radius: 0;
-    box-shadow: none;
-    text-align: left;
-  }
-  .tile:focus-visible {
-    outline-offset: -3px;
-  }
-  .tile[aria-pressed='true'] {
-    box-shadow: inset 4px 0 var(--act);
-    background: var(--chosen);
+    flex: 1;
   }
   .head {
     display: flex;

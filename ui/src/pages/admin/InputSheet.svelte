@@ -120,10 +120,7 @@
     outline: none;
   }
   .buttons {
-    display: flex;
-    flex-wrap: wrap;
     align-items: center;
-    gap: 8px;
   }
   span.notice {
     padding: 2px 10px;

@@ -16,6 +16,7 @@
   import { isUnknown, needsAttention, rankOf } from './inputstatus';
   import Paged from './Paged.svelte';
   import type { Registry } from './registry.svelte';
+  import Rows from './Rows.svelte';
 
   // The buttons, sensors and programs that raise alerts, those that need attention first.
   const { client, registry }: { client: Client; registry: Registry } = $props();
@@ -68,7 +69,7 @@
 
 {#if trouble || inputs.trouble}<p role="alert" class="notice top">{trouble || inputs.trouble} <button type="button" onclick={load}>{say('signin.retry')}</button></p>{/if}
 {#if inputs.older.length}<p role="alert" class="notice top">{say('inputs.older', { stations: inputs.older.map(stationName).join(say('village.and')) })}</p>{/if}
-<main aria-busy={!inputs.readAt} class:open={chosenID === '' || chosen}>
+<main class="columns" aria-busy={!inputs.readAt} class:open={chosenID === '' || chosen}>
   <section class="list" aria-label={say('inputs.list')}>
     <div class="tools">
       <input type="search" aria-label={say('inputs.search')} placeholder={say('inputs.search')} bind:value={search} />
@@ -92,14 +93,14 @@
         {#key `${inputs.station} ${search}`}
           <Paged all={shown} size={50}>
             {#snippet children(page)}
-              <ul>
-                {#each page as v (v.id)}<li><InputRow input={v} about={about(v)} chosen={v.id === chosenID} choose={() => choose(v.id)} /></li>{/each}
-              </ul>
+              <Rows all={page} chosen={chosenID} {choose}>
+                {#snippet row(v)}<InputRow input={v} about={about(v)} />{/snippet}
+              </Rows>
             {/snippet}
           </Paged>
         {/key}
       </div>
-      {#if !shown.length}<p class="quiet none">{say(inputs.all.length ? 'inputs.none' : 'inputs.empty')}</p>{/if}
+      {#if !shown.length}<p class="placeholder">{say(inputs.all.length ? 'inputs.none' : 'inputs.empty')}</p>{/if}
     {/if}
     {#if !inputs.all.length}<p class="quiet">{say('inputs.about')}</p>{/if}
   </section>
@@ -110,7 +111,7 @@
       {:else if chosen}
         <InputSheet {inputs} {county} {stationName} input={chosen} edit={() => (editing = true)} close={(outcome) => choose(undefined, outcome)} />
       {:else if inputs.all.length}
-        <p class="quiet none">{say('inputs.choose')}</p>
+        <p class="placeholder">{say('inputs.choose')}</p>
       {/if}
     {/key}
   </div>
@@ -118,19 +119,8 @@
 
 <style>
   main {
-    display: grid;
-    flex: 1;
-    grid-template-columns: minmax(300px, 460px) minmax(0, 760px);
-    gap: 18px;
-    min-height: 0;
-    padding: 8px 18px 0;
+    --widths: minmax(300px, 460px) minmax(0, 760px);
     overflow-wrap: anywhere;
-  }
-  .list,
-  .sheet {
-    position: relative;
-    overflow-y: auto;
-    padding: 4px 4px 24px;
   }
   .tools {
     display: grid;
@@ -150,31 +140,12 @@
   .count button {
     flex: none;
   }
-  ul {
-    overflow: hidden;
-    border-radius: 14px;
-    background: var(--raised);
-    box-shadow: var(--lift);
-  }
-  li + li {
-    border-top: 1px solid var(--line);
-  }
-  .none {
-    padding: 24px 8px;
-    text-align: center;
-  }
   .top {
     margin: 8px 18px;
   }
-  /* A narrow screen shows either the list or the input. */
   @media (max-width: 800px) {
     main {
-      grid-template-columns: minmax(0, 1fr);
       padding: 8px 8px 0;
-    }
-    .open .list,
-    main:not(.open) .sheet {
-      display: none;
     }
   }
 </style>

@@ -104,17 +104,8 @@
   }
   .drop {
     position: relative;
-    display: flex;
-    align-items: center;
-    flex-wrap: wrap;
     gap: 8px 16px;
     padding: 14px;
-    border: 2px dashed var(--edge-field);
-    border-radius: 14px;
-  }
-  .over {
-    border-color: var(--act);
-    background: var(--chosen);
   }
   /* It takes no room, so that the questions below stay under the pointer. */
   progress {

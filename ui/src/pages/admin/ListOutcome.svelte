@@ -25,7 +25,7 @@
   onMount(() => box.focus()); // the button that had the focus is gone
 </script>
 
-<div bind:this={box} class="card" tabindex="-1">
+<div bind:this={box} class="card pane" tabindex="-1">
   <div role="status"><h2 class:whole class:notice={!whole && stage !== 'applying'}>{headline}</h2></div>
   {#if stage === 'applying'}
     <progress aria-label={say('list.applying')} max={Math.max(1, total)} value={done || undefined}></progress>
@@ -46,10 +46,7 @@
 
 <style>
   .card {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     gap: 12px;
-    padding: 20px;
     outline: none;
   }
   h2 {

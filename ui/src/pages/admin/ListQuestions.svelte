@@ -135,7 +135,5 @@
   }
   summary {
     padding: 10px 0;
-    color: var(--act);
-    cursor: pointer;
   }
 </style>

@@ -21,7 +21,7 @@
   </ul>
 {/snippet}
 
-<section class="card" aria-label={say('list.preview')} aria-busy={list.checking}>
+<section class="card pane" aria-label={say('list.preview')} aria-busy={list.checking}>
   <h2>{say('list.preview')}</h2>
   {#if losing}<p class="notice losing">{say('list.losing', { n: losing })}</p>{/if}
   {#if wrong}<p class="notice">{say(asking ? 'list.wrong.asked' : 'list.wrong', { n: wrong })}</p>{/if}
@@ -40,23 +40,14 @@
     {#if added + changed || onlyAnswers}
       {#if losing}<label class="choice accept"><input type="checkbox" disabled={list.checking} bind:checked={list.accept} /> {say('list.accept', { n: losing })}</label>{/if}
       {#if wrong}<label class="choice"><input type="checkbox" disabled={list.checking} bind:checked={list.skipWrong} /> {say('list.skip', { n: wrong })}</label>{/if}
-      <button type="button" class="act" disabled={!list.ready} onclick={apply}>{say(onlyAnswers ? 'list.remember' : 'list.apply')}</button>
+      <button type="button" class="act finish" disabled={!list.ready} onclick={apply}>{say(onlyAnswers ? 'list.remember' : 'list.apply')}</button>
     {/if}
   </div>
 </section>
 
 <style>
-  section,
-  .confirm {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: 12px;
-  }
   section {
-    padding: 20px;
-  }
-  h2 {
-    font-size: 1.1em;
+    gap: 12px;
   }
   .losing {
     background: var(--g2);
@@ -64,10 +55,11 @@
     font-weight: 700;
   }
   summary {
-    color: var(--act);
-    cursor: pointer;
+    padding: 0;
   }
   .confirm {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
     gap: 6px;
     padding-top: 16px;
     border-top: 1px solid var(--line);
@@ -75,9 +67,5 @@
   .accept {
     color: var(--g2);
     font-weight: 700;
-  }
-  .act {
-    justify-self: start;
-    min-width: 180px;
   }
 </style>

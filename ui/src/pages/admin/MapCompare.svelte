@@ -27,7 +27,7 @@
   onMount(() => heading.focus());
 </script>
 
-<section class="card" aria-labelledby="map-preview">
+<section class="card pane" aria-labelledby="map-preview">
   <h2 id="map-preview" tabindex="-1" bind:this={heading}>{say('basemap.preview')}</h2>
   {#if preview.warnings.length}
     <div class="notice">
@@ -62,14 +62,7 @@
 </section>
 
 <style>
-  section {
-    display: grid;
-    gap: 14px;
-    padding: 20px;
-    overflow-wrap: anywhere;
-  }
   h2 {
-    font-size: 1.1em;
     outline: none;
   }
   li {

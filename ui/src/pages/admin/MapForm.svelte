@@ -40,7 +40,7 @@
   });
 </script>
 
-<form class="card" aria-labelledby="new-map" class:aside={change.preview} onsubmit={send}>
+<form class="card pane" aria-labelledby="new-map" class:aside={change.preview} onsubmit={send}>
   <h2 id="new-map">{say(first ? 'basemap.first' : 'basemap.new')}</h2>
   <div
     class="drop" class:over
@@ -93,33 +93,20 @@
     <p class="quiet">{say('basemap.datum.hint')}</p>
   </fieldset>
   {#if !change.preview}<MapOutcome outcome={change.outcome} />{/if}
-  <button type="submit" class="act" disabled={!files.length || !together || change.busy}>{say('basemap.check')}</button>
+  <button type="submit" class="act finish" disabled={!files.length || !together || change.busy}>{say('basemap.check')}</button>
 </form>
 
 <style>
   form {
     gap: 16px;
-    padding: 20px;
   }
   /* The form keeps its files while their map is looked at. */
   .aside {
     display: none;
   }
-  h2 {
-    font-size: 1.1em;
-  }
   .drop {
-    display: flex;
-    align-items: center;
-    flex-wrap: wrap;
     gap: 10px 16px;
     padding: 18px;
-    border: 2px dashed var(--edge-field);
-    border-radius: 14px;
-  }
-  .over {
-    border-color: var(--act);
-    background: var(--chosen);
   }
   ul {
     flex: 1 0 100%;
@@ -135,12 +122,5 @@
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(260px, 1fr));
     gap: 16px;
-  }
-  legend {
-    padding: 0;
-  }
-  .act {
-    justify-self: start;
-    min-width: 180px;
   }
 </style>

@@ -36,8 +36,4 @@
     margin-top: 6px;
     accent-color: var(--act);
   }
-  .done {
-    color: var(--fine);
-    font-weight: 700;
-  }
 </style>

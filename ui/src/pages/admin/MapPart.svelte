@@ -4,8 +4,8 @@
   import { reasonOf } from '../../words/reason';
   import { inputTime } from '../../lib/time/times';
   import CountyMap from '../../map/CountyMap.svelte';
-  import Dialog from '../../parts/Dialog.svelte';
   import { say } from '../../words/words.svelte';
+  import Confirm from './Confirm.svelte';
   import MapCompare from './MapCompare.svelte';
   import { sizeWords } from './mapfiles';
   import MapForm from './MapForm.svelte';
@@ -81,13 +81,9 @@
   {#if map !== undefined}<MapForm {change} first={!map} />{/if}
 </main>
 {#if ending}
-  <Dialog title={say('basemap.end')} close={() => (ending = false)}>
+  <Confirm title={say('basemap.end')} agree={end} close={() => (ending = false)}>
     <p>{say('basemap.end.means')}</p>
-    <div class="pair">
-      <button type="button" class="act" onclick={end}>{say('end.do')}</button>
-      <button type="button" data-first onclick={() => (ending = false)}>{say('end.not')}</button>
-    </div>
-  </Dialog>
+  </Confirm>
 {/if}
 
 <style>
@@ -130,14 +126,6 @@
   .facts button {
     justify-self: start;
     margin-left: -16px;
-  }
-  .pair {
-    display: flex;
-    gap: 10px;
-    margin-top: 16px;
-  }
-  .pair button {
-    flex: 1;
   }
   @media (max-width: 800px) {
     section {

@@ -40,10 +40,6 @@
     background: var(--stale-ground);
     color: var(--stale-ink);
   }
-  .done {
-    color: var(--fine);
-    font-weight: 700;
-  }
   button {
     margin-top: 8px;
   }

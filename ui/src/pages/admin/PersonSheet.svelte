@@ -193,9 +193,6 @@
     grid-template-columns: repeat(auto-fit, minmax(220px, 1fr));
     gap: 12px;
   }
-  legend {
-    padding: 0;
-  }
   .skills {
     display: flex;
     flex-wrap: wrap;

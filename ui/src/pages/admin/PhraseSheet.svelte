@@ -2,9 +2,9 @@
   import type { Phrase } from '../../lib/api/api';
   import type { Client } from '../../lib/api/client';
   import { reasonOf } from '../../words/reason';
-  import Dialog from '../../parts/Dialog.svelte';
   import VoiceInput from '../../parts/VoiceInput.svelte';
   import { say } from '../../words/words.svelte';
+  import Confirm from './Confirm.svelte';
   import Fetched from './Fetched.svelte';
   import { nextLacking, pathOf, samplePath, wordsOf } from './script';
 
@@ -59,20 +59,16 @@
     <button type="button" class="act" disabled={busy} onclick={() => change(() => client.sound(path, wav))}>{say(phrase.sha256 ? 'speaker.replace' : 'speaker.save')}</button>
   {/if}
   {#if trouble}<p class="notice" role="alert">{trouble}</p>{/if}
-  <div class="more">
+  <div class="buttons">
     {#if next && !voice}<button type="button" onclick={() => choose(next.id)}>{say('speaker.next')}</button>{/if}
     {#if phrase.sha256}<button type="button" class="plain" disabled={busy} onclick={() => (removing = true)}>{say('speaker.remove')}</button>{/if}
     <button type="button" class="plain" onclick={() => choose()}>{say('speaker.back')}</button>
   </div>
 </div>
 {#if removing}
-  <Dialog title={say('speaker.remove')} close={() => (removing = false)}>
+  <Confirm title={say('speaker.remove')} agree={() => change(() => client.drop(path))} close={() => (removing = false)}>
     <p>{say('speaker.remove.means')}</p>
-    <div class="pair">
-      <button type="button" class="act" onclick={() => change(() => client.drop(path))}>{say('end.do')}</button>
-      <button type="button" data-first onclick={() => (removing = false)}>{say('end.not')}</button>
-    </div>
-  </Dialog>
+  </Confirm>
 {/if}
 
 <style>
@@ -84,16 +80,5 @@
   }
   h2 {
     font-size: 1.8em;
-  }
-  .more {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px;
-  }
-  .pair {
-    display: grid;
-    grid-template-columns: 1fr 1fr;
-    gap: 10px;
-    margin-top: 16px;
   }
 </style>

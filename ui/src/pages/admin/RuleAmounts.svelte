@@ -64,9 +64,6 @@
   fieldset {
     min-width: 0;
   }
-  legend {
-    padding: 0;
-  }
   div {
     display: flex;
     align-items: center;

@@ -74,9 +74,6 @@
   label[for] {
     margin-bottom: 5px;
   }
-  legend {
-    padding: 0;
-  }
   .ticks {
     display: grid;
     grid-template-columns: repeat(auto-fill, minmax(130px, 1fr));

@@ -123,9 +123,8 @@
     padding: 8px;
   }
   summary {
-    padding: 8px 0;
+    color: inherit;
     font-size: 0.9em;
-    cursor: pointer;
   }
   .details {
     margin-bottom: 8px;

@@ -61,6 +61,7 @@
   .head,
   .buttons {
     display: flex;
+    flex-wrap: nowrap;
     align-items: center;
     gap: 12px;
   }
@@ -90,7 +91,7 @@
   }
   summary {
     padding: 12px 0;
-    cursor: pointer;
+    color: inherit;
   }
   @media (min-width: 801px) {
     .back {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { RuleMistake, RulesForm } from '../../lib/api/api';
-  import Dialog from '../../parts/Dialog.svelte';
   import { chosen, say } from '../../words/words.svelte';
+  import Confirm from './Confirm.svelte';
   import RuleClashes from './RuleClashes.svelte';
   import type { RulesDraft } from './rulesdraft.svelte';
   import RulesSave from './RulesSave.svelte';
@@ -76,13 +76,9 @@
 </div>
 {#if saving}<RulesSave {draft} form={saving} close={() => (saving = undefined)} />{/if}
 {#if discarding}
-  <Dialog title={say('rules.discard')} close={() => (discarding = false)}>
+  <Confirm title={say('rules.discard')} yes={say('rules.discard')} no={say('rules.more')} agree={discard} close={() => (discarding = false)}>
     <p>{say('rules.discard.means')}</p>
-    <div class="pair">
-      <button type="button" class="act" onclick={discard}>{say('rules.discard')}</button>
-      <button type="button" data-first onclick={() => (discarding = false)}>{say('rules.more')}</button>
-    </div>
-  </Dialog>
+  </Confirm>
 {/if}
 
 <style>
@@ -93,13 +89,7 @@
     border-top: 1px solid var(--line);
     background: var(--panel);
   }
-  .done {
-    color: var(--fine);
-    font-weight: 700;
-  }
   .buttons {
-    display: flex;
-    flex-wrap: wrap;
     align-items: center;
     justify-content: flex-end;
     gap: 4px;
@@ -128,13 +118,5 @@
     font-weight: 400;
     text-align: left;
     overflow-wrap: anywhere;
-  }
-  .pair {
-    display: flex;
-    gap: 10px;
-    margin-top: 16px;
-  }
-  .pair button {
-    flex: 1;
   }
 </style>

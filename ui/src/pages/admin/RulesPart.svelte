@@ -6,6 +6,7 @@
   import { chosen, say } from '../../words/words.svelte';
   import { isPressing } from './offers';
   import type { Registry } from './registry.svelte';
+  import Rows from './Rows.svelte';
   import RuleName from './RuleName.svelte';
   import RuleOffers from './RuleOffers.svelte';
   import RulesBar from './RulesBar.svelte';
@@ -58,8 +59,8 @@
   const visit = (m: RuleMistake): void => void (m.section === 'offers' ? show(section, offersID) : m.section && show(listedIn(m.section), m.row));
 </script>
 
-<main aria-busy={!draft.form} class:open={row || offering}>
-  <div class="columns">
+<main aria-busy={!draft.form}>
+  <div class="columns" class:open={row || offering}>
     <section class="list" aria-label={say('rules.list')}>
       {#if offers.length}
         <button type="button" aria-pressed={offering} onclick={() => show(section, offersID)}>{open ? say('offers.open', { n: open }) : say('offers.title')}</button>
@@ -74,17 +75,13 @@
       {#if draft.form && (section === 'roles' || section === 'categories')}
         <button type="button" onclick={() => (naming = true)}>{say(`rules.add.${section}`)}</button>
       {/if}
-      <ul>
-        {#each rows as r (r.id)}
-          <li>
-            <button type="button" class="tile" aria-pressed={r.id === id} onclick={() => show(section, r.id)}>
-              <strong>{r.title[chosen.language]}</strong>
-              {#if draft.mistakes(r).length}<span class="mark notice">{say('rules.row.wrong')}</span>
-              {:else if draft.edited(r)}<span class="mark quiet">{say('rules.row.edited')}</span>{/if}
-            </button>
-          </li>
-        {/each}
-      </ul>
+      <Rows all={rows} chosen={id} choose={(chosenID) => show(section, chosenID)} low>
+        {#snippet row(r)}
+          <strong>{r.title[chosen.language]}</strong>
+          {#if draft.mistakes(r).length}<span class="mark notice">{say('rules.row.wrong')}</span>
+          {:else if draft.edited(r)}<span class="mark quiet">{say('rules.row.edited')}</span>{/if}
+        {/snippet}
+      </Rows>
       {#if draft.form}<RulesFile {draft} form={draft.form} />{/if}
     </section>
     <div class="sheet" bind:this={sheet}>
@@ -95,7 +92,7 @@
       {:else if offering}
         <RuleOffers {draft} {offers} close={() => (id = undefined)} />
       {:else if draft.form}
-        <p class="quiet none">{say('rules.choose')}</p>
+        <p class="placeholder">{say('rules.choose')}</p>
       {/if}
     </div>
   </div>
@@ -116,19 +113,8 @@
     min-height: 0;
   }
   .columns {
-    display: grid;
-    flex: 1;
-    grid-template-columns: minmax(280px, 340px) minmax(0, 1fr);
+    --widths: minmax(280px, 340px) minmax(0, 1fr);
     grid-template-rows: minmax(0, 1fr);
-    gap: 18px;
-    min-height: 0;
-    padding: 8px 18px 0;
-  }
-  .list,
-  .sheet {
-    position: relative;
-    overflow-y: auto;
-    padding: 4px 4px 24px;
   }
   .list {
     display: grid;
@@ -144,55 +130,21 @@
     flex: 1 0 30%;
     padding: 8px 12px;
   }
-  ul {
-    overflow: hidden;
-    border-radius: 14px;
-    background: var(--raised);
-    box-shadow: var(--lift);
-  }
-  li + li {
-    border-top: 1px solid var(--line);
-  }
-  .tile {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    gap: 12px;
-    width: 100%;
-    border-radius: 0;
-    box-shadow: none;
-    text-align: left;
+  strong {
     overflow-wrap: anywhere;
-  }
-  .tile:focus-visible {
-    outline-offset: -3px;
-  }
-  .tile[aria-pressed='true'] {
-    box-shadow: inset 4px 0 var(--act);
-    background: var(--chosen);
   }
   .mark {
     flex: none;
     padding: 0 8px;
     font-size: 0.9em;
   }
-  .none {
-    padding: 24px 8px;
-    text-align: center;
-  }
   main > .notice {
     margin: 8px 18px;
     white-space: pre-line;
   }
-  /* A narrow screen shows either the list or the row. */
   @media (max-width: 800px) {
     .columns {
-      grid-template-columns: minmax(0, 1fr);
       padding: 8px 10px 0;
-    }
-    .open .list,
-    main:not(.open) .sheet {
-      display: none;
     }
   }
 </style>

@@ -94,7 +94,6 @@
     font-size: 1.1em;
   }
   legend {
-    padding: 0;
     font-weight: 700;
   }
   .pair {

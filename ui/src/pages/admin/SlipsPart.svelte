@@ -81,7 +81,7 @@
           {#if open}<NotJoinedPeople people={v.people} />{/if}
         </details>
       {:else}
-        <p class="quiet none">{say('slips.none')}</p>
+        <p class="placeholder">{say('slips.none')}</p>
       {/each}
     </section>
   {:else if loading}
@@ -136,11 +136,7 @@
   }
   summary {
     padding: 12px 0;
-    cursor: pointer;
-  }
-  .none {
-    padding: 24px 8px;
-    text-align: center;
+    color: inherit;
   }
   .printed {
     max-width: 188mm;

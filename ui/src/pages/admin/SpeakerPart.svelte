@@ -5,6 +5,7 @@
   import { reasonOf } from '../../words/reason';
   import { say } from '../../words/words.svelte';
   import PhraseSheet from './PhraseSheet.svelte';
+  import Rows from './Rows.svelte';
   import { lacks, matching, wordsOf } from './script';
 
   // Lists the phrases that loudspeakers say, and which of them are still to be recorded.
@@ -42,7 +43,7 @@
 
 {#if trouble}<p role="alert" class="notice">{trouble} <button type="button" onclick={load}>{say('signin.retry')}</button></p>{/if}
 {#if list?.older?.length}<p role="alert" class="notice">{say('speaker.older', { stations: list.older.join(', ') })}</p>{/if}
-<main aria-busy={!list} class:open={chosen}>
+<main class="columns" aria-busy={!list} class:open={chosen}>
   <section class="list" aria-label={say('speaker.list')}>
     <p class="quiet">{say('speaker.how')}</p>
     <input type="search" aria-label={say('speaker.search')} placeholder={say('speaker.search')} bind:value={search} />
@@ -51,42 +52,28 @@
       {@const phrases = shown.filter((p) => p.part === part)}
       {#if phrases.length}
         <h2>{say(`speaker.part.${part}`)}</h2>
-        <ul>
-          {#each phrases as p (p.id)}
-            <li>
-              <button type="button" class="tile" aria-pressed={p.id === chosenID} onclick={() => (chosenID = p.id)}>
-                <span><strong>{wordsOf(p)}</strong> <span class="quiet">{p.within}</span></span>
-                <span class="state" class:quiet={p.state !== 'recorded'} class:done={p.state === 'recorded'}>{say(`speaker.state.${p.state}`)}</span>
-              </button>
-            </li>
-          {/each}
-        </ul>
+        <Rows all={phrases} chosen={chosenID} choose={(id) => (chosenID = id)}>
+          {#snippet row(p)}
+            <span><strong>{wordsOf(p)}</strong> <span class="quiet">{p.within}</span></span>
+            <span class="state" class:quiet={p.state !== 'recorded'} class:done={p.state === 'recorded'}>{say(`speaker.state.${p.state}`)}</span>
+          {/snippet}
+        </Rows>
       {/if}
     {/each}
-    {#if list && !shown.length}<p class="quiet none">{say('speaker.none')}</p>{/if}
+    {#if list && !shown.length}<p class="placeholder">{say('speaker.none')}</p>{/if}
   </section>
   <div class="sheet">
     {#if list && chosen}
       {#key chosenID}<PhraseSheet {client} phrase={chosen} {all} seconds={list.seconds} changed={load} choose={(id) => (chosenID = id)} />{/key}
     {:else}
-      <p class="quiet none">{say('speaker.choose')}</p>
+      <p class="placeholder">{say('speaker.choose')}</p>
     {/if}
   </div>
 </main>
 
 <style>
   main {
-    display: grid;
-    flex: 1;
-    grid-template-columns: minmax(300px, 440px) minmax(0, 1fr);
-    gap: 18px;
-    min-height: 0;
-    padding: 8px 18px 0;
-  }
-  .list,
-  .sheet {
-    overflow-y: auto;
-    padding: 4px 4px 24px;
+    --widths: minmax(300px, 440px) minmax(0, 1fr);
   }
   input[type='search'] {
     margin-top: 10px;
@@ -101,56 +88,11 @@
     margin: 18px 0 6px;
     font-size: 1em;
   }
-  ul {
-    overflow: hidden;
-    border-radius: 14px;
-    background: var(--raised);
-    box-shadow: var(--lift);
-  }
-  li + li {
-    border-top: 1px solid var(--line);
-  }
-  .tile {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    gap: 12px;
-    width: 100%;
-    min-height: 50px;
-    border-radius: 0;
-    box-shadow: none;
-    text-align: left;
-  }
-  .tile:focus-visible {
-    outline-offset: -3px;
-  }
-  .tile[aria-pressed='true'] {
-    box-shadow: inset 4px 0 var(--act);
-    background: var(--chosen);
-  }
   .state {
     flex: none;
     font-size: 0.9em;
   }
-  .done {
-    color: var(--fine);
-    font-weight: 700;
-  }
-  .none {
-    padding: 24px 8px;
-    text-align: center;
-  }
   .notice {
     margin: 8px 18px;
-  }
-  /* A narrow screen shows either the list or the phrase. */
-  @media (max-width: 800px) {
-    main {
-      grid-template-columns: minmax(0, 1fr);
-    }
-    .open .list,
-    main:not(.open) .sheet {
-      display: none;
-    }
   }
 </style>

@@ -95,9 +95,4 @@
     gap: 12px;
     overflow-wrap: anywhere;
   }
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px;
-  }
 </style>

@@ -31,7 +31,7 @@
 </script>
 
 <main>
-  <section class="card">
+  <section class="card pane">
     <p>{say('streets.lead')}</p>
     {#if trouble}<p class="notice" role="alert">{trouble} <button type="button" onclick={load}>{say('signin.retry')}</button></p>{/if}
     <label>
@@ -60,10 +60,6 @@
     overflow-y: auto;
   }
   section {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: 14px;
     max-width: 720px;
-    padding: 20px;
   }
 </style>

@@ -71,7 +71,5 @@
   summary {
     margin-top: 4px;
     padding: 11px 0;
-    color: var(--act);
-    cursor: pointer;
   }
 </style>

@@ -64,7 +64,7 @@
       </ul>
     {/if}
   </div>
-  <section class="card" aria-labelledby="areas-head" aria-busy={change.busy}>
+  <section class="card pane" aria-labelledby="areas-head" aria-busy={change.busy}>
     <h2 id="areas-head">{change.file?.name ?? say('areas.now')}</h2>
     {#if trouble}<p role="alert">{trouble} <button type="button" onclick={load}>{say('signin.retry')}</button></p>{/if}
     <div role="status">
@@ -109,23 +109,11 @@
     overflow: hidden;
   }
   section {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     grid-auto-rows: max-content;
-    gap: 14px;
-    padding: 20px;
     overflow-y: auto;
-    overflow-wrap: anywhere;
-  }
-  h2 {
-    font-size: 1.1em;
   }
   [role='status']:not(:has(p)) {
     margin-top: -14px;
-  }
-  .done {
-    color: var(--fine);
-    font-weight: 700;
   }
   .key,
   .buttons {

@@ -28,7 +28,7 @@
   }
 </script>
 
-<section class="card" aria-labelledby="first">
+<section class="card pane" aria-labelledby="first">
   <h2 id="first">{say('upgrade.first.ask')}</h2>
   <p class="quiet">{say('upgrade.first.hint')}</p>
   <input type="search" aria-label={say('upgrade.search')} placeholder={say('upgrade.search')} bind:value={search} />
@@ -54,20 +54,13 @@
     {#if first.length}<p>{say('upgrade.first.chosen', { n: first.length, names: names(first) })}</p>{/if}
     {#if unreachable.length}<p role="alert" class="notice">{say('upgrade.first.unreachable', { names: names(unreachable) })}</p>{/if}
     <label class="choice"><input type="checkbox" bind:checked={draft.value.hold} /> {say('upgrade.hold')}</label>
-    <button type="submit" class="act" disabled={busy || !first.length}>{say('upgrade.start')}</button>
+    <button type="submit" class="act finish" disabled={busy || !first.length}>{say('upgrade.start')}</button>
   </form>
 </section>
 
 <style>
   section {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     gap: 12px;
-    padding: 20px;
-    overflow-wrap: anywhere;
-  }
-  h2 {
-    font-size: 1.1em;
   }
   .stations {
     display: grid;
@@ -79,9 +72,5 @@
   }
   small {
     display: block;
-  }
-  .act {
-    justify-self: start;
-    min-width: 180px;
   }
 </style>

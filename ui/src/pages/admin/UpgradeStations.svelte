@@ -61,11 +61,6 @@
     padding: 10px 0;
     border-top: 1px solid var(--line);
   }
-  summary {
-    padding: 8px 0;
-    color: var(--act);
-    cursor: pointer;
-  }
   .group {
     flex: none;
     color: var(--quiet);

@@ -3,8 +3,8 @@
   import type { UpgradeOrder } from '../../lib/api/api';
   import type { Client } from '../../lib/api/client';
   import { poll } from '../../lib/time/poll';
-  import Dialog from '../../parts/Dialog.svelte';
   import { chosen, say } from '../../words/words.svelte';
+  import Confirm from './Confirm.svelte';
   import type { Registry } from './registry.svelte';
   import { Rollout } from './rollout.svelte';
   import UpgradeFirst from './UpgradeFirst.svelte';
@@ -52,7 +52,7 @@
   <div class="column">
     {#if rollout.unread}<p role="alert" class="notice">{rollout.unread}</p>{/if}
     {#if now}
-      <section class="card" aria-labelledby="release">
+      <section class="card pane" aria-labelledby="release">
         <h2 id="release">{now.version ? say('upgrade.to', { version: now.version }) : say('upgrade.title')}</h2>
         {#if now.off}<p class="notice">{now.off[chosen.language]}</p>{/if}
         <p role="status" class:halted={now.phase === 'halted'}>{now.summary[chosen.language]}</p>
@@ -97,13 +97,9 @@
   </div>
 </main>
 {#if asking}
-  <Dialog title={say(asking === 'resume' ? 'upgrade.skip' : `upgrade.${asking}`)} close={() => (asking = undefined)}>
+  <Confirm title={say(asking === 'resume' ? 'upgrade.skip' : `upgrade.${asking}`)} yes={say('upgrade.yes')} no={say('upgrade.no')} {agree} close={() => (asking = undefined)}>
     <p>{say(`upgrade.${asking}.means`)}</p>
-    <div class="row pair">
-      <button type="button" class="act" onclick={agree}>{say('upgrade.yes')}</button>
-      <button type="button" data-first onclick={() => (asking = undefined)}>{say('upgrade.no')}</button>
-    </div>
-  </Dialog>
+  </Confirm>
 {/if}
 
 <style>
@@ -113,22 +109,12 @@
     overflow-y: auto;
     padding: 12px 18px 24px;
   }
-  .column,
-  section {
+  .column {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: 14px;
-  }
-  .column {
     max-width: 960px;
     margin: 0 auto;
-  }
-  section {
-    padding: 20px;
-    overflow-wrap: anywhere;
-  }
-  h2 {
-    font-size: 1.1em;
   }
   .halted {
     color: var(--g2);
@@ -143,11 +129,5 @@
     display: flex;
     flex-wrap: wrap;
     gap: 10px;
-  }
-  .pair {
-    margin-top: 16px;
-  }
-  .pair button {
-    flex: 1;
   }
 </style>

@@ -174,10 +174,7 @@
     grid-column: span 2;
   }
   .buttons {
-    display: flex;
     align-items: center;
-    flex-wrap: wrap;
-    gap: 8px;
   }
   /* The fields stay in place when the mark appears. */
   .top {

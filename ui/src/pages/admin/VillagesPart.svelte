@@ -9,6 +9,7 @@
   import ListImport from './ListImport.svelte';
   import Paged from './Paged.svelte';
   import type { Registry } from './registry.svelte';
+  import Rows from './Rows.svelte';
   import VillageMap from './VillageMap.svelte';
   import VillageSheet from './VillageSheet.svelte';
 
@@ -58,7 +59,7 @@
   }
 </script>
 
-<main class:open={chosenID === '' || chosen}>
+<main>
   {#if trouble}<p class="notice" role="alert">{trouble} <button type="button" onclick={load}>{say('signin.retry')}</button></p>{/if}
   {#if importing}
     <div class="import">
@@ -69,7 +70,7 @@
       </ListImport>
     </div>
   {:else}
-    <div class="both">
+    <div class="columns" class:open={chosenID === '' || chosen}>
       <section class="list" aria-label={say('villages.title')}>
         <div class="buttons">
           <button type="button" class="act" onclick={() => choose('')}>{say('villages.add')}</button>
@@ -85,19 +86,15 @@
         <p role="status" class:notice={said} class:quiet={!said}>{said || say('villages.count', { n: all.length, boxes: boxes.size })}</p>
         <Paged all={shown} size={50}>
           {#snippet children(page)}
-            <ul>
-              {#each page as s (s.id)}
-                <li>
-                  <button type="button" class="tile" aria-pressed={s.id === chosenID} onclick={() => choose(s.id)}>
-                    <span><strong>{s.name}</strong> <span class="quiet">{s.township}</span></span>
-                    <span class="quiet">
-                      {say(!boxes.has(s.id) ? 'villages.planned' : s.alive ? 'villages.alive' : 'villages.down')} · {say('villages.people', { n: residents.get(s.id) ?? 0 })}
-                      {#if !s.place}· <b>{say('villages.unplaced')}</b>{/if}
-                    </span>
-                  </button>
-                </li>
-              {/each}
-            </ul>
+            <Rows all={page} chosen={chosenID} {choose} wrap>
+              {#snippet row(s)}
+                <span><strong>{s.name}</strong> <span class="quiet small">{s.township}</span></span>
+                <span class="quiet small">
+                  {say(!boxes.has(s.id) ? 'villages.planned' : s.alive ? 'villages.alive' : 'villages.down')} · {say('villages.people', { n: residents.get(s.id) ?? 0 })}
+                  {#if !s.place}· <b>{say('villages.unplaced')}</b>{/if}
+                </span>
+              {/snippet}
+            </Rows>
           {/snippet}
         </Paged>
         {#if shown.length === 0}<p class="quiet">{say('villages.none')}</p>{/if}
@@ -125,15 +122,10 @@
     min-height: 0;
     padding: 8px 18px 0;
   }
-  .both {
-    display: grid;
-    flex: 1;
-    grid-template-columns: minmax(300px, 400px) minmax(0, 1fr);
-    gap: 18px;
-    min-height: 0;
+  .columns {
+    --widths: minmax(300px, 400px) minmax(0, 1fr);
+    padding: 0;
   }
-  .list,
-  .sheet,
   .import {
     position: relative;
     overflow-y: auto;
@@ -142,59 +134,16 @@
   .import > button {
     margin-bottom: 12px;
   }
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px;
-  }
   .tools {
     display: grid;
     grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
     gap: 8px;
     margin-top: 8px;
   }
-  .both p {
+  .columns p {
     margin: 8px 0;
   }
-  ul {
-    overflow: hidden;
-    border-radius: 14px;
-    background: var(--raised);
-    box-shadow: var(--lift);
-  }
-  li + li {
-    border-top: 1px solid var(--line);
-  }
-  .tile {
-    display: flex;
-    align-items: center;
-    flex-wrap: wrap;
-    justify-content: space-between;
-    gap: 0 12px;
-    width: 100%;
-    min-height: 50px;
-    border-radius: 0;
-    box-shadow: none;
-    text-align: left;
-  }
-  .tile:focus-visible {
-    outline-offset: -3px;
-  }
-  .tile .quiet {
+  .small {
     font-size: 0.9em;
-  }
-  .tile[aria-pressed='true'] {
-    box-shadow: inset 4px 0 var(--act);
-    background: var(--chosen);
-  }
-  /* A narrow screen shows either the list or the village. */
-  @media (max-width: 800px) {
-    .both {
-      grid-template-columns: minmax(0, 1fr);
-    }
-    .open .list,
-    main:not(.open) .sheet {
-      display: none;
-    }
   }
 </style>

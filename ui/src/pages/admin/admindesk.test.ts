@@ -52,7 +52,7 @@ it.each<[string, () => unknown]>([
   people.push(member('3', '赵海', 'volunteer'));
   comeBack();
   await shows('赵海');
-  expect([document.querySelector('.person[aria-pressed=true] strong')?.textContent, nameField().value]).toEqual(['林晓', '林小']);
+  expect([document.querySelector('.tile[aria-pressed=true] strong')?.textContent, nameField().value]).toEqual(['林晓', '林小']);
 });
 
 it.each([
