@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { device } from './chromium.js';
-import { press, sayWhere, send } from './desk.js';
+import { press, sayWhere, select, send } from './desk.js';
 import { choose } from './front.js';
 import { inCounty } from './incounty.js';
 
@@ -150,6 +150,41 @@ inCounty((here) => {
     await dispatch.getByText('待处理').first().waitFor();
     await fits(dispatch, 'dispatch');
     await narrow.context().close();
+  });
+
+  test('a hidden desk rings for a new alarm, while its list of candidates rests until it is shown', { timeout: 300_000 }, async () => {
+    const [page, li] = [await device(here.browser, desk, strangers), await here.county.as('disp-li')];
+    const place = { lon: 116.5, lat: 39.32 };
+    await page.clock.install();
+    await here.county.enter(page, 'hancun-post', '/dispatch', 'disp-zhao');
+    await beginShift(page);
+    await li.post('/v1/alerts', { category: 'service', place, source: 'counter' });
+    await Promise.all([page.waitForResponse(/\/candidates$/), select(page, /民生服务/)]);
+
+    // The headless shell hides no tab by itself.
+    await page.evaluate(() => {
+      const { fetch } = window;
+      window.polls = 0;
+      window.fetch = (url, options) => {
+        if (String(url).endsWith('/candidates')) window.polls++;
+        return fetch(url, options);
+      };
+      window.hide = (hidden) => {
+        Object.defineProperties(document, { hidden: { value: hidden, configurable: true }, visibilityState: { value: hidden ? 'hidden' : 'visible', configurable: true } });
+        document.dispatchEvent(new Event('visibilitychange'));
+      };
+      window.hide(true);
+    });
+    await page.clock.fastForward(11_000);
+    assert.notEqual(await page.evaluate(() => document.documentElement.dataset.tone), 'first');
+    await (await here.county.as('vol-xu')).post('/v1/alerts', { category: 'abduction', place });
+    await page.getByRole('region', { name: '未应答的告警' }).getByRole('button', { name: /疑似拐骗/ }).waitFor();
+    await page.waitForFunction(() => document.documentElement.dataset.tone === 'first');
+    await page.clock.fastForward(11_000);
+    assert.equal(await page.evaluate(() => window.polls), 0, 'the hidden desk asks for no candidates');
+
+    await Promise.all([page.waitForResponse(/\/candidates$/), page.evaluate(() => window.hide(false))]);
+    await page.context().close();
   });
 });
 
