@@ -217,7 +217,7 @@ func enumerate(words []string) alerts.Text {
 // saveAsXLSX is what to do with a spreadsheet in another format.
 var saveAsXLSX = alerts.Text{Zh: "请用 Excel 或 WPS 打开，另存为 .xlsx 后再导入", En: "open it in Excel or WPS and save it as .xlsx, or save it as CSV"}
 
-// withAdvice adds to the name of a format that is not read what to do with the file.
+// withAdvice turns the error for an unsupported file format into one that tells the user what to do. b is the file.
 func withAdvice(err error, b []byte) error {
 	wrong := (*textfile.FormatError)(nil)
 	switch {
