@@ -289,7 +289,11 @@ func (c *remote) submit(ctx context.Context, to console, path, name string, form
 // explainProblem adds to a refusal what is missing, which decision came first and what to do.
 func explainProblem(err error) error {
 	var p *api.Problem
-	if !errors.As(err, &p) || inLanguage(alerts.Text{Zh: p.Zh}) != "" { // the Chinese text includes the advice
+	if !errors.As(err, &p) {
+		return err
+	}
+	general := api.NewProblem(p.Status, p.Code, "", "").Zh
+	if p.Zh != general && inLanguage(alerts.Text{Zh: p.Zh}) != "" { // a Chinese text of its own names the particulars
 		return err
 	}
 	if len(p.Missing) > 0 && !strings.Contains(p.Detail, p.Missing[0]) {

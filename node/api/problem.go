@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"encoding/json"
 	"net/http"
+	"slices"
+	"strings"
 
 	"hivemesh/alerts"
 )
@@ -47,9 +49,16 @@ type Fault struct {
 // Error implements error.
 func (p *Problem) Error() string { return p.Code + ": " + p.Detail }
 
-// Chinese returns Zh. Without it, it says what the code means, if that is one of those that the county's office meets, and
-// otherwise returns the English text.
-func (p *Problem) Chinese() string { return cmp.Or(p.Zh, codesInChinese[p.Code], p.Error()) }
+// Chinese returns Zh, or what the code means if an older station sent none. A general text is followed by the English detail and
+// advice where only they name the mistake. An unknown code gives the English text.
+func (p *Problem) Chinese() string {
+	general := codesInChinese[p.Code]
+	zh := cmp.Or(p.Zh, general, p.Error())
+	if zh == general && slices.Contains(codesWithParticulars, p.Code) {
+		return strings.TrimSpace(zh + "\n  " + p.Detail + "\n  " + p.Do)
+	}
+	return zh
+}
 
 // GetStatus implements huma.StatusError.
 func (p *Problem) GetStatus() int { return p.Status }
@@ -60,20 +69,19 @@ func (p *Problem) GetHeaders() http.Header { return p.Header }
 // ContentType implements huma.ContentTypeFilter.
 func (p *Problem) ContentType(string) string { return "application/problem+json" }
 
-// NewProblem returns a problem with a stable code, what happened, and what to do about it.
+// NewProblem returns a problem with a stable code, what happened, and what to do about it. Its Chinese is the code's
+// general text.
 func NewProblem(status int, code, detail, do string) *Problem {
 	return &Problem{
 		Type: "/docs#problem-" + code, Title: http.StatusText(status), Status: status,
-		Code: code, Detail: detail, Do: do,
+		Code: code, Detail: detail, Do: do, Zh: codesInChinese[code],
 	}
 }
 
 // ProblemOf returns a problem in both languages. The error says what is wrong and what to do.
 func ProblemOf(status int, code string, err error) *Problem {
 	text := alerts.TextOf(err)
-	p := NewProblem(status, code, text.En, "")
-	p.Zh = text.Zh
-	return p
+	return NewProblem(status, code, text.En, "").InChinese(text.Zh)
 }
 
 // At names the part of the request that is wrong, and returns p.
@@ -82,9 +90,16 @@ func (p *Problem) At(where string) *Problem {
 	return p
 }
 
-// InChinese sets what is wrong and what to do in Chinese, and returns p.
+// InChinese replaces the general Chinese text with one that names particulars, and returns p. An empty text changes nothing. One
+// that only repeats the English detail is added to the general text.
 func (p *Problem) InChinese(zh string) *Problem {
-	p.Zh = zh
+	switch zh {
+	case "":
+	case p.Detail:
+		p.Zh += "（" + zh + "）"
+	default:
+		p.Zh = zh
+	}
 	return p
 }
 

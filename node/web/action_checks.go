@@ -122,7 +122,8 @@ func (s *actionServer) checkEvidence(ctx context.Context, b alerts.Body) error {
 	defer cancel()
 	for _, photo := range alerts.EvidencePhotos(b) {
 		if _, err := s.photos.Photo(ctx, photo); err != nil && !errors.Is(err, api.ErrPhotoAtPost) {
-			return api.NewProblem(http.StatusConflict, "photo_not_here", api.ErrPhotoNotHere.Error(), "upload the photo to this station again").At("body.evidence")
+			return api.NewProblem(http.StatusConflict, "photo_not_here", api.ErrPhotoNotHere.Error(), "upload the photo to this station again").At("body.evidence").
+				InChinese("照片没有保存下来，请重新拍照提交")
 		}
 	}
 	return nil
@@ -143,7 +144,7 @@ func (s *actionServer) checkVoice(b alerts.Body) error {
 		return nil
 	}
 	return api.NewProblem(http.StatusConflict, "older_stations", "stations run an older program, which knows no voice messages: "+older.Names(),
-		"write it, or upgrade them first").At("body.voice")
+		"write it, or upgrade them first").At("body.voice").InChinese("这些站点的程序太旧，还不能收语音：" + older.Names() + "。请改用文字")
 }
 
 func unknownPerson(where string) *api.Problem {

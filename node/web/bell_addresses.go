@@ -38,8 +38,7 @@ func (s *bellServer) addAddress(ctx context.Context, c *call, in *pushAddressInp
 	stations := s.pushStations(p)
 	if len(stations) == 0 {
 		return nil, api.NewProblem(http.StatusConflict, "no_https", "no station that serves this person has an https address, and a push address must not be sent in the clear",
-			"set up a certificate for a police post or centre; hive status says what is missing").
-			InChinese("此人能用的站点都还没有加密（https）地址，不能发推送地址。请先请技术人员给派出所或中心配好证书")
+			"set up a certificate for a police post or centre; hive status says what is missing")
 	}
 	topic := ntfy.NewTopic()
 	address := alerts.PushAddress{Hash: ntfy.KeyOf(topic), Device: c.who.Device, Since: s.now().UTC()}

@@ -43,7 +43,6 @@ func nameLimit(p *api.Problem, op *huma.Operation) *api.Problem {
 		p.Zh = "内容太多，一次最多只能传 " + limit
 	case http.StatusRequestTimeout:
 		p.Do = fmt.Sprintf("send the body within %.0f seconds", op.BodyReadTimeout.Seconds())
-		p.Zh = "网络太慢，没有传完。请再试一次"
 	}
 	return p
 }

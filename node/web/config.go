@@ -11,9 +11,7 @@ import (
 )
 
 func configProblem(e *api.ConfigError) *api.Problem {
-	p := api.NewProblem(http.StatusUnprocessableEntity, "bad_paper", e.Detail, "correct the place named, and send the text again").At("body.text")
-	p.Zh = e.Zh
-	return p
+	return api.NewProblem(http.StatusUnprocessableEntity, "bad_paper", e.Detail, "correct the place named, and send the text again").At("body.text").InChinese(e.Zh)
 }
 
 // configEscaping is how many bytes one byte of text may take in JSON: a quote takes two.

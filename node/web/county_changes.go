@@ -44,8 +44,7 @@ func (s changeServer) admit(c *call, roles ...alerts.Role) error {
 	case !c.who.Kind.Trusted():
 		return postsOnly("the county's changes are shown at police posts and centres only")
 	case s.history == nil:
-		return api.NewProblem(http.StatusNotFound, "no_changes", "this station keeps no history of changes", "use another police post or centre").
-			InChinese("本站不保存更改记录，请到别的派出所或中心查看")
+		return api.NewProblem(http.StatusNotFound, "no_changes", "this station keeps no history of changes", "use another police post or centre")
 	}
 	return nil
 }

@@ -64,7 +64,7 @@ func (s *actionServer) checkDescription(i *alerts.Incident, b *alerts.Described)
 	}
 	if n := len(rules.Attachments(i)); n >= alerts.MaxDescriptions {
 		return api.NewProblem(http.StatusConflict, "too_many", fmt.Sprintf("the incident has %d descriptions already, and every station stores them", n),
-			"put the change on the clue card").At("body.kind")
+			"put the change on the clue card").At("body.kind").InChinese(fmt.Sprintf("这件事的描述已经有 %d 份，不能再改。请把新情况写在线索卡上", n))
 	}
 	return nil
 }

@@ -80,11 +80,7 @@ func erasureProblem(err error) error {
 	case errors.Is(err, api.ErrNoTexts):
 		return api.NewProblem(http.StatusConflict, "no_texts", err.Error(), "what an earlier program wrote is inside signed events and stays").At("body.incident")
 	case errors.As(err, &older):
-		p := api.NewProblem(http.StatusConflict, "older_stations", "stations run an older program, which erases no texts: "+older.Names(), "upgrade them first; hive status lists the stations")
-		for _, st := range older.Stations {
-			p.Known = append(p.Known, string(st))
-		}
-		return p
+		return upgradeFirst("stations run an older program, which erases no texts", older)
 	}
 	return err
 }

@@ -152,7 +152,7 @@ func (s *mapServer) mapFile(_ context.Context, _ *call, in *mapFileInput) (*huma
 	case s.mapReads <- struct{}{}:
 	default:
 		f.Close()
-		p := api.NewProblem(http.StatusServiceUnavailable, "busy", "too many screens are loading the map", "retry in a moment")
+		p := api.NewProblem(http.StatusServiceUnavailable, "busy", "too many screens are loading the map", "retry in a moment").InChinese("正在加载地图的屏幕太多，请稍等再试")
 		p.Header = http.Header{"Retry-After": {"1"}}
 		return nil, p
 	}
@@ -285,9 +285,7 @@ func (s *mapServer) removeMap(ctx context.Context, c *call, in *removeMapInput) 
 		return nil, aboutMaps(err)
 	}
 	if s.maps.BaseMap() == nil {
-		p := api.NewProblem(http.StatusNotFound, "no_map", "no base map is in force", "there is nothing to remove")
-		p.Zh = "现在没有底图，不用停用"
-		return nil, p
+		return nil, api.NewProblem(http.StatusNotFound, "no_map", "no base map is in force", "there is nothing to remove")
 	}
 	t, err := s.governor.Govern(ctx, c.who.Subject, uuid.NewString(), &alerts.MapSet{})
 	if err != nil {
@@ -327,13 +325,9 @@ func mapProblem(err error) error {
 		return api.NewProblem(http.StatusRequestEntityTooLarge, "too_large", "the files are larger than "+byteSize(alerts.MaxMap), "crop the map to the county, or drop zoom levels").At("body").
 			InChinese("文件合起来超过 " + byteSize(alerts.MaxMap) + "。请先裁剪到本县范围")
 	case errors.Is(err, api.ErrMapBusy):
-		return api.NewProblem(http.StatusConflict, "map_busy", err.Error(), "try again when it is finished").InChinese("本站正在制作另一张底图，请等它完成再试")
+		return api.NewProblem(http.StatusConflict, "map_busy", err.Error(), "try again when it is finished")
 	case errors.As(err, &older):
-		p := api.NewProblem(http.StatusConflict, "older_stations", "some stations run an older version, which does not support base maps: "+older.Names(), "upgrade them first; hive status lists the stations")
-		for _, st := range older.Stations {
-			p.Known = append(p.Known, string(st))
-		}
-		return p.InChinese("有的站点程序太旧，还不支持底图。请先让管机器的人升级它们")
+		return upgradeFirst("some stations run an older version, which does not support base maps", older)
 	case errors.Is(err, io.ErrUnexpectedEOF), errors.Is(err, os.ErrDeadlineExceeded):
 		return api.NewProblem(http.StatusBadRequest, "malformed", "the upload was incomplete", "upload them again").InChinese("文件没有传完。请再传一次")
 	}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"net/http"
 
-	"hivemesh/alerts"
 	"hivemesh/node/api"
 )
 
@@ -21,7 +20,7 @@ func (s *mapServer) previewRoutes(r *router) {
 }
 
 func noPreviews() error {
-	return api.ProblemOf(http.StatusNotFound, "no_previews", alerts.Mistakef("本站不能预览底图。请到另一个派出所或中心上传", "this station previews no base map; use another police post or centre"))
+	return api.NewProblem(http.StatusNotFound, "no_previews", "this station previews no base map; use another police post or centre", "")
 }
 
 type mapPreviewOutput struct{ Body api.MapPreview }

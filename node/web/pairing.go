@@ -33,7 +33,7 @@ func (s pairingServer) check(c *call) error {
 			alerts.Mistakef("只有管理员可以准备和配对设备，并且要在派出所或指挥中心的站点上操作。", "only an admin may prepare and pair boxes, at a police post or centre"))
 	}
 	if s.pairing == nil {
-		return api.ProblemOf(http.StatusNotFound, "no_pairing", alerts.Mistakef("本站不能配对设备。", "this station pairs no boxes"))
+		return api.NewProblem(http.StatusNotFound, "no_pairing", "this station pairs no boxes", "")
 	}
 	return nil
 }

@@ -170,8 +170,7 @@ func phraseProblem(err error) error {
 	case errors.Is(err, api.ErrNoRoom):
 		return api.NewProblem(http.StatusInsufficientStorage, "no_room", "there is no room for recordings on this station's disk", "make room, or record at another post")
 	case errors.As(err, &older):
-		return api.NewProblem(http.StatusConflict, "older_stations", "some stations run an older version, which knows no recorded phrases: "+older.Names(),
-			"upgrade them first; hive status lists the stations")
+		return upgradeFirst("some stations run an older version, which knows no recorded phrases", older)
 	}
 	return err
 }

@@ -12,27 +12,26 @@ import (
 	"hivemesh/node/api"
 )
 
-// humaCode is the code and advice for an error that huma itself found.
-func humaCode(status int) (code, do string) {
+// humaProblem is the problem for an error that huma itself found.
+func humaProblem(status int, detail string) *api.Problem {
 	switch status {
 	case http.StatusBadRequest:
-		return "malformed", "send one JSON object as the docs page describes it"
+		return api.NewProblem(status, "malformed", detail, "send one JSON object as the docs page describes it")
 	case http.StatusRequestTimeout:
-		return "too_slow", "" // nameLimit advises
+		return api.NewProblem(status, "too_slow", detail, "") // nameLimit advises
 	case http.StatusRequestEntityTooLarge:
-		return "too_large", "" // nameLimit advises
+		return api.NewProblem(status, "too_large", detail, "") // nameLimit advises
 	case http.StatusUnsupportedMediaType:
-		return "not_json", "send Content-Type: application/json"
+		return api.NewProblem(status, "not_json", detail, "send Content-Type: application/json")
 	case http.StatusUnprocessableEntity:
-		return "invalid", "correct the fields that are named"
+		return api.NewProblem(status, "invalid", detail, "correct the fields that are named")
 	}
-	return "internal", "try again; if it fails again, see the station's log"
+	return api.NewProblem(status, "internal", detail, "try again; if it fails again, see the station's log")
 }
 
 // fromHuma converts huma's errors to problems. It drops the values sent: they may be personal.
 func fromHuma(m *huma.ErrorModel) *api.Problem {
-	code, do := humaCode(m.Status)
-	p := api.NewProblem(m.Status, code, m.Detail, do)
+	p := humaProblem(m.Status, m.Detail)
 	if m.Status >= http.StatusInternalServerError {
 		p.Detail = "the station failed to answer this request"
 		return p
@@ -150,6 +149,15 @@ func lostTo(ref *alerts.Ref) *api.Lost {
 
 func postsOnly(detail string) *api.Problem {
 	return api.NewProblem(http.StatusForbidden, "not_here", detail, "do it at a police post or centre")
+}
+
+// upgradeFirst is the problem for a change that some stations are too old for. It names them.
+func upgradeFirst(detail string, older *api.OlderStationsError) *api.Problem {
+	p := api.NewProblem(http.StatusConflict, "older_stations", detail+": "+older.Names(), "upgrade them first; hive status lists the stations")
+	for _, st := range older.Stations {
+		p.Known = append(p.Known, string(st))
+	}
+	return p.InChinese("这些站点的程序太旧，还不能这样做：" + older.Names() + "。请先请技术人员升级它们")
 }
 
 // problemLog records the problems that requests end in.

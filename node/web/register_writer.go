@@ -51,8 +51,7 @@ func changeProblem(err error) error {
 		}
 		return p
 	case problemOf(err).Status == http.StatusInternalServerError:
-		return api.NewProblem(http.StatusServiceUnavailable, "not_changed", "nothing was changed: "+err.Error(), "try again with the same id when more stations are connected").
-			InChinese("未更改：现在能连上的站点太少，存不下这次更改。请等网络恢复后再试")
+		return api.NewProblem(http.StatusServiceUnavailable, "not_changed", "nothing was changed: "+err.Error(), "try again with the same id when more stations are connected")
 	}
 	return err
 }

@@ -141,7 +141,8 @@ func (s *dutyServer) planRoster(ctx context.Context, c *call, in *planRosterInpu
 		}
 		if known && !slot.Duty.Suits(p) {
 			return nil, api.NewProblem(http.StatusUnprocessableEntity, "no_dispatcher", p.Name+" is not a dispatcher, so the desk would be unattended",
-				"plan a dispatcher, or somebody of a centre; or another duty for this person").At("body.slots")
+				"plan a dispatcher, or somebody of a centre; or another duty for this person").At("body.slots").
+				InChinese(p.Name + "不是调度员，排上去就没有人值守。请改排调度员，或给此人换一种班")
 		}
 		if !known {
 			return nil, api.NewProblem(http.StatusUnprocessableEntity, "unknown_person", "the county has no person "+string(slot.Person), "see GET /v1/people").At("body.slots")

@@ -124,6 +124,5 @@ func checkAmong(list []api.StationInfo, id alerts.StationID) error {
 }
 
 func unknownStation(id alerts.StationID) *api.Problem {
-	return api.NewProblem(http.StatusUnprocessableEntity, "unknown_station", "the county has no station "+string(id), "use one of GET /v1/stations").
-		InChinese("没有这个村或站点，它可能刚被删除。请另选一个")
+	return api.NewProblem(http.StatusUnprocessableEntity, "unknown_station", "the county has no station "+string(id), "use one of GET /v1/stations")
 }

@@ -59,7 +59,7 @@ func (s upgradeServer) admit(c *call) error {
 	case !c.who.Kind.Trusted():
 		return postsOnly("upgrades are ordered at police posts and centres").InChinese(zh)
 	case s.upgrades == nil:
-		return api.NewProblem(http.StatusNotFound, "no_upgrades", "this station has no part in upgrades", "use another police post or centre").InChinese("请到另一个派出所或中心办理升级")
+		return api.NewProblem(http.StatusNotFound, "no_upgrades", "this station has no part in upgrades", "use another police post or centre")
 	}
 	return nil
 }

@@ -24,9 +24,8 @@ func toUndo(d *alerts.Directory, index uint64) (step, error) {
 	all := steps(d)
 	k := slices.IndexFunc(all, func(s step) bool { return s.Index == index })
 	if k < 0 || !all[k].canUndo() {
-		return step{}, api.ProblemOf(http.StatusConflict, "no_undo", alerts.Mistakef(
-			"只能退回规则、辖区、村庄站点和底图各自最近的一次更改。可能有人刚改过，请重新查看更改记录。",
-			"only the latest change of the rules, the territory, the stations or the base map can be taken back; somebody may have made another, so list the changes again"))
+		return step{}, api.NewProblem(http.StatusConflict, "no_undo",
+			"only the latest change of the rules, the territory, the stations or the base map can be taken back; somebody may have made another, so list the changes again", "")
 	}
 	return all[k], nil
 }

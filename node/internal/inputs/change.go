@@ -74,7 +74,7 @@ func changeable(t table, id alerts.InputID, c api.InputChange) (alerts.InputSet,
 	_, waits := t.waiting[id]
 	switch {
 	case !known || in.Mode == alerts.InputRevoked:
-		return in, api.ProblemOf(http.StatusNotFound, "unknown_input", alerts.Mistakef("没有这台设备，或者它已经停用", "there is no such input, or it is revoked")).At("path.input")
+		return in, api.NewProblem(http.StatusNotFound, "unknown_input", "there is no such input, or it is revoked", "").At("path.input")
 	case c.Do == api.InputRevoke:
 	case waits:
 		return in, api.ErrEarlierPending

@@ -50,8 +50,8 @@ func (m *Keeper) ConfirmMap(ctx context.Context, by alerts.Subject, confirm stri
 	p, ok := m.previews[by.Person]
 	m.mu.Unlock()
 	if !ok || p.confirm != confirm || time.Now().After(p.until) || !m.peer.Maps().Has(p.set.SHA256) {
-		return api.Submitted{}, api.ProblemOf(http.StatusConflict, "preview_expired", alerts.Mistakef(
-			"这次预览已经失效，底图没有改动。请重新选文件预览", "the preview has expired, so nothing was changed; upload the files again"))
+		return api.Submitted{}, api.NewProblem(http.StatusConflict, "preview_expired",
+			"the preview has expired, so nothing was changed; upload the files again", "")
 	}
 	if p.made != nil {
 		return *p.made, nil

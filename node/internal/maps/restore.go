@@ -19,7 +19,7 @@ const restoreWait = 8 * time.Second
 // those of Door.Govern.
 func (m *Keeper) RestoreMap(ctx context.Context, by alerts.Subject, clientID string, inForce uint64) (api.Submitted, error) {
 	if !m.importing.TryLock() {
-		return api.Submitted{}, api.ProblemOf(http.StatusConflict, "map_busy", alerts.Mistakef("本站正在制作另一张底图，请等它完成再试", "another map is being imported at this station; try again when it is finished"))
+		return api.Submitted{}, api.NewProblem(http.StatusConflict, "map_busy", "another map is being imported at this station; try again when it is finished", "")
 	}
 	defer m.importing.Unlock()
 	d := m.peer.Directory()
@@ -40,8 +40,8 @@ func (m *Keeper) RestoreMap(ctx context.Context, by alerts.Subject, clientID str
 }
 
 func errStale() *api.Problem {
-	return api.ProblemOf(http.StatusConflict, "map_changed", alerts.Mistakef(
-		"底图刚刚变了，所以这次没有改动。请看过现在的底图再决定", "the base map in force has changed meanwhile, so nothing was done; look at the one in force first"))
+	return api.NewProblem(http.StatusConflict, "map_changed",
+		"the base map in force has changed meanwhile, so nothing was done; look at the one in force first", "")
 }
 
 // previous returns what was in force before the latest change; the zero value: no map.

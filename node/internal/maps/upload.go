@@ -230,7 +230,7 @@ func badMap(zh, detail, do string) error {
 }
 
 func errNoCredit() error {
-	return &api.MapError{Code: "credit_needed", Zh: "还没有写明数据是谁的：多数数据的许可都要求写在图上", Detail: "nobody said whose data the map is, and the file does not either",
+	return &api.MapError{Code: "credit_needed", Detail: "nobody said whose data the map is, and the file does not either",
 		Do: "give credit, as © OpenStreetMap contributors or the land bureau's name: licences want it on the map"}
 }
 

@@ -17,7 +17,7 @@ type refusal struct {
 }
 
 func refuse(status int, code, where string, t alerts.Text) *refusal {
-	return &refusal{status, code, where, t.Zh, t.En}
+	return &refusal{status, code, where, api.NewProblem(status, code, t.En, "").InChinese(t.Zh).Zh, t.En}
 }
 
 func (r *refusal) problem() *api.Problem {
@@ -30,9 +30,8 @@ func notACode() *refusal {
 }
 
 func unknownCode() *refusal {
-	return refuse(http.StatusUnprocessableEntity, "unknown_code", "body.code", alerts.Textf(
-		"没有设备在用这个配对码：可能输错了、过期了、已经用它配过了，或者设备关机、断网了。请对方再念一遍屏幕上现在的号码。",
-		"no waiting box has this code: it is mistyped, has expired or was already used, or the box is off or has no network. Ask for the code that its screen shows now"))
+	return refuse(http.StatusUnprocessableEntity, "unknown_code", "body.code", alerts.Text{
+		En: "no waiting box has this code: it is mistyped, has expired or was already used, or the box is off or has no network. Ask for the code that its screen shows now"})
 }
 
 func tooManyTries() *refusal {
@@ -79,7 +78,6 @@ func unfit(name string, err error) *refusal {
 }
 
 func noAuthority() *refusal {
-	return refuse(http.StatusServiceUnavailable, "no_authority", "", alerts.Textf(
-		"联系不上保管县密钥的站点（通常是县指挥中心）。请确认它开着、网络通、程序是新版，然后再试。",
-		"the post or centre that holds the county's authority does not answer; check that it runs this version and can be reached, and try again"))
+	return refuse(http.StatusServiceUnavailable, "no_authority", "", alerts.Text{
+		En: "the post or centre that holds the county's authority does not answer; check that it runs this version and can be reached, and try again"})
 }

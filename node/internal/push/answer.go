@@ -78,7 +78,8 @@ func (p *Pusher) serveAnswer(w http.ResponseWriter, r *http.Request) {
 	body, _ := io.ReadAll(io.LimitReader(r.Body, maxToken))
 	t, ok := p.readToken(string(body))
 	if !ok {
-		api.NewProblem(http.StatusForbidden, "bad_token", "this button is not valid here", "open the patrol page and answer there").Write(w)
+		api.NewProblem(http.StatusForbidden, "bad_token", "this button is not valid here", "open the patrol page and answer there").
+			InChinese("这个按钮已经失效。请打开巡防页面应答").Write(w)
 		return
 	}
 	who := p.bell.Listener(t.person)

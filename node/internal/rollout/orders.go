@@ -35,7 +35,7 @@ func (k *Keeper) Upload(ctx context.Context, by alerts.Subject, file io.Reader) 
 		return api.Submitted{}, err
 	}
 	if !k.packages.uploading.TryLock() {
-		return api.Submitted{}, conflict("upload_busy", "本站正在接收另一个升级包，请等它传完", "this station is receiving another release; try again when that is finished")
+		return api.Submitted{}, api.NewProblem(http.StatusConflict, "upload_busy", "this station is receiving another release; try again when that is finished", "")
 	}
 	defer k.packages.uploading.Unlock()
 	set, err := k.store(file, key)
@@ -125,11 +125,11 @@ func uploadProblem(err error) error {
 		return problem(http.StatusInsufficientStorage, "no_room", alerts.Textf("本站的磁盘放不下升级包。请到另一个派出所或中心上传，或请技术人员腾出空间",
 			"this station's disk has no room for the release; make room, or upload it at another post"))
 	case errors.Is(err, release.ErrUnsigned):
-		return problem(http.StatusUnprocessableEntity, "unsigned_release", alerts.Textf("这个文件没有本县发布密钥的签名。请向技术人员要签过名的升级包（文件名以 .release 结尾），再上传",
-			"this file is not signed with the county's release key; ask the technician for the signed .release file, and upload that")).At("body")
+		return api.NewProblem(http.StatusUnprocessableEntity, "unsigned_release",
+			"this file is not signed with the county's release key; ask the technician for the signed .release file, and upload that", "").At("body")
 	case errors.Is(err, release.ErrDamaged):
-		return problem(http.StatusUnprocessableEntity, "bad_release", alerts.Textf("这个文件不完整或已损坏。请再上传一次；还是不行，请向技术人员重新要一份",
-			"this file is incomplete or damaged; upload it again, and if that fails too, ask the technician for a new copy")).At("body")
+		return api.NewProblem(http.StatusUnprocessableEntity, "bad_release",
+			"this file is incomplete or damaged; upload it again, and if that fails too, ask the technician for a new copy", "").At("body")
 	case errors.As(err, &mistake):
 		return problem(http.StatusUnprocessableEntity, "bad_release", alerts.Textf("这个升级包不能用。请把原因告诉技术人员：%s",
 			"this release cannot be used; tell the technician why: %s", alerts.TextOf(err))).At("body")
@@ -138,7 +138,7 @@ func uploadProblem(err error) error {
 }
 
 func errNoRelease() error {
-	return conflict("no_release", "现在没有升级包，请先上传", "no release is offered; upload one first")
+	return api.NewProblem(http.StatusConflict, "no_release", "no release is offered; upload one first", "")
 }
 
 // Withdraw ends the rollout. Stations that have kept the release go on with it.
@@ -177,11 +177,11 @@ func checkOrder(r *alerts.Rollout, o api.UpgradeOrder, known stationNames) error
 	case !starts && (len(o.First) > 0 || o.Hold):
 		return invalid("只有开始升级时才能选先行站点", "first and hold belong to the order start")
 	case !starts && len(r.First) == 0:
-		return conflict("not_started", "升级还没有开始。请先选几个站点先升级", "the upgrade has not been started; choose the stations that go first")
+		return api.NewProblem(http.StatusConflict, "not_started", "the upgrade has not been started; choose the stations that go first", "")
 	case o.Order == alerts.RolloutRest && r.Stopped:
-		return conflict("upgrade_stopped", "升级已停止。请先继续或重试", "the upgrade is stopped; resume or retry it first")
+		return api.NewProblem(http.StatusConflict, "upgrade_stopped", "the upgrade is stopped; resume or retry it first", "")
 	case o.Order == alerts.RolloutRest && !anyKept(r):
-		return conflict("none_kept", "还没有一个站点升级成功。请等先行站点，或另选先行站点", "no station has kept the release yet; wait for the first, or choose others")
+		return api.NewProblem(http.StatusConflict, "none_kept", "no station has kept the release yet; wait for the first, or choose others", "")
 	}
 	for _, s := range o.First {
 		if _, ok := known[s]; !ok {

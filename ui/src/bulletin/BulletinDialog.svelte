@@ -62,7 +62,7 @@
       </label>
     {/if}
     {#if posts && page.notices.length >= mostNotices}
-      <p class="notice">{say('why.bulletin_full')}</p>
+      <p class="notice">{say('bulletin.full')}</p>
     {:else if posts || (offline && !undecided)}
       <!-- A refused notice comes back as the form's draft. -->
       {#key refusal}<NoticeForm {desk} {village} atPost={isPost(village)} />{/key}

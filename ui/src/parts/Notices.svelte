@@ -29,7 +29,7 @@
   {@const of = desk.outbox.items.find((i) => i.event === n.id)}
   <Bar kind="stale" role="alert">
     <span>
-      {say('dispatch.lost', { why: whyWords(n.code, n.reason, n.missing, categoryOf(n.incident)) })}
+      {say('dispatch.lost', { why: whyWords({ code: n.code, detail: n.reason, missing: n.missing ?? [] }, categoryOf(n.incident)) })}
       {#if n.by}{say('dispatch.lost.by', { person: name(n.by), time: timeOf(n.at, clock.now) })}{/if}
     </span>
     {#if again && of}<button type="button" onclick={() => change(of)}>{say('desk.draft.again')}</button>{/if}
@@ -46,7 +46,7 @@
   {@const lost = i.problem?.lost}
   <Bar kind="stale" role="alert">
     <span>
-      {say('kept.refused', { why: whyWords(i.problem?.code, i.problem?.detail ?? '', i.problem?.missing, categoryOf(incidentOf(i.path))) })}
+      {say('kept.refused', { why: whyWords(i.problem, categoryOf(incidentOf(i.path))) })}
       {#if lost?.by}{say('dispatch.lost.by', { person: name(lost.by), time: timeOf(lost.at, clock.now) })}{/if}
     </span>
     {#if again}<button type="button" onclick={() => change(i)}>{say('desk.draft.again')}</button>{/if}

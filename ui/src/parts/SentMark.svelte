@@ -15,7 +15,7 @@
       case 'saved':
         return say(!item.durable ? 'kept.memory' : late ? 'kept.late' : 'kept.saved');
       case 'refused':
-        return say('kept.refused', { why: whyWords(item.problem?.code, item.problem?.detail ?? '', item.problem?.missing) });
+        return say('kept.refused', { why: whyWords(item.problem) });
       case 'taken':
         if (!isKept(item.kept)) return say('kept.nothere', { n: item.sent ?? 0 });
         if (item.kept?.recorded) return say('kept.recorded');
@@ -29,8 +29,8 @@
   {words}
   {#if item.photo && item.state !== 'refused'}· {say('photo.waits')}{/if}
   {#if item.voice && item.state !== 'refused'}· {say('voice.waits')}{/if}
-  {#if item.photoLost}· {say('photo.lost', { why: whyWords(item.photoLost.code, item.photoLost.detail ?? '') })}{/if}
-  {#if item.voiceLost}· {say('voice.lost', { why: whyWords(item.voiceLost.code, item.voiceLost.detail ?? '') })}{/if}
+  {#if item.photoLost}· {say('photo.lost', { why: whyWords(item.photoLost) })}{/if}
+  {#if item.voiceLost}· {say('voice.lost', { why: whyWords(item.voiceLost) })}{/if}
 </span>
 
 <style>

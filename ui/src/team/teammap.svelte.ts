@@ -8,7 +8,7 @@ import { outlineOf } from '../lib/geo/outline';
 import { isUnsent, sentTo } from '../lib/duty/ownactions';
 import type { Overlay } from '../map/canvas';
 import { at } from '../map/territory';
-import { whyWords } from '../words/phrases';
+import { reasonOf } from '../words/reason';
 import { say } from '../words/words.svelte';
 import { drawCorners, drawMeeting, drawSectors, type DrawnSector } from './draw';
 import { directs, nameOf } from './lead';
@@ -132,7 +132,7 @@ export class TeamMap {
       if (outlines?.length) void desk.do(i.id, { kind: 'sectors_drawn', outlines, drop });
       else this.trouble = say(how === 'split' ? 'team.divide.small' : 'team.divide.nothing');
     } catch (e) {
-      this.trouble = e instanceof Problem ? whyWords(e.body.code, e.message) : say('team.divide.unreachable');
+      this.trouble = e instanceof Problem ? reasonOf(e) : say('team.divide.unreachable');
     } finally {
       this.#asking = false;
     }

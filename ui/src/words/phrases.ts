@@ -1,8 +1,9 @@
-import type { Category, Cell, Coded, Line, Place, Point, Question, StationInfo, Text } from '../lib/api/api';
+import type { Category, Cell, Coded, Line, Place, Point, ProblemBody, Question, StationInfo, Text } from '../lib/api/api';
 import { bearing, compassOf, distance, nearest, pointOf } from '../lib/geo/geo';
 import { shortNumber } from '../lib/incident/number';
 import { dayOf, daysBetween, hourOf, weekdayOf } from '../lib/time/times';
 import { letterFacts } from './conversation';
+import { problemsInEnglish } from './en/problems';
 import { formerWords, stepAsDone, wordedAt } from './former.svelte';
 import { roleName, roleWords } from './roles.svelte';
 import { isMissing } from './texts';
@@ -320,11 +321,20 @@ function takesWords(what: string, which: string): string | undefined {
   return undefined;
 }
 
-/** Why something was refused, in the screen's language, or else in the station's words. */
-export function whyWords(code: string | undefined, said: string, missing: readonly string[] = [], c?: Category): string {
-  const key = `why.${code ?? ''}`;
-  const why = isKey(key) ? say(key) : said;
-  return [why, ...new Set(missing.map((m) => missingWords(m, c)))].join(' · ');
+/** Why something was refused, in the screen's language, and what is missing. */
+export function whyWords(problem: ProblemBody = {}, c?: Category): string {
+  const missing = (problem.missing ?? []).map((m) => missingWords(m, c));
+  return [refusalWords(problem), ...new Set(missing)].join(' · ');
+}
+
+/** A verdict in a live frame has no Chinese, and neither have most problems of an older station. */
+export function refusalWords({ code = '', zh, detail, title, do: advice }: ProblemBody): string {
+  if (zh && chosen.language === 'zh') return zh;
+  if (zh && detail && !advice) return detail; // it includes the advice
+  const verdict = `why.${code}`;
+  if (isKey(verdict)) return say(verdict);
+  const english = chosen.language === 'en' ? problemsInEnglish[code] : undefined;
+  return english ?? say('why.other', { said: detail ?? title ?? code });
 }
 
 /** A party that rates the outcome: the reporter, or one named by a label. */

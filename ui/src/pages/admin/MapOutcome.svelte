@@ -1,13 +1,13 @@
 <script lang="ts">
   import { Problem } from '../../lib/api/client';
   import { reasonOf } from '../../words/reason';
-  import { chosen, isKey, say } from '../../words/words.svelte';
+  import { chosen, say } from '../../words/words.svelte';
   import type { Outcome } from './mapchange.svelte';
 
   // The progress of a base map change. A refusal shows the station's own words with what to do.
   const { outcome: o }: { outcome: Outcome } = $props();
   const problem = $derived(o.state === 'refused' && o.error instanceof Problem ? o.error.body : undefined);
-  const todo = $derived((problem?.zh && chosen.language === 'zh') || isKey(`why.${problem?.code}`) ? '' : problem?.do);
+  const todo = $derived(chosen.language === 'en' ? problem?.do : '');
   const percent = $derived(o.state === 'sending' ? Math.floor(o.share * 100) : 100);
 </script>
 

@@ -89,7 +89,7 @@
   }
 
   function refusalWords(e: Problem): string {
-    const why = whyWords(e.body.code, e.message, e.body.missing);
+    const why = whyWords({ ...e.body, detail: e.message });
     const lost = e.body.lost;
     return lost ? `${why} ${say('dispatch.lost.by', { person: name(lost.by), time: timeOf(lost.at, clock.now) })}` : why;
   }

@@ -98,7 +98,7 @@
       setTimeout(() => void load(), 800); // takes effect once it is on the record
     } catch (e) {
       const lost = e instanceof Problem ? e.body.lost : undefined;
-      trouble = e instanceof Problem ? whyWords(e.body.code, e.message, e.body.missing) : String(e);
+      trouble = e instanceof Problem ? whyWords({ ...e.body, detail: e.message }) : String(e);
       if (lost) trouble += ` ${say('dispatch.lost.by', { person: name(lost.by), time: timeOf(lost.at, clock.now) })}`;
     }
   }

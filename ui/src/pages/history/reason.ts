@@ -1,12 +1,12 @@
 import { Problem, Unreachable } from '../../lib/api/client';
-import { whyWords } from '../../words/phrases';
+import { reasonOf } from '../../words/reason';
 import { say } from '../../words/words.svelte';
 
 /** Why a request failed, in the screen's language. */
 export function reason(e: unknown): string {
   if (e instanceof Problem) {
     // Reading history needs other roles than acting on incidents.
-    return e.body.code === 'forbidden' ? say('history.forbidden') : whyWords(e.body.code, e.message);
+    return e.body.code === 'forbidden' ? say('history.forbidden') : reasonOf(e);
   }
   if (e instanceof Unreachable) return say('history.unreachable');
   return e instanceof Error ? e.message : String(e);

@@ -14,7 +14,7 @@ export const isLate = (item: Item, now: number): boolean => (item.state === 'wri
 export function deliveryWarning(item: Item | undefined, now: number, { atPost = false, over = false } = {}): string {
   if (!item || (over && item.state === 'taken')) return '';
   const { kept, problem } = item;
-  if (item.state === 'refused') return say('kept.refused', { why: whyWords(problem?.code, problem?.detail ?? '', problem?.missing) });
+  if (item.state === 'refused') return say('kept.refused', { why: whyWords(problem) });
   if (!item.durable && item.state !== 'taken') return say('kept.memory');
   if (now - item.made <= lateAfter) return '';
   if (isKept(kept) && (kept?.recorded || kept?.near)) return kept.texts_here_only && !atPost ? say('kept.texts') : '';

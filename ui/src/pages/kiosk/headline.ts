@@ -24,7 +24,7 @@ export interface Headline {
  */
 export function headlineOf(i: Shown | undefined, item: Item | undefined, category: Category | undefined, reached: number, cut: boolean, now: number, into?: Shown): Headline {
   if (item?.state === 'refused')
-    return { title: say('kiosk.receipt.refused'), more: whyWords(item.problem?.code, item.problem?.detail ?? '', item.problem?.missing), unsent: true };
+    return { title: say('kiosk.receipt.refused'), more: whyWords(item.problem), unsent: true };
   if (item && (isLate(item, Date.now()) || (cut && item.state === 'saved' && item.tries > 1))) return { title: say('kiosk.unsent'), more: say('kiosk.unsent.more'), unsent: true };
   if (item && item.state !== 'taken') return { title: say('kiosk.receipt.sending'), more: '' };
   const cancelled = i?.goes_on?.status === 'cancelled' || i?.goes_on?.status === 'void';

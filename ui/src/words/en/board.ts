@@ -63,7 +63,5 @@ export const enBoard: Record<keyof typeof zhBoard, string> = {
   'length.over': '{n} characters, and {most} fit. Take out {over} to send it',
   'past.published': 'Answered the proposal',
   'similar.loses.proposal': 'Its author would get no answer: answer the proposal, or correct its category first',
-  'why.unanswered': 'A proposal closes with the answer to its author',
-  'why.bulletin_full': 'The village’s page is full: withdraw a notice first',
-  'why.notice_end': 'The last day has passed, or is too far ahead',
+  'bulletin.full': 'The village’s page is full: withdraw a notice first',
 };

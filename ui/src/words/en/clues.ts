@@ -78,12 +78,6 @@ export const enClues: Record<keyof typeof zhClues, string> = {
   'chase.doubtful': 'doubtful: too far for its time',
   'chase.map.seen': 'seen',
   'chase.map.unseen': 'not here',
-  'why.bad_voice': 'the recording cannot be read, or is longer than 60 seconds',
-  'why.not_a_photo': 'no photo (JPEG or PNG is needed)',
-  'why.photo_too_large': 'the photo is too large',
-  'why.no_room': 'this station has no room for photos; alarms go on',
-  'why.photo_not_here': 'the photo is not here yet',
-  'why.unknown_photo': 'no such photo that you may see',
   'kind.described': 'Described who is looked for, or the scene',
   'kind.caller_given': 'Noted how to call the reporter back',
 };

@@ -12,7 +12,6 @@ export const departments = {
   'refer.step.returned': 'handed back',
   'refer.step.unstaffed': 'nobody there can deal with it; returned automatically',
   'refer.unstaffed': 'nobody in the register; telephone them',
-  'why.unstaffed': 'This department has nobody in the register, so nobody would read it. Telephone them, or ask an admin to add somebody',
   'kind.relieved.department': '{department} has nobody to deal with it; returned automatically',
   'unattended.unstaffed': 'Its department has nobody: send somebody else',
   'refer.leads': 'leads',

@@ -32,6 +32,4 @@ export const enSpeaker: Record<keyof typeof zhSpeaker, string> = {
   'speaker.next': 'Next phrase to record',
   'speaker.remove': 'Remove the recording',
   'speaker.remove.means': 'Every station deletes this recording, and loudspeakers no longer say the phrase.',
-  'why.silent_phrase': 'Nothing can be heard. Check the microphone and record again',
-  'why.too_many_phrases': 'The county has too many recordings. Remove those that are no longer used',
 };

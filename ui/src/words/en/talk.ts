@@ -77,7 +77,6 @@ export const enTalk: Record<keyof typeof zhTalk, string> = {
   'talk.verdict.unsatisfied': 'It is recorded that you are not satisfied. The township checks the work, and then opens the incident again.',
   'kind.messaged': 'Message to or from the reporter',
   'task.visit': 'Visit',
-  'why.conversation_full': 'The conversation is full. Please ring or talk in person',
   'errand.title': 'What should we fetch or do for you?',
   'errand.words': 'Say what you need',
   'errand.example': 'For example: fetch my tablets from the clinic',

@@ -62,7 +62,5 @@ export const zhBoard = {
   'length.over': '写了 {n} 字，最多 {most} 字。请删去 {over} 字再发',
   'past.published': '答复建议',
   'similar.loses.proposal': '这样合并，提建议的人就收不到答复了：请先答复，或先更正类别',
-  'why.unanswered': '建议要答复了本人才能办结',
-  'why.bulletin_full': '通知贴满了，请先撤下一条',
-  'why.notice_end': '截止的日子已经过了，或者太远',
+  'bulletin.full': '通知贴满了，请先撤下一条',
 } as const;

@@ -76,12 +76,6 @@ export const zhClues = {
   'chase.doubtful': '存疑：时间上到不了',
   'chase.map.seen': '看到',
   'chase.map.unseen': '没有',
-  'why.bad_voice': '录音读不出来，或超过 60 秒',
-  'why.not_a_photo': '不是照片（要 JPEG 或 PNG）',
-  'why.photo_too_large': '照片太大',
-  'why.no_room': '本站存不下照片了，告警照常',
-  'why.photo_not_here': '照片还没到本站',
-  'why.unknown_photo': '没有您能看的这张照片',
   'kind.described': '补充了要找的人或现场情况',
   'kind.caller_given': '登记了报告人的联系方式',
 } as const;

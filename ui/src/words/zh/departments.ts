@@ -12,7 +12,6 @@ export const departments = {
   'refer.step.returned': '已退回',
   'refer.step.unstaffed': '该部门现无人办理，已自动退回',
   'refer.unstaffed': '名册里没有人，请打电话',
-  'why.unstaffed': '该部门在名册里没有人，转过去没人看。请打电话联系，或请管理员添加人员',
   'kind.relieved.department': '{department}现无人办理，自动退回',
   'unattended.unstaffed': '部门无人办理，请改派',
   'refer.leads': '主办',

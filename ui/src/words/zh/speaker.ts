@@ -31,6 +31,4 @@ export const zhSpeaker = {
   'speaker.next': '下一句没录的',
   'speaker.remove': '删除录音',
   'speaker.remove.means': '各站都会删除这段录音，大喇叭不再说这一句。',
-  'why.silent_phrase': '录音里听不到声音，请检查话筒后重录',
-  'why.too_many_phrases': '录音数量已到上限，请先删除用不到的',
 };

@@ -76,7 +76,6 @@ export const zhTalk = {
   'talk.verdict.unsatisfied': '已记下您不满意。乡镇会先核查，再把这件事重办。',
   'kind.messaged': '和上报人的留言',
   'task.visit': '上门',
-  'why.conversation_full': '留言已满，不能再写了。请打电话或当面说',
   'errand.title': '要帮您跑什么腿？',
   'errand.words': '说说要办的事',
   'errand.example': '比如：到卫生院取降压药',
