@@ -2,24 +2,19 @@
 // and a dispatcher at a third station sees both.
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { device } from './chromium.js';
+import { stations } from './county.js';
 import { press, sayWhere, select, send } from './desk.js';
 import { choose } from './front.js';
 import { inCounty } from './incounty.js';
+import { shot } from './shots.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
 const desk = { viewport: { width: 1440, height: 900 } };
 /** About 400 m from the kiosk that raises the alert: inside the first ring, so the alarm arrives at once. */
 const westEnd = { longitude: 116.49559, latitude: 39.32036 };
 
 const strangers = [];
-
-const shot = (page, name) => {
-  const { width, height } = page.viewportSize();
-  return page.screenshot({ path: `${shots}${name}-${width}x${height}.png` });
-};
 
 /** Browsers play no sound before a user gesture. */
 async function beginShift(page) {
@@ -31,7 +26,7 @@ const tones = (page) => page.evaluate(() => Number(document.documentElement.data
 
 const until = (page, n) => page.waitForFunction((least) => Number(document.documentElement.dataset.tones ?? 0) >= least, n);
 
-inCounty((here) => {
+inCounty(stations, (here) => {
   let dispatch;
   before(async () => {
     dispatch = await device(here.browser, desk, strangers);

@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { it } from 'node:test';
 import { violations } from './axe.js';
 import { open, untouched } from './chromium.js';
-import { inSmallCounty, narrow, shot, wide, xinzhuang } from './seats.js';
+import { inSmallCounty, narrow, wide, xinzhuang } from './seats.js';
+import { shot } from './shots.js';
 import { until } from './until.js';
 
 const muted = '静音：告警不会响铃';

@@ -1,13 +1,12 @@
 // The base map is put in force at one station and drawn at the others with its credit; a place opens in a map app.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { allButColours, inEnglish, violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
 import { raise } from './front.js';
+import { shot } from './shots.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const credit = '某县自然资源局 <b>2026</b>';
 const strangers = [];
 const failures = [];
@@ -71,7 +70,7 @@ test('a base map put in force by an admin is drawn at other stations, with its c
   await admin.getByRole('alert').filter({ hasText: '还没有写明数据是谁的' }).waitFor();
   assert.equal(await admin.getByLabel('这张图叫什么').inputValue(), '试画底图', 'what was typed stays');
   await admin.getByLabel(/^数据是谁的/).fill(credit);
-  await admin.screenshot({ path: `${shots}admin-map-form.png` });
+  await shot(admin, 'admin-map-form');
   await click('预览');
   await click('不用这张');
   await click('预览');
@@ -84,7 +83,7 @@ test('a base map put in force by an admin is drawn at other stations, with its c
   const [now, next] = ['现在的底图', '新的底图'].map((name) => admin.getByRole('region', { name }));
   await next.getByText(credit).waitFor();
   assert.equal(await now.getByText(credit).count(), 0, 'a preview changes nothing');
-  await admin.screenshot({ path: `${shots}admin-map-preview.png` });
+  await shot(admin, 'admin-map-preview');
   const scale = (map) => map.locator('.leaflet-control-scale-line');
   const before = await scale(next).innerText();
   for (let k = 0; k < 2; k++) await next.getByRole('button', { name: '+' }).click();
@@ -92,17 +91,17 @@ test('a base map put in force by an admin is drawn at other stations, with its c
   assert.equal(await scale(now).innerText(), await scale(next).innerText(), 'both maps move together');
   assert.deepEqual(await violations(admin), []);
   await admin.setViewportSize({ width: 390, height: 844 });
-  await admin.screenshot({ path: `${shots}admin-map-preview-phone.png` });
+  await shot(admin, 'admin-map-preview-phone');
   await admin.setViewportSize({ width: 1280, height: 900 });
   await click('启用');
   await admin.getByText('已启用').waitFor();
   await admin.getByRole('heading', { name: '试画底图' }).waitFor();
-  await admin.screenshot({ path: `${shots}admin-map.png` });
+  await shot(admin, 'admin-map');
 
   await Promise.all(drawn);
   for (const page of [desk, phone]) await page.getByRole('region', { name: /^地图/ }).getByText(credit).waitFor();
-  await desk.screenshot({ path: `${shots}dispatch-basemap.png` });
-  await phone.screenshot({ path: `${shots}patrol-basemap.png` });
+  await shot(desk, 'dispatch-basemap');
+  await shot(phone, 'patrol-basemap');
   await Promise.all([desk, phone, admin].map((p) => p.context().close()));
 });
 

@@ -1,17 +1,15 @@
 // The bell's screens in a real county: setting up the push app, resting, the link in a text, and the lifeline.
 import assert from 'node:assert/strict';
-import { mkdir } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { select } from './desk.js';
 import { beFirst, enrolUpToBell, invite, phone } from './enrol.js';
 import { OwnCounty } from './own.js';
 import { onDuty } from './seats.js';
+import { shot } from './shots.js';
 import { until } from './until.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const desk = { viewport: { width: 1440, height: 900 } };
 const redmi = { ...phone, viewport: { width: 360, height: 740 }, userAgent: phone.userAgent.replace('14', '14; Redmi Note 12'), geolocation: { longitude: 116.49559, latitude: 39.32036 } };
 
@@ -26,7 +24,6 @@ const failures = [];
 const apps = new AbortController();
 
 before(async () => {
-  await mkdir(shots, { recursive: true });
   county = await OwnCounty.start(['hancun-post', 'zhangyong']);
   browser = await open(county.home);
   admin = await at(desk);
@@ -49,7 +46,7 @@ const numberOf = (incident) => String(Number.parseInt(incident.slice(0, 8), 16) 
 const press = (page, name) => page.getByRole('button', { name }).click();
 
 async function look(page, name) {
-  await page.screenshot({ path: `${shots}bell-${name}.png`, fullPage: true });
+  await shot(page, name, { fullPage: true });
   assert.deepEqual(await violations(page), [], name);
 }
 
@@ -205,7 +202,7 @@ test('somebody who is still at the scene can call for support after the alarm ha
   await liu.goto(county.at('hancun-post', `/patrol#${numberOf(incident)}`));
   await liu.getByRole('main', { name: /火情/ }).getByText('告警已解除').waitFor();
   await liu.getByRole('button', { name: /需要支援/ }).waitFor();
-  await liu.screenshot({ path: `${shots}bell-after-alarm.png` });
+  await shot(liu, 'after-alarm');
   await me.post(events, { kind: 'support_requested' });
   await dispatch.getByRole('alert').filter({ hasText: '王强' }).getByRole('button', { name: '查看' }).click(); // the header names one call
   await dispatch.getByRole('alert').filter({ hasText: '刘洋 请求支援' }).waitFor();

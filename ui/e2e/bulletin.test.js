@@ -1,16 +1,14 @@
 // In a real county whose village box has no address, a cadre posts a notice, and a resident's proposal gets its public answer.
 // Phones open the post; the kiosk is the box's own.
 import assert from 'node:assert/strict';
-import { mkdir } from 'node:fs/promises';
 import { test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { front } from './front.js';
 import { OwnCounty } from './own.js';
+import { shot } from './shots.js';
 import { touches } from './touches.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const handset = { viewport: { width: 390, height: 844 } };
 const water = `明天上午八点到十二点停水，请提前存水。<b>${'东三排、东四排的管道要换新，'.repeat(12)}`;
 const [wording, answer] = ['小学门口车太快，建议装减速带', '本月底前在校门两侧各装一条'];
@@ -25,7 +23,6 @@ const places = (kiosk) =>
   );
 
 test('a notice and a proposal, on phones and at the kiosk', { timeout: 240_000 }, async (t) => {
-  await mkdir(shots, { recursive: true });
   const county = await OwnCounty.start(['hancun-post', 'xinzhuang'], ['xinzhuang']);
   t.after(() => county.stop());
   const browser = await open(county.home);
@@ -37,7 +34,7 @@ test('a notice and a proposal, on phones and at the kiosk', { timeout: 240_000 }
     return p;
   };
   const look = async (p, name) => {
-    await p.screenshot({ path: `${shots}bulletin-${name}.png` });
+    await shot(p, name);
     failures.push(...(await violations(p)).map((v) => `${name}: ${v}`));
   };
   const press = (p, name) => p.getByRole('button', { name }).click();
@@ -90,7 +87,7 @@ test('a notice and a proposal, on phones and at the kiosk', { timeout: 240_000 }
   for (const [width, height] of [[1280, 800], [800, 1280]]) {
     await kiosk.setViewportSize({ width, height });
     for (const size of ['usual', 'large']) {
-      await kiosk.screenshot({ path: `${shots}bulletin-kiosk-${width}-${size}.png` });
+      await shot(kiosk, `kiosk-${width}-${size}`);
       if (!(await notice.isVisible()) || (await places(kiosk)).some((b) => !b.inSight)) failures.push(`${width} wide, ${size} type: a button is out of sight`);
       await kiosk.locator('button.ease').click();
     }

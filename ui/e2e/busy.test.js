@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { violations } from './axe.js';
-import { inSmallCounty, narrow, onDuty, shot, wide, xinzhuang } from './seats.js';
+import { inSmallCounty, narrow, onDuty, wide, xinzhuang } from './seats.js';
+import { shot } from './shots.js';
 import { until } from './until.js';
 
 const long = { timeout: 400_000 };

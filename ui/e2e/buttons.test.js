@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { violations } from './axe.js';
 import { choose, front, raise } from './front.js';
-import { inSmallCounty, narrow, onDuty, shot } from './seats.js';
+import { inSmallCounty, narrow, onDuty } from './seats.js';
+import { shot } from './shots.js';
 
 const upright = { viewport: { width: 720, height: 1280 } };
 const button = (page, name) => page.getByRole('button', { name });

@@ -7,8 +7,8 @@ import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { password } from './enrol.js';
 import { OwnCounty } from './own.js';
+import { shot } from './shots.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const hive = fileURLToPath(new URL('../../bin/hive', import.meta.url));
 const post = 'hancun-post';
 
@@ -40,7 +40,7 @@ test('a change of the rules is taken back on the page, and restored on the comma
   await press('更改记录');
   await page.getByRole('article').filter({ hasText: '于工' }).getByText(/附近着火了/).waitFor();
   await page.getByRole('article').getByText(/<b>韩梅<\/b>.*民警/).waitFor();
-  await page.screenshot({ path: `${shots}changes-desk.png` });
+  await shot(page, 'desk');
   assert.deepEqual(await violations(page), []);
 
   await page.setViewportSize({ width: 360, height: 780 });
@@ -51,7 +51,7 @@ test('a change of the rules is taken back on the page, and restored on the comma
   await press('确认退回');
   await page.getByText('规则已退回。').waitFor();
   await page.getByRole('article').getByText('退回', { exact: true }).waitFor();
-  await page.screenshot({ path: `${shots}changes-phone.png` });
+  await shot(page, 'phone');
   assert.match(await rules(), /附近发生火情/);
   assert.deepEqual([strangers, failures], [[], []]);
 

@@ -2,16 +2,14 @@
 // volunteer at a station of another cell, and "not here" marks no place that nobody named.
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
-import { mkdir } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
 import { sayWhere, select } from './desk.js';
+import { shot } from './shots.js';
 import { until } from './until.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const handset = { viewport: { width: 390, height: 844 }, hasTouch: true };
 const strangers = [];
 const failures = [];
@@ -21,8 +19,7 @@ let id;
 let li;
 
 before(async () => {
-  await mkdir(shots, { recursive: true });
-  [county, browser] = await Promise.all([County.start(), open()]);
+  [county, browser] = await Promise.all([County.start({ baseMap: false }), open()]);
 });
 
 after(async () => {
@@ -44,7 +41,6 @@ async function call(person, path, body, station = 'hancun-post') {
 const tell = (person, event) => call(person, `/v1/incidents/${id}/events`, event);
 const shown = () => call('disp-li', `/v1/incidents/${id}`);
 const press = (where, name) => where.getByRole('button', { name, exact: true }).click();
-const shot = (page, name) => page.screenshot({ path: `${shots}channel-${name}.png` });
 const channel = (page) => page.getByRole('region', { name: '喊话' });
 const detail = (page) => page.getByRole('region', { name: '事件详情' });
 const tones = (page) => page.evaluate(() => [Number(document.documentElement.dataset.tones ?? 0), document.documentElement.dataset.tone]);

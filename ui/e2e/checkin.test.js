@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { violations } from './axe.js';
-import { inSmallCounty, onDuty, shot, xinzhuang } from './seats.js';
+import { inSmallCounty, onDuty, xinzhuang } from './seats.js';
+import { shot } from './shots.js';
 
 const button = (within, name) => within.getByRole('button', { name, exact: true });
 

@@ -1,6 +1,7 @@
 // Starts Debian's headless Chromium; nothing is downloaded. The shell has no window of its own: the full browser builds one
 // for each device, which takes more processor time than our page in it.
 import { chromium } from 'playwright-core';
+import { pictureOnFailure } from './shots.js';
 import { patience } from './until.js';
 
 // The microphone is a beep that nobody has to allow.
@@ -15,12 +16,15 @@ const isHere = (url) => url.hostname === '127.0.0.1' || url.hostname.endsWith(`.
  * Names and addresses of other machines lead nowhere. With a home directory, the browser trusts the authorities in that
  * directory's certificate store. more are further flags.
  */
-export const open = (home, more = []) =>
-  chromium.launch({
+export async function open(home, more = []) {
+  const browser = await chromium.launch({
     executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium-headless-shell',
     args: [...flags, ...more, `--host-resolver-rules=MAP *.${domain} 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1`],
     ...(home ? { env: { ...process.env, HOME: home } } : {}),
   });
+  pictureOnFailure(browser);
+  return browser;
+}
 
 /**
  * Runs before the page's own code. The headless shell has Chromium's real autoplay policy, but counts every locator and
@@ -37,10 +41,25 @@ function silentUntilTouched() {
 }
 
 /**
+ * Runs before the page's own code, and saves what a page costs while nobody touches it. Sound is mixed in large blocks instead
+ * of a hundred times a second. An alarm's border does not flash, for which Chromium would work on sixty frames a second.
+ */
+function restWhileIdle() {
+  window.AudioContext = class extends window.AudioContext {
+    constructor(options) {
+      super({ ...options, latencyHint: 0.1 });
+    }
+  };
+  const still = new CSSStyleSheet();
+  still.replaceSync('* { animation-play-state: paused !important }');
+  document.adoptedStyleSheets = [still];
+}
+
+/**
  * Grants the wake lock to a page's context: browsers do so without asking, but the headless shell refuses it. Playwright's own
  * list of permissions would deny all others. The grant lasts as long as the session, which ends with the browser.
  */
-export async function mayStayAwake(page) {
+async function mayStayAwake(page) {
   const own = await page.context().newCDPSession(page);
   const { browserContextId } = (await own.send('Target.getTargetInfo')).targetInfo;
   await own.detach();
@@ -49,16 +68,22 @@ export async function mayStayAwake(page) {
 }
 
 /**
- * A browser context with its own storage. Requests to any other machine are recorded in strangers. A test that cuts a page
- * off from its station, or reads what a device keeps, asks for serviceWorkers: 'allow'; the others do without the second
- * download of every screen.
+ * A page in a browser context with its own storage. A test that cuts a page off from its station, or reads what a device
+ * keeps, asks for serviceWorkers: 'allow'; the others do without the second download of every screen.
  */
-export async function device(browser, options, strangers) {
+export async function newPage(browser, options) {
   const context = await browser.newContext({ locale: 'zh-CN', timezoneId: 'Asia/Shanghai', serviceWorkers: 'block', ...options });
   context.setDefaultTimeout(patience);
-  await context.addInitScript(silentUntilTouched);
+  await context.addInitScript(restWhileIdle);
   const page = await context.newPage();
   await mayStayAwake(page);
+  return page;
+}
+
+/** A new page that is mute until it is touched. Requests to any other machine are recorded in strangers. */
+export async function device(browser, options, strangers) {
+  const page = await newPage(browser, options);
+  await page.context().addInitScript(silentUntilTouched);
   const note = (url) => {
     if (/^(https?|wss?):/.test(url) && !isHere(new URL(url))) strangers.push(url);
   };

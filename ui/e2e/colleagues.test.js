@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { test } from 'node:test';
 import { violations } from './axe.js';
-import { inSmallCounty, shot, xinzhuang } from './seats.js';
+import { inSmallCounty, xinzhuang } from './seats.js';
+import { shot } from './shots.js';
 
 const away = (east, north) => ({ lon: xinzhuang.lon + east / 86_020, lat: xinzhuang.lat + north / 111_195 });
 const list = (page) => page.getByRole('region', { name: '谁在附近' });

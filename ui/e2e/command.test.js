@@ -2,13 +2,11 @@
 // is lost.
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
-import { mkdir } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
+import { shot } from './shots.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 let county;
 let browser;
 let li;
@@ -45,11 +43,9 @@ const queue = (page) => page.getByRole('region', { name: '事件队列' });
 const detail = (page) => page.getByRole('region', { name: '事件详情' });
 const line = (page) => page.getByRole('combobox', { name: '命令行' });
 const said = (page) => page.getByRole('form', { name: '命令行' }).getByRole('status');
-const shot = (page, name) => page.screenshot({ path: `${shots}command-${name}.png` });
 
 before(async () => {
-  await mkdir(shots, { recursive: true });
-  [county, browser] = await Promise.all([County.start(), open()]);
+  [county, browser] = await Promise.all([County.start({ baseMap: false }), open()]);
   token = (await call('/v1/session', { person: 'disp-li' })).token;
   await raise('fire', 'xinzhuang', '麦秸垛起火');
   await raise('service', 'hancun', '问低保', '0316-6600612');

@@ -4,7 +4,8 @@ import { before, test } from 'node:test';
 import { violations } from './axe.js';
 import { send } from './desk.js';
 import { raise } from './front.js';
-import { inSmallCounty, onDuty, shot, xinzhuang } from './seats.js';
+import { inSmallCounty, onDuty, xinzhuang } from './seats.js';
+import { shot } from './shots.js';
 import { until } from './until.js';
 
 inSmallCounty((seats) => {

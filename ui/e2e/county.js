@@ -1,6 +1,6 @@
 // The demo county as a process of its own, on free ports and in a directory of its own.
 import { execFile, spawn } from 'node:child_process';
-import { access, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { access, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
@@ -20,13 +20,16 @@ export class County {
   #dir;
   #said = '';
 
-  static async start() {
+  /** The demo's base map is dear to import, and to draw on every page. Tests that are not about maps do without. */
+  static async start({ baseMap = true } = {}) {
     await access(hive).catch(() => {
       throw new Error('bin/hive is not there: make build');
     });
     const county = new County();
     county.base = await claimPorts(stations.length);
     county.#dir = await mkdtemp(join(tmpdir(), 'hive-e2e-'));
+    // hive demo imports the map only if its first station has no directory yet.
+    if (!baseMap) await mkdir(join(county.#dir, 'county', stations[0]), { recursive: true, mode: 0o700 });
     await county.begin();
     return county;
   }

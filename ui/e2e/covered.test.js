@@ -4,7 +4,8 @@ import { randomUUID } from 'node:crypto';
 import { test } from 'node:test';
 import { violations } from './axe.js';
 import { select } from './desk.js';
-import { inSmallCounty, onDuty, shot, xinzhuang } from './seats.js';
+import { inSmallCounty, onDuty, xinzhuang } from './seats.js';
+import { shot } from './shots.js';
 import { until } from './until.js';
 
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click();

@@ -1,13 +1,12 @@
 // Everyday work: two reports of one incident, a booking at the kiosk, and tasks that are due.
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { device } from './chromium.js';
 import { send } from './desk.js';
 import { raise } from './front.js';
 import { inCounty } from './incounty.js';
+import { shot } from './shots.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const sizes = {
   '/kiosk': { width: 1280, height: 800 },
   '/patrol': { width: 390, height: 844 },
@@ -16,8 +15,6 @@ const sizes = {
 
 const strangers = [];
 const failures = [];
-
-const shot = (p, name) => p.screenshot({ path: `${shots}${name}.png` });
 
 /** Opens a station's page in its own browser context and unlocks audio with a tap. */
 async function onWatch(here, station, path, person) {
@@ -36,7 +33,7 @@ const detail = (desk) => desk.getByRole('region', { name: '事件详情' });
 
 const digits = (text) => text.replace(/\D/g, '');
 
-inCounty((here) => {
+inCounty(['hancun-post', 'xinzhuang'], (here) => {
   let kiosk;
   let desk;
   before(async () => {

@@ -1,15 +1,13 @@
 // What a village cannot settle alone goes to who can: a street lamp to the power company, and a court's document to the village.
 import assert from 'node:assert/strict';
-import { mkdir } from 'node:fs/promises';
-import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
+import { after, before, beforeEach, test } from 'node:test';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
 import { select } from './desk.js';
 import { choose } from './front.js';
+import { shot } from './shots.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
 const wide = { viewport: { width: 1440, height: 900 } };
 const strangers = [];
@@ -18,9 +16,10 @@ let county;
 let browser;
 
 before(async () => {
-  await mkdir(shots, { recursive: true });
-  [county, browser] = await Promise.all([County.start(), open()]);
+  [county, browser] = await Promise.all([County.start({ baseMap: false }), open()]);
 });
+
+beforeEach(() => Promise.all(browser.contexts().map((context) => context.close())));
 
 after(async () => {
   await browser?.close();
@@ -76,19 +75,19 @@ test('a street lamp is repaired by the power company, and whoever reported it se
   await touch(detail(desk).getByRole('button', { name: '转交部门' }));
   await desk.getByRole('dialog').getByLabel('请对方做什么').waitFor();
   assert.deepEqual(await violations(desk), []);
-  await desk.screenshot({ path: `${shots}department-refer-1440x900.png` });
+  await shot(desk, 'refer');
   await touch(desk.getByRole('dialog').getByRole('button', { name: '供电所' }));
   assert.equal(touches, 2);
   await detail(desk).getByRole('list', { name: '部门办理' }).getByText('已转交，等接单').waitFor();
 
   await kiosk.getByRole('heading', { name: '供电所办理中' }).waitFor();
-  await kiosk.screenshot({ path: `${shots}department-kiosk-1440x900.png` });
+  await shot(kiosk, 'kiosk');
 
   const work = power.getByRole('region', { name: '转来的事' });
   await work.getByRole('button', { name: /公共设施/ }).waitFor();
   assert.equal(await power.getByRole('alertdialog').count(), 0, 'it rang');
   assert.equal(await court.getByRole('button', { name: /公共设施/ }).count(), 0, 'another department sees it');
-  await power.screenshot({ path: `${shots}department-list-390x844.png` });
+  await shot(power, 'list');
   await work.getByRole('button', { name: /公共设施/ }).click();
   await power.getByText('村口路灯三天不亮').waitFor();
   await power.getByRole('button', { name: '接单' }).click();
@@ -97,16 +96,16 @@ test('a street lamp is repaired by the power company, and whoever reported it se
   await form.getByLabel('做了什么').fill('换了灯泡和熔断器');
   await attach(power, form);
   assert.deepEqual(await violations(power), []);
-  await power.screenshot({ path: `${shots}department-answer-390x844.png` });
+  await shot(power, 'answer');
   await form.getByRole('button', { name: '答复' }).click();
   await power.getByText('已答复，等工作人员核实').waitFor();
-  await power.screenshot({ path: `${shots}department-answered-390x844.png` });
+  await shot(power, 'answered');
 
   await kiosk.getByRole('heading', { name: '供电所已办理，工作人员正在核实' }).waitFor();
   const answer = detail(desk).getByRole('list', { name: '部门办理' });
   await answer.getByText('换了灯泡和熔断器').waitFor();
   await answer.getByRole('button', { name: '看大图' }).waitFor();
-  await desk.screenshot({ path: `${shots}department-desk-1440x900.png` });
+  await shot(desk, 'desk');
   await detail(desk).getByRole('button', { name: /^办结/ }).click();
   const end = desk.getByRole('dialog');
   await end.getByLabel(/^\s*结果/).selectOption({ label: '已修复' });
@@ -127,7 +126,7 @@ test('a court has a document delivered and sees the receipt', { timeout: 300_000
   await ask.getByLabel('详细地址').fill('东头第三家');
   await ask.getByLabel('什么文书').fill('开庭传票');
   assert.deepEqual(await violations(court), []);
-  await court.screenshot({ path: `${shots}department-deliver-390x844.png` });
+  await shot(court, 'deliver');
   await ask.getByRole('button', { name: '请村里送达' }).click();
   await ask.getByText('已交给村里').waitFor();
   await ask.getByRole('button', { name: '关闭' }).last().click();
@@ -141,7 +140,7 @@ test('a court has a document delivered and sees the receipt', { timeout: 300_000
   await step.getByLabel('本人签收').check();
   await step.getByLabel(/做了什么/).fill('本人当面签收');
   await attach(worker, step);
-  await worker.screenshot({ path: `${shots}department-receipt-390x844.png` });
+  await shot(worker, 'receipt');
   await step.getByRole('button', { name: '记下' }).click();
   await worker.getByRole('button', { name: '办好了' }).click();
   await worker.getByRole('button', { name: '已送达', exact: true }).click();
@@ -151,7 +150,7 @@ test('a court has a document delivered and sees the receipt', { timeout: 300_000
   await court.getByText('本人当面签收').waitFor();
   await court.getByRole('group', { name: '回执照片' }).getByRole('button', { name: '看大图' }).waitFor();
   assert.deepEqual(await violations(court), []);
-  await court.screenshot({ path: `${shots}department-delivered-390x844.png` });
+  await shot(court, 'delivered');
 
   // The post closes it by itself.
   await court.getByText('已办完', { exact: true }).waitFor();
@@ -172,7 +171,7 @@ test('whoever of the village has taken a fallen cable asks the power company him
   await worker.getByRole('button', { name: '我来办' }).click();
   await worker.getByRole('button', { name: '转交部门' }).click();
   assert.deepEqual(await violations(worker), []);
-  await worker.screenshot({ path: `${shots}department-village-390x844.png` });
+  await shot(worker, 'village');
   await worker.getByRole('button', { name: /供水公司.*名册里没有人/, disabled: true }).waitFor();
   await worker.getByRole('button', { name: '供电所' }).click();
   await worker.getByRole('list', { name: '部门办理' }).getByText('已转交，等接单').waitFor();

@@ -1,14 +1,12 @@
 // A dispatcher under load: choosing whom to send, describing the missing person, calling back, and losing no input.
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
-import { mkdir } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
 import { button, press, sayWhere } from './desk.js';
+import { shot } from './shots.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const screen = { viewport: { width: 1440, height: 900 } };
 let county;
 let browser;
@@ -40,7 +38,6 @@ const add = (id, who, body, station = 'hancun-post') => ask(station, who, `/v1/i
 const queue = (page) => page.getByRole('region', { name: '事件队列' });
 const detail = (page) => page.getByRole('region', { name: '事件详情' });
 const row = (page, name) => queue(page).getByRole('button', { name });
-const shot = (page, name) => page.screenshot({ path: `${shots}desk-${name}.png` });
 
 async function at(path, station = 'hancun-post', options = screen) {
   const page = await device(browser, options, strangers);
@@ -50,8 +47,7 @@ async function at(path, station = 'hancun-post', options = screen) {
 }
 
 before(async () => {
-  await mkdir(shots, { recursive: true });
-  [county, browser] = await Promise.all([County.start(), open()]);
+  [county, browser] = await Promise.all([County.start({ baseMap: false }), open()]);
   li = await at('/dispatch?person=disp-li');
   await li.getByText('已连接').waitFor();
 });

@@ -2,12 +2,11 @@
 // forms.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { device } from './chromium.js';
 import { button, press, sayWhere } from './desk.js';
 import { inCounty } from './incounty.js';
+import { shot } from './shots.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const desk = { viewport: { width: 1440, height: 900 } };
 const strangers = [];
 
@@ -38,7 +37,7 @@ async function fill(page, name, fields) {
   await form.waitFor({ state: 'detached' });
 }
 
-inCounty((here) => {
+inCounty(['hancun-post'], (here) => {
   test('a dispute is handled from the report to the rating at the desk', { timeout: 300_000 }, async () => {
     const li = await at(here, 'disp-li', true);
     await li.getByRole('button', { name: /新建事件/ }).click();
@@ -65,7 +64,7 @@ inCounty((here) => {
     await status(li, '处置中');
     await fill(li, '办结', { 结果: '当事人撤回', 依据: '双方自愿撤回' });
     await status(li, '已办结');
-    await li.screenshot({ path: `${shots}dispatch-resolved-1440x900.png` });
+    await shot(li, 'dispatch-resolved');
 
     // Whoever resolved an incident cannot verify it; another dispatcher can.
     await (await button(li, '重办')).waitFor();
@@ -93,7 +92,7 @@ inCounty((here) => {
     await status(li, '已归档');
     await detail(li).locator('.state').getByText('待入记录').waitFor({ state: 'detached' });
     assert.doesNotMatch(await detail(li).innerText(), /text:/, 'what people wrote is still there');
-    await li.screenshot({ path: `${shots}dispatch-archived-1440x900.png` });
+    await shot(li, 'dispatch-archived');
     assert.deepEqual(strangers, [], 'no other host was asked');
   });
 });

@@ -1,13 +1,11 @@
 // A shift handover at a post: planned in the roster, briefed, acknowledged incident by incident, and completed.
 import assert from 'node:assert/strict';
-import { mkdir } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
 import { sayWhere } from './desk.js';
+import { shot } from './shots.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const desk = { viewport: { width: 1440, height: 900 } };
 let county;
 let browser;
@@ -16,8 +14,7 @@ let phone;
 const strangers = [];
 
 before(async () => {
-  await mkdir(shots, { recursive: true });
-  [county, browser] = await Promise.all([County.start(), open()]);
+  [county, browser] = await Promise.all([County.start({ baseMap: false }), open()]);
   li = await at('disp-li');
   phone = await device(browser, { viewport: { width: 390, height: 844 } }, strangers);
   await phone.goto(county.at('xinzhuang', '/patrol?person=vol-lin'));
@@ -55,7 +52,7 @@ test('a dispatcher hands over a desk', { timeout: 300_000 }, async () => {
   await plan.getByRole('button', { name: '加入' }).click();
   await plan.getByRole('button', { name: '保存本周' }).click();
   await plan.getByRole('list', { name: '排班的问题' }).getByText(/08:00 韩村镇派出所无人值守|20:00–08:00/).first().waitFor();
-  await li.screenshot({ path: `${shots}roster-1440x900.png` });
+  await shot(li, 'roster');
   await plan.getByRole('button', { name: '关闭' }).click();
 
   await report(li, '两家为房檐滴水争吵');
@@ -76,7 +73,7 @@ test('a dispatcher hands over a desk', { timeout: 300_000 }, async () => {
   await outgoing.getByRole('button', { name: '关闭' }).click();
   await report(li, '接班时又来一件');
   await sheet.getByText('还有 2 件未确认').first().waitFor();
-  await zhao.screenshot({ path: `${shots}handover-1440x900.png` });
+  await shot(zhao, 'handover');
 
   // By keyboard alone: acknowledging one incident moves the focus to the next.
   await sheet.getByRole('button', { name: '确认接班' }).first().focus();
@@ -88,7 +85,7 @@ test('a dispatcher hands over a desk', { timeout: 300_000 }, async () => {
   await sheet.getByText('交接完成').waitFor();
   await li.getByRole('button', { name: /值班台：赵海/ }).waitFor();
   await zhao.emulateMedia({ media: 'print' });
-  await zhao.screenshot({ path: `${shots}handover-print.png` });
+  await shot(zhao, 'handover-print');
   await zhao.context().close();
   assert.deepEqual(strangers, []);
 });
@@ -102,7 +99,7 @@ test('a communication test asks for one tap and produces a report', { timeout: 3
 
   const alarm = phone.getByRole('alertdialog').filter({ hasText: '通信测试' });
   await alarm.getByText('演练').waitFor();
-  await phone.screenshot({ path: `${shots}test-phone-390x844.png` });
+  await shot(phone, 'test-phone');
   assert.equal(await alarm.getByRole('button').count(), 1);
   await alarm.getByRole('button', { name: '我看到了' }).click();
   await alarm.waitFor({ state: 'detached' });
@@ -112,7 +109,7 @@ test('a communication test asks for one tap and produces a report', { timeout: 3
   await sheet.getByRole('row', { name: /林晓.*已应答/ }).waitFor();
   await sheet.getByRole('row', { name: /高原.*未送达/ }).waitFor();
   await sheet.scrollIntoViewIfNeeded();
-  await li.screenshot({ path: `${shots}test-sheet-1440x900.png` });
+  await shot(li, 'test-sheet');
   assert.deepEqual(strangers, []);
 });
 
@@ -128,17 +125,17 @@ test('a drill is marked everywhere, and places without coverage are listed', { t
   await li.getByRole('region', { name: '事件详情' }).getByRole('heading', { name: /^演练/ }).waitFor();
 
   await phone.getByRole('alertdialog', { name: /疑似拐骗/ }).getByText('演练').first().waitFor();
-  await phone.screenshot({ path: `${shots}drill-phone-390x844.png` });
+  await shot(phone, 'drill-phone');
   const kiosk = await device(browser, { viewport: { width: 1280, height: 800 } }, strangers);
   await kiosk.goto(county.at('xinzhuang', '/kiosk'));
   await kiosk.getByText('演练').first().waitFor();
-  await kiosk.screenshot({ path: `${shots}drill-kiosk-1280x800.png` });
+  await shot(kiosk, 'drill-kiosk');
 
   await li.getByRole('banner').getByRole('button', { name: '更多' }).click();
   await li.getByRole('button', { name: '静默地图' }).click();
   const map = li.getByRole('dialog');
   await map.getByRole('row', { name: /曹家务家具厂站.*第一波无人，扩到/ }).waitFor();
   await map.getByRole('row', { name: /辛屯村站.*第一波有人/ }).waitFor();
-  await li.screenshot({ path: `${shots}silence-1440x900.png` });
+  await shot(li, 'silence');
   assert.deepEqual(strangers, []);
 });

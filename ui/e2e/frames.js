@@ -2,13 +2,13 @@
 // depend on the machine. After `make build`:
 //   node --experimental-websocket e2e/frames.js [searchers] [seconds for each figure]
 import { randomUUID } from 'node:crypto';
-import { mkdir, readFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { setTimeout as wait } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
 import ts from 'typescript';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
 import { select } from './desk.js';
+import { shot } from './shots.js';
 import { until } from './until.js';
 
 if (!globalThis.WebSocket) throw new Error('this version of Node needs --experimental-websocket');
@@ -125,9 +125,7 @@ try {
   await select(page, /拐骗/);
   await wait(sendEvery);
   const { coming } = await call(`/v1/incidents/${incident}`, desk);
-  const shots = fileURLToPath(new URL('./shots/', import.meta.url));
-  await mkdir(shots, { recursive: true });
-  await page.screenshot({ path: `${shots}frames-1440x900.png` });
+  await shot(page, 'searchers');
   await measure(page, `${coming} searchers`);
 } finally {
   for (const stop of stops) stop();

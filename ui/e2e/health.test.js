@@ -1,20 +1,17 @@
 // The office sees a real county's stations: a kiosk that sounds, and a box whose plug is pulled.
 import assert from 'node:assert/strict';
-import { mkdir } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { allButColours, violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { beFirst } from './enrol.js';
 import { OwnCounty } from './own.js';
+import { shot } from './shots.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const failures = [];
 
 let county;
 let browser;
 before(async () => {
-  await mkdir(shots, { recursive: true });
   county = await OwnCounty.start(['hancun-post', 'xinzhuang'], ['xinzhuang']);
   browser = await open(county.home);
 });
@@ -37,10 +34,10 @@ test('the stations page follows a box by itself', async () => {
 
   await county.kill('xinzhuang');
   await stations.first().getByText('村干部或网格员').waitFor({ timeout: 120_000 });
-  await page.screenshot({ path: `${shots}health.png` });
+  await shot(page, 'health');
   assert.deepEqual(await violations(page, allButColours), []);
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.screenshot({ path: `${shots}health-phone.png` });
+  await shot(page, 'phone');
   assert.ok((await stations.first().boundingBox()).y < 844 / 2, 'the controls leave half of the screen to the stations');
   await page.getByLabel('只看').selectOption('planned');
   assert.equal(await stations.count(), 3);
@@ -49,9 +46,9 @@ test('the stations page follows a box by itself', async () => {
   await click('地图');
   await page.locator('.leaflet-container').waitFor();
   await stations.getByText('村干部或网格员').waitFor();
-  await page.screenshot({ path: `${shots}health-map.png` });
+  await shot(page, 'map');
   await page.setViewportSize({ width: 1366, height: 768 });
-  await page.screenshot({ path: `${shots}health-map-desk.png` });
+  await shot(page, 'map-desk');
   assert.ok((await page.locator('.leaflet-container').boundingBox()).height > 500);
   assert.deepEqual(failures, []);
 });

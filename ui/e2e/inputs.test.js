@@ -4,7 +4,8 @@ import { test } from 'node:test';
 import { violations } from './axe.js';
 import { select } from './desk.js';
 import { password } from './enrol.js';
-import { inSmallCounty, narrow, shot, wide } from './seats.js';
+import { inSmallCounty, narrow, wide } from './seats.js';
+import { shot } from './shots.js';
 import { until } from './until.js';
 
 const name = '门卫室按钮';

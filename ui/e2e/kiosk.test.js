@@ -1,16 +1,14 @@
 // The kiosk in difficult moments: a held button while an alarm arrives, two calls at once, no station in reach, and what
 // one person leaves on the screen for the next.
 import assert from 'node:assert/strict';
-import { mkdir } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
 import { choose, front, raise } from './front.js';
+import { shot } from './shots.js';
 import { until } from './until.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const landscape = { viewport: { width: 1280, height: 800 } };
 const portrait = { viewport: { width: 800, height: 1280 } };
 let county;
@@ -19,8 +17,7 @@ const strangers = [];
 const failures = [];
 
 before(async () => {
-  await mkdir(shots, { recursive: true });
-  [county, browser] = await Promise.all([County.start(), open()]);
+  [county, browser] = await Promise.all([County.start({ baseMap: false }), open()]);
 });
 
 after(async () => {
@@ -40,7 +37,6 @@ async function at(station, options = landscape) {
 const panic = (page) => page.getByRole('button', { name: /紧急求助|Help me now/ }).last();
 const place = async (page) => JSON.stringify(await panic(page).boundingBox());
 const receipt = (page, category) => page.getByRole('region', { name: /已收到|应答|赶来|到场|送出/ }).filter({ hasText: category });
-const shot = (page, name) => page.screenshot({ path: `${shots}kiosk-${name}.png` });
 
 /** Sends a request through the API as one of the county's people. */
 async function as(person, path, body) {

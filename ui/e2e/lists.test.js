@@ -1,15 +1,14 @@
 // A clerk of a real county imports her lists of people in the office.
 import assert from 'node:assert/strict';
-import { mkdir, readFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { password } from './enrol.js';
 import { OwnCounty } from './own.js';
+import { shot } from './shots.js';
 import { until } from './until.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const desk = { width: 1280, height: 800 };
 const head = '序号,姓名,联络号,所在村,职务,身份证号';
 const nameOf = (k) => [...'赵钱孙李周吴郑王冯陈褚卫蒋沈韩杨朱秦尤许'][k % 20] + [...'春秋建国志文玉金永德秀桂海立学庆'][Math.floor(k / 20) % 16] + [...'芳华明军英兰平强伟丽红梅杰涛林峰'][Math.floor(k / 320)];
@@ -33,12 +32,11 @@ async function look(name, part) {
     await page.setViewportSize(size);
     await part.evaluate((e) => e.scrollIntoView());
     assert.ok(await page.getByRole('main').evaluate((e) => e.scrollWidth <= e.clientWidth), `${name} is too wide for a ${at}`);
-    await page.screenshot({ path: `${shots}lists-${name}-${at}.png` });
+    await shot(page, `${name}-${at}`);
   }
 }
 
 before(async () => {
-  await mkdir(shots, { recursive: true });
   county = await OwnCounty.start(['hancun-post']);
   admin = await county.as();
   browser = await open(county.home);

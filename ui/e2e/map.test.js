@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
 import { violations } from './axe.js';
-import { inSmallCounty, shot, xinzhuang } from './seats.js';
+import { inSmallCounty, xinzhuang } from './seats.js';
+import { shot } from './shots.js';
 import { until } from './until.js';
 
 const mapOf = (page) => page.getByRole('region', { name: /^地图/ });

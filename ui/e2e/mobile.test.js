@@ -1,18 +1,16 @@
 // Phones on the mobile network. The posts have public names. One village's box has no name at all; the other's can be reached
 // in its own Wi-Fi only. The tests run in order: the posts fail one after the other.
 import assert from 'node:assert/strict';
-import { mkdir } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import encodeQR from 'qr';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { agree, beFirst, choosePassword, invite, phone } from './enrol.js';
 import { raise } from './front.js';
 import { OwnCounty } from './own.js';
+import { shot } from './shots.js';
 import { until } from './until.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const desk = { viewport: { width: 1440, height: 900 } };
 
 let county;
@@ -28,10 +26,8 @@ const at = async (options, url) => {
   if (url) await page.goto(url);
   return page;
 };
-const shot = (page, name) => page.screenshot({ path: `${shots}mobile-${name}.png` });
 
 before(async () => {
-  await mkdir(shots, { recursive: true });
   county = await OwnCounty.start(['hancun-post', 'caojiawu-post', 'xinzhuang', 'zhangyong'], ['xinzhuang']);
   // Everything is on loopback: the browser is told which ports stand for which kind of address.
   const spaces = Object.entries({ 'hancun-post': 'public', 'caojiawu-post': 'public', zhangyong: 'local' });

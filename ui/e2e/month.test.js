@@ -1,12 +1,10 @@
 // The monthly report prints on one sheet of paper, whatever else the screen shows. So does each of the manual's sheets.
 import assert from 'node:assert/strict';
-import { mkdir, readFile } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
+import { sheetsPrinted } from './shots.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 let county;
 let browser;
 const strangers = [];
@@ -41,15 +39,11 @@ async function printed(page, name) {
   for (const word of ['打印', '导出 CSV', '退出登录']) assert.equal(await page.getByRole('button', { name: word }).count(), 0, word);
   assert.equal(await page.getByText('李静').isVisible(), false, 'no person stands on it');
   assert.equal(await page.evaluate(() => getComputedStyle(document.body).backgroundColor), 'rgb(255, 255, 255)');
-  const path = `${shots}printed-${name}.pdf`;
-  await page.pdf({ path, preferCSSPageSize: true });
-  const sheets = (await readFile(path, 'latin1')).match(/\/Type\s*\/Page\b(?!s)/g);
-  assert.equal(sheets.length, 1, `${name} is one sheet`);
+  assert.equal(await sheetsPrinted(page, name), 1, `${name} is one sheet`);
 }
 
 before(async () => {
-  await mkdir(shots, { recursive: true });
-  [county, browser] = await Promise.all([County.start(), open()]);
+  [county, browser] = await Promise.all([County.start({ baseMap: false }), open()]);
 });
 
 after(async () => {

@@ -4,7 +4,8 @@ import { before, test } from 'node:test';
 import { violations } from './axe.js';
 import { password } from './enrol.js';
 import { raise } from './front.js';
-import { inSmallCounty, onDuty, shot, wide, xinzhuang } from './seats.js';
+import { inSmallCounty, onDuty, wide, xinzhuang } from './seats.js';
+import { shot } from './shots.js';
 
 inSmallCounty((seats) => {
   let admin, li, desk, lin, kiosk, first;

@@ -1,17 +1,15 @@
 // From the office's workbooks to a volunteer who hears an alarm: a new county with one box, and no shell after the first admin.
 import assert from 'node:assert/strict';
-import { mkdir } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import gcoord from 'gcoord';
 import { device, open } from './chromium.js';
 import { beFirst, enrolPhone, phone } from './enrol.js';
 import { raise } from './front.js';
 import { OwnCounty } from './own.js';
+import { shot } from './shots.js';
 import { scan, slipOf } from './slips.js';
 import { workbook } from './workbook.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const post = 'lianhe-post';
 const desk = { viewport: { width: 1280, height: 800 } };
 
@@ -53,7 +51,6 @@ function peopleBook() {
 let county;
 let browser;
 before(async () => {
-  await mkdir(shots, { recursive: true });
   const own = ['--county', 'lianhe', '--title', '联合县', '--name', '联合派出所', '--kind', 'police_post', '--township', townships[0], '--place', '116.402,39.201'];
   county = await OwnCounty.start([post], [], own);
   browser = await open(county.home);
@@ -75,9 +72,9 @@ test('400 villages and 5,000 people come from workbooks, and a volunteer who sca
   const press = (name) => counted(clerk.getByRole('button', { name, exact: true }).click());
   const field = (label) => clerk.getByLabel(label).filter({ visible: true }).first();
   const pick = (label, option) => counted(field(label).selectOption({ label: option }));
-  const reached = async (step, shot) => {
+  const reached = async (step, name) => {
     t.diagnostic(`${step}: ${clicks} clicks, ${Math.round((performance.now() - start) / 1000)} s`);
-    await clerk.screenshot({ path: `${shots}office-${shot}.png` });
+    await shot(clerk, name);
   };
 
   await press('村庄站点');
@@ -113,7 +110,7 @@ test('400 villages and 5,000 people come from workbooks, and a volunteer who sca
   await kiosk.goto(county.kiosk(post));
   await raise(kiosk, 'fire');
   await mobile.getByRole('alertdialog', { name: /火/ }).getByRole('button', { name: '我去' }).waitFor();
-  await mobile.screenshot({ path: `${shots}office-alarm.png` });
+  await shot(mobile, 'alarm');
   await reached('the alarm', 'end');
   assert.deepEqual(failures, []);
 });

@@ -1,8 +1,9 @@
 // What a phone and a kiosk show when orders, several alarms and their ends meet.
 import assert from 'node:assert/strict';
-import { afterEach, test } from 'node:test';
+import { before, beforeEach, test } from 'node:test';
 import { untouched } from './chromium.js';
-import { inSmallCounty, onDuty, shot, xinzhuang } from './seats.js';
+import { inSmallCounty, onDuty, xinzhuang } from './seats.js';
+import { shot } from './shots.js';
 import { until } from './until.js';
 
 const timeout = 180_000;
@@ -23,23 +24,22 @@ inSmallCounty((seats) => {
     return incident;
   }
 
-  async function start() {
-    desk ??= await seats.county.as('disp-li');
-    lin ??= (await seats.county.as('vol-lin')).id;
-    phone ??= await seats.phone('vol-lin', { at: xinzhuang });
-    await phone.reload();
-    await onDuty(phone);
-  }
+  before(async () => {
+    desk = await seats.county.as('disp-li');
+    lin = (await seats.county.as('vol-lin')).id;
+    phone = await seats.phone('vol-lin', { at: xinzhuang });
+  });
 
-  afterEach(async () => {
+  // The alarms of the last test end while her page is closed.
+  beforeEach(async () => {
     await phone.goto('about:blank');
     while (open.length) await callOff(open[0]);
     await phone.goto(seats.county.at('hancun-post', '/patrol'));
     await phone.getByText('现在没有告警').waitFor();
+    await onDuty(phone);
   });
 
   test('an order from outside the ring rings like an alarm, after a reload, and again after declining', { timeout }, async () => {
-    await start();
     const far = await raise('fire', { place: { grid: 'chaizhuangzi' } });
     await phone.getByRole('button', { name: /附近发生火情/ }).waitFor();
     assert.equal(await alarm(phone, /火/).count(), 0, 'she is outside the ring');
@@ -59,7 +59,6 @@ inSmallCounty((seats) => {
   });
 
   test('no dialog covers an order, and it follows one correction after another', { timeout }, async () => {
-    await start();
     await phone.getByRole('button', { name: /▾/ }).click();
     await phone.getByRole('dialog').waitFor();
     const far = await raise('fire', { place: { grid: 'chaizhuangzi' } });
@@ -72,7 +71,6 @@ inSmallCounty((seats) => {
   });
 
   test('an officer reads the report on the alarm and on the task, a sealed one once he opens it', { timeout }, async () => {
-    await start();
     const wang = await seats.phone('officer-wang', { at: xinzhuang });
     const task = (words) => wang.getByRole('main').getByText(words).first();
     const fire = await raise('fire', { note: '屋里有煤气罐' });
@@ -98,7 +96,6 @@ inSmallCounty((seats) => {
   });
 
   test('an untouched phone says that it is mute, also on an alarm', { timeout }, async () => {
-    await start();
     const fresh = await phone.context().newPage();
     const read = await untouched(fresh);
     const shows = (part, words) => until(() => read(`document.querySelector('${part}')?.innerText.includes('${words}')`));
@@ -111,7 +108,6 @@ inSmallCounty((seats) => {
   });
 
   test('somebody on the way has one figure for her minutes, and is not called anew when she is done', { timeout }, async () => {
-    await start();
     await raise('fire', { place: { lon: xinzhuang.lon, lat: xinzhuang.lat + 0.004 } });
     for (const step of ['我去', '出发']) await button(phone, step).click();
     await phone.getByRole('listitem').getByText('已出发', { exact: true }).waitFor();
@@ -123,7 +119,6 @@ inSmallCounty((seats) => {
   });
 
   test('a small matter waits on the screen with a gentle tone, for a phone that connects later', { timeout }, async () => {
-    await start();
     await phone.goto('about:blank');
     await send(await raise('public_facility', { note: '桥头的路灯不亮了，三天了' }));
     await phone.goto(seats.county.at('hancun-post', '/patrol'));
@@ -138,7 +133,6 @@ inSmallCounty((seats) => {
   });
 
   test('"go home" never stands over a new alarm, and a second alarm names the first', { timeout }, async () => {
-    await start();
     const first = await raise('fire');
     await button(phone, '我去').click();
     await button(phone, '出发').waitFor();
@@ -160,7 +154,6 @@ inSmallCounty((seats) => {
   });
 
   test('a kiosk shows the worst of three alarms, and one press frees it for a report', { timeout }, async () => {
-    await start();
     const kiosk = await seats.kiosk();
     await onDuty(kiosk);
     for (const category of ['help', 'fire', 'missing']) await raise(category);
@@ -175,13 +168,17 @@ inSmallCounty((seats) => {
   });
 
   test('an alarm that becomes sealed leaves phones and the kiosk, also a phone that was away', { timeout }, async () => {
-    await start();
     const [kiosk, away] = [await seats.kiosk(), await seats.phone('vol-gao', { at: xinzhuang })];
     await raise('traffic');
     for (const page of [kiosk, away, phone]) await alarm(page, /./).getByText('附近发生交通事故').waitFor();
     await button(phone, '我去').click();
     await button(phone, '出发').waitFor();
     await away.goto('about:blank');
+
+    // Once a kiosk has loaded the new rules, it no longer names the ended alarm. They are held back until it has been read.
+    let release;
+    const held = new Promise((resolve) => (release = resolve));
+    await kiosk.route('**/v1/rules', (route) => held.then(() => route.continue()));
 
     const admin = await seats.county.as();
     const seal = (category) => category.replace(/wakes: .*/, 'wakes: *police\n    sealed: true').replaceAll('public: true, ', '');
@@ -194,6 +191,7 @@ inSmallCounty((seats) => {
       await page.waitForFunction(() => !Object.values(localStorage).some((v) => v.includes('老槐树下')));
       assert.equal(await page.getByRole('alertdialog').count(), 0);
     }
+    release();
     await phone.getByText('现在没有告警').waitFor();
     await shot(phone, 'order-withdrawn');
   });

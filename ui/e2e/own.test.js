@@ -1,15 +1,13 @@
 // The main scenario in a real county: everybody authenticates, and the police post fails in the middle of it.
 import assert from 'node:assert/strict';
-import { mkdir } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { device, open } from './chromium.js';
 import { send } from './desk.js';
 import { beFirst, enrolPhone, invite, phone, setPassword } from './enrol.js';
 import { raise } from './front.js';
 import { OwnCounty } from './own.js';
+import { shot } from './shots.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const desk = { viewport: { width: 1440, height: 900 } };
 /** 徐芳's position, between the two villages. */
 const westEnd = { longitude: 116.49559, latitude: 39.32036 };
@@ -21,7 +19,6 @@ const strangers = [];
 const failures = [];
 
 before(async () => {
-  await mkdir(shots, { recursive: true });
   county = await OwnCounty.start();
   browser = await open(county.home);
 });
@@ -35,10 +32,6 @@ const at = async (options) => {
   const page = await device(browser, options, strangers);
   page.on('pageerror', (e) => failures.push(`${page.url()}: ${e}`));
   return page;
-};
-const shot = (page, name) => {
-  const { width, height } = page.viewportSize();
-  return page.screenshot({ path: `${shots}own-${name}-${width}x${height}.png` });
 };
 const tones = (page) => page.evaluate(() => Number(document.documentElement.dataset.tones ?? 0));
 const queue = (page) => page.getByRole('region', { name: '事件队列' });

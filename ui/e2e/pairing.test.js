@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdir, mkdtemp, readdir, rm } from 'node:fs/promises';
+import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
@@ -12,9 +12,9 @@ import { device, open } from './chromium.js';
 import { beFirst } from './enrol.js';
 import { OwnCounty } from './own.js';
 import { claimPorts, kioskGap, meshGap } from './ports.js';
+import { shot } from './shots.js';
 
 const hive = fileURLToPath(new URL('../../bin/hive', import.meta.url));
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const failures = [];
 
 let county;
@@ -22,7 +22,6 @@ let browser;
 let disk;
 let box;
 before(async () => {
-  await mkdir(shots, { recursive: true });
   disk = await mkdtemp(join(tmpdir(), 'hive-box-'));
   county = await OwnCounty.start(['hancun-post']);
   browser = await open(county.home);
@@ -61,14 +60,14 @@ test('a box is paired by its code', { timeout: 180_000 }, async () => {
   await kiosk.goto(await plugIn());
   const code = await kiosk.getByText(/^\d{3} \d{3} \d{3}$/).innerText();
   await kiosk.getByText('永清县').waitFor();
-  await kiosk.screenshot({ path: `${shots}pairing-box.png` });
+  await shot(kiosk, 'box');
   assert.deepEqual(await violations(kiosk, allButColours), []);
   assert.deepEqual(await readdir(disk), ['county.json']);
 
   const dialog = admin.getByRole('dialog');
   await dialog.getByText('陌生人念的配对码，不要输入').waitFor();
   await dialog.getByLabel('配对码').fill(code.replace(/^\d/, (d) => (Number(d) + 1) % 10));
-  await admin.screenshot({ path: `${shots}pairing.png` });
+  await shot(admin, 'pairing');
   assert.deepEqual(await violations(admin, allButColours), []);
   await dialog.getByLabel('装在哪个村').fill('派出所');
   await dialog.getByText('没有符合的村').waitFor();
@@ -77,7 +76,7 @@ test('a box is paired by its code', { timeout: 180_000 }, async () => {
   await dialog.getByRole('button', { name: /^配给/ }).click();
   await dialog.getByText('没有设备在用这个配对码').waitFor();
   await admin.setViewportSize({ width: 390, height: 844 });
-  await admin.screenshot({ path: `${shots}pairing-narrow.png` });
+  await shot(admin, 'narrow');
 
   await click('关闭');
   await admin.getByRole('article', { name: '辛屯' }).getByRole('button', { name: '配对' }).click();
@@ -87,7 +86,7 @@ test('a box is paired by its code', { timeout: 180_000 }, async () => {
   await click('再配一台');
   await dialog.getByLabel('装在哪个村').fill('辛屯');
   assert.ok(await dialog.getByRole('button', { name: /辛屯.*已有设备/ }).isDisabled());
-  await admin.screenshot({ path: `${shots}pairing-has-box.png` });
+  await shot(admin, 'has-box');
   await kiosk.waitForURL('**/kiosk');
   await kiosk.getByRole('button', { name: '着火了' }).waitFor();
   assert.deepEqual(failures, []);

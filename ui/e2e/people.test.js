@@ -1,17 +1,15 @@
 // People and their devices in a real county: a change of dispatcher at a desk, one person with several phones, several
 // people on one phone, a lost phone, and accessibility.
 import assert from 'node:assert/strict';
-import { mkdir } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { allButColours, inChinese, inEnglish, violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { sayWhere } from './desk.js';
 import { beFirst, enrolPhone, invite, inviteAgain, password, phone, setPassword } from './enrol.js';
 import { front, raise } from './front.js';
 import { OwnCounty } from './own.js';
+import { shot } from './shots.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const desk = { viewport: { width: 1440, height: 900 } };
 const village = { longitude: 116.48722, latitude: 39.31369 };
 
@@ -27,11 +25,9 @@ const at = async (options, url) => {
   if (url) await page.goto(url);
   return page;
 };
-const shot = (page, name) => page.screenshot({ path: `${shots}people-${name}.png` });
 const mobile = { ...phone, geolocation: village };
 
 before(async () => {
-  await mkdir(shots, { recursive: true });
   county = await OwnCounty.start(['hancun-post', 'xinzhuang', 'zhangyong']);
   browser = await open(county.home);
   admin = await at(desk);

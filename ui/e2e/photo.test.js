@@ -1,14 +1,12 @@
 // Photos from each page: with a clue on a phone, added at a kiosk, and required as evidence for a hazard.
 import assert from 'node:assert/strict';
-import { mkdir } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
 import { select } from './desk.js';
 import { choose, raise } from './front.js';
+import { shot } from './shots.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const desk = { viewport: { width: 1440, height: 900 } };
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
 let county;
@@ -18,8 +16,7 @@ let li;
 const strangers = [];
 
 before(async () => {
-  await mkdir(shots, { recursive: true });
-  [county, browser] = await Promise.all([County.start(), open()]);
+  [county, browser] = await Promise.all([County.start({ baseMap: false }), open()]);
   kiosk = await at('xinzhuang', '/kiosk', desk);
   li = await at('hancun-post', '/dispatch?person=disp-li', desk);
 });
@@ -74,7 +71,7 @@ test('a hazard is reported and resolved, with a photo each time', { timeout: 300
   await kiosk.getByRole('button', { name: '确认上报' }).click();
   await attach(kiosk, kiosk.getByRole('form', { name: '给办事的人留言' }));
   await kiosk.getByRole('button', { name: '发送', exact: true }).click();
-  await kiosk.screenshot({ path: `${shots}kiosk-photo-1440x900.png` });
+  await shot(kiosk, 'kiosk-photo');
   await kiosk.getByRole('button', { name: '完成' }).click();
 
   await select(li, /消防隐患/);
@@ -101,7 +98,7 @@ test('a hazard is reported and resolved, with a photo each time', { timeout: 300
   await form.getByLabel(/^\s*结果/).selectOption({ label: '已整改' });
   await form.getByRole('button', { name: '确定' }).click();
   await detail(li).locator('.state').getByText('已办结', { exact: true }).waitFor();
-  await li.screenshot({ path: `${shots}dispatch-recheck-1440x900.png` });
+  await shot(li, 'dispatch-recheck');
   assert.deepEqual(strangers, [], 'no other host was asked');
 });
 
@@ -123,18 +120,18 @@ test('a clue with a photo moves the ring on the map', { timeout: 300_000 }, asyn
   await form.getByLabel(/往什么地方去/).fill('县道');
   await form.getByLabel(/什么车/).fill('蓝色三轮，冀R·12345');
   await attach(officer, form);
-  await officer.screenshot({ path: `${shots}patrol-clue-390x844.png`, fullPage: true });
+  await shot(officer, 'patrol-clue', { fullPage: true });
   await form.getByRole('button', { name: '送出线索' }).click();
 
   await queued(li, /走失人员/).click();
   await thumbnail(detail(li));
   await detail(li).getByText(/按电动三轮算/).waitFor();
   await detail(li).getByText(/下一处：/).waitFor();
-  await li.screenshot({ path: `${shots}dispatch-chase-1440x900.png` });
+  await shot(li, 'dispatch-chase');
   await detail(li).getByRole('button', { name: '看大图' }).first().click();
   await li.getByRole('button', { name: '放上线索卡（群众可见）' }).click();
   await thumbnail(sheet); // 吴桂兰 sees her own photo; everybody sees the one on the card
-  await officer.screenshot({ path: `${shots}patrol-chase-390x844.png`, fullPage: true });
+  await shot(officer, 'patrol-chase', { fullPage: true });
   await li.keyboard.press('Escape');
   await officer.context().close();
 });
@@ -152,7 +149,7 @@ test('clues arrive by telephone and from a kiosk', { timeout: 300_000 }, async (
   const next = await at('zhangyong', '/kiosk', desk);
   await next.getByRole('button', { name: /^我见过/ }).click();
   await next.getByRole('button', { name: '看到了', exact: true }).click();
-  await next.screenshot({ path: `${shots}kiosk-clue-1440x900.png`, fullPage: true });
+  await shot(next, 'kiosk-clue', { fullPage: true });
   await next.getByRole('button', { name: '送出线索' }).click();
   await next.getByText('谢谢，线索已收下').waitFor();
   await detail(li).getByRole('listitem').filter({ hasText: '张永村站' }).first().waitFor();

@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { test } from 'node:test';
 import { violations } from './axe.js';
-import { inSmallCounty, narrow, onDuty, shot, xinzhuang } from './seats.js';
+import { inSmallCounty, narrow, onDuty, xinzhuang } from './seats.js';
+import { shot } from './shots.js';
 
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
 /** A position so many kilometres north of the village's kiosk. */

@@ -1,8 +1,9 @@
 // The red button in a real county: it alerts the police at once, asks one question, and may then wake the village as well.
 import assert from 'node:assert/strict';
-import { afterEach, before, test } from 'node:test';
+import { before, beforeEach, test } from 'node:test';
 import { violations } from './axe.js';
-import { inSmallCounty, narrow, onDuty, shot, xinzhuang } from './seats.js';
+import { inSmallCounty, narrow, onDuty, xinzhuang } from './seats.js';
+import { shot } from './shots.js';
 import { until } from './until.js';
 
 inSmallCounty((seats) => {
@@ -10,9 +11,6 @@ inSmallCounty((seats) => {
   before(async () => {
     li = await seats.county.as('disp-li');
     lin = await seats.phone('vol-lin', { at: xinzhuang });
-    kiosk = await seats.kiosk();
-    await kiosk.clock.install();
-    await onDuty(kiosk);
   });
 
   const button = (name, page = kiosk) => page.getByRole('button', { name });
@@ -38,9 +36,9 @@ inSmallCounty((seats) => {
     await kiosk.clock.runFor(1_100);
   }
 
-  afterEach(async () => {
+  beforeEach(async () => {
     for (const i of await ringing()) await end(i);
-    await kiosk.context().close();
+    await kiosk?.context().close();
     kiosk = await seats.kiosk();
     await kiosk.clock.install();
     await onDuty(kiosk);

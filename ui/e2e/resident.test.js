@@ -1,16 +1,14 @@
 // A resident scans the code at a gate and reports a fire. The officer's phone rings at once, the volunteer's when the officer has
 // confirmed it. The resident follows it on her phone, judges it, and books a visit from home.
 import assert from 'node:assert/strict';
-import { mkdir } from 'node:fs/promises';
 import { test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
 import { choose, raise } from './front.js';
+import { shot } from './shots.js';
 import { until } from './until.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const handset = { viewport: { width: 390, height: 844 } };
 
 /** As on browsers without a secure context: the page must not need what is missing there. */
@@ -21,8 +19,7 @@ function insecure() {
 }
 
 test('a report from a phone without an account, until its verdict; and a visit booked from home', { timeout: 300_000 }, async (t) => {
-  await mkdir(shots, { recursive: true });
-  const [county, browser] = await Promise.all([County.start(), open()]);
+  const [county, browser] = await Promise.all([County.start({ baseMap: false }), open()]);
   t.after(async () => {
     await browser.close();
     await county.stop();
@@ -34,7 +31,6 @@ test('a report from a phone without an account, until its verdict; and a visit b
     p.on('pageerror', (e) => failures.push(String(e)));
     return p;
   };
-  const shot = (p, name) => p.screenshot({ path: `${shots}resident-${name}.png` });
   const onDuty = async (person) => {
     const p = await page(handset);
     await county.enter(p, person === 'vol-lin' ? 'xinzhuang' : 'hancun-post', '/patrol', person);

@@ -4,7 +4,8 @@ import { after, before, test } from 'node:test';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { OwnCounty } from './own.js';
-import { narrow, onDuty, shot, wide } from './seats.js';
+import { narrow, onDuty, wide } from './seats.js';
+import { shot } from './shots.js';
 import { touches } from './touches.js';
 
 const post = 'hancun-post';

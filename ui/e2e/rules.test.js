@@ -6,7 +6,7 @@ import { allButColours, inEnglish, violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { password } from './enrol.js';
 import { OwnCounty } from './own.js';
-import { shot } from './seats.js';
+import { shot } from './shots.js';
 import { until } from './until.js';
 
 const desk = { width: 1280, height: 800 };

@@ -1,16 +1,14 @@
 // The end of an alarm, who may see what, calls for support, silent alarms, and accessibility.
 import assert from 'node:assert/strict';
 import { EventEmitter, once } from 'node:events';
-import { mkdir } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { allButColours, colours, inChinese, inEnglish, violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
 import { button, press } from './desk.js';
 import { raise } from './front.js';
+import { shot } from './shots.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const sizes = {
   '/': { width: 1280, height: 800 },
   '/kiosk': { width: 1280, height: 800 },
@@ -25,7 +23,6 @@ const strangers = [];
 const failures = [];
 
 before(async () => {
-  await mkdir(shots, { recursive: true });
   [county, browser] = await Promise.all([County.start(), open()]);
 });
 
@@ -46,7 +43,6 @@ function countNotes() {
 
 const notes = (p) => p.page.evaluate(() => window.notes);
 const sounds = (p, before) => p.page.waitForFunction((n) => window.notes > n, before);
-const shot = (p, name) => p.page.screenshot({ path: `${shots}${name}.png` });
 
 /** Opens a station's page in its own browser context. */
 async function arrive(station, path, person, theme = '') {
@@ -165,7 +161,7 @@ test('notes reach dispatchers and never the public side; the end reaches all who
   await Promise.all(listeners.map((p, k) => sounds(p, quiet[k])));
   await neighbour.page.getByRole('alertdialog', { name: /疑似拐骗/ }).waitFor();
   await volunteer.page.getByRole('alertdialog', { name: /疑似拐骗/ }).waitFor();
-  await shot(neighbour, 'kiosk-clue-card');
+  await shot(neighbour.page, 'kiosk-clue-card');
 
   await queue(dispatch).getByRole('button', { name: /疑似拐骗/ }).click();
   await detail(dispatch).getByText(secret).first().waitFor();
@@ -176,7 +172,7 @@ test('notes reach dispatchers and never the public side; the end reaches all who
   await volunteer.page.getByRole('dialog', { name: '告警已解除' }).waitFor();
   await neighbour.page.getByRole('alertdialog').waitFor({ state: 'detached' });
   await kiosk.page.getByText('告警已解除').waitFor();
-  await shot(volunteer, 'patrol-stood-down');
+  await shot(volunteer.page, 'patrol-stood-down');
 
   // No frame to a public device may contain it, not even unshown.
   const sawSecret = (p) => p.frames.some((f) => f.includes(secret));
@@ -203,7 +199,7 @@ test('a call for support takes precedence over every alarm at another station an
   const call = colleague.page.getByRole('alertdialog', { name: '同事请求支援' });
   await call.getByText('王强').waitFor();
   await sounds(colleague, quiet);
-  await shot(colleague, 'patrol-support');
+  await shot(colleague.page, 'patrol-support');
   const banner = dispatch.page.getByRole('alert').filter({ hasText: '王强 请求支援' });
   await banner.getByRole('button', { name: '查看' }).click();
   await banner.waitFor({ state: 'detached' });
@@ -262,14 +258,14 @@ test('a dispatcher transfers an incident to another cell, which handles it to th
   await press(here.page, '移交');
   const dialog = here.page.getByRole('dialog', { name: '移交给哪个片区？' });
   await dialog.getByRole('radio', { name: /曹家务乡/ }).waitFor();
-  await shot(here, 'dispatch-transfer');
+  await shot(here.page, 'dispatch-transfer');
   await dialog.getByRole('textbox', { name: '原因' }).fill('已过界');
   await dialog.getByRole('button', { name: '确定' }).click();
 
   await queue(there).getByRole('button', { name: /火情/ }).click();
   await detail(there).getByRole('definition').filter({ hasText: '曹家务乡' }).waitFor();
   await detail(there).getByText('移交给：曹家务乡').first().waitFor();
-  await shot(there, 'dispatch-transferred');
+  await shot(there.page, 'dispatch-transferred');
   await detail(there).getByRole('button', { name: '办结' }).click();
   const end = there.page.getByRole('dialog');
   await end.getByRole('textbox').fill('隐患已除');
@@ -290,7 +286,7 @@ test('a desk describes problems of the mesh in words', { timeout: 300_000 }, asy
   });
   const strip = dispatch.page.getByRole('status', { name: '运行提示' });
   for (const said of ['曹家务家具厂站', '只剩 200 MB', '够不到多数站点']) await strip.getByText(said).first().waitFor();
-  await shot(dispatch, 'dispatch-troubles');
+  await shot(dispatch.page, 'dispatch-troubles');
   assert.deepEqual(await violations(dispatch.page), []);
   await leave(dispatch);
 });

@@ -2,13 +2,11 @@
 // and the end of the alarm, which reaches every participant and removes the description from their phones.
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
-import { mkdir } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
+import { shot } from './shots.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 /** 辛屯村站 and, about 400 m from it, the near end of 张永村: both inside the first ring. */
 const atXinzhuang = { longitude: 116.5, latitude: 39.3203 };
 const westEnd = { longitude: 116.49559, latitude: 39.32036 };
@@ -21,8 +19,7 @@ const strangers = [];
 const tokens = new Map();
 
 before(async () => {
-  await mkdir(shots, { recursive: true });
-  [county, browser] = await Promise.all([County.start(), open()]);
+  [county, browser] = await Promise.all([County.start({ baseMap: false }), open()]);
 });
 
 after(async () => {
@@ -65,7 +62,6 @@ async function phone(station, person, geolocation, viewport = { width: 390, heig
 const alarm = (page, name) => page.getByRole('alertdialog', { name });
 const press = (where, name) => where.getByRole('button', { name, exact: true }).click();
 const tones = (page) => page.evaluate(() => Number(document.documentElement.dataset.tones ?? 0));
-const shot = (page, name) => page.screenshot({ path: `${shots}search-${name}.png` });
 const leave = (...pages) => Promise.all(pages.map((p) => p.context().close()));
 
 /** Everything that a phone keeps over a restart, as one string. */
@@ -223,4 +219,25 @@ test('a call for support shows who is coming, and input survives Escape and a re
   await wang.getByRole('dialog', { name: '告警已解除' }).waitFor();
   await leave(wang);
   assert.deepEqual(strangers, []);
+});
+
+test('a witness raises the alarm where she stands, in two touches, and the neighbours hear it', { timeout: 300_000 }, async () => {
+  const failures = [];
+  const withoutPosition = async (person) => {
+    const page = await device(browser, { viewport: { width: 390, height: 844 }, hasTouch: true }, strangers);
+    page.on('pageerror', (e) => failures.push(String(e)));
+    await county.enter(page, 'xinzhuang', '/patrol', person);
+    await press(page, '开始值守');
+    await press(page, '听到了');
+    await page.getByText('现在没有告警').waitFor();
+    return page;
+  };
+  const [witness, leader] = [await withoutPosition('vol-lin'), await withoutPosition('leader-zhang')];
+  await witness.getByRole('navigation', { name: '上报' }).getByRole('button', { name: '疑似拐骗' }).click();
+  await witness.getByRole('button', { name: '确认上报' }).click();
+  await witness.getByText('已上报“疑似拐骗”').waitFor();
+
+  await press(alarm(leader, /疑似拐骗/), '我去');
+  await leader.getByRole('heading', { name: /疑似拐骗/ }).waitFor();
+  assert.deepEqual([strangers, failures], [[], []]);
 });

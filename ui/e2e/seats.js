@@ -1,25 +1,14 @@
 // A real county of one post and one village, and a page for each seat in it. Sound follows Chromium's own autoplay policy.
 import assert from 'node:assert/strict';
-import { mkdir } from 'node:fs/promises';
 import { after, before, describe } from 'node:test';
-import { fileURLToPath } from 'node:url';
-import { mayStayAwake, open } from './chromium.js';
+import { newPage, open } from './chromium.js';
 import { OwnCounty } from './own.js';
-import { patience } from './until.js';
-
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 
 export const wide = { viewport: { width: 1280, height: 720 } };
 export const narrow = { viewport: { width: 390, height: 844 }, hasTouch: true };
 
 /** Where the village's kiosk stands. */
 export const xinzhuang = { lon: 116.5, lat: 39.32 };
-
-/** Keeps a picture of a page for people to look at. */
-export function shot(page, name) {
-  const { width, height } = page.viewportSize();
-  return page.screenshot({ path: `${shots}${name}-${width}x${height}.png` });
-}
 
 /** Waits until a page is connected and may sound. Where the browser wants a touch for that, it gets one. */
 export async function onDuty(page) {
@@ -40,10 +29,7 @@ class Seats {
 
   /** An empty page on a device of its own; options are those of Playwright's newContext. */
   async page(options) {
-    const context = await this.browser.newContext({ locale: 'zh-CN', timezoneId: 'Asia/Shanghai', serviceWorkers: 'block', ...options });
-    context.setDefaultTimeout(patience);
-    const page = await context.newPage();
-    await mayStayAwake(page);
+    const page = await newPage(this.browser, options);
     page.on('pageerror', (e) => this.failures.push(`${page.url()}: ${e}`));
     return page;
   }
@@ -81,7 +67,6 @@ export function inSmallCounty(tests) {
   describe('in a county of one post and one village', () => {
     const seats = new Seats();
     before(async () => {
-      await mkdir(shots, { recursive: true });
       seats.county = await OwnCounty.start(['hancun-post', 'xinzhuang']);
       seats.browser = await open(seats.county.home, ['--autoplay-policy=document-user-activation-required']);
     });

@@ -2,18 +2,16 @@
 // that the power company has repaired. Another lamp goes there by the rules.
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
-import { mkdir } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { select } from './desk.js';
 import { choose } from './front.js';
 import { OwnCounty } from './own.js';
+import { shot } from './shots.js';
 import { touches } from './touches.js';
 import { until } from './until.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
 const post = 'hancun-post';
 const strangers = [];
@@ -52,7 +50,7 @@ const quarrel = (note) => raise('dispute', note, { blows: 'no', first: 'village'
 
 async function look(p, name) {
   assert.deepEqual(await violations(p), [], name);
-  await p.screenshot({ path: `${shots}settle-${name}.png` });
+  await shot(p, name);
 }
 
 async function changeRules(from, to) {
@@ -69,7 +67,6 @@ async function changeRules(from, to) {
 }
 
 before(async () => {
-  await mkdir(shots, { recursive: true });
   county = await OwnCounty.start([post, 'xinzhuang']);
   browser = await open(county.home);
   li = await county.as('disp-zhao');

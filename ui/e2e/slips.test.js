@@ -1,7 +1,7 @@
 // A clerk prints slips for a village, and a volunteer joins by scanning hers.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { mkdir, readFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
@@ -9,9 +9,9 @@ import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { agree, password, phone } from './enrol.js';
 import { OwnCounty } from './own.js';
+import { sheetsPrinted, shot } from './shots.js';
 import { scan, slipOf } from './slips.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const hive = fileURLToPath(new URL('../../bin/hive', import.meta.url));
 const post = 'hancun-post';
 const villagers = ['韩梅', '高原', '张伟', '张伟', '欧阳春兰', '刘秀英', '王建国', '李桂芳', '赵铁柱'];
@@ -28,9 +28,7 @@ async function at(options, url) {
   if (url) await page.goto(url);
   return page;
 }
-const shot = (page, name) => page.screenshot({ path: `${shots}slips-${name}.png` });
 const press = (name) => clerk.getByRole('button', { name, exact: true }).click();
-const pagesIn = (pdf) => pdf.toString('latin1').match(/\/Type \/Page\b/g).length;
 
 async function isRefused(link) {
   const page = await at(phone, link);
@@ -40,7 +38,6 @@ async function isRefused(link) {
 }
 
 before(async () => {
-  await mkdir(shots, { recursive: true });
   county = await OwnCounty.start([post]);
   const admin = await county.as();
   const person = (name, k, role = 'volunteer') => ({ name, phone: `1390000${1000 + k}`, grants: [{ role }] });
@@ -72,7 +69,7 @@ test('a volunteer of a village without a box joins by her printed slip', { timeo
   assert.equal(await slipOf(clerk, '永清县邀请您').count(), 10);
   await press('关闭');
   await clerk.getByText(/^还没有打印/).waitFor();
-  assert.equal(pagesIn(await clerk.pdf({ path: `${shots}slips.pdf`, preferCSSPageSize: true })), 3);
+  assert.equal(await sheetsPrinted(clerk, 'slips'), 3);
   const [hers, lost] = [await scan(clerk, '韩梅'), await scan(clerk, '高原')];
   assert.equal(hers, await slipOf(clerk, '韩梅').getAttribute('data-link'));
   await clerk.getByRole('button', { name: /关闭$/ }).click();
@@ -118,6 +115,6 @@ test('the sheet of the command line prints and scans alike', { timeout: 300_000 
   run(['people', 'slips', '--all', '--again', '--to', file]);
   const sheet = await at({ viewport: { width: 1280, height: 800 } });
   await sheet.setContent(await readFile(file, 'utf8'));
-  assert.equal(pagesIn(await sheet.pdf({ path: `${shots}slips-command.pdf`, preferCSSPageSize: true })), 2);
+  assert.equal(await sheetsPrinted(sheet, 'slips-command'), 2);
   await agree(await at(phone, await scan(sheet, '孙小云')));
 });

@@ -1,17 +1,15 @@
 // An admin records what loudspeakers say, listens to it, replaces it and removes it.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
-
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
+import { shot } from './shots.js';
 
 let county;
 let browser;
 before(async () => {
-  county = await County.start();
+  county = await County.start({ baseMap: false });
   browser = await open();
 });
 after(async () => {
@@ -37,7 +35,7 @@ test('a phrase is recorded, heard, replaced and removed', { timeout: 300_000 }, 
   await fire.getByText('已录').waitFor();
   await present.getByText(/^[1-7] 秒$/).waitFor();
   await page.getByRole('group', { name: /^试听整段广播/ }).getByText(/^\d+ 秒$/).waitFor();
-  await page.screenshot({ path: `${shots}admin-speaker.png` });
+  await shot(page, 'admin-speaker');
   assert.deepEqual(await violations(page), []);
 
   // Nobody stops this take: it ends at the longest that a station accepts.

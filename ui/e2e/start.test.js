@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
 import { select } from './desk.js';
+import { shot } from './shots.js';
 import { until } from './until.js';
 
 let county;
@@ -64,7 +64,7 @@ test('the story is a led search, which a visitor can step through to its end', a
   await phone.getByRole('button', { name: '找完了，没有' }).waitFor();
   const stage = await page.locator('.stage').boundingBox();
   const clip = { x: 0, y: stage.y + (await page.evaluate(() => window.scrollY)) - 8, width: 1280, height: stage.height + 16 };
-  await page.screenshot({ path: fileURLToPath(new URL('./shots/start-search.png', import.meta.url)), fullPage: true, clip }); // the README's picture
+  await shot(page, 'search', { fullPage: true, clip }); // the README's picture
   await stepTo('由家属评判');
   await page.getByRole('button', { name: /再看一遍/ }).waitFor();
   assert.deepEqual(await page.getByRole('alert').allInnerTexts(), []);
@@ -79,6 +79,7 @@ test('a phone shows one screen at a time', async () => {
   await page.locator('iframe').and(page.getByTitle(/^调度台/)).contentFrame().getByText('待处理').waitFor();
   assert.equal(await page.locator('iframe:visible').count(), 1);
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth), 'the page is wider than the phone');
+  await page.close();
 });
 
 test('the simulated basic phones get a text, answer it, and ring the station for help', async () => {

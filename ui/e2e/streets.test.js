@@ -4,7 +4,8 @@ import { test } from 'node:test';
 import { violations } from './axe.js';
 import { password } from './enrol.js';
 import { choose } from './front.js';
-import { inSmallCounty, narrow, shot, wide } from './seats.js';
+import { inSmallCounty, narrow, wide } from './seats.js';
+import { shot } from './shots.js';
 import { touches } from './touches.js';
 
 inSmallCounty((seats) => {

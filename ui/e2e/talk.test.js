@@ -1,18 +1,16 @@
 // A resident and a grid worker write to each other, and a villager gets an errand done. The residents' phones are at the post and
 // the workers' at the village's box, so that words, address and number have to travel.
 import assert from 'node:assert/strict';
-import { mkdir } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { phone } from './enrol.js';
 import { choose } from './front.js';
 import { OwnCounty } from './own.js';
+import { shot } from './shots.js';
 import { touches } from './touches.js';
 import { until } from './until.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const [strangers, failures] = [[], []];
 let county, browser, zhou, li;
 
@@ -33,7 +31,7 @@ const headline = (p, name) => p.getByRole('heading', { name }).waitFor();
 const card = (p, name = '和上报人说') => p.getByRole('region', { name, exact: typeof name === 'string' });
 
 async function look(p, name) {
-  await p.screenshot({ path: `${shots}talk-${name}.png` });
+  await shot(p, name);
   assert.deepEqual(await violations(p), []);
 }
 
@@ -52,7 +50,6 @@ async function quarrel(p) {
 }
 
 before(async () => {
-  await mkdir(shots, { recursive: true });
   county = await OwnCounty.start(['hancun-post', 'xinzhuang']);
   browser = await open(county.home);
   [zhou, li] = [await page(), await county.as('disp-li')];

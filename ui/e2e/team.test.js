@@ -1,16 +1,14 @@
 // A led search: a grid leader and three volunteers on their phones, one of whom loses the link for a minute, and the desk.
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
-import { mkdir } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { allButColours, violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
 import { select } from './desk.js';
+import { shot } from './shots.js';
 import { until } from './until.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const tree = { lon: 116.502, lat: 39.3205, words: '村东头大槐树' };
 
 let county;
@@ -59,7 +57,7 @@ const inSight = (page, words) =>
 
 /** Keeps a picture of the page, which must be accessible. */
 async function look(page, name, rules) {
-  await page.screenshot({ path: `${shots}team-${name}.png` });
+  await shot(page, name);
   assert.deepEqual(await violations(page, rules), [], name);
 }
 
@@ -108,7 +106,6 @@ async function tap(page, x, y) {
 }
 
 before(async () => {
-  await mkdir(shots, { recursive: true });
   [county, browser] = await Promise.all([County.start(), open()]);
   [zhang, lin, gao, xu] = await Promise.all([
     phone('xinzhuang', 'leader-zhang', 116.5015, 39.3203),

@@ -1,14 +1,12 @@
 // A clerk uploads the land bureau's villages in a real county.
 import assert from 'node:assert/strict';
-import { mkdir } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { beFirst } from './enrol.js';
 import { OwnCounty } from './own.js';
+import { shot } from './shots.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const strangers = [];
 const failures = [];
 let county;
@@ -16,7 +14,6 @@ let browser;
 let page;
 
 before(async () => {
-  await mkdir(shots, { recursive: true });
   county = await OwnCounty.start(['hancun-post', 'xinzhuang']);
   browser = await open(county.home);
   page = await device(browser, { viewport: { width: 1280, height: 800 } }, strangers);
@@ -37,7 +34,6 @@ function village(XZQMC, XZQDM, lon, lat) {
 const upload = (...features) =>
   page.getByLabel(/选择边界文件|换一个文件/).setInputFiles({ name: '村界.geojson', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify({ type: 'FeatureCollection', features })) });
 const button = (name) => page.getByRole('button', { name, exact: true });
-const shot = (name) => page.screenshot({ path: `${shots}territory-${name}.png` });
 
 test('villages from 百度 are converted and added, after another admin was first', { timeout: 300_000 }, async () => {
   await button('辖区').click();
@@ -50,7 +46,7 @@ test('villages from 百度 are converted and added, after another admin was firs
   await page.getByText(/张永村站不在张永村之内/).waitFor(); // it has no box
   assert.equal(await button('保存辖区').count(), 0);
   assert.deepEqual(await violations(page), []);
-  await shot('shifted');
+  await shot(page, 'shifted');
   await button('按百度地图的坐标换算').click();
   await page.getByText('新增 1 个区域：西庄村').waitFor();
 
@@ -58,7 +54,7 @@ test('villages from 百度 are converted and added, after another admin was firs
   await page.getByText(/会被删除：.*仙人桥村/).waitFor();
   await page.getByText(/将不在任何村或网格内.*曹家务乡派出所/).waitFor(); // nor has this
   assert.ok(await button('保存辖区').isDisabled());
-  await shot('replacing');
+  await shot(page, 'replacing');
   await button('保留现有的，只添加文件里的').click();
   await page.getByText(/会被删除/).first().waitFor({ state: 'detached' });
 
@@ -72,7 +68,7 @@ test('villages from 百度 are converted and added, after another admin was firs
   await button('保存辖区').click();
   await page.getByText(/刚被别人改过/).waitFor();
   await page.setViewportSize({ width: 390, height: 844 });
-  await shot('phone');
+  await shot(page, 'phone');
   await button('保存辖区').click();
   await page.getByText('已生效').waitFor();
   await page.getByText(/共 11 个村或网格，其中 4 个有边界/).waitFor();

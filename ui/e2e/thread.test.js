@@ -1,24 +1,23 @@
 // Who works on a small matter talks about it where the matter is: a report with a voice message from one phone, a grid worker's phone,
 // and the desk of the police post.
 import assert from 'node:assert/strict';
-import { mkdir } from 'node:fs/promises';
-import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
+import { after, before, beforeEach, test } from 'node:test';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
 import { select } from './desk.js';
+import { shot } from './shots.js';
 import { until } from './until.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
 let county;
 let browser;
 const strangers = [];
 
 before(async () => {
-  await mkdir(shots, { recursive: true });
-  [county, browser] = await Promise.all([County.start(), open()]);
+  [county, browser] = await Promise.all([County.start({ baseMap: false }), open()]);
 });
+
+beforeEach(() => Promise.all(browser.contexts().map((context) => context.close())));
 
 after(async () => {
   await browser?.close();
@@ -74,7 +73,7 @@ test('a report, the village and the desk talk about one lamp', { timeout: 300_00
   await composer(zhou).getByRole('button', { name: '发送' }).click();
   const own = thread(zhou).getByRole('listitem').filter({ hasText: '桥头那盏' });
   await own.waitFor();
-  await zhou.screenshot({ path: `${shots}thread-390x844.png` });
+  await shot(zhou, 'thread');
 
   const li = await at('hancun-post', '/dispatch?person=disp-li', { viewport: { width: 1440, height: 900 } });
   await select(li, /公共设施/);
@@ -83,7 +82,7 @@ test('a report, the village and the desk talk about one lamp', { timeout: 300_00
   await composer(li).getByRole('textbox').fill('电工下午到');
   await composer(li).getByRole('textbox').press('Enter');
   await thread(li).getByText('电工下午到').waitFor();
-  await li.screenshot({ path: `${shots}thread-1440x900.png` });
+  await shot(li, 'thread');
 
   const answer = thread(zhou).getByRole('listitem').filter({ hasText: '电工下午到' });
   await answer.waitFor();
@@ -113,7 +112,7 @@ test('a long conversation shows its end at once, and the rest on request', { tim
   assert.equal(await said(80).count(), 0, 'only the newest part was sent');
   const earlier = zhou.getByRole('button', { name: '看更早的留言' });
   await earlier.scrollIntoViewIfNeeded();
-  await zhou.screenshot({ path: `${shots}thread-long-390x844.png` });
+  await shot(zhou, 'long');
   const place = async () => (await said(81).boundingBox()).y;
   const stood = await place();
   await earlier.click();
@@ -135,5 +134,5 @@ test('a long conversation shows its end at once, and the rest on request', { tim
   await timeline.getByRole('button', { name: /看更早的（还有 \d+ 条）/ }).click();
   await timeline.getByText('第50句').waitFor();
   await timeline.getByRole('button', { name: /看更早的/ }).scrollIntoViewIfNeeded();
-  await li.screenshot({ path: `${shots}thread-long-1440x900.png` });
+  await shot(li, 'long');
 });

@@ -11,8 +11,8 @@ import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { password } from './enrol.js';
 import { OwnCounty } from './own.js';
+import { shot } from './shots.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const hive = fileURLToPath(new URL('../../bin/hive', import.meta.url));
 const [post, box] = ['hancun-post', 'xinzhuang'];
 const dir = mkdtempSync(join(tmpdir(), 'hive-release-'));
@@ -71,7 +71,7 @@ test('only a signed release is taken, and the page says why a station does not i
   await page.getByRole('checkbox', { name: /派出所.*没有安装程序/, disabled: true }).waitFor();
   await page.getByRole('checkbox', { name: /辛屯/ }).check();
   await page.getByRole('alert').getByText(/现在联系不上辛屯/).waitFor({ timeout: 120_000 });
-  await page.screenshot({ path: `${shots}upgrade-desk.png` });
+  await shot(page, 'desk');
   assert.deepEqual(await violations(page), []);
 
   const env = { ...process.env, XDG_CONFIG_HOME: county.home, LC_ALL: 'zh_CN.UTF-8' };
@@ -85,18 +85,18 @@ test('only a signed release is taken, and the page says why a station does not i
   await page.getByText(/在等 1 个先行站点。辛屯.*联系不上/).waitFor();
   assert.match(await page.getByRole('main').getByRole('listitem').first().innerText(), /辛屯[^]*其余站点都在等它/);
   assert.equal(await page.getByRole('button', { name: '重试' }).count(), 0);
-  await page.screenshot({ path: `${shots}upgrade-waiting.png` });
+  await shot(page, 'waiting');
   await county.begin(box);
   await page.getByText(/先行站点都没能升级/).waitFor();
   await press('暂停');
   await page.getByRole('button', { name: '继续', exact: true }).waitFor();
   await page.getByText(/“重试”让.*“继续”只/).waitFor();
-  await page.screenshot({ path: `${shots}upgrade-phone.png` });
+  await shot(page, 'phone');
   assert.deepEqual(await violations(page), []);
   assert.match(run(['upgrade']), /已暂停[^]*xinzhuang.*没有安装程序/);
   await press('撤下升级包');
   await page.getByText(/不再有站点安装这个版本/).waitFor();
-  await page.screenshot({ path: `${shots}upgrade-withdraw.png` });
+  await shot(page, 'withdraw');
   await press('确认');
   await page.getByText('现在没有升级包。').waitFor();
   assert.deepEqual([strangers, failures], [[], []]);

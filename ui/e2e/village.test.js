@@ -1,20 +1,16 @@
 // A small matter stays in its village: a quarrel over a leak is reported at the kiosk and settled from a phone, without the
 // police. What the grid worker does not take is asked of the grid leader, and goes up to the township and back with a touch.
 import assert from 'node:assert/strict';
-import { mkdir } from 'node:fs/promises';
 import { test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
 import { select } from './desk.js';
 import { choose } from './front.js';
-
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
+import { shot } from './shots.js';
 
 test('a quarrel is withdrawn before the grid worker, who then reports a lamp', { timeout: 300_000 }, async (t) => {
-  await mkdir(shots, { recursive: true });
-  const [county, browser] = await Promise.all([County.start(), open()]);
+  const [county, browser] = await Promise.all([County.start({ baseMap: false }), open()]);
   t.after(async () => {
     await browser.close();
     await county.stop();
@@ -44,13 +40,14 @@ test('a quarrel is withdrawn before the grid worker, who then reports a lamp', {
   await kiosk.getByRole('group', { name: /先请谁/ }).getByRole('button', { name: /村里的/ }).click();
   await kiosk.getByText('村里来办的人、民警和调度能看到').last().waitFor();
   assert.deepEqual(await violations(kiosk), []);
-  await kiosk.screenshot({ path: `${shots}village-kiosk.png` });
+  await shot(kiosk, 'kiosk');
   await kiosk.getByRole('button', { name: '确认上报' }).click();
 
   const list = worker.getByRole('region', { name: '我的任务' });
   await list.getByRole('button', { name: /矛盾纠纷.*请您来办.*先请信息员、网格员/ }).waitFor();
   assert.equal(await worker.getByRole('alertdialog').count(), 0, 'it rang');
-  await worker.screenshot({ path: `${shots}village-list.png` });
+  await shot(worker, 'list');
+  await kiosk.context().close();
   await list.getByRole('button', { name: /矛盾纠纷/ }).click();
   await worker.getByText('楼上漏水，两家吵起来了').waitFor();
   await worker.getByRole('button', { name: '我来办' }).click();
@@ -61,7 +58,7 @@ test('a quarrel is withdrawn before the grid worker, who then reports a lamp', {
   await worker.getByRole('button', { name: '当事人撤回' }).click();
   await worker.getByText('已经办好了').waitFor();
   assert.deepEqual(await violations(worker), []);
-  await worker.screenshot({ path: `${shots}village-settled.png` });
+  await shot(worker, 'settled');
 
   // From now on a grid worker has a few seconds, and a grid leader more than the test takes.
   const leader = await page({ width: 390, height: 844 });
@@ -76,12 +73,12 @@ test('a quarrel is withdrawn before the grid worker, who then reports a lamp', {
   // Whoever sees something reports it from where he stands.
   await worker.getByRole('button', { name: '返回' }).click();
   const bar = worker.getByRole('navigation', { name: '上报' });
-  await worker.screenshot({ path: `${shots}village-report-bar.png` });
+  await shot(worker, 'report-bar');
   await bar.getByRole('button', { name: '其他事' }).click();
   await worker.getByRole('dialog').getByRole('button', { name: '公共设施' }).click();
   await worker.getByLabel(/^情况/).fill('村口路灯不亮');
   assert.deepEqual(await violations(worker), []);
-  await worker.screenshot({ path: `${shots}village-report.png` });
+  await shot(worker, 'report');
   await worker.getByRole('button', { name: '确认上报' }).click();
   await worker.getByText('已上报“公共设施”').waitFor();
   await worker.getByRole('button', { name: '关闭' }).last().click();
@@ -92,7 +89,7 @@ test('a quarrel is withdrawn before the grid worker, who then reports a lamp', {
   const passed = /信息员、网格员暂未接，已转网格长/;
   const asked = leader.getByRole('region', { name: '我的任务' }).getByRole('button', { name: /公共设施.*请您来办/ });
   await asked.getByText(passed).waitFor();
-  await leader.screenshot({ path: `${shots}village-passed.png` });
+  await shot(leader, 'passed');
   const desk = await page({ width: 1440, height: 900 });
   await county.enter(desk, 'hancun-post', '/dispatch', 'disp-li');
   await desk.getByRole('button', { name: '开始值守' }).click();
@@ -101,17 +98,17 @@ test('a quarrel is withdrawn before the grid worker, who then reports a lamp', {
   await desk.getByRole('note').getByText(passed).waitFor(); // it need not send anybody yet
   const timeline = desk.getByRole('region', { name: '时间线' });
   await timeline.getByText(passed).waitFor();
-  await desk.screenshot({ path: `${shots}village-desk.png` });
+  await shot(desk, 'desk');
 
   // He hands it up with one touch, and the desk sends it back with one.
   await asked.click();
   await leader.getByRole('button', { name: '交乡镇办理' }).click();
   assert.deepEqual(await violations(leader), []);
-  await leader.screenshot({ path: `${shots}village-up.png` });
+  await shot(leader, 'up');
   await leader.getByRole('button', { name: '要部门来办' }).click();
   await leader.getByText(/已交乡镇/).waitFor();
   await desk.getByRole('button', { name: '下派给村里' }).click({ timeout: 150_000 }); // stations look once a minute
-  await desk.screenshot({ path: `${shots}village-down.png` });
+  await shot(desk, 'down');
   await desk.getByRole('button', { name: '请村里先办' }).click();
   await desk.getByRole('note').getByText(/村里先办：先请信息员、网格员/).waitFor();
 
@@ -128,7 +125,7 @@ test('a quarrel is withdrawn before the grid worker, who then reports a lamp', {
   assert.equal(await trusted.count(), 0, 'asked before it is the village’s');
   await later.getByRole('group', { name: /先请谁/ }).getByRole('button', { name: /村里的/ }).click();
   await trusted.getByRole('button', { name: '宋大姐' }).click();
-  await later.screenshot({ path: `${shots}village-mediator.png` });
+  await shot(later, 'mediator');
   await later.getByRole('button', { name: '确认上报' }).click();
   await mediator.getByRole('region', { name: '我的任务' }).getByRole('button', { name: /矛盾纠纷.*请您来办/ }).waitFor();
   await worker.getByRole('region', { name: '村里的事' }).getByRole('button', { name: /矛盾纠纷.*先请当事人选的调解员/ }).waitFor();
@@ -137,6 +134,6 @@ test('a quarrel is withdrawn before the grid worker, who then reports a lamp', {
   await list.getByRole('button', { name: /入村走访/ }).click({ timeout: 150_000 });
   await worker.getByRole('region', { name: '本村还没办完的事' }).getByRole('button', { name: /矛盾纠纷/ }).waitFor();
   assert.deepEqual(await violations(worker), []);
-  await worker.screenshot({ path: `${shots}village-visit.png` });
+  await shot(worker, 'visit');
   assert.deepEqual([strangers, failures], [[], []]);
 });

@@ -1,20 +1,17 @@
 // The office imports villages, adds one on the map, corrects a station and removes a village, in a real county.
 import assert from 'node:assert/strict';
-import { mkdir } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { allButColours, violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { agree, beFirst, invite, phone } from './enrol.js';
 import { OwnCounty } from './own.js';
+import { shot } from './shots.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const failures = [];
 
 let county;
 let browser;
 before(async () => {
-  await mkdir(shots, { recursive: true });
   county = await OwnCounty.start(['hancun-post']);
   browser = await open(county.home);
 });
@@ -51,12 +48,12 @@ test('villages exist before their boxes', async () => {
   await page.getByText('导入完成：新增 400 条').waitFor();
   await click('返回村庄站点');
   await page.getByText('共 405 个，其中 1 个已装设备').waitFor();
-  await page.screenshot({ path: `${shots}villages.png` });
+  await shot(page, 'villages');
 
   await click('添加村庄');
   await page.getByLabel('名称').fill('南石村');
   await page.locator('.leaflet-container').click({ position: { x: 200, y: 150 } });
-  await page.screenshot({ path: `${shots}villages-add.png` });
+  await shot(page, 'add');
   assert.deepEqual(await violations(page, allButColours), []);
   await click('保存');
   await page.getByText('已添加“南石村”').waitFor();
@@ -71,7 +68,7 @@ test('villages exist before their boxes', async () => {
 
   await page.setViewportSize({ width: 390, height: 844 });
   await choose('南石村');
-  await page.screenshot({ path: `${shots}villages-phone.png` });
+  await shot(page, 'phone');
   await click('删除');
   await click('确定');
   await page.getByText('没有符合的村庄站点').waitFor();
@@ -100,7 +97,7 @@ test('a mistyped village is pointed out, and an abandoned edit does not pass for
   await click('保存');
   await page.getByText(/已添加“迷路村”.*公里.*和“韩村镇”很像/).waitFor();
   await page.waitForFunction(() => globalThis.strayNamed);
-  await page.screenshot({ path: `${shots}villages-stray.png` });
+  await shot(page, 'stray');
 
   await choose();
   await page.getByLabel('经纬度').fill('村东头');
@@ -111,7 +108,7 @@ test('a mistyped village is pointed out, and an abandoned edit does not pass for
   await choose();
   await page.getByText('未保存', { exact: true }).waitFor();
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.screenshot({ path: `${shots}villages-unsaved.png` });
+  await shot(page, 'unsaved');
   await click('放弃修改');
   assert.match(await page.getByLabel('经纬度').inputValue(), /^117\.79/);
   assert.equal(await page.getByText('未保存', { exact: true }).count(), 0);
@@ -139,6 +136,6 @@ test('a volunteer of a village without a box hears a fire there', async () => {
   await dispatcher.post('/v1/alerts', { category: 'fire', place: { lon: place.lon + 0.003, lat: place.lat } });
   const alarm = hers.getByRole('alertdialog', { name: /火情/ });
   await alarm.getByText(/远方村/).first().waitFor();
-  await hers.screenshot({ path: `${shots}villages-alarm.png` });
+  await shot(hers, 'alarm');
   assert.deepEqual(failures, []);
 });

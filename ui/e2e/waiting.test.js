@@ -1,14 +1,13 @@
 // A post is cut off from the other voters. Its office says what is waiting, and catches up when they are back.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { password } from './enrol.js';
 import { OwnCounty } from './own.js';
+import { shot } from './shots.js';
 import { until } from './until.js';
 
-const shots = fileURLToPath(new URL('./shots/', import.meta.url));
 const [post, ...others] = ['hancun-post', 'xinzhuang', 'caojiawu-post'];
 
 const road = { type: 'Feature', properties: { highway: 'primary' }, geometry: { type: 'LineString', coordinates: [[116.3, 39.2], [116.7, 39.5]] } };
@@ -51,13 +50,13 @@ test('a waiting change is named after a reload, and shows when it is recorded', 
   await add('李二');
   const refusal = page.getByRole('alert').filter({ hasText: '上一次更改还在等待' });
   await refusal.waitFor();
-  await page.screenshot({ path: `${shots}waiting-phone.png` });
+  await shot(page, 'phone');
   const [above, shown] = [await line.boundingBox(), await refusal.boundingBox()];
   assert.ok(shown.y >= above.y + above.height && shown.y + shown.height <= 844, `the refusal is at ${shown.y}`);
   assert.deepEqual(await violations(page), []);
 
   await page.setViewportSize({ width: 1280, height: 800 });
-  await page.screenshot({ path: `${shots}waiting-desk.png` });
+  await shot(page, 'desk');
 
   await press('底图');
   for (const title of ['图一', '图二']) {
@@ -75,7 +74,7 @@ test('a waiting change is named after a reload, and shows when it is recorded', 
   await page.getByText('现在的底图 图一').waitFor();
   await press('启用');
   await page.getByText(/对比已经更新/).waitFor();
-  await page.screenshot({ path: `${shots}waiting-map.png` });
+  await shot(page, 'map');
   await press('启用');
   await page.getByRole('heading', { name: '图二' }).waitFor();
 

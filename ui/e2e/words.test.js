@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { createHash, randomUUID } from 'node:crypto';
 import { test } from 'node:test';
 import { violations } from './axe.js';
-import { inSmallCounty, narrow, onDuty, shot, wide } from './seats.js';
+import { inSmallCounty, narrow, onDuty, wide } from './seats.js';
+import { shot } from './shots.js';
 
 const ids = /\b(fire|other|hancun|xinzhuang|yongqing|p-[a-z0-9]{20})\b|名单外/;
 
