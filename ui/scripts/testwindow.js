@@ -6,5 +6,5 @@ if (window.usedByTests) throw new Error('test files share a window, and so their
 window.usedByTests = true;
 
 // Browsers have these, and jsdom lacks them.
-crypto.subtle = webcrypto.subtle;
-window.ReadableStream = ReadableStream;
+crypto.subtle ??= webcrypto.subtle;
+window.ReadableStream ??= ReadableStream;

@@ -300,8 +300,10 @@ const factsOf = ({ card, category, grade, place }: Facts): Facts => ({ card, cat
 
 /** Drills last. Calls for support first, then by grade, and within a grade orders first. */
 export function bySeverity(a: Ringing, b: Ringing): number {
-  return realFirst(a.frame, b.frame) || Number(Boolean(b.frame.support)) - Number(Boolean(a.frame.support)) || a.frame.grade - b.frame.grade || Number(Boolean(b.order)) - Number(Boolean(a.order));
+  return realFirst(a.frame, b.frame) || setFirst(a.frame.support, b.frame.support) || a.frame.grade - b.frame.grade || setFirst(a.order, b.order);
 }
+
+const setFirst = (a: unknown, b: unknown): number => (b ? 1 : 0) - (a ? 1 : 0);
 
 /** Inserts an alarm behind those of the same severity. */
 function insertBySeverity(all: Ringing[], r: Ringing): Ringing[] {
