@@ -50,26 +50,31 @@ func (p *Pusher) messageLocked(i *alerts.Incident, one *incident, s *subscriber,
 		if one.sent == nil {
 			one.sent = map[ntfy.Key]*sent{}
 		}
-		if one.sent[s.key] = had; !summoned {
+		one.sent[s.key] = had
+		if !summoned {
 			had.summons, had.alarm, had.title = "earlier", len(i.Waves) > 0, p.bell.NoticeOf(i).Title()
 		}
 	}
-	switch key := bell.Key(summons); {
-	case !again && summoned && key == had.summons && had.revision == bell.Revision(i):
+	key := bell.Key(summons)
+	newSummons := summoned && key != had.summons
+	sameSummons := summoned && key == had.summons && had.revision == bell.Revision(i)
+	resting, neverRung := s.resting != "", had.summons == ""
+	switch {
+	case sameSummons && !again:
 		return m, false
 	case !(source{p}).Admits(s.key):
 		return m, false // it has ended since the last refresh
-	case summoned && s.resting != "" && had.summons == "":
+	case summoned && resting && neverRung:
 		if !had.resting {
 			had.resting = true
 			p.report(i, s, summons, alerts.DeliveryUnreachable, s.resting)
 		}
 		return m, false
-	case summoned && (key != had.summons && s.resting == "" || key == had.summons && had.revision == bell.Revision(i)):
+	case sameSummons, newSummons && !resting:
 		m = p.summonsMessage(i, s, summons)
 		had.summons, had.alarm, had.title, had.revision = key, i.AlarmOpen(), p.bell.NoticeOf(i).Title(), bell.Revision(i)
 		p.report(i, s, summons, alerts.DeliverySent, "")
-	case had.summons == "":
+	case neverRung:
 		return m, false
 	default:
 		m = p.laterMessage(i, s, had)
@@ -92,7 +97,8 @@ func (p *Pusher) mayHaveHad(i *alerts.Incident, s *subscriber) bool {
 	}
 	_, answered := i.Answers[s.who.Person]
 	rules := p.bell.County.Rules()
-	return (answered || !i.AlarmOpen() && s.resting == "" && rules.OwedWave(i, s.who) > 0) && rules.ClassOf(s.who.Subject, i) != ""
+	calledEarlier := !i.AlarmOpen() && s.resting == "" && rules.OwedWave(i, s.who) > 0
+	return (answered || calledEarlier) && rules.ClassOf(s.who.Subject, i) != ""
 }
 
 func (p *Pusher) summonsMessage(i *alerts.Incident, s *subscriber, summons alerts.Summons) ntfy.Message {
@@ -115,7 +121,8 @@ func (p *Pusher) summonsMessage(i *alerts.Incident, s *subscriber, summons alert
 func (p *Pusher) laterMessage(i *alerts.Incident, s *subscriber, had *sent) (m ntfy.Message) {
 	target := i.MergeTarget(p.bell.View.Shown)
 	ending, answer := p.bell.EndingFor(i, s.who, had.alarm), target.Answers[s.who.Person]
-	if m.Priority = silent; answer.Coming() || ending == bell.Enough {
+	m.Priority = silent
+	if answer.Coming() || ending == bell.Enough {
 		m.Priority = popsUp
 	}
 	switch revision := bell.Revision(i); {

@@ -91,8 +91,9 @@ func sameBody(a, b alerts.Body) bool {
 // maxRepetitions bounds how often a station repeats one event. A box that may not hold the texts lacks them at every attempt.
 const maxRepetitions = 2
 
-// restoreTexts is called when somebody sends b again, which the event first has said already. If that event's texts are not
-// here, they may have been lost with the station that took them: b is then made as a repetition, which has them.
+// restoreTexts handles a client that sends an action again. first is the event of its first attempt, and b the action with its
+// texts. If this station lacks the texts of first, they may have been lost with the station that took them. It then submits b as
+// a repetition: an event that the record refuses as a duplicate, but whose texts stand in for the lost ones.
 func (d *Door) restoreTexts(ctx context.Context, in alerts.IncidentID, first alerts.Hash, b alerts.Body) {
 	i, known := d.view.Latest(in)
 	if !known || !d.attachments.MayBeLost(i, first) || d.repetitionsOf(i, first) >= maxRepetitions {
@@ -133,7 +134,7 @@ func (d *Door) makeRepetition(e alerts.Event, first alerts.Hash) (madeEvent, err
 		return madeEvent{}, err
 	}
 	i, r := d.wouldRefuse(e)
-	if r == nil && e.Kind == alerts.KindRaised {
+	if r == nil && e.Kind == alerts.KindRaised { // it would be judged before the first
 		e = d.signAfter(e, first)
 		i, r = d.wouldRefuse(e)
 	}
@@ -146,16 +147,21 @@ func (d *Door) makeRepetition(e alerts.Event, first alerts.Hash) (madeEvent, err
 	return d.putLocked(i, e, texts), nil
 }
 
-// maxSignings bounds signAfter: some tens of milliseconds, and about one alert in 30,000 needs more.
+// maxSignings bounds signAfter to some tens of milliseconds. About one alert in 30,000 needs more, and gets no repetition.
 const maxSignings = 256
 
-// signAfter signs e anew, a millisecond later each time, until its hash is greater than first. An alert names no predecessor, so
-// that two pending ones are judged in the order of their hashes, and a repetition must come second.
+// signAfter returns the repeated alert e with a hash that sorts after first, or unchanged if it finds none.
+//
+// An alert names no predecessor, so the record judges two pending alerts in the order of their hashes. If the repetition came
+// first, the original would be refused as the duplicate. The time is the only field that may vary, so each attempt adds a
+// millisecond to it.
 func (d *Door) signAfter(e alerts.Event, first alerts.Hash) alerts.Event {
+	later := e
 	for range maxSignings {
-		e.At = e.At.Add(time.Millisecond)
-		if next, err := d.identity.Sign(e); err == nil && bytes.Compare(next.ID[:], first[:]) > 0 {
-			return next
+		later.At = later.At.Add(time.Millisecond)
+		signed, err := d.identity.Sign(later)
+		if err == nil && bytes.Compare(signed.ID[:], first[:]) > 0 {
+			return signed
 		}
 	}
 	return e

@@ -164,9 +164,9 @@ func (v *View) HeadersWhere(want func(*alerts.IncidentHeader) bool) (out []alert
 	return out
 }
 
-// HeadersBefore returns the headers of at most most incidents, of all or of the open ones, that this station first saw
-// before another, the latest first; in empty: of the latest ones.
-func (v *View) HeadersBefore(in alerts.IncidentID, open bool, most int) (out []alerts.IncidentHeader) {
+// HeadersBefore returns one page of up to limit headers, the latest first. The page begins with the incident that this station saw
+// just before the incident in, or with the latest one if in is empty. If open is true, it leaves out closed incidents.
+func (v *View) HeadersBefore(in alerts.IncidentID, open bool, limit int) (out []alerts.IncidentHeader) {
 	v.mu.RLock()
 	defer v.mu.RUnlock()
 	tree := v.incidents.inOrder
@@ -177,7 +177,7 @@ func (v *View) HeadersBefore(in alerts.IncidentID, open bool, most int) (out []a
 		if e.id != in {
 			out = append(out, e.header())
 		}
-		return len(out) < most
+		return len(out) < limit
 	}
 	if from := v.incidents.entries[in]; from != nil {
 		tree.DescendLessOrEqual(from, take)
