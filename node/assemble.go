@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"hivemesh/cluster/trust"
+	"hivemesh/node/api"
 	"hivemesh/node/internal/admin"
 	"hivemesh/node/internal/archive"
 	"hivemesh/node/internal/attachments"
@@ -35,6 +36,7 @@ import (
 	"hivemesh/node/internal/silence"
 	"hivemesh/node/internal/status"
 	"hivemesh/node/internal/submit"
+	"hivemesh/node/internal/submit/intake"
 	"hivemesh/node/internal/tokens"
 	"hivemesh/node/internal/view"
 	"hivemesh/node/web"
@@ -114,6 +116,7 @@ func (n *Node) newRooms(env Environment) {
 		Identity: n.identity, Peer: peer, County: n.county, People: n.people, View: n.view, Attachments: n.attachments,
 		Durability: n.durability, Log: n.log,
 	})
+	n.intake = n.door.NewIntake(peer.Now)
 	n.maps = maps.New(maps.Config{Peer: peer, County: n.county, View: n.view, Door: n.door, Monitor: n.monitor})
 	n.phrases = phrases.New(phrases.Config{
 		Self: self.Station, Trusted: self.Kind.Trusted(), Loudspeaker: len(n.cfg.Notifiers.Loudspeaker) > 0,
@@ -136,7 +139,7 @@ func (n *Node) newBells(env Environment) {
 		PagesOf: n.phoneFinder().PagesOf,
 	})
 	n.pusher = push.New(push.Config{Peer: n.peer, Bell: b, Presence: n.presence, Monitor: n.monitor})
-	line := lifeline.New(b, n.log)
+	line := lifeline.New(b, n.intake, n.log)
 	n.notifier = notify.New(notify.Config{
 		Dir: n.cfg.Dir, Settings: n.cfg.Notifiers, Peer: n.peer, Bell: b, Presence: n.presence, Monitor: n.monitor,
 		OpenModem: env.Modem, OnCall: line.Ring, OnText: line.Text, Phrases: n.phrases.For,
@@ -147,7 +150,7 @@ func (n *Node) newBells(env Environment) {
 func (n *Node) newInputs() {
 	n.inputs = inputs.New(inputs.Config{
 		Self: n.identity.Who, Dir: n.cfg.Dir, Peer: n.peer, Keyring: n.keyring, County: n.county, People: n.people, View: n.view,
-		Archive: n.archive, Door: n.door, Monitor: n.monitor,
+		Archive: n.archive, Door: n.door, Intake: n.intake, Monitor: n.monitor,
 
 		LAN: n.lan.URL,
 
@@ -230,7 +233,17 @@ type rooms struct {
 	*admin.Office
 	*tokens.Signer
 	*status.Reporter
+
+	intake intake.Intake
 }
+
+// Package web looks for these methods beyond its Station, and would do without them silently.
+var _ interface {
+	Intake() intake.Intake
+	AwaitInForce(context.Context, api.Submitted, time.Duration) (api.Kept, error)
+} = rooms{}
+
+func (r rooms) Intake() intake.Intake { return r.intake }
 
 // newWeb makes the API and the screens. Nobody can reach them before serve.
 func (n *Node) newWeb() {
@@ -244,6 +257,7 @@ func (n *Node) newWeb() {
 			Self: n.identity.Who, Version: Version(), Records: n.peer, Peer: n.peer, Keyring: n.keyring, Keys: n.keys, County: n.county,
 			View: n.view, Certs: n.certs, Server: n.server, Monitor: n.monitor, Health: n.health.Own,
 		}),
+		n.intake,
 	}
 	n.station, n.configChanges = all, all
 	cfg := web.Config{
@@ -253,7 +267,6 @@ func (n *Node) newWeb() {
 		Phrases:  n.phrases,
 		Upgrades: n.rollout,
 		Planned:  n.county.Planned, Named: n.people.Named, CountyTitle: n.county.Title(),
-		CatchUp: n.county.CatchUp,
 	}
 	stations := lists.Stations{County: n.county, Office: all.Office, Door: n.door}
 	cfg.StationList, cfg.Pairing = stations, n.pairing

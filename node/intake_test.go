@@ -14,11 +14,6 @@ import (
 	"hivemesh/node/internal/submit/intake"
 )
 
-// clockedStation is an intake.Station.
-type clockedStation struct{ *Node }
-
-func (s clockedStation) Now() time.Time { return s.peer.Now() }
-
 // A way in without HTTP, such as a telephone or a button, raises the same alert and is refused for the same people.
 func TestAReportNeedsNoHTTP(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
@@ -50,7 +45,7 @@ func TestAReportNeedsNoHTTP(t *testing.T) {
 
 			p, _ := n.Person(c.who)
 			by := alerts.Subject{Person: p.ID, Roles: p.Roles, Station: n.identity.Station, Kind: n.identity.Kind}
-			taken, err := intake.New(clockedStation{n}).Raise(m.t.Context(), by, id, intake.Report{
+			taken, err := n.intake.Raise(m.t.Context(), by, id, intake.Report{
 				Category: "fire", Grade: c.grade, Place: &alerts.Place{Grid: "xinzhuang", Words: "村西头"}, Note: "柴垛着火", Called: api.Called110{Yes: true},
 			})
 

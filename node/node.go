@@ -41,6 +41,7 @@ import (
 	"hivemesh/node/internal/rollout"
 	"hivemesh/node/internal/scheduler"
 	"hivemesh/node/internal/submit"
+	"hivemesh/node/internal/submit/intake"
 	"hivemesh/node/internal/view"
 	"hivemesh/node/web"
 )
@@ -75,6 +76,7 @@ type Node struct {
 	archive     *archive.Archive
 	attachments *attachments.Store
 	door        *submit.Door
+	intake      intake.Intake
 	maps        *maps.Keeper
 	phrases     *phrases.Library
 	rollout     *rollout.Keeper

@@ -56,8 +56,8 @@ func (n *Node) clusterEvents() cluster.Events {
 		Pending:  n.onPending,
 		Recorded: n.onRecorded,
 		Confirmed: func(e alerts.Event, d pending.Confirmation) {
-			n.door.Recorded(alerts.Entry{Event: e, Index: d.Index, Verdict: alerts.Verdict{Code: d.Code}})
 			n.view.MarkDirty(e.Cell, e.Incident, e.Priority())
+			n.door.Recorded(alerts.Entry{Event: e, Index: d.Index, Verdict: alerts.Verdict{Code: d.Code}})
 		},
 		Opened: func(cell alerts.CellID) {
 			n.readDesks(cell)

@@ -58,7 +58,8 @@ var allowedImports = map[string][]string{
 	"node/client":           {"alerts", "node/api"},
 	"node/web": {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/roads", "node/internal/losses", "node/internal/submit/intake", "node/sheet", "node/textfile",
 		"node/notifiers/ntfy", "node/web/internal/bulletin", "node/web/internal/disclose", "node/web/internal/joined", "node/web/internal/live", "node/web/internal/patch", "node/web/internal/session", "node/web/internal/strict",
-		"node/release", "node/internal/ruleoffers", "node/internal/rulesform", "node/internal/territoryfile", "node/basemap/pmtiles", "node/basemap/sectors", "node/internal/inputs/plainhttp"},
+		"node/release", "node/internal/ruleoffers", "node/internal/rulesform", "node/internal/territoryfile", "node/basemap/pmtiles", "node/basemap/sectors", "node/internal/inputs/plainhttp",
+		"node/internal/audience", "node/internal/personchange"},
 	"node": slices.Concat(rooms, belowRooms, []string{"node/internal/demophone", "node/internal/unpaired", "node/web", "ui"}),
 
 	"node/internal/acme":          {"cluster/disk", "node/textfile"},
@@ -101,11 +102,13 @@ var allowedImports = map[string][]string{
 	"node/web/internal/joined":   {"alerts", "node/api", "node/access"},
 	"node/web/internal/bulletin": {"alerts", "node/api"},
 	"node/web/internal/disclose": {"alerts", "node/api"},
-	"node/web/internal/session":  {"alerts", "node/api", "node/access", "node/web/internal/strict"},
+	"node/web/internal/session":  {"alerts", "node/api", "node/access", "node/internal/audience", "node/web/internal/strict"},
 	"node/web/internal/live": {"alerts", "node/api", "node/access", "node/basemap/roads",
 		"node/web/internal/disclose", "node/web/internal/patch", "node/web/internal/session", "node/web/internal/strict"},
 
 	"node/internal/submit/intake": {"alerts", "node/api"},
+	"node/internal/audience":      {"alerts", "node/api"},
+	"node/internal/personchange":  {"alerts", "node/api"},
 
 	"node/month":       {"alerts", "node/api", "node/client", "node/textfile"},
 	"node/sim/history": {"alerts"},

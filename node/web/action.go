@@ -124,7 +124,7 @@ func (s *actionServer) act(ctx context.Context, c *call, in *actionInput) (*subm
 	if err != nil {
 		return nil, err
 	}
-	s.tracker.TrackEvent(t, c.who.Person)
+	s.tracker.track(t, c.who.Person)
 	if b, ok := body.(*alerts.Corrected); ok && !t.Again {
 		now := alerts.Raised{Category: cmp.Or(b.Category, i.Raised.Category), Place: *cmp.Or(b.Place, &i.Raised.Place)}
 		s.intake.AddStreet(ctx, t.Incident, d.ID, i.RaisedBy, now)
@@ -132,7 +132,7 @@ func (s *actionServer) act(ctx context.Context, c *call, in *actionInput) (*subm
 	if described != nil {
 		_, _ = s.tracked.Do(ctx, c.who.Subject, t.Incident, d.ID+"/described", nil, described) // the action stands without it
 	}
-	return respond(ctx, s.tracker, in.Prefer, t)
+	return s.tracker.respond(ctx, c, in.Prefer, t)
 }
 
 // isRepeated reports whether the incident already has the event of this action.

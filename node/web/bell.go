@@ -47,12 +47,8 @@ var (
 	testRingRate = session.Rate{PerSecond: 1. / 60, Burst: 10}
 )
 
-const (
-	// bellChangeTries limits how often a change is made again because another change of the register was recorded first.
-	bellChangeTries = 4
-	// bellChangePoll limits one wait for the record: a refusal that came before the wait began does not end it.
-	bellChangePoll = time.Second
-)
+// bellChangeTries limits how often a change is made again because another change of the register was recorded first.
+const bellChangeTries = 4
 
 // bellServer shows and changes how a person's telephone is rung.
 type bellServer struct {
@@ -201,33 +197,15 @@ func (s *bellServer) change(ctx context.Context, station alerts.Subject, change 
 			s.attempts.refund(use)
 			return changeProblem(err)
 		}
-		err = s.awaitInUse(ctx, taken)
-		if refused := (*api.Refusal)(nil); !errors.As(err, &refused) || refused.Code != alerts.Stale || try == bellChangeTries {
-			return err
-		}
-	}
-}
-
-// awaitInUse waits until a change of a register is recorded, and puts it to use.
-func (s *bellServer) awaitInUse(ctx context.Context, t api.Submitted) error {
-	for !t.Kept.Recorded {
-		if ctx.Err() != nil {
+		kept, err := s.tracker.await(ctx, taken, maxWait)
+		if !kept.Recorded && err == nil {
 			return api.NewProblem(http.StatusServiceUnavailable, "not_recorded", "the change is not recorded yet, and may still take effect",
 				"try again when more stations are connected")
 		}
-		kept, refusal := s.tracker.Await(ctx, t.Event, bellChangePoll)
-		if refusal != nil {
-			return refusal
-		}
-		if kept != nil {
-			t.Kept = *kept
+		if kept.Refused != alerts.Stale || try == bellChangeTries {
+			return err
 		}
 	}
-	if t.Kept.Refused != "" {
-		return &api.Refusal{Event: t.Event, Incident: t.Incident, Code: t.Kept.Refused, Reason: "the record did not take the change"}
-	}
-	s.registry.UsePeople()
-	return nil
 }
 
 func bellOf(c alerts.Contact) alerts.Bell {

@@ -244,7 +244,7 @@ func TestABellMovesWithItsPersonAndIsShownAsHeld(t *testing.T) {
 // contestedRecord takes changes as pending, and answers for each with the next outcome; nil: it is never recorded.
 type contestedRecord struct {
 	PeopleRegistry
-	eventTracker
+	writePath
 	outcomes []*api.Kept
 	tries    int
 }
@@ -254,9 +254,15 @@ func (r *contestedRecord) ChangePeople(context.Context, alerts.Subject, string, 
 	return api.Submitted{Kept: api.Kept{Here: true}}, nil
 }
 
-func (r *contestedRecord) Await(_ context.Context, _ alerts.Hash, wait time.Duration) (*api.Kept, *api.Refusal) {
-	time.Sleep(wait)
-	return r.outcomes[r.tries-1], nil
+func (r *contestedRecord) AwaitInForce(_ context.Context, t api.Submitted, _ time.Duration) (api.Kept, error) {
+	switch kept := r.outcomes[r.tries-1]; {
+	case kept == nil:
+		return t.Kept, nil
+	case kept.Refused != "":
+		return *kept, &api.Refusal{Code: kept.Refused}
+	default:
+		return *kept, nil
+	}
 }
 
 func TestAChangeThatAnotherPostOvertakesIsMadeAgain(t *testing.T) {
@@ -265,7 +271,7 @@ func TestAChangeThatAnotherPostOvertakesIsMadeAgain(t *testing.T) {
 		withBells(t, func(t *testing.T, v *town) {
 			post := v.at("hancun-post")
 			record := &contestedRecord{PeopleRegistry: post, outcomes: outcomes}
-			s := newBellServer(&parts{county: post, registry: record, tracker: record, attempts: newAttemptLimits()})
+			s := newBellServer(&parts{county: post, registry: record, tracker: eventTracker{station: record, closed: t.Context()}, attempts: newAttemptLimits()})
 			got := ""
 			if err := s.change(t.Context(), alerts.Subject{}, api.PersonChange{ID: "volunteer"}, nil); err != nil {
 				got = problemOf(err).Code

@@ -141,8 +141,8 @@ func (s *bulletinServer) post(ctx context.Context, c *call, in *noticeInput) (*s
 	if err != nil {
 		return nil, err
 	}
-	s.tracker.TrackEvent(t, who.Person)
-	return respond(ctx, s.tracker, in.Prefer, t)
+	s.tracker.track(t, who.Person)
+	return s.tracker.respond(ctx, c, in.Prefer, t)
 }
 
 // checkNotice refuses a notice before its first event is made. One that is sent again is not refused for its own first attempt.
@@ -181,8 +181,8 @@ func (s *bulletinServer) withdraw(ctx context.Context, c *call, in *withdrawalIn
 	if err != nil {
 		return nil, err
 	}
-	s.tracker.TrackEvent(t, who.Person)
-	return respond(ctx, s.tracker, in.Prefer, t)
+	s.tracker.track(t, who.Person)
+	return s.tracker.respond(ctx, c, in.Prefer, t)
 }
 
 // checkAnswer refuses an answer from somebody of another village, and whatever else would close a proposal.

@@ -79,12 +79,7 @@ func (s *configServer) setConfig(ctx context.Context, c *call, in *setConfigInpu
 	if err != nil {
 		return nil, err
 	}
-	s.tracker.TrackEvent(t, c.who.Person)
-	out, err := respond(ctx, s.tracker, in.Prefer, t)
-	if out != nil {
-		out.Location = at
-	}
-	return out, err
+	return s.tracker.respondAt(ctx, c, in.Prefer, at, t)
 }
 
 type configOutput struct{ Body api.ConfigView }

@@ -118,10 +118,5 @@ func (s changeServer) undo(ctx context.Context, c *call, in *undoInput) (*submit
 	if err != nil {
 		return nil, undoProblem(err)
 	}
-	s.tracker.TrackEvent(t, c.who.Person)
-	out, err := respond(ctx, s.tracker, in.Prefer, t)
-	if out != nil {
-		out.Location = "/v1/changes"
-	}
-	return out, err
+	return s.tracker.respondAt(ctx, c, in.Prefer, "/v1/changes", t)
 }

@@ -6,12 +6,16 @@ import (
 	"net/http"
 	"strings"
 	"sync"
+	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
 	"hivemesh/node/web/internal/session"
 )
+
+// passwordWait is how long setting a password may wait until it is recorded. A cell on slow links needs seconds to elect a leader.
+const passwordWait = 15 * time.Second
 
 // enrolLogin sets a login and password and opens a session.
 func (s *enrolServer) enrolLogin(ctx context.Context, c *call, i access.Invitation, in *enrolInput) (*sessionOutput, error) {
@@ -39,7 +43,8 @@ func (s *enrolServer) enrolLogin(ctx context.Context, c *call, i access.Invitati
 		return nil, err
 	}
 	station := alerts.Subject{Station: self.ID, Kind: self.Kind}
-	if _, err := s.registers.change(ctx, station, "", i.ID, home, change, f.PassOver); err != nil {
+	taken, err := s.registers.submit(ctx, station, i.ID, home, f.PassOver, change)
+	if err != nil {
 		return nil, err
 	}
 	_, err = s.access.Invitations.Redeem(i, by, s.now())
@@ -47,8 +52,9 @@ func (s *enrolServer) enrolLogin(ctx context.Context, c *call, i access.Invitati
 		return nil, invitationNotFound()
 	}
 	logNotSaved(s.log, err)
-	if err := s.passwords.awaitPassword(ctx, change.ID, *change.Password); err != nil {
-		return nil, err
+	if kept, _ := s.registers.tracker.await(ctx, taken, passwordWait); !kept.Counts() {
+		return nil, api.NewProblem(http.StatusServiceUnavailable, "not_in_force", "the password is stored here, but not recorded yet: too few stations are connected",
+			"sign in with it once they are; you need not set it again")
 	}
 	opened, err := s.starter.startSession(c, session.DeskClaims(alerts.Secret{ID: change.ID, Password: *change.Password}, api.AuthPassword))
 	if err != nil {

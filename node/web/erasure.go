@@ -59,8 +59,8 @@ func (s *auditServer) eraseTexts(ctx context.Context, c *call, in *eraseInput) (
 	if err != nil {
 		return nil, erasureProblem(err)
 	}
-	s.tracker.TrackEvent(t, c.who.Person)
-	kept, err := respond(ctx, s.tracker, in.Prefer, t)
+	s.tracker.track(t, c.who.Person)
+	kept, err := s.tracker.respond(ctx, c, in.Prefer, t)
 	if err != nil {
 		return nil, err
 	}

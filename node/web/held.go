@@ -106,7 +106,8 @@ func (s *heldServer) showHeld(ctx context.Context, c *call, in *invitationCodeIn
 	if !ok {
 		return nil, invitationNotFound()
 	}
-	who := &session.Principal{Subject: alerts.Subject{Person: p.ID, Station: s.members.Self().ID}, HomeStation: p.Home}
+	who := &session.Principal{HomeStation: p.Home}
+	who.Person, who.Station = p.ID, s.members.Self().ID
 	// Somebody else may have come by the code: the person finds this in the list of who opened his entry.
 	s.recorder.recordRead(who.Subject, alerts.EntryRead{Person: p.ID, Why: alerts.ReadRequested})
 	return s.heldBy(ctx, who, true)

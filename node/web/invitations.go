@@ -10,6 +10,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/audience"
 	"hivemesh/node/web/internal/joined"
 	"hivemesh/node/web/internal/session"
 )
@@ -111,8 +112,7 @@ func (inv *invitations) stillStands(i access.Invitation) bool {
 		return alerts.PublicSide(p.Roles)
 	}
 	maker, _ := inv.county.Person(i.By) // nobody, for one that an older program's kiosk gave for a telephone number
-	as := alerts.Subject{Person: maker.ID, Roles: maker.Roles, Home: maker.Home, Grids: maker.Grids, Bounds: maker.Bounds}
-	return alerts.MayInvite(as, maker.Home, p)
+	return alerts.MayInvite(audience.Person(maker).Subject, maker.Home, p)
 }
 
 // mayInvite refuses invitations that the asker, or this station, may not issue.

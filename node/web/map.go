@@ -211,12 +211,11 @@ func (s *mapServer) setMap(ctx context.Context, c *call, in *setMapInput) (*setM
 	if err != nil {
 		return nil, mapProblem(err)
 	}
-	s.tracker.TrackEvent(t, c.who.Person)
-	kept, err := respond(ctx, s.tracker, in.Prefer, t)
+	kept, err := s.tracker.respondAt(ctx, c, in.Prefer, mapPath, t)
 	if err != nil {
 		return nil, err
 	}
-	out := &setMapOutput{Applied: kept.Applied, Location: mapPath}
+	out := &setMapOutput{Applied: kept.Applied, Location: kept.Location}
 	out.Body.Submitted, out.Body.Imported = kept.Body, imported
 	return out, nil
 }
@@ -291,12 +290,7 @@ func (s *mapServer) removeMap(ctx context.Context, c *call, in *removeMapInput) 
 	if err != nil {
 		return nil, err
 	}
-	s.tracker.TrackEvent(t, c.who.Person)
-	out, err := respond(ctx, s.tracker, in.Prefer, t)
-	if out != nil {
-		out.Location = mapPath
-	}
-	return out, err
+	return s.tracker.respondAt(ctx, c, in.Prefer, mapPath, t)
 }
 
 // aboutMaps rewords an error of mayChangePeople: the same people may change maps.

@@ -65,10 +65,5 @@ func (s *mapServer) confirmMap(ctx context.Context, c *call, in *confirmMapInput
 	if err != nil {
 		return nil, mapProblem(err)
 	}
-	s.tracker.TrackEvent(t, c.who.Person)
-	out, err := respond(ctx, s.tracker, in.Prefer, t)
-	if out != nil {
-		out.Location = mapPath
-	}
-	return out, err
+	return s.tracker.respondAt(ctx, c, in.Prefer, mapPath, t)
 }

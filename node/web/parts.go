@@ -1,6 +1,7 @@
 package web
 
 import (
+	"context"
 	"io/fs"
 	"net/http"
 	"sync"
@@ -86,11 +87,12 @@ type parts struct {
 }
 
 // buildShared builds what several servers use, each after what it needs.
-func (p *parts) buildShared(hub *live.Hub, catchUp func()) {
-	p.tracker, p.sockets, p.watchBriefly, p.upgrade = catchingUp{hub, catchUp}, hub, hub.WatchBriefly, hub.Upgrade
+func (p *parts) buildShared(closed context.Context, hub *live.Hub, station writePath) {
+	p.tracker = eventTracker{hub.TrackEvent, station, closed}
+	p.sockets, p.watchBriefly, p.upgrade = hub, hub.WatchBriefly, hub.Upgrade
 	p.problems, p.files = newProblemLog(p), &staticFiles{}
 	p.tracked = trackedSubmitter{p.submitter, p.tracker, p.problems}
-	p.intake = intake.New(intakeStation{p.members, p.county, p.tracked, p.now}).WithStreets(func() []alerts.Person { return p.county.People() })
+	p.intake = station.Intake().Through(p.tracked)
 	p.decisions, p.recorder, p.registers = newDecisions(p), newReadRecorder(p), newRegisterWriter(p)
 	p.phoneDirectory, p.cards, p.starter, p.keys = newPhoneDirectory(p), newCardIssuer(p), newSessionStarter(p), newSecurityKeys(p)
 	p.passwords, p.invitations = newPasswords(p), newInvitations(p)

@@ -132,13 +132,6 @@ func wrongPassword() *api.Problem {
 		"check both; an admin can send you an invitation to set a new password").At("body")
 }
 
-const (
-	// passwordWait is how long setting a password may wait until it is recorded. A cell on slow links needs seconds to
-	// elect a leader.
-	passwordWait = 15 * time.Second
-	passwordPoll = 50 * time.Millisecond
-)
-
 // newPassword checks a new password and adds its hash to the change.
 func (pw *passwords) newPassword(ctx context.Context, change *api.PersonChange, password string, known ...string) error {
 	contact, _ := pw.registry.Contact(change.ID)
@@ -152,25 +145,4 @@ func (pw *passwords) newPassword(ctx context.Context, change *api.PersonChange, 
 	hash, err := pw.access.Passwords.Hash(ctx, password)
 	change.Password = &hash
 	return err
-}
-
-// awaitPassword waits until this station accepts the person's new password.
-func (pw *passwords) awaitPassword(ctx context.Context, who alerts.PersonID, hash string) error {
-	late := time.NewTimer(passwordWait)
-	defer late.Stop()
-	look := time.NewTicker(passwordPoll)
-	defer look.Stop()
-	for {
-		if secret, ok := pw.registry.CredentialsOf(who); ok && secret.Password == hash {
-			return nil
-		}
-		select {
-		case <-look.C:
-		case <-late.C:
-			return api.NewProblem(http.StatusServiceUnavailable, "not_in_force", "the password is stored here, but not recorded yet: too few stations are connected",
-				"sign in with it once they are; you need not set it again")
-		case <-ctx.Done():
-			return ctx.Err()
-		}
-	}
 }

@@ -50,11 +50,11 @@ func (s *registerServer) changeStationPeople(ctx context.Context, c *call, in *c
 		seen[f.Person] = true
 		changes[k] = api.PersonChange{ID: f.Person, Name: f.Name, Phone: f.Phone, Grants: f.Grants, Skills: f.Skills}
 	}
-	t, err := s.registry.ChangePeople(ctx, c.who.Subject, b.ID, in.Station, changes, b.PassOver...)
+	t, err := s.registers.submit(ctx, c.who.Subject, b.ID, in.Station, b.PassOver, changes...)
 	if err != nil {
-		return nil, changeProblem(err)
+		return nil, err
 	}
-	out, err := s.registers.respondPeople(ctx, in.Prefer, t)
+	out, err := s.registers.tracker.respond(ctx, c, in.Prefer, t)
 	if out != nil {
 		out.Location = "/v1/people"
 	}

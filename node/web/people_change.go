@@ -81,7 +81,7 @@ func (s *registerServer) addPerson(ctx context.Context, c *call, in *addPersonIn
 		return nil, err
 	}
 	change := api.PersonChange{ID: id, Name: &b.Name, Phone: &b.Phone, Grants: &b.Grants, Skills: &b.Skills, Lifeline: trimmed(&b.Lifeline)}
-	return s.registers.change(ctx, c.who.Subject, in.Prefer, b.ID, b.Home, change, b.PassOver)
+	return s.registers.change(ctx, c, c.who.Subject, in.Prefer, b.ID, b.Home, change, b.PassOver)
 }
 
 // mayChangePeople refuses everybody except admins at police posts and centres.
@@ -124,9 +124,9 @@ func (s *registerServer) changePerson(ctx context.Context, c *call, in *changePe
 	change := api.PersonChange{ID: p.ID, Version: b.Version, Remove: b.Remove, ForGood: b.Remove, Name: b.Name, Phone: b.Phone, Grants: b.Grants, Skills: b.Skills, Login: b.Login, Keys: clearKeys(b.DropKeys)}
 	change.Lifeline = trimmed(b.Lifeline)
 	if b.Home != "" && b.Home != p.Home && !b.Remove {
-		return s.registers.moveToStation(ctx, c.who.Subject, in.Prefer, b.ID, p, b.Home, change, b.PassOver)
+		return s.registers.moveToStation(ctx, c, in.Prefer, b.ID, p, b.Home, change, b.PassOver)
 	}
-	return s.registers.change(ctx, c.who.Subject, in.Prefer, b.ID, p.Home, change, b.PassOver)
+	return s.registers.change(ctx, c, c.who.Subject, in.Prefer, b.ID, p.Home, change, b.PassOver)
 }
 
 func trimmed(text *string) *string {
@@ -172,7 +172,7 @@ func (s *registerServer) changeOwnLogin(ctx context.Context, c *call, in *change
 			return nil, err
 		}
 	}
-	return s.registers.change(ctx, alerts.Subject{Station: w.Station, Kind: w.Kind}, in.Prefer, b.ID, w.HomeStation, change, b.PassOver)
+	return s.registers.change(ctx, c, alerts.Subject{Station: w.Station, Kind: w.Kind}, in.Prefer, b.ID, w.HomeStation, change, b.PassOver)
 }
 
 type endAccessInput struct {
@@ -209,7 +209,7 @@ func (s *registerServer) endAccess(ctx context.Context, c *call, in *endAccessIn
 	if b.Device == "" {
 		logNotSaved(s.log, s.access.Invitations.Revoke(in.Person))
 	}
-	return s.registers.changed(ctx, in.Prefer, taken, in.Person)
+	return s.registers.changed(ctx, c, in.Prefer, taken, in.Person)
 }
 
 func (s *registerServer) invitePerson(_ context.Context, c *call, in *personPath) (*invitationOutput, error) {

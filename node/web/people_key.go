@@ -88,5 +88,5 @@ func (s *registerServer) addKey(ctx context.Context, c *call, in *addKeyInput) (
 	}
 	keys := append(slices.Clone(secret.Keys), key)
 	station := alerts.Subject{Station: c.who.Station, Kind: c.who.Kind}
-	return s.registers.change(ctx, station, in.Prefer, b.ID, c.who.HomeStation, api.PersonChange{ID: in.Person, Keys: &keys}, nil)
+	return s.registers.change(ctx, c, station, in.Prefer, b.ID, c.who.HomeStation, api.PersonChange{ID: in.Person, Keys: &keys}, nil)
 }

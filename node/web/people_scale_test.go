@@ -54,7 +54,7 @@ func serverOfPeople(n int) (s *peopleServer, some []string) {
 func BenchmarkPeople(b *testing.B) {
 	usual, ids := serverOfPeople(50_000)
 	large, _ := serverOfPeople(500_000)
-	c := &call{who: &session.Principal{Subject: alerts.Subject{Roles: []alerts.Role{alerts.Dispatcher}}}}
+	c := &call{who: &session.Principal{Listener: alerts.Listener{Subject: alerts.Subject{Roles: []alerts.Role{alerts.Dispatcher}}}}}
 	for name, ask := range map[string]func(*peopleServer) (any, error){
 		"whole list": func(s *peopleServer) (any, error) { return s.people(b.Context(), c, nil) },
 		"60 names":   func(s *peopleServer) (any, error) { return s.names(b.Context(), c, &namesInput{ids}) },

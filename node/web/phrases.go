@@ -145,12 +145,7 @@ func (s *phraseServer) change(ctx context.Context, c *call, prefer string, submi
 	if err != nil {
 		return nil, phraseProblem(err)
 	}
-	s.tracker.TrackEvent(t, c.who.Person)
-	out, err := respond(ctx, s.tracker, prefer, t)
-	if out != nil {
-		out.Location = phrasesPath
-	}
-	return out, err
+	return s.tracker.respondAt(ctx, c, prefer, phrasesPath, t)
 }
 
 func phraseProblem(err error) error {

@@ -67,7 +67,7 @@ func (s *raiseServer) raise(ctx context.Context, c *call, in *raiseInput) (_ *su
 	if err != nil {
 		return nil, err
 	}
-	out, err := respond(ctx, s.tracker, in.Prefer, t)
+	out, err := s.tracker.respond(ctx, c, in.Prefer, t)
 	if err == nil {
 		out.Timing = "total;dur=" + strconv.FormatFloat(time.Since(c.arrived).Seconds()*1000, 'f', 1, 64)
 	}
@@ -87,17 +87,6 @@ func (s *raiseServer) reportOf(in *raiseInput) intake.Report {
 	return r
 }
 
-// intakeStation is the station as the intake sees it.
-type intakeStation struct {
-	Members
-	County
-	trackedSubmitter
-	now func() time.Time
-}
-
-// Now implements intake.Station.
-func (s intakeStation) Now() time.Time { return s.now() }
-
 // trackedSubmitter has the maker of each event told how it is stored.
 type trackedSubmitter struct {
 	submitter Submitter
@@ -109,7 +98,7 @@ type trackedSubmitter struct {
 func (s trackedSubmitter) Raise(ctx context.Context, by alerts.Subject, clientID string, r alerts.Raised) (api.Submitted, error) {
 	t, err := s.submitter.Raise(ctx, by, clientID, r)
 	if err == nil {
-		s.tracker.TrackEvent(t, by.Person)
+		s.tracker.track(t, by.Person)
 	}
 	return t, err
 }
@@ -121,6 +110,6 @@ func (s trackedSubmitter) Do(ctx context.Context, by alerts.Subject, in alerts.I
 		s.problems.record(problemOf(err), err)
 		return t, err
 	}
-	s.tracker.TrackEvent(t, by.Person)
+	s.tracker.track(t, by.Person)
 	return t, nil
 }

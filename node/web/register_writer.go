@@ -8,6 +8,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/personchange"
 )
 
 // registerWriter changes the registers of people, and answers how the change is stored.
@@ -21,12 +22,22 @@ func newRegisterWriter(p *parts) *registerWriter {
 	return &registerWriter{homes: p.homes, registry: p.registry, tracker: p.tracker}
 }
 
-func (w *registerWriter) change(ctx context.Context, by alerts.Subject, prefer, id string, home alerts.StationID, change api.PersonChange, passOver []alerts.StationID) (*personChangeOutput, error) {
-	taken, err := w.registry.ChangePeople(ctx, by, id, home, []api.PersonChange{change}, passOver...)
+// submit writes the next version of a register. Its error is a problem.
+func (w *registerWriter) submit(ctx context.Context, by alerts.Subject, id string, home alerts.StationID, passOver []alerts.StationID, changes ...api.PersonChange) (api.Submitted, error) {
+	taken, err := w.registry.ChangePeople(ctx, by, id, home, changes, passOver...)
 	if err != nil {
-		return nil, changeProblem(err)
+		return taken, changeProblem(err)
 	}
-	return w.changed(ctx, prefer, taken, change.ID)
+	return taken, nil
+}
+
+// change changes one person, and responds.
+func (w *registerWriter) change(ctx context.Context, c *call, by alerts.Subject, prefer, id string, home alerts.StationID, change api.PersonChange, passOver []alerts.StationID) (*personChangeOutput, error) {
+	taken, err := w.submit(ctx, by, id, home, passOver, change)
+	if err != nil {
+		return nil, err
+	}
+	return w.changed(ctx, c, prefer, taken, change.ID)
 }
 
 // changeProblem is the problem for a change that was not made. Errors that are not the request's fault mean that too
@@ -57,8 +68,8 @@ func changeProblem(err error) error {
 }
 
 // changed responds to a change of one person.
-func (w *registerWriter) changed(ctx context.Context, prefer string, t api.Submitted, who alerts.PersonID) (*personChangeOutput, error) {
-	kept, err := w.respondPeople(ctx, prefer, t)
+func (w *registerWriter) changed(ctx context.Context, c *call, prefer string, t api.Submitted, who alerts.PersonID) (*personChangeOutput, error) {
+	kept, err := w.tracker.respond(ctx, c, prefer, t)
 	if err != nil {
 		return nil, err
 	}
@@ -67,50 +78,18 @@ func (w *registerWriter) changed(ctx context.Context, prefer string, t api.Submi
 	return out, nil
 }
 
-// respondPeople is respond for changes of people: once a client is told that the change is recorded, its next request
-// sees it.
-func (w *registerWriter) respondPeople(ctx context.Context, prefer string, t api.Submitted) (*submittedOutput, error) {
-	out, err := respond(ctx, w.tracker, prefer, t)
-	if out != nil && out.Body.Kept.Recorded {
-		w.registry.UsePeople()
-	}
-	return out, err
-}
-
-// moveToStation moves a person between registers. It adds the person to the new one first, so that access is never
-// lost.
-func (w *registerWriter) moveToStation(ctx context.Context, by alerts.Subject, prefer, id string, p alerts.Person, to alerts.StationID, change api.PersonChange, passOver []alerts.StationID) (*personChangeOutput, error) {
+// moveToStation moves a person between registers.
+func (w *registerWriter) moveToStation(ctx context.Context, c *call, prefer, id string, p alerts.Person, to alerts.StationID, change api.PersonChange, passOver []alerts.StationID) (*personChangeOutput, error) {
 	if err := w.homes.check(to); err != nil {
 		return nil, err
 	}
-	contact, _ := w.registry.Contact(p.ID)
-	secret, _ := w.registry.CredentialsOf(p.ID)
-	grants := w.registry.Grants(p.ID)
-	keepUnlessSet(&change.Name, contact.Name)
-	keepUnlessSet(&change.Phone, contact.Phone)
-	keepUnlessSet(&change.Grants, grants)
-	keepUnlessSet(&change.Skills, p.Skills)
-	keepUnlessSet(&change.Login, secret.Login)
-	keepUnlessSet(&change.Password, secret.Password)
-	keepUnlessSet(&change.Keys, secret.Keys)
-	if b := contact.Bell; b != nil {
-		keepUnlessSet(&change.Rest, b.Rest)
-		keepUnlessSet(&change.Lifeline, b.Lifeline)
-		keepUnlessSet(&change.AddPush, b.Push)
-	}
-	out, err := w.change(ctx, by, prefer, id, to, change, passOver)
+	arrive, leave := personchange.Move(w.registry, p, change)
+	out, err := w.change(ctx, c, c.who.Subject, prefer, id, to, arrive, passOver)
 	if err != nil {
 		return nil, err
 	}
-	_, err = w.change(ctx, by, prefer, id+".from", p.Home, api.PersonChange{ID: p.ID, Remove: true}, passOver)
+	_, err = w.change(ctx, c, c.who.Subject, prefer, id+".from", p.Home, leave, passOver)
 	return out, err
-}
-
-// keepUnlessSet sets a field of a change to the current value, unless it is changed.
-func keepUnlessSet[T any](field **T, was T) {
-	if *field == nil {
-		*field = &was
-	}
 }
 
 func lastAdmin() *api.Problem {

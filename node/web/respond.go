@@ -22,40 +22,50 @@ type submittedOutput struct {
 	Body     api.Submitted
 }
 
-// eventTracker follows an event until it is recorded or refused.
-type eventTracker interface {
-	// TrackEvent has the maker's devices told how the event is stored.
-	TrackEvent(t api.Submitted, maker alerts.PersonID)
-	Await(ctx context.Context, event alerts.Hash, wait time.Duration) (*api.Kept, *api.Refusal)
+// eventTracker follows the events that requests make until they are in force or refused.
+type eventTracker struct {
+	track   func(t api.Submitted, maker alerts.PersonID) // has the maker's devices told how the event is stored
+	station writePath
+	closed  context.Context // ends when the server closes
 }
 
-// catchingUp answers only when the rules, territory or stations that an event has set are in force at this station.
-type catchingUp struct {
-	eventTracker
-	catchUp func()
+// await is AwaitInForce of the station, except that a server that closes does not wait.
+func (e eventTracker) await(ctx context.Context, t api.Submitted, wait time.Duration) (api.Kept, error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer context.AfterFunc(e.closed, cancel)()
+	return e.station.AwaitInForce(ctx, t, wait)
 }
 
-func (t catchingUp) Await(ctx context.Context, event alerts.Hash, wait time.Duration) (*api.Kept, *api.Refusal) {
-	defer t.catchUp()
-	return t.eventTracker.Await(ctx, event, wait)
-}
-
-// respond returns how an event is stored, after waiting as the client prefers.
-func respond(ctx context.Context, tracker eventTracker, prefer string, t api.Submitted) (*submittedOutput, error) {
+// respond returns how an event is stored, after waiting as the client prefers. Once a client is told that the event is
+// recorded, its next request sees it.
+func (e eventTracker) respond(ctx context.Context, c *call, prefer string, t api.Submitted) (*submittedOutput, error) {
 	out := &submittedOutput{Location: "/v1/incidents/" + string(t.Incident), Body: t}
 	wait, given := parsePrefer(prefer)
-	if !given {
+	if !given && !t.Kept.Counts() {
 		return out, nil
 	}
-	out.Applied = "wait=" + strconv.Itoa(int(wait.Seconds()))
-	k, refusal := tracker.Await(ctx, t.Event, wait)
-	if refusal != nil {
-		return nil, refusal
+	if given {
+		out.Applied = "wait=" + strconv.Itoa(int(wait.Seconds()))
 	}
-	if k != nil {
-		out.Body.Kept = *k
+	if t.Kept.Counts() { // the record was faster than this station's disk; the view may use the time that is left for that
+		wait = max(wait, time.Until(c.arrived.Add(api.KeepWait)))
+	}
+	var err error
+	if out.Body.Kept, err = e.await(ctx, t, wait); err != nil {
+		return nil, err
 	}
 	return out, nil
+}
+
+// respondAt tracks a decision about the county, and responds with the location of what it changes.
+func (e eventTracker) respondAt(ctx context.Context, c *call, prefer, location string, t api.Submitted) (*submittedOutput, error) {
+	e.track(t, c.who.Person)
+	out, err := e.respond(ctx, c, prefer, t)
+	if err == nil {
+		out.Location = location
+	}
+	return out, err
 }
 
 // parsePrefer reads Prefer: wait=N (RFC 7240), up to maxWait. It ignores other and invalid preferences, as the RFC
@@ -99,17 +109,12 @@ func (d *decisions) govern(ctx context.Context, c *call, prefer, id string, b al
 	if err != nil {
 		return nil, err
 	}
-	d.tracker.TrackEvent(t, c.who.Person)
-	out, err := respond(ctx, d.tracker, prefer, t)
-	if out != nil {
-		switch b.(type) {
-		case *alerts.RosterPlanned:
-			out.Location = "/v1/roster"
-		case *alerts.DeskAsked, *alerts.DeskTaken:
-			out.Location = "/v1/desks"
-		default:
-			out.Location = "/v1/cells"
-		}
+	location := "/v1/cells"
+	switch b.(type) {
+	case *alerts.RosterPlanned:
+		location = "/v1/roster"
+	case *alerts.DeskAsked, *alerts.DeskTaken:
+		location = "/v1/desks"
 	}
-	return out, err
+	return d.tracker.respondAt(ctx, c, prefer, location, t)
 }

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"context"
 	"io/fs"
 	"net/http"
 	"sync"
@@ -100,6 +101,7 @@ type Server struct {
 	enrolment  *enrolServer
 	signals    http.Handler
 	unwatch    func()         // ends the subscription to changes of stations and bulletins
+	endWaits   func()         // answers the requests that wait for the record
 	background sync.WaitGroup // work that continues after a response
 }
 
@@ -134,7 +136,9 @@ func New(cfg Config) *Server {
 		Sessions: p.sessions, Limits: p.rateLimits, DevicesOf: cfg.Access.Devices.Of, Now: cfg.Now,
 		Registry: cfg.Registry, BadInput: p.metrics.bad,
 	})
-	p.buildShared(s.hub, cfg.CatchUp)
+	closed, endWaits := context.WithCancel(context.Background())
+	s.endWaits = endWaits
+	p.buildShared(closed, s.hub, writePathOf(cfg))
 	s.router, s.health, s.enrolment = newRouter(p), newHealthServer(p), newEnrolServer(p)
 	s.router.push = cfg.Push
 	s.signals = s.router.mountSignals(cfg.Signals)
@@ -198,6 +202,7 @@ func (s *Server) AnswerInvitation(from alerts.StationID, request []byte) []byte 
 // Close closes every websocket with 4004, and waits until all goroutines have ended.
 func (s *Server) Close() {
 	s.unwatch()
+	s.endWaits()
 	s.hub.Close()
 	s.background.Wait()
 }

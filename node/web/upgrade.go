@@ -114,10 +114,5 @@ func (s upgradeServer) change(ctx context.Context, c *call, prefer string, submi
 	if err != nil {
 		return nil, err
 	}
-	s.tracker.TrackEvent(t, c.who.Person)
-	out, err := respond(ctx, s.tracker, prefer, t)
-	if out != nil {
-		out.Location = upgradePath
-	}
-	return out, err
+	return s.tracker.respondAt(ctx, c, prefer, upgradePath, t)
 }

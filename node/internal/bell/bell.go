@@ -17,6 +17,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
+	"hivemesh/node/internal/audience"
 	"hivemesh/node/internal/county"
 	"hivemesh/node/internal/people"
 	"hivemesh/node/internal/submit"
@@ -58,10 +59,9 @@ func New(cfg Config) *Bell { return &Bell{Config: cfg} }
 // Listener returns a person as alarms see him, without a position; he has no roles if he has left.
 func (b *Bell) Listener(id alerts.PersonID) alerts.Listener {
 	p, _ := b.People.Person(id)
-	return alerts.Listener{
-		Subject: alerts.Subject{Person: id, Roles: p.Roles, Station: b.Self.Station, Home: p.Home, Kind: b.Self.Kind, Grids: p.Grids, Bounds: p.Bounds},
-		Skills:  p.Skills, Duty: true,
-	}
+	who := audience.Person(p)
+	who.Person, who.Station, who.Kind = id, b.Self.Station, b.Self.Kind
+	return who
 }
 
 // Trusted reports whether a station is a post or centre, by its certificate.

@@ -63,6 +63,8 @@ func (o *office) GovernAfter(_ context.Context, by alerts.Subject, _ string, b a
 	return api.Submitted{Event: o.cluster.Record(roomtest.Post, by.Person, alerts.DirectoryID, b).ID}, nil
 }
 
+func (*office) AwaitRecord(context.Context, func() bool) bool { return false }
+
 func (o *office) changePeople(home alerts.StationID, changes ...api.PersonChange) {
 	o.t.Helper()
 	o.record(o.people.Change(o.t.Context(), o, o.yu, o.id(), home, changes))

@@ -31,7 +31,8 @@ type state struct {
 	copies   []alerts.StationID
 	index    uint64
 	recorded bool
-	refused  alerts.Code // set if the record refused the event
+	refused  alerts.Code  // set if the record refused the event
+	refusal  *api.Refusal // the same, with its reasons
 
 	unsynced  []alerts.Hash // its attachments that are not on disk here
 	attached  bool          // it is nothing but its attachment: a copy is what has that, too
@@ -125,7 +126,7 @@ func (k *Tracker) SetRecorded(id alerts.Hash, index uint64, refused *api.Refusal
 		}
 		e.recorded, e.index = true, index
 		if refused != nil {
-			e.refused = refused.Code
+			e.refused, e.refusal = refused.Code, refused
 		}
 		k.expiring = append(k.expiring, expiry{id, time.Now().Add(recordedTTL)})
 		for len(k.expiring) > 0 && time.Now().After(k.expiring[0].until) {
@@ -164,6 +165,16 @@ func (k *Tracker) Kept(id alerts.Hash) (api.Kept, bool) {
 		return api.Kept{}, false
 	}
 	return e.kept(), true
+}
+
+// Refusal returns why the record refused an event; nil if it has not, or if Kept does not know the event.
+func (k *Tracker) Refusal(id alerts.Hash) *api.Refusal {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	if e, ok := k.events[id]; ok {
+		return e.refusal
+	}
+	return nil
 }
 
 func (e *state) addCopy(by alerts.StationID) {

@@ -27,7 +27,7 @@ func (k *Keeper) report(ctx context.Context, in alerts.InputSet, s signal.Signal
 	if place == nil {
 		place, instead = instead, nil
 	}
-	t, err := k.intake.Raise(ctx, k.subjectOf(in), clientID(in.ID, cmp.Or(s.ID, rand.Text())), intake.Report{
+	t, err := k.cfg.Intake.Raise(ctx, k.subjectOf(in), clientID(in.ID, cmp.Or(s.ID, rand.Text())), intake.Report{
 		Category: about.category, Place: place, Instead: instead, Note: note, Source: alerts.FromInput, Drill: about.drill,
 		Card: cardOf(k.cfg.County.Rules().Categories[about.category], s),
 	})

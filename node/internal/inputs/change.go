@@ -13,6 +13,7 @@ import (
 	"github.com/google/uuid"
 
 	"hivemesh/alerts"
+	"hivemesh/cluster/retry"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/submit/intake"
 )
@@ -22,8 +23,11 @@ const (
 	defaultPauseMinutes = 120
 
 	// changeWait is how long a change waits until it is recorded and its station has it: the admin presses the button next.
-	changeWait, changePoll = 5 * time.Second, 50 * time.Millisecond
+	changeWait = 5 * time.Second
 )
+
+// askAgain is how long an input's station is given to receive a change before it is asked again.
+var askAgain = retry.Backoff{First: 50 * time.Millisecond, Longest: changeWait}
 
 var mobileNumber = regexp.MustCompile(`\b1[3-9]\d[ -]?\d{4}[ -]?\d{4}\b`)
 
@@ -156,11 +160,16 @@ func invalid(where string, err error) error {
 
 // put submits the input that next makes of the table, with a new secret unless that is empty.
 func (k *Keeper) put(ctx context.Context, by alerts.Subject, secret string, next func(table) (alerts.InputSet, error)) (api.InputChanged, error) {
-	in, err := k.submit(ctx, by, secret, next)
+	in, taken, err := k.submit(ctx, by, secret, next)
 	if err != nil {
 		return api.InputChanged{}, err
 	}
-	t, r := k.await(ctx, in)
+	ctx, cancel := context.WithTimeout(ctx, changeWait)
+	defer cancel()
+	if kept, _ := k.cfg.Door.AwaitInForce(ctx, taken, changeWait); kept.Counts() { // after a refusal the table has the other change
+		k.askUntilItHas(ctx, in)
+	}
+	t, r := k.table(), k.reportOf(k.stationOf(in))
 	if now := t.inputs[in.ID]; now.Version == in.Version && (now.Secret != in.Secret || now.Mode != in.Mode) || now.Version < in.Version {
 		return api.InputChanged{}, changedMeanwhile()
 	}
@@ -179,47 +188,39 @@ func changedMeanwhile() *api.Problem {
 		"somebody has changed this input meanwhile, so nothing was saved; look at it again"))
 }
 
-func (k *Keeper) submit(ctx context.Context, by alerts.Subject, secret string, next func(table) (alerts.InputSet, error)) (alerts.InputSet, error) {
+func (k *Keeper) submit(ctx context.Context, by alerts.Subject, secret string, next func(table) (alerts.InputSet, error)) (in alerts.InputSet, taken api.Submitted, err error) {
 	k.changing.Lock()
 	defer k.changing.Unlock()
-	in, err := next(k.table())
+	in, err = next(k.table())
 	if err != nil {
-		return in, err
+		return in, taken, err
 	}
 	if older := k.cfg.County.OlderStations(alerts.FormatInputs); len(older) > 0 && in.Mode != alerts.InputRevoked {
 		names := (&api.OlderStationsError{Stations: older}).Names()
-		return in, api.ProblemOf(http.StatusConflict, "older_stations",
+		return in, taken, api.ProblemOf(http.StatusConflict, "older_stations",
 			alerts.Mistakef("站点 %s 的程序太旧，还不能接入设备。请先升级", "stations %s run an older program, which knows no inputs; upgrade them first", names))
 	}
 	if secret != "" {
 		in.Secret = sha256.Sum256([]byte(secret))
 	}
 	if err := in.Check(); err != nil { // the door refuses it too, but only in English
-		return in, invalid("body", err)
+		return in, taken, invalid("body", err)
 	}
-	_, err = k.cfg.Door.Govern(ctx, by, uuid.NewString(), &in)
-	return in, err
+	taken, err = k.cfg.Door.Govern(ctx, by, uuid.NewString(), &in)
+	return in, taken, err
 }
 
-// await waits until a change is recorded and the input's station has it, unless that is down. It returns the table and that
-// station's report, or nil.
-func (k *Keeper) await(ctx context.Context, in alerts.InputSet) (table, *received) {
-	ctx, cancel := context.WithTimeout(ctx, changeWait)
-	defer cancel()
+// askUntilItHas asks the input's station for its report until it has this version, unless it is down or is this one.
+func (k *Keeper) askUntilItHas(ctx context.Context, in alerts.InputSet) {
 	at := k.stationOf(in)
-	for pause := changePoll; ; pause *= 2 {
-		t := k.table()
-		_, waits := t.waiting[in.ID]
-		if !waits && t.stations[at].Alive && at != k.cfg.Self.Station {
-			k.refresh(ctx, []alerts.StationID{at})
-		}
-		r := k.reportOf(at)
-		if !waits && (!t.stations[at].Alive || r != nil && r.has(in)) {
-			return t, r
+	for pause := askAgain.First; at != k.cfg.Self.Station && k.table().stations[at].Alive; pause = askAgain.Next(pause) {
+		k.refresh(ctx, []alerts.StationID{at})
+		if r := k.reportOf(at); r != nil && r.has(in) {
+			return
 		}
 		select {
 		case <-ctx.Done():
-			return t, r
+			return
 		case <-time.After(pause):
 		}
 	}

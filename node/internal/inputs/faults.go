@@ -152,7 +152,7 @@ func (k *Keeper) noteStuckLocked(in alerts.InputSet, d *device) {
 
 func (k *Keeper) raiseFault(ctx context.Context, in alerts.InputSet, note string) (alerts.IncidentID, error) {
 	category := k.cfg.County.Rules().InputFaultCategory(in.Settings.Category, k.cfg.Self.Kind)
-	t, err := k.intake.Raise(ctx, k.subjectOf(in), rand.Text(), intake.Report{
+	t, err := k.cfg.Intake.Raise(ctx, k.subjectOf(in), rand.Text(), intake.Report{
 		Category: category, Place: k.placeOf(in), Note: note, Source: alerts.FromInputFault, Card: &faultCard,
 	})
 	return t.Incident, err

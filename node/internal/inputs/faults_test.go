@@ -36,6 +36,27 @@ func TestSilenceIsOneSmallMatterOverRestarts(t *testing.T) {
 	})
 }
 
+func TestADevicesSmallMatterGetsItsStreet(t *testing.T) {
+	atSite(t, roomtest.Post, "public_facility", func(s *site) {
+		ground := s.rooms.County.Territory().Indexed()
+		ground.Areas = append(ground.Areas,
+			alerts.Area{ID: "east", Name: "东街", Kind: alerts.AreaStreet, Parent: "xinzhuang", Centre: ground.Area("xinzhuang").Centre, Radius: 50})
+		ground.Version++
+		text, _ := ground.GeoJSON()
+		if _, err := s.rooms.Door.PutConfig(s.t.Context(), s.Subject(admin), "streets", alerts.KindTerritorySet, ground.Version, text); err != nil {
+			s.t.Fatal(err)
+		}
+		s.pass(0)
+		s.send(signal.Signal{Alarm: signal.Once, Place: &alerts.Place{Grid: "xinzhuang", Words: "东街"}}, api.SignalRaised)
+		if !s.open(alerts.FromInput, 1)[0].HasLine(func(l *alerts.Line) bool {
+			found, is := l.Event.Body.(*alerts.StreetFound)
+			return is && found.Street == "east" && l.Verdict.Accepted()
+		}) {
+			t.Error("it has no street")
+		}
+	})
+}
+
 func TestAFaultThatFlapsIsOneSmallMatter(t *testing.T) {
 	atSite(t, roomtest.Box, "fire", func(s *site) {
 		flap := func() {

@@ -49,6 +49,7 @@ type Config struct {
 	View    *view.View
 	Archive *archive.Archive
 	Door    *submit.Door
+	Intake  intake.Intake
 	Monitor *monitor.Monitor
 
 	// LAN returns the URL of the listener on the station's own network; empty: there is none.
@@ -61,7 +62,6 @@ type Config struct {
 type Keeper struct {
 	cfg      Config
 	log      *zap.Logger
-	intake   intake.Intake
 	reports  reports
 	changing sync.Mutex // held while a change of the table is checked and made
 
@@ -85,10 +85,7 @@ type index struct {
 
 // New reads what the station knew of its devices before it stopped. It must be called before the cluster opens.
 func New(cfg Config) *Keeper {
-	k := &Keeper{
-		cfg: cfg, log: cfg.Monitor.Log().Named("inputs"), look: make(chan struct{}, 1), save: make(chan struct{}, 1),
-		intake: intake.New(station{cfg.County, cfg.Door, cfg.People, cfg.Peer}),
-	}
+	k := &Keeper{cfg: cfg, log: cfg.Monitor.Log().Named("inputs"), look: make(chan struct{}, 1), save: make(chan struct{}, 1)}
 	k.devices = k.load()
 	cfg.Peer.HandleTopic(askTopic, k.receiveAsk)
 	cfg.Peer.HandleTopic(reportTopic, k.receiveReport)
@@ -207,15 +204,3 @@ func (k *Keeper) Topics() map[string]alerts.InputID {
 	}
 	return out
 }
-
-// station implements intake.Station.
-type station struct {
-	*county.County
-	*submit.Door
-	people *people.Registry
-	peer   Peer
-}
-
-func (s station) Now() time.Time { return s.peer.Now() }
-
-func (s station) Person(id alerts.PersonID) (alerts.Person, bool) { return s.people.Person(id) }

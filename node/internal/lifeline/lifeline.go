@@ -19,8 +19,6 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/bell"
-	"hivemesh/node/internal/county"
-	"hivemesh/node/internal/submit"
 	"hivemesh/node/internal/submit/intake"
 	"hivemesh/node/sheet"
 )
@@ -76,9 +74,9 @@ type call struct {
 }
 
 // New returns the line of a station.
-func New(b *bell.Bell, log *zap.Logger) *Line {
+func New(b *bell.Bell, in intake.Intake, log *zap.Logger) *Line {
 	return &Line{
-		bell: b, intake: intake.New(station{b.County, b.Door, b}), log: log,
+		bell: b, intake: in, log: log,
 		earlier: map[caller]call{}, missed: rate.NewLimiter(rate.Every(missedEvery), missedAtOnce),
 	}
 }
@@ -188,14 +186,3 @@ func (l *Line) category(wanted []string, alarm bool) string {
 	}
 	return wanted[0]
 }
-
-// station implements intake.Station.
-type station struct {
-	*county.County
-	*submit.Door
-	bell *bell.Bell
-}
-
-func (s station) Now() time.Time { return s.bell.Now() }
-
-func (s station) Person(id alerts.PersonID) (alerts.Person, bool) { return s.bell.People.Person(id) }

@@ -15,6 +15,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
@@ -22,6 +23,9 @@ import (
 	"hivemesh/node/internal/submit"
 	"hivemesh/node/sheet"
 )
+
+// recordWait is how long a list waits for the record: enough for an election.
+const recordWait = 10 * time.Second
 
 // Column is a column of a kind of list.
 type Column struct {
@@ -127,13 +131,15 @@ func (im *Importer) ApplyList(ctx context.Context, by alerts.Subject, kind strin
 	report(first)
 	if now.Total > 0 {
 		err = c.plan.Apply(ctx, func(s Step) {
-			if now.Done += s.Rows; !s.Recorded {
+			now.Done += s.Rows
+			if !s.Recorded {
 				now.Pending += s.Rows
 			}
 			report(api.ListProgress{Done: now.Done, Total: now.Total, Pending: now.Pending, Said: &s.Said})
 		})
 	}
-	if now.Finished = err == nil; err != nil {
+	now.Finished = err == nil
+	if err != nil {
 		now.Failed = new(alerts.TextOf(err))
 	} else {
 		im.reader.forget()
@@ -280,15 +286,23 @@ func (k Kind) withoutIdentityNumbers(all []sheet.Row) (rows []sheet.Row, refused
 // sortAndCount puts first what the clerk must look at.
 func sortAndCount(rows []api.ListRow) (n api.ListCounts) {
 	outcomes := map[string]*int{api.RowAdded: &n.Added, api.RowChanged: &n.Changed, api.RowSame: &n.Same, api.RowSkipped: &n.Skipped, api.RowWrong: &n.Wrong}
-	var ranks [4][]api.ListRow
+	var wrong, losing, warned, plain []api.ListRow
 	for _, r := range rows {
 		*outcomes[r.Outcome]++
 		n.Warned += min(1, len(r.Warnings))
 		n.Losing += min(1, len(r.Losses))
-		rank := slices.Index([]bool{r.Outcome == api.RowWrong, len(r.Losses) > 0, len(r.Warnings) > 0, true}, true)
-		ranks[rank] = append(ranks[rank], r)
+		switch {
+		case r.Outcome == api.RowWrong:
+			wrong = append(wrong, r)
+		case len(r.Losses) > 0:
+			losing = append(losing, r)
+		case len(r.Warnings) > 0:
+			warned = append(warned, r)
+		default:
+			plain = append(plain, r)
+		}
 	}
-	copy(rows, slices.Concat(ranks[:]...))
+	copy(rows, slices.Concat(wrong, losing, warned, plain))
 	return n
 }
 

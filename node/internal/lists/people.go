@@ -9,6 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/google/uuid"
+
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/county"
@@ -112,24 +114,24 @@ func (p People) plan(in *Input) (*Plan, error) {
 
 // apply writes the registers. Each changes as a whole, and the same list again finds only the others left to do.
 func (p People) apply(ctx context.Context, in *Input, homes *places, changes map[alerts.StationID][]api.PersonChange, done func(Step)) (failed error) {
-	defer p.Registry.UsePeople()
 	patience, giveUp := context.WithCancel(ctx) // without a record, one wait is enough
 	defer giveUp()
 	for some := range slices.Chunk(slices.Sorted(maps.Keys(changes)), homesAtOnce) {
 		batch := make([]people.HomeChange, len(some))
 		for k, home := range some {
-			batch[k] = people.HomeChange{Home: home, Changes: withIDs(changes[home])}
+			batch[k] = people.HomeChange{Home: home, Changes: withIDs(changes[home]), ClientID: uuid.NewString(), FromList: true}
 		}
 		p.Registry.ChangeHomes(ctx, p.Door, in.By, batch, in.Choices.PassOver...)
 		for _, h := range batch {
-			step, name := Step{Rows: len(h.Changes)}, alerts.Text{Zh: homes.label(string(h.Home)), En: string(h.Home)}
+			name := alerts.Text{Zh: homes.label(string(h.Home)), En: string(h.Home)}
 			if h.Err == nil {
-				step.Recorded, h.Err = Await(patience, p.Door, h.Taken)
+				h.Taken.Kept, h.Err = p.Door.AwaitInForce(patience, h.Taken, recordWait)
 			}
 			if h.Err != nil {
 				failed = alerts.Mistakef("%s的人员没有导入：%s", "the people of %s: %s", name, whyNot(h.Err, homes))
 				continue
 			}
+			step := Step{Rows: len(h.Changes), Recorded: h.Taken.Kept.Recorded}
 			if !step.Recorded {
 				giveUp()
 			}

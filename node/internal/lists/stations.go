@@ -123,10 +123,9 @@ func (s Stations) losses(by alerts.Subject, r *revision) (text []byte, lost api.
 func (s Stations) record(ctx context.Context, by alerts.Subject, id string, text []byte) (recorded bool, _ error) {
 	t, err := s.Office.SetConfig(ctx, by, cmp.Or(id, uuid.NewString()), alerts.KindStationsSet, text)
 	if err == nil {
-		recorded, err = Await(ctx, s.Door, t)
+		t.Kept, err = s.Door.AwaitInForce(ctx, t, recordWait)
 	}
-	s.County.CatchUp()
-	return recorded, asMistake(err)
+	return t.Kept.Counts(), asMistake(err)
 }
 
 func asMistake(err error) error {

@@ -172,7 +172,7 @@ func (im *Importer) remember(ctx context.Context, by alerts.Subject, kind string
 	if err == nil && g.size() <= maxRemembered {
 		var t api.Submitted
 		if t, err = im.door.PutConfig(ctx, by, uuid.NewString(), alerts.KindListWordsSet, version+1, text); err == nil {
-			if _, err = Await(ctx, im.door, t); err == nil {
+			if _, err = im.door.AwaitInForce(ctx, t, recordWait); err == nil {
 				return nil
 			}
 		}

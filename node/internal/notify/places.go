@@ -7,6 +7,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/audience"
 )
 
 // Recipients that are not persons. The loudspeaker stands under the id of the station's kiosk.
@@ -51,7 +52,7 @@ func (n *Notifier) tellLocked(w *way, a *alarm, to alerts.PersonID, wave int, af
 // the incident is.
 func (n *Notifier) waveHere(i *alerts.Incident, township bool) int {
 	self := n.bell.County.Self()
-	kiosk := alerts.Listener{Subject: alerts.Subject{Person: api.KioskPerson(self.ID), Roles: []alerts.Role{alerts.KioskRole}, Station: self.ID}, At: self.Place, Duty: true}
+	kiosk := audience.Kiosk(self)
 	if township && n.bell.Self.Kind.Trusted() && self.Township != "" {
 		if slices.ContainsFunc(n.bell.County.Listed(), func(s alerts.ListedStation) bool {
 			return s.Township == self.Township && n.bell.County.StandsInVillage(s.ID, i.Raised.Place)

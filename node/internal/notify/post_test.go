@@ -96,6 +96,8 @@ func (p *post) GovernAfter(_ context.Context, by alerts.Subject, _ string, b ale
 	return api.Submitted{Event: p.Record(roomtest.Post, by.Person, alerts.DirectoryID, b).ID}, nil
 }
 
+func (*post) AwaitRecord(context.Context, func() bool) bool { return false }
+
 // change changes people of 辛屯村.
 func (p *post) change(all ...api.PersonChange) {
 	p.t.Helper()

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/google/uuid"
-
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/sheet"
@@ -14,37 +12,30 @@ import (
 
 // HomeChange is the next version of one station's register. ChangeHomes fills in Taken or Err.
 type HomeChange struct {
-	Home    alerts.StationID // one of the county's
-	Changes []api.PersonChange
+	Home     alerts.StationID
+	Changes  []api.PersonChange
+	ClientID string
+	FromList bool // a new person whose name and number the register has by now makes the change outdated
 
 	Taken api.Submitted
 	Err   error
 }
 
-// ChangeHomes is Change for the registers of several different stations, side by side: each waits for disks and for other
-// stations most of the time. Other changes of people at this station wait meanwhile, so a batch should be small.
+// ChangeHomes writes the next versions of the registers of different stations, and has g put them in force. Every change of
+// people passes here. They are written side by side: each waits for disks and for other stations most of the time. Other changes
+// of people at this station wait meanwhile, so a batch should be small.
 func (r *Registry) ChangeHomes(ctx context.Context, g Governor, by alerts.Subject, batch []HomeChange, passOver ...alerts.StationID) {
 	r.changeMu.Lock()
 	defer r.changeMu.Unlock()
-	r.rebuild()
+	r.rebuild() // an ending of a moment ago counts
 	var wg sync.WaitGroup
 	defer wg.Wait()
 	for k := range batch {
 		h := &batch[k]
-		if h.Err = r.mayChangePeople(by, h.Changes, passOver); h.Err != nil {
+		if h.Err = r.mayChangePeople(by, h, passOver); h.Err != nil {
 			continue
 		}
-		write := func() {
-			home := r.registerHome(h.Home)
-			if h.Err = r.checkTurn(by, "", h.Home, h.Changes); h.Err != nil {
-				return
-			}
-			if slices.ContainsFunc(h.Changes, r.changedSince) || r.addedSince(home, h.Changes) {
-				h.Err = api.ErrPersonChanged
-				return
-			}
-			h.Taken, h.Err = r.changeRegister(ctx, g, by, uuid.NewString(), home, h.Changes)
-		}
+		write := func() { h.Taken, h.Err = r.changeInTurn(ctx, g, by, h) }
 		if slices.ContainsFunc(h.Changes, func(c api.PersonChange) bool { return r.isAdmin(c.ID) }) {
 			write() // one after the other, or each could count on the admin whom another removes
 		} else {

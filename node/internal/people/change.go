@@ -19,23 +19,20 @@ const (
 	changeTries = 4
 	// turnWait is how long a change waits for the one before it to be recorded: many commits, even on mobile links.
 	turnWait = 3 * time.Second
-	turnPoll = 20 * time.Millisecond
 )
 
 // Governor submits decisions about the county; see package submit.
 type Governor interface {
 	GovernAfter(ctx context.Context, by alerts.Subject, clientID string, b alerts.Body, after ...alerts.Hash) (api.Submitted, error)
+	AwaitRecord(ctx context.Context, done func() bool) bool
 }
 
-// Change writes the next version of a station's register, and has g put it in force; see web.PeopleRegistry.ChangePeople.
+// Change is ChangeHomes for one register, and waits a moment for its turn; see web.PeopleRegistry.ChangePeople.
 func (r *Registry) Change(ctx context.Context, g Governor, by alerts.Subject, clientID string, home alerts.StationID, changes []api.PersonChange, passOver ...alerts.StationID) (api.Submitted, error) {
-	if err := r.mayChangePeople(by, changes, passOver); err != nil {
+	batch := []HomeChange{{Home: home, Changes: changes, ClientID: clientID}}
+	h := &batch[0]
+	if err := r.mayChangePeople(by, h, passOver); err != nil { // before anybody is removed elsewhere
 		return api.Submitted{}, err
-	}
-	if !r.keyring.Has(home) && r.current.Load().registers[home] == nil { // people can still leave a village that was removed
-		if _, listed := r.county.File().Station(home); !listed {
-			return api.Submitted{}, &api.RegisterError{Detail: fmt.Sprintf("there is no station %s", home), Zh: "没有这个村或站点，它可能刚被删除。请另选一个"}
-		}
 	}
 	for _, c := range changes {
 		if !c.ForGood {
@@ -47,18 +44,13 @@ func (r *Registry) Change(ctx context.Context, g Governor, by alerts.Subject, cl
 			}
 		}
 	}
-	patience := time.After(turnWait)
+	patience, cancel := context.WithTimeout(ctx, turnWait)
+	defer cancel()
+	hasTurn := func() bool { return r.checkTurn(by, h) == nil }
 	for {
-		taken, err := r.changeInTurn(ctx, g, by, clientID, home, changes)
-		if !errors.Is(err, api.ErrEarlierPending) {
-			return taken, err
-		}
-		select {
-		case <-time.After(turnPoll):
-		case <-patience:
-			return taken, err
-		case <-ctx.Done():
-			return taken, err
+		r.ChangeHomes(ctx, g, by, batch, passOver...)
+		if !errors.Is(h.Err, api.ErrEarlierPending) || !g.AwaitRecord(patience, hasTurn) {
+			return h.Taken, h.Err
 		}
 	}
 }
@@ -74,73 +66,76 @@ func (r *Registry) otherHomes(id alerts.PersonID, but alerts.StationID) (homes [
 	return homes
 }
 
-// changeInTurn makes a change, unless it must wait for an earlier one.
-func (r *Registry) changeInTurn(ctx context.Context, g Governor, by alerts.Subject, clientID string, home alerts.StationID, changes []api.PersonChange) (_ api.Submitted, err error) {
-	r.changeMu.Lock()
-	defer r.changeMu.Unlock()
-	if err := r.checkTurn(by, clientID, home, changes); err != nil {
-		return api.Submitted{}, err
+// changeInTurn makes a change, unless it must wait for an earlier one. The caller holds changeMu.
+func (r *Registry) changeInTurn(ctx context.Context, g Governor, by alerts.Subject, h *HomeChange) (taken api.Submitted, err error) {
+	if err := r.checkTurn(by, h); err != nil {
+		return taken, err
 	}
 	for range changeTries {
-		if r.outdated(by, clientID, changes) {
+		if r.outdated(by, h) {
 			return api.Submitted{}, api.ErrPersonChanged
 		}
-		var taken api.Submitted
-		taken, err = r.changeRegister(ctx, g, by, clientID, r.registerHome(home), changes)
+		taken, err = r.changeRegister(ctx, g, by, h.ClientID, r.registerHome(h.Home), h.Changes)
 		if refused := (*api.Refusal)(nil); !errors.As(err, &refused) || refused.Code != alerts.Stale {
-			return taken, err
+			break
 		}
 		r.rebuild() // another change came first
 	}
-	return api.Submitted{}, err
+	return taken, err
 }
 
 // checkTurn returns api.ErrEarlierPending while an earlier change is not recorded that this one depends on: of its register, of the
 // register that somebody is about to leave, or of the stations, which may remove a home without a box.
-func (r *Registry) checkTurn(by alerts.Subject, clientID string, home alerts.StationID, changes []api.PersonChange) error {
-	homes := map[alerts.StationID]bool{r.registerHome(home): true}
-	for _, c := range changes {
+func (r *Registry) checkTurn(by alerts.Subject, h *HomeChange) error {
+	homes := map[alerts.StationID]bool{r.registerHome(h.Home): true}
+	for _, c := range h.Changes {
 		if now, listed := r.ListedHome(c.ID); listed {
 			homes[now] = true
 		}
 	}
-	if err := r.checkRestored(homes, changes); err != nil {
+	if err := r.checkRestored(homes, h.Changes); err != nil {
 		return err
 	}
 	for one := range homes {
-		if err := r.county.CheckTurn(by, clientID, &alerts.RegisterSet{Station: one}); err != nil {
+		if err := r.county.CheckTurn(by, h.ClientID, &alerts.RegisterSet{Station: one}); err != nil {
 			return err
 		}
 	}
-	if r.keyring.Has(home) {
+	if r.keyring.Has(h.Home) {
 		return nil
 	}
-	return r.county.CheckTurn(by, clientID, &alerts.ConfigSet{Config: alerts.KindStationsSet})
+	return r.county.CheckTurn(by, h.ClientID, &alerts.ConfigSet{Config: alerts.KindStationsSet})
 }
 
-func (r *Registry) mayChangePeople(by alerts.Subject, changes []api.PersonChange, passOver []alerts.StationID) error {
-	roles, err := grantedRoles(r.county.Rules(), changes)
+func (r *Registry) mayChangePeople(by alerts.Subject, h *HomeChange, passOver []alerts.StationID) error {
+	roles, err := grantedRoles(r.county.Rules(), h.Changes)
 	if err != nil {
 		return err
 	}
 	if err := r.mayChange(alerts.KindRegisterSet, by, roles, passOver); err != nil {
 		return err
 	}
-	return r.mayChangeBells(changes, passOver)
+	if err := r.mayChangeBells(h.Changes, passOver); err != nil {
+		return err
+	}
+	if r.keyring.Has(h.Home) || r.current.Load().registers[h.Home] != nil { // people can still leave a village that was removed
+		return nil
+	}
+	if _, listed := r.county.File().Station(h.Home); !listed {
+		return &api.RegisterError{Detail: fmt.Sprintf("there is no station %s", h.Home), Zh: "没有这个村或站点，它可能刚被删除。请另选一个"}
+	}
+	return nil
 }
 
-// outdated reports whether a change was made on a version of a person that no longer holds. A request that is sent again is
-// not outdated by its own first attempt.
-func (r *Registry) outdated(by alerts.Subject, clientID string, changes []api.PersonChange) bool {
-	if d := r.peer.Directory(); d != nil && clientID != "" && slices.ContainsFunc(d.Log, func(l alerts.Line) bool {
-		return l.Event.Client == clientID && l.Event.Actor == by.Person && l.Verdict.Accepted()
+// outdated reports whether a change was made on a version of a person, or of a list's register, that no longer holds. A request
+// that is sent again is not outdated by its own first attempt.
+func (r *Registry) outdated(by alerts.Subject, h *HomeChange) bool {
+	if d := r.peer.Directory(); d != nil && h.ClientID != "" && slices.ContainsFunc(d.Log, func(l alerts.Line) bool {
+		return l.Event.Client == h.ClientID && l.Event.Actor == by.Person && l.Verdict.Accepted()
 	}) {
 		return false
 	}
-	if slices.ContainsFunc(changes, func(c api.PersonChange) bool { return c.Version != "" }) {
-		r.rebuild() // an ending of a moment ago counts
-	}
-	return slices.ContainsFunc(changes, r.changedSince)
+	return slices.ContainsFunc(h.Changes, r.changedSince) || h.FromList && r.addedSince(r.registerHome(h.Home), h.Changes)
 }
 
 // changedSince reports whether a change names a version that the person no longer has.

@@ -38,7 +38,7 @@ func TestALongListNamesItsPoliceAndCountsTheRest(t *testing.T) {
 			list = append(list, api.PersonChange{ID: alerts.PersonID(fmt.Sprint("new-", k)), Name: new("某"), Grants: granting(alerts.Volunteer)})
 		}
 		list = append(list, api.PersonChange{ID: "new-officer", Name: new("某"), Grants: granting(alerts.Officer)})
-		if _, err := p.Change(t.Context(), p, p.cluster.Subject(admin), "", roomtest.Box, list); err != nil {
+		if _, err := p.Change(p.t.Context(), p, p.cluster.Subject(admin), "", roomtest.Box, list); err != nil {
 			t.Fatal(err)
 		}
 		p.UsePeople()

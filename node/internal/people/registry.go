@@ -269,17 +269,29 @@ func (p *snapshot) replaced(d *alerts.Directory, keep map[alerts.Hash]bool) map[
 // UsePeople returns once the recorded changes of people are in use here.
 func (r *Registry) UsePeople() { r.rebuild() }
 
+// CatchUp is UsePeople, but costs nothing if nothing was recorded since: a list waits for thousands of registers.
+func (r *Registry) CatchUp() {
+	if r.current.Load().from != r.sources() {
+		r.rebuild()
+	}
+}
+
+func (r *Registry) sources() sources {
+	return sources{r.peer.Directory(), r.county.Territory(), r.county.Rules()}
+}
+
 // rebuild reads the registers that changed and replaces the snapshot of people.
 func (r *Registry) rebuild() {
 	r.rebuildMu.Lock()
 	defer r.rebuildMu.Unlock()
+	from := r.sources()
 	var d alerts.Directory
-	if at := r.peer.Directory(); at != nil {
-		d = *at
+	if from.directory != nil {
+		d = *from.directory
 	}
 	d = r.withRestored(d)
 	old := r.current.Load()
-	next := &snapshot{registers: map[alerts.StationID]*register{}, endings: r.endings(&d), lifts: liftsOf(&d)}
+	next := &snapshot{from: from, registers: map[alerts.StationID]*register{}, endings: r.endings(&d), lifts: liftsOf(&d)}
 	// In recorded order: a person who moves is added to the new station's register before leaving the old one.
 	for _, v := range slices.SortedFunc(maps.Values(d.Registers), func(a, b alerts.RegisterVersion) int { return a.Ref.At.Compare(b.Ref.At) }) {
 		station := v.Station
@@ -297,7 +309,7 @@ func (r *Registry) rebuild() {
 		}
 	}
 	slices.SortStableFunc(next.missing, func(a, b registerPart) int { return cmp.Compare(a.part, b.part) }) // roles first
-	next.fill(r.peer.Now(), r.county.Territory(), r.county.Rules())
+	next.fill(r.peer.Now(), from.territory, from.rules)
 	r.current.Store(next)
 }
 

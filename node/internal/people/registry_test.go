@@ -48,6 +48,8 @@ func (p post) GovernAfter(_ context.Context, by alerts.Subject, _ string, b aler
 	return api.Submitted{Event: p.cluster.Record(roomtest.Post, by.Person, alerts.DirectoryID, b).ID}, nil
 }
 
+func (post) AwaitRecord(context.Context, func() bool) bool { return false }
+
 // change puts the next version of Box's register in force and in use.
 func (p post) change(c api.PersonChange) alerts.RegisterVersion {
 	p.t.Helper()

@@ -12,6 +12,7 @@ import (
 
 // snapshot is everybody at one moment. It is immutable.
 type snapshot struct {
+	from          sources
 	all           []alerts.Person
 	byID          map[alerts.PersonID]int
 	registers     map[alerts.StationID]*register // in use here
@@ -25,6 +26,13 @@ type snapshot struct {
 	groups        func() *Groups
 	ofDepartments func() []alerts.Person
 	byName        func() map[string][]int // indexes of all, by alerts.NameKey
+}
+
+// sources are the versions that a snapshot was built from. Each is replaced when it changes.
+type sources struct {
+	directory *alerts.Directory
+	territory *alerts.Territory
+	rules     *alerts.Rules
 }
 
 func (p *snapshot) person(id alerts.PersonID) (alerts.Person, bool) {

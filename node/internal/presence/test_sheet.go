@@ -2,7 +2,7 @@ package presence
 
 import (
 	"hivemesh/alerts"
-	"hivemesh/node/api"
+	"hivemesh/node/internal/audience"
 )
 
 // testResults returns who received and who confirmed a test, as reported by one station or, if from is empty, by all.
@@ -40,9 +40,9 @@ func (t *Tracker) TestSheet(i *alerts.Incident) []alerts.TestRow {
 	var of []alerts.Listener
 	for _, s := range t.county.Stations() {
 		places[s.ID] = s.Place
-		of = append(of, alerts.Listener{
-			Subject: alerts.Subject{Person: api.KioskPerson(s.ID), Roles: []alerts.Role{alerts.KioskRole}, Station: s.ID}, At: s.Place,
-		})
+		kiosk := audience.Kiosk(s)
+		kiosk.Duty = false
+		of = append(of, kiosk)
 	}
 	for _, s := range t.county.Planned() {
 		places[s.ID] = s.Place

@@ -8,6 +8,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/audience"
 	"hivemesh/node/internal/people"
 )
 
@@ -67,7 +68,8 @@ func (w *Whereabouts) homeOf(listed alerts.StationID) place {
 
 // listener returns a person at his known position, else at his home.
 func (w *Whereabouts) listener(p *alerts.Person, home place) alerts.Listener {
-	who := alerts.Listener{Subject: alerts.Subject{Person: p.ID, Roles: p.Roles, Grids: p.Grids, Bounds: p.Bounds}, Skills: p.Skills, At: home.at, Duty: true}
+	who := audience.Person(*p)
+	who.Home, who.At = home.current, home.at
 	if here, seen := w.seen[p.ID]; seen {
 		who.At = new(here.Point)
 	}

@@ -56,6 +56,8 @@ func (p *post) GovernAfter(_ context.Context, by alerts.Subject, _ string, b ale
 	return api.Submitted{Event: p.Record(roomtest.Post, by.Person, alerts.DirectoryID, b).ID}, nil
 }
 
+func (*post) AwaitRecord(context.Context, func() bool) bool { return false }
+
 func (p *post) change(c api.PersonChange) {
 	p.t.Helper()
 	c.ID = "vol-gao"

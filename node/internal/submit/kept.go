@@ -49,11 +49,6 @@ func refusedCode(v alerts.Verdict) alerts.Code {
 	return v.Code
 }
 
-// Recorded notes that an event is in a record, and tells its maker if that was here.
-func (d *Door) Recorded(e alerts.Entry) {
-	d.durability.SetRecorded(e.Event.ID, e.Index, d.refusalFor(e))
-}
-
 // refusalFor returns the refusal for an entry's maker, or nil if the entry was accepted or is judged by another cell.
 func (d *Door) refusalFor(e alerts.Entry) *api.Refusal {
 	if e.Verdict.Accepted() || e.Verdict.Code == alerts.Forwarded {

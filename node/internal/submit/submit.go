@@ -1,10 +1,12 @@
 // Package submit is the only door for events: whatever a person, a program or the scheduler does at this station is checked
-// against the rules, signed and sent here. It never waits for the record or for another station.
+// against the rules, signed and sent here. Making an event never waits for the record or for another station; a
+// caller that needs its change in force waits with AwaitInForce.
 //
 // The rule not to break: events are made one at a time, so that each sees the one before, and an alarm waits for no queue.
 package submit
 
 import (
+	"sync/atomic"
 	"time"
 
 	"go.uber.org/zap"
@@ -16,6 +18,7 @@ import (
 	"hivemesh/node/internal/county"
 	"hivemesh/node/internal/durability"
 	"hivemesh/node/internal/people"
+	"hivemesh/node/internal/submit/intake"
 	"hivemesh/node/internal/view"
 )
 
@@ -53,14 +56,27 @@ type Door struct {
 
 	mu      eventLock // held while an event is made; guards leaving
 	leaving bool      // no events are made here any more
+
+	nextEntry atomic.Pointer[chan struct{}] // closed and replaced at each new entry of a record
 }
 
 // New returns an open door.
 func New(cfg Config) *Door {
-	return &Door{
+	d := &Door{
 		identity: cfg.Identity, peer: cfg.Peer, county: cfg.County, people: cfg.People, view: cfg.View, attachments: cfg.Attachments,
 		durability: cfg.Durability, log: cfg.Log,
 	}
+	d.nextEntry.Store(new(make(chan struct{})))
+	return d
+}
+
+// NewIntake returns the intake whose alerts pass this door. now is the time that the stations agree on.
+func (d *Door) NewIntake(now func() time.Time) intake.Intake {
+	return intake.New(struct {
+		*county.County
+		*people.Registry
+		*Door
+	}{d.county, d.people, d}, now)
 }
 
 // SetLeaving stops or resumes the making of events. While it is stopped, all are refused with api.ErrLeaving.

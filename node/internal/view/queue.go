@@ -1,6 +1,8 @@
 package view
 
 import (
+	"context"
+
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 )
@@ -96,6 +98,21 @@ func (v *View) QueueChange(c api.Change) {
 	v.otherChanges = append(v.otherChanges, c)
 	v.dirtyMu.Unlock()
 	v.wakeUp()
+}
+
+// CatchUp returns when all that was marked before the call is published, or when ctx ends.
+func (v *View) CatchUp(ctx context.Context) {
+	v.dirtyMu.Lock()
+	if v.caughtUp == nil {
+		v.caughtUp = make(chan struct{})
+	}
+	caughtUp := v.caughtUp
+	v.dirtyMu.Unlock()
+	v.wakeUp()
+	select {
+	case <-caughtUp:
+	case <-ctx.Done():
+	}
 }
 
 func (v *View) wakeUp() {

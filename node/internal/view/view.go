@@ -84,6 +84,7 @@ type View struct {
 	urgentSet    map[incidentKey]bool
 	recordedTo   map[alerts.CellID]api.Cursor // entries up to here are marked dirty
 	otherChanges []api.Change                 // published after the incidents marked before them
+	caughtUp     chan struct{}                // closed when all of these are published; nil: nobody waits
 	wake         chan struct{}
 	idle         chan struct{} // holds a token while the view runs and nobody refreshes it. A mutex would stop virtual time while the disk hangs
 	stop         chan struct{}
@@ -161,7 +162,10 @@ const urgentCheckEvery = 32
 func (v *View) refresh() {
 	v.dirtyMu.Lock()
 	dirty, urgent, other, reached := v.dirty, v.urgent, v.otherChanges, maps.Clone(v.recordedTo)
-	v.dirty, v.urgent, v.otherChanges = nil, nil, nil
+	if v.caughtUp != nil {
+		defer close(v.caughtUp)
+	}
+	v.dirty, v.urgent, v.otherChanges, v.caughtUp = nil, nil, nil, nil
 	v.dirtySet = emptied(v.dirtySet)
 	v.urgentSet = emptied(v.urgentSet)
 	v.dirtyMu.Unlock()

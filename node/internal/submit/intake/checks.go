@@ -50,7 +50,7 @@ func (in Intake) checkWished(w *alerts.Wished) error {
 	if w.At.IsZero() || w.Until != nil && w.Until.Before(w.At) {
 		return api.NewProblem(invalid, "invalid", "wished has no time, or ends before it begins", "give at, and until after it").At("body.wished")
 	}
-	return CheckNotPast("wished.at", w.At, in.station.Now())
+	return CheckNotPast("wished.at", w.At, in.now())
 }
 
 // CheckNotPast refuses a time so long before now that it must be a typing mistake.

@@ -43,7 +43,7 @@ func (in Intake) add(ctx context.Context, by alerts.Subject, to alerts.IncidentI
 		cancel()
 		ctx = atOnce
 	}
-	_, err := in.station.Do(ctx, by, to, clientID, nil, b)
+	_, err := in.submitter.Do(ctx, by, to, clientID, nil, b)
 	return err
 }
 

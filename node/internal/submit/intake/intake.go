@@ -16,17 +16,21 @@ import (
 
 // Station is what an Intake needs of its station.
 type Station interface {
-	// Now is the time that the stations agree on.
-	Now() time.Time
+	Submitter
 	Self() api.StationInfo
 	Stations() []api.StationInfo
 	// Understands reports whether every station of the county knows a format version.
 	Understands(format uint64) bool
 	Rules() *alerts.Rules
+	People() []alerts.Person
 	Person(alerts.PersonID) (alerts.Person, bool)
 	Territory() *alerts.Territory
 	// Locate completes a place from its grid.
 	Locate(alerts.Place) (alerts.Place, error)
+}
+
+// Submitter makes events.
+type Submitter interface {
 	// Raise submits the first event of an incident, Do any other one. Both wait for the disk as long as ctx allows.
 	Raise(ctx context.Context, by alerts.Subject, clientID string, r alerts.Raised) (api.Submitted, error)
 	Do(ctx context.Context, by alerts.Subject, in alerts.IncidentID, clientID string, saw *alerts.Hash, b alerts.Body) (api.Submitted, error)
@@ -63,12 +67,19 @@ type Report struct {
 
 // Intake takes the reports of one station. It has no state.
 type Intake struct {
-	station Station
-	people  func() []alerts.Person // nil: reports get no street
+	station   Station
+	submitter Submitter
+	now       func() time.Time
 }
 
-// New returns the intake of a station.
-func New(station Station) Intake { return Intake{station: station} }
+// New returns the intake of a station. now is the time that the stations agree on.
+func New(station Station, now func() time.Time) Intake { return Intake{station, station, now} }
+
+// Through returns the same intake for a way in that follows its events: s must hand them on to the station.
+func (in Intake) Through(s Submitter) Intake {
+	in.submitter = s
+	return in
+}
 
 // Raise checks a report, raises its alert and adds its details. The alert stands even if a detail fails; Dropped of the result
 // names those. clientID must not be empty, and a repeated one returns the same alert. Raise waits for the disk as long as ctx
@@ -78,7 +89,7 @@ func (in Intake) Raise(ctx context.Context, by alerts.Subject, clientID string, 
 	if err != nil {
 		return api.Submitted{}, err
 	}
-	t, err := in.station.Raise(ctx, in.raiser(a), clientID, a.raised)
+	t, err := in.submitter.Raise(ctx, in.raiser(a), clientID, a.raised)
 	if err != nil {
 		return t, err
 	}

@@ -25,6 +25,8 @@ var (
 	auditor = alerts.Subject{Person: "auditor", Station: "post", Kind: alerts.PolicePost, Roles: []alerts.Role{alerts.Auditor}}
 )
 
+func atNoon() time.Time { return noon }
+
 // fakeStation is the post. It notes what is submitted.
 type fakeStation struct {
 	older   bool        // some station knows no format version
@@ -37,8 +39,8 @@ type fakeStation struct {
 	added  []string // client ids
 }
 
-func (*fakeStation) Now() time.Time        { return noon }
-func (*fakeStation) Self() api.StationInfo { return post }
+func (*fakeStation) People() []alerts.Person { return nil }
+func (*fakeStation) Self() api.StationInfo   { return post }
 func (s *fakeStation) Stations() []api.StationInfo {
 	return append([]api.StationInfo{post, xintun}, s.more...)
 }
@@ -92,7 +94,7 @@ func (s *fakeStation) Do(_ context.Context, _ alerts.Subject, _ alerts.IncidentI
 // raise returns what the report was taken without.
 func (s *fakeStation) raise(t *testing.T, by alerts.Subject, r Report) api.Dropped {
 	t.Helper()
-	taken, err := New(s).Raise(t.Context(), by, "r", r)
+	taken, err := New(s, atNoon).Raise(t.Context(), by, "r", r)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -118,7 +120,7 @@ func TestARefusedReportRaisesNothing(t *testing.T) {
 		"a role that may not":     {auditor, Report{Category: "fire", Place: atDoor}, "denied"},
 	} {
 		s := &fakeStation{}
-		_, err := New(s).Raise(t.Context(), c.by, "r", c.r)
+		_, err := New(s, atNoon).Raise(t.Context(), c.by, "r", c.r)
 		got := "taken"
 		if p, is := errors.AsType[*api.Problem](err); is {
 			got = p.Code + " " + p.Where

@@ -7,19 +7,10 @@ import (
 	"hivemesh/alerts"
 )
 
-// WithStreets returns an intake that has the informants of a report's street asked first. people lists the county's.
-func (in Intake) WithStreets(people func() []alerts.Person) Intake {
-	in.people = people
-	return in
-}
-
 // AddStreet adds to an incident the street of its report, as raised or corrected, if it has one. clientID is that of the report
 // or the correction. Without the event the village is asked as usual, so a failure is no error.
 func (in Intake) AddStreet(ctx context.Context, to alerts.IncidentID, clientID string, reporter alerts.PersonID, b alerts.Raised) {
-	if in.people == nil {
-		return
-	}
-	found := in.station.Rules().FindStreet(in.station.Territory(), b.Category, b.Place, reporter, in.people)
+	found := in.station.Rules().FindStreet(in.station.Territory(), b.Category, b.Place, reporter, in.station.People)
 	if found != nil && in.station.Understands(alerts.FormatAffairs) {
 		_ = in.add(ctx, alerts.Subject{}, to, clientID+"/street", found)
 	}

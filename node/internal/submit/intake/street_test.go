@@ -37,7 +37,7 @@ func TestAReportInAStreet(t *testing.T) {
 		"beside an older station": {"lamp", true, nil},
 	} {
 		s := &streetStation{fakeStation{older: c.older}}
-		in := New(s).WithStreets(func() []alerts.Person { return nil })
+		in := New(s, atNoon)
 		taken, err := in.Raise(t.Context(), kiosk, "r", Report{Category: c.category, Place: &alerts.Place{Words: "东街"}})
 		if err != nil || taken.Dropped != nil || s.raised.Place.Grid != "xintun-1" || !slices.Equal(s.added, c.added) {
 			t.Errorf("%s: %v, raised %+v, added %v", name, err, s.raised, s.added)

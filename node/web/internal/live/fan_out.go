@@ -271,7 +271,9 @@ func (s *socket) lastPlace() *alerts.Point {
 
 // listener is who hears alarms on this socket: nobody, if the device has a newer one.
 func (s *socket) listener() alerts.Listener {
-	return alerts.Listener{Subject: s.who.Subject, Skills: s.who.Skills, At: s.lastPlace(), Duty: s.duty && s.isNewest()}
+	who := s.who.Listener
+	who.At, who.Duty = s.lastPlace(), s.duty && s.isNewest()
+	return who
 }
 
 // markHeard notes that the device sounds for a wave or call for support.

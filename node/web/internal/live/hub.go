@@ -79,7 +79,6 @@ type Hub struct {
 	tallies        map[waveKey]*tally
 	changedTallies []*tally // since the last report
 	makers         eventMakers
-	waiters        map[alerts.Hash][]chan outcome
 	fanOut         fanOut
 	withheld       withheld
 	historyQueue   []*socket // sockets that wait for their history, in order of their hellos
@@ -125,7 +124,7 @@ func newStillHub(cfg Config) *Hub {
 		awaitingHello: map[*socket]struct{}{}, devices: map[deviceKey]*device{}, people: map[alerts.PersonID][]*socket{},
 		openIncidents: map[alerts.IncidentID]*alerts.Incident{}, shown: shownTo{}, held: heldBy{}, frames: map[alerts.IncidentID]*encoded{},
 		sharers: map[alerts.PersonID]bool{}, crowds: map[alerts.IncidentID]*crowd{},
-		tallies: map[waveKey]*tally{}, makers: newEventMakers(), waiters: map[alerts.Hash][]chan outcome{},
+		tallies: map[waveKey]*tally{}, makers: newEventMakers(),
 	}
 	h.metrics = newMetrics(cfg.Registry, h.Clients)
 	return h

@@ -1,9 +1,6 @@
 package live
 
 import (
-	"context"
-	"time"
-
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/web/internal/disclose"
@@ -23,7 +20,6 @@ type eventMakers struct {
 type eventMaker struct {
 	person   alerts.PersonID
 	incident alerts.IncidentID
-	refused  *api.Refusal
 }
 
 func newEventMakers() eventMakers { return eventMakers{byEvent: map[alerts.Hash]*eventMaker{}} }
@@ -72,12 +68,6 @@ func (h *Hub) trackEventLocked(c change) {
 
 // sendKeptLocked tells an event's maker how it is stored now.
 func (h *Hub) sendKeptLocked(event alerts.Hash, k api.Kept) {
-	if k.Counts() {
-		for _, w := range h.waiters[event] {
-			w <- outcome{kept: &k}
-		}
-		delete(h.waiters, event)
-	}
 	o := h.makers.byEvent[event]
 	if o == nil || len(h.people[o.person]) == 0 {
 		return
@@ -100,10 +90,6 @@ func (h *Hub) sendToMakerLocked(o *eventMaker, it item) {
 
 // sendRefusedLocked tells an event's maker, and dispatchers who see the incident in full, that it was refused and why.
 func (h *Hub) sendRefusedLocked(r *api.Refusal) {
-	for _, w := range h.waiters[r.Event] {
-		w <- outcome{refused: r}
-	}
-	delete(h.waiters, r.Event)
 	f := api.RefusedFrame{Type: "refused", Event: r.Event, Incident: r.Incident, Code: r.Code, Reason: r.Reason, Missing: r.Missing}
 	if r.Lost != nil {
 		at := alerts.Stamp(r.Lost.At)
@@ -120,7 +106,7 @@ func (h *Hub) sendRefusedLocked(r *api.Refusal) {
 	}
 	var maker alerts.PersonID
 	if o := h.makers.byEvent[r.Event]; o != nil {
-		o.refused, maker = r, o.person
+		maker = o.person
 		h.sendToMakerLocked(o, it)
 	}
 	if !known {
@@ -146,58 +132,4 @@ func (h *Hub) sendReceiptsLocked(in alerts.IncidentID, wave int, n api.Counts) {
 			s.push(it)
 		}
 	}
-}
-
-// outcome is the result of an event that a request waits for.
-type outcome struct {
-	kept    *api.Kept
-	refused *api.Refusal
-}
-
-// Await waits until the event is recorded or refused, at most for wait. It returns how the event is stored then, as far
-// as this station knows.
-func (h *Hub) Await(ctx context.Context, event alerts.Hash, wait time.Duration) (*api.Kept, *api.Refusal) {
-	w := make(chan outcome, 1)
-	h.mu.Lock()
-	if o := h.makers.byEvent[event]; o != nil && o.refused != nil {
-		h.mu.Unlock()
-		return nil, o.refused
-	}
-	h.waiters[event] = append(h.waiters[event], w)
-	h.mu.Unlock()
-	defer h.removeWaiter(event, w)
-	k, ok := h.incidents.Kept(event)
-	if ok && k.Counts() {
-		return &k, nil // not if it was refused: the refusal follows, and says why
-	}
-	timer := time.NewTimer(wait)
-	defer timer.Stop()
-	select {
-	case o := <-w:
-		return o.kept, o.refused
-	case <-timer.C:
-	case <-ctx.Done():
-	case <-h.done:
-	}
-	if k, ok = h.incidents.Kept(event); ok {
-		return &k, nil
-	}
-	return nil, nil
-}
-
-func (h *Hub) removeWaiter(event alerts.Hash, w chan outcome) {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	list := h.waiters[event]
-	for n, other := range list {
-		if other == w {
-			list = append(list[:n:n], list[n+1:]...)
-			break
-		}
-	}
-	if len(list) == 0 {
-		delete(h.waiters, event)
-		return
-	}
-	h.waiters[event] = list
 }

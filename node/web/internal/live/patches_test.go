@@ -36,7 +36,7 @@ func BenchmarkOneMoreEvent(b *testing.B) {
 			for _, patches := range []bool{false, true} {
 				for _, from := range []int{10, 1000} {
 					b.Run(fmt.Sprintf("%s/%s/patches=%v/%d", kind, role, patches, from), func(b *testing.B) {
-						s := &socket{patches: patches, who: &session.Principal{Subject: alerts.Subject{Person: "p", Roles: []alerts.Role{role}}}}
+						s := &socket{patches: patches, who: &session.Principal{Listener: alerts.Listener{Subject: alerts.Subject{Person: "p", Roles: []alerts.Role{role}}}}}
 						benchmarkStates(b, stillHub(st), s, views[from-1:from+alerts.PageLines])
 					})
 				}

@@ -12,6 +12,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/audience"
 	"hivemesh/node/web/internal/strict"
 )
 
@@ -43,10 +44,10 @@ type Claims struct {
 
 // Principal is a signed-in person or kiosk. Roles are the current ones, not those at sign-in.
 type Principal struct {
-	alerts.Subject
+	alerts.Listener // its position and duty are not used: each socket has its own
+
 	name        string
 	HomeStation alerts.StationID
-	Skills      []string
 	Kiosk       bool
 	Resident    bool // a phone without an account
 	Key         Key
@@ -230,9 +231,8 @@ func (s *Store) Refresh(w *Principal, self api.StationInfo) bool {
 	if !ok || !s.mayContinue(w, p, self) {
 		return false
 	}
-	w.name, w.HomeStation, w.Home, w.Station = p.Name, p.Home, p.Home, self.ID
-	w.Roles, w.Grids, w.Skills, w.Bounds = p.Roles, p.Grids, p.Skills, p.Bounds
-	w.LetIn = time.Time{}
+	w.Listener = audience.Person(p)
+	w.name, w.HomeStation, w.Station, w.Kind = p.Name, p.Home, self.ID, self.Kind
 	if w.Method == api.AuthCard || w.Method.AtDesk() && alerts.PublicSide(p.Roles) { // their password came by an invitation too
 		w.LetIn = w.ProvenAt
 	}
