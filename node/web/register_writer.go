@@ -2,8 +2,6 @@ package web
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"net/http"
 
 	"hivemesh/alerts"
@@ -40,29 +38,13 @@ func (w *registerWriter) change(ctx context.Context, c *call, by alerts.Subject,
 	return w.changed(ctx, c, prefer, taken, change.ID)
 }
 
-// changeProblem is the problem for a change that was not made. Errors that are not the request's fault mean that too
-// few stations have stored the new register.
+// changeProblem is the problem for a change that was not made.
 func changeProblem(err error) error {
-	var wrong *api.RegisterError
-	var older *api.OlderStationsError
-	switch {
-	case errors.Is(err, api.ErrPersonChanged):
-		return api.NewProblem(http.StatusConflict, "person_changed", err.Error(), "get the person again, and repeat the change with the new version").At("body.version")
-	case errors.As(err, &wrong):
-		return api.NewProblem(http.StatusUnprocessableEntity, "invalid", wrong.Detail, "correct what is named").At("body").InChinese(wrong.Zh)
-	case errors.Is(err, api.ErrLifelineTaken):
-		return api.NewProblem(http.StatusUnprocessableEntity, "lifeline_taken", err.Error(), "end the other lifeline first, or give another number").At("body.lifeline")
-	case errors.Is(err, api.ErrLastAdmin):
-		return lastAdmin()
-	case errors.As(err, &older):
-		p := api.NewProblem(http.StatusConflict, "older_stations", older.Error(), "hive status lists the stations; use pass_over for those that are gone for good").At("body.pass_over")
-		p.Zh = fmt.Sprintf("未更改：这些站点的程序较旧，不会执行这次更改：%s。请先请技术人员升级这些站点（已不用的则清退）", older.Names())
-		for _, st := range older.Stations {
-			p.Known = append(p.Known, string(st))
-		}
+	if p := personchange.Problem(err); p != nil {
 		return p
-	case problemOf(err).Status == http.StatusInternalServerError:
-		return api.NewProblem(http.StatusServiceUnavailable, "not_changed", "nothing was changed: "+err.Error(), "try again with the same id when more stations are connected")
+	}
+	if problemOf(err).Status == http.StatusInternalServerError {
+		return personchange.NotStored(err)
 	}
 	return err
 }
@@ -90,8 +72,4 @@ func (w *registerWriter) moveToStation(ctx context.Context, c *call, prefer, id 
 	}
 	_, err = w.change(ctx, c, c.who.Subject, prefer, id+".from", p.Home, leave, passOver)
 	return out, err
-}
-
-func lastAdmin() *api.Problem {
-	return api.NewProblem(http.StatusConflict, "last_admin", api.ErrLastAdmin.Error(), "first make somebody else an admin, without an end date").At("body")
 }

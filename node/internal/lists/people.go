@@ -1,6 +1,7 @@
 package lists
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -15,6 +16,7 @@ import (
 	"hivemesh/node/api"
 	"hivemesh/node/internal/county"
 	"hivemesh/node/internal/people"
+	"hivemesh/node/internal/personchange"
 	"hivemesh/node/internal/submit"
 	"hivemesh/node/sheet"
 )
@@ -158,33 +160,22 @@ func withIDs(changes []api.PersonChange) []api.PersonChange {
 	return changes
 }
 
-// whyNot says why a register was not written.
+// whyNot says why a register was not written. Stations are called by the names that the clerk knows.
 func whyNot(err error, homes *places) alerts.Text {
-	var (
-		older   *api.OlderStationsError
-		refused *api.Refusal
-		wrong   *api.RegisterError
-	)
-	zh := "能连上的站点太少，名册没能存够份数。请等站点连上后再试。"
+	var older *api.OlderStationsError
+	var r *api.Refusal
+	p := cmp.Or(personchange.Problem(err), personchange.NotStored(err))
 	switch {
-	case errors.Is(err, api.ErrPersonChanged), errors.As(err, &refused) && refused.Code == alerts.Stale:
-		return alerts.Textf("导入期间有人改动了这里的人员。", "somebody changed them meanwhile")
 	case errors.Is(err, api.ErrEarlierPending):
 		return alerts.TextOf(err)
-	case refused != nil:
-		zh = "县记录没有接受这次更改，请确认您仍是管理员。"
-	case errors.Is(err, api.ErrLastAdmin):
-		zh = "这样全县就没有管理员了。"
-	case errors.Is(err, api.ErrLifelineTaken):
-		zh = "同一个电话号码只能开通一条求助专线。"
+	case errors.As(err, &r):
+		p = api.NewProblem(0, string(r.Code), r.Reason, "")
 	case errors.As(err, &older):
-		var names []string
+		named := &api.OlderStationsError{}
 		for _, id := range older.Stations {
-			names = append(names, homes.name(string(id)))
+			named.Stations = append(named.Stations, alerts.StationID(homes.name(string(id))))
 		}
-		zh = "这些站点还没有升级，请先升级：" + strings.Join(names, "、") + "。"
-	case errors.As(err, &wrong):
-		zh = "这里的名册还没有传到本站，或者已经太大。请稍后再试，或者换一个派出所导入。"
+		p = personchange.Problem(named)
 	}
-	return alerts.Text{Zh: zh, En: err.Error()}
+	return alerts.Text{Zh: p.Chinese(), En: err.Error()}
 }

@@ -1,4 +1,5 @@
-// Package personchange has what the API and lists share about changes of people. It never writes a register: package people does.
+// Package personchange says what moving a person takes, and why a change of people failed, for the API and for lists alike. It
+// never writes a register: package people does.
 //
 // The rule not to break: somebody who moves to another register loses nothing.
 package personchange
