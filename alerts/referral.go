@@ -133,8 +133,8 @@ type ShownReferral struct {
 	Closes     bool       `json:"closes,omitempty" doc:"the viewer's answer closes the incident, if it has an outcome and all that this requires"`
 }
 
-// shownReferrals returns where the incident is. Who neither works on it nor leads the work learns which department has it, and
-// how far that is. viewer is empty for a class of people.
+// shownReferrals returns the referrals as a viewer may see them. Everybody sees which department has the incident and its
+// progress; only the desk, departments and the referrer see reasons and replies. viewer is empty for a whole class of people.
 func (i *Incident) shownReferrals(full bool, viewer PersonID, own []Role, limit time.Duration) (out []ShownReferral) {
 	for k := range i.Referrals {
 		r := &i.Referrals[k]
