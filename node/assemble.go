@@ -40,7 +40,6 @@ import (
 	"hivemesh/node/internal/tokens"
 	"hivemesh/node/internal/view"
 	"hivemesh/node/web"
-	"hivemesh/ui"
 )
 
 // assemble makes the cluster's peer and the rooms that it calls back, lowest first. It takes the HTTP address, but nothing runs yet.
@@ -260,8 +259,9 @@ func (n *Node) newWeb() {
 		n.intake,
 	}
 	n.station, n.configChanges = all, all
+	screens, manual := pages()
 	cfg := web.Config{
-		Station: n.station, Demo: n.cfg.Demo, UI: ui.Files(), Manual: ui.Manual(), Now: n.peer.Now, Log: n.log.Named("web"),
+		Station: n.station, Demo: n.cfg.Demo, UI: screens, Manual: manual, Now: n.peer.Now, Log: n.log.Named("web"),
 		Registry: n.monitor.Metrics(), County: n.identity.County, WebRoot: n.certs.WebRoot, Access: n.openAccess(), Text: n.notifier.Modem(),
 		Phones: n.phoneFinder(), Bell: n.pusher, Push: n.pusher, DemoPhones: n.demoPhones, Previews: n.maps,
 		Phrases:  n.phrases,

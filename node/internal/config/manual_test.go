@@ -1,4 +1,4 @@
-package node
+package config_test
 
 import (
 	"io/fs"
@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"hivemesh/configs"
+	"hivemesh/node/internal/config"
 	"hivemesh/node/internal/notify"
 	"hivemesh/ui"
 )
@@ -66,13 +67,13 @@ func loadExample(t *testing.T, first, text string) error {
 	}
 	switch {
 	case rules:
-		_, err := LoadRules(path)
+		_, err := config.LoadRules(path)
 		return err
 	case first == "people":
 		_, _, err := notify.LoadContacts(path)
 		return err
 	}
-	_, err := LoadConfig(path)
+	_, err := config.Load(path)
 	return err
 }
 
@@ -88,7 +89,7 @@ func TestTheManualNamesEveryKey(t *testing.T) {
 			named[key[1]] = true
 		}
 	}
-	for _, field := range reflect.VisibleFields(reflect.TypeFor[Config]()) {
+	for _, field := range reflect.VisibleFields(reflect.TypeFor[config.Station]()) {
 		key, _, _ := strings.Cut(field.Tag.Get("yaml"), ",")
 		if !named[key] {
 			t.Errorf("%s is not in the table of station.md", key)
