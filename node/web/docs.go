@@ -84,7 +84,7 @@ func (s *docServer) routes(r *router) {
 // documents serves the API description: OpenAPI for the routes, AsyncAPI for the websocket, and a page that shows both.
 // They are made from the Go types and load nothing from other hosts.
 func (s *docServer) documents(mux *http.ServeMux, doc *huma.OpenAPI) {
-	socket := asyncAPI(doc.Info.Version)
+	socket := sync.OnceValue(func() map[string]any { return asyncAPI(doc.Info.Version) })
 	serve := func(path, kind string, body func() []byte) {
 		mux.HandleFunc("GET "+path, func(w http.ResponseWriter, r *http.Request) {
 			w.Header().Set("Content-Type", kind)
@@ -92,7 +92,7 @@ func (s *docServer) documents(mux *http.ServeMux, doc *huma.OpenAPI) {
 		})
 	}
 	serve("/openapi.json", "application/openapi+json", s.openAPI(doc, socket))
-	serve("/asyncapi.json", "application/asyncapi+json", sync.OnceValue(func() []byte { return document(socket) }))
+	serve("/asyncapi.json", "application/asyncapi+json", sync.OnceValue(func() []byte { return document(socket()) }))
 	for path, file := range map[string]string{"/docs": "docs/index.html", "/docs/page.js": "docs/page.js", "/docs/page.css": "docs/page.css"} {
 		mux.HandleFunc("GET "+path, func(w http.ResponseWriter, r *http.Request) {
 			body, err := docsFiles.ReadFile(file)
@@ -107,15 +107,11 @@ func (s *docServer) documents(mux *http.ServeMux, doc *huma.OpenAPI) {
 
 // openAPI returns the OpenAPI 3.1 document, with the websocket under x-websocket. It changes the schemas at once, not
 // when first asked: huma validates requests by the same schemas.
-func (s *docServer) openAPI(doc *huma.OpenAPI, socket map[string]any) func() []byte {
+func (s *docServer) openAPI(doc *huma.OpenAPI, socket func() map[string]any) func() []byte {
 	listsNeverNull(doc.Components.Schemas)
 	for _, ours := range []string{"ErrorModel", "ErrorDetail"} { // huma's own errors; responses are Problems
 		delete(doc.Components.Schemas.Map(), ours)
 	}
-	if doc.Extensions == nil {
-		doc.Extensions = map[string]any{}
-	}
-	doc.Extensions["x-websocket"] = map[string]any{"path": "/v1/live", "subprotocol": live.Subprotocol, "description": liveDoc, "asyncapi": "/asyncapi.json", "document": socket}
 	var (
 		mu      sync.Mutex
 		at      string
@@ -125,6 +121,9 @@ func (s *docServer) openAPI(doc *huma.OpenAPI, socket map[string]any) func() []b
 		mu.Lock()
 		defer mu.Unlock()
 		if now := s.site.url(); written == nil || now != at {
+			doc.Extensions = map[string]any{"x-websocket": map[string]any{
+				"path": "/v1/live", "subprotocol": live.Subprotocol, "description": liveDoc, "asyncapi": "/asyncapi.json", "document": socket(),
+			}}
 			doc.Servers = []*huma.Server{{URL: now}}
 			at, written = now, document(doc)
 		}
