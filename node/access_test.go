@@ -21,22 +21,21 @@ import (
 	"hivemesh/node/access"
 )
 
-// inOwnCounty is inCounty without the demo's sign-in.
-func inOwnCounty(t *testing.T, f func(m *mesh)) {
+// inOwnCounty is inSmallCounty without the demo's sign-in.
+func inOwnCounty(t *testing.T, stations []string, f func(m *mesh)) {
 	inVirtualTime(t, func(t *testing.T) {
 		m := newMesh(t)
-		m.found(LinksLAN)
+		m.found(LinksMixed)
 		defer m.end()
-		for _, s := range allStations {
+		for _, s := range stations {
 			cfg := m.configs[s]
 			cfg.Demo = false
 			if err := cfg.Save(filepath.Join(cfg.Dir, ConfigFile)); err != nil {
 				t.Fatal(err)
 			}
 			m.configs[s] = cfg
-			m.start(s)
 		}
-		m.eventually(30*time.Second, "every station follows a leader", m.settled)
+		m.startCounty(stations)
 		f(m)
 	})
 }
@@ -95,7 +94,7 @@ func (h *handset) signIn(at string) (status int, token string) {
 // TestACountyOfOnesOwn: from a directory without an admin to a volunteer of one village who hears an alarm at
 // another's station and is locked out everywhere when his access is revoked.
 func TestACountyOfOnesOwn(t *testing.T) {
-	inOwnCounty(t, func(m *mesh) {
+	inOwnCounty(t, allStations, func(m *mesh) {
 		link, _, err := InviteFirstAdmin(m.configs[post].Dir)
 		if err != nil {
 			t.Fatal(err)

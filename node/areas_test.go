@@ -11,18 +11,17 @@ import (
 	"hivemesh/alerts"
 )
 
-// withHistory is inCounty with posts that keep a history. prepare may change the mesh before the stations start.
-func withHistory(t *testing.T, prepare, f func(m *mesh)) {
+// withHistory is inSmallCounty with posts that keep a history. prepare may be nil, or change the mesh before the stations start.
+func withHistory(t *testing.T, stations []string, prepare, f func(m *mesh)) {
 	inVirtualTime(t, func(t *testing.T) {
 		m := newMesh(t)
 		m.history = true
-		m.found(LinksLAN)
-		prepare(m)
-		defer m.end()
-		for _, s := range allStations {
-			m.start(s)
+		m.found(LinksMixed)
+		if prepare != nil {
+			prepare(m)
 		}
-		m.eventually(30*time.Second, "every station follows a leader", m.settled)
+		defer m.end()
+		m.startCounty(stations)
 		f(m)
 	})
 }
@@ -51,7 +50,7 @@ func (s *screen) sent(kind string) (out []string) {
 // A dispatcher of 曹家务乡 once got the history, figures, hand-over notes, positions and unit board of the whole county, and
 // could not take over his own desk, since another township's incidents were not acknowledged.
 func TestAnAreaLimitsEveryOutlet(t *testing.T) {
-	withHistory(t, func(*mesh) {}, func(m *mesh) {
+	withHistory(t, []string{post, xinzhuang, caojiawu, works}, nil, func(m *mesh) {
 		t := m.t
 		const township = "曹家务乡"
 		his := m.hire(caojiawu, "曹调度", alerts.Grant{Role: alerts.Dispatcher, Area: township})

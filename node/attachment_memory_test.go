@@ -59,7 +59,7 @@ func (m *mesh) noteAt(at, id string) string {
 // What was written of a closed incident is on disk alone. It is shown, served to a post that lacks it, and deleted as
 // if it were in memory.
 func TestTextsOfClosedIncidentsLeaveMemory(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
 		id := m.closedWithTexts()
 		m.evicted(id)
 		if note := m.noteAt(post, id); note != secretNote {
@@ -83,7 +83,7 @@ func TestTextsOfClosedIncidentsLeaveMemory(t *testing.T) {
 }
 
 func TestTextsOnDiskAloneAreErased(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
 		id := m.closedWithTexts()
 		m.evicted(id)
 		if status, out := m.erase(id); status != http.StatusAccepted {
@@ -105,7 +105,7 @@ func TestTextsThatTheDiskDoesNotGive(t *testing.T) {
 		"hangs": func(f *disk.FaultInjector) { f.Hang(read) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			inCounty(t, LinksLAN, func(m *mesh) {
+			inSmallCounty(t, threeVoters, func(m *mesh) {
 				id := m.closedWithTexts()
 				m.evicted(id)
 				breakDisk(m.bad[caojiawu])

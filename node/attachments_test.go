@@ -66,7 +66,7 @@ func (s *screen) says(id, question string) any {
 // TestSearchersGetTheDescription: the description and photo of a missing woman reach every searcher's phone, enter no
 // record, and are deleted from every disk when she is found, also at a station that was off.
 func TestSearchersGetTheDescription(t *testing.T) {
-	inHistory(t, func(m *mesh) {
+	withHistory(t, allStations, nil, func(m *mesh) {
 		phone := m.screen("vol-xu", zhangyong, nil)
 		alert := scene("missing", "xinzhuang", "zhao")
 		alert["answers"] = map[string]any{"person": canary, "walks": "foot"}
@@ -130,25 +130,10 @@ func TestSearchersGetTheDescription(t *testing.T) {
 	})
 }
 
-// inHistory is inCounty with a history at posts and centres.
-func inHistory(t *testing.T, f func(m *mesh)) {
-	inVirtualTime(t, func(t *testing.T) {
-		m := newMesh(t)
-		m.history = true
-		m.found(LinksLAN)
-		defer m.end()
-		for _, s := range allStations {
-			m.start(s)
-		}
-		m.eventually(30*time.Second, "every station follows a leader", m.settled)
-		f(m)
-	})
-}
-
 // TestADescriptionCrossesAHealedCut: two people are missing on two sides of a partition. Each side has its own
 // description, and both have both after the partition, even if the village station then burns.
 func TestADescriptionCrossesAHealedCut(t *testing.T) {
-	inCounty(t, LinksMixed, func(m *mesh) {
+	inSmallCounty(t, postAndBoxes, func(m *mesh) {
 		m.net.Isolate(zhangyong)
 		inside, outside := scene("missing", "zhangyong", "inside"), scene("missing", "xinzhuang", "outside")
 		inside["answers"], outside["answers"] = map[string]any{"person": "蓝布衫"}, map[string]any{"person": canary}
@@ -157,11 +142,11 @@ func TestADescriptionCrossesAHealedCut(t *testing.T) {
 		if d := m.described(zhangyong, in); d == nil || d.Answers["person"] != "蓝布衫" {
 			t.Errorf("the village itself is told %v", d)
 		}
-		m.eventually(2*time.Second, "the others are told", func() bool { return m.described(works, out) != nil })
+		m.eventually(2*time.Second, "the others are told", func() bool { return m.described(post, out) != nil })
 		time.Sleep(30 * time.Minute)
 		m.net.Heal()
 		m.eventually(time.Minute, "all know of both", func() bool {
-			for _, at := range allStations {
+			for _, at := range m.stations {
 				for id, want := range map[string]string{in: "蓝布衫", out: canary} {
 					if d := m.described(at, id); d == nil || d.Answers["person"] != want {
 						return false
@@ -180,7 +165,7 @@ func TestADescriptionCrossesAHealedCut(t *testing.T) {
 // TestACallersNumberIsForThoseWhoCallBack: it is stored at posts and where it was taken, and nowhere after the
 // incident is archived.
 func TestACallersNumberIsForThoseWhoCallBack(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inCounty(t, LinksMixed, func(m *mesh) {
 		const number = "13900001234"
 		alert := scene("fire", "xinzhuang", "caller")
 		alert["caller"] = map[string]any{"name": "李大爷", "number": number}
@@ -221,7 +206,7 @@ func TestACallersNumberIsForThoseWhoCallBack(t *testing.T) {
 // TestAMergedSearchTakesItsDescriptionAlong: two neighbours report one missing woman. The second description
 // continues with the first incident's alarm and ends with it.
 func TestAMergedSearchTakesItsDescriptionAlong(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBoxes, func(m *mesh) {
 		one, two := scene("missing", "xinzhuang", "one"), scene("missing", "xinzhuang", "two")
 		one["answers"], two["answers"] = map[string]any{"last_seen": "村口小卖部"}, map[string]any{"person": canary, "last_seen": "不清楚"}
 		into, _, _ := m.raise(xinzhuang, one)
@@ -232,7 +217,7 @@ func TestAMergedSearchTakesItsDescriptionAlong(t *testing.T) {
 			t.Fatalf("merge: %d %v", status, out)
 		}
 		m.eventually(10*time.Second, "the search that goes on knows it", func() bool {
-			for _, at := range allStations {
+			for _, at := range m.stations {
 				if d := m.described(at, into); d == nil || d.Answers["person"] != canary || d.Answers["last_seen"] != "村口小卖部" {
 					return false
 				}
@@ -253,7 +238,7 @@ func TestAMergedSearchTakesItsDescriptionAlong(t *testing.T) {
 // TestAnAlertDoesNotWaitForItsDescription: the disk of a village station hangs. The alert is answered in time,
 // everybody gets the description, and it is written when the disk works again.
 func TestAnAlertDoesNotWaitForItsDescription(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, votersAndBox, func(m *mesh) {
 		m.bad[xinzhuang].Hang(disk.WritesTo())
 		began := time.Now()
 		alert := scene("missing", "xinzhuang", "hung")
@@ -263,7 +248,7 @@ func TestAnAlertDoesNotWaitForItsDescription(t *testing.T) {
 			t.Errorf("answered after %v", took)
 		}
 		m.eventually(10*time.Second, "the others are told for whom", func() bool {
-			d := m.described(works, id)
+			d := m.described(zhangyong, id)
 			return d != nil && d.Answers["person"] == canary
 		})
 		m.bad[xinzhuang].Heal()

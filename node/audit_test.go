@@ -27,7 +27,7 @@ func (m *mesh) notes(at string) (all, accepted map[alerts.Kind]int) {
 // An expulsion and a change of the gossip key are recorded once each, although several stations could do it and one
 // of them restarts. Every station shows the entry.
 func TestAnExpulsionStandsOnTheRecord(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inCounty(t, LinksMixed, func(m *mesh) {
 		for _, s := range allStations {
 			if gone := m.nodes[s].Mesh(); len(gone.Gone) > 0 || gone.Key.Entry > 0 {
 				t.Fatalf("%s knows of %+v before anything was said", s, gone.Gone)

@@ -130,7 +130,7 @@ func TestAStolenVoterIsExpelled(t *testing.T) {
 
 // A routine change of the gossip key loses no station, and each stores the new key.
 func TestTheGossipKeyChangesUnderway(t *testing.T) {
-	inCounty(t, LinksMixed, func(m *mesh) {
+	inSmallCounty(t, postAndBoxes, func(m *mesh) {
 		m.stop(zhangyong)
 		time.Sleep(30 * time.Second)
 		key, _, err := m.authority().RotateKey(false)
@@ -140,8 +140,8 @@ func TestTheGossipKeyChangesUnderway(t *testing.T) {
 		m.tell(nil, key)
 		time.Sleep(12 * time.Minute)
 		m.start(zhangyong)
-		m.eventually(time.Minute, "all five see each other", m.settled)
-		for _, s := range allStations {
+		m.eventually(time.Minute, "all see each other", m.settled)
+		for _, s := range m.stations {
 			if g, _, _ := m.nodes[s].keys.Latest(); g != 2 {
 				t.Errorf("%s has gossip key %d", s, g)
 			}
@@ -213,7 +213,7 @@ func TestALeaderLeavesForGood(t *testing.T) {
 
 // A village's station leaves for good. Its people still count there and hear alarms near it at any station.
 func TestWhoseStationHasLeftStillLivesThere(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inCounty(t, LinksMixed, func(m *mesh) {
 		if err := m.nodes[zhangyong].Leave(m.t.Context()); err != nil {
 			t.Fatal(err)
 		}
@@ -227,7 +227,7 @@ func TestWhoseStationHasLeftStillLivesThere(t *testing.T) {
 
 // Two of three stations are off: the third has events that nobody else has, so it may not leave.
 func TestAStationWithUnreplicatedEventsMayNotLeave(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBoxes, func(m *mesh) {
 		m.net.Isolate(zhangyong)
 		m.raise(zhangyong, scene("abduction", "zhangyong", "alone"))
 		ctx, cancel := context.WithTimeout(m.t.Context(), 30*time.Second)
@@ -352,7 +352,7 @@ func TestABoxThatHasJustJoinedIsNotReplaced(t *testing.T) {
 // A station that answers cannot be replaced. One that was believed lost and is switched on again is told so, reports
 // it, and passes on what is raised there.
 func TestAReplacedStationThatComesBack(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, votersAndBox, func(m *mesh) {
 		time.Sleep(20 * time.Second) // known peers are written to disk periodically
 		a := m.authority()
 		m.refusesToReplace(zhangyong)
@@ -374,7 +374,7 @@ func TestAReplacedStationThatComesBack(t *testing.T) {
 
 // A station's original name may end in a number.
 func TestTheSuccessorOfANumberedStation(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAlone, func(m *mesh) {
 		a := m.authority()
 		for _, s := range []alerts.StationID{"village-3", "village-3-2"} {
 			if _, err := a.NewStation(trust.Who{County: a.County, Cell: m.nodes[post].identity.Cell, Kind: alerts.Village, Station: s}); err != nil {

@@ -71,10 +71,10 @@ func (m *mesh) peopleAreRecorded() {
 func TestErasedNamesAndEndedAccessHoldThroughARestore(t *testing.T) {
 	for _, older := range []bool{false, true} {
 		t.Run(fmt.Sprint("older=", older), func(t *testing.T) {
-			inCounty(t, LinksMixed, func(m *mesh) {
+			inSmallCounty(t, threeVoters, func(m *mesh) {
 				r := m.changePeopleAfterBackups(older)
 				r.OthersGone = true
-				for _, s := range allStations {
+				for _, s := range m.stations {
 					m.stop(s)
 				}
 				for range 2 { // the second time from what the restored station wrote
@@ -99,7 +99,7 @@ func TestErasedNamesAndEndedAccessHoldThroughARestore(t *testing.T) {
 
 // While the post is away, a dismissed officer is taken back. The post must not end his access a second time.
 func TestARestoredStationRepeatsNothingThatTheCountyKnows(t *testing.T) {
-	inCounty(t, LinksMixed, func(m *mesh) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
 		r := m.changePeopleAfterBackups(true)
 		m.stop(post)
 		time.Sleep(time.Minute)

@@ -67,14 +67,9 @@ func (m *mesh) raiseNoted(note string) string {
 // onlyPostVotes makes the post the cell's one voter and one relay.
 func onlyPostVotes(m *mesh) {
 	for _, s := range allStations {
-		cell := fmt.Sprintf(`{"founders":[%q]}`, post)
-		if err := os.WriteFile(filepath.Join(m.configs[s].Dir, "cell.json"), []byte(cell), 0o600); err != nil {
-			m.t.Fatal(err)
-		}
-		if s != post {
-			m.configure(s, func(c *Config) { c.Voter, c.Advertise = VoterNever, "" })
-		}
+		m.leaveVoteToPost(s)
 	}
+	m.configure(caojiawu, func(c *Config) { c.Advertise = "" })
 	m.behindRouter(caojiawu)
 }
 
@@ -125,16 +120,16 @@ func restoreIntoRunningCounty(m *mesh) {
 
 // The restored post reaches nobody, then only boxes, while the two other voters go on recording.
 func TestARestoredStationThatIsCutOffDoesNotVote(t *testing.T) {
-	inCounty(t, LinksMixed, func(m *mesh) {
+	inSmallCounty(t, votersAndBox, func(m *mesh) {
 		r := m.setUpBackups(post)
 		m.stop(post)
 		m.restore(post, r)
 		for _, step := range []struct {
 			with []string
 			want error
-		}{{[]string{post}, cluster.ErrAlone}, {[]string{post, works}, record.ErrVotersSilent}} {
+		}{{[]string{post}, cluster.ErrAlone}, {[]string{post, zhangyong}, record.ErrVotersSilent}} {
 			m.net.Heal()
-			m.net.Split(step.with, slices.DeleteFunc(slices.Clone(allStations), func(s string) bool { return slices.Contains(step.with, s) }))
+			m.net.Split(step.with, slices.DeleteFunc(slices.Clone(m.stations), func(s string) bool { return slices.Contains(step.with, s) }))
 			if m.nodes[post] == nil {
 				m.start(post)
 			}
@@ -159,7 +154,7 @@ func (m *mesh) troubleCodes(at string) (out []string) {
 }
 
 func TestACountyIsRestoredWithoutWhatWasErasedSince(t *testing.T) {
-	inCounty(t, LinksMixed, func(m *mesh) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
 		const erased, kept = "要删的话", "要留的话"
 		ids, photos := map[string]string{}, map[string]alerts.Hash{}
 		for k, note := range []string{erased, kept} {
@@ -175,7 +170,7 @@ func TestACountyIsRestoredWithoutWhatWasErasedSince(t *testing.T) {
 			t.Fatalf("erase: %d %v", status, out)
 		}
 		time.Sleep(15 * time.Second)
-		for _, s := range allStations {
+		for _, s := range m.stations {
 			m.stop(s)
 		}
 		r.OthersGone = true
@@ -236,7 +231,7 @@ func TestTheCentreIsRestoredIntoACountyOfSeveralCells(t *testing.T) {
 // A box was admitted, and another expelled, while the backup folder was away. The restored authority learns of both from the
 // county, and does not give the box's id away again.
 func TestARestoredAuthorityLearnsWhatTheFolderMissed(t *testing.T) {
-	inCounty(t, LinksMixed, func(m *mesh) {
+	inSmallCounty(t, votersAndBox, func(m *mesh) {
 		r := m.setUpBackups(post)
 		if err := os.Rename(r.From, r.From+".away"); err != nil {
 			m.t.Fatal(err)
@@ -256,14 +251,14 @@ func TestARestoredAuthorityLearnsWhatTheFolderMissed(t *testing.T) {
 			m.t.Fatal(err)
 		}
 		m.start("late")
-		m.stop(works)
-		m.expel(works)
+		m.stop(zhangyong)
+		m.expel(zhangyong)
 		time.Sleep(time.Minute)
 		m.stop(post)
 		m.restore(post, r)
 		m.start(post)
 		m.eventually(5*time.Minute, "it has caught up", func() bool { return m.nodes[post].peer.Rejoining() == nil && m.settled() })
-		if !m.nodes[post].peer.IsRevoked(alerts.StationID(works)) {
+		if !m.nodes[post].peer.IsRevoked(alerts.StationID(zhangyong)) {
 			m.t.Error("the expelled station is back")
 		}
 		if _, err := join("second"); err == nil || !strings.Contains(err.Error(), trust.ErrTaken.Error()) {
@@ -273,7 +268,7 @@ func TestARestoredAuthorityLearnsWhatTheFolderMissed(t *testing.T) {
 }
 
 func TestABackupSaysWhichPhotosHaveNotArrived(t *testing.T) {
-	inCounty(t, LinksMixed, func(m *mesh) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
 		m.setUpBackups(post)
 		id := m.raiseNoted("smoke")
 		m.known(post, id)

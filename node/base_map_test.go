@@ -88,7 +88,7 @@ func (m *mesh) hasMap(at string, id alerts.Hash) bool {
 // TestABaseMapReachesEveryStation: one that was off gets it later, one whose copy decays gets the piece again, and a
 // map is deleted once two others have followed.
 func TestABaseMapReachesEveryStation(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inCounty(t, LinksMixed, func(m *mesh) {
 		m.stop(zhangyong)
 		credit := map[string]string{"title": "青石镇", "credit": "© OpenStreetMap contributors"}
 		if status, out := m.bringMap(post, "disp-li", credit, "osm.geojson"); status != http.StatusForbidden {
@@ -148,6 +148,7 @@ func TestABaseMapReachesEveryStation(t *testing.T) {
 		for _, s := range allStations {
 			m.eventually(time.Minute, "no map is in force at "+s, func() bool { return m.baseMap(s) == nil })
 		}
+		m.stopBystanders(caojiawu, zhangyong, works)
 		m.eventually(3*cluster.KeepUnusedMap, "only the previous map is left on a disk", func() bool {
 			left, _ := filepath.Glob(filepath.Join(m.configs[xinzhuang].Dir, "map", "*.pmtiles"))
 			return len(left) == 1 && strings.Contains(left[0], second.ID.String())

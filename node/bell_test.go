@@ -38,10 +38,10 @@ type pockets struct {
 	topic                 string
 }
 
-func inPockets(t *testing.T, village Notifiers, f func(p *pockets)) {
+func inPockets(t *testing.T, links string, village Notifiers, f func(p *pockets)) {
 	inVirtualTime(t, func(t *testing.T) {
 		p := &pockets{mesh: newMesh(t), network: modemsim.NewNetwork(), topic: ntfy.NewTopic()}
-		p.found(LinksLAN)
+		p.found(links)
 		defer p.end()
 		modules := map[string]*modemsim.Module{}
 		p.modem = func(device string) (io.ReadWriteCloser, error) { return modules[device].Open() }
@@ -210,7 +210,7 @@ func (p *pockets) endsThreeWays(at string, a *app) {
 }
 
 func TestWithEveryPageClosedAnAlarmIsAnsweredByPushTextAndKey(t *testing.T) {
-	inPockets(t, Notifiers{}, func(p *pockets) {
+	inPockets(t, LinksMixed, Notifiers{}, func(p *pockets) {
 		a, spare := p.subscribe(post), p.subscribe(caojiawu)
 		defer a.stop()
 		defer spare.stop()
@@ -242,7 +242,7 @@ func TestWithEveryPageClosedAnAlarmIsAnsweredByPushTextAndKey(t *testing.T) {
 }
 
 func TestAVillageThatIsCutOffRingsItsOwnPeopleAndTheDutyNumber(t *testing.T) {
-	inPockets(t, Notifiers{}, func(p *pockets) {
+	inPockets(t, LinksLAN, Notifiers{}, func(p *pockets) {
 		a := p.subscribe(xinzhuang)
 		defer a.stop()
 		p.net.Isolate(xinzhuang)
@@ -263,7 +263,7 @@ func TestAVillageThatIsCutOffRingsItsOwnPeopleAndTheDutyNumber(t *testing.T) {
 
 // 高原 has answered the dead post's text, 张福来 has not. The other post tells the one of the end, and rings the other anew.
 func TestWhenTheSendingPostDiesTheNextTakesOver(t *testing.T) {
-	inPockets(t, Notifiers{}, func(p *pockets) {
+	inPockets(t, LinksLAN, Notifiers{}, func(p *pockets) {
 		a := p.subscribe(caojiawu)
 		defer a.stop()
 		in := p.kioskRaises("fire")
@@ -290,7 +290,7 @@ func TestWhenTheSendingPostDiesTheNextTakesOver(t *testing.T) {
 }
 
 func TestAnOldWomanRingsForHelpAndAStrangerIsAMissedCall(t *testing.T) {
-	inPockets(t, Notifiers{}, func(p *pockets) {
+	inPockets(t, LinksMixed, Notifiers{}, func(p *pockets) {
 		stranger := p.network.Phone("17000000000")
 		for _, phone := range []*modemsim.Phone{p.ren, stranger, p.ren, stranger} {
 			phone.Dial(modemNumbers[post])
@@ -336,7 +336,7 @@ func TestAnOldWomanRingsForHelpAndAStrangerIsAMissedCall(t *testing.T) {
 }
 
 func TestATextFromALifelineIsACallForHelp(t *testing.T) {
-	inPockets(t, Notifiers{}, func(p *pockets) {
+	inPockets(t, LinksMixed, Notifiers{}, func(p *pockets) {
 		he := p.network.Phone("13800000007")
 		he.Dial(modemNumbers[post]) // a missed call, which is still open when he has been signed up
 		time.Sleep(10 * time.Second)
@@ -358,7 +358,7 @@ func TestATextFromALifelineIsACallForHelp(t *testing.T) {
 }
 
 func TestACallForHelpIsAtHerVillageAfterItsStationWasRemoved(t *testing.T) {
-	inPockets(t, Notifiers{}, func(p *pockets) {
+	inPockets(t, LinksMixed, Notifiers{}, func(p *pockets) {
 		if s := p.nodes[caojiawu].Stations(); !slices.ContainsFunc(s, func(s api.StationInfo) bool { return string(s.ID) == post && s.Modem }) {
 			p.t.Errorf("another station does not know that the post takes calls: %+v", s)
 		}
@@ -388,7 +388,7 @@ func TestAGroupHearsOfAFireAndNeverOfAPoliceMatter(t *testing.T) {
 	if err := os.WriteFile(robot, []byte(group.URL+"/cgi-bin/webhook/send?key=k\r\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	inPockets(t, Notifiers{Robots: []string{robot}}, func(p *pockets) {
+	inPockets(t, LinksMixed, Notifiers{Robots: []string{robot}}, func(p *pockets) {
 		for _, category := range []string{"domestic_violence", "security", "panic"} {
 			p.kioskRaises(category)
 		}

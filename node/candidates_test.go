@@ -11,7 +11,7 @@ import (
 // A fire in the village. Its people have no device on; an officer at the post has one. The desk's first suggestion is
 // the officer, not whoever is nearest.
 func TestTheFirstToSendCanBeReached(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
 		m.screen("disp-li", post, nil)
 		sun := m.screen("officer-sun", post, nil)
 		m.screen("officer-wang", post, nil)
@@ -60,7 +60,7 @@ func TestTheFirstToSendCanBeReached(t *testing.T) {
 // A desk assigns three people at once, all based on the state before the first. A second desk with the same old state
 // is refused and told who was first.
 func TestSeveralAreSentAtOnce(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
 		id, _, _ := m.raise(xinzhuang, scene("fire", "xinzhuang", "three"))
 		m.known(post, id)
 		send := func(token, who string) (int, map[string]any) {
@@ -80,7 +80,7 @@ func TestSeveralAreSentAtOnce(t *testing.T) {
 			t.Errorf("another desk, which saw none of them: %d %v", status, out)
 		}
 		m.eventually(5*time.Second, "all three are sent, on the record", func() bool {
-			i, ok := m.nodes[works].Incident(incidentID(id))
+			i, ok := m.nodes[xinzhuang].Incident(incidentID(id))
 			return ok && len(i.Assigned) == 3 && !i.Provisional()
 		})
 	})

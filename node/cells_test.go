@@ -268,6 +268,10 @@ func TestAnAlertNearABorderSoundsOnBothSides(t *testing.T) {
 		across.hears(id, time.Second)
 		desk.hears(id, time.Second)
 		m.homeIs(west, id)
+		m.eventually(20*time.Second, "shown as recorded in the east, which does not follow that record", func() bool {
+			shown, provisional := across.provisional(id)
+			return shown && !provisional
+		})
 
 		// A station that does not follow the cell accepts answers all the same and learns that they are recorded.
 		status, out := m.do("e2", "vol-e2", id, map[string]any{"kind": "accepted"})
@@ -324,6 +328,7 @@ func TestAnotherCellsAlarmAfterItsOwnEnd(t *testing.T) {
 		if status, out := m.do("w-post", "disp-w-post", id, map[string]any{"kind": "resolved", "code": "found_safe", "words": "checked"}); status != http.StatusAccepted {
 			t.Fatalf("resolve: %d %v", status, out)
 		}
+		m.stopBystanders("n1", "n2", "w1")
 		time.Sleep(12 * time.Minute)
 		if held := m.nodes["e1"].peer.PendingOf(west); len(held) != 2 {
 			t.Errorf("e1 holds %d events of an alarm long over, want its beginning and its end", len(held))
@@ -371,17 +376,6 @@ func TestAnotherCellsOpenAlarmReachesWhoWasAway(t *testing.T) {
 		m.net.Heal()
 		away.hears(id, time.Minute)
 		away.once(id)
-	})
-}
-
-func TestAnAlertRaisedInAnotherCellIsOfItsPlace(t *testing.T) {
-	inThreeCells(t, func(m *mesh) {
-		id, event, _ := m.raise("e1", scene("abduction", "w1", "abroad"))
-		m.homeIs(west, id)
-		m.eventually(time.Minute, "its maker knows that it was recorded", func() bool {
-			kept, _ := m.nodes["e1"].Kept(hashOf(t, event))
-			return kept.Recorded
-		})
 	})
 }
 

@@ -79,7 +79,7 @@ func (m *mesh) fire(at string) string {
 }
 
 func TestAMissedCheckInCallsForSupportThoughTheBoxIsDead(t *testing.T) {
-	inCounty(t, LinksMixed, func(m *mesh) {
+	inSmallCounty(t, votersAndBox, func(m *mesh) {
 		desk, id := m.screen("disp-li", post, nil), m.fire(xinzhuang)
 		lone{m, xinzhuang, "vol-lin", id}.does(http.StatusForbidden, map[string]any{"kind": "checked_in", "minutes": 1})
 		lin := m.takes(xinzhuang, "vol-lin", id)
@@ -107,7 +107,7 @@ func TestAMissedCheckInCallsForSupportThoughTheBoxIsDead(t *testing.T) {
 }
 
 func TestBothSidesOfASplitCallOnceForAMissedCheckIn(t *testing.T) {
-	inCounty(t, LinksMixed, func(m *mesh) {
+	inSmallCounty(t, votersAndBox, func(m *mesh) {
 		here, there, id := m.screen("officer-wang", zhangyong, nil), m.screen("disp-li", post, nil), m.fire(xinzhuang)
 		until := m.takes(zhangyong, "vol-lin", id).checksIn(1)
 		m.net.Isolate(zhangyong)
@@ -125,8 +125,8 @@ func TestBothSidesOfASplitCallOnceForAMissedCheckIn(t *testing.T) {
 func TestACheckInTimerKeepsItsTimeThroughRestarts(t *testing.T) {
 	for name, cut := range map[string]bool{"of all stations": false, "of a box that alone has it": true} {
 		t.Run(name, func(t *testing.T) {
-			inCounty(t, LinksMixed, func(m *mesh) {
-				id, restarted := m.fire(xinzhuang), allStations
+			inSmallCounty(t, votersAndBox, func(m *mesh) {
+				id, restarted := m.fire(xinzhuang), m.stations
 				lin := m.takes(zhangyong, "vol-lin", id)
 				if cut {
 					m.net.Isolate(zhangyong)
@@ -161,7 +161,7 @@ func TestAWrongClockMovesNoCheckInTimer(t *testing.T) {
 }
 
 func TestCheckInTimersThatHaveEndedCallNobody(t *testing.T) {
-	inCounty(t, LinksMixed, func(m *mesh) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
 		ends := map[alerts.PersonID]func(l lone){
 			"p-fine":     func(l lone) { l.checksIn(0) },
 			"p-released": func(l lone) { l.does(http.StatusAccepted, map[string]any{"kind": "released"}) },
@@ -190,7 +190,7 @@ func TestCheckInTimersThatHaveEndedCallNobody(t *testing.T) {
 }
 
 func TestACheckInTimerRunsThroughAMergeAndItsUndoing(t *testing.T) {
-	inCounty(t, LinksMixed, func(m *mesh) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
 		desk, kept, second := m.screen("disp-li", post, nil), m.fire(xinzhuang), m.fire(xinzhuang)
 		lin := m.takes(xinzhuang, "vol-lin", second)
 		until := lin.checksIn(1)
@@ -224,9 +224,7 @@ func TestCheckInTimersRunAcrossCells(t *testing.T) {
 		until = across.checksIn(12)
 		time.Sleep(20 * time.Second)
 		m.net.Heal()
-		for _, s := range []string{"n1", "n2", "w1"} {
-			m.stop(s) // they have no part in this, and each minute of theirs takes time
-		}
+		m.stopBystanders("n1", "n2", "w1")
 		time.Sleep(time.Until(until) - time.Minute)
 		for _, s := range []string{"e1", "e2"} {
 			_, out := m.call(s, "GET", "/v1/incidents/"+id, m.signIn(s, map[string]any{"person": "vol-e2"}), nil)

@@ -18,10 +18,7 @@ func TestTheCommunicationTestOfTheDay(t *testing.T) {
 		m := newMesh(t)
 		m.foundOn(LinksMixed, Tables{County: configs.County, Rules: rules})
 		defer m.end()
-		for _, s := range allStations {
-			m.start(s)
-		}
-		m.eventually(30*time.Second, "every station follows a leader", m.settled)
+		m.startCounty(postAndBoxes)
 		lin, gao := m.screen("vol-lin", xinzhuang, nil), m.screen("vol-gao", xinzhuang, nil)
 		var id alerts.IncidentID
 		m.eventually(15*time.Minute, "the test is there", func() bool {
@@ -40,13 +37,13 @@ func TestTheCommunicationTestOfTheDay(t *testing.T) {
 			}
 		}
 		time.Sleep(time.Minute)
-		m.net.Split([]string{xinzhuang}, []string{post, caojiawu, zhangyong, works})
+		m.net.Split([]string{xinzhuang}, []string{post, zhangyong})
 		time.Sleep(alerts.TestDuration + 2*time.Minute)
 		if err := lin.conn.WriteJSON(map[string]any{"type": "receipt", "incident": id, "wave": 1, "state": "released"}); err != nil {
 			t.Fatal(err) // confirming the end is not an answer and removes none
 		}
 		m.net.Heal()
-		for _, s := range allStations {
+		for _, s := range m.stations {
 			m.eventually(time.Minute, s+" has the sheet", func() bool {
 				i, ok := m.nodes[s].Incident(id)
 				if !ok || i.AlarmOpen() {

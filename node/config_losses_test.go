@@ -16,7 +16,7 @@ import (
 // A township gets its statistical code as id. Its dispatcher would no longer see its incidents, so the import names him and
 // waits to be confirmed. An export from before is stale afterwards, although it was of the county file and has version 0.
 func TestATerritoryThatTakesAnAreaAwayWaitsToBeConfirmed(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAlone, func(m *mesh) {
 		name, grants := "界某", []alerts.Grant{{Role: alerts.Dispatcher, Area: "韩村镇"}}
 		m.change(post, alerts.StationID(post), api.PersonChange{ID: "disp-jie", Name: &name, Grants: &grants})
 		m.everywhere("he is known", "disp-jie", func(_ alerts.Person, known bool) bool { return known })
@@ -47,7 +47,7 @@ func TestATerritoryThatTakesAnAreaAwayWaitsToBeConfirmed(t *testing.T) {
 // The categories and the grid of three incidents get other ids; one of them is raised at a station that is cut off meanwhile. A desk
 // still takes all to their end, and screens get the old names, also after a restart.
 func TestIncidentsOutliveTheirCategoryAndArea(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBoxes, func(m *mesh) {
 		rename := func(text []byte, old, now string) []byte { return bytes.ReplaceAll(text, []byte(old), []byte(now)) }
 		inForce := func(rules, territory uint64) {
 			m.eventually(30*time.Second, "in force", func() bool {

@@ -24,7 +24,7 @@ func (m *mesh) shownWith(at, token, incident, text string) {
 // The resident's phone is at the post, and the grid worker at her village's box. His number reaches that box only while he agrees
 // to be rung, and her message reaches him also after his report was merged into another.
 func TestAResidentAtThePostTalksToTheWorkerInTheVillage(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, votersAndBox, func(m *mesh) {
 		const number = "13912345678"
 		worker := m.signIn(xinzhuang, map[string]any{"person": "grid-zhou"})
 		report := func(secret string) (token, id string) {
@@ -67,7 +67,7 @@ func TestAResidentAtThePostTalksToTheWorkerInTheVillage(t *testing.T) {
 
 // Both posts could refer a lamp by the rules. One does, and the department's answer closes it without anybody at a desk.
 func TestALampGoesToThePowerCompanyByItself(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
 		rules := edited(m.t, configs.Rules, "    order: 15\n", "    order: 15\n    refers: [{question: about, answer: lamp, to: power, instructions: 请今天派人}]\n")
 		if status, out := m.setRules(post, "admin-yu", rules); status != http.StatusAccepted {
 			m.t.Fatalf("%d %v", status, out)

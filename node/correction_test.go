@@ -10,7 +10,7 @@ import (
 )
 
 func TestTheDeskSendsAFirstAiderOnceItHasCorrectedACallForHelp(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBoxes, func(m *mesh) {
 		lin := m.screen("vol-lin", xinzhuang, []float64{116.5, 39.32})
 		id, _, _ := m.raise(xinzhuang, scene("panic", xinzhuang, "red"))
 		m.known(post, id)
@@ -24,7 +24,7 @@ func TestTheDeskSendsAFirstAiderOnceItHasCorrectedACallForHelp(t *testing.T) {
 		m.decide(id, correct) // the desk's outbox sends it again
 		lin.hears(id, 5*time.Second)
 		m.decide(id, send)
-		m.keptBy("龘小卖部", allStations...)
+		m.keptBy("龘小卖部", m.stations...)
 		for _, wrong := range []map[string]any{{"category": "ufo"}, {"place": map[string]any{"words": "不知何处"}}, {"place": map[string]any{"lon": 0, "lat": 0}}, {}} {
 			wrong["kind"] = "corrected"
 			if status, out := m.do(post, "disp-li", id, wrong); status != http.StatusUnprocessableEntity {
@@ -36,9 +36,9 @@ func TestTheDeskSendsAFirstAiderOnceItHasCorrectedACallForHelp(t *testing.T) {
 
 // One box is cut off while the desk finds that a fire is violence at home.
 func TestACorrectionIntoASealedCategoryLeavesTheBoxes(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, votersAndBox, func(m *mesh) {
 		id, _, _ := m.raise(xinzhuang, map[string]any{"category": "fire", "place": map[string]any{"grid": xinzhuang, "words": "龘李家"}, "note": "龘哭喊"})
-		m.keptBy("龘李家", allStations...)
+		m.keptBy("龘李家", m.stations...)
 		m.do(xinzhuang, "vol-lin", id, map[string]any{"kind": "accepted"})
 		m.coming(post, id, 10*time.Second, "vol-lin")
 		m.net.Isolate(zhangyong)

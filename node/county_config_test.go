@@ -41,7 +41,7 @@ func edited(t *testing.T, text []byte, old, now string) []byte {
 // stamped with the new version. A station that was off applies it on its return, and rules based on the old version
 // are refused with the name of who was first.
 func TestRulesAreChangedAtRuntime(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inCounty(t, LinksMixed, func(m *mesh) {
 		m.stop(zhangyong)
 		before, _, _ := m.raise(xinzhuang, scene("dispute", xinzhuang, "before"))
 		m.known(post, before)
@@ -87,9 +87,9 @@ func TestRulesAreChangedAtRuntime(t *testing.T) {
 // Two admins set different rules at two posts during a partition: one version wins everywhere, and the other admin is
 // told.
 func TestTwoAdminsChangeTheRulesAtOnce(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
 		m.eventually(30*time.Second, "settled", m.settled)
-		for _, s := range allStations { // both posts are isolated
+		for _, s := range m.stations { // both posts are isolated
 			for _, p := range []string{post, caojiawu} {
 				if s != p {
 					m.net.Cut(p, s)
@@ -107,7 +107,7 @@ func TestTwoAdminsChangeTheRulesAtOnce(t *testing.T) {
 		won := 0
 		m.eventually(60*time.Second, "one version everywhere", func() bool {
 			won = m.nodes[post].Rules().Calls
-			for _, s := range allStations {
+			for _, s := range m.stations {
 				if r := m.nodes[s].Rules(); r.Version != 3 || r.Calls != won {
 					return false
 				}
@@ -116,7 +116,7 @@ func TestTwoAdminsChangeTheRulesAtOnce(t *testing.T) {
 		})
 		m.eventually(10*time.Second, "recorded", m.agreed)
 		refused := 0
-		for _, l := range m.nodes[works].peer.Directory().Log {
+		for _, l := range m.nodes[xinzhuang].peer.Directory().Log {
 			if l.Event.Kind == alerts.KindRulesSet && !l.Verdict.Accepted() {
 				refused++
 				if l.Verdict.Code != alerts.Stale || l.Verdict.Lost == nil {

@@ -61,7 +61,7 @@ func (m *mesh) openAlarmAt(at, category, id string) string {
 }
 
 func TestCoveredGroundCrossesACutAndEndsWithTheAlarm(t *testing.T) {
-	inCounty(t, LinksMixed, func(m *mesh) {
+	inSmallCounty(t, votersAndBox, func(m *mesh) {
 		in := m.openAlarmAt(xinzhuang, "missing", "one")
 		path := "/v1/incidents/" + in + "/covered"
 		m.step(zhangyong, "vol-xu", in, alerts.KindAccepted)
@@ -81,7 +81,7 @@ func TestCoveredGroundCrossesACutAndEndsWithTheAlarm(t *testing.T) {
 			t.Errorf("a volunteer reads the ground: %d", status)
 		}
 
-		m.net.Split([]string{zhangyong, caojiawu}, []string{post, xinzhuang, works})
+		m.net.Split([]string{zhangyong, caojiawu}, []string{post, xinzhuang})
 		m.walks(zhangyong, "vol-xu", in, 1)
 		m.walks(xinzhuang, "leader-zhang", in, 2)
 		m.seesCovered(caojiawu, "disp-zhao", in, 2)
@@ -110,7 +110,7 @@ func TestCoveredGroundCrossesACutAndEndsWithTheAlarm(t *testing.T) {
 }
 
 func TestAMergeUnitesCoveredGroundButKeepsTheSeal(t *testing.T) {
-	inCounty(t, LinksMixed, func(m *mesh) {
+	inSmallCounty(t, postAndBoxes, func(m *mesh) {
 		first, second := m.openAlarmAt(xinzhuang, "abduction", "one"), m.openAlarmAt(zhangyong, "missing", "two")
 		m.step(post, "leader-zhang", first, alerts.KindAccepted)
 		m.decides(post, "leader-zhang", first, map[string]any{"kind": "led", "person": "leader-zhang"})

@@ -15,7 +15,7 @@ import (
 
 // A bundle is sent to people outside the county, so nothing that somebody said, no name, number or key may be in it.
 func TestDebugBundleHasNoPersonalData(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
 		const said = "灰色面包车往东走了"
 		id, _, _ := m.raise(xinzhuang, map[string]any{"id": "mine", "category": "missing", "place": map[string]any{"grid": "xinzhuang"}, "note": said})
 		m.known(post, id)

@@ -11,7 +11,7 @@ import (
 // The dispatcher sees for everybody around the village how far the alarm came: who got it, who has no device on, and,
 // after the end, who has not confirmed that.
 func TestTheDeskSeesWhoWasReached(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
 		m.screen("disp-li", post, nil)
 		lin := m.screen("vol-lin", xinzhuang, nil)
 		id, _, _ := m.raise(xinzhuang, scene("abduction", xinzhuang, "led-away"))

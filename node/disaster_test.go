@@ -13,7 +13,7 @@ import (
 func TestMoreAlarmsThanAQueueHolds(t *testing.T) {
 	const open = 1500 // more than a socket's queue holds
 	hands := []string{"leader-zhang", "grid-zhou", "inf-he", "vol-lin", "vol-gao", "cadre-tian", "villager-ren", "grid-wu"}
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
 		desk := m.screen("disp-zhao", caojiawu, nil) // connected before
 		var all sync.WaitGroup
 		for k, who := range hands {

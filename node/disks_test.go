@@ -72,7 +72,7 @@ func others(at string) string {
 
 // A nearly full disk is reported everywhere, and positions are dropped before alarms.
 func TestANearlyFullDiskIsReportedAndShedsPositions(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
 		level := func() string { return m.nodes[xinzhuang].Mesh().Disk.Level }
 		for want, free := range map[string]uint64{"low": disk.LowBelow - 1, "shed": disk.ShedBelow - 1, "yielding": 1} {
 			m.bad[xinzhuang].SetFree(func() uint64 { return free })

@@ -31,7 +31,7 @@ func (m *mesh) divide(at, person, incident, query string) web.Division {
 }
 
 func TestALeaderDividesTheRing(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
 		const ok, zhang = http.StatusAccepted, "leader-zhang"
 		id, _, _ := m.raise(xinzhuang, scene("missing", xinzhuang, "search"))
 		for _, p := range []string{zhang, "vol-lin"} {
@@ -78,7 +78,7 @@ func TestALeaderDividesTheRing(t *testing.T) {
 }
 
 func TestBothHalvesOfASplitCountyDrawTheSameSectors(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
 		if status, out := m.bringMap(post, "admin-yu", map[string]string{"credit": "演示"}, "../../../configs/basemap/roads.geojson"); status != http.StatusAccepted {
 			t.Fatalf("%d %s", status, out)
 		}

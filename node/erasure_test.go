@@ -52,7 +52,7 @@ func (m *mesh) keptBy(text string, want ...string) {
 // TestErasedTextsAreNowhereAlsoWhereAStationWasOff: a post is down while an admin has a quarrel's texts and photo erased. When it is
 // back it deletes them too, and searches find nothing. The record verifies, and what is written later stays.
 func TestErasedTextsAreNowhereAlsoWhereAStationWasOff(t *testing.T) {
-	inHistory(t, func(m *mesh) {
+	withHistory(t, threeVoters, nil, func(m *mesh) {
 		alert := scene("fire", "xinzhuang", "erased")
 		alert["note"] = secretNote
 		id, _, _ := m.raise(xinzhuang, alert)
@@ -113,12 +113,9 @@ func TestTextsOfArchivedIncidentsGo(t *testing.T) {
 	inVirtualTime(t, func(t *testing.T) {
 		m := newMesh(t)
 		m.history = true
-		m.foundOn(LinksLAN, Tables{County: configs.County, Rules: rules})
+		m.foundOn(LinksMixed, Tables{County: configs.County, Rules: rules})
 		defer m.end()
-		for _, s := range allStations {
-			m.start(s)
-		}
-		m.eventually(30*time.Second, "every station follows a leader", m.settled)
+		m.startCounty(threeVoters)
 		archive := func(category, note string) string {
 			alert := scene(category, "xinzhuang", category)
 			alert["note"] = note
@@ -140,13 +137,13 @@ func TestTextsOfArchivedIncidentsGo(t *testing.T) {
 			t.Fatalf("erase: %d %v", status, out)
 		}
 		m.keptBy("今天就要删", caojiawu)
-		for _, s := range allStations {
+		for _, s := range m.stations {
 			if m.nodes[s] != nil {
 				m.stop(s)
 			}
 		}
 		time.Sleep(370 * 24 * time.Hour)
-		for _, s := range allStations {
+		for _, s := range m.stations {
 			m.start(s)
 		}
 		m.eventually(time.Minute, "every station follows a leader", m.settled)
@@ -173,7 +170,7 @@ func TestTextsOfArchivedIncidentsGo(t *testing.T) {
 
 // TestErasingAnIncidentErasesTheReportsMergedIntoIt, also through another report, and also one that is archived by now.
 func TestErasingAnIncidentErasesTheReportsMergedIntoIt(t *testing.T) {
-	inHistory(t, func(m *mesh) {
+	withHistory(t, threeVoters, nil, func(m *mesh) {
 		notes := []string{"第一个人说的", "第二个人说的", "第三个人说的", "第四个人说的", "别的事情"}
 		var ids []string
 		for k, note := range notes {
@@ -204,7 +201,7 @@ func TestErasingAnIncidentErasesTheReportsMergedIntoIt(t *testing.T) {
 
 // TestAnErasedNameLeavesTheRegistersFilesAtOnce: an earlier version of a register used to stay until it was an hour old.
 func TestAnErasedNameLeavesTheRegistersFilesAtOnce(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
 		const name = "龘小梅"
 		m.change(post, "xinzhuang", api.PersonChange{ID: "p-new", Name: text(name), Grants: roles(alerts.Volunteer)})
 		m.keptBy(name, post, xinzhuang, caojiawu)

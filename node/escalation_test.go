@@ -14,12 +14,12 @@ import (
 // Nobody answers a red alert: the next people are called by name, once although several stations decide, the
 // dispatcher is informed once, and nothing more happens after he takes over.
 func TestNobodyAnswersARedAlert(t *testing.T) {
-	inCounty(t, LinksMixed, func(m *mesh) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
 		lin := m.screen("vol-lin", xinzhuang, nil)
 		id, _, _ := m.raise(xinzhuang, scene("abduction", xinzhuang, "silence"))
 		lin.hears(id, 2*time.Second)
 		now := func() *alerts.Incident {
-			i, _ := m.nodes[works].view.Shown(alerts.IncidentID(id))
+			i, _ := m.nodes[caojiawu].view.Shown(alerts.IncidentID(id))
 			return i
 		}
 		named := func() (to []alerts.PersonID) {
@@ -57,9 +57,9 @@ func TestNobodyAnswersARedAlert(t *testing.T) {
 
 // After a power cut a wider ring and a call by name are due at the same time: each gets its own number.
 func TestWavesDueTogetherGetDifferentNumbers(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
 		id, _, _ := m.raise(xinzhuang, scene("abduction", xinzhuang, "dark"))
-		m.known(works, id)
+		m.known(caojiawu, id)
 		all := slices.Sorted(maps.Keys(m.nodes))
 		for _, s := range all {
 			m.stop(s)
@@ -69,10 +69,10 @@ func TestWavesDueTogetherGetDifferentNumbers(t *testing.T) {
 			m.start(s)
 		}
 		m.eventually(time.Minute, "a wider ring and one person by name are called", func() bool {
-			i, ok := m.nodes[works].view.Shown(alerts.IncidentID(id))
+			i, ok := m.nodes[caojiawu].view.Shown(alerts.IncidentID(id))
 			return ok && len(i.Waves) > 2 && !i.Provisional()
 		})
-		i, _ := m.nodes[works].view.Shown(alerts.IncidentID(id))
+		i, _ := m.nodes[caojiawu].view.Shown(alerts.IncidentID(id))
 		for _, l := range i.Log {
 			if !l.Verdict.Accepted() {
 				t.Errorf("%s %+v is %s", l.Event.Kind, l.Event.Body, l.Verdict.Code)
@@ -84,7 +84,7 @@ func TestWavesDueTogetherGetDifferentNumbers(t *testing.T) {
 // A dispatcher widens an alarm at the moment in which a station calls people by rule: both count, because the number
 // of a wave is assigned when it is made.
 func TestConcurrentWavesAllCount(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
 		id, _, _ := m.raise(post, scene("abduction", xinzhuang, "moment"))
 		by := alerts.Subject{Person: "disp-li", Roles: []alerts.Role{alerts.Dispatcher}}
 		made := make(chan error, 3)
@@ -100,7 +100,7 @@ func TestConcurrentWavesAllCount(t *testing.T) {
 			}
 		}
 		m.eventually(2*time.Second, "all are on the record", func() bool {
-			i, _ := m.nodes[works].view.Shown(alerts.IncidentID(id))
+			i, _ := m.nodes[xinzhuang].view.Shown(alerts.IncidentID(id))
 			return len(i.Waves) == 1+cap(made) && !i.Provisional()
 		})
 	})

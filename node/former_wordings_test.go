@@ -15,7 +15,7 @@ import (
 // The clerk rewords an outcome, and removes it later together with a question. Screens still get each wording with its time,
 // also after a restart, so that an incident that was resolved with it reads as it did.
 func TestRewordedAndRemovedOutcomesKeepTheirWords(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
 		for _, values := range []map[string]string{{"办结结果1": "火已扑灭"}, {"新增问题": "有没有煤气罐"}, {"删除办结结果": "火已扑灭", "删除问题": "什么着火"}} {
 			var edits []api.RuleEdit
 			for field, value := range values {

@@ -9,7 +9,7 @@ import (
 // At a change of shifts open incidents are acknowledged one by one, also new ones. If two dispatchers take over the
 // desk, one wins and the other is told who.
 func TestADeskChangesHands(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, votersAndBox, func(m *mesh) {
 		desk := m.screen("disp-zhao", post, nil)
 		quarrel, _, _ := m.raise(xinzhuang, scene("dispute", "xinzhuang", "eaves"))
 		m.known(post, quarrel)
@@ -94,7 +94,7 @@ func TestADeskChangesHands(t *testing.T) {
 }
 
 func TestARosterIsPlannedAndKnownEverywhere(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
 		day := time.Now().UTC().Truncate(24 * time.Hour).Add(24 * time.Hour)
 		at := func(hour int) string { return day.Add(time.Duration(hour) * time.Hour).Format(time.RFC3339) }
 		plan := map[string]any{"post": "hancun-post", "from": at(0), "until": at(24), "slots": []map[string]any{

@@ -92,7 +92,7 @@ func TestTheOfficeSeesBoxesBehindRouters(t *testing.T) {
 }
 
 func TestAKioskThatStaysDarkAfterAPowerCutIsTrouble(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
 		if status, out := m.call(xinzhuang, "POST", "/v1/kiosk/heartbeat", "", api.KioskHeartbeat{Audible: true}); status != 204 {
 			t.Fatalf("heartbeat: %d %v", status, out)
 		}

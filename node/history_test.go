@@ -62,15 +62,8 @@ func (m *mesh) figures(at, person, query string) (r alerts.Report) {
 // The dispatcher finds incidents by two characters of their text and reads the report; others see what their role
 // allows, people cannot be searched, and a deleted index is rebuilt from the record.
 func TestHistoryIsSearchedAndReported(t *testing.T) {
-	inVirtualTime(t, func(t *testing.T) {
-		m := newMesh(t)
-		m.history = true
-		m.found(LinksLAN)
-		defer m.end()
-		for _, s := range allStations {
-			m.start(s)
-		}
-		m.eventually(30*time.Second, "every station follows a leader", m.settled)
+	withHistory(t, []string{post, xinzhuang, works}, nil, func(m *mesh) {
+		t := m.t
 		leak, _, _ := m.raise(xinzhuang, map[string]any{"category": "dispute", "place": map[string]any{"grid": "xinzhuang"}, "note": "东邻家漏水到我家"})
 		beaten, _, _ := m.raise(xinzhuang, map[string]any{"category": "domestic_violence", "place": map[string]any{"grid": "xinzhuang"}, "note": "家里打人"})
 		m.raise(works, map[string]any{"category": "fire", "place": map[string]any{"grid": "beicaojiawu"}, "note": "消防演练", "drill": true})

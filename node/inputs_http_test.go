@@ -29,10 +29,7 @@ func withWiredInput(t *testing.T, f func(w wired)) {
 		cfg := w.configs[xinzhuang]
 		cfg.Inputs.Listen, cfg.Kiosk = w.net.Host(xinzhuang).Addr(8071), DefaultKiosk
 		w.configs[xinzhuang] = cfg
-		for _, s := range allStations {
-			w.start(s)
-		}
-		w.eventually(30*time.Second, "every station follows a leader", w.settled)
+		w.startCounty(postAndBox)
 		status, out := w.call(post, "POST", "/v1/inputs", w.signIn(post, map[string]any{"person": "admin-yu"}),
 			alerts.InputSettings{Name: "校门", Station: alerts.StationID(xinzhuang), Category: "fire"})
 		b, _ := json.Marshal(out)
@@ -126,7 +123,7 @@ func TestTheListenerForInputsServesNothingElseAndIsOffByDefault(t *testing.T) {
 		if _, metrics := w.send(200, "GET", "http://"+w.configs[xinzhuang].HTTP+"/metrics", ""); strings.Contains(metrics, secret) || !strings.Contains(metrics, `"/in/"`) {
 			w.t.Errorf("the metrics have the secret, or do not count signals:\n%s", metrics)
 		}
-		if url := w.nodes[zhangyong].lan.URL(); url != "" {
+		if url := w.nodes[post].lan.URL(); url != "" {
 			w.t.Errorf("a station without inputs.listen listens at %s", url)
 		}
 		w.stop(xinzhuang)

@@ -73,7 +73,7 @@ func TestAButtonOfAVillageBehindNAT(t *testing.T) {
 
 // Each box in a village's place takes the inputs of all boxes before it, whoever added them.
 func TestAnInputOutlastsItsAdminAndItsBox(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
 		admin := m.signIn(post, map[string]any{"person": "admin-yu"})
 		leaver := m.add(admin, post, "齐管理", alerts.Admin)
 		paths := []string{m.addInput(m.signIn(post, map[string]any{"person": leaver}), xinzhuang, "fire")}
@@ -96,7 +96,7 @@ func TestAnInputOutlastsItsAdminAndItsBox(t *testing.T) {
 
 // A device's alarm has no reporter, and still goes the whole loop: the site is called instead.
 func TestADevicesAlarmIsArchived(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
 		admin := m.signIn(post, map[string]any{"person": "admin-yu"})
 		id := fmt.Sprint(m.must(http.StatusAccepted, xinzhuang, m.addInput(admin, xinzhuang, "panic"), "", nil)["incident"])
 		m.known(post, id)

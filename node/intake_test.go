@@ -16,7 +16,7 @@ import (
 
 // A way in without HTTP, such as a telephone or a button, raises the same alert and is refused for the same people.
 func TestAReportNeedsNoHTTP(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAlone, func(m *mesh) {
 		n := m.nodes[post]
 		said := func(in alerts.IncidentID) []alerts.Body {
 			i, _ := n.Incident(in)

@@ -14,7 +14,7 @@ import (
 
 // The only admin could take his own role away, and nobody could change people any more.
 func TestTheLastAdminStays(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAlone, func(m *mesh) {
 		n, me, tomorrow := m.nodes[post], m.admin().Person, time.Now().Add(24*time.Hour)
 		p, _ := n.Person(me)
 		change := func(home alerts.StationID, changes ...web.PersonChange) error {

@@ -26,10 +26,7 @@ func TestOverdueIncidentsAreSupervisedAndClosedOnesArchived(t *testing.T) {
 		m := newMesh(t)
 		m.foundOn(LinksMixed, Tables{County: configs.County, Rules: rules})
 		defer m.end()
-		for _, s := range allStations {
-			m.start(s)
-		}
-		m.eventually(30*time.Second, "every station follows a leader", m.settled)
+		m.startCounty(threeVoters)
 		id, _, _ := m.raise(xinzhuang, scene("dispute", xinzhuang, "eaves"))
 		m.known(post, id)
 		act := func(person string, deed map[string]any) {
@@ -39,7 +36,7 @@ func TestOverdueIncidentsAreSupervisedAndClosedOnesArchived(t *testing.T) {
 			}
 		}
 		count := func(kind alerts.Kind) (n int) {
-			at := m.nodes[works]
+			at := m.nodes[caojiawu]
 			for _, e := range m.entries(at, at.identity.Cell) {
 				if string(e.Event.Incident) == id && e.Event.Kind == kind && e.Verdict.Accepted() {
 					n++
@@ -83,14 +80,14 @@ func TestOverdueIncidentsAreSupervisedAndClosedOnesArchived(t *testing.T) {
 
 // A station whose clock is ten years ahead, also as the leader, finds nothing overdue and stamps no wrong time.
 func TestAWrongClockMakesNothingOverdue(t *testing.T) {
-	inCounty(t, LinksMixed, func(m *mesh) {
+	inSmallCounty(t, votersAndBox, func(m *mesh) {
 		time.Sleep(2 * time.Minute) // all stations have exchanged their clocks
 		m.net.SetClockError(m.leader(), 10*365*24*time.Hour)
 		id, _, _ := m.raise(xinzhuang, scene("dispute", xinzhuang, "eaves"))
 		m.known(post, id)
 		m.do(post, "disp-li", id, map[string]any{"kind": "registered"})
 		time.Sleep(5 * time.Minute)
-		i, _ := m.nodes[works].view.Shown(alerts.IncidentID(id))
+		i, _ := m.nodes[zhangyong].view.Shown(alerts.IncidentID(id))
 		for _, l := range i.Log {
 			if l.Event.Kind == alerts.KindSupervised || time.Until(l.At).Abs() > time.Hour {
 				t.Errorf("%s by %s at %v", l.Event.Kind, l.Event.Station, l.At)
@@ -101,12 +98,12 @@ func TestAWrongClockMakesNothingOverdue(t *testing.T) {
 
 // A volunteer cannot be assigned to mediate: the refusal names who could. The caller's answers are part of the alert.
 func TestWhoIsSentMayHandleIt(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
 		form := scene("abduction", "hancun", "van")
 		form["answers"] = map[string]string{"vehicle": "white van, towards the bridge", "no_such_question": "x"}
 		id, _, _ := m.raise(post, form)
 		m.eventually(10*time.Second, "the answer is known elsewhere", func() bool {
-			i, ok := m.nodes[works].view.Shown(alerts.IncidentID(id))
+			i, ok := m.nodes[xinzhuang].view.Shown(alerts.IncidentID(id))
 			return ok && i.Description != nil && i.Description.Answers["vehicle"] != "" && len(i.Description.Answers) == 1 && len(i.GuidedAnswers) == 0
 		})
 		id, _, _ = m.raise(xinzhuang, scene("dispute", xinzhuang, "eaves"))

@@ -28,7 +28,7 @@ func (m *mesh) recordPhrase(admin, phrase string, hertz float64) []byte {
 }
 
 func TestAnAdminRecordsHearsAndRemovesPhrases(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, []string{post, caojiawu}, func(m *mesh) {
 		admin := m.signIn(post, map[string]any{"person": "admin-yu"})
 		what, where := m.recordPhrase(admin, "category:fire", 200), m.recordPhrase(admin, "place:xinzhuang", 300)
 		sample := func(at string, want ...[]byte) {
@@ -65,7 +65,7 @@ func TestAnAdminRecordsHearsAndRemovesPhrases(t *testing.T) {
 }
 
 func TestACutOffVillageSaysWhatAndWhereAfterARestart(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
 		played := filepath.Join(m.t.TempDir(), "played.wav")
 		m.stop(xinzhuang)
 		m.configure(xinzhuang, func(c *Config) {

@@ -111,7 +111,7 @@ var unmarkedKinds = map[alerts.Kind]string{
 
 func TestMarkersAreFoundOnlyByWhoMayKnow(t *testing.T) {
 	var h *markerHunt
-	withHistory(t, func(m *mesh) { h = newMarkerHunt(m, 1) }, func(m *mesh) {
+	withHistory(t, allStations, func(m *mesh) { h = newMarkerHunt(m, 1) }, func(m *mesh) {
 		t := m.t
 		h.invite()
 		sealed := h.raise("sealed", sealedReaders, "villager-ren", `{"category":"domestic_violence"}`)

@@ -25,7 +25,7 @@ func (s *screen) ends(incident string) (out []map[string]any) {
 // continues as the other one and does not sound again, his answer counts there, and that alarm's end reaches him.
 // After the merge is undone, the first state is back.
 func TestAMergeDoesNotEndAnAlarm(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBoxes, func(m *mesh) {
 		there := []float64{116.60, 39.32} // eight kilometres from the first
 		xu, gao := m.screen("vol-xu", zhangyong, there), m.screen("vol-gao", zhangyong, there)
 		first, _, _ := m.raise(xinzhuang, scene("missing", "xinzhuang", "first"))
@@ -94,7 +94,7 @@ func TestAMergeDoesNotEndAnAlarm(t *testing.T) {
 // A lamp is reported in two villages. Whoever settles the first report reads the second at his own box, with what its reporter
 // adds later, also through a third report. The box gives the words up when the reports are taken apart.
 func TestAVillageReadsAReportMergedFromAnotherVillage(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBoxes, func(m *mesh) {
 		report := scene("public_facility", zhangyong, "second")
 		report["note"] = canary
 		first, _, _ := m.raise(xinzhuang, scene("public_facility", xinzhuang, "first"))
@@ -140,7 +140,7 @@ func TestAVillageReadsAReportMergedFromAnotherVillage(t *testing.T) {
 
 // A department answers in the remaining incident. The answer stays with the report that was referred, whose reporter is told.
 func TestADepartmentAnswersInTheRemainingIncident(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBoxes, func(m *mesh) {
 		first, _, _ := m.raise(xinzhuang, scene("public_facility", xinzhuang, "first"))
 		second, _, _ := m.raise(zhangyong, scene("public_facility", zhangyong, "second"))
 		m.eventually(10*time.Second, "one record everywhere", m.agreed)
@@ -168,7 +168,7 @@ func TestADepartmentAnswersInTheRemainingIncident(t *testing.T) {
 
 // A merge and a split add no entry to the remaining incident. A phone that was out of reach must get it anew all the same.
 func TestAPhoneThatMissedAMergeGetsTheRemainingIncident(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
 		first, _, _ := m.raise(xinzhuang, scene("public_facility", xinzhuang, "first"))
 		second, _, _ := m.raise(xinzhuang, scene("public_facility", xinzhuang, "second"))
 		m.eventually(10*time.Second, "one record everywhere", m.agreed)

@@ -42,6 +42,8 @@ type mesh struct {
 
 	modem func(device string) (io.ReadWriteCloser, error)
 	boxes map[string]rollout.Box
+
+	stations []string // those that startCounty has started
 }
 
 // The demo county's stations: three voters first.
@@ -49,6 +51,15 @@ var (
 	post, xinzhuang, zhangyong = "hancun-post", "xinzhuang", "zhangyong"
 	caojiawu, works            = "caojiawu-post", "caojiawu-works"
 	allStations                = []string{post, xinzhuang, caojiawu, zhangyong, works}
+)
+
+// Smaller counties. The cost of a start, and of each virtual minute, grows faster than the number of stations.
+var (
+	postAlone    = []string{post}
+	postAndBox   = []string{post, xinzhuang}
+	postAndBoxes = []string{post, xinzhuang, zhangyong}
+	threeVoters  = []string{post, xinzhuang, caojiawu}
+	votersAndBox = []string{post, xinzhuang, caojiawu, zhangyong}
 )
 
 func newMesh(t *testing.T) *mesh {
@@ -66,18 +77,50 @@ func inVirtualTime(t *testing.T, f func(t *testing.T)) {
 	synctest.Test(t, f)
 }
 
-// inCounty runs f with the five stations up, in virtual time. An hour costs half as much with LinksMixed.
+// inCounty runs f with the five stations up, in virtual time. It is for tests about five stations or about quick elections:
+// an hour costs half as much with LinksMixed, and far less in inSmallCounty.
 func inCounty(t *testing.T, links string, f func(m *mesh)) {
 	inVirtualTime(t, func(t *testing.T) {
 		m := newMesh(t)
 		m.found(links)
 		defer m.end()
-		for _, s := range allStations {
-			m.start(s)
-		}
-		m.eventually(30*time.Second, "every station follows a leader", m.settled)
+		m.startCounty(allStations)
 		f(m)
 	})
+}
+
+// inSmallCounty runs f with some of the stations up, on mixed links. The others have never had a box.
+func inSmallCounty(t *testing.T, stations []string, f func(m *mesh)) {
+	inVirtualTime(t, func(t *testing.T) {
+		m := newMesh(t)
+		m.found(LinksMixed)
+		defer m.end()
+		m.startCounty(stations)
+		f(m)
+	})
+}
+
+// startCounty starts stations, and waits until they work together. If one of the three voters is not among them, the post votes alone.
+func (m *mesh) startCounty(stations []string) {
+	m.t.Helper()
+	m.stations = stations
+	lacksVoter := slices.ContainsFunc(threeVoters, func(s string) bool { return !slices.Contains(stations, s) })
+	for _, s := range stations {
+		if lacksVoter {
+			m.leaveVoteToPost(s)
+		}
+		m.start(s)
+	}
+	m.eventually(30*time.Second, "every station follows a leader", m.settled)
+}
+
+// leaveVoteToPost tells a station that has not run yet that the post has founded the cell alone, and that nobody else will vote.
+func (m *mesh) leaveVoteToPost(s string) {
+	m.t.Helper()
+	put(m.t, filepath.Join(m.configs[s].Dir, config.CellFile), fmt.Appendf(nil, `{"home":%q,"founders":[%q]}`, home, post))
+	if s != post {
+		m.configure(s, func(c *Config) { c.Voter = VoterNever })
+	}
 }
 
 // found makes the five identities as `hive demo` does, on the simulated hosts.
@@ -122,7 +165,9 @@ func (m *mesh) startAt(name, machine string) {
 	if m.bad[name] == nil {
 		m.bad[name] = &disk.FaultInjector{}
 	}
-	n, err := OpenIn(Environment{Network: host, Listen: m.listener(machine), Disk: m.bad[name].Faults(), History: m.history, Modem: m.modem, Box: m.boxes[name]}, m.configs[name], m.log(name))
+	faults := m.bad[name].Faults()
+	faults.Ballast = 4 << 10 // tests that search a station's files would read 16 MB each time
+	n, err := OpenIn(Environment{Network: host, Listen: m.listener(machine), Disk: faults, History: m.history, Modem: m.modem, Box: m.boxes[name]}, m.configs[name], m.log(name))
 	if err != nil {
 		m.t.Fatalf("start %s: %v", name, err)
 	}
@@ -166,6 +211,14 @@ func (m *mesh) stop(name string) {
 		m.t.Errorf("stop %s: %v", name, err)
 	}
 	delete(m.nodes, name)
+}
+
+// stopBystanders stops stations that have no part in a long wait: each of their minutes takes real time.
+func (m *mesh) stopBystanders(names ...string) {
+	m.t.Helper()
+	for _, name := range names {
+		m.stop(name)
+	}
 }
 
 // end closes everything. The wait lets the last timers of memberlist and raft expire inside the bubble.

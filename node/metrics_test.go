@@ -22,10 +22,10 @@ func (m *mesh) figure(at, name string) float64 {
 
 // TestTheLeaderMetric: one station leads and the others see it; an isolated one sees no leader.
 func TestTheLeaderMetric(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
 		m.eventually(time.Minute, "all know who leads", func() bool {
 			leads := 0
-			for _, s := range allStations {
+			for _, s := range m.stations {
 				switch m.figure(s, "hive_record_leader") {
 				case 0:
 					return false
@@ -38,7 +38,7 @@ func TestTheLeaderMetric(t *testing.T) {
 		if m.figure(post, "hive_certificate_expires_seconds") != 0 || m.figure(post, "hive_build_info") != 1 {
 			t.Error("a demo has no certificate, and every program a version")
 		}
-		for _, s := range allStations[1:] {
+		for _, s := range m.stations[1:] {
 			m.stop(s)
 		}
 		m.eventually(time.Minute, "nobody leads", func() bool { return m.figure(post, "hive_record_leader") == 0 })

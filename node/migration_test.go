@@ -54,6 +54,7 @@ func TestAMigratedIncidentIsHandedOverOnce(t *testing.T) {
 		m.sendHome(id)
 		m.net.Isolate("w1")
 		m.net.Isolate("w2")
+		m.stopBystanders("n2", "e-post", "e1", "e2")
 		time.Sleep(5 * time.Minute)
 		said := 0
 		for _, e := range m.nodes["w-post"].peer.PendingOf(west) {

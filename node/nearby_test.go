@@ -27,7 +27,7 @@ func (m *mesh) nearby(at, person, id string) string {
 }
 
 func TestWhatIsNearAFireIsKnownWhenCutOffAndFollowsTheRules(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
 		m.net.Isolate(xinzhuang)
 		id, _, _ := m.raise(xinzhuang, map[string]any{"category": "fire", "place": map[string]any{"lon": 116.5, "lat": 39.32}})
 		if got := m.nearby(xinzhuang, "vol-lin", id); got != "hydrant村委会门口, hydrant小学北门, hydrant西街 1 号, pond" {

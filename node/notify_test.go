@@ -67,15 +67,12 @@ func TestUnreachedPeopleAreNotified(t *testing.T) {
 	}
 	inVirtualTime(t, func(t *testing.T) {
 		m := newMesh(t)
-		m.found(LinksLAN)
+		m.found(LinksMixed)
 		defer m.end()
 		cfg := m.configs[post]
 		cfg.Notifiers = over
 		m.configs[post] = cfg
-		for _, s := range allStations {
-			m.start(s)
-		}
-		m.eventually(30*time.Second, "every station follows a leader", m.settled)
+		m.startCounty(postAndBoxes)
 		lin := m.screen("vol-lin", xinzhuang, nil)
 		note := scene("abduction", xinzhuang, "carried")
 		note["note"] = "a name nobody may read"

@@ -177,7 +177,7 @@ func (m *mesh) saved(name string) (dir string) {
 }
 
 func TestFourHundredBoxesSwitchedOnAtOnceEachShowACode(t *testing.T) {
-	inCounty(t, LinksMixed, func(m *mesh) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
 		county, codes := m.preparation(m.configs[caojiawu].Mesh), map[string]bool{}
 		m.net.Delay("", 20*time.Millisecond)
 		var all []*newBox
@@ -196,7 +196,7 @@ func TestFourHundredBoxesSwitchedOnAtOnceEachShowACode(t *testing.T) {
 }
 
 func TestAWaitingBoxSaysWhatIsWrong(t *testing.T) {
-	inCounty(t, LinksMixed, func(m *mesh) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
 		t := m.t
 		m.plan(nanshi)
 		county := m.preparation(m.configs[xinzhuang].Mesh, m.configs[caojiawu].Mesh)

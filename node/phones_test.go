@@ -19,7 +19,7 @@ const postAddress = "https://alerts.yongqing.example"
 func withPublicPost(t *testing.T, f func(m *mesh, admin string)) {
 	inVirtualTime(t, func(t *testing.T) {
 		m := newMesh(t)
-		m.found(LinksLAN)
+		m.found(LinksMixed)
 		defer m.end()
 		for _, s := range []string{post, xinzhuang, caojiawu} {
 			cfg := m.configs[s]

@@ -63,7 +63,7 @@ var asDesk, asKiosk = map[string]any{"person": "disp-li"}, map[string]any{"kiosk
 // TestAPhotoIsGivenOnlyToStationsThatMayHoldIt: 辛屯村's box votes. That gave it every photo of the cell, and any box could fetch any
 // photo by the hash that it read in the record.
 func TestAPhotoIsGivenOnlyToStationsThatMayHoldIt(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inCounty(t, LinksMixed, func(m *mesh) {
 		sealed, _, _ := m.raise(xinzhuang, scene("sexual_assault", "xinzhuang", "sealed"))
 		other, _, _ := m.raise(zhangyong, scene("fire", "zhangyong", "other"))
 		secret, plain := m.addPhoto(post, asDesk, sealed, 20), m.addPhoto(post, asDesk, other, 21)
@@ -102,7 +102,7 @@ func TestAPhotoIsGivenOnlyToStationsThatMayHoldIt(t *testing.T) {
 
 // TestABoxKeepsASealedPhotoUntilAPostHasIt, through a cut link and a restart.
 func TestABoxKeepsASealedPhotoUntilAPostHasIt(t *testing.T) {
-	inCounty(t, LinksMixed, func(m *mesh) {
+	inSmallCounty(t, votersAndBox, func(m *mesh) {
 		m.net.Isolate(zhangyong)
 		id, _, _ := m.raise(zhangyong, scene("domestic_violence", "zhangyong", "cut"))
 		h := m.addPhoto(zhangyong, asKiosk, id, 20)
@@ -119,7 +119,7 @@ func TestABoxKeepsASealedPhotoUntilAPostHasIt(t *testing.T) {
 // TestABoxGivesUpPhotosThatItMayNoLongerHold: those that an earlier release left on a voter's disk, of an open and of an archived
 // incident, and one of its own village after the rules have become stricter. One that no post has stays.
 func TestABoxGivesUpPhotosThatItMayNoLongerHold(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, votersAndBox, func(m *mesh) {
 		open, _, _ := m.raise(zhangyong, scene("fire", "zhangyong", "open"))
 		archived, _, _ := m.raise(zhangyong, scene("fire", "zhangyong", "archived"))
 		own, _, _ := m.raise(xinzhuang, scene("fire", "xinzhuang", "own"))
@@ -154,7 +154,7 @@ func TestABoxGivesUpPhotosThatItMayNoLongerHold(t *testing.T) {
 
 // TestAComplaintIsNotOnTheVillagesBox: the box stands in the office of those who are complained about.
 func TestAComplaintIsNotOnTheVillagesBox(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, votersAndBox, func(m *mesh) {
 		const before, remark, reason = "柴垛还在冒烟", "民警态度很差", "群众说没人管"
 		id, _, _ := m.raise(xinzhuang, scene("fire", "xinzhuang", "complaint"))
 		say := func(words string) {

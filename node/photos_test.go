@@ -72,7 +72,7 @@ func snapshot(t *testing.T) []byte {
 // sees it at a post and at the station of the incident's village, which never stored it; a volunteer only after the desk put it on the public card;
 // an isolated station says that it is not there yet.
 func TestACluesPhotoOutlivesTheStationThatTookIt(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inCounty(t, LinksMixed, func(m *mesh) {
 		id, _, _ := m.raise(xinzhuang, scene("abduction", "xinzhuang", "photo"))
 		m.known(zhangyong, id)
 		xu := m.signIn(zhangyong, map[string]any{"person": "vol-xu"})
@@ -134,7 +134,7 @@ func TestACluesPhotoOutlivesTheStationThatTookIt(t *testing.T) {
 
 // TestAPhotoTakenInACutVillageArrivesAfterTheHealing: other stations get it after the partition.
 func TestAPhotoTakenInACutVillageArrivesAfterTheHealing(t *testing.T) {
-	inCounty(t, LinksMixed, func(m *mesh) {
+	inSmallCounty(t, []string{post, caojiawu, zhangyong}, func(m *mesh) {
 		m.net.Isolate(zhangyong)
 		id, _, _ := m.raise(zhangyong, scene("fire_hazard", "zhangyong", "cut-photo"))
 		kiosk := m.signIn(zhangyong, map[string]any{"kiosk": true})
@@ -161,7 +161,7 @@ func TestAPhotoTakenInACutVillageArrivesAfterTheHealing(t *testing.T) {
 // TestPeopleAreAlertedBeforeTheRingComes: a missing person was seen in a vehicle. One wave alerts people in its way,
 // around the sighting and not around the place of the alert; people elsewhere hear nothing.
 func TestPeopleAreAlertedBeforeTheRingComes(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, votersAndBox, func(m *mesh) {
 		id, _, _ := m.raise(xinzhuang, scene("missing", "xinzhuang", "ahead"))
 		m.known(zhangyong, id)
 		west := m.screen("vol-gao", xinzhuang, []float64{116.455, 39.31369})   // 2.8 km west of 张永村
@@ -192,7 +192,7 @@ func TestPeopleAreAlertedBeforeTheRingComes(t *testing.T) {
 // TestCluesOfAMergedIncidentMoveTheRing: two reports of one missing child are merged. The sighting in the second
 // counts for the first one's chase, and no longer after the merge is undone.
 func TestCluesOfAMergedIncidentMoveTheRing(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBoxes, func(m *mesh) {
 		first, _, _ := m.raise(xinzhuang, scene("missing", "xinzhuang", "first"))
 		second, _, _ := m.raise(zhangyong, scene("missing", "zhangyong", "second"))
 		m.known(post, first)

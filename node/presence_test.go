@@ -11,7 +11,7 @@ import (
 
 // Coverage can be requested without an open dispatcher's screen: the stations are asked then.
 func TestCoverageIsCollectedOnRequest(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
 		m.screen("vol-lin", xinzhuang, nil)
 		var b web.SilenceMap
 		status, text := m.ask(post, "auditor-jin", "/v1/silence?category=fire")

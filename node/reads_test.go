@@ -12,15 +12,8 @@ import (
 // A dispatcher who opens a sealed incident twice stands once in the list of reads, with his reason, also after the incident
 // left the screens; so does the admin who opened an entry, and the auditor who looked at the list.
 func TestWhoReadWhatIsOnRecord(t *testing.T) {
-	inVirtualTime(t, func(t *testing.T) {
-		m := newMesh(t)
-		m.history = true
-		m.found(LinksLAN)
-		defer m.end()
-		for _, s := range allStations {
-			m.start(s)
-		}
-		m.eventually(30*time.Second, "every station follows a leader", m.settled)
+	withHistory(t, postAndBox, nil, func(m *mesh) {
+		t := m.t
 		beaten, _, _ := m.raise(xinzhuang, map[string]any{"category": "domestic_violence", "place": map[string]any{"grid": "xinzhuang"}, "note": "家里打人"})
 		quarrel, _, _ := m.raise(xinzhuang, map[string]any{"category": "dispute", "place": map[string]any{"grid": "xinzhuang"}, "note": "漏水"})
 		m.known(post, beaten)

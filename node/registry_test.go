@@ -54,7 +54,7 @@ func roles(list ...alerts.Role) *[]alerts.Grant {
 }
 
 func TestOneChangedPersonIsKnownEverywhere(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inCounty(t, LinksMixed, func(m *mesh) {
 		m.change(post, "xinzhuang", api.PersonChange{ID: "p-new", Name: text("韩梅"), Phone: text("13800000001"), Grants: roles(alerts.Volunteer)})
 		m.everywhere("the newcomer is known", "p-new", func(p alerts.Person, known bool) bool {
 			return known && p.Has(alerts.Volunteer) && p.Home == "xinzhuang"
@@ -112,7 +112,7 @@ func TestARevocationCountsAtOnce(t *testing.T) {
 }
 
 func TestARevocationDuringAPartitionCountsAfterwards(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBoxes, func(m *mesh) {
 		m.net.Isolate(zhangyong)
 		if _, err := m.nodes[post].EndAccess(m.t.Context(), m.admin(), uuid.NewString(), alerts.AccessEnded{Person: "vol-xu", Roles: []alerts.Role{alerts.Volunteer}}); err != nil {
 			m.t.Fatal(err)
@@ -129,7 +129,7 @@ func TestARevocationDuringAPartitionCountsAfterwards(t *testing.T) {
 }
 
 func TestOnlyPostsChangePeople(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, []string{post, zhangyong}, func(m *mesh) {
 		_, err := m.nodes[zhangyong].ChangePeople(m.t.Context(), m.admin(), "one", "zhangyong", []api.PersonChange{{ID: "thief", Grants: roles(alerts.Admin)}})
 		var refused *api.Refusal
 		if !errors.As(err, &refused) || refused.Code != alerts.Forbidden {

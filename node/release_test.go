@@ -48,27 +48,27 @@ func (m *mesh) coming(at, incident string, within time.Duration, want ...alerts.
 // An officer accepts one alarm, then another: every station stops counting him for the first, which calls others. If
 // he turns back, the second does.
 func TestWhoGoesToAnotherAlarm(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBoxes, func(m *mesh) {
 		one, _, _ := m.raise(xinzhuang, scene("violence", "xinzhuang", "one"))
 		other, _, _ := m.raise(xinzhuang, scene("fire", "beicaojiawu", "other"))
 		m.known(post, one)
 		m.known(post, other)
 		m.step(post, "officer-wang", one, alerts.KindAccepted)
-		m.coming(works, one, 2*time.Second, "officer-wang")
+		m.coming(zhangyong, one, 2*time.Second, "officer-wang")
 		m.step(post, "officer-wang", other, alerts.KindAccepted)
 		m.coming(post, one, 100*time.Millisecond)
 		m.step(post, "officer-wang", other, alerts.KindEnRoute, alerts.KindOnScene)
-		for _, at := range []string{works, xinzhuang} {
+		for _, at := range []string{zhangyong, xinzhuang} {
 			m.coming(at, one, 2*time.Second)
 			m.coming(at, other, 2*time.Second, "officer-wang")
 		}
 		m.eventually(3*alerts.WidenAfter, "nobody comes, and it widens", func() bool {
-			i, _ := m.nodes[works].Incident(incidentID(one))
+			i, _ := m.nodes[zhangyong].Incident(incidentID(one))
 			return i.LatestRingWave() > 1
 		})
 		m.step(post, "officer-wang", one, alerts.KindEnRoute)
-		m.coming(works, one, 2*time.Second, "officer-wang")
-		m.coming(works, other, 2*time.Second)
+		m.coming(zhangyong, one, 2*time.Second, "officer-wang")
+		m.coming(zhangyong, other, 2*time.Second)
 	})
 }
 
@@ -121,7 +121,7 @@ func TestASplitCalledMoreThanAreWanted(t *testing.T) {
 // A person assigned by name from far away never heard the alarm. Its end reaches all his devices, also one that was
 // off.
 func TestTheEndReachesWhomADispatcherSent(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inCounty(t, LinksMixed, func(m *mesh) {
 		guard := m.screen("guard-luo", works, nil)
 		id, _, _ := m.raise(xinzhuang, scene("fire", "xinzhuang", "end"))
 		m.known(post, id)

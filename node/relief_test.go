@@ -53,7 +53,7 @@ func TestTheWorkOfSomebodyWhoLeavesIsFreed(t *testing.T) {
 		"last day over": func(*mesh) { time.Sleep(90 * time.Second) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			inCounty(t, LinksLAN, func(m *mesh) {
+			inSmallCounty(t, postAndBox, func(m *mesh) {
 				m.employ("p-new", "xinzhuang", alerts.Grant{Role: alerts.GridWorker, Until: time.Now().Add(2 * time.Minute)})
 				id := m.lamp()
 				if status, out := m.do(post, "p-new", id, map[string]any{"kind": "accepted"}); status != http.StatusAccepted {
@@ -84,7 +84,7 @@ func TestTheWorkOfSomebodyWhoLeavesIsFreed(t *testing.T) {
 }
 
 func TestNothingStaysWithADepartmentThatHasNobody(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
 		id := m.lamp()
 		refer := map[string]any{"kind": "referred", "department": "water", "reason": "请处理"}
 		if status, out := m.do(post, "disp-li", id, refer); out["code"] != "unstaffed" {
@@ -114,7 +114,7 @@ func TestNothingStaysWithADepartmentThatHasNobody(t *testing.T) {
 }
 
 func TestTheShiftOfSomebodyWhoLeftIsAGap(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAlone, func(m *mesh) {
 		m.employ("p-new", "hancun-post", alerts.Grant{Role: alerts.Dispatcher})
 		from, until := time.Now().UTC().Add(time.Hour).Format(time.RFC3339), time.Now().UTC().Add(9*time.Hour).Format(time.RFC3339)
 		plan := func() (int, map[string]any) {
@@ -137,7 +137,7 @@ func TestTheShiftOfSomebodyWhoLeftIsAGap(t *testing.T) {
 
 // A form sends all roles: one that was open while a role was ended gave it back.
 func TestAnOutdatedFormIsRefused(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAlone, func(m *mesh) {
 		both := []alerts.Grant{{Role: alerts.Officer}, {Role: alerts.Dispatcher}}
 		m.employ("p-new", "hancun-post", both...)
 		version := func() any { return m.asks("admin-yu", "/v1/people/p-new")["version"] }

@@ -18,7 +18,7 @@ import (
 // post, and no id from which a receipt's number follows. What it writes reaches neither the handler nor a box.
 func TestTheReviewGroupLearnsNoWordsAndItsOwnStayAtThePosts(t *testing.T) {
 	var h *markerHunt
-	withHistory(t, func(m *mesh) { h = newMarkerHunt(m, 1) }, func(m *mesh) {
+	withHistory(t, allStations, func(m *mesh) { h = newMarkerHunt(m, 1) }, func(m *mesh) {
 		t := m.t
 		look := func(person, group, at string) *viewer {
 			v := &viewer{finder: finder{person + " at " + at, group, person}, at: at, form: map[string]any{"person": person}}

@@ -11,7 +11,7 @@ import (
 
 // TestWaysFollowTheMap: routes use roads at every station that has the map, and straight-line distance without one.
 func TestWaysFollowTheMap(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
 		way := func(at string) (found web.Route) {
 			status, _, b := m.fetch(at, http.MethodGet, "/v1/way?from=116.5,39.32&to=116.52323,39.32811&by=drive", m.signIn(at, map[string]any{"person": "officer-wang"}), nil)
 			if err := json.Unmarshal(b, &found); err != nil || status != http.StatusOK {

@@ -19,7 +19,7 @@ import (
 
 func TestAReleaseRollsOutBehindRouters(t *testing.T) {
 	inFleet(t, nil, func(f *fleet) {
-		_, others := f.voterAndOthers()
+		voter, others := f.voterAndOthers()
 		first, late := others[0], others[1]
 		f.stop(late)
 		f.begin(false, first)
@@ -36,6 +36,7 @@ func TestAReleaseRollsOutBehindRouters(t *testing.T) {
 		}
 		f.start(late)
 		f.untilPhase(5*time.Minute, api.UpgradeDone)
+		f.stopBystanders(voter, late)
 		f.until(25*time.Minute, "boxes delete the packages", func() bool { return f.packagesAt(first) == 0 })
 		if got := f.packagesAt(post); got != 2 {
 			f.t.Errorf("the post keeps %d packages for boxes that join later, want 2", got)
@@ -83,6 +84,7 @@ func TestABoxThatFallsSilentStopsTheRollout(t *testing.T) {
 		if err := f.upload(post, f.releaseFile("3.0", f.key)); err == nil || !strings.Contains(err.Error(), "upgrade_running") {
 			f.t.Errorf("another release during a wave: %v", err)
 		}
+		f.stopBystanders(others[1])
 		time.Sleep(29 * time.Minute)
 		f.untilPhase(3*time.Minute, api.UpgradeHalted)
 		if got := f.row(lost).State; got != "silent" {
@@ -158,6 +160,7 @@ func TestOnlyASignedNewerReleaseIsTaken(t *testing.T) {
 		f.must(f.upload(post, good))
 		f.nobodyBegins(time.Minute)
 		f.must(f.asAdmin(post, "DELETE", "/v1/upgrade/release", nil, nil))
+		f.stopBystanders(xinzhuang, caojiawu, zhangyong, works)
 		f.until(25*time.Minute, "the packages are deleted", func() bool { return f.packagesAt(post) == 0 })
 	})
 }

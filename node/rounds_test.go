@@ -20,12 +20,9 @@ func TestTheRoundOfTheDayIsRaisedOnce(t *testing.T) {
 		m := newMesh(t)
 		m.foundOn(LinksMixed, Tables{County: configs.County, Rules: rules})
 		defer m.end()
-		for _, s := range allStations {
-			m.start(s)
-		}
-		m.eventually(30*time.Second, "every station follows a leader", m.settled)
+		m.startCounty(threeVoters)
 		rounds := func() (n int) {
-			at := m.nodes[works]
+			at := m.nodes[caojiawu]
 			for _, e := range m.entries(at, at.identity.Cell) {
 				if b, ok := e.Event.Body.(*alerts.Raised); ok && b.Source == alerts.FromRound && e.Verdict.Accepted() {
 					n++
@@ -42,7 +39,7 @@ func TestTheRoundOfTheDayIsRaisedOnce(t *testing.T) {
 		if n := rounds(); n != 1 {
 			t.Errorf("%d rounds of one day", n)
 		}
-		for _, i := range m.nodes[works].view.Open() {
+		for _, i := range m.nodes[caojiawu].view.Open() {
 			if len(i.Assigned) != 1 || i.Assigned[0].Person != "grid-zhou" || i.Assigned[0].By != "" {
 				t.Errorf("sent on the round: %+v", i.Assigned)
 			}

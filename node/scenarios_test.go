@@ -46,7 +46,7 @@ func TestAnAlertSoundsElsewhereAndIsOnTheRecord(t *testing.T) {
 
 // The next action on a new incident works at once, although the view lags behind by a moment.
 func TestANewIncidentIsKnownAtOnce(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, []string{post, zhangyong}, func(m *mesh) {
 		n, at := m.nodes[zhangyong], alerts.Point{Lon: 116.48722, Lat: 39.31369}
 		by := alerts.Subject{Person: api.KioskPerson(alerts.StationID(zhangyong)), Roles: []alerts.Role{alerts.KioskRole}}
 		for k := range 300 {
@@ -159,7 +159,7 @@ func TestAnAlarmAfterItsOwnEndDoesNotSound(t *testing.T) {
 }
 
 func TestStandDownReachesWhoWasAlerted(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBoxes, func(m *mesh) {
 		phone := m.screen("vol-lin", xinzhuang, nil)
 		away := m.screen("vol-xu", zhangyong, nil)
 		id, _, _ := m.raise(xinzhuang, scene("abduction", "xinzhuang", "down"))
@@ -176,7 +176,7 @@ func TestStandDownReachesWhoWasAlerted(t *testing.T) {
 }
 
 func TestAPersonWalksIntoTheRing(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
 		walker := m.screen("vol-lin", post, []float64{116.60, 39.32})
 		id, _, _ := m.raise(xinzhuang, scene("abduction", "xinzhuang", "walk"))
 		time.Sleep(5 * time.Second)
@@ -241,7 +241,7 @@ func TestTwoDispatchersOneDecision(t *testing.T) {
 }
 
 func TestUnansweredRedAlarmsWiden(t *testing.T) {
-	inCounty(t, LinksMixed, func(m *mesh) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
 		near := m.screen("vol-lin", xinzhuang, nil)
 		post2 := m.screen("officer-wang", post, nil)
 		id, _, _ := m.raise(xinzhuang, scene("abduction", "xinzhuang", "widen"))
@@ -301,14 +301,23 @@ func TestAStationRestartsAndShowsAll(t *testing.T) {
 // TestTheSameAlertAtTwoStationsInOneMoment: the second station may receive the first one's event while it makes its
 // own.
 func TestTheSameAlertAtTwoStationsInOneMoment(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
 		m.twice("leader-zhang", xinzhuang, post, xinzhuang)
 	})
 }
 
-// The same for an alert of another cell than the one in the stations' certificates.
-func TestTheSameAlertAtTwoStationsOfAnotherCell(t *testing.T) {
-	inThreeCells(t, func(m *mesh) { m.twice("vol-w1", "w1", "w2", "w1") })
+// An alert is of its place's cell, wherever it is raised. The same alert at two stations is taken also in another cell than the
+// one in their certificates.
+func TestAlertsOfAnotherCell(t *testing.T) {
+	inThreeCells(t, func(m *mesh) {
+		id, event, _ := m.raise("e1", scene("abduction", "w1", "abroad"))
+		m.homeIs(west, id)
+		m.eventually(time.Minute, "its maker knows that it was recorded", func() bool {
+			kept, _ := m.nodes["e1"].Kept(hashOf(t, event))
+			return kept.Recorded
+		})
+		m.twice("vol-w1", "w1", "w2", "w1")
+	})
 }
 
 // twice sends alerts near a station to two stations, each in one moment.
@@ -356,7 +365,7 @@ func TestAHomeThatIsMetLater(t *testing.T) {
 
 // TestATokenOfAStationNeverMet: a session is valid at every station, also if its signer is unknown there.
 func TestATokenOfAStationNeverMet(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, []string{post, xinzhuang, works}, func(m *mesh) {
 		m.stop(works)
 		m.net.Isolate(works)
 		for _, known := range []string{"peers", "ring"} {
@@ -374,7 +383,7 @@ func TestATokenOfAStationNeverMet(t *testing.T) {
 
 // A kiosk whose own station is off uses a neighbour: its alerts and its corrections count as usual.
 func TestAKioskSpeaksThroughAnotherStation(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBoxes, func(m *mesh) {
 		token := m.signIn(xinzhuang, map[string]any{"kiosk": true})
 		m.stop(xinzhuang)
 		status, out := m.call(zhangyong, "POST", "/v1/alerts", token, map[string]any{"category": "panic", "id": "away"})

@@ -14,7 +14,7 @@ import (
 // The rules drop a seal while a box is cut off, and change once more. What was reported before, and at that box meanwhile, stays
 // closed to the admin and off the boxes, also after a restart. What is reported afterwards follows the new rules.
 func TestNewRulesUnsealNothing(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, votersAndBox, func(m *mesh) {
 		report := func(at, note string) string {
 			alert := scene("domestic_violence", xinzhuang, "")
 			delete(alert, "id")
@@ -54,7 +54,7 @@ func TestNewRulesUnsealNothing(t *testing.T) {
 
 // A quarrel is on its village's box only while the village may know of it, wherever it was told.
 func TestAQuarrelThatIsNotForTheVillageIsNotOnItsBox(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, votersAndBox, func(m *mesh) {
 		report := func(at, note, blows string) string {
 			id, _, _ := m.raise(at, map[string]any{
 				"category": "dispute", "place": map[string]any{"grid": xinzhuang}, "note": note, "answers": map[string]string{"blows": blows, "first": "village"},
@@ -74,7 +74,7 @@ func TestAQuarrelThatIsNotForTheVillageIsNotOnItsBox(t *testing.T) {
 
 // Whoever stands at the kiosk next may be the one who was reported.
 func TestAKioskIsShownASealedReportOnlyDuringTheVisit(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
 		hers := m.signIn(xinzhuang, map[string]any{"kiosk": true})
 		sealed := m.must(http.StatusAccepted, xinzhuang, "/v1/alerts", hers, map[string]any{"category": "domestic_violence"})["incident"].(string)
 		lamp := m.must(http.StatusAccepted, xinzhuang, "/v1/alerts", hers, map[string]any{"category": "public_facility"})["incident"].(string)

@@ -11,7 +11,7 @@ import (
 
 // A post's token is valid at every post. Signing out once counted at one of them, and a new password at none.
 func TestASessionEndsAtEveryPost(t *testing.T) {
-	inOwnCounty(t, func(m *mesh) {
+	inOwnCounty(t, []string{post, caojiawu}, func(m *mesh) {
 		passwords := []string{"四个互不相干的词语放在一起", "another four unrelated words", "and a third time lucky"}
 		enrol := func(link, password string) map[string]any {
 			_, code, _ := strings.Cut(link, "#")

@@ -20,7 +20,7 @@ import (
 // The whole county is lost. Its snapshot is restored at a new station beside the county's authority, and the county
 // continues.
 func TestACountyIsRestoredFromASnapshot(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inCounty(t, LinksMixed, func(m *mesh) {
 		var ids []string
 		for range 4 {
 			id, _, _ := m.raise(zhangyong, map[string]any{"category": "abduction", "place": map[string]any{"grid": "zhangyong"}})

@@ -15,7 +15,7 @@ import (
 // TestARestoredCountyErasesAgain: a county is lost and restored from a snapshot with what people wrote. What was ordered to be erased
 // after it was made is back, until a station of before returns, whose record has the order.
 func TestARestoredCountyErasesAgain(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
 		notes := map[string]string{}
 		for k, note := range []string{"要删的话写在这里", "要留的话写在这里"} {
 			alert := scene("fire", "xinzhuang", fmt.Sprint("note-", k))
@@ -41,7 +41,7 @@ func TestARestoredCountyErasesAgain(t *testing.T) {
 		if err := json.Unmarshal([]byte(text), &list); err != nil || status != http.StatusOK || len(list.Erasures) != 1 {
 			t.Fatalf("the list of orders: %d %s", status, text)
 		}
-		for _, name := range allStations {
+		for _, name := range m.stations {
 			m.stop(name)
 		}
 		listed := m.newStation("listed")

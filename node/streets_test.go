@@ -12,7 +12,7 @@ import (
 // A street's informant is asked first at every station, also about what a desk takes down. The incident counts for its grid, and
 // neither his leaving nor the street's removal changes an incident that is open.
 func TestAStreetsInformantIsAskedFirstEverywhere(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
 		ground := m.nodes[post].Territory().Indexed()
 		centre := ground.Area(xinzhuang).Centre
 		ground.Areas = append(ground.Areas,

@@ -42,7 +42,7 @@ func marked(n int, step string) map[string]any {
 }
 
 func TestBothHalvesOfASplitCountyHandOutSectors(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
 		const ok = http.StatusAccepted
 		id, _, _ := m.raise(xinzhuang, scene("missing", xinzhuang, "search"))
 		m.known(post, id)
@@ -94,7 +94,7 @@ func TestBothHalvesOfASplitCountyHandOutSectors(t *testing.T) {
 
 // The volunteer's station holds nothing of the incident's cell but its alarms.
 func TestASearcherOfAnotherCellIsLed(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inCounty(t, LinksMixed, func(m *mesh) {
 		const ok = http.StatusAccepted
 		admin := m.signIn(post, map[string]any{"person": "admin-yu"})
 		m.must(ok, post, "/v1/cells", admin, map[string]any{"cell": "east", "townships": []string{"曹家务乡"}, "founders": []string{caojiawu}})

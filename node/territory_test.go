@@ -19,7 +19,7 @@ func TestATerritoryIsImportedAtRuntime(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, []string{post, caojiawu, works}, func(m *mesh) {
 		set := func(at, admin, text string) (int, map[string]any) {
 			return m.call(at, "POST", "/v1/territory", m.signIn(at, map[string]any{"person": admin}), map[string]any{"text": text})
 		}
@@ -33,7 +33,7 @@ func TestATerritoryIsImportedAtRuntime(t *testing.T) {
 		if status, out := set(post, "admin-yu", string(text)); status != http.StatusAccepted {
 			t.Fatalf("%d %v", status, out)
 		}
-		for _, s := range allStations {
+		for _, s := range m.stations {
 			m.eventually(10*time.Second, "the outlines are known at "+s, func() bool { return m.nodes[s].Territory().Version == 1 })
 		}
 		at := map[string]any{"category": "abduction", "id": "by-point", "place": map[string]any{"lon": 116.4881, "lat": 39.3145}}

@@ -40,7 +40,7 @@ func (m *mesh) deskCallsBack(id string) bool {
 func TestWordsThatNoStationHasAreCalledLost(t *testing.T) {
 	for _, category := range []string{"fire", "domestic_violence"} {
 		t.Run(category, func(t *testing.T) {
-			inCounty(t, LinksLAN, func(m *mesh) {
+			inSmallCounty(t, threeVoters, func(m *mesh) {
 				kiosk := m.signIn(xinzhuang, asKiosk)
 				id, alert := m.raiseCutOff(category)
 				m.loseTexts(xinzhuang, id)
@@ -79,7 +79,7 @@ func TestWordsThatNoStationHasAreCalledLost(t *testing.T) {
 
 // The event got out and its words did not. They are lost only when the box will never answer again.
 func TestWordsOfAStationThatIsDownAreLostOnlyWhenItIsExpelled(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
 		id, _ := m.raiseCutOff("fire")
 		i, _ := m.nodes[xinzhuang].Incident(incidentID(id))
 		e, err := wire.DecodeEvent(i.Line(i.First).Event.Raw)
@@ -99,7 +99,7 @@ func TestWordsOfAStationThatIsDownAreLostOnlyWhenItIsExpelled(t *testing.T) {
 
 // The answer to a second attempt once said "kept" of the first event, while the words were on no disk.
 func TestASecondAttemptIsKeptOnlyWithItsWords(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
 		id, alert := m.raiseCutOff("fire")
 		m.loseTexts(xinzhuang, id)
 		m.bad[xinzhuang].Fail(syscall.EIO, disk.WritesTo("attachments"))

@@ -30,7 +30,7 @@ func (m *mesh) loseTexts(at, incident string) {
 
 // A box dies between writing events and writing their words, and before it answers. The kiosk and a volunteer send them again.
 func TestWordsThatWereLostComeWithTheSecondAttempt(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
 		const words, seen = "柴房着火，屋里有老人", "火已经到了正房"
 		desk := m.screen("disp-li", post, nil)
 		alert := scene("fire", "xinzhuang", "lost")
@@ -109,7 +109,7 @@ func TestWordsThatWereLostComeWithTheSecondAttempt(t *testing.T) {
 
 // A box gives up the words of a sealed report once a post has them, so it cannot tell whether they are lost.
 func TestABoxRepeatsASealedReportOnlySoOften(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
 		report := scene("domestic_violence", "xinzhuang", "again")
 		report["note"] = secretNote
 		var id string

@@ -45,7 +45,7 @@ func (m *mesh) wordsIn(at string, words []string) map[string]bool {
 // TestAVillageBoxHasItsOwnVillagesWordsOnly: in every category a kiosk writes whatever it can, and a desk whatever it can to that. Once
 // all alarms are over, another village's box has nothing of it on its disk, and posts have all.
 func TestAVillageBoxHasItsOwnVillagesWordsOnly(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, votersAndBox, func(m *mesh) {
 		said := map[string][]string{} // by category
 		word := func(category, field string) string {
 			w := fmt.Sprintf("暗语%s之%s", category, field)
@@ -100,7 +100,7 @@ func TestAVillageBoxHasItsOwnVillagesWordsOnly(t *testing.T) {
 
 // TestAnotherPostReadsWhatWasWritten, and a village that may not have it says so.
 func TestAnotherPostReadsWhatWasWritten(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, votersAndBox, func(m *mesh) {
 		alert := scene("security", "xinzhuang", "read")
 		alert["note"] = "穿黑衣服，往东跑"
 		id, _, _ := m.raise(xinzhuang, alert)
@@ -123,7 +123,7 @@ func TestAnotherPostReadsWhatWasWritten(t *testing.T) {
 // TestATextComesWithItsAlert: a post shows an alert with what was written from the first moment on, and has it on disk soon. A long text
 // comes after the alert, which does not wait for it.
 func TestATextComesWithItsAlert(t *testing.T) {
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
 		var mu sync.Mutex
 		shown := map[alerts.IncidentID][]string{} // the note in each state that the post's screens are sent
 		stop := m.nodes[post].view.Watch(func(c api.Change) {

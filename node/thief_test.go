@@ -114,7 +114,7 @@ func (m *mesh) knock(who, at, proto string) (said []byte, err error) {
 func TestAnExpelledStationThatHidesItsExpulsion(t *testing.T) {
 	for name, off := range map[string]bool{"to one that was off": true, "to one that is cut off with it": false} {
 		t.Run(name, func(t *testing.T) {
-			inCounty(t, LinksLAN, func(m *mesh) { keepQuiet(m, off) })
+			inCounty(t, LinksMixed, func(m *mesh) { keepQuiet(m, off) })
 		})
 	}
 }

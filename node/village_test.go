@@ -4,7 +4,6 @@ import (
 	"net/http"
 	"regexp"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"hivemesh/alerts"
@@ -21,15 +20,12 @@ func TestAVillageSettlesItsOwnWhileItIsCutOff(t *testing.T) {
 		}
 		rules = regexp.MustCompile(slow).ReplaceAll(rules, []byte(quick))
 	}
-	synctest.Test(t, func(t *testing.T) {
+	inVirtualTime(t, func(t *testing.T) {
 		m := newMesh(t)
-		m.foundOn(LinksLAN, Tables{County: configs.County, Rules: rules})
+		m.foundOn(LinksMixed, Tables{County: configs.County, Rules: rules})
 		defer m.end()
-		for _, s := range allStations {
-			m.start(s)
-		}
-		m.eventually(30*time.Second, "every station follows a leader", m.settled)
-		for _, s := range allStations {
+		m.startCounty(threeVoters)
+		for _, s := range m.stations {
 			if s != xinzhuang {
 				m.net.Cut(xinzhuang, s)
 			}

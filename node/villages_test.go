@@ -30,7 +30,7 @@ func (m *mesh) changeStation(edit func([]alerts.ListedStation) []alerts.ListedSt
 }
 
 func TestPeopleOfAVillageWithoutABoxAreRungForAFireNearby(t *testing.T) {
-	inPockets(t, Notifiers{}, func(p *pockets) {
+	inPockets(t, LinksMixed, Notifiers{}, func(p *pockets) {
 		p.changeStation(func(all []alerts.ListedStation) []alerts.ListedStation {
 			return append(all,
 				alerts.ListedStation{ID: "xitou", Name: "西头村", Kind: alerts.Village, Place: &alerts.Point{Lon: 116.498, Lat: 39.32}},
@@ -52,7 +52,7 @@ func TestPeopleOfAVillageWithoutABoxAreRungForAFireNearby(t *testing.T) {
 
 // A post that has not heard of a new person can remove her village. She then had no place, and no alarm called her.
 func TestSomebodyWhoseVillageWasRemovedMeanwhileIsStillRung(t *testing.T) {
-	inPockets(t, Notifiers{}, func(p *pockets) {
+	inPockets(t, LinksMixed, Notifiers{}, func(p *pockets) {
 		p.changeStation(func(all []alerts.ListedStation) []alerts.ListedStation {
 			return append(all, alerts.ListedStation{ID: "xitou", Name: "西头村", Kind: alerts.Village, Place: &alerts.Point{Lon: 116.498, Lat: 39.32}})
 		})

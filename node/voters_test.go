@@ -17,6 +17,7 @@ import (
 func TestAVoterThatMovesIsReplaced(t *testing.T) {
 	inThreeCells(t, func(m *mesh) {
 		m.govern("n-post", "/v1/stations/n1/cell", map[string]any{"cell": west})
+		m.stopBystanders("e-post", "e1", "e2")
 		m.eventually(40*time.Minute, "n2 votes instead of n1", func() bool {
 			s, _ := m.nodes["n-post"].peer.Status(home)
 			return slices.Contains(s.Voters, "n2") && !slices.Contains(s.Voters, "n1")
@@ -103,17 +104,6 @@ func TestAStationLeavesWhileItsCellEnds(t *testing.T) {
 		case <-time.After(time.Minute):
 			t.Error("a minute later it still waits")
 		}
-	})
-}
-
-// Incidents that another cell recorded are shown as recorded where that record is not followed.
-func TestAnotherCellsRecordIsBelieved(t *testing.T) {
-	inThreeCells(t, func(m *mesh) {
-		across := m.screen("vol-e2", "e2", nil)
-		id, _, _ := m.raise("w2", scene("abduction", "w2", "from-afar"))
-		across.hears(id, time.Second)
-		m.homeIs(west, id)
-		m.eventually(20*time.Second, "shown as recorded in the east", func() bool { shown, p := across.provisional(id); return shown && !p })
 	})
 }
 
@@ -213,6 +203,7 @@ func TestAlarmsOfAFormerCellDoNotSoundAgain(t *testing.T) {
 		m.homeIs(west, id)
 		m.govern("n-post", "/v1/stations/w2/cell", map[string]any{"cell": east})
 		m.govern("n-post", "/v1/stations/n1/cell", map[string]any{"cell": west}) // a station that can replace it
+		m.stopBystanders("n2", "e2")
 		m.eventually(40*time.Minute, "it has left the cell", func() bool { return !slices.Contains(m.nodes["w2"].Cells(), west) })
 		if status, out := m.do("w-post", "disp-w-post", id, map[string]any{"kind": "resolved", "code": "found_safe", "words": "checked"}); status != http.StatusAccepted {
 			t.Fatalf("resolve: %d %v", status, out)

@@ -61,7 +61,7 @@ func TestShippedRulesAndDashboardAskForMetricsThatAStationServes(t *testing.T) {
 	if len(queries) < 20 {
 		t.Fatalf("only %d queries found", len(queries))
 	}
-	inCounty(t, LinksLAN, func(m *mesh) {
+	inSmallCounty(t, []string{post, xinzhuang, caojiawu, works}, func(m *mesh) {
 		m.stop(post)
 		cfg := m.configs[post]
 		cfg.Notifiers = Notifiers{Loudspeaker: []string{"true"}}
