@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 )
 
@@ -147,26 +148,32 @@ type pkg struct {
 
 func (p pkg) name() string { return strings.TrimPrefix(p.ImportPath, module) }
 
+// ourPackages asks go list once for all tests.
+var ourPackages = sync.OnceValues(func() ([]pkg, error) { return listPackages(module + "...") })
+
 func packages(t *testing.T) []pkg {
 	t.Helper()
-	return listPackages(t, module+"...")
-}
-
-func listPackages(t *testing.T, pattern string) []pkg {
-	t.Helper()
-	b, err := exec.Command("go", "list", "-json=ImportPath,Dir,Imports,TestImports,XTestImports,GoFiles,IgnoredGoFiles", pattern).Output()
+	all, err := ourPackages()
 	if err != nil {
 		t.Fatal(err)
+	}
+	return slices.Clone(all)
+}
+
+func listPackages(pattern string) ([]pkg, error) {
+	b, err := exec.Command("go", "list", "-json=ImportPath,Dir,Imports,TestImports,XTestImports,GoFiles,IgnoredGoFiles", pattern).Output()
+	if err != nil {
+		return nil, err
 	}
 	var all []pkg
 	for d := json.NewDecoder(strings.NewReader(string(b))); d.More(); {
 		var p pkg
 		if err := d.Decode(&p); err != nil {
-			t.Fatal(err)
+			return nil, err
 		}
 		all = append(all, p)
 	}
-	return all
+	return all, nil
 }
 
 // within reports whether path is one of the roots or lies under one.

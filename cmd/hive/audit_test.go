@@ -16,6 +16,7 @@ import (
 // words for a place, and one incident's are erased. Then an answer in the history file is changed from late to early, and both
 // places are changed: the figures and the rows must show it.
 func TestAnAuditorFindsATamperedRow(t *testing.T) {
+	t.Parallel()
 	port, dir := freePorts(t), t.TempDir()
 	url := fmt.Sprintf("http://127.0.0.1:%d", port)
 	ctx, stop := context.WithCancel(t.Context())

@@ -10,6 +10,7 @@ import (
 // The figures depend on the machine, so only their presence is checked. The test's own program stands in for an earlier
 // release.
 func TestBenchMeasuresAnotherProgramAndIdleBoxes(t *testing.T) {
+	t.Parallel()
 	if testing.Short() || runtime.GOOS != "linux" {
 		t.Skip("the bench takes half a minute, and reads /proc")
 	}

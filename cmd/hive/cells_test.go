@@ -1,8 +1,6 @@
 package main
 
 import (
-	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -12,20 +10,8 @@ import (
 
 // An operator forms a cell of the running demo county, shows it, moves a station to it and merges it away.
 func TestCellsOfARunningCounty(t *testing.T) {
-	port, dir := freePorts(t), t.TempDir()
-	url := fmt.Sprintf("http://127.0.0.1:%d", port)
-	ctx, stop := context.WithCancel(t.Context())
-	var output buffer
-	ended := make(chan error, 1)
-	go func() {
-		ended <- run(ctx, []string{"demo", "--port", fmt.Sprint(port), "--dir", dir}, console{&output, &output})
-	}()
-	defer func() {
-		stop()
-		if err := <-ended; err != nil && !errors.Is(err, context.Canceled) {
-			t.Errorf("demo: %v", err)
-		}
-	}()
+	t.Parallel()
+	url, port, _ := runDemo(t)
 	shows := func(what string, within time.Duration, args []string, want ...string) {
 		t.Helper()
 		until(t, within, what, func() bool {

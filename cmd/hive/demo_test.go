@@ -15,8 +15,28 @@ import (
 	"hivemesh/node/api"
 )
 
+// runDemo runs the demo county until the test ends. url is that of its first station, whose port is port.
+func runDemo(t *testing.T) (url string, port int, dir string) {
+	t.Helper()
+	port, dir = freePorts(t), t.TempDir()
+	var quiet buffer
+	ended := make(chan error, 1)
+	go func() {
+		ended <- run(t.Context(), []string{"demo", "--port", fmt.Sprint(port), "--dir", dir}, console{&quiet, &quiet})
+	}()
+	t.Cleanup(func() {
+		if err := <-ended; err != nil {
+			t.Errorf("demo: %v", err)
+		}
+	})
+	url = fmt.Sprintf("http://127.0.0.1:%d", port)
+	awaitLeader(t, url)
+	return url, port, dir
+}
+
 // After kill -9 of a demo in five processes none of its stations is left running.
 func TestKilledDemoStopsItsStations(t *testing.T) {
+	t.Parallel()
 	port, dir := freePorts(t), t.TempDir()
 	cmd := exec.Command(os.Args[0])
 	cmd.Env = append(os.Environ(), childArgs+"="+strings.Join([]string{"demo", "--separate", "--dir", dir, "--port", fmt.Sprint(port)}, "\n"))
@@ -45,6 +65,7 @@ func TestKilledDemoStopsItsStations(t *testing.T) {
 
 // When the demo prints its addresses, its stations have met and its base map has roads.
 func TestDemoWaitsForAllMembers(t *testing.T) {
+	t.Parallel()
 	port := freePorts(t)
 	ctx, stop := context.WithCancel(t.Context())
 	var output buffer

@@ -122,6 +122,7 @@ func TestNamesInDocumentsExist(t *testing.T) {
 		t.Fatal(err)
 	}
 	seen := map[string]int{}
+	parsed := map[string]bool{} // a page and its translation have the same commands, and each needs a new parser
 	for _, p := range append(documents(t), helpTexts(parser.Model.Node)...) {
 		lines, whole := p.shell()
 		for k, line := range lines {
@@ -137,8 +138,10 @@ func TestNamesInDocumentsExist(t *testing.T) {
 			case "make":
 				bad = unknownToMake(string(makefile), words[1:])
 			case "hive", "bin/hive":
-				if kind, bad = "hive", unknownToHive(parser.Model.Node, words[1:]); bad == "" && k < whole && !strings.Contains(line, "…") {
-					bad = refused(line)
+				kind, bad = "hive", unknownToHive(parser.Model.Node, words[1:])
+				complete := k < whole && !strings.Contains(line, "…")
+				if bad == "" && complete && !parsed[line] {
+					parsed[line], bad = true, refused(line)
 				}
 			case "go":
 				bad = missingFolder(words[1:])

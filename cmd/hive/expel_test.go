@@ -20,6 +20,7 @@ import (
 
 // A station is expelled and the gossip key rotated on a running county of five processes.
 func TestExpelAndRotateOnARunningCounty(t *testing.T) {
+	t.Parallel()
 	s := startSeparate(t)
 	home := s.stations["hancun-post"].Dir
 	until(t, 20*time.Second, "top shows all five", func() bool {
@@ -64,6 +65,7 @@ func TestExpelAndRotateOnARunningCounty(t *testing.T) {
 }
 
 func TestTheAuthorityCanBeMoved(t *testing.T) {
+	t.Parallel()
 	home, other := t.TempDir(), t.TempDir()
 	if _, err := hive(t, "init", "--dir", home, "--station", "xinzhuang", "--mesh", "127.0.0.1:9081"); err != nil {
 		t.Fatal(err)
@@ -113,6 +115,7 @@ func TestTheAuthorityCanBeMoved(t *testing.T) {
 // A running voter leaves while alerts are raised at it: its process ends, and every alert that it acknowledged is on
 // the record of the others.
 func TestARunningStationLeaves(t *testing.T) {
+	t.Parallel()
 	s := startSeparate(t)
 	if _, err := hive(t, "leave", "--config", filepath.Join(s.stations["hancun-post"].Dir, node.ConfigFile)); err == nil || !strings.Contains(err.Error(), "holds the county's authority") {
 		t.Errorf("the authority's station left: %v", err)
@@ -180,6 +183,7 @@ func TestARunningStationLeaves(t *testing.T) {
 
 // A stopped station leaves, and cannot come back under its id.
 func TestLeaveByHand(t *testing.T) {
+	t.Parallel()
 	s := startSeparate(t)
 	config := filepath.Join(s.stations["caojiawu-works"].Dir, node.ConfigFile)
 	if err := s.running["caojiawu-works"].Process.Signal(syscall.SIGTERM); err != nil {

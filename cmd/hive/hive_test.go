@@ -219,6 +219,7 @@ func freePorts(t testing.TB) int {
 // The shipped scenario is played twice against the demo county, with a restart between: the incident of the first run must
 // survive, and not disturb the second.
 func TestReplayXinzhuangTwice(t *testing.T) {
+	t.Parallel()
 	port, dir := freePorts(t), t.TempDir()
 	url := fmt.Sprintf("http://127.0.0.1:%d", port)
 	for round := range 2 {
@@ -258,15 +259,8 @@ func TestReplayXinzhuangTwice(t *testing.T) {
 
 // Scripts rely on the exit code of hive replay.
 func TestAFailedExpectationFailsTheReplay(t *testing.T) {
-	port := freePorts(t)
-	url := fmt.Sprintf("http://127.0.0.1:%d", port)
-	ctx, stop := context.WithCancel(t.Context())
-	var quiet buffer
-	ended := make(chan error, 1)
-	go func() {
-		ended <- run(ctx, []string{"demo", "--port", fmt.Sprint(port), "--dir", t.TempDir()}, console{&quiet, &quiet})
-	}()
-	awaitLeader(t, url)
+	t.Parallel()
+	url, _, _ := runDemo(t)
 	// A scenario without people once had no session with which to ask whether its alert was recorded.
 	file := filepath.Join(t.TempDir(), "scenario.yaml")
 	kioskOnly := `title: t
@@ -298,10 +292,6 @@ steps:
 		if !strings.Contains(err.Error(), want) {
 			t.Errorf("the error does not say %q: %v", want, err)
 		}
-	}
-	stop()
-	if err := <-ended; err != nil {
-		t.Errorf("demo: %v", err)
 	}
 }
 

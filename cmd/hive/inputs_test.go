@@ -2,7 +2,6 @@ package main
 
 import (
 	"bytes"
-	"context"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -59,21 +58,7 @@ func (a inputsAt) changed(command string) (in api.InputChanged) {
 func demoInputs(t *testing.T) (_ inputsAt, dir string) {
 	t.Helper()
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
-	port, dir := freePorts(t), t.TempDir()
-	ctx, stop := context.WithCancel(t.Context())
-	var quiet buffer
-	ended := make(chan error, 1)
-	go func() {
-		ended <- run(ctx, []string{"demo", "--port", fmt.Sprint(port), "--dir", dir}, console{&quiet, &quiet})
-	}()
-	t.Cleanup(func() {
-		stop()
-		if err := <-ended; err != nil {
-			t.Errorf("demo: %v", err)
-		}
-	})
-	first := fmt.Sprintf("http://127.0.0.1:%d", port)
-	awaitLeader(t, first)
+	first, _, dir := runDemo(t)
 	stations, err := client.New(first, client.Options{}).Stations(t.Context())
 	for _, s := range stations {
 		if s.ID == "hancun-post" {

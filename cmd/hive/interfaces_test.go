@@ -74,7 +74,11 @@ func (s typeSources) files(at string) []*ast.File {
 	if s.parsed[at] == nil {
 		p, ours := s.packages[at]
 		if !ours {
-			p = listPackages(s.t, at)[0]
+			found, err := listPackages(at)
+			if err != nil {
+				s.t.Fatal(err)
+			}
+			p = found[0]
 		}
 		s.parsed[at] = parse(s.t, p.Dir, p.GoFiles)
 	}

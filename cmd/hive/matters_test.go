@@ -1,8 +1,6 @@
 package main
 
 import (
-	"context"
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -11,15 +9,8 @@ import (
 
 // A dispute is raised, registered and assigned to its mediator. A refused step names who may take it.
 func TestIncidentCommands(t *testing.T) {
-	port := freePorts(t)
-	url := fmt.Sprintf("http://127.0.0.1:%d", port)
-	ctx, stop := context.WithCancel(t.Context())
-	var quiet buffer
-	ended := make(chan error, 1)
-	go func() {
-		ended <- run(ctx, []string{"demo", "--port", fmt.Sprint(port), "--dir", t.TempDir()}, console{&quiet, &quiet})
-	}()
-	awaitLeader(t, url)
+	t.Parallel()
+	url, _, _ := runDemo(t)
 	matters := func(as string, args ...string) string {
 		t.Helper()
 		out, err := hive(t, slices.Concat([]string{"matters"}, args, []string{"--url", url, "--as", as})...)
@@ -61,9 +52,5 @@ func TestIncidentCommands(t *testing.T) {
 	}
 	if out := matters("vol-lin", "raise", "fire", "place.grid=nowhere"); strings.Count(out, "known are xinzhuang") != 1 {
 		t.Errorf("an unknown grid: %q", out)
-	}
-	stop()
-	if err := <-ended; err != nil {
-		t.Error(err)
 	}
 }

@@ -16,6 +16,7 @@ import (
 // Two of the three voters are killed while alerts flow, and the record is recovered with the survivors, which may still
 // believe that the dead leader lives. Then the two start again with the data they had.
 func TestRecoverAfterTwoOfThreeVotersAreKilled(t *testing.T) {
+	t.Parallel()
 	s := startSeparate(t)
 	raised := map[string]time.Time{}
 	kiosk := s.signIn("caojiawu-works", map[string]any{"kiosk": true})
@@ -109,6 +110,7 @@ func TestRecoverAfterTwoOfThreeVotersAreKilled(t *testing.T) {
 // All three voters are killed. A village's and an enterprise's station are left, which may not begin a new epoch
 // themselves: the operator signs it with the exported authority.
 func TestRecoverByTheAuthorityAfterAllVotersAreKilled(t *testing.T) {
+	t.Parallel()
 	s := startSeparate(t)
 	dir := s.stations["zhangyong"].Dir
 	var voters []string

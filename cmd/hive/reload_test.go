@@ -13,6 +13,7 @@ import (
 
 // A config with an error must change nothing.
 func TestSIGHUPReloadsConfig(t *testing.T) {
+	t.Parallel()
 	made, err := node.DemoCounty(t.TempDir(), freePorts(t))
 	if err != nil {
 		t.Fatal(err)
