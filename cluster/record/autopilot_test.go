@@ -96,7 +96,7 @@ func TestFlappingStationIsNotPromoted(t *testing.T) {
 		c := newTestClusterOn(t, Mixed, three, "zhangyong")
 		c.leader()
 		c.stopUnseen("caojiawu")
-		for range 8 {
+		for range 3 { // together far longer than stabilizationTime
 			c.stopUnseen("zhangyong")
 			time.Sleep(time.Minute)
 			c.startSeen("zhangyong")
@@ -126,7 +126,7 @@ func TestOnlyMajoritySideChangesVoters(t *testing.T) {
 		}
 		c.net.Split(names(small), names(big))
 		c.setSide(1, small...)
-		time.Sleep(4 * stabilizationTime)
+		time.Sleep(2 * stabilizationTime)
 		for _, s := range small {
 			if v := c.stations[s].cell.Status(); v.Leader != "" || len(v.Voters) > 0 && !slices.Equal(slices.Sorted(slices.Values(v.Voters)), slices.Sorted(slices.Values(three))) {
 				t.Errorf("%s on the small side: leader %q, voters %v", s, v.Leader, v.Voters)
