@@ -336,3 +336,11 @@ func (c *collector) addHeaders(h head, body []rawRow) {
 		}
 	}
 }
+
+// column returns the letters of a column, counted from 0.
+func column(k int) string {
+	if k < 26 {
+		return string(rune('A' + k))
+	}
+	return column(k/26-1) + column(k%26)
+}

@@ -5,9 +5,13 @@ import (
 	"bytes"
 	"encoding/xml"
 	"io"
+	"os"
+	"slices"
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/xuri/excelize/v2"
 )
 
 var told = Table{
@@ -64,10 +68,12 @@ func TestTypedTextStaysText(t *testing.T) {
 // Times in a workbook are numbers that can be calculated with, in columns wide enough to show them.
 func TestTimesCanBeReckonedWith(t *testing.T) {
 	at := time.Date(2026, 3, 1, 18, 0, 0, 0, time.FixedZone("UTC+8", 8*3600))
-	var b strings.Builder
-	w := Table{Headers: []string{"上报"}, Rows: [][]any{{at}}}
-	if err := writeSheet(&b, w); err != nil || !strings.Contains(b.String(), `<c r="A2" s="2"><v>46082.75</v></c>`) || !strings.Contains(b.String(), `width="21"`) {
-		t.Errorf("%v\n%s", err, b.String())
+	parts := workbookParts(t, Table{Headers: []string{"上报"}, Rows: [][]any{{at}}})
+	written := parts["xl/worksheets/sheet1.xml"] + parts["xl/styles.xml"]
+	for _, want := range []string{`<c r="A2" s="2"><v>46082.75</v></c>`, `width="21"`, `yyyy\-mm\-dd\ hh:mm:ss`, `state="frozen"`} {
+		if !strings.Contains(written, want) {
+			t.Errorf("no %s in\n%s", want, written)
+		}
 	}
 	if got := field(at); got != "2026-03-01 18:00:00" {
 		t.Errorf("in CSV it is %s", got)
@@ -76,8 +82,53 @@ func TestTimesCanBeReckonedWith(t *testing.T) {
 
 // Every part is well-formed XML, every sheet is in the workbook, and reading it gives the same cells.
 func TestAWorkbookHoldsWhatWasPutIn(t *testing.T) {
+	parts := workbookParts(t, told, Table{Name: "空", Headers: []string{"一"}})
+	for part, want := range map[string][]string{
+		"xl/workbook.xml":          {`name="历史 History 1"`, `name="空"`},
+		"xl/worksheets/sheet1.xml": {`<c r="A1" s="1" t="inlineStr">`, "矛盾纠纷", `<c r="B2"><v>3</v></c>`, `<c r="C2"><v>12.5</v></c>`, "=HYPERLINK(", "&lt;b&gt;&amp;\uFFFD"},
+		"xl/worksheets/sheet2.xml": {"一"},
+		"[Content_Types].xml":      {"/xl/worksheets/sheet2.xml"},
+	} {
+		for _, w := range want {
+			if !strings.Contains(parts[part], w) {
+				t.Errorf("%s lacks %q:\n%s", part, w, parts[part])
+			}
+		}
+	}
+	if strings.Contains(parts["xl/worksheets/sheet1.xml"], "<f>") {
+		t.Error("a formula is in it")
+	}
+}
+
+// A sheet of this size is one that the library would move into a temporary file.
+func TestALargeWorkbookIsNotWrittenToDisk(t *testing.T) {
+	dir := t.TempDir()
+	t.Setenv("TMPDIR", dir)
+	long := []any{strings.Repeat("x", excelize.TotalCellChars)}
+	large := Table{Headers: []string{"内容"}, Rows: slices.Repeat([][]any{long}, excelize.StreamChunkSize/excelize.TotalCellChars+1)}
+	w := &dirWatcher{dir: dir}
+	if err := Workbook(w, large); err != nil || len(w.files) > 0 {
+		t.Errorf("temporary files %v, error %v", w.files, err)
+	}
+}
+
+// dirWatcher notes the files that are in dir while it is written to.
+type dirWatcher struct {
+	dir   string
+	files []os.DirEntry
+}
+
+func (w *dirWatcher) Write(b []byte) (int, error) {
+	files, err := os.ReadDir(w.dir)
+	w.files = append(w.files, files...)
+	return len(b), err
+}
+
+// workbookParts writes a workbook and returns its parts, each checked to be well-formed XML.
+func workbookParts(t *testing.T, tables ...Table) map[string]string {
+	t.Helper()
 	var b bytes.Buffer
-	if err := Workbook(&b, told, Table{Name: "空", Headers: []string{"一"}}); err != nil {
+	if err := Workbook(&b, tables...); err != nil {
 		t.Fatal(err)
 	}
 	z, err := zip.NewReader(bytes.NewReader(b.Bytes()), int64(b.Len()))
@@ -103,21 +154,7 @@ func TestAWorkbookHoldsWhatWasPutIn(t *testing.T) {
 			}
 		}
 	}
-	for part, want := range map[string][]string{
-		"xl/workbook.xml":          {`name="历史 History 1"`, `name="空"`},
-		"xl/worksheets/sheet1.xml": {`<c r="A1" s="1" t="inlineStr">`, "矛盾纠纷", `<c r="B2"><v>3</v></c>`, `<c r="C2"><v>12.5</v></c>`, "=HYPERLINK(", "&lt;b&gt;&amp;\uFFFD"},
-		"xl/worksheets/sheet2.xml": {"一"},
-		"[Content_Types].xml":      {"/xl/worksheets/sheet2.xml"},
-	} {
-		for _, w := range want {
-			if !strings.Contains(parts[part], w) {
-				t.Errorf("%s lacks %q:\n%s", part, w, parts[part])
-			}
-		}
-	}
-	if strings.Contains(parts["xl/worksheets/sheet1.xml"], "<f>") {
-		t.Error("a formula is in it")
-	}
+	return parts
 }
 
 func TestColumnsHaveLetters(t *testing.T) {

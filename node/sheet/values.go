@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 	"unicode"
+	"unicode/utf8"
 
 	"hivemesh/alerts"
 )
@@ -189,4 +190,12 @@ func Narrow(text string) string {
 		}
 		return c
 	}, text))
+}
+
+// cut returns the first characters of s, at most so many.
+func cut(s string, most int) string {
+	if utf8.RuneCountInString(s) <= most {
+		return s
+	}
+	return string([]rune(s)[:most])
 }

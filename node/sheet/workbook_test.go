@@ -86,6 +86,8 @@ func withRows(t *testing.T, rows, after string) []byte {
 		inline("姓名")+inline("电话")+`</row>`+rows+`</sheetData>`+after+`</worksheet>`)
 }
 
+const mainSpace = "http://schemas.openxmlformats.org/spreadsheetml/2006/main"
+
 func inline(text string) string { return `<c t="inlineStr"><is><t>` + text + `</t></is></c>` }
 
 func TestARosterWithMergedCells(t *testing.T) {
