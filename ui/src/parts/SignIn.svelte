@@ -4,6 +4,7 @@
   import type { Client } from '../lib/api/client';
   import type { Session } from '../lib/session/session.svelte';
   import { loadRoles, roleWords } from '../words/roles.svelte';
+  import { reasonOf } from '../words/reason';
   import { say } from '../words/words.svelte';
   import PageButtons from './PageButtons.svelte';
   import { stationName } from '../words/phrases';
@@ -35,7 +36,7 @@
       people = await session.people(client);
       stations = (await client.get<{ stations: StationInfo[] }>('/v1/stations')).stations;
     } catch (e) {
-      trouble = e instanceof Error ? e.message : String(e);
+      trouble = reasonOf(e);
     }
   }
 
@@ -45,7 +46,7 @@
       await session.signIn(client, { person });
       entered();
     } catch (e) {
-      trouble = e instanceof Error ? e.message : String(e);
+      trouble = reasonOf(e);
     }
   }
 

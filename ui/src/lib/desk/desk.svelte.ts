@@ -19,6 +19,7 @@ import { dispatchRoles, has, vouchingRoles, type Session } from '../session/sess
 import { Sound } from '../sound/sound.svelte';
 import { forgetSector } from '../duty/ownsector';
 import { forgetWalks } from '../duty/walks.svelte';
+import { reasonOf } from '../../words/reason';
 import { say } from '../../words/words.svelte';
 import { poll } from '../time/poll';
 
@@ -308,7 +309,7 @@ export class Desk {
       if (this.page === 'patrol') await this.county.loadMySlots(this.client).catch(() => undefined);
       this.trouble = '';
     } catch (e) {
-      this.trouble = e instanceof Error ? e.message : String(e);
+      this.trouble = reasonOf(e);
       if (e instanceof Problem && e.status === 401) void this.#renew();
       else this.#retryTimer = setTimeout(() => void this.#load(), tablesRetry);
     }
@@ -339,7 +340,7 @@ export class Desk {
       await this.session.signIn(this.client, this.page === 'kiosk' ? { kiosk: true } : { person: person.id });
       this.feed.retryNow();
     } catch (e) {
-      this.trouble = e instanceof Error ? e.message : String(e);
+      this.trouble = reasonOf(e);
     }
   }
 

@@ -1,3 +1,4 @@
+import { reasonOf } from '../../words/reason';
 import { Cards, deviceOf, type Card } from '../session/cards';
 import { Client, Problem } from '../api/client';
 import { Desk } from './desk.svelte';
@@ -127,7 +128,7 @@ export class PageDesks {
     try {
       if (asked && session.person?.id !== asked) await session.signIn(this.client, { person: asked });
     } catch (e) {
-      this.trouble = words(e);
+      this.trouble = reasonOf(e);
     }
     if (session.token) this.enter();
     else this.stage = 'demo';
@@ -179,7 +180,7 @@ export class PageDesks {
   }
 
   #retryLater(e: unknown): void {
-    this.trouble = words(e);
+    this.trouble = reasonOf(e);
     setTimeout(() => void this.begin(), retryAfter);
   }
 }
@@ -191,5 +192,3 @@ export function endDevice(session: Session, device: string): Promise<boolean> {
     () => false,
   );
 }
-
-const words = (e: unknown): string => (e instanceof Error ? e.message : String(e));

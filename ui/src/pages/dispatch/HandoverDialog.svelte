@@ -12,6 +12,7 @@
   import Recorded from '../../parts/Recorded.svelte';
   import Written from '../../parts/Written.svelte';
   import { categoryWords, placeWords, whyWords } from '../../words/phrases';
+  import { reasonOf } from '../../words/reason';
   import { say, sayName } from '../../words/words.svelte';
   import DeviceMark from '../../parts/DeviceMark.svelte';
   import DrillMark from '../../parts/DrillMark.svelte';
@@ -49,7 +50,7 @@
     try {
       sheet = await desk.client.get<HandoverSheet>(`/v1/desks/${post}/handover`);
     } catch (e) {
-      trouble = e instanceof Error ? e.message : String(e);
+      trouble = reasonOf(e);
     }
   }
 
@@ -82,7 +83,7 @@
     try {
       await desk.client.post(`/v1/desks/${post}/${path}`, { id: newID(), ...body });
     } catch (e) {
-      trouble = e instanceof Problem ? refusalWords(e) : e instanceof Error ? e.message : String(e);
+      trouble = e instanceof Problem ? refusalWords(e) : reasonOf(e);
     }
     busy = false;
     if (path === 'ask') await load();

@@ -7,6 +7,7 @@
   import { newID } from '../../lib/browser/ids';
   import Dialog from '../../parts/Dialog.svelte';
   import { whyWords } from '../../words/phrases';
+  import { reasonOf } from '../../words/reason';
   import { say } from '../../words/words.svelte';
   import { dayOf, flawTimes, fromInput, mondayOf, plusDays, slotTimes } from '../../lib/time/times';
   import RosterPerson from './RosterPerson.svelte';
@@ -48,7 +49,7 @@
       roster = found;
       if (!changed) draft = roster.slots.filter((s) => new Date(s.from) >= monday && new Date(s.from) < end);
     } catch (e) {
-      trouble = e instanceof Error ? e.message : String(e);
+      trouble = reasonOf(e);
     }
   }
 
@@ -98,7 +99,7 @@
       setTimeout(() => void load(), 800); // takes effect once it is on the record
     } catch (e) {
       const lost = e instanceof Problem ? e.body.lost : undefined;
-      trouble = e instanceof Problem ? whyWords({ ...e.body, detail: e.message }) : String(e);
+      trouble = e instanceof Problem ? whyWords({ ...e.body, detail: e.message }) : reasonOf(e);
       if (lost) trouble += ` ${say('dispatch.lost.by', { person: name(lost.by), time: timeOf(lost.at, clock.now) })}`;
     }
   }

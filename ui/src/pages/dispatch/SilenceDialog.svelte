@@ -6,6 +6,7 @@
   import CountyMap from '../../map/CountyMap.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import { distanceWords } from '../../words/phrases';
+  import { reasonOf } from '../../words/reason';
   import { chosen, say } from '../../words/words.svelte';
 
   // Where an alert raised now would reach nobody, as a table and a map. It names no people.
@@ -26,7 +27,7 @@
       silence = await desk.client.get<SilenceMap>(`/v1/silence?category=${encodeURIComponent(category)}`);
       trouble = '';
     } catch (e) {
-      trouble = e instanceof Error ? e.message : String(e);
+      trouble = reasonOf(e);
     }
   }
 

@@ -3,6 +3,7 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { keepFile } from '../../lib/browser/file';
   import { poll } from '../../lib/time/poll';
+  import { reasonOf } from '../../words/reason';
   import { say } from '../../words/words.svelte';
 
   // Whom a communication test reached and who answered, by station. It is no ranking.
@@ -18,7 +19,7 @@
       sheet = await desk.client.get<TestSheet>(path);
       trouble = '';
     } catch (e) {
-      trouble = e instanceof Error ? e.message : String(e);
+      trouble = reasonOf(e);
     }
   }
 
@@ -26,7 +27,7 @@
     try {
       keepFile(await desk.client.file(`${path}.csv`), 'test.csv');
     } catch (e) {
-      trouble = e instanceof Error ? e.message : String(e);
+      trouble = reasonOf(e);
     }
   }
 

@@ -8,6 +8,5 @@ export function reason(e: unknown): string {
     // Reading history needs other roles than acting on incidents.
     return e.body.code === 'forbidden' ? say('history.forbidden') : reasonOf(e);
   }
-  if (e instanceof Unreachable) return say('history.unreachable');
-  return e instanceof Error ? e.message : String(e);
+  return e instanceof Unreachable ? say('history.unreachable') : reasonOf(e);
 }

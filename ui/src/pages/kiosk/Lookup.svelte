@@ -3,6 +3,7 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
   import { readable } from '../../lib/incident/number';
+  import { reasonOf } from '../../words/reason';
   import { say } from '../../words/words.svelte';
   import Sheet from './Sheet.svelte';
   import type { Visit } from './visit.svelte';
@@ -31,7 +32,7 @@
       typed.clear();
       visit.go({ at: 'found', incident: own.id });
     } catch (e) {
-      why = say('app.trouble', { why: e instanceof Error ? e.message : String(e) });
+      why = say('app.trouble', { why: reasonOf(e) });
     }
   }
 

@@ -1,5 +1,6 @@
 import type { SessionAnswer } from '../../lib/api/api';
 import { Client } from '../../lib/api/client';
+import { reasonOf } from '../../words/reason';
 import { say } from '../../words/words.svelte';
 
 /** The answer of /v1/demo/phones. Only a demo has that route, so it is not among the generated types. */
@@ -86,7 +87,7 @@ export class Handsets {
       this.trouble = '';
       return true;
     } catch (e) {
-      this.trouble = e instanceof Error ? e.message : String(e);
+      this.trouble = reasonOf(e);
       return false;
     }
   }

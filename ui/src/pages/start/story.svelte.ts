@@ -2,6 +2,7 @@ import type { Division, SectorOffer, SessionAnswer, StationInfo } from '../../li
 import { Client } from '../../lib/api/client';
 import { newID } from '../../lib/browser/ids';
 import { numberOf } from '../../lib/incident/number';
+import { reasonOf } from '../../words/reason';
 import type { Key } from '../../words/words.svelte';
 
 /** One of the three screens. */
@@ -138,7 +139,7 @@ export class Story {
     try {
       for (const action of steps[k]?.does ?? []) if (run === this.#run) await this.#do(action);
     } catch (e) {
-      if (run === this.#run) this.trouble = e instanceof Error ? e.message : String(e);
+      if (run === this.#run) this.trouble = reasonOf(e);
     }
     if (run !== this.#run) return;
     if (steps[k]?.opens && this.#incident) this.#link = `#${numberOf(this.#incident)}`;

@@ -8,7 +8,7 @@ export const enCommon: Record<keyof typeof zhCommon, string> = {
   'theme.dark': 'Dark',
   'theme.device': 'As the device',
   'app.loading': 'Opening…',
-  'app.trouble': 'The station does not answer: {why}. You can still raise an alert; it is kept on this device first.',
+  'app.trouble': '{why} You can still raise an alert; it is kept on this device first.',
   'app.close': 'Close',
   'app.back': 'Back',
   'app.ok': 'Got it',

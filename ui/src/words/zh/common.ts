@@ -7,7 +7,7 @@ export const zhCommon = {
   'theme.dark': '深色',
   'theme.device': '随设备',
   'app.loading': '正在打开…',
-  'app.trouble': '站点没有答复：{why}。告警仍可上报，会先保存在本机。',
+  'app.trouble': '{why} 告警仍可上报，会先保存在本机。',
   'app.close': '关闭',
   'app.back': '返回',
   'app.ok': '知道了',
