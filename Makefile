@@ -35,7 +35,8 @@ ui/node_modules/.package-lock.json: ui/package-lock.json
 # t.TempDir prefers GOTMPDIR to TMPDIR.
 IN_MEMORY = $(shell grep -qs ' /dev/shm .*noexec' /proc/mounts || df -Pk /dev/shm 2>/dev/null | awk 'NR == 2 && $$4 > 4000000 {print "TMPDIR=/dev/shm GOTMPDIR=/dev/shm"}')
 # make check runs vet. Many tests wait for the real clock, so four packages run at a time. Each test's time is in bin/go-tests.json.
-GO_TEST = $(IN_MEMORY) HIVE_TEST_NEEDS_MOSQUITTO=1 GOGC=400 $(GOTESTSUM) --format pkgname --format-hide-empty-pkg --jsonfile bin/go-tests.json -- -vet=off -p 4 -timeout 20m
+# nopages leaves screens and manual out of the stations, so that a change there does not void go's cached results.
+GO_TEST = $(IN_MEMORY) HIVE_TEST_NEEDS_MOSQUITTO=1 GOGC=400 $(GOTESTSUM) --format pkgname --format-hide-empty-pkg --jsonfile bin/go-tests.json -- -vet=off -tags nopages -p 4 -timeout 20m
 # The longest packages start first.
 test: build browser mosquitto $(GOTESTSUM) ## every test: Go, screens, and the county in a browser
 	$(GO_TEST) ./node ./cmd/hive ./cluster/record ./...
@@ -79,7 +80,7 @@ check: ui ## what a contributor runs before a commit: format, vet, staticcheck, 
 	@bad="$$(gofmt -l $(GO_FILES))"; test -z "$$bad" || { echo "not gofmt-ed:"; echo "$$bad"; exit 1; }
 	GOGC=400 go vet ./...
 	GOGC=400 go run $(STATICCHECK) ./...
-	go test -vet=off -run 'TestImportsRunOneWay|TestRulesArePure|TestEveryMutantCanBePlanted' ./cmd/hive ./node/sim/mutants
+	go test -vet=off -tags nopages -run 'TestImportsRunOneWay|TestRulesArePure|TestEveryMutantCanBePlanted' ./cmd/hive ./node/sim/mutants
 	cd ui && npm run --silent check
 	cd ui && npm run --silent lint
 
@@ -138,7 +139,7 @@ bench: build ## measure three stations beside the raw limits of this machine and
 SEEDS ?= 300
 SEED  ?= 1
 sim: ## let SEEDS counties live through their faults in virtual time, from SEED on, and check each; FAULTS=weather leaves out what people do to the county
-	go test -vet=off ./node/sim -run 'TestCounty$$' -v -count=1 -timeout 0 -seeds $(SEEDS) -seed $(SEED) $(if $(FAULTS),-faults $(FAULTS))
+	go test -vet=off -tags nopages ./node/sim -run 'TestCounty$$' -v -count=1 -timeout 0 -seeds $(SEEDS) -seed $(SEED) $(if $(FAULTS),-faults $(FAULTS))
 
 month: ## play the scripted month of a township in virtual time: twice, and once with links cut and leaders killed
 	go test ./node/month -run 'TestTheMonth$$' -count=1 -timeout 0 -month -v

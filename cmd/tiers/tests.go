@@ -28,8 +28,7 @@ func (t tree) testsFor(changed []string) choice {
 				c.whole[dir] = true
 			}
 		case file == "Makefile" || path.Ext(file) == ".md" || within(file, "ui/manual/"):
-			c.whole["ui"] = true
-			c.addNaming(t, "manual")
+			c.addDocuments(t)
 		case owner == "" || owner == "ui" && path.Ext(file) != ".go": // the screens have tests of their own
 		case strings.HasSuffix(file, "_test.go") || strings.Contains(file, "/testdata/"):
 			tests := functions(t[owner].testFiles[file], "(?:Test|Fuzz)")
@@ -43,6 +42,16 @@ func (t tree) testsFor(changed []string) choice {
 		}
 	}
 	return c
+}
+
+// addDocuments adds the tests that read the manual or the READMEs.
+func (c choice) addDocuments(t tree) {
+	for dir, p := range t {
+		if slices.Contains(p.testImports, "ui") {
+			c.whole[dir] = true
+		}
+	}
+	c.addNaming(t, "manual")
 }
 
 // addPackage adds the tests that a change of a package's code can affect.

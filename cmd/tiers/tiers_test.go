@@ -12,7 +12,7 @@ import (
 func TestAChangeChoosesTheTestsThatItCanAffect(t *testing.T) {
 	small := tree{
 		"alerts":                  {},
-		"ui":                      {},
+		"ui":                      {testImports: []string{"ui"}},
 		"node/internal/inputs":    {imports: []string{"alerts"}},
 		"node/internal/unnamed":   {},
 		"node/internal/health":    {testImports: []string{"node/internal/inputs"}},
