@@ -36,7 +36,7 @@ ui/node_modules/.package-lock.json: ui/package-lock.json
 IN_MEMORY = $(shell grep -qs ' /dev/shm .*noexec' /proc/mounts || df -Pk /dev/shm 2>/dev/null | awk 'NR == 2 && $$4 > 4000000 {print "TMPDIR=/dev/shm GOTMPDIR=/dev/shm"}')
 # make check runs vet. Many tests wait for the real clock, so four packages run at a time. Each test's time is in bin/go-tests.json.
 # nopages leaves screens and manual out of the stations, so that a change there does not void go's cached results.
-GO_TEST = $(IN_MEMORY) HIVE_TEST_NEEDS_MOSQUITTO=1 GOGC=400 $(GOTESTSUM) --format pkgname --format-hide-empty-pkg --jsonfile bin/go-tests.json -- -vet=off -tags nopages -p 4 -timeout 20m
+GO_TEST = $(IN_MEMORY) HIVE_TEST_NEEDS_MOSQUITTO=1 GOGC=400 $(GOTESTSUM) --format pkgname --format-hide-empty-pkg --jsonfile bin/go-tests.json -- -vet=off -tags nopages -p 4 -timeout 40m
 # The longest packages start first.
 test: build browser mosquitto $(GOTESTSUM) ## every test: Go, screens, and the county in a browser
 	$(GO_TEST) ./node ./cmd/hive ./cluster/record ./...

@@ -17,8 +17,15 @@ import (
 	"hivemesh/node/api"
 )
 
-// released is the commit of the release that counties are upgraded from.
+// released is the commit of the first release. It lacks most of what a county can do today, so it shows what a county refuses
+// while an older station runs. .ci/packaged tests the upgrade from the latest release.
 const released = "63f5deb"
+
+func TestBesideTheFirstRelease(t *testing.T) {
+	program := buildReleased(t)
+	t.Run("a county is upgraded station by station", func(t *testing.T) { upgradeStationByStation(t, program) })
+	t.Run("a killed station goes back", func(t *testing.T) { killAndGoBack(t, program) })
+}
 
 // buildReleased builds the released program from the repository's history.
 func buildReleased(t *testing.T) string {
@@ -43,8 +50,8 @@ func buildReleased(t *testing.T) string {
 
 // A county is upgraded one station after the other while alerts flow. None may be lost or silent. What the older
 // version does not know, a change of people for example, is refused until no station runs it.
-func TestACountyIsUpgradedStationByStation(t *testing.T) {
-	s := &separate{t: t, stations: map[string]node.Config{}, running: map[string]*exec.Cmd{}, program: buildReleased(t)}
+func upgradeStationByStation(t *testing.T, program string) {
+	s := &separate{t: t, stations: map[string]node.Config{}, running: map[string]*exec.Cmd{}, program: program}
 	s.findStations()
 	awaitLeader(t, s.url("zhangyong"))
 	raised, round := map[string]time.Time{}, 0
@@ -150,7 +157,7 @@ func TestACountyIsUpgradedStationByStation(t *testing.T) {
 
 // A station was killed and goes back to the released version, which knows no journals. After hive downgrade it has all
 // that it had acknowledged, and votes. Without that it gives up its vote: the log that it finds may be old.
-func TestAKilledStationGoesBackToTheReleasedVersion(t *testing.T) {
+func killAndGoBack(t *testing.T, program string) {
 	s := startSeparate(t)
 	var voters []string
 	until(t, 20*time.Second, "three stations vote", func() bool {
@@ -173,7 +180,7 @@ func TestAKilledStationGoesBackToTheReleasedVersion(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	s.program = buildReleased(t)
+	s.program = program
 	for name := range s.stations {
 		s.start(name)
 	}

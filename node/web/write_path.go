@@ -23,34 +23,34 @@ func writePathOf(cfg Config) writePath {
 	if own, ok := cfg.Station.(writePath); ok {
 		return own
 	}
-	return plainStation{cfg.Station, cfg.Now, cfg.CatchUp}
+	return plainStation{intake.New(cfg.Station, cfg.Now), cfg.Station, cfg.CatchUp, cfg.Station.UsePeople}
 }
 
 // plainStation is the writePath of another program's Station.
 type plainStation struct {
-	Station
-	now     func() time.Time
-	catchUp func()
+	intake             intake.Intake
+	incidents          Incidents
+	catchUp, usePeople func()
 }
 
-func (s plainStation) Intake() intake.Intake { return intake.New(s, s.now) }
+func (s plainStation) Intake() intake.Intake { return s.intake }
 
 func (s plainStation) AwaitInForce(ctx context.Context, t api.Submitted, wait time.Duration) (api.Kept, error) {
 	ctx, cancel := context.WithTimeout(ctx, wait)
 	defer cancel()
 	ctx, end := context.WithCancelCause(ctx)
 	defer end(nil)
-	defer s.Watch(func(c api.Change) {
+	defer s.incidents.Watch(func(c api.Change) {
 		if c.Refused != nil && c.Refused.Event == t.Event {
 			end(c.Refused)
 		} else if c.Event == t.Event && c.Kept.Counts() {
 			end(nil)
 		}
 	})()
-	if kept, _ := s.Kept(t.Event); !kept.Recorded && !t.Kept.Recorded {
+	if kept, _ := s.incidents.Kept(t.Event); !kept.Recorded && !t.Kept.Recorded {
 		<-ctx.Done()
 	}
-	if kept, known := s.Kept(t.Event); known {
+	if kept, known := s.incidents.Kept(t.Event); known {
 		t.Kept = kept
 	}
 	if refusal, refused := context.Cause(ctx).(*api.Refusal); refused {
@@ -61,7 +61,7 @@ func (s plainStation) AwaitInForce(ctx context.Context, t api.Submitted, wait ti
 	}
 	if t.Kept.Recorded && t.Incident == alerts.DirectoryID {
 		s.catchUp()
-		s.UsePeople()
+		s.usePeople()
 	}
 	return t.Kept, nil
 }
