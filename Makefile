@@ -171,7 +171,7 @@ examples: chaos-program package-1.0.0 package-1.2.0 ## run the manual's shell ex
 	$(if $(filter amd64,$(shell go env GOARCH)),$(on-machines),@echo "examples: skipped, since they name the packages for amd64")
 
 # The packages of a version that exists only in tests, for this machine's processor.
-package-%: ui
+package-1.0.0 package-1.1.0 package-1.2.0: package-%: ui
 	@$(MAKE) --silent --old-file=ui package VERSION=$* ARCHS=$$(go env GOARCH) PACKAGES=$(BOXES)/$* >/dev/null
 
 # Makes Debian, and runs the command of chaos that has the target's name.
