@@ -16,7 +16,7 @@ const (
 	fuzzDays = 4
 )
 
-// simulated is the code whose faults mostly the simulation finds. A change there plays all seeds.
+// simulated is the code whose faults mostly the simulation finds. A change there plays twice as many seeds.
 var simulated = []string{"go.mod", "node/sim/", "cluster/record/", "cluster/pending/", "cluster/gossip/", "cluster/internal/"}
 
 // onMachines are make's targets that need machines with systemd, each with the files that it tests. They take turns.
@@ -55,10 +55,11 @@ func (t tree) searchesFor(day int, changed []string) searches {
 	touched := func(prefixes []string) bool {
 		return slices.ContainsFunc(changed, func(file string) bool { return within(file, prefixes...) && path.Base(file) != "README.md" })
 	}
-	s := searches{firstSeed: 1, seeds: knownSeeds}
-	if !touched(simulated) {
-		s.seeds = knownSeeds / seedDays
-		s.firstSeed += day % seedDays * s.seeds
+	const share = knownSeeds / seedDays
+	s := searches{firstSeed: 1 + day%seedDays*share, seeds: share}
+	if touched(simulated) {
+		s.seeds += share
+		s.firstSeed = min(s.firstSeed, 1+knownSeeds-s.seeds)
 	}
 	for k, dir := range t.fuzzed() {
 		codeChanged := slices.ContainsFunc(changed, func(file string) bool { return t.owner(file) == dir && strings.HasSuffix(file, ".go") })

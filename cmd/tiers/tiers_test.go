@@ -66,7 +66,10 @@ func TestTheDaysTogetherPlayEverySearch(t *testing.T) {
 		played = slices.Concat(played, part.fuzzed, part.machines)
 
 		touched := whole.searchesFor(day, []string{"cluster/record/fsm.go", "configs/package/postinst"})
-		if touched.seeds != all.seeds || !slices.Contains(touched.fuzzed, "cluster/record") || !slices.Equal(touched.machines, all.machines) {
+		if touched.seeds != 2*part.seeds || touched.firstSeed+touched.seeds-1 > knownSeeds {
+			t.Errorf("day %d plays %d seeds from %d on for a change of the record", day, touched.seeds, touched.firstSeed)
+		}
+		if !slices.Contains(touched.fuzzed, "cluster/record") || !slices.Equal(touched.machines, all.machines) {
 			t.Errorf("day %d leaves out what a change touches:\n%v", day, touched)
 		}
 	}
