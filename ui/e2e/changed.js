@@ -127,7 +127,7 @@ function forGo(sources, path) {
 
 /** Returns the tests that fit a file of the product, best first, or undefined if the file is not part of what they run. */
 function guess(sources, path) {
-  if (/_test\.go$|\.test\.[jt]s$|\/testdata\/|\.md$|^(node\/(sim|month)|cmd\/chaos)\//.test(path)) return undefined;
+  if (/_test\.go$|\.test\.[jt]s$|\/testdata\/|\.md$|^(node\/(sim|month)|cmd\/(chaos|tiers))\//.test(path)) return undefined;
   if (path.startsWith('ui/src/worker/')) return { tests: sources.browserTests.filter((t) => sources.text(t).includes("serviceWorkers: 'allow'")), why: 'the worker' };
   if (/^ui\/(src\/|[^/]+\.html$)/.test(path)) return forScreen(sources, path);
   if (path.endsWith('.go')) return forGo(sources, path);
