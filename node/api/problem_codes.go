@@ -49,6 +49,7 @@ var codesInChinese = map[string]string{
 	"not_in_force":        "密码已保存，正在等待写入县记录。站点连通后即可登录，不必再设",
 	"not_signed_in":       "还没有登录，请先登录（在命令行请先运行 hive login）",
 	"not_the_kiosk":       "这件事只能在本站的站点屏上做，请到站点屏前办理",
+	"password_not_set":    "密码没有设上：同一时间有人改了人员名单。请找管理员重新邀请",
 	"residents":           "没有登记的手机只能查看和补充自己的上报。要做别的事，请先登录",
 	"signed_out":          "已经退出登录，请重新登录",
 	"too_many_keys":       "您的安全钥匙已到上限。请先全部移除，再登记还在用的",

@@ -52,7 +52,12 @@ func (s *enrolServer) enrolLogin(ctx context.Context, c *call, i access.Invitati
 		return nil, invitationNotFound()
 	}
 	logNotSaved(s.log, err)
-	if kept, _ := s.registers.tracker.await(ctx, taken, passwordWait); !kept.Counts() {
+	kept, refusal := s.registers.tracker.await(ctx, taken, passwordWait)
+	if refusal != nil {
+		return nil, api.NewProblem(http.StatusConflict, "password_not_set", "the password is not set: another change of these people was recorded first",
+			"ask an admin for a new invitation")
+	}
+	if !kept.Recorded {
 		return nil, api.NewProblem(http.StatusServiceUnavailable, "not_in_force", "the password is stored here, but not recorded yet: too few stations are connected",
 			"sign in with it once they are; you need not set it again")
 	}

@@ -158,6 +158,21 @@ func TestTheFirstAdmin(t *testing.T) {
 	})
 }
 
+// Only a password that the record may still take is said to be stored.
+func TestAPasswordThatIsNotInForce(t *testing.T) {
+	for want, kept := range map[string]*api.Kept{"not_in_force": {Here: true}, "password_not_set": {Recorded: true, Refused: alerts.Stale}} {
+		inOwnCounty(t, func(t *testing.T, v *town) {
+			v.register()
+			code, _ := v.invite("hancun-post", "admin", "dispatcher")
+			v.ports["hancun-post"].server.enrolment.registers.tracker.station = &contestedRecord{outcomes: []*api.Kept{kept}, tries: 1}
+			a := v.post("hancun-post", "/v1/enrolments", "", map[string]any{"code": code, "login": "li", "password": goodPassword})
+			if got := a.problem(t).Code; got != want {
+				t.Errorf("%s, want %s", got, want)
+			}
+		})
+	}
+}
+
 // The answer does not reveal whether a number is known. The public side gets an SMS; a kiosk gives no invitation for a
 // number, as it once did to anybody who typed it.
 func TestALostKey(t *testing.T) {

@@ -28,6 +28,7 @@ export const problemsInEnglish: Partial<Record<string, string>> = {
   not_then: 'nobody can have been seen then: correct the time',
   not_woken: 'Alarms of this category do not sound for this person; send them there instead',
   notice_end: 'The last day has passed, or is too far ahead',
+  password_not_set: 'The password is not set, because somebody changed the register at the same moment. Ask an admin for a new invitation',
   person_changed: 'Somebody else has just changed this person. The form now shows the latest; check it and make your change again',
   photo_too_large: 'the photo is too large',
   silent_phrase: 'Nothing can be heard. Check the microphone and record again',
