@@ -2,7 +2,10 @@ module hivemesh
 
 go 1.26.0
 
-ignore ./ui/node_modules
+ignore (
+	./bin
+	./ui/node_modules
+)
 
 require (
 	aead.dev/minisign v0.3.0
