@@ -69,7 +69,7 @@ func Digits(text string) (string, error) {
 			digits.WriteRune(c)
 		case strings.ContainsRune(".()", c), unicode.In(c, unicode.White_Space, unicode.Dash, unicode.Cf): // Cf: invisible, in what is copied from a phone's contacts
 		default:
-			return "", alerts.Mistakef("“%s”不是电话号码。请只写一个号码，只用数字", "%q is not a telephone number; write one in each cell, digits only", shown(text))
+			return "", alerts.Mistakef("“%s”不是电话号码。请只写一个号码，只用数字", "%q is not a telephone number; write one number, in digits", shown(text))
 		}
 	}
 	if n := len(strings.TrimPrefix(digits.String(), "+")); text != "" && (n < minDigits || n > maxDigits) {

@@ -93,7 +93,7 @@ func (s *enrolServer) loginChange(i access.Invitation, in *enrolInput) (api.Pers
 	}
 	grants := []alerts.Grant{{Role: alerts.Admin}}
 	change.ID, change.Name, change.Phone, change.Grants = api.NewPersonID(), &name, &phone, &grants
-	return change, s.members.Self().ID, nil
+	return change, s.members.Self().ID, checkPhone(phone)
 }
 
 func loginTaken() *api.Problem {

@@ -127,7 +127,11 @@ func TestTheFirstAdmin(t *testing.T) {
 		if a := v.post("hancun-post", "/v1/enrolments", "", form); a.status != 422 || a.problem(t).Code != "weak_password" {
 			t.Errorf("a weak password: %d %s", a.status, a.body)
 		}
-		form["password"] = goodPassword
+		form["password"], form["phone"] = goodPassword, "1380000111"
+		if a := v.post("hancun-post", "/v1/enrolments", "", form); a.status != 422 || a.problem(t).Where != "body.phone" {
+			t.Errorf("a digit too few: %d %s", a.status, a.body)
+		}
+		form["phone"] = "13800001111"
 		v.county.registry.older = []alerts.StationID{"xinzhuang"} // destroyed before it was upgraded
 		if a := v.post("hancun-post", "/v1/enrolments", "", form); a.status != 409 || a.problem(t).Code != "older_stations" {
 			t.Errorf("with a station of an older program: %d %s", a.status, a.body)

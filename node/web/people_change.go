@@ -11,6 +11,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
+	"hivemesh/node/sheet"
 	"hivemesh/node/web/internal/session"
 )
 
@@ -80,8 +81,20 @@ func (s *registerServer) addPerson(ctx context.Context, c *call, in *addPersonIn
 	if err := s.registers.homes.check(b.Home); err != nil {
 		return nil, err
 	}
+	if err := checkPhone(b.Phone); err != nil {
+		return nil, err
+	}
 	change := api.PersonChange{ID: id, Name: &b.Name, Phone: &b.Phone, Grants: &b.Grants, Skills: &b.Skills, Lifeline: trimmed(&b.Lifeline)}
 	return s.registers.change(ctx, c, c.who.Subject, in.Prefer, b.ID, b.Home, change, b.PassOver)
+}
+
+// checkPhone refuses a typed number that a list would refuse: its owner could never be texted or called.
+func checkPhone(typed string) error {
+	if _, err := sheet.Phone(typed); err != nil {
+		why := alerts.TextOf(err)
+		return api.NewProblem(http.StatusUnprocessableEntity, "invalid", why.En, "correct the number").At("body.phone").InChinese(why.Zh)
+	}
+	return nil
 }
 
 // mayChangePeople refuses everybody except admins at police posts and centres.
@@ -119,6 +132,11 @@ func (s *registerServer) changePerson(ctx context.Context, c *call, in *changePe
 	if b.Login != nil {
 		if other, taken := s.registry.Credentials(*b.Login); taken && other.ID != p.ID {
 			return nil, loginTaken()
+		}
+	}
+	if stored, _ := s.registry.Contact(p.ID); b.Phone != nil && *b.Phone != stored.Phone { // a stored number hinders no other change
+		if err := checkPhone(*b.Phone); err != nil {
+			return nil, err
 		}
 	}
 	change := api.PersonChange{ID: p.ID, Version: b.Version, Remove: b.Remove, ForGood: b.Remove, Name: b.Name, Phone: b.Phone, Grants: b.Grants, Skills: b.Skills, Login: b.Login, Keys: clearKeys(b.DropKeys)}

@@ -150,6 +150,11 @@ func TestChangingPeople(t *testing.T) {
 	inOwnCounty(t, func(t *testing.T, v *town) {
 		v.register()
 		v.setPassword("dispatcher", "li")
+		officer, _ := v.at("hancun-post").Person("officer")
+		stored := []api.PersonChange{{ID: officer.ID, Phone: new("不知道")}}
+		if _, err := v.at("hancun-post").ChangePeople(t.Context(), alerts.Subject{}, "", officer.Home, stored); err != nil {
+			t.Fatal(err)
+		}
 		admin, li := v.deskToken("hancun-post", "admin"), v.deskToken("hancun-post", "dispatcher")
 		for _, c := range []struct {
 			name   string
@@ -168,6 +173,10 @@ func TestChangingPeople(t *testing.T) {
 			{"a wrong password", "hancun-post", li, "dispatcher", map[string]any{"login": "li2", "current_password": "wrong wrong wrong"}, 401, "wrong_password"},
 			{"a role of his own", "hancun-post", li, "dispatcher", map[string]any{"grants": []any{map[string]any{"role": "admin"}}, "current_password": goodPassword}, 403, "forbidden"},
 			{"a station that is none", "hancun-post", admin, "officer", map[string]any{"home": "atlantis"}, 422, "unknown_station"},
+			{"words for a number", "hancun-post", admin, "officer", map[string]any{"phone": "abc"}, 422, "invalid"},
+			{"a digit too few", "hancun-post", admin, "officer", map[string]any{"phone": "1390013900"}, 422, "invalid"},
+			{"the number that is stored", "hancun-post", admin, "officer", map[string]any{"phone": "不知道"}, 202, ""},
+			{"no number", "hancun-post", admin, "officer", map[string]any{"phone": ""}, 202, ""},
 			{"his own login", "hancun-post", li, "dispatcher", map[string]any{"login": "li2", "current_password": goodPassword}, 202, ""},
 			{"to another station", "hancun-post", admin, "officer", map[string]any{"home": "caojiawu-post"}, 202, ""},
 		} {
@@ -175,6 +184,10 @@ func TestChangingPeople(t *testing.T) {
 			if a.status != c.status || c.code != "" && a.problem(t).Code != c.code {
 				t.Errorf("%s: %d %s, want %d %s", c.name, a.status, a.body, c.status, c.code)
 			}
+		}
+		add := map[string]any{"home": "xinzhuang", "name": "新人", "phone": "1390013900", "grants": []alerts.Grant{{Role: alerts.Volunteer}}}
+		if said := v.post("hancun-post", "/v1/people", admin, add).problem(t).Zh; !strings.Contains(said, "手机号应为 11 位") {
+			t.Errorf("a new person with a digit too few: %s", said)
 		}
 		if a := v.post("hancun-post", "/v1/session", "", api.SignInForm{Login: "li2", Password: goodPassword}); a.status != 200 {
 			t.Errorf("the new login: %d %s", a.status, a.body)
