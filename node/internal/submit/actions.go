@@ -35,11 +35,11 @@ func (d *Door) Raise(ctx context.Context, by alerts.Subject, clientID string, r 
 	} else if by.ReportsFor != "" {
 		clientID = alerts.ClientForHome(by.ReportsFor)
 	}
-	d.mu.LockForAlarm()
 	cell := d.county.CellOfPlace(r.Place)
-	if shown, ok := d.view.Shown(id); ok {
+	if shown, ok := d.view.Shown(id); ok { // before the lock: it may read the disk, and other alarms would wait for that
 		cell = shown.Cell
 	}
+	d.mu.LockForAlarm()
 	made, err := d.makeLocked(alerts.Event{Cell: cell, Incident: id, Actor: by.Person, Client: clientID, Kind: alerts.KindRaised, Body: &r})
 	d.mu.UnlockForAlarm()
 	if i, ok := d.raisedBefore(cell, id, err); ok {
