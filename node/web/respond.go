@@ -15,10 +15,6 @@ import (
 // maxWait bounds Prefer: wait=N, and so the time that a request is held.
 const maxWait = 20 * time.Second
 
-// viewWait is how long after its arrival a request that did not ask to wait may wait for the view. The view lags when the station
-// is short of processor time, as after a start, and then the rest of an alert's 500 ms is needed for sending the answer.
-const viewWait = 100 * time.Millisecond
-
 type submittedOutput struct {
 	Applied  string `header:"Preference-Applied"`
 	Location string `header:"Location"`
@@ -52,8 +48,8 @@ func (e eventTracker) respond(ctx context.Context, c *call, prefer string, t api
 	if given {
 		out.Applied = "wait=" + strconv.Itoa(int(wait.Seconds()))
 	}
-	if t.Kept.Counts() { // a repeated request, or the record was faster than this station's disk
-		wait = max(wait, time.Until(c.arrived.Add(viewWait)))
+	if t.Kept.Counts() { // the record was faster than this station's disk; the view may use the time that is left for that
+		wait = max(wait, time.Until(c.arrived.Add(api.KeepWait)))
 	}
 	var err error
 	if out.Body.Kept, err = e.await(ctx, t, wait); err != nil {
