@@ -39,10 +39,8 @@ func (d *Door) Raise(ctx context.Context, by alerts.Subject, clientID string, r 
 	if shown, ok := d.view.Shown(id); ok { // before the lock: it may read the disk, and other alarms would wait for that
 		cell = shown.Cell
 	}
-	d.mu.LockForAlarm()
-	made, err := d.makeLocked(alerts.Event{Cell: cell, Incident: id, Actor: by.Person, Client: clientID, Kind: alerts.KindRaised, Body: &r})
-	d.mu.UnlockForAlarm()
-	if i, ok := d.raisedBefore(cell, id, err); ok {
+	made, i, err := d.raiseOnce(alerts.Event{Cell: cell, Incident: id, Actor: by.Person, Client: clientID, Kind: alerts.KindRaised}, r)
+	if i != nil {
 		if !d.sameRaise(i.AsRaised(), r) {
 			return api.Submitted{}, &api.Refusal{
 				Event: i.First, Incident: id, Code: alerts.Conflict, Reason: "the id belongs to another alert that you raised",

@@ -72,6 +72,33 @@ func TestAnAlertOvertakesWaitingDecisions(t *testing.T) {
 	}
 }
 
+// After a hang, kiosks have sent each alert several times. New alarms waited for seconds behind those repetitions.
+func TestARepeatedAlertDoesNotQueue(t *testing.T) {
+	d, c := doorAt(t, roomtest.Box)
+	alert := *c.Alert(volunteer, "fire")
+	alert.Note = "柴垛着火"
+	raise := func() api.Submitted {
+		taken, err := d.Raise(t.Context(), c.Subject(volunteer), "one", alert)
+		if err != nil {
+			t.Error(err)
+		}
+		return taken
+	}
+	first := raise()
+	d.mu.LockForAlarm()
+	defer d.mu.UnlockForAlarm()
+	answer := make(chan api.Submitted, 1)
+	go func() { answer <- raise() }()
+	select {
+	case again := <-answer:
+		if !again.Again || again.Event != first.Event {
+			t.Errorf("answered %+v, after %+v", again, first)
+		}
+	case <-time.After(10 * time.Second): // real time, as above
+		t.Error("the repeated alert waits for the event in progress")
+	}
+}
+
 // A device sends an alert twice within a millisecond. The first is recorded when the second is checked: put into the
 // pending set again, it would stay there for ever.
 func TestAnAlertThatIsOnTheRecordDoesNotWaitAgain(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"hash/crc32"
 	"time"
 
 	"go.uber.org/zap"
@@ -14,12 +15,23 @@ import (
 	"hivemesh/node/internal/attachments"
 )
 
-// raisedBefore returns the incident if err says that it was raised already.
-func (d *Door) raisedBefore(cell alerts.CellID, id alerts.IncidentID, err error) (*alerts.Incident, bool) {
-	if duplicateOf(err) == nil {
-		return nil, false
+// raiseOnce makes e with the body r, or returns the incident that the same report raised before. Attempts at one alert take turns,
+// and only the first queues for mu: after a hang each kiosk has sent its alerts several times, and new alarms must not wait for those.
+func (d *Door) raiseOnce(e alerts.Event, r alerts.Raised) (_ madeEvent, before *alerts.Incident, err error) {
+	turn := &d.attempts[crc32.ChecksumIEEE([]byte(e.Incident))%uint32(len(d.attempts))]
+	turn.Lock()
+	defer turn.Unlock()
+	if i, known := d.view.Build(e.Cell, e.Incident); known && i.RaisedBy == e.Actor && r.Same(i.AsRaised()) {
+		return madeEvent{}, i, nil
 	}
-	return d.view.Build(cell, id)
+	e.Body = &r
+	d.mu.LockForAlarm()
+	made, err := d.makeLocked(e)
+	d.mu.UnlockForAlarm()
+	if duplicateOf(err) != nil { // it came from another station meanwhile
+		before, _ = d.view.Build(e.Cell, e.Incident)
+	}
+	return made, before, err
 }
 
 // duplicateOf returns the earlier event if err says that the same action was already accepted, here or at another

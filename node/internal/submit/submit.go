@@ -6,6 +6,7 @@
 package submit
 
 import (
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -56,6 +57,8 @@ type Door struct {
 
 	mu      eventLock // held while an event is made; guards leaving
 	leaving bool      // no events are made here any more
+
+	attempts [256]sync.Mutex // by a hash of the incident's id; see raiseOnce
 
 	nextEntry atomic.Pointer[chan struct{}] // closed and replaced at each new entry of a record
 }
