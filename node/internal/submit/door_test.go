@@ -95,19 +95,28 @@ func TestARepeatedAlertDoesNotQueue(t *testing.T) {
 			t.Errorf("answered %+v, after %+v", again, first)
 		}
 	case <-time.After(10 * time.Second): // real time, as above
-		t.Error("the repeated alert waits for the event in progress")
+		t.Fatal("the repeated alert waits for the event in progress")
+	}
+	alert.Note = "有人被困"
+	_, err := d.Raise(t.Context(), c.Subject(volunteer), "one", alert)
+	if r, refused := errors.AsType[*api.Refusal](err); !refused || r.Code != alerts.Conflict {
+		t.Errorf("other words under the same id are answered %v", err)
 	}
 }
 
-// A device sends an alert twice within a millisecond. The first is recorded when the second is checked: put into the
-// pending set again, it would stay there for ever.
+// A device or the station itself makes an event twice within a millisecond. The first is recorded when the second is checked:
+// put into the pending set again, it would stay there for ever.
 func TestAnAlertThatIsOnTheRecordDoesNotWaitAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d, c := doorAt(t, roomtest.Box)
 		first := raiseFire(t, d, c)
+		event := c.PendingOf(roomtest.Cell)[0]
 		c.Commit()
 		if again := raiseFire(t, d, c); !again.Again || again.Event != first.Event || !again.Kept.Recorded {
 			t.Errorf("sent again it is answered %+v, at first %+v", again, first)
+		}
+		if err := d.MakeAndWait(t.Context(), event); duplicateOf(err) == nil {
+			t.Errorf("made again by the station: %v", err)
 		}
 		if left := c.PendingOf(roomtest.Cell); len(left) > 0 {
 			t.Errorf("%d events are pending", len(left))
