@@ -153,7 +153,7 @@ MINUTES ?= 5
 CHAOS_TOOLS = ip:iproute2 nft:nftables tc:iproute2 strace:strace
 
 mutants: ## plant known bugs one by one and fail unless the harness finds each; LIST=1 names them, ONLY=a,b picks
-	@go run ./node/sim/mutants $(if $(LIST),-list) $(if $(ONLY),-only $(ONLY))
+	@GOGC=400 go run ./node/sim/mutants $(if $(LIST),-list) $(if $(ONLY),-only $(ONLY))
 
 chaos: chaos-program ## real processes under faults, in network namespaces (root): make chaos MINUTES=60
 	bin/chaos run --minutes $(MINUTES) $(CHAOS)

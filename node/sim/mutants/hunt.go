@@ -47,7 +47,7 @@ func (m mutant) hunt(ctx context.Context, root string) (f found, err error) {
 		pkg = "./node/sim"
 	}
 	program := filepath.Join(dir, "harness.test")
-	build := command(ctx, root, "go", "test", "-c", "-overlay", overlay, "-o", program, pkg)
+	build := command(ctx, root, "go", "test", "-c", "-vet=off", "-ldflags=-s -w", "-overlay", overlay, "-o", program, pkg)
 	if output, err := build.CombinedOutput(); err != nil {
 		return f, fmt.Errorf("the mutant does not compile: %w: %s", err, output)
 	}
