@@ -137,6 +137,16 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     await row.click();
     await detail(desk).getByRole('region', { name: '可能是同一件' }).waitFor();
     await shot(desk, 'dispatch-similar');
+
+    // While the station does not answer, the next incident must not inherit this one's duplicate.
+    await desk.route('**/v1/incidents/*/similar', (route) => route.abort());
+    await queue(desk).getByRole('button', { name: /疑似拐骗/ }).click();
+    await detail(desk).getByRole('heading', { name: /^疑似拐骗/ }).waitFor();
+    assert.equal(await detail(desk).getByRole('region', { name: '可能是同一件' }).count(), 0);
+    await desk.unrouteAll();
+    await row.click();
+    await detail(desk).getByRole('region', { name: '可能是同一件' }).waitFor();
+
     await desk.keyboard.press('m');
     await desk.getByRole('dialog', { name: '与哪一件合并？' }).getByLabel('林晓').waitFor();
     await shot(desk, 'dispatch-merge');

@@ -80,6 +80,10 @@ test('people enrol in a county, handle one incident, and a phone keeps working w
   await volunteer.reload();
   await volunteer.getByText('本站不通，正由 张永村站 代为服务').waitFor();
   await shot(volunteer, 'post-dead');
+  await dispatch.keyboard.press(':');
+  await dispatch.keyboard.type('D wq');
+  await dispatch.getByText(/查不到谁能去.*打电话/).waitFor();
+  await shot(dispatch, 'desk-alone');
   const before = await tones(volunteer);
   const own = await at(desk);
   await own.goto(county.kiosk('zhangyong'));

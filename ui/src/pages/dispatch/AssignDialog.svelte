@@ -4,7 +4,7 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import { say } from '../../words/words.svelte';
-  import { candidateWords, isBarred, isProposed, isReady, lacking } from './candidates.svelte';
+  import { askingWords, candidateWords, isBarred, isProposed, isReady, lacking } from './candidates.svelte';
   import HowFar from './HowFar.svelte';
   import { isMeant } from './commands';
   import { titleWords } from './titles';
@@ -71,11 +71,11 @@
           </label>
         {/each}
       {/each}
-      {#if !candidates}<p class="quiet">{say('desk.send.asking')}</p>{:else if !found.length}<p class="quiet">{say('signin.none')}</p>{/if}
+      {#if !candidates}<p class="quiet">{askingWords(desk)}</p>{:else if !found.length}<p class="quiet">{say('signin.none')}</p>{/if}
     </div>
     <label>{say('dispatch.assign.words')}<input bind:value={form.words} maxlength="500" autocomplete="off" /></label>
     <button type="submit" class="act" disabled={!going.length}>
-      {going.length ? say('desk.send.whom', { who: going.map((p) => p.name).join('、') }) : say(candidates ? 'desk.send.pick' : 'desk.send.asking')}
+      {going.length ? say('desk.send.whom', { who: going.map((p) => p.name).join('、') }) : say(candidates ? 'desk.send.pick' : 'command.send')}
     </button>
   </form>
 </Dialog>

@@ -7,7 +7,7 @@
   import { numberOf } from '../../lib/incident/number';
   import { say, type Key } from '../../words/words.svelte';
   import { may } from './buttons';
-  import { candidateWords, hindranceWords, isBarred, isProposed, isReady, CandidatePoller } from './candidates.svelte';
+  import { askingWords, candidateWords, hindranceWords, isBarred, isProposed, isReady, CandidatePoller } from './candidates.svelte';
   import { commands, hasNamesake, isMeant, incidentsAt, read, type CommandID } from './commands';
   import HowFar from './HowFar.svelte';
   import { digitsOf } from './find';
@@ -104,7 +104,7 @@
     if (!incident) return say('command.choose');
     if (!to) return say('command.not.now', { what: say('command.send') });
     const one = people[0];
-    if (!poller.for(to.id)) return say('desk.send.asking');
+    if (!poller.for(to.id)) return askingWords(desk);
     if (!typed?.rest && one && isReady(one)) return say('desk.send.pick');
     if (!one) return say('command.no.person', { who: typed?.rest ?? '' });
     if (ambiguous && !first) return say('command.pick.namesake');

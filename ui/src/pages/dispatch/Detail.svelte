@@ -140,9 +140,10 @@
 <WithReporter {desk} incident={i} />
 <Pending {desk} incident={i} />
 <Escalation {desk} incident={i} />
-<Similar {desk} incident={i} {merge} {unmerge} {show} />
-{#if i.chase}<Chase {desk} incident={i} />{/if}
+<!-- What a part has fetched must not stay on show for the next incident. -->
 {#key i.id}
+  <Similar {desk} incident={i} {merge} {unmerge} {show} />
+  {#if i.chase}<Chase {desk} incident={i} />{/if}
   <Covered {desk} incident={i} />
   <Channel {desk} incident={i} card={putOnCard} />
   <Nearby {desk} incident={i} />
@@ -150,7 +151,7 @@
 {/key}
 <Links {desk} incident={i} {show} />
 <Course {desk} incident={i} {step} />
-{#if category?.test}<TestSheet {desk} incident={i} />{/if}
+{#if category?.test}{#key i.id}<TestSheet {desk} incident={i} />{/key}{/if}
 
 <section aria-label={say('dispatch.timeline')}>
   <PagedTimeline {desk} incident={i} turns={i.turns} card={closed ? undefined : putOnCard} onCard={i.card?.photo} />

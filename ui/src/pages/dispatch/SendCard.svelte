@@ -3,7 +3,7 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import PersonChip from '../../parts/PersonChip.svelte';
   import { say } from '../../words/words.svelte';
-  import { candidateWords, isProposed, isReady, lacking } from './candidates.svelte';
+  import { askingWords, candidateWords, isProposed, isReady, lacking } from './candidates.svelte';
   import HowFar from './HowFar.svelte';
   import { unsupported } from './queue';
   import { whyCameUp } from './settling';
@@ -75,7 +75,7 @@
         {/each}
       </ul>
       {#if !candidates}
-        <p class="quiet">{say('desk.send.asking')}</p>
+        <p class="quiet">{askingWords(desk)}</p>
       {:else if !ready.length && !sent}
         <p class="quiet">{say('desk.send.nobody')}</p>
       {/if}

@@ -40,6 +40,9 @@ export class CandidatePoller {
   }
 }
 
+/** What stands in for candidates that are not loaded. */
+export const askingWords = (desk: Pick<Desk, 'feed'>): string => say(desk.feed.state === 'up' ? 'desk.send.asking' : 'desk.send.offline');
+
 /** Whether the person is free, and online or can be rung: only then can they be sent without being picked. */
 export const isReady = (p: Candidate): boolean => !p.why;
 

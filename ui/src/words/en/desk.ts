@@ -33,6 +33,7 @@ export const desk = {
   'desk.send.more': 'Choose',
   'desk.send.sent': '{who} is sent',
   'desk.send.asking': 'Asking who can go…',
+  'desk.send.offline': 'The connection is down, so the desk cannot see who can go. If it is urgent, call people by telephone',
   'desk.send.nobody': 'Nobody is free and within reach',
   'desk.send.title': 'Whom to send? {what}',
   'desk.send.pick': 'Choose somebody first',

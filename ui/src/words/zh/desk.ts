@@ -33,6 +33,7 @@ export const desk = {
   'desk.send.more': '选人',
   'desk.send.sent': '已派 {who}',
   'desk.send.asking': '正在查谁能去…',
+  'desk.send.offline': '连接中断，查不到谁能去。急事请打电话叫人',
   'desk.send.nobody': '没有空闲又叫得到的人',
   'desk.send.title': '派谁去？{what}',
   'desk.send.pick': '请先选人',
