@@ -81,4 +81,18 @@ test('a waiting change is named after a reload, and shows when it is recorded', 
   await press('人员');
   await page.getByRole('button', { name: /李一/ }).waitFor();
   assert.equal(await page.getByLabel('姓名', { exact: true }).inputValue(), '李二');
+
+  // The station shows a number in another spelling than it was typed in.
+  await page.getByRole('button', { name: /李一/ }).click();
+  await page.locator('input[type=tel]').fill('+86 138-0013-８００１');
+  await press('保存修改');
+  await page.getByText('已生效').waitFor();
+
+  await page.context().setOffline(true);
+  await press('更改记录');
+  await page.getByText(/这一页没能打开/).waitFor();
+  await shot(page, 'offline');
+  await page.context().setOffline(false);
+  await press('刷新');
+  await page.getByText(/李一/).filter({ visible: true }).first().waitFor();
 });

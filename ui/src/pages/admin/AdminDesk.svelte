@@ -90,7 +90,12 @@
     <p role="alert" class="notice">{reasonOf(registry.trouble)} <button type="button" onclick={load}>{say('signin.retry')}</button></p>
   {/if}
   {#if part.load}
-    {#await part.load() then { default: Shown }}<Shown {client} {registry} />{/await}
+    {#await part.load() then { default: Shown }}
+      <Shown {client} {registry} />
+    {:catch}
+      <!-- A browser may remember a failed import until the page is reloaded. -->
+      <p role="alert" class="notice">{say('admin.unloaded')} <button type="button" onclick={() => location.reload()}>{say('page.renew')}</button></p>
+    {/await}
   {/if}
   <main aria-busy={!ready} hidden={part !== people}>
     <section class="list" aria-label={say('admin.list')}>

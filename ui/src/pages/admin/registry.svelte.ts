@@ -240,10 +240,13 @@ function distinctNames(stations: StationInfo[]): Map<string, string> {
 /** Whether a change was refused because somebody else had changed the person. */
 export const isOutdated = (e: unknown): boolean => e instanceof Problem && e.body.code === 'person_changed';
 
+/** What all spellings of a telephone number share: the station does not show it as it was typed. */
+const nationalDigits = (phone: string): string => phone.normalize('NFKC').replace(/\D/g, '').replace(/^0*(86)?0*/, '');
+
 /** Whether a person has the values of a change. */
 function holds(m: Member, fields: Partial<Draft>): boolean {
   if (fields.name !== undefined && m.name !== fields.name) return false;
-  if (fields.phone !== undefined && (m.phone ?? '') !== fields.phone) return false;
+  if (fields.phone !== undefined && nationalDigits(m.phone ?? '') !== nationalDigits(fields.phone)) return false;
   if (fields.lifeline !== undefined && (m.lifeline ?? '') !== fields.lifeline) return false;
   if (fields.home !== undefined && m.home !== fields.home) return false;
   if (fields.skills && [...fields.skills].sort().join() !== [...(m.skills ?? [])].sort().join()) return false;

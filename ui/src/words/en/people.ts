@@ -10,6 +10,7 @@ export const enPeople = {
   'admin.new': 'Somebody new',
   'admin.person': 'One person',
   'admin.choose': 'Choose somebody from the list, or add somebody new.',
+  'admin.unloaded': 'This tab could not be loaded. Check the network, and reload when the station answers again.',
   'admin.none': 'Nobody matches',
   'admin.rehome': 'People whose village or station was removed: {n}. Give them another home.',
   'admin.rehome.open': 'Open the next',

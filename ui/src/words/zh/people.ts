@@ -10,6 +10,7 @@ export const zhPeople = {
   'admin.new': '新人员',
   'admin.person': '人员资料',
   'admin.choose': '请从名单里选一个人，或添加新人员。',
+  'admin.unloaded': '这一页没能打开。请检查网络，等连上站点后再刷新。',
   'admin.none': '没有符合的人',
   'admin.rehome': '有 {n} 人所属的村庄站点已被删除，请给他们改所属站点。',
   'admin.rehome.open': '逐个修改',
