@@ -11,6 +11,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/sheet"
 )
 
 // These routes give the parts of GET /v1/people that a screen shows. Each tells, and searches, only what that list tells the
@@ -196,14 +197,18 @@ func inOrderOf(homes []api.StationInfo, byHome map[alerts.StationID]*matchesAt) 
 // peopleWords are the words of a search for people, and the texts beside name and number that they are looked for in. All are
 // in lower case.
 type peopleWords struct {
-	words []string
-	rules *alerts.Rules
-	roles map[alerts.Role]string
-	homes map[alerts.StationID]string
+	words  []string
+	number string // all words as one telephone number, or a part of one; empty if they are none
+	rules  *alerts.Rules
+	roles  map[alerts.Role]string
+	homes  map[alerts.StationID]string
 }
 
 func newPeopleWords(q string, rules *alerts.Rules, homes []api.StationInfo) *peopleWords {
 	w := &peopleWords{words: strings.Fields(strings.ToLower(q)), rules: rules, roles: map[alerts.Role]string{}, homes: map[alerts.StationID]string{}}
+	if digits, err := sheet.Digits(q); err == nil {
+		w.number = sheet.PlainPhone(digits)
+	}
 	named := map[string]int{}
 	for _, st := range homes {
 		named[st.Name]++
@@ -219,6 +224,9 @@ func newPeopleWords(q string, rules *alerts.Rules, homes []api.StationInfo) *peo
 }
 
 func (w *peopleWords) match(p api.PersonView) bool {
+	if w.number != "" && strings.Contains(p.Phone, w.number) {
+		return true
+	}
 	for _, word := range w.words {
 		inRole := func(r alerts.Role) bool { return strings.Contains(w.role(r), word) }
 		if !strings.Contains(p.Phone, word) && !strings.Contains(w.homes[p.Home], word) && !slices.ContainsFunc(p.Roles, inRole) &&

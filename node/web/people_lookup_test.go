@@ -90,10 +90,12 @@ func TestASearchFindsWhatTheWholeListShows(t *testing.T) {
 		get("/v1/stations", &county)
 		has := func(p api.PersonView, r alerts.Role) bool { return slices.Contains(p.Roles, r) }
 		for query, matches := range map[string]func(p api.PersonView) bool{
-			"":                   func(api.PersonView) bool { return true },
-			"home=zhangyong":     func(p api.PersonView) bool { return p.Home == "zhangyong" },
-			"q=1390000001":       func(p api.PersonView) bool { return strings.HasPrefix(p.Phone, "1390000001") },
-			"q=OFFICER+caojiawu": func(p api.PersonView) bool { return has(p, alerts.Officer) && p.Home == "caojiawu-post" },
+			"":               func(api.PersonView) bool { return true },
+			"home=zhangyong": func(p api.PersonView) bool { return p.Home == "zhangyong" },
+			"q=1390000001":   func(p api.PersonView) bool { return strings.HasPrefix(p.Phone, "1390000001") },
+			"q=139-0000-001": func(p api.PersonView) bool { return strings.HasPrefix(p.Phone, "1390000001") },
+			"q=" + url.QueryEscape("+86 139 0000 ００１２"): func(p api.PersonView) bool { return p.Phone == "13900000012" },
+			"q=OFFICER+caojiawu":            func(p api.PersonView) bool { return has(p, alerts.Officer) && p.Home == "caojiawu-post" },
 			"q=" + url.QueryEscape("王　志愿者"): func(p api.PersonView) bool { return has(p, alerts.Volunteer) && strings.HasPrefix(p.Name, "王") },
 			"duty=dispatcher":               func(p api.PersonView) bool { return has(p, alerts.Dispatcher) },
 			"duty=patrol":                   func(p api.PersonView) bool { return len(p.Roles) > 0 && !has(p, alerts.Reporter) },
