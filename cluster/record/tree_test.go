@@ -1,6 +1,7 @@
 package record
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"testing"
@@ -119,6 +120,20 @@ func TestFollowersFormTree(t *testing.T) {
 		}
 		c.checkRecords()
 		c.stopAndWait()
+	})
+}
+
+// Two stations that followed each other would wait for entries for ever. The simulation forms such a circle only by chance.
+func TestAStationDoesNotFeedItsOwnSource(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newTestCluster(t, []alerts.StationID{"post"}, "works")
+		defer c.stopAndWait()
+		c.leader()
+		c.eventually(time.Minute, "works follows the post", func() bool { return c.stations["works"].cell.Status().Depth == 1 })
+		err := c.stations["post"].cell.follow("works", func(frame) error { return errors.New("it was fed") })
+		if !errors.Is(err, errRefused) {
+			t.Errorf("the post asked its own follower for entries: %v", err)
+		}
 	})
 }
 
