@@ -160,7 +160,7 @@ describe('alarms', () => {
     expect(JSON.stringify({ ...window.localStorage })).not.toMatch(/red coat|abc123/);
   });
 
-  it('remember thousands of waves, and list unanswered ones first in hello', { timeout: 60_000 }, () => {
+  it('remember thousands of waves, and list unanswered ones first in hello', () => {
     const a = alarms();
     for (let n = 0; n < 1500; n++) a.apply(frame({ incident: `i${n}`, grade: 3 }));
     for (let n = 1; n < 1500; n++) a.answered(`i${n}`);
