@@ -18,6 +18,7 @@ import (
 type Monitor struct {
 	station prometheus.Labels
 	metrics *prometheus.Registry
+	dropped *prometheus.CounterVec
 
 	log, private *zap.Logger
 	recent       recentLog
@@ -32,6 +33,8 @@ type Monitor struct {
 // New returns the monitor of a station that logs to log.
 func New(station alerts.StationID, log *zap.Logger) *Monitor {
 	m := &Monitor{station: prometheus.Labels{"station": string(station)}, metrics: prometheus.NewRegistry()}
+	m.dropped = newDropped(m.station)
+	m.metrics.MustRegister(m.dropped)
 	m.log, m.private = m.shed.log(m.recent.logger(log)), m.shed.log(log)
 	return m
 }
