@@ -71,6 +71,7 @@ type ShownFull struct {
 	Silent        bool                `json:"silent,omitempty"`
 	Sealed        bool                `json:"sealed,omitempty" doc:"whatever the rules in force say of its category"`
 	Note          string              `json:"note,omitempty"`
+	News          []ShownWord         `json:"news,omitempty" doc:"the latest notes that a device, a telephone or a kiosk has added to its open alarm, the oldest first"`
 	WordsLost     bool                `json:"words_lost,omitempty" doc:"something that the reporter said is lost, and he has not said it again: ask him"`
 	Source        Source              `json:"source,omitempty"`
 	Outside       string              `json:"outside_number,omitempty"`
@@ -260,7 +261,7 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 		s.ShownCourse, s.Thread = r.course(i, class != classFull), i.mergedThread("", i.MergedIncidents)
 		r.addMergedCourse(s.ShownCourse, i, i.MergedIncidents)
 		if class != classDiscreet {
-			s.ReopenAsked = i.shownReopenRequest()
+			s.ReopenAsked, s.News = i.shownReopenRequest(), r.shownNews(i)
 		} else {
 			s.Timeline, s.Parties = i.withoutComplaints(s.Timeline), nil
 			if i.Status.Closed() {

@@ -357,6 +357,90 @@ func TestATextFromALifelineIsACallForHelp(t *testing.T) {
 	})
 }
 
+// newsAt returns what a station's desk is shown apart, of all open incidents.
+func (p *pockets) newsAt(station string) (words string) {
+	n := p.nodes[station]
+	for _, i := range n.Open() {
+		shown, _ := n.Rules().Redact(alerts.Subject{Person: "disp-li", Roles: []alerts.Role{alerts.Dispatcher}}, i)
+		for _, w := range shown.News {
+			words += w.Body.(*alerts.Note).Words + "\n"
+		}
+	}
+	return words
+}
+
+// Whatever came from a number that the station had lately texted or called was taken for a reply.
+func TestNoTextOrCallForHelpIsTakenForAReply(t *testing.T) {
+	inPockets(t, LinksMixed, Notifiers{}, func(p *pockets) {
+		p.change(post, alerts.StationID(xinzhuang), api.PersonChange{ID: "vol-gao", Lifeline: new("西街3号")}, api.PersonChange{ID: "leader-zhang", Lifeline: new("西街4号")})
+		says := func(from *modemsim.Phone, to string, texts ...string) {
+			for _, text := range texts {
+				from.Send(modemNumbers[to], text)
+				time.Sleep(10 * time.Second)
+			}
+		}
+		helps := func(want int) {
+			p.t.Helper()
+			if got := slices.DeleteFunc(slices.Clone(p.nodes[post].Open()), func(i *alerts.Incident) bool { return !i.RaisedBy.RangForHelp() }); len(got) != want {
+				p.t.Fatalf("%d calls for help, want %d", len(got), want)
+			}
+		}
+		fire := p.kioskRaises("fire")
+		p.picksUp(p.zhang, "火情")
+		p.zhang.Press('2')
+		says(p.lin, post, "到了，里面还有人")
+		p.texted(p.lin, post, "已转给调度台", time.Minute)
+		p.standDown(post, fire)
+		p.texted(p.gao, post, "已解除", time.Minute)
+		says(p.gao, post, "好的，谢谢", "2")
+		helps(0)
+
+		says(p.gao, post, "救命", "救命", "腿断了", "好的")
+		says(p.gao, xinzhuang, "在后院")
+		p.texted(p.gao, post, "您的求助已经收到", time.Minute)
+		helps(1)
+		p.eventually(2*time.Minute, "he returns the station's call, or needs help", func() bool {
+			if _, rings := p.zhang.Ringing(); !rings {
+				p.zhang.Dial(modemNumbers[post])
+				time.Sleep(20 * time.Second)
+			}
+			return slices.ContainsFunc(p.nodes[post].Open(), func(i *alerts.Incident) bool { return strings.Contains(i.Raised.Note, "也可能只是回电") })
+		})
+		helps(2)
+
+		says(p.network.Phone("17000000000"), post, "有人落水")
+		says(p.network.Phone("10690000123"), post, "双十一大促")
+		got := p.newsAt(post)
+		for words, want := range map[string]int{"里面还有人": 1, "救命": 0, "腿断了": 1, "好的": 0, "在后院": 1, "有人落水": 1, "大促": 0} {
+			if strings.Count(got, words) != want {
+				p.t.Errorf("%s is not %d times among the desk's updates:\n%s", words, want, got)
+			}
+		}
+		_, _, metrics := p.fetch(post, "GET", "/metrics", "", nil)
+		for reason, want := range map[string]int{"plain_reply": 2, "repeat": 1, "service_number": 1} {
+			if line := fmt.Sprintf(`hive_dropped_total{reason=%q,station=%q,way="sms"} %d`, reason, post, want); !strings.Contains(string(metrics), line) {
+				p.t.Errorf("the metrics lack %s", line)
+			}
+		}
+	})
+}
+
+func TestATextAboutASealedCaseStaysInIt(t *testing.T) {
+	inPockets(t, LinksMixed, Notifiers{}, func(p *pockets) {
+		p.change(post, alerts.StationID(xinzhuang), api.PersonChange{ID: "vol-lin", Grants: &[]alerts.Grant{{Role: alerts.AuxiliaryPolice}}})
+		sealed := p.kioskRaises("domestic_violence")
+		p.texted(p.lin, post, "警情", time.Minute)
+		p.lin.Send(modemNumbers[post], "她丈夫有刀")
+		p.texted(p.lin, post, "已转给调度台", time.Minute)
+		if got := p.newsAt(post); strings.Contains(got, "有刀") || !strings.Contains(got, alerts.Number(sealed)[4:]) {
+			p.t.Errorf("the missed call says %q", got)
+		}
+		if i, _ := p.nodes[post].Incident(sealed); !i.HasLine(func(l *alerts.Line) bool { return strings.Contains(fmt.Sprint(l.Event.Body), "有刀") }) {
+			p.t.Error("the sealed case lacks his words")
+		}
+	})
+}
+
 func TestACallForHelpIsAtHerVillageAfterItsStationWasRemoved(t *testing.T) {
 	inPockets(t, LinksMixed, Notifiers{}, func(p *pockets) {
 		if s := p.nodes[caojiawu].Stations(); !slices.ContainsFunc(s, func(s api.StationInfo) bool { return string(s.ID) == post && s.Modem }) {

@@ -77,6 +77,7 @@ type InputChanged struct {
 type InputAnswer struct {
 	Result   string            `json:"result" enum:"raised,repeated,heard,paused" doc:"repeated: it belongs to an incident that was raised before"`
 	Incident alerts.IncidentID `json:"incident,omitempty"`
+	Added    bool              `json:"added,omitempty" doc:"with repeated: its words were new, and that incident has them now; kept is about these"`
 	Drill    bool              `json:"drill,omitempty"`
 	Kept     *Kept             `json:"kept,omitempty"`
 	Sent     int               `json:"sent,omitempty" doc:"number of stations that a new alert was sent to so far"`

@@ -12,9 +12,9 @@ const name = '门卫室按钮';
 const press = (within, label) => within.getByRole('button', { name: label, exact: true }).click();
 
 /** Presses the button. The county's names resolve only in the browser, so it goes to the same port on loopback. */
-async function signal(url) {
+async function signal(url, body) {
   const { port, pathname } = new URL(url);
-  const answer = await fetch(`http://127.0.0.1:${port}${pathname}`, { method: 'POST' });
+  const answer = await fetch(`http://127.0.0.1:${port}${pathname}`, { method: 'POST', body });
   return { ok: answer.ok, ...(await answer.json()) };
 }
 
@@ -104,7 +104,20 @@ inSmallCounty((seats) => {
     await officer.getByRole('alertdialog').getByText('设备报警', { exact: true }).waitFor();
     await shot(officer, 'inputs-officer');
     const wang = await seats.county.as('officer-wang');
-    for (const kind of ['accepted', 'on_scene', 'released']) await wang.post(`/v1/incidents/${first.incident}/events`, { kind });
+    await wang.post(`/v1/incidents/${first.incident}/events`, { kind: 'accepted' });
+
+    // New words of the same device sound at the desk, and reach the officer who is on his way.
+    assert.equal((await signal(url, '三号宿舍楼有人被困')).added, true);
+    const update = (page) => page.getByRole('alert').getByRole('button', { name: /^新情况.*火情.*有人被困/ });
+    await update(officer).waitFor();
+    await shot(officer, 'inputs-update-officer');
+    await desk.locator('html[data-tone=sighted]').waitFor({ state: 'attached' });
+    await shot(desk, 'inputs-update');
+    await update(desk).click();
+    await update(desk).waitFor({ state: 'detached' });
+    await detail.getByText(/^新情况/).waitFor();
+
+    for (const kind of ['on_scene', 'released']) await wang.post(`/v1/incidents/${first.incident}/events`, { kind });
     await queue.getByRole('button', { name: real }).getByText('人已离开，告警未解除').waitFor();
 
     assert.ok((await signal(`${url}/low-battery`)).ok);

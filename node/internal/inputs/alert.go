@@ -17,8 +17,8 @@ import (
 // maxNote is how many characters of a signal's note an alert takes, beside the input's name.
 const maxNote = 1800
 
-// report hands a signal to the intake.
-func (k *Keeper) report(ctx context.Context, in alerts.InputSet, s signal.Signal, about subject) (api.InputAnswer, error) {
+// report hands a signal to the intake. first is the event that raises its incident.
+func (k *Keeper) report(ctx context.Context, in alerts.InputSet, s signal.Signal, about subject) (_ api.InputAnswer, first alerts.Hash, _ error) {
 	note := noteOf(in.Settings.Name, s)
 	if about.category != in.Settings.Category {
 		note = fmt.Sprintf("（原定类别 %s 已不在规则中）", in.Settings.Category) + note
@@ -32,7 +32,7 @@ func (k *Keeper) report(ctx context.Context, in alerts.InputSet, s signal.Signal
 		Card: cardOf(k.cfg.County.Rules().Categories[about.category], s),
 	})
 	if err != nil {
-		return api.InputAnswer{}, err
+		return api.InputAnswer{}, first, err
 	}
 	out := api.InputAnswer{Result: api.SignalRaised, Incident: t.Incident, Drill: about.drill, Kept: &t.Kept, Sent: t.Sent, Dropped: t.Dropped}
 	if t.Again {
@@ -42,7 +42,7 @@ func (k *Keeper) report(ctx context.Context, in alerts.InputSet, s signal.Signal
 		out.Dropped = cmp.Or(out.Dropped, &api.Dropped{})
 		out.Dropped.Text = true
 	}
-	return out, nil
+	return out, t.Event, nil
 }
 
 func noteOf(name string, s signal.Signal) string {

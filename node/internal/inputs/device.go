@@ -9,6 +9,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/inputs/signal"
+	"hivemesh/node/internal/news"
 )
 
 // selfTestLasts is how long after a sensor's test button its alarm is a drill. Gateways send the last value of that button
@@ -22,6 +23,7 @@ type device struct {
 	active  time.Time                    // when it last gave a signal that belonged to last
 	stuck   time.Time                    // since when it has signalled without an open incident
 	told    map[api.InputFault]time.Time // when each last raised a small matter
+	news    news.Filter
 	alarms  *rate.Limiter
 	matters *rate.Limiter
 

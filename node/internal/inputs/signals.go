@@ -3,12 +3,14 @@ package inputs
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"math"
 	"net/http"
 	"strconv"
 	"time"
 
 	"go.uber.org/zap"
+	"golang.org/x/time/rate"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
@@ -16,6 +18,9 @@ import (
 )
 
 const (
+	// way names inputs among what the monitor counts as dropped.
+	way = "input"
+
 	// samePress is within how long a further signal is the same press, even if its incident has ended: contacts bounce, and
 	// cameras repeat each second. It is short, because somebody may press again when the desk has cancelled.
 	samePress = 10 * time.Second
@@ -24,7 +29,7 @@ const (
 	// newAlarmAfter is after how much quiet a signal raises a new alarm although nobody has ended the last.
 	newAlarmAfter = 30 * time.Minute
 
-	// How many incidents one input may raise. Signals that belong to an earlier one do not count.
+	// How many incidents one input may raise. New words for an earlier one count as a small matter, and repeats do not count.
 	alarmsAtOnce, alarmEvery   = 10, 30 * time.Second
 	mattersAtOnce, matterEvery = 100, 5 * time.Second
 )
@@ -66,6 +71,9 @@ func (k *Keeper) Take(ctx context.Context, id alerts.InputID, s signal.Signal) (
 	mode := k.modeOf(in, d)
 	switch {
 	case mode == alerts.InputPaused:
+		if due {
+			k.cfg.Monitor.Dropped(way, "paused")
+		}
 		return api.InputAnswer{Result: api.SignalPaused}, nil
 	case !due:
 		return api.InputAnswer{Result: api.SignalHeard}, nil
@@ -81,7 +89,12 @@ func (k *Keeper) alarmLocked(ctx context.Context, in alerts.InputSet, d *device,
 		about.test = in.From
 	}
 	if s.ID != "" && !s.Foreign {
-		return k.raiseLocked(ctx, in, d, s, about)
+		if !k.hasRaised(in.ID, s.ID) {
+			return k.raiseLocked(ctx, in, d, s, about)
+		}
+		if out, err = k.againLocked(ctx, in, d, s); !errors.Is(err, errNeedsAlert) {
+			return out, err
+		}
 	}
 	if about.id = s.ID; s.ID != "" && k.hasRaised(in.ID, s.ID) {
 		s.ID = "" // it names the device, or the message is a repeat
@@ -93,11 +106,14 @@ func (k *Keeper) alarmLocked(ctx context.Context, in alerts.InputSet, d *device,
 		given, _ := json.Marshal(s.Place) // fails only for a number that no adapter can read
 		about.place = string(given)
 	}
+	err = errNeedsAlert
 	if i := k.continuesLocked(in, d, s, about); i != nil {
-		kept, _ := k.cfg.Door.Kept(i.First)
-		kept.Recorded = kept.Recorded || !i.Provisional()
-		out = api.InputAnswer{Result: api.SignalRepeated, Incident: i.ID, Drill: drill, Kept: &kept}
-	} else if out, err = k.raiseLocked(ctx, in, d, s, about); err != nil {
+		out, err = k.joinLocked(ctx, in, d, i, wordsOf(in, s))
+	}
+	if errors.Is(err, errNeedsAlert) {
+		out, err = k.raiseLocked(ctx, in, d, s, about)
+	}
+	if err != nil {
 		return out, err
 	}
 	d.last, d.active = incident{out.Incident, about}, time.Now()
@@ -163,37 +179,31 @@ func (k *Keeper) stillInHand(id alerts.IncidentID) bool {
 	return known && k.inHand(i)
 }
 
-// raiseLocked raises an alert. An id that was raised before gives that alert.
+// raiseLocked raises a new alert.
 func (k *Keeper) raiseLocked(ctx context.Context, in alerts.InputSet, d *device, s signal.Signal, about subject) (api.InputAnswer, error) {
-	if s.ID != "" {
-		id := incidentID(in.ID, s.ID)
-		if _, archived := k.cfg.View.Archived(id); archived {
-			return api.InputAnswer{Result: api.SignalRepeated, Incident: id, Kept: &api.Kept{Here: true, Recorded: true}}, nil
-		}
-		if i, known := k.cfg.View.Incident(id); known { // a test may have begun or ended since
-			return k.report(ctx, in, s, subject{category: i.AsRaised().Category, drill: i.Raised.Drill})
-		}
-	}
 	limit := d.matters
 	if len(k.cfg.County.Rules().Categories[about.category].Rings) > 0 {
 		limit = d.alarms
 	}
 	if !limit.Allow() {
-		return api.InputAnswer{}, tooMany(time.Duration(float64(time.Second) / float64(limit.Limit())))
+		return api.InputAnswer{}, k.tooMany(limit)
 	}
-	out, err := k.report(ctx, in, s, about)
+	out, first, err := k.report(ctx, in, s, about)
 	if err != nil {
 		k.log.Error("signal of an input raised nothing", zap.String("input", string(in.ID)), zap.Error(err))
 		return out, err
 	}
+	d.news.Remember(out.Incident, first, wordsOf(in, s))
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.raisedAt, d.wasDrill = time.Now(), about.drill
 	return out, nil
 }
 
-func tooMany(wait time.Duration) error {
-	seconds := strconv.Itoa(int(math.Round(wait.Seconds())))
+// tooMany counts a signal that is past a limit, and returns what its sender is told.
+func (k *Keeper) tooMany(limit *rate.Limiter) error {
+	k.cfg.Monitor.Dropped(way, "too_many")
+	seconds := strconv.Itoa(int(math.Round(1 / float64(limit.Limit()))))
 	p := api.NewProblem(http.StatusTooManyRequests, "too_many", "this input has raised too many alerts; this one was not raised",
 		"send it again in "+seconds+" seconds; in an emergency call 110").InChinese("这台设备告警太频繁，这一条没有发出。请 " + seconds + " 秒后再发；紧急情况请拨 110")
 	p.Header = http.Header{"Retry-After": {seconds}}

@@ -1,6 +1,7 @@
 package inputs
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -77,6 +78,94 @@ func TestSmallMattersWithDifferentNotesAreNotOne(t *testing.T) {
 		s.send(signal.Signal{Alarm: signal.Once, Note: "水泵故障"}, api.SignalRaised)
 		s.send(signal.Signal{Alarm: signal.Once, Note: "水泵故障"}, api.SignalRepeated)
 		s.send(signal.Signal{Alarm: signal.Once, Note: "配电室高温"}, api.SignalRaised)
+	})
+}
+
+// news returns the words that the desk is shown apart.
+func (s *site) news(in alerts.IncidentID) (words []string) {
+	i, _ := s.rooms.View.Shown(in)
+	shown, _ := s.Rules.Redact(s.Subject(dispatcher), i)
+	for _, w := range shown.News {
+		words = append(words, strings.TrimPrefix(w.Body.(*alerts.Note).Words, "“gate”发来："))
+	}
+	return words
+}
+
+// A fire panel's second message was answered as kept, and shown nowhere.
+func TestNewWordsOfADeviceReachTheDesk(t *testing.T) {
+	says := func(words string) signal.Signal { return signal.Signal{Alarm: signal.Once, Note: words} }
+	for _, category := range []string{"fire", "domestic_violence"} {
+		atSite(t, roomtest.Post, category, func(s *site) {
+			in := s.send(says("2026-03-01 08:00:01 1号车间"), api.SignalRaised).Incident
+			for n, want := range []struct {
+				words string
+				added bool
+			}{{"2026-03-01 08:00:02 1号车间", false}, {"", false}, {"3号楼有人被困", true}, {"5号楼有人被困", true}, {"3号楼有人被困", false}} {
+				if n == 4 {
+					s.restart()
+				}
+				if out := s.send(says(want.words), api.SignalRepeated); out.Added != want.added || out.Incident != in || !out.Kept.Safe() {
+					t.Errorf("%q is answered %+v", want.words, out)
+				}
+			}
+			if got := s.news(in); !slices.Equal(got, []string{"3号楼有人被困", "5号楼有人被困"}) {
+				t.Errorf("the desk is shown %q", got)
+			}
+			other := s.rooms.Raise(alerts.Raised{Category: category})
+			s.Record(roomtest.Post, dispatcher, in, &alerts.Merged{Into: other})
+			s.send(says("楼梯被堵"), api.SignalRepeated)
+			if got := s.news(other); len(got) != 3 || got[2] != "楼梯被堵" {
+				t.Errorf("after a merge the desk is shown %q", got)
+			}
+			s.cancel(other)
+			s.send(says("楼梯被堵"), api.SignalRepeated)
+			s.send(says("仓库起火"), api.SignalRaised) // in the second in which the desk has cancelled
+		})
+	}
+}
+
+func TestNewWordsUnderAnOldIDReachTheDesk(t *testing.T) {
+	atSite(t, roomtest.Post, "fire", func(s *site) {
+		says := func(words string) signal.Signal { return signal.Signal{Alarm: signal.Once, ID: "7", Note: words} }
+		in, moved := s.send(says("车间冒烟"), api.SignalRaised).Incident, says("车间冒烟")
+		moved.Place = &alerts.Place{Words: "二号库"}
+		for range 2 {
+			s.send(says("车间冒烟"), api.SignalRepeated)
+			s.send(says("有人被困"), api.SignalRepeated)
+			s.send(moved, api.SignalRepeated)
+			s.restart()
+		}
+		if got := s.news(in); !slices.Equal(got, []string{"有人被困", "车间冒烟（地点：二号库）"}) {
+			t.Errorf("the desk is shown %q", got)
+		}
+		s.cancel(in)
+		s.send(says("有人被困"), api.SignalRepeated)
+		again := s.send(says("复燃了"), api.SignalRaised).Incident
+		if out := s.send(says("复燃了"), api.SignalRepeated); out.Incident != again || out.Added {
+			t.Errorf("sent again, it is answered %+v", out)
+		}
+		s.Record(roomtest.Post, dispatcher, in, &alerts.Archived{})
+		s.pass(0)
+		if out := s.send(says("别的话"), api.SignalRepeated); out.Dropped == nil || !out.Dropped.Text {
+			t.Errorf("the program is not told that its words are dropped: %+v", out)
+		}
+	})
+}
+
+func TestAReadingThatChangesEachSecondLeavesRoomForOtherWords(t *testing.T) {
+	atSite(t, roomtest.Box, "fire", func(s *site) {
+		refused := 0
+		for n := range mattersAtOnce + 10 {
+			if _, err := s.Take(s.t.Context(), gate, signal.Signal{Alarm: signal.Once, Note: "温度" + strconv.Itoa(n)}); codeOf(err) == "too_many" {
+				refused++
+			}
+		}
+		if !s.send(signal.Signal{Alarm: signal.Once, Note: "有人被困"}, api.SignalRepeated).Added {
+			t.Error("the new words are not added")
+		}
+		if counted := s.Dropped("input", "too_many"); refused < mattersAtOnce/2 || counted != refused {
+			t.Errorf("%d readings were refused, and %d counted", refused, counted)
+		}
 	})
 }
 

@@ -1,5 +1,5 @@
-// Package lifeline takes the calls to a station's own telephone number. A call or text from somebody who has signed up for it is
-// a call for help; any other call is a missed call in the desk's queue. Both enter through the same intake as a resident's report.
+// Package lifeline takes the calls and texts to a station's own telephone number. One from somebody who has signed up for it is
+// a call for help; any other is a missed call in the desk's queue. Both enter through the same intake as a resident's report.
 //
 // The rule not to break: caller ID proves nothing. Whatever a call raises is unconfirmed, and is nobody's by name in the record.
 package lifeline
@@ -7,9 +7,10 @@ package lifeline
 import (
 	"context"
 	"crypto/rand"
+	"errors"
 	"fmt"
 	"maps"
-	"slices"
+	"regexp"
 	"sync"
 	"time"
 
@@ -19,6 +20,8 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/bell"
+	"hivemesh/node/internal/monitor"
+	"hivemesh/node/internal/news"
 	"hivemesh/node/internal/submit/intake"
 	"hivemesh/node/sheet"
 )
@@ -28,38 +31,30 @@ const (
 	helpAgainAfter = 10 * time.Minute
 	// missedAgainAfter is the same for a missed call.
 	missedAgainAfter = 24 * time.Hour
-	// Advertisers ring every number. Calls for help are not limited.
+	// Advertisers ring and text every number. The limit holds for strangers only, and for their calls and texts apart.
 	missedEvery  = 6 * time.Minute
 	missedAtOnce = 20
 )
 
-// Categories for each kind of call: the first that the county's rules have.
-var (
-	helpCategories   = []string{"emergency", "panic", "help"}
-	missedCategories = []string{"other", "service"}
-)
-
 const (
-	helpNote   = "一键电话求助：%s。请立即回拨，来电号码不能证明身份。地图上的位置是大概的，请按住址找。"
-	textNote   = "短信求助：“%.300s” "
-	missedNote = "未接来电：有人拨了站点电话，请回拨。地图上标的是站点，不是来电人的位置。"
-	hiddenNote = "未接来电：有人拨了站点电话，号码未显示。"
-	// unknownPlace stands for the words of a missed call's place, which would else be the station's name.
-	unknownPlace = "地点不明"
 	// heard is spoken where the modem can speak, and read answers a text.
 	heard = "您的求助已经收到，马上有人给您回电话。情况紧急请再拨幺幺零或幺二零。"
 	read  = "您的求助已经收到，马上有人给您回电话。情况紧急请再拨110或120。"
 )
 
+// mobile matches the numbers that people text from. The others are shops' and services'.
+var mobile = regexp.MustCompile(`^1[3-9]\d{9}$`)
+
 // Line is one station's number.
 type Line struct {
-	bell   *bell.Bell
-	intake intake.Intake
-	log    *zap.Logger
+	bell    *bell.Bell
+	intake  intake.Intake
+	monitor *monitor.Monitor
 
-	mu      sync.Mutex
-	earlier map[caller]call
-	missed  *rate.Limiter
+	mu        sync.Mutex
+	earlier   map[caller]call
+	strangers map[string]*rate.Limiter // by way
+	news      news.Filter
 }
 
 // caller keeps a missed call from hiding a call for help: she may have been signed up since.
@@ -71,118 +66,191 @@ type caller struct {
 type call struct {
 	incident alerts.IncidentID
 	until    time.Time // a ring before then adds nothing while the incident is open
+	replied  bool      // a reply to each text could go on for ever with a machine
 }
 
 // New returns the line of a station.
-func New(b *bell.Bell, in intake.Intake, log *zap.Logger) *Line {
+func New(b *bell.Bell, in intake.Intake, m *monitor.Monitor) *Line {
+	limit := func() *rate.Limiter { return rate.NewLimiter(rate.Every(missedEvery), missedAtOnce) }
 	return &Line{
-		bell: b, intake: in, log: log,
-		earlier: map[caller]call{}, missed: rate.NewLimiter(rate.Every(missedEvery), missedAtOnce),
+		bell: b, intake: in, monitor: m,
+		earlier: map[caller]call{}, strangers: map[string]*rate.Limiter{api.ByCall: limit(), api.BySMS: limit()},
 	}
 }
 
-// Ring takes a call; number is empty if it was withheld. It returns what to say to the caller, or "" to hang up.
-func (l *Line) Ring(ctx context.Context, number string) (say string) {
+// Ring takes a call; number is empty if it was withheld. returned says that the station has just called that number. Ring
+// returns what to say to the caller, or "".
+func (l *Line) Ring(ctx context.Context, number string, returned bool) (say string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	number = sheet.PlainPhone(number)
-	contact, _ := l.bell.People.ByNumber(number)
+	contact, known := l.bell.People.ByNumber(number)
+	who := caller{sheet.PlainPhone(number), contact.Lifeline() != ""}
+	var err error
 	switch {
-	case contact.Lifeline() != "":
-		if l.repeatsLocked(caller{number, true}) || l.raiseLocked(ctx, number, l.callForHelp(contact), alerts.LifelineCaller(rand.Text()), helpAgainAfter) {
-			return heard
+	case l.openLocked(who) != nil:
+		l.monitor.Dropped(api.ByCall, "repeat")
+	case who.forHelp:
+		report := l.callForHelp(contact)
+		if returned {
+			report.Note += returnedNote
 		}
-	case l.repeatsLocked(caller{number, false}):
-	case l.missed.Allow():
-		l.raiseLocked(ctx, number, l.missedCall(contact, number), alerts.MissedCaller(rand.Text()), missedAgainAfter)
-	default:
-		l.log.Warn("missed call not passed to the desk: too many in this hour")
+		_, err = l.raiseLocked(ctx, who, report)
+	case returned:
+		l.monitor.Dropped(api.ByCall, "returned")
+	case known || l.admitsStranger(api.ByCall):
+		_, err = l.raiseLocked(ctx, who, l.missedCall(contact, who.number))
+	}
+	if err != nil {
+		l.monitor.Dropped(api.ByCall, "failed")
+	} else if who.forHelp {
+		return heard
 	}
 	return ""
 }
 
-// Text takes a text that answers no alarm, and returns the reply, or "". Only one from a lifeline's number raises anything: the
-// others are mostly the operator's.
-func (l *Line) Text(ctx context.Context, number, words string) (reply string) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	number = sheet.PlainPhone(number)
-	contact, _ := l.bell.People.ByNumber(number)
-	if contact.Lifeline() == "" || l.repeatsLocked(caller{number, true}) { // a reply to each text could go on for ever with a machine
-		return ""
-	}
-	report := l.callForHelp(contact)
-	report.Note = fmt.Sprintf(textNote, words) + report.Note
-	if !l.raiseLocked(ctx, number, report, alerts.LifelineCaller(rand.Text()), helpAgainAfter) {
-		return ""
-	}
-	return read
+// Text is a text that is neither the answer to a summons nor a plain reply.
+type Text struct {
+	Number, Words string
+	// Stray marks what reads as an answer, such as "1", although this station has sent that number no summons.
+	Stray bool
+	// About is the incident to which this station last summoned Person at that number; both may be empty.
+	About  alerts.IncidentID
+	Person alerts.PersonID
 }
 
-// raiseLocked reports whether the report was taken. Until again has passed, the same number adds nothing to it.
-func (l *Line) raiseLocked(ctx context.Context, number string, report intake.Report, by alerts.PersonID, again time.Duration) bool {
-	self := l.bell.Self
-	taken, err := l.intake.Raise(ctx, alerts.Subject{Person: by, Station: self.Station, Kind: self.Kind}, "call", report)
-	if err != nil {
-		l.log.Error("call to the station's number raised nothing", zap.Bool("for_help", by.RangForHelp()), zap.Error(err))
+// Text passes a text on to the desk, and returns the reply, or "". After an error it must be offered again.
+func (l *Line) Text(ctx context.Context, t Text) (reply string, err error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	contact, known := l.bell.People.ByNumber(t.Number)
+	who := caller{sheet.PlainPhone(t.Number), contact.Lifeline() != ""}
+	stranger := !known && t.About == ""
+	switch {
+	case who.forHelp:
+		return l.textForHelpLocked(ctx, who, contact, fmt.Sprintf(helpText, t.Words))
+	case t.Stray:
+		l.monitor.Dropped(api.BySMS, "plain_reply")
+	case stranger && !mobile.MatchString(who.number):
+		l.monitor.Dropped(api.BySMS, "service_number")
+	case !stranger || l.admitsStranger(api.BySMS):
+		return "", l.otherTextLocked(ctx, who, contact, t)
+	}
+	return "", nil
+}
+
+func (l *Line) textForHelpLocked(ctx context.Context, who caller, contact alerts.Contact, words string) (reply string, err error) {
+	if i := l.openLocked(who); i == nil || !l.addLocked(ctx, i, words) {
+		report := l.callForHelp(contact)
+		report.Note = words + " " + report.Note
+		raised, err := l.raiseLocked(ctx, who, report)
+		if err != nil {
+			return "", err
+		}
+		l.news.Remember(raised.Incident, raised.Event, words)
+	}
+	c := l.earlier[who]
+	if c.replied {
+		return "", nil
+	}
+	c.replied = true
+	l.earlier[who] = c
+	return read, nil
+}
+
+// otherTextLocked adds the words as a note even to a new missed call: then they sound at the desk.
+func (l *Line) otherTextLocked(ctx context.Context, who caller, contact alerts.Contact, t Text) error {
+	words, report := l.wordsOf(ctx, t), l.missedCall(contact, who.number)
+	i := l.openLocked(who)
+	if i == nil {
+		report.Note = textedNote
+		raised, err := l.raiseLocked(ctx, who, report)
+		if err != nil {
+			return err
+		}
+		i, _ = l.bell.View.Incident(raised.Incident)
+	}
+	if i != nil && l.addLocked(ctx, i, words) {
+		return nil
+	}
+	report.Note = words + " " + textedNote
+	_, err := l.raiseLocked(ctx, who, report)
+	return err
+}
+
+// wordsOf returns what a missed call says of a text. Words about a sealed incident go into that one instead.
+func (l *Line) wordsOf(ctx context.Context, t Text) string {
+	words := fmt.Sprintf(otherText, t.Words)
+	about, known := l.bell.View.Shown(t.About)
+	if !known {
+		return words
+	}
+	if about = about.MergeTarget(l.bell.View.Shown); l.bell.County.Rules().Sealed(about) {
+		if _, err := l.bell.Door.Do(ctx, l.bell.Listener(t.Person).Subject, about.ID, "", nil, &alerts.Note{Words: words}); err == nil {
+			return sealedText + bell.Numbered(about)
+		}
+	}
+	return words + summonedText + bell.Numbered(about)
+}
+
+// addLocked adds words to an incident in its caller's name, unless it has them. It reports whether it has them now: the
+// county's rules may let no reporter write notes.
+func (l *Line) addLocked(ctx context.Context, i *alerts.Incident, words string) bool {
+	if _, same := l.news.Find(i, words); same {
+		l.monitor.Dropped(api.BySMS, "repeat")
+		return true
+	}
+	added, err := l.bell.Door.Do(ctx, l.subject(i.RaisedBy), i.ID, "", nil, &alerts.Note{Words: words})
+	if err != nil && !errors.Is(err, api.ErrNotKept) { // that one is shown all the same
 		return false
 	}
-	l.earlier[caller{number, by.RangForHelp()}] = call{taken.Incident, time.Now().Add(again)}
+	l.news.Remember(i.ID, added.Event, words)
 	return true
 }
 
-// repeatsLocked reports whether the desk still has an earlier call from the number. One for help may have gone to another station.
-func (l *Line) repeatsLocked(who caller) bool {
+func (l *Line) admitsStranger(way string) bool {
+	if l.strangers[way].Allow() {
+		return true
+	}
+	l.monitor.Dropped(way, "too_many")
+	l.monitor.Log().Warn("call or text of a stranger not passed to the desk: too many in this hour", zap.String("way", way))
+	return false
+}
+
+func (l *Line) subject(by alerts.PersonID) alerts.Subject {
+	return alerts.Subject{Person: by, Station: l.bell.Self.Station, Kind: l.bell.Self.Kind}
+}
+
+// raiseLocked raises a caller's report, to which his next calls and texts belong for a while.
+func (l *Line) raiseLocked(ctx context.Context, who caller, report intake.Report) (api.Submitted, error) {
+	by, again := alerts.MissedCaller(rand.Text()), missedAgainAfter
+	if who.forHelp {
+		by, again = alerts.LifelineCaller(rand.Text()), helpAgainAfter
+	}
+	raised, err := l.intake.Raise(ctx, l.subject(by), "call", report)
+	if err != nil {
+		l.monitor.Log().Error("call or text to the station's number not kept", zap.Bool("for_help", who.forHelp), zap.Error(err))
+	}
+	if raised.Incident != "" { // it is shown even if the disk has failed
+		l.earlier[who] = call{incident: raised.Incident, until: time.Now().Add(again)}
+	}
+	return raised, err
+}
+
+// openLocked returns a caller's earlier call if the desk still has it, or nil. One for help may have gone to another station.
+func (l *Line) openLocked(who caller) *alerts.Incident {
 	maps.DeleteFunc(l.earlier, func(_ caller, c call) bool { return time.Now().After(c.until) })
-	if c, rang := l.earlier[who]; rang {
-		if i, known := l.bell.View.Incident(c.incident); known {
-			if i = i.MergeTarget(l.bell.View.Shown); !i.Status.Closed() && i.Ended == nil {
-				return true
-			}
+	if i, known := l.bell.View.Incident(l.earlier[who].incident); known {
+		if target := i.MergeTarget(l.bell.View.Shown); !target.Status.Closed() && target.Ended == nil {
+			return i
 		}
 	}
-	return who.forHelp && slices.ContainsFunc(l.bell.View.Open(), func(i *alerts.Incident) bool {
-		age := l.bell.Now().Sub(i.RaisedAt).Abs()
-		return i.RaisedBy.RangForHelp() && i.AlarmOpen() && i.Caller != nil && i.Caller.Number == who.number && age < helpAgainAfter
-	})
-}
-
-func (l *Line) callForHelp(c alerts.Contact) intake.Report {
-	r := intake.Report{
-		Category: l.category(helpCategories, true), Place: &alerts.Place{Words: c.Bell.Lifeline}, Note: fmt.Sprintf(helpNote, c.Bell.Lifeline),
-		Caller: &alerts.CallerGiven{Name: c.Name, Number: c.Phone},
-	}
-	home := l.bell.Listener(c.ID).Home
-	for _, s := range l.bell.County.Stations() {
-		if s.ID == home {
-			r.Scanned = &s
-			return r
+	for _, i := range l.bell.View.Open() {
+		left := helpAgainAfter - l.bell.Now().Sub(i.RaisedAt).Abs()
+		hers := who.forHelp && i.RaisedBy.RangForHelp() && i.Caller != nil && i.Caller.Number == who.number
+		if hers && i.AlarmOpen() && left > 0 {
+			l.earlier[who] = call{incident: i.ID, until: time.Now().Add(left)}
+			return i
 		}
 	}
-	// Her village's station was removed. She has not moved to the station that she rang.
-	if at, known := intake.StationPlace(l.bell.County.Territory(), api.StationInfo{Place: l.bell.County.PlaceOf(home)}); known {
-		at.Words, r.Place = r.Place.Words, &at
-	}
-	return r
-}
-
-// missedCall names the caller if the register has the number.
-func (l *Line) missedCall(c alerts.Contact, number string) intake.Report {
-	r := intake.Report{Category: l.category(missedCategories, false), Place: &alerts.Place{Words: unknownPlace}, Note: hiddenNote}
-	if number != "" {
-		r.Note, r.Caller = missedNote, &alerts.CallerGiven{Name: c.Name, Number: number}
-	}
-	return r
-}
-
-// category returns the first of wanted that has an alarm, or has none; else any such of the county's rules that is not sealed.
-// A wanted one that the county has sealed still calls the police.
-func (l *Line) category(wanted []string, alarm bool) string {
-	all := l.bell.County.Rules().Categories
-	for _, id := range slices.Concat(wanted, slices.Sorted(maps.Keys(all))) {
-		if c, ok := all[id]; ok && len(c.Rings) > 0 == alarm && (!c.Sealed || slices.Contains(wanted, id)) && !c.Test {
-			return id
-		}
-	}
-	return wanted[0]
+	return nil
 }

@@ -23,6 +23,7 @@ import (
 	"hivemesh/node/api"
 	"hivemesh/node/internal/bell"
 	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/lifeline"
 	"hivemesh/node/internal/monitor"
 	"hivemesh/node/internal/presence"
 	"hivemesh/node/notifiers"
@@ -48,10 +49,9 @@ type Config struct {
 
 	// OpenModem opens the device of Settings.SMS; nil: it is a serial line.
 	OpenModem func(device string) (io.ReadWriteCloser, error)
-	// OnCall takes a call to the station's number that does not return one of its own, and returns what to say.
-	OnCall func(ctx context.Context, number string) string
-	// OnText takes a text from a number that the station has not texted, and returns the reply, or "".
-	OnText func(ctx context.Context, number, words string) string
+	// OnCall and OnText take what comes to the station's number and answers no summons, as lifeline.Line does.
+	OnCall func(ctx context.Context, number string, returned bool) string
+	OnText func(context.Context, lifeline.Text) (reply string, err error)
 	// Phrases returns the recordings that the loudspeaker plays for an alarm; nil: it plays tones.
 	Phrases func(category string, place alerts.Place) [][]byte
 }

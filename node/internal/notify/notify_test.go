@@ -124,6 +124,19 @@ func TestReplies(t *testing.T) {
 	}
 }
 
+func TestOnlyAnAcknowledgementIsAPlainReply(t *testing.T) {
+	for _, text := range []string{"好的", "好的，谢谢！", "收到", " OK ", "我知道了", "嗯嗯", "1 马上到", "去不了", "辛苦了"} {
+		if !isPlainReply(text) {
+			t.Errorf("%q would raise an alarm", text)
+		}
+	}
+	for _, text := range []string{"救命", "", "？", "啊啊啊", "不好了", "我不行了", "好疼", "好的，我摔倒了", "快来", "来", "110", "1", "到了，有人被困"} {
+		if isPlainReply(text) {
+			t.Errorf("%q would reach nobody", text)
+		}
+	}
+}
+
 // volunteers adds people to 辛屯村.
 func (p *post) volunteers(n int) (ids []alerts.PersonID) {
 	var all []api.PersonChange

@@ -14,6 +14,7 @@ import (
 	"hivemesh/node/api"
 	"hivemesh/node/internal/bell"
 	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/lifeline"
 	"hivemesh/node/internal/monitor"
 	"hivemesh/node/internal/presence"
 	"hivemesh/node/internal/roomtest"
@@ -68,8 +69,13 @@ func (p *post) start() error {
 	p.notifier = New(Config{
 		Dir: p.Dir, Settings: p.settings, Peer: peer{p.Cluster}, Bell: p.bell, Presence: p.presence, Monitor: monitor.New(p.Identity.Station, p.Monitor.Log()),
 		OpenModem: func(string) (io.ReadWriteCloser, error) { return p.module.Open() },
-		OnText:    func(context.Context, string, string) string { return "" },
-		OnCall:    func(_ context.Context, number string) string { p.rings <- number; return "" },
+		OnText:    func(context.Context, lifeline.Text) (string, error) { return "", nil },
+		OnCall: func(_ context.Context, number string, returned bool) string {
+			if !returned {
+				p.rings <- number
+			}
+			return ""
+		},
 	})
 	p.presence.SetNotifier(p.notifier)
 	return p.notifier.Start(func(_, now time.Time) time.Time { return now })

@@ -5,15 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
-	"unicode"
 
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/bell"
+	"hivemesh/node/internal/lifeline"
 	"hivemesh/node/notifiers"
 	"hivemesh/node/notifiers/modem"
 	"hivemesh/node/sheet"
@@ -24,6 +23,9 @@ import (
 
 const (
 	replyKey = "reply"
+	// notRecorded and passedOn begin the station's question to a text that it cannot take for an answer.
+	notRecorded = "您的回复还没有记下。"
+	passedOn    = "短信已转给调度台。"
 	// maxReplies limits the station's replies for one ladder: the other side may be a machine that answers every text.
 	maxReplies = 4
 	// returnedWithin is how long after the station's own call a ring from that number is taken to return it.
@@ -71,52 +73,54 @@ func (n *Notifier) openFor(number string, also *ladder) (out []*ladder) {
 	return out
 }
 
-// readReply returns the code, 0 if there is none, and whether the writer is going.
-func readReply(text string) (code int, going, ok bool) {
-	text = strings.Map(func(r rune) rune {
-		switch {
-		case r >= '０' && r <= '９':
-			return r - '０' + '0'
-		case unicode.IsSpace(r), unicode.IsPunct(r):
-			return -1
-		}
-		return r
-	}, text)
-	text = strings.TrimPrefix(text, "回")
-	words := strings.TrimLeft(text, "0123456789")
-	digits := strings.TrimSuffix(text, words)
-	said, known := map[string]byte{"我去": '1', "去": '1', "去不了": '2', "我去不了": '2', "不去": '2'}[words]
-	if digits == "" {
-		return 0, said == '1', known
-	}
-	last := digits[len(digits)-1]
-	if len(digits) > 3 || last != '1' && last != '2' || words != "" && said != last {
-		return 0, false, false
-	}
-	for _, d := range digits[:len(digits)-1] {
-		code = code*10 + int(d-'0')
-	}
-	return code, last == '1', true
-}
-
-// onText takes a text to the station's number.
+// onText takes a text to the station's number. After an error the text stays on the SIM card.
 func (n *Notifier) onText(ctx context.Context, t modem.Text) error {
-	n.mu.Lock()
-	texted := len(n.laddersOf(sheet.PlainPhone(t.From))) > 0
-	n.mu.Unlock()
-	if !texted {
-		if reply := n.cfg.OnText(ctx, t.From, t.Body); reply != "" {
-			_ = n.way(api.BySMS).queue.Put(notifiers.Message{To: t.From, Text: reply}) // if the queue is full, she is rung back all the same
-		}
+	number := sheet.PlainPhone(t.From)
+	latest := n.latestSummons(number)
+	_, _, answers := readReply(t.Body)
+	switch {
+	case answers && latest != ladderKey{}:
+		return n.onAnswer(ctx, t)
+	case isPlainReply(t.Body):
+		n.cfg.Monitor.Dropped(api.BySMS, "plain_reply")
+		n.askBack(number, notRecorded)
 		return nil
 	}
+	reply, err := n.cfg.OnText(ctx, lifeline.Text{Number: t.From, Words: t.Body, Stray: answers, About: latest.Incident, Person: latest.Person})
+	switch {
+	case err != nil:
+		return err
+	case reply == "":
+		n.askBack(number, passedOn)
+	case n.way(api.BySMS).queue.Put(notifiers.Message{To: t.From, Text: reply}) != nil:
+		n.cfg.Monitor.Dropped(api.BySMS, "queue_full") // she is rung back all the same
+	}
+	return nil
+}
+
+// latestSummons returns the ladder by which a number was texted last, or the zero key.
+func (n *Notifier) latestSummons(number string) (latest ladderKey) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	var at time.Time
+	for _, l := range n.laddersOf(number) {
+		if sent := l.step(api.BySMS).At; number != "" && !sent.Before(at) {
+			latest, at = l.ladderKey, sent
+		}
+	}
+	return latest
+}
+
+// onAnswer takes a text that says whether its writer is going.
+func (n *Notifier) onAnswer(ctx context.Context, t modem.Text) error {
 	l, going := n.meantBy(t)
 	if l == nil {
+		n.askBack(sheet.PlainPhone(t.From), notRecorded)
 		return nil
 	}
 	reply, err := n.answer(ctx, l.ladderKey, going, api.BySMS)
 	if err != nil {
-		return err // the text stays on the SIM card
+		return err
 	}
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -126,31 +130,38 @@ func (n *Notifier) onText(ctx context.Context, t modem.Text) error {
 	return nil
 }
 
-// meantBy returns the ladder that a text answers. If that is in doubt it asks back and returns nil.
+// meantBy returns the ladder that an answer means; nil: that is in doubt.
 func (n *Notifier) meantBy(t modem.Text) (_ *ladder, going bool) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	number := sheet.PlainPhone(t.From)
 	all, open := n.laddersOf(number), n.openFor(number, nil)
-	code, going, ok := readReply(t.Body)
+	code, going, _ := readReply(t.Body)
 	switch k := slices.IndexFunc(all, func(l *ladder) bool { return l.Code == code }); {
-	case len(all) == 0 || number == "":
+	case len(all) == 0:
 		return nil, false
-	case ok && k >= 0:
+	case k >= 0:
 		return all[k], going
-	case len(open) == 0 && ok:
-		return all[len(all)-1], going
 	case len(open) == 0:
-		return nil, false
-	case ok && code == 0 && len(open) == 1 && (!t.Stored || len(all) == 1): // an old text may have meant one that has ended
+		return all[len(all)-1], going
+	case code == 0 && len(open) == 1 && (!t.Stored || len(all) == 1): // an old text may have meant one that has ended
 		return open[0], going
 	}
-	question := "您的回复还没有记下。"
-	for _, l := range open {
-		question += fmt.Sprintf("%s：回%d1我去，回%d2去不了。", l.Title, l.Code, l.Code)
-	}
-	n.replyLocked(open[len(open)-1], question)
 	return nil, false
+}
+
+// askBack tells somebody who is summoned what became of his text, and how to answer.
+func (n *Notifier) askBack(number, text string) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	open := n.openFor(number, nil)
+	if number == "" || len(open) == 0 {
+		return
+	}
+	for _, l := range open {
+		text += fmt.Sprintf("%s：回%d1我去，回%d2去不了。", l.Title, l.Code, l.Code)
+	}
+	n.replyLocked(open[len(open)-1], text)
 }
 
 // answer records an answer, and returns what to tell the person. An error means that it may be tried again.
@@ -207,7 +218,7 @@ func (n *Notifier) onKey(ctx context.Context, k ladderKey, going bool) {
 	_, _ = n.answer(ctx, k, going, api.ByCall) // a failure is logged, and he can still reply to the text
 }
 
-// onCall takes a call to the station's number. Somebody who returns the station's own call raises nothing.
+// onCall takes a call to the station's number. Somebody who returns the station's own call hears what that was about.
 func (n *Notifier) onCall(ctx context.Context, from string) string {
 	number, returned := sheet.PlainPhone(from), false
 	n.mu.Lock()
@@ -215,8 +226,9 @@ func (n *Notifier) onCall(ctx context.Context, from string) string {
 		returned = returned || number != "" && time.Since(l.CalledAt) < returnedWithin && n.numberOf(l.Person) == number
 	}
 	n.mu.Unlock()
-	if returned {
+	say := n.cfg.OnCall(ctx, from, returned)
+	if say == "" && returned {
 		return callReturned
 	}
-	return n.cfg.OnCall(ctx, from)
+	return say
 }

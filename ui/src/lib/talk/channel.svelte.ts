@@ -58,10 +58,12 @@ export function meantFor(i: Shown, me: string | undefined, atDesk: boolean): Mes
 /** How many messages a device remembers for one person: several alarms with all that a station shows of each. */
 const maxRemembered = 2_000;
 
-const nameOf = (m: Message): string => m.event.slice(0, 12);
+type Named = Pick<Message, 'event'>;
+
+const nameOf = (m: Named): string => m.event.slice(0, 12);
 
 /** Adds messages to a stored list. It is read anew, because another tab may have added some. */
-function remember(key: string, messages: Message[]): { all: Set<string>; added: Message[] } {
+function remember<T extends Named>(key: string, messages: T[]): { all: Set<string>; added: T[] } {
   const all = new Set(readJSON<string[]>(device, key, []));
   const added = messages.filter((m) => !all.has(nameOf(m)));
   for (const name of messages.map(nameOf)) {
@@ -89,22 +91,27 @@ export class Attention {
     this.#read = new Set(readJSON<string[]>(device, `${key}.read`, []));
   }
 
-  /** The one tone for those of the messages that have not sounded yet; they count as sounded from now on. */
-  toneFor(messages: Message[]): Tone | undefined {
+  /** Those of the messages that have not sounded yet; they count as sounded from now on. */
+  toSound<T extends Named>(messages: T[]): T[] {
     const fresh = messages.filter((m) => !this.#sounded.has(nameOf(m)));
-    if (!fresh.length) return undefined;
+    if (!fresh.length) return [];
     for (const m of fresh) this.#sounded.add(nameOf(m));
-    const added = remember(`${this.key}.sounded`, messages).added.filter((m) => fresh.includes(m));
+    return remember(`${this.key}.sounded`, messages).added.filter((m) => fresh.includes(m));
+  }
+
+  /** The one tone for those that are to sound. */
+  toneFor(messages: Message[]): Tone | undefined {
+    const added = this.toSound(messages);
     if (!added.length) return undefined;
     if (added.some((m) => m.kind === 'clue')) return 'sighted';
     return added.some((m) => m.kind === 'announced') ? 'announced' : 'answered';
   }
 
-  unread(messages: Message[]): Message[] {
+  unread<T extends Named>(messages: T[]): T[] {
     return messages.filter((m) => !this.#read.has(nameOf(m)));
   }
 
-  markRead(messages: Message[]): void {
+  markRead(messages: Named[]): void {
     if (this.unread(messages).length) this.#read = new Set([...this.#read, ...remember(`${this.key}.read`, messages).all]);
   }
 }

@@ -15,6 +15,7 @@
   import { isAlarm } from '../../map/marks';
   import LinkBar from '../../parts/LinkBar.svelte';
   import MuteBar from '../../parts/MuteBar.svelte';
+  import NewsBar from '../../parts/NewsBar.svelte';
   import Notices from '../../parts/Notices.svelte';
   import ReadReasonForm from '../../parts/ReadReason.svelte';
   import TeamBars from '../../team/TeamBars.svelte';
@@ -319,6 +320,7 @@
   <div class="bars">
     <Notices {desk} again={reopenForm} />
     <TeamBars {desk} opened={chosenID} show={choose} />
+    <NewsBar {desk} opened={chosenID} show={choose} />
     <ChannelBar {desk} opened={chosenID} show={(_, id) => choose(id)} />
     <TroubleStrip county={desk.county} />
     {#if desk.trouble}<p role="alert" class="notice">{say('app.trouble', { why: desk.trouble })}</p>{/if}

@@ -7,6 +7,7 @@
   import { asksLastSeen } from '../../lib/county/lastseen';
   import AlarmPlace from '../../parts/AlarmPlace.svelte';
   import CallLink from '../../parts/CallLink.svelte';
+  import News from '../../parts/News.svelte';
   import Photo from '../../parts/Photo.svelte';
   import WordsLost from '../../parts/WordsLost.svelte';
   import Written from '../../parts/Written.svelte';
@@ -46,6 +47,7 @@
       <p class="grave">{a.telling ? a.answer : say('desk.answered', { question: a.question, answer: a.answer })}</p>
     {/each}
     {#if i.note}<p><Written text={i.note} /></p>{/if}
+    <News incident={i} />
     <WordsLost incident={i} me={desk.session.person?.id} />
     {#if describes && !lines.length}
       <button type="button" class="plain edit" onclick={() => open('describe')}>{say('desk.describe.add')}</button>

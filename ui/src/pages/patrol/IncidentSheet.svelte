@@ -25,6 +25,7 @@
   import DrillMark from '../../parts/DrillMark.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
   import Navigate from '../../parts/Navigate.svelte';
+  import News from '../../parts/News.svelte';
   import Photo from '../../parts/Photo.svelte';
   import RedButtonLink from '../../parts/RedButtonLink.svelte';
   import Responders from '../../parts/Responders.svelte';
@@ -154,6 +155,7 @@
       {#if !paperwork}<DescriptionCard {desk} category={i.category} card={i.card} incident={i} titled={small} />{/if}
       {#if !i.chase && !paperwork}<SetTimer {desk} incident={i} />{/if}
       {#if reported}<p class="card told"><Written text={reported} /></p>{/if}
+      {#if i.news}<div class="card told"><News incident={i} /></div>{/if}
       {#if asksFirst}<Covered {desk} incident={i} />{/if}
       {#if searcher.busy}<DoDont card={i.card} />{:else}<Lead {desk} incident={i} {map} />{/if}
       {#if !teamed}{@render responders()}{/if}

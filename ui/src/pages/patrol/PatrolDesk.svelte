@@ -14,6 +14,7 @@
   import Bar from '../../parts/Bar.svelte';
   import LinkBar from '../../parts/LinkBar.svelte';
   import MuteBar from '../../parts/MuteBar.svelte';
+  import NewsBar from '../../parts/NewsBar.svelte';
   import Notices from '../../parts/Notices.svelte';
   import OrStoredSector from '../../team/OrStoredSector.svelte';
   import TeamBars from '../../team/TeamBars.svelte';
@@ -150,6 +151,7 @@
   {#each pageDesks.desks as d (d)}
     <CheckInBar desk={d} opened={d === desk ? chosenID : undefined} {show} />
     <TeamBars desk={d} opened={d === desk ? chosenID : undefined} show={(id) => show(d, id)} />
+    <NewsBar desk={d} opened={d === desk ? chosenID : undefined} show={(id) => show(d, id)} />
     <ChannelBar desk={d} opened={d === desk ? chosenID : undefined} {show} />
     <Covering desk={d} />
   {/each}

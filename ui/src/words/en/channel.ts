@@ -20,6 +20,8 @@ export const enChannel: Record<keyof typeof zhChannel, string> = {
   'channel.unreadable': 'The text of {n} answers is not at this station; the desk has it',
   'channel.earlier': 'Earlier messages ({n})',
   'channel.unread': '{n} unread',
+  'news.title': 'Update',
+  'news.others': '{n} more with updates',
   'channel.voice': 'A voice message',
   'channel.locked': 'A locked phone does not hear the channel: keep this page open',
   'timeline.searchers': 'Include sector marks and answers ({n})',

@@ -19,6 +19,8 @@ export const zhChannel = {
   'channel.unreadable': '{n} 条回话的文字不在本站，调度台看得到',
   'channel.earlier': '之前说的（{n} 条）',
   'channel.unread': '{n} 条没看',
+  'news.title': '新情况',
+  'news.others': '另有 {n} 件也有新情况',
   'channel.voice': '一段录音',
   'channel.locked': '锁屏或切到别的应用就听不到喊话，请开着这一页',
   'timeline.searchers': '连分片进展和回话一起看（{n} 条）',

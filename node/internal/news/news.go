@@ -1,0 +1,73 @@
+// Package news tells whether a device or a telephone says something new about the incident that it has raised, or repeats
+// itself. It submits nothing: its users add new words to the incident as a note.
+//
+// The rule not to break: in doubt, words are new. Showing them twice costs a glance, and folding them may cost a life.
+package news
+
+import (
+	"crypto/sha256"
+	"regexp"
+	"strings"
+
+	"hivemesh/alerts"
+)
+
+// maxRemembered bounds a filter's memory. When it is full it starts anew, and the incidents still have their words.
+const maxRemembered = 4000
+
+var (
+	// stamp is a date with a time, which many devices put into every message. A bare 01:02:03 may be a detector's address.
+	stamp  = regexp.MustCompile(`20\d\d[-/.年]\d\d?[-/.月]\d\d?日?[ T]?\d\d?:\d\d(:\d\d([.,]\d+)?)?`)
+	digits = regexp.MustCompile(`\d+`)
+)
+
+// Filter remembers which words incidents have been given: a village's box does not hold the words of every incident that it
+// raised. The zero value is ready for use. It is not safe for concurrent use.
+type Filter struct {
+	events map[key]alerts.Hash
+}
+
+type key struct {
+	incident alerts.IncidentID
+	words    [sha256.Size]byte
+}
+
+func keyOf(in alerts.IncidentID, words string) key { return key{in, sha256.Sum256([]byte(words))} }
+
+func withoutStamps(words string) string { return stamp.ReplaceAllString(words, "") }
+
+func withoutNumbers(words string) string { return digits.ReplaceAllString(words, "\x00") }
+
+// Remember notes that an event of an incident has the words.
+func (f *Filter) Remember(in alerts.IncidentID, event alerts.Hash, words string) {
+	if f.events == nil || len(f.events) >= maxRemembered {
+		f.events = map[key]alerts.Hash{}
+	}
+	f.events[keyOf(in, withoutStamps(words))] = event
+	f.events[keyOf(in, withoutNumbers(words))] = event
+}
+
+// Find returns the event by which i has the words already. No words are no news: they are found in its first event.
+func (f *Filter) Find(i *alerts.Incident, words string) (event alerts.Hash, found bool) {
+	words = withoutStamps(words)
+	if event, found = f.events[keyOf(i.ID, words)]; found {
+		return event, true
+	}
+	if strings.HasSuffix(withoutStamps(i.Raised.Note), words) { // the station may have put a remark before them
+		return i.First, true
+	}
+	for k := range i.Log {
+		l := &i.Log[k]
+		if note, ok := l.Event.Body.(*alerts.Note); ok && l.Event.Actor == i.RaisedBy && l.Verdict.Accepted() && withoutStamps(note.Words) == words {
+			return l.Event.ID, true
+		}
+	}
+	return event, false
+}
+
+// Resembles reports whether an incident was given words that differ from these in their numbers alone: another floor, or only
+// a counter.
+func (f *Filter) Resembles(in alerts.IncidentID, words string) bool {
+	_, found := f.events[keyOf(in, withoutNumbers(words))]
+	return found
+}

@@ -1,0 +1,78 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { lastOf } from '../lib/browser/last';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { whereWords } from '../lib/desk/where';
+  import { attentionOf } from '../lib/talk/channel.svelte';
+  import { NewsTones, withNews, wordsOf } from '../lib/talk/news';
+  import { clock } from '../lib/time/clock.svelte';
+  import { categoryWords } from '../words/phrases';
+  import { textWords } from '../words/texts';
+  import { say } from '../words/words.svelte';
+  import Bar from './Bar.svelte';
+  import DrillMark from './DrillMark.svelte';
+
+  // Sounds for what a reporter has added to his alarm, and shows the gravest incident's newest words until that is opened.
+  const { desk, opened, show }: { desk: Desk; opened: string | undefined; show: (id: string) => void } = $props();
+
+  const tones = new NewsTones();
+  const attention = $derived(attentionOf(desk));
+  const all = $derived(withNews(desk.county.incidents.values(), desk.session.person?.id, desk.page === 'dispatch'));
+  const unread = $derived(all.filter((i) => attention.unread(i.news ?? []).length).sort((a, b) => Number(a.drill) - Number(b.drill) || a.grade - b.grade));
+  const first = $derived(unread[0]);
+  const newest = $derived(lastOf(first?.news));
+
+  // While the browser allows no sound, as just after a reload, the tone waits.
+  $effect(() => {
+    void clock.now;
+    if (unread.length && !desk.sound.locked && tones.due(unread, attention, performance.now())) desk.sound.play('sighted');
+  });
+
+  // What comes while the incident is open stays in the bar: the reader may have scrolled past its place.
+  $effect(() => {
+    if (opened) untrack(() => read(opened));
+  });
+
+  function read(id: string): void {
+    attention.markRead(desk.county.incidents.get(id)?.news ?? []);
+  }
+
+  function open(id: string): void {
+    read(id);
+    show(id);
+  }
+</script>
+
+{#if first && newest}
+  <Bar role="alert">
+    <button type="button" class="act" onclick={() => open(first.id)}>
+      <small>
+        {#if first.drill}<DrillMark />{/if}
+        {say('news.title')} · {categoryWords(desk.county.category(first.category), first.category)} · {whereWords(desk, first.place)}
+        {#if unread.length > 1}· {say('news.others', { n: unread.length - 1 })}{/if} ›
+      </small>
+      <!-- Others may see a phone's screen. -->
+      {#if !first.sealed || desk.page === 'dispatch'}<span>{textWords(wordsOf(newest))}</span>{/if}
+    </button>
+  </Bar>
+{/if}
+
+<style>
+  button {
+    flex: 1;
+    min-width: 0;
+    padding: 6px 12px;
+    text-align: left;
+  }
+  small,
+  span {
+    display: -webkit-box;
+    overflow: hidden;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+  }
+  small {
+    font-weight: 400;
+  }
+</style>
