@@ -179,15 +179,20 @@ func (d *Directory) InputTable() map[InputID]InputSet {
 	return cloned(d.Inputs)
 }
 
-// InputCategory returns the category of an input's alerts: its own or, if the rules have lost that, one that calls the police
-// alone. The lost one may have been kept from the village.
+// InputCategory returns the category of an input's alerts: its own or, if the rules have lost that, an unsealed one that calls
+// the police alone. The lost one may have been kept from the village, so rules without such a category give a sealed one rather
+// than one that wakes the village.
 func (r *Rules) InputCategory(own string) string {
 	if c, known := r.Categories[own]; known && !c.Test {
 		return own
 	}
-	all := slices.Concat([]string{"security"}, slices.Sorted(maps.Keys(r.Categories)))
+	all := slices.Concat([]string{"panic", "security"}, slices.Sorted(maps.Keys(r.Categories)))
+	callsPolice := func(c Category) bool {
+		return len(c.Rings) > 0 && c.WakesPoliceOnly() && hasAnyRole(c.Wakes, policeRoles)
+	}
 	return cmp.Or(
-		r.firstCategory(all, func(c Category) bool { return len(c.Rings) > 0 && c.PoliceOnly() }),
+		r.firstCategory(all, func(c Category) bool { return callsPolice(c) && !c.Sealed }),
+		r.firstCategory(all, callsPolice),
 		r.firstCategory(all, func(c Category) bool { return len(c.Rings) > 0 }), own)
 }
 
@@ -195,7 +200,7 @@ func (r *Rules) InputCategory(own string) string {
 // the device is at a post or centre, or if the village is not to know of it: that somebody has a panic button is a secret.
 func (r *Rules) InputFaultCategory(own string, at StationKind) string {
 	wanted := []string{categoryFacility, categoryOther}
-	if at.Trusted() || r.Categories[r.InputCategory(own)].PoliceOnly() {
+	if at.Trusted() || r.InputCategory(own) != own || r.Categories[own].PoliceOnly() {
 		wanted = wanted[1:]
 	}
 	return r.firstCategory(wanted, func(c Category) bool { return len(c.Rings) == 0 })

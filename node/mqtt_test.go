@@ -3,7 +3,10 @@ package node
 import (
 	"bytes"
 	"compress/gzip"
+	"encoding/json"
+	"fmt"
 	"io"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -321,4 +324,76 @@ func TestMQTTARefusedPasswordIsReportedAndNeverShown(t *testing.T) {
 	if err != nil || bytes.Contains(all, []byte("s3cret")) || !bytes.Contains(all, []byte("mqtt://"+s.addr)) {
 		t.Errorf("the bundle has the password, or lacks the broker's address (%v)", err)
 	}
+}
+
+// replay publishes what Zigbee2MQTT 2.14 published in one step of a run with a simulated radio. Its lists are shortened.
+func (s *zigbeeSite) replay(step string) {
+	s.t.Helper()
+	recorded, err := os.ReadFile("testdata/zigbee2mqtt.jsonl")
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	for line := range bytes.Lines(recorded) {
+		var m struct {
+			Step, Topic, Payload string
+			Retain               bool
+		}
+		if err := json.Unmarshal(line, &m); err != nil {
+			s.t.Fatal(err)
+		}
+		if m.Step == step {
+			s.publish(m.Topic, 1, m.Retain, m.Payload)
+		}
+	}
+	s.drain()
+}
+
+func (s *zigbeeSite) awaitFaults(id alerts.InputID, want ...api.InputFault) {
+	s.t.Helper()
+	awaitMQTT(s.t, fmt.Sprint("the faults are ", want), func() bool { return slices.Equal(s.state(id).Faults, want) })
+}
+
+func TestMQTTARealGatewayStartsAndRenamesAButton(t *testing.T) {
+	s := newZigbeeSite(t)
+	shed, thermometer := s.add("fire", "zigbee2mqtt/shed"), s.add("fire", "zigbee2mqtt/thermometer")
+	s.awaitFollowed(thermometer, "zigbee2mqtt/thermometer")
+	s.replay("start") // the shed's sensor has been dead for a day
+	s.awaitFaults(thermometer, api.InputNoAlarm)
+	s.awaitFaults(shed, api.InputSilent)
+	if dead, kitchen := s.state(shed), s.state(s.kitchen); dead.Heard != nil || kitchen.Heard != nil || kitchen.Faults != nil {
+		t.Errorf("after the gateway's start: %+v and %+v", dead, kitchen)
+	}
+	s.replay("back")
+	s.awaitFaults(shed)
+
+	s.replay("smoke")
+	s.replay("second")
+	if i := s.raised(s.kitchen, 1)[0]; i.Card.What != "设备报警：检测到烟雾" {
+		t.Errorf("the card is %+v", i.Card)
+	}
+	awaitWords(t, s.n, s.kitchen, "第二路")
+
+	s.awaitFaults(s.gate)
+	s.replay("rename")
+	s.awaitFaults(s.gate, api.InputUnlisted)
+	settings := s.n.peer.Directory().Inputs[s.gate].Settings
+	settings.Topic = "zigbee2mqtt/door"
+	s.change(s.gate, api.InputChange{Do: api.InputEdit, Settings: &settings})
+	s.awaitFaults(s.gate)
+	awaitMQTT(t, "the button raises again", func() bool {
+		s.replay("press")
+		return len(alarmsOfInput(s.n, s.gate)) == 1
+	})
+}
+
+// awaitWords waits until an alarm of an input has the words, from its start or added later.
+func awaitWords(t *testing.T, n *Node, id alerts.InputID, words string) {
+	t.Helper()
+	added := func(l *alerts.Line) bool {
+		note, is := l.Event.Body.(*alerts.Note)
+		return is && strings.Contains(note.Words, words)
+	}
+	awaitMQTT(t, "the desk reads "+words, func() bool {
+		return slices.ContainsFunc(alarmsOfInput(n, id), func(i *alerts.Incident) bool { return strings.Contains(i.Raised.Note, words) || i.HasLine(added) })
+	})
 }

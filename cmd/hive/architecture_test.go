@@ -72,10 +72,11 @@ var allowedImports = map[string][]string{
 
 	"node/internal/geofile": {"alerts", "node/textfile"},
 
-	"node/internal/inputs/signal":    {"alerts"},
-	"node/internal/inputs/hikvision": {"node/internal/inputs/signal"},
-	"node/internal/inputs/plainhttp": {"alerts", "node/api", "node/internal/inputs/hikvision", "node/internal/inputs/signal", "node/textfile"},
-	"node/internal/inputs/mqtt":      {"alerts", "node/api", "node/internal/inputs/signal"},
+	"node/internal/inputs/signal":       {"alerts"},
+	"node/internal/inputs/alertmanager": {"alerts"},
+	"node/internal/inputs/hikvision":    {"node/internal/inputs/signal"},
+	"node/internal/inputs/plainhttp":    {"alerts", "node/api", "node/internal/inputs/alertmanager", "node/internal/inputs/hikvision", "node/internal/inputs/signal", "node/textfile"},
+	"node/internal/inputs/mqtt":         {"alerts", "node/api", "node/internal/inputs/signal"},
 
 	"node/internal/losses": {"alerts"},
 	"node/internal/phones": {"alerts", "cluster/gossip", "cluster/trust"},

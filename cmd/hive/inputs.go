@@ -158,8 +158,8 @@ func (s inputSession) printList(to console, list api.InputList) {
 		table(to.out, rows)
 	}
 	for _, in := range list.Inputs {
-		if in.Problem != nil {
-			fmt.Fprintln(to.out, asLine(say("%s（%s）：%s", "%s (%s): %s", in.Name, in.ID, *in.Problem)))
+		for _, advice := range adviceOn(in) {
+			fmt.Fprintln(to.out, asLine(say("%s（%s）：%s", "%s (%s): %s", in.Name, in.ID, advice)))
 		}
 	}
 	if len(list.Older) > 0 {
@@ -190,6 +190,37 @@ var inputFaultNames = map[api.InputFault]alerts.Text{
 	api.InputTampered:   {Zh: "被拆动", En: "tampered with"},
 	api.InputStuck:      {Zh: "未复位", En: "stuck in alarm"},
 	api.InputNoBroker:   {Zh: "连不上网关", En: "no broker"},
+
+	api.InputBroken:     {Zh: "设备自报故障", En: "reports a defect"},
+	api.InputUnlisted:   {Zh: "网关里找不到", En: "unknown to the gateway"},
+	api.InputNoAlarm:    {Zh: "报不了警", En: "cannot raise an alarm"},
+	api.InputNoCategory: {Zh: "类别已不在规则中", En: "category is gone"},
+}
+
+// inputFaultAdvice says what to do, where a fault's name does not. A lost category has the input's Problem.
+var inputFaultAdvice = map[api.InputFault]alerts.Text{
+	api.InputBroken: {Zh: "它报告自身有故障或已到使用期限。请照说明书检查或更换。", En: "It reports a defect, or the end of its life. Check it as its manual says, or replace it."},
+	api.InputUnlisted: {
+		Zh: "网关里没有这个主题的设备，它报不了警。改过名的，请用 hive inputs edit 名称 --topic 改正主题；否则请重新配对。",
+		En: "The gateway has no device under its topic, so it can raise nothing. If it was renamed, correct the topic with hive inputs edit NAME --topic; otherwise pair it again.",
+	},
+	api.InputNoAlarm: {
+		Zh: "它发来的消息里没有站点认得的报警内容。请核对主题或设置，用 hive inputs test 测试，不行就换一个型号。",
+		En: "It sends no alarm that the station knows. Check its topic or settings and try it with hive inputs test, or use another model.",
+	},
+}
+
+// adviceOn returns what the admin must do about an input.
+func adviceOn(in api.InputView) (all []alerts.Text) {
+	if in.Problem != nil {
+		all = append(all, *in.Problem)
+	}
+	for _, f := range orZero(in.State).Faults {
+		if advice, has := inputFaultAdvice[f]; has {
+			all = append(all, advice)
+		}
+	}
+	return all
 }
 
 // describeInputState gives an input's mode, and all that needs attention.
@@ -212,6 +243,9 @@ func describeInputState(in api.InputView) string {
 	state := orZero(in.State)
 	if state.Alarm {
 		words = append(words, say("正在报警", "IN ALARM"))
+	}
+	if in.Problem != nil && !slices.Contains(state.Faults, api.InputNoCategory) {
+		words = append(words, say("设置有误", "set up wrongly"))
 	}
 	for _, f := range state.Faults {
 		words = append(words, or(inLanguage(inputFaultNames[f]), string(f)))

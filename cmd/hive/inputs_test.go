@@ -203,6 +203,8 @@ func TestInputsSayWhatDoesNotWorkYet(t *testing.T) {
 		{"new-url a", api.InputChanged{URL: "http://127.0.0.1:8080/in/S", LANURL: lan}, "Give other devices the LAN URL", "inputs.listen"},
 		{"new-url a", api.InputChanged{URL: "/in/S"}, "inputs.listen", "LAN URL"},
 		{"", api.InputChanged{InputView: api.InputView{State: &api.InputState{Current: true, Alarm: true, Faults: []api.InputFault{api.InputLowBattery, "newer"}}}}, "on, IN ALARM, low battery, newer", "confirmed"},
+		{"", api.InputChanged{InputView: api.InputView{State: &api.InputState{Current: true, Faults: []api.InputFault{api.InputUnlisted}}}}, "If it was renamed, correct the topic", "unlisted"},
+		{"", api.InputChanged{InputView: api.InputView{State: current, Problem: &alerts.Text{En: "no broker"}}}, "on, set up wrongly", "confirmed"},
 		{"", api.InputChanged{InputView: api.InputView{InputSettings: alerts.InputSettings{Place: &alerts.Place{Words: "\x1b[2J\ngate"}}}}, `\u001b[2J\ngate on, no answer`, "\x1b"},
 	} {
 		c.answer.ID = "a"

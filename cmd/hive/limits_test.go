@@ -133,6 +133,8 @@ var limitSources = map[string]string{
 	"the body of a signal":                     "node/internal/inputs/hikvision MaxMessage",
 	"a camera's message with its pictures":     "node/internal/inputs/plainhttp MaxBody",
 	"an MQTT message":                          "node/internal/inputs/mqtt maxPayload",
+	"a field in a program's own format":        "node/internal/inputs/plainhttp maxField",
+	"a gateway's list of devices":              "node/internal/inputs/mqtt maxList",
 	"connections to the port for cameras":      "node/internal/listen maxLANConns maxPeerConns",
 
 	"covered ground of one alarm":                  "node/internal/covered maxBlocks",

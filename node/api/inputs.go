@@ -15,6 +15,11 @@ const (
 	InputTampered   InputFault = "tampered"
 	InputStuck      InputFault = "stuck"     // it goes on signalling although its incident has ended
 	InputNoBroker   InputFault = "no_broker" // its station has lost the MQTT broker or the Zigbee gateway
+
+	InputBroken     InputFault = "broken"      // it reports a defect of its own
+	InputUnlisted   InputFault = "unlisted"    // the gateway has no device under its topic
+	InputNoAlarm    InputFault = "no_alarm"    // it sends nothing that could raise an alarm
+	InputNoCategory InputFault = "no_category" // the rules have lost its category
 )
 
 // InputList is the county's table of inputs.
@@ -43,7 +48,7 @@ type InputState struct {
 	Current  bool          `json:"current" doc:"the station has the last change"`
 	Heard    *alerts.Stamp `json:"heard,omitempty" doc:"its last signal; none: there was none"`
 	Alarm    bool          `json:"alarm,omitempty" doc:"a sensor is in alarm"`
-	Faults   []InputFault  `json:"faults,omitempty" enum:"silent,low_battery,tampered,stuck,no_broker"`
+	Faults   []InputFault  `json:"faults,omitempty" enum:"silent,low_battery,tampered,stuck,no_broker,broken,unlisted,no_alarm,no_category"`
 	Raised   *alerts.Stamp `json:"raised,omitempty" doc:"when it last raised an alert, since the station started"`
 	WasDrill bool          `json:"was_drill,omitempty" doc:"that alert was a drill"`
 }

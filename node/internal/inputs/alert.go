@@ -17,10 +17,15 @@ import (
 // maxNote is how many characters of a signal's note an alert takes, beside the input's name.
 const maxNote = 1800
 
+// unknownCard stands for the card of a category that replaces a lost one, and is about something else.
+var unknownCard = alerts.Card{What: "情况不明，需要核实", Do: "前往现场，先观察，再报告", Dont: "不要单独处置"}
+
 // report hands a signal to the intake. first is the event that raises its incident.
 func (k *Keeper) report(ctx context.Context, in alerts.InputSet, s signal.Signal, about subject) (_ api.InputAnswer, first alerts.Hash, _ error) {
 	note := noteOf(in.Settings.Name, s)
+	category := k.cfg.County.Rules().Categories[about.category]
 	if about.category != in.Settings.Category {
+		category.Card = unknownCard
 		note = fmt.Sprintf("（原定类别 %s 已不在规则中）", in.Settings.Category) + note
 	}
 	place, instead := s.Place, k.placeOf(in)
@@ -29,7 +34,7 @@ func (k *Keeper) report(ctx context.Context, in alerts.InputSet, s signal.Signal
 	}
 	t, err := k.cfg.Intake.Raise(ctx, k.subjectOf(in), clientID(in.ID, cmp.Or(s.ID, rand.Text())), intake.Report{
 		Category: about.category, Place: place, Instead: instead, Note: note, Source: alerts.FromInput, Drill: about.drill,
-		Card: cardOf(k.cfg.County.Rules().Categories[about.category], s),
+		Card: cardOf(category, s),
 	})
 	if err != nil {
 		return api.InputAnswer{}, first, err

@@ -1,6 +1,8 @@
 package inputs
 
 import (
+	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -16,6 +18,9 @@ import (
 // again with every report, so that only its change counts.
 const selfTestLasts = time.Minute
 
+// onlineWithin is how soon after a lost device's report its gateway calls it online, if the report was the device's own.
+const onlineWithin = 10 * time.Second
+
 // device is what this station knows of one of its inputs.
 type device struct {
 	raising sync.Mutex                   // held while a signal is decided and raised, which may wait for the disk; guards what follows
@@ -30,6 +35,7 @@ type device struct {
 	mu         sync.Mutex // never held while waiting; guards what follows
 	memory     memory
 	selfTestAt time.Time
+	reportedAt time.Time // its last live message, even if the gateway called it offline
 	version    uint64    // of the input
 	versionAt  time.Time // when this station first saw it
 	raisedAt   time.Time
@@ -46,8 +52,54 @@ type memory struct {
 	Tampered   condition     `json:"tampered,omitzero"`
 	Stuck      condition     `json:"stuck,omitzero"`
 	NoBroker   condition     `json:"no_broker,omitzero"`
+	Broken     condition     `json:"broken,omitzero"`
+	Unlisted   condition     `json:"unlisted,omitzero"`
+	NoAlarm    condition     `json:"no_alarm,omitzero"`
+	NoCategory condition     `json:"no_category,omitzero"`
 	Heard      time.Time     `json:"heard,omitzero"`
 	Quiet      time.Duration `json:"quiet,omitempty"` // how long the station has listened since; no clock can falsify that
+
+	Noticed string `json:"noticed,omitempty"` // what the sensor is in alarm for
+
+	// What is known of the device under Topic.
+	Topic   string         `json:"topic,omitempty"`
+	Listing signal.Listing `json:"listing,omitempty"`
+	Usable  signal.State   `json:"usable,omitempty"` // On for good after one such message: a button's reports lack its action
+}
+
+// hearAlarm notes a sensor's state. Its alarm is due again when it notices something more, such as gas beside smoke.
+func (m *memory) hearAlarm(s signal.Signal) {
+	before := strings.Split(m.Noticed, signal.Separator)
+	isNew := func(one string) bool { return !slices.Contains(before, one) }
+	more := m.Noticed != "" && slices.ContainsFunc(strings.Split(s.Noticed, signal.Separator), isNew)
+	m.Alarm.Due = m.Alarm.Due || more
+	m.Alarm.set(s.Alarm == signal.On)
+	m.Noticed = s.Noticed
+}
+
+// hearFitness notes whether the device can raise an alarm at all. A gateway's list outweighs single messages.
+func (m *memory) hearFitness(s signal.Signal) {
+	switch {
+	case s.Listing == signal.Publishing && m.Listing != signal.Unlisted:
+	case s.Listing != 0:
+		m.Listing = s.Listing
+	}
+	if s.Alarm != signal.Unsaid {
+		s.Usable = signal.On
+	}
+	m.Usable = max(m.Usable, s.Usable)
+	byMessages := m.Listing == 0 || m.Listing == signal.Publishing
+	m.Unlisted.set(m.Listing == signal.Unlisted)
+	m.NoAlarm.set(m.Listing == signal.Useless || byMessages && m.Usable == signal.Off)
+}
+
+// follow forgets what a gateway has said under another topic.
+func (m *memory) follow(topic string) {
+	if m.Topic != "" && m.Topic != topic {
+		m.Offline, m.Listing, m.Usable = false, 0, signal.Unsaid
+		m.hearFitness(signal.Signal{})
+	}
+	m.Topic = topic
 }
 
 // condition is something that holds for a while, and raises one incident each time.
@@ -113,14 +165,21 @@ func (d *device) remembered() memory {
 }
 
 // hear notes all that a signal says except its alarm.
-func (k *Keeper) hear(d *device, s signal.Signal) {
+func (k *Keeper) hear(id alerts.InputID, d *device, s signal.Signal) {
 	now := k.cfg.Peer.Now()
 	k.remember(d, func(m *memory) {
+		m.follow(k.topicOf(id))
+		m.hearFitness(s)
+		// Only the gateway ends what it has called offline: at its start it repeats a dead device's last report.
+		back := m.Offline && s.Offline == signal.Off && time.Since(d.reportedAt) < onlineWithin
 		if s.Offline != signal.Unsaid {
 			m.Offline = s.Offline == signal.On
 		}
-		if !s.Stored && s.Offline != signal.On {
-			m.Heard, m.Quiet, m.Offline = now, 0, false
+		if !s.Stored {
+			d.reportedAt = time.Now()
+		}
+		if !m.Offline && (!s.Stored || back) {
+			m.Heard, m.Quiet = now, 0
 			m.Silent.set(false)
 		}
 		if s.SelfTest != signal.Unsaid {
@@ -133,8 +192,14 @@ func (k *Keeper) hear(d *device, s signal.Signal) {
 		if m.LowBattery.hear(s.LowBattery); s.LowBattery == signal.Off {
 			m.LowBattery.Due = false
 		}
+		if s.Broken != signal.Unsaid {
+			m.Broken.set(s.Broken == signal.On)
+		}
 	})
 }
+
+// topicOf is called while a memory is changed, so that no memory goes back to an earlier topic.
+func (k *Keeper) topicOf(id alerts.InputID) string { return k.recorded().inputs[id].Settings.Topic }
 
 // modeOf returns what an input's signals do now. A test or pause ends by the stations' time, and also when this station has
 // seen it last its length: its clock may stand still.

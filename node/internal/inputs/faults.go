@@ -1,6 +1,7 @@
 package inputs
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"fmt"
@@ -41,6 +42,10 @@ var faults = []fault{
 	{api.InputSilent, func(m *memory) *condition { return &m.Silent }, "设备“%s”很久没有信号，出事时可能报不了警。请看看它的电池、电源和网线。"},
 	{api.InputLowBattery, func(m *memory) *condition { return &m.LowBattery }, "设备“%s”电池快没电了，请更换电池。"},
 	{api.InputNoBroker, func(m *memory) *condition { return &m.NoBroker }, "站点连不上传感器网关，“%s”等无线设备都报不了警。请看看网关的电源和网线。"},
+	{api.InputBroken, func(m *memory) *condition { return &m.Broken }, "设备“%s”报告自身有故障或已到使用期限，出事时可能报不了警。请照它的说明书检查，必要时更换。"},
+	{api.InputUnlisted, func(m *memory) *condition { return &m.Unlisted }, "网关里找不到设备“%s”，它现在报不了警，多半是被改名或删除了。请告诉管理员，在“设备接入”里改正它的 MQTT 主题，或重新配对。"},
+	{api.InputNoAlarm, func(m *memory) *condition { return &m.NoAlarm }, "设备“%s”发来的消息里没有本站认得的报警内容，它报不了警。请告诉管理员，在“设备接入”里核对设置并测试，不行就换一个型号。"},
+	{api.InputNoCategory, func(m *memory) *condition { return &m.NoCategory }, "设备“%s”的告警类别已不在规则中，它报警时可能叫不到该去的人。请告诉管理员，在“设备接入”里给它另选类别。"},
 }
 
 // faultCard stands for the card of the small matter's category, which is about something else.
@@ -74,6 +79,8 @@ func (k *Keeper) watch(ctx context.Context) {
 				speaker = string(id)
 			}
 			k.remember(d, func(m *memory) {
+				m.follow(k.topicOf(id))
+				m.NoCategory.set(k.lostCategory(in))
 				if !deaf && mode != alerts.InputPaused {
 					m.Quiet += passed
 				}
@@ -84,6 +91,10 @@ func (k *Keeper) watch(ctx context.Context) {
 			k.raiseDue(ctx, id, d)
 		}
 	}
+}
+
+func (k *Keeper) lostCategory(in alerts.InputSet) bool {
+	return k.cfg.County.Rules().InputCategory(in.Settings.Category) != in.Settings.Category
 }
 
 // raiseDue raises what a device's memory says is due. What fails is still due at the next look.
@@ -98,8 +109,8 @@ func (k *Keeper) raiseDue(ctx context.Context, id alerts.InputID, d *device) {
 		d.stuck = time.Time{}
 		return
 	}
-	if d.remembered().Alarm.Due {
-		_, _ = k.alarmLocked(ctx, in, d, signal.Signal{Alarm: signal.On, Noticed: "传感器仍在报警"}, false) // it logs a failure
+	if m := d.remembered(); m.Alarm.Due {
+		_, _ = k.alarmLocked(ctx, in, d, signal.Signal{Alarm: signal.On, Noticed: cmp.Or(m.Noticed, "传感器仍在报警")}, false) // it logs a failure
 	}
 	k.noteStuckLocked(in, d)
 	for _, f := range faults {

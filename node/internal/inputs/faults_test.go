@@ -1,6 +1,7 @@
 package inputs
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -126,5 +127,107 @@ func TestALostBrokerIsOneSmallMatter(t *testing.T) {
 		s.brokerDown.Store(false)
 		s.send(signal.Signal{Offline: signal.On}, api.SignalHeard)
 		s.open(alerts.FromInputFault, 2)
+	})
+}
+
+// faulty fails unless the admin sees exactly these faults of gate.
+func (s *site) faulty(want ...api.InputFault) {
+	s.t.Helper()
+	if got := s.List(s.t.Context(), "").Inputs[0].State.Faults; !slices.Equal(got, want) {
+		s.t.Fatalf("the admin sees the faults %v, want %v", got, want)
+	}
+}
+
+func (s *site) setTopic(topic string) {
+	s.t.Helper()
+	s.set(gate, func(in *alerts.InputSet) { in.Settings.Topic = topic })
+}
+
+func TestADeviceThatCannotWorkSaysSoUntilItIsMended(t *testing.T) {
+	says := func(said signal.Signal) func(*site) { return func(s *site) { s.send(said, api.SignalHeard) } }
+	for name, c := range map[string]struct {
+		said  signal.Signal
+		fault api.InputFault
+		note  string
+		mend  func(*site)
+	}{
+		"broken":       {signal.Signal{Broken: signal.On}, api.InputBroken, "自身有故障", says(signal.Signal{Broken: signal.Off})},
+		"renamed":      {signal.Signal{Listing: signal.Unlisted}, api.InputUnlisted, "改名", func(s *site) { s.setTopic("z/door") }},
+		"renamed back": {signal.Signal{Listing: signal.Unlisted}, api.InputUnlisted, "改名", says(signal.Signal{Listing: signal.Publishing})},
+		"thermometer":  {signal.Signal{Listing: signal.Useless}, api.InputNoAlarm, "报不了警", says(signal.Signal{Listing: signal.Listed, Usable: signal.Off})},
+		"unknown keys": {signal.Signal{Usable: signal.Off}, api.InputNoAlarm, "报不了警", func(s *site) {
+			s.send(press, api.SignalRaised)
+			s.send(signal.Signal{Usable: signal.Off}, api.SignalHeard)
+		}},
+		"offline": {signal.Signal{Offline: signal.On}, api.InputSilent, "没有信号", func(s *site) { s.setTopic("") }},
+	} {
+		t.Run(name, func(t *testing.T) {
+			atSite(t, roomtest.Box, "fire", func(s *site) {
+				s.setTopic("z/gate")
+				s.send(c.said, api.SignalHeard)
+				s.restart()
+				s.send(heartbeat, api.SignalHeard)
+				s.pass(2 * faultEvery)
+				s.faulty(c.fault)
+				if note := s.open(alerts.FromInputFault, 1)[0].Raised.Note; !strings.Contains(note, c.note) {
+					t.Errorf("the small matter says %q", note)
+				}
+				c.mend(s)
+				s.pass(lookEvery)
+				s.faulty()
+			})
+		})
+	}
+}
+
+// A gateway repeats a dead device's last report at each start, and may pass on a new one just before it says online.
+func TestOnlyTheGatewayEndsOffline(t *testing.T) {
+	atSite(t, roomtest.Box, "fire", func(s *site) {
+		s.set(gate, func(in *alerts.InputSet) { in.Settings.Silence = 60 })
+		s.send(signal.Signal{Offline: signal.On, Stored: true}, api.SignalHeard)
+		s.send(noSmoke, api.SignalHeard)
+		s.pass(2 * time.Hour)
+		s.faulty(api.InputSilent)
+		if heard := s.List(s.t.Context(), "").Inputs[0].State.Heard; heard != nil {
+			t.Errorf("it was heard at %v", heard)
+		}
+		s.send(smoke, api.SignalRaised)
+		s.send(signal.Signal{Offline: signal.Off, Stored: true}, api.SignalHeard)
+		s.faulty()
+	})
+}
+
+func TestAnInputWhoseCategoryIsGoneCallsThePoliceAndIsFaulty(t *testing.T) {
+	atSite(t, roomtest.Box, "gone", func(s *site) {
+		s.faulty(api.InputNoCategory)
+		s.send(press, api.SignalRaised)
+		s.pass(lookEvery)
+		alarm, matter := s.open(alerts.FromInput, 1)[0], s.open(alerts.FromInputFault, 1)[0]
+		if s.Rules.Sealed(alarm) || alarm.Provisional() || alarm.Card.What != "设备报警：情况不明，需要核实" {
+			t.Errorf("raised as %+v", alarm.Raised)
+		}
+		for _, i := range []*alerts.Incident{alarm, matter} {
+			if _, sees := s.Rules.Redact(s.Subject("grid-zhou"), i); sees {
+				t.Errorf("the village sees %q", i.Raised.Note)
+			}
+		}
+		s.set(gate, func(in *alerts.InputSet) { in.Settings.Category = "fire" })
+		s.faulty()
+	})
+}
+
+func TestASecondKindOfAlarmOfOneSensorIsDue(t *testing.T) {
+	atSite(t, roomtest.Box, "fire", func(s *site) {
+		notices := func(what string) signal.Signal { return signal.Signal{Alarm: signal.On, Noticed: what} }
+		s.send(notices("烟雾"), api.SignalRaised)
+		s.restart()
+		s.send(notices("烟雾"), api.SignalHeard)
+		both := s.send(notices("烟雾，燃气"), api.SignalRepeated)
+		if !both.Added {
+			t.Error("the desk does not hear of the gas")
+		}
+		s.send(notices("燃气"), api.SignalHeard) // less than before
+		s.cancel(both.Incident)
+		s.send(notices("燃气，一氧化碳"), api.SignalRaised)
 	})
 }

@@ -194,6 +194,9 @@ func unknownSecret() error {
 		"compare the URL, or ask an admin for a new one").InChinese("没有这个接入地址：可能抄错了、已经停用，或者还没有同步到本站。请核对地址，或请管理员重新生成")
 }
 
+// Drop counts a message, or a part of one, that an adapter has not handed on. reason is a fixed word.
+func (k *Keeper) Drop(reason string) { k.cfg.Monitor.Dropped(way, reason) }
+
 // Topics returns this station's inputs that have an MQTT topic, by topic.
 func (k *Keeper) Topics() map[string]alerts.InputID {
 	out := map[string]alerts.InputID{}

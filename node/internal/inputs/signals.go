@@ -58,7 +58,7 @@ func (k *Keeper) Take(ctx context.Context, id alerts.InputID, s signal.Signal) (
 		return api.InputAnswer{}, unknownSecret()
 	}
 	d := k.device(id)
-	k.hear(d, s)
+	k.hear(id, d, s)
 	d.raising.Lock()
 	defer d.raising.Unlock()
 	due := s.Alarm == signal.Once && !s.Stored
@@ -66,7 +66,7 @@ func (k *Keeper) Take(ctx context.Context, id alerts.InputID, s signal.Signal) (
 		if was := d.remembered().Alarm; was.On && !was.Due {
 			d.active = time.Now()
 		}
-		due = k.remember(d, func(m *memory) { m.Alarm.set(s.Alarm == signal.On) }).Alarm.Due
+		due = k.remember(d, func(m *memory) { m.hearAlarm(s) }).Alarm.Due
 	}
 	mode := k.modeOf(in, d)
 	switch {

@@ -64,6 +64,8 @@ func (k *Keeper) ownReport() report {
 		one := inputReport{Version: x.inputs[id].Version, Heard: age(m.Heard, now), Alarm: m.Alarm.On, Raised: age(d.raisedAt, time.Now()), WasDrill: d.wasDrill}
 		d.mu.Unlock()
 		m.NoBroker.On = has && !up && x.inputs[id].Settings.Topic != "" // at once, and of each input
+		m.NoCategory.On = k.lostCategory(x.inputs[id])
+		m.follow(x.inputs[id].Settings.Topic)
 		for _, f := range faults {
 			if c := f.of(&m); c.On || c.Once {
 				one.Faults = append(one.Faults, f.name)

@@ -7,7 +7,6 @@ package hikvision
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/json"
 	"encoding/xml"
 	"regexp"
@@ -37,8 +36,19 @@ type alert struct {
 	NetworkPort string `xml:"dynInputIOPortID"` // at a recorder: the input of one of its cameras
 }
 
-// Parse returns the signal of one message. It reports false if the message is not a camera's.
-func Parse(message []byte) (signal.Signal, bool) {
+// Kind says what became of a message.
+type Kind uint8
+
+// The kinds of messages. Of the parts of one body, the last kind in this list counts.
+const (
+	Foreign    Kind = iota // it is no camera's
+	Unreadable             // it may be a camera's, but has no event
+	OtherEvent             // motion and the like
+	Understood             // an alarm input, a covered lens, a heartbeat, or the end of an event
+)
+
+// Parse returns the signal of one message.
+func Parse(message []byte) (signal.Signal, Kind) {
 	// The fields that count are ASCII. Names may be GBK, whatever the message declares.
 	text := bytes.TrimSpace(bytes.Map(func(c rune) rune {
 		if c > unicode.MaxASCII || unicode.IsControl(c) {
@@ -54,7 +64,10 @@ func Parse(message []byte) (signal.Signal, bool) {
 		}
 	}
 	a, ours := read(text)
-	return a.signal(), ours
+	if !ours {
+		return signal.Signal{}, Foreign
+	}
+	return a.signal()
 }
 
 func readXML(text []byte) (a alert, ours bool) {
@@ -64,9 +77,7 @@ func readXML(text []byte) (a alert, ours bool) {
 	}
 	d := xml.NewDecoder(bytes.NewReader(text[at[0]:]))
 	d.Strict = false // cameras do not escape &
-	if d.Decode(&a) != nil {
-		return alert{}, true
-	}
+	_ = d.Decode(&a) // the elements before a mistake or a cut still count
 	return a, true
 }
 
@@ -92,19 +103,33 @@ func readJSON(text []byte) (a alert, ours bool) {
 }
 
 // signal gives Once, not On: many firmwares repeat active while it lasts, and never send inactive.
-func (a alert) signal() signal.Signal {
-	if !strings.EqualFold(strings.TrimSpace(a.State), "active") {
-		return signal.Signal{}
+func (a alert) signal() (signal.Signal, Kind) {
+	event, state := strings.ToLower(strings.TrimSpace(a.Type)), strings.ToLower(strings.TrimSpace(a.State))
+	switch {
+	case event == "heartbeat":
+		return signal.Signal{}, Understood
+	case event == "" || state == "":
+		return signal.Signal{}, Unreadable
+	case state != "active":
+		return signal.Signal{}, Understood
+	case event == "io":
+		return signal.Signal{Alarm: signal.Once, Noticed: "摄像机的报警输入" + a.port() + "被触发"}, Understood
+	case event == "shelteralarm" || event == "tamperdetection": // both mean that the lens is covered
+		return signal.Signal{Tamper: signal.Once}, Understood
 	}
-	switch strings.ToLower(strings.TrimSpace(a.Type)) {
-	case "io":
-		port := ""
-		if n, err := strconv.ParseUint(strings.TrimSpace(cmp.Or(a.Port, a.NetworkPort)), 10, 16); err == nil {
-			port = " " + strconv.FormatUint(n, 10) + " "
+	return signal.Signal{}, OtherEvent
+}
+
+// port names the alarm input. At a recorder, input 1 of one camera is not input 1 of the next.
+func (a alert) port() string {
+	var numbers []string
+	for _, text := range []string{a.Port, a.NetworkPort} {
+		if n, err := strconv.ParseUint(strings.TrimSpace(text), 10, 16); err == nil {
+			numbers = append(numbers, strconv.FormatUint(n, 10))
 		}
-		return signal.Signal{Alarm: signal.Once, Noticed: "摄像机的报警输入" + port + "被触发"}
-	case "shelteralarm", "tamperdetection": // both mean that the lens is covered
-		return signal.Signal{Tamper: signal.Once}
 	}
-	return signal.Signal{}
+	if len(numbers) == 0 {
+		return ""
+	}
+	return " " + strings.Join(numbers, "/") + " "
 }

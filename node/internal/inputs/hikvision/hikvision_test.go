@@ -30,40 +30,42 @@ var (
 var messages = []struct {
 	name, text string
 	want       signal.Signal
-	foreign    bool
+	is         Kind
 }{
-	{name: "alarm input", text: press, want: pressed(" 2 ")},
-	{name: "at a recorder", text: push("io", " Active\n", "<dynInputIOPortID>301</dynInputIOPortID>"), want: pressed(" 301 ")},
-	{name: "a port that is no number", text: push("IO", "active", "<inputIOPortID>call 123</inputIOPortID>"), want: pressed("")},
-	{name: "byte order mark", text: "\uFEFF" + press, want: pressed(" 2 ")},
-	{name: "unescaped ampersand", text: push("IO", "active", "<url>/p?a=1&b=2 & c</url>"), want: pressed("")},
-	{name: "GBK", text: strings.Replace(push("IO", "active", "<channelName>"+gbk+"\x00</channelName>"), "UTF-8", "GB2312", 1), want: pressed("")},
-	{name: "prefix", text: `<h:EventNotificationAlert xmlns:h="urn:x"><h:eventType>IO</h:eventType><h:eventState>active</h:eventState></h:EventNotificationAlert>`, want: pressed("")},
-	{name: "released", text: push("IO", "inactive", "")},
-	{name: "no state", text: push("IO", "", "")},
-	{name: "heartbeat", text: push("videoloss", "inactive", "")},
-	{name: "newer heartbeat", text: push("heartBeat", "active", "")},
-	{name: "motion that names an input", text: push("VMD", "active", "<!-- <eventType>IO</eventType> --><Link><eventType>IO</eventType></Link>")},
-	{name: "covered", text: push("shelteralarm", "active", ""), want: covered},
-	{name: "covered, other firmware", text: push("tamperdetection", "active", ""), want: covered},
-	{name: "uncovered", text: push("shelteralarm", "inactive", "")},
-	{name: "cut off", text: press[:len(press)-10]},
-	{name: "another document", text: `<Status xmlns="http://www.hikvision.com/ver20/XMLSchema"/>`},
-	{name: "JSON", text: `{"eventType":"IO","eventState":"active","inputIOPortID":1}`, want: pressed(" 1 ")},
-	{name: "JSON in GBK", text: `{"channelName":"` + gbk + `","eventType":"IO","eventState":"active"}`, want: pressed("")},
-	{name: "wrapped JSON", text: `{"EventNotificationAlert":{"eventType":"IO","eventState":"active","inputIOPortID":"3"}}`, want: pressed(" 3 ")},
-	{name: "JSON heartbeat", text: `{"activePostCount":0,"eventType":"heartBeat"}`},
-	{name: "JSON cut off", text: `{"activePostCount":1,"eventType":"IO","eventSta`},
-	{name: "nothing", foreign: true},
-	{name: "other XML", text: `<alarm><eventType>IO</eventType></alarm>`, foreign: true},
-	{name: "a program's eventType", text: `{"eventType":"fire"}`, foreign: true},
-	{name: "a program that quotes a camera", text: `{"note":"<EventNotificationAlert>","from":{"eventType":"VMD","eventState":"active"}}`, foreign: true},
+	{name: "alarm input", text: press, want: pressed(" 2 "), is: Understood},
+	{name: "at a recorder", text: push("io", " Active\n", "<dynInputIOPortID>301</dynInputIOPortID>"), want: pressed(" 301 "), is: Understood},
+	{name: "a port that is no number", text: push("IO", "active", "<inputIOPortID>call 123</inputIOPortID>"), want: pressed(""), is: Understood},
+	{name: "byte order mark", text: "\uFEFF" + press, want: pressed(" 2 "), is: Understood},
+	{name: "unescaped ampersand", text: push("IO", "active", "<url>/p?a=1&b=2 & c</url>"), want: pressed(""), is: Understood},
+	{name: "GBK", text: strings.Replace(push("IO", "active", "<channelName>"+gbk+"\x00</channelName>"), "UTF-8", "GB2312", 1), want: pressed(""), is: Understood},
+	{name: "prefix", text: `<h:EventNotificationAlert xmlns:h="urn:x"><h:eventType>IO</h:eventType><h:eventState>active</h:eventState></h:EventNotificationAlert>`, want: pressed(""), is: Understood},
+	{name: "released", text: push("IO", "inactive", ""), is: Understood},
+	{name: "no state", text: push("IO", "", ""), is: Unreadable},
+	{name: "heartbeat", text: push("videoloss", "inactive", ""), is: Understood},
+	{name: "newer heartbeat", text: push("heartBeat", "active", ""), is: Understood},
+	{name: "motion that names an input", text: push("VMD", "active", "<!-- <eventType>IO</eventType> --><Link><eventType>IO</eventType></Link>"), is: OtherEvent},
+	{name: "covered", text: push("shelteralarm", "active", ""), want: covered, is: Understood},
+	{name: "covered, other firmware", text: push("tamperdetection", "active", ""), want: covered, is: Understood},
+	{name: "uncovered", text: push("shelteralarm", "inactive", ""), is: Understood},
+	{name: "cut off", text: press[:len(press)-10], want: pressed(" 2 "), is: Understood},
+	{name: "cut off in its state", text: press[:strings.Index(press, "</eventState>")], is: Unreadable},
+	{name: "one of a recorder's cameras", text: push("IO", "active", "<inputIOPortID>1</inputIOPortID><dynInputIOPortID>301</dynInputIOPortID>"), want: pressed(" 1/301 "), is: Understood},
+	{name: "another document", text: `<Status xmlns="http://www.hikvision.com/ver20/XMLSchema"/>`, is: Unreadable},
+	{name: "JSON", text: `{"eventType":"IO","eventState":"active","inputIOPortID":1}`, want: pressed(" 1 "), is: Understood},
+	{name: "JSON in GBK", text: `{"channelName":"` + gbk + `","eventType":"IO","eventState":"active"}`, want: pressed(""), is: Understood},
+	{name: "wrapped JSON", text: `{"EventNotificationAlert":{"eventType":"IO","eventState":"active","inputIOPortID":"3"}}`, want: pressed(" 3 "), is: Understood},
+	{name: "JSON heartbeat", text: `{"activePostCount":0,"eventType":"heartBeat"}`, is: Understood},
+	{name: "JSON cut off", text: `{"activePostCount":1,"eventType":"IO","eventSta`, is: Unreadable},
+	{name: "nothing", is: Foreign},
+	{name: "other XML", text: `<alarm><eventType>IO</eventType></alarm>`, is: Foreign},
+	{name: "a program's eventType", text: `{"eventType":"fire"}`, is: Foreign},
+	{name: "a program that quotes a camera", text: `{"note":"<EventNotificationAlert>","from":{"eventType":"VMD","eventState":"active"}}`, is: Foreign},
 }
 
 func TestOnlyAnActiveAlarmInputIsAnAlarm(t *testing.T) {
 	for _, c := range messages {
-		if got, ours := Parse([]byte(c.text)); got != c.want || ours == c.foreign {
-			t.Errorf("%s: %+v, a camera's: %v", c.name, got, ours)
+		if got, is := Parse([]byte(c.text)); got != c.want || is != c.is {
+			t.Errorf("%s: %+v, of kind %d", c.name, got, is)
 		}
 	}
 }
@@ -92,7 +94,7 @@ func TestMultipartBodies(t *testing.T) {
 		{name: "no parts", body: "???"},
 		{name: "a form with a photo", body: part(noteField, "x") + picture + end, form: true},
 	} {
-		if got, form := ReadParts(multipart.NewReader(strings.NewReader(c.body), "b")); got != c.want || (form != nil) != c.form {
+		if got, _, form := ReadParts(multipart.NewReader(strings.NewReader(c.body), "b")); got != c.want || (form != nil) != c.form {
 			t.Errorf("%s: %+v, form %q", c.name, got, form)
 		}
 	}
@@ -100,7 +102,7 @@ func TestMultipartBodies(t *testing.T) {
 
 func TestAnAlarmDoesNotWaitForItsPictures(t *testing.T) {
 	body := strings.NewReader(part(xmlPart, press) + picture + end)
-	if got, _ := ReadParts(multipart.NewReader(body, "b")); got.Alarm != signal.Once || body.Len() < MaxMessage {
+	if got, _, _ := ReadParts(multipart.NewReader(body, "b")); got.Alarm != signal.Once || body.Len() < MaxMessage {
 		t.Errorf("%+v with %d bytes unread", got, body.Len())
 	}
 }
@@ -110,9 +112,9 @@ func FuzzPush(f *testing.F) {
 		f.Add([]byte(c.text))
 	}
 	f.Fuzz(func(t *testing.T, b []byte) {
-		bare, ours := Parse(b)
-		inParts, form := ReadParts(multipart.NewReader(io.MultiReader(strings.NewReader("--b\r\n\r\n"), bytes.NewReader(b)), "b"))
-		if bare != alive && !ours || inParts.Alarm != signal.Unsaid && form != nil {
+		bare, is := Parse(b)
+		inParts, _, form := ReadParts(multipart.NewReader(io.MultiReader(strings.NewReader("--b\r\n\r\n"), bytes.NewReader(b)), "b"))
+		if bare != alive && is != Understood || inParts.Alarm != signal.Unsaid && form != nil {
 			t.Fatalf("a signal of what is no camera's: %+v, %+v", bare, inParts)
 		}
 		mayBeActive := bytes.Contains(bytes.ToLower(b), []byte("active")) || bytes.ContainsAny(b, `&\!`) || bytes.Count(b, []byte("<")) > 6

@@ -6,6 +6,7 @@ import (
 	"io"
 	"mime/multipart"
 	"net/http"
+	"net/url"
 	"strings"
 
 	"hivemesh/node/internal/inputs/signal"
@@ -17,9 +18,10 @@ const maxParts = 64
 // ReadParts returns the signal of a multipart body. It returns at the first alarm, which must not wait for its pictures. The
 // caller limits the size of the body.
 //
-// form is nil unless the body is an ordinary form: it has a plain field, and nothing that may be a camera's message.
-func ReadParts(parts *multipart.Reader) (s signal.Signal, form map[string][]byte) {
-	fields, camera := map[string][]byte{}, false
+// The body is Foreign only if it is an ordinary form: it has a plain field, and nothing that may be a camera's message. form
+// then has its fields.
+func ReadParts(parts *multipart.Reader) (s signal.Signal, is Kind, form url.Values) {
+	form = url.Values{}
 	for range maxParts {
 		part, err := parts.NextPart() // discards the rest of the last one
 		if err != nil {
@@ -30,20 +32,20 @@ func ReadParts(parts *multipart.Reader) (s signal.Signal, form map[string][]byte
 			continue
 		}
 		content, err := io.ReadAll(io.LimitReader(part, MaxMessage)) // a message counts even if the last boundary is missing
-		said, ours := Parse(content)
+		said, partIs := Parse(content)
 		said.Tamper = cmp.Or(said.Tamper, s.Tamper)
 		if s = said; s.Alarm == signal.Once {
-			return s, nil
+			return s, Understood, nil
 		}
 		switch {
-		case ours || strings.Contains(kind, "xml") || strings.Contains(kind, "json") || bytes.HasPrefix(content, []byte("<?xml")):
-			camera = true
+		case partIs != Foreign || strings.Contains(kind, "xml") || strings.Contains(kind, "json") || bytes.HasPrefix(content, []byte("<?xml")):
+			is = max(is, partIs, Unreadable)
 		case err == nil && part.FileName() == "" && strings.HasPrefix(cmp.Or(kind, http.DetectContentType(content)), "text/plain"):
-			fields[part.FormName()] = content
+			form.Add(part.FormName(), string(content))
 		}
 	}
-	if camera || len(fields) == 0 {
-		return s, nil
+	if is != Foreign || len(form) == 0 {
+		return s, max(is, Unreadable), nil
 	}
-	return s, fields
+	return s, Foreign, form
 }

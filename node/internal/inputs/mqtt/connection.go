@@ -147,8 +147,8 @@ func subscriptions(topics map[string]alerts.InputID) map[string]bool {
 			continue
 		}
 		out[t], out[t+availabilitySuffix] = true, true
-		for _, g := range gatewayTopics(t) {
-			out[g] = true
+		for _, base := range bases(t) {
+			out[base+gatewaySuffix], out[base+listSuffix] = true, true
 		}
 	}
 	return out
@@ -226,8 +226,8 @@ func (n *connection) obstacle() problem {
 		if !n.granted[t] {
 			return topicRefused
 		}
-		for _, g := range gatewayTopics(t) {
-			if online, said := n.gateways[g]; said {
+		for _, base := range bases(t) {
+			if online, said := n.gateways[base+gatewaySuffix]; said {
 				if !online {
 					found = gatewayOffline
 				}

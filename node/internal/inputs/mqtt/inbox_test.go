@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -17,13 +19,17 @@ import (
 
 // table gives every alarm the same answer, and counts them.
 type table struct {
-	mu     sync.Mutex
-	topics map[string]alerts.InputID
-	answer api.InputAnswer
-	err    error
-	alarms int
-	last   signal.Signal
+	mu      sync.Mutex
+	topics  map[string]alerts.InputID
+	answer  api.InputAnswer
+	err     error
+	alarms  int
+	last    signal.Signal
+	taken   []signal.Signal
+	dropped []string
 }
+
+func (t *table) Drop(reason string) { t.dropped = append(t.dropped, reason) }
 
 func (t *table) Topics() map[string]alerts.InputID {
 	t.mu.Lock()
@@ -41,7 +47,8 @@ func (t *table) follow(topics ...string) {
 }
 
 func (t *table) Take(_ context.Context, _ alerts.InputID, s signal.Signal) (api.InputAnswer, error) {
-	if s.Alarm != signal.On && s.Alarm != signal.Once {
+	t.taken = append(t.taken, s)
+	if !isAlarm(s) {
 		return api.InputAnswer{Result: api.SignalHeard}, nil
 	}
 	t.alarms, t.last = t.alarms+1, s
@@ -49,13 +56,13 @@ func (t *table) Take(_ context.Context, _ alerts.InputID, s signal.Signal) (api.
 }
 
 type published struct {
-	topic, payload string
-	acked          bool
+	topic, payload  string
+	acked, retained bool
 }
 
 func (p *published) Topic() string   { return p.topic }
 func (p *published) Payload() []byte { return []byte(p.payload) }
-func (p *published) Retained() bool  { return false }
+func (p *published) Retained() bool  { return p.retained }
 func (p *published) Ack()            { p.acked = true }
 
 const press = `{"action":"single"}`
@@ -117,12 +124,37 @@ func TestUnsafeAlarmsLeaveRoomForOtherDevices(t *testing.T) {
 	}
 }
 
+func TestAnAlarmThatWaitsIsNotReplacedByOneThatDiffers(t *testing.T) {
+	b, inputs := unsafeInbox("hall")
+	first, second := deliver(b, "hall", `{"smoke":true,"action":"2_single"}`), deliver(b, "hall", `{"gas":true}`)
+	inputs.answer.Kept.Here, inputs.taken = true, nil
+	b.retry(t.Context())
+	var again []string
+	for _, s := range inputs.taken {
+		again = append(again, s.Noticed)
+	}
+	if !slices.Equal(again, []string{"有人按下了 2 号按钮", smoke, gas}) || !first.acked || !second.acked {
+		t.Errorf("repeated %q; acknowledged: %v and %v", again, first.acked, second.acked)
+	}
+}
+
+func TestWhatRaisesNothingIsCounted(t *testing.T) {
+	b, inputs := unsafeInbox("gate")
+	for _, payload := range []string{`emergency`, press + strings.Repeat(" ", maxPayload), `{"action":"shake"}`, `{"action":"release"}`, `{"battery":90}`} {
+		deliver(b, "gate", payload)
+	}
+	b.receive(&published{topic: "gate", payload: press, retained: true})
+	if !slices.Equal(inputs.dropped, []string{"unreadable", "unreadable", "other_event", "retained_press"}) {
+		t.Errorf("counted %q", inputs.dropped)
+	}
+}
+
 func TestThePressOfARevokedInputIsGivenUp(t *testing.T) {
 	b, inputs := unsafeInbox("gate")
 	p := deliver(b, "gate", press)
 	inputs.follow()
-	if b.retry(t.Context()); !p.acked || inputs.alarms != 1 {
-		t.Errorf("acknowledged: %v, after %d attempts", p.acked, inputs.alarms)
+	if b.retry(t.Context()); !p.acked || inputs.alarms != 1 || len(inputs.dropped) != 1 {
+		t.Errorf("acknowledged: %v, after %d attempts; counted %q", p.acked, inputs.alarms, inputs.dropped)
 	}
 }
 
@@ -136,7 +168,7 @@ func TestAPressWaitsForATableThatIsBehind(t *testing.T) {
 			t.Fatalf("acknowledged: %v and %v, after %d attempts", gate.acked, stranger.acked, inputs.alarms)
 		}
 		time.Sleep(settleAfter)
-		if b.retry(t.Context()); !stranger.acked || inputs.alarms != 1 {
+		if b.retry(t.Context()); !stranger.acked || inputs.alarms != 1 || len(inputs.dropped) != 1 {
 			t.Errorf("the stranger's press is acknowledged: %v, after %d attempts", stranger.acked, inputs.alarms)
 		}
 	})

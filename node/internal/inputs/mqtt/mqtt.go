@@ -34,6 +34,8 @@ type Inputs interface {
 	Topics() map[string]alerts.InputID
 	// Take takes one signal, and answers within api.KeepWait.
 	Take(context.Context, alerts.InputID, signal.Signal) (api.InputAnswer, error)
+	// Drop counts a message that is not handed on.
+	Drop(reason string)
 }
 
 // Config is what a Client is made of.

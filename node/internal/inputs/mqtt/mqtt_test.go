@@ -90,7 +90,7 @@ func TestSubscriptionsFollowTheTable(t *testing.T) {
 		t.Errorf("connects with %v", hello)
 	}
 	_ = packets.NewControlPacket(packets.Connack).Write(conn)
-	if got := grant(t, conn, ""); !slices.Equal(got, []string{"z/a/bridge/state", "z/a/gate", "z/a/gate/availability", "z/bridge/state"}) {
+	if got := grant(t, conn, ""); !slices.Equal(got, []string{"z/a/bridge/devices", "z/a/bridge/state", "z/a/gate", "z/a/gate/availability", "z/bridge/devices", "z/bridge/state"}) {
 		t.Errorf("subscribes to %q", got)
 	}
 	awaitProblem(t, c, topicRefused)
@@ -98,7 +98,7 @@ func TestSubscriptionsFollowTheTable(t *testing.T) {
 	inputs.follow("z/door")
 	grant(t, conn, "z/door/availability")
 	ended, answer := next[*packets.UnsubscribePacket](t, conn), packets.NewControlPacket(packets.Unsuback).(*packets.UnsubackPacket)
-	if slices.Sort(ended.Topics); !slices.Equal(ended.Topics, []string{"z/a/bridge/state", "z/a/gate", "z/a/gate/availability"}) {
+	if slices.Sort(ended.Topics); !slices.Equal(ended.Topics, []string{"z/a/bridge/devices", "z/a/bridge/state", "z/a/gate", "z/a/gate/availability"}) {
 		t.Errorf("unsubscribes from %q", ended.Topics)
 	}
 	answer.MessageID = ended.MessageID

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"hivemesh/node/internal/inputs/signal"
 )
@@ -17,7 +18,7 @@ var reports = map[string]signal.Signal{
 	`{"water_leak":true,"action":7}`:      {Alarm: signal.On, Noticed: "检测到漏水"},
 	`{"smoke":false,"gas":null}`:          {Alarm: signal.Off},
 	`{"smoke":null,"action":null}`:        {},
-	`{"smoke":"true","gas":1}`:            {},
+	`{"smoke":"perhaps","gas":1}`:         {},
 	`{"update":{"smoke":true}}`:           {},
 	`{"test":true,"tamper":false}`:        {SelfTest: signal.On, Tamper: signal.Off},
 	`{"battery_low":true,"battery":100}`:  {LowBattery: signal.On},
@@ -29,19 +30,57 @@ var reports = map[string]signal.Signal{
 	`[{"smoke":true}]`:                    {},
 	`{"smoke":true`:                       {},
 	`null`:                                {},
+
+	`{"smoke_alarm_1":false,"smoke_alarm_2":true}`:                             {Alarm: signal.On, Noticed: "检测到烟雾（第二路）"},
+	`{"smoke":true,"smoke_state":"alarm"}`:                                     {Alarm: signal.On, Noticed: "检测到烟雾"},
+	`{"smoke_state":"detecting"}`:                                              {Alarm: signal.Off},
+	`{"gas_sensor_state":"normal","co_state":"alarm","gas":3}`:                 {Alarm: signal.On, Noticed: "检测到一氧化碳"},
+	`{"carbon_monoxide":"ON"}`:                                                 {Alarm: signal.On, Noticed: "检测到一氧化碳"},
+	`{"alarm":true}`:                                                           {Alarm: signal.On, Noticed: "传感器被触发"},
+	`{"smoke":false,"alarm":true}`:                                             {Alarm: signal.Off},
+	`{"trouble":true,"fault":false}`:                                           {Broken: signal.On},
+	`{"fault_alarm":true}`:                                                     {Broken: signal.On},
+	`{"fault":"probe_fault"}`:                                                  {Broken: signal.On},
+	`{"fault_state":"fault | pollution_fault"}`:                                {Broken: signal.On},
+	`{"self_test":"Check failure"}`:                                            {Broken: signal.On},
+	`{"trouble":false,"fault":"none","fault_state":"normal","self_test":true}`: {Broken: signal.Off},
+	`{"battery_state":"low","battery":80}`:                                     {LowBattery: signal.On},
+	`{"battery_state":"middle"}`:                                               {LowBattery: signal.Off},
+}
+
+func readReport(payload []byte, retained bool) []signal.Signal {
+	return parse(payload).signals(retained)
 }
 
 func TestReports(t *testing.T) {
 	for payload, want := range reports {
-		if diff := cmp.Diff([]signal.Signal{want}, readReport([]byte(payload), false)); diff != "" {
+		if diff := cmp.Diff([]signal.Signal{want}, readReport([]byte(payload), false), cmpopts.IgnoreFields(want, "Usable")); diff != "" {
 			t.Errorf("%s: %s", payload, diff)
 		}
 	}
-	if got := readReport([]byte(`{"smoke":true}`+strings.Repeat(" ", maxPayload)), false); !slices.Equal(got, []signal.Signal{{}}) {
-		t.Errorf("an oversize report: %+v", got)
+}
+
+func TestWhichReportsShowThatADeviceCanRaiseAnAlarm(t *testing.T) {
+	for want, payloads := range map[signal.State][]string{
+		signal.On:     {`{"smoke":false}`, `{"action":"single","humidity":40}`},
+		signal.Off:    {`{"temperature":21,"battery":90}`, `{"contact":false}`, `{"smoke":1}`, `emergency`, `{"smoke":true}` + strings.Repeat(" ", maxPayload)},
+		signal.Unsaid: {`{}`, `{"battery":90,"voltage":3000,"linkquality":80,"action":""}`, `{"smoke":null}`},
+	} {
+		for _, payload := range payloads {
+			if got := readReport([]byte(payload), false)[0].Usable; got != want {
+				t.Errorf("%.40s: %d, want %d", payload, got, want)
+			}
+		}
 	}
-	if got := readReport(nil, false); got != nil {
-		t.Errorf("the deletion of a retained message: %+v", got)
+}
+
+func TestTheButtonsOfOneDeviceDiffer(t *testing.T) {
+	for action, want := range map[string]string{
+		"single": "有人按下了按钮", "hold": "有人按下了按钮", "emergency": helpPressed, "button_2_hold": "有人按下了 2 号按钮", "single_left": "有人按下了左侧按钮",
+	} {
+		if got := readReport([]byte(`{"action":"`+action+`"}`), false)[1].Noticed; got != want {
+			t.Errorf("%s: %q", action, got)
+		}
 	}
 }
 
@@ -66,7 +105,7 @@ func TestAvailabilityIsNoSignOfLife(t *testing.T) {
 		`{"state":"online"}`:  {{Offline: signal.Off, Stored: true}},
 		`online`:              {{Offline: signal.Off, Stored: true}},
 		`{"smoke":true}`:      nil,
-		``:                    nil,
+		``:                    {{Offline: signal.Off, Stored: true}},
 	} {
 		if got := readAvailability([]byte(payload)); !slices.Equal(got, want) {
 			t.Errorf("%s: %+v", payload, got)

@@ -26,15 +26,19 @@ func pathID(id string) string {
 	return fmt.Sprintf("sha256-%x", sha256.Sum256([]byte(id)))
 }
 
-// readObject reads member by member, so that those before a mistake or a cut still count.
+// readObject reads member by member, so that those before a mistake or a cut still count. The rest is words for the desk.
 func (m *message) readObject(text string) {
 	d := json.NewDecoder(strings.NewReader(text))
 	_, _ = d.Token() // the brace that text begins with
 	for d.More() {
 		var value json.RawMessage
+		rest := strings.TrimLeft(text[d.InputOffset():], ", ")
 		name, err := d.Token()
 		if err != nil || d.Decode(&value) != nil {
 			m.dropped.Text = true
+			if !credential.MatchString(rest) {
+				m.addField("", rest)
+			}
 			return
 		}
 		switch name {
@@ -42,13 +46,14 @@ func (m *message) readObject(text string) {
 			m.setID(value)
 		case "note":
 			if json.Unmarshal(value, &m.Note) != nil {
-				m.dropped.Text = true
+				m.addJSON("note", value)
 			}
 			m.Note = printable(m.Note)
 		case "place":
 			m.setPlace(value)
 		default:
 			m.Foreign = true
+			m.addJSON(fmt.Sprint(name), value)
 		}
 	}
 }

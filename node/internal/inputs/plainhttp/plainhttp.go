@@ -1,6 +1,6 @@
 // Package plainhttp serves the URLs of inputs, for any program and for cameras:
 //
-//	POST /in/SECRET              raises the input's alert
+//	POST /in/SECRET              raises the input's alert, unless it is an all-clear or a camera's other message
 //	POST /in/SECRET/alive        a sign of life; likewise /tamper and /low-battery
 //	GET  /in/SECRET/alerts/ID    how an alert stands
 //
@@ -20,6 +20,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/inputs/alertmanager"
 	"hivemesh/node/internal/inputs/signal"
 )
 
@@ -37,16 +38,20 @@ type Inputs interface {
 	BySecret(secret string) (alerts.InputID, error)
 	Take(ctx context.Context, id alerts.InputID, s signal.Signal) (api.InputAnswer, error)
 	Outcome(ctx context.Context, id alerts.InputID, ref string) (api.InputOutcome, error)
+	// Drop counts a message, or a part of one, that is not handed on.
+	Drop(reason string)
 }
 
 // Handler serves the paths below api.InputPath, and answers all others with 404.
 type Handler struct {
 	Inputs  Inputs
 	Problem func(error) *api.Problem // maps and records every error
+
+	firing alertmanager.Memory
 }
 
 // ServeHTTP implements http.Handler.
-func (h Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	allowBody(w, bodyTime)
 	w.Header().Set("Cache-Control", "no-store")
 	if err := h.serve(w, r); err != nil {
@@ -62,7 +67,7 @@ func allowBody(w http.ResponseWriter, within time.Duration) {
 	_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(within)) // fails only without a connection
 }
 
-func (h Handler) serve(w http.ResponseWriter, r *http.Request) error {
+func (h *Handler) serve(w http.ResponseWriter, r *http.Request) error {
 	path, ours := strings.CutPrefix(r.URL.EscapedPath(), api.InputPath)
 	if !ours {
 		return noRoute()
@@ -91,25 +96,37 @@ func (h Handler) serve(w http.ResponseWriter, r *http.Request) error {
 	}
 	switch {
 	case reads && route == "":
+		h.Inputs.Drop("wrong_method")
 		explain(w)
 		return nil
 	case r.Method != http.MethodPost:
+		h.Inputs.Drop("wrong_method")
 		return wrongMethod(http.MethodPost)
 	case route == "":
 		if m, err = read(w, r); err != nil {
+			h.Inputs.Drop("too_slow")
 			return err
 		}
+	}
+	if h.firing.OnlyEnds(id, m.group) {
+		m = allClear()
 	}
 	return h.take(w, r, id, m, api.InputPath+secret+"/"+outcomes)
 }
 
 // take hands a message on, and answers. The alert's id completes the path outcome.
-func (h Handler) take(w http.ResponseWriter, r *http.Request, id alerts.InputID, m message, outcome string) error {
+func (h *Handler) take(w http.ResponseWriter, r *http.Request, id alerts.InputID, m message, outcome string) error {
 	answer, err := h.Inputs.Take(context.WithoutCancel(r.Context()), id, m.Signal) // a button may hang up at once
 	// A camera that cannot send all its pictures takes that for a failure.
 	_, _ = io.CopyN(io.Discard, r.Body, MaxBody)
 	if err != nil {
 		return err
+	}
+	answer.Dropped = m.alsoDropped(answer.Dropped)
+	if m.ignored != "" {
+		h.Inputs.Drop(m.ignored)
+	} else if answer.Dropped != nil {
+		h.Inputs.Drop("detail")
 	}
 	if answer.Kept != nil && !answer.Kept.Safe() && answer.Sent == 0 {
 		return notKept()
@@ -121,7 +138,9 @@ func (h Handler) take(w http.ResponseWriter, r *http.Request, id alerts.InputID,
 			ref = string(answer.Incident)
 		}
 		w.Header().Set("Location", outcome+ref)
-		answer.Dropped = m.alsoDropped(answer.Dropped)
+		if !answer.Drill {
+			h.firing.Remember(id, m.group)
+		}
 		if !m.camera { // alarm hosts answer 200, and a camera may know no other success
 			status = http.StatusAccepted
 		}
@@ -130,7 +149,7 @@ func (h Handler) take(w http.ResponseWriter, r *http.Request, id alerts.InputID,
 	return nil
 }
 
-func (h Handler) outcome(w http.ResponseWriter, r *http.Request, id alerts.InputID, escaped string) error {
+func (h *Handler) outcome(w http.ResponseWriter, r *http.Request, id alerts.InputID, escaped string) error {
 	ref, _ := url.PathUnescape(escaped) // EscapedPath is always valid
 	if text, ok := decode([]byte(ref)); ok && !isText(ref) {
 		ref = text

@@ -31,11 +31,15 @@ const (
 
 // station has one input, whose secret is S.
 type station struct {
-	taken  []signal.Signal
-	asked  string
-	answer *api.InputAnswer // nil: an alarm is raised and kept
-	err    error
+	taken   []signal.Signal
+	asked   string
+	answer  *api.InputAnswer // nil: an alarm is raised and kept
+	err     error
+	dropped []string
+	serves  *Handler
 }
+
+func (s *station) Drop(reason string) { s.dropped = append(s.dropped, reason) }
 
 func (s *station) BySecret(secret string) (alerts.InputID, error) {
 	if secret != "S" {
@@ -60,8 +64,11 @@ func (s *station) Outcome(_ context.Context, _ alerts.InputID, ref string) (api.
 	return api.InputOutcome{State: "open"}, nil
 }
 
-func (s *station) handler() Handler {
-	return Handler{s, func(err error) (p *api.Problem) { errors.As(err, &p); return p }}
+func (s *station) handler() *Handler {
+	if s.serves == nil {
+		s.serves = &Handler{Inputs: s, Problem: func(err error) (p *api.Problem) { errors.As(err, &p); return p }}
+	}
+	return s.serves
 }
 
 func (s *station) send(method, path, kind string, body io.Reader) *httptest.ResponseRecorder {
@@ -81,6 +88,7 @@ func TestRoutes(t *testing.T) {
 	}{
 		{"POST", "/in/S", 202, `"raised"`, raises},
 		{"POST", "/in/S/?channel=1;x", 202, `"raised"`, raises},
+		{"POST", "/in/S?zone=2&token=t", 202, `"raised"`, []signal.Signal{{Alarm: signal.Once, Note: "zone=2", Foreign: true}}},
 		{"POST", "/in/S/alive/", 200, `"heard"`, []signal.Signal{{}}},
 		{"POST", "/in/S/tamper", 200, `"heard"`, []signal.Signal{{Tamper: signal.Once}}},
 		{"POST", "/in/S/low-battery", 200, `"heard"`, []signal.Signal{{LowBattery: signal.Once}}},
@@ -105,6 +113,7 @@ func TestRoutes(t *testing.T) {
 func TestNoAlarmFailsOnItsBody(t *testing.T) {
 	text, position := &api.Dropped{Text: true}, &api.Dropped{Position: true}
 	gate := &alerts.Place{Words: "东门"}
+	foreign := func(note string) signal.Signal { return signal.Signal{Note: note, Foreign: true} }
 	for _, c := range []struct {
 		kind, body string
 		want       signal.Signal
@@ -112,16 +121,20 @@ func TestNoAlarmFailsOnItsBody(t *testing.T) {
 	}{
 		{kind: "application/json"},
 		{kind: "multipart/form-data; boundary=b"},
-		{body: `[1]`},
-		{body: `<alarm/>`},
-		{body: `{"eventType":"press","id":null,"note":null,"place":{}}`, want: signal.Signal{Foreign: true}},
-		{kind: form, body: "id=3&state=on"},
-		{kind: form, body: "a=%zz&note=" + url.QueryEscape(gbkFire), want: signal.Signal{Note: "着火了"}},
+		{body: `[1]`, want: foreign("1")},
+		{body: `<alarm/>`, want: foreign("<alarm/>")},
+		{kind: form, body: `<?xml version="1.0" encoding="GBK"?><a xmlns="x" zone="2"><pwd>p</pwd><text>` + gbkFire + `</text></a>`, want: foreign("zone=2 text=着火了")},
+		{body: `{"zone":2,"seq":7,"timestamp":1798700000,"data":{"text":["有人被困"],"apiKey":"k"},"auth":{"user":"u"}}`, want: foreign("zone=2 text=有人被困")},
+		{body: `{"picture":"` + strings.Repeat("A", 4000) + `","zone":2}`, want: foreign("picture=" + strings.Repeat("A", maxField-8) + " zone=2"), dropped: text},
+		{kind: form, body: "温度=80，着火了", want: foreign("温度=80，着火了")},
+		{body: `{"eventType":"press","id":null,"note":null,"place":{}}`, want: foreign("eventType=press")},
+		{kind: form, body: "id=3&state=on", want: foreign("id=3 state=on")},
+		{kind: form, body: "a=%zz&note=" + url.QueryEscape(gbkFire), want: signal.Signal{Note: "着火了"}, dropped: text},
 		{kind: form, body: "[1楼]\x1b着火了\r\n", want: signal.Signal{Note: "[1楼] 着火了", Foreign: true}},
 		{kind: "multipart/form-data; boundary=b", body: "--b\r\nContent-Disposition: form-data; name=note\r\n\r\n着火了\r\n--b--", want: signal.Signal{Note: "着火了"}},
 		{body: gbkFire, want: signal.Signal{Note: "着火了", Foreign: true}},
 		{body: "\x00\x01\xff", dropped: text},
-		{body: strings.Repeat("长", maxPlainNote+1), dropped: text},
+		{body: strings.Repeat("长", maxText), want: foreign(strings.Repeat("长", (maxText+1)/3)), dropped: text},
 		{kind: form, body: `{"id":12345678901234567890,"note":"` + gbkFire + `"}`, want: signal.Signal{ID: "12345678901234567890", Note: "着火了"}},
 		{body: "\uFEFF" + `{"place":{"lon":116.5,"lat":39.3}}`, want: signal.Signal{Place: &alerts.Place{Point: &alerts.Point{Lon: 116.5, Lat: 39.3}}}},
 		{body: `{"place":"东门"}`, want: signal.Signal{Place: gate}},
@@ -131,10 +144,11 @@ func TestNoAlarmFailsOnItsBody(t *testing.T) {
 		{body: `{"place":7}`, dropped: position},
 		{body: `{"place":{"grid":"` + strings.Repeat("g", maxGrid+1) + `"}}`, dropped: position},
 		{body: `{"place":"` + strings.Repeat("东", alerts.MaxPlaceWords+1) + `"}`, want: signal.Signal{Place: &alerts.Place{Words: strings.Repeat("东", alerts.MaxPlaceWords)}}, dropped: text},
-		{body: `{"note":5,"id":"a"}`, want: signal.Signal{ID: "a"}, dropped: text},
+		{body: `{"note":5,"id":"a"}`, want: signal.Signal{ID: "a", Note: "note=5"}},
 		{body: `{"id":[],"note":"n"}`, want: signal.Signal{Note: "n"}, dropped: text},
-		{body: `{"id":"a",note:}`, want: signal.Signal{ID: "a"}, dropped: text},
-		{body: `{"id":"a","note":"着火了","log":"` + strings.Repeat("长", maxText) + `"}`, want: signal.Signal{ID: "a", Note: "着火了"}, dropped: text},
+		{body: `{"id":"a",note:着火了}`, want: signal.Signal{ID: "a", Note: "note:着火了}"}, dropped: text},
+		{body: `{"id":"a",token:t}`, want: signal.Signal{ID: "a"}, dropped: text},
+		{body: `{"id":"a","note":"着火了","log":"` + strings.Repeat("长", maxText) + `"}`, want: signal.Signal{ID: "a", Note: `着火了 "log":"` + strings.Repeat("长", maxField-7)}, dropped: text},
 	} {
 		var (
 			s      station
@@ -144,6 +158,9 @@ func TestNoAlarmFailsOnItsBody(t *testing.T) {
 		c.want.Alarm = signal.Once
 		if err := json.Unmarshal(w.Body.Bytes(), &answer); err != nil || w.Code != 202 || !cmp.Equal(answer.Dropped, c.dropped) {
 			t.Errorf("%.60q: %d %s", c.body, w.Code, w.Body)
+		}
+		if counted := len(s.dropped) == 1; counted != (c.dropped != nil) {
+			t.Errorf("%.60q: counted %q", c.body, s.dropped)
 		}
 		if diff := cmp.Diff([]signal.Signal{c.want}, s.taken); diff != "" {
 			t.Errorf("%.60q (-want +got): %s", c.body, diff)
@@ -195,20 +212,30 @@ func TestWhatMayBeACamerasHeartbeatRaisesNothing(t *testing.T) {
 		return io.MultiReader(strings.NewReader(s), iotest.ErrReader(io.ErrUnexpectedEOF))
 	}
 	for n, c := range []struct {
-		kind   string
-		body   io.Reader
-		status int
+		kind    string
+		body    io.Reader
+		status  int
+		counted string
 	}{
-		{form, strings.NewReader(heartbeat), 200},
-		{"text/xml", strings.NewReader(heartbeat[:40]), 200},
-		{"multipart/form-data", strings.NewReader("--b\r\n\r\n\xff\xd8\r\n--b--"), 200},
-		{"multipart/form-data; boundary=b", strings.NewReader("--b\r\nContent-Type: image/jpeg\r\n\r\nx\r\n--b--"), 200},
-		{`application/xml; charset="UTF-8"`, cut(""), 408},
-		{"application/json", cut(`{"ipAddress":`), 408},
+		{form, strings.NewReader(heartbeat), 200, ""},
+		{form, strings.NewReader(`{"eventType":"VMD","eventState":"active"}`), 200, "other_event"},
+		{"text/xml", strings.NewReader(heartbeat[:40]), 200, "unreadable"},
+		{"multipart/form-data", strings.NewReader("--b\r\n\r\n\xff\xd8\r\n--b--"), 200, "unreadable"},
+		{"multipart/form-data; boundary=b", strings.NewReader("--b\r\nContent-Type: image/jpeg\r\n\r\nx\r\n--b--"), 200, "unreadable"},
+		{`application/xml; charset="UTF-8"`, cut(""), 408, "too_slow"},
+		{"application/json", cut(`{"ipAddress":`), 408, "too_slow"},
 	} {
 		var s station
-		if w := s.send("POST", "/in/S", c.kind, c.body); w.Code != c.status || len(s.taken) > 0 && s.taken[0] != (signal.Signal{}) {
+		w := s.send("POST", "/in/S", c.kind, c.body)
+		want := signal.Signal{Usable: signal.On}
+		if c.counted == "unreadable" {
+			want.Usable = signal.Off
+		}
+		if w.Code != c.status || len(s.taken) > 0 && s.taken[0] != want {
 			t.Errorf("case %d: %d; took %+v", n, w.Code, s.taken)
+		}
+		if told := strings.Contains(w.Body.String(), `"dropped"`); told != (c.counted == "unreadable") || strings.Join(s.dropped, " ") != c.counted {
+			t.Errorf("case %d: counted %q, and answered %s", n, s.dropped, w.Body)
 		}
 	}
 }

@@ -25,6 +25,11 @@ describe('what is said of an input', () => {
     expect(troublesOf(answered({ current: false }, { waiting: true }))).toEqual([expect.stringMatching(/等待入档/)]);
   });
 
+  it('says what to do about a device that cannot work, once', () => {
+    expect(troublesOf(answered({ faults: ['broken', 'unlisted', 'no_alarm'] }))).toEqual([/更换/, /改正主题/, /核对主题/].map((words) => expect.stringMatching(words)));
+    expect(troublesOf(answered({ faults: ['no_category'] }, { problem: { zh: '请重新选择类别', en: 'Choose another category' } }))).toEqual(['请重新选择类别']);
+  });
+
   it('ends a test at its time, without another reading', () => {
     expect([now, now + 540_000].map((at) => modeWords(input(testing), at))).toEqual(['测试中，到 12:09:00', '已启用']);
   });

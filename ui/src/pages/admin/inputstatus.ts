@@ -32,10 +32,11 @@ export function heardWords({ state }: InputView, now: number): string {
 
 /** What is wrong with an input, the gravest first. */
 export function troublesOf(v: InputView): string[] {
+  const faults = (v.state?.faults ?? []).filter((f) => f !== 'no_category' || !v.problem); // the problem says the same, and more
   return [
     v.state?.alarm && say('inputs.alarm'),
     v.problem?.[chosen.language],
-    ...(v.state?.faults ?? []).map((f) => say(`inputs.fault.${f}`)),
+    ...faults.map((f) => say(`inputs.fault.${f}`)),
     v.waiting ? say('inputs.waiting') : v.state && !v.state.current && say('inputs.behind'),
   ].filter((t) => typeof t === 'string');
 }
