@@ -1257,6 +1257,10 @@ export interface Shown {
    * the cell it is moving to, until the move is complete
    */
   moved_to?: string;
+  /**
+   * the latest notes that a device, a telephone or a kiosk has added to its open alarm, the oldest first
+   */
+  news?: ShownWord[];
   note?: string;
   /**
    * by report: how to ring the reporters who agreed to be rung by whoever has it in hand
@@ -2028,6 +2032,34 @@ export interface ShownResponder {
   searches?: boolean;
   step: 'accepted' | 'en_route' | 'on_scene';
 }
+export interface ShownWord {
+  at: string;
+  /**
+   * the fields of this kind
+   */
+  body: {
+    [k: string]: unknown;
+  };
+  event: string;
+  kind: 'note' | 'clue' | 'feedback';
+  /**
+   * the report in which it was said, if that was merged into this one
+   */
+  merged?: string;
+  /**
+   * of people in office
+   */
+  name?: string;
+  /**
+   * the viewer's own
+   */
+  own?: boolean;
+  provisional?: boolean;
+  /**
+   * the role in which they work on it; absent for whoever raised the incident
+   */
+  role?: string;
+}
 export interface ShownProgress {
   /**
    * a mediator was asked to join, and none has yet
@@ -2213,34 +2245,6 @@ export interface ShownSector {
    * who search it now; unless the team is shown whole, the viewer only
    */
   searchers?: string[];
-}
-export interface ShownWord {
-  at: string;
-  /**
-   * the fields of this kind
-   */
-  body: {
-    [k: string]: unknown;
-  };
-  event: string;
-  kind: 'note' | 'clue' | 'feedback';
-  /**
-   * the report in which it was said, if that was merged into this one
-   */
-  merged?: string;
-  /**
-   * of people in office
-   */
-  name?: string;
-  /**
-   * the viewer's own
-   */
-  own?: boolean;
-  provisional?: boolean;
-  /**
-   * the role in which they work on it; absent for whoever raised the incident
-   */
-  role?: string;
 }
 export interface ShownTurn {
   /**
@@ -4534,6 +4538,10 @@ export interface IncidentDetail {
    * the cell it is moving to, until the move is complete
    */
   moved_to?: string;
+  /**
+   * the latest notes that a device, a telephone or a kiosk has added to its open alarm, the oldest first
+   */
+  news?: ShownWord[];
   note?: string;
   /**
    * by report: how to ring the reporters who agreed to be rung by whoever has it in hand
@@ -4838,7 +4846,9 @@ export interface InputState {
    * the station has the last change
    */
   current: boolean;
-  faults?: ('silent' | 'low_battery' | 'tampered' | 'stuck' | 'no_broker')[];
+  faults?: (
+    'silent' | 'low_battery' | 'tampered' | 'stuck' | 'no_broker' | 'broken' | 'unlisted' | 'no_alarm' | 'no_category'
+  )[];
   /**
    * its last signal; none: there was none
    */
