@@ -19,7 +19,8 @@ func (r *Rules) appendAlarms(out []Alarm, i *Incident, who *Listener, h Heard) [
 	if i.callsSupport(who.Roles) {
 		for k := range i.Support {
 			s := &i.Support[k]
-			if s.By != who.Person && !h.Support[s.Event] && !slices.ContainsFunc(s.Twins, func(e Hash) bool { return h.Support[e] }) {
+			heard := h.Support[s.Event] || slices.ContainsFunc(s.Twins, func(e Hash) bool { return h.Support[e] })
+			if s.By != who.Person && !heard && !i.Held[s.Event] {
 				out = append(out, Alarm{Incident: i, Support: s, Provisional: s.Provisional})
 			}
 		}
@@ -113,7 +114,7 @@ func (i *Incident) mutedFor(who *Listener) bool {
 // reaches reports whether a wave is meant for the listener, by role and place. Dispatchers hear every alarm in the
 // county. The uncertainty of the incident's place widens the ring.
 func (r *Rules) reaches(i *Incident, w *Wave, who *Listener) bool {
-	if w.Past || len(w.To) > 0 && !slices.Contains(w.To, who.Person) {
+	if w.Past || i.Held[w.Event] || len(w.To) > 0 && !slices.Contains(w.To, who.Person) {
 		return false
 	}
 	if len(w.Skills) > 0 && !hasAnySkill(who.Skills, w.Skills) {

@@ -123,6 +123,9 @@ func (r *Rules) SummonsFor(i *Incident, who Listener, now time.Time) (s Summons,
 		return s, false
 	}
 	a := i.unansweredAssignment(who.Person)
+	if a != nil && i.Held[a.Event] {
+		a = nil
+	}
 	if c := i.unansweredSupport(&who); c != nil && c.fresh(now) && (a == nil || !i.afterSupport(a.Event, a.At, c)) {
 		s = Summons{Event: c.Event, Support: true, Missed: c.Missed > 0}
 	} else if a != nil {
@@ -189,7 +192,7 @@ func (i *Incident) unansweredSupport(who *Listener) *Support {
 	if len(i.Support) == 0 || !hasAnyRole(who.Roles, policeRoles) {
 		return nil
 	}
-	calls := slices.DeleteFunc(slices.Clone(i.Support), func(s Support) bool { return s.Fine != nil })
+	calls := slices.DeleteFunc(slices.Clone(i.Support), func(s Support) bool { return s.Fine != nil || i.Held[s.Event] })
 	if len(calls) == 0 {
 		return nil
 	}

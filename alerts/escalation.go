@@ -92,9 +92,11 @@ type Escalation struct {
 	Provisional bool
 }
 
-// Short reports whether the open alarm has fewer responders than wanted and no dispatcher has acknowledged it.
+// Short reports whether the open alarm has fewer responders than wanted and no dispatcher has acknowledged it. One that is
+// held asks for nobody.
 func (i *Incident) Short() bool {
-	return i.AlarmOpen() && i.Migrated == nil && i.Acked == nil && i.Coming() < i.Raised.Wanted
+	asks := i.AlarmOpen() && i.Migrated == nil && !i.AlarmHeld()
+	return asks && i.Acked == nil && i.Coming() < i.Raised.Wanted
 }
 
 // LatestRingWave returns the number of the latest wave that called a ring around the incident's place, or 0. Calls by

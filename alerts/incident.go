@@ -113,6 +113,8 @@ type Incident struct {
 	// KnownRecorded says that everything shown is known to be in the record of a cell that this station does not
 	// follow. For display only.
 	KnownRecorded bool `json:"-"`
+	// Held is true of the events that call nobody until a dispatcher lets them go on; see WithHold. Never set in a fold.
+	Held map[Hash]bool `json:"-"`
 }
 
 // Line is one line of an incident's history.

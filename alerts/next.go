@@ -43,6 +43,9 @@ func (r *Rules) Next(who Subject, i *Incident) ShownNext {
 			}
 			continue
 		}
+		if k == KindConfirmed && !i.Unconfirmed() && (i.Hold() == nil || !who.Dispatches()) {
+			continue
+		}
 		if k == KindDescribed && !r.CategoryOf(i).Describes() {
 			continue
 		}
@@ -91,8 +94,6 @@ func (i *Incident) makesSense(k Kind) bool {
 		return i.Status != StatusArchived
 	case KindTransferred:
 		return len(i.MergedIncidents) == 0 && row.when.holds(i)
-	case KindConfirmed:
-		return i.Unconfirmed() && row.when.holds(i)
 	}
 	return row.when.holds(i)
 }

@@ -60,7 +60,8 @@ func (i *Incident) ReleasedAsSurplus(who PersonID) (Answer, bool) {
 func (i *Incident) CalledByName(who PersonID) int {
 	a, answered := i.Answers[who]
 	for _, w := range slices.Backward(i.Waves) {
-		if !w.Past && slices.Contains(w.To, who) && (!answered || a.releasedByRule() && i.calledSince(&w, who)) {
+		calls := !w.Past && !i.Held[w.Event] && slices.Contains(w.To, who)
+		if calls && (!answered || a.releasedByRule() && i.calledSince(&w, who)) {
 			return w.Number
 		}
 	}

@@ -47,6 +47,8 @@ type Shown struct {
 	LastSeen    *ShownLastSeen `json:"last_seen,omitempty" doc:"where and when the person looked for was last seen before the report; only beside chase"`
 	Team        *ShownTeam     `json:"team,omitempty" doc:"how the alarm is led; for those who have accepted it or have full access, while it is open"`
 
+	Held *Hold `json:"held,omitempty" doc:"what was open in the backup from which the county was restored, and calls nobody until a dispatcher adds confirmed"`
+
 	CheckIns []ShownCheckIn `json:"check_ins,omitempty" doc:"while it is open: everybody's with full access, otherwise the viewer's own"`
 
 	Responders    []ShownResponder `json:"responders,omitempty" doc:"the people counted by coming"`
@@ -291,6 +293,11 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 			s.Mine.Wish, s.Mine.Appointment = nil, nil
 		}
 		r.addWords(&s, who, who.Person, i)
+	}
+	if Full(class) {
+		s.Held = i.Hold()
+	} else {
+		s.Held = i.shownHold(s.Mine)
 	}
 	return s, true
 }

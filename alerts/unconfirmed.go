@@ -62,7 +62,7 @@ func (r *Rules) ringsBack(who Subject, i *Incident) bool {
 		who.Has(GridLeader) && (who.Home == i.Home() || who.Owns(i.Raised.Place)) && r.wakes(i, who.Roles) && !r.Confidential(i)
 }
 
-// Confirmed (属实) says that an unconfirmed report is true.
+// Confirmed (属实) says that an unconfirmed report is true. From a dispatcher it also lets go on what a restore has held.
 type Confirmed struct{}
 
 // Kind names the body's kind.

@@ -293,12 +293,16 @@ func (c *Peer) cleanUpAlarm(k remoteIncident, now time.Time) {
 }
 
 // isMilestone reports whether e began, ended, transferred or corrected the incident. Without a correction it would no longer be sealed.
+// Of a merged incident it also keeps what says whether a restore holds it: the other incident's hold depends on that.
 func isMilestone(i *alerts.Incident, e alerts.Event) bool {
 	if i == nil {
 		return false
 	}
 	if c, ok := e.Body.(*alerts.Migrated); ok {
 		e = c.Event
+	}
+	if i.MergedInto != "" && slices.Contains([]alerts.Kind{alerts.KindCheckedIn, alerts.KindConfirmed, alerts.KindWave}, e.Kind) {
+		return true
 	}
 	return e.ID == i.First || i.Ended != nil && e.ID == i.Ended.Event || e.Kind == alerts.KindTransferred || e.Kind == alerts.KindCorrected
 }

@@ -288,8 +288,14 @@ func TestAStationWhoseDiskIsGoneIsReplaced(t *testing.T) {
 // replace stops a village's station, and starts its successor on the same machine with an empty disk.
 func (m *mesh) replace(old, machine string) alerts.StationID {
 	m.t.Helper()
-	who, a := m.nodes[old].identity.Who, m.authority()
+	who := m.nodes[old].identity.Who
 	m.stop(old)
+	return m.replaceStopped(who, machine)
+}
+
+func (m *mesh) replaceStopped(who trust.Who, machine string) alerts.StationID {
+	m.t.Helper()
+	old, a := string(who.Station), m.authority()
 	next, err := SuccessorID(m.configs[post].Dir, who.Station)
 	if err != nil {
 		m.t.Fatal(err)

@@ -138,6 +138,8 @@ type (
 	Restore = backup.Restore
 	// Restored describes the backup that was restored.
 	Restored = backup.Restored
+	// HeldIncident was open in a backup or snapshot, and waits for a dispatcher.
+	HeldIncident = backup.Held
 )
 
 // SetUpBackups prepares a backup folder, and writes the settings into the config of the station in dir.

@@ -43,7 +43,8 @@ func RestoreSnapshot(from io.Reader, dir string, erased ...web.ErasureView) (Sna
 // RestoreBackup restores a station from its backups, under its old id; see Restore. The caller must keep other processes
 // out of the directory.
 func RestoreBackup(ctx context.Context, r Restore) (Restored, error) {
-	return r.Run(ctx, func(from io.Reader, dir string, orders []alerts.Event) (map[alerts.Hash]bool, error) {
+	var held []HeldIncident
+	out, err := r.Run(ctx, func(from io.Reader, dir string, orders []alerts.Event) (map[alerts.Hash]bool, error) {
 		if dir == "" {
 			return nil, checkSnapshot(from)
 		}
@@ -51,8 +52,11 @@ func RestoreBackup(ctx context.Context, r Restore) (Restored, error) {
 		_, err := os.Stat(filepath.Join(dir, people.RestoredFile))
 		s.hasRegisters = err == nil
 		_, err = s.restore(from, dir)
+		held = s.report.Held
 		return s.orders.Photos(), err
 	})
+	out.Held = held
+	return out, err
 }
 
 func (r *restorer) restore(from io.Reader, dir string) (SnapshotReport, error) {
@@ -76,6 +80,9 @@ func (r *restorer) restore(from io.Reader, dir string) (SnapshotReport, error) {
 	r.id, r.root, r.dir = id, root, tmp
 	if err = cluster.ReadSnapshot(from, r); err == nil && r.orders != nil {
 		err = r.repeatOrders(dir)
+	}
+	if err == nil && !r.follows {
+		err = r.holdOpen()
 	}
 	err = errors.Join(err, r.close(err == nil))
 	if err == nil {

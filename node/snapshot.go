@@ -150,6 +150,7 @@ type SnapshotReport struct {
 	Erasures    int `json:"erasures"`    // orders to erase that the record has
 
 	Later []api.ErasureView `json:"later,omitempty"` // those that were given after it was made, of the list that came with it
+	Held  []HeldIncident    `json:"held,omitempty"`  // after a restore: what waits for a dispatcher
 }
 
 // SnapshotCellReport describes one cell in a snapshot.

@@ -132,7 +132,10 @@ type restoreBackupCmd struct {
 func (restoreBackupCmd) Help() string {
 	return `The station is restored with its old id, keys and config, and the county's authority. Give the machine the old address, and
 never start the old machine again. After it starts, the station fetches what the others recorded since the backup, and only
-then votes again. Erasures, ended access, admissions and expulsions since the backup all remain in effect.`
+then votes again. Erasures, ended access, admissions and expulsions since the backup all remain in effect.
+
+With --yes-the-others-are-gone, alarms, calls for support and check-in timers that were open in the backup call nobody until
+a dispatcher lets them go on. The command lists them.`
 }
 
 func (c restoreBackupCmd) Run(ctx context.Context, to console) error {
@@ -150,9 +153,36 @@ func (c restoreBackupCmd) Run(ctx context.Context, to console) error {
 			fmt.Fprintln(to.out, say("备份完好，可以恢复。没有写入任何东西。", "The backup is whole and can be restored. Nothing was written."))
 			return
 		}
+		printHeld(to, r.Held)
 		fmt.Fprintln(to.out, say("已恢复。请让本机使用原来的地址，把密钥带离本机，然后启动：\n    systemctl restart hive    或    hive serve --config %s",
 			"Restored. Give this machine the old address, take the key off it, and start the station:\n    systemctl restart hive    or    hive serve --config %s", filepath.Join(c.Dir, node.ConfigFile)))
 	})
+}
+
+// printHeld lists the incidents that wait for a dispatcher after a restore.
+func printHeld(to console, held []node.HeldIncident) {
+	if len(held) == 0 {
+		return
+	}
+	fmt.Fprintln(to.out, say("\n备份里有 %d 个事件的告警、支援请求或报平安计时还没有结束。它们已暂停，不会呼叫任何人。\n请把下表告诉调度员：在调度台逐个核实，再点“继续呼叫”或结束事件。",
+		"\nIncidents with an alarm, a call for support or a check-in timer that was open in the backup: %d. They are held, and call nobody.\nTell a dispatcher, who checks each at the desk, and then lets it go on or ends it.", len(held)))
+	rows := [][]string{headings("编号,发起时间,类别,暂停的内容", "NUMBER,RAISED,CATEGORY,HELD")}
+	for _, h := range held {
+		var what []string
+		if h.Alarm {
+			what = append(what, say("告警", "alarm"))
+		}
+		if h.Support {
+			what = append(what, say("支援请求", "call for support"))
+		}
+		if h.Timers > 0 {
+			what = append(what, say("报平安计时 %d 个", "timers: %d", h.Timers))
+		}
+		category := or(inLanguage(alerts.Text{Zh: h.Name, En: h.Category}), say("警情", "police matter"))
+		rows = append(rows, []string{displayNumber(h.Incident), inChina(h.RaisedAt), incidentView{Drill: h.Drill}.drillMark() + category, listed(what)})
+	}
+	table(to.out, rows)
+	fmt.Fprintln(to.out)
 }
 
 // printReleaseKey says what to do if file lacks the old machine's release key. The command has the key itself in it, so what

@@ -75,6 +75,20 @@ func TestBackupAndRestoreCommands(t *testing.T) {
 	}
 }
 
+func TestARestoreListsWhatItHolds(t *testing.T) {
+	var out buffer
+	at := time.Date(2026, 3, 1, 18, 30, 0, 0, time.UTC)
+	printHeld(console{&out, &out}, []node.HeldIncident{
+		{Incident: "00000001-0000-4000-8000-000000000000", RaisedAt: at, Category: "fire", Alarm: true, Timers: 2},
+		{Incident: "00000002-0000-4000-8000-000000000000", RaisedAt: at, Support: true},
+	})
+	for _, want := range []string{`0000 0001 +2026-03-02 02:30:00 +fire +alarm, timers: 2`, `0000 0002 .* police matter +call for support`} {
+		if !regexp.MustCompile(want).MatchString(out.String()) {
+			t.Errorf("no line matches %q:\n%s", want, out.String())
+		}
+	}
+}
+
 func TestAnExportWarnsOfAWeakPassphrase(t *testing.T) {
 	for passphrase, weak := range map[string]bool{"pass": true, "passpasspasspasspass": true, "seven horses by the well": false} {
 		if isWeak(passphrase) != weak {

@@ -218,6 +218,7 @@ func (c restoreRecordCmd) Run(to console) error {
 	if report.Attachments > 0 && c.Erased == "" {
 		fmt.Fprintf(to.out, "\nOrders to erase that were given after %s are not in this file: repeat them with hive erase.\n", report.At.Format("2006-01-02 15:04:05"))
 	}
+	printHeld(to, report.Held)
 	fmt.Fprintf(to.out, "\nrestored; run it:     %s\n", startCommand(c.Dir))
 	return nil
 }

@@ -42,6 +42,7 @@ type Restored struct {
 	Photos   int              `json:"photos"`   // and voice messages
 	Erasures int              `json:"erasures"` // orders later than the backup
 	Missing  Missing          `json:"missing"`
+	Held     []Held           `json:"held,omitempty"` // only with Restore.OthersGone
 
 	// ReleaseKey is the old machine's public release key, if it had one. The station's user wrote it into the backup, and
 	// whoever chooses that key runs programs as root: it is for root to compare, and is installed by nothing here.

@@ -150,6 +150,9 @@ func (k *Keeper) recallLocked(in alerts.InputSet, d *device) {
 	}
 	var latest *alerts.Incident
 	for _, open := range k.cfg.View.Open() {
+		if open.AlarmHeld() {
+			continue // it calls nobody, so it cannot stand for a new signal
+		}
 		for _, i := range append([]*alerts.Incident{open}, open.MergedIncidents...) {
 			if i.RaisedBy == in.ID.Person() && i.Raised.Source == alerts.FromInput && (latest == nil || i.RaisedAt.After(latest.RaisedAt)) {
 				latest = i

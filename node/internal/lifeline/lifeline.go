@@ -247,7 +247,8 @@ func (l *Line) openLocked(who caller) *alerts.Incident {
 	for _, i := range l.bell.View.Open() {
 		left := helpAgainAfter - l.bell.Now().Sub(i.RaisedAt).Abs()
 		hers := who.forHelp && i.RaisedBy.RangForHelp() && i.Caller != nil && i.Caller.Number == who.number
-		if hers && i.AlarmOpen() && left > 0 {
+		calls := i.AlarmOpen() && !i.AlarmHeld()
+		if hers && calls && left > 0 {
 			l.earlier[who] = call{incident: i.ID, until: time.Now().Add(left)}
 			return i
 		}

@@ -90,20 +90,23 @@ func (a *alarm) age(s alerts.Summons, now time.Time) time.Duration {
 // noteSummonses notes new summonses, and reports whether any is young enough to ring: for whoever is nearby, or for people
 // who were assigned.
 func (n *Notifier) noteSummonses(a *alarm, now time.Time) (nearby, assignments bool) {
-	young := func(s alerts.Summons, at time.Time) bool {
+	young := func(s alerts.Summons, event alerts.Hash, at time.Time) bool {
+		if a.Held[event] {
+			return false // its age counts from when a dispatcher lets it go on
+		}
 		if _, seen := a.seen[a.seenKey(s)]; !seen {
 			a.seen[a.seenKey(s)] = n.seenSince(at, now)
 		}
 		return a.age(s, now) < notifyWithin
 	}
 	for _, w := range a.Waves {
-		nearby = young(alerts.Summons{Wave: w.Number}, w.At) && urgent(a.Incident) || nearby
+		nearby = young(alerts.Summons{Wave: w.Number}, w.Event, w.At) && urgent(a.Incident) || nearby
 	}
 	for _, s := range a.Support {
-		nearby = young(alerts.Summons{Event: s.Event}, s.At) || nearby
+		nearby = young(alerts.Summons{Event: s.Event}, s.Event, s.At) || nearby
 	}
 	for _, s := range a.Assigned {
-		assignments = young(alerts.Summons{Event: s.Event}, s.At) || assignments
+		assignments = young(alerts.Summons{Event: s.Event}, s.Event, s.At) || assignments
 	}
 	return nearby, assignments
 }

@@ -22,7 +22,7 @@ func isPlace(id alerts.PersonID) bool {
 
 // tellPlacesLocked tells this station's groups, its loudspeaker and the duty number of an open alarm.
 func (n *Notifier) tellPlacesLocked(a *alarm, now time.Time) {
-	if !a.AlarmOpen() {
+	if !a.AlarmOpen() || a.AlarmHeld() {
 		return
 	}
 	n.tellDutyNumberLocked(a, now)

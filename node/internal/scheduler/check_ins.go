@@ -31,7 +31,7 @@ func (s *Scheduler) watchCheckIns() {
 	for _, i := range s.view.Open() {
 		for _, c := range i.Timers() {
 			what := subject{c.Incident, checkInPart{c.Person, c.Number}}
-			if s.stopIfLapsed(i, c, what, now) || s.checkInAge(i, c, what, now) < c.Length {
+			if s.stopIfLapsed(i, c, what, now) || s.checkInAge(i, c, what, now) < c.Length || i.Held[c.Event] { // a held timer ages too
 				continue
 			}
 			if s.timers.age(checkInDue, what, now) >= s.checkInDelay(i, c) {

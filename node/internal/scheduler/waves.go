@@ -18,7 +18,7 @@ func (s *Scheduler) decideWaves() {
 		s.timers.stopAll(in, ringSeen, waveDue)
 	}
 	for _, i := range awake {
-		if !i.AlarmOpen() {
+		if !i.AlarmOpen() || i.AlarmHeld() {
 			s.timers.stopAll(i.ID, ringSeen, waveDue)
 			s.waveNaps.take(i, now.Add(longestNap))
 			continue

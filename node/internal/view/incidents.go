@@ -60,7 +60,7 @@ func (v *View) assemble(cells []alerts.CellID, in alerts.IncidentID) *alerts.Inc
 	}
 	i := v.markedRecorded(h.current())
 	if i != nil {
-		i = i.WithMerged(v.allMergedInto(in))
+		i = i.WithMerged(v.allMergedInto(in)).WithHold()
 	}
 	return v.filled(i)
 }

@@ -206,6 +206,7 @@ export function lineWords(line: Line, personName: (id: string) => string, cellNa
     case 'support_requested':
       return say(line.missed_check_in ? 'checkin.line.missed' : 'kind.support_requested');
     case 'checked_in':
+      if (body['person'] === 'station:restored') return say('held.line');
       if (body['person']) return say('checkin.line.stopped', { person: personName(text(body['person'])) });
       return body['minutes'] ? say('checkin.line.set', { n: Math.ceil(Number(body['minutes'])) }) : say('checkin.line.ended');
     case 'published':

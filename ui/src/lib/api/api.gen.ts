@@ -1159,6 +1159,7 @@ export interface Shown {
    * people who handled it and may not check it or follow up
    */
   handlers?: string[];
+  held?: Hold;
   id: string;
   /**
    * its own village settles it first; it goes to the township by itself if nobody there takes it
@@ -1892,6 +1893,21 @@ export interface ShownForPost {
    */
   category: string;
   question: string;
+}
+export interface Hold {
+  alarm?: boolean;
+  /**
+   * unanswered assignments, which do not sound; without full access only the viewer's
+   */
+  orders?: string[];
+  /**
+   * calls for support; with full access
+   */
+  support?: number;
+  /**
+   * check-in timers; with full access
+   */
+  timers?: number;
 }
 export interface ShownJudgement {
   at: string;
@@ -4434,6 +4450,7 @@ export interface IncidentDetail {
    * people who handled it and may not check it or follow up
    */
   handlers?: string[];
+  held?: Hold;
   id: string;
   /**
    * its own village settles it first; it goes to the township by itself if nobody there takes it

@@ -1,7 +1,7 @@
 import { toneKey, type Ringing } from '../duty/alarms.svelte';
 import { isClosed } from '../incident/closed';
 import type { Desk } from './desk.svelte';
-import { isRoutine, participationOf } from '../incident/participation';
+import { isHeldOrder, isRoutine, participationOf } from '../incident/participation';
 import type { Sound, Tone } from '../sound/sound.svelte';
 import { busyWith, isDeferred, isSmallOrder } from './deferral';
 
@@ -26,7 +26,8 @@ function collectTones(desk: Desk, due: Map<string, Tone>): void {
   for (const i of desk.county.incidents.values()) {
     const part = participationOf(i, me);
     const rings = desk.page === 'patrol' && !isRoutine(i, me); // as an alarm, above
-    if (part.order && !rings && !isClosed(i)) due.set(`assigned/${i.id}`, 'assigned');
+    const waits = part.order && !isClosed(i) && !isHeldOrder(i, me);
+    if (waits && !rings) due.set(`assigned/${i.id}`, 'assigned');
   }
 }
 

@@ -1,7 +1,7 @@
 import type { AlarmFrame, Heard, ServerFrame, Shown } from '../api/api';
 import { isClosed } from '../incident/closed';
 import { realFirst } from '../incident/drills';
-import { isCommitted, isOver, isRoutine, participationOf, type Participation } from '../incident/participation';
+import { isCommitted, isHeldOrder, isOver, isRoutine, participationOf, type Participation } from '../incident/participation';
 import { device, readJSON, writeJSON } from '../browser/storage';
 
 /** One alarm on this device, from its tone until it is answered or ends. */
@@ -231,7 +231,7 @@ export class Alarms {
       const kind = shown.alarm.ended_by_kind ?? (isClosed(shown) ? shown.status : 'stood_down');
       this.#end(shown.id, kind, shown.provisional ?? false, shown.merged_into ?? shown.mine?.merged_into);
     }
-    if (this.ringsOrders && !isRoutine(shown, this.person())) this.#applyOrder(shown, part);
+    if (this.ringsOrders && !isRoutine(shown, this.person()) && !isHeldOrder(shown, this.person())) this.#applyOrder(shown, part);
     this.#refresh(shown);
     if (isCommitted(part) && part.step) this.#committed.add(shown.id);
     else if (!isClosed(shown)) this.#committed.delete(shown.id);

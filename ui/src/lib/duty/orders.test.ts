@@ -43,6 +43,11 @@ it('takes a scheduled round for no order', () => {
   expect(orders(phone(state({ assigned: [{ person: 'li', by: '', at: '', order: 'o1' }] })))).toEqual([]);
 });
 
+it('rings an order from before a restore only when the desk lets it go on', () => {
+  expect(orders(phone(sent('o1', { held: { orders: ['o1'] } })))).toEqual([]);
+  expect(orders(phone(sent('o1')))).toEqual(['o1']);
+});
+
 it('stops an order that is taken back, and says so', () => {
   const a = phone(sent('o1'), state({}));
   expect([orders(a), a.ended.map((e) => e.kind)]).toEqual([[], ['gone']]);

@@ -29,6 +29,9 @@ export function isRoutine(i: Shown, person: string | undefined): boolean {
   return i.mine?.routine ?? (own.length > 0 && own.every((a) => !a.by));
 }
 
+/** Whether the person's unanswered assignment is from before a restore, and waits for a dispatcher. */
+export const isHeldOrder = (i: Shown, person: string | undefined): boolean => Boolean(i.held?.orders?.includes(participationOf(i, person).order ?? ''));
+
 /** What was referred to the person's department and is not past; the one that still waits for its answer first. */
 export function referredToMe(i: Shown): Referral | undefined {
   const own = (i.departments ?? []).filter((d) => d.mine && !d.past);

@@ -32,6 +32,7 @@
   import CancelAsked from './CancelAsked.svelte';
   import Course from './Course.svelte';
   import Facts from './Facts.svelte';
+  import Held from './Held.svelte';
   import InVillage from './InVillage.svelte';
   import Links from './Links.svelte';
   import Pending from './Pending.svelte';
@@ -119,7 +120,8 @@
 </header>
 <SupportCalls {desk} incident={i} send={may(i, 'assigned') ? () => act('assign') : undefined} />
 {#if i.silent}<p class="notice" role="note">{say('dispatch.silent')}</p>{/if}
-<Unconfirmed {desk} incident={i} />
+<Held {desk} incident={i} {open} />
+<Unconfirmed {desk} incident={i} marked={!i.held} />
 {#if i.reopen_asked}{#key i.reopen_asked.event}<ReopenAsked {desk} incident={i} request={i.reopen_asked} {open} />{/key}{/if}
 <RedButtonLink {desk} incident={i} {show} />
 <InVillage {desk} incident={i} {stuck} />

@@ -75,7 +75,8 @@
   {/if}
   <span class="small">
     <span class="number quiet figures">#{shortNumber(i.id)}</span>
-    {#if unanswered}<strong class="strong">{say(wasLeft(i) ? 'dispatch.left' : 'dispatch.unanswered')}</strong>
+    {#if i.held}<strong class="strong">{say('held.tag')}</strong>
+    {:else if unanswered}<strong class="strong">{say(wasLeft(i) ? 'dispatch.left' : 'dispatch.unanswered')}</strong>
     {:else if stuck}<strong class="strong">{say(`desk.stuck.${stuck}`)}</strong>
     {:else if why}<strong class="strong">{say('work.came_up', { why: levelReason(why) })}</strong>
     {:else if byRules}<span>{say('kind.referred.rules', { department: roleName(byRules.department) })}</span>

@@ -28,6 +28,11 @@ const incident = (id: string, over: Partial<Shown> = {}): Shown => ({
 });
 
 describe('queue', () => {
+  it('puts what a restore holds below live alarms and above other work', () => {
+    const rows = [incident('work', { grade: 1, alarm: { open: false } }), incident('held', { held: { alarm: true } }), incident('live', { grade: 3, coming: 1 })];
+    expect(rows.sort(inOrder).map((i) => i.id)).toEqual(['live', 'held', 'work']);
+  });
+
   it('sorts alarms first, the unanswered on top, then by grade and age, with closed incidents last', () => {
     const rows = [
       incident('closed', { status: 'resolved', grade: 1 }),

@@ -12,15 +12,15 @@ export function listed(i: Shown, list: Listed): boolean {
   return list === 'open' ? !isClosed(i) : i.waiting === list;
 }
 
-/** Whether the alarm is open and nobody is coming yet. */
+/** Whether the alarm is open and nobody is coming yet. One that a restore holds has asked nobody. */
 export function isUnanswered(i: Shown): boolean {
-  return !isClosed(i) && !!i.alarm?.open && !i.coming;
+  return hasAlarm(i) && !i.coming;
 }
 
 /** Whether somebody did answer the alarm, and has finished or was released since. */
 export const wasLeft = (i: Shown): boolean => Boolean(i.answers?.some((a) => a.step === 'released'));
 
-const hasAlarm = (i: Shown): boolean => !isClosed(i) && !!i.alarm?.open;
+const hasAlarm = (i: Shown): boolean => !isClosed(i) && !!i.alarm?.open && !i.held?.alarm;
 
 /** Who has just called for support, while nobody is coming to help and the alarm has not been ended since. */
 export function unsupported(i: Shown): string | undefined {
@@ -35,8 +35,8 @@ export const isComplainedOf = (i: Shown): boolean => Boolean(i.ratings?.some((v)
 const isRealCall = (i: Shown): boolean => !i.drill && (hasAlarm(i) || !!unsupported(i));
 
 /**
- * Calls for support that nobody answers first. Then alarms, the unanswered ones on top; then by grade, what is left to the
- * police post, and age; closed incidents last. No drill stands above a real call or alarm.
+ * Calls for support that nobody answers first. Then alarms, the unanswered ones on top; then what a restore holds; then by grade, what is
+ * left to the police post, and age; closed incidents last. No drill stands above a real call or alarm.
  */
 export function inOrder(a: Shown, b: Shown): number {
   return (
@@ -45,6 +45,7 @@ export function inOrder(a: Shown, b: Shown): number {
     Number(!!unsupported(b)) - Number(!!unsupported(a)) ||
     Number(hasAlarm(b)) - Number(hasAlarm(a)) ||
     Number(isUnanswered(b)) - Number(isUnanswered(a)) ||
+    Number(!!b.held) - Number(!!a.held) ||
     a.grade - b.grade ||
     Number(!!b.for_post?.length) - Number(!!a.for_post?.length) ||
     a.raised_at.localeCompare(b.raised_at) ||

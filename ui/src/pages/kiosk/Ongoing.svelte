@@ -38,7 +38,7 @@
     [...desk.county.incidents.values()].filter(
       (i) =>
         i.alarm?.open &&
-        ((rung.has(i.id) && !i.mine?.raised) || (!i.unconfirmed && desk.county.category(i.category)?.wakes.includes('kiosk'))) &&
+        ((rung.has(i.id) && !i.mine?.raised) || (!i.unconfirmed && !i.held && desk.county.category(i.category)?.wakes.includes('kiosk'))) &&
         !(front.at === 'alarm' && front.incident === i.id) &&
         !visit.calls.some((c) => c.incident === i.id),
     ).sort((a, b) => realFirst(a, b) || a.grade - b.grade),

@@ -37,6 +37,7 @@
     <strong>{categoryWords(desk.county.category(i.category), i.category)}</strong>
     {#if i.drill}<DrillMark />{/if}
     <DeviceMark of={i} category={desk.county.category(i.category)} />
+    {#if i.held?.alarm}<span class="tag strong">{say('held.tag')}</span>{/if}
     {#if i.unconfirmed && !small}<span class="tag strong">{say('unconfirmed')}</span>{/if}
     {#if part.assigned}<span class="tag strong">{say('dispatch.assigned')}</span>{/if}
     {#if asked}<span class="tag strong">{say(i.mine?.street ? 'streets.yours' : 'village.yours')}</span>{/if}
