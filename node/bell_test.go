@@ -220,6 +220,11 @@ func TestWithEveryPageClosedAnAlarmIsAnsweredByPushTextAndKey(t *testing.T) {
 			p.t.Errorf("pushed %+v, and by the other post %+v", m, again)
 		}
 		a.press(m.Actions[1].URL, strings.Replace(m.Actions[1].Body, "vol-lin", "vol-gao", 1), http.StatusForbidden)
+		p.adds("disp-li", in, &alerts.Announced{Words: "别拦"})
+		if order := a.shows("有新的指令"); spare.shows("有新的指令").ID != order.ID {
+			p.t.Error("two posts push one order under two ids")
+		}
+		time.Sleep(15 * time.Second)
 		p.standDown(post, in)
 		p.endsThreeWays(post, a)
 		a.press(m.Actions[1].URL, m.Actions[1].Body, http.StatusGone)
@@ -235,7 +240,7 @@ func TestWithEveryPageClosedAnAlarmIsAnsweredByPushTextAndKey(t *testing.T) {
 		time.Sleep(time.Second)
 		p.kioskRaises("missing")
 		time.Sleep(10 * time.Second)
-		if a.press(m.Actions[0].URL, m.Actions[0].Body, http.StatusForbidden); len(a.got) != 3 || p.nodes[post].pusher.Listening("vol-lin") { // alarm, receipt, end
+		if a.press(m.Actions[0].URL, m.Actions[0].Body, http.StatusForbidden); len(a.got) != 4 || p.nodes[post].pusher.Listening("vol-lin") { // alarm, receipt, order, end
 			p.t.Errorf("a lost phone was pushed %+v", a.got)
 		}
 	})

@@ -78,6 +78,7 @@ test('a phone sets up the bell while it enrols', async () => {
   await look(xu, 'link');
   await press(xu, '下一步');
   await xu.getByText('省电策略').waitFor();
+  for (const setting of ['悬浮通知、锁屏通知', '不要改用 WebSocket', '断线时提醒我']) await xu.getByText(setting).waitFor();
   await look(xu, 'settings');
   await press(xu, '改好了');
   await press(xu, '现在试响');
@@ -95,6 +96,13 @@ test("the app subscribes, and gets the test ring that she asks for on the phone'
   await xu.getByText('站点看到 ntfy 已连上').waitFor();
   await press(xu, '现在试响');
   assert.equal((await until(() => messages[0])).priority, 5);
+  const heard = (message, name) => xu.getByRole('group', { name: message }).getByRole('radio', { name, exact: true }).check();
+  await heard(/^第一条/, '是');
+  await heard(/^第二条/, '不是');
+  await xu.getByText(/会错过指令.*悬浮通知/).waitFor();
+  await look(xu, 'heard');
+  await heard(/^第二条/, '是');
+  await xu.getByText('两条都听到了').waitFor();
   await press(xu, '半小时后再响一次');
   await xu.getByText(/\d\d:\d\d 会响/).waitFor();
   await press(xu, '完成');

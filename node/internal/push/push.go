@@ -72,7 +72,8 @@ type subscriber struct {
 // incident has what each address was sent of it.
 type incident struct {
 	sent    map[ntfy.Key]*sent
-	endedAt time.Time // when it was first seen to summon nobody any more; zero: it does
+	orders  map[ntfy.Key][]string // ids of the latest messages about orders
+	endedAt time.Time             // when it was first seen to summon nobody any more; zero: it does
 }
 
 // New returns a pusher that serves nobody before Start.
@@ -198,14 +199,18 @@ func (p *Pusher) push(in alerts.IncidentID) {
 		return
 	}
 	one := p.track(i)
-	if one == nil {
+	if one == nil || len(p.subscribers) == 0 {
 		return
 	}
+	orders := p.ordersOf(i)
 	for _, s := range p.subscribers {
 		if !p.server.Listens(s.key) {
 			continue // it has gone since the last refresh, and the desk must not be told that it was sent anything
 		}
 		if m, is := p.messageLocked(i, one, s, false); is {
+			p.server.Deliver(s.key, m)
+		}
+		for _, m := range p.orderMessagesLocked(i, one, s, orders, false) {
 			p.server.Deliver(s.key, m)
 		}
 	}
@@ -281,10 +286,13 @@ func (p source) Messages(k ntfy.Key) (out []ntfy.Message) {
 			if m, is := p.messageLocked(i, one, s, true); is {
 				out = append(out, m)
 			}
+			if i.Answers[s.who.Person].Coming() {
+				out = append(out, p.orderMessagesLocked(i, one, s, p.ordersOf(i), true)...)
+			}
 		}
 	}
-	if t := p.tests[s.who.Person]; t != nil && t.rung {
-		out = append(out, t.message(s.who.Person))
+	if t := p.tests[s.who.Person]; t != nil {
+		out = append(out, t.sent...)
 	}
 	return out
 }

@@ -12,6 +12,8 @@ const (
 	testTopic = "test-ring"
 	// testKeptFor is how long a test ring waits for an app that is just connecting. One that comes later has failed the test.
 	testKeptFor = 30 * time.Second
+	// quietTestAfter is how long after the ringing message the quieter one follows: time to stop the sound and lock the phone.
+	quietTestAfter = 10 * time.Second
 	// maxTestDelay is the longest wait that another station may ask for.
 	maxTestDelay = time.Hour
 )
@@ -20,8 +22,7 @@ const (
 type testRing struct {
 	due  time.Time // by this machine's clock
 	id   int64     // the same at all stations
-	rung bool
-	at   time.Time // by the county's clock
+	sent []ntfy.Message
 }
 
 type testForm struct {
@@ -30,8 +31,22 @@ type testForm struct {
 	ID     int64         `cbor:"3,keyasint"`
 }
 
-func (t *testRing) message(who alerts.PersonID) ntfy.Message {
-	return ntfy.Message{ID: messageID(who, "test", t.id), Time: t.at, Title: "【试响】蜂巢锁屏响铃", Text: "这不是警情。划掉这条通知，铃声就会停。", Priority: ringsOn}
+// next returns the message that is due, if any. The app plays the highest priority itself, so the first one rings even on a phone
+// that mutes the app's notifications. Only the second proves that orders, corrections and ends are heard.
+func (t *testRing) next(who alerts.PersonID) (ntfy.Message, bool) {
+	switch since := time.Since(t.due); {
+	case len(t.sent) == 0 && since >= 0:
+		return ntfy.Message{
+			ID: messageID(who, "test", t.id), Title: "【试响】蜂巢锁屏响铃", Priority: ringsOn,
+			Text: "这不是警情。划掉这条通知，铃声就会停。然后请锁屏，十几秒后还有第二条。",
+		}, true
+	case len(t.sent) == 1 && since >= quietTestAfter:
+		return ntfy.Message{
+			ID: messageID(who, "quiet test", t.id), Title: "【试响】第二条：短提示音", Priority: popsUp,
+			Text: "这不是警情。指令、更正和解除都这样响。没有声音或锁屏上看不到，请在手机设置里打开 ntfy 通知的声音、悬浮（横幅）和锁屏显示。",
+		}, true
+	}
+	return ntfy.Message{}, false
 }
 
 // TestRing rings a person's phones after a while, whatever his quiet hours, at every station where he may subscribe.
@@ -70,16 +85,19 @@ func (p *Pusher) planTest(f testForm) {
 
 func (p *Pusher) ringTestsLocked() {
 	for who, t := range p.tests {
-		switch since := time.Since(t.due); {
-		case since >= 0 && !t.rung:
-			t.rung, t.at = true, p.bell.Now()
-			for _, s := range p.subscribers {
-				if s.who.Person == who {
-					p.server.Deliver(s.key, t.message(who))
-				}
+		m, due := t.next(who)
+		if !due {
+			if time.Since(t.due) > testKeptFor {
+				delete(p.tests, who)
 			}
-		case since > testKeptFor:
-			delete(p.tests, who)
+			continue
+		}
+		m.Time = p.bell.Now()
+		t.sent = append(t.sent, m)
+		for _, s := range p.subscribers {
+			if s.who.Person == who {
+				p.server.Deliver(s.key, m)
+			}
 		}
 	}
 }

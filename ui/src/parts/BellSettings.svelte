@@ -2,7 +2,7 @@
   import { makeOf, makes } from '../lib/browser/agent';
   import { say } from '../words/words.svelte';
 
-  // The settings without which ntfy sounds only once, or is stopped by the phone. A page can neither make nor read them.
+  // The settings without which ntfy sounds only once, is muted, or is stopped by the phone. A page can neither make nor read them.
   let make = $state(makeOf());
 </script>
 
@@ -14,9 +14,12 @@
 </label>
 <ol>
   <li><strong>{say('bell.app')}</strong>{say('bell.app.insist')} {say('bell.app.volume')}</li>
+  <li><strong>{say('bell.notify')}</strong>{say(make === 'xiaomi' ? 'bell.notify.xiaomi' : 'bell.notify.other')}</li>
   <li><strong>{say('bell.start')}</strong>{say(`bell.start.${make}`)}</li>
   <li><strong>{say('bell.battery')}</strong>{say(`bell.battery.${make}`)}</li>
   <li><strong>{say('bell.lock')}</strong>{say(`bell.lock.${make}`)}</li>
+  <li><strong>{say('bell.lost')}</strong>{say('bell.lost.how')}</li>
+  <li><strong>{say('bell.banner')}</strong>{say('bell.banner.how')}</li>
 </ol>
 <p class="quiet">{say('bell.make.why')}</p>
 

@@ -8,6 +8,7 @@
   import Trouble from './Trouble.svelte';
   import { say } from '../words/words.svelte';
   import BellAddresses from './BellAddresses.svelte';
+  import BellHeard from './BellHeard.svelte';
   import BellSettings from './BellSettings.svelte';
 
   // Sets up ringing on a locked phone, during enrolment or later. A phone that has an address starts at the test.
@@ -23,6 +24,8 @@
   const without = withoutPush();
   let step = $state<Step>(untrack(() => (bell.setUp ? 'test' : 'install')));
   let tested = $state('');
+  /** Whether a test is on its way, so that the person can say what he heard. */
+  let asks = $state(false);
   let heading = $state<HTMLElement>();
   const before = $derived(steps[steps.indexOf(step) - 1]);
   const listening = $derived(bell.listening);
@@ -33,7 +36,7 @@
   });
 
   async function go(to: Step): Promise<void> {
-    [step, tested, bell.trouble] = [to, '', ''];
+    [step, tested, asks, bell.trouble] = [to, '', false, ''];
     await tick();
     heading?.focus();
   }
@@ -44,9 +47,10 @@
   }
 
   async function test(after: number): Promise<void> {
-    tested = '';
+    [tested, asks] = ['', false];
     const heard = await bell.test(after);
     if (heard === undefined) return;
+    asks = heard;
     if (!heard) tested = say('bell.test.unheard');
     else tested = after ? say('bell.test.planned', { time: hourOf(clock.now + after * 1000) }) : say('bell.test.sent');
   }
@@ -86,6 +90,7 @@
       <p>{say('bell.test.why')}</p>
       <button type="button" disabled={bell.busy} onclick={() => test(lockedFor)}>{say('bell.test.later')}</button>
       {#if tested}<p class="notice" role="status">{tested}</p>{/if}
+      {#if asks}<BellHeard />{/if}
     {/if}
     <Trouble said={bell.trouble} />
     <div class="foot">
