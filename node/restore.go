@@ -27,6 +27,7 @@ import (
 	"hivemesh/node/internal/backup"
 	"hivemesh/node/internal/config"
 	"hivemesh/node/internal/people"
+	"hivemesh/node/internal/submit"
 	"hivemesh/node/web"
 )
 
@@ -211,6 +212,32 @@ func (r *restorer) repeatOrders(dir string) error {
 			return err
 		}
 	}
+	return nil
+}
+
+// holdOpen keeps what was open in the snapshot from calling anybody, and reports it. Only a post or centre can.
+func (r *restorer) holdOpen() error {
+	if !r.id.Kind.Trusted() {
+		return nil
+	}
+	rules, err := config.ParseRules(r.head.Rules, true)
+	if err != nil {
+		return fmt.Errorf("the rules in the snapshot: %w", err)
+	}
+	listed := map[alerts.IncidentID]bool{} // two cells have one that migrates
+	for _, c := range r.cells {
+		var held []*alerts.Incident
+		c.Read(func(s *alerts.State) { held, err = submit.HoldRestored(r.id, rules, s, r.set) })
+		if err != nil {
+			return err
+		}
+		for _, i := range held {
+			if !listed[i.ID] {
+				listed[i.ID], r.report.Held = true, append(r.report.Held, backup.NewHeld(rules, i))
+			}
+		}
+	}
+	slices.SortStableFunc(r.report.Held, func(a, b HeldIncident) int { return a.RaisedAt.Compare(b.RaisedAt) })
 	return nil
 }
 
