@@ -39,18 +39,20 @@ func (k *Keeper) againLocked(ctx context.Context, in alerts.InputSet, d *device,
 // joinLocked takes a signal that belongs to i, and adds its words to i if they are new. The caller holds d.raising.
 func (k *Keeper) joinLocked(ctx context.Context, in alerts.InputSet, d *device, i *alerts.Incident, words string) (api.InputAnswer, error) {
 	out := api.InputAnswer{Result: api.SignalRepeated, Incident: i.ID, Drill: i.Raised.Drill}
-	if event, same := d.news.Find(i, words); same {
+	event, same := d.news.Find(i, words)
+	reading := d.news.IsReading(i.ID, words)
+	switch {
+	case same:
 		k.cfg.Monitor.Dropped(way, "repeat")
-		kept, _ := k.cfg.Door.Kept(event)
-		kept.Recorded = kept.Recorded || i.Line(event) != nil && !i.Provisional()
-		out.Kept = &kept
+		out.Kept = k.keptOf(i, event)
 		return out, nil
-	}
-	if !k.inHand(i) {
+	case !k.inHand(i) && reading: // otherwise the desk could never end its alarm
+		k.cfg.Monitor.Dropped(way, "reading")
+		out.Kept, out.Dropped = k.keptOf(i, i.First), &api.Dropped{Text: true}
+		return out, nil
+	case !k.inHand(i):
 		return out, errNeedsAlert
-	}
-	// A reading that changes each second gets half of the limit, so that "people trapped" still passes.
-	if d.news.Resembles(i.ID, words) && d.matters.Tokens() < mattersAtOnce/2 || !d.matters.Allow() {
+	case reading && d.matters.Tokens() < mattersAtOnce/2, !d.matters.Allow(): // "people trapped" must still pass
 		return api.InputAnswer{}, k.tooMany(d.matters)
 	}
 	added, err := k.cfg.Door.Do(ctx, k.subjectOf(in), i.ID, "", nil, &alerts.Note{Words: words})
@@ -63,6 +65,12 @@ func (k *Keeper) joinLocked(ctx context.Context, in alerts.InputSet, d *device, 
 	d.news.Remember(i.ID, added.Event, words)
 	out.Added, out.Kept, out.Sent = true, &added.Kept, added.Sent
 	return out, nil
+}
+
+func (k *Keeper) keptOf(i *alerts.Incident, event alerts.Hash) *api.Kept {
+	kept, _ := k.cfg.Door.Kept(event)
+	kept.Recorded = kept.Recorded || i.Line(event) != nil && !i.Provisional()
+	return &kept
 }
 
 // wordsOf returns what a signal says, as the desk reads it; "": it is a bare press.

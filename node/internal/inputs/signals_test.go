@@ -166,6 +166,10 @@ func TestAReadingThatChangesEachSecondLeavesRoomForOtherWords(t *testing.T) {
 		if counted := s.Dropped("input", "too_many"); refused < mattersAtOnce/2 || counted != refused {
 			t.Errorf("%d readings were refused, and %d counted", refused, counted)
 		}
+		s.cancel(s.open(alerts.FromInput, 1)[0].ID)
+		if out := s.send(signal.Signal{Alarm: signal.Once, Note: "温度999"}, api.SignalRepeated); out.Dropped == nil {
+			t.Errorf("after the end, a further reading is answered %+v", out)
+		}
 	})
 }
 

@@ -12,8 +12,12 @@ import (
 	"hivemesh/alerts"
 )
 
-// maxRemembered bounds a filter's memory. When it is full it starts anew, and the incidents still have their words.
-const maxRemembered = 4000
+const (
+	// maxRemembered bounds a filter's memory. When it is full it starts anew, and the incidents still have their words.
+	maxRemembered = 2000
+	// maxVariants is how many messages may differ in their numbers alone before these are taken for a reading.
+	maxVariants = 20
+)
 
 var (
 	// stamp is a date with a time, which many devices put into every message. A bare 01:02:03 may be a detector's address.
@@ -24,7 +28,8 @@ var (
 // Filter remembers which words incidents have been given: a village's box does not hold the words of every incident that it
 // raised. The zero value is ready for use. It is not safe for concurrent use.
 type Filter struct {
-	events map[key]alerts.Hash
+	events   map[key]alerts.Hash
+	variants map[key]int // by the words without their numbers
 }
 
 type key struct {
@@ -41,10 +46,10 @@ func withoutNumbers(words string) string { return digits.ReplaceAllString(words,
 // Remember notes that an event of an incident has the words.
 func (f *Filter) Remember(in alerts.IncidentID, event alerts.Hash, words string) {
 	if f.events == nil || len(f.events) >= maxRemembered {
-		f.events = map[key]alerts.Hash{}
+		f.events, f.variants = map[key]alerts.Hash{}, map[key]int{}
 	}
 	f.events[keyOf(in, withoutStamps(words))] = event
-	f.events[keyOf(in, withoutNumbers(words))] = event
+	f.variants[keyOf(in, withoutNumbers(words))]++
 }
 
 // Find returns the event by which i has the words already. No words are no news: they are found in its first event.
@@ -65,9 +70,8 @@ func (f *Filter) Find(i *alerts.Incident, words string) (event alerts.Hash, foun
 	return event, false
 }
 
-// Resembles reports whether an incident was given words that differ from these in their numbers alone: another floor, or only
-// a counter.
-func (f *Filter) Resembles(in alerts.IncidentID, words string) bool {
-	_, found := f.events[keyOf(in, withoutNumbers(words))]
-	return found
+// IsReading reports whether an incident was given these words with many other numbers: a counter or a temperature, no longer
+// another floor.
+func (f *Filter) IsReading(in alerts.IncidentID, words string) bool {
+	return f.variants[keyOf(in, withoutNumbers(words))] >= maxVariants
 }
