@@ -254,7 +254,7 @@ func (n *Node) newWeb() {
 		tokens.New(n.identity, n.keyring, n.county),
 		status.New(status.Config{
 			Self: n.identity.Who, Version: Version(), Records: n.peer, Peer: n.peer, Keyring: n.keyring, Keys: n.keys, County: n.county,
-			View: n.view, Certs: n.certs, Server: n.server, Monitor: n.monitor, Health: n.health.Own,
+			View: n.view, Certs: n.certs, Server: n.server, Monitor: n.monitor, Health: n.health.Own, Shortages: n.presence.Shortages,
 		}),
 		n.intake,
 	}

@@ -110,6 +110,7 @@ var allowedImports = map[string][]string{
 
 	"node/internal/submit/intake": {"alerts", "node/api"},
 	"node/internal/audience":      {"alerts", "node/api"},
+	"node/internal/share":         {"alerts"},
 	"node/internal/news":          {"alerts"},
 	"node/internal/personchange":  {"alerts", "node/api"},
 

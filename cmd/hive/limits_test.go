@@ -165,6 +165,12 @@ var limitSources = map[string]string{
 	"push subscriptions at a station":                   "node/notifiers/ntfy MaxStreams maxPerKey",
 	"a text to a group robot":                           "node/notifiers/robot maxText",
 
+	"a day's messages for one resident's phone, input or lifeline": "node/internal/share sourcePercent leastForSource",
+	"a day's messages for all sources of one such kind":            "node/internal/share kindPercent leastForKind",
+	"the day of a channel without a budget, for these shares":      "node/internal/notify webhookPerDay robotPerDay loudspeakerPerDay",
+	"messages of such sources to a group":                          "node/internal/notify robotPause",
+	"alike alarms that share one text":                             "node/internal/bell alikeWithin",
+
 	"a package in a release":                           "node/release MaxPackage",
 	"the passphrase of a release key":                  "cmd/hive minReleasePassphrase",
 	"the installer's wait for another package manager": "cmd/hive-install lockTime",

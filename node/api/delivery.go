@@ -69,6 +69,8 @@ const (
 	BellLandline   = "landline"
 	BellNotNearest = "not_nearest"
 	BellBudget     = "budget"
+	BellShare      = "share" // the unconfirmed alarm's source, or its kind of source, has used up its share
+	BellAlike      = "alike" // he has a message about an alike alarm
 	BellEnough     = "enough"
 	BellNoAnswer   = "no_answer"
 	BellFailed     = "carrier_failed"
@@ -77,7 +79,7 @@ const (
 // BellSteps says for each way to ring a telephone what became of it: sent, or why not. An empty one was not tried.
 type BellSteps struct {
 	Push    string `json:"push,omitempty" doc:"sent, quiet_hours or day_off"`
-	SMS     string `json:"sms,omitempty" doc:"sent, waiting, quiet_hours, day_off, no_number, landline, not_nearest, budget, enough or carrier_failed"`
+	SMS     string `json:"sms,omitempty" doc:"sent, waiting, quiet_hours, day_off, no_number, landline, not_nearest, budget, share, alike, enough or carrier_failed"`
 	Call    string `json:"call,omitempty" doc:"as sms, and no_answer; sent: somebody or a mailbox picked up"`
 	Webhook string `json:"webhook,omitempty" doc:"as sms"`
 }

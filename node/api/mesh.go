@@ -19,7 +19,22 @@ type MeshInfo struct {
 	Report   *StationReport `json:"report,omitempty" doc:"what this station tells the county of itself"`
 	Troubles []Trouble      `json:"troubles,omitempty" doc:"what the stations page shows for this station"`
 	Warnings []string       `json:"warnings,omitempty" doc:"problems that need attention although the station works"`
+
+	Shortages []Shortage `json:"shortages,omitempty" doc:"of this station and, where a dispatcher watches, of all others"`
 }
+
+// Shortage says that a station can send little or nothing more by one way today.
+type Shortage struct {
+	Station alerts.StationID `json:"station"`
+	Way     string           `json:"way" doc:"sms, call, webhook, robot or loudspeaker"`
+	What    string           `json:"what" doc:"low or used_up: the day's budget; phones, inputs or lifelines: the share of their unconfirmed alarms is used up"`
+}
+
+// What a Shortage says of a budget.
+const (
+	ShortageLow    = "low"
+	ShortageUsedUp = "used_up"
+)
 
 // MeshWeb is how people open this station.
 type MeshWeb struct {

@@ -82,18 +82,21 @@ var (
 
 // Queue runs one notifier and holds the messages for it.
 type Queue struct {
-	notifier   Notifier
-	log        *zap.Logger
-	wanted     func(Message) bool
-	onOutcome  func(by string, o Outcome)
-	waiting    chan Message
-	direct     chan Message // messages of no incident
-	retries    []attempt    // failed messages
-	retryCount atomic.Int64 // length of retries
-	fault      atomic.Pointer[error]
-	ctx        context.Context
-	stop       context.CancelFunc
-	worker     sync.WaitGroup
+	notifier  Notifier
+	log       *zap.Logger
+	wanted    func(Message) bool
+	yields    func(Message) bool
+	onOutcome func(by string, o Outcome)
+	wake      chan struct{} // a message of an incident was put
+	direct    chan Message  // messages of no incident
+	fault     atomic.Pointer[error]
+	ctx       context.Context
+	stop      context.CancelFunc
+	worker    sync.WaitGroup
+
+	mu      sync.Mutex // only the queue's goroutine takes messages out, and no callback runs with it held
+	waiting []Message
+	retries []attempt // failed messages, by when they are due
 }
 
 // attempt is a message with its attempts so far.
@@ -108,10 +111,16 @@ type attempt struct {
 // message of an incident, which is dropped if it returns false; done with the outcome of each sent message, and of a failed
 // one after its first attempt.
 func Run(c Notifier, log *zap.Logger, wanted func(Message) bool, done func(by string, o Outcome)) *Queue {
+	return RunYielding(c, log, wanted, func(Message) bool { return false }, done)
+}
+
+// RunYielding is Run with two priorities: a message that yields is tried only while no other one is new or due for a retry.
+// yields is called from the queue's goroutine whenever it chooses, so its answer may change while a message waits.
+func RunYielding(c Notifier, log *zap.Logger, wanted, yields func(Message) bool, done func(by string, o Outcome)) *Queue {
 	ctx, stop := context.WithCancel(context.Background())
 	q := &Queue{
-		notifier: c, log: log.Named(c.Name()), wanted: wanted, onOutcome: done, waiting: make(chan Message, maxWaiting), direct: make(chan Message, maxDirect),
-		ctx: ctx, stop: stop,
+		notifier: c, log: log.Named(c.Name()), wanted: wanted, yields: yields, onOutcome: done, wake: make(chan struct{}, 1),
+		direct: make(chan Message, maxDirect), ctx: ctx, stop: stop,
 	}
 	q.worker.Go(q.run)
 	return q
@@ -146,16 +155,25 @@ func (q *Queue) Name() string { return q.notifier.Name() }
 
 // Put queues a message without waiting. Errors: ErrFull.
 func (q *Queue) Put(m Message) error {
-	to := q.waiting
 	if m.Incident == "" {
-		to = q.direct
+		select {
+		case q.direct <- m:
+			return nil
+		default:
+			return ErrFull
+		}
 	}
-	select {
-	case to <- m:
-		return nil
-	default:
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if len(q.waiting) >= maxWaiting {
 		return ErrFull
 	}
+	q.waiting = append(q.waiting, m)
+	select {
+	case q.wake <- struct{}{}:
+	default:
+	}
+	return nil
 }
 
 // Close cancels the attempt in progress, drops waiting messages, and closes the notifier.
@@ -166,10 +184,35 @@ func (q *Queue) Close() error {
 }
 
 // Waiting returns how many messages wait, including those to be retried.
-func (q *Queue) Waiting() int { return len(q.waiting) + len(q.direct) + int(q.retryCount.Load()) }
+func (q *Queue) Waiting() int {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	return len(q.waiting) + len(q.direct) + len(q.retries)
+}
 
 // Untried returns how many messages of incidents wait for their first attempt.
-func (q *Queue) Untried() int { return len(q.waiting) }
+func (q *Queue) Untried() int {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	return len(q.waiting)
+}
+
+// UntriedWhere is Untried for the messages that match.
+func (q *Queue) UntriedWhere(match func(Message) bool) (n int) {
+	ready, untried := q.ready()
+	for _, m := range ready[:untried] {
+		if match(m) {
+			n++
+		}
+	}
+	return n
+}
+
+// AnyDue reports whether a message that matches is new or due for a retry.
+func (q *Queue) AnyDue(match func(Message) bool) bool {
+	ready, _ := q.ready()
+	return slices.ContainsFunc(ready, match)
+}
 
 // Fault returns why the notifier does not work now, or nil.
 func (q *Queue) Fault() error {
@@ -233,65 +276,77 @@ func (q *Queue) setFault(err error) {
 	q.fault.Store(&err)
 }
 
-// next waits for a message: new alarms first, then due retries, then messages of no incident. It returns false after
-// Close.
+// next waits for a message: one of an incident, or else one of none. It returns false after Close.
 func (q *Queue) next() (a attempt, ok bool) {
 	for q.ctx.Err() == nil {
-		q.retryCount.Store(int64(len(q.retries)))
-		select {
-		case m := <-q.waiting:
-			return q.firstAttempt(m), true
-		default:
+		if ready, untried := q.ready(); len(ready) > 0 {
+			first := slices.IndexFunc(ready, func(m Message) bool { return !q.yields(m) })
+			return q.take(max(first, 0), untried), true
 		}
-		wait := checkInterval
-		if k := q.nextRetry(); k >= 0 {
-			if wait = time.Until(q.retries[k].next); wait <= 0 {
-				a = q.retries[k]
-				q.retries = slices.Delete(q.retries, k, k+1)
-				return a, true
-			}
-		}
-		t := time.NewTimer(min(wait, checkInterval))
+		wait := q.untilRetry()
+		t := time.NewTimer(wait)
 		select {
-		case m := <-q.waiting:
-			t.Stop()
-			return q.firstAttempt(m), true
+		case <-q.wake:
 		case m := <-q.direct:
 			t.Stop()
 			return attempt{Message: m}, true
 		case <-t.C:
-			if wait >= checkInterval {
+			if wait == checkInterval {
 				q.check()
 			}
 		case <-q.ctx.Done():
-			t.Stop()
 		}
+		t.Stop()
 	}
 	return a, false
 }
 
-// firstAttempt wraps a new message and drops retries about the same alarm to the same person: the new one replaces
-// them.
-func (q *Queue) firstAttempt(m Message) attempt {
+// ready returns the messages of incidents that can be tried now: so many new ones, and then the retries that are due.
+func (q *Queue) ready() (all []Message, untried int) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	all, now := slices.Clone(q.waiting), time.Now()
+	for _, a := range q.retries {
+		if a.next.After(now) {
+			break
+		}
+		all = append(all, a.Message)
+	}
+	return all, len(q.waiting)
+}
+
+// take removes a message by its index in what ready has returned. A new one replaces retries about the same alarm to the same
+// person.
+func (q *Queue) take(k, untried int) attempt {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if k >= untried {
+		a := q.retries[k-untried]
+		q.retries = slices.Delete(q.retries, k-untried, k-untried+1)
+		return a
+	}
+	m := q.waiting[k]
+	q.waiting = slices.Delete(q.waiting, k, k+1)
 	q.retries = slices.DeleteFunc(q.retries, func(a attempt) bool {
 		return a.Incident == m.Incident && a.Person == m.Person && (m.Ended || a.Key == m.Key)
 	})
 	return attempt{Message: m}
 }
 
-// nextRetry returns the index of the retry that is due first, or -1.
-func (q *Queue) nextRetry() int {
-	best := -1
-	for k := range q.retries {
-		if best < 0 || q.retries[k].next.Before(q.retries[best].next) {
-			best = k
-		}
+// untilRetry returns the time until the first retry is due, or checkInterval if there is none.
+func (q *Queue) untilRetry() time.Duration {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if len(q.retries) == 0 {
+		return checkInterval
 	}
-	return best
+	return time.Until(q.retries[0].next)
 }
 
 // retryLater schedules a failed message.
 func (q *Queue) retryLater(a attempt, err error) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
 	if len(q.retries) >= maxRetries {
 		q.log.Warn("notification dropped: too many messages wait for a retry", zap.String("incident", a.Incident), zap.Int("wave", a.Wave))
 		return
@@ -305,6 +360,7 @@ func (q *Queue) retryLater(a attempt, err error) {
 	}
 	a.next = time.Now().Add(min(wait, longestRetry))
 	q.retries = append(q.retries, a)
+	slices.SortStableFunc(q.retries, func(x, y attempt) int { return x.next.Compare(y.next) })
 }
 
 // stillWanted reports whether a message is still worth sending.

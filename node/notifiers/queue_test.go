@@ -299,3 +299,30 @@ func TestWaitingCountsRetries(t *testing.T) {
 		}
 	})
 }
+
+// What yields waits for new messages and for retries of the others, until it yields no more.
+func TestAMessageThatYieldsGoesLast(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		h := &hangs{resume: make(chan error), begun: make(chan Message, 9)}
+		var confirmed atomic.Bool
+		yields := func(m Message) bool { return m.Incident == "false" || m.Incident == "doubtful" && !confirmed.Load() }
+		q := RunYielding(h, zap.NewNop(), func(Message) bool { return true }, yields, func(string, Outcome) {})
+		defer q.Close()
+		_ = q.Put(Message{Incident: "retried"})
+		<-h.begun
+		for _, in := range []string{"false", "doubtful", "slow"} {
+			_ = q.Put(Message{Incident: in})
+		}
+		h.resume <- errors.New("no network")
+		order := (<-h.begun).Incident
+		time.Sleep(retryAfter)
+		for k := range 3 {
+			confirmed.Store(k > 0)
+			h.resume <- nil
+			order += " " + (<-h.begun).Incident
+		}
+		if order != "slow retried doubtful false" {
+			t.Errorf("the order is %s", order)
+		}
+	})
+}

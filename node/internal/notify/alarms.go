@@ -11,6 +11,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/internal/bell"
 	"hivemesh/node/internal/presence"
+	"hivemesh/node/internal/share"
 )
 
 const (
@@ -29,6 +30,10 @@ type alarm struct {
 	summoned []summoned           // those who matter most first
 	homes    map[alerts.StationID]bool
 	lookedAt time.Time
+
+	source share.Source       // that pays for it; none once it is confirmed
+	told   map[recipient]bool // see toldOfAlikeLocked
+	held   map[heldKey]string // why; "": not any more
 }
 
 // summoned is a person who has not answered, and whose number this station may hold.
@@ -44,7 +49,7 @@ type summoned struct {
 // urgent reports whether the waves of an incident ring telephones. Any incident rings for an assignment or a call for support.
 func urgent(i *alerts.Incident) bool { return i.AlarmOpen() && i.Grade <= alerts.Grade2 }
 
-// alarmsLocked brings the alarms up to date and returns them, the most serious first.
+// alarmsLocked brings the alarms up to date and returns them: the confirmed ones first, each by how serious it is.
 func (n *Notifier) alarmsLocked(now time.Time) (out []*alarm) {
 	was := n.alarms
 	n.alarms = map[alerts.IncidentID]*alarm{}
@@ -53,9 +58,10 @@ func (n *Notifier) alarmsLocked(now time.Time) (out []*alarm) {
 		if !i.MaySummon() || !i.RingsPhones() || i.Migrated != nil {
 			continue
 		}
-		a := cmp.Or(was[i.ID], &alarm{seen: map[string]time.Time{}, homes: map[alerts.StationID]bool{}})
+		a := cmp.Or(was[i.ID], &alarm{seen: map[string]time.Time{}, homes: map[alerts.StationID]bool{}, held: map[heldKey]string{}})
 		changed := a.Incident != i
 		a.Incident, n.alarms[i.ID], out = i, a, append(out, a)
+		a.source = share.Of(i)
 		nearby, assignments := n.noteSummonses(a, now)
 		switch {
 		case !changed && now.Sub(a.lookedAt) < lookEvery:
@@ -68,7 +74,7 @@ func (n *Notifier) alarmsLocked(now time.Time) (out []*alarm) {
 		}
 	}
 	slices.SortStableFunc(out, func(a, b *alarm) int {
-		return cmp.Or(trueFirst(len(a.Support) > 0, len(b.Support) > 0), cmp.Compare(a.Grade, b.Grade))
+		return cmp.Or(trueFirst(len(a.Support) > 0, len(b.Support) > 0), trueFirst(!a.source.Limited(), !b.source.Limited()), cmp.Compare(a.Grade, b.Grade))
 	})
 	return out
 }

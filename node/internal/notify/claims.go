@@ -35,7 +35,7 @@ type claim struct {
 	Modem    bool              `cbor:"2,keyasint,omitempty"` // it works, and has budget left
 	Webhook  bool              `cbor:"3,keyasint,omitempty"`
 	Listed   []alerts.PersonID `cbor:"4,keyasint,omitempty"` // in its contacts file: it texts them itself
-	Waiting  []alerts.PersonID `cbor:"5,keyasint,omitempty"` // it is about to text them
+	Waiting  []alerts.PersonID `cbor:"5,keyasint,omitempty"` // it is about to text them, or withholds their texts
 	Texted   []alerts.PersonID `cbor:"6,keyasint,omitempty"` // it owes them the end
 	Released []alerts.PersonID `cbor:"7,keyasint,omitempty"` // it has told them of the end
 
@@ -231,6 +231,9 @@ func (n *Notifier) ownClaimsLocked(now time.Time) (map[alerts.IncidentID]*claim,
 			if modem && n.Lists(s.who.Person) {
 				c.Listed = append(c.Listed, s.who.Person)
 			}
+			if modem && a.withholds(s) {
+				c.Waiting = append(c.Waiting, s.who.Person)
+			}
 		}
 	}
 	for _, l := range n.sortedLaddersLocked() {
@@ -243,11 +246,15 @@ func (n *Notifier) ownClaimsLocked(now time.Time) (map[alerts.IncidentID]*claim,
 		case l.heldFor != "":
 		case st.OwesEnd && (modem || st.Sent):
 			c.Texted = append(c.Texted, l.Person)
-		case over && l.Code > 0:
+		case over && (l.Code > 0 || l.PassedOn):
 			c.Released = append(c.Released, l.Person)
 		case !over && modem && (l.Code == 0 || st.Summons != ""):
 			c.Waiting = append(c.Waiting, l.Person)
 		}
+	}
+	for _, c := range own {
+		slices.Sort(c.Waiting)
+		c.Waiting = slices.Compact(c.Waiting)
 	}
 	return own, homes
 }

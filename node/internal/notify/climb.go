@@ -86,7 +86,7 @@ func (c *climb) person(s summoned, age time.Duration, whyNot string) {
 		return
 	}
 	c.numbers[number] = id
-	texted := c.others.texted[id]
+	texted := c.others.texted[id] || c.alarm.told[recipient{id, api.BySMS}] && !byStaff(s.Summons)
 	if age >= textAfter && c.way(api.BySMS) != nil && (c.Lists(id) || c.others.sendsTexts && !c.others.listed[id]) {
 		texted = c.textAndCall(s, number, age, whyNot) || texted
 	}
@@ -104,8 +104,7 @@ func (c *climb) textAndCall(s summoned, number string, age time.Duration, whyNot
 	if isLandline(number) {
 		c.explain(s, api.BySMS, api.BellLandline)
 	} else if texted = c.try(s, api.BySMS, whyNot, maxTexts); texted {
-		st := c.ladders[ladderKey{c.alarm.ID, s.who.Person}].took(api.BySMS, s.Summons)
-		callDue = st != nil && c.now.Sub(st.At) >= callAfter || st == nil && age >= textAfter+callAfter && c.sentElsewhere(c.alarm.Incident, s, api.BySMS)
+		callDue = c.callDue(s, age)
 	}
 	switch {
 	case !s.Support && (c.alarm.Grade != alerts.Grade1 || !c.alarm.AlarmOpen()):
@@ -117,20 +116,44 @@ func (c *climb) textAndCall(s summoned, number string, age time.Duration, whyNot
 	return texted && c.worksLocked(api.BySMS)
 }
 
-// try hands a summons to a way, or tells the desk why not. It reports whether that way has it or will get it.
+// callDue reports whether a person whom the modem has taken on has had time to answer his text.
+func (c *climb) callDue(s summoned, age time.Duration) bool {
+	l := c.ladders[ladderKey{c.alarm.ID, s.who.Person}]
+	if st := l.took(api.BySMS, s.Summons); st != nil {
+		return c.now.Sub(st.At) >= callAfter
+	}
+	if c.alarm.isAlike(s.who.Person, api.BySMS, s.Summons) { // the alarm that has his ladder calls him
+		return l != nil && l.step(api.BySMS).Inherited && c.now.Sub(l.step(api.BySMS).At) >= callAfter
+	}
+	return c.alarm.withholds(s) || age >= textAfter+callAfter && c.sentElsewhere(c.alarm.Incident, s, api.BySMS)
+}
+
+// try hands a summons to a way, or tells the desk why not. It reports whether that way has dealt with it: it has it, will get it,
+// or withholds it from all ways that send texts.
 func (c *climb) try(s summoned, name, whyNot string, most int) bool {
-	w, place := c.way(name), [2]string{name, bell.Key(s.Summons)}
+	w, place, from := c.way(name), [2]string{name, bell.Key(s.Summons)}, c.alarm.payerFor(s.Summons)
+	held := ""
 	switch {
 	case c.ladders[ladderKey{c.alarm.ID, s.who.Person}].took(name, s.Summons) != nil, c.sentElsewhere(c.alarm.Incident, s, name):
 		return true
 	case whyNot != "":
+	case c.alarm.isAlike(s.who.Person, name, s.Summons):
+		held = api.BellAlike
+		c.taken[place]++ // or each of ten alarms would take the next twenty people
 	case c.taken[place] >= most:
 		whyNot = api.BellNotNearest
 	case !c.withinBudgetLocked(name, c.alarm.AlarmOpen() || s.Support):
-		whyNot = api.BellBudget
+		held = api.BellBudget
+	case !c.hasShareLocked(name, from):
+		held = api.BellShare
+	}
+	c.noteHeld(c.alarm, w, s.who.Person, s.Summons, held)
+	if held != "" {
+		c.explain(s, name, held)
+		return held != api.BellBudget
 	}
 	if whyNot != "" {
-		if name != api.ByCall || whyNot == api.BellBudget { // the text's row has said the rest, and few are ever called
+		if name != api.ByCall { // the text's row has said it, and few are ever called
 			c.explain(s, name, whyNot)
 		}
 		return false
@@ -138,7 +161,7 @@ func (c *climb) try(s summoned, name, whyNot string, most int) bool {
 	c.taken[place]++
 	c.explain(s, name, api.BellWaiting)
 	l := c.ladderLocked(c.alarm.Incident, s.who.Person)
-	if l.step(name); w.hasRoom() {
+	if l.step(name); c.hasRoomLocked(w, from) {
 		c.summonLocked(w, c.alarm.Incident, l, s.Summons, c.summonsTextLocked(name, c.alarm.Incident, l, s))
 	}
 	return true

@@ -29,7 +29,7 @@ func (n *Notifier) sortedLaddersLocked() []*ladder {
 }
 
 // followUpLocked tells those who were summoned of a correction or of the end, by the same ways and after all new summonses.
-func (n *Notifier) followUpLocked(now time.Time) {
+func (n *Notifier) followUpLocked(open []*alarm, now time.Time) {
 	if len(n.ladders) == 0 {
 		return
 	}
@@ -43,14 +43,17 @@ func (n *Notifier) followUpLocked(now time.Time) {
 		}
 		switch {
 		case ending == "":
-			l.OverAt = time.Time{}
+			l.OverAt, l.PassedOn = time.Time{}, false
 			n.correctLocked(i, l, at.Of(l.Person))
 		case l.OverAt.IsZero():
 			l.OverAt = now
+			if known {
+				n.passOnLocked(i, l, at.Of(l.Person), open)
+			}
 			fallthrough
 		case now.Sub(l.OverAt) < keptFor:
-			if known && i.MergeTarget(n.bell.View.Shown).Answers[l.Person].Coming() {
-				n.endLocked(i, l, ending) // he is on his way
+			if n.isComing(l) {
+				n.endLocked(i, l, ending)
 			} else if known {
 				later = append(later, func() { n.endLocked(i, l, ending) })
 			}
@@ -61,6 +64,12 @@ func (n *Notifier) followUpLocked(now time.Time) {
 	for _, end := range later {
 		end()
 	}
+}
+
+// isComing reports whether a ladder's person is on his way.
+func (n *Notifier) isComing(l *ladder) bool {
+	i, known := n.bell.View.Shown(l.Incident)
+	return known && i.MergeTarget(n.bell.View.Shown).Answers[l.Person].Coming()
 }
 
 func (n *Notifier) endingFor(i *alerts.Incident, l *ladder, at *alerts.Point) bell.Ending {
@@ -75,15 +84,18 @@ func (n *Notifier) endingFor(i *alerts.Incident, l *ladder, at *alerts.Point) be
 	return ""
 }
 
-// endLocked hands the end to each way that owes it and has room. Ends are sent whatever the budget and the quiet hours.
+// endLocked hands the end to each way that owes it and has room. Ends are sent whatever the budget, the shares and the quiet hours.
 func (n *Notifier) endLocked(i *alerts.Incident, l *ladder, ending bell.Ending) {
 	for name, st := range l.Steps {
 		w := n.way(name)
-		if st.Summons = ""; w == nil || ending == bell.Done || !w.group && n.addressOf(l.Person, w) == "" {
+		if st.Summons, st.Inherited = "", false; w == nil || ending == bell.Done || !w.group && n.addressOf(l.Person, w) == "" {
 			st.OwesEnd = false
 		}
-		if !st.OwesEnd || st.ending || !w.hasRoom() {
+		if !st.OwesEnd || st.ending || !n.hasRoomLocked(w, n.payerOf(l)) {
 			continue
+		}
+		if !w.hasRoom() && !n.isComing(l) {
+			continue // it yields
 		}
 		text := l.Title + "：" + n.bell.EndingWords(ending, i, l.Person)
 		if name == api.ByCall {
@@ -91,7 +103,7 @@ func (n *Notifier) endLocked(i *alerts.Incident, l *ladder, ending bell.Ending) 
 		}
 		if w.queue.Put(notifiers.Message{To: n.addressOf(l.Person, w), Person: string(l.Person), Incident: string(l.Incident), Text: text, Ended: true}) == nil {
 			st.ending = true
-			n.budget.spend(name)
+			n.spendLocked(w, l)
 		}
 	}
 }
@@ -108,9 +120,12 @@ func (n *Notifier) correctLocked(i *alerts.Incident, l *ladder, at *alerts.Point
 	var ways []*way
 	for name, st := range l.Steps {
 		if w := n.way(name); w != nil && st.OwesEnd && name != api.ByCall {
-			if ways = append(ways, w); !w.hasRoom() || summoned && urgent(i) && st.Summons != bell.Key(s) {
+			newSummons := summoned && urgent(i) && st.Summons != bell.Key(s)
+			heldBack := st.Inherited || n.alarms[i.ID].holds(l.Person, name, s)
+			if newSummons && !heldBack || !n.hasRoomLocked(w, n.payerOf(l)) {
 				return
 			}
+			ways = append(ways, w)
 		}
 	}
 	notice := n.bell.NoticeOf(i)
@@ -121,7 +136,7 @@ func (n *Notifier) correctLocked(i *alerts.Incident, l *ladder, at *alerts.Point
 			text += n.bell.Link(who.Home, i.ID)
 		}
 		if w.queue.Put(notifiers.Message{To: n.addressOf(l.Person, w), Person: string(l.Person), Incident: string(i.ID), Text: text, Key: correctionKey + revision}) == nil {
-			n.budget.spend(w.name)
+			n.spendLocked(w, l)
 		}
 	}
 }

@@ -22,6 +22,8 @@ type ladder struct {
 	Steps    map[string]*step `json:"steps,omitempty"` // by way
 	CalledAt time.Time        `json:"called_at,omitzero"`
 	OverAt   time.Time        `json:"over_at,omitzero"`
+	ByStaff  bool             `json:"by_staff,omitempty"`  // see byStaff
+	PassedOn bool             `json:"passed_on,omitempty"` // an alike alarm owes him the end; see alike.go
 
 	heldFor alerts.StationID // that station has texted him, and this one will tell him of the end if that one cannot
 }
@@ -41,6 +43,8 @@ type step struct {
 	Sent    bool      `json:"sent,omitempty"`    // that one has gone out, or was given up
 	At      time.Time `json:"at,omitzero"`       // when it was handed over, or went out
 	OwesEnd bool      `json:"owes_end,omitempty"`
+	// Inherited says that he was sent no summons of this alarm, but one of an alike alarm that has ended.
+	Inherited bool `json:"inherited,omitempty"`
 
 	queued notifiers.Message // that summons
 	ending bool              // the end is in the queue
@@ -83,10 +87,11 @@ func (n *Notifier) summonLocked(w *way, i *alerts.Incident, l *ladder, s alerts.
 	if w.queue.Put(m) != nil {
 		return
 	}
-	n.budget.spend(w.name)
+	l.ByStaff = l.ByStaff || byStaff(s)
+	n.spendLocked(w, l)
 	l.Alarm, l.Title, l.Revision, l.OverAt, l.heldFor = i.AlarmOpen(), n.bell.NoticeOf(i).Title(), bell.Revision(i), time.Time{}, ""
 	st := l.step(w.name)
-	st.Summons, st.Sent, st.At, st.queued, st.ending = bell.Key(s), false, time.Now(), m, false
+	st.Summons, st.Sent, st.At, st.queued, st.ending, st.Inherited = bell.Key(s), false, time.Now(), m, false, false
 }
 
 // wanted is asked by a queue before each attempt.
@@ -146,6 +151,13 @@ func (n *Notifier) done(w *way, o notifiers.Outcome) {
 	}
 	st := l.step(w.name)
 	switch {
+	case errors.Is(o.Err, errGaveWay):
+		n.budget.Refund(w.name, l.Incident, n.payerOf(l))
+		if o.Ended {
+			st.ending = false
+		} else if st.queued == o.Message {
+			st.Summons, st.queued = "", notifiers.Message{}
+		}
 	case o.Ended && final && st.ending:
 		st.OwesEnd, st.ending = false, false
 	case st.queued == o.Message:

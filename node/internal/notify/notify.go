@@ -26,6 +26,7 @@ import (
 	"hivemesh/node/internal/lifeline"
 	"hivemesh/node/internal/monitor"
 	"hivemesh/node/internal/presence"
+	"hivemesh/node/internal/share"
 	"hivemesh/node/notifiers"
 	"hivemesh/node/notifiers/modem"
 )
@@ -72,7 +73,7 @@ type Notifier struct {
 
 	mu              sync.Mutex // the tick, the queues and the modem's callbacks take it
 	ladders         map[ladderKey]*ladder
-	budget          budget
+	budget          share.Budget
 	alarms          map[alerts.IncidentID]*alarm
 	ringing         ringing
 	firstTick       time.Time
@@ -161,15 +162,19 @@ func (n *Notifier) Tick() {
 	defer n.mu.Unlock()
 	now := time.Now()
 	n.logStrangers(now)
-	n.budget.renew(n.bell.Now())
+	n.renewBudgetLocked()
 	n.cfg.Presence.SetTexting(n.worksLocked(api.BySMS) || n.worksLocked(api.ByWebhook))
-	for _, a := range n.alarmsLocked(now) {
+	n.cfg.Presence.SetShortages(n.shortagesLocked())
+	open := n.alarmsLocked(now)
+	for _, a := range open {
+		a.told = n.toldOfAlikeLocked(a)
 		n.climbLocked(a, now)
 		n.tellPlacesLocked(a, now)
 	}
 	n.hangUpLocked()
+	n.clearLineLocked()
 	n.standInLocked(now)
-	n.followUpLocked(now)
+	n.followUpLocked(open, now)
 	n.claimLocked(now)
 	n.saveLocked()
 }

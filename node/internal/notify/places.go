@@ -43,7 +43,16 @@ func (n *Notifier) tellPlacesLocked(a *alarm, now time.Time) {
 // tellLocked hands a wave to a way once, after a delay. Wave 0 is none.
 func (n *Notifier) tellLocked(w *way, a *alarm, to alerts.PersonID, wave int, after time.Duration, now time.Time, text string) {
 	s := alerts.Summons{Wave: wave}
-	if age := a.age(s, now); wave > 0 && age >= after && age < notifyWithin && w.hasRoom() && n.ladders[ladderKey{a.ID, to}].took(w.name, s) == nil {
+	if age := a.age(s, now); wave == 0 || age < after || age >= notifyWithin || n.ladders[ladderKey{a.ID, to}].took(w.name, s) != nil {
+		return
+	}
+	switch {
+	case a.isAlike(to, w.name, s):
+		n.noteHeld(a, w, to, s, api.BellAlike)
+	case !n.hasShareLocked(w.name, a.source):
+		n.noteHeld(a, w, to, s, api.BellShare)
+	case n.hasRoomLocked(w, a.source):
+		n.noteHeld(a, w, to, s, "")
 		n.summonLocked(w, a.Incident, n.ladderLocked(a.Incident, to), s, text)
 	}
 }
@@ -70,7 +79,8 @@ func (n *Notifier) unreachedHere(a *alarm) bool {
 }
 
 // tellDutyNumberLocked tells the police post of an alarm that was raised here and may not have reached it. The message names this
-// station even for a discreet incident: the post has no other way to learn where. No budget holds it back.
+// station even for a discreet incident: the post has no other way to learn where. No budget holds it back,
+// only a source's share.
 func (n *Notifier) tellDutyNumberLocked(a *alarm, now time.Time) {
 	if n.cfg.Settings.DutyNumber == "" || a.Station != n.bell.Self.Station {
 		return

@@ -51,6 +51,16 @@ func (peer) HandleTopic(string, cluster.TopicHandler) {}
 
 func newPost(t *testing.T, self alerts.StationID) *post {
 	p := &post{Cluster: roomtest.New(t, self), t: t, network: modemsim.NewNetwork(), read: map[alerts.PersonID]int{}, rings: make(chan string, 9)}
+	listed := p.ActorContext
+	p.ActorContext = func(e alerts.Event) alerts.ActorContext {
+		by := listed(e)
+		if e.Actor.Resident() || e.Actor.IsInput() {
+			by.Roles = []alerts.Role{alerts.KioskRole}
+		} else if len(by.Roles) == 0 && !alerts.InDirectory(e.Kind) {
+			by.Roles = p.bell.Listener(e.Actor).Roles
+		}
+		return by
+	}
 	p.Rooms = lower.Open(t, p.Cluster, p.Cluster)
 	p.module, p.settings = p.network.Module(ownNumber, modemsim.Quectel), config.Notifiers{SMS: "modem"}
 	p.presence = presence.New(presence.Config{Self: p.Identity.Who, Peer: p, County: p.County, People: p.People, View: p.View, Monitor: p.Monitor})

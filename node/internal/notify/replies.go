@@ -201,7 +201,7 @@ func (n *Notifier) replyLocked(l *ladder, text string) {
 	w := n.way(api.BySMS)
 	if l.Replies < maxReplies && w.queue.Put(notifiers.Message{To: n.addressOf(l.Person, w), Person: string(l.Person), Incident: string(l.Incident), Text: text, Key: replyKey}) == nil {
 		l.Replies++
-		n.budget.spend(w.name)
+		n.spendLocked(w, l)
 	}
 }
 

@@ -2,67 +2,24 @@ package notify
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/json"
 	"errors"
 	"io/fs"
 	"os"
 	"path/filepath"
-	"time"
 
 	"go.uber.org/zap"
 
-	"hivemesh/alerts"
 	"hivemesh/cluster/disk"
-	"hivemesh/node/api"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/share"
 )
 
 // stateFile has the day's budget and the ladders. Without it, some people are rung twice and some are not told of the end.
 const stateFile = "bell.json"
 
 type stateForm struct {
-	Budget  budget    `json:"budget"`
-	Ladders []*ladder `json:"ladders"`
-}
-
-// budget counts what the SIM card has sent on one of the county's days.
-type budget struct {
-	Day  string         `json:"day"`
-	Used map[string]int `json:"used,omitempty"` // by way
-}
-
-func (b *budget) renew(now time.Time) {
-	if day := now.In(alerts.ChinaTime).Format(time.DateOnly); day != b.Day {
-		*b = budget{Day: day}
-	}
-}
-
-func (b *budget) spend(way string) {
-	if way == api.BySMS || way == api.ByCall {
-		if b.Used == nil {
-			b.Used = map[string]int{}
-		}
-		b.Used[way]++
-	}
-}
-
-// withinBudgetLocked reports whether a way may take another summons today. Everyday tasks get half of the budget, so that they
-// cannot use up what the night's alarm needs.
-func (n *Notifier) withinBudgetLocked(way string, alarm bool) bool {
-	var most int
-	switch set := n.cfg.Settings; way {
-	case api.BySMS:
-		most = *cmp.Or(set.SMSPerDay, new(config.DefaultSMSPerDay))
-	case api.ByCall:
-		most = *cmp.Or(set.CallsPerDay, new(config.DefaultCallsPerDay))
-	default:
-		return true
-	}
-	if !alarm {
-		most /= 2
-	}
-	return n.budget.Used[way] < most
+	Budget  share.Budget `json:"budget"`
+	Ladders []*ladder    `json:"ladders"`
 }
 
 // loadLocked reads what the last run left, and starts saving.

@@ -28,12 +28,21 @@ type way struct {
 	queue *notifiers.Queue
 	// ahead is how many messages are handed to the queue before it has tried them. The rest is chosen anew at each tick, so that
 	// a red alarm or a reply does not wait behind twenty texts.
-	ahead    int
-	group    bool // a robot
-	failedAt time.Time
+	ahead     int
+	group     bool // a robot
+	failedAt  time.Time
+	limitedAt time.Time // when it last took a message of a limited source
 }
 
 func (w *way) hasRoom() bool { return w.queue.Untried() < w.ahead }
+
+// kind is the way's name without a robot's number.
+func (w *way) kind() string {
+	if w.group {
+		return "robot"
+	}
+	return w.name
+}
 
 // way returns nil if the station does not have it.
 func (n *Notifier) way(name string) *way {
@@ -57,7 +66,7 @@ func (s sender) Notify(ctx context.Context, m notifiers.Message) error { return 
 
 func (n *Notifier) addWay(name string, ahead int, c notifiers.Notifier) *way {
 	w := &way{name: name, ahead: ahead}
-	w.queue = notifiers.Run(c, n.log, func(m notifiers.Message) bool { return n.wanted(w, m) }, func(_ string, o notifiers.Outcome) { n.done(w, o) })
+	w.queue = notifiers.RunYielding(c, n.log, func(m notifiers.Message) bool { return n.wanted(w, m) }, n.yields, func(_ string, o notifiers.Outcome) { n.done(w, o) })
 	n.ways = append(n.ways, w)
 	return w
 }
@@ -116,10 +125,11 @@ func (n *Notifier) sendText(ctx context.Context, m notifiers.Message) error {
 // errNoAnswer ends a call that nobody picked up. It is not tried again: the next wave may call the person by name.
 var errNoAnswer = fmt.Errorf("%w: nobody picked up", notifiers.ErrPermanent)
 
-// ringing is the modem's latest call.
+// ringing is the modem's call in progress.
 type ringing struct {
 	notifiers.Message
-	hangUp context.CancelFunc
+	hangUp  context.CancelFunc
+	gaveWay bool // it was hung up for a confirmed alarm
 }
 
 // hangUpLocked ends a call to somebody who has answered meanwhile by another way: the next person is waiting for the line.
@@ -139,10 +149,16 @@ func (n *Notifier) call(ctx context.Context, m notifiers.Message) error {
 	calling, hangUp := context.WithCancel(ctx)
 	defer hangUp()
 	n.mu.Lock()
-	n.ringing = ringing{m, hangUp}
+	n.ringing = ringing{Message: m, hangUp: hangUp}
 	n.mu.Unlock()
 	out, err := n.modem.Call(calling, m.To, m.Text)
+	n.mu.Lock()
+	gaveWay := n.ringing.gaveWay
+	n.ringing = ringing{}
+	n.mu.Unlock()
 	switch {
+	case err != nil && gaveWay:
+		return errGaveWay
 	case err != nil && calling.Err() != nil && ctx.Err() == nil:
 		return errNoAnswer
 	case err != nil:

@@ -12,6 +12,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/wire"
+	"hivemesh/node/api"
 )
 
 const (
@@ -23,12 +24,16 @@ const (
 	bellsPause = 10 * time.Millisecond
 	// maxListening limits an announcement to what fits a frame. The others are rung all the same.
 	maxListening = 8000
+	// maxShortages is more than a station has ways and shares, and maxShortageWord longer than their names.
+	maxShortages    = 32
+	maxShortageWord = 20
 )
 
 // bells says how one station can ring telephones.
 type bells struct {
 	texts     bool
 	listening map[uint32]bool // marks of those whose push app is connected
+	shortages []api.Shortage  // without their station
 	at        time.Time
 }
 
@@ -37,8 +42,9 @@ type bells struct {
 func markOf(id alerts.PersonID) uint32 { return crc32.ChecksumIEEE([]byte(id)) }
 
 type bellsForm struct {
-	Texts     bool   `cbor:"1,keyasint,omitempty"`
-	Listening []byte `cbor:"2,keyasint,omitempty"` // marks, big-endian
+	Texts     bool        `cbor:"1,keyasint,omitempty"`
+	Listening []byte      `cbor:"2,keyasint,omitempty"` // marks, big-endian
+	Shortages [][2]string `cbor:"3,keyasint,omitempty"` // way and what
 }
 
 // bellTable has the bells of all stations that announce any. A station without any announces nothing.
@@ -62,6 +68,11 @@ func (t *bellTable) merge(from alerts.StationID, b []byte) error {
 	for mark := range slices.Chunk(f.Listening, 4) {
 		of.listening[binary.BigEndian.Uint32(mark)] = true
 	}
+	for _, s := range f.Shortages[:min(len(f.Shortages), maxShortages)] {
+		if max(len(s[0]), len(s[1])) <= maxShortageWord {
+			of.shortages = append(of.shortages, api.Shortage{Way: s[0], What: s[1]})
+		}
+	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.others == nil {
@@ -75,11 +86,14 @@ func (t *bellTable) merge(from alerts.StationID, b []byte) error {
 func (t *bellTable) due(to []string) []byte {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	idle, since := !t.own.texts && len(t.own.listening) == 0, time.Since(t.sentAt)
+	idle, since := !t.own.texts && len(t.own.listening)+len(t.own.shortages) == 0, time.Since(t.sentAt)
 	if idle && t.sent == nil || since < time.Duration(len(t.own.listening))*bellsPause {
 		return nil
 	}
 	f := bellsForm{Texts: t.own.texts}
+	for _, s := range t.own.shortages {
+		f.Shortages = append(f.Shortages, [2]string{s.Way, s.What})
+	}
 	for _, mark := range slices.Sorted(maps.Keys(t.own.listening))[:min(len(t.own.listening), maxListening)] {
 		f.Listening = binary.BigEndian.AppendUint32(f.Listening, mark)
 	}
@@ -109,6 +123,25 @@ func (t *Tracker) SetTexting(yes bool) {
 	t.bells.mu.Lock()
 	defer t.bells.mu.Unlock()
 	t.bells.own.texts = yes
+}
+
+// SetShortages says which of this station's budgets and shares run low or are used up.
+func (t *Tracker) SetShortages(all []api.Shortage) {
+	t.bells.mu.Lock()
+	defer t.bells.mu.Unlock()
+	t.bells.own.shortages = all
+}
+
+// Shortages returns those of this station, and of the others that are alive and have announced any, by station.
+func (t *Tracker) Shortages() (out []api.Shortage) {
+	all := t.bells.current(t.self.Station, t.county.Alive)
+	for _, station := range slices.Sorted(maps.Keys(all)) {
+		for _, s := range all[station].shortages {
+			s.Station = station
+			out = append(out, s)
+		}
+	}
+	return out
 }
 
 // SetListening says whose push app is connected to this station.

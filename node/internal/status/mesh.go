@@ -23,6 +23,9 @@ func (r *Reporter) Mesh() api.MeshInfo {
 		report, troubles := r.health()
 		info.Report, info.Troubles = &report, troubles
 	}
+	if r.shortages != nil {
+		info.Shortages = r.shortages()
+	}
 	inForce, _ := r.records.Directory().BaseMap()
 	for _, m := range r.peer.Members() {
 		info.Members = append(info.Members, api.MeshMember{

@@ -58,6 +58,8 @@ type Config struct {
 	Server  *listen.Server
 	Monitor *monitor.Monitor
 	Health  func() (api.StationReport, []api.Trouble) // may be nil
+
+	Shortages func() []api.Shortage // may be nil
 }
 
 // Reporter answers how the station is.
@@ -74,13 +76,15 @@ type Reporter struct {
 	server  *listen.Server
 	monitor *monitor.Monitor
 	health  func() (api.StationReport, []api.Trouble)
+
+	shortages func() []api.Shortage
 }
 
 // New registers the metrics of the cluster, and the status in a debug bundle.
 func New(cfg Config) *Reporter {
 	r := &Reporter{
 		self: cfg.Self, version: cfg.Version, records: cfg.Records, peer: cfg.Peer, keyring: cfg.Keyring, keys: cfg.Keys,
-		county: cfg.County, view: cfg.View, certs: cfg.Certs, server: cfg.Server, monitor: cfg.Monitor, health: cfg.Health,
+		county: cfg.County, view: cfg.View, certs: cfg.Certs, server: cfg.Server, monitor: cfg.Monitor, health: cfg.Health, shortages: cfg.Shortages,
 	}
 	r.monitor.Gauges("hive_build_info", "1, with the version of the program.", []string{"version"}, func(sample monitor.Sample) { sample(1, r.version) })
 	r.recordMetrics()

@@ -2368,7 +2368,7 @@ export interface BellSteps {
    */
   push?: string;
   /**
-   * sent, waiting, quiet_hours, day_off, no_number, landline, not_nearest, budget, enough or carrier_failed
+   * sent, waiting, quiet_hours, day_off, no_number, landline, not_nearest, budget, share, alike, enough or carrier_failed
    */
   sms?: string;
   /**
@@ -5391,6 +5391,10 @@ export interface MeshInfo {
   members: MeshMember[];
   pid: number;
   report?: StationReport;
+  /**
+   * of this station and, where a dispatcher watches, of all others
+   */
+  shortages?: Shortage[];
   station: string;
   traffic: MeshTraffic[];
   /**
@@ -5430,6 +5434,17 @@ export interface MeshMember {
    * the relays that lead to it
    */
   via?: string[];
+}
+export interface Shortage {
+  station: string;
+  /**
+   * sms, call, webhook, robot or loudspeaker
+   */
+  way: string;
+  /**
+   * low or used_up: the day's budget; phones, inputs or lifelines: the share of their unconfirmed alarms is used up
+   */
+  what: string;
 }
 export interface MeshTraffic {
   in: number;

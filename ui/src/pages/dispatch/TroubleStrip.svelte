@@ -1,8 +1,8 @@
 <script lang="ts">
   import { clock, timeOf } from '../../lib/time/clock.svelte';
   import type { County } from '../../lib/county/county.svelte';
-  import { cellName } from '../../words/phrases';
-  import { say } from '../../words/words.svelte';
+  import { cellName, stationName } from '../../words/phrases';
+  import { say, sayName } from '../../words/words.svelte';
   import { troubles, type Trouble } from './trouble';
 
   // Problems of the mesh, in plain words, with what still works.
@@ -22,7 +22,14 @@
         return say('dispatch.trouble.leaderless', { cell: cellName(county.cells, t.cell) });
       case 'stands':
         return say('dispatch.trouble.stands', { cell: cellName(county.cells, t.cell), why: t.why });
+      case 'shortage':
+        return say(`dispatch.trouble.short.${t.short}`, { where: t.at.map(shortAt).join(say('dispatch.trouble.short.and')) });
     }
+  }
+
+  function shortAt([station, ways]: [string, string[]]): string {
+    const names = ways.map((way) => sayName('notifier', way)).join(say('dispatch.trouble.short.and'));
+    return say('dispatch.trouble.short.at', { station: stationName(county.stations, station), ways: names });
   }
 </script>
 

@@ -81,6 +81,18 @@ describe('the list of mesh problems', () => {
     expect(troubles(without, without, [rest], now)).toEqual([{ what: 'leaderless', cell: 'yongqing' }]);
   });
 
+  it('shows each kind of shortage once, the worst first, and skips one that it does not know', () => {
+    const shortages = [
+      { station: 'a', way: 'sms', what: 'phones' },
+      { station: 'a', way: 'call', what: 'phones' },
+      { station: 'b', way: 'sms', what: 'phones' },
+      { station: 'b', way: 'call', what: 'used_up' },
+      { station: 'b', way: 'sms', what: 'newer' },
+    ];
+    const lines = troubles(mesh({ shortages }), undefined, [rest], now).map((t) => t.what === 'shortage' && `${t.short}: ${t.at.join(' ')}`);
+    expect(lines).toEqual(['used_up: b,call', 'phones: a,sms,call b,sms']);
+  });
+
   it('shows an expulsion for a week, no station that left, and a failing disk before a full one', () => {
     const at = (ago: number): string => new Date(now - ago).toISOString();
     const gone: Mesh['gone'] = [

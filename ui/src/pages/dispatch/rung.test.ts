@@ -27,7 +27,7 @@ describe('a row of the delivery table', () => {
   });
 
   it('has words for every outcome that the station documents, and survives a new one', () => {
-    const known = 'sent waiting quiet_hours day_off no_number landline not_nearest budget enough carrier_failed carrier_full no_answer'.split(' ');
+    const known = 'sent waiting quiet_hours day_off no_number landline not_nearest budget share alike enough carrier_failed carrier_full no_answer'.split(' ');
     const words = [...known, 'jammed'].flatMap((call) => bellWords(row({ bell: { call } })));
     expect(new Set(words).size).toBe(known.length + 1);
     expect(words.pop()).toBe('电话：情况不明');

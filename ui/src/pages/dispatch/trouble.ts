@@ -1,12 +1,16 @@
 import type { Cell, Mesh } from '../../lib/api/api';
 
+/** What a station may be short of today, the worst first: its budget, or the share of a kind of source. */
+const shortOf = ['used_up', 'low', 'lifelines', 'inputs', 'phones'] as const;
+
 /** Problems of the mesh that dispatchers can act on or need to know. */
 export type Trouble =
   | { what: 'expelled'; station: string; at: string }
   | { what: 'disk.error' }
   | { what: 'disk.low'; free: number }
   | { what: 'leaderless'; cell: string }
-  | { what: 'stands'; cell: string; why: string };
+  | { what: 'stands'; cell: string; why: string }
+  | { what: 'shortage'; short: (typeof shortOf)[number]; at: [station: string, ways: string[]][] };
 
 /** How long an expulsion is shown, in ms: within a week everybody who shares the desk has read it. */
 export const expelledFor = 7 * 24 * 3600_000;
@@ -26,5 +30,16 @@ export function troubles(mesh: Mesh | undefined, before: Mesh | undefined, cells
     if (c.error) out.push({ what: 'stands', cell: c.cell, why: c.error });
     else if (without(mesh, c.cell) && without(before, c.cell)) out.push({ what: 'leaderless', cell: c.cell });
   }
-  return out;
+  return [...out, ...shortages(mesh)];
+}
+
+/** One line for each kind of shortage, with all its ways and stations: false alarms must not push the queue off the screen. */
+function shortages(mesh: Mesh): Trouble[] {
+  return shortOf.flatMap((short) => {
+    const ways = new Map<string, string[]>();
+    for (const s of mesh.shortages ?? []) {
+      if (s.what === short) ways.set(s.station, [...(ways.get(s.station) ?? []), s.way]);
+    }
+    return ways.size ? [{ what: 'shortage', short, at: [...ways] }] : [];
+  });
 }

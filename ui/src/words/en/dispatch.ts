@@ -90,6 +90,13 @@ export const dispatch = {
   'dispatch.trouble.disk.error': "This station's disk cannot be written to: alarms go out and others keep them, this station keeps nothing. Have it repaired at once",
   'dispatch.trouble.disk.low': "This station's disk has only {n} MB left: make room",
   'dispatch.trouble.leaderless': '{cell} has no majority in reach: alarms sound, decisions stay provisional',
+  'dispatch.trouble.short.at': '{station} ({ways})',
+  'dispatch.trouble.short.and': ', ',
+  'dispatch.trouble.short.used_up': "{where}: today's budget is used up until midnight. Pages and pushes still work; telephone those who are not reached",
+  'dispatch.trouble.short.low': "{where}: today's budget is running low. Cancel false alarms soon; the technicians can raise the budget",
+  'dispatch.trouble.short.phones': "{where}: today's share for residents' phones is used up. Their alarms are sent once you confirm them",
+  'dispatch.trouble.short.lifelines': "{where}: today's share for calls for help is used up. Ring back at once; their alarms are sent once you confirm them",
+  'dispatch.trouble.short.inputs': "{where}: today's share for devices is used up. Their alarms are sent once somebody takes them up",
   'dispatch.trouble.stands': "The record of {cell} stands still at this station: alarms sound, tell the technicians ({why})",
   'dispatch.keys': 'Keys',
 };

@@ -91,6 +91,13 @@ export const dispatch = {
   'dispatch.trouble.disk.error': '本站磁盘写不进去：告警照常发出并由别的站点保存，本站暂不保存，请立即检修',
   'dispatch.trouble.disk.low': '本站磁盘只剩 {n} MB，请清理',
   'dispatch.trouble.leaderless': '{cell} 够不到多数站点：告警照常响，决定暂记为“待入记录”',
+  'dispatch.trouble.short.at': '{station}（{ways}）',
+  'dispatch.trouble.short.and': '、',
+  'dispatch.trouble.short.used_up': '{where}今日额度已用完，零点恢复：页面和推送照常，没送达的人请打电话通知',
+  'dispatch.trouble.short.low': '{where}今日额度快用完了：请尽快取消误报；要加额度请找技术人员',
+  'dispatch.trouble.short.phones': '{where}留给群众手机报警的今日份额已用完：核实属实后才会照常通知',
+  'dispatch.trouble.short.lifelines': '{where}留给一键电话求助的今日份额已用完：请立即回拨，核实属实后才会照常通知',
+  'dispatch.trouble.short.inputs': '{where}留给设备告警的今日份额已用完：受理或有人接令后才会照常通知',
   'dispatch.trouble.stands': '{cell} 的记录在本站停住了：告警照常响，请报告技术人员（{why}）',
   'dispatch.keys': '快捷键',
 };

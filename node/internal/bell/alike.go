@@ -1,0 +1,45 @@
+package bell
+
+import (
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/node/internal/share"
+)
+
+// alikeWithin is how far apart two alarms may be raised and still be one piece of news. A later one says that nobody has come.
+const alikeWithin = 10 * time.Minute
+
+// Alike reports whether one message may stand for two alarms: one resident's phone, input or lifeline has raised both, of one
+// category and in one village.
+func (b *Bell) Alike(x, y *alerts.Incident) bool {
+	if x.ID == y.ID || x.RaisedAt.Sub(y.RaisedAt).Abs() >= alikeWithin {
+		return false
+	}
+	if x.Raised.Category != y.Raised.Category || x.Grade != y.Grade || x.Raised.Drill != y.Raised.Drill {
+		return false
+	}
+	if from := share.Origin(x); !from.Limited() || from != share.Origin(y) {
+		return false
+	}
+	rules := b.County.Rules()
+	return rules.Discreet(x) == rules.Discreet(y) && b.villageOf(x) == b.villageOf(y)
+}
+
+// villageOf falls back on the grid where the territory has no villages.
+func (b *Bell) villageOf(i *alerts.Incident) string {
+	if village := b.County.Territory().VillageOf(i.Raised.Place); village != "" {
+		return village
+	}
+	return i.Raised.Place.Grid
+}
+
+// stillOpen returns an open alarm that is alike an ended one and that a person may know of, or nil.
+func (b *Bell) stillOpen(ended *alerts.Incident, who alerts.PersonID) *alerts.Incident {
+	for _, other := range b.View.Open() {
+		if other.AlarmOpen() && b.Alike(ended, other) && b.County.Rules().ClassOf(b.Listener(who).Subject, other) != "" {
+			return other
+		}
+	}
+	return nil
+}

@@ -1,0 +1,190 @@
+package notify
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+	"hivemesh/node/internal/bell"
+	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/share"
+	"hivemesh/node/notifiers"
+)
+
+const (
+	// The ways without a budget take any number of confirmed alarms. Shares are parts of so many messages a day.
+	webhookPerDay     = 1000
+	robotPerDay       = 100
+	loudspeakerPerDay = 30
+	// robotPause lies between two messages of limited sources, which so leave half of the slowest robot's 18 a minute.
+	robotPause = 7 * time.Second
+)
+
+// sizeOf returns a way's messages a day, and whether that is a budget, which limits confirmed alarms too.
+func (n *Notifier) sizeOf(way string) (size int, budget bool) {
+	switch set := n.cfg.Settings; way {
+	case api.BySMS:
+		return *cmp.Or(set.SMSPerDay, new(config.DefaultSMSPerDay)), true
+	case api.ByCall:
+		return *cmp.Or(set.CallsPerDay, new(config.DefaultCallsPerDay)), true
+	case api.ByWebhook:
+		return webhookPerDay, false
+	case byLoudspeaker:
+		return loudspeakerPerDay, false
+	}
+	return robotPerDay, false
+}
+
+// withinBudgetLocked reports whether a way may take another summons today, to an alarm or to an everyday task.
+func (n *Notifier) withinBudgetLocked(way string, alarm bool) bool {
+	size, budget := n.sizeOf(way)
+	if !alarm {
+		return !budget || n.budget.LeftForTasks(way, size) > 0
+	}
+	return !budget || n.budget.Left(way, size) > 0
+}
+
+func (n *Notifier) hasShareLocked(way string, from share.Source) bool {
+	size, _ := n.sizeOf(way)
+	return n.budget.HasShare(way, size, from)
+}
+
+// renewBudgetLocked begins a new day, and takes incidents that were confirmed out of their sources' shares.
+func (n *Notifier) renewBudgetLocked() {
+	n.budget.Renew(n.bell.Now())
+	n.budget.Release(func(in alerts.IncidentID) bool {
+		i, known := n.bell.View.Shown(in)
+		return known && !share.Of(i.MergeTarget(n.bell.View.Shown)).Limited()
+	})
+}
+
+// byStaff reports whether a dispatcher or a colleague has called a person, which no share limits.
+func byStaff(s alerts.Summons) bool { return s.ByDesk || s.Support }
+
+// payerFor returns the source that pays for a summons.
+func (a *alarm) payerFor(s alerts.Summons) share.Source {
+	if byStaff(s) {
+		return share.Source{}
+	}
+	return a.source
+}
+
+// isAlike reports whether a message about an alike alarm stands for a summons.
+func (a *alarm) isAlike(who alerts.PersonID, way string, s alerts.Summons) bool {
+	_, told := a.told[recipient{who, way}]
+	return told && !byStaff(s)
+}
+
+// payerOf returns the source that pays for a ladder's messages.
+func (n *Notifier) payerOf(l *ladder) share.Source {
+	i, known := n.bell.View.Shown(l.Incident)
+	if !known || l.ByStaff {
+		return share.Source{}
+	}
+	return share.Of(i.MergeTarget(n.bell.View.Shown))
+}
+
+// spendLocked counts a message of a ladder that a way has taken.
+func (n *Notifier) spendLocked(w *way, l *ladder) {
+	from := n.payerOf(l)
+	n.budget.Spend(w.name, l.Incident, from)
+	if from.Limited() {
+		w.limitedAt = time.Now()
+	}
+}
+
+// yieldsLocked reports whether a message lets confirmed alarms go first. An end does unless somebody is on his way.
+func (n *Notifier) yieldsLocked(m notifiers.Message) bool {
+	l := n.ladders[keyOf(m)]
+	return l != nil && (n.payerOf(l).Limited() || m.Ended && !n.isComing(l))
+}
+
+func (n *Notifier) goesFirstLocked(m notifiers.Message) bool { return !n.yieldsLocked(m) }
+
+// yields is asked by a queue when it chooses its next message: an alarm may have been confirmed while it waited.
+func (n *Notifier) yields(m notifiers.Message) bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return n.yieldsLocked(m)
+}
+
+// hasRoomLocked reports whether a way takes a source's message now. What yields takes no room from a confirmed alarm.
+func (n *Notifier) hasRoomLocked(w *way, from share.Source) bool {
+	if from.Limited() {
+		return w.hasRoom() && (!w.group || time.Since(w.limitedAt) >= robotPause)
+	}
+	return w.hasRoom() || w.queue.UntriedWhere(n.goesFirstLocked) < w.ahead
+}
+
+// errGaveWay ends a call that a confirmed alarm has interrupted. The ladder makes it again.
+var errGaveWay = fmt.Errorf("%w: a confirmed alarm needs the line", notifiers.ErrPermanent)
+
+// clearLineLocked ends a limited source's call when a confirmed alarm waits for the line.
+func (n *Notifier) clearLineLocked() {
+	l := n.ladders[keyOf(n.ringing.Message)]
+	if l != nil && n.payerOf(l).Limited() && n.way(api.ByCall).queue.AnyDue(n.goesFirstLocked) {
+		n.ringing.gaveWay = true
+		n.ringing.hangUp()
+	}
+}
+
+// heldKey names one summons of one recipient by one way.
+type heldKey struct {
+	recipient
+	summons string
+}
+
+// noteHeld notes why a summons is held back, or with "" that it is not, and counts it once.
+func (n *Notifier) noteHeld(a *alarm, w *way, who alerts.PersonID, s alerts.Summons, why string) {
+	k := heldKey{recipient{who, w.name}, bell.Key(s)}
+	_, counted := a.held[k]
+	if why == "" && !counted {
+		return
+	}
+	a.held[k] = why
+	if !counted {
+		n.cfg.Monitor.Dropped(w.kind(), why)
+	}
+}
+
+// holds reports whether a summons is held back. a may be nil.
+func (a *alarm) holds(who alerts.PersonID, way string, s alerts.Summons) bool {
+	return a != nil && a.held[heldKey{recipient{who, way}, bell.Key(s)}] != ""
+}
+
+// withholds reports whether a share or an alike alarm is why a person is not texted. Then nobody else may text him instead.
+func (a *alarm) withholds(s summoned) bool {
+	why := a.held[heldKey{recipient{s.who.Person, api.BySMS}, bell.Key(s.Summons)}]
+	return a.source.Limited() && (why == api.BellShare || why == api.BellAlike)
+}
+
+// shortagesLocked returns the budgets and shares of which the desks must know.
+func (n *Notifier) shortagesLocked() (out []api.Shortage) {
+	for _, w := range n.ways {
+		add := func(what string) {
+			if s := (api.Shortage{Way: w.kind(), What: what}); !slices.Contains(out, s) {
+				out = append(out, s)
+			}
+		}
+		size, budget := n.sizeOf(w.name)
+		if n.budget.Used[w.name] == 0 || size == 0 {
+			continue
+		}
+		if !n.withinBudgetLocked(w.name, true) {
+			add(api.ShortageUsedUp)
+			continue
+		}
+		if budget && n.budget.Low(w.name, size) {
+			add(api.ShortageLow)
+		}
+		for _, kind := range share.Kinds() {
+			if !n.budget.KindHasShare(w.name, size, kind) {
+				add(string(kind))
+			}
+		}
+	}
+	return out
+}
