@@ -15,7 +15,7 @@
     <label><input type="radio" name="heard-{m}" value={false} bind:group={heard[m]} /> {say('bell.heard.no')}</label>
   </fieldset>
   {#if heard[m] === false}
-    <p class="notice" role="alert">
+    <p class="notice" role="alert" {@attach (p) => p.scrollIntoView({ block: 'nearest' })}>
       {say(`bell.silent.${m}`)}
       {#if m === 'loud'}{say('bell.app.insist')} {say('bell.app.volume')}{:else}{say(makeOf() === 'xiaomi' ? 'bell.notify.xiaomi' : 'bell.notify.other')}{/if}
       {say(`bell.silent.${m}.then`)}

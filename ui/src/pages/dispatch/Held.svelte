@@ -20,6 +20,7 @@
     <div>
       {#if i.may?.includes('confirmed')}<button type="button" onclick={() => void desk.do(i.id, { kind: 'confirmed' })}>{say('held.go')}</button>{/if}
       {#if may(i, 'resolved')}<button type="button" onclick={() => open('resolved')}>{say('held.end')}</button>{/if}
+      {#if i.held.alarm && may(i, 'stood_down')}<button type="button" onclick={() => open('stood_down')}>{say('dispatch.standdown')}</button>{/if}
     </div>
   </section>
 {/if}
