@@ -3,7 +3,7 @@ import type { Shown } from '../api/api';
 import { Attention } from './channel.svelte';
 import { NewsTones, soundsEvery, withNews } from './news';
 
-const incident = (id: string, ...events: string[]): Shown => ({ id, news: events.map((event) => ({ event, kind: 'note', at: '', body: { words: event } })) }) as Shown;
+const incident = (id: string, ...events: string[]): Shown => ({ id, news: events.map((event) => ({ event, kind: 'note', at: '', body: { words: event } })) }) as unknown as Shown;
 
 describe('additions to an alarm', () => {
   it('sound at most once a minute for each incident, and what came in between sounds after it', () => {
