@@ -56,7 +56,9 @@ func (v *voice) notice(name, value string) {
 	case "NO CARRIER", "BUSY", "NO ANSWER", "VOICE CALL":
 		v.changed.raise()
 	case "+QWTTS", "+CTTS":
-		v.spoken.raise()
+		if value == "0" { // an A76xx sends the line without a value when it begins
+			v.spoken.raise()
+		}
 	case "+QTONEDET", "+RXDTMF", "+DTMF":
 		switch fields(value, 1)[0] {
 		case "1", "49": // Quectel reports the ASCII code
@@ -143,7 +145,9 @@ func (m *Modem) Call(ctx context.Context, to, say string) (Outcome, error) {
 	defer m.voice.turn.release()
 	c := m.voice.begin(l, true)
 	defer c.end(ctx)
-	if _, err := l.slowCommand(ctx, "ATD"+international(to)+";"); errors.Is(err, errNoAnswer) {
+	reply, err := l.slowCommand(ctx, "ATD"+international(to)+";")
+	m.noteDialled(reply, err)
+	if errors.Is(err, errNoAnswer) {
 		return Outcome{}, nil
 	} else if err != nil {
 		return Outcome{}, err
@@ -238,6 +242,9 @@ func (c *call) poll(ctx context.Context) {
 		k := slices.IndexFunc(calls, func(l listedCall) bool { return l.outgoing == c.outgoing && !l.rings() })
 		c.ended = k < 0 && (c.outgoing || c.PickedUp || len(calls) == 0) // just after ATA it may still be listed as ringing
 		c.PickedUp = c.PickedUp || k >= 0 && calls[k].state == callActive
+	}
+	if c.PickedUp {
+		c.line.connected.Store(true)
 	}
 	// The key is read last, so that it counts although the other side hung up right after it.
 	if key := c.voice.takeKey(); key != 0 && c.outgoing {

@@ -58,6 +58,7 @@ func TestWhyAModemCannotSend(t *testing.T) {
 		{"REG: 0,1", "REG: 0,3", errDenied},
 		{"REG: 0,1", `REG: 2,5,"00C3","1A2B"`, nil},
 		{"+CREG: 0,1", "+CREG: 0,3", nil}, // LTE only
+		{"REG: 0,1", "REG: 0,4", nil},     // unknown, and worth an attempt
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			p := startEdited(t, c.old, c.new)
@@ -150,7 +151,7 @@ func TestAnIdleModemIsQuiet(t *testing.T) {
 		var writes atomic.Int64
 		p := newPost(modemsim.Quectel)
 		p.start(t, func() (Port, error) { port, err := p.module.Open(); return counted{port, &writes}, err })
-		if pass(time.Hour); writes.Load() > 60*15 {
+		if pass(time.Hour); writes.Load() > 60*16 {
 			t.Errorf("%d commands in an hour", writes.Load())
 		}
 	})

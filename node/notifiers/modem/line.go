@@ -28,7 +28,6 @@ const (
 
 var (
 	errModem    = errors.New("the modem reports an error")
-	errSilent   = errors.New("the modem does not answer")
 	errNoAnswer = errors.New("the other side is busy or does not answer")
 )
 
@@ -46,6 +45,10 @@ type line struct {
 	current atomic.Pointer[exchange]
 	dialect atomic.Pointer[dialect] // nil until the make is known
 	storage atomic.Pointer[storage] // nil until texts can be read
+
+	findings  atomic.Pointer[findings] // nil unless the latest check got past the SIM card
+	speaks    atomic.Bool
+	connected atomic.Bool // a call was picked up
 }
 
 // exchange is a command and its reply.

@@ -13,16 +13,13 @@ import (
 	"io"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
-
-	"go.bug.st/serial"
 
 	"hivemesh/cluster/retry"
 )
 
 const (
-	// baud suits most modems; those on USB ignore it.
-	baud = 115200
 	// checkInterval is how often a working module is checked, and so how long a silent restart can go unnoticed.
 	checkInterval = time.Minute
 	// closeGrace is how long Close waits for a call to be hung up.
@@ -43,11 +40,6 @@ var (
 
 // Port is the line to a module. Read blocks until there are bytes, and Close ends it.
 type Port = io.ReadWriteCloser
-
-// Serial returns the function that opens a device such as /dev/ttyUSB2.
-func Serial(device string) func() (Port, error) {
-	return func() (Port, error) { return serial.Open(device, &serial.Mode{BaudRate: baud}) }
-}
 
 // Config connects a Modem. Each callback has a goroutine of its own, may use the Modem (but not close it), and must
 // return once its context ends. Numbers are spelled as the network gives them, with or without the country code.
@@ -73,6 +65,8 @@ type Modem struct {
 	mail    signal          // there may be new texts
 	outbox  outbox
 	voice   voice
+
+	textRefused, dialRefused atomic.Bool // the latest of each
 
 	mu    sync.Mutex
 	line  *line // nil while none is open

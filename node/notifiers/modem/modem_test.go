@@ -114,7 +114,7 @@ func pass(d time.Duration) {
 }
 
 func eachMake(t *testing.T, test func(*testing.T, *post)) {
-	for name, make := range map[string]modemsim.Make{"Quectel": modemsim.Quectel, "SIMCom": modemsim.SIMCom} {
+	for name, make := range map[string]modemsim.Make{"EC2x": modemsim.Quectel, "SIM7600": modemsim.SIMCom, "A76xx": modemsim.SIMComA76} {
 		t.Run(name, func(t *testing.T) { synctest.Test(t, func(t *testing.T) { test(t, startPost(t, make)) }) })
 	}
 }

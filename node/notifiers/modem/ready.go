@@ -6,25 +6,15 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 )
-
-// Why a modem cannot send.
-var (
-	errPIN       = errors.New("the SIM card asks for its PIN: put it into a telephone and switch the PIN off")
-	errPUK       = errors.New("the SIM card is locked and asks for its PUK: unlock it in a telephone")
-	errNoCard    = errors.New("there is no SIM card in the modem, or it lies the wrong way")
-	errCard      = errors.New("the SIM card is not ready")
-	errNoNetwork = errors.New("the modem has found no network: after a power cut it needs half a minute, else see its aerial")
-	errDenied    = errors.New("the network refuses the SIM card: ask the operator whether it is active")
-)
-
-// errDeaf is the one fault with which a modem still sends.
-var errDeaf = errors.New("the modem sends, but cannot receive texts")
 
 // setUp configures the module and checks its SIM card and network. Every check repeats the settings, because a module
 // that restarts loses them and does not always say so.
 func (l *line) setUp(ctx context.Context, receive bool) error {
+	var found *findings
+	defer func() { l.findings.Store(found) }()
 	if err := l.require(ctx, "ATE0", "AT+CMEE=1"); err != nil {
 		return err
 	}
@@ -38,13 +28,26 @@ func (l *line) setUp(ctx context.Context, receive bool) error {
 	if err := l.setUpCalls(ctx); err != nil {
 		return err
 	}
+	found = &findings{}
 	var deaf error
 	if receive {
 		if deaf = l.setUpInbox(ctx); errors.Is(deaf, errModem) {
 			deaf = fmt.Errorf("%w: %w", errDeaf, deaf)
 		}
+		found.incoming = cmp.Or(l.routeAnnouncements(ctx), deaf)
 	}
-	return cmp.Or(l.checkNetwork(ctx), deaf)
+	switch found.network = l.checkNetwork(ctx); {
+	case errors.Is(found.network, errNetworkUnknown): // worth an attempt
+	case found.network != nil:
+		return found.network
+	default:
+		found.tellsVoLTE, found.volte = l.readVoLTE(ctx)
+	}
+	if found.volte != nil {
+		state, _ := l.registration(ctx, "AT+CEREG?")
+		found.onLTE = state == "" || slices.Contains(inNetwork, state)
+	}
+	return deaf
 }
 
 // checkCard checks that the SIM card is unlocked (3GPP TS 27.007, +CPIN and the codes of +CME ERROR).
@@ -74,30 +77,41 @@ func (l *line) checkCard(ctx context.Context) error {
 // registered matches the replies to +CREG, +CEREG and +CGREG: a mode and the registration state.
 var registered = regexp.MustCompile(`\+C[EG]?REG: *\d+, *(\d+)`)
 
-// Registration states (3GPP TS 27.007, 7.2): 1 home, 5 roaming, 6 and 7 SMS only; 4 is unknown, and worth an attempt.
+// Registration states (3GPP TS 27.007, 7.2).
 const (
-	inNetwork = "14567"
-	denied    = "3"
+	denied  = "3"
+	unknown = "4" // modules report it for LTE while they have none
 )
+
+// inNetwork are the states of being registered: at home and roaming, each also for SMS only and without fallback to 2G.
+var inNetwork = []string{"1", "5", "6", "7", "9", "10"}
+
+// registration returns the state in one kind of network, or "" if the module does not tell it.
+func (l *line) registration(ctx context.Context, command string) (string, error) {
+	answer, err := l.ask(ctx, command)
+	if state := registered.FindStringSubmatch(answer); state != nil {
+		return state[1], err
+	}
+	return "", err
+}
 
 // checkNetwork checks that the modem is registered in any kind of network. A modem that reports no state is trusted.
 func (l *line) checkNetwork(ctx context.Context) error {
-	var missing error
+	var refused, searching, unsure error
 	for _, command := range []string{"AT+CREG?", "AT+CEREG?", "AT+CGREG?"} {
-		reply, err := l.command(ctx, command)
-		if err != nil && !errors.Is(err, errModem) {
+		switch state, err := l.registration(ctx, command); {
+		case err != nil:
 			return err
-		}
-		state := registered.FindStringSubmatch(strings.Join(reply, "\n"))
-		switch {
-		case state == nil:
-		case strings.Contains(inNetwork, state[1]):
+		case state == "":
+		case slices.Contains(inNetwork, state):
 			return nil
-		case state[1] == denied:
-			missing = errDenied
-		case missing == nil:
-			missing = errNoNetwork
+		case state == denied:
+			refused = errDenied
+		case state == unknown:
+			unsure = errNetworkUnknown
+		default:
+			searching = errNoNetwork
 		}
 	}
-	return missing
+	return cmp.Or(refused, searching, unsure)
 }

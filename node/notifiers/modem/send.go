@@ -74,6 +74,9 @@ func (m *Modem) sendParts(ctx context.Context, s *partialSend) error {
 		p := s.parts[s.sent]
 		e := &exchange{command: fmt.Sprintf("AT+CMGS=%d", p.length), within: commandTimeout, body: p.hex}
 		_, err := l.run(ctx, e)
+		if ctx.Err() == nil {
+			m.textRefused.Store(err != nil)
+		}
 		if err != nil && !errors.Is(err, errModem) && e.handedOver.Load() { // no confirmation: it may have been sent
 			if s.unconfirmed++; s.unconfirmed >= maxUnconfirmed {
 				return fmt.Errorf("%w: sent %d times without a confirmation from the modem", ErrPermanent, s.unconfirmed)

@@ -48,20 +48,20 @@ func (c *call) ringLocked() {
 		return
 	}
 	if len(m.calls) == 1 {
-		m.sayLocked("RING")
+		m.announceLocked("RING")
 		if m.settings["+CLIP"] == "1" {
-			m.sayLocked("+CLIP: " + c.address() + `,"",0,"",0`)
+			m.announceLocked("+CLIP: " + c.address() + `,"",0,"",0`)
 		}
 	} else if m.settings["+CCWA"] == "1" {
-		m.sayLocked("+CCWA: " + c.address() + ",1")
+		m.announceLocked("+CCWA: " + c.address() + ",1")
 	}
 	m.net.after(ringInterval, c.ringLocked)
 }
 
 func (c *call) activateLocked() {
 	c.active = true
-	if c.module.make == SIMCom {
-		c.module.sayLocked("VOICE CALL: BEGIN")
+	if c.module.bySIMCom() {
+		c.module.announceLocked("VOICE CALL: BEGIN")
 	}
 }
 
@@ -70,7 +70,7 @@ func (c *call) endLocked(code string) {
 	m := c.module
 	c.phone.call, m.calls = nil, slices.DeleteFunc(m.calls, func(other *call) bool { return other == c })
 	if code != "" {
-		m.sayLocked(code)
+		m.announceLocked(code)
 	}
 }
 
@@ -84,6 +84,9 @@ func (m *Module) dialLocked(number string) []string {
 	number, voice := strings.CutSuffix(number, ";")
 	if !voice || !m.reachableLocked() || len(m.calls) > 0 {
 		return []string{"NO CARRIER"}
+	}
+	if m.noVoLTE {
+		return refused()
 	}
 	p := m.net.phoneLocked(number)
 	if p.call != nil {
@@ -125,26 +128,25 @@ func (m *Module) listCallsLocked() []string {
 func (m *Module) keyLocked(key byte) {
 	switch {
 	case m.make == Quectel && m.settings["+QTONEDET"] == "1":
-		m.sayLocked(fmt.Sprintf("+QTONEDET: %d", key))
-	case m.make == SIMCom:
-		m.sayLocked(fmt.Sprintf("+RXDTMF: %c", key))
+		m.announceLocked(fmt.Sprintf("+QTONEDET: %d", key))
+	case m.bySIMCom():
+		m.announceLocked(fmt.Sprintf("+RXDTMF: %c", key))
 	}
 }
 
 // speakLocked runs +QWTTS or +CTTS. The far end of a SIMCom hears it only after +CDTAM=1.
-func (m *Module) speakLocked(name, value string) []string {
-	start, stop, longest := `1,1,1,"`, "1,1,0", 960
-	if m.make == SIMCom {
-		start, stop, longest = `1,"`, "0", 512
-	}
-	if value == stop {
-		m.speech = nil
+func (m *Module) speakLocked(value string) []string {
+	switch {
+	case value == "?" && (!m.noSpeech || m.feignsSpeech):
+		return ok()
+	case value == m.stop:
+		m.spoken = nil
 		return ok()
 	}
-	digits, found := strings.CutPrefix(value, start)
+	digits, found := strings.CutPrefix(value, m.start)
 	digits = strings.TrimSuffix(digits, `"`)
 	b, err := hex.DecodeString(digits)
-	if !found || err != nil || len(digits) > longest || m.speech != nil || m.noSpeech {
+	if !found || err != nil || len(digits) > m.longest || m.spoken != nil || m.noSpeech {
 		return refused()
 	}
 	words := fromUnits(toUnits(b))
@@ -152,12 +154,15 @@ func (m *Module) speakLocked(name, value string) []string {
 		c := m.calls[0]
 		c.words, c.phone.heard = words, keep(c.phone.heard, words)
 	}
-	m.speech = &words
+	m.spoken = &words
 	m.net.after(time.Duration(len(b)/2)*perCharacter, func() {
-		if m.speech == &words {
-			m.speech = nil
-			m.sayLocked(name + ": 0")
+		if m.spoken == &words {
+			m.spoken = nil
+			m.announceLocked(m.ended)
 		}
 	})
+	if m.began != "" {
+		return ok(m.began)
+	}
 	return ok()
 }

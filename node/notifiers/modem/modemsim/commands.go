@@ -46,6 +46,9 @@ func (m *Module) inputLocked(c byte) {
 // commandLocked runs a command without its AT, and returns the lines of its reply.
 func (m *Module) commandLocked(command string) []string {
 	name, value, _ := strings.Cut(command, "=")
+	if command != "" && command == m.volte {
+		return ok(map[bool]string{false: m.volteOn, true: m.noIMS}[m.noVoLTE || !m.reachableLocked()])
+	}
 	switch name {
 	case "":
 		return ok()
@@ -55,17 +58,16 @@ func (m *Module) commandLocked(command string) []string {
 	case "+CMEE":
 		return m.setLocked(name, value)
 	case "I", "+CGMI":
-		return ok([]string{Quectel: "Quectel", SIMCom: "SIMCOM INCORPORATED", Plain: "Generic"}[m.make])
+		return ok(m.maker)
+	case "+CGMM":
+		return ok(m.model)
 	case "+CPIN?":
 		if m.pin {
 			return ok("+CPIN: SIM PIN")
 		}
 		return ok("+CPIN: READY")
 	case "+CREG?", "+CEREG?", "+CGREG?":
-		if !m.reachableLocked() {
-			return ok(strings.TrimSuffix(name, "?") + ": 0,2")
-		}
-		return ok(strings.TrimSuffix(name, "?") + ": 0,1")
+		return m.registrationLocked(strings.TrimSuffix(name, "?"))
 	}
 	if m.pin {
 		return []string{"+CME ERROR: 11"}
@@ -83,10 +85,16 @@ func (m *Module) setLocked(name, value string) []string {
 
 func (m *Module) callCommandLocked(name, value string) []string {
 	switch {
-	case name == "+CLIP", name == "+CCWA", name == "+COLP", name == "+QTONEDET" && m.make == Quectel, name == "+CDTAM" && m.make == SIMCom:
+	case name == "+CLIP", name == "+CCWA", name == "+COLP", name == "+QTONEDET" && m.make == Quectel, name == "+CDTAM" && m.bySIMCom():
 		return m.setLocked(name, value)
-	case name == "+QWTTS" && m.make == Quectel, name == "+CTTS" && m.make == SIMCom:
-		return m.speakLocked(name, value)
+	case name == m.speech:
+		return m.speakLocked(value)
+	case name == "+QURCCFG" && m.make == Quectel && strings.HasPrefix(value, `"urcport"`):
+		_, to, _ := strings.Cut(value, ",")
+		return m.routeLocked(to)
+	case name == "+CATR" && m.bySIMCom() && value == "0":
+		m.announcesTo = ""
+		return ok()
 	case name == "+CLCC":
 		return m.listCallsLocked()
 	case name == "A":
@@ -181,7 +189,7 @@ func (m *Module) deliverLocked(pdus ...string) {
 		}
 		m.card[index], m.held = m.held[0], m.held[1:]
 		if strings.HasPrefix(m.settings["+CNMI"], "2,1") {
-			m.sayLocked(fmt.Sprintf(`+CMTI: "SM",%d`, index))
+			m.announceLocked(fmt.Sprintf(`+CMTI: "SM",%d`, index))
 		}
 	}
 }

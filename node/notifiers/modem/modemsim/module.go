@@ -8,16 +8,6 @@ import (
 	"time"
 )
 
-// Make is a module's maker.
-type Make int
-
-// The makes. A Plain module has neither speech nor keys.
-const (
-	Quectel Make = iota
-	SIMCom
-	Plain
-)
-
 // Slots is how many messages a SIM card holds.
 const Slots = 20
 
@@ -28,17 +18,22 @@ type Module struct {
 	net    *Network
 	number string
 	make   Make
+	profile
 
 	port     *port             // nil while nobody has it open
 	settings map[string]string // by command; lost at a restart
 	input    []byte
 	length   int     // of the PDU that the prompt asked for, or 0
 	sending  *submit // the module takes no command meanwhile
-	speech   *string // what is being spoken
+	spoken   *string // what is being spoken
 	calls    []*call
 	card     [Slots]string
 	held     []string // PDUs that wait in the network
 	sent     int
+
+	announcesTo string // a port as +QURCCFG names it; empty: all
+	onePort     bool   // its firmware cannot announce on all ports
+	noVoLTE     bool
 
 	delay                                       time.Duration
 	unplugged, pin, noNetwork, silent, noSpeech bool
@@ -50,7 +45,11 @@ func (n *Network) Module(number string, make Make) *Module {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if n.modules[national(number)] == nil {
-		n.modules[national(number)] = &Module{net: n, number: number, make: make, settings: map[string]string{}}
+		m := &Module{net: n, number: number, make: make, profile: profiles[make], settings: map[string]string{}}
+		if make == Quectel {
+			m.announcesTo = quectelPorts[m.usbInterface]
+		}
+		n.modules[national(number)] = m
 	}
 	return n.modules[national(number)]
 }
@@ -89,6 +88,15 @@ func (m *Module) SetSilent(silent bool) { m.change(func() { m.silent = silent })
 
 // SetSpeech chooses firmware with or without speech.
 func (m *Module) SetSpeech(speaks bool) { m.change(func() { m.noSpeech = !speaks }) }
+
+// SetVoLTE switches VoLTE on or off. The network has no 2G, so without it the module has texts and no calls.
+func (m *Module) SetVoLTE(on bool) { m.change(func() { m.noVoLTE = !on }) }
+
+// AnnounceElsewhere has the module send rings, new texts and keys to a port that nobody reads. With onePort, a Quectel
+// module has older firmware, which cannot send them to all ports.
+func (m *Module) AnnounceElsewhere(onePort bool) {
+	m.change(func() { m.announcesTo, m.onePort = quectelPorts[0], onePort })
+}
 
 // Refuse makes the network refuse the next n parts.
 func (m *Module) Refuse(n int) { m.change(func() { m.refuse = n }) }
@@ -136,7 +144,7 @@ func (m *Module) Sent() (n int) {
 func (m *Module) resetLocked() {
 	m.endCallsLocked("")
 	clear(m.settings)
-	m.input, m.length, m.sending, m.speech = nil, 0, nil, nil
+	m.input, m.length, m.sending, m.spoken = nil, 0, nil, nil
 }
 
 func (m *Module) reachableLocked() bool { return !m.unplugged && !m.pin && !m.noNetwork }
@@ -160,6 +168,9 @@ type port struct {
 	output   []byte
 	readable *sync.Cond
 }
+
+// USBInterface tells which of the module's ports this is, as the operating system does for a real one.
+func (p *port) USBInterface() int { return p.module.usbInterface }
 
 func (p *port) Read(b []byte) (int, error) {
 	p.module.net.mu.Lock()

@@ -109,7 +109,7 @@ func (p *Phone) Withhold(on bool) { p.net.locked(func() { p.withheld = on }) }
 func (p *Phone) Dial(to string) {
 	p.net.locked(func() {
 		m := p.net.modules[national(to)]
-		if p.call != nil || m == nil || !m.reachableLocked() || len(m.calls) > 1 {
+		if p.call != nil || m == nil || !m.reachableLocked() || m.noVoLTE || len(m.calls) > 1 {
 			return
 		}
 		c := connectLocked(m, p, false)
