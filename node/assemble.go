@@ -179,6 +179,7 @@ func (n *Node) newHealth() {
 	n.health = health.New(health.Config{
 		Self: n.identity.Who, Dir: n.cfg.Dir, Version: briefVersion(Version()), NoKiosk: n.cfg.Kiosk == config.NoKiosk, Peer: n.peer, Monitor: n.monitor,
 		KindOf: n.keyring.Kind, Listed: n.county.Listed, CertificateUntil: n.certs.Until, Devices: n.notifier.Devices,
+		ModemSpeaks: n.notifier.ModemSpeaks, OperatorTexts: n.notifier.OperatorTexts,
 		OpenIncidents: n.view.CountOpen, LastBackup: func() (time.Time, bool) { return n.backups.Last() },
 		Screens: func() int {
 			if w := n.serving.Load(); w != nil {
@@ -270,7 +271,7 @@ func (n *Node) newWeb() {
 	}
 	stations := lists.Stations{County: n.county, Office: all.Office, Door: n.door}
 	cfg.StationList, cfg.Pairing = stations, n.pairing
-	cfg.StationHealth = n.health
+	cfg.StationHealth, cfg.ModemTests = n.health, n.notifier.ModemTests()
 	cfg.Covered = n.covered
 	cfg.Inputs, cfg.Signals = n.inputs, n.inputs
 	cfg.Colleagues = n.presence.Colleagues()

@@ -179,6 +179,9 @@ var limitSources = map[string]string{
 	"boxes that install at once":                       "alerts MaxWave",
 	"a station's turn to upgrade":                      "node/internal/rollout turnTime",
 	"a request that the installer leaves lying":        "node/internal/rollout installerTime",
+	"tests of one modem":                               "node/internal/modemcheck testsAtOnce testEvery",
+	"the wait for the admin's ring in a modem's test":  "node/internal/modemcheck ringWithin",
+	"texts from the mobile operator at one station":    "node/internal/operatortexts MaxTexts MaxChars shownFor",
 	"troubles that a station reports":                  "node/internal/health maxTroubles maxTroubleChars",
 
 	"a pairing code":                                        "node/internal/pairing codeShown codeLife absentAfter",

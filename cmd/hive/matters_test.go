@@ -11,6 +11,7 @@ import (
 func TestIncidentCommands(t *testing.T) {
 	t.Parallel()
 	url, _, _ := runDemo(t)
+	testDemosModem(t, url) // before any alarm needs it
 	matters := func(as string, args ...string) string {
 		t.Helper()
 		out, err := hive(t, slices.Concat([]string{"matters"}, args, []string{"--url", url, "--as", as})...)

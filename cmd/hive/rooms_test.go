@@ -38,6 +38,8 @@ var rooms = []string{
 	"node/internal/bell",
 	"node/internal/push",
 	"node/internal/lifeline",
+	"node/internal/modemcheck",
+	"node/internal/operatortexts",
 	"node/internal/notify",
 	"node/internal/inputs",
 	"node/internal/health",

@@ -23,6 +23,8 @@ type stationsCmd struct {
 	Pair    stationsPairCmd    `cmd:"" help:"Pair the box that shows a code with a village or station that has no box."`
 	Import  stationsImportCmd  `cmd:"" help:"Add and correct villages and stations from a spreadsheet."`
 	Export  stationsExportCmd  `cmd:"" help:"Export all villages and stations to a spreadsheet that can be imported again."`
+
+	TestModem stationsTestModemCmd `cmd:"" help:"Test a station's modem step by step, with the phone in your hand."`
 }
 
 type stationsListCmd struct {

@@ -50,7 +50,8 @@ func printStatus(to console, m api.MeshInfo) {
 	printSection(to, say("网页", "pages"), headings("网址,站点屏地址,证书有效期至", "people open,the kiosk opens,certificate until"),
 		[]string{or(m.Web.URL, "-"), or(m.Web.Kiosk, "-"), formatStamp(m.Web.Until, time.DateOnly)})
 	if r := m.Report; r != nil { // an older station has none
-		printSection(to, say("设备", "devices"), headings("站点屏,短信模块,大喇叭", "kiosk,modem,loudspeaker"), []string{orDash(r.Kiosk), orDash(r.Modem), orDash(r.Loudspeaker)})
+		printSection(to, say("设备", "devices"), headings("站点屏,短信模块,大喇叭,模块语音播报", "kiosk,modem,loudspeaker,modem speaks"),
+			[]string{orDash(r.Kiosk), orDash(r.Modem), orDash(r.Loudspeaker), speechWord(r)})
 	}
 	printSection(to, say("磁盘", "disk"), headings("空间,剩余 MB,占位文件,写入失败,故障", "room,free MB,ballast,failed writes,trouble"),
 		[]string{stateWord(m.Disk.Level), formatUint(m.Disk.Free >> 20), yesNo(m.Disk.Ballast), formatUint(m.Disk.Failed), or(m.Disk.Error, "-")})
@@ -111,6 +112,19 @@ func orDash(state string) string {
 		return "-"
 	}
 	return stateWord(state)
+}
+
+// speechWord says whether the modem can speak, as far as that is known.
+func speechWord(r *api.StationReport) string {
+	switch {
+	case r.ModemSpeaks == nil:
+		return "-"
+	case *r.ModemSpeaks:
+		return say("能", "yes")
+	case r.Modem != api.DeviceWorks: // it may not have been asked yet
+		return "-"
+	}
+	return say("不能", "no")
 }
 
 // howReached says in a few words how others reach a station.

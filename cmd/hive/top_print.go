@@ -176,6 +176,7 @@ func printWrapped(w io.Writer, mark, text string) {
 var statesInChinese = map[string]string{
 	api.KioskOff: "未装", api.KioskNone: "无", api.KioskAudible: "有声音", api.KioskMute: "静音", api.KioskDown: "已关闭",
 	api.DeviceStarting: "正在启动", api.DeviceWorks: "正常", api.DeviceFails: "故障", api.StationUnknown: "情况不明",
+	api.StepRunning: "进行中", api.StepPassed: "通过", api.StepFailed: "未通过", api.StepUnsure: "不确定", api.StepSkipped: "未测",
 	"roomy": "充足", "low": "不足", "shed": "很少", "yielding": "将满",
 	"leader": "主站点", "voter": "投票站点", "follower": "跟随", api.Arriving: "正在接收",
 	"expelled": "已清退", "replaced": "已更换", "left": "已退出",

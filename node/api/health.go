@@ -36,6 +36,8 @@ type StationHealth struct {
 	Report     *StationReport `json:"report,omitempty" doc:"the latest that it sent"`
 	ReportedAt *alerts.Stamp  `json:"reported_at,omitempty"`
 	Troubles   []Trouble      `json:"troubles" doc:"the worst first"`
+
+	OperatorTexts []OperatorText `json:"operator_texts,omitempty" doc:"what its modem got lately, newest first"`
 }
 
 // The states of a kiosk.
@@ -65,6 +67,8 @@ type StationReport struct {
 	Modem            string        `json:"modem" enum:"none,starting,works,fails"`
 	Loudspeaker      string        `json:"loudspeaker" enum:"none,starting,works,fails"`
 	Kiosk            string        `json:"kiosk" enum:"off,none,audible,mute,down" doc:"off: station.yaml says that it has none; none: no kiosk has shown up"`
+
+	ModemSpeaks *bool `json:"modem_speaks,omitempty" doc:"absent: it has no modem, or its program is too old to tell and to test the modem"`
 
 	BacksUp    bool          `json:"backs_up,omitempty" doc:"it has a backup folder"`
 	LastBackup *alerts.Stamp `json:"last_backup,omitempty" doc:"when the newest checked backup in that folder was made"`

@@ -61,6 +61,14 @@ var codesInChinese = map[string]string{
 	"wrong_password":      "登录名或密码不对",
 	"wrong_signature":     "这台设备没有通过验证。请再试一次；仍不行请重新登记",
 
+	// The test of a modem.
+	"being_tested":     "这个模块正在测试。请等它结束，最多几分钟",
+	"is_lifeline":      "这个号码登记了一键电话求助，用它回拨会发出真的求助。请换一部手机",
+	"modem_in_use":     "这个模块正在发真实的短信或电话。请稍后再测",
+	"modem_no_answer":  "该站点没有应答：它可能断网了，或者程序是旧版本，升级后才能测试。请在“站点”页查看",
+	"no_modem":         "该站点没有配置短信模块。请技术人员在 station.yaml 里填写 carriers.sms",
+	"tested_too_often": "这个模块测试得太频繁了。请过几分钟再测",
+
 	// The record's verdicts. A live frame has no Chinese, so the screens have words for these too.
 	"busy":       "此人已派往另一件未结事件，请先解除",
 	"conflict":   "编号已被另一件上报使用",

@@ -56,6 +56,7 @@ type Config struct {
 	CatchUp  func()        // puts recorded rules, territory and stations in force; nil: they are as soon as they are recorded
 
 	StationHealth StationHealth // nil: this station does not know it
+	ModemTests    ModemTests    // nil: no modem can be tested from here
 	Covered       CoveredStore  // nil: this station keeps no covered ground
 
 	Lists        Lists        // nil: no list can be imported here
@@ -159,6 +160,7 @@ func New(cfg Config) *Server {
 		newListServer(p, cfg.Lists, cfg.PeopleTables),
 		stationListServer{cfg.StationList},
 		pairingServer{cfg.Pairing},
+		modemTestServer{cfg.ModemTests},
 		stationHealthServer{cfg.StationHealth, p.county},
 		coveredServer{cfg.Covered, p.county, p.incidents},
 		newSlipServer(p),

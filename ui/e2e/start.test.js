@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { after, before, test } from 'node:test';
+import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
 import { select } from './desk.js';
@@ -19,6 +20,46 @@ before(async () => {
 after(async () => {
   await browser?.close();
   await county?.stop();
+});
+
+test("an admin tests the post's modem, and reads the operator's text", async () => {
+  const page = await device(browser, { viewport: { width: 1280, height: 800 } }, strangers);
+  // The demo has no operator and no older station.
+  await page.route('**/v1/stations/health', async (route) => {
+    const json = await (await route.fetch()).json();
+    const [post, village] = ['hancun-post', 'xinzhuang'].map((id) => json.stations.find((s) => s.id === id));
+    post.operator_texts = [{ from: '10086', text: '<b>余额提醒</b>：您的话费余额不足10元，请及时充值。', at: json.at }];
+    village.report = { ...post.report, modem_speaks: undefined };
+    await route.fulfill({ json });
+  });
+  await county.enter(page, 'hancun-post', '/admin', 'admin-yu');
+  await page.getByRole('button', { name: '站点', exact: true }).click();
+  const [post, dialog] = [page.getByRole('article').filter({ hasText: '正常，能语音播报' }), page.getByRole('dialog')];
+  await post.getByText('<b>余额提醒</b>').waitFor();
+  await shot(page, 'stations');
+  await page.getByRole('article', { name: '辛屯村站' }).getByRole('button', { name: '测试短信模块' }).click();
+  await dialog.getByText('旧版本').waitFor();
+  await page.keyboard.press('Escape');
+
+  const number = '19900000077';
+  const use = async (action) => {
+    const request = { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(action) };
+    return (await fetch(county.at('hancun-post', `/v1/demo/phones/${number}`), request)).json();
+  };
+  await post.getByRole('button', { name: '测试短信模块' }).click();
+  await dialog.getByLabel('您手边的手机号').fill(number);
+  await dialog.getByRole('button', { name: '开始测试' }).click();
+  await dialog.getByRole('status').getByText('请接听').waitFor();
+  await shot(page, 'modem-running');
+  await use({ do: 'pick_up' });
+  await use({ do: 'press', text: '1' });
+  await dialog.getByRole('status').getByText('回拨').waitFor();
+  await use({ do: 'dial' });
+  await dialog.getByText('有项目未通过').waitFor();
+  assert.match(await dialog.getByRole('listitem').filter({ hasText: '未通过' }).innerText(), /语音播报[^]*固件/);
+  await shot(page, 'modem');
+  assert.deepEqual(await violations(page), []);
+  await page.close();
 });
 
 test('a visitor watches an alert go from a kiosk to a phone and a desk, and can stop it', async () => {

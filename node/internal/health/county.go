@@ -90,7 +90,7 @@ func describe(s alerts.ListedStation, state string, m gossip.Member, e *entry, n
 	}
 	if e != nil && e.Report != nil {
 		figures := e.Report.figures()
-		row.Report, row.ReportedAt = &figures, stamp(e.Reported)
+		row.Report, row.ReportedAt, row.OperatorTexts = &figures, stamp(e.Reported), e.Report.operatorTexts()
 		current := state == api.StationUp && now.Sub(time.Unix(e.Reported, 0)) < reportCounts
 		if current {
 			row.Troubles = e.Report.troubles()

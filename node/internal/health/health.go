@@ -19,6 +19,7 @@ import (
 	"hivemesh/cluster/gossip"
 	"hivemesh/cluster/record"
 	"hivemesh/cluster/trust"
+	"hivemesh/node/api"
 	"hivemesh/node/internal/monitor"
 )
 
@@ -52,6 +53,8 @@ type Config struct {
 	Listed           func() []alerts.ListedStation
 	CertificateUntil func() time.Time
 	Devices          func() (modem, loudspeaker string)
+	ModemSpeaks      func() bool
+	OperatorTexts    func() []api.OperatorText
 	LastBackup       func() (at time.Time, backsUp bool)
 	Screens          func() int
 	OpenIncidents    func() int

@@ -225,13 +225,14 @@ func TestWhatABoxSaysIsBounded(t *testing.T) {
 		centre, box := c.start("centre", t.TempDir()), c.start("box-1", "")
 		bad := troubleForm{Code: `x"} 1`, Zh: "\x1b[2J\u202e" + strings.Repeat("长", 400)}
 		b, _ := wire.Canonical.Marshal(report{
-			Version: strings.Repeat("v\n", 500), Kiosk: "<b>", CertificateUntil: math.MaxInt64, LastBackup: math.MaxInt64, Troubles: slices.Repeat([]troubleForm{bad}, 15),
+			Version: strings.Repeat("v\n", 500), Kiosk: "<b>", CertificateUntil: math.MaxInt64, LastBackup: math.MaxInt64, Troubles: slices.Repeat([]troubleForm{bad}, 12),
+			Texts: slices.Repeat([]textForm{{bad.Zh[:100], bad.Zh, math.MaxInt64}}, 4),
 		})
 		box.Cast(alerts.PriorityStatistic, reportTopic, b, "centre")
 		box.Cast(alerts.PriorityStatistic, reportTopic, b[:len(b)/2], "centre")
 		row := centre.row("box-1")
 		text, err := json.Marshal(row)
-		if err != nil || len(row.Troubles) != maxTroubles || row.Troubles[0].Code != "other" || row.Report.Kiosk != api.KioskNone ||
+		if err != nil || len(row.Troubles) != maxTroubles || len(row.OperatorTexts) != 3 || row.Troubles[0].Code != "other" || row.Report.Kiosk != api.KioskNone ||
 			len([]rune(row.Troubles[0].Text.En)) != maxTroubleChars || strings.ContainsAny(string(text), "\\\u202e") {
 			t.Errorf("%v: %.600s", err, text)
 		}
@@ -240,6 +241,7 @@ func TestWhatABoxSaysIsBounded(t *testing.T) {
 		}
 
 		longest := strings.Repeat("𠀀", 1000)
+		box.texts = slices.Repeat([]api.OperatorText{{From: longest, Text: longest}}, 50)
 		box.troubles = slices.Repeat([]monitor.Trouble{{Code: strings.Repeat("a", 40), Text: alerts.Text{Zh: longest, En: longest}}}, 50)
 		if c.run(tickEvery); centre.row("box-1").Report.Version != "1.0" {
 			t.Error("the longest report that a station makes is refused")

@@ -20,12 +20,13 @@ const (
 
 // The codes of troubles that this package acts on.
 const (
-	codeCutOff    = "cut_off"
-	codeSilent    = "silent"
-	codeNoLeader  = "no_leader"
-	codeKioskDown = "kiosk_down"
-	codeKioskMute = "kiosk_mute"
-	codeDiskFails = "disk_fails"
+	codeCutOff     = "cut_off"
+	codeSilent     = "silent"
+	codeNoLeader   = "no_leader"
+	codeKioskDown  = "kiosk_down"
+	codeKioskMute  = "kiosk_mute"
+	codeDiskFails  = "disk_fails"
+	codeModemFails = "modem_fails"
 )
 
 func trouble(code, zh, en string, args ...any) monitor.Trouble {
@@ -64,6 +65,12 @@ func (w *Watcher) ownReport() report {
 		r.BacksUp, r.LastBackup = true, at.Unix()
 	}
 	r.Modem, r.Loudspeaker = w.cfg.Devices()
+	if r.Modem != api.DeviceNone {
+		r.ModemSpeaks = new(w.cfg.ModemSpeaks())
+	}
+	for _, t := range w.cfg.OperatorTexts() {
+		r.Texts = append(r.Texts, textForm{t.From, t.Text, time.Time(t.At).Unix()})
+	}
 	for _, t := range w.cfg.Monitor.Troubles() {
 		r.Troubles = append(r.Troubles, troubleForm{t.Code, t.Text.Zh, t.Text.En})
 	}

@@ -13,6 +13,7 @@ import (
 	"hivemesh/cluster/disk"
 	"hivemesh/cluster/wire"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/operatortexts"
 )
 
 // Limits of a report. With them it fits maxReportBytes.
@@ -20,6 +21,7 @@ const (
 	maxTroubles     = 8
 	maxTroubleChars = 300
 	maxVersionChars = 64
+	maxSenderChars  = 20
 	maxReportBytes  = 24 << 10
 	// lastDate is the end of the year 9999 as Unix time; JSON has no later dates.
 	lastDate = 253402214400
@@ -45,6 +47,15 @@ type report struct {
 	Troubles         []troubleForm `cbor:"14,keyasint,omitempty"`
 	BacksUp          bool          `cbor:"15,keyasint,omitempty"`
 	LastBackup       int64         `cbor:"16,keyasint,omitempty"` // Unix time
+	ModemSpeaks      *bool         `cbor:"17,keyasint,omitempty"`
+	Texts            []textForm    `cbor:"18,keyasint,omitempty"`
+}
+
+// textForm is a text from the mobile operator.
+type textForm struct {
+	From string `cbor:"1,keyasint"`
+	Text string `cbor:"2,keyasint"`
+	At   int64  `cbor:"3,keyasint"` // Unix time
 }
 
 // troubleForm carries its words, so that a centre can show the troubles of a newer program.
@@ -83,6 +94,11 @@ func (r report) bounded() report {
 		kept = append(kept, troubleForm{t.Code, cmp.Or(zh, en, t.Code), cmp.Or(en, zh, t.Code)})
 	}
 	r.Troubles = kept
+	var texts []textForm
+	for _, t := range r.Texts[:min(len(r.Texts), operatortexts.MaxTexts)] {
+		texts = append(texts, textForm{plain(t.From, maxSenderChars), plain(t.Text, operatortexts.MaxChars), min(max(t.At, 0), lastDate)})
+	}
+	r.Texts = texts
 	return r
 }
 
@@ -109,6 +125,15 @@ func (r report) gist() string {
 	parts := []string{r.Version, r.DiskLevel, r.Modem, r.Loudspeaker, r.Kiosk, fmt.Sprint(r.CertificateUntil, r.Behind > 0, r.Pending > 0, r.BacksUp, r.LastBackup)}
 	for _, t := range r.Troubles {
 		parts = append(parts, t.Code)
+		if t.Code == codeModemFails { // its words name the cause, and mending one may show the next
+			parts = append(parts, t.En)
+		}
+	}
+	if r.ModemSpeaks != nil {
+		parts = append(parts, fmt.Sprint(*r.ModemSpeaks))
+	}
+	for _, t := range r.Texts {
+		parts = append(parts, t.Text)
 	}
 	return strings.Join(parts, "\n")
 }
@@ -117,7 +142,7 @@ func (r report) figures() api.StationReport {
 	return api.StationReport{
 		Version: r.Version, DiskLevel: r.DiskLevel, DiskFree: r.DiskFree, ClockSkew: r.ClockSkew, CertificateUntil: stamp(r.CertificateUntil),
 		Modem: r.Modem, Loudspeaker: r.Loudspeaker, Kiosk: r.Kiosk, BacksUp: r.BacksUp, LastBackup: stamp(r.LastBackup),
-		Screens: r.Screens, Open: r.Open, Behind: r.Behind, Pending: r.Pending, Memory: r.Memory,
+		Screens: r.Screens, Open: r.Open, Behind: r.Behind, Pending: r.Pending, Memory: r.Memory, ModemSpeaks: r.ModemSpeaks,
 	}
 }
 
@@ -125,6 +150,13 @@ func (r report) troubles() []api.Trouble {
 	out := []api.Trouble{}
 	for _, t := range r.Troubles {
 		out = append(out, api.Trouble{Code: t.Code, Text: alerts.Text{Zh: t.Zh, En: t.En}})
+	}
+	return out
+}
+
+func (r report) operatorTexts() (out []api.OperatorText) {
+	for _, t := range r.Texts {
+		out = append(out, api.OperatorText{From: t.From, Text: t.Text, At: alerts.Stamp(time.Unix(t.At, 0))})
 	}
 	return out
 }

@@ -65,6 +65,7 @@ type station struct {
 	id       alerts.StationID
 	handlers map[string]cluster.TopicHandler
 	troubles []monitor.Trouble // of other rooms
+	texts    []api.OperatorText
 	backedUp time.Time
 	skew     time.Duration
 	space    disk.Space
@@ -85,6 +86,8 @@ func (c *county) start(id alerts.StationID, dir string) *station {
 		},
 		CertificateUntil: func() time.Time { return time.Time{} },
 		Devices:          func() (string, string) { return api.DeviceWorks, api.DeviceNone },
+		ModemSpeaks:      func() bool { return false },
+		OperatorTexts:    func() []api.OperatorText { return s.texts },
 		LastBackup:       func() (time.Time, bool) { return s.backedUp, id == "centre" },
 		Screens:          func() int { return int(time.Now().Unix() % 7) },
 		OpenIncidents:    func() int { return 0 },

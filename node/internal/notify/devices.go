@@ -6,18 +6,48 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/modemcheck"
 	"hivemesh/node/internal/monitor"
+	"hivemesh/node/internal/operatortexts"
 	"hivemesh/node/notifiers/modem"
 )
+
+// newModemRooms makes the rooms that share the modem. A station without one needs them too, to test those of others.
+func (n *Notifier) newModemRooms() {
+	n.operator = operatortexts.New(n.cfg.Dir, n.cfg.Peer.Now, n.cfg.Monitor)
+	n.tester = modemcheck.New(modemcheck.Config{
+		Self: n.bell.Self.Station, Peer: n.cfg.Peer, Trusted: n.bell.Trusted,
+		IsLifeline: func(number string) bool {
+			contact, _ := n.bell.People.ByNumber(number)
+			return contact.Lifeline() != ""
+		},
+	})
+}
+
+// ModemTests returns what tests the modems of this and other stations.
+func (n *Notifier) ModemTests() *modemcheck.Tester { return n.tester }
+
+// OperatorTexts returns the recent texts of the mobile operator, newest first.
+func (n *Notifier) OperatorTexts() []api.OperatorText { return n.operator.Texts() }
+
+// ModemSpeaks reports whether there is a modem that can speak in a call.
+func (n *Notifier) ModemSpeaks() bool { return n.modem != nil && n.modem.Condition().Speaks }
+
+// modemTrouble returns why the modem's texts or calls fail, or nil. It holds no number.
+func (n *Notifier) modemTrouble() error {
+	if n.modem == nil {
+		return nil
+	}
+	return n.modem.Condition().Trouble
+}
 
 // Devices returns the states of the modem and the loudspeaker, as api.DeviceNone and the like.
 func (n *Notifier) Devices() (modemState, loudspeaker string) {
 	modemState, loudspeaker = api.DeviceNone, api.DeviceNone
-	if w := n.way(api.BySMS); w != nil {
-		fault := n.modem.Fault()
-		if modemState = deviceState(fault == nil && w.queue.Fault() == nil); errors.Is(fault, modem.ErrStarting) {
-			modemState = api.DeviceStarting
-		}
+	if trouble := n.modemTrouble(); errors.Is(trouble, modem.ErrStarting) {
+		modemState = api.DeviceStarting
+	} else if n.modem != nil {
+		modemState = deviceState(trouble == nil)
 	}
 	if len(n.cfg.Settings.Loudspeaker) > 0 {
 		w := n.way(byLoudspeaker) // nil: its program is missing
@@ -33,16 +63,16 @@ func deviceState(works bool) string {
 	return api.DeviceFails
 }
 
-// troubles leaves out the errors themselves: they may hold a number or a password, and troubles go to other stations.
+// troubles leaves out the errors of the queues: they may hold a number or a password, and troubles go to other stations.
 func (n *Notifier) troubles() (out []monitor.Trouble) {
 	add := func(code, zh, en string) {
 		out = append(out, monitor.Trouble{Code: code, Text: alerts.Text{Zh: zh, En: en}})
 	}
-	modemState, loudspeaker := n.Devices()
-	if modemState == api.DeviceFails {
-		add("modem_fails", "短信模块不能用，短信和电话可能发不出去。请检查模块是否插好、天线是否接上、SIM 卡是否欠费或设了 PIN 码。",
-			"The modem does not work, so texts and calls may fail. Check that it is plugged in with its aerial, and that the SIM card has credit and no PIN.")
+	if trouble := n.modemTrouble(); trouble != nil && !errors.Is(trouble, modem.ErrStarting) {
+		text := alerts.Textf("短信模块有故障：%v。", "The modem does not work: %v.", trouble)
+		add("modem_fails", text.Zh, text.En)
 	}
+	_, loudspeaker := n.Devices()
 	if loudspeaker == api.DeviceFails {
 		add("loudspeaker_fails", "大喇叭放不出声音。请检查声卡和连线；还不行就请技术人员在本站运行 hive status 查看原因。",
 			"The loudspeaker does not play. Check the sound card and its cable; hive status at that station gives the reason.")

@@ -24,7 +24,9 @@ import (
 	"hivemesh/node/internal/bell"
 	"hivemesh/node/internal/config"
 	"hivemesh/node/internal/lifeline"
+	"hivemesh/node/internal/modemcheck"
 	"hivemesh/node/internal/monitor"
+	"hivemesh/node/internal/operatortexts"
 	"hivemesh/node/internal/presence"
 	"hivemesh/node/internal/share"
 	"hivemesh/node/notifiers"
@@ -80,6 +82,9 @@ type Notifier struct {
 	strangersLogged bool
 
 	claims claims
+
+	tester   *modemcheck.Tester
+	operator *operatortexts.Inbox
 }
 
 // New returns a notifier that sends nothing before Start.
@@ -89,6 +94,7 @@ func New(cfg Config) *Notifier {
 		ladders: map[ladderKey]*ladder{}, alarms: map[alerts.IncidentID]*alarm{},
 	}
 	cfg.Peer.HandleTopic(claimTopic, n.receiveClaim)
+	n.newModemRooms()
 	return n
 }
 
@@ -138,6 +144,7 @@ func hideSecrets(cfg *config.Station) {
 
 // Close stops all ways. Nobody may call Tick any more.
 func (n *Notifier) Close() (err error) {
+	n.tester.Close()
 	for _, w := range slices.Backward(n.ways) {
 		err = errors.Join(err, w.queue.Close())
 	}

@@ -75,6 +75,9 @@ func (n *Notifier) openFor(number string, also *ladder) (out []*ladder) {
 
 // onText takes a text to the station's number. After an error the text stays on the SIM card.
 func (n *Notifier) onText(ctx context.Context, t modem.Text) error {
+	if n.operator.Take(t.From, t.Body) {
+		return nil
+	}
 	number := sheet.PlainPhone(t.From)
 	latest := n.latestSummons(number)
 	_, _, answers := readReply(t.Body)

@@ -84,7 +84,8 @@ func (n *Notifier) openWays(c channels) {
 		if n.cfg.OpenModem != nil {
 			open = func() (io.ReadWriteCloser, error) { return n.cfg.OpenModem(device) }
 		}
-		n.modem = modem.New(modem.Config{Open: open, OnText: n.onText, OnCall: n.onCall})
+		n.modem = modem.New(modem.Config{Open: open, OnText: n.onText, OnCall: n.tester.Before(n.onCall)})
+		n.tester.Attach(n.modem)
 		n.addWay(api.BySMS, 2, sender{api.BySMS, n.sendText})
 		n.addWay(api.ByCall, 1, sender{api.ByCall, n.call})
 	}
@@ -115,6 +116,7 @@ func (n *Notifier) phrases(m notifiers.Message) [][]byte {
 }
 
 func (n *Notifier) sendText(ctx context.Context, m notifiers.Message) error {
+	defer n.tester.GiveWay()()
 	valid := validFor
 	if m.Incident == "" {
 		valid = 0 // an invitation may arrive later
@@ -146,6 +148,7 @@ func (n *Notifier) hangUpLocked() {
 
 // call rings a person, and takes the key that he presses as his answer.
 func (n *Notifier) call(ctx context.Context, m notifiers.Message) error {
+	defer n.tester.GiveWay()()
 	calling, hangUp := context.WithCancel(ctx)
 	defer hangUp()
 	n.mu.Lock()

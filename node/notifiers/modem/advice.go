@@ -1,5 +1,10 @@
 package modem
 
+import (
+	"errors"
+	"fmt"
+)
+
 // advice is an error that says in Chinese and English what is wrong and what to do. It is read on the stations page, which
 // shows 300 characters.
 type advice struct{ zh, en string }
@@ -17,6 +22,8 @@ var (
 		"another program holds its port, probably ModemManager: run systemctl mask --now ModemManager, or keep it off the module with the udev property ID_MM_DEVICE_IGNORE"}
 	errForbidden = &advice{"站点无权打开串口。请技术人员把运行站点的用户加入 dialout 组",
 		"the station may not open its port: add the station's user to the group dialout"}
+	errLine = &advice{"连不上模块。请拔下模块，过十秒再插上；还不行就请技术人员核对 carriers.sms 填的是不是 AT 口",
+		"its port fails: unplug it for ten seconds, and check that carriers.sms names its AT port"}
 	errSilent = &advice{"模块没有应答。请拔下模块，过十秒再插上；还不行就请技术人员核对 carriers.sms 填的是不是 AT 口",
 		"the modem does not answer: unplug it for ten seconds, and check that carriers.sms names its AT port"}
 )
@@ -58,3 +65,17 @@ var (
 	errDialRefused = &advice{"最近一次电话没有拨出去。请查 SIM 卡是否欠费、是否开通了语音和 VoLTE，按手册打开模块的 VoLTE，然后测试模块",
 		"the last call could not be dialled: check that the SIM card has credit, voice and VoLTE, switch on the module's VoLTE as the manual shows, then test the modem"}
 )
+
+// explained returns a fault that says what to do, whatever its cause.
+func explained(fault error) error {
+	var known *advice
+	switch {
+	case fault == nil, errors.Is(fault, ErrStarting):
+		return fault
+	case !errors.As(fault, &known):
+		return fmt.Errorf("%w (%w)", errLine, fault)
+	case errors.Unwrap(fault) == known: // without the words of the step that failed
+		return known
+	}
+	return fault
+}

@@ -5,8 +5,8 @@ import (
 	"errors"
 )
 
-// Condition is what the latest check, text and call have shown of a module. Its errors say what to do; most have a method
-// Chinese() string.
+// Condition is what the latest check, text and call have shown of a module. Its errors say what to do, and are or
+// wrap one with a method Chinese() string.
 type Condition struct {
 	// Card is why the line or the SIM card does not work, Network why the module is in no network, and VoLTE what to do about
 	// VoLTE being off. Each is nil if an earlier one is not.
@@ -30,6 +30,7 @@ type findings struct {
 // Condition returns the module's condition without asking it.
 func (m *Modem) Condition() Condition {
 	l, fault := m.state()
+	fault = explained(fault)
 	var found *findings
 	if l != nil {
 		found = l.findings.Load()

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"go.bug.st/serial"
 	"golang.org/x/sys/unix"
 
 	"hivemesh/node/notifiers/modem/modemsim"
@@ -72,9 +73,9 @@ func TestAPortThatDoesNotOpenSaysWhy(t *testing.T) {
 	}
 	defer holder.Close()
 	second, err := Serial(device)()
-	if err == nil {
+	if err == nil { // no lock holds against root
 		second.Close()
-		t.Skip("the lock does not hold against this user")
+		err = explainOpening(&serial.PortError{}) // its zero value is PortBusy
 	}
 	if !strings.Contains(err.Error(), "ModemManager") || !strings.Contains(err.Error(), "ID_MM_DEVICE_IGNORE") {
 		t.Errorf("locked: %v", err)

@@ -1,11 +1,20 @@
 <script lang="ts">
   import type { StationHealth } from '../../lib/api/api';
   import { isTrusted } from '../../lib/session/stationdirectory';
+  import { timeOf } from '../../lib/time/times';
   import { chosen, say } from '../../words/words.svelte';
-  import { caveatOf, factsOf } from './health';
+  import { caveatOf, factsOf, offersModemTest } from './health';
 
   // One station: what to do about it, then what is known of it.
-  const { station: s, now, cutOff, nameOf, pair }: { station: StationHealth; now: number; cutOff: boolean; nameOf: (id: string) => string; pair: (id: string) => void } = $props();
+  interface Props {
+    station: StationHealth;
+    now: number;
+    cutOff: boolean;
+    nameOf: (id: string) => string;
+    pair: (id: string) => void;
+    testModem: (station: StationHealth) => void;
+  }
+  const { station: s, now, cutOff, nameOf, pair, testModem }: Props = $props();
 
   const facts = $derived(factsOf(s, now, nameOf));
   const caveat = $derived(caveatOf(s, now, cutOff));
@@ -17,6 +26,7 @@
     <span class="quiet">{s.township}</span>
     <span class="state {s.state}">{say(`health.state.${s.state}`)}</span>
     {#if s.state === 'planned' && !isTrusted(s.kind)}<button type="button" onclick={() => pair(s.id)}>{say('pair.this')}</button>{/if}
+    {#if offersModemTest(s)}<button type="button" onclick={() => testModem(s)}>{say('modem.test')}</button>{/if}
   </header>
   {#each s.troubles as t, k (k)}<p class="todo"><span aria-hidden="true">▲</span> {t.text[chosen.language]}</p>{/each}
   {#if facts.length}
@@ -25,6 +35,10 @@
         <div><dt class="quiet">{say(label)}</dt><dd class="figures">{words}</dd></div>
       {/each}
     </dl>
+  {/if}
+  {#if s.operator_texts}
+    <p class="quiet caveat">{say('modem.texts')}</p>
+    {#each s.operator_texts as t, k (k)}<blockquote><span class="quiet figures">{t.from} · {timeOf(t.at, now)}</span> {t.text}</blockquote>{/each}
   {/if}
   {#if caveat}<p class="quiet caveat">{caveat}</p>{/if}
 </article>
@@ -78,6 +92,12 @@
   }
   dd {
     margin: 0;
+  }
+  blockquote {
+    margin: 4px 0 0;
+    padding-left: 10px;
+    border-left: 3px solid var(--line);
+    font-size: 0.9em;
   }
   .caveat {
     margin: 4px 0 0;

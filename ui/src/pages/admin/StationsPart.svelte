@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
-  import type { CountyHealth } from '../../lib/api/api';
+  import type { CountyHealth, StationHealth } from '../../lib/api/api';
   import type { Client } from '../../lib/api/client';
   import { County } from '../../lib/county/county.svelte';
   import { reasonOf } from '../../words/reason';
@@ -8,6 +8,7 @@
   import { poll } from '../../lib/time/poll';
   import { say } from '../../words/words.svelte';
   import { byPinyin, filters, inOrder, matches } from './health';
+  import ModemTest from './ModemTest.svelte';
   import Paged from './Paged.svelte';
   import PairBox from './PairBox.svelte';
   import type { Registry } from './registry.svelte';
@@ -38,6 +39,7 @@
   let selected = $state('');
   /** The station to pair a box with; empty while none is chosen. */
   let pairing = $state<string>();
+  let testing = $state.raw<StationHealth>();
   let details = $state<HTMLElement>();
 
   const all = $derived(inOrder(health?.stations ?? []));
@@ -61,6 +63,7 @@
   }
 
   const pair = (id: string): void => void (pairing = id);
+  const testModem = (s: StationHealth): void => void (testing = s);
 
   function endPairing(): void {
     pairing = undefined;
@@ -112,7 +115,7 @@
             {#each legend as [shape, colour, word] (word)}<span><span style:color="var({colour})">{shape}</span> {say(word)}</span>{/each}
           </p>
           <p class="quiet">{say('health.legend')} {unplaced ? say('health.unplaced', { n: unplaced }) : ''}</p>
-          <div bind:this={details}>{#if tapped}<StationCard station={tapped} {now} {cutOff} {nameOf} {pair} />{/if}</div>
+          <div bind:this={details}>{#if tapped}<StationCard station={tapped} {now} {cutOff} {nameOf} {pair} {testModem} />{/if}</div>
         </div>
       </div>
     {:else}
@@ -120,7 +123,7 @@
         <Paged all={shown} size={50}>
           {#snippet children(page)}
             <ul>
-              {#each page as s (s.id)}<li><StationCard station={s} {now} {cutOff} {nameOf} {pair} /></li>{/each}
+              {#each page as s (s.id)}<li><StationCard station={s} {now} {cutOff} {nameOf} {pair} {testModem} /></li>{/each}
             </ul>
           {/snippet}
         </Paged>
@@ -131,6 +134,7 @@
 </main>
 
 {#if pairing !== undefined}<PairBox {client} station={pairing} close={endPairing} />{/if}
+{#if testing}<ModemTest {client} station={testing} close={() => (testing = undefined)} />{/if}
 
 <style>
   main {

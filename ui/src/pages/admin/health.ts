@@ -1,4 +1,4 @@
-import type { StationHealth, StationReport } from '../../lib/api/api';
+import type { ModemTest, StationHealth, StationReport } from '../../lib/api/api';
 import { isTrusted } from '../../lib/session/stationdirectory';
 import { dayOf, hourOf, timeOf } from '../../lib/time/times';
 import { chosen, type Key, say } from '../../words/words.svelte';
@@ -49,6 +49,23 @@ function backupWords(r: StationReport): string {
   return r.backs_up ? say('health.backup.none') : '';
 }
 
+function modemWords(r: StationReport): string {
+  if (r.modem !== 'works' || r.modem_speaks === undefined) return say(`health.device.${r.modem}`);
+  return say(r.modem_speaks ? 'modem.speaks' : 'modem.mute');
+}
+
+/** Whether a station is in reach and has a modem. */
+export const offersModemTest = (s: StationHealth): boolean => s.state === 'up' && (s.report?.modem ?? 'none') !== 'none';
+
+/** How a test of a modem stands, in one sentence. */
+export function modemVerdict(test: ModemTest): Key {
+  const has = (state: string): boolean => test.steps.some((s) => s.state === state);
+  if (test.running) return 'modem.running';
+  if (has('failed')) return 'modem.failed';
+  if (has('skipped')) return 'modem.stopped';
+  return has('unsure') ? 'modem.unsure' : 'modem.passed';
+}
+
 function reportFacts(r: StationReport): [Key, string][] {
   return [
     ['health.backup', backupWords(r)],
@@ -56,7 +73,7 @@ function reportFacts(r: StationReport): [Key, string][] {
     ['health.disk', say('health.disk.free', { size: sizeWords(r.disk_free) })],
     ['health.clock', clockWords(r.clock_skew)],
     ['health.certificate', r.certificate_until ? dayOf(r.certificate_until) : ''],
-    ['health.modem', say(`health.device.${r.modem}`)],
+    ['health.modem', modemWords(r)],
     ['health.loudspeaker', say(`health.device.${r.loudspeaker}`)],
     ['health.kiosk', say(`health.kiosk.${r.kiosk}`)],
   ];

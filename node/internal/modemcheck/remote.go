@@ -1,0 +1,204 @@
+package modemcheck
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"net/http"
+	"slices"
+	"strconv"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/cluster/wire"
+	"hivemesh/node/api"
+	"hivemesh/node/sheet"
+)
+
+const (
+	// Each topic is followed by a slash and the question, so that no message replaces another.
+	askTopic, answerTopic = "modem-test", "modem-tested"
+
+	// A question may be lost, so it is asked again, askTimes in all.
+	askAgain = 1500 * time.Millisecond
+	askTimes = 3
+	// ticketLasts is how long a station's answer allows a test to be started. A request that has waited for a broken link must
+	// not ring the admin hours later.
+	ticketLasts = 10 * time.Second
+	// maxStepChars bounds what another station says of a step.
+	maxStepChars = 400
+)
+
+// askForm asks for the latest test. With a number, and the ticket of an earlier answer, it starts one.
+type askForm struct {
+	Question uint64 `cbor:"1,keyasint"`
+	Number   string `cbor:"2,keyasint,omitempty"`
+	Ticket   int64  `cbor:"3,keyasint,omitempty"`
+}
+
+type answerForm struct {
+	Question uint64     `cbor:"1,keyasint"`
+	Ticket   int64      `cbor:"2,keyasint"` // nanoseconds by a clock of the answering station that never jumps
+	Refusal  string     `cbor:"3,keyasint,omitempty"`
+	Test     int64      `cbor:"4,keyasint,omitempty"` // the ticket that started it
+	Running  bool       `cbor:"5,keyasint,omitempty"`
+	Steps    []stepForm `cbor:"6,keyasint,omitempty"`
+}
+
+type stepForm struct {
+	Step  step   `cbor:"1,keyasint"`
+	State string `cbor:"2,keyasint"`
+	Zh    string `cbor:"3,keyasint,omitempty"`
+	En    string `cbor:"4,keyasint,omitempty"`
+}
+
+// question waits for the answer of one station.
+type question struct {
+	to     alerts.StationID
+	answer chan answerForm
+}
+
+// Why a station refuses, as its answer says it.
+const (
+	noAnswer     = "modem_no_answer"
+	noModem      = "no_modem"
+	isLifeline   = "is_lifeline"
+	beingTested  = "being_tested"
+	modemInUse   = "modem_in_use"
+	tooManyTests = "tested_too_often"
+)
+
+func problemOf(refusal string) error {
+	switch refusal {
+	case noModem:
+		return api.NewProblem(http.StatusConflict, "no_modem", "that station has no modem", "set carriers.sms in its station.yaml")
+	case isLifeline:
+		return api.NewProblem(http.StatusConflict, "is_lifeline", "that number has a lifeline, so its ring would be a call for help", "use another phone")
+	case beingTested:
+		return api.NewProblem(http.StatusConflict, "being_tested", "that modem is being tested", "wait a few minutes for the end")
+	case modemInUse:
+		return api.NewProblem(http.StatusConflict, "modem_in_use", "that modem is sending real texts or calls", "test it later")
+	case tooManyTests:
+		return api.NewProblem(http.StatusTooManyRequests, "tested_too_often", "that modem was tested too often", "wait a few minutes")
+	}
+	return api.NewProblem(http.StatusGatewayTimeout, "modem_no_answer", "that station does not answer: it is cut off, or its program is too old to test a modem",
+		"see the stations page, and upgrade the station if it is older")
+}
+
+// Latest returns the latest test of a station's modem. Errors are *api.Problem.
+func (t *Tester) Latest(ctx context.Context, at alerts.StationID) (api.ModemTest, error) {
+	answer, err := t.ask(ctx, at, askForm{})
+	return answer.view(), err
+}
+
+// Start begins a test of a station's modem with a telephone. Errors are *api.Problem.
+func (t *Tester) Start(ctx context.Context, at alerts.StationID, phone string) (api.ModemTest, error) {
+	number, err := sheet.Phone(phone)
+	if number = sheet.PlainPhone(number); err == nil && !isMobile(number) {
+		err = alerts.Mistakef("请填写您手边这部手机的 11 位号码。", "give the 11 digits of the mobile phone in your hand")
+	}
+	if err != nil {
+		return api.ModemTest{}, api.ProblemOf(http.StatusUnprocessableEntity, "invalid", err).At("body.phone")
+	}
+	answer, err := t.ask(ctx, at, askForm{})
+	if err == nil {
+		answer, err = t.ask(ctx, at, askForm{Number: number, Ticket: answer.Ticket})
+	}
+	return answer.view(), err
+}
+
+// isMobile keeps a test from ringing 110, a premium number or another country.
+func isMobile(number string) bool {
+	n, err := strconv.ParseUint(number, 10, 64)
+	return err == nil && len(number) == 11 && n >= 13e9 && n < 20e9
+}
+
+func (t *Tester) ask(ctx context.Context, at alerts.StationID, ask askForm) (answer answerForm, _ error) {
+	if at == t.cfg.Self {
+		answer = t.serve(ask)
+	} else {
+		answer = t.askOverMesh(ctx, at, ask)
+	}
+	if answer.Refusal != "" {
+		return answerForm{}, problemOf(answer.Refusal)
+	}
+	return answer, nil
+}
+
+func (t *Tester) askOverMesh(ctx context.Context, at alerts.StationID, ask askForm) answerForm {
+	ask.Question = rand.Uint64()
+	q := question{at, make(chan answerForm, 1)}
+	t.mu.Lock()
+	t.waiting[ask.Question] = q
+	t.mu.Unlock()
+	defer func() {
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		delete(t.waiting, ask.Question)
+	}()
+	for n := 0; n < askTimes && ctx.Err() == nil; n++ {
+		t.send(askTopic, ask.Question, ask, at)
+		select {
+		case answer := <-q.answer:
+			return answer
+		case <-time.After(askAgain):
+		case <-ctx.Done():
+		}
+	}
+	return answerForm{Refusal: noAnswer}
+}
+
+func (t *Tester) send(topic string, question uint64, body any, to alerts.StationID) {
+	if b, err := wire.Canonical.Marshal(body); err == nil { // these types always encode
+		t.cfg.Peer.Cast(alerts.PriorityStatistic, fmt.Sprintf("%s/%x", topic, question), b, to)
+	}
+}
+
+// receiveAsk serves posts and centres only: a stolen box must not make others ring anybody.
+func (t *Tester) receiveAsk(_ string, from alerts.StationID, b []byte) {
+	var ask askForm
+	if !t.cfg.Trusted(from) || wire.Tolerant.Unmarshal(b, &ask) != nil {
+		return
+	}
+	if ask.Number == "" || isMobile(ask.Number) {
+		t.send(answerTopic, ask.Question, t.serve(ask), from)
+	}
+}
+
+func (t *Tester) receiveAnswer(_ string, from alerts.StationID, b []byte) {
+	var answer answerForm
+	if wire.Tolerant.Unmarshal(b, &answer) != nil {
+		return
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if q := t.waiting[answer.Question]; q.to == from {
+		select {
+		case q.answer <- answer:
+		default: // to a repeated question
+		}
+	}
+}
+
+// view returns the steps that this program knows, within their limits.
+func (a answerForm) view() api.ModemTest {
+	out := api.ModemTest{Running: a.Running, Steps: []api.ModemStep{}}
+	if a.Test != 0 {
+		out.ID = strconv.FormatInt(a.Test, 36)
+	}
+	for s, name := range stepNames {
+		k := slices.IndexFunc(a.Steps, func(f stepForm) bool { return f.Step == step(s) })
+		if k < 0 {
+			continue
+		}
+		f := a.Steps[k]
+		if !slices.Contains([]string{waiting, running, passed, failed, skipped}, f.State) {
+			f.State = unsure
+		}
+		out.Steps = append(out.Steps, api.ModemStep{
+			Step: name.id, Name: alerts.Text{Zh: name.zh, En: name.en}, State: f.State,
+			Text: alerts.Text{Zh: fmt.Sprintf("%.*s", maxStepChars, f.Zh), En: fmt.Sprintf("%.*s", maxStepChars, f.En)},
+		})
+	}
+	return out
+}
