@@ -19,7 +19,8 @@ import (
 )
 
 func TestThePostTestsTheModemOfABoxBehindNAT(t *testing.T) {
-	const number, path = "13712345678", "/v1/stations/" + xinzhuang + "/modem/test"
+	const number = "13712345678"
+	path := "/v1/stations/" + xinzhuang + "/modem/test"
 	var network *modemsim.Network
 	core, logs := observer.New(zap.DebugLevel)
 	inNATCounty(t, LinksMixed, func(m *mesh) {

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"hivemesh/cmd/hive/internal/local"
 	"hivemesh/node/api"
+	"hivemesh/node/client"
 )
 
 // testDemosModem tests the modem of a demo with a phone whose owner hears nothing.
@@ -19,7 +19,7 @@ func testDemosModem(t *testing.T, url string) {
 		ended <- run(t.Context(), []string{"stations", "test-modem", "hancun-post", "--phone", number, "--url", url, "--as", "admin-yu"}, console{&out, &out})
 	}()
 	var all api.StationsResponse
-	if err := local.Client(strings.TrimPrefix(url, "http://")).Get(t.Context(), "/v1/stations", &all); err != nil {
+	if err := client.New(url, client.Options{}).Get(t.Context(), "/v1/stations", &all); err != nil {
 		t.Fatal(err)
 	}
 	for _, s := range all.Stations {
@@ -28,7 +28,7 @@ func testDemosModem(t *testing.T, url string) {
 		}
 	}
 	use := func(do, text string) (screen api.DemoPhone) {
-		_ = local.Client(strings.TrimPrefix(url, "http://")).Post(t.Context(), "/v1/demo/phones/"+number, api.DemoPhoneAction{Do: do, Text: text}, &screen)
+		_ = client.New(url, client.Options{}).Post(t.Context(), "/v1/demo/phones/"+number, api.DemoPhoneAction{Do: do, Text: text}, &screen)
 		return screen
 	}
 	until(t, 20*time.Second, "the test speaks", func() bool { return use("pick_up", "").Words != "" })
