@@ -3222,6 +3222,10 @@ export interface StationHealth {
    * its program is too old to send reports
    */
   older?: boolean;
+  /**
+   * what its modem got lately, newest first
+   */
+  operator_texts?: OperatorText[];
   place?: Point;
   /**
    * at the last contact
@@ -3242,6 +3246,17 @@ export interface StationHealth {
    * the relays that led to it at the last contact
    */
   via?: string[];
+}
+export interface OperatorText {
+  at: string;
+  /**
+   * anybody can forge it
+   */
+  from: string;
+  /**
+   * plain text, without its codes, numbers and links
+   */
+  text: string;
 }
 export interface StationReport {
   /**
@@ -3279,6 +3294,10 @@ export interface StationReport {
    */
   memory: number;
   modem: 'none' | 'starting' | 'works' | 'fails';
+  /**
+   * absent: it has no modem, or its program is too old to tell and to test the modem
+   */
+  modem_speaks?: boolean;
   /**
    * open incidents
    */
@@ -5463,6 +5482,23 @@ export interface MeshWeb {
   kiosk?: string;
   url: string;
 }
+export interface ModemStep {
+  name: Text;
+  state: 'waiting' | 'running' | 'passed' | 'failed' | 'unsure' | 'skipped';
+  /**
+   * card, network, volte, text, call, speech, key or ring
+   */
+  step: string;
+  text: Text;
+}
+export interface ModemTest {
+  /**
+   * empty: there was none since the station started
+   */
+  id: string;
+  running: boolean;
+  steps: ModemStep[];
+}
 export interface MoveView {
   /**
    * kinds of station where it is allowed; absent: all
@@ -6814,6 +6850,12 @@ export interface StartHandoverRequest {
    */
   id?: string;
   withdrawn?: boolean;
+}
+export interface StartModemTest {
+  /**
+   * the number of the telephone in the admin's hand; it is neither logged nor stored
+   */
+  phone: string;
 }
 export interface StationChanged {
   /**
