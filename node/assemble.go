@@ -179,7 +179,7 @@ func (n *Node) newHealth() {
 	n.health = health.New(health.Config{
 		Self: n.identity.Who, Dir: n.cfg.Dir, Version: briefVersion(Version()), NoKiosk: n.cfg.Kiosk == config.NoKiosk, Peer: n.peer, Monitor: n.monitor,
 		KindOf: n.keyring.Kind, Listed: n.county.Listed, CertificateUntil: n.certs.Until, Devices: n.notifier.Devices,
-		ModemSpeaks: n.notifier.ModemSpeaks, OperatorTexts: n.notifier.OperatorTexts,
+		ModemSpeaks: n.notifier.ModemTests().Speaks, OperatorTexts: n.notifier.OperatorTexts,
 		OpenIncidents: n.view.CountOpen, LastBackup: func() (time.Time, bool) { return n.backups.Last() },
 		Screens: func() int {
 			if w := n.serving.Load(); w != nil {

@@ -13,11 +13,6 @@ import (
 // testDemosModem tests the modem of a demo with a phone whose owner hears nothing.
 func testDemosModem(t *testing.T, url string) {
 	const number = "19900000077"
-	var out buffer
-	ended := make(chan error, 1)
-	go func() {
-		ended <- run(t.Context(), []string{"stations", "test-modem", "hancun-post", "--phone", number, "--url", url, "--as", "admin-yu"}, console{&out, &out})
-	}()
 	var all api.StationsResponse
 	if err := client.New(url, client.Options{}).Get(t.Context(), "/v1/stations", &all); err != nil {
 		t.Fatal(err)
@@ -27,6 +22,18 @@ func testDemosModem(t *testing.T, url string) {
 			url = s.URL
 		}
 	}
+	speaks := func(want string) {
+		until(t, 20*time.Second, "hive status says "+want+" of the modem's speech", func() bool {
+			status, _ := hive(t, "status", "--url", url)
+			return regexp.MustCompile(`modem speaks\n.*works +- +` + want).MatchString(status)
+		})
+	}
+	speaks("yes")
+	var out buffer
+	ended := make(chan error, 1)
+	go func() {
+		ended <- run(t.Context(), []string{"stations", "test-modem", "hancun-post", "--phone", number, "--url", url, "--as", "admin-yu"}, console{&out, &out})
+	}()
 	use := func(do, text string) (screen api.DemoPhone) {
 		_ = client.New(url, client.Options{}).Post(t.Context(), "/v1/demo/phones/"+number, api.DemoPhoneAction{Do: do, Text: text}, &screen)
 		return screen
@@ -39,7 +46,5 @@ func testDemosModem(t *testing.T, url string) {
 	if err := <-ended; err == nil || !want.MatchString(out.String()) {
 		t.Errorf("%v\n%s", err, out.String())
 	}
-	if status, err := hive(t, "status", "--url", url); !regexp.MustCompile(`modem speaks\n.*works +- +yes`).MatchString(status) {
-		t.Errorf("%v\n%s", err, status)
-	}
+	speaks("no")
 }

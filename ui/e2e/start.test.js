@@ -34,8 +34,9 @@ test("an admin tests the post's modem, and reads the operator's text", async () 
   });
   await county.enter(page, 'hancun-post', '/admin', 'admin-yu');
   await page.getByRole('button', { name: '站点', exact: true }).click();
-  const [post, dialog] = [page.getByRole('article').filter({ hasText: '正常，能语音播报' }), page.getByRole('dialog')];
+  const [post, dialog] = [page.getByRole('article', { name: '韩村镇派出所' }), page.getByRole('dialog')];
   await post.getByText('<b>余额提醒</b>').waitFor();
+  await post.getByText('正常，能播报').waitFor();
   await shot(page, 'stations');
   await page.getByRole('article', { name: '辛屯村站' }).getByRole('button', { name: '测试短信模块' }).click();
   await dialog.getByText('旧版本').waitFor();

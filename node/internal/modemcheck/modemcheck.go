@@ -54,6 +54,7 @@ type Tester struct {
 	inUse   int          // real texts and calls under way
 	allowed *rate.Limiter
 	latest  *test
+	unheard bool // the latest test that could tell found no speech
 	waiting map[uint64]question
 }
 
@@ -82,6 +83,13 @@ func (t *Tester) Attach(m *modem.Modem) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.modem = m
+}
+
+// Speaks reports whether there is a modem that says that it can speak, and no test has shown otherwise.
+func (t *Tester) Speaks() bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.modem != nil && !t.unheard && t.modem.Condition().Speaks
 }
 
 // Close ends a test, and begins no other.
@@ -178,8 +186,12 @@ func (t *Tester) startLocked(id int64, number string) {
 	note := func(s step, state string, text alerts.Text) {
 		t.mu.Lock()
 		defer t.mu.Unlock()
-		if ctx.Err() == nil && r.steps[s].State != passed { // a step that was cut short proves nothing
-			r.steps[s] = s.is(state, text)
+		if ctx.Err() != nil || r.steps[s].State == passed { // a step that was cut short proves nothing
+			return
+		}
+		r.steps[s] = s.is(state, text)
+		if s == speech && (state == passed || state == failed) {
+			t.unheard = state == failed
 		}
 	}
 	t.running.Go(func() {

@@ -30,9 +30,6 @@ func (n *Notifier) ModemTests() *modemcheck.Tester { return n.tester }
 // OperatorTexts returns the recent texts of the mobile operator, newest first.
 func (n *Notifier) OperatorTexts() []api.OperatorText { return n.operator.Texts() }
 
-// ModemSpeaks reports whether there is a modem that can speak in a call.
-func (n *Notifier) ModemSpeaks() bool { return n.modem != nil && n.modem.Condition().Speaks }
-
 // modemTrouble returns why the modem's texts or calls fail, or nil. It holds no number.
 func (n *Notifier) modemTrouble() error {
 	if n.modem == nil {

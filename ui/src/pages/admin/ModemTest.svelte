@@ -87,6 +87,10 @@
     grid-column: 1 / -1;
     margin: 0;
   }
+  [role='status'],
+  [role='alert'] {
+    margin: 10px 0;
+  }
   ol {
     margin: 0;
     padding: 0;
