@@ -192,6 +192,9 @@ func routeTable() map[string]routeRow {
 		"GET /v1/lists/stations.csv":  same("", signed),
 		"GET /v1/lists/stations.xlsx": same("", signed),
 
+		"POST /v1/stations/{station}/modem/test": same(`{"phone":"13800138000"}`, admins),
+		"GET /v1/stations/{station}/modem/test":  same("", admins),
+
 		"GET /v1/changes":               same("", admins+" auditor"),
 		"GET /v1/changes/waiting":       same("", admins+" auditor"),
 		"GET /v1/changes/{index}/undo":  same("", admins),

@@ -70,7 +70,7 @@ export type { HomeCount, NamesResponse, RegisterResponse, StaffingResponse } fro
 export type { Bulletin, BulletinItem, ShownProposal as Proposal } from './api.gen';
 export type { ShownLandmark as NearbyLandmark, ShownNearby as Nearby } from './api.gen';
 export type { CoveredGround, WalkedReceipt } from './api.gen';
-export type { CountyHealth, StationHealth, StationReport } from './api.gen';
+export type { CountyHealth, ModemTest, StationHealth, StationReport } from './api.gen';
 export type { ListChoices, ListHeader, ListPreview, ListProgress, ListQuestion, ListRow, ListWord } from './api.gen';
 export type { NotJoinedPerson, NotJoinedResponse, NotJoinedVillage, SlipsResponse, VoidSlipsResponse } from './api.gen';
 

@@ -8,7 +8,7 @@
   import { poll } from '../../lib/time/poll';
   import { say } from '../../words/words.svelte';
   import { byPinyin, filters, inOrder, matches } from './health';
-  import ModemTest from './ModemTest.svelte';
+  import ModemDialog from './ModemDialog.svelte';
   import Paged from './Paged.svelte';
   import PairBox from './PairBox.svelte';
   import type { Registry } from './registry.svelte';
@@ -134,7 +134,7 @@
 </main>
 
 {#if pairing !== undefined}<PairBox {client} station={pairing} close={endPairing} />{/if}
-{#if testing}<ModemTest {client} station={testing} close={() => (testing = undefined)} />{/if}
+{#if testing}<ModemDialog {client} station={testing} close={() => (testing = undefined)} />{/if}
 
 <style>
   main {
