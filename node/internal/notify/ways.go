@@ -84,7 +84,9 @@ func (n *Notifier) openWays(c channels) {
 		if n.cfg.OpenModem != nil {
 			open = func() (io.ReadWriteCloser, error) { return n.cfg.OpenModem(device) }
 		}
-		n.modem = modem.New(modem.Config{Open: open, OnText: n.onText, OnCall: n.tester.Before(n.onCall)})
+		n.modem = modem.New(modem.Config{
+			Open: open, OnText: n.onText, OnCall: n.tester.Before(n.onCall), OnDrop: func() { n.cfg.Monitor.Dropped(api.BySMS, "unread") },
+		})
 		n.tester.Attach(n.modem)
 		n.addWay(api.BySMS, 2, sender{api.BySMS, n.sendText})
 		n.addWay(api.ByCall, 1, sender{api.ByCall, n.call})
@@ -200,9 +202,11 @@ func (n *Notifier) warnings() []string {
 	defer n.mu.Unlock()
 	for _, w := range n.ways {
 		err := w.queue.Fault()
-		if w.name == api.BySMS {
-			if fault := n.modem.Fault(); fault != nil && !errors.Is(fault, modem.ErrStarting) {
+		if w.name == api.BySMS || w.name == api.ByCall {
+			if fault := n.modem.Fault(); w.name == api.BySMS && fault != nil && !errors.Is(fault, modem.ErrStarting) {
 				err = fault
+			} else if n.modemTrouble() == nil {
+				err = nil // a test of the modem has succeeded since
 			}
 		}
 		if err != nil {

@@ -89,6 +89,7 @@ type received struct {
 	part
 	seen, due               time.Time // due: when it may be offered again
 	stored, onCard, settled bool
+	unreadable              bool
 }
 
 // inbox holds the messages in the order in which they were seen. It belongs to takeTexts.
@@ -111,12 +112,27 @@ func (m *Modem) takeTexts() {
 		if listed {
 			in.clearCard(m.ctx, l)
 		}
-		in = slices.DeleteFunc(in, func(r *received) bool { return r.settled && !r.onCard })
-		in = in[max(0, len(in)-maxHeld):]
+		in = in.forget(m.config.OnDrop)
 		if again = nil; len(in) > 0 {
 			again = time.After(offerAgain)
 		}
 	}
+}
+
+// forget returns the messages that still wait or lie on the card, at most maxHeld.
+func (in inbox) forget(onDrop func()) inbox {
+	dropped := 0
+	in = slices.DeleteFunc(in, func(r *received) bool {
+		if r.unreadable && !r.onCard {
+			dropped++
+		}
+		return r.settled && !r.onCard
+	})
+	tooMany := max(0, len(in)-maxHeld)
+	for n := 0; onDrop != nil && n < dropped+tooMany; n++ {
+		onDrop()
+	}
+	return in[tooMany:]
 }
 
 // read adds the card's new messages, and reports whether it could list them.
@@ -135,7 +151,7 @@ func (in *inbox) read(ctx context.Context, l *line) bool {
 	for _, s := range slots {
 		if !slices.ContainsFunc(*in, func(r *received) bool { return r.onCard && r.slot == s }) {
 			p, err := decodePart(s.pdu)
-			*in = append(*in, &received{slot: s, part: p, seen: time.Now(), stored: slices.Contains(card.found, s), onCard: true, settled: err != nil})
+			*in = append(*in, &received{slot: s, part: p, seen: time.Now(), stored: slices.Contains(card.found, s), onCard: true, settled: err != nil, unreadable: err != nil})
 		}
 	}
 	card.found = nil

@@ -59,6 +59,9 @@ func TestAFullCardBlocksNoText(t *testing.T) {
 		p.refuseTexts("")
 		pass(2 * offerAgain)
 		p.wantTexts(t, refused...)
+		if got := p.dropped.Load(); int(got) != 3*len(refused) {
+			t.Errorf("%d of %d unreadable messages were counted", got, 3*len(refused))
+		}
 		if p.module.Stored() != 0 {
 			t.Errorf("%d on the card", p.module.Stored())
 		}

@@ -51,6 +51,8 @@ type Config struct {
 	// OnCall is called once for each incoming call; from is "" if the number is withheld. If it returns words, the
 	// modem picks up, speaks them if it can, and hangs up. Otherwise, and during another call, it only hangs up.
 	OnCall func(ctx context.Context, from string) (say string)
+	// OnDrop, if not nil, is called for each message that OnText will never get: it is no text, or too many wait.
+	OnDrop func()
 }
 
 // Modem is one module. Its methods may be called concurrently.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -21,8 +22,9 @@ const (
 // post is a modem in a simulated network, with what its callbacks were given.
 type post struct {
 	*Modem
-	net    *modemsim.Network
-	module *modemsim.Module
+	net     *modemsim.Network
+	module  *modemsim.Module
+	dropped atomic.Int64
 
 	mu      sync.Mutex
 	texts   []Text
@@ -38,7 +40,7 @@ func newPost(make modemsim.Make) *post {
 }
 
 func (p *post) start(t *testing.T, open func() (Port, error)) *post {
-	p.Modem = New(Config{Open: open, OnText: p.onText, OnCall: p.onCall})
+	p.Modem = New(Config{Open: open, OnText: p.onText, OnCall: p.onCall, OnDrop: func() { p.dropped.Add(1) }})
 	t.Cleanup(func() { p.Close() })
 	synctest.Wait()
 	return p
