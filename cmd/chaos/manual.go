@@ -92,5 +92,6 @@ func notRun() map[quote]string {
 		{page: "figures", words: "BenchmarkPeople"}:       benchmark,
 		{page: "figures", words: "-bench Push"}:           benchmark,
 		{page: "figures", words: "./node/basemap/roads "}: benchmark,
+		{page: "modem", words: "test-modem"}:              "It needs a modem and a person with a telephone.",
 	}
 }
