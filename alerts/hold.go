@@ -119,9 +119,20 @@ func (i *Incident) AlarmHeld() bool {
 // Hold says what of an incident was open in a backup, and waits for a dispatcher.
 type Hold struct {
 	Alarm   bool   `json:"alarm,omitempty"`
+	Waves   []int  `json:"waves,omitempty" doc:"those that wait; a device that heard one before the restore silences it"`
 	Support int    `json:"support,omitempty" doc:"calls for support; with full access"`
 	Timers  int    `json:"timers,omitempty" doc:"check-in timers; with full access"`
 	Orders  []Hash `json:"orders,omitempty" doc:"unanswered assignments, which do not sound; without full access only the viewer's"`
+}
+
+func (i *Incident) alarmHold() *Hold {
+	h := &Hold{Alarm: i.AlarmHeld()}
+	for _, w := range i.Waves {
+		if h.Alarm && i.Held[w.Event] {
+			h.Waves = append(h.Waves, w.Number)
+		}
+	}
+	return h
 }
 
 // Hold returns what waits, or nil.
@@ -129,7 +140,7 @@ func (i *Incident) Hold() *Hold {
 	if i.Held == nil || i.Status.Closed() {
 		return nil
 	}
-	h := &Hold{Alarm: i.AlarmHeld()}
+	h := i.alarmHold()
 	for _, s := range i.Support {
 		if i.Held[s.Event] && s.Fine == nil && !i.supportEnded(&s) {
 			h.Support++
@@ -153,7 +164,10 @@ func (i *Incident) Hold() *Hold {
 
 // shownHold returns what somebody without full access sees of the hold; mine may be nil.
 func (i *Incident) shownHold(mine *ShownMine) *Hold {
-	h := &Hold{Alarm: i.AlarmHeld()}
+	if i.Held == nil {
+		return nil
+	}
+	h := i.alarmHold()
 	if mine != nil && mine.Order != nil && i.Held[*mine.Order] {
 		h.Orders = []Hash{*mine.Order}
 	}

@@ -34,10 +34,17 @@ func (b *Bell) villageOf(i *alerts.Incident) string {
 	return i.Raised.Place.Grid
 }
 
-// stillOpen returns an open alarm that is alike an ended one and that a person may know of, or nil.
+// stillOpen returns an open alarm that a person could take an ended one for, or nil: it is alike, or has the same category and
+// village and lacks his answer.
 func (b *Bell) stillOpen(ended *alerts.Incident, who alerts.PersonID) *alerts.Incident {
+	rules := b.County.Rules()
 	for _, other := range b.View.Open() {
-		if other.AlarmOpen() && b.Alike(ended, other) && b.County.Rules().ClassOf(b.Listener(who).Subject, other) != "" {
+		if !other.AlarmOpen() || other.ID == ended.ID || other.Raised.Category != ended.Raised.Category {
+			continue
+		}
+		_, answered := other.Answers[who]
+		readsTheSame := other.Raised.Drill == ended.Raised.Drill && b.villageOf(other) == b.villageOf(ended)
+		if (b.Alike(ended, other) || readsTheSame && !answered) && rules.ClassOf(b.Listener(who).Subject, other) != "" {
 			return other
 		}
 	}

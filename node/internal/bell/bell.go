@@ -131,7 +131,7 @@ func (b *Bell) EndingFor(i *alerts.Incident, who alerts.Listener, alarm bool) En
 }
 
 // EndingWords returns what a person is told of an ending. Two incidents may have the same title, so it has the number; and
-// somebody who is on his way to another one, or is still called by an alike one, must not be sent home.
+// somebody who is on his way to another one, or is still called by one that reads the same, must not be sent home.
 func (b *Bell) EndingWords(e Ending, i *alerts.Incident, who alerts.PersonID) string {
 	for _, other := range b.View.Open() {
 		if e == StoodDown && other.AlarmOpen() && other.Answers[who].Coming() && other.ID != i.MergeTarget(b.View.Shown).ID {
@@ -139,7 +139,7 @@ func (b *Bell) EndingWords(e Ending, i *alerts.Incident, who alerts.PersonID) st
 		}
 	}
 	if other := b.stillOpen(i, who); other != nil && e == StoodDown {
-		return "这一起已解除" + Numbered(i) + "。同村同类的另一起" + Numbered(other) + "还没有解除。"
+		return "这一起已解除" + Numbered(i) + "。另一起" + Numbered(other) + "还没有解除。"
 	}
 	return string(e) + Numbered(i)
 }

@@ -387,6 +387,19 @@ func TestWhatDiffersHasItsOwnText(t *testing.T) {
 	})
 }
 
+// Ending a false fire sent people home whom a real one in the same village was calling.
+func TestTheEndOfOneFireNamesAnotherThatCallsHim(t *testing.T) {
+	atThePost(t, func(p *post) {
+		orange := func(b *alerts.Raised) { b.Grade = alerts.Grade2 }
+		first, second := p.report("grid-zhou", "fire", orange), p.report("leader-zhang", "fire", orange)
+		p.gets("vol-gao", 25*time.Second, fire, fire)
+		p.desk(first, &alerts.StoodDown{})
+		p.gets("vol-gao", 10*time.Second, fire+"：这一起已解除（#"+alerts.Number(first)[4:]+"）。另一起（#"+alerts.Number(second)[4:]+"）还没有解除。")
+		p.desk(second, &alerts.StoodDown{})
+		p.gets("vol-gao", 10*time.Second, fireOver)
+	})
+}
+
 func TestNobodyIsToldThatAllIsOverWhileAnAlikeAlarmIsOpen(t *testing.T) {
 	for _, confirmedFirst := range []bool{false, true} {
 		atThePost(t, func(p *post) {

@@ -1,6 +1,7 @@
 package push
 
 import (
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -50,6 +51,9 @@ func TestOnlyADispatcherLetsAHeldAlarmGoOn(t *testing.T) {
 				p.Record(roomtest.Box, "", in, &alerts.WaveCalled{Number: 2, Ring: 3000, To: []alerts.PersonID{"vol-gao"}}) // an older program
 				p.desk(in, &alerts.WaveCalled{Number: 3, Ring: 3000, To: []alerts.PersonID{"vol-lin"}})
 				p.shows()
+				if i, _ := p.View.Shown(in); !slices.Equal(i.Hold().Waves, []int{1, 2}) {
+					t.Errorf("pages are to silence the waves %v", i.Hold().Waves)
+				}
 				p.desk(in, b)
 				p.shows("【蜂巢告警】点名请你：")
 			})

@@ -1,10 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { lastOf } from '../lib/browser/last';
   import type { Desk } from '../lib/desk/desk.svelte';
   import { whereWords } from '../lib/desk/where';
   import { attentionOf } from '../lib/talk/channel.svelte';
-  import { NewsTones, withNews, wordsOf } from '../lib/talk/news';
+  import { byNews, latestWords, NewsTones, withNews } from '../lib/talk/news';
   import { clock } from '../lib/time/clock.svelte';
   import { categoryWords } from '../words/phrases';
   import { textWords } from '../words/texts';
@@ -18,9 +17,9 @@
   const tones = new NewsTones();
   const attention = $derived(attentionOf(desk));
   const all = $derived(withNews(desk.county.incidents.values(), desk.session.person?.id, desk.page === 'dispatch'));
-  const unread = $derived(all.filter((i) => attention.unread(i.news ?? []).length).sort((a, b) => Number(a.drill) - Number(b.drill) || a.grade - b.grade));
+  const unread = $derived(all.filter((i) => attention.unread(i.news ?? []).length).sort(byNews));
   const first = $derived(unread[0]);
-  const newest = $derived(lastOf(first?.news));
+  const newest = $derived(latestWords(first));
 
   // While the browser allows no sound, as just after a reload, the tone waits.
   $effect(() => {
@@ -52,7 +51,7 @@
         {#if unread.length > 1}· {say('news.others', { n: unread.length - 1 })}{/if} ›
       </small>
       <!-- Others may see a phone's screen. -->
-      {#if !first.sealed || desk.page === 'dispatch'}<span>{textWords(wordsOf(newest))}</span>{/if}
+      {#if !first.sealed || desk.page === 'dispatch'}<span>{textWords(newest)}</span>{/if}
     </button>
   </Bar>
 {/if}

@@ -36,6 +36,11 @@ it.each([
   expect(isDeferred(desk, r)).toBe(false);
 });
 
+it('silences a wave that the device heard before a restore, but not a later one', () => {
+  const desk = at(undefined, { held: { alarm: true, waves: [1] } });
+  expect([1, 2].map((wave) => isDeferred(desk, ringing({ incident: 'first', grade: 1, named: true, wave })))).toEqual([true, false]);
+});
+
 it('defers only drills for a person at a drill', () => {
   const desk = at('on_scene', { drill: true });
   expect([isDeferred(desk, ringing()), isDeferred(desk, ringing({ drill: true }))]).toEqual([false, true]);

@@ -1,7 +1,7 @@
 import type { Ringing } from '../duty/alarms.svelte';
 import type { Desk } from './desk.svelte';
 import { isClosed } from '../incident/closed';
-import { isCommitted, participationOf } from '../incident/participation';
+import { isCommitted, isHeldOrder, participationOf } from '../incident/participation';
 
 type Who = Pick<Desk, 'county' | 'session'>;
 
@@ -20,13 +20,21 @@ export function busyWith(desk: Who): string[] {
 /** Whether the person is given a matter without an alarm: it must be answered, but can wait. */
 export const isSmallOrder = (desk: Who, r: Ringing): boolean => Boolean(r.order) && r.frame.grade > 2 && !desk.county.category(r.frame.category)?.alarm;
 
+/** Whether the device heard it before a restore, after which it waits for a dispatcher. */
+export function isHeld(desk: Who, { frame, order }: Ringing): boolean {
+  const i = desk.county.incidents.get(frame.incident);
+  if (!i?.held || frame.support) return false;
+  return order ? isHeldOrder(i, desk.session.person?.id) : Boolean(i.held.waves?.includes(frame.wave));
+}
+
 /**
  * Whether an alarm is deferred because the person is responding to another one. It stays in the list and sounds once they
  * are free. Grade 1 alarms, calls by name or by skill, calls for support and orders are never deferred, except an order
- * for a small matter. A drill defers nothing that is real.
+ * for a small matter. A drill defers nothing that is real. What a restore holds is always deferred.
  */
 export function isDeferred(desk: Who, r: Ringing, busy = busyWith(desk)): boolean {
   const f = r.frame;
+  if (isHeld(desk, r)) return true;
   if (f.support || f.grade === 1 || f.named || f.skills?.length || (r.order && !isSmallOrder(desk, r))) return false;
   return busy.some((id) => id !== f.incident && (f.drill || !desk.county.incidents.get(id)?.drill));
 }

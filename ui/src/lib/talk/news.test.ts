@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Shown } from '../api/api';
 import { Attention } from './channel.svelte';
-import { NewsTones, soundsEvery, withNews } from './news';
+import { byNews, NewsTones, soundsEvery, withNews } from './news';
 
 const incident = (id: string, ...events: string[]): Shown => ({ id, news: events.map((event) => ({ event, kind: 'note', at: '', body: { words: event } })) }) as unknown as Shown;
 
@@ -19,6 +19,11 @@ describe('additions to an alarm', () => {
     const [attention, fire] = [new Attention('news.read'), incident('fire', 'a')];
     attention.markRead(fire.news ?? []);
     expect(new NewsTones().due([fire], attention, 0)).toBe(false);
+  });
+
+  it('of one grade show the latest first', () => {
+    const said = (id: string, at: string): Shown => ({ id, grade: 4, news: [{ at }] }) as Shown;
+    expect([said('early', '08:00'), said('late', '08:05')].sort(byNews).map((i) => i.id)).toEqual(['late', 'early']);
   });
 
   it('are for every desk, and for the phone of whoever goes there', () => {

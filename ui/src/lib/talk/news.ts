@@ -1,4 +1,6 @@
 import type { Shown } from '../api/api';
+import { lastOf } from '../browser/last';
+import { realFirst } from '../incident/drills';
 import { isCommitted, participationOf } from '../incident/participation';
 import type { Attention } from './channel.svelte';
 
@@ -10,6 +12,16 @@ export type Addition = NonNullable<Shown['news']>[number];
 export const soundsEvery = 60_000;
 
 export const wordsOf = (a: Addition): string => (a.body as { words?: string }).words ?? '';
+
+export function latestWords(i: Shown | undefined): string | undefined {
+  const latest = lastOf(i?.news);
+  return latest && wordsOf(latest);
+}
+
+const latestAt = (i: Shown): string => lastOf(i.news)?.at ?? '';
+
+/** Drills last, then by grade, then the latest addition first. */
+export const byNews = (a: Shown, b: Shown): number => realFirst(a, b) || a.grade - b.grade || latestAt(b).localeCompare(latestAt(a));
 
 /** The incidents whose additions call for a person's attention: all at a desk, and on a phone those that he goes to. */
 export function withNews(all: Iterable<Shown>, me: string | undefined, atDesk: boolean): Shown[] {

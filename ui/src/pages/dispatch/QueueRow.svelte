@@ -6,6 +6,7 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { isFromDevice } from '../../lib/incident/devices';
   import { shortNumber } from '../../lib/incident/number';
+  import { latestWords } from '../../lib/talk/news';
   import { seenIn, unseen } from '../../lib/talk/thread.svelte';
   import DeviceMark from '../../parts/DeviceMark.svelte';
   import DrillMark from '../../parts/DrillMark.svelte';
@@ -41,7 +42,7 @@
   const letters = $derived(isClosed(i) ? 0 : unattended(i, desk.session.person?.id ?? ''));
   const unanswered = $derived(isUnanswered(i));
   const hidden = $derived(hidesWords(i, category));
-  const line = $derived(hidden ? '' : descriptionOf(i, category)[0] ?? i.note ?? (i.place.grid ? i.place.words : '') ?? '');
+  const line = $derived(hidden ? '' : descriptionOf(i, category)[0] ?? latestWords(i) ?? i.note ?? (i.place.grid ? i.place.words : '') ?? '');
   const sighting = $derived(hidden ? '' : newestWords(i, desk.county, clock.now));
   const grave = $derived(hidden || isClosed(i) ? [] : forPostOf(i, desk.county).filter((a) => a.telling));
   const handlers = $derived((i.responders ?? []).flatMap((r) => (r.name ? desk.county.nameOf(r.person, r.name) : [])).join(say('village.and')));

@@ -2,6 +2,7 @@
   import { tick, untrack } from 'svelte';
   import type { Ringing } from '../../lib/duty/alarms.svelte';
   import { callOf } from '../../lib/duty/checkin';
+  import { isHeld } from '../../lib/desk/deferral';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { hourOf } from '../../lib/time/times';
   import { isHandledElsewhere } from '../../lib/desk/tones.svelte';
@@ -18,7 +19,7 @@
   /** More than so many side by side are not read at a glance. */
   const maxShown = 5;
 
-  const all = $derived(desk.alarms.ringing.filter((r) => r.frame.support || !isHandledElsewhere(desk, r)));
+  const all = $derived(desk.alarms.ringing.filter((r) => !isHandledElsewhere(desk, r) && !isHeld(desk, r)));
   const what = (r: Ringing): string => categoryWords(desk.county.category(r.frame.category), r.frame.category);
   const where = (r: Ringing): string => placeWords(r.frame.place, desk.county.gridName) || stationWords(r.frame.place, desk.county.homes);
   const nameOf = (r: Ringing): string => r.frame.support ?? `${r.frame.incident}/${r.frame.wave}`;

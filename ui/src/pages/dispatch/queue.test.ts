@@ -48,6 +48,11 @@ describe('queue', () => {
     expect(rows.sort(inOrder).map((i) => i.id)).toEqual(['red', 'older', 'younger', 'answered red', 'answered blue', 'stood down', 'injury', 'dull', 'closed']);
   });
 
+  it('puts a confirmed alarm above older unconfirmed ones of its grade', () => {
+    const rows = [incident('false', { unconfirmed: true }), incident('real', { raised_at: '2026-01-01T00:05:00.000Z' }), incident('red', { grade: 1, unconfirmed: true })];
+    expect(rows.sort(inOrder).map((i) => i.id)).toEqual(['red', 'real', 'false']);
+  });
+
   it('moves no row while the pointer is over the list, and counts those waiting', () => {
     const shown = { own: ['a', 'b'], folded: ['v', 'w'] };
     expect(hold(shown, { own: ['new', 'b', 'a'], folded: ['v', 'w'] })).toEqual({ ...shown, waiting: 1 });

@@ -35,7 +35,7 @@ export const isComplainedOf = (i: Shown): boolean => Boolean(i.ratings?.some((v)
 const isRealCall = (i: Shown): boolean => !i.drill && (hasAlarm(i) || !!unsupported(i));
 
 /**
- * Calls for support that nobody answers first. Then alarms, the unanswered ones on top; then what a restore holds; then by grade, what is
+ * Calls for support that nobody answers first. Then alarms, the unanswered ones on top; then what a restore holds; then by grade, confirmation, what is
  * left to the police post, and age; closed incidents last. No drill stands above a real call or alarm.
  */
 export function inOrder(a: Shown, b: Shown): number {
@@ -47,6 +47,7 @@ export function inOrder(a: Shown, b: Shown): number {
     Number(isUnanswered(b)) - Number(isUnanswered(a)) ||
     Number(!!b.held) - Number(!!a.held) ||
     a.grade - b.grade ||
+    Number(hasAlarm(a) && !!a.unconfirmed) - Number(hasAlarm(b) && !!b.unconfirmed) ||
     Number(!!b.for_post?.length) - Number(!!a.for_post?.length) ||
     a.raised_at.localeCompare(b.raised_at) ||
     a.id.localeCompare(b.id)

@@ -16,6 +16,7 @@
   import Navigate from '../../parts/Navigate.svelte';
   import NearbyList from '../../parts/NearbyList.svelte';
   import Responders from '../../parts/Responders.svelte';
+  import News from '../../parts/News.svelte';
   import Unconfirmed from '../../parts/Unconfirmed.svelte';
   import Written from '../../parts/Written.svelte';
   import { categoryWords, codedWords, declineReasons, reasonWords } from '../../words/phrases';
@@ -147,6 +148,7 @@
     {#if same}<p class="notice" role="status"><strong>{say('phone.same', { link: same })}</strong></p>{/if}
     {#if i}<Unconfirmed {desk} incident={i} ringBack />{/if}
     <DescriptionCard {desk} category={f.category} {card} incident={i} />
+    {#if i?.news && !sealed}<div class="card told"><News incident={i} /></div>{/if}
     {#each told as text, k (k)}<p class="card told"><Written {text} /></p>{/each}
     {#if sealed && i?.note}<p class="notice">{say(isFromDevice(i) ? 'inputs.sealed' : 'phone.sealed')}</p>{/if}
     {#if !category?.test}

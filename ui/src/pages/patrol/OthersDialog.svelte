@@ -4,7 +4,7 @@
   import GradeMark from '../../parts/GradeMark.svelte';
   import { categoryWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
-  import { nameOf, type Call } from './calls';
+  import { isUnconfirmed, nameOf, type Call } from './calls';
   import { whereWords } from '../../lib/desk/where';
 
   // All unanswered alarms in the order in which they would appear.
@@ -22,7 +22,7 @@
         <li>
           <button type="button" class="tile" onclick={() => pick(nameOf(call))}>
             <strong>{#if f.drill}<DrillMark />{/if} <GradeMark grade={f.grade} /> {categoryWords(desk.county.category(f.category), f.category)}</strong>
-            <span class="quiet">{whereWords(desk, f.place)}</span>
+            <span class="quiet">{#if isUnconfirmed(call)}{`${say('unconfirmed')} · `}{/if}{whereWords(desk, f.place)}</span>
           </button>
         </li>
       {/if}

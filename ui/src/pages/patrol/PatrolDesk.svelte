@@ -9,7 +9,7 @@
   import type { Item } from '../../lib/outbox/outbox.svelte';
   import { isCommitted, isOver, participationOf } from '../../lib/incident/participation';
   import { dispatchRoles, has, policeRoles } from '../../lib/session/session.svelte';
-  import { busyWith, isDeferred } from '../../lib/desk/deferral';
+  import { busyWith, isDeferred, isHeld } from '../../lib/desk/deferral';
   import CountyMap from '../../map/CountyMap.svelte';
   import Bar from '../../parts/Bar.svelte';
   import LinkBar from '../../parts/LinkBar.svelte';
@@ -88,7 +88,7 @@
   const call = $derived(calls[0]);
   const alarm = $derived(call?.ringing);
   const busy = $derived(busyWith(desk));
-  const waiting = $derived(desk.alarms.ringing.filter((r) => !r.aside && isDeferred(desk, r, busy)).length);
+  const waiting = $derived(desk.alarms.ringing.filter((r) => !r.aside && isDeferred(desk, r, busy) && !isHeld(desk, r)).length);
   const names = $derived(has(desk.session.person, [...policeRoles, ...dispatchRoles]));
   const over = $derived(endedOf(pageDesks.desks));
   /** "Go home" is not said to somebody who has another incident in hand or before him. */

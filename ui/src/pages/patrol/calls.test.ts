@@ -25,6 +25,12 @@ it('keeps the alarm on the screen unless a more severe one arrives', () => {
   expect(onTop(calling(worse, []), 'read', 'worse').map(nameOf)).toEqual(['read']);
 });
 
+it('takes an unconfirmed alarm off the screen for a confirmed one', () => {
+  const desk = phone(ring('false', 1, 50), ring('real', 1, 900));
+  desk.county.incidents.set('false', { id: 'false', unconfirmed: true } as Shown);
+  expect(onTop(calling(desk, []), '', 'false').map(nameOf)).toEqual(['real']);
+});
+
 it('finds the alarm of a text at the desk of the person for whom it rings', () => {
   const id = `${(112345678).toString(16).padStart(8, '0')}-0000`;
   const [sees, called] = [phone(), phone(ring(id, 1, 50))];

@@ -16,8 +16,15 @@ export interface Call {
 /** The key of an alarm or call for support. */
 export const nameOf = ({ ringing: { frame } }: Call): string => frame.support ?? frame.incident;
 
+/** Whether nobody has vouched for the alarm, and nobody has sent the person. */
+export const isUnconfirmed = ({ desk, ringing }: Call): boolean =>
+  !ringing.order && !ringing.frame.support && Boolean(desk.county.incidents.get(ringing.frame.incident)?.unconfirmed);
+
+/** By severity, and within that what is confirmed first: ten false alarms must not cover a real one. */
+const byUrgency = (a: Call, b: Call): number => bySeverity(a.ringing, b.ringing) || Number(isUnconfirmed(a)) - Number(isUnconfirmed(b));
+
 /**
- * Groups unanswered alarms with everybody they call: by severity (see bySeverity), then by distance. In each group
+ * Groups unanswered alarms with everybody they call: by urgency, then by distance. In each group
  * whoever is sent by name comes first, then the person whose desk is open.
  */
 export function calling(first: Desk, all: Desk[]): Call[][] {
@@ -32,7 +39,7 @@ export function calling(first: Desk, all: Desk[]): Call[][] {
   }
   const far = ({ desk, ringing: { frame } }: Call): number => metresTo(desk, frame.place, frame.distance) ?? Infinity;
   const sorted = [...byName.values()].map((calls) => ({ calls, lead: calls[0] as Call, metres: far(calls[0] as Call) }));
-  sorted.sort((a, b) => bySeverity(a.lead.ringing, b.lead.ringing) || (a.metres === b.metres ? 0 : a.metres - b.metres) || a.lead.ringing.at - b.lead.ringing.at);
+  sorted.sort((a, b) => byUrgency(a.lead, b.lead) || (a.metres === b.metres ? 0 : a.metres - b.metres) || a.lead.ringing.at - b.lead.ringing.at);
   return sorted.map((s) => s.calls);
 }
 
@@ -48,7 +55,7 @@ export function onTop(all: Call[][], chosen: string, reading: string, chosenAt =
   const picked = named(chosen);
   const overtaken = picked?.[0]?.ringing.frame.drill && all.some(([c]) => c && !c.ringing.frame.drill && c.ringing.at >= chosenAt);
   if (picked && !overtaken) return picked;
-  return read?.[0] && bySeverity(read[0].ringing, first[0].ringing) <= 0 ? read : first;
+  return read?.[0] && byUrgency(read[0], first[0]) <= 0 ? read : first;
 }
 
 /** The alarms, other than the given one, that the person has accepted and not finished. */
