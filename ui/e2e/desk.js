@@ -15,7 +15,7 @@ export async function select(page, name) {
   const queue = page.getByRole('region', { name: '事件队列' });
   const [row, fold] = [queue.getByRole('button', { name }), queue.getByRole('button', { name: /^村里自己在办/, expanded: false })];
   await until(async () => {
-    if (await fold.count()) await fold.dispatchEvent('click');
+    await fold.evaluateAll((all) => all.forEach((e) => e.click())); // in one step: the fold goes when its last row moves to the desk
     return row.count();
   });
   await row.click();

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Shown } from '../lib/api/api';
-  import { wordsOf } from '../lib/talk/news';
+  import { additionsOf, wordsOf } from '../lib/talk/news';
   import { hourOf } from '../lib/time/times';
   import { say } from '../words/words.svelte';
   import Written from './Written.svelte';
@@ -9,7 +9,7 @@
   const { incident: i }: { incident: Shown } = $props();
 </script>
 
-{#each [...(i.news ?? [])].reverse() as a (a.event)}
+{#each additionsOf(i) as a (a.event)}
   <p><strong>{say('news.title')} <span class="figures">{hourOf(a.at)}</span></strong> <Written text={wordsOf(a)} /></p>
 {/each}
 

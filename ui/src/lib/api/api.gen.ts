@@ -1908,6 +1908,10 @@ export interface Hold {
    * check-in timers; with full access
    */
   timers?: number;
+  /**
+   * those that wait; a device that heard one before the restore silences it
+   */
+  waves?: number[];
 }
 export interface ShownJudgement {
   at: string;

@@ -3,6 +3,7 @@ import { lastOf } from '../browser/last';
 import { realFirst } from '../incident/drills';
 import { isCommitted, participationOf } from '../incident/participation';
 import type { Attention } from './channel.svelte';
+import { dangerNote } from './redbutton';
 
 // What a device, a telephone or a kiosk adds to its alarm after raising it.
 
@@ -12,6 +13,9 @@ export type Addition = NonNullable<Shown['news']>[number];
 export const soundsEvery = 60_000;
 
 export const wordsOf = (a: Addition): string => (a.body as { words?: string }).words ?? '';
+
+/** The additions to list, the newest first. "In danger" after a red button has a notice of its own. */
+export const additionsOf = (i: Shown | undefined): Addition[] => (i?.news ?? []).filter((a) => wordsOf(a) !== dangerNote).reverse();
 
 export function latestWords(i: Shown | undefined): string | undefined {
   const latest = lastOf(i?.news);

@@ -5,6 +5,7 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { isFromDevice } from '../../lib/incident/devices';
   import { lastOf } from '../../lib/browser/last';
+  import { additionsOf } from '../../lib/talk/news';
   import { otherOfPress, pressOf, saidDanger } from '../../lib/talk/redbutton';
   import CountyMap from '../../map/CountyMap.svelte';
   import Bar from '../../parts/Bar.svelte';
@@ -148,7 +149,7 @@
     {#if same}<p class="notice" role="status"><strong>{say('phone.same', { link: same })}</strong></p>{/if}
     {#if i}<Unconfirmed {desk} incident={i} ringBack />{/if}
     <DescriptionCard {desk} category={f.category} {card} incident={i} />
-    {#if i?.news && !sealed}<div class="card told"><News incident={i} /></div>{/if}
+    {#if i && !sealed && additionsOf(i).length}<div class="card told"><News incident={i} /></div>{/if}
     {#each told as text, k (k)}<p class="card told"><Written {text} /></p>{/each}
     {#if sealed && i?.note}<p class="notice">{say(isFromDevice(i) ? 'inputs.sealed' : 'phone.sealed')}</p>{/if}
     {#if !category?.test}

@@ -17,6 +17,7 @@
   import Channel from '../../parts/Channel.svelte';
   import CheckIn from '../../parts/CheckIn.svelte';
   import Covered from '../../map/Covered.svelte';
+  import { additionsOf } from '../../lib/talk/news';
   import Nearby from '../../parts/Nearby.svelte';
   import Chase from '../../parts/Chase.svelte';
   import Departments from '../../parts/Departments.svelte';
@@ -155,7 +156,7 @@
       {#if !paperwork}<DescriptionCard {desk} category={i.category} card={i.card} incident={i} titled={small} />{/if}
       {#if !i.chase && !paperwork}<SetTimer {desk} incident={i} />{/if}
       {#if reported}<p class="card told"><Written text={reported} /></p>{/if}
-      {#if i.news}<div class="card told"><News incident={i} /></div>{/if}
+      {#if additionsOf(i).length}<div class="card told"><News incident={i} /></div>{/if}
       {#if asksFirst}<Covered {desk} incident={i} />{/if}
       {#if searcher.busy}<DoDont card={i.card} />{:else}<Lead {desk} incident={i} {map} />{/if}
       {#if !teamed}{@render responders()}{/if}
