@@ -1,0 +1,181 @@
+package node
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+	"hivemesh/node/notifiers/modem/modemsim"
+)
+
+func TestAnOldWomanRingsForHelpAndAStrangerIsAMissedCall(t *testing.T) {
+	inPockets(t, LinksMixed, Notifiers{}, func(p *pockets) {
+		stranger := p.network.Phone("17000000000")
+		for _, phone := range []*modemsim.Phone{p.ren, stranger, p.ren, stranger} {
+			phone.Dial(modemNumbers[post])
+			time.Sleep(20 * time.Second)
+		}
+		p.ren.Dial(modemNumbers[xinzhuang])
+		time.Sleep(20 * time.Second)
+		n := p.nodes[post]
+		open := n.Open()
+		if len(open) != 2 {
+			p.t.Fatalf("two people rang again and again: %d incidents", len(open))
+		}
+		help, missed := open[0], open[1]
+		if !help.Unconfirmed() || help.Grade != alerts.Grade1 || help.Raised.Place.Words != "东街12号" || help.Raised.Place.Grid != xinzhuang || len(p.ren.Heard()) == 0 {
+			p.t.Errorf("her call raised %+v, and she heard %q", help.Raised, p.ren.Heard())
+		}
+		for role, want := range map[alerts.Role]bool{alerts.Dispatcher: true, alerts.Officer: true, alerts.GridLeader: true, alerts.Volunteer: false} {
+			if c := n.Rules().Next(alerts.Subject{Person: "x", Home: alerts.StationID(xinzhuang), Roles: []alerts.Role{role}}, help).Caller; (c != nil && c.Number == "03166600001") != want {
+				p.t.Errorf("a %s sees the caller %+v", role, c)
+			}
+		}
+		if c := n.Rules().Next(alerts.Subject{Person: "x", Home: alerts.StationID(zhangyong), Roles: []alerts.Role{alerts.GridLeader}}, help).Caller; c != nil {
+			p.t.Errorf("the leader of another grid sees %+v", c)
+		}
+		link, _, err := InviteFirstAdmin(p.configs[post].Dir)
+		if err != nil {
+			p.t.Fatal(err)
+		}
+		_, code, _ := strings.Cut(link, "#")
+		form := map[string]any{"code": code, "login": "yu", "password": "四个互不相干的词语放在一起", "name": "余管理", "phone": "13800000009"}
+		admin := p.must(http.StatusOK, post, "/v1/enrolments", "", form)["session"].(map[string]any)["token"].(string)
+		if _, out := p.call(xinzhuang, http.MethodGet, "/v1/incidents/"+string(help.ID), p.phoneOf(admin, "leader-zhang", xinzhuang), nil); !strings.Contains(fmt.Sprint(out), "03166600001") {
+			p.t.Errorf("before he has answered, the grid leader's phone shows %v", out)
+		}
+		p.texted(p.zhang, post, "待核实", time.Second)
+		if len(p.gao.Inbox()) > 0 || strings.Contains(p.zhang.Inbox()[0].Text, "东街") {
+			p.t.Errorf("the volunteer got %v, the grid leader %v", p.gao.Inbox(), p.zhang.Inbox())
+		}
+		if missed.AlarmOpen() || missed.Caller == nil || missed.Caller.Number != "17000000000" || missed.Raised.Place.Words != "地点不明" {
+			p.t.Errorf("the stranger's call raised %+v with %+v", missed.Raised, missed.Caller)
+		}
+	})
+}
+
+func TestATextFromALifelineIsACallForHelp(t *testing.T) {
+	inPockets(t, LinksMixed, Notifiers{}, func(p *pockets) {
+		he := p.network.Phone("13800000007")
+		he.Dial(modemNumbers[post]) // a missed call, which is still open when he has been signed up
+		time.Sleep(10 * time.Second)
+		p.change(post, alerts.StationID(xinzhuang), api.PersonChange{ID: "inf-he", Phone: new("13800000007"), Lifeline: new("西街3号")})
+		time.Sleep(5 * time.Second)
+		p.network.Phone("10086").Send(modemNumbers[post], "您的余额不足")
+		he.Send(modemNumbers[post], "救命 我摔倒了")
+		p.texted(he, post, "您的求助已经收到", 20*time.Second)
+		p.ren.Dial(modemNumbers[post])
+		time.Sleep(5 * time.Second)
+		open := slices.DeleteFunc(slices.Clone(p.nodes[post].Open()), func(i *alerts.Incident) bool { return !i.AlarmOpen() })
+		if len(open) != 2 || !strings.Contains(open[0].Raised.Note, "西街3号") || !strings.Contains(open[0].Raised.Note, "我摔倒了") {
+			p.t.Fatalf("a text for help, the operator's text and a call for help raised %+v", open)
+		}
+		if same := p.nodes[post].Rules().Similar(open[0], open); len(same) > 0 {
+			p.t.Error("the desk is offered to merge the calls from two homes")
+		}
+	})
+}
+
+// newsAt returns what a station's desk is shown apart, of all open incidents.
+func (p *pockets) newsAt(station string) (words string) {
+	n := p.nodes[station]
+	for _, i := range n.Open() {
+		shown, _ := n.Rules().Redact(alerts.Subject{Person: "disp-li", Roles: []alerts.Role{alerts.Dispatcher}}, i)
+		for _, w := range shown.News {
+			words += w.Body.(*alerts.Note).Words + "\n"
+		}
+	}
+	return words
+}
+
+// Whatever came from a number that the station had lately texted or called was taken for a reply.
+func TestNoTextOrCallForHelpIsTakenForAReply(t *testing.T) {
+	inPockets(t, LinksMixed, Notifiers{}, func(p *pockets) {
+		p.change(post, alerts.StationID(xinzhuang), api.PersonChange{ID: "vol-gao", Lifeline: new("西街3号")}, api.PersonChange{ID: "leader-zhang", Lifeline: new("西街4号")})
+		says := func(from *modemsim.Phone, to string, texts ...string) {
+			for _, text := range texts {
+				from.Send(modemNumbers[to], text)
+				time.Sleep(10 * time.Second)
+			}
+		}
+		helps := func(want int) {
+			p.t.Helper()
+			if got := slices.DeleteFunc(slices.Clone(p.nodes[post].Open()), func(i *alerts.Incident) bool { return !i.RaisedBy.RangForHelp() }); len(got) != want {
+				p.t.Fatalf("%d calls for help, want %d", len(got), want)
+			}
+		}
+		fire := p.kioskRaises("fire")
+		p.picksUp(p.zhang, "火情")
+		p.zhang.Press('2')
+		says(p.lin, post, "到了，里面还有人")
+		p.texted(p.lin, post, "已转给调度台", time.Minute)
+		p.standDown(post, fire)
+		p.texted(p.gao, post, "已解除", time.Minute)
+		says(p.gao, post, "好的，谢谢", "2")
+		helps(0)
+
+		says(p.gao, post, "救命", "救命", "腿断了", "好的")
+		says(p.gao, xinzhuang, "在后院")
+		p.texted(p.gao, post, "您的求助已经收到", time.Minute)
+		helps(1)
+		p.eventually(2*time.Minute, "he returns the station's call, or needs help", func() bool {
+			if _, rings := p.zhang.Ringing(); !rings {
+				p.zhang.Dial(modemNumbers[post])
+				time.Sleep(20 * time.Second)
+			}
+			return slices.ContainsFunc(p.nodes[post].Open(), func(i *alerts.Incident) bool { return strings.Contains(i.Raised.Note, "也可能只是回电") })
+		})
+		helps(2)
+
+		says(p.network.Phone("17000000000"), post, "有人落水")
+		says(p.network.Phone("10690000123"), post, "双十一大促")
+		got := p.newsAt(post)
+		for words, want := range map[string]int{"里面还有人": 1, "救命": 0, "腿断了": 1, "好的": 0, "在后院": 1, "有人落水": 1, "大促": 0} {
+			if strings.Count(got, words) != want {
+				p.t.Errorf("%s is not %d times among the desk's updates:\n%s", words, want, got)
+			}
+		}
+		_, _, metrics := p.fetch(post, "GET", "/metrics", "", nil)
+		for reason, want := range map[string]int{"plain_reply": 2, "repeat": 1, "service_number": 1} {
+			if line := fmt.Sprintf(`hive_dropped_total{reason=%q,station=%q,way="sms"} %d`, reason, post, want); !strings.Contains(string(metrics), line) {
+				p.t.Errorf("the metrics lack %s", line)
+			}
+		}
+	})
+}
+
+func TestATextAboutASealedCaseStaysInIt(t *testing.T) {
+	inPockets(t, LinksMixed, Notifiers{}, func(p *pockets) {
+		p.change(post, alerts.StationID(xinzhuang), api.PersonChange{ID: "vol-lin", Grants: &[]alerts.Grant{{Role: alerts.AuxiliaryPolice}}})
+		sealed := p.kioskRaises("domestic_violence")
+		p.texted(p.lin, post, "警情", time.Minute)
+		p.lin.Send(modemNumbers[post], "她丈夫有刀")
+		p.texted(p.lin, post, "已转给调度台", time.Minute)
+		if got := p.newsAt(post); strings.Contains(got, "有刀") || !strings.Contains(got, alerts.Number(sealed)[4:]) {
+			p.t.Errorf("the missed call says %q", got)
+		}
+		if i, _ := p.nodes[post].Incident(sealed); !i.HasLine(func(l *alerts.Line) bool { return strings.Contains(fmt.Sprint(l.Event.Body), "有刀") }) {
+			p.t.Error("the sealed case lacks his words")
+		}
+	})
+}
+
+func TestACallForHelpIsAtHerVillageAfterItsStationWasRemoved(t *testing.T) {
+	inPockets(t, LinksMixed, Notifiers{}, func(p *pockets) {
+		if s := p.nodes[caojiawu].Stations(); !slices.ContainsFunc(s, func(s api.StationInfo) bool { return string(s.ID) == post && s.Modem }) {
+			p.t.Errorf("another station does not know that the post takes calls: %+v", s)
+		}
+		p.expel(xinzhuang)
+		p.eventually(time.Minute, "the post no longer lists the village", func() bool { return len(p.nodes[post].Stations()) == 2 })
+		p.ren.Dial(modemNumbers[post])
+		p.eventually(20*time.Second, "her call raises an alarm", func() bool { return len(p.nodes[post].Open()) == 1 })
+		if at := p.nodes[post].Open()[0].Raised.Place; at.Grid != xinzhuang || at.Words != "东街12号" {
+			p.t.Errorf("it is at %+v", at)
+		}
+	})
+}
