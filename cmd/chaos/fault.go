@@ -299,7 +299,7 @@ func (l *lab) fillsAlone(f *fault, p planned) {
 func (l *lab) injects(f *fault, s *station) {
 	rule := map[string]string{
 		breakSync: "fsync,fdatasync:error=EIO:when=3..8",
-		noSpace:   "pwrite64,write,fallocate:error=ENOSPC:when=4..40",
+		noSpace:   "pwrite64,write,fallocate:error=ENOSPC:when=1..40", // strace counts per thread, and few write often
 		slowSync:  "fsync,fdatasync:delay_exit=250000",
 		killSync:  "fsync,fdatasync:signal=KILL:when=5",
 	}[f.kind]
