@@ -3,7 +3,6 @@ package alerts
 import (
 	"slices"
 	"strings"
-	"time"
 )
 
 // People press the wrong button, and a kiosk's report lies at the kiosk. The desk corrects category and place, and the incident
@@ -131,14 +130,14 @@ func (i *Incident) isCorrection(event Hash) bool {
 	return slices.ContainsFunc(i.Corrections, func(c Correction) bool { return c.Ref.Event == event })
 }
 
-// correctedAt returns when the category or place was last corrected in a part of the history; zero: never.
-func correctedAt(log []Line) time.Time {
+// lastCorrection returns the last correction of category or place in a part of the history; zero: there is none.
+func lastCorrection(log []Line) Line {
 	for _, l := range slices.Backward(log) {
 		if l.Event.Kind == KindCorrected && l.Verdict.Accepted() {
-			return l.At
+			return l
 		}
 	}
-	return time.Time{}
+	return Line{}
 }
 
 // judgeCorrected refuses a correction of or into a communication test, one that would call the public to what a merged

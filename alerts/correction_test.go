@@ -70,7 +70,7 @@ func TestACorrectionSealsForGood(t *testing.T) {
 		if s.rules.suits(i, volunteer.Roles) && category == "abduction" || len(s.rules.Reliefs(i, staff, s.clock)) != 1 {
 			t.Errorf("as %s a volunteer may be sent, or stays on his way", category)
 		}
-		if shown, _ := s.rules.Redact(kiosk, i); shown.Category != "abduction" || shown.Place.Words != "" || shown.CorrectedAt != nil {
+		if shown, _ := s.rules.Redact(kiosk, i); shown.Category != "abduction" || shown.Place.Words != "" || shown.CorrectedAt != nil || shown.Correction != nil {
 			t.Errorf("the reporter learns that it is %s at %q", shown.Category, shown.Place.Words)
 		}
 	}

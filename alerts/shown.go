@@ -31,6 +31,7 @@ type Shown struct {
 	Unconfirmed bool            `json:"unconfirmed,omitempty" doc:"reported from a resident's phone, and nobody in charge has said yet that it is true"`
 	RaisedAt    Stamp           `json:"raised_at"`
 	CorrectedAt *Stamp          `json:"corrected_at,omitempty" doc:"when the desk last corrected its category or place"`
+	Correction  *Hash           `json:"correction,omitempty" doc:"the event of that correction; unlike its time, it stays the same when it is recorded"`
 	Provisional bool            `json:"provisional" doc:"something shown is not recorded yet"`
 	Alarm       ShownAlarm      `json:"alarm"`
 	Waves       []ShownWave     `json:"waves"`
@@ -254,7 +255,8 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 		s.Category, s.Grade, s.Place, s.Card = b.Category, b.Grade, b.Place, b.Card
 		s.Chase, s.LastSeen, s.Team = nil, nil, nil
 	} else if b != nil {
-		s.CorrectedAt = new(Stamp(correctedAt(i.Log)))
+		last := lastCorrection(i.Log)
+		s.CorrectedAt, s.Correction = new(Stamp(last.At)), new(last.Event.ID)
 	}
 	if Full(class) {
 		s.ShownFull = i.full(class == classBlind)

@@ -158,7 +158,7 @@ func (r *Rules) toldSince(i *Incident, period []Line) time.Time {
 			}
 		}
 		if len(open) == 0 {
-			return later(l.At, correctedAt(period))
+			return later(l.At, lastCorrection(period).At)
 		}
 	}
 	return time.Time{}

@@ -45,14 +45,24 @@ inSmallCounty((seats) => {
     await detail().getByRole('button', { name: /^派 林晓 D/ }).waitFor();
     await send(desk, '林晓');
     await until(async () => (await one(incident)).assigned?.length);
+    // Her link is slow: the next correction overtakes her answer.
+    let deliver;
+    const delivered = new Promise((resolve) => (deliver = resolve));
+    await lin.route(`**/${incident}/events`, (route) => delivered.then(() => route.continue()));
     await alarm.getByRole('button', { name: '我去' }).click();
 
     await correct({ place: '韩村集市' }, '已在路上的人会收到新地点');
     await confirm();
     await lin.getByRole('alert').getByText(/调度台更正了这件事.*韩村集市.*离您/).waitFor();
+    deliver();
+    await until(async () => (await one(incident)).coming === 1);
     await Promise.all([shot(desk, 'correct-done'), shot(lin, 'correct-told')]);
     assert.equal((await one(incident)).place.grid, 'hancun');
     await lin.getByRole('alert').filter({ hasText: '调度台更正了' }).getByRole('button').click();
+    // The record gives a correction another time, which must not make it new. Here that would happen only by chance.
+    const { corrected_at: time } = await one(incident);
+    const later = new Date(Date.parse(time) + 5000).toISOString();
+    await lin.routeWebSocket('**/v1/live', (socket) => socket.connectToServer().onMessage((frame) => socket.send(frame.replaceAll(time, later))));
     await lin.reload();
     await onDuty(lin);
     await lin.getByRole('button', { name: /韩村集市/ }).first().waitFor();

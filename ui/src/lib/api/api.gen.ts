@@ -1135,6 +1135,10 @@ export interface Shown {
    */
   corrected_at?: string;
   /**
+   * the event of that correction; unlike its time, it stays the same when it is recorded
+   */
+  correction?: string;
+  /**
    * the departments that deal with it, in the order in which they were asked
    */
   departments?: ShownReferral[];
@@ -4447,6 +4451,10 @@ export interface IncidentDetail {
    * when the desk last corrected its category or place
    */
   corrected_at?: string;
+  /**
+   * the event of that correction; unlike its time, it stays the same when it is recorded
+   */
+  correction?: string;
   /**
    * the departments that deal with it, in the order in which they were asked
    */

@@ -2,6 +2,7 @@
   import type { Shown } from '../../lib/api/api';
   import { correctedSinceAnswer } from '../../lib/incident/corrections';
   import type { Desk } from '../../lib/desk/desk.svelte';
+  import { isComing, ownStep } from '../../lib/duty/ownactions';
   import { tab } from '../../lib/browser/storage';
   import Bar from '../../parts/Bar.svelte';
   import { categoryWords } from '../../words/phrases';
@@ -12,23 +13,33 @@
   const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
 
   const key = $derived(`hive.corrected.${desk.session.person?.id}.${i.id}`);
-  /** The time of the correction that the person has dismissed. */
-  let read = $derived(tab.read(key));
-  const unread = $derived(correctedSinceAnswer(i, desk.session.person?.id) && i.corrected_at !== read ? i.corrected_at : undefined);
+  /** A station of an earlier release gives only the time, which changes when the correction is recorded. */
+  const latest = $derived(i.correction ?? i.corrected_at ?? '');
+  /** The correction that the person knew on setting out, or has dismissed since. Empty: none. Null: he has not set out. */
+  let known = $derived(tab.read(key));
+  const step = $derived(ownStep(desk, i));
+  const unread = $derived(known !== null && known !== latest ? latest : '');
+
+  // Times count only for an answer given elsewhere: one given here may reach a station after a correction that he has not seen.
+  $effect(() => {
+    if (step && !isComing(step)) remember(null);
+    else if (step && known === null) remember(correctedSinceAnswer(i, desk.session.person?.id) ? '' : latest);
+  });
 
   $effect(() => {
     if (unread) desk.sound.play('assigned');
   });
 
-  function dismiss(at: string): void {
-    tab.write(key, at);
-    read = at;
+  function remember(correction: string | null): void {
+    if (correction === null) tab.drop(key);
+    else tab.write(key, correction);
+    known = correction;
   }
 </script>
 
 {#if unread}
   <Bar kind="stale" role="alert">
     <span>{say('correct.told', { what: categoryWords(desk.county.category(i.category), i.category), place: whereWords(desk, i.place) })}</span>
-    <button type="button" onclick={() => dismiss(unread)}>{say('app.ok')}</button>
+    <button type="button" onclick={() => remember(unread)}>{say('app.ok')}</button>
   </Bar>
 {/if}
