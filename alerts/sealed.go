@@ -3,6 +3,7 @@ package alerts
 import (
 	"iter"
 	"slices"
+	"strings"
 )
 
 // How closely an incident is held is decided here, for every screen, route and disk. It follows from the incident's own events and
@@ -71,9 +72,9 @@ func (r *Rules) ever(i *Incident) iter.Seq2[*Rules, string] {
 	}
 }
 
-// MarkSealed marks e, before it is signed, if it raises an incident of a sealed category.
+// MarkSealed marks e, before it is signed, if it raises an incident of a sealed category or of a SealedCaller.
 func (r *Rules) MarkSealed(e *Event) {
-	if b, ok := e.Body.(*Raised); ok && r.Categories[b.Category].Sealed {
+	if b, ok := e.Body.(*Raised); ok && (r.Categories[b.Category].Sealed || strings.HasPrefix(string(e.Actor), sealedCallerPrefix)) {
 		e.Sealed = []byte{sealedMark}
 	}
 }

@@ -265,7 +265,7 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 		s.ShownCourse, s.Thread = r.course(i, class != classFull), i.mergedThread("", i.MergedIncidents)
 		r.addMergedCourse(s.ShownCourse, i, i.MergedIncidents)
 		if class != classDiscreet {
-			s.ReopenAsked, s.News = i.shownReopenRequest(), r.shownNews(i)
+			s.ReopenAsked, s.News = i.shownReopenRequest(), i.shownNews()
 		} else {
 			s.Timeline, s.Parties = i.withoutComplaints(s.Timeline), nil
 			if i.Status.Closed() {

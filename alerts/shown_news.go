@@ -7,8 +7,8 @@ const maxNews = 5
 
 // shownNews returns the words that reporters without an account have added to an open alarm, or to one merged into it, the oldest
 // first. They cannot tell the desk in any other way. A text to a station's number counts too, although it has no alarm.
-func (r *Rules) shownNews(i *Incident) (out []ShownWord) {
-	texted := strings.HasPrefix(string(i.RaisedBy), missedPrefix) && !i.Status.Closed() && !r.Sealed(i)
+func (i *Incident) shownNews() (out []ShownWord) {
+	texted := strings.HasPrefix(string(i.RaisedBy), missedPrefix) && !i.Status.Closed()
 	if !i.AlarmOpen() && !texted {
 		return nil
 	}

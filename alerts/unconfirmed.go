@@ -39,6 +39,11 @@ const missedPrefix = residentPrefix + "missed:"
 // MissedCaller is somebody who rings a station's number and has no lifeline.
 func MissedCaller(key string) PersonID { return PersonID(missedPrefix + key) }
 
+const sealedCallerPrefix = missedPrefix + "sealed:"
+
+// SealedCaller is a MissedCaller who texts about a sealed incident. What he raises is sealed, whatever its category.
+func SealedCaller(key string) PersonID { return PersonID(sealedCallerPrefix + key) }
+
 // unrelatedCalls reports whether two incidents are near each other only because a call has no place of its own: that of a
 // missed call is the station's, and two calls for help are from two homes.
 func unrelatedCalls(a, b *Incident) bool {

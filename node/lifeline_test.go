@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/configs"
 	"hivemesh/node/api"
 	"hivemesh/node/notifiers/modem/modemsim"
 )
@@ -78,6 +79,24 @@ func TestATextFromALifelineIsACallForHelp(t *testing.T) {
 		if same := p.nodes[post].Rules().Similar(open[0], open); len(same) > 0 {
 			p.t.Error("the desk is offered to merge the calls from two homes")
 		}
+
+		p.net.Isolate(xinzhuang)
+		he.Send(modemNumbers[xinzhuang], "门锁着")
+		time.Sleep(time.Minute)
+		p.net.Heal()
+		p.eventually(2*time.Minute, "what a cut-off box took reaches the desk", func() bool { return strings.Contains(p.newsAt(post), "门锁着") })
+
+		noNotes := edited(p.t, configs.Rules, "mediator, auxiliary_police, officer, dispatcher, township_centre, county_centre], own: true}", "dispatcher]}")
+		if _, err := p.nodes[post].SetConfig(p.t.Context(), p.admin(), "", alerts.KindRulesSet, noNotes); err != nil {
+			p.t.Fatal(err)
+		}
+		time.Sleep(10 * time.Second)
+		he.Send(modemNumbers[post], "钥匙在窗台")
+		p.eventually(time.Minute, "where reporters may add nothing, new words are a new alarm", func() bool {
+			return slices.ContainsFunc(p.nodes[post].Open(), func(i *alerts.Incident) bool {
+				return i.AlarmOpen() && strings.Contains(i.Raised.Note, "钥匙在窗台")
+			})
+		})
 	})
 }
 
@@ -161,6 +180,36 @@ func TestATextAboutASealedCaseStaysInIt(t *testing.T) {
 		}
 		if i, _ := p.nodes[post].Incident(sealed); !i.HasLine(func(l *alerts.Line) bool { return strings.Contains(fmt.Sprint(l.Event.Body), "有刀") }) {
 			p.t.Error("the sealed case lacks his words")
+		}
+		p.lin.Send(modemNumbers[post], "他往东跑了")
+		p.eventually(time.Minute, "the desk is told of his second text too", func() bool { return strings.Count(p.newsAt(post), alerts.Number(sealed)[4:]) == 2 })
+	})
+}
+
+// A volunteer may not write in a sealed case, so her words need another place that is held as closely.
+func TestATextAboutACaseThatWasSealedSinceIsSealed(t *testing.T) {
+	inPockets(t, LinksMixed, Notifiers{}, func(p *pockets) {
+		n, fire := p.nodes[post], p.kioskRaises("fire")
+		p.texted(p.gao, post, "火情", time.Minute)
+		p.gao.Send(modemNumbers[post], "没看见烟")
+		p.texted(p.gao, post, "已转给调度台", time.Minute)
+		i, _ := n.Incident(fire)
+		correction := &alerts.Corrected{Category: "domestic_violence"}
+		n.Rules().CompleteCorrected(correction, i)
+		p.adds("disp-li", fire, correction)
+		p.eventually(time.Second, "it is sealed", func() bool { i, _ := n.Incident(fire); return n.Rules().Sealed(i) })
+		for _, words := range []string{"她丈夫有刀", "他往东跑了"} {
+			p.gao.Send(modemNumbers[post], words)
+			p.eventually(time.Minute, "the desk reads her words", func() bool { return strings.Contains(p.newsAt(post), words) })
+			time.Sleep(time.Minute)
+			for _, i := range n.Open() {
+				if !n.Rules().Sealed(i) && i.HasLine(func(l *alerts.Line) bool { return strings.Contains(fmt.Sprint(l.Event.Body), words) }) {
+					p.t.Errorf("%s stands in an incident that is not sealed", words)
+				}
+			}
+			if files := p.holds(xinzhuang, words); len(files) > 0 {
+				p.t.Errorf("the village's box holds %s in %v", words, files)
+			}
 		}
 	})
 }

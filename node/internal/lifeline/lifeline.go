@@ -61,6 +61,7 @@ type Line struct {
 type caller struct {
 	number  string
 	forHelp bool
+	sealed  bool // these words must not join a missed call that is not sealed
 }
 
 type call struct {
@@ -84,7 +85,7 @@ func (l *Line) Ring(ctx context.Context, number string, returned bool) (say stri
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	contact, known := l.bell.People.ByNumber(number)
-	who := caller{sheet.PlainPhone(number), contact.Lifeline() != ""}
+	who := caller{number: sheet.PlainPhone(number), forHelp: contact.Lifeline() != ""}
 	var err error
 	switch {
 	case l.openLocked(who) != nil:
@@ -123,7 +124,7 @@ func (l *Line) Text(ctx context.Context, t Text) (reply string, err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	contact, known := l.bell.People.ByNumber(t.Number)
-	who := caller{sheet.PlainPhone(t.Number), contact.Lifeline() != ""}
+	who := caller{number: sheet.PlainPhone(t.Number), forHelp: contact.Lifeline() != ""}
 	stranger := !known && t.About == ""
 	switch {
 	case who.forHelp:
@@ -159,7 +160,9 @@ func (l *Line) textForHelpLocked(ctx context.Context, who caller, contact alerts
 
 // otherTextLocked adds the words as a note even to a new missed call: then they sound at the desk.
 func (l *Line) otherTextLocked(ctx context.Context, who caller, contact alerts.Contact, t Text) error {
-	words, report := l.wordsOf(ctx, t), l.missedCall(contact, who.number)
+	words, sealed := l.wordsOf(ctx, t)
+	who.sealed = sealed
+	report := l.missedCall(contact, who.number)
 	i := l.openLocked(who)
 	if i == nil {
 		report.Note = textedNote
@@ -177,19 +180,31 @@ func (l *Line) otherTextLocked(ctx context.Context, who caller, contact alerts.C
 	return err
 }
 
-// wordsOf returns what a missed call says of a text. Words about a sealed incident go into that one instead.
-func (l *Line) wordsOf(ctx context.Context, t Text) string {
-	words := fmt.Sprintf(otherText, t.Words)
+// wordsOf returns what a missed call says of a text. Words about a sealed incident go into that one instead. If their writer may
+// not write there, the missed call must be sealed.
+func (l *Line) wordsOf(ctx context.Context, t Text) (words string, sealed bool) {
+	words = fmt.Sprintf(otherText, t.Words)
 	about, known := l.bell.View.Shown(t.About)
 	if !known {
-		return words
+		return words, false
 	}
-	if about = about.MergeTarget(l.bell.View.Shown); l.bell.County.Rules().Sealed(about) {
+	about = about.MergeTarget(l.bell.View.Shown)
+	sealed = l.bell.County.Rules().Sealed(about)
+	if sealed {
 		if _, err := l.bell.Door.Do(ctx, l.bell.Listener(t.Person).Subject, about.ID, "", nil, &alerts.Note{Words: words}); err == nil {
-			return sealedText + bell.Numbered(about)
+			return fmt.Sprintf(sealedText, bell.Numbered(about), notesBy(t.Person, about)+1), false
 		}
 	}
-	return words + summonedText + bell.Numbered(about)
+	return words + summonedText + bell.Numbered(about), sealed
+}
+
+func notesBy(who alerts.PersonID, i *alerts.Incident) (n int) {
+	for k := range i.Log {
+		if e := &i.Log[k].Event; e.Kind == alerts.KindNote && e.Actor == who {
+			n++
+		}
+	}
+	return n
 }
 
 // addLocked adds words to an incident in its caller's name, unless it has them. It reports whether it has them now: the
@@ -223,8 +238,11 @@ func (l *Line) subject(by alerts.PersonID) alerts.Subject {
 // raiseLocked raises a caller's report, to which his next calls and texts belong for a while.
 func (l *Line) raiseLocked(ctx context.Context, who caller, report intake.Report) (api.Submitted, error) {
 	by, again := alerts.MissedCaller(rand.Text()), missedAgainAfter
-	if who.forHelp {
+	switch {
+	case who.forHelp:
 		by, again = alerts.LifelineCaller(rand.Text()), helpAgainAfter
+	case who.sealed:
+		by = alerts.SealedCaller(rand.Text())
 	}
 	raised, err := l.intake.Raise(ctx, l.subject(by), "call", report)
 	if err != nil {

@@ -27,7 +27,7 @@ const (
 	helpText     = "短信求助：“%.1500s”"
 	otherText    = "短信：“%.1500s”"
 	summonedText = " 发信人刚收到过通知"
-	sealedText   = "短信内容记在发信人刚收到通知的那件事里"
+	sealedText   = "短信内容记在发信人刚收到通知的那件事里%s，是发信人的第 %d 条" // without the count, the next text would be folded as a repeat
 
 	// unknownPlace stands for the words of a missed call's place, which would else be the station's name.
 	unknownPlace = "地点不明"

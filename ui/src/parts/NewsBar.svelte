@@ -50,8 +50,8 @@
         {say('news.title')} · {categoryWords(desk.county.category(first.category), first.category)} · {whereWords(desk, first.place)}
         {#if unread.length > 1}· {say('news.others', { n: unread.length - 1 })}{/if} ›
       </small>
-      <!-- Others may see a phone's screen. -->
-      {#if !first.sealed || desk.page === 'dispatch'}<span>{textWords(newest)}</span>{/if}
+      <!-- Others may see a phone's screen. Without an alarm, sealed words wait until the incident is opened, which is recorded. -->
+      {#if !first.sealed || (desk.page === 'dispatch' && first.alarm.open)}<span>{textWords(newest)}</span>{/if}
     </button>
   </Bar>
 {/if}
