@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict';
 import { before, beforeEach, test } from 'node:test';
 import { untouched } from './chromium.js';
-import { inSmallCounty, onDuty, xinzhuang } from './seats.js';
+import { choose } from './front.js';
+import { inSmallCounty, narrow, onDuty, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
 import { until } from './until.js';
 
@@ -151,6 +152,27 @@ inSmallCounty((seats) => {
     await button(phone, '到了').click({ trial: true });
     assert.equal(await phone.getByText('请回吧').count(), 0);
     await shot(phone, 'order-other-ended');
+  });
+
+  test('an unconfirmed fire waits until the confirmed one that she goes to is over', { timeout }, async () => {
+    const resident = await seats.page(narrow);
+    await resident.goto(seats.county.at('hancun-post', '/report#for=xinzhuang'));
+    await choose(resident, 'fire');
+    await button(resident, '确认上报').click();
+    const { id } = await until(async () => (await desk.get('/v1/incidents?open=true')).incidents.find((i) => i.unconfirmed));
+    open.push(id);
+    await resident.close();
+    await act(id, { kind: 'wave', ring: 1000, to: [lin] });
+    const unconfirmed = alarm(phone, /火/).getByText('未核实', { exact: true });
+    await unconfirmed.waitFor();
+
+    const real = await raise('fire');
+    await button(alarm(phone, /火/).filter({ hasText: '老槐树下' }), '我去').click();
+    await button(phone, '出发').click();
+    await button(phone, '到了').waitFor();
+    await shot(phone, 'order-unconfirmed-waits');
+    await callOff(real);
+    await unconfirmed.waitFor();
   });
 
   test('a kiosk shows the worst of three alarms, and one press frees it for a report', { timeout }, async () => {

@@ -1,6 +1,7 @@
 package bell
 
 import (
+	"cmp"
 	"time"
 
 	"hivemesh/alerts"
@@ -35,18 +36,22 @@ func (b *Bell) villageOf(i *alerts.Incident) string {
 }
 
 // stillOpen returns an open alarm that a person could take an ended one for, or nil: it is alike, or has the same category and
-// village and lacks his answer.
-func (b *Bell) stillOpen(ended *alerts.Incident, who alerts.PersonID) *alerts.Incident {
+// village and lacks his answer. One that he left by accepting another lacks it too. A confirmed one comes first.
+func (b *Bell) stillOpen(ended *alerts.Incident, who alerts.PersonID) (found *alerts.Incident) {
 	rules := b.County.Rules()
 	for _, other := range b.View.Open() {
 		if !other.AlarmOpen() || other.ID == ended.ID || other.Raised.Category != ended.Raised.Category {
 			continue
 		}
-		_, answered := other.Answers[who]
+		answer, answered := other.Answers[who]
+		answered = answered && answer.Reason != alerts.ReasonElsewhere
 		readsTheSame := other.Raised.Drill == ended.Raised.Drill && b.villageOf(other) == b.villageOf(ended)
 		if (b.Alike(ended, other) || readsTheSame && !answered) && rules.ClassOf(b.Listener(who).Subject, other) != "" {
-			return other
+			if !other.Unconfirmed() {
+				return other
+			}
+			found = cmp.Or(found, other)
 		}
 	}
-	return nil
+	return found
 }

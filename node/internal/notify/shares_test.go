@@ -400,6 +400,23 @@ func TestTheEndOfOneFireNamesAnotherThatCallsHim(t *testing.T) {
 	})
 }
 
+func TestTheEndOfAFalseFireNamesTheRealOneThatHeLeftForIt(t *testing.T) {
+	atThePost(t, func(p *post) {
+		officer := p.police(1)[0]
+		prank := p.reportTen(neighbour)[0]
+		p.gets(officer, 10*time.Second, unconfirmedFire)
+		confirmed := p.report("grid-zhou", "fire")
+		p.gets(officer, 20*time.Second, fire)
+		for _, reply := range []string{"21", "11"} {
+			p.phone(officer).Send(ownNumber, reply)
+			p.gets(officer, 5*time.Second, fire+"：已记下")
+		}
+		p.answered(confirmed, officer, alerts.KindReleased)
+		p.cancel(prank)
+		p.gets(officer, 20*time.Second, fire+"：这一起已解除（#"+alerts.Number(prank)[4:]+"）。另一起（#"+alerts.Number(confirmed)[4:]+"）还没有解除。")
+	})
+}
+
 func TestNobodyIsToldThatAllIsOverWhileAnAlikeAlarmIsOpen(t *testing.T) {
 	for _, confirmedFirst := range []bool{false, true} {
 		atThePost(t, func(p *post) {

@@ -45,3 +45,15 @@ it('defers only drills for a person at a drill', () => {
   const desk = at('on_scene', { drill: true });
   expect([isDeferred(desk, ringing()), isDeferred(desk, ringing({ drill: true }))]).toEqual([false, true]);
 });
+
+const report = ringing({ category: 'fire', grade: 1, named: true });
+it.each([
+  ['waits behind the confirmed fire that he goes to', at('accepted'), report, true],
+  ['sounds if it is of another category', at('accepted', { category: 'missing' }), report, false],
+  ['sounds if his own is unconfirmed too', at('accepted', { unconfirmed: true }), report, false],
+  ['sounds during a drill', at('accepted', { drill: true }), report, false],
+  ['sounds if the desk sends him', at('accepted'), { ...report, order: 'x' }, false],
+])('an unconfirmed fire %s', (_, desk, r, waits) => {
+  desk.county.incidents.set('second', { id: 'second', unconfirmed: true } as Shown);
+  expect(isDeferred(desk, r)).toBe(waits);
+});

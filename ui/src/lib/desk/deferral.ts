@@ -28,13 +28,23 @@ export function isHeld(desk: Who, { frame, order }: Ringing): boolean {
 }
 
 /**
+ * Whether an unconfirmed report reads like a confirmed alarm that the person is responding to. He would take it for that one, and
+ * accepting it would release him from the real one.
+ */
+function mimics(desk: Who, { frame, order }: Ringing, busy: string[]): boolean {
+  if (order || frame.support || !desk.county.incidents.get(frame.incident)?.unconfirmed) return false;
+  const real = busy.flatMap((id) => desk.county.incidents.get(id) ?? []).filter((i) => i.alarm.open && !i.unconfirmed && !i.drill);
+  return real.some((i) => i.category === frame.category);
+}
+
+/**
  * Whether an alarm is deferred because the person is responding to another one. It stays in the list and sounds once they
  * are free. Grade 1 alarms, calls by name or by skill, calls for support and orders are never deferred, except an order
- * for a small matter. A drill defers nothing that is real. What a restore holds is always deferred.
+ * for a small matter. A drill defers nothing that is real. What a restore holds, or mimics his alarm, is always deferred.
  */
 export function isDeferred(desk: Who, r: Ringing, busy = busyWith(desk)): boolean {
   const f = r.frame;
-  if (isHeld(desk, r)) return true;
+  if (isHeld(desk, r) || mimics(desk, r, busy)) return true;
   if (f.support || f.grade === 1 || f.named || f.skills?.length || (r.order && !isSmallOrder(desk, r))) return false;
   return busy.some((id) => id !== f.incident && (f.drill || !desk.county.incidents.get(id)?.drill));
 }

@@ -84,7 +84,7 @@
       {#if shown.drill}<DrillMark />{/if}
       <GradeMark grade={shown.grade} />
       <span class="badge g{shown.grade}" id="alarm-title">{publicWords(category, shown.category)}</span>
-      <span class="quiet where">{where}</span>
+      <span class="quiet where">{#if i?.unconfirmed}{`${say('unconfirmed')} · `}{/if}{where}</span>
       <!-- Reading aloud counts as an answer: the tone would drown the speech. -->
       <ReadAloud before={answer} />
     </p>

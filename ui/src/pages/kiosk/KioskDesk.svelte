@@ -3,6 +3,8 @@
   import { VillagePage } from '../../bulletin/bulletin.svelte';
   import { onBox } from '../../lib/browser/box';
   import { clock } from '../../lib/time/clock.svelte';
+  import { bySeverity, type Ringing } from '../../lib/duty/alarms.svelte';
+  import { confirmedFirst } from '../../lib/incident/confirmed';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { hourOf } from '../../lib/time/times';
   import HoldButton from '../../parts/HoldButton.svelte';
@@ -97,8 +99,10 @@
     window.location.reload();
   });
 
+  const byUrgency = (a: Ringing, b: Ringing): number => bySeverity(a, b) || confirmedFirst(desk.county.incidents.get(a.frame.incident), desk.county.incidents.get(b.frame.incident));
+
   // An alarm opens only while nobody is using the kiosk; until then it sounds and is listed.
-  const next = $derived(desk.alarms.ringing.find((r) => !r.aside && !visit.isOwn(r)));
+  const next = $derived(desk.alarms.ringing.filter((r) => !r.aside && !visit.isOwn(r)).sort(byUrgency)[0]);
   $effect(() => {
     void clock.now;
     const { front } = visit;

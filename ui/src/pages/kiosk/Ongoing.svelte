@@ -3,6 +3,7 @@
   import Headline from '../../bulletin/Headline.svelte';
   import type { Ended } from '../../lib/duty/alarms.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
+  import { confirmedFirst } from '../../lib/incident/confirmed';
   import { realFirst } from '../../lib/incident/drills';
   import { pointOf } from '../../lib/geo/geo';
   import { loadedNearby } from '../../lib/desk/nearby.svelte';
@@ -41,7 +42,7 @@
         ((rung.has(i.id) && !i.mine?.raised) || (!i.unconfirmed && !i.held && desk.county.category(i.category)?.wakes.includes('kiosk'))) &&
         !(front.at === 'alarm' && front.incident === i.id) &&
         !visit.calls.some((c) => c.incident === i.id),
-    ).sort((a, b) => realFirst(a, b) || a.grade - b.grade),
+    ).sort((a, b) => realFirst(a, b) || a.grade - b.grade || confirmedFirst(a, b)),
   );
   /** An alarm that was raised here is open, listed or not. The kiosk is never told of a silent one. */
   const calling = $derived([...desk.county.incidents.values()].some((i) => i.mine?.raised && i.alarm?.open && !visit.isSealed(i.category)));

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
+  import { confirmedFirst } from '../../lib/incident/confirmed';
   import { realFirst } from '../../lib/incident/drills';
   import { distance, pointOf } from '../../lib/geo/geo';
   import { hearsNoAlarm, isReviewer } from '../../lib/county/groups';
@@ -30,7 +31,7 @@
   /** The earliest deadline first, and last what has none. */
   const dueOf = (i: Shown): number => Date.parse(referredToMe(i)?.due ?? '') || Number.MAX_SAFE_INTEGER;
 
-  const sorted = $derived([...incidents].sort((a, b) => realFirst(a, b) || a.grade - b.grade || far(a) - far(b)));
+  const sorted = $derived([...incidents].sort((a, b) => realFirst(a, b) || a.grade - b.grade || confirmedFirst(a, b) || far(a) - far(b)));
   const isOffered = (i: Shown): boolean => !isMine(i) && Boolean(i.offered);
   const isReferred = (i: Shown): boolean => !isMine(i) && Boolean(referredToMe(i));
   const isOther = (i: Shown): boolean => !isMine(i) && !i.offered && !isReferred(i);

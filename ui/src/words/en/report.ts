@@ -23,7 +23,7 @@ export const enReport = {
   'report.code': 'Report from your phone',
   'report.code.how': 'Scan this to report and follow it on your own phone',
   'unconfirmed': 'Not confirmed',
-  'unconfirmed.what': "Reported from a resident's phone, and confirmed by nobody yet. Only police, grid leaders and desks know of it.",
+  'unconfirmed.what': "Reported from a resident's phone, and confirmed by nobody yet. Police, grid leaders and desks are told first.",
   'unconfirmed.everyday': "Reported from a resident's phone, and confirmed by nobody yet.",
   'unconfirmed.yes': 'It is true',
   'unconfirmed.told': 'You said it is true',

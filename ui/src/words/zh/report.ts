@@ -23,7 +23,7 @@ export const zhReport = {
   'report.code': '手机扫码上报',
   'report.code.how': '扫一扫，用自己的手机上报、查进度',
   'unconfirmed': '未核实',
-  'unconfirmed.what': '群众用手机或电话上报，还没有人核实。现在只有民警、网格长和调度知道。',
+  'unconfirmed.what': '群众用手机或电话上报，还没有人核实，所以先通知民警、网格长和调度。',
   'unconfirmed.everyday': '群众用手机或电话上报，还没有人核实。',
   'unconfirmed.yes': '属实',
   'unconfirmed.told': '已报属实',
