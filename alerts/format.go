@@ -63,7 +63,10 @@ const (
 	FormatAffairs = 14
 	// FormatInputs introduced InputSet.
 	FormatInputs = 14
+	// FormatRunCard introduced the calls that a post makes for an alarm's run card, and the events that end a call for support,
+	// report a person as found and take back a mistake.
+	FormatRunCard = 15
 
 	// FormatCurrent is the version that this program announces.
-	FormatCurrent = 14
+	FormatCurrent = 15
 )
