@@ -48,13 +48,16 @@ func (r *Rules) judgeMediatorAsked(i *Incident, e Event, by ActorContext) Verdic
 	return Verdict{Code: Accepted}
 }
 
-// mediatorRequest returns the latest request since the last change of level, also one of a merged incident; nil: none.
+// mediatorRequest returns the latest request since the last change of level or category, also one of a merged incident; nil: none.
 func (i *Incident) mediatorRequest() (latest *Line) {
-	level := i.Latest[FieldLevel].At
+	since := i.Latest[FieldLevel].At
+	if n := len(i.Corrections); n > 0 {
+		since = later(since, i.Corrections[n-1].Ref.At)
+	}
 	for _, m := range append([]*Incident{i}, i.MergedIncidents...) {
 		for k := range m.Log {
 			l := &m.Log[k]
-			if l.Event.Kind == KindMediatorAsked && l.Verdict.Accepted() && !l.At.Before(level) && (latest == nil || !l.At.Before(latest.At)) {
+			if l.Event.Kind == KindMediatorAsked && l.Verdict.Accepted() && !l.At.Before(since) && (latest == nil || !l.At.Before(latest.At)) {
 				latest = l
 			}
 		}

@@ -81,3 +81,12 @@ func TestTheReporterLearnsThatItWentUpEndedInWritingAndWasReopened(t *testing.T)
 	s.tell(Accepted, "post", "li", &Reopened{Reason: "x"})
 	told(true, false, true)
 }
+
+func TestACorrectionEndsTheRequestForAMediator(t *testing.T) {
+	s := newMediationStory(t)
+	s.rules.Categories["pipe"] = s.rules.Categories["leak"]
+	s.correct(Accepted, Corrected{Category: "pipe"})
+	if due := s.rules.mediatorDue(s.now()); !due.IsZero() {
+		t.Errorf("it goes to the township at %v for want of a mediator", due)
+	}
+}

@@ -123,6 +123,7 @@ type ShownReferral struct {
 	At         Stamp      `json:"at" doc:"when it was referred"`
 	Past       bool       `json:"past,omitempty" doc:"before the incident was opened again"`
 	Unstaffed  bool       `json:"unstaffed,omitempty" doc:"returned automatically, because nobody of the department can deal with it"`
+	Withdrawn  bool       `json:"withdrawn,omitempty" doc:"returned automatically, because the category for which the rules referred it was corrected"`
 	Mine       bool       `json:"mine,omitempty" doc:"the viewer is of this department"`
 	Reason     string     `json:"reason,omitempty" doc:"why it was referred; for the desk, departments and whoever referred it"`
 	Words      string     `json:"words,omitempty" doc:"what it replied; for the same people"`
@@ -145,7 +146,8 @@ func (i *Incident) shownReferrals(full bool, viewer PersonID, own []Role, limit 
 		s := ShownReferral{
 			Department: r.Department, Leads: r.Leads, Step: r.step(), At: Stamp(r.Ref.At), Past: r.Past, Mine: !full && slices.Contains(own, r.Department), // all with full access are sent the same
 		}
-		s.Unstaffed = r.ReplyRef != nil && r.ReplyRef.Kind == KindRelieved
+		s.Withdrawn = i.withdrawn(r)
+		s.Unstaffed = r.ReplyRef != nil && r.ReplyRef.Kind == KindRelieved && !s.Withdrawn
 		if r.asked() && limit > 0 {
 			s.Due = new(Stamp(r.Ref.At.Add(limit)))
 		}

@@ -7,7 +7,8 @@ import (
 )
 
 // Somebody who has left cannot give his work back: an event in his name would be refused. A post's or centre's station does it
-// for him, and for a department that has nobody left. The incident then goes on as if he had withdrawn.
+// for him, and for a department that has nobody left or was sent it under the wrong category.
+// The incident then goes on as if he had withdrawn.
 
 // Why an incident has nobody who works on it.
 const (
@@ -115,7 +116,7 @@ func (r *Rules) lapsed(i *Incident, staff Staff) (out []charge) {
 			continue // the leader may yet refuse it
 		}
 		if c.Department != "" {
-			if !staff.Behind && (!r.IsDepartment(c.Department) || !r.referable(i)) || !staff.Serves(c.Department, c.in.Raised.Place) {
+			if !staff.Behind && !r.staysReferred(i, c) || !staff.Serves(c.Department, c.in.Raised.Place) {
 				out = append(out, c)
 			}
 		} else if roles, sure := staff.Roles(c.Person); sure && !r.goesOn(i, c, roles) {
@@ -123,6 +124,14 @@ func (r *Rules) lapsed(i *Incident, staff Staff) (out []charge) {
 		}
 	}
 	return out
+}
+
+// staysReferred reports whether the rules let a department keep its charge.
+func (r *Rules) staysReferred(i *Incident, c charge) bool {
+	misrouted := func(o Referral) bool {
+		return o.Ref.Event == c.since.Event.ID && r.misrouted(i, &o) && !lastCorrection(i.Log).Provisional
+	}
+	return r.IsDepartment(c.Department) && r.referable(i) && !slices.ContainsFunc(i.Referrals, misrouted)
 }
 
 // charges returns everybody for whom the incident waits.
@@ -270,6 +279,8 @@ func (i *Incident) Unattended() string {
 	})
 	switch {
 	case l == nil || reliefOfWork(l) == nil:
+		return ""
+	case slices.ContainsFunc(i.Referrals, func(o Referral) bool { return i.withdrawn(&o) && o.ReplyRef.Event == l.Event.ID }):
 		return ""
 	case reliefOfWork(l).Person == "":
 		return ReasonUnstaffed

@@ -24,13 +24,90 @@ type Route struct {
 // usualInstructions stand where a route has none.
 const usualInstructions = "按规则归口办理，请接单并答复结果"
 
-// dueReferral returns the referral that the rules make by themselves, or nil. They make one, and only while nobody has dealt with
-// the incident: what a department hands back is for people to place.
+// dueReferral returns the referral that the rules make by themselves, or nil. They make one for each category that the incident
+// is given, and only while nobody deals with it: what a department hands back is for people to place.
 func (r *Rules) dueReferral(i *Incident) *Referred {
+	due := r.routeOf(i)
+	if due == nil || !i.unplaced() || !r.tellsDepartment(i) || r.Confidential(i) {
+		return nil
+	}
+	for k := range i.Referrals {
+		o := &i.Referrals[k]
+		if o.current() || i.correctionAfter(o) == nil {
+			return nil
+		}
+		if o.Department == due.Department && !i.withdrawn(o) {
+			return nil // it has handed the incident back before
+		}
+	}
+	return due
+}
+
+// unplaced reports whether neither people nor the rules have decided who deals with the incident in its present category.
+func (i *Incident) unplaced() bool {
+	if !i.routine() || i.AboutSilence() || i.Level != "" {
+		return false
+	}
+	if i.Status.rank() >= StatusDispatched.rank() || i.taken() {
+		return false
+	}
+	for k := range slices.Backward(i.Log) {
+		switch l := &i.Log[k]; {
+		case i.isCorrection(l.Event.ID):
+			return true
+		case l.Event.Kind == KindReferred && l.Event.Actor == "": // a refused one is not made again
+			return false
+		case l.Event.Kind == KindReturned && i.Status == StatusReturned:
+			return false
+		}
+	}
+	return i.Status != StatusReturned
+}
+
+// correctionAfter returns the first correction of the category that followed a referral, or nil. For the referral of a merged
+// incident, a correction of the remaining one counts from the merge on.
+func (i *Incident) correctionAfter(o *Referral) *Ref {
+	in := i
+	for _, m := range i.MergedIncidents {
+		if m.Line(o.Ref.Event) != nil {
+			in = m
+		}
+	}
+	for _, c := range in.Corrections {
+		if in.after(c.Ref.Event, o.Ref.Event) {
+			return &c.Ref
+		}
+	}
+	for _, c := range i.Corrections {
+		if in != i && i.afterMerge(c.Ref, in) {
+			return &c.Ref
+		}
+	}
+	return nil
+}
+
+// misrouted reports whether the rules made a referral for a category that has been corrected, and would not make it now.
+func (r *Rules) misrouted(i *Incident, o *Referral) bool {
+	if o.Ref.By != "" || i.correctionAfter(o) == nil {
+		return false
+	}
+	now := r.routeOf(i)
+	return now == nil || now.Department != o.Department
+}
+
+// withdrawn reports whether a station took back a referral of the rules after a correction.
+func (i *Incident) withdrawn(o *Referral) bool {
+	if o.Ref.By != "" || o.ReplyRef == nil || o.ReplyRef.Kind != KindRelieved {
+		return false
+	}
+	corrected := i.correctionAfter(o)
+	return corrected != nil && !corrected.At.After(o.ReplyRef.At)
+}
+
+// routeOf returns the referral that the incident's category and answers call for, or nil.
+func (r *Rules) routeOf(i *Incident) *Referred {
 	routes := r.Categories[i.Raised.Category].Refers
-	if len(routes) == 0 || i.Status.rank() >= StatusDispatched.rank() || i.Status == StatusReturned || !i.routine() || i.AboutSilence() ||
-		len(i.Referrals) > 0 || i.Level != "" || i.taken() || !r.tellsDepartment(i) || r.Confidential(i) ||
-		i.HasLine(func(l *Line) bool { return l.Event.Kind == KindReferred && l.Event.Actor == "" }) {
+	if len(routes) == 0 {
 		return nil
 	}
 	answers := r.answersWith(i, i.GuidedAnswers, i.MergedIncidents)
@@ -60,6 +137,9 @@ func (r *Rules) closesReferral(p PersonID, i *Incident) bool {
 func (r *Rules) closedUponAnswer(i *Incident) bool {
 	lead := i.answeredReferral()
 	if lead == nil || i.Claimed == "" || len(r.missing(i, &Resolved{Code: i.Claimed})) > 0 {
+		return false
+	}
+	if r.misrouted(i, lead) {
 		return false
 	}
 	if lead.Ref.By == "" {

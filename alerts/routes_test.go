@@ -105,3 +105,41 @@ func TestRoutesThatCouldNotWorkAreRefused(t *testing.T) {
 		}
 	}
 }
+
+// The power company kept what was no lamp after all, and its answer closed it.
+func TestACorrectionTakesBackAReferralOfTheRules(t *testing.T) {
+	staff := Staff{Serves: func(Role, Place) bool { return true }}
+	referred := func(corrected ...Route) *story {
+		s := newReferralStory(t)
+		c := s.rules.Categories["leak"]
+		c.Refers, c.Asks, c.Texts = []Route{{To: "power"}}, nil, ""
+		s.rules.Categories["leak"] = c
+		c.Refers = corrected
+		s.rules.Categories["pipe"] = c
+		s.dueAfter(0, &Referred{})
+		s.correct(Accepted, Corrected{Category: "pipe"})
+		return s
+	}
+	s := referred(Route{To: "water"})
+	s.relieves(staff, Relieved{Department: "power"})
+	s.dueAfter(0, &Referred{})
+	s.sees(powerMan, false)
+	s.sees(waterMan, true)
+	s.relieves(staff)
+	s.tell(Accepted, "post", "li", &Referred{Department: "court", Reason: "x"})
+	s.correct(Accepted, Corrected{Category: "leak"})
+	s.relieves(staff, Relieved{Department: "water"}) // what a person referred stays
+
+	s = referred()
+	s.relieves(staff, Relieved{Department: "power"})
+	s.offers(gridWorker, true)
+	if desk := s.sees(Subject{Person: "li", Roles: []Role{Dispatcher}}, true); desk.Unattended != "" || !desk.Departments[0].Withdrawn {
+		t.Errorf("the desk is shown %q, %+v", desk.Unattended, desk.Departments)
+	}
+
+	referred(Route{To: "power"}).relieves(staff)
+
+	s = referred(Route{To: "water"})
+	s.tell(Accepted, "post", "shi", repaired("power")) // before a station took it back
+	s.dueAfter(0, nil)
+}

@@ -21,7 +21,7 @@
     <li class:past={d.past || d.step === 'returned'}>
       <strong>{roleName(d.department)}</strong>
       {#if several && !d.past && d.step !== 'returned'}<span class="quiet">{say(d.leads ? 'refer.leads' : 'refer.assists')}</span>{/if}
-      <span>{d.past ? say('refer.past') : say(`refer.step.${d.unstaffed ? 'unstaffed' : (d.step ?? 'none')}`)}</span>
+      <span>{d.past ? say('refer.past') : d.withdrawn ? say('refer.withdrawn') : say(`refer.step.${d.unstaffed ? 'unstaffed' : (d.step ?? 'none')}`)}</span>
       {#if d.done}<span>· {codeWords(wordedAt(category, d.at), d.done)}</span>{/if}
       {#if d.by_rules}<span class="quiet">· {say('refer.by_rules')}</span>{/if}
       {#if d.due && !d.past}<p class="quiet">{dueWords(d, clock.now)}</p>{/if}

@@ -1368,6 +1368,10 @@ export interface Shown {
    */
   unconfirmed?: boolean;
   /**
+   * parties that have given no verdict yet; from the check until the count, and hidden like ratings
+   */
+  unrated?: string[];
+  /**
    * the work has ended, and the viewer may do this next step
    */
   waiting?: 'verify' | 'follow_up' | 'reopen';
@@ -1750,6 +1754,10 @@ export interface ShownReferral {
    * returned automatically, because nobody of the department can deal with it
    */
   unstaffed?: boolean;
+  /**
+   * returned automatically, because the category for which the rules referred it was corrected
+   */
+  withdrawn?: boolean;
   /**
    * what it replied; for the same people
    */
@@ -4695,6 +4703,10 @@ export interface IncidentDetail {
    * reported from a resident's phone, and nobody in charge has said yet that it is true
    */
   unconfirmed?: boolean;
+  /**
+   * parties that have given no verdict yet; from the check until the count, and hidden like ratings
+   */
+  unrated?: string[];
   /**
    * the work has ended, and the viewer may do this next step
    */
