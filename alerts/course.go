@@ -173,5 +173,21 @@ func (i *Incident) rated(party string) *Rating {
 	return nil
 }
 
+// unrated returns the parties that have given no verdict in this round; never nil. i includes its merged incidents.
+func (i *Incident) unrated() []string {
+	parties := append([]string{ReporterParty}, i.Parties...)
+	for _, m := range i.MergedIncidents {
+		if !i.sameReporter(m) {
+			parties = append(parties, MergedParty(m.ID))
+		}
+	}
+	return slices.DeleteFunc(parties, func(party string) bool { return i.rated(party) != nil })
+}
+
+// sameReporter reports whether m came from the own phone of i's reporter.
+func (i *Incident) sameReporter(m *Incident) bool {
+	return m.RaisedBy == i.RaisedBy && m.Raised.Source == FromPatrol
+}
+
 // handledBy adds a person to the handlers.
 func (i *Incident) handledBy(ref Ref) { i.Handlers = addParticipation(i.Handlers, ref.By, ref) }

@@ -105,7 +105,10 @@ func (r *Rules) accepts(s *State, i *Incident, k Kind, p PersonID, by ActorConte
 	case *WaveCalled:
 		b.Number, b.Continues = i.NextWave(), true
 	case *Rated:
-		b.Party = ReporterParty
+		return slices.ContainsFunc(i.unrated(), func(party string) bool {
+			b.Party = party
+			return r.judge(i, Event{Kind: k, Cell: i.Cell, Incident: i.ID, Actor: p, Body: b}, by, s, false).Accepted()
+		})
 	}
 	e := Event{Kind: k, Cell: i.Cell, Incident: i.ID, Actor: p, Saw: i.Latest[FieldOf(k)].Event, Body: body}
 	switch v := r.judge(i, e, by, s, false); v.Code {

@@ -24,6 +24,7 @@ type ShownCourse struct {
 	Calls         int               `json:"calls,omitempty" doc:"follow-up calls in this round that reached nobody"`
 	Parties       []string          `json:"parties,omitempty" doc:"parties that may give a verdict besides the reporter"`
 	Ratings       []ShownRating     `json:"ratings,omitempty" doc:"hidden from handlers until they are counted"`
+	Unrated       []string          `json:"unrated,omitzero" required:"false" doc:"parties that have given no verdict yet; from the check until the count, and hidden like ratings"`
 	Judgement     *ShownJudgement   `json:"judgement,omitempty"`
 	Round         int               `json:"round,omitempty" doc:"how often it was reopened"`
 	MergedInto    IncidentID        `json:"merged_into,omitempty"`
@@ -169,6 +170,9 @@ func (r *Rules) course(i *Incident, blind bool) *ShownCourse {
 		c.Supervision = &ShownSupervision{s.Reason, stamp(s.Due), s.Ref.By, Stamp(s.Ref.At)}
 	}
 	if !blind {
+		if i.Status == StatusVerified || i.Status == StatusFollowedUp {
+			c.Unrated = i.unrated()
+		}
 		for _, v := range i.Ratings {
 			c.Ratings = append(c.Ratings, ShownRating{v.Party, v.Satisfaction, v.Words, Stamp(v.Ref.At)})
 		}
@@ -185,6 +189,7 @@ func (r *Rules) course(i *Incident, blind bool) *ShownCourse {
 // forHandler removes the other people involved and the public's verdicts.
 func (c *ShownCourse) forHandler() *ShownCourse {
 	c.Handlers, c.Checkers, c.Parties, c.Ratings, c.Judgement, c.InVillage = nil, nil, nil, nil, nil, false
+	c.Unrated = nil
 	c.ForPost = nil // it may be what another reporter said
 	for k := range c.Turns {
 		c.Turns[k].Informants = nil

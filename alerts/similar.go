@@ -201,7 +201,7 @@ func (s *State) missingMergedVerdicts(r *Rules, i *Incident) (missing []string) 
 		return nil
 	}
 	for _, m := range s.mergedInto(i) {
-		if m.RaisedBy == i.RaisedBy && m.Raised.Source == FromPatrol || i.rated(MergedParty(m.ID)) != nil {
+		if i.sameReporter(m) || i.rated(MergedParty(m.ID)) != nil {
 			continue
 		}
 		missing = append(missing, "verdict: "+MergedParty(m.ID))

@@ -33,6 +33,7 @@ async function fill(page, name, fields) {
     else if (await field.evaluate((e) => e.tagName === 'SELECT')) await field.selectOption({ label: value });
     else await field.fill(value);
   }
+  if (name === '回访') await shot(page, 'follow-up');
   await form.getByRole('button', { name: '确定' }).click();
   await form.waitFor({ state: 'detached' });
 }
@@ -78,15 +79,18 @@ inCounty(['hancun-post'], (here) => {
     // verdict is counted.
     const caller = await at(here, 'caller-bai', true);
     await choose(caller);
-    await fill(caller, '回访', { 接通: true });
+    await press(caller, '加相关方');
+    await caller.getByRole('dialog').getByRole('textbox').fill('东邻');
+    await caller.getByRole('dialog').getByRole('button', { name: '确定' }).click();
+    await detail(caller).getByText('东邻').first().waitFor();
+    await fill(caller, '回访', { 接通: true, 基本满意: true, 原话: '来得慢' });
     await status(caller, '已回访');
-    await fill(caller, '记评价', { 谁的评价: '上报人', 基本满意: true, 说明: '来得慢' });
     await detail(caller).getByRole('listitem').filter({ hasText: '上报人: 基本满意' }).first().waitFor();
     await status(li, '已回访');
     assert.equal(await detail(li).getByText('来得慢').count(), 0, 'the handler sees no verdict before it is counted');
-    await press(caller, '计票评判');
+    await fill(caller, '记评价', { 满意: true }); // the neighbour's is the last, so the count follows
     await status(li, '已评判');
-    await detail(li).getByText('满意 0 · 基本满意 1 · 不满意 0 · 不评价 0').waitFor();
+    await detail(li).getByText('满意 1 · 基本满意 1 · 不满意 0 · 不评价 0').waitFor();
     await detail(li).locator('.state').getByText('待入记录').waitFor({ state: 'detached' }); // the buttons may move when this mark goes
     await press(li, '归档');
     await status(li, '已归档');

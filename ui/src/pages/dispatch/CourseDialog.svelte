@@ -4,15 +4,13 @@
   import { Draft } from '../../lib/outbox/draft.svelte';
   import { fromInput, inputTime } from '../../lib/time/times';
   import { photoPlaceholder } from '../../lib/outbox/outbox.svelte';
-  import CallLink from '../../parts/CallLink.svelte';
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import Dialog from '../../parts/Dialog.svelte';
-  import { codedWords, partyWords } from '../../words/phrases';
+  import { codedWords } from '../../words/phrases';
   import { chosen, say, sayName, type Key } from '../../words/words.svelte';
   import type { CourseAction } from './decision';
   import { nextPossibleStep, isAllowedFor, isPossible } from '../../lib/incident/requiredsteps';
   import { titleWords } from './titles';
-  import { allMergedInto } from './merged';
 
   // One dialog for all workflow actions; the action decides which fields it shows.
   const {
@@ -32,20 +30,15 @@
     supervised: 'course.supervise',
     unmerged: 'course.unmerge',
     verified: 'course.verify',
-    followed_up: 'course.follow',
     affected: 'course.party',
-    rated: 'course.rate',
     reopened: 'course.reopen',
   };
   const levels = ['village', 'township', 'county'] as const;
-  const ratings = ['satisfied', 'partly', 'unsatisfied', 'no_opinion'] as const;
   /** Kinds of written evidence. */
   const written = ['words', 'document', 'agreement', 'receipt'] as const;
 
   const category = $derived(desk.county.category(i.category));
   const steps = $derived((category?.steps ?? []).filter((s) => isAllowedFor(s, desk.session.person?.roles)));
-  /** Reporters of merged incidents can rate, too. */
-  const merged = $derived(allMergedInto(i.id, [...desk.county.incidents.values()]));
 
   // The dialog opens anew for each action and starts with the incident's current values.
   // svelte-ignore state_referenced_locally
@@ -63,9 +56,6 @@
     words: '',
     kind: 'words' as (typeof written)[number],
     passed: true,
-    call: 'reached' as 'reached' | 'unreached' | 'givenup',
-    party: 'reporter',
-    rating: '' as '' | (typeof ratings)[number], // no default: the rating is the reporter's
     level: (i.level ?? 'township') as (typeof levels)[number],
   });
   const form = draft.value;
@@ -114,12 +104,8 @@
         return { kind: of, reason: text };
       case 'verified':
         return { kind: 'verified', passed: form.passed, ...said, ...(photo ? { evidence: [{ kind: 'photo', sha256: photoPlaceholder }] } : {}) };
-      case 'followed_up':
-        return { kind: 'followed_up', reached: form.call === 'reached', ...(form.call === 'givenup' ? { given_up: true } : {}), ...said };
       case 'affected':
         return { kind: 'affected', party: text };
-      case 'rated':
-        return { kind: 'rated', party: form.party, satisfaction: form.rating || 'no_opinion', ...said };
     }
   }
 
@@ -133,17 +119,6 @@
 <Dialog title={say(lifting ? 'course.lift' : titles[of])} {close}>
   <form onsubmit={submit}>
     <p class="quiet">{titleWords(desk, i)}</p>
-    {#if of === 'followed_up' && i.caller?.number}
-      <span class="call"><CallLink number={i.caller.number} /></span>
-    {/if}
-    {#if of === 'followed_up' && i.source === 'input'}<p>{say('inputs.follow')}</p>{/if}
-    {#each of === 'followed_up' ? merged : [] as o (o.id)}
-      {@const number = o.caller?.number}
-      <p>
-        {partyWords(`reporter:${o.id}`)}
-        {#if number}<span class="call"><CallLink {number} /></span>{/if}
-      </p>
-    {/each}
     {#if of === 'stepped'}
       <label>
         {say('course.which')}
@@ -180,20 +155,6 @@
     {:else if of === 'verified'}
       <label class="choice"><input type="radio" name="passed" value={true} bind:group={form.passed} data-first /> {say('course.passed')}</label>
       <label class="choice"><input type="radio" name="passed" value={false} bind:group={form.passed} /> {say('course.failed')}</label>
-    {:else if of === 'followed_up'}
-      {#each ['reached', 'unreached', 'givenup'] as const as c (c)}
-        <label class="choice"><input type="radio" name="call" value={c} bind:group={form.call} /> {say(`course.${c}`)}</label>
-      {/each}
-    {:else if of === 'rated'}
-      <label>
-        {say('course.who')}
-        <select bind:value={form.party} data-first>
-          {#each ['reporter', ...(i.parties ?? []), ...merged.map((o) => `reporter:${o.id}`)] as p (p)}<option value={p}>{partyWords(p)}</option>{/each}
-        </select>
-      </label>
-      {#each ratings as r (r)}
-        <label class="choice"><input type="radio" name="rating" value={r} bind:group={form.rating} required /> {sayName('rating', r)}</label>
-      {/each}
     {/if}
     {#if of === 'appointed' && i.appointment}
       <label class="choice"><input type="checkbox" bind:checked={form.off} /> {say('course.off')}</label>
@@ -221,9 +182,3 @@
     <button type="submit" class="act" disabled={of === 'stepped' && (!step || !isPossible(i, category, step) || (step.evidence?.includes('photo') && !photo))}>{say('dispatch.confirm')}</button>
   </form>
 </Dialog>
-
-<style>
-  .call {
-    font-size: 18px;
-  }
-</style>

@@ -11,6 +11,7 @@
   import CourseDialog from './CourseDialog.svelte';
   import DecisionDialog from './DecisionDialog.svelte';
   import DescribeDialog from './DescribeDialog.svelte';
+  import FollowUpDialog from './FollowUpDialog.svelte';
   import FoundDialog from './FoundDialog.svelte';
   import LastSeenDialog from './LastSeenDialog.svelte';
   import MergeDialog from './MergeDialog.svelte';
@@ -64,6 +65,8 @@
   <FoundDialog {desk} incident={i} {close} />
 {:else if dialog === 'refer'}
   <Dialog title={say('refer.button')} {close}><ReferForm {desk} incident={i} done={close} /></Dialog>
+{:else if dialog === 'followed_up' || dialog === 'rated'}
+  <FollowUpDialog {desk} incident={i} calls={dialog === 'followed_up'} {close} />
 {:else if isCourse(dialog)}
   {@const about = other ? desk.county.incidents.get(other) : i}
   {#if about}{#key step}<CourseDialog {desk} incident={about} action={dialog} {step} {close} />{/key}{/if}

@@ -7,7 +7,7 @@ import type { CourseAction, Decision } from './decision';
 import { foundCodes } from './facts';
 
 /** The dialogs about the selected incident. */
-export type IncidentDialog = 'clue' | 'correct' | 'assign' | 'transfer' | 'merge' | 'describe' | 'last_seen' | 'caller' | 'found' | 'refer' | Decision | CourseAction;
+export type IncidentDialog = 'clue' | 'correct' | 'assign' | 'transfer' | 'merge' | 'describe' | 'last_seen' | 'caller' | 'found' | 'refer' | 'followed_up' | 'rated' | Decision | CourseAction;
 
 /** A button of the desk: what it opens or does, its label, and the command that triggers it. */
 export interface ActionButton {
@@ -84,7 +84,7 @@ function over(i: Shown): Row[] {
   add(i.status === 'verified' && i.source !== 'input_fault', 'followed_up', 'followed_up', 'course.follow');
   add(i.status === 'followed_up', 'rated', 'rated', 'course.rate');
   add(i.status === 'followed_up', 'judged', 'judged', 'course.judge');
-  add(i.status === 'followed_up', 'affected', 'affected', 'course.party');
+  add(i.status === 'followed_up' || i.waiting === 'follow_up', 'affected', 'affected', 'course.party');
   add(i.status === 'merged', 'unmerged', 'unmerged', 'course.unmerge');
   add(i.may ? true : ['judged', 'void', 'cancelled'].includes(i.status), 'archived', 'archived', 'course.archive');
   add(!['archived', 'merged'].includes(i.status), 'reopened', 'reopened', 'course.reopen');

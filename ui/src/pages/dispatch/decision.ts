@@ -11,9 +11,7 @@ export type CourseAction =
   | 'supervised'
   | 'unmerged'
   | 'verified'
-  | 'followed_up'
   | 'affected'
-  | 'rated'
   | 'reopened';
 
 const courseActions: readonly string[] = [
@@ -25,9 +23,7 @@ const courseActions: readonly string[] = [
   'supervised',
   'unmerged',
   'verified',
-  'followed_up',
   'affected',
-  'rated',
   'reopened',
 ] satisfies CourseAction[];
 

@@ -30,6 +30,8 @@ function dialogOf(kind: string, body: { void?: boolean; code?: string }): Incide
       return 'caller';
     case 'referred':
       return 'refer';
+    case 'followed_up':
+    case 'rated':
     case 'graded':
     case 'wave':
     case 'cancelled':

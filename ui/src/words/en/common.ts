@@ -357,7 +357,10 @@ export const enCommon: Record<keyof typeof zhCommon, string> = {
   'course.reached': 'reached',
   'course.unreached': 'nobody answered',
   'course.givenup': 'nobody answered several times, given up',
-  'course.who': 'Whose verdict',
+  'course.verdict': 'Verdict: {party}',
+  'course.verdict.open': 'not asked yet',
+  'course.verdict.words': 'What they said',
+  'course.verdict.counts': 'All verdicts are in, and are counted when you confirm. One “not satisfied” reopens the incident.',
   'course.label': 'What to call them (no name)',
   'course.photo': 'this step needs a photo',
 

@@ -356,7 +356,10 @@ export const zhCommon = {
   'course.reached': '接通',
   'course.unreached': '未接通',
   'course.givenup': '多次未接通，不再拨打',
-  'course.who': '谁的评价',
+  'course.verdict': '{party}的评价',
+  'course.verdict.open': '还没问到',
+  'course.verdict.words': '原话',
+  'course.verdict.counts': '评价齐了，确定后自动计票。有人不满意就重办。',
   'course.label': '怎么称呼（不写姓名）',
   'course.photo': '这一步要有照片',
 

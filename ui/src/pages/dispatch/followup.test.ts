@@ -1,0 +1,14 @@
+import { expect, it } from 'vitest';
+import { type FollowUp, followUpActions } from './followup';
+
+it.each<[FollowUp['call'], string[], boolean, string]>([
+  ['reached', ['reporter'], true, 'followed_up,rated,judged'],
+  ['reached', [], true, 'followed_up,judged'],
+  ['reached', ['reporter', '东邻'], true, 'followed_up,rated'],
+  ['unreached', ['reporter'], true, 'followed_up'],
+  ['', ['reporter'], true, 'rated,judged'],
+  ['', ['reporter'], false, 'rated'],
+])('counts only when every party has given a verdict: call %s, open %j, may count %s', (call, unrated, mayCount, want) => {
+  const actions = followUpActions({ call, words: '', verdicts: { reporter: { satisfaction: 'partly' } } }, unrated, mayCount);
+  expect(actions.map((a) => a.kind).join()).toBe(want);
+});
