@@ -235,9 +235,10 @@ func (b *SupportRequested) apply(i *Incident, l Line, _ Ref) {
 	s := Support{Event: l.Event.ID, By: l.Event.Actor, Words: b.Words, Place: b.Place, At: l.At, Provisional: l.Provisional, Missed: l.Event.MissedCheckIn()}
 	if s.Missed > 0 {
 		i.addMissed(s)
-		return
+	} else {
+		i.Support = append(slices.Clone(i.Support), s)
 	}
-	i.Support = append(slices.Clone(i.Support), s)
+	i.applyEarlySettlements()
 }
 
 // Clue reports that the person looked for was seen, or was not, at a place and time.

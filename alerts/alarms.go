@@ -44,7 +44,7 @@ func (i *Incident) SoundsSupport(roles []Role) bool {
 }
 
 // supportFreshFor is how long a call for support begins to ring at further devices, if its incident has no open alarm. A quarrel
-// stays open for days, and nothing says when the danger was over.
+// stays open for days, and nobody may have settled the call.
 const supportFreshFor = 30 * time.Minute
 
 // fresh reports whether a call for support is still news. Until it is recorded, its time is that of a box whose clock may be wrong.

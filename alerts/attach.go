@@ -119,6 +119,7 @@ var likeMoves = map[Kind]Kind{
 	KindDescribed: KindAsked, KindCallerGiven: KindAsked,
 	KindReferred: KindAssigned, KindReplied: KindFeedback, KindCorrected: KindGraded,
 	KindReopenDeclined: KindReopened,
+	KindSupportSettled: KindSupportRequested,
 	KindPublished:      KindFeedback,
 	KindSectorMarked:   KindAccepted, KindReportedBack: KindAccepted,
 	KindCheckedIn: KindFeedback, KindMediatorAsked: KindFeedback, KindMessaged: KindFeedback,
@@ -142,6 +143,9 @@ func (r *Rules) moveOf(k Kind) (Move, bool) {
 	if like := likeMoves[k]; like != "" && !ok {
 		m, ok = r.Moves[like]
 		m.Own = m.Own || k == KindMessaged // a conversation has the reporter in it
+		if k == KindSupportSettled {
+			m.By = slices.Concat(slices.DeleteFunc(slices.Clone(m.By), func(o Role) bool { return slices.Contains(dispatchRoles, o) }), dispatchRoles)
+		}
 	}
 	if !ok {
 		m, ok = usualMoves[k]

@@ -130,6 +130,9 @@ func (r *Rules) SummonsFor(i *Incident, who Listener, now time.Time) (s Summons,
 		s = Summons{Event: c.Event, Support: true, Missed: c.Missed > 0}
 	} else if a != nil {
 		s = Summons{Event: a.Event, ByName: true, ByDesk: true}
+		if c := i.callFor(who.Person); c != nil && c.Fine == nil {
+			s.Support, s.Missed = true, c.Missed > 0
+		}
 	}
 	if !s.Event.IsZero() && r.ClassOf(who.Subject, i) != classHidden {
 		if i.AlarmOpen() {
@@ -186,8 +189,8 @@ func (i *Incident) unansweredAssignment(who PersonID) *Assignment {
 	return nil
 }
 
-// unansweredSupport returns the latest call for support, if it is for this person and he is not coming anyway. An answer or an
-// end of the alarm since then settles it.
+// unansweredSupport returns the latest call for support, if it is for this person and he has not said whether he goes.
+// An end of the alarm since then ends it.
 func (i *Incident) unansweredSupport(who *Listener) *Support {
 	if len(i.Support) == 0 || !hasAnyRole(who.Roles, policeRoles) {
 		return nil
@@ -197,8 +200,8 @@ func (i *Incident) unansweredSupport(who *Listener) *Support {
 		return nil
 	}
 	c := slices.MaxFunc(calls, func(a, b Support) int { return a.At.Compare(b.At) }) // those of merged incidents are appended
-	a := i.Answers[who.Person]
-	if c.By == who.Person || a.Coming() || i.afterSupport(a.Event, a.At, &c) || i.supportEnded(&c) {
+	part := i.partIn(&c, who.Person)
+	if c.By == who.Person || part.comes || part.refused || i.supportEnded(&c) {
 		return nil
 	}
 	at := i.Raised.Place.Point

@@ -295,11 +295,11 @@ func (r *Rules) seesForTimer(who Subject, i *Incident) bool {
 	return i.hasTimer(who.Person) && (!r.Sealed(i) && !i.hiddenFrom(who) || who.Has(policeRoles...) && len(i.Waves) > 0 && r.wakes(i, who.Roles))
 }
 
-// AllSaidFine returns when the last person said that he is fine, if all calls for support were missed check-ins and are
-// answered so; otherwise nil.
+// AllSaidFine returns when the last person said that he is fine, if every call for support was ended by its own
+// caller; otherwise nil.
 func (i *Incident) AllSaidFine() (at *time.Time) {
 	for _, s := range i.Support {
-		if s.Fine == nil {
+		if s.Fine == nil || s.SettledBy != "" && s.SettledBy != s.By {
 			return nil
 		}
 		if at == nil || s.Fine.After(*at) {

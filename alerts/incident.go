@@ -178,6 +178,8 @@ type Support struct {
 	Provisional bool
 
 	Missed int        `json:",omitempty"` // the number of the check-in timer that ran out; 0: he called himself
-	Fine   *time.Time `json:",omitempty"` // when he checked in after that timer
+	Fine   *time.Time `json:",omitempty"` // when he checked in after that timer, or the call was settled
 	Twins  []Hash     `json:",omitempty"` // the same call as other stations made it
+
+	SettledBy PersonID `json:",omitempty"` // the caller or a dispatcher
 }

@@ -55,6 +55,10 @@ func (r *Rules) judgeCourse(i *Incident, e Event, by ActorContext, s *State, par
 		return r.judgeMessaged(i, e, b)
 	case *MediatorAsked:
 		return r.judgeMediatorAsked(i, e, by)
+	case *SupportSettled:
+		if call, _ := i.SupportCall(b.Call); call != nil && !call.maySettle(e.Actor, by.Roles) {
+			return Verdict{Code: Forbidden}
+		}
 	case *CheckedIn:
 		if (e.Actor == "") == (b.Person == "") {
 			return Verdict{Code: Forbidden} // people speak for themselves, and a station only stops timers

@@ -98,6 +98,8 @@ var kindTable = []kindRow{
 	responseKind(KindOnScene),
 	responseKind(KindReleased),
 	incidentKind(KindSupportRequested, func() incidentBody { return new(SupportRequested) }, traits{when: whileOpen, countywide: true}),
+	incidentKind(KindSupportSettled, func() incidentBody { return new(SupportSettled) },
+		traits{when: whileOpen, countywide: true, calm: true, informational: true, format: FormatRunCard}),
 	incidentKind(KindClue, func() incidentBody { return new(Clue) }, traits{}),
 	incidentKind(KindCardUpdated, func() incidentBody { return new(CardUpdated) }, traits{field: FieldCard, when: whileOpen}),
 	incidentKind(KindCorrected, func() incidentBody { return new(Corrected) }, traits{field: FieldReport, when: whileOpen, countywide: true, format: FormatCorrection}),

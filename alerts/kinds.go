@@ -18,6 +18,7 @@ const (
 	KindOnScene          Kind = "on_scene"
 	KindReleased         Kind = "released"
 	KindSupportRequested Kind = "support_requested"
+	KindSupportSettled   Kind = "support_settled"
 	KindClue             Kind = "clue"
 	KindCardUpdated      Kind = "card_updated"
 	KindCorrected        Kind = "corrected"

@@ -46,6 +46,9 @@ func (r *Rules) Next(who Subject, i *Incident) ShownNext {
 		if k == KindConfirmed && !i.Unconfirmed() && (i.Hold() == nil || !who.Dispatches()) {
 			continue
 		}
+		if k == KindSupportSettled && !i.offersSettling(who) {
+			continue
+		}
 		if k == KindDescribed && !r.CategoryOf(i).Describes() {
 			continue
 		}
@@ -131,6 +134,9 @@ func (r *Rules) NextClass(who Subject, i *Incident) (string, bool) {
 			slices.ContainsFunc(m.Assigned, func(a Assignment) bool { return a.Person == who.Person }) {
 			return "", false
 		}
+	}
+	if slices.ContainsFunc(i.Support, func(s Support) bool { return s.By == who.Person }) {
+		return "", false
 	}
 	if q := i.reopenRequest(); q.open() && (i.handledInPerson(who.Person) || q.asked.Event.Actor == who.Person) {
 		return "", false

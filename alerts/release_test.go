@@ -234,30 +234,8 @@ func TestWhoIsComingIsShown(t *testing.T) {
 		t.Errorf("she was seen later, and is to be there at %v", due)
 	}
 	for who, calls := range map[string][]ShownSupport{"desk": desk.Support, "caller": show("grid", GridWorker).Mine.Support} {
-		if len(calls) != 1 || calls[0].Event != call.ID || len(calls[0].Responders) != 2 {
+		if len(calls) != 1 || calls[0].Event != call.ID || len(calls[0].Responders) != 0 { // they are on their way to the incident
 			t.Errorf("the %s is shown who helps: %+v", who, calls)
-		}
-	}
-}
-
-// Somebody who was on the alarm before a call for support counts as help only when he answers the call.
-func TestWhoIsOnTheAlarmAnswersACallForSupport(t *testing.T) {
-	for _, before := range []Kind{KindAccepted, KindOnScene} {
-		s := newStory(t)
-		s.raise("abduction")
-		helpers := func() int {
-			shown, _ := s.rules.Show(Subject{Person: "li", Roles: []Role{Dispatcher}}, s.now(), func(PersonID) ResponderInfo { return ResponderInfo{} }, nil)
-			return len(shown.Support[0].Responders)
-		}
-		s.tell(Accepted, "village", "grid", &Responded{Step: KindOnScene})
-		s.tell(Accepted, "village", "officer", &Responded{Step: before})
-		s.tell(Accepted, "village", "grid", &SupportRequested{})
-		if n := helpers(); n != 0 {
-			t.Errorf("%s before the call: %d come to help, and nobody has answered", before, n)
-		}
-		s.tell(Accepted, "village", "officer", &Responded{Step: KindEnRoute, Reason: "support"})
-		if n := helpers(); n != 1 {
-			t.Errorf("%s before the call: %d come to help after his answer", before, n)
 		}
 	}
 }

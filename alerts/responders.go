@@ -44,6 +44,8 @@ func (w teamWork) searches(p PersonID) bool {
 
 // ResponderInfo is what a station knows about a responder.
 type ResponderInfo struct {
+	Phone string // shown only while he calls for support
+
 	Name  string
 	Roles []Role
 	At    *Point    // last position, or the home station; nil: unknown
@@ -194,6 +196,7 @@ func (r *Rules) Show(who Subject, i *Incident, of func(PersonID) ResponderInfo, 
 			s.CheckIns[k].Name = of(s.CheckIns[k].Person).Name
 		}
 	}
+	r.addHelpers(&s, who, i, of, on)
 	if !ok || i.Coming() == 0 {
 		return s, ok
 	}
@@ -203,28 +206,7 @@ func (r *Rules) Show(who Subject, i *Incident, of func(PersonID) ResponderInfo, 
 		work = r.teamWorkOf(i)
 	}
 	s.Responders = r.responders(i, work, full, of, on, func(PersonID) bool { return true })
-	// Once sectors are handed out, the public side is on its way to those. It is not told of calls for support.
-	searching := func(p PersonID) bool { return work.holders != nil && PublicSide(of(p).Roles) }
-	calls := func(list []ShownSupport) {
-		for k := range list {
-			s := &list[k]
-			s.Responders = r.responders(i, work, full, of, on, func(p PersonID) bool { return !searching(p) && i.helps(p, s) })
-		}
-	}
-	if s.ShownFull != nil {
-		calls(s.ShownFull.Support)
-	}
-	if s.Mine != nil {
-		calls(s.Mine.Support)
-	}
 	return s, true
-}
-
-// helps reports whether a responder counts as coming for a call for support: he is on the way, or has answered since the call.
-// Somebody who had only accepted, or was on scene already, may not know of it.
-func (i *Incident) helps(p PersonID, call *ShownSupport) bool {
-	a := i.Answers[p]
-	return p != call.By && (a.Step == KindEnRoute || i.afterSupport(a.Event, a.At, &Support{Event: call.Event, At: time.Time(call.At)}))
 }
 
 // responders returns those who are coming or on scene, the first to arrive first.

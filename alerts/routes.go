@@ -174,7 +174,7 @@ func (r *Rules) dueWithDepartment(i *Incident) Body {
 	if b := r.dueReferral(i); b != nil {
 		return b
 	}
-	if r.closedUponAnswer(i) && !slices.ContainsFunc(i.Log, refusedOfStation) {
+	if r.closedUponAnswer(i) && !i.hasOpenCall() && !slices.ContainsFunc(i.Log, refusedOfStation) {
 		return &Resolved{Code: i.Claimed}
 	}
 	return nil

@@ -50,6 +50,8 @@ type Shown struct {
 
 	Held *Hold `json:"held,omitempty" doc:"what was open in the backup from which the county was restored, and calls nobody until a dispatcher adds confirmed"`
 
+	SettledCalls []Hash `json:"settled_calls,omitempty" doc:"calls for support for which a device stops sounding"`
+
 	CheckIns []ShownCheckIn `json:"check_ins,omitempty" doc:"while it is open: everybody's with full access, otherwise the viewer's own"`
 
 	Responders    []ShownResponder `json:"responders,omitempty" doc:"the people counted by coming"`
@@ -145,7 +147,8 @@ type ShownMine struct {
 	CancelReason string            `json:"cancel_reason,omitempty" doc:"if the viewer asked to cancel it: found, mistake, or words"`
 
 	Support  []ShownSupport `json:"support,omitempty" doc:"the viewer's own calls for support"`
-	SaidFine *Stamp         `json:"said_fine,omitempty" doc:"for police: support was called only for missed check-ins, and by then all had said that they are fine"`
+	Helps    *ShownSupport  `json:"helps,omitempty" doc:"the call for support to which the viewer goes or was sent"`
+	SaidFine *Stamp         `json:"said_fine,omitempty" doc:"for police: by then all who called for support had said that they are fine"`
 }
 
 // ShownAnswer is a responder's latest answer.
@@ -178,9 +181,14 @@ type ShownSupport struct {
 	Provisional bool     `json:"provisional,omitempty"`
 
 	Missed bool   `json:"missed,omitempty" doc:"a station made it, because a check-in timer ran out"`
-	Fine   *Stamp `json:"fine,omitempty" doc:"when the person said that he is fine"`
+	Fine   *Stamp `json:"fine,omitempty" doc:"when the person said that he is fine, or the call was settled"`
 
-	Responders []ShownResponder `json:"responders,omitempty" doc:"who comes to help"`
+	SettledBy PersonID   `json:"settled_by,omitempty" doc:"the caller or a dispatcher"`
+	Name      string     `json:"name,omitempty" doc:"the caller's; with full access, while the call is open"`
+	Phone     string     `json:"phone,omitempty" doc:"like name, at a station that has the number"`
+	Sent      []PersonID `json:"sent,omitempty" doc:"whom the desk sent to this call; with full access"`
+
+	Responders []ShownResponder `json:"responders,omitempty" doc:"who has said that he comes to this call"`
 }
 
 // ShownRef refers to an event.
@@ -248,6 +256,7 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 	s.Proposal = r.shownProposal(who, class, i)
 	s.Team = r.shownTeam(who, class, i)
 	s.CheckIns = i.shownCheckIns(who.Person, class)
+	s.SettledCalls = i.settledCalls()
 	if i.AlarmOpen() && (Full(class) || !r.CategoryOf(i).Sealed) {
 		s.Description = i.Description
 	}
@@ -319,6 +328,7 @@ func (i *Incident) mine(p PersonID, raised bool) *ShownMine {
 	}
 	m.Order, m.AfterAlarm = i.unansweredOrder(p), i.SentAfterAlarm(p)
 	m.Support = i.shownSupport(func(c Support) bool { return c.By == p })
+	m.Helps = i.shownCallFor(p)
 	if a, ok := i.Answers[p]; ok {
 		at := Stamp(a.At)
 		m.Step, m.Reason, m.At = a.Step, a.Reason, &at
@@ -331,7 +341,7 @@ func (i *Incident) shownSupport(of func(Support) bool) (out []ShownSupport) {
 		if of(c) {
 			out = append(out, ShownSupport{
 				Event: c.Event, By: c.By, Words: c.Words, Place: c.Place, At: Stamp(c.At), Provisional: c.Provisional,
-				Missed: c.Missed > 0, Fine: (*Stamp)(c.Fine),
+				Missed: c.Missed > 0, Fine: (*Stamp)(c.Fine), SettledBy: c.SettledBy,
 			})
 		}
 	}

@@ -97,7 +97,7 @@ func (i *Incident) RecentSupportCall(who Subject, now time.Time) *Support {
 		return nil
 	}
 	for k := range i.Support {
-		if s := &i.Support[k]; s.By == who.Person && s.Missed == 0 && now.Sub(s.At).Abs() < supportInterval {
+		if s := &i.Support[k]; s.By == who.Person && s.Missed == 0 && s.Fine == nil && now.Sub(s.At).Abs() < supportInterval {
 			return s
 		}
 	}

@@ -98,19 +98,6 @@ func TestTheLeadEnds(t *testing.T) {
 	}
 }
 
-func TestSearchersDoNotCountAsHelpForACallForSupport(t *testing.T) {
-	s := ledSearch(t)
-	s.mark("vol2", 0, SectorTaken)
-	s.tell(Accepted, "village", "vol", &SupportRequested{})
-	for _, p := range []PersonID{"vol2", "officer"} {
-		s.tell(Accepted, "village", p, &Responded{Step: KindEnRoute})
-	}
-	shown, _ := s.teamScreen("vol", s.now())
-	if got := shown.Mine.Support[0].Responders; len(got) != 1 || got[0].Role != Officer {
-		t.Errorf("he is told that these come to help: %+v", got)
-	}
-}
-
 func TestALeaderWhoIsOnlyAVolunteerNowLeadsNoMore(t *testing.T) {
 	s := ledSearch(t)
 	zhang := Subject{Person: "zhang", Roles: []Role{Volunteer}}

@@ -127,6 +127,9 @@ func (r *Rules) nextInVillage(i *Incident) time.Time {
 	if !r.offered(i) || len(i.Log) == 0 || slices.ContainsFunc(i.Log, refusedOfStation) {
 		return time.Time{}
 	}
+	if i.hasOpenCall() && r.settled(i) {
+		return time.Time{} // closing would end the call, and a station can ask nobody
+	}
 	if due := r.mediatorDue(i); !due.IsZero() && i.working() {
 		return due
 	}

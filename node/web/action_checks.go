@@ -54,6 +54,10 @@ func (s *actionServer) checkAction(w *session.Principal, d *action, i *alerts.In
 			p.Lost = &api.Lost{Event: call.Event, Kind: alerts.KindSupportRequested, By: call.By, At: alerts.Stamp(call.At)}
 			return p
 		}
+	case *alerts.SupportSettled:
+		if call, _ := i.SupportCall(b.Call); call != nil && call.By != by && !w.Subject.Within(i.Raised.Place).Dispatches() {
+			return &alerts.Denied{Reason: "a call for support is settled by its caller, or by the desk of its area"}
+		}
 	case *alerts.ReopenAsked: // the judge knows nobody's village
 		return api.NewProblem(http.StatusForbidden, "forbidden", "a review group asks through its own list", "use POST /v1/reviews/{key}/reopen").At("body.kind")
 	case *alerts.TakenOn:

@@ -110,6 +110,9 @@ func mergeTarget(incidents Incidents, i *alerts.Incident) *alerts.Incident {
 // one that it went into, and a department's reply in the one that was referred to it.
 func (s *actionServer) actionTarget(who alerts.Subject, i *alerts.Incident, b alerts.Body) (alerts.IncidentID, alerts.Body) {
 	switch b := b.(type) {
+	case *alerts.SupportSettled:
+		_, in := i.SupportCall(b.Call)
+		return in, b
 	case *alerts.CheckedIn:
 		return s.county.Rules().CheckInTarget(who, i), b
 	case *alerts.Messaged:

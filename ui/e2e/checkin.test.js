@@ -7,8 +7,16 @@ import { shot } from './shots.js';
 
 const button = (within, name) => within.getByRole('button', { name, exact: true });
 
+async function callsInVain(page) {
+  await page.getByRole('button', { name: /需要支援/ }).focus();
+  await page.keyboard.down('Enter');
+  await page.getByText('派出所收不到，请打 110').waitFor();
+  await page.keyboard.up('Enter');
+  assert.equal(await page.getByRole('link', { name: '拨打 110' }).getAttribute('href'), 'tel:110');
+}
+
 inSmallCounty((seats) => {
-  test('a timer is set, renewed without a link, missed, answered, and stopped by the desk', { timeout: 180_000 }, async () => {
+  test('a timer is set, renewed without a link, missed, answered, and stopped by the desk', { timeout: 300_000 }, async () => {
     const [api, lin] = [await seats.county.as('disp-li'), await seats.county.as('vol-lin')];
     const phone = await seats.phone('vol-lin', { at: xinzhuang });
     const { incident } = await api.post('/v1/alerts', { category: 'fire', place: { ...xinzhuang, words: '老槐树下' } });
@@ -85,13 +93,14 @@ inSmallCounty((seats) => {
     // An officer who is on the alarm already answers her call.
     const second = `/v1/incidents/${(await api.post('/v1/alerts', { category: 'fire', place: xinzhuang })).incident}/events`;
     await api.post(second, { kind: 'assigned', person: lin.id }); // her reloaded page may have no position yet
-    await (await seats.county.as('officer-wang')).post(second, { kind: 'accepted' });
+    await (await seats.county.as('officer-wang')).post(second, { kind: 'en_route' });
     await phone.getByRole('alertdialog').locator('button.act').click();
     await phone.getByRole('main').getByText('王强').first().waitFor();
-    await lin.post(second, { kind: 'support_requested' });
+    await lin.post(second, { kind: 'support_requested', place: { lon: 116.504, lat: 39.322 } });
     const helpers = phone.getByRole('status', { name: '来支援您的人' });
     await helpers.getByText('还没有人应答').waitFor();
     await officer.getByRole('alertdialog').getByText('最后位置').waitFor();
+    await officer.getByRole('alertdialog').locator('a[href^="tel:"]').waitFor();
     await shot(officer, 'checkin-call');
     await button(officer.getByRole('alertdialog'), '我去支援').click();
     await helpers.getByText('王强').waitFor();
@@ -100,5 +109,54 @@ inSmallCounty((seats) => {
     assert.deepEqual(await violations(officer), []);
     await officer.locator('summary').click();
     await officer.locator('details').getByText('去支援').waitFor();
+
+    // She settles the call, and it stops ringing at the desk.
+    const ringing = desk.getByRole('alert').filter({ hasText: '林晓 请求支援' });
+    await ringing.waitFor();
+    await button(helpers, '没事了').click();
+    await button(helpers, '对，不用来了').click();
+    await officer.getByText(/林晓 \d\d:\d\d 说没事了/).waitFor();
+    await ringing.waitFor({ state: 'detached' });
+
+    // She calls again. The desk sends somebody, is asked before closing, and settles the call.
+    const liu = await seats.phone('aux-liu', { at: xinzhuang });
+    await lin.post(second, { kind: 'support_requested', place: { lon: 116.504, lat: 39.322 } });
+    await button(liu, '收到').click();
+    await button(ringing, '查看').click();
+    const open = desk.getByRole('region', { name: '林晓 请求支援' });
+    await open.getByText('还没有人应答').waitFor();
+    await desk.getByRole('button', { name: /^派 刘洋/ }).click();
+    await liu.getByText('派您去支援同事').waitFor();
+    await helpers.getByText('还没有人应答').waitFor();
+    await liu.getByRole('alertdialog').locator('button.act').click();
+    await helpers.getByText('刘洋').waitFor();
+    await shot(desk, 'support-desk');
+    await desk.getByRole('button', { name: /^办结/ }).click();
+    await desk.getByRole('dialog').getByText('林晓 的求援还没处理完').waitFor();
+    assert.ok(await desk.getByLabel('已确认人没事').evaluate((box) => box.validity.valueMissing));
+    await desk.keyboard.press('Escape');
+    await officer.getByRole('alertdialog').waitFor();
+    await button(open, '已处理').click();
+    await helpers.getByText('值班室已处理').waitFor();
+    await officer.getByRole('alertdialog').waitFor({ state: 'detached' });
+
+    // The officer reloads without a link, and keeps his task.
+    await officer.routeWebSocket('**/v1/live', (socket) => socket.close());
+    await officer.route('**/v1/**', (route) => route.abort());
+    await officer.reload();
+    await officer.getByText('不知道有没有新告警').waitFor();
+    await officer.getByRole('main').getByRole('button', { name: /火/ }).click();
+    await button(officer, '到了').waitFor();
+    await callsInVain(officer);
+    await shot(officer, 'support-offline');
+
+    // Her village's station loses the post.
+    const cutOff = await seats.page({ viewport: phone.viewportSize() });
+    await seats.county.enter(cutOff, 'xinzhuang', '/patrol', 'vol-lin');
+    await cutOff.getByRole('main').getByRole('button', { name: /火/ }).click();
+    await seats.county.kill('hancun-post');
+    await cutOff.getByText('本站联系不上其他站点').waitFor({ timeout: 60_000 });
+    await callsInVain(cutOff);
+    await shot(cutOff, 'support-cut-off');
   });
 });

@@ -193,7 +193,7 @@ test('a call for support shows who is coming, and input survives Escape and a re
   const helpers = wang.getByRole('status', { name: '来支援您的人' });
   await helpers.getByText('还没有人应答').waitFor();
   await wang.keyboard.up('Enter');
-  await call('caojiawu-post', 'officer-ma', `/v1/incidents/${incident}/events`, { kind: 'accepted', place: { lon: 116.52, lat: 39.32 } });
+  await call('caojiawu-post', 'officer-ma', `/v1/incidents/${incident}/events`, { kind: 'accepted', reason: 'support', place: { lon: 116.52, lat: 39.32 } });
   await helpers.getByText('马军').waitFor();
   await call('caojiawu-post', 'officer-ma', `/v1/incidents/${incident}/events`, { kind: 'en_route', place: { lon: 116.52, lat: 39.32 } });
   await helpers.getByText(/\d+ 分钟/).waitFor();

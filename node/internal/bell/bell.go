@@ -83,6 +83,30 @@ func Key(s alerts.Summons) string {
 	return fmt.Sprint(s.Wave)
 }
 
+// callOf returns the call for support that a Key names, or nil.
+func callOf(i *alerts.Incident, key string) *alerts.Support {
+	named := func(e alerts.Hash) bool { return Key(alerts.Summons{Event: e}) == key }
+	for k, s := range i.Support {
+		if named(s.Event) || slices.ContainsFunc(s.Twins, named) {
+			return &i.Support[k]
+		}
+	}
+	return nil
+}
+
+// RefusesCall reports whether a Key names a call for support to which the person has said that he cannot go.
+func RefusesCall(i *alerts.Incident, who alerts.PersonID, key string) bool {
+	call := callOf(i, key)
+	if call == nil {
+		return false
+	}
+	refusal, _ := i.SupportReply(who, call, false)
+	return refusal == nil
+}
+
+// SupportOver reports whether nobody in i needs support any more. Its alarm may go on.
+func (b *Bell) SupportOver(i *alerts.Incident) bool { return i.MergeTarget(b.View.Shown).SupportOver() }
+
 // Revision changes when the desk corrects what or where an incident is.
 func Revision(i *alerts.Incident) string {
 	if at := i.Raised.Place.Point; at != nil && i.Original != nil {
@@ -102,6 +126,7 @@ const (
 	Cancelled Ending = "已取消，不用去了。"
 	Enough    Ending = "人手已够，不用去了。"
 	SaidFine  Ending = "本人已报平安。还要不要去，请问派出所。"
+	Settled   Ending = "支援请求已结束，不用去支援了。"
 	Done      Ending = "-" // the work is over, and he is sent nothing
 )
 
@@ -120,7 +145,10 @@ func (b *Bell) EndingFor(i *alerts.Incident, who alerts.Listener, alarm bool) En
 		return StoodDown
 	case i.Status.Closed():
 		return Done
-	case !alarm && i.AllSaidFine() != nil && !slices.ContainsFunc(i.Assigned, func(a alerts.Assignment) bool { return a.Person == who.Person }):
+	case !alarm && i.SupportOver() && !slices.ContainsFunc(i.Assigned, func(a alerts.Assignment) bool { return a.Person == who.Person }):
+		if i.AllSaidFine() == nil {
+			return Settled
+		}
 		return SaidFine
 	case spare:
 		if _, again := b.SummonsFor(i, who); !again {
@@ -148,8 +176,8 @@ func (b *Bell) EndingWords(e Ending, i *alerts.Incident, who alerts.PersonID) st
 var ErrTooOften = errors.New("the answer was changed too often")
 
 // Answer records that a person is going to an incident, or is not. Saying the same again changes nothing. way is how the answer
-// came. Errors: ErrTooOften, and those of the door.
-func (b *Bell) Answer(ctx context.Context, who alerts.Listener, i *alerts.Incident, going bool, way string) error {
+// came, and key is the Key of the summons that it answers. Errors: ErrTooOften, and those of the door.
+func (b *Bell) Answer(ctx context.Context, who alerts.Listener, i *alerts.Incident, going bool, way, key string) error {
 	i = i.MergeTarget(b.View.Shown)
 	id, step := who.Person, alerts.KindDeclined
 	if going {
@@ -158,10 +186,18 @@ func (b *Bell) Answer(ctx context.Context, who alerts.Listener, i *alerts.Incide
 	if err := b.County.Rules().May(who.Subject, alerts.Action(step), i); err != nil {
 		return err
 	}
-	if _, summoned := b.SummonsFor(i, who); !summoned {
-		if a := i.Answers[id]; a.Step == step || going && a.Coming() {
-			return nil
-		}
+	body, mark := &alerts.Responded{Step: step}, ""
+	s, summoned := b.SummonsFor(i, who)
+	askedAnew := summoned && callOf(i, Key(s)) == nil
+	a := i.Answers[id]
+	repeats := a.Step == step || going && a.Coming()
+	if call := callOf(i, key); call != nil && (call.Fine == nil || a.Coming()) {
+		body, mark = i.SupportReply(id, call, going)
+	} else if repeats && !askedAnew {
+		body = nil
+	}
+	if body == nil {
+		return nil
 	}
 	before := 0
 	for _, l := range i.Log {
@@ -172,7 +208,7 @@ func (b *Bell) Answer(ctx context.Context, who alerts.Listener, i *alerts.Incide
 	if before >= maxAnswers {
 		return ErrTooOften
 	}
-	_, err := b.Door.Do(ctx, who.Subject, i.ID, alerts.BellClientID(way, before), nil, &alerts.Responded{Step: step})
+	_, err := b.Door.Do(ctx, who.Subject, i.ID, alerts.BellClientID(way, before)+mark, nil, body)
 	return err
 }
 

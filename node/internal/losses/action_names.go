@@ -12,6 +12,7 @@ var actionNames = map[alerts.Kind]string{
 	alerts.KindOnScene:          "报告到场",
 	alerts.KindReleased:         "报告撤离",
 	alerts.KindSupportRequested: "请求支援",
+	alerts.KindSupportSettled:   "结束支援请求",
 	alerts.KindClue:             "提供线索",
 	alerts.KindNote:             "写备注",
 	alerts.KindCancelRequested:  "申请撤销上报",

@@ -45,6 +45,7 @@ func (n *Notifier) followUpLocked(open []*alarm, now time.Time) {
 		case ending == "":
 			l.OverAt, l.PassedOn = time.Time{}, false
 			n.correctLocked(i, l, at.Of(l.Person))
+			n.settleLocked(i, l)
 		case l.OverAt.IsZero():
 			l.OverAt = now
 			if known {
@@ -103,6 +104,23 @@ func (n *Notifier) endLocked(i *alerts.Incident, l *ladder, ending bell.Ending) 
 		}
 		if w.queue.Put(notifiers.Message{To: n.addressOf(l.Person, w), Person: string(l.Person), Incident: string(l.Incident), Text: text, Ended: true}) == nil {
 			st.ending = true
+			n.spendLocked(w, l)
+		}
+	}
+}
+
+// settleLocked tells somebody who was asked for support that it is not needed any more, while the incident goes on for him.
+func (n *Notifier) settleLocked(i *alerts.Incident, l *ladder) {
+	for name, st := range l.Steps {
+		w := n.way(name)
+		owed := st.Support && st.OwesEnd && name != api.ByCall
+		if !owed || w == nil || !n.bell.SupportOver(i) {
+			continue
+		}
+		text := l.Title + "：" + string(bell.Settled) + bell.Numbered(i)
+		m := notifiers.Message{To: n.addressOf(l.Person, w), Person: string(l.Person), Incident: string(i.ID), Text: text, Key: correctionKey + st.Summons}
+		if n.hasRoomLocked(w, n.payerOf(l)) && w.queue.Put(m) == nil {
+			st.Support = false
 			n.spendLocked(w, l)
 		}
 	}

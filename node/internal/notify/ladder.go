@@ -42,6 +42,7 @@ type step struct {
 	Summons string    `json:"summons,omitempty"` // bell.Key of the latest one that was handed to the queue
 	Sent    bool      `json:"sent,omitempty"`    // that one has gone out, or was given up
 	At      time.Time `json:"at,omitzero"`       // when it was handed over, or went out
+	Support bool      `json:"support,omitempty"` // he was asked for support, and has not been told of its end
 	OwesEnd bool      `json:"owes_end,omitempty"`
 	// Inherited says that he was sent no summons of this alarm, but one of an alike alarm that has ended.
 	Inherited bool `json:"inherited,omitempty"`
@@ -92,6 +93,7 @@ func (n *Notifier) summonLocked(w *way, i *alerts.Incident, l *ladder, s alerts.
 	l.Alarm, l.Title, l.Revision, l.OverAt, l.heldFor = i.AlarmOpen(), n.bell.NoticeOf(i).Title(), bell.Revision(i), time.Time{}, ""
 	st := l.step(w.name)
 	st.Summons, st.Sent, st.At, st.queued, st.ending, st.Inherited = bell.Key(s), false, time.Now(), m, false, false
+	st.Support = st.Support || s.Support
 }
 
 // wanted is asked by a queue before each attempt.

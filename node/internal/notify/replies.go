@@ -176,9 +176,12 @@ func (n *Notifier) answer(ctx context.Context, k ladderKey, going bool, way stri
 	who := n.bell.Listener(k.Person)
 	who.At = n.cfg.Presence.Whereabouts().Of(k.Person)
 	n.mu.Lock()
-	ending := bell.Done
+	ending, key := bell.Done, ""
 	if l := n.ladders[k]; l != nil {
 		ending = n.endingFor(i, l, who.At)
+		if st := l.step(way); st.Sent || way == api.ByCall { // a text that still waits is not what he answers
+			key = st.Summons
+		}
 	}
 	n.mu.Unlock()
 	if ending == bell.Done || ending != "" && !going {
@@ -188,7 +191,7 @@ func (n *Notifier) answer(ctx context.Context, k ladderKey, going bool, way stri
 	}
 	var denied *alerts.Denied
 	var refused *api.Refusal
-	switch err := n.bell.Answer(ctx, who, i, going, way); {
+	switch err := n.bell.Answer(ctx, who, i, going, way, key); {
 	case errors.Is(err, bell.ErrTooOften), errors.As(err, &denied), errors.As(err, &refused):
 		return "您的回复没有记下，" + openPage, nil
 	case err != nil:

@@ -49,6 +49,35 @@ func TestACallForSupportTextsAndCallsThePoliceNearby(t *testing.T) {
 	})
 }
 
+func TestAnOfficerOnHisWayIsAskedForSupportAndToldOfItsEnd(t *testing.T) {
+	atThePost(t, func(p *post) {
+		p.change(api.PersonChange{ID: "vol-lin", Phone: new("13800000002"), Grants: &[]alerts.Grant{{Role: alerts.AuxiliaryPolice}}})
+		in := p.Raise(alerts.Raised{Category: "fire", Grade: alerts.Grade2})
+		p.Record(roomtest.Post, "vol-lin", in, &alerts.Responded{Step: alerts.KindOnScene})
+		p.Record(roomtest.Post, "officer-wang", in, &alerts.SupportRequested{})
+		p.gets("vol-lin", 25*time.Second, "【蜂巢告警】同事请求支援：")
+		p.phone("vol-lin").Send(ownNumber, "2")
+		p.wait(2 * time.Minute)
+		p.answered(in, "vol-lin", alerts.KindOnScene)
+		if p.phone("vol-lin").Calls() > 0 {
+			t.Error("she cannot go, and was called")
+		}
+		p.phone("vol-lin").Send(ownNumber, "1")
+		p.gets("vol-lin", time.Minute, fire+"："+bell.Going)
+		p.answered(in, "vol-lin", alerts.KindEnRoute)
+
+		var call alerts.Hash
+		p.Read(roomtest.Cell, func(s *alerts.State) {
+			i, _ := s.Incident(in)
+			call = i.Support[0].Event
+		})
+		p.desk(in, &alerts.SupportSettled{Call: call})
+		p.gets("vol-lin", time.Minute, fire+"："+string(bell.Settled))
+		p.desk(in, &alerts.StoodDown{})
+		p.gets("vol-lin", 15*time.Second, fireOver)
+	})
+}
+
 func TestACallForSupportInASealedCaseSaysNoMore(t *testing.T) {
 	atThePost(t, func(p *post) {
 		p.change(api.PersonChange{ID: "vol-lin", Phone: new("13800000002"), Grants: &[]alerts.Grant{{Role: alerts.AuxiliaryPolice}}})

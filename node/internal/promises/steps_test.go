@@ -83,6 +83,15 @@ var bodies = map[alerts.Kind]func(p *play) alerts.Body{
 		return &alerts.WaveCalled{Number: p.views[p.on].NextWave(), Ring: alerts.CountyRing, Continues: true, Wide: pick(p, false, true), Reason: p.word()}
 	},
 	alerts.KindSupportRequested: func(p *play) alerts.Body { return &alerts.SupportRequested{Words: p.word()} },
+	alerts.KindSupportSettled: func(p *play) alerts.Body {
+		b := &alerts.SupportSettled{Call: p.views[p.on].First}
+		for _, s := range p.views[p.on].Support {
+			if s.Fine == nil && (s.By == p.who || b.Call == p.views[p.on].First) {
+				b.Call = s.Event
+			}
+		}
+		return b
+	},
 	alerts.KindCheckedIn: func(p *play) alerts.Body {
 		return alerts.CheckedIn{Minutes: pick(p, 0.0, 30)}.Numbered(p.views[p.on], p.who)
 	},

@@ -90,7 +90,7 @@ func (p *Pusher) serveAnswer(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	var denied *alerts.Denied
-	switch err := p.bell.Answer(r.Context(), who, i, t.going, api.ByPush); {
+	switch err := p.bell.Answer(r.Context(), who, i, t.going, api.ByPush, t.summons); {
 	case err == nil:
 		w.WriteHeader(http.StatusNoContent)
 	case errors.Is(err, bell.ErrTooOften), errors.As(err, &denied):

@@ -25,6 +25,7 @@ const (
 type sent struct {
 	summons  string // bell.Key
 	alarm    bool   // it was an alarm's
+	support  bool   // it was a call for support, and he has not been told of its end
 	title    string
 	revision string // of that summons
 	latest   string // id of the latest message
@@ -58,9 +59,10 @@ func (p *Pusher) messageLocked(i *alerts.Incident, one *incident, s *subscriber,
 	key := bell.Key(summons)
 	newSummons := summoned && key != had.summons
 	sameSummons := summoned && key == had.summons && had.revision == bell.Revision(i)
+	settled := had.support && p.bell.SupportOver(i) && p.bell.EndingFor(i, s.who, had.alarm) == ""
 	resting, neverRung := s.resting != "", had.summons == ""
 	switch {
-	case sameSummons && !again:
+	case sameSummons && !again && !settled:
 		return m, false
 	case !(source{p}).Admits(s.key):
 		return m, false // it has ended since the last refresh
@@ -70,7 +72,14 @@ func (p *Pusher) messageLocked(i *alerts.Incident, one *incident, s *subscriber,
 			p.report(i, s, summons, alerts.DeliveryUnreachable, s.resting)
 		}
 		return m, false
+	case settled && (!newSummons || summons.Event.IsZero()):
+		had.support = false
+		m = ntfy.Message{ID: messageID(s.who.Person, i.ID, had.summons, bell.Settled), Title: had.title, Text: string(bell.Settled) + bell.Numbered(i), Priority: popsUp}
+		if summoned {
+			m.Actions = p.actions(i, s, summons)
+		}
 	case sameSummons, newSummons && !resting:
+		had.support = summons.Support
 		m = p.summonsMessage(i, s, summons)
 		had.summons, had.alarm, had.title, had.revision = key, i.AlarmOpen(), p.bell.NoticeOf(i).Title(), bell.Revision(i)
 		p.report(i, s, summons, alerts.DeliverySent, "")
@@ -137,7 +146,7 @@ func (p *Pusher) laterMessage(i *alerts.Incident, s *subscriber, had *sent) (m n
 		m.Actions = p.viewAction(i, s)
 	case !answer.Event.IsZero() && target.AnswerWays()[answer.Event] == api.ByPush:
 		m.ID, m.Title, m.Text, m.Priority = messageID(s.who.Person, answer.Event), had.title, "已记下您去不了。", silent
-		if answer.Coming() {
+		if answer.Coming() && !bell.RefusesCall(target, s.who.Person, had.summons) {
 			m.Text, m.Actions = bell.Going, p.viewAction(i, s)
 		}
 		m.Text += "铃声还在响，就把告警那条通知划掉。" + bell.Numbered(i)

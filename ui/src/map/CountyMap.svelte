@@ -13,6 +13,7 @@
   import { distanceWords } from '../words/phrases';
   import { chosen, say } from '../words/words.svelte';
   import type { BasePainter } from './base/painter';
+  import { callersOf, drawCallers } from './callers';
   import { CanvasLayer, type Overlay } from './canvas';
   import { drawCovered } from './covered';
   import { at, drawTerritory, labelTerritory, type TerritoryLayer } from './territory';
@@ -125,6 +126,8 @@
 
   const territory = $derived<TerritoryLayer>({ grids: county.grids, stations: county.stations, unmapped: unmapped(county.planned, county.grids), datum });
   const people = $derived(colleaguesOf(county, names, focus));
+  const callers = $derived(callersOf(county, drawn, clock.now));
+  const calling = $derived(callers.filter((c) => c.incident === selected).map((c) => c.place));
   const live = $derived<Live>({
     incidents: drawn,
     selected,
@@ -144,6 +147,7 @@
     const palette = readPalette(box);
     const labels = new Labels(size);
     labels.avoid(box, (box.parentElement ?? box).querySelectorAll('.tools, .north, .way, .note, .leaflet-control-scale'));
+    drawCallers(c, m, callers, datum, palette, labels);
     overlay?.draw(c, m, datum, palette, labels);
     drawSilence(c, m, silence, datum, palette);
     if (focus) for (const layer of [drawCovered, drawNearby]) layer(c, m, focus, datum, palette, labels);
@@ -173,13 +177,13 @@
   function fit(): void {
     const close = focus && (near || !overview);
     const ground = close || near ? (overlay?.places ?? []) : [];
-    if (ground.length) return steer(() => map?.fitBounds(ground.map(drawnAt), { paddingTopLeft: [24, 72], paddingBottomRight: [24, 32], maxZoom: laneZoom, animate: false }));
+    if (ground.length) return steer(() => map?.fitBounds([...ground, ...calling].map(drawnAt), { paddingTopLeft: [24, 72], paddingBottomRight: [24, 32], maxZoom: laneZoom, animate: false }));
     const places = close
       ? [pointOf(focus.place), focus.chase?.from]
       : overlay?.places.length && !overview
         ? overlay.places
         : [...county.stations.map((s) => s.place), ...[...county.grids.grids, ...territory.unmapped].map((g) => g.place), ...incidents.map((i) => pointOf(i.place))];
-    const points = [...places, me].filter((p): p is Point => p !== undefined);
+    const points = [...places, ...calling, me].filter((p): p is Point => p !== undefined);
     if (!points.length) return;
     // The tools cover the top of the map.
     const options: L.FitBoundsOptions = still
@@ -292,6 +296,7 @@
 
   $effect(() => {
     void live;
+    void callers;
     void silence;
     void pin;
     overlay?.shows?.();
@@ -315,7 +320,7 @@
     untrack(fit);
   });
 
-  const followed = $derived(`${focus?.place.lon} ${focus?.place.lat} ${focus?.chase?.event} ${Boolean(me)}`);
+  const followed = $derived(`${focus?.place.lon} ${focus?.place.lat} ${focus?.chase?.event} ${Boolean(me)} ${calling.length}`);
   $effect(() => {
     void followed;
     if (!moved) untrack(fit);

@@ -18,8 +18,8 @@
   const lost = $derived(desk.feed.state !== 'idle' && (silent || down));
   const since = $derived(desk.feed.lastMessageAt || desk.feed.downSince);
 
-  /** Said where the public reports; the desk has its own list of stations. */
-  const alone = $derived((desk.page === 'kiosk' || desk.page === 'report') && desk.feed.state === 'up' && desk.county.cutOff);
+  /** The desk has its own list of stations. */
+  const alone = $derived(desk.page !== 'dispatch' && desk.feed.state === 'up' && (desk.county.cutOff || desk.county.policeCutOff));
 
   const lentBy = $derived.by(() => {
     if (desk.feed.state !== 'up' || desk.feed.base === window.location.origin) return '';
@@ -40,7 +40,7 @@
   </Bar>
   {#if wifi && desk.session.way === 'card'}<VillageWifiBar {desk} />{/if}
 {:else if alone}
-  <Bar kind="stale"><span>{say('link.alone.more')}</span></Bar>
+  <Bar kind="stale"><span>{say(desk.county.cutOff ? 'link.alone.more' : 'link.no_police')}</span></Bar>
 {:else if lentBy}
   <Bar kind="stale"><span>{say('link.elsewhere', { station: lentBy })}</span></Bar>
 {/if}

@@ -8,7 +8,7 @@
   const { desk }: { desk: Desk } = $props();
 
   const word = $derived(
-    desk.feed.state === 'up' ? say('link.up') : desk.feed.state === 'connecting' ? say('link.connecting') : say('link.down'),
+    desk.feed.state === 'up' ? say(desk.page === 'patrol' && desk.county.cutOff ? 'link.alone' : 'link.up') : desk.feed.state === 'connecting' ? say('link.connecting') : say('link.down'),
   );
   const station = $derived(desk.county.stationName(desk.county.station));
   const age = $derived((clock.now, ageOf(desk.feed.lastMessageAt, Date.now())));

@@ -5,31 +5,31 @@
   import { isClosed } from '../lib/incident/closed';
   import type { Desk } from '../lib/desk/desk.svelte';
   import { pointOf } from '../lib/geo/geo';
-  import { isComing } from '../lib/duty/ownactions';
   import { has, policeRoles } from '../lib/session/session.svelte';
-  import { goToHelp, standingCalls } from '../lib/desk/support';
+  import { comesTo, goToHelp, maySettle, settle, standingCalls } from '../lib/desk/support';
   import { hourOf } from '../lib/time/times';
   import { agoWords } from '../lib/desk/where';
-  import { say } from '../words/words.svelte';
+  import { say, type Key } from '../words/words.svelte';
   import CallLink from './CallLink.svelte';
   import LastPosition from './LastPosition.svelte';
   import Responders from './Responders.svelte';
   import Written from './Written.svelte';
 
   // Other people's calls for support and missed check-ins, at the top of an incident. One's own is in MySupport.
-  const { desk, incident: i, send }: { desk: Desk; incident: Shown; /** At the desk: chooses whom to send. */ send?: (() => void) | undefined } = $props();
+  const { desk, incident: i, send }: { desk: Desk; incident: Shown; /** At the desk: chooses whom to send. */ send?: ((call: string) => void) | undefined } = $props();
 
   const me = $derived(desk.page === 'patrol' ? desk.session.person : undefined);
   const calls = $derived(standingCalls(i, clock.now).filter((s) => s.by !== me?.id));
   const mayGo = $derived(has(me, policeRoles) && (i.may?.includes('accepted') ?? true));
-  const going = (s: Support): boolean => Boolean(i.answers?.some((a) => a.person === me?.id && isComing(a.step) && a.at >= s.at));
+  const going = (s: Support): boolean => comesTo(s, me?.id);
+  const endWords = (s: Support): Key => (!s.settled_by ? 'checkin.fine.by' : s.settled_by === s.by ? 'support.fine.by' : 'support.settled.by');
 </script>
 
 {#each calls as s (s.by)}
-  {@const person = desk.county.nameOf(s.by, nameIn(i, s.by))}
-  {@const number = desk.county.person(s.by)?.phone}
+  {@const person = desk.county.nameOf(s.by, s.name ?? nameIn(i, s.by))}
+  {@const number = s.phone ?? desk.county.person(s.by)?.phone}
   {#if s.fine}
-    <p class="fine" role="status">✓ {say('checkin.fine.by', { person, time: hourOf(s.fine) })}</p>
+    <p class="fine" role="status">✓ {say(endWords(s), { person, time: hourOf(s.fine) })}</p>
   {:else}
     {@const title = say(s.missed ? 'checkin.missed.by' : 'dispatch.support.from', { person })}
     <section class="card" aria-label={title}>
@@ -41,13 +41,15 @@
       {:else}<p>{say(send && number ? 'support.next' : 'support.nobody')}</p>{/if}
       <div class="next">
         {#if number}<CallLink {number} label="desk.responder.call" />{/if}
-        {#if send}<button type="button" onclick={send}>{say('support.send')}</button>
-        {:else if mayGo && !going(s)}<button type="button" onclick={() => goToHelp(desk, i.id)}>{say('patrol.support.going')}</button>{/if}
+        {#if send}<button type="button" onclick={() => send(s.event)}>{say('support.send')}</button>
+        {:else if mayGo && !going(s)}<button type="button" onclick={() => goToHelp(desk, i.id, s.event)}>{say('patrol.support.going')}</button>{/if}
+        {#if !me && maySettle(i)}<button type="button" onclick={() => settle(desk, i, s.by)}>{say('support.settle')}</button>{/if}
       </div>
     </section>
   {/if}
 {/each}
-{#if i.mine?.said_fine && !isClosed(i)}<p class="fine" role="status">✓ {say('checkin.fine.own', { time: hourOf(i.mine.said_fine) })}</p>{/if}
+{#if i.mine?.helps}<p class:fine={i.mine.helps.fine} role="status"><strong>{say(i.mine.helps.fine ? 'checkin.fine.why' : 'support.task')}</strong></p>
+{:else if i.mine?.said_fine && !i.mine.support && !isClosed(i)}<p class="fine" role="status">✓ {say('checkin.fine.own', { time: hourOf(i.mine.said_fine) })}</p>{/if}
 
 <style>
   section {

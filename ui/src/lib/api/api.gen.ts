@@ -142,6 +142,21 @@ export type Action =
       words?: string;
     }
   | {
+      /**
+       * the event of the call
+       */
+      call: string;
+      /**
+       * client-generated id; a retry with the same id adds no second event
+       */
+      id?: string;
+      kind: 'support_settled';
+      /**
+       * the latest decision on the same field that the client has seen
+       */
+      saw?: string;
+    }
+  | {
       heading?: string;
       /**
        * client-generated id; a retry with the same id adds no second event
@@ -1206,6 +1221,7 @@ export interface Shown {
     | 'on_scene'
     | 'released'
     | 'support_requested'
+    | 'support_settled'
     | 'clue'
     | 'card_updated'
     | 'corrected'
@@ -1317,6 +1333,10 @@ export interface Shown {
    * whatever the rules in force say of its category
    */
   sealed?: boolean;
+  /**
+   * calls for support for which a device stops sounding
+   */
+  settled_calls?: string[];
   short?: ShownShort;
   silent?: boolean;
   source?: 'kiosk' | 'patrol' | 'phone' | 'counter' | 'resident' | 'round' | 'silence' | 'input' | 'input_fault';
@@ -1405,6 +1425,7 @@ export interface ShownRef {
     | 'on_scene'
     | 'released'
     | 'support_requested'
+    | 'support_settled'
     | 'clue'
     | 'card_updated'
     | 'corrected'
@@ -1474,6 +1495,7 @@ export interface ShownAlarm {
     | 'on_scene'
     | 'released'
     | 'support_requested'
+    | 'support_settled'
     | 'clue'
     | 'card_updated'
     | 'corrected'
@@ -1833,6 +1855,7 @@ export interface ShownLine {
     | 'on_scene'
     | 'released'
     | 'support_requested'
+    | 'support_settled'
     | 'clue'
     | 'card_updated'
     | 'corrected'
@@ -1968,6 +1991,7 @@ export interface ShownMine {
    * the departments that the viewer asked have answered: his feedback with an outcome closes the incident
    */
   closes?: boolean;
+  helps?: ShownSupport;
   /**
    * the incident it was merged into
    */
@@ -1995,7 +2019,7 @@ export interface ShownMine {
    */
   routine?: boolean;
   /**
-   * for police: support was called only for missed check-ins, and by then all had said that they are fine
+   * for police: by then all who called for support had said that they are fine
    */
   said_fine?: string;
   /**
@@ -2022,19 +2046,35 @@ export interface ShownSupport {
   by: string;
   event: string;
   /**
-   * when the person said that he is fine
+   * when the person said that he is fine, or the call was settled
    */
   fine?: string;
   /**
    * a station made it, because a check-in timer ran out
    */
   missed?: boolean;
+  /**
+   * the caller's; with full access, while the call is open
+   */
+  name?: string;
+  /**
+   * like name, at a station that has the number
+   */
+  phone?: string;
   place?: PlaceForm;
   provisional?: boolean;
   /**
-   * who comes to help
+   * who has said that he comes to this call
    */
   responders?: ShownResponder[];
+  /**
+   * whom the desk sent to this call; with full access
+   */
+  sent?: string[];
+  /**
+   * the caller or a dispatcher
+   */
+  settled_by?: string;
   words?: string;
 }
 export interface ShownResponder {
@@ -4041,6 +4081,7 @@ export interface HeldText {
     | 'on_scene'
     | 'released'
     | 'support_requested'
+    | 'support_settled'
     | 'clue'
     | 'card_updated'
     | 'corrected'
@@ -4309,6 +4350,7 @@ export interface HistoryStep {
     | 'on_scene'
     | 'released'
     | 'support_requested'
+    | 'support_settled'
     | 'clue'
     | 'card_updated'
     | 'corrected'
@@ -4538,6 +4580,7 @@ export interface IncidentDetail {
     | 'on_scene'
     | 'released'
     | 'support_requested'
+    | 'support_settled'
     | 'clue'
     | 'card_updated'
     | 'corrected'
@@ -4653,6 +4696,10 @@ export interface IncidentDetail {
    * whatever the rules in force say of its category
    */
   sealed?: boolean;
+  /**
+   * calls for support for which a device stops sounding
+   */
+  settled_calls?: string[];
   short?: ShownShort;
   silent?: boolean;
   source?: 'kiosk' | 'patrol' | 'phone' | 'counter' | 'resident' | 'round' | 'silence' | 'input' | 'input_fault';
@@ -5247,6 +5294,7 @@ export interface Lost {
     | 'on_scene'
     | 'released'
     | 'support_requested'
+    | 'support_settled'
     | 'clue'
     | 'card_updated'
     | 'corrected'
@@ -5571,6 +5619,7 @@ export interface MoveView {
     | 'on_scene'
     | 'released'
     | 'support_requested'
+    | 'support_settled'
     | 'clue'
     | 'card_updated'
     | 'corrected'
@@ -5812,6 +5861,7 @@ export interface PatchedIncident {
     | 'on_scene'
     | 'released'
     | 'support_requested'
+    | 'support_settled'
     | 'clue'
     | 'card_updated'
     | 'corrected'
@@ -6597,6 +6647,7 @@ export interface StoodDownFrame {
     | 'on_scene'
     | 'released'
     | 'support_requested'
+    | 'support_settled'
     | 'clue'
     | 'card_updated'
     | 'corrected'

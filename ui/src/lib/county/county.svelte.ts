@@ -28,6 +28,7 @@ import { learnNumber } from '../incident/number';
 import { namedIn, People } from './people.svelte';
 import { Pages } from '../api/pages.svelte';
 import type { ReadReason } from '../incident/reads';
+import { trustedKinds } from '../session/stationdirectory';
 import { learnCards } from '../../words/cards.svelte';
 import { learnFormer } from '../../words/former.svelte';
 import { stationName } from '../../words/phrases';
@@ -138,6 +139,12 @@ export class County {
   get cutOff(): boolean {
     const others = this.stations.filter((s) => s.id !== this.station);
     return others.length > 0 && others.every((s) => !s.alive);
+  }
+
+  /** Whether that station is no police post or centre, and reaches none. It may still reach other villages. */
+  get policeCutOff(): boolean {
+    const posts = this.stations.filter((s) => trustedKinds.includes(s.kind));
+    return posts.length > 0 && posts.every((s) => s.id !== this.station && !s.alive);
   }
 
   /** Applies frames in their order, those of a burst together. */

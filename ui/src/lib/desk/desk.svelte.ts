@@ -18,6 +18,7 @@ import type { Page } from '../browser/pages.gen';
 import { dispatchRoles, has, vouchingRoles, type Session } from '../session/session.svelte';
 import { Sound } from '../sound/sound.svelte';
 import { forgetSector } from '../duty/ownsector';
+import { forgetTasks } from '../duty/owntasks';
 import { forgetWalks } from '../duty/walks.svelte';
 import { reasonOf } from '../../words/reason';
 import { say } from '../../words/words.svelte';
@@ -145,6 +146,7 @@ export class Desk {
     await this.session.end(this.client);
     forgetDrafts();
     forgetWalks(person);
+    forgetTasks(person);
     forgetSector(this, person);
     window.location.assign(window.location.pathname);
   }

@@ -222,6 +222,7 @@ export class Alarms {
   }
 
   #applyIncident(shown: Shown): void {
+    for (const call of shown.settled_calls ?? []) this.#stop(shown.id, call);
     const part = participationOf(shown, this.person());
     const over = this.ringingFor(shown.id)?.order ? isOver(shown, this.person()) : shown.alarm && !shown.alarm.open;
     // A call for support needs no open alarm. It ends with the incident, or when a station sends the end.

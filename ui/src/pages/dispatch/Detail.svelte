@@ -70,7 +70,7 @@
     candidates: Candidates | undefined;
     stuck: Stuck | undefined;
     map: TeamMap;
-    act: (does: ActionButton['does']) => void;
+    act: (does: ActionButton['does'], call?: string) => void;
     send: (p: Candidate[]) => void;
     merge: (other: string) => void;
     unmerge: (other: string) => void;
@@ -118,7 +118,7 @@
   </p>
   <h2>{#if i.drill}<DrillMark />{/if}<DeviceMark of={i} {category} />{categoryWords(category, i.category)} · {whereWords(desk, i)}</h2>
 </header>
-<SupportCalls {desk} incident={i} send={may(i, 'assigned') ? () => act('assign') : undefined} />
+<SupportCalls {desk} incident={i} send={may(i, 'assigned') ? (call) => act('assign', call) : undefined} />
 {#if i.silent}<p class="notice" role="note">{say('dispatch.silent')}</p>{/if}
 <Held {desk} incident={i} {open} />
 <Unconfirmed {desk} incident={i} marked={!i.held} />

@@ -2,6 +2,8 @@
   import { tick, untrack } from 'svelte';
   import type { Candidate, Shown } from '../../lib/api/api';
   import { clock } from '../../lib/time/clock.svelte';
+  import { doForCall, unansweredCall } from '../../lib/desk/support';
+  import { deciding } from '../../lib/incident/decisions';
   import { isClosed } from '../../lib/incident/closed';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { appendToDraft, draftOf } from '../../lib/outbox/draft.svelte';
@@ -142,17 +144,26 @@
     desk.alarms.answered(i.id);
   }
 
+  /** The call for support for which the dialog chooses people. */
+  let callID: string | undefined;
+  $effect(() => {
+    if (dialog !== 'assign') callID = undefined;
+  });
+
   function send(people: Candidate[], words = '', to = chosen): void {
     if (!to) return;
     stopAlarms(to);
+    const call = callID ?? unansweredCall(to, clock.now)?.event;
     for (const [k, p] of people.entries()) {
       const action = { kind: 'assigned' as const, person: p.person, ...(words ? { words } : {}) };
       // Only the first assignment is based on what the screen shows; the later ones know of the first.
-      void (k ? desk.do(to.id, action) : desk.decide(to, action));
+      if (call) doForCall(desk, to.id, call, k ? action : deciding(to, action));
+      else void (k ? desk.do(to.id, action) : desk.decide(to, action));
     }
   }
 
-  function act(does: ActionButton['does']): void {
+  function act(does: ActionButton['does'], call?: string): void {
+    callID = call;
     if (!chosen) return;
     if (does === 'take') take(chosen);
     else if (does === 'judged' || does === 'archived') void desk.decide(chosen, { kind: does });

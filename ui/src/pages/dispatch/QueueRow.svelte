@@ -17,6 +17,7 @@
   import { ageWords, apartWords, categoryWords, spanWords } from '../../words/phrases';
   import { roleName } from '../../words/roles.svelte';
   import { levelReason } from '../../words/village';
+  import { openCalls } from '../../lib/desk/support';
   import { say, sayName } from '../../words/words.svelte';
   import { descriptionOf, forPostOf, hidesWords } from './facts';
   import type { MergedIn } from './merged';
@@ -50,7 +51,7 @@
   const why = $derived(hidden || i.waves?.length ? undefined : whyCameUp(i));
   const byRules = $derived(isClosed(i) ? undefined : i.departments?.find((d) => d.by_rules && d.due && !d.past));
   const share = $derived(i.wanted ? Math.min(1, (i.coming ?? 0) / i.wanted) : 0);
-  const calls = $derived((i.support ?? []).filter((s) => !s.fine));
+  const calls = $derived(i.support ? openCalls(i, clock.now) : []);
 </script>
 
 <button
@@ -98,7 +99,7 @@
     {#if i.reopen_asked}<span class="tag strong">{say('kind.reopen_asked')}</span>{/if}
     {#if i.words_lost}<span class="tag strong">{say('lost.tag')}</span>{/if}
     {#if calls.length}<span class="tag strong">{say(calls.every((s) => s.missed) ? 'checkin.tag.missed' : 'dispatch.support')}</span>
-    {:else if i.support?.length}<span class="tag">{say('checkin.tag.fine')}</span>{/if}
+    {:else if !isClosed(i) && i.support?.every((s) => s.fine && !s.settled_by)}<span class="tag">{say('checkin.tag.fine')}</span>{/if}
     {#if i.short && !unanswered}<span class="tag strong">{say('escalation.short')}</span>{/if}
     {#if i.found_said}<span class="tag strong">{say('desk.found.said')}</span>{:else if i.cancel_asked}<span class="tag">{say('kind.cancel_requested')}</span>{/if}
     {#if same}<span>{say('similar.row', { n: shortNumber(same.incident), metres: apartWords(same) })}</span>{/if}

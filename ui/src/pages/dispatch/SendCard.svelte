@@ -50,7 +50,7 @@
 {:else}
   <section class="card" aria-label={say('dispatch.assign')}>
     <p class="head">
-      {#if caller}<strong class="support">{say(i.support?.some((s) => s.by === caller && !s.missed) ? 'desk.send.support' : 'checkin.send', { who: desk.county.nameOf(caller) })}</strong>
+      {#if caller}<strong class="support">{say(i.support?.some((s) => s.by === caller && !s.missed && !s.fine) ? 'desk.send.support' : 'checkin.send', { who: desk.county.nameOf(caller) })}</strong>
       {:else if wantsMediator}<strong>{say('desk.send.mediator')}</strong>
       {:else}<strong>{missing ? say('desk.send.missing', { n: missing }) : i.team?.free ? say('team.unstaffed', { n: i.team.free }) : say('desk.send.enough')}</strong>{/if}
       {#if candidates?.lacks.length}<span class="quiet">{say('desk.send.needs', { who: lacking(candidates, desk.county.skills) })}</span>{/if}

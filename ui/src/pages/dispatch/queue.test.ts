@@ -156,6 +156,9 @@ it('puts a call for support above every alarm, until somebody comes or half an h
     incident('quarrel', { grade: 4, alarm: { open: false }, support: [{ event: 'e', by: 'wang', at: new Date(Date.now() - minutes * 60_000).toISOString(), ...more }] });
   const first = (i: Shown): string | undefined => [incident('fire'), i].sort(inOrder)[0]?.id;
   expect([quarrel(1), quarrel(1, { responders: [{ step: 'accepted' }] }), quarrel(40)].map(first)).toEqual(['quarrel', 'fire', 'fire']);
+  const waiting: Shown = { ...quarrel(40), may: ['support_settled'] };
+  waiting.support?.push(...(quarrel(1, { by: 'lin', responders: [{ step: 'accepted' }] }).support ?? []));
+  expect(first(waiting), 'one that can be settled stays, also behind a later one that is answered').toBe('quarrel');
 });
 
 it('puts no drill above a real alarm, in the queue or the header', () => {

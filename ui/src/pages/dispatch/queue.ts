@@ -1,8 +1,7 @@
 import type { Shown } from '../../lib/api/api';
 import { clock } from '../../lib/time/clock.svelte';
 import { isClosed } from '../../lib/incident/closed';
-import { lastOf } from '../../lib/browser/last';
-import { supportFreshFor } from '../../lib/desk/support';
+import { unansweredCall } from '../../lib/desk/support';
 
 /** The queue's filters: open, waiting for verification, for a follow-up call or for the answer to a request to reopen, or everything loaded. */
 export type Listed = 'open' | 'verify' | 'follow_up' | 'reopen' | 'all';
@@ -22,12 +21,8 @@ export const wasLeft = (i: Shown): boolean => Boolean(i.answers?.some((a) => a.s
 
 const hasAlarm = (i: Shown): boolean => !isClosed(i) && !!i.alarm?.open && !i.held?.alarm;
 
-/** Who has just called for support, while nobody is coming to help and the alarm has not been ended since. */
-export function unsupported(i: Shown): string | undefined {
-  const call = lastOf(i.support?.filter((s) => !s.fine));
-  if (!call || isClosed(i) || call.responders?.length || (i.alarm.ended_at ?? '') > call.at) return undefined;
-  return call.provisional || clock.now - Date.parse(call.at) < supportFreshFor ? call.by : undefined;
-}
+/** Who calls for support while nobody is coming to help. */
+export const unsupported = (i: Shown): string | undefined => i.support && unansweredCall(i, clock.now)?.by;
 
 /** Whether somebody is dissatisfied with how the incident was dealt with. A station sends verdicts only to those who may see them. */
 export const isComplainedOf = (i: Shown): boolean => Boolean(i.ratings?.some((v) => v.satisfaction === 'unsatisfied'));

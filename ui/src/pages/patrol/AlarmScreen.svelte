@@ -12,6 +12,7 @@
   import DeviceMark from '../../parts/DeviceMark.svelte';
   import DrillMark from '../../parts/DrillMark.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
+  import { callFor } from '../../lib/desk/support';
   import LinkBar from '../../parts/LinkBar.svelte';
   import CheckInBar from './CheckInBar.svelte';
   import Navigate from '../../parts/Navigate.svelte';
@@ -117,7 +118,7 @@
 
   /** Why the person is called, if it is not only that they are near. */
   const why = $derived(
-    ringing.order ? say(small ? 'phone.given' : 'phone.sent') : f.named ? say('escalation.named') : f.skills?.length ? say('escalation.skills', { skills: f.skills.map((s) => codedWords(desk.county.skills, s)).join(' · ') }) : f.repeat ? say('escalation.repeat') : f.continues ? say(i?.chase ? 'patrol.alarm.continues' : 'patrol.alarm.again') : '',
+    ringing.order ? say(callFor(i, desk.session.person?.id) ? 'support.sent' : small ? 'phone.given' : 'phone.sent') : f.named ? say('escalation.named') : f.skills?.length ? say('escalation.skills', { skills: f.skills.map((s) => codedWords(desk.county.skills, s)).join(' · ') }) : f.repeat ? say('escalation.repeat') : f.continues ? say(i?.chase ? 'patrol.alarm.continues' : 'patrol.alarm.again') : '',
   );
 </script>
 

@@ -59,7 +59,8 @@
     </section>
   {/if}
 {/each}
-{#if !incidents.length && !isReviewer(desk.session.person, desk.county.categories)}<p class="none quiet">{say(hearsNoAlarm(desk.session.person, desk.county.categories) ? 'group.none' : 'patrol.none')}</p>{/if}
+{#if desk.feed.state !== 'up'}<p class="none quiet">{say('patrol.unknown')}</p>
+{:else if !incidents.length && !isReviewer(desk.session.person, desk.county.categories)}<p class="none quiet">{say(hearsNoAlarm(desk.session.person, desk.county.categories) ? 'group.none' : 'patrol.none')}</p>{/if}
 
 <style>
   h2 {

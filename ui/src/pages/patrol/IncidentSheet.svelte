@@ -31,6 +31,7 @@
   import RedButtonLink from '../../parts/RedButtonLink.svelte';
   import Responders from '../../parts/Responders.svelte';
   import Say from '../../parts/Say.svelte';
+  import { callerAt, callFor } from '../../lib/desk/support';
   import SupportCalls from '../../parts/SupportCalls.svelte';
   import Thread from '../../parts/Thread.svelte';
   import PagedTimeline from '../../parts/PagedTimeline.svelte';
@@ -105,7 +106,10 @@
   const asksFirst = $derived(!framed && Boolean(searcher.held) && untrack(() => walksOf(desk)).agreed(i.id) === undefined);
   /** Nobody needs a route beside his own sector, nor the leader one across all sectors. */
   const arrived = $derived(searcher.nearest ? (metresTo(desk, searcher.nearest) ?? 0) < nearMetres : leads(desk, i) && Boolean(i.team?.drawn));
-  const route = routeTo(() => desk, () => (over || arrived || paperwork ? undefined : (searcher.goal ?? i.place)));
+  const helps = $derived(callFor(i, me));
+  /** Whoever goes to help is led to the caller. */
+  const caller = $derived(helps && callerAt(desk.county, helps));
+  const route = routeTo(() => desk, () => caller ?? (over || arrived || paperwork ? undefined : (searcher.goal ?? i.place)));
   /** For people with full access. Work without an alarm has the report in its own card. */
   const reported = $derived(works || referred ? undefined : i.note);
   /** The map has this person's minutes, so the station's estimate is left out. */
@@ -177,7 +181,7 @@
     {/if}
     {#if !paperwork}
       <div class="card map" class:large={leads(desk, i) || map.task} bind:this={mapBox}>
-        <CountyMap county={desk.county} incidents={[i]} selected={i.id} me={placeOf(desk)} route={over ? undefined : route.words} line={route.line} goal={searcher.goal} overlay={map.overlay} {names} near select={() => undefined} />
+        <CountyMap county={desk.county} incidents={[i]} selected={i.id} me={placeOf(desk)} route={over && !caller ? undefined : route.words} line={route.line} goal={caller ?? searcher.goal} overlay={map.overlay} {names} near select={() => undefined} />
       </div>
     {/if}
     {#if searcher.busy && !over}<Lead {desk} incident={i} {map} />{/if}
@@ -185,7 +189,7 @@
     {#if !over}<Channel {desk} incident={i} />{#if !asksFirst}<Covered {desk} incident={i} />{/if}<Nearby {desk} incident={i} />{/if}
     <CheckIn {desk} incident={i} />
     {#if (i.chase || over) && !paperwork}<SetTimer {desk} incident={i} />{/if}
-    {#if !over && !paperwork}<Navigate place={searcher.goal ?? i.place} />{/if}
+    {#if caller || (!over && !paperwork)}<Navigate place={caller ?? searcher.goal ?? i.place} />{/if}
     {#if i.alarm?.open && !over}<Colleagues {desk} {names} incident={i} />{/if}
     {#if teamed}{@render responders()}{/if}
     {#if i.chase && !over}<Chase {desk} incident={i} />{/if}

@@ -10,6 +10,7 @@
   import { isCommitted, isOver, participationOf } from '../../lib/incident/participation';
   import { dispatchRoles, has, policeRoles } from '../../lib/session/session.svelte';
   import { busyWith, isDeferred, isHeld } from '../../lib/desk/deferral';
+  import { storedTasks } from '../../lib/duty/owntasks';
   import CountyMap from '../../map/CountyMap.svelte';
   import Bar from '../../parts/Bar.svelte';
   import LinkBar from '../../parts/LinkBar.svelte';
@@ -43,6 +44,7 @@
   import ReportBar from './ReportBar.svelte';
   import ReportForm from './ReportForm.svelte';
   import Reviews from './Reviews.svelte';
+  import StoreTasks from './StoreTasks.svelte';
   import SupportScreen from './SupportScreen.svelte';
 
   const { desk, pageDesks }: { desk: Desk; pageDesks: PageDesks } = $props();
@@ -77,8 +79,9 @@
     if (department && i.mine?.raised && !i.departments?.some((d) => d.mine)) return false; // listed with what was asked for
     return !isClosed(i) && (part.assigned || (!isOver(i, me) && Boolean(i.alarm?.open || i.mine || isCommitted(part))));
   }
-  const open = $derived([...desk.county.incidents.values()].filter(onScreen));
-  const chosen = $derived<Shown | undefined>(chosenID ? desk.county.incidents.get(chosenID) : undefined);
+  const stored = $derived(desk.feed.state === 'up' || desk.session.refused ? [] : storedTasks(desk.session.person?.id).filter((i) => !desk.county.incidents.has(i.id)));
+  const open = $derived([...desk.county.incidents.values(), ...stored].filter(onScreen));
+  const chosen = $derived<Shown | undefined>(chosenID ? (desk.county.incidents.get(chosenID) ?? stored.find((i) => i.id === chosenID)) : undefined);
   const all = $derived(calling(desk, pageDesks.desks));
   const calls = $derived.by(() => {
     const top = onTop(all, picked, reading, pickedAt);
@@ -154,6 +157,7 @@
     <NewsBar desk={d} opened={d === desk ? chosenID : undefined} show={(id) => show(d, id)} />
     <ChannelBar desk={d} opened={d === desk ? chosenID : undefined} {show} />
     <Covering desk={d} />
+    <StoreTasks desk={d} />
   {/each}
   {#if waiting}<Bar>{say('patrol.waiting', { n: waiting })}</Bar>{/if}
   {#if chosen}

@@ -4,8 +4,10 @@
   import { callOf, nameIn } from '../../lib/duty/checkin';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { pointOf } from '../../lib/geo/geo';
-  import { goToHelp } from '../../lib/desk/support';
+  import { callerAt, goToHelp } from '../../lib/desk/support';
   import { hourOf } from '../../lib/time/times';
+  import CountyMap from '../../map/CountyMap.svelte';
+  import CallLink from '../../parts/CallLink.svelte';
   import LastPosition from '../../parts/LastPosition.svelte';
   import LinkBar from '../../parts/LinkBar.svelte';
   import Navigate from '../../parts/Navigate.svelte';
@@ -17,7 +19,7 @@
   import { routeTo } from './route.svelte';
   import Written from '../../parts/Written.svelte';
   import Unheard from './Unheard.svelte';
-  import { whereWords } from '../../lib/desk/where';
+  import { placeOf, whereWords } from '../../lib/desk/where';
 
   // A colleague's call for support takes precedence over every alarm.
   const given: { desk: Desk; ringing: Ringing; show: (who: Desk, id: string) => void } = $props();
@@ -32,7 +34,12 @@
   const fine = $derived(support?.fine ?? (f.missed ? desk.county.incidents.get(f.incident)?.mine?.said_fine : undefined));
 
   const place = $derived(support?.place ?? f.place);
-  const route = routeTo(() => desk, () => place);
+  const shown = $derived(desk.county.incidents.get(f.incident));
+  const caller = $derived(support && callerAt(desk.county, support));
+  const goal = $derived(caller ?? pointOf(place));
+  const route = routeTo(() => desk, () => goal);
+
+  const way = $derived(route.words && f.missed && !caller ? say('support.route.task', { route: route.words }) : route.words);
 
   onMount(() => box.focus());
 
@@ -41,7 +48,7 @@
     const { incident, support: call } = f;
     desk.opened(ringing);
     desk.alarms.answered(incident, call);
-    if (going) goToHelp(desk, incident);
+    if (going && call) goToHelp(desk, incident, call);
     show(desk, incident);
   }
 </script>
@@ -55,7 +62,7 @@
   <CheckInBar {desk} />
   <div class="body">
     <section class="card">
-      <p class="who">{desk.county.nameOf(support?.by, nameIn(desk.county.incidents.get(f.incident), support?.by))}</p>
+      <p class="who">{desk.county.nameOf(support?.by, support?.name ?? nameIn(shown, support?.by))}</p>
       <p>{[...new Set([categoryWords(desk.county.category(f.category), f.category), cardWords(f.card.what)])].join(' · ')}</p>
       {#if fine}<p role="status"><strong>✓ {say('checkin.fine.own', { time: hourOf(fine) })}</strong></p>
       {:else if f.missed}<p>{say('checkin.missed.why')}</p>{/if}
@@ -63,8 +70,11 @@
       {#if support?.words}<p><Written text={support.words} /></p>{/if}
     </section>
     {#if !fine}
-      {#if route.words}<p><strong>{support?.place || !f.missed ? route.words : say('support.route.task', { route: route.words })}</strong></p>{/if}
-      <Navigate {place} />
+      <CallLink number={support?.phone ?? '110'} label="desk.responder.call" large />
+      <div class="card map">
+        <CountyMap county={desk.county} incidents={shown ? [shown] : []} selected={f.incident} me={placeOf(desk)} route={way} line={route.line} {goal} pin={support ? undefined : goal} names near still select={() => undefined} />
+      </div>
+      <Navigate place={caller ?? place} />
       <Responders people={support?.responders ?? []} />
     {/if}
   </div>
@@ -105,13 +115,18 @@
     flex: 1;
     display: flex;
     flex-direction: column;
-    gap: 16px;
+    gap: 10px;
+    overflow-y: auto;
     padding: 18px;
   }
   section {
     display: grid;
     gap: 6px;
     padding: 18px;
+  }
+  .map {
+    flex: 1 0 200px;
+    overflow: hidden;
   }
   .who {
     font-size: 27px;

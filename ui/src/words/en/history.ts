@@ -72,6 +72,7 @@ export const history = {
   'past.on_scene': 'On scene',
   'past.released': 'Released',
   'past.checked_in': 'Checked in',
+  'past.support_settled': 'Settled a call for support',
   'past.support_requested': 'Support called for',
   'past.clue': 'Clue',
   'past.clue.unseen': 'Not here',

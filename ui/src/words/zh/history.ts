@@ -71,6 +71,7 @@ export const history = {
   'past.on_scene': '到场',
   'past.released': '离开',
   'past.checked_in': '报平安',
+  'past.support_settled': '求援结束',
   'past.support_requested': '请求支援',
   'past.clue': '线索',
   'past.clue.unseen': '这里没有',
