@@ -265,10 +265,9 @@ func (b *Clue) check(p *problems) {
 	p.bad(b.SeenAt.IsZero(), "seen_at is missing")
 	p.year("seen_at", b.SeenAt)
 	p.text("words", b.Words, maxWords)
-	p.bad(!slices.Contains(headings, b.Heading), "heading %.10q is not one of n, ne, e, se, s, sw, w, nw", b.Heading)
+	p.way(b.Travel, b.Heading)
 	p.text("towards", b.Towards, maxLine)
 	p.text("vehicle", b.Vehicle, maxLine)
-	p.bad(b.Travel != "" && b.Travel.usual() == 0, "travel %.20q is not slow_foot, foot, bicycle, e_trike or car", b.Travel)
 	p.bad(!within(b.Searched, 0, maxSearched), "searched %v is not within 0 to %v metres", b.Searched, float64(maxSearched))
 	p.bad(b.Seen && b.Searched > 0, "searched: only for clues with seen false")
 }

@@ -121,7 +121,7 @@ var likeMoves = map[Kind]Kind{
 	KindReopenDeclined: KindReopened,
 	KindSupportSettled: KindSupportRequested,
 	KindPublished:      KindFeedback,
-	KindSectorMarked:   KindAccepted, KindReportedBack: KindAccepted,
+	KindSectorMarked:   KindAccepted, KindReportedBack: KindAccepted, KindStruckOut: KindClue,
 	KindCheckedIn: KindFeedback, KindMediatorAsked: KindFeedback, KindMessaged: KindFeedback,
 }
 
@@ -131,7 +131,7 @@ var usualMoves = map[Kind]Move{
 
 	KindConfirmed: {By: slices.Concat(firstRoles, dispatchRoles)},
 	KindLed:       {By: leadRoles}, KindMeetingSet: {By: leadRoles}, KindSectorsDrawn: {By: leadRoles}, KindAnnounced: {By: leadRoles},
-	KindLastSeen: {By: leadRoles, Own: true},
+	KindLastSeen: {By: leadRoles, Own: true}, KindWayGiven: {By: leadRoles, Own: true},
 }
 
 // moveOf returns the permissions for k.

@@ -34,10 +34,14 @@ const (
 type Chase struct {
 	From        Sighting   // the latest plausible sighting, or the report itself if there is none
 	Travel      Travel     // how the person travels
-	TravelKnown bool       // Travel is from a clue, not from the category's default
+	TravelKnown bool       // Travel was reported, and is not the category's default
 	Speed       float64    // metres a second
 	Sightings   []Sighting // all of them by time, implausible ones included
 	Cleared     []Sighting // areas searched since From without finding the person
+
+	way       *WayGiven // nil: nobody has answered
+	struck    []Hash    // sightings that were mistakes; they are not among Sightings
+	witnessed bool      // the reporter saw the person leave
 }
 
 // Sighting is one clue on the map: seen, or not seen here.
@@ -57,6 +61,8 @@ type Sighting struct {
 	Missed    bool // the report of a person found missing, gone for an unknown time
 }
 
+func (s Sighting) fromReport() bool { return s.Raise || s.Last }
+
 // searches reports whether somebody is looked for in i.
 func (r *Rules) searches(i *Incident) bool { return r.Categories[i.Raised.Category].Chase != "" }
 
@@ -66,12 +72,22 @@ func (r *Rules) ChaseOf(i *Incident) *Chase {
 	if usual == "" || i.Status.Closed() || i.Raised.Place.Point == nil || len(i.Log) == 0 {
 		return nil
 	}
-	c := &Chase{Sightings: r.sightings(i)}
+	c := &Chase{way: r.wayOf(i), struck: r.struckOut(i), witnessed: r.Categories[i.Raised.Category].Witnessed}
+	c.Sightings = slices.DeleteFunc(r.sightings(i), func(m Sighting) bool { return slices.Contains(c.struck, m.Event) })
+	way := cmp.Or(c.way, &WayGiven{})
+	c.Travel, c.TravelKnown = cmp.Or(way.Travel, usual), way.Travel != ""
+	if r.speed(c.Travel) > r.speed(usual) { // never slower: who left on foot may have a vehicle round the corner
+		usual = c.Travel
+	}
 	r.markPlausible(c.Sightings, usual)
-	c.Travel = usual
 	for _, m := range c.Sightings {
 		if !m.Plausible || !m.Seen || m.Missed && c.From.Seen { // a sighting is better than the place where the person was missed
 			continue
+		}
+		if m.fromReport() {
+			m.Heading = way.Heading
+		} else if m.Heading == "" && c.From.ahead(m.At, 0) {
+			m.Heading = c.From.Heading
 		}
 		c.From = m
 		if m.Travel != "" {
@@ -199,7 +215,7 @@ func (r *Rules) speed(t Travel) float64 {
 
 // slack is how much earlier than reported the person may have been there.
 func (s Sighting) slack() time.Duration {
-	if s.Raise || s.Last {
+	if s.fromReport() {
 		return goneBeforeReport
 	}
 	return sightingTimeError
@@ -234,7 +250,7 @@ func (c *Chase) Reaches(p Point, radius float64) time.Time {
 }
 
 // DueChaseWave returns the wave that alerts people before the ring reaches them, if one is due at now, a time on
-// which stations agree. It needs a sighting: the person need not have been where the incident was raised. Without a
+// which stations agree. It needs a sighting, or a witness who saw a vehicle leave (dueWarning). Without a
 // dispatcher it reaches as far as any automatic wave: to the category's second ring, or, if no dispatcher has acted,
 // to the widest ring short of the whole county. A reporter who says "this morning" calls the second ring and no more.
 func (r *Rules) DueChaseWave(i *Incident, now time.Time) (*WaveCalled, bool) {
@@ -243,24 +259,41 @@ func (r *Rules) DueChaseWave(i *Incident, now time.Time) (*WaveCalled, bool) {
 	}
 	last := i.Waves[len(i.Waves)-1]
 	c := r.ChaseOf(i)
-	if c == nil || c.From.Raise || last.Number >= maxWave {
+	if c == nil || last.Number >= maxWave {
 		return nil, false
 	}
-	most := 0.0
-	for k, ring := range r.Categories[i.Raised.Category].Rings {
-		if ring < CountyRing && (k < automaticRings || !i.dispatcherActed() && !c.From.Last) {
-			most = max(most, ring)
+	next := &WaveCalled{Number: last.Number + 1, Wide: last.Wide, Reason: aheadReason}
+	if c.From.fromReport() {
+		if i.withheld() { // further waves would make the alarm public on the reporter's word alone
+			return nil, false
+		}
+		if around, ring, due := r.dueWarning(i, c, now); due {
+			next.Around, next.Ring = around, ring
+			return next, true
 		}
 	}
-	ring := min(c.Radius(now.Add(r.Ahead)), most)
-	if ring < 1 || slices.ContainsFunc(i.Waves, func(w Wave) bool { return i.covers(&w, c.From.At, ring) }) {
+	most := r.widestChaseRing(i, !i.dispatcherActed() && !c.From.Last)
+	if c.From.Raise || i.allCalled(c.From.At, min(c.Radius(now.Add(r.Ahead)), most)) {
 		return nil, false
 	}
 	// Half as far again, so that the next wave is not due at once.
-	at := c.From.At
-	return &WaveCalled{
-		Number: last.Number + 1, Ring: min(c.Radius(now.Add(r.Ahead+r.Ahead/2)), most), Around: &at, Wide: last.Wide, Reason: "ahead of whoever is looked for",
-	}, true
+	next.Around, next.Ring = new(c.From.At), min(c.Radius(now.Add(r.Ahead+r.Ahead/2)), most)
+	return next, true
+}
+
+// widestChaseRing returns the category's widest automatic ring, or the widest of all, short of the whole county. In metres.
+func (r *Rules) widestChaseRing(i *Incident, ofAll bool) (most float64) {
+	for k, ring := range r.Categories[i.Raised.Category].Rings {
+		if ring < CountyRing && (k < automaticRings || ofAll) {
+			most = max(most, ring)
+		}
+	}
+	return most
+}
+
+// allCalled reports whether nobody within so many metres of a place is left to call.
+func (i *Incident) allCalled(at Point, metres float64) bool {
+	return metres < 1 || slices.ContainsFunc(i.Waves, func(w Wave) bool { return i.covers(&w, at, metres) })
 }
 
 // waveCentre returns the centre of a wave's ring.
@@ -302,14 +335,18 @@ func (i *Incident) calledRing() float64 {
 }
 
 // sighted reports whether an accepted clue, or what was said of the last sighting, places the person exactly at a point.
+// A reported direction justifies any point, since the one ahead depends on rules and places that may have changed since.
 func (i *Incident) sighted(at Point) bool {
 	if last, said := i.lastSeen(); said && last.At == at {
 		return true
 	}
 	return i.HasLine(func(l *Line) bool {
+		if way, ok := l.Event.Body.(*WayGiven); ok {
+			return way.Heading != "" && l.Verdict.Accepted()
+		}
 		b, ok := l.Event.Body.(*Clue)
 		return ok && b.Seen && l.Verdict.Accepted() && b.Place.Point != nil && *b.Place.Point == at
-	})
+	}) || slices.ContainsFunc(i.MergedIncidents, func(m *Incident) bool { return m.sighted(at) })
 }
 
 func (p *problems) chase(r *Rules) {
@@ -334,30 +371,20 @@ type Arrival struct {
 	Likely bool // it lies in the direction last reported
 }
 
-// Arrivals returns the spots that the ring reaches between now and now+within, earliest first, and the number of
-// spots already inside.
+// Arrivals returns the spots that the ring reaches between now and now+within, and the number of spots already inside. Those
+// ahead come first, then those to the side, each earliest first. Those behind are left out.
 func (c *Chase) Arrivals(spots []Spot, now time.Time, within time.Duration) (next []Arrival, inside int) {
 	for _, s := range spots {
 		switch when := c.Reaches(s.At, s.Radius); {
 		case !when.After(now):
 			inside++
-		case when.Sub(now) <= within:
-			next = append(next, Arrival{s, when, c.ahead(s.At)})
+		case when.Sub(now) <= within && c.From.offHeading(s.At) <= behindAngle:
+			next = append(next, Arrival{s, when, c.From.ahead(s.At, s.Radius)})
 		}
 	}
-	slices.SortStableFunc(next, func(a, b Arrival) int { return cmp.Or(a.When.Compare(b.When), cmp.Compare(a.Name, b.Name)) })
+	rank := map[bool]int{true: 0, false: 1}
+	slices.SortStableFunc(next, func(a, b Arrival) int {
+		return cmp.Or(rank[a.Likely]-rank[b.Likely], a.When.Compare(b.When), cmp.Compare(a.Name, b.Name))
+	})
 	return next, inside
-}
-
-// sector is the angle to each side of the reported heading that is searched first, in degrees.
-const sector = 45
-
-// ahead reports whether p lies in the direction last reported.
-func (c *Chase) ahead(p Point) bool {
-	k := slices.Index(headings, c.From.Heading)
-	if k <= 0 {
-		return false
-	}
-	off := c.From.At.Bearing(p) - float64(k-1)*45
-	return off >= -sector && off <= sector || off >= 360-sector || off <= sector-360
 }

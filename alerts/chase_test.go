@@ -237,7 +237,7 @@ func TestTheWaveAheadIsDueOnce(t *testing.T) {
 	}
 }
 
-// Spots are listed by the time at which the ring reaches them; those ahead are marked.
+// Spots are listed by the time at which the ring reaches them; those ahead come first, and those behind never.
 func TestNextStationsAreListed(t *testing.T) {
 	s, _ := chased(t)
 	s.clock = s.clock.Add(20 * time.Minute)
@@ -245,9 +245,9 @@ func TestNextStationsAreListed(t *testing.T) {
 	c := s.chase()
 	next, inside := c.Arrivals([]Spot{
 		{Name: "far", At: offFrom(c.From.At, 5000, 90)}, {Name: "school", At: offFrom(c.From.At, 700, 80)},
-		{Name: "mill", At: offFrom(c.From.At, 600, 270)}, {Name: "here", At: c.From.At, Radius: 100},
+		{Name: "mill", At: offFrom(c.From.At, 600, 20)}, {Name: "behind", At: offFrom(c.From.At, 300, 270)}, {Name: "here", At: c.From.At, Radius: 100},
 	}, s.clock, 10*time.Minute)
-	if inside != 1 || len(next) != 2 || next[0].Name != "mill" || next[0].Likely || next[1].Name != "school" || !next[1].Likely {
+	if inside != 1 || len(next) != 2 || next[1].Name != "mill" || next[1].Likely || next[0].Name != "school" || !next[0].Likely {
 		t.Errorf("%d inside, then %+v", inside, next)
 	}
 }

@@ -80,7 +80,7 @@ func responseKind(k Kind) kindRow {
 
 // teamKind is countywide, because those who accept an alarm may be connected to a station of any cell.
 func teamKind(k Kind, body func() incidentBody, is traits) kindRow {
-	is.when, is.countywide, is.calm, is.format = whileAlarmOpen, true, true, FormatTeam
+	is.when, is.countywide, is.calm, is.format = whileAlarmOpen, true, true, max(is.format, FormatTeam)
 	return incidentKind(k, body, is)
 }
 
@@ -145,6 +145,8 @@ var kindTable = []kindRow{
 	teamKind(KindAnnounced, func() incidentBody { return new(Announced) }, traits{}),
 	teamKind(KindReportedBack, func() incidentBody { return new(ReportedBack) }, traits{}),
 	teamKind(KindLastSeen, func() incidentBody { return new(LastSeen) }, traits{informational: true}),
+	teamKind(KindWayGiven, func() incidentBody { return new(WayGiven) }, traits{informational: true, format: FormatRunCard}),
+	teamKind(KindStruckOut, func() incidentBody { return new(StruckOut) }, traits{format: FormatRunCard}),
 
 	incidentKind(KindStreetFound, func() incidentBody { return new(StreetFound) }, traits{maker: onlyStations, informational: true, format: FormatAffairs}),
 	incidentKind(KindMessaged, func() incidentBody { return new(Messaged) }, traits{informational: true, format: FormatAffairs}),

@@ -66,7 +66,7 @@ const (
 
 	KindPublished Kind = "published" // a notice, or the answer to a proposal; published.go
 
-	// Leading an alarm; team_kinds.go, last_seen.go.
+	// Leading an alarm; team_kinds.go, last_seen.go, way.go, struck_out.go.
 	KindLed          Kind = "led"
 	KindMeetingSet   Kind = "meeting_set"
 	KindSectorsDrawn Kind = "sectors_drawn"
@@ -74,6 +74,8 @@ const (
 	KindAnnounced    Kind = "announced"
 	KindReportedBack Kind = "reported_back"
 	KindLastSeen     Kind = "last_seen"
+	KindWayGiven     Kind = "way_given"
+	KindStruckOut    Kind = "struck_out"
 
 	KindCheckedIn Kind = "checked_in" // sets, renews or ends a check-in timer
 

@@ -37,9 +37,12 @@ func (i *Incident) lastSeen() (Sighting, bool) {
 	if b.Place != nil && b.Place.Point != nil {
 		at = *b.Place
 	}
+	if at.Point == nil {
+		return Sighting{}, false
+	}
 	s := Sighting{Event: l.Event.ID, Seen: true, At: *at.Point, Radius: min(at.Radius, maxUncertainty), Time: b.At, Last: true}
-	if s.Time.After(l.At) { // the device's clock is fast
-		s.Time = l.At
+	if reported := i.Log[0].At; s.Time.After(reported) { // "just now", said minutes later
+		s.Time = reported
 	}
 	return s, true
 }
@@ -52,10 +55,10 @@ type ShownLastSeen struct {
 }
 
 func (r *Rules) shownLastSeen(i *Incident) *ShownLastSeen {
-	l := r.standing(i, KindLastSeen)
-	if l == nil {
-		return nil
+	for _, in := range r.withPublicMerged(i) {
+		if s, said := in.lastSeen(); said {
+			return &ShownLastSeen{s.Event, in.latest(KindLastSeen).Event.Body.(*LastSeen).Place, Stamp(s.Time)}
+		}
 	}
-	b := l.Event.Body.(*LastSeen)
-	return &ShownLastSeen{l.Event.ID, b.Place, Stamp(b.At)}
+	return nil
 }

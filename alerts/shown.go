@@ -143,6 +143,8 @@ type ShownMine struct {
 	Photos []Hash `json:"photos,omitempty" doc:"those that the viewer added"`
 	Voices []Hash `json:"voices,omitempty" doc:"voice messages that the viewer added"`
 
+	Sightings []ShownOwnSighting `json:"sightings,omitempty" doc:"the latest that the viewer reported in a search"`
+
 	Called       []EmergencyCalled `json:"called,omitempty" doc:"if the viewer raised it: calls to 110 and other services"`
 	CancelReason string            `json:"cancel_reason,omitempty" doc:"if the viewer asked to cancel it: found, mistake, or words"`
 
@@ -289,6 +291,9 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 	} else if class != classCard {
 		s.Mine, s.Offered = i.mine(who.Person, r.reports(who.Person, i)), r.toldVillage(who, i) && r.offered(i)
 		s.Mine.SayAgain, s.Mine.Closes = r.asksAgain(who.Person, i), r.closesReferral(who.Person, i) && !slices.ContainsFunc(i.Log, refusedOfStation)
+		if s.Chase != nil {
+			s.Mine.Sightings = r.sightingsBy(who.Person, i)
+		}
 		s.Mine.Street = s.Offered && r.inOwnStreet(who, i)
 		if i.callsSupport(who.Roles) {
 			s.Mine.SaidFine = (*Stamp)(i.AllSaidFine())

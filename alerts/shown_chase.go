@@ -12,10 +12,15 @@ type ShownChase struct {
 	Radius      float64     `json:"radius" doc:"metres of the ring at that time; it grows by speed from then on"`
 	Speed       float64     `json:"speed" doc:"metres a second"`
 	Travel      Travel      `json:"travel" enum:"slow_foot,foot,bicycle,e_trike,car"`
-	TravelKnown bool        `json:"told,omitempty" doc:"travel is from a clue, not the category's default"`
+	TravelKnown bool        `json:"told,omitempty" doc:"travel was reported, and is not the category's default"`
 	Heading     string      `json:"heading,omitempty" doc:"where to look first; the ring does not depend on it"`
 	Towards     string      `json:"towards,omitempty"`
 	Sightings   []ShownMark `json:"marks,omitempty"`
+
+	HeadStart int       `json:"head_start,omitempty" doc:"minutes for which the person is assumed to have been under way by at; absent after a sighting"`
+	Witnessed bool      `json:"witnessed,omitempty" doc:"the reporter saw the person leave"`
+	Way       *WayGiven `json:"way,omitempty" doc:"how and where to the person left; absent: nobody has answered"`
+	Struck    []Hash    `json:"struck,omitempty" doc:"sightings that were struck out; they have no marks"`
 }
 
 // ShownMark is a sighting or a searched area.
@@ -35,6 +40,10 @@ func (c *Chase) shown(full bool) *ShownChase {
 	}
 	s := &ShownChase{
 		From: c.From.At, Event: c.From.Event, Raise: c.From.Raise, At: Stamp(c.From.Time), Radius: c.Radius(c.From.Time), Speed: c.Speed, Travel: c.Travel,
+		Witnessed: c.witnessed, Way: c.way, Struck: c.struck,
+	}
+	if c.From.fromReport() {
+		s.Heading, s.HeadStart = c.From.Heading, int(goneBeforeReport.Minutes())
 	}
 	if !full {
 		return s

@@ -6,13 +6,16 @@ import (
 )
 
 // teamKinds are the kinds for which MayInTeam has a say.
-var teamKinds = []Kind{KindLed, KindMeetingSet, KindSectorsDrawn, KindSectorMarked, KindAnnounced, KindReportedBack, KindLastSeen}
+var teamKinds = []Kind{KindLed, KindMeetingSet, KindSectorsDrawn, KindSectorMarked, KindAnnounced, KindReportedBack, KindLastSeen, KindWayGiven, KindStruckOut}
+
+// searchKinds are those of them that need somebody to be looked for.
+var searchKinds = []Kind{KindSectorsDrawn, KindSectorMarked, KindLastSeen, KindWayGiven, KindStruckOut}
 
 func ofTeam(k Kind) bool { return slices.Contains(teamKinds, k) }
 
 // fits reports whether i is an incident for one of teamKinds. Every station of the county is sent them.
 func (r *Rules) fits(k Kind, i *Incident) bool {
-	return len(i.Waves) > 0 && !r.IsTest(i) && (r.searches(i) || k != KindSectorsDrawn && k != KindSectorMarked && k != KindLastSeen)
+	return len(i.Waves) > 0 && !r.IsTest(i) && (r.searches(i) || !slices.Contains(searchKinds, k))
 }
 
 // Directs reports whether who leads an alarm, or dispatches where it is: the desk may do all that the leader may.
@@ -45,7 +48,7 @@ func (r *Rules) MayInTeam(who Subject, b Body, i *Incident) error {
 	if k := b.Kind(); !ofTeam(k) {
 		return nil
 	} else if !r.fits(k, i) {
-		return &Denied{Reason: string(k) + " is for alarms only, and sectors and last_seen for searches"}
+		return &Denied{Reason: string(k) + " is for alarms only, and sectors, last_seen, way_given and struck_out for searches"}
 	}
 	_, answered := i.Answers[who.Person]
 	switch b := b.(type) {
@@ -65,7 +68,9 @@ func (r *Rules) MayInTeam(who Subject, b Body, i *Incident) error {
 		if who.Has(Officer) && (answered || Full(r.ClassOf(who, i))) {
 			return nil
 		}
-	case *LastSeen:
+	case *StruckOut:
+		return r.mayStrike(who, b, i)
+	case *LastSeen, *WayGiven:
 		return nil
 	}
 	if r.Directs(who, i) {
@@ -83,7 +88,9 @@ func (r *Rules) offeredInTeam(who Subject, k Kind, i *Incident) bool {
 	switch {
 	case !ofTeam(k):
 		return true
-	case k == KindLastSeen:
+	case k == KindStruckOut:
+		return r.fits(k, i) && r.offersStrike(who, i)
+	case k == KindLastSeen, k == KindWayGiven:
 		return r.fits(k, i)
 	case k == KindReportedBack && !coming:
 		return false

@@ -110,11 +110,11 @@ func TestALeaderWhoIsOnlyAVolunteerNowLeadsNoMore(t *testing.T) {
 func TestWhoMayDoWhatInATeam(t *testing.T) {
 	s := ledSearch(t)
 	for p, want := range map[PersonID]string{
-		"zhang":    "led meeting_set sectors_drawn sector_marked announced reported_back last_seen",
-		"li":       "led meeting_set sectors_drawn sector_marked announced last_seen",
-		"officer":  "led sector_marked announced reported_back last_seen",
+		"zhang":    "led meeting_set sectors_drawn sector_marked announced reported_back last_seen way_given",
+		"li":       "led meeting_set sectors_drawn sector_marked announced last_seen way_given",
+		"officer":  "led sector_marked announced reported_back last_seen way_given",
 		"vol":      "sector_marked reported_back",
-		"villager": "last_seen",
+		"villager": "last_seen way_given",
 		"grid":     "",
 	} {
 		may := slices.DeleteFunc(s.rules.Next(storySubject(p), s.now()).May, func(k Kind) bool { return !ofTeam(k) })
@@ -295,7 +295,7 @@ func TestALongChannelKeepsItsLatestMessages(t *testing.T) {
 
 func TestTheTeamWaitsForAlarms(t *testing.T) {
 	for _, k := range teamKinds {
-		if !Countywide(k) || PriorityOf(k) == PriorityAlarm || FormatOf(k) != FormatTeam {
+		if !Countywide(k) || PriorityOf(k) == PriorityAlarm || FormatOf(k) < FormatTeam {
 			t.Errorf("%s: countywide %v, priority %d, format %d", k, Countywide(k), PriorityOf(k), FormatOf(k))
 		}
 	}

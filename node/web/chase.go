@@ -12,6 +12,9 @@ import (
 const chaseDoc = "The area that the person searched for may have reached, and the stations and grids that it will reach next. " +
 	"Visible to everybody who may see the incident's `chase`."
 
+// namedAhead limits the places ahead: after an hour, a quarter of the county is.
+const namedAhead = 5
+
 type chaseInput struct {
 	Minimal
 	ID     alerts.IncidentID `path:"id" maxLength:"64"`
@@ -34,7 +37,8 @@ type chaseOutput struct {
 		Ring   float64           `json:"ring" doc:"current radius of the search area in metres, around chase.from"`
 		Chase  alerts.ShownChase `json:"chase"`
 		Inside int               `json:"inside" doc:"number of stations and grids already within the search area"`
-		Next   []ChaseSpot       `json:"next" doc:"ordered by time"`
+		Next   []ChaseSpot       `json:"next" doc:"those in the reported direction first, then those to the side, each by time; none that lie behind"`
+		Ahead  []string          `json:"ahead,omitempty" doc:"names of the nearest places in the reported direction that are within the search area already"`
 	}
 }
 
@@ -58,7 +62,12 @@ func (s *dispatchServer) chase(_ context.Context, c *call, in *chaseInput) (*cha
 		out.Body.Chase.Sightings = nil
 	}
 	full := shown.ShownFull != nil
-	next, inside := chase.Arrivals(s.chaseSpots(), now, time.Duration(in.Within)*time.Minute)
+	spots := s.chaseSpots()
+	ahead := chase.ReachedAhead(spots, now)
+	for _, spot := range ahead[:min(len(ahead), namedAhead)] {
+		out.Body.Ahead = append(out.Body.Ahead, spot.Name)
+	}
+	next, inside := chase.Arrivals(spots, now, time.Duration(in.Within)*time.Minute)
 	out.Body.Inside, out.Body.Next = inside, []ChaseSpot{}
 	for _, a := range next {
 		out.Body.Next = append(out.Body.Next, ChaseSpot{a.Name, a.Kind, a.At, alerts.Stamp(a.When), a.When.Sub(now).Seconds(), a.Likely && full})

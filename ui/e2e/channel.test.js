@@ -208,9 +208,11 @@ test('the desk takes it with a call', { timeout: 300_000 }, async () => {
   await sayWhere(form, '张永村');
   await press(form, '半小时前');
   await form.getByRole('combobox', { name: /^最后在哪里看到/ }).fill('韩村集市');
+  await form.getByLabel('往哪边？').selectOption('sw');
   await shot(li, 'desk-call');
   await form.getByRole('button', { name: '建立事件' }).click();
   await detail(li).getByText(/最后看到 .*韩村集市，按步行算/).waitFor();
+  await detail(li).getByText(/朝西南/).waitFor();
 });
 
 test('a resident says it on her own phone', { timeout: 300_000 }, async () => {
@@ -225,4 +227,35 @@ test('a resident says it on her own phone', { timeout: 300_000 }, async () => {
   await shot(phone, 'resident');
   await press(phone, '说不清');
   await phone.getByText('最后看到 昨天 21:00').waitFor();
+});
+
+test('a witness says the way, and a mistaken sighting is struck out', { timeout: 300_000 }, async () => {
+  for (const i of (await call('disp-li', '/v1/incidents')).incidents) if (i.alarm.open) await call('disp-li', `/v1/incidents/${i.id}/events`, { kind: 'cancelled', reason: 'test' });
+  const kiosk = await at('xinzhuang', '/kiosk', { viewport: { width: 1280, height: 720 } });
+  for (const name of [/人不见了/, /被人带走了/, '确认上报']) await kiosk.getByRole('button', { name }).click();
+  await kiosk.getByText('怎么走的？').waitFor();
+  await shot(kiosk, 'kiosk-way');
+  await press(kiosk, '电动三轮');
+  await press(kiosk, '南');
+  await kiosk.getByText('电动三轮 · 往南').waitFor();
+  id = await until(async () => (await call('disp-li', '/v1/incidents')).incidents.find((i) => i.chase?.way?.heading === 's')?.id);
+  await kiosk.context().close();
+  const { place } = await shown();
+  await until(async () => (await shown()).waves.some((w) => w.around?.lat < place.lat - 0.02));
+  await select(li, /拐/);
+  await detail(li).getByText(/前方可能已到：张永村/).waitFor();
+  await shot(li, 'desk-way');
+
+  await tell('vol-lin', { kind: 'accepted' });
+  await tell('vol-lin', { kind: 'clue', seen: true, place: { lon: 116.51, lat: 39.33 } });
+  const lin = await at('xinzhuang', '/patrol?person=vol-lin', handset);
+  await lin.getByRole('button', { name: /拐.*已接令/ }).click();
+  await lin.getByText('走的时候：电动三轮 · 往南').waitFor();
+  await lin.getByText(/最新看到/).waitFor();
+  await press(lin, '认错了，划掉');
+  await lin.getByText(/最新看到/).waitFor({ state: 'detached' });
+  await channel(li).getByText('已划掉，不算数').waitFor();
+  await shot(lin, 'struck');
+  await press(channel(li), '恢复这条');
+  await lin.getByText(/最新看到/).waitFor();
 });

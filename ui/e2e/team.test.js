@@ -189,6 +189,8 @@ test('one touch divides the ring, and each searcher sees only his own sector', a
   await look(lin, 'searcher');
 });
 
+const hasArrived = async (person) => (await call('disp-li', `/v1/incidents/${incident}`)).timeline.some((l) => l.kind === 'on_scene' && l.by === person);
+
 test('a report can be undone, and a sector given back', async () => {
   const first = await sectorOf('vol-lin');
   await press(lin, '找完了，没有');
@@ -202,6 +204,7 @@ test('a report can be undone, and a sector given back', async () => {
   await zhang.getByText(/2 片在找/).waitFor();
   await press(lin, '我找这一片');
   await sectorOf('vol-lin');
+  assert.equal(await hasArrived('vol-lin'), false, 'the undone report still counts as her arrival');
 });
 
 test('a searcher without a link keeps his sector, reports it, and catches up', async () => {
@@ -263,6 +266,7 @@ test('the leader and the desk redraw the sectors', async () => {
   await press(li, '去掉这片');
   await count(li, drawn + 1);
   await press(xu, '找完了，没有');
+  await until(() => hasArrived('vol-xu'));
   await li.getByText(/找完 1 片/).waitFor();
   await li.getByText('各片情况').click();
   await look(li, 'desk');

@@ -22,6 +22,9 @@ const (
 	firstSides = 2
 	// headingPull makes ground in the reported heading as likely as ground behind at half the distance.
 	headingPull = 1.0 / 3
+	// behindSides puts ground behind the reported heading so many sides of a sector further away: after some two dozen sectors ahead.
+	// It is not left out, since people turn.
+	behindSides = 3
 	// splitCells is the width in cells of a sector that is split, and leastSplit the least width in metres.
 	splitCells, leastSplit = 120, 60
 )
@@ -130,7 +133,7 @@ type ranked struct {
 	unlikely int // the distance of its likeliest cell, less in the heading and more against it
 }
 
-// rank orders pieces by their likeliest cell, so that any number of the first ones covers an oval without gaps.
+// rank orders pieces by their likeliest cell, so that any number of the first ones leaves no gaps. Those behind come late.
 func (g *ground) rank(pieces []*piece, from alerts.Point, heading string) []ranked {
 	var east, south float64
 	if k := slices.Index([]string{"n", "ne", "e", "se", "s", "sw", "w", "nw"}, heading); k >= 0 {
@@ -140,11 +143,19 @@ func (g *ground) rank(pieces []*piece, from alerts.Point, heading string) []rank
 	out := make([]ranked, len(pieces))
 	for k, p := range pieces {
 		nearest, likeliest := math.Inf(1), math.Inf(1)
+		var sumAhead, mostAhead float64
 		for _, cell := range p.cells {
 			c := g.corner(int(cell))
 			x, y := float64(c.x+fine/2-at.x), float64(c.y+fine/2-at.y)
 			far := math.Sqrt(x*x + y*y)
 			nearest, likeliest = min(nearest, far), min(likeliest, far-x*east-y*south)
+			ahead := (x*east + y*south) / headingPull
+			sumAhead, mostAhead = sumAhead+ahead, max(mostAhead, ahead)
+		}
+		crossed := nearest <= fine && mostAhead > fine // the way begins in it
+		behind := sumAhead/float64(len(p.cells)) < -fine && !crossed
+		if behind {
+			likeliest += behindSides * sideCells * fine
 		}
 		out[k] = ranked{p, math.Round(nearest / fine * g.metres), int(math.Round(likeliest))}
 	}

@@ -60,7 +60,7 @@ func TestSectorsFitTogether(t *testing.T) {
 			s := Search{Around: at.point(), Ring: 20_000, Travel: alerts.Travels[r.IntN(len(alerts.Travels))], Heading: []string{"", "n", "sw"}[r.IntN(3)], Count: 8 + r.IntN(57)}
 			side := sideFor(s.Travel)
 			first := Divide(s, m)
-			if len(first.Outlines) != s.Count || first.Radius == 0 {
+			if len(first.Outlines) != s.Count || first.Radius == 0 && s.Heading == "" {
 				t.Fatalf("%d of %d sectors, within %.0f m", len(first.Outlines), s.Count, first.Radius)
 			}
 			checkShapes(t, first, side, 80)
@@ -110,6 +110,11 @@ func TestNoSectorLiesOnBothBanks(t *testing.T) {
 func TestTheLikeliestComeFirst(t *testing.T) {
 	for heading, want := range map[string]float64{"n": 0, "e": 90, "sw": 225} {
 		d := Divide(Search{Around: village, Ring: 5000, Heading: heading, Count: 40}, noMap)
+		for k, o := range d.Outlines[1:16] {
+			if off := math.Abs(math.Remainder(village.Bearing(o.Centre())-want, 360)); off > 95 {
+				t.Errorf("heading %s: sector %d lies behind, %.0f° off", heading, k+2, off)
+			}
+		}
 		var sum spot
 		for _, o := range d.Outlines {
 			sum = spot{sum.x + spotOf(o.Centre()).x/40, sum.y + spotOf(o.Centre()).y/40}

@@ -91,6 +91,19 @@ var newerKeys = []struct {
 	{alerts.FormatNearby, "nearby of a category", "告警时显示哪些消火栓、水塘、除颤仪的设置", (*alerts.Rules).NeedsFormatNearby},
 	{alerts.FormatCheckIn, "checked_in under moves", "定时报平安的权限", (*alerts.Rules).NeedsFormatCheckIn},
 	{alerts.FormatAffairs, "refers and reviewed_by of a category, and the rows about the village's own affairs under moves", "自动转给部门的规则和村里事务的权限", (*alerts.Rules).NeedsFormatAffairs},
+	{alerts.FormatRunCard, "the rows under moves for events of format 15", "新增操作（如填去向、划掉线索）的权限", movesNeed(alerts.FormatRunCard)},
+}
+
+// movesNeed returns a test for rules that have a row for a kind which the format introduced.
+func movesNeed(format uint64) func(*alerts.Rules) bool {
+	return func(r *alerts.Rules) bool {
+		for k := range r.Moves {
+			if alerts.FormatOf(k) == format {
+				return true
+			}
+		}
+		return false
+	}
 }
 
 // nextRules checks new rules and numbers them as the next version. The version they are based on must be the one in

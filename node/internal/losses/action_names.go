@@ -35,6 +35,8 @@ var actionNames = map[alerts.Kind]string{
 	alerts.KindAnnounced:        "向接令的人喊话",
 	alerts.KindReportedBack:     "向带队的人回话",
 	alerts.KindLastSeen:         "填写最后看到的时间地点",
+	alerts.KindWayGiven:         "填写怎么走的、往哪边",
+	alerts.KindStruckOut:        "划掉或恢复线索",
 	alerts.KindCheckedIn:        "定时报平安",
 	alerts.KindMessaged:         "上报人与经办人互相留言",
 	alerts.KindMediatorAsked:    "请调解员",

@@ -9,7 +9,7 @@
   import { fromDatum, toDatum, type Datum } from '../lib/geo/datum';
   import { pointOf } from '../lib/geo/geo';
   import { unmapped } from '../lib/geo/unmapped';
-  import { ringStartWords } from '../words/lastseen';
+  import { ringLabel, ringStartWords } from '../words/lastseen';
   import { distanceWords } from '../words/phrases';
   import { chosen, say } from '../words/words.svelte';
   import type { BasePainter } from './base/painter';
@@ -134,10 +134,11 @@
     people,
     me,
     meWords: say('map.me'),
+    calledWords: (far) => say('map.called', { far: distanceWords(far) }),
     route: Boolean(route),
     line: line ?? [],
     goal,
-    marks: { seen: say('chase.map.seen'), unseen: say('chase.map.unseen'), time: (t) => timeOf(t, clock.now), ring: (far) => say('chase.ring', { far: distanceWords(far) }), start: ringStartWords(focus, county.gridName, clock.now) },
+    marks: { seen: say('chase.map.seen'), unseen: say('chase.map.unseen'), time: (t) => timeOf(t, clock.now), ring: (far, beyond) => ringLabel(focus?.chase, far, beyond), start: ringStartWords(focus, county.gridName, clock.now) },
     now: clock.now,
     datum,
   });

@@ -4,7 +4,7 @@ import { holeOf, radiusOf } from '../lib/incident/chase';
 import type { Datum } from '../lib/geo/datum';
 import { compass } from '../lib/geo/geo';
 import { at, pixels } from './territory';
-import { around, type Labels } from './labels';
+import { around, onCircle, type Spot, type Labels } from './labels';
 import type { Palette } from './palette';
 
 /** Labels of the ring and its marks. */
@@ -12,7 +12,7 @@ export interface MarkWords {
   seen: string;
   unseen: string;
   time: (at: string) => string;
-  ring: (metres: number) => string;
+  ring: (metres: number, beyond: boolean) => string[];
   /** The label of the ring's centre, if no clue's mark stands there. */
   start?: string;
 }
@@ -69,7 +69,8 @@ export function drawChase(c: CanvasRenderingContext2D, map: L.Map, chase: Chase,
     labels.add(words.start, [...around(p, 12, 13), ...around(p, 30, 13)], 13, true);
   }
   // Where the ring's edge is out of view, its size stands near its centre.
-  labels.add(words.ring(metres), [...around(p, r + 2, 13).slice(0, 2).reverse(), ...around(p, 30, 13), ...around(p, 48, 13)], 13, true);
+  const spots = [...onCircle(p, r, size), ...around(p, 30, 13), ...around(p, 66, 13)];
+  words.ring(metres, beyond).forEach((line, k) => labels.add(line, spots.map(([x, y, align]): Spot => [x, y + 24 * k, align]), 13, k === 0));
   for (const m of chase.marks ?? []) mark(c, map, m, datum, palette, words, labels);
 }
 

@@ -15,6 +15,12 @@ export const around = (p: L.Point, r: number, size: number): Spot[] => [
   [p.x - r - 4, p.y + size / 3, 'right'],
 ];
 
+/** Positions on the edge of a circle of radius r that are well within a view, clockwise from the top. */
+export function onCircle(p: L.Point, r: number, view: L.Point): Spot[] {
+  const all = Array.from({ length: 36 }, (_, k): Spot => [p.x + r * Math.sin((k * Math.PI) / 18), p.y - r * Math.cos((k * Math.PI) / 18) - 5, 'center']);
+  return all.filter(([x, y]) => x > 70 && x < view.x - 70 && y > 20 && y < view.y - 30);
+}
+
 interface Words {
   words: string;
   spots: Spot[];

@@ -5,7 +5,7 @@ import type { Datum } from '../lib/geo/datum';
 import { pointOf } from '../lib/geo/geo';
 import { at, pixels } from './territory';
 import { drawChase, type MarkWords } from './chase';
-import { around, type Labels } from './labels';
+import { around, onCircle, type Labels } from './labels';
 import type { Palette } from './palette';
 import { drawPeople } from './people';
 
@@ -16,6 +16,8 @@ export interface Live {
   people: Colleague[];
   me?: Point | undefined;
   meWords: string;
+  /** The label of an alarm's ring. */
+  calledWords: (metres: number) => string;
   /** Draw the route from this person to the selected incident. */
   route: boolean;
   /** The route's roads; empty for a straight line. */
@@ -35,28 +37,28 @@ export function drawLive(c: CanvasRenderingContext2D, map: L.Map, l: Live, palet
   for (const i of l.incidents) {
     if (i.id !== l.selected) continue;
     if (i.chase) drawChase(c, map, i.chase, l.now, l.datum, palette, l.marks, labels);
-    rings(c, map, i, l.datum, palette);
+    else called(c, map, i, l, palette, labels);
   }
   if (l.route) route(c, map, l, palette);
   drawPeople(c, map, l.people, l.now, l.datum, palette, labels);
   if (l.me) me(c, map, l.me, l, palette, labels);
 }
 
-function rings(c: CanvasRenderingContext2D, map: L.Map, i: Shown, datum: Datum, palette: Palette): void {
-  const place = pointOf(i.place);
-  if (!place) return;
+/** Draws the latest ring in which everybody was called. Beside a search's ring it would be taken for that. */
+function called(c: CanvasRenderingContext2D, map: L.Map, i: Shown, l: Live, palette: Palette, labels: Labels): void {
+  const wave = i.waves?.filter((w) => !w.named && !w.skills?.length).pop();
+  const middle = wave?.around ?? pointOf(i.place);
+  if (!wave || !middle || wave.ring >= widestRing) return;
+  const p = at(map, middle, l.datum);
+  const r = pixels(map, middle, wave.ring + (wave.around ? 0 : (i.place.radius ?? 0)));
   c.strokeStyle = palette.grades[i.grade];
   c.lineWidth = 1.5;
-  for (const wave of i.waves ?? []) {
-    if (wave.ring >= widestRing) continue;
-    const middle = wave.around ?? place;
-    const p = at(map, middle, datum);
-    c.setLineDash(wave.provisional ? [2, 5] : [9, 5]);
-    c.beginPath();
-    c.arc(p.x, p.y, pixels(map, middle, wave.ring + (wave.around ? 0 : (i.place.radius ?? 0))), 0, 2 * Math.PI);
-    c.stroke();
-  }
+  c.setLineDash(wave.provisional ? [2, 5] : [9, 5]);
+  c.beginPath();
+  c.arc(p.x, p.y, r, 0, 2 * Math.PI);
+  c.stroke();
   c.setLineDash([]);
+  labels.add(l.calledWords(wave.ring), onCircle(p, r, map.getSize()), 12);
 }
 
 function route(c: CanvasRenderingContext2D, map: L.Map, l: Live, palette: Palette): void {

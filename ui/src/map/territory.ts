@@ -158,17 +158,11 @@ function gridCircle(c: CanvasRenderingContext2D, map: L.Map, place: Point, radiu
   const r = Math.max(4, pixels(map, place, radius));
   c.beginPath();
   c.arc(p.x, p.y, r, 0, 2 * Math.PI);
-  if (filled) {
-    c.globalAlpha = 0.55;
-    c.fillStyle = palette.line;
-    c.fill();
-    c.globalAlpha = 1;
-  }
-  c.setLineDash([5, 4]);
-  c.strokeStyle = palette.ink;
-  c.lineWidth = 1;
-  c.stroke();
-  c.setLineDash([]);
+  // With an outline it would look like an alarm's ring.
+  c.globalAlpha = filled ? 0.18 : 0.1;
+  c.fillStyle = palette.ink;
+  c.fill();
+  c.globalAlpha = 1;
 }
 
 export function dot(c: CanvasRenderingContext2D, p: L.Point, radius: number, colour: string): void {

@@ -105,13 +105,13 @@
       <div class="messages" bind:this={messages}>
         {#if seen.length}
           <ul aria-label={say('channel.sightings')}>
-            {#each seen as m (m.event)}<li class="seen"><ChannelMessage {desk} message={m} {card} onCard={i.card?.photo} /></li>{/each}
+            {#each seen as m (m.event)}<li class="seen"><ChannelMessage {desk} incident={i} message={m} {card} onCard={i.card?.photo} /></li>{/each}
           </ul>
         {/if}
-        {#if latest}{#key latest.event}<div class="latest"><ChannelMessage {desk} message={latest} /></div>{/key}{/if}
+        {#if latest}{#key latest.event}<div class="latest"><ChannelMessage {desk} incident={i} message={latest} /></div>{/key}{/if}
         {#if newest.length}
           <ul aria-label={say('channel.answers')}>
-            {#each newest as m (m.event)}<li><ChannelMessage {desk} message={m} /></li>{/each}
+            {#each newest as m (m.event)}<li><ChannelMessage {desk} incident={i} message={m} /></li>{/each}
           </ul>
         {/if}
       </div>
@@ -138,7 +138,7 @@
         <!-- Recordings are downloaded when they are shown. -->
         {#if unfolded}
           <ul>
-            {#each earlier as m (m.event)}<li><ChannelMessage {desk} message={m} /></li>{/each}
+            {#each earlier as m (m.event)}<li><ChannelMessage {desk} incident={i} message={m} /></li>{/each}
           </ul>
         {/if}
       </details>

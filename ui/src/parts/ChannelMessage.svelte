@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Message } from '../lib/api/api';
+  import type { Message, Shown } from '../lib/api/api';
   import { clock } from '../lib/time/clock.svelte';
   import type { Desk } from '../lib/desk/desk.svelte';
   import { timeOf } from '../lib/time/times';
@@ -9,9 +9,10 @@
   import Photo from './Photo.svelte';
   import Voice from './Voice.svelte';
   import Written from './Written.svelte';
+  import StrikeOut from './StrikeOut.svelte';
 
   // One message of an alarm's channel: who said it to whom and when, its words, and its recording. A sighting has a place, and may have a photo.
-  const { desk, message: m, card, onCard }: { desk: Desk; message: Message; /** as for Photo */ card?: ((hash: string) => void) | undefined; onCard?: string | undefined } = $props();
+  const { desk, incident, message: m, card, onCard }: { desk: Desk; incident: Shown; message: Message; /** as for Photo */ card?: ((hash: string) => void) | undefined; onCard?: string | undefined } = $props();
 </script>
 
 <p class="who quiet">
@@ -22,6 +23,7 @@
 {#if m.place}<p>{exactWords(m.place, desk.county)}</p>{/if}
 {#if m.photo}<Photo photos={desk.photos} hash={m.photo} {card} onCard={m.photo === onCard} />{/if}
 {#if m.voice}<Voice photos={desk.photos} hash={m.voice} />{/if}
+{#if m.kind === 'clue'}<StrikeOut {desk} {incident} clue={m.event} own={m.by === desk.session.person?.id} />{/if}
 
 <style>
   .who {

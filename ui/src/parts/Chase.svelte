@@ -10,6 +10,7 @@
   import { say } from '../words/words.svelte';
   import Dialog from './Dialog.svelte';
   import LastSeenForm from './LastSeenForm.svelte';
+  import WayRow from './WayRow.svelte';
 
   // Where the missing person may be by now, and which places the ring reaches next.
   const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
@@ -35,7 +36,7 @@
 
   // Requested again when the ring has changed. An effect that read the incident itself would run for each of its events.
   const path = $derived(`/v1/incidents/${i.id}/chase?within=${ahead}`);
-  const ring = $derived(`${chase?.event} ${chase?.at} ${chase?.speed} ${chase?.from.lon} ${chase?.from.lat}`);
+  const ring = $derived(`${chase?.event} ${chase?.at} ${chase?.speed} ${chase?.heading} ${chase?.from.lon} ${chase?.from.lat}`);
   $effect(() => {
     void [desk, path, ring];
     return poll(async () => (asked = await desk.client.get<ChaseForecast>(path)), every);
@@ -49,11 +50,13 @@
       {say(last ? 'lastseen.from' : chase.raise ? 'chase.from.raise' : 'chase.from', {
         seen: lastSeenWords(i, desk.county.gridName, clock.now), time: timeOf(chase.at, clock.now), travel: travelWords(chase.travel),
       })}
+      {#if chase.head_start}· {say('chase.head_start', { n: chase.head_start })}{/if}
       {#if chase.heading}· {say('chase.heading', { heading: headingWords(chase.heading) })}{/if}
       {#if chase.towards}· {chase.towards}{/if}
     </p>
     {#if last && last.place?.lon === undefined}<p class="quiet">{say('lastseen.unplaced')}</p>{/if}
     {#if inside && atDesk}<p class="quiet">{say('chase.inside', { n: inside })}</p>{/if}
+    {#if asked?.ahead?.length}<p class="next">{say('chase.ahead', { names: asked.ahead.join(' · ') })}</p>{/if}
     {#if next[0]}
       <p class="next">
         {minutes(next[0].at) < 1
@@ -63,12 +66,13 @@
       {#if next.length > 1}
         <p>{say('chase.then')}: {next.slice(1, named).map((s) => say('chase.then.one', { name: s.name, n: minutes(s.at) })).join(' · ')}</p>
       {/if}
-    {:else if asked && atDesk}
+    {:else if asked && atDesk && !chase.heading}
       <p>{say('chase.none', { n: ahead })}</p>
     {/if}
     {#if !atDesk && asksLastSeen(i)}
       <button type="button" class="plain" onclick={() => (changing = true)}>{say(i.last_seen ? 'lastseen.change' : 'lastseen.add')}</button>
     {/if}
+    {#if !atDesk}{#key i.id}<WayRow {desk} incident={i} />{/key}{/if}
   </section>
   {#if changing}<Dialog title={say('kind.last_seen')} close={() => (changing = false)}><LastSeenForm {desk} incident={i} close={() => (changing = false)} /></Dialog>{/if}
 {/if}

@@ -4,7 +4,7 @@
   import { clock } from '../lib/time/clock.svelte';
   import type { Desk } from '../lib/desk/desk.svelte';
   import { Draft } from '../lib/outbox/draft.svelte';
-  import { hoursOf, inputAt, periodsAt, timeLimits, whiles, type Period } from '../lib/county/lastseen';
+  import { hoursOf, inputAt, periodsAt, seenUntil, timeLimits, whiles, type Period } from '../lib/county/lastseen';
   import { fromInput, hourOf } from '../lib/time/times';
   import { sinceWords } from '../words/lastseen';
   import { say } from '../words/words.svelte';
@@ -26,7 +26,7 @@
 
   /** The pressed button disappears with its step. */
   function go(at: number, next?: typeof within): void {
-    [v.at, within] = [at, next];
+    [v.at, within] = [Math.min(at, seenUntil(i, clock.now)), next];
     void tick().then(() => heading.focus({ preventScroll: true }));
   }
 

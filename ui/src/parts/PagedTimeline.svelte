@@ -32,5 +32,5 @@
   });
 </script>
 
-<Timeline county={desk.county} {lines} {before} {turns} responders={i.responders} sectors={i.team?.sectors} category={desk.county.category(i.category)} photos={desk.photos} doubtful={doubtfulOf(i.chase)} {card} {onCard} />
+<Timeline county={desk.county} {lines} {before} {turns} responders={i.responders} sectors={i.team?.sectors} category={desk.county.category(i.category)} photos={desk.photos} doubtful={doubtfulOf(i.chase)} struck={i.chase?.struck} {card} {onCard} />
 {#if reader.hasMore}<EarlierButton {reader} label={say('earlier.timeline', { n: reader.shown.lacks.timeline * pageLines })} />{/if}

@@ -15,6 +15,7 @@
   import Photo from './Photo.svelte';
   import Voice from './Voice.svelte';
   import Written from './Written.svelte';
+  import { isStruck } from '../lib/incident/chase';
 
   // The conversation of those who work on an incident; one's own words stand on the other side. The newest is in sight.
   const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
@@ -85,6 +86,7 @@
             </p>
             <div class="said">
               {#if w.kind === 'clue'}<strong>{say(w.body?.['seen'] ? 'kind.clue.seen' : 'kind.clue.unseen')}</strong>{/if}
+              {#if isStruck(i, w.event)}<strong>{say('struck.done')}</strong>{/if}
               {#if text}<p><Written {text} /></p>{/if}
               {#each photosOf(w) as h (h)}<Photo photos={desk.photos} hash={h} />{/each}
               {#each voicesOf(w) as h (h)}<Voice photos={desk.photos} hash={h} />{/each}

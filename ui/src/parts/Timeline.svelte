@@ -18,7 +18,7 @@
   import Written from './Written.svelte';
 
   // The incident's events, the newest first, each marked if it is not on the record.
-  const { county, lines, before = [], turns = [], responders = [], sectors = [], category, photos, doubtful = [], card, onCard }: {
+  const { county, lines, before = [], turns = [], responders = [], sectors = [], category, photos, doubtful = [], struck = [], card, onCard }: {
     county: County;
     lines: Line[];
     /** Earlier lines that are not shown, but say which category the incident had. */
@@ -33,6 +33,8 @@
     photos: Photos;
     /** Clues that are too far away for their time. */
     doubtful?: string[];
+    /** Sightings that were mistakes. */
+    struck?: string[] | undefined;
     /** Puts a photo on the clue card. */
     card?: ((hash: string) => void) | undefined;
     onCard?: string | undefined;
@@ -73,6 +75,7 @@
         <p><strong>{lineWords(l, personName, (id) => cellName(county.cells, id), county?.skills)}</strong> <span class="quiet">{l.by ? personName(l.by) : say('name.automatic')}</span></p>
         {#if detail}<p><Written text={detail} /></p>{/if}
         {#if sector}<p>{say('kind.sector', { name: sector.name })}</p>{/if}
+        {#if struck.includes(l.event)}<p class="quiet">{say('struck.done')}</p>{/if}
         {#if doubtful.includes(l.event)}<p class="quiet">{say('chase.doubtful')}</p>{/if}
         {#if photosOf(l).length}
           <p class="photos">{#each photosOf(l) as h (h)}<Photo {photos} hash={h} {card} onCard={h === onCard} />{/each}</p>

@@ -28,6 +28,8 @@ export class Searcher {
   /** undefined: the station has not answered since the last step. */
   #offer = $state.raw<SectorOffer>();
   #givenBack: string[] = [];
+  /** Sends the response that the last step implies. It waits while that can be undone: the record never forgets an arrival. */
+  #implied: (() => void) | undefined;
   #timers: ReturnType<typeof setTimeout>[] = [];
 
   readonly #i = $derived.by(() => this.desk().county.incidents.get(this.id()));
@@ -61,6 +63,14 @@ export class Searcher {
     const asks = $derived(this.#wants && !this.unsent && desk().feed.state === 'up');
     const changes = $derived(`${this.#i?.team?.free} ${this.#i?.team?.drawn} ${this.#i?.team?.searched} ${Boolean(desk().own.at)}`);
     $effect(() => {
+      const settle = (): void => this.#settle();
+      document.addEventListener('visibilitychange', settle); // timers stop in a pocket
+      return () => {
+        document.removeEventListener('visibilitychange', settle);
+        settle();
+      };
+    });
+    $effect(() => {
       if (!asks) return;
       let stopped = false;
       const ask = paced(async () => {
@@ -83,14 +93,14 @@ export class Searcher {
 
   /** Taking a sector is setting off. */
   take(sector: Sector): void {
-    if (this.#step() === 'accepted') void this.desk().respond(this.id(), 'en_route');
     this.#undoably(sector, 'taken');
+    this.#imply('en_route', ['accepted']);
   }
 
   /** Who has searched a sector has arrived. */
   searched(sector: Sector): void {
-    if (this.#i && this.#step() !== 'on_scene') void this.desk().respond(this.id(), 'on_scene');
     this.#undoably(sector, 'searched');
+    this.#imply('on_scene', ['accepted', 'en_route']);
   }
 
   giveBack(sector: Sector): void {
@@ -101,10 +111,11 @@ export class Searcher {
   /** He leaves the search. Without the mark his sector would be his again if he came back, whoever had it by then. */
   stop(): void {
     if (this.held) this.#mark(this.held, 'left');
-    this.undoable = undefined;
+    this.#settle();
   }
 
   undo(): void {
+    this.#implied = undefined;
     if (this.undoable) this.#mark(this.undoable.sector, this.undoable.step === 'taken' ? 'left' : 'taken');
     this.undoable = undefined;
   }
@@ -114,16 +125,28 @@ export class Searcher {
     return [storedSector(this.desk())?.sector].find((s) => s?.id === sector)?.name ?? '';
   }
 
-  #step(): ReturnType<typeof ownStep> {
-    return this.#i && ownStep(this.desk(), this.#i);
+  #imply(response: 'en_route' | 'on_scene', after: ReturnType<typeof ownStep>[]): void {
+    const [desk, id] = [this.desk(), this.id()];
+    this.#implied = () => {
+      const i = desk.county.incidents.get(id);
+      if (i?.alarm.open && after.includes(ownStep(desk, i))) void desk.respond(id, response);
+    };
+  }
+
+  /** The last step can no longer be undone. */
+  #settle(): void {
+    this.#implied?.();
+    this.#implied = undefined;
+    this.undoable = undefined;
   }
 
   #undoably(sector: Sector, step: Step): void {
+    this.#settle();
     this.#mark(sector, step);
     this.undoable = { sector, step, until: Date.now() + undoFor };
     this.settling = true;
     this.#timers.forEach(clearTimeout);
-    this.#timers = [setTimeout(() => (this.settling = false), settlesIn), setTimeout(() => (this.undoable = undefined), undoFor)];
+    this.#timers = [setTimeout(() => (this.settling = false), settlesIn), setTimeout(() => this.#settle(), undoFor)];
   }
 
   #mark(sector: Sector, step: Step): void {

@@ -1,6 +1,6 @@
 import type { Place, Shown } from '../lib/api/api';
 import { dayOf, daysBetween, hourOf } from '../lib/time/times';
-import { gridWords, placeWords } from './phrases';
+import { distanceWords, gridWords, placeWords } from './phrases';
 import { exactWords, type Gazetteer } from './spot';
 import { isMissing } from './texts';
 import { say } from './words.svelte';
@@ -35,6 +35,12 @@ export function newestWords(i: Pick<Shown, 'last_seen' | 'chase'> | undefined, c
   const chase = i?.chase;
   if (!chase || chase.raise || chase.event === i.last_seen?.event) return '';
   return say('lastseen.newest', { time: sinceWords(chase.at, now), place: exactWords(chase.from, county) });
+}
+
+/** The lines of the ring's label on a map. beyond: its edge is out of view. */
+export function ringLabel(chase: Shown['chase'], metres: number, beyond: boolean): string[] {
+  const size = [say('chase.ring', { far: distanceWords(metres) }), ...(beyond ? [say('chase.map.beyond')] : [])].join(' · ');
+  return chase?.head_start ? [size, say('chase.head_start', { n: chase.head_start })] : [size];
 }
 
 /** The label of the ring's centre on a map; empty unless the ring starts where the person was last seen. */

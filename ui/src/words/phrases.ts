@@ -9,6 +9,7 @@ import { roleName, roleWords } from './roles.svelte';
 import { isMissing } from './texts';
 import { levelReason } from './village';
 import { chosen, isKey, say, sayName, unnamed } from './words.svelte';
+import type { Way } from '../lib/incident/way';
 
 /** A ring of at least this radius means everybody (alerts.CountyRing), in metres. */
 const countyRing = 1e6;
@@ -155,8 +156,11 @@ function teamWords({ kind, body = {} }: Line, personName: (id: string) => string
       const key = `kind.sector_marked.${text(body['step'])}`;
       return say(isKey(key) ? key : 'kind.sector_marked');
     }
+    case 'struck_out':
+      return say(body['undo'] ? 'kind.struck_out.undo' : 'kind.struck_out');
     case 'announced':
     case 'reported_back':
+    case 'way_given':
     case 'last_seen':
       return say(`kind.${kind}`);
   }
@@ -367,6 +371,7 @@ export function lineDetail(line: Line, gridName: (id: string) => string, c?: Cat
     parts.push(text(body['towards']), travelWords(text(body['travel'])), text(body['vehicle']));
     parts.push(where(body['place'] ?? {}));
   }
+  if (line.kind === 'way_given') parts.push(wayWords({ travel: text(body['travel']), heading: text(body['heading']) }) || say('way.unknown'));
   if (line.kind === 'last_seen') parts.push(`${dayOf(text(body['at'])).slice(5)} ${hourOf(text(body['at']))}`);
   if ((line.kind === 'last_seen' || line.kind === 'meeting_set') && body['place']) parts.push(where(body['place']));
   if (line.kind === 'corrected') parts.unshift(body['category'] ? categoryWords(c, text(body['category'])) : '', body['place'] ? placeWords(body['place'], gridName) : '');
@@ -381,6 +386,11 @@ export const travels = ['slow_foot', 'foot', 'bicycle', 'e_trike', 'car'] as con
 export function travelWords(travel: string): string {
   const known = travels.find((t) => t === travel);
   return known ? say(`travel.${known}`) : travel;
+}
+
+/** "电动三轮 · 往南"; empty if neither is known. */
+export function wayWords({ travel = '', heading = '' }: Way = {}): string {
+  return [travelWords(travel), heading && say('way.heading', { heading: headingWords(heading) })].filter(Boolean).join(' · ');
 }
 
 export function headingWords(heading: string): string {

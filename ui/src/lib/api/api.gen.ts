@@ -723,6 +723,44 @@ export type Action =
     }
   | {
       /**
+       * n, ne, e, se, s, sw, w or nw; absent: not known
+       */
+      heading?: string;
+      /**
+       * client-generated id; a retry with the same id adds no second event
+       */
+      id?: string;
+      kind: 'way_given';
+      /**
+       * the latest decision on the same field that the client has seen
+       */
+      saw?: string;
+      /**
+       * slow_foot, foot, bicycle, e_trike or car; absent: not known
+       */
+      travel?: string;
+    }
+  | {
+      /**
+       * the event of the sighting
+       */
+      clue: string;
+      /**
+       * client-generated id; a retry with the same id adds no second event
+       */
+      id?: string;
+      kind: 'struck_out';
+      /**
+       * the latest decision on the same field that the client has seen
+       */
+      saw?: string;
+      /**
+       * the sighting counts again
+       */
+      undo?: boolean;
+    }
+  | {
+      /**
        * from the reporter: where to visit him
        */
       address?: string;
@@ -1261,6 +1299,8 @@ export interface Shown {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'way_given'
+    | 'struck_out'
     | 'messaged'
     | 'mediator_asked'
     | 'published'
@@ -1465,6 +1505,8 @@ export interface ShownRef {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'way_given'
+    | 'struck_out'
     | 'messaged'
     | 'mediator_asked'
     | 'published'
@@ -1535,6 +1577,8 @@ export interface ShownAlarm {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'way_given'
+    | 'struck_out'
     | 'messaged'
     | 'mediator_asked'
     | 'published'
@@ -1600,6 +1644,10 @@ export interface ShownChase {
   event: string;
   from: Point;
   /**
+   * minutes for which the person is assumed to have been under way by at; absent after a sighting
+   */
+  head_start?: number;
+  /**
    * where to look first; the ring does not depend on it
    */
   heading?: string;
@@ -1617,11 +1665,20 @@ export interface ShownChase {
    */
   speed: number;
   /**
-   * travel is from a clue, not the category's default
+   * sightings that were struck out; they have no marks
+   */
+  struck?: string[];
+  /**
+   * travel was reported, and is not the category's default
    */
   told?: boolean;
   towards?: string;
   travel: 'slow_foot' | 'foot' | 'bicycle' | 'e_trike' | 'car';
+  way?: WayGiven;
+  /**
+   * the reporter saw the person leave
+   */
+  witnessed?: boolean;
 }
 export interface ShownMark {
   at: string;
@@ -1640,6 +1697,16 @@ export interface ShownMark {
    * searched since the last sighting: excluded from the ring, shrinking at speed
    */
   since?: boolean;
+}
+export interface WayGiven {
+  /**
+   * n, ne, e, se, s, sw, w or nw; absent: not known
+   */
+  heading?: string;
+  /**
+   * slow_foot, foot, bicycle, e_trike or car; absent: not known
+   */
+  travel?: string;
 }
 export interface ShownCheckIn {
   /**
@@ -1895,6 +1962,8 @@ export interface ShownLine {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'way_given'
+    | 'struck_out'
     | 'messaged'
     | 'mediator_asked'
     | 'published'
@@ -2026,6 +2095,10 @@ export interface ShownMine {
    * something that the viewer said as its reporter is lost
    */
   say_again?: boolean;
+  /**
+   * the latest that the viewer reported in a search
+   */
+  sightings?: ShownOwnSighting[];
   step?: 'accepted' | 'declined' | 'en_route' | 'on_scene' | 'released';
   /**
    * the viewer is an informant of the street that turns name
@@ -2040,6 +2113,10 @@ export interface ShownMine {
    */
   voices?: string[];
   wish?: ShownAppointment;
+}
+export interface ShownOwnSighting {
+  at: string;
+  event: string;
 }
 export interface ShownSupport {
   at: string;
@@ -3006,13 +3083,17 @@ export interface ListedStation {
   township?: string;
 }
 export interface ChaseResponse {
+  /**
+   * names of the nearest places in the reported direction that are within the search area already
+   */
+  ahead?: string[];
   chase: ShownChase;
   /**
    * number of stations and grids already within the search area
    */
   inside: number;
   /**
-   * ordered by time
+   * those in the reported direction first, then those to the side, each by time; none that lie behind
    */
   next: ChaseSpot[];
   /**
@@ -4121,6 +4202,8 @@ export interface HeldText {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'way_given'
+    | 'struck_out'
     | 'messaged'
     | 'mediator_asked'
     | 'published'
@@ -4390,6 +4473,8 @@ export interface HistoryStep {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'way_given'
+    | 'struck_out'
     | 'messaged'
     | 'mediator_asked'
     | 'published'
@@ -4620,6 +4705,8 @@ export interface IncidentDetail {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'way_given'
+    | 'struck_out'
     | 'messaged'
     | 'mediator_asked'
     | 'published'
@@ -5334,6 +5421,8 @@ export interface Lost {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'way_given'
+    | 'struck_out'
     | 'messaged'
     | 'mediator_asked'
     | 'published'
@@ -5659,6 +5748,8 @@ export interface MoveView {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'way_given'
+    | 'struck_out'
     | 'messaged'
     | 'mediator_asked'
     | 'published'
@@ -5901,6 +5992,8 @@ export interface PatchedIncident {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'way_given'
+    | 'struck_out'
     | 'messaged'
     | 'mediator_asked'
     | 'published'
@@ -6687,6 +6780,8 @@ export interface StoodDownFrame {
     | 'announced'
     | 'reported_back'
     | 'last_seen'
+    | 'way_given'
+    | 'struck_out'
     | 'messaged'
     | 'mediator_asked'
     | 'published'

@@ -24,6 +24,12 @@ export function withoutLastSeen(c: Category | undefined, asked: boolean, answers
 /** Choices of a short while ago, in minutes. A vague one takes its earlier end, so that the ring is never too small. */
 export const whiles = { now: 0, half: 30, hours: 120 } as const;
 
+/** The latest time at which the person was seen before a report, in ms. A report that seems days old may be from a box with a wrong clock. */
+export function seenUntil(i: Pick<Shown, 'raised_at'> | undefined, now: number): number {
+  const reported = i ? Date.parse(i.raised_at) : now;
+  return reported < now && now - reported < 86_400_000 ? reported : now;
+}
+
 const offeredHours = { morning: [5, 6, 7, 8, 9, 10], noon: [11, 12, 13], afternoon: [14, 15, 16, 17], evening: [18, 19, 20, 21], yesterday: [6, 9, 12, 15, 18, 21] };
 export type Period = keyof typeof offeredHours;
 

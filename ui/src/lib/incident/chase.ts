@@ -1,4 +1,4 @@
-import type { Chase } from '../api/api';
+import type { Chase, Shown } from '../api/api';
 
 type Mark = NonNullable<Chase['marks']>[number];
 
@@ -12,6 +12,9 @@ export function holeOf(c: Chase, m: Mark, now: number): number {
   if (m.seen || !m.since) return 0;
   return Math.max(0, (m.radius ?? 0) - (c.speed * Math.max(0, now - Date.parse(m.at))) / 1000);
 }
+
+/** Whether a sighting was struck out as a mistake. */
+export const isStruck = (i: Pick<Shown, 'chase'>, clue: string): boolean => i.chase?.struck?.includes(clue) ?? false;
 
 /** Clues that are too far away for their time. */
 export function doubtfulOf(c: Chase | undefined): string[] {

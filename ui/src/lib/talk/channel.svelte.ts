@@ -5,6 +5,7 @@ import type { Desk } from '../desk/desk.svelte';
 import { isCommitted, participationOf } from '../incident/participation';
 import type { Tone } from '../sound/sound.svelte';
 import { device, readJSON, writeJSON } from '../browser/storage';
+import { isStruck } from '../incident/chase';
 
 // The channel of an alarm: announcements to everybody who accepted, their answers, and sightings.
 
@@ -52,7 +53,7 @@ export function meantFor(i: Shown, me: string | undefined, atDesk: boolean): Mes
   const { announced, answers, sightings } = sorted(i.team.channel);
   const leads = i.team.leader ? i.team.leader.person === me : atDesk || announced.some((m) => m.by === me);
   const all = leads ? [...answers, ...announced, ...sightings] : isCommitted(participationOf(i, me)) ? [...announced, ...sightings] : [];
-  return all.filter((m) => m.by !== me);
+  return all.filter((m) => m.by !== me && !isStruck(i, m.event));
 }
 
 /** How many messages a device remembers for one person: several alarms with all that a station shows of each. */

@@ -17,6 +17,7 @@
   import { say } from '../../words/words.svelte';
   import { may, type IncidentDialog } from './buttons';
   import { descriptionOf, forPostOf, publicAsks } from './facts';
+  import WayRow from '../../parts/WayRow.svelte';
 
   // What happened, where, and who can be called back.
   const { desk, incident: i, open }: { desk: Desk; incident: Shown; open: (w: IncidentDialog) => void } = $props();
@@ -60,6 +61,7 @@
         {#if asksLastSeen(i)}<button type="button" class="plain edit" onclick={() => open('last_seen')}>{say(seen ? 'lastseen.change' : 'lastseen.add')}</button>{/if}
       </p>
     {/if}
+    {#key i.id}<WayRow {desk} incident={i} />{/key}
     <div class="where">
       <AlarmPlace {desk} place={i.place} />
       {#if i.may?.includes('corrected')}<button type="button" class="plain edit" onclick={() => open('correct')}>{say('correct.button')}</button>{/if}

@@ -24,7 +24,7 @@
 
 <Dialog title={say('kind.last_seen')} {close}>
   <form onsubmit={submit}>
-    <LastSeenFields county={desk.county} bind:at={draft.value.at} bind:place={draft.value.place} required />
+    <LastSeenFields county={desk.county} incident={i} bind:at={draft.value.at} bind:place={draft.value.place} required />
     <button type="submit" class="act">{say('lastseen.save')}</button>
   </form>
 </Dialog>

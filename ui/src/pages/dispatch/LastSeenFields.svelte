@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { Action, Place } from '../../lib/api/api';
+  import type { Action, Place, Shown } from '../../lib/api/api';
   import { fromInput } from '../../lib/time/times';
 
   /** The event for what the fields hold. */
@@ -13,13 +13,15 @@
 <script lang="ts">
   import { clock } from '../../lib/time/clock.svelte';
   import type { County } from '../../lib/county/county.svelte';
-  import { hoursOf, inputAt, timeLimits, whiles } from '../../lib/county/lastseen';
+  import { hoursOf, inputAt, seenUntil, timeLimits, whiles } from '../../lib/county/lastseen';
   import { say } from '../../words/words.svelte';
   import PlaceField from '../../map/PlaceField.svelte';
 
   // When and where the person was last seen. A place means nothing without a time, so it is asked second.
-  let { county, at = $bindable(), place = $bindable(), required = false }: {
+  let { county, incident, at = $bindable(), place = $bindable(), required = false }: {
     county: County;
+    /** Absent for a new report. */
+    incident?: Shown;
     /** The value of a datetime-local input; empty: not known. */
     at: string;
     place: Place;
@@ -36,7 +38,7 @@
 <!-- An optional time is outside its form's validation: a slip in it must not hold up an alarm. -->
 <label>{say('lastseen.time')}<input type="datetime-local" bind:value={at} {required} form={required ? undefined : ''} {...timeLimits(clock.now)} /></label>
 <div class="starts">
-  {#each starts as [words, time] (words)}<button type="button" onclick={() => (at = inputAt(time))}>{words}</button>{/each}
+  {#each starts as [words, time] (words)}<button type="button" onclick={() => (at = inputAt(Math.min(time, seenUntil(incident, clock.now))))}>{words}</button>{/each}
 </div>
 {#if at || required}<PlaceField {county} bind:place label="lastseen.place" hint="lastseen.where.hint" unplaced="lastseen.unplaced" />{/if}
 

@@ -16,19 +16,22 @@
   import PlaceField from '../../map/PlaceField.svelte';
   import SidePanel from './SidePanel.svelte';
   import { chosen, say } from '../../words/words.svelte';
+  import { formatWay, wayGiven } from '../../lib/incident/way';
+  import WayFields from './WayFields.svelte';
 
   // Records an incident reported by phone or at the counter. Category and place are enough.
   const { desk, raised, close }: { desk: Desk; raised: (item: Promise<Item>) => void; close: () => void } = $props();
 
   const typed = new Draft('new', {
     category: '', grade: '', source: 'phone' as NonNullable<RaiseBody['source']>, number: '', place: {} as Place, note: '', drill: false, carry: false,
-    answers: {} as Record<string, string>, caller: '', callback: '', seenAt: '', seenPlace: {} as Place,
+    answers: {} as Record<string, string>, caller: '', callback: '', seenAt: '', seenPlace: {} as Place, travel: '', heading: '',
   });
   const draft = typed.value;
 
   const categories = $derived(desk.county.categories);
   const category = $derived(categories.find((c) => c.id === draft.category));
   const asksSeen = $derived(willAskLastSeen(desk.county, category));
+  const asksWay = $derived(asksSeen && desk.county.knows(formatWay));
   // Answers for another category stay in the draft, in case the caller corrects the category, but are not sent.
   const answers = $derived(newAnswers(Object.fromEntries((category?.asks ?? []).map((q) => [q.id, draft.answers[q.id] ?? '']))));
 
@@ -47,7 +50,8 @@
       ...(Object.keys(caller).length ? { caller } : {}),
     });
     // It follows the alert, so that no mistake in it can hold up the alarm.
-    const { seenAt, seenPlace } = $state.snapshot(draft);
+    const { seenAt, seenPlace, travel, heading } = $state.snapshot(draft);
+    if (asksWay && (travel || heading)) void item.then((alert) => desk.do(alert.incident ?? incidentOf(alert.id), wayGiven({ travel, heading })));
     if (asksSeen && seenAt) void item.then((alert) => desk.do(alert.incident ?? incidentOf(alert.id), lastSeenOf(seenAt, seenPlace)));
     typed.sent(item);
     raised(item);
@@ -71,6 +75,7 @@
       <label>{say('desk.caller.name')}<input bind:value={draft.caller} maxlength="40" autocomplete="off" /></label>
     </div>
     <label>{say('dispatch.new.note')} {#if category}<small class="quiet">{say(readersOf(category, answers))}</small>{/if}<textarea rows="3" bind:value={draft.note} maxlength="1000"></textarea></label>
+    {#if asksWay}<div class="pair"><WayFields bind:travel={draft.travel} bind:heading={draft.heading} /></div>{/if}
     {#if asksSeen}<LastSeenFields county={desk.county} bind:at={draft.seenAt} bind:place={draft.seenPlace} />{/if}
     {#if category?.asks?.length}
       <fieldset>

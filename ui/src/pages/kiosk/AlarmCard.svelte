@@ -10,13 +10,14 @@
   import Photo from '../../parts/Photo.svelte';
   import Responders from '../../parts/Responders.svelte';
   import { cardWords } from '../../words/cards.svelte';
-  import { ageWords, distanceWords, placeWords, publicWords } from '../../words/phrases';
+  import { ageWords, distanceWords, placeWords, publicWords, wayWords } from '../../words/phrases';
   import { lastSeenWords, newestWords } from '../../words/lastseen';
   import { say } from '../../words/words.svelte';
   import type { Shown } from '../../lib/api/api';
   import { comingWords } from './headline';
   import ReadAloud from './ReadAloud.svelte';
   import type { Visit } from './visit.svelte';
+  import OwnSightings from '../../parts/OwnSightings.svelte';
 
   // An alarm for people passing the kiosk: the description in large type, and one tap to answer.
   const { desk, visit, id }: { desk: Desk; visit: Visit; id: string } = $props();
@@ -38,6 +39,7 @@
   /** In a search the description comes first, otherwise what happened. */
   const lines = $derived(sought && described.length ? described : [cardWords(shown?.card.what), ...described]);
   const seen = $derived(newestWords(i, desk.county, clock.now) || lastSeenWords(i, desk.county.gridName, clock.now));
+  const way = $derived(wayWords(i?.chase?.way));
   const photo = $derived(description?.photo ?? shown?.card.photo);
 
   const home = $derived(desk.county.stationOf(desk.session.station)?.place);
@@ -93,6 +95,7 @@
       <div class="words">
         <h2 id="alarm-whom">{lines[0]}</h2>
         {#if seen}<p>{seen}</p>{/if}
+        {#if way}<p>{say('way.left', { way })}</p>{/if}
         {#each lines.slice(1) as words (words)}<p>{words}</p>{/each}
         {#if !telling}
           {#if shown.card.do}<p>{cardWords(shown.card.do)}</p>{/if}
@@ -109,6 +112,7 @@
       <button type="button" class="plain" onclick={() => (telling = false)}>{say('app.back')}</button>
     {:else}
       {#if thanked}<p class="thanks" role="status">{say('kiosk.alarm.thanks')}</p>{/if}
+      {#if thanked && i}<OwnSightings {desk} incident={i} />{/if}
       <div class="acts">
         {#if sought && !thanked}
           <button type="button" class="act" onclick={() => (telling = true)}>{say('kiosk.alarm.seen')}</button>

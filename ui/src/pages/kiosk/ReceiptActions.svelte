@@ -19,6 +19,7 @@
   import ReceiptVerdict from './ReceiptVerdict.svelte';
   import { lacksPlace } from './whereabouts';
   import WhereRow from './WhereRow.svelte';
+  import WayRow from '../../parts/WayRow.svelte';
 
   // What the reporter can do now: call an emergency number first, then add what helpers need, then the rest.
   const {
@@ -98,6 +99,8 @@
     <button type="button" onclick={() => open('called')}>{say('kiosk.called')}</button>
   </div>
 {/if}
+<!-- Whoever only misses somebody is asked for the way after the time and place. -->
+{#if i && asksSeen && (i.chase?.witnessed || seen)}{#key i.id}<WayRow {desk} incident={i} reporter />{/key}{/if}
 {#if adds}
   {#if unplaced}{#key id}<WhereRow {desk} {id} {category} {station} {answers} />{/key}{/if}
   {#if i?.mine?.say_again}<p class="notice" role="status">{say('lost.again')}</p>{/if}

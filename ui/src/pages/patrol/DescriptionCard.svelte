@@ -6,7 +6,7 @@
   import Photo from '../../parts/Photo.svelte';
   import { cardWords } from '../../words/cards.svelte';
   import { lastSeenWords, newestWords } from '../../words/lastseen';
-  import { categoryWords } from '../../words/phrases';
+  import { categoryWords, wayWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
 
   // What to look for: a photo and the description, or the clue card's sentence. Later details appear by themselves.
@@ -18,8 +18,9 @@
   const lines = $derived(sought && described.length ? described : [cardWords(card?.what), ...described]);
   const seen = $derived(lastSeenWords(i, desk.county.gridName, clock.now));
   const newest = $derived(newestWords(i, desk.county, clock.now));
+  const way = $derived(wayWords(i?.chase?.way));
   const photo = $derived(i?.description?.photo ?? card?.photo);
-  const repeats = $derived(titled && !photo && !newest && !seen && lines.length === 1 && lines[0] === categoryWords(desk.county.category(category), category));
+  const repeats = $derived(titled && !photo && !newest && !seen && !way && lines.length === 1 && lines[0] === categoryWords(desk.county.category(category), category));
 </script>
 
 {#if !repeats}
@@ -28,6 +29,7 @@
     <div class="words">
       <p class="first">{lines[0]}</p>
       {#if newest || seen}<p><strong>{newest || seen}</strong></p>{/if}
+      {#if way}<p>{say('way.left', { way })}</p>{/if}
       {#each lines.slice(1) as words (words)}<p class="quiet">{words}</p>{/each}
       {#if sought && !described.length && !photo}<p class="quiet">{say('phone.undescribed')}</p>{/if}
       {#if i?.found_said}<p class="found">{say('phone.found.said')}</p>{/if}

@@ -68,6 +68,7 @@
   import DepartmentWork from './DepartmentWork.svelte';
   import VillageSteps from './VillageSteps.svelte';
   import Work from './Work.svelte';
+  import OwnSightings from '../../parts/OwnSightings.svelte';
 
   // One incident on the full screen. The category and place stay visible, and the next step is within reach of the
   // thumb.
@@ -158,6 +159,7 @@
       {#if part.assigned && !part.step}<p><strong>{say('phone.sent')}</strong></p>{/if}
       {#if isUnderWay([i], me) && !paperwork}<OwnPosition own={desk.own} />{/if}
       {#if !paperwork}<DescriptionCard {desk} category={i.category} card={i.card} incident={i} titled={small} />{/if}
+      {#if i.chase && !i.team?.whole}<OwnSightings {desk} incident={i} />{/if}
       {#if !i.chase && !paperwork}<SetTimer {desk} incident={i} />{/if}
       {#if reported}<p class="card told"><Written text={reported} /></p>{/if}
       {#if additionsOf(i).length}<div class="card told"><News incident={i} /></div>{/if}

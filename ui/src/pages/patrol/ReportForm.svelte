@@ -16,6 +16,7 @@
   import { droppedWords } from '../../lib/outbox/dropped';
   import { categoryWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
+  import WayRow from '../../parts/WayRow.svelte';
 
   // An alarm or a small matter reported by somebody enrolled, from where he stands. All fields are
   // optional; a photo and a voice message follow the report.
@@ -59,6 +60,7 @@
     {#if dropped}<p class="notice" role="status">{dropped}</p>{/if}
     {#if after}<p><SentMark item={after} /></p>{/if}
     <p>{say('phone.report.110')}</p>
+    {#if raised?.chase?.witnessed}<WayRow {desk} incident={raised} reporter />{/if}
     {#if raised && asksLastSeen(raised) && !raised.last_seen}
       {#if asking}<LastSeenForm {desk} incident={raised} close={() => (asking = false)} />
       {:else}<button type="button" class="seen" onclick={() => (asking = true)}>{say('lastseen.ask')}</button>{/if}

@@ -82,6 +82,8 @@ export const history = {
   'past.sector_marked': 'Sector mark',
   'past.announced': 'Announcement',
   'past.reported_back': 'Answer',
+  'past.way_given': 'How and which way they left',
+  'past.struck_out': 'Sighting struck out or restored',
   'past.last_seen': 'Last seen',
   'past.card_updated': 'Card changed',
   'past.assigned': 'Dispatched',

@@ -81,6 +81,8 @@ export const history = {
   'past.sector_marked': '分片进展',
   'past.announced': '对大家喊话',
   'past.reported_back': '回话',
+  'past.way_given': '怎么走的、往哪边',
+  'past.struck_out': '划掉或恢复线索',
   'past.last_seen': '最后看到的时间地点',
   'past.card_updated': '更新线索卡',
   'past.assigned': '派遣',
