@@ -130,7 +130,9 @@ func (i *Incident) partIn(call *Support, p PersonID) (part callPart) {
 	}
 	for _, l := range i.stepsOf(p) {
 		e := &l.Event
+		step, _ := e.Body.(*Responded)
 		switch {
+		case step != nil && step.Reason == ReasonElsewhere && i.Answers[p].Coming(): // he left one of two merged incidents for the other
 		case e.Kind == KindAssigned:
 			part.sent = call.marked(e, forCall)
 		case e.Kind == KindSupportRequested:

@@ -47,6 +47,27 @@ func TestOnlyWhoSaidSoComesToACallForSupport(t *testing.T) {
 	}
 }
 
+func TestACallKeepsItsHelperAndItsEndThroughAMerge(t *testing.T) {
+	s := newStory(t)
+	s.raise("abduction")
+	s.report(inc2, "villager", Raised{Category: "abduction"}, "")
+	s.in(inc2, Accepted, "village", "vol", &SupportRequested{})
+	s.in(inc2, Accepted, "village", "officer", &Responded{Step: KindAccepted, Reason: reasonSupport})
+	s.tell(Accepted, "village", "officer", &Responded{Step: KindReleased, Reason: ReasonElsewhere})
+	s.merge(inc2, inc)
+	i := s.withMerged()
+	call, in := i.SupportCall(i.Support[0].Event)
+	if !i.partIn(call, "officer").comes {
+		t.Error("the merge has lost her helper")
+	}
+	s.in(in, Accepted, "village", "vol", &SupportSettled{Call: call.Event})
+	settled := s.withMerged().SupportOver()
+	s.split(inc2)
+	if own, _ := s.state.Incident(inc2); !settled || !own.SupportOver() {
+		t.Errorf("settled while merged: %v; afterwards: %+v", settled, own.Support)
+	}
+}
+
 func TestTheCallerOrTheDeskSettlesACall(t *testing.T) {
 	for _, who := range []Subject{loneVolunteer, deskMan, {Person: "officer", Roles: []Role{Officer}}} {
 		for _, callIsLate := range []bool{false, true} {

@@ -97,7 +97,8 @@ var (
 
 // unmarkedKinds are the kinds that the story does not write, with their text fields. Each of these holds a code or what is public.
 var unmarkedKinds = map[alerts.Kind]string{
-	"receipts": "", "escalated": "", "test_heard": "", "judged": "", "archived": "", "confirmed": "", "carried": "", "handed_over": "",
+	alerts.KindSupportSettled: "",
+	"receipts":                "", "escalated": "", "test_heard": "", "judged": "", "archived": "", "confirmed": "", "carried": "", "handed_over": "",
 	"relieved": "question", "cell_changed": "", "station_placed": "", "station_expelled": "", "gossip_key_changed": "", "sealed": "",
 	"paper_part": "", "rules_set": "", "territory_set": "", "roster_planned": "", "desk_asked": "", "register_set": "",
 	"access_ended": "device", "map_set": "title credit", "texts_erased": "reason", "incident_read": "", "entry_read": "", "lists_read": "",

@@ -25,7 +25,8 @@ const (
 type sent struct {
 	summons  string // bell.Key
 	alarm    bool   // it was an alarm's
-	support  bool   // it was a call for support, and he has not been told of its end
+	support  bool   // it was a call for support
+	wave     int    // the latest one at that time
 	title    string
 	revision string // of that summons
 	latest   string // id of the latest message
@@ -60,6 +61,7 @@ func (p *Pusher) messageLocked(i *alerts.Incident, one *incident, s *subscriber,
 	newSummons := summoned && key != had.summons
 	sameSummons := summoned && key == had.summons && had.revision == bell.Revision(i)
 	settled := had.support && p.bell.SupportOver(i) && p.bell.EndingFor(i, s.who, had.alarm) == ""
+	calledSince := newSummons && (!summons.Event.IsZero() || summons.Wave > had.wave)
 	resting, neverRung := s.resting != "", had.summons == ""
 	switch {
 	case sameSummons && !again && !settled:
@@ -72,14 +74,13 @@ func (p *Pusher) messageLocked(i *alerts.Incident, one *incident, s *subscriber,
 			p.report(i, s, summons, alerts.DeliveryUnreachable, s.resting)
 		}
 		return m, false
-	case settled && (!newSummons || summons.Event.IsZero()):
-		had.support = false
+	case settled && !calledSince && had.revision == bell.Revision(i):
 		m = ntfy.Message{ID: messageID(s.who.Person, i.ID, had.summons, bell.Settled), Title: had.title, Text: string(bell.Settled) + bell.Numbered(i), Priority: popsUp}
 		if summoned {
 			m.Actions = p.actions(i, s, summons)
 		}
 	case sameSummons, newSummons && !resting:
-		had.support = summons.Support
+		had.support, had.wave = summons.Support, summons.Wave
 		m = p.summonsMessage(i, s, summons)
 		had.summons, had.alarm, had.title, had.revision = key, i.AlarmOpen(), p.bell.NoticeOf(i).Title(), bell.Revision(i)
 		p.report(i, s, summons, alerts.DeliverySent, "")

@@ -143,6 +143,24 @@ func TestACallForSupportRingsThePoliceOnly(t *testing.T) {
 	})
 }
 
+func TestWhoIsOnHisWayIsPushedACallForSupportAndItsEnd(t *testing.T) {
+	atThePost(t, func(p *post) {
+		p.change(api.PersonChange{Grants: &[]alerts.Grant{{Role: alerts.AuxiliaryPolice}}})
+		in := p.Raise(alerts.Raised{Category: "fire"})
+		p.press(p.shows(fire)[0].Actions[0], http.StatusNoContent)
+		p.Record(roomtest.Post, "officer-wang", in, &alerts.SupportRequested{})
+		p.press(p.shows("【蜂巢告警】同事请求支援：")[0].Actions[0], http.StatusNoContent)
+		i, _ := p.View.Shown(in)
+		if shown, _ := p.Rules.Show(p.Subject("disp-li"), i, p.pusher.presence.Responder, nil); len(shown.Support[0].Responders) != 1 {
+			t.Errorf("the desk sees %+v", shown.Support)
+		}
+		p.desk(in, &alerts.SupportSettled{Call: i.Support[0].Event})
+		if m := p.shows(fire)[0]; !strings.Contains(m.Text, "不用去支援了") {
+			t.Errorf("the phone got %+v", m)
+		}
+	})
+}
+
 func TestAnOldCallForSupportRingsNobodyWhoseRestEnds(t *testing.T) {
 	atThePost(t, func(p *post) {
 		p.change(api.PersonChange{Grants: &[]alerts.Grant{{Role: alerts.AuxiliaryPolice}}, Rest: &alerts.Rest{AwayUntil: time.Now().Add(time.Hour)}})

@@ -35,7 +35,7 @@
     <section class="card" aria-label={title}>
       <p><strong class="title">{title}</strong> <span class="figures">{hourOf(s.at)} · {agoWords(s.at, clock.now)}</span></p>
       {#if s.words}<p><Written text={s.words} /></p>{/if}
-      <LastPosition {desk} person={s.by} task={pointOf(i.place)} />
+      <LastPosition {desk} call={s} task={pointOf(i.place)} />
       {#if going(s)}<p role="status"><strong>✓ {say('support.going')}</strong></p>
       {:else if s.responders?.length}<Responders people={s.responders} />
       {:else}<p>{say(send && number ? 'support.next' : 'support.nobody')}</p>{/if}

@@ -62,7 +62,7 @@ export function goToHelp(desk: Desk, incident: string, call: string): void {
   // After an alarm only those on scene can call for support themselves.
   const stays = i && step === 'on_scene' && isOver(i, desk.session.person?.id);
   const place = desk.here();
-  if (!isComing(step)) desk.own.follow();
+  desk.own.follow();
   desk.alarms.answered(incident); // he is not asked again whether he comes
   doForCall(desk, incident, call, { kind: stays ? 'on_scene' : isComing(step) ? 'en_route' : 'accepted', reason: 'support', ...(place ? { place } : {}) });
 }

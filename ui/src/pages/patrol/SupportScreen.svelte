@@ -66,7 +66,7 @@
       <p>{[...new Set([categoryWords(desk.county.category(f.category), f.category), cardWords(f.card.what)])].join(' · ')}</p>
       {#if fine}<p role="status"><strong>✓ {say('checkin.fine.own', { time: hourOf(fine) })}</strong></p>
       {:else if f.missed}<p>{say('checkin.missed.why')}</p>{/if}
-      {#if support && !fine}<LastPosition {desk} person={support.by} task={pointOf(desk.county.incidents.get(f.incident)?.place ?? f.place)} />{/if}
+      {#if support && !fine}<LastPosition {desk} call={support} task={pointOf(desk.county.incidents.get(f.incident)?.place ?? f.place)} />{/if}
       {#if support?.words}<p><Written text={support.words} /></p>{/if}
     </section>
     {#if !fine}
