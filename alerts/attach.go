@@ -117,6 +117,7 @@ func (a *Attachment) Check() error {
 // likeMoves names, for kinds that earlier rules have no row for, the kind whose permissions then count.
 var likeMoves = map[Kind]Kind{
 	KindDescribed: KindAsked, KindCallerGiven: KindAsked,
+	KindFoundReported: KindAccepted, KindEndWithdrawn: KindAccepted, KindEndDeclined: KindStoodDown,
 	KindReferred: KindAssigned, KindReplied: KindFeedback, KindCorrected: KindGraded,
 	KindReopenDeclined: KindReopened,
 	KindSupportSettled: KindSupportRequested,
@@ -142,7 +143,7 @@ func (r *Rules) moveOf(k Kind) (Move, bool) {
 	m, ok := r.Moves[k]
 	if like := likeMoves[k]; like != "" && !ok {
 		m, ok = r.Moves[like]
-		m.Own = m.Own || k == KindMessaged // a conversation has the reporter in it
+		m.Own = m.Own || k == KindMessaged || k == KindEndWithdrawn // the reporter has a part in these
 		if k == KindSupportSettled {
 			m.By = slices.Concat(slices.DeleteFunc(slices.Clone(m.By), func(o Role) bool { return slices.Contains(dispatchRoles, o) }), dispatchRoles)
 		}

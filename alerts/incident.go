@@ -89,7 +89,7 @@ type Incident struct {
 	Latest        map[Field]Ref // the last accepted decision on each field, which the next one must name in Saw
 	Ended         *Ref          // the event that ended the alarm
 	Refused       []Ref         // refused decisions that may have silenced devices, until a wave says "search continues"
-	CancelRequest *Ref          `json:"CancelAsk"`         // an open request to cancel
+	CancelRequest *Ref          `json:"CancelAsk"`         // the latest request to cancel, even if it was answered: see endRequests
 	Confirmed     *Ref          `json:",omitempty"`        // who confirmed a resident's report
 	MigratedTo    CellID        `json:"MovedTo,omitempty"` // if set, the cell that holds the incident now
 	Migrated      *Ref          `json:"Moved,omitempty"`   // the transfer event

@@ -27,6 +27,9 @@ const (
 	KindEscalated        Kind = "escalated"    // too few responders; made automatically
 	KindAcknowledged     Kind = "acknowledged" // 知悉: a dispatcher takes care of the shortage
 	KindCancelRequested  Kind = "cancel_requested"
+	KindFoundReported    Kind = "found_reported"
+	KindEndWithdrawn     Kind = "end_withdrawn"
+	KindEndDeclined      Kind = "end_declined"
 	KindResolved         Kind = "resolved"
 	KindCancelled        Kind = "cancelled"
 	KindStoodDown        Kind = "stood_down"

@@ -26,9 +26,6 @@ func (i *Incident) WithMerged(merged []*Incident) *Incident {
 		if len(m.CheckIns) > 0 && !n.reopenedSince(m) {
 			n.CheckIns = slices.Concat(n.CheckIns, m.CheckIns)
 		}
-		if ask := m.latestCancelRequest(); n.CancelRequest == nil && ask != nil {
-			n.CancelRequest = ask
-		}
 		n.addCourse(m)
 	}
 	return &n
@@ -71,17 +68,6 @@ func (a Answer) overrides(own Answer, merged Ref) bool {
 func (i *Incident) mergedAt() (Ref, bool) {
 	ref := i.Latest[FieldDuplicate]
 	return ref, i.MergedInto != "" && ref.Kind == KindMerged
-}
-
-// latestCancelRequest returns the latest request to cancel i, even if i was closed by a merge.
-func (i *Incident) latestCancelRequest() *Ref {
-	for k := range slices.Backward(i.Log) {
-		if l := &i.Log[k]; l.Event.Kind == KindCancelRequested && l.Verdict.Accepted() {
-			ref := refOf(*l)
-			return &ref
-		}
-	}
-	return nil
 }
 
 // LastHeardWave returns the highest wave of i that the device has heard. A device that sounded for a merged incident

@@ -49,6 +49,9 @@ func (r *Rules) Next(who Subject, i *Incident) ShownNext {
 		if k == KindSupportSettled && !i.offersSettling(who) {
 			continue
 		}
+		if (k == KindEndWithdrawn || k == KindEndDeclined) && !i.offersEndAnswer(who.Person, k) {
+			continue
+		}
 		if k == KindDescribed && !r.CategoryOf(i).Describes() {
 			continue
 		}
@@ -93,6 +96,8 @@ func (i *Incident) makesSense(k Kind) bool {
 		return false
 	case KindReopenAsked: // Review.MayAsk offers it
 		return false
+	case KindCancelRequested, KindEndWithdrawn: // the reporter of a merged alarm may be the one who finds the person
+		return row.when.holds(i) || i.Status == StatusMerged && len(i.Waves) > 0
 	case KindSupervised:
 		return i.Status != StatusArchived
 	case KindTransferred:
@@ -139,6 +144,9 @@ func (r *Rules) NextClass(who Subject, i *Incident) (string, bool) {
 		return "", false
 	}
 	if q := i.reopenRequest(); q.open() && (i.handledInPerson(who.Person) || q.asked.Event.Actor == who.Person) {
+		return "", false
+	}
+	if i.offersEndAnswer(who.Person, KindEndWithdrawn) {
 		return "", false
 	}
 	var key strings.Builder

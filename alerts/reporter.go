@@ -1,40 +1,16 @@
 package alerts
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // What the reporter may still do about an incident, and what others see of it.
-
-// cancelReason returns why the reporter asks for cancellation. It is empty without a request, and after a dispatcher
-// restarted the alarm.
-func (i *Incident) cancelReason() string {
-	if i.CancelRequest == nil {
-		return ""
-	}
-	l := i.Line(i.CancelRequest.Event)
-	for _, m := range i.MergedIncidents {
-		if l == nil {
-			l = m.Line(i.CancelRequest.Event)
-		}
-	}
-	if l == nil {
-		return ""
-	}
-	for _, w := range i.Waves {
-		if w.Continues && w.By != "" && w.At.After(l.At) {
-			return ""
-		}
-	}
-	b, _ := l.Event.Body.(*CancelRequested)
-	if b == nil {
-		return ""
-	}
-	return b.Reason
-}
 
 // foundCode is the common prefix of resolution codes for a person who was found, unharmed or not.
 const foundCode = "found"
 
-// Found reports whether the alarm ended because the person was found: by its resolution code, or by the reporter's
+// Found reports whether the alarm ended because the person was found: by its resolution code, or by an end
 // request that a dispatcher followed.
 func (i *Incident) Found() bool {
 	if i.Ended == nil {
@@ -45,5 +21,30 @@ func (i *Incident) Found() bool {
 			return strings.HasPrefix(b.Code, foundCode)
 		}
 	}
-	return i.cancelReason() == ReasonFound
+	return i.MergedInto == "" && i.saidFound()
+}
+
+// publicOutcomes are the resolution codes of alarms that say nothing of anybody's injuries or guilt. A kiosk shows the outcome
+// to whoever stands there, and a reporter may be a passer-by. A county's own codes may mean anything, and are not told.
+var publicOutcomes = []string{"found_safe", "dealt_with", "handed_police", "handed_service", "unfounded"}
+
+// OutcomeFor returns what the reporter of m is told of how the alarm i has ended: a resolution code, "found" if he learns no
+// more than that, or nothing. m is i, or was merged into it.
+func (r *Rules) OutcomeFor(i, m *Incident) string {
+	if i.Ended == nil || len(i.Waves) == 0 || r.Confidential(i) || r.Confidential(m) {
+		return ""
+	}
+	var code string
+	if l := i.Line(i.Latest[FieldOutcome].Event); l != nil {
+		if b, ok := l.Event.Body.(*Resolved); ok {
+			code = b.Code
+		}
+	}
+	switch {
+	case slices.Contains(publicOutcomes, code):
+		return code
+	case strings.HasPrefix(code, foundCode), i.Ended.Kind == KindStoodDown && i.Found():
+		return foundCode
+	}
+	return ""
 }

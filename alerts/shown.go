@@ -55,7 +55,9 @@ type Shown struct {
 	CheckIns []ShownCheckIn `json:"check_ins,omitempty" doc:"while it is open: everybody's with full access, otherwise the viewer's own"`
 
 	Responders    []ShownResponder `json:"responders,omitempty" doc:"the people counted by coming"`
-	FoundReported bool             `json:"found_said,omitempty" doc:"the reporter says that the person was found; the search goes on until a dispatcher ends it"`
+	FoundReported bool             `json:"found_said,omitempty" doc:"a reporter or responder says that the person was found; the search goes on until a dispatcher ends it"`
+
+	EndRequests []ShownEndRequest `json:"end_requests,omitempty" doc:"while it is open: everybody's with full access, otherwise the viewer's own"`
 
 	Thread []ShownWord `json:"thread,omitempty" doc:"what those who work on it said, the oldest first; with full access it is in timeline, and only what was said in merged incidents is here"`
 
@@ -147,6 +149,7 @@ type ShownMine struct {
 
 	Called       []EmergencyCalled `json:"called,omitempty" doc:"if the viewer raised it: calls to 110 and other services"`
 	CancelReason string            `json:"cancel_reason,omitempty" doc:"if the viewer asked to cancel it: found, mistake, or words"`
+	Outcome      string            `json:"outcome,omitempty" doc:"if the viewer raised the alarm: a resolution code that the public may know, or found"`
 
 	Support  []ShownSupport `json:"support,omitempty" doc:"the viewer's own calls for support"`
 	Helps    *ShownSupport  `json:"helps,omitempty" doc:"the call for support to which the viewer goes or was sent"`
@@ -230,7 +233,7 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 		ID: i.ID, Cell: i.Cell, Category: i.Raised.Category, Grade: i.Grade, Status: i.Status,
 		Place: i.Raised.Place, Card: i.Card, Drill: i.Raised.Drill, Unconfirmed: i.Unconfirmed() && !i.Status.Closed(), RaisedAt: Stamp(i.RaisedAt),
 		Provisional: i.Provisional() && !i.KnownRecorded, Alarm: ShownAlarm{Open: i.AlarmOpen()}, Waves: []ShownWave{},
-		Wanted: i.Raised.Wanted, Coming: i.Coming(), OnScene: i.OnScene(), FoundReported: i.AlarmOpen() && i.cancelReason() == ReasonFound,
+		Wanted: i.Raised.Wanted, Coming: i.Coming(), OnScene: i.OnScene(), FoundReported: i.AlarmOpen() && i.saidFound(),
 	}
 	if i.Ended != nil {
 		at := Stamp(i.Ended.At)
@@ -271,6 +274,7 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 	}
 	if Full(class) {
 		s.ShownFull = i.full(class == classBlind)
+		s.EndRequests = i.shownEndRequests(true, func(endRequest) bool { return i.MergedInto == "" })
 		s.Sealed, s.WordsLost = r.Sealed(i), len(i.WordsLost) > 0
 		s.Short, s.Acked, s.MigratedTo = i.shownShort(), i.Acked.shown(), i.MigratedTo
 		s.ShownCourse, s.Thread = r.course(i, class != classFull), i.mergedThread("", i.MergedIncidents)
@@ -279,9 +283,6 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 			s.ReopenAsked, s.News = i.shownReopenRequest(), i.shownNews()
 		} else {
 			s.Timeline, s.Parties = i.withoutComplaints(s.Timeline), nil
-			if i.Status.Closed() {
-				s.CancelReason = "" // no reason to call the reporter any more
-			}
 		}
 	} else if class == classVillage {
 		if s.Offered = r.offered(i); s.Offered {
@@ -293,6 +294,12 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 		s.Mine.SayAgain, s.Mine.Closes = r.asksAgain(who.Person, i), r.closesReferral(who.Person, i) && !slices.ContainsFunc(i.Log, refusedOfStation)
 		if s.Chase != nil {
 			s.Mine.Sightings = r.sightingsBy(who.Person, i)
+		}
+		s.EndRequests = i.shownEndRequests(false, func(q endRequest) bool {
+			return q.belongsTo(who.Person) && (q.fromField() || q.in == i && s.Mine.Raised)
+		})
+		if s.Mine.Raised {
+			s.Mine.Outcome = r.OutcomeFor(i, i)
 		}
 		s.Mine.Street = s.Offered && r.inOwnStreet(who, i)
 		if i.callsSupport(who.Roles) {
@@ -324,8 +331,8 @@ func (i *Incident) mine(p PersonID, raised bool) *ShownMine {
 	m.Rated = m.Raised && i.rated(ReporterParty) != nil
 	if m.Raised {
 		m.Called = i.Called
-		if ask := i.CancelRequest; ask != nil && i.Line(ask.Event) != nil { // not that of a merged incident's reporter
-			m.CancelReason = i.cancelReason()
+		if q, ok := i.openEndRequest(func(q endRequest) bool { return q.in == i && !q.fromField() }); ok && i.MergedInto == "" { // not that of a merged incident's reporter
+			m.CancelReason = q.reason()
 		}
 	}
 	if a := i.lastAssignment(p); a != nil {
@@ -356,8 +363,11 @@ func (i *Incident) shownSupport(of func(Support) bool) (out []ShownSupport) {
 func (i *Incident) full(blind bool) *ShownFull {
 	f := &ShownFull{
 		Silent: i.Raised.Silent, Note: i.Raised.Note, Source: i.Raised.Source, Outside: i.Raised.Outside, FoundDuring: i.Raised.FoundDuring,
-		RaisedBy: i.RaisedBy, Station: i.Home(), Called: i.Called, CancelRequest: i.CancelRequest.shown(), CancelReason: i.cancelReason(),
+		RaisedBy: i.RaisedBy, Station: i.Home(), Called: i.Called,
 		Continuing: len(i.Refused) > 0, Unattended: i.Unattended(), Latest: map[Field]Hash{},
+	}
+	if q, ok := i.openEndRequest(func(q endRequest) bool { return !q.fromField() }); ok && i.MergedInto == "" {
+		f.CancelRequest, f.CancelReason = new(refOf(*q.Line)).shown(), q.reason()
 	}
 	for field, ref := range i.Latest {
 		f.Latest[field] = ref.Event

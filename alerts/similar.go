@@ -83,12 +83,13 @@ func (s *similarSearch) compare(other *report) {
 		return
 	}
 	pair := Similar{Incident: o, Apart: i.Log[0].At.Sub(o.Log[0].At).Abs(), Unsure: i.Raised.Place.Radius + o.Raised.Place.Radius}
-	if pair.Apart > r.similarWithin(i, o) {
+	searched := r.duringSearch(i, o) || r.duringSearch(o, i)
+	if pair.Apart > r.similarWithin(i, o) && !searched {
 		return
 	}
 	pair.Metres = a.Distance(*b)
 	p := proposal{pair, r.unlike(i, pair)}
-	if !s.admits(p.unlike) || !r.likely(i, pair, func() (bool, bool) { return s.words.compare(s.of, other) }) {
+	if !s.admits(p.unlike) || !searched && !r.likely(i, pair, func() (bool, bool) { return s.words.compare(s.of, other) }) {
 		return
 	}
 	at, _ := slices.BinarySearchFunc(s.best, p, func(a, b proposal) int {
@@ -109,7 +110,7 @@ func (s *similarSearch) found() []Similar {
 // unlike returns a distance for sorting: 0 is the same place and time. Another category counts as much as the full
 // distance.
 func (r *Rules) unlike(i *Incident, s Similar) float64 {
-	far := s.Metres/similarMetres + float64(s.Apart)/float64(r.similarWithin(i, s.Incident))
+	far := s.Metres/similarMetres + min(1, float64(s.Apart)/float64(r.similarWithin(i, s.Incident)))
 	if s.Incident.Raised.Category != i.Raised.Category {
 		far++
 	}
@@ -122,6 +123,17 @@ func (r *Rules) similarWithin(i, o *Incident) time.Duration {
 		return similarAlarm
 	}
 	return similarDull
+}
+
+// duringSearch reports whether i was reported from the village of a search that is still open. The family may ring hours after
+// the witness, and in other words.
+func (r *Rules) duringSearch(i, search *Incident) bool {
+	a, b := i.Raised.Place, search.Raised.Place
+	if !search.AlarmOpen() || i.Log[0].At.Before(search.Log[0].At) || !r.searches(search) {
+		return false
+	}
+	metres := a.Point.Distance(*b.Point)
+	return metres <= similarMetres || a.Grid != "" && a.Grid == b.Grid && metres <= similarReach
 }
 
 // alike reports whether the categories are equal or often confused. A proposal is like proposals only, whatever the rules say.

@@ -23,7 +23,7 @@ func (r *Rules) AllSimilar(all []*Incident) map[IncidentID][]Similar {
 		for _, n := range here {
 			for _, i := range n.own {
 				search.begin(i)
-				search.compareNearest(n.around)
+				search.compareNearest(n.around, n.searched)
 				if found := search.found(); found != nil {
 					out[i.ID] = found
 				}
@@ -37,6 +37,8 @@ func (r *Rules) AllSimilar(all []*Incident) map[IncidentID][]Similar {
 type neighbourhood struct {
 	own    []*report
 	around []*report // oldest first
+
+	searched bool // an open search is among them
 }
 
 func (r *Rules) neighbourhoods(all []*Incident) map[cube][]*neighbourhood {
@@ -62,6 +64,7 @@ func (r *Rules) neighbourhoods(all []*Incident) map[cube][]*neighbourhood {
 			for _, n := range byCube[near] {
 				if r.mayDuplicate(n.own[0].Incident, o.Incident) {
 					n.around = append(n.around, o)
+					n.searched = n.searched || o.AlarmOpen() && r.searches(o.Incident)
 				}
 			}
 		}
@@ -72,8 +75,8 @@ func (r *Rules) neighbourhoods(all []*Incident) map[cube][]*neighbourhood {
 func byReportTime(a, b *report) int { return a.Log[0].At.Compare(b.Log[0].At) }
 
 // compareNearest goes through a list that is ordered by time, from the incident's own time outwards, until time alone rules
-// out the rest.
-func (s *similarSearch) compareNearest(list []*report) {
+// out the rest. It never rules out an open search.
+func (s *similarSearch) compareNearest(list []*report, searched bool) {
 	at, longest := s.of.Log[0].At, s.rules.similarWithin(s.of.Incident, s.of.Incident)
 	apart := func(k int) time.Duration {
 		if k < 0 || k >= len(list) {
@@ -83,9 +86,9 @@ func (s *similarSearch) compareNearest(list []*report) {
 	}
 	later, _ := slices.BinarySearchFunc(list, s.of, byReportTime)
 	earlier := later - 1
-	for range maxCompared + 1 { // the incident itself is in the list
+	for range min(len(list), maxCompared+1) { // the incident itself is in the list
 		before, after := apart(earlier), apart(later)
-		if nearest := min(before, after); nearest > longest || !s.admits(float64(nearest)/float64(longest)) {
+		if nearest := min(before, after); nearest > longest && !searched || !s.admits(min(1, float64(nearest)/float64(longest))) {
 			return
 		}
 		if before < after {

@@ -6,10 +6,10 @@ import (
 )
 
 // teamKinds are the kinds for which MayInTeam has a say.
-var teamKinds = []Kind{KindLed, KindMeetingSet, KindSectorsDrawn, KindSectorMarked, KindAnnounced, KindReportedBack, KindLastSeen, KindWayGiven, KindStruckOut}
+var teamKinds = []Kind{KindLed, KindMeetingSet, KindSectorsDrawn, KindSectorMarked, KindAnnounced, KindReportedBack, KindLastSeen, KindWayGiven, KindStruckOut, KindFoundReported}
 
 // searchKinds are those of them that need somebody to be looked for.
-var searchKinds = []Kind{KindSectorsDrawn, KindSectorMarked, KindLastSeen, KindWayGiven, KindStruckOut}
+var searchKinds = []Kind{KindSectorsDrawn, KindSectorMarked, KindLastSeen, KindWayGiven, KindStruckOut, KindFoundReported}
 
 func ofTeam(k Kind) bool { return slices.Contains(teamKinds, k) }
 
@@ -48,7 +48,7 @@ func (r *Rules) MayInTeam(who Subject, b Body, i *Incident) error {
 	if k := b.Kind(); !ofTeam(k) {
 		return nil
 	} else if !r.fits(k, i) {
-		return &Denied{Reason: string(k) + " is for alarms only, and sectors, last_seen, way_given and struck_out for searches"}
+		return &Denied{Reason: string(k) + " is for alarms only, and sectors, last_seen, way_given, struck_out and found_reported for searches"}
 	}
 	_, answered := i.Answers[who.Person]
 	switch b := b.(type) {
@@ -62,6 +62,10 @@ func (r *Rules) MayInTeam(who Subject, b Body, i *Incident) error {
 		}
 	case *ReportedBack:
 		if answered {
+			return nil
+		}
+	case *FoundReported:
+		if answered || who.Has(policeRoles...) && Full(r.ClassOf(who, i)) {
 			return nil
 		}
 	case *Announced:

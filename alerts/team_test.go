@@ -110,10 +110,10 @@ func TestALeaderWhoIsOnlyAVolunteerNowLeadsNoMore(t *testing.T) {
 func TestWhoMayDoWhatInATeam(t *testing.T) {
 	s := ledSearch(t)
 	for p, want := range map[PersonID]string{
-		"zhang":    "led meeting_set sectors_drawn sector_marked announced reported_back last_seen way_given",
-		"li":       "led meeting_set sectors_drawn sector_marked announced last_seen way_given",
-		"officer":  "led sector_marked announced reported_back last_seen way_given",
-		"vol":      "sector_marked reported_back",
+		"zhang":    "found_reported led meeting_set sectors_drawn sector_marked announced reported_back last_seen way_given",
+		"li":       "found_reported led meeting_set sectors_drawn sector_marked announced last_seen way_given",
+		"officer":  "found_reported led sector_marked announced reported_back last_seen way_given",
+		"vol":      "found_reported sector_marked reported_back",
 		"villager": "last_seen way_given",
 		"grid":     "",
 	} {

@@ -107,7 +107,10 @@ var unmarkedKinds = map[alerts.Kind]string{
 	"led": "", "sectors_drawn": "", "sector_marked": "", "way_given": "heading", "struck_out": "", "mediator_asked": "",
 	"published":    "words answer code", // bulletin_test.go follows its words
 	"street_found": "street name",
-	"release_set":  "version", "rollout_ordered": "", "rollout_stepped": "",
+
+	"found_reported": "", "end_withdrawn": "", "end_declined": "",
+
+	"release_set": "version", "rollout_ordered": "", "rollout_stepped": "",
 }
 
 func TestMarkersAreFoundOnlyByWhoMayKnow(t *testing.T) {

@@ -91,6 +91,36 @@ func TestAMergeDoesNotEndAnAlarm(t *testing.T) {
 	})
 }
 
+// The mother rings while the search is on. Her call wakes nobody; one that cannot be merged is an alarm of its own.
+func TestASecondCallJoinsAnOpenAlarm(t *testing.T) {
+	inSmallCounty(t, postAndBoxes, func(m *mesh) {
+		there := []float64{116.60, 39.32} // outside the first ring
+		xu := m.screen("vol-xu", zhangyong, there)
+		first, _, _ := m.raise(xinzhuang, scene("missing", "xinzhuang", "first"))
+		m.eventually(10*time.Second, "one record everywhere", m.agreed)
+		report := func(token, id string, drill bool) string {
+			t.Helper()
+			status, out := m.call(post, "POST", "/v1/alerts", token, map[string]any{
+				"id": id, "category": "missing", "into": first, "drill": drill, "place": map[string]any{"lon": there[0], "lat": there[1]},
+			})
+			if status >= http.StatusBadRequest {
+				t.Fatalf("%d %v", status, out)
+			}
+			return out["incident"].(string)
+		}
+		desk := m.signIn(post, map[string]any{"person": "disp-li"})
+		mother := report(desk, "mother", false)
+		report(desk, "mother", false) // the answer was lost
+		m.eventually(10*time.Second, "one record everywhere", m.agreed)
+		xu.silent(mother)
+		if i, _ := m.nodes[post].Incident(incidentID(mother)); i.MergedInto != incidentID(first) || len(i.Waves) > 0 {
+			t.Errorf("merged into %q, waves %v", i.MergedInto, i.Waves)
+		}
+		xu.hears(report(desk, "drill", true), 5*time.Second)
+		xu.hears(report(m.signIn(post, map[string]any{"person": "vol-gao"}), "no-desk", false), 5*time.Second)
+	})
+}
+
 // A lamp is reported in two villages. Whoever settles the first report reads the second at his own box, with what its reporter
 // adds later, also through a third report. The box gives the words up when the reports are taken apart.
 func TestAVillageReadsAReportMergedFromAnotherVillage(t *testing.T) {

@@ -75,6 +75,9 @@ type MergedStatus struct {
 	Appointment *alerts.ShownAppointment `json:"appointment,omitempty" doc:"the one that counts for this reporter"`
 	Proposal    *alerts.ShownProposal    `json:"proposal,omitempty"`
 	Progress    *alerts.ShownProgress    `json:"progress,omitempty"`
+
+	Outcome     string                   `json:"outcome,omitempty" doc:"of an alarm: a resolution code that the public may know, or found"`
+	EndRequests []alerts.ShownEndRequest `json:"end_requests,omitempty" doc:"the reporter's own"`
 }
 
 // IncidentsResponse is one page of GET /v1/incidents.

@@ -18,6 +18,7 @@ type RaiseRequest struct {
 	Grade    alerts.Grade      `json:"grade,omitempty" minimum:"1" maximum:"4" doc:"dispatchers only; default: the category's grade"`
 
 	Of     alerts.IncidentID `json:"of,omitempty" maxLength:"64" doc:"the incident during which this one was found: a round, a visit"`
+	Into   alerts.IncidentID `json:"into,omitempty" maxLength:"64" doc:"dispatchers only: the open alarm that this is another report of. The report is merged into it and calls nobody; if it cannot be merged, it is an alert of its own"`
 	Wished *alerts.Wished    `json:"wished,omitempty" doc:"when the reporter would like to be served"`
 
 	Station alerts.StationID `json:"station,omitempty" maxLength:"64" doc:"residents only: the station that the scanned code names. The report is that station's; an unknown one is ignored"`

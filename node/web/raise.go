@@ -81,6 +81,11 @@ func (s *raiseServer) reportOf(in *raiseInput) intake.Report {
 		Grade: b.Grade, Outside: b.Outside, TestNotifiers: b.Notify,
 		Wished: b.Wished, Called: b.Called, Answers: b.Answers, Caller: b.Caller,
 	}
+	if b.Into != "" {
+		if into, known := s.incidents.Incident(b.Into); known {
+			r.Into = mergeTarget(s.incidents, into)
+		}
+	}
 	if b.Station != "" {
 		r.Scanned = new(s.homes.codeStation(b.Station))
 	}

@@ -140,6 +140,7 @@ func (s *incidentServer) mergedStatus(i *alerts.Incident) *api.MergedStatus {
 	departments, appointment := s.county.Rules().ForMergedReporter(root, i)
 	return &api.MergedStatus{
 		Status: root.Status, Rated: root.HasRatingOf(i.ID), Departments: departments, Appointment: appointment,
+		Outcome: s.county.Rules().OutcomeFor(root, i), EndRequests: root.EndRequestsOf(i),
 		Proposal: s.county.Rules().ProposalFor(root, i),
 		Progress: s.county.Rules().ProgressFor(root, i, s.responders.Responder),
 	}

@@ -107,8 +107,9 @@ test('a reported alarm is selected, and two keys send the best candidate', { tim
   await wang.context().close();
 });
 
-test('a missing person is described with two clicks, and found with one dialog', { timeout: 300_000 }, async () => {
+test('a missing person is described, reported twice, said to be found by mistake, and found', { timeout: 300_000 }, async () => {
   const id = await raise('missing', 'xinzhuang', '村东头大槐树', { answers: { person: '82 岁奶奶，灰布衫' } });
+  const number = await row(li, /走失人员/).getByText(/^#\d{4}$/).textContent();
   await row(li, /走失人员/).click();
   await detail(li).getByText('82 岁奶奶，灰布衫').first().waitFor();
   await detail(li).getByRole('button', { name: '改', exact: true }).first().click();
@@ -118,14 +119,72 @@ test('a missing person is described with two clicks, and found with one dialog',
   await detail(li).getByText('82 岁奶奶，灰布衫，左腿不便').first().waitFor();
   await shot(li, 'described');
 
-  await add(id, 'kiosk', { kind: 'cancel_requested', reason: 'found' }, 'xinzhuang');
-  await detail(li).getByText('报告人说找到了').waitFor();
+  // The daughter rings, and a neighbour reports it at the kiosk.
+  const touch = (page, name) => page.getByRole('button', { name, exact: true }).click();
+  await li.getByRole('button', { name: /^新建事件/ }).click();
+  const call = li.getByRole('dialog');
+  await call.getByLabel(/^类别/).selectOption({ label: '走失人员' });
+  await sayWhere(call, '辛屯村');
+  await call.getByLabel(/^回电号码/).fill('138 0000 0002');
+  await call.getByLabel(/^情况/).fill('我妈早上出门没回来');
+  await shot(li, 'same');
+  await call.getByRole('button', { name: '就是这件，记上去' }).first().click();
+  await detail(li).getByText(/又一位报告人.*138 0000 0002.*我妈早上出门没回来/).waitFor();
+  const kiosk = await at('/kiosk', 'xinzhuang', { viewport: { width: 1024, height: 768 } });
+  await kiosk.getByText('走失人员').first().waitFor();
+  const again = await ask('xinzhuang', 'kiosk', '/v1/alerts', { category: 'abduction' });
+  await row(li, /疑似拐骗/).click();
+  await detail(li).getByRole('button', { name: /^合并/ }).first().click();
+  await touch(li.getByRole('dialog'), '确定');
+  await detail(li).locator('.state').getByText(number).waitFor();
+  await li.reload();
+  await row(li, /走失人员/).click();
+  await detail(li).getByRole('link', { name: '回电 138 0000 0002' }).waitFor();
+
+  while (await kiosk.getByRole('button', { name: '知道了' }).count()) await kiosk.getByRole('button', { name: '知道了' }).first().click();
+  await kiosk.getByRole('button', { name: /查进度/ }).click();
+  await kiosk.keyboard.type(String(Number.parseInt(again.incident.slice(0, 8), 16) % 1e8).padStart(8, '0'));
+  const saysFound = async (page) => {
+    await touch(page, '找到了');
+    await shot(page, page === kiosk ? 'found-kiosk' : 'found-phone');
+    await touch(page, '是，找到了');
+  };
+  const said = detail(li).getByText('报告人说找到了');
+  await saysFound(kiosk);
+  await said.waitFor();
+  await touch(kiosk, '按错了');
+  await said.waitFor({ state: 'detached' });
+  await saysFound(kiosk);
+  await touch(li, '没找到，继续找');
+  await kiosk.getByText('还没找到，继续找').waitFor();
+
+  const listed = await fetch(county.at('xinzhuang', '/v1/incidents'), { headers: { Authorization: `Bearer ${tokens.get('xinzhuang kiosk')}` } });
+  const fire = (await listed.json()).incidents.find((i) => i.category === 'fire');
+  const searcher = async (person) => {
+    await add(fire.id, person, { kind: 'declined' }); // or it would ring over the search
+    await add(id, person, { kind: 'accepted' });
+    const page = await at(`/patrol?person=${person}`, 'hancun-post', { viewport: { width: 390, height: 844 } });
+    await page.getByText('走失人员').first().click();
+    return page;
+  };
+  const [lin, wang] = [await searcher('vol-lin'), await searcher('officer-wang')];
+  await touch(lin, '看到了');
+  await lin.getByLabel('人就在我身边').check();
+  await shot(lin, 'with-me');
+  await touch(lin.getByRole('dialog'), '送出');
+  await wang.getByText('请继续找：有人说找到了').waitFor();
+  await touch(lin, '按错了');
+  await wang.getByText('请继续找：有人说找到了').waitFor({ state: 'detached' });
+  await saysFound(wang);
+  await li.getByRole('alert').getByRole('button', { name: /^王强 说找到了/ }).click();
   await shot(li, 'found-said');
   await detail(li).getByRole('button', { name: /^确认，结束搜寻/ }).click();
   await li.getByRole('dialog', { name: /^找到了：走失人员/ }).getByLabel('已找到，平安').waitFor();
   await li.keyboard.press('Enter');
   await detail(li).locator('.state').getByText('已办结').waitFor();
   assert.equal(await (await button(li, '扩大告警')).count(), 0);
+  await kiosk.getByRole('heading', { name: '人找到了，平安' }).waitFor();
+  await Promise.all([kiosk, lin, wang].map((page) => page.context().close()));
 });
 
 test('incidents to verify and to call about have lists of their own', { timeout: 300_000 }, async () => {

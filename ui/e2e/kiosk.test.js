@@ -141,8 +141,9 @@ test('the reporter of a search sees who is coming, adds the description, and can
   await kiosk.keyboard.type(number);
   await kiosk.getByRole('heading', { name: '1 人正在赶来' }).waitFor();
   await kiosk.getByRole('button', { name: '找到了' }).click();
+  await kiosk.getByRole('button', { name: '是，找到了' }).click();
   await kiosk.getByText(/您说人找到了/).waitFor();
-  await neighbour.getByText('Whoever reported it says they are found', { exact: false }).waitFor();
+  await neighbour.getByText('Keep looking: somebody says they are found', { exact: false }).waitFor();
 
   // When the alarm ends, the description of the missing person disappears from the screen.
   await stoodDown(missing.id);

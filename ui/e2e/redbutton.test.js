@@ -102,6 +102,7 @@ inSmallCounty((seats) => {
     await until(async () => (await one(ill.id)).coming === 2);
 
     await button('没事了').click();
+    await button('是，不用来了').click();
     for (const i of [panic, ill]) await until(async () => (await one(i.id)).cancel_asked);
     await kiosk.getByText(/已告诉调度员/).waitFor();
     assert.equal((await one(panic.id)).coming, 1, 'the officer who accepted both is still coming to the first');
@@ -139,6 +140,7 @@ inSmallCounty((seats) => {
     await kiosk.setViewportSize(narrow.viewport);
     await shot(kiosk, 'red-fire');
     await button('报错了').click();
+    await button('是，报错了').click();
     await kiosk.getByText('报给民警的这条还在。').waitFor();
     assert.equal((await one(fire.id)).cancel_reason, 'mistake');
     assert.equal((await one(panic.id)).cancel_asked, undefined);

@@ -183,6 +183,7 @@ var (
 	// notPlayed change neither who may know of an incident nor who has it. The markers of package node follow their words.
 	notPlayed = []alerts.Kind{
 		alerts.KindReceipts, alerts.KindEscalated, alerts.KindTestHeard, alerts.KindDescribed, alerts.KindCallerGiven, alerts.KindIncidentRead,
+		alerts.KindFoundReported, alerts.KindEndWithdrawn, alerts.KindEndDeclined,
 		alerts.KindCellChanged, alerts.KindStationPlaced, alerts.KindStationExpelled, alerts.KindKeyChanged, alerts.KindSealed, alerts.KindConfigPart,
 		alerts.KindRosterPlanned, alerts.KindDeskAsked, alerts.KindDeskTaken, alerts.KindMapSet, alerts.KindEntryRead, alerts.KindListsRead,
 		alerts.KindPhraseSet, alerts.KindInputSet, alerts.KindStationsSet, alerts.KindListWordsSet,

@@ -24,6 +24,7 @@ import { enLastSeen } from './en/lastseen';
 import { enCommon } from './en/common';
 import { enWork } from './en/work';
 import { enTalk } from './en/talk';
+import { enEnding } from './en/ending';
 import { enStreets } from './en/streets';
 import { enBoard } from './en/board';
 import { enReview } from './en/review';
@@ -89,6 +90,7 @@ export const en: Record<keyof typeof zh, string> = {
   ...enCommon,
   ...enWork,
   ...enTalk,
+  ...enEnding,
   ...enStreets,
   ...enBoard,
   ...enReview,

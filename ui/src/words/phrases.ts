@@ -254,6 +254,9 @@ export function lineWords(line: Line, personName: (id: string) => string, cellNa
     case 'card_updated':
     case 'note':
     case 'cancel_requested':
+    case 'found_reported':
+    case 'end_withdrawn':
+    case 'end_declined':
     case 'resolved':
     case 'cancelled':
     case 'stood_down':

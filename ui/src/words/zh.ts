@@ -23,6 +23,7 @@ import { zhLastSeen } from './zh/lastseen';
 import { zhCommon } from './zh/common';
 import { zhWork } from './zh/work';
 import { zhTalk } from './zh/talk';
+import { zhEnding } from './zh/ending';
 import { zhStreets } from './zh/streets';
 import { zhBoard } from './zh/board';
 import { zhReview } from './zh/review';
@@ -89,6 +90,7 @@ export const zh = {
   ...zhCommon,
   ...zhWork,
   ...zhTalk,
+  ...zhEnding,
   ...zhStreets,
   ...zhBoard,
   ...zhReview,

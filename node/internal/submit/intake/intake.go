@@ -54,9 +54,10 @@ type Report struct {
 	Scanned *api.StationInfo
 
 	// For dispatchers only.
-	Grade         alerts.Grade // 0: the category's
-	Outside       string       // case number of another service
-	TestNotifiers bool         // send text messages for a drill as well
+	Grade         alerts.Grade     // 0: the category's
+	Outside       string           // case number of another service
+	TestNotifiers bool             // send text messages for a drill as well
+	Into          *alerts.Incident // the alarm that this is another report of; nil: none
 
 	// Details, which become events of their own.
 	Wished  *alerts.Wished
@@ -89,6 +90,10 @@ func (in Intake) Raise(ctx context.Context, by alerts.Subject, clientID string, 
 	if err != nil {
 		return api.Submitted{}, err
 	}
+	ring, joins := a.raised.Ring, in.mayJoin(a, r.Into)
+	if joins {
+		a.raised.Ring = 0
+	}
 	t, err := in.submitter.Raise(ctx, in.raiser(a), clientID, a.raised)
 	if err != nil {
 		return t, err
@@ -97,6 +102,11 @@ func (in Intake) Raise(ctx context.Context, by alerts.Subject, clientID string, 
 		in.AddStreet(ctx, t.Incident, clientID, a.by.Person, a.raised)
 	}
 	in.addDetails(ctx, a.by, t, clientID, r, &a.dropped)
+	if joins { // after the details: an answer may seal the report
+		if err := in.join(ctx, a.by, t.Incident, r.Into.ID, clientID, ring); err != nil {
+			return t, err
+		}
+	}
 	if a.dropped != (api.Dropped{}) {
 		t.Dropped = new(a.dropped)
 	}

@@ -258,6 +258,47 @@ export type Action =
       saw?: string;
     }
   | {
+      /**
+       * client-generated id; a retry with the same id adds no second event
+       */
+      id?: string;
+      kind: 'found_reported';
+      /**
+       * the latest decision on the same field that the client has seen
+       */
+      saw?: string;
+    }
+  | {
+      /**
+       * client-generated id; a retry with the same id adds no second event
+       */
+      id?: string;
+      kind: 'end_withdrawn';
+      /**
+       * events of end_requests
+       */
+      requests: string[] | null;
+      /**
+       * the latest decision on the same field that the client has seen
+       */
+      saw?: string;
+    }
+  | {
+      /**
+       * client-generated id; a retry with the same id adds no second event
+       */
+      id?: string;
+      kind: 'end_declined';
+      /**
+       * events of end_requests
+       */
+      requests: string[] | null;
+      /**
+       * the latest decision on the same field that the client has seen
+       */
+      saw?: string;
+    }
+  | {
       code: string;
       evidence?: Evidence[] | null;
       /**
@@ -1202,13 +1243,17 @@ export interface Shown {
    * an end of the alarm was refused: the search continues
    */
   end_refused?: boolean;
+  /**
+   * while it is open: everybody's with full access, otherwise the viewer's own
+   */
+  end_requests?: ShownEndRequest[];
   evidence?: Evidence[];
   /**
    * answers that leave it to a police post, also those of merged reports
    */
   for_post?: ShownForPost[];
   /**
-   * the reporter says that the person was found; the search goes on until a dispatcher ends it
+   * a reporter or responder says that the person was found; the search goes on until a dispatcher ends it
    */
   found_said?: boolean;
   grade: 1 | 2 | 3 | 4;
@@ -1266,6 +1311,9 @@ export interface Shown {
     | 'assigned'
     | 'note'
     | 'cancel_requested'
+    | 'found_reported'
+    | 'end_withdrawn'
+    | 'end_declined'
     | 'resolved'
     | 'cancelled'
     | 'stood_down'
@@ -1472,6 +1520,9 @@ export interface ShownRef {
     | 'assigned'
     | 'note'
     | 'cancel_requested'
+    | 'found_reported'
+    | 'end_withdrawn'
+    | 'end_declined'
     | 'resolved'
     | 'cancelled'
     | 'stood_down'
@@ -1544,6 +1595,9 @@ export interface ShownAlarm {
     | 'assigned'
     | 'note'
     | 'cancel_requested'
+    | 'found_reported'
+    | 'end_withdrawn'
+    | 'end_declined'
     | 'resolved'
     | 'cancelled'
     | 'stood_down'
@@ -1929,6 +1983,9 @@ export interface ShownLine {
     | 'assigned'
     | 'note'
     | 'cancel_requested'
+    | 'found_reported'
+    | 'end_withdrawn'
+    | 'end_declined'
     | 'resolved'
     | 'cancelled'
     | 'stood_down'
@@ -1989,6 +2046,22 @@ export interface ShownLine {
    */
   told_at: string;
   verdict: string;
+}
+export interface ShownEndRequest {
+  /**
+   * only with full access
+   */
+  by?: string;
+  /**
+   * the desk has answered that the work goes on
+   */
+  declined?: boolean;
+  event: string;
+  /**
+   * a responder said it, not a reporter
+   */
+  field?: boolean;
+  found?: boolean;
 }
 export interface ShownForPost {
   answer: string;
@@ -2073,6 +2146,10 @@ export interface ShownMine {
    * the assignment that the viewer has not answered; step is then from before it
    */
   order?: string;
+  /**
+   * if the viewer raised the alarm: a resolution code that the public may know, or found
+   */
+  outcome?: string;
   /**
    * those that the viewer added
    */
@@ -4169,6 +4246,9 @@ export interface HeldText {
     | 'assigned'
     | 'note'
     | 'cancel_requested'
+    | 'found_reported'
+    | 'end_withdrawn'
+    | 'end_declined'
     | 'resolved'
     | 'cancelled'
     | 'stood_down'
@@ -4440,6 +4520,9 @@ export interface HistoryStep {
     | 'assigned'
     | 'note'
     | 'cancel_requested'
+    | 'found_reported'
+    | 'end_withdrawn'
+    | 'end_declined'
     | 'resolved'
     | 'cancelled'
     | 'stood_down'
@@ -4601,13 +4684,17 @@ export interface IncidentDetail {
    * an end of the alarm was refused: the search continues
    */
   end_refused?: boolean;
+  /**
+   * while it is open: everybody's with full access, otherwise the viewer's own
+   */
+  end_requests?: ShownEndRequest[];
   evidence?: Evidence[];
   /**
    * answers that leave it to a police post, also those of merged reports
    */
   for_post?: ShownForPost[];
   /**
-   * the reporter says that the person was found; the search goes on until a dispatcher ends it
+   * a reporter or responder says that the person was found; the search goes on until a dispatcher ends it
    */
   found_said?: boolean;
   goes_on?: MergedStatus;
@@ -4672,6 +4759,9 @@ export interface IncidentDetail {
     | 'assigned'
     | 'note'
     | 'cancel_requested'
+    | 'found_reported'
+    | 'end_withdrawn'
+    | 'end_declined'
     | 'resolved'
     | 'cancelled'
     | 'stood_down'
@@ -4859,6 +4949,14 @@ export interface MergedStatus {
    * the departments that deal with it
    */
   departments?: ShownReferral[];
+  /**
+   * the reporter's own
+   */
+  end_requests?: ShownEndRequest[];
+  /**
+   * of an alarm: a resolution code that the public may know, or found
+   */
+  outcome?: string;
   progress?: ShownProgress;
   proposal?: ShownProposal;
   /**
@@ -5388,6 +5486,9 @@ export interface Lost {
     | 'assigned'
     | 'note'
     | 'cancel_requested'
+    | 'found_reported'
+    | 'end_withdrawn'
+    | 'end_declined'
     | 'resolved'
     | 'cancelled'
     | 'stood_down'
@@ -5715,6 +5816,9 @@ export interface MoveView {
     | 'assigned'
     | 'note'
     | 'cancel_requested'
+    | 'found_reported'
+    | 'end_withdrawn'
+    | 'end_declined'
     | 'resolved'
     | 'cancelled'
     | 'stood_down'
@@ -5959,6 +6063,9 @@ export interface PatchedIncident {
     | 'assigned'
     | 'note'
     | 'cancel_requested'
+    | 'found_reported'
+    | 'end_withdrawn'
+    | 'end_declined'
     | 'resolved'
     | 'cancelled'
     | 'stood_down'
@@ -6296,6 +6403,10 @@ export interface RaiseRequest {
    * client-generated id; a retry with the same id raises no second alert
    */
   id?: string;
+  /**
+   * dispatchers only: the open alarm that this is another report of. The report is merged into it and calls nobody; if it cannot be merged, it is an alert of its own
+   */
+  into?: string;
   note?: string;
   /**
    * the incident during which this one was found: a round, a visit
@@ -6747,6 +6858,9 @@ export interface StoodDownFrame {
     | 'assigned'
     | 'note'
     | 'cancel_requested'
+    | 'found_reported'
+    | 'end_withdrawn'
+    | 'end_declined'
     | 'resolved'
     | 'cancelled'
     | 'stood_down'

@@ -1,5 +1,7 @@
 import { toneKey, type Ringing } from '../duty/alarms.svelte';
 import { isClosed } from '../incident/closed';
+import { ringingFinds } from '../incident/endrequests';
+import { attentionOf } from '../talk/channel.svelte';
 import type { Desk } from './desk.svelte';
 import { isHeldOrder, isRoutine, participationOf } from '../incident/participation';
 import type { Sound, Tone } from '../sound/sound.svelte';
@@ -24,6 +26,7 @@ function collectTones(desk: Desk, due: Map<string, Tone>): void {
   }
   const me = desk.session.person?.id;
   for (const i of desk.county.incidents.values()) {
+    if (desk.page === 'dispatch') for (const find of attentionOf(desk).unread(ringingFinds(i))) due.set(`found/${find.event}`, 'assigned');
     const part = participationOf(i, me);
     const rings = desk.page === 'patrol' && !isRoutine(i, me); // as an alarm, above
     const waits = part.order && !isClosed(i) && !isHeldOrder(i, me);

@@ -28,6 +28,7 @@
   import Detail from './Detail.svelte';
   import DutyDialogs from './DutyDialogs.svelte';
   import Foot from './Foot.svelte';
+  import FoundBar from './FoundBar.svelte';
   import Header from './Header.svelte';
   import KeysDialog from './KeysDialog.svelte';
   import NewIncident from './NewIncident.svelte';
@@ -110,6 +111,11 @@
     showSide();
   }
 
+  function showTop(id: string): void {
+    choose(id);
+    if (detail) detail.scrollTop = 0;
+  }
+
   function select(id: string, why?: ReadReason): void {
     raised = undefined;
     close();
@@ -125,7 +131,15 @@
 
   $effect(() => {
     const id = raised?.incident;
-    if (id && desk.county.incidents.has(id)) select(id);
+    if (id && desk.county.incidents.has(id)) select(desk.county.incidents.get(id)?.merged_into ?? id);
+  });
+
+  // The selection follows a merge. An incident that was merged earlier can still be opened.
+  let unmergedID: string | undefined;
+  $effect(() => {
+    const into = chosen?.merged_into;
+    if (into && chosenID === unmergedID) untrack(() => select(into));
+    unmergedID = into ? undefined : chosen?.id;
   });
 
   function follow(item: Promise<Item>): void {
@@ -331,6 +345,7 @@
   <div class="bars">
     <Notices {desk} again={reopenForm} />
     <TeamBars {desk} opened={chosenID} show={choose} />
+    <FoundBar {desk} opened={chosenID} show={showTop} />
     <NewsBar {desk} opened={chosenID} show={choose} />
     <ChannelBar {desk} opened={chosenID} show={(_, id) => choose(id)} />
     <TroubleStrip county={desk.county} />

@@ -17,6 +17,7 @@
   import { say } from '../../words/words.svelte';
   import { may, type IncidentDialog } from './buttons';
   import { descriptionOf, forPostOf, publicAsks } from './facts';
+  import { allMergedInto } from './merged';
   import WayRow from '../../parts/WayRow.svelte';
 
   // What happened, where, and who can be called back.
@@ -29,8 +30,20 @@
   const seen = $derived(lastSeenWords(i, desk.county.gridName, clock.now));
   const newest = $derived(newestWords(i, desk.county, clock.now));
   const said = $derived(i.team?.channel?.find((m) => m.event === i.chase?.event)?.words);
-  const who = $derived(i.caller?.name ?? (i.raised_by && i.source !== 'phone' && i.source !== 'counter' ? desk.county.nameOf(i.raised_by) : ''));
+  const reporterOf = (o: Shown): string => o.caller?.name ?? (o.raised_by && o.source !== 'phone' && o.source !== 'counter' ? desk.county.nameOf(o.raised_by) : '');
+  const who = $derived(reporterOf(i));
+  const others = $derived(allMergedInto(i.id, [...desk.county.incidents.values()]).filter((o) => o.caller ?? !isFromDevice(o)));
 </script>
+
+{#snippet number({ caller }: Shown)}
+  {#if caller?.number}
+    <CallLink number={caller.number} />
+  {:else if caller?.lost}
+    <span class="quiet">{say('lost.caller')}</span>
+  {:else if caller?.elsewhere}
+    <span class="quiet">{say('desk.caller.elsewhere')}</span>
+  {/if}
+{/snippet}
 
 <div class="facts">
   {#if photo}<Photo photos={desk.photos} hash={photo} />{/if}
@@ -71,18 +84,15 @@
     {:else}
       <p class="caller">
         {#if who}<span class="quiet">{say('desk.caller')}</span> {who}{/if}
-        {#if i.caller?.number}
-          <CallLink number={i.caller.number} />
-        {:else if i.caller?.lost}
-          <span class="quiet">{say('lost.caller')}</span>
-        {:else if i.caller?.elsewhere}
-          <span class="quiet">{say('desk.caller.elsewhere')}</span>
-        {/if}
+        {@render number(i)}
         {#if !i.silent && may(i, 'asked')}
           <button type="button" class="plain edit" onclick={() => open('caller')}>{say(i.caller?.number ? 'desk.describe.edit' : 'desk.caller.none')}</button>
         {/if}
       </p>
     {/if}
+    {#each others as o (o.id)}
+      <p class="caller"><span class="quiet">{say('same.caller')}</span> {reporterOf(o)} {@render number(o)} <Written text={o.note ?? ''} /></p>
+    {/each}
   </div>
 </div>
 

@@ -2,6 +2,7 @@
   import type { Shown } from '../../lib/api/api';
   import { Draft } from '../../lib/outbox/draft.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
+  import { findsOf } from '../../lib/incident/endrequests';
   import Dialog from '../../parts/Dialog.svelte';
   import TimersEnd from '../../parts/TimersEnd.svelte';
   import { chosen, say } from '../../words/words.svelte';
@@ -13,9 +14,9 @@
 
   const codes = $derived(foundCodes(desk.county.category(i.category)));
   const ways = ['desk.found.reporter', 'desk.found.scene'] as const;
-  // The dialog belongs to one incident and starts with what its reporter said.
+  // The dialog belongs to one incident and starts with who said it.
   // svelte-ignore state_referenced_locally
-  const draft = new Draft(`found.${i.id}`, { code: codes[0]?.id ?? '', way: i.found_said ? ways[0] : '', words: '' } as { code: string; way: '' | (typeof ways)[number]; words: string });
+  const draft = new Draft(`found.${i.id}`, { code: codes[0]?.id ?? '', way: findsOf(i).some((q) => q.field) ? ways[1] : i.found_said ? ways[0] : '', words: '' } as { code: string; way: '' | (typeof ways)[number]; words: string });
   const form = draft.value;
 
   function submit(e: SubmitEvent): void {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Grade, Place, RaiseBody } from '../../lib/api/api';
+  import type { Grade, Place, RaiseBody, Shown } from '../../lib/api/api';
   import { placeHint } from '../../lib/county/categories';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
@@ -13,6 +13,8 @@
   import { readersOf } from './facts';
   import Forecast from './Forecast.svelte';
   import LastSeenFields, { lastSeenOf } from './LastSeenFields.svelte';
+  import { alarmsAt } from './merged';
+  import OpenAlarms from './OpenAlarms.svelte';
   import PlaceField from '../../map/PlaceField.svelte';
   import SidePanel from './SidePanel.svelte';
   import { chosen, say } from '../../words/words.svelte';
@@ -35,11 +37,19 @@
   // Answers for another category stay in the draft, in case the caller corrects the category, but are not sent.
   const answers = $derived(newAnswers(Object.fromEntries((category?.asks ?? []).map((q) => [q.id, draft.answers[q.id] ?? '']))));
 
+  const alarms = $derived(alarmsAt(draft.place, category, draft.drill, desk.county.incidents.values(), (id) => desk.county.category(id)));
+
   function submit(e: SubmitEvent): void {
     e.preventDefault();
+    raise();
+  }
+
+  /** into: the open alarm that the call is about. */
+  function raise(into?: Shown): void {
     const caller = { ...(draft.caller.trim() ? { name: draft.caller.trim() } : {}), ...(draft.callback.trim() ? { number: draft.callback.trim() } : {}) };
     const item = desk.raise({
-      category: draft.category || (categories[0]?.id ?? ''),
+      category: draft.category || (into?.category ?? categories[0]?.id ?? ''),
+      ...(into ? { into: into.id } : {}),
       place: $state.snapshot(draft.place),
       ...(draft.source ? { source: draft.source } : {}),
       ...(draft.grade ? { grade: Number(draft.grade) as Grade } : {}),
@@ -75,6 +85,7 @@
       <label>{say('desk.caller.name')}<input bind:value={draft.caller} maxlength="40" autocomplete="off" /></label>
     </div>
     <label>{say('dispatch.new.note')} {#if category}<small class="quiet">{say(readersOf(category, answers))}</small>{/if}<textarea rows="3" bind:value={draft.note} maxlength="1000"></textarea></label>
+    <OpenAlarms {desk} {alarms} join={raise} />
     {#if asksWay}<div class="pair"><WayFields bind:travel={draft.travel} bind:heading={draft.heading} /></div>{/if}
     {#if asksSeen}<LastSeenFields county={desk.county} bind:at={draft.seenAt} bind:place={draft.seenPlace} />{/if}
     {#if category?.asks?.length}

@@ -101,7 +101,7 @@
     {#if calls.length}<span class="tag strong">{say(calls.every((s) => s.missed) ? 'checkin.tag.missed' : 'dispatch.support')}</span>
     {:else if !isClosed(i) && i.support?.every((s) => s.fine && !s.settled_by)}<span class="tag">{say('checkin.tag.fine')}</span>{/if}
     {#if i.short && !unanswered}<span class="tag strong">{say('escalation.short')}</span>{/if}
-    {#if i.found_said}<span class="tag strong">{say('desk.found.said')}</span>{:else if i.cancel_asked}<span class="tag">{say('kind.cancel_requested')}</span>{/if}
+    {#if i.found_said}<span class="tag strong">{say(i.cancel_reason === 'found' ? 'desk.found.said' : 'kind.found_reported')}</span>{:else if i.cancel_asked}<span class="tag">{say('kind.cancel_requested')}</span>{/if}
     {#if same}<span>{say('similar.row', { n: shortNumber(same.incident), metres: apartWords(same) })}</span>{/if}
     {#if letters}<strong class="strong">{say('talk.new.reporter', { n: letters })}</strong>{/if}
     {#if fresh}<span>{say('thread.new', { n: fresh })}</span>{/if}

@@ -30,6 +30,7 @@
   const id = $derived(i.id);
   const away = $derived(i.status === 'archived');
   const waits = $derived(i.waiting === 'follow_up');
+  const open = $derived(!isClosed(i));
   const asked = $derived(`${JSON.stringify(marks ?? [])} ${merged.length} ${waits}`);
 
   $effect(() => {
@@ -40,8 +41,8 @@
       .loadSimilarTo(desk.client, id)
       .then((f) => {
         if (!gone) found = f;
-        // The follow-up call needs their reporters, also long after the merge.
-        if (waits) for (const m of f.merged) if (!desk.county.incidents.get(m.id)?.may) void desk.county.loadIncident(desk.client, m.id).catch(() => undefined);
+        // The desk and the follow-up call need their reporters, also long after the merge.
+        if (waits || open) for (const m of f.merged) if (!desk.county.incidents.get(m.id)?.may) void desk.county.loadIncident(desk.client, m.id).catch(() => undefined);
       })
       .catch(() => undefined);
     return () => (gone = true);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Line, Shown } from '../../lib/api/api';
+import type { Category, Line, Shown } from '../../lib/api/api';
 import { numberOf, shortNumber } from '../../lib/incident/number';
-import { allMergedInto, comingTo, mergedInto, mergeLoses, linesAfterMerge } from './merged';
+import { alarmsAt, allMergedInto, comingTo, mergedInto, mergeLoses, linesAfterMerge } from './merged';
 
 const line = (kind: Line['kind'], over: Partial<Line> = {}): Line => ({ event: kind, kind, station: 's', at: '', told_at: '', verdict: 'accepted', ...over }) as Line;
 const incident = (over: Partial<Shown>): Shown => ({ id: 'a', status: 'merged', ...over }) as Shown;
@@ -45,4 +45,13 @@ describe('a merged incident', () => {
     } as Partial<Shown>);
     expect(comingTo(i)).toEqual(['a', 'c', 'e']);
   });
+});
+
+it('offers a call the alarms of its village that would call the same people', () => {
+  const categories = [{ id: 'missing', alarm: true, search: true }, { id: 'panic', alarm: true, police_only: true }, { id: 'abuse', alarm: true, police_only: true, sealed: true }] as Category[];
+  const of = (id: string): Category | undefined => categories.find((c) => c.id === id);
+  const alarm = (id: string, more = {}): Shown => incident({ id, category: id, grade: 1, raised_at: '', drill: false, place: { grid: 'a' }, alarm: { open: true }, may: ['merged'], ...more });
+  const all = [alarm('fire'), alarm('abduction', { chase: {} }), alarm('panic'), alarm('abuse', { sealed: true }), alarm('far', { place: { grid: 'b' } }), alarm('drill', { drill: true })];
+  const offered = (id: string): string[] => alarmsAt({ grid: 'a' }, of(id), false, all, of).map((i) => i.id);
+  expect([offered('missing'), offered('abuse')]).toEqual([['abduction', 'fire'], ['abuse']]);
 });

@@ -1,4 +1,5 @@
-import type { Line, Shown } from '../../lib/api/api';
+import type { Category, Line, Place, Shown } from '../../lib/api/api';
+import { distance, pointOf } from '../../lib/geo/geo';
 import { isClosed } from '../../lib/incident/closed';
 
 /** How many incidents were merged into one, and how many events they have received since. */
@@ -72,3 +73,22 @@ export function mergeLoses(gone: Shown, kept: Shown, sealed: (i: Shown) => boole
 }
 
 const waitsForDepartment = (i: Shown): boolean => (i.departments ?? []).some((d) => !d.past && (!d.step || d.step === 'accepted'));
+
+/** As in alerts/similar.go: the length of a village street, in metres. */
+const streetLength = 500;
+
+/** The open alarms at the place of a call that it can be added to: the most alike first, then the gravest, then the newest. */
+export function alarmsAt(place: Place, category: Category | undefined, drill: boolean, all: Iterable<Shown>, categoryOf: (id: string) => Category | undefined): Shown[] {
+  const here = pointOf(place);
+  const isNear = (o: Shown): boolean => {
+    const there = pointOf(o.place);
+    return Boolean(place.grid && place.grid === o.place.grid) || Boolean(here && there && distance(here, there) <= streetLength);
+  };
+  // As in intake.mayJoin.
+  const silencesVillage = (o: Shown): boolean => Boolean(category?.alarm && !category.police_only && (o.sealed || categoryOf(o.category)?.police_only));
+  const fits = (o: Shown): boolean => !o.held && !silencesVillage(o) && (!category?.sealed || Boolean(o.sealed));
+  const takes = (o: Shown): boolean => o.alarm.open && o.drill === drill && Boolean(o.may?.includes('merged'));
+  const differs = (o: Shown): number => Number(o.category !== category?.id) + Number(Boolean(o.chase) !== Boolean(category?.search));
+  if (category?.test || category?.id === 'proposal') return [];
+  return [...all].filter((o) => takes(o) && isNear(o) && fits(o)).sort((a, b) => differs(a) - differs(b) || a.grade - b.grade || b.raised_at.localeCompare(a.raised_at));
+}

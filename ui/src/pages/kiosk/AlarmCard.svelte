@@ -196,7 +196,9 @@
     line-height: 1.25;
     overflow-wrap: anywhere;
   }
-  .found,
+  .found {
+    font-weight: 700;
+  }
   .thanks {
     color: var(--fine);
     font-weight: 700;

@@ -97,7 +97,7 @@
     if (uninformed) untrack(ask);
   });
   // Where this page sees the other incident too, it need not wait to ask.
-  const intoStatus = $derived(into?.status);
+  const intoStatus = $derived(into && `${into.status} ${into.alarm.open} ${into.found_said}`);
   $effect(() => {
     if (intoStatus) untrack(ask);
   });

@@ -5,6 +5,8 @@
   import { mayMessage, ownConversation } from '../../lib/talk/conversation.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { descriptionLines } from '../../lib/county/description';
+  import { lastOf } from '../../lib/browser/last';
+  import { eventsOf, onItsWay, ownRequests, waiting } from '../../lib/incident/endrequests';
   import type { Item } from '../../lib/outbox/outbox.svelte';
   import type { Service } from '../../lib/county/services';
   import { formatVoice } from '../../lib/sound/voice';
@@ -64,7 +66,14 @@
   /** Actions sent from this page, until the station shows them. */
   const items = $derived(desk.outbox.items.filter((x) => x.state !== 'refused' && (x.incident === id || x.path.includes(id))));
   const sent = $derived(items.map((x) => ('kind' in x.body ? x.body : undefined)));
-  const asked = $derived(i?.mine?.cancel_reason ?? sent.find((b) => b?.kind === 'cancel_requested')?.reason);
+  const requests = $derived(ownRequests(i));
+  const standing = $derived(waiting(requests));
+  const sending = $derived(onItsWay(desk.outbox.items, id, standing.length ? 'end_withdrawn' : 'cancel_requested'));
+  const asked = $derived(Boolean(standing[0] ?? sending ?? i?.mine?.cancel_reason));
+  /** A mistake in one alert of a press leaves the receipt to the other, which must then offer to take it back. */
+  const undoable = $derived([i, other].flatMap((o) => (o?.may?.includes('end_withdrawn') && waiting(ownRequests(o)).length ? [o] : [])));
+  const goesOn = $derived(!closed && (i?.mine?.merged_into ? !i.goes_on?.outcome : !i?.alarm.ended_at));
+  let confirming = $state<'found' | 'mistake' | 'fine'>();
   /** The verdict sent from this page. If the station still asks for one a minute after taking it, that was an earlier round's. */
   const verdict = $derived.by(() => {
     void clock.now;
@@ -85,11 +94,17 @@
   const unsent = $derived(desk.outbox.items.filter((x) => x.path.includes(id) && 'kind' in x.body && x.body.kind === 'last_seen').slice(-1).find((x) => x.state !== 'taken'));
   const unplaced = $derived(lacksPlace(i, category, station, answers));
 
-  const end = (reason: string): void => void desk.do(id, { kind: 'cancel_requested', reason });
   /** "All is well" holds for both alerts of a press. A mistake may be the answer alone, so it leaves the other alert standing. */
-  function allWell(): void {
-    if (other?.may?.includes('cancel_requested') && !isSettled(other)) void desk.do(other.id, { kind: 'cancel_requested', reason: say('kiosk.fine') });
-    end(say('kiosk.fine'));
+  function end(): void {
+    if (!confirming) return;
+    const reason = confirming === 'fine' ? say('kiosk.fine') : confirming;
+    if (confirming === 'fine' && other?.may?.includes('cancel_requested') && !isSettled(other)) void desk.do(other.id, { kind: 'cancel_requested', reason });
+    void desk.do(id, { kind: 'cancel_requested', reason });
+    confirming = undefined;
+  }
+
+  function undo(): void {
+    for (const o of undoable) void desk.do(o.id, { kind: 'end_withdrawn', requests: eventsOf(waiting(ownRequests(o))) });
   }
 </script>
 
@@ -131,17 +146,29 @@
     </div>
   {/if}
 {/if}
-{#if asked && ringing}<p class="fine" role="status">{say(asked === 'found' ? 'kiosk.found.done' : 'kiosk.false.done')}</p>{/if}
+{#if sending}
+  <p role="status"><SentMark item={sending} /></p>
+{:else if asked && goesOn}
+  <p class="fine" role="status">{say(standing.some((q) => q.found) ? 'kiosk.found.done' : 'kiosk.false.done')}</p>
+{:else if requests.length && goesOn}
+  <p class="notice" role="status">{say(lastOf(requests)?.found ? 'ending.declined.found' : 'ending.declined')}</p>
+{/if}
 {#if verdict && closed}<p class="fine" role="status">{say(verdict === 'unsatisfied' ? 'talk.verdict.unsatisfied' : 'book.thanks')}</p>{:else if judgeable}<ReceiptVerdict {desk} {id} />{/if}
 {#if i && conversation}
   <ReceiptTalk {desk} {i} {conversation} open={talks && !closed} giveNumber={may('caller_given') ? () => open('ring') : undefined} />
   {#if phoned && talks && !closed && !conversation.may_ring}<p class="fine" role="status">{say('kiosk.callback.done')}</p>{/if}
 {/if}
 <div class="acts" class:pinned={ringing && i?.chase && desk.page === 'kiosk'}>
-  {#if !closed}
+  {#if !closed && confirming}
+    <!-- Not a dialog, which would cover the red button. -->
+    <strong role="alert">{say(`ending.ask.${confirming}`)}</strong>
+    <button type="button" class="act" onclick={end}>{say(`ending.yes.${confirming}`)}</button>
+    <button type="button" onclick={() => (confirming = undefined)}>{say('app.back')}</button>
+  {:else if !closed}
+    {#if undoable.length && !sending}<button type="button" onclick={undo}>{say('ending.undo')}</button>{/if}
     {#if !asked && alarm && may('cancel_requested')}
-      {#if i?.chase}<button type="button" onclick={() => end('found')}>{say('kiosk.found')}</button>
-      {:else}<button type="button" onclick={allWell}>{say('kiosk.fine')}</button>{/if}
+      {#if category?.search}<button type="button" onclick={() => (confirming = 'found')}>{say('kiosk.found')}</button>
+      {:else}<button type="button" onclick={() => (confirming = 'fine')}>{say('kiosk.fine')}</button>{/if}
     {/if}
     {#if asksSeen && !phoned && desk.page !== 'report' && may('note')}<button type="button" onclick={() => open('phone')}>{say('kiosk.callback.give')}</button>{/if}
     {#if talks && questions && may('asked')}<button type="button" onclick={() => open('add')}>{say('talk.questions')}</button>{/if}
@@ -150,7 +177,7 @@
       <button type="button" onclick={() => open('move')}>{say('book.move')}</button>
       <button type="button" class="plain" onclick={() => open('cancel')}>{say('book.cancel')}</button>
     {:else if !asked && may('cancel_requested')}
-      <button type="button" class="plain" onclick={() => end('mistake')}>{say('kiosk.false')}</button>
+      <button type="button" class="plain" onclick={() => (confirming = 'mistake')}>{say('kiosk.false')}</button>
     {/if}
   {/if}
 </div>

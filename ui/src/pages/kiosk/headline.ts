@@ -28,7 +28,7 @@ export function headlineOf(i: Shown | undefined, item: Item | undefined, categor
   if (item && (isLate(item, Date.now()) || (cut && item.state === 'saved' && item.tries > 1))) return { title: say('kiosk.unsent'), more: say('kiosk.unsent.more'), unsent: true };
   if (item && item.state !== 'taken') return { title: say('kiosk.receipt.sending'), more: '' };
   const cancelled = i?.goes_on?.status === 'cancelled' || i?.goes_on?.status === 'void';
-  if (i?.mine?.merged_into && category?.alarm !== false && !cancelled && (isOver(i) || hasEnded(into))) return { title: say('kiosk.ended'), more: '' };
+  if (i?.mine?.merged_into && category?.alarm !== false && !cancelled && (isOver(i) || hasEnded(into) || i.goes_on?.outcome)) return ended(i.goes_on?.outcome, category);
   if (i?.mine?.merged_into && i.goes_on && (category?.alarm === false || cancelled)) {
     const { title, more } = everyday(i, category, now);
     if (isOver(i)) return { title, more };
@@ -36,6 +36,13 @@ export function headlineOf(i: Shown | undefined, item: Item | undefined, categor
   }
   if (i?.mine?.merged_into) return into?.coming ? { title: alarm(into, category, 0, now).title, more: say('similar.ended') } : { title: say('similar.ended'), more: '' };
   return category?.alarm === false ? everyday(i, category, now) : alarm(i, category, reached, now);
+}
+
+/** The headline of an alarm that is over. The station names only an outcome that the public may know. */
+function ended(outcome: string | undefined, category: Category | undefined): Headline {
+  if (outcome === 'found_safe') return { title: say('ending.safe'), more: '' };
+  if (outcome === 'found') return { title: say('phone.end.found'), more: say('ending.ask.post') };
+  return { title: say('kiosk.ended'), more: category?.codes?.find((c) => c.id === outcome)?.name[chosen.language] ?? '' };
 }
 
 const hasEnded = (i: Shown | undefined): boolean => i?.alarm.open === false && Boolean(i.alarm.ended_at);
@@ -64,7 +71,7 @@ export function attendedHeadline(i: Shown | undefined, attended: boolean | undef
 }
 
 function alarm(i: Shown | undefined, category: Category | undefined, reached: number, now: number): Headline {
-  if (hasEnded(i)) return { title: say('kiosk.ended'), more: '' };
+  if (hasEnded(i)) return ended(i?.mine?.outcome, category);
   const first = byArrival(i?.responders ?? [], now).find((p) => p.step !== 'on_scene');
   const n = first && minutesLeft(first, now);
   const nearest = n ? say('kiosk.nearest', { n }) : first && !first.leads ? arrivalWords(first, now, true) : '';

@@ -71,7 +71,6 @@
     line-height: 1.3;
   }
   .found {
-    color: var(--fine);
     font-weight: 700;
   }
   @media (max-height: 700px) {

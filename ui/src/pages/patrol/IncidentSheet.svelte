@@ -54,6 +54,7 @@
   import { endOf } from './ends';
   import FieldForm from './FieldForm.svelte';
   import MySupport from './MySupport.svelte';
+  import SayFound from './SayFound.svelte';
   import SetTimer from './SetTimer.svelte';
   import SupportButton from './SupportButton.svelte';
   import OpenHere from './OpenHere.svelte';
@@ -159,6 +160,7 @@
       {#if part.assigned && !part.step}<p><strong>{say('phone.sent')}</strong></p>{/if}
       {#if isUnderWay([i], me) && !paperwork}<OwnPosition own={desk.own} />{/if}
       {#if !paperwork}<DescriptionCard {desk} category={i.category} card={i.card} incident={i} titled={small} />{/if}
+      {#if i.chase}<SayFound {desk} incident={i} />{/if}
       {#if i.chase && !i.team?.whole}<OwnSightings {desk} incident={i} />{/if}
       {#if !i.chase && !paperwork}<SetTimer {desk} incident={i} />{/if}
       {#if reported}<p class="card told"><Written text={reported} /></p>{/if}

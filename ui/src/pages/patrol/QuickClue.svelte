@@ -24,18 +24,24 @@
   const here = $derived(draft.value.words ? undefined : desk.here());
   const what = $derived(seen ? 'seen' : 'unseen');
 
+  let withMe = $state(false);
+  /** Where no find can be reported, the sighting says it. Otherwise its words would outlast a find that is taken back. */
+  const inWords = $derived(withMe && !i.may?.includes('found_reported'));
+
   function done(): void {
+    if (withMe && !inWords) void desk.do(i.id, { kind: 'found_reported' });
     close();
     sent();
   }
 
   function send(place: Place): void {
-    draft.sent(desk.do(i.id, { kind: 'clue', seen, place, seen_at: new Date(clock.now).toISOString(), ...(seen ? {} : { searched }) }));
+    draft.sent(desk.do(i.id, { kind: 'clue', seen, place, seen_at: new Date(clock.now).toISOString(), ...(seen ? {} : { searched }), ...(inWords ? { words: say('ending.with_me') } : {}) }));
     done();
   }
 
   function tellMore(): void {
     if (words) appendToDraft(`clue.${i.id}`, 'spot', words);
+    if (inWords) appendToDraft(`clue.${i.id}`, 'words', say('ending.with_me'));
     draft.clear();
     more = true;
   }
@@ -45,6 +51,13 @@
   {#if more}
     <ClueForm {desk} incident={i} {seen} {done} />
   {:else}
+    {#if seen}
+      <fieldset>
+        <legend>{say('ending.with_me.ask')}</legend>
+        <label class="choice"><input type="radio" name="with" value={false} bind:group={withMe} /> {say('ending.with_me.not')}</label>
+        <label class="choice"><input type="radio" name="with" value={true} bind:group={withMe} /> {say('ending.with_me')}</label>
+      </fieldset>
+    {/if}
     {#if here}
       <p>{say(`phone.clue.${what}.here`, { n: searched })}</p>
     {:else}

@@ -132,7 +132,7 @@ export const enKiosk = {
   'kiosk.alarm.ok': 'I see',
   'kiosk.alarm.report': 'Report something',
   'kiosk.alarm.thanks': 'Thank you, your clue is taken',
-  'kiosk.alarm.found': 'Whoever reported it says they are found; a dispatcher confirms',
+  'kiosk.alarm.found': 'Keep looking: somebody says they are found, but it is not confirmed',
   'kiosk.broken': 'This page could not be shown. The panic button works as ever.',
   'kept.texts': 'Reported. What you wrote is only at this station so far; it is being sent to the police post',
   'kept.only': 'Kept at this station only so far; it is being passed on',

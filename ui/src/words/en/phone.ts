@@ -11,7 +11,7 @@ export const enPhone: Record<keyof typeof zhPhone, string> = {
   'phone.new': 'New alarm: {what}',
   'phone.sealed': 'The report has words. They are sealed: you see them when you open it, which is recorded.',
   'phone.undescribed': 'Nobody has said yet what they look like; it will show here',
-  'phone.found.said': 'Whoever reported it says they are found; a dispatcher confirms. Please go on until then',
+  'phone.found.said': 'Keep searching: somebody says they are found, but it is not confirmed',
   'phone.now': 'just now',
   'phone.minutes': '{n} min',
   'phone.you.far': '{distance} {bearing} of you',

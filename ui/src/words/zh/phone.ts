@@ -10,7 +10,7 @@ export const zhPhone = {
   'phone.new': '新告警：{what}',
   'phone.sealed': '报警人留了话。内容保密，打开这件事就能看到，查看会留记录。',
   'phone.undescribed': '还没有说长什么样，一有消息就显示在这里',
-  'phone.found.said': '报告人说人找到了，等调度员确认；请先继续',
+  'phone.found.said': '请继续找：有人说找到了，还没有确认',
   'phone.now': '刚刚',
   'phone.minutes': '{n} 分钟',
   'phone.you.far': '离您 {distance} {bearing}',
