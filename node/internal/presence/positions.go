@@ -79,7 +79,8 @@ func outweighs(have, next api.Position) bool {
 	if next.At.Sub(have.At) > silentAfter {
 		return false
 	}
-	return have.At.Sub(next.At) > silentAfter || have.At.Add(-have.Still).After(next.At.Add(-next.Still))
+	// At and Still travel in whole milliseconds, so two reports of one device may differ by one in when it moved.
+	return have.At.Sub(next.At) > silentAfter || have.At.Add(-have.Still).Sub(next.At.Add(-next.Still)) > time.Millisecond
 }
 
 // batch returns what changed here since the last call, in messages that fit a frame. format is the oldest among the

@@ -229,7 +229,6 @@ func (h *Hub) admit(s *socket, w *session.Principal, f *api.HelloFrame) bool {
 	if f.Position != nil && !w.Kiosk && !w.Resident {
 		s.position, _ = f.Position.Point()
 		s.fix = fix{point: *s.position, at: time.Now()}
-		s.movedAt = s.fix.at
 	}
 	for _, heard := range f.Heard {
 		var support *alerts.Support
@@ -250,6 +249,9 @@ func (h *Hub) admit(s *socket, w *session.Principal, f *api.HelloFrame) bool {
 	h.sendMissedEndsLocked(s)
 	s.pendingHistory = &pendingHistory{after: after}
 	if s.position != nil {
+		first := s.fix
+		first.accuracy = s.device.moved.from.accuracy // a hello gives none
+		s.device.moved.note(first)
 		h.sharePositionLocked(s)
 	}
 	h.withdrawMissedLocked(s, at)

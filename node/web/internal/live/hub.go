@@ -98,6 +98,7 @@ type device struct {
 	person  alerts.PersonID
 	sockets []*socket // oldest first
 	number  int       // small, and that of no other device: a tally has one byte for each
+	moved   movement  // outlasts a reload
 }
 
 // New returns a running hub. Close it.

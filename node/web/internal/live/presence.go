@@ -112,9 +112,7 @@ func (h *Hub) setPositionLocked(s *socket, p *fix) {
 	if s.slot < 0 {
 		return
 	}
-	if s.position == nil || *s.position != p.point {
-		s.movedAt = p.at
-	}
+	s.device.moved.note(*p)
 	s.position, s.fix = &p.point, *p
 	h.places.update(s)
 	h.offerAlarmsLocked(s)
@@ -147,7 +145,7 @@ func (h *Hub) sharePositionLocked(s *socket) {
 	s.shared, h.sharers[s.who.Person] = true, s.duty
 	h.presence.SharePosition(s.who.Person, &api.Position{
 		Person: s.who.Person, Point: *s.position, At: s.fix.at, Step: latest.Step,
-		Accuracy: s.fix.accuracy, ByHand: s.fix.byHand, Still: max(0, s.fix.at.Sub(s.movedAt)),
+		Accuracy: s.fix.accuracy, ByHand: s.fix.byHand, Still: max(0, s.fix.at.Sub(s.device.moved.at)),
 	})
 }
 

@@ -51,7 +51,6 @@ type socket struct {
 	device          *device       // shared by all sockets of one person on one device
 	position        *alerts.Point // last known position; nil: use home
 	fix             fix           // the report of position
-	movedAt         time.Time     // since when the device has reported that point
 	home            *alerts.Point
 	square          square // where Hub.places has it
 	squareSlot      int    // index there, plus 1; 0: it is not in the index
