@@ -45,6 +45,12 @@ func (s *State) Archived(in IncidentID) (by Ref, ok bool) {
 	return Ref{}, false
 }
 
+// isArchived reports whether an incident is archived, also one that stays in the fold because it came from another cell.
+func (s *State) isArchived(in IncidentID) bool {
+	i, known := s.Incident(in)
+	return s.archivedOf(in) != nil || known && i.Status == StatusArchived
+}
+
 func (s *State) archivedOf(in IncidentID) *archivedIncident {
 	if a := s.archived[in]; a != nil || s.parent == nil {
 		return a

@@ -82,7 +82,7 @@ func (r *Rules) judgeCourse(i *Incident, e Event, by ActorContext, s *State, par
 		if _, over := i.finishedAt(); !over && i.Status != StatusMerged {
 			return Verdict{Code: Lacking, Missing: []string{"verdict: " + ReporterParty}}
 		}
-		if _, gone := s.Archived(i.MergedInto); i.Status == StatusMerged && !gone && !partial {
+		if i.Status == StatusMerged && !s.isArchived(i.MergedInto) && !partial {
 			return Verdict{Code: Lacking, Missing: []string{"archived: " + string(i.MergedInto)}}
 		}
 	case *TestHeard:

@@ -374,3 +374,29 @@ func TestARecordedIncidentStaysRecordedDuringMigration(t *testing.T) {
 		m.homeIs(east, id)
 	})
 }
+
+// A transferred incident stays in the fold when it is archived, so a report merged into it waited for its archiving for ever.
+func TestAReportMergedIntoATransferredIncidentIsArchived(t *testing.T) {
+	inThreeCells(t, func(m *mesh) {
+		decide := func(post, id string, body map[string]any) {
+			m.known(post, id)
+			if status, out := m.do(post, "disp-"+post, id, body); status != http.StatusAccepted {
+				m.t.Fatalf("%v: %d %v", body, status, out)
+			}
+			time.Sleep(2 * time.Second)
+		}
+		first, _, _ := m.raise("w2", scene("fire", "w2", "first"))
+		second, _, _ := m.raise("e2", scene("fire", "e2", "second"))
+		decide("w-post", first, map[string]any{"kind": "transferred", "to": east, "reason": "已过界"})
+		m.homeIs(east, first)
+		decide("e-post", second, map[string]any{"kind": "merged", "into": first})
+		decide("e-post", first, map[string]any{"kind": "cancelled", "reason": "误报"})
+		decide("e-post", first, map[string]any{"kind": "archived"})
+		time.Sleep(130 * time.Second)
+		m.nodes["e-post"].peer.Read(east, func(s *alerts.State) {
+			if _, gone := s.Archived(incidentID(second)); !gone {
+				m.t.Error("the merged report is not archived")
+			}
+		})
+	})
+}

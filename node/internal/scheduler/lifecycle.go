@@ -39,7 +39,7 @@ func (s *Scheduler) checkLifecycles() {
 		}
 	}
 	for _, b := range s.view.MergedIntoAbsent() {
-		if _, gone := s.view.ArchivedIn(b.MergedInto, b.Cell); gone && b.Status == alerts.StatusMerged {
+		if b.Status == alerts.StatusMerged && s.targetArchived(b) {
 			check(b.ID, true) // a merged incident is archived with its target
 		}
 	}
@@ -50,6 +50,16 @@ func (s *Scheduler) checkLifecycles() {
 	}
 	s.timers.keepOnly(due, deadlineDue)
 	s.raiseDueRounds(now, countyTime)
+}
+
+// targetArchived reports whether the incident into which b was merged is archived. A leader below FormatRunCard does not see
+// that of one that came from another cell, and would refuse b's archiving every minute.
+func (s *Scheduler) targetArchived(b alerts.IncidentHeader) bool {
+	if _, gone := s.view.ArchivedIn(b.MergedInto, b.Cell); gone {
+		return true
+	}
+	into, ok := s.view.Shown(b.MergedInto)
+	return ok && into.Status == alerts.StatusArchived && s.county.Understands(alerts.FormatRunCard)
 }
 
 // followUpAtOnce resolves what has been settled, and refers what the rules send to a department. No clock decides that.

@@ -257,11 +257,12 @@ func (v *View) ChecksBefore(at time.Time) []alerts.IncidentHeader {
 }
 
 // MergedIntoAbsent returns the headers of the incidents that were merged into one that is not shown here.
+// An archived incident that came from another cell stays in the view, and counts as absent.
 func (v *View) MergedIntoAbsent() (out []alerts.IncidentHeader) {
 	v.mu.RLock()
 	defer v.mu.RUnlock()
 	for into, merged := range v.mergedFrom {
-		if v.incidents.entries[into] != nil {
+		if e := v.incidents.entries[into]; e != nil && e.header().Status != alerts.StatusArchived {
 			continue
 		}
 		for _, id := range merged {
