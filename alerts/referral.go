@@ -87,7 +87,10 @@ func (r *Rules) asks(who Subject, i *Incident) bool {
 // then it has the clue card, the place, and the reason that the desk gives.
 func (r *Rules) tellsDepartment(i *Incident) bool {
 	c := r.CategoryOf(i)
-	return r.referable(i) && len(c.Rings) == 0 && len(i.Waves) == 0 && !c.PoliceOnly() && (len(c.Village) == 0 || r.villageKnows(i))
+	if !r.referable(i) || r.Confidential(i) { // also by an answer to the category that it had before a correction
+		return false
+	}
+	return len(c.Rings) == 0 && len(i.Waves) == 0 && !c.PoliceOnly() && (len(c.Village) == 0 || r.villageKnows(i))
 }
 
 // withDepartment reports whether a department has part in the incident's present round. It has none in what a desk sent to

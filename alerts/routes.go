@@ -28,7 +28,7 @@ const usualInstructions = "按规则归口办理，请接单并答复结果"
 // is given, and only while nobody deals with it: what a department hands back is for people to place.
 func (r *Rules) dueReferral(i *Incident) *Referred {
 	due := r.routeOf(i)
-	if due == nil || !i.unplaced() || !r.tellsDepartment(i) || r.Confidential(i) {
+	if due == nil || !i.unplaced() || !r.tellsDepartment(i) {
 		return nil
 	}
 	for k := range i.Referrals {
