@@ -121,6 +121,7 @@ var likeMoves = map[Kind]Kind{
 	KindReferred: KindAssigned, KindReplied: KindFeedback, KindCorrected: KindGraded,
 	KindReopenDeclined: KindReopened,
 	KindSupportSettled: KindSupportRequested,
+	KindTravelChosen:   KindEnRoute,
 	KindPublished:      KindFeedback,
 	KindSectorMarked:   KindAccepted, KindReportedBack: KindAccepted, KindStruckOut: KindClue,
 	KindCheckedIn: KindFeedback, KindMediatorAsked: KindFeedback, KindMessaged: KindFeedback,

@@ -94,6 +94,7 @@ var kindTable = []kindRow{
 	incidentKind(KindReceipts, func() incidentBody { return new(Receipts) }, traits{maker: onlyStations}),
 	responseKind(KindAccepted),
 	responseKind(KindDeclined),
+	incidentKind(KindTravelChosen, func() incidentBody { return new(TravelChosen) }, traits{when: whileOpen, informational: true, format: FormatRunCard}),
 	responseKind(KindEnRoute),
 	responseKind(KindOnScene),
 	responseKind(KindReleased),

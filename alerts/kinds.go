@@ -14,6 +14,7 @@ const (
 	KindReceipts         Kind = "receipts"
 	KindAccepted         Kind = "accepted"
 	KindDeclined         Kind = "declined"
+	KindTravelChosen     Kind = "travel_chosen"
 	KindEnRoute          Kind = "en_route"
 	KindOnScene          Kind = "on_scene"
 	KindReleased         Kind = "released"

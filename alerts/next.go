@@ -52,6 +52,9 @@ func (r *Rules) Next(who Subject, i *Incident) ShownNext {
 		if (k == KindEndWithdrawn || k == KindEndDeclined) && !i.offersEndAnswer(who.Person, k) {
 			continue
 		}
+		if k == KindTravelChosen && !i.Answers[who.Person].Coming() {
+			continue
+		}
 		if k == KindDescribed && !r.CategoryOf(i).Describes() {
 			continue
 		}

@@ -13,6 +13,7 @@ type ShownResponder struct {
 	Role   Role     `json:"role,omitempty" doc:"the role in which they come"`
 	Step   Kind     `json:"step" enum:"accepted,en_route,on_scene"`
 	Due    *Stamp   `json:"due,omitempty" doc:"estimated arrival; absent: on scene, not set off yet, searching a sector, or without a fresh and exact position"`
+	Travel Travel   `json:"travel,omitempty" enum:"foot,e_trike,car" doc:"the travel that due counts with; with full access, and for the leader"`
 
 	Leads    bool `json:"leads,omitempty" doc:"the person leads the alarm"`
 	Searches bool `json:"searches,omitempty" doc:"the person holds a sector, and is therefore not on the way to the incident's place"`
@@ -75,7 +76,8 @@ var officeRoles = []Role{Officer, AuxiliaryPolice, GridLeader, GridWorker, Villa
 // roadFactor is the ratio of road length to straight-line distance, on flat land between villages.
 const roadFactor = 1.4
 
-// TravelOf returns how people with these roles travel to an alarm: police by car, others by electric tricycle.
+// TravelOf returns how people with these roles can travel to an alarm: police by car, others by electric tricycle. It ranks
+// people; arrivals are promised by TravelChosen and TravelFor.
 func TravelOf(roles []Role) Travel {
 	if hasAnyRole(roles, policeRoles) || hasAnyRole(roles, dispatchRoles) {
 		return ByCar
@@ -134,7 +136,7 @@ func (r *Rules) arrival(i *Incident, a Answer, who ResponderInfo) *Stamp {
 
 // expected returns the arrival that screens show for the person who gave answer a, or nil. Only somebody who has set
 // off has one. It counts from the position that they share or, at a station that is not sent it, from where they set off.
-func (r *Rules) expected(i *Incident, a Answer, who ResponderInfo, on Roads) *Stamp {
+func (r *Rules) expected(i *Incident, a Answer, who ResponderInfo, by Travel, on Roads) *Stamp {
 	to := i.Raised.Place.Point
 	if to == nil || a.Step != KindEnRoute {
 		return nil
@@ -145,7 +147,7 @@ func (r *Rules) expected(i *Incident, a Answer, who ResponderInfo, on Roads) *St
 	if !who.Located() {
 		return nil
 	}
-	_, needs, _ := r.Route(on, TravelOf(who.Roles), *who.At, *to)
+	_, needs, _ := r.Route(on, by, *who.At, *to)
 	if a.At.After(who.Seen) {
 		who.Seen = a.At
 	}
@@ -166,12 +168,13 @@ func (i *Incident) setOffFrom(a Answer, roles []Role) ResponderInfo {
 // ExpectedArrivals returns when the people who have set off should arrive, by the straight line. It leaves out those
 // for whom Show gives no time.
 func (r *Rules) ExpectedArrivals(i *Incident, of func(PersonID) ResponderInfo) (due map[PersonID]time.Time) {
-	work := r.teamWorkOf(i)
+	work, travels := r.teamWorkOf(i), i.travels()
 	for id, a := range i.Answers {
 		if a.Step != KindEnRoute || work.searches(id) {
 			continue
 		}
-		if at := r.expected(i, a, of(id), nil); at != nil {
+		who := of(id)
+		if at := r.expected(i, a, who, travels.of(id, who.Roles), nil); at != nil {
 			if due == nil {
 				due = map[PersonID]time.Time{}
 			}
@@ -205,12 +208,18 @@ func (r *Rules) Show(who Subject, i *Incident, of func(PersonID) ResponderInfo, 
 	if !r.hidesCorrection(who, i) {
 		work = r.teamWorkOf(i)
 	}
+	if s.Mine != nil && s.Mine.Step == KindEnRoute {
+		for _, own := range r.responders(i, work, true, of, on, func(p PersonID) bool { return p == who.Person }) {
+			s.Mine.Due, s.Mine.Travel = own.Due, own.Travel
+		}
+	}
 	s.Responders = r.responders(i, work, full, of, on, func(PersonID) bool { return true })
 	return s, true
 }
 
 // responders returns those who are coming or on scene, the first to arrive first.
 func (r *Rules) responders(i *Incident, work teamWork, full bool, of func(PersonID) ResponderInfo, on Roads, want func(PersonID) bool) (out []ShownResponder) {
+	travels := i.travels()
 	for id, a := range i.Answers {
 		if !a.Coming() || !want(id) {
 			continue
@@ -219,13 +228,16 @@ func (r *Rules) responders(i *Incident, work teamWork, full bool, of func(Person
 		s := ShownResponder{Step: a.Step, Role: displayRole(p.Roles), Searches: work.searches(id)}
 		s.Leads = id == work.leader && hasAnyRole(p.Roles, r.MoveOf(KindLed).By)
 		if !s.Searches {
-			s.Due = r.expected(i, a, p, on)
+			s.Due = r.expected(i, a, p, travels.of(id, p.Roles), on)
 		}
 		if full || slices.Contains(officeRoles, s.Role) {
 			s.Name = p.Name
 		}
 		if full {
 			s.Person = id
+		}
+		if full && s.Due != nil {
+			s.Travel = travels.of(id, p.Roles)
 		}
 		out = append(out, s)
 	}

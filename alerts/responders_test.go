@@ -63,3 +63,27 @@ func TestWhoSearchesIsNotOnTheWay(t *testing.T) {
 	s.mark("vol", 0, SectorLeft)
 	want(0, 1)
 }
+
+// Her phone said 11 minutes on foot while the desk and the family were promised 2.
+func TestEverybodyReadsTheSameMinutes(t *testing.T) {
+	s := newStory(t)
+	s.raise("abduction")
+	off := s.tell(Accepted, "village", "vol", &Responded{Step: KindEnRoute, At: &Place{Point: at("", 650).At}})
+	want := func(by Travel, minutes time.Duration) {
+		t.Helper()
+		of := func(PersonID) ResponderInfo { return ResponderInfo{Roles: neighbour.Roles} }
+		phone, _ := s.rules.Show(neighbour, s.now(), of, nil)
+		desk, _ := s.rules.Show(Subject{Person: "li", Roles: []Role{Dispatcher}}, s.now(), of, nil)
+		receipt, _ := s.rules.Show(Subject{Person: "kiosk:village", Roles: []Role{KioskRole}}, s.now(), of, nil)
+		for screen, due := range map[string]*Stamp{"phone": phone.Mine.Due, "desk": desk.Responders[0].Due, "receipt": receipt.Responders[0].Due} {
+			if needs := time.Time(*due).Sub(off.At).Round(time.Minute); needs != minutes*time.Minute || phone.Mine.Travel != by {
+				t.Errorf("%s: %v by %s, want %d minutes by %s", screen, needs, phone.Mine.Travel, minutes, by)
+			}
+		}
+	}
+	want(OnFoot, 11)
+	s.tell(Accepted, "village", "vol", &TravelChosen{ByETrike})
+	want(ByETrike, 2)
+	s.tell(Accepted, "village", "vol", &TravelChosen{OnFoot})
+	want(OnFoot, 11)
+}

@@ -52,7 +52,7 @@ func TestWhoIsThereFirstByRoad(t *testing.T) {
 		}
 		return time.Time(*r.responders(i, teamWork{}, true, of, on, func(PersonID) bool { return true })[0].Due).Sub(time.Unix(0, 0))
 	}
-	if due(nil) > time.Minute || due(by) < 20*time.Minute {
+	if due(nil) > 5*time.Minute || due(by) < 100*time.Minute {
 		t.Errorf("he is due in %v by distance, in %v by road", due(nil), due(by))
 	}
 }

@@ -132,6 +132,8 @@ type ShownMine struct {
 	Routine    bool   `json:"routine,omitempty" doc:"the schedule of rounds assigned the viewer, not a person"`
 	AfterAlarm bool   `json:"after_alarm,omitempty" doc:"the viewer was assigned after the alarm had ended, and is still expected"`
 	Closes     bool   `json:"closes,omitempty" doc:"the departments that the viewer asked have answered: his feedback with an outcome closes the incident"`
+	Due        *Stamp `json:"due,omitempty" doc:"the viewer's own arrival, as in responders"`
+	Travel     Travel `json:"travel,omitempty" enum:"foot,e_trike,car" doc:"the travel that due counts with"`
 	Step       Kind   `json:"step,omitempty" enum:"accepted,declined,en_route,on_scene,released"`
 	Reason     string `json:"reason,omitempty"`
 	At         *Stamp `json:"at,omitempty"`

@@ -18,8 +18,6 @@ const (
 	supportInterval = time.Minute
 	// maxWavesAhead is how many waves somebody may have seen at another station that this one has not heard of.
 	maxWavesAhead = 5
-	// maxWalk is how far people walk rather than fetch what they ride or drive, in metres.
-	maxWalk = 600
 )
 
 // NeedsDispatcher reports whether b, as a client sent it, says what only those who dispatch may say of a new incident.
@@ -106,11 +104,3 @@ func (i *Incident) RecentSupportCall(who Subject, now time.Time) *Support {
 
 // Suits reports whether a person can be planned for the duty: a desk needs somebody who may dispatch.
 func (d Duty) Suits(p Person) bool { return d != DutyDispatcher || p.Has(dispatchRoles...) }
-
-// TravelFor is how somebody with these roles goes so many metres.
-func TravelFor(roles []Role, metres float64) Travel {
-	if metres <= maxWalk {
-		return OnFoot
-	}
-	return TravelOf(roles)
-}

@@ -25,6 +25,7 @@ type CandidateView struct {
 	Skills  []string         `json:"skills,omitempty"`
 	Why     alerts.Hindrance `json:"why,omitempty" enum:"unreachable,off_duty,busy,declined,not_allowed" doc:"why others come first; absent: available and reachable"`
 	Fills   bool             `json:"fills,omitempty" doc:"fills a gap of the run card"`
+	By      string           `json:"by,omitempty" enum:"ride,drive" doc:"the travel that minutes count with"`
 	Minutes *int             `json:"minutes,omitempty" doc:"travel time; absent: no fresh and exact position is known"`
 	Metres  *int             `json:"metres,omitempty" doc:"from the position or, without seen, from the home station"`
 	Road    bool             `json:"road,omitempty" doc:"minutes and metres are by road; otherwise estimated from the straight line"`
@@ -133,7 +134,7 @@ func candidateView(p alerts.Choice, who alerts.ResponderInfo) CandidateView {
 	if p.Metres >= 0 {
 		metres, minutes := int(math.Round(p.Metres)), int(math.Ceil(p.Travel.Minutes()))
 		if v.Metres = &metres; !p.Seen.IsZero() && who.Located() {
-			v.Minutes = &minutes
+			v.Minutes, v.By = &minutes, travelNames[alerts.TravelOf(p.Roles)]
 		}
 	}
 	if !p.Seen.IsZero() {

@@ -28,7 +28,7 @@ const routeDoc = "The shortest route by road on the county's base map. If no roa
 type routeInput struct {
 	From string `query:"from" required:"true" maxLength:"60" example:"116.5,39.32" doc:"longitude,latitude in WGS-84"`
 	To   string `query:"to" required:"true" maxLength:"60" example:"116.52323,39.32811" doc:"longitude,latitude in WGS-84"`
-	By   string `query:"by" enum:"foot,ride,drive" doc:"absent: on foot for short distances, otherwise as people with your roles travel to an alarm"`
+	By   string `query:"by" enum:"foot,ride,drive" doc:"absent: by car for police and dispatchers, otherwise on foot"`
 }
 
 // Route is how to get from one place to another.

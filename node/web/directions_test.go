@@ -13,10 +13,11 @@ func TestTheWayWithoutAMap(t *testing.T) {
 			token, ask, by  string
 			metres, minutes int
 		}{
-			{villager, "from=116.5,39.32&to=116.52323,39.32811", "ride", 2192, 8},
+			{villager, "from=116.5,39.32&to=116.52323,39.32811", "foot", 2192, 37},
+			{villager, "from=116.5,39.32&to=116.52323,39.32811&by=ride", "ride", 2192, 8},
 			{officer, "from=116.5,39.32&to=116.52323,39.32811", "drive", 2192, 4},
 			{officer, "from=116.5,39.32&to=116.52323,39.32811&by=foot", "foot", 2192, 37},
-			{officer, "from=116.5,39.32&to=116.504,39.32", "foot", 344, 6},
+			{officer, "from=116.5,39.32&to=116.504,39.32", "drive", 344, 1},
 		} {
 			var got Route
 			v.ask("xinzhuang", request{method: "GET", path: "/v1/way?" + c.ask, token: c.token}).json(t, &got)

@@ -31,7 +31,7 @@ inSmallCounty((seats) => {
     await caller.post(`/v1/incidents/${far.incident}/events`, { kind: 'cancelled', reason: '误报' });
 
     // The browser refuses the position. Her answer goes out all the same.
-    await raise({ ...xinzhuang, words: '麦场' });
+    const first = await raise({ ...xinzhuang, words: '麦场' });
     const alarm = phone.getByRole('alertdialog');
     await alarm.getByText(/麦场/).first().waitFor();
     assert.doesNotMatch(await alarm.innerText(), /您附近|离您|(步行|骑车) \d/);
@@ -52,6 +52,16 @@ inSmallCounty((seats) => {
     await phone.context().setGeolocation(north(2));
     await chip.getByText(/\d 分钟.*刚刚 · 误差 10 米/).waitFor();
 
+    // She has not said how she travels, so the slower is promised. Her phone and the desk agree.
+    const minutes = async (by, n) => {
+      await phone.getByText(new RegExp(`${by} ${n} 分钟`)).waitFor();
+      await chip.getByText(new RegExp(`(?<!\\d)${n} 分钟`)).waitFor();
+    };
+    await minutes('步行', '3[34]');
+    await press(phone, '骑车去');
+    await minutes('骑车', '7');
+    await shot(phone, 'positions-travel');
+
     await phone.reload();
     await onDuty(phone);
     await phone.context().setGeolocation(north(1.5, 20));
@@ -66,6 +76,18 @@ inSmallCounty((seats) => {
     await tap();
     await phone.getByText('位置：手动设定').waitFor();
     await chip.getByText('手动设定').waitFor();
+
+    // The reloaded phone remembers that she rides, and says so when she sets off again.
+    await press(phone, '使用设备定位');
+    await chip.getByText('误差 30 米').waitFor();
+    await caller.post(`/v1/incidents/${first.incident}/events`, { kind: 'cancelled', reason: '误报' });
+    await raise({ lon: xinzhuang.lon, lat: north(0.55).latitude, words: '柴垛' });
+    await alarm.getByText('骑车 2 分钟').waitFor();
+    await press(alarm, '我去');
+    await phone.getByRole('button', { name: '骑车去', pressed: true }).waitFor();
+    await press(phone, '出发');
+    await rows.filter({ hasText: /1 \/ \d/ }).click();
+    await minutes('骑车', '[12]');
   });
 
   test('a report does not go out with the position of an earlier one', { timeout: 300_000 }, async () => {

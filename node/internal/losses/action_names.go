@@ -8,6 +8,7 @@ var actionNames = map[alerts.Kind]string{
 	alerts.KindEmergencyCalled:  "记下已拨打报警电话",
 	alerts.KindAccepted:         "接令",
 	alerts.KindDeclined:         "回复去不了",
+	alerts.KindTravelChosen:     "说明怎么去",
 	alerts.KindEnRoute:          "报告出发",
 	alerts.KindOnScene:          "报告到场",
 	alerts.KindReleased:         "报告撤离",

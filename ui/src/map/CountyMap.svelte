@@ -135,7 +135,7 @@
     me,
     meWords: say('map.me'),
     calledWords: (far) => say('map.called', { far: distanceWords(far) }),
-    route: Boolean(route),
+    route: route !== undefined,
     line: line ?? [],
     goal,
     marks: { seen: say('chase.map.seen'), unseen: say('chase.map.unseen'), time: (t) => timeOf(t, clock.now), ring: (far, beyond) => ringLabel(focus?.chase, far, beyond), start: ringStartWords(focus, county.gridName, clock.now) },

@@ -236,6 +236,7 @@ export function lineWords(line: Line, personName: (id: string) => string, cellNa
     case 'asked':
     case 'returned':
     case 'mediator_asked':
+    case 'travel_chosen':
     case 'stepped':
     case 'wished':
     case 'appointed':
@@ -364,6 +365,7 @@ export function lineDetail(line: Line, gridName: (id: string) => string, c?: Cat
   if (outcome !== parts[0]) parts.unshift(outcome); // an outcome that is reported with one touch has its name as words
   if (line.kind === 'messaged') parts.unshift(...letterFacts(body, Date.parse(line.at)));
   if (line.kind === 'stepped') parts.unshift(...doneWords(c, { step: text(body['step']), result: text(body['result']), at: line.at }));
+  if (line.kind === 'travel_chosen') return sayName('phone.travel', text(body['travel']));
   if (line.kind === 'affected' || line.kind === 'rated') parts.unshift(partyWords(text(body['party'])));
   if (line.kind === 'declined' || line.kind === 'released' || body['reason'] === 'support') parts.push(reasonWords(text(body['reason'])));
   else if (line.kind === 'wave' && body['reason'] === aheadReason) parts.push(say('chase.ahead.wave'));

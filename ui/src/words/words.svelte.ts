@@ -48,7 +48,7 @@ export function isKey(key: string): key is Key {
 export const unnamed = (value: string, instead: Key = 'name.unknown'): string => (/^[a-z][a-z0-9_.-]*$/.test(value) ? say(instead) : value);
 
 /** The text for a value of the API. */
-export function sayName(family: 'role' | 'status' | 'stepped' | 'source' | 'level' | 'rating' | 'evidence' | 'clock' | 'task' | 'delivered' | 'notifier' | 'missed' | 'post' | 'reads.why' | 'similar.loses', name: string): string {
+export function sayName(family: 'role' | 'status' | 'stepped' | 'source' | 'level' | 'rating' | 'evidence' | 'clock' | 'task' | 'delivered' | 'notifier' | 'missed' | 'post' | 'reads.why' | 'similar.loses' | 'phone.travel', name: string): string {
   const key = `${family}.${name}` as Key;
   return key in zh ? say(key) : unnamed(name, family === 'role' ? 'name.role' : 'name.unknown');
 }

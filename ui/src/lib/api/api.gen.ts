@@ -94,6 +94,18 @@ export type Action =
        * client-generated id; a retry with the same id adds no second event
        */
       id?: string;
+      kind: 'travel_chosen';
+      /**
+       * the latest decision on the same field that the client has seen
+       */
+      saw?: string;
+      travel: 'foot' | 'e_trike' | 'car';
+    }
+  | {
+      /**
+       * client-generated id; a retry with the same id adds no second event
+       */
+      id?: string;
       kind: 'en_route';
       place?: PlaceForm;
       reason?: string;
@@ -1300,6 +1312,7 @@ export interface Shown {
     | 'wave'
     | 'accepted'
     | 'declined'
+    | 'travel_chosen'
     | 'en_route'
     | 'on_scene'
     | 'released'
@@ -1509,6 +1522,7 @@ export interface ShownRef {
     | 'wave'
     | 'accepted'
     | 'declined'
+    | 'travel_chosen'
     | 'en_route'
     | 'on_scene'
     | 'released'
@@ -1584,6 +1598,7 @@ export interface ShownAlarm {
     | 'wave'
     | 'accepted'
     | 'declined'
+    | 'travel_chosen'
     | 'en_route'
     | 'on_scene'
     | 'released'
@@ -1972,6 +1987,7 @@ export interface ShownLine {
     | 'wave'
     | 'accepted'
     | 'declined'
+    | 'travel_chosen'
     | 'en_route'
     | 'on_scene'
     | 'released'
@@ -2133,6 +2149,10 @@ export interface ShownMine {
    * the departments that the viewer asked have answered: his feedback with an outcome closes the incident
    */
   closes?: boolean;
+  /**
+   * the viewer's own arrival, as in responders
+   */
+  due?: string;
   helps?: ShownSupport;
   /**
    * the incident it was merged into
@@ -2186,14 +2206,14 @@ export interface ShownMine {
    */
   support?: ShownSupport[];
   /**
+   * the travel that due counts with
+   */
+  travel?: 'foot' | 'e_trike' | 'car';
+  /**
    * voice messages that the viewer added
    */
   voices?: string[];
   wish?: ShownAppointment;
-}
-export interface ShownOwnSighting {
-  at: string;
-  event: string;
 }
 export interface ShownSupport {
   at: string;
@@ -2257,6 +2277,14 @@ export interface ShownResponder {
    */
   searches?: boolean;
   step: 'accepted' | 'en_route' | 'on_scene';
+  /**
+   * the travel that due counts with; with full access, and for the leader
+   */
+  travel?: 'foot' | 'e_trike' | 'car';
+}
+export interface ShownOwnSighting {
+  at: string;
+  event: string;
 }
 export interface ShownWord {
   at: string;
@@ -2750,6 +2778,10 @@ export interface CandidateView {
    * no page is known to be open, but the telephone can be rung now: counts as reachable, after those who are connected
    */
   bell?: boolean;
+  /**
+   * the travel that minutes count with
+   */
+  by?: 'ride' | 'drive';
   /**
    * the person set the position on the map
    */
@@ -4235,6 +4267,7 @@ export interface HeldText {
     | 'wave'
     | 'accepted'
     | 'declined'
+    | 'travel_chosen'
     | 'en_route'
     | 'on_scene'
     | 'released'
@@ -4509,6 +4542,7 @@ export interface HistoryStep {
     | 'wave'
     | 'accepted'
     | 'declined'
+    | 'travel_chosen'
     | 'en_route'
     | 'on_scene'
     | 'released'
@@ -4748,6 +4782,7 @@ export interface IncidentDetail {
     | 'wave'
     | 'accepted'
     | 'declined'
+    | 'travel_chosen'
     | 'en_route'
     | 'on_scene'
     | 'released'
@@ -5475,6 +5510,7 @@ export interface Lost {
     | 'wave'
     | 'accepted'
     | 'declined'
+    | 'travel_chosen'
     | 'en_route'
     | 'on_scene'
     | 'released'
@@ -5805,6 +5841,7 @@ export interface MoveView {
     | 'wave'
     | 'accepted'
     | 'declined'
+    | 'travel_chosen'
     | 'en_route'
     | 'on_scene'
     | 'released'
@@ -6052,6 +6089,7 @@ export interface PatchedIncident {
     | 'wave'
     | 'accepted'
     | 'declined'
+    | 'travel_chosen'
     | 'en_route'
     | 'on_scene'
     | 'released'
@@ -6847,6 +6885,7 @@ export interface StoodDownFrame {
     | 'wave'
     | 'accepted'
     | 'declined'
+    | 'travel_chosen'
     | 'en_route'
     | 'on_scene'
     | 'released'

@@ -10,6 +10,7 @@ import { Feed } from '../api/feed.svelte';
 import { deviceID, newID } from '../browser/ids';
 import { NewDevices } from '../session/newdevices.svelte';
 import { enclosing, incidentOf, Outbox, type Item } from '../outbox/outbox.svelte';
+import { sentTo } from '../duty/ownactions';
 import { OwnStatus } from '../duty/ownstatus.svelte';
 import { isUnderWay } from '../incident/participation';
 import { Photos } from '../outbox/photos.svelte';
@@ -178,8 +179,15 @@ export class Desk {
 
   /** Sends this person's own step. The record does not learn where somebody is who does not come. */
   respond(incident: string, kind: Step, reason?: string): Promise<Item> {
+    if (kind === 'en_route' && !sentTo(this, incident, ['travel_chosen']).length) this.tellTravel(incident);
     const place = kind === 'declined' ? undefined : this.here();
     return this.do(incident, { kind, ...(reason ? { reason } : {}), ...(place ? { place } : {}) });
+  }
+
+  /** Tells the station how this person travels, if he has ever chosen and the station takes it. */
+  tellTravel(incident: string): void {
+    const { travel } = this.own;
+    if (travel && this.county.incidents.get(incident)?.may?.includes('travel_chosen')) void this.do(incident, { kind: 'travel_chosen', travel });
   }
 
   /** Sends an action that may be a decision, with the earlier decision that the person has seen. */

@@ -1,4 +1,5 @@
 import type { ClientFrame, Place, Point } from '../api/api';
+import type { Travel } from '../geo/eta';
 import { clock } from '../time/clock.svelte';
 import { type Fix, freshFor, isCoarse } from '../geo/fix';
 import { distance } from '../geo/geo';
@@ -41,6 +42,8 @@ export interface Link {
  */
 export class OwnStatus {
   duty = $state(true);
+  /** How the person last chose to travel to an alarm. */
+  travel = $state<Travel>();
   /** The device is asked for its position, whether or not it has answered. */
   following = $state(false);
   /** The next tap on the map sets the position. */
@@ -66,6 +69,12 @@ export class OwnStatus {
   ) {
     this.#last = readJSON<Last | undefined>(tab, `${key}.last`, undefined);
     this.duty = readJSON<boolean>(device, `${key}.duty`, true);
+    this.travel = readJSON<Travel | undefined>(device, `${key}.travel`, undefined);
+  }
+
+  setTravel(travel: Travel): void {
+    this.travel = travel;
+    writeJSON(device, `${this.key}.travel`, travel);
   }
 
   /** The last position, however old. */

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { byArrival, estimateTravel } from './eta';
-import { offset } from './geo';
+import { byArrival } from './eta';
 import { arrivalWords } from '../../words/positions';
 
 const now = Date.parse('2026-12-22T07:00:00Z');
@@ -21,11 +20,4 @@ it('sorts people on the scene first, and those who have not set off last', () =>
     { step: 'on_scene' },
   ];
   expect(byArrival([accepted, late, soon, there], now)).toEqual([there, soon, late, accepted]);
-});
-
-it('assumes walking for short distances, else a car for the police and a bicycle for others', () => {
-  const home = { lon: 116.5, lat: 39.32 };
-  expect(estimateTravel(home, offset(home, 600, 0), true)).toEqual({ by: 'foot', minutes: 10 });
-  expect(estimateTravel(home, offset(home, 5_000, 0), false)).toEqual({ by: 'ride', minutes: 17 });
-  expect(estimateTravel(home, offset(home, 5_000, 0), true)).toEqual({ by: 'drive', minutes: 7 });
 });

@@ -1,5 +1,5 @@
-import type { Point } from '../api/api';
-import { distance } from './geo';
+/** How a responder travels to an incident. */
+export type Travel = 'foot' | 'e_trike' | 'car';
 
 /** Somebody who has answered that they come. */
 export interface Coming {
@@ -33,17 +33,4 @@ export function ownAmong<T extends Coming & { person?: string; name?: string }>(
   const going = people.filter((p) => p.step === 'en_route');
   const unnamed = going.filter((p) => !p.name);
   return going.find((p) => (p.person ? p.person === me?.id : p.name === me?.name)) ?? (unnamed.length === 1 ? unnamed[0] : undefined);
-}
-
-/** Metres per second, and the factor from straight-line to road distance, as alerts estimates arrival times. */
-const speeds = { foot: 1.4, ride: 7, drive: 17 } as const;
-const detour = 1.4;
-/** Shorter distances are walked, in metres. */
-const walked = 800;
-
-/** Estimates the means of travel and the minutes between two places. */
-export function estimateTravel(from: Point, to: Point, drives: boolean): { by: keyof typeof speeds; minutes: number } {
-  const metres = distance(from, to);
-  const by = metres <= walked ? 'foot' : drives ? 'drive' : 'ride';
-  return { by, minutes: Math.max(1, Math.round((metres * detour) / speeds[by] / 60)) };
 }

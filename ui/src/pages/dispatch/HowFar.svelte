@@ -14,7 +14,7 @@
 
 <span class="far figures">
   {#if isGood(fix, clock.now) && p.minutes !== undefined}
-    <span><strong>{say('desk.send.minutes', { n: Math.max(1, p.minutes) })}</strong> {distanceWords(p.metres ?? 0)}</span>
+    <span><strong>{say(p.by ? `phone.way.${p.by}` : 'desk.send.minutes', { n: Math.max(1, p.minutes) })}</strong> {distanceWords(p.metres ?? 0)}</span>
   {:else if !isGood(fix, clock.now)}
     <span>{say('dispatch.assign.unknown')}</span>
   {/if}

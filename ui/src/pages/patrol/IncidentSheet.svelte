@@ -67,6 +67,7 @@
   import AskedWork from './AskedWork.svelte';
   import { isOfDepartment } from '../../lib/county/delivery';
   import DepartmentWork from './DepartmentWork.svelte';
+  import TravelChoice from './TravelChoice.svelte';
   import VillageSteps from './VillageSteps.svelte';
   import Work from './Work.svelte';
   import OwnSightings from '../../parts/OwnSightings.svelte';
@@ -111,7 +112,8 @@
   const helps = $derived(callFor(i, me));
   /** Whoever goes to help is led to the caller. */
   const caller = $derived(helps && callerAt(desk.county, helps));
-  const route = routeTo(() => desk, () => caller ?? (over || arrived || paperwork ? undefined : (searcher.goal ?? i.place)));
+  const route = routeTo(() => desk, () => caller ?? (over || arrived || paperwork ? undefined : (searcher.goal ?? i.place)), () => ((caller ?? searcher.goal) ? undefined : i));
+  const travelling = $derived(route.words !== undefined && !searcher.sector && (part.step === 'accepted' || part.step === 'en_route'));
   /** For people with full access. Work without an alarm has the report in its own card. */
   const reported = $derived(works || referred ? undefined : i.note);
   /** The map has this person's minutes, so the station's estimate is left out. */
@@ -187,6 +189,7 @@
       <div class="card map" class:large={leads(desk, i) || map.task} bind:this={mapBox}>
         <CountyMap county={desk.county} incidents={[i]} selected={i.id} me={placeOf(desk)} route={over && !caller ? undefined : route.words} line={route.line} goal={caller ?? searcher.goal} overlay={map.overlay} {names} near select={() => undefined} />
       </div>
+      {#if travelling && i.may?.includes('travel_chosen')}<TravelChoice {desk} incident={i} />{/if}
     {/if}
     {#if searcher.busy && !over}<Lead {desk} incident={i} {map} />{/if}
     {#if !over}<Sectors incident={i} {map} stepped={leadsSearch(desk, i) && isComing(part.step)} />{/if}

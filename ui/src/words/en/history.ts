@@ -68,6 +68,7 @@ export const history = {
   'past.test_heard': 'Result of a communication test',
   'past.accepted': 'Accepted',
   'past.declined': 'Declined',
+  'past.travel_chosen': 'Way of travel',
   'past.en_route': 'En route',
   'past.on_scene': 'On scene',
   'past.released': 'Released',

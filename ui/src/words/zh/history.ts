@@ -67,6 +67,7 @@ export const history = {
   'past.test_heard': '通信测试回执',
   'past.accepted': '接令',
   'past.declined': '无法前往',
+  'past.travel_chosen': '怎么去',
   'past.en_route': '赶赴',
   'past.on_scene': '到场',
   'past.released': '离开',
