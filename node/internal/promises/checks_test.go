@@ -32,6 +32,9 @@ func (c *county) check() error {
 		if err := c.notOrphaned(present, i); err != nil {
 			return fmt.Errorf("never orphaned: #%d: %w", slot, err)
 		}
+		if err := c.routedByCategory(slot); err != nil {
+			return fmt.Errorf("a correction takes back: #%d: %w", slot, err)
+		}
 		for _, m := range c.mergedInto(slot) {
 			if err := c.nothingLost(present, slot, m); err != nil {
 				return fmt.Errorf("a merge loses nothing: #%d in #%d: %w", m, slot, err)
@@ -110,15 +113,15 @@ func (c *county) mayRead(who alerts.Subject, slot int, w word) bool {
 	shown, of, group := c.reports[slot], c.reports[w.slot], c.group(slot)
 	inGroup := func(is func(*report) bool) bool { return slices.ContainsFunc(group, is) }
 	sent := inGroup(func(r *report) bool { return r.assigned[who.Person] })
-	tookPart := sent || shown.by == who.Person || inGroup(func(r *report) bool { return r.answered[who.Person] })
+	tookPart := sent || shown.isOf(who.Person) || inGroup(func(r *report) bool { return r.answered[who.Person] })
 	switch {
 	case w.by == who.Person, w.public && w.slot == slot:
 		return true
 	case tookPart && w.slot == slot && (w.kind == alerts.KindAppointed || w.kind == alerts.KindWished):
 		return true
-	case of.by == who.Person && (w.kind == alerts.KindEmergencyCalled || w.kind == alerts.KindCancelRequested):
+	case of.isOf(who.Person) && (w.kind == alerts.KindEmergencyCalled || w.kind == alerts.KindCancelRequested):
 		return true
-	case of.by == who.Person && w.kind == alerts.KindMessaged:
+	case of.isOf(who.Person) && w.kind == alerts.KindMessaged:
 		return w.slot == slot && !of.confidential()
 	case of.sealed, who.Has(alerts.Reporter):
 		return false
@@ -220,7 +223,7 @@ func (c *county) nothingLost(present []alerts.Subject, slot, merged int) error {
 	// Of two reports that are alike, whoever reads the one reads the other, with all that its reporter has added.
 	alike := r.category == "public_facility" && from.category == r.category && from.version == r.version && !from.confidential() && len(m.Waves) == 0
 	for _, who := range present {
-		if r.wasClosed || from.wasClosed || who.Person != centre && (!alike || who.Person == r.by || !alerts.PublicSide(who.Roles)) {
+		if r.wasClosed || from.wasClosed || who.Person != centre && (!alike || r.isOf(who.Person) || !alerts.PublicSide(who.Roles)) {
 			continue
 		}
 		shown, text := c.screen(who, i)

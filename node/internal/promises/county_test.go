@@ -16,9 +16,19 @@ const (
 	centre alerts.PersonID  = "county_centre" // never leaves, so that the county has a desk
 	kiosk  alerts.PersonID  = "kiosk:upper"
 	slots                   = 4 // incidents of one sequence
+
+	sensor     alerts.PersonID = "input:smoke"
+	flatSensor alerts.PersonID = "input:flat"
+
+	// Referrals by the rules are counted like kinds, before and after a correction.
+	routed      alerts.Kind = "routed"
+	routedAgain alerts.Kind = "routed again"
 )
 
 var (
+	// machines report without being anybody: a sensor, one with a flat battery, a call for help by telephone and a missed call.
+	machines = []alerts.PersonID{sensor, flatSensor, alerts.LifelineCaller("1"), alerts.MissedCaller("2")}
+
 	cells = []alerts.CellID{"east", "west"}
 	// The villages are grids with a station of the same name. One place is on no map.
 	villages = []string{"upper", "lower", "nowhere"}
@@ -51,6 +61,7 @@ type report struct {
 	former, lay        []string // the categories that were corrected, and the villages to which it was
 	by                 alerts.PersonID
 	version            uint64
+	corrected          time.Time // when its category last was
 	sealed, silent     bool
 	notForVillage      bool // an answer has named the post
 	assigned, answered map[alerts.PersonID]bool
@@ -61,6 +72,11 @@ type report struct {
 }
 
 func (r *report) confidential() bool { return r.sealed || r.silent || r.notForVillage }
+
+// isOf reports whether somebody is shown the report as its reporter. A call without an account is followed at the village's kiosk.
+func (r *report) isOf(p alerts.PersonID) bool {
+	return r.by == p || p == kiosk && r.by.Resident() && !r.sealed && !r.silent
+}
 
 // word is a text that stands once in the county.
 type word struct {
@@ -94,6 +110,9 @@ func newCounty(shipped *alerts.Rules) *county {
 	add("lower_worker", "lower", alerts.Grant{Role: alerts.GridWorker})
 	add("east_desk", post, alerts.Grant{Role: alerts.Dispatcher, Area: "east"})
 	add("west_desk", post, alerts.Grant{Role: alerts.Dispatcher, Area: "west"})
+	for _, id := range machines {
+		c.grants[id], c.home[id] = []alerts.Grant{{Role: alerts.KioskRole}}, "upper"
+	}
 	c.township = map[string]string{"upper": "east", "lower": "west"}
 	c.territory = territoryOf(c.township)
 	return c
@@ -236,14 +255,16 @@ func (c *county) settle() error {
 		before := c.made
 		c.migrate()
 		c.look()
-		for _, i := range c.views {
+		for slot, i := range c.views {
 			if i == nil {
 				continue
 			}
 			if due := c.rules.Reliefs(i, staff, c.now); len(due) > 0 {
 				c.record(due[0])
 			} else if b, due := c.rules.DueCourseEvent(i, c.now); due {
-				c.add(i.ID, "", b)
+				c.addDue(c.reports[slot], b)
+			} else if into := c.folded(i.MergedInto); i.Status == alerts.StatusMerged && (into == nil || into.Status == alerts.StatusArchived) {
+				c.add(i.ID, "", &alerts.Archived{})
 			}
 		}
 		if c.made == before {
@@ -251,6 +272,20 @@ func (c *county) settle() error {
 		}
 	}
 	return fmt.Errorf("the stations never come to rest")
+}
+
+// addDue records a station's own decision, and notes the department that learns of the incident by it.
+func (c *county) addDue(r *report, b alerts.Body) {
+	referred, refers := b.(*alerts.Referred)
+	if !c.add(r.id, "", b).Accepted() || !refers {
+		return
+	}
+	r.departments[referred.Department] = true
+	if r.corrected.IsZero() {
+		c.accepted[routed]++
+	} else {
+		c.accepted[routedAgain]++
+	}
 }
 
 // migrate copies transferred incidents to their new cell.

@@ -28,6 +28,9 @@ func TestThePromisesHoldWhateverPeopleDo(t *testing.T) {
 	if err := textfile.YAML(configs.Rules, &shipped); err != nil {
 		t.Fatal(err)
 	}
+	routes := shipped.Categories["service"]
+	routes.Refers = []alerts.Route{{To: "power"}}
+	shipped.Categories["service"] = routes
 	n := *seeds
 	if testing.Short() {
 		n = min(n, 30)
@@ -36,8 +39,13 @@ func TestThePromisesHoldWhateverPeopleDo(t *testing.T) {
 	for seed := *firstSeed; seed < *firstSeed+n && failures < maxFailures; seed++ {
 		c, rng := newCounty(&shipped), rand.New(rand.NewPCG(seed, 0))
 		var steps []step
-		for range stepsPerSequence {
-			steps = append(steps, c.nextStep(rng))
+		length := stepsPerSequence - int(seed%4)*5 // so that the next shift finds incidents at every stage
+		for k := range length + 1 {
+			next := step{do: finish}
+			if k < length {
+				next = c.nextStep(rng)
+			}
+			steps = append(steps, next)
 			if _, err := c.play(steps[len(steps)-1]); err != nil {
 				story, err := replay(&shipped, shrink(&shipped, steps, err))
 				t.Errorf("-seeds 1 -seed %d: %v\n\t%s", seed, err, strings.Join(story, "\n\t"))
@@ -49,7 +57,8 @@ func TestThePromisesHoldWhateverPeopleDo(t *testing.T) {
 			accepted[kind] += times
 		}
 	}
-	for _, kind := range slices.Concat(slices.Collect(maps.Keys(bodies)), byStations, []alerts.Kind{alerts.KindTextsErased}) {
+	t.Log("accepted:", accepted)
+	for _, kind := range slices.Concat(slices.Collect(maps.Keys(bodies)), byStations, []alerts.Kind{alerts.KindTextsErased, routed, routedAgain}) {
 		if accepted[kind] == 0 && n >= 300 && failures == 0 {
 			t.Errorf("%s was never accepted, so that nothing was checked of it", kind)
 		}
@@ -68,6 +77,7 @@ func TestEveryKindIsPlayed(t *testing.T) {
 var often = []alerts.Kind{
 	alerts.KindAsked, alerts.KindAccepted, alerts.KindAssigned, alerts.KindNote, alerts.KindReferred, alerts.KindMerged, alerts.KindMerged, alerts.KindUnmerged,
 	alerts.KindTransferred, alerts.KindCorrected, alerts.KindResolved, alerts.KindReopened, alerts.KindReplied, alerts.KindMessaged,
+	alerts.KindClue,
 }
 
 // nextStep picks a step that is likely to be accepted: mostly one that somebody's screen offers.
@@ -78,10 +88,18 @@ func (c *county) nextStep(rng *rand.Rand) step {
 	switch dice := rng.IntN(20); {
 	case c.reports[s.on] == nil:
 		s.do, s.who = alerts.KindRaised, []alerts.PersonID{"reporter", kiosk, "lower_reporter", "dispatcher"}[rng.IntN(4)]
+		if dice < 4 {
+			s.who = machines[dice]
+		}
 	case dice < 3 || i == nil:
 		s.do = slices.Sorted(maps.Keys(changes))[rng.IntN(len(changes))]
 		if k := slices.IndexFunc(c.everybody, func(p alerts.PersonID) bool { return i != nil && i.Expects(p) }); k >= 0 {
 			s.whom = c.everybody[k]
+		}
+	case dice >= 16 && i.Raised.Category == "dispute" && c.rules.ForVillage(i): // few get as far as a mediator by chance
+		s.do, s.who = alerts.KindAccepted, alerts.PersonID(alerts.GridWorker)
+		if i.InHand(s.who) {
+			s.do = alerts.KindMediatorAsked
 		}
 	case dice < 5:
 		s.do = kinds[rng.IntN(len(kinds))]

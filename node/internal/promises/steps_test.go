@@ -72,7 +72,7 @@ var bodies = map[alerts.Kind]func(p *play) alerts.Body{
 	},
 	alerts.KindGraded: func(p *play) alerts.Body { return &alerts.Graded{Grade: pick[alerts.Grade](p, 1, 2, 3, 4)} },
 	alerts.KindCorrected: func(p *play) alerts.Body {
-		b := &alerts.Corrected{Category: pick(p, "", "dispute", "public_facility", "domestic_violence", "violence", "fire", "security"), Reason: p.word()}
+		b := &alerts.Corrected{Category: pick(p, "", "dispute", "public_facility", "domestic_violence", "violence", "fire", "security", "service", "abduction"), Reason: p.word()}
 		if _, known := p.rules.Categories[b.Category]; !known {
 			b.Category, b.Place = "", &alerts.Place{Point: new(points[pick(p, villages...)]), Words: p.write(true)}
 		}
@@ -95,7 +95,15 @@ var bodies = map[alerts.Kind]func(p *play) alerts.Body{
 	alerts.KindCheckedIn: func(p *play) alerts.Body {
 		return alerts.CheckedIn{Minutes: pick(p, 0.0, 30)}.Numbered(p.views[p.on], p.who)
 	},
-	alerts.KindClue:            func(p *play) alerts.Body { return &alerts.Clue{Seen: true, SeenAt: p.now, Words: p.word()} },
+	alerts.KindClue: func(p *play) alerts.Body {
+		at := points[p.reports[p.on].village]
+		at.Lon += pick(p, 0.001, 0.02, 0.1)
+		return &alerts.Clue{Seen: pick(p, true, true, false), SeenAt: p.now, Place: alerts.Place{Point: &at}, Travel: pick(p, "", alerts.ByCar), Words: p.word()}
+	},
+	alerts.KindLastSeen: func(p *play) alerts.Body {
+		return &alerts.LastSeen{At: p.now.Add(-time.Hour), Place: &alerts.Place{Point: new(points[pick(p, villages...)])}}
+	},
+	alerts.KindTravelChosen:    func(*play) alerts.Body { return &alerts.TravelChosen{Travel: alerts.ByETrike} },
 	alerts.KindCardUpdated:     func(p *play) alerts.Body { return &alerts.CardUpdated{Card: alerts.Card{What: p.write(true)}} },
 	alerts.KindAssigned:        func(p *play) alerts.Body { return &alerts.Assigned{Person: pick(p, p.whom), Words: p.word()} },
 	alerts.KindNote:            func(p *play) alerts.Body { return &alerts.Note{Words: p.word()} },
@@ -188,7 +196,7 @@ var (
 		alerts.KindRosterPlanned, alerts.KindDeskAsked, alerts.KindDeskTaken, alerts.KindMapSet, alerts.KindEntryRead, alerts.KindListsRead,
 		alerts.KindPhraseSet, alerts.KindInputSet, alerts.KindStationsSet, alerts.KindListWordsSet,
 		alerts.KindReleaseSet, alerts.KindRolloutOrdered, alerts.KindRolloutStepped,
-		alerts.KindSectorsDrawn, alerts.KindSectorMarked, alerts.KindLastSeen, alerts.KindWayGiven, alerts.KindStruckOut,
+		alerts.KindSectorsDrawn, alerts.KindSectorMarked, alerts.KindWayGiven, alerts.KindStruckOut,
 	}
 	// testedApart need streets, a review group or a bulletin, which this county has not. Packages alerts and node test who learns what.
 	testedApart = []alerts.Kind{alerts.KindStreetFound, alerts.KindReopenAsked, alerts.KindReopenDeclined, alerts.KindPublished}
@@ -201,7 +209,10 @@ func incidentID(slot int) alerts.IncidentID {
 // play plays a step, lets the stations do their part, and returns what it was and the promise that it broke.
 func (c *county) play(s step) (string, error) {
 	p, do := &play{county: c, step: s}, changes[s.do]
-	if do == nil {
+	switch {
+	case s.do == finish:
+		do = (*play).finish
+	case do == nil:
 		do = (*play).act
 	}
 	err := do(p)
@@ -219,7 +230,7 @@ func (c *county) play(s step) (string, error) {
 
 func (p *play) raise() error {
 	who := p.subject(p.who)
-	category := pick(p, "dispute", "dispute", "dispute", "public_facility", "public_facility", "domestic_violence", "fire", "fraud", "security")
+	category := pick(p, "dispute", "dispute", "dispute", "public_facility", "public_facility", "domestic_violence", "fire", "fraud", "security", "service", "service", "abduction", "abduction")
 	if _, known := p.rules.Categories[category]; !known || p.reports[p.on] != nil || len(who.Roles) == 0 || p.rules.May(who, "raised", nil) != nil {
 		return nil
 	}
@@ -230,6 +241,10 @@ func (p *play) raise() error {
 	}
 	at := points[r.village]
 	b := &alerts.Raised{Category: category, Place: alerts.Place{Point: &at, Words: p.write(true)}, Note: p.word(), Silent: r.silent}
+	b.Source = map[alerts.PersonID]alerts.Source{sensor: alerts.FromInput, flatSensor: alerts.FromInputFault, "dispatcher": alerts.FromPhone}[p.who]
+	if p.who.Resident() {
+		b.Source, b.Unconfirmed = alerts.FromResident, true
+	}
 	p.rules.CompleteRaised(b, who)
 	if v := p.add(r.id, p.who, b); !v.Accepted() {
 		return fmt.Errorf("no alarm fails on a detail: the report is %s", v.Code)
@@ -302,6 +317,7 @@ func (p *play) act() error {
 			r.lay = append(r.lay, r.village)
 			break
 		}
+		r.corrected = p.now
 		r.former, r.category, r.version = append(r.former, r.category), b.Category, p.rules.Version
 		r.sealed = r.sealed || p.rules.Categories[b.Category].Sealed
 	case *alerts.Graded:
@@ -359,6 +375,7 @@ func (p *play) changeRules() error {
 	case "drop the department":
 		next.Roles = maps.Clone(next.Roles)
 		delete(next.Roles, "power")
+		edit("service", func(c *alerts.Category) { c.Refers = nil })
 	case "go back":
 		next.Categories, next.Roles = p.shipped.Categories, p.shipped.Roles
 	}
