@@ -62,7 +62,7 @@
       </fieldset>
     {/each}
     {#if calls}<label>{say('course.words')} <textarea rows="2" bind:value={form.words} maxlength="1000"></textarea></label>{/if}
-    {#if actions.at(-1)?.kind === 'judged'}<p role="status">{say('course.verdict.counts')}</p>{/if}
+    {#if actions.some((a) => a.kind === 'judged')}<p role="status">{say('course.verdict.counts')}</p>{/if}
     <button type="submit" class="act" disabled={!actions.length}>{say('dispatch.confirm')}</button>
   </form>
 </Dialog>
