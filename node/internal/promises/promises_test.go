@@ -80,6 +80,11 @@ var often = []alerts.Kind{
 	alerts.KindClue,
 }
 
+// seldom are the steps that so few people may take that chance would hardly ever play them.
+var seldom = []alerts.Kind{
+	alerts.KindBriefed, alerts.KindTakenOn, alerts.KindReplied, alerts.KindReplied, alerts.KindReportedBack, alerts.KindReportedBack, alerts.KindSupportSettled,
+}
+
 // nextStep picks a step that is likely to be accepted: mostly one that somebody's screen offers.
 func (c *county) nextStep(rng *rand.Rand) step {
 	anybody := func() alerts.PersonID { return c.everybody[rng.IntN(len(c.everybody))] }
@@ -100,6 +105,12 @@ func (c *county) nextStep(rng *rand.Rand) step {
 		s.do, s.who = alerts.KindAccepted, alerts.PersonID(alerts.GridWorker)
 		if i.InHand(s.who) {
 			s.do = alerts.KindMediatorAsked
+		}
+	case dice == 15:
+		s.do = seldom[rng.IntN(len(seldom))]
+		s.who = centre // hand-overs are never offered
+		if k := slices.IndexFunc(c.everybody, func(p alerts.PersonID) bool { return c.may(c.subject(p), i, s.do) }); k >= 0 {
+			s.who = c.everybody[k]
 		}
 	case dice < 5:
 		s.do = kinds[rng.IntN(len(kinds))]

@@ -72,7 +72,7 @@ var bodies = map[alerts.Kind]func(p *play) alerts.Body{
 	},
 	alerts.KindGraded: func(p *play) alerts.Body { return &alerts.Graded{Grade: pick[alerts.Grade](p, 1, 2, 3, 4)} },
 	alerts.KindCorrected: func(p *play) alerts.Body {
-		b := &alerts.Corrected{Category: pick(p, "", "dispute", "public_facility", "domestic_violence", "violence", "fire", "security", "service", "abduction"), Reason: p.word()}
+		b := &alerts.Corrected{Category: pick(p, "", "dispute", "public_facility", "domestic_violence", "violence", "fire", "security", "service", "service", "abduction"), Reason: p.word()}
 		if _, known := p.rules.Categories[b.Category]; !known {
 			b.Category, b.Place = "", &alerts.Place{Point: new(points[pick(p, villages...)]), Words: p.write(true)}
 		}
