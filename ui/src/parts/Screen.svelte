@@ -7,6 +7,7 @@
   import type { Desk } from '../lib/desk/desk.svelte';
   import type { Page } from '../lib/browser/pages.gen';
   import { syncTones } from '../lib/desk/tones.svelte';
+  import { findTones } from '../lib/talk/endrequests';
   import { isApple } from '../lib/browser/agent';
   import { say } from '../words/words.svelte';
   import ChangePerson from './ChangePerson.svelte';
@@ -28,7 +29,7 @@
 
   onMount(() => void pageDesks.begin());
 
-  $effect(() => syncTones(pageDesks.sound, pageDesks.desks));
+  $effect(() => syncTones(pageDesks.sound, pageDesks.desks, pageDesks.desks.flatMap(findTones)));
 
   /** Whether alarms sound here. They never do on a resident's phone, where a tone could betray a silent report. */
   const sounds = $derived(page !== 'report' && pageDesks.desk !== undefined);

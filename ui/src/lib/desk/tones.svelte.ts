@@ -1,7 +1,5 @@
 import { toneKey, type Ringing } from '../duty/alarms.svelte';
 import { isClosed } from '../incident/closed';
-import { ringingFinds } from '../incident/endrequests';
-import { attentionOf } from '../talk/channel.svelte';
 import type { Desk } from './desk.svelte';
 import { isHeldOrder, isRoutine, participationOf } from '../incident/participation';
 import type { Sound, Tone } from '../sound/sound.svelte';
@@ -9,10 +7,10 @@ import { busyWith, isDeferred, isSmallOrder } from './deferral';
 
 /**
  * Keeps the page's tones in step with its unanswered alarms and assignments. Call it in an effect. One alarm for several
- * people on this device has one tone.
+ * people on this device has one tone. others: further tones that are due, by name.
  */
-export function syncTones(sound: Sound, desks: Desk[]): void {
-  const due = new Map<string, Tone>();
+export function syncTones(sound: Sound, desks: Desk[], others: [string, Tone][]): void {
+  const due = new Map(others);
   for (const desk of desks) collectTones(desk, due);
   sound.keepOnly(new Set(due.keys()));
   for (const [name, tone] of due) sound.ring(name, tone);
@@ -26,7 +24,6 @@ function collectTones(desk: Desk, due: Map<string, Tone>): void {
   }
   const me = desk.session.person?.id;
   for (const i of desk.county.incidents.values()) {
-    if (desk.page === 'dispatch') for (const find of attentionOf(desk).unread(ringingFinds(i))) due.set(`found/${find.event}`, 'assigned');
     const part = participationOf(i, me);
     const rings = desk.page === 'patrol' && !isRoutine(i, me); // as an alarm, above
     const waits = part.order && !isClosed(i) && !isHeldOrder(i, me);

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
-  import { eventsOf, findsOf, waiting } from '../../lib/incident/endrequests';
+  import { eventsOf, findsOf, waiting } from '../../lib/talk/endrequests';
   import Written from '../../parts/Written.svelte';
   import { say } from '../../words/words.svelte';
   import { may, type IncidentDialog } from './buttons';

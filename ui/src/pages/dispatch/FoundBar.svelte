@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { realFirst } from '../../lib/incident/drills';
-  import { ringingFinds } from '../../lib/incident/endrequests';
+  import { ringingFinds } from '../../lib/talk/endrequests';
   import { attentionOf } from '../../lib/talk/channel.svelte';
   import Bar from '../../parts/Bar.svelte';
   import DrillMark from '../../parts/DrillMark.svelte';

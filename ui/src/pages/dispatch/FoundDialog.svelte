@@ -2,7 +2,7 @@
   import type { Shown } from '../../lib/api/api';
   import { Draft } from '../../lib/outbox/draft.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
-  import { findsOf } from '../../lib/incident/endrequests';
+  import { findsOf } from '../../lib/talk/endrequests';
   import Dialog from '../../parts/Dialog.svelte';
   import TimersEnd from '../../parts/TimersEnd.svelte';
   import { chosen, say } from '../../words/words.svelte';

@@ -1,6 +1,6 @@
 import type { Shown } from '../../lib/api/api';
 import type { Desk } from '../../lib/desk/desk.svelte';
-import { findsOf } from '../../lib/incident/endrequests';
+import { findsOf } from '../../lib/talk/endrequests';
 import { shortNumber } from '../../lib/incident/number';
 import { categoryWords, gridWords, placeWords, stationWords } from '../../words/phrases';
 import { say } from '../../words/words.svelte';

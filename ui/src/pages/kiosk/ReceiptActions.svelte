@@ -6,7 +6,7 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { descriptionLines } from '../../lib/county/description';
   import { lastOf } from '../../lib/browser/last';
-  import { eventsOf, onItsWay, ownRequests, waiting } from '../../lib/incident/endrequests';
+  import { eventsOf, onItsWay, ownRequests, waiting } from '../../lib/talk/endrequests';
   import type { Item } from '../../lib/outbox/outbox.svelte';
   import type { Service } from '../../lib/county/services';
   import { formatVoice } from '../../lib/sound/voice';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
-  import { eventsOf, onItsWay, waiting } from '../../lib/incident/endrequests';
+  import { eventsOf, onItsWay, waiting } from '../../lib/talk/endrequests';
   import { has, policeRoles } from '../../lib/session/session.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import SentMark from '../../parts/SentMark.svelte';
