@@ -164,7 +164,7 @@ test('a missing person is described, reported twice, said to be found by mistake
     await add(fire.id, person, { kind: 'declined' }); // or it would ring over the search
     await add(id, person, { kind: 'accepted' });
     const page = await at(`/patrol?person=${person}`, 'hancun-post', { viewport: { width: 390, height: 844 } });
-    await page.getByText('走失人员').first().click();
+    await page.getByRole('button', { name: /走失人员.*村东头大槐树/ }).first().click();
     return page;
   };
   const [lin, wang] = [await searcher('vol-lin'), await searcher('officer-wang')];
