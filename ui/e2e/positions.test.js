@@ -84,9 +84,9 @@ inSmallCounty((seats) => {
     await raise({ lon: xinzhuang.lon, lat: north(0.55).latitude, words: '柴垛' });
     await alarm.getByText('骑车 2 分钟').waitFor();
     await press(alarm, '我去');
-    await phone.getByRole('button', { name: '骑车去', pressed: true }).waitFor();
     await press(phone, '出发');
-    await rows.filter({ hasText: /1 \/ \d/ }).click();
+    await desk.mouse.move(640, 700);
+    await rows.filter({ hasText: '柴垛' }).click();
     await minutes('骑车', '[12]');
   });
 

@@ -10,6 +10,7 @@ import { Feed } from '../api/feed.svelte';
 import { deviceID, newID } from '../browser/ids';
 import { NewDevices } from '../session/newdevices.svelte';
 import { enclosing, incidentOf, Outbox, type Item } from '../outbox/outbox.svelte';
+import { formatTravel } from '../geo/eta';
 import { sentTo } from '../duty/ownactions';
 import { OwnStatus } from '../duty/ownstatus.svelte';
 import { isUnderWay } from '../incident/participation';
@@ -184,10 +185,10 @@ export class Desk {
     return this.do(incident, { kind, ...(reason ? { reason } : {}), ...(place ? { place } : {}) });
   }
 
-  /** Tells the station how this person travels, if he has ever chosen and the station takes it. */
+  /** Tells the station how this person travels, if he has ever chosen and every station takes it. */
   tellTravel(incident: string): void {
     const { travel } = this.own;
-    if (travel && this.county.incidents.get(incident)?.may?.includes('travel_chosen')) void this.do(incident, { kind: 'travel_chosen', travel });
+    if (travel && this.county.knows(formatTravel)) void this.do(incident, { kind: 'travel_chosen', travel });
   }
 
   /** Sends an action that may be a decision, with the earlier decision that the person has seen. */

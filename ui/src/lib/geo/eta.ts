@@ -1,5 +1,7 @@
 /** How a responder travels to an incident. */
 export type Travel = 'foot' | 'e_trike' | 'car';
+/** From this format on, stations take a responder's choice of travel. */
+export const formatTravel = 15;
 
 /** Somebody who has answered that they come. */
 export interface Coming {
