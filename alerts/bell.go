@@ -154,6 +154,9 @@ func (r *Rules) SummonsFor(i *Incident, who Listener, now time.Time) (s Summons,
 	if s = (Summons{Wave: max(named, wave), ByName: named > 0}); s.Wave == 0 || r.ClassOf(who.Subject, i) == classHidden {
 		return Summons{}, false
 	}
+	if _, answered := i.Answers[who.Person]; !answered && i.namedAtOnce(wave, named) {
+		s.Wave = wave
+	}
 	s.ByDesk = slices.ContainsFunc(i.Waves, func(w Wave) bool {
 		return w.Number >= s.Wave && w.byDispatcher() && !i.isCorrection(w.Event) && r.reaches(i, &w, &who)
 	})

@@ -17,6 +17,7 @@ type Candidate struct {
 	Text    bool // has a number for text messages
 	Bell    bool // their telephone can be rung now, by push or text
 	Resting bool // it could be, but for quiet hours or a day off
+	OfPost  bool // their home is the police post that is responsible for the incident's place
 
 	Seen time.Time // when the position At was reported; zero: At is the home station
 }

@@ -10,10 +10,10 @@ import (
 
 // An alarm with too few responders escalates: the next person is called by name, everybody is called again, then the
 // dispatcher and the next level of government are notified. All of this stops when the alarm ends, a dispatcher
-// acknowledges it, or enough people are coming.
+// acknowledges it, or enough people are coming. Lacking police are reported in the same way, however many others come.
 
 const (
-	// CallAfter is how long a grade 1 alarm waits for an answer before the next person is called by name.
+	// CallAfter is how long an alarm waits for an answer before the next person is called by name.
 	CallAfter = 45 * time.Second
 	// repeatAfter is how long a grade 1 alarm waits without any answer before it sounds again for everybody who heard
 	// it.
@@ -37,8 +37,9 @@ func escalateAfter(g Grade) (short, level time.Duration) {
 	return 0, 0
 }
 
-// Escalated reports that too few people are coming. From the second one on, the next level of government takes over
-// too. An escalation is identified by incident and number; the first one recorded stands.
+// Escalated reports that too few people are coming or, if Coming is not below Wanted, too few police. From the second one on,
+// the next level of government takes over too.
+// An escalation is identified by incident and number; the first one recorded stands.
 type Escalated struct {
 	Number int   `cbor:"1,keyasint" json:"number"`
 	Coming int   `cbor:"2,keyasint" json:"coming"`
@@ -94,9 +95,15 @@ type Escalation struct {
 
 // Short reports whether the open alarm has fewer responders than wanted and no dispatcher has acknowledged it. One that is
 // held asks for nobody.
-func (i *Incident) Short() bool {
-	asks := i.AlarmOpen() && i.Migrated == nil && !i.AlarmHeld()
-	return asks && i.Acked == nil && i.Coming() < i.Raised.Wanted
+func (i *Incident) Short() bool { return i.asksForPeople() && i.Coming() < i.Raised.Wanted }
+
+func (i *Incident) asksForPeople() bool {
+	return i.AlarmOpen() && i.Migrated == nil && !i.AlarmHeld() && i.Acked == nil
+}
+
+// Escalates reports whether the alarm is Short, or its run card lacks police. A leader before FormatRunCard knows only the first.
+func (r *Rules) Escalates(i *Incident) bool {
+	return i.Short() || i.asksForPeople() && slices.ContainsFunc(r.unfilledNeeds(i, i.comingAsRecorded()), Need.ofPolice)
 }
 
 // LatestRingWave returns the number of the latest wave that called a ring around the incident's place, or 0. Calls by
@@ -110,11 +117,16 @@ func (i *Incident) LatestRingWave() int {
 	return 0
 }
 
-// LatestCall returns the latest event that asked somebody to come: a wave, or an assignment without an answer.
+// LatestCall returns the latest event that asked somebody to come: a wave, or an assignment without an answer. Calls for
+// the run card do not count: they must not put off the call to a neighbour.
 func (i *Incident) LatestCall() (h Hash) {
 	for _, l := range slices.Backward(i.Log) {
 		switch b := l.Event.Body.(type) {
-		case *Raised, *WaveCalled, *Corrected:
+		case *Raised, *Corrected:
+		case *WaveCalled:
+			if l.Event.Actor == "" && b.Reason == runCardReason {
+				continue
+			}
 		case *Assigned:
 			if _, answered := i.Answers[b.Person]; answered {
 				continue
@@ -143,26 +155,23 @@ func (r *Rules) DueCall(i *Incident, sinceAsked time.Duration, from func() []Can
 		return nil, false
 	}
 	next := &WaveCalled{Number: last.Number + 1, Ring: i.calledRing(), Wide: last.Wide}
-	if i.automaticWaves(byName) < maxNamed {
+	if i.mayName(Village) > 0 {
 		if who, ok := r.nextToCall(i, from()); ok {
 			next.To = []PersonID{who}
 			return next, true
 		}
 	}
-	if len(i.Answers) == 0 && sinceAsked >= repeatAfter && i.automaticWaves(repeated) < maxRepeats {
+	if len(i.Answers) == 0 && sinceAsked >= repeatAfter && i.automaticRepeats() < maxRepeats {
 		next.Repeat = true
 		return next, true
 	}
 	return nil, false
 }
 
-func byName(w Wave) bool   { return len(w.To) > 0 }
-func repeated(w Wave) bool { return w.Repeat }
-
-// automaticWaves counts the waves of one sort that stations sent by themselves.
-func (i *Incident) automaticWaves(is func(Wave) bool) (n int) {
+// automaticRepeats counts the repeats that stations sent by themselves.
+func (i *Incident) automaticRepeats() (n int) {
 	for _, w := range i.Waves {
-		if w.By == "" && is(w) {
+		if w.By == "" && w.Repeat {
 			n++
 		}
 	}
@@ -173,10 +182,10 @@ func (i *Incident) automaticWaves(is func(Wave) bool) (n int) {
 // the previous one, or the alarm.
 func (r *Rules) DueEscalation(i *Incident, sinceStep time.Duration) (*Escalated, bool) {
 	short, level := escalateAfter(i.Grade)
-	if short == 0 || !i.Short() {
+	if short == 0 || !r.Escalates(i) {
 		return nil, false
 	}
-	e := &Escalated{Number: len(i.Escalations) + 1, Coming: i.Coming(), Wanted: i.Raised.Wanted}
+	e := &Escalated{Number: len(i.Escalations) + 1, Coming: i.Coming(), Wanted: max(1, i.Raised.Wanted)}
 	if e.Number == 1 {
 		return e, sinceStep >= short
 	}
@@ -199,7 +208,7 @@ func (l Level) above() Level {
 
 // judgeEscalation accepts each escalation once, and only while the alarm is short of responders. A second
 // Acknowledged is refused and names the first.
-func (i *Incident) judgeEscalation(e Event, partial bool) Verdict {
+func (r *Rules) judgeEscalation(i *Incident, e Event, partial bool) Verdict {
 	if e.Kind == KindAcknowledged && i.Acked != nil {
 		return Verdict{Code: Stands, Lost: i.Acked}
 	}
@@ -212,7 +221,7 @@ func (i *Incident) judgeEscalation(e Event, partial bool) Verdict {
 			return Verdict{Code: Stands, Lost: &x.Ref}
 		}
 	}
-	if !i.Short() || b.Number != len(i.Escalations)+1 {
+	if !r.Escalates(i) || b.Number != len(i.Escalations)+1 {
 		return Verdict{Code: NotOpen}
 	}
 	return Verdict{Code: Accepted}
@@ -220,14 +229,14 @@ func (i *Incident) judgeEscalation(e Event, partial bool) Verdict {
 
 // withinCallLimits limits the calls that a station may make by itself, so that a stolen village station cannot call a
 // person all night.
-func (i *Incident) withinCallLimits(b *WaveCalled) bool {
+func (i *Incident) withinCallLimits(b *WaveCalled, by StationKind) bool {
 	switch {
 	case len(b.To) > 0:
-		return !b.Repeat && len(b.To) == 1 && i.Grade == Grade1 && i.automaticWaves(byName) < maxNamed
+		return !b.Repeat && len(b.To) <= i.mayName(by)
 	case len(b.Skills) > 0:
 		return false // only dispatchers call by skill
 	case b.Repeat:
-		return i.Grade == Grade1 && i.automaticWaves(repeated) < maxRepeats
+		return i.Grade == Grade1 && i.automaticRepeats() < maxRepeats
 	}
 	return true
 }
@@ -284,8 +293,8 @@ type ShownShort struct {
 }
 
 // shownShort returns the shortage if it was recorded and still exists, and nil otherwise.
-func (i *Incident) shownShort() *ShownShort {
-	if len(i.Escalations) == 0 || !i.Short() {
+func (r *Rules) shownShort(i *Incident) *ShownShort {
+	if len(i.Escalations) == 0 || !r.Escalates(i) {
 		return nil
 	}
 	s := &ShownShort{Since: Stamp(i.Escalations[0].Ref.At), Steps: len(i.Escalations)}

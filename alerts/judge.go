@@ -65,7 +65,7 @@ func (r *Rules) judge(i *Incident, e Event, by ActorContext, s *State, partial b
 		if first := i.waveRef(w.Number); first != nil {
 			return Verdict{Code: Stands, Lost: first}
 		}
-		if e.Actor == "" && !i.stationMayWave(w, partial) {
+		if e.Actor == "" && !i.stationMayWave(w, by.Kind, partial) {
 			return Verdict{Code: Forbidden}
 		}
 		// A dispatcher who sends a wave to an alarm that was ended meanwhile must be told, because nobody would hear
@@ -74,7 +74,7 @@ func (r *Rules) judge(i *Incident, e Event, by ActorContext, s *State, partial b
 			return Verdict{Code: Ended, Lost: i.endedBy()}
 		}
 	}
-	if v := i.judgeEscalation(e, partial); !v.Accepted() {
+	if v := r.judgeEscalation(i, e, partial); !v.Accepted() {
 		return v
 	}
 	if v := i.judgeRelease(e, partial); !v.Accepted() {
@@ -127,9 +127,9 @@ const waveGap = 8
 // stationMayWave reports whether a station may send this wave automatically. The limits prevent a stolen village
 // station from lifting the police-only restriction, restarting a search at will, alerting for an incident without an
 // alarm, or using up the wave numbers. With partial information, missing grounds are not held against the wave.
-func (i *Incident) stationMayWave(b *WaveCalled, partial bool) bool {
+func (i *Incident) stationMayWave(b *WaveCalled, by StationKind, partial bool) bool {
 	return len(i.Waves) > 0 && b.Number <= i.Waves[len(i.Waves)-1].Number+waveGap &&
-		(!b.Wide || i.wide() || partial) && (!b.Continues || len(i.Refused) > 0) && (partial || i.withinCallLimits(b)) &&
+		(!b.Wide || i.wide() || partial) && (!b.Continues || len(i.Refused) > 0) && (partial || i.withinCallLimits(b, by)) &&
 		(b.Around == nil || i.sighted(*b.Around) || partial)
 }
 

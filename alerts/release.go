@@ -192,7 +192,7 @@ func (r *Rules) Surplus(i *Incident, from func() []Candidate) (out []Release) {
 		return r.arrival(i, i.Answers[p.Person], ResponderInfo{Roles: p.Roles, At: p.At, Seen: p.Seen})
 	}
 	slices.SortFunc(coming, func(a, b Candidate) int { return cmp.Or(compareDue(due(b), due(a)), cmp.Compare(b.Person, a.Person)) })
-	rows := r.Categories[i.Raised.Category].Needs[i.Grade]
+	rows := r.runCardOf(i)
 	for k := 0; k < len(coming) && len(out) < over; {
 		p := coming[k]
 		if stays(p.Person) || needed(p, coming, rows) {

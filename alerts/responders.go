@@ -55,6 +55,8 @@ type ResponderInfo struct {
 	Accuracy float64 // of At, in metres; 0: not given
 	ByHand   bool    // At was set on the map
 	Stale    bool    // At is older than PositionFreshFor
+
+	Skills []string
 }
 
 const (
@@ -195,6 +197,7 @@ func (r *Rules) Show(who Subject, i *Incident, of func(PersonID) ResponderInfo, 
 	}
 	s.Team.name(of, r.MoveOf(KindLed).By)
 	if s.ShownFull != nil {
+		s.Unfilled = r.shownUnfilled(i, of)
 		for k := range s.CheckIns {
 			s.CheckIns[k].Name = of(s.CheckIns[k].Person).Name
 		}

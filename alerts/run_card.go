@@ -24,9 +24,31 @@ func (n Need) filledBy(who Listener) bool {
 	return hasAnyRole(who.Roles, n.Roles) || hasAnySkill(who.Skills, n.Skills)
 }
 
+// ofPolice reports whether only the police can fill the row.
+func (n Need) ofPolice() bool {
+	return len(n.Skills) == 0 && !slices.ContainsFunc(n.Roles, func(r Role) bool { return !slices.Contains(policeRoles, r) })
+}
+
+func (r *Rules) runCardOf(i *Incident) []Need { return r.Categories[i.Raised.Category].Needs[i.Grade] }
+
+// shownUnfilled returns the unfilled rows of an open alarm's run card.
+func (r *Rules) shownUnfilled(i *Incident, of func(PersonID) ResponderInfo) []Need {
+	if !i.AlarmOpen() || len(r.runCardOf(i)) == 0 {
+		return nil
+	}
+	var coming []Candidate
+	for who, a := range i.Answers {
+		if a.Coming() {
+			p := of(who)
+			coming = append(coming, Candidate{Listener: Listener{Subject: Subject{Person: who, Roles: p.Roles}, Skills: p.Skills}})
+		}
+	}
+	return r.unfilledNeeds(i, coming)
+}
+
 // unfilledNeeds returns the requirements for which too few people are coming, with the number missing.
 func (r *Rules) unfilledNeeds(i *Incident, people []Candidate) (rows []Need) {
-	for _, n := range r.Categories[i.Raised.Category].Needs[i.Grade] {
+	for _, n := range r.runCardOf(i) {
 		coming := 0
 		for _, p := range people {
 			if i.Answers[p.Person].Coming() && n.filledBy(p.Listener) {

@@ -38,6 +38,7 @@ type Shown struct {
 	Wanted      int             `json:"wanted"`
 	Coming      int             `json:"coming"`
 	OnScene     int             `json:"on_scene"`
+	Uptake      Uptake          `json:"uptake,omitempty" enum:"waiting,taken" doc:"of an open alarm; taken: a dispatcher has taken it, or police are coming"`
 	Mine        *ShownMine      `json:"mine,omitempty" doc:"the viewer's own part in it"`
 	Departments []ShownReferral `json:"departments,omitempty" doc:"the departments that deal with it, in the order in which they were asked"`
 	Photos      []Hash          `json:"photos,omitempty" doc:"for a department: the reporter's photos"`
@@ -92,7 +93,8 @@ type ShownFull struct {
 	CancelRequest *ShownRef           `json:"cancel_asked,omitempty"`
 	CancelReason  string              `json:"cancel_reason,omitempty" doc:"found, mistake, or words"`
 	Continuing    bool                `json:"end_refused,omitempty" doc:"an end of the alarm was refused: the search continues"`
-	Short         *ShownShort         `json:"short,omitempty" doc:"too few are coming"`
+	Short         *ShownShort         `json:"short,omitempty" doc:"too few are coming, or too few police"`
+	Unfilled      []Need              `json:"unfilled,omitempty" doc:"the rows of the open alarm's run card for which too few are coming, with the number missing"`
 	Unattended    string              `json:"unattended,omitempty" enum:"left,unstaffed" doc:"nobody works on it: whoever had it has left, or its department has nobody"`
 	Acked         *ShownRef           `json:"acknowledged,omitempty" doc:"a dispatcher takes care of the shortage"`
 	ReopenAsked   *ShownReopenRequest `json:"reopen_asked,omitempty" doc:"a review group's request that waits for the desk; hidden from handlers"`
@@ -260,6 +262,7 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 			s.Chase.Towards = "" // an officer may have written it
 		}
 	}
+	s.Uptake = i.uptake()
 	s.Proposal = r.shownProposal(who, class, i)
 	s.Team = r.shownTeam(who, class, i)
 	s.CheckIns = i.shownCheckIns(who.Person, class)
@@ -278,7 +281,7 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 		s.ShownFull = i.full(class == classBlind)
 		s.EndRequests = i.shownEndRequests(true, func(endRequest) bool { return i.MergedInto == "" })
 		s.Sealed, s.WordsLost = r.Sealed(i), len(i.WordsLost) > 0
-		s.Short, s.Acked, s.MigratedTo = i.shownShort(), i.Acked.shown(), i.MigratedTo
+		s.Short, s.Acked, s.MigratedTo = r.shownShort(i), i.Acked.shown(), i.MigratedTo
 		s.ShownCourse, s.Thread = r.course(i, class != classFull), i.mergedThread("", i.MergedIncidents)
 		r.addMergedCourse(s.ShownCourse, i, i.MergedIncidents)
 		if class != classDiscreet {

@@ -15,8 +15,8 @@ version: 2
 #   sighting from before the report counts for more than the place of the report.
 # nearby: the kinds of landmark that its incidents show: hydrant, pond, aed, or [none]. If left out: hydrants and ponds for fire,
 #   defibrillators for emergency and traffic, ponds for missing.
-# needs: the run card, by grade: n people of these roles or with these skills. Whoever is missing from it is called by
-#   name first, and the desk shows them.
+# needs: the run card, by grade: n people of these roles or with these skills. For grades 1 and 2, as many as it lacks
+#   are called by name at once, within the third ring; police also from the responsible post. The desk shows what lacks.
 # card: the clue card, which is all that the public side sees. card_en: the same for screens in English.
 # &name defines a list, *name uses it again.
 #

@@ -78,6 +78,7 @@ type candidatesOutput struct {
 		Wanted int             `json:"wanted"`
 		Coming int             `json:"coming"`
 		Lacks  []alerts.Need   `json:"lacks" doc:"unfilled rows of the run card, with the number missing"`
+		Nobody []alerts.Need   `json:"out_of_reach,omitempty" doc:"those of lacks for which nobody in reach is free"`
 		People []CandidateView `json:"people"`
 	}
 }
@@ -92,8 +93,10 @@ func (s *dispatchServer) candidates(ctx context.Context, c *call, in *incidentIn
 		return nil, api.NewProblem(http.StatusForbidden, "forbidden", "only dispatchers of the incident may list candidates", "ask a dispatcher").At("path.id")
 	}
 	s.watchBriefly() // other stations report presence only while somebody needs it
-	best, lacks := rules.RankCandidates(i, s.candidatesFor(c.who.Subject, i), s.roadsTo(ctx, i))
+	all := s.candidatesFor(c.who.Subject, i)
+	best, lacks := rules.RankCandidates(i, all, s.roadsTo(ctx, i))
 	out := &candidatesOutput{}
+	out.Body.Nobody = rules.OutOfReach(i, all)
 	out.Body.Wanted, out.Body.Coming, out.Body.Lacks = i.Raised.Wanted, i.Coming(), emptyIfNil(lacks)
 	out.Body.People = []CandidateView{}
 	for _, p := range best[:min(len(best), maxCandidates)] {

@@ -106,8 +106,9 @@ func (c *climb) textAndCall(s summoned, number string, age time.Duration, whyNot
 	} else if texted = c.try(s, api.BySMS, whyNot, maxTexts); texted {
 		callDue = c.callDue(s, age)
 	}
+	worthACall := c.alarm.Grade == alerts.Grade1 || s.ByName && s.first
 	switch {
-	case !s.Support && (c.alarm.Grade != alerts.Grade1 || !c.alarm.AlarmOpen()):
+	case !s.Support && !(urgent(c.alarm.Incident) && worthACall):
 	case callDue:
 		c.try(s, api.ByCall, whyNot, maxCalls)
 	case c.ladders[ladderKey{c.alarm.ID, s.who.Person}].took(api.ByCall, s.Summons) == nil:

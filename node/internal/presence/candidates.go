@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"iter"
 	"maps"
+	"math"
 	"slices"
 
 	"hivemesh/alerts"
@@ -19,6 +20,7 @@ type CandidatePool struct {
 	connected, off map[alerts.PersonID]bool
 	bells          countyBells
 	resting        func(alerts.PersonID) string
+	posts          []alerts.ListedStation // and centres
 }
 
 // NewCandidatePool returns the pool while these incidents are open.
@@ -27,6 +29,7 @@ func (t *Tracker) NewCandidatePool(open []*alerts.Incident) *CandidatePool {
 		t: t, at: t.Whereabouts(), alarmsOf: map[alerts.PersonID]int{}, connected: map[alerts.PersonID]bool{},
 		off: t.people.Directory().OffDuty(t.peer.Now()), resting: t.people.Resting(t.peer.Now()),
 	}
+	c.posts = slices.DeleteFunc(t.county.Listed(), func(s alerts.ListedStation) bool { return !s.Kind.Trusted() })
 	c.bells = t.bellsNow(c.at.alive)
 	for _, i := range open {
 		if len(i.Waves) == 0 || len(i.Answers)+len(i.Assigned) == 0 {
@@ -47,10 +50,78 @@ func (t *Tracker) NewCandidatePool(open []*alerts.Incident) *CandidatePool {
 // For returns the whole pool for one incident, with those who are busy elsewhere or already alerted marked.
 func (c *CandidatePool) For(i *alerts.Incident) []alerts.Candidate {
 	out, reached := make([]alerts.Candidate, 0, len(c.t.people.Listed())), c.reached(i)
+	posts := c.responsiblePosts(i.Raised.Place)
 	for home, who := range c.at.Everybody {
-		out = append(out, c.candidate(i, home, who, reached))
+		p := c.candidate(i, home, who, reached)
+		p.OfPost = slices.Contains(posts, home)
+		out = append(out, p)
 	}
 	return out
+}
+
+// RunCard returns those of For who are on the incident's run card or have answered. It looks at those who share a position, and
+// at the others by home, roles and skills.
+func (c *CandidatePool) RunCard(rules *alerts.Rules, i *alerts.Incident) (out []alerts.Candidate) {
+	reached, posts := c.reached(i), c.responsiblePosts(i.Raised.Place)
+	onCard := func(p *alerts.Person, home place, at *alerts.Point) bool {
+		who := alerts.Listener{Subject: alerts.Subject{Roles: p.Roles}, Skills: p.Skills, At: at}
+		return rules.OnRunCard(i, alerts.Candidate{Listener: who, OfPost: slices.Contains(posts, home.current)})
+	}
+	found := map[*alerts.Person]bool{}
+	for id := range i.Answers {
+		if p := c.at.groups.Person(id); p != nil {
+			found[p] = true
+		}
+	}
+	for id, here := range c.at.seen {
+		if p := c.at.groups.Person(id); p != nil && onCard(p, place{}, &here.Point) {
+			found[p] = true
+		}
+	}
+	for _, h := range c.at.groups.Homes {
+		home := c.at.homeOf(h.Station)
+		for _, alike := range h.Alike {
+			if onCard(alike.People[0], home, home.at) {
+				for _, p := range alike.People {
+					found[p] = true
+				}
+			}
+		}
+	}
+	for p := range found {
+		home := c.at.homeOf(p.Home)
+		one := c.candidate(i, home.current, c.at.listener(p, home), reached)
+		one.OfPost = slices.Contains(posts, home.current)
+		if i.Answers[p.ID].Coming() || !c.cutOffFrom(one) {
+			out = append(out, one)
+		}
+	}
+	return out
+}
+
+// cutOffFrom reports whether this is a village box that has no way to p now. It keeps its few calls for those who can hear them.
+func (c *CandidatePool) cutOffFrom(p alerts.Candidate) bool {
+	alive, hasBox := c.at.alive[p.Home]
+	reachable := p.Bell || p.Online || p.Reached
+	return hasBox && !alive && !reachable && !c.t.self.Kind.Trusted()
+}
+
+// responsiblePosts returns the posts and centres of a place's township or, if that has none, the nearest one.
+func (c *CandidatePool) responsiblePosts(p alerts.Place) (posts []alerts.StationID) {
+	township, least := c.at.territory.Township(p), math.Inf(1)
+	var nearest []alerts.StationID
+	for _, s := range c.posts {
+		switch {
+		case township != "" && s.Township == township:
+			posts = append(posts, s.ID)
+		case s.Place != nil && p.Point != nil && s.Place.Distance(*p.Point) < least:
+			nearest, least = []alerts.StationID{s.ID}, s.Place.Distance(*p.Point)
+		}
+	}
+	if len(posts) == 0 {
+		return nearest
+	}
+	return posts
 }
 
 // Shortlist returns those of For among whom the rules find whom to call by name, and whom to release. It looks at those who

@@ -148,7 +148,7 @@ func (w *Whereabouts) apartFromHome(c alerts.Catchment) map[alerts.PersonID]bool
 func (t *Tracker) Responder(id alerts.PersonID) alerts.ResponderInfo {
 	p, _ := t.people.Person(id)
 	contact, _ := t.people.Contact(id)
-	who := alerts.ResponderInfo{Name: cmp.Or(p.Name, contact.Name), Phone: contact.Phone, Roles: p.Roles}
+	who := alerts.ResponderInfo{Name: cmp.Or(p.Name, contact.Name), Phone: contact.Phone, Roles: p.Roles, Skills: p.Skills}
 	if at, known := t.positions.of(id); known {
 		who.At, who.Seen, who.Accuracy = &at.Point, at.At, float64(at.Accuracy)
 		who.ByHand, who.Stale = at.ByHand, time.Since(at.At) > alerts.PositionFreshFor

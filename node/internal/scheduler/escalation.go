@@ -23,7 +23,7 @@ func (s *Scheduler) escalate() {
 	}
 	for _, i := range awake {
 		quiet := longestNap
-		if i.Short() && slices.Contains(cells, i.Cell) { // of other cells this station only has the open-alarm digest, without responders
+		if rules.Escalates(i) && slices.Contains(cells, i.Cell) { // of other cells this station only has the open-alarm digest, without responders
 			quiet = min(s.callByName(rules, i, candidates, now), s.raiseLevel(rules, i, now))
 		} else {
 			s.timers.stopAll(i.ID, callSeen, callDue, levelSeen, escalationDue)
@@ -54,7 +54,7 @@ func (s *Scheduler) raiseLevel(rules *alerts.Rules, i *alerts.Incident, now time
 		latest = i.Escalations[k-1].Ref.Event
 	}
 	age := s.knownFor(levelSeen, i, latest, now)
-	if e, ok := rules.DueEscalation(i, age); ok && s.self.Kind.Trusted() && s.recordedShort(i.ID) {
+	if e, ok := rules.DueEscalation(i, age); ok && s.self.Kind.Trusted() && s.leaderEscalates(i) {
 		s.decideWhenDue(escalationDue, i, latest, e, now)
 	}
 	return quietFor(func(later time.Duration) bool {
@@ -65,11 +65,15 @@ func (s *Scheduler) raiseLevel(rules *alerts.Rules, i *alerts.Incident, now time
 
 // knownFor returns how long this station has known an event of i. For events found at the start, the recorded time counts.
 func (s *Scheduler) knownFor(p purpose, i *alerts.Incident, event alerts.Hash, now time.Time) time.Duration {
-	start := now
+	return s.timers.ageUpon(p, subject{incident: i.ID}, event, s.firstSeen(i, event, now), now)
+}
+
+// firstSeen is SeenSince for an event of i.
+func (s *Scheduler) firstSeen(i *alerts.Incident, event alerts.Hash, now time.Time) time.Time {
 	if l := i.Line(event); l != nil {
-		start = s.SeenSince(l.At, now)
+		return s.SeenSince(l.At, now)
 	}
-	return s.timers.ageUpon(p, subject{incident: i.ID}, event, start, now)
+	return now
 }
 
 // decideWhenDue makes the event if it is still due after the fallback delay.

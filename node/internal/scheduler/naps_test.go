@@ -38,7 +38,7 @@ func plainSteps(s *Scheduler) []func() {
 			if !ok {
 				next, ok = rules.DueChaseWave(i, countyTime)
 			}
-			if ok && s.timers.age(waveDue, subject{i.ID, next.Number}, now) >= s.fallbackDelay(i) {
+			if ok && s.timers.age(waveDue, subject{i.ID, ringsCalled(i)}, now) >= s.fallbackDelay(i) {
 				s.decide(i, next)
 			}
 		}
@@ -48,7 +48,7 @@ func plainSteps(s *Scheduler) []func() {
 		candidates := s.presence.NewCandidatePool(open).For
 		s.conflicts = conflicts{}
 		s.release(open, nil, candidates)
-		short := slices.DeleteFunc(open, func(i *alerts.Incident) bool { return !i.Short() || !slices.Contains(s.records.Cells(), i.Cell) })
+		short := slices.DeleteFunc(open, func(i *alerts.Incident) bool { return !rules.Escalates(i) || !slices.Contains(s.records.Cells(), i.Cell) })
 		s.timers.keepOnly(idsOf(short), callSeen, callDue, levelSeen, escalationDue)
 		for _, i := range short {
 			s.callByName(rules, i, candidates, now)

@@ -76,11 +76,11 @@ func (s *Scheduler) open() []*alerts.Incident {
 	return open
 }
 
-// recordedShort reports whether a leader would find the alarm short of responders, which open shows as short.
-func (s *Scheduler) recordedShort(id alerts.IncidentID) bool {
-	if !s.relief.unrelieved[id] {
-		return true
+// leaderEscalates reports whether an older leader, too, would accept the escalation of an alarm as open shows it.
+func (s *Scheduler) leaderEscalates(i *alerts.Incident) bool {
+	if !s.relief.unrelieved[i.ID] {
+		return i.Short() || s.county.Understands(alerts.FormatRunCard)
 	}
-	i, ok := s.view.Shown(id)
-	return ok && i.Short()
+	recorded, ok := s.view.Shown(i.ID)
+	return ok && recorded.Short()
 }

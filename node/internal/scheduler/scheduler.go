@@ -85,6 +85,7 @@ type Scheduler struct {
 	others []func() // see EveryTick
 
 	waveNaps, escalationNaps naps
+	runCardNaps              naps
 	transferNaps             map[alerts.CellID]*naps
 	conflicts                conflicts
 
@@ -137,6 +138,7 @@ func (s *Scheduler) tick() {
 	s.relieve()
 	s.watchCheckIns()
 	s.decideWaves()
+	s.callRunCards()
 	s.escalate()
 	for _, f := range s.others {
 		f()

@@ -76,7 +76,7 @@ func (s *station) widened(in alerts.IncidentID, wait time.Duration) time.Duratio
 	made := s.Pending(roomtest.Cell, in)
 	at := slices.IndexFunc(made, func(e alerts.Event) bool {
 		w, is := e.Body.(*alerts.WaveCalled)
-		return is && w.Ring == s.Rules.Categories["fire"].Rings[1]
+		return is && len(w.To) == 0 && w.Ring == s.Rules.Categories["fire"].Rings[1]
 	})
 	if at < 0 {
 		return 0
@@ -95,7 +95,7 @@ func TestTheLeaderWidensAnAlarmAtOnceAndTheOthersByRank(t *testing.T) {
 		"the leader":             {self: roomtest.Post},
 		"where it was raised":    {self: roomtest.Box, later: raiserDelay},
 		"the first by name":      {self: roomtest.OtherPost, later: raiserDelay + rankDelay},
-		"the second":             {self: "caojiawu-works", later: raiserDelay + 2*rankDelay + interval}, // its call by name takes the number, and the wait begins anew
+		"the second":             {self: "caojiawu-works", later: raiserDelay + 2*rankDelay},
 		"the second, first down": {self: "caojiawu-works", down: roomtest.OtherPost, later: raiserDelay + rankDelay},
 	} {
 		t.Run(name, func(t *testing.T) {

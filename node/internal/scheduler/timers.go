@@ -15,6 +15,8 @@ const (
 	waveDue                      // the next ring is due
 	callSeen                     // the latest call for responders is known here
 	callDue                      // a call by name is due
+	askSeen                      // a call by name or an assignment is known here
+	runCardDue                   // a call for the run card is due
 	levelSeen                    // the latest escalation is known here
 	escalationDue                // the next one is due
 	releaseDue                   // a responder is to be released

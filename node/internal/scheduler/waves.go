@@ -30,10 +30,20 @@ func (s *Scheduler) decideWaves() {
 		}
 		if !ok {
 			s.waveNaps.take(i, now.Add(noWaveFor(rules, i, age)))
-		} else if s.timers.age(waveDue, subject{i.ID, next.Number}, now) >= s.fallbackDelay(i) {
+		} else if s.timers.age(waveDue, subject{i.ID, ringsCalled(i)}, now) >= s.fallbackDelay(i) {
 			s.decide(i, next)
 		}
 	}
+}
+
+// ringsCalled counts the waves that name nobody. A call by name must not begin the wait for other stations anew.
+func ringsCalled(i *alerts.Incident) (n int) {
+	for _, w := range i.Waves {
+		if len(w.To) == 0 {
+			n++
+		}
+	}
+	return n
 }
 
 // ringAge returns how long this station has known the latest ring of an alarm. Calls by name do not postpone the next ring.

@@ -4,10 +4,11 @@
   // A person with their most important state: minutes away, on the scene, or unreachable.
   const {
     name,
+    title = '',
     state = 'coming',
     wide = false,
     children,
-  }: { name: string; state?: 'coming' | 'there' | 'away'; wide?: boolean; children?: Snippet } = $props();
+  }: { name: string; /** Their office, before the name. */ title?: string; state?: 'coming' | 'there' | 'away'; wide?: boolean; children?: Snippet } = $props();
 
   const first = $derived(Array.from(name.trim())[0] ?? '');
   /** A longer name, such as a namesake's with role and home, gets a line of its own. */
@@ -16,7 +17,7 @@
 
 <span class="chip {state}" class:wide class:long={name.length > maxBeside}>
   <span class="face" aria-hidden="true">{first}</span>
-  <span class="name">{name}</span>
+  <span class="name">{title ? `${title} ${name}` : name}</span>
   {#if children}<span class="note">{@render children()}</span>{/if}
 </span>
 

@@ -194,6 +194,7 @@ export function lineWords(line: Line, personName: (id: string) => string, cellNa
     case 'street_found':
       return say('kind.street_found', { street: text(body['name']) });
     case 'escalated':
+      if (Number(body['coming']) >= Number(body['wanted'])) return say(body['level'] ? 'kind.escalated.police.level' : 'kind.escalated.police', { level: sayName('level', text(body['level'])) });
       return say(body['level'] ? 'kind.escalated.level' : 'kind.escalated', {
         wanted: Number(body['wanted'] ?? 0),
         coming: Number(body['coming'] ?? 0),
@@ -369,6 +370,7 @@ export function lineDetail(line: Line, gridName: (id: string) => string, c?: Cat
   if (line.kind === 'affected' || line.kind === 'rated') parts.unshift(partyWords(text(body['party'])));
   if (line.kind === 'declined' || line.kind === 'released' || body['reason'] === 'support') parts.push(reasonWords(text(body['reason'])));
   else if (line.kind === 'wave' && body['reason'] === aheadReason) parts.push(say('chase.ahead.wave'));
+  else if (line.kind === 'wave' && body['reason'] === 'run card') parts.push(say('runcard.wave'));
   else parts.push(levelReason(text(body['reason'])));
   if (line.kind === 'clue') {
     const heading = text(body['heading']);

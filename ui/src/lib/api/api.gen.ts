@@ -1489,9 +1489,17 @@ export interface Shown {
    */
   unconfirmed?: boolean;
   /**
+   * the rows of the open alarm's run card for which too few are coming, with the number missing
+   */
+  unfilled?: Need[];
+  /**
    * parties that have given no verdict yet; from the check until the count, and hidden like ratings
    */
   unrated?: string[];
+  /**
+   * of an open alarm; taken: a dispatcher has taken it, or police are coming
+   */
+  uptake?: 'waiting' | 'taken';
   /**
    * the work has ended, and the viewer may do this next step
    */
@@ -2523,6 +2531,11 @@ export interface ShownTurn {
    */
   street?: string;
 }
+export interface Need {
+  n: number;
+  roles?: string[];
+  skills?: string[];
+}
 export interface ShownWave {
   around?: Point;
   at: string;
@@ -2833,13 +2846,12 @@ export interface CandidatesResponse {
    * unfilled rows of the run card, with the number missing
    */
   lacks: Need[];
+  /**
+   * those of lacks for which nobody in reach is free
+   */
+  out_of_reach?: Need[];
   people: CandidateView[];
   wanted: number;
-}
-export interface Need {
-  n: number;
-  roles?: string[];
-  skills?: string[];
 }
 export interface CardText {
   do?: string;
@@ -4963,9 +4975,17 @@ export interface IncidentDetail {
    */
   unconfirmed?: boolean;
   /**
+   * the rows of the open alarm's run card for which too few are coming, with the number missing
+   */
+  unfilled?: Need[];
+  /**
    * parties that have given no verdict yet; from the check until the count, and hidden like ratings
    */
   unrated?: string[];
+  /**
+   * of an open alarm; taken: a dispatcher has taken it, or police are coming
+   */
+  uptake?: 'waiting' | 'taken';
   /**
    * the work has ended, and the viewer may do this next step
    */

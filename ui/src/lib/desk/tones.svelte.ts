@@ -2,6 +2,7 @@ import { toneKey, type Ringing } from '../duty/alarms.svelte';
 import { isClosed } from '../incident/closed';
 import type { Desk } from './desk.svelte';
 import { isHeldOrder, isRoutine, participationOf } from '../incident/participation';
+import { awaitsDesk } from '../incident/uptake';
 import type { Sound, Tone } from '../sound/sound.svelte';
 import { busyWith, isDeferred, isSmallOrder } from './deferral';
 
@@ -35,15 +36,16 @@ function collectTones(desk: Desk, due: Map<string, Tone>): void {
 function toneOf(desk: Desk, r: Ringing): Tone | undefined {
   if (r.aside) return r.order && !isSmallOrder(desk, r) ? 'assigned' : undefined;
   if (r.frame.support || r.frame.grade === 1) return 'first';
-  return r.order ? 'assigned' : 'other';
+  const repeats = r.order || (desk.page === 'dispatch' && r.frame.grade === 2);
+  return repeats ? 'assigned' : 'other';
 }
 
 /**
- * Whether another dispatcher already handles the alarm, or it was raised at this desk: a dispatcher's desk does not ring
+ * Whether a dispatcher or the police have taken the alarm, or it was raised at this desk: a dispatcher's desk does not ring
  * for those.
  */
 export function isHandledElsewhere(desk: Desk, r: Ringing): boolean {
   if (desk.page !== 'dispatch' || r.frame.support) return false;
   const i = desk.county.incidents.get(r.frame.incident);
-  return i !== undefined && (i.status !== 'reported' || i.raised_by === desk.session.person?.id);
+  return i !== undefined && (!awaitsDesk(i) || i.raised_by === desk.session.person?.id);
 }

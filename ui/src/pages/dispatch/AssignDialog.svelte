@@ -4,7 +4,8 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import { say } from '../../words/words.svelte';
-  import { askingWords, candidateWords, isBarred, isProposed, isReady, lacking } from './candidates.svelte';
+  import { askingWords, candidateWords, isBarred, isProposed, isReady } from './candidates.svelte';
+  import { needWords } from './runcard';
   import HowFar from './HowFar.svelte';
   import { isMeant } from './commands';
   import { titleWords } from './titles';
@@ -56,7 +57,7 @@
 
 <Dialog title={say('desk.send.title', { what: titleWords(desk, i) })} {close}>
   <form onsubmit={submit}>
-    {#if candidates?.lacks.length}<p><strong>{say('desk.send.needs', { who: lacking(candidates, desk.county.skills) })}</strong></p>{/if}
+    {#if candidates?.lacks.length}<p><strong>{say('desk.send.needs', { who: needWords(candidates.lacks, desk.county.skills) })}</strong></p>{/if}
     <input type="search" bind:value={search} data-first autocomplete="off" aria-label={say('dispatch.assign.search')} placeholder={say('dispatch.assign.search')} />
     <div class="list">
       {#each [ready, others] as group, k (k)}

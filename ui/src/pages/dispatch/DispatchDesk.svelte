@@ -5,6 +5,7 @@
   import { doForCall, unansweredCall } from '../../lib/desk/support';
   import { deciding } from '../../lib/incident/decisions';
   import { isClosed } from '../../lib/incident/closed';
+  import { awaitsDesk } from '../../lib/incident/uptake';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { appendToDraft, draftOf } from '../../lib/outbox/draft.svelte';
   import { framed } from '../../lib/browser/framed';
@@ -147,10 +148,10 @@
     void item.then((x) => (raised = x));
   }
 
-  /** Accepts an incident: stops its tone here, and registers it if it was only reported. */
+  /** Accepts an incident: stops its tone here, and registers it if nobody has taken it. */
   function take(i: Shown): void {
     stopAlarms(i);
-    if (i.status === 'reported' && may(i, 'registered')) void desk.decide(i, { kind: 'registered' });
+    if (awaitsDesk(i) && may(i, 'registered')) void desk.decide(i, { kind: 'registered' });
   }
 
   function stopAlarms(i: Shown): void {

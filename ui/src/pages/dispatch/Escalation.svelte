@@ -5,7 +5,7 @@
   import { ageWords } from '../../words/phrases';
   import { say, sayName } from '../../words/words.svelte';
 
-  // The escalation of an alarm with too few responders, until enough are coming or a dispatcher acknowledges it.
+  // The escalation of an alarm with too few responders or police, until enough are coming or a dispatcher acknowledges it.
   const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
 
   const numbers = $derived({
@@ -18,7 +18,7 @@
 {#if i.short}
   <div class="short" role="alert">
     <p>
-      <strong>{say('escalation.short.said', numbers)}</strong>
+      <strong>{say(numbers.coming < numbers.wanted ? 'escalation.short.said' : 'escalation.police.said', numbers)}</strong>
       {#if i.short.level}<span>{say('escalation.short.level', { level: sayName('level', i.short.level) })}</span>{/if}
     </p>
     <button type="button" onclick={() => void desk.do(i.id, { kind: 'acknowledged' })}>

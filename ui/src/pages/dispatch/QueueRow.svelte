@@ -6,6 +6,7 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { isFromDevice } from '../../lib/incident/devices';
   import { shortNumber } from '../../lib/incident/number';
+  import { isUntaken } from '../../lib/incident/uptake';
   import { latestWords } from '../../lib/talk/news';
   import { seenIn, unseen } from '../../lib/talk/thread.svelte';
   import DeviceMark from '../../parts/DeviceMark.svelte';
@@ -22,6 +23,7 @@
   import { descriptionOf, forPostOf, hidesWords } from './facts';
   import type { MergedIn } from './merged';
   import { isComplainedOf, isUnanswered, wasLeft } from './queue';
+  import { lacksPolice, lackWords } from './runcard';
   import { whyCameUp, type Stuck } from './settling';
   import { whereWords } from './titles';
 
@@ -73,7 +75,7 @@
   {#if line || isFromDevice(i)}<span class="words"><DeviceMark of={i} {category} /><Written text={line} /></span>{/if}
   {#if sighting}<strong class="strong">{sighting}</strong>{/if}
   {#if !isClosed(i) && i.alarm?.open && share}
-    <span class="bar" class:full={share === 1}><i style:width="{share * 100}%"></i></span>
+    <span class="bar" class:full={share === 1 && !i.unfilled?.length && !isUntaken(i)}><i style:width="{share * 100}%"></i></span>
   {/if}
   <span class="small">
     <span class="number quiet figures">#{shortNumber(i.id)}</span>
@@ -90,6 +92,8 @@
     {:else if handedUp}<span>{say('desk.queue.up')}</span>
     {:else if i.status === 'reported'}<span>{say('desk.queue.reported')}</span>
     {:else}<span>{sayName('status', i.status)}</span>{/if}
+    {#if i.coming && i.unfilled?.length}<span class:tag={lacksPolice(i)} class:strong={lacksPolice(i)}>{lackWords(i, i.unfilled, desk.county.skills)}</span>{/if}
+    {#if i.coming && isUntaken(i)}<span class="tag strong">{say('desk.queue.reported')}</span>{/if}
     {#if i.mediator_asked}<span class="tag">{say('work.mediator.tag')}</span>{/if}
     {#each grave as a (a.answer)}<span class="tag strong">{a.answer}</span>{/each}
     {#if i.appointment && !isClosed(i)}<span>{spanWords(i.appointment.at, i.appointment.until, clock.now)}</span>{/if}
@@ -100,7 +104,7 @@
     {#if i.words_lost}<span class="tag strong">{say('lost.tag')}</span>{/if}
     {#if calls.length}<span class="tag strong">{say(calls.every((s) => s.missed) ? 'checkin.tag.missed' : 'dispatch.support')}</span>
     {:else if !isClosed(i) && i.support?.every((s) => s.fine && !s.settled_by)}<span class="tag">{say('checkin.tag.fine')}</span>{/if}
-    {#if i.short && !unanswered}<span class="tag strong">{say('escalation.short')}</span>{/if}
+    {#if i.short && !unanswered && i.coming < i.wanted}<span class="tag strong">{say('escalation.short')}</span>{/if}
     {#if i.found_said}<span class="tag strong">{say(i.cancel_reason === 'found' ? 'desk.found.said' : 'kind.found_reported')}</span>{:else if i.cancel_asked}<span class="tag">{say('kind.cancel_requested')}</span>{/if}
     {#if same}<span>{say('similar.row', { n: shortNumber(same.incident), metres: apartWords(same) })}</span>{/if}
     {#if letters}<strong class="strong">{say('talk.new.reporter', { n: letters })}</strong>{/if}

@@ -3,9 +3,10 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import PersonChip from '../../parts/PersonChip.svelte';
   import { say } from '../../words/words.svelte';
-  import { askingWords, candidateWords, isProposed, isReady, lacking } from './candidates.svelte';
+  import { askingWords, candidateWords, isProposed, isReady } from './candidates.svelte';
   import HowFar from './HowFar.svelte';
   import { unsupported } from './queue';
+  import { lackWords, needWords, outOfReachWords, pressing } from './runcard';
   import { whyCameUp } from './settling';
 
   // How many responders are missing, the candidates, and a button that sends the best one.
@@ -27,6 +28,8 @@
   const missing = $derived(Math.max(caller ? 1 : 0, (i.wanted ?? 0) - (i.coming ?? 0)));
   /** The worker who asked for a mediator still has the matter, so nobody is missing by the numbers. */
   const wantsMediator = $derived(!missing && whyCameUp(i) === 'no_mediator');
+  const outOfReach = $derived(i.alarm.open ? (candidates?.out_of_reach ?? []) : []);
+  const lacks = $derived(pressing(i.uptake ? (i.unfilled ?? []) : (candidates?.lacks ?? []), outOfReach));
   const people = $derived((candidates?.people ?? []).filter((p) => isProposed(p, i)));
   const ready = $derived(people.filter(isReady));
   const others = $derived(people.filter((p) => p.why && p.why !== 'not_allowed').slice(0, ready.length ? 1 : maxShown));
@@ -35,6 +38,7 @@
   let sent = $state<Candidate>();
   /** While the pointer is over the button, its person does not change, as long as they can be sent. */
   const best = $derived(ready.find((p) => p.person === held) ?? ready[0]);
+  const proposes = $derived(Boolean(best && (missing || lacks.length)));
 
   function press(): void {
     if (!best || sent) return;
@@ -52,10 +56,12 @@
     <p class="head">
       {#if caller}<strong class="support">{say(i.support?.some((s) => s.by === caller && !s.missed && !s.fine) ? 'desk.send.support' : 'checkin.send', { who: desk.county.nameOf(caller) })}</strong>
       {:else if wantsMediator}<strong>{say('desk.send.mediator')}</strong>
+      {:else if !missing && lacks.length}<strong>{lackWords(i, lacks, desk.county.skills)}</strong>
       {:else}<strong>{missing ? say('desk.send.missing', { n: missing }) : i.team?.free ? say('team.unstaffed', { n: i.team.free }) : say('desk.send.enough')}</strong>{/if}
-      {#if candidates?.lacks.length}<span class="quiet">{say('desk.send.needs', { who: lacking(candidates, desk.county.skills) })}</span>{/if}
+      {#if missing && lacks.length}<span class="quiet">{say('desk.send.needs', { who: needWords(lacks, desk.county.skills) })}</span>{/if}
     </p>
-    {#if missing || candidates?.lacks.length}
+    {#if outOfReach.length}<p class="quiet">{outOfReachWords(outOfReach, desk.county.skills, desk.county.category(i.category))}</p>{/if}
+    {#if missing || lacks.length}
       <ul>
         {#each ready.slice(0, maxShown) as p (p.person)}
           <li>
@@ -83,13 +89,13 @@
     <div class="go">
       {#if sent}
         <button type="button" class="act" disabled>✓ {say('desk.send.sent', { who: sent.name })}</button>
-      {:else if best && (missing || candidates?.lacks.length)}
+      {:else if best && proposes}
         <button type="button" class="act" onclick={press} onpointerenter={() => (held = best.person)} onpointerleave={() => (held = undefined)}>
           {say('desk.send.whom', { who: best.name })}
           {#if best === ready[0]}<kbd>D ↵</kbd>{/if}
         </button>
       {/if}
-      <button type="button" class:act={wantsMediator && !candidates?.lacks.length} onclick={choose}>{say(best && missing ? 'desk.send.more' : 'dispatch.assign')}{#if !(best && missing)}&nbsp;<kbd>D</kbd>{/if}</button>
+      <button type="button" class:act={wantsMediator && !lacks.length} onclick={choose}>{say(proposes ? 'desk.send.more' : 'dispatch.assign')}{#if !proposes}&nbsp;<kbd>D</kbd>{/if}</button>
     </div>
   </section>
 {/if}

@@ -2,8 +2,10 @@ import type { Candidate, Candidates, Coded, Shown } from '../../lib/api/api';
 import type { Desk } from '../../lib/desk/desk.svelte';
 import { poll } from '../../lib/time/poll';
 import { codedWords } from '../../words/phrases';
-import { roleName, roleWords } from '../../words/roles.svelte';
+import { roleWords } from '../../words/roles.svelte';
 import { say } from '../../words/words.svelte';
+import { unsupported } from './queue';
+import { isPolice } from './runcard';
 
 /** How often the candidates are refreshed, in ms: people move. */
 const every = 10_000;
@@ -46,8 +48,15 @@ export const askingWords = (desk: Pick<Desk, 'feed'>): string => say(desk.feed.s
 /** Whether the person is free, and online or can be rung: only then can they be sent without being picked. */
 export const isReady = (p: Candidate): boolean => !p.why;
 
-/** Whether the desk proposes the person by itself. For what an answer leaves to the police post, it proposes police only. */
-export const isProposed = (p: Candidate, i: Shown): boolean => !i.for_post?.length || p.roles.some((r) => r === 'officer' || r === 'auxiliary_police');
+/**
+ * Whether the desk proposes the person by itself. For what an answer leaves to the police post, it proposes police only; once
+ * enough people are coming, only those whom the run card lacks.
+ */
+export function isProposed(p: Candidate, i: Shown): boolean {
+  if (i.for_post?.length) return p.roles.some(isPolice);
+  const onlyRunCard = i.unfilled?.length && i.coming >= i.wanted && !unsupported(i);
+  return !onlyRunCard || Boolean(p.fills);
+}
 
 /** Whether the station would refuse to assign the person. */
 export const isBarred = (p: Candidate): boolean => p.why === 'busy' || p.why === 'not_allowed';
@@ -66,14 +75,4 @@ export function candidateWords(p: Candidate, skills: readonly Coded[], i?: Shown
   else if (p.bell) parts.push(say('desk.send.bell'));
   if (p.why && !isBarred(p) && !p.resting && p.text) parts.push(say('desk.send.text'));
   return parts.join(' · ');
-}
-
-/** The roles and skills of the run card that are still missing. */
-export function lacking(c: Candidates, skills: readonly Coded[]): string {
-  return c.lacks
-    .map((n) => {
-      const who = [...(n.roles ?? []).map((r) => roleName(r)), ...(n.skills ?? []).map((s) => codedWords(skills, s))].join(' / ');
-      return n.n > 1 ? `${who} ${n.n}` : who;
-    })
-    .join(' · ');
 }

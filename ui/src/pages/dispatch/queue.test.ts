@@ -33,7 +33,7 @@ describe('queue', () => {
     expect(rows.sort(inOrder).map((i) => i.id)).toEqual(['live', 'held', 'work']);
   });
 
-  it('sorts alarms first, the unanswered on top, then by grade and age, with closed incidents last', () => {
+  it('sorts alarms first, by grade with the unanswered on top, then by age, with closed incidents last', () => {
     const rows = [
       incident('closed', { status: 'resolved', grade: 1 }),
       incident('answered red', { grade: 1, coming: 2 }),
@@ -45,12 +45,23 @@ describe('queue', () => {
       incident('older'),
       incident('red', { grade: 1 }),
     ];
-    expect(rows.sort(inOrder).map((i) => i.id)).toEqual(['red', 'older', 'younger', 'answered red', 'answered blue', 'stood down', 'injury', 'dull', 'closed']);
+    expect(rows.sort(inOrder).map((i) => i.id)).toEqual(['red', 'answered red', 'older', 'younger', 'answered blue', 'stood down', 'injury', 'dull', 'closed']);
   });
 
   it('puts a confirmed alarm above older unconfirmed ones of its grade', () => {
     const rows = [incident('false', { unconfirmed: true }), incident('real', { raised_at: '2026-01-01T00:05:00.000Z' }), incident('red', { grade: 1, unconfirmed: true })];
     expect(rows.sort(inOrder).map((i) => i.id)).toEqual(['red', 'real', 'false']);
+  });
+
+  it('keeps an alarm that only villagers have answered among those that need the desk', () => {
+    const rows = [
+      incident('in hand', { grade: 1, coming: 3, uptake: 'taken', unfilled: [{ skills: ['dog'], n: 1 }] }),
+      incident('false', { grade: 1, unconfirmed: true }),
+      incident('orange'),
+      incident('untaken', { grade: 1, coming: 3, uptake: 'waiting' }),
+      incident('no police', { grade: 1, coming: 3, uptake: 'taken', unfilled: [{ roles: ['officer'], n: 2 }] }),
+    ];
+    expect(rows.sort(inOrder).map((i) => i.id)).toEqual(['no police', 'untaken', 'false', 'in hand', 'orange']);
   });
 
   it('moves no row while the pointer is over the list, and counts those waiting', () => {

@@ -2,6 +2,8 @@ import type { Shown } from '../../lib/api/api';
 import { clock } from '../../lib/time/clock.svelte';
 import { isClosed } from '../../lib/incident/closed';
 import { unansweredCall } from '../../lib/desk/support';
+import { isUntaken } from '../../lib/incident/uptake';
+import { lacksPolice } from './runcard';
 
 /** The queue's filters: open, waiting for verification, for a follow-up call or for the answer to a request to reopen, or everything loaded. */
 export type Listed = 'open' | 'verify' | 'follow_up' | 'reopen' | 'all';
@@ -27,10 +29,16 @@ export const unsupported = (i: Shown): string | undefined => i.support && unansw
 /** Whether somebody is dissatisfied with how the incident was dealt with. A station sends verdicts only to those who may see them. */
 export const isComplainedOf = (i: Shown): boolean => Boolean(i.ratings?.some((v) => v.satisfaction === 'unsatisfied'));
 
+/** The grade by which an alarm is ranked whoever has answered it: grades 3 and 4 count alike. */
+const urgency = (i: Shown): number => (hasAlarm(i) ? Math.min(i.grade, 3) : 4);
+
+const needsDesk = (i: Shown): boolean => isUnanswered(i) || (hasAlarm(i) && (isUntaken(i) || lacksPolice(i)));
+
 const isRealCall = (i: Shown): boolean => !i.drill && (hasAlarm(i) || !!unsupported(i));
 
 /**
- * Calls for support that nobody answers first. Then alarms, the unanswered ones on top; then what a restore holds; then by grade, confirmation, what is
+ * Calls for support that nobody answers first. Then alarms: grade 1, grade 2, the others, in each those that need the desk on top;
+ * then what a restore holds; then by grade, confirmation, what is
  * left to the police post, and age; closed incidents last. No drill stands above a real call or alarm.
  */
 export function inOrder(a: Shown, b: Shown): number {
@@ -38,11 +46,12 @@ export function inOrder(a: Shown, b: Shown): number {
     Number(isClosed(a)) - Number(isClosed(b)) ||
     Number(isRealCall(b)) - Number(isRealCall(a)) ||
     Number(!!unsupported(b)) - Number(!!unsupported(a)) ||
-    Number(hasAlarm(b)) - Number(hasAlarm(a)) ||
-    Number(isUnanswered(b)) - Number(isUnanswered(a)) ||
+    urgency(a) - urgency(b) ||
+    Number(needsDesk(b)) - Number(needsDesk(a)) ||
     Number(!!b.held) - Number(!!a.held) ||
     a.grade - b.grade ||
     Number(hasAlarm(a) && !!a.unconfirmed) - Number(hasAlarm(b) && !!b.unconfirmed) ||
+    Number(isUnanswered(b)) - Number(isUnanswered(a)) ||
     Number(!!b.for_post?.length) - Number(!!a.for_post?.length) ||
     a.raised_at.localeCompare(b.raised_at) ||
     a.id.localeCompare(b.id)

@@ -6,6 +6,7 @@
   import { Draft, saveDraft } from '../../lib/outbox/draft.svelte';
   import { pointOf } from '../../lib/geo/geo';
   import { numberOf, readable } from '../../lib/incident/number';
+  import { isUntaken } from '../../lib/incident/uptake';
   import type { Item } from '../../lib/outbox/outbox.svelte';
   import { servicesFor } from '../../lib/county/services';
   import { isTrusted } from '../../lib/session/stationdirectory';
@@ -58,6 +59,8 @@
   /** The incident that responders come to. */
   const worked = $derived(withResponders(into ?? i, other));
   const headline = $derived(attendedHeadline(worked, call?.attended ?? secondCall?.attended) ?? headlineOf(into ? i : worked, item, category, reached, desk.feed.state !== 'up', clock.now, into && worked));
+  /** The post has a press of the red button if it has either of its alerts. Lesser alarms are not waiting for the post. */
+  const uptake = $derived([worked, other].some((x) => x?.uptake === 'taken') ? 'taken' : worked && isUntaken(worked) && 'waiting');
   const atPost = $derived(isTrusted(desk.county.stationOf(desk.session.station)?.kind));
   const doubt = $derived(headline.unsent ? '' : (clock.now, deliveryWarning(item, Date.now(), { atPost, over: Boolean(i && isOver(i)) }) || (swapped ? '' : secondWarning(secondItem, second, first, Date.now()))));
   const responders = $derived((worked?.alarm.open && worked.responders) || []);
@@ -130,6 +133,7 @@
     <div aria-live="polite">
       <p class="quiet what">
         <span>{names.join(' · ')}</span>
+        {#if uptake}<strong>{say(`kiosk.uptake.${uptake}`)}</strong>{/if}
         {#if firstID}<span class="number">{say('book.number')} <strong class="figures">{readable(numberOf(firstID))}</strong></span>{/if}
       </p>
       <h2 id="receipt">{headline.title}</h2>

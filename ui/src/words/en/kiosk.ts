@@ -115,6 +115,8 @@ export const enKiosk = {
   'kiosk.searching': '{n} searching',
   'kiosk.leading': '{n} leading',
   'kiosk.onscene': '{n} on scene',
+  'kiosk.uptake.waiting': 'The police post has not taken it yet',
+  'kiosk.uptake.taken': 'The police post has taken it',
   'kiosk.coming.none': 'Telling people nearby',
   'kiosk.coming.police': 'Telling the police',
   'kiosk.coming.office': 'Passed to the staff who deal with it',

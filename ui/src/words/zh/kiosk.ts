@@ -116,6 +116,8 @@ export const zhKiosk = {
   'kiosk.searching': '{n} 人正在找',
   'kiosk.leading': '{n} 人带队',
   'kiosk.onscene': '{n} 人已到场',
+  'kiosk.uptake.waiting': '派出所还没接警',
+  'kiosk.uptake.taken': '派出所已接警',
   'kiosk.coming.none': '正在通知附近的人',
   'kiosk.coming.police': '正在通知民警',
   'kiosk.coming.office': '已转工作人员办理',

@@ -1,0 +1,72 @@
+package node
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+	"hivemesh/node/release"
+)
+
+// villagersAnswer lets as many accept as an abduction or a search wants.
+func (m *mesh) villagersAnswer(in alerts.IncidentID) {
+	m.t.Helper()
+	for _, who := range []alerts.PersonID{"leader-zhang", "grid-zhou", "vol-gao"} {
+		if _, err := m.nodes[xinzhuang].Do(m.t.Context(), alerts.Subject{Person: who}, in, "", nil, &alerts.Responded{Step: alerts.KindAccepted}); err != nil {
+			m.t.Fatal(err)
+		}
+	}
+}
+
+// Three quick villagers once silenced an alarm, and the officer outside its ring was never rung.
+func TestTheRunCardRingsALockedPhoneOutsideTheRing(t *testing.T) {
+	for category, c := range map[string]struct {
+		who       alerts.PersonID
+		home      string
+		escalates bool
+	}{
+		"abduction": {"officer-wang", post, true},
+		"missing":   {"officer-ma", caojiawu, false}, // grade 2; he has a dog
+	} {
+		t.Run(category, func(t *testing.T) {
+			inPockets(t, LinksLAN, Notifiers{}, func(p *pockets) {
+				p.change(post, alerts.StationID(c.home), api.PersonChange{ID: c.who, Phone: new("13800000009")})
+				phone := p.network.Phone("13800000009")
+				time.Sleep(5 * time.Second)
+				in := p.kioskRaises(category)
+				p.villagersAnswer(in)
+				p.eventually(20*time.Second, "he has a text", func() bool { return len(phone.Inbox()) == 1 })
+				p.picksUp(phone, "辛屯")
+				time.Sleep(6 * time.Minute)
+				i, _ := p.nodes[post].Incident(in)
+				if i.LatestRingWave() != 1 || len(i.Escalations) > 0 != c.escalates {
+					t.Errorf("ring of wave %d, escalations %+v", i.LatestRingWave(), i.Escalations)
+				}
+			})
+		})
+	}
+}
+
+func TestTheRunCardKeepsToTheLimitsOfAnOlderStation(t *testing.T) {
+	inFleet(t, func(f *fleet) {
+		f.states[works] = release.State{Version: "1.0", From: "0.9", FromFormat: alerts.FormatRunCard - 1}
+		f.answer(works, release.Trial, "")
+		f.asleep[works] = true
+	}, func(f *fleet) {
+		search, _, _ := f.raise(xinzhuang, scene("missing", xinzhuang, "orange"))
+		id, _, _ := f.raise(xinzhuang, scene("abduction", xinzhuang, "red"))
+		f.villagersAnswer(alerts.IncidentID(id))
+		now := func(id string) *alerts.Incident {
+			i, _ := f.nodes[xinzhuang].Incident(alerts.IncidentID(id))
+			return i
+		}
+		f.eventually(5*time.Second, "two officers are called", func() bool { return len(now(id).Waves) == 3 })
+		time.Sleep(2 * time.Minute)
+		several := slices.ContainsFunc(now(id).Waves, func(w alerts.Wave) bool { return len(w.To) > 1 })
+		if several || len(now(id).Escalations) > 0 || len(now(search).Waves) > 1 {
+			t.Errorf("an older leader would refuse some of %+v, %+v, %+v", now(id).Waves, now(id).Escalations, now(search).Waves)
+		}
+	})
+}
