@@ -267,7 +267,7 @@ func (r *Rules) DueChaseWave(i *Incident, now time.Time) (*WaveCalled, bool) {
 		if i.withheld() { // further waves would make the alarm public on the reporter's word alone
 			return nil, false
 		}
-		if around, ring, due := r.dueWarning(i, c, now); due {
+		if around, ring, due := r.dueWarning(i, c); due {
 			next.Around, next.Ring = around, ring
 			return next, true
 		}

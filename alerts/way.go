@@ -8,9 +8,6 @@ import (
 )
 
 const (
-	// wayWait is how long a witness has to say how they left, before the category's vehicle is assumed. A tricycle is then about
-	// to leave a first ring of 1 km.
-	wayWait = 2 * time.Minute
 	// aheadReason is recorded with the waves of a chase. Screens translate it.
 	aheadReason = "ahead of whoever is looked for"
 	// aheadAngle and behindAngle are degrees off the heading: up to the first a place is ahead, beyond the second it is behind.
@@ -47,10 +44,10 @@ func (r *Rules) wayOf(i *Incident) *WayGiven {
 }
 
 // dueWarning returns the area to warn of a vehicle that was seen leaving and not since, however many people are coming. It is as
-// large as the category's second ring, and lies ahead if the direction is known. Otherwise it has no centre of its own: a leader
-// before FormatRunCard accepts only that of a sighting.
-func (r *Rules) dueWarning(i *Incident, c *Chase, now time.Time) (around *Point, ring float64, due bool) {
-	if !c.witnessed || c.Travel == OnFoot || c.Travel == SlowFoot {
+// large as the category's second ring, and lies ahead if the direction is known. Otherwise it lies around the scene.
+func (r *Rules) dueWarning(i *Incident, c *Chase) (around *Point, ring float64, due bool) {
+	walks := c.Travel == OnFoot || c.Travel == SlowFoot
+	if !c.witnessed || c.way == nil || walks {
 		return nil, 0, false
 	}
 	ring = r.widestChaseRing(i, false)
@@ -58,8 +55,7 @@ func (r *Rules) dueWarning(i *Incident, c *Chase, now time.Time) (around *Point,
 		ahead := c.From.At.moved(ring, bearing)
 		return &ahead, ring, !i.allCalled(ahead, ring*0.8) // a start that is corrected by a street needs no new wave
 	}
-	assumed := i.Grade == Grade1 && i.Acked == nil && now.Sub(i.Log[0].At) >= wayWait
-	return nil, ring, c.From.Raise && (c.way != nil || assumed) && !i.allCalled(*i.Raised.Place.Point, ring)
+	return nil, ring, c.From.Raise && !i.allCalled(*i.Raised.Place.Point, ring)
 }
 
 // moved returns the point so many metres away at a bearing in degrees. It is accurate enough within a county.

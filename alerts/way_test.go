@@ -42,11 +42,10 @@ func TestAVehicleWarnsTheVillagesAhead(t *testing.T) {
 		after time.Duration
 		want  [2]bool
 	}{
-		"southwards":         {&WayGiven{ByCar, "s"}, 0, ahead},
-		"no direction":       {&WayGiven{Travel: ByETrike}, 0, around},
-		"on foot":            {&WayGiven{OnFoot, "s"}, time.Hour, nobody},
-		"still being asked":  {nil, time.Minute, nobody},
-		"the witness is off": {nil, wayWait, around},
+		"southwards":   {&WayGiven{ByCar, "s"}, 0, ahead},
+		"no direction": {&WayGiven{Travel: ByETrike}, 0, around},
+		"on foot":      {&WayGiven{OnFoot, "s"}, time.Hour, nobody},
+		"no answer":    {nil, time.Hour, nobody},
 	} {
 		s := drivenOff(t, false)
 		if c.way != nil {

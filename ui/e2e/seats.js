@@ -39,10 +39,10 @@ class Seats {
     return this.#enter('/dispatch', person, { ...wide, ...options });
   }
 
-  /** The phone of one of the shipped county's people. With at, the device knows its position and may tell it. */
-  phone(person, { at, ...options } = {}) {
+  /** The phone of one of the shipped county's people. With at, the device knows its position and may tell it. It uses the post, or station. */
+  phone(person, { at, station, ...options } = {}) {
     const position = at && { geolocation: { longitude: at.lon, latitude: at.lat, accuracy: at.accuracy ?? 10 }, permissions: ['geolocation'] };
-    return this.#enter('/patrol', person, { ...narrow, ...position, ...options });
+    return this.#enter('/patrol', person, { ...narrow, ...position, ...options }, station);
   }
 
   async kiosk(options = {}) {
@@ -51,9 +51,9 @@ class Seats {
     return page;
   }
 
-  async #enter(path, person, options) {
+  async #enter(path, person, options, station = 'hancun-post') {
     const page = await this.page(options);
-    await this.county.enter(page, 'hancun-post', path, person);
+    await this.county.enter(page, station, path, person);
     await onDuty(page);
     return page;
   }
@@ -61,13 +61,13 @@ class Seats {
 
 /**
  * The tests receive the seats, which can be taken once the before hook has run. county.as(person) calls the API, where
- * POST /v1/alerts raises an incident. People of other stations than these two belong to the post.
+ * POST /v1/alerts raises an incident. more names further boxes. People of all other stations belong to the post.
  */
-export function inSmallCounty(tests) {
-  describe('in a county of one post and one village', () => {
+export function inSmallCounty(tests, more = []) {
+  describe('in a small real county', () => {
     const seats = new Seats();
     before(async () => {
-      seats.county = await OwnCounty.start(['hancun-post', 'xinzhuang']);
+      seats.county = await OwnCounty.start(['hancun-post', 'xinzhuang', ...more]);
       seats.browser = await open(seats.county.home, ['--autoplay-policy=document-user-activation-required']);
     });
     after(async () => {

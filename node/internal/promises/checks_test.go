@@ -32,6 +32,9 @@ func (c *county) check() error {
 		if err := c.notOrphaned(present, i); err != nil {
 			return fmt.Errorf("never orphaned: #%d: %w", slot, err)
 		}
+		if err := c.rightPeopleCalled(slot); err != nil {
+			return fmt.Errorf("the right people: #%d: %w", slot, err)
+		}
 		if err := c.routedByCategory(slot); err != nil {
 			return fmt.Errorf("a correction takes back: #%d: %w", slot, err)
 		}

@@ -261,6 +261,8 @@ func (c *county) settle() error {
 			}
 			if due := c.rules.Reliefs(i, staff, c.now); len(due) > 0 {
 				c.record(due[0])
+			} else if w, due := c.dueRunCardCall(slot); due {
+				c.add(i.ID, "", w)
 			} else if b, due := c.rules.DueCourseEvent(i, c.now); due {
 				c.addDue(c.reports[slot], b)
 			} else if into := c.folded(i.MergedInto); i.Status == alerts.StatusMerged && (into == nil || into.Status == alerts.StatusArchived) {

@@ -12,7 +12,10 @@ interface Action {
   by: string;
   /** The station. */
   at: string;
-  /** The kind of an event, or `raised`. A `sectors_drawn` draws what the station proposes; a `sector_marked` is about the sector that it offers. */
+  /**
+   * The kind of an event, or `raised`; a second report is added to the first. A `sectors_drawn` draws what the station proposes, and a
+   * `sector_marked` is about the sector that it offers. `struck_out` and `support_settled` are about the action before them.
+   */
   kind: string;
   body?: Record<string, unknown>;
   /** Where a searcher is when he takes a sector. */
@@ -54,28 +57,33 @@ const lin = { by: 'vol-lin', at: 'xinzhuang' };
 const zhou = { by: 'grid-zhou', at: 'xinzhuang' };
 const xu = { by: 'vol-xu', at: 'zhangyong' };
 const wang = { by: 'officer-wang', at: 'hancun-post' };
+const chen = { by: 'aux-chen', at: 'hancun-post' };
 const takes = { kind: 'sector_marked', body: { step: 'taken' } };
 const searched = { kind: 'sector_marked', body: { step: 'searched' } };
 
 /** The wait before a step that the visitor asks for, in milliseconds: the step before it must reach the other stations. */
 const skipDelay = 500;
 
-/** The main scenario: two hours, played in a minute and a half. People, numbers and times are invented. */
+/** The main scenario: two hours, played in two minutes. People, numbers and times are invented. */
 export const steps: Step[] = [
   { after: 0, says: 'story.seen', see: 'kiosk' },
-  { after: 5, says: 'story.raised', see: 'kiosk', does: [{ ...kiosk, kind: 'raised', body: { category: 'abduction', place: { grid: 'xinzhuang', words: '村西头' }, called_110: true } }, { ...kiosk, kind: 'described', body: { answers: { person: '二十岁上下的女子，红棉袄，神情恍惚', vehicle: '红色三轮车，往南' } } }] },
+  { after: 5, says: 'story.raised', see: 'kiosk', does: [{ ...kiosk, kind: 'raised', body: { category: 'abduction', place: { grid: 'xinzhuang', words: '村西头' }, called_110: true } }, { ...kiosk, kind: 'described', body: { answers: { person: '二十岁上下的女子，红棉袄，神情恍惚', vehicle: '红色三轮车' } } }, { ...kiosk, kind: 'way_given', body: { travel: 'e_trike', heading: 's' } }] },
   { after: 6, says: 'story.heard', see: 'phone' },
-  { after: 6, says: 'story.registered', see: 'desk', does: [{ ...desk, kind: 'registered' }, { ...desk, kind: 'last_seen', ago: 6, body: { place: at.west } }, { ...desk, kind: 'assigned', body: { person: wang.by } }] },
-  { after: 7, says: 'story.led', see: 'phone', opens: true, does: [{ ...xu, kind: 'accepted', body: { place: at.gate } }, { ...xu, kind: 'en_route', body: { place: at.gate } }, ...[lin, zhou, zhang, wang].map((who) => ({ ...who, kind: 'accepted' })), { ...zhang, kind: 'led', body: { person: zhang.by } }, { ...zhang, kind: 'meeting_set', body: { place: at.school } }] },
+  { after: 6, says: 'story.registered', see: 'desk', does: [{ ...desk, kind: 'registered' }, { ...desk, kind: 'last_seen', ago: 6, body: { place: at.west } }, { ...wang, kind: 'accepted' }, { ...chen, kind: 'accepted' }] },
+  { after: 7, says: 'story.mother', see: 'desk', does: [{ ...desk, kind: 'raised', body: { category: 'missing', place: { grid: 'xinzhuang' }, note: '我闺女在村西头被人带上三轮车了' } }] },
+  { after: 7, says: 'story.led', see: 'phone', opens: true, does: [{ ...xu, kind: 'accepted', body: { place: at.gate } }, { ...xu, kind: 'en_route', body: { place: at.gate } }, ...[lin, zhou, zhang].map((who) => ({ ...who, kind: 'accepted' })), { ...zhang, kind: 'led', body: { person: zhang.by } }, { ...zhang, kind: 'meeting_set', body: { place: at.school } }] },
   { after: 7, says: 'story.divided', see: 'desk', does: [{ ...zhang, kind: 'sectors_drawn' }, { ...wang, kind: 'en_route' }] },
   { after: 7, says: 'story.taken', see: 'phone', does: [{ ...xu, ...takes, from: at.gate }, { ...lin, ...takes, from: at.west }, { ...zhou, ...takes, from: at.school }] },
   { after: 7, says: 'story.announced', see: 'phone', does: [{ ...zhang, kind: 'announced', body: { words: '院子和沟边都看看，看到了不要拦' } }, { ...xu, kind: 'reported_back', body: { words: '收到，我到沟边了' } }] },
   { after: 7, says: 'story.searched', see: 'desk', does: [{ ...xu, ...searched }, { ...lin, ...searched }] },
-  { after: 6, says: 'story.gate', see: 'desk', does: [{ by: 'vol-guo', at: 'xinzhuang', kind: 'clue', ago: 1, body: { seen: true, place: at.gate, heading: 'sw', words: '红色三轮车进了张永村口，往村南拐' } }, { ...zhang, kind: 'sectors_drawn' }] },
+  { after: 6, says: 'story.mistaken', see: 'desk', does: [{ ...zhou, kind: 'clue', ago: 3, body: { seen: true, place: at.school, words: '校门口有个穿红棉袄的' } }, { ...zhou, kind: 'struck_out' }] },
+  { after: 6, says: 'story.support', see: 'desk', does: [{ ...lin, kind: 'support_requested', body: { place: at.west } }] },
+  { after: 6, says: 'story.settled', see: 'desk', does: [{ ...lin, kind: 'support_settled' }] },
+  { after: 5, says: 'story.gate', see: 'desk', does: [{ by: 'vol-guo', at: 'xinzhuang', kind: 'clue', ago: 1, body: { seen: true, place: at.gate, heading: 'sw', words: '红色三轮车进了张永村口，往村南拐' } }, { ...zhang, kind: 'sectors_drawn' }] },
   { after: 8, says: 'story.handed', see: 'phone', does: [{ ...xu, ...takes, from: at.yard }, { ...zhang, kind: 'led', body: { person: wang.by } }] },
-  { after: 7, says: 'story.found', see: 'desk', does: [{ ...xu, kind: 'clue', ago: 0, body: { seen: true, place: at.yard, words: '院门口停着红色三轮车' } }, { ...wang, kind: 'on_scene', body: { place: at.yard } }] },
-  { after: 8, says: 'story.over', see: 'phone', does: [{ ...desk, kind: 'stood_down', body: { reason: '人已找到，安全' } }] },
-  { after: 7, says: 'story.end', see: 'kiosk', does: [{ ...desk, kind: 'resolved', body: { code: 'found_safe', words: '找到，安全' } }] },
+  { after: 7, says: 'story.found', see: 'desk', does: [{ ...xu, kind: 'clue', ago: 0, body: { seen: true, place: at.yard, words: '院门口停着红色三轮车' } }, { ...wang, kind: 'on_scene', body: { place: at.yard } }, { ...wang, kind: 'found_reported' }] },
+  { after: 8, says: 'story.over', see: 'phone', does: [{ ...desk, kind: 'resolved', body: { code: 'found_safe', words: '找到，安全' } }] },
+  { after: 7, says: 'story.end', see: 'kiosk' },
 ];
 
 /** Story plays the main scenario in the demo through the public API. */
@@ -85,6 +93,7 @@ export class Story {
   playing = $state(false);
   trouble = $state('');
   #incident = '';
+  #lastEvent = '';
   /** The link to the incident in the phone's address. */
   #link = $state('');
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -160,16 +169,20 @@ export class Story {
   async #do(action: Action): Promise<void> {
     const client = await this.#as(action.by, action.at);
     if (action.kind === 'raised') {
-      this.#incident = (await client.post<{ incident: string }>('/v1/alerts', { id: newID(), ...action.body })).incident;
+      const { incident } = await client.post<{ incident: string }>('/v1/alerts', { id: newID(), ...action.body, into: this.#incident || undefined });
+      this.#incident ||= incident;
       return;
     }
     const path = `/v1/incidents/${this.#incident}`;
-    await client.post(`${path}/events`, { kind: action.kind, ...action.body, ...(await this.#complete(action, client, path)) });
+    const body = { kind: action.kind, ...action.body, ...(await this.#complete(action, client, path)) };
+    this.#lastEvent = (await client.post<{ event: string }>(`${path}/events`, body)).event;
   }
 
   /** Returns the fields of an event that depend on the time or on the station's answer. */
   async #complete({ by, kind, from, ago }: Action, client: Client, path: string): Promise<Record<string, unknown>> {
     if (ago !== undefined) return { [kind === 'clue' ? 'seen_at' : 'at']: new Date(Date.now() - ago * 60_000).toISOString() };
+    if (kind === 'struck_out') return { clue: this.#lastEvent };
+    if (kind === 'support_settled') return { call: this.#lastEvent };
     if (kind === 'sectors_drawn') {
       const { outlines, drop } = await client.get<Division>(`${path}/division`);
       return { outlines, drop };

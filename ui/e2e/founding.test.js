@@ -1,0 +1,139 @@
+// The founding case in a real county, from the witness to the verdict. Everybody in it uses only a screen.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { press, sayWhere, select } from './desk.js';
+import { raise } from './front.js';
+import { inSmallCounty, xinzhuang } from './seats.js';
+import { shot } from './shots.js';
+
+const touch = (within, name) => within.getByRole('button', { name, exact: true }).click();
+const reads = (within, words) => within.getByText(words).first().waitFor();
+const gone = (locator) => locator.first().waitFor({ state: 'detached' });
+const detail = (desk) => desk.getByRole('region', { name: '事件详情' });
+const rows = (desk) => desk.getByRole('region', { name: '事件队列' }).locator('button.row');
+const status = (desk, word) => detail(desk).locator('.state').getByText(word, { exact: true }).waitFor();
+const accepts = (phone) => phone.getByRole('alertdialog').getByRole('button', { name: /^我去/ }).click();
+
+/** A place so many kilometres north of the village's kiosk. */
+const north = (km) => ({ ...xinzhuang, lat: xinzhuang.lat + km / 111 });
+
+/** Unanswered alarms of lower grades at the other end of the county, and the day's small matters. */
+async function openOthers(county) {
+  const colleague = await county.as('disp-zhao');
+  for (const [k, category] of ['missing', 'missing', 'help', 'traffic', 'fraud', 'dispute', 'public_facility', 'service'].entries()) {
+    await colleague.post('/v1/alerts', { category, place: north(12 + k) });
+  }
+}
+
+inSmallCounty((seats) => {
+  test('an abduction runs from the kiosk to the verdict', { timeout: 600_000 }, async () => {
+    await openOthers(seats.county);
+    const [li, kiosk] = [await seats.desk(), await seats.kiosk()];
+    const villagers = [];
+    for (const person of ['leader-zhang', 'grid-zhou', 'vol-lin']) villagers.push(await seats.phone(person, { at: north(0.2), station: 'xinzhuang' }));
+    const [zhang, zhou, lin] = villagers;
+    const wang = await seats.phone('officer-wang', { at: north(1.6) });
+    const xu = await seats.phone('vol-xu', { at: north(-4.5), station: 'zhangyong' });
+
+    // Three villagers answer at once. That silences neither the desk nor the officer outside the ring.
+    await raise(kiosk, 'abduction');
+    await Promise.all(villagers.map(accepts));
+    await reads(wang.getByRole('alertdialog'), '点名请您前往');
+    await reads(rows(li).first(), '3 / 3');
+    assert.match(await rows(li).first().innerText(), /疑似拐骗[^]*还没有民警去/);
+    assert.equal(await rows(li).first().locator('.full').count(), 0, 'the row is not green');
+    const ringing = li.locator('button.alarm').filter({ hasText: '疑似拐骗' });
+    await ringing.click();
+    await detail(li).getByRole('button', { name: /^派 王强/ }).waitFor();
+    await reads(kiosk, '派出所还没接警');
+    await shot(li, 'desk-untaken');
+
+    // The witness says the way, and only then is the village ahead warned.
+    assert.equal(await xu.getByRole('alertdialog').count(), 0);
+    await touch(kiosk, '电动三轮');
+    await touch(kiosk, '南');
+    await reads(xu.getByRole('alertdialog'), '电动三轮 · 往南');
+    await xu.context().close();
+
+    await press(li, '受理');
+    await gone(ringing);
+    await reads(kiosk, '派出所已接警');
+    await accepts(wang);
+    await reads(kiosk, '民警 王强');
+    await reads(rows(li).first(), '还缺 民警');
+    await reads(detail(li), /附近没有能去的.*请打 110/);
+    await shot(kiosk, 'kiosk-taken');
+
+    // The mother rings the post.
+    await li.getByRole('button', { name: /^新建事件/ }).click();
+    const call = li.getByRole('dialog');
+    await call.getByLabel(/^类别/).selectOption({ label: '走失人员' });
+    await sayWhere(call, '辛屯村');
+    await call.getByLabel(/^回电号码/).fill('138 0000 0002');
+    await call.getByLabel(/^情况/).fill('我闺女在村西头被人带上三轮车了');
+    await touch(call, '就是这件，记上去');
+    await reads(detail(li), /又一位报告人.*138 0000 0002.*我闺女/);
+    await detail(li).getByRole('heading', { name: /疑似拐骗/ }).waitFor();
+
+    // A searcher takes a stranger for her.
+    await touch(zhou, '看到了');
+    await touch(zhou.getByRole('dialog'), '送出');
+    await reads(zhang, /最新看到/);
+    await touch(zhou, '认错了，划掉');
+    await gone(zhang.getByText(/最新看到/));
+    await reads(detail(li), '已划掉，不算数');
+
+    // Another calls for support. The officer is on his way, but counts as her help only once he says so.
+    await wang.getByRole('button', { name: /^出发/ }).click();
+    await lin.getByRole('button', { name: /需要支援/ }).focus();
+    await lin.keyboard.down('Enter');
+    await reads(wang.getByRole('alertdialog'), '同事请求支援');
+    await lin.keyboard.up('Enter');
+    const helpers = lin.getByRole('status', { name: '来支援您的人' });
+    await reads(helpers, '还没有人应答');
+    await touch(wang, '我去支援');
+    await reads(helpers, '王强');
+    await shot(li, 'desk-support');
+    await touch(helpers, '没事了');
+    await touch(helpers, '对，不用来了');
+    await reads(wang, /林晓 \d\d:\d\d 说没事了/);
+    await gone(li.getByRole('alert').filter({ hasText: '林晓 请求支援' }));
+
+    // He finds her.
+    await shot(wang, 'officer');
+    await touch(wang, '找到了');
+    await touch(wang, '是，找到了');
+    await reads(zhang, '请继续找：有人说找到了');
+    await li.getByRole('alert').getByRole('button', { name: /^王强 说找到了/ }).click();
+    await detail(li).getByRole('button', { name: /^确认，结束搜寻/ }).click();
+    await li.getByRole('dialog').getByRole('button', { name: /^确认，结束搜寻/ }).click();
+    await status(li, '已办结');
+    for (const phone of [...villagers, wang]) {
+      await reads(phone, '人找到了');
+      await phone.context().close();
+    }
+    await kiosk.getByRole('heading', { name: '人找到了，平安' }).waitFor();
+    await shot(kiosk, 'kiosk-found');
+    await touch(kiosk, '满意');
+
+    // Others check the work and ring the mother, whose verdict is the last.
+    const opens = async (person, step) => {
+      const desk = await seats.desk(person);
+      await desk.getByRole('button', { name: new RegExp(`^待${step}`) }).click();
+      await select(desk, /疑似拐骗/);
+      await press(desk, step);
+      return desk.getByRole('dialog');
+    };
+    const check = await opens('disp-zhao', '核查');
+    await check.getByLabel('核查通过').check();
+    await touch(check, '确定');
+    await status(li, '已核查');
+    const followUp = await opens('caller-bai', '回访');
+    await reads(followUp, '138 0000 0002');
+    await followUp.getByRole('group', { name: /^并入件上报人/ }).getByLabel('满意', { exact: true }).check();
+    await shot(followUp.page(), 'follow-up');
+    await touch(followUp, '确定');
+    await status(li, '已评判');
+    await reads(detail(li), '满意 2 · 基本满意 0 · 不满意 0');
+  });
+}, ['zhangyong']);
