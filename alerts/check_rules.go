@@ -122,8 +122,6 @@ func (p *problems) move(k Kind, m Move) {
 		"moves.%.40s: no such kind of event", k)
 	p.refuse(k == KindReopenAsked || k == KindReopenDeclined, "提请重办的权限由各类别的评议人员决定，答复的权限同“发回重办”，请删掉这一行",
 		"moves.%s: a category's reviewed_by says who asks, and whoever may reopen declines; delete this row", k)
-	p.refuse(k == KindFoundReported || k == KindEndWithdrawn || k == KindEndDeclined, "这项操作的权限同“接令”或“解除告警”，请删掉这一行",
-		"moves.%s: it follows accepted or stood_down; delete this row", k)
 	for _, at := range m.At {
 		p.refuse(!at.Valid(), "没有“"+string(at)+"”这种站点",
 			"moves.%s.at: there is no kind %q of station", k, at)

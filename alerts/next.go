@@ -43,25 +43,7 @@ func (r *Rules) Next(who Subject, i *Incident) ShownNext {
 			}
 			continue
 		}
-		if k == KindConfirmed && !i.Unconfirmed() && (i.Hold() == nil || !who.Dispatches()) {
-			continue
-		}
-		if k == KindSupportSettled && !i.offersSettling(who) {
-			continue
-		}
-		if (k == KindEndWithdrawn || k == KindEndDeclined) && !i.offersEndAnswer(who.Person, k) {
-			continue
-		}
-		if k == KindTravelChosen && !i.Answers[who.Person].Coming() {
-			continue
-		}
-		if k == KindDescribed && !r.CategoryOf(i).Describes() {
-			continue
-		}
-		if k == KindReturned && !r.MayReturn(who, i) || k == KindCheckedIn && !r.offersCheckIn(who, i) || k == KindMessaged && !r.offersMessage(who, i) {
-			continue
-		}
-		if i.makesSense(k) && r.offeredInTeam(who, k, i) && r.accepts(s, i, k, who.Person, by) {
+		if i.makesSense(k) && r.offers(who, k, i) && r.accepts(s, i, k, who.Person, by) {
 			n.May = append(n.May, k)
 		}
 	}
@@ -70,6 +52,29 @@ func (r *Rules) Next(who Subject, i *Incident) ShownNext {
 		n.Caller = i.Caller
 	}
 	return n
+}
+
+// offers reports whether who has any use for an event of kind k, which the judge may accept regardless.
+func (r *Rules) offers(who Subject, k Kind, i *Incident) bool {
+	switch k {
+	case KindConfirmed:
+		return i.Unconfirmed() || i.Hold() != nil && who.Dispatches()
+	case KindSupportSettled:
+		return i.offersSettling(who)
+	case KindEndWithdrawn, KindEndDeclined:
+		return i.offersEndAnswer(who.Person, k)
+	case KindTravelChosen:
+		return i.Answers[who.Person].Coming()
+	case KindDescribed:
+		return r.CategoryOf(i).Describes()
+	case KindReturned:
+		return r.MayReturn(who, i)
+	case KindCheckedIn:
+		return r.offersCheckIn(who, i)
+	case KindMessaged:
+		return r.offersMessage(who, i)
+	}
+	return r.offeredInTeam(who, k, i)
 }
 
 func (r *Rules) waiting(i *Incident, p PersonID, by ActorContext, may []Kind) Waiting {

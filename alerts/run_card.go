@@ -29,7 +29,26 @@ func (n Need) ofPolice() bool {
 	return len(n.Skills) == 0 && !slices.ContainsFunc(n.Roles, func(r Role) bool { return !slices.Contains(policeRoles, r) })
 }
 
-func (r *Rules) runCardOf(i *Incident) []Need { return r.Categories[i.Raised.Category].Needs[i.Grade] }
+// runCardOf returns the rows of i's run card, with those of the reports that were merged into it: an abduction that is added to
+// a search still needs its police. Of rows for the same people, the largest counts.
+func (r *Rules) runCardOf(i *Incident) []Need {
+	rows := r.Categories[i.Raised.Category].Needs[i.Grade]
+	for _, m := range i.MergedIncidents {
+		for _, n := range r.Categories[m.Raised.Category].Needs[max(i.Grade, m.Grade)] {
+			rows = slices.Clone(rows)
+			if k := slices.IndexFunc(rows, n.samePeople); k >= 0 {
+				rows[k].Count = max(rows[k].Count, n.Count)
+			} else {
+				rows = append(rows, n)
+			}
+		}
+	}
+	return rows
+}
+
+func (n Need) samePeople(o Need) bool {
+	return slices.Equal(n.Roles, o.Roles) && slices.Equal(n.Skills, o.Skills)
+}
 
 // shownUnfilled returns the unfilled rows of an open alarm's run card.
 func (r *Rules) shownUnfilled(i *Incident, of func(PersonID) ResponderInfo) []Need {

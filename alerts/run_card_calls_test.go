@@ -98,3 +98,19 @@ func TestAnUnconfirmedReportCallsNoNeighbourForItsRunCard(t *testing.T) {
 		t.Errorf("called %+v; out of reach: %v", w, s.rules.OutOfReach(&i, people))
 	}
 }
+
+func TestAMergedReportKeepsItsRunCard(t *testing.T) {
+	raised := func(category string) *Incident {
+		s := newStory(t)
+		s.rules = shippedRules(t)
+		s.raise(category)
+		return s.now()
+	}
+	i := *raised("emergency") // needs one officer
+	i.MergedIncidents = []*Incident{raised("abduction"), raised("missing")}
+	people := []Candidate{onDuty("a", 1500, Officer), onDuty("b", 1600, Officer), onDuty("c", 1700, Officer), onDuty("dog", 10, Volunteer, "dog")}
+	w, due := shippedRules(t).DueRunCardCall(&i, PolicePost, nil, func() []Candidate { return people })
+	if !due || !slices.Equal(w.To, []PersonID{"a", "b", "dog"}) {
+		t.Errorf("called %+v", w)
+	}
+}

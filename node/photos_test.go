@@ -10,6 +10,7 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"slices"
 	"testing"
 	"time"
 
@@ -178,7 +179,8 @@ func TestPeopleAreAlertedBeforeTheRingComes(t *testing.T) {
 		m.eventually(10*time.Second, "one record everywhere", m.agreed)
 		for name, n := range m.nodes {
 			i, _ := n.Incident(incidentID(id))
-			if len(i.Waves) != 2 || i.Waves[1].Around == nil || i.Waves[1].By != "" {
+			rings := slices.DeleteFunc(slices.Clone(i.Waves), func(w alerts.Wave) bool { return len(w.To) > 0 })
+			if len(rings) != 2 || rings[1].Around == nil || rings[1].By != "" {
 				t.Errorf("%s: waves %+v", name, i.Waves)
 			}
 		}

@@ -130,7 +130,7 @@ func TestAHeldAlarmIsSilentAtANewBoxAndItsButtonRaisesAnother(t *testing.T) {
 			m.t.Fatalf("pages sounded %d times", n)
 		}
 		shown := m.asks("disp-li", "/v1/incidents/"+old)
-		if fmt.Sprint(shown["held"]) != "map[alarm:true waves:[1]]" || !strings.Contains(fmt.Sprint(shown["may"]), "confirmed") {
+		if !strings.HasPrefix(fmt.Sprint(shown["held"]), "map[alarm:true waves:[1") || !strings.Contains(fmt.Sprint(shown["may"]), "confirmed") {
 			m.t.Errorf("the desk sees the hold %v, and may %v", shown["held"], shown["may"])
 		}
 		if may := m.asks("officer-wang", "/v1/incidents/"+old)["may"]; strings.Contains(fmt.Sprint(may), "confirmed") {

@@ -246,12 +246,11 @@ func TestUnansweredRedAlarmsWiden(t *testing.T) {
 		post2 := m.screen("officer-wang", post, nil)
 		id, _, _ := m.raise(xinzhuang, scene("abduction", "xinzhuang", "widen"))
 		near.hears(id, time.Second)
-		post2.silent(id)
 		post2.hears(id, 70*time.Second)
 		time.Sleep(10 * time.Minute)
 		for name, n := range m.nodes {
 			i, _ := n.Incident(incidentID(id))
-			rings, called := 0, map[alerts.PersonID]int{}
+			rings, repeats, called := 0, 0, map[alerts.PersonID]int{}
 			for k, w := range i.Waves {
 				if w.Number != k+1 {
 					t.Errorf("%s: waves %+v", name, i.Waves)
@@ -259,15 +258,17 @@ func TestUnansweredRedAlarmsWiden(t *testing.T) {
 				for _, who := range w.To {
 					called[who]++
 				}
-				if len(w.To) == 0 {
+				if w.Repeat {
+					repeats++
+				} else if len(w.To) == 0 {
 					rings++
 				}
 			}
 			if rings != 4 {
 				t.Errorf("%s: %d rings after ten minutes without any answer", name, rings)
 			}
-			for _, s := range []*screen{near, post2} { // once for the ring, and at most once more by name
-				if n := called[alerts.PersonID(s.person)]; n > 1 || len(s.heard(id)) != 1+n {
+			for s, forRing := range map[*screen]int{near: 1, post2: 0} { // the run card names the officer before a ring reaches him
+				if called[alerts.PersonID(s.person)] != 1 || len(s.heard(id)) != forRing+1+repeats {
 					t.Errorf("%s: %s is called by name %d times, and sounds for %v", name, s.person, called[alerts.PersonID(s.person)], s.heard(id))
 				}
 			}

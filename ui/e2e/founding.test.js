@@ -28,12 +28,14 @@ async function openOthers(county) {
 inSmallCounty((seats) => {
   test('an abduction runs from the kiosk to the verdict', { timeout: 600_000 }, async () => {
     await openOthers(seats.county);
+    const ahead = north(-4.5); // the shipped 张永村 lies within the first ring
+    await (await seats.county.as()).post('/v1/stations', { do: 'correct', station: 'zhangyong', place: `${ahead.lon},${ahead.lat}`, datum: 'wgs84' });
     const [li, kiosk] = [await seats.desk(), await seats.kiosk()];
     const villagers = [];
     for (const person of ['leader-zhang', 'grid-zhou', 'vol-lin']) villagers.push(await seats.phone(person, { at: north(0.2), station: 'xinzhuang' }));
     const [zhang, zhou, lin] = villagers;
     const wang = await seats.phone('officer-wang', { at: north(1.6) });
-    const xu = await seats.phone('vol-xu', { at: north(-4.5), station: 'zhangyong' });
+    const xu = await seats.phone('vol-xu', { station: 'zhangyong' });
 
     // Three villagers answer at once. That silences neither the desk nor the officer outside the ring.
     await raise(kiosk, 'abduction');
@@ -41,7 +43,7 @@ inSmallCounty((seats) => {
     await reads(wang.getByRole('alertdialog'), '点名请您前往');
     await reads(rows(li).first(), '3 / 3');
     assert.match(await rows(li).first().innerText(), /疑似拐骗[^]*还没有民警去/);
-    assert.equal(await rows(li).first().locator('.full').count(), 0, 'the row is not green');
+    assert.equal(await rows(li).first().locator('.bar.full').count(), 0, 'the row is not green');
     const ringing = li.locator('button.alarm').filter({ hasText: '疑似拐骗' });
     await ringing.click();
     await detail(li).getByRole('button', { name: /^派 王强/ }).waitFor();
@@ -59,7 +61,7 @@ inSmallCounty((seats) => {
     await gone(ringing);
     await reads(kiosk, '派出所已接警');
     await accepts(wang);
-    await reads(kiosk, '民警 王强');
+    await kiosk.getByText('民警', { exact: true }).waitFor(); // a box holds only its own people's names
     await reads(rows(li).first(), '还缺 民警');
     await reads(detail(li), /附近没有能去的.*请打 110/);
     await shot(kiosk, 'kiosk-taken');
@@ -91,8 +93,8 @@ inSmallCounty((seats) => {
     await lin.keyboard.up('Enter');
     const helpers = lin.getByRole('status', { name: '来支援您的人' });
     await reads(helpers, '还没有人应答');
-    await touch(wang, '我去支援');
-    await reads(helpers, '王强');
+    await touch(wang.getByRole('alertdialog'), '我去支援');
+    await reads(helpers, '民警');
     await shot(li, 'desk-support');
     await touch(helpers, '没事了');
     await touch(helpers, '对，不用来了');
@@ -119,7 +121,7 @@ inSmallCounty((seats) => {
     // Others check the work and ring the mother, whose verdict is the last.
     const opens = async (person, step) => {
       const desk = await seats.desk(person);
-      await desk.getByRole('button', { name: new RegExp(`^待${step}`) }).click();
+      await desk.getByRole('button', { name: new RegExp(`^等${step}`) }).click();
       await select(desk, /疑似拐骗/);
       await press(desk, step);
       return desk.getByRole('dialog');

@@ -48,8 +48,12 @@ func (s *Scheduler) callsAs() alerts.StationKind {
 	return s.self.Kind
 }
 
-// isOurCall reports whether this station has waited long enough for others to make a call. For grade 2 it waits for no box.
+// isOurCall reports whether this station has waited long enough for others to make a call. Posts go before a box, even one that
+// leads: it does not know who is on duty, or where.
 func (s *Scheduler) isOurCall(i *alerts.Incident, w *alerts.WaveCalled, now time.Time) bool {
 	call := subject{i.ID, w.Number}
-	return s.timers.age(runCardDue, call, now) >= s.fallbackDelay(i) || i.Grade == alerts.Grade2 && s.isOurTurn(runCardDue, i.Cell, call)
+	if s.self.Kind.Trusted() && s.isOurTurn(runCardDue, i.Cell, call) {
+		return true
+	}
+	return s.timers.age(runCardDue, call, now) >= max(raiserDelay, s.fallbackDelay(i))
 }

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { clock } from '../lib/time/clock.svelte';
   import { byArrival, type Coming } from '../lib/geo/eta';
+  import { policeRoles } from '../lib/session/session.svelte';
   import { arrivalWords } from '../words/positions';
   import { roleName } from '../words/roles.svelte';
   import { say } from '../words/words.svelte';
@@ -24,7 +25,7 @@
 
 <ul>
   {#each sorted.slice(0, maxShown) as p, n (p.person ?? n)}
-    <li><PersonChip name={p.name ?? roleName(p.role ?? 'volunteer')} title={plain && p.name && p.role ? roleName(p.role) : ''} state={p.step === 'on_scene' || p.searches ? 'there' : 'coming'}>{p === own && !p.leads && !p.searches ? say('phone.comes.own') : arrivalWords(p, clock.now, plain)}</PersonChip></li>
+    <li><PersonChip name={p.name ?? roleName(p.role ?? 'volunteer')} title={plain && p.name && p.role && policeRoles.includes(p.role) ? roleName(p.role) : ''} state={p.step === 'on_scene' || p.searches ? 'there' : 'coming'}>{p === own && !p.leads && !p.searches ? say('phone.comes.own') : arrivalWords(p, clock.now, plain)}</PersonChip></li>
   {/each}
   {#if sorted.length > maxShown}<li class="quiet">+{sorted.length - maxShown}</li>{/if}
   {#if wanted > 0}<li class="quiet">{say('phone.wanted', { n: wanted })}</li>{/if}

@@ -6,6 +6,7 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { lastOf } from '../../lib/browser/last';
   import { shortNumber } from '../../lib/incident/number';
+  import { isUntaken } from '../../lib/incident/uptake';
   import Age from '../../parts/Age.svelte';
   import Channel from '../../parts/Channel.svelte';
   import CheckIn from '../../parts/CheckIn.svelte';
@@ -47,6 +48,7 @@
   import Verdicts from './Verdicts.svelte';
   import Answers from './Answers.svelte';
   import { may, type IncidentDialog, type ActionButton } from './buttons';
+  import { keyOf } from './commands';
   import { isVillagesTurn, type Stuck } from './settling';
   import { textsHere } from '../../words/texts';
   import { whereWords } from './titles';
@@ -116,6 +118,7 @@
     {#if i.provisional}<Recorded provisional />{/if}
     <span class="number quiet figures">#{shortNumber(i.id)}</span>
   </p>
+  {#if isUntaken(i) && may(i, 'registered')}<button type="button" class="take" onclick={() => act('take')}>{say('dispatch.register')} <kbd>{keyOf('take')}</kbd></button>{/if}
   <h2>{#if i.drill}<DrillMark />{/if}<DeviceMark of={i} {category} />{categoryWords(category, i.category)} · {whereWords(desk, i)}</h2>
 </header>
 <SupportCalls {desk} incident={i} send={may(i, 'assigned') ? (call) => act('assign', call) : undefined} />
@@ -177,6 +180,12 @@
     align-items: center;
     gap: 2px 14px;
     margin-bottom: 4px;
+  }
+  /* It takes no height, so that nothing moves under the pointer when the police answer. */
+  .take {
+    position: relative;
+    float: right;
+    margin-bottom: -20px;
   }
   .number {
     margin-left: auto;

@@ -1,5 +1,6 @@
 import type { Category, Coded, Shown } from '../../lib/api/api';
 import { servicesFor, type Service } from '../../lib/county/services';
+import { policeRoles } from '../../lib/session/session.svelte';
 import { codedWords } from '../../words/phrases';
 import { roleName } from '../../words/roles.svelte';
 import { say } from '../../words/words.svelte';
@@ -8,7 +9,7 @@ import { say } from '../../words/words.svelte';
 
 export type Need = NonNullable<Shown['unfilled']>[number];
 
-export const isPolice = (role: string | undefined): boolean => role === 'officer' || role === 'auxiliary_police';
+export const isPolice = (role: string | undefined): boolean => policeRoles.includes(role ?? '');
 
 const ofPolice = (n: Need): boolean => !n.skills?.length && (n.roles ?? []).every(isPolice);
 

@@ -115,7 +115,10 @@
   </div>
 {/if}
 <!-- Whoever only misses somebody is asked for the way after the time and place. -->
-{#if i && asksSeen && (i.chase?.witnessed || seen)}{#key i.id}<WayRow {desk} incident={i} reporter />{/key}{/if}
+{#snippet way()}
+  {#if i && asksSeen && (i.chase?.witnessed || seen)}{#key i.id}<WayRow {desk} incident={i} reporter />{/key}{/if}
+{/snippet}
+{#if !i?.chase?.way?.heading}{@render way()}{/if}
 {#if adds}
   {#if unplaced}{#key id}<WhereRow {desk} {id} {category} {station} {answers} />{/key}{/if}
   {#if i?.mine?.say_again}<p class="notice" role="status">{say('lost.again')}</p>{/if}
@@ -135,6 +138,8 @@
     <button type="button" class:act={!seen && described.length > 0} onclick={() => open('seen')}>{say(seen ? 'lastseen.change' : 'lastseen.answer')}</button>
   </div>
 {/if}
+<!-- Once answered, it makes room for the other questions. -->
+{#if i?.chase?.way?.heading}{@render way()}{/if}
 {#if adds}
   {#if phoned}
     <p class="fine" role="status">{say('kiosk.callback.done')}</p>
