@@ -5,6 +5,7 @@ import { press, sayWhere, select } from './desk.js';
 import { raise } from './front.js';
 import { inSmallCounty, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
+import { until } from './until.js';
 
 const touch = (within, name) => within.getByRole('button', { name, exact: true }).click();
 const reads = (within, words) => within.getByText(words).first().waitFor();
@@ -13,6 +14,12 @@ const detail = (desk) => desk.getByRole('region', { name: '事件详情' });
 const rows = (desk) => desk.getByRole('region', { name: '事件队列' }).locator('button.row');
 const status = (desk, word) => detail(desk).locator('.state').getByText(word, { exact: true }).waitFor();
 const accepts = (phone) => phone.getByRole('alertdialog').getByRole('button', { name: /^我去/ }).click();
+
+const inSight = (control) =>
+  control.evaluate((e) => {
+    const { x, y, width, height } = e.getBoundingClientRect();
+    return e.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+  });
 
 /** A place so many kilometres north of the village's kiosk. */
 const north = (km) => ({ ...xinzhuang, lat: xinzhuang.lat + km / 111 });
@@ -30,7 +37,7 @@ inSmallCounty((seats) => {
     await openOthers(seats.county);
     const ahead = north(-4.5); // the shipped 张永村 lies within the first ring
     await (await seats.county.as()).post('/v1/stations', { do: 'correct', station: 'zhangyong', place: `${ahead.lon},${ahead.lat}`, datum: 'wgs84' });
-    const [li, kiosk] = [await seats.desk(), await seats.kiosk()];
+    const [li, kiosk] = [await seats.desk(), await seats.kiosk({ viewport: { width: 1024, height: 768 } })];
     const villagers = [];
     for (const person of ['leader-zhang', 'grid-zhou', 'vol-lin']) villagers.push(await seats.phone(person, { at: north(0.2), station: 'xinzhuang' }));
     const [zhang, zhou, lin] = villagers;
@@ -52,6 +59,9 @@ inSmallCounty((seats) => {
 
     // The witness says the way, and only then is the village ahead warned.
     assert.equal(await xu.getByRole('alertdialog').count(), 0);
+    await shot(kiosk, 'kiosk-way');
+    assert.ok(await inSight(kiosk.getByRole('button', { name: '电动三轮' })), 'the question needs no scrolling');
+    assert.ok(await inSight(detail(li).getByRole('button', { name: /^受理/ })), 'nor does taking the alarm');
     await touch(kiosk, '电动三轮');
     await touch(kiosk, '南');
     await reads(xu.getByRole('alertdialog'), '电动三轮 · 往南');
@@ -130,6 +140,7 @@ inSmallCounty((seats) => {
     await check.getByLabel('核查通过').check();
     await touch(check, '确定');
     await status(li, '已核查');
+    await reads(detail(li), '求援结束');
     const followUp = await opens('caller-bai', '回访');
     await reads(followUp, '138 0000 0002');
     await followUp.getByRole('group', { name: /^并入件上报人/ }).getByLabel('满意', { exact: true }).check();
@@ -137,5 +148,19 @@ inSmallCounty((seats) => {
     await touch(followUp, '确定');
     await status(li, '已评判');
     await reads(detail(li), '满意 2 · 基本满意 0 · 不满意 0');
+  });
+
+  test('a call that was added to the wrong alarm gets its own when that is undone', { timeout: 120_000 }, async () => {
+    const [colleague, place] = [await seats.county.as('disp-zhao'), north(3)];
+    const { incident: into } = await colleague.post('/v1/alerts', { category: 'fire', place });
+    const { incident } = await colleague.post('/v1/alerts', { category: 'emergency', place, into });
+    const desk = await seats.desk('township-qi');
+    await select(desk, /火情/);
+    await touch(detail(desk), '撤销合并');
+    await reads(desk.getByRole('dialog'), '它会单独发出告警');
+    await desk.getByRole('dialog').getByRole('textbox').fill('不是同一件');
+    await touch(desk.getByRole('dialog'), '确定');
+    await reads(rows(desk).filter({ hasText: '突发紧急' }), '无人应答');
+    await until(async () => (await colleague.get(`/v1/incidents/${incident}`)).waves.some((w) => w.named));
   });
 }, ['zhangyong']);

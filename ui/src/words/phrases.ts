@@ -209,6 +209,8 @@ export function lineWords(line: Line, personName: (id: string) => string, cellNa
     case 'relieved':
       if (body['department']) return say('kind.relieved.department', { department: roleName(text(body['department'])) });
       return say(body['question'] ? 'kind.relieved.chosen' : 'kind.relieved', { person: personName(text(body['person'])) });
+    case 'cancel_requested':
+      return say(body['reason'] === 'found' ? 'desk.found.said' : 'kind.cancel_requested');
     case 'support_requested':
       return say(line.missed_check_in ? 'checkin.line.missed' : 'kind.support_requested');
     case 'checked_in':
@@ -255,7 +257,7 @@ export function lineWords(line: Line, personName: (id: string) => string, cellNa
     case 'receipts':
     case 'card_updated':
     case 'note':
-    case 'cancel_requested':
+    case 'support_settled':
     case 'found_reported':
     case 'end_withdrawn':
     case 'end_declined':
@@ -366,6 +368,7 @@ export function lineDetail(line: Line, gridName: (id: string) => string, c?: Cat
   if (outcome !== parts[0]) parts.unshift(outcome); // an outcome that is reported with one touch has its name as words
   if (line.kind === 'messaged') parts.unshift(...letterFacts(body, Date.parse(line.at)));
   if (line.kind === 'stepped') parts.unshift(...doneWords(c, { step: text(body['step']), result: text(body['result']), at: line.at }));
+  if (line.kind === 'cancel_requested' && ['found', 'mistake'].includes(text(body['reason']))) return '';
   if (line.kind === 'travel_chosen') return sayName('phone.travel', text(body['travel']));
   if (line.kind === 'affected' || line.kind === 'rated') parts.unshift(partyWords(text(body['party'])));
   if (line.kind === 'declined' || line.kind === 'released' || body['reason'] === 'support') parts.push(reasonWords(text(body['reason'])));

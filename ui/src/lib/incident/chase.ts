@@ -14,7 +14,12 @@ export function holeOf(c: Chase, m: Mark, now: number): number {
 }
 
 /** Whether a sighting was struck out as a mistake. */
-export const isStruck = (i: Pick<Shown, 'chase'>, clue: string): boolean => i.chase?.struck?.includes(clue) ?? false;
+export function isStruck(i: Pick<Shown, 'chase' | 'timeline'>, clue: string): boolean {
+  if (i.chase) return i.chase.struck?.includes(clue) ?? false;
+  // A closed incident has no chase.
+  const last = i.timeline?.filter((l) => l.kind === 'struck_out' && l.verdict === 'accepted' && l.body?.['clue'] === clue).pop();
+  return last !== undefined && !last.body?.['undo'];
+}
 
 /** Clues that are too far away for their time. */
 export function doubtfulOf(c: Chase | undefined): string[] {

@@ -109,9 +109,13 @@
     }
   }
 
+  /** A call that was added to an open alarm has had none of its own. */
+  const firstRing = $derived(of === 'unmerged' && !i.waves.length && desk.county.incidents.get(i.merged_into ?? '')?.alarm.open ? category?.rings[0] : undefined);
+
   function submit(e: SubmitEvent): void {
     e.preventDefault();
     draft.sent(desk.decide(i, action(), photo));
+    if (firstRing) void desk.do(i.id, { kind: 'wave', wave: 2, ring: firstRing });
     close();
   }
 </script>
@@ -119,6 +123,7 @@
 <Dialog title={say(lifting ? 'course.lift' : titles[of])} {close}>
   <form onsubmit={submit}>
     <p class="quiet">{titleWords(desk, i)}</p>
+    {#if firstRing}<p class="notice">{say('same.sounds')}</p>{/if}
     {#if of === 'stepped'}
       <label>
         {say('course.which')}

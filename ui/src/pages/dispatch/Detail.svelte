@@ -130,7 +130,7 @@
 <InVillage {desk} incident={i} {stuck} />
 {#if !closed}<CancelAsked {desk} incident={i} {open} />{/if}
 
-<!-- A call that was added to another alarm, and taken off it again. -->
+<!-- A call that was added to another alarm, whose merge was refused later, or undone after that alarm. -->
 {#if !closed && category?.alarm && !i.waves.length && may(i, 'wave')}
   <p class="notice" role="note">{say('same.uncalled')} <button type="button" class="act" onclick={() => void desk.do(i.id, { kind: 'wave', wave: 2, ring: category.rings[0] ?? 0 })}>{say('same.call')}</button></p>
 {/if}

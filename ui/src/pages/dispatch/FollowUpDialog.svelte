@@ -39,7 +39,7 @@
     {#if i.caller?.number}<span class="call"><CallLink number={i.caller.number} /></span>{/if}
     {#if i.source === 'input'}<p>{say('inputs.follow')}</p>{/if}
     {#each merged as o (o.id)}
-      {#if o.caller?.number}<p>{partyWords(`reporter:${o.id}`)} <span class="call"><CallLink number={o.caller.number} /></span></p>{/if}
+      {#if o.caller?.number}<p>{partyWords(`reporter:${o.id}`)} {o.caller.name ?? ''} <span class="call"><CallLink number={o.caller.number} /></span></p>{/if}
     {/each}
     {#if calls}
       {#each ['reached', 'unreached', 'givenup'] as const as c (c)}

@@ -23,6 +23,7 @@
         <p id="same-{i.id}">{titleWords(desk, i)} <Age at={i.raised_at} /></p>
         <!-- Sealed words wait until the incident is opened, which is recorded. -->
         {#if !i.sealed}<p><Written text={reportOf(i, desk.county.category(i.category))} /></p>{/if}
+        {#if i.unconfirmed}<p>{say('same.confirms')}</p>{/if}
         <button type="button" aria-describedby="same-{i.id}" onclick={() => join(i)}>{say('same.join')}</button>
       </div>
     {/each}

@@ -81,6 +81,7 @@
     <span class="number quiet figures">#{shortNumber(i.id)}</span>
     {#if i.held}<strong class="strong">{say('held.tag')}</strong>
     {:else if unanswered}<strong class="strong">{say(wasLeft(i) ? 'dispatch.left' : 'dispatch.unanswered')}</strong>
+    {:else if category?.alarm && !i.waves?.length && !isClosed(i)}<strong class="strong">{say('same.uncalled')}</strong>
     {:else if stuck}<strong class="strong">{say(`desk.stuck.${stuck}`)}</strong>
     {:else if why}<strong class="strong">{say('work.came_up', { why: levelReason(why) })}</strong>
     {:else if byRules}<span>{say('kind.referred.rules', { department: roleName(byRules.department) })}</span>

@@ -60,7 +60,7 @@
       {:else}<strong>{missing ? say('desk.send.missing', { n: missing }) : i.team?.free ? say('team.unstaffed', { n: i.team.free }) : say('desk.send.enough')}</strong>{/if}
       {#if missing && lacks.length}<span class="quiet">{say('desk.send.needs', { who: needWords(lacks, desk.county.skills) })}</span>{/if}
     </p>
-    {#if outOfReach.length}<p class="quiet">{outOfReachWords(outOfReach, desk.county.skills, desk.county.category(i.category))}</p>{/if}
+    {#if outOfReach.length && !caller}<p class="quiet">{outOfReachWords(outOfReach, desk.county.skills, desk.county.category(i.category))}</p>{/if}
     {#if missing || lacks.length}
       <ul>
         {#each ready.slice(0, maxShown) as p (p.person)}

@@ -17,6 +17,6 @@ export function whereWords(desk: Desk, i: Pick<Shown, 'place'>): string {
 
 /** Who says that the person was found. */
 export function foundWords(desk: Desk, i: Shown): string {
-  const who = findsOf(i).map((q) => (q.field ? say('ending.said.by', { who: desk.county.nameOf(q.by) }) : say('desk.found.said')));
+  const who = findsOf(i).map((q) => say(q.field ? 'ending.said.by' : 'same.reporter', { who: desk.county.nameOf(q.by) }));
   return [...new Set(who)].join(' · ') || say('desk.found.said');
 }

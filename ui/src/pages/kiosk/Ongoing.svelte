@@ -34,11 +34,14 @@
   const fits = $derived(code ? besideCode : room);
   const calls = $derived(visit.receipts.filter((c) => !(front.at === 'call' && front.id === c.id)));
   const rung = $derived(new Set(desk.alarms.ringing.map((r) => r.frame.incident)));
+  /** A witness's receipt needs the room for its questions. */
+  const witnesses = $derived(visit.calls.some((c) => front.at === 'call' && front.id === c.id && visit.shownOf(c)?.chase?.witnessed));
   // Anybody passing can read this row: incidents that only the police may see are left out.
   const going = $derived(
     [...desk.county.incidents.values()].filter(
       (i) =>
         i.alarm?.open &&
+        (!witnesses || rung.has(i.id)) &&
         ((rung.has(i.id) && !i.mine?.raised) || (!i.unconfirmed && !i.held && desk.county.category(i.category)?.wakes.includes('kiosk'))) &&
         !(front.at === 'alarm' && front.incident === i.id) &&
         !visit.calls.some((c) => c.incident === i.id),

@@ -9,6 +9,7 @@
   import { isUntaken } from '../../lib/incident/uptake';
   import type { Item } from '../../lib/outbox/outbox.svelte';
   import { servicesFor } from '../../lib/county/services';
+  import { policeRoles } from '../../lib/session/session.svelte';
   import { isTrusted } from '../../lib/session/stationdirectory';
   import LastSeenForm from '../../parts/LastSeenForm.svelte';
   import NearbyList from '../../parts/NearbyList.svelte';
@@ -65,8 +66,8 @@
   const doubt = $derived(headline.unsent ? '' : (clock.now, deliveryWarning(item, Date.now(), { atPost, over: Boolean(i && isOver(i)) }) || (swapped ? '' : secondWarning(secondItem, second, first, Date.now()))));
   const responders = $derived((worked?.alarm.open && worked.responders) || []);
   const searching = $derived(responders.some((p) => p.searches));
-  /** Once the search is under way, the headline counts the people and only the leader is named. */
-  const people = $derived(searching ? responders.filter((p) => p.leads) : responders);
+  /** A witness has questions to answer, and a search has many people: the headline counts them, and the leader or the police are named. */
+  const people = $derived(responders.filter((p) => p.leads || (!searching && (!worked?.chase?.witnessed || policeRoles.includes(p.role ?? '')))));
   /** What the reporter wrote for the police, while the searchers do not know whom to look for. */
   const offer = $derived.by(() => {
     void visit.turn;

@@ -89,6 +89,7 @@
   const questions = $derived(!category?.books && category?.id !== 'errand' && category?.asks?.some((q) => !q.chooses && !q.post?.length));
   const adds = $derived(!closed && !brief && !talks && may('note'));
   const asksSeen = $derived(!closed && !brief && may('last_seen'));
+  const asksWay = $derived(asksSeen && i?.chase?.witnessed && !i.chase.way && may('way_given'));
   const seen = $derived(lastSeenWords(i, desk.county.gridName, clock.now));
   /** The latest answer to that question, until a station has taken it. */
   const unsent = $derived(desk.outbox.items.filter((x) => x.path.includes(id) && 'kind' in x.body && x.body.kind === 'last_seen').slice(-1).find((x) => x.state !== 'taken'));
@@ -151,19 +152,19 @@
     </div>
   {/if}
 {/if}
-{#if sending}
-  <p role="status"><SentMark item={sending} /></p>
-{:else if asked && goesOn}
-  <p class="fine" role="status">{say(standing.some((q) => q.found) ? 'kiosk.found.done' : 'kiosk.false.done')}</p>
-{:else if requests.length && goesOn}
-  <p class="notice" role="status">{say(lastOf(requests)?.found ? 'ending.declined.found' : 'ending.declined')}</p>
-{/if}
 {#if verdict && closed}<p class="fine" role="status">{say(verdict === 'unsatisfied' ? 'talk.verdict.unsatisfied' : 'book.thanks')}</p>{:else if judgeable}<ReceiptVerdict {desk} {id} />{/if}
 {#if i && conversation}
   <ReceiptTalk {desk} {i} {conversation} open={talks && !closed} giveNumber={may('caller_given') ? () => open('ring') : undefined} />
   {#if phoned && talks && !closed && !conversation.may_ring}<p class="fine" role="status">{say('kiosk.callback.done')}</p>{/if}
 {/if}
-<div class="acts" class:pinned={ringing && i?.chase && desk.page === 'kiosk'}>
+<div class="acts" class:pinned={ringing && i?.chase && !asksWay && desk.page === 'kiosk'}>
+  {#if sending}
+    <p role="status"><SentMark item={sending} /></p>
+  {:else if asked && goesOn}
+    <p class="fine" role="status">{say(standing.some((q) => q.found) ? 'kiosk.found.done' : 'kiosk.false.done')}</p>
+  {:else if requests.length && goesOn}
+    <p class="notice" role="status">{say(lastOf(requests)?.found ? 'ending.declined.found' : 'ending.declined')}</p>
+  {/if}
   {#if !closed && confirming}
     <!-- Not a dialog, which would cover the red button. -->
     <strong role="alert">{say(`ending.ask.${confirming}`)}</strong>
@@ -231,6 +232,9 @@
     bottom: 0;
     background: var(--panel);
     box-shadow: 0 -6px var(--panel), 0 14px var(--panel);
+  }
+  .acts p {
+    flex-basis: 100%;
   }
   .acts button {
     flex: 1 1 auto;

@@ -18,6 +18,7 @@
   const lines = $derived(sought && described.length ? described : [cardWords(card?.what), ...described]);
   const seen = $derived(lastSeenWords(i, desk.county.gridName, clock.now));
   const newest = $derived(newestWords(i, desk.county, clock.now));
+  const saidIt = $derived(i?.end_requests?.some((q) => q.field && !q.declined && (!q.by || q.by === desk.session.person?.id)));
   const way = $derived(wayWords(i?.chase?.way));
   const photo = $derived(i?.description?.photo ?? card?.photo);
   const repeats = $derived(titled && !photo && !newest && !seen && !way && lines.length === 1 && lines[0] === categoryWords(desk.county.category(category), category));
@@ -32,7 +33,7 @@
       {#if way}<p>{say('way.left', { way })}</p>{/if}
       {#each lines.slice(1) as words (words)}<p class="quiet">{words}</p>{/each}
       {#if sought && !described.length && !photo}<p class="quiet">{say('phone.undescribed')}</p>{/if}
-      {#if i?.found_said}<p class="found">{say('phone.found.said')}</p>{/if}
+      {#if i?.found_said && !saidIt}<p class="found">{say('phone.found.said')}</p>{/if}
     </div>
   </section>
 {/if}

@@ -53,7 +53,7 @@
   {#if letters}<span class="turn strong">{say('talk.new.reporter', { n: letters })}</span>{/if}
   {#if i.mediator_asked}<span class="turn">{say(asked ? 'work.mediator.wanted' : 'work.mediator.tag')}</span>{/if}
   {#if referred?.due}<strong class="turn">{dueWords(referred, clock.now)}</strong>{/if}
-  <span class="foot"><Age at={i.raised_at} /> {#if !referred && !small}<span>{say('dispatch.coming', { n: i.coming ?? 0, wanted: i.wanted ?? 0 })}</span>{/if} {#if fresh}<strong>{say('thread.new', { n: fresh })}</strong>{/if} <Recorded provisional={i.provisional} /></span>
+  <span class="foot"><Age at={i.raised_at} /> {#if !referred && !small && (i.wanted || i.coming)}<span>{say('dispatch.coming', { n: i.coming ?? 0, wanted: i.wanted ?? 0 })}</span>{/if} {#if fresh}<strong>{say('thread.new', { n: fresh })}</strong>{/if} <Recorded provisional={i.provisional} /></span>
 </button>
 
 <style>

@@ -28,6 +28,9 @@ export const enEnding: Record<keyof typeof zhEnding, string> = {
   'same.title': 'Alarms are open here. Is it one of these?',
   'same.join': 'It is this one, add the call',
   'same.caller': 'Also reported by',
+  'same.confirms': 'This one is unconfirmed. Adding the call confirms it, and alerts the neighbours.',
+  'same.sounds': 'This call has alerted nobody yet. Once it is separated, it raises its own alarm.',
+  'same.reporter': 'The reporter says found ({who})',
   'same.uncalled': 'Nobody has been called to this one',
   'same.call': 'Sound the alarm',
 };

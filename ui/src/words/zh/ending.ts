@@ -27,6 +27,9 @@ export const zhEnding = {
   'same.title': '这里已有告警，是同一件事吗？',
   'same.join': '就是这件，记上去',
   'same.caller': '又一位报告人',
+  'same.confirms': '这件还没核实。记上去就算属实，会通知附近的村民。',
+  'same.sounds': '这通来电还没有叫过人。撤销合并后，它会单独发出告警。',
+  'same.reporter': '报告人说找到了（{who}）',
   'same.uncalled': '这件还没有叫过人',
   'same.call': '发出告警',
 } as const;
