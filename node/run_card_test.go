@@ -44,6 +44,11 @@ func TestTheRunCardRingsALockedPhoneOutsideTheRing(t *testing.T) {
 				if i.LatestRingWave() != 1 || len(i.Escalations) > 0 != c.escalates {
 					t.Errorf("ring of wave %d, escalations %+v", i.LatestRingWave(), i.Escalations)
 				}
+				for number := 2; number <= 3; number++ { // as a program counts that knows nothing of those calls
+					if _, err := p.nodes[post].Do(t.Context(), alerts.Subject{Person: "disp-li"}, in, "", nil, &alerts.WaveCalled{Number: number, Ring: 3000}); err != nil {
+						t.Errorf("wave %d: %v", number, err)
+					}
+				}
 			})
 		})
 	}

@@ -90,11 +90,11 @@ const kept = (page) =>
 test('a search, from the description to the end', { timeout: 300_000 }, async () => {
   const lin = await phone('xinzhuang', 'vol-lin', atXinzhuang);
   const xu = await phone('zhangyong', 'vol-xu', westEnd);
-  const ma = await phone('caojiawu-post', 'officer-ma', { longitude: 116.6, latitude: 39.29 });
+  const sun = await phone('caojiawu-post', 'officer-sun', { longitude: 116.6, latitude: 39.29 });
 
   const first = await report('missing');
   for (const page of [lin, xu]) await alarm(page, /走失人员/).waitFor();
-  assert.equal(await alarm(ma, /走失人员/).count(), 0, 'he is outside the ring');
+  assert.equal(await alarm(sun, /走失人员/).count(), 0, 'he is outside the ring');
   await alarm(lin, /走失人员/).getByText('还没有说长什么样').waitFor();
 
   // The description arrives later, without another tone.
@@ -143,22 +143,22 @@ test('a search, from the description to the end', { timeout: 300_000 }, async ()
   assert.deepEqual(await Promise.all([lin, xu].map(tones)), then);
 
   // An officer outside the ring is sent by name.
-  await decide(second, { kind: 'assigned', person: 'officer-ma' });
-  await press(alarm(ma, /走失人员/), '我去');
-  await ma.getByRole('button', { name: '出发', exact: true }).waitFor();
+  await decide(second, { kind: 'assigned', person: 'officer-sun' });
+  await press(alarm(sun, /走失人员/), '我去');
+  await sun.getByRole('button', { name: '出发', exact: true }).waitFor();
 
   // The end reaches all three with its reason, and removes the buttons and the description.
-  for (const page of [lin, ma]) assert.match(await page.locator('body').textContent(), /82 岁奶奶/);
+  for (const page of [lin, sun]) assert.match(await page.locator('body').textContent(), /82 岁奶奶/);
   await decide(second, { kind: 'resolved', code: 'found_safe', words: '在亲戚家，平安' });
-  for (const page of [lin, xu, ma]) await page.getByRole('dialog', { name: '人找到了' }).waitFor();
-  await shot(ma, 'ended');
-  for (const page of [lin, xu, ma]) {
+  for (const page of [lin, xu, sun]) await page.getByRole('dialog', { name: '人找到了' }).waitFor();
+  await shot(sun, 'ended');
+  for (const page of [lin, xu, sun]) {
     for (const name of ['我去', '出发', '到了', '办完了']) assert.equal(await page.getByRole('button', { name, exact: true }).count(), 0, name);
     await press(page.getByRole('dialog'), '知道了');
     assert.doesNotMatch(await page.locator('body').textContent(), /82 岁奶奶/);
     assert.doesNotMatch(await kept(page), /82 岁奶奶/);
   }
-  await leave(lin, xu, ma);
+  await leave(lin, xu, sun);
 });
 
 test('five alarms at once: the most severe and nearest first, the rest counted, each announced', { timeout: 300_000 }, async () => {

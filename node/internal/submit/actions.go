@@ -123,7 +123,7 @@ func (d *Door) makeActionLocked(by alerts.Subject, in alerts.IncidentID, clientI
 			return madeEvent{}, &line.Event.ID, nil
 		}
 	}
-	if w, ok := b.(*alerts.WaveCalled); ok && w.Number == 0 {
+	if w, ok := b.(*alerts.WaveCalled); ok && meansNextWave(i, w.Number) {
 		next := *w // the screen may not show the latest wave yet, and the dispatcher's wave would lose to it
 		next.Number = i.NextWave()
 		b = &next
@@ -145,6 +145,18 @@ func (d *Door) makeActionLocked(by alerts.Subject, in alerts.IncidentID, clientI
 	}
 	m, err := d.makeLocked(e, added...)
 	return m, nil, err
+}
+
+// meansNextWave reports whether a person's wave has no number, or one that is behind only by the stations' own calls by name.
+// Those begin within a second of the report, so that a program which counts its waves cannot know of them.
+func meansNextWave(i *alerts.Incident, number int) bool {
+	named := 0
+	for _, w := range i.Waves {
+		if w.By == "" && len(w.To) > 0 {
+			named++
+		}
+	}
+	return number == 0 || number < i.NextWave() && number+named >= i.NextWave()
 }
 
 // makeAttached makes an event whose whole content is an attachment.

@@ -49,6 +49,8 @@ const maxRemembered = 5_000;
 const maxHeard = 1_000;
 /** The memory is written at most once in so many ms: in a disaster a thousand alarms arrive at once. */
 const writeInterval = 250;
+/** A call by name within so many ms of the ring is the same summons: stations call for the run card at once. */
+const namedAtOnce = 10_000;
 
 type Frame = Pick<AlarmFrame, 'incident' | 'support' | 'wave'>;
 const alarmKey = (f: Pick<Frame, 'incident' | 'support'>): string => (f.support ? `support/${f.support}` : f.incident);
@@ -158,7 +160,17 @@ export class Alarms {
     if (this.#isHeard(frame)) return;
     if (frame.support) this.#memory.support[frame.support] = frame.incident;
     else this.#memory.heard[frame.incident] = frame.wave;
-    this.#ring(frame, frame.support ? undefined : this.ringingFor(frame.incident)?.order);
+    const known = frame.support ? undefined : this.ringingFor(frame.incident);
+    if (known && frame.named && Date.now() - known.at < namedAtOnce) this.#rename(known, frame);
+    else this.#ring(frame, known?.order);
+  }
+
+  /** The alarm now calls the person by name, but does not begin anew under the finger. */
+  #rename(known: Ringing, frame: AlarmFrame): void {
+    const named = { ...known, frame, tone: toneKey(known) };
+    this.ringing = this.ringing.map((r) => (r === known ? named : r));
+    this.#scheduleWrite();
+    this.onNew(named);
   }
 
   #ring(frame: AlarmFrame, order?: string): void {

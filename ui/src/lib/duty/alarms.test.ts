@@ -45,6 +45,16 @@ describe('alarms', () => {
     expect(sounded).toHaveLength(1);
   });
 
+  it('keep their tone when the run card names the person at once, and sound again for a later call', () => {
+    const a = alarms();
+    a.apply(frame());
+    a.apply(frame({ wave: 2, named: true, continues: true }));
+    expect(a.ringing.map((r) => [toneKey(r), r.frame.named])).toEqual([['i1/1', true]]);
+    for (const r of a.ringing) r.at -= 45_000;
+    a.apply(frame({ wave: 3, named: true, continues: true }));
+    expect(a.ringing.map(toneKey)).toEqual(['i1/3']);
+  });
+
   it('sound again when a wave continues the search', () => {
     const a = alarms();
     a.apply(frame());

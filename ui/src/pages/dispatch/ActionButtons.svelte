@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
+  import { isUntaken } from '../../lib/incident/uptake';
   import Navigate from '../../parts/Navigate.svelte';
   import { roleName } from '../../words/roles.svelte';
   import { say } from '../../words/words.svelte';
@@ -12,6 +13,8 @@
 
   const rings = $derived(desk.alarms.ringing.some((r) => r.frame.incident === i.id && !r.frame.support));
   const acts = $derived(actionButtons(i, desk.county.category(i.category), rings, desk.county.otherCells(i.cell).length > 0));
+  /** An alarm that waits for the desk is taken in the header of Detail. */
+  const near = $derived(acts.near.filter((a) => !(isUntaken(i) && a.word === 'dispatch.register')));
   const next = $derived(stepOfOthers(i));
   const nextBy = $derived(desk.county.moves.find((m) => m.kind === next?.kind)?.by ?? []);
   let open = $state(false);
@@ -24,8 +27,8 @@
 {#if next && nextBy.length}
   <p class="quiet">{say('desk.next.others', { step: say(next.word), roles: nextBy.map(roleName).join(' / ') })}</p>
 {/if}
-<div class="near" class:full={acts.near.length > 3 && i.status !== 'reported'} role="group" aria-label={say('dispatch.actions')}>
-  {#each acts.near as a, k (a.does)}{@render button(a, k === 0 && big && !next)}{/each}
+<div class="near" class:full={near.length > 3 && i.status !== 'reported'} role="group" aria-label={say('dispatch.actions')}>
+  {#each near as a, k (a.does)}{@render button(a, k === 0 && big && !next)}{/each}
   {#if acts.more.length}
     <button type="button" class="plain" aria-expanded={open} onclick={() => (open = !open)}>{say('desk.more')}</button>
   {/if}

@@ -172,6 +172,7 @@
 
 <style>
   h2 {
+    display: flow-root;
     font-size: 20px;
   }
   .state {

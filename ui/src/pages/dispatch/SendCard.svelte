@@ -56,9 +56,9 @@
     <p class="head">
       {#if caller}<strong class="support">{say(i.support?.some((s) => s.by === caller && !s.missed && !s.fine) ? 'desk.send.support' : 'checkin.send', { who: desk.county.nameOf(caller) })}</strong>
       {:else if wantsMediator}<strong>{say('desk.send.mediator')}</strong>
-      {:else if !missing && lacks.length}<strong>{lackWords(i, lacks, desk.county.skills)}</strong>
+      {:else if !missing && !i.team?.free && lacks.length}<strong>{lackWords(i, lacks, desk.county.skills)}</strong>
       {:else}<strong>{missing ? say('desk.send.missing', { n: missing }) : i.team?.free ? say('team.unstaffed', { n: i.team.free }) : say('desk.send.enough')}</strong>{/if}
-      {#if missing && lacks.length}<span class="quiet">{say('desk.send.needs', { who: needWords(lacks, desk.county.skills) })}</span>{/if}
+      {#if (missing || i.team?.free) && lacks.length}<span class="quiet">{say('desk.send.needs', { who: needWords(lacks, desk.county.skills) })}</span>{/if}
     </p>
     {#if outOfReach.length && !caller}<p class="quiet">{outOfReachWords(outOfReach, desk.county.skills, desk.county.category(i.category))}</p>{/if}
     {#if missing || lacks.length}

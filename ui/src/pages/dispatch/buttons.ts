@@ -1,6 +1,6 @@
 import type { Category, Kind, Shown } from '../../lib/api/api';
 import { isClosed } from '../../lib/incident/closed';
-import { isUntaken } from '../../lib/incident/uptake';
+import { awaitsDesk } from '../../lib/incident/uptake';
 import { departments } from '../../words/roles.svelte';
 import type { Key } from '../../words/words.svelte';
 import type { CommandID } from './commands';
@@ -24,7 +24,7 @@ export const may = (i: Shown, kind: Kind): boolean => !i.may || i.may.includes(k
 export function actionButtons(i: Shown, c: Category | undefined, rings: boolean, elsewhere: boolean): { near: ActionButton[]; more: ActionButton[] } {
   const all = isClosed(i) ? over(i) : going(i, c, rings, elsewhere);
   const acts = all.filter(([kind]) => kind === undefined || may(i, kind)).map(([, act]) => act);
-  const near = isClosed(i) ? 2 : rings || i.status === 'reported' ? 4 : 3;
+  const near = isClosed(i) ? 2 : rings || awaitsDesk(i) ? 4 : 3;
   return { near: acts.slice(0, near), more: acts.slice(near) };
 }
 
@@ -47,9 +47,9 @@ function going(i: Shown, c: Category | undefined, rings: boolean, elsewhere: boo
   };
   const search = foundCodes(c).length > 0;
   const reported = i.status === 'reported';
-  const inHeader = isUntaken(i) && may(i, 'registered'); // see Detail
-  add(!inHeader && reported, 'registered', 'take', 'dispatch.register', 'take');
-  add(!inHeader && !reported && rings, undefined, 'take', 'dispatch.accept', 'take');
+  const takes = awaitsDesk(i) && may(i, 'registered');
+  add(takes, 'registered', 'take', 'dispatch.register', 'take');
+  add(!takes && !reported && rings, undefined, 'take', 'dispatch.accept', 'take');
   if (c?.alarm) {
     add(true, 'clue', 'clue', 'patrol.clue', 'clue');
     add(i.alarm?.open || i.waves?.length, 'wave', 'wave', i.alarm?.open ? 'dispatch.widen' : 'dispatch.anew', 'widen');

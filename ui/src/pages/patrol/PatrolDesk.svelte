@@ -5,6 +5,7 @@
   import type { PageDesks } from '../../lib/desk/pagedesks.svelte';
   import { isClosed } from '../../lib/incident/closed';
   import type { Desk } from '../../lib/desk/desk.svelte';
+  import { toneKey } from '../../lib/duty/alarms.svelte';
   import { hearsNoAlarm } from '../../lib/county/groups';
   import type { Item } from '../../lib/outbox/outbox.svelte';
   import { isCommitted, isOver, participationOf } from '../../lib/incident/participation';
@@ -194,7 +195,7 @@
 {#if call && alarm?.frame.support}
   {#key alarm.frame.support}<SupportScreen desk={call.desk} ringing={alarm} {show} />{/key}
 {:else if call}
-  {#key `${nameOf(call)}/${call.ringing.order ?? call.ringing.frame.wave}`}<AlarmScreen {calls} others={all.length - 1} choose={() => (listing = true)} {show} />{/key}
+  {#key `${nameOf(call)}/${toneKey(call.ringing)}`}<AlarmScreen {calls} others={all.length - 1} choose={() => (listing = true)} {show} />{/key}
 {:else if over && !goesOn}
   {#key over.ended}<EndedCard desk={over.desk} ended={over.ended} read={readEnd} {show} />{/key}
 {/if}
