@@ -149,7 +149,7 @@ test('a missing person is described, reported twice, said to be found by mistake
     await shot(page, page === kiosk ? 'found-kiosk' : 'found-phone');
     await touch(page, '是，找到了');
   };
-  const said = detail(li).getByText('报告人说找到了');
+  const said = detail(li).getByText('报告人说找到了（辛屯村站）');
   await saysFound(kiosk);
   await said.waitFor();
   await touch(kiosk, '按错了');
