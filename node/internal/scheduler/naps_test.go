@@ -48,7 +48,9 @@ func plainSteps(s *Scheduler) []func() {
 		candidates := s.presence.NewCandidatePool(open).For
 		s.conflicts = conflicts{}
 		s.release(open, nil, candidates)
-		short := slices.DeleteFunc(open, func(i *alerts.Incident) bool { return !rules.Escalates(i) || !slices.Contains(s.records.Cells(), i.Cell) })
+		short := slices.DeleteFunc(open, func(i *alerts.Incident) bool {
+			return !rules.Escalates(i) || !slices.Contains(s.records.Cells(), i.Cell)
+		})
 		s.timers.keepOnly(idsOf(short), callSeen, callDue, levelSeen, escalationDue)
 		for _, i := range short {
 			s.callByName(rules, i, candidates, now)
