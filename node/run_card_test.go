@@ -45,7 +45,7 @@ func TestTheRunCardRingsALockedPhoneOutsideTheRing(t *testing.T) {
 					t.Errorf("ring of wave %d, escalations %+v", i.LatestRingWave(), i.Escalations)
 				}
 				for number := 2; number <= 3; number++ { // as a program counts that knows nothing of those calls
-					if _, err := p.nodes[post].Do(t.Context(), alerts.Subject{Person: "disp-li"}, in, "", nil, &alerts.WaveCalled{Number: number, Ring: 3000}); err != nil {
+					if _, err := p.nodes[post].Do(p.t.Context(), alerts.Subject{Person: "disp-li"}, in, "", nil, &alerts.WaveCalled{Number: number, Ring: 3000}); err != nil {
 						t.Errorf("wave %d: %v", number, err)
 					}
 				}
@@ -67,7 +67,7 @@ func TestTheRunCardKeepsToTheLimitsOfAnOlderStation(t *testing.T) {
 			i, _ := f.nodes[xinzhuang].Incident(alerts.IncidentID(id))
 			return i
 		}
-		f.eventually(5*time.Second, "two officers are called", func() bool { return len(now(id).Waves) == 3 })
+		f.eventually(10*time.Second, "two officers are called", func() bool { return len(now(id).Waves) == 3 })
 		time.Sleep(2 * time.Minute)
 		several := slices.ContainsFunc(now(id).Waves, func(w alerts.Wave) bool { return len(w.To) > 1 })
 		if several || len(now(id).Escalations) > 0 || len(now(search).Waves) > 1 {

@@ -19,7 +19,7 @@ steps:
     body: {category: abduction, source: patrol, note: 红色三轮车，一男一女，女子神情恍惚，往南去}
     expect:
       heard_by: [leader-zhang, grid-zhou, vol-gao, disp-li]
-      silent: [officer-ma, guard-luo, mgr-tang]
+      silent: [guard-luo, mgr-tang]
   - {at: "00:01:20", by: grid-zhou, station: xinzhuang, do: accepted, say: 网格员周敏接令}
   - {at: "00:02:00", by: disp-li, station: hancun-post, do: registered, say: 李静受理}
   - {at: "00:02:20", by: disp-li, station: hancun-post, do: assigned, body: {person: officer-wang}, say: 派王强}

@@ -29,14 +29,14 @@ steps:
     station: xinzhuang
     do: alert
     place: west_end
-    say: 张福来在村站按下“疑似拐骗”，同时拨打了110
+    say: 张福来在村站按下“疑似拐骗”，同时拨打了110；系统点名呼叫两名民警
     body:
       category: abduction
       note: 村民反映：约15时，村西头一名二十岁上下女子被一男子领上红色三轮车，往南去。女子神情恍惚。
       called_110: "110-2026-001507"
     expect:
       heard_by: [leader-zhang, grid-zhou, inf-he, vol-lin, vol-gao, grid-wu, vol-xu, vol-guo, disp-li, disp-zhao, "kiosk:zhangyong"]
-      silent: [officer-wang, officer-sun, officer-ma, aux-chen, guard-luo, mgr-tang]
+      silent: [guard-luo, mgr-tang]
   - at: "00:04:20"
     by: leader-zhang
     station: xinzhuang
@@ -131,11 +131,11 @@ steps:
     by: disp-li
     station: hancun-post
     do: wave
-    say: 扩大到三公里，民警和辅警也响
+    say: 扩大到三公里，派出所其余的人也响
     body: {ring: 3000, reason: 车辆已离村}
     expect:
       heard_by: [officer-wang, officer-sun, aux-chen]
-      silent: [officer-ma, guard-luo, mgr-tang]
+      silent: [guard-luo, mgr-tang]
   - {at: "00:14:00", by: disp-li, station: hancun-post, do: assigned, body: {person: officer-wang, words: 往张永村方向}, say: 派王强}
   - {at: "00:14:20", by: disp-li, station: hancun-post, do: assigned, body: {person: aux-chen, words: 随王强出警}, say: 派陈亮}
   - {at: "00:15:00", by: officer-wang, station: hancun-post, do: accepted, say: 王强接令}
@@ -230,7 +230,7 @@ steps:
     body: {reason: 人已找到，安全}
     expect:
       stood_down: [leader-zhang, grid-zhou, inf-he, vol-lin, grid-wu, vol-xu, vol-guo, officer-wang, officer-sun, aux-chen, disp-zhao]
-      silent: [officer-ma, guard-luo, mgr-tang]
+      silent: [guard-luo, mgr-tang]
   - {at: "01:40:00", by: disp-li, station: hancun-post, do: resolved, body: {code: found_safe, words: 历时不到两小时找到，安全；后续由派出所办理}, say: 办结}
   - {at: "01:41:00", by: disp-li, station: hancun-post, do: verified, body: {passed: true}, say: 办结的人不能自己核查, expect: {refused: involved}}
   - {at: "01:44:00", by: disp-zhao, station: caojiawu-post, do: verified, body: {passed: true, words: 到派出所见到本人，平安}, say: 曹家务乡的赵海核查}

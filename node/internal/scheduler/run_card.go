@@ -52,8 +52,12 @@ func (s *Scheduler) callsAs() alerts.StationKind {
 // leads: it does not know who is on duty, or where.
 func (s *Scheduler) isOurCall(i *alerts.Incident, w *alerts.WaveCalled, now time.Time) bool {
 	call := subject{i.ID, w.Number}
+	waited := s.timers.age(runCardDue, call, now)
+	if waited < interval/2 { // one tick, in which the ring's receipts tell who can be reached
+		return false
+	}
 	if s.self.Kind.Trusted() && s.isOurTurn(runCardDue, i.Cell, call) {
 		return true
 	}
-	return s.timers.age(runCardDue, call, now) >= max(raiserDelay, s.fallbackDelay(i))
+	return waited >= max(raiserDelay, s.fallbackDelay(i))
 }

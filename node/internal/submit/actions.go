@@ -148,7 +148,7 @@ func (d *Door) makeActionLocked(by alerts.Subject, in alerts.IncidentID, clientI
 }
 
 // meansNextWave reports whether a person's wave has no number, or one that is behind only by the stations' own calls by name.
-// Those begin within a second of the report, so that a program which counts its waves cannot know of them.
+// Those begin within seconds of the report, so that a program which counts its waves cannot know of them.
 func meansNextWave(i *alerts.Incident, number int) bool {
 	named := 0
 	for _, w := range i.Waves {
