@@ -48,16 +48,20 @@ func (s *Scheduler) callsAs() alerts.StationKind {
 	return s.self.Kind
 }
 
-// isOurCall reports whether this station has waited long enough for others to make a call. Posts go before a box, even one that
-// leads: it does not know who is on duty, or where.
+// isOurCall reports whether this station has waited long enough to make a call. Posts go before a box, even one that leads: it
+// does not know who is on duty, or where.
 func (s *Scheduler) isOurCall(i *alerts.Incident, w *alerts.WaveCalled, now time.Time) bool {
-	call := subject{i.ID, w.Number}
-	waited := s.timers.age(runCardDue, call, now)
-	if waited < interval/2 { // one tick, in which the ring's receipts tell who can be reached
-		return false
-	}
-	if s.self.Kind.Trusted() && s.isOurTurn(runCardDue, i.Cell, call) {
+	if s.timers.age(runCardDue, subject{i.ID, w.Number}, now) >= max(raiserDelay, s.fallbackDelay(i)) {
 		return true
 	}
-	return waited >= max(raiserDelay, s.fallbackDelay(i))
+	leader := s.county.Leader(i.Cell)
+	wait := 2 * interval // the leader's own waves take their numbers first
+	switch leader {
+	case s.self.Station:
+		wait = interval // the ring's receipts tell who can be reached
+	case "":
+		wait = raiserDelay + rankDelay // after a power cut, each post takes itself for the first
+	}
+	turn := subject{i.ID, [2]any{w.Number, leader}}
+	return s.self.Kind.Trusted() && s.timers.age(runCardDue, turn, now) >= wait-interval/2 && s.isOurTurn(runCardDue, i.Cell, turn)
 }
