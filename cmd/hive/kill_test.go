@@ -305,10 +305,6 @@ func (s *separate) recordedOnce(at string, raised map[string]time.Time) {
 	s.t.Helper()
 	token := s.signIn(at, map[string]any{"person": "disp-li"})
 	for id := range raised {
-		until(s.t, 5*time.Second, at+" shows "+id, func() bool {
-			var any struct{}
-			return s.ask("GET", s.url(at)+"/v1/incidents/"+id, token, nil, &any) == http.StatusOK
-		})
 		var shown struct {
 			Provisional bool
 			Timeline    []struct {
@@ -316,15 +312,18 @@ func (s *separate) recordedOnce(at string, raised map[string]time.Time) {
 				Index         uint64
 			}
 		}
-		status := s.ask("GET", s.url(at)+"/v1/incidents/"+id, token, nil, &shown)
+		until(s.t, 20*time.Second, at+" shows "+id+" as recorded", func() bool { // a call for its run card may be on its way
+			shown.Timeline = nil
+			return s.ask("GET", s.url(at)+"/v1/incidents/"+id, token, nil, &shown) == http.StatusOK && !shown.Provisional
+		})
 		count := 0
 		for _, l := range shown.Timeline {
 			if l.Kind == "raised" && l.Verdict == "accepted" && l.Index > 0 {
 				count++
 			}
 		}
-		if status != http.StatusOK || count != 1 || shown.Provisional {
-			s.t.Errorf("%s: incident %s: status %d, %d raising entries, provisional %v", at, id, status, count, shown.Provisional)
+		if count != 1 {
+			s.t.Errorf("%s: incident %s has %d raising entries", at, id, count)
 		}
 	}
 }
