@@ -48,9 +48,17 @@ func ringsCalled(i *alerts.Incident) (n int) {
 
 // ringAge returns how long this station has known the latest ring of an alarm. Calls by name do not postpone the next ring.
 func (s *Scheduler) ringAge(i *alerts.Incident, now time.Time) time.Duration {
-	ring := i.LatestRingWave()
-	at := slices.IndexFunc(i.Waves, func(w alerts.Wave) bool { return w.Number == ring })
-	return s.timers.ageUpon(ringSeen, subject{i.ID, ring}, alerts.Hash{}, s.SeenSince(i.Waves[max(0, at)].At, now), now)
+	age := func(ring int) time.Duration {
+		at := slices.IndexFunc(i.Waves, func(w alerts.Wave) bool { return w.Number == ring })
+		return s.timers.ageUpon(ringSeen, subject{i.ID, ring}, alerts.Hash{}, s.SeenSince(i.Waves[max(0, at)].At, now), now)
+	}
+	// The timers of earlier rings run too: a pending ring may lose its number to a call by name, and is then due again at once.
+	for _, w := range i.Waves {
+		if len(w.To) == 0 {
+			age(w.Number)
+		}
+	}
+	return age(i.LatestRingWave())
 }
 
 // noWaveFor returns for how long no wave can become due. A chase that may yet outgrow its waves goes by the county's time, which
