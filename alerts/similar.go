@@ -125,11 +125,11 @@ func (r *Rules) similarWithin(i, o *Incident) time.Duration {
 	return similarDull
 }
 
-// duringSearch reports whether i was reported from the village of a search that is still open. The family may ring hours after
+// duringSearch reports whether i is a search that was reported from the village of a search that is still open. The family may ring hours after
 // the witness, and in other words.
 func (r *Rules) duringSearch(i, search *Incident) bool {
 	a, b := i.Raised.Place, search.Raised.Place
-	if !search.AlarmOpen() || i.Log[0].At.Before(search.Log[0].At) || !r.searches(search) {
+	if !search.AlarmOpen() || i.Log[0].At.Before(search.Log[0].At) || !r.searches(search) || !r.searches(i) {
 		return false
 	}
 	metres := a.Point.Distance(*b.Point)

@@ -128,8 +128,8 @@ func TestFewDuplicatesAreProposedAtABusyDesk(t *testing.T) {
 	}
 	t.Logf("%d incidents: %d of 8 duplicates found; %d wrong proposals: %q", len(all), len(right), len(wrong), wrong)
 	// One duplicate shares no word with its twin, and two lamps are reported in nearly the same words.
-	if len(right) < 7 || len(wrong) > 2 { // one is the price of proposing an open search for every like report
-		t.Errorf("want at least 7 right and at most 2 wrong; right: %q", right)
+	if len(right) < 7 || len(wrong) > 1 {
+		t.Errorf("want at least 7 right and at most 1 wrong; right: %q", right)
 	}
 }
 
