@@ -74,6 +74,9 @@ func (r *Rules) denied(k Kind, actor PersonID, by ActorContext, in *Incident) *D
 	if !own && !hasAnyRole(by.Roles, move.By) || len(move.At) > 0 && !slices.Contains(move.At, by.Kind) {
 		return &Denied{r.describeMove(k), r.moveRequirements(k)}
 	}
+	if !own && !slices.Contains(move.By, Reporter) && r.onlyReporter(actor, by.Roles, in) {
+		return &Denied{Reason: string(k) + " would put your name on the record of a report that hides it"}
+	}
 	if in != nil && !r.handles(in, k, by.Roles) {
 		some := join(r.CategoryOf(in).Handles)
 		return &Denied{fmt.Sprintf("%s in incidents of this category is for %s", k, some), []string{"roles: " + some}}

@@ -140,7 +140,7 @@ func (r *Rules) SummonsFor(i *Incident, who Listener, now time.Time) (s Summons,
 		}
 		return s, true
 	}
-	if !i.AlarmOpen() || i.RaisedBy == who.Person {
+	if !i.AlarmOpen() || i.RaisedBy == who.Person || i.anybodyMayBeCoerced() {
 		return Summons{}, false
 	}
 	named, wave := i.CalledByName(who.Person), r.OwedWave(i, who)

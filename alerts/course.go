@@ -184,9 +184,9 @@ func (i *Incident) unrated() []string {
 	return slices.DeleteFunc(parties, func(party string) bool { return i.rated(party) != nil })
 }
 
-// sameReporter reports whether m came from the own phone of i's reporter.
+// sameReporter reports whether m came from the own phone of i's reporter. The judge cannot tell that of an alias.
 func (i *Incident) sameReporter(m *Incident) bool {
-	return m.RaisedBy == i.RaisedBy && m.Raised.Source == FromPatrol
+	return m.RaisedBy == i.RaisedBy && m.Alias == i.Alias && m.Raised.Source == FromPatrol
 }
 
 // handledBy adds a person to the handlers.

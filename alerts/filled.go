@@ -99,6 +99,7 @@ func (i *Incident) withTextsFrom(source AttachmentSource) *Incident {
 func (i *Incident) StateWithTexts(have func(Hash) *Attachment) *Incident {
 	n := *i
 	n.Log, n.MergedIncidents = nil, nil
+	n.revealReporter(have)
 	return FillTexts(&n, have)
 }
 
@@ -107,7 +108,7 @@ func AppendWithTexts(log, lines []Line, have func(Hash) *Attachment) []Line {
 	log = append(log, lines...)
 	for k := len(log) - len(lines); k < len(log); k++ {
 		if e := &log[k].Event; hasTextRef(e.Raw) {
-			e.Body = FillTexts(e.Body, have)
+			e.Actor, e.Body = e.Actor.Revealed(have), FillTexts(e.Body, have)
 		}
 	}
 	return log

@@ -108,6 +108,8 @@ type Incident struct {
 	// Description and Caller are the content of the attachments available here. For display only.
 	Description *Description `json:"-"`
 	Caller      *Caller      `json:"-"`
+	// Alias is what the record has instead of RaisedBy; empty: RaisedBy itself. For display only.
+	Alias PersonID `json:"-"`
 	// WordsLost are the reporters whose words no station has, and who have not said them again. For display only.
 	WordsLost []PersonID `json:"-"`
 	// KnownRecorded says that everything shown is known to be in the record of a cell that this station does not

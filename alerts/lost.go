@@ -31,7 +31,7 @@ func (r *Rules) reportersToAskAgain(i *Incident, have func(Hash) *Attachment) (o
 			}
 		}
 		if len(lost) > 0 {
-			out = append(out, from.RaisedBy)
+			out = append(out, from.RaisedBy.Revealed(have))
 		}
 	}
 	return out

@@ -51,6 +51,8 @@ type Shown struct {
 
 	Held *Hold `json:"held,omitempty" doc:"what was open in the backup from which the county was restored, and calls nobody until a dispatcher adds confirmed"`
 
+	VillageOnly bool `json:"village_only,omitempty" doc:"of an open incident: place is only its village, since this station does not have the exact one"`
+
 	SettledCalls []Hash `json:"settled_calls,omitempty" doc:"calls for support for which a device stops sounding"`
 
 	CheckIns []ShownCheckIn `json:"check_ins,omitempty" doc:"while it is open: everybody's with full access, otherwise the viewer's own"`
@@ -238,6 +240,7 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 		Place: i.Raised.Place, Card: i.Card, Drill: i.Raised.Drill, Unconfirmed: i.Unconfirmed() && !i.Status.Closed(), RaisedAt: Stamp(i.RaisedAt),
 		Provisional: i.Provisional() && !i.KnownRecorded, Alarm: ShownAlarm{Open: i.AlarmOpen()}, Waves: []ShownWave{},
 		Wanted: i.Raised.Wanted, Coming: i.Coming(), OnScene: i.OnScene(), FoundReported: i.AlarmOpen() && i.saidFound(),
+		VillageOnly: i.Raised.Place.Exact != "" && !i.Status.Closed(),
 	}
 	if i.Ended != nil {
 		at := Stamp(i.Ended.At)

@@ -129,7 +129,7 @@ func (t *Territory) AreaOf(p Place) *Area {
 	if a := t.Area(p.Grid); a != nil {
 		return a
 	}
-	if p.Point == nil {
+	if p.Point == nil || p.Exact != "" { // that point is the centre of a village nearby
 		return nil
 	}
 	return t.AreaAt(*p.Point)

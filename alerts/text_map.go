@@ -38,6 +38,7 @@ var textFields = planTextFields()
 
 var (
 	stringType  = reflect.TypeFor[string]()
+	placeType   = reflect.TypeFor[Place]()
 	eventType   = reflect.TypeFor[Event]()
 	eventRaw, _ = eventType.FieldByName("Raw")
 )
@@ -185,6 +186,10 @@ func (m textMapper) structure(v reflect.Value, field string, held Holders) (_ re
 			out.Set(v)
 		}
 		out.Field(f.index).Set(to)
+	}
+	if changed && m.refs && t == placeType {
+		p := out.Addr().Interface().(*Place)
+		*p = p.withExact()
 	}
 	return out, changed
 }

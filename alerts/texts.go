@@ -126,6 +126,9 @@ func (r *Rules) TextAttachments(category string, e Event) map[Hash]Holders {
 		return nil
 	}
 	var out map[Hash]Holders
+	if who, hidden := e.Actor.HiddenIn(); hidden && e.Kind == KindRaised {
+		out = map[Hash]Holders{who: HeldByPosts}
+	}
 	mapTexts(e.Body, func(field string, held Holders, s string) string {
 		if ref, is := parseTextRef(s); is {
 			if out == nil {

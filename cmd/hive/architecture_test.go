@@ -57,7 +57,7 @@ var allowedImports = map[string][]string{
 	"node/access":           {"alerts"},
 	"node/api":              {"alerts", "node/basemap", "node/internal/losses"},
 	"node/client":           {"alerts", "node/api"},
-	"node/web": {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/roads", "node/internal/losses", "node/internal/submit/intake", "node/sheet", "node/textfile",
+	"node/web": {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/roads", "node/internal/conceal", "node/internal/losses", "node/internal/submit/intake", "node/sheet", "node/textfile",
 		"node/notifiers/ntfy", "node/web/internal/bulletin", "node/web/internal/disclose", "node/web/internal/joined", "node/web/internal/live", "node/web/internal/patch", "node/web/internal/session", "node/web/internal/strict",
 		"node/release", "node/internal/ruleoffers", "node/internal/rulesform", "node/internal/territoryfile", "node/basemap/pmtiles", "node/basemap/sectors", "node/internal/inputs/plainhttp",
 		"node/internal/audience", "node/internal/personchange"},
@@ -108,6 +108,7 @@ var allowedImports = map[string][]string{
 	"node/web/internal/live": {"alerts", "node/api", "node/access", "node/basemap/roads",
 		"node/web/internal/disclose", "node/web/internal/patch", "node/web/internal/session", "node/web/internal/strict"},
 
+	"node/internal/conceal":       {"alerts", "cluster/wire"},
 	"node/internal/submit/intake": {"alerts", "node/api"},
 	"node/internal/audience":      {"alerts", "node/api"},
 	"node/internal/share":         {"alerts"},

@@ -4,7 +4,7 @@ import "hivemesh/alerts"
 
 // RaiseRequest is the body of POST /v1/alerts.
 type RaiseRequest struct {
-	ID       string            `json:"id,omitempty" maxLength:"64" pattern:"^[A-Za-z0-9._:-]+$" doc:"client-generated id; a retry with the same id raises no second alert"`
+	ID       string            `json:"id,omitempty" maxLength:"64" pattern:"^[A-Za-z0-9._:-]+$" doc:"client-generated id; a retry with the same id raises no second alert. Use a random UUID: whoever guesses the id of a sealed or silent report can find out who made it"`
 	Category string            `json:"category" minLength:"1" maxLength:"40" doc:"a category of GET /v1/rules"`
 	Place    *alerts.Place     `json:"place,omitempty" doc:"where help is needed; default at a kiosk and for residents: its station. A device's point more than 100 km from the county, or with a radius above 5 km, is replaced by the station's place"`
 	Note     string            `json:"note,omitempty" maxLength:"2000"`

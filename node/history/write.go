@@ -23,7 +23,7 @@ type row struct {
 }
 
 func newRow(t Tables, i *alerts.Incident) row {
-	r := row{lines: i.Log}
+	r, at := row{lines: i.Log}, t.Locality(i) // by the record's place, which an auditor has too
 	if t.Texts != nil {
 		in := i.ID
 		r.have = i.OrRepeated(func(h alerts.Hash) *alerts.Attachment { return t.Texts(in, h) })
@@ -31,7 +31,7 @@ func newRow(t Tables, i *alerts.Incident) row {
 		i.Log = r.lines
 	}
 	verdicts, _ := r.withTexts(i.VerdictWords())
-	r.IncidentSummary, r.stateWords, r.excerpt = t.Rules.Summary(i, t.Locality(i)), append(t.Rules.StateWords(i), verdicts...), i.Raised.Note
+	r.IncidentSummary, r.stateWords, r.excerpt = t.Rules.Summary(i, at), append(t.Rules.StateWords(i), verdicts...), i.Raised.Note
 	if r.excerpt == "" {
 		r.excerpt = i.Raised.Card.What
 	}

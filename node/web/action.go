@@ -18,6 +18,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/conceal"
 	"hivemesh/node/internal/submit/intake"
 	"hivemesh/node/web/internal/disclose"
 	"hivemesh/node/web/internal/strict"
@@ -125,7 +126,7 @@ func (s *actionServer) act(ctx context.Context, c *call, in *actionInput) (*subm
 		return nil, err
 	}
 	s.tracker.track(t, c.who.Person)
-	if b, ok := body.(*alerts.Corrected); ok && !t.Again {
+	if b, ok := body.(*alerts.Corrected); ok && !t.Again && !s.county.Rules().Confidential(i) {
 		now := alerts.Raised{Category: cmp.Or(b.Category, i.Raised.Category), Place: *cmp.Or(b.Place, &i.Raised.Place)}
 		s.intake.AddStreet(ctx, t.Incident, d.ID, i.RaisedBy, now)
 	}
@@ -137,8 +138,9 @@ func (s *actionServer) act(ctx context.Context, c *call, in *actionInput) (*subm
 
 // isRepeated reports whether the incident already has the event of this action.
 func (d *action) isRepeated(by alerts.PersonID, i *alerts.Incident) bool {
+	underAlias := conceal.ClientID(d.ID)
 	return d.ID != "" && i.HasLine(func(l *alerts.Line) bool {
-		return l.Event.Client == d.ID && l.Event.Actor == by && l.Event.Kind == d.Kind
+		return l.Event.Actor == by && l.Event.Kind == d.Kind && (l.Event.Client == d.ID || l.Event.Client == underAlias)
 	})
 }
 

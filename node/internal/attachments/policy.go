@@ -1,6 +1,7 @@
 package attachments
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -30,7 +31,14 @@ func (a *Store) obsolete(i *alerts.Incident, h alerts.Hash, w *storedAttachment)
 	if (w.Texts != nil || w.Caller != nil && i.Status != alerts.StatusArchived || w.Described != nil && !a.searchOver(i)) && (!named || !a.replicated(h, ref)) {
 		return false
 	}
-	return !holds
+	return !holds && !namesReporter(i, h)
+}
+
+// namesReporter reports whether an attachment says who is behind the alias of an incident that is not archived. No box is sent
+// one. The box that took the report keeps it, so that she can follow her report there.
+func namesReporter(i *alerts.Incident, h alerts.Hash) bool {
+	who, hidden := cmp.Or(i.Alias, i.RaisedBy).HiddenIn()
+	return hidden && who == h && i.Status != alerts.StatusArchived
 }
 
 // replicated reports whether a post has a copy of texts. Texts taken here that no post has are replicated again.

@@ -75,10 +75,12 @@ func (w *diskWrite) over() bool {
 	}
 }
 
-// Add has what a person wrote in memory. Keep or Discard must follow.
+// Add has what a person wrote in memory. Keep or Discard must follow. Content without a salt gets a random one.
 func (a *Store) Add(content *alerts.Attachment) (Taken, error) {
-	content.Salt = make([]byte, saltBytes)
-	rand.Read(content.Salt) // never fails
+	if content.Salt == nil {
+		content.Salt = make([]byte, saltBytes)
+		rand.Read(content.Salt) // never fails
+	}
 	doc, err := wire.Canonical.Marshal(content)
 	if err != nil {
 		return Taken{}, err
@@ -92,6 +94,24 @@ func (a *Store) Add(content *alerts.Attachment) (Taken, error) {
 	write := newDiskWrite()
 	a.noteWrite(h, write)
 	return Taken{Hash: h, in: content.Incident, doc: doc, diskWrite: write}, nil
+}
+
+// AddReporter is Add for the attachment that says whose an alias is. It adds nothing if who is nil, is here, or was erased.
+func (a *Store) AddReporter(alias alerts.PersonID, who *alerts.Attachment) ([]Taken, error) {
+	h, _ := alias.HiddenIn()
+	if who == nil || a.Find(h) != nil || a.peer.Directory().IsErased(who.Incident, h) {
+		return nil, nil
+	}
+	one, err := a.Add(who)
+	return []Taken{one}, err
+}
+
+// KeepFor is Keep for attachments that an earlier event of i names.
+func (a *Store) KeepFor(i *alerts.Incident, added []Taken) {
+	if len(added) > 0 {
+		a.Keep(added)
+		a.showAnew(i.Cell, i.ID)
+	}
 }
 
 // noteWrite notes the latest attempt to write an attachment that was taken here. It stays in memory until one succeeds.

@@ -54,7 +54,7 @@ func (r *Registry) ActorContext(e alerts.Event) alerts.ActorContext {
 	p, known := now.person(e.Actor)
 	st.Roles, st.Bounds = p.Roles, p.Bounds
 	kiosk, isKiosk := strings.CutPrefix(string(e.Actor), string(api.KioskPerson("")))
-	switch {
+	switch _, isAlias := e.Actor.HiddenIn(); {
 	case isKiosk && r.keyring.Has(alerts.StationID(kiosk)): // a kiosk whose own station is down uses another one
 		st.Roles = []alerts.Role{alerts.KioskRole}
 	case e.Kind == alerts.KindRaised && e.Actor != "" && !isKiosk && len(p.Roles) == 0:
@@ -62,6 +62,8 @@ func (r *Registry) ActorContext(e alerts.Event) alerts.ActorContext {
 		// kiosk had raised it.
 		st.Roles = []alerts.Role{alerts.KioskRole}
 	case e.Actor.Resident() || e.Actor.IsInput(): // in no register
+	case isAlias: // her own roles could give her away
+		st.Roles = []alerts.Role{alerts.Reporter}
 	case e.Actor != "" && !isKiosk && !known:
 		st.RegisterPending = now.incomplete
 	}

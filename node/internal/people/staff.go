@@ -58,7 +58,9 @@ func (p *snapshot) inUse(station alerts.StationID, d *alerts.Directory) bool {
 func (p *snapshot) grantsOf(id alerts.PersonID, d *alerts.Directory, rules *alerts.Rules, whole bool) (held []alerts.Grant, sure bool) {
 	who, known := p.person(id)
 	if !known {
-		return nil, whole && !id.Resident() && !id.IsInput() && !strings.HasPrefix(string(id), string(api.KioskPerson("")))
+		_, isAlias := id.HiddenIn()
+		unlisted := isAlias || id.Resident() || id.IsInput() || strings.HasPrefix(string(id), string(api.KioskPerson("")))
+		return nil, whole && !unlisted
 	}
 	reg := p.registers[who.Home]
 	m, _ := reg.member(id)

@@ -16,8 +16,8 @@ func (l *Log) HeldOf(ctx context.Context, p alerts.PersonID) ([]api.HeldIncident
 	of := map[alerts.IncidentID]*api.HeldIncident{}
 	rules := l.county.Rules()
 	for _, cell := range l.view.Cells() {
-		err := l.peer.EntriesNaming(ctx, cell, string(p), func(e alerts.Entry) {
-			part, ok := alerts.InvolvementOf(p, e)
+		err := l.entriesOf(ctx, cell, p, func(as alerts.PersonID, e alerts.Entry) {
+			part, ok := alerts.InvolvementOf(as, e)
 			if !ok {
 				return
 			}
@@ -32,9 +32,12 @@ func (l *Log) HeldOf(ctx context.Context, p alerts.PersonID) ([]api.HeldIncident
 				h.Category, h.Silent = b.Category, b.Silent // what he reported, whatever the desk has corrected it to
 				h.Sealed = h.Sealed || rules.Sealed(&alerts.Incident{Raised: *b, Log: []alerts.Line{{Entry: alerts.Entry{Event: part.Event, By: e.By}}}})
 			}
+			if as != p {
+				h.Sealed = h.Sealed || !h.Silent // her verdict on an incident into which her report was merged
+			}
 			h.Raised, h.Sent = h.Raised || part.Raised, h.Sent || part.Sent
 			h.Reviewed = h.Reviewed || part.Event.Kind == alerts.KindReopenAsked
-			if part.Event.Actor != p || slices.ContainsFunc(h.Wrote, func(w api.HeldText) bool { return w.Event == part.Event.ID }) {
+			if part.Event.Actor != as || slices.ContainsFunc(h.Wrote, func(w api.HeldText) bool { return w.Event == part.Event.ID }) {
 				return // somebody else's words, or the same event in the record that the incident moved to
 			}
 			have := func(a alerts.Hash) *alerts.Attachment { return l.attachments.Read(id, a) }
@@ -52,4 +55,27 @@ func (l *Log) HeldOf(ctx context.Context, p alerts.PersonID) ([]api.HeldIncident
 	}
 	slices.SortFunc(out, func(a, b api.HeldIncident) int { return cmp.Or(b.At.Compare(a.At), cmp.Compare(a.ID, b.ID)) })
 	return out, nil
+}
+
+// entriesOf calls f with the entries of a cell that a person made under an alias, as far as this station can tell, and then with
+// those that name her.
+func (l *Log) entriesOf(ctx context.Context, cell alerts.CellID, p alerts.PersonID, f func(as alerts.PersonID, e alerts.Entry)) error {
+	hers := map[alerts.PersonID]bool{}
+	err := l.peer.EntriesNaming(ctx, cell, alerts.AliasPrefix, func(e alerts.Entry) {
+		made := e.Event
+		if moved, ok := made.Body.(*alerts.Migrated); ok {
+			made = moved.Event
+		}
+		have := func(h alerts.Hash) *alerts.Attachment { return l.attachments.Read(made.Incident, h) }
+		if made.Kind == alerts.KindRaised && made.Actor != p && made.Actor.Revealed(have) == p {
+			hers[made.Actor] = true
+		}
+		if hers[made.Actor] {
+			f(made.Actor, e)
+		}
+	})
+	if err != nil {
+		return err
+	}
+	return l.peer.EntriesNaming(ctx, cell, string(p), func(e alerts.Entry) { f(p, e) })
 }

@@ -30,16 +30,21 @@ func (d *Door) Raise(ctx context.Context, by alerts.Subject, clientID string, r 
 		clientID = uuid.NewString()
 	}
 	id := IncidentIDFor(by.Person, clientID)
+	e := alerts.Event{Cell: d.county.CellOfPlace(r.Place), Incident: id, Actor: by.Person, Client: clientID, Kind: alerts.KindRaised}
+	shown, ok := d.view.Shown(id) // before the lock: it may read the disk, and other alarms would wait for that
+	if ok {
+		e.Cell = shown.Cell
+	}
+	who, err := d.hideReporter(&e, by, &r, shown)
+	if err != nil {
+		return api.Submitted{}, err
+	}
 	if (by.Person.Resident() || r.IsNotice()) && by.Home != "" {
-		clientID = alerts.ClientForHome(by.Home)
+		e.Client = alerts.ClientForHome(by.Home)
 	} else if by.ReportsFor != "" {
-		clientID = alerts.ClientForHome(by.ReportsFor)
+		e.Client = alerts.ClientForHome(by.ReportsFor)
 	}
-	cell := d.county.CellOfPlace(r.Place)
-	if shown, ok := d.view.Shown(id); ok { // before the lock: it may read the disk, and other alarms would wait for that
-		cell = shown.Cell
-	}
-	made, i, err := d.raiseOnce(alerts.Event{Cell: cell, Incident: id, Actor: by.Person, Client: clientID, Kind: alerts.KindRaised}, r)
+	made, i, err := d.raiseOnce(e, r, who)
 	if i != nil {
 		if !d.sameRaise(i.AsRaised(), r) {
 			return api.Submitted{}, &api.Refusal{
@@ -115,9 +120,10 @@ func (d *Door) makeActionLocked(by alerts.Subject, in alerts.IncidentID, clientI
 	if !ok {
 		return madeEvent{}, nil, api.ErrUnknownIncident
 	}
+	actor, clientID := d.actingAs(by, i, clientID, b)
 	for k := range i.Log {
-		if line := &i.Log[k]; clientID != "" && line.Event.Client == clientID && line.Event.Actor == by.Person && line.Event.Kind == b.Kind() {
-			if !d.sameAction(line.Event.Body, b) {
+		if line := &i.Log[k]; clientID != "" && line.Event.Client == clientID && line.Event.Actor == actor && line.Event.Kind == b.Kind() {
+			if !d.sameAction(line.Event, b) {
 				return madeEvent{}, nil, &api.Refusal{Code: alerts.Conflict, Reason: "the client id was already used for another action in this incident", Lost: &alerts.Ref{Event: line.Event.ID, Kind: line.Event.Kind, By: line.Event.Actor, At: line.At}}
 			}
 			return madeEvent{}, &line.Event.ID, nil
@@ -136,7 +142,7 @@ func (d *Door) makeActionLocked(by alerts.Subject, in alerts.IncidentID, clientI
 		next.Party = d.partyInRecord(i, next.Party)
 		b = &next
 	}
-	e := alerts.Event{Cell: i.Cell, Incident: in, Prev: newestHeads(i.Heads), Actor: by.Person, Client: clientID, Kind: b.Kind(), Body: b}
+	e := alerts.Event{Cell: i.Cell, Incident: in, Prev: newestHeads(i.Heads), Actor: actor, Client: clientID, Kind: b.Kind(), Body: b}
 	if field := alerts.FieldOf(e.Kind); field != "" {
 		e.Saw = i.Latest[field].Event
 		if saw != nil && !i.OnlyOwnAssignmentsSince(field, *saw, by.Person) {

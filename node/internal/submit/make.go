@@ -56,6 +56,7 @@ func (d *Door) signLocked(e alerts.Event) (_ alerts.Event, texts []attachments.T
 	if err := e.Check(); err != nil {
 		return e, nil, err
 	}
+	e.Body = d.coarseBody(e)
 	if texts, err = d.attachments.Detach(&e); err != nil {
 		return e, nil, err
 	}

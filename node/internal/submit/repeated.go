@@ -13,25 +13,45 @@ import (
 	"hivemesh/cluster/wire"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/attachments"
+	"hivemesh/node/internal/conceal"
 )
 
 // raiseOnce makes e with the body r, or returns the incident that the same report raised before. Attempts at one alert take turns,
 // and only the first queues for mu: after a hang each kiosk has sent its alerts several times, and new alarms must not wait for those.
-func (d *Door) raiseOnce(e alerts.Event, r alerts.Raised) (_ madeEvent, before *alerts.Incident, err error) {
+// who says whose alias the actor is, or is nil. A retry brings it too: it may have been lost, or her phone has changed stations.
+func (d *Door) raiseOnce(e alerts.Event, r alerts.Raised, who *alerts.Attachment) (_ madeEvent, before *alerts.Incident, err error) {
 	turn := &d.attempts[crc32.ChecksumIEEE([]byte(e.Incident))%uint32(len(d.attempts))]
 	turn.Lock()
 	defer turn.Unlock()
-	if i, known := d.view.Build(e.Cell, e.Incident); known && i.RaisedBy == e.Actor && r.Same(i.AsRaised()) {
-		return madeEvent{}, i, nil
+	added, err := d.attachments.AddReporter(e.Actor, who)
+	if err != nil {
+		return madeEvent{}, nil, err
 	}
 	e.Body = &r
+	if i, known := d.view.Build(e.Cell, e.Incident); known && d.repeatsReport(e, r, i) {
+		d.attachments.KeepFor(i, added)
+		return madeEvent{}, i, nil
+	}
 	d.mu.LockForAlarm()
-	made, err := d.makeLocked(e)
+	made, err := d.makeLocked(e, added...)
 	d.mu.UnlockForAlarm()
 	if duplicateOf(err) != nil { // it came from another station meanwhile
 		before, _ = d.view.Build(e.Cell, e.Incident)
 	}
+	if before != nil {
+		d.attachments.KeepFor(before, added)
+	} else if err != nil {
+		d.attachments.Discard(added)
+	}
 	return made, before, err
+}
+
+// repeatsReport reports whether e, whose body is r, is the report that raised i, as far as the record can tell.
+func (d *Door) repeatsReport(e alerts.Event, r alerts.Raised, i *alerts.Incident) bool {
+	if i.AsRaised().Place.Exact != "" {
+		r = *conceal.Places(d.county.Territory(), &r, nil).(*alerts.Raised)
+	}
+	return i.RaisedBy == e.Actor && r.Same(i.AsRaised())
 }
 
 // duplicateOf returns the earlier event if err says that the same action was already accepted, here or at another
@@ -61,11 +81,17 @@ func (d *Door) repeatedAction(in alerts.IncidentID, event *alerts.Hash) api.Subm
 
 // sameAction reports whether a person's action b says the same as one that was made, as far as its texts are here: made again,
 // it has another salt.
-func (d *Door) sameAction(made, b alerts.Body) bool {
+func (d *Door) sameAction(e alerts.Event, b alerts.Body) bool {
+	made := e.Body
 	if sameBody(alerts.FillTexts(made, d.attachments.Find), b) || d.attachments.Same(made, b) {
 		return true
 	}
-	return alerts.LacksTexts(made, d.attachments.Find) && sameBody(alerts.WithoutTexts(made), alerts.WithoutTexts(b))
+	e.Body = b
+	alike := func(b alerts.Body) bool { return sameBody(alerts.WithoutTexts(made), alerts.WithoutTexts(b)) }
+	if e.Kind == alerts.KindWave && sameBody(alerts.FillTexts(made, d.attachments.Find), d.coarseBody(e)) {
+		return true // its centre is kept nowhere
+	}
+	return alerts.LacksTexts(made, d.attachments.Find) && (alike(b) || alike(d.coarseBody(e)))
 }
 
 // sameRaise is sameAction for an alert: the judge compares all but the texts.

@@ -98,7 +98,8 @@ func (in Intake) Raise(ctx context.Context, by alerts.Subject, clientID string, 
 	if err != nil {
 		return t, err
 	}
-	if !t.Again { // the desk may have corrected the place since
+	secret := r.Silent || in.station.Rules().Categories[r.Category].Sealed
+	if !t.Again && !secret { // the desk may have corrected the place since
 		in.AddStreet(ctx, t.Incident, clientID, a.by.Person, a.raised)
 	}
 	in.addDetails(ctx, a.by, t, clientID, r, &a.dropped)

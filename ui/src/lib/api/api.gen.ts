@@ -1501,6 +1501,10 @@ export interface Shown {
    */
   uptake?: 'waiting' | 'taken';
   /**
+   * of an open incident: place is only its village, since this station does not have the exact one
+   */
+  village_only?: boolean;
+  /**
    * the work has ended, and the viewer may do this next step
    */
   waiting?: 'verify' | 'follow_up' | 'reopen';
@@ -4987,6 +4991,10 @@ export interface IncidentDetail {
    */
   uptake?: 'waiting' | 'taken';
   /**
+   * of an open incident: place is only its village, since this station does not have the exact one
+   */
+  village_only?: boolean;
+  /**
    * the work has ended, and the viewer may do this next step
    */
   waiting?: 'verify' | 'follow_up' | 'reopen';
@@ -6458,7 +6466,7 @@ export interface RaiseRequest {
    */
   grade?: 1 | 2 | 3 | 4;
   /**
-   * client-generated id; a retry with the same id raises no second alert
+   * client-generated id; a retry with the same id raises no second alert. Use a random UUID: whoever guesses the id of a sealed or silent report can find out who made it
    */
   id?: string;
   /**

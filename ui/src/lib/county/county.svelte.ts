@@ -353,6 +353,7 @@ export class County {
   nameOf(id: string | undefined, given?: string): string {
     if (!id) return given ?? '';
     if (id.startsWith('resident:')) return say(isCall(id) ? 'source.call' : 'source.resident');
+    if (id.startsWith('alias:')) return say('name.alias');
     if (id.startsWith('input:')) return say('name.input');
     if (id.startsWith('kiosk:')) return this.stationName(id.slice('kiosk:'.length));
     const name = this.people.name(id, this.homes);

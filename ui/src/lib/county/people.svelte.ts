@@ -118,7 +118,7 @@ const placeKey = (kind: PlaceKind, id: string): string => `${kind} ${id}`;
 
 const listed = (ids: string[]): string => ids.map(encodeURIComponent).join();
 
-const isRegistered = (id: string | undefined): id is string => id !== undefined && id !== '' && id.length <= maxID && !/^(resident|kiosk|input):|,/.test(id);
+const isRegistered = (id: string | undefined): id is string => id !== undefined && id !== '' && id.length <= maxID && !/^(resident|kiosk|input|alias):|,/.test(id);
 
 function addTo<T>(lists: Map<string, T[]>, key: string, ...items: T[]): void {
   const list = lists.get(key);

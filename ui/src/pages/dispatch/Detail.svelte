@@ -122,6 +122,7 @@
   <h2>{#if i.drill}<DrillMark />{/if}<DeviceMark of={i} {category} />{categoryWords(category, i.category)} · {whereWords(desk, i)}</h2>
 </header>
 <SupportCalls {desk} incident={i} send={may(i, 'assigned') ? (call) => act('assign', call) : undefined} />
+{#if i.village_only}<p class="notice" role="status">{say('place.villageonly')}</p>{/if}
 {#if i.silent}<p class="notice" role="note">{say('dispatch.silent')}</p>{/if}
 <Held {desk} incident={i} {open} />
 <Unconfirmed {desk} incident={i} marked={!i.held} />

@@ -147,6 +147,7 @@
   {#if others}<button type="button" class="others" onclick={choose}>{say('phone.others', { n: others })} ›</button>{/if}
   <div class="body">
     {#if i && saidDanger(i)}<p class="notice" role="note"><strong>{say('press.said.danger')}</strong></p>{/if}
+    {#if i?.village_only}<p class="notice" role="status">{say('place.villageonly')}</p>{/if}
     {#if same}<p class="notice" role="status"><strong>{say('phone.same', { link: same })}</strong></p>{/if}
     {#if i}<Unconfirmed {desk} incident={i} ringBack />{/if}
     <DescriptionCard {desk} category={f.category} {card} incident={i} />

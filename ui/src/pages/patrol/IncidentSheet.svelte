@@ -158,6 +158,7 @@
       {#if into}<button type="button" class="act" onclick={() => select(into.id)}>{say('phone.merged.show')}</button>{/if}
     {:else if !answersProposal(i)}
       <Unconfirmed {desk} incident={i} ringBack marked={!small} />
+      {#if i.village_only && !i.mine?.raised}<p class="notice" role="status">{say('place.villageonly')}</p>{/if}
       <WordsLost incident={i} {me} />
       {#if part.assigned && !part.step}<p><strong>{say('phone.sent')}</strong></p>{/if}
       {#if isUnderWay([i], me) && !paperwork}<OwnPosition own={desk.own} />{/if}
