@@ -9,7 +9,7 @@ export GOFLAGS := $(shell go env GOFLAGS) -trimpath
 GO_FILES    = $(shell git ls-files -co --exclude-standard '*.go')
 
 .DEFAULT_GOAL := help
-.PHONY: help run build ui pictures test changed browser mosquitto check package install fuzz bench sim month scale chaos nat boxes examples chaos-program mutants clean
+.PHONY: help run build ui pictures test changed browser mosquitto rsyslogd check package install fuzz bench sim month scale chaos nat boxes examples chaos-program mutants clean
 
 help: ## list the targets
 	@grep -hE '^[a-z]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 12
@@ -36,16 +36,16 @@ ui/node_modules/.package-lock.json: ui/package-lock.json
 IN_MEMORY = $(shell grep -qs ' /dev/shm .*noexec' /proc/mounts || df -Pk /dev/shm 2>/dev/null | awk 'NR == 2 && $$4 > 4000000 {print "TMPDIR=/dev/shm GOTMPDIR=/dev/shm"}')
 # make check runs vet. Many tests wait for the real clock, so four packages run at a time. Each test's time is in bin/go-tests.json.
 # nopages leaves screens and manual out of the stations, so that a change there does not void go's cached results.
-GO_TEST = $(IN_MEMORY) HIVE_TEST_NEEDS_MOSQUITTO=1 GOGC=400 $(GOTESTSUM) --format pkgname --format-hide-empty-pkg --jsonfile bin/go-tests.json -- -vet=off -tags nopages -p 4 -timeout 40m
+GO_TEST = $(IN_MEMORY) HIVE_TEST_NEEDS_MOSQUITTO=1 HIVE_TEST_NEEDS_RSYSLOG=1 GOGC=400 $(GOTESTSUM) --format pkgname --format-hide-empty-pkg --jsonfile bin/go-tests.json -- -vet=off -tags nopages -p 4 -timeout 40m
 # The longest packages start first.
-test: build browser mosquitto $(GOTESTSUM) ## every test: Go, screens, and the county in a browser
+test: build browser mosquitto rsyslogd $(GOTESTSUM) ## every test: Go, screens, and the county in a browser
 	$(GO_TEST) ./node ./cmd/hive ./cluster/record ./...
 	cd ui && npm run --silent test
 	cd ui && $(IN_MEMORY) npm run --silent e2e
 
 SINCE ?= HEAD
 CHANGED = { git diff --name-only --no-renames $(SINCE) --; git ls-files -o --exclude-standard; }
-changed: ui/node_modules/.package-lock.json mosquitto $(GOTESTSUM) ## while you work: the tests that can be affected by what changed since the last commit, or since SINCE=main
+changed: ui/node_modules/.package-lock.json mosquitto rsyslogd $(GOTESTSUM) ## while you work: the tests that can be affected by what changed since the last commit, or since SINCE=main
 	@set -ef; files="$$($(CHANGED))"; \
 	[ -n "$$files" ] || { echo "nothing has changed since $(SINCE); name an earlier commit with SINCE="; exit; }; \
 	tests="$$(echo "$$files" | go run ./cmd/tiers tests)"; \
@@ -64,17 +64,20 @@ browser:
 	if [ "$$(id -u)" != 0 ]; then echo "the browser tests need Chromium, a Chinese font, certutil and openssl: apt-get install chromium-headless-shell fonts-noto-cjk libnss3-tools openssl" >&2; exit 1; fi; \
 	apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq chromium-headless-shell fontconfig fonts-noto-cjk libnss3-tools openssl >/dev/null
 
-# Debian's MQTT broker, for the tests of inputs. It is taken out of its package, with the libraries that a small system lacks,
-# since installing it starts a server. The tests look for it here, then on the PATH.
-MOSQUITTO = bin/mosquitto
-mosquitto:
-	@if [ -x $(MOSQUITTO)/mosquitto ] || PATH="$$PATH:/usr/sbin" command -v mosquitto >/dev/null; then exit 0; fi; \
-	if [ "$$(id -u)" != 0 ]; then echo "the tests of MQTT inputs need a broker: apt-get install mosquitto" >&2; exit 1; fi; \
-	set -e; apt-get update -qq; rm -rf $(MOSQUITTO); mkdir -p $(MOSQUITTO); cd $(MOSQUITTO); \
-	apt-get download -qq -o APT::Sandbox::User=root $$(apt-get install -s --no-install-recommends mosquitto | awk '$$1 == "Inst" {print $$2}'); \
+# Debian's MQTT broker for the tests of inputs, and its syslog server for those of the log of access. Each is taken out of its packages,
+# with the libraries that a small system lacks, since installing it starts a server. The tests look in bin, then on the PATH.
+mosquitto: DEBS = mosquitto
+mosquitto: INSTALLED = PATH="$$PATH:/usr/sbin" command -v mosquitto
+rsyslogd: DEBS = rsyslog rsyslog-gnutls
+rsyslogd: INSTALLED = ls /usr/lib/*/rsyslog/lmnsd_gtls.so
+mosquitto rsyslogd:
+	@if [ -x bin/$@/$@ ] || $(INSTALLED) >/dev/null 2>&1; then exit 0; fi; \
+	if [ "$$(id -u)" != 0 ]; then echo "the tests need $@: apt-get install $(DEBS)" >&2; exit 1; fi; \
+	set -e; apt-get update -qq; rm -rf bin/$@; mkdir -p bin/$@; cd bin/$@; \
+	apt-get download -qq -o APT::Sandbox::User=root $$(apt-get install -s --reinstall --no-install-recommends $(DEBS) | awk '$$1 == "Inst" {print $$2}'); \
 	for deb in *.deb; do dpkg-deb -x $$deb .; rm $$deb; done; \
-	printf '%s\n' '#!/bin/sh' 'at=$$(dirname "$$0")' 'LD_LIBRARY_PATH=$$(printf %s: "$$at"/usr/lib/*-linux-* "$$at"/lib/*-linux-*)$$at exec "$$at/usr/sbin/mosquitto" "$$@"' >mosquitto; \
-	chmod +x mosquitto
+	printf '%s\n' '#!/bin/sh' 'at=$$(dirname "$$0")' 'LD_LIBRARY_PATH=$$(printf %s: "$$at"/usr/lib/*-linux-* "$$at"/lib/*-linux-*)$$at exec "$$at/usr/sbin/$@" "$$@"' >$@; \
+	chmod +x $@
 
 check: ui ## what a contributor runs before a commit: format, vet, staticcheck, types, lint, and that imports and planted bugs fit
 	@bad="$$(gofmt -l $(GO_FILES))"; test -z "$$bad" || { echo "not gofmt-ed:"; echo "$$bad"; exit 1; }

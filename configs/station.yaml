@@ -94,6 +94,20 @@ rules: ""
 #   # whoever can read that network's traffic can read their secrets. Never forward this port.
 #   listen: 192.168.1.10:8071
 
+# Web firewalls and gateways on other machines whose X-Forwarded-For is believed, for the log of access and for every limit
+# by address. They must reach this station over https.
+# trusted_proxies: [10.0.0.5, 10.0.1.0/28]
+
+# Where a post or centre also sends its log of access; /manual/access-log explains it.
+# syslog:
+#   # tls://HOST:PORT, or tcp://HOST:PORT without encryption.
+#   to: tls://logs.yongqing.example:6514
+#   # The authority of the collector's certificate; without it, those that this machine trusts.
+#   ca: /etc/hive/syslog-ca.pem
+#   # Only if the collector demands a certificate from senders.
+#   cert: /etc/hive/syslog.pem
+#   key: /etc/hive/syslog.key
+
 # An encrypted backup every night; hive backup setup writes these keys, and /manual/backup explains them.
 # backup:
 #   # On another disk, or on another machine's share.

@@ -280,6 +280,10 @@ func (n *Node) newWeb() {
 	if n.archive.Indexed() {
 		cfg.History = n.archive
 	}
+	if n.accessLog != nil {
+		cfg.AccessLog = staffLog{n.accessLog, n.people}
+	}
+	cfg.TrustedProxies, _ = config.ParseProxies(n.cfg.TrustedProxies) // checked with the config
 	n.web = web.New(cfg)
 	n.presence.SetDevices(n.web)
 	n.serving.Store(n.web)

@@ -53,6 +53,7 @@ var readingRoutes = []string{
 	"/v1/lists/people.csv", "/v1/lists/people.xlsx", "/v1/lists/stations.csv", "/v1/lists/stations.xlsx", "/v1/preparation",
 	"/v1/slips",
 	"/v1/reviews",
+	"/v1/access-log",
 	"/v1/incidents/{id}/division",
 	"/v1/incidents/{id}/covered",
 	"/v1/names?id={person}", "/v1/register", "/v1/staffing?home=xinzhuang",

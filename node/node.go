@@ -17,6 +17,7 @@ import (
 	"hivemesh/cluster"
 	"hivemesh/cluster/disk"
 	"hivemesh/cluster/trust"
+	"hivemesh/node/internal/accesslog"
 	"hivemesh/node/internal/archive"
 	"hivemesh/node/internal/attachments"
 	"hivemesh/node/internal/backup"
@@ -89,6 +90,7 @@ type Node struct {
 	broker      *mqtt.Client // nil: no broker is set
 	health      *health.Watcher
 	backups     *backup.Keeper
+	accessLog   *accesslog.Log // nil at a village
 
 	demoPhones web.DemoPhones // nil: the modem is not simulated
 
@@ -153,6 +155,7 @@ func OpenIn(env Environment, cfg Config, log *zap.Logger, collectors ...promethe
 	n.attachments.Start()
 	n.onClose(n.attachments.Close)
 	n.onClose(n.reads.Close)
+	n.startAccessLog(env)
 	n.newWeb()
 	n.startWorkers()
 	return n, n.serve()

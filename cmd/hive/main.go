@@ -122,7 +122,9 @@ func run(ctx context.Context, args []string, to console) error {
 	case err != nil:
 		return usageError(err)
 	}
-	if err := c.Run(); err != nil && !(errors.Is(err, context.Canceled) && ctx.Err() != nil) {
+	err = c.Run()
+	noteCommand(c, to, err == nil)
+	if err != nil && !(errors.Is(err, context.Canceled) && ctx.Err() != nil) {
 		return err
 	}
 	return nil

@@ -13,6 +13,7 @@ import (
 var rooms = []string{
 	"node/internal/config",
 	"node/internal/monitor",
+	"node/internal/accesslog",
 	"node/internal/listen",
 	"node/internal/certs",
 	"node/internal/county",
@@ -55,6 +56,7 @@ var belowRooms = []string{
 	"node/internal/audience", "node/internal/conceal", "node/internal/news", "node/internal/personchange", "node/internal/rulesform", "node/internal/share",
 	"node/notifiers/modem", "node/notifiers/ntfy", "node/notifiers/robot", "node/notifiers/speaker",
 	"node/internal/acme", "node/internal/geofile", "node/internal/losses", "node/internal/phones", "node/internal/submit/intake",
+	"node/internal/accessline",
 	"node/internal/territoryfile", "node/internal/yamledit",
 	"node/internal/inputs/signal", "node/internal/inputs/plainhttp", "node/internal/inputs/mqtt",
 	"node/notifiers/speaker",

@@ -5,6 +5,7 @@ import (
 	"math"
 	"net/http"
 	"net/netip"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -121,22 +122,34 @@ func tooManyAttempts(wait time.Duration, detail, do string) *api.Problem {
 	return p
 }
 
-// clientAddress is the address that rate limits apply to. Of X-Forwarded-For only the last part is trusted: the proxy
-// on this machine added it. An IPv6 /64 network counts as one client.
-func clientAddress(r *http.Request) string {
-	at, err := netip.ParseAddrPort(r.RemoteAddr)
-	if err != nil {
+// clientAddress is the address for rate limits and the log of access. Each proxy appends its own client to X-Forwarded-For, so
+// that is read from the end, for as long as the sender is this machine or one of proxies. An IPv6 /64 network counts as one client.
+func clientAddress(r *http.Request, proxies []netip.Prefix) string {
+	ip, ok := parseHop(r.RemoteAddr)
+	if !ok {
 		return r.RemoteAddr
 	}
-	ip := at.Addr()
-	if said := r.Header.Values("X-Forwarded-For"); len(said) > 0 && ip.Unmap().IsLoopback() {
-		list := strings.Split(said[len(said)-1], ",")
-		if client, err := netip.ParseAddr(strings.TrimSpace(list[len(list)-1])); err == nil {
-			ip = client
+	local := ip.IsLoopback()
+	for _, hop := range slices.Backward(strings.Split(strings.Join(r.Header.Values("X-Forwarded-For"), ","), ",")) {
+		trusted := local || slices.ContainsFunc(proxies, func(p netip.Prefix) bool { return p.Contains(ip) })
+		client, ok := parseHop(strings.TrimSpace(hop))
+		if !trusted || !ok {
+			break
 		}
+		ip, local = client, false
 	}
-	if ip = ip.Unmap().WithZone(""); ip.Is6() {
+	if ip.Is6() {
 		return netip.PrefixFrom(ip, 64).Masked().String()
 	}
 	return ip.String()
+}
+
+// parseHop reads an address with or without a port.
+func parseHop(text string) (netip.Addr, bool) {
+	at, err := netip.ParseAddrPort(text)
+	ip := at.Addr()
+	if err != nil {
+		ip, err = netip.ParseAddr(text)
+	}
+	return ip.Unmap().WithZone(""), err == nil
 }

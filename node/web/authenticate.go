@@ -18,7 +18,7 @@ import (
 func (rt *router) authenticate(need authLevel, operation string) func(huma.Context, func(huma.Context)) {
 	return func(ctx huma.Context, next func(huma.Context)) {
 		r, _ := humago.Unwrap(ctx)
-		c := &call{arrived: time.Now(), connInfo: connInfoFrom(ctx.Context()), from: clientAddress(r), cookies: ctx.Header("Cookie")}
+		c := &call{arrived: time.Now(), connInfo: connInfoFrom(ctx.Context()), from: clientAddress(r, rt.proxies), cookies: ctx.Header("Cookie")}
 		c.token = rt.site.bearer(ctx.Header("Authorization"), c.cookies)
 		now, identify := rt.now(), rt.sessions.Identify
 		if operation == raiseID || operation == signOutID {

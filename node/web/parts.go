@@ -43,6 +43,7 @@ type parts struct {
 	named      func(name string) []alerts.Person
 
 	mapPreviews MapPreviews // nil: this station makes none
+	accessLog   accessLog   // nil: this station keeps none
 
 	// Alerts and websockets.
 	intake       intake.Intake

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"net/http"
+	"net/netip"
 	"reflect"
 	"strings"
 	"time"
@@ -32,10 +33,12 @@ const (
 type call struct {
 	who *session.Principal // nil: nobody is signed in
 	connInfo
-	from    string // address for rate limits
+	from    string // address for rate limits and the log of access
 	token   string // as sent, valid or not
 	cookies string
 	arrived time.Time // when its header was read
+
+	newDevice bool // it has signed in with a card that this station had not seen
 }
 
 type callKey struct{}
@@ -53,6 +56,8 @@ type router struct {
 	rateLimits *session.Limits
 	site       *site
 	problems   *problemLog
+	notes      *accessNotes
+	proxies    []netip.Prefix
 	webRoot    func() []byte
 	now        func() time.Time
 	metrics    *metrics
@@ -70,7 +75,7 @@ func newRouter(p *parts) *router {
 	rt := &router{
 		members: p.members, sessions: p.sessions, rateLimits: p.rateLimits, site: p.site, problems: p.problems, webRoot: p.webRoot,
 		now: p.now, metrics: p.metrics, log: p.log, mux: http.NewServeMux(), plainHTTP: map[string]bool{},
-		bodyLimits: map[string]int64{},
+		bodyLimits: map[string]int64{}, notes: newAccessNotes(p),
 	}
 	rt.api, rt.handler = newAPI(rt.mux, p.health.Mesh().Version), rt.instrumented(rt.guard())
 	rt.mux.HandleFunc("/v1/", noRoute(rt.mux))
@@ -95,12 +100,15 @@ func add[I, O any](rt *router, need authLevel, op huma.Operation, h func(context
 	rt.limitBody(&op)
 	huma.Register(rt.api, op, func(ctx context.Context, in *I) (*O, error) {
 		c, _ := ctx.Value(callKey{}).(*call)
+		ctx = rt.notes.during(ctx, c, in)
 		out, err := h(ctx, c, in)
 		if err != nil {
 			p := problemOf(err)
 			rt.problems.record(p, err)
+			rt.notes.after(ctx, c, op.OperationID, in, out, p)
 			return nil, p
 		}
+		rt.notes.after(ctx, c, op.OperationID, in, out, nil)
 		return out, nil
 	})
 }

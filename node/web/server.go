@@ -4,6 +4,7 @@ import (
 	"context"
 	"io/fs"
 	"net/http"
+	"net/netip"
 	"sync"
 	"time"
 
@@ -59,6 +60,9 @@ type Config struct {
 	ModemTests    ModemTests    // nil: no modem can be tested from here
 	Covered       CoveredStore  // nil: this station keeps no covered ground
 
+	AccessLog      accessLog      // nil: this station keeps no log of access
+	TrustedProxies []netip.Prefix // whose X-Forwarded-For is believed, besides this machine's
+
 	Lists        Lists        // nil: no list can be imported here
 	PeopleTables PeopleTables // nil: people cannot be exported here
 
@@ -100,6 +104,7 @@ type Server struct {
 	hub        *live.Hub
 	health     *healthServer
 	enrolment  *enrolServer
+	accessLog  *accessServer
 	signals    http.Handler
 	unwatch    func()         // ends the subscription to changes of stations and bulletins
 	endWaits   func()         // answers the requests that wait for the record
@@ -114,7 +119,7 @@ func New(cfg Config) *Server {
 		members: st, health: st, county: st, incidents: st, submitter: st, governor: st, photos: st, responders: st, deliveries: st,
 		signer: st, registry: st, maps: st, readLog: st, changes: noConfigChanges{}, history: cfg.History, phones: cfg.Phones, phrases: cfg.Phrases, bell: cfg.Bell,
 
-		mapPreviews: cfg.Previews,
+		mapPreviews: cfg.Previews, accessLog: cfg.AccessLog,
 
 		homes:    homes{st, cfg.Planned},
 		named:    cfg.Named,
@@ -141,10 +146,10 @@ func New(cfg Config) *Server {
 	s.endWaits = endWaits
 	p.buildShared(closed, s.hub, writePathOf(cfg))
 	s.router, s.health, s.enrolment = newRouter(p), newHealthServer(p), newEnrolServer(p)
-	s.router.push = cfg.Push
+	s.router.push, s.router.proxies, s.accessLog = cfg.Push, cfg.TrustedProxies, newAccessServer(p)
 	s.signals = s.router.mountSignals(cfg.Signals)
 	for _, subject := range []interface{ routes(*router) }{
-		s.health, s.enrolment,
+		s.health, s.enrolment, s.accessLog,
 		newSessionServer(p), newRecoveryServer(p), newPeopleServer(p), newRegisterServer(p), newBellServer(p), newAuditServer(p),
 		newHeldServer(p), newConfigServer(p), newMapServer(p), newStationServer(p), newCellServer(p), newRaiseServer(p),
 		newActionServer(p), newIncidentServer(p), newDispatchServer(p), newTeamServer(p), newNearbyServer(p), newCommTestServer(p), newPhotoServer(p),
@@ -196,8 +201,11 @@ func (s *Server) LocalPresence() api.Presence { return s.hub.LocalPresence() }
 // alarm are not counted.
 func (s *Server) Reachable(a api.ForecastQuery) []int { return s.hub.Reachable(a) }
 
-// AnswerInvitation answers a post or centre at which a phone uses an invitation of this station.
+// AnswerInvitation answers a post or centre at which a phone uses an invitation of this station, or which searches its log of access.
 func (s *Server) AnswerInvitation(from alerts.StationID, request []byte) []byte {
+	if answer, asked := s.accessLog.answer(from, request); asked {
+		return answer
+	}
 	return s.enrolment.answerInvitation(from, request)
 }
 

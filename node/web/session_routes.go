@@ -3,6 +3,7 @@ package web
 import (
 	"context"
 	"net/http"
+	"slices"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -230,6 +231,7 @@ func (s *sessionServer) signInCard(c *call, f *api.SignInForm) (*sessionOutput, 
 	if err != nil {
 		return nil, err
 	}
+	c.newDevice = !slices.ContainsFunc(s.access.Devices.Of(card.Person), func(d access.Device) bool { return d.ID == card.Device })
 	s.cards.noteDevice(card, "")
 	out.Body.Card, err = s.cards.renewCard(card)
 	return out, err

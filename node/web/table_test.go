@@ -157,9 +157,10 @@ func routeTable() map[string]routeRow {
 		"POST /v1/slips":      same(`{"people":["x"]}`, admins),
 		"POST /v1/slips/void": same(`{"people":["x"]}`, admins),
 
-		"GET /v1/reads": same("", admins+" auditor"),
-		"GET /v1/held":  same("", but(signed, alerts.KioskRole)),
-		"POST /v1/held": same(`{"code":"00000000"}`, anybody),
+		"GET /v1/reads":      same("", admins+" auditor"),
+		"GET /v1/access-log": same("", admins+" auditor"),
+		"GET /v1/held":       same("", but(signed, alerts.KioskRole)),
+		"POST /v1/held":      same(`{"code":"00000000"}`, anybody),
 
 		"GET /v1/stations":                  same("", anybody),
 		"GET /v1/stations/{station}/phones": same("", anybody),

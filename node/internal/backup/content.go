@@ -20,8 +20,8 @@ import (
 var (
 	// keyFiles must not go back to last night: who was admitted or expelled, the gossip key, which invitations are used up.
 	keyFiles = []string{config.IdentityDir, config.KeyringDir, config.AuthorityDir, "access/invitations.json", "access/slips.json"}
-	// otherFiles are addresses of stations, certificates for browsers, the base map and the loudspeakers' phrases.
-	otherFiles = []string{config.CellFile, cluster.PeersFile, "reach.json", "access/devices.json", "acme", "web.pem", "web-root", "map", "phrases"}
+	// otherFiles are addresses of stations, certificates for browsers, the base map, the loudspeakers' phrases and the log of access.
+	otherFiles = []string{config.CellFile, cluster.PeersFile, "reach.json", "access/devices.json", "acme", "web.pem", "web-root", "map", "phrases", config.AccessLogDir}
 )
 
 const (
@@ -67,7 +67,7 @@ func pathsIn(c *config.Station) []*string {
 	c.Notifiers.Robots = slices.Clone(c.Notifiers.Robots)
 	all := []*string{
 		&c.County, &c.Rules, &c.Certificate.Cert, &c.Certificate.Key, &c.Certificate.Others, &c.Certificate.ACMEBinding,
-		&c.Notifiers.Contacts, &c.Notifiers.Secret,
+		&c.Notifiers.Contacts, &c.Notifiers.Secret, &c.Syslog.CA, &c.Syslog.Cert, &c.Syslog.Key,
 	}
 	for k := range c.Notifiers.Robots {
 		all = append(all, &c.Notifiers.Robots[k])

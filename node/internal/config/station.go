@@ -38,6 +38,9 @@ type Station struct {
 	Certificate Certificate `yaml:"certificate,omitempty"`
 	Kiosk       string      `yaml:"kiosk,omitempty"` // listen address of the station's own kiosk, or NoKiosk
 
+	TrustedProxies []string `yaml:"trusted_proxies,omitempty"` // see ParseProxies
+	Syslog         Syslog   `yaml:"syslog,omitempty"`
+
 	Notifiers Notifiers `yaml:"carriers,omitempty"`
 	Backup    Backup    `yaml:"backup,omitempty"`
 	Inputs    Inputs    `yaml:"inputs,omitempty"`
@@ -166,6 +169,8 @@ func (c Station) Check() error {
 	errs = append(errs, c.checkWeb()...)
 	errs = append(errs, c.Notifiers.Check(), c.Backup.Check(c.Dir))
 	errs = append(errs, c.Inputs.check()...)
+	_, badProxy := ParseProxies(c.TrustedProxies)
+	errs = append(errs, badProxy, c.Syslog.check())
 	return errors.Join(errs...)
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/accessline"
 	"hivemesh/node/sheet"
 )
 
@@ -58,6 +59,9 @@ func (s Stations) plan(in *Input) (*Plan, error) {
 	plan.Fingerprint = slices.Concat(text, []byte(lost.Confirm))
 	plan.Apply = func(ctx context.Context, done func(Step)) error {
 		recorded, err := s.record(ctx, in.By, in.Choices.ID, text)
+		if err == nil {
+			accessline.Note(ctx, accessline.Line{Kind: accessline.Settings, What: "change-station"})
+		}
 		if err == nil {
 			done(Step{Rows: changing, Recorded: recorded, Said: alerts.Textf("全县现有 %d 个村庄站点", "the county has %d villages and stations", len(r.next.Stations))})
 		}

@@ -12,6 +12,7 @@ import (
 	"hivemesh/cluster"
 	"hivemesh/cluster/documents"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/accessline"
 )
 
 const (
@@ -245,7 +246,12 @@ func (r *Registry) changeRegister(ctx context.Context, g Governor, by alerts.Sub
 	if err := r.distributeDocuments(ctx, next, now.registers[home], set); err != nil {
 		return api.Submitted{}, err
 	}
-	return g.GovernAfter(ctx, by, clientID, set, lifts...) // ordered after the revocations it lifts
+	lines := r.accessLines(now, next, changes)
+	taken, err := g.GovernAfter(ctx, by, clientID, set, lifts...) // ordered after the revocations it lifts
+	if err == nil {
+		accessline.Note(ctx, lines...)
+	}
+	return taken, err
 }
 
 // partsMayArrive reports whether another station may have the missing parts. After a restore from a village station's

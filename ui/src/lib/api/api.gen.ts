@@ -1013,6 +1013,91 @@ export type ServerFrame =
   | ErrorFrame
   | PongFrame;
 
+export interface AccessLineView {
+  at: string;
+  /**
+   * the client's address; of IPv6, its /64 network
+   */
+  from?: string;
+  gained?: string[];
+  /**
+   * where these people belonged then, which decides who may read the line
+   */
+  homes?: string[];
+  kind:
+    | 'sign_in'
+    | 'sign_out'
+    | 'enrolment'
+    | 'credentials'
+    | 'invitation'
+    | 'export'
+    | 'rights'
+    | 'settings'
+    | 'command'
+    | 'log';
+  lost?: string[];
+  /**
+   * counts the lines of one station
+   */
+  n: number;
+  /**
+   * how many people of the public side it concerns; they are not named
+   */
+  public?: number;
+  /**
+   * ok, or the code of the problem
+   */
+  result: string;
+  /**
+   * when the first of them happened, or the command ran
+   */
+  since?: string;
+  /**
+   * whose log has the line
+   */
+  station: string;
+  /**
+   * the line stands for this many that were not written singly
+   */
+  times?: number;
+  /**
+   * the way of signing in, the change, the command, or the id of the API's operation
+   */
+  what?: string;
+  /**
+   * who acted, or whose login was tried
+   */
+  who?: string;
+  /**
+   * from today's register
+   */
+  who_name?: string;
+  /**
+   * the member of the staff whom it concerns
+   */
+  whom?: string;
+  whom_name?: string;
+}
+export interface AccessLogResponse {
+  lines: AccessLineView[];
+  /**
+   * absent on the last page
+   */
+  next?: string;
+  /**
+   * every post and centre
+   */
+  stations: AccessLogSource[];
+}
+export interface AccessLogSource {
+  id: string;
+  kind: string;
+  name: string;
+  /**
+   * damaged: some lines are missing; silent: no answer; older: its program keeps no log
+   */
+  state: 'searched' | 'damaged' | 'silent' | 'older';
+}
 export interface Point {
   lat: number;
   lon: number;

@@ -1,0 +1,53 @@
+package node
+
+import (
+	"path/filepath"
+	"time"
+
+	"hivemesh/cluster/trust"
+	"hivemesh/node/internal/accessline"
+	"hivemesh/node/internal/accesslog"
+	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/people"
+)
+
+// startAccessLog starts the log of access. A village's box keeps none: it can be stolen.
+func (n *Node) startAccessLog(env Environment) {
+	if !n.identity.Kind.Trusted() {
+		if n.cfg.Syslog.To != "" {
+			n.monitor.Warn(func() []string {
+				return []string{"syslog is set, but only posts and centres keep a log of access; remove the key"}
+			})
+		}
+		return
+	}
+	n.accessLog = accesslog.New(accesslog.Config{
+		Self: n.identity.Station, Dir: n.cfg.Dir, Syslog: n.cfg.Syslog, Dial: env.Network.Dial, Now: n.peer.Now, Monitor: n.monitor,
+		Agreed: func() (time.Time, bool) {
+			if len(n.peer.Members()) < 2 { // alone in its county, it has no other clock
+				return n.peer.Wall(), true
+			}
+			return n.peer.AgreedTime()
+		},
+	})
+	n.accessLog.Start()
+	n.onClose(n.accessLog.Close)
+}
+
+// staffLog is the log of access as package web needs it.
+type staffLog struct {
+	*accesslog.Log
+	*people.Registry
+}
+
+// NoteCommand adds to the log of access of the station in dir, running or stopped, that a command was run on its directory.
+// command is its name without arguments. It does nothing unless dir holds a post or centre.
+func NoteCommand(dir, command string, succeeded bool) error {
+	if id, err := trust.LoadIdentity(filepath.Join(dir, config.IdentityDir)); err != nil || !id.Kind.Trusted() {
+		return nil
+	}
+	if !succeeded {
+		return accesslog.NoteCommand(dir, command, "failed")
+	}
+	return accesslog.NoteCommand(dir, command, accessline.OK)
+}

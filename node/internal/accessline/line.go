@@ -1,0 +1,84 @@
+// Package accessline is a line of the log of access, for the parts that cause one; package accesslog keeps them.
+//
+// A line holds ids and fixed words. It never holds what somebody typed, nor anything about an incident.
+package accessline
+
+import (
+	"context"
+	"time"
+
+	"hivemesh/alerts"
+)
+
+// Kind groups lines. It is the MSGID in syslog.
+type Kind string
+
+// The kinds of line.
+const (
+	SignIn      Kind = "sign_in"
+	SignOut     Kind = "sign_out"
+	Enrolment   Kind = "enrolment"
+	Credentials Kind = "credentials"
+	Invitation  Kind = "invitation"
+	Export      Kind = "export"
+	Rights      Kind = "rights"
+	Settings    Kind = "settings"
+	Command     Kind = "command" // run on the station's machine
+	Log         Kind = "log"     // about the log itself
+)
+
+// OK is the result of what succeeded.
+const OK = "ok"
+
+// Line is one line of the log.
+type Line struct {
+	N      uint64    `json:"n" doc:"counts the lines of one station"`
+	At     time.Time `json:"at"`
+	Kind   Kind      `json:"kind" enum:"sign_in,sign_out,enrolment,credentials,invitation,export,rights,settings,command,log"`
+	What   string    `json:"what,omitempty" doc:"the way of signing in, the change, the command, or the id of the API's operation"`
+	Result string    `json:"result" doc:"ok, or the code of the problem"`
+
+	Who    alerts.PersonID    `json:"who,omitempty" doc:"who acted, or whose login was tried"`
+	From   string             `json:"from,omitempty" doc:"the client's address; of IPv6, its /64 network"`
+	Whom   alerts.PersonID    `json:"whom,omitempty" doc:"the member of the staff whom it concerns"`
+	Public int                `json:"public,omitempty" doc:"how many people of the public side it concerns; they are not named"`
+	Homes  []alerts.StationID `json:"homes,omitempty" doc:"where these people belonged then, which decides who may read the line"`
+	Gained []alerts.Role      `json:"gained,omitempty"`
+	Lost   []alerts.Role      `json:"lost,omitempty"`
+
+	Times int       `json:"times,omitempty" doc:"the line stands for this many that were not written singly"`
+	Since time.Time `json:"since,omitzero" doc:"when the first of them happened, or the command ran"`
+}
+
+// Failed reports whether the line is about a failure.
+func (l Line) Failed() bool { return l.Result != OK }
+
+// Query selects lines of one station.
+type Query struct {
+	From, To time.Time // To is not included; zero: no limit
+	Before   uint64    // only lower numbers; 0: all
+	Limit    int
+	Match    func(Line) bool
+}
+
+// Found is the answer to a Query.
+type Found struct {
+	Lines   []Line `json:"lines"`             // the latest first
+	Damaged bool   `json:"damaged,omitempty"` // some lines could not be read, or are not written yet
+}
+
+type writerKey struct{}
+
+// With returns the context of a request whose lines go to write, which adds who asks, and from where.
+func With(ctx context.Context, write func(Line)) context.Context {
+	return context.WithValue(ctx, writerKey{}, write)
+}
+
+// Note writes lines for the request of ctx, if there is one. It never blocks. An empty result means OK.
+func Note(ctx context.Context, lines ...Line) {
+	if write, ok := ctx.Value(writerKey{}).(func(Line)); ok {
+		for _, l := range lines {
+			write(l)
+		}
+	}
+}
