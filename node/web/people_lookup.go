@@ -230,11 +230,17 @@ func (w *peopleWords) match(p api.PersonView) bool {
 	for _, word := range w.words {
 		inRole := func(r alerts.Role) bool { return strings.Contains(w.role(r), word) }
 		if !strings.Contains(p.Phone, word) && !strings.Contains(w.homes[p.Home], word) && !slices.ContainsFunc(p.Roles, inRole) &&
-			!strings.Contains(strings.ToLower(p.Name), word) {
+			!strings.Contains(strings.ToLower(p.Name), word) && !dottedIn(p.Name, word) {
 			return false
 		}
 	}
 	return true
+}
+
+// dottedIn reports whether a word with a dot is in a name, whichever dot either has.
+func dottedIn(name, word string) bool {
+	key := alerts.NameKey(word)
+	return strings.Contains(key, "·") && strings.Contains(alerts.NameKey(name), key)
 }
 
 // spell reports whether one of the words, or all together, are the whole name.
@@ -243,7 +249,7 @@ func (w *peopleWords) spell(name string) bool {
 		return false
 	}
 	key := strings.ToLower(alerts.NameKey(name))
-	return slices.Contains(w.words, key) || key == strings.Join(w.words, "")
+	return slices.ContainsFunc(w.words, func(word string) bool { return alerts.NameKey(word) == key }) || key == alerts.NameKey(strings.Join(w.words, ""))
 }
 
 func (w *peopleWords) role(r alerts.Role) string {

@@ -33,7 +33,7 @@ func (pl *planner) isHeading(e *entry) bool {
 	}
 	name := e.row.Cells[colName]
 	return (e.hasColumn(colRoles) || e.hasColumn(colTitle)) && pl.forAll[colHome] == "" &&
-		!pl.register.names[squeezed(name)] && len(pl.homes.find(placeIn(name), "", "")) > 0
+		!pl.register.names[personKey(name)] && len(pl.homes.find(placeIn(name), "", "")) > 0
 }
 
 // underHeadings returns the rows without those that isHeading finds, which become the section of the rows below them.

@@ -78,7 +78,7 @@ func (e *entry) leaving(now time.Time) (sign alerts.Text, gone bool) {
 func (pl *planner) skipGone(e *entry, sign alerts.Text) error {
 	left := skip{why: alerts.Textf("%s，按已离开算，不导入。", "%s, so this person has left and is not imported", sign)}
 	active := func(k *known) bool { return !k.ended("") }
-	k, name := pl.register.byID[alerts.PersonID(e.cell(colID))], squeezed(e.cell(colName))
+	k, name := pl.register.byID[alerts.PersonID(e.cell(colID))], personKey(e.cell(colName))
 	pl.register.names[name] = true
 	if namesakes := pl.register.called[name]; k == nil && slices.ContainsFunc(namesakes, active) {
 		phone, _, _ := sheet.PhoneIn(e.cell(colPhone)) // empty after an error

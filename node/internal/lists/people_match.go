@@ -38,7 +38,7 @@ func newRegister(all []*known) *register {
 		called: map[string][]*known{}, size: map[alerts.StationID]int{},
 	}
 	for _, k := range all {
-		at := nameAt{squeezed(k.contact.Name), k.Home}
+		at := nameAt{personKey(k.contact.Name), k.Home}
 		r.byID[k.ID], r.byName[at], r.names[at.name] = k, append(r.byName[at], k), true
 		if k.contact.Phone != "" {
 			r.byPhone[k.contact.Phone] = append(r.byPhone[k.contact.Phone], k)
@@ -67,7 +67,7 @@ func (pl *planner) matchID(e *entry) error {
 
 // match finds the person of a row without an id. Only telephone numbers tell two people of one name and home apart.
 func (pl *planner) match(e *entry) error {
-	name := squeezed(e.name)
+	name := personKey(e.name)
 	namesakes := pl.register.byName[nameAt{name, e.home}]
 	found := among(namesakes, func(k *known) bool { return k.contact.Phone == e.phone })
 	if len(found) == 0 || e.phone == "" && !e.hasColumn(colPhone) {
@@ -86,7 +86,7 @@ func (pl *planner) match(e *entry) error {
 		return skip{why: alerts.Textf("同名或同号码的人已被停用，名单不会让其恢复。如果是另一个人，请在“人员”里单独添加。",
 			"somebody of this name or number was ended, and a list lets nobody back in; add another person singly")}
 	}
-	if k := slices.IndexFunc(sharing, func(k *known) bool { return squeezed(k.contact.Name) == name }); k >= 0 {
+	if k := slices.IndexFunc(sharing, func(k *known) bool { return personKey(k.contact.Name) == name }); k >= 0 {
 		return pl.livesElsewhere(sharing[k])
 	}
 	if len(namesakes) > 0 {
@@ -113,3 +113,6 @@ func ending(phone string) string {
 	phone = sheet.PlainPhone(phone)
 	return phone[max(0, len(phone)-shown):]
 }
+
+// personKey is the same for all spellings of one person's name.
+func personKey(name string) string { return alerts.NameKey(squeezed(name)) }

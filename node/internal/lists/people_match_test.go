@@ -41,6 +41,16 @@ func TestRowsFindThePeopleWhoAreKnown(t *testing.T) {
 }
 
 // The second list has fewer columns. It once took a skill from one person, and area and last day from another.
+func TestTheDotInANameMakesNoSecondPerson(t *testing.T) {
+	inOffice(t, func(o *office) {
+		const head = "姓名,电话,站点,角色\n"
+		o.bring(head + "阿某·买某,13800138000,辛屯,志愿者\n阿某•买某,13800138000,辛屯,网格员\n")
+		for _, dot := range []string{"·", "•", "・", "‧", ".", "．", " • "} {
+			o.says(o.preview(head+"阿某"+dot+"买某,13800138000,辛屯,志愿者、网格员\n"), "买某 same")
+		}
+	})
+}
+
 func TestAMissingColumnOrAnEmptyCellChangesNothing(t *testing.T) {
 	inOffice(t, func(o *office) {
 		o.bring("姓名,电话,站点,角色,范围,开始,截止,技能\n钱大海,13800138102,韩村镇派出所,辅警,韩村镇,1999-01-01,2027-06-30,急救\n")

@@ -146,7 +146,7 @@ func (pl *planner) merge(e *entry) (merged bool, _ error) {
 		return false, err
 	case first.out.Outcome != "":
 		return false, sameWrong(first)
-	case first.name != e.name && squeezed(first.name) != squeezed(e.name), first.phone != e.phone && e.phone != "":
+	case first.name != e.name && personKey(first.name) != personKey(e.name), first.phone != e.phone && e.phone != "":
 		first.leaveOut(sameWrong(e))
 		return false, alerts.Mistakef("和%s是同一个人，但姓名或电话不一样。", "this person is in %s already, with another name or number", first.at())
 	case len(first.wishes) > maxGrants:
@@ -182,7 +182,7 @@ func (pl *planner) earlier(e *entry) (*entry, error) {
 		}
 		return first, nil
 	}
-	at := nameAt{squeezed(e.name), e.home}
+	at := nameAt{personKey(e.name), e.home}
 	for _, other := range pl.ofNew[at] {
 		if other.phone == e.phone {
 			return other, nil
@@ -194,7 +194,7 @@ func (pl *planner) earlier(e *entry) (*entry, error) {
 	switch other := pl.newPhones[e.phone]; {
 	case other == nil && e.phone != "":
 		pl.newPhones[e.phone] = e
-	case other != nil && squeezed(other.name) == at.name:
+	case other != nil && personKey(other.name) == at.name:
 		return nil, alerts.Mistakef("此人在%s属于%s。一个人只能属于一个村或站点。", "%s has this person in %s; a person has one station", other.at(), other.out.Where)
 	case other != nil:
 		e.warn("电话和%s的%s相同。", "%s (%s) has the same number", other.at(), other.name)
@@ -261,7 +261,7 @@ func (e *entry) changeContact(was alerts.Contact) (name, phone *string) {
 		}
 		return &e.name, &e.phone
 	}
-	if squeezed(e.name) != squeezed(was.Name) {
+	if personKey(e.name) != personKey(was.Name) {
 		name = &e.name
 		e.warn("姓名：原为“%s”，改为“%s”。", "the name %s becomes %s", was.Name, e.name)
 	}

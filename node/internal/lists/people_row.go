@@ -103,7 +103,7 @@ func (pl *planner) read(e *entry) []error {
 			return []error{err}
 		}
 	}
-	if len(errs) == 0 && (e.known == nil || squeezed(e.name) != squeezed(e.known.contact.Name)) {
+	if len(errs) == 0 && (e.known == nil || personKey(e.name) != personKey(e.known.contact.Name)) {
 		if err := e.checkNewName(); err != nil {
 			errs = append(errs, err)
 		}
@@ -118,7 +118,7 @@ func (pl *planner) read(e *entry) []error {
 func (pl *planner) readName(e *entry) (err error) {
 	text := e.cell(colName)
 	switch {
-	case e.known != nil && (text == "" || squeezed(text) == squeezed(e.known.contact.Name)):
+	case e.known != nil && (text == "" || personKey(text) == personKey(e.known.contact.Name)):
 		e.name = e.known.contact.Name
 	case text == "":
 		return alerts.Mistakef("没有填姓名。", "the name is missing")
@@ -129,7 +129,7 @@ func (pl *planner) readName(e *entry) (err error) {
 			return err
 		}
 	}
-	e.out.Name, pl.register.names[squeezed(e.name)] = e.name, true
+	e.out.Name, pl.register.names[personKey(e.name)] = e.name, true
 	return nil
 }
 

@@ -13,7 +13,7 @@ export interface Named {
 }
 
 /** People with the same key are namesakes, as in alerts.NameKey. */
-export const nameKey = (p: Named): string => p.name.replace(/\s/g, '');
+export const nameKey = (p: Named): string => p.name.replace(/\s/g, '').replace(/[•‧・･∙⋅●.．]/g, '·');
 
 function grouped(people: readonly Named[], key: (p: Named) => string): Named[][] {
   const groups = new Map<string, Named[]>();
