@@ -197,6 +197,28 @@ func TestACountyIsRestoredWithoutWhatWasErasedSince(t *testing.T) {
 	})
 }
 
+// A description is deleted when its search ends. Orders of earlier programs therefore do not name it, and it came back.
+func TestAnOrderErasesAllThatAnEarlierBackupHasOfItsIncident(t *testing.T) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
+		alert := scene("missing", "xinzhuang", "search")
+		alert["answers"] = map[string]string{"person": secretNote}
+		id, _, _ := m.raise(post, alert)
+		m.keptBy(secretNote, post, xinzhuang, caojiawu)
+		r := m.setUpBackups(post)
+		m.decide(id, map[string]any{"kind": "cancelled", "reason": "误报"})
+		admin := alerts.Subject{Person: "admin-yu", Roles: []alerts.Role{alerts.Admin}, Station: alerts.StationID(post), Kind: alerts.PolicePost}
+		if _, err := m.nodes[post].door.Govern(m.t.Context(), admin, "order", &alerts.TextsErased{Of: incidentID(id), Names: []alerts.Hash{{1}}, Reason: "本人申请"}); err != nil {
+			m.t.Fatal(err)
+		}
+		time.Sleep(15 * time.Second)
+		m.stop(post)
+		m.restore(post, r)
+		if found := m.holds(post, secretNote); len(found) > 0 {
+			m.t.Errorf("the description is in %v", found)
+		}
+	})
+}
+
 // The backup is older than the cells, and the centre has moved into one of them since. Then it is lost a second time.
 func TestTheCentreIsRestoredIntoACountyOfSeveralCells(t *testing.T) {
 	inBigCounty(t, func(m *mesh) {

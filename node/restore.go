@@ -107,6 +107,7 @@ type restorer struct {
 	withPhotos   bool             // the photos come with the snapshot
 	hasRegisters bool             // later registers are in place: the snapshot's may have erased names
 	orders       *backup.Erasures // what the folder says was erased
+	widened      bool             // findLater has gone through orders
 
 	erased   []api.ErasureView // as given; report.Later has those that count
 	texts    *documents.Attachments
@@ -200,11 +201,7 @@ func (r *restorer) repeatOrders(dir string) error {
 		return err
 	}
 	for _, e := range r.orders.Orders {
-		recorded := false
-		for _, c := range r.cells {
-			c.Read(func(s *alerts.State) { recorded = recorded || s.Has(e.Incident, e.ID) })
-		}
-		if _, err := keyring.Check(e.Raw); recorded || err != nil {
+		if _, err := keyring.Check(e.Raw); r.recorded(e) || err != nil {
 			continue
 		}
 		kept, _ := r.set.Put(e)
@@ -241,8 +238,24 @@ func (r *restorer) holdOpen() error {
 	return nil
 }
 
-// findLater finds which of the orders in erased the records lack.
+// recorded reports whether one of the restored records has an event.
+func (r *restorer) recorded(e alerts.Event) (has bool) {
+	for _, c := range r.cells {
+		c.Read(func(s *alerts.State) { has = has || s.Has(e.Incident, e.ID) })
+	}
+	return has
+}
+
+// findLater finds, once, which of the orders to erase the records lack.
 func (r *restorer) findLater() {
+	if r.orders != nil && !r.widened {
+		r.widened = true
+		for _, e := range r.orders.Orders {
+			if !r.recorded(e) {
+				r.orders.Widen(e)
+			}
+		}
+	}
 	if len(r.erased) == 0 {
 		return
 	}

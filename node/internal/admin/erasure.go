@@ -93,6 +93,9 @@ func (o *Office) erasable(ctx context.Context, in alerts.IncidentID) (names []al
 	}
 	for _, l := range i.Log {
 		names = append(names, alerts.MediaIn(l.Event.Body)...)
+		if b, ok := l.Event.Body.(*alerts.Attached); ok { // a description went with its alarm, but backups have it
+			names = append(names, b.SHA256)
+		}
 	}
 	if len(names) == 0 {
 		return nil, signed, api.ErrNoTexts

@@ -29,6 +29,14 @@ func NewErasures(orders []alerts.Event) *Erasures {
 	return e
 }
 
+// Widen makes an order that is later than the backup erase all that the backup has of its incident. Orders of earlier programs do
+// not name what the stations had deleted by then, such as the description of a search that had ended.
+func (e *Erasures) Widen(order alerts.Event) {
+	if b, ok := order.Body.(*alerts.TextsErased); ok {
+		e.directory.Erased[b.Of] = []alerts.Erasure{{TextsErased: alerts.TextsErased{Of: b.Of}}}
+	}
+}
+
 // Erase reports whether an attachment, which doc encodes, was erased, and notes what becomes of its photo.
 func (e *Erasures) Erase(doc []byte, w *alerts.Attachment) bool {
 	if e == nil {
