@@ -142,12 +142,15 @@ func join[T ~string](list []T) string {
 const (
 	classHidden  = ""
 	classCard    = "card"
+	classVeiled  = "veiled"  // the card of a sealed alarm outside its area; veiled.go
 	classVillage = "village" // what the village needs to settle it, while it is the village's; then as classCard
 	classFull    = "full"
 	// classBlind is full access without uncounted verdicts, for people who handled the incident.
 	classBlind = "full:blind"
 	// classDiscreet is full access without complaints about those who handled the incident in person; complaints.go.
 	classDiscreet = "full:discreet"
+	// classOnlooker is full access without the number of whoever calls for support, for those whom the call is not for.
+	classOnlooker = "full:onlooker"
 )
 
 // ClassOf returns the disclosure class of who for i. People of one class see the same, so each update is encoded once
@@ -164,6 +167,8 @@ func (r *Rules) ClassOf(who Subject, i *Incident) string {
 			return classDiscreet // for a merged incident this function cannot tell who handles the other one
 		case i.verdictsHiddenFrom(who.Person):
 			return classBlind
+		case i.hasOpenCall() && !i.Status.Closed() && !i.callsSupport(here):
+			return classOnlooker
 		}
 		return classFull
 	case r.correctedAway(i, who.Person, who.Roles) && !r.reports(who.Person, i):
@@ -176,11 +181,11 @@ func (r *Rules) ClassOf(who Subject, i *Incident) string {
 		}
 		return classVillage
 	case len(i.Waves) > 0 && hasAnyRole(who.Roles, dispatchRoles), i.callsSupport(who.Roles):
-		return classCard // outside their area or duties; without the card their device would not sound
+		return r.cardClass(who, i) // outside their area or duties; without the card their device would not sound
 	case len(i.Waves) == 0, !r.wakes(i, who.Roles), i.hiddenFrom(who):
 		return classHidden
 	}
-	return classCard
+	return r.cardClass(who, i)
 }
 
 // full reports whether any of the roles sees the whole incident. Auxiliary police see alarms; other incidents only
@@ -201,7 +206,7 @@ func (i *Incident) verdictsHiddenFrom(p PersonID) bool {
 
 // Full reports whether a disclosure class gives full access.
 func Full(class string) bool {
-	return class == classFull || class == classBlind || class == classDiscreet
+	return class == classFull || class == classBlind || class == classDiscreet || class == classOnlooker
 }
 
 // own reports whether the person takes part in the incident: raised it, was assigned, or answered. Answering gives no

@@ -21,7 +21,7 @@ func (g Grant) At(t time.Time) bool {
 // Bounds limits roles to areas. A nil *Bounds means that all roles count everywhere.
 //
 // Bounds apply to decisions made at a desk and to how much of an incident a person sees. They never apply to who
-// hears an alarm or responds to it: help may come from the next township.
+// hears an alarm or responds to it: help may come from the next township. veiled.go says what a sealed alarm shows there.
 type Bounds struct {
 	areas     map[Role][]string
 	territory *Territory

@@ -286,7 +286,7 @@ func (r *Rules) MayCheckIn(who Subject, b *CheckedIn, i *Incident) error {
 // showsOwnTimer reports whether who sees enough of i to watch a timer of his own and to end it.
 func (r *Rules) showsOwnTimer(who Subject, i *Incident) bool {
 	class := r.ClassOf(who, i)
-	return class != classHidden && class != classCard
+	return class != classHidden && class != classCard && class != classVeiled
 }
 
 // seesForTimer reports whether who keeps the clue card because he has a timer to watch and to end. Like an answer, a timer opens

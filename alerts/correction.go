@@ -187,6 +187,9 @@ func (r *Rules) KnownAs(who Subject, i *Incident) Raised {
 	if r.hidesCorrection(who, i) {
 		return *i.Original
 	}
+	if who.Bounds != nil && r.CategoryOf(i).Sealed && r.ClassOf(who, i) == classVeiled {
+		return i.veiled(who.Bounds.territory)
+	}
 	b := i.Raised
 	b.Grade = i.Grade
 	return b

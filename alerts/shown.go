@@ -196,7 +196,7 @@ type ShownSupport struct {
 
 	SettledBy PersonID   `json:"settled_by,omitempty" doc:"the caller or a dispatcher"`
 	Name      string     `json:"name,omitempty" doc:"the caller's; with full access, while the call is open"`
-	Phone     string     `json:"phone,omitempty" doc:"like name, at a station that has the number"`
+	Phone     string     `json:"phone,omitempty" doc:"like name, but only for the desk and the police, at a station that has the number"`
 	Sent      []PersonID `json:"sent,omitempty" doc:"whom the desk sent to this call; with full access"`
 
 	Responders []ShownResponder `json:"responders,omitempty" doc:"who has said that he comes to this call"`
@@ -231,10 +231,21 @@ type ShownLine struct {
 // Redact is the single place that decides what who may see of i. It returns false if they may not know that the
 // incident exists.
 func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
-	class := r.ClassOf(who, i)
-	if class == classHidden {
+	switch class := r.ClassOf(who, i); class {
+	case classHidden:
 		return Shown{}, false
+	case classVeiled:
+		s := r.shownAs(classCard, who, i)
+		s.veil(i.veiled(who.Bounds.territory))
+		return s, true
+	case classOnlooker: // it differs in what Show adds
+		return r.shownAs(classFull, who, i), true
+	default:
+		return r.shownAs(class, who, i), true
 	}
+}
+
+func (r *Rules) shownAs(class string, who Subject, i *Incident) Shown {
 	s := Shown{
 		ID: i.ID, Cell: i.Cell, Category: i.Raised.Category, Grade: i.Grade, Status: i.Status,
 		Place: i.Raised.Place, Card: i.Card, Drill: i.Raised.Drill, Unconfirmed: i.Unconfirmed() && !i.Status.Closed(), RaisedAt: Stamp(i.RaisedAt),
@@ -330,7 +341,7 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 	} else {
 		s.Held = i.shownHold(s.Mine)
 	}
-	return s, true
+	return s
 }
 
 func (i *Incident) mine(p PersonID, raised bool) *ShownMine {

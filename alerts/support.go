@@ -203,7 +203,7 @@ func (i *Incident) shownCallFor(p PersonID) *ShownSupport {
 	return &ShownSupport{Event: c.Event, By: c.By, Place: c.Place, At: Stamp(c.At), Missed: c.Missed > 0, Fine: (*Stamp)(c.Fine)}
 }
 
-// addHelpers adds to each open call who comes to it, and with full access how to reach its caller.
+// addHelpers adds to each open call who comes to it, and for the desk and the police how to reach its caller.
 func (r *Rules) addHelpers(s *Shown, who Subject, i *Incident, of func(PersonID) ResponderInfo, on Roads) {
 	var list []ShownSupport
 	if s.ShownFull != nil {
@@ -221,13 +221,17 @@ func (r *Rules) addHelpers(s *Shown, who Subject, i *Incident, of func(PersonID)
 		if call.Place != nil && call.Place.Point != nil {
 			there.Raised.Place = *call.Place
 		}
-		named := r.seesTeam(who, r.ClassOf(who, i), i)
+		class := r.ClassOf(who, i)
+		named := r.seesTeam(who, class, i)
 		shown.Responders = r.responders(&there, teamWork{}, named, of, on, func(p PersonID) bool { return i.partIn(call, p).comes })
 		if s.ShownFull == nil {
 			continue
 		}
 		caller := of(call.By)
-		shown.Name, shown.Phone = caller.Name, caller.Phone
+		shown.Name = caller.Name
+		if class != classOnlooker {
+			shown.Phone = caller.Phone
+		}
 		for _, a := range i.Assigned {
 			if !slices.Contains(shown.Sent, a.Person) && i.partIn(call, a.Person).sent {
 				shown.Sent = append(shown.Sent, a.Person)

@@ -81,7 +81,7 @@ func (c *county) knowsNoMore(who alerts.Subject, slot int) error {
 	if allowed && !slices.ContainsFunc(c.words, func(w word) bool { return w.erased }) {
 		return nil
 	}
-	_, text := c.screen(who, i)
+	shown, text := c.screen(who, i)
 	for _, w := range c.words {
 		if strings.Contains(text, w.text) && (w.erased || !allowed && !c.mayRead(who, slot, w)) {
 			return fmt.Errorf("reads %s of #%d by %s (erased: %v)", w.kind, w.slot, w.by, w.erased)
@@ -97,6 +97,12 @@ func (c *county) knowsNoMore(who alerts.Subject, slot int) error {
 	if hidden && !who.Dispatches() && (text != "" && r.by != who.Person || rings) && !sent {
 		return fmt.Errorf("knows of it (his device rings: %v)", rings)
 	}
+	if r.sealed && text != "" && !c.hasPart(who, slot) {
+		placed := slices.ContainsFunc(c.words, func(w word) bool { return w.public && strings.Contains(text, w.text) })
+		if placed || shown.Category == i.Raised.Category || c.rules.KnownAs(who, i).Category == i.Raised.Category {
+			return fmt.Errorf("is of another area, and learns its category or address")
+		}
+	}
 	var area alerts.Locality
 	if a := c.territory.AreaOf(i.Raised.Place); a != nil {
 		area.Area = a.ID
@@ -109,6 +115,12 @@ func (c *county) knowsNoMore(who alerts.Subject, slot int) error {
 		return fmt.Errorf("is handed it over")
 	}
 	return nil
+}
+
+// hasPart reports whether somebody reported an incident, was sent or called to it by name, or has answered.
+func (c *county) hasPart(who alerts.Subject, slot int) bool {
+	p := who.Person
+	return c.views[slot].CalledByName(p) > 0 || slices.ContainsFunc(c.group(slot), func(r *report) bool { return r.by == p || r.assigned[p] || r.answered[p] })
 }
 
 // mayRead reports whether somebody who is not in charge of an incident may read a word on its screen.

@@ -87,6 +87,7 @@ export function spanWords(at: string, until: string | undefined, now: number): s
 
 export function categoryWords(c: Category | undefined, id: string): string {
   if (id === 'stored:sealed') return say('patrol.stored.sealed');
+  if (id === 'sealed:elsewhere') return say('category.veiled');
   if (id === 'village:notice') return say('bulletin.notices'); // it has no row in the rules
   return c ? c.name[chosen.language] : (formerWords('category', id) ?? say('name.category'));
 }

@@ -187,7 +187,11 @@ func (h *Hub) appendAlarmLocked(s *socket, e *encoded, a alerts.Alarm, items []i
 	s.markHeard(e.view.ID, a.Wave, a.Support)
 	h.shown.add(e.view.ID, s.slot)
 	h.countLocked(h.tallyLocked(e.view.ID, a.Wave), s, markSent, e.view.RaisedBy)
-	return append(items, item{f, h.fanOut.tails.ofAlarm(s.lastPlace(), a.Place())})
+	to := a.Place()
+	if s.who.Bounds != nil && (a.Support == nil || a.Support.Place == nil) { // distance and bearing must not tell more than the card
+		to = h.county.Rules().KnownAs(s.who.Subject, e.view).Place.Point
+	}
+	return append(items, item{f, h.fanOut.tails.ofAlarm(s.lastPlace(), to)})
 }
 
 // newState is the new state of an incident, with what is the same for all sockets.

@@ -14,8 +14,9 @@
 
   const sought = $derived(Boolean(i?.chase));
   const described = $derived(descriptionLines(desk.county.category(category), i?.description?.answers, sought));
+  const what = $derived(category === 'sealed:elsewhere' ? say('category.veiled.go') : cardWords(card?.what));
   /** In a search the description comes first, otherwise what happened. */
-  const lines = $derived(sought && described.length ? described : [cardWords(card?.what), ...described]);
+  const lines = $derived(sought && described.length ? described : [what, ...described]);
   const seen = $derived(lastSeenWords(i, desk.county.gridName, clock.now));
   const newest = $derived(newestWords(i, desk.county, clock.now));
   const saidIt = $derived(i?.end_requests?.some((q) => q.field && !q.declined && (!q.by || q.by === desk.session.person?.id)));

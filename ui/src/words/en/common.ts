@@ -196,6 +196,8 @@ export const enCommon: Record<keyof typeof zhCommon, string> = {
   'patrol.near': 'Near me',
   'patrol.rest': 'Elsewhere',
   'patrol.unknown': 'Not connected: there may be new alarms',
+  'category.veiled': 'Sealed alarm outside your area',
+  'category.veiled.go': 'Accept it to see its category and address. Tell nobody around.',
   'patrol.stored.sealed': 'Your task (details need a connection)',
   'patrol.none': 'No alarm now',
   'patrol.duty.on': 'On duty',
