@@ -87,6 +87,13 @@ func TestAnAreaLimitsEveryOutlet(t *testing.T) {
 		names(also, "/v1/history/"+otherSealed)
 		names(auditor, "/v1/reads", ownSealed)
 		names("auditor-jin", "/v1/reads", ownSealed, otherSealed)
+		m.hire(works, "曹志愿", alerts.Grant{Role: alerts.Volunteer})
+		m.endAccess(alerts.PersonID(m.hire(xinzhuang, "韩志愿", alerts.Grant{Role: alerts.Volunteer})))
+		for person, all := range map[string]bool{auditor: false, also: true, "auditor-jin": true} {
+			if _, text := m.ask(post, person, "/v1/changes"); !strings.Contains(text, "曹志愿") || strings.Contains(text, "韩志愿") != all {
+				t.Errorf("the changes that %s reads: %s", person, text)
+			}
+		}
 		if r := m.figures(caojiawu, his, ""); r.All.Incidents != 2 || len(r.Coverage) != 1 || r.Coverage[0].Township != township || len(r.Few) != 0 {
 			t.Errorf("his figures: %+v", r)
 		}
@@ -136,5 +143,68 @@ func TestAnAreaLimitsEveryOutlet(t *testing.T) {
 			}
 		}
 		m.must(http.StatusForbidden, caojiawu, "/v1/desks/hancun-post/ask", m.signIn(caojiawu, map[string]any{"person": his}), map[string]any{})
+	})
+}
+
+// Dispatchers and officers of another township once had the category and the address of every sealed alarm on its card.
+func TestASealedAlarmGivesOtherAreasItsAddressOnlyIfTheyGo(t *testing.T) {
+	inSmallCounty(t, threeVoters, func(m *mesh) {
+		t := m.t
+		hire := func(name string, role alerts.Role) string {
+			return m.hire(caojiawu, name, alerts.Grant{Role: role, Area: "曹家务乡"})
+		}
+		desk, near, sent, named := hire("曹调度", alerts.Dispatcher), hire("曹一", alerts.Officer), hire("曹二", alerts.Officer), hire("曹三", alerts.Officer)
+		const lon, lat = 116.50123, 39.32123
+		screens := []*screen{m.screen(desk, caojiawu, nil), m.screen(near, caojiawu, []float64{lon, lat})}
+		id, _, _ := m.raise(post, map[string]any{"category": "domestic_violence", "place": map[string]any{"lon": lon, "lat": lat, "words": "东街3号"}})
+		tells := func(what, text string, want bool) {
+			t.Helper()
+			for _, secret := range []string{"domestic_violence", "东街3号", "116.50123"} {
+				if strings.Contains(text, secret) != want {
+					t.Errorf("%s has %s: %v\n%s", what, secret, !want, text)
+				}
+			}
+		}
+		knows := func(person string, want bool) {
+			t.Helper()
+			time.Sleep(2 * time.Second)
+			_, text := m.ask(caojiawu, person, "/v1/incidents/"+id)
+			tells("his card", text, want)
+		}
+		for _, s := range screens {
+			s.hears(id, 5*time.Second)
+			alarm := strings.Join(s.sent("alarm"), "")
+			tells("a frame", alarm+strings.Join(s.sent("incident"), ""), false)
+			if !strings.Contains(alarm, "辛屯") || strings.Contains(alarm, `"distance":0`) || !strings.Contains(alarm, `"distance":`) {
+				t.Errorf("the alarm must lead to the village, not to the house: %s", alarm)
+			}
+		}
+		for _, step := range []struct {
+			person, by string
+			form       map[string]any
+		}{
+			{near, near, map[string]any{"kind": "accepted"}},
+			{sent, "disp-li", map[string]any{"kind": "assigned", "person": sent}},
+			{named, "disp-li", map[string]any{"kind": "wave", "ring": 8000, "to": []string{named}}},
+		} {
+			knows(step.person, false)
+			m.must(http.StatusAccepted, post, "/v1/incidents/"+id+"/events", m.signIn(post, map[string]any{"person": step.by}), step.form)
+			knows(step.person, true)
+		}
+		knows(desk, false)
+		tells("the phone of who goes", strings.Join(screens[1].sent("incident"), ""), true)
+
+		// The desk and an auditor once shared one frame, with the number of whoever calls for support.
+		const number = "13900139777"
+		m.must(http.StatusAccepted, post, "/v1/people/"+sent, m.signIn(post, map[string]any{"person": "admin-yu"}), map[string]any{"phone": number})
+		watching := map[*screen]bool{m.screen("disp-li", post, nil): true, m.screen("officer-wang", post, nil): true, m.screen("auditor-jin", post, nil): false}
+		time.Sleep(2 * time.Second)
+		m.do(post, sent, id, map[string]any{"kind": "support_requested"})
+		time.Sleep(2 * time.Second)
+		for s, want := range watching {
+			if text := strings.Join(s.sent("incident"), ""); !strings.Contains(text, "support_requested") || strings.Contains(text, number) != want {
+				t.Errorf("the caller's number is to be shown: %v\n%s", want, text)
+			}
+		}
 	})
 }

@@ -277,6 +277,7 @@ func (n *Node) newWeb() {
 	cfg.Colleagues = n.presence.Colleagues()
 	cfg.Lists, cfg.PeopleTables = n.newLists(stations)
 	cfg.Changes = changes.New(changes.Config{Peer: n.peer, County: n.county, People: n.people, Office: all.Office, Maps: n.maps})
+	cfg.Numbered = n.archive.Numbered
 	if n.archive.Indexed() {
 		cfg.History = n.archive
 	}

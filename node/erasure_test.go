@@ -99,6 +99,7 @@ func TestErasedTextsAreNowhereAlsoWhereAStationWasOff(t *testing.T) {
 			m.eventually(time.Minute, "what was written later stays", func() bool { return len(m.holds(at, "已告知本人")) > 0 })
 		}
 		m.recordedOnce(id)
+		m.auditFindsNothing(post, caojiawu)
 		_, out := m.call(post, "GET", "/v1/erasures", m.signIn(post, map[string]any{"person": "admin-yu"}), nil)
 		if list, _ := out["erasures"].([]any); len(list) != 1 || list[0].(map[string]any)["reason"] != "本人申请" {
 			t.Errorf("the orders are %v", out)
@@ -160,6 +161,7 @@ func TestTextsOfArchivedIncidentsGo(t *testing.T) {
 		}
 		m.keptBy(secretPair)
 		m.keptBy("今天就要删")
+		m.auditFindsNothing(post, caojiawu)
 		for _, at := range []string{post, caojiawu} {
 			if len(m.holds(at, "十年以后再删")) == 0 {
 				t.Errorf("%s deleted what is kept for ten years", at)
@@ -207,5 +209,42 @@ func TestAnErasedNameLeavesTheRegistersFilesAtOnce(t *testing.T) {
 		m.keptBy(name, post, xinzhuang, caojiawu)
 		m.change(post, "xinzhuang", api.PersonChange{ID: "p-new", Remove: true})
 		m.keptBy(name)
+	})
+}
+
+// An admin sees only the fire. By its number he once erased the fire, when the victim of the sealed incident had asked.
+func TestAnAdminErasesByNumberWhatHeMayNotRead(t *testing.T) {
+	withHistory(t, threeVoters, nil, func(m *mesh) {
+		t := m.t
+		report := func(category, clientID, note string) string {
+			alert := scene(category, "xinzhuang", clientID)
+			alert["note"] = note
+			id := m.must(http.StatusAccepted, post, "/v1/alerts", m.signIn(post, asDesk), alert)["incident"].(string)
+			m.decide(id, map[string]any{"kind": "cancelled", "reason": "误报"})
+			return id
+		}
+		sealed := report("domestic_violence", "twin-9666", secretNote) // these two ids give one number
+		m.decide(sealed, map[string]any{"kind": "archived"})
+		time.Sleep(time.Minute)
+		number := alerts.Number(incidentID(report("fire", "twin-11998", "柴垛起火")))
+		erase := func(want int, person, number string, raised any) map[string]any {
+			t.Helper()
+			form := map[string]any{"incident": number, "raised": raised, "reason": "本人申请"}
+			return m.must(want, post, "/v1/erasures", m.signIn(post, map[string]any{"person": person}), form)
+		}
+		erase(http.StatusForbidden, "auditor-jin", number, "")
+		erase(http.StatusNotFound, "admin-yu", "00000001", "")
+		erase(http.StatusNotFound, "admin-yu", number, "1999-01-01")
+		erase(http.StatusUnprocessableEntity, "admin-yu", number, "昨天")
+		times, _ := erase(http.StatusConflict, "admin-yu", number, "")["known"].([]any)
+		if len(times) != 2 || len(times[0].(string)) != len("2026-03-01 14:05") {
+			t.Fatalf("he is to choose between two minutes: %v", times)
+		}
+		erase(http.StatusAccepted, "admin-yu", number[:4]+" "+number[4:], times[0])
+		m.keptBy(secretPair)
+		if len(m.holds(post, "柴垛起火")) == 0 {
+			t.Error("the other incident was erased too")
+		}
+		m.auditFindsNothing(post)
 	})
 }

@@ -11,8 +11,6 @@ import (
 	"maps"
 	"net"
 	"net/http"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -292,30 +290,6 @@ func (h *markerHunt) searchRoutes() {
 	}
 }
 
-func (h *markerHunt) searchDisks() {
-	groups := map[string]string{post: "post", caojiawu: "post", xinzhuang: "own box", zhangyong: "other boxes", works: "other boxes"}
-	for _, at := range allStations {
-		disk := &finder{name: "the disk of " + at, group: groups[at]}
-		err := filepath.WalkDir(h.configs[at].Dir, func(path string, d fs.DirEntry, err error) error {
-			if err != nil || !d.Type().IsRegular() {
-				return err
-			}
-			b, err := os.ReadFile(path)
-			where := strings.Split(strings.TrimPrefix(path, h.configs[at].Dir), string(filepath.Separator))[1]
-			h.scan(disk, where, b)
-			for hash, k := range h.markers {
-				if k.hash != "" && bytes.Contains(b, k.sample) {
-					h.note(disk, where, hash)
-				}
-			}
-			return err
-		})
-		if err != nil {
-			h.t.Fatal(err)
-		}
-	}
-}
-
 // search gives the stations time to pass on and delete what they must, and then looks everywhere.
 func (h *markerHunt) search(when string) {
 	h.t.Helper()
@@ -347,7 +321,7 @@ func (h *markerHunt) check(when string) {
 	defer h.mu.Unlock()
 	leaks := map[string][]string{}
 	for f, where := range h.found {
-		if k := h.markers[f.marker]; k != nil && !k.allows(f.by) {
+		if k := h.markers[f.marker]; k != nil && (!k.allows(f.by) || k.exportedThoughSealed(where)) {
 			what := fmt.Sprintf("%s (%s) gets of the incident %q through %s", f.by.name, f.by.group, k.of.name, where[2:])
 			leaks[what] = append(leaks[what], k.field)
 		}

@@ -27,12 +27,12 @@ var topics = map[string]string{
 //   - "desk" and the disks of posts must have everything, "officer" everything but "caller".
 //   - The officer who was sent may know neither complaints nor their parties.
 //   - People may read what they wrote themselves. A kiosk is no person.
-//   - No log may have anything.
+//   - No log may have anything, and no export anything of a sealed incident.
 type readers map[string]string
 
 // The groups of people are in markerPeople. The disks are "own box" (辛屯村's) and "other boxes".
 var (
-	sealedReaders   = readers{"*": "auxiliary", "card": "other police, other desk, reporter", "support": helpers}
+	sealedReaders   = readers{"*": "auxiliary", "card": "reporter", "support": helpers}
 	ordinaryReaders = readers{
 		"*": "auxiliary, admin", "card": alerted, "description": alerted, "report": "department, own box", "referral": "department, own box",
 		"thread": "own box", "work": "own box", "caller": "own box", "parties": "own box",
@@ -133,6 +133,7 @@ func TestMarkersAreFoundOnlyByWhoMayKnow(t *testing.T) {
 		h.play(h.raise("resident's", residentReaders, byResident, `{"category":"dispute","answers":{"blows":"no","first":"village"}}`), messageSteps)
 		h.handOver()
 		h.search("while the incidents are open")
+		backups := m.setUpBackups(post)
 
 		// A merged report counts as closed, and whoever works on the other incident reads what its reporter said.
 		violence.closed, violence.readers = true, readers{"*": "admin", "card": "reporter", "report": "auxiliary", "thread": "auxiliary", "work": "auxiliary"}
@@ -158,7 +159,7 @@ func TestMarkersAreFoundOnlyByWhoMayKnow(t *testing.T) {
 		h.search("after the work has ended")
 
 		for _, c := range []*markedCase{sealed, ordinary} {
-			if status, out := m.erase(c.id); status != http.StatusAccepted {
+			if status, out := m.erase(alerts.Number(incidentID(c.id))); status != http.StatusAccepted {
 				t.Fatalf("erase %s: %d %v", c.name, status, out)
 			}
 		}
@@ -166,6 +167,8 @@ func TestMarkersAreFoundOnlyByWhoMayKnow(t *testing.T) {
 		h.check("until the erasure")
 		sealed.erased, ordinary.erased = true, true
 		h.search("after an erasure")
+		h.searchRestored(backups)
+		m.auditFindsNothing(post, caojiawu)
 
 		// Whoever took a quarrel leaves. Then a second report says that somebody is hurt, and the village loses sight of both.
 		taken := h.raise("taken", villageReaders, "villager-ren", `{"category":"dispute","answers":{"blows":"no","first":"village"}}`)
@@ -198,6 +201,7 @@ func TestMarkersAreFoundOnlyByWhoMayKnow(t *testing.T) {
 		h.searchRoutes()
 		h.searchDisks()
 		h.check("after that merge, and a transfer to another cell")
+		m.auditFindsNothing(post, caojiawu)
 		h.checkKinds()
 		h.checkRoutesAnswered()
 	})

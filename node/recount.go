@@ -2,10 +2,14 @@ package node
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"path/filepath"
+	"slices"
+	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/cluster"
@@ -21,39 +25,44 @@ import (
 // Counted is a report with the incidents it was computed from.
 type Counted struct {
 	Report    alerts.Report
-	Incidents []alerts.IncidentSummary // also incidents outside the span, unordered
+	Incidents []alerts.IncidentSummary // also incidents outside the span, unordered; sealed ones without the words for their place
+
+	// Of the history only; see history.Comparison.
+	Differences []history.Difference
+	Unchecked   int
 }
 
-// Audit compares the report in the history index of the station in dir with one computed from the record alone. It
+// Audit compares the history index of the station in dir, and its report, with what the record alone gives. It
 // verifies every entry of the snapshot and applies it anew, up to where the index stands; a wrong hash or signature
 // is an error. The station may be running. snapshot is called after the index was read, so that it is never behind
 // it.
 func Audit(ctx context.Context, dir string, span alerts.Span, snapshot func() (io.ReadCloser, error)) (shown, counted Counted, names web.Names, err error) {
-	r := recount{upto: map[alerts.CellID]uint64{}}
-	shown.Report, shown.Incidents, err = history.ReadReport(ctx, filepath.Join(dir, archive.File), span, func(upto []alerts.Standpoint) (history.Tables, error) {
+	r := recount{upto: map[alerts.CellID]uint64{}, attachments: map[alerts.Hash]*alerts.Attachment{}}
+	c, err := history.Compare(ctx, filepath.Join(dir, archive.File), span, func(upto []alerts.Standpoint) (history.Record, error) {
 		from, err := snapshot()
 		if err != nil {
-			return history.Tables{}, err
+			return history.Record{}, err
 		}
 		for _, s := range upto {
 			r.upto[s.Cell] = s.Index
 		}
 		err = cluster.ReadSnapshot(from, &r)
 		if err = errors.Join(err, from.Close()); err != nil {
-			return r.tables, err
+			return history.Record{}, err
 		}
-		counted, err = r.count(upto, span)
-		names = r.names
-		return r.tables, err
+		return r.record()
 	})
-	if err == nil {
-		r.fillPlaces(counted.Incidents, shown.Incidents)
+	if err != nil {
+		return shown, counted, r.names, err
 	}
-	return shown, counted, names, err
+	shown = Counted{Report: c.Report, Incidents: c.Shown, Differences: c.Differences, Unchecked: c.Unchecked}
+	counted = Counted{Report: r.tables.Rules.Count(c.Recorded, span, r.tables.Stations), Incidents: c.Recorded}
+	counted.Report.AsOf = c.Report.AsOf
+	return shown, counted, r.names, nil
 }
 
-// count computes the report from what was read.
-func (r *recount) count(upto []alerts.Standpoint, span alerts.Span) (out Counted, err error) {
+// record returns what was read, once all of it is verified.
+func (r *recount) record() (out history.Record, err error) {
 	if err := r.readTables(); err != nil {
 		return out, err
 	}
@@ -65,10 +74,9 @@ func (r *recount) count(upto []alerts.Standpoint, span alerts.Span) (out Counted
 			return out, fmt.Errorf("cell %s: the history reaches entry %d, but the record ends at %d", c.cell, want, c.read)
 		}
 		delete(r.upto, c.cell)
-		for _, i := range c.last {
-			if !i.IsNotice() { // the history has none
-				out.Incidents = append(out.Incidents, r.tables.Rules.Summary(i, r.tables.Locality(i)))
-			}
+		out.Incidents = slices.AppendSeq(out.Incidents, maps.Values(c.last))
+		if d := c.state.Directory(); len(d.Erasures()) > 0 {
+			r.orders = d
 		}
 	}
 	for cell, index := range r.upto {
@@ -76,9 +84,25 @@ func (r *recount) count(upto []alerts.Standpoint, span alerts.Span) (out Counted
 			return out, fmt.Errorf("cell %s is in the history, but not in the record that it is compared with", cell)
 		}
 	}
-	out.Report = r.tables.Rules.Count(out.Incidents, span, r.tables.Stations)
-	out.Report.AsOf = upto
+	out.Tables, out.Deleted = r.tables, r.deleted
+	out.Texts = r.attachment
 	return out, nil
+}
+
+func (r *recount) attachment(in alerts.IncidentID, h alerts.Hash) *alerts.Attachment {
+	if r.orders.IsErased(in, h) {
+		return &alerts.Attachment{Erased: true}
+	}
+	if found := r.attachments[h]; found != nil && found.Incident == in {
+		return found
+	}
+	return nil
+}
+
+// deleted reports whether the history may have forgotten the texts of i.
+func (r *recount) deleted(i *alerts.Incident) bool {
+	archived, isArchived := i.Latest[alerts.FieldArchive]
+	return r.orders.HasErased(i.ID) || isArchived && r.tables.Rules.TextsExpired(i.Raised.Category, archived.At, time.Now())
 }
 
 // readTables loads the rules and territory in force by the directory, or else the station's own.
@@ -149,7 +173,9 @@ type recount struct {
 	tables history.Tables
 	names  web.Names
 	cells  []recountCell
-	places map[alerts.Hash]*alerts.Attachment // that have the words for an incident's place; nil values: not in the snapshot
+
+	attachments map[alerts.Hash]*alerts.Attachment
+	orders      *alerts.Directory // that has orders to erase; nil: none has
 }
 
 type recountCell struct {
@@ -197,3 +223,13 @@ func (*recount) Pending(int, alerts.Event) error { return nil }
 
 // Document implements cluster.SnapshotReader: the report contains no people.
 func (*recount) Document([]byte) error { return nil }
+
+// Attachment implements cluster.SnapshotReader. The record names each by its hash, so a changed one counts as absent.
+func (r *recount) Attachment(doc []byte) error {
+	a := &alerts.Attachment{}
+	if err := wire.Tolerant.Unmarshal(doc, a); err != nil {
+		return fmt.Errorf("%w: an attachment: %w", cluster.ErrSnapshot, err)
+	}
+	r.attachments[sha256.Sum256(doc)] = a
+	return nil
+}

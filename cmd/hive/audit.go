@@ -39,10 +39,12 @@ type auditReportCmd struct {
 func (auditReportCmd) Help() string {
 	return `This command is for auditors. A station's reports come from its history, which is a copy of the record. The command
 recomputes them from the record alone: it checks every entry's running hash and applies all entries again, up to the last
-entry in the history. It also compares every row. Descriptions of places are stored outside the record, and are compared only
-if both the history and the station still have them. If anything differs, the exit code is 1.
+entry in the history. It also compares every row, every step, every reading of a sealed incident, and the words that searches
+find. Texts are stored outside the record; the command says for how many incidents the station lacks some. If anything
+differs, the exit code is 1.
 
-The output includes sealed incidents, so run the command only where an auditor may see them. Nothing is counted per person.`
+The output includes sealed incidents, without their texts and addresses, so run the command only where an auditor may see
+them. Nothing is counted per person.`
 }
 
 // errDiffers ends an audit that found a difference.
@@ -64,6 +66,7 @@ func (c auditReportCmd) Run(ctx context.Context, to console) error {
 	}
 	r := auditResult{
 		AsOf: shown.Report.AsOf, Compared: len(t.Rows), Incidents: counted.Report.All.Incidents, Recorded: len(counted.Incidents), Rows: []auditRow{},
+		Unchecked: shown.Unchecked,
 	}
 	for _, cells := range t.Rows {
 		row := auditRow{cells[0].(string), cells[1].(string), cells[2].(string), cells[3] == sameFigure}
@@ -90,6 +93,7 @@ type auditResult struct {
 	Different int                 `json:"different"`
 	Incidents int                 `json:"incidents"` // in the span
 	Recorded  int                 `json:"recorded"`  // in the whole record
+	Unchecked int                 `json:"unchecked"` // incidents whose words were not compared
 	Rows      []auditRow          `json:"rows"`
 }
 
@@ -113,6 +117,9 @@ func (r auditResult) print(to console) {
 	}
 	fmt.Fprintf(to.out, "\n%d figures and rows compared, %d different; %d incidents of %d in the record are in this span\n",
 		r.Compared, r.Different, r.Incidents, r.Recorded)
+	if r.Unchecked > 0 {
+		fmt.Fprintf(to.out, "The words of %d incidents were not compared, because the station or snapshot lacks some of their texts.\n", r.Unchecked)
+	}
 }
 
 // auditHeaders are the columns of a comparison.
@@ -181,6 +188,9 @@ func comparisonTable(shown, counted node.Counted, names web.Names) sheet.Table {
 	compareTables(add, web.CoverTable(shown.Report), web.CoverTable(counted.Report), 1, true)
 	add("行数 Rows", strconv.Itoa(len(shown.Incidents)), strconv.Itoa(len(counted.Incidents)))
 	compareTables(add, web.IncidentTable(shown.Incidents, names), web.IncidentTable(counted.Incidents, names), 3, false)
+	for _, d := range shown.Differences {
+		t.Rows = append(t.Rows, []any{d.What, or(d.Shown, "-"), or(d.Recorded, "-"), verdict(false)})
+	}
 	return t
 }
 

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"hivemesh/alerts"
 )
 
 // The audit finds no difference while the post runs and after it has stopped, although the record has only references to the
@@ -67,7 +69,7 @@ func TestAnAuditorFindsATamperedRow(t *testing.T) {
 	if out, err := hive(t, "matters", "do", raised.Incident, "cancelled", "reason=误报", "--url", atPost, "--as", "disp-li"); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
-	if out, err := hive(t, "erase", raised.Incident, "--reason", "本人申请", "--url", atPost, "--as", "admin-yu"); err != nil {
+	if out, err := hive(t, "erase", displayNumber(alerts.IncidentID(raised.Incident)), "--reason", "本人申请", "--url", atPost, "--as", "admin-yu"); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	db, err := sql.Open("sqlite", "file:"+filepath.Join(post, "history.db")+"?_pragma=busy_timeout(5000)")
@@ -89,6 +91,9 @@ func TestAnAuditorFindsATamperedRow(t *testing.T) {
 	if _, err := db.Exec("UPDATE matter SET place = IIF(place = '村西头', '村东头', '没有删掉')"); err != nil {
 		t.Fatal(err)
 	}
+	if _, err := db.Exec("DELETE FROM event WHERE kind = 'cancelled'"); err != nil {
+		t.Fatal(err)
+	}
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -97,7 +102,7 @@ func TestAnAuditorFindsATamperedRow(t *testing.T) {
 	if !errors.Is(err, errDiffers) {
 		t.Fatalf("a tampered history: %v\n%s", err, out)
 	}
-	for _, want := range []string{"合计 全部 应答件数 Answered", "应答 Answered", "村东头", "没有删掉", "DIFFERENT"} {
+	for _, want := range []string{"合计 全部 应答件数 Answered", "应答 Answered", "村东头", "没有删掉", "cancelled accepted", "DIFFERENT"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("it does not say %q:\n%s", want, out)
 		}

@@ -2,7 +2,9 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/google/uuid"
@@ -16,6 +18,7 @@ type eraseCmd struct {
 	jsonFlag
 	Incident string `arg:"" optional:"" help:"The incident's number or id. Without it, the command lists what was erased."`
 	Reason   string `help:"The reason for erasing. It stays on the record permanently, so do not name anyone." placeholder:"TEXT"`
+	Raised   string `help:"With a number: the day (2026-03-01) or time (2026-03-01 14:05) of the report." placeholder:"WHEN"`
 }
 
 func (eraseCmd) Help() string {
@@ -23,7 +26,8 @@ func (eraseCmd) Help() string {
 texts, photos and voice messages of the incident and of the reports merged into it. A station that is off does so when it
 returns. Times, places, decisions and figures are kept, and the record still verifies.
 
-For an archived incident, give its id, which the history shows; its number works only in the history. Texts written by an
+The number works for sealed and archived incidents too, and shows you nothing of them. If several incidents have it, the
+command erases none and says when each was reported; choose one with --raised. Texts written by an
 earlier version of the program are inside signed events and cannot be erased; the command reports how many there are. hive
 restore omits erased data, and the encrypted backups that contain it are deleted by rotation. Snapshots that you saved
 manually still contain it, so delete them.
@@ -45,18 +49,14 @@ func (c eraseCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
-	in, err := at.findIncident(ctx, c.Incident)
+	t, err := c.order(ctx, at)
 	if err != nil {
-		return err
-	}
-	var t api.EraseResponse
-	if err := at.post(ctx, "/v1/erasures", api.EraseRequest{ID: uuid.NewString(), Incident: in, Reason: c.Reason}, &t); err != nil {
 		return err
 	}
 	if !t.Kept.Recorded {
 		return fmt.Errorf("not recorded within %s: the home cell may have no reachable leader. The order is kept and takes effect once it is recorded", recordTimeout)
 	}
-	fmt.Fprintf(to.out, "On the record as entry %d: every station deletes what people wrote of %s and of the reports merged into it, their photos and voice messages.\n", t.Kept.Index, alerts.Number(in))
+	fmt.Fprintf(to.out, "On the record as entry %d: every station deletes what people wrote of %s and of the reports merged into it, their photos and voice messages.\n", t.Kept.Index, alerts.Number(t.Incident))
 	switch {
 	case t.Signed > 0:
 		fmt.Fprintf(to.out, "NOT erased: %d texts that an earlier program wrote into signed events. They stay in the record of every station.\n", t.Signed)
@@ -64,6 +64,24 @@ func (c eraseCmd) Run(ctx context.Context, to console) error {
 		fmt.Fprintln(to.out, "Texts that an earlier program wrote into signed events cannot be erased; whether there are any was not counted, because history is being made. Repeat the command later: it also erases merged reports that are archived, which only history knows.")
 	}
 	return nil
+}
+
+// order leaves a number to the station, because the admin may not see every incident that has it.
+func (c eraseCmd) order(ctx context.Context, at *remote) (t api.EraseResponse, err error) {
+	r := api.EraseRequest{ID: uuid.NewString(), Incident: alerts.IncidentID(c.Incident), Raised: c.Raised, Reason: c.Reason}
+	err = at.post(ctx, "/v1/erasures", r, &t)
+	p, refused := errors.AsType[*api.Problem](err)
+	switch {
+	case refused && p.Code == "number_shared":
+		choices := `--raised "` + strings.Join(p.Known, `" / --raised "`) + `"`
+		err = alerts.Mistakef("没有删除：有几件事的编号都是 %s。请问明上报的时间，再加上其中一项：%s",
+			"nothing was erased: several incidents have the number %s. Ask when it was reported, and add one of: %s", c.Incident, choices)
+	case refused && p.Code == "unknown_incident" && uuid.Validate(c.Incident) != nil: // an older station takes ids only
+		if r.Incident, err = at.findIncident(ctx, c.Incident); err == nil {
+			err = at.post(ctx, "/v1/erasures", r, &t)
+		}
+	}
+	return t, err
 }
 
 func (c eraseCmd) list(ctx context.Context, to console) error {

@@ -42,39 +42,50 @@ func (k *Projection) checkComplete(at []alerts.Standpoint) error {
 // only reads the file. tables gets the position of each cell in that snapshot and returns the tables in force there; if the
 // file was built with others, ReadReport returns an error.
 func ReadReport(ctx context.Context, path string, span alerts.Span, tables func([]alerts.Standpoint) (Tables, error)) (out alerts.Report, incidents []alerts.IncidentSummary, err error) {
+	err = readFile(ctx, path, func(tx *sql.Tx) (err error) {
+		out, incidents, err = readReport(ctx, tx, span, tables)
+		return err
+	})
+	return out, incidents, err
+}
+
+// readFile runs f in a read transaction on the file of another process.
+func readFile(ctx context.Context, path string, f func(*sql.Tx) error) error {
 	if _, err := os.Stat(path); err != nil {
-		return out, nil, fmt.Errorf("there is no history file: %w", err)
+		return fmt.Errorf("there is no history file: %w", err)
 	}
 	db, err := sql.Open("sqlite", fileURI(path)+"?mode=ro&_pragma=busy_timeout(5000)")
 	if err != nil {
-		return out, nil, err
+		return err
 	}
 	defer db.Close()
-	err = inTx(ctx, db, &sql.TxOptions{ReadOnly: true}, func(tx *sql.Tx) (err error) {
-		var of string
-		if err := tx.QueryRowContext(ctx, "SELECT tables FROM made").Scan(&of); err != nil {
-			return err
-		}
-		at, err := standpoints(tx)
-		if err != nil {
-			return err
-		}
-		t, err := tables(at)
-		if err != nil {
-			return err
-		}
-		if of != t.Version {
-			return errors.New("this history was built with other tables than those in force; a running station is rebuilding it: try again in a moment")
-		}
-		if out, err = report(ctx, tx, t, span); err != nil {
-			return err
-		}
-		c := query{ctx, tx, condition{"1", nil}}
-		return c.each("SELECT "+columns+" FROM matter", func(scan func(...any) error) error {
-			f, err := scanFound(scan)
-			incidents = append(incidents, f.IncidentSummary)
-			return err
-		})
+	return inTx(ctx, db, &sql.TxOptions{ReadOnly: true}, f)
+}
+
+func readReport(ctx context.Context, tx *sql.Tx, span alerts.Span, tables func([]alerts.Standpoint) (Tables, error)) (out alerts.Report, incidents []alerts.IncidentSummary, err error) {
+	var of string
+	if err := tx.QueryRowContext(ctx, "SELECT tables FROM made").Scan(&of); err != nil {
+		return out, nil, err
+	}
+	at, err := standpoints(tx)
+	if err != nil {
+		return out, nil, err
+	}
+	t, err := tables(at)
+	if err != nil {
+		return out, nil, err
+	}
+	if of != t.Version {
+		return out, nil, errors.New("this history was built with other tables than those in force; a running station is rebuilding it: try again in a moment")
+	}
+	if out, err = report(ctx, tx, t, span); err != nil {
+		return out, nil, err
+	}
+	c := query{ctx, tx, condition{"1", nil}}
+	err = c.each("SELECT "+columns+" FROM matter", func(scan func(...any) error) error {
+		f, err := scanFound(scan)
+		incidents = append(incidents, f.IncidentSummary)
+		return err
 	})
 	return out, incidents, err
 }

@@ -25,10 +25,8 @@ func (k *Projection) Steps(ctx context.Context, in alerts.IncidentID, sealed boo
 			WHERE m.cell = ? AND m.incident = ? AND (e.kind <> 'rated' OR e.number <
 				(SELECT MAX(j.number) FROM event j WHERE j.matter = m.id AND j.kind = 'judged' AND j.verdict = 'accepted'))
 			ORDER BY e.number`, func(scan func(...any) error) error {
-			var index, at int64
-			h := alerts.EventSummary{Cell: f.Cell}
-			err := scan(&index, &h.Kind, &h.Verdict, &h.Station, &at, &h.NotSeen)
-			h.Index, h.At = uint64(index), time.UnixMilli(at).UTC()
+			h, err := scanStep(scan)
+			h.Cell = f.Cell
 			list = append(list, h)
 			return err
 		})
@@ -37,4 +35,18 @@ func (k *Projection) Steps(ctx context.Context, in alerts.IncidentID, sealed boo
 		return f, nil, false, nil
 	}
 	return f, list, err == nil, k.noteCorruption(err)
+}
+
+// scanStep reads the columns number, kind, verdict, station, at and not_seen of the table event.
+func scanStep(scan func(...any) error) (h alerts.EventSummary, err error) {
+	var index, at int64
+	err = scan(&index, &h.Kind, &h.Verdict, &h.Station, &at, &h.NotSeen)
+	h.Index, h.At = uint64(index), time.UnixMilli(at).UTC()
+	return h, err
+}
+
+// notSeen reports whether a line is a clue that says: not here.
+func notSeen(l *alerts.Line) bool {
+	clue, isClue := l.Event.Body.(*alerts.Clue)
+	return isClue && !clue.Seen
 }

@@ -123,9 +123,8 @@ func (r *row) insertDetails(tx *preparedTx, id, last int64) error {
 		if int64(l.Index) <= last {
 			continue
 		}
-		clue, isClue := l.Event.Body.(*alerts.Clue)
 		_, err := tx.exec("INSERT OR REPLACE INTO event VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
-			id, int64(l.Epoch), int64(l.Index), string(l.Event.Kind), string(l.Verdict.Code), string(l.Event.Station), l.At.UnixMilli(), isClue && !clue.Seen)
+			id, int64(l.Epoch), int64(l.Index), string(l.Event.Kind), string(l.Verdict.Code), string(l.Event.Station), l.At.UnixMilli(), notSeen(l))
 		if err != nil {
 			return err
 		}

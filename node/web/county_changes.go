@@ -10,6 +10,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/disclose"
 )
 
 // ChangeHistory tells what admins have changed in the county, and takes a change back.
@@ -21,15 +22,21 @@ type ChangeHistory interface {
 	Undo(ctx context.Context, by alerts.Subject, clientID string, index uint64) (api.Submitted, error)
 }
 
+// areaChanges is a ChangeHistory that can leave out the people of other areas.
+type areaChanges interface {
+	ChangesAmong(homes func(alerts.StationID) bool, subject api.ChangeSubject, before uint64) api.CountyChanges
+}
+
 // changeServer serves the history of changes.
 type changeServer struct {
 	history ChangeHistory // nil: this station keeps none
 	tracker eventTracker
+	views   *disclose.Views
 }
 
 func (s changeServer) routes(r *router) {
 	const undo, who = "/v1/changes/{index}/undo", "Requires an admin at a police post or centre. "
-	add(r, signedIn, withDoc(get("/v1/changes", "list-changes", "List who changed what in the county, and when", "county"), who+"Auditors may read it too."), s.list)
+	add(r, signedIn, withDoc(get("/v1/changes", "list-changes", "List who changed what in the county, and when", "county"), who+"Auditors may read it too; one with an area sees the people of that area only."), s.list)
 	add(r, signedIn, withDoc(get("/v1/changes/waiting", "list-waiting-changes", "List this station's changes that are not recorded yet", "county"), who+"Auditors may read it too."), s.waiting)
 	add(r, signedIn, withDoc(get(undo, "preview-undo", "Say what taking a change back would do", "county"), who+"It changes nothing."), s.preview)
 	add(r, signedIn, withDoc(post(undo, "undo-change", "Take a change back", 202, "county"),
@@ -62,6 +69,11 @@ type changesOutput struct {
 func (s changeServer) list(_ context.Context, c *call, in *changesInput) (*changesOutput, error) {
 	if err := s.admit(c, alerts.Admin, alerts.Auditor); err != nil {
 		return nil, err
+	}
+	if history, ok := s.history.(areaChanges); ok && c.who.Bounds != nil && !c.who.Has(alerts.Admin) {
+		outlook := s.views.OutlookOf(c.who.Subject)
+		own := func(home alerts.StationID) bool { return oversees(outlook.At(home)) }
+		return &changesOutput{CacheControl: "no-store", Body: history.ChangesAmong(own, in.Subject, in.Before)}, nil
 	}
 	return &changesOutput{CacheControl: "no-store", Body: s.history.Changes(in.Subject, in.Before)}, nil
 }

@@ -51,11 +51,15 @@ func (s *auditServer) eraseTexts(ctx context.Context, c *call, in *eraseInput) (
 	case !c.who.Kind.Trusted():
 		return nil, postsOnly("texts can only be erased at police posts and centres")
 	}
+	incident, err := s.toErase(ctx, in.Body)
+	if err != nil {
+		return nil, err
+	}
 	id := in.Body.ID
 	if id == "" {
 		id = uuid.NewString()
 	}
-	t, signed, err := s.governor.EraseTexts(ctx, c.who.Subject, id, in.Body.Incident, in.Body.Reason)
+	t, signed, err := s.governor.EraseTexts(ctx, c.who.Subject, id, incident, in.Body.Reason)
 	if err != nil {
 		return nil, erasureProblem(err)
 	}
@@ -66,7 +70,7 @@ func (s *auditServer) eraseTexts(ctx context.Context, c *call, in *eraseInput) (
 	}
 	out := &eraseOutput{}
 	out.Body.Submitted, out.Body.Signed = kept.Body, signed
-	out.Body.Incident = in.Body.Incident // the event itself is the directory's
+	out.Body.Incident = incident // the event itself is the directory's
 	return out, nil
 }
 

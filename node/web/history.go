@@ -48,7 +48,7 @@ type HistoryIncident struct {
 	Grid     string            `json:"grid,omitempty"`
 	Village  string            `json:"village,omitempty"`
 	Township string            `json:"township,omitempty"`
-	Place    string            `json:"place,omitempty" doc:"description of the place, as raised"`
+	Place    string            `json:"place,omitempty" doc:"description of the place, as raised; of a sealed incident not in lists"`
 	Said     string            `json:"said,omitempty" doc:"the beginning of its description"`
 	Drill    bool              `json:"drill,omitempty"`
 	Sealed   bool              `json:"sealed,omitempty" doc:"it is opened with a reason, which is recorded"`
@@ -210,13 +210,13 @@ func (s *historyServer) findHistory(ctx context.Context, c *call, in *historyInp
 	return out, nil
 }
 
-// withoutSealedWords removes what was said of sealed incidents from a list: it is shown to who opens one. Both are recorded, since who
-// searches for a word learns where it stands.
+// withoutSealedWords removes the texts and addresses of sealed incidents from a list: they are shown to who opens one. Both are
+// recorded, since who searches for a word learns where it stands.
 func (s *historyServer) withoutSealedWords(who *session.Principal, list []alerts.FoundIncident) {
 	var listed []alerts.IncidentID
 	for k := range list {
 		if f := &list[k]; f.Sealed && !f.Drill {
-			f.Excerpt = ""
+			f.Excerpt, f.Place = "", ""
 			listed = append(listed, f.ID)
 		}
 	}

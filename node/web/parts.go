@@ -40,6 +40,7 @@ type parts struct {
 	phrases    Phrases // nil: this station keeps none
 	bell       Bell
 	homes      homes
+	numbered   func(ctx context.Context, number string) (map[alerts.IncidentID]time.Time, error)
 	named      func(name string) []alerts.Person
 
 	mapPreviews MapPreviews // nil: this station makes none

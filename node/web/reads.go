@@ -37,6 +37,7 @@ type auditServer struct {
 	responders Responders
 	registry   PeopleRegistry
 	history    History // nil: this station keeps none
+	numbered   func(ctx context.Context, number string) (map[alerts.IncidentID]time.Time, error)
 	tracker    eventTracker
 	views      *disclose.Views
 	recorder   *readRecorder
@@ -46,7 +47,7 @@ type auditServer struct {
 func newAuditServer(p *parts) *auditServer {
 	return &auditServer{
 		county: p.county, incidents: p.incidents, governor: p.governor, responders: p.responders, registry: p.registry,
-		history: p.history, tracker: p.tracker, views: p.views, recorder: p.recorder, now: p.now,
+		history: p.history, numbered: p.numbered, tracker: p.tracker, views: p.views, recorder: p.recorder, now: p.now,
 	}
 }
 

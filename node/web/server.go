@@ -42,6 +42,8 @@ type Config struct {
 	Phones Phones                         // nil: every station serves the phones of its own people
 	Bell   Bell                           // nil: no push app is ever subscribed
 	Push   http.Handler                   // serves the paths of push apps; nil: there are none
+	// Numbered says when each incident with a number was raised, whoever may see it; nil: texts are erased by id only.
+	Numbered func(ctx context.Context, number string) (map[alerts.IncidentID]time.Time, error)
 	// Named finds the people whose names have one alerts.NameKey; nil: all people are searched.
 	Named func(name string) []alerts.Person
 
@@ -123,6 +125,7 @@ func New(cfg Config) *Server {
 
 		homes:    homes{st, cfg.Planned},
 		named:    cfg.Named,
+		numbered: cfg.Numbered,
 		views:    disclose.New(st),
 		sessions: session.NewStore(st, cfg.Demo, cfg.Now), rateLimits: session.NewLimits(), attempts: newAttemptLimits(), access: cfg.Access,
 		demo: cfg.Demo, countyName: cfg.County, countyTitle: cfg.CountyTitle, ui: cfg.UI, manualFS: cfg.Manual, webRoot: cfg.WebRoot, text: cfg.Text, now: cfg.Now,
@@ -169,7 +172,7 @@ func New(cfg Config) *Server {
 		stationHealthServer{cfg.StationHealth, p.county},
 		coveredServer{cfg.Covered, p.county, p.incidents},
 		newSlipServer(p),
-		changeServer{cfg.Changes, p.tracker},
+		changeServer{cfg.Changes, p.tracker, p.views},
 		newDocServer(p), // last: it describes the routes before it
 	} {
 		subject.routes(s.router)

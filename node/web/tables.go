@@ -171,7 +171,36 @@ func (s *historyServer) historyTable(ctx context.Context, c *call, in *SearchInp
 		return t, err
 	}
 	s.withoutSealedWords(c.who, list)
+	if err := withoutSealedPlaces(ctx, past, list); err != nil {
+		return t, err
+	}
 	return foundTable(list, more, displayNames(s.members, s.county, s.changes)), nil
+}
+
+// withoutSealedPlaces leaves only the village of a sealed incident, and of a report that was merged into one: it is about the same house.
+func withoutSealedPlaces(ctx context.Context, past History, list []alerts.FoundIncident) error {
+	known := map[alerts.IncidentID]*alerts.FoundIncident{}
+	for k := range list {
+		known[list[k].ID] = &list[k]
+	}
+	for k := range list {
+		f, seen := &list[k], map[alerts.IncidentID]bool{}
+		for !f.Sealed && f.MergedInto != "" && !seen[f.ID] {
+			seen[f.ID] = true
+			if known[f.MergedInto] == nil {
+				into, _, _, err := past.Steps(ctx, f.MergedInto, true)
+				if err != nil {
+					return err
+				}
+				known[f.MergedInto] = &into
+			}
+			f = known[f.MergedInto]
+		}
+		if f.Sealed && !f.Drill {
+			list[k].Grid, list[k].Place, list[k].Excerpt = "", "", ""
+		}
+	}
+	return nil
 }
 
 // foundTable says in its last row if incidents are missing, for readers who count rows.

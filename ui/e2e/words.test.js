@@ -15,12 +15,12 @@ const uuid5 = (space, name) => {
 };
 
 /** Two client ids whose incidents' numbers end alike, derived as node.IncidentIDFor does. */
-function endingAlike(person) {
+function endingAlike(person, digits = 4) {
   const incidents = uuid5(Buffer.from('6ba7b8119dad11d180b400c04fd430c8', 'hex'), 'hive://incident');
   for (const seen = new Map(); ; ) {
     const id = randomUUID();
     const number = String(uuid5(incidents, `${person}|${id}`).readUInt32BE() % 1e8).padStart(8, '0');
-    const one = { id, end: number.slice(4), shown: `#${number.slice(0, 4)} ${number.slice(4)}` };
+    const one = { id, end: number.slice(-digits), shown: `#${number.slice(0, 4)} ${number.slice(4)}` };
     if (seen.has(one.end)) return [seen.get(one.end), one];
     seen.set(one.end, one);
   }
@@ -29,6 +29,7 @@ function endingAlike(person) {
 inSmallCounty((seats) => {
   let api;
   let desk;
+  let adminsPage;
   /** The number of the incident that is open at the desk. */
   let chosen;
   const raise = async (category, grid, id = randomUUID()) => (await api.post('/v1/alerts', { id, category, place: { grid }, source: 'phone' })).incident;
@@ -157,6 +158,7 @@ inSmallCounty((seats) => {
     assert.deepEqual(await violations(auditor), []);
 
     const admin = await history('admin-yu');
+    adminsPage = admin;
     await admin.getByText('保密事件中您无权查看的，不在这些数字和清单里').waitFor();
     await listsMatch(admin, ['6 件事里', '3 件还在办']);
 
@@ -165,5 +167,46 @@ inSmallCounty((seats) => {
     const limited = await history('disp-zhao');
     await limited.getByText('只统计您辖区内的事件').waitFor();
     await listsMatch(limited, ['3 件事里', '2 件还在办', '1 件已撤销']);
+  });
+
+  test('a sealed address shows to who goes, is not printed, and is erased by a number that two incidents have', { timeout: 300_000 }, async () => {
+    const officer = await seats.county.as('officer-ma');
+    await (await seats.county.as()).post(`/v1/people/${officer.id}`, { grants: [{ role: 'officer', area: 'hancun' }] });
+    for (const open of (await api.get('/v1/incidents?open=true')).incidents) await act(open.id, { kind: 'cancelled', reason: '误报' });
+    const phone = await seats.phone('officer-ma');
+    const [first, second] = endingAlike(api.id, 8);
+    const { incident } = await api.post('/v1/alerts', { id: first.id, category: 'domestic_violence', note: '又动手了', place: { grid: 'xinzhuang', words: '东街3号' } });
+    const alarm = phone.getByRole('alertdialog', { name: '辖区外的保密警情' });
+    await alarm.getByText('点“我去”后显示类别和详细地址').waitFor();
+    assert.doesNotMatch(await alarm.textContent(), /东街3号|家庭暴力/);
+    await shot(phone, 'words-veiled');
+    await alarm.getByRole('button', { name: '我去' }).click();
+    await phone.getByText('东街3号').first().waitFor();
+    await shot(phone, 'words-unveiled');
+
+    desk = await seats.desk('township-qi');
+    await desk.keyboard.press('h');
+    const sheet = desk.getByRole('dialog');
+    await sheet.getByText('东街3号').waitFor();
+    await desk.emulateMedia({ media: 'print' });
+    assert.doesNotMatch(await desk.locator('body').innerText(), /东街3号|又动手了/);
+
+    await act(incident, { kind: 'cancelled', reason: '误报' });
+    await api.post('/v1/alerts', { id: second.id, category: 'other', place: { grid: 'hancun' } });
+    const { number } = (await api.get(`/v1/history/${incident}`)).matter;
+    const admin = adminsPage;
+    await admin.getByRole('button', { name: '查找', exact: true }).first().click();
+    await admin.getByRole('button', { name: '按编号删除' }).click();
+    await admin.getByLabel('回执上的 8 位编号').fill(number);
+    await admin.getByLabel('删除理由').fill('本人申请');
+    await admin.getByRole('button', { name: '删除', exact: true }).click();
+    await admin.getByLabel('哪个时间上报的').selectOption({ index: 0 });
+    await shot(admin, 'words-erase');
+    assert.deepEqual(await violations(admin), []);
+    await admin.getByRole('button', { name: '删除', exact: true }).click();
+    await admin.getByText('已下令删除').waitFor();
+    await admin.getByRole('button', { name: '按编号删除' }).waitFor();
+    await shot(admin, 'words-erased');
+    assert.deepEqual((await (await seats.county.as()).get('/v1/erasures')).erasures.map((e) => e.incident), [incident]);
   });
 });

@@ -108,6 +108,21 @@ func (a *Archive) CategoryOf(ctx context.Context, in alerts.IncidentID) (categor
 	return "", false, false
 }
 
+// Numbered returns when each incident with a number was raised, sealed ones included. Only history knows those that are archived.
+func (a *Archive) Numbered(ctx context.Context, number string) (found map[alerts.IncidentID]time.Time, err error) {
+	found = map[alerts.IncidentID]time.Time{}
+	if a.index != nil {
+		a.waitCurrent(ctx)
+		if found, err = a.index.Numbered(ctx, number); err != nil {
+			return nil, historyError(err)
+		}
+	}
+	for _, h := range a.view.HeadersWhere(func(h *alerts.IncidentHeader) bool { return alerts.Number(h.ID) == number }) {
+		found[h.ID] = h.RaisedAt
+	}
+	return found, nil
+}
+
 // MergedReports returns the incidents that were merged into one directly, sorted. Only history knows those that are archived:
 // complete is false while it is being built.
 func (a *Archive) MergedReports(ctx context.Context, in alerts.IncidentID, linked []alerts.IncidentHeader) (merged []alerts.IncidentID, complete bool, err error) {

@@ -118,10 +118,18 @@ func subjectOf(kind alerts.Kind) api.ChangeSubject {
 
 // Changes returns a page of the changes before an index (0: the latest), of one subject or ("") of all.
 func (h *History) Changes(subject api.ChangeSubject, before uint64) api.CountyChanges {
+	return h.ChangesAmong(nil, subject, before)
+}
+
+// ChangesAmong is Changes with the people of some villages and stations only; nil: of all.
+func (h *History) ChangesAmong(homes func(alerts.StationID) bool, subject api.ChangeSubject, before uint64) api.CountyChanges {
 	d := h.peer.Directory()
 	rest := slices.DeleteFunc(steps(d), func(s step) bool {
 		return subject != "" && s.subject != subject || before != 0 && s.Index >= before || !s.lost() && h.private(s)
 	})
+	if homes != nil {
+		rest = slices.DeleteFunc(rest, func(s step) bool { return s.subject == api.ChangeOfPeople && !h.among(homes, s) })
+	}
 	out, names := api.CountyChanges{Changes: []api.CountyChange{}}, h.stationNames()
 	for len(rest) > 0 {
 		if len(out.Changes) == pageSize {

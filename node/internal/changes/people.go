@@ -22,6 +22,18 @@ func (h *History) private(s step) bool {
 	return false
 }
 
+// among reports whether a change of people is known to concern one of the homes.
+func (h *History) among(homes func(alerts.StationID) bool, s step) bool {
+	switch b := s.Event.Body.(type) {
+	case *alerts.RegisterSet:
+		return homes(h.county.CurrentHome(b.Station))
+	case *alerts.AccessEnded:
+		p, known := h.people.Person(b.Person)
+		return known && homes(h.county.CurrentHome(p.Home))
+	}
+	return false
+}
+
 // describeRegisters says what versions of registers changed: the totals first, if not everybody is named below.
 func (h *History) describeRegisters(batch []step, stations stationNames) []alerts.Text {
 	var total alerts.RegisterEdit

@@ -2329,7 +2329,7 @@ export interface ShownSupport {
    */
   name?: string;
   /**
-   * like name, at a station that has the number
+   * like name, but only for the desk and the police, at a station that has the number
    */
   phone?: string;
   place?: PlaceForm;
@@ -4002,7 +4002,14 @@ export interface EraseRequest {
    * yours, so that trying again makes no second order
    */
   id?: string;
+  /**
+   * its id, or the number on its receipt, also if you may not see it
+   */
   incident: string;
+  /**
+   * with a number: the day (2026-03-01) or time (2026-03-01 14:05) of the report, county time. If several incidents have the number, the problem number_shared lists theirs in known
+   */
+  raised?: string;
   /**
    * recorded for good: name nobody in it
    */
@@ -4561,7 +4568,7 @@ export interface HistoryIncident {
    */
   outcome?: 'resolved' | 'void' | 'cancelled' | 'merged';
   /**
-   * description of the place, as raised
+   * description of the place, as raised; of a sealed incident not in lists
    */
   place?: string;
   /**

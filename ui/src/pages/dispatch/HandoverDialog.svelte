@@ -146,23 +146,23 @@
       <ol>
         {#each sheet.matters as m (m.incident.id)}
           {@const i = m.incident}
-          <li class:done={m.acknowledged}>
+          <li class:done={m.acknowledged} class:sealed={i.sealed}>
             <p class="what">
               {#if i.drill}<DrillMark />{/if}<DeviceMark of={i} category={desk.county.category(i.category)} />
               <GradeMark grade={i.grade} />
               <strong>{categoryWords(desk.county.category(i.category), i.category)}</strong>
               <span>{sayName('status', i.status)}</span>
-              <span>{placeWords(i.place, desk.county.gridName)}</span>
+              <span class="told">{placeWords(i.place, desk.county.gridName)}</span>
               <time class="figures">{timeOf(i.raised_at, clock.now)}</time>
             </p>
-            {#if i.note}<p><Written text={i.note} /></p>{/if}
+            {#if i.note}<p class="told"><Written text={i.note} /></p>{/if}
             {#each m.said as s (s.at + s.by)}
               <p class="said"><strong>{name(s.by)}</strong> <span class="figures quiet">{timeOf(s.at, clock.now)}</span> <Written text={s.words} /></p>
             {/each}
             {#if m.acknowledged}
               <p class="ok">
                 ✓ {say('handover.acked', { person: name(m.acknowledged.by), time: timeOf(m.acknowledged.at, clock.now) })}
-                <Written text={m.words} />
+                <span class="told"><Written text={m.words} /></span>
                 {#if m.provisional}<Recorded provisional />{/if}
               </p>
             {:else if mine || !incoming || holds}
@@ -268,6 +268,8 @@
     display: none;
   }
   @media print {
+    .sealed .told,
+    .sealed .said,
     .acts,
     .say,
     .take {

@@ -9,6 +9,7 @@
   import { loadRoles } from '../../words/roles.svelte';
   import { say } from '../../words/words.svelte';
   import { reason } from './reason';
+  import EraseTexts from './EraseTexts.svelte';
   import Figures from './Figures.svelte';
   import Filters from './Filters.svelte';
   import IncidentTable from './IncidentTable.svelte';
@@ -35,6 +36,7 @@
   /** Whether the county's names have come, or failed to. */
   let named = $state(false);
   let grids = $state.raw<Grids['grids']>([]);
+  const mayErase = $derived(has(session.person, ['admin']));
 
   async function doing(what: () => Promise<void>): Promise<void> {
     busy = true;
@@ -118,11 +120,12 @@
   {:else if view === 'reads'}
     <Reads {client} {stations} />
   {:else if view === 'find'}
-    <p class="files">
+    <div class="files">
       <button type="button" onclick={() => save(findPath(shown, '', '.csv'), 'history.csv')}>{say('history.file', { kind: 'CSV' })}</button>
       <button type="button" onclick={() => save(findPath(shown, '', '.xlsx'), 'history.xlsx')}>{say('history.file', { kind: 'xlsx' })}</button>
-    </p>
-    <IncidentTable {client} {incidents} {categories} {stations} more={next ? more : undefined} {busy} mayErase={session.person?.roles.includes('admin') ?? false} />
+      {#if mayErase}<EraseTexts {client} erased={() => void ask()} />{/if}
+    </div>
+    <IncidentTable {client} {incidents} {categories} {stations} more={next ? more : undefined} {busy} {mayErase} />
   {:else if report}
     <p class="files">
       <button type="button" onclick={() => save(figuresPath(shown, '.csv'), 'figures.csv')}>{say('history.file', { kind: 'CSV' })}</button>
@@ -160,6 +163,7 @@
   }
   .files {
     display: flex;
+    align-items: center;
     flex-wrap: wrap;
     gap: 8px;
     margin: 10px 0;

@@ -28,7 +28,7 @@
   /** The incident whose steps are shown below its row. */
   let opened = $state('');
   let steps = $state.raw<HistoryStep[]>([]);
-  /** What was said of a sealed incident: the list does not have it. */
+  /** The address and the words of a sealed incident: neither the list nor a printout has them. */
   let said = $state('');
   let trouble = $state('');
 
@@ -42,7 +42,7 @@
     if (!opened || sealed) return;
     try {
       const answer = await client.get<HistorySteps>(`/v1/history/${encodeURIComponent(id)}${why ? `?why=${why}` : ''}`);
-      if (opened === id) [steps, said] = [answer.steps, found?.said ? '' : (answer.matter.said ?? '')];
+      if (opened === id) [steps, said] = [answer.steps, [!found?.place && answer.matter.place, !found?.said && answer.matter.said].filter(Boolean).join(' · ')];
     } catch (e) {
       trouble = reason(e);
     }
@@ -110,7 +110,7 @@
             <td colspan="12">
               {#if sealed === m.id}<ReadReasonForm answer={(why) => void open(m.id, why)} />{/if}
               {#if trouble}<p role="alert">{say('history.trouble', { why: trouble })}</p>{/if}
-              {#if said && !erased.includes(m.id)}<p>{said}</p>{/if}
+              {#if said && !erased.includes(m.id)}<p class="sealed"><Written text={said} /></p>{/if}
               <ol>
                 {#each steps as s (s.entry)}
                   <li class:refused={s.verdict !== 'accepted'}>
@@ -142,6 +142,7 @@
     max-width: 26em;
   }
   @media print {
+    .sealed,
     button {
       display: none;
     }

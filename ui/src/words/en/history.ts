@@ -50,6 +50,10 @@ export const history = {
   'erase.title': 'Erase the texts and photos of {number}',
   'erase.means':
     'Every station deletes what people wrote of this incident and of the reports merged into it, with photos and voice messages; one that is off does so when it is back. This cannot be undone. Times, places, steps and figures stay.',
+  'erase.numbered': 'Erase by number',
+  'erase.number': 'The eight digits on the receipt',
+  'erase.number.hint': 'This also erases a sealed incident that you may not read, and shows nothing of it. Check the number carefully.',
+  'erase.raised': 'When it was reported',
   'erase.reason': 'Reason',
   'erase.reason.hint': 'It stays on the county record: name nobody in it.',
   'erase.do': 'Erase',

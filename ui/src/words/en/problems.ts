@@ -20,6 +20,8 @@ export const problemsInEnglish: Partial<Record<string, string>> = {
   no_invitation: 'No such invitation: it may be used, expired or void. If you typed digits, check them and the station that issued them; otherwise ask for another',
   no_place: 'It has no place: give a grid or a landmark',
   no_texts: 'nothing that can be erased is kept of this incident',
+  number_shared: 'several incidents have this number: ask when it was reported, and choose one',
+  unknown_number: 'this station knows no incident with this number: check the receipt, or use a centre for an incident of another cell',
   not_a_photo: 'no photo (JPEG or PNG is needed)',
   not_here: 'This is done at a police post or centre',
   not_in_force: "The password is kept and waits for the county's record. Sign in once the stations are connected; do not set it again",
