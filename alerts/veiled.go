@@ -33,7 +33,7 @@ func (i *Incident) veiled(t *Territory) Raised {
 // veil reduces a card to what b has.
 func (s *Shown) veil(b Raised) {
 	s.Category, s.Place, s.Card = b.Category, b.Place, b.Card
-	s.Chase, s.LastSeen = nil, nil
+	s.Chase, s.LastSeen, s.VillageOnly = nil, nil, false
 	for k := range s.Waves {
 		s.Waves[k].Around = nil
 	}
