@@ -64,6 +64,14 @@ browser:
 	if [ "$$(id -u)" != 0 ]; then echo "the browser tests need Chromium, a Chinese font, certutil and openssl: apt-get install chromium-headless-shell fonts-noto-cjk libnss3-tools openssl" >&2; exit 1; fi; \
 	apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq chromium-headless-shell fontconfig fonts-noto-cjk libnss3-tools openssl >/dev/null
 
+# Debian's oathtool stands for an authenticator app in the tests of the second factor.
+.PHONY: oathtool
+test changed: oathtool
+oathtool:
+	@if command -v oathtool >/dev/null; then exit 0; fi; \
+	if [ "$$(id -u)" != 0 ]; then echo "the tests of the second factor need: apt-get install oathtool" >&2; exit 1; fi; \
+	apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends oathtool >/dev/null
+
 # Debian's MQTT broker for the tests of inputs, and its syslog server for those of the log of access. Each is taken out of its packages,
 # with the libraries that a small system lacks, since installing it starts a server. The tests look in bin, then on the PATH.
 mosquitto: DEBS = mosquitto

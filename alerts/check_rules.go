@@ -46,6 +46,7 @@ func (r *Rules) Check() error {
 		"archive: %v is not within 0 to %v", r.Archive, maxClock)
 	p.chase(r)
 	p.controller(r.Controller)
+	p.signIn(r.SignIn.Value())
 	p.retention(r)
 	for g, c := range r.Clocked {
 		p.refuse(!g.Valid(), fmt.Sprintf("时限只分 1 到 4 级，没有 %d 级", g),

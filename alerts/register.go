@@ -73,6 +73,7 @@ type Secret struct {
 	Login    string   `cbor:"2,keyasint,omitempty"`
 	Password string   `cbor:"3,keyasint,omitempty"` // argon2id hash in PHC format
 	Keys     [][]byte `cbor:"4,keyasint,omitempty"` // security keys, as encoded by the webauthn library
+	Factor   string   `cbor:"5,keyasint,omitempty"` // TOTP secret in base32; since FormatRights
 }
 
 // RegisterSet activates the next version of a station's register.

@@ -21,9 +21,10 @@ type Rules struct {
 	Keep       int                 `yaml:"keep"`                    // years for which the texts of an archived incident are kept; 0: DefaultKeep
 	Ahead      time.Duration       `yaml:"ahead"`                   // how long before a chase ring reaches them people are alerted; 0: never
 
-	// Neither counts for history: its index is built anew when the JSON of the rules changes.
-	Controller *Controller `yaml:"controller" json:"-"` // who answers for what is kept about people; nil: not filled in
-	Board      *bool       `yaml:"board" json:"-"`      // whether everybody may see the public board; nil: no
+	// None of these counts for history: its index is built anew when the JSON of the rules changes.
+	Controller *Controller  `yaml:"controller" json:"-"` // who answers for what is kept about people; nil: not filled in
+	Board      *bool        `yaml:"board" json:"-"`      // whether everybody may see the public board; nil: no
+	SignIn     *SignInRules `yaml:"sign_in" json:"-"`    // nil: the county has none of its own
 
 	earlier func() *Rules // the version before; nil: none is known. See After
 }

@@ -76,6 +76,7 @@ func (n *Node) assemble(env Environment) error {
 		return err
 	}
 	n.newPairing()
+	n.newFactors()
 	n.newBells(env)
 	n.newInputs()
 	if err := n.newBroker(); err != nil {
@@ -273,6 +274,7 @@ func (n *Node) newWeb() {
 	cfg.StationList, cfg.Pairing = stations, n.pairing
 	cfg.StationHealth, cfg.ModemTests = n.health, n.notifier.ModemTests()
 	cfg.Covered = n.covered
+	cfg.Factors = n.factors
 	cfg.Inputs, cfg.Signals = n.inputs, n.inputs
 	cfg.Colleagues = n.presence.Colleagues()
 	cfg.Lists, cfg.PeopleTables = n.newLists(stations)

@@ -81,6 +81,7 @@ var unansweredRoutes = []string{"/v1/changes/{index}/undo", "/v1/incidents/{id}/
 var writingRoutes = []string{
 	"/v1/alerts", "/v1/incidents/{id}/events", "/v1/media", "/v1/erasures", "/v1/desks/{post}/ask", "/v1/desks/{post}/take", "/v1/roster",
 	"/v1/rules", "/v1/territory", "/v1/map", "/v1/cells", "/v1/cells/{cell}/merge", "/v1/stations/{station}/cell", "/v1/session", "/v1/session/key",
+	"/v1/session/active",
 	"/v1/enrolments", "/v1/enrolments/lost", "/v1/enrolments/kiosk", "/v1/people", "/v1/people/{person}", "/v1/people/{person}/key",
 	"/v1/people/{person}/end", "/v1/people/{person}/invitation", "/v1/stations/{station}/people", "/v1/phrases/{phrase}",
 	"/v1/inputs", "/v1/inputs/{input}",

@@ -41,6 +41,7 @@ import (
 	"hivemesh/node/internal/readlog"
 	"hivemesh/node/internal/rollout"
 	"hivemesh/node/internal/scheduler"
+	"hivemesh/node/internal/signin"
 	"hivemesh/node/internal/submit"
 	"hivemesh/node/internal/submit/intake"
 	"hivemesh/node/internal/view"
@@ -83,6 +84,7 @@ type Node struct {
 	rollout     *rollout.Keeper
 	reads       *readlog.Log
 	pairing     *pairing.Desk
+	factors     *signin.Factors
 	scheduler   *scheduler.Scheduler
 	pusher      *push.Pusher
 	notifier    *notify.Notifier
@@ -209,7 +211,7 @@ func (n *Node) startWorkers() {
 	for _, room := range []interface {
 		Start()
 		Close() error
-	}{n.county, n.maps, n.phrases, n.people, n.view, n.rollout, n.backups, n.scheduler, n.inputs, n.broker} {
+	}{n.county, n.maps, n.phrases, n.people, n.view, n.rollout, n.backups, n.scheduler, n.inputs, n.broker, n.factors} {
 		room.Start()
 		n.onClose(room.Close)
 	}

@@ -13,7 +13,7 @@ import (
 // loggedCommands give rights, or take data or keys out, with no other proof than access to a station's directory. The station
 // itself logs the commands that sign in.
 var loggedCommands = []string{
-	"people first-admin", "token", "expel", "keys rotate", "recover", "authority export", "authority restore",
+	"people first-admin", "people lift-factor", "token", "expel", "keys rotate", "recover", "authority export", "authority restore",
 	"snapshot save", "snapshot restore", "backup now", "backup setup", "restore", "audit report",
 }
 

@@ -70,6 +70,8 @@ var limitSources = map[string]string{
 	"test rings of one person at a station":                       "node/web testRingRate",
 	"a password":                                                  "node/access MinPassword MaxPassword",
 	"wrong passwords for one login from one address":              "node/web passwordRate",
+	"wrong codes of one person at a post":                         "node/web otpRate",
+	"a county's minutes of idleness":                              "alerts minIdleMinutes maxIdleMinutes",
 	"open invitations at a station":                               "node/access maxInvitations",
 	"unused slips at a station":                                   "node/access maxSlips",
 	"slips printed at once":                                       "node/api MaxSlipsAtOnce",

@@ -40,7 +40,8 @@ func (loginCmd) Help() string {
     hive login --use yongqing
     hive logout
 
-The command asks for your login name and password; a script passes them as two lines on standard input. If the station's
+The command asks for your login name and password; a script passes them as two lines on standard input. If the county
+demands a second factor, the code from your authenticator app is the third line. If the station's
 certificate comes from the county's own web authority, compare the fingerprint shown with the one at the post (hive authority
 web). HIVE_URL, HIVE_PORT and --url take precedence over the saved login.`
 }
@@ -260,17 +261,17 @@ func (c loginCmd) signIn(ctx context.Context, to console, prompt *prompter, x lo
 			return err
 		}
 	}
-	ctx, cancel := context.WithTimeout(ctx, statusWait)
-	defer cancel()
 	station, err := newRemote(x.URL, logins{All: []login{x}})
 	if err != nil {
 		return err
 	}
 	station.login = nil
-	var s api.SessionBody
-	if err := station.post(ctx, "/v1/session", form, &s); err != nil {
+	s, err := openSession(ctx, station, prompt, form)
+	if err != nil {
 		return alerts.Mistakef("没能登录 %s：%v", "not signed in at %s: %v", station.url, explainProblem(err))
 	}
+	ctx, cancel := context.WithTimeout(ctx, statusWait)
+	defer cancel()
 	var at api.EntryResponse
 	if err := station.get(ctx, "/v1/entry", &at); err != nil && !isNotFound(err) {
 		return err

@@ -26,6 +26,7 @@ type peopleCmd struct {
 	NotJoined  peopleNotJoinedCmd `cmd:"" help:"List the members of the public who have no device yet, by village."`
 	Export     peopleExportCmd    `cmd:"" help:"Export everybody for a spreadsheet, or an empty list to fill in."`
 	FirstAdmin firstAdminCmd      `cmd:"" help:"Create a link for the first admin, or for a new admin if none is left."`
+	LiftFactor liftFactorCmd      `cmd:"" help:"Let one admin sign in once without the second factor."`
 }
 
 func (peopleCmd) Help() string {

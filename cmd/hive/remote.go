@@ -177,6 +177,8 @@ func (p sessionFlags) signIn(ctx context.Context) (*remote, error) {
 	switch {
 	case err != nil:
 		return nil, err
+	case c.token != "" && c.login != nil:
+		_ = c.post(ctx, "/v1/session/active", struct{}{}, &struct{}{}) // a command that only reads is use too; its own request reports failures
 	case c.token != "":
 	case c.login != nil:
 		return nil, c.sessionEnded(alerts.Mistakef("%s 到期", "it ended at %s", c.login.Expires.In(alerts.ChinaTime).Format(time.DateTime)))

@@ -34,6 +34,7 @@ var rooms = []string{
 	"node/internal/pairing",
 	"node/internal/admin",
 	"node/internal/changes",
+	"node/internal/signin",
 	"node/internal/scheduler",
 	"node/internal/silence",
 	"node/internal/bell",

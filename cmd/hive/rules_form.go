@@ -16,7 +16,7 @@ import (
 type rulesChangeCmd struct {
 	sessionFlags `embed:""`
 	lossFlags
-	Row    string   `arg:"" optional:"" help:"A category, round or role by name or id, clocks.1 to clocks.4, retention or controller."`
+	Row    string   `arg:"" optional:"" help:"A category, round or role by name or id, clocks.1 to clocks.4, retention, controller or sign_in."`
 	Values []string `arg:"" optional:"" help:"FIELD=VALUE; nothing after the = empties the field."`
 	Add    string   `xor:"row" placeholder:"NAME" help:"Add a copy of the category ROW under this name. If ROW is 'roles', add a department; if it is 'rounds', add a round."`
 	Remove bool     `xor:"row" help:"Remove the category, round or role."`

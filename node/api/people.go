@@ -88,6 +88,7 @@ type PersonChange struct {
 	Login    *string
 	Password *string // argon2id hash in PHC format
 	Keys     *[][]byte
+	Factor   *string // TOTP secret in base32; empty removes it
 
 	Rest     *alerts.Rest
 	Lifeline *string               // the home address; empty ends the lifeline

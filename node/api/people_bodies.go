@@ -39,6 +39,8 @@ type PersonResponse struct {
 	Login   string       `json:"login,omitempty"`
 	Devices []DeviceView `json:"devices"`
 	Work    *PersonWork  `json:"work,omitempty" doc:"for admins: what others must take over if the person leaves"`
+
+	RolesFixed bool `json:"roles_fixed,omitempty" doc:"the asker is this person, and in this county nobody changes his own roles or station"`
 }
 
 // AddPersonRequest is the body of POST /v1/people.
@@ -67,6 +69,7 @@ type ChangePersonRequest struct {
 	Login    *string            `json:"login,omitempty" minLength:"1" maxLength:"40" pattern:"^[^\\s]*$"`
 	Password string             `json:"password,omitempty" maxLength:"200" doc:"a new password; only for yourself, admins send an invitation instead"`
 	Current  string             `json:"current_password,omitempty" maxLength:"200" doc:"required to change your own login or password, or with drop_keys"`
+	OTP      string             `json:"otp,omitempty" maxLength:"12" doc:"with a password, if the county demands a second factor: the code from the authenticator app"`
 	DropKeys bool               `json:"drop_keys,omitempty" doc:"removes all security keys of the person"`
 	PassOver []alerts.StationID `json:"pass_over,omitempty" maxItems:"100" doc:"stations with an older version that are gone for good and are not waited for"`
 }

@@ -27,7 +27,8 @@ type Problem struct {
 	Losses  []Loss   `json:"losses,omitempty" doc:"what new rules or a new territory would take away"`
 	Confirm string   `json:"confirm,omitempty" doc:"send it with the same text to accept the losses"`
 
-	Preview *MapPreview `json:"preview,omitempty" doc:"replaces a stale preview: the same map, compared with the one in force now"`
+	Preview *MapPreview  `json:"preview,omitempty" doc:"replaces a stale preview: the same map, compared with the one in force now"`
+	Factor  *FactorSetup `json:"factor,omitempty" doc:"with otp_setup: the second factor to set up"`
 
 	Header http.Header `json:"-"` // additional headers, such as Retry-After
 }

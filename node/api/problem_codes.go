@@ -61,6 +61,14 @@ var codesInChinese = map[string]string{
 	"wrong_password":      "登录名或密码不对",
 	"wrong_signature":     "这台设备没有通过验证。请再试一次；仍不行请重新登记",
 
+	// A county's own rules for signing in.
+	"locked":     "太久没有操作，已按本县规定退出。请重新登录",
+	"no_factor":  "本县要求动态码，您还没有设置。请重新登录，按提示设置",
+	"otp_needed": "请输入手机身份验证器里的 6 位动态码",
+	"otp_setup":  "本县要求动态码。请刷新页面后重新登录，按提示设置",
+	"used_otp":   "这个动态码已经用过。请等手机显示下一个，最多半分钟",
+	"wrong_otp":  "动态码不对。请输入手机上现在显示的 6 位数字，并看看手机的时间准不准",
+
 	// The test of a modem.
 	"being_tested":     "这个模块正在测试。请等它结束，最多几分钟",
 	"is_lifeline":      "这个号码登记了一键电话求助，用它回拨会发出真的求助。请换一部手机",

@@ -5,7 +5,7 @@ import "hivemesh/alerts"
 // RuleEdit is one change in the form of the rules.
 type RuleEdit struct {
 	Do      string `json:"do" enum:"set,add,remove,take,decline" doc:"take and decline are for the section offers"`
-	Section string `json:"section" enum:"categories,clocks,rounds,roles,retention,controller,offers"`
+	Section string `json:"section" enum:"categories,clocks,rounds,roles,retention,controller,sign_in,offers"`
 	Row     string `json:"row" maxLength:"96" doc:"id of the row; add: the new one's, in small letters, digits and _"`
 	Field   string `json:"field,omitempty" maxLength:"300" doc:"set: id or Chinese label of the field; for a list its id with .add, .remove or .up, and an item as the value"`
 	Value   string `json:"value,omitempty" maxLength:"8000" doc:"set: as RuleField.value, or as people write it: 1.5公里, 15秒, 网格员; add: the name"`

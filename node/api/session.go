@@ -29,6 +29,9 @@ type EnrolRequest struct {
 	Name     string `json:"name,omitempty" maxLength:"60" doc:"required for the first admin"`
 	Phone    string `json:"phone,omitempty" maxLength:"20" doc:"required for the first admin"`
 
+	OTP       string `json:"otp,omitempty" maxLength:"12" doc:"with a password, if the county demands a second factor: the code from the authenticator app"`
+	OTPSecret string `json:"otp_secret,omitempty" pattern:"^[A-Z2-7]{32}$" doc:"with otp, to set the second factor up: the secret of the problem otp_setup"`
+
 	PassOver []alerts.StationID `json:"pass_over,omitempty" maxItems:"100" doc:"with a login: stations with an older version that are gone for good and are not waited for"`
 }
 
@@ -52,6 +55,8 @@ type SignInForm struct {
 	Resident  string          `json:"resident,omitempty" minLength:"32" maxLength:"64" pattern:"^[A-Za-z0-9-]+$" doc:"open the session of a resident's phone, without an account: a random secret that the phone made and keeps. The same secret finds the phone's reports again"`
 	Login     string          `json:"login,omitempty" maxLength:"64" doc:"or phone number, or a unique name"`
 	Password  string          `json:"password,omitempty" maxLength:"200"`
+	OTP       string          `json:"otp,omitempty" maxLength:"12" doc:"with a password, if the county demands a second factor: the code from the authenticator app"`
+	OTPSecret string          `json:"otp_secret,omitempty" pattern:"^[A-Z2-7]{32}$" doc:"with otp, to set the second factor up: the secret of the problem otp_setup"`
 	Assertion map[string]any  `json:"assertion,omitempty" doc:"with login: result of navigator.credentials.get, see POST /v1/session/key"`
 	Card      string          `json:"card,omitempty" maxLength:"4000"`
 	Challenge string          `json:"challenge,omitempty" maxLength:"100" doc:"of GET /v1/entry"`
@@ -68,4 +73,12 @@ type SessionBody struct {
 	Method  AuthMethod       `json:"way,omitempty" enum:"card,password,key,kiosk" doc:"how the session was opened; absent in the demo"`
 	Idle    int              `json:"idle_seconds,omitempty" doc:"after this time without use, the password is required again; alarms continue to sound"`
 	Card    string           `json:"card,omitempty" doc:"store it, in place of the device's previous card"`
+
+	IdleLocks bool `json:"idle_locks,omitempty" doc:"idle_seconds is the county's own rule: an idle session gets the problem locked, and its page hides"`
+}
+
+// FactorSetup is a new second factor (RFC 6238), for the person's authenticator app.
+type FactorSetup struct {
+	Secret string `json:"secret" doc:"in base32, to type"`
+	URI    string `json:"uri" doc:"otpauth://totp/…, for a QR code"`
 }

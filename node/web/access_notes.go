@@ -95,7 +95,8 @@ func (a *accessNotes) write(l accessline.Line) {
 
 // after notes how a request ended. p is nil if it succeeded.
 func (a *accessNotes) after(ctx context.Context, c *call, operation string, in, out any, p *api.Problem) {
-	if a.log == nil {
+	asksForCode := p != nil && (p.Code == "otp_needed" || p.Code == "otp_setup") // a step of every sign-in, not a failure
+	if a.log == nil || asksForCode {
 		return
 	}
 	l := accessline.Line{Kind: loggedOperations[operation], What: operation, Result: accessline.OK, From: c.from}

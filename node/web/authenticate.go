@@ -11,6 +11,7 @@ import (
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
 
 	"hivemesh/node/api"
+	"hivemesh/node/internal/accessline"
 	"hivemesh/node/web/internal/session"
 )
 
@@ -28,7 +29,11 @@ func (rt *router) authenticate(need authLevel, operation string) func(huma.Conte
 		if w != nil && w.Resident && !residentOperations[operation] {
 			w, p = nil, residentRefused()
 		}
-		if c.who = w; w != nil && ctx.Method() != http.MethodGet {
+		if p != nil && p.Code == "locked" {
+			rt.noteLocked(c, now)
+		}
+		c.who = w
+		if w != nil && rt.showsActivity(ctx, operation) {
 			rt.sessions.Touch(w, now)
 		}
 		if p != nil && (need == signedIn || need == localOrSignedIn && !c.loopback) {
@@ -52,6 +57,23 @@ func (rt *router) authenticate(need authLevel, operation string) func(huma.Conte
 		}
 		next(huma.WithValue(ctx, callKey{}, c))
 	}
+}
+
+// noteLocked writes into the log of access that the county's rule for idleness has signed somebody of the staff out.
+func (rt *router) noteLocked(c *call, now time.Time) {
+	who, first := rt.sessions.NewlyLocked(c.token, now)
+	if first && rt.notes.log != nil && rt.notes.staff(who) {
+		rt.notes.write(accessline.Line{Kind: accessline.SignOut, What: "idle", Who: who, From: c.from})
+	}
+}
+
+// showsActivity reports whether a request restarts its session's idle time. Pages also post by themselves, so under a county's
+// own rule only their report of the person's activity counts. Browsers are known by Origin, which they send with every write.
+func (rt *router) showsActivity(ctx huma.Context, operation string) bool {
+	if ctx.Method() == http.MethodGet {
+		return false
+	}
+	return operation == activeID || ctx.Header("Origin") == "" || rt.sessions.IdleRule() == 0
 }
 
 // tooMany is the problem for a session that exceeds a rate limit.

@@ -28,7 +28,7 @@ func (s *enrolServer) enrolLogin(ctx context.Context, c *call, i access.Invitati
 		if i.Redeemed.By != by {
 			return nil, invitationNotFound()
 		}
-		return s.passwords.signInPassword(ctx, c, &api.SignInForm{Login: f.Login, Password: f.Password})
+		return s.passwords.signInPassword(ctx, c, &api.SignInForm{Login: f.Login, Password: f.Password, OTP: f.OTP, OTPSecret: f.OTPSecret})
 	}
 	done, free := s.enrolling.begin(i.ID)
 	if !free {
@@ -40,6 +40,9 @@ func (s *enrolServer) enrolLogin(ctx context.Context, c *call, i access.Invitati
 		return nil, err
 	}
 	if err := s.passwords.newPassword(ctx, &change, f.Password, f.Name, f.Phone); err != nil {
+		return nil, err
+	}
+	if err := s.passwords.newFactor(c, &change, f); err != nil {
 		return nil, err
 	}
 	station := alerts.Subject{Station: self.ID, Kind: self.Kind}

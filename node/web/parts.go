@@ -60,6 +60,7 @@ type parts struct {
 	rateLimits *session.Limits
 	attempts   *attemptLimits
 	access     *access.Service
+	factors    secondFactors
 
 	// What several servers do alike.
 	site           *site

@@ -25,6 +25,8 @@ const browserLife = 90 * 24 * time.Hour
 type passwords struct {
 	members  Members
 	signer   Signer
+	county   County
+	factors  secondFactors
 	registry PeopleRegistry
 	attempts *attemptLimits
 	access   *access.Service
@@ -36,7 +38,7 @@ type passwords struct {
 func newPasswords(p *parts) *passwords {
 	return &passwords{
 		members: p.members, signer: p.signer, registry: p.registry, attempts: p.attempts, access: p.access, site: p.site,
-		starter: p.starter, now: p.now,
+		starter: p.starter, now: p.now, county: p.county, factors: p.factors,
 	}
 }
 
@@ -84,6 +86,9 @@ func (pw *passwords) signInPassword(ctx context.Context, c *call, f *api.SignInF
 	secret, _ := pw.registry.Credentials(f.Login)
 	browser := pw.knownBrowserOf(c.cookies, secret.ID)
 	if err := pw.checkPassword(ctx, c, sheet.PlainPhone(f.Login), browser, secret.Password, f.Password); err != nil {
+		return nil, err
+	}
+	if err := pw.signInFactor(ctx, c, secret, f); err != nil {
 		return nil, err
 	}
 	out, err := pw.starter.startSession(c, session.DeskClaims(secret, api.AuthPassword))

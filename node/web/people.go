@@ -175,6 +175,7 @@ func (s *peopleServer) person(_ context.Context, c *call, in *personPath) (*pers
 	contact, _ := s.registry.Contact(in.Person)
 	secret, _ := s.registry.CredentialsOf(in.Person)
 	out.Body.Phone, out.Body.Login = contact.Phone, secret.Login
+	out.Body.RolesFixed = in.Person == c.who.Person && s.county.Rules().SignIn.Value().NoOwnRoles
 	out.Body.Devices = []api.DeviceView{}
 	for _, d := range s.access.Devices.Of(in.Person) {
 		if s.registry.Admits(in.Person, d.ID, d.Issued) {

@@ -176,10 +176,11 @@ func (s *registerServer) changeOwnLogin(ctx context.Context, c *call, in *change
 		return nil, err
 	}
 	secret, _ := s.registry.CredentialsOf(w.Person)
-	if err := s.passwords.checkPassword(ctx, c, secret.Login, "person "+string(w.Person), secret.Password, b.Current); err != nil {
+	factor, err := s.passwords.confirm(ctx, c, secret, b.Current, b.OTP)
+	if err != nil {
 		return nil, err
 	}
-	change := api.PersonChange{ID: w.Person, Login: b.Login, Keys: clearKeys(b.DropKeys)}
+	change := api.PersonChange{ID: w.Person, Login: b.Login, Factor: factor, Keys: clearKeys(b.DropKeys)}
 	if b.Login != nil {
 		if other, taken := s.registry.Credentials(*b.Login); taken && other.ID != w.Person {
 			return nil, loginTaken()

@@ -63,6 +63,7 @@ type addKeyInput struct {
 		ID         string         `json:"id,omitempty" maxLength:"64" pattern:"^[A-Za-z0-9._:-]+$" doc:"client-generated id; a retry with the same id makes no second change"`
 		Credential map[string]any `json:"credential" doc:"result of navigator.credentials.create, as JSON"`
 		Current    string         `json:"current_password" maxLength:"200"`
+		OTP        string         `json:"otp,omitempty" maxLength:"12" doc:"with a password, if the county demands a second factor: the code from the authenticator app"`
 	}
 }
 
@@ -73,7 +74,7 @@ func (s *registerServer) addKey(ctx context.Context, c *call, in *addKeyInput) (
 	}
 	b := &in.Body
 	secret, _ := s.registry.CredentialsOf(in.Person)
-	if err := s.passwords.checkPassword(ctx, c, secret.Login, "person "+string(in.Person), secret.Password, b.Current); err != nil {
+	if _, err := s.passwords.confirm(ctx, c, secret, b.Current, b.OTP); err != nil {
 		return nil, err
 	}
 	if len(who.keys) >= alerts.MaxKeys {

@@ -52,6 +52,8 @@ type Config struct {
 	Upgrades   Upgrades   // nil: this station has no part in them
 	Inputs     Inputs     // nil: this station has no table of inputs
 
+	Factors secondFactors // nil: passwords are refused if the county demands a second factor
+
 	Signals plainhttp.Inputs // takes what is sent to the URLs of inputs; nil: there are none
 
 	Previews MapPreviews   // of base maps; nil: a map is only put in force at once
@@ -121,7 +123,7 @@ func New(cfg Config) *Server {
 		members: st, health: st, county: st, incidents: st, submitter: st, governor: st, photos: st, responders: st, deliveries: st,
 		signer: st, registry: st, maps: st, readLog: st, changes: noConfigChanges{}, history: cfg.History, phones: cfg.Phones, phrases: cfg.Phrases, bell: cfg.Bell,
 
-		mapPreviews: cfg.Previews, accessLog: cfg.AccessLog,
+		mapPreviews: cfg.Previews, accessLog: cfg.AccessLog, factors: cfg.Factors,
 
 		homes:    homes{st, cfg.Planned},
 		named:    cfg.Named,

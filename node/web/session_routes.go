@@ -20,6 +20,9 @@ const (
 	entryDoc = "Returns a challenge for signing in with a card. It works once, within a minute. The device signs " +
 		"`hivemesh sign-in`, a zero byte, the id of this station, another zero byte and the challenge as text, with " +
 		"ECDSA on P-256 and SHA-256."
+	activeID  = "note-activity"
+	activeDoc = "Restarts the session's idle time. Reading never does. Other writing requests do, except those of a browser " +
+		"in a county that sets its own idle time."
 	signInDoc = "In the demo: `person` or `kiosk`, from this machine only. Otherwise one of: `login` " +
 		"with `password` or `assertion` (police posts and centres); `card`, `challenge` and `signature` (any station); `kiosk`, through the station's own " +
 		"kiosk listener; `resident`, for somebody without an account, who may only report and follow the own reports. With the token of an earlier session in Authorization, its websockets continue in the new one."
@@ -60,6 +63,7 @@ func (s *sessionServer) routes(r *router) {
 	add(r, anyone, withDoc(post("/v1/session", "sign-in", "Sign in", 200, "session"), signInDoc), s.signIn)
 	add(r, anyone, withDoc(post("/v1/session/key", "begin-key", "Start signing in with a security key", 200, "session"), keyDoc), s.beginKey)
 	add(r, signedIn, get("/v1/session", "who-am-i", "Get the current session", "session"), s.whoAmI)
+	add(r, signedIn, withDoc(post("/v1/session/active", activeID, "Say that the person is at the screen", 200, "session"), activeDoc), s.whoAmI)
 	add(r, signedIn, huma.Operation{Method: http.MethodDelete, Path: "/v1/session", OperationID: signOutID, Summary: "Sign out", Tags: []string{"session"}}, s.signOut)
 }
 

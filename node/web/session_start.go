@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"net/http"
 	"time"
 
@@ -58,7 +59,8 @@ func (s *sessionStarter) startCardSession(c *call, card access.Card, by alerts.S
 func (s *sessionStarter) sessionInfo(w *session.Principal) api.SessionBody {
 	b := api.SessionBody{Person: w.Info(), Station: s.members.Self().ID, Kiosk: w.Kiosk, Expires: alerts.Stamp(w.Expires), Method: w.Method}
 	if w.Method.AtDesk() {
-		b.Idle = int(session.IdleLimit.Seconds())
+		own := s.sessions.IdleRule()
+		b.Idle, b.IdleLocks = int(cmp.Or(own, session.IdleLimit).Seconds()), own > 0
 	}
 	return b
 }

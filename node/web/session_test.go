@@ -395,3 +395,20 @@ func TestAnOldCard(t *testing.T) {
 		}
 	})
 }
+
+func TestWhatAPagePostsByItselfIsNoActivity(t *testing.T) {
+	inOwnCounty(t, func(t *testing.T, v *town) {
+		v.register()
+		v.rules.SignIn = &alerts.SignInRules{IdleMinutes: 2}
+		page := map[string]string{"Origin": v.at("hancun-post").Self().URL}
+		for path, want := range map[string]int{"/v1/rules/form": 401, "/v1/session/active": 200} {
+			token := v.deskToken("hancun-post", "dispatcher")
+			time.Sleep(90 * time.Second)
+			v.post("hancun-post", path, token, struct{}{}, page)
+			time.Sleep(90 * time.Second)
+			if a := v.ask("hancun-post", request{method: "GET", path: "/v1/session", token: token}); a.status != want {
+				t.Errorf("after %s: %d %s", path, a.status, a.body)
+			}
+		}
+	})
+}

@@ -129,6 +129,7 @@ func routeTable() map[string]routeRow {
 		"POST /v1/session":          same(`{"login":"x","password":"y"}`, none), // wrong credentials
 		"POST /v1/session/key":      same(`{"login":"x"}`, anybody),
 		"GET /v1/session":           same("", reports),
+		"POST /v1/session/active":   same("", reports),
 		"DELETE /v1/session":        same("", reports),
 		"POST /v1/enrolments/look":  same(`{"code":"00000000"}`, anybody),
 		"POST /v1/enrolments":       same(`{"code":"00000000"}`, anybody),

@@ -1,6 +1,6 @@
 // A real county, created by the same commands that an operator uses: nobody signs in by name. Browsers open its stations
 // over HTTPS and trust the county's web authority.
-import { execFile, spawn } from 'node:child_process';
+import { execFile, execFileSync, spawn } from 'node:child_process';
 import { generateKeyPairSync, sign } from 'node:crypto';
 import { appendFile, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -175,6 +175,11 @@ export class OwnCounty {
       post: (path, body) => this.#post(this.#api(station, path), body, token),
       get: async (path) => (await fetch(this.#api(station, path), { headers: { Authorization: `Bearer ${token}` } })).json(),
     };
+  }
+
+  /** Runs hive in the folder that holds the stations' directories, and returns what it prints. */
+  command(args, input = '') {
+    return execFileSync(hive, args, { input, cwd: this.#dir, env: { HOME: this.home }, encoding: 'utf8', stdio: 'pipe' });
   }
 
   #flags(station) {

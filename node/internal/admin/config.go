@@ -25,6 +25,9 @@ func (o *Office) propose(by alerts.Subject, which alerts.Kind, text []byte) (*co
 		_, known := o.people.Person(id)
 		return known
 	})
+	if err == nil && which == alerts.KindRulesSet {
+		err = o.people.CheckOwnRolesIn(by, next.Rules)
+	}
 	if err == nil && which == alerts.KindStationsSet {
 		if err := o.checkNobodyMovesIn(by, next.Stations); err != nil {
 			return nil, err
@@ -87,7 +90,10 @@ func (o *Office) countyFor(admin alerts.Subject) losses.County {
 		}
 	}
 	for _, p := range o.people.People() {
-		c.People = append(c.People, losses.Person{ID: p.ID, Name: p.Name, Home: p.Home, Grants: o.people.Grants(p.ID), Skills: p.Skills})
+		secret, _ := o.people.CredentialsOf(p.ID)
+		c.People = append(c.People, losses.Person{
+			ID: p.ID, Name: p.Name, Home: p.Home, Grants: o.people.Grants(p.ID), Skills: p.Skills, HasPassword: secret.Password != "",
+		})
 	}
 	older := o.county.OlderStations(alerts.FormatHome)
 	for _, s := range slices.Concat(o.county.Stations(), o.county.Planned()) {

@@ -151,6 +151,19 @@ func (e *entry) grantsAfter() (after []alerts.Grant, changed bool) {
 	return after, changed
 }
 
+// keepOwnRoles undoes changes of the roles of whoever gives the list, if the county forbids them.
+func (pl *planner) keepOwnRoles(entries []*entry) {
+	for _, e := range entries {
+		if !pl.ownRolesFixed || e.known == nil || e.known.ID != pl.by {
+			continue
+		}
+		if _, changed := e.grantsAfter(); changed {
+			e.grants = pl.changeGrants(e.known.grants, nil, false)
+			e.warn("您本人的角色保持不变：本县规定不能改动自己的角色，请另一位管理员办理。", "your own roles stay as they are: in this county another admin must change them")
+		}
+	}
+}
+
 // keepAdmins undoes changes of the admin's role that would lock out whoever gives the list, or bring nearer the day from which the
 // county has no admin. Admins whom the list adds do not count: they cannot sign in yet.
 func (pl *planner) keepAdmins(entries []*entry) {

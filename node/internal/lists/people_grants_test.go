@@ -62,3 +62,13 @@ func TestTheLastAdminStays(t *testing.T) {
 		o.has("赵春梅", "xinzhuang admin volunteer")
 	})
 }
+
+func TestAListKeepsItsGiversRolesIfTheCountySaysSo(t *testing.T) {
+	inOffice(t, func(o *office) {
+		o.County.Rules().SignIn = &alerts.SignInRules{NoOwnRoles: true}
+		defer func() { o.County.Rules().SignIn = nil }()
+		o.says(o.bring("姓名,站点,角色\n于工,韩村镇派出所,管理员、督察\n钱大海,韩村镇派出所,督察\n"), "!您本人的角色保持不变")
+		o.has("于工", "hancun-post admin")
+		o.has("钱大海", "hancun-post auditor")
+	})
+}

@@ -25,6 +25,8 @@ type planner struct {
 	by       alerts.PersonID
 	now      time.Time
 
+	ownRolesFixed bool // the county forbids by to change his own roles
+
 	filledIn  map[string]bool // the bounds that some row gives
 	ofKnown   map[*known]*entry
 	ofNew     map[nameAt][]*entry
@@ -59,6 +61,7 @@ func (pl *planner) plan() (*Plan, map[alerts.StationID][]api.PersonChange) {
 			sound = append(sound, e)
 		}
 	}
+	pl.keepOwnRoles(sound)
 	pl.keepAdmins(sound)
 	changes := map[alerts.StationID][]api.PersonChange{}
 	for _, e := range sound {

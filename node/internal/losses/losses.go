@@ -37,6 +37,8 @@ type Person struct {
 	Home   alerts.StationID
 	Grants []alerts.Grant
 	Skills []string
+
+	HasPassword bool
 }
 
 // Station is a village or station of the county, with or without a box.
@@ -56,7 +58,7 @@ type Cell struct {
 
 // Loss is one thing that a change takes away.
 type Loss struct {
-	Kind      string      `json:"kind" enum:"role,skill,action,category,question,seal,texts,keep,area,bounds,workers,township,station,round,orphaned,sealed,unchecked"`
+	Kind      string      `json:"kind" enum:"role,skill,action,category,question,seal,texts,keep,area,bounds,workers,township,station,round,orphaned,sealed,unchecked,sign_in"`
 	ID        string      `json:"id,omitempty" doc:"of the role, category, area and so on"`
 	What      alerts.Text `json:"what"`
 	Do        alerts.Text `json:"do" doc:"how to avoid the loss"`

@@ -27,7 +27,9 @@ func OfRules(c County, next *alerts.Rules) []Loss {
 	x.rounds()
 	x.actions()
 	x.orphans()
-	return x.result()
+	x.list = x.result()
+	x.signIn() // last: it affects no incident, sealed or not
+	return x.list
 }
 
 // remedy is keepID if a row that is new has the name of the one that is gone, and otherwise other.

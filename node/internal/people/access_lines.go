@@ -90,6 +90,9 @@ func credentialChanges(was, is alerts.Secret) (what []string) {
 	if was.Password != is.Password {
 		what = append(what, "new-password")
 	}
+	if was.Factor != is.Factor && is.Factor != "" {
+		what = append(what, "new-factor")
+	}
 	if len(is.Keys) < len(was.Keys) {
 		what = append(what, "drop-keys")
 	} else if !slices.EqualFunc(was.Keys, is.Keys, bytes.Equal) {

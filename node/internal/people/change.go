@@ -116,6 +116,9 @@ func (r *Registry) mayChangePeople(by alerts.Subject, h *HomeChange, passOver []
 	if err := r.mayChange(alerts.KindRegisterSet, by, roles, passOver); err != nil {
 		return err
 	}
+	if err := r.checkOwnRoles(by, h); err != nil {
+		return err
+	}
 	if err := r.mayChangeBells(h.Changes, passOver); err != nil {
 		return err
 	}
@@ -321,8 +324,9 @@ func (r *register) change(changes []api.PersonChange, endings map[alerts.PersonI
 			continue
 		}
 		m, listed := was.member(c.ID)
-		if !listed && c.Name == nil && (c.Rest != nil || c.Lifeline != nil || c.AddPush != nil) {
-			return nil, api.ErrPersonChanged // removed or moved meanwhile: a bell must not bring the entry back
+		ofBell := c.Rest != nil || c.Lifeline != nil || c.AddPush != nil
+		if !listed && c.Name == nil && (ofBell || c.Factor != nil) {
+			return nil, api.ErrPersonChanged // removed or moved meanwhile: a bell or a second factor must not bring the entry back
 		}
 		contact := was.contact(c.ID)
 		secret, _ := was.secret(c.ID)
@@ -334,6 +338,7 @@ func (r *register) change(changes []api.PersonChange, endings map[alerts.PersonI
 		setIfGiven(&secret.Login, c.Login)
 		setIfGiven(&secret.Password, c.Password)
 		setIfGiven(&secret.Keys, c.Keys)
+		setIfGiven(&secret.Factor, c.Factor)
 		if contact.Bell, err = changedBell(contact, c, endings[c.ID]); err != nil {
 			return nil, err
 		}
@@ -376,7 +381,11 @@ func (r *Registry) End(ctx context.Context, g Governor, by alerts.Subject, clien
 	if err := r.mayChange(alerts.KindAccessEnded, by, e.Roles, passOver); err != nil {
 		return api.Submitted{}, err
 	}
-	if (e.Whole() || len(e.Roles) > 0) && r.isAdmin(e.Person) { // no other revocation waits for a change of people
+	endsRoles := e.Whole() || len(e.Roles) > 0
+	if endsRoles && r.RolesFixed(by, e.Person) {
+		return api.Submitted{}, ownRolesRefused()
+	}
+	if endsRoles && r.isAdmin(e.Person) { // no other revocation waits for a change of people
 		r.changeMu.Lock()
 		defer r.changeMu.Unlock()
 		if err := r.keepsAdminAfterLocked(e); err != nil {

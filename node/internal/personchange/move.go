@@ -26,6 +26,7 @@ func Move(from Registers, p alerts.Person, c api.PersonChange) (in, out api.Pers
 	c.Name, c.Phone = cmp.Or(c.Name, &contact.Name), cmp.Or(c.Phone, &contact.Phone)
 	c.Grants, c.Skills = cmp.Or(c.Grants, new(from.Grants(p.ID))), cmp.Or(c.Skills, &p.Skills)
 	c.Login, c.Password, c.Keys = cmp.Or(c.Login, &secret.Login), cmp.Or(c.Password, &secret.Password), cmp.Or(c.Keys, &secret.Keys)
+	c.Factor = cmp.Or(c.Factor, &secret.Factor)
 	if b := contact.Bell; b != nil {
 		c.Rest, c.Lifeline, c.AddPush = cmp.Or(c.Rest, &b.Rest), cmp.Or(c.Lifeline, &b.Lifeline), cmp.Or(c.AddPush, &b.Push)
 	}

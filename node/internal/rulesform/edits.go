@@ -91,8 +91,8 @@ func (e *editor) path(section, id string) ([]any, bool) {
 	switch section {
 	case retention:
 		return nil, true
-	case controller:
-		return []any{controller}, true
+	case controller, signIn:
+		return []any{section}, true
 	case clocks:
 		_, known := nameIn(grades, id)
 		return []any{clocks, id}, known
@@ -251,5 +251,12 @@ func (e *editor) remove(path []any, edit api.RuleEdit) error {
 func (e *editor) dropEmptyController() {
 	if cmp.Or(e.doc.Value(controller, "name", "zh"), e.doc.Value(controller, "contact")) == nil {
 		e.doc.Remove(controller)
+	}
+}
+
+// dropEmptySignIn removes the key when all its rules are off: older programs refuse it even then.
+func (e *editor) dropEmptySignIn() {
+	if rules, _ := e.doc.Value(signIn).(map[string]any); len(rules) == 0 {
+		e.doc.Remove(signIn)
 	}
 }

@@ -25,6 +25,7 @@ const (
 	roles      = "roles"
 	controller = "controller"
 	retention  = "retention"
+	signIn     = "sign_in"
 )
 
 // field is one value that the form can change.
@@ -97,6 +98,11 @@ var fieldsOf = map[string][]field{
 		{id: "keep", kind: number, label: say("文字和照片保存年限（年）", "Years for which words and photos are kept"), most: 100,
 			none: alerts.Textf("%d（默认）", "%d (the default)", alerts.DefaultKeep)},
 		{id: "archive", kind: duration, label: say("评价后多久归档", "Archived after the verdict"), none: say("不归档", "never")},
+	},
+	signIn: {
+		{id: "second_factor", kind: flag, label: say("用密码登录时还要输入动态码", "A password needs a code from an app too"), none: no},
+		{id: "idle_minutes", kind: number, label: say("多少分钟不操作就退出", "Minutes without use until sign-out"), most: 240, none: say("不设", "not set")},
+		{id: "no_own_roles", kind: flag, label: say("任何人不能改自己的角色", "Nobody changes their own roles"), none: no},
 	},
 	controller: {
 		{id: "name.zh", kind: text, label: say("单位名称", "Name"), most: maxLine},
@@ -187,7 +193,8 @@ func (p Places) rowsOf(r *alerts.Rules) (out []row) {
 	}
 	return append(out,
 		row{retention, retention, say("保存期限", "Retention"), alerts.Rules{Keep: r.Keep, Archive: r.Archive}},
-		row{controller, controller, say("个人信息负责单位", "Data controller"), *cmp.Or(r.Controller, &alerts.Controller{})})
+		row{controller, controller, say("个人信息负责单位", "Data controller"), *cmp.Or(r.Controller, &alerts.Controller{})},
+		row{signIn, signIn, say("登录规定", "Signing in"), r.SignIn.Value()})
 }
 
 // categoryIDs returns the categories in the order of their buttons.

@@ -72,6 +72,7 @@ func (p Places) edit(form *api.RulesForm, base *alerts.Rules, edits []api.RuleEd
 		}
 	}
 	e.dropEmptyController()
+	e.dropEmptySignIn()
 	var after *alerts.Rules
 	if form.Text, err = e.doc.Text(); err == nil {
 		after, err = Read(form.Text)
@@ -88,6 +89,9 @@ func (p Places) show(form *api.RulesForm, r *alerts.Rules, rows []row) {
 	names := p.names(r)
 	form.Choices = map[string][]alerts.Coded{"grids": append([]alerts.Coded{}, p.Grids...)}
 	for _, at := range rows {
+		if at.section == signIn && r.SignIn == nil && !p.County.Reads(alerts.FormatRights) {
+			continue
+		}
 		shown := api.RuleRow{Section: at.section, ID: at.id, Title: at.title, Notes: notes(at)}
 		c, _ := at.value.(alerts.Category)
 		noRoutes := len(c.Refers) == 0 && !p.County.Reads(alerts.FormatAffairs)
@@ -191,8 +195,8 @@ func flatten(err error) (out []error) {
 func fieldAt(path string, rows []row) (m api.RuleMistake) {
 	for _, r := range rows {
 		rest, found := strings.CutPrefix(path, r.section+"."+r.id+".")
-		if r.section == controller {
-			rest, found = strings.CutPrefix(path, controller+".")
+		if r.section == controller || r.section == signIn {
+			rest, found = strings.CutPrefix(path, r.section+".")
 		}
 		if !found {
 			continue

@@ -181,3 +181,16 @@ func TestAnAnsweredOfferIsNotMadeAgain(t *testing.T) {
 		}
 	}
 }
+
+func TestSignInRulesWaitForEveryStation(t *testing.T) {
+	for _, older := range []bool{false, true} {
+		p := Places{County: ruleoffers.County{Older: func(format uint64) bool { return older && format >= alerts.FormatRights }}}
+		form, err := p.Fill(shipped, shipped, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if offered := form.Rows[len(form.Rows)-1].Section == signIn; offered == older {
+			t.Errorf("an older station: %v; offered: %v", older, offered)
+		}
+	}
+}

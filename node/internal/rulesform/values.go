@@ -169,7 +169,7 @@ func (f field) parse(typed string, names []alerts.Coded) (any, error) {
 	}
 	switch f.kind {
 	case number:
-		n, err := strconv.Atoi(strings.TrimRight(narrow, " 人年天"))
+		n, err := strconv.Atoi(strings.TrimRight(narrow, " 人年天分钟"))
 		if least := f.least(); err != nil || n < least || n > f.most {
 			return nil, alerts.Mistakef("请填 %d 到 %d 之间的整数", "give a whole number from %d to %d", least, f.most)
 		}
@@ -203,8 +203,11 @@ func parseFlag(typed string) (any, error) {
 
 // least is the smallest number. 0 years or days would silently mean something else.
 func (f field) least() int {
-	if f.id == "wanted" || f.id == "order" {
+	switch f.id {
+	case "wanted", "order":
 		return 0
+	case "idle_minutes":
+		return 2
 	}
 	return 1
 }

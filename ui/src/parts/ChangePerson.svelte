@@ -15,7 +15,7 @@
   <PasswordForm
     login={same ? desk.session.login : ''}
     button={say('change.enter')}
-    enter={(login, password) => pageDesks.change(desk, login, password)}
+    enter={(...given) => pageDesks.change(desk, ...given)}
   />
   <button type="button" class="plain leave" onclick={() => void desk.leave()}>{say('change.leave', { person: desk.session.person?.name ?? '' })}</button>
 </Dialog>

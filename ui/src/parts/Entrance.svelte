@@ -6,6 +6,7 @@
   import { isTrusted, type KnownStation } from '../lib/session/stationdirectory';
   import { askEntry, rememberedCounty } from '../lib/session/entry';
   import { linkedNumber, readable } from '../lib/incident/number';
+  import type { FactorProof } from '../lib/session/secondfactor.svelte';
   import type { Session } from '../lib/session/session.svelte';
   import { say } from '../words/words.svelte';
   import '../styles/door.css';
@@ -42,8 +43,8 @@
     posts = session.stations.posts();
   });
 
-  async function enter(login: string, word?: string): Promise<void> {
-    await session.signInBy(login, word);
+  async function enter(login: string, word?: string, factor?: FactorProof): Promise<void> {
+    await session.signInBy(login, word, session.bases(), factor);
     entered();
   }
 </script>

@@ -3,10 +3,12 @@
   import { Cards, type Card } from '../lib/session/cards';
   import { Client } from '../lib/api/client';
   import { askEntry, rememberedCounty } from '../lib/session/entry';
+  import type { FactorProof } from '../lib/session/secondfactor.svelte';
   import { Session } from '../lib/session/session.svelte';
   import { say } from '../words/words.svelte';
   import Dialog from './Dialog.svelte';
   import Entrance from './Entrance.svelte';
+  import IdleLock from './IdleLock.svelte';
   import PasswordForm from './PasswordForm.svelte';
   import SignIn from './SignIn.svelte';
 
@@ -40,6 +42,12 @@
     if (demo && asked && session.person?.id !== asked) void session.signIn(nobody, { person: asked }).catch(() => undefined);
   });
 
+  async function renew(login: string, word?: string, factor?: FactorProof): Promise<void> {
+    const before = session.person?.id;
+    await session.signInBy(login, word, session.bases(), factor);
+    if (session.person?.id !== before) window.location.reload(); // the page still holds what the other person had open
+  }
+
   async function enterBy(card: Card): Promise<void> {
     session.useCard(card);
     await session.ensureToken(window.location.origin)?.catch((e: unknown) => (trouble = String(e)));
@@ -48,9 +56,10 @@
 
 {#if session.token}
   {@render children(client, session)}
-  {#if session.lapsed}
+  <IdleLock {session} base={() => session.base} enter={renew} />
+  {#if session.lapsed && !session.locked}
     <Dialog title={say('session.again')} close={() => (session.lapsed = false)}>
-      <PasswordForm login={session.login} button={say('door.enter')} enter={(login, word) => session.signInBy(login, word)} />
+      <PasswordForm login={session.login} button={say('door.enter')} enter={renew} />
     </Dialog>
   {/if}
 {:else if demo}

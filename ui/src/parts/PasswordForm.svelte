@@ -2,16 +2,19 @@
   import { onMount } from 'svelte';
   import { askEntry, rememberedCounty } from '../lib/session/entry';
   import { reasonOf } from '../words/reason';
+  import { SecondFactor, type FactorProof } from '../lib/session/secondfactor.svelte';
   import { keysUsable } from '../lib/session/securitykey';
   import { say } from '../words/words.svelte';
+  import FactorField from './FactorField.svelte';
   import PasswordField from './PasswordField.svelte';
 
   // Login with password or security key. The input stays until it was correct.
-  const { enter, login: known = '', button }: { enter: (login: string, password?: string) => Promise<void>; login?: string; button: string } = $props();
+  const { enter, login: known = '', button }: { enter: (login: string, password?: string, factor?: FactorProof) => Promise<void>; login?: string; button: string } = $props();
 
   // svelte-ignore state_referenced_locally
   let login = $state(known);
   let password = $state('');
+  const factor = new SecondFactor();
   let trouble = $state('');
   let busy = $state(false);
   // The page's own post may be down: another one then takes the key.
@@ -30,9 +33,9 @@
     busy = true;
     trouble = '';
     try {
-      await enter(login.trim(), word);
+      await enter(login.trim(), word, factor.proof);
     } catch (e) {
-      trouble = reasonOf(e);
+      if (!factor.asks(e)) trouble = reasonOf(e);
     } finally {
       busy = false;
     }
@@ -42,9 +45,10 @@
 <form onsubmit={submit}>
   <label>
     {say('door.login')}
-    <input bind:value={login} autocomplete="username" autocapitalize="off" spellcheck="false" required data-first={known ? undefined : ''} />
+    <input bind:value={login} oninput={() => factor.reset()} autocomplete="username" autocapitalize="off" spellcheck="false" required data-first={known ? undefined : ''} />
   </label>
   <PasswordField bind:value={password} label={say('door.password')} first={Boolean(known)} />
+  <FactorField {factor} />
   {#if trouble}<p role="alert" class="notice">{trouble}</p>{/if}
   <button type="submit" class="act" disabled={busy}>{busy ? say('door.busy') : button}</button>
   {#if keys}

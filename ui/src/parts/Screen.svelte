@@ -7,11 +7,13 @@
   import type { Desk } from '../lib/desk/desk.svelte';
   import type { Page } from '../lib/browser/pages.gen';
   import { syncTones } from '../lib/desk/tones.svelte';
+  import { dispatchRoles, has } from '../lib/session/session.svelte';
   import { findTones } from '../lib/talk/endrequests';
   import { isApple } from '../lib/browser/agent';
   import { say } from '../words/words.svelte';
   import ChangePerson from './ChangePerson.svelte';
   import Entrance from './Entrance.svelte';
+  import IdleLock from './IdleLock.svelte';
   import NotKiosk from './NotKiosk.svelte';
   import SignIn from './SignIn.svelte';
 
@@ -40,11 +42,20 @@
   $effect(() => {
     if (sounds && !framed) return whenAttended(() => void pageDesks.sound.unlock());
   });
+
+  /** A page that rings or is on duty is never hidden for idleness, even while no station answers. */
+  function mustStayOpen({ alarms, county, own, session }: Desk): boolean {
+    const called = has(session.person, dispatchRoles) || county.categories.some((c) => has(session.person, c.wakes));
+    const unknown = county.categories.length === 0;
+    return alarms.ringing.length > 0 || (own.duty && (called || unknown));
+  }
 </script>
 
 {#if pageDesks.desk}
+  {@const desk = pageDesks.desk}
   {@render children(pageDesks.desk, pageDesks)}
   {#if pageDesks.desk.changing}<ChangePerson {pageDesks} desk={pageDesks.desk} />{/if}
+  <IdleLock session={desk.session} base={() => desk.feed.base} spared={mustStayOpen(desk)} enter={(...given) => pageDesks.change(desk, ...given)} />
 {:else if pageDesks.stage === 'demo'}
   <SignIn session={pageDesks.session} client={pageDesks.client} {preferred} entered={() => pageDesks.enter()} />
 {:else if pageDesks.stage === 'closed'}

@@ -159,6 +159,9 @@ func (s *socket) handleHello(b []byte, token string) {
 	if w.Resident {
 		f.After, f.Heard, f.Shows = nil, nil, nil // anybody can be one: no history is unpacked, and no station asked, for them
 	}
+	if f.Duty == nil || *f.Duty {
+		s.hub.sessions.NoteOnDuty(w, s.hub.now()) // before the requests that follow the welcome
+	}
 	s.hub.welcome(s, w, f)
 }
 

@@ -286,6 +286,9 @@ func (h *Hub) onTick(now time.Time) {
 		default:
 			h.refreshSessionLocked(s, self)
 			h.applyDelayedLocked(s)
+			if s.duty {
+				h.sessions.NoteOnDuty(s.who, date)
+			}
 		}
 	}
 	h.reportWatchingLocked()

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -36,9 +37,15 @@ func (w *Principal) MustClose(now time.Time) bool {
 
 // Touch notes that a desk's session is used. An idle session stays idle until the password is entered.
 func (s *Store) Touch(w *Principal, now time.Time) {
-	if !w.Method.AtDesk() || s.idle(w, now) >= IdleLimit {
+	if !w.Method.AtDesk() || s.lockedByRule(w, now) {
 		return
 	}
+	if s.IdleRule() > 0 || !s.isIdle(w, now) {
+		s.noteUse(w, now)
+	}
+}
+
+func (s *Store) noteUse(w *Principal, now time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for k, at := range s.lastUsed {
@@ -52,18 +59,23 @@ func (s *Store) Touch(w *Principal, now time.Time) {
 	s.lastUsed[w.Key] = now
 }
 
-// idle is how long a desk's session was unused, as far as is known since this station started.
-func (s *Store) idle(w *Principal, now time.Time) time.Duration {
+// isIdle reports whether a desk's session was unused for too long at this station. The station's start counts as use, except
+// under the county's own rule: a restart must not revive what that has signed out.
+func (s *Store) isIdle(w *Principal, now time.Time) bool {
+	if !w.Method.AtDesk() {
+		return false
+	}
+	rule := s.IdleRule()
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	last, ok := s.lastUsed[w.Key]
-	if !ok {
+	if !ok && rule == 0 {
 		last = s.began
 	}
 	if w.began.After(last) {
 		last = w.began
 	}
-	return now.Sub(last)
+	return now.Sub(last) >= cmp.Or(rule, IdleLimit)
 }
 
 // expiredOrIdle is the problem for a session that may only receive and raise alarms. While an alarm is open that its
@@ -71,9 +83,11 @@ func (s *Store) idle(w *Principal, now time.Time) time.Duration {
 func (s *Store) expiredOrIdle(w *Principal, now time.Time) *api.Problem {
 	var p *api.Problem
 	switch {
+	case s.lockedByRule(w, now):
+		return Unauthorized("locked", fmt.Sprintf("this session was unused for %.0f minutes, the county's limit; alarms still sound", s.IdleRule().Minutes()))
 	case !now.Before(w.Expires):
 		p = sessionExpired(w, now)
-	case w.Method.AtDesk() && s.idle(w, now) >= IdleLimit:
+	case s.isIdle(w, now):
 		p = Unauthorized("idle", fmt.Sprintf("this session was unused for %.0f hours; alarms still sound", IdleLimit.Hours()))
 		p.Do = "enter the password again at POST /v1/session, with this token in Authorization, to continue"
 	default:

@@ -87,12 +87,16 @@ type Store struct {
 	signedOut map[Key]time.Time // until the tokens would expire
 	checked   map[Key]verified  // tokens whose signature was checked recently
 	lastUsed  map[Key]time.Time // last use of sessions at desks
+	locked    map[Key]time.Time // those that NewlyLocked has returned, until they expire
 	began     time.Time         // earlier use is unknown
 }
 
 // NewStore returns the store of a station. In the demo, every signed token of a known person is valid everywhere.
 func NewStore(station Station, demo bool, now func() time.Time) *Store {
-	return &Store{station: station, demo: demo, now: now, signedOut: map[Key]time.Time{}, checked: map[Key]verified{}, lastUsed: map[Key]time.Time{}, began: now()}
+	return &Store{
+		station: station, demo: demo, now: now, began: now(),
+		signedOut: map[Key]time.Time{}, checked: map[Key]verified{}, lastUsed: map[Key]time.Time{}, locked: map[Key]time.Time{},
+	}
 }
 
 // verified are the claims of a token signed by a station of this county.

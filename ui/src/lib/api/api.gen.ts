@@ -1153,6 +1153,10 @@ export interface AddKeyRequest {
    * client-generated id; a retry with the same id makes no second change
    */
   id?: string;
+  /**
+   * with a password, if the county demands a second factor: the code from the authenticator app
+   */
+  otp?: string;
 }
 export interface AddPersonRequest {
   /**
@@ -3231,6 +3235,10 @@ export interface ChangePersonRequest {
   login?: string;
   name?: string;
   /**
+   * with a password, if the county demands a second factor: the code from the authenticator app
+   */
+  otp?: string;
+  /**
    * stations with an older version that are gone for good and are not waited for
    *
    * @maxItems 100
@@ -3467,7 +3475,8 @@ export interface Loss {
     | 'round'
     | 'orphaned'
     | 'sealed'
-    | 'unchecked';
+    | 'unchecked'
+    | 'sign_in';
   people?: Loser[];
   what: Text;
 }
@@ -3896,6 +3905,14 @@ export interface EnrolRequest {
    */
   name?: string;
   /**
+   * with a password, if the county demands a second factor: the code from the authenticator app
+   */
+  otp?: string;
+  /**
+   * with otp, to set the second factor up: the secret of the problem otp_setup
+   */
+  otp_secret?: string;
+  /**
    * with a login: stations with an older version that are gone for good and are not waited for
    *
    * @maxItems 100
@@ -3923,6 +3940,10 @@ export interface SessionBody {
    * sign in again before then; alarms continue to sound
    */
   expires: string;
+  /**
+   * idle_seconds is the county's own rule: an idle session gets the problem locked, and its page hides
+   */
+  idle_locks?: boolean;
   /**
    * after this time without use, the password is required again; alarms continue to sound
    */
@@ -4062,6 +4083,16 @@ export interface ErrorFrame {
 export interface EventResponse {
   event: string;
   kept: Kept;
+}
+export interface FactorSetup {
+  /**
+   * in base32, to type
+   */
+  secret: string;
+  /**
+   * otpauth://totp/…, for a QR code
+   */
+  uri: string;
 }
 export interface Fault {
   message: string;
@@ -6328,6 +6359,10 @@ export interface PersonResponse {
   name: string;
   phone?: string;
   roles: string[];
+  /**
+   * the asker is this person, and in this county nobody changes his own roles or station
+   */
+  roles_fixed?: boolean;
   skills?: string[];
   /**
    * for admins: changes with the person; a change may name it
@@ -6486,6 +6521,7 @@ export interface Problem {
    * all mistakes, if there are several
    */
   errors?: Fault[];
+  factor?: FactorSetup;
   /**
    * the valid values
    */
@@ -6815,7 +6851,7 @@ export interface RuleEdit {
    * id of the row; add: the new one's, in small letters, digits and _
    */
   row: string;
-  section: 'categories' | 'clocks' | 'rounds' | 'roles' | 'retention' | 'controller' | 'offers';
+  section: 'categories' | 'clocks' | 'rounds' | 'roles' | 'retention' | 'controller' | 'sign_in' | 'offers';
   /**
    * set: as RuleField.value, or as people write it: 1.5公里, 15秒, 网格员; add: the name
    */
@@ -7192,6 +7228,14 @@ export interface SignInForm {
    * or phone number, or a unique name
    */
   login?: string;
+  /**
+   * with a password, if the county demands a second factor: the code from the authenticator app
+   */
+  otp?: string;
+  /**
+   * with otp, to set the second factor up: the secret of the problem otp_setup
+   */
+  otp_secret?: string;
   password?: string;
   /**
    * demo: id of a person of GET /v1/people

@@ -6,6 +6,7 @@ import type { Page } from '../browser/pages.gen';
 import { atPost } from '../session/posts';
 import { registerServiceWorker } from '../browser/serviceworker';
 import { askEntry, rememberedCounty } from '../session/entry';
+import type { FactorProof } from '../session/secondfactor.svelte';
 import { Session } from '../session/session.svelte';
 import { Sound } from '../sound/sound.svelte';
 
@@ -92,9 +93,9 @@ export class PageDesks {
    * Signs somebody in at a desk that is in use: the same person continues, another one takes over what is on the screen.
    * Errors: Problem, Unreachable; the desk is then unchanged.
    */
-  async change(desk: Desk, login: string, password?: string): Promise<void> {
+  async change(desk: Desk, login: string, password?: string, factor?: FactorProof): Promise<void> {
     const next = new Session(this.page, this.cards);
-    await next.signInBy(login, password, desk.session.bases());
+    await next.signInBy(login, password, desk.session.bases(), factor);
     desk.changing = false;
     if (next.person?.id === desk.session.person?.id) {
       desk.session.adopt(next);

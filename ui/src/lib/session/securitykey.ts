@@ -1,5 +1,6 @@
 import { say } from '../../words/words.svelte';
 import type { Client } from '../api/client';
+import type { FactorProof } from './secondfactor.svelte';
 
 /** Whether this browser supports security keys with the JSON forms that stations use. */
 export const keysUsable = (): boolean => typeof PublicKeyCredential === 'function' && 'parseRequestOptionsFromJSON' in PublicKeyCredential;
@@ -11,11 +12,11 @@ export async function touchKey(station: Client, login: string): Promise<unknown>
 }
 
 /** Registers a security key for the person signed in. From then on it replaces the password at sign-in. */
-export async function addKey(station: Client, person: string, password: string): Promise<void> {
+export async function addKey(station: Client, person: string, password: string, factor: FactorProof): Promise<void> {
   const path = `/v1/people/${person}/key`;
   const asked = await station.get<{ public_key: PublicKeyCredentialCreationOptionsJSON }>(path);
   const credential = await answered(() => navigator.credentials.create({ publicKey: PublicKeyCredential.parseCreationOptionsFromJSON(asked.public_key) }));
-  await station.change(path, { credential, current_password: password });
+  await station.change(path, { credential, current_password: password, ...factor });
 }
 
 /** Browsers report a missing key and a refused touch alike. */

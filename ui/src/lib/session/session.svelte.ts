@@ -4,6 +4,7 @@ import { clock } from '../time/clock.svelte';
 import { Client, Problem, Unreachable } from '../api/client';
 import { StationDirectory } from './stationdirectory';
 import { deviceID } from '../browser/ids';
+import type { FactorProof } from './secondfactor.svelte';
 import { touchKey } from './securitykey';
 import { device, readJSON, tab, writeJSON } from '../browser/storage';
 
@@ -54,6 +55,8 @@ export class Session {
   expires = $state('');
   /** The session has expired, and only the person can renew it. */
   lapsed = $state(false);
+  /** The county's rule for idleness has signed the person out. */
+  locked = $state(false);
   /** Why the stations no longer accept this device's card; empty while they do. */
   refused = $state('');
   login = '';
@@ -103,13 +106,13 @@ export class Session {
    * Signs in with a password, or without one with a security key, at the first reachable of these stations. Errors:
    * Problem, Unreachable.
    */
-  async signInBy(login: string, password?: string, bases = this.bases()): Promise<void> {
+  async signInBy(login: string, password?: string, bases = this.bases(), factor: FactorProof = {}): Promise<void> {
     let unreachable: unknown = new Unreachable('');
     for (const base of bases) {
       try {
         // With the desk's current token the open connection continues in the new session.
         const station = clientAt(base, this.tokenFor(base));
-        const proof = password === undefined ? { assertion: await touchKey(station, login) } : { password };
+        const proof = password === undefined ? { assertion: await touchKey(station, login) } : { password, ...factor };
         const answer = await station.prove<SessionAnswer>('/v1/session', { login, ...proof });
         this.login = login;
         this.#card = undefined;
@@ -136,6 +139,7 @@ export class Session {
     this.login = next.login;
     this.way = next.way;
     this.base = next.base;
+    this.locked = false;
     [this.token, this.station, this.expires, this.lapsed, this.refused] = [next.token, next.station, next.expires, false, ''];
   }
 
@@ -225,6 +229,12 @@ export class Session {
     this.#tokens = this.#tokens.filter((t) => t.token !== token);
   }
 
+  /** Signs out for idleness. The open page keeps its token for alarms; a reload or another page finds none. */
+  lock(): void {
+    this.locked = true;
+    tab.drop(deskKey);
+  }
+
   /** Whether the session expires soon and only the person can renew it. */
   get ending(): boolean {
     return this.way === 'password' && Date.parse(this.expires) - clock.now < endsSoon;
@@ -289,6 +299,7 @@ export class Session {
     if (answer.person.id !== this.person?.id || way !== this.way) this.#tokens = [];
     this.way = way;
     this.lapsed = false;
+    this.locked = false;
     this.refused = '';
     this.#tokens = [...this.#tokens.filter((t) => t.base !== base), { base, token: answer.token, expires: answer.expires }];
     this.base = base;

@@ -6,12 +6,14 @@
   import { say } from '../../words/words.svelte';
 
   // A person's roles, each with its area and period. Most are countywide and permanent.
-  let { grants = $bindable(), areas, streets, near }: {
+  let { grants = $bindable(), areas, streets, near, fixed = false }: {
     grants: Grant[];
     areas: { id: string; name: string }[];
     streets: Street[];
     /** The streets of the person's village, which an informant may belong to. */
     near: Street[];
+    /** They are the admin's own, and the county lets nobody change those. */
+    fixed?: boolean;
   } = $props();
 
   const roles = [
@@ -37,7 +39,7 @@
   const shown = (at: string | undefined, end: boolean): string => (at ? dayOf(Date.parse(at) - (end ? 1 : 0)) : '');
 </script>
 
-<fieldset>
+<fieldset disabled={fixed}>
   <legend>{say('person.roles')}</legend>
   {#each grants as g, k (k)}
     <div class="grant" role="group" aria-label={roleName(g.role)}>
@@ -64,6 +66,7 @@
     </div>
   {/each}
   <button type="button" onclick={() => (grants = [...grants, { role: 'volunteer' }])}>{say('grant.add')}</button>
+  {#if fixed}<p class="quiet">{say('person.roles.fixed')}</p>{/if}
 </fieldset>
 
 <style>

@@ -41,6 +41,7 @@
   let devices = $state.raw<DeviceInfo[]>([]);
   let work = $state.raw<MemberDetail['work']>();
   let login = $state('');
+  let fixed = $state(false);
   let inviting = $state(false);
   let ending = $state<Ending>();
   let heading = $state<HTMLElement>();
@@ -88,6 +89,7 @@
     devices = one?.devices ?? [];
     login = one?.login ?? '';
     work = one?.work;
+    fixed = one?.roles_fixed ?? false;
   }
 
   async function save(e: SubmitEvent): Promise<void> {
@@ -124,12 +126,12 @@
   </div>
   <label>
     {say('person.home')}
-    <select bind:value={at} required>
+    <select bind:value={at} required disabled={fixed}>
       {#if member && !registry.stations.some((s) => s.id === was.home)}<option value={was.home}>{registry.stationName(was.home)}</option>{/if}
       {#each registry.stations as s (s.id)}<option value={s.id}>{registry.stationName(s.id)}</option>{/each}
     </select>
   </label>
-  <Grants bind:grants areas={registry.areas} streets={registry.territory?.streets ?? []} near={streetsAt(registry.territory, { ...registry.stations.find((s) => s.id === at)?.place })} />
+  <Grants bind:grants {fixed} areas={registry.areas} streets={registry.territory?.streets ?? []} near={streetsAt(registry.territory, { ...registry.stations.find((s) => s.id === at)?.place })} />
   <fieldset>
     <legend>{say('person.skills')}</legend>
     <div class="skills">
@@ -154,8 +156,8 @@
   <Devices {devices} {login} stationName={(id) => registry.stationName(id)} end={(device, called) => (ending = { kind: 'device', device, name: called })} />
   <section class="card ends" aria-label={say('admin.end')}>
     <button type="button" onclick={() => (ending = { kind: 'sign_out' })}>{say('end.sign_out')}</button>
-    {#if !member.ended}<button type="button" onclick={() => askToEnd('whole')}>{say('end.whole')}</button>{/if}
-    <button type="button" onclick={() => askToEnd('remove')}>{say('end.remove')}</button>
+    {#if !member.ended}<button type="button" disabled={fixed} onclick={() => askToEnd('whole')}>{say('end.whole')}</button>{/if}
+    <button type="button" disabled={fixed} onclick={() => askToEnd('remove')}>{say('end.remove')}</button>
   </section>
 {/if}
 {#if inviting && member}<InviteDialog {registry} {member} close={() => (inviting = false)} />{/if}

@@ -17,7 +17,7 @@
   // The rules as a form: a list of rows, and the fields of one.
   const { client, registry }: { client: Client; registry: Registry } = $props();
 
-  const sections = ['categories', 'clocks', 'rounds', 'roles', 'retention'] as const;
+  const sections = ['categories', 'clocks', 'rounds', 'roles', 'retention', 'sign_in'] as const;
   type Section = (typeof sections)[number];
   const listedIn = (section: string): Section => (section === 'controller' ? 'retention' : (section as Section));
 
@@ -30,6 +30,8 @@
   let place = $state('');
   let sheet = $state<HTMLElement>();
   const rows = $derived(draft.form?.rows.filter((r) => listedIn(r.section) === section) ?? []);
+  /** The rules for signing in wait until every station can read them. */
+  const offered = $derived(sections.filter((s) => s !== 'sign_in' || draft.form?.rows.some((r) => r.section === s)));
   const row = $derived(rows.find((r) => r.id === id));
   /** Stands for the offers in the place of a row's id. */
   const offersID = ':offers';
@@ -66,8 +68,8 @@
         <button type="button" aria-pressed={offering} onclick={() => show(section, offersID)}>{open ? say('offers.open', { n: open }) : say('offers.title')}</button>
       {/if}
       <div class="sections">
-        {#each sections as s (s)}
-          <button type="button" class:act={s === section} aria-pressed={s === section} onclick={() => show(s, undefined)}>{say(`rules.section.${s}`)}</button>
+        {#each offered as s (s)}
+          <button type="button" class:act={s === section} aria-pressed={s === section} onclick={() => show(s, s === 'sign_in' ? s : undefined)}>{say(`rules.section.${s}`)}</button>
         {/each}
       </div>
       <p class="quiet">{say(`rules.about.${section}`)}</p>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import DataNotice from '../../parts/DataNotice.svelte';
+  import FactorField from '../../parts/FactorField.svelte';
   import PasswordField from '../../parts/PasswordField.svelte';
   import { roleWords } from '../../words/roles.svelte';
   import { say } from '../../words/words.svelte';
@@ -42,6 +43,7 @@
   </label>
   <PasswordField bind:value={password} bind:shown label={say('desk.password')} fresh help={say('desk.password.help')} />
   <PasswordField bind:value={again} bind:shown label={say('desk.again')} fresh quiet />
+  <FactorField factor={enrolment.factor} />
   <Trouble said={unlike ? say('desk.unlike') : enrolment.trouble} />
   {#if enrolment.older.length}
     <label class="choice"><input type="checkbox" bind:checked={over} />{say('admin.older.over')} ({enrolment.older.join('、')})</label>

@@ -11,6 +11,7 @@
   import Insecure from './Insecure.svelte';
   import Lost from './Lost.svelte';
   import Ready from './Ready.svelte';
+  import FactorField from '../../parts/FactorField.svelte';
   import Trouble from '../../parts/Trouble.svelte';
 
   const enrolment = new Enrolment();
@@ -57,6 +58,7 @@
         <p role="status">{say(enrolment.key === 'added' ? 'key.added' : 'key.why')}</p>
         <Trouble said={enrolment.trouble} />
         {#if enrolment.key === 'offered'}
+          <FactorField factor={enrolment.factor} />
           <button type="button" disabled={enrolment.busy} onclick={() => void enrolment.addKey()}>{say('key.add')}</button>
         {/if}
       </section>

@@ -4,6 +4,7 @@ import { Client, Problem } from '../../lib/api/client';
 import { registerServiceWorker } from '../../lib/browser/serviceworker';
 import { askEntry } from '../../lib/session/entry';
 import { reasonOf } from '../../words/reason';
+import { SecondFactor } from '../../lib/session/secondfactor.svelte';
 import { addKey, keysUsable } from '../../lib/session/securitykey';
 import { Session } from '../../lib/session/session.svelte';
 import { isTrusted } from '../../lib/session/stationdirectory';
@@ -47,6 +48,7 @@ export class Enrolment {
   /** Whether a security key can be added, and was. */
   key = $state<'no' | 'offered' | 'added'>('no');
   readonly session: Session;
+  readonly factor = new SecondFactor();
   #password = '';
   readonly #cards = new Cards();
   readonly #client = new Client(
@@ -124,12 +126,13 @@ export class Enrolment {
   /** Sets the login and password of a desk; the first admin also gives name and number. */
   async setPassword(form: { login: string; password: string; name?: string; phone?: string; pass_over?: string[] }): Promise<void> {
     await this.#run(async () => {
-      const made = await this.#client.prove<{ session: SessionAnswer }>('/v1/enrolments', { code: this.code, ...form }).catch((e: unknown) => {
+      const made = await this.#client.prove<{ session: SessionAnswer }>('/v1/enrolments', { code: this.code, ...form, ...this.factor.proof }).catch((e: unknown) => {
         this.older = e instanceof Problem && e.body.code === 'older_stations' ? (e.body.known ?? []) : [];
         throw e;
       });
       this.session.enrolled(form.login, made.session);
       this.#password = form.password;
+      [this.factor.setup, this.factor.code] = [undefined, '']; // a security key takes the next code
       if (keysUsable() && this.entry?.ways.includes('key')) this.key = 'offered';
       registerServiceWorker();
       this.stage = 'done';
@@ -144,7 +147,7 @@ export class Enrolment {
         () => '',
         () => token,
       );
-      await addKey(station, person?.id ?? '', this.#password);
+      await addKey(station, person?.id ?? '', this.#password, this.factor.proof);
       this.key = 'added';
     });
   }
@@ -189,7 +192,7 @@ export class Enrolment {
     try {
       await what();
     } catch (e) {
-      this.trouble = reasonOf(e);
+      if (!this.factor.asks(e)) this.trouble = reasonOf(e);
     } finally {
       this.busy = false;
     }

@@ -32,6 +32,7 @@ export const enPeople = {
   'person.home': 'Home station',
   'person.roles': 'Roles',
   'person.skills': 'Skills',
+  'person.roles.fixed': 'In this county another admin must change your roles and your station.',
   'grant.role': 'Role',
   'grant.area': 'Area',
   'grant.from': 'From (optional)',

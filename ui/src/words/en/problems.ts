@@ -11,6 +11,7 @@ export const problemsInEnglish: Partial<Record<string, string>> = {
   has_left: 'This person has left, or has no role at that time; choose somebody else',
   history_not_made: 'history is being made from the record; ask again in a moment',
   idle: 'Nothing was done for too long; give the password again',
+  locked: 'You were signed out for idleness; sign in again',
   incident_open: 'work on the incident goes on, and those who do it need the texts; erase them once it is closed',
   insecure: 'This address is not secure (http), so nobody signs in here. Open the one that begins with https://',
   inviter_unreachable: 'The station that invited you does not answer. The invitation is still good: try again when it is back, or ask a police post for another',
@@ -41,5 +42,7 @@ export const problemsInEnglish: Partial<Record<string, string>> = {
   unknown_grid: 'there is no such grid',
   unstaffed: 'This department has nobody in the register, so nobody would read it. Telephone them, or ask an admin to add somebody',
   weak_password: 'This password is easy to guess: take a longer one, without telephone number, birthday, name or characters in a row',
+  used_otp: 'This code has been used. Wait for the next one, at most half a minute',
+  wrong_otp: "The code is wrong. Type the six digits that the app shows now, and check the phone's clock",
   wrong_key: 'The security key does not belong to this login, or was touched too late. Try again, or use the password',
 };

@@ -32,6 +32,7 @@ export const zhPeople = {
   'person.home': '所属站点',
   'person.roles': '角色',
   'person.skills': '技能',
+  'person.roles.fixed': '本县规定不能改动自己的角色和所属站点，请另一位管理员办理。',
   'grant.role': '角色',
   'grant.area': '范围',
   'grant.from': '从（可不填）',

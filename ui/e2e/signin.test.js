@@ -1,0 +1,114 @@
+// A clerk switches on the county's own rules for signing in, and lives with them. oathtool stands for her phone.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { after, before, test } from 'node:test';
+import { violations } from './axe.js';
+import { device, open } from './chromium.js';
+import { password } from './enrol.js';
+import { OwnCounty } from './own.js';
+import { shot } from './shots.js';
+
+const post = 'hancun-post';
+const long = { timeout: 300_000 };
+let county;
+let browser;
+let office;
+let page;
+let secret;
+
+const button = (name) => page.getByRole('button', { name, exact: typeof name === 'string' });
+const app = (key, ahead = 0) => execFileSync('oathtool', ['--totp', '-b', '--now', `@${Math.floor(Date.now() / 1000) + ahead}`, key], { encoding: 'utf8' }).trim();
+
+async function type(label, text) {
+  await page.getByLabel(label).fill(text);
+  await page.getByLabel(label).press('Enter');
+}
+
+/** The page's clock runs ahead while the station does not answer: its own clock would take real minutes. */
+async function leaveAlone() {
+  await page.route(/\/v1\/session(\/active)?$/, (route) => route.abort());
+  const asked = page.waitForEvent('requestfailed', (r) => r.url().includes('/v1/session'));
+  await page.clock.fastForward('16:00');
+  await asked;
+  await page.unrouteAll();
+}
+
+async function learnsRule(by) {
+  const answer = page.waitForResponse(/\/v1\/session(\/active)?$/);
+  await by();
+  assert.equal((await (await answer).json()).idle_seconds, 900);
+}
+
+before(async () => {
+  county = await OwnCounty.start([post]);
+  office = await county.as();
+  browser = await open(county.home);
+  page = await device(browser, { viewport: { width: 1280, height: 800 }, serviceWorkers: 'block' }, []);
+  await page.clock.install();
+  await page.goto(county.at(post, '/admin'));
+  await page.getByLabel(/^登录名/).fill('yu');
+  await type(/^密码/, password);
+});
+
+after(async () => {
+  await browser?.close();
+  await county?.stop();
+});
+
+test('the form switches the rules on, and says what they take away', long, async () => {
+  await page.getByText('规则', { exact: true }).click();
+  await button('登录').click();
+  await page.getByLabel(/还要输入动态码/).check();
+  await page.getByLabel(/多少分钟/).fill('15');
+  await page.getByLabel(/不能改自己的角色/).check();
+  await shot(page, 'sign-in-rules');
+  await button('核对并保存').click();
+  for (const loss of [/只凭密码不能再登录/, /15 分钟没有操作/, /先设好两位管理员/]) await page.getByText(loss).waitFor();
+  await shot(page, 'sign-in-losses');
+  await button('知道影响，仍然保存').click();
+  await page.getByText(/^已生效：现在是第/).waitFor();
+});
+
+test('an idle page hides, leads through the second factor, and has kept what was typed', long, async () => {
+  await learnsRule(() => page.clock.fastForward(30_000));
+  await page.getByText('人员', { exact: true }).first().click();
+  await button(/于工/).last().click();
+  await page.getByText(/不能改动自己的角色和所属站点/).waitFor();
+  await page.getByLabel('姓名', { exact: true }).fill('于主任');
+  await leaveAlone();
+  await page.getByRole('heading', { name: '太久没有操作，已退出' }).waitFor();
+  assert.doesNotMatch(await page.locator('body').innerText(), /于工/);
+  await type(/^密码/, password);
+  secret = await page.locator('form code').innerText();
+  await type(/^动态码/, '12345');
+  await page.getByText(/动态码不对/).waitFor();
+  await shot(page, 'sign-in-setup');
+  assert.deepEqual(await violations(page), []);
+  await type(/^动态码/, app(secret));
+  await button('添加人员').waitFor();
+  assert.equal(await page.getByLabel('姓名', { exact: true }).inputValue(), '于主任');
+});
+
+test('a dispatcher enrols with a code, and her desk stays open', long, async () => {
+  await office.post('/v1/people', { name: '李静', home: post, grants: [{ role: 'dispatcher' }] });
+  await page.goto((await county.invitation(post, '李静')).link);
+  await page.getByLabel(/^登录名/).fill('li');
+  await page.getByLabel('新密码').fill(password);
+  await type('再输一次', password);
+  await type(/^动态码/, app(await page.locator('form code').innerText()));
+  await learnsRule(() => page.getByRole('link', { name: '开始使用' }).click());
+  await leaveAlone();
+  await page.getByText('李静').first().click();
+  assert.equal(await page.getByText('太久没有操作，已退出').count(), 0);
+});
+
+test('hive login takes the code, and root lifts it for an admin only', long, () => {
+  const login = (code) => county.command(['login', `http://127.0.0.1:${county.base}`], `yu\n${password}\n${code}`);
+  const lift = (who) => county.command(['people', 'lift-factor', who, '--dir', post]);
+  assert.throws(() => login('12345'), /code is wrong/);
+  assert.match(login(app(secret, 30)), /is signed in/);
+  assert.throws(() => lift('li'), /is no admin/);
+  lift('yu');
+  assert.match(login(''), /is signed in/);
+  assert.throws(() => login(''), /not set up yet/);
+});
