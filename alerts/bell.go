@@ -35,6 +35,11 @@ type PushAddress struct {
 	Hash   Hash      `cbor:"1,keyasint"` // SHA-256 of the address's secret
 	Device string    `cbor:"2,keyasint"` // the address ends with this device
 	Since  time.Time `cbor:"3,keyasint"`
+
+	// The address also ends with its source. One from before FormatRights has none.
+	Maker   PersonID  `cbor:"4,keyasint,omitempty"` // who made it for the person; empty: she made or confirmed it herself
+	Through string    `cbor:"5,keyasint,omitempty"` // the enrolled device on which that was done; empty: at a desk
+	Signer  StationID `cbor:"6,keyasint,omitempty"` // the station that signed that device's card
 }
 
 // Rest is when a person's telephone is not rung, in the county's time. An open page that is on duty rings all the same.

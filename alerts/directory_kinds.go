@@ -160,6 +160,28 @@ func (*KeyChanged) owner() StationID { return "" }
 
 func (b *KeyChanged) change(d *Directory, _ Line, _ Ref) { d.Key = b }
 
+// MaxCardsSigned is how many cards one CardsSigned lists.
+const MaxCardsSigned = 200
+
+// CardsSigned lists device cards that the event's station has signed. Once that station is replaced, its other cards are
+// refused. An empty list says that it has signed none so far.
+type CardsSigned struct {
+	Cards []Hash `cbor:"1,keyasint,omitempty" json:"cards,omitempty"` // each of a person and a device; it reveals neither
+}
+
+// Kind names the body's kind.
+func (*CardsSigned) Kind() Kind { return KindCardsSigned }
+
+func (b *CardsSigned) check(p *problems) {
+	p.bad(len(b.Cards) > MaxCardsSigned, "cards has %d, at most %d are taken", len(b.Cards), MaxCardsSigned)
+}
+
+func (*CardsSigned) contents() contents { return contents{} }
+
+func (*CardsSigned) owner() StationID { return "" }
+
+func (*CardsSigned) change(*Directory, Line, Ref) {} // it is read from the log
+
 func (p *problems) stations(field string, list []StationID) {
 	seen := map[StationID]bool{}
 	for _, s := range list {

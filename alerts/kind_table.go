@@ -170,6 +170,7 @@ var kindTable = []kindRow{
 	directoryKind(KindStationPlaced, func() directoryBody { return new(StationPlaced) }, traits{field: FieldCells}),
 	directoryKind(KindStationExpelled, func() directoryBody { return new(StationExpelled) }, traits{maker: onlyTrusted}),
 	directoryKind(KindKeyChanged, func() directoryBody { return new(KeyChanged) }, traits{maker: onlyTrusted}),
+	directoryKind(KindCardsSigned, func() directoryBody { return new(CardsSigned) }, traits{maker: onlyStations, format: FormatRights}),
 	directoryKind(KindSealed, func() directoryBody { return new(Sealed) }, traits{maker: onlyTrusted}),
 	directoryKind(KindConfigPart, func() directoryBody { return new(ConfigPart) }, traits{}),
 	directoryKind(KindRulesSet, func() directoryBody { return &ConfigSet{Config: KindRulesSet} }, traits{field: FieldRules}),

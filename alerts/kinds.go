@@ -94,6 +94,7 @@ const (
 	KindStationPlaced   Kind = "station_placed"
 	KindStationExpelled Kind = "station_expelled"
 	KindKeyChanged      Kind = "gossip_key_changed"
+	KindCardsSigned     Kind = "cards_signed"
 	KindConfigPart      Kind = "paper_part"
 	KindRulesSet        Kind = "rules_set"
 	KindTerritorySet    Kind = "territory_set"

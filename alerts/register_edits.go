@@ -22,4 +22,5 @@ type PersonEdit struct {
 	Name    bool     `cbor:"7,keyasint,omitempty"`
 	Phone   bool     `cbor:"8,keyasint,omitempty"` // the number, or its lifeline
 	Skills  bool     `cbor:"9,keyasint,omitempty"`
+	PushBy  PersonID `cbor:"10,keyasint,omitempty"` // who made a push address for the person
 }

@@ -10,6 +10,7 @@ import (
 	"hivemesh/node/internal/archive"
 	"hivemesh/node/internal/attachments"
 	"hivemesh/node/internal/bell"
+	"hivemesh/node/internal/cards"
 	"hivemesh/node/internal/certs"
 	"hivemesh/node/internal/changes"
 	"hivemesh/node/internal/config"
@@ -138,7 +139,7 @@ func (n *Node) newBells(env Environment) {
 		Self: n.identity.Who, Now: n.peer.Now, Keyring: n.keyring, County: n.county, People: n.people, View: n.view, Door: n.door,
 		PagesOf: n.phoneFinder().PagesOf,
 	})
-	n.pusher = push.New(push.Config{Peer: n.peer, Bell: b, Presence: n.presence, Monitor: n.monitor})
+	n.pusher = push.New(push.Config{Secret: tokens.Secret(n.identity, "push buttons"), Peer: n.peer, Bell: b, Presence: n.presence, Monitor: n.monitor})
 	line := lifeline.New(b, n.intake, n.monitor)
 	n.notifier = notify.New(notify.Config{
 		Dir: n.cfg.Dir, Settings: n.cfg.Notifiers, Peer: n.peer, Bell: b, Presence: n.presence, Monitor: n.monitor,
@@ -233,6 +234,7 @@ type rooms struct {
 	*readlog.Log
 	*admin.Office
 	*tokens.Signer
+	*cards.Ledger
 	*status.Reporter
 
 	intake intake.Intake
@@ -248,12 +250,14 @@ func (r rooms) Intake() intake.Intake { return r.intake }
 
 // newWeb makes the API and the screens. Nobody can reach them before serve.
 func (n *Node) newWeb() {
+	admitted := n.openAccess()
 	all := rooms{
 		n.county, n.people, n.view, n.presence, n.attachments, n.door, n.maps, n.reads,
 		admin.New(admin.Config{
 			Peer: n.peer, County: n.county, People: n.people, View: n.view, Archive: n.archive, Attachments: n.attachments, Door: n.door,
 		}),
 		tokens.New(n.identity, n.keyring, n.county),
+		n.newLedger(admitted.Devices),
 		status.New(status.Config{
 			Self: n.identity.Who, Version: Version(), Records: n.peer, Peer: n.peer, Keyring: n.keyring, Keys: n.keys, County: n.county,
 			View: n.view, Certs: n.certs, Server: n.server, Monitor: n.monitor, Health: n.health.Own, Shortages: n.presence.Shortages,
@@ -264,7 +268,7 @@ func (n *Node) newWeb() {
 	screens, manual := pages()
 	cfg := web.Config{
 		Station: n.station, Demo: n.cfg.Demo, UI: screens, Manual: manual, Now: n.peer.Now, Log: n.log.Named("web"),
-		Registry: n.monitor.Metrics(), County: n.identity.County, WebRoot: n.certs.WebRoot, Access: n.openAccess(), Text: n.notifier.Modem(),
+		Registry: n.monitor.Metrics(), County: n.identity.County, WebRoot: n.certs.WebRoot, Access: admitted, Text: n.notifier.Modem(),
 		Phones: n.phoneFinder(), Bell: n.pusher, Push: n.pusher, DemoPhones: n.demoPhones, Previews: n.maps,
 		Phrases:  n.phrases,
 		Upgrades: n.rollout,

@@ -49,7 +49,7 @@ var readingRoutes = []string{
 	"/v1/mediators", "/v1/session", "/v1/mesh", "/v1/people/{person}/key", "/v1/way?from=116.5,39.32&to=116.52,39.33",
 	"/v1/inputs", "/v1/phrases", "/v1/phrases/{phrase}", "/v1/announcement?category=fire&area=xinzhuang", "/v1/people/{person}/bell",
 	"/v1/lists/people.csv", "/v1/lists/people.xlsx", "/v1/lists/stations.csv", "/v1/lists/stations.xlsx", "/v1/preparation",
-	"/v1/slips",
+	"/v1/slips", "/v1/unrung",
 	"/v1/reviews",
 	"/v1/access-log",
 	"/v1/incidents/{id}/division",
@@ -86,6 +86,7 @@ var writingRoutes = []string{
 	"/v1/people/{person}/end", "/v1/people/{person}/invitation", "/v1/stations/{station}/people", "/v1/phrases/{phrase}",
 	"/v1/inputs", "/v1/inputs/{input}",
 	"/v1/people/{person}/bell", "/v1/people/{person}/bell/addresses", "/v1/people/{person}/bell/test",
+	"/v1/people/{person}/bell/confirm", "/v1/people/{person}/unrung", // the second names people to an admin, who may list them anyway
 	"/v1/stations", "/v1/changes/{index}/undo", "/v1/territory/preview",
 	"/v1/rules/hearing",                          // counts of people, for an alarm that was never raised
 	"/v1/lists/{kind}", "/v1/lists/{kind}/check", // an admin's own file, set against the people whom he may list anyway

@@ -34,6 +34,7 @@ func countyKinds(t *testing.T) map[string]alerts.Event {
 		},
 		"station_placed":     &alerts.StationPlaced{Station: "c1", Cell: "caojiawu"},
 		"station_expelled":   &alerts.StationExpelled{Station: "c1", Revocation: []byte("the authority's word")},
+		"cards_signed":       &alerts.CardsSigned{Cards: []alerts.Hash{{1}, {2}}},
 		"gossip_key_changed": &alerts.KeyChanged{Generation: 4},
 		"roster_planned": &alerts.RosterPlanned{Post: "p1", From: at, Until: at.Add(time.Hour), Slots: []alerts.Slot{
 			{Person: "li", Duty: alerts.DutyDispatcher, From: at, Until: at.Add(time.Hour)},

@@ -23,6 +23,9 @@ connections to the expelled station and ignores what it signs from then on. Even
 valid. If it was a voter, another station replaces it. The gossip key is rotated at once, because the expelled station has
 it.
 
+Phones whose cards it signed must be enrolled again, and the push addresses made on them end. The command first names
+the people who lose one, and asks for confirmation at a terminal.
+
 If too few voters would remain for a majority, the command warns you first, and asks for confirmation at a terminal. That
 cell then records nothing until you run hive recover.
 
@@ -37,6 +40,9 @@ func (c expelCmd) Run(ctx context.Context, to console) error {
 	}
 	if at, err := node.OpenOperator(c.Dir); err == nil {
 		warnOfInputsAt(ctx, to, at, id)
+	}
+	if err := confirmUnrungWithout(ctx, to, c.Dir, id); err != nil {
+		return err
 	}
 	if ask := newPrompter(to); string(id) != c.Station && ask.interactive { // a name passes on to the village's next box
 		if yes, err := ask.confirm(say("清退 %s？清退后不能撤销。", "Expel %s? It cannot be undone.", described)); err != nil || !yes {

@@ -51,7 +51,7 @@ func TestPeopleBellCommands(t *testing.T) {
 	wg.Wait()
 	says("people invite 林晓 --ntfy", "at most 4 push addresses")
 	says("people show 林晓", `push addresses +`+first+`(, ntfy:\w+){3}`, `(?m)^\s*`+first+` +ntfy`)
-	says("people end 林晓 --device "+first, "is ended")
+	says("people end 林晓 --device "+first, `(?s)林晓 \(.*loses a push address, and keeps 3.*is ended`)
 	says("people invite 林晓 --ntfy", "ntfy://")
 	if out := says("people show 林晓 --json", `"bell": \{`, `"devices": \[`); strings.Contains(out, first) {
 		t.Errorf("the ended device is listed:\n%s", out)

@@ -157,8 +157,8 @@ func (peopleChangeCmd) Help() string {
 Without --role, the flags --area, --since and --until apply to the current roles.`
 }
 
-func (c peopleChangeCmd) Run(ctx context.Context, to console) error {
-	ctx, cancel := context.WithTimeout(ctx, recordTimeout+peopleTimeout)
+func (c peopleChangeCmd) Run(untimed context.Context, to console) error {
+	ctx, cancel := context.WithTimeout(untimed, recordTimeout+peopleTimeout)
 	defer cancel()
 	at, err := c.signInForChange(ctx, to)
 	if err != nil {
@@ -199,7 +199,10 @@ func (c peopleChangeCmd) Run(ctx context.Context, to console) error {
 			"nothing to change: use --name, --phone, --home, --role, --skill, --lifeline …")
 	}
 	form.ID, form.PassOver = uuid.NewString(), stationIDs(c.PassOver)
-	if err = at.changePerson(ctx, to, who, "", form, say("已更改", "changed")); err == nil && c.Lifeline != "" {
+	if err := at.confirmUnrung(ctx, to, who.ID, api.UnrungRequest{Home: form.Home, Grants: form.Grants}); err != nil {
+		return err
+	}
+	if err = at.changePerson(untimed, to, who, "", form, say("已更改", "changed")); err == nil && c.Lifeline != "" {
 		at.sayWhomToRing(ctx, to, cmp.Or(form.Home, who.Home))
 	}
 	return err
@@ -230,8 +233,10 @@ func (f grantFlags) withBounds(has []alerts.Grant, v vocabulary) ([]alerts.Grant
 	return out, nil
 }
 
-// changePerson posts a change to the path of one person, with a suffix.
+// changePerson posts a change to the path of one person, with a suffix. It has its own time limit: the user may have been asked first.
 func (c *remote) changePerson(ctx context.Context, to console, who api.PersonView, suffix string, form any, done string) error {
+	ctx, cancel := context.WithTimeout(ctx, recordTimeout+peopleTimeout)
+	defer cancel()
 	var t api.PersonChangeResponse
 	if err := c.post(ctx, "/v1/people/"+string(who.ID)+suffix, form, &t); err != nil {
 		return explainProblem(err)
@@ -256,8 +261,8 @@ the next request is refused. Without a flag, all access ends and the person stay
 restores access.`
 }
 
-func (c peopleEndCmd) Run(ctx context.Context, to console) error {
-	ctx, cancel := context.WithTimeout(ctx, recordTimeout+peopleTimeout)
+func (c peopleEndCmd) Run(untimed context.Context, to console) error {
+	ctx, cancel := context.WithTimeout(untimed, recordTimeout+peopleTimeout)
 	defer cancel()
 	given := 0
 	for _, is := range []bool{len(c.Role) > 0, c.Device != "", c.SignOut, c.Erase} {
@@ -282,6 +287,9 @@ func (c peopleEndCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
+	if err := at.confirmUnrung(ctx, to, who.ID, api.UnrungRequest{End: &end}); err != nil {
+		return err
+	}
 	done := say("已停用", "ended")
 	if c.Device != "" {
 		done = say("的这台设备已停用", "ended on that device only")
@@ -290,10 +298,10 @@ func (c peopleEndCmd) Run(ctx context.Context, to console) error {
 	} else if len(c.Role) > 0 {
 		done = say("的这些角色已停用", "ended")
 	}
-	if err := at.changePerson(ctx, to, who, "/end", end, done); err != nil || !c.Erase {
+	if err := at.changePerson(untimed, to, who, "/end", end, done); err != nil || !c.Erase {
 		return err
 	}
-	return at.changePerson(ctx, to, who, "", api.ChangePersonRequest{ID: uuid.NewString(), Remove: true, PassOver: end.PassOver}, say("的姓名和电话已删除", "erased"))
+	return at.changePerson(untimed, to, who, "", api.ChangePersonRequest{ID: uuid.NewString(), Remove: true, PassOver: end.PassOver}, say("的姓名和电话已删除", "erased"))
 }
 
 // parseRoles reads the names or ids of roles.

@@ -51,6 +51,16 @@ type Invitation struct {
 	Wrong    int             `json:"wrong,omitempty"`  // wrong codes since the invitation was made
 	Redeemed *Redemption     `json:"spent,omitempty"`
 	Printed  time.Time       `json:"printed,omitzero"` // when it was made, if it is a slip
+
+	Through string           `json:"through,omitempty"` // see Maker
+	Signer  alerts.StationID `json:"signer,omitempty"`
+}
+
+// Maker is who makes an invitation or a push address, and on which device. What he makes ends with any of the three.
+type Maker struct {
+	Person  alerts.PersonID
+	Through string           // his enrolled device; empty: he is at a desk
+	Signer  alerts.StationID // the station that signed that device's card
 }
 
 // Redemption says who used an invitation, and when.

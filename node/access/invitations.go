@@ -80,17 +80,23 @@ func (v *Invitations) save(file string, l invitationList) error {
 // Invite makes an invitation for a person. It replaces an unused one by the same inviter but not one by somebody else:
 // requesting a code by SMS must not cancel what the village office handed out. Errors: ErrFull, and those of the disk.
 func (v *Invitations) Invite(person, by alerts.PersonID, now time.Time) (Codes, error) {
+	return v.InviteAs(Maker{Person: by}, person, now)
+}
+
+// InviteAs is Invite, and notes the maker's device.
+func (v *Invitations) InviteAs(by Maker, person alerts.PersonID, now time.Time) (Codes, error) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	next := invitationList{Salt: v.open.Salt, Open: slices.Clone(v.open.Open)}
 	next.dropExpired(now)
-	next.Open = slices.DeleteFunc(next.Open, func(i Invitation) bool { return i.Person == person && i.By == by && i.Redeemed == nil })
+	next.Open = slices.DeleteFunc(next.Open, func(i Invitation) bool { return i.Person == person && i.By == by.Person && i.Redeemed == nil })
 	if len(next.Open) >= maxInvitations {
 		return Codes{}, ErrFull
 	}
 	c := Codes{Link: rand.Text(), Digits: newDigits(), Until: now.Add(InvitationLife)}
 	next.Open = append(next.Open, Invitation{
-		ID: rand.Text(), Person: person, By: by, Until: c.Until, Link: linkHash(c.Link), Digits: digitHash(c.Digits, next.Salt),
+		ID: rand.Text(), Person: person, By: by.Person, Through: by.Through, Signer: by.Signer,
+		Until: c.Until, Link: linkHash(c.Link), Digits: digitHash(c.Digits, next.Salt),
 	})
 	if err := v.save(invitationsFile, next); err != nil {
 		return Codes{}, err

@@ -32,6 +32,11 @@ func (i Invitation) IsSlip() bool { return !i.Printed.IsZero() }
 // IssueSlips makes a slip for each of people, all or none, and voids their earlier ones. It returns the codes in the same order.
 // Errors: ErrSlipsFull, those of the disk, and one for an until that is past or beyond MaxSlipLife.
 func (v *Invitations) IssueSlips(people []alerts.PersonID, by alerts.PersonID, now, until time.Time) ([]Codes, error) {
+	return v.IssueSlipsAs(Maker{Person: by}, people, now, until)
+}
+
+// IssueSlipsAs is IssueSlips, and notes the maker's device.
+func (v *Invitations) IssueSlipsAs(by Maker, people []alerts.PersonID, now, until time.Time) ([]Codes, error) {
 	if life := until.Sub(now); life <= 0 || life > MaxSlipLife {
 		return nil, fmt.Errorf("a slip cannot be valid for %s", life)
 	}
@@ -45,7 +50,10 @@ func (v *Invitations) IssueSlips(people []alerts.PersonID, by alerts.PersonID, n
 	codes := make([]Codes, len(people))
 	for k, person := range people {
 		codes[k] = Codes{Link: rand.Text(), Until: until}
-		next.Open = append(next.Open, Invitation{ID: rand.Text(), Person: person, By: by, Printed: now, Until: until, Link: linkHash(codes[k].Link)})
+		next.Open = append(next.Open, Invitation{
+			ID: rand.Text(), Person: person, By: by.Person, Through: by.Through, Signer: by.Signer,
+			Printed: now, Until: until, Link: linkHash(codes[k].Link),
+		})
 	}
 	if err := v.save(slipsFile, next); err != nil {
 		return nil, err

@@ -22,6 +22,10 @@ type PushAddressView struct {
 	Device string       `json:"device" doc:"ending this device ends the address"`
 	Since  alerts.Stamp `json:"since"`
 	This   bool         `json:"this,omitempty" doc:"the device that sent this request"`
+
+	Unconfirmed bool   `json:"unconfirmed,omitempty" doc:"somebody made it for the person, and it ends with his right unless she confirms it"`
+	MadeBy      string `json:"made_by,omitempty" doc:"his name, if this station holds it"`
+	Newer       bool   `json:"newer,omitempty" doc:"another device of the person made or confirmed it, and it is newer than the one that asks"`
 }
 
 // BellView is the answer of GET and POST /v1/people/{person}/bell.
@@ -71,4 +75,28 @@ type TestRingRequest struct {
 // TestRingResponse is its answer.
 type TestRingResponse struct {
 	Listening bool `json:"listening" doc:"an app is subscribed at this station now"`
+}
+
+// ConfirmPushAddressRequest is the body of POST /v1/people/{person}/bell/confirm.
+type ConfirmPushAddressRequest struct {
+	Device string `json:"device" minLength:"1" maxLength:"64" doc:"of the address"`
+}
+
+// UnrungRequest is the body of POST /v1/people/{person}/unrung: a change of the person that is being considered.
+type UnrungRequest struct {
+	End    *EndAccessRequest `json:"end,omitempty" doc:"as for /end; an empty one also stands for removing the person"`
+	Home   alerts.StationID  `json:"home,omitempty" maxLength:"64" doc:"the new home"`
+	Grants *[]alerts.Grant   `json:"grants,omitempty" maxItems:"32" doc:"the new grants"`
+}
+
+// UnrungResponse names those who lose a push address.
+type UnrungResponse struct {
+	People []Unrung `json:"people"`
+}
+
+// Unrung is somebody who loses a push address.
+type Unrung struct {
+	Person alerts.PersonID   `json:"person"`
+	Makers []alerts.PersonID `json:"makers,omitempty" doc:"who made the lost addresses for the person"`
+	What   alerts.Text       `json:"what" doc:"the name, and what can still ring the person"`
 }

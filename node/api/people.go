@@ -55,6 +55,8 @@ type PersonView struct {
 
 	Lifeline string `json:"lifeline,omitempty" doc:"for admins: the home address, if a call from the person's number is a call for help"`
 
+	OutsideArea bool `json:"outside_area,omitempty" doc:"for cadres and grid leaders: of their station, but their area does not let them invite this person"`
+
 	Version string `json:"version,omitempty" doc:"for admins: changes with the person; a change may name it"`
 }
 

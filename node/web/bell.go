@@ -35,8 +35,11 @@ const (
 	setBellDoc = "For the person and admins, at a police post or centre. It answers when the change is recorded and in use at this station. " +
 		"A shift of the roster overrides quiet hours and days off, and an open page that is on duty rings all the same."
 	pushAddressDoc = "At a police post or centre. A person signed in with a card gets an address for that device, in place of its earlier one. " +
-		"Whoever may invite the person gets one for a new device, whose id begins with `ntfy:`. The address ends with its device. " +
+		"Whoever may invite the person gets one for a new device, whose id begins with `ntfy:`. The address ends with its device, " +
+		"and with its maker's right until the person confirms it. " +
 		"Only its hash is stored, so that it is shown once."
+	confirmAddressDoc = "For the person, signed in with a card at a police post or centre. The address then ends with that device, and no longer " +
+		"with its maker. To remove an address, end its device."
 	testRingDoc = "For the person and whoever may invite them. It rings the apps that are subscribed at this station, also in quiet hours."
 )
 
@@ -57,6 +60,7 @@ type bellServer struct {
 	registry    PeopleRegistry
 	tracker     eventTracker
 	bell        Bell
+	sources     rightSources
 	attempts    *attemptLimits
 	invitations *invitations
 	phones      *phoneDirectory
@@ -69,7 +73,7 @@ type bellServer struct {
 func newBellServer(p *parts) *bellServer {
 	return &bellServer{
 		members: p.members, county: p.county, registry: p.registry, tracker: p.tracker, bell: p.bell, attempts: p.attempts,
-		invitations: p.invitations, phones: p.phoneDirectory, demo: p.demo, now: p.now, turn: make(chan struct{}, 1),
+		sources: p.sources, invitations: p.invitations, phones: p.phoneDirectory, demo: p.demo, now: p.now, turn: make(chan struct{}, 1),
 	}
 }
 
@@ -79,6 +83,9 @@ func (s *bellServer) routes(r *router) {
 	add(r, signedIn, withDoc(post(path, "set-bell", "Set quiet hours and days off", 200, "people"), setBellDoc), s.setBell)
 	add(r, signedIn, withDoc(post(path+"/addresses", "add-push-address", "Create a push address for one device", 200, "people"), pushAddressDoc), s.addAddress)
 	add(r, signedIn, withDoc(post(path+"/test", "test-bell", "Ring a person's push apps as a test", 200, "people"), testRingDoc), s.testRing)
+	add(r, signedIn, withDoc(post(path+"/confirm", "confirm-push-address", "Take over a push address that somebody else made", 200, "people"), confirmAddressDoc), s.confirmAddress)
+	add(r, signedIn, withDoc(post("/v1/people/{person}/unrung", "preview-unrung", "Get who would lose a push address by a change of a person", 200, "people"), unrungDoc), s.unrungBy)
+	add(r, signedIn, withDoc(get("/v1/unrung", "list-unrung", "List who loses a push address within 14 days, when its maker's role expires", "people"), unrungDoc), s.unrungSoon)
 }
 
 type bellOutput struct{ Body api.BellView }
@@ -96,7 +103,7 @@ func (s *bellServer) showBell(_ context.Context, c *call, in *personPath) (*bell
 	}
 	now, b := s.now(), bellOf(contact)
 	v := api.BellView{
-		Rest: restView(b.Rest, now), HasNumber: contact.Phone != "", Addresses: addressViews(b, c.who.Device), Listening: s.bell.Listening(in.Person),
+		Rest: restView(b.Rest, now), HasNumber: contact.Phone != "", Addresses: addressViews(s.registry, b, c.who), Listening: s.bell.Listening(in.Person),
 		Lifeline: b.Lifeline, Changeable: c.who.Kind.Trusted(),
 	}
 	if !s.county.Directory().OnShift(now)[in.Person] {
@@ -157,8 +164,11 @@ func (s *bellServer) ringable(w *session.Principal, id alerts.PersonID, orSelf b
 	if !ok || len(p.Roles) == 0 {
 		return p, personNotFound()
 	}
-	if orSelf && w.Person == id || alerts.MayInvite(w.Subject, w.HomeStation, p) {
+	if orSelf && w.Person == id || s.sources.Rights().MayInvite(w.Subject, p) {
 		return p, nil
+	}
+	if alerts.MayInvite(w.Subject, w.HomeStation, p) {
+		return p, outsideArea()
 	}
 	return p, api.NewProblem(http.StatusForbidden, "forbidden", "this is for the person's own enrolled phone, and for whoever may invite the person",
 		"do it on that phone, or ask an admin")
@@ -178,6 +188,9 @@ func bellAuthority(c *call, passOver []alerts.StationID) (alerts.Subject, error)
 // change makes a change, and returns when it is in use here.
 func (s *bellServer) change(ctx context.Context, station alerts.Subject, change api.PersonChange, passOver []alerts.StationID) error {
 	use := attempt{"bell", string(change.ID), bellChangeRate}
+	if change.AddPush != nil && (*change.AddPush)[0].Maker != "" { // others must not use up her own changes
+		use = attempt{"bell by others", string(change.ID), bellChangeRate}
+	}
 	if wait := s.attempts.take(time.Now(), use); wait > 0 {
 		return tooManyAttempts(wait, "this person's bell was changed too often", "the settings stay as they are")
 	}
@@ -215,10 +228,17 @@ func bellOf(c alerts.Contact) alerts.Bell {
 	return *c.Bell
 }
 
-func addressViews(b alerts.Bell, asker string) []api.PushAddressView {
+func addressViews(registry PeopleRegistry, b alerts.Bell, asker *session.Principal) []api.PushAddressView {
 	list := []api.PushAddressView{}
 	for _, a := range b.Push {
-		list = append(list, api.PushAddressView{Device: a.Device, Since: alerts.Stamp(a.Since), This: a.Device == asker})
+		v := api.PushAddressView{Device: a.Device, Since: alerts.Stamp(a.Since), This: a.Device == asker.Device, Unconfirmed: a.Maker != ""}
+		if v.Unconfirmed {
+			maker, _ := registry.Contact(a.Maker)
+			v.MadeBy = maker.Name
+		} else if asker.Method == api.AuthCard {
+			v.Newer = a.Through != "" && a.Through != asker.Device && a.Since.After(asker.ProvenAt)
+		}
+		list = append(list, v)
 	}
 	return list
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"hivemesh/alerts"
+	"hivemesh/node/access"
 	"hivemesh/node/api"
 	"hivemesh/node/notifiers/ntfy"
 )
@@ -45,6 +46,9 @@ func (s *bellServer) addAddress(ctx context.Context, c *call, in *pushAddressInp
 	if !ownCard {
 		address.Device = api.PushDevicePrefix + strings.ToLower(rand.Text()[:12])
 	}
+	if s.members.Understands(alerts.FormatRights) { // an older post would drop the source when it changes the register
+		address = withSource(address, c.who.AsMaker(), ownCard || s.demo && c.who.Person == p.ID)
+	}
 	if err := s.change(ctx, station, api.PersonChange{ID: p.ID, AddPush: &[]alerts.PushAddress{address}}, passOver); err != nil {
 		return nil, err
 	}
@@ -59,6 +63,45 @@ func (s *bellServer) addAddress(ctx context.Context, c *call, in *pushAddressInp
 		})
 	}
 	return out, nil
+}
+
+// withSource returns an address that ends with by, who is its own person or its maker.
+func withSource(a alerts.PushAddress, by access.Maker, own bool) alerts.PushAddress {
+	a.Maker, a.Through, a.Signer = by.Person, by.Through, by.Signer
+	if own {
+		a.Maker = ""
+	}
+	return a
+}
+
+type confirmAddressInput struct {
+	Person alerts.PersonID `path:"person" maxLength:"64"`
+	Body   api.ConfirmPushAddressRequest
+}
+
+func (s *bellServer) confirmAddress(ctx context.Context, c *call, in *confirmAddressInput) (*bellOutput, error) {
+	if c.who.Person != in.Person || c.who.Method != api.AuthCard {
+		return nil, api.NewProblem(http.StatusForbidden, "forbidden", "only the person's own enrolled phone confirms an address", "do it on that phone").
+			InChinese("推送地址只能由本人在自己登记过的手机上确认")
+	}
+	station, err := bellAuthority(c, nil)
+	if err != nil {
+		return nil, err
+	}
+	contact, _ := s.registry.Contact(in.Person)
+	list := bellOf(contact).Push
+	k := slices.IndexFunc(list, func(a alerts.PushAddress) bool { return a.Device == in.Body.Device })
+	if k < 0 {
+		return nil, api.NewProblem(http.StatusConflict, "person_changed", "the person has no such push address, or it has ended", "make a new one on the phone").
+			At("body.device").InChinese("这个推送地址已经作废。请在“锁屏响铃”里重新设置")
+	}
+	if list[k].Maker != "" {
+		own := []alerts.PushAddress{withSource(list[k], c.who.AsMaker(), true)}
+		if err := s.change(ctx, station, api.PersonChange{ID: in.Person, AddPush: &own}, nil); err != nil {
+			return nil, err
+		}
+	}
+	return s.showBell(ctx, c, &personPath{in.Person})
 }
 
 // pushStations returns where a person's phone subscribes: at the post or centre that it uses, at a second one, and at

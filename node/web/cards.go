@@ -17,6 +17,7 @@ type cardIssuer struct {
 	members Members
 	county  County
 	signer  Signer
+	sources rightSources
 	sockets sessionSockets
 	access  *access.Service
 	now     func() time.Time
@@ -25,7 +26,7 @@ type cardIssuer struct {
 
 func newCardIssuer(p *parts) *cardIssuer {
 	return &cardIssuer{
-		members: p.members, county: p.county, signer: p.signer, sockets: p.sockets, access: p.access, now: p.now, log: p.log,
+		members: p.members, county: p.county, signer: p.signer, sources: p.sources, sockets: p.sockets, access: p.access, now: p.now, log: p.log,
 	}
 }
 
@@ -45,6 +46,9 @@ func (ci *cardIssuer) readCard(text string) (access.Card, alerts.StationID, *api
 	if !ci.now().Before(card.ExpiresAt()) {
 		return card, by, refuse("the card has expired")
 	}
+	if !ci.sources.CardCounts(card, by) {
+		return card, by, refuse("the station that issued the card has been replaced, and had not reported this card before")
+	}
 	return card, by, nil
 }
 
@@ -54,12 +58,16 @@ func (ci *cardIssuer) renewCard(old access.Card) (string, error) {
 	if !old.NeedsRenewal(now) || !ci.mayIssueCard(old.Person, old.Kiosk) {
 		return "", nil
 	}
+	ci.sources.ListCard(old)
 	return ci.signCard(old.Renewed(now))
 }
 
 // mayIssueCard reports whether other stations accept a card from this station for the person or kiosk.
 func (ci *cardIssuer) mayIssueCard(person alerts.PersonID, kiosk alerts.StationID) bool {
 	self, _ := ci.members.Issuer(ci.members.Self().ID)
+	if _, retired := ci.sources.RetiredAt(ci.members.Self().ID); retired {
+		return false
+	}
 	if kiosk != "" {
 		return self.MayIssueKioskCard(kiosk)
 	}

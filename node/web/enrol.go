@@ -167,6 +167,7 @@ func (s *enrolServer) redeemForDevice(ctx context.Context, i access.Invitation, 
 	}
 	logNotSaved(s.log, err)
 	if card, text, err = s.cards.newCard(person, kiosk, key, at); err == nil {
+		s.cards.sources.ListCard(card)
 		s.cards.noteDevice(card, strings.TrimSpace(name))
 	}
 	return card, text, err

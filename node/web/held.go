@@ -129,7 +129,7 @@ func (s *heldServer) heldBy(ctx context.Context, who *session.Principal, public 
 	b := &out.Body
 	contact, _ := s.registry.Contact(p.ID)
 	b.Person = api.PersonView{PersonInfo: infoOf(p), Phone: contact.Phone, Grants: s.registry.Grants(p.ID), Lifeline: contact.Lifeline()}
-	b.Rest, b.Addresses = restView(bellOf(contact).Rest, s.now()), addressViews(bellOf(contact), who.Device)
+	b.Rest, b.Addresses = restView(bellOf(contact).Rest, s.now()), addressViews(s.registry, bellOf(contact), who)
 	b.Person.Name = cmp.Or(contact.Name, p.Name)
 	b.Station, b.Cells, b.At, b.Partial = s.members.Self().ID, emptyIfNil(s.county.Cells()), alerts.Stamp(s.now()), public
 	rules := s.county.Rules()

@@ -10,7 +10,6 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/audience"
 	"hivemesh/node/web/internal/joined"
 	"hivemesh/node/web/internal/session"
 )
@@ -20,6 +19,7 @@ type invitations struct {
 	members        Members
 	county         County
 	registry       PeopleRegistry
+	sources        rightSources
 	attempts       *attemptLimits
 	access         *access.Service
 	site           *site
@@ -33,7 +33,7 @@ type invitations struct {
 func newInvitations(p *parts) *invitations {
 	return &invitations{
 		members: p.members, county: p.county, registry: p.registry, attempts: p.attempts, access: p.access, site: p.site,
-		phoneDirectory: p.phoneDirectory, cards: p.cards, joined: newJoinedFinder(p), demo: p.demo, now: p.now,
+		phoneDirectory: p.phoneDirectory, cards: p.cards, joined: newJoinedFinder(p), demo: p.demo, now: p.now, sources: p.sources,
 	}
 }
 
@@ -95,8 +95,8 @@ func (inv *invitations) findInvitation(from, code string) (access.Invitation, er
 	return i, nil
 }
 
-// stillStands reports whether an invitation could be made again now: its maker has the right to invite, for the roles that
-// the invited person has by now, and neither was signed out of all devices since.
+// stillStands reports whether an invitation could be made again now: its maker and his device have the right to invite, for
+// the roles that the invited person has by now, and neither person was shut out since.
 func (inv *invitations) stillStands(i access.Invitation) bool {
 	if i.ForFirstAdmin() {
 		return true
@@ -105,14 +105,17 @@ func (inv *invitations) stillStands(i access.Invitation) bool {
 	if kiosk, ok := kioskStation(i.Person); ok {
 		p = alerts.Person{Roles: []alerts.Role{alerts.KioskRole}, Home: kiosk}
 	}
-	if !inv.registry.Admits(i.Person, "", i.MadeAt()) || !inv.registry.Admits(i.By, "", i.MadeAt()) {
+	if !inv.registry.Admits(i.Person, "", i.MadeAt()) || !inv.registry.Admits(i.By, i.Through, i.MadeAt()) {
+		return false
+	}
+	county := inv.sources.Rights()
+	if !county.DeviceStands(access.Maker{Person: i.Person}, i.MadeAt()) {
 		return false
 	}
 	if i.By == bySMS {
 		return alerts.PublicSide(p.Roles)
 	}
-	maker, _ := inv.county.Person(i.By) // nobody, for one that an older program's kiosk gave for a telephone number
-	return alerts.MayInvite(audience.Person(maker).Subject, maker.Home, p)
+	return county.Stands(access.Maker{Person: i.By, Through: i.Through, Signer: i.Signer}, i.MadeAt(), p)
 }
 
 // mayInvite refuses invitations that the asker, or this station, may not issue.
@@ -136,6 +139,9 @@ func (inv *invitations) mayInvite(w *session.Principal, id alerts.PersonID) erro
 	if !alerts.MayInvite(w.Subject, w.HomeStation, p) {
 		return needsAdmin("admins may invite anybody, dispatchers the public side, village cadres and grid leaders the public side of their own station")
 	}
+	if !inv.sources.Rights().MayInvite(w.Subject, p) {
+		return outsideArea()
+	}
 	if isKiosk {
 		id = ""
 	}
@@ -147,8 +153,8 @@ func (inv *invitations) mayInvite(w *session.Principal, id alerts.PersonID) erro
 
 type invitationOutput struct{ Body api.InvitationResponse }
 
-func (inv *invitations) invite(who, by alerts.PersonID) (*invitationOutput, error) {
-	codes, err := inv.access.Invitations.Invite(who, by, inv.now())
+func (inv *invitations) invite(who alerts.PersonID, by access.Maker) (*invitationOutput, error) {
+	codes, err := inv.access.Invitations.InviteAs(by, who, inv.now())
 	if errors.Is(err, access.ErrFull) {
 		return nil, tooManyAttempts(time.Hour, err.Error(), "an invitation ends when it is used, or after a day")
 	}

@@ -39,6 +39,7 @@ type parts struct {
 	phones     Phones  // nil: every station serves the phones of its own people
 	phrases    Phrases // nil: this station keeps none
 	bell       Bell
+	sources    rightSources
 	homes      homes
 	numbered   func(ctx context.Context, number string) (map[alerts.IncidentID]time.Time, error)
 	named      func(name string) []alerts.Person

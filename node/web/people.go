@@ -8,6 +8,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/rights"
 	"hivemesh/node/web/internal/disclose"
 	"hivemesh/node/web/internal/session"
 )
@@ -21,7 +22,7 @@ const (
 	endDoc = "Requires an admin at a police post or centre; people may end their own devices and sessions. It takes effect at each " +
 		"station as soon as that receives it. With only an id, all access ends. A later change of the person restores the grants that it names."
 	inviteDoc = "Admins may invite anybody; dispatchers people of the public side; village cadres and grid leaders people of the public side " +
-		"at their own station. `kiosk:` followed by a station's id stands for a tablet as that station's kiosk. An invitation works at this " +
+		"at their own station; each within the area of that role. `kiosk:` followed by a station's id stands for a tablet as that station's kiosk. An invitation works at this " +
 		"station only, once, within a day."
 )
 
@@ -32,6 +33,7 @@ type peopleServer struct {
 	incidents Incidents
 	registry  PeopleRegistry
 	homes     homes
+	sources   rightSources
 	named     func(name string) []alerts.Person // may be nil
 	views     *disclose.Views
 	access    *access.Service
@@ -43,7 +45,7 @@ type peopleServer struct {
 func newPeopleServer(p *parts) *peopleServer {
 	return &peopleServer{
 		members: p.members, county: p.county, incidents: p.incidents, registry: p.registry, views: p.views, access: p.access,
-		homes: p.homes, named: p.named, recorder: p.recorder, demo: p.demo, now: p.now,
+		homes: p.homes, sources: p.sources, named: p.named, recorder: p.recorder, demo: p.demo, now: p.now,
 	}
 }
 
@@ -70,6 +72,7 @@ type peopleViewer struct {
 	registry PeopleRegistry
 	who      *session.Principal // nil: a visitor of the demo, who sees what it takes to choose somebody
 	outlook  *disclose.Outlook  // nil in the demo
+	rights   rights.County      // zero in the demo
 }
 
 func (s *peopleServer) viewerOf(c *call) (peopleViewer, error) {
@@ -81,7 +84,7 @@ func (s *peopleServer) viewerOf(c *call) (peopleViewer, error) {
 	case c.who == nil:
 		return peopleViewer{}, session.Unauthorized("not_signed_in", "only the county's people may list them")
 	}
-	return peopleViewer{s.registry, c.who, s.views.OutlookOf(c.who.Subject)}, nil
+	return peopleViewer{s.registry, c.who, s.views.OutlookOf(c.who.Subject), s.sources.Rights()}, nil
 }
 
 // brief is what the viewer sees of p, without what only an admin's form needs; false: nothing.
@@ -92,6 +95,9 @@ func (w peopleViewer) brief(p alerts.Person) (api.PersonView, bool) {
 	v, ok := briefFor(w.registry, w.who, p)
 	if v.Phone != "" && w.outlook != nil && alerts.PublicSide(p.Roles) && alerts.DisclosePerson(w.outlook.Among(p.Home), w.who.HomeStation, p) < alerts.PersonContact {
 		v.Phone = "" // he may send people of other areas, and needs their names; their own desk calls them
+	}
+	if w.outlook != nil && p.Home == w.who.HomeStation && w.who.Has(alerts.VillageCadre, alerts.GridLeader) {
+		v.OutsideArea = alerts.PublicSide(p.Roles) && !w.rights.MayInvite(w.who.Subject, p)
 	}
 	return v, ok
 }

@@ -235,5 +235,5 @@ func (s *registerServer) invitePerson(_ context.Context, c *call, in *personPath
 	if err := s.invitations.mayInvite(c.who, in.Person); err != nil {
 		return nil, err
 	}
-	return s.invitations.invite(in.Person, c.who.Person)
+	return s.invitations.invite(in.Person, c.who.AsMaker())
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"hivemesh/alerts"
+	"hivemesh/node/access"
 	"hivemesh/node/api"
 )
 
@@ -65,7 +66,7 @@ func TestWhichPostAnInvitationNames(t *testing.T) {
 				}
 				box := v.ports["xinzhuang"].server.enrolment.invitations
 				box.phoneDirectory.phones = publicPosts{"hancun-post", "caojiawu-post"}
-				out, err := box.invite("volunteer", "admin")
+				out, err := box.invite("volunteer", access.Maker{Person: "admin"})
 				if err != nil {
 					t.Fatal(err)
 				}

@@ -123,7 +123,7 @@ func New(cfg Config) *Server {
 		members: st, health: st, county: st, incidents: st, submitter: st, governor: st, photos: st, responders: st, deliveries: st,
 		signer: st, registry: st, maps: st, readLog: st, changes: noConfigChanges{}, history: cfg.History, phones: cfg.Phones, phrases: cfg.Phrases, bell: cfg.Bell,
 
-		mapPreviews: cfg.Previews, accessLog: cfg.AccessLog, factors: cfg.Factors,
+		mapPreviews: cfg.Previews, accessLog: cfg.AccessLog, factors: cfg.Factors, sources: rightSourcesOf(st),
 
 		homes:    homes{st, cfg.Planned},
 		named:    cfg.Named,

@@ -176,7 +176,7 @@ func (s *slipServer) printSlips(ctx context.Context, c *call, in *printSlipsInpu
 	if err != nil {
 		return nil, err
 	}
-	codes, err := s.issue(villages, c.who.Person, until, in.Body.Voids)
+	codes, err := s.issue(villages, c.who.AsMaker(), until, in.Body.Voids)
 	if err != nil {
 		return nil, err
 	}
@@ -236,7 +236,7 @@ func (s *slipServer) chosen(ctx context.Context, ids []alerts.PersonID) ([]api.N
 }
 
 // issue makes the slips, if that voids as many earlier ones as the admin was told.
-func (s *slipServer) issue(villages []api.NotJoinedVillage, by alerts.PersonID, until time.Time, told int) (map[alerts.PersonID]access.Codes, error) {
+func (s *slipServer) issue(villages []api.NotJoinedVillage, by access.Maker, until time.Time, told int) (map[alerts.PersonID]access.Codes, error) {
 	s.printing.Lock()
 	defer s.printing.Unlock()
 	var people []alerts.PersonID
@@ -254,7 +254,7 @@ func (s *slipServer) issue(villages []api.NotJoinedVillage, by alerts.PersonID, 
 			"情况有变：所选的人里现在有 %d 人持有未用的邀请条，可能是别的管理员刚打印或作废过。这次一张也没有生成，请按最新的名单再选一次。",
 			"%d of these people have an unused slip by now, perhaps from another admin; no slip was made: choose again from the latest list", voids)
 	}
-	codes, err := s.access.Invitations.IssueSlips(people, by, s.now(), until)
+	codes, err := s.access.Invitations.IssueSlipsAs(by, people, s.now(), until)
 	if errors.Is(err, access.ErrSlipsFull) {
 		return nil, api.ProblemOf(http.StatusConflict, "too_many_slips", err)
 	}

@@ -143,7 +143,7 @@ func routeTable() map[string]routeRow {
 		"POST /v1/people":                     same(`{"home":"xinzhuang","name":"x","grants":[{"role":"volunteer"}]}`, admins),
 		"GET /v1/people/{person}":             same("", admins),
 		"POST /v1/people/{person}":            same(`{"phone":"13900000000"}`, admins),
-		"POST /v1/people/{person}/invitation": same("", admins+" "+atDesk),
+		"POST /v1/people/{person}/invitation": {"", admins + " " + atDesk, admins},
 		"GET /v1/people/{person}/key":         same("", none), // only for oneself
 		"POST /v1/people/{person}/key":        same(`{"credential":{},"current_password":"x"}`, none),
 		"POST /v1/people/{person}/end":        same(`{"device":"x"}`, admins),
@@ -151,8 +151,11 @@ func routeTable() map[string]routeRow {
 
 		"GET /v1/people/{person}/bell":            same("", admins),
 		"POST /v1/people/{person}/bell":           same(`{"rest":{}}`, admins),
-		"POST /v1/people/{person}/bell/addresses": same("", admins+" "+atDesk),
-		"POST /v1/people/{person}/bell/test":      same(`{}`, admins+" "+atDesk),
+		"POST /v1/people/{person}/bell/addresses": {"", admins + " " + atDesk, admins},
+		"POST /v1/people/{person}/bell/test":      {`{}`, admins + " " + atDesk, admins},
+		"POST /v1/people/{person}/bell/confirm":   same(`{"device":"x"}`, none),
+		"POST /v1/people/{person}/unrung":         same(`{}`, admins),
+		"GET /v1/unrung":                          same("", admins),
 
 		"GET /v1/slips":       same("", admins),
 		"POST /v1/slips":      same(`{"people":["x"]}`, admins),

@@ -108,6 +108,46 @@ test("the app subscribes, and gets the test ring that she asks for on the phone'
   await press(xu, '完成');
 });
 
+test('she confirms or removes what a cadre made for her, and the admin sees beforehand who loses an address', async () => {
+  const office = await county.as();
+  const cadre = await county.as('cadre-tian');
+  const { people } = await office.get('/v1/people');
+  const [hers, name] = [people.find((p) => p.name === '徐芳').id, people.find((p) => p.id === cadre.id).name];
+  const last = new Date(Date.now() + 3 * 86_400_000).toISOString();
+  await office.post(`/v1/people/${cadre.id}`, { home: 'zhangyong', grants: [{ role: 'village_cadre', until: last }] });
+  await until(async () => (await office.get(`/v1/people/${cadre.id}`)).home === 'zhangyong');
+  for (let n = 0; n < 2; n++) await cadre.post(`/v1/people/${hers}/bell/addresses`, {});
+
+  await admin.reload();
+  await admin.getByText('替 1 人添加的推送地址将随之作废').click();
+  await press(admin, new RegExp(`^${name}`));
+  const warning = admin.getByRole('dialog').getByText(/徐芳（张永村站）：有推送地址作废，还剩 1 个/);
+  await press(admin, '停用此人');
+  await warning.waitFor();
+  await look(admin, 'unrung');
+  await press(admin, '不，保留');
+  await admin.locator('form.card select').first().selectOption('hancun-post');
+  await press(admin, /^保存/);
+  await warning.waitFor();
+
+  await xu.reload();
+  const question = xu.getByText(`${name}给徐芳添加了一个推送地址`);
+  await question.waitFor();
+  await look(xu, 'address');
+  await press(xu, '是我在用');
+  await press(xu, '删除这个地址');
+  await question.waitFor({ state: 'detached' });
+  await press(admin, '确定');
+  await until(async () => (await office.get(`/v1/people/${cadre.id}`)).home === 'hancun-post');
+  await xu.reload();
+  await press(xu, /^徐芳/);
+  await press(xu, '其他推送地址 · 1');
+  await look(xu, 'addresses');
+  await press(xu, '删除这个地址');
+  await xu.getByText('没有其他推送地址了').waitFor();
+  await xu.keyboard.press('Escape');
+});
+
 test('off duty she is told that the telephone still rings, rests with one touch, and sets quiet hours', async () => {
   await xu.getByRole('switch').click();
   await xu.getByText('推送、短信和电话还会叫您').waitFor();
@@ -217,6 +257,8 @@ test('somebody who is still at the scene can call for support after the alarm ha
 });
 
 test('an admin signs her up for calls for help', async () => {
+  await admin.reload();
+  await press(admin, /徐芳/);
   await admin.getByLabel('一键电话求助').check();
   await admin.getByText('现在打了也没有人收到').waitFor();
   await admin.getByLabel('家庭住址').fill('张永村东街 12 号');

@@ -8,6 +8,7 @@ import (
 	"hivemesh/node/api"
 	"hivemesh/node/internal/county"
 	"hivemesh/node/internal/losses"
+	"hivemesh/node/internal/people"
 )
 
 // SetConfig puts new rules (KindRulesSet) or a new territory (KindTerritorySet) in force. It does not ask what the change
@@ -72,12 +73,36 @@ func (o *Office) ConfigLosses(by alerts.Subject, which alerts.Kind, text []byte)
 	default:
 		out.Losses = losses.OfTerritory(o.countyFor(by), next.Territory)
 	}
+	out.Losses = append(out.Losses, o.lostPushes(by, next)...)
 	if len(out.Losses) == 0 {
 		out.Losses = []api.Loss{} // a list in JSON, not null
 	} else {
 		out.Confirm = losses.Confirmation(next.Text, out.Losses)
 	}
 	return out, nil
+}
+
+// lostPushes names those whose push address would end because its maker may no longer invite them.
+func (o *Office) lostPushes(by alerts.Subject, next *county.Proposal) []losses.Loss {
+	l := losses.Loss{
+		Kind: "push",
+		What: alerts.Textf("别人替这些人添加的推送地址将作废，锁屏后可能叫不到", "push addresses that others made for these people end, so their locked phones may not ring"),
+		Do:   alerts.Textf("先请本人在自己手机的巡防页面上确认推送地址", "first have them confirm the addresses on their own phones"),
+	}
+	for _, u := range o.people.Unrung(people.Prospect{Rules: next.Rules, Territory: next.Territory, Stations: next.Stations}) {
+		if len(u.Makers) == 0 {
+			continue // she loses her last role, which another loss says
+		}
+		one := losses.Loser{ID: u.Person}
+		if p, _ := o.people.Person(u.Person); by.Has(alerts.Admin) {
+			one.Name = p.Name
+		}
+		l.People = append(l.People, one)
+	}
+	if len(l.People) == 0 {
+		return nil
+	}
+	return []losses.Loss{l}
 }
 
 // countyFor returns all that this station knows of the county, to compare a change with.

@@ -85,6 +85,7 @@ func (h *History) describePerson(p alerts.PersonEdit) alerts.Text {
 		{p.Bounds, alerts.Textf("改了范围或期限", "area or days changed")},
 		{p.Name, alerts.Textf("改了姓名", "name changed")},
 		{p.Phone, alerts.Textf("改了电话或求助电话", "telephone or lifeline changed")},
+		{p.PushBy != "", alerts.Textf("%s为其添加了推送地址", "%s added a push address", h.personName(p.PushBy))},
 		{p.Skills, alerts.Textf("改了技能", "skills changed")},
 	} {
 		if part.changed {

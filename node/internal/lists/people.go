@@ -108,6 +108,7 @@ func (p People) plan(in *Input) (*Plan, error) {
 	}
 	pl := newPlanner(in, p.vocabulary(), all, p.Now())
 	pl.ownRolesFixed = p.Registry.RolesFixed(in.By, in.By.Person)
+	pl.unrung = p.Registry.Unrung
 	plan, changes := pl.plan()
 	var err error
 	plan.Fingerprint, err = json.Marshal(changes)

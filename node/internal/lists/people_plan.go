@@ -8,6 +8,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/people"
 	"hivemesh/node/sheet"
 )
 
@@ -24,6 +25,7 @@ type planner struct {
 	words    *Words
 	by       alerts.PersonID
 	now      time.Time
+	unrung   func(people.Prospect) []api.Unrung // nil: nobody has a push address
 
 	ownRolesFixed bool // the county forbids by to change his own roles
 
@@ -69,11 +71,32 @@ func (pl *planner) plan() (*Plan, map[alerts.StationID][]api.PersonChange) {
 			changes[e.home] = append(changes[e.home], c)
 		}
 	}
+	pl.noteUnrung(sound, changes)
 	plan := &Plan{Notes: pl.notes, Rows: make([]api.ListRow, len(entries)), Personal: func(text string) bool { return pl.register.names[text] }}
 	for k, e := range entries {
 		plan.Rows[k] = e.out
 	}
 	return plan, changes
+}
+
+// noteUnrung adds to the rows that change roles who loses a push address by that.
+func (pl *planner) noteUnrung(entries []*entry, changes map[alerts.StationID][]api.PersonChange) {
+	rows := map[alerts.PersonID]*entry{}
+	for _, e := range entries {
+		if _, changed := e.grantsAfter(); changed && e.known != nil {
+			rows[e.known.ID] = e
+		}
+	}
+	if pl.unrung == nil || len(rows) == 0 {
+		return
+	}
+	for _, u := range pl.unrung(people.Prospect{Changes: changes}) {
+		for _, cause := range append(u.Makers, u.Person) {
+			if e := rows[cause]; e != nil {
+				addOnce(&e.out.Losses, u.What)
+			}
+		}
+	}
 }
 
 // readAll returns an entry for each person, and for each row that is left out.

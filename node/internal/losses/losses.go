@@ -58,7 +58,7 @@ type Cell struct {
 
 // Loss is one thing that a change takes away.
 type Loss struct {
-	Kind      string      `json:"kind" enum:"role,skill,action,category,question,seal,texts,keep,area,bounds,workers,township,station,round,orphaned,sealed,unchecked,sign_in"`
+	Kind      string      `json:"kind" enum:"role,skill,action,category,question,seal,texts,keep,area,bounds,workers,township,station,round,orphaned,sealed,unchecked,sign_in,push"`
 	ID        string      `json:"id,omitempty" doc:"of the role, category, area and so on"`
 	What      alerts.Text `json:"what"`
 	Do        alerts.Text `json:"do" doc:"how to avoid the loss"`

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"strings"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
@@ -12,17 +13,17 @@ import (
 
 // changedBell returns a person's bell after a change, without the addresses that have ended; nil if nothing is set. It
 // leaves contact.Bell as it is: snapshots share it.
-func changedBell(contact alerts.Contact, c api.PersonChange, endings []alerts.Ending) (*alerts.Bell, error) {
+func changedBell(contact alerts.Contact, c api.PersonChange, now addressCheck) (*alerts.Bell, error) {
 	var b alerts.Bell
-	setIfGiven(&b, contact.Bell)
+	setIfGiven(&b, now.live(c.ID, contact.Bell))
 	setIfGiven(&b.Rest, c.Rest)
 	setIfGiven(&b.Lifeline, c.Lifeline)
 	if c.AddPush != nil {
 		for _, a := range *c.AddPush {
-			b.Push = append(slices.DeleteFunc(slices.Clone(b.Push), func(old alerts.PushAddress) bool { return old.Device == a.Device }), a)
+			b.Push = withAddress(b.Push, a)
 		}
 	}
-	next := withoutEnded(&b, endings)
+	next := now.live(c.ID, &b)
 	if next == nil {
 		return nil, nil
 	}
@@ -36,27 +37,17 @@ func changedBell(contact alerts.Contact, c api.PersonChange, endings []alerts.En
 	return next, nil
 }
 
-// withoutEnded returns a copy of b without the push addresses that a revocation has ended; nil if nothing is left.
-func withoutEnded(b *alerts.Bell, endings []alerts.Ending) *alerts.Bell {
-	if b == nil {
-		return nil
+// withAddress adds a in place of its device's earlier address. In a full list, the person's own address displaces the oldest one
+// that she has not confirmed: others must not be able to keep her phone from ringing.
+func withAddress(list []alerts.PushAddress, a alerts.PushAddress) []alerts.PushAddress {
+	given := func(x alerts.PushAddress) bool {
+		return x.Maker != "" || x.Through == "" && strings.HasPrefix(x.Device, api.PushDevicePrefix)
 	}
-	live := alerts.Bell{Rest: b.Rest, Lifeline: b.Lifeline}
-	for _, a := range b.Push {
-		if !slices.ContainsFunc(endings, func(e alerts.Ending) bool { return endsAddress(e, a) }) {
-			live.Push = append(live.Push, a)
-		}
+	list = slices.DeleteFunc(slices.Clone(list), func(old alerts.PushAddress) bool { return old.Device == a.Device })
+	if k := slices.IndexFunc(list, given); k >= 0 && len(list) >= alerts.MaxPushAddresses && !given(a) {
+		list = slices.Delete(list, k, k+1)
 	}
-	if reflect.ValueOf(live).IsZero() {
-		return nil
-	}
-	return &live
-}
-
-// endsAddress reports whether a revocation ends a push address. Unlike a card, an address does not come back with a role
-// after all access was ended: it is a plain secret, and may have been passed on meanwhile.
-func endsAddress(e alerts.Ending, a alerts.PushAddress) bool {
-	return endsDevice(e, a.Device, a.Since) || e.Whole() && (e.Lifted == 0 || !a.Since.After(e.At))
+	return append(list, a)
 }
 
 // setsBell reports whether a change writes something that an older program would lose.

@@ -72,6 +72,9 @@ func (r *Registry) changeInTurn(ctx context.Context, g Governor, by alerts.Subje
 	if err := r.checkTurn(by, h); err != nil {
 		return taken, err
 	}
+	if err := r.endLapsed(ctx, g, h.Changes); err != nil {
+		return taken, err
+	}
 	for range changeTries {
 		if r.outdated(by, h) {
 			return api.Submitted{}, api.ErrPersonChanged
@@ -231,7 +234,7 @@ func (r *Registry) changeRegister(ctx context.Context, g Governor, by alerts.Sub
 	}
 	next.members.Station = home
 	version := present.Version + 1
-	lifts, err := next.change(changes, now.endings)
+	lifts, err := next.change(changes, r.checkOf(now))
 	if err != nil {
 		return api.Submitted{}, err
 	}
@@ -308,7 +311,7 @@ func (r *register) unchangedParts(before *register, version uint64) map[document
 
 // change applies the changes and returns the revocations that they lift: whoever gives a person a role again means
 // it. Each person may appear once.
-func (r *register) change(changes []api.PersonChange, endings map[alerts.PersonID][]alerts.Ending) (lifts []alerts.Hash, err error) {
+func (r *register) change(changes []api.PersonChange, now addressCheck) (lifts []alerts.Hash, err error) {
 	r.sort()
 	was, named := *r, make(map[alerts.PersonID]bool, len(changes))
 	for _, c := range changes {
@@ -339,7 +342,7 @@ func (r *register) change(changes []api.PersonChange, endings map[alerts.PersonI
 		setIfGiven(&secret.Password, c.Password)
 		setIfGiven(&secret.Keys, c.Keys)
 		setIfGiven(&secret.Factor, c.Factor)
-		if contact.Bell, err = changedBell(contact, c, endings[c.ID]); err != nil {
+		if contact.Bell, err = changedBell(contact, c, now); err != nil {
 			return nil, err
 		}
 		r.members.People, r.contacts.People = append(r.members.People, m), append(r.contacts.People, contact)
@@ -349,7 +352,7 @@ func (r *register) change(changes []api.PersonChange, endings map[alerts.PersonI
 		if c.Grants == nil {
 			continue
 		}
-		for _, e := range endings[c.ID] {
+		for _, e := range now.Endings(c.ID) {
 			if e.Lifted == 0 && restoresAccess(*c.Grants, e.AccessEnded) {
 				lifts = append(lifts, e.Ref.Event)
 			}

@@ -20,8 +20,9 @@ func TestOnlyARoleThatIsGivenUndoesItsEnd(t *testing.T) {
 		"a phone, and a role given":     {alerts.AccessEnded{Device: "phone"}, roles(alerts.Officer), false},
 	} {
 		c.ended.Person = "p"
-		endings := map[alerts.PersonID][]alerts.Ending{"p": {{AccessEnded: c.ended}}}
-		lifts, err := (&register{}).change([]api.PersonChange{{ID: "p", Grants: c.grants}}, endings)
+		var now addressCheck
+		now.Endings = func(alerts.PersonID) []alerts.Ending { return []alerts.Ending{{AccessEnded: c.ended}} }
+		lifts, err := (&register{}).change([]api.PersonChange{{ID: "p", Grants: c.grants}}, now)
 		if err != nil || (len(lifts) > 0) != c.lifted {
 			t.Errorf("%s: undone %v, %v", name, len(lifts) > 0, err)
 		}

@@ -79,7 +79,10 @@ func personEdit(before, after *register, c api.PersonChange, endings []alerts.En
 	e.Name = old.Name != contact.Name
 	e.Phone = sheet.PlainPhone(old.Phone) != sheet.PlainPhone(contact.Phone) || old.Lifeline() != contact.Lifeline()
 	e.Skills = !slices.Equal(slices.Sorted(slices.Values(was.Skills)), slices.Sorted(slices.Values(now.Skills)))
-	return e, len(e.Gained)+len(e.Lost) > 0 || e.Bounds || e.Name || e.Phone || e.Skills
+	if c.AddPush != nil && len(*c.AddPush) > 0 && c.Name == nil { // a move brings the name, and addresses that are not new
+		e.PushBy = (*c.AddPush)[0].Maker
+	}
+	return e, len(e.Gained)+len(e.Lost) > 0 || e.Bounds || e.Name || e.Phone || e.Skills || e.PushBy != ""
 }
 
 // rolesOnlyIn returns the roles that a has and b lacks.

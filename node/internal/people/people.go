@@ -7,6 +7,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/rights"
 	"hivemesh/node/sheet"
 )
 
@@ -39,8 +40,12 @@ func (r *Registry) Person(id alerts.PersonID) (alerts.Person, bool) {
 
 // withHome adds what does not stand in the registers: the successor of the home station, and the person's own grids.
 func (r *Registry) withHome(p alerts.Person) alerts.Person {
+	return r.withHomeIn(r.county.Territory(), p)
+}
+
+func (r *Registry) withHomeIn(territory *alerts.Territory, p alerts.Person) alerts.Person {
 	p.Home = r.county.CurrentHome(p.Home)
-	if own := r.county.Territory().OwnGrids(p.ID); len(own) > 0 {
+	if own := territory.OwnGrids(p.ID); len(own) > 0 {
 		p.Grids = append(slices.Clip(p.Grids), own...)
 	}
 	return p
@@ -83,7 +88,9 @@ func (r *Registry) Contact(id alerts.PersonID) (alerts.Contact, bool) {
 	}
 	c := reg.contact(id)
 	c.Phone = sheet.PlainPhone(c.Phone) // the register has it as it was typed
-	c.Bell = withoutEnded(c.Bell, r.current.Load().endings[id])
+	if c.Bell != nil {
+		c.Bell = r.checkOf(r.current.Load()).live(id, c.Bell)
+	}
 	return c, c.ID == id
 }
 
@@ -147,9 +154,5 @@ func (r *Registry) Credentials(login string) (alerts.Secret, bool) {
 
 // Admits reports whether a device, or a session that began at issued, may still act for a person.
 func (r *Registry) Admits(who alerts.PersonID, device string, issued time.Time) bool {
-	return !slices.ContainsFunc(r.current.Load().endings[who], func(e alerts.Ending) bool { return endsDevice(e, device, issued) })
-}
-
-func endsDevice(e alerts.Ending, device string, issued time.Time) bool {
-	return e.Device != "" && e.Device == device || e.SignedOut && !issued.After(e.At)
+	return !slices.ContainsFunc(r.current.Load().endings[who], func(e alerts.Ending) bool { return rights.EndsDevice(e, device, issued) })
 }

@@ -7,7 +7,8 @@ import (
 	"hivemesh/node/sheet"
 )
 
-// phoneBook has the numbers and bells of those who have a role, as far as this station holds them.
+// phoneBook has the numbers and bells of those who have a role, as far as this station holds them. It also has the push
+// addresses that have ended: an expulsion ends some without a new snapshot.
 type phoneBook struct {
 	of       map[alerts.PersonID]alerts.Contact // with plain numbers
 	byNumber map[string]alerts.PersonID         // of several with one number, one who may ring for help
@@ -26,7 +27,7 @@ func (p *snapshot) newPhoneBook() *phoneBook {
 		if len(who.Roles) == 0 || c.Phone == "" && c.Bell == nil {
 			continue
 		}
-		c.Phone, c.Bell = sheet.PlainPhone(c.Phone), withoutEnded(c.Bell, p.endings[c.ID])
+		c.Phone = sheet.PlainPhone(c.Phone)
 		b.of[c.ID] = c
 		if _, taken := b.byNumber[c.Phone]; c.Phone != "" && (!taken || c.Bell != nil && c.Bell.Lifeline != "") {
 			b.byNumber[c.Phone] = c.ID
@@ -47,13 +48,16 @@ func (r *Registry) Number(id alerts.PersonID) string { return r.current.Load().p
 func (r *Registry) ByNumber(number string) (alerts.Contact, bool) {
 	b := r.current.Load().phones()
 	id, ok := b.byNumber[sheet.PlainPhone(number)]
-	return b.of[id], ok
+	c := b.of[id]
+	c.Bell = r.checkOf(r.current.Load()).live(id, c.Bell)
+	return c, ok
 }
 
-// ByPushAddress returns whose address has a hash. It has ended with its device, or with the person's last role.
+// ByPushAddress returns whose address has a hash. It has ended with its device, its source, or the person's last role.
 func (r *Registry) ByPushAddress(hash alerts.Hash) (alerts.PersonID, alerts.PushAddress, bool) {
-	o, ok := r.current.Load().phones().byPush[hash]
-	return o.person, o.address, ok
+	now := r.current.Load()
+	o, ok := now.phones().byPush[hash]
+	return o.person, o.address, ok && r.checkOf(now).counts(o.person, o.address)
 }
 
 // Resting returns a function that says why a person's telephone is not to be rung at a time, or "". A shift on a roster

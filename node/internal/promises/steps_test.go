@@ -194,7 +194,7 @@ var (
 		alerts.KindFoundReported, alerts.KindEndWithdrawn, alerts.KindEndDeclined,
 		alerts.KindCellChanged, alerts.KindStationPlaced, alerts.KindStationExpelled, alerts.KindKeyChanged, alerts.KindSealed, alerts.KindConfigPart,
 		alerts.KindRosterPlanned, alerts.KindDeskAsked, alerts.KindDeskTaken, alerts.KindMapSet, alerts.KindEntryRead, alerts.KindListsRead,
-		alerts.KindPhraseSet, alerts.KindInputSet, alerts.KindStationsSet, alerts.KindListWordsSet,
+		alerts.KindPhraseSet, alerts.KindInputSet, alerts.KindStationsSet, alerts.KindListWordsSet, alerts.KindCardsSigned,
 		alerts.KindReleaseSet, alerts.KindRolloutOrdered, alerts.KindRolloutStepped,
 		alerts.KindSectorsDrawn, alerts.KindSectorMarked, alerts.KindWayGiven, alerts.KindStruckOut,
 	}

@@ -24,8 +24,9 @@ const (
 	maxToken   = 512
 )
 
-// token is one button: one person's one answer to one summons. It is signed with the hash of the address that it was sent to,
-// so that it works after a restart, and ends with that address.
+// token is one button: one person's one answer to one summons. It is signed with this station's secret and the hash of the
+// address that it was sent to, so that it works after a restart, and ends with that address. The hash alone would not do: the
+// village's box holds it.
 type token struct {
 	person   alerts.PersonID
 	incident alerts.IncidentID
@@ -33,9 +34,10 @@ type token struct {
 	going    bool
 }
 
-func (t token) sign(k ntfy.Key) string {
+func (t token) sign(secret []byte, k ntfy.Key) string {
 	text := fmt.Sprintf("%s %s %t %s", t.incident, t.summons, t.going, t.person)
-	mac := hmac.New(sha256.New, k[:])
+	mac := hmac.New(sha256.New, secret)
+	mac.Write(k[:])
 	mac.Write([]byte(text))
 	return base64.RawURLEncoding.EncodeToString(mac.Sum(nil)[:16]) + " " + text
 }
@@ -49,7 +51,7 @@ func (p *Pusher) readToken(text string) (t token, ok bool) {
 	t = token{alerts.PersonID(f[4]), alerts.IncidentID(f[1]), f[2], f[3] == "true"}
 	contact, _ := p.bell.People.Contact(t.person)
 	return t, contact.Bell != nil && slices.ContainsFunc(contact.Bell.Push, func(a alerts.PushAddress) bool {
-		return hmac.Equal([]byte(t.sign(a.Hash)), []byte(text)) && source{p}.Admits(a.Hash)
+		return hmac.Equal([]byte(t.sign(p.secret, a.Hash)), []byte(text)) && source{p}.Admits(a.Hash)
 	})
 }
 

@@ -157,7 +157,7 @@ func (p *Pusher) laterMessage(i *alerts.Incident, s *subscriber, had *sent) (m n
 
 func (p *Pusher) actions(i *alerts.Incident, s *subscriber, summons alerts.Summons) []ntfy.Action {
 	button := func(label string, going bool) ntfy.Action {
-		return ntfy.Action{Label: label, Path: answerPath, Body: token{s.who.Person, i.ID, bell.Key(summons), going}.sign(s.key)}
+		return ntfy.Action{Label: label, Path: answerPath, Body: token{s.who.Person, i.ID, bell.Key(summons), going}.sign(p.secret, s.key)}
 	}
 	return append([]ntfy.Action{button("我去", true), button("去不了", false)}, p.viewAction(i, s)...)
 }

@@ -36,6 +36,7 @@ type Peer interface {
 
 // Config is what a Pusher is made of.
 type Config struct {
+	Secret   []byte // signs buttons; no other station knows it, and it outlasts a restart
 	Peer     Peer
 	Bell     *bell.Bell
 	Presence *presence.Tracker
@@ -48,6 +49,7 @@ type Pusher struct {
 	bell     *bell.Bell
 	presence *presence.Tracker
 	server   *ntfy.Server
+	secret   []byte
 
 	mu          sync.Mutex
 	subscribers map[ntfy.Key]*subscriber
@@ -81,6 +83,7 @@ func New(cfg Config) *Pusher {
 	p := &Pusher{
 		peer: cfg.Peer, bell: cfg.Bell, presence: cfg.Presence, subscribers: map[ntfy.Key]*subscriber{}, recent: map[alerts.IncidentID]*incident{},
 		tests: map[alerts.PersonID]*testRing{}, changed: map[alerts.IncidentID]bool{}, wake: make(chan struct{}, 1), stop: make(chan struct{}),
+		secret: cfg.Secret,
 	}
 	p.server = ntfy.NewServer(source{p})
 	p.peer.HandleTopic(testTopic, p.receiveTest)

@@ -16,6 +16,7 @@ import (
 	"hivemesh/node/internal/presence"
 	"hivemesh/node/internal/roomtest"
 	"hivemesh/node/internal/roomtest/lower"
+	"hivemesh/node/internal/tokens"
 	"hivemesh/node/notifiers/ntfy"
 )
 
@@ -36,7 +37,7 @@ func atThePost(t *testing.T, f func(*post)) {
 		p := &post{Cluster: roomtest.New(t, roomtest.Post), t: t, key: ntfy.KeyOf(ntfy.NewTopic()), has: map[string]bool{}}
 		p.Rooms = lower.Open(t, p.Cluster, p.Cluster)
 		p.pusher = New(Config{
-			Peer: p, Monitor: p.Monitor,
+			Secret: tokens.Secret(p.Identity, "buttons"), Peer: p, Monitor: p.Monitor,
 			Presence: presence.New(presence.Config{Self: p.Identity.Who, Peer: p, County: p.County, People: p.People, View: p.View, Monitor: p.Monitor}),
 			Bell: bell.New(bell.Config{
 				Self: p.Identity.Who, Now: time.Now, Keyring: p.Keyring, County: p.County, People: p.People, View: p.View, Door: p.Door,
@@ -96,6 +97,18 @@ func (p *post) press(a ntfy.Action, want int) {
 func (p *post) desk(in alerts.IncidentID, b alerts.Body) {
 	p.Record(roomtest.Post, "disp-li", in, b)
 	synctest.Wait()
+}
+
+// Buttons were signed with the address's hash alone, which the village's box holds.
+func TestAnotherStationCannotMakeAButton(t *testing.T) {
+	atThePost(t, func(p *post) {
+		in := p.Raise(alerts.Raised{Category: "fire"})
+		button := p.shows(fire)[0].Actions[0]
+		for station, want := range map[*roomtest.Cluster]int{roomtest.New(p.t, roomtest.Box): http.StatusForbidden, p.Cluster: http.StatusNoContent} {
+			button.Body = token{"vol-gao", in, "1", true}.sign(tokens.Secret(station.Identity, "buttons"), p.key)
+			p.press(button, want)
+		}
+	})
 }
 
 func TestAButtonAnswersOneWave(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"encoding/base64"
 	"errors"
 	"fmt"
+	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
@@ -78,4 +79,15 @@ func (s *Signer) Issuer(by alerts.StationID) (access.Issuer, bool) {
 	}
 	kind, ok := s.keyring.Kind(by)
 	return access.Issuer{Station: s.county.CurrentHome(by), Kind: kind}, ok
+}
+
+// RetiredAt returns when a station was replaced, left or was expelled; false if it is in service.
+func (s *Signer) RetiredAt(station alerts.StationID) (time.Time, bool) {
+	notice, gone := s.keyring.Revocation(station)
+	return time.Unix(notice.At, 0), gone
+}
+
+// Secret returns a key for one purpose that only this station can compute. It is always the same, as Ed25519 signatures are.
+func Secret(identity *trust.Identity, purpose string) []byte {
+	return identity.SignBytes([]byte("hivemesh secret\x00" + purpose))
 }

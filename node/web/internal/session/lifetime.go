@@ -119,6 +119,9 @@ func (s *Store) mayContinue(w *Principal, p alerts.Person, self api.StationInfo)
 	if !known || w.Method == "" || !signer.SessionValidAt(access.Issuer{Station: self.ID, Kind: self.Kind}) {
 		return false
 	}
+	if w.issuer != self.ID && s.openedAfterRetirement(w) {
+		return false
+	}
 	if !w.Kiosk && len(p.Roles) == 0 || !s.station.Admits(w.Person, w.Device, w.ProvenAt) {
 		return false
 	}
@@ -133,4 +136,17 @@ func (s *Store) mayContinue(w *Principal, p alerts.Person, self api.StationInfo)
 		return known && carded.MayIssueKioskCard(w.Station)
 	}
 	return known && carded.MayIssueCard(p)
+}
+
+// openedAfterRetirement reports whether the station that signed a token had been replaced by then. It goes by the token's end, so
+// that a false date gains no more than Life.
+func (s *Store) openedAfterRetirement(w *Principal) bool {
+	station, ok := s.station.(interface {
+		RetiredAt(alerts.StationID) (time.Time, bool)
+	})
+	if !ok {
+		return false
+	}
+	at, retired := station.RetiredAt(w.issuer)
+	return retired && w.Expires.After(at.Add(Life))
 }

@@ -258,6 +258,14 @@ func (s *Store) SignOut(w *Principal, now time.Time) {
 	s.signedOut[w.Key] = w.alarmsUntil()
 }
 
+// AsMaker returns the source of what the session makes for others. A desk is no part of it: signing out there ends nothing.
+func (w *Principal) AsMaker() access.Maker {
+	if w.Method != api.AuthCard {
+		return access.Maker{Person: w.Person}
+	}
+	return access.Maker{Person: w.Person, Through: w.Device, Signer: w.cardIssuer}
+}
+
 // Info is what a session is told of its own person.
 func (w *Principal) Info() api.PersonInfo {
 	return api.PersonInfo{ID: w.Person, Name: w.name, Roles: append([]alerts.Role{}, w.Roles...), Home: w.HomeStation, Skills: w.Skills}

@@ -2749,11 +2749,23 @@ export interface PushAddressView {
    * ending this device ends the address
    */
   device: string;
+  /**
+   * his name, if this station holds it
+   */
+  made_by?: string;
+  /**
+   * another device of the person made or confirmed it, and it is newer than the one that asks
+   */
+  newer?: boolean;
   since: string;
   /**
    * the device that sent this request
    */
   this?: boolean;
+  /**
+   * somebody made it for the person, and it ends with his right unless she confirms it
+   */
+  unconfirmed?: boolean;
 }
 export interface RestView {
   /**
@@ -3476,7 +3488,8 @@ export interface Loss {
     | 'orphaned'
     | 'sealed'
     | 'unchecked'
-    | 'sign_in';
+    | 'sign_in'
+    | 'push';
   people?: Loser[];
   what: Text;
 }
@@ -3504,6 +3517,12 @@ export interface ConfirmMapRequest {
    * of the preview; a retry makes no second change
    */
   confirm: string;
+}
+export interface ConfirmPushAddressRequest {
+  /**
+   * of the address
+   */
+  device: string;
 }
 export interface Controller {
   /**
@@ -4516,6 +4535,10 @@ export interface PersonView {
    */
   lifeline?: string;
   name: string;
+  /**
+   * for cadres and grid leaders: of their station, but their area does not let them invite this person
+   */
+  outside_area?: boolean;
   phone?: string;
   roles: string[];
   skills?: string[];
@@ -6357,6 +6380,10 @@ export interface PersonResponse {
   lifeline?: string;
   login?: string;
   name: string;
+  /**
+   * for cadres and grid leaders: of their station, but their area does not let them invite this person
+   */
+  outside_area?: boolean;
   phone?: string;
   roles: string[];
   /**
@@ -7563,6 +7590,30 @@ export interface UndoRequest {
    * client-generated id
    */
   id?: string;
+}
+export interface Unrung {
+  /**
+   * who made the lost addresses for the person
+   */
+  makers?: string[];
+  person: string;
+  what: Text;
+}
+export interface UnrungRequest {
+  end?: EndAccessRequest;
+  /**
+   * the new grants
+   *
+   * @maxItems 32
+   */
+  grants?: Grant[];
+  /**
+   * the new home
+   */
+  home?: string;
+}
+export interface UnrungResponse {
+  people: Unrung[];
 }
 export interface Upgrade {
   /**

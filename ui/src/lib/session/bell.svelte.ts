@@ -1,10 +1,13 @@
 import { isKey, say } from '../../words/words.svelte';
-import type { BellView, PushAddresses, Rest } from '../api/api';
+import type { BellView, PushAddresses, PushAddressView, Rest } from '../api/api';
 import { Problem, Unreachable, type Client } from '../api/client';
 import { atPost } from './posts';
 import { reasonOf } from '../../words/reason';
 import type { Session } from './session.svelte';
-import { device } from '../browser/storage';
+import { device, readJSON, writeJSON } from '../browser/storage';
+
+const knownKey = 'hive.addresses.known';
+const keyOf = (a: PushAddressView): string => `${a.device} ${a.since}`;
 
 /** Bell reads and changes how the signed-in person's telephone is rung while no page is open. */
 export class Bell {
@@ -19,6 +22,8 @@ export class Bell {
   /** Counts the changes, so that an answer from before one is dropped. */
   #changes = 0;
   #asking = false;
+  /** The addresses of her other devices that she has said are hers. */
+  #known = $state.raw(readJSON<string[]>(device, knownKey, []));
 
   constructor(private readonly session: Session) {}
 
@@ -30,6 +35,35 @@ export class Bell {
   /** Whether there is any way to ring the person. */
   get reachable(): boolean {
     return Boolean(this.view?.has_number || this.view?.addresses.length);
+  }
+
+  /** The addresses that were not made on this device. */
+  get others(): PushAddressView[] {
+    return this.view?.addresses.filter((a) => !a.this) ?? [];
+  }
+
+  /** Whether the person has yet to say that an address is hers. */
+  asksAbout(a: PushAddressView): boolean {
+    return Boolean(a.unconfirmed) || (Boolean(a.newer) && !this.#known.includes(keyOf(a)));
+  }
+
+  /** Takes over an address, so that it no longer ends with its maker; false if that failed. */
+  async confirm(a: PushAddressView): Promise<boolean> {
+    if (!a.unconfirmed) {
+      this.#known = [...readJSON<string[]>(device, knownKey, []), keyOf(a)];
+      writeJSON(device, knownKey, this.#known);
+      return true;
+    }
+    const view = await this.#do((post) => post.change<BellView>(`${this.#path}/confirm`, { device: a.device }));
+    if (view) this.view = view;
+    return view !== undefined;
+  }
+
+  /** Ends an address, and its device; false if that failed. */
+  async remove(a: PushAddressView): Promise<boolean> {
+    const done = await this.#do((post) => post.change<object>(`/v1/people/${this.session.person?.id ?? ''}/end`, { device: a.device }));
+    if (done && this.view) this.view = { ...this.view, addresses: this.view.addresses.filter((x) => x.device !== a.device) };
+    return done !== undefined;
   }
 
   /** Loads the settings from the station that the page is connected to. If it does not hold them, the last ones stay. */

@@ -13,6 +13,7 @@
   import PersonSheet from './PersonSheet.svelte';
   import { byHome, Registry, rowWords } from './registry.svelte';
   import Rows from './Rows.svelte';
+  import UnrungSoon from './UnrungSoon.svelte';
   import WaitingLine from './WaitingLine.svelte';
 
   const { client, session }: { client: Client; session: Session } = $props();
@@ -119,6 +120,7 @@
           <button type="button" onclick={() => void registry.chooseWithoutHome()}>{say('admin.rehome.open')}</button>
         </p>
       {/if}
+      {#if part === people}<UnrungSoon {client} />{/if}
       {#each groups as { home, members, size } (home)}
         <h2>{registry.stationName(home)} <span class="quiet figures">{size}</span></h2>
         <Rows all={members} chosen={chosenID} choose={(id) => registry.choose(id)}>

@@ -4,13 +4,14 @@
 </script>
 
 <script lang="ts">
-  import type { MemberDetail } from '../../lib/api/api';
+  import type { MemberDetail, Unrung } from '../../lib/api/api';
   import { roleName } from '../../words/roles.svelte';
   import { say, type Key } from '../../words/words.svelte';
   import Confirm from './Confirm.svelte';
+  import UnrungList from './UnrungList.svelte';
 
   // Revoking takes effect at once everywhere, so the dialog explains the consequences first.
-  const { name, ending, work, end, close }: { name: string; ending: Ending; work: MemberDetail['work']; end: () => void; close: () => void } = $props();
+  const { name, ending, work, unrung, end, close }: { name: string; ending: Ending; work: MemberDetail['work']; unrung: Promise<Unrung[] | undefined>; end: () => void; close: () => void } = $props();
   const device = $derived(ending.kind === 'device' ? ending.name : '');
 </script>
 
@@ -21,4 +22,9 @@
     {#if work.shifts}<p class="notice">{say('end.work.shifts', { n: work.shifts })}</p>{/if}
     {#each work.departments ?? [] as d (d)}<p class="notice">{say('end.work.department', { department: roleName(d) })}</p>{/each}
   {/if}
+  {#await unrung}
+    <p class="quiet" role="status">{say('unrung.checking')}</p>
+  {:then people}
+    <UnrungList {people} />
+  {/await}
 </Confirm>

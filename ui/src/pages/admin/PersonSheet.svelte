@@ -1,14 +1,16 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import type { DeviceInfo, Grant, Member, MemberDetail } from '../../lib/api/api';
+  import type { DeviceInfo, Grant, Member, MemberDetail, Unrung } from '../../lib/api/api';
   import { isTrusted } from '../../lib/session/stationdirectory';
   import { streetsAt } from '../../lib/geo/streets';
   import { chosen, say } from '../../words/words.svelte';
+  import Confirm from './Confirm.svelte';
   import Devices from './Devices.svelte';
   import EndDialog, { type Ending } from './EndDialog.svelte';
   import Grants from './Grants.svelte';
   import InviteDialog from './InviteDialog.svelte';
   import { isOutdated, type Draft, type Registry } from './registry.svelte';
+  import UnrungList from './UnrungList.svelte';
 
   // Edits a person or adds one. Only changed fields are sent.
   const {
@@ -44,6 +46,8 @@
   let fixed = $state(false);
   let inviting = $state(false);
   let ending = $state<Ending>();
+  /** Who loses a push address by the change that waits to be saved. */
+  let losing = $state.raw<Unrung[]>();
   let heading = $state<HTMLElement>();
 
   const now = $derived<Draft>({ home: at, name: name.trim(), phone: phone.trim(), grants, skills, lifeline: signedUp ? address.trim() : '' });
@@ -92,8 +96,18 @@
     fixed = one?.roles_fixed ?? false;
   }
 
-  async function save(e: SubmitEvent): Promise<void> {
+  async function submit(e: SubmitEvent): Promise<void> {
     e.preventDefault();
+    const { grants: next, home: to } = $state.snapshot(changed) as Partial<Draft>;
+    const lost = member && (next ?? to) ? await registry.unrung(member.id, { ...(next && { grants: next }), ...(to && { home: to }) }) : [];
+    if (lost?.length) losing = lost;
+    else await save();
+  }
+
+  const scopeOf = (what: Ending) => (what.kind === 'device' ? { device: what.device } : what.kind === 'sign_out' ? { sign_out: true } : {});
+
+  async function save(): Promise<void> {
+    losing = undefined;
     if (member) {
       const next = $state.snapshot(now) as Draft;
       if (await registry.change(member.id, $state.snapshot(changed) as Partial<Draft>, version)) was = next;
@@ -109,7 +123,7 @@
     ending = undefined;
     if (!member || !what) return;
     if (what.kind === 'remove') await registry.remove(member.id);
-    else await registry.end(member.id, what.kind === 'device' ? { device: what.device } : what.kind === 'sign_out' ? { sign_out: true } : {});
+    else await registry.end(member.id, scopeOf(what));
     void loadDevices();
   }
 </script>
@@ -119,7 +133,7 @@
   <h2 tabindex="-1" bind:this={heading}>{member ? member.name || say('name.person') : say('admin.new')}</h2>
   {#if member && !member.ended}<button type="button" class="act" onclick={() => (inviting = true)}>{say('admin.invite')}</button>{/if}
 </div>
-<form class="card" onsubmit={save}>
+<form class="card" onsubmit={submit}>
   <div class="pair">
     <label>{say('person.name')}<input bind:value={name} required maxlength="60" autocomplete="off" /></label>
     <label>{say('person.phone')}<input bind:value={phone} type="tel" required={signedUp} maxlength="20" autocomplete="off" /></label>
@@ -160,8 +174,9 @@
     <button type="button" disabled={fixed} onclick={() => askToEnd('remove')}>{say('end.remove')}</button>
   </section>
 {/if}
+{#if losing}<Confirm title={say('unrung.save')} agree={save} close={() => (losing = undefined)}><UnrungList people={losing} /></Confirm>{/if}
 {#if inviting && member}<InviteDialog {registry} {member} close={() => (inviting = false)} />{/if}
-{#if ending && member}<EndDialog name={member.name} {ending} {work} {end} close={() => (ending = undefined)} />{/if}
+{#if ending && member}<EndDialog name={member.name} {ending} {work} unrung={registry.unrung(member.id, { end: scopeOf(ending) })} {end} close={() => (ending = undefined)} />{/if}
 
 <style>
   .top {

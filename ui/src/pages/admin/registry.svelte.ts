@@ -1,5 +1,5 @@
 import { untrack } from 'svelte';
-import type { Category, Coded, Grant, Grids, HomeCount, Invitation, Kept, Member, MemberDetail, NamesResponse, RegisterResponse, RoleOfCounty, StationInfo, Submitted } from '../../lib/api/api';
+import type { Category, Coded, Grant, Grids, HomeCount, Invitation, Kept, Member, MemberDetail, NamesResponse, RegisterResponse, RoleOfCounty, StationInfo, Submitted, Unrung, UnrungRequest, UnrungResponse } from '../../lib/api/api';
 import { Problem, type Client } from '../../lib/api/client';
 import { newID } from '../../lib/browser/ids';
 import { markAmong, nameKey } from '../../words/people';
@@ -156,6 +156,14 @@ export class Registry {
   end(id: string, what: { roles?: string[]; device?: string; sign_out?: boolean }): Promise<string | undefined> {
     const change = newID();
     return this.#change((pass) => this.client.change(`/v1/people/${id}/end`, { ...what, id: change, ...pass }), () => true);
+  }
+
+  /** Who would lose a push address by a change of a person; undefined if the station could not say. */
+  unrung(id: string, change: UnrungRequest): Promise<Unrung[] | undefined> {
+    return this.client.post<UnrungResponse>(`/v1/people/${id}/unrung`, change).then(
+      (answer) => answer.people,
+      () => undefined,
+    );
   }
 
   invite(id: string): Promise<Invitation> {

@@ -10,6 +10,7 @@
   import { withoutPush } from '../../lib/browser/agent';
   import BellDialog from './BellDialog.svelte';
   import { isOfDepartment } from '../../lib/county/delivery';
+  import OtherAddress from './OtherAddress.svelte';
   import VouchDialog from './VouchDialog.svelte';
   import { vouchesFor } from './vouch';
 
@@ -23,6 +24,7 @@
   let vouching = $state(false);
   let ending = $state(false);
   let bell = $state<'bell' | 'rest'>();
+  let addresses = $state(false);
   let held = $state(false);
   let busy = $state(false);
 
@@ -41,6 +43,14 @@
   <HeldDialog {desk} {close} />
 {:else if bell}
   <BellDialog {desk} part={bell} {close} />
+{:else if addresses}
+  <Dialog title={say('address.title')} {close}>
+    {#each desk.bell.others as address (address.device)}
+      <OtherAddress {desk} {address} />
+    {:else}
+      <p role="status">{say('address.none')}</p>
+    {/each}
+  </Dialog>
 {:else if vouching}
   <VouchDialog {desk} people={neighbours} {close} />
 {:else}
@@ -64,6 +74,7 @@
       {/if}
       <button type="button" onclick={() => (held = true)}>{say('held.title')}</button>
       {#if carded}
+        {#if desk.bell.others.length > 0}<button type="button" onclick={() => (addresses = true)}>{say('address.title')} · {desk.bell.others.length}</button>{/if}
         {#if neighbours.length > 0}<button type="button" onclick={() => (vouching = true)}>{say('vouch.title')}</button>{/if}
         <VillageWifi base={desk.session.stations.villageOf(desk.session.person)} />
         <a href="/enrol">{say('device.more')}</a>

@@ -4,10 +4,12 @@
   import { endDevice } from '../../lib/desk/pagedesks.svelte';
   import Bar from '../../parts/Bar.svelte';
   import { say } from '../../words/words.svelte';
+  import OtherAddress from './OtherAddress.svelte';
 
-  // Asks whether a device that was let in as this person is hers.
+  // Asks whether a device that was let in as this person, or a new push address, is hers.
   const { desk }: { desk: Desk } = $props();
   let failed = $state(false);
+  const addresses = $derived(desk.session.way === 'card' ? desk.bell.others.filter((a) => desk.bell.asksAbout(a)) : []);
 
   async function end(device: string): Promise<void> {
     failed = !(await endDevice(desk.session, device));
@@ -24,4 +26,8 @@
     <button type="button" onclick={() => desk.newDevices.answered(d.device)}>{say('device.new.mine')}</button>
     <button type="button" onclick={() => void end(d.device)}>{say('device.new.end')}</button>
   </Bar>
+{/each}
+<!-- One at a time: four would fill the screen. -->
+{#each addresses.slice(0, 1) as address (address.device)}
+  <Bar kind="stale"><OtherAddress {desk} {address} /></Bar>
 {/each}
