@@ -47,6 +47,12 @@ var limitSources = map[string]string{
 	"sectors drawn and removed at once":                            "alerts MaxSectorsDrawn MaxOutlineBytes MaxSectorsDropped",
 	"announcements, and answers, that a channel shows":             "alerts channelBlock",
 
+	"days that a line is kept":     "node/internal/accesslog keptDays",
+	"equal lines in a minute":      "node/internal/accesslog maxEqual",
+	"failures in a minute":         "node/internal/accesslog maxFailures maxSums",
+	"lines that wait for the disk": "node/internal/accesslog maxWaiting",
+	"a search of the log":          "node/web maxAccessLines accessSearchTime",
+
 	"a village's notice":                     "alerts MaxNoticeWords MaxNoticeTime",
 	"notices that stand in one village":      "alerts MaxNotices",
 	"answered proposals on a village's page": "alerts MaxAnswers AnswerListed",

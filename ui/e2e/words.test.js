@@ -209,4 +209,23 @@ inSmallCounty((seats) => {
     await shot(admin, 'words-erased');
     assert.deepEqual((await (await seats.county.as()).get('/v1/erasures')).erasures.map((e) => e.incident), [incident]);
   });
+
+  test('an auditor finds an export in the log of access, by name and without ids', { timeout: 300_000 }, async () => {
+    const page = await history('auditor-jin');
+    const tab = (name) => page.getByRole('navigation').getByRole('button', { name, exact: true }).click();
+    await tab('查找');
+    await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: '导出 CSV' }).click()]);
+    await tab('访问日志');
+    const rows = page.getByRole('region', { name: '访问日志' }).locator('tbody tr');
+    await rows.filter({ hasText: '添加人员' }).first().waitFor();
+    await page.getByText(/已查：.*韩村/).waitFor();
+    assert.doesNotMatch((await rows.allTextContents()).join(), /[a-z]|其他操作/);
+    assert.deepEqual(await violations(page), []);
+    await shot(page, 'access-log');
+    await page.getByRole('combobox', { name: '类型' }).selectOption({ label: '导出' });
+    await page.getByLabel('姓名或来源地址').fill('金');
+    await page.keyboard.press('Enter');
+    await rows.filter({ hasText: '添加人员' }).first().waitFor({ state: 'detached' });
+    assert.match(await rows.textContent(), /金.*导出.*事件列表.*成功.*127\.0\.0\.1/s);
+  });
 });

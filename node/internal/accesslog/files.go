@@ -138,20 +138,30 @@ func (a *appender) write(text []byte) error {
 	return errors.Join(err, f.Sync(), f.Close())
 }
 
-// expire deletes old files. It stops at the first that is not old: a later one with an older date was written by a wrong clock.
+// expire deletes old files. One that a wrong clock has dated goes with its neighbours.
 func (g *Log) expire() {
 	now, agreed := g.cfg.Agreed()
 	files, _ := filesIn(g.dir) // store reports a failing disk
-	for _, f := range files {
-		if !agreed || now.Before(f.day.AddDate(0, 0, keptDays+1)) {
-			return
+	old := 0
+	for k, f := range files {
+		if f.day.After(now) {
+			continue
 		}
+		if now.Before(f.day.AddDate(0, 0, keptDays+1)) {
+			break
+		}
+		old = k + 1
+	}
+	if !agreed || old == 0 {
+		return
+	}
+	for _, f := range files[:old] {
 		if err := os.Remove(f.path); err != nil {
 			g.cfg.Monitor.Log().Warn("expired file of the log of access not deleted", zap.Error(err))
 			return
 		}
-		g.Write(accessline.Line{Kind: accessline.Log, What: "expired", Result: accessline.OK}) // it also carries the numbers on
 	}
+	g.Write(accessline.Line{Kind: accessline.Log, What: "expired", Result: accessline.OK}) // it also carries the numbers on
 }
 
 // Search returns the latest lines that q selects.

@@ -215,11 +215,11 @@ func (g *Log) troubles() (out []monitor.Trouble) {
 			"The log of access cannot be written; %d lines wait in memory, and a restart loses them. Alarms work. Have a technician check the disk and %s.", len(g.waiting), g.dir)
 	}
 	if time.Since(g.droppedAt) < troubleLasts {
-		add("access_log_dropped", "磁盘已满或出了故障，本站启动以来访问日志少记了 %d 条。请技术人员检查磁盘，并告知审计员。",
+		add("access_log_dropped", "磁盘已满或出了故障，本站启动以来访问日志少记了 %d 条。请技术人员检查磁盘，并告知督察。",
 			"The log of access has dropped %d lines since this station started, because the disk was full or failed. Have a technician check it, and tell the auditor.", g.dropped)
 	}
 	if time.Since(g.floodAt) < troubleLasts {
-		add("access_log_flood", "一天之内出现过大量登录失败，其中一部分只记了次数，没记来源地址。可能有人在猜密码，请审计员查看访问日志。",
+		add("access_log_flood", "一天之内出现过大量登录失败，其中一部分只记了次数，没记来源地址。可能有人在猜密码，请督察查看访问日志。",
 			"There was a flood of failed sign-ins within the last day; some were counted without their address. Somebody may be guessing passwords: have the auditor read the log of access.")
 	}
 	if g.syslogErr != nil {

@@ -47,8 +47,8 @@ func (g *Log) forward(ctx context.Context) {
 		g.mu.Lock()
 		last := g.last
 		g.mu.Unlock()
-		if last > 0 {
-			sent = min(sent, last) // a backup reads the mark after the lines
+		if last > 0 && sent > last {
+			sent = 0 // the mark belongs to lines that are gone
 		}
 		for sent < last {
 			frames, upTo, err := g.framesAfter(sent, last)

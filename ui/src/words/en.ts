@@ -6,6 +6,7 @@ import { enVillages } from './en/villages';
 import { enLists } from './en/lists';
 import { enBell } from './en/bell';
 import { enSlips } from './en/slips';
+import { enAccess } from './en/access';
 import { enInputs } from './en/inputs';
 import { enSpeaker } from './en/speaker';
 import { enUpgrade } from './en/upgrade';
@@ -56,6 +57,7 @@ export const en: Record<keyof typeof zh, string> = {
   ...enPairing,
   ...enBell,
   ...enSlips,
+  ...enAccess,
   ...enSpeaker,
   ...enInputs,
   ...enUpgrade,

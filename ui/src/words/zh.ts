@@ -6,6 +6,7 @@ import { zhVillages } from './zh/villages';
 import { zhLists } from './zh/lists';
 import { zhBell } from './zh/bell';
 import { zhSlips } from './zh/slips';
+import { zhAccess } from './zh/access';
 import { zhSpeaker } from './zh/speaker';
 import { zhInputs } from './zh/inputs';
 import { zhUpgrade } from './zh/upgrade';
@@ -56,6 +57,7 @@ export const zh = {
   ...zhPairing,
   ...zhBell,
   ...zhSlips,
+  ...zhAccess,
   ...zhSpeaker,
   ...zhInputs,
   ...zhUpgrade,

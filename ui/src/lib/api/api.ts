@@ -1,6 +1,7 @@
 // The types of the HTTP API and websocket under the names that the screens use. All come from the station's generated
 // schema (api.gen.ts). No other file imports api.gen.ts, so that a renamed schema changes this file alone.
 import type {
+  AccessLogResponse,
   AlarmFrame,
   CandidateView,
   CandidatesResponse,
@@ -147,6 +148,7 @@ export type Member = PersonView;
 /** What a station holds about one person. */
 export type Held = HeldResponse;
 /** Who opened what. */
+export type AccessLog = AccessLogResponse;
 export type Reads = ReadsResponse;
 export type MemberDetail = PersonResponse;
 export type DeviceInfo = DeviceView;

@@ -10,6 +10,7 @@
   import { say } from '../../words/words.svelte';
   import { reason } from './reason';
   import EraseTexts from './EraseTexts.svelte';
+  import AccessLog from './AccessLog.svelte';
   import Figures from './Figures.svelte';
   import Filters from './Filters.svelte';
   import IncidentTable from './IncidentTable.svelte';
@@ -20,7 +21,7 @@
 
   const { client, session }: { client: Client; session: Session } = $props();
 
-  let view = $state<'month' | 'find' | 'figures' | 'reads'>('month');
+  let view = $state<'month' | 'find' | 'figures' | 'reads' | 'access'>('month');
   let asked = $state<Asked>({ ...nothing });
   let shown = $state<Asked>({ ...nothing }); // the filters of the last request
   let incidents = $state.raw<HistoryIncident[]>([]);
@@ -101,6 +102,7 @@
     <button type="button" aria-pressed={view === 'figures'} onclick={() => (view = 'figures')}>{say('history.figures')}</button>
     {#if has(session.person, ['auditor', 'admin'])}
       <button type="button" aria-pressed={view === 'reads'} onclick={() => (view = 'reads')}>{say('reads.title')}</button>
+      <button type="button" aria-pressed={view === 'access'} onclick={() => (view = 'access')}>{say('access.title')}</button>
     {/if}
   </nav>
   <span class="name">{session.person?.name}</span>
@@ -119,6 +121,8 @@
     {#if named}<Month {client} {session} {categories} {tallies} {stations} {grids} />{/if}
   {:else if view === 'reads'}
     <Reads {client} {stations} />
+  {:else if view === 'access'}
+    <AccessLog {client} />
   {:else if view === 'find'}
     <div class="files">
       <button type="button" onclick={() => save(findPath(shown, '', '.csv'), 'history.csv')}>{say('history.file', { kind: 'CSV' })}</button>
@@ -149,6 +153,7 @@
   }
   nav {
     display: flex;
+    flex-wrap: wrap;
     gap: 6px;
   }
   nav button[aria-pressed='true'] {
