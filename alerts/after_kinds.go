@@ -100,7 +100,8 @@ func (s Satisfaction) Valid() bool {
 }
 
 // Rated is one party's verdict, given by the party itself or written down by the follow-up caller. The first verdict
-// of a party stands. Handlers of the incident see it only after all verdicts are counted.
+// of a party stands, except that a resident's phone replaces a kiosk's.
+// Handlers of the incident see it only after all verdicts are counted.
 type Rated struct {
 	Party        string       `cbor:"1,keyasint" json:"party"`
 	Satisfaction Satisfaction `cbor:"2,keyasint" json:"satisfaction"`
@@ -119,7 +120,12 @@ func (b *Rated) check(p *problems) {
 func (*Rated) contents() contents { return contents{} } // Rules.Words adds the verdicts once they are counted
 
 func (b *Rated) apply(i *Incident, _ Line, ref Ref) {
-	i.Ratings = append(slices.Clone(i.Ratings), Rating{*b, ref})
+	others := slices.DeleteFunc(slices.Clone(i.Ratings), func(old Rating) bool { return old.Party == b.Party && old.Ref.By.isKiosk() })
+	replaces := len(others) < len(i.Ratings)
+	i.Ratings = append(others, Rating{*b, ref})
+	if replaces && i.Status == StatusJudged {
+		i.countVerdicts(ref)
+	}
 }
 
 // Judged (群众评判) counts the verdicts. A single "unsatisfied" reopens the incident.

@@ -132,6 +132,7 @@ func (r *Rules) AgendaFor(who Subject, i *Incident) []Task {
 	if Full(r.ClassOf(who, i)) {
 		return all
 	}
+	who = r.asVisitor(who, i)
 	works, raised := i.InHand(who.Person), i.RaisedBy == who.Person && who.Person != ""
 	return slices.DeleteFunc(all, func(t Task) bool {
 		switch t.Name {

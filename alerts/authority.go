@@ -38,6 +38,7 @@ func (r *Rules) May(who Subject, do Action, in *Incident) error {
 	if in != nil && r.ClassOf(who, in) == classHidden {
 		return &Denied{Reason: "no incident with this id, or you may not see it"}
 	}
+	who = r.asVisitor(who, in)
 	if d := r.denied(Kind(do), who.Person, ActorContext{Roles: who.Roles, Kind: who.Kind, Bounds: who.Bounds}, in); d != nil {
 		return d
 	}
@@ -159,6 +160,7 @@ func (r *Rules) ClassOf(who Subject, i *Incident) string {
 	if i.IsNotice() || r.KeptFromDevice(who, i) {
 		return classHidden
 	}
+	who = r.asVisitor(who, i)
 	here := who.Bounds.Within(who.Roles, i.Raised.Place)
 	switch {
 	case r.full(here, i), i.Status.Closed() && hasAnyRole(here, callerRoles):

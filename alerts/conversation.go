@@ -107,6 +107,7 @@ func (r *Rules) offersMessage(who Subject, i *Incident) bool {
 // ConversationFor returns the report in whose record a message of who belongs: i, or one that was merged into it. Otherwise it
 // returns a *Denied.
 func (r *Rules) ConversationFor(who Subject, b *Messaged, i *Incident) (*Incident, error) {
+	who = r.asVisitor(who, i)
 	list := r.addressees(who, i)
 	if who.Person == i.RaisedBy && r.converses(i) {
 		list = []*Incident{i}

@@ -10,9 +10,12 @@ func (r *Rules) judgeCourse(i *Incident, e Event, by ActorContext, s *State, par
 	if part != nil {
 		return Verdict{Code: Involved, Lost: part}
 	}
+	if hers := i.overruledBy(e); hers != nil {
+		return Verdict{Code: Stands, Lost: hers}
+	}
 	switch b := e.Body.(type) {
 	case *Rated:
-		if old := i.rated(b.Party); old != nil {
+		if old := i.rated(b.Party); old != nil && !s.replacesRating(i, e.Actor, b.Party) {
 			return Verdict{Code: Stands, Lost: &old.Ref}
 		}
 		if s.isMergedReporter(i, e) {

@@ -1,6 +1,9 @@
 package alerts
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // Milestones are the times at which an incident reached its stages, by the leader's clock. Zero: not reached. Reports
 // measure the time between them. Refused events are ignored.
@@ -132,6 +135,7 @@ func (i *Incident) CountedVerdicts() (v Verdicts) {
 
 // counted returns the verdicts that were counted and those that were not.
 func (i *Incident) counted() (counted, waiting []*Rated) {
+	var byKiosk []*Rated // in this round; the party's phone may replace them
 	for k := range i.Log {
 		l := &i.Log[k]
 		if !l.Verdict.Accepted() {
@@ -139,12 +143,20 @@ func (i *Incident) counted() (counted, waiting []*Rated) {
 		}
 		switch b := l.Event.Body.(type) {
 		case *Rated:
-			waiting = append(waiting, b)
+			replaced := func(old *Rated) bool { return old.Party == b.Party && slices.Contains(byKiosk, old) }
+			if at := slices.IndexFunc(counted, replaced); at >= 0 {
+				counted[at] = b
+			} else {
+				waiting = append(slices.DeleteFunc(waiting, replaced), b)
+			}
+			if l.Event.Actor.isKiosk() {
+				byKiosk = append(byKiosk, b)
+			}
 		case *Judged:
 			counted, waiting = append(counted, waiting...), nil
 		}
 		if i.reopens(l) {
-			waiting = nil
+			waiting, byKiosk = nil, nil
 		}
 	}
 	return counted, waiting

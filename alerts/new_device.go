@@ -13,13 +13,13 @@ func (s Subject) Predates(t time.Time) bool { return !s.LetIn.IsZero() && t.Befo
 
 // KeptFromDevice reports whether i is confidential and is, or contains by a merge, a report that who made before this device was
 // let in. A report made since stays visible, whatever is merged into it. Roles with full access are not affected: they show
-// everybody's reports. A kiosk stands for all who use it: it keeps what is not sealed or silent, for whoever brings the number.
+// everybody's reports. A kiosk stands for all who use it: see visit.go.
 func (r *Rules) KeptFromDevice(who Subject, i *Incident) bool {
+	if who.Has(KioskRole) {
+		return r.keptFromKiosk(who, i)
+	}
 	if who.LetIn.IsZero() {
 		return false
-	}
-	if who.Has(KioskRole) {
-		return i.RaisedBy == who.Person && who.Predates(i.RaisedAt) && (i.Raised.Silent || r.Sealed(i))
 	}
 	earlier := func(m *Incident) bool { return m.RaisedBy == who.Person && m.raisedBefore(who) }
 	hers := earlier(i) || i.RaisedBy != who.Person && slices.ContainsFunc(i.MergedIncidents, earlier)

@@ -28,6 +28,7 @@ const (
 // Next returns the events that the judge would accept from who, so that screens never offer something that is
 // refused. Missing details such as a code or evidence are assumed to be given.
 func (r *Rules) Next(who Subject, i *Incident) ShownNext {
+	who = r.asVisitor(who, i)
 	var n ShownNext
 	s := NewState(i.Cell)
 	s.incidents[i.ID] = i
@@ -121,7 +122,11 @@ func (r *Rules) accepts(s *State, i *Incident, k Kind, p PersonID, by ActorConte
 	case *WaveCalled:
 		b.Number, b.Continues = i.NextWave(), true
 	case *Rated:
-		return slices.ContainsFunc(i.unrated(), func(party string) bool {
+		parties := i.unrated()
+		if i.MayRateAgain(p, i) {
+			parties = append(parties, ReporterParty)
+		}
+		return slices.ContainsFunc(parties, func(party string) bool {
 			b.Party = party
 			return r.judge(i, Event{Kind: k, Cell: i.Cell, Incident: i.ID, Actor: p, Body: b}, by, s, false).Accepted()
 		})

@@ -39,6 +39,7 @@ type Subject struct {
 	Grids   []string    // areas for which the person is responsible
 	Bounds  *Bounds     // where Roles count; nil: everywhere
 	LetIn   time.Time   // when this device was let in, see new_device.go; zero: no limit
+	Visit   *Visit      // of a kiosk or a resident's phone, see visit.go; nil: none
 
 	// ReportsFor is the village's station whose incident the report that is being raised becomes, see home.go; empty: none.
 	ReportsFor StationID

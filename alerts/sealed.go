@@ -1,6 +1,7 @@
 package alerts
 
 import (
+	"bytes"
 	"iter"
 	"slices"
 	"strings"
@@ -10,7 +11,7 @@ import (
 // from every version of the rules that has been in force since it was raised. The strictest version and category count: new
 // rules can loosen only what is reported under them, and a correction loosens nothing.
 
-// sealedMark is Event.Sealed of a raising event whose category was sealed where it was made. That station may be cut off, and the
+// sealedMark begins Event.Sealed of a raising event whose category was sealed where it was made. That station may be cut off, and the
 // county may have other rules by the time the event is recorded. Older programs relay the field unread.
 const sealedMark = 1
 
@@ -33,7 +34,7 @@ func (i *Incident) categories(yield func(Correction) bool) {
 	}
 	first := Correction{Category: i.AsRaised().Category}
 	if len(i.Log) > 0 {
-		first.Version, first.Sealed = i.Log[0].By.Version, slices.Equal(i.Log[0].Event.Sealed, []byte{sealedMark})
+		first.Version, first.Sealed = i.Log[0].By.Version, bytes.HasPrefix(i.Log[0].Event.Sealed, []byte{sealedMark})
 	}
 	yield(first)
 }
@@ -75,7 +76,7 @@ func (r *Rules) ever(i *Incident) iter.Seq2[*Rules, string] {
 // MarkSealed marks e, before it is signed, if it raises an incident of a sealed category or of a SealedCaller.
 func (r *Rules) MarkSealed(e *Event) {
 	if b, ok := e.Body.(*Raised); ok && (r.Categories[b.Category].Sealed || strings.HasPrefix(string(e.Actor), sealedCallerPrefix)) {
-		e.Sealed = []byte{sealedMark}
+		e.Sealed = append([]byte{sealedMark}, e.Sealed[min(1, len(e.Sealed)):]...)
 	}
 }
 

@@ -67,6 +67,9 @@ type Shown struct {
 	Conversations []ShownConversation `json:"conversations,omitempty" doc:"for a reporter, his own; for whoever has it in hand or has full access, one for each report"`
 	Progress      *ShownProgress      `json:"progress,omitempty" doc:"for the reporter of a small matter"`
 
+	ProgressOnly bool `json:"progress_only,omitempty" doc:"a kiosk found it by its number, which shows only how far the work is"`
+	HasPIN       bool `json:"has_pin,omitempty" doc:"with progress_only: the reporter's PIN unlocks the rest"`
+
 	Proposal *ShownProposal `json:"proposal,omitempty" doc:"of a proposal, for its author and those who work on it"`
 
 	Earlier *ShownEarlier `json:"earlier,omitempty" doc:"with hive.v3 or Prefer: return=minimal only: timeline or thread begin with pages that are left out"`
@@ -246,6 +249,7 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 }
 
 func (r *Rules) shownAs(class string, who Subject, i *Incident) Shown {
+	who = r.asVisitor(who, i)
 	s := Shown{
 		ID: i.ID, Cell: i.Cell, Category: i.Raised.Category, Grade: i.Grade, Status: i.Status,
 		Place: i.Raised.Place, Card: i.Card, Drill: i.Raised.Drill, Unconfirmed: i.Unconfirmed() && !i.Status.Closed(), RaisedAt: Stamp(i.RaisedAt),
@@ -347,7 +351,7 @@ func (r *Rules) shownAs(class string, who Subject, i *Incident) Shown {
 func (i *Incident) mine(p PersonID, raised bool) *ShownMine {
 	m := ShownMine{Raised: raised, Appointment: i.Appointment.shown(), Wish: i.Wish.shown(), MergedInto: i.MergedInto}
 	m.Photos, m.Voices = i.mediaBy(p)
-	m.Rated = m.Raised && i.rated(ReporterParty) != nil
+	m.Rated = m.Raised && i.rated(ReporterParty) != nil && !i.MayRateAgain(p, i)
 	if m.Raised {
 		m.Called = i.Called
 		if q, ok := i.openEndRequest(func(q endRequest) bool { return q.in == i && !q.fromField() }); ok && i.MergedInto == "" { // not that of a merged incident's reporter
@@ -412,7 +416,8 @@ func (i *Incident) timeline(blind bool) []ShownLine {
 	blind = blind && len(i.Ratings) > 0
 	for k := range i.Log {
 		l := &i.Log[k]
-		if blind && i.uncounted(decisionOf(l.Event.ID, l)) || l.Event.Kind == KindTestHeard { // who received a test is visible in its results only
+		withheld := blind && (i.uncounted(decisionOf(l.Event.ID, l)) || i.isReplacedRating(l))
+		if withheld || l.Event.Kind == KindTestHeard { // who received a test is visible in its results only
 			continue
 		}
 		var from CellID

@@ -13,7 +13,7 @@ type ShownConversation struct {
 	Address     string        `json:"address,omitempty" doc:"where to visit him; never sent back to the reporter, whose screen may be a kiosk"`
 	AsksAddress bool          `json:"asks_address,omitempty" doc:"somebody is to come to his home, and he has not said where that is"`
 	MayRing     bool          `json:"may_ring,omitempty" doc:"he has agreed to be rung"`
-	AtKiosk     bool          `json:"at_kiosk,omitempty" doc:"it was reported at a kiosk, where anybody who knows its number reads the messages"`
+	AtKiosk     bool          `json:"at_kiosk,omitempty" doc:"it was reported at a kiosk and has no PIN: anybody who knows its number reads the messages there"`
 }
 
 // ShownLetter is one message of a conversation.
@@ -116,7 +116,7 @@ func (r *Rules) shownConversations(who Subject, class string, i *Incident) (out 
 }
 
 func (i *Incident) conversation() ShownConversation {
-	c := ShownConversation{Report: i.ID, MayRing: i.MayRing(), AtKiosk: i.RaisedBy.isKiosk()}
+	c := ShownConversation{Report: i.ID, MayRing: i.MayRing(), AtKiosk: i.RaisedBy.isKiosk() && !i.locked()}
 	for _, l := range i.messages() {
 		b, ok := l.Event.Body.(*Messaged)
 		if !ok {

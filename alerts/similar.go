@@ -203,7 +203,7 @@ func (s *State) isMergedReporter(i *Incident, e Event) bool {
 		return false
 	}
 	m := s.mergedParty(i, b.Party)
-	return m != nil && m.RaisedBy == e.Actor
+	return m != nil && (m.RaisedBy == e.Actor || m.lockedByPhone() && e.Actor == PersonID(kioskPrefix+m.Home()))
 }
 
 // missingMergedVerdicts returns the reporters of merged incidents who still have to be asked for a verdict. Two

@@ -134,7 +134,7 @@ func (i *Incident) hiddenFrom(who Subject) bool {
 }
 
 // reports reports whether p speaks for whoever reported i: it is the same person or kiosk; or a resident's phone did, and p
-// is the kiosk of its station, where the report's number works as well. That kiosk learns nothing of what is sealed or
+// is the kiosk of its station, where number and PIN work as well. That kiosk learns nothing of what is sealed or
 // silent: somebody else may stand there.
 func (r *Rules) reports(p PersonID, i *Incident) bool {
 	if i.RaisedBy == p {

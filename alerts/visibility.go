@@ -19,7 +19,7 @@ func (s Subject) Dispatches() bool { return hasAnyRole(s.Roles, dispatchRoles) }
 // MaySeeReceipts reports whether who may see how many devices a wave of i reached: those who work the incident, and whoever
 // raised it.
 func (r *Rules) MaySeeReceipts(who Subject, i *Incident) bool {
-	return r.reports(who.Person, i) && !r.KeptFromDevice(who, i) || Full(r.ClassOf(who, i))
+	return r.reports(r.asVisitor(who, i).Person, i) && !r.KeptFromDevice(who, i) || Full(r.ClassOf(who, i))
 }
 
 // MaySeeDelivery reports whether who may see which persons an alarm reached: those who may send people to the incident,
@@ -32,12 +32,12 @@ func (r *Rules) MaySeeDelivery(who Subject, i *Incident) bool {
 // it himself.
 func (r *Rules) MayGetMedia(who Subject, i *Incident, file Hash) bool {
 	shown, ok := r.Redact(who, i)
-	photos, voices := i.mediaBy(who.Person)
+	photos, voices := i.mediaBy(r.asVisitor(who, i).Person)
 	return ok && shown.Shows(file) || (slices.Contains(photos, file) || slices.Contains(voices, file)) && !r.KeptFromDevice(who, i)
 }
 
 // MayFindByNumber reports whether who may look i up by the number on its receipt. A kiosk finds what was raised there, but
-// nothing silent or sealed: whoever finds the receipt may be the one who was reported.
+// nothing silent or sealed: whoever finds the receipt may be the one who was reported. Of a locked report the number shows only the progress.
 func (r *Rules) MayFindByNumber(who Subject, i *Incident) bool {
 	return !who.Has(KioskRole) || r.reports(who.Person, i) && !i.Raised.Silent && !r.Sealed(i)
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/admin"
@@ -114,7 +115,7 @@ func (n *Node) newRooms(env Environment) {
 		Durability: n.durability, Log: n.log,
 	})
 	n.door = submit.New(submit.Config{
-		Identity: n.identity, Peer: peer, County: n.county, People: n.people, View: n.view, Attachments: n.attachments,
+		Identity: n.identity, Keyring: n.keyring, Peer: peer, County: n.county, People: n.people, View: n.view, Attachments: n.attachments,
 		Durability: n.durability, Log: n.log,
 	})
 	n.intake = n.door.NewIntake(peer.Now)
@@ -243,6 +244,7 @@ type rooms struct {
 // Package web looks for these methods beyond its Station, and would do without them silently.
 var _ interface {
 	Intake() intake.Intake
+	CheckPIN(i *alerts.Incident, pin string) (right, known bool)
 	AwaitInForce(context.Context, api.Submitted, time.Duration) (api.Kept, error)
 } = rooms{}
 

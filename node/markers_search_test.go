@@ -52,7 +52,7 @@ var readingRoutes = []string{
 	"/v1/slips", "/v1/unrung",
 	"/v1/reviews",
 	"/v1/access-log",
-	"/v1/incidents/{id}/division",
+	"/v1/incidents/{id}/division", "/v1/incidents?number={number}",
 	"/v1/incidents/{id}/covered",
 	"/v1/names?id={person}", "/v1/register", "/v1/staffing?home=xinzhuang",
 	"/v1/stations/health", "/v1/incidents/{id}/offer",
@@ -91,7 +91,7 @@ var writingRoutes = []string{
 	"/v1/rules/hearing",                          // counts of people, for an alarm that was never raised
 	"/v1/lists/{kind}", "/v1/lists/{kind}/check", // an admin's own file, set against the people whom he may list anyway
 	"/v1/map/check", "/v1/map/confirm", "/v1/pairings",
-	"/v1/kiosk/heartbeat",
+	"/v1/kiosk/heartbeat", "/v1/kiosk/visit", "/v1/incidents/{id}/unlock",
 	"/v1/stations/{station}/modem/test",
 	"/v1/reviews/{key}/reopen",
 	"/v1/bulletins/{station}/notices", "/v1/bulletins/{station}/items/{id}/withdrawal",
@@ -144,7 +144,7 @@ func (h *markerHunt) invite() {
 	for _, officer := range markerHandlers[:2] {
 		add(officer, "officer", post, map[string]any{"person": officer})
 	}
-	add("the kiosk", "kiosk", xinzhuang, map[string]any{"kiosk": true})
+	add("the kiosk", "kiosk", xinzhuang, map[string]any{"kiosk": true, "visit": strings.Repeat("n", 32)})
 	add("the kiosk", "other kiosk", zhangyong, map[string]any{"kiosk": true})
 	add("a resident's phone", "stranger", xinzhuang, map[string]any{"resident": strings.Repeat("r", 32)})
 	for _, at := range allStations {
@@ -249,6 +249,12 @@ func (h *markerHunt) get(v *viewer, route string) {
 	case strings.Contains(route, "{id}"):
 		for _, c := range h.cases {
 			with("{id}", c.id)
+		}
+	case strings.Contains(route, "{number}"):
+		for _, c := range h.cases {
+			if v.group == "kiosk" && (c.reporter == byKiosk || c.reporter == byResident) { // it may try only a few
+				with("{number}", alerts.Number(incidentID(c.id)))
+			}
 		}
 	case route == "/v1/media/{hash}":
 		for _, hash := range h.sortedMarkers() {

@@ -45,9 +45,9 @@ var (
 		"*": "admin", "card": "reporter, village, own box", "report": "village, own box", "thread": "village, own box",
 		"work": "village, own box", "caller": "own box", "parties": "own box",
 	}
-	// Only whoever has it in hand reads what a resident and she write to each other. The village's kiosk finds his report by its number.
+	// Only whoever has it in hand reads what a resident and she write to each other. A kiosk shows no word of it without his PIN.
 	residentReaders = readers{
-		"*": "admin", "card": "kiosk, village, own box", "report": "village, own box", "conversation": "own box", "work": "own box",
+		"*": "admin", "card": "village, own box", "report": "village, own box", "conversation": "own box", "work": "own box",
 	}
 	// The reporter of this quarrel has answered that there is violence at home.
 	violenceReaders = readers{"*": "admin", "card": "reporter"}
@@ -131,6 +131,8 @@ func TestMarkersAreFoundOnlyByWhoMayKnow(t *testing.T) {
 		h.play(quarrel, talkSteps, villageSteps)
 		h.play(violence, talkSteps)
 		h.play(h.raise("resident's", residentReaders, byResident, `{"category":"dispute","answers":{"blows":"no","first":"village"}}`), messageSteps)
+		h.play(h.raise("kiosk's", residentReaders, byKiosk, `{"category":"dispute","answers":{"blows":"no","first":"village"}}`), messageSteps)
+		h.raise("kiosk's sealed", sealedReaders, byKiosk, `{"category":"domestic_violence"}`)
 		h.handOver()
 		h.search("while the incidents are open")
 		backups := m.setUpBackups(post)

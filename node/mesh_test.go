@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -365,6 +366,9 @@ func (m *mesh) call(at, method, path, token string, body any) (int, map[string]a
 
 func (m *mesh) signIn(at string, who map[string]any) string {
 	m.t.Helper()
+	if len(who) == 1 && who["kiosk"] == true { // one visitor does all that a test does at a kiosk; see newVisit
+		who = map[string]any{"kiosk": true, "visit": strings.Repeat("k", 32)}
+	}
 	status, out := m.call(at, "POST", "/v1/session", "", who)
 	token, _ := out["token"].(string)
 	if status >= 300 || token == "" {

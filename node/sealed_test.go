@@ -75,7 +75,7 @@ func TestAQuarrelThatIsNotForTheVillageIsNotOnItsBox(t *testing.T) {
 // Whoever stands at the kiosk next may be the one who was reported.
 func TestAKioskIsShownASealedReportOnlyDuringTheVisit(t *testing.T) {
 	inSmallCounty(t, postAndBox, func(m *mesh) {
-		hers := m.signIn(xinzhuang, map[string]any{"kiosk": true})
+		hers := m.newVisit()
 		sealed := m.must(http.StatusAccepted, xinzhuang, "/v1/alerts", hers, map[string]any{"category": "domestic_violence"})["incident"].(string)
 		lamp := m.must(http.StatusAccepted, xinzhuang, "/v1/alerts", hers, map[string]any{"category": "public_facility"})["incident"].(string)
 		time.Sleep(time.Second)
@@ -83,8 +83,8 @@ func TestAKioskIsShownASealedReportOnlyDuringTheVisit(t *testing.T) {
 			_, out := m.call(xinzhuang, "GET", "/v1/incidents", token, nil)
 			return strings.Contains(fmt.Sprint(out), id)
 		}
-		next := m.signIn(xinzhuang, map[string]any{"kiosk": true})
-		if !lists(hers, sealed) || lists(next, sealed) || !lists(next, lamp) {
+		next := m.newVisit()
+		if !lists(hers, sealed) || lists(next, sealed) || lists(next, lamp) {
 			t.Errorf("her session lists it: %v; the next: %v, and the lamp: %v", lists(hers, sealed), lists(next, sealed), lists(next, lamp))
 		}
 		_, reloaded := m.call(xinzhuang, "POST", "/v1/session", hers, map[string]any{"kiosk": true})

@@ -61,6 +61,8 @@ type SignInForm struct {
 	Card      string          `json:"card,omitempty" maxLength:"4000"`
 	Challenge string          `json:"challenge,omitempty" maxLength:"100" doc:"of GET /v1/entry"`
 	Signature []byte          `json:"signature,omitempty" maxLength:"100" doc:"r and s, 64 bytes, as WebCrypto returns them"`
+
+	Visit string `json:"visit,omitempty" minLength:"32" maxLength:"64" pattern:"^[A-Za-z0-9-]+$" doc:"for a kiosk: a random secret. Sessions with the same one share their reports, at any station. Default: that of the token in Authorization, else a new one"`
 }
 
 // SessionBody describes a session. Only the answer that opens the session has its token.

@@ -20,6 +20,7 @@ type Submitted struct {
 	Again    bool              `json:"again"` // the id was used before: no new event was made
 
 	Dropped *Dropped `json:"dropped,omitempty" doc:"of an alert: the details that it was taken without"`
+	PIN     string   `json:"pin,omitempty" doc:"of a report from a kiosk or a resident's phone: four digits that unlock it at the kiosk. Show them to the reporter only"`
 }
 
 // Dropped names the details of an alert that could not be used. The alert stands without them.

@@ -260,14 +260,21 @@ func (p *runner) as(ctx context.Context, by Player, requests func(*client.Client
 	return err
 }
 
+// kioskVisit makes all sessions of a kiosk one visit, so that its reporters come back days later without their PINs. Only a demo
+// county is played.
+const kioskVisit = "one-visit-for-the-whole-played-month"
+
 // signIn returns a client with a session of a player, at the player's station.
 func signIn(ctx context.Context, county Environment, by Player) (*client.Client, error) {
 	form := api.SignInForm{Person: alerts.PersonID(by.Person)}
 	if by.Person == Kiosk {
-		form = api.SignInForm{Kiosk: true}
+		form = api.SignInForm{Kiosk: true, Visit: kioskVisit}
 	}
 	url, transport := county.At(by.Station)
 	c, err := client.New(url, client.Options{HTTP: transport}).As(ctx, form)
+	if refusal, ok := errors.AsType[*api.Problem](err); ok && form.Kiosk && refusal.Status == http.StatusUnprocessableEntity {
+		c, err = client.New(url, client.Options{HTTP: transport}).As(ctx, api.SignInForm{Kiosk: true}) // an older station knows no visits
+	}
 	if err != nil {
 		return nil, fmt.Errorf("sign in %s at %s: %w", by.Person, by.Station, err)
 	}

@@ -24,6 +24,9 @@ func (s *actionServer) checkAction(w *session.Principal, d *action, i *alerts.In
 	if err := s.checkAnswer(w.Subject, d.body, i); err != nil {
 		return err
 	}
+	if err := checkOwnReport(w, d.body, i); err != nil {
+		return err
+	}
 	switch b := d.body.(type) {
 	case *alerts.Led:
 		return s.checkLeader(b, i)

@@ -116,14 +116,10 @@ func (s *incidentServer) listIncidents(_ context.Context, c *call, in *incidents
 			out.Body.Incomplete = out.Body.Incomplete || !archived
 			continue
 		}
-		if number != "" && !rules.MayFindByNumber(c.who.Subject, i) {
-			continue
-		}
-		shown, ok := rules.Show(c.who.Subject, i, s.responders.Responder, s.responders.Router())
+		shown, ok := s.listed(c.who, i, number != "")
 		if !ok || in.Category != "" && shown.Category != in.Category { // the filter must not tell what a correction has sealed
 			continue
 		}
-		s.views.AddActions(c.who.Subject, i, &shown)
 		if in.Waiting && (shown.ShownNext == nil || shown.Waiting == "") {
 			continue
 		}
@@ -172,7 +168,7 @@ func (s *incidentServer) incident(_ context.Context, c *call, in *openIncidentIn
 		out.Body.LedTo = s.relatedTo(c.who.Subject, i)
 	}
 	if shown.Mine != nil && shown.Mine.Raised {
-		out.Body.GoesOn = s.mergedStatus(i)
+		out.Body.GoesOn = s.mergedStatus(c.who.Person, i)
 		if root := mergeTarget(s.incidents, i); root != i { // the reporter sees who is coming to the incident that is worked on
 			if on, ok := rules.Show(c.who.Subject, root, s.responders.Responder, s.responders.Router()); ok {
 				out.Body.Coming, out.Body.OnScene, out.Body.Responders = on.Coming, on.OnScene, on.Responders

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"time"
 
+	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/web/internal/session"
 )
@@ -48,7 +49,9 @@ func (s *sessionServer) signInResident(c *call, f *api.SignInForm) (*sessionOutp
 		return nil, tooManyAttempts(wait, "too many sign-ins from this address", "call 110 if somebody is in danger")
 	}
 	sum := sha256.Sum256([]byte("hivemesh resident " + f.Resident))
-	out, err := s.starter.startSession(c, session.Claims{Resident: hex.EncodeToString(sum[:16])})
+	say := session.Claims{Resident: hex.EncodeToString(sum[:16])}
+	say.SetVisit(alerts.Visit{Secret: hex.EncodeToString(sum[16:])}) // the record shows the first half only
+	out, err := s.starter.startSession(c, say)
 	if err == nil {
 		out.SetCookie = nil // the browser may be an officer's, who is signed in here
 	}

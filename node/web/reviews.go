@@ -18,7 +18,7 @@ const (
 )
 
 // reviewServer serves the review groups of villages. No answer of it may contain an incident's id: the number on the receipt
-// follows from it, and opens the report at the village's kiosk.
+// follows from it, and shows its progress at the village's kiosk.
 type reviewServer struct {
 	members   Members
 	homes     homes

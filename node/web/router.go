@@ -35,6 +35,7 @@ type call struct {
 	connInfo
 	from    string // address for rate limits and the log of access
 	token   string // as sent, valid or not
+	visit   string // the secret that a kiosk's sign-in names
 	cookies string
 	arrived time.Time // when its header was read
 

@@ -121,6 +121,7 @@ type sessionOutput struct {
 
 func (s *sessionServer) signIn(ctx context.Context, c *call, in *signInInput) (*sessionOutput, error) {
 	f := &in.Body
+	c.visit = f.Visit
 	if s.demo {
 		return s.signInDemo(c, f)
 	}

@@ -35,6 +35,9 @@ func (s *sessionStarter) startSession(c *call, say session.Claims) (*sessionOutp
 	if (say.Method != "" || say.Kiosk != "") && say.Since == 0 {
 		say.Since = now.UnixMilli()
 	}
+	if say.Kiosk != "" {
+		say.SetVisit(visitOf(say.Kiosk, c.visit, old))
+	}
 	token, err := s.sessions.Open(say, now)
 	if err != nil {
 		return nil, err

@@ -132,14 +132,14 @@ func (s *actionServer) actionTarget(who alerts.Subject, i *alerts.Incident, b al
 	return i.ID, b
 }
 
-func (s *incidentServer) mergedStatus(i *alerts.Incident) *api.MergedStatus {
+func (s *incidentServer) mergedStatus(reporter alerts.PersonID, i *alerts.Incident) *api.MergedStatus {
 	root := mergeTarget(s.incidents, i)
 	if root == i {
 		return nil
 	}
 	departments, appointment := s.county.Rules().ForMergedReporter(root, i)
 	return &api.MergedStatus{
-		Status: root.Status, Rated: root.HasRatingOf(i.ID), Departments: departments, Appointment: appointment,
+		Status: root.Status, Rated: root.HasRatingOf(i.ID) && !root.MayRateAgain(reporter, i), Departments: departments, Appointment: appointment,
 		Outcome: s.county.Rules().OutcomeFor(root, i), EndRequests: root.EndRequestsOf(i),
 		Proposal: s.county.Rules().ProposalFor(root, i),
 		Progress: s.county.Rules().ProgressFor(root, i, s.responders.Responder),

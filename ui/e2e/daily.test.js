@@ -59,6 +59,7 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     await kiosk.getByText('工作人员会安排时间').waitFor();
     const number = digits(await kiosk.locator('.number strong').textContent());
     assert.match(number, /^\d{8}$/);
+    const pin = await kiosk.locator('.pin strong').textContent();
     await shot(kiosk, 'kiosk-booking-receipt');
     await kiosk.getByRole('button', { name: '完成' }).click();
 
@@ -74,7 +75,7 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     // The kiosk finds the appointment by its number and asks for another time.
     const lookUp = async () => {
       await kiosk.getByRole('button', { name: /查进度/ }).click();
-      await kiosk.keyboard.type(number);
+      await kiosk.keyboard.type(number + pin);
     };
     await lookUp();
     await kiosk.getByText(/约定时间：明天/).waitFor();

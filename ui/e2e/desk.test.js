@@ -143,7 +143,7 @@ test('a missing person is described, reported twice, said to be found by mistake
 
   while (await kiosk.getByRole('button', { name: '知道了' }).count()) await kiosk.getByRole('button', { name: '知道了' }).first().click();
   await kiosk.getByRole('button', { name: /查进度/ }).click();
-  await kiosk.keyboard.type(String(Number.parseInt(again.incident.slice(0, 8), 16) % 1e8).padStart(8, '0'));
+  await kiosk.keyboard.type(String(Number.parseInt(again.incident.slice(0, 8), 16) % 1e8).padStart(8, '0') + again.pin);
   const saysFound = async (page) => {
     await touch(page, '找到了');
     await shot(page, page === kiosk ? 'found-kiosk' : 'found-phone');

@@ -134,11 +134,12 @@ test('the reporter of a search sees who is coming, adds the description, and can
   assert.match(await until(seen), /138 ?0000 ?0001/);
   await shot(kiosk, 'receipt');
 
-  // The receipt is closed; its number opens it again with the same buttons.
+  // The receipt is closed; its number and PIN open it again with the same buttons.
   const number = (await kiosk.locator('.number strong').textContent()).replace(/\D/g, '');
+  const pin = await kiosk.locator('.pin strong').textContent();
   await kiosk.getByRole('button', { name: '完成' }).click();
   await kiosk.getByRole('button', { name: /查进度/ }).click();
-  await kiosk.keyboard.type(number);
+  await kiosk.keyboard.type(number + pin);
   await kiosk.getByRole('heading', { name: '1 人正在赶来' }).waitFor();
   await kiosk.getByRole('button', { name: '找到了' }).click();
   await kiosk.getByRole('button', { name: '是，找到了' }).click();

@@ -168,10 +168,11 @@ inSmallCounty((seats) => {
     const waiting = () => listed().getByRole('button', { name: /紧急求助.*还在等人应答/ });
     await waiting().waitFor();
 
-    // A browser that was started again has forgotten what it showed.
-    await kiosk.context().close();
-    kiosk = await seats.kiosk();
-    await kiosk.clock.install();
+    // A browser that was started again has forgotten what it showed, and has kept its profile.
+    const closed = kiosk;
+    kiosk = await closed.context().newPage();
+    await closed.close();
+    await kiosk.goto(closed.url());
     await onDuty(kiosk);
     await waiting().waitFor();
     assert.equal(await kiosk.getByText('附近没有告警').count(), 0);

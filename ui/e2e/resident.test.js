@@ -99,6 +99,7 @@ test('a report from a phone without an account, until its verdict; and a visit b
   assert.deepEqual(await violations(phone), []);
   await shot(phone, 'receipt');
   const number = (await phone.locator('.number strong').textContent()).replace(/\D/g, '');
+  const pin = await phone.locator('.pin strong').textContent();
   const closed = phone;
   phone = await closed.context().newPage();
   phone.on('pageerror', (e) => failures.push(String(e)));
@@ -107,7 +108,7 @@ test('a report from a phone without an account, until its verdict; and a visit b
   await kiosk.getByRole('button', { name: /知道了/ }).click();
   await kiosk.getByRole('button', { name: /完成|返回/ }).first().click({ timeout: 2_000 }).catch(() => undefined);
   await kiosk.getByRole('button', { name: /查进度/ }).click();
-  await kiosk.keyboard.type(number);
+  await kiosk.keyboard.type(number + pin);
   await kiosk.getByRole('heading', { name: '1 人已应答' }).waitFor();
 
   await as('disp-li', `/v1/incidents/${fire.id}/events`, { kind: 'resolved', code: 'dealt_with', evidence: [{ kind: 'words', words: '已扑灭' }] });

@@ -124,8 +124,8 @@ test('two reporters of a quarrel and the grid worker talk, until the verdict', {
   await until(async () => (await li.get(`/v1/incidents/${second}`)).id);
   await li.post(`/v1/incidents/${second}/events`, { kind: 'merged', into: id });
   await headline(kiosk, '周敏接了');
-  for (const side of [kiosk, card(zhou, /并入件/)]) await side.getByText(/知道编号的人都能/).waitFor();
-  for (const side of [ren, card(zhou)]) assert.equal(await side.getByText(/知道编号的人都能/).count(), 0);
+  await card(zhou, /并入件/).getByRole('textbox').waitFor();
+  for (const side of [kiosk, ren, zhou]) assert.equal(await side.getByText(/知道编号的人都能/).count(), 0);
   await write(card(zhou, /并入件/), '您是楼上的吧');
   await kiosk.getByText('您是楼上的吧').waitFor();
   await write(kiosk, '是我');
@@ -133,10 +133,23 @@ test('two reporters of a quarrel and the grid worker talk, until the verdict', {
   await look(kiosk, 'kiosk');
   assert.doesNotMatch(await ren.locator('body').innerText(), /楼上的吧/);
   const number = (await kiosk.locator('.number strong').textContent()).replace(/\D/g, '');
+  const pin = await kiosk.locator('.pin strong').textContent();
   await kiosk.getByRole('textbox').fill('没写完');
   await button(kiosk, /^完成/).click();
+
+  // The next visitor's token does not know the report, and its number shows him only the progress.
+  const status = () =>
+    kiosk.evaluate(async (id) => {
+      const { token } = JSON.parse(sessionStorage.getItem('hive.session.kiosk')).answer;
+      return (await fetch(`/v1/incidents/${id}`, { headers: { Authorization: `Bearer ${token}` } })).status;
+    }, second);
+  assert.ok(await until(async () => (await status()) === 404));
   await button(kiosk, /查进度/).click();
-  await kiosk.keyboard.type(number);
+  await kiosk.keyboard.type(number + (pin === '0000' ? '1111' : '0000'));
+  await kiosk.getByText('周敏接了').waitFor();
+  await kiosk.getByRole('alert').getByText('查询码不对').waitFor();
+  await look(kiosk, 'kiosk-pin');
+  await kiosk.keyboard.type(pin);
   await kiosk.getByText('您是楼上的吧').waitFor();
   assert.equal(await kiosk.getByRole('textbox').inputValue(), '');
 

@@ -26,6 +26,9 @@ func (c *county) check() error {
 		if err := c.heldClosely(slot); err != nil {
 			return fmt.Errorf("sealed stays sealed: #%d: %w", slot, err)
 		}
+		if err := c.nextVisitorHasNoPart(slot); err != nil {
+			return fmt.Errorf("a right ends with its source: #%d: %w", slot, err)
+		}
 		if i.Status.Closed() {
 			continue
 		}

@@ -137,6 +137,9 @@ func (c *county) subject(id alerts.PersonID) alerts.Subject {
 	for _, g := range grants {
 		who.Roles = append(who.Roles, g.Role)
 	}
+	if id == kiosk {
+		who.Visit = reportersVisit
+	}
 	if id != "" && alerts.PublicSide(who.Roles) {
 		who.Station, who.Kind = who.Home, alerts.Village
 	}
@@ -210,6 +213,7 @@ func (c *county) add(id alerts.IncidentID, by alerts.PersonID, b alerts.Body) al
 	} else if raised, ok := b.(*alerts.Raised); ok {
 		category = raised.Category
 	}
+	lock(&e)
 	c.rules.MarkSealed(&e)
 	if by != "" && !alerts.InDirectory(e.Kind) {
 		e.Body, _ = c.rules.Detach(category, b, func(_ alerts.Holders, texts []string) (alerts.Hash, error) {

@@ -44,6 +44,7 @@ func (d *Door) Raise(ctx context.Context, by alerts.Subject, clientID string, r 
 	} else if by.ReportsFor != "" {
 		e.Client = alerts.ClientForHome(by.ReportsFor)
 	}
+	pin := d.lock(&e, by, &r)
 	made, i, err := d.raiseOnce(e, r, who)
 	if i != nil {
 		if !d.sameRaise(i.AsRaised(), r) {
@@ -53,12 +54,14 @@ func (d *Door) Raise(ctx context.Context, by alerts.Subject, clientID string, r 
 			}
 		}
 		d.restoreTexts(ctx, id, i.First, &r)
-		return d.repeatedRaise(i), nil
+		return d.repeatedRaise(i, by.Visit), nil
 	}
 	if err != nil {
 		return api.Submitted{}, err
 	}
-	return d.await(ctx, made)
+	t, err := d.await(ctx, made)
+	t.PIN = pin
+	return t, err
 }
 
 // Do submits a person's action on an incident; a wave without a number is the next. saw is the decision that the person's screen

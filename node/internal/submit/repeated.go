@@ -65,9 +65,9 @@ func duplicateOf(err error) *alerts.Hash {
 }
 
 // repeatedRaise answers a repeated raise with the event of the first one.
-func (d *Door) repeatedRaise(i *alerts.Incident) api.Submitted {
+func (d *Door) repeatedRaise(i *alerts.Incident, v *alerts.Visit) api.Submitted {
 	kept, _ := d.Kept(i.First)
-	return api.Submitted{Incident: i.ID, Event: i.First, Kept: kept, Again: true}
+	return api.Submitted{Incident: i.ID, Event: i.First, Kept: kept, Again: true, PIN: pinFor(v, i)}
 }
 
 // repeatedAction answers a repeated action with the event of the first one.
@@ -138,7 +138,7 @@ func (d *Door) restoreTexts(ctx context.Context, in alerts.IncidentID, first ale
 		return
 	}
 	was := i.Line(first).Event
-	e := alerts.Event{Cell: i.Cell, Incident: in, Saw: was.Saw, Actor: was.Actor, Client: was.Client, Kind: was.Kind, Body: b}
+	e := alerts.Event{Cell: i.Cell, Incident: in, Saw: was.Saw, Actor: was.Actor, Client: was.Client, Kind: was.Kind, Body: b, Sealed: was.Sealed}
 	if e.Kind != alerts.KindRaised {
 		e.Prev = newestHeads(i.Heads)
 	}

@@ -35,6 +35,7 @@ type Peer interface {
 // Config is what a Door is made of.
 type Config struct {
 	Identity    *trust.Identity
+	Keyring     *trust.Keyring
 	Peer        Peer
 	County      *county.County
 	People      *people.Registry
@@ -47,6 +48,7 @@ type Config struct {
 // Door makes this station's events.
 type Door struct {
 	identity    *trust.Identity
+	keyring     *trust.Keyring
 	peer        Peer
 	county      *county.County
 	people      *people.Registry
@@ -67,7 +69,7 @@ type Door struct {
 func New(cfg Config) *Door {
 	d := &Door{
 		identity: cfg.Identity, peer: cfg.Peer, county: cfg.County, people: cfg.People, view: cfg.View, attachments: cfg.Attachments,
-		durability: cfg.Durability, log: cfg.Log,
+		keyring: cfg.Keyring, durability: cfg.Durability, log: cfg.Log,
 	}
 	d.nextEntry.Store(new(make(chan struct{})))
 	return d

@@ -23,7 +23,7 @@
   const begun = $derived(Boolean(words || photo || voice));
   const label = $derived(say(reporter ? 'talk.write.worker' : 'talk.write.reporter'));
   /** At a kiosk the number alone opens a conversation. Both sides are told so before they write. */
-  const exposed = $derived(reporter ? desk.page === 'kiosk' : c.at_kiosk);
+  const exposed = $derived(c.at_kiosk);
 
   function submit(e: SubmitEvent): void {
     e.preventDefault();

@@ -57,7 +57,7 @@ func Open(t testing.TB, c *roomtest.Cluster, peer county.Peer) *Rooms {
 		Self: self, Peer: c, Texts: c, Media: c, Keyring: c.Keyring, County: r.County, View: r.View, Archive: r.Archive, Durability: r.Durability, Log: log,
 	})
 	r.Door = submit.New(submit.Config{
-		Identity: c.Identity, Peer: c, County: r.County, People: r.People, View: r.View, Attachments: r.Attachments, Durability: r.Durability, Log: log,
+		Identity: c.Identity, Keyring: c.Keyring, Peer: c, County: r.County, People: r.People, View: r.View, Attachments: r.Attachments, Durability: r.Durability, Log: log,
 	})
 	c.OnPending, c.OnRecorded = r.onPending, r.onRecorded
 

@@ -82,6 +82,9 @@ func (h *Hub) sendToMakerLocked(o *eventMaker, it item) {
 		if known && (i.Status.Closed() || len(i.Reopened) > 0) && i.AskedToReopen(o.person) && h.county.Rules().ClassOf(s.who.Subject, i) == "" {
 			continue // a reviewer is never told the incident's id
 		}
+		if known && s.who.Kiosk && h.county.Rules().ClassOf(s.who.Subject, i) == "" {
+			continue // another visitor made it
+		}
 		if !known || !h.county.Rules().KeptFromDevice(s.who.Subject, i) {
 			s.push(it)
 		}

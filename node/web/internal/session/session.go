@@ -35,6 +35,9 @@ type Claims struct {
 
 	Resident string `json:"resident,omitempty"` // session of a resident's phone: the key of its person
 
+	secret   string              // of the visit; see SetVisit
+	Unlocked []alerts.IncidentID `json:"unlocked,omitempty"`
+
 	// Not set in the demo, except for the Since of a kiosk.
 	Method api.AuthMethod   `json:"way,omitempty"`
 	Device string           `json:"device,omitempty"` // id of the card's device; at a desk, see DeskClaims
@@ -119,6 +122,13 @@ const maxSignedOut = 10_000
 // Open returns the token of a new session.
 func (s *Store) Open(c Claims, now time.Time) (string, error) {
 	c.Version, c.Issued, c.Expires, c.Nonce = 1, now.Unix(), now.Add(Life).Unix(), rand.Text()
+	return s.sign(c)
+}
+
+func (s *Store) sign(c Claims) (string, error) {
+	if c.secret != "" {
+		c.Nonce += visitSeparator + c.secret
+	}
 	payload, err := json.Marshal(c)
 	if err != nil {
 		return "", fmt.Errorf("write claims: %w", err)
@@ -167,6 +177,9 @@ func (s *Store) IdentifyForAlarms(token string, now time.Time) (*Principal, *api
 		return nil, Unauthorized("signed_out", "this session was signed out")
 	}
 	w.Person = c.Person
+	if w.Kiosk || w.Resident {
+		w.readVisit(c.Claims)
+	}
 	if w.Kiosk {
 		w.Person, w.Station = api.KioskPerson(c.Kiosk), c.Kiosk
 	}

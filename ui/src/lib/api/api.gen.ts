@@ -1362,6 +1362,10 @@ export interface Shown {
    * people who handled it and may not check it or follow up
    */
   handlers?: string[];
+  /**
+   * with progress_only: the reporter's PIN unlocks the rest
+   */
+  has_pin?: boolean;
   held?: Hold;
   id: string;
   /**
@@ -1499,6 +1503,10 @@ export interface Shown {
   photos?: string[];
   place: PlaceForm;
   progress?: ShownProgress;
+  /**
+   * a kiosk found it by its number, which shows only how far the work is
+   */
+  progress_only?: boolean;
   proposal?: ShownProposal;
   /**
    * something shown is not recorded yet
@@ -1926,7 +1934,7 @@ export interface ShownConversation {
    */
   asks_address?: boolean;
   /**
-   * it was reported at a kiosk, where anybody who knows its number reads the messages
+   * it was reported at a kiosk and has no PIN: anybody who knows its number reads the messages there
    */
   at_kiosk?: boolean;
   /**
@@ -4061,6 +4069,10 @@ export interface EraseResponse {
   event: string;
   incident: string;
   kept: Kept;
+  /**
+   * of a report from a kiosk or a resident's phone: four digits that unlock it at the kiosk. Show them to the reporter only
+   */
+  pin?: string;
   sent: number;
   /**
    * texts that an earlier program wrote into signed events, and that cannot be erased; -1: not counted
@@ -4899,6 +4911,10 @@ export interface IncidentDetail {
    * people who handled it and may not check it or follow up
    */
   handlers?: string[];
+  /**
+   * with progress_only: the reporter's PIN unlocks the rest
+   */
+  has_pin?: boolean;
   held?: Hold;
   id: string;
   /**
@@ -5042,6 +5058,10 @@ export interface IncidentDetail {
   photos?: string[];
   place: PlaceForm;
   progress?: ShownProgress;
+  /**
+   * a kiosk found it by its number, which shows only how far the work is
+   */
+  progress_only?: boolean;
   proposal?: ShownProposal;
   /**
    * something shown is not recorded yet
@@ -6356,6 +6376,10 @@ export interface PersonChangeResponse {
   incident: string;
   kept: Kept;
   person: string;
+  /**
+   * of a report from a kiosk or a resident's phone: four digits that unlock it at the kiosk. Show them to the reporter only
+   */
+  pin?: string;
   sent: number;
 }
 export interface PersonResponse {
@@ -7199,6 +7223,10 @@ export interface SetMapResponse {
   imported?: Imported;
   incident: string;
   kept: Kept;
+  /**
+   * of a report from a kiosk or a resident's phone: four digits that unlock it at the kiosk. Show them to the reporter only
+   */
+  pin?: string;
   sent: number;
 }
 export interface ShownLandmark {
@@ -7276,6 +7304,10 @@ export interface SignInForm {
    * r and s, 64 bytes, as WebCrypto returns them
    */
   signature?: string;
+  /**
+   * for a kiosk: a random secret. Sessions with the same one share their reports, at any station. Default: that of the token in Authorization, else a new one
+   */
+  visit?: string;
 }
 export interface SilenceMap {
   /**
@@ -7410,6 +7442,10 @@ export interface Submitted {
   event: string;
   incident: string;
   kept: Kept;
+  /**
+   * of a report from a kiosk or a resident's phone: four digits that unlock it at the kiosk. Show them to the reporter only
+   */
+  pin?: string;
   sent: number;
 }
 export interface Territory {
@@ -7591,6 +7627,9 @@ export interface UndoRequest {
    */
   id?: string;
 }
+export interface UnlockRequest {
+  pin: string;
+}
 export interface Unrung {
   /**
    * who made the lost addresses for the person
@@ -7687,6 +7726,12 @@ export interface UpgradeOrder {
    * if given, the order is refused unless this release is offered
    */
   version?: string;
+}
+export interface VisitRequest {
+  /**
+   * a new random secret, as in POST /v1/session
+   */
+  visit: string;
 }
 export interface VoidSlipsRequest {
   /**

@@ -348,7 +348,7 @@ export class Desk {
     const person = this.session.person;
     if (!person) return;
     try {
-      await this.session.signIn(this.client, this.page === 'kiosk' ? { kiosk: true } : { person: person.id });
+      await (this.page === 'kiosk' ? this.session.signInDemoKiosk() : this.session.signIn(this.client, { person: person.id }));
       this.feed.retryNow();
     } catch (e) {
       this.trouble = reasonOf(e);

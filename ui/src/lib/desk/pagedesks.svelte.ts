@@ -164,7 +164,7 @@ export class PageDesks {
   }
 
   async #signInKiosk(): Promise<void> {
-    if ((await askEntry()).demo) await this.session.signIn(this.client, { kiosk: true });
+    if ((await askEntry()).demo) await this.session.signInDemoKiosk();
     else await this.session.signInKiosk();
   }
 

@@ -36,6 +36,8 @@ export interface Item {
   voiceLost?: ProblemBody;
   /** The details that an alert was taken without. */
   dropped?: Dropped;
+  /** The four digits for the reporter, until the receipt takes them over. */
+  pin?: string;
 }
 
 interface Poster {
@@ -258,6 +260,7 @@ export class Outbox {
       item.event = taken.event;
       markKept(item, this.#earlyKept.get(taken.event) ?? taken.kept);
       item.sent = taken.sent;
+      if (taken.pin) item.pin = taken.pin;
       if (taken.dropped) item.dropped = { ...item.dropped, ...taken.dropped };
       const lost = this.#earlyRefused.get(taken.event);
       item.state = 'taken';

@@ -6,6 +6,7 @@ import { StationDirectory } from './stationdirectory';
 import { deviceID } from '../browser/ids';
 import type { FactorProof } from './secondfactor.svelte';
 import { touchKey } from './securitykey';
+import { VisitSecret } from './visitsecret';
 import { device, readJSON, tab, writeJSON } from '../browser/storage';
 
 interface Poster {
@@ -61,6 +62,7 @@ export class Session {
   refused = $state('');
   login = '';
   readonly stations: StationDirectory;
+  readonly visit = new VisitSecret();
   #key: string;
   #card: Card | undefined;
   #secret = '';
@@ -98,8 +100,19 @@ export class Session {
   async signIn(poster: Poster, who: { person: string } | { kiosk: true }): Promise<void> {
     // Keep the old token until there is a new one: for a socket whose hello has no token, the station falls back to the
     // cookie of whoever signed in last in this browser.
-    const answer = await poster.post<SessionAnswer>('/v1/session', who);
+    const answer = await this.#open(poster, who, 'kiosk' in who);
     this.#store('demo', window.location.origin, answer);
+  }
+
+  /** Signs in as the demo's kiosk, at the page's own station: at any other it would become that one's kiosk. */
+  signInDemoKiosk(): Promise<void> {
+    return this.signIn(clientAt(window.location.origin, this.token), { kiosk: true });
+  }
+
+  /** Uses a token that a station has issued for another visit of this kiosk. Those of other stations are from before. */
+  replaceToken(base: string, answer: SessionAnswer): void {
+    this.#tokens = [];
+    this.#store(this.way, base, answer);
   }
 
   /**
@@ -169,7 +182,7 @@ export class Session {
     const keys = kept?.keys ?? (keysWork() ? await newKeys() : undefined);
     try {
       // With the earlier token, a sealed report's receipt survives a reload.
-      const answer = await clientAt(own, this.tokenFor(own)).post<SessionAnswer>('/v1/session', { kiosk: true, ...(keys ? { key: await publicKey(keys) } : {}) });
+      const answer = await this.#open(clientAt(own, this.tokenFor(own)), { kiosk: true, ...(keys ? { key: await publicKey(keys) } : {}) }, true);
       if (answer.card && keys) this.#card = { id: answer.person.id, person: answer.person, card: answer.card, keys, since: Date.now() };
       if (this.#card) void this.cards?.put(this.#card).catch(() => undefined);
       this.#store('kiosk', own, answer);
@@ -258,6 +271,16 @@ export class Session {
     this.#card = undefined;
   }
 
+  /** Opens a session. A kiosk names its visit, unless the station is older and refuses that. */
+  async #open(at: Poster, form: object, kiosk: boolean): Promise<SessionAnswer> {
+    try {
+      if (kiosk) return await at.post<SessionAnswer>('/v1/session', { ...form, visit: this.visit.secret });
+    } catch (e) {
+      if (!(e instanceof Problem && (e.status === 400 || e.status === 422))) throw e;
+    }
+    return at.post<SessionAnswer>('/v1/session', form);
+  }
+
   async #prove(base: string): Promise<void> {
     const there = clientAt(base);
     const card = this.#card;
@@ -266,7 +289,7 @@ export class Session {
       this.#secret ||= deviceID('resident');
       return this.#store('resident', base, await there.post<SessionAnswer>('/v1/session', { resident: this.#secret }));
     }
-    if (!card && this.person?.roles.includes('kiosk')) return this.way === 'demo' ? this.signIn(clientAt(window.location.origin), { kiosk: true }) : this.signInKiosk();
+    if (!card && this.person?.roles.includes('kiosk')) return this.way === 'demo' ? this.signInDemoKiosk() : this.signInKiosk();
     if (!card) {
       this.lapsed = true;
       throw new Error('nothing to sign in with');
@@ -278,7 +301,7 @@ export class Session {
     if (entry.station.id !== expected) throw new Error(`${base} says it is ${entry.station.id}, not ${expected}`);
     const signature = await answerTo(card.keys, entry.station.id, entry.challenge);
     try {
-      const answer = await there.post<SessionAnswer>('/v1/session', { card: card.card, challenge: entry.challenge, signature });
+      const answer = await this.#open(there, { card: card.card, challenge: entry.challenge, signature }, this.way === 'kiosk');
       if (this.#card !== card) return; // another person took over meanwhile
       this.#renew(card, answer);
       this.#store(this.way, base, answer);

@@ -22,8 +22,10 @@
 
   const known: Record<string, string> = { ...i?.told, ...i?.description?.answers };
   const asks = (withoutLastSeen(category, asksLastSeen(i), known)?.asks ?? []).filter((q) => !q.chooses); // chosen with the report
-  const open = asks.filter((q) => q.public);
-  const kept = asks.filter((q) => !q.public);
+  // A kiosk does not change what the reporter has answered on her phone.
+  const may = (kind: Action['kind']): boolean => i?.may?.includes(kind) ?? true;
+  const open = asks.filter((q) => q.public && may('described'));
+  const kept = asks.filter((q) => !q.public && may('asked'));
   const standing = (of: Question[]): Record<string, string> => Object.fromEntries(of.map((q) => [q.id, known[q.id] ?? '']));
   const sought = soughtQuestion(category)?.id ?? '';
   const offered = Boolean(offer) && !known[sought];

@@ -16,6 +16,7 @@
   import Front from './Front.svelte';
   import { ease } from './ease.svelte';
   import { startHeartbeat } from './heartbeat';
+  import { NextVisit } from './nextvisit';
   import { takesScreen } from './turn';
   import { Visit } from './visit.svelte';
 
@@ -28,6 +29,8 @@
   // A page keeps its desk.
   // svelte-ignore state_referenced_locally
   const visit = new Visit(desk);
+  // svelte-ignore state_referenced_locally
+  const nextVisit = new NextVisit(desk, visit);
   const page = new VillagePage(() => desk, () => visit.station);
   let presses: number[] = [];
 
@@ -85,6 +88,7 @@
   $effect(() => {
     void clock.now;
     untrack(() => visit.tick(Date.now()));
+    untrack(() => void nextVisit.tick(Date.now()));
   });
 
   $effect(() => {

@@ -1,58 +1,110 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api/api';
+  import type { SessionAnswer, Shown } from '../../lib/api/api';
+  import { Problem } from '../../lib/api/client';
+  import { isClosed } from '../../lib/incident/closed';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
-  import { readable } from '../../lib/incident/number';
+  import { numberOf, readable } from '../../lib/incident/number';
   import { reasonOf } from '../../words/reason';
   import { say } from '../../words/words.svelte';
+  import { headlineOf } from './headline';
   import Sheet from './Sheet.svelte';
   import type { Visit } from './visit.svelte';
 
-  // Finds a reported incident by the number on its receipt, at the station where it was raised.
+  // Shows a report's progress by the number on its receipt, and opens the receipt by its PIN. Older reports open by the number.
   const { desk, visit }: { desk: Desk; visit: Visit } = $props();
 
-  const digits = 8;
+  const [digits, pinDigits] = [8, 4];
   const typed = new Draft('kiosk.lookup', { number: '' });
   const number = $derived(typed.value.number);
+  /** The report whose progress is shown, and its PIN as far as it is typed. Neither is stored. */
+  let found = $state.raw<Shown>();
+  let pin = $state('');
   let why = $state('');
+  /** Keys are handled in turn, so that none is lost while the station answers. */
+  let pressed = Promise.resolve();
 
-  async function press(key: string): Promise<void> {
-    why = '';
-    const next = key === '←' ? number.slice(0, -1) : (number + key).slice(0, digits);
+  const progress = $derived.by(() => {
+    if (!found) return undefined;
+    const category = desk.county.category(found.category);
+    if (found.status === 'merged') return say('similar.ended');
+    if (!category) return say(isClosed(found) ? 'book.over' : found.coming ? 'kiosk.taken' : 'book.receipt');
+    return headlineOf(found, undefined, category, 0, false, Date.now()).title;
+  });
+
+  const edited = (text: string, key: string, most: number): string => (key === '←' ? text.slice(0, -1) : (text + key).slice(0, most));
+
+  function press(key: string): void {
+    pressed = pressed
+      .then(() => {
+        why = '';
+        return found && (pin || key !== '←') ? typePIN(found, key) : typeNumber(key);
+      })
+      .catch((e: unknown) => {
+        why = e instanceof Problem && e.body.zh ? reasonOf(e) : say('app.trouble', { why: reasonOf(e) });
+      });
+  }
+
+  async function typeNumber(key: string): Promise<void> {
+    const next = edited(found ? numberOf(found.id) : number, key, digits);
+    found = undefined;
     typed.value.number = next;
     if (next.length < digits) return;
+    const page = await desk.client.get<{ incidents: Shown[]; incomplete?: boolean }>(`/v1/incidents?number=${next}`);
+    const own = page.incidents.find((i) => i.progress_only ?? i.mine?.raised);
+    if (!own) {
+      why = say(page.incomplete ? 'app.incomplete' : 'book.none');
+      return;
+    }
+    if (own.progress_only) found = own;
+    else await open(own.id);
+    typed.clear();
+  }
+
+  async function typePIN(report: Shown, key: string): Promise<void> {
+    if (!report.has_pin) return;
+    pin = edited(pin, key, pinDigits);
+    if (pin.length < pinDigits) return;
     try {
-      const page = await desk.client.get<{ incidents: Shown[]; incomplete?: boolean }>(`/v1/incidents?number=${next}`);
-      const own = page.incidents.find((i) => i.mine?.raised);
-      if (!own) {
-        why = say(page.incomplete ? 'app.incomplete' : 'book.none');
-        return;
-      }
-      await desk.county.loadIncident(desk.client, own.id);
-      typed.clear();
-      visit.go({ at: 'found', incident: own.id });
-    } catch (e) {
-      why = say('app.trouble', { why: reasonOf(e) });
+      const { base } = desk.feed;
+      desk.session.visit.use();
+      desk.session.replaceToken(base, await desk.client.post<SessionAnswer>(`/v1/incidents/${report.id}/unlock`, { pin }));
+      await open(report.id);
+    } finally {
+      pin = '';
     }
   }
 
+  async function open(incident: string): Promise<void> {
+    await desk.county.loadIncident(desk.client, incident);
+    if (visit.front.at === 'lookup') visit.go({ at: 'found', incident });
+  }
+
   function keydown(e: KeyboardEvent): void {
-    if (/^[0-9]$/.test(e.key)) void press(e.key);
-    if (e.key === 'Backspace') void press('←');
+    if (/^[0-9]$/.test(e.key)) press(e.key);
+    if (e.key === 'Backspace') press('←');
   }
 </script>
 
 <svelte:window onkeydown={keydown} />
 
-<Sheet title={say('book.lookup')} close={visit.home}>
+<Sheet title={found ? `${say('book.number')} ${readable(numberOf(found.id))}` : say('book.lookup')} close={visit.home}>
   <div class="lookup">
     <div class="typed">
-      <p class="number figures" aria-live="polite">{readable(number.padEnd(digits, '·'))}</p>
+      <div aria-live="polite">
+        {#if found}
+          <p class="progress"><strong>{progress}</strong></p>
+          <p>{say(found.has_pin ? 'book.pin.ask' : 'book.pin.none')}</p>
+          {#if found.has_pin}<p class="number">{'●'.repeat(pin.length).padEnd(pinDigits, '○')}</p>{/if}
+        {:else}
+          <p class="number figures">{readable(number.padEnd(digits, '·'))}</p>
+        {/if}
+      </div>
       {#if why}<p role="alert">{why}</p>{/if}
     </div>
     <div class="pad">
       {#each ['1', '2', '3', '4', '5', '6', '7', '8', '9', '0', '←'] as key (key)}
-        <button type="button" class="figures" aria-label={key === '←' ? say('book.erase') : key} onclick={() => void press(key)}>{key}</button>
+        <button type="button" class="figures" aria-label={key === '←' ? say('book.erase') : key} onclick={() => press(key)}>{key}</button>
       {/each}
     </div>
   </div>
@@ -68,6 +120,10 @@
   .typed,
   .pad {
     flex: 1 1 320px;
+  }
+  .progress {
+    margin-bottom: 12px;
+    font-size: 1.5em;
   }
   .number {
     margin-bottom: 12px;

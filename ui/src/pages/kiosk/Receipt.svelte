@@ -74,6 +74,7 @@
     const q = soughtQuestion(category);
     return call && q && !(into ?? i)?.description?.answers?.[q.id] ? keptNote(call.id) : '';
   });
+  const pin = $derived(call?.sealed ? '' : call?.pin);
   const asking = $derived(Boolean(call && visit.asks(call)));
 
   /** Calls to emergency numbers, with those that are still on their way to the station. */
@@ -136,6 +137,7 @@
         <span>{names.join(' · ')}</span>
         {#if uptake}<strong>{say(`kiosk.uptake.${uptake}`)}</strong>{/if}
         {#if firstID}<span class="number">{say('book.number')} <strong class="figures">{readable(numberOf(firstID))}</strong></span>{/if}
+        {#if pin}<span class="pin unsaid">{say('book.pin')} <strong class="figures">{pin}</strong></span>{/if}
       </p>
       <h2 id="receipt">{headline.title}</h2>
       {#if headline.more}<p class="more">{headline.more}</p>{/if}
@@ -171,7 +173,7 @@
     <NearbyList {desk} incident={worked} here={desk.page === 'kiosk' ? pointOf(desk.county.stationOf(desk.session.station)?.place) : undefined} brief />
   {/if}
   <footer class="quiet">
-    {#if firstID}<small>{say(category?.sealed ? 'book.keep.sealed' : 'book.keep')}</small>{/if}
+    {#if firstID}<small>{say(category?.sealed ? 'book.keep.sealed' : pin ? 'book.keep.pin' : 'book.keep')}</small>{/if}
     {#each called as c (c.service)}<span>{say('kiosk.called.done', { service: c.service })}{c.number ? ` · ${say('kiosk.called.as', { number: c.number })}` : ''}</span>{/each}
   </footer>
 </section>
@@ -252,10 +254,12 @@
     font-size: 1.125rem;
   }
   /* Above the headline, whose type reaches into this line. */
-  .number {
+  .number,
+  .pin {
     position: relative;
   }
-  .number strong {
+  .number strong,
+  .pin strong {
     color: var(--ink);
   }
   @media (max-width: 600px) {

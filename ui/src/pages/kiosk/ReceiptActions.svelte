@@ -121,7 +121,7 @@
 {/snippet}
 {#if !i?.chase?.way?.heading}{@render way()}{/if}
 {#if adds}
-  {#if unplaced}{#key id}<WhereRow {desk} {id} {category} {station} {answers} />{/key}{/if}
+  {#if unplaced && may('described')}{#key id}<WhereRow {desk} {id} {category} {station} {answers} />{/key}{/if}
   {#if i?.mine?.say_again}<p class="notice" role="status">{say('lost.again')}</p>{/if}
   <div class="row">
     {#if i?.description?.photo}<Photo photos={desk.photos} hash={i.description.photo} onCard />{/if}
@@ -144,7 +144,7 @@
 {#if adds}
   {#if phoned}
     <p class="fine" role="status">{say('kiosk.callback.done')}</p>
-  {:else if !(unplaced || asksSeen) || desk.page === 'report'}
+  {:else if may('caller_given') && (!(unplaced || asksSeen) || desk.page === 'report')}
     <!-- A kiosk has room for one of these questions. -->
     <div class="row">
       <p><strong>{say('kiosk.callback')}</strong></p>
@@ -176,7 +176,7 @@
       {#if category?.search}<button type="button" onclick={() => (confirming = 'found')}>{say('kiosk.found')}</button>
       {:else}<button type="button" onclick={() => (confirming = 'fine')}>{say('kiosk.fine')}</button>{/if}
     {/if}
-    {#if asksSeen && !phoned && desk.page !== 'report' && may('note')}<button type="button" onclick={() => open('phone')}>{say('kiosk.callback.give')}</button>{/if}
+    {#if asksSeen && !phoned && desk.page !== 'report' && may('caller_given')}<button type="button" onclick={() => open('phone')}>{say('kiosk.callback.give')}</button>{/if}
     {#if talks && questions && may('asked')}<button type="button" onclick={() => open('add')}>{say('talk.questions')}</button>{/if}
     {#if may('note') && !talks}<button type="button" onclick={() => open('photo')}>{say(desk.county.knows(formatVoice) ? 'voice.add' : 'photo.add')}</button>{/if}
     {#if isAppointment(category) && may('wished')}

@@ -32,6 +32,9 @@ export interface Call {
   sealed?: boolean;
   /** Somebody has been on the scene. */
   attended?: boolean;
+  /** The four digits that unlock it, and when they arrived. Empty once the reporter has left a kiosk. */
+  pin?: string;
+  pinAt?: number;
 }
 
 /** An answer to the question after the red button. */
@@ -168,6 +171,7 @@ export class Visit {
     const { desk } = this;
     // Without coordinates the station uses its own village.
     const place: Place = more.place ?? { words: desk.county.stationOf(this.station)?.name ?? this.station };
+    if (desk.page === 'kiosk') desk.session.visit.use();
     const raised = desk.outbox.put(id, '/v1/alerts', { source: 'kiosk', ...more, place });
     if (!more.silent) this.calls = [...this.calls, { id, category: more.category, made: Date.now(), seen: Date.now() }];
     return raised;
@@ -198,6 +202,8 @@ export class Visit {
     for (const item of this.desk.outbox.items) {
       const call = this.calls.find((c) => c.id === item.id);
       if (call && item.incident && call.incident !== item.incident) call.incident = item.incident;
+      if (call && item.pin && call.pin === undefined) [call.pin, call.pinAt] = [item.pin, Date.now()];
+      if (item.pin) delete item.pin;
       // Alerts that an earlier page could not send are listed again.
       if (!call && item.path === '/v1/alerts' && item.state === 'saved' && !('kind' in item.body) && !item.body.silent && !this.isSealed(item.body.category))
         this.calls.push({ id: item.id, category: item.body.category, made: item.made, seen: Date.now() });
@@ -243,6 +249,7 @@ export class Visit {
   tick(now: number): void {
     if (now - this.#touchedAt > abandonedAfter && !this.#abandoned) this.#reset();
     for (const c of this.calls) if (this.waits(c)) c.seen = now;
+    for (const c of this.calls) if (c.pin && now - Math.max(this.#touchedAt, c.pinAt ?? 0) > abandonedAfter) c.pin = '';
     const isPrivate = (c: Call): boolean => Boolean(c.sealed) || this.#hasMessages(c);
     const stays = (c: Call): boolean => (isPrivate(c) ? now - c.seen < abandonedAfter : now - c.seen < receiptStays || this.#isUnsent(c));
     const stay = this.calls.filter((c) => stays(c.sealed ? c : (this.#pressOf(c) ?? c)));
@@ -286,6 +293,7 @@ export class Visit {
     const alerts = call ? this.#alertsOf(call) : [];
     const open = (c: Call): boolean => c.category === 'panic' || wakesVillage(this.desk.county.category(c.category));
     const stays = !call?.sealed && alerts.some((c) => this.#isUnsent(c) || (open(c) && this.waits(c)));
+    for (const c of alerts) c.pin = ''; // anybody can open a receipt that stays listed
     if (!stays) this.calls = this.calls.filter((c) => !alerts.includes(c));
     this.home();
   }
