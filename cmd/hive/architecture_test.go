@@ -60,7 +60,7 @@ var allowedImports = map[string][]string{
 	"node/web": {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/roads", "node/internal/conceal", "node/internal/losses", "node/internal/submit/intake", "node/sheet", "node/textfile",
 		"node/notifiers/ntfy", "node/web/internal/bulletin", "node/web/internal/disclose", "node/web/internal/joined", "node/web/internal/live", "node/web/internal/patch", "node/web/internal/session", "node/web/internal/strict",
 		"node/release", "node/internal/ruleoffers", "node/internal/rulesform", "node/internal/territoryfile", "node/basemap/pmtiles", "node/basemap/sectors", "node/internal/inputs/plainhttp",
-		"node/internal/accessline", "node/internal/audience", "node/internal/personchange"},
+		"node/internal/accessline", "node/internal/audience", "node/internal/personchange", "node/internal/rights"},
 	"node": slices.Concat(rooms, belowRooms, []string{"node/internal/demophone", "node/internal/unpaired", "node/web", "ui"}),
 
 	"node/internal/acme":          {"cluster/disk", "node/textfile"},
@@ -111,6 +111,7 @@ var allowedImports = map[string][]string{
 	"node/internal/conceal":       {"alerts", "cluster/wire"},
 	"node/internal/submit/intake": {"alerts", "node/api"},
 	"node/internal/audience":      {"alerts", "node/api"},
+	"node/internal/rights":        {"alerts", "node/access", "node/internal/audience"},
 	"node/internal/accessline":    {"alerts"},
 	"node/internal/share":         {"alerts"},
 	"node/internal/news":          {"alerts"},

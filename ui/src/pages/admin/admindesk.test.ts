@@ -6,6 +6,7 @@ import type { Session } from '../../lib/session/session.svelte';
 import AdminDesk from './AdminDesk.svelte';
 
 vi.mock('./WaitingLine.svelte', () => ({ default: () => undefined }));
+vi.mock('./UnrungSoon.svelte', () => ({ default: () => undefined }));
 vi.mock('./SpeakerPart.svelte', () => ({ default: () => undefined }));
 vi.mock('../../parts/Dialog.svelte', () => ({ default: (at: Node, { children }: { children: (at: Node) => void }) => children(at) }));
 
