@@ -11,7 +11,10 @@ func (r *Rules) cardClass(who Subject, i *Incident) string {
 	if who.Bounds == nil || !r.CategoryOf(i).Sealed {
 		return classCard
 	}
-	if i.Answers[who.Person].Coming() || i.CalledByName(who.Person) > 0 {
+	switch coming := i.Answers[who.Person].Coming(); {
+	case coming && who.Has(policeRoles...):
+		return classCard + ":" + string(who.Person) // his phone needs his step to offer the next one
+	case coming, i.CalledByName(who.Person) > 0:
 		return classCard
 	}
 	return classVeiled
@@ -19,7 +22,7 @@ func (r *Rules) cardClass(who Subject, i *Incident) string {
 
 // veiled returns the report as classVeiled knows it.
 func (i *Incident) veiled(t *Territory) Raised {
-	b := Raised{Category: veiledCategory, Grade: i.Grade}
+	b := Raised{Category: veiledCategory, Grade: i.Grade, Card: Card{What: "警情", Dont: "不要向旁人透露"}} // its own card may name the house
 	area := t.AreaOf(i.Raised.Place)
 	if village := t.VillageAround(area); village != nil {
 		area = village

@@ -156,7 +156,7 @@ func TestASealedAlarmGivesOtherAreasItsAddressOnlyIfTheyGo(t *testing.T) {
 		desk, near, sent, named := hire("曹调度", alerts.Dispatcher), hire("曹一", alerts.Officer), hire("曹二", alerts.Officer), hire("曹三", alerts.Officer)
 		const lon, lat = 116.50123, 39.32123
 		screens := []*screen{m.screen(desk, caojiawu, nil), m.screen(near, caojiawu, []float64{lon, lat})}
-		id, _, _ := m.raise(post, map[string]any{"category": "domestic_violence", "place": map[string]any{"lon": lon, "lat": lat, "words": "东街3号"}})
+		id, _, _ := m.raise(post, map[string]any{"category": "domestic_violence", "note": secretNote, "place": map[string]any{"lon": lon, "lat": lat, "words": "东街3号"}})
 		tells := func(what, text string, want bool) {
 			t.Helper()
 			for _, secret := range []string{"domestic_violence", "东街3号", "116.50123"} {
@@ -192,6 +192,9 @@ func TestASealedAlarmGivesOtherAreasItsAddressOnlyIfTheyGo(t *testing.T) {
 			knows(step.person, true)
 		}
 		knows(desk, false)
+		if _, text := m.ask(caojiawu, near, "/v1/incidents/"+id); !strings.Contains(text, `"mine":`) || strings.Contains(text, secretNote) {
+			t.Errorf("who goes has his own step, and not the report: %s", text)
+		}
 		tells("the phone of who goes", strings.Join(screens[1].sent("incident"), ""), true)
 
 		// The desk and an auditor once shared one frame, with the number of whoever calls for support.

@@ -177,14 +177,16 @@ inSmallCounty((seats) => {
     const [first, second] = endingAlike(api.id, 8);
     const { incident } = await api.post('/v1/alerts', { id: first.id, category: 'domestic_violence', note: '又动手了', place: { grid: 'xinzhuang', words: '东街3号' } });
     const alarm = phone.getByRole('alertdialog', { name: '辖区外的保密警情' });
-    await alarm.getByText('点“我去”后显示类别和详细地址').waitFor();
+    await alarm.getByText('点“我去”后显示类别和地址').waitFor();
     assert.doesNotMatch(await alarm.textContent(), /东街3号|家庭暴力/);
     await shot(phone, 'words-veiled');
     await alarm.getByRole('button', { name: '我去' }).click();
     await phone.getByText('东街3号').first().waitFor();
+    await phone.getByRole('button', { name: /出发/ }).waitFor();
     await shot(phone, 'words-unveiled');
 
     desk = await seats.desk('township-qi');
+    await desk.getByText('尚无人接班').waitFor();
     await desk.keyboard.press('h');
     const sheet = desk.getByRole('dialog');
     await sheet.getByText('东街3号').waitFor();

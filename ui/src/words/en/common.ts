@@ -197,7 +197,7 @@ export const enCommon: Record<keyof typeof zhCommon, string> = {
   'patrol.rest': 'Elsewhere',
   'patrol.unknown': 'Not connected: there may be new alarms',
   'category.veiled': 'Sealed alarm outside your area',
-  'category.veiled.go': 'Accept it to see its category and address. Tell nobody around.',
+  'category.veiled.go': 'Accept it to see its category and address',
   'patrol.stored.sealed': 'Your task (details need a connection)',
   'patrol.none': 'No alarm now',
   'patrol.duty.on': 'On duty',

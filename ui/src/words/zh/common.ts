@@ -196,7 +196,7 @@ export const zhCommon = {
   'patrol.rest': '其他',
   'patrol.unknown': '没连上，不知道有没有新告警',
   'category.veiled': '辖区外的保密警情',
-  'category.veiled.go': '点“我去”后显示类别和详细地址。不要向旁人透露。',
+  'category.veiled.go': '点“我去”后显示类别和地址',
   'patrol.stored.sealed': '您接的任务（连上才显示内容）',
   'patrol.none': '现在没有告警',
   'patrol.duty.on': '值守中',
