@@ -91,6 +91,17 @@ test('people enrol in a county, handle one incident, and a phone keeps working w
   await raise(own, 'fire');
   await volunteer.getByRole('alertdialog', { name: /火情/ }).waitFor();
   assert.ok((await tones(volunteer)) > before, 'it sounds');
+
+  // The first kiosk's visit goes on at that station. The second checks a PIN without any post.
+  await kiosk.getByText('本站不通，正由 张永村站 代为服务').waitFor();
+  await kiosk.getByRole('button', { name: '找到了' }).click();
+  await kiosk.getByRole('button', { name: '是，找到了' }).click();
+  await kiosk.getByText(/您说人找到了/).waitFor();
+  const digits = (await own.locator('.number strong').textContent()) + (await own.locator('.pin strong').textContent());
+  await own.getByRole('button', { name: /^完成/ }).click();
+  await own.getByRole('button', { name: /查进度/ }).click();
+  await own.keyboard.type(digits.replace(/\D/g, ''));
+  await own.getByRole('button', { name: '报错了' }).waitFor();
 });
 
 test('no page failed or sent a request to another host', () => {
