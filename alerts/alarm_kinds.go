@@ -14,9 +14,6 @@ type Place struct {
 	Grid   string  `cbor:"2,keyasint,omitempty" json:"grid,omitempty"`
 	Words  string  `cbor:"3,keyasint,omitempty" json:"words,omitempty" held:"everywhere"`
 	Radius float64 `cbor:"4,keyasint,omitempty" json:"radius,omitempty"` // metres of uncertainty
-
-	// Exact is set where the other fields give only the village. Its text is the real place as JSON, which FillTexts puts back.
-	Exact string `cbor:"5,keyasint,omitempty" json:"-" held:"posts"`
 }
 
 // Source is the channel through which an incident was reported.

@@ -1,6 +1,8 @@
 package alerts
 
 import (
+	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 )
@@ -72,10 +74,39 @@ func (r *Rules) onlyReporter(p PersonID, roles []Role, i *Incident) bool {
 	return PublicSide(roles) && !called && !i.Expects(p)
 }
 
-// withExact returns the place that p.Exact describes once that text is filled in, and otherwise p.
-func (p Place) withExact() Place {
+const (
+	// exactMark divides Place.Grid of a coarse place: the id of its area, and a text with the real place as JSON. A key of Place
+	// would make the record unreadable for a station that goes back to an older program.
+	exactMark = "\n"
+	// maxCoarseID leaves room for that text's reference, in characters. The area of a longer id is found by its centre.
+	maxCoarseID = 44
+)
+
+// Hiding returns p as the coarse place that stands for exact. Rules.Detach takes the exact one out, and FillTexts puts it back.
+func (p Place) Hiding(exact Place) Place {
+	p.Words, exact.Words = exact.Words, ""
+	text, _ := exact.MarshalJSON() // it fails for NaN, which the event's check refuses
+	p.Grid = fmt.Sprintf("%.*s%s%s", maxCoarseID, p.Grid, exactMark, text)
+	return p
+}
+
+// Coarse returns the id of the area that p names, and whether p stands for a more exact place.
+func (p Place) Coarse() (area string, is bool) {
+	area, _, is = strings.Cut(p.Grid, exactMark)
+	return area, is
+}
+
+// coarsePlace maps the texts of a coarse place. Once they are filled in, it returns the real place.
+func (m textMapper) coarsePlace(p Place, field string, held Holders) Place {
+	area, text, _ := strings.Cut(p.Grid, exactMark)
+	words, _ := m.structure(reflect.ValueOf(Place{Words: p.Words}), field, held)
+	p.Words = words.Interface().(Place).Words
+	if text != "" {
+		text = m.f(joinNames(field, "grid"), HeldByPosts, text)
+	}
+	p.Grid = area + exactMark + text
 	var exact Place
-	if p.Exact == "" || exact.UnmarshalJSON([]byte(p.Exact)) != nil {
+	if !m.refs || exact.UnmarshalJSON([]byte(text)) != nil {
 		return p
 	}
 	var wrong problems

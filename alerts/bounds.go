@@ -56,8 +56,8 @@ func (b *Bounds) Within(roles []Role, p Place) []Role {
 	if len(over) == 0 {
 		return roles
 	}
-	if p.Exact != "" { // it may be in any grid of the village
-		over = append(over, slices.DeleteFunc(b.territory.Grids(), func(g *Area) bool { return g.Parent != p.Grid || !isVillage(over[0]) })...)
+	if _, coarse := p.Coarse(); coarse && isVillage(over[0]) { // it may be in any grid of the village
+		over = append(over, slices.DeleteFunc(b.territory.Grids(), func(g *Area) bool { return g.Parent != over[0].ID })...)
 	}
 	return slices.DeleteFunc(slices.Clone(roles), func(r Role) bool {
 		areas, bound := b.areas[r]

@@ -93,7 +93,6 @@ func (p *problems) place(field string, at *Place) {
 	}
 	p.text(field+".grid", at.Grid, maxID)
 	p.text(field+".words", at.Words, MaxPlaceWords)
-	p.text(field, at.Exact, maxWords)
 	p.bad(!within(at.Radius, 0, CountyRing), "%s.radius %v is not within 0 to %v metres", field, at.Radius, float64(CountyRing))
 	p.bad(at.Point == nil && at.Grid == "" && at.Words == "", "%s is empty: give lon and lat, or grid and words", field)
 }

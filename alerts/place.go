@@ -29,7 +29,8 @@ type placeForm struct {
 
 // MarshalJSON writes {"lon", "lat", "grid", "words", "radius"} without unknown values.
 func (p Place) MarshalJSON() ([]byte, error) {
-	f := placeForm{Grid: p.Grid, Words: p.Words, Radius: p.Radius}
+	area, _ := p.Coarse()
+	f := placeForm{Grid: area, Words: p.Words, Radius: p.Radius}
 	if p.Point != nil {
 		f.Lon, f.Lat = &p.Point.Lon, &p.Point.Lat
 	}

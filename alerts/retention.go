@@ -39,7 +39,7 @@ func appendTextFields(out []TextField, t reflect.Type, name string) []TextField 
 		for k := range t.NumField() {
 			f := t.Field(k)
 			in := fieldName(name, f)
-			if held := Holders(f.Tag.Get("held")); held != "" && f.Tag.Get("json") != "-" {
+			if held := Holders(f.Tag.Get("held")); held != "" {
 				out = append(out, TextField{in, held})
 			} else if f.IsExported() {
 				out = appendTextFields(out, f.Type, in)

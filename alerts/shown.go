@@ -250,12 +250,13 @@ func (r *Rules) Redact(who Subject, i *Incident) (Shown, bool) {
 
 func (r *Rules) shownAs(class string, who Subject, i *Incident) Shown {
 	who = r.asVisitor(who, i)
+	_, coarse := i.Raised.Place.Coarse()
 	s := Shown{
 		ID: i.ID, Cell: i.Cell, Category: i.Raised.Category, Grade: i.Grade, Status: i.Status,
 		Place: i.Raised.Place, Card: i.Card, Drill: i.Raised.Drill, Unconfirmed: i.Unconfirmed() && !i.Status.Closed(), RaisedAt: Stamp(i.RaisedAt),
 		Provisional: i.Provisional() && !i.KnownRecorded, Alarm: ShownAlarm{Open: i.AlarmOpen()}, Waves: []ShownWave{},
 		Wanted: i.Raised.Wanted, Coming: i.Coming(), OnScene: i.OnScene(), FoundReported: i.AlarmOpen() && i.saidFound(),
-		VillageOnly: i.Raised.Place.Exact != "" && !i.Status.Closed(),
+		VillageOnly: coarse && !i.Status.Closed(),
 	}
 	if i.Ended != nil {
 		at := Stamp(i.Ended.At)

@@ -126,10 +126,11 @@ func (t *Territory) areaAt(p Point, deepest AreaKind) *Area {
 
 // AreaOf returns the area that a place names, otherwise the one that contains its point, or nil.
 func (t *Territory) AreaOf(p Place) *Area {
-	if a := t.Area(p.Grid); a != nil {
+	id, coarse := p.Coarse()
+	if a := t.Area(id); a != nil {
 		return a
 	}
-	if p.Point == nil || p.Exact != "" { // that point is the centre of a village nearby
+	if p.Point == nil || coarse && id == "" { // that point is the centre of a village nearby
 		return nil
 	}
 	return t.AreaAt(*p.Point)

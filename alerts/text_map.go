@@ -37,10 +37,11 @@ type textField struct {
 var textFields = planTextFields()
 
 var (
-	stringType  = reflect.TypeFor[string]()
-	placeType   = reflect.TypeFor[Place]()
-	eventType   = reflect.TypeFor[Event]()
-	eventRaw, _ = eventType.FieldByName("Raw")
+	stringType   = reflect.TypeFor[string]()
+	placeType    = reflect.TypeFor[Place]()
+	placeGrid, _ = placeType.FieldByName("Grid")
+	eventType    = reflect.TypeFor[Event]()
+	eventRaw, _  = eventType.FieldByName("Raw")
 )
 
 func planTextFields() map[reflect.Type][]textField {
@@ -161,6 +162,9 @@ func (m textMapper) structure(v reflect.Value, field string, held Holders) (_ re
 	if m.refs && t == eventType && !hasTextRef(v.FieldByIndex(eventRaw.Index).Bytes()) {
 		return v, false
 	}
+	if t == placeType && strings.Contains(v.FieldByIndex(placeGrid.Index).String(), exactMark) {
+		return reflect.ValueOf(m.coarsePlace(v.Interface().(Place), field, held)), true
+	}
 	fields, planned := textFields[t]
 	if !planned {
 		fields = textFieldsOf(t)
@@ -186,10 +190,6 @@ func (m textMapper) structure(v reflect.Value, field string, held Holders) (_ re
 			out.Set(v)
 		}
 		out.Field(f.index).Set(to)
-	}
-	if changed && m.refs && t == placeType {
-		p := out.Addr().Interface().(*Place)
-		*p = p.withExact()
 	}
 	return out, changed
 }

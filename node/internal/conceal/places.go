@@ -17,11 +17,11 @@ const (
 	ringStep = 1000
 )
 
-// Places returns a copy of b in which each place is its village, with the real one in Place.Exact. The caller must move that text
-// to an attachment. A place at station, which may be nil, stays: the event names its station anyway.
+// Places returns a copy of b in which each place is its village, hiding the real one. The caller must detach the
+// texts. A place at station, which may be nil, stays: the event names its station anyway.
 func Places(t *alerts.Territory, b alerts.Body, station *alerts.Point) alerts.Body {
 	coarse := func(p alerts.Place) alerts.Place {
-		p.Exact = "" // it was copied from an earlier event
+		p.Grid, _ = p.Coarse() // it may be copied from an earlier event
 		if p.Point == nil || station != nil && *p.Point == *station {
 			return p
 		}
@@ -70,10 +70,8 @@ func inVillage(t *alerts.Territory, p alerts.Place) alerts.Place {
 	for out.Radius < out.Point.Distance(*p.Point) {
 		out.Radius *= 2
 	}
-	out.Radius, out.Words, p.Words = min(out.Radius, alerts.CountyRing), p.Words, ""
-	exact, _ := p.MarshalJSON() // it fails for NaN, which the event's check refuses
-	out.Exact = string(exact)
-	return out
+	out.Radius = min(out.Radius, alerts.CountyRing)
+	return out.Hiding(p)
 }
 
 // villageAround returns the village in which an area lies, or nil. A village's only grid stands for it.

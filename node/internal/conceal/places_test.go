@@ -30,7 +30,7 @@ func TestNeighboursHaveTheSamePlace(t *testing.T) {
 		"without a grid": {alerts.Territory{}.Indexed(), alerts.Place{Point: at(116.401, 39.3)}, alerts.Place{Point: at(116.405, 39.307)}, ""},
 	} {
 		one, other := inVillage(c.in, c.one), inVillage(c.in, c.other)
-		if *one.Point != *other.Point || one.Radius != other.Radius || one.Grid != c.area || other.Grid != c.area {
+		if area, _ := one.Coarse(); area != c.area || !reflect.DeepEqual(alerts.WithoutTexts(one), alerts.WithoutTexts(other)) {
 			t.Errorf("%s: %+v and %+v, want one place in %q", name, one, other, c.area)
 		}
 		if other.Point.Distance(*c.other.Point) > other.Radius {

@@ -48,7 +48,7 @@ func (d *Door) raiseOnce(e alerts.Event, r alerts.Raised, who *alerts.Attachment
 
 // repeatsReport reports whether e, whose body is r, is the report that raised i, as far as the record can tell.
 func (d *Door) repeatsReport(e alerts.Event, r alerts.Raised, i *alerts.Incident) bool {
-	if i.AsRaised().Place.Exact != "" {
+	if _, coarse := i.AsRaised().Place.Coarse(); coarse {
 		r = *conceal.Places(d.county.Territory(), &r, nil).(*alerts.Raised)
 	}
 	return i.RaisedBy == e.Actor && r.Same(i.AsRaised())
