@@ -21,23 +21,25 @@ import (
 // limitSources names, for each row of the manual's table of limits, a folder and the declarations there that hold its
 // figures, in their order. The test reads them from the source, so that none needs to be exported.
 var limitSources = map[string]string{
-	"informants of a street who are asked first":   "alerts maxStreetInformants",
-	"a note or message":                            "alerts maxWords",
-	"a reason, the name of a place":                "alerts maxLine",
-	"evidence in one step":                         "alerts maxEvidence",
-	"departments that one incident is referred to": "alerts maxReferrals",
-	"requests to reopen one incident":              "alerts MaxReopenRequests",
-	"a check-in timer":                             "alerts minCheckIn MaxCheckIn",
-	"receipt numbers tried at a kiosk":             "node/web/internal/session lookupRate",
-	"a photo or voice message as sent":             "node/web maxPhotoBody",
-	"pixels of a photo":                            "cluster/media maxPixels maxLength",
-	"memory to decode a photo":                     "cluster/media maxDecoded",
-	"a photo as kept":                              "cluster/media MaxSide MaxPhoto",
-	"a voice message":                              "cluster/media MaxVoice",
-	"photos and voice messages at one station":     "cluster/media MaxStore",
-	"writing or checking a backup":                 "node/internal/backup bytesPerSecond",
-	"daily backups that are kept":                  "node/internal/config DefaultKeep MinKeep",
-	"an upload that no event names":                "cluster/media MaxUnreferenced",
+	"informants of a street who are asked first":    "alerts maxStreetInformants",
+	"a note or message":                             "alerts maxWords",
+	"a reason, the name of a place":                 "alerts maxLine",
+	"evidence in one step":                          "alerts maxEvidence",
+	"departments that one incident is referred to":  "alerts maxReferrals",
+	"requests to reopen one incident":               "alerts MaxReopenRequests",
+	"a check-in timer":                              "alerts minCheckIn MaxCheckIn",
+	"receipt numbers tried at a kiosk":              "node/web/internal/session lookupRate",
+	"wrong PINs for one report":                     "node/web pinRate",
+	"reports opened by PIN in one visit to a kiosk": "node/web/internal/session maxUnlocked",
+	"a photo or voice message as sent":              "node/web maxPhotoBody",
+	"pixels of a photo":                             "cluster/media maxPixels maxLength",
+	"memory to decode a photo":                      "cluster/media maxDecoded",
+	"a photo as kept":                               "cluster/media MaxSide MaxPhoto",
+	"a voice message":                               "cluster/media MaxVoice",
+	"photos and voice messages at one station":      "cluster/media MaxStore",
+	"writing or checking a backup":                  "node/internal/backup bytesPerSecond",
+	"daily backups that are kept":                   "node/internal/config DefaultKeep MinKeep",
+	"an upload that no event names":                 "cluster/media MaxUnreferenced",
 
 	"messages between a reporter and those who work on his report": "alerts MaxMessages",
 	"mediators who are asked to join at once":                      "alerts MaxMediatorsAsked",
@@ -239,7 +241,7 @@ func figuresIn(text string) (out []float64) {
 		case "":
 			out = append(out, n*units[m[3]])
 		case "one in ":
-			out = append(out, 1/n)
+			out = append(out, 1/(n*units[m[3]]))
 		}
 	}
 	return out

@@ -25,18 +25,21 @@ func rightSourcesOf(st Station) rightSources {
 	if sources, ok := st.(rightSources); ok {
 		return sources
 	}
-	return presentRights{st}
+	return presentRights{county: st, members: st}
 }
 
 // presentRights stands in for a Station that is no rightSources: it knows today's roles, but neither the past nor the future.
-type presentRights struct{ station Station }
+type presentRights struct {
+	county  County
+	members Members
+}
 
 func (p presentRights) Rights() rights.County {
 	return rights.County{
-		Territory: p.station.Territory(), PlaceOf: p.station.PlaceOf, Person: p.station.Person,
+		Territory: p.county.Territory(), PlaceOf: p.members.PlaceOf, Person: p.county.Person,
 		Endings: func(alerts.PersonID) []alerts.Ending { return nil },
 		Expelled: func(s alerts.StationID) bool {
-			_, member := p.station.Issuer(s)
+			_, member := p.members.Issuer(s)
 			return !member
 		},
 	}
