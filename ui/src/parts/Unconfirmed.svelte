@@ -23,7 +23,7 @@
 {/if}
 {#if i.unconfirmed && marked}
   <div class="notice" role="note">
-    <p><strong>{say('unconfirmed')}</strong> {say(i.waves?.length ? 'unconfirmed.what' : 'unconfirmed.everyday')}</p>
+    <p><strong>{say('unconfirmed')}</strong> {say(i.waves?.length && !i.sealed ? 'unconfirmed.what' : 'unconfirmed.everyday')}</p>
     {#if told}<strong>{say('unconfirmed.told')}</strong>
     {:else if may}<button type="button" onclick={() => void desk.do(i.id, { kind: 'confirmed' })}>{say('unconfirmed.yes')}</button>{/if}
   </div>

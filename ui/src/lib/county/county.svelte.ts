@@ -25,6 +25,7 @@ import { Batch } from '../time/batch';
 import { isClosed } from '../incident/closed';
 import { clock } from '../time/clock.svelte';
 import { learnNumber } from '../incident/number';
+import { withKnownPlace } from './knownplace';
 import { namedIn, People } from './people.svelte';
 import { Pages } from '../api/pages.svelte';
 import type { ReadReason } from '../incident/reads';
@@ -394,7 +395,7 @@ export class County {
     const whose = shown.jurisdiction ?? before?.jurisdiction; // frames do not carry it
     this.pages.follow(before, shown);
     if (shown.status === 'archived') this.deliveryStatuses.delete(shown.id);
-    this.incidents.set(shown.id, { ...shown, receipts: shown.receipts ?? before?.receipts ?? [], ...(whose ? { jurisdiction: whose } : {}) });
+    this.incidents.set(shown.id, { ...withKnownPlace(shown, before), receipts: shown.receipts ?? before?.receipts ?? [], ...(whose ? { jurisdiction: whose } : {}) });
     for (const r of shown.receipts ?? []) this.receipts.set(`${shown.id}/${r.wave}`, r);
   }
 }

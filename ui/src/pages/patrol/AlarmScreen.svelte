@@ -51,6 +51,7 @@
   let box: HTMLElement;
   const f = $derived(ringing.frame);
   const i = $derived(desk.county.incidents.get(f.incident));
+  const place = $derived(i?.place ?? f.place);
   const category = $derived(desk.county.category(f.category));
   const card = $derived(i?.card ?? f.card);
   const small = $derived(isSmallOrder(desk, ringing));
@@ -63,7 +64,7 @@
   const twin = $derived(i && desk.county.incidents.get(otherOfPress(i, desk.county.incidents.values()) ?? ''));
   const same = $derived(i && twin && say(pressOf(i) ? 'press.link.first' : 'press.link.second', { what: categoryWords(desk.county.category(twin.category), twin.category) }));
   const before = $derived(calls.length === 1 ? underWay(desk, f.incident).find((o) => o.id !== twin?.id) : undefined);
-  const route = routeTo(() => desk, () => f.place);
+  const route = routeTo(() => desk, () => place);
 
   /** For so many ms after the alarm appears, taps are ignored: they were meant for what was there before. */
   const settles = 700;
@@ -138,7 +139,7 @@
       <h1 id="alarm-title">{#if f.drill}<DrillMark />{/if}<span class="mark"><GradeMark grade={f.grade} /></span> {categoryWords(category, f.category)}</h1>
       <span class="figures">{agoWords(i?.raised_at ?? ringing.at, clock.now)}</span>
     </div>
-    <p id="alarm-where"><DeviceMark of={i} {category} />{whereWords(desk, f.place)}</p>
+    <p id="alarm-where"><DeviceMark of={i} {category} />{whereWords(desk, place)}</p>
     {#if why}<p><strong>{why}</strong></p>{/if}
   </header>
   <LinkBar {desk} />
@@ -153,16 +154,16 @@
     <DescriptionCard {desk} category={f.category} {card} incident={i} />
     {#if i && !sealed && additionsOf(i).length}<div class="card told"><News incident={i} /></div>{/if}
     {#each told as text, k (k)}<p class="card told"><Written {text} /></p>{/each}
-    {#if sealed && i?.note}<p class="notice">{say(isFromDevice(i) ? 'inputs.sealed' : 'phone.sealed')}</p>{/if}
+    {#if sealed && i?.note && !i.village_only}<p class="notice">{say(isFromDevice(i) ? 'inputs.sealed' : 'phone.sealed')}</p>{/if}
     {#if !category?.test}
       <!-- In a search the description comes first; the ponds are shown once the alarm is accepted. -->
-      {#if !category?.search}<NearbyList {desk} incident={i ?? { id: f.incident, category: f.category, place: f.place }} here={placeOf(desk)} brief />{/if}
+      {#if !category?.search}<NearbyList {desk} incident={i ?? { id: f.incident, category: f.category, place }} here={placeOf(desk)} brief />{/if}
       {#if i}
         <div class="card map">
           <CountyMap county={desk.county} incidents={[i]} selected={f.incident} me={placeOf(desk)} route={route.words} line={route.line} near still select={() => undefined} />
           <button type="button" class="over" aria-label={say('patrol.alarm.look')} onclick={showIncident}></button>
         </div>
-        <Navigate place={f.place} />
+        <Navigate {place} />
       {/if}
       <DoDont {card} />
       {#if i && !small}<Responders people={i.responders ?? []} wanted={(i.wanted ?? 0) - (i.coming ?? 0)} />{/if}

@@ -20,7 +20,7 @@ export const notice = {
   'lost.sealed': 'Some of what the reporter wrote is lost. Make sure they can speak freely, then ask again.',
   'lost.silent': 'Some of what the reporter wrote is lost. This is a silent alert: do not call back; ask on scene.',
   'name.alias': 'The reporter (name withheld)',
-  'place.villageonly': 'The map shows only the village: this station does not have the exact place. Ask the post, or the station that took the report.',
+  'place.villageonly': 'Map and directions lead only to the village: the exact place has not arrived. Ring the post, or the station that took the report.',
   'lost.tag': 'Words lost: ask again',
   'lost.caller': 'Contact details lost',
   'text.erased': 'Text deleted as the rules require',

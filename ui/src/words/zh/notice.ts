@@ -20,7 +20,7 @@ export const notice = {
   'lost.sealed': '报警人写的部分内容已丢失。请先确认对方方便说话，再问一次。',
   'lost.silent': '报警人写的部分内容已丢失。这是无声报警，请勿回电，到场后再问。',
   'name.alias': '报警人（身份保密）',
-  'place.villageonly': '地图上只是所在的村，本站没有具体位置。请向派出所或接报的站点询问。',
+  'place.villageonly': '地图和导航只到村，具体位置还没有收到。请打电话问派出所或接报的站点。',
   'lost.tag': '内容丢失，需再问',
   'lost.caller': '联系方式已丢失',
   'text.erased': '文字已按规定删除',
