@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net"
@@ -12,6 +13,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -150,6 +152,7 @@ func TestTheLogOfAccess(t *testing.T) {
 		if after, _ := o.search(o.admin, ""); !slices.Equal(before, after) {
 			m.t.Errorf("after a restore: %s", cmp.Diff(before, after))
 		}
+		o.anAlarmDuringAFlood()
 	})
 }
 
@@ -243,5 +246,45 @@ func (o *loggedOffice) anAuditorKeepsToHisArea() {
 		if status, _ := o.call(post, http.MethodGet, "/v1/access-log?"+query, auditor, nil); status != http.StatusUnprocessableEntity {
 			o.t.Errorf("%s: %d", query, status)
 		}
+	}
+}
+
+// anAlarmDuringAFlood puts a file where the log's directory was, which stops root too.
+func (o *loggedOffice) anAlarmDuringAFlood() {
+	_, link := o.add("周警官", post, alerts.Grant{Role: alerts.Officer})
+	_, officer := o.enrol(post, link).signIn(post)
+	phone := o.screenWith(officer, "zhou", post, nil)
+	desk, _ := o.staffAtDesk(o.admin, "wu", alerts.Dispatcher)
+	time.Sleep(5 * time.Second)
+	dir := filepath.Join(o.configs[post].Dir, config.AccessLogDir)
+	if err := errors.Join(os.Rename(dir, dir+".away"), os.WriteFile(dir, nil, 0o600)); err != nil {
+		o.t.Fatal(err)
+	}
+	var flood sync.WaitGroup
+	defer flood.Wait()
+	for k := range 600 { // for three seconds
+		flood.Go(func() {
+			time.Sleep(time.Duration(k) * 5 * time.Millisecond)
+			o.call(post, http.MethodPost, "/v1/session", "", map[string]any{"login": "wu", "password": "wrong"})
+		})
+	}
+	time.Sleep(time.Second)
+	began := time.Now()
+	alarm := map[string]any{"id": "fire", "category": "fire", "place": map[string]any{"grid": xinzhuang}}
+	id := o.must(http.StatusAccepted, post, "/v1/alerts", desk, alarm)["incident"].(string)
+	phone.hears(id, time.Second)
+	o.must(http.StatusAccepted, post, "/v1/incidents/"+id+"/events", officer, map[string]any{"kind": "accepted"})
+	if took := time.Since(began); took > time.Second {
+		o.t.Errorf("the alarm was raised, heard and accepted in %v", took)
+	}
+	flood.Wait()
+	o.eventually(time.Minute, "the post says that its log is not written", func() bool {
+		return slices.Contains(o.troubleCodes(post), "access_log_unwritten")
+	})
+	if err := errors.Join(os.Remove(dir), os.Rename(dir+".away", dir)); err != nil {
+		o.t.Fatal(err)
+	}
+	if lines, _ := o.search(o.admin, "failed=true"); !slices.Contains(lines, "sign_in password wrong_password wu") {
+		o.t.Errorf("after the repair: %q", lines)
 	}
 }

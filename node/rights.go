@@ -31,12 +31,26 @@ func (n *Node) newLedger(devices *access.Devices) *cards.Ledger {
 	return l
 }
 
-func (n *Node) unrungWithout(_ context.Context, s alerts.StationID) ([]api.Unrung, error) {
-	return n.people.Unrung(people.Prospect{Expel: s}), nil
+// expulsionLosses says whom the expulsion of a station affects.
+type expulsionLosses struct {
+	Unrung []api.Unrung `json:"unrung"`
+	AtHome int          `json:"at_home"`
 }
 
-// UnrungWithout returns who loses a push address if a station is expelled.
-func (o Operator) UnrungWithout(ctx context.Context, s alerts.StationID) (list []api.Unrung, err error) {
-	err = o.ask(ctx, "/control/unrung", s, &list)
-	return list, err
+func (n *Node) unrungWithout(_ context.Context, s alerts.StationID) (expulsionLosses, error) {
+	out, home := expulsionLosses{Unrung: n.people.Unrung(people.Prospect{Expel: s})}, n.county.CurrentHome(s)
+	for _, p := range n.people.People() {
+		if p.Home == home && len(p.Roles) > 0 {
+			out.AtHome++
+		}
+	}
+	return out, nil
+}
+
+// UnrungWithout returns who loses a push address if a station is expelled, and how many people belong to it. They may have to
+// enrol again: only that station knows whose cards it signed.
+func (o Operator) UnrungWithout(ctx context.Context, s alerts.StationID) (list []api.Unrung, atHome int, err error) {
+	var out expulsionLosses
+	err = o.ask(ctx, "/control/unrung", s, &out)
+	return out.Unrung, out.AtHome, err
 }

@@ -13,7 +13,6 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/access"
-	"hivemesh/node/internal/people"
 	"hivemesh/node/notifiers/ntfy"
 )
 
@@ -50,7 +49,8 @@ func TestWhatACadreMadeEndsWithHim(t *testing.T) {
 		}
 		own := m.pushAddress(hers, she)
 		m.wantPushes("the address that gave way to hers", given[0], false)
-		if _, history := m.call(post, http.MethodGet, "/v1/changes", admin, nil); strings.Count(fmt.Sprint(history), "为其添加了推送地址") != len(given) {
+		_, history := m.call(post, http.MethodGet, "/v1/changes", admin, nil)
+		if text := fmt.Sprint(history); strings.Count(text, "为其添加了推送地址") != len(given) || !strings.Contains(text, "by_name:田守业") {
 			m.t.Errorf("the history: %v", history)
 		}
 		confirm := func(want int, token string, address map[string]any) {
@@ -138,7 +138,7 @@ func TestTheCardsOfABoxThatIsReplacedAndThenExpelled(t *testing.T) {
 		}
 		address := m.pushAddress(phone.wantSignIn("her phone", post, http.StatusOK), she)
 		m.wantPushes("her address", address, true)
-		if lost := m.nodes[post].people.Unrung(people.Prospect{Expel: alerts.StationID(xinzhuang)}); len(lost) != 1 {
+		if lost, _ := m.nodes[post].unrungWithout(m.t.Context(), alerts.StationID(xinzhuang)); len(lost.Unrung) != 1 || lost.AtHome != 2 {
 			m.t.Errorf("the preview: %v", lost)
 		}
 		m.expel(xinzhuang)

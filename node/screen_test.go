@@ -14,6 +14,7 @@ import (
 type screen struct {
 	m      *mesh
 	person string
+	token  string // empty: it signs in as in the demo
 	device string
 	at     string
 	hello  map[string]any
@@ -30,8 +31,14 @@ type screen struct {
 // screen connects a person's device at a station; where is [lon, lat], or nil for his home.
 func (m *mesh) screen(person, at string, where []float64) *screen {
 	m.t.Helper()
+	return m.screenWith("", person, at, where)
+}
+
+// screenWith is screen for a session that exists.
+func (m *mesh) screenWith(token, person, at string, where []float64) *screen {
+	m.t.Helper()
 	s := &screen{
-		m: m, person: person, device: "device-of-" + person,
+		m: m, token: token, person: person, device: "device-of-" + person,
 		alarms: map[string][]int{}, shown: map[string]map[string]any{}, ended: map[string]int{},
 		hello: map[string]any{"type": "hello"},
 	}
@@ -46,7 +53,10 @@ func (m *mesh) screen(person, at string, where []float64) *screen {
 func (s *screen) connect(at string) {
 	s.m.t.Helper()
 	s.at = at
-	token := s.m.signIn(at, map[string]any{"person": s.person})
+	token := s.token
+	if token == "" {
+		token = s.m.signIn(at, map[string]any{"person": s.person})
+	}
 	host := s.m.net.Host(at)
 	dialer := websocket.Dialer{
 		Subprotocols:   []string{"hive.v1"},

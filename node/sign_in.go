@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/internal/accessline"
 	"hivemesh/node/internal/signin"
 )
 
@@ -28,6 +29,11 @@ func (n *Node) liftFactor(_ context.Context, login string) (liftAnswer, error) {
 	if err != nil {
 		return liftAnswer{Refused: new(alerts.TextOf(err))}, nil
 	}
+	secret, _ := n.people.Credentials(login)
+	admin, _ := n.people.Person(secret.ID)
+	n.accessLog.Write(accessline.Line{
+		Kind: accessline.Command, What: "people-lift-factor", Result: accessline.OK, Whom: admin.ID, Homes: []alerts.StationID{admin.Home},
+	})
 	return liftAnswer{Until: until}, nil
 }
 

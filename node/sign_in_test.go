@@ -120,6 +120,20 @@ func TestASecondFactorAtEveryDoor(t *testing.T) {
 		}
 		m.liftsFactor()
 		m.accessLogHas(admin, map[string]int{`"new-factor"`: 3, `"lift-factor"`: 1, "used_otp": 3, "otp_needed": 0, secret: 0})
+		office := loggedOffice{mesh: m}
+		for _, c := range []struct {
+			query, line string
+			want        int
+		}{
+			{"kind=command", "people-lift-factor 余管理", 1},
+			{"kind=sign_in", "password code_asked 余管理", 5},
+			{"kind=credentials", "new-password code_asked li", 1},
+			{"failed=true", "code_asked", 0},
+		} {
+			if lines, _ := office.search(admin, c.query); strings.Count(fmt.Sprint(lines), c.line) != c.want {
+				m.t.Errorf("%s: %q, want %q %d times", c.query, lines, c.line, c.want)
+			}
+		}
 	})
 }
 
@@ -161,8 +175,8 @@ func (m *mesh) replacesLostPhone(admin, li, lost string) {
 
 func (m *mesh) liftsFactor() {
 	for login, lifts := range map[string]bool{"li": false, "nobody": false, "yu": true} {
-		if _, err := m.nodes[post].factors.Lift(login); lifts != (err == nil) {
-			m.t.Errorf("lifting it for %s: %v", login, err)
+		if out, _ := m.nodes[post].liftFactor(m.t.Context(), login); lifts != (out.Refused == nil) {
+			m.t.Errorf("lifting it for %s: %v", login, out.Refused)
 		}
 	}
 	m.triesCode("otp_needed", caojiawu, "yu", "", "")

@@ -24,6 +24,9 @@ func noteCommand(c *kong.Context, to console, succeeded bool) {
 	if !slices.Contains(loggedCommands, name) || !succeeded && strings.HasSuffix(name, "restore") { // which leaves the directory as it was
 		return
 	}
+	if name == "people lift-factor" && succeeded { // the station has logged it, with the admin's id
+		return
+	}
 	if check := c.Selected().Target.FieldByName("Check"); check.IsValid() && check.Bool() {
 		return
 	}

@@ -44,6 +44,9 @@ func TestExpelAndRotateOnARunningCounty(t *testing.T) {
 	if err != nil || !strings.Contains(out, "hancun-post") || !strings.Contains(out, "zhangyong") {
 		t.Fatalf("expel: %q %v", out, err)
 	}
+	if !strings.Contains(out, "of its people may have to enrol again") {
+		t.Errorf("expel says nothing of enrolled phones: %q", out)
+	}
 	for _, name := range []string{"zhangyong", "xinzhuang", "hancun-post", "caojiawu-post"} {
 		until(t, 20*time.Second, name+" knows four", func() bool {
 			alive := 0

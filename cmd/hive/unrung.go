@@ -32,9 +32,14 @@ func confirmUnrungWithout(ctx context.Context, to console, dir string, s alerts.
 	ctx, cancel := context.WithTimeout(ctx, statusWait)
 	defer cancel()
 	var lost []api.Unrung
+	var atHome int
 	at, err := node.OpenOperator(dir)
 	if err == nil {
-		lost, err = at.UnrungWithout(ctx, s)
+		lost, atHome, err = at.UnrungWithout(ctx, s)
+	}
+	fmt.Fprintln(to.err, say("请留意：在该站登记的手机将不能再登录", "Phones that were enrolled at that station will no longer sign in."))
+	if atHome > 0 {
+		fmt.Fprintln(to.err, say("该站有 %d 人可能要重新登记：hive people invite 姓名", "Up to %d of its people may have to enrol again: hive people invite NAME", atHome))
 	}
 	printUnrung(to, lost, err)
 	if len(lost) == 0 {

@@ -95,13 +95,17 @@ func (a *accessNotes) write(l accessline.Line) {
 
 // after notes how a request ended. p is nil if it succeeded.
 func (a *accessNotes) after(ctx context.Context, c *call, operation string, in, out any, p *api.Problem) {
-	asksForCode := p != nil && (p.Code == "otp_needed" || p.Code == "otp_setup") // a step of every sign-in, not a failure
-	if a.log == nil || asksForCode {
+	asksForCode := p != nil && (p.Code == "otp_needed" || p.Code == "otp_setup")
+	_, enrols := in.(*enrolInput) // no password is checked there
+	if a.log == nil || asksForCode && enrols {
 		return
 	}
 	l := accessline.Line{Kind: loggedOperations[operation], What: operation, Result: accessline.OK, From: c.from}
 	if p != nil {
 		l.Kind, l.Result = cmp.Or(l.Kind, loggedRefusals[operation]), p.Code
+	}
+	if asksForCode {
+		l.Result = accessline.CodeAsked
 	}
 	if _, file := out.(*fileOutput); file {
 		l.Kind = accessline.Export

@@ -39,15 +39,29 @@ async function learnsRule(by) {
   assert.equal((await (await answer).json()).idle_seconds, 900);
 }
 
+/** Begins to sign in at another computer. */
+async function givePassword(login) {
+  page = await device(browser, { viewport: { width: 1280, height: 800 }, serviceWorkers: 'block' }, []);
+  await page.clock.install();
+  await page.goto(county.at(post, '/admin'));
+  await page.getByLabel(/^登录名/).fill(login);
+  await type(/^密码/, password);
+}
+
+async function enrol(name, role, login) {
+  await office.post('/v1/people', { name, home: post, grants: [{ role }] });
+  await page.goto((await county.invitation(post, name)).link);
+  await page.getByLabel(/^登录名/).fill(login);
+  await page.getByLabel('新密码').fill(password);
+  await type('再输一次', password);
+  await type(/^动态码/, app(await page.locator('form code').innerText()));
+}
+
 before(async () => {
   county = await OwnCounty.start([post]);
   office = await county.as();
   browser = await open(county.home);
-  page = await device(browser, { viewport: { width: 1280, height: 800 }, serviceWorkers: 'block' }, []);
-  await page.clock.install();
-  await page.goto(county.at(post, '/admin'));
-  await page.getByLabel(/^登录名/).fill('yu');
-  await type(/^密码/, password);
+  await givePassword('yu');
 });
 
 after(async () => {
@@ -90,25 +104,43 @@ test('an idle page hides, leads through the second factor, and has kept what was
 });
 
 test('a dispatcher enrols with a code, and her desk stays open', long, async () => {
-  await office.post('/v1/people', { name: '李静', home: post, grants: [{ role: 'dispatcher' }] });
-  await page.goto((await county.invitation(post, '李静')).link);
-  await page.getByLabel(/^登录名/).fill('li');
-  await page.getByLabel('新密码').fill(password);
-  await type('再输一次', password);
-  await type(/^动态码/, app(await page.locator('form code').innerText()));
+  await enrol('李静', 'dispatcher', 'li');
   await learnsRule(() => page.getByRole('link', { name: '开始使用' }).click());
   await leaveAlone();
   await page.getByText('李静').first().click();
   assert.equal(await page.getByText('太久没有操作，已退出').count(), 0);
 });
 
-test('hive login takes the code, and root lifts it for an admin only', long, () => {
+test('hive login takes the code, and root lifts it for an admin only', long, async () => {
   const login = (code) => county.command(['login', `http://127.0.0.1:${county.base}`], `yu\n${password}\n${code}`);
   const lift = (who) => county.command(['people', 'lift-factor', who, '--dir', post]);
   assert.throws(() => login('12345'), /code is wrong/);
   assert.match(login(app(secret, 30)), /is signed in/);
   assert.throws(() => lift('li'), /is no admin/);
+  await givePassword('yu');
+  await type(/^动态码/, '');
+  await page.getByRole('alert').getByText(/动态码/).waitFor();
+  lift('yu');
+  await type(/^动态码/, '');
+  await button('添加人员').waitFor();
   lift('yu');
   assert.match(login(''), /is signed in/);
   assert.throws(() => login(''), /not set up yet/);
+});
+
+test('an auditor reads whose factor was lifted, and is not offered to add or undo', long, async () => {
+  await enrol('严督', 'auditor', 'yan');
+  await page.getByRole('link', { name: '开始使用' }).click();
+  await page.goto(county.at(post, '/history'));
+  await page.getByText('访问日志', { exact: true }).click();
+  await page.getByRole('row', { name: /解除一位管理员的动态码.*于工/ }).first().waitFor();
+  assert.equal(await page.getByRole('row', { name: /解除一位管理员的动态码.*成功/ }).count(), 2);
+  await page.getByText('密码正确，还需动态码').first().waitFor();
+  await shot(page, 'sign-in-log');
+  await page.goto(county.at(post, '/admin'));
+  await button(/李静/).waitFor();
+  assert.equal(await button('添加人员').count(), 0);
+  await button('更改记录').click();
+  await page.getByText(/多少分钟/).waitFor();
+  assert.equal(await button('退回一步').count(), 0);
 });

@@ -30,13 +30,17 @@ const (
 // OK is the result of what succeeded.
 const OK = "ok"
 
+// CodeAsked is the result of a right password that still needs its second factor. It is a step of every such sign-in, and the
+// only trace of a stolen password.
+const CodeAsked = "code_asked"
+
 // Line is one line of the log.
 type Line struct {
 	N      uint64    `json:"n" doc:"counts the lines of one station"`
 	At     time.Time `json:"at"`
 	Kind   Kind      `json:"kind" enum:"sign_in,sign_out,enrolment,credentials,invitation,export,rights,settings,command,log"`
 	What   string    `json:"what,omitempty" doc:"the way of signing in, the change, the command, or the id of the API's operation"`
-	Result string    `json:"result" doc:"ok, or the code of the problem"`
+	Result string    `json:"result" doc:"ok, code_asked after a right password, or the code of the problem"`
 
 	Who    alerts.PersonID    `json:"who,omitempty" doc:"who acted, or whose login was tried"`
 	From   string             `json:"from,omitempty" doc:"the client's address; of IPv6, its /64 network"`
@@ -51,7 +55,7 @@ type Line struct {
 }
 
 // Failed reports whether the line is about a failure.
-func (l Line) Failed() bool { return l.Result != OK }
+func (l Line) Failed() bool { return l.Result != OK && l.Result != CodeAsked }
 
 // Query selects lines of one station.
 type Query struct {

@@ -137,12 +137,12 @@ func (h *History) ChangesAmong(homes func(alerts.StationID) bool, subject api.Ch
 			break
 		}
 		s, n := rest[0], 1
-		for n < len(rest) && sameBatch(rest[n-1], rest[n]) {
+		for n < len(rest) && h.sameBatch(rest[n-1], rest[n]) {
 			n++
 		}
-		by, _ := h.people.Contact(s.Event.Actor)
+		by, _ := h.people.Contact(h.author(s))
 		out.Changes = append(out.Changes, api.CountyChange{
-			Index: s.Index, At: alerts.Stamp(s.At), By: s.Event.Actor, ByName: by.Name, Subject: s.subject,
+			Index: s.Index, At: alerts.Stamp(s.At), By: h.author(s), ByName: by.Name, Subject: s.subject,
 			What: shorten(h.describe(d, rest[:n], names)), Undo: s.canUndo(), Back: s.isBack(),
 		})
 		rest = rest[n:]
@@ -151,9 +151,9 @@ func (h *History) ChangesAmong(homes func(alerts.StationID) bool, subject api.Ch
 }
 
 // sameBatch reports whether two versions of registers were made in one go, as by a list.
-func sameBatch(later, earlier step) bool {
+func (h *History) sameBatch(later, earlier step) bool {
 	return later.Event.Kind == alerts.KindRegisterSet && earlier.Event.Kind == alerts.KindRegisterSet && !later.lost() && !earlier.lost() &&
-		later.Event.Actor == earlier.Event.Actor && later.At.Sub(earlier.At) <= batchGap
+		h.author(later) == h.author(earlier) && later.At.Sub(earlier.At) <= batchGap
 }
 
 func shorten(lines []alerts.Text) []alerts.Text {

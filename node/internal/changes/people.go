@@ -22,6 +22,16 @@ func (h *History) private(s step) bool {
 	return false
 }
 
+// author returns who made a change. The station records a push address in its own name, since its maker need not be an admin.
+func (h *History) author(s step) alerts.PersonID {
+	if b, ok := s.Event.Body.(*alerts.RegisterSet); ok && s.Event.Actor == "" {
+		if edit, _ := h.people.Edit(b.Station, b.Version); len(edit.People) == 1 {
+			return edit.People[0].PushBy
+		}
+	}
+	return s.Event.Actor
+}
+
 // among reports whether a change of people is known to concern one of the homes.
 func (h *History) among(homes func(alerts.StationID) bool, s step) bool {
 	switch b := s.Event.Body.(type) {

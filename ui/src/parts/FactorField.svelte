@@ -3,7 +3,7 @@
   import { say } from '../words/words.svelte';
   import QrCode from './QrCode.svelte';
 
-  // The code from an authenticator app, and the first time how to set the app up.
+  // The code from an authenticator app, and the first time how to set the app up. An admin whose factor was lifted leaves it empty.
   const { factor }: { factor: SecondFactor } = $props();
   let input = $state<HTMLInputElement>();
   $effect(() => input?.focus());
@@ -17,7 +17,7 @@
 {#if factor.asked}
   <label>
     {say('factor.code')}
-    <input bind:this={input} bind:value={factor.code} inputmode="numeric" autocomplete="one-time-code" maxlength="12" required />
+    <input bind:this={input} bind:value={factor.code} inputmode="numeric" autocomplete="one-time-code" maxlength="12" required={Boolean(factor.setup)} />
   </label>
   {#if !factor.setup}<p class="quiet">{say('factor.lost')}</p>{/if}
 {/if}

@@ -1045,7 +1045,7 @@ export interface AccessLineView {
    */
   public?: number;
   /**
-   * ok, or the code of the problem
+   * ok, code_asked after a right password, or the code of the problem
    */
   result: string;
   /**

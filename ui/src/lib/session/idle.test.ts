@@ -22,3 +22,27 @@ test('only the person counts as activity, and the station decides', async () => 
   expect(onIdle).toHaveBeenCalled();
   stop();
 });
+
+// The station hears of the last key late, and the page hears of the refusal late. The two delays add up.
+test('the page hides within half a minute of the limit', async () => {
+  vi.useFakeTimers();
+  const answer = { idle_locks: true, idle_seconds: 120 };
+  let usedAt = 0;
+  const post = vi.fn().mockImplementation(async () => {
+    usedAt = Date.now();
+    return answer;
+  });
+  const get = vi.fn().mockImplementation(async () => {
+    if (Date.now() - usedAt > 120_000) throw new Problem(401, { code: 'locked' });
+    return answer;
+  });
+  const onIdle = vi.fn();
+  const stop = watchIdleness({ get, post }, onIdle);
+  await vi.advanceTimersByTimeAsync(1000);
+  window.dispatchEvent(new Event('keydown'));
+  await vi.advanceTimersByTimeAsync(120_000);
+  expect(onIdle).not.toHaveBeenCalled();
+  await vi.advanceTimersByTimeAsync(30_000);
+  expect(onIdle).toHaveBeenCalled();
+  stop();
+});

@@ -3,6 +3,8 @@ import { Problem, type Client } from '../api/client';
 
 /** How often the station is asked, or told that the person is there, in ms. */
 const checkEvery = 30_000;
+/** The same under a county's rule. A page hides up to twice this late: the last activity waits for a check, and so does the refusal. */
+const checkUnderRule = 10_000;
 /** Only what a person does counts, never what the page loads by itself. */
 const signs = ['pointerdown', 'pointermove', 'keydown', 'wheel'];
 
@@ -13,10 +15,12 @@ const signs = ['pointerdown', 'pointermove', 'keydown', 'wheel'];
 export function watchIdleness(station: Pick<Client, 'get' | 'post'>, onIdle: () => void): () => void {
   let activeAt = Date.now();
   let toldAt = 0;
+  let askedAt = 0;
   let limit = Infinity;
   let stopped = false;
 
   async function check(): Promise<void> {
+    askedAt = Date.now();
     const active = activeAt > toldAt;
     if (active) toldAt = Date.now();
     try {
@@ -33,7 +37,9 @@ export function watchIdleness(station: Pick<Client, 'get' | 'post'>, onIdle: () 
     if (activeAt - toldAt >= checkEvery) void check();
   }
 
-  const timer = setInterval(() => void check(), checkEvery);
+  const timer = setInterval(() => {
+    if (limit < Infinity || Date.now() - askedAt >= checkEvery) void check();
+  }, checkUnderRule);
   for (const sign of signs) window.addEventListener(sign, note, { capture: true, passive: true });
   void check();
   return () => {

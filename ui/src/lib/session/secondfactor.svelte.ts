@@ -23,9 +23,10 @@ export class SecondFactor {
     if (!(e instanceof Problem) || e.body.where !== 'body.otp') return false;
     this.code = '';
     if (e.body.code !== 'otp_needed' && e.body.code !== 'otp_setup') return false;
+    const leftEmpty = this.asked && e.body.code === 'otp_needed';
     this.asked = true;
     this.setup = e.body.factor;
-    return true;
+    return !leftEmpty;
   }
 
   reset(): void {

@@ -30,6 +30,7 @@
   let reloading = false;
 
   const { chosenID, chosen } = $derived(registry);
+  const readOnly = $derived(session.person?.roles.includes('admin') === false);
   const groups = $derived(byHome(registry.found));
   const more = $derived(registry.found.homes.reduce((n, h) => n + h.people, 0) - registry.found.people.length);
 
@@ -92,7 +93,7 @@
   {/if}
   {#if part.load}
     {#await part.load() then { default: Shown }}
-      <Shown {client} {registry} />
+      <Shown {client} {registry} {readOnly} />
     {:catch}
       <!-- A browser may remember a failed import until the page is reloaded. -->
       <p role="alert" class="notice">{say('admin.unloaded')} <button type="button" onclick={() => location.reload()}>{say('page.renew')}</button></p>
@@ -112,7 +113,7 @@
             {#each registry.stations as s (s.id)}<option value={s.id}>{registry.stationName(s.id)}</option>{/each}
           </select>
         </label>
-        <button type="button" class="act" onclick={() => registry.choose('')}>{say('admin.add')}</button>
+        {#if !readOnly}<button type="button" class="act" onclick={() => registry.choose('')}>{say('admin.add')}</button>{/if}
       </div>
       {#if registry.withoutHome}
         <p class="notice">
@@ -140,7 +141,7 @@
         {#key chosenID}
           <PersonSheet {registry} member={chosen} home={station || session.person?.home || ''} close={() => registry.choose(undefined)} choose={(id) => registry.choose(id)} />
         {/key}
-      {:else if chosenID === undefined}
+      {:else if chosenID === undefined && !readOnly}
         <p class="placeholder">{say('admin.choose')}</p>
       {/if}
     </section>

@@ -8,7 +8,7 @@
   import UndoDialog from './UndoDialog.svelte';
 
   // Lists who changed what, the latest first.
-  const { client, registry }: { client: Client; registry: Registry } = $props();
+  const { client, registry, readOnly = false }: { client: Client; registry: Registry; readOnly?: boolean } = $props();
 
   const subjects = ['people', 'stations', 'rules', 'territory', 'map', 'other'] as const;
   /** How many lines of a change show before it is unfolded. */
@@ -75,7 +75,7 @@
           {#if c.back}<span class="badge">{say('changes.back')}</span>{/if}
           <span>{nameOf(c)}</span>
           <time class="quiet figures" datetime={c.at}>{dayOf(c.at)} {hourOf(c.at)}</time>
-          {#if c.undo && c.index !== undone?.index}<button type="button" onclick={() => (undoing = c)}>{say('changes.undo')}</button>{/if}
+          {#if c.undo && !readOnly && c.index !== undone?.index}<button type="button" onclick={() => (undoing = c)}>{say('changes.undo')}</button>{/if}
         </header>
         {@render lines(c.what.slice(0, firstLines))}
         {#if c.what.length > firstLines}

@@ -7,7 +7,7 @@ import type { Registry } from './registry.svelte';
 export interface Part {
   tab: Key;
   title: Key;
-  load?: () => Promise<{ default: Component<{ client: Client; registry: Registry }> }>;
+  load?: () => Promise<{ default: Component<{ client: Client; registry: Registry; readOnly?: boolean }> }>;
 }
 
 /** The first tab, which AdminDesk draws itself. */

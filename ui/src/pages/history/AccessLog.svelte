@@ -80,7 +80,7 @@
           <td>{whoOf(l)}</td>
           <td>{say(`access.kind.${l.kind}`)}</td>
           <td>{whatOf(l)} <span class="quiet">{detailsOf(l)}</span></td>
-          <td class:failed={l.result !== 'ok'}>{resultOf(l)}</td>
+          <td class:failed={l.result !== 'ok' && l.result !== 'code_asked'}>{resultOf(l)}</td>
           <td>{l.from}</td>
           <td>{nameOf(l.station)}</td>
         </tr>

@@ -41,6 +41,7 @@ export const enAccess: Record<keyof typeof zhAccess, string> = {
   'access.kind.log': 'The log itself',
 
   'access.result.ok': 'Done',
+  'access.result.code_asked': 'Right password; code asked for',
   'access.result.failed': 'Failed',
   'access.result.wrong_password': 'Wrong login or password',
   'access.result.wrong_key': 'Wrong security key',
@@ -48,7 +49,7 @@ export const enAccess: Record<keyof typeof zhAccess, string> = {
   'access.result.used_otp': 'The one-time code was used before',
   'access.result.wrong_signature': 'Wrong key of the phone',
   'access.result.bad_card': 'The card is no longer valid',
-  'access.result.too_many_tries': 'Too many tries; locked for now',
+  'access.result.too_many_tries': 'Too many tries; told to wait',
   'access.result.access_ended': 'Access has ended',
   'access.result.forbidden': 'Not allowed',
   'access.result.no_invitation': 'No such invitation',

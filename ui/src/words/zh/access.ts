@@ -40,6 +40,7 @@ export const zhAccess = {
   'access.kind.log': '日志本身',
 
   'access.result.ok': '成功',
+  'access.result.code_asked': '密码正确，还需动态码',
   'access.result.failed': '失败',
   'access.result.wrong_password': '登录名或密码不对',
   'access.result.wrong_key': '安全钥匙不对',
@@ -47,7 +48,7 @@ export const zhAccess = {
   'access.result.used_otp': '动态码已经用过',
   'access.result.wrong_signature': '手机的密钥不对',
   'access.result.bad_card': '手机的凭证已失效',
-  'access.result.too_many_tries': '尝试太多，暂时锁定',
+  'access.result.too_many_tries': '尝试太多，要求稍后再试',
   'access.result.access_ended': '已停用',
   'access.result.forbidden': '没有权限',
   'access.result.no_invitation': '邀请无效',
