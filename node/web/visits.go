@@ -21,6 +21,7 @@ const (
 )
 
 // pinRate limits wrong PINs for one report, over all sessions. A month of guessing succeeds once in eighty times.
+// The screens' messages for wrong_pin state these figures.
 var pinRate = session.Rate{PerSecond: 1.0 / 6 / 3600, Burst: 5}
 
 // pinChecker is a station whose reports have PINs. The interface Station cannot ask for it, because it is released.

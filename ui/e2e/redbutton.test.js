@@ -196,6 +196,12 @@ inSmallCounty((seats) => {
     await idle(1);
     await step('released');
     await kiosk.getByRole('heading', { name: '已经有人来过了' }).waitFor();
+
+    // Whoever touches it after the reporter has left cannot keep it open to rate the work.
+    await idle(2);
+    await kiosk.getByRole('heading', { name: '已经有人来过了' }).click();
+    await end(ill);
+    await button('完成').waitFor({ state: 'detached' });
   });
 
   test('the receipt follows a correction by the desk', async () => {
@@ -252,6 +258,13 @@ inSmallCounty((seats) => {
       assert.deepEqual([help.place.grid, help.place.lon], ['xinzhuang', 116.5]);
       await end(help);
     }
+
+    for (const name of ['完成', /^有人打人/, /^家里人打人/, '确认上报', /^补充$/]) await button(name, phone).click();
+    await phone.locator('textarea').fill('他还在门口');
+    await button('送出', phone).click();
+    await phone.getByText('您的补充已送出').waitFor();
+    assert.equal(await phone.getByText(/他还在门口|再说说情况/).count(), 0);
+    await shot(phone, 'red-added');
     await phone.context().close();
   });
 });

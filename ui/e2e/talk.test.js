@@ -147,7 +147,8 @@ test('two reporters of a quarrel and the grid worker talk, until the verdict', {
   await button(kiosk, /查进度/).click();
   await kiosk.keyboard.type(number + (pin === '0000' ? '1111' : '0000'));
   await kiosk.getByText('周敏接了').waitFor();
-  await kiosk.getByRole('alert').getByText('查询码不对').waitFor();
+  await kiosk.getByRole('alert').getByText(/查询码不对.*5 次.*6 小时/).waitFor();
+  await kiosk.getByText(/忘了？.*回访电话/).waitFor();
   await look(kiosk, 'kiosk-pin');
   await kiosk.keyboard.type(pin);
   await kiosk.getByText('您是楼上的吧').waitFor();
@@ -194,6 +195,9 @@ test('somebody of the errands group, who hears no alarm, runs an errand', { time
     await button(qiao, /^已办好/).click();
   });
   await headline(gao, '办完了：已办好');
+  await gao.setViewportSize({ width: 260, height: 563 });
+  await shot(gao, 'verdict-narrow');
+  assert.equal((await button(gao, /^不满意/).boundingBox()).y, (await button(gao, /^满意/).boundingBox()).y);
   await button(gao, '不满意').click();
   await gao.getByText(/先核查，再把这件事重办/).waitFor();
 });

@@ -101,6 +101,7 @@
         {/if}
       </div>
       {#if why}<p role="alert">{why}</p>{/if}
+      {#if !found || found.has_pin}<p class="quiet lost">{say('book.lost')}</p>{/if}
     </div>
     <div class="pad">
       {#each ['1', '2', '3', '4', '5', '6', '7', '8', '9', '0', '←'] as key (key)}
@@ -120,6 +121,9 @@
   .typed,
   .pad {
     flex: 1 1 320px;
+  }
+  .lost {
+    margin-top: 12px;
   }
   .progress {
     margin-bottom: 12px;

@@ -75,6 +75,10 @@
     return call && q && !(into ?? i)?.description?.answers?.[q.id] ? keptNote(call.id) : '';
   });
   const pin = $derived(call?.sealed ? '' : call?.pin);
+  /** On an alarm's receipt the help comes first, and no button may move when the PIN comes or goes. */
+  const pinFirst = $derived(Boolean(pin) && category?.alarm === false && !(i && isOver(i)));
+  /** The other alert of a press can keep a receipt open after this one is over. */
+  const locked = $derived(call?.left && i && isOver(i));
   const asking = $derived(Boolean(call && visit.asks(call)));
 
   /** Calls to emergency numbers, with those that are still on their way to the station. */
@@ -139,6 +143,7 @@
         {#if firstID}<span class="number">{say('book.number')} <strong class="figures">{readable(numberOf(firstID))}</strong></span>{/if}
         {#if pin}<span class="pin unsaid">{say('book.pin')} <strong class="figures">{pin}</strong></span>{/if}
       </p>
+      {#if pinFirst}<p class="keep">{say('book.keep.pin')}</p>{/if}
       <h2 id="receipt">{headline.title}</h2>
       {#if headline.more}<p class="more">{headline.more}</p>{/if}
     </div>
@@ -165,7 +170,7 @@
     {#if i}<LastSeenForm {desk} incident={i} {close} />{/if}
   {:else if id && open.value.doing}
     <ReceiptForm {desk} {id} doing={open.value.doing} services={uncalled} shown={category?.asks?.some((q) => q.public) ?? false} {close} />
-  {:else if id}
+  {:else if id && !locked}
     <ReceiptActions {desk} {id} {i} {other} {category} offers={Boolean(offer)} station={desk.county.stationOf(visit.station)?.name ?? visit.station} services={uncalled} brief={asking} open={(what) => (open.value.doing = what)} />
   {/if}
   <!-- Below the buttons, because it arrives later and must not move them. After a report at a kiosk, Ongoing shows it. -->
@@ -173,7 +178,8 @@
     <NearbyList {desk} incident={worked} here={desk.page === 'kiosk' ? pointOf(desk.county.stationOf(desk.session.station)?.place) : undefined} brief />
   {/if}
   <footer class="quiet">
-    {#if firstID}<small>{say(category?.sealed ? 'book.keep.sealed' : pin ? 'book.keep.pin' : 'book.keep')}</small>{/if}
+    {#if pin && !pinFirst}<span class="keep">{say('book.keep.pin')}</span>{/if}
+    {#if firstID && !pin}<small>{say(category?.sealed ? 'book.keep.sealed' : 'book.keep')}</small>{/if}
     {#each called as c (c.service)}<span>{say('kiosk.called.done', { service: c.service })}{c.number ? ` · ${say('kiosk.called.as', { number: c.number })}` : ''}</span>{/each}
   </footer>
 </section>
@@ -258,9 +264,11 @@
   .pin {
     position: relative;
   }
+  .keep,
   .number strong,
   .pin strong {
     color: var(--ink);
+    font-weight: 700;
   }
   @media (max-width: 600px) {
     section {

@@ -7,6 +7,7 @@
   import { descriptionLines } from '../../lib/county/description';
   import { lastOf } from '../../lib/browser/last';
   import { eventsOf, onItsWay, ownRequests, waiting } from '../../lib/talk/endrequests';
+  import { dangerNote } from '../../lib/talk/redbutton';
   import type { Item } from '../../lib/outbox/outbox.svelte';
   import type { Service } from '../../lib/county/services';
   import { formatVoice } from '../../lib/sound/voice';
@@ -55,6 +56,7 @@
 
   /** Whether the station accepts this kind of action from here; a button that would be refused is not shown. */
   const may = (kind: Action['kind']): boolean => i?.may?.includes(kind) ?? false;
+  const isDetail = ({ body }: Item): boolean => 'kind' in body && (body.kind === 'asked' || (body.kind === 'note' && body.words !== dangerNote));
 
   const status = $derived(i?.goes_on?.status ?? i?.status);
   const closed = $derived(i ? isOver(i) : false);
@@ -81,6 +83,8 @@
     return items.flatMap((x) => ('kind' in x.body && x.body.kind === 'rated' && stands(x) ? [x.body.satisfaction] : [])).pop();
   });
   const phoned = $derived(sent.some((b) => b?.kind === 'caller_given'));
+  /** The latest details from this page that the receipt does not show. */
+  const added = $derived(lastOf(desk.outbox.items.filter((x) => x.path.includes(id) && isDetail(x))));
   const answers = $derived(sent.reduce<Record<string, string>>((all, b) => (b?.kind === 'described' ? { ...all, ...b.answers } : all), i?.description?.answers ?? {}));
   const conversation = $derived(alarm ? undefined : ownConversation(i));
   /** Where there is a conversation, it is the one way to write. */
@@ -128,7 +132,8 @@
     <p>
       {#if offers}<strong>{say('kiosk.offer')}</strong>
       {:else if described.length}<strong>{described.join(' · ')}</strong> <small class="quiet">{say('kiosk.seen')}</small>
-      {:else}<strong>{say(i?.chase ? 'kiosk.ask.person' : helpersSee ? 'kiosk.ask.public' : 'kiosk.ask')}</strong>{/if}
+      {:else if helpersSee || !added}<strong>{say(i?.chase ? 'kiosk.ask.person' : helpersSee ? 'kiosk.ask.public' : 'kiosk.ask')}</strong>{/if}
+      {#if added?.state === 'taken'}<span class="fine" role="status">{say('kiosk.add.sent')}</span>{:else if added}<SentMark item={added} />{/if}
     </p>
     <button type="button" class:act={offers || !described.length || !asksSeen} onclick={() => open('add')}>{say(offers ? 'kiosk.offer.open' : described.length ? 'kiosk.ask.change' : 'kiosk.add')}</button>
   </div>

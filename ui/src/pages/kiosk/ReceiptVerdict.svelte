@@ -32,13 +32,15 @@
     display: grid;
     gap: 10px;
   }
+  /* One row at every width, so that no answer is harder to reach than another. */
   .ratings {
     display: flex;
-    flex-wrap: wrap;
     gap: 8px;
   }
   .ratings button {
-    flex: 1 1 auto;
+    flex: 1 1 0;
+    padding: 8px 2px;
+    overflow-wrap: anywhere;
     min-height: 64px;
   }
 </style>

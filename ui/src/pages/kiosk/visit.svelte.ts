@@ -9,6 +9,7 @@ import { incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
 import { dangerNote } from '../../lib/talk/redbutton';
 import type { Front } from './doors';
 import { ease } from './ease.svelte';
+import { isOver } from './headline';
 import { isSettled, secondOf, wakesVillage, type Second } from './press';
 import { keepNote, soughtQuestion } from './sought';
 import { codeURL, phoneStations } from '../../lib/geo/placecode';
@@ -21,8 +22,12 @@ export interface Call {
   id: string;
   category: string;
   made: number;
-  /** When its receipt was last touched. */
+  /** When its receipt was last touched, or last waited for an answer. */
   seen: number;
+  /** When its receipt was last touched, or got its PIN. */
+  touched?: number;
+  /** The reporter has left the kiosk. A later touch may be anybody's, and does not undo this. */
+  left?: boolean;
   incident?: string;
   /** The headline read aloud last. */
   said?: string;
@@ -32,9 +37,8 @@ export interface Call {
   sealed?: boolean;
   /** Somebody has been on the scene. */
   attended?: boolean;
-  /** The four digits that unlock it, and when they arrived. Empty once the reporter has left a kiosk. */
+  /** The four digits that unlock it. Empty once the reporter has left a kiosk. */
   pin?: string;
-  pinAt?: number;
 }
 
 /** An answer to the question after the red button. */
@@ -49,7 +53,7 @@ interface Kept {
 
 /** After so many ms without a touch the screen is cleared of input: the person has left. */
 export const abandonedAfter = 2 * 60_000;
-/** After so many ms without a touch a receipt closes, for the next person; not while its call waits for an answer. */
+/** After so many ms without a touch the receipt of an open alarm closes; not while it waits for an answer. */
 const receiptStays = 5 * 60_000;
 /** For so many ms after a touch somebody may be reading or typing: an alarm does not take the screen. */
 const readingTime = 30_000;
@@ -57,6 +61,11 @@ const readingTime = 30_000;
 const panicAgain = 10_000;
 
 const isUnanswered = (i: Shown): boolean => i.alarm.open && !i.coming;
+
+function markLeft(c: Call): void {
+  c.left = true;
+  c.pin = '';
+}
 
 /** Visit is the current use of the kiosk: what is shown, and what was raised. */
 export class Visit {
@@ -103,7 +112,7 @@ export class Visit {
     this.#abandoned = false;
     const { front } = this;
     const call = front.at === 'call' ? this.calls.find((c) => c.id === front.id) : undefined;
-    if (call) for (const c of this.#alertsOf(call)) c.seen = this.#touchedAt;
+    if (call) for (const c of this.#alertsOf(call)) c.seen = c.touched = this.#touchedAt;
     this.save();
   }
 
@@ -202,7 +211,7 @@ export class Visit {
     for (const item of this.desk.outbox.items) {
       const call = this.calls.find((c) => c.id === item.id);
       if (call && item.incident && call.incident !== item.incident) call.incident = item.incident;
-      if (call && item.pin && call.pin === undefined) [call.pin, call.pinAt] = [item.pin, Date.now()];
+      if (call && item.pin && call.pin === undefined) [call.pin, call.touched] = [item.pin, Date.now()];
       if (item.pin) delete item.pin;
       // Alerts that an earlier page could not send are listed again.
       if (!call && item.path === '/v1/alerts' && item.state === 'saved' && !('kind' in item.body) && !item.body.silent && !this.isSealed(item.body.category))
@@ -249,10 +258,8 @@ export class Visit {
   tick(now: number): void {
     if (now - this.#touchedAt > abandonedAfter && !this.#abandoned) this.#reset();
     for (const c of this.calls) if (this.waits(c)) c.seen = now;
-    for (const c of this.calls) if (c.pin && now - Math.max(this.#touchedAt, c.pinAt ?? 0) > abandonedAfter) c.pin = '';
-    const isPrivate = (c: Call): boolean => Boolean(c.sealed) || this.#hasMessages(c);
-    const stays = (c: Call): boolean => (isPrivate(c) ? now - c.seen < abandonedAfter : now - c.seen < receiptStays || this.#isUnsent(c));
-    const stay = this.calls.filter((c) => stays(c.sealed ? c : (this.#pressOf(c) ?? c)));
+    for (const c of this.calls) if (now - (c.touched ?? c.made) > abandonedAfter) markLeft(c);
+    const stay = this.calls.filter((c) => this.#stays(c.sealed ? c : (this.#pressOf(c) ?? c), now));
     if (stay.length < this.calls.length) this.calls = stay;
     const { front } = this;
     if (front.at === 'call' && !this.calls.some((c) => c.id === front.id)) this.home();
@@ -293,9 +300,26 @@ export class Visit {
     const alerts = call ? this.#alertsOf(call) : [];
     const open = (c: Call): boolean => c.category === 'panic' || wakesVillage(this.desk.county.category(c.category));
     const stays = !call?.sealed && alerts.some((c) => this.#isUnsent(c) || (open(c) && this.waits(c)));
-    for (const c of alerts) c.pin = ''; // anybody can open a receipt that stays listed
+    for (const c of alerts) markLeft(c); // anybody can open a receipt that stays listed
     if (!stays) this.calls = this.calls.filter((c) => !alerts.includes(c));
     this.home();
+  }
+
+  /** Whoever has a receipt acts as the reporter. Once she has left, it stays only while it is unsent or its alarm is open. */
+  #stays(call: Call, now: number): boolean {
+    if (call.sealed) return now - call.seen < abandonedAfter;
+    if (!call.left || this.#isUnsent(call)) return true;
+    return this.#alertsOf(call).some((c) => this.#isOpenAlarm(c)) && now - call.seen < (this.#hasMessages(call) ? abandonedAfter : receiptStays);
+  }
+
+  /** An alarm that is not loaded yet counts as open. */
+  #isOpenAlarm(call: Call): boolean {
+    const { county } = this.desk;
+    if (county.category(call.category)?.alarm === false) return false;
+    const own = this.shownOf(call);
+    const i = county.incidents.get(own?.mine?.merged_into ?? '') ?? own;
+    if (!i) return true;
+    return !isOver(i) && !(i.mine?.merged_into ? i.goes_on?.outcome : i.alarm.ended_at);
   }
 
   #alertsOf(call: Call): Call[] {

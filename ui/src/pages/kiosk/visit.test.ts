@@ -33,6 +33,25 @@ it('lets an alarm interrupt the self-test, which also closes by itself', () => {
   expect(visit.front.at).toBe('home');
 });
 
+it('keeps a receipt that was left only while it is unsent or its alarm is open, whoever touches it later', () => {
+  const incidents = new Map<string, object>(['lamp', 'fire'].map((id) => [id, { status: 'reported', coming: 1, alarm: { open: id === 'fire' } }]));
+  const county = { incidents, category: (id: string) => ({ alarm: id === 'fire' }) };
+  const visit = new Visit({ county, outbox: { items: [unsent('unsent')] } } as unknown as Desk, 'left');
+  const made = Date.now() - abandonedAfter - 1;
+  visit.calls = ['lamp', 'fire', 'unsent'].map((id) => ({ id, incident: id, category: id, made, seen: made, pin: '1234' }));
+  const listedAt = (now: number): string[] => {
+    visit.tick(now);
+    return visit.calls.map((c) => `${c.id}${c.pin}`);
+  };
+  expect(listedAt(made + abandonedAfter)).toEqual(['lamp1234', 'fire1234', 'unsent1234']);
+  expect(listedAt(Date.now())).toEqual(['fire', 'unsent']);
+  visit.go({ at: 'call', id: 'fire' });
+  visit.touch();
+  incidents.set('fire', { status: 'resolved', alarm: { open: false } });
+  expect(listedAt(Date.now())).toEqual(['unsent']);
+  expect(visit.front.at).toBe('home');
+});
+
 it('reloads only when nobody is there, no alarm is listed and no receipt is kept', () => {
   const alarms = { ringing: [] as object[] };
   const visit = new Visit({ county: new County(), outbox: { items: [] }, alarms } as unknown as Desk, 'deserted');

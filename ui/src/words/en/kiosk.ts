@@ -92,6 +92,7 @@ export const enKiosk = {
   'kiosk.offer.check': 'This is what you wrote. Remove names and home addresses; helpers see it once you send it.',
   'kiosk.ask.change': 'Change',
   'kiosk.add': 'Add',
+  'kiosk.add.sent': 'Your details were sent',
   'kiosk.add.send': 'Send',
   'kiosk.words': 'Anything else',
   'kiosk.callback': 'Leave a number, so that we can call you back',

@@ -37,7 +37,7 @@ export const problemsInEnglish: Partial<Record<string, string>> = {
   silent_phrase: 'Nothing can be heard. Check the microphone and record again',
   too_many_phrases: 'The county has too many recordings. Remove those that are no longer used',
   too_many_reports: 'too many reports came from phones, and this one was not taken. In danger call 110 now, or use the kiosk at the station',
-  wrong_pin: 'Wrong PIN. Check the four digits beside the number',
+  wrong_pin: 'Wrong PIN. After five wrong ones you must wait up to six hours',
   no_pin: 'The PIN cannot be checked here now. Use the phone that made the report, or ring the police post',
   too_many_tries: 'Too many wrong tries; wait a while',
   under_way: 'This invitation is being used at this moment; wait a little',

@@ -93,6 +93,7 @@ export const zhKiosk = {
   'kiosk.offer.check': '下面是您刚才写的。删掉姓名、住址再送出，帮忙的人才看得到。',
   'kiosk.ask.change': '改一改',
   'kiosk.add': '补充',
+  'kiosk.add.sent': '您的补充已送出',
   'kiosk.add.send': '送出',
   'kiosk.words': '还有什么要说',
   'kiosk.callback': '留个电话，方便我们回电',
