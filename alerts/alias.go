@@ -96,6 +96,12 @@ func (p Place) Coarse() (area string, is bool) {
 	return area, is
 }
 
+// areaID returns Grid without what a coarse place hides in it.
+func (p Place) areaID() string {
+	id, _ := p.Coarse()
+	return id
+}
+
 // coarsePlace maps the texts of a coarse place. Once they are filled in, it returns the real place.
 func (m textMapper) coarsePlace(p Place, field string, held Holders) Place {
 	area, text, _ := strings.Cut(p.Grid, exactMark)

@@ -19,7 +19,7 @@ type circle struct {
 
 // CatchmentOf returns the catchment of an incident's waves, assignments and calls for support.
 func (r *Rules) CatchmentOf(i *Incident) Catchment {
-	c := Catchment{Grid: i.Raised.Place.Grid}
+	c := Catchment{Grid: i.Raised.Place.areaID()}
 	for who := range i.Answers {
 		c.Named = append(c.Named, who)
 	}

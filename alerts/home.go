@@ -44,5 +44,5 @@ func (i *Incident) leftItsVillage() bool {
 		return false
 	}
 	was, is := i.Original.Place, i.Raised.Place
-	return was.Grid != is.Grid || is.Grid == "" && was.Point != nil && is.Point != nil && *was.Point != *is.Point
+	return was.areaID() != is.areaID() || is.areaID() == "" && was.Point != nil && is.Point != nil && *was.Point != *is.Point
 }

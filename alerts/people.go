@@ -46,7 +46,7 @@ type Subject struct {
 }
 
 // Owns reports whether the person is responsible for the place's grid.
-func (s Subject) Owns(p Place) bool { return p.Grid != "" && slices.Contains(s.Grids, p.Grid) }
+func (s Subject) Owns(p Place) bool { return p.Grid != "" && slices.Contains(s.Grids, p.areaID()) }
 
 // Listener is a person or kiosk that may hear an alarm, with everything that decides it.
 type Listener struct {

@@ -29,8 +29,7 @@ type placeForm struct {
 
 // MarshalJSON writes {"lon", "lat", "grid", "words", "radius"} without unknown values.
 func (p Place) MarshalJSON() ([]byte, error) {
-	area, _ := p.Coarse()
-	f := placeForm{Grid: area, Words: p.Words, Radius: p.Radius}
+	f := placeForm{Grid: p.areaID(), Words: p.Words, Radius: p.Radius}
 	if p.Point != nil {
 		f.Lon, f.Lat = &p.Point.Lon, &p.Point.Lat
 	}

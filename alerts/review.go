@@ -216,7 +216,7 @@ func (r *Rules) facility(i *Incident, t *Territory) *ReviewFacility {
 		}
 	}
 	place := i.Raised.Place
-	f := &ReviewFacility{Grid: place.Grid, Answers: map[string]string{}}
+	f := &ReviewFacility{Grid: place.areaID(), Answers: map[string]string{}}
 	for _, q := range r.Categories[categoryFacility].Asks {
 		if answer := i.GuidedAnswers[q.ID]; hasCode(q.Choices, answer) {
 			f.Answers[q.ID] = answer

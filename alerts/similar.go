@@ -133,7 +133,7 @@ func (r *Rules) duringSearch(i, search *Incident) bool {
 		return false
 	}
 	metres := a.Point.Distance(*b.Point)
-	return metres <= similarMetres || a.Grid != "" && a.Grid == b.Grid && metres <= similarReach
+	return metres <= similarMetres || a.areaID() != "" && a.areaID() == b.areaID() && metres <= similarReach
 }
 
 // alike reports whether the categories are equal or often confused. A proposal is like proposals only, whatever the rules say.

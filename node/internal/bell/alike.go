@@ -32,7 +32,8 @@ func (b *Bell) villageOf(i *alerts.Incident) string {
 	if village := b.County.Territory().VillageOf(i.Raised.Place); village != "" {
 		return village
 	}
-	return i.Raised.Place.Grid
+	grid, _ := i.Raised.Place.Coarse()
+	return grid
 }
 
 // stillOpen returns an open alarm that a person could take an ended one for, or nil: it is alike, or has the same category and

@@ -39,6 +39,9 @@ func TestNeighboursHaveTheSamePlace(t *testing.T) {
 		if got, want := c.in.Township(other), c.in.Township(c.other); got != want {
 			t.Errorf("%s: in township %q, want %q", name, got, want)
 		}
+		if owns := (alerts.Subject{Grids: []string{"west"}}).Owns(other); owns != (c.area == "west") {
+			t.Errorf("%s: it concerns the officer of the west grid: %v", name, owns)
+		}
 		// The judge has the village alone, and must accept what a screen with the real place has offered.
 		for _, area := range []string{"east-2", "west"} {
 			bounds, roles := alerts.BoundsOf([]alerts.Grant{{Role: alerts.Officer, Area: area}}, c.in), []alerts.Role{alerts.Officer}

@@ -64,7 +64,10 @@ func (x *comparison) area(old *alerts.Area) {
 	})
 	if old.Centre != nil { // an area without a place is named by no incident
 		x.removals = true
-		l.Incidents = x.incidents(func(i *alerts.Incident) bool { return i.Raised.Place.Grid == old.ID })
+		l.Incidents = x.incidents(func(i *alerts.Incident) bool {
+			grid, _ := i.Raised.Place.Coarse()
+			return grid == old.ID
+		})
 	}
 	x.addIfFelt(l)
 }

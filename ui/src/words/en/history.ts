@@ -49,7 +49,7 @@ export const history = {
   'erase.texts': 'Erase texts and photos',
   'erase.title': 'Erase the texts and photos of {number}',
   'erase.means':
-    'Every station deletes what people wrote of this incident and of the reports merged into it, with photos and voice messages; one that is off does so when it is back. This cannot be undone. Times, places, steps and figures stay.',
+    'Every station deletes what people wrote of this incident and of the reports merged into it, with photos and voice messages; one that is off does so when it is back. This cannot be undone. Times, places (of a sealed incident, the village), steps and figures stay.',
   'erase.numbered': 'Erase by number',
   'erase.number': 'The eight digits on the receipt',
   'erase.number.hint': 'This also erases a sealed incident that you may not read, and shows nothing of it. Check the number carefully.',
