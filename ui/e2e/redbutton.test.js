@@ -197,11 +197,14 @@ inSmallCounty((seats) => {
     await step('released');
     await kiosk.getByRole('heading', { name: '已经有人来过了' }).waitFor();
 
-    // Whoever touches it after the reporter has left cannot keep it open to rate the work.
+    // Whoever touches it after the reporter has left reads the end, but cannot rate the work.
     await idle(2);
+    await kiosk.locator('.pin').waitFor({ state: 'detached' });
     await kiosk.getByRole('heading', { name: '已经有人来过了' }).click();
-    await end(ill);
-    await button('完成').waitFor({ state: 'detached' });
+    await li.post(`/v1/incidents/${ill.id}/events`, { kind: 'resolved', code: 'dealt_with', words: '已送医' });
+    await kiosk.getByText('现场处置完毕').waitFor();
+    assert.equal(await button(/^满意/).count(), 0);
+    await button('完成').click();
   });
 
   test('the receipt follows a correction by the desk', async () => {

@@ -147,8 +147,8 @@ export type Invitation = InvitationResponse;
 export type Member = PersonView;
 /** What a station holds about one person. */
 export type Held = HeldResponse;
-/** Who opened what. */
 export type AccessLog = AccessLogResponse;
+/** Who opened what. */
 export type Reads = ReadsResponse;
 export type MemberDetail = PersonResponse;
 export type DeviceInfo = DeviceView;

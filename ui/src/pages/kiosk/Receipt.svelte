@@ -77,7 +77,7 @@
   const pin = $derived(call?.sealed ? '' : call?.pin);
   /** On an alarm's receipt the help comes first, and no button may move when the PIN comes or goes. */
   const pinFirst = $derived(Boolean(pin) && category?.alarm === false && !(i && isOver(i)));
-  /** The other alert of a press can keep a receipt open after this one is over. */
+  /** Whoever finds a receipt open must not rate the work. */
   const locked = $derived(call?.left && i && isOver(i));
   const asking = $derived(Boolean(call && visit.asks(call)));
 

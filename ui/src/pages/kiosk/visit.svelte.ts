@@ -9,7 +9,6 @@ import { incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
 import { dangerNote } from '../../lib/talk/redbutton';
 import type { Front } from './doors';
 import { ease } from './ease.svelte';
-import { isOver } from './headline';
 import { isSettled, secondOf, wakesVillage, type Second } from './press';
 import { keepNote, soughtQuestion } from './sought';
 import { codeURL, phoneStations } from '../../lib/geo/placecode';
@@ -26,7 +25,7 @@ export interface Call {
   seen: number;
   /** When its receipt was last touched, or got its PIN. */
   touched?: number;
-  /** The reporter has left the kiosk. A later touch may be anybody's, and does not undo this. */
+  /** The reporter may have left the kiosk. A later touch may be anybody's, and does not undo this. */
   left?: boolean;
   incident?: string;
   /** The headline read aloud last. */
@@ -53,7 +52,7 @@ interface Kept {
 
 /** After so many ms without a touch the screen is cleared of input: the person has left. */
 export const abandonedAfter = 2 * 60_000;
-/** After so many ms without a touch the receipt of an open alarm closes; not while it waits for an answer. */
+/** After so many ms without a touch the receipt of an alarm closes; not while it waits for an answer. */
 const receiptStays = 5 * 60_000;
 /** For so many ms after a touch somebody may be reading or typing: an alarm does not take the screen. */
 const readingTime = 30_000;
@@ -305,21 +304,12 @@ export class Visit {
     this.home();
   }
 
-  /** Whoever has a receipt acts as the reporter. Once she has left, it stays only while it is unsent or its alarm is open. */
+  /** An alarm's receipt stays longer: its reporter may wait beside it, without a touch, to read how it ends. */
   #stays(call: Call, now: number): boolean {
     if (call.sealed) return now - call.seen < abandonedAfter;
     if (!call.left || this.#isUnsent(call)) return true;
-    return this.#alertsOf(call).some((c) => this.#isOpenAlarm(c)) && now - call.seen < (this.#hasMessages(call) ? abandonedAfter : receiptStays);
-  }
-
-  /** An alarm that is not loaded yet counts as open. */
-  #isOpenAlarm(call: Call): boolean {
-    const { county } = this.desk;
-    if (county.category(call.category)?.alarm === false) return false;
-    const own = this.shownOf(call);
-    const i = county.incidents.get(own?.mine?.merged_into ?? '') ?? own;
-    if (!i) return true;
-    return !isOver(i) && !(i.mine?.merged_into ? i.goes_on?.outcome : i.alarm.ended_at);
+    const alarm = this.desk.county.category(call.category)?.alarm !== false;
+    return alarm && now - call.seen < (this.#hasMessages(call) ? abandonedAfter : receiptStays);
   }
 
   #alertsOf(call: Call): Call[] {

@@ -33,7 +33,7 @@ it('lets an alarm interrupt the self-test, which also closes by itself', () => {
   expect(visit.front.at).toBe('home');
 });
 
-it('keeps a receipt that was left only while it is unsent or its alarm is open, whoever touches it later', () => {
+it('keeps a receipt that was left only if it is unsent or an alarm, and without its PIN', () => {
   const incidents = new Map<string, object>(['lamp', 'fire'].map((id) => [id, { status: 'reported', coming: 1, alarm: { open: id === 'fire' } }]));
   const county = { incidents, category: (id: string) => ({ alarm: id === 'fire' }) };
   const visit = new Visit({ county, outbox: { items: [unsent('unsent')] } } as unknown as Desk, 'left');
@@ -48,7 +48,8 @@ it('keeps a receipt that was left only while it is unsent or its alarm is open, 
   visit.go({ at: 'call', id: 'fire' });
   visit.touch();
   incidents.set('fire', { status: 'resolved', alarm: { open: false } });
-  expect(listedAt(Date.now())).toEqual(['unsent']);
+  expect(listedAt(Date.now())).toEqual(['fire', 'unsent']);
+  expect(listedAt(Date.now() + 5 * 60_000)).toEqual(['unsent']);
   expect(visit.front.at).toBe('home');
 });
 
