@@ -253,7 +253,7 @@ func (o *loggedOffice) anAuditorKeepsToHisArea() {
 func (o *loggedOffice) anAlarmDuringAFlood() {
 	_, link := o.add("周警官", post, alerts.Grant{Role: alerts.Officer})
 	_, officer := o.enrol(post, link).signIn(post)
-	phone := o.screenWith(officer, "zhou", post, nil)
+	phone := o.screenWith(officer, "zhou", post, []float64{116.5, 39.32})
 	desk, _ := o.staffAtDesk(o.admin, "wu", alerts.Dispatcher)
 	time.Sleep(5 * time.Second)
 	dir := filepath.Join(o.configs[post].Dir, config.AccessLogDir)

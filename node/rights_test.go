@@ -138,7 +138,7 @@ func TestTheCardsOfABoxThatIsReplacedAndThenExpelled(t *testing.T) {
 		}
 		address := m.pushAddress(phone.wantSignIn("her phone", post, http.StatusOK), she)
 		m.wantPushes("her address", address, true)
-		if lost, _ := m.nodes[post].unrungWithout(m.t.Context(), alerts.StationID(xinzhuang)); len(lost.Unrung) != 1 || lost.AtHome != 2 {
+		if lost, _ := m.nodes[post].unrungWithout(m.t.Context(), alerts.StationID(xinzhuang)); len(lost.Unrung) != 1 || lost.AtHome != 12 { // ten of the example county, and these two
 			m.t.Errorf("the preview: %v", lost)
 		}
 		m.expel(xinzhuang)
