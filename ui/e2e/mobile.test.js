@@ -110,16 +110,20 @@ test("what is reported with that code is the village's", async () => {
   await shot(resident, 'report');
   const answered = resident.waitForResponse((r) => r.url().endsWith('/v1/alerts'));
   await report(resident, 'fire');
-  const { incident } = await (await answered).json();
+  const { incident, pin } = await (await answered).json();
   await resident.context().close();
-  // Only the kiosk of a report's own station is shown it as its own.
+  // Only the kiosk of a report's own station opens it by its PIN.
   const seen = await at(desk, county.kiosk('xinzhuang').replace('/kiosk', '/healthz'));
-  const own = async (id) => {
-    const { token } = await (await fetch('/v1/session', { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: '{"kiosk":true}' })).json();
-    const answer = await fetch(`/v1/incidents/${id}`, { headers: { Authorization: `Bearer ${token}` } });
+  const own = async ([id, pin]) => {
+    const headers = { 'Content-Type': 'application/json' };
+    for (const [path, body] of [['/v1/session', { kiosk: true }], [`/v1/incidents/${id}/unlock`, { pin }]]) {
+      const { token } = await (await fetch(path, { method: 'POST', headers, body: JSON.stringify(body) })).json();
+      headers.Authorization = `Bearer ${token}`;
+    }
+    const answer = await fetch(`/v1/incidents/${id}`, { headers });
     return answer.ok && (await answer.json());
   };
-  const shown = await until(() => seen.evaluate(own, incident));
+  const shown = await until(() => seen.evaluate(own, [incident, pin]));
   assert.deepEqual([shown.place.grid, shown.mine?.raised], ['xinzhuang', true]);
   await seen.context().close();
 });

@@ -1,6 +1,5 @@
 // The end of an alarm, who may see what, calls for support, silent alarms, and accessibility.
 import assert from 'node:assert/strict';
-import { EventEmitter, once } from 'node:events';
 import { after, before, test } from 'node:test';
 import { allButColours, colours, inChinese, inEnglish, violations } from './axe.js';
 import { device, open } from './chromium.js';
@@ -48,18 +47,12 @@ const sounds = (p, before) => p.page.waitForFunction((n) => window.notes > n, be
 async function arrive(station, path, person, theme = '') {
   const page = await device(browser, { viewport: sizes[path] }, strangers);
   const frames = [];
-  const heard = new EventEmitter();
   await page.addInitScript(countNotes);
   if (theme) await page.addInitScript((chosen) => localStorage.setItem('hive.theme', chosen), theme);
   page.on('pageerror', (e) => failures.push(`${path} ${person ?? ''}: ${e}`));
-  page.on('websocket', (s) =>
-    s.on('framereceived', ({ payload }) => {
-      frames.push(String(payload));
-      heard.emit('frame');
-    }),
-  );
+  page.on('websocket', (s) => s.on('framereceived', ({ payload }) => frames.push(String(payload))));
   await page.goto(county.at(station, path + (person ? `?person=${person}` : '')));
-  return { page, frames, heard };
+  return { page, frames };
 }
 
 /** The same, with audio unlocked by a tap. */
@@ -205,12 +198,12 @@ test('a call for support takes precedence over every alarm at another station an
   await banner.waitFor({ state: 'detached' });
 
   // The kiosk's idle screen shows nothing of a police incident that was raised there.
-  const idle = await arrive('xinzhuang', '/kiosk');
-  await idle.page.getByRole('region', { name: '附近正在处置' }).waitFor();
-  const knows = () => idle.frames.some((f) => f.includes('"category":"security"'));
-  while (!knows()) await once(idle.heard, 'frame');
-  assert.equal(await idle.page.getByRole('region', { name: '附近正在处置' }).getByText(/治安警情|偷抢/).count(), 0);
-  await leave(kiosk, officer, colleague, dispatch, idle);
+  assert.ok(kiosk.frames.some((f) => f.includes('"category":"security"')));
+  await kiosk.page.getByRole('button', { name: '完成' }).click();
+  await kiosk.page.getByRole('heading', { name: '出了什么事' }).waitFor();
+  const listed = kiosk.page.getByRole('region', { name: '附近正在处置' });
+  assert.doesNotMatch(await listed.innerText(), /治安警情|偷抢/);
+  await leave(kiosk, officer, colleague, dispatch);
 });
 
 test('a silent alert makes no sound and shows nothing at the station where it was raised', { timeout: 300_000 }, async () => {
