@@ -128,7 +128,7 @@ func (l *indexedHistory) phantom(e alerts.Event) string {
 		return "" // released by a rule: he went to another alarm, or enough people come
 	case !ok:
 		return "nobody asked for it"
-	case d.Person != e.Actor && d.Kind != alerts.KindRaised, d.Kind != e.Kind:
+	case d.Person != l.actorOf(e) && d.Kind != alerts.KindRaised, d.Kind != e.Kind:
 		return "asked for by " + string(d.Person) + " as " + string(d.Kind)
 	}
 	return ""

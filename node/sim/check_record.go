@@ -256,7 +256,7 @@ func (l *indexedHistory) checkMove(t *findings, e line, now alerts.Status) {
 		t.addf("entry %d: %s on an incident that nobody raised", e.Index, e.Event.Name())
 	}
 	if e.Event.Actor != "" {
-		who := l.people[e.Event.Actor]
+		who := l.people[l.actorOf(e.Event)]
 		own := move.Own && l.raised[in].Event.Actor == e.Event.Actor
 		speaks := e.Event.Kind == alerts.KindNote && (l.settles(who, in) || l.assigned(who.ID, in)) // whoever works on it
 		kind := l.Plan.County.station(e.Event.Station).Kind

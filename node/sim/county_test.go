@@ -42,7 +42,7 @@ var (
 
 const (
 	fewSeeds = 2               // in an ordinary go test
-	batch    = 50              // seeds a process: a new process frees the memory, and takes over after a crash
+	batch    = 10              // seeds a process: a new process frees the memory, and takes over after a crash
 	seedTime = 3 * time.Minute // processor time after which a seed counts as hanging; it needs a few seconds
 	seedWait = time.Hour       // the same by the clock, for a busy machine
 	replays  = 3               // replays that must pass before a failure counts as flaky

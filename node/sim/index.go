@@ -126,12 +126,22 @@ func (d Action) raises(in alerts.IncidentID) bool {
 	return d.Kind == alerts.KindRaised && node.IncidentIDFor(d.Person, d.Client) == in
 }
 
+// actorOf returns who made an event. An alias stands for whoever asked to raise its incident.
+func (l *indexedHistory) actorOf(e alerts.Event) alerts.PersonID {
+	if _, hidden := e.Actor.HiddenIn(); hidden {
+		if k := slices.IndexFunc(l.Actions, func(d Action) bool { return d.raises(e.Incident) }); k >= 0 {
+			return l.Actions[k].Person
+		}
+	}
+	return e.Actor
+}
+
 // requestFor returns the action that asked for an event. A report that a post took for a village names the village in place of
-// the client's id, which then only the incident's id tells.
+// the client's id, which then only the incident's id tells. An event under an alias hides the client's id too.
 func (l *indexedHistory) requestFor(e alerts.Event) (Action, bool) {
-	if e.Client == alerts.ClientForHome(e.Home()) {
+	if by := l.actorOf(e); by != e.Actor || e.Client == alerts.ClientForHome(e.Home()) {
 		for _, d := range slices.Backward(l.Actions) {
-			if d.raises(e.Incident) {
+			if d.Kind == e.Kind && (d.raises(e.Incident) || by != e.Actor && d.Person == by && d.Incident == e.Incident) {
 				return d, true
 			}
 		}
