@@ -7,7 +7,7 @@ import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { agree, beFirst, choosePassword, invite, phone } from './enrol.js';
 import { raise } from './front.js';
-import { OwnCounty } from './own.js';
+import { atLastVillage, OwnCounty } from './own.js';
 import { shot } from './shots.js';
 import { until } from './until.js';
 
@@ -188,7 +188,7 @@ test('when the posts fail', async (t) => {
     assert.deepEqual(await violations(villager), []);
     await shot(villager, 'wifi-denied');
     await villager.context().grantPermissions(['local-network-access']);
-    await villager.getByText('本站不通，正由 张永村站 代为服务').waitFor();
+    await atLastVillage(villager);
   });
 });
 

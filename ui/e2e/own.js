@@ -22,6 +22,12 @@ const posts = ['hancun-post', 'caojiawu-post'];
 /** The people of the shipped county file. A real county starts without them. */
 const cast = fileURLToPath(new URL('../../configs/county.yaml', import.meta.url));
 
+/**
+ * Waits until a page is connected to 张永村站, the only station left to it. The page names that station only until it has noticed
+ * that the others are gone; then it warns of that instead. Neither bar shows without a connection.
+ */
+export const atLastVillage = (page) => page.getByText(/^本站(不通，正由 张永村站 代为服务|联系不上(派出所|其他站点))/).waitFor();
+
 export class OwnCounty {
   #dir;
   #running = new Map();

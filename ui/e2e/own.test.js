@@ -5,7 +5,7 @@ import { device, open } from './chromium.js';
 import { send } from './desk.js';
 import { beFirst, enrolPhone, invite, phone, setPassword } from './enrol.js';
 import { raise } from './front.js';
-import { OwnCounty } from './own.js';
+import { atLastVillage, OwnCounty } from './own.js';
 import { shot } from './shots.js';
 
 const desk = { viewport: { width: 1440, height: 900 } };
@@ -75,10 +75,10 @@ test('people enrol in a county, handle one incident, and a phone keeps working w
   await shot(dispatch, 'sent');
 
   // All stations except her own village's fail, including the one that served her page.
-  for (const station of ['hancun-post', 'caojiawu-post', 'xinzhuang']) await county.kill(station);
-  await volunteer.getByText('本站不通，正由 张永村站 代为服务').waitFor();
+  for (const station of ['caojiawu-works', 'hancun-post', 'caojiawu-post', 'xinzhuang']) await county.kill(station);
+  await atLastVillage(volunteer);
   await volunteer.reload();
-  await volunteer.getByText('本站不通，正由 张永村站 代为服务').waitFor();
+  await atLastVillage(volunteer);
   await shot(volunteer, 'post-dead');
   await dispatch.keyboard.press(':');
   await dispatch.keyboard.type('D wq');
@@ -93,7 +93,7 @@ test('people enrol in a county, handle one incident, and a phone keeps working w
   assert.ok((await tones(volunteer)) > before, 'it sounds');
 
   // The first kiosk's visit goes on at that station. The second checks a PIN without any post.
-  await kiosk.getByText('本站不通，正由 张永村站 代为服务').waitFor();
+  await atLastVillage(kiosk);
   await kiosk.getByRole('button', { name: '找到了' }).click();
   await kiosk.getByRole('button', { name: '是，找到了' }).click();
   await kiosk.getByText(/您说人找到了/).waitFor();
