@@ -245,6 +245,7 @@ test('an alarm is never covered, moves no row under the pointer, and is announce
   await detail(li).getByRole('heading', { name: /^疑似拐骗/ }).waitFor();
   await li.keyboard.press('a');
   await ringing.waitFor({ state: 'detached' });
+  assert.equal(await li.locator('[aria-live="assertive"]').textContent(), '');
   await li.keyboard.press('n');
   assert.equal(await li.getByRole('dialog').getByLabel(/^情况/).inputValue(), '还没写完');
   await li.keyboard.press('Escape');

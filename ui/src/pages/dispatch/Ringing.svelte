@@ -60,7 +60,7 @@
     show(r.frame.incident);
   }
 
-  // Announces each new alarm once to screen readers.
+  // Announces each new alarm once to screen readers. The words go with the alarm, since its place may be erased later.
   const announced = new Set(untrack(() => desk.alarms.ringing).map(nameOf));
   let newest = $state.raw<Ringing>();
   $effect(() => {
@@ -69,6 +69,7 @@
       announced.add(nameOf(r));
       newest = r;
     }
+    if (newest && !all.map(nameOf).includes(nameOf(newest))) newest = undefined;
   });
   // The words follow the county's names, which may come after the alarm.
   const announce = (r: Ringing): string =>
