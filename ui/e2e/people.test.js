@@ -113,8 +113,9 @@ test('a security key replaces the password at a desk', { timeout: 300_000 }, asy
 // Before the next test, whose alarm would cover these phones' screens.
 test('a grid leader at a post vouches for a neighbour, whose other phone is told and shuts the new one out', { timeout: 300_000 }, async () => {
   const [hers, leader, other] = [await at(mobile), await at(mobile), await at(mobile)];
-  await enrolPhone(hers, (await invite(admin, { name: '任秀英', station: '张永村站', role: '志愿者' })).link);
   await enrolPhone(leader, (await invite(admin, { name: '张建国', station: '张永村站', role: '网格长' })).link);
+  // She is added while his page is open.
+  await enrolPhone(hers, (await invite(admin, { name: '任秀英', station: '张永村站', role: '志愿者' })).link);
   for (const name of [/^张建国/, '帮人登记新手机']) await leader.getByRole('button', { name }).click();
   await leader.getByLabel('是哪一位？').selectOption({ label: '任秀英 · 志愿者' });
   await leader.getByRole('button', { name: '显示邀请' }).click();
@@ -164,11 +165,13 @@ test('all phones of one person stop together; a shared phone asks who goes', { t
   await two.waitFor({ state: 'detached' });
   await first.getByRole('button', { name: /^徐芳/ }).waitFor();
 
-  // An admin revokes one phone: it is signed out at once, and the other keeps working.
+  // An admin revokes one phone: it is signed out and shows no incident, and the other keeps working.
+  await first.getByText(/走失人员/).first().waitFor();
   await admin.getByRole('button', { name: /^徐芳/ }).click();
   await admin.getByRole('button', { name: /^停用 Android/ }).first().click();
   await admin.getByRole('dialog').getByRole('button', { name: '确定' }).click();
   await first.getByText('本机的登记已失效。').waitFor();
+  assert.doesNotMatch(await first.locator('.patrol').textContent(), /走失人员/);
   await shot(first, 'ended');
   await second.getByText('已连接').waitFor();
   await Promise.all([first, second].map((p) => p.context().close()));

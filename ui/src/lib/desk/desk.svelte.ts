@@ -233,6 +233,12 @@ export class Desk {
     return this.own.place;
   }
 
+  /** Loads the people of the own village, if this person may let their phones in. */
+  loadNeighbours(): void {
+    const { person } = this.session;
+    if (person && has(person, vouchingRoles)) void this.county.people.loadNeighbours(person.home).catch(() => undefined);
+  }
+
   #stations(): string[] {
     if (this.session.authenticated) return this.session.bases();
     const own = window.location.origin;
@@ -315,8 +321,7 @@ export class Desk {
       if (this.page === 'patrol' || this.page === 'dispatch') void this.county.basemap.load(this.client).catch(() => undefined);
       if (this.page === 'dispatch') await this.#loadMesh();
       if (this.page === 'patrol') this.#loadBell();
-      const { person } = this.session;
-      if (this.page === 'patrol' && person && has(person, vouchingRoles)) void this.county.people.loadNeighbours(person.home).catch(() => undefined);
+      if (this.page === 'patrol') this.loadNeighbours();
       if (this.page === 'patrol') await this.county.loadMySlots(this.client).catch(() => undefined);
       this.trouble = '';
     } catch (e) {

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { onMount } from 'svelte';
   import type { PageDesks } from '../../lib/desk/pagedesks.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { hearsNoAlarm } from '../../lib/county/groups';
@@ -27,6 +28,8 @@
   let addresses = $state(false);
   let held = $state(false);
   let busy = $state(false);
+
+  onMount(() => desk.loadNeighbours());
 
   function show(d: Desk): void {
     pageDesks.show(d);

@@ -56,6 +56,8 @@
   let delivering = $state(false);
   const department = $derived(isOfDepartment(desk.session.person));
   const isQuiet = (d: Desk): boolean => hearsNoAlarm(d.session.person, d.county.categories);
+  /** A station that is behind may refuse somebody whom the next one lets in. */
+  const isShutOut = (d: Desk): boolean => d.session.refused === 'access_ended' && d.feed.state !== 'up';
   /** The category that is being reported; empty: it is still to be chosen. */
   let reporting = $state<string>();
   /** What was reported last, for as long as its dialog is open: an alarm may cover it meanwhile. */
@@ -81,7 +83,7 @@
     return !isClosed(i) && (part.assigned || (!isOver(i, me) && Boolean(i.alarm?.open || i.mine || isCommitted(part))));
   }
   const stored = $derived(desk.feed.state === 'up' || desk.session.refused ? [] : storedTasks(desk.session.person?.id).filter((i) => !desk.county.incidents.has(i.id)));
-  const open = $derived([...desk.county.incidents.values(), ...stored].filter(onScreen));
+  const open = $derived(isShutOut(desk) ? [] : [...desk.county.incidents.values(), ...stored].filter(onScreen));
   const chosen = $derived<Shown | undefined>(chosenID ? (desk.county.incidents.get(chosenID) ?? stored.find((i) => i.id === chosenID)) : undefined);
   const all = $derived(calling(desk, pageDesks.desks));
   const calls = $derived.by(() => {
@@ -154,14 +156,18 @@
   {#each open as i (i.id)}<CorrectedBar {desk} incident={i} />{/each}
   {#each pageDesks.desks as d (d)}
     <CheckInBar desk={d} opened={d === desk ? chosenID : undefined} {show} />
-    <TeamBars desk={d} opened={d === desk ? chosenID : undefined} show={(id) => show(d, id)} />
-    <NewsBar desk={d} opened={d === desk ? chosenID : undefined} show={(id) => show(d, id)} />
-    <ChannelBar desk={d} opened={d === desk ? chosenID : undefined} {show} />
+    {#if !isShutOut(d)}
+      <TeamBars desk={d} opened={d === desk ? chosenID : undefined} show={(id) => show(d, id)} />
+      <NewsBar desk={d} opened={d === desk ? chosenID : undefined} show={(id) => show(d, id)} />
+      <ChannelBar desk={d} opened={d === desk ? chosenID : undefined} {show} />
+    {/if}
     <Covering desk={d} />
     <StoreTasks desk={d} />
   {/each}
   {#if waiting}<Bar>{say('patrol.waiting', { n: waiting })}</Bar>{/if}
-  {#if chosen}
+  {#if isShutOut(desk)}
+    <DutyBar {desk} whose={() => (device = true)} />
+  {:else if chosen}
     {#if pageDesks.desks.length > 1}<button type="button" class="plain whose" aria-haspopup="dialog" onclick={() => (device = true)}>{desk.session.person?.name} ▾</button>{/if}
     <Notices {desk} />
     {#key chosen.id}<IncidentSheet {desk} incident={chosen} close={() => (chosenID = undefined)} select={choose} />{/key}
