@@ -80,7 +80,8 @@ func (o office) scan(code string, h *handset) int {
 
 func TestASlipLetsOnePhoneInUntilItsLastDay(t *testing.T) {
 	withVolunteers(t, func(t *testing.T, o office) {
-		made := o.print(0, "han", "wei1", "wei1")
+		var made api.SlipsResponse
+		o.asAdmin("/v1/slips", api.PrintSlipsRequest{People: []alerts.PersonID{"han", "wei1", "wei1"}, Days: 2}).json(t, &made)
 		codes, ends := map[alerts.PersonID]string{}, map[alerts.PersonID]string{}
 		for _, s := range made.Villages[0].Slips {
 			codes[s.Person], ends[s.Person] = codeOf(t, s.Link), s.PhoneEnd
@@ -88,9 +89,11 @@ func TestASlipLetsOnePhoneInUntilItsLastDay(t *testing.T) {
 		if len(made.Villages[0].Slips) != 2 || ends["han"] != "" || ends["wei1"] != "2222" {
 			t.Errorf("one slip each, with the end of the number for a namesake only: %+v", made.Villages)
 		}
-		until := time.Time(made.Until).In(alerts.ChinaTime)
-		if until.Format(time.DateTime) != time.Now().In(alerts.ChinaTime).AddDate(0, 0, 14).Format(time.DateOnly)+" 00:00:00" {
-			t.Errorf("valid until %s", until)
+		until := time.Time(made.Until)
+		for days, got := range map[int]time.Time{2: until, 14: time.Time(o.print(0, "wei2").Until)} {
+			if got.In(alerts.ChinaTime).Format(time.DateTime) != time.Now().In(alerts.ChinaTime).AddDate(0, 0, days).Format(time.DateOnly)+" 00:00:00" {
+				t.Errorf("a slip for %d days is valid until %s", days, got)
+			}
 		}
 		if a := o.post(slipPost, "/v1/held", "", map[string]any{"code": codes["han"]}); a.status != http.StatusNotFound {
 			t.Errorf("a slip shows what is held about her: %d", a.status)

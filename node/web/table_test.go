@@ -129,8 +129,8 @@ func routeTable() map[string]routeRow {
 		"GET /v1/session":           same("", reports),
 		"POST /v1/session/active":   same("", reports),
 		"DELETE /v1/session":        same("", reports),
-		"POST /v1/enrolments/look":  same(`{"code":"00000000"}`, anybody),
-		"POST /v1/enrolments":       same(`{"code":"00000000"}`, anybody),
+		"POST /v1/enrolments/look":  same(`{"code":"nosuchlink"}`, anybody),
+		"POST /v1/enrolments":       same(`{"code":"nosuchlink"}`, anybody),
 		"POST /v1/enrolments/lost":  same(`{"phone":"13900000000"}`, anybody),
 		"POST /v1/enrolments/kiosk": same(`{"phone":"13900000000"}`, none), // only at the kiosk's own address
 
@@ -162,7 +162,7 @@ func routeTable() map[string]routeRow {
 		"GET /v1/reads":      same("", admins+" auditor"),
 		"GET /v1/access-log": same("", admins+" auditor"),
 		"GET /v1/held":       same("", but(signed, alerts.KioskRole)),
-		"POST /v1/held":      same(`{"code":"00000000"}`, anybody),
+		"POST /v1/held":      same(`{"code":"nosuchlink"}`, anybody),
 
 		"GET /v1/stations":                  same("", anybody),
 		"GET /v1/stations/{station}/phones": same("", anybody),
