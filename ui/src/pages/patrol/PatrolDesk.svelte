@@ -147,6 +147,10 @@
   }
 </script>
 
+{#snippet whose()}
+  <button type="button" class="plain whose" aria-haspopup="dialog" onclick={() => (device = true)}>{desk.session.person?.name} ▾</button>
+{/snippet}
+
 <NewAlarm {all} />
 <div class="patrol" inert={Boolean(alarm)}>
   <LinkBar {desk} wifi />
@@ -166,9 +170,9 @@
   {/each}
   {#if waiting}<Bar>{say('patrol.waiting', { n: waiting })}</Bar>{/if}
   {#if isShutOut(desk)}
-    <DutyBar {desk} whose={() => (device = true)} />
+    {@render whose()}
   {:else if chosen}
-    {#if pageDesks.desks.length > 1}<button type="button" class="plain whose" aria-haspopup="dialog" onclick={() => (device = true)}>{desk.session.person?.name} ▾</button>{/if}
+    {#if pageDesks.desks.length > 1}{@render whose()}{/if}
     <Notices {desk} />
     {#key chosen.id}<IncidentSheet {desk} incident={chosen} close={() => (chosenID = undefined)} select={choose} />{/key}
   {:else}
