@@ -131,6 +131,9 @@ func (d *device) take(ctx context.Context, feed *client.Feed, s *station, got cl
 	if !d.works && bytes.Contains(b, []byte(noteMark)) {
 		d.lab.rec.leaked(fmt.Sprintf("%s (%v) was shown a note by %s", d.name, d.person.Roles, s.id))
 	}
+	if d.works && got.Type == "incident" {
+		return d.shown(s, b)
+	}
 	var f frame
 	if err := json.Unmarshal(b, &f); err != nil {
 		return fmt.Errorf("a frame of %s: %w", s.id, err)
@@ -149,8 +152,6 @@ func (d *device) take(ctx context.Context, feed *client.Feed, s *station, got cl
 			return err
 		}
 		d.lab.answerAlarm(ctx, d, s, got.Incident, f.Category)
-	case "incident":
-		return d.shown(s, f)
 	case "stood_down":
 		d.mu.Lock()
 		d.ended = append(d.ended, got.Incident)
@@ -164,12 +165,9 @@ func (d *device) take(ctx context.Context, feed *client.Feed, s *station, got cl
 }
 
 // shown records how far an incident's record has come.
-func (d *device) shown(s *station, f frame) error {
-	if !d.works {
-		return nil
-	}
+func (d *device) shown(s *station, raw []byte) error {
 	var i shownIncident
-	if err := json.Unmarshal(f.Incident, &i); err != nil {
+	if err := json.Unmarshal(raw, &struct{ Incident *shownIncident }{&i}); err != nil {
 		return fmt.Errorf("an incident of %s: %w", s.id, err)
 	}
 	r := history.Read{Device: d.name, Incident: i.ID, Station: s.id}

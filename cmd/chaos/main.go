@@ -16,6 +16,7 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	"runtime/debug"
 	"syscall"
 
 	"github.com/alecthomas/kong"
@@ -51,6 +52,7 @@ func main() {
 	if !isIsolated() {
 		os.Exit(runIsolated())
 	}
+	debug.SetGCPercent(400) // this process is every station's disk, so its pauses count against their answers
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	err := setUpNamespaces()

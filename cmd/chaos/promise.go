@@ -112,10 +112,7 @@ func (d *device) checkEligible(s *station, f frame, raw []byte) {
 		case !dispatches(d.person) && !d.reaches(f.Place.Lon, f.Place.Lat, ring+f.Place.Radius):
 			say("was woken by wave %d for %s, which reaches %.0f m", f.Wave, f.Category, ring)
 		}
-	case "incident":
-		if d.works {
-			return
-		}
+	case "incident": // of a device that may not see it in full
 		var i struct {
 			Category string
 			Place    alerts.Place
