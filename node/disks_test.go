@@ -12,7 +12,7 @@ import (
 
 // The leader's disk is full, broken or hung: an alert raised there is answered in time and not reported as kept,
 // sounds everywhere, and another station leads. When the disk works again, so does the station, without a restart.
-// The alert includes its call to 110, an event of its own: the answer waits for both within the same 400 ms.
+// The alert includes its call to 110, an event of its own: the answer waits for both within the same 300 ms.
 func TestAnAlarmOutlivesTheDisk(t *testing.T) {
 	for name, fault := range map[string]func(*disk.FaultInjector){
 		"full":      func(d *disk.FaultInjector) { d.Fail(syscall.ENOSPC, disk.WritesTo()) },

@@ -9,7 +9,7 @@ import (
 	"hivemesh/alerts"
 )
 
-// KeepWait is how long after its arrival a raise waits for the disk. The whole answer must take less than 500 ms.
+// KeepWait is the longest that any event waits for the disk. The whole answer must take less than 500 ms.
 const KeepWait = 400 * time.Millisecond
 
 // StationInfo is one station of the county.

@@ -41,6 +41,10 @@ func (s *raiseServer) routes(r *router) {
 	add(r, signedIn, raise, s.raise)
 }
 
+// diskWait is how long after its arrival an alert waits for the disk. The answer is due within 500 ms, and a busy station
+// needs up to 200 of them to read the request and to write the response.
+const diskWait = 300 * time.Millisecond
+
 type raiseInput struct {
 	Prefer string `header:"Prefer" maxLength:"100" doc:"wait=N waits up to N seconds until the event is recorded"`
 	Body   api.RaiseRequest
@@ -61,7 +65,7 @@ func (s *raiseServer) raise(ctx context.Context, c *call, in *raiseInput) (_ *su
 	if b.ID == "" {
 		b.ID = uuid.NewString()
 	}
-	keeping, cancel := context.WithDeadline(ctx, c.arrived.Add(api.KeepWait)) // what it has waited for until the disk is asked counts, too
+	keeping, cancel := context.WithDeadline(ctx, c.arrived.Add(diskWait)) // what it has waited for until the disk is asked counts, too
 	defer cancel()
 	t, err := s.intake.Raise(keeping, c.who.Subject, b.ID, s.reportOf(in))
 	if err != nil {

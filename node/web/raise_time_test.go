@@ -3,8 +3,6 @@ package web
 import (
 	"testing"
 	"time"
-
-	"hivemesh/node/api"
 )
 
 // The wait for the disk once began only when the event was made. A station that first had a backlog to work off, as after
@@ -15,10 +13,10 @@ func TestTheWaitForTheDiskCountsFromTheArrival(t *testing.T) {
 		v.at("xinzhuang").backlog = 150 * time.Millisecond
 		begin := time.Now()
 		a := v.ask("xinzhuang", request{method: "POST", path: "/v1/alerts", token: token, body: abduction})
-		if took := time.Since(begin); took != api.KeepWait {
-			t.Errorf("answered after %v, want %v", took, api.KeepWait)
+		if took := time.Since(begin); took != diskWait {
+			t.Errorf("answered after %v, want %v", took, diskWait)
 		}
-		if got := a.header.Get("Server-Timing"); got != "total;dur=400.0" {
+		if got := a.header.Get("Server-Timing"); got != "total;dur=300.0" {
 			t.Errorf("Server-Timing is %q", got)
 		}
 	})

@@ -49,7 +49,7 @@ func (e eventTracker) respond(ctx context.Context, c *call, prefer string, t api
 		out.Applied = "wait=" + strconv.Itoa(int(wait.Seconds()))
 	}
 	if t.Kept.Counts() { // the record was faster than this station's disk; the view may use the time that is left for that
-		wait = max(wait, time.Until(c.arrived.Add(api.KeepWait)))
+		wait = max(wait, time.Until(c.arrived.Add(diskWait)))
 	}
 	var err error
 	if out.Body.Kept, err = e.await(ctx, t, wait); err != nil {
