@@ -123,6 +123,8 @@ export class County {
   cursors: Record<string, string> = {};
   /** Incidents shown to the previous dispatcher that the station has not yet sent to the new one. */
   #inherited = new Set<string>();
+  /** For each request under way, what frames have said of incidents since it began; null: withdrawn. */
+  readonly #overtaking = new Set<Map<string, Shown | null>>();
   readonly #frames = new Batch<ServerFrame>((frame) => this.apply(frame));
 
   constructor() {
@@ -150,6 +152,7 @@ export class County {
 
   /** Applies frames in their order, those of a burst together. */
   receive(frame: ServerFrame): void {
+    if (frame.type === 'incident') for (const since of this.#overtaking) since.set(frame.incident.id, frame.incident);
     if (batched.includes(frame.type)) return this.#frames.add(frame);
     this.catchUp();
     this.apply(frame);
@@ -251,12 +254,12 @@ export class County {
 
   /** Loads closed incidents that wait for this person to verify them or call the reporter. */
   async loadWaiting(from: Getter): Promise<void> {
-    for (const i of (await this.#list(from, 'waiting=true&limit=200')).incidents) this.#put(i);
+    await this.#refresh(async () => (await this.#list(from, 'waiting=true&limit=200')).incidents);
   }
 
   /** Loads an incident by its eight-digit number. */
   async loadByNumber(from: Getter, number: string): Promise<void> {
-    for (const i of (await this.#list(from, `number=${number}`)).incidents) this.#put(i);
+    await this.#refresh(async () => (await this.#list(from, `number=${number}`)).incidents);
   }
 
   /** Requests a list, and once more if the station's disk was too slow for it. */
@@ -286,6 +289,7 @@ export class County {
   withdraw(incident: string): string[] {
     const photos = [...this.removeDescription(incident), ...(this.incidents.get(incident)?.photos ?? [])];
     this.incidents.delete(incident);
+    for (const since of this.#overtaking) since.set(incident, null);
     this.pages.forget(incident);
     this.deliveryStatuses.delete(incident);
     return photos;
@@ -323,9 +327,25 @@ export class County {
 
   /** Loads one incident with all its fields. why: the reason of opening a sealed one. */
   async loadIncident(from: Getter, id: string, why?: ReadReason): Promise<void> {
-    const shown = await from.get<Shown>(`/v1/incidents/${id}${why ? `?why=${why}` : ''}`);
-    this.catchUp();
-    this.#put(shown);
+    await this.#refresh(async () => [await from.get<Shown>(`/v1/incidents/${id}${why ? `?why=${why}` : ''}`)]);
+  }
+
+  /** Stores the incidents of a response. A frame that came meanwhile wins: it may be the newer, and is not sent again. */
+  async #refresh(request: () => Promise<Shown[]>): Promise<void> {
+    const since = new Map<string, Shown | null>();
+    this.#overtaking.add(since);
+    try {
+      const loaded = await request();
+      this.catchUp();
+      for (const i of loaded) {
+        const framed = since.get(i.id);
+        if (framed !== null) this.#put(i);
+        // Frames lack these fields, and do not say how a merged report goes on.
+        if (framed && !i.goes_on) this.#put({ ...framed, led_to: i.led_to, kept: i.kept });
+      }
+    } finally {
+      this.#overtaking.delete(since);
+    }
   }
 
   /** Loads the delivery status of an incident; the station deletes it when the incident is archived. */

@@ -92,6 +92,15 @@ it('does not undo what a later request has loaded', async () => {
   expect(desk.county.incidents.get('a')?.note).toBe('201');
 });
 
+it.each(['loadIncident', 'loadWaiting', 'loadByNumber'] as const)('does not let a slow %s undo the frames that overtook it', async (load) => {
+  const stale = shown('a', 200, { led_to: [] });
+  const overtakenBy = (frame: ServerFrame) => ({ get: async <T>() => (say(frame), { ...stale, incidents: [stale] } as T) });
+  await desk.county[load](overtakenBy(state('a', 201)), 'a');
+  expect(desk.county.incidents.get('a')).toMatchObject({ note: '201', led_to: [] });
+  await desk.county[load](overtakenBy({ type: 'withdrawn', incident: 'a' }), 'a');
+  expect(desk.county.incidents.has('a')).toBe(false);
+});
+
 it('goes on after the last frame on a new connection', () => {
   desk.feed.reconnect();
   Socket.last.onopen?.();
