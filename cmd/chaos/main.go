@@ -52,7 +52,7 @@ func main() {
 	if !isIsolated() {
 		os.Exit(runIsolated())
 	}
-	debug.SetGCPercent(400) // this process is every station's disk, so its pauses count against their answers
+	debug.SetGCPercent(400) // this process plays clients and disks, so its pauses count against the stations' answers
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	err := setUpNamespaces()
