@@ -350,7 +350,7 @@ func (i *Incident) sighted(at Point) bool {
 }
 
 func (p *problems) chase(r *Rules) {
-	p.refuse(r.Ahead < 0 || r.Ahead > maxAhead, fmt.Sprintf("追踪时提前告警的时间应在 0 到 %.0f 分钟之间", maxAhead.Minutes()),
+	p.refuse(r.Ahead < 0 || r.Ahead > maxAhead, fmt.Sprintf("追踪时提前报警的时间应在 0 到 %.0f 分钟之间", maxAhead.Minutes()),
 		"ahead: %v is not within 0 to %v", r.Ahead, maxAhead)
 	for t, v := range r.Speeds {
 		p.refuse(t.usual() == 0, "没有“"+string(t)+"”这种出行方式",

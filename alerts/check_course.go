@@ -137,7 +137,7 @@ func (p *problems) clocks(where string, c Clocks) {
 		name, zh string
 		d        time.Duration
 	}{
-		{"answer", "应答", c.Answer}, {"dispatch", "派遣", c.Dispatch}, {"arrive", "到场", c.Arrive}, {"feedback", "反馈", c.Feedback},
+		{"answer", "应答", c.Answer}, {"dispatch", "派警", c.Dispatch}, {"arrive", "到场", c.Arrive}, {"feedback", "反馈", c.Feedback},
 		{"close", "办结", c.Close}, {"verify", "核查", c.Verify}, {"follow_up", "回访", c.FollowUp}, {"department", "部门答复", c.Department},
 	} {
 		p.refuse(d.d < 0 || d.d > maxClock, d.zh+"时限应在 0 到 365 天之间",

@@ -93,21 +93,21 @@ func (p *problems) category(id string, c Category) {
 		"categories.%s.grade: %d is not 1 to 4", id, c.Grade)
 	p.refuse(c.Wanted < 0 || c.Wanted > maxWanted, fmt.Sprintf("需要人数应在 0 到 %d 之间", maxWanted),
 		"categories.%s.wanted: %d is not within 0 to %d", id, c.Wanted, maxWanted)
-	p.refuse(len(c.Rings) > 0 && len(c.Wakes) == 0, "有告警范围，却不叫醒任何人。请至少选一种人员",
+	p.refuse(len(c.Rings) > 0 && len(c.Wakes) == 0, "有报警范围，却不叫醒任何人。请至少选一种人员",
 		"categories.%s.wakes: the alarm would call nobody", id)
-	p.refuse(len(c.Rings) > 0 && c.Card.What == "", "会告警的类别必须写明发生了什么",
+	p.refuse(len(c.Rings) > 0 && c.Card.What == "", "会报警的类别必须写明发生了什么",
 		"categories.%s.card.what: an alarm needs a clue card", id)
 	for k, ring := range c.Rings {
-		p.refuse(!within(ring, 1, CountyRing), fmt.Sprintf("告警范围应在 1 到 %.0f 米之间", float64(CountyRing)),
+		p.refuse(!within(ring, 1, CountyRing), fmt.Sprintf("报警范围应在 1 到 %.0f 米之间", float64(CountyRing)),
 			"categories.%s.rings: %v is not within 1 to %v metres", id, ring, float64(CountyRing))
-		p.refuse(k > 0 && ring <= c.Rings[k-1], "告警范围的每一圈都必须比前一圈大",
+		p.refuse(k > 0 && ring <= c.Rings[k-1], "报警范围的每一圈都必须比前一圈大",
 			"categories.%s.rings: each must be wider than the one before", id)
 	}
 	p.runCard(id, c)
 	p.test(id, c)
 	p.template("categories."+id, c.Template)
 	for _, q := range c.Asks {
-		p.refuse(q.Public && !c.Describes(), "这个类别上报时的回答要给赶来的群众看，所以必须保留告警范围，也不能只由警方处置",
+		p.refuse(q.Public && !c.Describes(), "这个类别上报时的回答要给赶来的群众看，所以必须保留报警范围，也不能只由警方处置",
 			"categories.%s.asks.%s.public: alarms of the category do not call the public, so nobody would see the answer", id, q.ID)
 	}
 	for at, card := range map[string]Card{"card": c.Card, "card_en": c.CardEn} {
@@ -128,10 +128,10 @@ func (p *problems) move(k Kind, m Move) {
 			"moves.%s.at: there is no kind %q of station", k, at)
 	}
 	for _, status := range m.From {
-		p.refuse(status.rank() == 0, "事件没有“"+string(status)+"”这种状态",
+		p.refuse(status.rank() == 0, "警情没有“"+string(status)+"”这种状态",
 			"moves.%s.from: there is no status %q", k, status)
 	}
-	p.refuse(FieldOf(k) == "" && len(m.From) > 0, "“"+string(k)+"”只是记下发生的事，不能限定事件的状态",
+	p.refuse(FieldOf(k) == "" && len(m.From) > 0, "“"+string(k)+"”只是记下发生的事，不能限定警情的状态",
 		"moves.%s.from: a fact is never refused for the status", k)
 	if FieldOf(k) == "" && k != KindWave && !InDirectory(k) {
 		return

@@ -125,9 +125,9 @@ func (p *problems) test(id string, c Category) {
 	if !c.Test {
 		return
 	}
-	p.refuse(len(c.Rings) == 0, "通信测试必须有告警范围",
+	p.refuse(len(c.Rings) == 0, "通信测试必须有报警范围",
 		"categories.%s.rings: a communication test needs an alarm", id)
-	p.refuse(c.Grade < Grade3, "通信测试只能是三级或四级：一、二级告警会反复点名呼叫",
+	p.refuse(c.Grade < Grade3, "通信测试只能是三级或四级：一、二级报警会反复点名呼叫",
 		"categories.%s.grade: alarms of grade 1 and 2 call people again and by name; give a communication test 3 or 4", id)
 	p.refuse(len(c.Codes) == 0 || len(c.Codes[0].Needs) > 0, "通信测试会以第一个办结结果自动结束，所以要有办结结果，且第一个不能要求先完成步骤",
 		"categories.%s.codes: a communication test ends by itself with the first one, which may need no step", id)

@@ -4,7 +4,7 @@ import "slices"
 
 // Event kinds by which a desk registers, assigns and closes an incident.
 
-// Registered accepts an incident (受理), or rejects it as void with a reason (不予受理).
+// Registered accepts an incident (签收), or rejects it as void with a reason (不予受理).
 type Registered struct {
 	Void   bool   `cbor:"1,keyasint,omitempty" json:"void,omitempty"`
 	Reason string `cbor:"2,keyasint,omitempty" json:"reason,omitempty" held:"village"`

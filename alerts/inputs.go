@@ -85,7 +85,7 @@ func (s InputSettings) check(p *problems) {
 	p.mistake(utf8.RuneCountInString(s.Name) > MaxInputName || !oneLine(s.Name),
 		fmt.Sprintf("名称请写成一行，最多 %d 个字", MaxInputName), "write the name as one line of at most %d characters", MaxInputName)
 	p.mistake(!stationText.MatchString(string(s.Station)), "请选择设备所在的站点", "station %.70q is no station's id", s.Station)
-	p.mistake(s.Category == "" || len(s.Category) > maxID, "请选择告警类别", "category %.40q is no category's id", s.Category)
+	p.mistake(s.Category == "" || len(s.Category) > maxID, "请选择报警类别", "category %.40q is no category's id", s.Category)
 	p.place("place", s.Place)
 	p.mistake(s.Silence < 0 || s.Silence > int(MaxInputSilence/time.Minute),
 		"最长静默时间要在 1 分钟到 90 天之间，也可以不填", "the longest silence must be from 1 minute to 90 days, or left out")

@@ -12,7 +12,7 @@ import (
 // Closed belong to the latest round and are reset when the incident is reopened.
 type Milestones struct {
 	Raised     time.Time
-	Answered   time.Time // first action of a dispatcher, or first responder who accepted (接令)
+	Answered   time.Time // first action of a dispatcher, or first responder who accepted (答应去)
 	Registered time.Time
 	Graded     time.Time
 	Dispatched time.Time // first assignment or accepted response

@@ -56,7 +56,7 @@ func (r *Rules) allReviewers() (out []Role) {
 }
 
 func (p *problems) reviewedBy(id string, c Category) {
-	p.refuse(len(c.ReviewedBy) > 0 && !c.mayBeReviewed(), "会告警、保密、可能报给派出所或需要调解的类别，不能交给村里评议",
+	p.refuse(len(c.ReviewedBy) > 0 && !c.mayBeReviewed(), "会报警、保密、可能报给派出所或需要调解的类别，不能交给村里评议",
 		"categories.%s.reviewed_by: a village reviews nothing that has an alarm, is sealed or for the police, has answers that name the post, or is mediated", id)
 	p.refuse(hasAnyRole(c.ReviewedBy, []Role{KioskRole, Reporter}), "评议不能交给站点屏或全体群众，请选一个评议组",
 		"categories.%s.reviewed_by: name a group, not the kiosk or every reporter", id)

@@ -85,7 +85,7 @@ func (p *problems) rounds(r *Rules) {
 			"%s: is there twice", at)
 		p.refuse(!known, "所选类别已删除。请另选类别，或删除这项任务",
 			"%s.category: there is no category %.40q", at, round.Category)
-		p.refuse(known && len(c.Rings) > 0 && !c.Test, "所选类别会发出告警，不能用于定期任务",
+		p.refuse(known && len(c.Rings) > 0 && !c.Test, "所选类别会发出报警，不能用于定期任务",
 			"%s.category: %s sounds an alarm, which a round must not do", at, round.Category)
 		p.required(at+".grid", round.Grid, maxID)
 		p.required(at+".words", round.Words, maxWords)

@@ -193,7 +193,7 @@ func (p *problems) routes(r *Rules, id string, c Category) {
 	at := "categories." + id + ".refers"
 	p.refuse(len(c.Refers) > maxRoutes, fmt.Sprintf("一个类别最多只能有 %d 条归口规则", maxRoutes),
 		"%s: %d rows, at most %d", at, len(c.Refers), maxRoutes)
-	p.refuse(len(c.Refers) > 0 && (len(c.Rings) > 0 || c.PoliceOnly()), "会发出告警、保密或只由民警办理的类别，不能自动转给部门。请删除它的归口规则",
+	p.refuse(len(c.Refers) > 0 && (len(c.Rings) > 0 || c.PoliceOnly()), "会发出报警、保密或只由民警办理的类别，不能自动转给部门。请删除它的归口规则",
 		"%s: only small matters go to a department by themselves: this category has an alarm, is sealed or is for the police", at)
 	for k, row := range c.Refers {
 		p.refuse(row.To == "", "请选择转给哪个部门", "%s.%d.to: name the department", at, k)

@@ -46,7 +46,7 @@ func (p *problems) tallies(r *Rules) {
 			"%s.name: give zh and en", at)
 		p.refuse((t.None.Zh == "") != (t.None.En == ""), row+"为零时的叫法要同时有中文和英文",
 			"%s.none: give zh and en", at)
-		p.refuse(len(t.Codes) == 0 && len(t.Categories) == 0, row+"要写明统计哪些类别或办结结果，否则会把所有事件都算进去",
+		p.refuse(len(t.Codes) == 0 && len(t.Categories) == 0, row+"要写明统计哪些类别或办结结果，否则会把所有警情都算进去",
 			"%s: name codes or categories, otherwise it counts everything", at)
 		p.refuse(len(t.Codes) > 0 && len(t.Except) > 0, row+"已写明统计哪些办结结果，不能再写排除哪些",
 			"%s.except: is for rows without codes", at)

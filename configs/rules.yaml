@@ -284,7 +284,7 @@ categories:
     card:
       what: 附近发生火情
       do: 拨打119，协助疏散，打开消防通道
-      dont: 不要进入火场，不要乘电梯
+      dont: 不要进入火场
     card_en:
       what: A fire nearby
       do: 'Call 119, help people out, clear the way for fire engines'
@@ -304,7 +304,7 @@ categories:
     wakes: &police [auxiliary_police, officer, dispatcher, township_centre, county_centre]
     card:
       what: 治安警情
-      do: 按派遣前往，到场后报告
+      do: 按指令前往，到场后报告
       dont: 不要单独处置
     card_en:
       what: A public security matter
@@ -321,7 +321,7 @@ categories:
     wakes: *everyone
     card:
       what: 附近有人求助
-      do: 能帮就接令前往
+      do: 能帮就去
       dont: 不要转发求助人的信息
     card_en:
       what: Somebody nearby asks for help
@@ -357,7 +357,7 @@ categories:
     wakes: *police
     card:
       what: 暴力警情
-      do: 按派遣前往，到场先观察，等候增援
+      do: 按指令前往，到场先观察，等候增援
       dont: 不要单独处置，不要组织群众上前
     card_en:
       what: Violence
@@ -380,7 +380,7 @@ categories:
     sealed: true
     card:
       what: 警情
-      do: 按派遣前往
+      do: 按指令前往
       dont: 不要向旁人透露
     card_en:
       what: A police matter
@@ -400,7 +400,7 @@ categories:
     sealed: true
     card:
       what: 警情
-      do: 按派遣前往
+      do: 按指令前往
       dont: 不要向旁人透露
     card_en:
       what: A police matter
@@ -418,7 +418,7 @@ categories:
     wakes: *police
     card:
       what: 可疑情况
-      do: 按派遣核实
+      do: 按指令核实
       dont: 不要惊动当事人，不要单独盘查
     card_en:
       what: Something suspicious
@@ -513,14 +513,14 @@ categories:
     village: *villagers
     handles: [mediator, informant, grid_worker, grid_leader, village_cadre, officer, auxiliary_police]
     asks:
-      - {id: about, name: {zh: 因为什么, en: What it is about}, choices: [{id: neighbours, name: {zh: 邻里, en: Neighbours}}, {id: family, name: {zh: 家庭婚姻, en: Family}}, {id: land, name: {zh: 土地宅基, en: Land or homestead}}, {id: wages, name: {zh: 劳资, en: Wages}}, {id: debt, name: {zh: 债务, en: Debt}}, {id: other, name: {zh: 其他, en: Other}}]}
+      - {id: about, name: {zh: 因为什么, en: What it is about}, choices: [{id: neighbours, name: {zh: 邻里, en: Neighbours}}, {id: family, name: {zh: 家庭婚姻, en: Family}}, {id: land, name: {zh: 土地宅基, en: Land or homestead}}, {id: wages, name: {zh: 工钱, en: Wages}}, {id: debt, name: {zh: 债务, en: Debt}}, {id: other, name: {zh: 其他, en: Other}}]}
       - id: blows
         name: {zh: 有没有动手、受伤、扬言，或牵涉孩子、家暴, en: 'Blows, injury or threats, or a child or violence at home'}
         choices:
           - {id: 'no', name: {zh: 没有, en: 'No'}}
           - {id: 'yes', name: {zh: 动手或扬言, en: Blows or threats}}
           - {id: hurt, name: {zh: 有人受伤, en: Somebody is hurt}}
-          - {id: child, name: {zh: 牵涉未成年人, en: A child is concerned}}
+          - {id: child, name: {zh: 牵涉孩子, en: A child is concerned}}
           - {id: home, name: {zh: 家里人打人, en: Violence at home}}
           - {id: again, name: {zh: 同一件事又来报, en: The same matter again}}
           - {id: unknown, name: {zh: 不清楚, en: Not known}}

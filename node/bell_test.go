@@ -319,7 +319,7 @@ func TestAGroupHearsOfAFireAndNeverOfAPoliceMatter(t *testing.T) {
 		time.Sleep(time.Minute)
 		mu.Lock()
 		defer mu.Unlock()
-		if !slices.EqualFunc(posted, []string{"【蜂巢告警】附近发生火情（辛屯村）。拨打119", "【蜂巢告警】附近发生火情（辛屯村）：告警已解除"}, strings.HasPrefix) {
+		if !slices.EqualFunc(posted, []string{"【蜂巢报警】附近发生火情（辛屯村）。拨打119", "【蜂巢报警】附近发生火情（辛屯村）：报警已解除"}, strings.HasPrefix) {
 			p.t.Errorf("the group reads %q", posted)
 		}
 	})

@@ -85,7 +85,7 @@ func TestUnreachedPeopleAreNotified(t *testing.T) {
 		}
 		time.Sleep(6 * time.Second)
 		got := calls.of("vol-gao")
-		if len(got) != 1 || got[0]["to"] != "gao" || !strings.HasPrefix(got[0]["text"].(string), "【蜂巢告警】") || !strings.Contains(got[0]["text"].(string), "辛屯村") || strings.Contains(got[0]["text"].(string), "a name") {
+		if len(got) != 1 || got[0]["to"] != "gao" || !strings.HasPrefix(got[0]["text"].(string), "【蜂巢报警】") || !strings.Contains(got[0]["text"].(string), "辛屯村") || strings.Contains(got[0]["text"].(string), "a name") {
 			t.Fatalf("vol-gao was told %v", got)
 		}
 		if n := len(calls.of("vol-lin")) + len(calls.of("guard-luo")); n > 0 {

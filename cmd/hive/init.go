@@ -225,7 +225,7 @@ func (c initCmd) foundingTables() (node.Tables, *node.CountyFile, error) {
 func (c initCmd) printNextSteps(to console, dir string, who trust.Who, data *node.CountyFile) error {
 	file := filepath.Join(dir, "county.yaml")
 	if _, placed := data.Station(who.Station); !placed {
-		fmt.Fprintln(to.out, say("\n启动之前，请在 %s 里填上本站的位置，否则本站的告警会叫全县的人。",
+		fmt.Fprintln(to.out, say("\n启动之前，请在 %s 里填上本站的位置，否则本站的报警会叫全县的人。",
 			"\nFill in its place in %s before you run it: without one its alarms call people from the whole county.", file))
 	}
 	if !who.Kind.Trusted() {

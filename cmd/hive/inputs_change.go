@@ -249,7 +249,7 @@ func (c inputsRevokeCmd) Run(ctx context.Context, to console) error {
 	err := c.within(ctx, func(ctx context.Context, s inputSession) error {
 		in, err := s.find(ctx, c.inputArg)
 		if id = in.ID; err == nil {
-			fmt.Fprintln(to.err, asLine(say("%s的“%s”将不能再告警。停用后不能恢复，检修请用 hive inputs pause",
+			fmt.Fprintln(to.err, asLine(say("%s的“%s”将不能再报警。停用后不能恢复，检修请用 hive inputs pause",
 				"%[2]s at %[1]s will never raise an alert again. This cannot be undone; for maintenance, use hive inputs pause.", s.stationName(in), in.Name)))
 		}
 		return err
@@ -268,9 +268,9 @@ func describeInputChange(do string, in api.InputView) string {
 	case api.InputTest:
 		return say("测试中，%s 之前它的信号都是演练", "testing; its signals are drills until %s", formatTime(orZero(in.Until)))
 	case api.InputPause:
-		return say("已暂停，%s 之前不会告警，之后自动恢复", "paused; it raises nothing until %s, and then resumes by itself", formatTime(orZero(in.Until)))
+		return say("已暂停，%s 之前不会报警，之后自动恢复", "paused; it raises nothing until %s, and then resumes by itself", formatTime(orZero(in.Until)))
 	case api.InputResume:
-		return say("已恢复，它的信号是真实告警", "resumed; its signals raise real alerts")
+		return say("已恢复，它的信号是真实报警", "resumed; its signals raise real alerts")
 	case api.InputNewSecret:
 		return say("已重新生成地址，原来的地址作废", "it has a new URL, which replaces the old one")
 	case api.InputRevoke:
@@ -296,7 +296,7 @@ func (s inputSession) printOutcome(to console, in api.InputChanged, done string)
 			"note: station %s has not confirmed the change, and works as before until it has it; hive inputs shows when", s.stationName(in.InputView))))
 	}
 	if in.Mode == alerts.InputTesting && !confirmed(in.InputView) {
-		fmt.Fprintln(to.out, say("先不要按按钮：现在按下可能发出真实告警", "Do not press the button yet: it may raise a real alarm."))
+		fmt.Fprintln(to.out, say("先不要按按钮：现在按下可能发出真实报警", "Do not press the button yet: it may raise a real alarm."))
 	}
 	if in.Problem != nil {
 		fmt.Fprintln(to.out, asLine(say("请留意：%s", "note: %s", *in.Problem)))
@@ -313,7 +313,7 @@ func printInputURLs(to console, in api.InputChanged) {
 	}
 	fmt.Fprintln(to.out)
 	table(to.out, rows)
-	fmt.Fprintln(to.out, say("\n向这个地址发 POST 请求就会告警。地址只显示这一次，请现在填到设备里；谁拿到它都能告警，请保密。",
+	fmt.Fprintln(to.out, say("\n向这个地址发 POST 请求就会报警。地址只显示这一次，请现在填到设备里；谁拿到它都能报警，请保密。",
 		"\nA POST there raises the alert. The URL is shown only once: put it into the device now, and keep it secret."))
 	switch {
 	case reachesOthers(in.URL):

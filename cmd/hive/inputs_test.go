@@ -156,10 +156,10 @@ func TestInputsInACountyOfOnesOwnAndInChinese(t *testing.T) {
 			t.Errorf("hive inputs %s says %q:\n%s", c[0], words, said)
 		}
 	}
-	if out, _ := hive(t, "leave", "--dir", dir); !strings.Contains(out, "不能告警：烟感\n") { // and is refused: it has the authority
+	if out, _ := hive(t, "leave", "--dir", dir); !strings.Contains(out, "不能报警：烟感\n") { // and is refused: it has the authority
 		t.Errorf("leaving with an input:\n%s", out)
 	}
-	if out, err := hive(t, "rules", "change", "fire", "--remove", "--dry-run"); err != nil || !strings.Contains(out, "告警：烟感\n") {
+	if out, err := hive(t, "rules", "change", "fire", "--remove", "--dry-run"); err != nil || !strings.Contains(out, "报警：烟感\n") {
 		t.Errorf("rules without the category of an input: %v\n%s", err, out)
 	}
 }

@@ -88,7 +88,7 @@ func warnOfInputsAt(ctx context.Context, to console, at node.Operator, s alerts.
 
 func warnOfInputs(to console, names []string) {
 	if len(names) > 0 {
-		fmt.Fprintln(to.err, say("请留意：没有这个站点，这些设备就不能告警：%s\n请用 hive inputs edit 名称 --move-to 站点 把它们改到别的站点，或者停用。",
+		fmt.Fprintln(to.err, say("请留意：没有这个站点，这些设备就不能报警：%s\n请用 hive inputs edit 名称 --move-to 站点 把它们改到别的站点，或者停用。",
 			"WARNING: without this station, these inputs can raise nothing: %s\nMove them with hive inputs edit NAME --move-to STATION, or revoke them.", asLine(listed(names))))
 	}
 }

@@ -94,12 +94,12 @@ func startNtfyServer(b *testing.B) (server *process, topicURL string) {
 
 // publishAlarm publishes a message like the station's.
 func publishAlarm(b *testing.B, topicURL string) {
-	req, err := http.NewRequest(http.MethodPost, topicURL, strings.NewReader("能帮就接令前往。不要转发求助人的信息。"))
+	req, err := http.NewRequest(http.MethodPost, topicURL, strings.NewReader("能帮就去。不要转发求助人的信息。"))
 	if err != nil {
 		b.Fatal(err)
 	}
 	button := "http, %s, http://127.0.0.1/bell-answer, body=" + strings.Repeat("x", 100)
-	req.Header = http.Header{"Title": {"【蜂巢告警】附近有人求助"}, "Priority": {"5"}, "Actions": {fmt.Sprintf(button+"; "+button, "我去", "去不了")}}
+	req.Header = http.Header{"Title": {"【蜂巢报警】附近有人求助"}, "Priority": {"5"}, "Actions": {fmt.Sprintf(button+"; "+button, "我去", "去不了")}}
 	resp, err := http.DefaultClient.Do(req)
 	if err != nil || resp.StatusCode != http.StatusOK {
 		b.Fatal(resp, err)

@@ -95,7 +95,7 @@ var heldBy = []struct {
 	held alerts.Holders
 	by   alerts.Text
 }{
-	{alerts.HeldEverywhere, alerts.Text{Zh: "告警期间所有站点都有，之后只留在事发的村、派出所和中心",
+	{alerts.HeldEverywhere, alerts.Text{Zh: "报警期间所有站点都有，之后只留在事发的村、派出所和中心",
 		En: "every station while the alarm is open, afterwards the incident's own village, police posts and centres"}},
 	{alerts.HeldByVillage, alerts.Text{Zh: "事发的村的站点、派出所和中心", En: "stations of the incident's own village, police posts and centres"}},
 	{alerts.HeldByPosts, alerts.Text{Zh: "只有派出所和中心", En: "police posts and centres only"}},
@@ -121,7 +121,7 @@ func explainCategories(to console, r *alerts.Rules) {
 		rows = append(rows, []string{id, c.Name.Zh, held, years(r.YearsKept(id))})
 	}
 	table(to.out, rows)
-	fmt.Fprintln(to.out, say("\n事件归档满保存年限后，所有站点都会删除大家写的文字。", "\nWhat people write is deleted so long after its incident was archived, at every station."))
+	fmt.Fprintln(to.out, say("\n警情归档满保存年限后，所有站点都会删除大家写的文字。", "\nWhat people write is deleted so long after its incident was archived, at every station."))
 	explainFields(to, r, "")
 	explainNearby(to, r)
 	explainRoutes(to, r, slices.Sorted(maps.Keys(r.Categories))...)
@@ -205,7 +205,7 @@ func explainCategory(to console, r *alerts.Rules, id string) {
 	}
 	explainRoutes(to, r, id)
 	explainVillage(to, r, c)
-	fmt.Fprintln(to.out, say("\n事件归档 %s后，所有站点都会删除文字、照片和语音。",
+	fmt.Fprintln(to.out, say("\n警情归档 %s后，所有站点都会删除文字、照片和语音。",
 		"\nWhat people write, photos and voice messages are deleted %s after the incident was archived, at every station.", years(r.YearsKept(id))))
 	explainFields(to, r, id)
 	var public []string
@@ -215,10 +215,10 @@ func explainCategory(to console, r *alerts.Rules, id string) {
 		}
 	}
 	if len(public) > 0 {
-		fmt.Fprintln(to.out, say("\n告警结束前，所有站点都有要找的人的照片，以及这些问题的回答：\n  %s",
+		fmt.Fprintln(to.out, say("\n报警结束前，所有站点都有要找的人的照片，以及这些问题的回答：\n  %s",
 			"\nuntil the alarm ends, at every station: a photo of who is searched for, and the answers to\n  %s", strings.Join(public, "\n  ")))
 	}
-	fmt.Fprintln(to.out, say("\n归档前，派出所、中心和接报的站点有上报人的姓名和电话；本人同意接电话期间，他所在村的站点也有",
+	fmt.Fprintln(to.out, say("\n归档前，派出所、中心和接报的站点有报警人的姓名和电话；本人同意接电话期间，他所在村的站点也有",
 		"\nuntil it is archived, at posts, centres and where it was reported: the reporter's name and number; while he agrees to be rung, also at his village's station"))
 	explainSights(to, r, id)
 }
@@ -264,7 +264,7 @@ func explainVillage(to console, r *alerts.Rules, c alerts.Category) {
 	table(to.out, rows)
 	for _, q := range c.Asks {
 		if q.Chooses != "" {
-			fmt.Fprintln(to.out, say("上报人可以挑选一位%s，先单独通知此人，其他人顺延 %s。",
+			fmt.Fprintln(to.out, say("报警人可以挑选一位%s，先单独通知此人，其他人顺延 %s。",
 				"Whoever reports may choose a %s, who is asked first, alone for %s; the others so much later.", roleList(r, q.Chooses), lengthOfTime(c.Village[0].Within)))
 		}
 		if len(q.Post) > 0 {
@@ -325,10 +325,10 @@ func explainSights(to console, r *alerts.Rules, category string) {
 	}
 	table(to.out, rows)
 	fmt.Fprint(to.out, say(`
-线索卡：线索卡、地点，以及告警期间要找的人
+线索卡：线索卡、地点，以及报警期间要找的人
 上报内容：再加上上报的内容和要做的步骤
 全部：再加上全部经过和每个人写的文字
-上报人能看到线索卡和自己写的内容。
+报警人能看到线索卡和自己写的内容。
 `, `
 card: the clue card, the place, and whom to look for while the alarm is open
 report: also what was reported, and the steps to take

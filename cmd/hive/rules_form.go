@@ -235,7 +235,7 @@ func printHearings(to console, a api.HearingResponse, file string) {
 func printHearing(to console, title string, h api.Hearing) {
 	fmt.Fprintln(to.out, title)
 	if len(h.Rings) == 0 {
-		fmt.Fprintln(to.out, say("  不告警，不叫醒任何人", "  no alarm: nobody is woken"))
+		fmt.Fprintln(to.out, say("  不报警，不叫醒任何人", "  no alarm: nobody is woken"))
 		return
 	}
 	line := func(indent string, name alerts.Text, n api.Hearers) {

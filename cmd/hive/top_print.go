@@ -65,7 +65,7 @@ func (c county) print(w io.Writer, before county, width int) {
 	}
 	cut := fittedTable(w, rows, width)
 	fmt.Fprintln(w)
-	rows = [][]string{headings("站点,名称,需要处理,最近联系,版本,站点屏,连接方式,短信模块,大喇叭,剩余 MB,时钟误差,证书有效期至,页面,未结事件,落后,待记录,内存 MB",
+	rows = [][]string{headings("站点,名称,需要处理,最近联系,版本,站点屏,连接方式,短信模块,大喇叭,剩余 MB,时钟误差,证书有效期至,页面,未结警情,落后,待记录,内存 MB",
 		"station,name,needs a look,last contact,version,kiosk,reached,modem,loudspeaker,free MB,clock,certificate until,screens,open incidents,behind,pending,memory MB")}
 	for _, s := range c.health.Stations {
 		rows = append(rows, stationRow(s, names))

@@ -33,4 +33,4 @@ steps:
   - {at: "01:40:00", by: disp-zhao, station: caojiawu-post, do: verified, body: {passed: true, words: 电话核实，两家都认可}, say: 没有经手的赵海核查}
   - {at: "01:50:00", by: caller-bai, station: hancun-post, do: followed_up, body: {reached: true}, say: 白雪回访}
   - {at: "01:51:00", by: caller-bai, station: hancun-post, do: rated, body: {party: reporter, satisfaction: satisfied}, say: 任秀英：满意}
-  - {at: "01:52:00", by: caller-bai, station: hancun-post, do: judged, say: 评判计票}
+  - {at: "01:52:00", by: caller-bai, station: hancun-post, do: judged, say: 算评价结果}

@@ -15,7 +15,7 @@ steps:
     say: 任秀英在家里用手机约人看看独居的母亲
     body: {category: visit, source: patrol, note: 母亲一个人住，腿脚不好, answers: {about: elderly}}
     expect: {silent: [grid-zhou, disp-li]}
-  - {at: "00:10:00", by: disp-li, station: hancun-post, do: registered, say: 李静受理}
+  - {at: "00:10:00", by: disp-li, station: hancun-post, do: registered, say: 李静签收}
   - {at: "00:12:00", by: disp-li, station: hancun-post, do: assigned, body: {person: grid-zhou, words: 今天上午去看看}, say: 请网格员周敏去}
   - {at: "00:40:00", by: grid-zhou, station: xinzhuang, do: accepted, say: 周敏接了}
   - at: "01:30:00"

@@ -15,13 +15,13 @@ steps:
     station: xinzhuang
     do: alert
     place: west_end
-    say: 林晓在自己的手机上按两下：告警、疑似拐骗
+    say: 林晓在自己的手机上按两下：报警、疑似拐骗
     body: {category: abduction, source: patrol, note: 红色三轮车，一男一女，女子神情恍惚，往南去}
     expect:
       heard_by: [leader-zhang, grid-zhou, vol-gao, disp-li]
       silent: [guard-luo, mgr-tang]
-  - {at: "00:01:20", by: grid-zhou, station: xinzhuang, do: accepted, say: 网格员周敏接令}
-  - {at: "00:02:00", by: disp-li, station: hancun-post, do: registered, say: 李静受理}
+  - {at: "00:01:20", by: grid-zhou, station: xinzhuang, do: accepted, say: 网格员周敏答应去}
+  - {at: "00:02:00", by: disp-li, station: hancun-post, do: registered, say: 李静签收}
   - {at: "00:02:20", by: disp-li, station: hancun-post, do: assigned, body: {person: officer-wang}, say: 派王强}
   - at: "00:04:00"
     by: grid-zhou
@@ -36,6 +36,6 @@ steps:
     by: disp-li
     station: hancun-post
     do: resolved
-    say: 办结；听到告警的人都知道结束了
+    say: 办结；听到报警的人都知道结束了
     body: {code: found_safe, words: 女子与家人闹别扭，已由家人接回, evidence: [{kind: words, words: 家属当面接回}]}
     expect: {stood_down: [vol-lin, leader-zhang, grid-zhou, vol-gao, officer-wang], status: resolved}

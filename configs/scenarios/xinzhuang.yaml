@@ -43,7 +43,7 @@ steps:
     do: registered
     say: 村站不能代派出所立案
     expect: {refused: forbidden}
-  - {at: "00:04:30", by: disp-li, station: hancun-post, do: registered, say: 派出所值班李静受理登记}
+  - {at: "00:04:30", by: disp-li, station: hancun-post, do: registered, say: 派出所值班李静签收}
   - at: "00:04:35"
     by: disp-li
     station: hancun-post
@@ -52,10 +52,10 @@ steps:
     ago: 7m
     say: 李静问清最后看到的时间地点：15时，村西头
     expect: {shown: [{to: [leader-zhang, vol-xu], ring_from: west_end_point}]}
-  - {at: "00:04:40", by: leader-zhang, station: xinzhuang, do: accepted, say: 网格长接令}
-  - {at: "00:05:00", by: grid-zhou, station: xinzhuang, do: accepted, say: 网格员周敏接令}
+  - {at: "00:04:40", by: leader-zhang, station: xinzhuang, do: accepted, say: 网格长答应去}
+  - {at: "00:05:00", by: grid-zhou, station: xinzhuang, do: accepted, say: 网格员周敏答应去}
   - {at: "00:05:20", by: vol-gao, station: xinzhuang, do: declined, body: {reason: 正在送孩子就医}, say: 高原此刻走不开}
-  - {at: "00:05:40", by: vol-xu, station: zhangyong, do: accepted, say: 邻村志愿者徐芳接令}
+  - {at: "00:05:40", by: vol-xu, station: zhangyong, do: accepted, say: 邻村志愿者徐芳答应去}
   - at: "00:06:00"
     by: leader-zhang
     station: xinzhuang
@@ -78,7 +78,7 @@ steps:
     say: 张福来点一下，沿路和河分片
     expect: {shown: [{to: [leader-zhang, disp-li], sectors: 8}, {to: [grid-zhou, vol-xu], sectors: 0, free: 8}]}
   - {at: "00:07:00", by: disp-li, station: hancun-post, do: graded, body: {grade: 1, reason: 疑似正在发生的侵害}, say: 定为一级}
-  - {at: "00:08:00", by: vol-lin, station: xinzhuang, do: accepted, say: 林晓接令}
+  - {at: "00:08:00", by: vol-lin, station: xinzhuang, do: accepted, say: 林晓答应去}
   - {at: "00:08:20", by: vol-lin, station: xinzhuang, do: position, place: west_end_point, say: 林晓赶到村西头}
   - {at: "00:08:30", by: vol-lin, station: xinzhuang, do: sector_marked, place: west_end_point, body: {step: taken}, say: 林晓领了最近的一片}
   - at: "00:08:50"
@@ -138,10 +138,10 @@ steps:
       silent: [guard-luo, mgr-tang]
   - {at: "00:14:00", by: disp-li, station: hancun-post, do: assigned, body: {person: officer-wang, words: 往张永村方向}, say: 派王强}
   - {at: "00:14:20", by: disp-li, station: hancun-post, do: assigned, body: {person: aux-chen, words: 随王强出警}, say: 派陈亮}
-  - {at: "00:15:00", by: officer-wang, station: hancun-post, do: accepted, say: 王强接令}
+  - {at: "00:15:00", by: officer-wang, station: hancun-post, do: accepted, say: 王强答应去}
   - {at: "00:15:20", by: officer-wang, station: hancun-post, do: en_route, say: 王强出发}
   - {at: "00:15:40", by: aux-chen, station: hancun-post, do: en_route, say: 陈亮出发}
-  - {at: "00:24:00", by: vol-guo, station: zhangyong, do: accepted, say: 张永村郭平接令}
+  - {at: "00:24:00", by: vol-guo, station: zhangyong, do: accepted, say: 张永村郭平答应去}
   - {at: "00:26:00", by: vol-lin, station: xinzhuang, do: sector_marked, body: {step: searched}, say: 林晓：找完了，没有}
   - at: "00:27:00"
     by: vol-xu
@@ -190,7 +190,7 @@ steps:
     say: 徐芳：找完了，没有
     body: {step: searched}
     expect: {shown: [{to: [officer-wang], searched: 4, ring_from: zhangyong_gate}]}
-  - {at: "00:44:00", by: grid-wu, station: zhangyong, do: accepted, say: 网格员吴桂兰接令}
+  - {at: "00:44:00", by: grid-wu, station: zhangyong, do: accepted, say: 网格员吴桂兰答应去}
   - {at: "00:44:20", by: grid-wu, station: zhangyong, do: sector_marked, place: zhangyong_yard, body: {step: taken}, say: 吴桂兰领了村南的一片}
   - at: "00:52:00"
     by: grid-wu
@@ -236,8 +236,8 @@ steps:
   - {at: "01:44:00", by: disp-zhao, station: caojiawu-post, do: verified, body: {passed: true, words: 到派出所见到本人，平安}, say: 曹家务乡的赵海核查}
   - {at: "01:48:00", by: caller-bai, station: hancun-post, do: followed_up, body: {reached: true, words: 已告知上报的网格长结果}, say: 回访员白雪给上报的网格长打电话}
   - {at: "01:49:00", by: caller-bai, station: hancun-post, do: affected, body: {party: 女子家属}, say: 家属也可以评价}
-  - {at: "01:50:00", by: caller-bai, station: hancun-post, do: rated, body: {party: reporter, satisfaction: satisfied}, say: 上报人：满意}
+  - {at: "01:50:00", by: caller-bai, station: hancun-post, do: rated, body: {party: reporter, satisfaction: satisfied}, say: 报警人：满意}
   - {at: "01:52:00", by: caller-bai, station: hancun-post, do: rated, body: {party: 女子家属, satisfaction: satisfied, words: 谢谢大家}, say: 家属：满意}
-  - {at: "01:54:00", by: caller-bai, station: hancun-post, do: judged, say: 评判计票}
+  - {at: "01:54:00", by: caller-bai, station: hancun-post, do: judged, say: 算评价结果}
   - {at: "01:56:00", by: disp-li, station: hancun-post, do: archived, say: 归档}
   - {at: "01:57:00", do: tell, say: 从有人被领走到找到，不到一个半小时；参加的人都知道结束了。}

@@ -44,8 +44,8 @@ inCounty(stations, (here) => {
     await patrol.getByText('已连接').waitFor();
     const before = { patrol: await tones(patrol), dispatch: await tones(dispatch) };
     assert.equal(before.patrol, 1, 'only the tone that asks whether it is heard');
-    const queue = dispatch.getByRole('region', { name: '事件队列' });
-    await queue.getByText('没有未结事件').waitFor();
+    const queue = dispatch.getByRole('region', { name: '警情队列' });
+    await queue.getByText('没有未结警情').waitFor();
     await Promise.all([shot(kiosk, 'kiosk'), shot(patrol, 'patrol-quiet')]);
 
     // Three taps raise an alert.
@@ -77,10 +77,10 @@ inCounty(stations, (here) => {
     await alarm.getByRole('button', { name: '我去' }).click();
     await alarm.waitFor({ state: 'detached' });
     await patrol.getByRole('heading', { name: /疑似拐骗/ }).waitFor();
-    await row.getByText('1 / 3 人赶来').waitFor();
-    const detail = dispatch.getByRole('region', { name: '事件详情' });
-    await detail.getByRole('listitem').filter({ hasText: '徐芳' }).filter({ hasText: '已接令' }).first().waitFor();
-    await kiosk.getByText('1 人已应答').waitFor();
+    await row.getByText('1 / 3 人在路上').waitFor();
+    const detail = dispatch.getByRole('region', { name: '警情详情' });
+    await detail.getByRole('listitem').filter({ hasText: '徐芳' }).filter({ hasText: '答应去' }).first().waitFor();
+    await kiosk.getByText('1 人答应去').waitFor();
     await Promise.all([shot(patrol, 'patrol-accepted'), shot(dispatch, 'dispatch-accepted'), shot(kiosk, 'kiosk-receipt')]);
 
     // In another tab, the device does not sound again for the same wave.
@@ -90,10 +90,10 @@ inCounty(stations, (here) => {
     assert.equal(await other.getByRole('alertdialog').count(), 0, 'an answered alarm does not come back');
 
     // An open alarm widens with time, to the phones and kiosks of the next tests.
-    await press(dispatch, '解除告警');
+    await press(dispatch, '解除报警');
     await dispatch.getByRole('dialog').getByRole('textbox').fill('人已找到');
     await dispatch.getByRole('dialog').getByRole('button', { name: '确定' }).click();
-    await kiosk.getByText('告警已解除').waitFor();
+    await kiosk.getByText('报警已解除').waitFor();
     await Promise.all([kiosk, patrol].map((page) => page.context().close()));
   });
 
@@ -101,12 +101,12 @@ inCounty(stations, (here) => {
     const patrol = await device(here.browser, phone, strangers);
     await here.county.enter(patrol, 'caojiawu-post', '/patrol', 'officer-ma');
     await beginShift(patrol);
-    await dispatch.getByRole('button', { name: /新建事件/ }).click();
+    await dispatch.getByRole('button', { name: /接警/ }).click();
     const form = dispatch.getByRole('dialog');
     await form.getByLabel(/^类别/).selectOption({ label: '公共设施' });
     await sayWhere(form, '辛屯村');
-    await form.getByRole('button', { name: '建立事件' }).click();
-    const row = dispatch.getByRole('region', { name: '事件队列' }).getByRole('button', { name: /公共设施/ });
+    await form.getByRole('button', { name: '提交' }).click();
+    const row = dispatch.getByRole('region', { name: '警情队列' }).getByRole('button', { name: /公共设施/ });
     await row.click();
     await send(dispatch, '马军');
 
@@ -114,7 +114,7 @@ inCounty(stations, (here) => {
     await patrol.getByRole('alertdialog', { name: /公共设施/ }).getByRole('button', { name: '先看看' }).click();
     await patrol.getByRole('button', { name: '返回' }).click();
     const mine = patrol.getByRole('region', { name: '我的任务' });
-    await mine.getByText('已派遣').waitFor();
+    await mine.getByText('已派警').waitFor();
     await shot(patrol, 'patrol-assigned');
     await mine.getByRole('button', { name: /公共设施/ }).click();
     for (const [press, then] of [['我去', '出发'], ['出发', '到了'], ['到了', '办完了']]) {
@@ -154,7 +154,7 @@ inCounty(stations, (here) => {
     await here.county.enter(page, 'hancun-post', '/dispatch', 'disp-zhao');
     await beginShift(page);
     await li.post('/v1/alerts', { category: 'service', place, source: 'counter' });
-    await Promise.all([page.waitForResponse(/\/candidates$/), select(page, /民生服务/)]);
+    await Promise.all([page.waitForResponse(/\/candidates$/), select(page, /开证明、办医保补贴/)]);
 
     // The headless shell hides no tab by itself.
     await page.evaluate(() => {
@@ -173,7 +173,7 @@ inCounty(stations, (here) => {
     await page.clock.fastForward(11_000);
     assert.notEqual(await page.evaluate(() => document.documentElement.dataset.tone), 'first');
     await (await here.county.as('vol-xu')).post('/v1/alerts', { category: 'abduction', place });
-    await page.getByRole('region', { name: '未应答的告警' }).getByRole('button', { name: /疑似拐骗/ }).waitFor();
+    await page.getByRole('region', { name: '还没签收的警情' }).getByRole('button', { name: /疑似拐骗/ }).waitFor();
     await page.waitForFunction(() => document.documentElement.dataset.tone === 'first');
     await page.clock.fastForward(11_000);
     assert.equal(await page.evaluate(() => window.polls), 0, 'the hidden desk asks for no candidates');

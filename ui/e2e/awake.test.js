@@ -7,7 +7,7 @@ import { inSmallCounty, narrow, wide, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
 import { until } from './until.js';
 
-const muted = '静音：告警不会响铃';
+const muted = '静音：有急事不会响铃';
 const mayLock = '屏幕可能自动锁定';
 const button = (page, name) => page.getByRole('button', { name }).first();
 
@@ -121,7 +121,7 @@ inSmallCounty((seats) => {
       return Object.assign(document.createElement('canvas'), { width: 3200, height: 2400 }).toDataURL('image/jpeg').split(',')[1];
     });
     await phone.getByLabel('拍照 / 选照片').and(phone.locator('input')).setInputFiles({ name: 'a.jpg', mimeType: 'image/jpeg', buffer: Buffer.from(jpeg, 'base64') });
-    assert.equal(await until(() => phone.getByRole('img', { name: '要送出的照片' }).evaluate((e) => e.naturalWidth)), 1600);
+    assert.equal(await until(() => phone.getByRole('img', { name: '要发送的照片' }).evaluate((e) => e.naturalWidth)), 1600);
     await phone.route('**/v1/media', (r) => r.fulfill({ status: 413, json: { code: 'too_large' } }));
     const told = phone.getByText('照片没有收下。').waitFor();
     await raisedAs(phone, button(phone, '确认上报'));

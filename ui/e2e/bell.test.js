@@ -178,29 +178,29 @@ test("a text's link opens its alarm on her phone, and nothing in another browser
   const { incident } = await dispatcher.post('/v1/alerts', { category: 'fire', place: { lon: 116.4956, lat: 39.3204 } });
   const number = numberOf(incident);
   const link = county.at('hancun-post', `/patrol#${number}`);
-  await xu.getByRole('alertdialog', { name: /火情/ }).getByRole('button', { name: '我去' }).click();
+  await xu.getByRole('alertdialog', { name: /着火了/ }).getByRole('button', { name: '我去' }).click();
   await press(xu, '返回');
   await xu.goto(link); // changes only the fragment
-  await xu.getByRole('heading', { name: /火情/ }).waitFor();
+  await xu.getByRole('heading', { name: /着火了/ }).waitFor();
 
   await dispatcher.post(`/v1/incidents/${incident}/events`, { kind: 'stood_down', reason: '火已扑灭' });
   await press(xu, '知道了');
   await xu.goto('about:blank');
   await xu.goto(link);
-  await xu.getByRole('main', { name: /火情/ }).getByText('告警已解除').waitFor();
+  await xu.getByRole('main', { name: /着火了/ }).getByText('报警已解除').waitFor();
   await xu.goto(county.at('hancun-post', '/patrol#00000000'));
-  await xu.getByText('看不到告警 0000 0000：可能已经结束').waitFor();
+  await xu.getByText('看不到报警 0000 0000：可能已经结束').waitFor();
   await look(xu, 'link-unseen');
 
   // She enrolled at the post, and her text names her village.
   await xu.goto(county.at('zhangyong', `/patrol#${number}`));
   await xu.getByRole('link', { name: '在韩村镇派出所打开' }).click();
-  await xu.getByRole('main', { name: /火情/ }).waitFor();
+  await xu.getByRole('main', { name: /着火了/ }).waitFor();
 
   const other = await at(redmi);
   await other.goto(link);
   await other.getByText('请直接回复那条短信').waitFor();
-  assert.equal(await other.getByText('火情').count(), 0);
+  assert.equal(await other.getByText('着火了').count(), 0);
   await look(other, 'link-stranger');
 });
 
@@ -213,13 +213,13 @@ test('the desk counts a push as reached only once it is answered, and is told wh
   await county.enter(dispatch, 'hancun-post', '/dispatch', 'disp-zhao');
   await onDuty(dispatch);
   await (await county.as('disp-li')).post('/v1/alerts', { category: 'emergency', place: { lon: 116.4907, lat: 39.3157 } });
-  await select(dispatch, /突发紧急/);
+  await select(dispatch, /有人病了伤了/);
   await dispatch.getByText('1 人已发送，未确认').waitFor();
 
   const going = (await until(() => messages[0])).actions[0];
   assert.equal((await fetch(going.url, { method: 'POST', body: going.body })).status, 204);
   assert.match((await until(() => messages[1])).message, /^已记下您前往/);
-  await dispatch.getByRole('listitem').filter({ hasText: /高原.*推送接令/s }).getByRole('link', { name: '拨打 13800000003' }).waitFor();
+  await dispatch.getByRole('listitem').filter({ hasText: /高原.*推送答应去/s }).getByRole('link', { name: '拨打 13800000003' }).waitFor();
   await dispatch.getByText('已发送，未确认').waitFor({ state: 'detached' });
   await look(dispatch, 'desk');
 });
@@ -234,7 +234,7 @@ test('a call for support in a small matter rings at the desk, and comes first in
   await dispatch.getByText('王强请求支援，还没有人去').waitFor();
   await dispatch.getByRole('alert').filter({ hasText: '王强 请求支援' }).waitFor();
   await dispatch.mouse.move(0, 0);
-  await dispatch.getByRole('region', { name: '事件队列' }).getByRole('listitem').first().filter({ hasText: '矛盾纠纷' }).waitFor();
+  await dispatch.getByRole('region', { name: '警情队列' }).getByRole('listitem').first().filter({ hasText: '矛盾纠纷' }).waitFor();
   await look(dispatch, 'support');
 });
 
@@ -248,7 +248,7 @@ test('somebody who is still at the scene can call for support after the alarm ha
   await liu.getByRole('alertdialog', { name: '同事请求支援' }).getByRole('button', { name: '收到' }).click(); // 王强's, in the quarrel
   await liu.goto('about:blank');
   await liu.goto(county.at('hancun-post', `/patrol#${numberOf(incident)}`));
-  await liu.getByRole('main', { name: /火情/ }).getByText('告警已解除').waitFor();
+  await liu.getByRole('main', { name: /着火了/ }).getByText('报警已解除').waitFor();
   await liu.getByRole('button', { name: /需要支援/ }).waitFor();
   await shot(liu, 'after-alarm');
   await me.post(events, { kind: 'support_requested' });

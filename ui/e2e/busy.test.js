@@ -38,13 +38,13 @@ const work = [
   ['public_facility', 'xianrenqiao', '桥栏杆断了一截'],
 ];
 
-const queue = (page) => page.getByRole('region', { name: '事件队列' });
-const detail = (page) => page.getByRole('region', { name: '事件详情' });
-const ringing = (page) => page.getByRole('region', { name: '未应答的告警' });
+const queue = (page) => page.getByRole('region', { name: '警情队列' });
+const detail = (page) => page.getByRole('region', { name: '警情详情' });
+const ringing = (page) => page.getByRole('region', { name: '还没签收的警情' });
 const rows = (page) => queue(page).getByRole('listitem');
 const row = (page, text) => rows(page).filter({ hasText: text });
 const fold = (page) => queue(page).getByRole('button', { name: /^村里自己在办/ });
-const form = (page) => page.getByRole('dialog', { name: '电话或窗口来的事件' });
+const form = (page) => page.getByRole('dialog', { name: '接警' });
 
 /** Whether all of an element is on the screen, with nothing over it and none of its text cut off. */
 const inView = (what) =>
@@ -158,8 +158,8 @@ inSmallCounty((seats) => {
     const before = await tops();
     const fraud = (await row(desk, '冒充客服').getAttribute('id')).replace('row-', '');
     await raise(resident, 'fraud', { grid: 'zhangyong' }, { note: '刷单被骗了三千' });
-    await zhao.post(`/v1/incidents/${fraud}/events`, { kind: 'cancelled', reason: '已由反诈中心受理' });
-    await queue(desk).getByRole('button', { name: /^1 件新事件/ }).waitFor();
+    await zhao.post(`/v1/incidents/${fraud}/events`, { kind: 'cancelled', reason: '已由反诈中心签收' });
+    await queue(desk).getByRole('button', { name: /^1 件新警情/ }).waitFor();
     await row(desk, '冒充客服').getByText('已撤销').waitFor();
     assert.deepEqual(await tops(), before);
     await desk.mouse.move(640, 360);
@@ -170,7 +170,7 @@ inSmallCounty((seats) => {
     const cadre = await seats.phone('cadre-tian');
     await row(desk, '为停车').getByText('有人受伤').click();
     await detail(desk).getByText('有人受伤', { exact: true }).first().waitFor();
-    const card = detail(desk).getByRole('region', { name: '派遣' });
+    const card = detail(desk).getByRole('region', { name: '派警' });
     await card.getByText('孙磊').waitFor();
     await desk.keyboard.press('d');
     const whom = desk.getByRole('dialog', { name: /^派谁去/ });
@@ -207,7 +207,7 @@ inSmallCounty((seats) => {
     await desk.getByRole('button', { name: /^图外还有/ }).waitFor({ state: 'detached' });
     await shot(desk, 'busy-call');
     for (const name of alarmNames()) assert.ok(await inView(ringing(desk).getByRole('button', { name })), `${name} is named in full`);
-    assert.ok(await inView(form(desk).getByRole('button', { name: '建立事件' })));
+    assert.ok(await inView(form(desk).getByRole('button', { name: '提交' })));
     assert.ok(await inView(row(desk, '82 岁奶奶').getByText('无人应答')), 'the queue shows the newest alarm');
     assert.deepEqual(await violations(desk), []);
 
@@ -236,7 +236,7 @@ inSmallCounty((seats) => {
     await desk.getByRole('button', { name: /^来电还没记完/ }).click();
     assert.equal(await words.inputValue(), '孩子在集上走散了');
     assert.equal(await form(desk).getByLabel(/^回电号码/).inputValue(), '138 0000 0042');
-    await form(desk).getByRole('button', { name: '建立事件' }).click();
+    await form(desk).getByRole('button', { name: '提交' }).click();
     await detail(desk).getByText('孩子在集上走散了').first().waitFor();
   });
 
@@ -251,8 +251,8 @@ inSmallCounty((seats) => {
     await until(() => inView(detail(desk).getByRole('heading', { name: names.fire })));
     assert.ok(await inView(newest), 'the alarms stay at the top');
     await shot(desk, 'busy-fire');
-    await desk.getByRole('button', { name: /^新建事件/ }).click();
-    await until(() => inView(form(desk).getByRole('button', { name: '建立事件' })));
+    await desk.getByRole('button', { name: /^接警/ }).click();
+    await until(() => inView(form(desk).getByRole('button', { name: '提交' })));
     await shot(desk, 'busy-call');
     await desk.keyboard.press('Escape');
     await desk.setViewportSize(wide.viewport);

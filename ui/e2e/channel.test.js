@@ -42,7 +42,7 @@ const tell = (person, event) => call(person, `/v1/incidents/${id}/events`, event
 const shown = () => call('disp-li', `/v1/incidents/${id}`);
 const press = (where, name) => where.getByRole('button', { name, exact: true }).click();
 const channel = (page) => page.getByRole('region', { name: '喊话' });
-const detail = (page) => page.getByRole('region', { name: '事件详情' });
+const detail = (page) => page.getByRole('region', { name: '警情详情' });
 const tones = (page) => page.evaluate(() => [Number(document.documentElement.dataset.tones ?? 0), document.documentElement.dataset.tone]);
 
 async function unlock(page) {
@@ -133,8 +133,8 @@ test('words and voice reach a volunteer once, and answers reach the leader', { t
   await tell('officer-wang', { kind: 'led', person: 'officer-wang' });
   const wang = await at('hancun-post', '/patrol?person=officer-wang', handset);
   const lin = await at('caojiawu-works', '/patrol?person=vol-lin', handset);
-  await wang.getByRole('button', { name: /走失人员.*已接令/ }).click();
-  await lin.getByRole('button', { name: /走失人员.*已接令/ }).waitFor();
+  await wang.getByRole('button', { name: /走失人员.*答应去/ }).click();
+  await lin.getByRole('button', { name: /走失人员.*答应去/ }).waitFor();
   await wang.getByText('志愿者看不到这里的话').waitFor();
   const [[before], [leaderBefore]] = [await tones(lin), await tones(wang)];
 
@@ -187,7 +187,7 @@ test('words and voice reach a volunteer once, and answers reach the leader', { t
   // Her phone has no position.
   await press(lin, '这里没有');
   await shot(lin, 'not-here');
-  await press(lin.getByRole('dialog'), '送出');
+  await press(lin.getByRole('dialog'), '发送');
   await li.getByRole('list', { name: '办这件事的人说的' }).getByRole('listitem').filter({ hasText: /这里没有.*位置不明/s }).waitFor();
   assert.equal((await shown()).chase.marks, undefined);
   await Promise.all([lin, wang].map((page) => page.context().close()));
@@ -202,15 +202,15 @@ test('words and voice reach a volunteer once, and answers reach the leader', { t
 });
 
 test('the desk takes it with a call', { timeout: 300_000 }, async () => {
-  await li.getByRole('button', { name: /新建事件/ }).click();
-  const form = li.locator('form').filter({ hasText: '建立事件' });
+  await li.getByRole('button', { name: /接警/ }).click();
+  const form = li.locator('form').filter({ hasText: '提交' });
   await form.getByRole('combobox').first().selectOption('missing');
   await sayWhere(form, '张永村');
   await press(form, '半小时前');
   await form.getByRole('combobox', { name: /^最后在哪里看到/ }).fill('韩村集市');
   await form.getByLabel('往哪边？').selectOption('sw');
   await shot(li, 'desk-call');
-  await form.getByRole('button', { name: '建立事件' }).click();
+  await form.getByRole('button', { name: '提交' }).click();
   await detail(li).getByText(/最后看到 .*韩村集市，按步行算/).waitFor();
   await detail(li).getByText(/朝西南/).waitFor();
 });
@@ -249,13 +249,13 @@ test('a witness says the way, and a mistaken sighting is struck out', { timeout:
   await tell('vol-lin', { kind: 'accepted' });
   await tell('vol-lin', { kind: 'clue', seen: true, place: { lon: 116.51, lat: 39.33 } });
   const lin = await at('xinzhuang', '/patrol?person=vol-lin', handset);
-  await lin.getByRole('button', { name: /拐.*已接令/ }).click();
+  await lin.getByRole('button', { name: /拐.*答应去/ }).click();
   await lin.getByText('走的时候：电动三轮 · 往南').waitFor();
-  await lin.getByText(/最新看到/).waitFor();
+  await lin.getByText(/最后看到/).waitFor();
   await press(lin, '认错了，划掉');
-  await lin.getByText(/最新看到/).waitFor({ state: 'detached' });
+  await lin.getByText(/最后看到/).waitFor({ state: 'detached' });
   await channel(li).getByText('已划掉，不算数').waitFor();
   await shot(lin, 'struck');
   await press(channel(li), '恢复这条');
-  await lin.getByText(/最新看到/).waitFor();
+  await lin.getByText(/最后看到/).waitFor();
 });

@@ -144,7 +144,7 @@ inSmallCounty((seats) => {
     await officer.routeWebSocket('**/v1/live', (socket) => socket.close());
     await officer.route('**/v1/**', (route) => route.abort());
     await officer.reload();
-    await officer.getByText('不知道有没有新告警').waitFor();
+    await officer.getByText('不知道有没有急事').waitFor();
     await officer.getByRole('main').getByRole('button', { name: /火/ }).click();
     await button(officer, '到了').waitFor();
     await callsInVain(officer);

@@ -39,8 +39,8 @@ async function at(path, options = {}) {
   return page;
 }
 
-const queue = (page) => page.getByRole('region', { name: '事件队列' });
-const detail = (page) => page.getByRole('region', { name: '事件详情' });
+const queue = (page) => page.getByRole('region', { name: '警情队列' });
+const detail = (page) => page.getByRole('region', { name: '警情详情' });
 const line = (page) => page.getByRole('combobox', { name: '命令行' });
 const said = (page) => page.getByRole('form', { name: '命令行' }).getByRole('status');
 
@@ -59,20 +59,20 @@ after(async () => {
 
 test('a letter, the start of a name and Enter send somebody; typing alone sends nobody', { timeout: 300_000 }, async () => {
   const wang = await at('/patrol?person=officer-wang', { viewport: { width: 390, height: 844 } });
-  await queue(li).getByRole('button', { name: /火情/ }).click();
+  await queue(li).getByRole('button', { name: /着火了/ }).click();
   await detail(li).getByRole('button', { name: '派 王强 D ↵' }).waitFor();
   await li.keyboard.press(':');
   await li.keyboard.type('D wq');
   await li.getByRole('option', { name: /王强.*位置不明/, selected: true }).waitFor();
-  await said(li).getByText(/^按 Enter 派 王强 · 火情/).waitFor();
+  await said(li).getByText(/^按 Enter 派 王强 · 着火了/).waitFor();
   // While an input method is composing, Enter and Escape belong to it.
   await line(li).evaluate((e) => e.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', isComposing: true, bubbles: true, cancelable: true })));
   assert.equal(await line(li).inputValue(), 'D wq');
-  assert.equal(await detail(li).getByRole('listitem').filter({ hasText: '派遣 王强' }).count(), 0);
+  assert.equal(await detail(li).getByRole('listitem').filter({ hasText: '派警 王强' }).count(), 0);
   await shot(li, 'send');
   await li.keyboard.press('Enter');
   await line(li).waitFor({ state: 'detached' });
-  await detail(li).getByRole('listitem').filter({ hasText: '派遣 王强' }).first().waitFor();
+  await detail(li).getByRole('listitem').filter({ hasText: '派警 王强' }).first().waitFor();
 
   // A person whose device is offline is not sent by name alone, only when picked with the arrow keys. The number before the
   // name is the incident's place in the queue.
@@ -84,19 +84,19 @@ test('a letter, the start of a name and Enter send somebody; typing alone sends 
   assert.equal(await line(li).inputValue(), 'D 2 孙');
   await li.keyboard.press('ArrowDown');
   await li.keyboard.press('Enter');
-  await detail(li).getByRole('heading', { name: /^民生服务/ }).waitFor();
-  await detail(li).getByRole('listitem').filter({ hasText: '派遣 孙磊' }).first().waitFor();
+  await detail(li).getByRole('heading', { name: /^开证明、办医保补贴/ }).waitFor();
+  await detail(li).getByRole('listitem').filter({ hasText: '派警 孙磊' }).first().waitFor();
   await wang.context().close();
 });
 
 test('the last digits of a number open an incident', { timeout: 300_000 }, async () => {
-  await queue(li).getByRole('button', { name: /火情/ }).click();
-  await detail(li).getByRole('heading', { name: /^火情/ }).waitFor();
+  await queue(li).getByRole('button', { name: /着火了/ }).click();
+  await detail(li).getByRole('heading', { name: /^着火了/ }).waitFor();
   await li.keyboard.press(':');
   await li.keyboard.type('/0612');
-  await li.getByRole('option', { name: /民生服务/, selected: true }).waitFor();
+  await li.getByRole('option', { name: /开证明、办医保补贴/, selected: true }).waitFor();
   await li.keyboard.press('Enter');
-  await detail(li).getByRole('heading', { name: /^民生服务/ }).waitFor();
+  await detail(li).getByRole('heading', { name: /^开证明、办医保补贴/ }).waitFor();
 });
 
 test('an unknown command changes nothing, is explained, and stays', { timeout: 300_000 }, async () => {
@@ -125,8 +125,8 @@ test('an unknown command changes nothing, is explained, and stays', { timeout: 3
 });
 
 test('a video wall shows everything at twice the size, and nothing is cut off at 1280 px', { timeout: 300_000 }, async () => {
-  await queue(li).getByRole('button', { name: /火情/ }).click();
-  const title = detail(li).getByRole('heading', { name: /^火情/ });
+  await queue(li).getByRole('button', { name: /着火了/ }).click();
+  const title = detail(li).getByRole('heading', { name: /^着火了/ });
   const acts = detail(li).getByRole('group', { name: '操作' }).getByRole('button');
   const atDesk = (await title.boundingBox()).height;
   // At one look: the alarm goes on, and what it brings moves them.

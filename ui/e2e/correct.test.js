@@ -15,9 +15,9 @@ inSmallCounty((seats) => {
     [desk, lin] = [await seats.desk(), await seats.phone('vol-lin', { at: xinzhuang })];
   });
 
-  const detail = () => desk.getByRole('region', { name: '事件详情' });
+  const detail = () => desk.getByRole('region', { name: '警情详情' });
   const form = () => desk.getByRole('dialog', { name: '改类别、地点' });
-  const open = (name) => desk.getByRole('region', { name: '事件队列' }).getByRole('button', { name }).first().click();
+  const open = (name) => desk.getByRole('region', { name: '警情队列' }).getByRole('button', { name }).first().click();
   const one = (id) => li.get(`/v1/incidents/${id}`);
 
   async function correct({ category, place }, follows) {
@@ -31,11 +31,11 @@ inSmallCounty((seats) => {
   test('a call for help turns out to be illness: the first-aider hears it, is sent, and gets the corrected place', async () => {
     const { incident } = await li.post('/v1/alerts', { category: 'panic', place: xinzhuang });
     await open(/紧急求助/);
-    await correct({ category: '突发紧急' }, '附近的群众会立即听到告警');
+    await correct({ category: '有人病了伤了' }, '附近的群众会立即听到报警');
     await desk.reload();
     await onDuty(desk);
     await open(/紧急求助/);
-    await correct({}, '附近的群众会立即听到告警'); // what she chose is still there
+    await correct({}, '附近的群众会立即听到报警'); // what she chose is still there
     await shot(desk, 'correct-form');
     assert.deepEqual(await violations(desk), []);
     assert.equal(await lin.getByRole('alertdialog').count(), 0);
@@ -102,13 +102,13 @@ inSmallCounty((seats) => {
   test('a fire turns out to be violence at home: it leaves the phone and the kiosk, and stays sealed', async () => {
     const kiosk = await seats.kiosk();
     await raise(kiosk, 'fire', { note: '有人哭喊' });
-    await lin.getByRole('alertdialog', { name: /火情/ }).getByRole('button', { name: '我去' }).click();
-    await open(/火情/);
+    await lin.getByRole('alertdialog', { name: /着火了/ }).getByRole('button', { name: '我去' }).click();
+    await open(/着火了/);
     await correct({ category: '家庭暴力' }, '以后不能解除保密');
     await confirm();
     await lin.getByText(/不用去了/).first().waitFor();
     await Promise.all([shot(lin, 'correct-withdrawn'), shot(kiosk, 'correct-kiosk')]);
-    await correct({ category: '突发紧急' }, '这件事仍然保密');
+    await correct({ category: '有人病了伤了' }, '这件事仍然保密');
     await confirm();
     await until(async () => (await li.get('/v1/incidents?open=true')).incidents.some((i) => i.category === 'emergency' && i.sealed && i.coming === 0));
     for (const page of [lin, kiosk]) {

@@ -52,7 +52,7 @@ inSmallCounty((seats) => {
     await onDuty(phone);
     await desk.getByText('有人走过，约 9 亩').scrollIntoViewIfNeeded();
     await shot(desk, 'covered-desk');
-    await phone.getByRole('button', { name: /走失.*已接令/ }).click();
+    await phone.getByRole('button', { name: /走失.*答应去/ }).click();
     await phone.getByRole('button', { name: '停止标出' }).scrollIntoViewIfNeeded();
     await shot(phone, 'covered-own');
     assert.equal(await phone.getByText(/有人走过/).count(), 0);

@@ -28,8 +28,8 @@ async function onWatch(here, station, path, person) {
   return page;
 }
 
-const queue = (desk) => desk.getByRole('region', { name: '事件队列' });
-const detail = (desk) => desk.getByRole('region', { name: '事件详情' });
+const queue = (desk) => desk.getByRole('region', { name: '警情队列' });
+const detail = (desk) => desk.getByRole('region', { name: '警情详情' });
 
 const digits = (text) => text.replace(/\D/g, '');
 
@@ -66,7 +66,7 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     // The dispatcher accepts the booking, appoints the wished time and sends somebody.
     await queue(desk).getByRole('button', { name: /入村走访/ }).click();
     await detail(desk).getByText('村北第二排，门口有枣树').first().waitFor();
-    await detail(desk).getByRole('button', { name: '受理 A' }).click();
+    await detail(desk).getByRole('button', { name: '签收 A' }).click();
     await detail(desk).getByRole('button', { name: '约时间' }).click();
     await desk.getByRole('dialog').getByRole('button', { name: '确定' }).click();
     await detail(desk).getByText(/约定：明天/).waitFor();
@@ -95,7 +95,7 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     await work.getByRole('button', { name: '上报发现的问题' }).click();
     await work.getByLabel('发现了什么').fill('电线老化，接头裸露');
     await work.getByRole('button', { name: '上报', exact: true }).click();
-    await work.getByRole('button', { name: '记一步' }).click();
+    await work.getByRole('button', { name: '记进展' }).click();
     await work.getByLabel('见到人').check();
     await work.getByLabel('做了什么、看到什么').fill('老人身体尚好，缺降压药');
     await shot(worker, 'patrol-work');
@@ -109,7 +109,7 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     await lookUp();
     await kiosk.getByText('办得怎么样？').waitFor();
     await kiosk.getByRole('button', { name: '满意', exact: true }).click();
-    await kiosk.getByText(/已送出/).waitFor();
+    await kiosk.getByText(/已发送/).waitFor();
     await shot(kiosk, 'kiosk-booking-judged');
     await kiosk.getByRole('button', { name: '完成' }).click();
 
@@ -164,7 +164,7 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     await kiosk.getByText('已与另一件合并处理').waitFor();
     await kiosk.getByRole('button', { name: '补充', exact: true }).click();
     await kiosk.getByLabel(/^还有什么要说/).fill('往东上了大路');
-    await kiosk.getByRole('button', { name: '送出', exact: true }).click();
+    await kiosk.getByRole('button', { name: '发送', exact: true }).click();
     const kept = queue(desk).getByRole('button', { name: /疑似拐骗/ });
     await kept.getByText('并入后新情况 1').waitFor();
     await kept.click();

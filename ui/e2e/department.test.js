@@ -51,10 +51,10 @@ async function attach(page, form) {
   });
   const buffer = Buffer.from(url.split(',')[1], 'base64');
   await form.locator('input[type=file][accept^=image]').setInputFiles({ name: 'lamp.jpg', mimeType: 'image/jpeg', buffer });
-  await form.getByRole('img', { name: '要送出的照片' }).waitFor();
+  await form.getByRole('img', { name: '要发送的照片' }).waitFor();
 }
 
-const detail = (page) => page.getByRole('region', { name: '事件详情' });
+const detail = (page) => page.getByRole('region', { name: '警情详情' });
 
 test('a street lamp is repaired by the power company, and whoever reported it sees where it is', { timeout: 300_000 }, async () => {
   const kiosk = await enter(wide, 'xinzhuang', '/kiosk');
@@ -132,10 +132,10 @@ test('a court has a document delivered and sees the receipt', { timeout: 300_000
   await ask.getByRole('button', { name: '关闭' }).last().click();
 
   const list = worker.getByRole('region', { name: '我的任务' });
-  await list.getByRole('button', { name: /协助/ }).click();
+  await list.getByRole('button', { name: /送文书/ }).click();
   await worker.getByText(/开庭传票/).waitFor();
   await worker.getByRole('button', { name: '我来办' }).click();
-  await worker.getByRole('button', { name: '记一步' }).click();
+  await worker.getByRole('button', { name: '记进展' }).click();
   const step = worker.getByRole('region', { name: '办理' }).locator('form');
   await step.getByLabel('本人签收').check();
   await step.getByLabel(/做了什么/).fill('本人当面签收');
@@ -146,7 +146,7 @@ test('a court has a document delivered and sees the receipt', { timeout: 300_000
   await worker.getByRole('button', { name: '已送达', exact: true }).click();
 
   const asked = court.getByRole('region', { name: '我请办的事' });
-  await asked.getByRole('button', { name: /协助.*(已报办好|已办完)/ }).click();
+  await asked.getByRole('button', { name: /送文书.*(已报办好|已办完)/ }).click();
   await court.getByText('本人当面签收').waitFor();
   await court.getByRole('group', { name: '回执照片' }).getByRole('button', { name: '看大图' }).waitFor();
   assert.deepEqual(await violations(court), []);
@@ -154,7 +154,7 @@ test('a court has a document delivered and sees the receipt', { timeout: 300_000
 
   // The post closes it by itself.
   await court.getByText('已办完', { exact: true }).waitFor();
-  assert.equal(await power.getByRole('button', { name: /协助/ }).count(), 0, 'another office sees what the court asked for');
+  assert.equal(await power.getByRole('button', { name: /送文书/ }).count(), 0, 'another office sees what the court asked for');
   assert.deepEqual([strangers, failures], [[], []]);
 });
 

@@ -1,7 +1,7 @@
 // Helpers for tests of the dispatcher's desk.
 import { until } from './until.js';
 
-const detail = (page) => page.getByRole('region', { name: '事件详情' });
+const detail = (page) => page.getByRole('region', { name: '警情详情' });
 
 /** A button of the incident that is open at a desk; less frequent ones are behind "more". */
 export async function button(page, name) {
@@ -12,7 +12,7 @@ export async function button(page, name) {
 
 /** Selects an incident in the queue, also if its village is settling it. */
 export async function select(page, name) {
-  const queue = page.getByRole('region', { name: '事件队列' });
+  const queue = page.getByRole('region', { name: '警情队列' });
   const [row, fold] = [queue.getByRole('button', { name }), queue.getByRole('button', { name: /^村里自己在办/, expanded: false })];
   await until(async () => {
     await fold.evaluateAll((all) => all.forEach((e) => e.click())); // in one step: the fold goes when its last row moves to the desk
@@ -31,7 +31,7 @@ export async function sayWhere(form, name) {
 
 /** Finds a person by name in the assign dialog and sends them. */
 export async function send(page, name) {
-  await detail(page).getByRole('button', { name: /^(派遣|选人)/ }).click();
+  await detail(page).getByRole('button', { name: /^(派警|选人)/ }).click();
   const whom = page.getByRole('dialog', { name: /^派谁去/ });
   await whom.getByLabel('姓名、角色或编号').fill(name);
   await whom.getByRole('checkbox', { name: new RegExp(name) }).check();

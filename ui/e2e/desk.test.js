@@ -35,8 +35,8 @@ const raise = async (category, grid, words, more = {}, station = 'xinzhuang') =>
   (await ask(station, 'kiosk', '/v1/alerts', { category, place: { grid, words }, ...more })).incident;
 const add = (id, who, body, station = 'hancun-post') => ask(station, who, `/v1/incidents/${id}/events`, body);
 
-const queue = (page) => page.getByRole('region', { name: '事件队列' });
-const detail = (page) => page.getByRole('region', { name: '事件详情' });
+const queue = (page) => page.getByRole('region', { name: '警情队列' });
+const detail = (page) => page.getByRole('region', { name: '警情详情' });
 const row = (page, name) => queue(page).getByRole('button', { name });
 
 async function at(path, station = 'hancun-post', options = screen) {
@@ -63,10 +63,10 @@ test('a reported alarm is selected, and two keys send the best candidate', { tim
   await wang.getByText('已连接').waitFor();
   await li.keyboard.press('n');
   const form = li.getByRole('dialog');
-  await form.getByLabel(/^类别/).selectOption({ label: '火情' });
+  await form.getByLabel(/^类别/).selectOption({ label: '着火了' });
   await sayWhere(form, '辛屯村');
   await form.getByLabel(/^回电号码/).fill('138 0000 0001');
-  await form.getByLabel(/^报告人姓名/).fill('任秀英');
+  await form.getByLabel(/^报警人姓名/).fill('任秀英');
   await form.getByLabel(/^情况/).fill('麦秸垛起火');
 
   // Escape belongs to the input method while it is composing; otherwise it closes the dialog. The draft survives both, and
@@ -80,20 +80,20 @@ test('a reported alarm is selected, and two keys send the best candidate', { tim
   await li.getByText('已连接').waitFor();
   await li.keyboard.press('n');
   assert.equal(await words.inputValue(), '麦秸垛起火');
-  await form.getByRole('button', { name: '建立事件' }).click();
+  await form.getByRole('button', { name: '提交' }).click();
 
-  await detail(li).getByRole('heading', { name: /^火情 · 辛屯村/ }).waitFor();
+  await detail(li).getByRole('heading', { name: /^着火了 · 辛屯村/ }).waitFor();
   assert.equal(await detail(li).getByRole('link', { name: '回电 138 0000 0001' }).getAttribute('href'), 'tel:13800000001');
   await detail(li).getByText(/^需要：.*灭火/).waitFor();
   await detail(li).getByRole('button', { name: '派 王强 D ↵' }).waitFor();
   await shot(li, 'send');
   await li.keyboard.press('d');
-  const whom = li.getByRole('dialog', { name: /^派谁去？火情 · 辛屯村/ });
+  const whom = li.getByRole('dialog', { name: /^派谁去？着火了 · 辛屯村/ });
   await whom.getByRole('checkbox', { name: /孙磊.*设备未连接/ }).waitFor();
   await shot(li, 'whom');
   await li.keyboard.press('Enter');
-  await wang.getByText('火情').first().waitFor();
-  await detail(li).getByRole('listitem').filter({ hasText: '派遣 王强' }).first().waitFor();
+  await wang.getByText('着火了').first().waitFor();
+  await detail(li).getByRole('listitem').filter({ hasText: '派警 王强' }).first().waitFor();
 
   // Nobody with an online device is left, so the shortcut sends nobody; two people are sent when chosen explicitly.
   await detail(li).getByText('没有空闲又叫得到的人').waitFor();
@@ -102,8 +102,8 @@ test('a reported alarm is selected, and two keys send the best candidate', { tim
   await li.keyboard.press('Enter');
   for (const name of ['孙磊', '陈亮']) await whom.getByRole('checkbox', { name }).check();
   await whom.getByRole('button', { name: /^派 (孙磊、陈亮|陈亮、孙磊)$/ }).click();
-  for (const name of ['孙磊', '陈亮']) await detail(li).getByRole('listitem').filter({ hasText: `派遣 ${name}` }).first().waitFor();
-  assert.equal(await detail(li).getByRole('listitem').filter({ hasText: /^派遣/ }).count(), 0);
+  for (const name of ['孙磊', '陈亮']) await detail(li).getByRole('listitem').filter({ hasText: `派警 ${name}` }).first().waitFor();
+  assert.equal(await detail(li).getByRole('listitem').filter({ hasText: /^派警/ }).count(), 0);
   await wang.context().close();
 });
 
@@ -121,7 +121,7 @@ test('a missing person is described, reported twice, said to be found by mistake
 
   // The daughter rings, and a neighbour reports it at the kiosk.
   const touch = (page, name) => page.getByRole('button', { name, exact: true }).click();
-  await li.getByRole('button', { name: /^新建事件/ }).click();
+  await li.getByRole('button', { name: /^接警/ }).click();
   const call = li.getByRole('dialog');
   await call.getByLabel(/^类别/).selectOption({ label: '走失人员' });
   await sayWhere(call, '辛屯村');
@@ -129,7 +129,7 @@ test('a missing person is described, reported twice, said to be found by mistake
   await call.getByLabel(/^情况/).fill('我妈早上出门没回来');
   await shot(li, 'same');
   await call.getByRole('button', { name: '就是这件，记上去' }).first().click();
-  await detail(li).getByText(/又一位报告人.*138 0000 0002.*我妈早上出门没回来/).waitFor();
+  await detail(li).getByText(/又一位报警人.*138 0000 0002.*我妈早上出门没回来/).waitFor();
   const kiosk = await at('/kiosk', 'xinzhuang', { viewport: { width: 1024, height: 768 } });
   await kiosk.getByText('走失人员').first().waitFor();
   const again = await ask('xinzhuang', 'kiosk', '/v1/alerts', { category: 'abduction' });
@@ -149,7 +149,7 @@ test('a missing person is described, reported twice, said to be found by mistake
     await shot(page, page === kiosk ? 'found-kiosk' : 'found-phone');
     await touch(page, '是，找到了');
   };
-  const said = detail(li).getByText('报告人说找到了（辛屯村站）');
+  const said = detail(li).getByText('报警人说找到了（辛屯村站）');
   await saysFound(kiosk);
   await said.waitFor();
   await touch(kiosk, '按错了');
@@ -171,7 +171,7 @@ test('a missing person is described, reported twice, said to be found by mistake
   await touch(lin, '看到了');
   await lin.getByLabel('人就在我身边').check();
   await shot(lin, 'with-me');
-  await touch(lin.getByRole('dialog'), '送出');
+  await touch(lin.getByRole('dialog'), '发送');
   await wang.getByText('请继续找：有人说找到了').waitFor();
   await touch(lin, '按错了');
   await wang.getByText('请继续找：有人说找到了').waitFor({ state: 'detached' });
@@ -182,7 +182,7 @@ test('a missing person is described, reported twice, said to be found by mistake
   await li.getByRole('dialog', { name: /^找到了：走失人员/ }).getByLabel('已找到，平安').waitFor();
   await li.keyboard.press('Enter');
   await detail(li).locator('.state').getByText('已办结').waitFor();
-  assert.equal(await (await button(li, '扩大告警')).count(), 0);
+  assert.equal(await (await button(li, '扩大')).count(), 0);
   await kiosk.getByRole('heading', { name: '人找到了，平安' }).waitFor();
   await Promise.all([kiosk, lin, wang].map((page) => page.context().close()));
 });
@@ -229,12 +229,12 @@ test('an alarm is never covered, moves no row under the pointer, and is announce
   await first.hover();
   const before = { top: (await first.boundingBox()).y, name: await first.textContent() };
   await raise('abduction', 'zhangyong', '村口', {}, 'zhangyong');
-  const ringing = li.getByRole('region', { name: '未应答的告警' });
+  const ringing = li.getByRole('region', { name: '还没签收的警情' });
   await ringing.getByRole('button', { name: /疑似拐骗/ }).waitFor();
-  await queue(li).getByRole('button', { name: /^1 件新事件/ }).waitFor();
+  await queue(li).getByRole('button', { name: /^1 件新警情/ }).waitFor();
   assert.equal((await first.boundingBox()).y, before.top);
   assert.equal((await first.textContent()).slice(0, 10), before.name.slice(0, 10));
-  await li.locator('[aria-live="assertive"]').getByText(/新告警：特别重大 疑似拐骗/).waitFor({ state: 'attached' });
+  await li.locator('[aria-live="assertive"]').getByText(/新警情：一级 疑似拐骗/).waitFor({ state: 'attached' });
 
   await li.keyboard.press('n');
   await li.getByRole('dialog').getByLabel(/^情况/).fill('还没写完');
@@ -253,7 +253,7 @@ test('an alarm is never covered, moves no row under the pointer, and is announce
 
 test('a refused action is explained, and its form reopens with the input', { timeout: 300_000 }, async () => {
   const { incident: id } = await ask('hancun-post', 'disp-li', '/v1/alerts', { category: 'service', place: { grid: 'hancun' }, source: 'counter', note: '问低保' });
-  await row(li, /民生服务/).click();
+  await row(li, /开证明、办医保补贴/).click();
   await press(li, '撤销');
   await li.getByRole('dialog').getByRole('textbox').fill('当事人说不用了，改天再来');
   // Another dispatcher ends the incident at the same moment.

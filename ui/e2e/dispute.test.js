@@ -18,8 +18,8 @@ async function at(here, person, closed) {
   return page;
 }
 
-const detail = (page) => page.getByRole('region', { name: '事件详情' });
-const choose = (page) => page.getByRole('region', { name: '事件队列' }).getByRole('button', { name: /矛盾纠纷/ }).click();
+const detail = (page) => page.getByRole('region', { name: '警情详情' });
+const choose = (page) => page.getByRole('region', { name: '警情队列' }).getByRole('button', { name: /矛盾纠纷/ }).click();
 const status = (page, word) => detail(page).locator('.state').getByText(word, { exact: true }).waitFor();
 
 /** Opens a form by its button, fills it in and submits it. */
@@ -41,15 +41,15 @@ async function fill(page, name, fields) {
 inCounty(['hancun-post'], (here) => {
   test('a dispute is handled from the report to the rating at the desk', { timeout: 300_000 }, async () => {
     const li = await at(here, 'disp-li', true);
-    await li.getByRole('button', { name: /新建事件/ }).click();
+    await li.getByRole('button', { name: /接警/ }).click();
     const form = li.getByRole('dialog');
     await form.getByLabel(/^类别/).selectOption({ label: '矛盾纠纷' });
     await sayWhere(form, '辛屯村');
     await form.getByLabel(/^情况/).fill('两家为房檐滴水争吵');
-    await form.getByRole('button', { name: '建立事件' }).click();
+    await form.getByRole('button', { name: '提交' }).click();
     await choose(li);
-    await press(li, '受理');
-    await status(li, '已受理');
+    await press(li, '签收');
+    await status(li, '已签收');
 
     // Closing too early: the desk names the missing step before anything is typed, and opens its form.
     await detail(li).getByText(/办结前还缺.*分别听取双方/).waitFor();
@@ -85,7 +85,7 @@ inCounty(['hancun-post'], (here) => {
     await detail(caller).getByText('东邻').first().waitFor();
     await fill(caller, '回访', { 接通: true, 基本满意: true, 原话: '来得慢' });
     await status(caller, '已回访');
-    await detail(caller).getByRole('listitem').filter({ hasText: '上报人: 基本满意' }).first().waitFor();
+    await detail(caller).getByRole('listitem').filter({ hasText: '报警人: 基本满意' }).first().waitFor();
     await status(li, '已回访');
     assert.equal(await detail(li).getByText('来得慢').count(), 0, 'the handler sees no verdict before it is counted');
     await fill(caller, '记评价', { 满意: true }); // the neighbour's is the last, so the count follows

@@ -35,12 +35,12 @@ async function at(person) {
 }
 
 async function report(page, words) {
-  await page.getByRole('button', { name: /新建事件/ }).click();
+  await page.getByRole('button', { name: /接警/ }).click();
   const form = page.getByRole('dialog');
   await form.getByLabel(/^类别/).selectOption({ label: '矛盾纠纷' });
   await sayWhere(form, '辛屯村');
   await form.getByLabel(/^情况/).fill(words);
-  await form.getByRole('button', { name: '建立事件' }).click();
+  await form.getByRole('button', { name: '提交' }).click();
   await form.waitFor({ state: 'detached' });
 }
 
@@ -59,7 +59,7 @@ test('a dispatcher hands over a desk', { timeout: 300_000 }, async () => {
   const zhao = await at('disp-zhao');
   await zhao.keyboard.press('h');
   const sheet = zhao.getByRole('dialog');
-  await sheet.getByText('未结事件 1 件').waitFor();
+  await sheet.getByText('未结警情 1 件').waitFor();
 
   await li.keyboard.press('h');
   const outgoing = li.getByRole('dialog');
@@ -91,11 +91,11 @@ test('a dispatcher hands over a desk', { timeout: 300_000 }, async () => {
 });
 
 test('a communication test asks for one tap and produces a report', { timeout: 300_000 }, async () => {
-  await li.getByRole('button', { name: /新建事件/ }).click();
+  await li.getByRole('button', { name: /接警/ }).click();
   const form = li.getByRole('dialog');
   await form.getByLabel(/^类别/).selectOption({ label: '通信测试' });
   await sayWhere(form, '辛屯村');
-  await form.getByRole('button', { name: '建立事件' }).click();
+  await form.getByRole('button', { name: '提交' }).click();
 
   const alarm = phone.getByRole('alertdialog').filter({ hasText: '通信测试' });
   await alarm.getByText('演练').waitFor();
@@ -104,9 +104,9 @@ test('a communication test asks for one tap and produces a report', { timeout: 3
   await alarm.getByRole('button', { name: '我看到了' }).click();
   await alarm.waitFor({ state: 'detached' });
 
-  await li.getByRole('region', { name: '事件队列' }).getByRole('button', { name: /演练.*通信测试/ }).click();
+  await li.getByRole('region', { name: '警情队列' }).getByRole('button', { name: /演练.*通信测试/ }).click();
   const sheet = li.getByRole('table', { name: '测试结果' });
-  await sheet.getByRole('row', { name: /林晓.*已应答/ }).waitFor();
+  await sheet.getByRole('row', { name: /林晓.*已答复/ }).waitFor();
   await sheet.getByRole('row', { name: /高原.*未送达/ }).waitFor();
   await sheet.scrollIntoViewIfNeeded();
   await shot(li, 'test-sheet');
@@ -114,15 +114,15 @@ test('a communication test asks for one tap and produces a report', { timeout: 3
 });
 
 test('a drill is marked everywhere, and places without coverage are listed', { timeout: 300_000 }, async () => {
-  await li.getByRole('button', { name: /新建事件/ }).click();
+  await li.getByRole('button', { name: /接警/ }).click();
   const form = li.getByRole('dialog');
   await form.getByLabel(/^类别/).selectOption({ label: '疑似拐骗' });
   await sayWhere(form, '辛屯村');
   await form.getByLabel('这是演练').check();
-  await form.getByRole('button', { name: '建立事件' }).click();
-  const row = li.getByRole('region', { name: '事件队列' }).getByRole('button', { name: /演练.*疑似拐骗/ });
+  await form.getByRole('button', { name: '提交' }).click();
+  const row = li.getByRole('region', { name: '警情队列' }).getByRole('button', { name: /演练.*疑似拐骗/ });
   await row.click();
-  await li.getByRole('region', { name: '事件详情' }).getByRole('heading', { name: /^演练/ }).waitFor();
+  await li.getByRole('region', { name: '警情详情' }).getByRole('heading', { name: /^演练/ }).waitFor();
 
   await phone.getByRole('alertdialog', { name: /疑似拐骗/ }).getByText('演练').first().waitFor();
   await shot(phone, 'drill-phone');

@@ -10,8 +10,8 @@ import { until } from './until.js';
 const touch = (within, name) => within.getByRole('button', { name, exact: true }).click();
 const reads = (within, words) => within.getByText(words).first().waitFor();
 const gone = (locator) => locator.first().waitFor({ state: 'detached' });
-const detail = (desk) => desk.getByRole('region', { name: '事件详情' });
-const rows = (desk) => desk.getByRole('region', { name: '事件队列' }).locator('button.row');
+const detail = (desk) => desk.getByRole('region', { name: '警情详情' });
+const rows = (desk) => desk.getByRole('region', { name: '警情队列' }).locator('button.row');
 const status = (desk, word) => detail(desk).locator('.state').getByText(word, { exact: true }).waitFor();
 const accepts = (phone) => phone.getByRole('alertdialog').getByRole('button', { name: /^我去/ }).click();
 
@@ -61,13 +61,13 @@ inSmallCounty((seats) => {
     assert.equal(await xu.getByRole('alertdialog').count(), 0);
     await shot(kiosk, 'kiosk-way');
     assert.ok(await inSight(kiosk.getByRole('button', { name: '电动三轮' })), 'the question needs no scrolling');
-    assert.ok(await inSight(detail(li).getByRole('button', { name: /^受理/ })), 'nor does taking the alarm');
+    assert.ok(await inSight(detail(li).getByRole('button', { name: /^签收/ })), 'nor does taking the alarm');
     await touch(kiosk, '电动三轮');
     await touch(kiosk, '南');
     await reads(xu.getByRole('alertdialog'), '电动三轮 · 往南');
     await xu.context().close();
 
-    await press(li, '受理');
+    await press(li, '签收');
     await gone(ringing);
     await reads(kiosk, '派出所已接警');
     await accepts(wang);
@@ -77,22 +77,22 @@ inSmallCounty((seats) => {
     await shot(kiosk, 'kiosk-taken');
 
     // The mother rings the post.
-    await li.getByRole('button', { name: /^新建事件/ }).click();
+    await li.getByRole('button', { name: /^接警/ }).click();
     const call = li.getByRole('dialog');
     await call.getByLabel(/^类别/).selectOption({ label: '走失人员' });
     await sayWhere(call, '辛屯村');
     await call.getByLabel(/^回电号码/).fill('138 0000 0002');
     await call.getByLabel(/^情况/).fill('我闺女在村西头被人带上三轮车了');
     await touch(call, '就是这件，记上去');
-    await reads(detail(li), /又一位报告人.*138 0000 0002.*我闺女/);
+    await reads(detail(li), /又一位报警人.*138 0000 0002.*我闺女/);
     await detail(li).getByRole('heading', { name: /疑似拐骗/ }).waitFor();
 
     // A searcher takes a stranger for her.
     await touch(zhou, '看到了');
-    await touch(zhou.getByRole('dialog'), '送出');
-    await reads(zhang, /最新看到/);
+    await touch(zhou.getByRole('dialog'), '发送');
+    await reads(zhang, /最后看到/);
     await touch(zhou, '认错了，划掉');
-    await gone(zhang.getByText(/最新看到/));
+    await gone(zhang.getByText(/最后看到/));
     await reads(detail(li), '已划掉，不算数');
 
     // Another calls for support. The officer is on his way, but counts as her help only once he says so.
@@ -143,7 +143,7 @@ inSmallCounty((seats) => {
     await reads(detail(li), '求援结束');
     const followUp = await opens('caller-bai', '回访');
     await reads(followUp, '138 0000 0002');
-    await followUp.getByRole('group', { name: /^并入件上报人/ }).getByLabel('满意', { exact: true }).check();
+    await followUp.getByRole('group', { name: /^并入件报警人/ }).getByLabel('满意', { exact: true }).check();
     await shot(followUp.page(), 'follow-up');
     await touch(followUp, '确定');
     await status(li, '已评判');
@@ -155,12 +155,12 @@ inSmallCounty((seats) => {
     const { incident: into } = await colleague.post('/v1/alerts', { category: 'fire', place });
     const { incident } = await colleague.post('/v1/alerts', { category: 'emergency', place, into });
     const desk = await seats.desk('township-qi');
-    await select(desk, /火情/);
+    await select(desk, /着火了/);
     await touch(detail(desk), '撤销合并');
-    await reads(desk.getByRole('dialog'), '它会单独发出告警');
+    await reads(desk.getByRole('dialog'), '它会单独发出报警');
     await desk.getByRole('dialog').getByRole('textbox').fill('不是同一件');
     await touch(desk.getByRole('dialog'), '确定');
-    await reads(rows(desk).filter({ hasText: '突发紧急' }), '无人应答');
+    await reads(rows(desk).filter({ hasText: '有人病了伤了' }), '无人应答');
     await until(async () => (await colleague.get(`/v1/incidents/${incident}`)).waves.some((w) => w.named));
   });
 }, ['zhangyong']);

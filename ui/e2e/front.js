@@ -16,7 +16,7 @@ const ways = {
   fraud: ['别的急事', '遇到骗子'],
   dispute: ['村里的事', '吵架'],
   public_facility: ['村里的事', '路灯'],
-  fire_hazard: ['村里的事', '怕会着火'],
+  fire_hazard: ['村里的事', '容易着火'],
   security_hazard: ['村里的事', '不安全'],
   service: ['村里的事', '开证明'],
   assistance: ['村里的事', '送文书'],

@@ -79,11 +79,11 @@ inSmallCounty((seats) => {
     await look(admin, 'inputs-test');
     await press(sheet, '结束测试');
     await sheet.getByText(/^测试已结束/).waitFor();
-    const queue = desk.getByRole('region', { name: '事件队列' });
+    const queue = desk.getByRole('region', { name: '警情队列' });
     await queue.getByRole('button', { name: /^演练.*设备报警/ }).waitFor();
     await desk.getByRole('button', { name: /^演练/ }).and(desk.locator('header button')).waitFor();
     await select(desk, /^演练.*设备报警/);
-    const title = desk.getByRole('region', { name: '事件详情' }).getByRole('heading', { name: /^演练/ });
+    const title = desk.getByRole('region', { name: '警情详情' }).getByRole('heading', { name: /^演练/ });
     const [left, right] = [await title.getByText('演练').boundingBox(), await title.getByText('设备报警').boundingBox()];
     assert.ok(right.x - left.x - left.width >= 4, 'the marks stand apart');
     await desk.mouse.move(0, 0); // the queue holds new rows back under the pointer
@@ -93,10 +93,10 @@ inSmallCounty((seats) => {
     const real = /^(?!演练).*设备报警/;
     await select(desk, real);
     assert.equal(await queue.getByRole('button', { name: real }).count(), 1);
-    const detail = desk.getByRole('region', { name: '事件详情' });
-    await detail.getByRole('heading', { name: /^设备报警\s*火情/ }).waitFor();
+    const detail = desk.getByRole('region', { name: '警情详情' });
+    await detail.getByRole('heading', { name: /^设备报警\s*着火了/ }).waitFor();
     await detail.getByText('接入的设备').first().waitFor();
-    assert.doesNotMatch(await detail.textContent(), /input:|上报人|报告人 /);
+    assert.doesNotMatch(await detail.textContent(), /input:|报警人|报警人 /);
     await shot(desk, 'inputs-desk');
 
     const dispatcher = await seats.county.as('disp-li');
@@ -108,7 +108,7 @@ inSmallCounty((seats) => {
 
     // New words of the same device sound at the desk, and reach the officer who is on his way.
     assert.equal((await signal(url, '三号宿舍楼有人被困')).added, true);
-    const update = (page) => page.getByRole('alert').getByRole('button', { name: /^新情况.*火情.*有人被困/ });
+    const update = (page) => page.getByRole('alert').getByRole('button', { name: /^新情况.*着火了.*有人被困/ });
     await update(officer).waitFor();
     await shot(officer, 'inputs-update-officer');
     await desk.locator('html[data-tone=sighted]').waitFor({ state: 'attached' });
@@ -118,7 +118,7 @@ inSmallCounty((seats) => {
     await detail.getByText(/^新情况/).waitFor();
 
     for (const kind of ['on_scene', 'released']) await wang.post(`/v1/incidents/${first.incident}/events`, { kind });
-    await queue.getByRole('button', { name: real }).getByText('人已离开，告警未解除').waitFor();
+    await queue.getByRole('button', { name: real }).getByText('人已离开，报警未解除').waitFor();
 
     assert.ok((await signal(`${url}/low-battery`)).ok);
     await select(desk, /设备故障/);

@@ -36,7 +36,7 @@ async function at(station, options = landscape) {
 
 const panic = (page) => page.getByRole('button', { name: /紧急求助|Help me now/ }).last();
 const place = async (page) => JSON.stringify(await panic(page).boundingBox());
-const receipt = (page, category) => page.getByRole('region', { name: /已收到|应答|赶来|到场|送出/ }).filter({ hasText: category });
+const receipt = (page, category) => page.getByRole('region', { name: /已收到|应答|赶来|到场|发送/ }).filter({ hasText: category });
 
 /** Sends a request through the API as one of the county's people. */
 async function as(person, path, body) {
@@ -67,7 +67,7 @@ test('holding the panic button continues while an alarm arrives and the language
     await panic(neighbour).hover();
     await neighbour.mouse.down();
     await raise(kiosk, 'fire');
-    await alarm(neighbour, /火情/).waitFor();
+    await alarm(neighbour, /着火了/).waitFor();
     await neighbour.getByRole('button', { name: 'English' }).dispatchEvent('click');
     await neighbour.getByText('Keep holding…').waitFor();
     await neighbour.clock.runFor(1_600);
@@ -78,11 +78,11 @@ test('holding the panic button continues while an alarm arrives and the language
     assert.equal(await place(neighbour), before, 'beside a receipt');
 
     // Both remain listed, and the alarm's card offers reporting with one tap.
-    await neighbour.getByRole('region', { name: '附近正在处置' }).getByRole('button', { name: /火情/ }).click();
-    await alarm(neighbour, /火情/).waitFor();
+    await neighbour.getByRole('region', { name: '附近正在处置' }).getByRole('button', { name: /着火了/ }).click();
+    await alarm(neighbour, /着火了/).waitFor();
     assert.equal(await place(neighbour), before, 'beside an alarm');
     await shot(neighbour, `alarm-${name}`);
-    await alarm(neighbour, /火情/).getByRole('button', { name: '我要上报' }).click();
+    await alarm(neighbour, /着火了/).getByRole('button', { name: '我要上报' }).click();
     await choose(neighbour, 'missing');
     await neighbour.getByRole('dialog', { name: /走丢了/ }).waitFor();
     assert.equal(await place(neighbour), before, 'beside a form');
@@ -105,9 +105,9 @@ test('the reporter of a search sees who is coming, adds the description, and can
   const go = (person, kind) => as(person, `/v1/incidents/${missing.id}/events`, { kind });
   await go('grid-zhou', 'accepted');
   await go('aux-chen', 'accepted');
-  await kiosk.getByRole('heading', { name: '2 人已应答' }).waitFor();
+  await kiosk.getByRole('heading', { name: '2 人答应去' }).waitFor();
   await kiosk.getByText(/^周敏/).waitFor();
-  await kiosk.getByText('答应了，还没出发').first().waitFor();
+  await kiosk.getByText('答应去，还没出发').first().waitFor();
   await as('aux-chen', `/v1/incidents/${missing.id}/events`, { kind: 'en_route', place: { lon: 116.52, lat: 39.32 } });
   await kiosk.getByText(/最近的约 \d+ 分钟到/).waitFor();
 
@@ -119,7 +119,7 @@ test('the reporter of a search sees who is coming, adds the description, and can
   assert.equal(await neighbour.getByText('王桂兰').count(), 0);
   await who.fill('82 岁奶奶，灰布衫，左腿不便');
   await shot(kiosk, 'describe');
-  await kiosk.getByRole('button', { name: '送出', exact: true }).click();
+  await kiosk.getByRole('button', { name: '发送', exact: true }).click();
   await alarm(neighbour, /走失人员/).getByRole('heading', { name: '82 岁奶奶，灰布衫，左腿不便' }).waitFor();
   await shot(neighbour, 'alarm-described');
   await neighbour.getByRole('button', { name: 'English' }).click();
@@ -128,7 +128,7 @@ test('the reporter of a search sees who is coming, adds the description, and can
   // The caller's number, given with consent, is for dispatchers only.
   await kiosk.getByRole('button', { name: '留电话' }).click();
   await kiosk.getByLabel(/^电话号码/).fill('138 0000 0001');
-  await kiosk.getByRole('button', { name: '送出', exact: true }).click();
+  await kiosk.getByRole('button', { name: '发送', exact: true }).click();
   await kiosk.getByText('电话已留下，谢谢').waitFor();
   const seen = async () => (await as('disp-li', `/v1/incidents/${missing.id}`)).caller?.number;
   assert.match(await until(seen), /138 ?0000 ?0001/);
@@ -140,7 +140,7 @@ test('the reporter of a search sees who is coming, adds the description, and can
   await kiosk.getByRole('button', { name: '完成' }).click();
   await kiosk.getByRole('button', { name: /查进度/ }).click();
   await kiosk.keyboard.type(number + pin);
-  await kiosk.getByRole('heading', { name: '1 人正在赶来' }).waitFor();
+  await kiosk.getByRole('heading', { name: '1 人在路上' }).waitFor();
   await kiosk.getByRole('button', { name: '找到了' }).click();
   await kiosk.getByRole('button', { name: '是，找到了' }).click();
   await kiosk.getByText(/您说人找到了/).waitFor();
@@ -160,12 +160,12 @@ test('without a reachable station the page opens, stores the alert, and sends it
   await kiosk.reload();
   await panic(kiosk).hover();
   await kiosk.mouse.down();
-  await kiosk.getByRole('heading', { name: '还没有送出' }).waitFor();
+  await kiosk.getByRole('heading', { name: '还没有发送' }).waitFor();
   await kiosk.mouse.up();
   await kiosk.getByText('110', { exact: true }).waitFor();
   await shot(kiosk, 'unsent');
   await kiosk.reload(); // once more: the call is stored on this device
-  await kiosk.getByRole('heading', { name: '还没有送出' }).waitFor();
+  await kiosk.getByRole('heading', { name: '还没有发送' }).waitFor();
 
   await county.begin();
   await kiosk.getByRole('heading', { name: /已收到|应答|赶来/ }).waitFor();
@@ -229,7 +229,7 @@ test('large mode enlarges and reads aloud, and ends with the next person', { tim
   await heard('已收到您的上报');
   const [help] = (await incidents('help')).filter((i) => i.alarm.open);
   await as('grid-zhou', `/v1/incidents/${help.id}/events`, { kind: 'accepted' });
-  await heard('1 人已应答');
+  await heard('1 人答应去');
   await shot(kiosk, 'large-receipt');
   assert.deepEqual(await violations(kiosk), []);
   assert.equal(await kiosk.evaluate(() => window.said.filter((s) => s.includes('已收到')).length), 1, 'each step is said once');
@@ -254,7 +254,7 @@ test('the self-test keeps clear of the panic button, and a narrow screen shows t
     const link = kiosk.getByRole('banner').getByText('已连接', { exact: true });
     assert.ok(await link.evaluate((e) => e.scrollWidth <= e.clientWidth && e.getBoundingClientRect().height < 40), `the link's state at ${width}`);
     await shot(kiosk, `box-${width}`);
-    for (const name of ['自检', '播放告警声', '没听到，或者太轻']) await kiosk.getByRole('button', { name }).click();
+    for (const name of ['自检', '播放警报声', '没听到，或者太轻']) await kiosk.getByRole('button', { name }).click();
     const red = await panic(kiosk).boundingBox();
     for (const n of [1, 2, 3, 4]) {
       const target = kiosk.getByRole('button', { name: `第 ${n} 个角` });

@@ -7,7 +7,7 @@ import { shot } from './shots.js';
 import { until } from './until.js';
 
 const mapOf = (page) => page.getByRole('region', { name: /^地图/ });
-const row = (page, name) => page.getByRole('region', { name: '事件队列' }).getByRole('button', { name });
+const row = (page, name) => page.getByRole('region', { name: '警情队列' }).getByRole('button', { name });
 
 /** Where the marks of grade 1 are, from the middle of the map: their solid red, without the thin lines of rings. */
 function red(page) {
@@ -37,7 +37,7 @@ inSmallCounty((seats) => {
   const raise = async (category, grid, note) => (await api.post('/v1/alerts', { category, place: { grid }, note })).incident;
 
   async function call(category, where) {
-    await desk.getByRole('button', { name: /新建事件/ }).click();
+    await desk.getByRole('button', { name: /接警/ }).click();
     await desk.getByLabel(/^类别/).selectOption({ label: category });
     await desk.getByRole('combobox', { name: /^地点/ }).fill(where);
   }
@@ -45,7 +45,7 @@ inSmallCounty((seats) => {
   /** Sends the call form, and resolves to the place that the station keeps. */
   async function send() {
     const answer = desk.waitForResponse((r) => r.url().endsWith('/v1/alerts') && r.request().method() === 'POST');
-    await desk.getByRole('button', { name: '建立事件' }).click();
+    await desk.getByRole('button', { name: '提交' }).click();
     const { incident } = await (await answer).json();
     return until(async () => (await api.get(`/v1/incidents/${incident}`)).place);
   }
@@ -60,15 +60,15 @@ inSmallCounty((seats) => {
     await raise('public_facility', 'xinzhuang', '路灯不亮');
     await raise('dispute', 'xinzhuang', '两家为房檐滴水争吵');
     await raise('public_facility', 'xinzhuang', '井盖丢了');
-    await row(desk, /火情/).click();
+    await row(desk, /着火了/).click();
     await redAt(desk, 0, 0);
     const list = desk.getByRole('region', { name: '这里有 4 件' });
     await until(() => clickAt(mapOf(desk), { x: 0, y: 0 }).then(() => list.isVisible()));
-    assert.match(await list.getByRole('listitem').first().innerText(), /火情/);
+    assert.match(await list.getByRole('listitem').first().innerText(), /着火了/);
     assert.deepEqual(await violations(desk), []);
     await shot(desk, 'map-merged');
     await list.getByRole('button', { name: /矛盾纠纷/ }).click();
-    await desk.getByRole('region', { name: '事件详情' }).getByRole('heading', { name: /矛盾纠纷/ }).waitFor();
+    await desk.getByRole('region', { name: '警情详情' }).getByRole('heading', { name: /矛盾纠纷/ }).waitFor();
     await redAt(desk, 0, 0);
     await shot(desk, 'map-chosen-beside');
     assert.deepEqual((await api.get('/v1/similar')).similar, {}, 'sharing a village makes no duplicates');
@@ -85,7 +85,7 @@ inSmallCounty((seats) => {
     const search = desk.getByPlaceholder(/^查编号/);
     await search.fill('井盖'); // takes no alarm off the map
     await raise('missing', 'nancaojiawu');
-    const outside = mapOf(desk).getByRole('button', { name: '图外还有 1 起告警' });
+    const outside = mapOf(desk).getByRole('button', { name: '图外还有 1 件警情' });
     await outside.waitFor();
     assert.ok((await red(desk)).x > 70);
     await search.clear();
@@ -96,10 +96,10 @@ inSmallCounty((seats) => {
 
   test('the map follows a corrected place, unless it was moved', async () => {
     const move = (place) => api.post(`/v1/incidents/${fire}/events`, { kind: 'corrected', place });
-    await row(desk, /火情/).click();
+    await row(desk, /着火了/).click();
     await redAt(desk, 0, 0);
     await move({ grid: 'zhangyong' });
-    await row(desk, /火情 · 张永村/).waitFor();
+    await row(desk, /着火了 · 张永村/).waitFor();
     await redAt(desk, 0, 0);
     await mapOf(desk).getByRole('button', { name: '−' }).click();
     await move({ grid: 'xinzhuang' });
@@ -109,7 +109,7 @@ inSmallCounty((seats) => {
   test('a phone shows the fire over the search at its place, and zooms to the one chosen', async () => {
     const phone = await seats.phone('vol-lin');
     const alarm = (name) => phone.getByRole('alertdialog', { name }).getByRole('button', { name: '看地图' }).first().click();
-    await alarm(/火情/);
+    await alarm(/着火了/);
     await raise('missing', 'xinzhuang');
     await alarm(/走失/);
     await phone.getByRole('button', { name: '返回' }).click();
@@ -117,7 +117,7 @@ inSmallCounty((seats) => {
     await clickAt(mapOf(phone), await until(() => red(phone)));
     await list.waitFor();
     await shot(phone, 'map-merged');
-    await list.getByRole('button', { name: /火情/ }).click();
+    await list.getByRole('button', { name: /着火了/ }).click();
     await list.waitFor({ state: 'detached' });
     await redAt(phone, 0, 0);
     await shot(phone, 'map-chosen');
@@ -126,7 +126,7 @@ inSmallCounty((seats) => {
 
   test('a second fire in the village is proposed as a duplicate, without a distance that nobody measured', async () => {
     await raise('fire', 'xinzhuang');
-    await row(desk, /火情/).getByText(/可能同一件 .*同一带/).first().waitFor();
+    await row(desk, /着火了/).getByText(/可能同一件 .*同一带/).first().waitFor();
     const again = await raise('dispute', 'xinzhuang', '西家也来说房檐滴水的事');
     assert.deepEqual((await api.get('/v1/similar')).similar[again]?.map((s) => s.category), ['dispute'], 'a small matter is known by its words');
   });
@@ -182,7 +182,7 @@ inSmallCounty((seats) => {
     await shot(desk, 'place-pin');
     await desk.reload();
     await desk.getByText('已连接').first().waitFor();
-    if (!(await desk.getByRole('button', { name: '建立事件' }).isVisible())) await desk.getByRole('button', { name: /新建事件/ }).click();
+    if (!(await desk.getByRole('button', { name: '提交' }).isVisible())) await desk.getByRole('button', { name: /接警/ }).click();
     const place = await send();
     assert.equal(place.words, '辛屯小学后面的麦地');
     assert.ok(Math.abs(place.lon - xinzhuang.lon - 0.00245) < 0.0002 && Math.abs(place.lat - xinzhuang.lat - 0.0019) < 0.0002, JSON.stringify(place));

@@ -35,7 +35,7 @@ inSmallCounty((seats) => {
     await alarm.getByRole('button', { name: '我去' }).click();
     await nearby(lin).getByRole('button', { name: '附近还有 2 处' }).click();
     assert.match(await nearby(lin).getByRole('link', { name: '带路去消火栓 · 西街 1 号' }).getAttribute('href'), /position=116\.503\d+,39\.321/);
-    await desk.getByRole('region', { name: '事件队列' }).getByRole('button', { name: /火情/ }).first().click();
+    await desk.getByRole('region', { name: '警情队列' }).getByRole('button', { name: /着火了/ }).first().click();
     await nearby(desk).getByText('现场往西北 360 米').scrollIntoViewIfNeeded();
     await Promise.all([shot(lin, 'nearby-sheet'), shot(desk, 'nearby-desk')]);
     assert.deepEqual(await violations(desk), []);
@@ -51,7 +51,7 @@ inSmallCounty((seats) => {
     await admin.getByText(/看不出文件里的是/).waitFor();
     await admin.getByLabel('文件里是什么').selectOption({ label: '全是除颤仪' });
     await admin.getByText('新增 2 个除颤仪').waitFor();
-    await admin.getByText('告警时这样显示：除颤仪 · 小卖部').waitFor();
+    await admin.getByText('报警时这样显示：除颤仪 · 小卖部').waitFor();
     await shot(admin, 'nearby-upload');
     assert.deepEqual(await violations(admin), []);
     await admin.getByLabel('上面的问题我已核对').check(); // the list does not say where its coordinates are from
@@ -76,11 +76,11 @@ inSmallCounty((seats) => {
     assert.ok(y + height <= kiosk.viewportSize().height);
     await li.post(`/v1/incidents/${first}/events`, { kind: 'stood_down', reason: '没事了' });
     await done.click();
-    await kiosk.getByRole('button', { name: /告警已解除\s*有人病了伤了 · 辛屯村/ }).waitFor();
+    await kiosk.getByRole('button', { name: /报警已解除\s*有人病了伤了 · 辛屯村/ }).waitFor();
     await shot(kiosk, 'nearby-ended');
     await raise(kiosk, 'fire');
     await nearby(kiosk).getByText(/^水塘/).waitFor();
-    assert.equal(await kiosk.getByText('告警已解除').count(), 0);
+    assert.equal(await kiosk.getByText('报警已解除').count(), 0);
     await shot(kiosk, 'nearby-receipt-fire');
   });
 });

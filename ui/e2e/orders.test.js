@@ -36,7 +36,7 @@ inSmallCounty((seats) => {
     await phone.goto('about:blank');
     while (open.length) await callOff(open[0]);
     await phone.goto(seats.county.at('hancun-post', '/patrol'));
-    await phone.getByText('现在没有告警').waitFor();
+    await phone.getByText('现在没有急事').waitFor();
     await onDuty(phone);
   });
 
@@ -80,7 +80,7 @@ inSmallCounty((seats) => {
     await alarm(phone, /火/).waitFor();
     assert.equal(await phone.getByText('屋里有煤气罐').count(), 0);
     await act(fire, { kind: 'wave', wave: 2, ring: 3000, continues: true });
-    await alarm(phone, /火/).getByText('再次告警').waitFor();
+    await alarm(phone, /火/).getByText('再次呼叫').waitFor();
     await shot(wang, 'order-words');
     await button(wang, '我去').click();
     await task('屋里有煤气罐').waitFor();
@@ -104,14 +104,14 @@ inSmallCounty((seats) => {
     await fresh.goto(seats.county.at('hancun-post', '/patrol'));
     await shows('header', '现在不响');
     await send(await raise('fire'));
-    await shows('[role=alertdialog]', '静音：告警不会响铃');
+    await shows('[role=alertdialog]', '静音：有急事不会响铃');
     await fresh.close();
   });
 
   test('somebody on the way has one figure for her minutes, and is not called anew when she is done', { timeout }, async () => {
     await raise('fire', { place: { lon: xinzhuang.lon, lat: xinzhuang.lat + 0.004 } });
     for (const step of ['我去', '出发']) await button(phone, step).click();
-    await phone.getByRole('listitem').getByText('已出发', { exact: true }).waitFor();
+    await phone.getByRole('listitem').getByText('在路上', { exact: true }).waitFor();
     assert.equal((await phone.getByRole('main').innerText()).match(/\d+ 分钟/g).length, 1);
     for (const step of ['到了', '办完了']) await button(phone, step).click();
     await button(phone, '我再去一趟').waitFor();
@@ -179,7 +179,7 @@ inSmallCounty((seats) => {
     const kiosk = await seats.kiosk();
     await onDuty(kiosk);
     for (const category of ['help', 'fire', 'missing']) await raise(category);
-    await phone.getByRole('button', { name: '还有 2 件告警' }).waitFor();
+    await phone.getByRole('button', { name: '还有 2 件急事' }).waitFor();
     await alarm(phone, /火/).waitFor();
     await kiosk.getByRole('region', { name: '附近正在处置' }).getByRole('button').nth(1).waitFor();
     await shot(kiosk, 'order-kiosk');
@@ -214,7 +214,7 @@ inSmallCounty((seats) => {
       assert.equal(await page.getByRole('alertdialog').count(), 0);
     }
     release();
-    await phone.getByText('现在没有告警').waitFor();
+    await phone.getByText('现在没有急事').waitFor();
     await shot(phone, 'order-withdrawn');
   });
 });

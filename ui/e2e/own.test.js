@@ -34,7 +34,7 @@ const at = async (options) => {
   return page;
 };
 const tones = (page) => page.evaluate(() => Number(document.documentElement.dataset.tones ?? 0));
-const queue = (page) => page.getByRole('region', { name: '事件队列' });
+const queue = (page) => page.getByRole('region', { name: '警情队列' });
 
 test('people enrol in a county, handle one incident, and a phone keeps working when the post fails', { timeout: 300_000 }, async () => {
   const admin = await at(desk);
@@ -68,8 +68,8 @@ test('people enrol in a county, handle one incident, and a phone keeps working w
   await shot(volunteer, 'alarm');
   await alarm.getByRole('button', { name: '我去' }).click();
   await queue(dispatch).getByRole('button', { name: /走失人员/ }).click();
-  const detail = dispatch.getByRole('region', { name: '事件详情' });
-  await detail.getByRole('listitem').filter({ hasText: '徐芳' }).filter({ hasText: '已接令' }).first().waitFor();
+  const detail = dispatch.getByRole('region', { name: '警情详情' });
+  await detail.getByRole('listitem').filter({ hasText: '徐芳' }).filter({ hasText: '答应去' }).first().waitFor();
   await send(dispatch, '王强');
   await officer.waitForFunction(() => document.documentElement.dataset.tone === 'assigned');
   await shot(dispatch, 'sent');
@@ -89,7 +89,7 @@ test('people enrol in a county, handle one incident, and a phone keeps working w
   await own.goto(county.kiosk('zhangyong'));
   await own.getByRole('button', { name: /^知道了/ }).click();
   await raise(own, 'fire');
-  await volunteer.getByRole('alertdialog', { name: /火情/ }).waitFor();
+  await volunteer.getByRole('alertdialog', { name: /着火了/ }).waitFor();
   assert.ok((await tones(volunteer)) > before, 'it sounds');
 
   // The first kiosk's visit goes on at that station. The second checks a PIN without any post.

@@ -59,7 +59,7 @@ test('a dispatcher takes over a desk in one step, and the input stays', { timeou
   const page = await at(desk, li.link);
   await setPassword(page, 'lijing');
   await page.getByText('已连接').waitFor();
-  await page.getByRole('button', { name: /新建事件/ }).click();
+  await page.getByRole('button', { name: /接警/ }).click();
   const form = page.getByRole('dialog').filter({ has: page.getByLabel(/^情况/) });
   await form.getByLabel(/^类别/).selectOption({ label: '矛盾纠纷' });
   await sayWhere(form, '辛屯村');
@@ -77,9 +77,9 @@ test('a dispatcher takes over a desk in one step, and the input stays', { timeou
   await page.getByText('赵海', { exact: true }).waitFor();
   assert.equal(await form.getByLabel(/^情况/).inputValue(), '两家为房檐滴水争吵');
   await shot(page, 'changed');
-  await form.getByRole('button', { name: '建立事件' }).click();
-  await page.getByRole('region', { name: '事件队列' }).getByRole('button', { name: /矛盾纠纷/ }).click();
-  await page.getByRole('region', { name: '事件详情' }).getByRole('listitem').filter({ hasText: '赵海' }).first().waitFor();
+  await form.getByRole('button', { name: '提交' }).click();
+  await page.getByRole('region', { name: '警情队列' }).getByRole('button', { name: /矛盾纠纷/ }).click();
+  await page.getByRole('region', { name: '警情详情' }).getByRole('listitem').filter({ hasText: '赵海' }).first().waitFor();
   await page.context().close();
 });
 

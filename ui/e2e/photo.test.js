@@ -31,8 +31,8 @@ const at = async (station, path, size) => {
   await page.goto(county.at(station, path));
   return page;
 };
-const detail = (page) => page.getByRole('region', { name: '事件详情' });
-const queued = (page, name) => page.getByRole('region', { name: '事件队列' }).getByRole('button', { name });
+const detail = (page) => page.getByRole('region', { name: '警情详情' });
+const queued = (page, name) => page.getByRole('region', { name: '警情队列' }).getByRole('button', { name });
 
 /** A JPEG of 2,000 by 1,000 pixels, as a file from a camera. */
 async function picture(page) {
@@ -53,7 +53,7 @@ async function picture(page) {
 
 const attach = async (page, within) => {
   await within.getByLabel('拍照 / 选照片').and(within.locator('input')).setInputFiles(await picture(page));
-  await within.getByRole('img', { name: '要送出的照片' }).waitFor();
+  await within.getByRole('img', { name: '要发送的照片' }).waitFor();
 };
 
 /** Waits until the photo is shown at the size that stations store. */
@@ -77,14 +77,14 @@ test('a hazard is reported and resolved, with a photo each time', { timeout: 300
   await select(li, /消防隐患/);
   await thumbnail(detail(li));
   const step = async (name, fill) => {
-    await detail(li).getByRole('button', { name: '记一步', exact: true }).click();
+    await detail(li).getByRole('button', { name: '记进展', exact: true }).click();
     const form = li.getByRole('dialog');
     await form.getByLabel(/^\s*哪一步/).selectOption({ label: name });
     await fill(form);
     await form.getByRole('button', { name: '确定' }).click();
     await form.waitFor({ state: 'detached' });
   };
-  await detail(li).getByRole('button', { name: '受理 A' }).click();
+  await detail(li).getByRole('button', { name: '签收 A' }).click();
   await step('现场查看', (f) => f.getByLabel(/^\s*结果/).selectOption({ label: '属实' }));
   await step('责令整改', (f) => f.getByLabel(/^\s*期限/).fill('2030-01-01T10:00'));
   await step('复查', async (f) => {
@@ -121,7 +121,7 @@ test('a clue with a photo moves the ring on the map', { timeout: 300_000 }, asyn
   await form.getByLabel(/什么车/).fill('蓝色三轮，冀R·12345');
   await attach(officer, form);
   await shot(officer, 'patrol-clue', { fullPage: true });
-  await form.getByRole('button', { name: '送出线索' }).click();
+  await form.getByRole('button', { name: '发送线索' }).click();
 
   await queued(li, /走失人员/).click();
   await thumbnail(detail(li));
@@ -143,14 +143,14 @@ test('clues arrive by telephone and from a kiosk', { timeout: 300_000 }, async (
   const form = li.getByRole('dialog');
   await form.getByRole('button', { name: '看到了' }).click();
   await form.getByLabel(/^\s*地名/).fill('韩村集市东门');
-  await form.getByRole('button', { name: '送出线索' }).click();
+  await form.getByRole('button', { name: '发送线索' }).click();
   await detail(li).getByRole('listitem').filter({ hasText: '韩村集市东门' }).first().waitFor();
 
   const next = await at('zhangyong', '/kiosk', desk);
   await next.getByRole('button', { name: /^我见过/ }).click();
   await next.getByRole('button', { name: '看到了', exact: true }).click();
   await shot(next, 'kiosk-clue', { fullPage: true });
-  await next.getByRole('button', { name: '送出线索' }).click();
+  await next.getByRole('button', { name: '发送线索' }).click();
   await next.getByText('谢谢，线索已收下').waitFor();
   await detail(li).getByRole('listitem').filter({ hasText: '张永村站' }).first().waitFor();
 });

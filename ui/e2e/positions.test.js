@@ -13,14 +13,14 @@ const north = (km, accuracy = 10) => ({ longitude: xinzhuang.lon, latitude: xinz
 inSmallCounty((seats) => {
   test('minutes appear only for somebody who has set off and has a position, which stays on', { timeout: 300_000 }, async () => {
     const [desk, phone] = [await seats.desk(), await seats.phone('vol-lin')];
-    const detail = desk.getByRole('region', { name: '事件详情' });
+    const detail = desk.getByRole('region', { name: '警情详情' });
     const chip = detail.getByRole('listitem').filter({ hasText: '林晓' });
     const caller = await seats.county.as('disp-zhao');
     const raise = (place) => caller.post('/v1/alerts', { id: randomUUID(), category: 'fire', place, source: 'phone' });
 
     // No alarm has reached her, and nobody knows where she is.
     const far = await raise({ lon: xinzhuang.lon + 0.1, lat: xinzhuang.lat });
-    const rows = desk.getByRole('region', { name: '事件队列' }).getByRole('button', { name: /火/ });
+    const rows = desk.getByRole('region', { name: '警情队列' }).getByRole('button', { name: /火/ });
     await rows.click();
     await desk.mouse.move(640, 700); // the queue stands still under the pointer
     await desk.keyboard.press('d');
@@ -38,11 +38,11 @@ inSmallCounty((seats) => {
     await press(alarm, '我去');
     await phone.getByText(/^定位未被允许.*网站设置/).waitFor();
     await rows.filter({ hasText: /1 \/ \d/ }).click();
-    await chip.getByText('已接令，还没出发').waitFor();
+    await chip.getByText('答应去，还没出发').waitFor();
     await shot(phone, 'positions-refused');
     assert.deepEqual(await violations(phone), []);
     await press(phone, '出发');
-    await chip.getByText('已出发，位置不明').waitFor();
+    await chip.getByText('在路上，位置不明').waitFor();
 
     await phone.context().grantPermissions(['geolocation']);
     await phone.context().setGeolocation(north(2, 1500));

@@ -58,13 +58,13 @@ inSmallCounty((seats) => {
     await shot(kiosk, 'red-question');
     assert.deepEqual(await violations(kiosk), []);
     await button('我去', wang).click();
-    await kiosk.getByRole('heading', { name: '1 人已应答' }).waitFor();
+    await kiosk.getByRole('heading', { name: '1 人答应去' }).waitFor();
     assert.equal(await button('我去', lin).count(), 0, 'the village has not heard');
 
     await answer(/有人病了伤了/).evaluate((b) => (b.click(), b.click()));
     await button('我去', lin).click();
     await kiosk.reload();
-    await kiosk.getByRole('heading', { name: '2 人已应答' }).waitFor();
+    await kiosk.getByRole('heading', { name: '2 人答应去' }).waitFor();
     assert.equal(await question().count(), 0);
     assert.deepEqual((await ringing()).map((i) => i.category).sort(), ['emergency', 'panic']);
     const ill = await raised('emergency');
@@ -79,7 +79,7 @@ inSmallCounty((seats) => {
     await shot(kiosk, 'red-both');
     assert.equal(await kiosk.locator('.number').innerText(), number);
     await kiosk.getByLabel(/^人在哪里？/).fill('村北第二排 12 号');
-    await button('送出').click();
+    await button('发送').click();
     await lin.getByText('人在哪里：村北第二排 12 号').waitFor();
     await button('留电话').waitFor();
     await button('已经打了').click();
@@ -106,7 +106,7 @@ inSmallCounty((seats) => {
     for (const i of [panic, ill]) await until(async () => (await one(i.id)).cancel_asked);
     await kiosk.getByText(/已告诉调度员/).waitFor();
     assert.equal((await one(panic.id)).coming, 1, 'the officer who accepted both is still coming to the first');
-    await kiosk.getByRole('heading', { name: '2 人已应答' }).waitFor(); // and counts once
+    await kiosk.getByRole('heading', { name: '2 人答应去' }).waitFor(); // and counts once
     await Promise.all([desk, wang].map((page) => page.context().close()));
   });
 
@@ -116,14 +116,14 @@ inSmallCounty((seats) => {
     const alarm = wang.getByRole('alertdialog', { name: /紧急求助/ });
     await alarm.waitFor();
     await answer(/有人病了伤了/).click();
-    await alarm.getByText('是同一次求助。同一人又报了：突发紧急').waitFor();
+    await alarm.getByText('是同一次求助。同一人又报了：有人病了伤了').waitFor();
     await wang.context().close();
   });
 
   test('"fire" without a link is sent once, later; taking it back leaves the police alarm', async () => {
     await kiosk.route('**/v1/alerts', (route) => route.abort());
     await press();
-    await kiosk.getByRole('heading', { name: '还没有送出' }).waitFor();
+    await kiosk.getByRole('heading', { name: '还没有发送' }).waitFor();
     await shot(kiosk, 'red-unsent-question');
     await answer(/着火了/).click();
     await kiosk.getByText('119', { exact: true }).waitFor();
@@ -175,12 +175,12 @@ inSmallCounty((seats) => {
     await kiosk.goto(closed.url());
     await onDuty(kiosk);
     await waiting().waitFor();
-    assert.equal(await kiosk.getByText('附近没有告警').count(), 0);
+    assert.equal(await kiosk.getByText('附近没有急事').count(), 0);
     await shot(kiosk, 'red-waiting');
     await end(panic);
     await waiting().waitFor({ state: 'detached' });
     await idle(6);
-    await kiosk.getByText('附近没有告警').waitFor();
+    await kiosk.getByText('附近没有急事').waitFor();
   });
 
   test('another alarm leaves the receipt on the screen, which says that somebody has been there', async () => {
@@ -192,7 +192,7 @@ inSmallCounty((seats) => {
     await step('on_scene');
     await kiosk.getByRole('heading', { name: '1 人已到场' }).waitFor();
     await li.post('/v1/alerts', { category: 'fire', place: { grid: 'xinzhuang' } });
-    await listed().getByRole('button', { name: /火情/ }).waitFor();
+    await listed().getByRole('button', { name: /着火了/ }).waitFor();
     await idle(1);
     await step('released');
     await kiosk.getByRole('heading', { name: '已经有人来过了' }).waitFor();
@@ -223,7 +223,7 @@ inSmallCounty((seats) => {
     await raised('domestic_violence');
     await kiosk.getByRole('heading', { name: '已收到您的上报' }).waitFor();
     await idle(3);
-    await kiosk.getByText('附近没有告警').waitFor();
+    await kiosk.getByText('附近没有急事').waitFor();
     assert.equal(await listed().getByText('家里人打人').count(), 0);
 
     await button(/^着火了/).click();
@@ -231,7 +231,7 @@ inSmallCounty((seats) => {
     await button('确认上报').click();
     await raised('fire');
     await idle(3);
-    await kiosk.getByText('附近没有告警').waitFor();
+    await kiosk.getByText('附近没有急事').waitFor();
   });
 
   test('a phone dials 119 and 120 beside 110, and its receipt for a fire names 119', async () => {
@@ -264,8 +264,8 @@ inSmallCounty((seats) => {
 
     for (const name of ['完成', /^有人打人/, /^家里人打人/, '确认上报', /^补充$/]) await button(name, phone).click();
     await phone.locator('textarea').fill('他还在门口');
-    await button('送出', phone).click();
-    await phone.getByText('您的补充已送出').waitFor();
+    await button('发送', phone).click();
+    await phone.getByText('您的补充已发送').waitFor();
     assert.equal(await phone.getByText(/他还在门口|再说说情况/).count(), 0);
     await shot(phone, 'red-added');
     await phone.context().close();

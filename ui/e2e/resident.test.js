@@ -36,7 +36,7 @@ test('a report from a phone without an account, until its verdict; and a visit b
     await county.enter(p, person === 'vol-lin' ? 'xinzhuang' : 'hancun-post', '/patrol', person);
     await p.getByRole('button', { name: '开始值守' }).click();
     await p.getByRole('button', { name: '听到了', exact: true }).click();
-    await p.getByText('现在没有告警').waitFor();
+    await p.getByText('现在没有急事').waitFor();
     return p;
   };
   const as = async (person, path, body) => {
@@ -83,7 +83,7 @@ test('a report from a phone without an account, until its verdict; and a visit b
   await shot(phone, 'form');
   await phone.getByRole('button', { name: '确认上报' }).click();
 
-  const alarm = (p) => p.getByRole('alertdialog', { name: /火情/ });
+  const alarm = (p) => p.getByRole('alertdialog', { name: /着火了/ });
   await alarm(officer).getByText('未核实').waitFor();
   await shot(officer, 'officer');
   const [fire] = (await as('disp-li', '/v1/incidents?category=fire')).incidents;
@@ -95,7 +95,7 @@ test('a report from a phone without an account, until its verdict; and a visit b
   await alarm(officer).getByRole('button', { name: '我去' }).click();
 
   // The phone follows it, also after the page was closed, and the kiosk finds it by its number.
-  await phone.getByRole('heading', { name: '1 人已应答' }).waitFor();
+  await phone.getByRole('heading', { name: '1 人答应去' }).waitFor();
   assert.deepEqual(await violations(phone), []);
   await shot(phone, 'receipt');
   const number = (await phone.locator('.number strong').textContent()).replace(/\D/g, '');
@@ -109,11 +109,11 @@ test('a report from a phone without an account, until its verdict; and a visit b
   await kiosk.getByRole('button', { name: /完成|返回/ }).first().click({ timeout: 2_000 }).catch(() => undefined);
   await kiosk.getByRole('button', { name: /查进度/ }).click();
   await kiosk.keyboard.type(number + pin);
-  await kiosk.getByRole('heading', { name: '1 人已应答' }).waitFor();
+  await kiosk.getByRole('heading', { name: '1 人答应去' }).waitFor();
 
   await as('disp-li', `/v1/incidents/${fire.id}/events`, { kind: 'resolved', code: 'dealt_with', evidence: [{ kind: 'words', words: '已扑灭' }] });
   await phone.goto(gate);
-  await phone.getByRole('list', { name: '我报过的' }).getByRole('button', { name: /火情/ }).click();
+  await phone.getByRole('list', { name: '我报过的' }).getByRole('button', { name: /着火了/ }).click();
   await phone.getByRole('button', { name: '满意', exact: true }).click();
   // Who settled it does not see the verdict before it is counted.
   const rated = async () => (await as('disp-zhao', `/v1/incidents/${fire.id}`)).timeline.some((l) => l.kind === 'rated' && l.by.startsWith('resident:'));
@@ -128,7 +128,7 @@ test('a report from a phone without an account, until its verdict; and a visit b
   await shot(phone, 'silent');
   await phone.reload();
   const listed = phone.getByRole('list', { name: '我报过的' });
-  await listed.getByRole('button', { name: /火情/ }).waitFor();
+  await listed.getByRole('button', { name: /着火了/ }).waitFor();
   assert.equal(await listed.getByRole('button').count(), 1);
 
   // A visit is booked in the same way. Without the station it waits on the phone, which says so.
@@ -138,7 +138,7 @@ test('a report from a phone without an account, until its verdict; and a visit b
   await shot(phone, 'booking');
   await phone.context().setOffline(true);
   await phone.getByRole('button', { name: '确认预约' }).click();
-  await phone.getByRole('heading', { name: '还没有送出' }).waitFor();
+  await phone.getByRole('heading', { name: '还没有发送' }).waitFor();
   await shot(phone, 'unsent');
   await phone.context().setOffline(false);
   const booked = async () => (await as('disp-li', '/v1/incidents?category=visit')).incidents[0];

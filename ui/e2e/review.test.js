@@ -36,7 +36,7 @@ test('the desk reopens a lamp and declines a service', { timeout: 300_000 }, asy
   await county.enter(desk, post, '/dispatch', 'disp-li');
   await onDuty(desk);
 
-  const [lamp, service] = [phone.getByRole('article', { name: '公共设施 · 路灯、电线' }), phone.getByRole('article', { name: '民生服务', exact: true })];
+  const [lamp, service] = [phone.getByRole('article', { name: '公共设施 · 路灯、电线' }), phone.getByRole('article', { name: '开证明、办医保补贴', exact: true })];
   await lamp.getByText('已修复').waitFor();
   await lamp.getByText(/辛屯村/).waitFor();
   await service.getByText('按时办结').waitFor();
@@ -64,7 +64,7 @@ test('the desk reopens a lamp and declines a service', { timeout: 300_000 }, asy
   await onDuty(desk);
   await desk.getByRole('button', { name: '提请重办 2' }).click();
   const request = desk.getByRole('note').filter({ hasText: '孟庆和 提请重办' });
-  await desk.locator('[data-queue]').getByRole('button', { name: /民生服务/ }).click();
+  await desk.locator('[data-queue]').getByRole('button', { name: /开证明、办医保补贴/ }).click();
   await request.getByText('听说让人跑了三趟').waitFor();
   await request.getByRole('button', { name: '不重办' }).click();
   await request.getByLabel(/为什么不重办/).fill('已回访，材料一次办齐');

@@ -65,8 +65,8 @@ async function onWatch(station, path, person) {
 
 const leave = (...people) => Promise.all(people.map((p) => p.page.context().close()));
 
-const queue = (dispatch) => dispatch.page.getByRole('region', { name: '事件队列' });
-const detail = (dispatch) => dispatch.page.getByRole('region', { name: '事件详情' });
+const queue = (dispatch) => dispatch.page.getByRole('region', { name: '警情队列' });
+const detail = (dispatch) => dispatch.page.getByRole('region', { name: '警情详情' });
 
 // These two come first: an alarm that a later test leaves open widens with time and covers pages.
 
@@ -158,13 +158,13 @@ test('notes reach dispatchers and never the public side; the end reaches all who
 
   await queue(dispatch).getByRole('button', { name: /疑似拐骗/ }).click();
   await detail(dispatch).getByText(secret).first().waitFor();
-  await press(dispatch.page, '解除告警');
+  await press(dispatch.page, '解除报警');
   const decision = dispatch.page.getByRole('dialog');
   await decision.getByRole('textbox').fill('人已找到');
   await decision.getByRole('button', { name: '确定' }).click();
-  await volunteer.page.getByRole('dialog', { name: '告警已解除' }).waitFor();
+  await volunteer.page.getByRole('dialog', { name: '报警已解除' }).waitFor();
   await neighbour.page.getByRole('alertdialog').waitFor({ state: 'detached' });
-  await kiosk.page.getByText('告警已解除').waitFor();
+  await kiosk.page.getByText('报警已解除').waitFor();
   await shot(volunteer.page, 'patrol-stood-down');
 
   // No frame to a public device may contain it, not even unshown.
@@ -182,7 +182,7 @@ test('a call for support takes precedence over every alarm at another station an
   const dispatch = await onWatch('caojiawu-post', '/dispatch', 'disp-zhao');
 
   await raise(kiosk.page, 'security');
-  await officer.page.getByRole('alertdialog', { name: /治安警情/ }).getByRole('button', { name: '我去' }).click();
+  await officer.page.getByRole('alertdialog', { name: /偷抢、闹事/ }).getByRole('button', { name: '我去' }).click();
   const quiet = await notes(colleague);
   await officer.page.getByRole('button', { name: /需要支援/ }).focus();
   await officer.page.keyboard.down('Enter');
@@ -244,7 +244,7 @@ test('a dispatcher transfers an incident to another cell, which handles it to th
   const here = await onWatch('hancun-post', '/dispatch', 'disp-li');
   const there = await onWatch('caojiawu-post', '/dispatch', 'disp-zhao');
   await raise(kiosk.page, 'fire');
-  await queue(here).getByRole('button', { name: /火情/ }).click();
+  await queue(here).getByRole('button', { name: /着火了/ }).click();
   assert.equal(await (await button(here.page, '移交')).count(), 0, 'one cell: nowhere to go');
   await formCell('caojiawu', '曹家务乡');
 
@@ -255,7 +255,7 @@ test('a dispatcher transfers an incident to another cell, which handles it to th
   await dialog.getByRole('textbox', { name: '原因' }).fill('已过界');
   await dialog.getByRole('button', { name: '确定' }).click();
 
-  await queue(there).getByRole('button', { name: /火情/ }).click();
+  await queue(there).getByRole('button', { name: /着火了/ }).click();
   await detail(there).getByRole('definition').filter({ hasText: '曹家务乡' }).waitFor();
   await detail(there).getByText('移交给：曹家务乡').first().waitFor();
   await shot(there.page, 'dispatch-transferred');

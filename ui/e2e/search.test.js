@@ -116,7 +116,7 @@ test('a search, from the description to the end', { timeout: 300_000 }, async ()
   assert.equal(await elsewhere.getByRole('alertdialog').count(), 0, 'an answered alarm does not come back');
   await elsewhere.close();
   await press(lin, '这里没有');
-  await press(lin.getByRole('dialog'), '送出');
+  await press(lin.getByRole('dialog'), '发送');
   await lin.getByText('民警和调度台会看到').waitFor();
   await alarm(xu, /走失人员/).getByText('志愿者').waitFor();
   await alarm(xu, /走失人员/).getByText('还需 2 人').waitFor();
@@ -127,7 +127,7 @@ test('a search, from the description to the end', { timeout: 300_000 }, async ()
   // The search continues in a second report of the same person: nobody is told to stop, and nothing sounds again.
   const second = await report('missing', { place: { ...tree, words: '小学门口' } });
   await tell(second, { kind: 'described', answers: { person: whom } });
-  await xu.getByRole('button', { name: /还有 1 件告警/ }).waitFor();
+  await xu.getByRole('button', { name: /还有 1 件急事/ }).waitFor();
   const then = await Promise.all([lin, xu].map(tones));
   await decide(first, { kind: 'merged', into: second });
   const merged = lin.getByRole('dialog', { name: /继续找/ });
@@ -137,7 +137,7 @@ test('a search, from the description to the end', { timeout: 300_000 }, async ()
   await press(merged, '接着找');
   await lin.getByRole('button', { name: '办完了' }).waitFor();
   await lin.getByText('小学门口', { exact: false }).first().waitFor();
-  await xu.getByRole('button', { name: /还有 1 件告警/ }).waitFor({ state: 'detached' });
+  await xu.getByRole('button', { name: /还有 1 件急事/ }).waitFor({ state: 'detached' });
   await alarm(xu, /走失人员/).waitFor();
   assert.equal(await xu.getByRole('dialog').count(), 0);
   assert.deepEqual(await Promise.all([lin, xu].map(tones)), then);
@@ -166,19 +166,19 @@ test('five alarms at once: the most severe and nearest first, the rest counted, 
   const before = await tones(gao);
   const at = (lon) => ({ place: { lon, lat: 39.3205 } });
   const all = [await report('help', at(116.5005)), await report('missing', at(116.501)), await report('fire', at(116.506)), await report('emergency', at(116.502))];
-  await gao.getByRole('button', { name: '还有 3 件告警' }).waitFor();
+  await gao.getByRole('button', { name: '还有 3 件急事' }).waitFor();
   // The alarm on the screen stays until it is answered, unless a more severe one arrives.
-  await alarm(gao, /火情/).waitFor();
+  await alarm(gao, /着火了/).waitFor();
   all.push(await report('help', at(116.5006)));
-  await gao.getByRole('button', { name: '还有 4 件告警' }).waitFor();
+  await gao.getByRole('button', { name: '还有 4 件急事' }).waitFor();
   assert.equal((await tones(gao)) >= before + 5, true, 'each is heard');
-  await gao.getByRole('alert').filter({ hasText: '新告警' }).waitFor({ state: 'attached' });
+  await gao.getByRole('alert').filter({ hasText: '有急事' }).waitFor({ state: 'attached' });
   await shot(gao, 'five-360x640');
-  await gao.getByRole('button', { name: '还有 4 件告警' }).click();
-  await gao.getByRole('dialog', { name: '正在告警的' }).getByRole('button', { name: /走失人员/ }).click();
+  await gao.getByRole('button', { name: '还有 4 件急事' }).click();
+  await gao.getByRole('dialog', { name: '别的急事' }).getByRole('button', { name: /走失人员/ }).click();
   await press(alarm(gao, /走失人员/), '去不了');
   await press(alarm(gao, /走失人员/), '离得太远');
-  await alarm(gao, /突发紧急/).waitFor(); // the same grade as the fire, and nearer
+  await alarm(gao, /有人病了伤了/).waitFor(); // the same grade as the fire, and nearer
   for (const i of all) await decide(i, { kind: 'cancelled', reason: '测试' });
   await gao.getByRole('alertdialog').waitFor({ state: 'detached' });
   await leave(gao);
@@ -213,10 +213,10 @@ test('a call for support shows who is coming, and input survives Escape and a re
   await wang.reload();
   await wang.getByRole('region', { name: '我的任务' }).getByRole('button', { name: /走失人员/ }).click();
   assert.equal(await (await openForm()).inputValue(), words);
-  await wang.getByRole('button', { name: '送出线索' }).click();
+  await wang.getByRole('button', { name: '发送线索' }).click();
   await wang.getByText('民警和调度台会看到').waitFor();
   await decide(incident, { kind: 'stood_down', reason: '不用找了' });
-  await wang.getByRole('dialog', { name: '告警已解除' }).waitFor();
+  await wang.getByRole('dialog', { name: '报警已解除' }).waitFor();
   await leave(wang);
   assert.deepEqual(strangers, []);
 });
@@ -229,7 +229,7 @@ test('a witness raises the alarm where she stands, in two touches, and the neigh
     await county.enter(page, 'xinzhuang', '/patrol', person);
     await press(page, '开始值守');
     await press(page, '听到了');
-    await page.getByText('现在没有告警').waitFor();
+    await page.getByText('现在没有急事').waitFor();
     return page;
   };
   const [witness, leader] = [await withoutPosition('vol-lin'), await withoutPosition('leader-zhang')];

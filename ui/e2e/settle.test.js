@@ -130,7 +130,7 @@ test('where the rules want a signed agreement she fetches a mediator, who writes
   await button(worker, /^当事人撤回/).waitFor();
   assert.equal(await button(worker, /^(说和了|调解成功)/).count(), 0, 'an outcome that she cannot complete');
   await look(worker, 'outcomes');
-  await press(worker, '记一步');
+  await press(worker, '记进展');
   assert.deepEqual(await worker.getByLabel('哪一步').locator('option').allTextContents(), ['分别听取双方']);
   await press(worker, '记下');
   await touches(worker, 'Fetch a mediator', () => press(worker, '请调解员'));
@@ -142,11 +142,11 @@ test('where the rules want a signed agreement she fetches a mediator, who writes
   await row(song, /请您来办.*请调解员来帮忙/).click();
   await press(song, '我来办');
   await worker.getByText('现在连您共 2 人在办').waitFor();
-  await press(song, '记一步');
+  await press(song, '记进展');
   await song.getByLabel('达成协议').check();
   await press(song, '记下');
   await song.getByRole('listitem').filter({ hasText: '达成协议' }).first().waitFor();
-  await press(song, '记一步');
+  await press(song, '记进展');
   await song.getByLabel(/做了什么/).fill('秋收后退回一垄');
   await press(song, '记下');
   await press(song, '说和了');

@@ -136,11 +136,11 @@ test('the simulated basic phones get a text, answer it, and ring the station for
     return (await fetch(county.at('xinzhuang', path), { method: 'POST', headers, body: JSON.stringify(body) })).json();
   };
   await ask('/v1/alerts', { id: randomUUID(), category: 'fire', place: { grid: 'xinzhuang' } }, (await ask('/v1/session', { kiosk: true })).token);
-  await gao.getByText(/【蜂巢告警】.*火/).waitFor();
+  await gao.getByText(/【蜂巢报警】.*火/).waitFor();
   await gao.getByRole('button', { name: '1', exact: true }).click();
   await gao.getByRole('button', { name: '发送' }).click();
   const desk = page.locator('iframe').and(page.getByTitle(/^调度台/)).contentFrame();
-  await select(desk, /火情/);
+  await select(desk, /着火了/);
   await desk.getByText('1 人没用页面答复').waitFor();
 
   await ren.getByRole('button', { name: '打给站点' }).click();

@@ -28,7 +28,7 @@ async function resident() {
 
 const button = (where, name) => where.getByRole('button', { name, exact: typeof name === 'string' });
 const headline = (p, name) => p.getByRole('heading', { name }).waitFor();
-const card = (p, name = '和上报人说') => p.getByRole('region', { name, exact: typeof name === 'string' });
+const card = (p, name = '和报警人说') => p.getByRole('region', { name, exact: typeof name === 'string' });
 
 async function look(p, name) {
   await shot(p, name);
@@ -36,7 +36,7 @@ async function look(p, name) {
 }
 
 async function write(where, words) {
-  await where.getByRole('textbox', { name: /^给(办事的人留言|上报人写一句)$/ }).fill(words);
+  await where.getByRole('textbox', { name: /^给(办事的人留言|报警人写一句)$/ }).fill(words);
   await button(where, '发送').click();
 }
 
@@ -72,8 +72,8 @@ test('two reporters of a quarrel and the grid worker talk, until the verdict', {
   await button(zhou, '我来办').click();
   await headline(ren, '周敏接了');
   await card(zhou).getByText('楼上又漏水了').waitFor();
-  await card(zhou).getByText('上报人没有同意打电话').waitFor();
-  await zhou.getByText('上报人看不到这里的话').waitFor();
+  await card(zhou).getByText('报警人没有同意打电话').waitFor();
+  await zhou.getByText('报警人看不到这里的话').waitFor();
 
   await button(ren, /^完成/).click();
   await touches(zhou, 'Write to the reporter', () => write(card(zhou), '我来看看'));
@@ -93,7 +93,7 @@ test('two reporters of a quarrel and the grid worker talk, until the verdict', {
   if (time.startsWith('今')) await zhou.getByRole('button', { name: /^上门/ }).waitFor();
   await touches(ren, 'Give the address', async () => {
     await ren.getByLabel(/^到哪里找您/).fill('东街12号');
-    await button(ren, '送出地址').click();
+    await button(ren, '发送地址').click();
   });
 
   // Enter gives no consent.
@@ -102,7 +102,7 @@ test('two reporters of a quarrel and the grid worker talk, until the verdict', {
   await ren.keyboard.press('Enter');
   await look(ren, 'consent');
   await button(ren, '可以打给我').click();
-  await button(zhou, /上报人来了 2 条消息/).click();
+  await button(zhou, /报警人来了 2 条消息/).click();
   await card(zhou).getByText('东街12号').waitFor();
   const link = card(zhou).locator('a[href="tel:13700001234"]');
   await link.scrollIntoViewIfNeeded();
@@ -181,7 +181,7 @@ test('somebody of the errands group, who hears no alarm, runs an errand', { time
     await button(gao, '请人帮忙').click();
   });
   await gao.getByLabel(/^到哪里找您/).fill('西街3号');
-  await button(gao, '送出地址').click();
+  await button(gao, '发送地址').click();
 
   await button(qiao, /跑腿代办.*请您来办/s).waitFor();
   await look(qiao, 'errands');

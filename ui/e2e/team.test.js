@@ -224,7 +224,7 @@ test('a searcher without a link keeps his sector, reports it, and catches up', a
   await gao.clock.fastForward(30_000);
   await gao.reload();
   await gao.getByText(`${own.name} 号片找完了`).waitFor();
-  await gao.getByText('尚未送出，正在重试').waitFor();
+  await gao.getByText('尚未发送，正在重试').waitFor();
   await look(gao, 'offline', allButColours);
   assert.equal((await team()).searched, undefined);
   await press(zhang, '改集合点');
@@ -285,7 +285,7 @@ test('the leader hears of a sighting, has its sector searched again, and speaks 
   await press(xu, '看到了');
   await xu.getByRole('button', { name: /说详细些/ }).click();
   await xu.getByLabel(/^看到什么/).fill('她在桥下坐着，腿摔了');
-  const send = await button(xu, '送出线索').boundingBox();
+  const send = await button(xu, '发送线索').boundingBox();
   assert.ok(send.y + send.height <= 844, 'sending needs no scrolling');
   await look(xu, 'clue', allButColours);
   await press(xu, '关闭');
@@ -293,10 +293,10 @@ test('the leader hears of a sighting, has its sector searched again, and speaks 
   await told(zhang, /徐芳 看到了.*腿摔了/s).getByRole('button').click();
   assert.equal(await tones(zhang), before + 1);
   await inSight(zhang, '腿摔了');
-  await inSight(lin, /最新看到 \d\d:\d\d/);
+  await inSight(lin, /最后看到 \d\d:\d\d/);
   assert.ok(!lin.heard.includes('腿摔了'));
   await li.setViewportSize({ width: 1280, height: 720 });
-  await li.getByRole('button', { name: /走失人员.*最新看到/ }).waitFor();
+  await li.getByRole('button', { name: /走失人员.*最后看到/ }).waitFor();
   await inSight(li.getByRole('list', { name: '办这件事的人说的' }), '腿摔了');
   await li.getByText(/还有 \d+ 片没人找/).waitFor();
   await Promise.all(Object.entries({ leader: zhang, searcher: lin, desk: li }).map(([name, page]) => look(page, `sighting-${name}`, allButColours)));

@@ -28,7 +28,7 @@ test('a quarrel is withdrawn before the grid worker, who then reports a lamp', {
   await county.enter(worker, 'xinzhuang', '/patrol', 'grid-zhou');
   await worker.getByRole('button', { name: '开始值守' }).click();
   await worker.getByRole('button', { name: '听到了', exact: true }).click();
-  await worker.getByText('现在没有告警').waitFor();
+  await worker.getByText('现在没有急事').waitFor();
 
   const kiosk = await page({ width: 1280, height: 800 });
   await kiosk.goto(county.kiosk('xinzhuang'));
@@ -51,7 +51,7 @@ test('a quarrel is withdrawn before the grid worker, who then reports a lamp', {
   await list.getByRole('button', { name: /矛盾纠纷/ }).click();
   await worker.getByText('楼上漏水，两家吵起来了').waitFor();
   await worker.getByRole('button', { name: '我来办' }).click();
-  await worker.getByRole('button', { name: '记一步' }).click();
+  await worker.getByRole('button', { name: '记进展' }).click();
   await worker.getByRole('button', { name: '记下', exact: true }).click(); // heard both sides is the first step
   await worker.getByRole('button', { name: '办好了' }).click();
   await worker.getByLabel(/做了什么/).fill('关了阀门，两家说好一起修');

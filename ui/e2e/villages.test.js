@@ -62,7 +62,7 @@ test('villages exist before their boxes', async () => {
   await page.getByLabel('经纬度').fill('116.56,39.33');
   await page.getByLabel('坐标来源').selectOption({ label: '百度地图' });
   await click('保存');
-  await page.getByRole('dialog').getByText('家在那里的人今后按新位置接到告警').waitFor();
+  await page.getByRole('dialog').getByText('家在那里的人今后按新位置接到报警').waitFor();
   await click('确定');
   await page.getByText('已保存“韩村镇派出所”').waitFor();
 
@@ -134,7 +134,7 @@ test('a volunteer of a village without a box hears a fire there', async () => {
   const dispatcher = await county.as('disp-li');
   const { place } = (await dispatcher.get('/v1/stations')).planned.find((s) => s.name === '远方村');
   await dispatcher.post('/v1/alerts', { category: 'fire', place: { lon: place.lon + 0.003, lat: place.lat } });
-  const alarm = hers.getByRole('alertdialog', { name: /火情/ });
+  const alarm = hers.getByRole('alertdialog', { name: /着火了/ });
   await alarm.getByText(/远方村/).first().waitFor();
   await shot(hers, 'alarm');
   assert.deepEqual(failures, []);

@@ -34,7 +34,7 @@ inSmallCounty((seats) => {
   let chosen;
   const raise = async (category, grid, id = randomUUID()) => (await api.post('/v1/alerts', { id, category, place: { grid }, source: 'phone' })).incident;
   const act = (incident, action) => api.post(`/v1/incidents/${incident}/events`, { id: randomUUID(), ...action });
-  const detail = () => desk.getByRole('region', { name: '事件详情' });
+  const detail = () => desk.getByRole('region', { name: '警情详情' });
   const said = () => desk.getByRole('form', { name: '命令行' }).getByRole('status');
 
   async function command(text) {
@@ -60,10 +60,10 @@ inSmallCounty((seats) => {
     await onDuty(desk);
     await raise('fire', 'hancun');
     const announced = desk.locator('[aria-live=assertive]');
-    await announced.filter({ hasText: '新告警' }).waitFor({ state: 'attached' });
+    await announced.filter({ hasText: '新警情' }).waitFor({ state: 'attached' });
     assert.doesNotMatch(await desk.locator('#app').textContent(), ids);
     release();
-    await announced.filter({ hasText: /火情.*韩村/ }).waitFor({ state: 'attached' });
+    await announced.filter({ hasText: /着火了.*韩村/ }).waitFor({ state: 'attached' });
   });
 
   test('two incidents whose numbers end alike are told apart, and the four digits still find both', { timeout: 300_000 }, async () => {
@@ -95,7 +95,7 @@ inSmallCounty((seats) => {
     await command('D 王强 0321');
     await desk.keyboard.press('ArrowDown');
     await desk.keyboard.press('Enter');
-    await detail().getByText('派遣 王强（民警·韩村镇派出所·尾号0321）').waitFor({ state: 'attached' });
+    await detail().getByText('派警 王强（民警·韩村镇派出所·尾号0321）').waitFor({ state: 'attached' });
     await shot(desk, 'words-sent');
 
     await admin.post(`/v1/people/${leaver}/end`, {});
@@ -104,7 +104,7 @@ inSmallCounty((seats) => {
     await command(`/${chosen}`);
     await desk.getByRole('option', { selected: true, name: chosen }).waitFor();
     await desk.keyboard.press('Enter');
-    await detail().getByText('派遣 王强（不在岗·韩村镇派出所）').waitFor({ state: 'attached' });
+    await detail().getByText('派警 王强（不在岗·韩村镇派出所）').waitFor({ state: 'attached' });
     // The station takes him off the incident by itself.
     await detail().getByRole('listitem', { includeHidden: true }).filter({ hasText: '系统自动' }).first().waitFor({ state: 'attached' });
     assert.doesNotMatch(await desk.locator('#app').textContent(), ids);
@@ -134,7 +134,7 @@ inSmallCounty((seats) => {
     const auditor = await history('auditor-jin');
     await listsMatch(auditor, ['7 件事里', '1 件已办结', '4 件还在办', '1 件不予受理', '1 件已撤销', '另有 1 件重复上报']);
     await auditor.getByRole('listitem').filter({ hasText: '上报到有人应答' }).getByText(/^另有 \d 件没有应答记录$/).waitFor();
-    assert.equal(await auditor.getByText('保密事件').count(), 0);
+    assert.equal(await auditor.getByText('保密警情').count(), 0);
     await auditor.getByRole('row', { name: /^辛屯村/ }).getByRole('button', { name: '3', exact: true }).click();
     await auditor.getByRole('status').getByText('3 件', { exact: true }).waitFor();
     await auditor.getByRole('button', { name: '返回月报' }).click();
@@ -159,13 +159,13 @@ inSmallCounty((seats) => {
 
     const admin = await history('admin-yu');
     adminsPage = admin;
-    await admin.getByText('保密事件中您无权查看的，不在这些数字和清单里').waitFor();
+    await admin.getByText('保密警情中您无权查看的，不在这些数字和清单里').waitFor();
     await listsMatch(admin, ['6 件事里', '3 件还在办']);
 
     const { id } = await seats.county.as('disp-zhao');
     await (await seats.county.as()).post(`/v1/people/${id}`, { grants: [{ role: 'dispatcher', area: 'xinzhuang' }] });
     const limited = await history('disp-zhao');
-    await limited.getByText('只统计您辖区内的事件').waitFor();
+    await limited.getByText('只统计您辖区内的警情').waitFor();
     await listsMatch(limited, ['3 件事里', '2 件还在办', '1 件已撤销']);
   });
 
@@ -228,6 +228,6 @@ inSmallCounty((seats) => {
     await page.getByLabel('姓名或来源地址').fill('金');
     await page.keyboard.press('Enter');
     await rows.filter({ hasText: '添加人员' }).first().waitFor({ state: 'detached' });
-    assert.match(await rows.textContent(), /金.*导出.*事件列表.*成功.*127\.0\.0\.1/s);
+    assert.match(await rows.textContent(), /金.*导出.*警情列表.*成功.*127\.0\.0\.1/s);
   });
 });

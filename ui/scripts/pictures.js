@@ -126,7 +126,7 @@ async function quarrel() {
   const worker = await onDuty(village, '/patrol?person=grid-zhou', handset);
   await press(worker.getByRole('region', { name: '我的任务' }), /矛盾纠纷.*请您来办/);
   await press(worker, '我来办');
-  await worker.getByRole('button', { name: '记一步' }).waitFor();
+  await worker.getByRole('button', { name: '记进展' }).waitFor();
   await picture(worker, 'village-narrow');
 }
 

@@ -211,7 +211,7 @@ func (g *Log) troubles() (out []monitor.Trouble) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if g.diskErr != nil || len(g.waiting) > 0 && time.Since(g.stuckSince) > round {
-		add("access_log_unwritten", "访问日志写不进磁盘，有 %d 条暂存在内存里，重启就会丢失。告警不受影响。请技术人员检查磁盘和 %s。",
+		add("access_log_unwritten", "访问日志写不进磁盘，有 %d 条暂存在内存里，重启就会丢失。报警不受影响。请技术人员检查磁盘和 %s。",
 			"The log of access cannot be written; %d lines wait in memory, and a restart loses them. Alarms work. Have a technician check the disk and %s.", len(g.waiting), g.dir)
 	}
 	if time.Since(g.droppedAt) < troubleLasts {

@@ -42,7 +42,7 @@ func (k *Keeper) troubles() (out []monitor.Trouble) {
 		add("restore_waits", "本站已从备份恢复，但原来的机器还在运行。请技术人员关掉其中一台。",
 			"This station was restored from a backup, but the old machine still runs. Have a technician switch one of them off.")
 	case why != nil:
-		add("restore_catches_up", "本站已从备份恢复，正在从其他站点补齐记录，一般要一两分钟。告警照常；新的记录和更改可能要等补齐后才写入。超过十分钟还这样，请技术人员查看。",
+		add("restore_catches_up", "本站已从备份恢复，正在从其他站点补齐记录，一般要一两分钟。报警照常；新的记录和更改可能要等补齐后才写入。超过十分钟还这样，请技术人员查看。",
 			"This station was restored from a backup and is catching up with the others, which usually takes a minute or two. Alarms work; new entries and changes may wait until then. After ten minutes, call a technician.")
 	}
 	switch s := k.current(); {

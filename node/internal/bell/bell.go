@@ -122,7 +122,7 @@ type Ending string
 
 // The endings. The empty one is none.
 const (
-	StoodDown Ending = "告警已解除，请返回。"
+	StoodDown Ending = "报警已解除，请返回。"
 	Cancelled Ending = "已取消，不用去了。"
 	Enough    Ending = "人手已够，不用去了。"
 	SaidFine  Ending = "本人已报平安。还要不要去，请问派出所。"

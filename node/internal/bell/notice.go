@@ -8,7 +8,7 @@ import (
 
 // The first words of a message tell a real alarm from a drill.
 const (
-	alarmMark = "【蜂巢告警】"
+	alarmMark = "【蜂巢报警】"
 	taskMark  = "【蜂巢任务】"
 	drillMark = "【演练】"
 	// policeMatter is all that is said of a discreet incident.

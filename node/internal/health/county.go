@@ -101,7 +101,7 @@ func describe(s alerts.ListedStation, state string, m gossip.Member, e *entry, n
 	}
 	if state == api.StationSilent {
 		row.Troubles = append(row.Troubles, api.Trouble(trouble(codeSilent,
-			"设备失联，那里收不到别处的告警。请打电话给%s（号码在“人员”里），让人检查插头、路由器和网线；用 4G 的查一下是否欠费。",
+			"设备失联，那里收不到别处的报警。请打电话给%s（号码在“人员”里），让人检查插头、路由器和网线；用 4G 的查一下是否欠费。",
 			"The box is silent, and gets no alarms from elsewhere. Call %s (People has the numbers), and have the plug, the router and the cable checked, or the SIM card's credit.",
 			whomToCall(s.Kind))))
 	}

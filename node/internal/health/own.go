@@ -84,19 +84,19 @@ func (w *Watcher) ownTroubles() []monitor.Trouble {
 	case api.KioskDown:
 		out = append(out, kioskDown())
 	case api.KioskMute:
-		out = append(out, trouble(codeKioskMute, "站点屏处于静音，告警不会响铃。请让村里点一下屏幕；如果每次开机都这样，请技术人员安装 hive-kiosk。",
+		out = append(out, trouble(codeKioskMute, "站点屏处于静音，报警不会响铃。请让村里点一下屏幕；如果每次开机都这样，请技术人员安装 hive-kiosk。",
 			"The kiosk is mute, so alarms do not sound. Have somebody touch the screen; if it happens at every start, have a technician install hive-kiosk."))
 	}
 	switch space, err := w.cfg.Peer.Disk(); {
 	case err != nil:
-		out = append(out, trouble(codeDiskFails, "存储写不进去了。告警照常发出，但不能保存在本站。请技术人员清理或更换存储卡（硬盘）。",
+		out = append(out, trouble(codeDiskFails, "存储写不进去了。报警照常发出，但不能保存在本站。请技术人员清理或更换存储卡（硬盘）。",
 			"The disk takes no writes. Alerts still go out, but are not stored here. Have a technician clear or replace the disk."))
 	case space.Level != "" && space.Level != disk.Roomy:
 		out = append(out, trouble("disk_low", "存储快满了。请技术人员清理，或换一张更大的存储卡（硬盘）。",
 			"The disk is nearly full. Have a technician make room, or fit a larger one."))
 	}
 	if w.cfg.Peer.Skew().Abs() > wrongClock {
-		out = append(out, trouble("clock_wrong", "时钟不准。告警不受影响。请技术人员校时，并检查主板电池。",
+		out = append(out, trouble("clock_wrong", "时钟不准。报警不受影响。请技术人员校时，并检查主板电池。",
 			"The clock is wrong. Alarms are not affected. Have a technician set it and check its battery."))
 	}
 	return out
@@ -111,10 +111,10 @@ func (w *Watcher) linkTroubles() []monitor.Trouble {
 		return []monitor.Trouble{trouble(codeCutOff, "本站几乎连不上其他站点，多半是本站自己断网了。请先检查本站的网线、路由器和宽带，再去问各村。",
 			"This station reaches hardly any other, so its own uplink has probably failed. Check its cable, router and line before you call the villages.")}
 	case record.Err != nil:
-		return []monitor.Trouble{trouble("record_stopped", "本站的县记录停住了，告警照常。请技术人员在本站运行 hive status 查看原因。",
+		return []monitor.Trouble{trouble("record_stopped", "本站的县记录停住了，报警照常。请技术人员在本站运行 hive status 查看原因。",
 			"The county's record has stopped at this station; alarms still work. Have a technician run hive status there.")}
 	case time.Since(w.leaderAt) > noLeaderAfter:
-		return []monitor.Trouble{trouble(codeNoLeader, "告警照常，但写不进县记录：负责记录的站点多数连不上。请先恢复失联的派出所和中心。",
+		return []monitor.Trouble{trouble(codeNoLeader, "报警照常，但写不进县记录：负责记录的站点多数连不上。请先恢复失联的派出所和中心。",
 			"Alarms work, but nothing is recorded: most of the voters are out of reach. Bring the silent posts and centres back first.")}
 	}
 	return nil

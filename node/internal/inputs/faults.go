@@ -38,14 +38,14 @@ type fault struct {
 
 var faults = []fault{
 	{api.InputTampered, func(m *memory) *condition { return &m.Tampered }, "设备“%s”被拆动或遮挡了。请到现场查看，并把它装好。"},
-	{api.InputStuck, func(m *memory) *condition { return &m.Stuck }, "设备“%s”在告警结束后仍在报警，复位之前发不出新的告警。请到现场确认安全，再把它复位。"},
+	{api.InputStuck, func(m *memory) *condition { return &m.Stuck }, "设备“%s”在警情结束后仍在报警，复位之前发不出新的报警。请到现场确认安全，再把它复位。"},
 	{api.InputSilent, func(m *memory) *condition { return &m.Silent }, "设备“%s”很久没有信号，出事时可能报不了警。请看看它的电池、电源和网线。"},
 	{api.InputLowBattery, func(m *memory) *condition { return &m.LowBattery }, "设备“%s”电池快没电了，请更换电池。"},
 	{api.InputNoBroker, func(m *memory) *condition { return &m.NoBroker }, "站点连不上传感器网关，“%s”等无线设备都报不了警。请看看网关的电源和网线。"},
 	{api.InputBroken, func(m *memory) *condition { return &m.Broken }, "设备“%s”报告自身有故障或已到使用期限，出事时可能报不了警。请照它的说明书检查，必要时更换。"},
 	{api.InputUnlisted, func(m *memory) *condition { return &m.Unlisted }, "网关里找不到设备“%s”，它现在报不了警，多半是被改名或删除了。请告诉管理员，在“设备接入”里改正它的 MQTT 主题，或重新配对。"},
 	{api.InputNoAlarm, func(m *memory) *condition { return &m.NoAlarm }, "设备“%s”发来的消息里没有本站认得的报警内容，它报不了警。请告诉管理员，在“设备接入”里核对设置并测试，不行就换一个型号。"},
-	{api.InputNoCategory, func(m *memory) *condition { return &m.NoCategory }, "设备“%s”的告警类别已不在规则中，它报警时可能叫不到该去的人。请告诉管理员，在“设备接入”里给它另选类别。"},
+	{api.InputNoCategory, func(m *memory) *condition { return &m.NoCategory }, "设备“%s”的报警类别已不在规则中，它报警时可能叫不到该去的人。请告诉管理员，在“设备接入”里给它另选类别。"},
 }
 
 // faultCard stands for the card of the small matter's category, which is about something else.

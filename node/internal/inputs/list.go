@@ -81,7 +81,7 @@ func (k *Keeper) viewOf(t table, in alerts.InputSet, r *received) api.InputView 
 	case !stands:
 		v.Problem = new(alerts.Textf("站点 %s 已不在本县。请改到别的站点，或停用这台设备。", "Station %s has left the county. Move the input to another station, or revoke it.", v.Station))
 	case instead != v.Category:
-		v.Problem = new(alerts.Textf("规则里已没有类别 %s，现在按“%s”告警。请重新选择类别。", "The rules no longer have category %s, so it raises “%s”. Choose another category.",
+		v.Problem = new(alerts.Textf("规则里已没有类别 %s，现在按“%s”报警。请重新选择类别。", "The rules no longer have category %s, so it raises “%s”. Choose another category.",
 			v.Category, rules.Categories[instead].Name))
 	case v.Topic != "" && r != nil && !r.HasBroker:
 		v.Problem = &alerts.Text{

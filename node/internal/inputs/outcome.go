@@ -27,7 +27,7 @@ func (k *Keeper) Outcome(ctx context.Context, id alerts.InputID, ref string) (ap
 	}
 	return api.InputOutcome{}, api.NewProblem(http.StatusNotFound, "unknown_incident", "this station knows no such alert of this input",
 		"ask by the id that you sent with it; only a county centre keeps the alerts of every township").
-		InChinese("本站没有这台设备的这条告警。请用发送时给的 id 查询；只有县中心保存所有乡镇的告警")
+		InChinese("本站没有这台设备的这条报警。请用发送时给的 id 查询；只有县中心保存所有乡镇的报警")
 }
 
 // outcomeOf follows a merge. Of what is kept from the village, it says only whether it has ended.

@@ -208,7 +208,7 @@ func (k *Keeper) tooMany(limit *rate.Limiter) error {
 	k.cfg.Monitor.Dropped(way, "too_many")
 	seconds := strconv.Itoa(int(math.Round(1 / float64(limit.Limit()))))
 	p := api.NewProblem(http.StatusTooManyRequests, "too_many", "this input has raised too many alerts; this one was not raised",
-		"send it again in "+seconds+" seconds; in an emergency call 110").InChinese("这台设备告警太频繁，这一条没有发出。请 " + seconds + " 秒后再发；紧急情况请拨 110")
+		"send it again in "+seconds+" seconds; in an emergency call 110").InChinese("这台设备报警太频繁，这一条没有发出。请 " + seconds + " 秒后再发；紧急情况请拨 110")
 	p.Header = http.Header{"Retry-After": {seconds}}
 	return p
 }

@@ -95,7 +95,7 @@ func (pl *planner) skipGone(e *entry, sign alerts.Text) error {
 		}
 	}
 	if k != nil && active(k) {
-		left.warnings = []alerts.Text{alerts.Textf("%s的%s仍在册，还能登录和收到告警。名单不会停用任何人：如果就是此人，请在“人员”里找到他，点“停用此人”。",
+		left.warnings = []alerts.Text{alerts.Textf("%s的%s仍在册，还能登录和收到报警。名单不会停用任何人：如果就是此人，请在“人员”里找到他，点“停用此人”。",
 			"%[2]s of %[1]s is still registered, and can sign in and hear alarms; a list ends nobody, so if this is that person, end them under People",
 			pl.homes.label(string(k.Home)), k.contact.Name)}
 	}

@@ -231,7 +231,7 @@ func (pl *planner) readRoles(e *entry) error {
 		}
 	}
 	if slices.Equal(roles, []alerts.Role{alerts.Reporter}) && (e.known == nil || e.onlyRoles) && (resident || pl.forAll[colRoles] != "") {
-		e.note("角色是“群众”：可以上报，但不会收到告警。", "a reporter can raise alerts, but hears no alarm")
+		e.note("角色是“群众”：可以上报，但不会收到报警。", "a reporter can raise alerts, but hears no alarm")
 	}
 	bounds, err := pl.readBounds(e)
 	if err != nil {

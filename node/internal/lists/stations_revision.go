@@ -100,7 +100,7 @@ func (r *revision) put(s alerts.ListedStation) (_ alerts.ListedStation, warnings
 		return s, nil, err
 	}
 	if s.Kind.Trusted() && s.Kind != was.Kind {
-		warnings = append(warnings, alerts.Textf("类型是%s：它的设备将能处置事件、保存全县人员的电话。", "as a %s, its box will decide on incidents and hold everybody's telephone numbers", s.Kind.Name()))
+		warnings = append(warnings, alerts.Textf("类型是%s：它的设备将能处置警情、保存全县人员的电话。", "as a %s, its box will decide on incidents and hold everybody's telephone numbers", s.Kind.Name()))
 	}
 	warnings = append(warnings, r.checkTyping(s, known)...)
 	if !known {

@@ -36,7 +36,7 @@ func (x *comparison) inputCategories() {
 		if ids, names := x.inputs(func(s alerts.InputSettings) bool { return s.Category == id }); ids != "" {
 			x.add(Loss{
 				Kind: "category", ID: id + ".inputs." + ids,
-				What: alerts.Textf("这些设备不能再按“%s”告警，将改按“%s”告警：%s", "these inputs can no longer raise %s, and will raise %s instead: %s",
+				What: alerts.Textf("这些设备不能再按“%s”报警，将改按“%s”报警：%s", "these inputs can no longer raise %s, and will raise %s instead: %s",
 					x.Rules.Categories[id].Name, x.rules.Categories[instead].Name, names),
 				Do: alerts.Textf("保留该类别，或先在“设备接入”里给这些设备另选类别", "keep the category, or first give these inputs another (hive inputs edit NAME --category)"),
 			})
@@ -49,7 +49,7 @@ func (x *comparison) stationInputs(id alerts.StationID, name string) {
 	if ids, names := x.inputs(func(s alerts.InputSettings) bool { return s.Station == id }); ids != "" {
 		x.add(Loss{
 			Kind: "station", ID: string(id) + ".inputs." + ids,
-			What: alerts.Textf("%s的这些设备将没有站点，不能告警：%s", "these inputs of %s will have no station, and can raise nothing: %s", name, names),
+			What: alerts.Textf("%s的这些设备将没有站点，不能报警：%s", "these inputs of %s will have no station, and can raise nothing: %s", name, names),
 			Do:   alerts.Textf("先在“设备接入”里把它们改到别的站点，或者停用", "first move them to another station (hive inputs edit NAME --move-to), or revoke them"),
 		})
 	}

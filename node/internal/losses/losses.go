@@ -79,7 +79,7 @@ func (l Loss) Lines(most int) alerts.Text {
 		said = alerts.Textf("%[1]s\n    人员：%[2]s", "%[1]s\n    people: %[3]s", said, shorten(l.names("%[1]s"), most), shorten(l.names("%s (%s)"), most))
 	}
 	if len(l.Incidents) > 0 {
-		said = alerts.Textf("%s\n    事件：%s", "%s\n    incidents: %s", said, shorten(l.Incidents, most))
+		said = alerts.Textf("%s\n    警情：%s", "%s\n    incidents: %s", said, shorten(l.Incidents, most))
 	}
 	return alerts.Textf("%s\n    → %s", "%s\n    → %s", said, l.Do)
 }
@@ -91,7 +91,7 @@ func (l Loss) Describe(most int) string {
 		lines = append(lines, "    人员 people: "+shorten(l.names("%s (%s)"), most).En)
 	}
 	if len(l.Incidents) > 0 {
-		lines = append(lines, "    事件 incidents: "+shorten(l.Incidents, most).En)
+		lines = append(lines, "    警情 incidents: "+shorten(l.Incidents, most).En)
 	}
 	return strings.Join(append(lines, "    → "+l.Do.Zh, "    → "+l.Do.En), "\n")
 }
@@ -199,8 +199,8 @@ func (x *comparison) result() []Loss {
 	if len(x.sealed) > 0 && (x.removals || len(x.list) > 0) {
 		x.add(Loss{
 			Kind: "sealed",
-			What: alerts.Textf("另有未办完的保密事件可能受影响，不予列出", "unfinished sealed incidents may be affected, and are not listed"),
-			Do:   alerts.Textf("请调度员在更改后查看这些事件", "ask a dispatcher to look at them after the change"),
+			What: alerts.Textf("另有未办完的保密警情可能受影响，不予列出", "unfinished sealed incidents may be affected, and are not listed"),
+			Do:   alerts.Textf("请调度员在更改后查看这些警情", "ask a dispatcher to look at them after the change"),
 		})
 	}
 	var unseen, townships []string
@@ -212,7 +212,7 @@ func (x *comparison) result() []Loss {
 	if len(unseen) > 0 && (x.removals || len(x.list) > 0) {
 		x.add(Loss{
 			Kind: "unchecked",
-			What: alerts.Textf("本站不保存%[2]s的事件，未能核对", "this station does not hold the incidents of the cells %[1]s, so they were not checked",
+			What: alerts.Textf("本站不保存%[2]s的警情，未能核对", "this station does not hold the incidents of the cells %[1]s, so they were not checked",
 				strings.Join(unseen, ", "), cmp.Or(strings.Join(townships, "、"), "其他片区")),
 			Do: alerts.Textf("请在县指挥中心的站点更改", "make the change at the county centre's station"),
 		})

@@ -88,8 +88,8 @@ func (x *comparison) orphans() {
 	before, after := x.staff(x.Rules, x.Territory), x.staff(x.rules, x.territory)
 	x.addIfFelt(Loss{
 		Kind: "orphaned",
-		What: alerts.Textf("名册中将没有人能看到这些事件或办理它们的下一步", "nobody in the register will be able to see these incidents or take their next step"),
-		Do:   alerts.Textf("先把所需角色给一个人，且不限区域，或先办完这些事件", "first give somebody the role that this takes, for the whole county, or finish these incidents"),
+		What: alerts.Textf("名册中将没有人能看到这些警情或办理它们的下一步", "nobody in the register will be able to see these incidents or take their next step"),
+		Do:   alerts.Textf("先把所需角色给一个人，且不限区域，或先办完这些警情", "first give somebody the role that this takes, for the whole county, or finish these incidents"),
 		Incidents: x.incidents(func(i *alerts.Incident) bool {
 			return slices.ContainsFunc(nextKinds(i.Status), func(k alerts.Kind) bool { return !after.can(k, i) && before.can(k, i) }) ||
 				!i.Status.Closed() && !after.canStep(i) && before.canStep(i)

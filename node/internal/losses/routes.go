@@ -38,7 +38,7 @@ func (x *comparison) department(category string, role alerts.Role) {
 	x.removals = true
 	x.addIfFelt(Loss{
 		Kind: "category", ID: fmt.Sprintf("%s.waiting.%s", category, role),
-		What: alerts.Textf("“%s”里还没有人接办的这些事件，保存后马上转给“%s”", "these incidents of “%s”, which nobody has taken, will be sent to “%s” at once", of, name),
+		What: alerts.Textf("“%s”里还没有人接办的这些警情，保存后马上转给“%s”", "these incidents of “%s”, which nobody has taken, will be sent to “%s” at once", of, name),
 		Do:   alerts.Textf("不想转的，请先让人接办", "have somebody take those that are not to be sent"),
 		Incidents: x.incidents(func(i *alerts.Incident) bool {
 			due, _ := x.rules.DueCourseEvent(i, x.Now)

@@ -59,7 +59,7 @@ func (x *comparison) roles() {
 			l.What = alerts.Textf("角色“%[1]s”被删除；没有其他角色的人将无法登录", "the role %s (%s) disappears; whoever has no other role cannot sign in", old.Name, id)
 		}
 		l.Do = remedy(id, x.Rules.Roles, x.rules.Roles, func(r alerts.RoleRow) alerts.Text { return r.Name },
-			alerts.Textf("先给这些人别的角色，并把转给该部门的事件另行转办", "first give these people another role, and refer its incidents to another department"))
+			alerts.Textf("先给这些人别的角色，并把转给该部门的警情另行转办", "first give these people another role, and refer its incidents to another department"))
 		if x.Rules.IsDepartment(id) {
 			x.removals = true
 			l.Incidents = x.incidents(func(i *alerts.Incident) bool { return waitsFor(i, id) })
@@ -106,9 +106,9 @@ func (x *comparison) category(id string) {
 		of := func(i *alerts.Incident) bool { return i.Raised.Category == id }
 		x.addIfFelt(Loss{
 			Kind: "seal", ID: id, Incidents: x.incidents(func(i *alerts.Incident) bool { return of(i) || slices.ContainsFunc(i.MergedIncidents, of) }),
-			What: alerts.Textf("类别“%[1]s”改为保密：它已上报的事件也将永久保密，村里和部门不能再办理",
+			What: alerts.Textf("类别“%[1]s”改为保密：它已上报的警情也将永久保密，村里和部门不能再办理",
 				"the category %s (%s) becomes sealed: so do its incidents, for good, and villages and departments can no longer work on them", old.Name, id),
-			Do: alerts.Textf("等这些事件办完再改，或为今后的上报另设一个保密类别", "wait until these incidents are finished, or add a sealed category for new reports"),
+			Do: alerts.Textf("等这些警情办完再改，或为今后的上报另设一个保密类别", "wait until these incidents are finished, or add a sealed category for new reports"),
 		})
 	}
 	if stays {
@@ -123,9 +123,9 @@ func (x *comparison) category(id string) {
 	x.removals = true
 	x.addIfFelt(Loss{
 		Kind: "category", ID: id, Incidents: x.incidents(func(i *alerts.Incident) bool { return i.Raised.Category == id }),
-		What: alerts.Textf("类别“%[1]s”被删除；屏幕不再为它的事件列出问题、步骤和结果，只能由调度台派人办结，它自己的办理时限也改按事件等级的算",
+		What: alerts.Textf("类别“%[1]s”被删除；屏幕不再为它的警情列出问题、步骤和结果，只能由调度台派人办结，它自己的办理时限也改按警情等级的算",
 			"the category %s (%s) disappears; screens no longer offer its questions, steps and outcomes, and a desk has to finish its incidents, by the clocks of their grade", old.Name, id),
-		Do: do(alerts.Textf("等这些事件办完再删除", "keep the category until these incidents are finished")),
+		Do: do(alerts.Textf("等这些警情办完再删除", "keep the category until these incidents are finished")),
 	})
 }
 
@@ -135,14 +135,14 @@ func (x *comparison) responders(id string) {
 	if callsResponders(x.rules, now) || now.Test {
 		return
 	}
-	what := alerts.Textf("“%s”的告警不会叫醒任何能去现场的人，最多只有调度台和站点屏会响", "an alarm of %s will wake nobody who can go to the scene: at most desks and kiosks will sound", now.Name)
+	what := alerts.Textf("“%s”的报警不会叫醒任何能去现场的人，最多只有调度台和站点屏会响", "an alarm of %s will wake nobody who can go to the scene: at most desks and kiosks will sound", now.Name)
 	if len(now.Rings) == 0 {
-		what = alerts.Textf("“%s”将不再告警，不会叫醒任何人", "%s will no longer raise an alarm, and will wake nobody", now.Name)
+		what = alerts.Textf("“%s”将不再报警，不会叫醒任何人", "%s will no longer raise an alarm, and will wake nobody", now.Name)
 	}
 	if callsResponders(x.Rules, old) || len(old.Rings) == 0 && len(now.Rings) > 0 {
 		x.add(Loss{
 			Kind: "category", ID: id + ".wakes", What: what,
-			Do: alerts.Textf("保留告警范围，并在“叫醒谁”里至少选一种能去现场的人员，如网格员、民警", "keep its rings, and wake at least one role that goes to the scene, such as grid workers or officers"),
+			Do: alerts.Textf("保留报警范围，并在“叫醒谁”里至少选一种能去现场的人员，如网格员、民警", "keep its rings, and wake at least one role that goes to the scene, such as grid workers or officers"),
 		})
 	}
 }
@@ -169,9 +169,9 @@ func (x *comparison) seal(id string, stays bool, do alerts.Text) {
 		}
 	}
 	if len(older) == 0 {
-		what = alerts.Textf("%s；已上报的事件仍然保密", "%s; incidents already reported stay sealed", what)
+		what = alerts.Textf("%s；已上报的警情仍然保密", "%s; incidents already reported stay sealed", what)
 	} else {
-		what = alerts.Textf("%s；站点 %s 的程序较旧，已上报的事件在那里也将不再保密，请先升级", "%s; the stations %s run an older program and would also unseal incidents already reported: upgrade them first", what, shorten(older, 10))
+		what = alerts.Textf("%s；站点 %s 的程序较旧，已上报的警情在那里也将不再保密，请先升级", "%s; the stations %s run an older program and would also unseal incidents already reported: upgrade them first", what, shorten(older, 10))
 	}
 	x.add(Loss{Kind: "seal", ID: id, What: what, Do: do})
 }
@@ -184,9 +184,9 @@ func (x *comparison) outcome(category string, old alerts.Outcome, codes []alerts
 	x.removals = true
 	x.addIfFelt(Loss{
 		Kind: "category", ID: category + ".codes." + old.ID,
-		What: alerts.Textf("类别“%s”的办结结果“%s”被删除；已按它报告办完的事件，要由调度台另选结果办结",
+		What: alerts.Textf("类别“%s”的办结结果“%s”被删除；已按它报告办完的警情，要由调度台另选结果办结",
 			"%s: the outcome “%s” disappears; a desk has to resolve with another what was reported as done with it", x.Rules.Categories[category].Name, old.Name),
-		Do: alerts.Textf("等这些事件办结再删除", "keep it until these incidents are resolved"),
+		Do: alerts.Textf("等这些警情办结再删除", "keep it until these incidents are resolved"),
 		Incidents: x.incidents(func(i *alerts.Incident) bool {
 			return i.Raised.Category == category && i.Claimed == old.ID && !i.Status.Closed()
 		}),
@@ -206,7 +206,7 @@ func (x *comparison) question(category string, old alerts.Question, asks []alert
 		x.addIfFelt(Loss{
 			Kind: "question", ID: id,
 			What: alerts.Textf("类别“%[1]s”的问题“%[2]s”或它的选项被删除；已有的回答仍会显示，但不能再这样回答", "%s: the question “%s” (%s) or a choice of it disappears; answers already given are still shown, but cannot be given again", name, old.Name, id),
-			Do:   alerts.Textf("等这些事件办完再删除；只改措辞时，规则文件中的编号不要改", "keep it until these incidents are finished; to reword it, keep its id"),
+			Do:   alerts.Textf("等这些警情办完再删除；只改措辞时，规则文件中的编号不要改", "keep it until these incidents are finished; to reword it, keep its id"),
 			Incidents: x.incidents(func(i *alerts.Incident) bool {
 				answer := i.GuidedAnswers[old.ID]
 				return i.Raised.Category == category && answer != "" && gone(answer)
@@ -217,7 +217,7 @@ func (x *comparison) question(category string, old alerts.Question, asks []alert
 	if len(told) > 0 && len(x.rules.Categories[category].Village) > 0 {
 		x.add(Loss{
 			Kind: "seal", ID: id,
-			What: alerts.Textf("类别“%[1]s”：对“%[2]s”回答%[5]s的事件，不再对村里保密", "%[1]s: answering “%[2]s” (%[3]s) with %[4]s no longer keeps an incident from its village",
+			What: alerts.Textf("类别“%[1]s”：对“%[2]s”回答%[5]s的警情，不再对村里保密", "%[1]s: answering “%[2]s” (%[3]s) with %[4]s no longer keeps an incident from its village",
 				name, old.Name, id, strings.Join(told, ", "), choiceNames(old, told)),
 			Do: alerts.Textf("保留该问题，并让这些回答仍然对村里保密", "keep the question, with these choices under post"),
 		})
@@ -264,7 +264,7 @@ func (x *comparison) texts() {
 	if len(sooner) > 0 {
 		x.add(Loss{
 			Kind: "keep", ID: strings.Join(sooner, ","),
-			What: alerts.Textf("这些类别已归档事件的文字和照片将提前删除，无法恢复：%s", "words and photos of archived incidents will be deleted sooner, for good, of: %s", x.categoryNames(sooner)),
+			What: alerts.Textf("这些类别已归档警情的文字和照片将提前删除，无法恢复：%s", "words and photos of archived incidents will be deleted sooner, for good, of: %s", x.categoryNames(sooner)),
 			Do:   alerts.Textf("不要缩短这些类别的保存年限", "leave these categories their keep"),
 		})
 	}

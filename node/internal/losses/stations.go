@@ -70,7 +70,7 @@ func OfStations(c County, before, after []alerts.ListedStation) []Loss {
 			l.What = alerts.Textf("%s没有了位置；附近出事时不再通知家在那里的人", "%s loses its place; alarms nearby no longer call the people whose home it is", name(old))
 			l.Do = alerts.Textf("保留它的位置", "keep its place")
 		case old.Place.Distance(*now.Place) >= farMove:
-			l.What = alerts.Textf("%s的位置移动 %.1f 公里；家在那里的人今后按新位置接到告警，原位置附近出事时可能不再通知他们",
+			l.What = alerts.Textf("%s的位置移动 %.1f 公里；家在那里的人今后按新位置接到报警，原位置附近出事时可能不再通知他们",
 				"%s moves by %.1f km; the people whose home it is are called to alarms near the new place, and perhaps no longer to those near the old one", name(old), old.Place.Distance(*now.Place)/1000)
 			l.Do = alerts.Textf("请在地图上核对新位置", "check the new place on the map")
 		}

@@ -46,7 +46,7 @@ func (x *comparison) area(old *alerts.Area) {
 	}
 	l := Loss{
 		Kind: "area", ID: old.ID,
-		What: alerts.Textf("区域“%[1]s”被删除；限于该区域的角色将看不到那里的事件，那里的事件也不再归它的网格员",
+		What: alerts.Textf("区域“%[1]s”被删除；限于该区域的角色将看不到那里的警情，那里的警情也不再归它的网格员",
 			"the area %s (%s) disappears; roles that are limited to it no longer see its incidents, and these no longer belong to its grid workers", old.Name, old.ID),
 		Do: alerts.Textf("保留该区域，或更改后立即在“人员”里给这些人别的区域", "keep the area, or give these people another one right after the change (hive people)"),
 	}
@@ -105,7 +105,7 @@ func (x *comparison) bounds() {
 	for _, id := range slices.Sorted(maps.Keys(left)) {
 		x.addIfFelt(Loss{
 			Kind: "bounds", ID: id, People: x.holders(func(g alerts.Grant) bool { return g.Area == id }),
-			What: alerts.Textf("%[1]s不再包含 %[3]s；限于该区域的角色将看不到那里的事件", "%s (%s) no longer contains %s; roles that are limited to it no longer see the incidents there",
+			What: alerts.Textf("%[1]s不再包含 %[3]s；限于该区域的角色将看不到那里的警情", "%s (%s) no longer contains %s; roles that are limited to it no longer see the incidents there",
 				x.Territory.Area(id).Name, id, shorten(left[id], 10)),
 			Do: alerts.Textf("请核对它们属于哪里；确属调整的，可另给这些人该区域", "check the property parent; if the move is meant, these people can be given that area as well"),
 		})

@@ -17,9 +17,9 @@ const (
 	textValid = 5 * time.Minute
 
 	// testText fits one part, so that it holds the line no longer than it must.
-	testText = "【蜂巢测试】这是站点短信模块的测试，不是告警，不用回复。"
+	testText = "【蜂巢测试】这是站点短信模块的测试，不是报警，不用回复。"
 	// Only the voice asks for heardKey. The screen asks for the other key if there is no voice, so the key tells both.
-	testSpeech = "这是蜂巢站点的测试，不是告警。听清了请按2。"
+	testSpeech = "这是蜂巢站点的测试，不是报警。听清了请按2。"
 	heardKey   = '2'
 	ringHeard  = "测试来电已收到。有急事请拨幺幺零。"
 
@@ -49,7 +49,7 @@ var stepNames = [...]struct{ id, zh, en string }{
 func (s step) is(state string, t alerts.Text) stepForm { return stepForm{s, state, t.Zh, t.En} }
 
 var (
-	gaveWay = alerts.Text{Zh: "站点要发真实的短信或电话，测试已让路。请等告警结束后再测。",
+	gaveWay = alerts.Text{Zh: "站点要发真实的短信或电话，测试已让路。请等报警结束后再测。",
 		En: "The test gave way to a real text or call. Test again when the alarm is over."}
 	volteUntold = alerts.Text{Zh: "模块不报告 VoLTE 的状态，以电话能否打通为准。",
 		En: "The module does not tell whether VoLTE is on. The call shows whether that matters."}
@@ -59,7 +59,7 @@ var (
 		En: "Pick up, and press the key that the voice names in Chinese. If you hear nothing for three seconds, press 1."}
 	notPickedUp = alerts.Text{Zh: "电话没有接通。手机响了，就请重测并接听；没响，请核对号码、关掉陌生号码拦截，再问运营商这张卡是否欠费、能否打电话（物联网卡不能）。",
 		En: "Nobody picked up. If the phone rang, test again and answer. If not, check the number and the phone's blocking of strangers, and ask the operator whether the card has credit and voice."}
-	cannotSpeak = alerts.Text{Zh: "模块不能语音播报，告警电话只响铃、没有声音，内容要看短信。请向卖家要带中文语音合成（TTS）的固件，或换用手册列出的型号。",
+	cannotSpeak = alerts.Text{Zh: "模块不能语音播报，报警电话只响铃、没有声音，内容要看短信。请向卖家要带中文语音合成（TTS）的固件，或换用手册列出的型号。",
 		En: "The module cannot speak, so alarm calls ring and are silent. Ask the seller for firmware with Chinese text-to-speech (TTS), or use a model that the manual names."}
 	notHeard = alerts.Text{Zh: "模块播报了，但您按的是 1，表示没有听到。请向卖家要能在通话中向对方播放中文语音（TTS）的固件。",
 		En: "The module spoke, but you pressed 1 for silence. Ask the seller for firmware that plays Chinese text-to-speech (TTS) to the other side of a call."}

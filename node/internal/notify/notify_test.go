@@ -87,7 +87,7 @@ func TestWithTwoAlarmsABareDigitIsAskedBack(t *testing.T) {
 		first := p.Raise(alerts.Raised{Category: "fire", Grade: alerts.Grade2})
 		p.gets("vol-gao", 20*time.Second, fireText)
 		second := p.Raise(alerts.Raised{Category: "missing"})
-		if got := p.gets("vol-gao", 20*time.Second, "【蜂巢告警】有人走失"); !strings.Contains(got[0], "回21我去，回22去不了") {
+		if got := p.gets("vol-gao", 20*time.Second, "【蜂巢报警】有人走失"); !strings.Contains(got[0], "回21我去，回22去不了") {
 			t.Errorf("the second text has no code: %s", got[0])
 		}
 		gao := p.phone("vol-gao")
@@ -98,7 +98,7 @@ func TestWithTwoAlarmsABareDigitIsAskedBack(t *testing.T) {
 		gao.Send(ownNumber, "１２")
 		gao.Send(ownNumber, "21 我去。")
 		p.network.Phone("13700000000").Send(ownNumber, "11")
-		p.gets("vol-gao", 10*time.Second, "【蜂巢告警】有人走失，请协助寻找（辛屯村）：已记下")
+		p.gets("vol-gao", 10*time.Second, "【蜂巢报警】有人走失，请协助寻找（辛屯村）：已记下")
 		p.answered(first, "vol-gao", alerts.KindDeclined)
 		p.answered(second, "vol-gao", alerts.KindAccepted)
 		p.desk(first, &alerts.StoodDown{})
@@ -209,7 +209,7 @@ func TestWhatWaitsIsDroppedOnceEnoughAreComing(t *testing.T) {
 			t.Errorf("%d others were texted; the desk sees %+v", texts, p.steps(in, ids[10]))
 		}
 		p.desk(in, &alerts.Assigned{Person: "vol-gao"})
-		p.gets("vol-gao", 40*time.Second, "【蜂巢告警】派你前往：有人走失")
+		p.gets("vol-gao", 40*time.Second, "【蜂巢报警】派你前往：有人走失")
 	})
 }
 
@@ -250,20 +250,20 @@ func TestCorrectionsReachTheTelephoneAndTellNoMoreThanIsAllowed(t *testing.T) {
 			p.desk(in, b)
 		}
 		correct(&alerts.Corrected{Place: &alerts.Place{Grid: "zhangyong", Point: p.County.PlaceOf("zhangyong")}})
-		p.gets("vol-gao", time.Minute, "【蜂巢告警】事由或地点已更正：附近发生火情（张永村）。https://")
+		p.gets("vol-gao", time.Minute, "【蜂巢报警】事由或地点已更正：附近发生火情（张永村）。https://")
 		p.read["vol-lin"] = len(p.phone("vol-lin").Inbox())
 		correct(&alerts.Corrected{Category: "domestic_violence"})
-		p.gets("vol-gao", time.Minute, "【蜂巢告警】附近发生火情（张永村）：告警已解除")
-		p.gets("vol-lin", 0, "【蜂巢告警】警情。回1我去")
+		p.gets("vol-gao", time.Minute, "【蜂巢报警】附近发生火情（张永村）：报警已解除")
+		p.gets("vol-lin", 0, "【蜂巢报警】警情。回1我去")
 		p.desk(in, &alerts.StoodDown{})
-		p.gets("vol-lin", time.Minute, "【蜂巢告警】警情：告警已解除，请返回。")
+		p.gets("vol-lin", time.Minute, "【蜂巢报警】警情：报警已解除，请返回。")
 	})
 }
 
 func TestAReplyFollowsAMerge(t *testing.T) {
 	atThePost(t, func(p *post) {
 		twin, whole := p.Raise(alerts.Raised{Category: "fire", Grade: alerts.Grade2}), p.Raise(alerts.Raised{Category: "emergency", Grade: alerts.Grade2})
-		p.gets("vol-gao", 20*time.Second, fireText[:20], "【蜂巢告警】")
+		p.gets("vol-gao", 20*time.Second, fireText[:20], "【蜂巢报警】")
 		p.desk(twin, &alerts.Merged{Into: whole})
 		p.gets("vol-gao", 10*time.Second)
 		p.phone("vol-gao").Send(ownNumber, "1")

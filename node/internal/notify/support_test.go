@@ -12,7 +12,7 @@ import (
 )
 
 func TestACallForSupportTextsAndCallsThePoliceNearby(t *testing.T) {
-	const support = "【蜂巢告警】同事请求支援：矛盾纠纷（辛屯村）。回1我去"
+	const support = "【蜂巢报警】同事请求支援：矛盾纠纷（辛屯村）。回1我去"
 	atThePost(t, func(p *post) {
 		police := &[]alerts.Grant{{Role: alerts.AuxiliaryPolice}}
 		p.change(api.PersonChange{ID: "vol-lin", Phone: new("13800000002"), Grants: police}, api.PersonChange{ID: "inf-he", Phone: new("13800000003"), Grants: police})
@@ -42,7 +42,7 @@ func TestACallForSupportTextsAndCallsThePoliceNearby(t *testing.T) {
 			t.Error("she declined the second call for support too, and was called")
 		}
 		p.desk(in, &alerts.Cancelled{Reason: "mistake"})
-		if got := p.gets("vol-lin", 20*time.Second, "【蜂巢告警】"); len(got) == 1 && !strings.Contains(got[0], string(bell.Cancelled)) {
+		if got := p.gets("vol-lin", 20*time.Second, "【蜂巢报警】"); len(got) == 1 && !strings.Contains(got[0], string(bell.Cancelled)) {
 			t.Errorf("the end is %q", got)
 		}
 		p.gets("vol-gao", 0)
@@ -55,7 +55,7 @@ func TestAnOfficerOnHisWayIsAskedForSupportAndToldOfItsEnd(t *testing.T) {
 		in := p.Raise(alerts.Raised{Category: "fire", Grade: alerts.Grade2})
 		p.Record(roomtest.Post, "vol-lin", in, &alerts.Responded{Step: alerts.KindOnScene})
 		p.Record(roomtest.Post, "officer-wang", in, &alerts.SupportRequested{})
-		p.gets("vol-lin", 25*time.Second, "【蜂巢告警】同事请求支援：")
+		p.gets("vol-lin", 25*time.Second, "【蜂巢报警】同事请求支援：")
 		p.phone("vol-lin").Send(ownNumber, "2")
 		p.wait(2 * time.Minute)
 		p.answered(in, "vol-lin", alerts.KindOnScene)
@@ -83,7 +83,7 @@ func TestACallForSupportInASealedCaseSaysNoMore(t *testing.T) {
 		p.change(api.PersonChange{ID: "vol-lin", Phone: new("13800000002"), Grants: &[]alerts.Grant{{Role: alerts.AuxiliaryPolice}}})
 		in := p.Raise(alerts.Raised{Category: "domestic_violence"})
 		p.Record(roomtest.Post, "officer-wang", in, &alerts.SupportRequested{Words: "对方有刀"})
-		p.gets("vol-lin", 25*time.Second, "【蜂巢告警】同事请求支援：警情。回1我去")
+		p.gets("vol-lin", 25*time.Second, "【蜂巢报警】同事请求支援：警情。回1我去")
 		p.gets("vol-gao", 0)
 	})
 }
@@ -97,7 +97,7 @@ func TestACallForSupportAfterAMergeAndTheAlarmsEndIsTextedOnce(t *testing.T) {
 		p.desk(whole, &alerts.StoodDown{})
 		p.gets("vol-lin", 15*time.Second, fireOver)
 		p.Record(roomtest.Post, "officer-wang", whole, &alerts.SupportRequested{})
-		p.gets("vol-lin", 25*time.Second, "【蜂巢告警】同事请求支援：")
+		p.gets("vol-lin", 25*time.Second, "【蜂巢报警】同事请求支援：")
 		p.phone("vol-lin").Send(ownNumber, "1")
 		p.gets("vol-lin", time.Minute, fire+"："+bell.Going)
 		p.answered(whole, "vol-lin", alerts.KindAccepted)
@@ -117,13 +117,13 @@ func TestAMissedCheckInIsTextedAsSuchAndSoIsItsAnswer(t *testing.T) {
 		signed := p.Event(roomtest.Post, call.Actor, in, call.Body)
 		signed.Client = call.Client
 		p.Judge(signed)
-		p.gets("vol-lin", 25*time.Second, "【蜂巢告警】同事到点没报平安，请支援：矛盾纠纷（辛屯村）。回1我去")
+		p.gets("vol-lin", 25*time.Second, "【蜂巢报警】同事到点没报平安，请支援：矛盾纠纷（辛屯村）。回1我去")
 		p.wait(2 * time.Minute)
 		if n := p.phone("vol-lin").Calls(); n != 1 {
 			t.Errorf("she was called %d times", n)
 		}
 		p.Record(roomtest.Post, "officer-wang", in, &alerts.CheckedIn{Number: 2})
-		if got := p.gets("vol-lin", 20*time.Second, "【蜂巢告警】"); len(got) == 1 && !strings.Contains(got[0], string(bell.SaidFine)) {
+		if got := p.gets("vol-lin", 20*time.Second, "【蜂巢报警】"); len(got) == 1 && !strings.Contains(got[0], string(bell.SaidFine)) {
 			t.Errorf("the end is %q", got)
 		}
 	})

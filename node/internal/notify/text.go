@@ -13,7 +13,7 @@ const (
 	openPage = "请打开巡防页面答复。"
 	pressKey = "能去请按1，去不了请按2。"
 	// callReturned is said to whoever returns the station's call. It names no incident: caller ID proves nothing.
-	callReturned = "刚才的电话是蜂巢站点的告警通知。请看短信，或问派出所。有急事请拨幺幺零。"
+	callReturned = "刚才的电话是蜂巢站点的报警通知。请看短信，或问派出所。有急事请拨幺幺零。"
 	// maxAdvice keeps a county's own long clue card from pushing the reply and the link out of a text.
 	maxAdvice = 100
 )

@@ -158,7 +158,7 @@ func (r *Registry) lost(now *snapshot, before, after addressCheck, when alerts.T
 func whatIsLeft(p alerts.Person, addresses int, number string) alerts.Text {
 	switch {
 	case len(p.Roles) == 0:
-		return alerts.Textf("不再收到任何告警", "gets no more alarms")
+		return alerts.Textf("不再收到任何报警", "gets no more alarms")
 	case addresses > 0:
 		return alerts.Textf("有推送地址作废，还剩 %d 个", "loses a push address, and keeps %d", addresses)
 	case number == "":

@@ -55,7 +55,7 @@ func TestOnlyADispatcherLetsAHeldAlarmGoOn(t *testing.T) {
 					t.Errorf("pages are to silence the waves %v", i.Hold().Waves)
 				}
 				p.desk(in, b)
-				p.shows("【蜂巢告警】点名请你：")
+				p.shows("【蜂巢报警】点名请你：")
 			})
 		})
 	}
@@ -85,7 +85,7 @@ func TestWhatIsNewInAHeldIncidentRings(t *testing.T) {
 		p.holds(in, true, 0)
 		time.Sleep(time.Second)
 		p.Record(roomtest.Post, "officer-wang", in, &alerts.SupportRequested{})
-		p.shows("【蜂巢告警】同事请求支援：")
+		p.shows("【蜂巢报警】同事请求支援：")
 	})
 }
 
@@ -107,7 +107,7 @@ func TestAMergeNeverHoldsANewAlarm(t *testing.T) {
 				time.Sleep(time.Second)
 				p.desk(gone, &alerts.Merged{Into: kept})
 				p.holds(kept, false, 1)
-				p.shows("【蜂巢告警】")
+				p.shows("【蜂巢报警】")
 				p.desk(kept, &alerts.Confirmed{})
 				p.holds(kept, false, 0)
 			})

@@ -150,7 +150,7 @@ func (p *Pusher) laterMessage(i *alerts.Incident, s *subscriber, had *sent) (m n
 		if answer.Coming() && !bell.RefusesCall(target, s.who.Person, had.summons) {
 			m.Text, m.Actions = bell.Going, p.viewAction(i, s)
 		}
-		m.Text += "铃声还在响，就把告警那条通知划掉。" + bell.Numbered(i)
+		m.Text += "铃声还在响，就把报警那条通知划掉。" + bell.Numbered(i)
 	}
 	return m
 }

@@ -46,7 +46,7 @@ func TestAnOrderIsPushedWithoutItsWordsToThoseWhoAccepted(t *testing.T) {
 		p.answers(in, alerts.KindAccepted)
 		p.desk(in, &alerts.StoodDown{})
 		p.orders(in)
-		p.shows(fire + " 告警已解除")
+		p.shows(fire + " 报警已解除")
 	})
 }
 
@@ -60,16 +60,16 @@ func TestAnOrderIsPushedOnceThroughAMergeAndNotToItsAuthor(t *testing.T) {
 		p.Record(roomtest.Post, "vol-gao", in, &alerts.Announced{Words: "跟我来"})
 		p.shows()
 		p.orders(sealed)
-		p.shows("【蜂巢告警】警情" + order)
+		p.shows("【蜂巢报警】警情" + order)
 
 		other := p.Raise(alerts.Raised{Category: "fire"})
 		p.shows(fire)
 		p.orders(in)
-		p.shows("【蜂巢告警】")
+		p.shows("【蜂巢报警】")
 		p.desk(in, &alerts.Merged{Into: other})
 		p.shows()
 		p.orders(other)
-		p.shows("【蜂巢告警】")
+		p.shows("【蜂巢报警】")
 
 		p.Record(roomtest.Post, "admin-yu", alerts.DirectoryID, &alerts.AccessEnded{Person: "vol-gao"})
 		p.People.UsePeople()

@@ -20,7 +20,7 @@ import (
 	"hivemesh/node/notifiers/ntfy"
 )
 
-const fire = "【蜂巢告警】附近发生火情（辛屯村）"
+const fire = "【蜂巢报警】附近发生火情（辛屯村）"
 
 // post pushes to vol-gao, whose app asks for all that is current and drops what it has, as the real one does.
 type post struct {
@@ -124,7 +124,7 @@ func TestAButtonAnswersOneWave(t *testing.T) {
 			t.Errorf("the receipt has priority %d", receipt.Priority)
 		}
 		p.desk(in, &alerts.StoodDown{})
-		if end := p.shows(fire + " 告警已解除")[0]; end.Priority != popsUp {
+		if end := p.shows(fire + " 报警已解除")[0]; end.Priority != popsUp {
 			t.Errorf("he is on his way, and the end has priority %d", end.Priority)
 		}
 		p.desk(in, &alerts.WaveCalled{Number: 2, Ring: 1000, Continues: true})
@@ -133,7 +133,7 @@ func TestAButtonAnswersOneWave(t *testing.T) {
 		p.press(again.Actions[1], http.StatusNoContent)
 		p.shows(fire + " 已记下您去不了")
 		p.desk(in, &alerts.StoodDown{})
-		p.shows(fire + " 告警已解除")
+		p.shows(fire + " 报警已解除")
 	})
 }
 
@@ -144,7 +144,7 @@ func TestACallForSupportRingsThePoliceOnly(t *testing.T) {
 		p.Record(roomtest.Post, "officer-wang", in, &alerts.SupportRequested{Words: "对方有刀"})
 		p.shows()
 		p.change(api.PersonChange{Grants: &[]alerts.Grant{{Role: alerts.AuxiliaryPolice}}})
-		m := p.shows("【蜂巢告警】同事请求支援：")[0]
+		m := p.shows("【蜂巢报警】同事请求支援：")[0]
 		if m.Priority != ringsOn || strings.Contains(m.Title+m.Text, "刀") {
 			t.Errorf("the phone got %+v", m)
 		}
@@ -162,7 +162,7 @@ func TestWhoIsOnHisWayIsPushedACallForSupportAndItsEnd(t *testing.T) {
 		in := p.Raise(alerts.Raised{Category: "fire"})
 		p.press(p.shows(fire)[0].Actions[0], http.StatusNoContent)
 		p.Record(roomtest.Post, "officer-wang", in, &alerts.SupportRequested{})
-		p.press(p.shows("【蜂巢告警】同事请求支援：")[0].Actions[0], http.StatusNoContent)
+		p.press(p.shows("【蜂巢报警】同事请求支援：")[0].Actions[0], http.StatusNoContent)
 		i, _ := p.View.Shown(in)
 		if shown, _ := p.Rules.Show(p.Subject("disp-li"), i, p.pusher.presence.Responder, nil); len(shown.Support[0].Responders) != 1 {
 			t.Errorf("the desk sees %+v", shown.Support)
@@ -183,7 +183,7 @@ func TestAnOldCallForSupportRingsNobodyWhoseRestEnds(t *testing.T) {
 		time.Sleep(2 * time.Hour)
 		p.shows()
 		p.desk(in, &alerts.Assigned{Person: "vol-gao"})
-		p.shows("【蜂巢告警】派你前往：")
+		p.shows("【蜂巢报警】派你前往：")
 	})
 }
 
@@ -203,10 +203,10 @@ func TestWhatIsForThePoliceSaysOnlyThat(t *testing.T) {
 		p.Raise(alerts.Raised{Category: "violence"})
 		p.Raise(alerts.Raised{Category: "emergency", Silent: true})
 		p.Raise(alerts.Raised{Category: "fire", Drill: true})
-		p.shows("【蜂巢告警】警情 请按")
+		p.shows("【蜂巢报警】警情 请按")
 		p.change(api.PersonChange{Grants: &[]alerts.Grant{{Role: alerts.AuxiliaryPolice}}})
 		p.Raise(alerts.Raised{Category: "domestic_violence"})
-		p.shows("【蜂巢告警】警情 请按", "【蜂巢告警】警情 请按")
+		p.shows("【蜂巢报警】警情 请按", "【蜂巢报警】警情 请按")
 	})
 }
 
@@ -220,9 +220,9 @@ func TestACorrectionIsPushedAndTellsNoMoreThanIsAllowed(t *testing.T) {
 			p.desk(in, b)
 		}
 		correct(&alerts.Corrected{Place: &alerts.Place{Grid: "zhangyong", Point: p.County.PlaceOf("zhangyong")}})
-		p.shows("【蜂巢告警】事由或地点已更正：附近发生火情（张永村）")
+		p.shows("【蜂巢报警】事由或地点已更正：附近发生火情（张永村）")
 		correct(&alerts.Corrected{Category: "domestic_violence"})
-		p.shows("【蜂巢告警】附近发生火情（张永村） 告警已解除")
+		p.shows("【蜂巢报警】附近发生火情（张永村） 报警已解除")
 	})
 }
 

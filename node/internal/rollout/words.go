@@ -29,7 +29,7 @@ var states = map[state]struct {
 	noRoom:      {api.GroupWaiting, "磁盘存不下升级包。请技术人员清理或检查磁盘。", "Its disk does not take the packages. Have a technician make room, or check the disk."},
 	outOfReach:  {api.GroupWaiting, "它自己还不正常，或连不上县记录。请在“站点”页查看原因。", "It is not ready, or cannot reach the county's record. The stations page says why."},
 	drained:     {api.GroupWaiting, "技术人员正在维护它（hive drain）。", "A technician has drained it (hive drain)."},
-	alarmNearby: {api.GroupWaiting, "附近的告警还没有结束，已 %[1]d 小时。如果事情已了，请值班员结束它。", "An alarm nearby has been open for %[1]d hours. If it is over, have the desk end it."},
+	alarmNearby: {api.GroupWaiting, "附近的报警还没有结束，已 %[1]d 小时。如果事情已了，请值班员结束它。", "An alarm nearby has been open for %[1]d hours. If it is over, have the desk end it."},
 	votersOut:   {api.GroupWaiting, "现在重启会使县记录中断，在等 %[2]s 恢复或升级完。", "Its restart would stop the record. It waits for %[2]s to be back."},
 	lastRelay:   {api.GroupWaiting, "现在只有它在为各村转接网络，在等 %[2]s 恢复。", "It is the only relay left for the villages. It waits for %[2]s to be back."},
 

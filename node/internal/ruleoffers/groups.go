@@ -16,7 +16,7 @@ type group struct {
 
 func (g group) offer(id string, title, does alerts.Text) offer {
 	return offer{id: id, title: title, format: alerts.FormatRoles, lacks: g.lacks, write: g.write, does: func(*alerts.Rules) []alerts.Text {
-		return []alerts.Text{does, alerts.Textf("保存后，请在“人员”里把角色“%s”给各村的组员。他们不会被告警叫醒。",
+		return []alerts.Text{does, alerts.Textf("保存后，请在“人员”里把角色“%s”给各村的组员。他们不会被报警叫醒。",
 			"After saving, give its members the role “%s” under People. No alarm wakes them.", shipped().RoleName(g.role))}
 	}}
 }

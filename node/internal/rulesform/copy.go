@@ -12,7 +12,7 @@ import (
 func (e *editor) neutralCard(path []any, name any) {
 	card := yamledit.Pairs{{Key: "what", Value: name}, {Key: "do", Value: "注意自身安全，看到情况随时报告"}, {Key: "dont", Value: "不要冒险"}}
 	if e.doc.Value(within(path, "sealed")...) == "true" { // others may see the screen
-		card = yamledit.Pairs{{Key: "what", Value: "警情"}, {Key: "do", Value: "按派遣前往"}, {Key: "dont", Value: "不要向旁人透露"}}
+		card = yamledit.Pairs{{Key: "what", Value: "警情"}, {Key: "do", Value: "按指令前往"}, {Key: "dont", Value: "不要向旁人透露"}}
 	}
 	e.doc.Set(card, within(path, "card")...)
 	e.doc.Remove(within(path, "card_en")...)

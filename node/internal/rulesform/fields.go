@@ -69,7 +69,7 @@ var fieldsOf = map[string][]field{
 		{id: "wanted", kind: number, label: say("需要人数", "Responders wanted"), most: 1000, none: say("0", "0")},
 		{id: "order", kind: number, label: say("按钮排序", "Position of its button"), most: 1000, none: say("排在最后", "last")},
 		{id: "keep", kind: number, label: say("保存年限（年）", "Years kept"), most: 100, none: say("同全县", "as for all")},
-		{id: "rings", kind: rings, group: "alarm", label: say("告警范围", "Rings"), none: say("不告警", "no alarm")},
+		{id: "rings", kind: rings, group: "alarm", label: say("报警范围", "Rings"), none: say("不报警", "no alarm")},
 		{id: "wakes", kind: several, group: "alarm", label: say("叫醒谁", "Who is woken"), choices: "woken"},
 		{id: "chase", kind: one, group: "alarm", label: say("是否寻人", "Search for a person"), choices: "travel", none: travel[0].Name},
 		{id: "nearby", kind: several, group: "alarm", label: say("显示附近的", "Shown nearby"), choices: "nearby"},
@@ -113,7 +113,7 @@ var fieldsOf = map[string][]field{
 
 func clockFields(prefix, group string, none alerts.Text) (out []field) {
 	for _, c := range [][3]string{
-		{"answer", "应答时限", "Answer within"}, {"dispatch", "派遣时限", "Dispatch within"}, {"arrive", "到场时限", "Arrive within"},
+		{"answer", "应答时限", "Answer within"}, {"dispatch", "派警时限", "Dispatch within"}, {"arrive", "到场时限", "Arrive within"},
 		{"feedback", "反馈时限", "Report back within"}, {"department", "部门答复时限", "A department answers within"},
 		{"close", "办结时限", "Resolve within"}, {"verify", "核查时限", "Check within"}, {"follow_up", "回访时限", "Follow up within"},
 	} {
@@ -256,8 +256,8 @@ func idsOf(list []alerts.Coded) (out []string) {
 
 var (
 	grades = []alerts.Coded{
-		coded("1", "一级 特别重大", "Grade 1, critical"), coded("2", "二级 重大", "Grade 2, major"),
-		coded("3", "三级 较大", "Grade 3, moderate"), coded("4", "四级 一般", "Grade 4, minor"),
+		coded("1", "一级", "Grade 1, critical"), coded("2", "二级", "Grade 2, major"),
+		coded("3", "三级", "Grade 3, moderate"), coded("4", "四级", "Grade 4, minor"),
 	}
 	days = []alerts.Coded{
 		coded("mon", "周一", "Monday"), coded("tue", "周二", "Tuesday"), coded("wed", "周三", "Wednesday"), coded("thu", "周四", "Thursday"),

@@ -52,7 +52,7 @@ var aRound = []string{"add rounds r", "set rounds r grid 辛屯村", "set rounds
 func TestEditsAreSaidInTheClerksWords(t *testing.T) {
 	for _, c := range []struct{ edits, want []string }{
 		{[]string{"set categories fire rings １.５公里，3 km、8000，全县"}, []string{"火情：第一圈 1 公里 → 1.5 公里"}},
-		{[]string{"set categories help rings 500"}, []string{"求助：告警范围 1 公里、3 公里 → 500 米"}},
+		{[]string{"set categories help rings 500"}, []string{"求助：报警范围 1 公里、3 公里 → 500 米"}},
 		{[]string{"set categories fire nearby 消火栓,除颤仪", "set categories missing nearby none"},
 			[]string{"走失人员：显示附近的 水塘（默认） → 不显示", "火情：显示附近的 消火栓、水塘（默认） → 消火栓、除颤仪"}},
 		// Three other categories wake whom this one's anchor names.
@@ -65,7 +65,7 @@ func TestEditsAreSaidInTheClerksWords(t *testing.T) {
 		{[]string{"remove categories abduction"}, []string{"删除类别：疑似拐骗", "容易混淆的类别：有改动"}},
 		{[]string{"remove categories dispute"}, []string{"删除类别：矛盾纠纷", "容易混淆的类别：有改动", "统计项目：有改动"}},
 		{[]string{"add categories theft 盗窃 security", "set categories theft wakes officer", "set categories theft card.do", "set categories theft card.dont"},
-			[]string{"新增类别：盗窃；级别 二级 重大；需要人数 2；告警范围 8 公里、全县；叫醒谁 民警；发生了什么 “盗窃”；办结结果 “现场处置完毕”、“移交公安办理”、“移交消防、急救”、“核查属误报”"}},
+			[]string{"新增类别：盗窃；级别 二级 重大；需要人数 2；报警范围 8 公里、全县；叫醒谁 民警；发生了什么 “盗窃”；办结结果 “现场处置完毕”、“移交公安办理”、“移交消防、急救”、“核查属误报”"}},
 		{[]string{"add roles gas 燃气公司", "remove roles water"}, []string{"新增部门或角色：燃气公司；权限等同于 归口部门", "删除部门或角色：供水公司"}},
 		{append(aRound, "set rounds r on 周一,周四", "set rounds r at 14:30", "set rounds r roster post", "set rounds r turn 网格员"),
 			[]string{"新增定期任务：巡查任务（辛屯村）；任务内容 “查看路灯”；每周哪几天 周一、周四；几点发出 14:30；由本村哪些人轮流去 网格员"}},
@@ -147,11 +147,11 @@ func TestMistakesStandAtTheirFieldsInChinese(t *testing.T) {
 		edits []string
 		want  string
 	}{
-		{[]string{"set categories fire rings 1.5"}, "火情 · 告警范围：第一圈：不到 50 米"},
-		{[]string{"set categories fire rings 3km,800m"}, "火情 · 告警范围：第二圈必须比第一圈大"},
+		{[]string{"set categories fire rings 1.5"}, "火情 · 报警范围：第一圈：不到 50 米"},
+		{[]string{"set categories fire rings 3km,800m"}, "火情 · 报警范围：第二圈必须比第一圈大"},
 		{in("traffic", "rings=", "问题1的回答给赶来的人看=否"), "交通事故 · 问题2的回答给赶来的人看：这个类别上报时的回答"},
-		{[]string{"set categories fire wakes"}, "火情 · 叫醒谁：有告警范围"},
-		{[]string{"set categories fire card.what"}, "火情 · 发生了什么：会告警的类别"},
+		{[]string{"set categories fire wakes"}, "火情 · 叫醒谁：有报警范围"},
+		{[]string{"set categories fire card.what"}, "火情 · 发生了什么：会报警的类别"},
 		{[]string{"set categories fire wanted 五"}, "火情 · 需要人数：请填 0 到 1000"},
 		{[]string{"set categories fire name.zh 求助"}, "求助 · 名称：已经有“求助”了"},
 		{[]string{"set categories domestic_violence wakes volunteer"}, "家庭暴力 · 叫醒谁：保密类别"},
@@ -164,7 +164,7 @@ func TestMistakesStandAtTheirFieldsInChinese(t *testing.T) {
 		{aRound[:2], "巡查任务（辛屯村） · 任务内容：这一项必须填写"},
 		{append(aRound, "set rounds r every"), "巡查任务（辛屯村） · 每隔几天：请填写每隔几天"},
 		{append(aRound, "set rounds r turn volunteer"), "巡查任务（辛屯村） · 由本村哪些人轮流去：其中有人员不能"},
-		{append(aRound, "set rounds r category fire"), "火情（辛屯村） · 任务类别：所选类别会发出告警"},
+		{append(aRound, "set rounds r category fire"), "火情（辛屯村） · 任务类别：所选类别会发出报警"},
 		{append(aRound, "remove categories inspection"), "定期任务（辛屯村） · 任务类别：所选类别已删除"},
 	} {
 		var got []string

@@ -56,10 +56,10 @@ func TestWrongRoutesAreRefusedAtTheirFields(t *testing.T) {
 		{facility("refers.about.lamp.to=律师"), lamps + "归口规则里的“律师”不是部门"},
 		{[]string{"set roles power as 志愿者"}, lamps + "归口规则里的“供电所”不是部门"},
 		{facility("asks.about.post=lamp"), lamps + "归口规则用到的问题或选项不存在，或者是直接报给派出所的选项"},
-		{facility("rings=500", "wakes=网格员"), lamps + "会发出告警"},
+		{facility("rings=500", "wakes=网格员"), lamps + "会发出报警"},
 		{facility("refers.about.road.instructions=快修"), "公共设施 · “什么坏了：道路、井盖”转给：请选择转给哪个部门"},
 		{facility("refers.about.lamp.instructions=" + strings.Repeat("修", 201)), "公共设施 · “什么坏了：路灯、电线”给部门的话：最多 200 个字"},
-		{in("domestic_violence", "refers.all.to=民政所"), "家庭暴力 · “这一类的事”转给：会发出告警、保密"},
+		{in("domestic_violence", "refers.all.to=民政所"), "家庭暴力 · “这一类的事”转给：会发出报警、保密"},
 	} {
 		form, err := places.Fill(text, text, edits(c.edits...))
 		if err != nil {

@@ -106,10 +106,10 @@ func (p *preview) sayNames(all []alerts.Landmark) {
 		}
 	}
 	if len(zh) > 0 {
-		p.note("告警时这样显示：%s", "alarms will show, for example: %s", alerts.Text{Zh: strings.Join(zh, "；"), En: strings.Join(en, "; ")})
+		p.note("报警时这样显示：%s", "alarms will show, for example: %s", alerts.Text{Zh: strings.Join(zh, "；"), En: strings.Join(en, "; ")})
 	}
 	if nameless > 0 {
-		p.note("有 %d 个没写在哪里，告警时只显示种类和距离。文件里写了的话，请把那一列的表头改成“安装位置”",
+		p.note("有 %d 个没写在哪里，报警时只显示种类和距离。文件里写了的话，请把那一列的表头改成“安装位置”",
 			"%d have no name or location, so alarms show only their kind and distance; if the file says where they are, call that column location", nameless)
 	}
 }
@@ -135,7 +135,7 @@ func (p *preview) finishNearby(c County, next *alerts.Territory) {
 	p.Text, p.Changes = string(text), append(p.Changes, Differences(p.before, next)...)
 	p.sayVanishing(next, false)
 	if len(c.Older) > 0 {
-		p.warn("older", "这些站点的程序较旧，告警时不显示消火栓、水塘和除颤仪，还会把它们当作普通地标全部列出，最好先升级：%s",
+		p.warn("older", "这些站点的程序较旧，报警时不显示消火栓、水塘和除颤仪，还会把它们当作普通地标全部列出，最好先升级：%s",
 			"these stations run an older program, which shows none of them with an alarm and lists them all as ordinary landmarks; better upgrade first: %s", some(c.Older))
 	}
 }
@@ -223,7 +223,7 @@ func (p *preview) landmarksOf(things []thing) (usable, broken []alerts.Landmark)
 		}
 	}
 	if len(broken) > 0 {
-		p.note("有 %d 个写着损坏或停用，告警时不会显示", "%d are listed as broken or out of use, and alarms will not show them", len(broken))
+		p.note("有 %d 个写着损坏或停用，报警时不会显示", "%d are listed as broken or out of use, and alarms will not show them", len(broken))
 	}
 	if twice > 0 {
 		p.note("有 %d 个重复的，只算一次", "%d are given twice, and count once", twice)

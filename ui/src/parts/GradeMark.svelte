@@ -6,8 +6,7 @@
   const { grade, word = false }: { grade: Grade; word?: boolean } = $props();
 
   const numerals = { 1: '!', 2: '二', 3: '三', 4: '四' } as const;
-  const romans = { 1: 'Ⅰ', 2: 'Ⅱ', 3: 'Ⅲ', 4: 'Ⅳ' } as const;
-  const name = $derived(say('grade.label', { n: romans[grade], name: say(`grade.${grade}`) }));
+  const name = $derived(say(`grade.${grade}`));
 </script>
 
 <span class="mark g{grade}">
@@ -23,7 +22,7 @@
     {/if}
     <text x="12" y={grade === 2 ? 19.5 : grade === 1 ? 18.5 : 16.5} class:large={grade === 1} class:dark={grade === 4}>{numerals[grade]}</text>
   </svg>
-  {#if word}<span aria-hidden="true">{say(`grade.${grade}`)}</span>{/if}
+  {#if word}<span aria-hidden="true">{name}</span>{/if}
 </span>
 
 <style>

@@ -26,7 +26,7 @@ it('sends words and photo as one note, and is empty afterwards', async () => {
   expect(screen.queryByRole('button', { name: '发送' })).toBeNull();
   const photo = new File(['a lamp'], 'lamp.jpg', { type: 'image/jpeg' });
   await fireEvent.change(screen.getByLabelText('拍照 / 选照片', { selector: 'input' }), { target: { files: [photo] } });
-  await screen.findByRole('img', { name: '要送出的照片' });
+  await screen.findByRole('img', { name: '要发送的照片' });
   await fireEvent.input(line(), { target: { value: ' 桥头那盏 ' } });
   await fireEvent.submit(screen.getByRole('form'));
   expect(sent).toHaveBeenCalledWith('x', { kind: 'note', words: '桥头那盏', photo: photoPlaceholder } satisfies Action, expect.toSatisfy((file) => file === photo), undefined);

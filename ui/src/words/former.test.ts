@@ -36,7 +36,7 @@ test('what was reworded or removed reads as it did when it was stored', () => {
 
 test('nothing is shown by its id, also before the names have come', () => {
   learnFormer();
-  expect(categoryWords(undefined, 'fire')).toBe('事件');
+  expect(categoryWords(undefined, 'fire')).toBe('其他事');
   expect(placeWords({ grid: 'hancun', words: '村西头' }, (id) => id)).toBe('村西头');
   expect([stationName([], 'hancun-post'), cellName([], 'yongqing'), codedWords([], 'put_out')]).toEqual(['某站点', '其他片区', '名称不详']);
 });

@@ -22,7 +22,7 @@ it('says where the ring starts after a sighting, from the nearest landmark that 
   const landmarks = [{ name: '辛屯小学', place: school }, { name: '消火栓', kind: 'hydrant', place: offset(school, 200, 0) }];
   const county = { gridName: village, grids: { landmarks, grids: [{ name: '辛屯村', place: offset(school, 500, 0) }] } } as unknown as Gazetteer;
   const said = [10, 200, 500, 3000].map((east) => newestWords(search({}, { event: 'b', from: offset(school, east, 0) }), county, now));
-  expect(said).toEqual(['辛屯小学附近', '辛屯小学往东 200 米', '辛屯村', '（位置见地图）'].map((place) => `最新看到 08:00 ${place}`));
+  expect(said).toEqual(['辛屯小学附近', '辛屯小学往东 200 米', '辛屯村', '（位置见地图）'].map((place) => `最后看到 08:00 ${place}`));
   expect(newestWords(search({}), county, now)).toBe('');
 });
 

@@ -30,7 +30,7 @@ export function lastSeenWords(i: Pick<Shown, 'last_seen' | 'chase'> | undefined,
   return say(overtaken ? 'lastseen.before' : 'lastseen.said', { time, place: last.place ? spotWords(last.place, gridName) : '' }).trim();
 }
 
-/** "最新看到 12:00 南桥往东 100 米": where and when the ring starts, once a sighting has moved it. Otherwise empty. */
+/** "最后看到 12:00 南桥往东 100 米": where and when the ring starts, once a sighting has moved it. Otherwise empty. */
 export function newestWords(i: Pick<Shown, 'last_seen' | 'chase'> | undefined, county: Gazetteer, now: number): string {
   const chase = i?.chase;
   if (!chase || chase.raise || chase.event === i.last_seen?.event) return '';

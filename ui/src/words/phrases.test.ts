@@ -23,7 +23,7 @@ describe('reasons of refusals', () => {
     ['a problem', { code: 'expired', zh: '登录已到期', detail: 'the session ended at 12:00', do: 'POST /v1/session' }, '登录已到期', 'The session has ended; sign in again'],
     ['a problem with particulars', { code: 'stale', zh: '别人刚改过这台设备', detail: 'this input was changed' }, '别人刚改过这台设备', 'this input was changed'],
     ['a problem without English words', { code: 'no_map', zh: '现在没有底图', detail: 'no base map', do: 'add one' }, '现在没有底图', 'no base map'],
-    ['a verdict in a frame', { code: 'ended', detail: 'closed' }, '事件或告警已经结束', 'the incident or its alarm has ended'],
+    ['a verdict in a frame', { code: 'ended', detail: 'closed' }, '这件事已经结束', 'the incident or its alarm has ended'],
     ['a problem of an older station', { code: 'expired', detail: 'the session ended' }, '没有办成', 'The session has ended'],
   ])('%s is shown in both languages', (_, problem, zh, en) => {
     expect(whyWords(problem)).toContain(zh);

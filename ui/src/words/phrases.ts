@@ -85,7 +85,7 @@ export function spanWords(at: string, until: string | undefined, now: number): s
   return until ? `${from}–${hourOf(until)}` : from;
 }
 
-export function categoryWords(c: Category | undefined, id: string): string {
+export function officialWords(c: Category | undefined, id: string): string {
   if (id === 'stored:sealed') return say('patrol.stored.sealed');
   if (id === 'sealed:elsewhere') return say('category.veiled');
   if (id === 'village:notice') return say('bulletin.notices'); // it has no row in the rules
@@ -95,14 +95,17 @@ export function categoryWords(c: Category | undefined, id: string): string {
 /** A category as a villager would say it; the county's name for one that is not shipped. */
 export function plainWords(c: Category | undefined, id: string): string {
   const key = `plain.${id}`;
-  return isKey(key) ? say(key) : categoryWords(c, id);
+  return isKey(key) ? say(key) : officialWords(c, id);
 }
 
-/** Shipped categories whose names only officials know. */
-const officialese = ['emergency', 'security', 'assistance'];
+/** An incident's category on a live screen: what the villager pressed in place of office words, unless the county has renamed it. */
+export function categoryWords(c: Category | undefined, id: string): string {
+  const [name, shipped] = [officialWords(c, id), `official.${id}`];
+  return isKey(shipped) && say(shipped) === name ? plainWords(c, id) : name;
+}
 
-/** The name of an incident's category on a public page. */
-export const publicWords = (c: Category | undefined, id: string): string => (officialese.includes(id) ? plainWords : categoryWords)(c, id);
+/** What the person who reported is called: one name for an alarm or a matter of the police, another for a small matter. */
+export const reporterWords = (c: Category | undefined): string => say(c && !c.alarm && (c.grade === 4 || c.level === 'village') ? 'name.complainant' : 'name.caller');
 
 /** A cell by its townships; the home cell has all that belong to no other cell. */
 export function cellWords(c: Cell): string {

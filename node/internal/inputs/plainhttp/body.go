@@ -99,7 +99,7 @@ func readBody(w http.ResponseWriter, r *http.Request) (message, error) {
 	switch {
 	case err != nil && (camera || document) && s == (signal.Signal{}) && !json.Valid(body):
 		return message{}, api.NewProblem(http.StatusRequestTimeout, "too_slow", "the body did not arrive whole, and nothing was raised",
-			"send it again, within 5 seconds and with the right Content-Length").InChinese("内容没有传完，没有发出告警。请再发一次")
+			"send it again, within 5 seconds and with the right Content-Length").InChinese("内容没有传完，没有发出报警。请再发一次")
 	case camera || inParts:
 		return fromCamera(s, is), nil
 	}

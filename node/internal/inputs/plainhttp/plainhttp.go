@@ -170,7 +170,7 @@ func writeJSON(w http.ResponseWriter, status int, v any) {
 // explain answers somebody who opens the URL in a browser. The status is no success, for a button that was set up to send GET.
 func explain(w http.ResponseWriter) {
 	w.Header().Set("Allow", http.MethodPost)
-	http.Error(w, "这个接入地址有效。打开它不会告警：设备要用 POST 方式发送。请不要把地址告诉别人。\n"+
+	http.Error(w, "这个接入地址有效。打开它不会报警：设备要用 POST 方式发送。请不要把地址告诉别人。\n"+
 		"This URL works. Opening it raises nothing: the device must send POST. Keep the URL secret.", http.StatusMethodNotAllowed)
 }
 
@@ -191,7 +191,7 @@ func wrongMethod(allowed string) error {
 func notKept() error {
 	p := api.NewProblem(http.StatusServiceUnavailable, "not_kept", "the alert is raised at this station, but no disk has confirmed it yet",
 		"send it again, with the same id if it has one; in an emergency call 110").
-		InChinese("告警已在本站发出，但还没有存好。请再发一次（有 id 的用同一个 id）；紧急情况请拨 110")
+		InChinese("报警已在本站发出，但还没有存好。请再发一次（有 id 的用同一个 id）；紧急情况请拨 110")
 	p.Header = http.Header{"Retry-After": {"1"}}
 	return p
 }

@@ -8,8 +8,8 @@ it.each([
   ['en_route', '2026-12-22T07:02:10Z', '3 分钟'],
   ['en_route', '2026-12-22T06:59:40Z', '1 分钟'],
   ['en_route', '2026-12-22T06:58:00Z', '比预计的晚，还没到'],
-  ['en_route', undefined, '已出发，位置不明'],
-  ['accepted', '2026-12-22T07:00:10Z', '已接令，还没出发'],
+  ['en_route', undefined, '在路上，位置不明'],
+  ['accepted', '2026-12-22T07:00:10Z', '答应去，还没出发'],
 ])('says of somebody who is %s and due at %s: %s', (step, due, words) => expect(arrivalWords({ step, due }, now)).toBe(words));
 
 it('sorts people on the scene first, and those who have not set off last', () => {

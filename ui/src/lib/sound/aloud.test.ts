@@ -56,13 +56,13 @@ describe('reading aloud', () => {
   it('is stopped by a tone, also before its first word', () => {
     voices = [voice('zh-CN')];
     const aloud = new Aloud();
-    aloud.say('2 人正在赶来');
+    aloud.say('2 人在路上');
     new Sound().play('first');
     vi.runAllTimers();
-    expect(said).not.toContain('zh-CN: 2 人正在赶来');
-    aloud.say('2 人正在赶来');
+    expect(said).not.toContain('zh-CN: 2 人在路上');
+    aloud.say('2 人在路上');
     vi.runAllTimers();
-    expect(said.slice(-1)).toEqual(['zh-CN: 2 人正在赶来']);
+    expect(said.slice(-1)).toEqual(['zh-CN: 2 人在路上']);
     new Sound().play('first');
     expect(said.slice(-1)).toEqual(['silence']);
   });

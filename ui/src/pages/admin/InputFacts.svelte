@@ -2,7 +2,7 @@
   import type { InputView } from '../../lib/api/api';
   import { clock } from '../../lib/time/clock.svelte';
   import type { County } from '../../lib/county/county.svelte';
-  import { categoryWords, placeWords, stationWords } from '../../words/phrases';
+  import { officialWords, placeWords, stationWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { silenceOf } from './inputform';
   import { agedWords, callsWords, heardWords } from './inputstatus';
@@ -20,7 +20,7 @@
   <dt>{say('where.label')}</dt>
   <dd>{v.place ? placeWords(v.place, county.gridName) : say('inputs.place.station')} <span class="quiet">{stationWords(v.place, county.stations)}</span></dd>
   <dt>{say('inputs.category')}</dt>
-  <dd>{categoryWords(category, v.category)}{#if category}<br /><small class="quiet">{callsWords(category)}</small>{/if}</dd>
+  <dd>{officialWords(category, v.category)}{#if category}<br /><small class="quiet">{callsWords(category)}</small>{/if}</dd>
   <dt>{say('inputs.silence')}</dt>
   <dd>{silence.amount ? `${silence.amount} ${say(`inputs.unit.${silence.unit}`)}` : say('inputs.silence.none')}</dd>
   {#if v.topic}

@@ -6,7 +6,7 @@
   import { County } from '../../lib/county/county.svelte';
   import { poll } from '../../lib/time/poll';
   import { reasonOf } from '../../words/reason';
-  import { categoryWords, placeWords } from '../../words/phrases';
+  import { officialWords, placeWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { byPinyin } from './health';
   import InputForm from './InputForm.svelte';
@@ -36,7 +36,7 @@
   const minute = $derived(Math.floor(clock.now / 60_000) * 60_000);
   const stationName = (id: string): string => registry.stationName(id);
   const about = (v: InputView): string =>
-    [stationName(v.station), v.place && placeWords(v.place, county.gridName), categoryWords(county.category(v.category), v.category)].filter(Boolean).join(' · ');
+    [stationName(v.station), v.place && placeWords(v.place, county.gridName), officialWords(county.category(v.category), v.category)].filter(Boolean).join(' · ');
   const stations = $derived([...new Set([...inputs.all.map((v) => v.station), inputs.station])].filter(Boolean).sort((a, b) => byPinyin(stationName(a), stationName(b))));
   const words = $derived(search.toLowerCase().split(/\s+/).filter(Boolean));
   const here = $derived(inputs.all.filter((v) => !inputs.station || v.station === inputs.station));

@@ -38,7 +38,7 @@ describe('a row of the delivery table', () => {
   });
 
   it('names the notifier of a station that sends no steps', () => {
-    expect(line(row({ carrier: 'call', answer: 'accepted' }))).toEqual(['已接令', '电话']);
+    expect(line(row({ carrier: 'call', answer: 'accepted' }))).toEqual(['答应去', '电话']);
   });
 });
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Cell } from '../../lib/api/api';
-  import { categoryWords, stationName, cellName } from '../../words/phrases';
+  import { officialWords, stationName, cellName } from '../../words/phrases';
   import { chosen, say, sayName } from '../../words/words.svelte';
   import { took } from './query';
   import type { Category, FigureRow, Grouping, Report, Spread, StationInfo, Tally } from './types';
@@ -11,7 +11,7 @@
 
   function named(by: Grouping['by'], key: string): string {
     if (!key) return say('history.nowhere');
-    if (by === 'category') return categoryWords(categories.find((c) => c.id === key), key);
+    if (by === 'category') return officialWords(categories.find((c) => c.id === key), key);
     if (by === 'grade') return say(`grade.${key as '1' | '2' | '3' | '4'}`);
     if (by === 'level' || by === 'status') return sayName(by, key);
     if (by === 'station') return stationName(stations, key);

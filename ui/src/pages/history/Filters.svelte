@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { categoryWords } from '../../words/phrases';
+  import { officialWords } from '../../words/phrases';
   import { say, sayName } from '../../words/words.svelte';
   import type { Asked } from './query';
   import type { Category, Grids, StationInfo } from './types';
@@ -34,14 +34,14 @@
     {say('history.category')}
     <select bind:value={asked.category}>
       <option value="">{say('history.all')}</option>
-      {#each categories as c (c.id)}<option value={c.id}>{categoryWords(c, c.id)}</option>{/each}
+      {#each categories as c (c.id)}<option value={c.id}>{officialWords(c, c.id)}</option>{/each}
     </select>
   </label>
   <label>
     {say('history.grade')}
     <select bind:value={asked.grade}>
       <option value="">{say('history.all')}</option>
-      {#each [1, 2, 3, 4] as const as g (g)}<option value={String(g)}>{g} {say(`grade.${g}`)}</option>{/each}
+      {#each [1, 2, 3, 4] as const as g (g)}<option value={String(g)}>{say(`grade.${g}`)}</option>{/each}
     </select>
   </label>
   <label>

@@ -6,7 +6,7 @@
   import GradeMark from '../../parts/GradeMark.svelte';
   import ReadReasonForm from '../../parts/ReadReason.svelte';
   import Written from '../../parts/Written.svelte';
-  import { categoryWords, stationName } from '../../words/phrases';
+  import { officialWords, stationName } from '../../words/phrases';
   import { isKey, say, sayName } from '../../words/words.svelte';
   import { took } from './query';
   import EraseTexts from './EraseTexts.svelte';
@@ -58,7 +58,7 @@
     const key = `past.${name}`;
     return isKey(key) ? say(key) : say('kind.other');
   };
-  const category = (id: string): string => categoryWords(categories.find((c) => c.id === id), id);
+  const category = (id: string): string => officialWords(categories.find((c) => c.id === id), id);
   const station = (id: string): string => stationName(stations, id);
   const verdict = (m: HistoryIncident): string =>
     (['satisfied', 'partly', 'unsatisfied', 'no_opinion'] as const)

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { categoryWords } from '../../words/phrases';
+  import { officialWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import Count from './Count.svelte';
   import { grown, inVillage, listed, type Listed, type Sheet } from './month';
@@ -25,7 +25,7 @@
       {#if village.n}<Count of={village} text={say('month.village', { n: village.n })} {open} />{say('month.stop')}{/if}
       {#if all.reopened}<Count of={listed(sheet, 'reopened', all.reopened)} text={say('month.reopened', { n: all.reopened })} {open} />{say('month.stop')}{/if}
       {#if more}
-        {@const what = categoryWords(categories.find((c) => c.id === more.category), more.category)}
+        {@const what = officialWords(categories.find((c) => c.id === more.category), more.category)}
         <Count of={listed(sheet, 'matters', more.n, { category: more.category }, what)} text={say('month.kind', { what, n: more.n })} {open} />{say('month.grown', { n: more.by })}
       {/if}
     {/if}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { dayOf } from '../../lib/time/times';
-  import { categoryWords, stationName } from '../../words/phrases';
+  import { officialWords, stationName } from '../../words/phrases';
   import { say, sayName } from '../../words/words.svelte';
   import type { Asked } from './query';
   import type { Category, StationInfo } from './types';
@@ -16,7 +16,7 @@
   );
   const which = $derived(
     [
-      asked.category && categoryWords(categories.find((c) => c.id === asked.category), asked.category),
+      asked.category && officialWords(categories.find((c) => c.id === asked.category), asked.category),
       asked.grade && `${say('history.grade')} ${asked.grade}`,
       asked.level && sayName('level', asked.level),
       asked.status && sayName('status', asked.status),

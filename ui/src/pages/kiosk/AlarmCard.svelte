@@ -10,7 +10,7 @@
   import Photo from '../../parts/Photo.svelte';
   import Responders from '../../parts/Responders.svelte';
   import { cardWords } from '../../words/cards.svelte';
-  import { ageWords, distanceWords, placeWords, publicWords, wayWords } from '../../words/phrases';
+  import { ageWords, distanceWords, placeWords, categoryWords, wayWords } from '../../words/phrases';
   import { lastSeenWords, newestWords } from '../../words/lastseen';
   import { say } from '../../words/words.svelte';
   import type { Shown } from '../../lib/api/api';
@@ -85,7 +85,7 @@
     <p class="head">
       {#if shown.drill}<DrillMark />{/if}
       <GradeMark grade={shown.grade} />
-      <span class="badge g{shown.grade}" id="alarm-title">{publicWords(category, shown.category)}</span>
+      <span class="badge g{shown.grade}" id="alarm-title">{categoryWords(category, shown.category)}</span>
       <span class="quiet where">{#if i?.unconfirmed}{`${say('unconfirmed')} · `}{/if}{where}</span>
       <!-- Reading aloud counts as an answer: the tone would drown the speech. -->
       <ReadAloud before={answer} />

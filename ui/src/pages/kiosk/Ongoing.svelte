@@ -12,7 +12,7 @@
   import GradeMark from '../../parts/GradeMark.svelte';
   import NearbyList from '../../parts/NearbyList.svelte';
   import QrCode from '../../parts/QrCode.svelte';
-  import { placeWords, publicWords } from '../../words/phrases';
+  import { placeWords, categoryWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { ease } from './ease.svelte';
   import { comingWords } from './headline';
@@ -71,7 +71,7 @@
     const id = i?.category ?? e.category ?? '';
     const category = desk.county.category(id);
     const open = category?.wakes.includes('kiosk') || (e.category && !i?.mine?.raised && !visit.isSealed(id));
-    return open ? publicWords(category, id) : '';
+    return open ? categoryWords(category, id) : '';
   }
 
   function stateOf(c: Call): string {
@@ -104,7 +104,7 @@
     <button type="button" class="tile own" onclick={() => visit.go({ at: 'call', id: c.id })}>
       {#if shown && visit.waits(c)}<GradeMark grade={shown.grade} />{/if}
       <span class="what">
-        <strong>{publicWords(desk.county.category(c.category), c.category)}</strong>
+        <strong>{categoryWords(desk.county.category(c.category), c.category)}</strong>
         <small class="quiet figures">{stateOf(c)}</small>
       </span>
       ›
@@ -115,7 +115,7 @@
       {#if i.drill}<DrillMark />{/if}
       <GradeMark grade={i.grade} />
       <span class="what">
-        <strong>{publicWords(desk.county.category(i.category), i.category)}</strong>
+        <strong>{categoryWords(desk.county.category(i.category), i.category)}</strong>
         <small class="quiet">{comingWords(i)[0] ?? say('kiosk.coming.none')}</small>
       </span>
       ›

@@ -15,7 +15,7 @@
   import NearbyList from '../../parts/NearbyList.svelte';
   import Responders from '../../parts/Responders.svelte';
   import { droppedWords } from '../../lib/outbox/dropped';
-  import { publicWords } from '../../words/phrases';
+  import { categoryWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
   import { deliveryWarning, secondWarning } from './deliverywarning';
   import { attendedHeadline, headlineOf, isOver } from './headline';
@@ -50,7 +50,7 @@
   const item = $derived(swapped ? secondItem : firstItem);
   const into = $derived(desk.county.incidents.get(i?.mine?.merged_into ?? ''));
   const category = $derived(desk.county.category(i?.category ?? call?.category ?? ''));
-  const names = $derived([secondCall?.category, first?.category ?? call?.category].flatMap((c) => (c ? [publicWords(desk.county.category(c), c)] : [])));
+  const names = $derived([secondCall?.category, first?.category ?? call?.category].flatMap((c) => (c ? [categoryWords(desk.county.category(c), c)] : [])));
   /**
    * How many devices the alarm has reached. The waves can be added up, because each one calls only people not called
    * before.

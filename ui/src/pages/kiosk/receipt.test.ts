@@ -27,24 +27,24 @@ const title = (i: Shown | undefined, it: Item | undefined, reached = 0, cut = fa
 
 describe('the headline of a receipt', () => {
   it('claims nothing before a station has accepted the report, and soon warns that it is not sent', () => {
-    expect(title(undefined, item({ state: 'saved' }))[0]).toBe('正在送出您的上报');
-    expect(title(undefined, item({ state: 'saved', tries: 2 }), 0, true)[0]).toBe('还没有送出');
-    expect(title(undefined, item({ state: 'saved', made: now - 6000 }))[0]).toBe('还没有送出');
+    expect(title(undefined, item({ state: 'saved' }))[0]).toBe('正在发送您的上报');
+    expect(title(undefined, item({ state: 'saved', tries: 2 }), 0, true)[0]).toBe('还没有发送');
+    expect(title(undefined, item({ state: 'saved', made: now - 6000 }))[0]).toBe('还没有发送');
   });
 
   it('says who is coming and when the nearest arrives, or else how many devices ring', () => {
     expect(title(open({}), item({}), 0)).toEqual(['已收到您的上报', '正在通知附近的人']);
     expect(title(open({}), item({}), 4)[1]).toContain('已通知 4 处');
     const coming = open({ coming: 2, responders: [due(6), due(2.5)] });
-    expect(title(coming, item({}), 4)).toEqual(['2 人正在赶来', '最近的约 3 分钟到']);
+    expect(title(coming, item({}), 4)).toEqual(['2 人在路上', '最近的约 3 分钟到']);
     // Who has only accepted is not on the way.
     const accepted: Responder = { ...due(0), step: 'accepted' };
-    expect(title(open({ coming: 2, responders: [accepted, accepted] }), item({}))).toEqual(['2 人已应答', '答应了，还没出发']);
-    expect(title(open({ coming: 2, responders: [accepted, due(4)] }), item({}))).toEqual(['1 人正在赶来', '最近的约 4 分钟到 · 1 人已应答']);
+    expect(title(open({ coming: 2, responders: [accepted, accepted] }), item({}))).toEqual(['2 人答应去', '答应去，还没出发']);
+    expect(title(open({ coming: 2, responders: [accepted, due(4)] }), item({}))).toEqual(['1 人在路上', '最近的约 4 分钟到 · 1 人答应去']);
     expect(title(open({ coming: 2, responders: [due(-5), due(4)] }), item({}))[1]).toBe('最近的约 4 分钟到');
     // People on the scene do not count as on the way.
     const there = open({ coming: 2, on_scene: 1, responders: [due(6), { step: 'on_scene' }] });
-    expect(title(there, undefined)).toEqual(['1 人已到场', '1 人正在赶来']);
+    expect(title(there, undefined)).toEqual(['1 人已到场', '1 人在路上']);
   });
 });
 
@@ -56,7 +56,7 @@ it('counts who searches, and calls neither them late nor the leader idle', () =>
 
 it('tells the end of an alarm to the reporter of a merged report as well', () => {
   const merged = (status: string): Shown => open({ mine: { merged_into: 'other' }, goes_on: { status } } as Partial<Shown>);
-  expect(title(merged('resolved'), undefined)[0]).toBe('告警已解除');
+  expect(title(merged('resolved'), undefined)[0]).toBe('报警已解除');
   expect(title(merged('reported'), undefined)[0]).toContain('合并');
 });
 

@@ -18,6 +18,8 @@ export const enCommon: Record<keyof typeof zhCommon, string> = {
   'app.newest': 'Only the newest incidents are listed. For older ones give the whole number, or search the history.',
   'name.unknown': 'Name unknown',
   'name.category': 'Incident',
+  'name.caller': 'Caller',
+  'name.complainant': 'Reporter',
   'name.station': 'A station',
   'name.role': 'Other role',
   'name.cell': 'Another cell',
@@ -106,11 +108,10 @@ export const enCommon: Record<keyof typeof zhCommon, string> = {
   'mark.recorded': 'Recorded',
   'mark.lost': 'Did not count',
 
-  'grade.1': 'Critical',
-  'grade.2': 'Major',
-  'grade.3': 'Moderate',
-  'grade.4': 'Minor',
-  'grade.label': 'Grade {n}, {name}',
+  'grade.1': 'Grade 1',
+  'grade.2': 'Grade 2',
+  'grade.3': 'Grade 3',
+  'grade.4': 'Grade 4',
 
   'status.reported': 'Reported',
   'status.registered': 'Registered',
@@ -123,6 +124,7 @@ export const enCommon: Record<keyof typeof zhCommon, string> = {
 
   'step.declined': 'Cannot come',
   'stepped.accepted': 'Accepted',
+  'stepped.accepted.police': 'Accepted',
   'stepped.declined': 'Cannot come',
   'stepped.en_route': 'On the way',
   'stepped.on_scene': 'On scene',
@@ -189,6 +191,12 @@ export const enCommon: Record<keyof typeof zhCommon, string> = {
   'step.record': 'On the county record',
   'step.reach': 'Reaching people nearby',
   'step.reach.police': 'Reaching the police',
+
+  'official.emergency': 'Emergency',
+  'official.fire': 'Fire',
+  'official.security': 'Security',
+  'official.service': 'Service',
+  'official.assistance': 'Assistance',
 
   'card.observe': 'Watch and report only: never chase, stop or search anyone.',
 

@@ -28,7 +28,7 @@ export const departments = {
   'refer.words': '做了什么',
   'refer.notours': '不属本部门',
   'refer.notours.why': '为什么不属本部门，该找谁',
-  'refer.photos': '上报人的照片',
+  'refer.photos': '报警人的照片',
   'kiosk.department': '{department}办理中',
   'kiosk.department.asked': '已转交{department}，凭编号可查进度',
   'kiosk.department.answered': '{department}已办理，工作人员正在核实',

@@ -28,7 +28,7 @@ export const duty = {
   'handover.withdraw': '取消接班',
   'handover.print': '打印',
   'handover.last': '上次交班时的话：{words}',
-  'handover.open': '未结事件 {n} 件',
+  'handover.open': '未结警情 {n} 件',
   'handover.left': '还有 {n} 件未确认',
   'handover.all': '全部已确认',
   'handover.acked': '{person} 已确认 {time}',
@@ -41,7 +41,7 @@ export const duty = {
   'handover.done': '交接完成，可打印留存。',
   'handover.printed': '打印于 {time}',
   'handover.sign': '交班人签字：____________ 接班人签字：____________',
-  'handover.lacks.incident': '有未结事件未确认',
+  'handover.lacks.incident': '有未结警情未确认',
   'handover.lacks.incidents': '另有 {n} 件',
 
   'roster.title': '排班',
@@ -75,8 +75,8 @@ export const duty = {
   'test.over': '测试已结束。',
   'test.who': '站点与人员',
   'test.screen': '站点屏',
-  'test.answered': '已应答',
-  'test.reached': '已送达，未应答',
+  'test.answered': '已答复',
+  'test.reached': '已送达，没答复',
   'test.not': '未送达',
 
   'silence.title': '静默地图',
@@ -104,5 +104,5 @@ export const duty = {
   'kind.relieved.chosen': '所选调解员 {person} 已离岗，改问村里其他人',
   'unattended.left': '原经办人不能再办，请改派',
   'released.enough': '人手已够，不必前往（系统通知）',
-  'released.over': '原告警已解除（系统记录）',
+  'released.over': '原报警已解除（系统记录）',
 } as const;

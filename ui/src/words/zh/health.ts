@@ -71,7 +71,7 @@ export const zhHealth = {
   'modem.mute': '正常，不能播报',
   'modem.test': '测试短信模块',
   'modem.title': '测试{name}的短信模块',
-  'modem.lead': '模块会给您的手机发一条短信、打一个电话，再等您回拨，约需一分钟。有真实告警时，测试会自动让路。号码不会保存。',
+  'modem.lead': '模块会给您的手机发一条短信、打一个电话，再等您回拨，约需一分钟。有真实报警时，测试会自动让路。号码不会保存。',
   'modem.phone': '您手边的手机号',
   'modem.start': '开始测试',
   'modem.again': '重新测试',

@@ -76,7 +76,7 @@ export const zhLists = {
   'list.applying': '正在导入，请不要关闭或刷新本页',
   'list.progress': '已完成 {done} / {total} 条',
   'list.finished': '导入完成：新增 {added} 条，修改 {changed} 条。',
-  'list.finished.pending': '名单已送出，还没有全部生效：新增 {added} 条，修改 {changed} 条。',
+  'list.finished.pending': '名单已发送，还没有全部生效：新增 {added} 条，修改 {changed} 条。',
   'list.finished.same': '{n} 条和原来一样，没有改动。',
   'list.finished.left': '有 {n} 行没有导入，列在下面。需要导入的，改好后把整份名单再导入一次即可，不会重复。',
   'list.pending': '其中 {n} 条先存在本站，记入县记录后自动生效，不必再导入。请等页面上方“等待记入县记录”的提示消失，再点“重新预览”；在那之前，预览仍把它们列为“新增”或“修改”。',

@@ -1,11 +1,11 @@
 // Maps, base maps and map apps.
 export const zhMap = {
-  'map.label': '地图：站点、网格、事件与人员',
+  'map.label': '地图：站点、网格、警情与人员',
   'map.schematic': '示意图，位置并非实测',
   'map.fetching': '本站正在取底图，先看示意图',
   'map.fit': '显示全部',
   'map.here': '这里有 {n} 件',
-  'map.outside': '图外还有 {n} 起告警',
+  'map.outside': '图外还有 {n} 件警情',
   'map.north': '北',
   'map.me': '我的位置',
   'colleagues.title': '谁在附近',
@@ -74,7 +74,7 @@ export const zhMap = {
   'basemap.discard': '不用这张',
   'basemap.confirming': '正在启用……',
   'basemap.send': '启用',
-  'basemap.sending': '正在送出 {n}%',
+  'basemap.sending': '正在发送 {n}%',
   'basemap.working': '已送到，站点正在制图……',
   'basemap.waiting': '本站已收下，等待写入县记录，随后所有屏幕自动换图。',
   'basemap.done': '已启用。各站点正在取图，屏幕自动换上。',
@@ -82,5 +82,5 @@ export const zhMap = {
   'basemap.refused': '底图没有改动',
   'basemap.again': '上面的对比已经更新。仍要换成新的底图，请再点一次“启用”。',
   'basemap.end': '停用这张底图',
-  'basemap.end.means': '所有屏幕回到示意图，到场时间改按直线距离估算。告警和人员不受影响。在“更改记录”里可以退回。',
+  'basemap.end.means': '所有屏幕回到示意图，到场时间改按直线距离估算。报警和人员不受影响。在“更改记录”里可以退回。',
 } as const;

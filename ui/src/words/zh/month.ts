@@ -14,7 +14,7 @@ export const month = {
   'month.cancelled': '{n} 件已撤销',
   'month.kind': '{what} {n} 件',
   'month.duplicates': '另有 {n} 件重复上报已并案，不计在内',
-  'month.sealed': '保密事件中您无权查看的，不在这些数字和清单里。',
+  'month.sealed': '保密警情中您无权查看的，不在这些数字和清单里。',
   'month.mine': '我的辖区',
   'month.list.open': '打开清单：{what}',
   'month.list.back': '返回月报',
@@ -54,5 +54,5 @@ export const month = {
   'month.sum': '合计',
   'month.nostation': '没有站点',
   'month.more': '另有 {n} 个地方未印出，请看屏幕或导出的表格。',
-  'month.deaf': '{where}（共 {n} 处）还没有站点：那里告警，附近没有人听到。',
+  'month.deaf': '{where}（共 {n} 处）还没有站点：那里报警，附近没有人听到。',
 };

@@ -16,7 +16,7 @@ export const zhNearby = {
   'nearby.go.to': '带路去{name}',
   'nearby.more': '附近还有 {n} 处',
   'nearby.fewer': '只看最近的',
-  'nearby.count': '消火栓 {hydrant} 个，水塘 {pond} 个，除颤仪 {aed} 台。告警时会显示最近的几个。',
+  'nearby.count': '消火栓 {hydrant} 个，水塘 {pond} 个，除颤仪 {aed} 台。报警时会显示最近的几个。',
   'nearby.formats': '消火栓、水塘、除颤仪也从这里上传，还可以用有“经度”“纬度”两列的表格（Excel 或 CSV）。村界不会变。',
   'nearby.is': '文件里是什么',
   'nearby.is.areas': '乡镇、村或网格的边界',

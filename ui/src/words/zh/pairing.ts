@@ -3,7 +3,7 @@ export const zhPairing = {
   'pair.title': '配对设备',
   'pair.this': '配对',
   'pair.warning': '陌生人念的配对码，不要输入。',
-  'pair.warning.why': '配对后，那台设备就能收到这个村的告警和人员电话，还能以这个村的名义报警。请按通讯录回拨村干部或安装人员，让他照着屏幕念。',
+  'pair.warning.why': '配对后，那台设备就能收到这个村的报警和人员电话，还能以这个村的名义报警。请按通讯录回拨村干部或安装人员，让他照着屏幕念。',
   'pair.code': '配对码（设备屏幕上的 9 位数字）',
   'pair.village': '装在哪个村',
   'pair.other': '换一个村',

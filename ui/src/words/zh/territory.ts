@@ -13,7 +13,7 @@ export const zhTerritory = {
   'needs.handles': '谁来办',
   'needs.all': '不限',
   'needs.words': '写下说明即可',
-  'why.unsuited': '被派的人不能办理这类事件，请改派',
+  'why.unsuited': '被派的人不能办理这类警情，请改派',
   'lacks.handles': '可派：{roles}',
   'lacks.roles': '可以做的人：{roles}',
   'lacks.stations': '要在这些站点做：{stations}',
