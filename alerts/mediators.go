@@ -65,17 +65,17 @@ func (p *problems) chooses(r *Rules, id string, c Category) (alone int) {
 		}
 		at, question := "categories."+id+".asks."+q.ID, "问题"+called(q.ID, q.Name)
 		as, _ := r.ShippedRole(q.Chooses)
-		p.refuse(as != Mediator, question+"只能让报警人挑选调解员：其他人员的姓名不能在站点屏上公开",
+		p.refuse(as != Mediator, question+"只能让反映人挑选调解员：其他人员的姓名不能在站点屏上公开",
 			"%s.chooses: %s holds no public office whose names a kiosk may show; only mediator does", at, q.Chooses)
-		p.refuse(len(q.Choices) > 0 || len(q.Post) > 0 || q.Public, question+"是让报警人挑选人员的，不能另设选项、直接报给派出所或公开回答",
+		p.refuse(len(q.Choices) > 0 || len(q.Post) > 0 || q.Public, question+"是让反映人挑选人员的，不能另设选项、直接报给派出所或公开回答",
 			"%s: the people are the choices; leave out choices, post and public", at)
-		p.refuse(!slices.Contains(c.Villagers(), q.Chooses), question+"让报警人挑选"+r.RoleName(q.Chooses).Zh+"，村里逐级通知的人员里也要有",
+		p.refuse(!slices.Contains(c.Villagers(), q.Chooses), question+"让反映人挑选"+r.RoleName(q.Chooses).Zh+"，村里逐级通知的人员里也要有",
 			"%s.chooses: village does not tell %s", at, q.Chooses)
 		p.refuse(len(c.Village) < 2, question+"挑中的人会先单独收到通知，所以村里逐级通知至少要有两级",
 			"%s.chooses: whoever is chosen is asked alone for the time of the first row of village, which has none: add a second row", at)
 		alone++
 	}
-	p.refuse(alone > 1, "只能有一个问题让报警人挑选人员",
+	p.refuse(alone > 1, "只能有一个问题让反映人挑选人员",
 		"categories.%s.asks: two questions with chooses, but one person is asked first", id)
 	return alone
 }

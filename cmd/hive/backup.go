@@ -164,7 +164,7 @@ func printHeld(to console, held []node.HeldIncident) {
 	if len(held) == 0 {
 		return
 	}
-	fmt.Fprintln(to.out, say("\n备份里有 %d 个警情的报警、支援请求或报平安计时还没有结束。它们已暂停，不会呼叫任何人。\n请把下表告诉调度员：在调度台逐个核实，再点“继续呼叫”或结束警情。",
+	fmt.Fprintln(to.out, say("\n备份里有 %d 件报警、支援请求或报平安计时还没有结束。它们已暂停，不会呼叫任何人。\n请把下表告诉调度员：在调度台逐个核实，再点“继续呼叫”或结束警情。",
 		"\nIncidents with an alarm, a call for support or a check-in timer that was open in the backup: %d. They are held, and call nobody.\nTell a dispatcher, who checks each at the desk, and then lets it go on or ends it.", len(held)))
 	rows := [][]string{headings("编号,发起时间,类别,暂停的内容", "NUMBER,RAISED,CATEGORY,HELD")}
 	for _, h := range held {

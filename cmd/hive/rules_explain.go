@@ -264,7 +264,7 @@ func explainVillage(to console, r *alerts.Rules, c alerts.Category) {
 	table(to.out, rows)
 	for _, q := range c.Asks {
 		if q.Chooses != "" {
-			fmt.Fprintln(to.out, say("报警人可以挑选一位%s，先单独通知此人，其他人顺延 %s。",
+			fmt.Fprintln(to.out, say("反映人可以挑选一位%s，先单独通知此人，其他人顺延 %s。",
 				"Whoever reports may choose a %s, who is asked first, alone for %s; the others so much later.", roleList(r, q.Chooses), lengthOfTime(c.Village[0].Within)))
 		}
 		if len(q.Post) > 0 {

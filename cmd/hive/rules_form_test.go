@@ -28,7 +28,7 @@ func TestRulesAreChangedAndTriedByName(t *testing.T) {
 		{"rules change 火情 颜色=红", true, []string{"没有“颜色”这一项"}},
 		{"rules change 火灾 wanted=6", true, []string{"规则中没有“火灾”"}},
 		{"rules change 火情 需要人数=9 --dry-run", false, []string{"需要人数 5 → 9", "未更改"}},
-		{"rules change 火情 报警范围=1.5公里，全县 叫醒谁=网格员、民警 需要人数＝６", false, []string{"需要人数 5 → 6", "不再叫醒", "已生效"}},
+		{"rules change 火情 告警范围=1.5公里，全县 叫醒谁=网格员、民警 需要人数＝６", false, []string{"需要人数 5 → 6", "不再叫醒", "已生效"}},
 		{"rules change fire", false, []string{"报警范围：1.5 公里、全县", "需要人数：6"}},
 		{"rules change fire wanted=6", false, []string{"没有改动"}},
 		{"rules hear fire lianhe-post --file " + shipped, false, []string{"第一圈 1.5 公里：登记 0 人", "第一圈 1 公里：登记 1 人"}},

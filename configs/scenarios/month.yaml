@@ -16,7 +16,7 @@
 # the earlier incident that the row names by ^name (its own row has =name), $twin the reporter of that duplicate (without
 # one the step is left out), and "d+3 18:00" a time.
 title: 韩村镇的一个月 / A month of a township
-note: 人物、警情、时间均为虚构 / people, matters and times are invented
+note: 人物、事情、时间均为虚构 / people, matters and times are invented
 days: 30
 
 areas:

@@ -15,7 +15,7 @@ steps:
     station: xinzhuang
     do: alert
     place: west_end
-    say: 林晓在自己的手机上按两下：报警、疑似拐骗
+    say: 林晓在自己的手机上点“报急事”，报了疑似拐骗
     body: {category: abduction, source: patrol, note: 红色三轮车，一男一女，女子神情恍惚，往南去}
     expect:
       heard_by: [leader-zhang, grid-zhou, vol-gao, disp-li]

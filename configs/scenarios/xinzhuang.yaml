@@ -138,7 +138,7 @@ steps:
       silent: [guard-luo, mgr-tang]
   - {at: "00:14:00", by: disp-li, station: hancun-post, do: assigned, body: {person: officer-wang, words: 往张永村方向}, say: 派王强}
   - {at: "00:14:20", by: disp-li, station: hancun-post, do: assigned, body: {person: aux-chen, words: 随王强出警}, say: 派陈亮}
-  - {at: "00:15:00", by: officer-wang, station: hancun-post, do: accepted, say: 王强答应去}
+  - {at: "00:15:00", by: officer-wang, station: hancun-post, do: accepted, say: 王强签收}
   - {at: "00:15:20", by: officer-wang, station: hancun-post, do: en_route, say: 王强出发}
   - {at: "00:15:40", by: aux-chen, station: hancun-post, do: en_route, say: 陈亮出发}
   - {at: "00:24:00", by: vol-guo, station: zhangyong, do: accepted, say: 张永村郭平答应去}

@@ -228,7 +228,7 @@ test('a new department, a category that wakes it, a clock and the retention are 
   await page.getByRole('group', { name: '叫醒谁' }).getByLabel('水上救援队').check();
 
   await button('各级时限').click();
-  await button('二级').click();
+  await button('二级 重大').click();
   await page.getByRole('textbox', { name: '到场时限' }).fill('13');
   await page.getByLabel('到场时限的单位').selectOption({ label: '分钟' });
   await shot(page, 'rules-clocks');
@@ -240,7 +240,7 @@ test('a new department, a category that wakes it, a clock and the retention are 
   const { rows } = await office.post('/v1/rules/form', {});
   const shown = (row, field) => rows.find((r) => r.title.zh === row).fields.find((f) => f.label.zh === field).shown.zh;
   assert.match(shown('溺水', '叫醒谁'), /水上救援队/);
-  assert.deepEqual([shown('二级', '到场时限'), shown('保存期限', '文字和照片保存年限（年）')], ['13 分钟', '19']);
+  assert.deepEqual([shown('二级 重大', '到场时限'), shown('保存期限', '文字和照片保存年限（年）')], ['13 分钟', '19']);
 });
 
 test('a copy gets questions, steps and outcomes of its own', long, async () => {

@@ -36,11 +36,15 @@ func errTaken(name string) error {
 	return alerts.Mistakef("已经有“%s”了，请换一个名称", "the name %q is taken: choose another", name)
 }
 
+// formerLabels turns the labels that scripts for earlier releases use into today's.
+var formerLabels = strings.NewReplacer("告警范围", "报警范围", "派遣时限", "派警时限")
+
 // byID returns the edits with ids in the place of labels. A label such as 问题2 means the item that had this position before
 // all of them; in a copy, it means nothing until that is saved.
 func byID(edits []api.RuleEdit, rows []row) []api.RuleEdit {
 	edits = slices.Clone(edits)
 	for k, edit := range edits {
+		edit.Field = formerLabels.Replace(edit.Field)
 		fields := fieldsFor(edit.Section, edit.Row, rows)
 		for _, f := range fields {
 			if short, _, _ := strings.Cut(f.label.Zh, "（年"); f.label.Zh == edit.Field || short == edit.Field {

@@ -256,8 +256,8 @@ func idsOf(list []alerts.Coded) (out []string) {
 
 var (
 	grades = []alerts.Coded{
-		coded("1", "一级", "Grade 1, critical"), coded("2", "二级", "Grade 2, major"),
-		coded("3", "三级", "Grade 3, moderate"), coded("4", "四级", "Grade 4, minor"),
+		coded("1", "一级 特别重大", "Grade 1, critical"), coded("2", "二级 重大", "Grade 2, major"),
+		coded("3", "三级 较大", "Grade 3, moderate"), coded("4", "四级 一般", "Grade 4, minor"),
 	}
 	days = []alerts.Coded{
 		coded("mon", "周一", "Monday"), coded("tue", "周二", "Tuesday"), coded("wed", "周三", "Wednesday"), coded("thu", "周四", "Thursday"),
