@@ -7,7 +7,7 @@
   import SessionBar from './SessionBar.svelte';
   import VillageWifiBar from './VillageWifiBar.svelte';
 
-  // The bar for a lost connection. Short interruptions show only in LinkMark.
+  // The bar for a lost connection. Short interruptions show nothing, nor does a station that stands in for another.
   // wifi: the page has room for advice on the village's Wi-Fi; an alarm's has not.
   const { desk, wifi = false }: { desk: Desk; wifi?: boolean } = $props();
   const shownAfter = 5_000;
@@ -21,11 +21,6 @@
   /** The desk has its own list of stations. */
   const alone = $derived(desk.page !== 'dispatch' && desk.feed.state === 'up' && (desk.county.cutOff || desk.county.policeCutOff));
 
-  const lentBy = $derived.by(() => {
-    if (desk.feed.state !== 'up' || desk.feed.base === window.location.origin) return '';
-    return desk.county.stationName(desk.county.station);
-  });
-
   $effect(() => {
     if (lost) desk.sound.play('lost');
   });
@@ -33,16 +28,13 @@
 
 <SessionBar {desk} />
 {#if lost}
-  <Bar kind="stale" role="alert">
-    <svg viewBox="0 0 20 20" aria-hidden="true"><circle cx="10" cy="10" r="8" /><path d="M10 5v5l3 2" /></svg>
+  <Bar kind="stale" rank="cut" role="alert">
     <span><strong>{say('link.lost', { time: timeOf(since, clock.now) })}</strong> <span class="more">{say('link.lost.more')}</span></span>
     <button type="button" onclick={() => desk.feed.retryNow()}>{say('link.retry')}</button>
   </Bar>
   {#if wifi && desk.session.way === 'card'}<VillageWifiBar {desk} />{/if}
 {:else if alone}
-  <Bar kind="stale"><span>{say(desk.county.cutOff ? 'link.alone.more' : 'link.no_police')}</span></Bar>
-{:else if lentBy}
-  <Bar kind="stale"><span>{say('link.elsewhere', { station: lentBy })}</span></Bar>
+  <Bar kind="stale" rank="cut"><span>{say(desk.county.cutOff ? 'link.alone.more' : 'link.no_police')}</span></Bar>
 {/if}
 
 <style>
@@ -50,13 +42,5 @@
     .more {
       display: none;
     }
-  }
-  svg {
-    width: 22px;
-    height: 22px;
-    flex: none;
-    fill: none;
-    stroke: currentColor;
-    stroke-width: 2;
   }
 </style>

@@ -29,25 +29,23 @@
 </script>
 
 {#if sound.unheard}
-  <Bar kind="silent" role="alert">
-    <strong>{say('sound.locked')}</strong>
-    <span class="why">{say('sound.start.why')}</span>
+  <Bar kind="silent" role="alert" rank="silent">
+    <span><strong>{say('sound.locked')}</strong> <span class="why">{say('sound.start.why')}</span></span>
     <button type="button" onclick={unlock}>{say('sound.start')}</button>
   </Bar>
 {:else if asking}
   <Bar>
-    <span class="why">{say('sound.heard')} <span class="quiet">{say('sound.heard.help')} {say(belled ? 'bell.locked' : 'sound.heard.locked')}</span></span>
-    <button type="button" class="act" onclick={() => (asking = false)}>{say('sound.heard.yes')}</button>
+    <span class="question">{say('sound.heard')} <span class="quiet">{say('sound.heard.help')} {say(belled ? 'bell.locked' : 'sound.heard.locked')}</span></span>
+    <button type="button" onclick={() => (asking = false)}>{say('sound.heard.yes')}</button>
     <button type="button" onclick={() => sound.play('other')}>{say('sound.heard.no')}</button>
   </Bar>
 {:else if mutable && left > 0}
-  <Bar kind="silent">
-    <strong class="figures">{say('sound.muted', { age: ageWords(left) })}</strong>
-    <span class="why">{sound.muteReason}</span>
+  <Bar kind="silent" rank="silent">
+    <span><strong class="figures">{say('sound.muted', { age: ageWords(left) })}</strong> <span class="why">{sound.muteReason}</span></span>
     <button type="button" onclick={() => sound.unmute()}>{say('sound.unmute')}</button>
   </Bar>
 {:else if risks[0]}
-  <Bar>
+  <Bar rank={advising ? 'order' : 'note'}>
     <span class="risk">{say(`awake.${risks[0]}`)}</span>
     <button type="button" class="plain" aria-expanded={advising} onclick={() => (advising = !advising)}>{say('awake.advice')}</button>
     {#if advising}
@@ -62,12 +60,19 @@
 <style>
   .risk {
     color: var(--stale);
-    font-size: 0.9em;
     font-weight: 600;
   }
   ul {
     display: grid;
     flex-basis: 100%;
     gap: 4px;
+  }
+  @media (max-width: 600px) {
+    .why {
+      display: none;
+    }
+    span.question {
+      min-width: 100%;
+    }
   }
 </style>

@@ -43,13 +43,13 @@
 </script>
 
 {#if first && newest}
-  <Bar role="alert">
-    <button type="button" class="act" onclick={() => open(first.id)}>
-      <small>
+  <Bar kind="order" role="alert">
+    <button type="button" class="plain" onclick={() => open(first.id)}>
+      <span class="quiet">
         {#if first.drill}<DrillMark />{/if}
         {say('news.title')} · {categoryWords(desk.county.category(first.category), first.category)} · {whereWords(desk, first.place)}
         {#if unread.length > 1}· {say('news.others', { n: unread.length - 1 })}{/if} ›
-      </small>
+      </span>
       <!-- Others may see a phone's screen. Without an alarm, sealed words wait until the incident is opened, which is recorded. -->
       {#if !first.sealed || (desk.page === 'dispatch' && first.alarm.open)}<span>{textWords(newest)}</span>{/if}
     </button>
@@ -57,13 +57,12 @@
 {/if}
 
 <style>
-  button {
+  button[type].plain {
     flex: 1;
-    min-width: 0;
-    padding: 6px 12px;
+    padding: 0;
+    color: inherit;
     text-align: left;
   }
-  small,
   span {
     display: -webkit-box;
     overflow: hidden;
@@ -71,7 +70,7 @@
     -webkit-line-clamp: 2;
     line-clamp: 2;
   }
-  small {
+  .quiet {
     font-weight: 400;
   }
 </style>

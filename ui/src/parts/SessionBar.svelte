@@ -10,22 +10,22 @@
 </script>
 
 {#if session.lapsed}
-  <Bar kind="stale" role="alert">
+  <Bar kind="stale" role="alert" rank="silent">
     <span><strong>{say('session.over')}</strong> {say('session.over.means')}</span>
     <button type="button" onclick={() => (desk.changing = true)}>{say('session.again')}</button>
   </Bar>
 {:else if session.ending}
-  <Bar kind="stale">
+  <Bar kind="stale" rank="note">
     <span>{say('session.ending', { time: timeOf(session.expires, clock.now).slice(0, 5) })}</span>
     <button type="button" onclick={() => (desk.changing = true)}>{say('session.go.on')}</button>
   </Bar>
 {:else if session.refused}
-  <Bar kind="stale" role="alert">
+  <Bar kind="stale" role="alert" rank="silent">
     <span><strong>{say('card.refused')}</strong> {say('card.refused.means')}</span>
     <a href="/enrol">{say('card.anew')}</a>
   </Bar>
 {:else if desk.renewal.due}
-  <Bar kind="stale">
+  <Bar kind="stale" rank="note">
     <span>{say('page.newer')}</span>
     <button type="button" onclick={() => window.location.reload()}>{say('page.renew')}</button>
   </Bar>

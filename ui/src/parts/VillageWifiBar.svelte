@@ -20,9 +20,9 @@
 </script>
 
 {#if suspect && network.state === 'denied'}
-  <Bar kind="stale"><span>{say('wifi.if')}{say('wifi.denied')}</span></Bar>
+  <Bar kind="stale" rank="cut"><span>{say('wifi.if')}{say('wifi.denied')}</span></Bar>
 {:else if suspect && network.state === 'prompt'}
-  <Bar kind="stale">
+  <Bar kind="stale" rank="cut">
     <span>{say(network.tried === 'unreached' ? 'wifi.unreached' : 'wifi.lost')}</span>
     <button type="button" disabled={network.asking} onclick={ask}>{say(network.asking ? 'wifi.asking' : 'wifi.ask')}</button>
   </Bar>

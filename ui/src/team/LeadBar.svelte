@@ -58,7 +58,7 @@
 </script>
 
 {#if unread}
-  <Bar kind="stale" role="alert">
+  <Bar kind="stale" role="alert" rank="order">
     <span>
       {#if open}{categoryWords(desk.county.category(i.category), i.category)} ·{/if}
       <strong>{own ? say('team.told.yours') : leader ? say('team.told.other', { name: nameOf(leader) }) : say('team.told.nobody')}</strong>

@@ -21,7 +21,7 @@
 </script>
 
 {#if open && (held || waits)}
-  <Bar kind={held ? 'plain' : 'stale'} role={held ? 'status' : 'alert'}>
+  <Bar kind={held ? 'plain' : 'stale'} role={held ? 'status' : 'alert'} rank={held ? 'note' : 'news'}>
     <span><strong>{held ? say('team.now.held', { name: held.name }) : say('team.waits')}</strong></span>
     <button type="button" onclick={open}>{say('team.open')}</button>
   </Bar>

@@ -3,6 +3,7 @@
   import { remindBefore, type Timer } from '../../lib/duty/checkin';
   import { clock } from '../../lib/time/clock.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
+  import Bar from '../../parts/Bar.svelte';
   import { categoryWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
 
@@ -77,60 +78,36 @@
 
 {#each own.timers as t (t.incident)}
   {@const warns = isDue(t) || t.waiting || t.state !== 'running' || (t.provisional && desk.county.cutOff)}
-  <section class:warns class:called={t.state === 'called'} aria-label={[say('checkin.title'), desk.session.person?.name, task(t)].join(' ').trim()}>
-    <p><strong class="figures">{title(t)}</strong><small>{[t.state === 'running' && left(t) > 0 ? say('checkin.title') : '', task(t)].filter(Boolean).join(' · ')}</small></p>
-    {#if t.state === 'unknown' && desk.county.incidents.has(t.incident)}
-      <button type="button" onclick={() => own.checkIn(t.holder, 0)}>{say('checkin.end')}</button>
-    {/if}
-    {#if isLost(t) || t.state === 'ended_here'}
-      <button type="button" onclick={() => own.forget(t)}>{say('app.ok')}</button>
-    {:else}
-      {#if renews(t)}
-        <button type="button" class="act" onclick={() => own.checkIn(t.holder, t.minutes)}>{say('checkin.fine')}<small>{say('checkin.again', { n: Math.ceil(t.minutes) })}</small></button>
+  <!-- The incident's own screen shows a timer that runs quietly. -->
+  {#if warns || (show && opened !== t.incident)}
+    <Bar kind={t.state === 'called' ? 'urgent' : warns ? 'stale' : 'plain'} rank={isDue(t) || isLost(t) ? 'checkin' : warns ? 'news' : 'note'} role="region" label={[say('checkin.title'), desk.session.person?.name, task(t)].join(' ').trim()}>
+      <p><strong class="figures">{title(t)}</strong> {[t.state === 'running' && left(t) > 0 ? say('checkin.title') : '', task(t)].filter(Boolean).join(' · ')} <span role="status">{note(t)}</span></p>
+      {#if t.state === 'unknown' && desk.county.incidents.has(t.incident)}
+        <button type="button" onclick={() => own.checkIn(t.holder, 0)}>{say('checkin.end')}</button>
       {/if}
-      <button type="button" onclick={() => own.checkIn(t.holder, 0)}>{say(t.state === 'called' ? 'checkin.fine' : 'checkin.end')}{#if t.state === 'called'}<small>{say('checkin.end')}</small>{/if}</button>
-    {/if}
-    <p class="note" role="status">{note(t)}</p>
-  </section>
+      {#if isLost(t) || t.state === 'ended_here'}
+        <button type="button" onclick={() => own.forget(t)}>{say('app.ok')}</button>
+      {:else}
+        {#if renews(t)}
+          <button type="button" onclick={() => own.checkIn(t.holder, t.minutes)}>{say('checkin.fine')} <span>{say('checkin.again', { n: Math.ceil(t.minutes) })}</span></button>
+        {/if}
+        <button type="button" onclick={() => own.checkIn(t.holder, 0)}>{say(t.state === 'called' ? 'checkin.fine' : 'checkin.end')}{#if t.state === 'called'} <span>{say('checkin.end')}</span>{/if}</button>
+      {/if}
+    </Bar>
+  {/if}
 {/each}
 
 <style>
-  section {
-    flex: none;
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 0 8px;
-    padding: 6px 14px;
-    border-bottom: 1px solid var(--line);
-    background: var(--panel);
-    color: var(--ink);
-    font-size: 17px;
-  }
-  .warns {
-    border-bottom: 2px solid var(--stale);
-    background: var(--stale-ground);
-    color: var(--stale-ink);
-  }
-  .called {
-    border-left: 8px solid var(--g1);
-  }
   p {
-    flex: 1;
-    min-width: 110px;
-  }
-  small {
-    display: block;
-    font-size: 13px;
-    font-weight: 400;
+    flex-basis: 100%;
   }
   button {
-    min-height: 48px;
-    padding: 2px 10px;
+    flex: 1 1 0;
     line-height: 1.2;
   }
-  .note {
-    flex-basis: 100%;
-    font-size: 15px;
+  button span {
+    display: block;
+    font-weight: 400;
+    white-space: nowrap;
   }
 </style>

@@ -38,7 +38,7 @@
 </script>
 
 {#if unread}
-  <Bar kind="stale" role="alert">
+  <Bar kind="stale" role="alert" rank="order">
     <span>{say('correct.told', { what: categoryWords(desk.county.category(i.category), i.category), place: whereWords(desk, i.place) })}</span>
     <button type="button" onclick={() => remember(unread)}>{say('app.ok')}</button>
   </Bar>

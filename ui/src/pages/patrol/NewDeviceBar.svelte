@@ -18,8 +18,8 @@
 </script>
 
 {#each desk.newDevices.list as d (d.device)}
-  <Bar kind="stale">
-    <span>
+  <Bar kind="stale" rank="note">
+    <span style:min-width="100%">
       {say('device.new', { person: desk.session.person?.name ?? '', device: d.name ?? say('name.device'), at: timeOf(d.let_in, clock.now) })}
       {#if failed}{say('device.new.failed')}{/if}
     </span>
@@ -27,7 +27,6 @@
     <button type="button" onclick={() => void end(d.device)}>{say('device.new.end')}</button>
   </Bar>
 {/each}
-<!-- One at a time: four would fill the screen. -->
-{#each addresses.slice(0, 1) as address (address.device)}
-  <Bar kind="stale"><OtherAddress {desk} {address} /></Bar>
+{#each addresses as address (address.device)}
+  <Bar kind="stale" rank="note"><OtherAddress {desk} {address} /></Bar>
 {/each}

@@ -18,6 +18,7 @@
   import MuteBar from '../../parts/MuteBar.svelte';
   import NewsBar from '../../parts/NewsBar.svelte';
   import Notices from '../../parts/Notices.svelte';
+  import OneBar from '../../parts/OneBar.svelte';
   import OrStoredSector from '../../team/OrStoredSector.svelte';
   import TeamBars from '../../team/TeamBars.svelte';
   import { say } from '../../words/words.svelte';
@@ -46,6 +47,7 @@
   import ReportForm from './ReportForm.svelte';
   import Reviews from './Reviews.svelte';
   import StoreTasks from './StoreTasks.svelte';
+  import SupportBar from './SupportBar.svelte';
   import SupportScreen from './SupportScreen.svelte';
 
   const { desk, pageDesks }: { desk: Desk; pageDesks: PageDesks } = $props();
@@ -66,6 +68,8 @@
   let reading = '';
   let picked = $state('');
   let pickedAt = $state(0);
+  /** Where the screen that is open has its bar. */
+  let slot = $state<HTMLElement>();
   let listing = $state(false);
 
   /** A due task may belong to a closed incident, which frames do not carry. The station records who opens a sealed one. */
@@ -151,32 +155,39 @@
   <button type="button" class="plain whose" aria-haspopup="dialog" onclick={() => (device = true)}>{desk.session.person?.name} ▾</button>
 {/snippet}
 
+{#snippet bar()}<div {@attach (place) => void (slot = place)}></div>{/snippet}
+
 <NewAlarm {all} />
 <div class="patrol" inert={Boolean(alarm)}>
-  <LinkBar {desk} wifi />
-  {#if !pageDesks.desks.every(isQuiet)}<MuteBar sound={desk.sound} belled={pageDesks.desks.every((d) => isQuiet(d) || (d.bell.setUp && !d.bell.view?.resting))} />{/if}
-  <LinkedAlarm {pageDesks} open={openLinked} />
-  {#if over && goesOn}<EndedBar desk={over.desk} ended={over.ended} read={readEnd} />{/if}
-  {#each open as i (i.id)}<CorrectedBar {desk} incident={i} />{/each}
-  {#each pageDesks.desks as d (d)}
-    <CheckInBar desk={d} opened={d === desk ? chosenID : undefined} {show} />
-    {#if !isShutOut(d)}
-      <TeamBars desk={d} opened={d === desk ? chosenID : undefined} show={(id) => show(d, id)} />
-      <NewsBar desk={d} opened={d === desk ? chosenID : undefined} show={(id) => show(d, id)} />
-      <ChannelBar desk={d} opened={d === desk ? chosenID : undefined} {show} />
-    {/if}
-    <Covering desk={d} />
-    <StoreTasks desk={d} />
-  {/each}
-  {#if waiting}<Bar>{say('patrol.waiting', { n: waiting })}</Bar>{/if}
+  <OneBar into={slot}>
+    <LinkBar {desk} wifi />
+    {#if !pageDesks.desks.every(isQuiet)}<MuteBar sound={desk.sound} belled={pageDesks.desks.every((d) => isQuiet(d) || (d.bell.setUp && !d.bell.view?.resting))} />{/if}
+    <LinkedAlarm {pageDesks} open={openLinked} />
+    {#if over && goesOn}<EndedBar desk={over.desk} ended={over.ended} read={readEnd} />{/if}
+    {#each open as i (i.id)}<CorrectedBar {desk} incident={i} /><SupportBar {desk} incident={i} {show} />{/each}
+    {#each pageDesks.desks as d (d)}
+      <CheckInBar desk={d} opened={d === desk ? chosenID : undefined} {show} />
+      {#if !isShutOut(d)}
+        <TeamBars desk={d} opened={d === desk ? chosenID : undefined} show={(id) => show(d, id)} />
+        <NewsBar desk={d} opened={d === desk ? chosenID : undefined} show={(id) => show(d, id)} />
+        <ChannelBar desk={d} opened={d === desk ? chosenID : undefined} {show} />
+      {/if}
+      {#if !chosen}<NewDeviceBar desk={d} />{/if}
+      <Covering desk={d} />
+      <StoreTasks desk={d} />
+    {/each}
+    {#if waiting}<Bar rank="nearby">{say('patrol.waiting', { n: waiting })}</Bar>{/if}
+    <Notices {desk} />
+  </OneBar>
   {#if isShutOut(desk)}
     {@render whose()}
+    {@render bar()}
   {:else if chosen}
     {#if pageDesks.desks.length > 1}{@render whose()}{/if}
-    <Notices {desk} />
-    {#key chosen.id}<IncidentSheet {desk} incident={chosen} close={() => (chosenID = undefined)} select={choose} />{/key}
+    {#key chosen.id}<IncidentSheet {desk} incident={chosen} close={() => (chosenID = undefined)} select={choose} {bar} />{/key}
   {:else}
     <DutyBar {desk} whose={() => (device = true)} />
+    {@render bar()}
     <OrStoredSector {desk} select={choose} report={() => (reporting = '')}>
       <div class="map" class:small={isQuiet(desk)}>
         <CountyMap
@@ -189,8 +200,6 @@
         />
       </div>
       <main class="sheet">
-        <Notices {desk} />
-        {#each pageDesks.desks as d (d)}<NewDeviceBar desk={d} />{/each}
         <DueToday {desk} select={choose} />
         {#if department}<AskedList {desk} select={choose} />{/if}
         <IncidentList {desk} incidents={open} select={choose} />
@@ -223,6 +232,8 @@
     height: 100vh;
     overflow-y: auto;
     font-size: 17px;
+    --side: 14px;
+    --around-bar: 0 var(--side) 8px;
   }
   /* The map fills the space above the list. */
   .map {
@@ -246,6 +257,11 @@
     flex: none;
     border-radius: 0;
     text-align: left;
+  }
+  @media (max-width: 340px) {
+    .patrol {
+      --side: 10px;
+    }
   }
   @media (min-width: 900px) {
     .map {

@@ -91,4 +91,5 @@ export const enPhone: Record<keyof typeof zhPhone, string> = {
   'phone.end.merged': 'Go on looking: two reports, one search',
   'phone.end.merged.why': 'Two people reported the same thing, and it is worked as one now. Please go on, do not stop.',
   'phone.end.merged.show': 'Go on',
+  'bar.next': '{n} more notices: show the next',
 };

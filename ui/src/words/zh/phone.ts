@@ -90,4 +90,5 @@ export const zhPhone = {
   'phone.end.merged': '继续找，两件是同一件事',
   'phone.end.merged.why': '有两个人报了同一件事，现在合在一起办。请继续，不要停。',
   'phone.end.merged.show': '接着找',
+  'bar.next': '还有 {n} 条提示，看下一条',
 } as const;
