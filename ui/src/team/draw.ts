@@ -1,4 +1,4 @@
-import L from 'leaflet';
+import type L from 'leaflet';
 import type { Point, Sector } from '../lib/api/api';
 import { toDatum, type Datum } from '../lib/geo/datum';
 import { around, type Labels } from '../map/labels';
@@ -21,7 +21,7 @@ interface Projected {
   datum: Datum;
   corners: L.Point[];
   centre: L.Point;
-  box: L.Bounds;
+  box: { left: number; right: number; top: number; bottom: number };
 }
 
 const projections = new WeakMap<Shape, Projected>();
@@ -37,7 +37,9 @@ function projected(map: L.Map, shape: Shape, datum: Datum): Projected {
     return map.project([lat, lon], 0);
   };
   const corners = shape.corners.map(project);
-  projections.set(shape, (known = { datum, corners, centre: project(shape.centre), box: L.bounds(corners) }));
+  const [xs, ys] = [corners.map((p) => p.x), corners.map((p) => p.y)];
+  const box = { left: Math.min(...xs), right: Math.max(...xs), top: Math.min(...ys), bottom: Math.max(...ys) };
+  projections.set(shape, (known = { datum, corners, centre: project(shape.centre), box }));
   return known;
 }
 
@@ -59,17 +61,17 @@ function hatch(c: CanvasRenderingContext2D, colour: string): CanvasPattern | str
 /** All sectors of one state are one path, so the cost hardly grows with their number. */
 export function drawSectors(c: CanvasRenderingContext2D, map: L.Map, sectors: DrawnSector[], datum: Datum, palette: Palette, labels: Labels): void {
   const [scale, origin] = [map.getZoomScale(map.getZoom(), 0), map.getPixelBounds().getTopLeft()];
-  const view = L.bounds(origin.divideBy(scale), origin.add(map.getSize()).divideBy(scale));
+  const [from, to] = [origin.divideBy(scale), origin.add(map.getSize()).divideBy(scale)];
   const paths: Record<SectorState | 'chosen', Path2D> = { free: new Path2D(), taken: new Path2D(), searched: new Path2D(), chosen: new Path2D() };
   const worded: { words: string; p: L.Point }[] = [];
   for (const one of sectors) {
     const { corners, centre, box } = projected(map, shapeOf(one.sector.outline), datum);
-    if (!view.intersects(box)) continue;
+    if (box.right < from.x || box.left > to.x || box.bottom < from.y || box.top > to.y) continue;
     for (const path of [paths[stateOf(one.sector)], ...(one.chosen ? [paths.chosen] : [])]) {
       corners.forEach((p, k) => path[k ? 'lineTo' : 'moveTo'](p.x * scale - origin.x, p.y * scale - origin.y));
       path.closePath();
     }
-    const { x, y } = box.getSize();
+    const [x, y] = [box.right - box.left, box.bottom - box.top];
     const [p, size] = [centre.multiplyBy(scale).subtract(origin), one.chosen ? Infinity : Math.sqrt(x * y) * scale];
     if (size >= numberedFrom) labels.add(one.sector.name, [[p.x, p.y, 'center'], [p.x, p.y - 18, 'center'], [p.x + 16, p.y, 'left'], [p.x - 16, p.y, 'right']], 15, true);
     if (size >= wordedFrom) worded.push({ words: one.words, p });

@@ -12,6 +12,7 @@ import { enSpeaker } from './en/speaker';
 import { enUpgrade } from './en/upgrade';
 import { month } from './en/month';
 import { notice } from './en/notice';
+import { opening } from './en/opening';
 import { start } from './en/start';
 import { desk } from './en/desk';
 import { enPhone } from './en/phone';
@@ -62,6 +63,7 @@ export const en: Record<keyof typeof zh, string> = {
   ...enInputs,
   ...enUpgrade,
   ...notice,
+  ...opening,
   ...command,
   ...start,
   ...desk,

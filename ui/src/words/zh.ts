@@ -12,6 +12,7 @@ import { zhInputs } from './zh/inputs';
 import { zhUpgrade } from './zh/upgrade';
 import { month } from './zh/month';
 import { notice } from './zh/notice';
+import { opening } from './zh/opening';
 import { start } from './zh/start';
 import { zhPhone } from './zh/phone';
 import { zhGallery } from './zh/gallery';
@@ -62,6 +63,7 @@ export const zh = {
   ...zhInputs,
   ...zhUpgrade,
   ...notice,
+  ...opening,
   ...command,
   ...start,
   ...zhClues,

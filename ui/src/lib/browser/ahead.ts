@@ -1,0 +1,14 @@
+/**
+ * Fetches into the browser's cache the files that the build has listed in the page as <link rel="…">, and rejects if one
+ * is missing. Call it before import(): Chrome remembers a failed import until the page is loaded again.
+ */
+export async function fetchAhead(rel: 'later' | 'english'): Promise<void> {
+  const links = [...document.querySelectorAll<HTMLLinkElement>(`link[rel=${rel}]`)];
+  await Promise.all(
+    links.map(async ({ href }) => {
+      const answer = await fetch(href);
+      if (!answer.ok) throw new Error(`${href}: ${answer.status}`);
+      await answer.blob();
+    }),
+  );
+}

@@ -1,0 +1,4 @@
+export const opening = {
+  'opening.failed': 'No connection: this part has not opened yet. Trying again. In danger, call 110.',
+  'opening.again': 'Open again',
+};
