@@ -3,7 +3,7 @@ import type { Place, RaiseBody, Shown, StationInfo } from '../../lib/api/api';
 import { Problem } from '../../lib/api/client';
 import { outgoing, ownConversation } from '../../lib/talk/conversation.svelte';
 import type { Desk } from '../../lib/desk/desk.svelte';
-import { forgetDrafts } from '../../lib/outbox/draft.svelte';
+import { forgetDrafts, saveDraft } from '../../lib/outbox/draft.svelte';
 import { newID } from '../../lib/browser/ids';
 import { incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
 import { dangerNote } from '../../lib/talk/redbutton';
@@ -58,6 +58,9 @@ const receiptStays = 5 * 60_000;
 const readingTime = 30_000;
 /** Holding the panic button twice within so many ms raises one alert. */
 const panicAgain = 10_000;
+
+/** The drafts of a receipt that nobody else may read. */
+const privateDrafts = ['talk.words', 'talk.address', 'talk.verdict', 'kiosk.caller'];
 
 const isUnanswered = (i: Shown): boolean => i.alarm.open && !i.coming;
 
@@ -120,6 +123,17 @@ export class Visit {
   }
 
   home = (): void => this.go({ at: 'home' });
+
+  /** Goes to the first page, and closes the receipt if one is open. */
+  leave = (): void => {
+    const { front } = this;
+    const call = front.at === 'call' ? this.calls.find((c) => c.id === front.id) : undefined;
+    const incident = front.at === 'found' ? front.incident : call?.incident;
+    // The next person at a kiosk may have seen the number.
+    if (incident && this.desk.page === 'kiosk') for (const form of privateDrafts) saveDraft(`${form}.${incident}`, undefined);
+    if (call) this.dismiss(call.id);
+    else this.home();
+  };
 
   panic(): void {
     const last = this.calls.find((c) => c.category === 'panic' && Date.now() - c.made < panicAgain);
