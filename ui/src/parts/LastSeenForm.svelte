@@ -12,7 +12,15 @@
 
   // Asks when and then where the person was last seen. Touches are enough; the touch on a place sends both. Times are by the
   // station's clock.
-  const { desk, incident: i, close }: { desk: Desk; incident: Shown; close: () => void } = $props();
+  const { desk, incident: i, close, framed = false, witness = false }: {
+    desk: Desk;
+    incident: Shown;
+    close: () => void;
+    /** The page around it has the button that leaves it. */
+    framed?: boolean;
+    /** It was seen just now, unless the witness says otherwise: the place is asked first. */
+    witness?: boolean;
+  } = $props();
 
   // The form belongs to one incident.
   // svelte-ignore state_referenced_locally
@@ -21,36 +29,43 @@
   /** The choice of a time that needs a second step. */
   let within = $state<Period | 'exact'>();
   let heading: HTMLElement;
+  // svelte-ignore state_referenced_locally
+  let just = $state(witness && !v.at);
 
   const days = $derived(periodsAt(clock.now));
+  const title = $derived.by(() => {
+    if (just) return say('receipt.seen');
+    if (v.at) return say('lastseen.where', { time: sinceWords(v.at, clock.now) });
+    return within && within !== 'exact' ? say('lastseen.hour', { day: say(`lastseen.${within}`) }) : say('lastseen.when');
+  });
 
   /** The pressed button disappears with its step. */
   function go(at: number, next?: typeof within): void {
-    [v.at, within] = [Math.min(at, seenUntil(i, clock.now)), next];
+    [v.at, within, just] = [Math.min(at, seenUntil(i, clock.now)), next, false];
     void tick().then(() => heading.focus({ preventScroll: true }));
   }
 
   function send(place?: Place): void {
-    draft.sent(desk.do(i.id, { kind: 'last_seen', at: new Date(v.at).toISOString(), ...(place ? { place: $state.snapshot(place) } : {}) }));
+    draft.sent(desk.do(i.id, { kind: 'last_seen', at: new Date(v.at || seenUntil(i, clock.now)).toISOString(), ...(place ? { place: $state.snapshot(place) } : {}) }));
     close();
   }
 
   function submit(e: SubmitEvent): void {
     e.preventDefault();
-    if (!v.at) go(fromInput(v.exact).getTime());
+    if (!v.at && !just) go(fromInput(v.exact).getTime());
     else if (v.words.trim()) send({ words: v.words.trim() });
   }
 </script>
 
 <form onsubmit={submit} aria-label={say('kind.last_seen')}>
   <div class="head">
-    <h3 tabindex="-1" bind:this={heading}>{v.at ? say('lastseen.where', { time: sinceWords(v.at, clock.now) }) : within && within !== 'exact' ? say('lastseen.hour', { day: say(`lastseen.${within}`) }) : say('lastseen.when')}</h3>
-    <button type="button" class="plain" onclick={() => (v.at || within ? go(0) : close())}>{say('app.back')}</button>
+    <h3 tabindex="-1" bind:this={heading}>{title}</h3>
+    {#if v.at || within || !framed}<button type="button" class="plain" onclick={() => (v.at || within ? go(0) : close())}>{say('app.back')}</button>{/if}
   </div>
-  {#if v.at}
+  {#if v.at || just}
     <div class="choices">
       <Spots county={desk.county} around={i.place} choose={send} />
-      <button type="button" onclick={() => send()}>{say('lastseen.where.unknown')}</button>
+      <button type="button" onclick={() => (just ? go(0) : send())}>{say(just ? 'receipt.seen.earlier' : 'lastseen.where.unknown')}</button>
     </div>
     <div class="typed">
       <label>{say('lastseen.where.words')} <small class="quiet">{say('lastseen.where.hint')}</small><input bind:value={v.words} maxlength="100" autocomplete="off" /></label>

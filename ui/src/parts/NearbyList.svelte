@@ -8,7 +8,7 @@
   import { say } from '../words/words.svelte';
 
   // The nearest hydrant, pond and defibrillator that fit an incident, a line each.
-  const { desk, incident, here, brief = false, first = false }: {
+  const { desk, incident, here, brief = false, first = false, only }: {
     desk: Desk;
     incident: Located;
     /** Where the reader stands, if that is known. */
@@ -17,13 +17,15 @@
     brief?: boolean;
     /** Only the first line, for a page that has the whole list further down. */
     first?: boolean;
+    /** The one kind to show. */
+    only?: NearbyLandmark['kind'];
   } = $props();
 
   /** Below this distance a direction from the reader means nothing, in metres. */
   const beside = 20;
 
   const nearby = nearbyOf(() => desk, () => incident);
-  const all = $derived(nearby.value?.landmarks ?? []);
+  const all = $derived((nearby.value?.landmarks ?? []).filter((l) => !only || l.kind === only));
   const nearest = $derived(all.filter((l, k) => (first ? k === 0 : l.kind !== all[k - 1]?.kind)));
   let more = $state(false);
 

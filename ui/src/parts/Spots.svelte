@@ -9,7 +9,10 @@
   const { county, around, choose }: { county: County; around: Place; choose: (place: Place) => void } = $props();
 
   const own = $derived(textsHere(around));
-  const spots = $derived([own, ...landmarksAround(county, around).filter((l) => l.words !== own.words)].filter((p) => spotWords(p, county.gridName)));
+  const landmarks = $derived(landmarksAround(county, around));
+  /** People leave out the village's name: 村西头 is the landmark 辛屯村西头. */
+  const named = $derived(landmarks.find((l) => own.words && l.words.endsWith(own.words)));
+  const spots = $derived([named ?? own, ...landmarks.filter((l) => l !== named)].filter((p) => spotWords(p, county.gridName)));
 </script>
 
 {#each spots as place, k (k)}<button type="button" onclick={() => choose(place)}>{spotWords(place, county.gridName)}</button>{/each}

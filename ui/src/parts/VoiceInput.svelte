@@ -7,10 +7,11 @@
 
   // Records one voice message: hold the button while speaking, or press it to start and again to stop. Without a microphone of its
   // own, as on plain HTTP, the page lets the phone's recorder make a file.
-  let { voice = $bindable(), small = false, longest = maxVoice }: {
+  let { voice = $bindable(), small = false, label = 'voice.say', longest = maxVoice }: {
     voice: Blob | undefined;
     /** A button without words while nothing is recorded, for a line of them. */
     small?: boolean;
+    label?: Key;
     /** The recording stops after so many seconds. */
     longest?: number;
   } = $props();
@@ -134,7 +135,7 @@
       {#if doing === 'recording'}
         {say('voice.stop')} <span class="figures">{say('voice.seconds', { n: seconds })}</span>
       {:else if !bare}
-        {say(doing === 'reading' ? 'voice.reading' : doing === 'asking' ? 'voice.asking' : 'voice.say')}
+        {say(doing === 'reading' ? 'voice.reading' : doing === 'asking' ? 'voice.asking' : label)}
       {/if}
     </button>
   {/if}

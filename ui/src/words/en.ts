@@ -33,6 +33,7 @@ import { enReview } from './en/review';
 import { enOffers } from './en/offers';
 import { enBox } from './en/box';
 import { enKiosk } from './en/kiosk';
+import { enReceipt } from './en/receipt';
 import { enReport } from './en/report';
 import { duty } from './en/duty';
 import { enRules } from './en/rules';
@@ -88,6 +89,7 @@ export const en: Record<keyof typeof zh, string> = {
   ...enLastSeen,
   ...enBox,
   ...enKiosk,
+  ...enReceipt,
   ...enReport,
   ...enEnrol,
   ...enPeople,

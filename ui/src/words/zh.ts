@@ -32,6 +32,7 @@ import { zhReview } from './zh/review';
 import { zhOffers } from './zh/offers';
 import { zhBox } from './zh/box';
 import { zhKiosk } from './zh/kiosk';
+import { zhReceipt } from './zh/receipt';
 import { zhReport } from './zh/report';
 import { zhRules } from './zh/rules';
 import { zhReach } from './zh/reach';
@@ -76,6 +77,7 @@ export const zh = {
   ...zhLastSeen,
   ...zhBox,
   ...zhKiosk,
+  ...zhReceipt,
   ...zhReport,
   ...zhEnrol,
   ...zhPeople,
