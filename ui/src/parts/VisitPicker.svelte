@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { clock } from '../lib/time/clock.svelte';
   import { visitTimes, type Messaged } from '../lib/talk/conversation.svelte';
   import { fromInput, inputTime } from '../lib/time/times';
@@ -6,7 +7,7 @@
   import { say } from '../words/words.svelte';
 
   // Announces a visit to the reporter's home, moves it, or calls it off.
-  const { visit, tell }: { visit: string | undefined; tell: (body: Pick<Messaged, 'visit' | 'no_visit'>) => void } = $props();
+  const { visit, tell, children }: { visit: string | undefined; tell: (body: Pick<Messaged, 'visit' | 'no_visit'>) => void; /** other buttons of its row */ children?: Snippet } = $props();
 
   /** The times stay as they were when the list opened, so that none moves under a finger. */
   let times = $state<Date[]>();
@@ -29,7 +30,8 @@
 
 <div class="row">
   {#if visit}<p><strong>{say('talk.visit.agreed', { time: visitWords(visit, clock.now) })}</strong></p>{/if}
-  <button type="button" aria-expanded={Boolean(times)} onclick={() => (times = times ? undefined : visitTimes(clock.now))}>{say(visit ? 'book.move' : 'talk.visit.announce')}</button>
+  {@render children?.()}
+  <button type="button" class="plain" aria-expanded={Boolean(times)} onclick={() => (times = times ? undefined : visitTimes(clock.now))}>{say(visit ? 'book.move' : 'talk.visit.announce')}</button>
   {#if visit}<button type="button" class="plain" onclick={() => announce()}>{say('talk.visit.cancel')}</button>{/if}
 </div>
 {#if times}
@@ -38,7 +40,7 @@
   </div>
   <form onsubmit={submit}>
     <label>{say('talk.visit.other')}<input type="datetime-local" bind:value={picked} min={inputTime(new Date(clock.now).toISOString())} required /></label>
-    {#if picked}<button type="submit" class="act">{say('talk.visit.tell')}</button>{/if}
+    {#if picked}<button type="submit">{say('talk.visit.tell')}</button>{/if}
   </form>
 {/if}
 
@@ -46,7 +48,10 @@
   .row {
     display: flex;
     flex-wrap: wrap;
-    gap: 8px;
+    gap: 0 20px;
+  }
+  .row > :global(button) {
+    padding: 0;
   }
   p {
     flex-basis: 100%;

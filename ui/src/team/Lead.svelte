@@ -13,10 +13,11 @@
   import { say } from '../words/words.svelte';
   import { directs, leads, nameOf, successors } from './lead';
   import MeetingDialog from './MeetingDialog.svelte';
+  import { hasLead } from './people';
   import type { TeamMap } from './teammap.svelte';
 
   // Who leads an alarm and where its people meet, with the buttons of those who may change that.
-  const { desk, incident: i, map }: { desk: Desk; incident: Shown; map: TeamMap } = $props();
+  const { desk, incident: i, map, done }: { desk: Desk; incident: Shown; map: TeamMap; /** Closes what covers the map, which is about to be tapped. */ done?: () => void } = $props();
 
   /** The incident is the one on the screen when the dialog opened: a change of the lead since then must not be overridden unseen. */
   let asking = $state.raw<{ what: 'take' | 'hand'; of: Shown }>();
@@ -41,8 +42,8 @@
   }
 </script>
 
-{#if leader || meeting || may(i, 'led')}
-  <section class="card" aria-label={say('team.title')}>
+{#if hasLead(i)}
+  <section aria-label={say('team.title')}>
     <div class="row">
       <p>
         {#if !leader}<span class="quiet">{say('team.leader.none')}</span>
@@ -83,12 +84,9 @@
     </div>
   </Dialog>
 {/if}
-{#if placing && directs(i)}<MeetingDialog {desk} incident={i} {map} close={() => (placing = false)} />{/if}
+{#if placing && directs(i)}<MeetingDialog {desk} incident={i} {map} close={() => (placing = false)} picking={done} />{/if}
 
 <style>
-  section {
-    padding: 4px 8px 4px 14px;
-  }
   .row {
     display: flex;
     flex-wrap: wrap;
@@ -103,7 +101,7 @@
   }
   small {
     display: block;
-    font-size: 15px;
+    font-size: 1em;
   }
   .row button,
   a {

@@ -18,15 +18,10 @@
     const state = stateOf(sector) === 'taken' ? say('team.state.taken', { who: map.searchersOf(sector).join(say('village.and')) }) : map.words(sector);
     return `${say('team.sector', { name: sector.name })} · ${state}`;
   });
-
-  let box = $state<HTMLElement>();
-  $effect(() => {
-    if (words) box?.scrollIntoView({ block: 'nearest' });
-  });
 </script>
 
 {#if words}
-  <div class="task" role="group" aria-label={say('team.task')} bind:this={box}>
+  <div class="task" role="group" aria-label={say('team.task')}>
     <div class="head">
       <p role="status">{words}</p>
       <button type="button" class="plain" onclick={() => map.close()}>{say(task ? 'team.task.cancel' : 'app.close')}</button>
@@ -51,7 +46,7 @@
 <style>
   .task {
     display: grid;
-    gap: 8px;
+    padding-bottom: 6px;
   }
   .head {
     display: flex;
@@ -68,8 +63,5 @@
     grid-auto-flow: column;
     grid-auto-columns: 1fr;
     gap: 8px;
-  }
-  .pair button {
-    min-height: 56px;
   }
 </style>

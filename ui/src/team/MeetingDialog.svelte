@@ -9,7 +9,7 @@
   import type { TeamMap } from './teammap.svelte';
 
   // Sets the meeting point by one touch: here, at a landmark, on the map, or in words alone. Words go with any of them.
-  const { desk, incident: i, map, close }: { desk: Desk; incident: Shown; map: TeamMap; close: () => void } = $props();
+  const { desk, incident: i, map, close, picking }: { desk: Desk; incident: Shown; map: TeamMap; close: () => void; picking?: (() => void) | undefined } = $props();
 
   /** How many landmarks are offered, and from how far around the search, in metres. */
   const [offered, within] = [4, 3_000];
@@ -37,6 +37,7 @@
     // The dialog is closed by the time of the tap.
     const [by, incident, words] = [desk, i.id, typed];
     map.begin({ for: 'meeting', set: (at) => draft.sent(by.do(incident, { kind: 'meeting_set', place: withWords(at, words) })) });
+    picking?.();
     close();
   }
 
@@ -56,7 +57,7 @@
       {/each}
     </div>
     <label>
-      {say('team.meeting.words')} <small class="quiet">{say('team.meeting.words.hint')}</small>
+      {say('team.meeting.words')} <span class="quiet">{say('team.meeting.words.hint')}</span>
       <input bind:value={draft.value.words} maxlength="100" autocomplete="off" />
     </label>
     {#if typed}<button type="submit">{say('team.meeting.words.only')}</button>{/if}
