@@ -2,27 +2,31 @@ import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { Action, Shown } from '../lib/api/api';
+import { Pages } from '../lib/api/pages.svelte';
 import type { Desk } from '../lib/desk/desk.svelte';
 import { photoPlaceholder } from '../lib/outbox/outbox.svelte';
 import { markSeen, threadOf, unseen } from '../lib/talk/thread.svelte';
-import Say from './Say.svelte';
+import Messages from './Messages.svelte';
 
+vi.stubGlobal('ResizeObserver', class { observe = vi.fn(); unobserve = vi.fn(); });
 afterEach(cleanup);
 beforeEach(() => sessionStorage.clear());
 
 const incident = (more: Partial<Shown> = {}): Shown => ({ id: 'x', category: 'leak', ...more }) as Shown;
 
-function composer(knows = true): ReturnType<typeof vi.fn> {
+function composer(knows = true, more: Partial<Shown> = {}): { sent: ReturnType<typeof vi.fn>; change: (to: Partial<Shown>) => Promise<void> } {
   const sent = vi.fn(() => Promise.resolve({ id: 'item', state: 'taken' }));
-  render(Say, { desk: { do: sent, county: { knows: () => knows } } as unknown as Desk, incident: incident() });
-  return sent;
+  const county = { knows: () => knows, category: () => undefined, person: () => undefined, nameOf: () => '', pages: new Pages() };
+  const desk = { do: sent, county, session: { person: { id: 'li' } }, outbox: { items: [] } } as unknown as Desk;
+  const { rerender } = render(Messages, { desk, incident: incident({ timeline: [], may: ['note'], ...more }) });
+  return { sent, change: (to) => rerender({ desk, incident: incident({ timeline: [], ...to }) }) };
 }
 const line = (): HTMLInputElement => screen.getByRole('textbox');
 
 it('sends words and photo as one note, and is empty afterwards', async () => {
   URL.createObjectURL = () => 'blob:x';
   URL.revokeObjectURL = () => undefined;
-  const sent = composer();
+  const { sent } = composer();
   expect(screen.queryByRole('button', { name: '发送' })).toBeNull();
   const photo = new File(['a lamp'], 'lamp.jpg', { type: 'image/jpeg' });
   await fireEvent.change(screen.getByLabelText('拍照 / 选照片', { selector: 'input' }), { target: { files: [photo] } });
@@ -35,7 +39,7 @@ it('sends words and photo as one note, and is empty afterwards', async () => {
 });
 
 it('sends nothing that is empty, and keeps what was typed when it is opened again', async () => {
-  const sent = composer();
+  const { sent } = composer();
   await fireEvent.submit(screen.getByRole('form'));
   expect(sent).not.toHaveBeenCalled();
   await fireEvent.input(line(), { target: { value: '等电工' } });
@@ -43,6 +47,43 @@ it('sends nothing that is empty, and keeps what was typed when it is opened agai
   cleanup();
   composer();
   expect(line().value).toBe('等电工');
+});
+
+const search = { alarm: { open: true }, may: ['note', 'announced'] } as Partial<Shown>;
+const address = (label: string): Promise<boolean> => fireEvent.change(screen.getByRole('combobox'), { target: { value: screen.getByRole<HTMLOptionElement>('option', { name: label }).value } });
+
+it('keeps words and photo with their audience', async () => {
+  const { sent } = composer(true, search);
+  expect(line().placeholder).toBe('志愿者看不到');
+  await fireEvent.change(screen.getByLabelText('拍照 / 选照片', { selector: 'input' }), { target: { files: [new File(['a door'], 'door.jpg')] } });
+  await screen.findByRole('img');
+  await fireEvent.input(line(), { target: { value: '家住东街 12 号' } });
+  await address('对大家');
+  expect([line().value, line().placeholder, screen.queryByRole('img')]).toEqual(['', '志愿者也看得到', null]);
+  await fireEvent.input(line(), { target: { value: '往南找' } });
+  await fireEvent.submit(screen.getByRole('form'));
+  expect(sent.mock.calls).toEqual([['x', { kind: 'announced', words: '往南找' }, undefined, undefined]]);
+  await address('只对民警');
+  expect(line().value).toBe('家住东街 12 号');
+  expect(screen.queryByRole('img')).not.toBeNull();
+});
+
+it('keeps its audience when the writer becomes the leader, and gives no words of a closed audience to another', async () => {
+  const { change } = composer(true, search);
+  await change({ ...search, team: { saw: '', leader: { person: 'li' } } } as Partial<Shown>);
+  expect(line().placeholder).toBe('志愿者看不到');
+  await fireEvent.input(line(), { target: { value: '家住东街 12 号' } });
+  await change({ ...search, may: ['announced'] });
+  expect([line().value, line().placeholder]).toEqual(['', '志愿者也看得到']);
+  expect(screen.getByRole('alert').textContent).toContain('家住东街 12 号');
+});
+
+it('lists a sighting once, among notes and orders in order of time', () => {
+  const at = (minute: number): string => `2027-01-01T08:0${minute}:00Z`;
+  const timeline = [{ event: 'a', kind: 'clue', at: at(1), body: { seen: true, words: '蓝三轮' } }, { event: 'c', kind: 'note', at: at(3), body: { words: '关机了' } }];
+  const channel = [{ event: 'a', kind: 'clue', by: '', at: at(1), words: '蓝三轮' }, { event: 'b', kind: 'announced', by: 'wang', at: at(2), words: '别拦' }];
+  composer(true, { ...search, timeline, team: { channel } } as unknown as Partial<Shown>);
+  expect(screen.getAllByRole('listitem').map((e) => /蓝三轮|别拦|关机了/.exec(e.textContent)?.[0])).toEqual(['蓝三轮', '别拦', '关机了']);
 });
 
 it('does not offer to record while a station of the county knows no voice messages', () => {
