@@ -10,9 +10,9 @@ const dueEvery = 60_000;
 /** The delay of a refresh after an event, in ms; longer for a long list. */
 const [settleFor, settlePerRow] = [800, 10];
 
-const endOfDay = (): string => new Date(plusDays(midnightOf(clock.now), 1).getTime() - 1000).toISOString();
+const endOfDay = (days: number): string => new Date(plusDays(midnightOf(clock.now), days).getTime() - 1000).toISOString();
 
-/** Due holds the tasks that are due by the end of today. */
+/** Due holds the tasks that are due by the end of today, or of so many days. */
 export class Due {
   list = $state.raw<DueView[]>([]);
   readonly #ask = paced(() => this.load());
@@ -20,10 +20,11 @@ export class Due {
   constructor(
     private readonly client: Client,
     private readonly mine: boolean,
+    private readonly days = 1,
   ) {}
 
   async load(): Promise<void> {
-    const query = `until=${encodeURIComponent(endOfDay())}${this.mine ? '&mine=true' : ''}`;
+    const query = `until=${encodeURIComponent(endOfDay(this.days))}${this.mine ? '&mine=true' : ''}`;
     this.list = (await this.client.get<{ due: DueView[] }>(`/v1/due?${query}`)).due;
   }
 

@@ -17,6 +17,7 @@
   import CheckInBar from './CheckInBar.svelte';
   import Navigate from '../../parts/Navigate.svelte';
   import NearbyList from '../../parts/NearbyList.svelte';
+  import OneBar from '../../parts/OneBar.svelte';
   import Responders from '../../parts/Responders.svelte';
   import News from '../../parts/News.svelte';
   import Unconfirmed from '../../parts/Unconfirmed.svelte';
@@ -142,9 +143,11 @@
     <p id="alarm-where"><DeviceMark of={i} {category} />{whereWords(desk, place)}</p>
     {#if why}<p><strong>{why}</strong></p>{/if}
   </header>
-  <LinkBar {desk} />
-  <CheckInBar {desk} />
-  {#if before}<Bar kind="stale">{say('phone.underway', { what: categoryWords(desk.county.category(before.category), before.category), where: whereWords(desk, before.place) })}</Bar>{/if}
+  <OneBar>
+    <LinkBar {desk} />
+    <CheckInBar {desk} />
+    {#if before}<Bar kind="stale" rank="note"><span>{say('phone.underway', { what: categoryWords(desk.county.category(before.category), before.category), where: whereWords(desk, before.place) })}</span></Bar>{/if}
+  </OneBar>
   {#if others}<button type="button" class="others" onclick={choose}>{say('phone.others', { n: others })} ›</button>{/if}
   <div class="body">
     {#if i && saidDanger(i)}<p class="notice" role="note"><strong>{say('press.said.danger')}</strong></p>{/if}
@@ -211,9 +214,8 @@
     z-index: 1500;
     display: flex;
     flex-direction: column;
-    overflow-y: auto;
     background: var(--ground);
-    font-size: 17px;
+    --around-bar: 8px var(--side) 0;
     --edge: var(--g4);
     --paper: var(--on-grade);
   }
@@ -231,7 +233,7 @@
   }
   .band {
     flex: none;
-    padding: 16px 20px 14px;
+    padding: 14px var(--side);
     background: var(--edge);
     color: var(--paper);
   }
@@ -268,11 +270,13 @@
     text-align: left;
   }
   .body {
-    flex: 1 0 auto;
+    position: relative;
+    flex: 1 1 0;
     display: flex;
     flex-direction: column;
     gap: 14px;
-    padding: 16px 18px 12px;
+    padding: var(--side);
+    overflow-y: auto;
   }
   .told {
     padding: 14px;
@@ -294,12 +298,8 @@
     background: transparent;
   }
   footer {
-    position: sticky;
-    bottom: 0;
-    z-index: 1;
     flex: none;
-    padding: 8px 18px 16px;
-    background: var(--ground);
+    padding: 6px var(--side) var(--side);
   }
   footer:not(.settled) {
     pointer-events: none;
@@ -317,20 +317,34 @@
   }
   .pair button {
     min-height: 52px;
+    padding: 4px;
   }
   @media (max-height: 700px) {
+    .g1 {
+      border-width: 4px;
+    }
     .band {
-      padding: 10px 18px;
+      padding: 4px var(--side) 6px;
+    }
+    h1 {
+      gap: 0 6px;
+      font-size: 21px;
+    }
+    .mark {
+      font-size: 15px;
     }
     .body {
-      gap: 10px;
-      padding-top: 10px;
+      gap: 8px;
     }
     .act {
-      min-height: 64px;
+      min-height: 56px;
     }
-    footer {
-      padding-bottom: 10px;
+    .pair {
+      gap: 6px;
+      margin-top: 6px;
+    }
+    .pair button {
+      min-height: 44px;
     }
   }
 </style>

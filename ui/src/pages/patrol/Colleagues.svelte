@@ -46,7 +46,7 @@
 <style>
   h2 {
     margin: 12px 0 4px;
-    font-size: 14px;
+    font-size: inherit;
     color: var(--quiet);
   }
   li {
@@ -55,6 +55,5 @@
   }
   .doubt {
     color: var(--stale);
-    font-size: 15px;
   }
 </style>

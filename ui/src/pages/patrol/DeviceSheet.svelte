@@ -2,26 +2,35 @@
   import { onMount } from 'svelte';
   import type { PageDesks } from '../../lib/desk/pagedesks.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
-  import { hearsNoAlarm } from '../../lib/county/groups';
+  import { flawTimes } from '../../lib/time/times';
   import Dialog from '../../parts/Dialog.svelte';
   import HeldDialog from '../../parts/HeldDialog.svelte';
+  import LanguageButton from '../../parts/LanguageButton.svelte';
+  import ThemeChoices from '../../parts/ThemeChoices.svelte';
   import VillageWifi from '../../parts/VillageWifi.svelte';
   import { roleWords } from '../../words/roles.svelte';
   import { say } from '../../words/words.svelte';
   import { withoutPush } from '../../lib/browser/agent';
   import BellDialog from './BellDialog.svelte';
-  import { isOfDepartment } from '../../lib/county/delivery';
   import OtherAddress from './OtherAddress.svelte';
+  import { isNeverRung } from './phone';
+  import { isOffline, sharedWords } from './sharing';
   import VouchDialog from './VouchDialog.svelte';
   import { vouchesFor } from './vouch';
 
-  // Who uses this phone, and how to remove them. Several people may share it.
-  const { desk, pageDesks, close }: { desk: Desk; pageDesks: PageDesks; close: () => void } = $props();
+  // Under the name: who uses this phone, what being on duty means, and all that is seldom set. Several people may share a phone.
+  const { desk, pageDesks, mapped, showMap, close }: { desk: Desk; pageDesks: PageDesks; mapped: boolean; showMap: (shown: boolean) => void; close: () => void } = $props();
 
   const name = $derived(desk.session.person?.name ?? '');
   const others = $derived(pageDesks.desks.filter((d) => d !== desk));
   const carded = $derived(desk.session.way === 'card');
   const neighbours = $derived(vouchesFor(desk.session.person, desk.county.people.neighbours));
+  const rung = $derived(!isNeverRung(desk));
+  const means = $derived.by(() => {
+    if (!rung) return say('phone.duty.never');
+    if (isOffline(desk)) return `${say('phone.duty.offline')} · ${say('phone.shared.offline')}`;
+    return `${say(!desk.own.duty ? 'phone.duty.off' : desk.sound.unheard ? 'phone.duty.unheard' : 'phone.duty.on')} · ${sharedWords(desk)}`;
+  });
   let vouching = $state(false);
   let ending = $state(false);
   let bell = $state<'bell' | 'rest'>();
@@ -33,6 +42,12 @@
 
   function show(d: Desk): void {
     pageDesks.show(d);
+    close();
+  }
+
+  function map(shown: boolean, placing = false): void {
+    desk.own.placing = placing;
+    showMap(shown);
     close();
   }
 
@@ -64,10 +79,19 @@
       <button type="button" data-first onclick={() => (ending = false)}>{say('end.not')}</button>
     {:else}
       <p><strong>{say('device.whose', { people: name })}</strong> <span class="quiet">{roleWords(desk.session.person?.roles ?? [])}</span></p>
+      <p class="quiet">{means}</p>
+      {#each desk.county.mySlots.slice(0, 2) as s (s.from + s.post)}
+        <p>{say('roster.mine', { time: flawTimes(s.from, s.until), post: desk.county.stationName(s.post), duty: say(`duty.${s.duty}`) })}</p>
+      {/each}
+      <div class="row">
+        <button type="button" onclick={() => map(!mapped)}>{say(mapped ? 'phone.map.hide' : 'patrol.alarm.look')}</button>
+        {#if rung && desk.own.duty}<button type="button" onclick={() => map(true, true)}>{say('patrol.position.hand')}</button>{/if}
+      </div>
+      <div class="row"><ThemeChoices /><LanguageButton /></div>
       {#each others as d (d)}
         <button type="button" onclick={() => show(d)}>{say('device.show', { person: d.session.person?.name ?? '' })}</button>
       {/each}
-      {#if !isOfDepartment(desk.session.person) && !hearsNoAlarm(desk.session.person, desk.county.categories)}
+      {#if rung}
         {#if carded}
           <button type="button" onclick={() => (bell = 'bell')}>
             {say('bell.title')}{#if desk.bell.view && !withoutPush()}&nbsp;· {say(desk.bell.setUp ? 'bell.state.set' : 'bell.state.none')}{/if}
@@ -93,8 +117,23 @@
 <style>
   button:not(:global(.plain)) {
     width: 100%;
-    min-height: 56px;
+    min-height: 48px;
     margin-top: 10px;
+  }
+  .row {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+    margin-top: 10px;
+  }
+  div.row > :global(button[type]) {
+    flex: 1 0 auto;
+    width: auto;
+    margin: 0;
+    padding: 8px;
+  }
+  .row > :global([aria-pressed='true']) {
+    box-shadow: inset 0 0 0 2px currentColor;
   }
   a {
     display: flex;

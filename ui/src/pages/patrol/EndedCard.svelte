@@ -48,7 +48,7 @@
   }
   button {
     width: 100%;
-    min-height: 68px;
+    min-height: 60px;
     font-size: 21px;
   }
   button + button {

@@ -1,99 +1,111 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api/api';
+  import type { DueView, Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
-  import { clock } from '../../lib/time/clock.svelte';
-  import { unread } from '../../lib/talk/conversation.svelte';
-  import { isCommitted, participationOf, referredToMe } from '../../lib/incident/participation';
-  import { seenIn, unseen } from '../../lib/talk/thread.svelte';
-  import { departmentNews, isAskedOf } from '../../lib/incident/village';
-  import Age from '../../parts/Age.svelte';
-  import GradeMark from '../../parts/GradeMark.svelte';
-  import Recorded from '../../parts/Recorded.svelte';
-  import { dueWords } from '../../words/outcomes';
-  import { categoryWords } from '../../words/phrases';
-  import { askedWords } from '../../words/village';
-  import { say, sayName } from '../../words/words.svelte';
+  import { whereParts } from '../../lib/desk/where';
+  import CategoryIcon from '../../parts/CategoryIcon.svelte';
   import DeviceMark from '../../parts/DeviceMark.svelte';
   import DrillMark from '../../parts/DrillMark.svelte';
+  import GradeMark from '../../parts/GradeMark.svelte';
+  import { categoryWords, codedWords } from '../../words/phrases';
+  import { say, sayName } from '../../words/words.svelte';
   import { happened } from './happened';
+  import type { Standing } from './rows';
   import { isSmall } from './small';
-  import { whereWords } from '../../lib/desk/where';
 
-  const { desk, incident: i, select }: { desk: Desk; incident: Shown; select: () => void } = $props();
-  const seen = $derived(seenIn(i, desk.session.person?.id));
-  const fresh = $derived(unseen(i, desk.session.person?.id, desk.county, seen));
-  const letters = $derived(unread(i, desk.session.person?.id ?? ''));
-  const part = $derived(participationOf(i, desk.session.person?.id));
-  const what = $derived(happened(i, desk.county.category(i.category)));
-  const asked = $derived(isAskedOf(i, desk.session.person, clock.now));
-  const news = $derived(isCommitted(part) ? departmentNews(i) : undefined);
-  const small = $derived(isSmall(i, desk.county.category(i.category)));
-  const referred = $derived(referredToMe(i));
+  // Two lines: what happened, then where and how it stands. An alarm is named by its category, anything else by the reporter's words.
+  const { desk, of, incident: i, task, standing, select }: {
+    desk: Desk;
+    of: Pick<Shown, 'category' | 'grade' | 'place'>;
+    /** Absent: only a task remains of it. */
+    incident?: Shown;
+    task: DueView | undefined;
+    standing: Standing;
+    select: () => void;
+  } = $props();
+
+  const category = $derived(desk.county.category(of.category));
+  const name = $derived(categoryWords(category, of.category));
+  const what = $derived(i ? happened(i, category) : '');
+  const alarm = $derived(standing.group === 'alarms');
+  /** The step that is due today, or all that is left to do. */
+  const step = $derived.by(() => {
+    if (task?.step && standing.group === 'today') return codedWords(category?.steps, task.step);
+    return task && !i ? sayName('task', task.task) : '';
+  });
+  const where = $derived(whereParts(desk, of.place).slice(0, alarm ? 2 : 1).join(' · '));
 </script>
 
-<button type="button" class="tile" onclick={select}>
-  <span class="head">
-    <GradeMark grade={i.grade} />
-    <strong>{categoryWords(desk.county.category(i.category), i.category)}</strong>
-    {#if i.drill}<DrillMark />{/if}
-    <DeviceMark of={i} category={desk.county.category(i.category)} />
-    {#if i.held?.alarm}<span class="tag strong">{say('held.tag')}</span>{/if}
-    {#if i.unconfirmed && !small}<span class="tag strong">{say('unconfirmed')}</span>{/if}
-    {#if part.assigned}<span class="tag strong">{say('dispatch.assigned')}</span>{/if}
-    {#if asked}<span class="tag strong">{say(i.mine?.street ? 'streets.yours' : 'village.yours')}</span>{/if}
-    {#if news}<span class="tag strong">{say(news === 'answered' ? 'work.answered.tag' : 'work.returned.tag')}</span>
-    {:else if referred?.step}<span class="tag">{say(`refer.step.${referred.step}`)}</span>
-    {:else if part.step}<span class="tag">{sayName('stepped', part.step)}</span>
-    {:else if i.alarm?.open}<span class="tag strong">{say('patrol.unanswered')}</span>{/if}
-  </span>
-  {#if what}<span class="what">{what}</span>{/if}
-  <span class="turn">{whereWords(desk, i.place)}</span>
-  {#if i.offered && !i.coming && !i.claimed}<span class="turn">{askedWords(i, clock.now)}</span>
-  {:else if small && i.offered && i.coming && !isCommitted(part) && !i.mediator_asked}<span class="turn">{say('village.taken')}</span>{/if}
-  {#if letters}<span class="turn strong">{say('talk.new.reporter', { n: letters })}</span>{/if}
-  {#if i.mediator_asked}<span class="turn">{say(asked ? 'work.mediator.wanted' : 'work.mediator.tag')}</span>{/if}
-  {#if referred?.due}<strong class="turn">{dueWords(referred, clock.now)}</strong>{/if}
-  <span class="foot"><Age at={i.raised_at} /> {#if !referred && !small && (i.wanted || i.coming)}<span>{say('dispatch.coming', { n: i.coming ?? 0, wanted: i.wanted ?? 0 })}</span>{/if} {#if fresh}<strong>{say('thread.new', { n: fresh })}</strong>{/if} <Recorded provisional={i.provisional} /></span>
-</button>
+<li>
+  <button type="button" class="plain" onclick={select}>
+    <span class="icon" class:quiet={!alarm}>{#if alarm}<GradeMark grade={of.grade} />{:else}<CategoryIcon id={of.category} />{/if}</span>
+    <span class="lines">
+      <span class="cut">
+        {#if i?.drill}<DrillMark />{/if}
+        {#if i?.unconfirmed && !isSmall(i, category)}<b class="presses">{say('unconfirmed')}</b>{/if}
+        <b class:hidden={what && !alarm}>{name}</b>
+        <DeviceMark of={i} {category} />
+        {#if alarm}{what}{:else}<b>{[what, step].filter(Boolean).join(' · ')}</b>{/if}
+      </span>
+      <span class="second quiet">
+        <span class="where cut">{where}</span>
+        <span class="cut" class:presses={standing.presses}>{standing.words}</span>
+      </span>
+      {#if i?.held?.alarm}<span class="presses">{say('held.tag')}</span>{/if}
+    </span>
+  </button>
+</li>
 
 <style>
+  li:not(:first-child) {
+    border-top: 1px solid var(--line);
+  }
   button {
-    display: block;
+    display: flex;
+    align-items: center;
+    gap: 12px;
     width: 100%;
-    margin-bottom: 8px;
-    padding: 10px 12px;
+    min-height: 72px;
+    padding: 6px var(--side);
+    color: inherit;
+    font-weight: 400;
+    line-height: 1.4;
     text-align: left;
   }
-  .head,
-  .foot {
+  .icon {
     display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 2px 10px;
   }
-  .foot {
-    font-size: 14px;
+  .icon.quiet {
+    font-size: 12px;
   }
-  .what {
-    display: -webkit-box;
+  .lines {
+    position: relative;
+    flex: 1;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+  }
+  b {
+    font-size: 18px;
+  }
+  .second {
+    display: flex;
+    gap: 8px;
+  }
+  .cut {
     overflow: hidden;
-    overflow-wrap: anywhere;
-    -webkit-box-orient: vertical;
-    -webkit-line-clamp: 2;
-    line-clamp: 2;
+    text-overflow: ellipsis;
+    white-space: nowrap;
   }
-  .turn {
-    display: block;
-    font-size: 15px;
+  .where {
+    flex: 1 0 3em;
   }
-  .tag {
-    padding: 0 8px;
-    border: 1px solid currentColor;
-    border-radius: 999px;
-    font-size: 13px;
-  }
-  .strong {
+  .presses {
     color: var(--g2);
     font-weight: 700;
+  }
+  @media (max-width: 340px) {
+    button {
+      gap: 8px;
+      min-height: 62px;
+    }
   }
 </style>

@@ -5,12 +5,8 @@
   import { fixWords } from '../../words/positions';
   import { say } from '../../words/words.svelte';
 
-  // Where this phone's position comes from, how old and exact it is, and what to do if there is none.
-  const { own, byHand = false }: {
-    own: OwnStatus;
-    /** Offers to set the position on the map, which must then pass its taps to own. */
-    byHand?: boolean;
-  } = $props();
+  // Says what to do while this phone's position is missing or doubtful. A good one is only for screen readers.
+  const { own }: { own: OwnStatus } = $props();
 
   const good = $derived(isGood(own.fix, clock.now));
   const words = $derived.by(() => {
@@ -20,37 +16,31 @@
   const notice = $derived(own.placing ? say('patrol.position.placing') : own.trouble ? say(`patrol.position.${own.trouble}`) : '');
 </script>
 
-<div class="position">
+<div class:hidden={good && own.following && !notice}>
   <p class:quiet={good} class:doubtful={!good}>
     <span aria-live="polite">{notice}</span>
     {#if !notice}{words}{/if}
   </p>
-  {#if !own.following && !own.placing && own.trouble !== 'insecure' && (own.duty || !byHand)}
-    <button type="button" class="plain" onclick={() => own.follow()}>{say('patrol.position.follow')}</button>
-  {/if}
-  {#if byHand && own.duty}
-    <button type="button" class="plain" onclick={() => (own.placing = !own.placing)}>{say(own.placing ? 'patrol.position.keep' : 'patrol.position.hand')}</button>
-  {/if}
+  {#if own.placing}<button type="button" class="plain" onclick={() => (own.placing = false)}>{say('patrol.position.keep')}</button>
+  {:else if !own.following && own.trouble !== 'insecure'}<button type="button" class="plain" onclick={() => own.follow()}>{say('patrol.position.follow')}</button>{/if}
 </div>
 
 <style>
-  .position {
+  div {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
     gap: 0 12px;
-    font-size: 13px;
+    padding: 0 4px;
     line-height: 1.3;
   }
   p {
-    flex: 1 1 9em;
+    flex: 1 1 6em;
   }
   .doubtful {
     color: var(--stale);
-    font-weight: 700;
   }
   button {
-    flex: none;
     padding: 4px 0;
   }
 </style>

@@ -1,66 +1,45 @@
 <script lang="ts">
-  import BulletinButton from '../../bulletin/BulletinButton.svelte';
   import BulletinDialog from '../../bulletin/BulletinDialog.svelte';
   import type { Shown } from '../../lib/api/api';
   import type { PageDesks } from '../../lib/desk/pagedesks.svelte';
   import { isClosed } from '../../lib/incident/closed';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { toneKey } from '../../lib/duty/alarms.svelte';
-  import { hearsNoAlarm } from '../../lib/county/groups';
   import type { Item } from '../../lib/outbox/outbox.svelte';
   import { isCommitted, isOver, participationOf } from '../../lib/incident/participation';
   import { dispatchRoles, has, policeRoles } from '../../lib/session/session.svelte';
-  import { busyWith, isDeferred, isHeld } from '../../lib/desk/deferral';
   import { storedTasks } from '../../lib/duty/owntasks';
-  import CountyMap from '../../map/CountyMap.svelte';
-  import Bar from '../../parts/Bar.svelte';
-  import LinkBar from '../../parts/LinkBar.svelte';
-  import MuteBar from '../../parts/MuteBar.svelte';
-  import NewsBar from '../../parts/NewsBar.svelte';
-  import Notices from '../../parts/Notices.svelte';
   import OneBar from '../../parts/OneBar.svelte';
-  import OrStoredSector from '../../team/OrStoredSector.svelte';
-  import TeamBars from '../../team/TeamBars.svelte';
-  import { say } from '../../words/words.svelte';
   import AlarmScreen from './AlarmScreen.svelte';
   import { calling, ended as endedOf, nameOf, onTop, read, underWay } from './calls';
-  import AskedList from './AskedList.svelte';
-  import ChannelBar from '../../parts/ChannelBar.svelte';
-  import CheckInBar from './CheckInBar.svelte';
-  import Colleagues from './Colleagues.svelte';
   import Covering from './Covering.svelte';
-  import CorrectedBar from './CorrectedBar.svelte';
   import DeliverForm from './DeliverForm.svelte';
-  import { delivers, isOfDepartment } from '../../lib/county/delivery';
   import DeviceSheet from './DeviceSheet.svelte';
-  import DueToday from './DueToday.svelte';
-  import DutyBar from './DutyBar.svelte';
   import EndedBar from './EndedBar.svelte';
   import EndedCard from './EndedCard.svelte';
-  import IncidentList from './IncidentList.svelte';
+  import FirstPage from './FirstPage.svelte';
   import IncidentSheet from './IncidentSheet.svelte';
   import LinkedAlarm from './LinkedAlarm.svelte';
   import NewAlarm from './NewAlarm.svelte';
   import OthersDialog from './OthersDialog.svelte';
-  import NewDeviceBar from './NewDeviceBar.svelte';
-  import ReportBar from './ReportBar.svelte';
+  import { isShutOut, type Opened } from './phone';
+  import PhoneBars from './PhoneBars.svelte';
+  import ReportChoice from './ReportChoice.svelte';
   import ReportForm from './ReportForm.svelte';
-  import Reviews from './Reviews.svelte';
   import StoreTasks from './StoreTasks.svelte';
-  import SupportBar from './SupportBar.svelte';
   import SupportScreen from './SupportScreen.svelte';
 
   const { desk, pageDesks }: { desk: Desk; pageDesks: PageDesks } = $props();
 
+  /** In px. */
+  const shortScreen = 560;
+
+  const police = $derived(has(desk.session.person, [...policeRoles, ...dispatchRoles]));
   let chosenID = $state<string>();
-  let device = $state(false);
-  let posting = $state(false);
-  let delivering = $state(false);
-  const department = $derived(isOfDepartment(desk.session.person));
-  const isQuiet = (d: Desk): boolean => hearsNoAlarm(d.session.person, d.county.categories);
-  /** A station that is behind may refuse somebody whom the next one lets in. */
-  const isShutOut = (d: Desk): boolean => d.session.refused === 'access_ended' && d.feed.state !== 'up';
-  /** The category that is being reported; empty: it is still to be chosen. */
+  let opened = $state<Opened>();
+  /** Police have their live map, where there is room for it; others ask for one. */
+  let mapped = $derived(police && window.innerHeight > shortScreen);
+  /** The category that is being reported. */
   let reporting = $state<string>();
   /** What was reported last, for as long as its dialog is open: an alarm may cover it meanwhile. */
   let reported = $state<Item>();
@@ -83,7 +62,6 @@
   function onScreen(i: Shown): boolean {
     const me = desk.session.person?.id;
     const part = participationOf(i, me);
-    if (department && i.mine?.raised && !i.departments?.some((d) => d.mine)) return false; // listed with what was asked for
     return !isClosed(i) && (part.assigned || (!isOver(i, me) && Boolean(i.alarm?.open || i.mine || isCommitted(part))));
   }
   const stored = $derived(desk.feed.state === 'up' || desk.session.refused ? [] : storedTasks(desk.session.person?.id).filter((i) => !desk.county.incidents.has(i.id)));
@@ -97,9 +75,6 @@
   });
   const call = $derived(calls[0]);
   const alarm = $derived(call?.ringing);
-  const busy = $derived(busyWith(desk));
-  const waiting = $derived(desk.alarms.ringing.filter((r) => !r.aside && isDeferred(desk, r, busy) && !isHeld(desk, r)).length);
-  const names = $derived(has(desk.session.person, [...policeRoles, ...dispatchRoles]));
   const over = $derived(endedOf(pageDesks.desks));
   /** "Go home" is not said to somebody who has another incident in hand or before him. */
   const goesOn = $derived.by(() => {
@@ -120,8 +95,8 @@
     if (!all.length) listing = false;
   });
 
-  function endReport(): void {
-    [reporting, reported] = [undefined, undefined];
+  function close(): void {
+    [opened, reporting, reported] = [undefined, undefined, undefined];
   }
 
   /** Shows an incident at the desk of the person who answered. */
@@ -135,7 +110,7 @@
   function openLinked(who: Desk, id: string): void {
     pageDesks.show(who);
     pick(id);
-    device = false;
+    if (opened === 'device') opened = undefined;
     if (!all.some(([c]) => c && nameOf(c) === id)) show(who, id);
   }
 
@@ -152,33 +127,22 @@
 </script>
 
 {#snippet whose()}
-  <button type="button" class="plain whose" aria-haspopup="dialog" onclick={() => (device = true)}>{desk.session.person?.name} ▾</button>
+  <button type="button" class="plain whose" aria-haspopup="dialog" onclick={() => (opened = 'device')}>{desk.session.person?.name} ▾</button>
 {/snippet}
 
-{#snippet bar()}<div {@attach (place) => void (slot = place)}></div>{/snippet}
+{#snippet bar()}<div class="slot" {@attach (place) => void (slot = place)}></div>{/snippet}
 
 <NewAlarm {all} />
 <div class="patrol" inert={Boolean(alarm)}>
   <OneBar into={slot}>
-    <LinkBar {desk} wifi />
-    {#if !pageDesks.desks.every(isQuiet)}<MuteBar sound={desk.sound} belled={pageDesks.desks.every((d) => isQuiet(d) || (d.bell.setUp && !d.bell.view?.resting))} />{/if}
+    <PhoneBars {desk} {pageDesks} incidents={open} opened={chosen?.id} {show} />
     <LinkedAlarm {pageDesks} open={openLinked} />
     {#if over && goesOn}<EndedBar desk={over.desk} ended={over.ended} read={readEnd} />{/if}
-    {#each open as i (i.id)}<CorrectedBar {desk} incident={i} /><SupportBar {desk} incident={i} {show} />{/each}
-    {#each pageDesks.desks as d (d)}
-      <CheckInBar desk={d} opened={d === desk ? chosenID : undefined} {show} />
-      {#if !isShutOut(d)}
-        <TeamBars desk={d} opened={d === desk ? chosenID : undefined} show={(id) => show(d, id)} />
-        <NewsBar desk={d} opened={d === desk ? chosenID : undefined} show={(id) => show(d, id)} />
-        <ChannelBar desk={d} opened={d === desk ? chosenID : undefined} {show} />
-      {/if}
-      {#if !chosen}<NewDeviceBar desk={d} />{/if}
-      <Covering desk={d} />
-      <StoreTasks desk={d} />
-    {/each}
-    {#if waiting}<Bar rank="nearby">{say('patrol.waiting', { n: waiting })}</Bar>{/if}
-    <Notices {desk} />
   </OneBar>
+  {#each pageDesks.desks as d (d)}
+    <Covering desk={d} />
+    <StoreTasks desk={d} />
+  {/each}
   {#if isShutOut(desk)}
     {@render whose()}
     {@render bar()}
@@ -186,29 +150,7 @@
     {#if pageDesks.desks.length > 1}{@render whose()}{/if}
     {#key chosen.id}<IncidentSheet {desk} incident={chosen} close={() => (chosenID = undefined)} select={choose} {bar} />{/key}
   {:else}
-    <DutyBar {desk} whose={() => (device = true)} />
-    {@render bar()}
-    <OrStoredSector {desk} select={choose} report={() => (reporting = '')}>
-      <div class="map" class:small={isQuiet(desk)}>
-        <CountyMap
-          county={desk.county}
-          incidents={open}
-          me={desk.own.at}
-          {names}
-          select={choose}
-          tap={(at) => desk.own.tapped(at)}
-        />
-      </div>
-      <main class="sheet">
-        <DueToday {desk} select={choose} />
-        {#if department}<AskedList {desk} select={choose} />{/if}
-        <IncidentList {desk} incidents={open} select={choose} />
-        <Reviews {desk} />
-        <BulletinButton {desk} open={() => (posting = true)} />
-        <Colleagues {desk} {names} />
-      </main>
-      <ReportBar {desk} report={(category) => (reporting = category)} deliver={department && delivers(desk.county.categories) ? () => (delivering = true) : undefined} />
-    </OrStoredSector>
+    <FirstPage {desk} incidents={open} {mapped} {bar} select={choose} open={(what) => (opened = what)} />
   {/if}
 </div>
 {#if call && alarm?.frame.support}
@@ -219,39 +161,33 @@
   {#key over.ended}<EndedCard desk={over.desk} ended={over.ended} read={readEnd} {show} />{/key}
 {/if}
 {#if listing && all.length}<OthersDialog {all} {pick} close={() => (listing = false)} />{/if}
-{#if reporting !== undefined && !alarm}<ReportForm {desk} id={reporting} choose={(category) => (reporting = category)} close={endReport} bind:sent={reported} />{/if}
-{#if posting && !alarm}<BulletinDialog {desk} close={() => (posting = false)} />{/if}
-{#if delivering && !alarm}<DeliverForm {desk} close={() => (delivering = false)} />{/if}
-{#if device && !alarm}<DeviceSheet {desk} {pageDesks} close={() => (device = false)} />{/if}
+{#if !alarm}
+  {#if reporting}<ReportForm {desk} id={reporting} {close} bind:sent={reported} />
+  {:else if opened === 'bulletin'}<BulletinDialog {desk} {close} />
+  {:else if opened === 'deliver'}<DeliverForm {desk} {close} />
+  {:else if opened === 'device'}<DeviceSheet {desk} {pageDesks} {mapped} showMap={(shown) => (mapped = shown)} {close} />
+  {:else if opened}<ReportChoice categories={desk.county.categories} kind={opened} choose={(category) => (reporting = category)} {close} />{/if}
+{/if}
 
 <style>
-  .patrol {
-    isolation: isolate; /* its dialogs stay below an alarm */
-    display: flex;
-    flex-direction: column;
-    height: 100vh;
-    overflow-y: auto;
+  /* On the page itself, so that its dialogs have them too. */
+  :global(body) {
     font-size: 17px;
     --side: 14px;
-    --around-bar: 0 var(--side) 8px;
   }
-  /* The map fills the space above the list. */
-  .map {
-    flex: 1 0 38vh;
-    min-height: 160px;
-  }
-  /* Whoever hears no alarm works from the list. */
-  .small {
-    flex: 0 0 160px;
-  }
-  .small + .sheet {
-    flex-grow: 1;
-  }
-  .sheet {
-    flex: 0 1 auto;
-    min-height: 16vh;
+  .patrol {
+    isolation: isolate; /* its dialogs stay below an alarm */
+    position: fixed;
+    top: 0;
+    right: 0;
+    bottom: 0;
+    left: 0;
+    display: flex;
+    flex-direction: column;
     overflow-y: auto;
-    padding: 12px 16px 24px;
+  }
+  :global(.patrol) > .slot {
+    --around-bar: 0 var(--side) 8px;
   }
   .whose {
     flex: none;
@@ -259,13 +195,8 @@
     text-align: left;
   }
   @media (max-width: 340px) {
-    .patrol {
+    :global(body) {
       --side: 10px;
-    }
-  }
-  @media (min-width: 900px) {
-    .map {
-      flex-basis: 50vh;
     }
   }
 </style>

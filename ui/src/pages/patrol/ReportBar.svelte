@@ -1,57 +1,56 @@
 <script lang="ts">
-  import type { Desk } from '../../lib/desk/desk.svelte';
-  import { chosen, say } from '../../words/words.svelte';
-  import { firstPage } from '../../lib/county/categories';
   import CategoryIcon from '../../parts/CategoryIcon.svelte';
+  import { say } from '../../words/words.svelte';
+  import type { Opened } from './phone';
 
-  // What somebody outdoors reports most often is one touch away, everything else two.
-  const { desk, report, deliver }: { desk: Desk; report: (category: string) => void; /** for departments: has a document delivered */ deliver?: (() => void) | undefined } = $props();
-  const beside = $derived(deliver ? 2 : 3);
-  const first = $derived(firstPage(desk.county.categories).slice(0, beside));
+  // A department has documents delivered in place of the red button; its way to an alarm is at the end of the other list.
+  const { open, department, delivers }: { open: (what: Opened) => void; department: boolean; delivers: boolean } = $props();
 </script>
 
-{#if first.length}
-  <nav aria-label={say('phone.report')}>
-    {#if deliver}<button type="button" class="deliver" onclick={deliver}><CategoryIcon id="assistance" /> {say('deliver.button')}</button>{/if}
-    {#each first as c (c.id)}
-      <button type="button" class="g{c.grade}" onclick={() => report(c.id)}><CategoryIcon id={c.id} /> {c.name[chosen.language]}</button>
-    {/each}
-    <button type="button" onclick={() => report('')}><CategoryIcon id="" /> {say('phone.report.more')}</button>
-  </nav>
-{/if}
+<nav aria-label={say('phone.report')}>
+  <button type="button" onclick={() => open('village')}><span><svg viewBox="0 0 24 24" aria-hidden="true"><path d="M12 5v14M5 12h14" /></svg></span>{say('phone.report.village')}</button>
+  {#if !department}<button type="button" class="urgent" onclick={() => open('urgent')}><span><CategoryIcon id="" /></span>{say('phone.report.urgent')}</button>
+  {:else if delivers}<button type="button" onclick={() => open('deliver')}><span><CategoryIcon id="assistance" /></span>{say('deliver.button')}</button>{/if}
+</nav>
 
 <style>
-  /* Bars above must not push it off the screen. */
   nav {
-    position: sticky;
-    bottom: 0;
     flex: none;
-    display: grid;
-    grid-template-columns: repeat(4, minmax(0, 1fr));
-    gap: 6px;
-    padding: 6px 10px 10px;
-    background: var(--ground);
+    display: flex;
+    gap: 10px;
+    padding: 6px var(--side) var(--side);
   }
   button {
+    flex: 1 1 0;
     display: flex;
-    flex-direction: column;
     align-items: center;
     justify-content: center;
-    gap: 2px;
-    min-height: 64px;
-    padding: 4px 2px;
-    font-size: 13px;
-    line-height: 1.2;
+    gap: 6px;
+    min-height: 60px;
+    padding: 0 4px;
+    border-radius: 16px;
+    font-size: 20px;
+    line-height: 1.15;
   }
-  .deliver {
-    font-weight: 700;
+  span {
+    display: flex;
+    font-size: 11px;
   }
-  .g1 {
+  svg {
+    width: 24px;
+    stroke: currentColor;
+    stroke-width: 2;
+  }
+  .urgent {
     background: var(--g1-soft);
     color: var(--g1);
   }
-  .g2 {
-    background: var(--g2-soft);
-    color: var(--g2);
+  @media (max-width: 340px) {
+    button {
+      min-height: 52px;
+    }
+    span {
+      display: none;
+    }
   }
 </style>

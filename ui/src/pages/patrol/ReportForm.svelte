@@ -5,7 +5,7 @@
   import { asksLastSeen } from '../../lib/county/lastseen';
   import { formatVoice } from '../../lib/sound/voice';
   import { incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
-  import { firstPage, otherPages, placeHint, villageReads } from '../../lib/county/categories';
+  import { placeHint, villageReads } from '../../lib/county/categories';
   import Dialog from '../../parts/Dialog.svelte';
   import FirstAnswers from '../../parts/FirstAnswers.svelte';
   import LastSeenForm from '../../parts/LastSeenForm.svelte';
@@ -15,13 +15,13 @@
   import VoiceInput from '../../parts/VoiceInput.svelte';
   import { droppedWords } from '../../lib/outbox/dropped';
   import { categoryWords } from '../../words/phrases';
-  import { chosen, say } from '../../words/words.svelte';
+  import { say } from '../../words/words.svelte';
   import WayRow from '../../parts/WayRow.svelte';
 
   // An alarm or a small matter reported by somebody enrolled, from where he stands. All fields are
   // optional; a photo and a voice message follow the report.
-  let { desk, id, choose, close, sent = $bindable() }: {
-    desk: Desk; id: string; choose: (category: string) => void; close: () => void; /** what was sent from it */ sent: Item | undefined;
+  let { desk, id, close, sent = $bindable() }: {
+    desk: Desk; id: string; close: () => void; /** what was sent from it */ sent: Item | undefined;
   } = $props();
 
   const draft = new Draft('phone.report', { words: '', note: '', answers: {} as Record<string, string> });
@@ -35,10 +35,6 @@
   let asking = $state(false);
   const dropped = $derived(droppedWords(sent, desk.outbox.items));
   const category = $derived(desk.county.category(id));
-  const all = $derived.by(() => {
-    const { urgent, everyday } = otherPages(desk.county.categories);
-    return [...firstPage(desk.county.categories), ...urgent, ...everyday];
-  });
   const home = $derived(desk.county.stationOf(desk.session.person?.home ?? desk.session.station));
   const readers = $derived(villageReads(category, answers) ? 'seen.village' : 'seen.police');
 
@@ -67,39 +63,24 @@
     {/if}
     <button type="button" class="act" onclick={close}>{say('app.close')}</button>
   </Dialog>
-{:else if !id}
-  <Dialog title={say('phone.report')} {close}>
-    <ul>
-      {#each all as c (c.id)}<li><button type="button" onclick={() => choose(c.id)}>{c.name[chosen.language]}</button></li>{/each}
-    </ul>
-  </Dialog>
 {:else}
   <Dialog title={say('kiosk.confirm', { what: categoryWords(category, id) })} {close}>
     <form onsubmit={(e) => void submit(e)}>
       <p>{say('kiosk.confirm.where')}：<strong>{desk.here() ? say(desk.own.fix?.by_hand ? 'phone.report.hand' : 'phone.report.here') : say('phone.report.home', { station: home?.name ?? '' })}</strong></p>
       <FirstAnswers {category} {answers} client={desk.client} />
-      <button type="submit" class="act" data-first>{say('kiosk.confirm.send')}</button>
-      <label>{say('kiosk.where.words')} <small class="quiet">{say(placeHint(category, answers))}</small><input bind:value={draft.value.words} maxlength="200" autocomplete="off" /></label>
-      <label>{say('kiosk.note')} <small class="quiet">{say(readers)}</small><textarea bind:value={draft.value.note} rows="2" maxlength="1000"></textarea></label>
+      <label>{say('kiosk.note')} <span class="quiet">{say(readers)}</span><textarea bind:value={draft.value.note} rows="2" maxlength="1000"></textarea></label>
+      <label>{say('kiosk.where.words')} <span class="quiet">{say(placeHint(category, answers))}</span><input bind:value={draft.value.words} maxlength="200" autocomplete="off" /></label>
       <div class="pair">
         <PhotoInput bind:photo />
         {#if desk.county.knows(formatVoice)}<VoiceInput bind:voice />{/if}
       </div>
       <p class="quiet">{say('phone.report.110')}</p>
+      <button type="submit" class="act" data-first>{say('kiosk.confirm.send')}</button>
     </form>
   </Dialog>
 {/if}
 
 <style>
-  ul {
-    display: grid;
-    grid-template-columns: repeat(2, minmax(0, 1fr));
-    gap: 8px;
-  }
-  li button {
-    width: 100%;
-    min-height: 56px;
-  }
   .seen {
     width: 100%;
     min-height: 64px;
@@ -110,7 +91,7 @@
     grid-template-columns: repeat(auto-fit, minmax(140px, 1fr));
     gap: 8px;
   }
-  /* Within reach also where questions come first. */
+  /* Within reach however long the form is. */
   .act {
     position: sticky;
     bottom: 0;

@@ -41,17 +41,17 @@
 <style>
   div {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
-    gap: 10px;
+    gap: 0 10px;
     margin: 6px 0;
     padding: 4px 4px 4px 12px;
     border-radius: 14px;
     background: var(--honey-soft);
-    font-size: 15px;
     line-height: 1.3;
   }
   p {
-    flex: 1;
+    flex: 1 1 8em;
     padding: 4px 0;
   }
   button {

@@ -63,6 +63,5 @@
   }
   .quiet {
     margin-top: -6px;
-    font-size: 15px;
   }
 </style>

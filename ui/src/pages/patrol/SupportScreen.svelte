@@ -11,6 +11,7 @@
   import LastPosition from '../../parts/LastPosition.svelte';
   import LinkBar from '../../parts/LinkBar.svelte';
   import Navigate from '../../parts/Navigate.svelte';
+  import OneBar from '../../parts/OneBar.svelte';
   import Responders from '../../parts/Responders.svelte';
   import { cardWords } from '../../words/cards.svelte';
   import { categoryWords } from '../../words/phrases';
@@ -58,8 +59,7 @@
     <h1 id="support-title">{say(fine ? 'checkin.fine.title' : f.missed ? 'checkin.missed.title' : 'patrol.support.title')}</h1>
     <p>{fine ? say('checkin.fine.why') : say(support?.place ? 'support.place.call' : support || f.missed ? 'support.place.task' : 'support.place', { where: whereWords(desk, place) })}</p>
   </header>
-  <LinkBar {desk} />
-  <CheckInBar {desk} />
+  <OneBar><LinkBar {desk} /><CheckInBar {desk} /></OneBar>
   <div class="body">
     <section class="card">
       <p class="who">{desk.county.nameOf(support?.by, support?.name ?? nameIn(shown, support?.by))}</p>
@@ -95,12 +95,11 @@
     z-index: 1600;
     display: flex;
     flex-direction: column;
-    overflow-y: auto;
     background: var(--ground);
-    font-size: 18px;
+    --around-bar: 8px var(--side) 0;
   }
   header {
-    padding: 20px;
+    padding: 14px var(--side);
     background: var(--panic);
     color: var(--on-panic);
   }
@@ -112,17 +111,18 @@
     font-size: 27px;
   }
   .body {
-    flex: 1;
+    position: relative;
+    flex: 1 1 0;
     display: flex;
     flex-direction: column;
     gap: 10px;
     overflow-y: auto;
-    padding: 18px;
+    padding: var(--side);
   }
   section {
     display: grid;
-    gap: 6px;
-    padding: 18px;
+    gap: 2px;
+    padding: var(--side);
   }
   .map {
     flex: 1 0 200px;
@@ -135,7 +135,7 @@
   footer {
     display: grid;
     gap: 10px;
-    padding: 8px 18px 18px;
+    padding: 6px var(--side) var(--side);
   }
   footer button {
     min-height: 56px;
@@ -143,5 +143,22 @@
   footer .act {
     min-height: 76px;
     font-size: 26px;
+  }
+  @media (max-height: 700px) {
+    header {
+      padding: 6px var(--side);
+    }
+    h1,
+    .who {
+      font-size: 21px;
+    }
+    footer {
+      grid-template-columns: auto auto;
+      gap: 0 6px;
+    }
+    footer .act {
+      min-height: 56px;
+      font-size: 21px;
+    }
   }
 </style>

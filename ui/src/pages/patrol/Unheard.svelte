@@ -7,10 +7,11 @@
   const { sound }: { sound: Sound } = $props();
 </script>
 
-{#if sound.unheard}<div><Bar kind="silent"><strong>{say('sound.locked')}</strong> {say('phone.touch')}</Bar></div>{/if}
+{#if sound.unheard}<div><Bar kind="silent"><span><strong>{say('sound.locked')}</strong> {say('phone.touch')}</span></Bar></div>{/if}
 
 <style>
   div {
+    grid-column: 1 / -1;
     margin-bottom: 8px;
   }
 </style>

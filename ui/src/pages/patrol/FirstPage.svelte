@@ -1,0 +1,94 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import BulletinButton from '../../bulletin/BulletinButton.svelte';
+  import type { Shown } from '../../lib/api/api';
+  import { delivers, isOfDepartment } from '../../lib/county/delivery';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Due } from '../../lib/desk/due.svelte';
+  import { isClosed } from '../../lib/incident/closed';
+  import { dispatchRoles, has, policeRoles } from '../../lib/session/session.svelte';
+  import CountyMap from '../../map/CountyMap.svelte';
+  import OrStoredSector from '../../team/OrStoredSector.svelte';
+  import { say } from '../../words/words.svelte';
+  import Colleagues from './Colleagues.svelte';
+  import DutyBar from './DutyBar.svelte';
+  import IncidentList from './IncidentList.svelte';
+  import OwnPosition from './OwnPosition.svelte';
+  import { isNeverRung, type Opened } from './phone';
+  import ReportBar from './ReportBar.svelte';
+  import RestLine from './RestLine.svelte';
+  import Reviews from './Reviews.svelte';
+
+  // The header, the bar and the buttons stay; only the list scrolls.
+  const { desk, incidents, mapped, bar, select, open }: {
+    desk: Desk;
+    incidents: Shown[];
+    /** The map stands above the list. */
+    mapped: boolean;
+    bar: Snippet;
+    select: (id: string) => void;
+    open: (what: Opened) => void;
+  } = $props();
+
+  /** Tasks of so many days are asked for: enough to tell what can wait. */
+  const daysAhead = 90;
+  /** So many of a department's own requests are listed. The rest is found by its number. */
+  const mostAsked = 20;
+
+  const department = $derived(isOfDepartment(desk.session.person));
+  const names = $derived(has(desk.session.person, [...policeRoles, ...dispatchRoles]));
+  /** What a department has asked for stays listed after it was done: the receipt is read then. */
+  const done = $derived(department ? [...desk.county.incidents.values()].filter((i) => i.mine?.raised && isClosed(i)) : []);
+  const listed = $derived([...incidents, ...[...done].sort((a, b) => b.raised_at.localeCompare(a.raised_at)).slice(0, mostAsked)]);
+
+  const due = $derived(new Due(desk.client, true, daysAhead));
+  const ended = $derived(due.list.filter((t, k) => due.list.findIndex((o) => o.incident === t.incident) === k && !listed.some((i) => i.id === t.incident)));
+  const seen = $derived([...desk.county.incidents.values()].map((i) => `${i.id}${i.status}${i.mine?.step ?? ''}${i.steps?.length ?? 0}${i.conversations?.map((c) => c.visit).join() ?? ''}`).join());
+
+  $effect(() => {
+    void seen;
+    return due.follow();
+  });
+
+  $effect(() => {
+    if (department && desk.feed.state === 'up') void desk.county.loadIncidents(desk.client).catch(() => undefined);
+  });
+</script>
+
+<DutyBar {desk} count={incidents.length + ended.length} whose={() => open('device')} />
+{@render bar()}
+<OrStoredSector {desk} {select} report={() => open('urgent')}>
+  {#if mapped}
+    <div class="map card"><CountyMap county={desk.county} {incidents} me={desk.own.at} {names} {select} tap={(at) => desk.own.tapped(at)} /></div>
+  {/if}
+  <main class:mapped>
+    {#if !isNeverRung(desk)}
+      {#if desk.own.duty}<OwnPosition own={desk.own} />{:else}<p class="quiet">{say('phone.duty.off')}</p>{/if}
+      <RestLine {desk} />
+    {/if}
+    <IncidentList {desk} incidents={listed} tasks={due.list} {ended} {select} />
+    <Reviews {desk} />
+    <BulletinButton {desk} open={() => open('bulletin')} />
+    {#if mapped}<Colleagues {desk} {names} />{/if}
+  </main>
+  {#if desk.county.categories.length}<ReportBar {open} {department} delivers={delivers(desk.county.categories)} />{/if}
+</OrStoredSector>
+
+<style>
+  .map {
+    flex: 1 1 0;
+    margin: 0 var(--side) 6px;
+    overflow: hidden;
+  }
+  main {
+    position: relative;
+    flex: 1 1 0;
+    padding: 0 var(--side) 8px;
+    overflow-y: auto;
+  }
+  /* The map has what the list leaves. */
+  .mapped {
+    flex: 0 1 auto;
+    max-height: 42%;
+  }
+</style>
