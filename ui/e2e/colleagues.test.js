@@ -1,8 +1,10 @@
-// Police see each other, a searcher sees the leader alone, and an old position says so.
+// Police see each other, a searcher sees the leader alone, and an old position says so. A grid worker has no map, but fifteen matters.
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { test } from 'node:test';
 import { violations } from './axe.js';
+import { assertFrame } from './inview.js';
+import { showMap } from './firstpage.js';
 import { inSmallCounty, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
 
@@ -21,6 +23,7 @@ inSmallCounty((seats) => {
       await page.evaluate(() => localStorage.setItem('hive.follows', 'true'));
       await page.reload();
     }
+    await showMap(lin);
     await row(wang, /孙磊\s+东北 350 米/).waitFor();
     assert.equal(await list(wang).getByRole('listitem').count(), 1);
     assert.equal(await list(lin).count(), 0);
@@ -51,5 +54,67 @@ inSmallCounty((seats) => {
     cut = false;
     await lin.evaluate(() => window.dispatchEvent(new Event('online')));
     await lin.getByText('谁在附近').waitFor({ state: 'detached' });
+    await Promise.all([wang, sun, lin].map((page) => page.context().close()));
+  });
+
+  test('fifteen matters and a ringing alarm fit a phone, also in large text', { timeout: 300_000 }, async () => {
+    const [ren, zhou, desk] = [await seats.county.as('villager-ren'), await seats.county.as('grid-zhou'), await seats.county.as('disp-li')];
+    const taken = { kind: 'accepted' };
+    const begun = [taken, { kind: 'en_route' }];
+    const matters = [
+      [2, 'fire_hazard', '楼道里给电动车充电', []],
+      [5, 'security_hazard', '机井没有井盖，孩子们放学常在旁边玩', begun],
+      [5, 'errand', '帮李奶奶买降压药', [taken]],
+      [3, 'public_facility', '小学门口的路灯不亮', [taken, { kind: 'referred', departments: ['power'] }]],
+    ];
+    for (const [n, category, note, events] of matters) {
+      for (let k = 1; k <= n; k++) {
+        const { incident } = await ren.post('/v1/alerts', { category, note, place: { grid: 'xinzhuang', words: `北街 ${k} 号` } });
+        for (const event of events) await zhou.post(`/v1/incidents/${incident}/events`, event);
+      }
+    }
+    const phone = await seats.phone('grid-zhou', { at: away(0, 300) });
+    const button = (name) => phone.getByRole('button', { name });
+    const untaken = phone.getByRole('region', { name: '还没人接' }).getByRole('button');
+    await button('使用设备定位').click();
+    await button('过几天再办 5').waitFor();
+    const always = [button('周敏'), phone.getByRole('switch', { name: '值守中' }), untaken.first(), untaken.last(), button('记一件事'), button('报急事')];
+    await shot(phone, 'first-page');
+    await assertFrame(phone, 'phone', [...always, phone.getByText('15 件事'), button(/机井/).last(), button('过几天再办 5'), button('等别人答复 3')]);
+    assert.equal(await phone.locator('.leaflet-container').count(), 0);
+    assert.equal(await button(/降压药/).count(), 0, 'what can wait is folded');
+    assert.deepEqual(await violations(phone), []);
+    await button('过几天再办 5').click();
+    await button(/降压药.*还剩/).first().waitFor();
+
+    await phone.setViewportSize({ width: 277, height: 492 });
+    await untaken.first().scrollIntoViewIfNeeded();
+    await phone.getByRole('main').evaluate((list) => list.scrollTo(0, 0));
+    await shot(phone, 'first-page-large');
+    await assertFrame(phone, 'phone', [...always, button(/机井/).first()]);
+    await button('报急事').click();
+    await shot(phone, 'doors-large');
+    await assertFrame(phone, 'phone', ['有人病了伤了', '着火了', '被人带走了', '有人打人', '别的急事'].map((name) => phone.getByRole('dialog').getByRole('button', { name: new RegExp([...name].join(' ?')) })));
+    await button('关闭').click();
+
+    const answers = { person: '二十来岁女子，红棉袄，被推上蓝三轮' };
+    const { incident } = await desk.post('/v1/alerts', { category: 'abduction', place: { ...away(-300, 0), words: '村西头' }, source: 'phone', answers });
+    const alarm = phone.getByRole('alertdialog');
+    await alarm.getByText(/红棉袄/).waitFor();
+    await shot(phone, 'ringing-large');
+    await assertFrame(phone, 'phone', [alarm.getByRole('heading'), alarm.getByText(/村西头/).first(), alarm.getByText(/红棉袄/), ...['我去', '我见过', '去不了'].map((name) => alarm.getByRole('button', { name }))]);
+    await button('我去').click();
+
+    const wang = await seats.phone('officer-wang', { at: away(0, 0), viewport: { width: 277, height: 492 } });
+    await wang.getByRole('alertdialog').waitFor();
+    await zhou.post(`/v1/incidents/${incident}/events`, { kind: 'support_requested', place: away(0, 300) });
+    const call = wang.getByRole('alertdialog', { name: '同事请求支援' });
+    await call.waitFor();
+    await shot(wang, 'support-large');
+    await assertFrame(wang, 'phone', [call.getByText('周敏').first(), call.getByRole('link').first(), call.getByRole('button', { name: '我去支援' }), call.getByRole('button', { name: '收到' })]);
+    await desk.post(`/v1/incidents/${incident}/events`, { kind: 'cancelled', reason: '误报' });
+    await phone.getByRole('dialog').waitFor();
+    await shot(phone, 'ended-large');
+    await assertFrame(phone, 'phone', [phone.getByRole('dialog').getByRole('heading'), phone.getByRole('dialog').getByRole('button', { name: '知道了' })]);
   });
 });

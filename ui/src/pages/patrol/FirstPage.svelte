@@ -4,7 +4,7 @@
   import type { Shown } from '../../lib/api/api';
   import { delivers, isOfDepartment } from '../../lib/county/delivery';
   import type { Desk } from '../../lib/desk/desk.svelte';
-  import { Due } from '../../lib/desk/due.svelte';
+  import type { Due } from '../../lib/desk/due.svelte';
   import { isClosed } from '../../lib/incident/closed';
   import { dispatchRoles, has, policeRoles } from '../../lib/session/session.svelte';
   import CountyMap from '../../map/CountyMap.svelte';
@@ -20,9 +20,10 @@
   import Reviews from './Reviews.svelte';
 
   // The header, the bar and the buttons stay; only the list scrolls.
-  const { desk, incidents, mapped, bar, select, open }: {
+  const { desk, incidents, due, mapped, bar, select, open }: {
     desk: Desk;
     incidents: Shown[];
+    due: Due;
     /** The map stands above the list. */
     mapped: boolean;
     bar: Snippet;
@@ -30,8 +31,6 @@
     open: (what: Opened) => void;
   } = $props();
 
-  /** Tasks of so many days are asked for: enough to tell what can wait. */
-  const daysAhead = 90;
   /** So many of a department's own requests are listed. The rest is found by its number. */
   const mostAsked = 20;
 
@@ -41,7 +40,6 @@
   const done = $derived(department ? [...desk.county.incidents.values()].filter((i) => i.mine?.raised && isClosed(i)) : []);
   const listed = $derived([...incidents, ...[...done].sort((a, b) => b.raised_at.localeCompare(a.raised_at)).slice(0, mostAsked)]);
 
-  const due = $derived(new Due(desk.client, true, daysAhead));
   const ended = $derived(due.list.filter((t, k) => due.list.findIndex((o) => o.incident === t.incident) === k && !listed.some((i) => i.id === t.incident)));
   const seen = $derived([...desk.county.incidents.values()].map((i) => `${i.id}${i.status}${i.mine?.step ?? ''}${i.steps?.length ?? 0}${i.conversations?.map((c) => c.visit).join() ?? ''}`).join());
 

@@ -1,3 +1,8 @@
+<script lang="ts" module>
+  /** Outlasts a look at an incident. */
+  const unfolded = $state<Partial<Record<Group, boolean>>>({});
+</script>
+
 <script lang="ts">
   import type { DueView, Shown } from '../../lib/api/api';
   import { hearsNoAlarm, isReviewer } from '../../lib/county/groups';
@@ -26,7 +31,6 @@
   const few = 6;
 
   const who = $derived(desk.session.person);
-  let unfolded = $state<Partial<Record<Group, boolean>>>({});
 
   const taskOf = (i: Shown): DueView | undefined => tasks.find((t) => t.incident === i.id);
   const isMine = (i: Shown): boolean => isCommitted(participationOf(i, who?.id));

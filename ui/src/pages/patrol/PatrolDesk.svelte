@@ -4,6 +4,7 @@
   import type { PageDesks } from '../../lib/desk/pagedesks.svelte';
   import { isClosed } from '../../lib/incident/closed';
   import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Due } from '../../lib/desk/due.svelte';
   import { toneKey } from '../../lib/duty/alarms.svelte';
   import type { Item } from '../../lib/outbox/outbox.svelte';
   import { isCommitted, isOver, participationOf } from '../../lib/incident/participation';
@@ -33,7 +34,11 @@
 
   /** In px. */
   const shortScreen = 560;
+  /** Tasks of so many days are asked for: enough to tell what can wait. */
+  const daysAhead = 90;
 
+  /** Kept here, so that the list is in order at once on the way back from an incident. */
+  const due = $derived(new Due(desk.client, true, daysAhead));
   const police = $derived(has(desk.session.person, [...policeRoles, ...dispatchRoles]));
   let chosenID = $state<string>();
   let opened = $state<Opened>();
@@ -150,7 +155,7 @@
     {#if pageDesks.desks.length > 1}{@render whose()}{/if}
     {#key chosen.id}<IncidentSheet {desk} incident={chosen} close={() => (chosenID = undefined)} select={choose} {bar} />{/key}
   {:else}
-    <FirstPage {desk} incidents={open} {mapped} {bar} select={choose} open={(what) => (opened = what)} />
+    <FirstPage {desk} incidents={open} {due} {mapped} {bar} select={choose} open={(what) => (opened = what)} />
   {/if}
 </div>
 {#if call && alarm?.frame.support}

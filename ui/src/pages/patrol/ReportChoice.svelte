@@ -29,7 +29,7 @@
 
 <Dialog title={door ? say(`door.${door}`) : say(urgent ? 'phone.report.urgent' : 'phone.report.village')} {close}>
   <ul>
-    {#each buttons as button (button.id)}<li><Tile button={{ ...button, hint: '' }} {go} small /></li>{/each}
+    {#each buttons as button (button.id)}<li><Tile {button} {go} small /></li>{/each}
   </ul>
   {#if door}<button type="button" class="plain" onclick={() => (door = undefined)}>{say('app.back')}</button>
   {:else if !urgent}<button type="button" class="plain" onclick={() => (urgent = true)}>{say('phone.report.urgent')} ›</button>{/if}
