@@ -65,7 +65,7 @@ inSmallCounty((seats) => {
       [2, 'fire_hazard', '楼道里给电动车充电', []],
       [5, 'security_hazard', '机井没有井盖，孩子们放学常在旁边玩', begun],
       [5, 'errand', '帮李奶奶买降压药', [taken]],
-      [3, 'public_facility', '小学门口的路灯不亮', [taken, { kind: 'referred', departments: ['power'] }]],
+      [3, 'public_facility', '小学门口的路灯不亮', [taken, { kind: 'referred', department: 'power', reason: '请修一下' }]],
     ];
     for (const [n, category, note, events] of matters) {
       for (let k = 1; k <= n; k++) {
