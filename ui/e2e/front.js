@@ -1,6 +1,6 @@
 // Reports something as a resident does: at a kiosk or on /report, from the first page, in Chinese.
 
-/** The buttons that lead to each shipped category. Large mode has security and help behind 别的急事. */
+/** The buttons that lead to each shipped category. */
 const ways = {
   emergency: ['有人病了伤了'],
   traffic: ['有人病了伤了', '改报“出车祸了”'],
@@ -10,8 +10,8 @@ const ways = {
   violence: ['有人打人', '打架、持械'],
   domestic_violence: ['有人打人', '家里人打人'],
   sexual_assault: ['有人打人', '性侵害'],
-  security: ['偷抢、闹事'],
-  help: ['要人帮忙'],
+  security: ['别的急事', '偷抢、闹事'],
+  help: ['别的急事', '要人帮忙'],
   suspicious: ['别的急事', '有人可疑'],
   fraud: ['别的急事', '遇到骗子'],
   dispute: ['村里的事', '吵架'],
@@ -21,8 +21,8 @@ const ways = {
   service: ['村里的事', '开证明'],
   assistance: ['村里的事', '送文书'],
   visit: ['村里的事', '请人上门'],
-  proposal: ['提建议'],
-  errand: ['跑腿代办'],
+  proposal: ['村里的事', '提建议'],
+  errand: ['村里的事', '跑腿代办'],
   other: ['村里的事', '别的事'],
 };
 
@@ -36,11 +36,26 @@ export async function choose(page, category) {
   if (next) await page.getByRole('dialog').getByRole('button', { name: new RegExp(`^${next}`) }).click();
 }
 
-/** Opens the form of a category and sends it. */
+/** Opens the fields for place and note, which an alarm's form at a kiosk has folded away. */
+export const unfold = (page) => page.getByRole('dialog').getByRole('button', { name: '不在这里' }).click();
+
+/** Opens the form of a category and sends it. A phone's form of an alarm has a field for the note only if it is silent. */
 export async function raise(page, category, { note, silent = false } = {}) {
   await choose(page, category);
   const form = page.getByRole('dialog');
-  if (note) await form.getByLabel(/^情况/).fill(note);
+  const [send, field] = [form.getByRole('button', { name: '确认上报' }), form.getByLabel(/^情况/)];
+  await send.waitFor();
   if (silent) await form.getByRole('checkbox', { name: /^悄悄报/ }).check();
-  await form.getByRole('button', { name: '确认上报' }).click();
+  if (note && !(await field.count())) await unfold(page);
+  if (note) await field.fill(note);
+  await send.click();
 }
+
+/** Presses what stands behind 更多 in the header. */
+export async function more(page, name) {
+  await page.getByRole('banner').getByRole('button', { name: /^(更多|More)$/ }).click();
+  await page.getByRole('banner').getByRole('button', { name }).click();
+}
+
+/** The kiosk's one bar. */
+export const bar = (page) => page.getByRole('region', { name: '附近正在处置' });

@@ -37,7 +37,6 @@
     overflow-wrap: anywhere;
   }
   .set {
-    background: var(--act);
-    color: var(--on-act);
+    box-shadow: inset 0 0 0 3px var(--act);
   }
 </style>

@@ -17,6 +17,6 @@ export function doorOf(id: string, rows: RuleRow[], inForce: Category[], edits: 
     const value = (field: string): string => r.fields.find((f) => f.id === field)?.value ?? '';
     return rest ? [{ ...rest, id: r.id, grade: Number(value('grade')) as Category['grade'], order: Number(value('order')), alarm: value('rings') !== '' }] : [];
   });
-  if (Object.values(frontOf(all, false)).some((buttons) => buttons.some((b) => b.to.at !== 'choices' && b.id === id))) return 'front';
-  return doors.find((door) => behind(door, all, false).some((c) => c.id === id));
+  if (Object.values(frontOf(all)).some((buttons) => buttons.some((b) => b.to.at !== 'choices' && b.id === id))) return 'front';
+  return doors.find((door) => behind(door, all).some((c) => c.id === id));
 }

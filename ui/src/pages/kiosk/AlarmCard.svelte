@@ -5,7 +5,6 @@
   import { descriptionLines } from '../../lib/county/description';
   import ClueForm from '../../parts/ClueForm.svelte';
   import DrillMark from '../../parts/DrillMark.svelte';
-  import GradeMark from '../../parts/GradeMark.svelte';
   import NearbyList from '../../parts/NearbyList.svelte';
   import Photo from '../../parts/Photo.svelte';
   import Responders from '../../parts/Responders.svelte';
@@ -67,7 +66,7 @@
     visit.home();
   }
 
-  /** Somebody needs the kiosk: no waiting alarm takes the screen. They stay in the row below. */
+  /** Somebody needs the kiosk: no waiting alarm takes the screen. They stay in the bar below. */
   function report(): void {
     for (const r of desk.alarms.ringing) if (!r.aside) desk.alarms.putAside(r);
     leave();
@@ -84,35 +83,40 @@
   <div class="card g{shown.grade}" class:flash={shown.grade === 1 && ringing && !ringing.aside && !telling} role="alertdialog" aria-labelledby="alarm-title" aria-describedby="alarm-whom">
     <p class="head">
       {#if shown.drill}<DrillMark />{/if}
-      <GradeMark grade={shown.grade} />
       <span class="badge g{shown.grade}" id="alarm-title">{categoryWords(category, shown.category)}</span>
       <span class="quiet where">{#if i?.unconfirmed}{`${say('unconfirmed')} · `}{/if}{where}</span>
       <!-- Reading aloud counts as an answer: the tone would drown the speech. -->
       <ReadAloud before={answer} />
     </p>
-    <div class="whom">
-      {#if photo}<div class="photo"><Photo photos={desk.photos} hash={photo} onCard /></div>{/if}
-      <div class="words">
-        <h2 id="alarm-whom">{lines[0]}</h2>
-        {#if seen}<p>{seen}</p>{/if}
-        {#if way}<p>{say('way.left', { way })}</p>{/if}
-        {#each lines.slice(1) as words (words)}<p>{words}</p>{/each}
-        {#if !telling}
-          {#if shown.card.do}<p>{cardWords(shown.card.do)}</p>{/if}
-          <p class="quiet">{cardWords(shown.card.dont) || say('card.observe')}</p>
-          {#if i && !sought}<div class="near" class:crowded={lines.length > 2}><NearbyList {desk} incident={i} here={pointOf(home)} brief /></div>{/if}
-          {#if i?.found_said}<p class="found">{say('kiosk.alarm.found')}</p>{/if}
-          {#if i?.responders?.length}<Responders people={i.responders} plain />
-          {:else if i}<p class="quiet">{comingWords(i)[0] ?? say('kiosk.coming.none')}</p>{/if}
-        {/if}
+    <!-- A long description is scrolled by keys. -->
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+    <div class="body" tabindex="0">
+      {#if thanked && !telling}
+        <p class="thanks" role="status">{say('kiosk.alarm.thanks')}</p>
+        {#if i}<OwnSightings {desk} incident={i} />{/if}
+      {/if}
+      <div class="whom">
+        {#if photo}<div class="photo"><Photo photos={desk.photos} hash={photo} onCard /></div>{/if}
+        <div class="words">
+          <h2 id="alarm-whom">{lines[0]}</h2>
+          {#if i?.found_said}<p><strong>{say('kiosk.alarm.found')}</strong></p>{/if}
+          {#if seen}<p>{seen}</p>{/if}
+          {#if way}<p>{say('way.left', { way })}</p>{/if}
+          {#each lines.slice(1) as words (words)}<p>{words}</p>{/each}
+          {#if !telling}
+            {#if shown.card.do}<p>{cardWords(shown.card.do)}</p>{/if}
+            <p class="quiet">{cardWords(shown.card.dont) || say('card.observe')}</p>
+            {#if i && !sought}<NearbyList {desk} incident={i} here={pointOf(home)} brief />{/if}
+            {#if i?.responders?.length}<Responders people={i.responders} plain />
+            {:else if i}<p class="quiet">{comingWords(i)[0] ?? say('kiosk.coming.none')}</p>{/if}
+          {/if}
+        </div>
       </div>
+      {#if telling}<ClueForm {desk} incident={{ id, place: shown.place }} here={home} done={tell} seen />{/if}
     </div>
     {#if telling}
-      <ClueForm {desk} incident={{ id, place: shown.place }} here={home} done={tell} seen />
       <button type="button" class="plain" onclick={() => (telling = false)}>{say('app.back')}</button>
     {:else}
-      {#if thanked}<p class="thanks" role="status">{say('kiosk.alarm.thanks')}</p>{/if}
-      {#if thanked && i}<OwnSightings {desk} incident={i} />{/if}
       <div class="acts">
         {#if sought && !thanked}
           <button type="button" class="act" onclick={() => (telling = true)}>{say('kiosk.alarm.seen')}</button>
@@ -126,11 +130,12 @@
 
 <style>
   .card {
-    flex: 1 0 auto;
+    flex: 1;
     display: flex;
     flex-direction: column;
-    gap: 20px;
-    padding: 24px 32px 28px;
+    gap: var(--gap, 8px);
+    min-height: 0;
+    padding: var(--gap, 8px) 20px;
     border-top: 10px solid var(--g4);
   }
   .card.g1 {
@@ -149,16 +154,21 @@
     gap: 6px 12px;
   }
   .where {
-    flex: 1;
+    flex: 1 1 8em;
+    line-height: 1.2;
   }
-  .badge {
-    padding: 4px 14px;
-    font-size: 1.25rem;
+  .body {
+    flex: 1;
+    display: grid;
+    align-content: start;
+    gap: 12px;
+    min-height: 0;
+    overflow-y: auto;
   }
   .whom {
     display: flex;
     align-items: flex-start;
-    gap: 24px;
+    gap: 20px;
   }
   .photo {
     flex: none;
@@ -168,36 +178,19 @@
     border-radius: 14px;
   }
   .photo :global(.thumb img) {
-    width: 190px;
-    height: 230px;
-  }
-  .words :global(ul) {
-    font-size: 1.125rem;
-  }
-  .near {
-    display: contents;
-  }
-  .words .near :global(ul) {
-    font-size: inherit;
-  }
-  /* The description and the buttons come first. */
-  @media (max-height: 850px) {
-    .near.crowded {
-      display: none;
-    }
+    width: min(190px, 25vw);
+    height: min(230px, 31vw);
   }
   .words {
     display: grid;
-    gap: 12px;
+    gap: 8px;
     min-width: 0;
+    line-height: 1.3;
   }
   h2 {
-    font-size: 2.125rem;
+    font-size: var(--door, 24px);
     line-height: 1.25;
     overflow-wrap: anywhere;
-  }
-  .found {
-    font-weight: 700;
   }
   .thanks {
     color: var(--fine);
@@ -206,33 +199,11 @@
   .acts {
     display: flex;
     gap: 12px;
-    margin-top: auto;
-  }
-  .acts button {
-    min-height: 84px;
-    padding: 8px 24px;
+    min-height: var(--big, 52px);
     line-height: 1.2;
   }
   .acts .act {
     flex: 1;
-    font-size: 1.625rem;
-  }
-  @media (max-width: 600px) {
-    .card {
-      padding: 14px 16px;
-    }
-    h2 {
-      font-size: 1.5rem;
-    }
-    .photo :global(.thumb img) {
-      width: 100px;
-      height: 124px;
-    }
-    .acts {
-      flex-wrap: wrap;
-    }
-    .acts button {
-      min-height: 60px;
-    }
+    font-size: var(--subtitle, 20px);
   }
 </style>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { isAppointment } from '../../lib/county/categories';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
@@ -18,7 +19,7 @@
     when: { wish?: Wish; words: string } | null;
     note: string;
   }
-  const { desk, visit, id }: { desk: Desk; visit: Visit; id: string } = $props();
+  const { desk, visit, id, village }: { desk: Desk; visit: Visit; id: string; village: Snippet | undefined } = $props();
 
   // The form belongs to one category.
   // svelte-ignore state_referenced_locally
@@ -65,9 +66,7 @@
     <ul>
       {#each question.choices ?? [] as c (c.id)}
         <li>
-          <button type="button" onclick={() => (booked.answers = { ...booked.answers, [question.id]: c.id })}>
-            <strong>{c.name[chosen.language]}</strong>
-          </button>
+          <button type="button" onclick={() => (booked.answers = { ...booked.answers, [question.id]: c.id })}>{c.name[chosen.language]}</button>
         </li>
       {/each}
     </ul>
@@ -76,70 +75,29 @@
     <button type="button" onclick={() => (booked.when = { words: '' })}>{say('book.anytime')}</button>
   {:else}
     <form onsubmit={submit}>
-      <div class="summary">
-        <div class="lines">
-          <p class="big"><strong>{plainWords(category, id)}</strong> · {summary.join(' · ')}</p>
-          {#if appointment}<p class="big">{when.words || say('book.anytime')}</p>{/if}
-        </div>
-        <StreetChoice {category} streets={visit.streets} room={desk.page === 'kiosk' ? 0 : streetsOnPhone} bind:words={where.said} />
-      </div>
+      <p><strong>{plainWords(category, id)}</strong> · {summary.join(' · ')}</p>
+      {#if appointment}<p>{when.words || say('book.anytime')}</p>{/if}
+      <StreetChoice {category} streets={visit.streets} room={desk.page === 'kiosk' ? 0 : streetsOnPhone} bind:words={where.said} />
       <label>{say(appointment ? 'book.note' : 'book.note.hazard')} <small class="quiet">{say('book.seen')}</small><textarea bind:value={booked.note} rows="2" maxlength="500"></textarea></label>
+      {@render village?.()}
       <button type="submit" class="act">{say(appointment ? 'book.send' : 'kiosk.confirm.send')}</button>
     </form>
   {/if}
 </Sheet>
 
 <style>
-  .summary {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 12px;
-  }
-  .lines {
-    flex: 1 1 300px;
-    display: grid;
-    gap: 12px;
-  }
   ul {
-    flex: 1;
+    flex-grow: 1;
     display: grid;
-    grid-template-columns: repeat(3, minmax(0, 1fr));
-    grid-auto-rows: minmax(110px, 1fr);
-    gap: 14px;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    grid-auto-rows: 1fr;
+    gap: var(--gap, 8px);
   }
   li {
-    display: flex;
+    display: grid;
   }
   li button {
-    flex: 1;
-    display: flex;
-    flex-direction: column;
-    align-items: center;
-    justify-content: center;
-    gap: 4px;
-  }
-  li strong {
-    font-size: 1.2em;
-    color: var(--ink);
-  }
-  form {
-    flex: 1;
-    display: flex;
-    flex-direction: column;
-    gap: 18px;
-  }
-  .big {
-    font-size: 1.2em;
-  }
-  .act {
-    margin-top: auto;
-    min-height: 84px;
-    font-size: 1.3em;
-  }
-  @media (orientation: portrait) {
-    ul {
-      grid-template-columns: repeat(2, minmax(0, 1fr));
-    }
+    padding: 4px;
+    font-size: var(--subtitle, 18px);
   }
 </style>

@@ -2,7 +2,6 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { say } from '../../words/words.svelte';
   import { behind, buttonOf, type Door } from './doors';
-  import { ease } from './ease.svelte';
   import Sheet from './Sheet.svelte';
   import Tile from './Tile.svelte';
   import type { Visit } from './visit.svelte';
@@ -10,38 +9,31 @@
   // The categories behind one button of the first page.
   const { desk, visit, door }: { desk: Desk; visit: Visit; door: Door } = $props();
 
-  /** How many stand one below the other, and how many fit on a page in large mode. */
-  const [few, largePage] = [3, 6];
-  let from = $state(0);
-
-  const all = $derived(behind(door, desk.county.categories, ease.large).map(buttonOf));
-  const page = $derived(ease.large ? largePage : all.length);
-
-  function back(): void {
-    if (from) from -= page;
-    else visit.home();
-  }
+  /** How many stand one below the other. */
+  const few = 3;
+  const all = $derived(behind(door, desk.county.categories).map(buttonOf));
 </script>
 
-<Sheet title={say(`door.${door}`)} close={back}>
-  <ul class:many={all.length > few}>
-    {#each all.slice(from, from + page) as button (button.id)}<li><Tile {button} {visit} small={all.length > few} /></li>{/each}
-  </ul>
-  {#if from + page < all.length}<button type="button" onclick={() => (from += page)}>{say('ease.next')} ›</button>{/if}
+<Sheet title={say(`door.${door}`)} close={visit.home}>
+  <div class:many={all.length > few}>
+    {#each all as button (button.id)}<Tile {button} go={(to) => visit.go(to)} small={all.length > few} />{/each}
+  </div>
 </Sheet>
 
 <style>
-  ul {
-    flex: 1;
+  div {
+    flex: 1 0 auto;
     display: grid;
+    grid-template-columns: minmax(0, 1fr);
     grid-auto-rows: 1fr;
-    gap: 12px;
+    gap: 10px;
   }
-  li {
-    display: flex;
-  }
-  li :global(.tile) {
+  div :global(button.tile) {
     background: var(--ground);
+    box-shadow: var(--outline, none);
+  }
+  .many :global(button.tile) {
+    font-size: 1em;
   }
   @media (min-width: 601px) {
     .many {

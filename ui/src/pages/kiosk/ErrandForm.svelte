@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Place } from '../../lib/api/api';
   import { formatAffairs } from '../../lib/talk/conversation.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
@@ -10,7 +9,7 @@
   import type { Visit } from './visit.svelte';
 
   // Asks for an errand, by a choice, in words, or both. The receipt asks for the address, which only whoever goes may read.
-  const { desk, visit, unplaced = {}, children }: { desk: Desk; visit: Visit; unplaced?: { place?: Place }; /** asks for the village */ children?: Snippet } = $props();
+  const { desk, visit, village }: { desk: Desk; visit: Visit; village: Snippet | undefined } = $props();
 
   const draft = new Draft('errand', { choice: '', note: '' });
   const form = draft.value;
@@ -20,7 +19,7 @@
   function submit(e: SubmitEvent): void {
     e.preventDefault();
     const note = form.note.trim();
-    draft.sent(visit.raise({ category: 'errand', ...unplaced, ...(note ? { note } : {}), ...(question && choice ? { answers: { [question.id]: choice } } : {}) }));
+    draft.sent(visit.raise({ category: 'errand', ...(note ? { note } : {}), ...(question && choice ? { answers: { [question.id]: choice } } : {}) }));
   }
 </script>
 
@@ -33,8 +32,8 @@
         {/each}
       </div>
     {/if}
-    <label>{say('errand.words')} <small class="quiet">{say('seen.village')}</small><textarea bind:value={form.note} rows="2" required={!choice} placeholder={say('errand.example')}></textarea><LengthLimit text={form.note} most={1000} /></label>
-    {@render children?.()}
+    <label>{say('errand.words')} <small class="quiet">{say('seen.village')}</small><textarea bind:value={form.note} rows="1" required={!choice} placeholder={say('errand.example')}></textarea><LengthLimit text={form.note} most={1000} /></label>
+    {@render village?.()}
     <p class="quiet">{say(desk.county.knows(formatAffairs) ? 'errand.free' : 'errand.free.older')}</p>
     <button type="submit" class="act">{say('errand.send')}</button>
   </form>
@@ -48,16 +47,8 @@
   }
   .choices button {
     flex: 1 1 auto;
-    min-height: 64px;
   }
   [aria-pressed='true'] {
-    background: var(--act);
-    color: var(--on-act);
-  }
-  form .act {
-    position: sticky;
-    bottom: 0;
-    min-height: 84px;
-    font-size: 1.3em;
+    box-shadow: inset 0 0 0 3px var(--act);
   }
 </style>

@@ -1,21 +1,17 @@
 <script lang="ts">
   import type { VillagePage } from '../../bulletin/bulletin.svelte';
-  import BulletinSheet from './BulletinSheet.svelte';
-  import ProposalForm from './ProposalForm.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { say } from '../../words/words.svelte';
   import AlarmCard from './AlarmCard.svelte';
-  import Booking from './Booking.svelte';
-  import Choices from './Choices.svelte';
-  import Choose from './Choose.svelte';
   import Code from './Code.svelte';
-  import ErrandForm from './ErrandForm.svelte';
+  import Doors from './Doors.svelte';
+  import Forms from './Forms.svelte';
   import HeldSheet from './HeldSheet.svelte';
   import Lookup from './Lookup.svelte';
   import NewPhone from './NewPhone.svelte';
-  import Notice from './Notice.svelte';
+  import OngoingSheet from './OngoingSheet.svelte';
+  import ReadAloud from './ReadAloud.svelte';
   import Receipt from './Receipt.svelte';
-  import Report from './Report.svelte';
   import SelfTest from './SelfTest.svelte';
   import type { Visit } from './visit.svelte';
 
@@ -32,46 +28,45 @@
   {#key call.id}<Receipt {desk} {visit} id={call.incident} item={visit.itemOf(call)} {call} />{/key}
 {:else if front.at === 'found'}
   {#key front.incident}<Receipt {desk} {visit} id={front.incident} />{/key}
-{:else if front.at === 'bulletin'}
-  <BulletinSheet {desk} {visit} {page} />
-{:else if front.at === 'report' && front.category === 'proposal'}
-  <ProposalForm {desk} {visit} {page} />
-{:else if front.at === 'report' && front.category === 'errand'}
-  <ErrandForm {desk} {visit} />
-{:else if front.at === 'report'}
-  {#key front.category}<Report {desk} {visit} id={front.category} />{/key}
-{:else if front.at === 'booking'}
-  {#key front.category}<Booking {desk} {visit} id={front.category} />{/key}
-{:else if front.at === 'choices'}
-  <Choices {desk} {visit} door={front.door} />
+{:else if front.at === 'ongoing'}
+  <OngoingSheet {desk} {visit} />
 {:else if front.at === 'lookup'}
   <Lookup {desk} {visit} />
 {:else if front.at === 'phone'}
   <NewPhone {visit} />
 {:else if front.at === 'held'}
   <HeldSheet {desk} {visit} />
-{:else if front.at === 'notice'}
-  <Notice {desk} {visit} />
 {:else if front.at === 'code'}
   <Code {visit} />
 {:else if front.at === 'test'}
   <SelfTest {desk} {visit} />
-{:else if front.at === 'silent'}
-  <section class="silent">
-    <p>{say('kiosk.receipt.silent')}</p>
-    <button type="button" class="plain" onclick={visit.home}>{say('kiosk.done')}</button>
-  </section>
 {:else}
-  <Choose {desk} {visit} />
+  <Forms {desk} {visit} {page}>
+    <section>
+      <div>
+        <h2>{say('kiosk.choose')}</h2>
+        <ReadAloud />
+      </div>
+      <Doors categories={desk.county.categories} go={(to) => visit.go(to)} last={{ id: 'lookup', title: say('kiosk.lookup'), urgent: false, to: { at: 'lookup' } }} />
+    </section>
+  </Forms>
 {/if}
 
 <style>
-  .silent {
+  section {
     flex: 1;
-    display: grid;
-    align-content: center;
-    justify-items: center;
-    gap: 24px;
-    color: var(--quiet);
+    display: flex;
+    flex-direction: column;
+    gap: var(--gap, 8px);
+  }
+  div {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    height: 48px;
+  }
+  h2 {
+    font-size: var(--title, 22px);
+    line-height: 1.1;
   }
 </style>

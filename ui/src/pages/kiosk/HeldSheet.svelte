@@ -49,14 +49,14 @@
     .act,
     :global(.kiosk > :not(main)),
     :global(.kiosk main > :not(.front)),
-    :global(.kiosk .sheet header button) {
+    :global(.kiosk .sheet .head button) {
       display: none !important;
     }
     :global(.kiosk) {
       position: static !important;
       display: block !important;
     }
-    :global(.kiosk .front) {
+    :global(.kiosk .sheet .body) {
       overflow: visible !important;
     }
   }

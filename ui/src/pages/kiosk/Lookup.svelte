@@ -101,7 +101,7 @@
         {/if}
       </div>
       {#if why}<p role="alert">{why}</p>{/if}
-      {#if !found || found.has_pin}<p class="quiet lost">{say('book.lost')}</p>{/if}
+      {#if !found || found.has_pin}<p class="quiet lost"><small>{say('book.lost')}</small></p>{/if}
     </div>
     <div class="pad">
       {#each ['1', '2', '3', '4', '5', '6', '7', '8', '9', '0', '←'] as key (key)}
@@ -120,18 +120,18 @@
   }
   .typed,
   .pad {
-    flex: 1 1 320px;
+    flex: 1 1 290px;
   }
   .lost {
     margin-top: 12px;
   }
   .progress {
     margin-bottom: 12px;
-    font-size: 1.5em;
+    font-size: var(--door, 21px);
   }
   .number {
     margin-bottom: 12px;
-    font-size: min(2.4em, 56px);
+    font-size: 48px;
     line-height: 1.2;
     letter-spacing: 0.08em;
     text-align: center;
@@ -143,7 +143,7 @@
     justify-content: center;
   }
   .pad button {
-    min-height: 76px;
+    height: 76px;
     font-size: 1.3em;
     color: var(--ink);
   }

@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { RaiseBody } from '../../lib/api/api';
   import { villageReads } from '../../lib/county/categories';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
@@ -14,7 +13,7 @@
   import type { VillagePage } from '../../bulletin/bulletin.svelte';
 
   // A resident's proposal, at a kiosk or on a phone. Before he sends it he is told who reads it and what may become public.
-  const { desk, visit, page, more = {}, children }: { desk: Desk; visit: Visit; page: VillagePage; more?: Partial<RaiseBody>; children?: Snippet } = $props();
+  const { desk, visit, page, village }: { desk: Desk; visit: Visit; page: VillagePage; village: Snippet | undefined } = $props();
 
   const draft = new Draft('report.proposal', { note: '', answers: {} as Record<string, string> });
   const category = $derived(desk.county.category('proposal'));
@@ -22,18 +21,18 @@
   function submit(e: SubmitEvent): void {
     e.preventDefault();
     const note = draft.value.note.trim();
-    draft.sent(visit.raise({ ...more, category: 'proposal', ...(note ? { note } : {}), answers: newAnswers(draft.value.answers) }));
+    draft.sent(visit.raise({ category: 'proposal', ...(note ? { note } : {}), answers: newAnswers(draft.value.answers) }));
   }
 </script>
 
 <Sheet title={say('plain.proposal')} close={visit.home}>
   <form onsubmit={submit}>
-    {@render children?.()}
     <label>
       {say('proposal.yours')}
       {#if ease.large}<small class="quiet">{say('proposal.speak')}</small>{/if}
-      <textarea bind:value={draft.value.note} rows={ease.large ? 2 : 4} required={!ease.large}></textarea><LengthLimit text={draft.value.note} most={1000} />
+      <textarea bind:value={draft.value.note} rows={ease.large ? 2 : 3} required={!ease.large}></textarea><LengthLimit text={draft.value.note} most={1000} />
     </label>
+    {@render village?.()}
     <FirstAnswers {category} answers={draft.value.answers} client={desk.client} station={visit.station} />
     <p>
       {#if page.answerDays}<strong>{say('proposal.within', { n: page.answerDays })}</strong>{/if}
@@ -45,19 +44,7 @@
 </Sheet>
 
 <style>
-  form {
-    flex: 1;
-    display: flex;
-    flex-direction: column;
-  }
   p small {
     display: block;
-  }
-  form button.act {
-    position: sticky;
-    bottom: 0;
-    margin-top: auto;
-    min-height: 84px;
-    font-size: 1.3em;
   }
 </style>

@@ -3,13 +3,13 @@
   import { wordsIn } from '../../lib/sound/aloud.svelte';
   import { ease } from './ease.svelte';
 
-  // Reads the surrounding card or page aloud.
-  const { before }: { before?: () => void } = $props();
+  // Reads the surrounding card or page aloud, or else the element that the selector `part` finds.
+  const { before, part }: { before?: () => void; part?: string } = $props();
   let button = $state<HTMLElement>();
 
   function read(): void {
     if (ease.aloud.speaking) return ease.aloud.stop();
-    const page = button?.closest('section, [role=dialog], [role=alertdialog]');
+    const page = part ? document.querySelector(part) : button?.closest('section, [role=dialog], [role=alertdialog]');
     if (!page) return;
     const words = wordsIn(page);
     before?.();
@@ -30,7 +30,8 @@
     align-items: center;
     gap: 8px;
     flex: none;
-    font-size: 1.25rem;
+    padding: 0 12px;
+    font-size: 0.8em;
     white-space: nowrap;
   }
   svg {

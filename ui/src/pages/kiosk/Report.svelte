@@ -1,116 +1,139 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { placeHint, villageReads } from '../../lib/county/categories';
   import type { Desk } from '../../lib/desk/desk.svelte';
-  import { Draft } from '../../lib/outbox/draft.svelte';
+  import { streetsOnPhone } from '../../lib/geo/streets';
+  import { Draft, saveDraft } from '../../lib/outbox/draft.svelte';
+  import { incidentOf, photoPlaceholder, voicePlaceholder, type Item } from '../../lib/outbox/outbox.svelte';
+  import { formatVoice } from '../../lib/sound/voice';
+  import CategoryIcon from '../../parts/CategoryIcon.svelte';
   import FirstAnswers from '../../parts/FirstAnswers.svelte';
-  import PickButton from '../../parts/PickButton.svelte';
+  import PhotoInput from '../../parts/PhotoInput.svelte';
   import { newAnswers } from '../../parts/questions';
   import StreetChoice from '../../parts/StreetChoice.svelte';
+  import VoiceInput from '../../parts/VoiceInput.svelte';
   import { plainWords } from '../../words/phrases';
-  import { placeHint, routingQuestions, villageReads } from '../../lib/county/categories';
-  import { chosen, say } from '../../words/words.svelte';
-  import { ease } from './ease.svelte';
-  import Instead from './Instead.svelte';
+  import { say } from '../../words/words.svelte';
+  import { insteadOf, type Button } from './doors';
   import Sheet from './Sheet.svelte';
-  import { soughtQuestion, withSought } from './sought';
-  import SoughtField from './SoughtField.svelte';
   import type { Visit } from './visit.svelte';
 
-  // The last tap, which sends the report. All fields are optional, and nothing is sent automatically.
-  const { desk, visit, id }: { desk: Desk; visit: Visit; id: string } = $props();
+  // The last touch, which sends the report. An alarm shows no field unasked, because its receipt asks; a silent one has no receipt.
+  // where: a phone's own way to ask for the place, with who reads it and whether a field for words is open.
+  const { desk, visit, id, where }: { desk: Desk; visit: Visit; id: string; where?: Snippet<[readers: string, typed: boolean]> | undefined } = $props();
 
   // The form belongs to one category.
   // svelte-ignore state_referenced_locally
-  const draft = new Draft(`kiosk.report.${id}`, { sought: '', words: '', note: '', answers: {} as Record<string, string>, silent: false });
+  const draft = new Draft(`report.${id}`, { words: '', note: '', answers: {} as Record<string, string>, silent: false });
+  const form = draft.value;
+  let elsewhere = $state(false);
+  let photo = $state<Blob>();
+  let voice = $state<Blob>();
 
   const category = $derived(desk.county.category(id));
-  const answers = $derived(draft.value.answers);
-  const readers = $derived(villageReads(category, answers) ? 'seen.village' : 'seen.police');
-  /** The form of a search is longer than the screen. The tick for a silent report must stay in sight. */
-  const search = $derived(Boolean(soughtQuestion(category)));
-  const station = $derived(desk.county.stationOf(desk.session.station)?.name ?? '');
+  const alarm = $derived(category?.alarm !== false);
+  const typed = $derived(!alarm || elsewhere || form.silent || Boolean(form.note || form.words));
 
   function submit(e: SubmitEvent): void {
     e.preventDefault();
-    const [words, note] = [draft.value.words.trim(), draft.value.note.trim()];
-    draft.sent(visit.raise({ category: id, ...(words ? { place: { words } } : {}), ...(note ? { note } : {}), answers: newAnswers(withSought(category, answers, draft.value.sought)), ...(draft.value.silent ? { silent: true } : {}) }));
+    const [words, note] = [form.words.trim(), form.note.trim()];
+    const raised = visit.raise({ category: id, ...(words ? { place: { words } } : {}), ...(note ? { note } : {}), answers: newAnswers(form.answers), ...(form.silent ? { silent: true } : {}) });
+    if (photo ?? voice) void enclose(raised, photo, voice);
+    draft.sent(raised);
+  }
+
+  /** Files follow the report as its first message, which whoever takes it in hand can open. */
+  async function enclose(raised: Promise<Item>, picture: Blob | undefined, speech: Blob | undefined): Promise<void> {
+    const item = await raised;
+    await desk.do(item.incident ?? incidentOf(item.id), { kind: 'messaged', ...(picture ? { photo: photoPlaceholder } : {}), ...(speech ? { voice: voicePlaceholder } : {}) }, picture, speech);
+  }
+
+  /** The input goes along, above all the tick for a silent report. Answers belong to their category. */
+  function change(to: Button): void {
+    saveDraft(`report.${to.id}`, { ...form, answers: {} });
+    draft.clear();
+    visit.go(to.to);
   }
 </script>
 
-{#snippet silent()}
-  <label class="choice">
-    <input type="checkbox" bind:checked={draft.value.silent} />
-    <span>{say('kiosk.silent')} <small class="quiet">{say('kiosk.silent.why')}</small></span>
-  </label>
+{#snippet happened()}
+  <label>{say('kiosk.note')} <small class="quiet">{say(villageReads(category, form.answers) ? 'seen.village' : 'seen.police')}</small><textarea bind:value={form.note} rows="1" maxlength="1000"></textarea></label>
+{/snippet}
+
+{#snippet place()}
+  {@const readers = say(placeHint(category, form.answers))}
+  {#if where && visit.where}
+    {@const spot = visit.where}
+    {@render where(readers, typed)}
+    <StreetChoice {category} streets={visit.streets} room={streetsOnPhone} bind:words={spot.said} />
+  {:else if typed}
+    <label>{say('kiosk.where.words')} <small class="quiet">{readers}</small><input bind:value={form.words} maxlength="200" autocomplete="off" /></label>
+    <StreetChoice {category} streets={visit.streets} room={0} bind:words={form.words} />
+  {:else}
+    <div class="here">
+      <p>{say('kiosk.confirm.where')}：{say('report.station', { station: desk.county.stationOf(visit.station)?.name ?? '' })}</p>
+      <button type="button" onclick={() => (elsewhere = true)}>{say('report.elsewhere')}</button>
+    </div>
+  {/if}
 {/snippet}
 
 <Sheet title={say('kiosk.confirm', { what: plainWords(category, id) })} close={visit.home}>
   <form onsubmit={submit}>
-    <div class="where">
-      <p>{say('kiosk.confirm.where')}：<strong>{say('kiosk.confirm.here', { station })}</strong></p>
-      <Instead {desk} {visit} {id} drafts="kiosk.report" />
-      {#each routingQuestions(category) as q (q.id)}
-        {@const options = q.choices?.map((c) => ({ id: c.id, name: c.name[chosen.language] })) ?? []}
-        <PickButton label={q.name[chosen.language]} {options} chosen={answers[q.id]} pick={(a) => (answers[q.id] = answers[q.id] === a ? '' : a)} />
-      {/each}
-    </div>
-    <SoughtField {category} bind:value={draft.value.sought} />
-    {#if search}{@render silent()}{/if}
-    <FirstAnswers {category} {answers} client={desk.client} />
-    <div>
-      <label for="place-words">{say('kiosk.where.words')} <small class="quiet">{say(placeHint(category, answers))}</small></label>
-      <div class="place">
-        <input id="place-words" bind:value={draft.value.words} maxlength="200" autocomplete="off" />
-        <StreetChoice {category} streets={visit.streets} room={0} bind:words={draft.value.words} />
-      </div>
-    </div>
-    {#if !ease.large || draft.value.note}
-      <!-- In large mode the receipt asks for it, by voice or in words. -->
-      <label>{say('kiosk.note')} <small class="quiet">{say(readers)}</small><textarea bind:value={draft.value.note} rows="1" maxlength="1000"></textarea></label>
+    {#if alarm}
+      <label class="choice">
+        <input type="checkbox" bind:checked={form.silent} />
+        <span>{say('kiosk.silent')} <small class="quiet">{say(where ? 'report.silent.why' : 'kiosk.silent.why')}</small></span>
+      </label>
+      {#if !typed}<p class="what" aria-hidden="true"><CategoryIcon {id} /> {plainWords(category, id)}</p>{/if}
+      {@render place()}
+      {#if typed}{@render happened()}{/if}
+      {#each insteadOf(id, desk.county.categories) as b (b.id)}<button type="button" onclick={() => change(b)}>{say('kiosk.instead', { what: b.title })} ›</button>{/each}
+    {:else}
+      {@render happened()}
     {/if}
-    {#if !search}{@render silent()}{/if}
+    <FirstAnswers {category} answers={form.answers} client={desk.client} station={where ? visit.station : ''} routing>
+      {#if !alarm}
+        {#if where && !category?.sealed}
+          <div class="files">
+            <PhotoInput bind:photo />
+            {#if desk.county.knows(formatVoice)}<VoiceInput bind:voice />{/if}
+          </div>
+        {/if}
+        {@render place()}
+      {/if}
+    </FirstAnswers>
     <button type="submit" class="act">{say('kiosk.confirm.send')}</button>
   </form>
 </Sheet>
 
 <style>
-  form {
+  .choice small {
+    display: block;
+  }
+  .what {
     flex: 1;
     display: flex;
-    flex-direction: column;
-    gap: 12px;
+    align-items: center;
+    justify-content: center;
+    gap: 0.4em;
+    color: var(--g1);
+    font-size: var(--title, 26px);
+    font-weight: 700;
   }
-  .where {
+  .here {
     display: flex;
-    flex-wrap: wrap;
     align-items: center;
     justify-content: space-between;
-    gap: 8px 12px;
-  }
-  .place {
-    display: flex;
-    align-items: center;
     gap: 12px;
-    margin-top: 5px;
   }
-  .place input {
-    flex: 1;
-    min-width: 0;
+  .files {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(8.5em, 1fr));
+    gap: 8px;
   }
-  /* These buttons reach into the gaps between the rows: a longer form would push the tick for a silent report out of sight. */
-  .place > :global(.pick) {
-    max-width: 50%;
-    margin: -5px 0;
-  }
-  .where > :global(.pick) {
-    margin: -8px 0;
-  }
-  /* At the foot, where the thumb is, however long or short the form. */
-  .act {
-    position: sticky;
-    bottom: 0;
-    z-index: 1;
-    margin-top: auto;
-    min-height: 96px;
-    font-size: 1.3em;
+  @media (max-height: 620px) {
+    .what {
+      display: none;
+    }
   }
 </style>

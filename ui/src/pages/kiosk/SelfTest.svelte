@@ -111,7 +111,4 @@
   li:not(.failed) {
     color: var(--fine);
   }
-  li p {
-    font-size: 0.85em;
-  }
 </style>

@@ -1,18 +1,17 @@
 <script lang="ts">
   import CategoryIcon from '../../parts/CategoryIcon.svelte';
-  import type { Button } from './doors';
-  import type { Visit } from './visit.svelte';
+  import type { Button, Front } from './doors';
 
-  // A large button for what has happened, with a drawing in the colour of its grade.
-  const { button: b, visit, small = false }: { button: Button; visit: Visit; small?: boolean } = $props();
+  // A large button for what has happened. Its drawing is red for what is urgent.
+  const { button: b, go, small = false }: { button: Button; go: (to: Front) => void; small?: boolean } = $props();
+
+  /** A Chinese title breaks only at the end of a phrase. */
+  const phrases = $derived(b.title.match(/[^了]*了|[^了]+/g) ?? []);
 </script>
 
-<button type="button" class="tile" class:small onclick={() => visit.go(b.to)}>
-  <span class="drawing" class:g1={b.grade === 1} class:g2={b.grade === 2}><CategoryIcon id={b.id} /></span>
-  <span class="name">
-    <strong>{b.title}</strong>
-    {#if b.hint}<span class="quiet unsaid">{b.hint}</span>{/if}
-  </span>
+<button type="button" class="tile" class:small onclick={() => go(b.to)}>
+  <span class="drawing" class:urgent={b.urgent}><CategoryIcon id={b.id} /></span>
+  <strong>{#each phrases as phrase, k (k)}{phrase}<wbr />{/each}</strong>
 </button>
 
 <style>
@@ -20,75 +19,39 @@
     flex: 1;
     display: flex;
     align-items: center;
-    justify-content: flex-start;
-    gap: 16px;
+    gap: 0.4em;
     min-width: 0;
-    padding: 8px 16px;
+    padding: 2px 4px 2px 0.5em;
+    font-size: var(--door, 21px);
     text-align: left;
   }
-  .drawing {
-    display: grid;
-    place-items: center;
-    flex: none;
-    width: 3em;
-    height: 3em;
-    border-radius: 0.9em;
-    background: var(--chosen);
-    color: var(--g3);
-    font-size: 22px;
+  strong {
+    min-width: 0;
+    line-height: 1.25;
+    word-break: keep-all;
+    overflow-wrap: break-word;
   }
-  .g1 {
+  :global(html[lang='en']) .tile:not(.small) strong {
+    font-size: 0.85em;
+  }
+  .drawing {
+    display: flex;
+    padding: 0.64em;
+    border-radius: 1.1em;
+    background: var(--chosen);
+    color: var(--act);
+    font-size: var(--drawing, 15px);
+  }
+  .urgent {
     background: var(--g1-soft);
     color: var(--g1);
   }
-  .g2 {
-    background: var(--g2-soft);
-    color: var(--g2);
-  }
-  .name {
-    display: grid;
-    min-width: 0;
-    line-height: 1.25;
-  }
-  strong {
-    font-size: 1.875rem;
-  }
-  .quiet {
-    font-size: 1rem;
-    font-weight: 400;
-    word-break: keep-all;
-    overflow-wrap: anywhere;
+  .small {
+    font-size: var(--subtitle, 18px);
   }
   .small .drawing {
-    font-size: 16px;
-  }
-  .small strong {
-    font-size: 1.3125rem;
-  }
-  @media (orientation: portrait) {
-    .tile:not(.small) {
-      flex-direction: column;
-      justify-content: center;
-      gap: 6px;
-      text-align: center;
-    }
-  }
-  @media (max-width: 600px) {
-    .tile {
-      gap: 12px;
-      padding: 8px 12px;
-    }
-    strong {
-      font-size: 1.3125rem;
-    }
-    .small strong {
-      font-size: 1.125rem;
-    }
-    .quiet {
-      font-size: 0.8125rem;
-    }
-    .drawing {
-      font-size: 15px;
-    }
+    padding: 0;
+    background: none;
+    font-size: 0.55em;
   }
 </style>

@@ -18,46 +18,40 @@ const titles = (buttons: Button[]): string[] => buttons.map((b) => b.title);
 const ids = (categories: Category[]): string[] => categories.map((c) => c.id);
 
 /** The categories to which the first page leads. */
-function reached(all: Category[], large: boolean): string[] {
-  const buttons = Object.values(frontOf(all, large)).flat();
-  return buttons.flatMap(({ to }) => (to.at === 'choices' ? ids(behind(to.door, all, large)) : 'category' in to ? [to.category] : [])).sort();
+function reached(all: Category[]): string[] {
+  const buttons = Object.values(frontOf(all)).flat();
+  return buttons.flatMap(({ to }) => (to.at === 'choices' ? ids(behind(to.door, all)) : 'category' in to ? [to.category] : [])).sort();
 }
 
 describe('the first page', () => {
   it("speaks a villager's words, and keeps what is urgent out of the village's matters", () => {
-    const { main, urgent, village } = frontOf(shipped, false);
-    expect(titles([...main, ...urgent, ...village])).toEqual(['有人病了伤了', '着火了', '人不见了', '有人打人', '偷抢、闹事', '要人帮忙', '别的急事', '村里的事']);
-    expect(ids(behind('village', shipped, false))).toEqual(['dispute', 'public_facility', 'other']);
-  });
-
-  it('offers proposals and errands beside the village’s door, and in large mode first behind it', () => {
-    expect(titles(frontOf(shipped, false).offers)).toEqual(['提建议', '跑腿代办']);
-    expect(frontOf(shipped, true).offers).toEqual([]);
-    expect(ids(behind('village', shipped, true)).slice(0, 2)).toEqual(['proposal', 'errand']);
+    const { main, rest } = frontOf(shipped);
+    expect(titles([...main, ...rest])).toEqual(['有人病了伤了', '着火了', '人不见了 被人带走了', '有人打人', '别的急事', '村里的事']);
+    expect(ids(behind('urgent', shipped))).toEqual(['security', 'help', 'suspicious', 'traffic', 'fraud']);
+    expect(ids(behind('village', shipped))).toEqual(['dispute', 'public_facility', 'proposal', 'errand', 'other']);
   });
 
   it('leads to every category once, whichever one the rules lack and whatever they add', () => {
     const own = [category('flood', { order: 1 }), category('boar'), small('ditch')];
-    for (const large of [false, true])
-      for (const lacking of ['', ...ids(shipped)]) {
-        const all = [...own, ...without(lacking)];
-        expect(reached(all, large), lacking).toEqual(ids(all).filter((id) => !['panic', 'test', 'inspection'].includes(id)).sort());
-      }
+    for (const lacking of ['', ...ids(shipped)]) {
+      const all = [...own, ...without(lacking)];
+      expect(reached(all), lacking).toEqual(ids(all).filter((id) => !['panic', 'test', 'inspection'].includes(id)).sort());
+    }
   });
 
   it("shows a county's own category under its name, where its order or its alarm puts it", () => {
     const all = [category('flood', { order: 1 }), ...shipped, category('boar'), small('ditch')];
-    expect(frontOf(all, false).urgent[0]).toMatchObject({ title: '名flood', hint: '' });
-    expect(ids(behind('urgent', all, false))).toContain('boar');
-    expect(ids(behind('village', all, false))).toContain('ditch');
-    expect(buttonOf(category('fire'))).toMatchObject({ title: '着火了', hint: '名fire' });
+    expect(behind('urgent', all).map(buttonOf)[0]).toMatchObject({ title: '名flood' });
+    expect(ids(behind('urgent', all))).toContain('boar');
+    expect(ids(behind('village', all))).toContain('ditch');
+    expect(buttonOf(category('fire'))).toMatchObject({ title: '着火了' });
   });
 
   it('asks no question that has one answer, and has no button that leads nowhere', () => {
     const all = without('abduction', 'violence', 'domestic_violence', 'sexual_assault', 'traffic');
-    expect(frontOf(all, false).main.map((b) => b.to)).toEqual(['emergency', 'fire', 'missing'].map((id) => ({ at: 'report', category: id })));
+    expect(frontOf(all).main.map((b) => b.to)).toEqual(['emergency', 'fire', 'missing'].map((id) => ({ at: 'report', category: id })));
     expect(insteadOf('emergency', all)).toEqual([]);
-    expect(frontOf([], false)).toEqual({ main: [], urgent: [], village: [], offers: [] });
+    expect(frontOf([])).toEqual({ main: [], rest: [] });
   });
 });
 

@@ -25,61 +25,80 @@
 </script>
 
 <section>
-  {#if !page.empty}<Headline {page} lines={2} open={() => reports.go({ at: 'bulletin' })} />{/if}
-  {#if mine.length}
-    <ul class="mine" aria-label={say('report.mine')}>
-      {#each mine as c (c.id)}
-        {@const fresh = unread(desk.county.incidents.get(c.incident ?? ''), undefined)}
-        <li>
-          <button type="button" class="tile" onclick={() => reports.go({ at: 'call', id: c.id })}>
-            <span>
-              <strong>{categoryWords(desk.county.category(c.category), c.category)}</strong>
-              {headline(c)}
-              {#if fresh}<span class="badge g3">{say('talk.new', { n: fresh })}</span>{/if}
-              {#if c.incident}<small class="quiet figures">{readable(numberOf(c.incident))}</small>{/if}
-            </span> ›
-          </button>
-        </li>
-      {/each}
-    </ul>
+  {#if mine.length || !page.empty}
+    <div class="news">
+      {#if mine.length}
+        <ul aria-label={say('report.mine')}>
+          {#each mine as c (c.id)}
+            {@const fresh = unread(desk.county.incidents.get(c.incident ?? ''), undefined)}
+            <li>
+              <button type="button" class="tile" onclick={() => reports.go({ at: 'call', id: c.id })}>
+                <span>
+                  <strong>{categoryWords(desk.county.category(c.category), c.category)}</strong>
+                  {headline(c)}
+                  {#if fresh}<span class="badge g3">{say('talk.new', { n: fresh })}</span>{/if}
+                  {#if c.incident}<span class="quiet figures">{readable(numberOf(c.incident))}</span>{/if}
+                </span> ›
+              </button>
+            </li>
+          {/each}
+        </ul>
+      {/if}
+      {#if !page.empty}<Headline {page} open={() => reports.go({ at: 'bulletin' })} />{/if}
+    </div>
   {/if}
   <h2>{say('kiosk.choose')}</h2>
   {#if here}<p class="quiet">{say('report.here', { place: here })}</p>{/if}
-  <Doors {desk} visit={reports} />
-  <button type="button" class="plain" onclick={() => reports.go({ at: 'notice' })}>{say('kiosk.notice')}</button>
+  <Doors categories={desk.county.categories} go={(to) => reports.go(to)} />
 </section>
 
 <style>
   section {
-    flex: 1 0 auto;
+    flex: 1;
     display: flex;
     flex-direction: column;
-    gap: 12px;
+    gap: 6px;
+    min-height: 0;
   }
   h2 {
-    font-size: 1.5rem;
-    line-height: 1.3;
+    font-size: 22px;
+    line-height: 1.2;
   }
-  .mine {
+  p {
+    flex: none;
+    overflow: hidden;
+    line-height: 1.2;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .news,
+  ul {
     display: grid;
-    gap: 8px;
+    grid-template-columns: minmax(0, 1fr);
+    grid-auto-rows: max-content;
+    gap: 6px;
   }
-  .mine button {
+  /* Only this list scrolls, and it gives way to the buttons. */
+  .news {
+    min-height: 44px;
+    max-height: 30vh;
+    overflow-y: auto;
+  }
+  .news :global(button.tile) {
+    box-shadow: none;
+  }
+  li button {
     display: flex;
     align-items: center;
     justify-content: space-between;
     gap: 10px;
     width: 100%;
-    padding: 10px 16px;
-    text-align: left;
+    padding: 4px 12px;
     background: var(--honey-soft);
+    line-height: 1.25;
+    text-align: left;
   }
-  .mine strong {
-    margin-right: 6px;
-  }
-  .mine small {
-    display: block;
-    font-size: 0.875rem;
-    font-weight: 400;
+  .figures {
+    white-space: nowrap;
   }
 </style>

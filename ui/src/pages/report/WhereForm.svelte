@@ -4,7 +4,8 @@
   import type { Reports } from './reports.svelte';
 
   // The place of the report: one line, and its correction on request. The page of a post asks for the village instead.
-  const { desk, reports, readers }: { desk: Desk; reports: Reports; readers: string } = $props();
+  // typed: the field for words is open from the start.
+  const { desk, reports, readers, typed }: { desk: Desk; reports: Reports; readers: string; typed: boolean } = $props();
   // svelte-ignore state_referenced_locally
   const { where } = reports;
   let open = $state(Boolean(where.own || where.words));
@@ -23,12 +24,12 @@
 
 {#if !reports.asksVillage}
   <div class="where">
-    <p>{say('kiosk.confirm.where')}：<strong>{stands}</strong> <small class="quiet">{readers}</small></p>
+    <p>{say('kiosk.confirm.where')}：<strong>{stands}</strong></p>
     <button type="button" aria-expanded={open} onclick={correct}>{say(open ? 'report.asbefore' : 'report.elsewhere')}</button>
   </div>
 {:else if !where.own}
   <label>
-    <span><strong>{say('report.village')}</strong> <small class="quiet">{readers}</small></span>
+    <strong>{say('report.village')}</strong>
     <select bind:value={where.grid}>
       <option value="">{say('report.village.none')}</option>
       {#each townships as township (township)}
@@ -39,10 +40,10 @@
     </select>
   </label>
 {/if}
+{#if open || typed}<label>{say('report.where')} <small class="quiet">{readers}</small><input bind:value={where.words} maxlength="200" autocomplete="off" /></label>{/if}
 {#if open || reports.asksVillage}
-  <label>{say('report.where')}<input bind:value={where.words} maxlength="200" autocomplete="off" /></label>
   {#if where.own}
-    <p class="fine" role="status">{say('report.position.used', { n: where.own.radius ?? 0 })}</p>
+    <p class="fine" role="status">{say('report.position.used')}</p>
   {:else if where.locates}
     <button type="button" disabled={where.asking} onclick={() => where.locate()}>{say(where.asking ? 'report.position.asking' : 'report.position')}</button>
     {#if where.failed}<p role="alert">{say('report.position.none')}</p>{/if}
@@ -53,7 +54,7 @@
   .where {
     display: flex;
     align-items: center;
-    gap: 12px;
+    gap: 8px;
   }
   .where p {
     flex: 1;
@@ -62,6 +63,8 @@
   }
   .where button {
     flex: none;
+    max-width: 50%;
+    padding: 4px 10px;
   }
   .fine {
     color: var(--fine);

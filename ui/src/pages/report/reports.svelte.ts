@@ -52,7 +52,7 @@ export class Reports extends Visit {
   }
 
   /** If the village was asked for in vain: a place that says so, or the post would pass for the scene. */
-  get unplaced(): { place?: Place } {
+  get #unplaced(): { place?: Place } {
     const { grids, landmarks } = this.desk.county.grids;
     const { words = '', grid, lon } = this.where.place ?? {};
     // People leave out the last character of a village's name.
@@ -63,8 +63,9 @@ export class Reports extends Visit {
 
   override raise(more: Partial<RaiseBody> & { category: string }): Promise<Item> {
     const { place, station } = this.where;
+    const unplaced = this.#unplaced;
     this.where.reset();
-    return super.raise({ ...(place ? { place } : {}), ...(station ? { station } : {}), ...more, source: 'resident' });
+    return super.raise({ ...(place ? { place } : {}), ...(station ? { station } : {}), ...unplaced, ...more, source: 'resident' });
   }
 
   override tick(): void {

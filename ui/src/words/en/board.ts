@@ -2,9 +2,7 @@ import type { zhBoard } from '../zh/board';
 
 export const enBoard: Record<keyof typeof zhBoard, string> = {
   'plain.proposal': 'Make a proposal',
-  'plain.proposal.hint': 'An idea for the village',
   'plain.errand': 'Ask for an errand',
-  'plain.errand.hint': 'Medicine, bills',
   'bulletin.title': "The village's page",
   'bulletin.notices': 'Village notices',
   'bulletin.proposals': 'Proposals and answers',

@@ -1,9 +1,7 @@
 // The village's notices and answered proposals.
 export const zhBoard = {
   'plain.proposal': '提建议',
-  'plain.proposal.hint': '给村里出主意',
   'plain.errand': '跑腿代办',
-  'plain.errand.hint': '买药、缴费',
   'bulletin.title': '村务公开',
   'bulletin.notices': '村里通知',
   'bulletin.proposals': '建议和答复',
