@@ -91,6 +91,17 @@
   .wide {
     max-width: 1060px;
   }
+  /* On a phone it rises from the foot, where the thumb is. */
+  @media screen and (max-width: 480px) {
+    .shade {
+      align-items: flex-end;
+      padding: 12px 0 0;
+    }
+    .box {
+      padding: 12px 14px 16px;
+      border-radius: 22px 22px 0 0;
+    }
+  }
   @media print {
     .shade {
       position: static;

@@ -10,11 +10,13 @@
   import { whereParts } from '../lib/desk/where';
   import Dialog from '../parts/Dialog.svelte';
   import SentMark from '../parts/SentMark.svelte';
+  import StepBar from '../parts/StepBar.svelte';
   import { say } from '../words/words.svelte';
   import { drawMeeting } from './draw';
   import type { Stored } from '../lib/duty/ownsector';
   import { Searcher } from './searcher.svelte';
   import SectorStep from './SectorStep.svelte';
+  import SectorTitle from './SectorTitle.svelte';
   import { reachFrom, shapeOf } from './shapes';
   import { TeamMap } from './teammap.svelte';
 
@@ -55,15 +57,18 @@
 </section>
 <div class="map"><CountyMap county={desk.county} incidents={[]} me={desk.own.at} {overlay} near select={() => undefined} /></div>
 <main aria-label={say('team.map.own')}>
+  <SectorTitle {desk} {searcher} />
   <DoDont card={stored.card} />
   {#if stored.meeting}<p><span class="quiet">{say('team.meeting')}</span> {whereParts(desk, stored.meeting).join(' · ')}</p>{/if}
-  <SectorStep {desk} {searcher} />
-  <button type="button" class="seen" onclick={() => (seeing = true)}>{say('phone.clue.seen')}</button>
   {#if clue}<p><strong>{say('phone.clue.seen')}</strong> <SentMark item={clue} /> {say('team.seen.call')}</p>{/if}
+  <StepBar>
+    <SectorStep {desk} {searcher} />
+    <button type="button" class="big" onclick={() => (seeing = true)}>{say('phone.clue.seen')}</button>
+  </StepBar>
 </main>
 {#if seeing}
   <Dialog title={say('phone.clue.seen')} close={() => (seeing = false)}>
-    <button type="button" class="act send" onclick={seen}>{say('phone.clue.send')}</button>
+    <StepBar><button type="button" class="act big" onclick={seen}>{say('phone.clue.send')}</button></StepBar>
   </Dialog>
 {/if}
 
@@ -80,16 +85,10 @@
     font-size: 19px;
     overflow-wrap: anywhere;
   }
-  .seen {
-    min-height: 60px;
-    font-size: 22px;
-  }
   .map {
-    flex: 1 0 160px;
-  }
-  .send {
-    width: 100%;
-    min-height: 72px;
+    flex: 1;
+    min-height: 0;
+    overflow: hidden;
   }
   main {
     display: grid;

@@ -16,8 +16,7 @@
   const more = $derived((i.evidence ?? []).filter((e) => e.sha256 && e.kind !== 'voice' && !i.steps?.some((s) => s.evidence?.some((x) => x.sha256 === e.sha256))));
 </script>
 
-<section class="card" aria-label={say('deliver.mine')}>
-  {#if i.mine?.note}<p class="note"><Written text={i.mine.note} /></p>{/if}
+<section aria-label={say('deliver.mine')}>
   <p role="status"><strong>{say(`deliver.${progressOf(i)}`)}</strong></p>
   {#each i.steps ?? [] as s (s.at + s.step)}
     {@const [what, result] = doneWords(category, s)}
@@ -40,10 +39,6 @@
   section {
     display: grid;
     gap: 12px;
-    padding: 14px;
-  }
-  .note {
-    white-space: pre-line;
   }
   .photos {
     display: flex;

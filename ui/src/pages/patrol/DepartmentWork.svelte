@@ -1,26 +1,31 @@
 <script lang="ts">
-  import type { Evidence, Referral, Shown } from '../../lib/api/api';
+  import type { Snippet } from 'svelte';
+  import type { Evidence, Referral } from '../../lib/api/api';
   import { clock } from '../../lib/time/clock.svelte';
-  import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
   import { photoPlaceholder, type Item } from '../../lib/outbox/outbox.svelte';
   import { isComplete, lackingEvidence } from '../../lib/incident/outcomes';
   import { isUnsent, sentTo } from '../../lib/duty/ownactions';
   import { missingSteps } from '../../lib/incident/requiredsteps';
+  import { unreadMessages } from '../../lib/talk/messages';
   import Departments from '../../parts/Departments.svelte';
   import LengthLimit from '../../parts/LengthLimit.svelte';
   import Photo from '../../parts/Photo.svelte';
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import SentMark from '../../parts/SentMark.svelte';
+  import StepBar from '../../parts/StepBar.svelte';
   import Written from '../../parts/Written.svelte';
-  import { questionAsAnswered } from '../../words/former.svelte';
   import { dueWords } from '../../words/outcomes';
-  import { answerWords, codeWords } from '../../words/phrases';
+  import { codeWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
   import Closing from './Closing.svelte';
+  import type { Task } from './task.svelte';
 
-  // What was referred to the viewer's department: what it is about, and one next step: accept, then answer with the result.
-  const { desk, incident: i, own }: { desk: Desk; incident: Shown; own: Referral } = $props();
+  // What was referred to the viewer's department: what it is asked to do, and one next step: accept, then answer with the result.
+  const { task, own, children }: { task: Task; own: Referral; /** what the matter is about */ children?: Snippet } = $props();
+
+  const id = $props.id();
+  const { desk, incident: i, category } = $derived(task);
 
   /** Chosen for an answer without an outcome; no id looks like it. */
   const noOutcome = '*';
@@ -32,12 +37,11 @@
   let photo = $state<Blob>();
   let sent = $state<Item>();
 
-  const category = $derived(desk.county.category(i.category));
-  const others = $derived((i.departments ?? []).filter((d) => d !== own));
   /** Handing it to a department is no outcome of the department itself, which hands it back instead. */
   const codes = $derived((category?.codes ?? []).filter((c) => c.id !== 'handed_department'));
   /** An answer is still on this phone. */
   const waits = $derived(sentTo(desk, i.id, ['replied']).some((s) => isUnsent(s) && s.body.step === 'answered'));
+  const answering = $derived(doing === 'answer' || (own.step === 'accepted' && !doing && !waits));
   const done = $derived(v.code === noOutcome ? '' : v.code);
   /** Whether this answer has all that the outcome requires: it carries words, and perhaps a photo. */
   const closesAs = (code: string): boolean => Boolean(code) && !missingSteps(i, category, code).length && lackingEvidence(i).every((k) => k === 'words' || (k === 'photo' && photo));
@@ -61,27 +65,27 @@
     photo = undefined;
     sent = await item;
   }
+
+  /** The form opens below the matter, which may fill the screen. */
+  function reveal(form: HTMLElement): void {
+    form.scrollIntoView({ block: 'nearest' });
+  }
 </script>
 
-<section class="card" aria-label={say('refer.title')}>
-  {#if i.mine?.note}<p class="told"><Written text={i.mine.note} /></p>{/if}
-  {#each Object.entries(i.told ?? {}) as [q, a] (q)}
-    {@const asked = questionAsAnswered(category, q, a, i)}
-    <p><span class="quiet">{asked?.name[chosen.language] ?? say('name.unknown')}</span> <Written text={answerWords(asked, a)} /></p>
-  {/each}
+<section aria-label={say('refer.title')}>
+  {@render children?.()}
   {#if own.reason}<p><span class="quiet">{say('refer.instructions')}</span> <Written text={own.reason} /></p>{/if}
-  {#if own.due}<p class="notice">{dueWords(own, clock.now)}{#if own.by_rules}<span class="rules">{say('refer.by_rules')}</span>{/if}</p>{/if}
+  {#if own.due}<p class="notice">{dueWords(own, clock.now)}{#if own.by_rules}<br />{say('refer.by_rules')}{/if}</p>{/if}
   {#if i.photos?.length}
     <p class="photos" role="group" aria-label={say('refer.photos')}>{#each i.photos as h (h)}<Photo photos={desk.photos} hash={h} />{/each}</p>
   {/if}
-  {#if others.length}<Departments list={others} {category} photos={desk.photos} />{/if}
   {#if own.step === 'answered'}
     {#if own.closes && own.done && isComplete(own.done, i, category)}<Closing {desk} unsent={false} />
     {:else}<p role="status"><strong>{say('refer.answered.checked')}</strong></p>{/if}
     <Departments list={[own]} {category} photos={desk.photos} />
   {/if}
-  {#if doing === 'answer' || (own.step === 'accepted' && !doing && !waits)}
-    <form onsubmit={(e) => (e.preventDefault(), void reply('answered'))}>
+  {#if answering}
+    <form {id} use:reveal onsubmit={(e) => (e.preventDefault(), void reply('answered'))}>
       {#if codes.length}
         <fieldset>
           <legend>{say('refer.result')}</legend>
@@ -94,39 +98,34 @@
       {/if}
       <label>{say('refer.words')}<textarea rows="3" bind:value={v.words} required></textarea><LengthLimit text={v.words} most={1000} /></label>
       <PhotoInput bind:photo />
-      <button type="submit" class="act">{say('refer.answer')}</button>
     </form>
   {:else if doing === 'return'}
-    <form onsubmit={(e) => (e.preventDefault(), void reply('returned'))}>
+    <form {id} use:reveal onsubmit={(e) => (e.preventDefault(), void reply('returned'))}>
       <label>{say('refer.notours.why')}<textarea rows="2" bind:value={v.why} required></textarea><LengthLimit text={v.why} most={200} /></label>
-      <button type="submit" class="act">{say('refer.notours')}</button>
     </form>
-  {:else if !own.step}
-    <button type="button" class="act" onclick={() => void reply('accepted')}>{say('refer.accept')}</button>
-  {:else if !waits}
-    <button type="button" onclick={() => (doing = 'answer')}>{say('refer.more')}</button>
   {/if}
-  {#if doing}<button type="button" class="plain" onclick={() => (doing = '')}>{say('app.back')}</button>
-  {:else if own.step !== 'answered'}<button type="button" class="plain" onclick={() => (doing = 'return')}>{say('refer.notours')}</button>{/if}
-  {#if sent}<SentMark item={sent} />{/if}
+  {#if sent && sent.state !== 'taken'}<SentMark item={sent} />{/if}
 </section>
+<StepBar>
+  {#if answering || doing}<button type="submit" form={id} class="act big">{say(answering ? 'refer.answer' : 'refer.notours')}</button>
+  {:else if !own.step}<button type="button" class="act big" onclick={() => void reply('accepted')}>{say('refer.accept')}</button>
+  {:else if !waits}<button type="button" class="big" onclick={() => (doing = 'answer')}>{say('refer.more')}</button>{/if}
+  {#if doing}<button type="button" onclick={() => (doing = '')}>{say('app.back')}</button>
+  {:else if own.step !== 'answered'}<button type="button" onclick={() => (doing = 'return')}>{say('refer.notours')}</button>{/if}
+  {#if task.talks}<button type="button" onclick={() => task.showMessages()}>{say('sheet.messages')} {unreadMessages(desk, i) || ''}</button>{/if}
+</StepBar>
 
 <style>
-  section,
-  form {
-    display: grid;
-    gap: 12px;
-  }
   section {
-    padding: 14px;
-  }
-  .told {
-    white-space: pre-line;
-    font-weight: 700;
-  }
-  .rules {
-    display: block;
-    font-size: 14px;
+    display: grid;
+    flex: 1;
+    grid-template-columns: minmax(0, 1fr);
+    grid-auto-rows: max-content;
+    gap: 12px;
+    min-height: 0;
+    margin: 0 -10px;
+    padding: 4px 10px 10px;
+    overflow-y: auto;
   }
   fieldset {
     display: grid;
@@ -148,12 +147,5 @@
     display: flex;
     flex-wrap: wrap;
     gap: 8px;
-  }
-  button {
-    min-height: 56px;
-  }
-  .act {
-    min-height: 64px;
-    font-size: 20px;
   }
 </style>

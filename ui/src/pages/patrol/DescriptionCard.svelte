@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { Card, Shown } from '../../lib/api/api';
   import { clock } from '../../lib/time/clock.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
@@ -6,11 +7,18 @@
   import Photo from '../../parts/Photo.svelte';
   import { cardWords } from '../../words/cards.svelte';
   import { lastSeenWords, newestWords } from '../../words/lastseen';
-  import { categoryWords, wayWords } from '../../words/phrases';
+  import { wayWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
 
   // What to look for: a photo and the description, or the clue card's sentence. Later details appear by themselves.
-  const { desk, category, card, incident: i, titled = false }: { desk: Desk; category: string; card: Card | undefined; incident: Shown | undefined; /** the screen's title names the category */ titled?: boolean } = $props();
+  const { desk, category, card, incident: i, where }: {
+    desk: Desk;
+    category: string;
+    card: Card | undefined;
+    incident: Shown | undefined;
+    /** The incident's place, until somebody was seen. With it this is no card but two lines. */
+    where?: Snippet;
+  } = $props();
 
   const sought = $derived(Boolean(i?.chase));
   const described = $derived(descriptionLines(desk.county.category(category), i?.description?.answers, sought));
@@ -22,22 +30,24 @@
   const saidIt = $derived(i?.end_requests?.some((q) => q.field && !q.declined && (!q.by || q.by === desk.session.person?.id)));
   const way = $derived(wayWords(i?.chase?.way));
   const photo = $derived(i?.description?.photo ?? card?.photo);
-  const repeats = $derived(titled && !photo && !newest && !seen && !way && lines.length === 1 && lines[0] === categoryWords(desk.county.category(category), category));
 </script>
 
-{#if !repeats}
-  <section class="card whom" aria-live="polite">
-    {#if photo}<div class="photo"><Photo photos={desk.photos} hash={photo} onCard /></div>{/if}
-    <div class="words">
+<section class="whom" class:card={!where} aria-live="polite">
+  {#if photo}<div class="photo"><Photo photos={desk.photos} hash={photo} onCard /></div>{/if}
+  <div class="words">
+    {#if where}
+      <p class="first">{lines.join(say('sheet.comma'))}</p>
+      <p class="quiet">{#if newest || seen}{newest || seen}{:else}{@render where()}{/if}{#if way}{say('sheet.comma')}<strong>{way}</strong>{/if}</p>
+    {:else}
       <p class="first">{lines[0]}</p>
       {#if newest || seen}<p><strong>{newest || seen}</strong></p>{/if}
       {#if way}<p>{say('way.left', { way })}</p>{/if}
       {#each lines.slice(1) as words (words)}<p class="quiet">{words}</p>{/each}
-      {#if sought && !described.length && !photo}<p class="quiet">{say('phone.undescribed')}</p>{/if}
-      {#if i?.found_said && !saidIt}<p class="found">{say('phone.found.said')}</p>{/if}
-    </div>
-  </section>
-{/if}
+    {/if}
+    {#if sought && !described.length && !photo}<p class="quiet">{say('phone.undescribed')}</p>{/if}
+    {#if i?.found_said && !saidIt}<p><strong>{say('phone.found.said')}</strong></p>{/if}
+  </div>
+</section>
 
 <style>
   .whom {
@@ -45,6 +55,10 @@
     align-items: flex-start;
     gap: 14px;
     flex: none;
+    padding: 0 4px;
+    line-height: 1.35;
+  }
+  .card {
     padding: 14px;
   }
   .photo {
@@ -55,6 +69,10 @@
     border-radius: 12px;
   }
   .photo :global(.thumb img) {
+    width: 52px;
+    height: 64px;
+  }
+  .card .photo :global(.thumb img) {
     width: 104px;
     height: 128px;
   }
@@ -63,7 +81,7 @@
   }
   .words {
     display: grid;
-    gap: 4px;
+    gap: 2px;
     min-width: 0;
     overflow-wrap: anywhere;
   }
@@ -72,13 +90,18 @@
     font-weight: 700;
     line-height: 1.3;
   }
-  .found {
-    font-weight: 700;
+  .words strong {
+    color: var(--ink);
   }
   @media (max-height: 700px) {
-    .photo :global(.thumb img) {
+    .card .photo :global(.thumb img) {
       width: 78px;
       height: 96px;
+    }
+  }
+  @media (max-height: 600px) {
+    .whom:not(.card) .first {
+      font-size: 17px;
     }
   }
 </style>

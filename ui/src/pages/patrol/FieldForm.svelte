@@ -82,15 +82,6 @@
 </form>
 
 <style>
-  form {
-    display: flex;
-    flex-direction: column;
-    gap: 10px;
-    padding: 12px;
-    border-radius: 18px;
-    background: var(--panel);
-    box-shadow: var(--lift);
-  }
   .act {
     min-height: 56px;
   }

@@ -26,7 +26,7 @@
   let asking = $state(false);
   let box = $state<HTMLElement>();
 
-  // The button that calls is in the footer, and the sheet may be scrolled far down.
+  // The button that calls is in the footer, and what stands above may be scrolled.
   $effect(() => {
     if (unheard || open) box?.scrollIntoView({ block: 'nearest' });
   });

@@ -1,22 +1,29 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import type { Coded, Evidence, Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
   import { photoPlaceholder } from '../../lib/outbox/outbox.svelte';
   import { lackingEvidence, wayTo } from '../../lib/incident/outcomes';
+  import Dialog from '../../parts/Dialog.svelte';
   import LengthLimit from '../../parts/LengthLimit.svelte';
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import { alongWords } from '../../words/outcomes';
   import { chosen, say } from '../../words/words.svelte';
   import { heldFor, sendUnlessUndone, withUnsent } from './closing.svelte';
+  import WorkForm from './WorkForm.svelte';
 
-  // How a small matter came out: one button for each outcome that this person can reach. One that needs a step first leads there.
-  const { desk, incident: i, step, done }: { desk: Desk; incident: Shown; step: (id: string) => void; done: () => void } = $props();
+  // How a small matter came out: one button for each outcome that this person can reach. One that needs a step first leads
+  // there, and is reported once the step has given it all that it needs.
+  const { desk, incident: i, close }: { desk: Desk; incident: Shown; close: () => void } = $props();
 
   // svelte-ignore state_referenced_locally
   const draft = new Draft(`work.${i.id}.outcome`, { words: '' });
   let photo = $state<Blob>();
   let form = $state<HTMLFormElement>();
+  /** The step that is being recorded, and the outcome that waits for it. */
+  let stepping = $state('');
+  let waiting = $state('');
 
   const category = $derived(desk.county.category(i.category));
   /** A category without outcomes takes any. */
@@ -26,38 +33,47 @@
   const lacksPhoto = $derived(lackingEvidence(i).includes('photo') && !photo);
 
   function choose({ code, way }: (typeof outcomes)[number]): void {
-    if (way.first) return step(way.first.id);
+    [stepping, waiting] = way.first ? [way.first.id, code.id] : ['', ''];
+    if (way.first) return;
     const words = (draft.value.words = draft.value.words.trim());
     if (!form?.reportValidity() || (written.length && !words)) return;
     const name = code.name[chosen.language];
     const evidence: Evidence[] = [...written.map((kind) => ({ kind, words })), ...(photo ? [{ kind: 'photo' as const, sha256: photoPlaceholder }] : [])];
     sendUnlessUndone(desk, i.id, name, [...way.along, { kind: 'feedback', words: words || name, done: code.id, ...(evidence.length ? { evidence } : {}) }], photo, (item) => {
       draft.sent(item);
-      done();
+      close();
     });
   }
 
-  $effect(() => form?.scrollIntoView({ block: 'nearest' }));
+  $effect(() => {
+    const reached = outcomes.find((o) => o.code.id === waiting && !o.way.first);
+    if (reached && form && !lacksPhoto) untrack(() => choose(reached));
+  });
 </script>
 
 {#if !heldFor(desk, i.id)}
-  <form bind:this={form} onsubmit={(e) => e.preventDefault()}>
-    <label>
-      {say(written.length ? 'patrol.word.words' : 'work.words.optional')}
-      <textarea rows="2" bind:value={draft.value.words} required={written.length > 0}></textarea><LengthLimit text={draft.value.words} most={1000} />
-    </label>
-    {#if lacksPhoto}<p class="quiet">{say('work.photo')}</p>{/if}
-    <PhotoInput bind:photo />
-    <fieldset>
-      <legend>{say(outcomes.length ? 'work.outcome' : 'work.outcome.none')}</legend>
-      {#each outcomes as o (o.code.id)}
-        <button type="button" disabled={lacksPhoto && !o.way.first} onclick={() => choose(o)}>
-          {o.code.name[chosen.language]}
-          <small>{alongWords(o.way, category)}</small>
-        </button>
-      {/each}
-    </fieldset>
-  </form>
+  <Dialog title={say(stepping ? 'patrol.did' : 'village.done')} {close}>
+    {#if stepping}<WorkForm {desk} incident={i} stepping wanted={stepping} done={() => (stepping = '')} />
+    {:else}
+      <form bind:this={form} onsubmit={(e) => e.preventDefault()}>
+        <label>
+          {say(written.length ? 'patrol.word.words' : 'work.words.optional')}
+          <textarea rows="2" bind:value={draft.value.words} required={written.length > 0}></textarea><LengthLimit text={draft.value.words} most={1000} />
+        </label>
+        {#if lacksPhoto}<p class="quiet">{say('work.photo')}</p>{/if}
+        <PhotoInput bind:photo />
+        <fieldset>
+          <legend>{say(outcomes.length ? 'work.outcome' : 'work.outcome.none')}</legend>
+          {#each outcomes as o (o.code.id)}
+            <button type="button" disabled={lacksPhoto && !o.way.first} onclick={() => choose(o)}>
+              {o.code.name[chosen.language]}
+              <small>{alongWords(o.way, category)}</small>
+            </button>
+          {/each}
+        </fieldset>
+      </form>
+    {/if}
+  </Dialog>
 {/if}
 
 <style>
@@ -75,7 +91,7 @@
   }
   small {
     display: block;
-    font-size: 14px;
+    font-size: 17px;
     font-weight: 400;
   }
 </style>

@@ -5,6 +5,7 @@
   import { appendToDraft, Draft, draftOf } from '../../lib/outbox/draft.svelte';
   import ClueForm, { unplaced } from '../../parts/ClueForm.svelte';
   import Dialog from '../../parts/Dialog.svelte';
+  import OwnSightings from '../../parts/OwnSightings.svelte';
   import Spots from '../../parts/Spots.svelte';
   import { say } from '../../words/words.svelte';
 
@@ -67,6 +68,7 @@
     {/if}
     <button type="button" class="act" data-first onclick={() => send(here ?? (words ? { words } : unplaced))}>{say('phone.clue.send')}</button>
     <button type="button" onclick={tellMore}>{say('phone.clue.more')}</button>
+    {#if seen && !i.team?.whole}<OwnSightings {desk} incident={i} />{/if}
   {/if}
 </Dialog>
 

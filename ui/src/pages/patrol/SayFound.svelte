@@ -1,26 +1,29 @@
-<script lang="ts">
-  import type { Shown } from '../../lib/api/api';
-  import type { Desk } from '../../lib/desk/desk.svelte';
-  import { eventsOf, onItsWay, waiting } from '../../lib/talk/endrequests';
+<script lang="ts" module>
   import { has, policeRoles } from '../../lib/session/session.svelte';
-  import Dialog from '../../parts/Dialog.svelte';
+  import { eventsOf, onItsWay, waiting } from '../../lib/talk/endrequests';
+  import type { Task } from './task.svelte';
+
+  const ownFinds = ({ incident: i, me }: Task) => (i.end_requests ?? []).filter((q) => q.field && (!q.by || q.by === me));
+
+  /** "Found" is a button for the leader and the police. Volunteers say it in QuickClue. */
+  export function maySayFound(task: Task): boolean {
+    const { desk, incident: i } = task;
+    const said = waiting(ownFinds(task)).length > 0 || Boolean(onItsWay(desk.outbox.items, i.id, 'found_reported'));
+    return !said && Boolean(i.chase && i.may?.includes('found_reported')) && (task.leads || has(desk.session.person, policeRoles));
+  }
+</script>
+
+<script lang="ts">
   import SentMark from '../../parts/SentMark.svelte';
-  import { leads } from '../../team/lead';
   import { say } from '../../words/words.svelte';
 
-  // "Found" for the leader and the police, and what has become of anybody's own find. Volunteers say it in QuickClue.
-  const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
+  // What has become of this person's word that the missing person is found.
+  const { task }: { task: Task } = $props();
 
-  const own = $derived((i.end_requests ?? []).filter((q) => q.field && (!q.by || q.by === desk.session.person?.id)));
+  const { desk, incident: i } = $derived(task);
+  const own = $derived(ownFinds(task));
   const open = $derived(waiting(own));
   const unsent = $derived(onItsWay(desk.outbox.items, i.id, open.length ? 'end_withdrawn' : 'found_reported'));
-  const offered = $derived(i.may?.includes('found_reported') && (leads(desk, i) || has(desk.session.person, policeRoles)));
-  let asking = $state(false);
-
-  function send(): void {
-    asking = false;
-    void desk.do(i.id, { kind: 'found_reported' });
-  }
 </script>
 
 {#if unsent}
@@ -30,16 +33,7 @@
     {say('ending.said.own')}
     {#if i.may?.includes('end_withdrawn')}<button type="button" onclick={() => void desk.do(i.id, { kind: 'end_withdrawn', requests: eventsOf(open) })}>{say('ending.undo')}</button>{/if}
   </p>
-{:else}
-  {#if own.length}<p role="status">{say('ending.declined.found')}</p>{/if}
-  {#if offered}<button type="button" onclick={() => (asking = true)}>{say('kiosk.found')}</button>{/if}
-{/if}
-{#if asking}
-  <Dialog title={say('ending.ask.found')} close={() => (asking = false)}>
-    <button type="button" class="act" data-first onclick={send}>{say('ending.yes.found')}</button>
-    <button type="button" onclick={() => (asking = false)}>{say('app.back')}</button>
-  </Dialog>
-{/if}
+{:else if own.length}<p role="status">{say('ending.declined.found')}</p>{/if}
 
 <style>
   p {

@@ -1,43 +1,29 @@
 <script lang="ts">
   import type { Shown } from '../../lib/api/api';
-  import { lengths } from '../../lib/duty/checkin';
   import type { Desk } from '../../lib/desk/desk.svelte';
+  import { lengths } from '../../lib/duty/checkin';
+  import StepBar from '../../parts/StepBar.svelte';
   import { say } from '../../words/words.svelte';
 
-  // Sets a check-in timer. One that runs is in CheckInBar.
-  const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
+  // Sets a check-in timer, or renews or ends the one that runs.
+  const { desk, incident: i, done }: { desk: Desk; incident: Shown; done: () => void } = $props();
 
-  const offered = $derived(Boolean(i.may?.includes('checked_in')) && !desk.checkIns.timers.some((t) => t.incident === i.id));
-  let choosing = $state(false);
+  const timer = $derived(desk.checkIns.timers.find((t) => t.incident === i.id));
 
   function set(minutes: number): void {
-    choosing = false;
-    desk.checkIns.checkIn(i.id, minutes);
+    desk.checkIns.checkIn(timer?.holder ?? i.id, minutes);
+    done();
   }
 </script>
 
-{#if offered}
-  <div class="set">
-    <button type="button" aria-expanded={choosing} onclick={() => (choosing = !choosing)}>{say('checkin.title')}</button>
-    {#if choosing}
-      <p>{say('checkin.explain')}</p>
-      <div class="lengths">
-        {#each lengths as n (n)}<button type="button" onclick={() => set(n)}>{say('checkin.minutes', { n })}</button>{/each}
-      </div>
+<StepBar>
+  <p>{say('checkin.explain')}</p>
+  {#if timer}
+    {#if i.may?.includes('checked_in') ?? true}
+      <button type="button" class="act" onclick={() => set(timer.minutes)}>{say('checkin.fine')}<br /><small>{say('checkin.again', { n: Math.ceil(timer.minutes) })}</small></button>
     {/if}
-  </div>
-{/if}
-
-<style>
-  .set {
-    display: grid;
-    justify-items: start;
-    gap: 8px;
-  }
-  .lengths {
-    display: grid;
-    grid-template-columns: 1fr 1fr;
-    gap: 8px;
-    width: 100%;
-  }
-</style>
+    <button type="button" onclick={() => set(0)}>{say('checkin.end')}</button>
+  {:else}
+    {#each lengths as n (n)}<button type="button" onclick={() => set(n)}>{say('checkin.minutes', { n })}</button>{/each}
+  {/if}
+</StepBar>

@@ -1,25 +1,35 @@
-<script lang="ts">
-  import type { Shown } from '../../lib/api/api';
+<script lang="ts" module>
+  import { isDone } from '../../lib/incident/requiredsteps';
   import { clock } from '../../lib/time/clock.svelte';
   import { outgoing, withOutgoing } from '../../lib/talk/conversation.svelte';
-  import type { Desk } from '../../lib/desk/desk.svelte';
-  import { isComplete, lackingEvidence, wayTo } from '../../lib/incident/outcomes';
+  import { isComplete, lackingEvidence, stepsFor, wayTo } from '../../lib/incident/outcomes';
   import { isUnsent, sentTo } from '../../lib/duty/ownactions';
   import { openReferrals } from '../../lib/incident/village';
   import { visitWords } from '../../words/conversation';
   import { alongWords } from '../../words/outcomes';
   import { codeWords } from '../../words/phrases';
   import { roleName, roleWords } from '../../words/roles.svelte';
-  import { chosen, say } from '../../words/words.svelte';
-  import AskMediator from './AskMediator.svelte';
-  import { agreed, closesUponAnswer, hasConfirmed, heldFor, sendUnlessUndone, withUnsent } from './closing.svelte';
+  import { chosen, say, type Key } from '../../words/words.svelte';
+  import AskMediator, { mayAskMediator } from './AskMediator.svelte';
+  import { agreed, closesUponAnswer, hasConfirmed, heldFor, sendUnlessUndone, settles, withUnsent } from './closing.svelte';
   import Closing from './Closing.svelte';
+  import type { Sheet, Task } from './task.svelte';
 
-  // For whoever has a small matter in hand: where it stands, and the one touch that ends it, if there is one.
-  const { desk, incident }: { desk: Desk; incident: Shown } = $props();
+  /** How this person reports his work next: with an outcome that closes it, a step, or a word to the desk. */
+  export function reportOf({ desk, incident, category }: Task): [Sheet, Key] {
+    if (settles(desk, incident)) return ['outcome', 'village.done'];
+    const i = withUnsent(desk, incident);
+    const begun = Boolean(i.steps?.length) && !i.lacks?.some((m) => m.startsWith('step: '));
+    return !begun && stepsFor(i, category, desk.session.person?.roles).some((s) => !isDone(i, s)) ? ['step', 'patrol.did'] : ['word', 'patrol.word'];
+  }
+</script>
 
+<script lang="ts">
+  // For whoever has a small matter in hand: where it stands, and its next step.
+  const { task }: { task: Task } = $props();
+
+  const { desk, incident, category } = $derived(task);
   const i = $derived(withUnsent(desk, incident));
-  const category = $derived(desk.county.category(i.category));
   const held = $derived(heldFor(desk, i.id));
   const left = $derived((clock.now, held ? Math.max(1, Math.ceil((held.until - Date.now()) / 1000)) : 0));
   /** An announced visit that is still ahead. */
@@ -40,51 +50,31 @@
   }
 </script>
 
-<div class="settling">
-  {#if held}
-    <p role="status"><strong>{say('work.held', { what: held.what })}</strong>{#if held.ends && visit}<br />{say('work.held.visit', { time: visitWords(visit, clock.now) })}{/if}</p>
-    <button type="button" class="big figures" onclick={held.undo}>{say('patrol.undo', { n: left })}</button>
-  {:else if said && isComplete(said, i, category)}
-    <Closing {desk} unsent={Boolean(unsent)} />
-  {:else}
-    {#if said}<p role="status">{say('work.incomplete')}</p>{/if}
-    {#if way?.barred}
-      <p class="notice" role="note">{say('work.barred', { outcome, step: way.barred.name[chosen.language], roles: roleWords(way.barred.by ?? []) })}</p>
-    {:else if closes}
-      <p role="status">{say(ready ? 'work.answered' : 'work.answered.more')}</p>
-    {:else if referrals.length}
-      {@const waits = referrals.filter((d) => d.step !== 'answered').map((d) => roleName(d.department))}
-      <p role="status">{waits.length ? say('work.waits', { who: waits.join(say('village.and')) }) : say('refer.answered')}</p>
-    {:else if !i.offered}
-      <p role="status">{say('work.up')}</p>
-    {/if}
-    <AskMediator {desk} incident={i} needed={Boolean(way?.barred)}>
-      {#if ready && way}
-        <button type="button" class="act big" onclick={settle}>
-          {closes ? say('work.close', { outcome }) : say('work.agreed')}
-          <small>{alongWords(way, category)}</small>
-        </button>
-      {/if}
-    </AskMediator>
+{#if held}
+  <p role="status"><span><strong>{say('work.held', { what: held.what })}</strong>{#if held.ends && visit}<br />{say('work.held.visit', { time: visitWords(visit, clock.now) })}{/if}</span></p>
+  <button type="button" class="big figures" onclick={held.undo}>{say('patrol.undo', { n: left })}</button>
+{:else if said && isComplete(said, i, category)}
+  <Closing {desk} unsent={Boolean(unsent)} />
+{:else}
+  {#if said}<p role="status">{say('work.incomplete')}</p>{/if}
+  {#if way?.barred}
+    <p class="notice" role="note">{say('work.barred', { outcome, step: way.barred.name[chosen.language], roles: roleWords(way.barred.by ?? []) })}</p>
+  {:else if closes}
+    <p role="status">{say('work.answered')}</p>
+  {:else if referrals.length}
+    {@const waits = referrals.filter((d) => d.step !== 'answered').map((d) => roleName(d.department))}
+    <p role="status">{waits.length ? say('work.waits', { who: waits.join(say('village.and')) }) : say('refer.answered')}</p>
+  {:else if !i.offered && !task.part.assigned}
+    <p role="status">{say('work.up')}</p>
   {/if}
-</div>
-
-<style>
-  .settling {
-    display: grid;
-    gap: 8px;
-    margin-bottom: 8px;
-  }
-  .big {
-    flex: 3;
-    min-height: 72px;
-    padding: 4px 8px;
-    font-size: 22px;
-    line-height: 1.25;
-  }
-  small {
-    display: block;
-    font-size: 13px;
-    font-weight: 400;
-  }
-</style>
+  <AskMediator {desk} incident={i} needed={Boolean(way?.barred)} />
+  {#if way?.barred && mayAskMediator(desk, i)}
+    <button type="button" class="act big" onclick={() => void desk.do(i.id, { kind: 'mediator_asked' })}>{say('work.mediator')}</button>
+  {:else if ready && way}
+    <button type="button" class="act big" onclick={settle}>{closes ? say('work.close', { outcome }) : say('work.agreed')} <small>{alongWords(way, category)}</small></button>
+  {:else if task.works}
+    {@const [sheet, name] = reportOf(task)}
+    {@const others = Boolean(way?.barred) || (referrals.length > 0 && !closes)}
+    <button type="button" class="big" class:act={!others} onclick={() => (task.sheet = sheet)}>{say(name)}</button>
+  {/if}
+{/if}

@@ -18,6 +18,12 @@
 
 {#if may}
   <HoldButton done={call}>
-    {#snippet children(holding)}{say('patrol.support')}<br /><small>{say(holding ? 'kiosk.panic.holding' : 'phone.support.hold')}</small>{/snippet}
+    {#snippet children(holding)}{say('patrol.support')} <small>{say(holding ? 'kiosk.panic.holding' : 'phone.support.hold')}</small>{/snippet}
   </HoldButton>
 {/if}
+
+<style>
+  small {
+    display: inline-block;
+  }
+</style>

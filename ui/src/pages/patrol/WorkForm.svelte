@@ -2,7 +2,7 @@
   import type { Action, Evidence, Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
-  import { photoPlaceholder, type Item } from '../../lib/outbox/outbox.svelte';
+  import { photoPlaceholder } from '../../lib/outbox/outbox.svelte';
   import { stepsFor, wayTo } from '../../lib/incident/outcomes';
   import { isDone } from '../../lib/incident/requiredsteps';
   import { fromInput } from '../../lib/time/times';
@@ -12,7 +12,7 @@
   import { withUnsent } from './closing.svelte';
 
   // Reports work: a step of the category with its result, or a note.
-  const { desk, incident: i, stepping, wanted, done }: { desk: Desk; incident: Shown; stepping: boolean; /** the step to open on; empty: the next */ wanted: string; done: (item: Item) => void } = $props();
+  const { desk, incident: i, stepping, wanted = '', done }: { desk: Desk; incident: Shown; stepping: boolean; /** the step to open on; empty: the next */ wanted?: string; done: () => void } = $props();
 
   const category = $derived(desk.county.category(i.category));
   const known = $derived(withUnsent(desk, i));
@@ -23,6 +23,8 @@
   // svelte-ignore state_referenced_locally
   const draft = new Draft(`work.${i.id}.${stepping ? 'step' : 'word'}`, { step: first ?? '', result: '', when: '', code: '', words: '' });
   const v = draft.value;
+  // svelte-ignore state_referenced_locally
+  if (wanted && v.step !== wanted) [v.step, v.result] = [wanted, ''];
   let photo = $state<Blob>();
 
   const step = $derived(steps.find((s) => s.id === v.step));
@@ -40,7 +42,7 @@
     return list.length ? { evidence: list } : {};
   }
 
-  async function send(e: SubmitEvent): Promise<void> {
+  function send(e: SubmitEvent): void {
     e.preventDefault();
     const text = v.words.trim();
     const action: Action = stepping
@@ -53,13 +55,12 @@
           ...evidence(text),
         }
       : { kind: 'feedback', words: text, ...(v.code ? { done: v.code } : {}), ...evidence(text) };
-    const item = desk.do(i.id, action, photo);
-    draft.sent(item);
-    done(await item);
+    draft.sent(desk.do(i.id, action, photo));
+    done();
   }
 </script>
 
-<form onsubmit={(e) => void send(e)}>
+<form onsubmit={send}>
   {#if stepping}
     <label>
       {say('course.which')}

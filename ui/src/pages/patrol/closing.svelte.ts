@@ -1,5 +1,5 @@
 import { SvelteMap } from 'svelte/reactivity';
-import type { Action, Shown } from '../../lib/api/api';
+import type { Action, Category, Shown } from '../../lib/api/api';
 import { formatAffairs } from '../../lib/talk/conversation.svelte';
 import { isClosed } from '../../lib/incident/closed';
 import type { Desk } from '../../lib/desk/desk.svelte';
@@ -78,3 +78,5 @@ export const settles = (desk: Desk, i: Shown): boolean => Boolean(i.offered) || 
 
 /** The outcome of a quarrel that has one button of its own. */
 export const agreed = 'agreed';
+
+export const hasAgreement = (i: Shown, c: Category | undefined): boolean => Boolean(i.offered && c?.codes?.some((k) => k.id === agreed));

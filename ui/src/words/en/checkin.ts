@@ -4,6 +4,7 @@ export const enCheckIn: Record<keyof typeof zhCheckIn, string> = {
   'checkin.title': 'Check-in timer',
   'checkin.explain': 'For working alone. If you do not press "I am fine" in time, a station calls the police to the place of the task, also if this phone is dead.',
   'checkin.minutes': '{n} minutes',
+  'checkin.within': 'Check in within {n} min',
   'checkin.left': '{minutes} min {seconds} s left',
   'checkin.over': 'Time to check in is up',
   'checkin.soon': 'Time is nearly up. Support is called unless you press "I am fine".',

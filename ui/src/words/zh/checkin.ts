@@ -2,6 +2,7 @@ export const zhCheckIn = {
   'checkin.title': '定时报平安',
   'checkin.explain': '一个人干活时用。到点没按“我没事”，站点就替您叫民警到任务地点，手机没电也会叫。',
   'checkin.minutes': '{n} 分钟',
+  'checkin.within': '{n} 分钟内报平安',
   'checkin.left': '还剩 {minutes} 分 {seconds} 秒',
   'checkin.over': '报平安的时间到了',
   'checkin.soon': '快到点了。不按“我没事”，就会叫支援。',

@@ -112,7 +112,7 @@ export const daily = {
   'village.taken': '已有人接手',
   'village.done': '办好了',
   'village.said': '已报办好，派出所站点收到后自动办结',
-  'village.up': '交乡镇办理',
+  'village.up': '交给乡镇',
   'village.up.why': '为什么交给乡镇？点一下就交',
   'village.up.other': '其他原因',
   'village.down.why': '为什么下派？点一下就派',

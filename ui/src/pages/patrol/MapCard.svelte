@@ -1,0 +1,178 @@
+<script lang="ts">
+  import { metresTo, nearMetres, placeOf, whereParts } from '../../lib/desk/where';
+  import { may } from '../../lib/incident/decisions';
+  import { unreadMessages } from '../../lib/talk/messages';
+  import CountyMap from '../../map/CountyMap.svelte';
+  import Covered from '../../map/Covered.svelte';
+  import Messages from '../../parts/Messages.svelte';
+  import NearbyList from '../../parts/NearbyList.svelte';
+  import Tabs from '../../parts/Tabs.svelte';
+  import { peopleCount } from '../../team/people';
+  import People from '../../team/People.svelte';
+  import SectorFoot from '../../team/SectorFoot.svelte';
+  import SectorTitle from '../../team/SectorTitle.svelte';
+  import { cardWords } from '../../words/cards.svelte';
+  import { exactWords } from '../../words/spot';
+  import { say } from '../../words/words.svelte';
+  import { routeTo } from './route.svelte';
+  import type { Task } from './task.svelte';
+  import TimerLink from './TimerLink.svelte';
+
+  // The map of an alarm, under what this person is doing there. It takes the room that is left, and folds when that is too little.
+  const { task, wide }: { task: Task; /** it has the whole screen, and does not fold */ wide: boolean } = $props();
+
+  /** The least height of the card for a map, and for the lines below the map, in px. */
+  const [forMap, forFoot] = [200, 300];
+
+  const { desk, incident: i, searcher, map, caller, over } = $derived(task);
+  let room = $state(forFoot);
+  const folded = $derived(!wide && room < forMap);
+  const meeting = $derived(i.team?.meeting?.place);
+  /** Nobody needs a route beside his own sector, nor the leader one across all sectors. */
+  const arrived = $derived(searcher.nearest ? (metresTo(desk, searcher.nearest) ?? 0) < nearMetres : task.leads && Boolean(i.team?.drawn));
+  const route = routeTo(() => desk, () => caller ?? (over || arrived ? undefined : (searcher.goal ?? i.place)), () => ((caller ?? searcher.goal) ? undefined : i));
+  const doing = $derived.by(() => {
+    if (task.step === 'released' && i.mine?.reason === 'enough') return say('phone.end.enough.why');
+    if (task.step) return say(`phone.now.${task.step}`);
+    return task.part.assigned ? say('phone.sent') : '';
+  });
+  const tabs = $derived([
+    { id: 'map' as const, title: say('sheet.map') },
+    { id: 'messages' as const, title: say('sheet.messages'), news: task.tab === 'messages' ? 0 : unreadMessages(desk, i) },
+    { id: 'people' as const, title: say('sheet.people.count', { n: peopleCount(i) }) },
+  ]);
+</script>
+
+{#snippet view()}
+  <div class="view" class:folded>
+    {#if folded || (!over && !(task.tabbed && task.leads && task.searching))}
+      <div class="head">
+        {#if searcher.sector}<SectorTitle {desk} {searcher} brief={folded} />{:else if !over}<p class="doing">{doing}</p>{/if}
+        <TimerLink {task} offers={!folded} />
+        {#if folded}<button type="button" class="plain open" onclick={() => (task.mapWanted = true)}>{say('sheet.map.open')} <span aria-hidden="true">›</span></button>{/if}
+      </div>
+    {:else}<div class="timer"><TimerLink {task} /></div>{/if}
+    <div class="map">
+      {#key folded}
+        <CountyMap county={desk.county} incidents={[i]} selected={i.id} me={placeOf(desk)} route={folded || (over && !caller) ? undefined : route.words} line={route.line} goal={caller ?? searcher.goal} overlay={map.overlay} names={task.names} still={folded} near select={() => undefined} />
+      {/key}
+    </div>
+  </div>
+  {#if !over && !folded && !map.task}
+    {#if map.sectors.length && task.leads}<div class="foot"><SectorFoot {desk} incident={i} {map} /></div>
+    {:else if room >= forFoot}
+      <div class="foot lines">
+        {#if meeting}<button type="button" class="plain" onclick={() => (task.sheet = 'lead')}>{say('team.meeting')} {whereParts(desk, meeting, exactWords(meeting, desk.county)).join(' ')}</button>
+        {:else if !i.team?.leader && may(i, 'led')}<button type="button" class="plain" onclick={() => (task.sheet = 'lead')}>{say('team.leader.none')}</button>{/if}
+        {#if !i.chase}<NearbyList {desk} incident={i} here={desk.own.exact} first brief />{/if}
+        <p class="quiet">{cardWords(i.card?.dont) || say('card.observe')}</p>
+      </div>
+    {/if}
+  {/if}
+{/snippet}
+
+<div class="card" class:tabbed={task.tabbed} bind:clientHeight={room}>
+  {#if task.tabbed}
+    <Tabs {tabs} bind:open={task.tab}>
+      {#if task.tab === 'map'}{@render view()}
+      {:else if task.tab === 'messages'}<div class="list"><Messages {desk} incident={i} /></div>
+      {:else}<div class="list"><People {desk} incident={i} {map} /></div>{/if}
+    </Tabs>
+  {:else}{@render view()}{/if}
+  {#if !over}<div class="foot"><Covered {desk} incident={i} legend={task.tab === 'map' && room >= forFoot} /></div>{/if}
+</div>
+
+<style>
+  .card {
+    display: flex;
+    flex: 1 0 0;
+    flex-direction: column;
+    min-height: 88px;
+    overflow: hidden;
+  }
+  .view,
+  .list {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-height: 0;
+  }
+  .list {
+    padding: 4px 14px 10px;
+  }
+  .head {
+    display: flex;
+    flex: none;
+    align-items: center;
+    justify-content: space-between;
+    gap: 0 10px;
+    min-height: 52px;
+    padding: 4px 16px;
+    line-height: 1.25;
+  }
+  .doing {
+    font-size: 20px;
+    font-weight: 700;
+  }
+  .timer,
+  .foot {
+    flex: none;
+    padding: 0 16px;
+  }
+  .lines {
+    padding: 6px 16px 8px;
+    line-height: 1.3;
+  }
+  .lines button {
+    padding: 0;
+    text-align: left;
+  }
+  .map {
+    position: relative;
+    flex: 1;
+    min-height: 0;
+  }
+  .map > :global(*) {
+    position: absolute;
+    width: 100%;
+    min-height: 0;
+  }
+  .folded {
+    position: relative;
+    flex-direction: row;
+  }
+  .folded .head {
+    flex: 1;
+    flex-direction: column;
+    align-items: flex-start;
+    justify-content: center;
+    min-height: 0;
+    padding: 0 0 0 12px;
+  }
+  .folded .map {
+    flex: 0 0 36%;
+  }
+  /* Folded, the whole card is the target that opens the map. */
+  .folded .head :global(button) {
+    min-height: 0;
+    padding: 0;
+  }
+  .open::after {
+    content: '';
+    position: absolute;
+    top: 0;
+    right: 0;
+    bottom: 0;
+    left: 0;
+    z-index: 1;
+  }
+  .tabbed .folded .head > :global(p) {
+    display: none;
+  }
+  @media (min-height: 601px) {
+    .card :global([role='tab']) {
+      min-height: 52px;
+      font-size: 19px;
+    }
+  }
+</style>
