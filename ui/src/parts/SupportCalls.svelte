@@ -6,7 +6,7 @@
   import type { Desk } from '../lib/desk/desk.svelte';
   import { pointOf } from '../lib/geo/geo';
   import { has, policeRoles } from '../lib/session/session.svelte';
-  import { comesTo, goToHelp, maySettle, settle, standingCalls } from '../lib/desk/support';
+  import { comesTo, goToHelp, standingCalls } from '../lib/desk/support';
   import { hourOf } from '../lib/time/times';
   import { agoWords } from '../lib/desk/where';
   import { say, type Key } from '../words/words.svelte';
@@ -15,11 +15,11 @@
   import Responders from './Responders.svelte';
   import Written from './Written.svelte';
 
-  // Other people's calls for support and missed check-ins, at the top of an incident. One's own is in MySupport.
-  const { desk, incident: i, send }: { desk: Desk; incident: Shown; /** At the desk: chooses whom to send. */ send?: ((call: string) => void) | undefined } = $props();
+  // Other people's calls for support and missed check-ins, on a phone. One's own is in MySupport.
+  const { desk, incident: i, all = false }: { desk: Desk; incident: Shown; /** also open calls that this person does not go to */ all?: boolean } = $props();
 
-  const me = $derived(desk.page === 'patrol' ? desk.session.person : undefined);
-  const calls = $derived(standingCalls(i, clock.now).filter((s) => s.by !== me?.id));
+  const me = $derived(desk.session.person);
+  const calls = $derived(standingCalls(i, clock.now).filter((s) => s.by !== me?.id && (all || s.fine || comesTo(s, me?.id))));
   const mayGo = $derived(has(me, policeRoles) && (i.may?.includes('accepted') ?? true));
   const going = (s: Support): boolean => comesTo(s, me?.id);
   const endWords = (s: Support): Key => (!s.settled_by ? 'checkin.fine.by' : s.settled_by === s.by ? 'support.fine.by' : 'support.settled.by');
@@ -38,12 +38,10 @@
       <LastPosition {desk} call={s} task={pointOf(i.place)} />
       {#if going(s)}<p role="status"><strong>✓ {say('support.going')}</strong></p>
       {:else if s.responders?.length}<Responders people={s.responders} />
-      {:else}<p>{say(send && number ? 'support.next' : 'support.nobody')}</p>{/if}
+      {:else}<p>{say('support.nobody')}</p>{/if}
       <div class="next">
         {#if number}<CallLink {number} label="desk.responder.call" />{/if}
-        {#if send}<button type="button" onclick={() => send(s.event)}>{say('support.send')}</button>
-        {:else if mayGo && !going(s)}<button type="button" onclick={() => goToHelp(desk, i.id, s.event)}>{say('patrol.support.going')}</button>{/if}
-        {#if !me && maySettle(i)}<button type="button" onclick={() => settle(desk, i, s.by)}>{say('support.settle')}</button>{/if}
+        {#if mayGo && !going(s)}<button type="button" onclick={() => goToHelp(desk, i.id, s.event)}>{say('patrol.support.going')}</button>{/if}
       </div>
     </section>
   {/if}

@@ -1,6 +1,5 @@
 <script lang="ts">
   import { answersProposal } from '../../bulletin/Answering.svelte';
-  import { callFor, openCalls } from '../../lib/desk/support';
   import { whereWords } from '../../lib/desk/where';
   import { isGood } from '../../lib/geo/fix';
   import { isClosed } from '../../lib/incident/closed';
@@ -29,8 +28,6 @@
 
   const { desk, incident: i, me, category } = $derived(task);
   const into = $derived(desk.county.incidents.get(i.merged_into ?? i.mine?.merged_into ?? ''));
-  /** A call that he does not go to is in the bar. */
-  const helps = $derived(Boolean(callFor(i, me) ?? i.mine?.helps) || openCalls(i, clock.now).every((s) => s.by === me));
   const lost = $derived(!task.matter && isUnderWay([i], me) && !isGood(desk.own.fix, clock.now));
   /** Rounds and visits: the village's own, but nothing that it settles. */
   const visits = $derived(task.works && task.part.assigned && category?.level === 'village' && !category.village);
@@ -38,7 +35,7 @@
 
 {#if !isClosed(i)}<MySupport {desk} incident={i} />{/if}
 {#if !urgentOnly}
-  {#if helps}<SupportCalls {desk} incident={i} />{/if}
+  <SupportCalls {desk} incident={i} />
   {#if task.over}
     <p class="over" role="status"><strong>{i.status === 'merged' && !i.waves.length ? say('phone.merged') : endOf(i.alarm?.ended_by_kind ?? i.status).title}</strong></p>
     {#if into}<button type="button" class="act" onclick={() => select(into.id)}>{say('phone.merged.show')}</button>{/if}

@@ -80,7 +80,7 @@
         {#if sheet === 'details'}{@render details()}
         {:else if sheet === 'messages'}<Messages {desk} incident={i} />
         {:else if sheet === 'people'}
-          <SupportCalls {desk} incident={i} />
+          <SupportCalls {desk} incident={i} all />
           <Responders people={i.responders ?? []} wanted={(i.wanted ?? 0) - (i.coming ?? 0)} />
           {#if i.alarm?.open && !task.over}<Colleagues {desk} names={task.names} incident={i} />{/if}
           <CheckIn {desk} incident={i} />
