@@ -10,54 +10,30 @@
   const { categories, answer }: { categories: Category[]; answer: (a: Answer) => void } = $props();
 </script>
 
-<div class="question" role="group" aria-labelledby="question">
-  <div class="asks">
-    <h3 id="question">{say('press.question')}</h3>
-    <button type="button" class="plain" onclick={() => answer('other')}>{say('press.other')}</button>
-  </div>
-  <div class="answers">
-    {#each offeredSeconds(categories) as id (id)}
-      <button type="button" class="act" onclick={() => answer(id)}>
-        <CategoryIcon {id} /><span>{plainWords(categories.find((c) => c.id === id), id)} <small>{say('press.village')}</small></span>
-      </button>
-    {/each}
-    <button type="button" class="act" onclick={() => answer('danger')}>
-      <CategoryIcon id="security" /><span>{say('press.danger')} <small>{say('press.police')}</small></span>
-    </button>
-  </div>
-</div>
+<h3 id="question">{say('press.question')}</h3>
+{#each offeredSeconds(categories) as id (id)}
+  <button type="button" onclick={() => answer(id)}>
+    <CategoryIcon {id} /><span><strong>{plainWords(categories.find((c) => c.id === id), id)}</strong> {say('press.village')}</span>
+  </button>
+{/each}
+<button type="button" onclick={() => answer('danger')}>
+  <CategoryIcon id="security" /><span><strong>{say('press.danger')}</strong> {say('press.police')}</span>
+</button>
 
 <style>
-  .asks {
+  button {
+    flex: 1;
     display: flex;
     align-items: center;
-    justify-content: space-between;
-    gap: 12px;
-    margin-top: -10px;
-  }
-  h3 {
-    font-size: 1.2em;
-  }
-  .answers {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 12px;
-  }
-  .answers button {
-    flex: 1 1 auto;
-    display: flex;
-    align-items: center;
-    justify-content: center;
-    gap: 10px;
-    padding: 16px 12px;
-    line-height: 1.3;
+    gap: 16px;
+    max-height: 140px;
+    padding: 0 20px;
+    font-weight: 400;
+    line-height: 1.2;
     text-align: left;
   }
-  .answers :global(svg) {
-    font-size: 0.8em;
-  }
-  small {
-    display: block;
-    font-weight: 400;
+  strong {
+    margin-right: 8px;
+    font-size: 1.2em;
   }
 </style>

@@ -1,31 +1,47 @@
 <script lang="ts">
-  import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
+  import type { Item } from '../../lib/outbox/outbox.svelte';
+  import { clock } from '../../lib/time/clock.svelte';
   import LengthLimit from '../../parts/LengthLimit.svelte';
   import { say, sayName } from '../../words/words.svelte';
+  import type { Reported } from './reported.svelte';
 
   // Asks the reporter how it was dealt with. One touch sends the verdict, with the words if he has written any.
-  const { desk, id }: { desk: Desk; id: string } = $props();
+  const { r }: { r: Reported } = $props();
 
   const ratings = ['satisfied', 'partly', 'unsatisfied'] as const;
   // The receipt belongs to one report.
   // svelte-ignore state_referenced_locally
-  const draft = new Draft(`talk.verdict.${id}`, { words: '' });
+  const draft = new Draft(`talk.verdict.${r.id}`, { words: '' });
   let field = $state<HTMLInputElement>();
+
+  const i = $derived(r.incident);
+  const status = $derived(i?.goes_on?.status ?? i?.status);
+  const judgeable = $derived(r.closed && status !== 'void' && status !== 'cancelled' && !i?.mine?.rated && !i?.goes_on?.rated && r.may('rated'));
+  /** The verdict sent from this page. If the station still asks for one a minute after taking it, that was an earlier round's. */
+  const verdict = $derived.by(() => {
+    void clock.now;
+    const stands = (x: Item): boolean => x.state !== 'refused' && (x.state !== 'taken' || !judgeable || Date.now() - x.made < 60_000);
+    return r.items.flatMap((x) => (x.body.kind === 'rated' && stands(x) ? [x.body.satisfaction] : [])).pop();
+  });
 
   function rate(satisfaction: (typeof ratings)[number]): void {
     const words = draft.value.words.trim();
-    draft.sent(desk.do(id, { kind: 'rated', party: 'reporter', satisfaction, ...(words ? { words } : {}) }));
+    draft.sent(r.tell({ kind: 'rated', party: 'reporter', satisfaction, ...(words ? { words } : {}) }));
   }
 </script>
 
-<div class="verdict" role="group" aria-labelledby="verdict">
-  <h3 id="verdict">{say('book.rate')}</h3>
-  <label>{say('talk.verdict.words')} <small class="quiet">{say('talk.verdict.readers')}</small><input bind:this={field} bind:value={draft.value.words} autocomplete="off" /><LengthLimit text={draft.value.words} most={200} /></label>
-  <div class="ratings">
-    {#each ratings as r (r)}<button type="button" onclick={() => field?.reportValidity() && rate(r)}>{sayName('rating', r)}</button>{/each}
+{#if verdict && r.closed}
+  <p class="fine" role="status">{say(verdict === 'unsatisfied' ? 'talk.verdict.unsatisfied' : 'book.thanks')}</p>
+{:else if judgeable}
+  <div class="verdict" role="group" aria-labelledby="verdict">
+    <h3 id="verdict">{say('book.rate')}</h3>
+    <label>{say('talk.verdict.words')} <small class="quiet">{say('talk.verdict.readers')}</small><input bind:this={field} bind:value={draft.value.words} autocomplete="off" /><LengthLimit text={draft.value.words} most={200} /></label>
+    <div class="ratings">
+      {#each ratings as rating (rating)}<button type="button" onclick={() => field?.reportValidity() && rate(rating)}>{sayName('rating', rating)}</button>{/each}
+    </div>
   </div>
-</div>
+{/if}
 
 <style>
   .verdict {

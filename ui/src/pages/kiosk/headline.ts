@@ -4,28 +4,44 @@ import { comingVisit, ownConversation } from '../../lib/talk/conversation.svelte
 import { isClosed } from '../../lib/incident/closed';
 import type { Item } from '../../lib/outbox/outbox.svelte';
 import { deadlineWords, handlerWords, visitWords } from '../../words/conversation';
-import { spanWords, whyWords } from '../../words/phrases';
-import { arrivalWords } from '../../words/positions';
+import { ageWords, spanWords, whyWords } from '../../words/phrases';
 import { roleName } from '../../words/roles.svelte';
 import { chosen, say } from '../../words/words.svelte';
-import { byArrival, minutesLeft } from '../../lib/geo/eta';
+import { byArrival } from '../../lib/geo/eta';
+import { isUntaken } from '../../lib/incident/uptake';
+import { ageOf } from '../../lib/time/clock.svelte';
+import { isPolice, nameOf, nearestWords, officerWords, villagerWords } from './coming';
 import { isLate } from './deliverywarning';
+import { wakesVillage } from './press';
 
 export interface Headline {
   title: string;
   more: string;
   /** No station has it yet: the receipt shows the emergency numbers first. */
   unsent?: boolean;
+  tone?: 'trouble' | 'fine';
+  /** The officer of whom more speaks. */
+  officer?: string;
+  /** Who else comes to an open alarm, and when the first of them arrives. */
+  coming?: string;
+  nearest?: string;
 }
 
-/**
- * The receipt's headline: who is coming and when, or else what happens next. cut: no station is reachable. into: the
- * incident that this one was merged into, if it is loaded.
- */
-export function headlineOf(i: Shown | undefined, item: Item | undefined, category: Category | undefined, reached: number, cut: boolean, now: number, into?: Shown): Headline {
+interface Known {
+  /** The incident that this one was merged into, if it is loaded. */
+  into?: Shown | undefined;
+  /** No police post can be reached. */
+  policeCut?: boolean;
+  /** Somebody has been on the scene. */
+  attended?: boolean | undefined;
+}
+
+/** The receipt's headline: whether the police have an alarm and who is coming, or else what happens next. cut: no station is reachable. */
+export function headlineOf(i: Shown | undefined, item: Item | undefined, category: Category | undefined, reached: number, cut: boolean, now: number, known: Known = {}): Headline {
+  const { into } = known;
   if (item?.state === 'refused')
-    return { title: say('kiosk.receipt.refused'), more: whyWords(item.problem), unsent: true };
-  if (item && (isLate(item, Date.now()) || (cut && item.state === 'saved' && item.tries > 1))) return { title: say('kiosk.unsent'), more: say('kiosk.unsent.more'), unsent: true };
+    return { title: say('kiosk.receipt.refused'), more: whyWords(item.problem), unsent: true, tone: 'trouble' };
+  if (item && (isLate(item, Date.now()) || (cut && item.state === 'saved' && item.tries > 1))) return { title: say('kiosk.unsent'), more: say('kiosk.unsent.more'), unsent: true, tone: 'trouble' };
   if (item && item.state !== 'taken') return { title: say('kiosk.receipt.sending'), more: '' };
   const cancelled = i?.goes_on?.status === 'cancelled' || i?.goes_on?.status === 'void';
   if (i?.mine?.merged_into && category?.alarm !== false && !cancelled && (isOver(i) || hasEnded(into) || i.goes_on?.outcome)) return ended(i.goes_on?.outcome, category);
@@ -34,13 +50,13 @@ export function headlineOf(i: Shown | undefined, item: Item | undefined, categor
     if (isOver(i)) return { title, more };
     if (courseWords(i, i.goes_on.progress, now).length) return { title, more: [more, say('similar.ended')].filter(Boolean).join(' · ') };
   }
-  if (i?.mine?.merged_into) return into?.coming ? { title: alarm(into, category, 0, now).title, more: say('similar.ended') } : { title: say('similar.ended'), more: '' };
-  return category?.alarm === false ? everyday(i, category, now) : alarm(i, category, reached, now);
+  if (i?.mine?.merged_into) return into?.alarm.open ? { ...alarm(into, category, now, known), more: say('similar.ended'), officer: '' } : { title: say('similar.ended'), more: '' };
+  return category?.alarm === false ? everyday(i, category, now) : alarm(i, category, now, known);
 }
 
 /** The headline of an alarm that is over. The station names only an outcome that the public may know. */
 function ended(outcome: string | undefined, category: Category | undefined): Headline {
-  if (outcome === 'found_safe') return { title: say('ending.safe'), more: '' };
+  if (outcome === 'found_safe') return { title: say('ending.safe'), more: '', tone: 'fine' };
   if (outcome === 'found') return { title: say('phone.end.found'), more: say('ending.ask.post') };
   return { title: say('kiosk.ended'), more: category?.codes?.find((c) => c.id === outcome)?.name[chosen.language] ?? '' };
 }
@@ -65,20 +81,19 @@ export function comingWords(i: Shown): string[] {
   return counts.filter(([, n]) => n > 0).map(([key, n]) => say(key, { n }));
 }
 
-/** The headline of an open alarm that somebody has been to, while nobody else is coming. */
-export function attendedHeadline(i: Shown | undefined, attended: boolean | undefined): Headline | undefined {
-  return attended && i?.alarm.open && !i.coming ? { title: say('kiosk.attended'), more: say('kiosk.attended.more') } : undefined;
-}
-
-function alarm(i: Shown | undefined, category: Category | undefined, reached: number, now: number): Headline {
+function alarm(i: Shown | undefined, category: Category | undefined, now: number, { policeCut, attended }: Known): Headline {
   if (hasEnded(i)) return ended(i?.mine?.outcome, category);
-  const first = byArrival(i?.responders ?? [], now).find((p) => p.step !== 'on_scene');
-  const n = first && minutesLeft(first, now);
-  const nearest = n ? say('kiosk.nearest', { n }) : first && !first.leads ? arrivalWords(first, now, true) : '';
-  const [title, ...others] = i ? comingWords(i) : [];
-  if (title) return { title, more: [i?.on_scene || i?.responders?.some((p) => p.searches) ? '' : nearest, ...others].filter(Boolean).join(' · ') };
-  const police = category?.wakes.includes('kiosk') === false;
-  return { title: say('kiosk.receipt'), more: reached ? say('kiosk.rings', { n: reached }) : say(police ? 'kiosk.coming.police' : 'kiosk.coming.none') };
+  if (attended && i && !i.coming) return { title: say('kiosk.attended'), more: say('kiosk.attended.more') };
+  const people = byArrival(i?.responders ?? [], now);
+  const [officer, villagers] = [people.find(isPolice), people.filter((p) => !isPolice(p))];
+  const village = wakesVillage(category);
+  const who = { coming: villagerWords(villagers) || (village && !officer ? say('receipt.nobody') : ''), nearest: nearestWords(villagers, now) };
+  if (officer) return { ...who, title: say('receipt.taken'), officer: nameOf(officer), more: officerWords(officer, now), tone: 'fine' };
+  if (i?.uptake === 'taken') return { ...who, title: say('receipt.taken'), more: i.grade <= 2 ? say('receipt.police.none') : '', tone: 'fine' };
+  if (policeCut) return { ...who, title: say('receipt.cut'), more: say(village ? 'receipt.cut.village' : 'receipt.cut.more'), tone: 'trouble' };
+  // Lesser alarms do not wait for the post.
+  if (!i || !isUntaken(i)) return { ...who, title: say('receipt.sent'), more: i?.coming ? '' : say(village ? 'kiosk.coming.none' : 'kiosk.coming.police') };
+  return { ...who, title: say('receipt.waiting'), more: say('receipt.waited', { age: ageWords(ageOf(i.raised_at, now)) }), tone: 'trouble' };
 }
 
 function everyday(i: Shown | undefined, category: Category | undefined, now: number): Headline {

@@ -34,7 +34,10 @@ export const secondLeads = (first: Shown | undefined, second: Shown | undefined)
  * the kiosk is told no names, it pairs people by role: it may then promise too few, never too many.
  */
 export function withResponders(i: Shown | undefined, other: Shown | undefined): Shown | undefined {
-  if (!i?.alarm.open || !other?.alarm.open || !other.responders?.length) return i;
+  if (!i?.alarm.open || !other?.alarm.open) return i;
+  // The post has a press of the red button if it has either of its alerts.
+  const uptake = other.uptake === 'taken' ? { uptake: other.uptake } : {};
+  if (!other.responders?.length) return { ...i, ...uptake };
   const there = (p: Responder): boolean => p.step === 'on_scene';
   const unpaired = [...other.responders];
   const own = (i.responders ?? []).map((p) => {
@@ -43,7 +46,7 @@ export function withResponders(i: Shown | undefined, other: Shown | undefined): 
     return twin && (there(twin) || p.step === 'accepted') ? twin : p;
   });
   const responders = [...own, ...unpaired];
-  return { ...i, responders, coming: responders.length, on_scene: responders.filter(there).length };
+  return { ...i, ...uptake, responders, coming: responders.length, on_scene: responders.filter(there).length };
 }
 
 /** The emergency numbers called about these incidents, each once; also calls that only the outbox has so far. */

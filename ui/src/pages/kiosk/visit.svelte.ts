@@ -7,10 +7,10 @@ import { forgetDrafts, saveDraft } from '../../lib/outbox/draft.svelte';
 import { newID } from '../../lib/browser/ids';
 import { incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
 import { dangerNote } from '../../lib/talk/redbutton';
+import { answeredBy, type Step } from './asking';
 import type { Front } from './doors';
 import { ease } from './ease.svelte';
 import { isSettled, secondOf, wakesVillage, type Second } from './press';
-import { keepNote, soughtQuestion } from './sought';
 import { codeURL, phoneStations } from '../../lib/geo/placecode';
 import { readJSON, tab, writeJSON } from '../../lib/browser/storage';
 import { streetsAt, type Street } from '../../lib/geo/streets';
@@ -28,8 +28,10 @@ export interface Call {
   /** The reporter may have left the kiosk. A later touch may be anybody's, and does not undo this. */
   left?: boolean;
   incident?: string;
-  /** The headline read aloud last. */
+  /** What was read aloud last. */
   said?: string;
+  /** The receipt's questions that have been answered or skipped. */
+  passed?: Step[];
   /** The question after the red button has been answered. */
   answered?: boolean;
   /** Its category is sealed, or once was. */
@@ -60,7 +62,7 @@ const readingTime = 30_000;
 const panicAgain = 10_000;
 
 /** The drafts of a receipt that nobody else may read. */
-const privateDrafts = ['talk.words', 'talk.address', 'talk.verdict', 'kiosk.caller'];
+const privateDrafts = ['talk.words', 'talk.address', 'talk.verdict', 'kiosk.caller', 'kiosk.note'];
 
 const isUnanswered = (i: Shown): boolean => i.alarm.open && !i.coming;
 
@@ -184,7 +186,6 @@ export class Visit {
   raise(more: Partial<RaiseBody> & { category: string }): Promise<Item> {
     const id = newID();
     const raised = this.#put(id, more);
-    if (more.note && !more.silent && soughtQuestion(this.desk.county.category(more.category))) keepNote(id, more.note);
     this.go(more.silent ? { at: 'silent' } : { at: 'call', id });
     return raised;
   }
@@ -195,7 +196,7 @@ export class Visit {
     const place: Place = more.place ?? { words: desk.county.stationOf(this.station)?.name ?? this.station };
     if (desk.page === 'kiosk') desk.session.visit.use();
     const raised = desk.outbox.put(id, '/v1/alerts', { source: 'kiosk', ...more, place });
-    if (!more.silent) this.calls = [...this.calls, { id, category: more.category, made: Date.now(), seen: Date.now() }];
+    if (!more.silent) this.calls = [...this.calls, { id, category: more.category, made: Date.now(), seen: Date.now(), passed: answeredBy(more) }];
     return raised;
   }
 

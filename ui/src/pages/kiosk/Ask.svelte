@@ -1,0 +1,48 @@
+<script lang="ts">
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import type { Item } from '../../lib/outbox/outbox.svelte';
+  import { say } from '../../words/words.svelte';
+
+  // One question, answered by a touch on a choice or in words. It states who will read the answer.
+  const { title, readers = '', choices = [], field, answer }: {
+    title: string;
+    readers?: string;
+    choices?: { id: string; name: string }[];
+    /** If words are taken: the name of their draft, their greatest length, and the answer so far. */
+    field?: { draft: string; most: number; before?: string | undefined; example?: string; send?: string } | undefined;
+    answer: (words: string) => Promise<Item>;
+  } = $props();
+
+  // Mounted anew for each question.
+  // svelte-ignore state_referenced_locally
+  const draft = field && new Draft(field.draft, { words: field.before ?? '' });
+
+  function submit(e: SubmitEvent): void {
+    e.preventDefault();
+    draft?.sent(answer(draft.value.words.trim()));
+  }
+</script>
+
+<h3 id="question">{title}</h3>
+{#if readers}<p id="readers" class="quiet">{readers}</p>{/if}
+{#if draft && field}
+  <form class="typed" onsubmit={submit}>
+    <input bind:value={draft.value.words} aria-labelledby="question readers" placeholder={field.example} maxlength={field.most} autocomplete="off" />
+    <button type="submit" class="act" disabled={draft.value.words.trim() === (field.before ?? '')}>{field.send ?? say('kiosk.add.send')}</button>
+  </form>
+{/if}
+{#if choices.length}
+  <div class="choices">
+    {#each choices as c (c.id)}<button type="button" onclick={() => void answer(c.id)}>{c.name}</button>{/each}
+  </div>
+{/if}
+
+<style>
+  form {
+    display: flex;
+    gap: 8px;
+  }
+  button {
+    flex: none;
+  }
+</style>
