@@ -15,9 +15,6 @@
     grid-template-columns: repeat(2, minmax(0, 1fr));
     gap: 10px;
   }
-  footer:empty {
-    display: none;
-  }
   footer > :global(button) {
     min-height: 60px;
     padding: 2px 6px;
@@ -30,6 +27,9 @@
     grid-column: 1 / -1;
     min-height: 72px;
     font-size: 26px;
+  }
+  footer > :global(.big + button:last-child:not(.hold)) {
+    grid-column: 1 / -1;
   }
   footer > :global(.hold) {
     grid-column: 2;

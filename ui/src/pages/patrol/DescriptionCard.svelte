@@ -28,7 +28,7 @@
   const seen = $derived(lastSeenWords(i, desk.county.gridName, clock.now));
   const newest = $derived(newestWords(i, desk.county, clock.now));
   const saidIt = $derived(i?.end_requests?.some((q) => q.field && !q.declined && (!q.by || q.by === desk.session.person?.id)));
-  const way = $derived(wayWords(i?.chase?.way));
+  const way = $derived(wayWords(where && newest ? { heading: i?.chase?.heading ?? '' } : i?.chase?.way));
   const photo = $derived(i?.description?.photo ?? card?.photo);
 </script>
 

@@ -77,7 +77,7 @@
     {@const talks = task.matter && task.talks && task.talksOnScreen && !wide}
     <!-- It scrolls, so keys have to reach it. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <div class="facts" class:alone={task.matter && !talks && !wide} tabindex="0">
+    <div class="facts" class:bare={wide} class:alone={task.matter && !talks && !wide} tabindex="0">
       <Facts {task} {select} urgentOnly={wide} />
       {#if answersProposal(i) && !wide}<Answering {desk} incident={i} />{/if}
     </div>
@@ -104,6 +104,7 @@
   main {
     --side: 14px;
     --gap: 10px;
+    --around-bar: 0;
     display: flex;
     flex: 1;
     flex-direction: column;
@@ -167,7 +168,7 @@
     overflow-y: auto;
     outline-offset: -3px;
   }
-  header + .facts {
+  .bare {
     padding-top: 0;
   }
   .alone {
@@ -178,6 +179,7 @@
     flex: 1 0 30vh;
     flex-direction: column;
     min-height: 0;
+    padding: 0 4px;
   }
   .steps {
     flex: none;
@@ -198,6 +200,9 @@
     }
     h1 {
       font-size: 18px;
+    }
+    .talk {
+      flex-basis: 100px;
     }
     .title p {
       display: none;

@@ -48,7 +48,7 @@
     {#if folded || (!over && !(task.tabbed && task.leads && task.searching))}
       <div class="head">
         {#if searcher.sector}<SectorTitle {desk} {searcher} brief={folded} />{:else if !over}<p class="doing">{doing}</p>{/if}
-        <TimerLink {task} offers={!folded} />
+        {#if !wide}<TimerLink {task} offers={!folded} />{/if}
         {#if folded}<button type="button" class="plain open" onclick={() => (task.mapWanted = true)}>{say('sheet.map.open')} <span aria-hidden="true">›</span></button>{/if}
       </div>
     {:else}<div class="timer"><TimerLink {task} /></div>{/if}

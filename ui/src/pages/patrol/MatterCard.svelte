@@ -7,12 +7,13 @@
   import DeviceMark from '../../parts/DeviceMark.svelte';
   import Written from '../../parts/Written.svelte';
   import { cardWords } from '../../words/cards.svelte';
-  import { questionAsAnswered } from '../../words/former.svelte';
-  import { ageWords, answerWords, reporterWords, spanWords } from '../../words/phrases';
-  import { chosen, say } from '../../words/words.svelte';
+  import { ageWords, reporterWords, spanWords } from '../../words/phrases';
+  import { say } from '../../words/words.svelte';
   import AskedWork from './AskedWork.svelte';
+  import { hasAgreement } from './closing.svelte';
   import type { Task } from './task.svelte';
   import TimerLink from './TimerLink.svelte';
+  import Told from './Told.svelte';
   import Work from './Work.svelte';
 
   // A matter without an alarm: what, where and by when, whom to ring, and what was done so far.
@@ -36,10 +37,8 @@
   <div>
     <p class="what" class:long={(note?.length ?? 0) > 24}>{#if note}<Written text={note} />{:else}{cardWords(i.card?.what)}{/if}</p>
     <p class="quiet"><DeviceMark of={i} {category} />{whereWords(desk, i.place)}</p>
-    {#each Object.entries(i.told ?? {}) as [q, a] (q)}
-      {@const asked = questionAsAnswered(category, q, a, i)}
-      <p><span class="quiet">{asked?.name[chosen.language] ?? say('name.unknown')}</span> <Written text={asked?.chooses ? desk.county.nameOf(a) : answerWords(asked, a)} /></p>
-    {/each}
+    <!-- A quarrel's questions only decided who gets it. -->
+    {#if !hasAgreement(i, category)}<Told {task} />{/if}
     {#if running.length}
       <p class:due={left < soon}>{say(left < 0 ? 'sheet.overdue' : 'sheet.due', { time: spanWords(new Date(due).toISOString(), undefined, clock.now), left: ageWords(Math.abs(left)) })}</p>
     {/if}

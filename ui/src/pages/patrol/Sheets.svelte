@@ -30,6 +30,7 @@
   import QuickClue from './QuickClue.svelte';
   import SetTimer from './SetTimer.svelte';
   import type { Sheet, Task } from './task.svelte';
+  import Told from './Told.svelte';
   import TravelChoice from './TravelChoice.svelte';
   import WorkForm from './WorkForm.svelte';
 
@@ -58,6 +59,7 @@
 {#snippet details()}
   <p><strong>{whereWords(desk, i.place)}</strong> · {agoWords(i.raised_at, clock.now)}</p>
   {#if i.note && !task.matter}<p class="note"><Written text={i.note} /></p>{/if}
+  <Told {task} />
   {#if !task.over && (!task.referred || i.alarm?.open)}<DoDont card={i.card} />{/if}
   {#if !task.talks}
     {#each i.mine?.photos ?? [] as h (h)}<p><Photo photos={desk.photos} hash={h} /></p>{/each}

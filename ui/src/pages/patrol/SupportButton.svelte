@@ -26,4 +26,9 @@
   small {
     display: inline-block;
   }
+  @media (max-width: 340px) {
+    small {
+      display: block;
+    }
+  }
 </style>
