@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { violations } from './axe.js';
+import { closeSheet, more } from './phone.js';
 import { inSmallCounty, onDuty, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
 
@@ -27,13 +28,12 @@ inSmallCounty((seats) => {
     await button(phone, '定时报平安').waitFor();
     assert.ok((await button(phone, '定时报平安').boundingBox()).y < 400, 'the timer is offered without scrolling');
     await button(phone, '定时报平安').click();
-    await button(phone, '30 分钟').scrollIntoViewIfNeeded();
     await shot(phone, 'checkin-choose');
     await phone.route(`**${events}`, (route) => route.abort());
     await button(phone, '30 分钟').click();
     await bar.getByText('计时还没开始').waitFor();
     await phone.unroute(`**${events}`);
-    await bar.getByText(/还剩 29 分 \d+ 秒/).waitFor();
+    await button(phone, '30 分钟内报平安').waitFor();
     await shot(phone, 'checkin-running');
 
     // The alarm ends while she is still out. Her timer goes on, also after a reload.
@@ -95,7 +95,8 @@ inSmallCounty((seats) => {
     await api.post(second, { kind: 'assigned', person: lin.id }); // her reloaded page may have no position yet
     await (await seats.county.as('officer-wang')).post(second, { kind: 'en_route' });
     await phone.getByRole('alertdialog').locator('button.act').click();
-    await phone.getByRole('main').getByText('王强').first().waitFor();
+    await (await more(phone, '谁去了')).getByText('王强').first().waitFor();
+    await closeSheet(phone);
     await lin.post(second, { kind: 'support_requested', place: { lon: 116.504, lat: 39.322 } });
     const helpers = phone.getByRole('status', { name: '来支援您的人' });
     await helpers.getByText('还没有人应答').waitFor();
@@ -107,8 +108,8 @@ inSmallCounty((seats) => {
     await officer.getByText('已告诉大家您去支援').waitFor();
     await shot(officer, 'checkin-going');
     assert.deepEqual(await violations(officer), []);
-    await officer.locator('summary').click();
-    await officer.locator('details').getByText('去支援').waitFor();
+    await (await more(officer, '时间线')).getByText('去支援').waitFor();
+    await closeSheet(officer);
 
     // She settles the call, and it stops ringing at the desk.
     const ringing = desk.getByRole('alert').filter({ hasText: '林晓 请求支援' });

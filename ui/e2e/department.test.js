@@ -97,7 +97,7 @@ test('a street lamp is repaired by the power company, and whoever reported it se
   await attach(power, form);
   assert.deepEqual(await violations(power), []);
   await shot(power, 'answer');
-  await form.getByRole('button', { name: '答复' }).click();
+  await power.getByRole('button', { name: '答复', exact: true }).click();
   await power.getByText('已答复，等工作人员核实').waitFor();
   await shot(power, 'answered');
 
@@ -135,15 +135,15 @@ test('a court has a document delivered and sees the receipt', { timeout: 300_000
   await list.getByRole('button', { name: /送文书/ }).click();
   await worker.getByText(/开庭传票/).waitFor();
   await worker.getByRole('button', { name: '我来办' }).click();
-  await worker.getByRole('button', { name: '记进展' }).click();
-  const step = worker.getByRole('region', { name: '办理' }).locator('form');
+  await worker.getByRole('button', { name: '办好了' }).click();
+  await worker.getByRole('button', { name: /^已送达/ }).click();
+  const step = worker.getByRole('dialog').locator('form');
   await step.getByLabel('本人签收').check();
   await step.getByLabel(/做了什么/).fill('本人当面签收');
   await attach(worker, step);
   await shot(worker, 'receipt');
   await step.getByRole('button', { name: '记下' }).click();
-  await worker.getByRole('button', { name: '办好了' }).click();
-  await worker.getByRole('button', { name: '已送达', exact: true }).click();
+  await worker.getByText('马上报：已送达').waitFor(); // the outcome follows its step without another touch
 
   const asked = court.getByRole('region', { name: '我请办的事' });
   await asked.getByRole('button', { name: /送文书.*(已报办好|已办完)/ }).click();
@@ -167,9 +167,13 @@ test('whoever of the village has taken a fallen cable asks the power company him
 
   await worker.getByRole('region', { name: '我的任务' }).getByRole('button', { name: /公共设施/ }).click();
   await worker.getByText('路边电线掉下来了').waitFor();
-  assert.equal(await worker.getByRole('button', { name: '转交部门' }).count(), 0, 'offered before he has taken it');
+  await worker.getByRole('button', { name: '办不了' }).click();
+  await worker.getByRole('button', { name: '要部门来办' }).waitFor();
+  assert.equal(await worker.getByRole('button', { name: /转交部门|供电所/ }).count(), 0, 'offered before he has taken it');
+  await worker.getByRole('button', { name: '我再试试' }).click();
   await worker.getByRole('button', { name: '我来办' }).click();
-  await worker.getByRole('button', { name: '转交部门' }).click();
+  await worker.getByRole('button', { name: '办好了' }).waitFor();
+  await worker.getByRole('button', { name: '办不了' }).click();
   assert.deepEqual(await violations(worker), []);
   await shot(worker, 'village');
   await worker.getByRole('button', { name: /供水公司.*名册里没有人/, disabled: true }).waitFor();

@@ -4,6 +4,7 @@ import { before, test } from 'node:test';
 import { violations } from './axe.js';
 import { password } from './enrol.js';
 import { raise } from './front.js';
+import { more } from './phone.js';
 import { inSmallCounty, onDuty, wide, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
 
@@ -33,6 +34,8 @@ inSmallCounty((seats) => {
     await Promise.all([shot(lin, 'nearby-alarm'), shot(kiosk, 'nearby-card')]);
     assert.deepEqual(await violations(lin), []);
     await alarm.getByRole('button', { name: '我去' }).click();
+    await lin.getByRole('main').getByRole('note').getByText('消火栓 · 村委会门口').waitFor();
+    await more(lin, '详细情况');
     await nearby(lin).getByRole('button', { name: '附近还有 2 处' }).click();
     assert.match(await nearby(lin).getByRole('link', { name: '带路去消火栓 · 西街 1 号' }).getAttribute('href'), /position=116\.503\d+,39\.321/);
     await desk.getByRole('region', { name: '警情队列' }).getByRole('button', { name: /着火了/ }).first().click();

@@ -5,6 +5,7 @@ import { randomUUID } from 'node:crypto';
 import { after, before, test } from 'node:test';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
+import { more } from './phone.js';
 import { shot } from './shots.js';
 
 /** 辛屯村站 and, about 400 m from it, the near end of 张永村: both inside the first ring. */
@@ -115,7 +116,7 @@ test('a search, from the description to the end', { timeout: 300_000 }, async ()
   await elsewhere.getByText('走失人员').first().waitFor();
   assert.equal(await elsewhere.getByRole('alertdialog').count(), 0, 'an answered alarm does not come back');
   await elsewhere.close();
-  await press(lin, '这里没有');
+  await more(lin, '这里没有');
   await press(lin.getByRole('dialog'), '发送');
   await lin.getByText('民警和调度台会看到').waitFor();
   await alarm(xu, /走失人员/).getByText('志愿者').waitFor();
@@ -202,8 +203,8 @@ test('a call for support shows who is coming, and input survives Escape and a re
   const words = '穿灰布衫的老人往南桥去了';
   const openForm = async () => {
     await press(wang, '看到了');
-    const more = wang.getByRole('button', { name: /说详细些/ });
-    if (await more.count()) await more.click();
+    const fuller = wang.getByRole('button', { name: /说详细些/ });
+    if (await fuller.count()) await fuller.click();
     return wang.getByRole('dialog').getByLabel(/^看到什么/);
   };
   await (await openForm()).fill(words);

@@ -7,6 +7,7 @@ import { device, open } from './chromium.js';
 import { County } from './county.js';
 import { select } from './desk.js';
 import { choose } from './front.js';
+import { more } from './phone.js';
 import { shot } from './shots.js';
 
 test('a quarrel is withdrawn before the grid worker, who then reports a lamp', { timeout: 300_000 }, async (t) => {
@@ -51,9 +52,10 @@ test('a quarrel is withdrawn before the grid worker, who then reports a lamp', {
   await list.getByRole('button', { name: /矛盾纠纷/ }).click();
   await worker.getByText('楼上漏水，两家吵起来了').waitFor();
   await worker.getByRole('button', { name: '我来办' }).click();
-  await worker.getByRole('button', { name: '记进展' }).click();
+  await worker.getByRole('button', { name: /^说和了/ }).waitFor();
+  await more(worker, '记进展');
   await worker.getByRole('button', { name: '记下', exact: true }).click(); // heard both sides is the first step
-  await worker.getByRole('button', { name: '办好了' }).click();
+  await more(worker, '别的结果');
   await worker.getByLabel(/做了什么/).fill('关了阀门，两家说好一起修');
   await worker.getByRole('button', { name: '当事人撤回' }).click();
   await worker.getByText('已经办好了').waitFor();
@@ -102,7 +104,7 @@ test('a quarrel is withdrawn before the grid worker, who then reports a lamp', {
 
   // He hands it up with one touch, and the desk sends it back with one.
   await asked.click();
-  await leader.getByRole('button', { name: '交乡镇办理' }).click();
+  await leader.getByRole('button', { name: '办不了' }).click();
   assert.deepEqual(await violations(leader), []);
   await shot(leader, 'up');
   await leader.getByRole('button', { name: '要部门来办' }).click();
