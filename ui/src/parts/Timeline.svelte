@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { Category, Line, Sector, Shown, Turn } from '../lib/api/api';
-  import { isSearchersLine } from '../lib/talk/channel.svelte';
   import { categoriesOf } from '../lib/incident/corrections';
   import type { County } from '../lib/county/county.svelte';
   import { clock, timeOf } from '../lib/time/clock.svelte';
@@ -18,9 +17,11 @@
   import Written from './Written.svelte';
 
   // The incident's events, the newest first, each marked if it is not on the record.
-  const { county, lines, before = [], turns = [], responders = [], sectors = [], category, photos, doubtful = [], struck = [], card, onCard }: {
+  const { county, lines, shows = () => true, before = [], turns = [], responders = [], sectors = [], category, photos, doubtful = [], struck = [], card, onCard }: {
     county: County;
     lines: Line[];
+    /** Which of the lines are listed. */
+    shows?: (line: Line) => boolean;
     /** Earlier lines that are not shown, but say which category the incident had. */
     before?: Line[];
     /** Whom the village was asked to settle it by: each turn stands between the events of its time. */
@@ -40,13 +41,7 @@
     onCard?: string | undefined;
   } = $props();
 
-  /** More sector marks and answers than this are left out until somebody asks for them. */
-  const fewSearchers = 3;
-
-  let everything = $state(false);
-  const searchers = $derived(lines.filter(isSearchersLine).length);
-  const folds = $derived(searchers > fewSearchers);
-  const newest = $derived(lines.filter((l) => l.kind !== 'receipts' && (everything || !folds || !isSearchersLine(l))).reverse());
+  const newest = $derived(lines.filter((l) => l.kind !== 'receipts' && shows(l)).reverse());
   const categories = $derived(categoriesOf([...before, ...lines], (id) => county.category(id), category));
   const asked = $derived(askedSoFar({ turns }, clock.now).reverse());
   /** The turns that began after a line and before the next newer one; without a line: before the oldest. */
@@ -58,7 +53,6 @@
   const counts = (l: Line): boolean => !l.verdict || l.verdict === 'accepted' || !!l.provisional;
 </script>
 
-{#if folds}<label class="choice quiet"><input type="checkbox" bind:checked={everything} /> {say('timeline.searchers', { n: searchers })}</label>{/if}
 <ol>
   {#each newest as l, k (l.event)}
     {@const detail = lineDetail(l, county.gridName, categories.get(l.event), (p) => exactWords(p, county))}
@@ -72,7 +66,7 @@
     <li class:lost={!counts(l)}>
       <time class="figures quiet" datetime={l.told_at} title="{county.stationName(l.station)}{l.index ? ` #${l.index}` : ''}">{timeOf(l.told_at, clock.now)}</time>
       <div>
-        <p><strong>{lineWords(l, personName, (id) => cellName(county.cells, id), county?.skills)}</strong> <span class="quiet">{l.by ? personName(l.by) : say('name.automatic')}</span></p>
+        <p><span class="what">{lineWords(l, personName, (id) => cellName(county.cells, id), county?.skills)}</span> <span class="quiet">{l.by ? personName(l.by) : say('name.automatic')}</span></p>
         {#if detail}<p><Written text={detail} /></p>{/if}
         {#if sector}<p>{say('kind.sector', { name: sector.name })}</p>{/if}
         {#if struck.includes(l.event)}<p class="quiet">{say('struck.done')}</p>{/if}
@@ -93,14 +87,15 @@
 <style>
   li {
     display: grid;
-    grid-template-columns: auto 1fr;
+    grid-template-columns: auto minmax(0, 1fr);
     gap: 2px 12px;
-    margin-bottom: 8px;
+    padding: 7px 0;
+    overflow-wrap: anywhere;
   }
   .lost {
     color: var(--quiet);
   }
-  .lost strong {
+  .lost .what {
     text-decoration: line-through;
   }
   .photos {

@@ -1,66 +1,91 @@
 <script lang="ts">
   import type { Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
-  import { isUntaken } from '../../lib/incident/uptake';
-  import Navigate from '../../parts/Navigate.svelte';
+  import Dialog from '../../parts/Dialog.svelte';
+  import Menu from '../../parts/Menu.svelte';
+  import Lead from '../../team/Lead.svelte';
+  import { hasLead } from '../../team/people';
+  import type { TeamMap } from '../../team/teammap.svelte';
   import { roleName } from '../../words/roles.svelte';
   import { say } from '../../words/words.svelte';
-  import { actionButtons, stepOfOthers, type ActionButton } from './buttons';
+  import { stepOfOthers, type ActionButton } from './buttons';
   import { keyOf } from './commands';
 
-  // The buttons for the incident's current state; less frequent ones are behind "more".
-  const { desk, incident: i, act, big = false }: { desk: Desk; incident: Shown; act: (does: ActionButton['does']) => void; /** highlight the first one as the next step */ big?: boolean } = $props();
+  // The row of an incident's usual actions; the others are behind "more".
+  const { desk, incident: i, map, near, more, filled, act }: {
+    desk: Desk;
+    incident: Shown;
+    map: TeamMap;
+    near: ActionButton[];
+    more: ActionButton[];
+    /** The one that is the next step. */
+    filled: ActionButton['does'] | undefined;
+    act: (does: ActionButton['does']) => void;
+  } = $props();
 
-  const rings = $derived(desk.alarms.ringing.some((r) => r.frame.incident === i.id && !r.frame.support));
-  const acts = $derived(actionButtons(i, desk.county.category(i.category), rings, desk.county.otherCells(i.cell).length > 0));
-  /** An alarm that waits for the desk is taken in the header of Detail. */
-  const near = $derived(acts.near.filter((a) => !(isUntaken(i) && a.word === 'dispatch.register')));
+  /** The height of the longest menu, in pixels. */
+  const menuHeight = 290;
+
   const next = $derived(stepOfOthers(i));
   const nextBy = $derived(desk.county.moves.find((m) => m.kind === next?.kind)?.by ?? []);
-  let open = $state(false);
-</script>
+  let leading = $state(false);
+  let up = $state(false);
 
-{#snippet button(a: ActionButton, first: boolean)}
-  <button type="button" class:act={first} onclick={() => act(a.does)}>{say(a.word)} {#if a.by}<kbd>{keyOf(a.by)}</kbd>{/if}</button>
-{/snippet}
+  function measure(row: HTMLElement): void {
+    const { top, bottom } = row.getBoundingClientRect();
+    up = window.innerHeight - bottom < menuHeight && top > menuHeight;
+  }
+</script>
 
 {#if next && nextBy.length}
   <p class="quiet">{say('desk.next.others', { step: say(next.word), roles: nextBy.map(roleName).join(' / ') })}</p>
 {/if}
-<div class="near" class:full={near.length > 3 && i.status !== 'reported'} role="group" aria-label={say('dispatch.actions')}>
-  {#each near as a, k (a.does)}{@render button(a, k === 0 && big && !next)}{/each}
-  {#if acts.more.length}
-    <button type="button" class="plain" aria-expanded={open} onclick={() => (open = !open)}>{say('desk.more')}</button>
-  {/if}
-  {#if open}
-    <div class="more">{#each acts.more as a (a.does)}{@render button(a, false)}{/each}</div>
-    <Navigate place={i.place} />
-  {/if}
+<div class="row" role="group" aria-label={say('dispatch.actions')} onclickcapture={(e) => measure(e.currentTarget)}>
+  {#each near as a (a.does)}
+    <button type="button" class:act={a.does === filled} aria-keyshortcuts={a.by && keyOf(a.by)} onclick={() => act(a.does)}>{say(a.word)}</button>
+  {/each}
+  <Menu label={say('desk.more')} {up}>
+    {#each more as a (a.does)}<button type="button" onclick={() => act(a.does)}>{say(a.word)} {#if a.by}<kbd>{keyOf(a.by)}</kbd>{/if}</button>{/each}
+    {#if hasLead(i)}<button type="button" onclick={() => (leading = true)}>{say('team.title')}</button>{/if}
+  </Menu>
 </div>
+{#if leading}
+  <Dialog title={say('team.title')} close={() => (leading = false)}><Lead {desk} incident={i} {map} done={() => (leading = false)} /></Dialog>
+{/if}
 
 <style>
-  .near {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 6px;
+  p {
+    margin-bottom: 8px;
   }
-  button {
-    padding: 6px 8px;
+  .row {
+    position: relative;
+    display: flex;
+    flex: none;
+    justify-content: flex-end;
+    gap: 8px;
+    margin-bottom: 4px;
+  }
+  .row > button {
+    flex: 1 1 0;
+    padding: 2px 6px;
+    border-radius: 12px;
+    line-height: 1.2;
+  }
+  /* The menu is as wide as the row: in one column it would not fit the window. */
+  .row :global(.menu.menu) {
+    position: static;
+  }
+  .row :global(.menu .panel) {
+    left: 0;
+    grid-template-columns: repeat(3, minmax(0, 1fr));
+  }
+  .row :global(.menu .panel button) {
+    gap: 4px;
+    padding: 2px 8px;
+    line-height: 1.2;
+    white-space: normal;
   }
   kbd {
-    padding: 0;
-    border: 0;
-  }
-  /* The longest labels need the room of the shortcut letters; "?" lists those. */
-  @media (max-width: 1350px) {
-    .full kbd {
-      display: none;
-    }
-  }
-  .more {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(112px, 1fr));
-    gap: 8px;
-    width: 100%;
+    font-size: 14px;
   }
 </style>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Category, Shown } from '../../lib/api/api';
+  import type { Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
   import { asksLastSeen, withoutLastSeen } from '../../lib/county/lastseen';
@@ -9,7 +9,7 @@
   import { say } from '../../words/words.svelte';
 
   // Existing answers can be changed. Input is kept until a station has accepted it.
-  const { desk, incident: i, category }: { desk: Desk; incident: Shown; category: Category | undefined } = $props();
+  const { desk, incident: i, close }: { desk: Desk; incident: Shown; close: () => void } = $props();
 
   // Mounted anew for each incident.
   // svelte-ignore state_referenced_locally
@@ -22,10 +22,11 @@
   function submit(e: SubmitEvent): void {
     e.preventDefault();
     draft.sent(desk.do(i.id, { kind: 'asked', answers: changed }));
+    close();
   }
 </script>
 
 <form onsubmit={submit}>
-  <Questions category={withoutLastSeen(category, asksLastSeen(i), told)} {answers} change={(q, a) => (form.answers = { ...form.answers, [q]: a })} />
-  <button type="submit" disabled={Object.keys(changed).length === 0}>{say('asks.save')}</button>
+  <Questions category={withoutLastSeen(desk.county.category(i.category), asksLastSeen(i), told)} {answers} change={(q, a) => (form.answers = { ...form.answers, [q]: a })} />
+  <button type="submit" class="act" disabled={Object.keys(changed).length === 0}>{say('asks.save')}</button>
 </form>

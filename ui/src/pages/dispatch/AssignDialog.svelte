@@ -107,7 +107,7 @@
     border-radius: 999px;
     background: var(--honey);
     color: var(--on-honey);
-    font-size: 13px;
+    font-size: 14px;
     font-weight: 700;
   }
 </style>

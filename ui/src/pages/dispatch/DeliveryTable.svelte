@@ -1,16 +1,14 @@
 <script lang="ts">
-  import type { DeliveryStatus, Shown } from '../../lib/api/api';
+  import type { Shown } from '../../lib/api/api';
   import { clock } from '../../lib/time/clock.svelte';
-  import { isClosed } from '../../lib/incident/closed';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { isGood } from '../../lib/geo/fix';
   import { distanceWords } from '../../words/phrases';
-  import { lastOf } from '../../lib/browser/last';
   import { say } from '../../words/words.svelte';
-  import { bellWords, besideWords, reachOf, stateWords } from './rung';
+  import { bellWords, besideWords, isSilent, reachOf, stateWords } from './rung';
 
   // The delivery status for each person. The station deletes it when the incident is archived.
-  const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
+  const { desk, incident: i, call }: { desk: Desk; incident: Shown; /** while people can be called */ call: ((person: string) => void) | undefined } = $props();
 
   const county = $derived(desk.county);
   const deliveries = $derived(county.deliveryStatuses.get(i.id));
@@ -18,17 +16,9 @@
   const called = $derived(deliveries?.people.filter((p) => reachOf(p) !== 'missed') ?? []);
   const unreached = $derived(deliveries?.people.filter((p) => reachOf(p) === 'missed') ?? []);
   const unconfirmed = $derived(over ? called.filter((p) => p.state !== 'released') : []);
-
-  const ring = $derived(lastOf(i.waves)?.ring ?? 0);
-
-  /** Calls one person again who has not answered: their device sounds once more. */
-  function call(p: DeliveryStatus): void {
-    void desk.do(i.id, { kind: 'wave', ring, to: [p.person], wave: Math.max(0, ...(i.waves ?? []).map((w) => w.number)) + 1 });
-  }
 </script>
 
 {#if deliveries && (deliveries.people.length || i.alarm)}
-  <h3 id="roll">{say('delivery.title')}</h3>
   {#if over && called.length}
     <p class:notice={unconfirmed.length} role="status">
       {unconfirmed.length ? say('delivery.unconfirmed', { n: unconfirmed.length }) : say('delivery.confirmed')}
@@ -36,7 +26,7 @@
   {:else if unreached.length}
     <p class="notice">{say('delivery.unreached', { n: unreached.length })}</p>
   {/if}
-  <table aria-labelledby="roll">
+  <table aria-label={say('delivery.title')}>
     <thead>
       <tr><th scope="col">{say('delivery.person')}</th><th scope="col">{say('delivery.state')}</th></tr>
     </thead>
@@ -49,11 +39,11 @@
           </th>
           <td>
             {stateWords(p)}
-            {#each besideWords(p) as words, k (k)}<span class="quiet">{words}</span>{/each}
-            {#if i.alarm?.open && !isClosed(i) && !p.answer && !p.person.startsWith('kiosk:')}
-              <button type="button" onclick={() => call(p)} aria-label={say('delivery.call.who', { who: county.nameOf(p.person) })}>{say('delivery.call')}</button>
+            <span class="quiet">{besideWords(p).join(' · ')}</span>
+            {#if call && isSilent(p)}
+              <button type="button" onclick={() => call(p.person)} aria-label={say('delivery.call.who', { who: county.nameOf(p.person) })}>{say('delivery.call')}</button>
             {/if}
-            {#if p.bell}<p class="bell">{#each bellWords(p) as words (words)}<span>{words}</span>{/each}</p>{/if}
+            {#if p.bell}<p class="bell">{bellWords(p).join(' · ')}</p>{/if}
           </td>
         </tr>
       {:else}
@@ -94,16 +84,10 @@
   }
   .bell {
     color: var(--quiet);
-    font-size: 13px;
     font-weight: 400;
-  }
-  .bell span {
-    display: inline-block;
-    margin-right: 10px;
   }
   .quiet {
     margin-left: 6px;
-    font-size: 13px;
     font-weight: 400;
   }
 </style>

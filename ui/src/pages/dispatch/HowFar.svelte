@@ -18,7 +18,7 @@
   {:else if !isGood(fix, clock.now)}
     <span>{say('dispatch.assign.unknown')}</span>
   {/if}
-  {#if fix}<FixNote {fix} />{:else if p.metres !== undefined}<small class="quiet">{say('desk.send.home')}</small>{/if}
+  {#if fix}<FixNote {fix} />{/if}
 </span>
 
 <style>

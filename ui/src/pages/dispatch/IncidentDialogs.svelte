@@ -6,17 +6,15 @@
   import ReferForm from '../../parts/ReferForm.svelte';
   import { say } from '../../words/words.svelte';
   import AssignDialog from './AssignDialog.svelte';
-  import CallerDialog from './CallerDialog.svelte';
-  import CorrectDialog from './CorrectDialog.svelte';
   import CourseDialog from './CourseDialog.svelte';
   import DecisionDialog from './DecisionDialog.svelte';
-  import DescribeDialog from './DescribeDialog.svelte';
+  import EditDialog from './EditDialog.svelte';
   import FollowUpDialog from './FollowUpDialog.svelte';
   import FoundDialog from './FoundDialog.svelte';
-  import LastSeenDialog from './LastSeenDialog.svelte';
   import MergeDialog from './MergeDialog.svelte';
+  import Particulars from './Particulars.svelte';
   import TransferDialog from './TransferDialog.svelte';
-  import type { IncidentDialog } from './buttons';
+  import { isEdit, type IncidentDialog } from './buttons';
   import { isCourse } from './decision';
 
   // The open dialog about the selected incident.
@@ -46,21 +44,17 @@
 </script>
 
 {#if dialog === 'clue'}
-  <Dialog title={say('patrol.clue')} {close}><ClueForm {desk} incident={i} secondHand done={close} /></Dialog>
+  <Dialog title={say('desk.clue')} {close}><ClueForm {desk} incident={i} secondHand done={close} /></Dialog>
 {:else if dialog === 'assign'}
   <AssignDialog {desk} incident={i} {candidates} {send} {close} />
-{:else if dialog === 'correct'}
-  <CorrectDialog {desk} incident={i} {close} />
+{:else if dialog === 'edit' || isEdit(dialog)}
+  <EditDialog {desk} incident={i} first={dialog === 'edit' ? undefined : dialog} {close} />
+{:else if dialog === 'particulars'}
+  <Particulars {desk} incident={i} {close} />
 {:else if dialog === 'transfer'}
   <TransferDialog {desk} incident={i} {close} />
 {:else if dialog === 'merge'}
   <MergeDialog {desk} incident={i} first={other} {close} />
-{:else if dialog === 'describe'}
-  <DescribeDialog {desk} incident={i} {close} />
-{:else if dialog === 'last_seen'}
-  <LastSeenDialog {desk} incident={i} {close} />
-{:else if dialog === 'caller'}
-  <CallerDialog {desk} incident={i} {close} />
 {:else if dialog === 'found'}
   <FoundDialog {desk} incident={i} {close} />
 {:else if dialog === 'refer'}

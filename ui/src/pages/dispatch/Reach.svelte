@@ -1,36 +1,98 @@
 <script lang="ts">
   import type { Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
+  import { standingCalls } from '../../lib/desk/support';
+  import { nameIn } from '../../lib/duty/checkin';
+  import { isClosed } from '../../lib/incident/closed';
+  import { clock } from '../../lib/time/clock.svelte';
+  import { hourOf } from '../../lib/time/times';
+  import CheckIn from '../../parts/CheckIn.svelte';
+  import Dialog from '../../parts/Dialog.svelte';
+  import People from '../../team/People.svelte';
   import { say } from '../../words/words.svelte';
-  import ReceiptTable from './ReceiptTable.svelte';
   import DeliveryTable from './DeliveryTable.svelte';
-  import { kiosksReached, reachOf } from './rung';
+  import { may } from './buttons';
+  import { bellWords, besideWords, callsByName, isSilent, reachOf } from './rung';
 
-  // Summarises the alarm's delivery in one line; waves and people are folded below.
+  // The people of an incident: who comes, how each was called, and who has not answered.
   const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
 
-  const people = $derived(desk.county.deliveryStatuses.get(i.id)?.people ?? []);
-  const count = (reach: ReturnType<typeof reachOf>): number => people.filter((p) => reachOf(p) === reach).length;
-  const kiosks = $derived(kiosksReached(people));
-  const sent = $derived(count('sent'));
-  const missed = $derived(count('missed'));
+  /** For so many ms a second touch calls nobody: people need time to answer. */
+  const restFor = 10_000;
+
+  const called = $derived(desk.county.deliveryStatuses.get(i.id)?.people ?? []);
+  const silent = $derived(called.filter(isSilent));
+  const ringing = $derived(i.alarm.open && !isClosed(i));
+  const summary = $derived.by(() => {
+    const unconfirmed = called.filter((p) => reachOf(p) !== 'missed' && p.state !== 'released').length;
+    if (!ringing) return unconfirmed ? say('delivery.unconfirmed', { n: unconfirmed }) : say('delivery.title');
+    const missed = silent.filter((p) => reachOf(p) === 'missed').length;
+    const counts = [silent.length > missed && say('desk.reach.silent', { n: silent.length - missed }), missed && say('desk.reach.missed', { n: missed })].filter(Boolean).join(say('desk.comma'));
+    if (!counts) return say('delivery.title');
+    return i.coming ? say('desk.reach.others', { counts }) : counts;
+  });
+
+  let listing = $state(false);
+  let calledAt = $state(0);
+
+  function call(people: string[]): void {
+    for (const wave of callsByName(i, people)) void desk.do(i.id, wave);
+  }
+
+  function callAgain(): void {
+    calledAt = clock.now;
+    call(silent.map((p) => p.person));
+  }
 </script>
 
-{#if i.waves?.length}
-  <details>
-    <summary>
-      {say('desk.more.reach', { n: count('reached') - kiosks })}
-      {#if kiosks}· {say('desk.more.kiosks', { n: kiosks })}{/if}
-      {#if sent}· {say('desk.more.sent', { n: sent })}{/if}
-      {#if missed}<span class="missed">· {say('desk.more.missed', { n: missed })}</span>{/if}
-    </summary>
-    <DeliveryTable {desk} incident={i} />
-    <ReceiptTable county={desk.county} incident={i} />
-  </details>
+{#each standingCalls(i, clock.now) as s (s.by)}
+  {#if s.fine}
+    {@const words = { person: desk.county.nameOf(s.by, s.name ?? nameIn(i, s.by)), time: hourOf(s.fine) }}
+    <p class="fine" role="status">✓ {say(!s.settled_by ? 'checkin.fine.by' : s.settled_by === s.by ? 'support.fine.by' : 'support.settled.by', words)}</p>
+  {/if}
+{/each}
+<People {desk} incident={i}>
+  {#snippet detail(person: string)}
+    {@const how = called.find((p) => p.person === person)}
+    {#if how}<p class="quiet">{[...besideWords(how), ...bellWords(how)].join(' · ')}</p>{/if}
+  {/snippet}
+</People>
+<CheckIn {desk} incident={i} />
+{#if i.waves.length}
+  <div class="foot">
+    <button type="button" class="plain summary" onclick={() => (listing = true)}>{summary} ›</button>
+    {#if ringing && silent.length && may(i, 'wave')}
+      {@const rests = clock.now < calledAt + restFor}
+      <button type="button" class="plain" disabled={rests} onclick={callAgain}>{say(rests ? 'desk.reach.called' : 'desk.reach.again')}</button>
+    {/if}
+  </div>
+{/if}
+{#if listing}
+  <Dialog title={say('delivery.title')} close={() => (listing = false)}><DeliveryTable {desk} incident={i} call={ringing ? (person) => call([person]) : undefined} /></Dialog>
 {/if}
 
 <style>
-  .missed {
-    color: var(--g2);
+  .fine {
+    margin-top: 8px;
+    color: var(--fine);
+    font-weight: 700;
+  }
+  .foot {
+    display: flex;
+    flex: none;
+    margin-top: auto;
+    border-top: 1px solid var(--line);
+  }
+  button {
+    flex: none;
+    padding: 0 0 0 8px;
+  }
+  .summary {
+    flex: 1;
+    padding: 0;
+    color: var(--quiet);
+    font-weight: 400;
+    line-height: 1.2;
+    text-align: left;
   }
 </style>

@@ -7,6 +7,7 @@
   import LengthLimit from '../../parts/LengthLimit.svelte';
   import Written from '../../parts/Written.svelte';
   import { say } from '../../words/words.svelte';
+  import StepCard from './StepCard.svelte';
   import type { IncidentDialog } from './buttons';
 
   // A review group has asked to reopen the incident: reopen it, or tell the group why not.
@@ -36,38 +37,17 @@
   }
 </script>
 
-<div class="card" role="note">
-  <strong>{say('review.desk.asked', { name: desk.county.nameOf(request.by) })}</strong>
-  <p class="reason"><Written text={request.reason} /></p>
+<StepCard label={say('desk.next')} title={say('review.desk.asked', { name: desk.county.nameOf(request.by) })}>
+  <p><strong><Written text={request.reason} /></strong></p>
   <p class="quiet">{say('review.desk.hidden')}</p>
-  <div class="buttons">
-    {#if may(i, 'reopened')}<button type="button" class:act={!declining} onclick={() => open('reopened')}>{say('course.reopen')}</button>{/if}
-    {#if may(i, 'reopen_declined') && !declining}<button type="button" onclick={begin}>{say('review.desk.decline')}</button>{/if}
-  </div>
   {#if may(i, 'reopen_declined') && declining}
     <form onsubmit={decline}>
       <label>{say('review.desk.why')} <textarea bind:this={field} bind:value={draft.value.reason} rows="2" required></textarea><LengthLimit text={draft.value.reason} most={200} /></label>
       <button type="submit" class="act" disabled={!draft.value.reason.trim()}>{say('review.desk.answer')}</button>
     </form>
   {/if}
-</div>
-
-<style>
-  .card {
-    display: grid;
-    gap: 8px;
-    padding: 14px 16px;
-  }
-  .reason {
-    overflow-wrap: anywhere;
-    font-size: 16px;
-  }
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px;
-  }
-  button {
-    min-height: 44px;
-  }
-</style>
+  {#snippet buttons()}
+    {#if may(i, 'reopened')}<button type="button" class:act={!declining} onclick={() => open('reopened')}>{say('course.reopen')}</button>{/if}
+    {#if may(i, 'reopen_declined') && !declining}<button type="button" class="plain" onclick={begin}>{say('review.desk.decline')}</button>{/if}
+  {/snippet}
+</StepCard>

@@ -11,8 +11,8 @@ const names = (i: Shown, rings = false): string[] => {
 
 it('shows the buttons of a search first, and none that the station would refuse', () => {
   expect(names(incident({}))[0]).toBe('clue,wave,found');
-  expect(names(incident({ may: ['clue', 'note'] }))).toEqual(['clue,note', '']);
-  expect(names(incident({ status: 'reported' }))[0]).toBe('take,clue,wave,found');
+  expect(names(incident({ may: ['clue', 'note'] }))).toEqual(['clue,note', 'particulars']);
+  expect(names(incident({ status: 'reported' }))).toEqual(['clue,wave,found', expect.stringMatching(/^take,assign,edit,/)]);
 });
 
 it('shows verification, calls and ratings after the end to those who may do them', () => {

@@ -1,14 +1,20 @@
 import type { Category, Kind, Shown } from '../../lib/api/api';
+import { asksLastSeen } from '../../lib/county/lastseen';
 import { isClosed } from '../../lib/incident/closed';
 import { awaitsDesk } from '../../lib/incident/uptake';
 import { departments } from '../../words/roles.svelte';
 import type { Key } from '../../words/words.svelte';
 import type { CommandID } from './commands';
 import type { CourseAction, Decision } from './decision';
-import { foundCodes } from './facts';
+import { foundCodes, publicAsks } from './facts';
+
+/** The forms that change what was reported. They share one dialog. */
+const edits = ['describe', 'last_seen', 'correct', 'caller', 'asked'] as const;
+export type Edit = (typeof edits)[number];
+export const isEdit = (dialog: string): dialog is Edit => edits.some((e) => e === dialog);
 
 /** The dialogs about the selected incident. */
-export type IncidentDialog = 'clue' | 'correct' | 'assign' | 'transfer' | 'merge' | 'describe' | 'last_seen' | 'caller' | 'found' | 'refer' | 'followed_up' | 'rated' | Decision | CourseAction;
+export type IncidentDialog = 'clue' | 'edit' | 'particulars' | 'assign' | 'transfer' | 'merge' | 'found' | 'refer' | 'followed_up' | 'rated' | Edit | Decision | CourseAction;
 
 /** A button of the desk: what it opens or does, its label, and the command that triggers it. */
 export interface ActionButton {
@@ -20,12 +26,25 @@ export interface ActionButton {
 /** Whether the station accepts this kind of action from the person. A station that does not say so may refuse it. */
 export const may = (i: Shown, kind: Kind): boolean => !i.may || i.may.includes(kind);
 
-/** The buttons for the incident's current state, the most likely first. Actions that would be refused have none. */
+/** The forms that apply to an incident now. */
+export function editsOf(i: Shown, c: Category | undefined): Edit[] {
+  const asks = !isClosed(i) && may(i, 'asked');
+  const applies: Record<Edit, unknown> = {
+    describe: asks && i.alarm?.open && publicAsks(c).length,
+    last_seen: asksLastSeen(i) || i.may?.includes('way_given'),
+    correct: i.may?.includes('corrected'),
+    caller: !i.silent && may(i, 'asked'),
+    asked: asks && c?.asks?.length,
+  };
+  return edits.filter((e) => applies[e]);
+}
+
+/** The buttons for the incident's current state: those of the row, and those behind "more". Actions that would be refused have none. */
 export function actionButtons(i: Shown, c: Category | undefined, rings: boolean, elsewhere: boolean): { near: ActionButton[]; more: ActionButton[] } {
-  const all = isClosed(i) ? over(i) : going(i, c, rings, elsewhere);
-  const acts = all.filter(([kind]) => kind === undefined || may(i, kind)).map(([, act]) => act);
-  const near = isClosed(i) ? 2 : rings || awaitsDesk(i) ? 4 : 3;
-  return { near: acts.slice(0, near), more: acts.slice(near) };
+  const allowed = (rows: Row[]): ActionButton[] => rows.filter(([kind]) => kind === undefined || may(i, kind)).map(([, act]) => act);
+  const acts = allowed(isClosed(i) ? over(i) : going(i, c, elsewhere));
+  const near = isClosed(i) ? 2 : 3;
+  return { near: acts.slice(0, near), more: [...allowed(topOfMenu(i, c, rings)), ...acts.slice(near)] };
 }
 
 /** The step that a closed incident waits for, if this person cannot take it. */
@@ -40,32 +59,41 @@ export function stepOfOthers(i: Shown): { kind: Kind; word: Key } | undefined {
 
 type Row = [Kind | undefined, ActionButton];
 
-function going(i: Shown, c: Category | undefined, rings: boolean, elsewhere: boolean): Row[] {
+/** What never stands in the row: the next step has it, or it decides nothing. */
+function topOfMenu(i: Shown, c: Category | undefined, rings: boolean): Row[] {
   const rows: Row[] = [];
-  const add = (when: unknown, kind: Kind | undefined, does: ActionButton['does'], word: Key, by?: CommandID): void => {
+  const takes = awaitsDesk(i) && may(i, 'registered');
+  if (!isClosed(i)) {
+    if (takes || (rings && i.status !== 'reported')) rows.push([undefined, { does: 'take', word: 'dispatch.register', by: 'take' }]);
+    rows.push(['assigned', { does: 'assign', word: 'dispatch.assign' }]);
+  }
+  if (editsOf(i, c).length) rows.push([undefined, { does: 'edit', word: 'desk.edit' }]);
+  return [...rows, [undefined, { does: 'particulars', word: 'desk.particulars' }]];
+}
+
+function going(i: Shown, c: Category | undefined, elsewhere: boolean): Row[] {
+  const rows: Row[] = [];
+  const add = (when: unknown, kind: Kind, does: ActionButton['does'], word: Key, by?: CommandID): void => {
     if (when) rows.push([kind, { does, word, ...(by ? { by } : {}) }]);
   };
   const search = foundCodes(c).length > 0;
-  const reported = i.status === 'reported';
-  const takes = awaitsDesk(i) && may(i, 'registered');
-  add(takes, 'registered', 'take', 'dispatch.register', 'take');
-  add(!takes && !reported && rings, undefined, 'take', 'dispatch.accept', 'take');
+  const resolve = (when: unknown): void => add(when, 'resolved', 'resolved', 'dispatch.resolve', search ? undefined : 'end');
   if (c?.alarm) {
-    add(true, 'clue', 'clue', 'patrol.clue', 'clue');
+    add(true, 'clue', 'clue', 'desk.clue', 'clue');
     add(i.alarm?.open || i.waves?.length, 'wave', 'wave', i.alarm?.open ? 'dispatch.widen' : 'dispatch.anew', 'widen');
     add(search, 'resolved', 'found', 'desk.found.button', 'end');
+    resolve(true);
   }
   add(c?.steps?.length, 'stepped', 'stepped', 'course.step');
   add(!c?.alarm, 'appointed', 'appointed', 'course.appoint');
-  add(true, 'resolved', 'resolved', 'dispatch.resolve', search ? undefined : 'end');
+  resolve(!c?.alarm);
   add(!c?.alarm && departments().length, 'referred', 'refer', 'refer.button');
   add(i.alarm?.open, 'stood_down', 'stood_down', 'dispatch.standdown');
-  add(i.may, 'corrected', 'correct', 'correct.title');
   add(true, 'graded', 'graded', 'dispatch.grade');
   add(true, 'note', 'note', 'dispatch.addnote', 'note');
   add(true, 'feedback', 'feedback', 'course.feedback');
   add(c?.alarm, 'appointed', 'appointed', 'course.appoint');
-  add(!c?.alarm, 'clue', 'clue', 'patrol.clue', 'clue');
+  add(!c?.alarm, 'clue', 'clue', 'desk.clue', 'clue');
   add(true, 'merged', 'merge', 'similar.merge', 'merge');
   add(elsewhere, 'transferred', 'transfer', 'dispatch.transfer', 'transfer');
   add(true, 'level_changed', 'level_changed', 'course.level');
@@ -73,7 +101,7 @@ function going(i: Shown, c: Category | undefined, rings: boolean, elsewhere: boo
   add(true, 'returned', 'returned', 'course.return');
   add(true, 'supervised', 'supervised', i.supervision ? 'course.lift' : 'course.supervise');
   add(true, 'cancelled', 'cancelled', 'dispatch.cancel');
-  add(reported, 'registered', 'void', 'dispatch.void');
+  add(i.status === 'reported', 'registered', 'void', 'dispatch.void');
   return rows;
 }
 

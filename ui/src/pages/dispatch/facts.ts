@@ -1,9 +1,16 @@
 import type { Category, Question, Shown } from '../../lib/api/api';
 import { villageReads } from '../../lib/county/categories';
 import type { County } from '../../lib/county/county.svelte';
+import { lastOf } from '../../lib/browser/last';
+import { isClosed } from '../../lib/incident/closed';
+import { isFromDevice } from '../../lib/incident/devices';
 import { questionAsAnswered } from '../../words/former.svelte';
+import { sinceWords, spotWords } from '../../words/lastseen';
 import { answerWords, codedWords } from '../../words/phrases';
+import { exactWords } from '../../words/spot';
 import { chosen, type Key } from '../../words/words.svelte';
+import { allMergedInto } from './merged';
+import { isWithDepartment } from './shortfall';
 
 /** The description that helpers see, one answer per line, in the order of the questions. */
 export function descriptionOf(i: Shown, c: Category | undefined): string[] {
@@ -23,6 +30,24 @@ export function forPostOf(i: Shown, county: Pick<County, 'category'>): { questio
     return q ? [{ question: q.name[chosen.language], answer: codedWords(q.choices, a.answer), telling: a.answer !== 'unknown' }] : [];
   });
   return all.filter((a, k) => all.findIndex((b) => b.answer === a.answer) === k);
+}
+
+/** When and where the person was last seen: the latest sighting, or else what the reporter said. Empty if nobody has said it. */
+export function sightingWords({ chase, last_seen: last }: Shown, county: County, now: number): string {
+  if (!chase) return '';
+  const starts = chase.event === last?.event;
+  if (!chase.raise && !starts) return `${sinceWords(chase.at, now)} ${exactWords(chase.from, county)}`;
+  // The ring's time is corrected if the device's clock was fast.
+  return last ? `${sinceWords(starts ? chase.at : last.at, now)} ${last.place ? spotWords(last.place, county.gridName) : ''}`.trim() : '';
+}
+
+/** The reports merged into an incident that have somebody to call back or to ask. */
+export const otherReports = (i: Shown, county: County): Shown[] => allMergedInto(i.id, [...county.incidents.values()]).filter((o) => o.caller ?? !isFromDevice(o));
+
+/** Whether a reporter has the last word while nobody has the incident in hand. */
+export function awaitsReply(i: Shown): boolean {
+  if (isClosed(i) || i.coming || isWithDepartment(i)) return false;
+  return (i.conversations ?? []).map((c) => lastOf(c.messages)).some((m) => m && !m.from && (m.words ?? m.photo ?? m.voice));
 }
 
 /** The words of a sealed incident wait until it is opened, which is recorded. */

@@ -38,6 +38,7 @@ function dialogOf(kind: string, body: { void?: boolean; code?: string }): Incide
     case 'stood_down':
     case 'note':
     case 'clue':
+    case 'asked':
     case 'last_seen':
       return kind;
   }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Candidate, DeliveryStatus } from '../../lib/api/api';
+import type { Candidate, DeliveryStatus, Shown } from '../../lib/api/api';
 import { candidateWords, isReady } from './candidates.svelte';
-import { bellWords, besideWords, kiosksReached, reachOf, stateWords } from './rung';
+import { bellWords, besideWords, callsByName, isSilent, reachOf, stateWords } from './rung';
 
 const row = (more: Partial<DeliveryStatus>): DeliveryStatus => ({ person: 'xu', wave: 1, state: 'sent', at: '', ...more });
 const line = (p: DeliveryStatus): string[] => [stateWords(p), ...besideWords(p), ...bellWords(p)];
@@ -17,8 +17,13 @@ describe('a row of the delivery table', () => {
     expect(rows.map(reachOf)).toEqual(['sent', 'reached', 'reached', 'missed', 'reached']);
   });
 
-  it('tells the kiosks among those reached from people', () => {
-    expect(kiosksReached([row({ state: 'opened' }), row({ person: 'kiosk:a', state: 'opened' }), row({ person: 'kiosk:b' })])).toBe(1);
+  it('calls again the people who have not answered, but no kiosk, in waves that a station takes', () => {
+    expect([row({ state: 'opened' }), row({ person: 'kiosk:a', state: 'opened' }), row({ answer: 'declined' })].map(isSilent)).toEqual([true, false, false]);
+    const people = Array.from({ length: 21 }, (_, k) => `p${k}`);
+    expect(callsByName({ waves: [{ number: 3, ring: 1000 }] } as Shown, people)).toEqual([
+      { kind: 'wave', ring: 1000, wave: 4, to: people.slice(0, 20) },
+      { kind: 'wave', ring: 1000, wave: 5, to: ['p20'] },
+    ]);
   });
 
   it('says once why somebody was not rung', () => {

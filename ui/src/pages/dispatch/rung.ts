@@ -1,4 +1,5 @@
-import type { DeliveryStatus } from '../../lib/api/api';
+import type { Action, DeliveryStatus, Shown } from '../../lib/api/api';
+import { lastOf } from '../../lib/browser/last';
 import { isKey, say, sayName } from '../../words/words.svelte';
 
 /** The ways to ring a telephone, in the order in which they are tried. */
@@ -11,8 +12,17 @@ export function reachOf(p: DeliveryStatus): 'reached' | 'sent' | 'missed' {
   return p.state === 'unreachable' ? 'missed' : p.state === 'sent' ? 'sent' : 'reached';
 }
 
-/** How many of those reached are kiosks, not people. */
-export const kiosksReached = (all: readonly DeliveryStatus[]): number => all.filter((p) => p.person.startsWith('kiosk:') && reachOf(p) === 'reached').length;
+/** Whether a person was called and has not answered. A kiosk never does. */
+export const isSilent = (p: DeliveryStatus): boolean => !p.answer && !p.person.startsWith('kiosk:');
+
+/** A wave names at most so many people, as alerts.maxTo. */
+const mostNamed = 20;
+
+/** The waves that call these people by name: their devices sound once more. */
+export function callsByName({ waves }: Pick<Shown, 'waves'>, people: string[]): Action[] {
+  const [ring, first] = [lastOf(waves)?.ring ?? 0, Math.max(0, ...waves.map((w) => w.number)) + 1];
+  return Array.from({ length: Math.ceil(people.length / mostNamed) }, (_, k) => ({ kind: 'wave', ring, wave: first + k, to: people.slice(k * mostNamed, (k + 1) * mostNamed) }));
+}
 
 /** A release outranks the answer, and the answer outranks the delivery status. */
 export function stateWords(p: DeliveryStatus): string {

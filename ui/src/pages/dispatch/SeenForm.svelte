@@ -3,15 +3,16 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
   import { inputTime } from '../../lib/time/times';
-  import Dialog from '../../parts/Dialog.svelte';
+  import WayRow from '../../parts/WayRow.svelte';
+  import { asksLastSeen } from '../../lib/county/lastseen';
   import { textsHere } from '../../words/texts';
   import { say } from '../../words/words.svelte';
   import LastSeenFields, { lastSeenOf } from './LastSeenFields.svelte';
 
-  // Enters or corrects when and where the person was last seen. It starts with what stands.
+  // Enters or corrects when and where the person was last seen, and the way that was taken. It starts with what stands.
   const { desk, incident: i, close }: { desk: Desk; incident: Shown; close: () => void } = $props();
 
-  // The dialog belongs to one incident.
+  // The form belongs to one incident.
   // svelte-ignore state_referenced_locally
   const draft = new Draft(`lastseen.desk.${i.id}`, { at: inputTime(i.last_seen?.at), place: textsHere<Place>(i.last_seen?.place ?? {}) });
 
@@ -22,9 +23,10 @@
   }
 </script>
 
-<Dialog title={say('kind.last_seen')} {close}>
+<WayRow {desk} incident={i} />
+{#if asksLastSeen(i)}
   <form onsubmit={submit}>
     <LastSeenFields county={desk.county} incident={i} bind:at={draft.value.at} bind:place={draft.value.place} required />
     <button type="submit" class="act">{say('lastseen.save')}</button>
   </form>
-</Dialog>
+{/if}

@@ -4,19 +4,17 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { asksLastSeen, withoutLastSeen } from '../../lib/county/lastseen';
   import { photoPlaceholder } from '../../lib/outbox/outbox.svelte';
-  import Dialog from '../../parts/Dialog.svelte';
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import Questions from '../../parts/Questions.svelte';
   import { say } from '../../words/words.svelte';
   import { publicAsks } from './facts';
-  import { titleWords } from './titles';
 
   // Edits the description that helpers see. It starts with the existing answers.
   const { desk, incident: i, close }: { desk: Desk; incident: Shown; close: () => void } = $props();
 
   const category = $derived(desk.county.category(i.category));
   const asks = $derived(publicAsks(category));
-  // The dialog belongs to one incident.
+  // The form belongs to one incident.
   // svelte-ignore state_referenced_locally
   const draft = new Draft(`described.${i.id}`, { answers: {} as Record<string, string> });
   const form = draft.value;
@@ -35,11 +33,9 @@
   }
 </script>
 
-<Dialog title={say('desk.describe.title')} {close}>
-  <form onsubmit={submit}>
-    <p class="quiet">{titleWords(desk, i)} · {say('desk.describe.seen')}</p>
-    <Questions category={withoutLastSeen(category && { ...category, asks }, asksLastSeen(i), before)} {answers} change={(q, a) => (form.answers = { ...form.answers, [q]: a })} />
-    <PhotoInput bind:photo />
-    <button type="submit" class="act">{say('desk.describe.save')}</button>
-  </form>
-</Dialog>
+<form onsubmit={submit}>
+  <p class="quiet">{say('desk.describe.seen')}</p>
+  <Questions category={withoutLastSeen(category && { ...category, asks }, asksLastSeen(i), before)} {answers} change={(q, a) => (form.answers = { ...form.answers, [q]: a })} />
+  <PhotoInput bind:photo />
+  <button type="submit" class="act">{say('desk.describe.save')}</button>
+</form>

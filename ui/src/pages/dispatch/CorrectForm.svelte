@@ -3,7 +3,6 @@
   import { placeHint } from '../../lib/county/categories';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
-  import Dialog from '../../parts/Dialog.svelte';
   import { categoryWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
   import Forecast from './Forecast.svelte';
@@ -36,43 +35,40 @@
   }
 </script>
 
-<Dialog title={say('correct.title')} {close}>
-  <form onsubmit={submit}>
-    <label>
-      {say('dispatch.new.category')}
-      <select bind:value={draft.value.category} data-first>
-        <option value="">{say('correct.same', { category: categoryWords(from, seen.category) })}</option>
-        {#each others as c (c.id)}<option value={c.id}>{c.name[chosen.language]}</option>{/each}
-      </select>
-    </label>
-    <PlaceField county={desk.county} bind:place hint={placeHint(to ?? from, {})} />
-    <label>{say('dispatch.reason')}<input bind:value={draft.value.words} maxlength="200" autocomplete="off" /></label>
-    {#if to && calls(i, to) && !i.sealed && place.lon !== undefined}
-      <Forecast {desk} query={`category=${to.id}&lon=${place.lon}&lat=${place.lat}`} rings={to.rings.slice(0, 1)} />
-    {/if}
-    <div class="foot">
-      <div class="follows" aria-live="polite">
-        {#if to}
-          <p>{say('correct.grade', { grade: say(`grade.${to.grade}`) })}</p>
-          {#each consequences(i, from, to) as key (key)}<p><strong>{say(key)}</strong></p>{/each}
-        {:else if draft.value.place && i.alarm?.open}
-          <p>{say('correct.moves')}</p>
-        {/if}
-      </div>
-      <button type="submit" class="act" disabled={!to && !draft.value.place}>{say('correct.send')}</button>
+<form onsubmit={submit}>
+  <label>
+    {say('dispatch.new.category')}
+    <select bind:value={draft.value.category} data-first>
+      <option value="">{say('correct.same', { category: categoryWords(from, seen.category) })}</option>
+      {#each others as c (c.id)}<option value={c.id}>{c.name[chosen.language]}</option>{/each}
+    </select>
+  </label>
+  <PlaceField county={desk.county} bind:place hint={placeHint(to ?? from, {})} />
+  <label>{say('dispatch.reason')}<input bind:value={draft.value.words} maxlength="200" autocomplete="off" /></label>
+  {#if to && calls(i, to) && !i.sealed && place.lon !== undefined}
+    <Forecast {desk} query={`category=${to.id}&lon=${place.lon}&lat=${place.lat}`} rings={to.rings.slice(0, 1)} />
+  {/if}
+  <div class="foot">
+    <div class="follows" aria-live="polite">
+      {#if to}
+        <p>{say('correct.grade', { grade: say(`grade.${to.grade}`) })}</p>
+        {#each consequences(i, from, to) as key (key)}<p><strong>{say(key)}</strong></p>{/each}
+      {:else if draft.value.place && i.alarm?.open}
+        <p>{say('correct.moves')}</p>
+      {/if}
     </div>
-  </form>
-</Dialog>
+    <button type="submit" class="act" disabled={!to && !draft.value.place}>{say('correct.send')}</button>
+  </div>
+</form>
 
 <style>
-  /* What follows and the button stay in view when the map makes the form scroll. They cover the dialog's padding. */
+  /* What follows and the button stay in view when the map makes the form scroll. */
   .foot {
     position: sticky;
-    bottom: -20px;
+    bottom: 0;
     display: grid;
     gap: 8px;
-    margin: -6px -20px -20px;
-    padding: 6px 20px 20px;
+    padding: 6px 0 4px;
     background: var(--ground);
   }
   input {

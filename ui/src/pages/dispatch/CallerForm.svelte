@@ -2,13 +2,12 @@
   import type { Shown } from '../../lib/api/api';
   import { Draft } from '../../lib/outbox/draft.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
-  import Dialog from '../../parts/Dialog.svelte';
   import { say } from '../../words/words.svelte';
 
   // How the reporter can be called back.
   const { desk, incident: i, close }: { desk: Desk; incident: Shown; close: () => void } = $props();
 
-  // The dialog belongs to one incident and starts with its current values.
+  // The form belongs to one incident and starts with its current values.
   // svelte-ignore state_referenced_locally
   const draft = new Draft(`caller_given.${i.id}`, { name: i.caller?.name ?? '', number: i.caller?.number ?? '' });
   const form = draft.value;
@@ -20,10 +19,8 @@
   }
 </script>
 
-<Dialog title={say('desk.caller')} {close}>
-  <form onsubmit={submit}>
-    <label>{say('desk.caller.number')}<input type="tel" bind:value={form.number} maxlength="40" autocomplete="off" data-first /></label>
-    <label>{say('desk.caller.name')}<input bind:value={form.name} maxlength="40" autocomplete="off" /></label>
-    <button type="submit" class="act">{say('desk.describe.save')}</button>
-  </form>
-</Dialog>
+<form onsubmit={submit}>
+  <label>{say('desk.caller.number')}<input type="tel" bind:value={form.number} maxlength="40" autocomplete="off" data-first /></label>
+  <label>{say('desk.caller.name')}<input bind:value={form.name} maxlength="40" autocomplete="off" /></label>
+  <button type="submit" class="act">{say('desk.describe.save')}</button>
+</form>

@@ -1,0 +1,21 @@
+<script lang="ts">
+  import { say } from '../../words/words.svelte';
+
+  // A number within a line of text, which dials. Its target reaches beyond the line.
+  const { number, label }: { number: string; label: 'desk.caller.call' | 'desk.responder.call' } = $props();
+</script>
+
+<a class="figures" href="tel:{number.replace(/[^+\d]/g, '')}" aria-label={say(label, { number })}>{number}</a>
+
+<style>
+  a {
+    display: inline-block;
+    margin: -11px 0;
+    color: inherit;
+    line-height: 44px;
+    text-decoration: none;
+  }
+  a:hover {
+    text-decoration: underline;
+  }
+</style>

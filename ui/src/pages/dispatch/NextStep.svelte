@@ -1,0 +1,112 @@
+<script lang="ts">
+  import type { Candidate, Candidates, Shown } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { isClosed } from '../../lib/incident/closed';
+  import { shortNumber } from '../../lib/incident/number';
+  import { isAllowedFor, missingSteps, nextPossibleStep } from '../../lib/incident/requiredsteps';
+  import { clock } from '../../lib/time/clock.svelte';
+  import type { TeamMap } from '../../team/teammap.svelte';
+  import { codedWords } from '../../words/phrases';
+  import { say } from '../../words/words.svelte';
+  import ActionButtons from './ActionButtons.svelte';
+  import CancelAsked from './CancelAsked.svelte';
+  import Held from './Held.svelte';
+  import Pending from './Pending.svelte';
+  import ReopenAsked from './ReopenAsked.svelte';
+  import SendCard from './SendCard.svelte';
+  import StepCard from './StepCard.svelte';
+  import SupportCard from './SupportCard.svelte';
+  import { actionButtons, may, stepOfOthers, type ActionButton } from './buttons';
+  import { isProposed, isReady } from './candidates.svelte';
+  import { questionsOf } from './questions';
+  import { isVillagesTurn, type Stuck } from './settling';
+  import { shortfallOf } from './shortfall';
+
+  // One next step, and the row of buttons below it. Something more urgent takes the step's place.
+  const { desk, incident: i, candidates, stuck, map, act, send, step, show }: {
+    desk: Desk;
+    incident: Shown;
+    candidates: Candidates | undefined;
+    stuck: Stuck | undefined;
+    map: TeamMap;
+    act: (does: ActionButton['does'], call?: string) => void;
+    send: (p: Candidate[]) => void;
+    step: (id: string) => void;
+    show: (id: string) => void;
+  } = $props();
+
+  const category = $derived(desk.county.category(i.category));
+  const rings = $derived(desk.alarms.ringing.some((r) => r.frame.incident === i.id && !r.frame.support));
+  const actions = $derived(actionButtons(i, category, rings, desk.county.otherCells(i.cell).length > 0));
+  const takes = $derived(actions.more.some((b) => b.does === 'take'));
+  const ready = $derived((candidates?.people ?? []).filter((p) => isProposed(p, i) && isReady(p)));
+  const shortfall = $derived(shortfallOf(i, candidates));
+  const aside = $derived(isVillagesTurn(i, stuck) || Boolean(category?.test) || Boolean(i.may?.includes('published')));
+  /** The required step that can be recorded now. */
+  const due = $derived(
+    missingSteps(i, category).map((row) => nextPossibleStep(i, category, row)).find((row) => may(i, 'stepped') && isAllowedFor(row, desk.session.person?.roles)),
+  );
+
+  const questions = $derived(questionsOf(i, clock.now));
+  const asked = $derived(questions.map((q) => q.id).join());
+  /** How often the dispatcher has gone on to the next question. It starts anew when the questions change. */
+  let turn = $derived.by(() => {
+    void asked;
+    return 0;
+  });
+  const question = $derived(questions[turn % questions.length]);
+
+  const now = $derived.by(() => {
+    if (question) return 'question';
+    if (isClosed(i)) return i.merged_into ? 'merged' : 'closed';
+    // A call that was added to another alarm, whose merge was refused later, or undone after that alarm.
+    if (category?.alarm && !i.waves.length && may(i, 'wave')) return 'uncalled';
+    if (i.claimed && !i.alarm.open && !aside && !due) return 'claimed';
+    const lacks = shortfall.heads > 0 || shortfall.needs.length > 0 || shortfall.outOfReach.length > 0 || shortfall.mediator;
+    if (takes || i.short || (lacks && may(i, 'assigned') && !category?.test)) return 'send';
+    return due && !i.alarm.open && !aside ? 'step' : 'none';
+  });
+  /** Where the next step is one of the row's buttons, that one is filled. */
+  const filled = $derived(now === 'claimed' ? 'resolved' : now === 'closed' && !stepOfOthers(i) ? actions.near.find((b) => b.does !== 'reopened')?.does : undefined);
+  /** What the step offers is not offered again. */
+  const offered = $derived<string[]>(now === 'send' ? ['take', 'assign'] : question?.id === 'reopen' ? ['reopened'] : []);
+  const besides = (all: ActionButton[]): ActionButton[] => all.filter((b) => !offered.includes(b.does));
+</script>
+
+{#if question?.call}
+  {@const { call } = question}
+  {#key call.event}<SupportCard {desk} incident={i} {call} {ready} {send} choose={() => act('assign', call.event)} />{/key}
+{:else if question?.id === 'held'}
+  <Held {desk} incident={i} open={act} />
+{:else if question?.id === 'end'}
+  <CancelAsked {desk} incident={i} open={act} />
+{:else if question && i.reopen_asked}
+  {#key i.reopen_asked.event}<ReopenAsked {desk} incident={i} request={i.reopen_asked} open={act} />{/key}
+{:else if now === 'send'}
+  <SendCard {desk} incident={i} {candidates} {ready} {shortfall} {takes} {aside} {act} {send} />
+{:else if now === 'merged'}
+  {@const title = say('similar.into', { n: shortNumber(i.merged_into ?? '') })}
+  <StepCard label={title} {title}>
+    {#snippet buttons()}<button type="button" class="act" onclick={() => show(i.merged_into ?? '')}>{say('similar.show')}</button>{/snippet}
+  </StepCard>
+{:else if now === 'uncalled'}
+  <StepCard label={say('same.uncalled')} title={say('same.uncalled')}>
+    {#snippet buttons()}<button type="button" class="act" onclick={() => void desk.do(i.id, { kind: 'wave', wave: 2, ring: category?.rings[0] ?? 0 })}>{say('same.call')}</button>{/snippet}
+  </StepCard>
+{:else if now === 'step' && due}
+  <button type="button" class="act" onclick={() => step(due.id)}>{say('desk.first.do', { what: codedWords(category?.steps, due.id) })}</button>
+{/if}
+{#if questions.length > 1}<button type="button" class="plain other" onclick={() => turn++}>{say('desk.next.other', { n: questions.length - 1 })} ›</button>{/if}
+<ActionButtons {desk} incident={i} {map} near={besides(actions.near)} more={besides(actions.more)} {filled} {act} />
+<Pending {desk} incident={i} />
+
+<style>
+  button {
+    flex: none;
+    margin-bottom: 10px;
+  }
+  .other {
+    margin: -10px 0 0;
+    color: var(--g2);
+  }
+</style>

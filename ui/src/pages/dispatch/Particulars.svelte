@@ -1,0 +1,72 @@
+<script lang="ts">
+  import type { Shown } from '../../lib/api/api';
+  import { isCall } from '../../lib/county/county.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { isFromDevice, sourceOf } from '../../lib/incident/devices';
+  import Covered from '../../map/Covered.svelte';
+  import AlarmPlace from '../../parts/AlarmPlace.svelte';
+  import Chase from '../../parts/Chase.svelte';
+  import Dialog from '../../parts/Dialog.svelte';
+  import Navigate from '../../parts/Navigate.svelte';
+  import Nearby from '../../parts/Nearby.svelte';
+  import News from '../../parts/News.svelte';
+  import Written from '../../parts/Written.svelte';
+  import { cellWords, reporterWords } from '../../words/phrases';
+  import { say, sayName } from '../../words/words.svelte';
+  import Answers from './Answers.svelte';
+  import Caller from './Caller.svelte';
+  import Jurisdiction from './Jurisdiction.svelte';
+  import { otherReports } from './facts';
+  import { titleWords } from './titles';
+
+  // What the head has no room for: the whole report, every caller, what is near, where it came from and who is responsible.
+  const { desk, incident: i, close }: { desk: Desk; incident: Shown; close: () => void } = $props();
+
+  const cell = $derived(desk.county.cells.find((c) => c.cell === i.cell));
+</script>
+
+<Dialog title={say('desk.particulars.title', { what: titleWords(desk, i) })} {close}>
+  <div>
+    <p><span class="quiet">{reporterWords(desk.county.category(i.category))}</span> <Caller {desk} report={i} /> <Written text={i.note} /></p>
+    {#each otherReports(i, desk.county) as o (o.id)}
+      <p><span class="quiet">{say('same.caller')}</span> <Caller {desk} report={o} /> <Written text={o.note} /></p>
+    {/each}
+    <News incident={i} />
+    <AlarmPlace {desk} place={i.place} />
+    <Navigate place={i.place} />
+    {#if i.team?.drawn}<Chase {desk} incident={i} />{/if}
+    <Covered {desk} incident={i} />
+    <Nearby {desk} incident={i} />
+  </div>
+  <dl>
+    <Answers {desk} incident={i} />
+    <dt>{say('dispatch.new.grade')}</dt><dd>{say(`grade.${i.grade}`)} · {sayName('status', i.status)}</dd>
+    <Jurisdiction {desk} incident={i} />
+    {#if i.source}<dt>{say('dispatch.source')}</dt><dd>{sayName('source', isCall(i.raised_by) ? 'call' : sourceOf(i, desk.county.category(i.category)))}</dd>{/if}
+    {#if i.outside_number}<dt>{say('dispatch.outside')}</dt><dd class="figures">{i.outside_number}</dd>{/if}
+    {#if i.raised_by && !isCall(i.raised_by) && !isFromDevice(i)}<dt>{say('desk.particulars.by')}</dt><dd>{desk.county.nameOf(i.raised_by)}</dd>{/if}
+    {#if i.station}<dt>{say('dispatch.station')}</dt><dd>{desk.county.stationName(i.station)}</dd>{/if}
+    {#if cell && desk.county.cells.length > 1}<dt>{say('dispatch.cell')}</dt><dd>{cellWords(cell)}</dd>{/if}
+    {#if i.called?.length}
+      <dt>{say('dispatch.called')}</dt>
+      <dd class="figures">{i.called.map((c) => [c.service, c.number].filter(Boolean).join(' ')).join(', ')}</dd>
+    {/if}
+  </dl>
+</Dialog>
+
+<style>
+  div {
+    display: grid;
+    gap: 8px;
+    overflow-wrap: anywhere;
+  }
+  dl {
+    display: grid;
+    grid-template-columns: fit-content(50%) 1fr;
+    gap: 2px 12px;
+    margin-top: 12px;
+  }
+  dl :global(dt) {
+    color: var(--quiet);
+  }
+</style>
