@@ -42,9 +42,9 @@
   });
 </script>
 
-<Timeline county={desk.county} {lines} shows={(l) => whole || unfolded || isDecision(l)} {before} {turns} responders={i.responders} sectors={i.team?.sectors} category={desk.county.category(i.category)} photos={desk.photos} doubtful={doubtfulOf(i.chase)} struck={i.chase?.struck} {card} {onCard} />
+<Timeline county={desk.county} {lines} only={whole || unfolded ? undefined : isDecision} {before} {turns} responders={i.responders} sectors={i.team?.sectors} category={desk.county.category(i.category)} photos={desk.photos} doubtful={doubtfulOf(i.chase)} struck={i.chase?.struck} {card} {onCard} />
 {#if reader.hasMore}<EarlierButton {reader} label={say('earlier.timeline', { n: reader.shown.lacks.timeline * pageLines })} />{/if}
-{#if !whole && lines.some((l) => l.kind !== 'receipts' && !isDecision(l))}
+{#if !whole}
   <button type="button" aria-expanded={unfolded} onclick={() => (unfolded = !unfolded)}>
     {unfolded ? say('desk.course.decisions') : say('desk.course.all', { n: lineCount(i) - (i.timeline ?? []).filter((l) => l.kind === 'receipts').length })}
   </button>

@@ -5,6 +5,7 @@
   import { clock, timeOf } from '../lib/time/clock.svelte';
   import { cellName, lineDetail, lineWords } from '../words/phrases';
   import { askedSoFar } from '../lib/incident/village';
+  import { sinceWords } from '../words/lastseen';
   import { turnWords } from '../words/village';
   import { exactWords } from '../words/spot';
   import { say } from '../words/words.svelte';
@@ -17,11 +18,11 @@
   import Written from './Written.svelte';
 
   // The incident's events, the newest first, each marked if it is not on the record.
-  const { county, lines, shows = () => true, before = [], turns = [], responders = [], sectors = [], category, photos, doubtful = [], struck = [], card, onCard }: {
+  const { county, lines, only, before = [], turns = [], responders = [], sectors = [], category, photos, doubtful = [], struck = [], card, onCard }: {
     county: County;
     lines: Line[];
-    /** Which of the lines are listed. */
-    shows?: (line: Line) => boolean;
+    /** Lists only these lines, and their times without seconds. */
+    only?: ((line: Line) => boolean) | undefined;
     /** Earlier lines that are not shown, but say which category the incident had. */
     before?: Line[];
     /** Whom the village was asked to settle it by: each turn stands between the events of its time. */
@@ -41,7 +42,8 @@
     onCard?: string | undefined;
   } = $props();
 
-  const newest = $derived(lines.filter((l) => l.kind !== 'receipts' && shows(l)).reverse());
+  const newest = $derived(lines.filter((l) => l.kind !== 'receipts' && (only?.(l) ?? true)).reverse());
+  const when = $derived(only ? sinceWords : timeOf);
   const categories = $derived(categoriesOf([...before, ...lines], (id) => county.category(id), category));
   const asked = $derived(askedSoFar({ turns }, clock.now).reverse());
   /** The turns that began after a line and before the next newer one; without a line: before the oldest. */
@@ -59,12 +61,12 @@
     {@const sector = l.kind === 'sector_marked' ? sectors.find((s) => s.id === l.body?.['sector']) : undefined}
     {#each askedAfter(k) as a (a.now.at)}
       <li>
-        <time class="figures quiet" datetime={a.now.at}>{timeOf(a.now.at, clock.now)}</time>
+        <time class="figures quiet" datetime={a.now.at}>{when(a.now.at, clock.now)}</time>
         <p>{turnWords(a)}</p>
       </li>
     {/each}
     <li class:lost={!counts(l)}>
-      <time class="figures quiet" datetime={l.told_at} title="{county.stationName(l.station)}{l.index ? ` #${l.index}` : ''}">{timeOf(l.told_at, clock.now)}</time>
+      <time class="figures quiet" datetime={l.told_at} title="{county.stationName(l.station)}{l.index ? ` #${l.index}` : ''}">{when(l.told_at, clock.now)}</time>
       <div>
         <p><span class="what">{lineWords(l, personName, (id) => cellName(county.cells, id), county?.skills)}</span> <span class="quiet">{l.by ? personName(l.by) : say('name.automatic')}</span></p>
         {#if detail}<p><Written text={detail} /></p>{/if}

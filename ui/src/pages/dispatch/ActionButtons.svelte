@@ -80,7 +80,8 @@
     grid-template-columns: repeat(3, minmax(0, 1fr));
   }
   .row :global(.menu .panel button) {
-    gap: 4px;
+    justify-content: flex-start;
+    gap: 6px;
     padding: 2px 8px;
     line-height: 1.2;
     white-space: normal;

@@ -5,7 +5,7 @@
   const { number, label }: { number: string; label: 'desk.caller.call' | 'desk.responder.call' } = $props();
 </script>
 
-<a class="figures" href="tel:{number.replace(/[^+\d]/g, '')}" aria-label={say(label, { number })}>{number}</a>
+<a class="figures" href="tel:{number.replace(/[^+\d]/g, '')}" aria-label={say(label, { number })}>{number.replace(/^(1\d\d)(\d{4})(\d{4})$/, '$1 $2 $3')}</a>
 
 <style>
   a {

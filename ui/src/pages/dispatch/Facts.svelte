@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Candidates, Shown } from '../../lib/api/api';
+  import type { Shown } from '../../lib/api/api';
   import { asksLastSeen } from '../../lib/county/lastseen';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { isClosed } from '../../lib/incident/closed';
@@ -9,26 +9,24 @@
   import { hourOf } from '../../lib/time/times';
   import Photo from '../../parts/Photo.svelte';
   import Written from '../../parts/Written.svelte';
-  import { cardWords } from '../../words/cards.svelte';
-  import { categoryWords, missingWords, reporterWords, wayWords } from '../../words/phrases';
+  import { missingWords, reporterWords, wayWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import Caller from './Caller.svelte';
   import { descriptionOf, forPostOf, otherReports, sightingWords } from './facts';
-  import { closingLacks, shortfallOf, shortfallWords } from './shortfall';
+  import { closingLacks, shortfallWords, type Shortfall } from './shortfall';
 
   // The few facts that the next minute needs: the description, the last sighting, whom to call back, and what lacks.
-  const { desk, incident: i, candidates, more }: { desk: Desk; incident: Shown; candidates: Candidates | undefined; more: () => void } = $props();
+  const { desk, incident: i, shortfall, more }: { desk: Desk; incident: Shown; shortfall: Shortfall; more: () => void } = $props();
 
   const category = $derived(desk.county.category(i.category));
   const closed = $derived(isClosed(i));
   const photo = $derived(i.description?.photo ?? i.card?.photo);
-  const onCard = $derived(!closed && !i.note && i.card?.what ? cardWords(i.card.what) : '');
-  const described = $derived(descriptionOf(i, category).join(say('desk.comma')) || (onCard === categoryWords(category, i.category) ? '' : onCard));
+  const described = $derived(descriptionOf(i, category).join(say('desk.comma')));
   const news = $derived(additionsOf(i)[0]);
   const seen = $derived(sightingWords(i, desk.county, clock.now));
   const way = $derived(wayWords({ travel: i.chase?.told ? i.chase.travel : '', heading: i.chase?.heading ?? '' }));
   const others = $derived(otherReports(i, desk.county));
-  const lacks = $derived(closed ? '' : shortfallWords(shortfallOf(i, candidates), i.team?.free ?? 0, desk.county.skills));
+  const lacks = $derived(closed ? '' : shortfallWords(shortfall, i.team?.free ?? 0, desk.county.skills));
   const undone = $derived(closingLacks(i).map((m) => missingWords(m, category)));
 
   let [room, height] = $state([0, 0]);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Candidates, Shown } from '../../lib/api/api';
+  import type { Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { isClosed } from '../../lib/incident/closed';
   import { shortNumber } from '../../lib/incident/number';
@@ -20,13 +20,14 @@
   import Outcome from './Outcome.svelte';
   import Similar from './Similar.svelte';
   import type { Stuck } from './settling';
+  import type { Shortfall } from './shortfall';
   import { whereWords } from './titles';
 
   // What an incident is and where, how it ended, and what the desk must know before it acts.
-  const { desk, incident: i, candidates, stuck, merge, show, more }: {
+  const { desk, incident: i, shortfall, stuck, merge, show, more }: {
     desk: Desk;
     incident: Shown;
-    candidates: Candidates | undefined;
+    shortfall: Shortfall;
     stuck: Stuck | undefined;
     merge: (other: string) => void;
     show: (id: string) => void;
@@ -38,11 +39,11 @@
 </script>
 
 <header>
-  <GradeMark grade={i.grade} />
+  {#if i.grade < 4}<GradeMark grade={i.grade} />{/if}
   <h2>{#if i.drill}<DrillMark />{/if}<DeviceMark of={i} {category} />{categoryWords(category, i.category)} · {spotWords(i.place, desk.county.gridName) || whereWords(desk, i)}</h2>
   <p class="state quiet">
     {#if i.sealed}<strong>{say('desk.sealed')}</strong>{/if}
-    {#if i.alarm.open && !isClosed(i)}<span>{say(`grade.${i.grade}`)}</span>{:else}<strong>{sayName('status', i.status)}</strong>{/if}
+    {#if i.status === 'reported' || (i.alarm.open && !isClosed(i))}<span>{say(`grade.${i.grade}`)}</span>{:else}<strong>{sayName('status', i.status)}</strong>{/if}
     <span class="figures">#{shortNumber(i.id)}</span>
     {#if i.provisional}<Recorded provisional />{/if}
   </p>
@@ -51,7 +52,7 @@
   {#if i.silent}<p class="notice" role="note">{say('dispatch.silent')}</p>{/if}
   <Unconfirmed {desk} incident={i} marked={!i.held} />
   <Outcome {desk} incident={i} />
-  <Facts {desk} incident={i} {candidates} {more} />
+  <Facts {desk} incident={i} {shortfall} {more} />
   <RedButtonLink {desk} incident={i} {show} />
   {#if i.village_only}<p class="notice" role="status">{say('place.villageonly')}</p>{/if}
   <WordsLost incident={i} me={desk.session.person?.id} />
@@ -74,8 +75,11 @@
     height: 30px;
   }
   h2 {
+    display: -webkit-box;
     flex: 1 1 auto;
-    min-width: 0;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 3;
+    overflow: hidden;
     font-size: 20px;
     overflow-wrap: anywhere;
   }

@@ -32,6 +32,7 @@
 <style>
   section {
     display: flex;
+    flex: none;
     align-items: flex-start;
   }
   details {

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { answersProposal } from '../../bulletin/Answering.svelte';
   import type { Candidate, Candidates, Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { isClosed } from '../../lib/incident/closed';
@@ -19,15 +20,16 @@
   import { actionButtons, may, stepOfOthers, type ActionButton } from './buttons';
   import { isProposed, isReady } from './candidates.svelte';
   import { questionsOf } from './questions';
-  import { isVillagesTurn, type Stuck } from './settling';
-  import { shortfallOf } from './shortfall';
+  import type { Shortfall } from './shortfall';
 
   // One next step, and the row of buttons below it. Something more urgent takes the step's place.
-  const { desk, incident: i, candidates, stuck, map, act, send, step, show }: {
+  const { desk, incident: i, candidates, shortfall, aside, map, act, send, step, show }: {
     desk: Desk;
     incident: Shown;
     candidates: Candidates | undefined;
-    stuck: Stuck | undefined;
+    shortfall: Shortfall;
+    /** It is not the desk's turn. */
+    aside: boolean;
     map: TeamMap;
     act: (does: ActionButton['does'], call?: string) => void;
     send: (p: Candidate[]) => void;
@@ -40,8 +42,6 @@
   const actions = $derived(actionButtons(i, category, rings, desk.county.otherCells(i.cell).length > 0));
   const takes = $derived(actions.more.some((b) => b.does === 'take'));
   const ready = $derived((candidates?.people ?? []).filter((p) => isProposed(p, i) && isReady(p)));
-  const shortfall = $derived(shortfallOf(i, candidates));
-  const aside = $derived(isVillagesTurn(i, stuck) || Boolean(category?.test) || Boolean(i.may?.includes('published')));
   /** The required step that can be recorded now. */
   const due = $derived(
     missingSteps(i, category).map((row) => nextPossibleStep(i, category, row)).find((row) => may(i, 'stepped') && isAllowedFor(row, desk.session.person?.roles)),
@@ -63,7 +63,7 @@
     if (category?.alarm && !i.waves.length && may(i, 'wave')) return 'uncalled';
     if (i.claimed && !i.alarm.open && !aside && !due) return 'claimed';
     const lacks = shortfall.heads > 0 || shortfall.needs.length > 0 || shortfall.outOfReach.length > 0 || shortfall.mediator;
-    if (takes || i.short || (lacks && may(i, 'assigned') && !category?.test)) return 'send';
+    if (takes || i.short || (lacks && may(i, 'assigned'))) return 'send';
     return due && !i.alarm.open && !aside ? 'step' : 'none';
   });
   /** Where the next step is one of the row's buttons, that one is filled. */
@@ -83,7 +83,7 @@
 {:else if question && i.reopen_asked}
   {#key i.reopen_asked.event}<ReopenAsked {desk} incident={i} request={i.reopen_asked} open={act} />{/key}
 {:else if now === 'send'}
-  <SendCard {desk} incident={i} {candidates} {ready} {shortfall} {takes} {aside} {act} {send} />
+  <SendCard {desk} incident={i} {candidates} {ready} {shortfall} {takes} aside={aside || answersProposal(i)} {act} {send} />
 {:else if now === 'merged'}
   {@const title = say('similar.into', { n: shortNumber(i.merged_into ?? '') })}
   <StepCard label={title} {title}>

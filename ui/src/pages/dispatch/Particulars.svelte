@@ -11,6 +11,7 @@
   import Nearby from '../../parts/Nearby.svelte';
   import News from '../../parts/News.svelte';
   import Written from '../../parts/Written.svelte';
+  import { cardWords } from '../../words/cards.svelte';
   import { cellWords, reporterWords } from '../../words/phrases';
   import { say, sayName } from '../../words/words.svelte';
   import Answers from './Answers.svelte';
@@ -41,6 +42,7 @@
   <dl>
     <Answers {desk} incident={i} />
     <dt>{say('dispatch.new.grade')}</dt><dd>{say(`grade.${i.grade}`)} · {sayName('status', i.status)}</dd>
+    {#if i.alarm.open && i.card.what}<dt>{say('desk.particulars.card')}</dt><dd>{cardWords(i.card.what)}</dd>{/if}
     <Jurisdiction {desk} incident={i} />
     {#if i.source}<dt>{say('dispatch.source')}</dt><dd>{sayName('source', isCall(i.raised_by) ? 'call' : sourceOf(i, desk.county.category(i.category)))}</dd>{/if}
     {#if i.outside_number}<dt>{say('dispatch.outside')}</dt><dd class="figures">{i.outside_number}</dd>{/if}

@@ -4,6 +4,7 @@
   import { standingCalls } from '../../lib/desk/support';
   import { nameIn } from '../../lib/duty/checkin';
   import { isClosed } from '../../lib/incident/closed';
+  import { dispatchRoles, has } from '../../lib/session/session.svelte';
   import { clock } from '../../lib/time/clock.svelte';
   import { hourOf } from '../../lib/time/times';
   import CheckIn from '../../parts/CheckIn.svelte';
@@ -21,7 +22,8 @@
   const restFor = 10_000;
 
   const called = $derived(desk.county.deliveryStatuses.get(i.id)?.people ?? []);
-  const silent = $derived(called.filter(isSilent));
+  /** A desk hears every alarm, and is not asked to come. */
+  const silent = $derived(called.filter((p) => isSilent(p) && !has(desk.county.person(p.person), dispatchRoles)));
   const ringing = $derived(i.alarm.open && !isClosed(i));
   const summary = $derived.by(() => {
     const unconfirmed = called.filter((p) => reachOf(p) !== 'missed' && p.state !== 'released').length;
@@ -51,6 +53,7 @@
     <p class="fine" role="status">✓ {say(!s.settled_by ? 'checkin.fine.by' : s.settled_by === s.by ? 'support.fine.by' : 'support.settled.by', words)}</p>
   {/if}
 {/each}
+{#if !i.coming && !i.answers?.length && !i.assigned?.length}<p class="quiet nobody">{say(isClosed(i) ? 'desk.reach.nobody.came' : 'desk.reach.nobody')}</p>{/if}
 <People {desk} incident={i}>
   {#snippet detail(person: string)}
     {@const how = called.find((p) => p.person === person)}
@@ -72,8 +75,11 @@
 {/if}
 
 <style>
+  .nobody,
   .fine {
-    margin-top: 8px;
+    margin-top: 12px;
+  }
+  .fine {
     color: var(--fine);
     font-weight: 700;
   }

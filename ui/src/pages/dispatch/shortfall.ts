@@ -19,8 +19,9 @@ export interface Shortfall {
 /** A department that works on an incident needs nobody beside it. */
 export const isWithDepartment = (i: Shown): boolean => (i.departments ?? []).some((d) => !d.past && d.step !== 'returned');
 
-export function shortfallOf(i: Shown, candidates: Candidates | undefined): Shortfall {
-  if (isWithDepartment(i) && !i.alarm.open) return { needs: [], outOfReach: [], heads: 0, mediator: false };
+/** aside: it is not the desk's to find people. */
+export function shortfallOf(i: Shown, candidates: Candidates | undefined, aside: boolean): Shortfall {
+  if (aside || (isWithDepartment(i) && !i.alarm.open)) return { needs: [], outOfReach: [], heads: 0, mediator: false };
   const outOfReach = i.alarm.open ? (candidates?.out_of_reach ?? []) : [];
   const heads = Math.max(0, i.wanted - i.coming);
   const needs = pressing(i.uptake ? (i.unfilled ?? []) : (candidates?.lacks ?? []), outOfReach);
