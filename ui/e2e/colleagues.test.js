@@ -59,6 +59,7 @@ inSmallCounty((seats) => {
 
   test('fifteen matters and a ringing alarm fit a phone, also in large text', { timeout: 300_000 }, async () => {
     const [ren, zhou, desk] = [await seats.county.as('villager-ren'), await seats.county.as('grid-zhou'), await seats.county.as('disp-li')];
+    await seats.county.as('power-shi');
     const taken = { kind: 'accepted' };
     const begun = [taken, { kind: 'en_route' }];
     const matters = [
