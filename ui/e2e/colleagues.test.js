@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { test } from 'node:test';
 import { violations } from './axe.js';
-import { assertFrame } from './inview.js';
 import { showMap } from './firstpage.js';
+import { assertFrame } from './inview.js';
 import { inSmallCounty, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
 
@@ -89,7 +89,6 @@ inSmallCounty((seats) => {
     await button(/降压药.*还剩/).first().waitFor();
 
     await phone.setViewportSize({ width: 277, height: 492 });
-    await untaken.first().scrollIntoViewIfNeeded();
     await phone.getByRole('main').evaluate((list) => list.scrollTo(0, 0));
     await shot(phone, 'first-page-large');
     await assertFrame(phone, 'phone', [...always, button(/机井/).first()]);
@@ -103,7 +102,7 @@ inSmallCounty((seats) => {
     const alarm = phone.getByRole('alertdialog');
     await alarm.getByText(/红棉袄/).waitFor();
     await shot(phone, 'ringing-large');
-    await assertFrame(phone, 'phone', [alarm.getByRole('heading'), alarm.getByText(/村西头/).first(), alarm.getByText(/红棉袄/), ...['我去', '我见过', '去不了'].map((name) => alarm.getByRole('button', { name }))]);
+    await assertFrame(phone, 'phone', [alarm.getByRole('heading'), alarm.getByText(/村西头/).first(), alarm.getByText(/红棉袄/), alarm.getByText(/不要追赶/), ...['我去', '我见过', '去不了'].map((name) => alarm.getByRole('button', { name }))]);
     await button('我去').click();
 
     const wang = await seats.phone('officer-wang', { at: away(0, 0), viewport: { width: 277, height: 492 } });

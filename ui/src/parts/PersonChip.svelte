@@ -40,12 +40,11 @@
     display: grid;
     place-items: center;
     flex: none;
-    width: 2em;
-    height: 2em;
+    width: 1.8em;
+    height: 1.8em;
     border-radius: 50%;
     background: var(--honey);
     color: var(--on-honey);
-    font-size: 0.85em;
     font-weight: 700;
   }
   .name {
@@ -53,7 +52,6 @@
   }
   .note {
     color: var(--quiet);
-    font-size: 0.88em;
     font-weight: 500;
   }
   .wide .note {

@@ -37,7 +37,6 @@
     flex-wrap: wrap;
     align-items: center;
     gap: 6px 8px;
-    font-size: 15px;
   }
   li {
     max-width: 100%;

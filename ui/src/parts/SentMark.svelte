@@ -35,7 +35,6 @@
 
 <style>
   .mark {
-    font-size: 0.85em;
     font-weight: 400;
     color: var(--fine);
   }

@@ -15,7 +15,6 @@
   import { callFor } from '../../lib/desk/support';
   import LinkBar from '../../parts/LinkBar.svelte';
   import CheckInBar from './CheckInBar.svelte';
-  import Navigate from '../../parts/Navigate.svelte';
   import NearbyList from '../../parts/NearbyList.svelte';
   import OneBar from '../../parts/OneBar.svelte';
   import Responders from '../../parts/Responders.svelte';
@@ -29,7 +28,7 @@
   import QuickClue from './QuickClue.svelte';
   import { routeTo } from './route.svelte';
   import Unheard from './Unheard.svelte';
-  import { agoWords, placeOf, whereWords } from '../../lib/desk/where';
+  import { agoWords, placeOf, whereParts, whereWords } from '../../lib/desk/where';
   import DescriptionCard from './DescriptionCard.svelte';
 
   // An alarm fills the screen until it is answered: category, place, description, route, and one large button. If several
@@ -140,7 +139,7 @@
       <h1 id="alarm-title">{#if f.drill}<DrillMark />{/if}<span class="mark"><GradeMark grade={f.grade} /></span> {categoryWords(category, f.category)}</h1>
       <span class="figures">{agoWords(i?.raised_at ?? ringing.at, clock.now)}</span>
     </div>
-    <p id="alarm-where"><DeviceMark of={i} {category} />{whereWords(desk, place)}</p>
+    <p id="alarm-where"><DeviceMark of={i} {category} />{#each whereParts(desk, place) as part, k (k)}{k ? ' · ' : ''}<span class="part">{part}</span>{/each}</p>
     {#if why}<p><strong>{why}</strong></p>{/if}
   </header>
   <OneBar>
@@ -166,7 +165,6 @@
           <CountyMap county={desk.county} incidents={[i]} selected={f.incident} me={placeOf(desk)} route={route.words} line={route.line} near still select={() => undefined} />
           <button type="button" class="over" aria-label={say('patrol.alarm.look')} onclick={showIncident}></button>
         </div>
-        <Navigate {place} />
       {/if}
       <DoDont {card} />
       {#if i && !small}<Responders people={i.responders ?? []} wanted={(i.wanted ?? 0) - (i.coming ?? 0)} />{/if}
@@ -264,6 +262,9 @@
   .figures {
     flex: none;
   }
+  .part {
+    display: inline-block;
+  }
   .others {
     flex: none;
     border-radius: 0;
@@ -335,6 +336,10 @@
     }
     .body {
       gap: 8px;
+    }
+    /* What not to do comes before the map. */
+    .map {
+      order: 1;
     }
     .act {
       min-height: 56px;

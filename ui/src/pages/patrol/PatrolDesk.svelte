@@ -180,6 +180,9 @@
     font-size: 17px;
     --side: 14px;
   }
+  :global(small) {
+    font-size: 17px;
+  }
   .patrol {
     isolation: isolate; /* its dialogs stay below an alarm */
     position: fixed;

@@ -49,4 +49,10 @@
     width: 100%;
     margin-top: 8px;
   }
+  @media (max-width: 340px) {
+    ul {
+      grid-template-columns: minmax(0, 1fr);
+      grid-auto-rows: minmax(52px, auto);
+    }
+  }
 </style>

@@ -60,9 +60,6 @@
     gap: 8px;
     font-size: 17px;
   }
-  .quiet {
-    font-size: 15px;
-  }
   legend {
     padding: 0;
   }
