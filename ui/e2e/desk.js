@@ -10,15 +10,35 @@ export async function button(page, name) {
   return detail(page).getByRole('button', { name: new RegExp(`^${name}( [A-Z])?$`) });
 }
 
-/** Selects an incident in the queue, also if its village is settling it. */
+export const queue = (page) => page.getByRole('region', { name: '警情队列' });
+
+/** Selects an incident in the queue, also if it is folded away. */
 export async function select(page, name) {
-  const queue = page.getByRole('region', { name: '警情队列' });
-  const [row, fold] = [queue.getByRole('button', { name }), queue.getByRole('button', { name: /^村里自己在办/, expanded: false })];
+  const [row, folds] = [queue(page).getByRole('button', { name }), queue(page).getByRole('button', { name: /^(村里自己在办|还有 \d+ 件)/, expanded: false })];
   await until(async () => {
-    await fold.evaluateAll((all) => all.forEach((e) => e.click())); // in one step: the fold goes when its last row moves to the desk
+    await folds.evaluateAll((all) => all.forEach((e) => e.click())); // in one step: a fold goes when its last row leaves it
     return row.count();
   });
   await row.click();
+}
+
+/** The queue's search field, which is behind the lens. */
+export async function searchField(page) {
+  const lens = queue(page).getByRole('button', { name: '查找', exact: true });
+  if ((await lens.getAttribute('aria-expanded')) === 'false') await lens.click();
+  return queue(page).getByRole('searchbox');
+}
+
+/** Lists the closed incidents too. */
+export async function listAll(page) {
+  await searchField(page);
+  await queue(page).getByRole('button', { name: '全部', exact: true }).click();
+}
+
+/** Chooses something behind the header's "more". */
+export async function fromHeader(page, name) {
+  await page.getByRole('banner').getByRole('button', { name: /^(更多|More)$/ }).click();
+  await page.getByRole('banner').getByRole('button', { name }).click();
 }
 
 export const press = async (page, name) => (await button(page, name)).click();

@@ -130,6 +130,12 @@ export class WorstMinute {
     ]);
   }
 
+  /** Puts the responders on the map, and 陈亮 on duty. Leave out those who have a page of their own. */
+  async showPeople(except = []) {
+    const all = Object.entries({ ...places, 'aux-chen': inBlock(4, 0) }).filter(([person]) => !except.includes(person));
+    await Promise.all(all.map(async ([person, place]) => (await this.as(person)).stand(place)));
+  }
+
   /** A grade 1 that no police has taken. It rings at the desk and on the phones of the police. Resolves to its id. */
   async untaken() {
     return this.#raise('villager-ren', 'violence', { grid: 'nanshi' }, { note: '有人拿着刀', answers: { weapon: 'yes' } });

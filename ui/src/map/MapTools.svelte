@@ -2,12 +2,10 @@
   import { say } from '../words/words.svelte';
 
   // The north arrow and the buttons over a map.
-  const { zoom, all, picking, outside }: {
-    zoom: (by: 1 | -1) => void;
+  const { zoom, all, outside }: {
+    zoom: ((by: 1 | -1) => void) | undefined;
     /** Shows everything that the map is about. */
-    all: () => void;
-    /** The map is small: the buttons leave more of it free. */
-    picking: boolean;
+    all: (() => void) | undefined;
     /** How many alarms lie outside the view. */
     outside: number;
   } = $props();
@@ -16,53 +14,72 @@
 <div class="north" aria-hidden="true">
   <svg viewBox="0 0 20 28"><path d="M10 1 17 22l-7-5-7 5z" /></svg>{say('map.north')}
 </div>
-<div class="tools" class:picking>
-  <button type="button" aria-label="+" onclick={() => zoom(1)}>＋</button>
-  <button type="button" aria-label="−" onclick={() => zoom(-1)}>－</button>
-  {#if !picking}<button type="button" onclick={all}>{say('map.fit')}</button>{/if}
-</div>
-{#if outside}<button type="button" class="outside" onclick={all}>{say('map.outside', { n: outside })}</button>{/if}
+{#if all}
+  <div class="tools">
+    {#if outside}<button type="button" class="outside" onclick={all}>{say('map.outside', { n: outside })}</button>{/if}
+    <button type="button" class="icon" aria-label={say('map.fit')} title={say('map.fit')} onclick={all}>
+      <svg viewBox="0 0 20 20" aria-hidden="true"><path d="M3 8V3h5M12 3h5v5M17 12v5h-5M8 17H3v-5" /></svg>
+    </button>
+  </div>
+{/if}
+{#if zoom}
+  <div class="zoom" class:second={all}>
+    <button type="button" class="icon" aria-label="+" onclick={() => zoom(1)}>＋</button>
+    <button type="button" class="icon" aria-label="−" onclick={() => zoom(-1)}>－</button>
+  </div>
+{/if}
 
 <style>
-  .north {
+  .north,
+  .tools,
+  .zoom {
     position: absolute;
-    top: 8px;
-    left: 10px;
+    top: 10px;
     z-index: 500;
     display: flex;
+  }
+  .north {
+    left: 12px;
     flex-direction: column;
     align-items: center;
-    font-size: 13px;
-    font-weight: 700;
+    color: var(--map-ink);
     pointer-events: none;
   }
   .north svg {
-    width: 18px;
-    height: 26px;
-    fill: var(--ink);
+    width: 16px;
+    height: 22px;
+    fill: currentColor;
   }
-  .tools {
-    position: absolute;
-    top: 8px;
-    right: 8px;
-    z-index: 500;
-    display: flex;
+  .tools,
+  .zoom {
+    right: 10px;
     gap: 6px;
   }
-  .picking {
+  .zoom {
     flex-direction: column;
   }
-  .tools button {
-    padding: 4px 10px;
-    font-weight: 700;
+  .second {
+    top: 60px;
+  }
+  /* With a mouse they appear when it comes. */
+  @media (hover: hover) {
+    :global(section:not(:hover)) > .second:not(:focus-within) {
+      opacity: 0;
+    }
+  }
+  .icon {
+    display: grid;
+    place-items: center;
+    padding: 0;
+  }
+  .icon svg {
+    width: 18px;
+    fill: none;
+    stroke: currentColor;
+    stroke-width: 2;
   }
   .outside {
-    position: absolute;
-    top: 58px;
-    right: 8px;
-    z-index: 500;
-    background: var(--panel);
-    box-shadow: var(--lift);
-    color: var(--ink);
+    padding: 4px 12px;
+    font-weight: 400;
   }
 </style>

@@ -3,17 +3,17 @@
   import 'leaflet/dist/leaflet.css';
   import { onMount, untrack } from 'svelte';
   import type { Point, Shown, SilentSpot } from '../lib/api/api';
-  import { clock, timeOf } from '../lib/time/clock.svelte';
+  import { clock } from '../lib/time/clock.svelte';
   import { colleaguesOf } from '../lib/county/colleagues';
   import type { County } from '../lib/county/county.svelte';
   import { fromDatum, toDatum, type Datum } from '../lib/geo/datum';
   import { pointOf } from '../lib/geo/geo';
   import { unmapped } from '../lib/geo/unmapped';
-  import { ringLabel, ringStartWords } from '../words/lastseen';
+  import { ringLabel, ringStartWords, sinceWords } from '../words/lastseen';
   import { distanceWords } from '../words/phrases';
   import { chosen, say } from '../words/words.svelte';
   import type { BasePainter } from './base/painter';
-  import { callersOf, drawCallers } from './callers';
+  import { callersOf, drawCallers, markCallers } from './callers';
   import { CanvasLayer, type Overlay } from './canvas';
   import { drawCovered } from './covered';
   import { at, drawTerritory, labelTerritory, type TerritoryLayer } from './territory';
@@ -55,7 +55,7 @@
     me?: Point | undefined;
     /** Look up the names of people whose positions came without: only for roles that may know them. */
     names?: boolean;
-    /** The map is about the selected incident: it never shows the whole county instead. */
+    /** The map is about the selected incident: it never shows the whole county instead, and has no tools. */
     near?: boolean;
     select: (id: string) => void;
     /** The person tapped an empty place on the map. */
@@ -109,6 +109,8 @@
   let marks: Mark[] = [];
   /** The incidents of the merged mark that was tapped. */
   let opened = $state.raw<string[]>([]);
+  /** The person has moved the map away from what it is about. */
+  let strayed = $state(false);
   /** How many alarms lie outside the view. */
   let outside = $state(0);
 
@@ -125,8 +127,8 @@
   const datum = $derived<Datum>((base && info?.datum) ?? 'wgs84');
 
   const territory = $derived<TerritoryLayer>({ grids: county.grids, stations: county.stations, unmapped: unmapped(county.planned, county.grids), datum });
-  const people = $derived(colleaguesOf(county, names, focus));
   const callers = $derived(callersOf(county, drawn, clock.now));
+  const people = $derived(colleaguesOf(county, names, focus).filter((p) => !callers.some((c) => c.person === p.position.person)));
   const calling = $derived(callers.filter((c) => c.incident === selected).map((c) => c.place));
   const live = $derived<Live>({
     incidents: drawn,
@@ -138,7 +140,7 @@
     route: route !== undefined,
     line: line ?? [],
     goal,
-    marks: { seen: say('chase.map.seen'), unseen: say('chase.map.unseen'), time: (t) => timeOf(t, clock.now), ring: (far, beyond) => ringLabel(focus?.chase, far, beyond), start: ringStartWords(focus, county.gridName, clock.now) },
+    marks: { seen: say('chase.map.seen'), unseen: say('chase.map.unseen'), lastSeen: say('map.last_seen'), time: (t) => sinceWords(t, clock.now), ring: (far, beyond) => ringLabel(focus?.chase, far, beyond), start: ringStartWords(focus, county.gridName, clock.now) },
     now: clock.now,
     datum,
   });
@@ -147,12 +149,13 @@
   const above = new CanvasLayer((c, m, size) => {
     const palette = readPalette(box);
     const labels = new Labels(size);
-    labels.avoid(box, (box.parentElement ?? box).querySelectorAll('.tools, .north, .way, .note, .leaflet-control-scale'));
-    drawCallers(c, m, callers, datum, palette, labels);
+    labels.avoid(box, (box.parentElement ?? box).querySelectorAll('.tools, .zoom, .north, .way, .note, .leaflet-control-scale'));
+    markCallers(c, m, callers, datum, palette, labels);
     overlay?.draw(c, m, datum, palette, labels);
     drawSilence(c, m, silence, datum, palette);
     if (focus) for (const layer of [drawCovered, drawNearby]) layer(c, m, focus, datum, palette, labels);
     drawLive(c, m, live, palette, labels);
+    drawCallers(c, m, callers, datum, palette);
     const every = marksOf(drawn, (i) => pixelOf(m, i), selected);
     const inView = (p: Mark): boolean => p.x >= 0 && p.y >= 0 && p.x <= size.x && p.y <= size.y;
     marks = every.filter(inView);
@@ -178,7 +181,7 @@
   function fit(): void {
     const close = focus && (near || !overview);
     const ground = close || near ? (overlay?.places ?? []) : [];
-    if (ground.length) return steer(() => map?.fitBounds([...ground, ...calling].map(drawnAt), { paddingTopLeft: [24, 72], paddingBottomRight: [24, 32], maxZoom: laneZoom, animate: false }));
+    if (ground.length) return steer(() => map?.fitBounds([...ground, ...calling].map(drawnAt), { paddingTopLeft: [24, near ? 40 : 72], paddingBottomRight: [24, 32], maxZoom: laneZoom, animate: false }));
     const places = close
       ? [pointOf(focus.place), focus.chase?.from]
       : overlay?.places.length && !overview
@@ -250,6 +253,7 @@
     if (!still) made.on('click', click);
     made.on('movestart', () => (moved ||= !steering));
     made.on('moveend', shareView);
+    made.on('moveend', () => (strayed = moved));
     map = made;
     const resized = new ResizeObserver(() => {
       steer(() => made.invalidateSize({ animate: false }));
@@ -343,11 +347,11 @@
   });
 </script>
 
-<section class="frame" class:still class:picking aria-label={label ?? say(picking ? 'where.map.label' : 'map.label')}>
+<section class="frame" class:still aria-label={label ?? say(picking ? 'where.map.label' : 'map.label')}>
   <div bind:this={box} class="map" lang={chosen.language === 'zh' ? 'zh-CN' : 'en'}></div>
   {#if route}<p class="way">{route}</p>{/if}
   {#if !still}
-    <MapTools zoom={(by) => map?.setZoom(map.getZoom() + by)} {all} {picking} outside={near ? 0 : outside} />
+    <MapTools zoom={near ? undefined : (by) => map?.setZoom(map.getZoom() + by)} all={picking || (near && !strayed) ? undefined : all} outside={near ? 0 : outside} />
     {#if listed.length}{#key opened}<MarkList {county} incidents={listed} select={pick} close={() => (opened = [])} />{/key}{/if}
   {/if}
   {#if base && info}<p class="note">{info.credit || info.title}</p>
@@ -361,6 +365,7 @@
     min-height: 160px;
     overflow: hidden;
     isolation: isolate;
+    font-size: clamp(14px, 1em, 17px);
   }
   .still {
     min-height: 0;
@@ -373,7 +378,7 @@
     bottom: 0;
     left: 0;
     background: var(--map-ground);
-    font-family: inherit;
+    font: inherit;
   }
   .way {
     position: absolute;
@@ -404,18 +409,18 @@
     max-width: calc(100% - 136px);
     padding: 1px 8px;
     border-radius: 4px;
-    background: var(--ground);
+    background: var(--map-ground);
     color: var(--quiet);
-    font-size: 12px;
     pointer-events: none;
   }
   .still .note {
     max-width: calc(100% - 16px);
   }
   .map :global(.leaflet-control-scale-line) {
-    background: var(--ground);
-    border-color: var(--ink);
-    color: var(--ink);
+    background: none;
+    border-color: var(--map-ink);
+    color: var(--map-ink);
+    font-size: inherit;
     text-shadow: none;
   }
 </style>

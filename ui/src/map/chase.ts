@@ -10,6 +10,8 @@ import type { Palette } from './palette';
 /** Labels of the ring and its marks. */
 export interface MarkWords {
   seen: string;
+  /** For the sighting at which the ring starts. */
+  lastSeen: string;
   unseen: string;
   time: (at: string) => string;
   ring: (metres: number, beyond: boolean) => string[];
@@ -49,8 +51,8 @@ export function drawChase(c: CanvasRenderingContext2D, map: L.Map, chase: Chase,
   c.globalAlpha = 0.12;
   if (!beyond) c.fill();
   const heading = compass.findIndex((h) => h === chase.heading);
-  if (heading >= 0) {
-    const towards = (heading * Math.PI) / 4 - Math.PI / 2;
+  const towards = (heading * Math.PI) / 4 - Math.PI / 2;
+  if (heading >= 0 && !beyond) {
     c.beginPath();
     c.moveTo(p.x, p.y);
     c.arc(p.x, p.y, r, towards - sector, towards + sector);
@@ -63,22 +65,34 @@ export function drawChase(c: CanvasRenderingContext2D, map: L.Map, chase: Chase,
   if (!beyond) c.stroke();
   c.restore();
 
+  if (heading >= 0) arrow(c, p, towards, palette, labels);
   if (words.start) {
     sign(c, p, { seen: true }, palette);
     labels.keep(p, 8);
-    labels.add(words.start, [...around(p, 12, 13), ...around(p, 30, 13)], 13, true);
+    labels.add(words.start, [...around(p, 12), ...around(p, 30)], true);
   }
-  // Where the ring's edge is out of view, its size stands near its centre.
-  const spots = [...onCircle(p, r, size), ...around(p, 30, 13), ...around(p, 66, 13)];
-  words.ring(metres, beyond).forEach((line, k) => labels.add(line, spots.map(([x, y, align]): Spot => [x, y + 24 * k, align]), 13, k === 0));
-  for (const m of chase.marks ?? []) mark(c, map, m, datum, palette, words, labels);
+  for (const m of chase.marks ?? []) mark(c, at(map, m.place, datum), m, m.event === chase.event, palette, words, labels);
+  // Where the ring's edge is out of view, its size stands at the foot of the map, or else near its centre.
+  const spots: Spot[] = [...onCircle(p, r, size), [size.x / 2, size.y - 70, 'center'], ...around(p, 30), ...around(p, 66)];
+  words.ring(metres, beyond).forEach((line, k) => labels.add(line, spots.map(([x, y, align, lines = 0]): Spot => [x, y, align, lines + 1.7 * k]), k === 0 && !beyond));
 }
 
-function mark(c: CanvasRenderingContext2D, map: L.Map, m: NonNullable<Chase['marks']>[number], datum: Datum, palette: Palette, words: MarkWords, labels: Labels): void {
-  const p = at(map, m.place, datum);
+function mark(c: CanvasRenderingContext2D, p: L.Point, m: NonNullable<Chase['marks']>[number], last: boolean, palette: Palette, words: MarkWords, labels: Labels): void {
+  const what = last ? words.lastSeen : m.seen ? words.seen : words.unseen;
   sign(c, p, m, palette);
   labels.keep(p, 8);
-  labels.add(`${m.seen ? words.seen : words.unseen}${m.doubtful ? '?' : ''} ${words.time(m.at)}`, around(p, 9, 12).reverse(), 12);
+  labels.add(`${what}${m.doubtful ? '?' : ''} ${words.time(m.at)}`, [[p.x, p.y - 17, 'center'], ...around(p, 12).reverse()], last);
+}
+
+/** The way in which the person went, from the ring's centre. */
+function arrow(c: CanvasRenderingContext2D, p: L.Point, towards: number, palette: Palette, labels: Labels): void {
+  c.save();
+  c.translate(p.x, p.y);
+  c.rotate(towards);
+  [c.strokeStyle, c.lineWidth, c.lineCap, c.lineJoin] = [palette.text, 3.5, 'round', 'round'];
+  c.stroke(new Path2D('M9 0h43M42-9l11 9-11 9'));
+  c.restore();
+  for (const far of [24, 44]) labels.keep(p.add([far * Math.cos(towards), far * Math.sin(towards)]), 9);
 }
 
 /** Seen: a dot in a circle. Not seen: a cross. Doubtful clues are dashed. */

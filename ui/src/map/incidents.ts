@@ -15,7 +15,7 @@ export function drawMarks(c: CanvasRenderingContext2D, marks: Mark[], selected: 
     grade(c, m, r, palette);
     labels.keep(p, chosen ? r + 8 : r);
     if (countOf(m) > 1) count(c, p.add([r + 2, -r - 2]), countOf(m), palette, labels);
-    if (m.incident.drill) labels.add(drillWords, [...around(p, r + 8, 13)].reverse(), 13, true);
+    if (m.incident.drill) labels.add(drillWords, [...around(p, r + 8)].reverse(), true);
   }
 }
 
@@ -51,13 +51,13 @@ function grade(c: CanvasRenderingContext2D, { x, y, incident: i }: Mark, r: numb
 }
 
 function count(c: CanvasRenderingContext2D, p: L.Point, n: number, palette: Palette, labels: Labels): void {
-  const r = n > 99 ? 12 : 9;
+  const r = palette.size * (n > 99 ? 1 : 0.72);
   c.beginPath();
   c.arc(p.x, p.y, r, 0, 2 * Math.PI);
   c.fillStyle = palette.text;
   c.fill();
   c.fillStyle = palette.paper;
-  write(c, String(n), p.x, p.y + 1, 12, palette);
+  write(c, String(n), p.x, p.y + 1, palette.size, palette);
   labels.keep(p, r);
 }
 

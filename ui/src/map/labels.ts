@@ -1,18 +1,18 @@
 import type L from 'leaflet';
 import type { Palette } from './palette';
 
-/** A possible position of a label: its anchor and alignment. */
-export type Spot = [x: number, y: number, align: CanvasTextAlign];
+/** A possible position of a label: its anchor, its alignment, and how many lines below the anchor it stands. */
+export type Spot = [x: number, y: number, align: CanvasTextAlign, lines?: number];
 
 /** The cell size of the grid that records occupied space, in pixels. */
 const cell = 6;
 
-/** Positions around a mark of radius r, for a label of a size: below, above, right, left. */
-export const around = (p: L.Point, r: number, size: number): Spot[] => [
-  [p.x, p.y + r + size, 'center'],
-  [p.x, p.y - r - 5, 'center'],
-  [p.x + r + 4, p.y + size / 3, 'left'],
-  [p.x - r - 4, p.y + size / 3, 'right'],
+/** Positions around a mark of radius r: below, above, right, left. */
+export const around = (p: L.Point, r: number): Spot[] => [
+  [p.x, p.y + r + 4, 'center', 1],
+  [p.x, p.y - r - 8, 'center'],
+  [p.x + r + 4, p.y, 'left', 1 / 3],
+  [p.x - r - 4, p.y, 'right', 1 / 3],
 ];
 
 /** Positions on the edge of a circle of radius r that are well within a view, clockwise from the top. */
@@ -24,8 +24,8 @@ export function onCircle(p: L.Point, r: number, view: L.Point): Spot[] {
 interface Words {
   words: string;
   spots: Spot[];
-  size: number;
   strong: boolean;
+  colour?: string | undefined;
   /** For a label along a line: its direction in radians. */
   angle?: number;
 }
@@ -61,13 +61,13 @@ export class Labels {
   }
 
   /** Adds a label with its possible positions. Add the important ones first. */
-  add(words: string, spots: Spot[], size: number, strong = false): void {
-    this.#words.push({ words, spots, size, strong });
+  add(words: string, spots: Spot[], strong = false, colour?: string): void {
+    this.#words.push({ words, spots, strong, colour });
   }
 
   /** Adds a label along a line, centred on a point. */
-  along(words: string, p: { x: number; y: number }, angle: number, size: number): void {
-    this.#words.push({ words, spots: [[p.x, p.y, 'center']], size, strong: false, angle });
+  along(words: string, p: { x: number; y: number }, angle: number): void {
+    this.#words.push({ words, spots: [[p.x, p.y, 'center']], strong: false, angle });
   }
 
   /** Reserves the space of the labels added so far without drawing them, because another layer does. */
@@ -81,10 +81,10 @@ export class Labels {
     c.lineWidth = 3.5;
     c.lineJoin = 'round';
     c.strokeStyle = palette.background;
-    this.#place(c, palette, ({ words, strong }, x, y) => {
+    this.#place(c, palette, ({ words, strong, colour }, x, y) => {
       // The outline in the background colour keeps lines below from crossing out the text.
       c.strokeText(words, x, y);
-      c.fillStyle = strong ? palette.text : palette.ink;
+      c.fillStyle = colour ?? (strong ? palette.text : palette.ink);
       c.fillText(words, x, y);
     });
   }
@@ -92,16 +92,16 @@ export class Labels {
   #place(c: CanvasRenderingContext2D, palette: Palette, put: (w: Words, x: number, y: number) => void): void {
     c.textAlign = 'left';
     for (const w of this.#words) {
-      c.font = `${w.strong ? '700 ' : ''}${w.size}px ${palette.font}`;
+      c.font = `${w.strong ? '700 ' : ''}${palette.size}px ${palette.font}`;
       const wide = c.measureText(w.words).width;
-      if (w.angle === undefined) this.#level(w, wide, put);
-      else this.#turned(c, w, w.angle, wide, put);
+      if (w.angle === undefined) this.#level(w, wide, palette.size, put);
+      else this.#turned(c, w, w.angle, wide, palette.size, put);
     }
   }
 
-  #level(w: Words, wide: number, put: (w: Words, x: number, y: number) => void): void {
-    const { size } = w;
-    for (const [x, y, align] of w.spots) {
+  #level(w: Words, wide: number, size: number, put: (w: Words, x: number, y: number) => void): void {
+    for (const [x, anchor, align, lines = 0] of w.spots) {
+      const y = anchor + lines * size;
       const left = align === 'center' ? x - wide / 2 : align === 'right' ? x - wide : x;
       if (!this.#free(left, y - size, wide, size * 1.2)) continue;
       this.#each(left, y - size, wide, size * 1.2, (k) => (this.#taken[k] = 1));
@@ -111,8 +111,7 @@ export class Labels {
   }
 
   /** A label along a line occupies the grid cells on that line. */
-  #turned(c: CanvasRenderingContext2D, w: Words, angle: number, wide: number, put: (w: Words, x: number, y: number) => void): void {
-    const { size } = w;
+  #turned(c: CanvasRenderingContext2D, w: Words, angle: number, wide: number, size: number, put: (w: Words, x: number, y: number) => void): void {
     const [x, y] = w.spots[0] ?? [0, 0];
     const squares: [number, number][] = [];
     for (let far = (size - wide) / 2; far <= (wide - size) / 2 + 1; far += size / 2) squares.push([x + far * Math.cos(angle) - size / 2, y + far * Math.sin(angle) - size / 2]);

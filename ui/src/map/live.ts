@@ -3,7 +3,7 @@ import type { Point, Shown } from '../lib/api/api';
 import type { Colleague } from '../lib/county/colleagues';
 import type { Datum } from '../lib/geo/datum';
 import { pointOf } from '../lib/geo/geo';
-import { at, pixels } from './territory';
+import { at, dot, pixels } from './territory';
 import { drawChase, type MarkWords } from './chase';
 import { around, onCircle, type Labels } from './labels';
 import type { Palette } from './palette';
@@ -58,7 +58,7 @@ function called(c: CanvasRenderingContext2D, map: L.Map, i: Shown, l: Live, pale
   c.arc(p.x, p.y, r, 0, 2 * Math.PI);
   c.stroke();
   c.setLineDash([]);
-  labels.add(l.calledWords(wave.ring), onCircle(p, r, map.getSize()), 12);
+  labels.add(l.calledWords(wave.ring), onCircle(p, r, map.getSize()));
 }
 
 function route(c: CanvasRenderingContext2D, map: L.Map, l: Live, palette: Palette): void {
@@ -83,15 +83,11 @@ function route(c: CanvasRenderingContext2D, map: L.Map, l: Live, palette: Palett
 
 function me(c: CanvasRenderingContext2D, map: L.Map, place: Point, l: Live, palette: Palette, labels: Labels): void {
   const p = at(map, place, l.datum);
-  c.strokeStyle = palette.act;
-  c.lineWidth = 3;
-  c.beginPath();
-  c.arc(p.x, p.y, 9, 0, 2 * Math.PI);
-  c.moveTo(p.x - 15, p.y);
-  c.lineTo(p.x + 15, p.y);
-  c.moveTo(p.x, p.y - 15);
-  c.lineTo(p.x, p.y + 15);
-  c.stroke();
+  c.globalAlpha = 0.25;
+  dot(c, p, 16, palette.act);
+  c.globalAlpha = 1;
+  dot(c, p, 10, palette.paper);
+  dot(c, p, 7, palette.act);
   labels.keep(p, 15);
-  labels.add(l.meWords, around(p, 16, 13), 13, true);
+  labels.add(l.meWords, around(p, 16), true);
 }

@@ -45,6 +45,6 @@ export const drawNearby: IncidentLayer = (c, map, i, datum, palette, labels) => 
     const p = scene ? beside(at(map, scene, datum), at(map, l.place, datum)) : at(map, l.place, datum);
     drawNearbyShape(c, p, l.kind, 20, palette);
     labels.keep(p, 10);
-    if (l.kind !== all[k - 1]?.kind) labels.add(say(`nearby.${l.kind}`), around(p, 16, 12), 12);
+    if (l.kind !== all[k - 1]?.kind) labels.add(say(`nearby.${l.kind}`), around(p, 16));
   });
 };

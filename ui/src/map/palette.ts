@@ -11,8 +11,12 @@ export interface Palette {
   fine: string;
   stale: string;
   act: string;
+  honey: string;
+  onHoney: string;
   grades: Record<Grade, string>;
   font: string;
+  /** The size of labels in pixels: that of the text around the map. */
+  size: number;
   dark: boolean;
   /** The base map's colours: muted, so that people and incidents stand out. */
   base: Record<Paint | 'edge', string>;
@@ -30,8 +34,11 @@ export function readPalette(element: Element): Palette {
     fine: v('--fine'),
     stale: v('--stale'),
     act: v('--act'),
+    honey: v('--honey'),
+    onHoney: v('--on-honey'),
     grades: { 1: v('--g1'), 2: v('--g2'), 3: v('--g3'), 4: v('--g4') },
     font: style.fontFamily,
+    size: parseFloat(style.fontSize),
     dark: parseInt(v('--map-ground').slice(1, 3), 16) < 0x80,
     base: {
       built: v('--map-built'),

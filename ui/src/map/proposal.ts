@@ -45,7 +45,7 @@ export function proposalOf(preview: TerritoryPreview): Overlay {
         c.fill('evenodd');
         c.globalAlpha = 1;
         c.stroke();
-        if (high.x - low.x > 40) labels.add(name, [[(low.x + high.x) / 2, high.y + 16, 'center']], 13, true);
+        if (high.x - low.x > 40) labels.add(name, [[(low.x + high.x) / 2, high.y + 16, 'center']], true);
       }
       // Of thousands, one for every few pixels is enough.
       const drawn = new Set<string>();

@@ -42,7 +42,7 @@ export function drawTerritory(c: CanvasRenderingContext2D, map: L.Map, size: L.P
   // A filled grid would hide the base map.
   const filled = !base;
   for (const o of g.grids.outlines ?? []) outline(c, map, o, g.datum, palette, filled);
-  for (const grid of circles(g)) gridCircle(c, map, grid.place, grid.radius, g.datum, palette, filled);
+  for (const grid of circles(g)) gridCircle(c, map, grid.place, grid.radius, g.datum, palette);
   for (const mark of g.grids.landmarks ?? []) landmark(c, at(map, mark.place, g.datum), palette);
   for (const v of g.unmapped) dot(c, at(map, v.place, g.datum), 3, palette.ink);
   for (const s of g.stations) if (s.place) station(c, at(map, s.place, g.datum), s.alive, palette);
@@ -61,18 +61,18 @@ export function labelTerritory(map: L.Map, g: TerritoryLayer, labels: Labels): v
     const p = at(map, s.place, g.datum);
     labels.keep(p, 10);
     // The second set of positions is for a station that has an incident on top of it.
-    labels.add(s.name, [...around(p, 12, 13), ...around(p, 24, 13)], 13, true);
+    labels.add(s.name, [...around(p, 12), ...around(p, 24)], true);
   }
   for (const o of g.grids.outlines ?? []) nameOutline(map, o, g.datum, labels);
   for (const grid of circles(g)) {
     const r = pixels(map, grid.place, grid.radius);
-    if (r > 16) labels.add(grid.name, around(at(map, grid.place, g.datum), r, 12).slice(0, 2), 12);
+    if (r > 16) labels.add(grid.name, around(at(map, grid.place, g.datum), r).slice(0, 2));
   }
-  if (map.getZoom() >= villagesNamed) for (const v of g.unmapped) labels.add(v.name, around(at(map, v.place, g.datum), 6, 12), 12);
+  if (map.getZoom() >= villagesNamed) for (const v of g.unmapped) labels.add(v.name, around(at(map, v.place, g.datum), 6));
   for (const mark of g.grids.landmarks ?? []) {
     const p = at(map, mark.place, g.datum);
     labels.keep(p, 4);
-    if (map.getZoom() >= 13) labels.add(mark.name, around(p, 5, 12).reverse(), 12);
+    if (map.getZoom() >= 13) labels.add(mark.name, around(p, 5).reverse());
   }
 }
 
@@ -150,16 +150,16 @@ function nameOutline(map: L.Map, o: Outline, datum: Datum, labels: Labels): void
   const right = at(map, { lon: east, lat: north }, datum);
   if (right.x - left.x <= minPixels / 2) return;
   const town = o.kind === 'township';
-  labels.add(o.name, [[(left.x + right.x) / 2, left.y + (town ? 16 : -4), 'center']], town ? 14 : 12, town);
+  labels.add(o.name, [[(left.x + right.x) / 2, left.y + (town ? 16 : -4), 'center']], town);
 }
 
-function gridCircle(c: CanvasRenderingContext2D, map: L.Map, place: Point, radius: number, datum: Datum, palette: Palette, filled: boolean): void {
+function gridCircle(c: CanvasRenderingContext2D, map: L.Map, place: Point, radius: number, datum: Datum, palette: Palette): void {
   const p = at(map, place, datum);
   const r = Math.max(4, pixels(map, place, radius));
   c.beginPath();
   c.arc(p.x, p.y, r, 0, 2 * Math.PI);
   // With an outline it would look like an alarm's ring.
-  c.globalAlpha = filled ? 0.18 : 0.1;
+  c.globalAlpha = 0.07;
   c.fillStyle = palette.ink;
   c.fill();
   c.globalAlpha = 1;

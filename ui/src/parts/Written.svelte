@@ -10,7 +10,6 @@
 <style>
   .state {
     color: var(--quiet);
-    font-size: max(12px, 0.85em);
     font-weight: 400;
   }
 </style>

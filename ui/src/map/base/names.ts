@@ -9,7 +9,8 @@ const from: Record<Name['of'], (rank: number) => number> = {
   water: () => 12.5,
   place: (rank) => (rank < 3 ? 9 : rank < 5 ? 12 : 13.5),
 };
-const size = 11;
+/** About the size of labels, in pixels. */
+const size = 14;
 /** The least distance between equal labels, in pixels: a road repeats its name in each tile. */
 const apart = 420;
 /** How much of a straight part a label may cover. */
@@ -35,8 +36,8 @@ export function writeNames(map: L.Map, tiles: { key: string; names: Name[] }[], 
     if (n.of !== 'place' && widthOf(n.words) > n.room * share) continue;
     if (before.some((m) => Math.hypot(m.x - n.x, m.y - n.y) < apart)) continue;
     written.set(n.words, [...before, n]);
-    if (n.of === 'place') labels.add(n.words, [[n.x, n.y, 'center'], ...around(n as unknown as L.Point, 4, size + 1)], size + 1);
-    else labels.along(n.words, n, n.angle, size);
+    if (n.of === 'place') labels.add(n.words, [[n.x, n.y, 'center'], ...around(n as unknown as L.Point, 4)]);
+    else labels.along(n.words, n, n.angle);
   }
 }
 

@@ -21,7 +21,7 @@
         if (map.getZoom() >= villagesNamed) return;
         // Zoomed out, only villages with room around them get a name: one with wrong coordinates does.
         for (const p of dots) labels.keep(p, 4);
-        for (const v of unnamed) labels.add(v.name, around(at(map, v.place, datum), 14, 12), 12);
+        for (const v of unnamed) labels.add(v.name, around(at(map, v.place, datum), 14));
       },
     };
   });

@@ -4,10 +4,13 @@
   import type { DutyDialog } from './board';
   import HeldDialog from '../../parts/HeldDialog.svelte';
   import HandoverDialog from './HandoverDialog.svelte';
+  import KeysDialog from './KeysDialog.svelte';
   import RosterDialog from './RosterDialog.svelte';
   import SilenceDialog from './SilenceDialog.svelte';
+  import Stations from './Stations.svelte';
+  import UnitBoard from './UnitBoard.svelte';
 
-  const { desk, which, close }: { desk: Desk; which: DutyDialog; close: () => void } = $props();
+  const { desk, which, choose, close }: { desk: Desk; which: DutyDialog; choose: (incident: string) => void; close: () => void } = $props();
 </script>
 
 {#if which === 'handover'}
@@ -20,4 +23,10 @@
   <BulletinDialog {desk} {close} />
 {:else if which === 'held'}
   <HeldDialog {desk} {close} />
+{:else if which === 'units'}
+  <UnitBoard {desk} show={choose} {close} />
+{:else if which === 'stations'}
+  <Stations {desk} {close} />
+{:else}
+  <KeysDialog {close} />
 {/if}

@@ -2,13 +2,17 @@
   import type { Shown } from '../../lib/api/api';
   import { clock } from '../../lib/time/clock.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
+  import { dispatchRoles, has } from '../../lib/session/session.svelte';
   import CutShort from '../../parts/CutShort.svelte';
   import { say } from '../../words/words.svelte';
   import { digitsOf } from './find';
   import { Search } from './search.svelte';
   import { mergedInto } from './merged';
+  import QueueFold from './QueueFold.svelte';
+  import QueueHead from './QueueHead.svelte';
   import QueueRow from './QueueRow.svelte';
-  import { hold, inOrder, isUnanswered, listed, type Listed, type Rows } from './queue';
+  import { hold, inOrder, isUnanswered, listed, spareRows, type Listed, type Rows } from './queue';
+  import { isInHand } from './rownotes';
   import { isSettling, whyStuck } from './settling';
 
   let {
@@ -17,7 +21,6 @@
     choose,
     numbered,
     reaches,
-    list = $bindable(),
     order = $bindable(),
   }: {
     desk: Desk;
@@ -27,50 +30,55 @@
     numbered: boolean;
     /** Whether anybody in its village is asked to take a matter. */
     reaches: (i: Shown) => boolean;
-    list: Listed;
     /** The rows as shown, then the folded ones; shortcuts move in this order. */
     order: string[];
   } = $props();
 
+  /** The height of a row, and of both folds, in pixels. */
+  const [rowHeight, foldsHeight] = [63, 96];
+  /** On a narrow screen the rows decide the queue's height, so it is not measured. */
+  const leastRoom = 6;
+
+  // Follow-up callers who do not dispatch start with the list of incidents to call about.
+  // svelte-ignore state_referenced_locally
+  let list = $state<Listed>(has(desk.session.person, ['follow_up_caller']) && !has(desk.session.person, dispatchRoles) ? 'follow_up' : 'open');
   let held = $state(false);
   let typed = $state('');
-  let unfolded = $state(false);
-  let field: HTMLInputElement;
+  let height = $state(0);
+  let head: ReturnType<typeof QueueHead>;
   let own: HTMLElement;
 
   const all = $derived([...desk.county.incidents.values()]);
   const search = new Search(() => desk, () => typed);
+  const merged = $derived(mergedInto(all));
+  const folds = $derived(list === 'open' && !typed.trim());
   const found = $derived(all.filter((i) => (typed.trim() ? search.finds(i) : listed(i, list))).sort(inOrder));
   const settling = $derived(new Set(all.filter((i) => isSettling(i, clock.now, reaches)).map((i) => i.id)));
   const wanted = $derived.by((): Rows => {
     const ids = found.map((i) => i.id);
-    const folds = (id: string): boolean => list === 'open' && !typed.trim() && settling.has(id);
-    return { own: ids.filter((id) => !folds(id)), folded: ids.filter(folds) };
+    return folds ? { own: ids.filter((id) => !settling.has(id)), folded: ids.filter((id) => settling.has(id)) } : { own: ids, folded: [] };
   });
+
+  function inHand(id: string): boolean {
+    const i = desk.county.incidents.get(id);
+    return !i || isInHand(desk, i, { merged: merged.get(id), stuck: whyStuck(i, clock.now, reaches) });
+  }
 
   // What a search finds is never held back.
   const holds = $derived((held || numbered) && !typed.trim());
-  let before: Rows & { of?: Listed } = { own: [], folded: [] };
+  const room = $derived(Math.max(leastRoom, Math.floor((height - foldsHeight) / rowHeight)));
+  let before: (Rows & { spare: string[]; of: Listed }) | undefined;
   const rows = $derived.by(() => {
-    const now = holds && before.of === list && before.own.length + before.folded.length > 0 ? hold(before, wanted) : { ...wanted, waiting: 0 };
-    before = typed.trim() ? { own: [], folded: [] } : { ...now, of: list };
-    return now;
+    const kept = holds && before?.of === list && before.own.length + before.folded.length > 0 ? before : undefined;
+    const now = kept ? hold(kept, wanted) : { ...wanted, waiting: 0 };
+    const spare = kept?.spare ?? (folds ? spareRows(now.own, room, inHand) : []);
+    before = typed.trim() ? undefined : { ...now, spare, of: list };
+    const stirred = kept ? spare.filter((id) => !inHand(id)).length : 0;
+    return { own: now.own.filter((id) => !spare.includes(id)), spare, folded: now.folded, waiting: now.waiting + stirred };
   });
 
-  /** The selected row shows below the closed fold, and stays while the pointer is over the queue. */
-  let peek = $state<string>();
   $effect(() => {
-    if (chosenID && rows.folded.includes(chosenID)) peek = chosenID;
-    else if (!held) peek = undefined;
-  });
-  const below = $derived(rows.folded.filter((id) => unfolded || id === peek));
-
-  const merged = $derived(mergedInto(all));
-  const count = (of: Listed): number => all.filter((i) => listed(i, of) && !settling.has(i.id)).length;
-  const lists = $derived((['open', 'reopen', 'verify', 'follow_up'] as const).filter((l) => l === 'open' || l === list || count(l) > 0));
-
-  $effect(() => {
-    const ids = [...rows.own, ...rows.folded];
+    const ids = [...rows.own, ...rows.spare, ...rows.folded];
     if (ids.join() !== order.join()) order = ids;
   });
 
@@ -104,28 +112,19 @@
     document.getElementById(`row-${chosenID}`)?.scrollIntoView({ block: 'nearest' });
   });
 
-  /** Focuses the search field. */
-  export function find(): void {
-    field.focus();
-    field.select();
-  }
+  /** Opens the search field. */
+  export const find = (): Promise<void> => head.find();
 
-  function keydown(e: KeyboardEvent): void {
+  function openFirst(): void {
     const first = digitsOf(typed) && rows.own.length > 1 ? undefined : rows.own[0]; // a number that fits several opens none
-    if (e.key === 'Escape') typed = '';
-    else if (e.key !== 'Enter') return;
-    else if (typed.trim() && first) choose(first);
-    e.preventDefault();
-    e.stopPropagation();
-    field.blur();
+    if (first) choose(first);
   }
 
   const none = $derived(typed.trim() ? 'desk.queue.none' : rows.folded.length ? 'desk.queue.calm' : 'dispatch.queue.empty');
-  const card = (id: string): Shown | undefined => desk.county.incidents.get(id);
 </script>
 
 {#snippet row(id: string)}
-  {@const incident = card(id)}
+  {@const incident = desk.county.incidents.get(id)}
   {#if incident}
     <li id="row-{id}">
       <QueueRow
@@ -134,6 +133,7 @@
         place={numbered ? order.indexOf(id) + 1 : undefined}
         merged={merged.get(id)}
         stuck={whyStuck(incident, clock.now, reaches)}
+        found={deep}
         chosen={id === chosenID}
         choose={() => choose(id)}
       />
@@ -142,21 +142,11 @@
 {/snippet}
 
 <section class="queue" aria-label={say('dispatch.queue')} data-queue>
-  <div class="lists" role="group" aria-label={say('desk.queue.lists')}>
-    {#each lists as l (l)}
-      <button type="button" class="plain" aria-pressed={list === l && !typed} onclick={() => ([list, typed] = [l, ''])}>{say(`desk.queue.${l}`, { n: count(l) })}</button>
-    {/each}
-    <button type="button" class="plain" aria-pressed={list === 'all' && !typed} onclick={() => ([list, typed] = ['all', ''])}>{say('desk.queue.all')}</button>
-  </div>
-  <div class="find">
-    <input bind:this={field} bind:value={typed} type="search" aria-label={say('desk.queue.find')} placeholder="{say('desk.queue.find')}  /" autocomplete="off" onkeydown={keydown} />
-    {#if rows.waiting > 0}
-      <button type="button" class="act" onclick={() => (held = false)}>{say('dispatch.queue.new', { n: rows.waiting })}</button>
-    {/if}
-  </div>
+  <QueueHead bind:this={head} bind:list bind:typed count={(of) => all.filter((i) => listed(i, of)).length} waiting={rows.waiting} release={() => (held = false)} {openFirst} />
   {#if search.incomplete}<p class="quiet searching" role="status">{say('earlier.searching')}</p>{/if}
   {#if deep}<CutShort county={desk.county} older={list === 'all' || !found.length} />{/if}
   <div class="rows" role="presentation" onpointerenter={() => (held = true)} onpointerleave={() => (held = false)}>
+    <div class="gauge" bind:clientHeight={height}></div>
     <ul bind:this={own}>
       {#each rows.own as id (id)}
         {@render row(id)}
@@ -164,96 +154,39 @@
         {#if !search.incomplete}<li class="none quiet">{say(none)}</li>{/if}
       {/each}
     </ul>
-    {#if rows.folded.length}
-      <button type="button" class="plain fold" aria-expanded={unfolded} onclick={() => (unfolded = !unfolded)}>
-        {say('desk.queue.village', { n: wanted.folded.length })}
-        <svg viewBox="0 0 16 16" aria-hidden="true"><path d="m3 6 5 5 5-5" /></svg>
-      </button>
-      {#if below.length}
-        <ul class="below" class:unfolded>
-          {#each below as id (id)}{@render row(id)}{/each}
-        </ul>
-      {/if}
-    {/if}
+    <QueueFold label={say('queue.in_hand', { n: rows.spare.length })} ids={rows.spare} {chosenID} {held} {rowHeight} {row} />
+    <QueueFold label={say('queue.village', { n: wanted.folded.length })} ids={rows.folded} {chosenID} {held} {rowHeight} {row} />
   </div>
 </section>
 
 <style>
-  .queue {
+  .queue,
+  .rows {
     display: flex;
     flex-direction: column;
     min-height: 0;
+  }
+  .queue {
     border-right: 1px solid var(--line);
   }
-  .lists {
-    display: flex;
-    flex-wrap: wrap;
-    padding: 6px 10px 0;
-  }
-  .lists button {
-    padding: 6px 10px;
-    color: var(--quiet);
-  }
-  .lists button[aria-pressed='true'] {
-    color: var(--ink);
-    font-weight: 700;
-    box-shadow: inset 0 -3px 0 -1px var(--act);
-    border-radius: 0;
-  }
-  .find {
-    position: relative;
-    padding: 6px 12px 8px;
-  }
-  /* The button covers the field, so that the rows do not move. */
-  .find button {
-    position: absolute;
-    top: 6px;
-    right: 12px;
-    left: 12px;
-  }
   .searching {
-    margin: 4px 12px;
+    margin: 4px 20px;
   }
   .rows {
+    position: relative;
     flex: 1;
-    min-height: 0;
-    display: flex;
-    flex-direction: column;
   }
-  /* The desk's rows scroll by themselves, so that the fold is always in view. */
+  .gauge {
+    position: absolute;
+    height: 100%;
+  }
+  /* The desk's rows scroll by themselves, so that the folds are always in view. */
   ul {
     position: relative;
+    flex: auto;
     min-height: 0;
     overflow-y: auto;
-    padding: 0 10px;
-  }
-  .below {
-    flex: none;
-  }
-  .unfolded {
-    flex: 1 0 55%;
-  }
-  .fold {
-    flex: none;
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    padding: 8px 24px;
-    border-top: 1px solid var(--line);
-    border-radius: 0;
-    outline-offset: -3px;
-    color: var(--quiet);
-    font-weight: 500;
-  }
-  svg {
-    width: 16px;
-    height: 16px;
-    fill: none;
-    stroke: currentColor;
-    stroke-width: 2;
-  }
-  [aria-expanded='true'] svg {
-    transform: scaleY(-1);
+    padding: 0 8px;
   }
   .none {
     padding: 24px;
@@ -263,10 +196,12 @@
     .queue {
       border-right: 0;
     }
-    ul,
-    .unfolded {
+    .rows {
       flex: none;
-      max-height: 52vh;
+      max-height: 64vh;
+    }
+    .gauge {
+      height: 0;
     }
   }
 </style>

@@ -159,14 +159,13 @@
     text-align: left;
   }
   .where {
-    max-width: 11em;
+    max-width: 10em;
     overflow: hidden;
-    font-size: 12px;
+    font-size: 14px;
     font-weight: 400;
     text-overflow: ellipsis;
   }
   .more {
     flex: none;
-    font-size: 13px;
   }
 </style>

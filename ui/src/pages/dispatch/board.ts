@@ -7,5 +7,7 @@ export function byPost(units: Unit[]): [string, Unit[]][] {
   return [...posts];
 }
 
-/** The dialogs about staffing. */
-export type DutyDialog = 'handover' | 'roster' | 'silence' | 'held' | 'bulletin';
+export const countUnits = (units: Unit[], ...states: Unit['state'][]): number => units.filter((u) => states.includes(u.state)).length;
+
+/** The dialogs that are not about one incident. */
+export type DutyDialog = 'handover' | 'roster' | 'silence' | 'held' | 'bulletin' | 'units' | 'stations' | 'keys';

@@ -21,7 +21,7 @@ export function isUnanswered(i: Shown): boolean {
 /** Whether somebody did answer the alarm, and has finished or was released since. */
 export const wasLeft = (i: Shown): boolean => Boolean(i.answers?.some((a) => a.step === 'released'));
 
-const hasAlarm = (i: Shown): boolean => !isClosed(i) && !!i.alarm?.open && !i.held?.alarm;
+export const hasAlarm = (i: Shown): boolean => !isClosed(i) && !!i.alarm?.open && !i.held?.alarm;
 
 /** Who calls for support while nobody is coming to help. */
 export const unsupported = (i: Shown): string | undefined => i.support && unansweredCall(i, clock.now)?.by;
@@ -29,30 +29,40 @@ export const unsupported = (i: Shown): string | undefined => i.support && unansw
 /** Whether somebody is dissatisfied with how the incident was dealt with. A station sends verdicts only to those who may see them. */
 export const isComplainedOf = (i: Shown): boolean => Boolean(i.ratings?.some((v) => v.satisfaction === 'unsatisfied'));
 
-/** The grade by which an alarm is ranked whoever has answered it: grades 3 and 4 count alike. */
-const urgency = (i: Shown): number => (hasAlarm(i) ? Math.min(i.grade, 3) : 4);
+/** The grade by which an alarm is ranked whoever has answered it: grades 3 and 4 count alike, and a call for support as grade 1. */
+function urgency(i: Shown): number {
+  if (unsupported(i)) return 1;
+  return hasAlarm(i) ? Math.min(i.grade, 3) : 4;
+}
 
-const needsDesk = (i: Shown): boolean => isUnanswered(i) || (hasAlarm(i) && (isUntaken(i) || lacksPolice(i)));
+/** Whether nobody has answered an alarm, or neither the desk nor the police have taken a grave one. */
+export const isWaitingAlarm = (i: Shown): boolean => isUnanswered(i) || (hasAlarm(i) && isUntaken(i));
+
+const isUnknownToPolice = (i: Shown): boolean => i.grade === 1 && hasAlarm(i) && isUntaken(i) && !i.unconfirmed;
+
+const needsDesk = (i: Shown): boolean => isWaitingAlarm(i) || (hasAlarm(i) && lacksPolice(i));
 
 const isRealCall = (i: Shown): boolean => !i.drill && (hasAlarm(i) || !!unsupported(i));
 
 /**
- * Calls for support that nobody answers first. Then alarms: grade 1, grade 2, the others, in each those that need the desk on top;
- * then what a restore holds; then by grade, confirmation, what is
- * left to the police post, and age; closed incidents last. No drill stands above a real call or alarm.
+ * A grade 1 that no police has taken first, then calls for support that nobody answers. Then alarms: grade 1, grade 2, the others,
+ * in each those that need the desk on top; then what a restore holds; then by grade, confirmation, what is left to the police
+ * post, what nobody has taken, and age; closed incidents last. No drill stands above a real call or alarm.
  */
 export function inOrder(a: Shown, b: Shown): number {
   return (
     Number(isClosed(a)) - Number(isClosed(b)) ||
     Number(isRealCall(b)) - Number(isRealCall(a)) ||
-    Number(!!unsupported(b)) - Number(!!unsupported(a)) ||
     urgency(a) - urgency(b) ||
+    Number(isUnknownToPolice(b)) - Number(isUnknownToPolice(a)) ||
+    Number(!!unsupported(b)) - Number(!!unsupported(a)) ||
     Number(needsDesk(b)) - Number(needsDesk(a)) ||
     Number(!!b.held) - Number(!!a.held) ||
     a.grade - b.grade ||
     Number(hasAlarm(a) && !!a.unconfirmed) - Number(hasAlarm(b) && !!b.unconfirmed) ||
     Number(isUnanswered(b)) - Number(isUnanswered(a)) ||
     Number(!!b.for_post?.length) - Number(!!a.for_post?.length) ||
+    Number(b.status === 'reported') - Number(a.status === 'reported') ||
     a.raised_at.localeCompare(b.raised_at) ||
     a.id.localeCompare(b.id)
   );
@@ -72,4 +82,11 @@ export function hold(shown: Rows, wanted: Rows): Rows & { waiting: number } {
   const own = new Set(shown.own);
   const folded = new Set([...shown.folded, ...wanted.folded.filter((id) => !own.has(id))]);
   return { own: shown.own, folded: [...folded], waiting: wanted.own.filter((id) => !own.has(id)).length };
+}
+
+/** The last rows that are in hand, as many as must go for the others to fit. A fold for one row would save nothing. */
+export function spareRows(ids: string[], room: number, inHand: (id: string) => boolean): string[] {
+  const over = ids.length - room;
+  const spare = over > 0 ? ids.filter(inHand).slice(-over) : [];
+  return spare.length > 1 ? spare : [];
 }

@@ -17,7 +17,6 @@ export const duty = {
   'handover.title': 'Handing over the desk',
   'handover.post': 'Post',
   'handover.desk': 'Desk: {person} since {time}',
-  'handover.desk.none': 'Desk: taken by nobody yet',
   'handover.desk.incoming': '{person} is taking over',
   'handover.held': '{person} has the desk since {time}',
   'handover.unheld': 'Nobody has taken this desk yet',

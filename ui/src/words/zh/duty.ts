@@ -1,11 +1,11 @@
 // Staffing: unit board, roster, handover, communication tests, and places without coverage.
 export const duty = {
-  'board.title': '力量',
+  'board.title': '警力',
   'board.none': '没有可派的人',
-  'board.count': '备勤警力 {free} · 出警 {out} · 离线 {off}',
-  'board.who': '备勤和离线只统计民警、辅警。志愿者等其他人员参加处置时才计入出警。',
+  'board.count': '空闲警力 {free} · 出警 {out} · 离线 {off}',
+  'board.who': '空闲和离线只统计民警、辅警。志愿者等其他人员参加处置时才计入出警。',
   'board.planned': '当班',
-  'unit.free': '备勤',
+  'unit.free': '空闲',
   'unit.out': '出警',
   'unit.on_scene': '到场',
   'unit.off': '离线',
@@ -18,7 +18,6 @@ export const duty = {
   'handover.title': '交接班',
   'handover.post': '岗位',
   'handover.desk': '值班台：{person} {time} 起',
-  'handover.desk.none': '值班台：尚无人接班',
   'handover.desk.incoming': '{person} 正在接班',
   'handover.held': '值班台现由 {person} 值守，{time} 起',
   'handover.unheld': '值班台还没有人接过班',

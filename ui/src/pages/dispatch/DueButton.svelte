@@ -24,14 +24,12 @@
   });
 </script>
 
-<div class="strip" class:none={!due.list.length}>
-  <button type="button" class="plain" onclick={() => (open = true)}>
-    {#if due.list.length}
-      {say('due.open', { n: due.list.length })}
-      {#if late}<strong>{say('due.overdue', { n: late })}</strong>{/if}
-    {:else}{say('due.none')}{/if}
+{#if due.list.length}
+  <button type="button" class="plain fact" onclick={() => (open = true)}>
+    {say('due.open', { n: due.list.length })}
+    {#if late}<strong>{say('due.overdue', { n: late })}</strong>{/if}
   </button>
-</div>
+{/if}
 {#if open}
   <Dialog title={say('due.title')} close={() => (open = false)}>
     {#if due.list.length}
@@ -50,17 +48,7 @@
 {/if}
 
 <style>
-  .strip {
-    margin: 0 auto 0 -14px;
-  }
-  /* In a narrow header, hide the text that nothing is due. */
-  @media (max-width: 1350px) {
-    .none {
-      display: none;
-    }
-  }
-  .strip strong {
-    margin-left: 10px;
+  strong {
     color: var(--g2);
   }
   .list {
