@@ -16,7 +16,7 @@ inSmallCounty((seats) => {
     await worst.search();
     await worst.fillQueue();
     const desk = await seats.desk();
-    await worst.showPeople();
+    await worst.showPeople(await seats.page({}));
     await select(desk, /疑似拐骗/);
     await desk.mouse.move(640, 360);
     await worst.untaken();

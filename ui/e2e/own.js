@@ -1,7 +1,7 @@
 // A real county, created by the same commands that an operator uses: nobody signs in by name. Browsers open its stations
 // over HTTPS and trust the county's web authority.
 import { execFile, execFileSync, spawn } from 'node:child_process';
-import { generateKeyPairSync, randomUUID, sign } from 'node:crypto';
+import { generateKeyPairSync, sign } from 'node:crypto';
 import { appendFile, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -170,8 +170,7 @@ export class OwnCounty {
 
   /**
    * The first station's API as one of the shipped county's people, who is added if need be, or as the admin without a name.
-   * id is the person's id in this county. post waits until what it sends is recorded. stand connects a phone without a
-   * browser, which gives that position once.
+   * id is the person's id in this county. post waits until what it sends is recorded.
    */
   async as(person) {
     const [station] = this.stations;
@@ -179,17 +178,10 @@ export class OwnCounty {
     const token = await (id ? this.#signIn(station, await this.#enrol(id)) : this.#admin());
     return {
       id,
+      token,
       post: (path, body) => this.#post(this.#api(station, path), body, token),
-      stand: (place) => this.#stand(station, token, place),
       get: async (path) => (await fetch(this.#api(station, path), { headers: { Authorization: `Bearer ${token}` } })).json(),
     };
-  }
-
-  async #stand(station, token, { lon, lat }) {
-    const socket = new WebSocket(this.#api(station, '/v1/live').replace('http', 'ws'), ['hive.v3']);
-    await new Promise((onopen, onerror) => Object.assign(socket, { onopen, onerror }));
-    socket.send(JSON.stringify({ type: 'hello', token, device: randomUUID() }));
-    socket.send(JSON.stringify({ type: 'position', place: { lon, lat }, accuracy: 10 }));
   }
 
   /** Runs hive in the folder that holds the stations' directories, and returns what it prints. */

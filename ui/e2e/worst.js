@@ -130,10 +130,17 @@ export class WorstMinute {
     ]);
   }
 
-  /** Puts the responders on the map, and 陈亮 on duty. Leave out those who have a page of their own. */
-  async showPeople(except = []) {
-    const all = Object.entries({ ...places, 'aux-chen': inBlock(4, 0) }).filter(([person]) => !except.includes(person));
-    await Promise.all(all.map(async ([person, place]) => (await this.as(person)).stand(place)));
+  /** Puts the responders on the map, and 陈亮 on duty, while a spare page stays open. Leave out those who have a page of their own. */
+  async showPeople(page, except = []) {
+    await page.goto(this.#county.at('hancun-post', '/healthz'));
+    for (const [person, { lon, lat }] of Object.entries({ ...places, 'aux-chen': inBlock(4, 0) })) {
+      if (except.includes(person)) continue;
+      const frames = [{ type: 'hello', token: (await this.as(person)).token, device: person }, { type: 'position', place: { lon, lat }, accuracy: 10 }];
+      await page.evaluate((all) => {
+        const socket = new WebSocket(`wss://${location.host}/v1/live`, ['hive.v3']);
+        socket.onopen = () => all.forEach((frame) => socket.send(JSON.stringify(frame)));
+      }, frames);
+    }
   }
 
   /** A grade 1 that no police has taken. It rings at the desk and on the phones of the police. Resolves to its id. */

@@ -104,6 +104,9 @@
     color: var(--quiet);
     font-weight: 400;
   }
+  header > button > kbd {
+    margin-left: 6px;
+  }
   .lost {
     padding: 8px 12px;
     background: var(--stale-ground);

@@ -27,6 +27,7 @@
   } = $props();
 
   const category = $derived(desk.county.category(i.category));
+  const [what, where] = $derived([categoryWords(category, i.category), whereWords(desk, i)]);
   const time = $derived(clockOf(i, clock.now));
   const report = $derived(reportWords(desk, i));
   const notes = $derived(notesOf(desk, i, { merged, stuck }));
@@ -37,7 +38,7 @@
     {#if i.drill}<DrillMark />{/if}
     {#if place}<kbd class="figures">{place}</kbd>{/if}
     <GradeMark grade={i.grade} />
-    <strong class="what">{categoryWords(category, i.category)} · {whereWords(desk, i)}</strong>
+    <strong class="title" title="{what} · {where}"><span class="what">{what}</span> <span class="where">· {where}</span></strong>
     <span class="clock figures" class:lack={time.due} class:hidden={found}>{time.words}</span>
     <span class="clock figures" class:hidden={!found}>#{shortNumber(i.id)}</span>
   </span>
@@ -47,8 +48,9 @@
     {#each lacksOf(desk, i, { merged, stuck }) as words (words)}<span class="note lack">{words}</span>{/each}
     {#if i.provisional}<span class="note provisional">{say('mark.provisional')}</span>{/if}
     {#if notes.length || report}
-      <span class="note rest">
-        {#each notes as words (words)}<span class="note">{words}</span>{/each}{#if report}<span class="note"><Written text={report} /></span>{/if}
+      <span class="rest">
+        {#each notes as words (words)}<span class="note">{words}</span>{/each}
+        {#if report}<span class="note report"><Written text={report} /></span>{/if}
       </span>
     {/if}
   </span>
@@ -81,14 +83,23 @@
     align-items: center;
     gap: 8px;
   }
-  .what {
+  .title {
     flex: 1;
+    display: flex;
     min-width: 0;
     color: var(--ink);
     font-size: 16px;
   }
-  kbd {
-    font-size: inherit;
+  .what,
+  .where,
+  .report {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .where {
+    flex: none;
+    max-width: 60%;
   }
   .clock {
     flex: none;
@@ -99,18 +110,28 @@
     align-items: center;
     padding-left: 30px;
   }
-  .note + .note::before {
-    content: '\a0·\a0';
+  .note + .note::before,
+  .note + .rest > :first-child::before {
+    content: '·';
     color: var(--quiet);
     font-weight: 400;
   }
-  /* Only this part is cut. */
+  /* What has no room wraps out of sight, so that no word is cut in half. */
   .rest {
     flex: 1 1 0;
+    display: flex;
+    flex-wrap: wrap;
+    height: 1.45em;
     min-width: 0;
     overflow: hidden;
-    text-overflow: ellipsis;
     white-space: nowrap;
+  }
+  .note + .rest::before {
+    content: '';
+    height: 100%;
+  }
+  .report {
+    flex: 1 1 5em;
   }
   .lack {
     color: var(--g2);
