@@ -165,6 +165,11 @@
     min-height: 0;
     overflow-y: auto;
   }
+  .body :global(button[type='submit']) {
+    position: sticky;
+    bottom: 0;
+    min-height: 60px;
+  }
   .whom {
     display: flex;
     align-items: flex-start;

@@ -39,9 +39,10 @@
     justify-content: center;
     gap: 0.3em;
     padding: 2px 4px;
+    text-align: center;
   }
   :global(html[lang='en']) .rest :global(strong) {
-    font-size: max(0.78em, 17px);
+    font-size: max(0.8em, 17px);
   }
   @media (orientation: portrait) {
     .main :global(button.tile) {

@@ -97,7 +97,7 @@
           <p>{say(found.has_pin ? 'book.pin.ask' : 'book.pin.none')}</p>
           {#if found.has_pin}<p class="number">{'●'.repeat(pin.length).padEnd(pinDigits, '○')}</p>{/if}
         {:else}
-          <p class="number figures">{readable(number.padEnd(digits, '·'))}</p>
+          <p class="number figures">{readable(number.padEnd(digits, '_'))}</p>
         {/if}
       </div>
       {#if why}<p role="alert">{why}</p>{/if}
@@ -135,6 +135,7 @@
     line-height: 1.2;
     letter-spacing: 0.08em;
     text-align: center;
+    white-space: nowrap;
   }
   .pad {
     display: grid;

@@ -16,15 +16,14 @@
       <p>{say('kiosk.phone.text')}</p>
     </div>
   {/if}
-  <p class="quiet">{say('kiosk.phone.earlier')}</p>
-  <p class="quiet">{say('kiosk.phone.whom')}</p>
+  <small class="quiet">{say('kiosk.phone.earlier')} {say('kiosk.phone.whom')}</small>
   <button type="button" class="act" onclick={visit.home}>{say('kiosk.done')}</button>
 </Sheet>
 
 <style>
   div {
     display: grid;
-    grid-template-columns: 200px 1fr;
+    grid-template-columns: 150px 1fr;
     align-items: center;
     gap: 20px;
   }

@@ -5,7 +5,7 @@
 
   // The red button. It promises the police only while they can be reached.
   const { desk, done }: { desk: Desk; done: () => void } = $props();
-  const cut = $derived(desk.feed.state === 'up' ? desk.county.cutOff || desk.county.policeCutOff : desk.feed.downSince > 0);
+  const cut = $derived(desk.feed.state === 'up' ? desk.county.policeCutOff : desk.feed.downSince > 0);
 </script>
 
 <aside aria-label={say('kiosk.panic')}>

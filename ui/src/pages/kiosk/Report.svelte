@@ -77,14 +77,14 @@
   {/if}
 {/snippet}
 
-<Sheet title={say('kiosk.confirm', { what: plainWords(category, id) })} close={visit.home}>
+<Sheet title={plainWords(category, id)} close={visit.home}>
   <form onsubmit={submit}>
     {#if alarm}
       <label class="choice">
         <input type="checkbox" bind:checked={form.silent} />
         <span>{say('kiosk.silent')} <small class="quiet">{say(where ? 'report.silent.why' : 'kiosk.silent.why')}</small></span>
       </label>
-      {#if !typed}<p class="what" aria-hidden="true"><CategoryIcon {id} /> {plainWords(category, id)}</p>{/if}
+      {#if !typed}<div class="what"><CategoryIcon {id} /></div>{/if}
       {@render place()}
       {#if typed}{@render happened()}{/if}
       {#each insteadOf(id, desk.county.categories) as b (b.id)}<button type="button" onclick={() => change(b)}>{say('kiosk.instead', { what: b.title })} ›</button>{/each}
@@ -115,10 +115,8 @@
     display: flex;
     align-items: center;
     justify-content: center;
-    gap: 0.4em;
     color: var(--g1);
-    font-size: var(--title, 26px);
-    font-weight: 700;
+    font-size: 44px;
   }
   .here {
     display: flex;

@@ -32,7 +32,7 @@
     overflow-wrap: break-word;
   }
   :global(html[lang='en']) .tile:not(.small) strong {
-    font-size: 0.85em;
+    font-size: max(0.8em, 17px);
   }
   .drawing {
     display: flex;

@@ -4,7 +4,7 @@ import type { Ended } from '../../lib/duty/alarms.svelte';
 import { confirmedFirst } from '../../lib/incident/confirmed';
 import { realFirst } from '../../lib/incident/drills';
 import { numberOf, readable } from '../../lib/incident/number';
-import { categoryWords, placeWords } from '../../words/phrases';
+import { categoryWords, placeWords, plainWords } from '../../words/phrases';
 import { say } from '../../words/words.svelte';
 import type { Front } from './doors';
 import { comingWords } from './headline';
@@ -30,7 +30,7 @@ function stateOf(visit: Visit, c: Call): string {
 function ownCalls({ county }: Desk, visit: Visit): Entry[] {
   return visit.receipts.map((c) => ({
     id: c.id,
-    title: categoryWords(county.category(c.category), c.category),
+    title: plainWords(county.category(c.category), c.category),
     state: `${say('kiosk.yours')} ${stateOf(visit, c)}`,
     alarm: visit.waits(c) ? visit.shownOf(c) : undefined,
     sounds: false,

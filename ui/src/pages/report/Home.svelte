@@ -5,7 +5,7 @@
   import { unread } from '../../lib/talk/conversation.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { numberOf, readable } from '../../lib/incident/number';
-  import { categoryWords } from '../../words/phrases';
+  import { plainWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import Doors from '../kiosk/Doors.svelte';
   import { headlineOf } from '../kiosk/headline';
@@ -34,7 +34,7 @@
             <li>
               <button type="button" class="tile" onclick={() => reports.go({ at: 'call', id: c.id })}>
                 <span>
-                  <strong>{categoryWords(desk.county.category(c.category), c.category)}</strong>
+                  <strong>{plainWords(desk.county.category(c.category), c.category)}</strong>
                   {headline(c)}
                   {#if fresh}<span class="badge g3">{say('talk.new', { n: fresh })}</span>{/if}
                   {#if c.incident}<span class="quiet figures">{readable(numberOf(c.incident))}</span>{/if}
