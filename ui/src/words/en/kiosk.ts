@@ -45,6 +45,7 @@ export const enKiosk = {
   'press.said.danger': 'Whoever pressed the red button says: I am in danger',
   'press.link.first': 'The same person first pressed: {what}',
   'press.link.second': 'The same person then reported: {what}',
+  'kiosk.confirm': 'Raise “{what}”',
   'kiosk.instead': 'Raise “{what}” instead',
   'kiosk.confirm.where': 'Where',
   'kiosk.confirm.send': 'Raise it',

@@ -46,6 +46,7 @@ export const zhKiosk = {
   'press.said.danger': '按红按钮的人说：我有危险',
   'press.link.first': '同一人先按了：{what}',
   'press.link.second': '同一人又报了：{what}',
+  'kiosk.confirm': '上报“{what}”',
   'kiosk.instead': '改报“{what}”',
   'kiosk.confirm.where': '地点',
   'kiosk.confirm.send': '确认上报',
