@@ -32,7 +32,7 @@
   </form>
 {/if}
 {#if choices.length}
-  <div class="choices">
+  <div class="choices" class:alone={!field} class:pairs={choices.length === 4}>
     {#each choices as c (c.id)}<button type="button" onclick={() => void answer(c.id)}>{c.name}</button>{/each}
   </div>
 {/if}
@@ -44,5 +44,12 @@
   }
   button {
     flex: none;
+  }
+  .alone {
+    flex: 1;
+    max-height: 8em;
+  }
+  .choices.alone.pairs {
+    grid-template-columns: 1fr 1fr;
   }
 </style>

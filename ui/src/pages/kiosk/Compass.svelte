@@ -74,9 +74,6 @@
       flex-direction: column;
       padding: 0;
     }
-    strong {
-      font-size: 20px;
-    }
     button span {
       max-width: 100%;
       text-overflow: ellipsis;

@@ -116,6 +116,7 @@
   @media (max-width: 600px) {
     section {
       --least: 17px;
+      --title: 20px;
       gap: 6px;
     }
   }

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { tick } from 'svelte';
   import ProposalState from '../../bulletin/ProposalState.svelte';
   import { isUnsent } from '../../lib/duty/ownactions';
   import { pointOf } from '../../lib/geo/geo';
@@ -30,7 +31,6 @@
   // svelte-ignore state_referenced_locally
   const draft = new Draft(`kiosk.receipt.${r.call?.id ?? r.id}`, { opened: [] as (Step | Errand)[], passed: [] as Step[] });
   let body = $state<HTMLElement>();
-  let foot: HTMLElement;
 
   const { desk, visit, call, incident: i } = $derived(r);
   /** A phone remembers for weeks what was answered or skipped. */
@@ -47,6 +47,7 @@
 
   function open(steps: (Step | Errand)[]): void {
     draft.value.opened = steps;
+    void tick().then(() => body?.focus({ preventScroll: true })); // the pressed button may have gone
   }
 
   function next(): void {
@@ -58,17 +59,18 @@
 
   function speak(voice: Blob | undefined): void {
     if (!voice) return;
-    void r.tell(enclosing(undefined, voice), undefined, voice);
     if (step) next();
+    void r.tell(enclosing(undefined, voice), undefined, voice);
   }
 
   /** No other question takes the place of one that is being answered. */
   function hold(): void {
-    if (step && !opened) open([step]);
+    if (step && !opened) draft.value.opened = [step];
   }
 
   /** A double touch would answer the question that appears under the finger. */
-  function once(e: MouseEvent): void {
+  function touched(e: MouseEvent): void {
+    hold();
     if (e.detail < 2 || !(e.target as Element).closest('button')) return;
     e.stopPropagation();
     e.preventDefault();
@@ -76,10 +78,7 @@
 
   $effect(() => {
     void pressed;
-    if (!body) return;
-    shown(body.querySelector('h3')?.textContent ?? '');
-    // The pressed button has gone with its question.
-    if (document.activeElement === document.body && !foot.matches(':active')) body.focus({ preventScroll: true });
+    shown(body?.querySelector('h3')?.textContent ?? '');
   });
 </script>
 
@@ -87,7 +86,7 @@
   {#key `${r.id} ${view}`}
     <!-- It can scroll, so keys must reach it. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <div bind:this={body} class="body" role="group" aria-labelledby={view === 'seen' || !(view || pressed) ? undefined : 'question'} tabindex="0" oninput={hold} onclickcapture={once}>
+    <div bind:this={body} class="body" role="group" aria-labelledby={view === 'seen' || !(view || pressed) ? undefined : 'question'} tabindex="0" oninput={hold} onclickcapture={touched}>
       {#if !opened}<ReceiptEnd {r} />{/if}
       {#if !opened && !r.closed && i?.mine?.say_again}<p class="notice" role="status">{say('lost.again')}</p>{/if}
       {#if call && pressed}
@@ -112,7 +111,7 @@
     </div>
   {/key}
   {#if last && unsafe}<p class="sent"><SentMark item={last} /></p>{:else if spoken}<p class="sent fine" role="status">{say('receipt.spoken')}</p>{/if}
-  <div bind:this={foot} class="foot">
+  <div class="foot">
     {#if call && pressed}
       <button type="button" class="plain" onclick={() => visit.answer(call, 'other')}>{say('press.other')}</button>
     {:else if step}
@@ -159,7 +158,7 @@
     gap: var(--between);
   }
   .body :global(.choices button) {
-    min-height: 76px;
+    min-height: 60px;
     padding: 4px;
     line-height: 1.15;
     overflow-wrap: anywhere;
@@ -215,9 +214,6 @@
     }
     .body {
       padding-top: 6px;
-    }
-    .body :global(h3) {
-      font-size: 20px;
     }
     .body :global(.choices) {
       grid-template-columns: repeat(auto-fit, minmax(40%, 1fr));

@@ -114,7 +114,6 @@
     }
     h2 {
       grid-column: 1 / -1;
-      font-size: 21px;
     }
     .more {
       align-self: center;

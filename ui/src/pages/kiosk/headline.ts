@@ -87,7 +87,9 @@ function alarm(i: Shown | undefined, category: Category | undefined, now: number
   const people = byArrival(i?.responders ?? [], now);
   const [officer, villagers] = [people.find(isPolice), people.filter((p) => !isPolice(p))];
   const village = wakesVillage(category);
-  const who = { coming: villagerWords(villagers) || (village && !officer ? say('receipt.nobody') : ''), nearest: nearestWords(villagers, now) };
+  // After several counts, the minutes would read as those of the last.
+  const together = villagers.every((p) => p.step === 'en_route');
+  const who = { coming: villagerWords(villagers) || (village && !officer ? say('receipt.nobody') : ''), nearest: together ? nearestWords(villagers, now) : '' };
   if (officer) return { ...who, title: say('receipt.taken'), officer: nameOf(officer), more: officerWords(officer, now), tone: 'fine' };
   if (i?.uptake === 'taken') return { ...who, title: say('receipt.taken'), more: i.grade <= 2 ? say('receipt.police.none') : '', tone: 'fine' };
   if (policeCut) return { ...who, title: say('receipt.cut'), more: say(village ? 'receipt.cut.village' : 'receipt.cut.more'), tone: 'trouble' };
