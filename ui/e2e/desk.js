@@ -16,8 +16,9 @@ export const queue = (page) => page.getByRole('region', { name: '警情队列' }
 export async function select(page, name) {
   const [row, folds] = [queue(page).getByRole('button', { name }), queue(page).getByRole('button', { name: /^(村里自己在办|还有 \d+ 件)/, expanded: false })];
   await until(async () => {
+    if (await row.count()) return true;
     await folds.evaluateAll((all) => all.forEach((e) => e.click())); // in one step: a fold goes when its last row leaves it
-    return row.count();
+    return false;
   });
   await row.click();
 }
