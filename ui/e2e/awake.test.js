@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { it } from 'node:test';
 import { violations } from './axe.js';
 import { open, untouched } from './chromium.js';
+import { beginReport } from './firstpage.js';
 import { inSmallCounty, narrow, wide, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
 import { until } from './until.js';
@@ -97,7 +98,7 @@ inSmallCounty((seats) => {
     await phone.evaluate('seen.locks[0].release()'); // as battery saving does
     await phone.getByText(mayLock).waitFor();
     await shot(phone, 'awake-phone');
-    await phone.getByText('已连接').click();
+    await phone.getByText(mayLock).click();
     await phone.getByText(mayLock).waitFor({ state: 'detached' });
 
     await phone.evaluate('seen.locks[0].release().then(() => document.dispatchEvent(new Event("visibilitychange")))');
@@ -107,7 +108,7 @@ inSmallCounty((seats) => {
   it('tones pass the silent switch, except while the microphone is open', async () => {
     const type = () => phone.evaluate('navigator.audioSession.type');
     assert.equal(await type(), 'playback');
-    await button(phone, '疑似拐骗').click();
+    await beginReport(phone, '报急事', '被人带走了');
     await button(phone, '说一段话').press('Enter');
     await button(phone, '说完了').waitFor();
     assert.equal(await type(), 'play-and-record');
@@ -145,7 +146,8 @@ inSmallCounty((seats) => {
     await desk.addInitScript(watch);
     await desk.addInitScript(() => delete Navigator.prototype.locks);
     await desk.reload();
-    await desk.getByText('已连接').click();
+    await desk.getByText('已连接').waitFor();
+    await desk.getByRole('heading', { level: 1 }).click();
     await desk.getByText(mayLock).waitFor();
     await shot(desk, 'awake-desk');
     assert.deepEqual(await violations(desk), []);
@@ -166,6 +168,7 @@ inSmallCounty((seats) => {
     await page.goto(seats.county.at('xinzhuang', '/report'));
     for (const name of ['着火了', '不在这里', '用这部手机的位置']) await button(page, name).click();
     await page.getByText('误差约').waitFor();
+    await page.getByRole('checkbox', { name: /^悄悄报/ }).check(); // only then is anything typed before sending
     await page.getByLabel(/^情况/).evaluate((e) => e.removeAttribute('maxlength')); // some input methods type past it
     await page.getByLabel(/^情况/).fill('火'.repeat(2001));
     const { place } = await raisedAs(page, button(page, '确认上报'));
@@ -181,7 +184,7 @@ inSmallCounty((seats) => {
       await page.goto(url);
       await page.getByRole('heading', { level: 1 }).click();
       await button(page, '着火了').click();
-      await page.getByRole('checkbox', { name: /静默上报/ }).check();
+      await page.getByRole('checkbox', { name: /^悄悄报/ }).check();
       await page.reload();
       await page.getByRole('heading', { level: 1 }).click();
       assert.equal((await raisedAs(page, button(page, '确认上报'))).silent, true, url);
@@ -191,10 +194,10 @@ inSmallCounty((seats) => {
 
   it('a kiosk says when its station reaches no other', async () => {
     const kiosk = await seats.kiosk();
-    await kiosk.getByText('已连接', { exact: true }).click();
+    await kiosk.getByText('已连接', { exact: true }).waitFor();
+    await kiosk.getByRole('heading', { level: 1 }).click();
     await seats.county.kill('hancun-post');
-    await kiosk.getByText('仅本站已连接').waitFor();
-    await kiosk.getByText('本站联系不上其他站点').waitFor();
+    await kiosk.getByText('现在连不上派出所，只能叫到村里人').waitFor();
     await shot(kiosk, 'awake-alone');
   });
 });

@@ -6,8 +6,9 @@ import encodeQR from 'qr';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { agree, beFirst, choosePassword, invite, phone } from './enrol.js';
-import { raise } from './front.js';
-import { atLastVillage, OwnCounty } from './own.js';
+import { more, raise } from './front.js';
+import { atLastVillage, linkedTo, OwnCounty } from './own.js';
+import { isSent } from './receipt.js';
 import { shot } from './shots.js';
 import { until } from './until.js';
 
@@ -60,13 +61,14 @@ async function setUp(page) {
 
 async function report(page, category) {
   await raise(page, category);
-  await page.getByRole('heading', { name: '已收到您的上报' }).waitFor();
+  await isSent(page);
 }
 
 const code = () => county.at('hancun-post', '/report#for=xinzhuang');
 
 test("a village's codes open the post", async () => {
-  for (const name of ['开始值守', /^听到了$/, /手机扫码上报/]) await kiosk.getByRole('button', { name }).click();
+  for (const name of ['开始值守', /^听到了$/]) await kiosk.getByRole('button', { name }).click();
+  await more(kiosk, /手机扫码上报/);
   await showsCode(kiosk.getByRole('dialog'), code());
   await kiosk.getByRole('button', { name: /返回/ }).click();
   const sheet = await at(desk, county.kiosk('xinzhuang').replace('/kiosk', '/codes'));
@@ -80,7 +82,7 @@ test("a phone that was invited at the village's box enrols at the post, and hear
   await invite(admin, { name: '帮大姐', station: '辛屯村站', role: '人民调解员' });
   await until(async () => (await (await fetch(county.kiosk('xinzhuang').replace('/kiosk', '/v1/mediators'))).text()).includes('帮大姐'));
   // The kiosk asks for no number. It names the ways to an invitation.
-  await kiosk.getByRole('button', { name: '换了手机' }).click();
+  await more(kiosk, '换了手机');
   await kiosk.getByText(/网格长或村干部/).waitFor();
   await showsCode(kiosk.getByRole('dialog'), county.at('hancun-post', '/enrol?lost'));
   assert.equal(await kiosk.getByRole('dialog').getByRole('textbox').count(), 0);
@@ -172,7 +174,7 @@ test('when the posts fail', async (t) => {
     await dispatcher.reload();
     await dispatcher.getByLabel('登录名或电话').fill('majun');
     await dispatcher.getByRole('button', { name: '用安全钥匙登录' }).click();
-    await dispatcher.getByText('本站不通，正由 曹家务乡派出所 代为服务').waitFor();
+    await linkedTo(dispatcher, 'caojiawu-post');
     await dispatcher.context().close();
   });
 

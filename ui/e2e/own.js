@@ -26,7 +26,10 @@ const cast = fileURLToPath(new URL('../../configs/county.yaml', import.meta.url)
  * Waits until a page is connected to 张永村站, the only station left to it. The page names that station only until it has noticed
  * that the others are gone; then it warns of that instead. Neither bar shows without a connection.
  */
-export const atLastVillage = (page) => page.getByText(/^本站(不通，正由 张永村站 代为服务|联系不上(派出所|其他站点))/).waitFor();
+export const atLastVillage = (page) => linkedTo(page, 'zhangyong');
+
+/** Waits until a page is connected to the station. */
+export const linkedTo = (page, station) => page.locator(`[role=status][data-station="${station}"]`).waitFor();
 
 export class OwnCounty {
   #dir;

@@ -92,7 +92,7 @@
     color: var(--on-panic);
     --edge: var(--panic);
   }
-  .bar:not(.plain) > :global(button:not(.plain):not(.next)) {
+  .bar:not(.plain) > :global(button:not(.plain):not(.next):not(.act)) {
     background: var(--panel);
     color: var(--act);
     box-shadow: var(--lift);

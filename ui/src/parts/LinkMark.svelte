@@ -6,4 +6,4 @@
   const { desk }: { desk: Desk } = $props();
 </script>
 
-<span class="hidden" role="status" aria-live="off">{say(`link.${desk.feed.state === 'up' || desk.feed.state === 'connecting' ? desk.feed.state : 'down'}`)}</span>
+<span class="hidden" role="status" aria-live="off" data-station={desk.feed.state === 'up' ? desk.county.station : undefined}>{say(`link.${desk.feed.state === 'up' || desk.feed.state === 'connecting' ? desk.feed.state : 'down'}`)}</span>

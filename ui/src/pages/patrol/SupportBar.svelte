@@ -7,6 +7,7 @@
   import { has, policeRoles } from '../../lib/session/session.svelte';
   import { clock } from '../../lib/time/clock.svelte';
   import Bar from '../../parts/Bar.svelte';
+  import { leadsSearch } from '../../team/lead';
   import { say } from '../../words/words.svelte';
 
   // Colleagues' calls for support to which nobody is coming. Once somebody is, the call stands among the incident's people.
@@ -27,15 +28,19 @@
   {@const at = callerAt(desk.county, s)}
   <!-- Somebody who cannot answer the call must still get his orders. -->
   <Bar kind="urgent" rank={mayGo ? 'support' : 'news'} label={title}>
-    <span><strong>{title}</strong></span>
-    <p class="whole">{[at && desk.own.exact && whereParts(desk, at, '').pop(), say('support.nobody')].filter(Boolean).join(' · ')}</p>
-    {#if mayGo}<button type="button" onclick={() => go(s.event)}>{say('patrol.support.going')}</button>{/if}
+    <strong>{title}</strong>
+    <p>{[at && desk.own.exact && whereParts(desk, at, '').pop(), say('support.nobody')].filter(Boolean).join(' · ')}</p>
+    {#if mayGo}<button type="button" class:act={leadsSearch(desk, i)} onclick={() => go(s.event)}>{say('patrol.support.going')}</button>{/if}
   </Bar>
 {/each}
 
 <style>
   strong {
+    flex-basis: 100%;
     color: var(--g1);
     font-size: 1.12em;
+  }
+  p {
+    flex: 1 1 4em;
   }
 </style>
