@@ -63,7 +63,7 @@
     </Bar>
   {/if}
   {#if m}
-    <Bar kind={m.kind === 'clue' ? 'order' : 'plain'} role={m.kind === 'clue' ? 'alert' : 'status'} rank={m.kind === 'clue' ? 'order' : 'news'}>
+    <Bar kind={m.kind === 'clue' ? 'order' : 'plain'} role={m.kind === 'clue' ? 'alert' : 'status'}>
       <button type="button" class="plain opens" onclick={() => open(i.id)}>
         <span class="quiet">
           {about(i)}{say(`channel.by.${m.kind}`, { who: speakerWords(m, me) })}

@@ -1,7 +1,7 @@
 import { getContext, setContext } from 'svelte';
 
 /** What a bar can be about, the most urgent first. */
-const ranks = ['support', 'checkin', 'order', 'news', 'silent', 'cut', 'nearby', 'note'] as const;
+const ranks = ['support', 'checkin', 'order', 'silent', 'news', 'cut', 'nearby', 'note'] as const;
 export type Rank = (typeof ranks)[number];
 
 /** These wait for a touch, and nothing pushes them aside meanwhile. */

@@ -14,7 +14,7 @@
   import SentMark from '../../parts/SentMark.svelte';
   import VoiceInput from '../../parts/VoiceInput.svelte';
   import { droppedWords } from '../../lib/outbox/dropped';
-  import { categoryWords } from '../../words/phrases';
+  import { categoryWords, plainWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import WayRow from '../../parts/WayRow.svelte';
 
@@ -64,11 +64,11 @@
     <button type="button" class="act" onclick={close}>{say('app.close')}</button>
   </Dialog>
 {:else}
-  <Dialog title={say('kiosk.confirm', { what: categoryWords(category, id) })} {close}>
+  <Dialog title={plainWords(category, id)} {close}>
     <form onsubmit={(e) => void submit(e)}>
       <p>{say('kiosk.confirm.where')}：<strong>{desk.here() ? say(desk.own.fix?.by_hand ? 'phone.report.hand' : 'phone.report.here') : say('phone.report.home', { station: home?.name ?? '' })}</strong></p>
-      <FirstAnswers {category} {answers} client={desk.client} />
       <label>{say('kiosk.note')} <span class="quiet">{say(readers)}</span><textarea bind:value={draft.value.note} rows="2" maxlength="1000"></textarea></label>
+      <FirstAnswers {category} {answers} client={desk.client} />
       <label>{say('kiosk.where.words')} <span class="quiet">{say(placeHint(category, answers))}</span><input bind:value={draft.value.words} maxlength="200" autocomplete="off" /></label>
       <div class="pair">
         <PhotoInput bind:photo />
@@ -96,6 +96,7 @@
     position: sticky;
     bottom: 0;
     z-index: 1;
+    box-shadow: 0 12px 0 12px var(--ground);
     width: 100%;
     min-height: 64px;
   }
