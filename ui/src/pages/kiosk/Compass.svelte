@@ -27,7 +27,9 @@
   div {
     flex: 1;
     display: grid;
-    grid-template: '. n .' 1fr 'w here e' 1fr '. s .' 1fr / repeat(3, minmax(0, 1fr));
+    grid-template-areas: '. n .' 'w here e' '. s .';
+    grid-template-rows: repeat(3, 1fr);
+    grid-template-columns: repeat(3, minmax(0, 1fr));
     gap: 8px;
     max-height: 480px;
   }
