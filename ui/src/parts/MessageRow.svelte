@@ -34,7 +34,7 @@
     {#if latestOrder}<OrderReceipt {desk} incident={i} />{/if}
   </div>
   <p class="words">
-    {#if m.kind === 'clue'}<strong class="seen">{seenBefore} {say('kind.clue.seen')}</strong>
+    {#if m.kind === 'clue'}<strong class="seen">{seenBefore} {say('messages.seen')}</strong>
     {:else if m.kind === 'not_here'}<strong>{say('kind.clue.unseen')}</strong>{/if}
     {#each m.facts ?? [] as fact (fact)}<strong class="fact">{fact}</strong>{/each}
     <Written text={m.words} />

@@ -43,15 +43,21 @@
 </ul>
 
 <style>
+  ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(11.5em, 1fr));
+    gap: 0 6px;
+  }
   button {
     display: flex;
     align-items: center;
-    gap: 8px;
+    gap: 4px;
     width: 100%;
     padding: 0;
     border-radius: 8px;
     color: var(--ink);
     font-weight: 400;
+    line-height: 1.25;
     text-align: left;
     outline-offset: -3px;
   }
@@ -60,7 +66,7 @@
   }
   strong {
     flex: none;
-    min-width: 3.8em;
+    min-width: 3.2em;
   }
   .free {
     color: var(--g2);

@@ -8,8 +8,8 @@
   import SectorList from './SectorList.svelte';
   import type { TeamMap } from './teammap.svelte';
 
-  // The sectors of a search for those who see them all. At the desk, what is being done on the map takes the place of the foot.
-  const { incident: i, map, desk = map['desk']() }: { desk: Desk; incident: Shown; map: TeamMap } = $props();
+  // The sectors of a search at the desk. What is being done on the map takes the place of the foot.
+  const { desk, incident: i, map }: { desk: Desk; incident: Shown; map: TeamMap } = $props();
 </script>
 
 <section aria-label={say('team.sectors')}>
@@ -17,7 +17,7 @@
     {#if map.sectors.length}<SectorList {desk} incident={i} {map} />
     {:else if may(i, 'sectors_drawn')}<button type="button" disabled={map.dividing} onclick={() => map.divide('anew')}>{say(map.dividing ? 'team.dividing' : 'team.divide')}</button>{/if}
   </div>
-  {#if desk.page === 'dispatch' && (map.task ?? map.chosen)}<MapTask incident={i} {map} />{:else}<SectorFoot {desk} incident={i} {map} />{/if}
+  {#if map.task ?? map.chosen}<MapTask incident={i} {map} />{:else}<SectorFoot {desk} incident={i} {map} />{/if}
 </section>
 
 <style>

@@ -28,8 +28,6 @@ export class TeamMap {
   task = $state.raw<Task>();
   /** Why the last division gave no sectors; empty if it did. */
   trouble = $state('');
-  /** The buttons that redraw the sectors are to be scrolled into view. */
-  toolsWanted = $state(false);
   #asking = $state(false);
   #chosenID = $state('');
 

@@ -76,7 +76,7 @@
     <Tabs {tabs} bind:open={task.tab}>
       {#if task.tab === 'map'}{@render view()}
       {:else if task.tab === 'messages'}<div class="list"><Messages {desk} incident={i} /></div>
-      {:else}<div class="list"><People {desk} incident={i} {map} /></div>{/if}
+      {:else}<div class="list"><People {desk} incident={i} /></div>{/if}
     </Tabs>
   {:else}{@render view()}{/if}
   {#if !over}<div class="foot"><Covered {desk} incident={i} legend={task.tab === 'map' && room >= forFoot} /></div>{/if}

@@ -18,7 +18,6 @@ export const enClues: Record<keyof typeof zhClues, string> = {
   'photo.add.done': 'Photo sent',
   'photo.tocard': 'Put it on the clue card (for everybody called)',
   'photo.oncard': 'On the clue card',
-  'thread.title': 'Said by those who work on it',
   'earlier.thread': 'Show earlier messages',
   'earlier.timeline': 'Show earlier events ({n} more)',
   'earlier.loading': 'Loading…',

@@ -50,7 +50,6 @@ export const enTeam: Record<keyof typeof zhTeam, string> = {
   'team.free': 'Free sectors: {n}',
   'team.several': '{name} ({n} people)',
   'team.progress': '{n} of {total} sectors searched',
-  'team.progress.rest': '{taken} being searched, {free} free',
   'team.list': 'All sectors',
   'team.divide': 'Divide into sectors',
   'team.divide.why': 'No sectors yet',

@@ -16,7 +16,6 @@ export const zhClues = {
   'photo.add.done': '照片已发送',
   'photo.tocard': '放上线索卡（群众可见）',
   'photo.oncard': '已在线索卡上',
-  'thread.title': '办这件事的人说的',
   'earlier.thread': '看更早的留言',
   'earlier.timeline': '看更早的（还有 {n} 条）',
   'earlier.loading': '正在读取…',

@@ -49,7 +49,6 @@ export const zhTeam = {
   'team.free': '{n} 片没人找',
   'team.several': '{name}等 {n} 人',
   'team.progress': '{total} 片，找完 {n} 片',
-  'team.progress.rest': '{taken} 片在找，{free} 片没人找',
   'team.list': '各片情况',
   'team.divide': '分片找',
   'team.divide.why': '还没有分片',
