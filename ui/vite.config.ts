@@ -1,11 +1,17 @@
 import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
+import { resolve } from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
+import { firstViews } from './scripts/chunks.js';
+import { completePages } from './scripts/html.js';
 import { generated, moduleOf, pagesIn } from './scripts/pages.js';
+import { wordsOfChunks } from './scripts/words.js';
+import { zh } from './src/words/zh';
 
 const pages = pagesIn('.');
+const entries = Object.fromEntries(pages.map((page) => [page.entry, resolve(page.file)]));
 
 // Old kiosk computers stay in service for years; this is the oldest browser that a screen must run in.
 const oldest = ['chrome87', 'firefox78', 'safari14'];
@@ -31,7 +37,7 @@ function pageList(): Plugin {
 }
 
 export default defineConfig({
-  plugins: [svelte(), withoutWhere(), pageList()],
+  plugins: [svelte(), withoutWhere(), pageList(), wordsOfChunks(zh), completePages()],
   build: {
     target: oldest,
     cssTarget: oldest,
@@ -39,13 +45,14 @@ export default defineConfig({
     emptyOutDir: true,
     // The content security policy allows files of this station only, so nothing is inlined.
     assetsInlineLimit: 0,
+    modulePreload: { polyfill: false },
     rollupOptions: {
-      input: {
-        ...Object.fromEntries(pages.map((page) => [page.entry, page.file])),
-        sw: 'src/worker/sw.ts',
+      input: { ...entries, sw: 'src/worker/sw.ts' },
+      output: {
+        // A service worker has one address for ever, and only what lies under its folder.
+        entryFileNames: ({ name }) => (name === 'sw' ? 'sw.js' : 'assets/[name]-[hash].js'),
+        codeSplitting: { groups: [firstViews(entries)] },
       },
-      // A service worker has one address for ever, and only what lies under its folder.
-      output: { entryFileNames: ({ name }) => (name === 'sw' ? 'sw.js' : 'assets/[name]-[hash].js') },
     },
   },
   resolve: process.env.VITEST ? { conditions: ['browser'] } : {},

@@ -57,6 +57,10 @@ func (rt *router) guard() http.Handler {
 			rt.push.ServeHTTP(w, r)
 			return
 		}
+		if rt.compressed[pattern] {
+			rt.files.serveJSON(w, r, rt.mux)
+			return
+		}
 		rt.mux.ServeHTTP(w, r)
 	})
 }

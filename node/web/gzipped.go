@@ -70,15 +70,15 @@ func isText(name string) bool {
 	return strings.HasPrefix(kind, "text/") || kind == "image/svg+xml" || kind == "application/json" || strings.HasSuffix(kind, "javascript")
 }
 
-// acceptsGzip reports whether the client accepts gzip. Ranges refer to the uncompressed file.
-func acceptsGzip(r *http.Request) bool {
+// accepts reports whether the client accepts an encoding. Ranges refer to the uncompressed file.
+func accepts(r *http.Request, encoding string) bool {
 	if r.Header.Get("Range") != "" {
 		return false
 	}
 	for _, list := range r.Header.Values("Accept-Encoding") {
 		for way := range strings.SplitSeq(list, ",") {
 			name, weight, _ := strings.Cut(strings.ReplaceAll(way, " ", ""), ";")
-			if strings.EqualFold(name, "gzip") {
+			if strings.EqualFold(name, encoding) {
 				return strings.Trim(weight, "q=0.") != "" || weight == ""
 			}
 		}
@@ -92,24 +92,47 @@ type staticFiles struct {
 }
 
 func (f *staticFiles) serveBytes(w http.ResponseWriter, r *http.Request, name string, body []byte) {
+	f.serve(w, r, name, body, nil)
+}
+
+// smallest returns the smallest form of a file that the client accepts, and its encoding; none for the file itself.
+func (f *staticFiles) smallest(r *http.Request, name string, body, brotli []byte) (form []byte, encoding string) {
+	if brotli != nil && accepts(r, "br") {
+		return brotli, "br"
+	}
+	if !accepts(r, "gzip") {
+		return body, ""
+	}
+	if small := f.gzipped.compress(name, body); small != nil {
+		return small, "gzip"
+	}
+	return body, ""
+}
+
+// serve serves a file. brotli is the same file as the build has compressed it, or nil.
+func (f *staticFiles) serve(w http.ResponseWriter, r *http.Request, name string, body, brotli []byte) {
 	h := w.Header()
 	tag := ""
 	if strings.HasPrefix(name, "assets/") {
 		h.Set("Cache-Control", "public, max-age=31536000, immutable")
+		// They are for this station's pages alone. A page fetches a script ahead without Origin and imports it with one:
+		// if the answer varied by that, the browser would download it twice.
+		h.Del("Vary")
+		h.Del("Access-Control-Allow-Origin")
 	} else {
 		sum := sha256.Sum256(body)
 		tag = hex.EncodeToString(sum[:12])
 		h.Set("Cache-Control", "no-cache")
 	}
 	h.Add("Vary", "Accept-Encoding")
-	if small := f.gzipped.compress(name, body); small != nil && acceptsGzip(r) {
-		h.Set("Content-Encoding", "gzip")
+	body, encoding := f.smallest(r, name, body, brotli)
+	if encoding != "" {
+		h.Set("Content-Encoding", encoding)
 		if h.Get("Content-Type") == "" { // otherwise it would be detected from the compressed bytes
 			h.Set("Content-Type", mime.TypeByExtension(path.Ext(name)))
 		}
-		body = small
 		if tag != "" {
-			tag += "-gzip"
+			tag += "-" + encoding
 		}
 	}
 	if tag != "" {
@@ -117,3 +140,28 @@ func (f *staticFiles) serveBytes(w http.ResponseWriter, r *http.Request, name st
 	}
 	http.ServeContent(w, r, name, time.Time{}, bytes.NewReader(body))
 }
+
+// serveJSON compresses the answer of a handler. It is for large answers that seldom change, since they are cached, and
+// that hold no secret, since the length of a compressed answer says something of its content.
+func (f *staticFiles) serveJSON(w http.ResponseWriter, r *http.Request, next http.Handler) {
+	w.Header().Add("Vary", "Accept-Encoding")
+	held := &heldAnswer{ResponseWriter: w, status: http.StatusOK}
+	next.ServeHTTP(held, r)
+	body, encoding := f.smallest(r, "answer.json", held.body.Bytes(), nil)
+	if encoding != "" {
+		w.Header().Set("Content-Encoding", encoding)
+	}
+	w.WriteHeader(held.status)
+	_, _ = w.Write(body)
+}
+
+// heldAnswer keeps status and body back from the client.
+type heldAnswer struct {
+	http.ResponseWriter
+	status int
+	body   bytes.Buffer
+}
+
+func (a *heldAnswer) WriteHeader(status int) { a.status = status }
+
+func (a *heldAnswer) Write(b []byte) (int, error) { return a.body.Write(b) }

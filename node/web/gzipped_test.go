@@ -70,3 +70,57 @@ func TestTextIsCompressedForWhoAsks(t *testing.T) {
 		t.Errorf("one name, %s, for two bodies", plain)
 	}
 }
+
+func TestTheSmallestAcceptedFormIsServed(t *testing.T) {
+	script := bytes.Repeat([]byte("let a = 1;\n"), 500)
+	s := New(Config{Station: newCounty().at("xinzhuang"), UI: fstest.MapFS{
+		"sw.js": {Data: script}, "sw.js.br": {Data: []byte("twin")}, "assets/alone-1.js": {Data: script},
+	}})
+	defer s.Close()
+	get := func(path, takes string) *httptest.ResponseRecorder {
+		r := httptest.NewRequest(http.MethodGet, path, nil)
+		r.Host, r.RemoteAddr = "127.0.0.1:8080", "127.0.0.1:40000"
+		r.Header.Set("Accept-Encoding", takes)
+		w := httptest.NewRecorder()
+		s.Handler().ServeHTTP(w, r)
+		return w
+	}
+	for _, c := range []struct{ path, takes, encoding string }{
+		{"/sw.js", "gzip, deflate, br", "br"},
+		{"/sw.js", "gzip, br;q=0", "gzip"},
+		{"/sw.js", "identity", ""},
+		{"/assets/alone-1.js", "gzip, br", "gzip"},
+		{"/v1/rules", "gzip, br", "gzip"},
+		{"/v1/rules", "identity", ""},
+	} {
+		if a := get(c.path, c.takes); a.Header().Get("Content-Encoding") != c.encoding || a.Code != http.StatusOK {
+			t.Errorf("%s for %q: %d %v", c.path, c.takes, a.Code, a.Header())
+		}
+	}
+
+	if vary := get("/assets/alone-1.js", "").Header().Values("Vary"); slices.Contains(vary, "Origin") {
+		t.Errorf("a script varies by %v: one that was fetched ahead would be downloaded again", vary)
+	}
+
+	twin := get("/sw.js", "br")
+	if twin.Body.String() != "twin" || !strings.Contains(twin.Header().Get("Content-Type"), "javascript") {
+		t.Errorf("for Brotli: %.20q %v", twin.Body, twin.Header())
+	}
+	if tag := twin.Header().Get("ETag"); tag == get("/sw.js", "gzip").Header().Get("ETag") {
+		t.Errorf("one name, %s, for two bodies", tag)
+	}
+	if a := get("/sw.js.br", "br"); a.Code != http.StatusNotFound {
+		t.Errorf("the twin has an address of its own: %d", a.Code)
+	}
+
+	rules, err := gzip.NewReader(get("/v1/rules", "gzip").Body)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if b, err := io.ReadAll(rules); err != nil || !bytes.Equal(b, get("/v1/rules", "identity").Body.Bytes()) {
+		t.Errorf("the rules unpack to %.40q: %v", b, err)
+	}
+	if a := get("/v1/rules?nothing=1", "gzip"); a.Code < http.StatusBadRequest {
+		t.Errorf("a refusal has the status %d", a.Code)
+	}
+}

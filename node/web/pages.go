@@ -14,6 +14,9 @@ import (
 // gallery shows the user interface's components to developers, in the demo only.
 const gallery = "gallery.html"
 
+// brotliSuffix ends the name of a file's compressed twin, which the build makes of the larger text files.
+const brotliSuffix = ".br"
+
 // pageServer serves the user interface and the manual.
 type pageServer struct {
 	files    *staticFiles
@@ -63,7 +66,10 @@ func (s *pageServer) pageAt(address string) (file string, ok bool) {
 
 // hasFile reports whether the user interface has a file that this station serves.
 func (s *pageServer) hasFile(name string) bool {
-	if s.ui == nil || !fs.ValidPath(name) || name == gallery && !s.demo {
+	if s.ui == nil || !fs.ValidPath(name) || strings.HasSuffix(name, brotliSuffix) {
+		return false
+	}
+	if name == gallery && !s.demo {
 		return false
 	}
 	info, err := fs.Stat(s.ui, name)
@@ -82,7 +88,11 @@ func (s *pageServer) serveFile(w http.ResponseWriter, r *http.Request, name stri
 		pageNotFound(w)
 		return
 	}
-	s.files.serveBytes(w, r, name, body)
+	brotli, err := fs.ReadFile(s.ui, name+brotliSuffix)
+	if err != nil { // small files and pictures have none
+		brotli = nil
+	}
+	s.files.serve(w, r, name, body, brotli)
 }
 
 func pageNotFound(w http.ResponseWriter) {

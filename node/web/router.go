@@ -57,6 +57,7 @@ type router struct {
 	rateLimits *session.Limits
 	site       *site
 	problems   *problemLog
+	files      *staticFiles
 	notes      *accessNotes
 	proxies    []netip.Prefix
 	webRoot    func() []byte
@@ -69,6 +70,7 @@ type router struct {
 	handler    http.Handler     // mux behind the checks
 	push       http.Handler     // for paths that begin with ntfy.Prefix, which no pattern can name; may be nil
 	plainHTTP  map[string]bool  // patterns of routes available over plain HTTP from other machines
+	compressed map[string]bool  // patterns of routes whose answers are compressed
 	bodyLimits map[string]int64 // by pattern of the route
 }
 
@@ -76,7 +78,7 @@ func newRouter(p *parts) *router {
 	rt := &router{
 		members: p.members, sessions: p.sessions, rateLimits: p.rateLimits, site: p.site, problems: p.problems, webRoot: p.webRoot,
 		now: p.now, metrics: p.metrics, log: p.log, mux: http.NewServeMux(), plainHTTP: map[string]bool{},
-		bodyLimits: map[string]int64{}, notes: newAccessNotes(p),
+		bodyLimits: map[string]int64{}, notes: newAccessNotes(p), files: p.files, compressed: map[string]bool{},
 	}
 	rt.api, rt.handler = newAPI(rt.mux, p.health.Mesh().Version), rt.instrumented(rt.guard())
 	rt.mux.HandleFunc("/v1/", noRoute(rt.mux))

@@ -1,6 +1,6 @@
-// Marks a page light or dark before anything of it is drawn: as chosen on this device, else as the page itself begins,
+// Marks a page light or dark before its styles apply: as chosen on this device, else as the page itself begins,
 // else as the device is. A file of its own, since the content security policy lets no script stand in a page; the first
-// one of a page, and in plain JavaScript for the oldest browsers.
+// one that runs, and in plain JavaScript for the oldest browsers.
 (function () {
   'use strict';
 

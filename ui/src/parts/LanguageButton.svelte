@@ -3,7 +3,7 @@
 </script>
 
 <button type="button" class="plain language" lang={chosen.language === 'zh' ? 'en' : 'zh-CN'} onclick={() => chosen.toggle()}>
-  {say('app.language')}
+  {say(chosen.failed ? 'opening.english' : 'app.language')}
 </button>
 
 <style>

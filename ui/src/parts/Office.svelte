@@ -5,6 +5,7 @@
   import { askEntry, rememberedCounty } from '../lib/session/entry';
   import type { FactorProof } from '../lib/session/secondfactor.svelte';
   import { Session } from '../lib/session/session.svelte';
+  import { reasonOf } from '../words/reason';
   import { say } from '../words/words.svelte';
   import Dialog from './Dialog.svelte';
   import Entrance from './Entrance.svelte';
@@ -50,7 +51,7 @@
 
   async function enterBy(card: Card): Promise<void> {
     session.useCard(card);
-    await session.ensureToken(window.location.origin)?.catch((e: unknown) => (trouble = String(e)));
+    await session.ensureToken(window.location.origin)?.catch((e: unknown) => (trouble = reasonOf(e)));
   }
 </script>
 

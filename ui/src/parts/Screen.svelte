@@ -14,6 +14,7 @@
   import ChangePerson from './ChangePerson.svelte';
   import Entrance from './Entrance.svelte';
   import IdleLock from './IdleLock.svelte';
+  import { loadLater } from './later.svelte';
   import NotKiosk from './NotKiosk.svelte';
   import SignIn from './SignIn.svelte';
 
@@ -30,6 +31,12 @@
   const pageDesks = new PageDesks(page, asked);
 
   onMount(() => void pageDesks.begin());
+
+  /** The first view is complete, and has no more use for the line. */
+  const shown = $derived(Boolean(pageDesks.desk?.county.categories.length));
+  $effect(() => {
+    if (shown) void loadLater();
+  });
 
   $effect(() => syncTones(pageDesks.sound, pageDesks.desks, pageDesks.desks.flatMap(findTones)));
 

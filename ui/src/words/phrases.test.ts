@@ -25,9 +25,9 @@ describe('reasons of refusals', () => {
     ['a problem without English words', { code: 'no_map', zh: '现在没有底图', detail: 'no base map', do: 'add one' }, '现在没有底图', 'no base map'],
     ['a verdict in a frame', { code: 'ended', detail: 'closed' }, '这件事已经结束', 'the incident or its alarm has ended'],
     ['a problem of an older station', { code: 'expired', detail: 'the session ended' }, '没有办成', 'The session has ended'],
-  ])('%s is shown in both languages', (_, problem, zh, en) => {
+  ])('%s is shown in both languages', async (_, problem, zh, en) => {
     expect(whyWords(problem)).toContain(zh);
-    chosen.toggle();
+    await chosen.toggle();
     onTestFinished(() => chosen.toggle());
     expect(whyWords(problem)).toContain(en);
   });

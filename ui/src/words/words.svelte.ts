@@ -1,31 +1,39 @@
+import { fetchAhead } from '../lib/browser/ahead';
 import { device } from '../lib/browser/storage';
-import { en } from './en';
+// In the built screens this holds only the texts that the loaded code names: see scripts/words.js.
 import { zh } from './zh';
 
 export type Language = 'zh' | 'en';
 export type Key = keyof typeof zh;
 export type Filling = Record<string, string | number>;
 
-const catalogues: Record<Language, Record<Key, string>> = { zh, en };
 const storeKey = 'hive.language';
 
-/** The screen's language: Chinese, unless somebody has switched on this device. */
+let english: Record<Key, string> | undefined;
+
+/** The screen's language: Chinese, unless somebody has switched on this device. English is fetched when it is chosen. */
 class Chosen {
-  language = $state<Language>(device.read(storeKey) === 'en' ? 'en' : 'zh');
+  language = $state<Language>('zh');
+  /** English was asked for and could not be fetched. */
+  failed = $state(false);
 
-  constructor() {
-    this.#mark();
+  /** Switches to English if this device had it last; undefined if nothing is to be awaited. */
+  restore(): Promise<void> | undefined {
+    return device.read(storeKey) === 'en' ? this.toggle() : undefined;
   }
 
-  toggle(): void {
-    this.language = this.language === 'zh' ? 'en' : 'zh';
-    device.write(storeKey, this.language);
-    this.#mark();
-  }
-
-  /** Screen readers need the page's language. */
-  #mark(): void {
-    document.documentElement.lang = this.language === 'zh' ? 'zh-CN' : 'en';
+  async toggle(): Promise<void> {
+    const next = this.language === 'zh' ? 'en' : 'zh';
+    try {
+      if (next === 'en') english ??= await fetchAhead('english').then(async () => (await import('./en')).en);
+    } catch {
+      this.failed = true;
+      return;
+    }
+    [this.language, this.failed] = [next, false];
+    device.write(storeKey, next);
+    // Screen readers need the page's language.
+    document.documentElement.lang = next === 'zh' ? 'zh-CN' : 'en';
   }
 }
 
@@ -37,7 +45,7 @@ export function fill(pattern: string, filling: Filling): string {
 
 /** The text for a key, in the screen's language. */
 export function say(key: Key, filling: Filling = {}): string {
-  return fill(catalogues[chosen.language][key], filling);
+  return fill((chosen.language === 'en' && english ? english : zh)[key], filling);
 }
 
 export function isKey(key: string): key is Key {

@@ -10,8 +10,8 @@ const sources = import.meta.glob<string>(['../**/*.svelte', '../**/*.ts', '!../*
   eager: true,
 });
 
-afterEach(() => {
-  if (chosen.language === 'en') chosen.toggle();
+afterEach(async () => {
+  if (chosen.language === 'en') await chosen.toggle();
 });
 
 describe('catalogue', () => {
@@ -45,9 +45,9 @@ describe('catalogue', () => {
 });
 
 describe('texts', () => {
-  it('are Chinese by default, English on request, and set the language of the page', () => {
+  it('are Chinese by default, English on request, and set the language of the page', async () => {
     expect(say('phone.go')).toBe('我去');
-    chosen.toggle();
+    await chosen.toggle();
     expect(say('phone.go')).toBe('I am going');
     expect(document.documentElement.lang).toBe('en');
   });

@@ -19,7 +19,7 @@ export class Problem extends Error {
   }
 }
 
-/** No answer: disconnected, timed out, or aborted. */
+/** No answer: disconnected, timed out, or aborted. It carries none of the browser's words, which nobody should be shown. */
 export class Unreachable extends Error {}
 
 /** Client sends requests to the station that the feed has chosen, as the person signed in. */
@@ -105,7 +105,7 @@ export class Client {
       ask.setRequestHeader('Accept', 'application/json');
       if (this.token()) ask.setRequestHeader('Authorization', `Bearer ${this.token()}`);
       ask.upload.onprogress = (e) => onProgress(e.loaded / Math.max(1, e.total));
-      ask.onerror = ask.onabort = () => reject(new Unreachable(path));
+      ask.onerror = ask.onabort = () => reject(new Unreachable());
       signal?.addEventListener('abort', () => ask.abort());
       ask.onload = () => {
         if (ask.status === 401) this.onUnauthorized();
@@ -173,7 +173,7 @@ export class Client {
     } catch (e) {
       if (e instanceof Problem && e.status === 401 && headers['Authorization']) this.onUnauthorized();
       if (e instanceof Problem) throw e;
-      throw new Unreachable(e instanceof Error ? e.message : String(e));
+      throw new Unreachable();
     } finally {
       clearTimeout(timer);
     }

@@ -1,3 +1,8 @@
+/** Turns a link into a stylesheet where it stands: its place decides which rules win. */
+function apply(link: HTMLLinkElement): Promise<unknown> {
+  return new Promise((done) => Object.assign(link, { onload: done, onerror: done, rel: 'stylesheet' }));
+}
+
 /**
  * Fetches into the browser's cache the files that the build has listed in the page as <link rel="…">, and rejects if one
  * is missing. Call it before import(): Chrome remembers a failed import until the page is loaded again.
@@ -11,4 +16,5 @@ export async function fetchAhead(rel: 'later' | 'english'): Promise<void> {
       await answer.blob();
     }),
   );
+  await Promise.all(links.filter(({ href }) => href.endsWith('.css')).map(apply));
 }

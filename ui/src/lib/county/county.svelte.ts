@@ -201,6 +201,12 @@ export class County {
   /** Loads the tables that frames do not carry. Incidents arrive by frames. */
   async load(from: Getter): Promise<void> {
     this.people.use(from);
+    await this.loadTables(from);
+    await this.loadStations(from);
+  }
+
+  /** Loads rules and territory, which need no session. */
+  async loadTables(from: Getter): Promise<void> {
     const [rules, grids] = await Promise.all([
       from.get<{ categories: Category[]; skills: Coded[]; moves: Move[]; roles?: RoleOfCounty[]; former?: Coded[] }>('/v1/rules'),
       from.get<Grids>('/v1/grids'),
@@ -213,7 +219,6 @@ export class County {
     this.moves = rules.moves;
     this.grids = grids;
     writeJSON(device, tablesKey, { categories: this.categories, skills: this.skills, grids } satisfies Tables);
-    await this.loadStations(from);
   }
 
   async loadStations(from: Getter): Promise<void> {

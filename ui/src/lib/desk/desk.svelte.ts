@@ -133,6 +133,8 @@ export class Desk {
     }
     if (this.page === 'patrol') this.own.start();
     this.feed.open();
+    // A first visit has no buttons without the rules: they do not wait for the sign-in and the connection.
+    if (this.page === 'report' && !this.county.categories.length) void this.county.loadTables(this.client).catch(() => undefined);
     void this.outbox.restore();
     const every = this.page === 'patrol' ? phoneStationsEvery : stationsEvery;
     this.#timers.push(setInterval(() => void this.county.loadStations(this.client).catch(() => undefined), every));

@@ -1,3 +1,4 @@
+import { Explained } from '../../words/reason';
 import { say } from '../../words/words.svelte';
 import type { Client } from '../api/client';
 import type { FactorProof } from './secondfactor.svelte';
@@ -24,6 +25,6 @@ async function answered(ask: () => Promise<Credential | null>): Promise<unknown>
   try {
     return ((await ask()) as PublicKeyCredential).toJSON();
   } catch {
-    throw new Error(say('key.silent'));
+    throw new Explained(say('key.silent'));
   }
 }

@@ -1,4 +1,4 @@
-import { mountPage } from '../../lib/browser/mount';
+import { mountPage } from '../../parts/mount';
 import '../../styles/base.css';
 import Dispatch from './Dispatch.svelte';
 

@@ -1,4 +1,4 @@
-import { mountPage } from '../../lib/browser/mount';
+import { mountPage } from '../../parts/mount';
 import '../../styles/base.css';
 import '../../styles/door.css';
 import Enrol from './Enrol.svelte';

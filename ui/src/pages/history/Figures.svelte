@@ -13,7 +13,8 @@
     if (!key) return say('history.nowhere');
     if (by === 'category') return officialWords(categories.find((c) => c.id === key), key);
     if (by === 'grade') return say(`grade.${key as '1' | '2' | '3' | '4'}`);
-    if (by === 'level' || by === 'status') return sayName(by, key);
+    if (by === 'level') return sayName('level', key);
+    if (by === 'status') return sayName('status', key);
     if (by === 'station') return stationName(stations, key);
     return key;
   }

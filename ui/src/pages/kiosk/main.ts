@@ -1,5 +1,5 @@
 import { onBox, withholdShortcuts } from '../../lib/browser/box';
-import { mountPage } from '../../lib/browser/mount';
+import { mountPage } from '../../parts/mount';
 import '../../styles/base.css';
 import '../../styles/kiosk.css';
 import Kiosk from './Kiosk.svelte';

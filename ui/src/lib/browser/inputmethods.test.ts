@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { leaveInputMethods } from './mount';
+import { leaveInputMethods } from './inputmethods';
 
 afterEach(() => document.body.replaceChildren());
 

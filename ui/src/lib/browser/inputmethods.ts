@@ -1,5 +1,3 @@
-import { mount, type Component } from 'svelte';
-
 /**
  * The keyCode with which old versions of Safari report the key that ended a composition, when isComposing is already
  * false.
@@ -15,12 +13,4 @@ export function leaveInputMethods(): void {
     if (e.isComposing || e.keyCode === processed) e.stopImmediatePropagation();
   };
   for (const type of ['keydown', 'keyup'] as const) window.addEventListener(type, aside, true);
-}
-
-/** Mounts a page's component. Each page's main.ts calls only this. */
-export function mountPage(page: Component): void {
-  const target = document.getElementById('app');
-  if (!target) throw new Error('the page has no #app');
-  leaveInputMethods();
-  mount(page, { target });
 }
