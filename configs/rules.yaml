@@ -9,7 +9,7 @@ version: 2
 #   police incident, but never to a sealed one, nor to one that handles leaves to others: violence is for the police alone.
 # sealed: the public side learns nothing of it.
 # texts, keep: who holds what people write of it, and for how many years, if not as for all (see texts and keep below).
-# order: position among the buttons. The first six stand on a kiosk's first page, beside those for illness, fire, a missing person and violence.
+# order: position among the buttons. A kiosk's first page has only those for illness, fire, a missing person and violence; the others are behind its doors.
 # chase: somebody is searched for, who travels in this way.
 # witnessed: whoever raises it has just seen the person there. If left out, the person was only missed there, and a
 #   sighting from before the report counts for more than the place of the report.

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
-import { front } from './front.js';
+import { choose, front } from './front.js';
 import { OwnCounty } from './own.js';
 import { shot } from './shots.js';
 import { touches } from './touches.js';
@@ -43,8 +43,10 @@ test('a notice and a proposal, on phones and at the kiosk', { timeout: 240_000 }
   await kiosk.goto(county.kiosk('xinzhuang'));
   await press(kiosk, '开始值守');
   await press(kiosk, /^听到了$/);
-  await front(kiosk).getByRole('button', { name: /^提建议/ }).waitFor();
+  await press(kiosk, '更多');
   await kiosk.getByRole('button', { name: /手机扫码上报/ }).waitFor();
+  await press(kiosk, '更多');
+  await front(kiosk).getByRole('button', { name: /^村里的事/ }).waitFor();
   await county.enter(cadre, 'hancun-post', '/patrol', 'cadre-tian');
   await county.enter(member, 'hancun-post', '/patrol', 'proposals-du');
   const before = await places(kiosk);
@@ -89,7 +91,7 @@ test('a notice and a proposal, on phones and at the kiosk', { timeout: 240_000 }
     for (const size of ['usual', 'large']) {
       await shot(kiosk, `kiosk-${width}-${size}`);
       if (!(await notice.isVisible()) || (await places(kiosk)).some((b) => !b.inSight)) failures.push(`${width} wide, ${size} type: a button is out of sight`);
-      await kiosk.locator('button.ease').click();
+      await press(kiosk, /^[大小]字$/);
     }
   }
   await kiosk.setViewportSize({ width: 1280, height: 800 });
@@ -99,7 +101,7 @@ test('a notice and a proposal, on phones and at the kiosk', { timeout: 240_000 }
   await resident.getByRole('button', { name: /^村里通知.*停水/ }).waitFor();
   await look(resident, 'home');
   await touches(resident, 'Make a proposal', async () => {
-    await press(resident, /^提建议/);
+    await choose(resident, 'proposal');
     await resident.getByText(/15 天内答复您.*不写您的名字/s).waitFor();
     await resident.getByLabel('您的建议').fill(`我是任秀英。${wording}`);
     await look(resident, 'propose');

@@ -2,7 +2,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { violations } from './axe.js';
-import { choose, front, raise } from './front.js';
+import { bar, choose, front, more, raise, unfold } from './front.js';
+import { assertFrame } from './inview.js';
+import { isSent, more as besides, receipt, skipAll } from './receipt.js';
 import { inSmallCounty, narrow, onDuty } from './seats.js';
 import { shot } from './shots.js';
 
@@ -39,7 +41,7 @@ inSmallCounty((seats) => {
       const page = await open();
       await button(front(page), /^村里的事/).waitFor();
       await shot(page, `buttons-${name}`);
-      assert.deepEqual(await titles(front(page)), ['有人病了伤了', '着火了', '人不见了', '有人打人', '偷抢、闹事', '要人帮忙', '别的急事', '村里的事', '提建议', '跑腿代办']);
+      assert.deepEqual(await titles(front(page)), ['有人病了伤了', '着火了', '人不见了 被人带走了', '有人打人', '别的急事', '村里的事', ...(name === 'kiosk' ? ['查进度'] : [])]);
       assert.deepEqual([await english(page), await violations(page)], [[], []]);
 
       const sheet = page.getByRole('dialog');
@@ -61,11 +63,12 @@ inSmallCounty((seats) => {
       await choose(page, 'emergency');
       await button(sheet, '确认上报').waitFor();
       await shot(page, `buttons-${name}-form`);
+      assert.equal(await sheet.getByRole('textbox').count(), 0, 'nothing to type');
       assert.doesNotMatch(await sheet.innerText(), /不写门牌|突发紧急/);
       await button(sheet, /返回/).click();
       for (const category of ['emergency', 'traffic', 'domestic_violence']) {
         assert.equal(await sent(page, () => raise(page, category)), category);
-        await button(page, '完成').click();
+        await button(page, '回首页').click();
       }
 
       if (name === 'report') await page.reload();
@@ -81,11 +84,12 @@ inSmallCounty((seats) => {
       await choose(page, 'security_hazard');
       await button(sheet, '沟井无盖').click();
       assert.equal(await sent(page, () => button(sheet, '确认上报').click()), 'security_hazard', 'without a day');
+      await besides(page);
       await button(page, '报错了').waitFor();
       assert.equal(await page.getByText(/安排时间|改时间|取消预约/).count(), 0);
-      await button(page, '完成').click();
+      await button(page, '回首页').click();
 
-      await button(page, 'English').click();
+      await more(page, 'English');
       await page.getByRole('group', { name: 'What has happened?' }).getByRole('button', { name: /^Somebody is ill or hurt/ }).waitFor();
       await shot(page, `buttons-${name}-english`);
       await page.context().close();
@@ -93,11 +97,11 @@ inSmallCounty((seats) => {
 
   test('English is gone for the next person at a kiosk, and the public board shows it on request', { timeout: 300_000 }, async () => {
     const page = await seats.kiosk();
-    await button(page, 'English').click();
-    await button(page, '中文').waitFor();
+    await more(page, 'English');
+    await button(page, 'More').waitFor();
     await page.clock.install();
     await page.clock.fastForward(125_000);
-    await button(page, 'English').waitFor();
+    await button(page, '更多').waitFor();
 
     await page.goto(seats.county.kiosk('xinzhuang').replace('/kiosk', '/board'));
     assert.deepEqual(await english(page), []);
@@ -117,6 +121,7 @@ inSmallCounty((seats) => {
       assert.deepEqual(await kiosk.getByRole('banner').locator('h1, button.plain').evaluateAll((all) => all.filter((e) => e.scrollWidth > e.clientWidth).map((e) => e.innerText)), []);
       await inSight(button(front(kiosk), /^村里的事/));
       await choose(kiosk, 'emergency');
+      await unfold(kiosk);
       await kiosk.getByLabel(/^具体位置.*哪一家/).fill('村北第二排 12 号');
       await shot(kiosk, 'buttons-large-form');
       const send = button(kiosk, '确认上报');
@@ -125,14 +130,77 @@ inSmallCounty((seats) => {
       const [form, box] = [await kiosk.getByRole('dialog').boundingBox(), await send.boundingBox()];
       assert.ok(form.y + form.height - box.y - box.height < 60, 'the button is at the foot');
       await send.click();
-      await kiosk.getByRole('region').getByText('有人病了伤了').first().waitFor();
-      await button(kiosk, '拍照或说话补充').waitFor();
+      await isSent(kiosk);
+      await receipt(kiosk).getByText('有人病了伤了').first().waitFor();
       await shot(kiosk, 'buttons-large-receipt');
       await inSight(kiosk.locator('.number'));
-      await button(kiosk, '拍照或说话补充').click();
-      await kiosk.locator('form .voice').getByRole('button').first().waitFor();
-      await kiosk.locator('form .photo').getByRole('button').first().waitFor();
-      await shot(kiosk, 'buttons-large-voice');
+      await button(kiosk, '按住说话').waitFor();
+      await besides(kiosk, '拍照');
+      await kiosk.locator('.photo').getByRole('button').first().waitFor();
+      await shot(kiosk, 'buttons-large-photo');
       await kiosk.context().close();
     });
+
+  test('a small phone without a code shows the first page and the forms whole, and sends a photo with a small matter', { timeout: 300_000 }, async () => {
+    const page = await seats.page({ ...narrow, viewport: { width: 277, height: 492 } });
+    await page.goto(seats.county.at('hancun-post', '/report'));
+    const [sheet, send, police] = [page.getByRole('dialog'), button(page, '确认上报'), page.getByRole('link', { name: /^110/ })];
+    const head = [sheet.getByRole('heading'), button(sheet, /返回/), send, police];
+    await choose(page, 'emergency');
+    await assertFrame(page, 'phone', [...head, sheet.locator('label', { hasText: '悄悄报' }), sheet.getByLabel('在哪个村？'), button(sheet, '用这部手机的位置')]);
+    await shot(page, 'frame-phone-form');
+    await button(sheet, /返回/).click();
+
+    await choose(page, 'public_facility');
+    await assertFrame(page, 'phone', [...head, sheet.getByLabel(/^情况/), button(sheet, '路灯、电线')]);
+    assert.equal(await sheet.getByRole('checkbox').count(), 0);
+    await button(sheet, '路灯、电线').click();
+    await sheet.getByLabel('在哪个村？').selectOption('xinzhuang');
+    await sheet.locator('.photo input').setInputFiles({ name: 'lamp.png', mimeType: 'image/png', buffer: await page.screenshot() });
+    await sheet.getByRole('img', { name: '要发送的照片' }).waitFor();
+    const [enclosed] = await Promise.all([page.waitForResponse((r) => r.url().endsWith('/events')), send.click()]);
+    assert.ok(enclosed.ok(), await enclosed.text());
+    await skipAll(page);
+    await receipt(page).getByRole('button', { name: '看大图' }).waitFor();
+    await button(page, '回首页').click();
+
+    await assertFrame(page, 'phone', [...(await front(page).getByRole('button').all()), page.getByRole('list', { name: '我报过的' }), police]);
+    await shot(page, 'frame-phone');
+    await page.context().close();
+  });
+
+  // Last, because the post stays down.
+  test('a kiosk that is cut off, with alarms open, fits 1024x768 in both sizes of type', { timeout: 300_000 }, async () => {
+    const kiosk = await seats.kiosk({ viewport: { width: 1024, height: 768 } });
+    await onDuty(kiosk);
+    const li = await seats.county.as('disp-li');
+    const answers = { vehicle: '红色三轮车，带绿色车篷，往南边张永村方向', person: '二十岁上下的女子，红棉袄，黑裤子，扎马尾，神情恍惚' };
+    for (const category of ['abduction', 'fire', 'missing']) await li.post('/v1/alerts', { category, place: { grid: 'xinzhuang', words: '村西头' }, answers });
+    const [card, sheet, red] = [kiosk.getByRole('alertdialog'), kiosk.getByRole('dialog'), kiosk.getByRole('complementary').getByRole('button')];
+    const nearby = button(bar(kiosk), /附近还有 \d+ 件急事/);
+    const inBothSizes = async (name, parts) => {
+      for (const size of ['大字', '小字']) {
+        await assertFrame(kiosk, 'kiosk', [...parts, red]);
+        await shot(kiosk, `frame-${name}-${size === '大字' ? 'usual' : 'large'}`);
+        await button(kiosk, size).click();
+      }
+    };
+
+    await button(card, '我要上报').click();
+    await nearby.click();
+    await button(sheet, /拐骗/).click();
+    await inBothSizes('ringing', [card.getByRole('heading'), button(card, '我见过'), button(card, '知道了'), button(card, '我要上报'), nearby]);
+    await button(card, '我要上报').click();
+    const doors = await front(kiosk).getByRole('button').all();
+    await inBothSizes('nearby', [...doors, nearby]);
+    assert.equal(await kiosk.getByRole('button').count(), 10 + 1, 'ten controls and the bar');
+
+    await seats.county.kill('hancun-post');
+    await red.getByText('民警暂时收不到').waitFor({ timeout: 120_000 });
+    await inBothSizes('cut', [...doors, bar(kiosk).getByText(/^现在连不上派出所/)]);
+    await choose(kiosk, 'emergency');
+    await inBothSizes('form', [sheet.getByRole('heading'), button(sheet, /返回/), sheet.locator('label', { hasText: '悄悄报' }), button(sheet, /^改报/), button(sheet, '确认上报')]);
+    assert.deepEqual(await violations(kiosk), []);
+    await kiosk.context().close();
+  });
 });

@@ -224,7 +224,7 @@ test('a new department, a category that wakes it, a clock and the retention are 
   assert.equal(await page.getByLabel('发生了什么', { exact: true }).inputValue(), '溺水');
   await page.getByLabel('按钮排序').fill('5');
   await page.getByLabel('按钮排序').blur();
-  await page.getByText('它的按钮在首页').waitFor();
+  await page.getByText('要先点“别的急事”').waitFor(); // the first page keeps its ten controls
   await page.getByRole('group', { name: '叫醒谁' }).getByLabel('水上救援队').check();
 
   await button('各级时限').click();

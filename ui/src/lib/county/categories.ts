@@ -1,21 +1,8 @@
 import type { Key } from '../../words/words.svelte';
 import type { Category } from '../api/api';
 
-/** How many categories are on the first page. */
-const large = 6;
-
 /** The categories that have a button somewhere. */
 export const offered = (all: Category[]): Category[] => all.filter((c) => c.id !== 'panic' && !c.test);
-
-/** The categories that a frightened person looks for first. */
-export const firstPage = (all: Category[]): Category[] => offered(all).filter((c) => c.order > 0).slice(0, large);
-
-/** The remaining categories: those that raise an alarm, and the others. */
-export function otherPages(all: Category[]): { urgent: Category[]; everyday: Category[] } {
-  const first = firstPage(all);
-  const rest = offered(all).filter((c) => !first.includes(c));
-  return { urgent: rest.filter((c) => c.alarm), everyday: rest.filter((c) => !c.alarm) };
-}
 
 /** Whether people of the village will read what is reported, by what was answered so far. */
 export const villageReads = (c: Category | undefined, answers: Record<string, string>): boolean =>

@@ -62,10 +62,7 @@
         {/if}
       </div>
       {#if !group && door}
-        <p>
-          {door === 'front' ? say('rules.button.front') : say('rules.button.behind', { door: say(`door.${door}`) })}
-          {#if door === 'urgent'}{say('rules.button.forward')}{/if}
-        </p>
+        <p>{door === 'front' ? say('rules.button.front') : say('rules.button.behind', { door: say(`door.${door}`) })}</p>
       {/if}
       {#if !group}{#each row.notes ?? [] as note, k (k)}<p class="quiet">{note[chosen.language]}</p>{/each}{/if}
     </section>

@@ -33,7 +33,6 @@ export const enRules: Record<keyof typeof zhRules, string> = {
   'rules.select.grids.more': 'Only villages and grids of the territory are listed. If one is missing, upload its boundary under Territory first.',
   'rules.button.front': 'On a kiosk, its button is on the first page.',
   'rules.button.behind': 'On a kiosk, its button is behind “{door}”.',
-  'rules.button.forward': 'For the first page, give it a position among the first six. That may push the sixth off the page.',
   'rules.group.alarm': 'Alarm',
   'rules.group.alarm.about': 'The first ring is called first, and a wider one if too few people come. In a search, the map shows how far the person may have got.',
   'rules.group.card': 'What people are told',

@@ -32,7 +32,6 @@ export const zhRules = {
   'rules.select.grids.more': '只列出辖区里已有的村和网格。找不到的村，请先在“辖区”里上传它的边界。',
   'rules.button.front': '在站点屏上，它的按钮在首页。',
   'rules.button.behind': '在站点屏上，要先点“{door}”，才看到它的按钮。',
-  'rules.button.forward': '要放到首页，请把“按钮排序”填小，排进前六；原来的第六个可能被挤出首页。',
   'rules.group.alarm': '报警',
   'rules.group.alarm.about': '先叫第一圈；人不够时，再叫更大的一圈。寻人的类别会在地图上推算人可能走到哪里。',
   'rules.group.card': '报警内容',
