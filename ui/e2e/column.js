@@ -1,7 +1,7 @@
 // The ways to what the desk keeps in the tabs of the selected incident, and behind its 更多.
-import { press } from './desk.js';
+import { detail, press } from './desk.js';
 
-export const detail = (page) => page.getByRole('region', { name: '警情详情' });
+export { detail };
 
 /** Opens the tab 人, 消息, 分片 or 经过, and returns its panel. */
 export async function tab(page, name) {

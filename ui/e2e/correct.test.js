@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
 import { violations } from './axe.js';
+import { edit, proposal } from './column.js';
 import { send } from './desk.js';
 import { raise } from './front.js';
 import { inSmallCounty, onDuty, xinzhuang } from './seats.js';
@@ -15,14 +16,13 @@ inSmallCounty((seats) => {
     [desk, lin] = [await seats.desk(), await seats.phone('vol-lin', { at: xinzhuang })];
   });
 
-  const detail = () => desk.getByRole('region', { name: '警情详情' });
-  const form = () => desk.getByRole('dialog', { name: '改类别、地点' });
+  const form = () => desk.getByRole('dialog', { name: /^改：/ });
   const open = (name) => desk.getByRole('region', { name: '警情队列' }).getByRole('button', { name }).first().click();
   const one = (id) => li.get(`/v1/incidents/${id}`);
 
   async function correct({ category, place }, follows) {
-    await detail().getByRole('button', { name: '更正', exact: true }).click();
-    if (category) await form().getByLabel(/^类别/).selectOption({ label: category });
+    await edit(desk, '类别、地点');
+    if (category) await form().getByRole('combobox', { name: /^类别/ }).selectOption({ label: category });
     if (place) await form().getByRole('combobox', { name: /^地点/ }).fill(place);
     await form().getByText(follows).waitFor();
   }
@@ -42,7 +42,7 @@ inSmallCounty((seats) => {
     await confirm();
     const alarm = lin.getByRole('alertdialog');
     await alarm.waitFor();
-    await detail().getByRole('button', { name: /^派 林晓 D/ }).waitFor();
+    await proposal(desk, '林晓').waitFor();
     await send(desk, '林晓');
     await until(async () => (await one(incident)).assigned?.length);
     // Her link is slow: the next correction overtakes her answer.
@@ -68,7 +68,7 @@ inSmallCounty((seats) => {
     await lin.getByRole('button', { name: /韩村集市/ }).first().waitFor();
     assert.equal(await lin.getByText('调度台更正了').count(), 0);
 
-    await detail().getByRole('button', { name: '更正', exact: true }).click();
+    await edit(desk, '类别、地点');
     await form().getByRole('button', { name: '地图上标' }).click();
     await form().getByRole('region', { name: '点一下，标出地点' }).click({ position: { x: 40, y: 120 } }); // 800 m west
     await form().getByText('已在路上的人会收到新地点').waitFor();
@@ -87,12 +87,12 @@ inSmallCounty((seats) => {
     const { incident } = await li.post('/v1/alerts', { category: 'panic', place: xinzhuang });
     const act = (event) => li.post(`/v1/incidents/${incident}/events`, event);
     await open(/紧急求助/);
-    await detail().getByRole('button', { name: /^派 王强 D/ }).waitFor();
+    await proposal(desk, '王强').waitFor();
     await desk.keyboard.press('d');
     const whom = desk.getByRole('dialog', { name: /^派谁去/ });
     await whom.getByRole('button', { name: '派 王强' }).waitFor();
     await act({ kind: 'corrected', category: 'emergency' });
-    await detail().getByRole('button', { name: /^派 林晓 D/ }).waitFor();
+    await proposal(desk, '林晓').waitFor();
     assert.equal(await whom.getByRole('button', { name: /^派 / }).innerText(), '派 林晓');
     await whom.getByRole('button', { name: '关闭' }).click();
     await act({ kind: 'cancelled', reason: '测试完毕' });

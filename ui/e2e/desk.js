@@ -1,13 +1,14 @@
 // Helpers for tests of the dispatcher's desk.
 import { until } from './until.js';
 
-const detail = (page) => page.getByRole('region', { name: '警情详情' });
+export const detail = (page) => page.getByRole('region', { name: '警情详情' });
 
-/** A button of the incident that is open at a desk; less frequent ones are behind "more". */
+/** A button of the incident that is open at a desk. Unless it is on the screen, it is looked for behind "more". */
 export async function button(page, name) {
+  const wanted = detail(page).getByRole('button', { name: new RegExp(`^${name}( [A-Z])?$`) });
   const more = detail(page).getByRole('button', { name: '更多', expanded: false });
-  if (await more.count()) await more.click();
-  return detail(page).getByRole('button', { name: new RegExp(`^${name}( [A-Z])?$`) });
+  if (!(await wanted.count()) && (await more.count())) await more.click();
+  return wanted;
 }
 
 export const queue = (page) => page.getByRole('region', { name: '警情队列' });
@@ -42,7 +43,8 @@ export async function fromHeader(page, name) {
   await page.getByRole('banner').getByRole('button', { name }).click();
 }
 
-export const press = async (page, name) => (await button(page, name)).click();
+/** Presses a button of the incident. It may move between the next step and the menu as the incident arrives. */
+export const press = (page, name) => until(async () => (await button(page, name)).click({ timeout: 3000 }).then(() => true, () => false));
 
 /** Types a place's name into a form's place field and picks the first match. */
 export async function sayWhere(form, name) {
@@ -52,7 +54,7 @@ export async function sayWhere(form, name) {
 
 /** Finds a person by name in the assign dialog and sends them. */
 export async function send(page, name) {
-  await detail(page).getByRole('button', { name: /^(派警|选人)/ }).click();
+  await press(page, '(派警|选人)');
   const whom = page.getByRole('dialog', { name: /^派谁去/ });
   await whom.getByLabel('姓名、角色或编号').fill(name);
   await whom.getByRole('checkbox', { name: new RegExp(name) }).check();

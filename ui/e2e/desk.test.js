@@ -3,8 +3,11 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { after, before, test } from 'node:test';
 import { device, open } from './chromium.js';
+import { deliveries, detail, edit, particulars, proposal, tab } from './column.js';
 import { County } from './county.js';
 import { button, press, sayWhere } from './desk.js';
+import { more } from './phone.js';
+import { more as onReceipt } from './receipt.js';
 import { shot } from './shots.js';
 
 const screen = { viewport: { width: 1440, height: 900 } };
@@ -36,7 +39,6 @@ const raise = async (category, grid, words, more = {}, station = 'xinzhuang') =>
 const add = (id, who, body, station = 'hancun-post') => ask(station, who, `/v1/incidents/${id}/events`, body);
 
 const queue = (page) => page.getByRole('region', { name: '警情队列' });
-const detail = (page) => page.getByRole('region', { name: '警情详情' });
 const row = (page, name) => queue(page).getByRole('button', { name });
 
 async function at(path, station = 'hancun-post', options = screen) {
@@ -84,15 +86,18 @@ test('a reported alarm is selected, and two keys send the best candidate', { tim
 
   await detail(li).getByRole('heading', { name: /^着火了 · 辛屯村/ }).waitFor();
   assert.equal(await detail(li).getByRole('link', { name: '回电 138 0000 0001' }).getAttribute('href'), 'tel:13800000001');
-  await detail(li).getByText(/^需要：.*灭火/).waitFor();
-  await detail(li).getByRole('button', { name: '派 王强 D ↵' }).waitFor();
+  await detail(li).getByText(/^还缺 .*1 名民警/).waitFor();
+  await proposal(li, '王强').waitFor();
+  assert.equal(await detail(li).locator('button.act').count(), 1, 'there is one next step');
   await shot(li, 'send');
   await li.keyboard.press('d');
   const whom = li.getByRole('dialog', { name: /^派谁去？着火了 · 辛屯村/ });
   await whom.getByRole('checkbox', { name: /孙磊.*设备未连接/ }).waitFor();
+  await whom.getByText(/^需要：.*灭火/).waitFor();
   await shot(li, 'whom');
   await li.keyboard.press('Enter');
   await wang.getByText('着火了').first().waitFor();
+  await tab(li, '经过');
   await detail(li).getByRole('listitem').filter({ hasText: '派警 王强' }).first().waitFor();
 
   // Nobody with an online device is left, so the shortcut sends nobody; two people are sent when chosen explicitly.
@@ -104,6 +109,12 @@ test('a reported alarm is selected, and two keys send the best candidate', { tim
   await whom.getByRole('button', { name: /^派 (孙磊、陈亮|陈亮、孙磊)$/ }).click();
   for (const name of ['孙磊', '陈亮']) await detail(li).getByRole('listitem').filter({ hasText: `派警 ${name}` }).first().waitFor();
   assert.equal(await detail(li).getByRole('listitem').filter({ hasText: /^派警/ }).count(), 0);
+
+  // One touch calls again all who have not answered.
+  await (await tab(li, '人')).getByRole('button', { name: '再叫一遍' }).click();
+  await (await deliveries(li)).getByRole('button', { name: '点名呼叫王强' }).waitFor();
+  await li.keyboard.press('Escape');
+  await (await tab(li, '经过')).getByText(/^点名呼叫：.*王强/).first().waitFor();
   await wang.context().close();
 });
 
@@ -112,8 +123,7 @@ test('a missing person is described, reported twice, said to be found by mistake
   const number = await row(li, /走失人员/).getByText(/^#\d{4}$/).textContent();
   await row(li, /走失人员/).click();
   await detail(li).getByText('82 岁奶奶，灰布衫').first().waitFor();
-  await detail(li).getByRole('button', { name: '改', exact: true }).first().click();
-  const form = li.getByRole('dialog', { name: '告诉帮忙的人' });
+  const form = await edit(li, '情况');
   await form.getByLabel(/^走失的人/).fill('82 岁奶奶，灰布衫，左腿不便');
   await form.getByRole('button', { name: '保存' }).click();
   await detail(li).getByText('82 岁奶奶，灰布衫，左腿不便').first().waitFor();
@@ -129,7 +139,9 @@ test('a missing person is described, reported twice, said to be found by mistake
   await call.getByLabel(/^情况/).fill('我妈早上出门没回来');
   await shot(li, 'same');
   await call.getByRole('button', { name: '就是这件，记上去' }).first().click();
-  await detail(li).getByText(/又一位报警人.*138 0000 0002.*我妈早上出门没回来/).waitFor();
+  await detail(li).getByRole('button', { name: '等 2 人' }).waitFor();
+  await (await particulars(li)).getByText(/又一位报警人.*138 0000 0002.*我妈早上出门没回来/).waitFor();
+  await li.keyboard.press('Escape');
   const kiosk = await at('/kiosk', 'xinzhuang', { viewport: { width: 1024, height: 768 } });
   await kiosk.getByText('走失人员').first().waitFor();
   const again = await ask('xinzhuang', 'kiosk', '/v1/alerts', { category: 'abduction' });
@@ -145,7 +157,7 @@ test('a missing person is described, reported twice, said to be found by mistake
   await kiosk.getByRole('button', { name: /查进度/ }).click();
   await kiosk.keyboard.type(String(Number.parseInt(again.incident.slice(0, 8), 16) % 1e8).padStart(8, '0') + again.pin);
   const saysFound = async (page) => {
-    await touch(page, '找到了');
+    await (page === kiosk ? onReceipt : more)(page, '找到了');
     await shot(page, page === kiosk ? 'found-kiosk' : 'found-phone');
     await touch(page, '是，找到了');
   };
@@ -221,7 +233,7 @@ test('incidents to verify and to call about have lists of their own', { timeout:
   await queue(li).getByRole('searchbox').fill(number);
   await row(li, /其他 · 韩村村/).waitFor();
   await li.keyboard.press('Escape');
-  await queue(li).getByRole('button', { name: /^待处理/ }).click();
+  await queue(li).getByRole('button', { name: /^未办结/ }).click();
 });
 
 test('an alarm is never covered, moves no row under the pointer, and is announced', { timeout: 300_000 }, async () => {

@@ -1,8 +1,12 @@
 // The founding case in a real county, from the witness to the verdict. Everybody in it uses only a screen.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { detail, particulars, proposal, tab } from './column.js';
 import { press, sayWhere, select } from './desk.js';
 import { raise } from './front.js';
+import { message, openMessages } from './messages.js';
+import { more } from './phone.js';
+import { skipTo } from './receipt.js';
 import { inSmallCounty, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
 import { until } from './until.js';
@@ -10,7 +14,6 @@ import { until } from './until.js';
 const touch = (within, name) => within.getByRole('button', { name, exact: true }).click();
 const reads = (within, words) => within.getByText(words).first().waitFor();
 const gone = (locator) => locator.first().waitFor({ state: 'detached' });
-const detail = (desk) => desk.getByRole('region', { name: '警情详情' });
 const rows = (desk) => desk.getByRole('region', { name: '警情队列' }).locator('button.row');
 const status = (desk, word) => detail(desk).locator('.state').getByText(word, { exact: true }).waitFor();
 const accepts = (phone) => phone.getByRole('alertdialog').getByRole('button', { name: /^我去/ }).click();
@@ -48,28 +51,29 @@ inSmallCounty((seats) => {
     await raise(kiosk, 'abduction');
     await Promise.all(villagers.map(accepts));
     await reads(wang.getByRole('alertdialog'), '点名请您前往');
-    await reads(rows(li).first(), '3 / 3');
+    await reads(rows(li).first(), '3 人答应去');
     assert.match(await rows(li).first().innerText(), /疑似拐骗[^]*还没有民警去/);
-    assert.equal(await rows(li).first().locator('.bar.full').count(), 0, 'the row is not green');
+    assert.match(await rows(li).first().getAttribute('class'), /rings/, 'the row is red');
     const ringing = li.locator('button.alarm').filter({ hasText: '疑似拐骗' });
     await ringing.click();
-    await detail(li).getByRole('button', { name: /^派 王强/ }).waitFor();
-    await reads(kiosk, '派出所还没接警');
+    await proposal(li, '王强').waitFor();
+    await reads(kiosk, '派出所还没人接');
     await shot(li, 'desk-untaken');
 
     // The witness says the way, and only then is the village ahead warned.
     assert.equal(await xu.getByRole('alertdialog').count(), 0);
+    await skipTo(kiosk, '往哪边');
     await shot(kiosk, 'kiosk-way');
-    assert.ok(await inSight(kiosk.getByRole('button', { name: '电动三轮' })), 'the question needs no scrolling');
+    assert.ok(await inSight(kiosk.getByRole('button', { name: /^南/ })), 'the question needs no scrolling');
     assert.ok(await inSight(detail(li).getByRole('button', { name: /^签收/ })), 'nor does taking the alarm');
+    await kiosk.getByRole('button', { name: /^南/ }).click();
     await touch(kiosk, '电动三轮');
-    await touch(kiosk, '南');
     await reads(xu.getByRole('alertdialog'), '电动三轮 · 往南');
     await xu.context().close();
 
     await press(li, '签收');
     await gone(ringing);
-    await reads(kiosk, '派出所已接警');
+    await reads(kiosk, '派出所接警了');
     await accepts(wang);
     await kiosk.getByText('民警', { exact: true }).waitFor(); // a box holds only its own people's names
     await reads(rows(li).first(), '还缺 民警');
@@ -84,16 +88,20 @@ inSmallCounty((seats) => {
     await call.getByLabel(/^回电号码/).fill('138 0000 0002');
     await call.getByLabel(/^情况/).fill('我闺女在村西头被人带上三轮车了');
     await touch(call, '就是这件，记上去');
-    await reads(detail(li), /又一位报警人.*138 0000 0002.*我闺女/);
+    await detail(li).getByRole('link', { name: '回电 138 0000 0002' }).waitFor();
+    await reads(await particulars(li), /又一位报警人.*138 0000 0002.*我闺女/);
+    await li.keyboard.press('Escape');
     await detail(li).getByRole('heading', { name: /疑似拐骗/ }).waitFor();
 
     // A searcher takes a stranger for her.
     await touch(zhou, '看到了');
     await touch(zhou.getByRole('dialog'), '发送');
     await reads(zhang, /最后看到/);
+    await touch(zhou, '看到了');
     await touch(zhou, '认错了，划掉');
     await gone(zhang.getByText(/最后看到/));
-    await reads(detail(li), '已划掉，不算数');
+    await openMessages(li);
+    await message(li, '已划掉，不算数').waitFor();
 
     // Another calls for support. The officer is on his way, but counts as her help only once he says so.
     await wang.getByRole('button', { name: /^出发/ }).click();
@@ -113,13 +121,14 @@ inSmallCounty((seats) => {
 
     // He finds her.
     await shot(wang, 'officer');
-    await touch(wang, '找到了');
+    await more(wang, '找到了');
     await touch(wang, '是，找到了');
     await reads(zhang, '请继续找：有人说找到了');
     await li.getByRole('alert').getByRole('button', { name: /^王强 说找到了/ }).click();
     await detail(li).getByRole('button', { name: /^确认，结束搜寻/ }).click();
     await li.getByRole('dialog').getByRole('button', { name: /^确认，结束搜寻/ }).click();
     await status(li, '已办结');
+    assert.ok(await inSight(detail(li).getByText(/^已找到，平安/).first()), 'the outcome comes first');
     for (const phone of [...villagers, wang]) {
       await reads(phone, '人找到了');
       await phone.context().close();
@@ -140,7 +149,7 @@ inSmallCounty((seats) => {
     await check.getByLabel('核查通过').check();
     await touch(check, '确定');
     await status(li, '已核查');
-    await reads(detail(li), '求援结束');
+    await reads(await tab(li, '经过'), '求援结束');
     const followUp = await opens('caller-bai', '回访');
     await reads(followUp, '138 0000 0002');
     await followUp.getByRole('group', { name: /^并入件报警人/ }).getByLabel('满意', { exact: true }).check();
@@ -156,7 +165,7 @@ inSmallCounty((seats) => {
     const { incident } = await colleague.post('/v1/alerts', { category: 'emergency', place, into });
     const desk = await seats.desk('township-qi');
     await select(desk, /着火了/);
-    await touch(detail(desk), '撤销合并');
+    await touch(await tab(desk, '经过'), '撤销合并');
     await reads(desk.getByRole('dialog'), '它会单独发出报警');
     await desk.getByRole('dialog').getByRole('textbox').fill('不是同一件');
     await touch(desk.getByRole('dialog'), '确定');

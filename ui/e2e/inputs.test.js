@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { violations } from './axe.js';
+import { particulars, tab } from './column.js';
 import { select } from './desk.js';
 import { password } from './enrol.js';
 import { inSmallCounty, narrow, wide } from './seats.js';
@@ -95,8 +96,10 @@ inSmallCounty((seats) => {
     assert.equal(await queue.getByRole('button', { name: real }).count(), 1);
     const detail = desk.getByRole('region', { name: '警情详情' });
     await detail.getByRole('heading', { name: /^设备报警\s*着火了/ }).waitFor();
-    await detail.getByText('接入的设备').first().waitFor();
-    assert.doesNotMatch(await detail.textContent(), /input:|报警人|报警人 /);
+    await (await tab(desk, '经过')).getByText('接入的设备').first().waitFor();
+    assert.doesNotMatch(await detail.textContent(), /input:|报警人/);
+    assert.doesNotMatch(await (await particulars(desk)).textContent(), /input:|报警人/);
+    await desk.keyboard.press('Escape');
     await shot(desk, 'inputs-desk');
 
     const dispatcher = await seats.county.as('disp-li');
@@ -115,7 +118,7 @@ inSmallCounty((seats) => {
     await shot(desk, 'inputs-update');
     await update(desk).click();
     await update(desk).waitFor({ state: 'detached' });
-    await detail.getByText(/^新情况/).waitFor();
+    await detail.getByText(/^新情况.*有人被困/).waitFor();
 
     for (const kind of ['on_scene', 'released']) await wang.post(`/v1/incidents/${first.incident}/events`, { kind });
     await queue.getByRole('button', { name: real }).getByText('人已离开，报警未解除').waitFor();

@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict';
 import { before, beforeEach, test } from 'node:test';
 import { violations } from './axe.js';
+import { bar, choose } from './front.js';
+import { addNote, answer as tell, isSent, more, receipt } from './receipt.js';
 import { inSmallCounty, narrow, onDuty, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
 import { until } from './until.js';
@@ -17,7 +19,9 @@ inSmallCounty((seats) => {
   const red = () => button(/直接报给民警/);
   const question = () => kiosk.getByRole('group', { name: '是什么事？' });
   const answer = (name) => question().getByRole('button', { name });
-  const listed = () => kiosk.getByRole('region', { name: '附近正在处置' });
+  const listed = () => bar(kiosk);
+  const reads = (words) => receipt(kiosk).getByText(words).first().waitFor();
+  const isIdle = () => kiosk.getByText('本系统不代替 110').waitFor();
   const one = (id) => li.get(`/v1/incidents/${id}`);
   const ringing = async () => (await li.get('/v1/incidents?limit=100')).incidents.filter((i) => i.alarm.open);
   const raised = (category) => until(async () => (await ringing()).find((i) => i.category === category));
@@ -53,18 +57,18 @@ inSmallCounty((seats) => {
 
     await press();
     const panic = await raised('panic');
-    await button('已经打了').waitFor();
+    await isSent(kiosk);
     const number = await kiosk.locator('.number').innerText();
     await shot(kiosk, 'red-question');
     assert.deepEqual(await violations(kiosk), []);
     await button('我去', wang).click();
-    await kiosk.getByRole('heading', { name: '1 人答应去' }).waitFor();
+    await reads('已签收');
     assert.equal(await button('我去', lin).count(), 0, 'the village has not heard');
 
     await answer(/有人病了伤了/).evaluate((b) => (b.click(), b.click()));
     await button('我去', lin).click();
     await kiosk.reload();
-    await kiosk.getByRole('heading', { name: '2 人答应去' }).waitFor();
+    await Promise.all([reads('已签收'), reads(/(林晓|1 位村民)答应去/)]);
     assert.equal(await question().count(), 0);
     assert.deepEqual((await ringing()).map((i) => i.category).sort(), ['emergency', 'panic']);
     const ill = await raised('emergency');
@@ -78,13 +82,13 @@ inSmallCounty((seats) => {
     await onDuty(kiosk);
     await shot(kiosk, 'red-both');
     assert.equal(await kiosk.locator('.number').innerText(), number);
-    await kiosk.getByLabel(/^人在哪里？/).fill('村北第二排 12 号');
-    await button('发送').click();
+    await tell(kiosk, '人在哪里', { words: '村北第二排 12 号' });
     await lin.getByText('人在哪里：村北第二排 12 号').waitFor();
+    await more(kiosk);
     await button('留电话').waitFor();
     await button('已经打了').click();
     await button('已拨打 120').click();
-    await kiosk.getByText('120 已知晓').waitFor();
+    await kiosk.getByText('120', { exact: true }).waitFor({ state: 'detached' });
     await kiosk.getByText('110', { exact: true }).waitFor();
     assert.deepEqual(await until(async () => (await one(ill.id)).called), [{ service: '120' }]);
 
@@ -101,12 +105,11 @@ inSmallCounty((seats) => {
     await shot(wang, 'red-link');
     await until(async () => (await one(ill.id)).coming === 2);
 
-    await button('没事了').click();
-    await button('是，不用来了').click();
+    await more(kiosk, '没事了', '是，不用来了');
     for (const i of [panic, ill]) await until(async () => (await one(i.id)).cancel_asked);
     await kiosk.getByText(/已告诉调度员/).waitFor();
     assert.equal((await one(panic.id)).coming, 1, 'the officer who accepted both is still coming to the first');
-    await kiosk.getByRole('heading', { name: '2 人答应去' }).waitFor(); // and counts once
+    await reads(/^(林晓|1 位村民)答应去$/); // and is not counted a second time
     await Promise.all([desk, wang].map((page) => page.context().close()));
   });
 
@@ -136,11 +139,10 @@ inSmallCounty((seats) => {
     assert.equal(fire.of, panic.id);
     assert.equal((await ringing()).length, 2);
 
-    await kiosk.getByText(/说说情况，帮忙的人会看到/).waitFor();
+    await receipt(kiosk).getByRole('heading', { level: 3 }).waitFor();
     await kiosk.setViewportSize(narrow.viewport);
     await shot(kiosk, 'red-fire');
-    await button('报错了').click();
-    await button('是，报错了').click();
+    await more(kiosk, '报错了', '是，报错了');
     await kiosk.getByText('报给民警的这条还在。').waitFor();
     assert.equal((await one(fire.id)).cancel_reason, 'mistake');
     assert.equal((await one(panic.id)).cancel_asked, undefined);
@@ -162,8 +164,8 @@ inSmallCounty((seats) => {
 
     await idle(10);
     await kiosk.reload();
-    await kiosk.getByRole('heading', { name: '已收到您的上报' }).waitFor();
-    await button('完成').click();
+    await isSent(kiosk);
+    await button('回首页').click();
     await idle(10);
     const waiting = () => listed().getByRole('button', { name: /紧急求助.*还在等人应答/ });
     await waiting().waitFor();
@@ -175,12 +177,12 @@ inSmallCounty((seats) => {
     await kiosk.goto(closed.url());
     await onDuty(kiosk);
     await waiting().waitFor();
-    assert.equal(await kiosk.getByText('附近没有急事').count(), 0);
+    assert.equal(await kiosk.getByText('本系统不代替 110').count(), 0);
     await shot(kiosk, 'red-waiting');
     await end(panic);
     await waiting().waitFor({ state: 'detached' });
     await idle(6);
-    await kiosk.getByText('附近没有急事').waitFor();
+    await isIdle();
   });
 
   test('another alarm leaves the receipt on the screen, which says that somebody has been there', async () => {
@@ -190,7 +192,7 @@ inSmallCounty((seats) => {
     const step = (kind) => helper.post(`/v1/incidents/${ill.id}/events`, { kind });
     await step('accepted');
     await step('on_scene');
-    await kiosk.getByRole('heading', { name: '1 人已到场' }).waitFor();
+    await reads(/(林晓|1 位村民)到了/);
     await li.post('/v1/alerts', { category: 'fire', place: { grid: 'xinzhuang' } });
     await listed().getByRole('button', { name: /着火了/ }).waitFor();
     await idle(1);
@@ -204,7 +206,7 @@ inSmallCounty((seats) => {
     await li.post(`/v1/incidents/${ill.id}/events`, { kind: 'resolved', code: 'dealt_with', words: '已送医' });
     await kiosk.getByText('现场处置完毕').waitFor();
     assert.equal(await button(/^满意/).count(), 0);
-    await button('完成').click();
+    await button('回首页').click();
   });
 
   test('the receipt follows a correction by the desk', async () => {
@@ -212,7 +214,7 @@ inSmallCounty((seats) => {
     await li.post(`/v1/incidents/${(await raised('panic')).id}/events`, { kind: 'corrected', category: 'emergency' });
     await kiosk.getByText('120', { exact: true }).waitFor();
     assert.equal(await question().count(), 0, 'the village is called already');
-    await button('完成').click();
+    await button('回首页').click();
     await listed().getByRole('button', { name: /有人病了伤了.*还在等人应答/ }).waitFor();
   });
 
@@ -221,9 +223,9 @@ inSmallCounty((seats) => {
     await button(/^家里人打人/).click();
     await button('确认上报').click();
     await raised('domestic_violence');
-    await kiosk.getByRole('heading', { name: '已收到您的上报' }).waitFor();
+    await isSent(kiosk);
     await idle(3);
-    await kiosk.getByText('附近没有急事').waitFor();
+    await isIdle();
     assert.equal(await listed().getByText('家里人打人').count(), 0);
 
     await button(/^着火了/).click();
@@ -231,7 +233,7 @@ inSmallCounty((seats) => {
     await button('确认上报').click();
     await raised('fire');
     await idle(3);
-    await kiosk.getByText('附近没有急事').waitFor();
+    await isIdle();
   });
 
   test('a phone dials 119 and 120 beside 110, and its receipt for a fire names 119', async () => {
@@ -246,15 +248,14 @@ inSmallCounty((seats) => {
     await phone.getByRole('main').getByRole('link', { name: '119' }).waitFor();
     await shot(phone, 'red-report');
     assert.deepEqual(await violations(phone), []);
-    await button('已经打了', phone).click();
-    await button('已拨打 119', phone).click();
+    await more(phone, '已经打了', '已拨打 119');
     const fire = await raised('fire');
     assert.deepEqual(await until(async () => (await one(fire.id)).called), [{ service: '119' }]);
     assert.equal(fire.place.words, '没说在哪个村');
 
     for (const say of [() => phone.getByLabel(/^在哪个村/).selectOption('xinzhuang'), () => phone.getByLabel('在哪里', { exact: true }).fill('辛屯村3组12号')]) {
-      await button('完成', phone).click();
-      await button(/^要人帮忙/, phone).last().click();
+      await button('回首页', phone).click();
+      await choose(phone, 'help');
       await say();
       await button('确认上报', phone).click();
       const help = await raised('help');
@@ -262,9 +263,8 @@ inSmallCounty((seats) => {
       await end(help);
     }
 
-    for (const name of ['完成', /^有人打人/, /^家里人打人/, '确认上报', /^补充$/]) await button(name, phone).click();
-    await phone.locator('textarea').fill('他还在门口');
-    await button('发送', phone).click();
+    for (const name of ['回首页', /^有人打人/, /^家里人打人/, '确认上报']) await button(name, phone).click();
+    await addNote(phone, '他还在门口');
     await phone.getByText('您的补充已发送').waitFor();
     assert.equal(await phone.getByText(/他还在门口|再说说情况/).count(), 0);
     await shot(phone, 'red-added');

@@ -6,8 +6,11 @@ import { after, before, test } from 'node:test';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { select } from './desk.js';
+import { matter } from './firstpage.js';
 import { choose } from './front.js';
 import { OwnCounty } from './own.js';
+import { closeSheet, more } from './phone.js';
+import { onDuty as onWatch } from './seats.js';
 import { shot } from './shots.js';
 import { touches } from './touches.js';
 import { until } from './until.js';
@@ -28,15 +31,14 @@ async function page(size) {
 async function onDuty(person, path = '/patrol', size = phone, station = post) {
   const p = await page(size);
   await county.enter(p, station, path, person);
-  await press(p, '开始值守');
-  await press(p, '听到了');
+  await onWatch(p);
   return p;
 }
 
 const button = (p, name) => p.getByRole('button', { name, exact: true });
 const press = (p, name) => button(p, name).click();
 const back = (p) => p.locator('header').getByRole('button', { name: '返回' }).click();
-const row = (p, name) => p.getByRole('listitem').getByRole('button', { name });
+const untaken = (p, name) => p.getByRole('region', { name: '还没人接' }).getByRole('button', { name });
 
 async function atKiosk(path, body, token) {
   const headers = { 'Content-Type': 'application/json', ...(token ? { Authorization: `Bearer ${token}` } : {}) };
@@ -91,12 +93,11 @@ test('a resident reports a leak, and the grid worker settles it alone', { timeou
     await press(ren, '确认上报');
   });
   await touches(worker, 'Take and settle a quarrel', async () => {
-    await row(worker, /矛盾纠纷.*请您来办/).click();
+    await untaken(worker, /矛盾纠纷/).click();
     await press(worker, '我来办');
     await button(worker, /^说和了/).waitFor();
     await look(worker, 'quarrel');
     assert.equal(await worker.getByText(/未核实|办结前还/).count(), 0);
-    assert.equal(await button(worker, '请调解员').count(), 0, 'the county has no mediator yet');
     await button(worker, /^说和了/).click();
     await worker.getByText('已经办好了').waitFor();
   });
@@ -112,8 +113,13 @@ test('what the desk takes by telephone reaches the village, which settles it at 
   const call = { id: randomUUID(), category: 'dispute', note: '来电说鸡进了菜园', place: { lon, lat }, answers: { blows: 'no', first: 'village' } };
   const { incident } = await li.post('/v1/alerts', call);
   assert.equal((await li.post('/v1/alerts', call)).incident, incident);
-  await row(worker, /鸡进了菜园/).click();
+  await matter(worker, /鸡进了菜园/).click();
   await press(worker, '我来办');
+  await button(worker, /^说和了/).waitFor();
+  await press(worker, '办不了');
+  await button(worker, /^交给乡镇/).waitFor();
+  assert.equal(await button(worker, /^请调解员/).count(), 0, 'the county has no mediator yet');
+  await press(worker, '我再试试');
   await button(worker, /^说和了/).click();
   await worker.getByText('已经办好了').waitFor();
   await back(worker);
@@ -123,14 +129,15 @@ test('where the rules want a signed agreement she fetches a mediator, who writes
   await changeRules(/en: Agreement reached\}/, '$&, needs: [agreement]');
   const song = await onDuty('med-song');
   await quarrel('地界上多种了一垄');
-  await row(worker, /多种了一垄/).click();
+  await matter(worker, /多种了一垄/).click();
   await press(worker, '我来办');
   await worker.getByText(/“调解成功”要先“签订调解协议”/).waitFor();
-  await press(worker, '办好了');
+  await more(worker, '别的结果');
   await button(worker, /^当事人撤回/).waitFor();
   assert.equal(await button(worker, /^(说和了|调解成功)/).count(), 0, 'an outcome that she cannot complete');
   await look(worker, 'outcomes');
-  await press(worker, '记进展');
+  await closeSheet(worker);
+  await more(worker, '记进展');
   assert.deepEqual(await worker.getByLabel('哪一步').locator('option').allTextContents(), ['分别听取双方']);
   await press(worker, '记下');
   await touches(worker, 'Fetch a mediator', () => press(worker, '请调解员'));
@@ -139,14 +146,15 @@ test('where the rules want a signed agreement she fetches a mediator, who writes
   await select(desk, /已请调解员/);
   await desk.getByRole('note').getByText(/已请调解员/).waitFor();
 
-  await row(song, /请您来办.*请调解员来帮忙/).click();
+  await untaken(song, /多种了一垄/).click();
+  await song.getByText(/请调解员来帮忙/).first().waitFor();
   await press(song, '我来办');
   await worker.getByText('现在连您共 2 人在办').waitFor();
-  await press(song, '记进展');
+  await more(song, '记进展');
   await song.getByLabel('达成协议').check();
   await press(song, '记下');
   await song.getByRole('listitem').filter({ hasText: '达成协议' }).first().waitFor();
-  await press(song, '记进展');
+  await more(song, '记进展');
   await song.getByLabel(/做了什么/).fill('秋收后退回一垄');
   await press(song, '记下');
   await press(song, '说和了');
@@ -169,8 +177,9 @@ test('one lamp goes to the power company by the rules, and others by her hand', 
   await desk.getByRole('region', { name: '时间线' }).getByText('按规则转交供电所').waitFor();
   await look(desk, 'desk');
   await touches(power, 'Answer as a department', async () => {
-    await row(power, /村口路灯不亮.*前答复/).click();
+    await matter(power, /村口路灯不亮.*还剩/).click();
     await power.getByText('请派人检修').waitFor();
+    await power.getByText(/前答复/).first().waitFor();
     assert.equal(await power.getByText('不要自行拆修').count(), 0);
     await press(power, '接单');
     await power.getByLabel('已修复').check();
@@ -185,10 +194,10 @@ test('one lamp goes to the power company by the rules, and others by her hand', 
   /** She takes a matter and refers it; the power company replies. */
   async function referred(note, reply) {
     const id = await raise('public_facility', note, { about: 'other' });
-    await row(worker, new RegExp(note)).click();
+    await matter(worker, new RegExp(note)).click();
     await press(worker, '我来办');
     await touches(worker, 'Refer to a department', async () => {
-      await press(worker, '转交部门');
+      await press(worker, '办不了');
       await press(worker, '供电所');
     });
     await worker.getByText(/等供电所答复/).waitFor();
@@ -200,10 +209,10 @@ test('one lamp goes to the power company by the rules, and others by her hand', 
   await referred('东头的灯不亮', repaired);
   await select(desk, /东头的灯不亮/);
   await desk.getByRole('list', { name: '部门办理' }).getByText('换了熔断器').waitFor();
-  await button(desk, '待处理 0').waitFor(); // she still has it
+  await desk.getByText('没有要您处理的事').waitFor(); // she still has it
   assert.equal(await desk.getByText('还没出发').count(), 0);
   await touches(worker, 'Close after the answer', async () => {
-    await row(worker, /部门已答复/).click();
+    await matter(worker, /部门已答复/).click();
     await worker.getByRole('list', { name: '部门办理' }).getByText('换了熔断器').waitFor();
     await look(worker, 'answer');
     await press(worker, '已修复，办结');
@@ -212,14 +221,14 @@ test('one lamp goes to the power company by the rules, and others by her hand', 
   await back(worker);
 
   await referred('西头的灯不亮', repaired);
-  await row(worker, /部门已答复/).click();
+  await matter(worker, /部门已答复/).click();
   await press(worker, '没办好，交乡镇');
   await select(desk, /村里转来：部门答复了，但没办好/);
   await back(worker);
 
   // What comes back is hers again. Without a link, the screen does not say that it closes now.
   const id = await referred('广场的灯不亮', { step: 'returned', words: '是村里自己装的灯' });
-  await row(worker, /部门退回了/).click();
+  await matter(worker, /部门退回了/).click();
   await worker.getByText('是村里自己装的灯').waitFor();
   await county.kill(post);
   await county.kill('xinzhuang');

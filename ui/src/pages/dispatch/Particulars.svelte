@@ -28,7 +28,10 @@
 
 <Dialog title={say('desk.particulars.title', { what: titleWords(desk, i) })} {close}>
   <div>
-    <p><span class="quiet">{reporterWords(desk.county.category(i.category))}</span> <Caller {desk} report={i} /> <Written text={i.note} /></p>
+    <p>
+      {#if i.caller ?? !isFromDevice(i)}<span class="quiet">{reporterWords(desk.county.category(i.category))}</span> <Caller {desk} report={i} />{/if}
+      <Written text={i.note} />
+    </p>
     {#each otherReports(i, desk.county) as o (o.id)}
       <p><span class="quiet">{say('same.caller')}</span> <Caller {desk} report={o} /> <Written text={o.note} /></p>
     {/each}

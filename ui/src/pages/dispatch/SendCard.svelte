@@ -46,7 +46,8 @@
   {#if i.short}<p role="alert">{i.short.level ? say('escalation.short.level', { level: sayName('level', i.short.level) }) : ''} {say('escalation.acknowledge.meaning')}</p>{/if}
   {#if shortfall.outOfReach.length}
     <p class="quiet">{outOfReachWords(shortfall.outOfReach, desk.county.skills, desk.county.category(i.category))}</p>
-  {:else if proposes && !ready.length && (candidates ?? desk.feed.state !== 'up')}
+  {/if}
+  {#if proposes && !ready.length && (candidates ?? desk.feed.state !== 'up')}
     <p class="quiet">{candidates ? say('desk.send.nobody') : askingWords(desk)}</p>
   {/if}
   {#snippet buttons()}
