@@ -43,8 +43,14 @@ export async function fromHeader(page, name) {
   await page.getByRole('banner').getByRole('button', { name }).click();
 }
 
-/** Presses a button of the incident. It may move between the next step and the menu as the incident arrives. */
-export const press = (page, name) => until(async () => (await button(page, name)).click({ timeout: 3000 }).then(() => true, () => false));
+/** Presses a button of the incident, once the incident has come. */
+export async function press(page, name) {
+  const shown = await until(async () => {
+    const wanted = await button(page, name);
+    return (await wanted.count()) && wanted;
+  });
+  await shown.click();
+}
 
 /** Types a place's name into a form's place field and picks the first match. */
 export async function sayWhere(form, name) {
