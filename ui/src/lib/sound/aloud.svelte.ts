@@ -66,7 +66,9 @@ export function wordsIn(part: Element): string {
     if (!(node instanceof Element) || node.matches('[aria-hidden=true], .hidden, .unsaid, svg, textarea, select')) return;
     const { lang } = node as HTMLElement;
     if (lang && !lang.startsWith(chosen.language)) return;
-    node.childNodes.forEach(walk);
+    // A place for a line break is no pause.
+    if (node.firstElementChild?.matches('wbr')) said.push(node.textContent.trim());
+    else node.childNodes.forEach(walk);
   };
   part.childNodes.forEach(walk);
   const [comma, stops] = chosen.language === 'zh' ? ['，', /[，。？！：；]$/] : [', ', /[.,?!:;]$/];
