@@ -16,6 +16,7 @@
   // Mounted anew for each question.
   // svelte-ignore state_referenced_locally
   const draft = field && new Draft(field.draft, { words: field.before ?? '' });
+  const beside = $derived(field && choices.length === 1);
 
   function submit(e: SubmitEvent): void {
     e.preventDefault();
@@ -23,18 +24,21 @@
   }
 </script>
 
+{#snippet buttons()}
+  {#each choices as c (c.id)}<button type="button" onclick={() => void answer(c.id)}>{c.name}</button>{/each}
+{/snippet}
+
 <h3 id="question">{title}</h3>
 {#if readers}<p id="readers" class="quiet">{readers}</p>{/if}
 {#if draft && field}
-  <form class="typed" onsubmit={submit}>
+  <form onsubmit={submit}>
     <input bind:value={draft.value.words} aria-labelledby="question readers" placeholder={field.example} maxlength={field.most} autocomplete="off" />
     <button type="submit" class="act" disabled={draft.value.words.trim() === (field.before ?? '')}>{field.send ?? say('kiosk.add.send')}</button>
+    {#if beside}{@render buttons()}{/if}
   </form>
 {/if}
-{#if choices.length}
-  <div class="choices" class:alone={!field} class:pairs={choices.length === 4}>
-    {#each choices as c (c.id)}<button type="button" onclick={() => void answer(c.id)}>{c.name}</button>{/each}
-  </div>
+{#if choices.length && !beside}
+  <div class="choices" class:alone={!field} class:pairs={choices.length === 4}>{@render buttons()}</div>
 {/if}
 
 <style>

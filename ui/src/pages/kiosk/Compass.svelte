@@ -67,21 +67,19 @@
     stroke: var(--g1);
     stroke-width: 2;
   }
+  /* The names need the room of the middle. */
   @media (max-width: 600px) {
     div {
-      gap: 2px;
-      max-height: 300px;
+      grid-template-areas: '. n n .' 'w w e e' '. s s .';
+      grid-template-columns: repeat(4, minmax(0, 1fr));
+      gap: 4px;
+      max-height: 240px;
     }
     button {
-      flex-direction: column;
-      padding: 0;
+      gap: 0 4px;
+      padding: 0 2px;
     }
-    button span {
-      max-width: 100%;
-      text-overflow: ellipsis;
-      white-space: nowrap;
-    }
-    svg {
+    p {
       display: none;
     }
   }

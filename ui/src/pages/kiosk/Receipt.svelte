@@ -5,7 +5,7 @@
   import { lateAfter } from '../../lib/outbox/outbox.svelte';
   import { isTrusted } from '../../lib/session/stationdirectory';
   import { clock, timeOf } from '../../lib/time/clock.svelte';
-  import { categoryWords } from '../../words/phrases';
+  import { plainWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
   import { deliveryWarning, secondWarning } from './deliverywarning';
   import { ease } from './ease.svelte';
@@ -25,10 +25,10 @@
   let question = $state('');
 
   const { id, incident: i, item, into, worked, category, secondCall } = $derived(r);
-  const what = $derived([secondCall?.category, r.first?.category ?? call?.category].flatMap((c) => (c ? [categoryWords(desk.county.category(c), c)] : [])).join(' · '));
+  const what = $derived([secondCall?.category, r.first?.category ?? call?.category].flatMap((c) => (c ? [plainWords(desk.county.category(c), c)] : [])).join(' · '));
   const lost = $derived((clock.now, desk.feed.downSince > 0 && Date.now() - desk.feed.downSince > lateAfter));
   const headline = $derived(
-    headlineOf(into ? i : worked, item, category, 0, desk.feed.state !== 'up', clock.now, {
+    headlineOf(into ? i : worked, item, category, desk.feed.state !== 'up', clock.now, {
       into: into && worked,
       policeCut: lost || desk.county.policeCutOff,
       attended: call?.attended ?? secondCall?.attended,

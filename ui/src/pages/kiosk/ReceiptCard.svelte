@@ -40,7 +40,10 @@
   const pressed = $derived(!opened && call && visit.asks(call));
   const view = $derived(opened ?? (pressed || written ? undefined : openSteps(r).find((step) => !passed.includes(step))));
   const step = $derived(view && !isErrand(view) ? view : undefined);
-  const speaks = $derived(!r.closed && r.may('note') && !r.talks && desk.county.knows(formatVoice) && (step || !view));
+  /** Nothing is open that has a way back. */
+  const atTop = $derived(Boolean(step) || !view);
+  const speaks = $derived(!r.closed && r.may('note') && !r.talks && desk.county.knows(formatVoice) && atTop && step !== 'phone');
+  const aid = $derived(atTop && r.ringing && r.category?.nearby?.includes('aed'));
   const last = $derived(lastOf(r.items.filter((x) => x.body.kind !== 'messaged')));
   const unsafe = $derived(last && (clock.now, last.state === 'refused' || isLate(last, Date.now()) || last.photoLost || last.voiceLost));
   const spoken = $derived(last?.body.kind === 'note' && last.body.voice && !isUnsent(last));
@@ -102,15 +105,11 @@
         {#if !r.locked}<ReceiptVerdict {r} /><ReceiptTalk {r} {i} />{/if}
         <ReceiptSummary {r} />
       {/if}
-      {#if r.ringing && r.worked && r.category?.nearby?.includes('aed') && (step || !view)}
-        <div class="aid">
-          {#if r.category.id === 'emergency'}<strong>{say('receipt.aid')}</strong>{/if}
-          <NearbyList {desk} incident={r.worked} here={desk.page === 'kiosk' ? pointOf(desk.county.stationOf(visit.station)?.place) : undefined} only="aed" brief />
-        </div>
-      {/if}
+      {#if aid && r.worked}<NearbyList {desk} incident={r.worked} here={desk.page === 'kiosk' ? pointOf(desk.county.stationOf(visit.station)?.place) : undefined} only="aed" brief />{/if}
     </div>
   {/key}
-  {#if last && unsafe}<p class="sent"><SentMark item={last} /></p>{:else if spoken}<p class="sent fine" role="status">{say('receipt.spoken')}</p>{/if}
+  {#if atTop && r.ringing && r.category?.id === 'emergency'}<strong class="line">{say('receipt.aid')}</strong>{/if}
+  {#if last && unsafe}<p class="line"><SentMark item={last} /></p>{:else if spoken}<p class="line fine" role="status">{say('receipt.spoken')}</p>{/if}
   <div class="foot">
     {#if call && pressed}
       <button type="button" class="plain" onclick={() => visit.answer(call, 'other')}>{say('press.other')}</button>
@@ -120,7 +119,7 @@
       <button type="button" class="plain" onclick={() => open([])}>{say('app.back')}</button>
     {/if}
     {#if speaks}<VoiceInput bind:voice={() => undefined, speak} label="receipt.speak" />{/if}
-    {#if (step || !view) && (errandsOf(r).length || forget)}<button type="button" class="plain others" onclick={() => open(['more'])}>{say('receipt.more')}</button>{/if}
+    {#if atTop && (errandsOf(r).length || forget)}<button type="button" class="plain others" onclick={() => open(['more'])}>{say('receipt.more')}</button>{/if}
   </div>
 </div>
 
@@ -173,19 +172,18 @@
     color: var(--fine);
     font-weight: 700;
   }
-  .aid {
+  .body :global(.nearby) {
     margin-top: auto;
   }
-  .aid :global(.nearby *),
-  .sent :global(.mark) {
-    font-size: 1em;
-  }
-  .aid :global(.nearby) {
+  .body :global(.nearby *),
+  .body > :global(p.quiet),
+  .line,
+  .line :global(.mark) {
     font-size: var(--least);
+    line-height: 1.25;
   }
-  .sent {
+  .line {
     padding: 0 var(--side);
-    font-size: var(--least);
   }
   .foot {
     display: flex;

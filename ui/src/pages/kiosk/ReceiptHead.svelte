@@ -32,7 +32,7 @@
   </div>
   <!-- Two lines in every state, so that no button below moves when somebody answers or the PIN goes. -->
   <div class="facts">
-    <p class:hidden={headline.coming}>{what}</p>
+    <p class:hidden={headline.coming}>{what}{#if pin && !r.alarm && !dials}<strong class="note">{say('receipt.note')}</strong>{/if}</p>
     {#if headline.coming}<p><span aria-live="polite">{headline.coming}</span>{headline.nearest}</p>{/if}
     {#if id}
       <p class="quiet own">
@@ -97,6 +97,10 @@
   .facts {
     padding: 10px 28px;
     line-height: 1.35;
+  }
+  .note {
+    margin-left: 0.8em;
+    font-size: var(--least);
   }
   .own {
     display: flex;

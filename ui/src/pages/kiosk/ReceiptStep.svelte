@@ -27,7 +27,8 @@
   const travels = $derived([...(witness ? [] : ['slow_foot']), 'foot', 'bicycle', 'e_trike', 'car']);
   const spots = $derived([
     ...(r.desk.page === 'kiosk' ? [{ id: county.stationOf(r.visit.station)?.name ?? r.visit.station, name: say('kiosk.where.here') }] : []),
-    ...landmarksAround(county, i.place).map(({ words }) => ({ id: words, name: words })),
+    // Whoever is ill is in a house, and the defibrillator's place needs the room.
+    ...(i.category === 'emergency' ? [] : landmarksAround(county, i.place)).map(({ words }) => ({ id: words, name: words })),
   ]);
   const readers = $derived.by(() => {
     if (question?.public) return say(i.chase ? 'kiosk.sought.hint' : 'kiosk.seen');

@@ -20,6 +20,7 @@
   const people = $derived(byArrival((r.worked?.alarm.open && r.worked.responders) || [], clock.now));
 </script>
 
+{#if r.ringing && !r.askedToEnd}<h3>{say('receipt.noted')}</h3>{/if}
 {#if r.locked}<p>{say('receipt.rate.later')}</p>{/if}
 {#if r.ringing && (told.length || i?.description?.photo)}
   <div>

@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { Shown } from '../../lib/api/api';
   import { ownConversation } from '../../lib/talk/conversation.svelte';
-  import LetterForm from '../../parts/LetterForm.svelte';
-  import Letters from '../../parts/Letters.svelte';
   import { say } from '../../words/words.svelte';
   import AskAddress from './AskAddress.svelte';
+  import LetterForm from './LetterForm.svelte';
+  import Letters from './Letters.svelte';
   import type { Reported } from './reported.svelte';
 
   // The reporter's side of the conversation: his address if somebody is to come, the messages, and whether he may be rung.
@@ -23,8 +23,8 @@
   {#if r.talks && r.conversation?.asks_address}<AskAddress {r} />{/if}
   <!-- It can scroll, so keys must reach it. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div bind:this={list} class="list" class:some={c.messages?.length} role="log" tabindex="0"><Letters desk={r.desk} conversation={c} over={r.closed} reporter /></div>
-  <LetterForm desk={r.desk} incident={i} conversation={c} open={r.talks} reporter />
+  <div bind:this={list} class="list" class:some={c.messages?.length} role="log" tabindex="0"><Letters desk={r.desk} conversation={c} over={r.closed} /></div>
+  <LetterForm desk={r.desk} incident={i} conversation={c} open={r.talks} />
   {#if r.talks && r.conversation?.may_ring}
     <p class="ring">{say('talk.ring.may')} <button type="button" onclick={() => void r.tell({ kind: 'messaged', may_ring: false })}>{say('talk.ring.withdraw')}</button></p>
   {/if}
@@ -35,10 +35,9 @@
     position: relative;
   }
   .some {
-    flex: 1 0 5em;
+    flex: 1 0 4.5em;
     overflow-y: auto;
   }
-  .list :global(.who),
   .list :global(.mark) {
     font-size: var(--least);
   }

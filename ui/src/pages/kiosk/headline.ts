@@ -37,7 +37,7 @@ interface Known {
 }
 
 /** The receipt's headline: whether the police have an alarm and who is coming, or else what happens next. cut: no station is reachable. */
-export function headlineOf(i: Shown | undefined, item: Item | undefined, category: Category | undefined, reached: number, cut: boolean, now: number, known: Known = {}): Headline {
+export function headlineOf(i: Shown | undefined, item: Item | undefined, category: Category | undefined, cut: boolean, now: number, known: Known = {}): Headline {
   const { into } = known;
   if (item?.state === 'refused')
     return { title: say('kiosk.receipt.refused'), more: whyWords(item.problem), unsent: true, tone: 'trouble' };

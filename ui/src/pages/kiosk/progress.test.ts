@@ -10,7 +10,7 @@ const dispute = { id: 'dispute', alarm: false, codes: [{ id: 'agreed', name: { z
 const zhou = { name: '周敏', role: 'grid_worker' };
 const shown = (over: object): Shown => ({ id: 'a', alarm: { open: false }, status: 'handling', ...over }) as Shown;
 const said = (over: object, when = now): string[] => {
-  const { title, more } = headlineOf(shown(over), undefined, dispute, 0, false, when);
+  const { title, more } = headlineOf(shown(over), undefined, dispute, false, when);
   return [title, more];
 };
 const visit = [{ report: 'a', visit: at('02T19:00'), messages: [{ from: zhou, visit: at('02T19:00') }] }];

@@ -1,16 +1,16 @@
 <script lang="ts">
-  import type { Conversation, Shown } from '../lib/api/api';
-  import { messageIn } from '../lib/talk/conversation.svelte';
-  import type { Desk } from '../lib/desk/desk.svelte';
-  import { Draft } from '../lib/outbox/draft.svelte';
-  import { photoPlaceholder, voicePlaceholder } from '../lib/outbox/outbox.svelte';
-  import { say } from '../words/words.svelte';
-  import LengthLimit from './LengthLimit.svelte';
-  import PhotoInput from './PhotoInput.svelte';
-  import VoiceInput from './VoiceInput.svelte';
+  import type { Conversation, Shown } from '../../lib/api/api';
+  import { messageIn } from '../../lib/talk/conversation.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { Draft } from '../../lib/outbox/draft.svelte';
+  import { photoPlaceholder, voicePlaceholder } from '../../lib/outbox/outbox.svelte';
+  import { say } from '../../words/words.svelte';
+  import LengthLimit from '../../parts/LengthLimit.svelte';
+  import PhotoInput from '../../parts/PhotoInput.svelte';
+  import VoiceInput from '../../parts/VoiceInput.svelte';
 
   // Writes a message in a conversation. If that ends meanwhile, it shows what was not sent until its writer has seen that.
-  const { desk, incident: i, conversation: c, open, reporter = false }: { desk: Desk; incident: Shown; conversation: Conversation; open: boolean; /** the reporter writes */ reporter?: boolean } = $props();
+  const { desk, incident: i, conversation: c, open }: { desk: Desk; incident: Shown; conversation: Conversation; open: boolean } = $props();
 
   const id = $props.id();
   // Mounted anew for each conversation.
@@ -21,7 +21,7 @@
 
   const words = $derived(draft.value.words.trim());
   const begun = $derived(Boolean(words || photo || voice));
-  const label = $derived(say(reporter ? 'talk.write.worker' : 'talk.write.reporter'));
+  const label = $derived(say('talk.write.worker'));
   /** At a kiosk the number alone opens a conversation. Both sides are told so before they write. */
   const exposed = $derived(c.at_kiosk);
 
@@ -41,12 +41,12 @@
 
 {#if open}
   <form onsubmit={submit} aria-label={label}>
-    {#if exposed}<small id="{id}-kiosk" class="exposed">{say(reporter ? 'talk.readers.kiosk' : 'talk.readers.reporter.kiosk')}</small>{/if}
-    <input class:wide={reporter} bind:value={draft.value.words} autocomplete="off" aria-label={label} aria-describedby={exposed ? `${id}-kiosk ${id}` : id} placeholder={label} /><LengthLimit text={draft.value.words} most={500} />
-    <PhotoInput bind:photo small={!reporter} />
-    <VoiceInput bind:voice small={!reporter} />
+    {#if exposed}<small id="{id}-kiosk" class="exposed">{say('talk.readers.kiosk')}</small>{/if}
+    <input bind:value={draft.value.words} autocomplete="off" aria-label={label} aria-describedby={exposed ? `${id}-kiosk ${id}` : id} placeholder={label} /><LengthLimit text={draft.value.words} most={500} />
+    <PhotoInput bind:photo small />
+    <VoiceInput bind:voice label="receipt.speak" />
     {#if begun}<button type="submit" class="act">{say('desk.say.send')}</button>{/if}
-    <small {id} class="quiet">{say(reporter ? (exposed ? 'talk.readers.too' : 'talk.readers') : 'talk.readers.reporter')}</small>
+    <small {id} class="quiet">{say(exposed ? 'talk.readers.too' : 'talk.readers')}</small>
   </form>
 {:else if begun}
   <div class="notice" role="alert">
@@ -65,18 +65,15 @@
   }
   input,
   .notice p {
-    flex: 1 1 150px;
+    flex: 1 1 240px;
     width: 0;
     min-width: 0;
     overflow-wrap: anywhere;
   }
-  /* The reporter's buttons have words, and on a phone a line of their own. */
-  .wide {
-    flex-basis: 240px;
-  }
   small {
     flex-basis: 100%;
     margin-top: -4px;
+    line-height: 1.2;
   }
   .exposed {
     margin-top: 0;

@@ -1,18 +1,18 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Conversation } from '../lib/api/api';
-  import { clock, timeOf } from '../lib/time/clock.svelte';
-  import { comingVisit, markRead, outgoing } from '../lib/talk/conversation.svelte';
-  import type { Desk } from '../lib/desk/desk.svelte';
-  import { handlerWords, letterFacts } from '../words/conversation';
-  import { say } from '../words/words.svelte';
-  import Photo from './Photo.svelte';
-  import SentMark from './SentMark.svelte';
-  import Voice from './Voice.svelte';
-  import Written from './Written.svelte';
+  import type { Conversation } from '../../lib/api/api';
+  import { clock, timeOf } from '../../lib/time/clock.svelte';
+  import { comingVisit, markRead, outgoing } from '../../lib/talk/conversation.svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { handlerWords, letterFacts } from '../../words/conversation';
+  import { say } from '../../words/words.svelte';
+  import Photo from '../../parts/Photo.svelte';
+  import SentMark from '../../parts/SentMark.svelte';
+  import Voice from '../../parts/Voice.svelte';
+  import Written from '../../parts/Written.svelte';
 
   // The messages between a reporter and those who work on his report, with those that are still on their way or were refused.
-  const { desk, conversation: c, over, reporter = false }: { desk: Desk; conversation: Conversation; /** the work has ended */ over: boolean; /** the reporter reads */ reporter?: boolean } = $props();
+  const { desk, conversation: c, over }: { desk: Desk; conversation: Conversation; /** the work has ended */ over: boolean } = $props();
 
   /** So many of the newest messages are shown without a touch. */
   const newest = 4;
@@ -25,7 +25,7 @@
 
   $effect(() => {
     const shown = c;
-    if (desk.page !== 'kiosk') untrack(() => markRead(shown, reporter ? undefined : (desk.session.person?.id ?? '')));
+    if (desk.page !== 'kiosk') untrack(() => markRead(shown, undefined));
   });
 </script>
 
@@ -33,9 +33,9 @@
 <div aria-live="polite" class:hidden={!letters.length && !waiting.length}>
   <ol>
     {#each letters as m (m.event)}
-      <li class:own={Boolean(m.from) !== reporter}>
+      <li class:own={!m.from}>
         <p class="who quiet">
-          {m.from ? handlerWords(m.from) : reporter ? '' : say('thread.reporter')}
+          {m.from ? handlerWords(m.from) : ''}
           <time class="figures" datetime={m.at}>{timeOf(m.at, clock.now).replace(/:\d\d$/, '')}</time>
         </p>
         <div class="said">
@@ -76,7 +76,7 @@
     font-weight: 400;
   }
   .who {
-    font-size: 0.8em;
+    font-size: var(--least);
   }
   .own .who {
     text-align: right;
