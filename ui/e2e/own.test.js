@@ -5,6 +5,7 @@ import { device, open } from './chromium.js';
 import { send } from './desk.js';
 import { beFirst, enrolPhone, invite, phone, setPassword } from './enrol.js';
 import { raise } from './front.js';
+import { more, numberAndPIN } from './receipt.js';
 import { atLastVillage, OwnCounty } from './own.js';
 import { shot } from './shots.js';
 
@@ -94,13 +95,13 @@ test('people enrol in a county, handle one incident, and a phone keeps working w
 
   // The first kiosk's visit goes on at that station. The second checks a PIN without any post.
   await atLastVillage(kiosk);
-  await kiosk.getByRole('button', { name: '找到了' }).click();
-  await kiosk.getByRole('button', { name: '是，找到了' }).click();
+  await more(kiosk, '找到了', '是，找到了');
   await kiosk.getByText(/您说人找到了/).waitFor();
-  const digits = (await own.locator('.number strong').textContent()) + (await own.locator('.pin strong').textContent());
-  await own.getByRole('button', { name: /^完成/ }).click();
+  const digits = await numberAndPIN(own);
+  await own.getByRole('button', { name: '回首页' }).click();
   await own.getByRole('button', { name: /查进度/ }).click();
-  await own.keyboard.type(digits.replace(/\D/g, ''));
+  await own.keyboard.type(digits);
+  await more(own);
   await own.getByRole('button', { name: '报错了' }).waitFor();
 });
 

@@ -4,9 +4,11 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { allButColours, inChinese, inEnglish, violations } from './axe.js';
 import { device, open } from './chromium.js';
-import { sayWhere } from './desk.js';
+import { timeline } from './column.js';
+import { fromHeader, sayWhere, select } from './desk.js';
 import { beFirst, enrolPhone, invite, inviteAgain, password, phone, setPassword } from './enrol.js';
-import { front, raise } from './front.js';
+import { front, more, raise } from './front.js';
+import { isSent } from './receipt.js';
 import { OwnCounty } from './own.js';
 import { shot } from './shots.js';
 
@@ -42,7 +44,7 @@ after(async () => {
 async function raiseAt(station, category) {
   const kiosk = await at(desk, county.kiosk(station));
   await raise(kiosk, category);
-  await kiosk.getByRole('heading', { name: '已收到您的上报' }).waitFor();
+  await isSent(kiosk);
   await kiosk.context().close();
 }
 
@@ -65,7 +67,7 @@ test('a dispatcher takes over a desk in one step, and the input stays', { timeou
   await sayWhere(form, '辛屯村');
   await form.getByLabel(/^情况/).fill('两家为房檐滴水争吵');
 
-  await page.getByRole('button', { name: '换人' }).click();
+  await fromHeader(page, '换人');
   const change = page.getByRole('dialog', { name: '换人值班' });
   await change.getByLabel('登录名或电话').fill('zhaohai');
   await change.getByLabel('密码', { exact: true }).fill('not this one at all');
@@ -78,8 +80,8 @@ test('a dispatcher takes over a desk in one step, and the input stays', { timeou
   assert.equal(await form.getByLabel(/^情况/).inputValue(), '两家为房檐滴水争吵');
   await shot(page, 'changed');
   await form.getByRole('button', { name: '提交' }).click();
-  await page.getByRole('region', { name: '警情队列' }).getByRole('button', { name: /矛盾纠纷/ }).click();
-  await page.getByRole('region', { name: '警情详情' }).getByRole('listitem').filter({ hasText: '赵海' }).first().waitFor();
+  await select(page, /矛盾纠纷/);
+  await (await timeline(page)).getByRole('listitem').filter({ hasText: '赵海' }).first().waitFor();
   await page.context().close();
 });
 
@@ -100,7 +102,7 @@ test('a security key replaces the password at a desk', { timeout: 300_000 }, asy
   await page.getByRole('link', { name: '开始使用' }).click();
   await page.getByText('已连接').waitFor();
 
-  await page.getByRole('button', { name: '换人' }).click();
+  await fromHeader(page, '换人');
   // The dialog has a field of the same name, and signing out loads the page anew.
   await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: '马军 退出登录' }).click()]);
   await page.getByLabel('登录名或电话').fill('majun');
@@ -141,7 +143,7 @@ test('all phones of one person stop together; a shared phone asks who goes', { t
   // The second phone is invited in the village. The same digits prove who asks what is held about her, and stay good for it.
   const { digits } = await county.invitation('zhangyong', '徐芳');
   const kiosk = await at(desk, county.kiosk('zhangyong'));
-  await kiosk.getByRole('button', { name: '我的资料' }).click();
+  await more(kiosk, '我的资料');
   await kiosk.getByLabel(/^邀请里的 8 位数字/).fill(digits);
   await kiosk.getByRole('button', { name: '显示', exact: true }).click();
   await kiosk.getByText('徐芳', { exact: true }).waitFor();
@@ -204,10 +206,11 @@ test('a kiosk whose station fails continues at a neighbouring station under its 
   const kiosk = await at(desk, county.kiosk('xinzhuang'));
   await kiosk.getByRole('button', { name: /^知道了/ }).click(); // the missing-person alarm of the previous test is still open
   await front(kiosk).getByRole('button', { name: /^着火了/ }).waitFor();
+  const elsewhere = kiosk.waitForEvent('websocket', (socket) => new URL(socket.url()).host !== new URL(kiosk.url()).host);
   await county.kill('xinzhuang');
-  await kiosk.getByText(/^本站不通，正由 .+ 代为服务$/).waitFor();
+  await (await elsewhere).waitForEvent('framereceived');
   await raise(kiosk, 'fire');
-  await kiosk.getByRole('heading', { name: '已收到您的上报' }).waitFor();
+  await isSent(kiosk);
   await kiosk.getByRole('heading', { name: '辛屯村站', level: 1 }).waitFor();
   await shot(kiosk, 'kiosk-lent');
 });

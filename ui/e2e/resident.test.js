@@ -5,7 +5,9 @@ import { test } from 'node:test';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
-import { choose, raise } from './front.js';
+import { choose, more as fromHeader, raise } from './front.js';
+import { assertFrame } from './inview.js';
+import { answer, more, numberAndPIN, receipt, skipAll } from './receipt.js';
 import { shot } from './shots.js';
 import { until } from './until.js';
 
@@ -16,6 +18,42 @@ function insecure() {
   delete Crypto.prototype.randomUUID;
   Object.defineProperty(Crypto.prototype, 'subtle', { get: () => undefined });
   Object.defineProperty(window, 'isSecureContext', { get: () => false });
+}
+
+/** Fails unless the receipt shows these words, the number to ring, its own number and the whole compass. */
+async function fits(page, seat, name, words) {
+  const buttons = [/^北.*柴庄子/, /^东/, /^南.*张永/, /^西/, '没看清', '按住说话', '还有别的事'].map((n) => receipt(page).getByRole('button', { name: n }));
+  const texts = [...words, /^110$/, /^编号/, '往哪边走了？'].map((w) => receipt(page).getByText(w));
+  for (const next of seat === 'kiosk' ? ['大字', '小字'] : ['']) {
+    await assertFrame(page, seat, [...texts, ...buttons]);
+    await shot(page, `${name}${next === '小字' ? '-large' : ''}`);
+    if (next) await page.getByRole('button', { name: next }).click();
+  }
+}
+
+/** Reports an abduction, answers its questions while people respond, and reads how it ends. */
+async function witness(page, seat, as) {
+  await raise(page, 'abduction');
+  await answer(page, '刚才在哪里看到的', '辛屯村西头');
+  const { id } = await until(async () => (await as('disp-li', '/v1/incidents?category=abduction')).incidents.find((i) => i.alarm.open));
+  const act = (person, body) => as(person, `/v1/incidents/${id}/events`, body);
+  if (seat === 'phone') await act('leader-zhang', { kind: 'confirmed' });
+  for (const person of ['vol-lin', 'vol-gao', 'grid-zhou']) await act(person, { kind: 'accepted' });
+  await fits(page, seat, 'untaken', ['已发出，派出所还没人接', '请马上打', '3 位村民答应去，还没出发']);
+  assert.deepEqual(await violations(page), []);
+
+  await act('officer-wang', { kind: 'accepted' });
+  await act('officer-wang', { kind: 'en_route', place: { lon: 116.52, lat: 39.32 } });
+  await page.reload(); // the receipt stays, with its question
+  await fits(page, seat, 'taken', ['派出所接警了', /在路上，约 \d+ 分钟到/, '请同时打']);
+
+  await answer(page, '往哪边走了', '南');
+  await answer(page, '怎么走的', '电动三轮');
+  await answer(page, '被带走的人', { words: '六七岁女孩，红外套' });
+  await skipAll(page);
+  await page.getByText(/^六七岁女孩，红外套 · 最后看到 .* 辛屯村西头 · 电动三轮 · 往南$/).waitFor();
+  await act('disp-li', { kind: 'resolved', code: 'found_safe', words: '已送回家' });
+  await assertFrame(page, seat, [page.getByRole('heading', { name: '人找到了，平安' }), page.getByRole('button', { name: '不满意' })]);
 }
 
 test('a report from a phone without an account, until its verdict; and a visit booked from home', { timeout: 300_000 }, async (t) => {
@@ -54,9 +92,8 @@ test('a report from a phone without an account, until its verdict; and a visit b
   await kiosk.goto(county.kiosk('xinzhuang'));
   await kiosk.getByRole('button', { name: '开始值守' }).click();
   await kiosk.getByRole('button', { name: '听到了', exact: true }).click();
-  await kiosk.getByRole('button', { name: /手机扫码上报/ }).waitFor();
   await shot(kiosk, 'kiosk');
-  await kiosk.getByRole('button', { name: /手机扫码上报/ }).click();
+  await fromHeader(kiosk, /手机扫码上报/);
   await kiosk.getByRole('dialog').getByRole('img', { name: '手机扫码上报' }).waitFor();
   await kiosk.getByRole('button', { name: /返回/ }).click();
   const sheet = await page({ viewport: { width: 1440, height: 900 } });
@@ -76,18 +113,21 @@ test('a report from a phone without an account, until its verdict; and a visit b
   assert.deepEqual(await violations(phone), []);
   await shot(phone, 'home');
   await choose(phone, 'fire');
-  await phone.getByLabel(/^情况/).fill('厨房冒烟');
-  await phone.reload(); // what was typed survives it
-  assert.equal(await phone.getByLabel(/^情况/).inputValue(), '厨房冒烟');
   assert.deepEqual(await violations(phone), []);
   await shot(phone, 'form');
   await phone.getByRole('button', { name: '确认上报' }).click();
+  await more(phone, '再说一句');
+  await phone.getByLabel(/^出了什么事/).fill('厨房冒烟');
+  await phone.reload(); // what was typed survives it
+  assert.equal(await phone.getByLabel(/^出了什么事/).inputValue(), '厨房冒烟');
+  await phone.getByRole('button', { name: '发送' }).click();
 
   const alarm = (p) => p.getByRole('alertdialog', { name: /着火了/ });
   await alarm(officer).getByText('未核实').waitFor();
   await shot(officer, 'officer');
   const [fire] = (await as('disp-li', '/v1/incidents?category=fire')).incidents;
-  assert.deepEqual([fire.unconfirmed, fire.source, fire.note, fire.place.words], [true, 'resident', '厨房冒烟', '辛屯村3组12号']);
+  assert.deepEqual([fire.unconfirmed, fire.source, fire.place.words], [true, 'resident', '辛屯村3组12号']);
+  await until(async () => JSON.stringify(await as('disp-li', `/v1/incidents/${fire.id}`)).includes('厨房冒烟'));
   assert.equal(await alarm(volunteer).count(), 0, 'the volunteer hears it before it is confirmed');
   assert.deepEqual((await as('vol-lin', '/v1/incidents')).incidents, [], 'the volunteer sees it before it is confirmed');
   await alarm(officer).getByRole('button', { name: '属实' }).click();
@@ -95,21 +135,20 @@ test('a report from a phone without an account, until its verdict; and a visit b
   await alarm(officer).getByRole('button', { name: '我去' }).click();
 
   // The phone follows it, also after the page was closed, and the kiosk finds it by its number.
-  await phone.getByRole('heading', { name: '1 人答应去' }).waitFor();
+  await phone.getByText('民警 王强 已签收，还没出发').waitFor();
   assert.deepEqual(await violations(phone), []);
   await shot(phone, 'receipt');
-  const number = (await phone.locator('.number strong').textContent()).replace(/\D/g, '');
-  const pin = await phone.locator('.pin strong').textContent();
+  const digits = await numberAndPIN(phone);
   const closed = phone;
   phone = await closed.context().newPage();
   phone.on('pageerror', (e) => failures.push(String(e)));
   await phone.addInitScript(insecure);
   await closed.close();
   await kiosk.getByRole('button', { name: /知道了/ }).click();
-  await kiosk.getByRole('button', { name: /完成|返回/ }).first().click({ timeout: 2_000 }).catch(() => undefined);
   await kiosk.getByRole('button', { name: /查进度/ }).click();
-  await kiosk.keyboard.type(number + pin);
-  await kiosk.getByRole('heading', { name: '1 人答应去' }).waitFor();
+  await kiosk.keyboard.type(digits);
+  await kiosk.getByRole('heading', { name: '派出所接警了' }).waitFor();
+  await kiosk.getByText('查进度还要查询码').waitFor();
 
   await as('disp-li', `/v1/incidents/${fire.id}/events`, { kind: 'resolved', code: 'dealt_with', evidence: [{ kind: 'words', words: '已扑灭' }] });
   await phone.goto(gate);
@@ -121,7 +160,7 @@ test('a report from a phone without an account, until its verdict; and a visit b
   await shot(phone, 'judged');
 
   // Who is forced leaves no trace on the screen.
-  await phone.getByRole('button', { name: '完成' }).click();
+  await phone.getByRole('button', { name: '回首页' }).click();
   await raise(phone, 'security', { silent: true });
   await phone.getByText('已登记').waitFor();
   assert.ok(await until(async () => (await as('disp-li', '/v1/incidents?category=security')).incidents.some((i) => i.silent)));
@@ -144,5 +183,13 @@ test('a report from a phone without an account, until its verdict; and a visit b
   const booked = async () => (await as('disp-li', '/v1/incidents?category=visit')).incidents[0];
   assert.equal((await until(booked)).source, 'resident');
   await phone.getByText(/编号/).first().waitFor();
+
+  // The fullest receipt, that of an abduction, fits a kiosk in both sizes of type, and a small phone.
+  await Promise.all([officer, volunteer].map((p) => p.context().close()));
+  await Promise.all([kiosk.setViewportSize({ width: 1024, height: 768 }), phone.setViewportSize({ width: 277, height: 492 })]);
+  await phone.getByRole('button', { name: '回首页' }).click();
+  await phone.goto(county.at('xinzhuang', '/report'));
+  await kiosk.getByRole('button', { name: '回首页' }).click();
+  for (const [seat, p] of [['kiosk', kiosk], ['phone', phone]]) await witness(p, seat, as);
   assert.deepEqual([strangers, failures], [[], []]);
 });

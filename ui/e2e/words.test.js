@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { createHash, randomUUID } from 'node:crypto';
 import { test } from 'node:test';
 import { violations } from './axe.js';
+import { timeline } from './column.js';
 import { inSmallCounty, narrow, onDuty, wide } from './seats.js';
 import { shot } from './shots.js';
 
@@ -95,7 +96,7 @@ inSmallCounty((seats) => {
     await command('D 王强 0321');
     await desk.keyboard.press('ArrowDown');
     await desk.keyboard.press('Enter');
-    await detail().getByText('派警 王强（民警·韩村镇派出所·尾号0321）').waitFor({ state: 'attached' });
+    await (await timeline(desk)).getByText('派警 王强（民警·韩村镇派出所·尾号0321）').waitFor({ state: 'attached' });
     await shot(desk, 'words-sent');
 
     await admin.post(`/v1/people/${leaver}/end`, {});
@@ -104,7 +105,7 @@ inSmallCounty((seats) => {
     await command(`/${chosen}`);
     await desk.getByRole('option', { selected: true, name: chosen }).waitFor();
     await desk.keyboard.press('Enter');
-    await detail().getByText('派警 王强（不在岗·韩村镇派出所）').waitFor({ state: 'attached' });
+    await (await timeline(desk)).getByText('派警 王强（不在岗·韩村镇派出所）').waitFor({ state: 'attached' });
     // The station takes him off the incident by itself.
     await detail().getByRole('listitem', { includeHidden: true }).filter({ hasText: '系统自动' }).first().waitFor({ state: 'attached' });
     assert.doesNotMatch(await desk.locator('#app').textContent(), ids);
@@ -186,7 +187,7 @@ inSmallCounty((seats) => {
     await shot(phone, 'words-unveiled');
 
     desk = await seats.desk('township-qi');
-    await desk.getByText('尚无人接班').waitFor();
+    await desk.getByRole('button', { name: /值班$/ }).waitFor();
     await desk.keyboard.press('h');
     const sheet = desk.getByRole('dialog');
     await sheet.getByText('东街3号').waitFor();
