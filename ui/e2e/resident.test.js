@@ -117,9 +117,9 @@ test('a report from a phone without an account, until its verdict; and a visit b
   await shot(phone, 'form');
   await phone.getByRole('button', { name: '确认上报' }).click();
   await more(phone, '再说一句');
-  await phone.getByLabel(/^出了什么事/).fill('厨房冒烟');
+  await phone.getByRole('textbox', { name: /^是怎么回事/ }).fill('厨房冒烟');
   await phone.reload(); // what was typed survives it
-  assert.equal(await phone.getByLabel(/^出了什么事/).inputValue(), '厨房冒烟');
+  assert.equal(await phone.getByRole('textbox', { name: /^是怎么回事/ }).inputValue(), '厨房冒烟');
   await phone.getByRole('button', { name: '发送' }).click();
 
   const alarm = (p) => p.getByRole('alertdialog', { name: /着火了/ });

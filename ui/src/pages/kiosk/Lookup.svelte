@@ -29,7 +29,7 @@
     const category = desk.county.category(found.category);
     if (found.status === 'merged') return say('similar.ended');
     if (!category) return say(isClosed(found) ? 'book.over' : found.coming ? 'kiosk.taken' : 'book.receipt');
-    return headlineOf(found, undefined, category, 0, false, Date.now()).title;
+    return headlineOf(found, undefined, category, false, Date.now()).title;
   });
 
   const edited = (text: string, key: string, most: number): string => (key === '←' ? text.slice(0, -1) : (text + key).slice(0, most));

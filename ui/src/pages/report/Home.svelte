@@ -20,7 +20,7 @@
 
   function headline(c: Call): string {
     const category = desk.county.category(c.category);
-    return headlineOf(desk.county.incidents.get(c.incident ?? ''), reports.itemOf(c), category, 0, desk.feed.state !== 'up', clock.now).title;
+    return headlineOf(desk.county.incidents.get(c.incident ?? ''), reports.itemOf(c), category, desk.feed.state !== 'up', clock.now).title;
   }
 </script>
 

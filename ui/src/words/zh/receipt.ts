@@ -32,7 +32,7 @@ export const zhReceipt = {
   'receipt.seen.earlier': '不是刚才',
   'receipt.heading': '往哪边走了？',
   'receipt.towards': '往{place}',
-  'receipt.words': '出了什么事？说说情况',
+  'receipt.words': '是怎么回事？',
   'receipt.phone': '留个电话，方便回电？',
   'receipt.skip': '跳过',
   'receipt.unseen': '没看清',
