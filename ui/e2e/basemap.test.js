@@ -4,7 +4,9 @@ import { after, before, test } from 'node:test';
 import { allButColours, inEnglish, violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
+import { showMap } from './firstpage.js';
 import { raise } from './front.js';
+import { more } from './phone.js';
 import { shot } from './shots.js';
 
 const credit = '某县自然资源局 <b>2026</b>';
@@ -55,6 +57,7 @@ test('a base map put in force by an admin is drawn at other stations, with its c
   const desk = await arrive('caojiawu-post', '/dispatch', 'disp-zhao', { width: 1440, height: 900 });
   const phone = await arrive('zhangyong', '/patrol', 'vol-xu', { width: 390, height: 844 });
   const drawn = [desk, phone].map((page) => page.waitForResponse(isPiece));
+  await showMap(phone);
 
   const admin = await arrive('hancun-post', '/admin', 'admin-yu', { width: 1280, height: 900 });
   await admin.getByRole('button', { name: '底图', exact: true }).click();
@@ -113,17 +116,18 @@ test('an alarm opens its place in the map app chosen last, in the datum of that 
   await onWatch(kiosk);
   await raise(kiosk, 'missing');
 
-  const alarm = phone.getByRole('alertdialog', { name: /走失/ });
-  const link = new URL(await alarm.getByRole('link', { name: '用高德导航' }).getAttribute('href'));
+  await phone.getByRole('alertdialog', { name: /走失/ }).getByRole('button', { name: '看地图' }).first().click();
+  const sheet = await more(phone, '导航');
+  const link = new URL(await sheet.getByRole('link', { name: '用高德导航' }).getAttribute('href'));
   // The station is at 116.5, 39.32 in WGS-84; GCJ-02 shifts it by half a kilometre.
   assert.deepEqual([link.host, link.searchParams.get('position')], ['uri.amap.com', '116.505935,39.321082']);
 
-  await alarm.getByRole('button', { name: '换地图' }).click();
-  await alarm.getByRole('link', { name: '百度' }).evaluate((a) => {
+  await sheet.getByRole('button', { name: '换地图' }).click();
+  await sheet.getByRole('link', { name: '百度' }).evaluate((a) => {
     a.addEventListener('click', (e) => e.preventDefault());
     a.click();
   });
-  await alarm.getByRole('link', { name: '用百度导航' }).waitFor();
+  await sheet.getByRole('link', { name: '用百度导航' }).waitFor();
   await Promise.all([phone, kiosk].map((p) => p.context().close()));
 });
 

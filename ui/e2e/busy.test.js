@@ -116,8 +116,8 @@ inSmallCounty((seats) => {
   test('of sixty open incidents the desk lists its own twelve, and folds what the villages are settling', long, async () => {
     await fillCounty();
     desk = await seats.desk();
-    await queue(desk).getByRole('button', { name: '待处理 12' }).waitFor();
-    await queue(desk).getByRole('button', { name: '村里自己在办 48', expanded: false }).waitFor();
+    await queue(desk).getByRole('button', { name: '未办结 60' }).waitFor();
+    await queue(desk).getByRole('button', { name: '村里自己在办 48 件', expanded: false }).waitFor();
     await shot(desk, 'busy-queue');
     assert.ok(await inView(fold(desk)));
 
@@ -149,6 +149,7 @@ inSmallCounty((seats) => {
     await detail(desk).getByText(/^村里先办/).waitFor();
     assert.equal(await rows(desk).count(), 13, 'the selected row shows below the fold');
     await desk.keyboard.press('/');
+    await queue(desk).getByRole('searchbox').waitFor();
     await desk.keyboard.type('大喇叭');
     await row(desk, '大喇叭').first().waitFor();
     await desk.keyboard.press('Escape');
@@ -230,7 +231,7 @@ inSmallCounty((seats) => {
     await desk.mouse.move(640, 360);
     await desk.reload();
     await onDuty(desk);
-    await queue(desk).getByRole('button', { name: '待处理 15' }).waitFor();
+    await queue(desk).getByRole('button', { name: '未办结 63' }).waitFor();
     await newest.waitFor();
     await showsNoIDs(desk);
     await desk.getByRole('button', { name: /^来电还没记完/ }).click();
@@ -260,7 +261,7 @@ inSmallCounty((seats) => {
 
   test('a desk that never saw the merged report counts it and can undo the merge', long, async () => {
     const late = await seats.desk();
-    await row(late, '为停车').getByText('并入 1 件').click();
+    await row(late, '为停车').filter({ hasText: '并入 1 件' }).click();
     await late.getByRole('button', { name: '撤销合并' }).click();
     await late.getByRole('dialog').getByRole('textbox').fill('不是同一家');
     const answer = late.waitForResponse((r) => r.request().method() === 'POST' && r.url().endsWith('/events'));

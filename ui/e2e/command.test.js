@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { after, before, test } from 'node:test';
 import { device, open } from './chromium.js';
+import { proposal, tab } from './column.js';
 import { County } from './county.js';
 import { shot } from './shots.js';
 
@@ -60,7 +61,8 @@ after(async () => {
 test('a letter, the start of a name and Enter send somebody; typing alone sends nobody', { timeout: 300_000 }, async () => {
   const wang = await at('/patrol?person=officer-wang', { viewport: { width: 390, height: 844 } });
   await queue(li).getByRole('button', { name: /着火了/ }).click();
-  await detail(li).getByRole('button', { name: '派 王强 D ↵' }).waitFor();
+  await proposal(li, '王强').waitFor();
+  await tab(li, '经过');
   await li.keyboard.press(':');
   await li.keyboard.type('D wq');
   await li.getByRole('option', { name: /王强.*位置不明/, selected: true }).waitFor();
@@ -134,7 +136,7 @@ test('a video wall shows everything at twice the size, and nothing is cut off at
   assert.equal(lines, 1, 'the buttons of the moment stand in one line');
   await li.setViewportSize({ width: 3840, height: 2160 });
   assert.ok((await title.boundingBox()).height >= 2 * atDesk - 1);
-  const foot = await li.getByRole('button', { name: /^力量/ }).boundingBox();
+  const foot = await queue(li).boundingBox();
   assert.ok(foot.y + foot.height <= 2160, 'the whole desk fits the wall');
   await shot(li, 'wall');
 });

@@ -30,7 +30,7 @@ after(async () => {
 async function at(person) {
   const page = await device(browser, desk, strangers);
   await page.goto(county.at('hancun-post', `/dispatch?person=${person}`));
-  await page.getByRole('button', { name: /值班台/ }).waitFor();
+  await page.getByRole('button', { name: /值班/ }).waitFor();
   return page;
 }
 

@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
 import { violations } from './axe.js';
+import { searchField } from './desk.js';
+import { showMap } from './firstpage.js';
 import { inSmallCounty, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
 import { until } from './until.js';
@@ -37,7 +39,7 @@ inSmallCounty((seats) => {
   const raise = async (category, grid, note) => (await api.post('/v1/alerts', { category, place: { grid }, note })).incident;
 
   async function call(category, where) {
-    await desk.getByRole('button', { name: /接警/ }).click();
+    await desk.getByRole('button', { name: /^接警/ }).click();
     await desk.getByLabel(/^类别/).selectOption({ label: category });
     await desk.getByRole('combobox', { name: /^地点/ }).fill(where);
   }
@@ -82,13 +84,13 @@ inSmallCounty((seats) => {
     await redAt(desk, 80, 0); // a pause, so that the map does not glide on
     await desk.mouse.move(x + 141, y + 150);
     await desk.mouse.up();
-    const search = desk.getByPlaceholder(/^查编号/);
+    const search = await searchField(desk);
     await search.fill('井盖'); // takes no alarm off the map
     await raise('missing', 'nancaojiawu');
     const outside = mapOf(desk).getByRole('button', { name: '图外还有 1 件警情' });
     await outside.waitFor();
     assert.ok((await red(desk)).x > 70);
-    await search.clear();
+    await search.press('Escape');
     await outside.click();
     await outside.waitFor({ state: 'detached' });
     await shot(desk, 'map-all');
@@ -113,6 +115,7 @@ inSmallCounty((seats) => {
     await raise('missing', 'xinzhuang');
     await alarm(/走失/);
     await phone.getByRole('button', { name: '返回' }).click();
+    await showMap(phone);
     const list = phone.getByRole('region', { name: '这里有 2 件' });
     await clickAt(mapOf(phone), await until(() => red(phone)));
     await list.waitFor();
@@ -182,7 +185,7 @@ inSmallCounty((seats) => {
     await shot(desk, 'place-pin');
     await desk.reload();
     await desk.getByText('已连接').first().waitFor();
-    if (!(await desk.getByRole('button', { name: '提交' }).isVisible())) await desk.getByRole('button', { name: /接警/ }).click();
+    if (!(await desk.getByRole('button', { name: '提交' }).isVisible())) await desk.getByRole('button', { name: /^接警/ }).click();
     const place = await send();
     assert.equal(place.words, '辛屯小学后面的麦地');
     assert.ok(Math.abs(place.lon - xinzhuang.lon - 0.00245) < 0.0002 && Math.abs(place.lat - xinzhuang.lat - 0.0019) < 0.0002, JSON.stringify(place));

@@ -3,6 +3,8 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { test } from 'node:test';
 import { violations } from './axe.js';
+import { pressUnderName } from './firstpage.js';
+import { closeSheet, more } from './phone.js';
 import { inSmallCounty, narrow, onDuty, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
 
@@ -15,6 +17,8 @@ inSmallCounty((seats) => {
     const [desk, phone] = [await seats.desk(), await seats.phone('vol-lin')];
     const detail = desk.getByRole('region', { name: '警情详情' });
     const chip = detail.getByRole('listitem').filter({ hasText: '林晓' });
+    // A good position's age and accuracy are shown in the opened row.
+    const opened = detail.getByRole('list', { name: '应答' });
     const caller = await seats.county.as('disp-zhao');
     const raise = (place) => caller.post('/v1/alerts', { id: randomUUID(), category: 'fire', place, source: 'phone' });
 
@@ -37,7 +41,7 @@ inSmallCounty((seats) => {
     assert.doesNotMatch(await alarm.innerText(), /您附近|离您|(步行|骑车) \d/);
     await press(alarm, '我去');
     await phone.getByText(/^定位未被允许.*网站设置/).waitFor();
-    await rows.filter({ hasText: /1 \/ \d/ }).click();
+    await rows.filter({ hasText: '1 人答应去' }).click();
     await chip.getByText('答应去，还没出发').waitFor();
     await shot(phone, 'positions-refused');
     assert.deepEqual(await violations(phone), []);
@@ -50,7 +54,8 @@ inSmallCounty((seats) => {
     await chip.getByText(/位置不明.*很不准，误差 1.5 公里/).waitFor();
     await shot(desk, 'positions-coarse');
     await phone.context().setGeolocation(north(2));
-    await chip.getByText(/\d 分钟.*刚刚 · 误差 10 米/).waitFor();
+    await chip.getByText(/\d 分钟/).click();
+    await opened.getByText('刚刚 · 误差 10 米').waitFor();
 
     // She has not said how she travels, so the slower is promised. Her phone and the desk agree.
     const minutes = async (by, n) => {
@@ -58,28 +63,29 @@ inSmallCounty((seats) => {
       await chip.getByText(new RegExp(`(?<!\\d)${n} 分钟`)).waitFor();
     };
     await minutes('步行', '3[34]');
-    await press(phone, '骑车去');
+    await press(await more(phone, '导航'), '骑车去');
+    await closeSheet(phone);
     await minutes('骑车', '7');
     await shot(phone, 'positions-travel');
 
     await phone.reload();
     await onDuty(phone);
     await phone.context().setGeolocation(north(1.5, 20));
-    await chip.getByText('误差 20 米').waitFor();
+    await opened.getByText('误差 20 米').waitFor();
     const tap = () => phone.locator('.leaflet-container').click({ position: { x: 16, y: 100 } });
     await tap();
     await phone.context().setGeolocation(north(1, 30));
-    await chip.getByText('误差 30 米').waitFor();
+    await opened.getByText('误差 30 米').waitFor();
     await shot(phone, 'positions-device');
 
-    await press(phone, '手动设位置');
+    await pressUnderName(phone, '手动设位置');
     await tap();
     await phone.getByText('位置：手动设定').waitFor();
-    await chip.getByText('手动设定').waitFor();
+    await opened.getByText('手动设定').first().waitFor();
 
     // The reloaded phone remembers that she rides, and says so when she sets off again.
     await press(phone, '使用设备定位');
-    await chip.getByText('误差 30 米').waitFor();
+    await opened.getByText('误差 30 米').waitFor();
     await caller.post(`/v1/incidents/${first.incident}/events`, { kind: 'cancelled', reason: '误报' });
     await raise({ lon: xinzhuang.lon, lat: north(0.55).latitude, words: '柴垛' });
     await alarm.getByText('骑车 2 分钟').waitFor();

@@ -67,7 +67,7 @@ export function drawSectors(c: CanvasRenderingContext2D, map: L.Map, sectors: Dr
   c.lineJoin = 'round';
   for (const state of ['searched', 'taken'] as const) {
     fill(c, paths[state], colours[state], 0.14);
-    stroke(c, paths[state], palette.base.edge, 2);
+    stroke(c, paths[state], palette.ink, 0.75);
   }
   c.setLineDash([6, 5]);
   stroke(c, paths.free, colours.free, 1.5);

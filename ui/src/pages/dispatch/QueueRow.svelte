@@ -100,6 +100,7 @@
   .where {
     flex: none;
     max-width: 60%;
+    margin-left: 3px;
   }
   .clock {
     flex: none;

@@ -25,7 +25,7 @@
   const nameOf = (r: Ringing): string => r.frame.support ?? `${r.frame.incident}/${r.frame.wave}`;
 
   const named = $derived(headerOrder(all, (r) => alarmedAt(desk.county.incidents.get(r.frame.incident)) ?? r.at));
-  const village = (r: Ringing): string => whereWords(desk, r.frame);
+  const village = (r: Ringing): string => whereWords(desk, (r.frame.support && desk.county.incidents.get(r.frame.incident)) || r.frame);
 
   let box = $state<HTMLElement>();
   let width = $state(0);

@@ -5,7 +5,8 @@ import { hindranceWords } from './candidates.svelte';
 import { readersOf, reportOf } from './facts';
 import { alarmedAt, headerOrder } from './headerorder';
 import { mergeChoices } from './merged';
-import { hold, inOrder, wasLeft } from './queue';
+import { hold, inOrder, spareRows, wasLeft } from './queue';
+import { clockOf } from './rownotes';
 import { isSettling, reachOf, whyCameUp, whyStuck } from './settling';
 
 const incident = (id: string, over: Partial<Shown> = {}): Shown => ({
@@ -62,6 +63,25 @@ describe('queue', () => {
       incident('no police', { grade: 1, coming: 3, uptake: 'taken', unfilled: [{ roles: ['officer'], n: 2 }] }),
     ];
     expect(rows.sort(inOrder).map((i) => i.id)).toEqual(['no police', 'untaken', 'false', 'in hand', 'orange']);
+  });
+
+  it('puts a grade 1 that no police has taken above a call for support, and that above any other alarm', () => {
+    const support = [{ event: 'e', by: 'lin', at: new Date().toISOString() }] as NonNullable<Shown['support']>;
+    const rows = [incident('taken', { grade: 1, uptake: 'taken' }), incident('call', { grade: 4, alarm: { open: false }, support }), incident('untaken', { grade: 1, uptake: 'waiting' })];
+    expect(rows.sort(inOrder).map((i) => i.id)).toEqual(['untaken', 'call', 'taken']);
+  });
+
+  it('folds only what is in hand, and no more of it than it must', () => {
+    const spare = (room: number): string[] => spareRows(['alarm', 'a', 'b', 'c', 'lacks'], room, (id) => id.length === 1);
+    expect([5, 4, 3, 1].map(spare)).toEqual([[], [], ['b', 'c'], ['a', 'b', 'c']]);
+  });
+
+  it('shows how long an alarm has waited, and a limit once half of it is used up', () => {
+    const began = '2026-01-01T00:00:00.000Z';
+    const after = (seconds: number, i: Shown) => clockOf(i, Date.parse(began) + seconds * 1000);
+    const limited = incident('fraud', { alarm: { open: false }, clocks: [{ name: 'answer', began, limit: 600 }] });
+    expect(after(72, incident('fire'))).toEqual({ words: '已等 72 秒', due: true });
+    expect([120, 480, 780].map((s) => after(s, limited).words)).toEqual(['2 分', '还剩 2 分', '已超 3 分']);
   });
 
   it('moves no row while the pointer is over the list, and counts those waiting', () => {
