@@ -12,6 +12,9 @@ const long = { timeout: 400_000 };
 const workers = { 'grid-zhou': ['xinzhuang', 'nanshi', 'chaizhuangzi', 'hancun'], 'grid-wu': ['zhangyong', 'dongying', 'nancaojiawu', 'beicaojiawu'] };
 const villages = Object.values(workers).flat();
 
+/** The categories that screens call by what the villager pressed. */
+const pressed = { fire: '着火了', emergency: '有人病了伤了', security: '偷抢、闹事' };
+
 const peaceful = (about) => ({ about, blows: 'no', first: 'village' });
 /** What villages settle by themselves: six in each, every one another matter. */
 const small = [
@@ -76,7 +79,7 @@ inSmallCounty((seats) => {
     zhao = await seats.county.as('disp-zhao');
     resident = await seats.county.as('villager-ren');
     const [{ categories }, { grids }] = await Promise.all([zhao.get('/v1/rules'), zhao.get('/v1/grids')]);
-    names = Object.fromEntries(categories.map((c) => [c.id, c.name.zh]));
+    names = { ...Object.fromEntries(categories.map((c) => [c.id, c.name.zh])), ...pressed };
     ids = [...Object.keys(names), ...grids.map((g) => g.id), 'hancun-post'];
 
     const workerOf = {};
@@ -134,7 +137,7 @@ inSmallCounty((seats) => {
     await until(async () => (await rows(desk).count()) === 60);
     await shot(desk, 'busy-unfolded');
     const all = await rows(desk).allTextContents();
-    assert.deepEqual(all.filter((t) => t.includes(names.dispute) && t.includes('赶来')), []);
+    assert.deepEqual(all.filter((t) => t.includes(names.dispute) && /在路上|答应去/.test(t)), []);
     assert.equal(all.filter((t) => /(周敏|吴桂兰)在办/.test(t)).length, 16);
     assert.deepEqual(all.filter((t) => t.includes('可能同一件') && !t.includes('醉酒')), []);
     const numbers = await rows(desk).getByText(/^#[\d ]+$/).allTextContents();
@@ -167,16 +170,17 @@ inSmallCounty((seats) => {
     await row(desk, '刷单').waitFor();
   });
 
-  test('an injury in a merged report shows, and police are proposed for it', long, async () => {
+  test('an injury in a merged report shows, and no villager is proposed for it', long, async () => {
     const cadre = await seats.phone('cadre-tian');
     await row(desk, '为停车').getByText('有人受伤').click();
     await detail(desk).getByText('有人受伤', { exact: true }).first().waitFor();
     const card = detail(desk).getByRole('region', { name: '派警' });
-    await card.getByText('孙磊').waitFor();
+    await card.getByText('没有空闲又叫得到的人').waitFor();
     await desk.keyboard.press('d');
     const whom = desk.getByRole('dialog', { name: /^派谁去/ });
     await whom.getByRole('checkbox', { name: /田守业/ }).waitFor();
     await until(async () => !(await whom.getByRole('checkbox', { name: /田守业.*设备未连接/ }).count()));
+    await whom.getByRole('checkbox', { name: /孙磊/ }).waitFor();
     await whom.getByRole('button', { name: '请先选人' }).waitFor();
     await desk.keyboard.press('Escape');
     assert.doesNotMatch(await card.textContent(), /田守业/);

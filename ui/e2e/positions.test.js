@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { test } from 'node:test';
 import { violations } from './axe.js';
-import { pressUnderName } from './firstpage.js';
+import { pressUnderName, showMap } from './firstpage.js';
 import { closeSheet, more } from './phone.js';
 import { inSmallCounty, narrow, onDuty, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
@@ -72,6 +72,8 @@ inSmallCounty((seats) => {
     await onDuty(phone);
     await phone.context().setGeolocation(north(1.5, 20));
     await opened.getByText('误差 20 米').waitFor();
+    await press(phone, '返回');
+    await showMap(phone);
     const tap = () => phone.locator('.leaflet-container').click({ position: { x: 16, y: 100 } });
     await tap();
     await phone.context().setGeolocation(north(1, 30));

@@ -36,16 +36,17 @@ inSmallCounty((seats) => {
     const resident = await seats.page(narrow);
     await resident.goto(seats.county.at('hancun-post', '/report#for=xinzhuang'));
     await choose(resident, 'public_facility');
-    await touches(resident, 'Name the street of a report', () => resident.getByRole('button', { name: '东街' }).click());
     const top = async (name) => (await resident.getByRole('button', { name }).boundingBox()).y;
     assert.ok((await top('路灯、电线')) < (await top('确认上报')), 'what is broken is asked before the button');
+    await resident.getByRole('button', { name: '跳过' }).click();
+    await touches(resident, 'Name the street of a report', () => resident.getByRole('button', { name: '东街' }).click());
     await shot(resident, 'streets-report');
     assert.deepEqual(await violations(resident), []);
     await resident.getByRole('button', { name: '确认上报' }).click();
 
     await he.getByText('您街上的事').waitFor();
     await zhou.getByText('先请东街的信息员').waitFor();
-    assert.equal(await zhou.getByText(/请您来办|何春生/).count(), 0);
+    assert.equal(await zhou.getByRole('region', { name: '还没人接' }).or(zhou.getByText('何春生')).count(), 0);
     await shot(he, 'streets-informant');
 
     await streets();
@@ -63,6 +64,7 @@ inSmallCounty((seats) => {
     const kiosk = await seats.kiosk({ viewport: { width: 1280, height: 720 } });
     await choose(kiosk, 'public_facility');
     const press = (name) => kiosk.getByRole('button', { name }).click();
+    await press('路灯、电线');
     await touches(kiosk, 'Name the street at a kiosk', async () => {
       await press('在哪条街');
       const { height } = await kiosk.getByRole('button', { name: '西街' }).boundingBox();
@@ -72,11 +74,9 @@ inSmallCounty((seats) => {
       await press('西街');
     });
     assert.equal(await kiosk.getByLabel(/^具体位置/).inputValue(), '西街');
-    await press('什么坏了');
-    await press('路灯、电线');
     await shot(kiosk, 'streets-kiosk');
-    const [silent, send] = [await kiosk.locator('label.choice').boundingBox(), await kiosk.getByRole('button', { name: '确认上报' }).boundingBox()];
-    assert.ok(silent.y + silent.height <= send.y, 'the button covers the tick for a silent report');
+    const [street, send] = [await kiosk.getByRole('button', { name: /西街/ }).boundingBox(), await kiosk.getByRole('button', { name: '确认上报' }).boundingBox()];
+    assert.ok(street.y + street.height <= send.y, 'the button covers the street');
     const [raised] = await Promise.all([kiosk.waitForRequest((r) => r.url().endsWith('/v1/alerts')), press('确认上报')]);
     assert.deepEqual(raised.postDataJSON().answers, { about: 'lamp' });
   });

@@ -39,9 +39,9 @@
     {#if place}<kbd class="figures">{place}</kbd>{/if}
     <GradeMark grade={i.grade} />
     <strong class="title" title="{what} · {where}"><span class="what">{what}</span> <span class="where">· {where}</span></strong>
-    <span class="clock figures" class:lack={time.due} class:hidden={found}>{time.words}</span>
-    <span class="clock figures" class:hidden={!found}>#{shortNumber(i.id)}</span>
   </span>
+  <span class="clock figures" class:lack={time.due} class:hidden={found}>{time.words}</span>
+  <span class="clock figures" class:hidden={!found}>#{shortNumber(i.id)}</span>
   <span class="notes">
     {#if isFromDevice(i)}<DeviceMark of={i} {category} />{/if}
     {#each callsOf(desk, i) as words (words)}<span class="note call">{words}</span>{/each}
@@ -62,7 +62,8 @@
     display: block;
     width: 100%;
     min-height: 63px;
-    padding: 8px 12px;
+    padding: 7px 11px;
+    border: 1px solid var(--ground);
     border-radius: 12px;
     background: transparent;
     color: var(--quiet);
@@ -78,13 +79,15 @@
   .rings {
     background: var(--g1-soft);
   }
+  /* They float, so that the clock drops to the second line before a title is cut. */
   .line {
+    float: left;
+    max-width: 100%;
     display: flex;
     align-items: center;
     gap: 8px;
   }
   .title {
-    flex: 1;
     display: flex;
     min-width: 0;
     color: var(--ink);
@@ -103,9 +106,12 @@
     margin-left: 3px;
   }
   .clock {
-    flex: none;
+    float: right;
+    margin-left: 6px;
+    line-height: 23px;
   }
   .notes {
+    clear: left;
     display: flex;
     flex-wrap: wrap;
     align-items: center;
